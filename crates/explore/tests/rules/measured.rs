@@ -3,7 +3,7 @@
 use anyhow::Context as _;
 use explore::{LENGTHS, largest, recorded};
 
-const MEASURED: &str = include_str!("../../../comparison/measured.txt");
+const MEASURED: &str = include_str!("../../../crosscheck/measured.txt");
 
 #[test]
 fn the_largest_claim_is_named_with_its_states() -> anyhow::Result<()> {

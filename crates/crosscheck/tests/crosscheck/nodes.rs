@@ -3,8 +3,8 @@
 use std::ops::ControlFlow;
 
 use check::{End, Limits, Strategy, check};
-use comparison::nodes::{Act, Nodes, OneMajority};
-use comparison::{Compared, count};
+use crosscheck::nodes::{Act, Nodes, OneMajority};
+use crosscheck::{Compared, count};
 
 /// 両方に調べさせて比べ、状態の数と、いちばん短い手の列を返す。
 fn agree(model: Nodes) -> (usize, Option<Vec<Act>>) {

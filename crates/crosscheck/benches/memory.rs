@@ -4,8 +4,8 @@
 
 use std::process::ExitCode;
 
-use comparison::engines::Engine;
-use comparison::measure::{SMALLER, answer_as_child, is_strict, measure, verdict};
+use crosscheck::engines::Engine;
+use crosscheck::measure::{SMALLER, answer_as_child, is_strict, measure, verdict};
 
 fn main() -> anyhow::Result<ExitCode> {
     if answer_as_child() {

@@ -1,7 +1,7 @@
 //! 素朴な探索から本の探索まで、段ごとの速さとメモリーを測る。
 //!
 //! 一つずつ別のプロセスで調べる。混みぐあいの移り変わりが一つの段だけに効かないように、
-//! 全部を一巡りずつ測る。`cargo bench -p comparison --bench steps -- --record` は、
+//! 全部を一巡りずつ測る。`cargo bench -p crosscheck --bench steps -- --record` は、
 //! 結果を `measured.txt` に書く。
 
 use std::fmt::Write as _;
@@ -9,8 +9,8 @@ use std::process::{Command, ExitCode};
 use std::{env, fs};
 
 use anyhow::Context as _;
-use comparison::engines::Engine;
-use comparison::measure::{
+use crosscheck::engines::Engine;
+use crosscheck::measure::{
     BYTES, FASTER, Measured, SMALLER, answer_as_child, is_strict, measure, measure_largest, median,
     verdict,
 };
@@ -100,7 +100,7 @@ fn heading() -> anyhow::Result<String> {
     let info = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
     let model = info.lines().find_map(|line| line.strip_prefix("model name"));
     let model = model.map_or("不明", |model| model.trim_start_matches(['\t', ' ', ':']));
-    let command = "cargo bench -p comparison --bench steps -- --record";
+    let command = "cargo bench -p crosscheck --bench steps -- --record";
     Ok(format!("測った日: {date}\nCPU: {model}\nコンパイラー: {rustc}\nコマンド: {command}\n\n"))
 }
 

@@ -6,7 +6,7 @@ use std::hash::Hash;
 use std::ops::ControlFlow;
 
 use check::{Broken, End, Limits, Model, Monitor, Report, Strategy, check};
-use comparison::{Compared, count, step};
+use crosscheck::{Compared, count, step};
 use double_acquisition::UnfencedResource;
 use explore::{Arena, Bounds, ClientProtocol};
 use fencing::FencedResource;

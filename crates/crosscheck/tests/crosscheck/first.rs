@@ -3,7 +3,7 @@
 use std::hash::Hash;
 
 use check::{Limits, Model as _, Monitor as _, shortest};
-use comparison::step;
+use crosscheck::step;
 use double_acquisition::UnfencedResource;
 use explore::{Arena, Bounds, ClientProtocol, Run};
 use lease::LockService;

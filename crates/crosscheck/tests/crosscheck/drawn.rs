@@ -6,7 +6,7 @@ use std::ops::ControlFlow;
 
 use chart::{Arrow, Kind, Lane, State, Step, Timeline, Verdict};
 use check::{Limits, Model as _, Strategy, check};
-use comparison::nodes::{Act, Nodes, OneMajority};
+use crosscheck::nodes::{Act, Nodes, OneMajority};
 
 const CLIENTS: [&str; 2] = ["甲", "乙"];
 const NODES: [&str; 3] = ["一番", "二番", "三番"];

@@ -7,11 +7,11 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use comparison::engines::{Engine, model};
-use comparison::measure::{FASTER, is_strict, median, verdict};
 use cpu_time::ProcessTime;
 use criterion::measurement::{Measurement, ValueFormatter, WallTime};
 use criterion::{Criterion, SamplingMode, Throughput};
+use crosscheck::engines::{Engine, model};
+use crosscheck::measure::{FASTER, is_strict, median, verdict};
 
 /// このプロセスの CPU 時間。利用者とカーネルの和。
 struct CpuTime;
