@@ -268,6 +268,16 @@ fn told(frames: &[Value]) -> Vec<Vec<String>> {
     frames.iter().skip(1).map(|frame| keys.map(|key| text(&frame[key])).to_vec()).collect()
 }
 
+/// セルを、記録と同じ形で書いたもの。リンクの行き先は、番地 `#fig-章-名前` から読み戻す。
+fn cell_words(cell: ElementRef<'_>) -> Result<String> {
+    let words = shown_words(cell);
+    let Some(link) = cell.select(&select("a")?).next() else { return Ok(words) };
+    let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
+    let (chapter, name) = id["fig-".len()..].rsplit_once('-').context("図か表の番地でない")?;
+    let stress = if link.select(&select("strong")?).next().is_some() { "!" } else { "" };
+    Ok(format!("{words}{stress} [{chapter}::{name}]"))
+}
+
 #[test]
 fn every_table_is_its_snapshot() -> Result<()> {
     for chapter in workbook::chapters()? {
@@ -282,7 +292,7 @@ fn every_table_is_its_snapshot() -> Result<()> {
                 body(&read(&path)?).split_whitespace().map(str::to_owned).collect();
             let shown = only(&html, &name)?;
             let cell = select("th, td")?;
-            let cells = shown.select(&cell).map(shown_words).collect::<Vec<_>>().join(" ");
+            let cells = shown.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?.join(" ");
             let cells: Vec<String> = cells.split_whitespace().map(str::to_owned).collect();
             assert_eq!(cells, saved, "{name}");
         }

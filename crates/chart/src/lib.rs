@@ -48,5 +48,5 @@ pub use model::{Arrow, Bar, Kind, Lane, Mark, State, Step, Stop, Timeline, VERSI
 pub use pen::Pen;
 pub use plain::harmless;
 pub use plot::{Axis, Plot};
-pub use table::{Table, grouped};
+pub use table::{Link, Table, grouped};
 pub use triangle::Triangle;

@@ -43,6 +43,39 @@ impl Table {
     }
 }
 
+/// ほかの図か表を指すセル。文字の表では `言葉 [行き先]` と書き、目立たせる言葉には `!` を添える。
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Link<'a> {
+    /// 見せる言葉
+    pub words: &'a str,
+    /// 行き先の名前。`章::名前` の形
+    pub to: &'a str,
+    /// 目立たせるか
+    pub is_stressed: bool,
+}
+
+impl Link<'_> {
+    /// セルに書く形。
+    #[must_use]
+    pub fn cell(&self) -> String {
+        format!("{}{} [{}]", self.words, if self.is_stressed { "!" } else { "" }, self.to)
+    }
+
+    /// セルから読む。どこも指さないセルでは `None`。
+    #[must_use]
+    pub fn read(cell: &str) -> Option<Link<'_>> {
+        let (words, to) = cell.strip_suffix(']')?.rsplit_once(" [")?;
+        let (is_stressed, words) = (words.ends_with('!'), words.trim_end_matches('!'));
+        to.contains("::").then_some(Link { words, to, is_stressed })
+    }
+
+    /// セルのうち、見せる言葉。
+    #[must_use]
+    pub fn words(cell: &str) -> &str {
+        Link::read(cell).map_or(cell, |link| link.words)
+    }
+}
+
 /// 三桁ごとに区切った数。
 #[must_use]
 pub fn grouped(number: usize) -> String {

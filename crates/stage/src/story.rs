@@ -115,7 +115,7 @@ impl Story {
 #[derive(Clone)]
 pub struct TimelineSource {
     /// 名前。`章::名前` の後ろの部分
-    pub name: &'static str,
+    pub name: String,
     /// 時系列を作る関数
     pub make: Rc<dyn Fn() -> Result<Timeline, ChapterError>>,
 }
@@ -123,10 +123,10 @@ pub struct TimelineSource {
 impl TimelineSource {
     /// `make` が作る、名前 `name` の時系列。
     pub fn new(
-        name: &'static str,
+        name: &str,
         make: impl Fn() -> Result<Timeline, ChapterError> + 'static,
     ) -> TimelineSource {
-        TimelineSource { name, make: Rc::new(make) }
+        TimelineSource { name: name.to_owned(), make: Rc::new(make) }
     }
 }
 
@@ -195,7 +195,7 @@ impl Chapter {
     /// 時系列として描くものの名前。筋書きが先、舞台で演じないものがあと。
     pub fn drawn(&self) -> impl Iterator<Item = &str> {
         let stories = self.stories.iter().map(|story| story.name);
-        stories.chain(self.timelines.iter().map(|timeline| timeline.name))
+        stories.chain(self.timelines.iter().map(|timeline| timeline.name.as_str()))
     }
 
     /// スナップショットに固定する、名前と中身の組。筋書きと時系列は文字とデータ、表は文字の表、

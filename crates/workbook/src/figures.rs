@@ -2,6 +2,7 @@
 //!
 //! Markdown の HTML ブロックは空行で終わるので、どれも一行に書く。図の中に id は置かない。
 
+use anyhow::Result;
 use chart::{Drawing, Kind, Table, Timeline};
 
 use crate::library::Entry;
@@ -66,13 +67,20 @@ pub(crate) fn one_line(svg: &str) -> String {
     svg.lines().map(str::trim).collect::<Vec<_>>().join(" ").trim().to_owned()
 }
 
-/// 表。番号とキャプションが付く。
-#[must_use]
-pub fn table(table: &Entry<Table>, place: &Place, caption: &str) -> String {
+/// 表。番号とキャプションが付く。`address` は、セルの指す図や表の名前から、その番地を引く。
+///
+/// # Errors
+/// セルの指す先が、本のどこにもないとき。
+pub fn table(
+    table: &Entry<Table>,
+    place: &Place,
+    caption: &str,
+    address: &dyn Fn(&str) -> Result<String>,
+) -> Result<String> {
     let Place { id, label, .. } = place;
     let caption = figcaption(place, caption);
-    let grid = Grid::of_data(&table.content.header, &table.content.rows).html();
-    format!(r#"<figure class="data" id="{id}" aria-label="{label}">{caption}{grid}</figure>"#)
+    let grid = Grid::of_data(&table.content.header, &table.content.rows, address)?.html();
+    Ok(format!(r#"<figure class="data" id="{id}" aria-label="{label}">{caption}{grid}</figure>"#))
 }
 
 /// 文字の図。
@@ -134,7 +142,10 @@ mod tests {
     fn table_headings_name_rows_and_columns() {
         let content = Table {
             header: vec!["方法".into(), "結果".into()],
-            rows: vec![vec!["A & B".into(), "<拒否>".into()]],
+            rows: vec![
+                vec!["A & B".into(), "<拒否>".into()],
+                vec!["待つ [a::c]".into(), "消える! [a::b]".into()],
+            ],
         };
         let place = Place {
             source: "book/fencing.md".into(),
@@ -147,7 +158,11 @@ mod tests {
             &Entry { chapter: "fencing", name: "ways".to_owned(), content },
             &place,
             "比べる",
-        );
+            &|to| Ok(format!("#{to}")),
+        )
+        .unwrap();
+        assert!(html.contains(r##"<a href="#a::b"><strong>消える</strong></a></td>"##), "{html}");
+        assert!(html.contains(r##"<a href="#a::c">待つ</a></th>"##), "{html}");
         assert!(html.starts_with(
             r#"<figure class="data" id="tbl-fencing-ways" aria-label="表 4-1"><figcaption>"#
         ));

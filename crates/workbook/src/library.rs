@@ -125,10 +125,10 @@ impl Library {
             self.stories.push(Entry { chapter: chapter.name, name, content });
         }
         for timeline in &chapter.timelines {
-            self.reject_duplicate(chapter.name, timeline.name)?;
-            let made = (timeline.make)().with_context(|| failed(timeline.name))?;
+            self.reject_duplicate(chapter.name, &timeline.name)?;
+            let made = (timeline.make)().with_context(|| failed(&timeline.name))?;
             let content = Performed::drawing(&made, None)?;
-            let name = timeline.name.to_owned();
+            let name = timeline.name.clone();
             self.stories.push(Entry { chapter: chapter.name, name, content });
         }
         for table in &chapter.tables {

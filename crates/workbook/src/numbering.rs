@@ -158,11 +158,17 @@ impl Place {
     /// `from` のページからこの図や表を指す Markdown のリンク。
     #[must_use]
     pub fn link_from(&self, from: &Page) -> String {
+        format!("[{}]({})", self.label, self.address_from(from))
+    }
+
+    /// `from` のページから見た、この図や表の番地。
+    #[must_use]
+    pub fn address_from(&self, from: &Page) -> String {
         let page = match self.path == from.path {
             true => String::new(),
             false => relative(&from.path, &self.path),
         };
-        format!("[{}]({page}#{})", self.label, self.id)
+        format!("{page}#{}", self.id)
     }
 }
 

@@ -206,7 +206,9 @@ impl Expander<'_> {
             Directive::Table { name, caption } => {
                 let table = self.library.table(&page.key(name))?;
                 let place = self.places.get(&table.key(), page, self.library)?;
-                Ok(block(figures::table(table, place, caption)))
+                let address =
+                    |to: &str| Ok(self.places.get(to, page, self.library)?.address_from(page));
+                Ok(block(figures::table(table, place, caption, &address)?))
             }
             Directive::Drawing { name, caption } => {
                 let drawing = self.library.drawing(&page.key(name))?;

@@ -6,6 +6,8 @@
 
 use std::ops::Range;
 
+use anyhow::Result;
+use chart::Link;
 use mdbook_markdown::pulldown_cmark::html::push_html;
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use unicode_width::UnicodeWidthStr as _;
@@ -45,6 +47,12 @@ impl Cell {
     #[must_use]
     pub fn plain(text: &str) -> Cell {
         Cell { html: escape(text), text: text.to_owned(), short: None }
+    }
+
+    fn linked(link: Link<'_>, address: &str) -> Cell {
+        let Cell { html, text, short } = Cell::plain(link.words);
+        let html = if link.is_stressed { format!("<strong>{html}</strong>") } else { html };
+        Cell { html: format!(r#"<a href="{}">{html}</a>"#, escape(address)), text, short }
     }
 
     /// 語の途中で折れない見出し。
@@ -89,15 +97,22 @@ pub struct Grid {
 }
 
 impl Grid {
-    /// 章のクレートの表。
-    #[must_use]
-    pub fn of_data(header: &[String], rows: &[Vec<String>]) -> Grid {
-        let cells = |row: &[String]| row.iter().map(|cell| Cell::plain(cell)).collect();
-        Grid {
-            header: cells(header),
-            rows: rows.iter().map(|row| cells(row)).collect(),
-            prose: false,
-        }
+    /// 章のクレートの表。`address` は、セルの指す図や表の名前から、その番地を引く。
+    ///
+    /// # Errors
+    /// `address` が引けないとき。
+    pub fn of_data(
+        header: &[String],
+        rows: &[Vec<String>],
+        address: &dyn Fn(&str) -> Result<String>,
+    ) -> Result<Grid> {
+        let cell = |cell: &String| match Link::read(cell) {
+            Some(link) => Ok(Cell::linked(link, &address(link.to)?)),
+            None => Ok(Cell::plain(cell)),
+        };
+        let cells = |row: &[String]| row.iter().map(cell).collect::<Result<Vec<Cell>>>();
+        let rows = rows.iter().map(|row| cells(row)).collect::<Result<_>>()?;
+        Ok(Grid { header: cells(header)?, rows, prose: false })
     }
 
     /// 一行の HTML。
@@ -350,7 +365,7 @@ mod tests {
     /// 同じ行が `times` 個ある表。
     fn data(header: &[&str], row: &[&str], times: usize) -> Grid {
         let owned = |row: &[&str]| row.iter().map(|cell| (*cell).to_owned()).collect::<Vec<_>>();
-        Grid::of_data(&owned(header), &vec![owned(row); times])
+        Grid::of_data(&owned(header), &vec![owned(row); times], &|to| Ok(to.to_owned())).unwrap()
     }
 
     const LONG: &str = "時刻 10 でも B は取得できない";
