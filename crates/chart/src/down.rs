@@ -44,6 +44,8 @@ const HEADROOM: usize = 13;
 const LID: usize = 13;
 /// 言葉の間の空白の幅。
 const SPACE: usize = 4;
+/// レーンがこの数になると、働き手の印を縦に書く。横に書くと、狭い画面で、文字が読めないほど縮む。
+const PACKED: usize = 8;
 /// 折らない空白。描くときに、ふつうの空白に戻す。
 const GLUE: char = '\u{a0}';
 
@@ -405,6 +407,8 @@ fn cells(layout: &Layout) -> Vec<Vec<Vec<Said>>> {
     for point in &layout.points {
         let sign = point.verdict.map(|verdict| format!("{GLUE}{}", verdict.sign()));
         let label = format!("{}{}", point.label, sign.unwrap_or_default());
+        let is_upright = is_packed(layout) && layout.lanes[point.lane].kind == Kind::Node;
+        let label = if is_upright { upright(&label) } else { label };
         put(point.step, point.lane, label, point.verdict);
         let clock = point.clock.map(|at| format!("時計{GLUE}{at}"));
         put(point.step, point.lane, clock.unwrap_or_default(), None);
@@ -428,6 +432,15 @@ fn cells(layout: &Layout) -> Vec<Vec<Vec<Said>>> {
         put(flight.step, lane, label, Some(flight.verdict));
     }
     cells
+}
+
+fn is_packed(layout: &Layout) -> bool {
+    layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count() >= PACKED
+}
+
+/// 一字ずつ折れるようにした言葉。
+fn upright(words: &str) -> String {
+    words.chars().filter(|it| *it != ' ').map(String::from).collect::<Vec<_>>().join(" ")
 }
 
 impl Said {
@@ -516,7 +529,11 @@ fn choices(layout: &Layout, cells: &[Vec<Vec<Said>>], index: usize) -> Vec<Choic
         let count = |said: &Said| fill(&said.words, room).len();
         cells.iter().map(|row| row[index].iter().map(count).sum()).collect()
     };
-    rooms.map(|room| Choice { width: room + around(lane), lines: lines(room) }).collect()
+    // 右隣が箱でなければ、その棒の左の余白を借りられる。
+    let has_room = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
+    let borrows = is_packed(layout) && has_room;
+    let around = around(lane) - if borrows { AFTER / 2 } else { 0 };
+    rooms.map(|room| Choice { width: room + around, lines: lines(room) }).collect()
 }
 
 /// 続く何語かを一行に書くのに要る幅。

@@ -65,6 +65,23 @@ fn a_story_with_up_to_five_lanes_fits_a_narrow_column() {
     assert!(fitted >= 50, "{fitted} 本しか確かめていない");
 }
 
+/// 幅 360 の画面で、文字を 11 px より縮めずに収まる幅。
+const PACKED: i64 = 387;
+
+#[test]
+fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
+    let mut fitted = 0;
+    for (name, timeline) in stories() {
+        with(&timeline, Form::Down, |plate| {
+            if plate.layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count() >= 8 {
+                fitted += 1;
+                assert!(plate.size().0 <= PACKED, "{name}: {}", plate.size().0);
+            }
+        });
+    }
+    assert!(fitted > 0);
+}
+
 /// レーンの棒の真ん中の横の位置。帯と箱にはない。
 fn xs(plate: &Plate<'_>) -> Vec<Option<i64>> {
     let mut lines = plate.of_class("tl-lane").into_iter();

@@ -320,7 +320,11 @@ fn told(plate: &Plate<'_>, step: usize) -> Vec<String> {
 
 fn has(plate: &Plate<'_>, step: usize, wanted: &str) -> bool {
     let spaced = wanted.split_whitespace().collect::<Vec<_>>().join(" ");
-    told(plate, step).iter().any(|column| column.contains(&spaced))
+    // 縦に書いた言葉は、一字が一行になる。
+    let upright: Vec<String> =
+        wanted.split_whitespace().flat_map(str::chars).map(String::from).collect();
+    let upright = upright.join(" ");
+    told(plate, step).iter().any(|column| column.contains(&spaced) || column.contains(&upright))
 }
 
 #[test]
