@@ -30,6 +30,21 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
 
+  # サーバーを入れ、クライアントを組み立てるので、上の検査とは別に動かす。
+  labs:
+    name: 本物のサーバー
+    runs-on: ubuntu-latest
+    container:
+      image: rust:1-trixie
+      # 親を失ったプロセスを引き取る者がいないと、終わったプロセスが一覧に残り続ける。
+      options: --init
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: .ci/labs
+
   rust:
     name: Rust のテスト(${{ matrix.os }})
     runs-on: ${{ matrix.os }}

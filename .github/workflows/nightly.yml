@@ -12,7 +12,9 @@ jobs:
   slow:
     name: 時間のかかる検査
     runs-on: ubuntu-latest
-    container: rust:1-trixie
+    container:
+      image: rust:1-trixie
+      options: --init
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6

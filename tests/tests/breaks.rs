@@ -2,6 +2,7 @@
 //!
 //! 一行ごとに組み立て直すので、`cargo test --workspace` では、壊す所があることだけを確かめる。
 //! `.ci/run` は初めの [`USUAL`] 行を壊し、毎晩の検査は、`ALL_BREAKS` ですべてを壊す。
+//! `ALL_BREAKS=crates/labs` のように道筋を渡すと、その下のファイルの行だけを壊す。
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -20,6 +21,8 @@ struct Break {
     from: String,
     to: String,
     package: String,
+    /// `--features servers` のような、間の引数
+    options: Vec<String>,
     test: String,
 }
 
@@ -43,11 +46,12 @@ fn one(cells: &[String]) -> Result<Break> {
         anyhow::bail!("表の行のコードが四つではない: {cells:?}");
     };
     let words: Vec<&str> = command.split_whitespace().collect();
-    let ["cargo", "test", "-p", package, test] = words[..] else {
+    let ["cargo", "test", "-p", package, ref options @ .., test] = words[..] else {
         anyhow::bail!("テストのコマンドの形が違う: {command}");
     };
+    let options = options.iter().map(|word| (*word).to_owned()).collect();
     let [file, from, to] = [file, from, to].map(Clone::clone);
-    Ok(Break { file, from, to, package: package.to_owned(), test: test.to_owned() })
+    Ok(Break { file, from, to, package: package.to_owned(), options, test: test.to_owned() })
 }
 
 /// 壊してよい、もとのコードの写し。読者のコードには触れない。
@@ -83,7 +87,7 @@ fn copy_folder(from: &Path, into: &Path) -> Result<()> {
 /// テスト `test` の書かれた組を指す引数。`tests/rules.rs` と `tests/rules/main.rs` なら
 /// `--test rules`、`src` の中なら `--lib`。
 fn target_of(package: &Path, test: &str) -> Result<Vec<String>> {
-    let definition = format!("fn {test}(");
+    let definition = format!("fn {}(", test.rsplit("::").next().unwrap_or(test));
     let has = |path: &Path| std::fs::read_to_string(path).is_ok_and(|it| it.contains(&definition));
     let folder_has = |folder: &Path| -> Result<bool> {
         let paths: Vec<PathBuf> = std::fs::read_dir(folder)?
@@ -110,6 +114,7 @@ fn run(workspace: &Path, target: &Path, broken: &Break) -> Result<(bool, String)
     let tests = target_of(&workspace.join("crates").join(&broken.package), &broken.test)?;
     let output = Command::new(env!("CARGO"))
         .args(["test", "--offline", "-p", &broken.package])
+        .args(&broken.options)
         .args(tests)
         .arg(&broken.test)
         .current_dir(workspace)
@@ -139,14 +144,21 @@ fn every_break_in_the_table_turns_its_named_test_red() -> Result<()> {
     let workspace = tempfile::tempdir()?;
     copy_of_the_crates(workspace.path())?;
     let target: PathBuf = workspace.path().join("target");
-    let breaks = breaks()?;
-    let count = if std::env::var_os("ALL_BREAKS").is_some() { breaks.len() } else { USUAL };
+    let mut breaks = breaks()?;
+    match std::env::var("ALL_BREAKS") {
+        Ok(folder) if folder.starts_with("crates/") => {
+            breaks.retain(|it| it.file.starts_with(&folder))
+        }
+        Ok(_) => {}
+        Err(_) => breaks.truncate(USUAL),
+    }
+    ensure!(!breaks.is_empty(), "壊す行がない");
     // 壊す前のテストを先にまとめると、組み立て直すのは、一行につき一度で済む。
-    for broken in &breaks[..count] {
+    for broken in &breaks {
         let (passed, printed) = run(workspace.path(), &target, broken)?;
         ensure!(passed && printed.contains("1 passed"), "壊す前に通らない: {broken:?}\n{printed}");
     }
-    for broken in &breaks[..count] {
+    for broken in &breaks {
         let path = workspace.path().join(&broken.file);
         let original = std::fs::read_to_string(&path)?;
         std::fs::write(&path, original.replace(&broken.from, &broken.to))?;

@@ -12,6 +12,10 @@ pub mod clocks_deadline;
 pub mod clocks_high_water;
 #[path = "../checks/clocks/margin.rs"]
 pub mod clocks_margin;
+#[path = "../checks/comparison/audit.rs"]
+pub mod comparison_audit;
+#[path = "../checks/comparison/predict.rs"]
+pub mod comparison_predict;
 #[path = "../checks/conditional-write/commit.rs"]
 pub mod conditional_write_commit;
 #[path = "../checks/conditional-write/refused.rs"]

@@ -50,6 +50,22 @@ mod clocks_margin_solutions;
 mod clocks_margin_starters;
 #[path = "../wrong/clocks/margin.rs"]
 mod clocks_margin_wrong;
+#[path = "../right/comparison/audit.rs"]
+mod comparison_audit_right;
+#[path = "../solutions/comparison/audit.rs"]
+mod comparison_audit_solutions;
+#[path = "../starters/comparison/audit.rs"]
+mod comparison_audit_starters;
+#[path = "../wrong/comparison/audit.rs"]
+mod comparison_audit_wrong;
+#[path = "../right/comparison/predict.rs"]
+mod comparison_predict_right;
+#[path = "../solutions/comparison/predict.rs"]
+mod comparison_predict_solutions;
+#[path = "../starters/comparison/predict.rs"]
+mod comparison_predict_starters;
+#[path = "../wrong/comparison/predict.rs"]
+mod comparison_predict_wrong;
 #[path = "../right/conditional-write/commit.rs"]
 mod conditional_write_commit_right;
 #[path = "../solutions/conditional-write/commit.rs"]
@@ -813,5 +829,19 @@ pub const EXERCISES: &[Exercise] = &[
         solution: availability_backoff_solutions::main,
         others: availability_backoff_right::answers,
         mistakes: availability_backoff_wrong::mistakes,
+    },
+    Exercise {
+        key: "comparison/predict",
+        starter: comparison_predict_starters::main,
+        solution: comparison_predict_solutions::main,
+        others: comparison_predict_right::answers,
+        mistakes: comparison_predict_wrong::mistakes,
+    },
+    Exercise {
+        key: "comparison/audit",
+        starter: comparison_audit_starters::main,
+        solution: comparison_audit_solutions::main,
+        others: comparison_audit_right::answers,
+        mistakes: comparison_audit_wrong::mistakes,
     },
 ];

@@ -1,7 +1,7 @@
 //! 演習の部品。人が書くものは、足りない所を名指しで知らせる。名前の並びから
 //! 決まるものは、ここで作る。
 //!
-//! 章の演習 `exercises` と、総合演習 `workshop` が、このファイルを使う。演習の並びは一つである。
+//! 章の演習 `exercises` と、重いものに頼る演習のクレートが、このファイルを使う。演習の並びは一つである。
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -26,6 +26,10 @@ fn read(path: &str) -> Result<String> {
     std::fs::read_to_string(root().join(path)).with_context(|| format!("{path} を読めない"))
 }
 
+/// 重いものに頼る演習のクレート。`exercises.toml` の並びの名前でもある。
+const HEAVY: [&str; 2] = ["workshop", SERVERS];
+const SERVERS: &str = "server-exercises";
+
 /// このテストのクレート。
 const OWN: &str = env!("CARGO_PKG_NAME");
 
@@ -43,14 +47,17 @@ fn all_keys() -> Result<Vec<String>> {
 
 /// 演習 `key` の部品があるクレート。
 fn home(key: &str) -> Result<&'static str> {
-    let is_heavy = listed("workshop")?.iter().any(|heavy| heavy == key);
-    Ok(if is_heavy { "workshop" } else { "exercises" })
+    for name in HEAVY {
+        if listed(name)?.iter().any(|heavy| heavy == key) {
+            return Ok(name);
+        }
+    }
+    Ok("exercises")
 }
 
 /// このクレートの演習。
 fn keys() -> Result<Vec<String>> {
-    let heavy = listed("workshop")?;
-    let is_own = |key: &String| heavy.contains(key) == (OWN == "workshop");
+    let is_own = |key: &String| home(key).is_ok_and(|home| home == OWN);
     Ok(all_keys()?.into_iter().filter(is_own).collect())
 }
 
@@ -77,9 +84,11 @@ fn files(folder: &str, extension: &str) -> Result<BTreeSet<String>> {
 #[test]
 fn every_heavy_exercise_is_one_of_the_exercises() -> Result<()> {
     let all = all_keys()?;
-    let unknown: Vec<String> =
-        listed("workshop")?.into_iter().filter(|key| !all.contains(key)).collect();
-    assert!(unknown.is_empty(), "exercises.toml の workshop の {unknown:?} が exercises にない");
+    for name in HEAVY {
+        let unknown: Vec<String> =
+            listed(name)?.into_iter().filter(|key| !all.contains(key)).collect();
+        assert!(unknown.is_empty(), "exercises.toml の {name} の {unknown:?} が exercises にない");
+    }
     Ok(())
 }
 
@@ -279,7 +288,8 @@ test = false
 fn manifest(keys: &[String]) -> Result<String> {
     let present = read("Cargo.toml")?;
     let written = present.split_once(READERS).with_context(|| format!("{READERS} がない"))?.0;
-    let targets = keys.iter().map(|key| TARGET.replace("TARGET", &target(key)));
+    let feature = if OWN == SERVERS { "required-features = [\"servers\"]\n" } else { "" };
+    let targets = keys.iter().map(|key| TARGET.replace("TARGET", &target(key)) + feature);
     Ok([written, READERS, &targets.collect::<String>()].concat())
 }
 

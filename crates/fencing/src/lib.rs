@@ -16,7 +16,6 @@
 //! ```
 
 mod stories;
-mod ways;
 
 pub use stage::Resource;
 pub use stories::chapter;

@@ -4,9 +4,9 @@ use double_acquisition::{UnfencedResource, check_then_pause, delayed_packet, gc_
 use lease::LockService;
 use stage::Action::{Acquire, Pause, Renew, Resume, Tick, Write};
 use stage::Client::{A, B, C};
-use stage::{Chapter, Story, TableSource, World};
+use stage::{Chapter, Story, World};
 
-use crate::{FencedResource, ways};
+use crate::FencedResource;
 
 /// この章の筋書きと表。
 #[must_use]
@@ -22,7 +22,6 @@ pub fn chapter() -> Chapter {
             many_writes(),
             three_holders(),
         ],
-        tables: vec![TableSource::new("ways", ways::table)],
         ..Chapter::default()
     }
 }

@@ -31,6 +31,11 @@ impl Family {
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
     }
+
+    /// 子が、自分と同じ実行ファイルを `command` で起こす。その孫には、動かす側を見張らせない。
+    pub fn adopt(command: &mut Command) {
+        command.env_remove(RUNNER);
+    }
 }
 
 impl Drop for Family {

@@ -72,5 +72,7 @@ pub fn chapters() -> Result<Vec<stage::Chapter>, stage::ChapterError> {
         consensus::chapter(),
         leader_election::chapter(),
         availability::chapter(),
+        labs::chapter(),
+        comparison::chapter(),
     ])
 }

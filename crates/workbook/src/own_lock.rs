@@ -21,7 +21,7 @@ const STARTER: &str = "crates/own-lock/starters/my_lock.rs";
 /// 読者のロックを動かすテスト。
 const TARGET: &str = "my-lock";
 /// 読者のロックを組み立てるクレート。
-const PACKAGE: Package = Package { folder: "crates/own-lock", library: "own_lock" };
+const PACKAGE: Package = Package { folder: "crates/own-lock", library: "own_lock", feature: None };
 /// ロックを動かす時間の上限(秒)。指定がないとき。
 const LIMIT: u64 = 60;
 /// 読者の書いたものの呼び名。

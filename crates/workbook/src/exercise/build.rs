@@ -18,6 +18,15 @@ pub(crate) struct Package {
     pub(crate) folder: &'static str,
     /// ライブラリーの名前。これが組み立てられていれば、失敗は読者の書いたものの誤りである
     pub(crate) library: &'static str,
+    /// 組み立てるときに選ぶ機能
+    pub(crate) feature: Option<&'static str>,
+}
+
+impl Package {
+    /// `cargo` の `-p` に渡す名前。
+    pub(super) fn name(self) -> String {
+        self.library.replace('_', "-")
+    }
 }
 
 /// 組み立ての知らせの扱い。
@@ -44,14 +53,14 @@ pub(crate) async fn build(
     targets: &[String],
     voice: Voice,
 ) -> Result<BTreeMap<String, PathBuf>> {
-    let Package { folder, library } = package;
+    let Package { folder, library, feature } = package;
     for target in targets {
         touch(&root.join(folder), target)?;
     }
     let mut selected = vec!["--keep-going"];
     selected.extend(targets.iter().flat_map(|target| ["--test", target]));
-    let package = library.replace('_', "-");
-    let mut command = command(root, &package, &selected, voice);
+    selected.extend(feature.into_iter().flat_map(|feature| ["--features", feature]));
+    let mut command = command(root, &package.name(), &selected, voice);
     Family::found(&mut command);
     let mut command = tokio::process::Command::from(command);
     let child = command.kill_on_drop(true).spawn().with_context(cargo_failed)?;

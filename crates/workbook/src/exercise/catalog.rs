@@ -14,9 +14,16 @@ pub(super) const FOLDER: &str = "crates/exercises";
 /// 解く順に並べた、すべての演習の名前。
 pub(super) const LIST: &str = "crates/exercises/exercises.toml";
 /// 章の演習のクレート。
-pub(super) const CHAPTERS: Package = Package { folder: FOLDER, library: "exercises" };
+pub(super) const CHAPTERS: Package =
+    Package { folder: FOLDER, library: "exercises", feature: None };
 /// SQLite のような重いものに頼る演習のクレート。その答えを確かめるときに、初めて組み立てる。
-const WORKSHOP: Package = Package { folder: "crates/workshop", library: "workshop" };
+const WORKSHOP: Package = Package { folder: "crates/workshop", library: "workshop", feature: None };
+/// 本物のサーバーに頼る演習のクレート。
+pub(super) const SERVERS: Package = Package {
+    folder: "crates/server-exercises",
+    library: "server_exercises",
+    feature: Some("servers"),
+};
 
 /// 一つの演習。
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +52,7 @@ impl Exercise {
 
     /// 答えを動かす時間の上限。重い演習は、探索と多くのプロセスで確かめるので、その分だけ長く待つ。
     pub(super) fn patience(&self, limit: Duration) -> Duration {
-        if self.package == WORKSHOP { limit.saturating_mul(6) } else { limit }
+        if self.package == CHAPTERS { limit } else { limit.saturating_mul(6) }
     }
 
     /// `cargo test` の `--test` に渡す名前。
@@ -70,8 +77,10 @@ impl Catalog {
             toml::from_str(list).with_context(|| format!("{LIST} を読めない"))?;
         let keys = list.remove("exercises").unwrap_or_default();
         ensure!(!keys.is_empty(), "{LIST} に演習がない。");
-        let heavy = list.remove("workshop").unwrap_or_default();
-        let package = |key| if heavy.contains(key) { WORKSHOP } else { CHAPTERS };
+        let package = |key| {
+            let has = |it: &Package| list.get(&it.name()).is_some_and(|keys| keys.contains(key));
+            [WORKSHOP, SERVERS].into_iter().find(has).unwrap_or(CHAPTERS)
+        };
         let parsed = keys.iter().map(|key| Exercise::parse(key, package(key)));
         let exercises = parsed.collect::<Result<_>>()?;
         Ok(Catalog { exercises })
@@ -151,6 +160,15 @@ mod tests {
         assert_eq!(catalog.simplified("lease-length-choose"), "lease-length/choose");
         assert_eq!(catalog.simplified("lease-length"), "lease-length");
         assert_eq!(catalog.simplified("lease-renew"), "lease/renew");
+    }
+
+    #[test]
+    fn an_exercise_belongs_to_the_crate_that_lists_it() {
+        let list =
+            "exercises = ['a/a', 'a/b', 'a/c']\nworkshop = ['a/b']\nserver-exercises = ['a/c']";
+        let catalog = Catalog::read(list).unwrap();
+        let packages: Vec<Package> = catalog.exercises.iter().map(|one| one.package).collect();
+        assert_eq!(packages, [CHAPTERS, WORKSHOP, SERVERS]);
     }
 
     #[test]

@@ -30,15 +30,21 @@ pub fn render(root: &Path, key: &str) -> Result<String> {
 }
 
 fn output(root: &Path, one: &Exercise) -> Result<String> {
-    let Package { folder, library } = one.package;
+    let (folder, selection) = (one.package.folder, selection(one.package));
     let Exercise { chapter, name, .. } = one;
     let path = format!("{folder}/tests/snapshots/exercises__starters__{chapter}__{name}.snap");
     snapshots::read(&root.join(&path))?.with_context(|| {
         format!(
             "演習 {chapter}/{name} を直さずに動かした記録 {path} がない。\
-             tests/review -p {library} で動かして、受け入れる。"
+             tests/review {selection} で動かして、受け入れる。"
         )
     })
+}
+
+/// `package` を選ぶ、`cargo test` の引数。
+fn selection(package: Package) -> String {
+    let feature = package.feature.map(|feature| format!(" --features {feature}"));
+    format!("-p {}{}", package.name(), feature.unwrap_or_default())
 }
 
 fn layout(one: &Exercise, starter: &str, output: &str) -> String {
@@ -51,12 +57,12 @@ fn layout(one: &Exercise, starter: &str, output: &str) -> String {
         true => String::new(),
         false => folded("そのときの出力", "text", rest).replacen("\n\n", &legend(rest), 1),
     };
-    let (command, library) = (command(&one.key()), one.package.library);
+    let (command, selection) = (command(&one.key()), selection(one.package));
     format!(
         "<div class=\"exercise\">\n\n```console\n{command}\n```\n\n\
          <p>直さずに動かすと、こう言われる。</p>\n\
          <p class=\"reason\">不合格: {reason}</p>\n\n{code}{output}\
-         問題を写したあとは、`cargo test -p {library} --test {target}` でも確かめられる。\
+         問題を写したあとは、`cargo test {selection} --test {target}` でも確かめられる。\
          解けたら、[解答](solutions.md#{target})と比べる。\n\n</div>\n"
     )
 }
@@ -88,7 +94,7 @@ fn folded(summary: &str, language: &str, text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::exercise::catalog::CHAPTERS;
+    use crate::exercise::catalog::{CHAPTERS, SERVERS};
 
     fn expiry() -> Exercise {
         Exercise { chapter: "lease".to_owned(), name: "expiry".to_owned(), package: CHAPTERS }
@@ -108,6 +114,15 @@ mod tests {
         ] {
             assert!(text.contains(part), "{part} がない:\n{text}");
         }
+    }
+
+    #[test]
+    fn an_exercise_against_a_server_names_its_feature() {
+        let text = layout(&Exercise { package: SERVERS, ..expiry() }, "", "理由。");
+        assert!(
+            text.contains("`cargo test -p server-exercises --features servers --test "),
+            "{text}"
+        );
     }
 
     #[test]

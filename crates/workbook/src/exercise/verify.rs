@@ -8,6 +8,7 @@ use std::time::Instant;
 use anyhow::{Context as _, Result, ensure};
 
 use super::build::cargo;
+use super::catalog::SERVERS;
 use super::desk::Desk;
 use crate::terminal::say;
 
@@ -23,7 +24,12 @@ pub(super) fn run(desk: &Desk) -> Result<ExitCode> {
     command.arg("--manifest-path").arg(desk.root.join("Cargo.toml")).env("RUST_BACKTRACE", "0");
     let status = command.status().context("cargo を動かせない。cargo が使えるかを確かめる")?;
     ensure!(status.success(), "演習に誤りがある。上の知らせの指す所を直す。");
-    let (count, seconds) = (desk.catalog.exercises.len(), started.elapsed().as_secs_f64());
+    let all = &desk.catalog.exercises;
+    let apart = all.iter().filter(|one| one.package == SERVERS).count();
+    let (count, seconds) = (all.len() - apart, started.elapsed().as_secs_f64());
     say(&format!("演習 {count} 題は、部品がそろい、正しい({seconds:.1} 秒)。"));
+    if apart > 0 {
+        say(&format!("サーバーに頼る {apart} 題の合否は、.ci/labs で確かめる。"));
+    }
     Ok(ExitCode::SUCCESS)
 }

@@ -150,11 +150,11 @@ fn options_that_do_not_go_together_are_refused() -> Result<()> {
         let (code, _, err) = shown(folder, arguments)?;
         assert_eq!((code, err), (Some(2), format!("誤り: {told}{help}")));
     }
-    let (code, _, err) = shown(folder, &["fencing::ways", "--json"])?;
+    let (code, _, err) = shown(folder, &["comparison::whole", "--json"])?;
     assert_eq!(code, Some(1));
     assert_eq!(
         err,
-        "誤り: fencing::ways は筋書きではないので、図のデータはない。--json を付けずに見る。\n"
+        "誤り: comparison::whole は筋書きではないので、図のデータはない。--json を付けずに見る。\n"
     );
     Ok(())
 }

@@ -1,0 +1,272 @@
+//! コマンドがどう終わっても、一つの文を言い、プロセスもポートもファイルも残さない。
+
+#![cfg(target_os = "linux")]
+
+use std::fs::{self, Permissions};
+use std::io::{BufRead as _, BufReader, Lines};
+use std::net::TcpListener;
+use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::process::CommandExt as _;
+use std::path::Path;
+use std::process::{Child, ChildStdout, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, Result, ensure};
+use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use tempfile::TempDir;
+
+/// サーバーごとの、実験と、プロセスの名前。
+const SERVERS: [(&str, &str); 6] = [
+    ("etcd_fenced", "etcd"),
+    ("zookeeper_fenced", "java"),
+    ("redis_fenced", "redis-server"),
+    ("redlock_marked", "redis-server"),
+    ("postgres_fenced", "postgres"),
+    ("postgres_advisory", "labs"),
+];
+
+/// 動かしているコマンド。一時のフォルダーは、ほかのテストと分ける。
+struct Run {
+    child: Child,
+    lines: Lines<BufReader<ChildStdout>>,
+    temporary: TempDir,
+}
+
+impl Run {
+    fn start(args: &[&str]) -> Result<Run> {
+        Run::start_with(args, &[])
+    }
+
+    fn start_with(args: &[&str], variables: &[(&str, &str)]) -> Result<Run> {
+        let temporary = tempfile::tempdir()?;
+        fs::set_permissions(temporary.path(), Permissions::from_mode(0o755))?;
+        let mut command = Command::new(env!("CARGO_BIN_EXE_labs"));
+        command.args(args).env("TMPDIR", temporary.path()).process_group(0);
+        command.envs(variables.iter().copied());
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+        let lines = BufReader::new(child.stdout.take().context("出力がない")?).lines();
+        Ok(Run { child, lines, temporary })
+    }
+
+    /// A を止めたところまで進める。
+    fn paused(args: &[&str]) -> Result<Run> {
+        let mut run = Run::start(args)?;
+        let is_paused = run.lines.any(|line| line.is_ok_and(|line| line.contains("A が止まった")));
+        ensure!(is_paused, "A が止まる前に終わった: {:?}", run.end()?);
+        Ok(run)
+    }
+
+    /// 一時のフォルダーの中で動く、`name` という名前のプロセス。
+    fn processes(&self, name: &str) -> Result<Vec<Pid>> {
+        let all = processes_in(self.temporary.path())?.into_iter();
+        let named: Vec<Pid> = all.filter(|(_, it)| it == name).map(|(pid, _)| pid).collect();
+        ensure!(!named.is_empty(), "{name} が動いていない");
+        Ok(named)
+    }
+
+    /// 終わるのを待ち、何も残っていないことを確かめる。終了コードと、知らせと、残りの出力を返す。
+    fn end(self) -> Result<(Option<i32>, String, String)> {
+        let shown: Vec<String> = self.lines.collect::<Result<_, _>>()?;
+        let output = self.child.wait_with_output()?;
+        let (folder, begun) = (self.temporary.path(), Instant::now());
+        let is_empty = || Ok::<_, std::io::Error>(fs::read_dir(folder)?.next().is_none());
+        // 殺されたのでなければ、フォルダーは、終わる前に消してある。
+        ensure!(output.status.code().is_none() || is_empty()?, "フォルダーが残っている");
+        while !(processes_in(folder)?.is_empty() && is_empty()?) {
+            ensure!(begun.elapsed().as_secs() < 30, "残っている: {:?}", processes_in(folder)?);
+            std::thread::sleep(Duration::from_millis(20));
+        }
+        Ok((output.status.code(), String::from_utf8(output.stderr)?, shown.join("\n")))
+    }
+
+    /// `code` で終わり、`words` を含む一つの文だけを知らせること。
+    fn fails(self, code: i32, words: &str) -> Result<()> {
+        let (ended, told, _) = self.end()?;
+        ensure!(ended == Some(code) && told.contains(words), "{ended:?}: {told}");
+        ensure!(told.matches('。').count() == 1 && told.ends_with("。\n"), "一文でない: {told}");
+        Ok(())
+    }
+}
+
+fn processes_in(folder: &Path) -> Result<Vec<(Pid, String)>> {
+    let one = |entry: fs::DirEntry| {
+        let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
+        let name = fs::read_to_string(entry.path().join("comm")).ok()?.trim_end().to_owned();
+        fs::read_link(entry.path().join("cwd")).ok()?.starts_with(folder).then_some((pid, name))
+    };
+    Ok(fs::read_dir("/proc")?.flatten().filter_map(one).collect())
+}
+
+fn left_no_shared_memory(pids: &[Pid]) -> Result<()> {
+    // 五つ目の欄は、その共有メモリーを作ったプロセスである。
+    let shared = fs::read_to_string("/proc/sysvipc/shm")?;
+    let mut makers = shared.lines().filter_map(|line| line.split_whitespace().nth(4));
+    ensure!(!makers.any(|pid| pids.iter().any(|it| it.to_string() == pid)), "{shared}");
+    Ok(())
+}
+
+/// `script` を `redis-server` の代わりに置いたフォルダー。版を聞かれたときだけは、正しく答える。
+fn impostor(script: &str) -> Result<TempDir> {
+    let folder = tempfile::tempdir()?;
+    let text = format!("#!/bin/sh\ntest \"$1\" = --version && echo v=7.0 && exit\n{script}\n");
+    // 自分で開いて書くと、同時に起きたほかのテストの子が、書きかけとして抱えてしまう。
+    let write = r#"printf %s "$1" > redis-server && chmod +x redis-server"#;
+    let mut command = Command::new("sh");
+    ensure!(command.args(["-c", write, "sh", &text]).current_dir(&folder).status()?.success());
+    Ok(folder)
+}
+
+#[test]
+fn a_finished_lab_shows_its_timeline_and_leaves_nothing() -> Result<()> {
+    for name in ["sqlite_fenced", "etcd_both_fenced", "zookeeper_fenced", "pgbouncer_fenced"] {
+        let (code, told, shown) = Run::start(&[name])?.end()?;
+        assert_eq!((code, told.as_str()), (Some(0), ""), "{name}");
+        for part in ["の用意ができた。", "ミリ秒  A が読んだ。", "!!", "結末: A の書き込みは通らず"]
+        {
+            assert!(shown.contains(part), "{part} がない:\n{shown}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_server_runs_all_its_labs() -> Result<()> {
+    let (code, _, shown) = Run::start(&["Redis"])?.end()?;
+    assert_eq!(code, Some(0));
+    assert_eq!(shown.matches("本の記録と同じである。").count(), labs::Server::Redis.labs().count());
+    Ok(())
+}
+
+#[test]
+fn ctrl_c_leaves_nothing() -> Result<()> {
+    for (lab, _) in SERVERS {
+        let run = Run::paused(&[lab])?;
+        kill_process_group(Pid::from_child(&run.child), Signal::INT)?;
+        run.fails(130, "中断した")?;
+    }
+    Ok(())
+}
+
+#[test]
+fn even_sigkill_leaves_nothing() -> Result<()> {
+    for (lab, name) in SERVERS {
+        let mut run = Run::paused(&[lab])?;
+        let pids = run.processes(name)?;
+        run.child.kill()?;
+        assert_eq!(run.end()?.0, None);
+        left_no_shared_memory(&pids)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_server_killed_in_the_middle_is_named() -> Result<()> {
+    for (lab, name) in SERVERS {
+        let run = Run::paused(&[lab])?;
+        let pids = run.processes(name)?;
+        // 先に終わった者の子は、もういないことがある。
+        for pid in &pids {
+            let _ = kill_process(*pid, Signal::KILL);
+        }
+        run.fails(1, "が実験の途中で終わった")?;
+        left_no_shared_memory(&pids)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_frozen_server_is_given_up() -> Result<()> {
+    let run = Run::paused(&["redis_fenced", "--patience", "3"])?;
+    kill_process(run.processes("redis-server")?[0], Signal::STOP)?;
+    run.fails(1, "の返事を 3 秒待ってやめた")
+}
+
+#[test]
+fn a_missing_server_names_its_package() -> Result<()> {
+    for (server, packages) in [
+        ("etcd", "etcd-server"),
+        ("zookeeper", "zookeeper default-jre-headless"),
+        ("redis", "redis-server"),
+        ("redlock", "redis-server"),
+    ] {
+        Run::start(&[server, "--from", "/nonexistent"])?.fails(1, "--from のフォルダーにない")?;
+        let told = format!("apt-get install {packages} で入れる");
+        Run::start_with(&[server], &[("PATH", "/nonexistent")])?.fails(1, &told)?;
+    }
+    // この二つは、PATH の外にある Debian の置き場からも探すので、PATH では隠せない。
+    for server in ["postgres", "pgbouncer"] {
+        Run::start(&[server, "--from", "/nonexistent"])?
+            .fails(1, &format!("{server} が --from"))?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
+    // 実験が自分で選ぶ範囲と、重ならない所から選ぶ。
+    let taken = (10_000..20_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
+    let taken = taken.context("空いているポートがない")?;
+    let port = taken.local_addr()?.port().to_string();
+    for server in ["etcd", "zookeeper", "redis"] {
+        Run::start(&[server, "--port", &port])?.fails(1, &format!("ポート {port} を使えない"))?;
+    }
+    taken.set_nonblocking(true)?;
+    assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
+    Ok(())
+}
+
+#[test]
+fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
+    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    let port = (15_000..20_000).find(is_free).context("空いているポートがない")?;
+    let folder =
+        impostor("until test -e ../go; do sleep 0.1; done; rm ../go; exec redis-server \"$@\"")?;
+    let from = folder.path().to_string_lossy();
+    let run = Run::start(&["redis", "--from", &from, "--port", &port.to_string()])?;
+    while run.processes("redis-server").is_err() || run.processes("sleep").is_err() {
+        std::thread::sleep(Duration::from_millis(10));
+    }
+    let taken = TcpListener::bind(("127.0.0.1", port))?;
+    std::thread::sleep(Duration::from_millis(300));
+    fs::write(run.temporary.path().join("go"), "")?;
+    run.fails(1, "先に取られた")?;
+    taken.set_nonblocking(true)?;
+    assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
+    Ok(())
+}
+
+#[test]
+fn a_server_that_does_not_come_up_is_quoted() -> Result<()> {
+    let folder = impostor("echo first; echo 'FATAL bad config' >&2; echo bye; exit 1")?;
+    let from = folder.path().to_string_lossy();
+    Run::start(&["redis", "--from", &from])?.fails(1, "出力「FATAL bad config」")?;
+    let folder = impostor("sleep 600")?;
+    let from = folder.path().to_string_lossy();
+    Run::start(&["redis", "--from", &from, "--patience", "2"])?.fails(1, "の起動を 2 秒待って")
+}
+
+#[test]
+fn bad_arguments_get_a_remedy() -> Result<()> {
+    Run::start(&["consul"])?.fails(1, "consul という実験はないので、sqlite、etcd")?;
+    Run::start(&["etcd", "--port", "0"])?.fails(1, "引数 --port を読めない")?;
+    Run::start(&["etcd", "redis"])?.fails(1, "--help")?;
+    for args in [&[][..], &["--help"]] {
+        let (code, _, shown) = Run::start(args)?.end()?;
+        assert_eq!(code, Some(0));
+        assert!(labs::ALL.iter().all(|lab| shown.contains(lab.name)), "{shown}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_folder_that_cannot_be_made_gets_a_remedy() -> Result<()> {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_labs"));
+    let output = command.arg("sqlite").env("TMPDIR", "/nonexistent").output()?;
+    assert_eq!(output.status.code(), Some(1));
+    assert!(String::from_utf8(output.stderr)?.contains("TMPDIR を"));
+    let odd = tempfile::Builder::new().prefix("a,b").tempdir()?;
+    Run::start_with(&["postgres"], &[("TMPDIR", &odd.path().to_string_lossy())])?
+        .fails(1, "TMPDIR を")?;
+    assert!(fs::read_dir(&odd)?.next().is_none());
+    Ok(())
+}
