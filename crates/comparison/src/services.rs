@@ -237,3 +237,17 @@ impl Locks for Replicated {
         Act::Fault(Fault::FailedOver, WHOLE)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dead_leader_is_followed_by_a_living_one() {
+        let group = Group::new(consensus::Rules::new(THREE.len(), LEASE));
+        let mut service = Replicated { group, leader: 0, alive: THREE };
+        service.fail_over();
+        assert!(!service.alive.has(0) && service.alive.has(service.leader));
+        assert!(service.group.nodes[service.leader].is_leader());
+    }
+}

@@ -87,8 +87,8 @@ impl Narrator {
                 let dead = Worker { stop: Some(Stop::Dead), ..Worker::default() };
                 *self.mark(by, "落ちる", "が落ちた。") = dead;
             }
-            // 五つのレーンに印を並べると、縦の図が狭い画面に収まらない。待っていた者の所に書く。
-            Act::Expired if self.nodes.len() > 2 => {
+            // 台ごとに印を並べると、縦の図が狭い画面に収まらない。待っていた者の所に書く。
+            Act::Expired if self.nodes.len() > 1 => {
                 self.mark(Client::B, "失効 待ち", "が待つうちに、どの台のキーも失効した。");
             }
             Act::Expired => self.mark_held("失効", "待つうちに、ロックが空いた。"),

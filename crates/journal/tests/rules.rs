@@ -58,4 +58,6 @@ fn the_order_of_tokens_and_the_mark_may_not() {
     for (tokens, max) in [([2, 1], 1), ([1, 1], 1), ([1, 2], 2), ([1, 2], 3)] {
         assert_ne!(run("", 0, tokens, max), usual, "{tokens:?} {max}");
     }
+    // 配られていない値は、どのトークンとも取り違えない。
+    assert_ne!(run("", 0, [1, 2], 2), run("", 0, [1, 2], 3));
 }
