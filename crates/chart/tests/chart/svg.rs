@@ -320,11 +320,15 @@ fn told(plate: &Plate<'_>, step: usize) -> Vec<String> {
 
 fn has(plate: &Plate<'_>, step: usize, wanted: &str) -> bool {
     let spaced = wanted.split_whitespace().collect::<Vec<_>>().join(" ");
-    // 縦に書いた言葉は、一字が一行になる。
+    // レーンの多い縦の図だけは、言葉を縦に書く。一字が一行になる。
     let upright: Vec<String> =
         wanted.split_whitespace().flat_map(str::chars).map(String::from).collect();
     let upright = upright.join(" ");
-    told(plate, step).iter().any(|column| column.contains(&spaced) || column.contains(&upright))
+    let lanes = plate.layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count();
+    let may_stand = matches!(plate.form, Form::Down) && lanes >= 8;
+    let is_in =
+        |column: &String| column.contains(&spaced) || may_stand && column.contains(&upright);
+    told(plate, step).iter().any(is_in)
 }
 
 #[test]
