@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 use super::cleanup::Cleanup;
 use super::error::{Error, Result};
 use super::process::Process;
+use super::servers::POSTGRES_LINGERS;
 use crate::group::SUPERVISOR;
 
 /// 待っている間に、中断とサーバーの終了を確かめる間隔。
@@ -63,7 +64,7 @@ pub struct Sandbox {
     cleanup: Cleanup,
     servers: Vec<Server>,
     /// 使うポートと同じ番号の UDP ソケット。ノードを落としている間も、ほかのサンドボックスに番号を取らせない
-    ports: Vec<UdpSocket>,
+    ports: Vec<Option<UdpSocket>>,
 }
 
 impl std::fmt::Debug for Sandbox {
@@ -114,6 +115,19 @@ impl Sandbox {
     /// # Panics
     /// その番号のノードを起動していないとき。
     pub fn restart(&mut self, node: usize) -> Result<()> {
+        self.wait_until("残った子プロセスの終了", |sandbox| {
+            match sandbox.relaunch(node) {
+                // PostgreSQL の子プロセスは、親の死に気づいてから終了する。それまでは、次の親が起動を拒む。
+                Err(Error::StartFailed { reason, .. }) if reason.contains(POSTGRES_LINGERS) => {
+                    sandbox.kill(node);
+                    Ok(false)
+                }
+                other => other.map(|()| true),
+            }
+        })
+    }
+
+    fn relaunch(&mut self, node: usize) -> Result<()> {
         self.kill(node);
         let mut server = self.servers.remove(node);
         server.process = Some(self.spawn_logged(&server.name, &mut server.command)?);
@@ -201,7 +215,14 @@ impl Sandbox {
         let reserved = given.map_or_else(|| PORTS.map(any).find_map(reserve), reserve);
         let (port, socket) =
             reserved.ok_or(Error::PortTaken(given.unwrap_or(PORTS.start as u16)))?;
-        self.ports.push(socket);
+        self.ports.push(Some(socket));
+        Ok(port)
+    }
+
+    /// UDP も使うサーバーのためのポート。予約のソケットは閉じ、サーバー自身のソケットに代わりをさせる。
+    pub(super) fn reserve_port_for_udp(&mut self) -> Result<u16> {
+        let port = self.reserve_port()?;
+        drop(self.ports.last_mut().and_then(Option::take));
         Ok(port)
     }
 
@@ -245,6 +266,8 @@ impl Sandbox {
     }
 
     fn spawn_logged(&self, name: &str, command: &mut Command) -> Result<Process> {
+        // 前のファイルを使い回すと、落としたサーバーの子プロセスの出力が混ざる。
+        let _ = fs::remove_file(self.log_path(name));
         let log = File::create(self.log_path(name))?;
         let spawned = self.spawn(command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log));
         spawned.map_err(|error| match error {

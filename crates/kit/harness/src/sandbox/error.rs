@@ -14,6 +14,9 @@ pub enum Error {
         /// Debian のパッケージ名。空白で区切る
         packages: &'static str,
     },
+    /// Debian 12 にパッケージのないサーバーが、インストールされていない
+    #[error("{0} が見つからないので、conda-forge のパッケージ {0} を入れて、PATH に加える。")]
+    NotInDebian(String),
     /// 指定されたディレクトリに、この名前の実行ファイルがない
     #[error("{0} が --from のディレクトリにないので、実行ファイルのあるディレクトリを渡す。")]
     NotInDirectory(String),

@@ -30,6 +30,9 @@ pub const PGBOUNCER_PORT: u16 = 6432;
 pub const MARIADB_CLIENT_OPTIONS: &str =
     "--no-defaults --socket=mariadb/socket --user=root --database=test --batch --skip-column-names";
 
+/// 落とした PostgreSQL の子プロセスがまだ残っているときに、次の PostgreSQL が出力する言葉。
+pub(super) const POSTGRES_LINGERS: &str = "pre-existing shared memory block";
+
 /// データベースと PgBouncer は root では起動しないので、このユーザー ID で動かす。
 const NOBODY: u32 = 65534;
 /// サンドボックスのパスの長さの上限(バイト)。Unix ソケットのパスは、全体で 100 バイトほどまでである。
@@ -52,19 +55,26 @@ pub enum Product {
     Pgbouncer,
     /// [`Sandbox::start_mariadb`] で起動する
     Mariadb,
+    /// [`Sandbox::start_memcached`] で起動する
+    Memcached,
+    /// [`Sandbox::start_consul`] で起動する
+    Consul,
 }
 
 impl Product {
-    /// 見つからないときに案内する、Debian のパッケージ。
-    fn packages(self) -> &'static str {
-        match self {
+    /// `program` が見つからないときの、入れ方の案内。
+    fn not_installed(self, program: String) -> Error {
+        let packages = match self {
             Product::Etcd => "etcd-server",
             Product::Zookeeper => "zookeeper default-jre-headless",
             Product::Redis => "redis-server",
             Product::Postgres => "postgresql",
             Product::Pgbouncer => "pgbouncer postgresql",
             Product::Mariadb => "mariadb-server",
-        }
+            Product::Memcached => "memcached",
+            Product::Consul => return Error::NotInDebian(program),
+        };
+        Error::NotInstalled { program, packages }
     }
 }
 
@@ -83,6 +93,8 @@ impl Sandbox {
             Product::Postgres => ("PostgreSQL", self.command(product, "postgres")?, "-V"),
             Product::Pgbouncer => ("PgBouncer", self.command(product, "pgbouncer")?, "-V"),
             Product::Mariadb => ("MariaDB", self.command(product, "mariadbd")?, "-V"),
+            Product::Memcached => ("memcached", self.command(product, "memcached")?, "-V"),
+            Product::Consul => ("Consul", self.command(product, "consul")?, "version"),
         };
         let output = self.output(name, command.arg(argument))?;
         let mut words = output.split(|it: char| !it.is_ascii_digit() && it != '.');
@@ -216,12 +228,60 @@ impl Sandbox {
         Ok(self.output("mariadb-client", &mut client)?.lines().map(str::to_owned).collect())
     }
 
+    /// memcached を起動し、ポートを返す。
+    ///
+    /// # Errors
+    /// インストールされていないとき、ポートを使えないとき、起動しないとき。
+    pub fn start_memcached(&mut self) -> Result<u16> {
+        let mut command = self.command(Product::Memcached, "memcached")?;
+        let port = self.reserve_port()?;
+        // -u は、root で起動したときにだけ働く。-vv がないと、ポートを開いても何も出力しない。
+        command.args(["-l", "127.0.0.1", "-p", &port.to_string(), "-U", "0", "-u", "nobody"]);
+        command.args(["-t", "1", "-vv"]);
+        self.launch("memcached", command, logs("server listening"))?;
+        self.wait_until_ready()?;
+        Ok(port)
+    }
+
+    /// Consul のサーバーを 1 ノード起動し、HTTP のポートを返す。セッションの TTL は、1 秒から受け付ける。
+    ///
+    /// # Errors
+    /// インストールされていないとき、ポートを使えないとき、起動しないとき。
+    pub fn start_consul(&mut self) -> Result<u16> {
+        let mut command = self.command(Product::Consul, "consul")?;
+        let (http, rpc, gossip) =
+            (self.reserve_port()?, self.reserve_port()?, self.reserve_port_for_udp()?);
+        let config = serde_json::json!({
+            "server": true,
+            "bootstrap": true,
+            "node_name": "consul",
+            "data_dir": "consul",
+            "bind_addr": "127.0.0.1",
+            "client_addr": "127.0.0.1",
+            "ports": { "http": http, "server": rpc, "serf_lan": gossip, "serf_wan": -1, "dns": -1 },
+            "session_ttl_min": "1s",
+            "disable_update_check": true,
+            // 既定では、リーダーになるまでに 5 秒から 10 秒かかる。
+            "performance": { "raft_multiplier": 1 },
+            // クライアントは、どれも 127.0.0.1 から接続する。
+            "limits": { "http_max_conns_per_client": 10_000 },
+        });
+        fs::write(self.directory().join("consul.json"), config.to_string())?;
+        command.args(["agent", "-config-file=consul.json"]);
+        let probe = move |log: &str| {
+            log.contains("Consul agent running") && consul_serves(http).unwrap_or(false)
+        };
+        self.launch("Consul", command, Box::new(probe))?;
+        self.wait_until_ready()?;
+        Ok(http)
+    }
+
     fn command(&self, product: Product, program: &str) -> Result<Command> {
         let directories = self.options.from.clone().map_or_else(search_path, |from| vec![from]);
         let found = directories.iter().map(|it| it.join(program)).find(|it| it.is_file());
         let path = found.ok_or_else(|| match (program.to_owned(), &self.options.from) {
             (program, Some(_)) => Error::NotInDirectory(program),
-            (program, None) => Error::NotInstalled { program, packages: product.packages() },
+            (program, None) => product.not_installed(program),
         })?;
         let mut command = Command::new(std::path::absolute(path)?);
         // 読者の環境変数には、本番のサーバーの設定が入っていることもある。
@@ -243,8 +303,7 @@ impl Sandbox {
         let mut command = self.command(Product::Zookeeper, "java")?;
         let debian = Path::new(ZOOKEEPER_JAR).exists().then(|| ZOOKEEPER_JAR.into());
         let Some(classes) = std::env::var_os("ZOOKEEPER_CLASSPATH").or(debian) else {
-            let (program, packages) = (ZOOKEEPER_JAR.to_owned(), Product::Zookeeper.packages());
-            return Err(Error::NotInstalled { program, packages });
+            return Err(Product::Zookeeper.not_installed(ZOOKEEPER_JAR.to_owned()));
         };
         // JVM の統計のファイルは、サンドボックスの外に残るので作らせない。
         command.args(["-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx128m"]);
@@ -277,12 +336,21 @@ fn logs(line: &'static str) -> ReadinessProbe {
 
 /// 管理コマンド `srvr` で尋ねる。起動の途中で受け付けた接続には応答しないことがあるので、短い時間で見切る。
 fn zookeeper_serves(port: u16) -> io::Result<bool> {
+    Ok(ask(port, "srvr")?.contains("Mode: "))
+}
+
+/// セッションを作れるのは、リーダーが決まり、ノードのヘルスチェックが通ってからである。
+fn consul_serves(port: u16) -> io::Result<bool> {
+    Ok(ask(port, "GET /v1/health/node/consul?consistent HTTP/1.0\r\n\r\n")?.contains("passing"))
+}
+
+fn ask(port: u16, request: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     stream.set_read_timeout(Some(Duration::from_secs(1)))?;
-    stream.write_all(b"srvr")?;
-    let mut status = String::new();
-    stream.read_to_string(&mut status)?;
-    Ok(status.contains("Mode: "))
+    stream.write_all(request.as_bytes())?;
+    let mut response = String::new();
+    stream.read_to_string(&mut response)?;
+    Ok(response)
 }
 
 fn unprivileged(mut command: Command) -> Command {
