@@ -1,0 +1,67 @@
+// lockcheck のアダプター。標準入力から 1 行に 1 つの操作を読み、結果を 1 行で返す。
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"log"
+	"os"
+	"strconv"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+var (
+	ctx    = context.Background()
+	name   = os.Getenv("LOCK_NAME")
+	ttl, _ = strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
+	client = redis.NewClient(&redis.Options{Addr: os.Getenv("LOCK_ADDRS")})
+)
+
+// ---- ここから、自分のロックに置き換える。成功は true、拒否は false、成否が不明ならエラーを返す ----
+var owner string
+
+func acquire() (bool, error) {
+	value := rand.Text()
+	ok, err := client.SetNX(ctx, name, value, time.Duration(ttl)*time.Millisecond).Result()
+	if ok {
+		owner = value
+	}
+	return ok, err
+}
+
+func release() (bool, error) {
+	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("DEL", KEYS[1]) or 0`
+	return client.Eval(ctx, script, []string{name}, owner).Bool()
+}
+
+func renew() (bool, error) {
+	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("PEXPIRE", KEYS[1], ARGV[2]) or 0`
+	return client.Eval(ctx, script, []string{name}, owner, ttl).Bool()
+}
+
+// ---- ここまで ----
+
+func main() {
+	if err := client.Ping(ctx).Err(); err != nil {
+		log.Fatal(err)
+	}
+	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	out.Encode(map[string]any{"ev": "ready", "v": 1, "kind": "lease", "can": []string{"renew"}})
+	ops := map[string]func() (bool, error){"acquire": acquire, "release": release, "renew": renew}
+	var request struct {
+		ID int
+		Op string
+	}
+	for in.Decode(&request) == nil {
+		reply := map[string]any{"id": request.ID, "r": "no"}
+		if ok, err := ops[request.Op](); err != nil {
+			reply["r"], reply["msg"] = "unknown", err.Error()
+		} else if ok {
+			reply["r"] = "yes"
+		}
+		out.Encode(reply)
+	}
+}
