@@ -32,5 +32,5 @@ for request in map(json.loads, sys.stdin):
         done = {"acquire": acquire, "renew": renew, "release": release}[request["op"]]()
         answer = {"r": "yes" if done else "no"}
     except Exception as error:  # サーバーが実行したかどうかは分からない。
-        answer = {"r": "unknown", "msg": repr(error)}
+        answer = {"r": "unknown", "msg": f"{type(error).__name__}: {error}"}
     print(json.dumps({"id": request["id"], **answer}), flush=True)

@@ -1,0 +1,61 @@
+"""接続に結びついたロック。引数が postgres ならアドバイザリーロックを、mysql なら GET_LOCK を使う。"""
+import sys
+from contextlib import suppress
+
+from protocol import NAME, TTL, address, serve
+
+host, port = address()
+if sys.argv[1] == "postgres":
+    import pg8000.dbapi
+
+    ACQUIRE = "SELECT pg_try_advisory_lock(hashtextextended(%s, 0))"
+    RELEASE = "SELECT pg_advisory_unlock(hashtextextended(%s, 0))"
+
+    def connect():
+        connection = pg8000.dbapi.connect("postgres", host=host, port=port, ssl_context=False, timeout=TTL)
+        connection.autocommit = True
+        return connection
+else:
+    import pymysql
+
+    ACQUIRE = "SELECT GET_LOCK(%s, 0)"
+    RELEASE = "SELECT RELEASE_LOCK(%s)"
+
+    def connect():
+        return pymysql.connect(host=host, port=port, user="root", ssl_disabled=True, autocommit=True, read_timeout=TTL)
+
+
+class Lock:
+    def __init__(self):
+        self.connection, self.held = connect(), False
+
+    def ask(self, statement, *parameters):
+        try:
+            self.connection = self.connection or connect()
+            cursor = self.connection.cursor()
+            cursor.execute(statement, parameters)
+            return bool(cursor.fetchone()[0])
+        except Exception:
+            # 結果の分からない接続は、ロックを持っているかもしれない。閉じれば、サーバーが解放する。
+            with suppress(Exception):
+                self.connection.close()
+            self.connection, self.held = None, False
+            raise
+
+    def check(self):
+        return self.held and self.ask("SELECT 1")
+
+    def acquire(self, _wait):
+        # 同じ接続で重ねて取得すると、同じ回数だけ解放しなければならなくなる。
+        if self.check():
+            return False
+        self.held = self.ask(ACQUIRE, NAME)
+        return self.held
+
+    def release(self):
+        self.held = False
+        return self.ask(RELEASE, NAME)
+
+
+lock = Lock()
+serve({"acquire": lock.acquire, "release": lock.release, "check": lock.check}, kind="session")
