@@ -1,0 +1,118 @@
+// Package protocol は、Go のアダプターに共通の、lockcheck とのやり取りである。
+package protocol
+
+import (
+	"context"
+	"encoding/json"
+	"log"
+	"maps"
+	"os"
+	"runtime/debug"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+)
+
+var (
+	Name     = os.Getenv("LOCK_NAME")
+	Addrs    = strings.Split(os.Getenv("LOCK_ADDRS"), ",")
+	TTLMs, _ = strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
+)
+
+// Message は、lockcheck に送る 1 行である。
+type Message map[string]any
+
+// Request は、lockcheck から届く 1 行である。
+type Request struct {
+	ID, Of int
+	Op     string
+	WaitMs int `json:"wait_ms"`
+	Value  int
+}
+
+// Operation の ctx は、cancel が届くか、wait_ms が過ぎると終わる。
+type Operation func(ctx context.Context, request Request) Message
+
+// Answer は、ライブラリの結果を応答にする。refused は、err が拒否を意味するかどうかである。
+func Answer(err error, refused bool) Message {
+	switch {
+	case err == nil:
+		return YesIf(true)
+	case refused:
+		return Message{"r": "no", "msg": err.Error()}
+	}
+	return Message{"r": "unknown", "msg": err.Error()}
+}
+
+// YesIf は、ok なら yes、そうでなければ no の応答を返す。
+func YesIf(ok bool) Message {
+	if ok {
+		return Message{"r": "yes"}
+	}
+	return Message{"r": "no"}
+}
+
+// Must は、準備に失敗したらプロセスを終える。
+func Must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
+// Version は、リンクされているモジュールのバージョンを返す。
+func Version(module string) string {
+	info, _ := debug.ReadBuildInfo()
+	found := slices.IndexFunc(info.Deps, func(m *debug.Module) bool { return m.Path == module })
+	return strings.TrimPrefix(info.Deps[found].Version, "v")
+}
+
+// Send は、どのゴルーチンから呼んでもよい。1 行を 1 回の Write で書く。
+func Send(message Message) {
+	json.NewEncoder(os.Stdout).Encode(message)
+}
+
+// Serve は、標準入力が終わるまで操作を実行する。操作の最中にも cancel を受け取る。
+func Serve(ready Message, can []string, operations map[string]Operation) {
+	for _, op := range slices.Sorted(maps.Keys(operations)) {
+		if op != "acquire" && op != "release" {
+			can = append(can, op)
+		}
+	}
+	maps.Copy(ready, Message{"ev": "ready", "v": 1, "can": can})
+	Send(ready)
+	var pending sync.Map
+	for in := json.NewDecoder(os.Stdin); ; {
+		var request Request
+		if in.Decode(&request) != nil {
+			return
+		}
+		reply := func(answer Message) {
+			answer["id"] = request.ID
+			Send(answer)
+		}
+		if request.Op == "cancel" {
+			cancel, found := pending.Load(request.Of)
+			if found {
+				cancel.(context.CancelFunc)()
+			}
+			reply(YesIf(found))
+			continue
+		}
+		ctx, cancel := context.WithCancel(context.Background())
+		pending.Store(request.ID, cancel)
+		go func() {
+			defer cancel()
+			if request.WaitMs > 0 {
+				var stop context.CancelFunc
+				ctx, stop = context.WithTimeout(ctx, time.Duration(request.WaitMs)*time.Millisecond)
+				defer stop()
+			}
+			answer := operations[request.Op](ctx, request)
+			pending.Delete(request.ID)
+			reply(answer)
+		}()
+	}
+}

@@ -1,0 +1,45 @@
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/**
+ * ShedLock の JdbcTemplateLockProvider を、PostgreSQL で使う。持ち主の既定値はホスト名なので、
+ * プロセスごとに別の名前をつけて、別々のホストに見立てる。引数が same-host なら、既定値のままにする。
+ */
+public class ShedLockAdapter {
+    static SimpleLock lock;
+
+    static boolean keep(Optional<SimpleLock> granted) {
+        granted.ifPresent(fresh -> lock = fresh);
+        return granted.isPresent();
+    }
+
+    public static void main(String[] args) throws Exception {
+        var jdbc = new JdbcTemplate(new DriverManagerDataSource("jdbc:postgresql://" + Protocol.ADDRS + "/postgres?sslmode=disable", "postgres", ""));
+        // IF NOT EXISTS だけでは、同時に作ろうとしたプロセスが失敗する。
+        jdbc.execute("""
+            SELECT pg_advisory_xact_lock(1);
+            CREATE TABLE IF NOT EXISTS shedlock(
+                name VARCHAR(64) PRIMARY KEY, lock_until TIMESTAMP NOT NULL, locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)""");
+        var configuration = JdbcTemplateLockProvider.Configuration.builder().withJdbcTemplate(jdbc).usingDbTime();
+        if (!List.of(args).contains("same-host")) configuration.withLockedByValue("host-" + ProcessHandle.current().pid());
+        var provider = new JdbcTemplateLockProvider(configuration.build());
+        var atMost = Duration.ofMillis(Protocol.TTL_MS);
+        Protocol.serve("ShedLock JdbcTemplate " + Protocol.version(SimpleLock.class), "lease", List.of(), Map.of(
+            "acquire", none -> keep(provider.lock(new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO))),
+            "renew", none -> lock != null && keep(lock.extend(atMost, Duration.ZERO)),
+            "release", none -> {
+                if (lock == null) return false;
+                // 解放できたかどうかは、返ってこない。
+                lock.unlock();
+                return true;
+            }));
+    }
+}

@@ -1,0 +1,95 @@
+//! rslock の `LockManager`。`LOCK_ADDRS` のすべての Redis で Redlock を行う。取り消しは、Future を捨てることである。
+
+use std::env::var;
+use std::time::Duration;
+
+use rslock::{Lock, LockError, LockManager};
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt, BufReader, stdin};
+use tokio::time::timeout;
+
+struct Adapter {
+    manager: LockManager,
+    name: String,
+    ttl: Duration,
+    lock: Option<Lock>,
+}
+
+impl Adapter {
+    async fn run(&mut self, request: &Value) -> Result<bool, LockError> {
+        match (request["op"].as_str(), &self.lock) {
+            (Some("acquire"), _) => {
+                let name = self.name.as_str();
+                let lock = match request["wait_ms"].as_u64().unwrap_or(0) {
+                    0 => self.manager.lock(name, self.ttl).await,
+                    wait => timeout(
+                        Duration::from_millis(wait),
+                        self.manager.acquire_no_guard(name, self.ttl),
+                    )
+                    .await
+                    .unwrap_or(Err(LockError::Unavailable)),
+                };
+                self.lock = Some(lock?);
+            }
+            (Some("renew"), Some(lock)) => {
+                self.lock = Some(self.manager.extend(lock, self.ttl).await?)
+            }
+            (Some("check"), Some(lock)) => return Ok(!self.manager.is_freed(lock).await?),
+            // 解放できたかどうかは、返ってこない。
+            (Some("release"), Some(lock)) => self.manager.unlock(lock).await,
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+}
+
+fn answer(id: &Value, result: Result<bool, LockError>) -> Value {
+    match result {
+        Ok(true) => json!({"id": id, "r": "yes"}),
+        Ok(false)
+        | Err(LockError::Unavailable | LockError::RedisKeyMismatch | LockError::RedisKeyNotFound) =>
+        {
+            json!({"id": id, "r": "no"})
+        }
+        Err(error) => json!({"id": id, "r": "unknown", "msg": error.to_string()}),
+    }
+}
+
+/// ビルドに使った rslock のバージョン。
+fn version() -> Option<&'static str> {
+    let (_, rest) = include_str!("../Cargo.lock").split_once("name = \"rslock\"")?;
+    rest.split('"').nth(1)
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let (name, ttl_ms) = (var("LOCK_NAME")?, var("LOCK_TTL_MS")?.parse()?);
+    let manager = LockManager::new(
+        var("LOCK_ADDRS")?.split(',').map(|addr| format!("redis://{addr}")).collect(),
+    );
+    // 初めのコマンドまで接続しないので、ready の前に 1 つ送る。
+    manager.query_redis_for_key_value(name.as_bytes()).await?;
+    let mut adapter = Adapter { manager, name, ttl: Duration::from_millis(ttl_ms), lock: None };
+
+    // rslock は、時計のずれに備えて期間の 1% と 2 ミリ秒を引く。
+    let ready = json!({
+        "ev": "ready", "v": 1, "kind": "lease", "can": ["wait", "renew", "check", "cancel"], "early_ms": ttl_ms / 100 + 2,
+        "library": format!("rslock {}", version().ok_or("Cargo.lock に rslock がない")?),
+    });
+    println!("{ready}");
+    let mut lines = BufReader::new(stdin()).lines();
+    while let Some(line) = lines.next_line().await? {
+        let request: Value = serde_json::from_str(&line)?;
+        tokio::select! {
+            biased;
+            result = adapter.run(&request) => println!("{}", answer(&request["id"], result)),
+            // 操作の最中に届くのは、cancel だけである。
+            line = lines.next_line() => {
+                let Some(line) = line? else { break };
+                let cancel: Value = serde_json::from_str(&line)?;
+                println!("{}\n{}", answer(&cancel["id"], Ok(true)), answer(&request["id"], Ok(false)));
+            }
+        }
+    }
+    Ok(())
+}
