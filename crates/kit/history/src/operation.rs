@@ -13,16 +13,23 @@ pub fn order_size(client: Client) -> i64 {
 }
 
 /// 1 つの操作。時刻は記録する側の時計で読み、単位は、実物ならミリ秒、モデルなら論理時刻である。
+///
+/// 型の既定は、在庫を引く 2 つのワーカーのものである。lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Operation {
+pub struct Operation<E = Event, O = Observation> {
     /// リクエストを送る直前の時刻
     pub called: u64,
     /// 応答を受け取った直後の時刻
     pub completed: u64,
     /// 誰が何をして、どうなったか
-    pub event: Event,
+    pub event: E,
     /// 完了したあとで、別の接続から見たロックと在庫
-    pub observed: Observation,
+    #[serde(default, skip_serializing_if = "is_nothing")]
+    pub observed: O,
+}
+
+fn is_nothing<O>(_: &O) -> bool {
+    size_of::<O>() == 0
 }
 
 /// 取得のリクエストに対する、ノードごとの応答。届かなかったノードは `None`。

@@ -23,8 +23,14 @@ for try in 1 2 3 4 5 6 7 8 9 10; do rm -rf "$directory" && exit; sleep 1; done"#
 
 /// PostgreSQL は SIGKILL を受けると共有メモリを残すので、先に SIGINT を送って終了を待つ。
 /// もう殺されていたなら、`postmaster.pid` の 7 行目にある ID で、代わりに共有メモリを消す。
+/// 別のグループにいるプロセスは、[`Cleanup::adopt`] のつけた環境変数で見つけ、いなくなるまで繰り返す。
 const KILLER: &str = r#"trap '' INT TERM HUP
 cat
+test -e adopted && for try in $(seq 60); do
+  ids=$(grep -lszxF "HARNESS_SANDBOX=$(pwd -P)" /proc/[0-9]*/environ | cut -d/ -f3)
+  test -n "$ids" || break
+  for id in $ids; do kill -s KILL -- "-$id"; kill -s KILL "$id"; done
+done
 kill -s INT 0; kill -s CONT 0
 pid=postgres/data/postmaster.pid
 for try in $(seq 60); do test -e $pid || break; sleep 0.05; done
@@ -54,6 +60,12 @@ impl Cleanup {
     /// 片づける対象のプロセスグループ。親とは別なので、端末の Ctrl-C は届かない。
     pub(super) fn group(&self) -> Pid {
         Pid::from_child(&self.killer)
+    }
+
+    /// `command` とその子孫を、どのプロセスグループにいても片づける対象にする。
+    pub(super) fn adopt(&self, command: &mut Command) -> std::io::Result<()> {
+        command.env("HARNESS_SANDBOX", &self.directory);
+        fs::write(self.directory.join("adopted"), "")
     }
 
     /// グループのすべてのプロセスを終了させる。2 度目からは何もしない。

@@ -97,7 +97,20 @@ impl Sandbox {
         // 読者の実行ファイルは、この変数のプロセスが自分の親でないと、親が死んだとみなして終了する。
         command.env_remove(SUPERVISOR);
         let group = self.cleanup.group().as_raw_nonzero().get();
-        Ok(Process(command.current_dir(self.directory()).process_group(group).spawn()?))
+        let child = command.current_dir(self.directory()).process_group(group).spawn()?;
+        Ok(Process { child, leads_group: false })
+    }
+
+    /// `command` を、カレントディレクトリは変えずに、新しいプロセスグループで起動する。
+    ///
+    /// 止めるときも落とすときも、それが起動したプロセスを含める。グループを抜けたプロセスも、Linux なら
+    /// サンドボックスと一緒に終了する。
+    ///
+    /// # Errors
+    /// 起動できないとき。
+    pub fn spawn_group(&self, command: &mut Command) -> std::io::Result<Process> {
+        self.cleanup.adopt(command)?;
+        Ok(Process { child: command.process_group(0).spawn()?, leads_group: true })
     }
 
     /// ノードを SIGKILL で落とす。落としたノードは、[`Sandbox::check`] のエラーにならない。
@@ -280,7 +293,7 @@ impl Sandbox {
         self.directory().join(format!("{name}.log"))
     }
 
-    fn log(&self, name: &str) -> String {
+    pub(super) fn log(&self, name: &str) -> String {
         String::from_utf8_lossy(&fs::read(self.log_path(name)).unwrap_or_default()).into_owned()
     }
 

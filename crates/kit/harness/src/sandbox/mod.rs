@@ -2,6 +2,7 @@
 //!
 //! - [`Sandbox`] は、一時ディレクトリ、ポート、起動したプロセスのすべてを管理する。
 //! - `Sandbox::start_redis` などは、その中でサーバーを起動する。クライアントのライブラリは使わない。
+//! - [`Proxy`] は、クライアントとサーバーの間の通信を切ったり遅らせたりする。
 //! - [`Worker`] は、JSON を 1 行ずつやりとりする子プロセスである。子の側では [`Parent`] を使う。
 //!
 //! ```
@@ -20,12 +21,16 @@ mod cleanup;
 mod environment;
 mod error;
 mod process;
+mod proxy;
+mod replica;
 mod servers;
 mod worker;
 
 pub use environment::{Options, Sandbox};
 pub use error::{Error, Result};
 pub use process::Process;
+pub use proxy::{Address, Proxy, Trap, Trapped};
+pub use replica::RedisPair;
 pub use servers::{
     MARIADB_CLIENT_OPTIONS, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Product,
 };

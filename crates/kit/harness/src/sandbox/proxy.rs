@@ -1,0 +1,300 @@
+//! クライアントとサーバーの間に入り、通信を切ったり遅らせたりする TCP のプロキシ。着想は Toxiproxy による。
+//!
+//! 中継するプロトコルは知らない。接続の最初と、サーバーから何かが届いたあとにクライアントが送るバイト列を、
+//! 1 つのリクエストの始まりとみなす。
+
+use std::io::{self, Read as _, Write as _};
+use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::os::fd::OwnedFd;
+use std::os::unix::net::UnixStream;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// 捕まえたリクエストのうち、覚えておく長さ(バイト)。
+const REMEMBERED: usize = 256;
+/// 応答しないホストへの接続を見切る時間。
+const CONNECTING: Duration = Duration::from_secs(5);
+
+/// サーバーの待ち受ける場所。
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Address {
+    /// TCP のアドレス
+    Tcp(SocketAddr),
+    /// Unix ソケットのパス
+    Unix(PathBuf),
+}
+
+impl Address {
+    /// 127.0.0.1 の `port`。
+    #[must_use]
+    pub fn local(port: u16) -> Address {
+        Address::Tcp((Ipv4Addr::LOCALHOST, port).into())
+    }
+
+    /// 接続する。
+    ///
+    /// # Errors
+    /// 誰も待ち受けていないとき、5 秒たっても応答がないとき。
+    pub fn connect(&self) -> io::Result<TcpStream> {
+        match self {
+            Address::Tcp(address) => {
+                let stream = TcpStream::connect_timeout(address, CONNECTING)?;
+                stream.set_nodelay(true)?;
+                Ok(stream)
+            }
+            // 読み書きと切断は同じシステムコールなので、型を 1 つにそろえる。
+            Address::Unix(path) => Ok(OwnedFd::from(UnixStream::connect(path)?).into()),
+        }
+    }
+}
+
+/// 捕まえたリクエストに起こすこと。
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trap {
+    /// [`Proxy::heal`] までサーバーに届けない。同じ接続の続きも止まるが、ほかの接続は通る
+    Hold,
+    /// サーバーには届け、応答の代わりに接続を切る
+    LoseReply,
+}
+
+/// 捕まえたリクエスト。
+#[derive(Clone, Debug)]
+pub struct Trapped {
+    /// プロキシに届いた時刻
+    pub at: Instant,
+    /// 先頭の 256 バイトまで
+    pub bytes: Vec<u8>,
+}
+
+/// 1 つのクライアントから、サーバーのすべてのノードへの通信路。drop すると、接続もポートも閉じる。
+#[derive(Debug)]
+pub struct Proxy {
+    link: Arc<Link>,
+    ports: Vec<u16>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Mode {
+    #[default]
+    Open,
+    Cut,
+    Blackhole,
+    Closed,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    mode: Mode,
+    servers: Vec<Address>,
+    connections: Vec<Weak<Connection>>,
+    requests: usize,
+    /// 捕まえるリクエストの、最初からの通し番号
+    armed: Option<(usize, Trap)>,
+    trapped: Option<Trapped>,
+}
+
+#[derive(Debug, Default)]
+struct Link {
+    state: Mutex<State>,
+    changed: Condvar,
+}
+
+/// フラグの変化は、[`Link::state`] のロックを通して、ほかのスレッドに伝わる。
+#[derive(Debug)]
+struct Connection {
+    client: TcpStream,
+    server: TcpStream,
+    is_mid_request: AtomicBool,
+    is_held: AtomicBool,
+    loses_reply: AtomicBool,
+    is_cut: AtomicBool,
+}
+
+impl Proxy {
+    /// `servers` の 1 つにつき 1 つ、127.0.0.1 のポートを開く。
+    ///
+    /// # Errors
+    /// ポートを開けないとき、スレッドを作れないとき。
+    pub fn open(servers: &[Address]) -> io::Result<Proxy> {
+        let mut proxy = Proxy { link: Arc::default(), ports: Vec::new() };
+        proxy.redirect(servers);
+        for node in 0..servers.len() {
+            let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+            proxy.ports.push(listener.local_addr()?.port());
+            let link = Arc::clone(&proxy.link);
+            thread::Builder::new().spawn(move || link.accept(&listener, node))?;
+        }
+        Ok(proxy)
+    }
+
+    /// クライアントが接続するポート。ノードの順に並ぶ。
+    #[must_use]
+    pub fn ports(&self) -> &[u16] {
+        &self.ports
+    }
+
+    /// これからの接続を `servers` につなぐ。
+    pub fn redirect(&self, servers: &[Address]) {
+        self.link.lock().servers = servers.to_vec();
+    }
+
+    /// すべての接続を切り、[`Proxy::heal`] までは新しい接続もすぐに切る。止めてあったバイト列は捨てる。
+    pub fn cut(&self) {
+        self.switch(Mode::Cut);
+    }
+
+    /// [`Proxy::heal`] まで、どちらの向きにも何も届けない。接続が閉じたことも届けない。
+    pub fn blackhole(&self) {
+        self.switch(Mode::Blackhole);
+    }
+
+    /// 通信を元に戻し、止めてあったバイト列を届ける。[`Proxy::arm`] も取り消す。
+    pub fn heal(&self) {
+        self.switch(Mode::Open);
+    }
+
+    /// 今から `nth` 番目(1 から数える)のリクエストを捕まえる。
+    pub fn arm(&self, nth: usize, trap: Trap) {
+        let mut state = self.link.lock();
+        (state.armed, state.trapped) = (Some((state.requests + nth, trap)), None);
+    }
+
+    /// 最後の [`Proxy::arm`] のあとで捕まえたリクエスト。
+    #[must_use]
+    pub fn trapped(&self) -> Option<Trapped> {
+        self.link.lock().trapped.clone()
+    }
+
+    /// これまでにクライアントが送ったリクエストの数。
+    #[must_use]
+    pub fn requests(&self) -> usize {
+        self.link.lock().requests
+    }
+
+    fn switch(&self, mode: Mode) {
+        let mut state = self.link.lock();
+        (state.mode, state.armed) = (mode, None);
+        for connection in state.connections.iter().filter_map(Weak::upgrade) {
+            connection.is_held.store(false, Ordering::Relaxed);
+            connection.loses_reply.store(false, Ordering::Relaxed);
+            if matches!(mode, Mode::Cut | Mode::Closed) {
+                connection.cut();
+            }
+        }
+        self.link.changed.notify_all();
+    }
+}
+
+impl Drop for Proxy {
+    fn drop(&mut self) {
+        self.switch(Mode::Closed);
+        // accept で待っているスレッドは、接続しないと起きない。
+        self.ports.iter().for_each(|port| drop(Address::local(*port).connect()));
+    }
+}
+
+impl Link {
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// ブラックホールでなくなり、`is_held` も成り立たなくなるまで待つ。
+    fn passable(&self, is_held: impl Fn() -> bool) -> MutexGuard<'_, State> {
+        let is_blocked = |state: &mut State| state.mode == Mode::Blackhole || is_held();
+        self.changed.wait_while(self.lock(), is_blocked).unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn accept(self: Arc<Link>, listener: &TcpListener, node: usize) {
+        for client in listener.incoming().map_while(Result::ok) {
+            if self.lock().mode == Mode::Closed {
+                return;
+            }
+            let link = Arc::clone(&self);
+            // 中継できなかった接続は閉じるので、クライアントがエラーとして受け取る。
+            let _ = thread::Builder::new().spawn(move || link.relay(client, node));
+        }
+    }
+
+    fn relay(&self, client: TcpStream, node: usize) -> Option<()> {
+        let state = self.passable(|| false);
+        let address = state.servers.get(node).filter(|_| state.mode == Mode::Open).cloned();
+        drop(state);
+        client.set_nodelay(true).ok()?;
+        let connection = Arc::new(Connection::new(client, address?.connect().ok()?));
+        self.register(&connection)?;
+        thread::scope(|scope| {
+            thread::Builder::new().spawn_scoped(scope, || self.pass_replies(&connection)).ok()?;
+            self.pass_requests(&connection);
+            Some(())
+        })
+    }
+
+    /// サーバーに接続している間に切られていたら `None`。
+    fn register(&self, connection: &Arc<Connection>) -> Option<()> {
+        let mut state = self.lock();
+        state.connections.retain(|it| it.strong_count() > 0);
+        state.connections.push(Arc::downgrade(connection));
+        matches!(state.mode, Mode::Open | Mode::Blackhole).then_some(())
+    }
+
+    fn pass_requests(&self, connection: &Connection) {
+        let mut buffer = [0; 8192];
+        loop {
+            let length = (&connection.client).read(&mut buffer).unwrap_or(0);
+            let bytes = &buffer[..length];
+            self.count(connection, bytes);
+            drop(self.passable(|| connection.is_held.load(Ordering::Relaxed)));
+            let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
+            if is_over || (&connection.server).write_all(bytes).is_err() {
+                break;
+            }
+        }
+        let _ = connection.server.shutdown(Shutdown::Write);
+    }
+
+    fn count(&self, connection: &Connection, bytes: &[u8]) {
+        let mut state = self.lock();
+        if bytes.is_empty() || connection.is_mid_request.swap(true, Ordering::Relaxed) {
+            return;
+        }
+        state.requests += 1;
+        let Some((_, trap)) = state.armed.filter(|(nth, _)| *nth == state.requests) else { return };
+        let bytes = bytes[..bytes.len().min(REMEMBERED)].to_vec();
+        state.trapped = Some(Trapped { at: Instant::now(), bytes });
+        match trap {
+            Trap::Hold => connection.is_held.store(true, Ordering::Relaxed),
+            Trap::LoseReply => connection.loses_reply.store(true, Ordering::Relaxed),
+        }
+    }
+
+    fn pass_replies(&self, connection: &Connection) {
+        let mut buffer = [0; 8192];
+        loop {
+            let length = (&connection.server).read(&mut buffer).unwrap_or(0);
+            let state = self.passable(|| false);
+            connection.is_mid_request.store(false, Ordering::Relaxed);
+            let is_over = length == 0 || connection.loses_reply.load(Ordering::Relaxed);
+            drop(state);
+            if is_over || (&connection.client).write_all(&buffer[..length]).is_err() {
+                break;
+            }
+        }
+        connection.cut();
+    }
+}
+
+impl Connection {
+    fn new(client: TcpStream, server: TcpStream) -> Connection {
+        let [is_mid_request, is_held, loses_reply, is_cut] = Default::default();
+        Connection { client, server, is_mid_request, is_held, loses_reply, is_cut }
+    }
+
+    fn cut(&self) {
+        self.is_cut.store(true, Ordering::Relaxed);
+        let _ = self.client.shutdown(Shutdown::Both);
+        let _ = self.server.shutdown(Shutdown::Both);
+    }
+}
