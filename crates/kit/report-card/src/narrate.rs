@@ -1,0 +1,273 @@
+//! 証拠の操作を、本の時系列にする。lockcheck はサーバーの中を見ないので、棒で描くのは持っているつもりだけである。
+
+use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline, harmless};
+use sim::{Client, Clients, rival_lanes, show_believers};
+
+use crate::card::Outcome;
+use crate::finding::{Finding, Verdict, seconds};
+use crate::protocol::{Answer, Op, Reply};
+use crate::run::{Event, Fault, Operation};
+
+const SERVER: &str = "サーバー";
+/// 図の印に書くトークンの、桁数の上限。
+const DIGITS: usize = 4;
+
+impl Outcome {
+    /// 見つけたことを示す、いちばん短い時系列。何も見つけていなければ `None`。時刻は、最初の操作からのミリ秒である。
+    #[must_use]
+    pub fn timeline(&self) -> Option<Timeline> {
+        let finding = self.finding.as_ref()?;
+        let mut narrator = Narrator::new(self.scenario.title(), finding);
+        let moments = moments(finding);
+        let origin = moments.first().map_or(0, |it| it.at);
+        narrator.end(0);
+        for (index, moment) in moments.iter().enumerate() {
+            narrator.describe(moment);
+            if index + 1 < moments.len() || moment.at + 1000 < finding.at {
+                narrator.end(moment.at - origin);
+            }
+        }
+        narrator.conclude(finding);
+        narrator.end(finding.at.saturating_sub(origin));
+        let outcome = finding.sentence().trim_end_matches('。').to_owned();
+        Some(Timeline {
+            unit: "ミリ秒".to_owned(),
+            to_scale: true,
+            outcome,
+            ..narrator.pen.finish()
+        })
+    }
+}
+
+/// 図の 1 手になる、操作の始まりか終わり。
+struct Moment<'a> {
+    at: u64,
+    /// 証拠の中での、操作の位置
+    index: usize,
+    operation: &'a Operation,
+    is_start: bool,
+}
+
+/// 途中にほかのことが起きなかったリクエストは、応答の 1 手だけにする。
+fn moments(finding: &Finding) -> Vec<Moment<'_>> {
+    let mut moments = Vec::new();
+    for (index, operation) in finding.witness.iter().enumerate() {
+        let Operation { called, completed, event, .. } = operation;
+        let is_inside = |at: u64| *called < at && at < *completed;
+        let is_interleaved =
+            finding.witness.iter().any(|it| is_inside(it.called) || is_inside(it.completed));
+        let (has_start, has_end) = match event {
+            Event::Request { reply, .. } => (is_interleaved || reply.is_none(), reply.is_some()),
+            Event::Fault { fault, .. } => (true, !matches!(fault, Fault::Kill | Fault::LoseReply)),
+            _ => (false, true),
+        };
+        let ends = [(has_start, *called, true), (has_end, *completed, false)];
+        let shown = ends.into_iter().filter(|(is_shown, at, _)| *is_shown && *at <= finding.at);
+        moments.extend(shown.map(|(_, at, is_start)| Moment { at, index, operation, is_start }));
+    }
+    moments.sort_by_key(|it| it.at);
+    moments
+}
+
+struct Narrator {
+    pen: Pen,
+    clients: Vec<Client>,
+    believers: Clients,
+    stops: [Option<Stop>; 3],
+    /// 証拠の操作ごとの、送った手の番号
+    sent: Vec<Option<usize>>,
+    /// 書いている手に、もう出来事があるか
+    has_event: bool,
+}
+
+impl Narrator {
+    fn new(title: &str, finding: &Finding) -> Narrator {
+        let appears = |client: &Client| finding.witness.iter().any(|it| it.event.is_by(*client));
+        let clients: Vec<Client> = Client::ALL.into_iter().filter(appears).collect();
+        let band = rival_lanes().into_iter().filter(|lane| lane.kind == Kind::Band);
+        let server = Lane::new(SERVER, Kind::Service).short("ロック");
+        let lanes = band.chain(clients.iter().map(|it| it.lane())).chain([server]).collect();
+        let (pen, sent) = (Pen::new(title, lanes), vec![None; finding.witness.len()]);
+        Narrator {
+            pen,
+            clients,
+            believers: Clients::default(),
+            stops: [None; 3],
+            sent,
+            has_event: false,
+        }
+    }
+
+    fn end(&mut self, microseconds: u64) {
+        for &client in &self.clients {
+            let state = if self.believers.has(client) {
+                State::hollow("つもり")
+            } else {
+                State::default()
+            };
+            self.pen.look(&client.to_string(), state.stopped(self.stops[client as usize]));
+        }
+        show_believers(&mut self.pen, self.believers);
+        self.pen.end(microseconds / 1000);
+        self.has_event = false;
+    }
+
+    fn mark(&mut self, client: Client, label: &str, words: &str) {
+        self.pen.mark(&client.to_string(), label, &format!("{client} {words}"));
+    }
+
+    fn describe(&mut self, moment: &Moment<'_>) {
+        self.has_event = true;
+        match moment.operation.event {
+            Event::Request { client, op, .. } if moment.is_start => {
+                self.send(client, op, moment.index)
+            }
+            Event::Request { client, op, reply: Some(ref reply) } => {
+                self.answer(client, op, reply, self.sent[moment.index]);
+            }
+            Event::Fault { client, fault, ref request } if moment.is_start => {
+                self.injure(client, fault, request)
+            }
+            Event::Fault { client, fault, .. } => self.heal(client, fault),
+            Event::Lost { client } => {
+                self.believers.remove(client);
+                self.mark(client, "通知", "のライブラリが、ロックを失ったと知らせた。");
+            }
+            Event::Exited { client, ref output } => {
+                self.kill(client);
+                self.mark(
+                    client,
+                    "終了",
+                    &format!("が終了した。最後の出力は「{}」である。", harmless(output)),
+                );
+            }
+            Event::Restart => {
+                self.pen.mark(SERVER, "再起動", "サーバーを SIGKILL で落とし、起動し直した。")
+            }
+            Event::Failover => self.pen.mark(
+                SERVER,
+                "昇格",
+                "プライマリを落とし、遅れていたレプリカを昇格させた。",
+            ),
+            Event::Request { .. } | Event::Stall => {}
+        }
+    }
+
+    fn send(&mut self, client: Client, op: Op, index: usize) {
+        if op == Op::Release {
+            self.believers.remove(client);
+        }
+        self.sent[index] = Some(self.pen.number());
+        let (label, name) = names(op);
+        self.mark(client, &format!("{label} 開始"), &format!("が{name}を始めた。"));
+    }
+
+    fn answer(&mut self, client: Client, op: Op, reply: &Reply, sent: Option<usize>) {
+        match (op, reply.r) {
+            (Op::Acquire { .. } | Op::Renew, Answer::Yes) => self.believers.add(client),
+            (Op::Release, _) | (Op::Renew | Op::Check, Answer::No) => self.believers.remove(client),
+            _ => {}
+        }
+        let (label, name) = names(op);
+        let (suffix, words) = match (op, reply.r) {
+            (Op::Check, Answer::Yes) => {
+                (String::new(), "の答えは「持っている」だった。".to_owned())
+            }
+            (Op::Check, Answer::No) => {
+                (" 拒否".to_owned(), "の答えは「持っていない」だった。".to_owned())
+            }
+            (_, Answer::Yes) => success(op, reply),
+            (_, Answer::No) => (" 拒否".to_owned(), "は拒否された。".to_owned()),
+            (_, Answer::Unknown) => {
+                (" エラー".to_owned(), format!("はエラーになった({})。", harmless(&reply.msg)))
+            }
+        };
+        self.mark(client, &format!("{label}{suffix}"), &format!("の{name}{words}"));
+        if reply.r != Answer::Unknown {
+            let sent = sent.unwrap_or(self.pen.number());
+            self.pen.arrow_since(sent, [&client.to_string(), SERVER], reply.r == Answer::Yes, "");
+        }
+    }
+
+    fn kill(&mut self, client: Client) {
+        self.believers.remove(client);
+        self.stops[client as usize] = Some(Stop::Dead);
+    }
+
+    fn injure(&mut self, client: Client, fault: Fault, request: &str) {
+        let request =
+            if request.is_empty() { String::new() } else { format!("「{}」", harmless(request)) };
+        let (label, words) = match fault {
+            Fault::Pause => ("停止", "を SIGSTOP で止めた。".to_owned()),
+            Fault::Kill if request.is_empty() => ("落ちる", "を SIGKILL で落とした。".to_owned()),
+            Fault::Kill => {
+                ("落ちる", format!("を、リクエスト{request}がサーバーに届く前に落とした。"))
+            }
+            Fault::Cut => ("切断", "の接続を切った。".to_owned()),
+            Fault::Blackhole => ("不通", "の通信を、接続は切らずに止めた。".to_owned()),
+            Fault::Delay => ("遅延", format!("のリクエスト{request}を、途中で止めた。")),
+            Fault::LoseReply => {
+                ("応答 消失", format!("のリクエスト{request}は届け、応答の前に接続を切った。"))
+            }
+        };
+        self.mark(client, label, &words);
+        match fault {
+            Fault::Pause => self.stops[client as usize] = Some(Stop::Paused),
+            Fault::Kill => self.kill(client),
+            _ => {}
+        }
+    }
+
+    fn heal(&mut self, client: Client, fault: Fault) {
+        match fault {
+            Fault::Pause => {
+                self.stops[client as usize] = None;
+                self.mark(client, "再開", "を再開させた。");
+            }
+            Fault::Delay => {
+                self.mark(client, "到着", "の止めてあったリクエストを、サーバーに届けた。")
+            }
+            _ => self.mark(client, "復旧", "の通信を元に戻した。"),
+        }
+    }
+
+    fn conclude(&mut self, finding: &Finding) {
+        if !self.has_event {
+            self.mark(
+                finding.client,
+                "変化 なし",
+                &format!("は、{}たっても変わらない。", seconds(finding.lasted)),
+            );
+        }
+        if finding.problem.verdict() >= Verdict::Setting {
+            self.pen.effect(Effect::harm(&finding.client.to_string(), finding.problem.label()));
+        }
+    }
+}
+
+/// 図の印と、文の中での、操作の名前。
+fn names(op: Op) -> (&'static str, &'static str) {
+    match op {
+        Op::Acquire { .. } => ("取得", "取得"),
+        Op::Release => ("解放", "解放"),
+        Op::Renew => ("延長", "延長"),
+        Op::Check => ("確認", "問い合わせ"),
+        Op::Read => ("読取", "読み取り"),
+        Op::Write { .. } => ("書込", "書き込み"),
+        Op::Cancel { .. } => ("中止", "キャンセル"),
+    }
+}
+
+/// 成功した操作の、印に足す言葉と、文の続き。
+fn success(op: Op, reply: &Reply) -> (String, String) {
+    let (value, token) = (reply.value.unwrap_or(0), harmless(&reply.token));
+    match op {
+        Op::Read => (format!(" {value}"), format!("が成功した。値は {value}。")),
+        Op::Write { value } => (format!(" {value}"), format!("が受理された。値は {value}。")),
+        _ if token.is_empty() => (String::new(), "が成功した。".to_owned()),
+        _ => {
+            let suffix = if token.len() <= DIGITS { format!(" #{token}") } else { String::new() };
+            (suffix, format!("が成功した。トークンは {token}。"))
+        }
+    }
+}

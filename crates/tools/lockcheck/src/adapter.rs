@@ -1,0 +1,155 @@
+//! アダプターの 1 つのプロセスと、その出力の読み取り。
+
+use std::io::{self, BufRead as _, BufReader, PipeReader, PipeWriter, Read as _, Write as _};
+use std::process::Command;
+use std::sync::mpsc::Sender;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Instant;
+
+use chart::harmless;
+use harness::sandbox::{Process, Sandbox};
+use report_card::Client;
+use report_card::protocol::{Ready, Reply, Request, VERSION};
+use serde::Deserialize as _;
+use serde_json::Value;
+
+use crate::error::{Error, Result};
+
+/// 1 行として読む長さの上限(バイト)。超えた分は、次の行として読む。
+const LONGEST_LINE: u64 = 1 << 16;
+/// 1 つの出力から読む量の上限(バイト)。短い行ばかりでもすぐ届くよう、1 行に 64 バイトを足して数える。
+const MOST_OUTPUT: usize = 32 << 20;
+/// 応答でない行(`ready` と `lost`)の数の上限。
+const MOST_EVENTS: usize = 1000;
+/// 履歴に残す `msg` の長さの上限(文字)。
+const LONGEST_MESSAGE: usize = 300;
+
+const FIX_READY: &str =
+    "v は 1、kind は lease、auto、session のどれか、can は配列、時間は 1 時間までのミリ秒で書く";
+const FIX_REPLY: &str = "id は受け取った整数、r は yes、no、unknown のどれか、token は 10 進数の文字列、value は整数で書く";
+
+/// 標準出力の行のうち、ログでないもの。
+pub(crate) enum Line {
+    Ready(Ready),
+    Reply(u64, Reply),
+    Lost,
+}
+
+/// どのクライアントの行を、いつ読み終えたか。
+pub(crate) type Message = (Client, Instant, Result<Line>);
+
+/// drop すると、プロセスグループごと終了させる。
+pub(crate) struct Adapter {
+    pub(crate) process: Process,
+    input: PipeWriter,
+    log: Arc<Log>,
+}
+
+/// ログのうち、エラーメッセージに引く 1 行。
+#[derive(Default)]
+struct Log(Mutex<String>);
+
+impl Adapter {
+    /// `command` を起動する。その行は、読み終えるたびに `messages` に届く。
+    pub(crate) fn spawn(
+        sandbox: &Sandbox,
+        mut command: Command,
+        client: Client,
+        messages: &Sender<Message>,
+    ) -> Result<Adapter> {
+        let ((stdin, input), (output, stdout), (errors, stderr)) =
+            (io::pipe()?, io::pipe()?, io::pipe()?);
+        let spawned = sandbox.spawn_group(command.stdin(stdin).stdout(stdout).stderr(stderr));
+        let program = harmless(&command.get_program().to_string_lossy());
+        let process = spawned.map_err(|error| Error::Spawn(program, error))?;
+        let log = Arc::<Log>::default();
+        for (pipe, is_stdout) in [(output, true), (errors, false)] {
+            let (log, messages) = (Arc::clone(&log), messages.clone());
+            let send = move |at, line| messages.send((client, at, line)).is_ok();
+            std::thread::Builder::new().spawn(move || read(pipe, is_stdout, &log, send))?;
+        }
+        Ok(Adapter { process, input, log })
+    }
+
+    /// 止まっているアダプターは、再開したあとで読む。終了していたことには、プロセスを見て気づく。
+    pub(crate) fn send(&mut self, request: Request) {
+        let line = serde_json::to_string(&request).unwrap_or_default() + "\n";
+        let _ = self.input.write_all(line.as_bytes());
+    }
+
+    pub(crate) fn last_output(&self) -> String {
+        self.log.quote()
+    }
+}
+
+impl Log {
+    /// スタックトレースの続きや、実行系のバージョンの行で、例外の行を消さない。
+    fn note(&self, line: &str) {
+        let is_error =
+            |line: &str| ["rror", "xception", "panic"].iter().any(|it| line.contains(it));
+        let is_frame = line.starts_with([' ', '\t']);
+        let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if !line.trim().is_empty() && (!is_error(&kept) || is_error(line) && !is_frame) {
+            *kept = line.trim().chars().take(LONGEST_MESSAGE).collect();
+        }
+    }
+
+    fn quote(&self) -> String {
+        let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if kept.is_empty() { "なし".to_owned() } else { printable(&kept) }
+    }
+}
+
+/// `text` を端末に出せる形にする。例外の文は長いので、`harmless` の 3 倍まで残す。
+pub(crate) fn printable(text: &str) -> String {
+    let characters: Vec<char> = text.chars().collect();
+    characters.chunks(60).take(3).map(|it| harmless(&String::from_iter(it))).collect()
+}
+
+/// `pipe` が閉じるか、`send` の相手がいなくなるまで読む。
+fn read(
+    pipe: PipeReader,
+    is_stdout: bool,
+    log: &Log,
+    send: impl Fn(Instant, Result<Line>) -> bool,
+) {
+    let (mut reader, mut bytes) = (BufReader::new(pipe), Vec::new());
+    let (mut volume, mut events) = (0, 0);
+    while volume < MOST_OUTPUT && events < MOST_EVENTS {
+        bytes.clear();
+        if (&mut reader).take(LONGEST_LINE).read_until(b'\n', &mut bytes).unwrap_or(0) == 0 {
+            return;
+        }
+        let (at, text) = (Instant::now(), String::from_utf8_lossy(&bytes));
+        volume += bytes.len() + 64;
+        let Some(line) = is_stdout.then(|| parse(&text)).flatten() else {
+            log.note(&text);
+            continue;
+        };
+        events += usize::from(!matches!(line, Ok(Line::Reply(..))));
+        if !send(at, line) {
+            return;
+        }
+    }
+    send(Instant::now(), Err(Error::Flood(log.quote())));
+}
+
+/// ログなら `None`。JSON で書いたログと見分けるため、`r` か、知っている `ev` のある行だけを読む。
+fn parse(text: &str) -> Option<Result<Line>> {
+    let json: Value = serde_json::from_str(text).ok()?;
+    let (line, remedy) = match json.get("ev").and_then(Value::as_str) {
+        Some("lost") => return Some(Ok(Line::Lost)),
+        Some("ready") => (
+            Ready::deserialize(&json).ok().filter(|it| it.v == VERSION).map(Line::Ready),
+            FIX_READY,
+        ),
+        _ => (json.get("r").map(|_| reply(&json))?, FIX_REPLY),
+    };
+    Some(line.ok_or_else(|| Error::Malformed(printable(text.trim()), remedy)))
+}
+
+fn reply(json: &Value) -> Option<Line> {
+    let mut reply = Reply::deserialize(json).ok()?;
+    reply.msg = reply.msg.chars().take(LONGEST_MESSAGE).collect();
+    Some(Line::Reply(json.get("id")?.as_u64()?, reply))
+}

@@ -1,0 +1,172 @@
+//! コマンドの引数。説明は `help.txt` にある。
+
+use std::path::PathBuf;
+
+use chart::harmless;
+use clap::error::{ContextKind, ErrorKind};
+use clap::{Args, Parser, ValueEnum, value_parser};
+use report_card::Scenario;
+
+use crate::{init, server};
+
+pub(crate) const HELP: &str = include_str!("help.txt");
+
+#[derive(Parser)]
+#[command(version)]
+pub(crate) enum Command {
+    Init {
+        language: init::Language,
+        #[arg(default_value = ".")]
+        directory: PathBuf,
+    },
+    Run(Check),
+    Wrap {
+        #[command(flatten)]
+        check: Check,
+        #[command(flatten)]
+        terms: Terms,
+    },
+    Judge {
+        file: PathBuf,
+        #[command(flatten)]
+        outputs: Outputs,
+    },
+    Scenarios,
+    Schema,
+    /// `wrap` が、アダプターとして起動する
+    WrapAdapter {
+        #[command(flatten)]
+        terms: Terms,
+        #[arg(last = true, required = true)]
+        command: Vec<String>,
+    },
+    /// `wrap` が、ロックを持つ間に動かすコマンドとして渡す
+    WrapHolder {
+        socket: PathBuf,
+    },
+}
+
+#[derive(Args)]
+pub(crate) struct Check {
+    #[arg(long, required_unless_present = "target")]
+    pub(crate) server: Option<server::Kind>,
+    #[arg(long, conflicts_with = "target")]
+    pub(crate) durable: bool,
+    #[arg(long, conflicts_with = "target")]
+    pub(crate) from: Option<PathBuf>,
+    #[arg(long, conflicts_with = "target", value_parser = value_parser!(u16).range(1024..=60000))]
+    pub(crate) port: Option<u16>,
+    #[arg(long)]
+    pub(crate) target: Option<String>,
+    #[arg(long, requires = "target")]
+    pub(crate) allow_remote: bool,
+    #[arg(long, value_delimiter = ',', value_parser = scenario)]
+    pub(crate) scenario: Vec<Scenario>,
+    #[arg(long, default_value_t = 1, value_parser = value_parser!(u8).range(1..=100))]
+    pub(crate) repeat: u8,
+    #[arg(long, value_delimiter = ',', default_value = "1,2")]
+    pub(crate) seed: Vec<u64>,
+    #[arg(long, default_value_t = 2000, value_parser = value_parser!(u64).range(100..=60000))]
+    pub(crate) ttl: u64,
+    #[arg(long, default_value_t = 40, value_parser = value_parser!(u8).range(1..=200))]
+    pub(crate) jobs: u8,
+    #[arg(long, default_value_t = 60, value_parser = value_parser!(u64).range(1..=3600))]
+    pub(crate) patience: u64,
+    #[arg(long)]
+    pub(crate) no_confirm: bool,
+    #[arg(long)]
+    pub(crate) history: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) outputs: Outputs,
+    #[arg(last = true, required = true)]
+    pub(crate) command: Vec<String>,
+}
+
+/// `wrap` するコマンドの、ロックの申告。
+#[derive(Args)]
+pub(crate) struct Terms {
+    #[arg(long, default_value = "session", value_parser = ["lease", "auto", "session"])]
+    pub(crate) kind: String,
+    #[arg(long, default_value_t = 0, value_parser = value_parser!(u64).range(..=600_000))]
+    pub(crate) late: u64,
+}
+
+#[derive(Args)]
+pub(crate) struct Outputs {
+    #[arg(long)]
+    pub(crate) json: Option<PathBuf>,
+    #[arg(long)]
+    pub(crate) html: Option<PathBuf>,
+    #[arg(long)]
+    pub(crate) junit: Option<PathBuf>,
+    #[arg(long)]
+    pub(crate) expect: Option<PathBuf>,
+}
+
+fn scenario(name: &str) -> Result<Scenario, String> {
+    Scenario::ALL.iter().copied().find(|it| it.name() == name).ok_or_else(|| name.to_owned())
+}
+
+impl Check {
+    /// 同じサーバーと TTL で動かし直すための引数。`terms` は、`wrap` のときだけある。
+    pub(crate) fn arguments(&self, terms: &[String]) -> String {
+        let server = self.server.and_then(|it| it.to_possible_value());
+        let valued = [
+            ("--server", server.map(|it| it.get_name().to_owned())),
+            ("--target", self.target.clone()),
+            ("--from", self.from.as_ref().map(|it| it.display().to_string())),
+            ("--ttl", (self.ttl != 2000).then(|| self.ttl.to_string())),
+        ];
+        let flags = [("--durable", self.durable), ("--allow-remote", self.allow_remote)];
+        let valued =
+            valued.iter().filter_map(|(name, value)| Some([*name, value.as_deref()?])).flatten();
+        let flags = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
+        let words = valued.chain(flags).chain(terms.iter().map(String::as_str)).chain(["--"]);
+        // 引数に NUL は入らないので、失敗しない。
+        shlex::try_join(words.chain(self.command.iter().map(String::as_str))).unwrap_or_default()
+    }
+}
+
+impl Terms {
+    pub(crate) fn arguments(&self) -> Vec<String> {
+        ["--kind", &self.kind, "--late", &self.late.to_string()].map(str::to_owned).into()
+    }
+}
+
+/// 読めない引数を、日本語の 1 文にする。
+pub(crate) fn refusal(error: &clap::Error) -> String {
+    let of = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let name = |text: String| harmless(text.split([' ', ',']).next().unwrap_or_default());
+    let (argument, value) =
+        (name(of(ContextKind::InvalidArg)), harmless(&of(ContextKind::InvalidValue)));
+    let argument = match argument.as_str() {
+        "<COMMAND>..." => "-- のあとのコマンド".to_owned(),
+        "<LANGUAGE>" => "言語".to_owned(),
+        "<FILE>" => "履歴のファイル".to_owned(),
+        _ => argument + " ",
+    };
+    let problem = match error.kind() {
+        ErrorKind::InvalidSubcommand => {
+            format!("{} というコマンドはない", name(of(ContextKind::InvalidSubcommand)))
+        }
+        ErrorKind::UnknownArgument if argument.starts_with('-') => {
+            format!("{argument}というオプションはない")
+        }
+        ErrorKind::UnknownArgument => format!("{argument}の前に -- がないか、引数が多すぎる"),
+        ErrorKind::ValueValidation if argument == "--scenario " => {
+            return format!("{value} という筋書きはないので、lockcheck scenarios で名前を見る。");
+        }
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation if value.is_empty() => {
+            format!("{argument}に値がない")
+        }
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
+            format!("{argument}に {value} は指定できない")
+        }
+        ErrorKind::ArgumentConflict => {
+            format!("{argument}と {} は一緒に書けない", name(of(ContextKind::PriorArg)))
+        }
+        ErrorKind::MissingRequiredArgument => format!("{argument}がない"),
+        _ => "引数を読めない".to_owned(),
+    };
+    format!("{problem}ので、lockcheck --help で書き方を見る。")
+}

@@ -1,0 +1,209 @@
+//! `flock ファイル コマンド` のような、ロックを取って別のコマンドを動かすコマンドを、アダプターにする。
+//!
+//! 動かすコマンドには、lockcheck 自身([`hold`])を渡す。それがソケットにつないできたら取得できており、こちらから
+//! 切れば終了するので解放になり、向こうから切れたらロックを失っている。
+
+use std::io::{self, BufRead as _, Read as _};
+use std::net::Shutdown;
+use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::net::{UnixListener, UnixStream};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
+use std::{env, thread};
+
+use anyhow::{Context as _, Result, ensure};
+use chart::harmless;
+use report_card::protocol::{Answer, Op, Reply, Request, VERSION};
+use rustix::process::{Pid, Signal, kill_process};
+use serde_json::json;
+
+use crate::cli::Terms;
+
+/// コマンドの様子を見る間隔。
+const INTERVAL: Duration = Duration::from_millis(5);
+
+/// `command` を包んだアダプターのコマンド。
+pub(crate) fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
+    let (program, path) = (&command[0], env::var_os("PATH").unwrap_or_default());
+    let is_executable = |it: PathBuf| {
+        it.metadata().is_ok_and(|it| it.is_file() && it.permissions().mode() & 0o111 != 0)
+    };
+    let is_found = match program.contains('/') {
+        true => is_executable(program.into()),
+        false => env::split_paths(&path).any(|it| is_executable(it.join(program))),
+    };
+    ensure!(
+        is_found,
+        "コマンド {} が見つからないので、インストールするか、パスで書く。",
+        harmless(program)
+    );
+    Ok([
+        vec![own_path()?, "wrap-adapter".to_owned()],
+        terms.arguments(),
+        vec!["--".to_owned()],
+        command.to_vec(),
+    ]
+    .concat())
+}
+
+fn own_path() -> Result<String> {
+    let path = env::current_exe().ok().and_then(|it| it.into_os_string().into_string().ok());
+    path.context("lockcheck の実行ファイルが分からないので、インストールし直す。")
+}
+
+/// ロックを持つ間に動くコマンド。アダプターが切るか死ぬまで待つ。
+pub(crate) fn hold(socket: &Path) {
+    let _ = UnixStream::connect(socket).and_then(|mut it| it.read(&mut [0]));
+}
+
+/// 標準入力が閉じるまで、アダプターとして働く。
+pub(crate) fn serve(terms: &Terms, template: &[String]) -> Result<()> {
+    let variable =
+        |name| env::var(name).context("wrap-adapter は直接は使わず、lockcheck wrap から動かす。");
+    // コマンドは TTL を秒で受け取ることが多いので、切り上げて申告する。
+    let seconds = variable("LOCK_TTL_MS")?.parse::<u64>()?.div_ceil(1000);
+    let (addresses, directory) = (variable("LOCK_ADDRS")?, variable("LOCK_DIR")?);
+    let (host, port) =
+        addresses.split(',').next().and_then(|it| it.split_once(':')).unwrap_or_default();
+    let values = [
+        ("{addr}", addresses.clone()),
+        ("{host}", host.to_owned()),
+        ("{port}", port.to_owned()),
+        ("{name}", variable("LOCK_NAME")?),
+        ("{dir}", directory.clone()),
+        ("{ttl}", seconds.to_string()),
+        ("{ttl_ms}", (seconds * 1000).to_string()),
+    ];
+    let fill = |word: &String| {
+        values.iter().fold(word.clone(), |word, (key, value)| word.replace(key, value))
+    };
+    let socket = format!("{directory}/{}.sock", variable("LOCK_CLIENT")?);
+    let words = with_holder(
+        template.iter().map(fill).collect(),
+        [own_path()?, "wrap-holder".to_owned(), socket.clone()],
+    );
+    let mut wrapper =
+        Wrapper { words, socket: socket.into(), ttl: Duration::from_secs(seconds), holding: None };
+    let (kind, can, library) = (&terms.kind, ["wait", "lost"], &template[0]);
+    let ready = json!({"ev": "ready", "v": VERSION, "kind": kind, "can": can, "ttl_ms": seconds * 1000, "late_ms": terms.late, "library": library});
+    println!("{ready}");
+    for line in io::stdin().lock().lines() {
+        let Request { id, op } = serde_json::from_str(&line?)?;
+        let failed = |error: io::Error| Reply { msg: error.to_string(), ..Answer::Unknown.into() };
+        let mut reply = json!(wrapper.execute(op).map_or_else(failed, Reply::from));
+        reply["id"] = id.into();
+        println!("{reply}");
+    }
+    Ok(())
+}
+
+/// `{command}` を `holder` にする。ほかの文字と同じ引数の中にあれば、シェルに渡る文字列として埋める。
+fn with_holder(mut words: Vec<String>, holder: [String; 3]) -> Vec<String> {
+    if !words.iter().any(|word| word.contains("{command}")) {
+        words.push("{command}".to_owned());
+    }
+    let line = shlex::try_join(holder.iter().map(String::as_str)).unwrap_or_default();
+    let expand = |word: String| {
+        if word == "{command}" { holder.to_vec() } else { vec![word.replace("{command}", &line)] }
+    };
+    words.into_iter().flat_map(expand).collect()
+}
+
+struct Wrapper {
+    words: Vec<String>,
+    socket: PathBuf,
+    ttl: Duration,
+    holding: Option<Holding>,
+}
+
+struct Holding {
+    command: Child,
+    holder: UnixStream,
+    /// 解放したか、失ったと知らせた
+    is_over: Arc<AtomicBool>,
+}
+
+impl Wrapper {
+    fn execute(&mut self, op: Op) -> io::Result<Answer> {
+        match op {
+            Op::Acquire { wait_ms } => {
+                self.acquire(Duration::from_millis(wait_ms).max(self.ttl / 4))
+            }
+            Op::Release => self.release(),
+            _ => Err(io::ErrorKind::Unsupported.into()),
+        }
+    }
+
+    fn acquire(&mut self, wait: Duration) -> io::Result<Answer> {
+        if self.holding.as_ref().is_some_and(|it| !it.is_over.load(Ordering::SeqCst)) {
+            return Ok(Answer::No);
+        }
+        self.release()?;
+        // あきらめたあとでつないできた前のコマンドと取り違えないよう、毎回作り直す。
+        let _ = std::fs::remove_file(&self.socket);
+        let listener = UnixListener::bind(&self.socket)?;
+        listener.set_nonblocking(true)?;
+        let mut command = Command::new(&self.words[0])
+            .args(&self.words[1..])
+            .stdin(Stdio::null())
+            .stdout(io::stderr())
+            .spawn()?;
+        let deadline = Instant::now() + wait;
+        while Instant::now() < deadline && command.try_wait()?.is_none() {
+            if let Ok((holder, _)) = listener.accept() {
+                self.holding = Some(Holding::watch(command, holder)?);
+                return Ok(Answer::Yes);
+            }
+            thread::sleep(INTERVAL);
+        }
+        drop(listener);
+        // Ctrl-C と同じく、列から抜ける機会を与える。
+        signal(&mut command, Signal::TERM)?;
+        self.finish(command).map(|()| Answer::No)
+    }
+
+    fn release(&mut self) -> io::Result<Answer> {
+        let Some(Holding { command, holder, is_over }) = self.holding.take() else {
+            return Ok(Answer::No);
+        };
+        let was_over = is_over.swap(true, Ordering::SeqCst);
+        let _ = holder.shutdown(Shutdown::Both);
+        self.finish(command).map(|()| if was_over { Answer::No } else { Answer::Yes })
+    }
+
+    /// `command` の終了を TTL まで待ち、終わらなければ落とす。
+    fn finish(&self, mut command: Child) -> io::Result<()> {
+        let deadline = Instant::now() + self.ttl;
+        while Instant::now() < deadline && command.try_wait()?.is_none() {
+            thread::sleep(INTERVAL);
+        }
+        signal(&mut command, Signal::KILL)?;
+        command.wait().map(drop)
+    }
+}
+
+impl Holding {
+    fn watch(command: Child, holder: UnixStream) -> io::Result<Holding> {
+        let is_over = Arc::<AtomicBool>::default();
+        let (mut watched, flag) = (holder.try_clone()?, Arc::clone(&is_over));
+        thread::Builder::new().spawn(move || {
+            // SIGSTOP から再開しても、読み直す。
+            let _ = watched.read_to_end(&mut Vec::new());
+            if !flag.swap(true, Ordering::SeqCst) {
+                println!("{}", json!({"ev": "lost"}));
+            }
+        })?;
+        Ok(Holding { command, holder, is_over })
+    }
+}
+
+/// まだ動いていれば送る。
+fn signal(command: &mut Child, signal: Signal) -> io::Result<()> {
+    if command.try_wait()?.is_none() {
+        kill_process(Pid::from_child(command), signal)?;
+    }
+    Ok(())
+}
