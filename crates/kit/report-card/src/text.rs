@@ -33,7 +33,11 @@ impl Outcome {
             Variant::At(nth, _) => format!("{nth} 番目のリクエストを遅らせた。"),
         };
         if self.runs > 1 {
-            let _ = write!(words, "{} 回の実行のうち、{} 回で起きた。", self.runs, self.hits);
+            let _ = write!(
+                words,
+                "この筋書きの {} 回の実行のうち、{} 回で起きた。",
+                self.runs, self.hits
+            );
         }
         match (self.verdict.is_failure(), self.is_confirmed) {
             (true, true) => words + "単独で動かし直しても起きた。",
@@ -148,10 +152,12 @@ impl Card {
             format!("{}\n  {}{}\n", outcome.heading(), outcome.sentence(), outcome.circumstances());
         if let Some(timeline) = outcome.timeline().filter(|_| outcome.verdict >= Verdict::Undecided)
         {
-            let drawing = timeline.text();
-            // 題と結末は、上の 2 行と同じである。
-            let lines = drawing.lines().skip(1).filter(|line| !line.starts_with("結末: "));
-            lines.for_each(|line| text += &format!("{}\n", format!("  {line}").trim_end()));
+            let steps = timeline.steps.iter().enumerate().skip(1);
+            let steps = steps.map(|(number, it)| format!("{number:>2}. {}\n", it.words));
+            let drawing = format!("\n{}\n{}\n", timeline.rows(), steps.collect::<String>());
+            drawing
+                .lines()
+                .for_each(|line| text += &format!("{}\n", format!("  {line}").trim_end()));
         }
         let (page, command) = (outcome.scenario.page(), self.command(outcome));
         let command: String = command.chars().filter(|it| !it.is_control()).collect();

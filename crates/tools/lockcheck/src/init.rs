@@ -1,4 +1,4 @@
-//! アダプターのひな形を書く。
+//! アダプターのひな型を書く。
 
 use std::fs;
 use std::path::Path;
@@ -24,7 +24,7 @@ macro_rules! template {
     )};
 }
 
-/// `directory` にひな形を書き、次にすることを述べる文を返す。同じ名前のファイルが 1 つでもあれば、何も書かない。
+/// `directory` にひな型を書き、次にすることを述べる文を返す。同じ名前のファイルが 1 つでもあれば、何も書かない。
 pub(crate) fn write(language: Language, directory: &Path) -> Result<String> {
     let (next, files) = match language {
         Language::Python => template!("python": "adapter.py", "requirements.txt"),
@@ -33,7 +33,7 @@ pub(crate) fn write(language: Language, directory: &Path) -> Result<String> {
         Language::Java => template!("java": "Adapter.java", "pom.xml"),
         Language::Rust => template!("rust": "main.rs", "Cargo.toml.in"),
     };
-    // Cargo.toml のままの名前では、cargo がひな形をパッケージとして読む。
+    // Cargo.toml のままの名前では、cargo がひな型をパッケージとして読む。
     let files: Vec<_> =
         files.into_iter().map(|(name, text)| (name.trim_end_matches(".in"), text)).collect();
     if let Some((name, _)) =

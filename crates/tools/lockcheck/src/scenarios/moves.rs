@@ -243,14 +243,18 @@ impl Trial<'_> {
     }
 }
 
-/// リクエストの先頭から、読める単語だけを取り出す。RESP の長さの行と、毎回変わるロックの名前は除く。
+/// リクエストの先頭から、読める単語だけを取り出す。RESP の長さの行と、毎回変わるロックの名前や乱数は除く。
 fn legible(bytes: &[u8]) -> String {
     let text = String::from_utf8_lossy(bytes);
     let is_length =
         |word: &str| word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());
     let words =
         text.split(|it: char| !it.is_ascii_graphic()).filter(|it| it.len() > 1 && !is_length(it));
-    let words = words.map(|word| if word.contains("lockcheck_") { "<名前>" } else { word });
+    let words = words.map(|word| match word {
+        _ if word.contains("lockcheck_") => "<名前>",
+        _ if word.bytes().filter(u8::is_ascii_hexdigit).count() >= 20 && word.len() < 60 => "<値>",
+        _ => word,
+    });
     let words: String = words.collect::<Vec<_>>().join(" ").chars().take(40).collect();
     if words.is_empty() {
         bytes.iter().take(8).map(|it| format!("{it:02x}")).collect()
