@@ -17,6 +17,9 @@ use std::time::{Duration, Instant};
 const REMEMBERED: usize = 256;
 /// 応答しないホストへの接続を見切る時間。
 const CONNECTING: Duration = Duration::from_secs(5);
+/// 止めてあったリクエストを届けてから、その続きを届けるまでの間隔。続きがキャンセルや切断のとき、
+/// 同時に届けると、サーバーがリクエストを実行するかどうかが動かすたびに変わる。
+const HEAD_START: Duration = Duration::from_millis(30);
 
 /// サーバーの待ち受ける場所。
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,6 +163,10 @@ impl Proxy {
     pub fn arm(&self, nth: usize, trap: Trap) {
         let mut state = self.link.lock();
         (state.armed, state.trapped) = (Some((state.requests + nth, trap)), None);
+        // HTTP/2 の PING への応答のように、サーバーが何も返さないバイト列が最後でも、次のリクエストを数える。
+        for connection in state.connections.iter().filter_map(Weak::upgrade) {
+            connection.is_mid_request.store(false, Ordering::Relaxed);
+        }
     }
 
     /// 最後の [`Proxy::arm`] のあとで捕まえたリクエスト。
@@ -246,10 +253,14 @@ impl Link {
             let length = (&connection.client).read(&mut buffer).unwrap_or(0);
             let bytes = &buffer[..length];
             self.count(connection, bytes);
+            let was_held = connection.is_held.load(Ordering::Relaxed);
             drop(self.passable(|| connection.is_held.load(Ordering::Relaxed)));
             let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
             if is_over || (&connection.server).write_all(bytes).is_err() {
                 break;
+            }
+            if was_held {
+                thread::sleep(HEAD_START);
             }
         }
         let _ = connection.server.shutdown(Shutdown::Write);

@@ -225,6 +225,10 @@ impl Trial<'_> {
         fault: Fault,
     ) -> Step<u64> {
         let trap = if fault == Fault::LoseReply { Trap::LoseReply } else { Trap::Hold };
+        if op.is_some() {
+            // gRPC のクライアントは、前の操作に答えたあとも制御フレームを送る。それを捕まえないよう、少し待つ。
+            self.sleep(self.ttl() / 50)?;
+        }
         self.proxy(client).arm(nth, trap);
         let id = op.map_or(0, |op| self.send(client, op));
         let longest = match op {
