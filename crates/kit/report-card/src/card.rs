@@ -161,8 +161,8 @@ impl Outcome {
         }
         let shortness =
             |it: &Outcome| std::cmp::Reverse(it.finding.as_ref().map(|it| it.witness.len()));
-        // 実行は終わった順に並ぶので、同じ短さなら条件で選ぶ。取り直しても、同じ実行が成績表に載る。
-        let rank = |it: &&Outcome| (it.verdict, shortness(it), it.variant);
+        // 実行は終わった順に並ぶので、同じ短さなら、確認のときと同じく条件の順で選ぶ。
+        let rank = |it: &&Outcome| (it.verdict, shortness(it), std::cmp::Reverse(it.variant));
         let worst = first.iter().rev().max_by_key(rank)?.clone();
         let hits = first.iter().filter(|it| it.verdict == worst.verdict).count();
         let outcome = match confirmations.iter().find(|it| it.verdict.is_failure()) {
