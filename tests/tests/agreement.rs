@@ -78,10 +78,12 @@ const ENUMERATED: [&str; 3] =
     ["availability::placements", "idempotency::crashes", "idempotency::mails"];
 
 /// 実物を動かした記録のファイルがあるか。時系列は、自分と同じ名前のファイルから描く。
+/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。
 fn has_recorded_file(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
+    let file = item.entry.name.split("__").next().unwrap_or_default();
     Ok(match item.entry.kind {
-        Kind::Timeline => dir.join(format!("recorded/{}.json", item.entry.name)).is_file(),
+        Kind::Timeline => dir.join(format!("recorded/{file}.json")).is_file(),
         Kind::Table | Kind::Drawing => {
             dir.join("recorded").is_dir() || dir.join("measured").is_dir()
         }
@@ -231,7 +233,7 @@ fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
 }
 
 fn is_typed_by_the_reader(line: &str) -> bool {
-    line.starts_with("cargo ")
+    line.starts_with("cargo ") || line.starts_with("lockcheck ")
 }
 
 /// 探索の付録が丸めて述べる比は、ベンチマークの記録から計算したものである。

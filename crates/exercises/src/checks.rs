@@ -141,6 +141,15 @@ pub mod read_modify_write_restore;
 #[cfg(feature = "read-modify-write")]
 #[path = "../read-modify-write/takeover/check.rs"]
 pub mod read_modify_write_takeover;
+#[cfg(feature = "redis-lock")]
+#[path = "../redis-lock/lost-reply/check.rs"]
+pub mod redis_lock_lost_reply;
+#[cfg(feature = "redis-lock")]
+#[path = "../redis-lock/scenario/check.rs"]
+pub mod redis_lock_scenario;
+#[cfg(feature = "redis-lock")]
+#[path = "../redis-lock/verdict/check.rs"]
+pub mod redis_lock_verdict;
 #[cfg(feature = "redlock")]
 #[path = "../redlock/mark/check.rs"]
 pub mod redlock_mark;

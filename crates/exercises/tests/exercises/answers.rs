@@ -470,6 +470,36 @@ pub mod read_modify_write_takeover {
     crate::gate::tests!("read-modify-write/takeover");
 }
 
+#[cfg(feature = "redis-lock")]
+#[path = "../../redis-lock/lost-reply"]
+pub mod redis_lock_lost_reply {
+    mod right;
+    mod solution;
+    mod starter;
+    mod wrong;
+    crate::gate::tests!("redis-lock/lost-reply");
+}
+
+#[cfg(feature = "redis-lock")]
+#[path = "../../redis-lock/scenario"]
+pub mod redis_lock_scenario {
+    mod right;
+    mod solution;
+    mod starter;
+    mod wrong;
+    crate::gate::tests!("redis-lock/scenario");
+}
+
+#[cfg(feature = "redis-lock")]
+#[path = "../../redis-lock/verdict"]
+pub mod redis_lock_verdict {
+    mod right;
+    mod solution;
+    mod starter;
+    mod wrong;
+    crate::gate::tests!("redis-lock/verdict");
+}
+
 #[cfg(feature = "redlock")]
 #[path = "../../redlock/mark"]
 pub mod redlock_mark {
