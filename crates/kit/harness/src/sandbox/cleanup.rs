@@ -15,17 +15,23 @@ use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, wa
 use super::error::{Error, Result};
 
 /// ディレクトリを作るのもこのシェルなので、消すプロセスのいないディレクトリはできない。
+/// root でなければ、書き込めないディレクトリの中身は、権限を戻してからでないと消せない。
 const REMOVER: &str = r#"trap '' PIPE INT TERM HUP
 directory=$(mktemp -d "${TMPDIR:-/tmp}/sandbox.XXXXXX") || exit
 echo "$directory"
 cat
-for try in 1 2 3 4 5 6 7 8 9 10; do rm -rf "$directory" && exit; sleep 1; done"#;
+for try in 1 2 3 4 5 6 7 8 9 10; do
+  rm -rf "$directory" && exit
+  chmod -R u+rwx "$directory"; sleep 1
+done"#;
 
 /// PostgreSQL は SIGKILL を受けると共有メモリを残すので、先に SIGINT を送って終了を待つ。
 /// もう殺されていたなら、`postmaster.pid` の 7 行目にある ID で、代わりに共有メモリを消す。
 /// 別のグループにいるプロセスは、[`Cleanup::adopt`] のつけた環境変数で見つけ、いなくなるまで繰り返す。
+/// 環境変数は `env -i` やプロセス名の書き換えで消えるので、`adopted` に ID のあるグループも終了させる。
 const KILLER: &str = r#"trap '' INT TERM HUP
 cat
+for id in $(ls adopted); do kill -s KILL -- "-$id"; done
 test -e adopted && for try in $(seq 60); do
   ids=$(grep -lszxF "HARNESS_SANDBOX=$(pwd -P)" /proc/[0-9]*/environ | cut -d/ -f3)
   test -n "$ids" || break
@@ -63,9 +69,12 @@ impl Cleanup {
     }
 
     /// `command` とその子孫を、どのプロセスグループにいても片づける対象にする。
-    pub(super) fn adopt(&self, command: &mut Command) -> std::io::Result<()> {
+    ///
+    /// 返すディレクトリには、動いているグループの ID を名前にしたファイルを置く。
+    pub(super) fn adopt(&self, command: &mut Command) -> std::io::Result<PathBuf> {
         command.env("HARNESS_SANDBOX", &self.directory);
-        fs::write(self.directory.join("adopted"), "")
+        let groups = self.directory.join("adopted");
+        fs::create_dir_all(&groups).map(|()| groups)
     }
 
     /// グループのすべてのプロセスを終了させる。2 度目からは何もしない。

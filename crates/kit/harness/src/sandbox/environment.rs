@@ -98,7 +98,7 @@ impl Sandbox {
         command.env_remove(SUPERVISOR);
         let group = self.cleanup.group().as_raw_nonzero().get();
         let child = command.current_dir(self.directory()).process_group(group).spawn()?;
-        Ok(Process { child, leads_group: false })
+        Ok(Process { child, group: None })
     }
 
     /// `command` を、カレントディレクトリは変えずに、新しいプロセスグループで起動する。
@@ -109,8 +109,11 @@ impl Sandbox {
     /// # Errors
     /// 起動できないとき。
     pub fn spawn_group(&self, command: &mut Command) -> std::io::Result<Process> {
-        self.cleanup.adopt(command)?;
-        Ok(Process { child: command.process_group(0).spawn()?, leads_group: true })
+        let groups = self.cleanup.adopt(command)?;
+        let child = command.process_group(0).spawn()?;
+        let process = Process { group: Some(groups.join(child.id().to_string())), child };
+        process.group.iter().try_for_each(|path| fs::write(path, ""))?;
+        Ok(process)
     }
 
     /// ノードを SIGKILL で落とす。落としたノードは、[`Sandbox::check`] のエラーにならない。

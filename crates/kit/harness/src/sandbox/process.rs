@@ -1,6 +1,8 @@
 //! 1 つの子プロセスに送るシグナル。
 
+use std::path::PathBuf;
 use std::process::{Child, ExitStatus};
+use std::time::{Duration, Instant};
 
 use rustix::process::{
     Pid, Signal, WaitId, WaitIdOptions, kill_process, kill_process_group, waitid,
@@ -8,22 +10,33 @@ use rustix::process::{
 
 use super::error::Result;
 
+/// プロセスグループのリーダーが止まるのを待つ上限。
+const STOPPING: Duration = Duration::from_secs(1);
+
 /// サンドボックスの中で起動したプロセス。drop すると SIGKILL で終了させる。
 #[derive(Debug)]
 pub struct Process {
     pub(super) child: Child,
-    /// 自分のプロセスグループを持ち、シグナルをグループの全員に送る。終了を待ったあとは `false`
-    pub(super) leads_group: bool,
+    /// 自分のプロセスグループを持つなら、その ID を片づけのシェルに知らせるファイル。シグナルはグループの全員に送る。
+    /// 終了を待ったあとは `None`
+    pub(super) group: Option<PathBuf>,
 }
 
 impl Process {
     /// SIGSTOP を送り、実際に止まったと OS が知らせるまで待つ。
     ///
+    /// グループごと止めるときは、1 秒までしか待たない。vfork した子が exec の前に止まると、親は動かないが、止まったとも
+    /// 知らされないからである。
+    ///
     /// # Errors
     /// 止まる前に終了していたとき。
     pub fn pause(&self) -> Result<()> {
         self.signal(Signal::STOP)?;
-        waitid(WaitId::Pid(self.pid()), WaitIdOptions::STOPPED)?;
+        let (mut options, since) = (WaitIdOptions::STOPPED, Instant::now());
+        options.set(WaitIdOptions::NOHANG, self.group.is_some());
+        while waitid(WaitId::Pid(self.pid()), options)?.is_none() && since.elapsed() < STOPPING {
+            std::thread::sleep(Duration::from_millis(1));
+        }
         Ok(())
     }
 
@@ -37,7 +50,7 @@ impl Process {
 
     /// SIGKILL を送り、終了するまで待つ。もう終了していれば何もしない。
     pub fn kill(&mut self) {
-        if self.leads_group {
+        if self.group.is_some() {
             let _ = self.signal(Signal::KILL);
         }
         let _ = self.child.kill();
@@ -49,7 +62,8 @@ impl Process {
     /// # Errors
     /// OS から終了ステータスを受け取れないとき。
     pub fn wait(&mut self) -> Result<ExitStatus> {
-        self.leads_group = false;
+        // 待ったあとの ID は、無関係のプロセスのものになりうる。
+        let _ = self.group.take().map(std::fs::remove_file);
         Ok(self.child.wait()?)
     }
 
@@ -66,7 +80,7 @@ impl Process {
     }
 
     fn signal(&self, signal: Signal) -> Result<()> {
-        let send = if self.leads_group { kill_process_group } else { kill_process };
+        let send = if self.group.is_some() { kill_process_group } else { kill_process };
         Ok(send(self.pid(), signal)?)
     }
 }
