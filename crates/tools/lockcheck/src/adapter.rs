@@ -9,7 +9,7 @@ use std::time::Instant;
 use chart::harmless;
 use harness::sandbox::{Process, Sandbox};
 use report_card::Client;
-use report_card::protocol::{Ready, Reply, Request, VERSION};
+use report_card::protocol::{Answer, Ready, Reply, Request, VERSION};
 use serde::Deserialize as _;
 use serde_json::Value;
 
@@ -21,6 +21,8 @@ const LONGEST_LINE: u64 = 1 << 16;
 const MOST_OUTPUT: usize = 32 << 20;
 /// 応答でない行(`ready` と `lost`)の数の上限。
 const MOST_EVENTS: usize = 1000;
+/// エラーメッセージに引く長さの上限(文字)。例外の文が収まるよう、`harmless` より長い。
+const LONGEST_QUOTE: usize = 180;
 /// 履歴に残す `msg` の長さの上限(文字)。
 const LONGEST_MESSAGE: usize = 300;
 
@@ -77,6 +79,7 @@ impl Adapter {
         let _ = self.input.write_all(line.as_bytes());
     }
 
+    /// ログがなければ空。
     pub(crate) fn last_output(&self) -> String {
         self.log.quote()
     }
@@ -95,15 +98,20 @@ impl Log {
     }
 
     fn quote(&self) -> String {
-        let kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if kept.is_empty() { "なし".to_owned() } else { printable(&kept) }
+        printable(&self.0.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
 
-/// `text` を端末に出せる形にする。例外の文は長いので、`harmless` の 3 倍まで残す。
+/// `text` を端末に出せる形にする。
 pub(crate) fn printable(text: &str) -> String {
-    let characters: Vec<char> = text.chars().collect();
-    characters.chunks(60).take(3).map(|it| harmless(&String::from_iter(it))).collect()
+    let mut quoted = String::new();
+    for character in text.chars() {
+        if quoted.chars().count() >= LONGEST_QUOTE {
+            return quoted + "…";
+        }
+        quoted += &harmless(&character.to_string());
+    }
+    quoted
 }
 
 /// `pipe` が閉じるか、`send` の相手がいなくなるまで読む。
@@ -131,10 +139,11 @@ fn read(
             return;
         }
     }
-    send(Instant::now(), Err(Error::Flood(log.quote())));
+    let error = if events < MOST_EVENTS { Error::Flood(log.quote()) } else { Error::Repeats };
+    send(Instant::now(), Err(error));
 }
 
-/// ログなら `None`。JSON で書いたログと見分けるため、`r` か、知っている `ev` のある行だけを読む。
+/// ログなら `None`。JSON で書いたログと見分けるため、知っている `ev` か `r` のある行と、`id` も `r` もある行だけを読む。
 fn parse(text: &str) -> Option<Result<Line>> {
     let json: Value = serde_json::from_str(text).ok()?;
     let (line, remedy) = match json.get("ev").and_then(Value::as_str) {
@@ -143,7 +152,10 @@ fn parse(text: &str) -> Option<Result<Line>> {
             Ready::deserialize(&json).ok().filter(|it| it.v == VERSION).map(Line::Ready),
             FIX_READY,
         ),
-        _ => (json.get("r").map(|_| reply(&json))?, FIX_REPLY),
+        _ if Answer::deserialize(json.get("r")?).is_err() && json.get("id").is_none() => {
+            return None;
+        }
+        _ => (reply(&json), FIX_REPLY),
     };
     Some(line.ok_or_else(|| Error::Malformed(printable(text.trim()), remedy)))
 }

@@ -55,7 +55,7 @@ pub(crate) fn run(setup: &Setup, plan: &Plan) -> Result<History> {
     let campaign = Campaign { setup, plan };
     say("サーバーとアダプターを起動している。");
     let server = campaign.server(0, false)?;
-    let survey = blame(&server, survey(setup, &server, plan.ttl_ms))?;
+    let survey = campaign.survey(&server)?;
     let (subcommand, arguments) = plan.invocation.clone();
     let subject = Subject {
         ready: survey.ready.clone(),
@@ -65,13 +65,18 @@ pub(crate) fn run(setup: &Setup, plan: &Plan) -> Result<History> {
         subcommand,
         arguments,
     };
-    let mut runs = match &survey.failure {
-        Some(run) => {
-            say("故障を起こす前から失敗したので、ほかの筋書きは動かさない。");
-            vec![run.clone()]
+    if survey.has_failed() {
+        say("故障を起こす前から失敗しているので、ほかの筋書きは、これを直してから動かす。");
+        drop(server);
+        let mut runs = vec![survey.run];
+        if plan.confirms {
+            // 下調べは `basic` にない操作も送るので、同じ下調べで確かめる。
+            let again = campaign.survey(&campaign.server(0, false)?)?;
+            runs.push(Run { is_confirmation: true, ..again.run });
         }
-        None => campaign.play_all(&server, &survey)?,
-    };
+        return Ok(History { subject, runs });
+    }
+    let mut runs = campaign.play_all(&server, &survey)?;
     drop(server);
     if plan.confirms {
         runs.extend(campaign.confirm(&runs)?);
@@ -89,6 +94,19 @@ impl Campaign<'_> {
             &Options { port, ..self.setup.options.clone() },
             has_replica,
         )
+    }
+
+    fn survey(&self, server: &Server) -> Result<Survey> {
+        let survey = survey(self.setup, server, self.plan.ttl_ms);
+        self.blame(server, survey.as_ref().ok().map(|it| &it.run))?;
+        survey
+    }
+
+    /// サーバーが終了していたなら、それが本当の理由である。`run` は、エラーで終わった実行では `None` になる。
+    fn blame(&self, server: &Server, run: Option<&Run>) -> Result<()> {
+        server.sandbox().check()?;
+        let is_settled = run.is_some_and(|it| Outcome::of(it).verdict < Verdict::Undecided);
+        if is_settled { Ok(()) } else { self.setup.server.check() }
     }
 
     fn play_all(&self, shared: &Server, survey: &Survey) -> Result<Vec<Run>> {
@@ -114,6 +132,7 @@ impl Campaign<'_> {
     fn dispatch(&self, shared: &Server, jobs: &[Job]) -> Result<Vec<Run>> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let (sender, reports) = channel();
+        show_progress(0, jobs.len());
         std::thread::scope(|scope| {
             let (mut runs, mut launched, mut starting) = (Vec::new(), 0, 0);
             while runs.len() < jobs.len() {
@@ -152,6 +171,10 @@ impl Campaign<'_> {
     /// 動いているほかの筋書きを終わらせる。
     fn abort(&self, error: Error) -> Error {
         self.setup.options.interrupt.store(true, Ordering::Relaxed);
+        if std::io::stderr().is_terminal() {
+            // 進み具合の行は、まだ改行していない。
+            say("");
+        }
         error
     }
 
@@ -177,10 +200,10 @@ impl Campaign<'_> {
             };
             let ttl_ms = (self.plan.ttl_ms * scenarios::ttl_factor(job.scenario)) << attempt;
             let on_started = || drop((attempt == 0).then(|| reports.send(Report::Started)));
-            let run = blame(
-                server,
-                self.play(job, Trial::new(self.setup, server, job.scenario, ttl_ms, on_started)),
-            )?;
+            let run =
+                self.play(job, Trial::new(self.setup, server, job.scenario, ttl_ms, on_started));
+            self.blame(server, run.as_ref().ok())?;
+            let run = run?;
             attempt += 1;
             if attempt == ATTEMPTS || Outcome::of(&run).verdict != Verdict::Undecided {
                 return Ok(run);
@@ -223,18 +246,12 @@ impl Campaign<'_> {
     }
 }
 
-/// サーバーが終了していたなら、それが `result` の本当の理由である。
-fn blame<T>(server: &Server, result: Result<T>) -> Result<T> {
-    server.sandbox().check()?;
-    result
-}
-
 /// 端末なら同じ行を書き換え、ログなら 10 回ごとに 1 行を足す。
 fn show_progress(finished: usize, total: usize) {
     let line = format!("筋書きを動かしている: {finished}/{total}");
     if std::io::stderr().is_terminal() {
         let _ = write!(std::io::stderr(), "\r{line}{}", if finished == total { "\n" } else { "" });
-    } else if finished.is_multiple_of(10) || finished == total {
+    } else if finished > 0 && finished.is_multiple_of(10) || finished == total {
         say(&line);
     }
 }

@@ -142,7 +142,7 @@ pub(crate) fn refusal(error: &clap::Error) -> String {
     let argument = match argument.as_str() {
         "<COMMAND>..." => "-- のあとのコマンド".to_owned(),
         "<LANGUAGE>" => "言語".to_owned(),
-        "<FILE>" => "履歴のファイル".to_owned(),
+        "<FILE>" => "履歴のファイル名".to_owned(),
         _ => argument + " ",
     };
     let problem = match error.kind() {
@@ -150,23 +150,32 @@ pub(crate) fn refusal(error: &clap::Error) -> String {
             format!("{} というコマンドはない", name(of(ContextKind::InvalidSubcommand)))
         }
         ErrorKind::UnknownArgument if argument.starts_with('-') => {
-            format!("{argument}というオプションはない")
+            format!("{argument}というオプションは、ここには書けない")
         }
         ErrorKind::UnknownArgument => format!("{argument}の前に -- がないか、引数が多すぎる"),
-        ErrorKind::ValueValidation if argument == "--scenario " => {
-            return format!("{value} という筋書きはないので、lockcheck scenarios で名前を見る。");
+        ErrorKind::ValueValidation if argument == "--scenario " && !value.is_empty() => {
+            return format!(
+                "{value} という筋書きはないので、lockcheck scenarios で名前を確かめる。"
+            );
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation if value.is_empty() => {
             format!("{argument}に値がない")
         }
-        ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
+        ErrorKind::InvalidValue => {
+            let valid = of(ContextKind::ValidValue).replace(", ", "、");
+            return format!("{argument}に {value} は指定できないので、{valid} から選ぶ。");
+        }
+        ErrorKind::ValueValidation | ErrorKind::TooManyValues => {
             format!("{argument}に {value} は指定できない")
+        }
+        ErrorKind::ArgumentConflict if of(ContextKind::PriorArg) == of(ContextKind::InvalidArg) => {
+            format!("{argument}は 1 回しか書けない")
         }
         ErrorKind::ArgumentConflict => {
             format!("{argument}と {} は一緒に書けない", name(of(ContextKind::PriorArg)))
         }
-        ErrorKind::MissingRequiredArgument => format!("{argument}がない"),
+        ErrorKind::MissingRequiredArgument => format!("{argument}が書かれていない"),
         _ => "引数を読めない".to_owned(),
     };
-    format!("{problem}ので、lockcheck --help で書き方を見る。")
+    format!("{problem}ので、lockcheck --help で書き方を確かめる。")
 }

@@ -1,18 +1,21 @@
 //! サブコマンドの実行と、終了コード。
 
+use std::collections::BTreeSet;
 use std::fs;
-use std::io::Write as _;
+use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Result, anyhow, ensure};
 use clap::Parser as _;
 use clap::error::ErrorKind;
 use harness::sandbox::{self, Options};
 use report_card::{Card, History, Scenario, Verdict};
+use rustix::fs::{Access, access};
+use rustix::io::Errno;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use signal_hook::consts::{SIGHUP, SIGINT, SIGTERM};
 use signal_hook::flag;
@@ -20,6 +23,7 @@ use signal_hook::flag;
 use crate::adapter::printable;
 use crate::campaign::{self, Plan, say};
 use crate::cli::{self, Check, Command, Outputs, Terms};
+use crate::error::cause;
 use crate::report::{self, Expectation};
 use crate::server::{Choice, Kind};
 use crate::trial::Setup;
@@ -59,9 +63,8 @@ fn execute() -> Result<u8> {
         Command::Judge { file, outputs } => return judge(&file, &outputs),
         Command::Init { language, directory } => print(&init::write(language, &directory)?)?,
         Command::Scenarios => {
-            Scenario::ALL
-                .iter()
-                .try_for_each(|it| print(&format!("{:19}{}\n", it.name(), it.title())))?;
+            let line = |it: &Scenario| format!("{:19}{}\n", it.name(), it.title());
+            print(&Scenario::ALL.iter().map(line).collect::<String>())?;
         }
         Command::Schema => print(include_str!("../protocol.schema.json"))?,
         Command::WrapAdapter { terms, command } => wrap::serve(&terms, &command)?,
@@ -83,6 +86,7 @@ fn explain(error: &clap::Error) -> Result<()> {
 fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
     let interrupt = catch_signals()?;
     let expectation = prepare(&check.outputs, check.history.as_deref())?;
+    check.history.as_deref().map(require_writable).transpose()?;
     let setup = setup(check, terms)?;
     let mut scenarios = Scenario::ALL.to_vec();
     scenarios.retain(|it| check.scenario.is_empty() || check.scenario.contains(it));
@@ -148,27 +152,20 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
 }
 
 fn judge(file: &Path, outputs: &Outputs) -> Result<u8> {
-    let expectation = prepare(outputs, Some(file))?;
     let history =
         History::from_json(&load(file)?).map_err(|error| anyhow!("{} {error}", shown(file)))?;
-    conclude(&history, outputs, expectation.as_ref())
+    conclude(&history, outputs, prepare(outputs, Some(file))?.as_ref())
 }
 
 /// 書けない場所と読めないファイルは、1 分待たせる前に知らせる。
 fn prepare(outputs: &Outputs, history: Option<&Path>) -> Result<Option<Expectation>> {
-    let paths =
-        [outputs.json.as_deref(), outputs.html.as_deref(), outputs.junit.as_deref(), history];
-    let paths: Vec<&Path> = paths.into_iter().flatten().collect();
-    for (index, path) in paths.iter().enumerate() {
-        let parent = std::path::absolute(path).ok().and_then(|it| Some(it.parent()?.is_dir()));
+    let saved = [&outputs.json, &outputs.html, &outputs.junit].map(Option::as_deref);
+    saved.into_iter().flatten().try_for_each(require_writable)?;
+    let mut seen = BTreeSet::new();
+    for path in saved.into_iter().chain([history]).flatten() {
         ensure!(
-            parent == Some(true) && !path.is_dir(),
-            "{} を使えないので、あるディレクトリの中のファイルを指す。",
-            shown(path)
-        );
-        ensure!(
-            !paths[..index].contains(path),
-            "{} を 2 つの用途に指しているので、別々の名前にする。",
+            seen.insert(std::path::absolute(path)?),
+            "{} を 2 つの用途に指定しているので、別々の名前にする。",
             shown(path)
         );
     }
@@ -178,22 +175,38 @@ fn prepare(outputs: &Outputs, history: Option<&Path>) -> Result<Option<Expectati
     outputs.expect.as_deref().map(read).transpose()
 }
 
+fn require_writable(path: &Path) -> Result<()> {
+    let checked = match path.metadata() {
+        Ok(it) if it.is_dir() => Err(Errno::ISDIR.into()),
+        Ok(_) => access(path, Access::WRITE_OK).map_err(io::Error::from),
+        Err(_) => fs::File::create_new(path).and_then(|_| fs::remove_file(path)),
+    };
+    checked.map_err(|error| {
+        anyhow!(
+            "{} に書けない({})ので、書き込めるディレクトリの中のファイルを指定する。",
+            shown(path),
+            cause(&error)
+        )
+    })
+}
+
 fn conclude(history: &History, outputs: &Outputs, expectation: Option<&Expectation>) -> Result<u8> {
     let card = Card::of(history);
-    let printed = print(&format!("\n{}", card.text()));
+    let changes = expectation.map(|it| it.changes(&card));
+    let described = changes.as_deref().map(report::describe).unwrap_or_default();
+    // 1 回で書けば、`head` が先に終了しても、たいていは書き終えている。
+    let printed = print(&format!("\n{}{described}", card.text()));
     outputs.json.iter().try_for_each(|path| save(path, &report::json(&card)?))?;
     outputs.html.iter().try_for_each(|path| save(path, &report::html(&card)))?;
     outputs.junit.iter().try_for_each(|path| save(path, &report::junit(&card)))?;
     printed?;
-    let Some(expectation) = expectation else {
+    let Some(changes) = changes else {
         return Ok(if card.verdict().is_failure() {
             FAILED
         } else {
             undecided_or_zero(card.verdict())
         });
     };
-    let changes = expectation.changes(&card);
-    print(&report::describe(&changes))?;
     let is_changed = changes.iter().any(|it| it.now != Verdict::Undecided);
     Ok(if is_changed { FAILED } else { changes.first().map_or(0, |it| undecided_or_zero(it.now)) })
 }
@@ -208,17 +221,24 @@ pub(crate) fn shown(path: &Path) -> String {
 
 fn load(path: &Path) -> Result<String> {
     ensure!(path.is_file(), "{} というファイルはないので、パスを確かめる。", shown(path));
-    let bytes = fs::read(path)
-        .map_err(|error| anyhow!("{} を読めない({error})ので、権限を確かめる。", shown(path)))?;
+    let bytes = fs::read(path).map_err(|error| {
+        anyhow!("{} を読めない({})ので、権限を確かめる。", shown(path), cause(&error))
+    })?;
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 pub(crate) fn save(path: &Path, contents: &str) -> Result<()> {
     fs::write(path, contents).map_err(|error| {
-        anyhow!("{} に書けない({error})ので、権限とディスクの空きを確かめる。", shown(path))
+        anyhow!(
+            "{} に書けない({})ので、権限とディスクの空きを確かめる。",
+            shown(path),
+            cause(&error)
+        )
     })
 }
 
 fn print(text: &str) -> Result<()> {
-    std::io::stdout().write_all(text.as_bytes()).context("出力の先が閉じたので、やめた。")
+    io::stdout().write_all(text.as_bytes()).map_err(|error| {
+        anyhow!("標準出力に書けない({})ので、パイプかリダイレクトの先を確かめる。", cause(&error))
+    })
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 use anyhow::{Result, anyhow, bail};
 
 use crate::commands::{save, shown};
+use crate::error::cause;
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 pub(crate) enum Language {
@@ -40,12 +41,16 @@ pub(crate) fn write(language: Language, directory: &Path) -> Result<String> {
         files.iter().find(|(name, _)| directory.join(name).symlink_metadata().is_ok())
     {
         bail!(
-            "{} がもうあるので、lockcheck init の最後に、別のディレクトリを書く。",
+            "{} がもうあるので、上書きしないよう、言語のあとに別のディレクトリを指定する。",
             shown(&directory.join(name))
         );
     }
     fs::create_dir_all(directory).map_err(|error| {
-        anyhow!("{} を作れない({error})ので、別のディレクトリを書く。", shown(directory))
+        anyhow!(
+            "{} を作れない({})ので、別のディレクトリを指定する。",
+            shown(directory),
+            cause(&error)
+        )
     })?;
     files.iter().try_for_each(|(name, text)| save(&directory.join(name), text))?;
     let name = directory.display().to_string();

@@ -64,6 +64,13 @@ impl Choice {
         targets.split(',').map(node).collect::<Result<_>>().map(Choice::Target)
     }
 
+    /// 読者のサーバーが、まだ接続を受け付けることを確かめる。
+    pub(crate) fn check(&self) -> Result<()> {
+        let Choice::Target(nodes) = self else { return Ok(()) };
+        let lost = nodes.iter().find(|it| Address::Tcp(**it).connect().is_err());
+        lost.map_or(Ok(()), |it| Err(Error::TargetLost(*it)))
+    }
+
     /// 使い捨てのサーバーなら、その製品。
     pub(crate) fn private(&self) -> Option<Kind> {
         let Choice::Private { kind, .. } = self else { return None };

@@ -2,7 +2,7 @@
 
 use report_card::Client::{self, A, B};
 use report_card::protocol::{Answer, Capability, Op, Ready, Reply};
-use report_card::{Run, Scenario};
+use report_card::{Fault, Outcome, Run, Scenario};
 
 use crate::adapter::printable;
 use crate::error::{Error, Result};
@@ -20,34 +20,45 @@ pub(crate) struct Survey {
     pub(crate) renew: usize,
     /// 解放が送るリクエストの数
     pub(crate) release: usize,
-    /// 故障を起こすまでもなく失敗したなら、その履歴
-    pub(crate) failure: Option<Run>,
+    /// 下調べの履歴。筋書きは `basic` である
+    pub(crate) run: Run,
+}
+
+impl Survey {
+    /// 故障を起こすまでもなく失敗したか。
+    pub(crate) fn has_failed(&self) -> bool {
+        Outcome::of(&self.run).verdict.is_failure()
+    }
 }
 
 pub(crate) fn survey(setup: &Setup, server: &Server, ttl_ms: u64) -> Result<Survey> {
     let mut trial = Trial::new(setup, server, Scenario::Basic, ttl_ms, || ());
-    let ready = trial.ready().clone();
-    let mut survey =
-        Survey { ready, has_token: false, acquire: 0, renew: 0, release: 0, failure: None };
-    if let Err(Stop::Failed(error)) = examine(&mut trial, &mut survey) {
-        return Err(error);
+    let (ready, run) = (trial.ready().clone(), trial.history());
+    let mut survey = Survey { ready, has_token: false, acquire: 0, renew: 0, release: 0, run };
+    let examined = examine(&mut trial, &mut survey);
+    let survey = Survey { ready: trial.ready().clone(), run: trial.history(), ..survey };
+    match examined
+        .and_then(|()| if survey.has_failed() { Ok(()) } else { require_stoppable(&mut trial) })
+    {
+        Err(Stop::Failed(error)) => Err(error),
+        _ => Ok(survey),
     }
-    let failure =
-        Some(trial.history()).filter(|run| report_card::Outcome::of(run).verdict.is_failure());
-    Ok(Survey { ready: trial.ready().clone(), failure, ..survey })
 }
 
 fn examine(trial: &mut Trial<'_>, survey: &mut Survey) -> Step {
     trial.start(&[A, B])?;
-    let first = retry(trial, A, "取得", |reply| reply.r == Answer::Yes)?;
+    let first = retry(trial, A, |reply| reply.r == Answer::Yes)?;
     if first.r != Answer::Yes {
-        return Err(Error::CannotAcquire(quote(&first)).into());
+        let answer = if first.r == Answer::No { "no" } else { "unknown" };
+        return Err(Error::CannotAcquire(answer, quote(trial, A, &first)).into());
     }
     survey.has_token = !first.token.is_empty();
-    let second =
-        retry(trial, B, "使用中のロックの取得", |reply| reply.r != Answer::Unknown)?;
+    let second = match retry(trial, B, |reply| reply.r != Answer::Unknown) {
+        Err(Stop::Failed(Error::NoReply(..))) => return Err(Error::Blocks.into()),
+        other => other?,
+    };
     match second.r {
-        Answer::Unknown => return Err(Error::NoRefusal(quote(&second)).into()),
+        Answer::Unknown => return Err(Error::NoRefusal(quote(trial, B, &second)).into()),
         Answer::Yes if report_card::judge(&trial.history()).is_some() => return Ok(()),
         Answer::Yes => drop(call(trial, B, Op::Release, "解放")?),
         Answer::No => {}
@@ -56,6 +67,37 @@ fn examine(trial: &mut Trial<'_>, survey: &mut Survey) -> Step {
     count_requests(trial, survey)?;
     let has_network = !trial.server.nodes.is_empty();
     if has_network && survey.acquire == 0 { Err(Error::Bypass.into()) } else { Ok(()) }
+}
+
+/// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、正しいロックも空かないように見える。
+fn require_stoppable(trial: &mut Trial<'_>) -> Step {
+    trial.injure(A, Fault::Pause);
+    let is_escaped = match keeps_answering(trial) {
+        // 終了したのに応答があったなら、動いているのはデーモンになった子である。
+        Err(Stop::Ended(_)) => trial.is_idle(A),
+        other => other?,
+    };
+    if is_escaped {
+        return Err(Error::Escaped.into());
+    }
+    trial.heal(A, Fault::Pause);
+    if trial.reply(A)?.is_some() {
+        trial.send(A, Op::Release);
+        trial.reply(A)?;
+    }
+    Ok(())
+}
+
+/// 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、間を置いてもう一度確かめる。
+fn keeps_answering(trial: &mut Trial<'_>) -> Step<bool> {
+    for (op, interval) in [(TRY, 0), (Op::Release, trial.ttl() / 4)] {
+        trial.sleep(interval)?;
+        trial.send(A, op);
+        if !trial.wait(trial.ttl() / 20, |it| it.is_idle(A))? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// 初めだけのリクエストやハートビートを数えないよう、3 回のうちの少ないほうを取る。
@@ -77,28 +119,23 @@ fn count_requests(trial: &mut Trial<'_>, survey: &mut Survey) -> Step {
 }
 
 /// `is_expected` な応答が返るまで、取得を 3 回まで試し、最後の応答を返す。
-fn retry(
-    trial: &mut Trial<'_>,
-    client: Client,
-    name: &'static str,
-    is_expected: fn(&Reply) -> bool,
-) -> Step<Reply> {
+fn retry(trial: &mut Trial<'_>, client: Client, is_expected: fn(&Reply) -> bool) -> Step<Reply> {
     for _ in 0..2 {
-        let reply = call(trial, client, TRY, name)?;
+        let reply = call(trial, client, TRY, "取得")?;
         if is_expected(&reply) {
             return Ok(reply);
         }
         trial.sleep(trial.ttl() / 10)?;
     }
-    call(trial, client, TRY, name)
+    call(trial, client, TRY, "取得")
 }
 
 fn call(trial: &mut Trial<'_>, client: Client, op: Op, name: &'static str) -> Step<Reply> {
     trial.send(client, op);
-    Ok(trial.reply(client)?.ok_or(Error::NoReply(name))?)
+    Ok(trial.reply(client)?.ok_or_else(|| Error::NoReply(name, trial.last_output(client)))?)
 }
 
-fn quote(reply: &Reply) -> String {
-    let answer = if reply.r == Answer::No { "no" } else { "unknown" };
-    if reply.msg.is_empty() { answer.to_owned() } else { printable(&reply.msg) }
+/// 失敗した応答の理由。`msg` がなければ、ログから引く。
+fn quote(trial: &Trial<'_>, client: Client, reply: &Reply) -> String {
+    if reply.msg.is_empty() { trial.last_output(client) } else { printable(&reply.msg) }
 }

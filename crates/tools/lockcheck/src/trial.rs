@@ -159,6 +159,10 @@ impl<'a> Trial<'a> {
         &self.members[&client].proxy
     }
 
+    pub(crate) fn last_output(&self, client: Client) -> String {
+        self.members[&client].adapter.last_output()
+    }
+
     /// `clients` を起動し、全員が ready を書くまで待つ。
     pub(crate) fn start(&mut self, clients: &[Client]) -> Step {
         for &client in clients {
@@ -303,10 +307,14 @@ impl<'a> Trial<'a> {
         while let Ok(message) = self.messages.1.try_recv() {
             self.receive(message)?;
         }
-        let output = self.member(client).adapter.last_output();
+        let output = self.last_output(client);
         if !self.member(client).is_ready {
-            return Err(Error::ExitedEarly(output).into());
+            let is_silent = output.is_empty();
+            return Err(
+                if is_silent { Error::ExitedSilently } else { Error::ExitedEarly(output) }.into()
+            );
         }
+        let output = if output.is_empty() { "なし".to_owned() } else { output };
         self.run.record(at, at, Event::Exited { client, output });
         Err(Stop::Ended(Ending::Finished))
     }
