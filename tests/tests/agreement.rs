@@ -266,6 +266,7 @@ const QUOTES_OTHERS: [&str; 3] = ["availability_operations.md", "symptoms.md", "
 fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
     let sources = rust_sources()?;
     let references = std::fs::read_to_string(root().join("book/references.md"))?;
+    let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
     let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
     let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
     for (name, text) in pages()? {
@@ -292,7 +293,8 @@ fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
                 assert!(exists || is_the_readers, "{name}: {words} がない");
             }
             if test_name.is_match(&words) && !QUOTES_OTHERS.contains(&name.as_str()) {
-                let is_declared = sources.contains(&format!("fn {words}("));
+                let is_declared = sources.contains(&format!("fn {words}("))
+                    || scenarios.contains(&format!("\"{words}\""));
                 assert!(
                     is_declared || references.contains(&*words),
                     "{name}: {words} という関数がない。製品の設定などの名前なら、参考文献の出典にも書く"
