@@ -28,6 +28,8 @@ pub(crate) fn is_wide(character: char) -> bool {
 
 /// 1 字でも、前の言葉の終わりになる助詞。ほかの 1 字(食い違う、桁あふれ)は、言葉の途中である。
 const PARTICLES: &str = "はがをにとのもでへや";
+/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。継ぎ目で折らないと、半端なところで折れる。
+const COMPOUND: (&str, &str) = ("リーダーレス", "レプリケーション");
 
 /// 行を折ってよいところ。バイトの位置。空白と句読点の後ろは、ブラウザが折るので含めない。
 ///
@@ -45,7 +47,9 @@ fn folds(text: &str) -> impl Iterator<Item = usize> {
             [one] => PARTICLES.contains(*one),
             _ => true,
         };
-        let folds = ends && starts(character);
+        let (before, after) = text.split_at(at);
+        let is_joint = before.ends_with(COMPOUND.0) && after.starts_with(COMPOUND.1);
+        let folds = is_joint || ends && starts(character);
         if is_kana(character) {
             run.push(character)
         } else {
@@ -65,6 +69,22 @@ pub(crate) fn breakable(text: &str) -> String {
         }
         out.push_str(&escape(text.get(done..at).unwrap_or_default()));
         done = at;
+    }
+    out
+}
+
+/// HTML の中の片仮名の語を、途中で折れないようにする。ブラウザは、文節で折るときも「バー/ジョン」と折る。
+pub(crate) fn unbroken(html: &str) -> String {
+    let is_katakana = |character: &char| matches!(character, 'ァ'..='ヶ' | 'ー');
+    let characters: Vec<char> = html.chars().collect();
+    let (mut out, mut in_tag) = (String::new(), false);
+    for run in characters.chunk_by(|a, b| is_katakana(a) && is_katakana(b)) {
+        in_tag = run == ['<'] || in_tag && run != ['>'];
+        let (open, close) = match run.len() > 1 && !in_tag {
+            true => (r#"<span class="word">"#, "</span>"),
+            false => ("", ""),
+        };
+        out.extend(open.chars().chain(run.iter().copied()).chain(close.chars()));
     }
     out
 }
@@ -102,13 +122,22 @@ pub fn soften_headings(markdown: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{breakable, soften_headings, softened};
+    use super::{breakable, soften_headings, softened, unbroken};
+
+    #[test]
+    fn katakana_is_kept_whole_only_outside_tags() {
+        assert_eq!(
+            unbroken(r##"<a href="#リース">新しいバージョン</a>が 1 か所"##),
+            r##"<a href="#リース">新しい<span class="word">バージョン</span></a>が 1 か所"##
+        );
+    }
 
     #[test]
     fn headings_break_between_phrases_only() {
         for (heading, broken) in [
             ("## 境目も桁あふれもテストがある\n", "## 境目も<wbr>桁あふれも<wbr>テストがある\n"),
             ("## 食い違えば、読んで書き戻す\n", "## 食い違えば、読んで<wbr>書き戻す\n"),
+            ("# リーダーレスレプリケーション\n", "# リーダーレス<wbr>レプリケーション\n"),
             ("## 時計はずれず\n", "## 時計はずれず\n"),
             ("## リースと`リースの`\n", "## リースと`リースの`\n"),
             ("リースの期限\n", "リースの期限\n"),

@@ -12,7 +12,7 @@ use mdbook_markdown::pulldown_cmark::html::push_html;
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use unicode_width::UnicodeWidthStr as _;
 
-use crate::html::typography::{breakable, escape, parser, softened};
+use crate::html::typography::{breakable, escape, parser, softened, unbroken};
 
 /// 狭い画面の本文の桁。幅 360 の画面で、表の字なら半角 46 字が入る。
 const PHONE: usize = 46;
@@ -32,6 +32,8 @@ const NUMBER: &str = "項番";
 const HALF: usize = 30;
 /// 結果の記号と、その後ろの空きの桁。
 const SIGN: usize = 3;
+/// 組み替えたときに結果の左右につく、背景色の余白の桁。
+const TINT: usize = 1;
 /// 狭い画面の本文の、行列の形に使う小さい字での桁。
 const MATRIX: usize = 58;
 /// 数の後ろに、空白をはさんで書く単位。
@@ -298,8 +300,12 @@ impl Grid {
 
     /// 値の列だけを並べるのに要る桁。
     fn lined(&self) -> usize {
-        (1..self.header.len()).map(|column| self.column(column, PHONE) + TIGHT).sum::<usize>()
-            - TIGHT
+        let width = |column: usize| {
+            let cells = self.rows.iter().filter_map(|row| row.get(column));
+            let results = cells.filter(|cell| cell.status.is_some());
+            results.map(|cell| cell.width() + TINT).fold(self.column(column, PHONE), usize::max)
+        };
+        (1..self.header.len()).map(|column| width(column) + TIGHT).sum::<usize>() - TIGHT
     }
 
     /// 行と列を入れ替えて置くのに要る桁。
@@ -361,11 +367,12 @@ impl Grid {
         // 値のセルは折り返さないが、文ほどに長ければ折り返す。
         let is_long = !self.prose && cell.width() > LONG;
         let class = if is_long { r#" class="long""# } else { self.alignment(index) };
-        let (role, value) = (role_of(form, "cell"), &cell.html);
-        match form {
-            // リンクやコードの混じる文を、見出しの横の 1 つの要素の中で折り返す。
-            Form::Told => format!("<td{class}{role}>{label}<span>{value}</span></td>"),
-            _ => format!("<td{class}{role}>{label}{value}</td>"),
+        let (role, value) = (role_of(form, "cell"), unbroken(&cell.html));
+        // セルが grid になる形では、リンクや片仮名の語の混じる文を、1 つの要素の中で折り返す。
+        let is_split = value != cell.html && !cell.html.starts_with('<');
+        match form == Form::Told || is_split && matches!(form, Form::Listed | Form::Matrix) {
+            true => format!("<td{class}{role}>{label}<span>{value}</span></td>"),
+            false => format!("<td{class}{role}>{label}{value}</td>"),
         }
     }
 
@@ -547,6 +554,22 @@ mod tests {
         assert_eq!(class("クラッシュ", "✓ 待つ"), "table-wrapper paired matrix upright");
         assert_eq!(class("停止", "消える"), "table-wrapper listed");
         assert_eq!(class("停止", &format!("✗ {LONG}")), "table-wrapper listed wide");
+    }
+
+    #[test]
+    fn results_in_a_line_need_room_for_their_tint() {
+        let form = |cell| data(&["方法"; 5], &[LONG, cell, cell, cell, cell], 8).form();
+        assert_eq!(form("✗ 破れる"), Form::Lined);
+        assert_eq!(form("✗ 5手未満"), Form::Matrix);
+    }
+
+    #[test]
+    fn a_stacked_value_with_katakana_stays_one_item() {
+        let html = data(&["方法"; 4], &["A", LONG, LONG, "同じキー"], 2).html();
+        assert!(
+            html.contains(r#" <span>同じ<span class="word">キー</span></span></td>"#),
+            "{html}"
+        );
     }
 
     #[test]
