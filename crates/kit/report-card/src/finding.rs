@@ -216,7 +216,7 @@ impl Finding {
             Problem::Orphan => {
                 format!("{who} の取得はエラーになったのに、ロックは取られたままになった。")
             }
-            Problem::Hung => format!("故障がない状態で {long}待っても、{who} が応答しない。"),
+            Problem::Hung => format!("{who} 自身には故障がないのに、{long}待っても応答しない。"),
             Problem::Silent => {
                 format!(
                     "ロックがほかに渡り、故障が直って {long}たっても、{who} は持っているつもりでいる。"
