@@ -11,6 +11,8 @@ use crate::trial::{Step, Trial};
 pub(super) fn release(trial: &mut Trial<'_>) -> Step {
     trial.start(&[A, B, C])?;
     trial.obtain(A)?;
+    // 入力を待ち始める前に止めたイベントループは、再開すると、解放より先にウォッチドッグを動かすことがある。
+    trial.sleep(trial.ttl() / 20)?;
     trial.depose(A, B)?;
     trial.resume_with(A, Op::Release)?;
     trial.probe(B, C)
