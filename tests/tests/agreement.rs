@@ -78,10 +78,11 @@ const ENUMERATED: [&str; 3] =
     ["availability::placements", "idempotency::crashes", "idempotency::mails"];
 
 /// 実物を動かした記録のファイルがあるか。時系列は、自分と同じ名前のファイルから描く。
-/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。
+/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。図の名前に `-` は使えないので、`_` にする。
 fn has_recorded_file(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
-    let file = item.entry.name.split("__").next().unwrap_or_default();
+    let file = item.entry.name.split_once("__");
+    let file = file.map_or(item.entry.name.clone(), |(file, _)| file.replace('_', "-"));
     Ok(match item.entry.kind {
         Kind::Timeline => dir.join(format!("recorded/{file}.json")).is_file(),
         Kind::Table | Kind::Drawing => {

@@ -58,9 +58,9 @@ impl Recorded {
         })
     }
 
-    /// 本文に置く、`scenario` の図。名前は `step-1__crash` の形になる。
+    /// 本文に置く、`scenario` の図。名前は `step_1__crash` の形になる。
     pub(crate) fn figure(self, scenario: Scenario) -> TimelineSource {
-        let name = format!("{}__{}", self.name, scenario.name());
+        let name = format!("{}__{}", self.name.replace('-', "_"), scenario.name());
         let missing = format!("{name} の時系列");
         TimelineSource::new(&name, Provenance::Recording, move || {
             let run = self.timeline(&self.outcome(scenario)?);
