@@ -77,7 +77,7 @@ impl Verdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Problem {
-    /// 2 つのクライアントの保証が重なった
+    /// あるクライアントの保証が続いている間に、ほかのクライアントも持ち主になった
     Overlap,
     /// ほかのクライアントの取得を挟んで、延長が成功した
     Revived,
@@ -249,7 +249,7 @@ impl Finding {
                 )
             }
             Problem::GaveUp => {
-                format!("{who} は、ほかに奪われる前に、故障のせいでロックを手放した。")
+                format!("誰も奪おうとしていないのに、{who} は故障だけでロックを失った。")
             }
             Problem::Late => {
                 format!("ロックがほかに渡ったあとも、{who} は {long}、持っているつもりでいた。")

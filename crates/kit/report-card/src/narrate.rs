@@ -23,7 +23,7 @@ impl Outcome {
         narrator.end(0);
         for (index, moment) in moments.iter().enumerate() {
             narrator.describe(moment);
-            if index + 1 < moments.len() || moment.at + 1000 < finding.at {
+            if index + 1 < moments.len() || finding.at - moment.at > 1000 {
                 narrator.end(moment.at - origin);
             }
         }

@@ -18,8 +18,9 @@ use crate::run::{Event, Operation, Run};
 type Rule = fn(&Run) -> Option<Finding>;
 
 /// 重さが同じなら、先の規則の結果を使う。
-const RULES: [Rule; 16] = [
+const RULES: [Rule; 17] = [
     safety::overlap,
+    safety::intrusion,
     safety::revived,
     safety::lost_update,
     safety::stale_grant,
@@ -77,10 +78,11 @@ impl Run {
         faults.map(|it| it.completed).max().unwrap_or(0)
     }
 
-    /// `before` の呼び出しから `after` の完了までの間に、再起動かフェイルオーバーがあったか。
+    /// どちらかの呼び出しから、あとで完了する `after` の完了までの間に、再起動かフェイルオーバーがあったか。
     fn has_server_fault(&self, before: &Operation, after: &Operation) -> bool {
-        let mut faults = self.all(Event::is_server_fault);
-        faults.any(|it| it.completed > before.called && it.called < after.completed)
+        let since = before.called.min(after.called);
+        self.all(Event::is_server_fault)
+            .any(|it| it.completed > since && it.called < after.completed)
     }
 
     /// `proof` を証拠とする発見。確かになった時刻は、証拠の最後の完了である。

@@ -66,11 +66,7 @@ pub(super) fn disturbed(run: &Run, client: Client, source: &Operation) -> u64 {
 }
 
 /// `source` が再入か延長なら、解放を挟まずに続いている最初の取得。そうでなければ `source`。
-pub(super) fn first_grant<'a>(
-    run: &'a Run,
-    client: Client,
-    source: &'a Operation,
-) -> &'a Operation {
+fn first_grant<'a>(run: &'a Run, client: Client, source: &'a Operation) -> &'a Operation {
     let released = run.last(client, source.called, Event::is_release).map_or(0, |it| it.completed);
     let first = run.next(client, released, Event::is_grant);
     first.filter(|it| it.called < source.called).unwrap_or(source)

@@ -2,7 +2,7 @@
 
 use sim::Client;
 
-use super::promise::{Promise, first_grant, promises};
+use super::promise::{Promise, promises};
 use crate::finding::{Finding, Problem};
 use crate::protocol::{Answer, Op};
 use crate::run::{Event, Fault, Operation, Run};
@@ -22,21 +22,41 @@ pub(super) fn overlap(run: &Run) -> Option<Finding> {
     Some(run.found(Problem::Overlap, second.client, &[first.source, second.source]))
 }
 
+/// 取得の呼び出しから応答までが、ほかのクライアントの保証の中に収まっているのに、成功した。
+///
+/// 長く待った取得や故障の直後の取得には保証がないので、[`overlap`] では見つからない。再入は、サーバーに尋ねずに
+/// 成功してよい。
+pub(super) fn intrusion(run: &Run) -> Option<Finding> {
+    let promises = promises(run);
+    run.each(Event::is_grant).find_map(|(client, grant)| {
+        let mut held = promises.iter().filter(|it| it.client != client);
+        let last = held.rfind(|it| it.contains(grant.completed))?;
+        let is_inside = promised_until(&promises, last.client, grant.called) > grant.completed
+            && !may_hold(run, client, grant.called)
+            && !run.has_server_fault(last.source, grant);
+        is_inside.then(|| run.found(Problem::Overlap, client, &[last.source, grant]))
+    })
+}
+
 /// 再起動かフェイルオーバーのあと、解放されていないロックの期限より前に、ほかのクライアントが取得した。
 pub(super) fn forgotten(run: &Run) -> Option<Finding> {
-    run.each(Event::is_grant).find_map(|(client, first)| {
-        let second = run.successor(client, first.completed)?;
-        let ended = run.next(client, first.completed, |it| it.is_release() || it.is_death());
+    run.each(Event::is_grant).find_map(|(holder, first)| {
+        let ended = run.next(holder, first.completed, |it| it.is_release() || it.is_death());
         let until = ended.map_or(u64::MAX, |it| it.called).min(first.called + run.ready.validity());
-        let is_lost = second.completed < until && run.has_server_fault(first, second);
-        is_lost.then_some(run.found(Problem::Forgotten, second.event.client()?, &[first, second]))
+        let mut others = run.each(|event| event.is_grant() && !event.is_by(holder));
+        let (client, second) = others.find(|(_, it)| {
+            it.called >= first.completed && it.completed < until && run.has_server_fault(first, it)
+        })?;
+        Some(run.found(Problem::Forgotten, client, &[first, second]))
     })
 }
 
 /// 自分の取得と延長の間に、ほかのクライアントの取得がまるごと入っているのに、延長が成功した。
 pub(super) fn revived(run: &Run) -> Option<Finding> {
     run.each(Event::is_renewal).find_map(|(client, renewal)| {
-        let grant = run.last(client, renewal.called, Event::is_grant)?;
+        // エラーになった取得は、ロックを取ったかもしれない。
+        let may_grant = |it: &Event| it.is_acquire() && !it.answered(Answer::No);
+        let grant = run.last(client, renewal.called, may_grant)?;
         let mut others = run.all(|event| event.is_grant() && !event.is_by(client));
         let other =
             others.find(|it| it.called >= grant.completed && it.completed <= renewal.called)?;
@@ -44,15 +64,17 @@ pub(super) fn revived(run: &Run) -> Option<Finding> {
     })
 }
 
-/// あとの取得のトークンが、前の取得のものより大きくない。再入は、同じトークンを返してよい。
+/// あとの取得のトークンが、前の取得のものより大きくない。再入は、自分の前の取得と同じトークンを返してよい。
 pub(super) fn token_order(run: &Run) -> Option<Finding> {
     let grants =
-        run.each(Event::is_grant).filter(|(client, it)| first_grant(run, *client, it) == *it);
-    let grants: Vec<_> = grants.filter_map(|(client, it)| Some((client, it, token(it)?))).collect();
-    let findings = grants.iter().filter_map(|&(client, second, token)| {
-        let earlier =
-            grants.iter().filter(|(_, it, _)| it.completed <= second.called && *it != second);
-        let (_, first, _) = earlier.rev().find(|(_, _, earlier)| *earlier >= token)?;
+        run.each(Event::is_grant).filter_map(|(client, it)| Some((client, it, token(it)?)));
+    let grants: Vec<_> = grants.collect();
+    let findings = grants.iter().enumerate().filter_map(|(index, &(client, second, token))| {
+        let is_reentry = may_hold(run, client, second.called);
+        let (_, first, _) = grants[..index].iter().rfind(|&&(by, first, earlier)| {
+            let is_own = is_reentry && by == client && earlier == token;
+            first.completed <= second.called && earlier >= token && !is_own
+        })?;
         let is_reset = run.has_server_fault(first, second);
         Some((
             if is_reset { Problem::TokenReset } else { Problem::TokenOrder },
@@ -62,6 +84,16 @@ pub(super) fn token_order(run: &Run) -> Option<Finding> {
     });
     let (problem, client, proof) = findings.min_by_key(|it| it.0 == Problem::TokenReset)?;
     Some(run.found(problem, client, &proof))
+}
+
+/// `until` までの `client` の取得に、確かに解放したとは言えないものがあるか。エラーになった解放は、届いていないことがある。
+fn may_hold(run: &Run, client: Client, until: u64) -> bool {
+    let own = run.all(|it| it.is_by(client)).filter(|it| it.completed <= until);
+    let depth = own.fold(0_usize, |depth, Operation { event, .. }| {
+        let is_released = event.is_release() && !event.answered(Answer::Unknown);
+        (depth + usize::from(event.is_grant())).saturating_sub(usize::from(is_released))
+    });
+    depth > 0
 }
 
 /// 数の大きさの順に比べられる、桁数と数字の組。
