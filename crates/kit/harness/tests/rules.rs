@@ -30,15 +30,19 @@ fn misbehaving(how: &str) -> Command {
     command
 }
 
-/// その番号のプロセスが消えるのを待つ。
-fn gone(pid: &str) -> Result<()> {
-    let alive = || Ok(Command::new("kill").args(["-0", pid]).output()?.status.success());
+fn eventually(what: &str, mut has_happened: impl FnMut() -> bool) -> Result<()> {
     let begun = std::time::Instant::now();
-    while alive().map_err(|error: std::io::Error| error)? {
-        ensure!(begun.elapsed() < TIMEOUT, "{pid} が動いたままである");
+    while !has_happened() {
+        ensure!(begun.elapsed() < TIMEOUT, "{what}を待ったが、起きない");
         std::thread::sleep(Duration::from_millis(10));
     }
     Ok(())
+}
+
+/// その番号のプロセスが消えるのを待つ。
+fn gone(pid: &str) -> Result<()> {
+    let probe = || Command::new("kill").args(["-0", pid]).output();
+    eventually(&format!("{pid} の終了"), || probe().is_ok_and(|it| !it.status.success()))
 }
 
 fn verdict(passed: bool, text: &str) -> Verdict {
@@ -224,5 +228,280 @@ mod sandbox {
         });
         assert!(matches!(called, Err(Error::Interrupted)));
         Ok(())
+    }
+}
+
+#[cfg(target_os = "linux")]
+mod group {
+    use std::io::{BufRead as _, BufReader};
+
+    use harness::sandbox::{Options, Process, Sandbox};
+
+    use super::*;
+
+    /// `prefix` をつけて子を動かすシェルと、その子のプロセス ID。
+    fn family(sandbox: &Sandbox, prefix: &str) -> Result<(Process, String)> {
+        let (reader, writer) = std::io::pipe()?;
+        let script = format!("{prefix} sh -c 'echo $$; exec sleep 600' & wait");
+        let parent =
+            sandbox.spawn_group(Command::new("sh").args(["-c", &script]).stdout(writer))?;
+        Ok((parent, BufReader::new(reader).lines().next().context("番号がない")??))
+    }
+
+    fn is_stopped(pid: &str) -> bool {
+        std::fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|it| it.contains(") T "))
+    }
+
+    #[test]
+    fn signals_reach_the_children() -> Result<()> {
+        let sandbox = Sandbox::open(&Options::default())?;
+        let (mut parent, child) = family(&sandbox, "")?;
+        parent.pause()?;
+        eventually("子の停止", || is_stopped(&child))?;
+        parent.resume()?;
+        eventually("子の再開", || !is_stopped(&child))?;
+        parent.kill();
+        gone(&child)
+    }
+
+    #[test]
+    fn a_child_that_left_the_group_ends_with_the_sandbox() -> Result<()> {
+        let sandbox = Sandbox::open(&Options::default())?;
+        let (mut parent, child) = family(&sandbox, "setsid")?;
+        parent.kill();
+        assert!(std::fs::exists(format!("/proc/{child}"))?);
+        drop(sandbox);
+        gone(&child)
+    }
+}
+
+/// テストがクライアントとサーバーの両端を持ち、片方に書いたものがもう片方に届くかを見る。
+mod proxy {
+    use std::io::{ErrorKind, Read as _, Write as _};
+    use std::net::{Shutdown, TcpListener, TcpStream};
+    use std::os::fd::OwnedFd;
+    use std::os::unix::net::UnixListener;
+
+    use harness::sandbox::{Address, Proxy, Trap};
+
+    use super::*;
+
+    fn listen() -> Result<(TcpListener, Address)> {
+        let listener = TcpListener::bind("127.0.0.1:0")?;
+        listener.set_nonblocking(true)?;
+        let address = Address::Tcp(listener.local_addr()?);
+        Ok((listener, address))
+    }
+
+    fn open() -> Result<(TcpListener, Proxy)> {
+        let (listener, address) = listen()?;
+        Ok((listener, Proxy::open(&[address])?))
+    }
+
+    fn dial(proxy: &Proxy, node: usize) -> Result<TcpStream> {
+        Ok(Address::local(proxy.ports()[node]).connect()?)
+    }
+
+    fn accept(listener: &TcpListener) -> Result<TcpStream> {
+        let mut accepted = None;
+        eventually("接続", || {
+            accepted = listener.accept().ok();
+            accepted.is_some()
+        })?;
+        let (stream, _) = accepted.context("接続がない")?;
+        stream.set_nonblocking(false)?;
+        Ok(stream)
+    }
+
+    /// 中継の始まった接続の、クライアントの側とサーバーの側。リクエストを 1 つ使う。
+    fn connect(proxy: &Proxy, listener: &TcpListener) -> Result<(TcpStream, TcpStream)> {
+        let (client, server) = (dial(proxy, 0)?, accept(listener)?);
+        exchange(&client, &server)?;
+        Ok((client, server))
+    }
+
+    fn send(mut stream: &TcpStream, text: &str) -> Result<()> {
+        Ok(stream.write_all(text.as_bytes())?)
+    }
+
+    fn receives(mut stream: &TcpStream, text: &str) -> Result<()> {
+        stream.set_read_timeout(Some(TIMEOUT))?;
+        let mut bytes = vec![0; text.len()];
+        stream.read_exact(&mut bytes)?;
+        ensure!(bytes == text.as_bytes(), "{text} の代わりに {bytes:?} が届いた");
+        Ok(())
+    }
+
+    fn exchange(client: &TcpStream, server: &TcpStream) -> Result<()> {
+        send(client, "ping")?;
+        receives(server, "ping")?;
+        send(server, "pong")?;
+        receives(client, "pong")
+    }
+
+    fn read(mut stream: &TcpStream, patience: Duration) -> Result<Result<usize, ErrorKind>> {
+        stream.set_read_timeout(Some(patience))?;
+        Ok(stream.read(&mut [0]).map_err(|error| error.kind()))
+    }
+
+    /// 何も届かないまま、接続が閉じる。
+    fn closes(stream: &TcpStream) -> Result<()> {
+        let got = read(stream, TIMEOUT)?;
+        ensure!(
+            matches!(got, Ok(0) | Err(ErrorKind::ConnectionReset)),
+            "閉じずに {got:?} になった"
+        );
+        Ok(())
+    }
+
+    /// しばらく待っても、バイト列も切断も届かない。混んだマシンでは見逃すことがあるが、誤って落ちることはない。
+    fn stays_quiet(stream: &TcpStream) -> Result<()> {
+        let got = read(stream, Duration::from_millis(100))?;
+        ensure!(got == Err(ErrorKind::WouldBlock), "{got:?} が届いた");
+        Ok(())
+    }
+
+    #[test]
+    fn a_request_is_what_the_client_sends_after_a_reply() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        assert_eq!(proxy.requests(), 1);
+        for half in ["GET ", "key"] {
+            send(&client, half)?;
+            receives(&server, half)?;
+            assert_eq!(proxy.requests(), 2);
+        }
+        let (other, other_server) = connect(&proxy, &listener)?;
+        drop(other);
+        closes(&other_server)?;
+        assert_eq!(proxy.requests(), 3);
+        Ok(())
+    }
+
+    #[test]
+    fn a_cut_closes_both_ends_and_new_connections_until_healed() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        proxy.cut();
+        closes(&client)?;
+        closes(&server)?;
+        closes(&dial(&proxy, 0)?)?;
+        assert!(listener.accept().is_err());
+        proxy.heal();
+        connect(&proxy, &listener).map(drop)
+    }
+
+    #[test]
+    fn a_black_hole_keeps_bytes_and_connections_until_healed() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        proxy.blackhole();
+        send(&client, "up")?;
+        send(&server, "down")?;
+        let newcomer = dial(&proxy, 0)?;
+        [&client, &server, &newcomer].into_iter().try_for_each(stays_quiet)?;
+        assert!(listener.accept().is_err());
+        proxy.heal();
+        receives(&server, "up")?;
+        receives(&client, "down")?;
+        exchange(&newcomer, &accept(&listener)?)
+    }
+
+    #[test]
+    fn a_black_hole_keeps_a_close_from_either_end() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (leaving_client, server) = connect(&proxy, &listener)?;
+        let (client, leaving_server) = connect(&proxy, &listener)?;
+        proxy.blackhole();
+        leaving_client.shutdown(Shutdown::Both)?;
+        leaving_server.shutdown(Shutdown::Both)?;
+        [&server, &client].into_iter().try_for_each(stays_quiet)?;
+        proxy.heal();
+        [&server, &client].into_iter().try_for_each(closes)
+    }
+
+    #[test]
+    fn a_held_request_is_overtaken_and_arrives_even_after_its_sender_left() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        proxy.arm(2, Trap::Hold);
+        exchange(&client, &server)?;
+        assert!(proxy.trapped().is_none());
+        send(&client, "DEL")?;
+        eventually("リクエストの到着", || {
+            proxy.trapped().is_some_and(|it| it.bytes == b"DEL")
+        })?;
+        drop(client);
+        connect(&proxy, &listener)?;
+        stays_quiet(&server)?;
+        proxy.heal();
+        receives(&server, "DEL")?;
+        closes(&server)
+    }
+
+    #[test]
+    fn a_cut_drops_a_held_request() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        proxy.arm(1, Trap::Hold);
+        send(&client, "DEL")?;
+        eventually("リクエストの到着", || proxy.trapped().is_some())?;
+        proxy.cut();
+        proxy.heal();
+        closes(&server)
+    }
+
+    #[test]
+    fn a_request_whose_reply_is_lost_reaches_the_server() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        proxy.arm(1, Trap::LoseReply);
+        send(&client, "SET")?;
+        receives(&server, "SET")?;
+        send(&server, "OK")?;
+        closes(&client)?;
+        connect(&proxy, &listener).map(drop)
+    }
+
+    #[test]
+    fn healing_disarms() -> Result<()> {
+        let (listener, proxy) = open()?;
+        proxy.arm(1, Trap::LoseReply);
+        proxy.heal();
+        connect(&proxy, &listener).map(drop)
+    }
+
+    #[test]
+    fn each_port_leads_to_its_node_and_a_redirect_moves_only_new_connections() -> Result<()> {
+        let ((first, one), (second, other)) = (listen()?, listen()?);
+        let proxy = Proxy::open(&[one.clone(), other.clone()])?;
+        let (client, server) = connect(&proxy, &first)?;
+        exchange(&dial(&proxy, 1)?, &accept(&second)?)?;
+        proxy.redirect(&[other, one]);
+        connect(&proxy, &second)?;
+        exchange(&client, &server)
+    }
+
+    #[test]
+    fn a_server_may_listen_on_a_unix_socket_and_a_missing_one_closes_the_connection() -> Result<()>
+    {
+        let directory = tempfile::tempdir()?;
+        let path = directory.path().join("socket");
+        let proxy = Proxy::open(&[Address::Unix(path.clone())])?;
+        closes(&dial(&proxy, 0)?)?;
+        let listener = UnixListener::bind(path)?;
+        exchange(&dial(&proxy, 0)?, &OwnedFd::from(listener.accept()?.0).into())
+    }
+
+    #[test]
+    fn dropping_closes_the_connections_and_the_port() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        let port = proxy.ports()[0];
+        proxy.blackhole();
+        drop(proxy);
+        [&client, &server].into_iter().try_for_each(closes)?;
+        // 接続して確かめると、accept で待つスレッドをテストが起こしてしまう。
+        eventually("ポートの解放", || TcpListener::bind(("127.0.0.1", port)).is_ok())
     }
 }
