@@ -52,3 +52,16 @@ test('ファイルとして開いても、誤りを出さず、ほかへつな�
     await visit(await book.page(t), file(name), pathToFileURL(folder).href);
   }
 });
+
+// ページは少しずつ届く。届くたびに全体を計算し直すと、開く時間がページの長さの 2 乗で増える。
+test('本文に要素が増えても、スタイルを計算し直すのは一部だけである', async (t) => {
+  const page = await book.page(t);
+  await page.goto(book.url('fencing.html'));
+  const browser = page.context().browser();
+  const all = await page.locator('main *').evaluateAll((all) => all.filter((one) => one.checkVisibility()).length);
+  await browser.startTracing(page, { categories: ['devtools.timeline'] });
+  await page.locator('main').evaluate((main) => main.appendChild(document.createElement('table')).insertRow().insertCell().offsetTop);
+  const { traceEvents } = JSON.parse(await browser.stopTracing());
+  const restyled = Math.max(...traceEvents.map(({ args }) => args?.elementCount ?? 0));
+  assert.ok(restyled > 0 && restyled < all / 2, `${all} 個のうち ${restyled} 個`);
+});

@@ -26,8 +26,12 @@ test('原稿を変えると読み直され、コードを変えると通知が�
     await page.getByText(words).waitFor();
   }
 
-  // 書き足した文は、検索でも見つかる。文が見えても、検索のスクリプトはまだ動いていないことがある。
+  // 文が見えても、末尾のスクリプトはまだ動いていないことがある。
   await page.waitForLoadState();
+  const awaited = await page.getAttribute('head > link[rel="expect"]', 'href');
+  assert.equal(await page.locator(`main ~ ${awaited}`).count(), 1, '読み直したページを、途中で描いている');
+
+  // 書き足した文は、検索でも見つかる。
   await page.keyboard.press('/');
   await page.fill('#search-input', '書き足した文');
   await page.waitForSelector('#search-results a');

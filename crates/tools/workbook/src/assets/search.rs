@@ -88,19 +88,27 @@ struct Aliases {
     written: BTreeMap<String, String>,
 }
 
+/// 1 つのページの索引。
+#[derive(Debug)]
+pub struct Index {
+    /// パス、題、節、用語の組
+    pub value: Value,
+    /// `value` の JSON。保存のたびに、本 1 冊分を書き出し直さずに済む
+    json: String,
+}
+
 /// ページごとの索引 `pages` を、`root` の下に置く。
 ///
 /// # Errors
 /// 別名の表に誤りがあるとき。書けないとき。
-pub fn write(root: &Path, pages: Vec<Value>) -> Result<()> {
+pub fn write(root: &Path, pages: &[&Index]) -> Result<()> {
     let path = root.join(FILE);
     let aliases: Aliases = toml::from_str(&read(root, ALIASES)?).with_context(|| {
         format!("別名の表 {ALIASES} に誤りがある。次のメッセージが示す行を直す")
     })?;
-    // `json!` に `pages` を渡すと、本 1 冊分の文をコピーする。
-    let mut data = json!({ "pages": null, "aliases": aliases });
-    data["pages"] = pages.into();
-    let script = format!("{BEGIN}{data};\n{}", read(root, FINDER)?);
+    let pages = pages.iter().map(|page| page.json.as_str()).collect::<Vec<_>>().join(",");
+    let (aliases, finder) = (json!(aliases), read(root, FINDER)?);
+    let script = format!("{BEGIN}{{\"aliases\":{aliases},\"pages\":[{pages}]}};\n{finder}");
     styles::replace(&path, &script)
 }
 
@@ -112,9 +120,9 @@ fn read(root: &Path, path: &str) -> Result<String> {
     }
 }
 
-/// 1 つのページの索引。
+/// `chapter` の索引を作る。
 #[must_use]
-pub fn page(chapter: &Chapter) -> Value {
+pub fn page(chapter: &Chapter) -> Index {
     let path = slashed(&chapter.path.clone().unwrap_or_default().with_extension("html"));
     let number = chapter.number.as_ref().map(|number| format!("{number} ")).unwrap_or_default();
     let sections = sections(&chapter.content);
@@ -125,7 +133,8 @@ pub fn page(chapter: &Chapter) -> Value {
     let indexed =
         |section: &Section| json!([section.id, section.heading, section.text, section.defined]);
     let indexed: Vec<Value> = sections.iter().map(indexed).collect();
-    json!([path, format!("{number}{}", chapter.name), indexed, terms])
+    let value = json!([path, format!("{number}{}", chapter.name), indexed, terms]);
+    Index { json: value.to_string(), value }
 }
 
 /// 1 つの見出しと、次の見出しまでの文。
@@ -159,7 +168,20 @@ pub struct Row {
 pub fn sections(markdown: &str) -> Vec<Section> {
     let mut html = String::new();
     push_html(&mut html, typography::parser(markdown));
-    tokenize(&html, Sink::default()).0.into_inner().finish()
+    tokenize(&without_drawings(&html), Sink::default()).0.into_inner().finish()
+}
+
+/// SVG を除く。どのみち読み飛ばすが、ページのタグの大半を占めるので、1 つずつ読むと遅い。入れ子の外側は残る。
+fn without_drawings(html: &str) -> String {
+    let mut parts = html.split("<svg ");
+    let mut rest = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once("</svg>") {
+            Some((_, after)) => rest.push_str(after),
+            None => rest.extend(["<svg ", part]),
+        }
+    }
+    rest
 }
 
 #[derive(Default)]
@@ -411,5 +433,7 @@ mod tests {
     fn drawings_scripts_and_hidden_text_are_left_out() {
         let figure = r#"<figure><svg><title>題</title><desc>説明</desc><g><text>絵</text></g></svg><script type="application/json">{"a":"<b>"}</script><input hidden><p hidden>隠</p><div data-unsearched><div>二度目</div></div><figcaption><a href="x">図 1</a> 言葉</figcaption></figure>"#;
         assert_eq!(texts(figure), ["図 1 言葉"]);
+        let nested = r#"<p>前<svg x="0"><svg x="1">中</svg>外</svg>と<svg x="2"/>後</p>"#;
+        assert_eq!(texts(nested), ["前と後"]);
     }
 }

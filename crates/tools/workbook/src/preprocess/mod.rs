@@ -27,7 +27,6 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use anyhow::{Context as _, Result};
 use mdbook_preprocessor::book::{Book, BookItem, Chapter};
 use mdbook_preprocessor::{Preprocessor, PreprocessorContext, parse_input};
-use serde_json::Value;
 
 use crate::assets::{search, styles, summaries};
 use crate::exercise;
@@ -55,14 +54,14 @@ pub struct Workbook {
 }
 
 /// あるページについて、ほかのページをビルドするのに要ること。
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 struct Known {
     /// `outline` を作ったときの原稿
     raw: String,
     /// 図や表を置く書き方と、用語の説明だけを抜き出した原稿
     outline: String,
     /// 検索の索引の、このページの部分。まだ置き換えていないページにはない
-    index: Option<Value>,
+    index: Option<search::Index>,
 }
 
 impl Workbook {
@@ -117,14 +116,14 @@ impl Workbook {
         let PreprocessorContext { root, config, .. } = context;
         styles::write(root)?;
         let known = self.known();
-        let index = |(page, _): &(Page, String)| known.get(&page.source)?.index.clone();
-        let parts: Vec<Value> = pages.iter().filter_map(index).collect();
+        let index = |(page, _): &(Page, String)| known.get(&page.source)?.index.as_ref();
+        let parts: Vec<_> = pages.iter().filter_map(index).collect();
         // 起動してからまだ全体をビルドしていなければ、欠けた索引よりも前の索引のほうがよい。
         if parts.len() < pages.len() && root.join(search::FILE).exists() {
             return Ok(());
         }
-        summaries::write(root, config, &parts)?;
-        search::write(root, parts)
+        summaries::write(root, config, &parts.iter().map(|part| &part.value).collect::<Vec<_>>())?;
+        search::write(root, &parts)
     }
 }
 

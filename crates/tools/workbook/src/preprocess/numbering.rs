@@ -97,7 +97,7 @@ impl Places {
             places.add_page(page, markdown, library).with_context(|| page.source.clone())?;
         }
         // 畳む実行は、番号のある図の場所がすべて決まってから選ぶ。
-        for (page, markdown) in pages {
+        for (page, markdown) in pages.iter().filter(|(_, markdown)| markdown.contains("runs")) {
             for found in directives::scan(markdown)? {
                 let Directive::Runs { name } = found.directive else { continue };
                 let added = places.add_folded(page, &page.key(name), library);

@@ -32,6 +32,10 @@ const LOST: &str = "<!DOCTYPE html>\n<html lang=\"ja\"><meta charset=\"utf-8\"><
     <p>ビルドした本がなくなったので、ビルドし直している。できたら、このページに出る。</p>\n";
 const UNREADABLE: &str =
     "このページを読めなかった。読み込み直しても同じなら、cargo run を起動し直す。\n";
+/// 読み込み直すページの `<head>` の終わりに足す。末尾のスクリプトを待たせると、ブラウザは読み終えてから一度だけ描く。
+/// 途中で描かせると、そのたびにレイアウトをやり直すので、読んでいた位置が出るのはかえって遅い。
+const HOLD: &str = r##"<link rel="expect" href="#workbook-end" blocking="render">"##;
+const HEAD_END: &[u8] = b"</head>";
 
 const HTML: HeaderValue = HeaderValue::from_static("text/html; charset=utf-8");
 
@@ -217,9 +221,16 @@ fn with_script(request: &Request<()>, response: Response<Bytes>) -> Response<Byt
     }
     parts.headers.insert(header::CONTENT_TYPE, HTML);
     let mark = mark_of(&page);
-    let script =
-        format!("<script data-events=\"{EVENTS}?shown={mark}&amp;page=\">{SCRIPT}</script>\n");
-    Response::from_parts(parts, Bytes::from([&page[..], script.as_bytes()].concat()))
+    let script = format!(
+        "<script id=\"workbook-end\" data-events=\"{EVENTS}?shown={mark}&amp;page=\">{SCRIPT}</script>\n"
+    );
+    let is_reload =
+        request.headers().get(header::CACHE_CONTROL).is_some_and(|it| it == "max-age=0");
+    let head = page.windows(HEAD_END.len()).position(|it| it == HEAD_END).filter(|_| is_reload);
+    let (head, body) = page.split_at(head.unwrap_or_default());
+    let hold = if head.is_empty() { "" } else { HOLD };
+    let page = [head, hold.as_bytes(), body, script.as_bytes()].concat();
+    Response::from_parts(parts, Bytes::from(page))
 }
 
 /// 名前に中身の印があるか。数字だけの印は、書き手がつけた日付と見分けられないので、ないとみなす。

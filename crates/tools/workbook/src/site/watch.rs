@@ -17,6 +17,8 @@ use crate::system::paths::{resolve, slashed};
 const INTERVAL: Duration = Duration::from_millis(40);
 /// すべてのファイルを見たあとは、かかった時間のこの倍だけ、原稿しか見ない。
 const REST: u32 = 20;
+/// 原稿の保存を知らせたあとは、ブラウザがページを表示するまでのこの間、原稿しか見ない。
+const SHOWING: Duration = Duration::from_millis(500);
 /// これだけ静かなら、ひとまとまりの変更が終わったとみなす。1 つのファイルを保存するだけでも、エディターは続けて
 /// 何度か変える。
 const QUIET: Duration = Duration::from_millis(20);
@@ -59,6 +61,8 @@ pub struct Watch {
     /// 原稿ごとの、差し込むファイル
     included: BTreeMap<String, BTreeSet<String>>,
     seen: Sight,
+    /// すべてのファイルを見る前に、原稿しか見ない時間
+    pause: Duration,
 }
 
 impl Watch {
@@ -70,6 +74,7 @@ impl Watch {
             marker: PathBuf::new(),
             included: BTreeMap::new(),
             seen: Sight::default(),
+            pause: Duration::ZERO,
         };
         watch.seen = watch.look();
         let found = watch.seen.files.keys().filter_map(|path| classify(path)).collect();
@@ -90,57 +95,75 @@ impl Watch {
     }
 
     /// 次のひとまとまりの変更を待つ。待っていない間の変更も、次に呼んだときに分かる。
+    ///
+    /// 原稿の保存は、ほかのファイルを見に行かずに、先に返す。
     pub async fn changed(&mut self) -> BTreeSet<Change> {
         loop {
-            let began = Instant::now();
-            let is_still = self.is_still();
-            let took = began.elapsed();
-            if !is_still {
-                let now = settled(QUIET, || self.look()).await;
-                let changes = self.take(now);
-                if !changes.is_empty() {
-                    return changes;
-                }
+            self.rest(self.pause).await;
+            let changes = if self.saved().is_empty() {
+                self.survey().await
+            } else {
+                self.pause = SHOWING;
+                let saved = settled(QUIET, || self.saved()).await;
+                self.seen.files.extend(saved.clone());
+                self.sort(saved.keys())
+            };
+            if !changes.is_empty() {
+                self.read_includes(&changes);
+                return changes;
             }
-            self.rest(took * REST).await;
         }
     }
 
     /// `length` だけ休む。書き手が表示を待っているのは原稿なので、原稿が保存されたら切り上げる。
     async fn rest(&self, length: Duration) {
-        let until = Instant::now() + length;
-        let pages = || self.included.keys().filter_map(|page| self.seen.files.get_key_value(page));
-        sleep(INTERVAL).await;
-        while Instant::now() < until && self.are_unchanged(pages()) {
+        let until = Instant::now() + length.max(INTERVAL);
+        while Instant::now() < until && self.saved().is_empty() {
             sleep(INTERVAL).await;
         }
     }
 
-    /// 前に見たときのままか。ディレクトリの中を探し直さないので、何も変わらない間の手間が少ない。
-    fn is_still(&self) -> bool {
-        self.marker.is_file() == self.seen.has_book
-            && self.are_unchanged(self.seen.files.iter().chain(&self.seen.folders))
+    /// 前に見たあとで保存された原稿。増えた原稿と消えた原稿は、[`Watch::survey`] が見つける。
+    fn saved(&self) -> BTreeMap<String, Stamp> {
+        let now = self.included.keys().map(|page| (page.clone(), stamp(&self.root.join(page))));
+        now.filter(|(page, now)| now.0.is_some() && self.seen.files.get(page) != Some(now))
+            .collect()
     }
 
-    fn are_unchanged<'a>(&self, mut seen: impl Iterator<Item = (&'a String, &'a Stamp)>) -> bool {
-        seen.all(|(path, before)| stamp(&self.root.join(path)) == *before)
-    }
-
-    /// 前と今の違いを、変更の種類に分ける。
-    fn take(&mut self, now: Sight) -> BTreeSet<Change> {
-        let before = std::mem::replace(&mut self.seen, now);
-        let mut changes = BTreeSet::new();
-        for path in before.files.keys().chain(self.seen.files.keys()) {
-            if before.files.get(path) != self.seen.files.get(path) {
-                changes.extend(classify(path));
-                let uses = self.included.iter().filter(|(_, files)| files.contains(path));
-                changes.extend(uses.map(|(page, _)| Change::Page(page.clone())));
-            }
+    /// すべてのファイルを見て、前との違いを返す。
+    async fn survey(&mut self) -> BTreeSet<Change> {
+        let began = Instant::now();
+        let is_still = self.is_still();
+        self.pause = began.elapsed() * REST;
+        if is_still {
+            return BTreeSet::new();
         }
+        let now = settled(QUIET, || self.look()).await;
+        let before = std::mem::replace(&mut self.seen, now);
+        let paths = before.files.keys().chain(self.seen.files.keys());
+        let mut changes =
+            self.sort(paths.filter(|path| before.files.get(*path) != self.seen.files.get(*path)));
         if before.has_book && !self.seen.has_book {
             changes.insert(Change::Book);
         }
-        self.read_includes(&changes);
+        changes
+    }
+
+    /// 前に見たときのままか。ディレクトリの中を探し直さないので、何も変わらない間の手間が少ない。
+    fn is_still(&self) -> bool {
+        let mut seen = self.seen.files.iter().chain(&self.seen.folders);
+        self.marker.is_file() == self.seen.has_book
+            && seen.all(|(path, before)| stamp(&self.root.join(path)) == *before)
+    }
+
+    /// 変わったファイルを、変更の種類に分ける。
+    fn sort<'a>(&self, paths: impl Iterator<Item = &'a String>) -> BTreeSet<Change> {
+        let mut changes = BTreeSet::new();
+        for path in paths {
+            changes.extend(classify(path));
+            let uses = self.included.iter().filter(|(_, files)| files.contains(path));
+            changes.extend(uses.map(|(page, _)| Change::Page(page.clone())));
+        }
         changes
     }
 
@@ -150,8 +173,10 @@ impl Watch {
             let Change::Page(page) = change else { continue };
             let mut files = BTreeSet::new();
             self.add_includes(page, &mut files);
-            let stamps = files.iter().map(|path| (path.clone(), stamp(&self.root.join(path))));
-            self.seen.files.extend(stamps);
+            // 見張っているファイルの記録を上書きすると、原稿と一緒に変わったことを見落とす。
+            for path in &files {
+                self.seen.files.entry(path.clone()).or_insert_with(|| stamp(&self.root.join(path)));
+            }
             self.included.insert(page.clone(), files);
         }
     }
@@ -339,6 +364,18 @@ mod tests {
         assert!(timeout(INTERVAL * 4, book.watch.rest(PATIENCE * 2)).await.is_err());
         book.write("book/a.md", "二三");
         assert!(timeout(PATIENCE, book.watch.rest(PATIENCE * 2)).await.is_ok());
+    }
+
+    #[tokio::test]
+    async fn a_saved_page_comes_first_and_what_changed_with_it_is_not_missed() {
+        let (page_text, code) =
+            ("{{#include ../crates/chapters/a/src/b.rs}}", "crates/chapters/a/src/b.rs");
+        let mut book = Fixture::open(page_text);
+        book.write(code, "一");
+        book.write("theme/book.css", "a {}");
+        book.write("book/a.md", &format!("{page_text}二"));
+        assert_eq!(book.next().await, [page()]);
+        assert_eq!(book.next().await, [page(), Change::Book, Change::Code]);
     }
 
     #[tokio::test]
