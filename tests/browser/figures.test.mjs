@@ -74,16 +74,18 @@ test('図の置かれたページが、見落とされていない', () => {
 /* 紙面の形の替わる境の、両側。ふだんは 1 つおきに見る。 */
 const WIDTHS = [360, 390, 768, 1024, 1279, 1280, 1535, 1536].filter((_, index) => isFull || index % 2 === 0);
 
-for (const width of WIDTHS) {
-  scenario(`幅 ${width}: どの図も横に送らずに読め、帯と判定がすべて見える`, { viewport: { width, height: 844 } }, async (page) => {
-    let [downs, verdicts, bands] = [0, 0, 0];
-    for (const name of PAGES) {
-      await page.goto(book.url(name));
-      await unfold(page);
+// 図の形は CSS だけが選ぶので、ページは一度だけ開き、幅を変えていく。
+scenario(`幅 ${WIDTHS.join('、')}: どの図も横に送らずに読め、帯と判定がすべて見える`, {}, async (page) => {
+  const counts = new Map(WIDTHS.map((width) => [width, { downs: 0, verdicts: 0, bands: 0 }]));
+  for (const name of PAGES) {
+    await page.goto(book.url(name));
+    await unfold(page);
+    for (const [width, count] of counts) {
+      await page.setViewportSize({ width, height: 844 });
       const figures = await survey(page);
-      assert.equal(new Set(figures.map(({ down }) => down)).size, 1, `${name}: 図の向きがそろっていない`);
+      assert.equal(new Set(figures.map(({ down }) => down)).size, 1, `幅 ${width} ${name}: 図の向きがそろっていない`);
       for (const figure of figures) {
-        const where = `${name} ${figure.id}`;
+        const where = `幅 ${width} ${name} ${figure.id}`;
         assert.equal(figure.forms, 1, `${where}: 形がちょうど 1 つではない`);
         assert.deepEqual(figure.outside, [], `${where}: 画面の外の言葉`);
         assert.ok(figure.scrolls <= 0, `${where}: 横に ${figure.scrolls}px 送れる`);
@@ -92,23 +94,25 @@ for (const width of WIDTHS) {
         assert.equal(figure.lost, figure.losses, `${where}: 届かないものの言葉が足りない`);
         assert.equal(figure.names, figure.bands, `${where}: 帯の名前が足りない`);
         assert.ok(figure.size >= 11, `${where}: 文字が ${figure.size}px`);
-        downs += figure.down;
-        verdicts += figure.verdicts;
-        bands += figure.bands;
+        count.downs += figure.down;
+        count.verdicts += figure.verdicts;
+        count.bands += figure.bands;
       }
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `幅 ${width} ${name}`);
     }
-    assert.ok((width > 640 || downs >= 50) && verdicts >= 60 && bands >= 20, `${downs} ${verdicts} ${bands}`);
-  });
-}
+  }
+  for (const [width, { downs, verdicts, bands }] of counts) {
+    assert.ok((width > 640 || downs >= 50) && verdicts >= 60 && bands >= 20, `幅 ${width}: ${downs} ${verdicts} ${bands}`);
+  }
+});
 
 scenario('広い画面では横の形で、欄より広い図は左右の余白を使い、それでも収まらない図のあるページだけが縦になる', {}, async (page) => {
   let [wide, downs] = [0, 0];
   // 画面の幅と、図に使える幅。余白を使うのは幅 1280 からで、文字は 12 px から 11 px まで縮められる。
   const screens = [[1024, 680], [1280, 1280 - 304]];
-  for (const [width, room, name] of screens.flatMap((screen) => PAGES.map((name) => [...screen, name]))) {
+  for (const [width, room, name] of PAGES.flatMap((name) => screens.map((screen) => [...screen, name]))) {
     await page.setViewportSize({ width, height: 900 });
-    await page.goto(book.url(name));
+    if (!page.url().startsWith(book.url(name))) await page.goto(book.url(name));
     await unfold(page);
     const boxes = await page.evaluate(() => [...document.querySelectorAll('.tl-forms')].filter((one) => one.checkVisibility()).map((forms) => {
       const shown = [...forms.querySelectorAll('svg.tl')].find((svg) => svg.checkVisibility());

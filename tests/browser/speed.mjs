@@ -110,7 +110,7 @@ async function searches(page) {
 
 /* 名前、測った時間、上限の組。 */
 async function measure() {
-  const browser = await launch();
+  const browser = await launch('chromium');
   after(() => browser.close());
   return [
     ...await searches(await browser.newPage()),

@@ -11,7 +11,6 @@ import { folder, root, serve } from './site.mjs';
 const tools = join(root, 'target/browser');
 const require = createRequire(join(tools, 'package.json'));
 
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
 const args = [
   '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update',
   '--disable-sync',
@@ -28,9 +27,11 @@ const USUAL = 8;
 /** ふだん見るページ。初めから終わりまで、同じ間をおいて選ぶ。 */
 export const usual = (pages) => pages.filter((_, index) => isFull || index % Math.ceil(pages.length / USUAL) === 0);
 
-export async function launch() {
+/** 既定は、窓のない Chromium である。描き方は同じで、ページを開くたびにタブやアドレスバーを作らない分だけ軽い。 */
+export async function launch(program = 'chromium-headless-shell') {
+  const executablePath = process.env.CHROMIUM ?? `/usr/bin/${program}`;
   if (!existsSync(executablePath)) {
-    missing(`ブラウザ ${executablePath} `, 'Debian では apt-get install chromium fonts-noto-cjk で入る。ほかの場所にあるなら、環境変数 CHROMIUM で指す。');
+    missing(`ブラウザ ${executablePath} `, `Debian では apt-get install ${program} fonts-noto-cjk で入る。ほかの場所にあるなら、環境変数 CHROMIUM で指す。`);
   }
   if (!existsSync(join(folder, 'index.html'))) missing(`ビルドした本 ${folder} `, 'cargo run -- build でビルドする。');
   if (!existsSync(join(tools, 'node_modules'))) missing(`${tools} にツール`, 'tests/browser/run が入れる。');
