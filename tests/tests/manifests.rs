@@ -44,6 +44,20 @@ fn every_chapter_and_the_workbook_use_the_features_of_the_whole_workspace() -> R
     Ok(())
 }
 
+/// `cargo install --path` で入れる読者に、章や mdBook をビルドさせない。
+#[test]
+fn lockcheck_needs_neither_a_chapter_nor_mdbook() -> Result<()> {
+    let linux = ["--package", "lockcheck", "--target", "x86_64-unknown-linux-gnu"];
+    let crates = features(&linux, "normal,build")?;
+    assert!(crates.iter().any(|it| it.starts_with("report-card ")), "{crates:#?}");
+    let is_unwanted = |line: &&String| {
+        let line = line.replace('\\', "/");
+        line.starts_with("mdbook") || line.contains("/crates/chapters/")
+    };
+    assert_eq!(crates.iter().find(is_unwanted), None);
+    Ok(())
+}
+
 /// `path` 以下にある Rust のソースをつなげたもの。
 fn sources(path: &Path) -> Result<String> {
     if path.is_dir() {

@@ -1,0 +1,216 @@
+//! どこで、どう終わらせても、プロセスもファイルも残さない。
+
+use std::fs;
+use std::net::TcpListener;
+
+use anyhow::{Context as _, Result, ensure};
+use rustix::process::{Signal, kill_process};
+
+use super::run::{Ended, Place, Run, each, until};
+use super::stand_ins::{cast, install_server, target};
+
+/// TTL が長いので、持ち主を止めた筋書きは、テストが終わらせるまで続く。
+const ENDLESS: &str = "run --server none --ttl 60000 --scenario";
+
+#[derive(Clone, Copy, Debug)]
+enum Moment {
+    Starting,
+    Paused,
+    Confirming,
+}
+
+/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作り、入力が閉じても終わらない
+/// アダプターを、`moment` まで動かす。
+fn stubborn(place: &Place, moment: Moment) -> Result<Run<'_>> {
+    let (scenario, script, words) = match moment {
+        Moment::Starting => ("basic", "touch reached", ""),
+        Moment::Paused => ("zombie_release", r#"serve ',"ttl_ms":30000'"#, ""),
+        Moment::Confirming => (
+            "stranger_release",
+            r#"release() { rm -f "$lock"; reply yes; }; if grep -q 確かめている stderr; then touch reached; else serve ',"ttl_ms":5000'; fi"#,
+            "確かめている",
+        ),
+    };
+    let fugitive = cast("fugitive")?;
+    let script = format!(
+        r#"trap '' INT TERM HUP PIPE
+        mkdir -p "$TMPDIR/$$/file"; chmod 500 "$TMPDIR/$$"
+        (SCRIPT='touch $TMPDIR/fled.$LOCK_CLIENT; exec sleep 600' {fugitive}) &
+        env -i sleep 600 &
+        until test -e "$TMPDIR/fled.$LOCK_CLIENT"; do sleep 0.05; done
+        {script}
+        exec env -i sleep 600"#
+    );
+    let run = place.shell(&format!("{ENDLESS} {scenario}"), &script)?;
+    until(&format!("{moment:?} "), || match moment {
+        Moment::Paused => Ok(place.processes()?.iter().any(|(_, stat)| stat.contains("(sh) T"))),
+        _ => Ok(place.path("reached").exists() && place.read("stderr")?.contains(words)),
+    })?;
+    Ok(run)
+}
+
+#[test]
+fn ctrl_c_leaves_nothing() -> Result<()> {
+    let cases = [
+        (Moment::Starting, Signal::INT),
+        (Moment::Paused, Signal::INT),
+        (Moment::Confirming, Signal::INT),
+        (Moment::Starting, Signal::TERM),
+        (Moment::Starting, Signal::HUP),
+    ];
+    each(&cases, |place, &(moment, signal)| {
+        let run = stubborn(place, moment)?;
+        run.signal(signal)?;
+        run.end()?.says(130, "中断した")
+    })
+}
+
+#[test]
+fn even_sigkill_leaves_nothing() -> Result<()> {
+    each(&[Moment::Starting, Moment::Paused, Moment::Confirming], |place, &moment| {
+        let run = stubborn(place, moment)?;
+        run.signal(Signal::KILL)?;
+        ensure!(run.end()?.code.is_none());
+        Ok(())
+    })
+}
+
+#[test]
+fn a_signal_among_many_scenarios_leaves_nothing() -> Result<()> {
+    each(&[Signal::INT, Signal::KILL], |place, &signal| {
+        install_server(place, &cast("server")?)?;
+        let arguments = "run --server redis --from bin --ttl 10000 --scenario long_hold,restart,told_hole,zombie_release";
+        let run = place.shell(arguments, &format!("echo >>started; {}", cast("right")?))?;
+        until("筋書きの開始", || Ok(place.read("started").is_ok_and(|it| it.len() >= 9)))?;
+        let listening = listening_addresses(&run)?;
+        ensure!(
+            !listening.is_empty() && listening.iter().all(|it| it.starts_with("0100007F:")),
+            "{listening:?}"
+        );
+        run.signal(signal)?;
+        ensure!(run.end()?.code == (signal == Signal::INT).then_some(130));
+        Ok(())
+    })
+}
+
+/// lockcheck が TCP で待ち受けているアドレス。`/proc/net/tcp` の書き方である。
+fn listening_addresses(run: &Run<'_>) -> Result<Vec<String>> {
+    let files = fs::read_dir(format!("/proc/{}/fd", run.pid()))?.flatten();
+    let files: Vec<_> = files.flat_map(|it| fs::read_link(it.path())).collect();
+    let table = fs::read_to_string("/proc/net/tcp")?
+        + &fs::read_to_string("/proc/net/tcp6").unwrap_or_default();
+    let rows = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let rows =
+        rows.filter(|row| row[3] == "0A" && files.contains(&format!("socket:[{}]", row[9]).into()));
+    Ok(rows.map(|row| row[1].to_owned()).collect())
+}
+
+#[test]
+fn the_next_run_removes_the_files_of_a_killed_tree_but_not_of_a_living_run() -> Result<()> {
+    let place = Place::new()?;
+    let waiting = |name: &str| {
+        let script = format!("echo >{name}.$LOCK_CLIENT; exec cat");
+        let run = place.shell("run --server none --patience 600", &script)?;
+        until("起動", || {
+            Ok(["A", "B"].iter().all(|it| place.path(&format!("{name}.{it}")).exists()))
+        })?;
+        anyhow::Ok(run)
+    };
+    let killed = waiting("killed")?;
+    // 先に全員を止めないと、生き残っている間に片づけてしまう。
+    until("全員の停止", || {
+        place.signal_all(Signal::STOP)?;
+        Ok(place
+            .processes()?
+            .iter()
+            .all(|(_, stat)| stat.contains(") T ") || stat.contains(") D ")))
+    })?;
+    // lockcheck が先に死ぬと、止まったまま孤児になったグループを、OS が再開させる。
+    for (pid, _) in place.processes()?.into_iter().filter(|(pid, _)| *pid != killed.pid()) {
+        kill_process(pid, Signal::KILL)?;
+    }
+    killed.signal(Signal::KILL)?;
+    killed.wait()?;
+    let left = place.temporaries()?.pop().context("残るはずのファイルがない")?;
+
+    let living = waiting("living")?;
+    let kept = place.temporaries()?;
+    assert!(kept.len() == 1 && !left.exists(), "{kept:?}");
+    place.shell("run --server none --scenario basic", "serve")?.wait()?.exits(0)?;
+    assert_eq!(place.temporaries()?, kept);
+    living.signal(Signal::INT)?;
+    living.end().map(|ended| assert_eq!(ended.code, Some(130)))
+}
+
+#[test]
+fn a_server_killed_in_the_middle_is_named() -> Result<()> {
+    let place = Place::new()?;
+    install_server(&place, &cast("server")?)?;
+    // 3 つ目のクライアントは、下調べを終えてから起動する。
+    let script = format!(
+        r#"test $LOCK_CLIENT = C && kill -s KILL $(cat "$TMPDIR/server.pid"); {}"#,
+        cast("right")?
+    );
+    let arguments = "run --server redis --from bin --ttl 500 --scenario zombie_release";
+    place.shell(arguments, &script)?.end()?.says(2, "が実験の途中で終わった")
+}
+
+#[test]
+fn a_target_that_goes_away_is_not_blamed_on_the_adapter() -> Result<()> {
+    // 127.0.0.1 では、閉じたポートを、ほかのテストのプロキシが開くことがある。
+    let (place, listener) = (Place::new()?, TcpListener::bind("127.0.0.2:0")?);
+    let address = listener.local_addr()?;
+    let run = place
+        .shell(&format!("run --target {address}"), "until test -e gone; do sleep 0.05; done")?;
+    until("起動", || Ok(place.read("stderr")?.contains("起動している")))?;
+    drop(listener);
+    // ほかのテストの子は、exec するまで、このソケットを抱えている。
+    until("ポートの閉鎖", || Ok(std::net::TcpStream::connect(address).is_err()))?;
+    fs::write(place.path("gone"), "")?;
+    run.end()?.says(2, "途中から接続できなくなった")?;
+    place
+        .run(&format!("run --target {},{address} -- true", target()?.0))?
+        .says(2, &format!("{address} に接続できない"))
+}
+
+#[test]
+fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
+    let place = Place::new()?;
+    place
+        .run("run --server etcd --from nowhere -- true")?
+        .says(2, "etcd が --from のディレクトリにない")?;
+    let mut command = place.command("run --server redis -- true", &[]);
+    command.env("PATH", "/nonexistent");
+    place.start(command)?.end()?.says(2, "apt-get install redis-server")?;
+    let mut command = place.command("run --server none -- true", &[]);
+    command.env("TMPDIR", "/nonexistent");
+    place.start(command)?.end()?.says(2, "TMPDIR")?;
+
+    install_server(&place, "echo FATAL bad config; exit 1")?;
+    place.run("run --server redis --from bin -- true")?.says(2, "「FATAL bad config」")?;
+    let taken = (10_000..20_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
+    let taken = taken.context("空いているポートがない")?;
+    let port = taken.local_addr()?.port();
+    place
+        .run(&format!("run --server redis --from bin --port {port} -- true"))?
+        .says(2, &format!("ポート {port} を使えない"))?;
+    taken.set_nonblocking(true)?;
+    assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
+    Ok(())
+}
+
+#[test]
+fn a_closed_stdout_still_saves_the_card() -> Result<()> {
+    let (place, (reader, writer)) = (Place::new()?, std::io::pipe()?);
+    drop(reader);
+    let arguments = "run --server none --scenario tokens --json card.json -- /bin/sh -c";
+    let output = place.command(arguments, &[". ./lockcheck.sh; serve"]).stdout(writer).output()?;
+    let ended = Ended {
+        code: output.status.code(),
+        shown: String::new(),
+        told: String::from_utf8(output.stderr)?,
+    };
+    ended.says(2, "標準出力に書けない")?;
+    assert!(place.read("card.json")?.contains("tokens") && place.temporaries()?.is_empty());
+    Ok(())
+}
