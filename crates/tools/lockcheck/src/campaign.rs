@@ -199,7 +199,11 @@ impl Campaign<'_> {
                 }
             };
             let ttl_ms = (self.plan.ttl_ms * scenarios::ttl_factor(job.scenario)) << attempt;
-            let on_started = || drop((attempt == 0).then(|| reports.send(Report::Started)));
+            let on_started = || {
+                if attempt == 0 {
+                    let _ = reports.send(Report::Started);
+                }
+            };
             let run =
                 self.play(job, Trial::new(self.setup, server, job.scenario, ttl_ms, on_started));
             self.blame(server, run.as_ref().ok())?;

@@ -125,6 +125,11 @@ impl Server {
         self.sandbox.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// 使い捨てのサーバーが終了していないことを確かめる。時間を測っている筋書きが呼ぶので、ほかが使用中なら待たない。
+    pub(crate) fn glance(&self) -> Result<()> {
+        Ok(self.sandbox.try_lock().map_or(Ok(()), |mut it| it.check())?)
+    }
+
     /// 成績表に書く、名前とバージョン。
     pub(crate) fn software(&self, choice: &Choice) -> Result<String> {
         let product = match choice.private() {

@@ -293,8 +293,9 @@ impl<'a> Trial<'a> {
         Ok(())
     }
 
-    /// 落としていないアダプターが終了していれば、筋書きを終える。
+    /// 落としていないアダプターかサーバーが終了していれば、筋書きを終える。
     fn notice_exit(&mut self) -> Step {
+        self.server.glance()?;
         let mut alive = self.members.iter_mut().filter(|(_, it)| !it.is_dead);
         let Some(client) =
             alive.find_map(|(client, it)| it.adapter.process.has_exited().then_some(*client))

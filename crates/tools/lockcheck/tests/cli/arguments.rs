@@ -12,7 +12,7 @@ fn bad_arguments_get_a_remedy() -> Result<()> {
     let place = Place::new()?;
     let refuse = |arguments: &str, words| {
         let ended = place.run(arguments)?;
-        assert_eq!(ended.told.lines().count(), 1, "{arguments}: 起動してから断った");
+        assert_eq!(ended.told.lines().count(), 1, "{arguments}: 起動してから拒否した");
         ended.says(2, words)
     };
     for (arguments, words) in [

@@ -146,12 +146,12 @@ fn the_next_run_removes_the_files_of_a_killed_tree_but_not_of_a_living_run() -> 
 fn a_server_killed_in_the_middle_is_named() -> Result<()> {
     let place = Place::new()?;
     install_server(&place, &cast("server")?)?;
-    // 3 つ目のクライアントは、下調べを終えてから起動する。
+    // 3 つ目のクライアントは、下調べを終えてから起動する。その ready を待っている間にも気づく。
     let script = format!(
-        r#"test $LOCK_CLIENT = C && kill -s KILL $(cat "$TMPDIR/server.pid"); {}"#,
+        r#"test $LOCK_CLIENT = C && kill -s KILL $(cat "$TMPDIR/server.pid") && exec cat; {}"#,
         cast("right")?
     );
-    let arguments = "run --server redis --from bin --ttl 500 --scenario zombie_release";
+    let arguments = "run --server redis --from bin --patience 600 --scenario zombie_release";
     place.shell(arguments, &script)?.end()?.says(2, "が実験の途中で終わった")
 }
 

@@ -10,7 +10,7 @@ use anyhow::{Result, ensure};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tempfile::TempDir;
 
-/// 混んだマシンでも、これを過ぎれば固まっている。
+/// 混んだマシンでも、これより長くはかからない。
 const PATIENCE: Duration = Duration::from_secs(180);
 
 /// lockcheck のカレントディレクトリ。`TMPDIR` はその中の `tmp` で、`lockcheck.sh` は [`SHELL_ADAPTER`] である。

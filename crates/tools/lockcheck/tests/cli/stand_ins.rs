@@ -1,4 +1,4 @@
-//! テストの実行ファイルが演じる、ロックのサーバーとクライアント。
+//! テストの実行ファイルの中で動く、ロックのサーバーとクライアント。
 //!
 //! 通信は 1 行ずつで、`操作 名前 持ち主 数` に数を返す。0 は拒否である。
 
@@ -22,14 +22,14 @@ const HOST: &str = "cli::cards::a_right_lock_passes_every_scenario";
 /// 持ち主を確かめない操作が、持ち主の代わりに送る語。
 const ANYONE: &str = "*";
 
-/// `role` を演じる、シェルのコマンド。
+/// テストの実行ファイルを `role` として起動する、シェルのコマンド。
 pub fn cast(role: &str) -> Result<String> {
     let executable = env::current_exe()?.display().to_string();
     let executable = shlex::try_quote(&executable)?;
     Ok(format!("LOCKCHECK_ROLE={role} exec {executable} --exact {HOST} --quiet"))
 }
 
-/// [`cast`] のコマンドから起動されていれば、その役を演じて終了する。
+/// [`cast`] のコマンドから起動されていれば、指定された処理を実行して終了する。
 pub fn play_if_cast() -> Result<()> {
     match env::var("LOCKCHECK_ROLE").as_deref() {
         Err(_) => return Ok(()),
