@@ -19,6 +19,7 @@ jobs:
           - deny advisories mdbook abuse browser
           - tests exercises crosscheck
           - labs breaks
+          - cards stability
           - speed cost
           - mutants
     runs-on: ubuntu-latest

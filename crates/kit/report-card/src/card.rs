@@ -1,5 +1,7 @@
 //! 保存する履歴と、そこから作る成績表。
 
+use std::collections::BTreeMap;
+
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -177,6 +179,17 @@ impl Outcome {
         Some(Outcome { runs: first.len(), hits, ..outcome })
     }
 
+    /// この結果の載る行。スイープは 1 つの操作のあらゆる壊れ方を見つけるので、見つけたことで行を選ぶ。
+    #[must_use]
+    pub fn guarantee(&self) -> Guarantee {
+        match (self.scenario, self.verdict) {
+            (Scenario::SweepRelease | Scenario::SweepRenew, Verdict::Stuck) => Guarantee::Recovery,
+            (Scenario::SweepAcquire, Verdict::Broken) => Guarantee::Exclusion,
+            (Scenario::SweepRenew, Verdict::Silent) => Guarantee::Notice,
+            (scenario, _) => scenario.guarantee(),
+        }
+    }
+
     /// 理由と、見つけたことを述べる文。問題がなければ空。
     #[must_use]
     pub fn sentence(&self) -> String {
@@ -224,9 +237,14 @@ impl Card {
     /// 成績表の行。保証ごとに、いちばん重い結果を持つ。
     #[must_use]
     pub fn rows(&self) -> Vec<(Guarantee, &Outcome)> {
-        let groups = self.results.chunk_by(|a, b| a.scenario.guarantee() == b.scenario.guarantee());
-        let worst = groups.filter_map(|group| group.iter().rev().max_by_key(|it| it.verdict));
-        worst.map(|it| (it.scenario.guarantee(), it)).collect()
+        let mut rows = BTreeMap::new();
+        for outcome in &self.results {
+            let worst = rows.entry(outcome.guarantee()).or_insert(outcome);
+            if outcome.verdict > worst.verdict {
+                *worst = outcome;
+            }
+        }
+        rows.into_iter().collect()
     }
 
     /// いちばん重い判定。

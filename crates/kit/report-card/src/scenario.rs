@@ -15,7 +15,7 @@ pub enum Guarantee {
     Ownership,
     /// 失ったロックを延長しない
     Renewal,
-    /// 持ち主が落ちても空く
+    /// 持ち主が故障しても空く
     Recovery,
     /// 失ったあとも取得し直せる
     Reuse,
@@ -52,7 +52,7 @@ impl Guarantee {
             Guarantee::Duration => "期限までは持っていられる",
             Guarantee::Ownership => "他人のロックを解放しない",
             Guarantee::Renewal => "失ったロックを延長しない",
-            Guarantee::Recovery => "持ち主が落ちても空く",
+            Guarantee::Recovery => "持ち主が故障しても空く",
             Guarantee::Reuse => "失ったあとも取得し直せる",
             Guarantee::Notice => "失ったことに気づく",
             Guarantee::Retention => "奪われなければ持ち続ける",

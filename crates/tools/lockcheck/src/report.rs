@@ -119,7 +119,7 @@ fn junit_case(card: &Card, outcome: &Outcome) -> String {
         }
         _ => format!("<system-out>{detail}</system-out>"),
     };
-    let (class, name) = (outcome.scenario.guarantee().title(), outcome.scenario.name());
+    let (class, name) = (outcome.guarantee().title(), outcome.scenario.name());
     format!("<testcase classname=\"{class}\" name=\"{name}\">{body}</testcase>\n")
 }
 

@@ -1,4 +1,4 @@
-//! 起きるはずなのに、起きなかったこと。誰かが正当に持っていたかもしれない間は、待った長さに数えない。
+//! 起きるはずなのに、起きなかったこと。誰かが正当に持っていた可能性のある間は、待った長さに数えない。
 
 use sim::Client;
 
@@ -52,7 +52,7 @@ fn free_since<'a>(
     (since, requests.max_by_key(|it| excused_until(it)))
 }
 
-/// `grant` のロックを、`holder` が正当に保ち続けたかもしれない最後の時刻。
+/// `grant` のロックを、`holder` が正当に保ち続けられた最後の時刻。
 fn held_until(run: &Run, holder: Client, grant: &Operation, attempt: &Operation) -> u64 {
     let kind = run.ready.kind;
     if kind == Kind::Lease && !attempt.event.is_by(holder) {
