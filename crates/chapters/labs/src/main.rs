@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Parser;
 use clap::error::{ContextKind, ErrorKind};
 use harness::sandbox::{self, Options};
@@ -20,7 +20,8 @@ const USAGE: &str = "\
 製品の名前ならその実験をすべて、実験の名前ならその 1 つを動かす。オプションは次のとおり。
   --from パス        サーバーの実行ファイルを、そのディレクトリだけから探す
   --port 番号        127.0.0.1 の、その番号から順にポートを使う(1024 から 65000 まで)
-  --patience 秒      1 つの応答を待つ上限(1 から 3600 まで。既定は 60)";
+  --patience 秒      1 つの応答を待つ上限(1 から 3600 まで。既定は 60)
+  --adapter          その実験のクライアントを、lockcheck のアダプターとして動かす";
 /// Ctrl-C で終わったコマンドの、ふつうの終了コード。
 const INTERRUPTED: u8 = 130;
 
@@ -33,6 +34,8 @@ struct Args {
     port: Option<u16>,
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=3600))]
     patience: u64,
+    #[arg(long)]
+    adapter: bool,
 }
 
 fn main() -> ExitCode {
@@ -51,6 +54,13 @@ fn run() -> Result<()> {
         parsed => parsed.map_err(|error| misread(&error))?,
     };
     let Some(name) = args.name else { return list() };
+    let chosen = choose(&name)?;
+    if args.adapter {
+        let [lab] = chosen[..] else {
+            bail!("--adapter には、{} のような実験の名前を渡す。", chosen[0].name)
+        };
+        return Ok(live::adapt(lab)?);
+    }
     let patience = Duration::from_secs(args.patience);
     let options = Options { from: args.from, port: args.port, patience, ..Options::default() };
     // 出力が詰まっていても、二度目の Ctrl-C では、すぐに終わる。片づけは、サンドボックスのシェルが引き継ぐ。
@@ -59,7 +69,6 @@ fn run() -> Result<()> {
     for signal in [SIGINT, SIGTERM, SIGHUP] {
         signal_hook::flag::register(signal, options.interrupt.clone())?;
     }
-    let chosen = choose(&name)?;
     let (mut legend, mut runs) = (Legend::default(), Vec::new());
     for (number, &lab) in (1..).zip(&chosen) {
         say(&format!("[{number}/{}] {}: {}", chosen.len(), lab.name, lab.title))?;

@@ -264,6 +264,8 @@ fn bad_arguments_get_a_remedy() -> Result<()> {
     Run::start(&["consul"])?.fails(1, "consul という実験はないので、sqlite、etcd")?;
     Run::start(&["etcd", "--port", "0"])?.fails(1, "引数 --port を読めない")?;
     Run::start(&["etcd", "redis"])?.fails(1, "--help")?;
+    Run::start(&["etcd", "--adapter"])?.fails(1, "実験の名前を渡す")?;
+    Run::start(&["etcd_fenced", "--adapter"])?.fails(1, "lockcheck run")?;
     for args in [&[][..], &["--help"]] {
         let (code, _, shown) = Run::start(args)?.end()?;
         assert_eq!(code, Some(0));

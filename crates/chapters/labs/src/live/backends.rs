@@ -20,7 +20,7 @@ pub(super) struct Clients {
 
 /// `lab` のサーバーを起動して、在庫を用意する。サーバーの名前とバージョンも返す。
 pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, String)> {
-    let mut setup = Setup { lab, directory: sandbox.directory().to_owned(), ports: Vec::new() };
+    let mut setup = Setup::new(lab, sandbox.directory().to_owned(), Vec::new());
     sqlite::create(&setup)?;
     let software = match lab.server() {
         Server::Sqlite => format!("SQLite {}", rusqlite::version()),
@@ -31,6 +31,20 @@ pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, 
         Server::Postgres | Server::Pgbouncer => postgres::start(sandbox, &setup)?,
     };
     Ok((setup, software))
+}
+
+/// ほかの誰かが起動したサーバーに、[`Setup::scope`] の在庫を用意する。もうあれば、何も変えない。
+pub(super) fn prepare(setup: &Setup) -> Result<()> {
+    if setup.lab.store == Store::File {
+        sqlite::create(setup)?;
+    }
+    match setup.lab.server() {
+        Server::Sqlite | Server::Redlock => Ok(()),
+        Server::Etcd => etcd::create_stock(setup),
+        Server::Zookeeper => zookeeper::create_root(setup),
+        Server::Redis => redis::create_stock(setup),
+        Server::Postgres | Server::Pgbouncer => postgres::create_database(setup),
+    }
 }
 
 pub(super) fn connect(setup: &Setup) -> Result<Clients> {

@@ -14,6 +14,9 @@ pub enum Error {
         "筋書きにない応答「{0}」を受けたので、サーバーのバージョンとマシンの混み具合を確かめる。"
     )]
     Unexpected(String),
+    /// アダプターに渡されるはずの環境変数がない
+    #[error("接続先が分からないので、--adapter は、lockcheck run --server 製品 -- に続けて使う。")]
+    NotUnderLockcheck,
 }
 
 impl Error {

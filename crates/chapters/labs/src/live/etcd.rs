@@ -20,8 +20,6 @@ use crate::lab::Guard;
 pub(super) const FIRST_LEADER: usize = 0;
 /// 次の選挙に勝ったノードに、あとからつける番号。
 pub(super) const NEXT_LEADER: usize = 1;
-const LOCK: &str = "lock";
-const AMOUNT: &str = "stock";
 
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Etcd)?;
@@ -30,15 +28,23 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     // 起動した直後は、ゲートウェイがエラーを返すことがある。
     let is_stocked = |setup: &Setup| {
         let etcd = Etcd::new(setup.clone());
-        let serves = |port: &u16| etcd.post_to(*port, "kv/range", &key(LOCK)).is_ok();
-        let is_put = etcd.post("kv/put", &put(AMOUNT, &STOCK.to_string())).is_ok();
-        Ok(is_put && setup.ports.iter().all(serves))
+        let serves = |port: &u16| etcd.post_to(*port, "kv/range", &key(&etcd.lock)).is_ok();
+        Ok(create_stock(setup).is_ok() && setup.ports.iter().all(serves))
     };
     sandbox.wait_until("etcd の起動", |sandbox| setup.call(sandbox, is_stocked))?;
     sandbox.wait_until("etcd のリーダーの移動", |sandbox| {
         setup.call(sandbox, move_the_leader)
     })?;
     Ok(software)
+}
+
+pub(super) fn create_stock(setup: &Setup) -> Result<()> {
+    let etcd = Etcd::new(setup.clone());
+    let txn = json!({
+        "compare": [create_revision_is(&etcd.stock, 0)],
+        "success": [{ "request_put": put(&etcd.stock, &STOCK.to_string()) }],
+    });
+    etcd.post("kv/txn", &txn).map(drop)
 }
 
 /// どの実行も同じ図になるように、リーダーを [`FIRST_LEADER`] に移す。もう移っていれば `true`。
@@ -97,10 +103,10 @@ fn put(key: &str, value: &str) -> Value {
 }
 
 // ANCHOR: compare
-/// ロックのキーの `create_revision` が `revision` に等しい、という条件。
-fn create_revision_is(revision: i64) -> Value {
+/// `key` の `create_revision` が `revision` に等しい、という条件。
+fn create_revision_is(key: &str, revision: i64) -> Value {
     json!({
-        "key": STANDARD.encode(LOCK),
+        "key": STANDARD.encode(key),
         "target": "CREATE",
         "result": "EQUAL",
         "create_revision": revision.to_string(),
@@ -115,6 +121,10 @@ fn number(text: Option<&str>) -> Result<i64> {
 
 pub(super) struct Etcd {
     setup: Setup,
+    /// ロックのキー
+    lock: String,
+    /// 在庫のキー
+    stock: String,
     agent: Agent,
     lease: Option<Lease>,
 }
@@ -131,7 +141,8 @@ struct Lease {
 impl Etcd {
     pub(super) fn new(setup: Setup) -> Etcd {
         let config = Agent::config_builder().proxy(None);
-        Etcd { setup, agent: config.build().into(), lease: None }
+        let (lock, stock) = (setup.scoped("lock"), setup.scoped("stock"));
+        Etcd { setup, lock, stock, agent: config.build().into(), lease: None }
     }
 
     fn post_to(
@@ -157,7 +168,7 @@ impl Etcd {
     fn keep_alive(&mut self, id: Value) -> Result<()> {
         let (etcd, body) = (Etcd::new(self.setup.clone()), json!({ "ID": id }));
         let ((stop, stopped), (renewed, renewals)) = (channel(), channel());
-        let interval = self.setup.lab.lease() / 3;
+        let interval = self.setup.lease / 3;
         std::thread::Builder::new().spawn(move || {
             while stopped.recv_timeout(interval) == Err(RecvTimeoutError::Timeout) {
                 // 失効したリースの延長は、エラーにならず、TTL のない応答になる。
@@ -178,8 +189,8 @@ impl Etcd {
     // ANCHOR: write
     fn write_if_held(&self, token: i64, left: i64) -> Result<bool> {
         let txn = json!({
-            "compare": [create_revision_is(token)],
-            "success": [{ "request_put": put(AMOUNT, &left.to_string()) }],
+            "compare": [create_revision_is(&self.lock, token)],
+            "success": [{ "request_put": put(&self.stock, &left.to_string()) }],
         });
         Ok(self.post("kv/txn", &txn)?["succeeded"] == true)
     }
@@ -189,10 +200,10 @@ impl Etcd {
     /// 取得できれば、トークンを返す。`ttl` の単位は秒である。
     fn try_lock(&mut self, random: &str, ttl: u64) -> Result<Option<i64>> {
         let lease = self.post("lease/grant", &json!({ "TTL": ttl }))?;
-        let mut request = put(LOCK, random);
+        let mut request = put(&self.lock, random);
         request["lease"] = lease["ID"].clone();
         let txn = json!({
-            "compare": [create_revision_is(0)],
+            "compare": [create_revision_is(&self.lock, 0)],
             "success": [{ "request_put": request }],
         });
         let reply = self.post("kv/txn", &txn)?;
@@ -208,7 +219,7 @@ impl Etcd {
 
 impl Lock for Etcd {
     fn acquire(&mut self, random: &str) -> Result<Reply> {
-        self.try_lock(random, self.setup.lab.lease().as_secs()).map(Reply::of)
+        self.try_lock(random, self.setup.lease.as_secs()).map(Reply::of)
     }
 
     fn await_renewal(&mut self) -> Result<()> {
@@ -223,7 +234,7 @@ impl Lock for Etcd {
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
         // 既定の読み取りは、ノードが最新のコミットに追いつくのを待つ。リーダーがいない間は、手元の状態だけを読ませる。
-        let mut range = key(LOCK);
+        let mut range = key(&self.lock);
         range["serializable"] = leader(&self.setup)?.is_none().into();
         let state = |port: &u16| match self.post_to(*port, "kv/range", &range) {
             Err(ureq::Error::Io(_)) => Ok(LockState::Down),
@@ -235,7 +246,7 @@ impl Lock for Etcd {
 
 impl Stock for Etcd {
     fn read(&mut self, _: &Grant) -> Result<i64> {
-        let reply = self.post("kv/range", &key(AMOUNT))?;
+        let reply = self.post("kv/range", &key(&self.stock))?;
         let value = reply["kvs"][0]["value"].as_str().and_then(|it| STANDARD.decode(it).ok());
         number(value.as_deref().and_then(|value| str::from_utf8(value).ok()))
     }
@@ -244,7 +255,7 @@ impl Stock for Etcd {
         if self.setup.lab.guard == Guard::Key {
             return self.write_if_held(grant.token, left).map(WriteResult::of);
         }
-        self.post("kv/put", &put(AMOUNT, &left.to_string())).map(|_| WriteResult::Accepted)
+        self.post("kv/put", &put(&self.stock, &left.to_string())).map(|_| WriteResult::Accepted)
     }
 
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {

@@ -7,7 +7,7 @@ use harness::sandbox::{
     PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Product, Sandbox,
 };
 use history::{Fence, LockState, STOCK, WriteResult};
-use postgres::error::Severity;
+use postgres::error::{Severity, SqlState};
 use postgres::types::{ToSql, Type};
 use postgres::{Client, Config, NoTls, Row};
 
@@ -47,21 +47,40 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &Setup) -> Result<String> {
     let software =
         sandbox.version(if is_pooled { Product::Pgbouncer } else { Product::Postgres })?;
     sandbox.start_postgres()?;
-    setup.call(sandbox, |setup| {
-        let rows =
-            format!("INSERT INTO locks VALUES ('stock'); INSERT INTO stock VALUES (1, {STOCK})");
-        Ok(connect(setup, POSTGRES_PORT)?
-            .batch_execute(&format!("{CREATE_TOKENS} {CREATE_TABLES} {rows}"))?)
-    })?;
+    setup.call(sandbox, create_tables)?;
     if is_pooled {
         sandbox.start_pgbouncer()?;
     }
     Ok(software)
 }
 
+fn create_tables(setup: &Setup) -> Result<()> {
+    let rows = format!("INSERT INTO locks VALUES ('stock'); INSERT INTO stock VALUES (1, {STOCK})");
+    let statements = format!("{CREATE_TOKENS} {CREATE_TABLES} {rows}");
+    Ok(connect(setup, POSTGRES_PORT)?.batch_execute(&statements)?)
+}
+
+/// 勧告的ロックの番号はデータベースごとに独立なので、[`Setup::scope`] ごとにデータベースを作る。
+pub(super) fn create_database(setup: &Setup) -> Result<()> {
+    let mut db = connect(&Setup { scope: String::new(), ..setup.clone() }, POSTGRES_PORT)?;
+    // 同時に来たプロセスは、テーブルができるまで待たせる。
+    db.execute("SELECT pg_advisory_lock(hashtext($1))", &[&setup.scope])?;
+    match db.batch_execute(&format!(r#"CREATE DATABASE "{}""#, setup.scope.replace('"', r#""""#))) {
+        Err(error) if error.code() == Some(&SqlState::DUPLICATE_DATABASE) => Ok(()),
+        created => created.map_err(Error::from).and_then(|()| create_tables(setup)),
+    }
+}
+
+/// `port` は、Unix ソケットの名前に入る番号である。[`Setup::ports`] があれば、そちらに TCP で接続する。
 fn connect(setup: &Setup, port: u16) -> Result<Client> {
     let mut config = Config::new();
-    config.host_path(setup.directory.join(POSTGRES_SOCKETS)).port(port);
+    match setup.ports.first() {
+        Some(port) => config.host("127.0.0.1").port(*port),
+        None => config.host_path(setup.directory.join(POSTGRES_SOCKETS)).port(port),
+    };
+    if !setup.scope.is_empty() {
+        config.dbname(&setup.scope);
+    }
     if port == POSTGRES_PORT {
         // 直接の接続には名前をつけて、PgBouncer の張った接続と見分ける。
         config.application_name("direct");

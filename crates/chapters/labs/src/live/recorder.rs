@@ -90,7 +90,10 @@ impl Recorder<'_> {
     fn play(&mut self) -> Result<()> {
         let lab = self.setup.lab;
         if (lab.scenario, lab.server()) == (Scenario::Failover, Server::Redis) {
-            self.inject(Fault::Unlinked, Nodes::only(redis::REPLICA), redis::unlink)?;
+            self.inject(Fault::Unlinked, Nodes::only(redis::REPLICA), |_, setup| {
+                redis::unlink(setup);
+                Ok(())
+            })?;
         }
         scenario::begin(self)?;
         match lab.scenario {

@@ -1,6 +1,8 @@
 //! Redis。1 ノードか、プライマリとレプリカの 2 ノード。
 
-use harness::sandbox::{Product, Sandbox};
+use std::sync::Arc;
+
+use harness::sandbox::{Product, RedisPair, Sandbox};
 use history::{Fence, LockState, STOCK, WriteResult};
 use redis::{Cmd, Connection, cmd};
 
@@ -14,8 +16,6 @@ pub(super) const REPLICA: usize = 1;
 pub(super) const LOCK: &str = "{stock}:lock";
 const COUNTER: &str = "{stock}:tokens";
 const AMOUNT: &str = "stock";
-/// レプリカが、プライマリにつなぐときのユーザーの名前。
-const REPLICA_USER: &str = "copier";
 
 pub(super) fn connect(port: u16) -> Result<Connection> {
     Ok(redis::Client::open(("127.0.0.1", port))?.get_connection()?)
@@ -23,61 +23,49 @@ pub(super) fn connect(port: u16) -> Result<Connection> {
 
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Redis)?;
-    let primary = sandbox.start_redis(&["--repl-diskless-sync-delay", "0"])?;
-    setup.ports.push(primary);
-    setup.call(sandbox, |setup| {
-        let mut primary = connect(setup.ports[PRIMARY])?;
-        cmd("HSET").arg((AMOUNT, "amount", STOCK)).exec(&mut primary)?;
-        Ok(cmd("ACL").arg(("SETUSER", REPLICA_USER, "on", "nopass", "+@all")).exec(&mut primary)?)
-    })?;
     if setup.lab.lock == crate::lab::Lock::RedisPair {
-        let (user, port) =
-            (["--masteruser", REPLICA_USER, "--masterauth", "-"], primary.to_string());
-        let more = [&user[..], &["--replicaof", "127.0.0.1", &port]].concat();
-        setup.ports.push(sandbox.start_redis(&more)?);
-        sandbox.wait_until("レプリケーションの開始", |sandbox| {
-            setup.call(sandbox, is_linked)
-        })?;
+        let RedisPair { primary, replica, link } = sandbox.start_redis_pair(&[])?;
+        (setup.ports, setup.replication) = (vec![primary, replica], Some(Arc::new(link)));
+    } else {
+        setup.ports.push(sandbox.start_redis(&[])?);
     }
+    setup.call(sandbox, create_stock)?;
     Ok(software)
 }
 
-fn is_linked(setup: &Setup) -> Result<bool> {
-    let info: String = cmd("INFO").arg("replication").query(&mut connect(setup.ports[REPLICA])?)?;
-    Ok(info.contains("master_link_status:up"))
+pub(super) fn create_stock(setup: &Setup) -> Result<()> {
+    let mut primary = connect(setup.ports[PRIMARY])?;
+    Ok(cmd("HSETNX").arg((setup.scoped(AMOUNT), "amount", STOCK)).exec(&mut primary)?)
 }
 
-/// レプリケーションを途切れさせる。レプリカの使うユーザーを消すと、接続が切られ、再接続も拒否される。
-pub(super) fn unlink(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
-    setup.call(sandbox, |setup| {
-        Ok(cmd("ACL").arg(("DELUSER", REPLICA_USER)).exec(&mut connect(setup.ports[PRIMARY])?)?)
-    })?;
-    sandbox.wait_until("レプリケーションの切断", |sandbox| {
-        setup.call(sandbox, is_linked).map(|it| !it)
-    })
+/// レプリケーションを途切れさせる。戻ったあとの書き込みは、レプリカに届かない。
+pub(super) fn unlink(setup: &Setup) {
+    setup.replication.iter().for_each(|link| link.cut());
 }
 
 pub(super) fn promote(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
-    setup.call(sandbox, |setup| {
-        Ok(cmd("REPLICAOF").arg(("NO", "ONE")).exec(&mut connect(setup.ports[REPLICA])?)?)
-    })
+    Ok(sandbox.promote_redis(setup.ports[REPLICA])?)
 }
 
-/// 1 つのノードから見たロック。
-pub(super) fn lock_state(port: u16) -> Result<LockState> {
-    let Ok(mut node) = connect(port) else { return Ok(LockState::Down) };
-    Ok(LockState::of(cmd("EXISTS").arg(LOCK).query(&mut node)?))
+/// それぞれのノードから見たロック。
+pub(super) fn lock_states(setup: &Setup) -> Result<Vec<LockState>> {
+    let state = |port: &u16| {
+        let Ok(mut node) = connect(*port) else { return Ok(LockState::Down) };
+        Ok(LockState::of(cmd("EXISTS").arg(setup.scoped(LOCK)).query(&mut node)?))
+    };
+    setup.ports.iter().map(state).collect()
 }
 
-fn eval(script: &str, keys: &[&str]) -> Cmd {
+fn eval(setup: &Setup, script: &str, keys: &[&str]) -> Cmd {
+    let keys: Vec<String> = keys.iter().map(|key| setup.scoped(key)).collect();
     let mut command = cmd("EVAL");
     command.arg(script).arg(keys.len()).arg(keys);
     command
 }
 
 /// 自分の乱数が残っているときだけ、ロックのキーを消す。
-pub(super) fn release(node: &mut Connection, random: &str) -> Result<()> {
-    Ok(eval(include_str!("lua/release.lua"), &[LOCK]).arg(random).exec(node)?)
+pub(super) fn release(setup: &Setup, node: &mut Connection, random: &str) -> Result<()> {
+    Ok(eval(setup, include_str!("lua/release.lua"), &[LOCK]).arg(random).exec(node)?)
 }
 
 pub(super) struct Redis(pub(super) Setup);
@@ -94,7 +82,7 @@ impl Redis {
 impl Lock for Redis {
     fn acquire(&mut self, random: &str) -> Result<Reply> {
         let (node, mut primary) = self.primary()?;
-        let mut acquire = eval(include_str!("lua/acquire.lua"), &[LOCK, COUNTER]);
+        let mut acquire = eval(&self.0, include_str!("lua/acquire.lua"), &[LOCK, COUNTER]);
         let token: Option<i64> =
             acquire.arg((random, self.0.lease_millis())).query(&mut primary)?;
         let mut votes = vec![None; self.0.ports.len()];
@@ -103,11 +91,11 @@ impl Lock for Redis {
     }
 
     fn release(&mut self, random: &str) -> Result<()> {
-        release(&mut self.primary()?.1, random)
+        release(&self.0, &mut self.primary()?.1, random)
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
-        self.0.ports.iter().copied().map(lock_state).collect()
+        lock_states(&self.0)
     }
 }
 
@@ -116,23 +104,24 @@ impl Stock for Redis {
         if self.0.lab.guard != Guard::Token {
             return Ok(self.observe()?.0);
         }
-        let mut register = eval(include_str!("lua/register.lua"), &[AMOUNT]);
+        let mut register = eval(&self.0, include_str!("lua/register.lua"), &[AMOUNT]);
         Ok(register.arg(grant.token).query(&mut self.primary()?.1)?)
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
         let (_, mut primary) = self.primary()?;
         if self.0.lab.guard != Guard::Token {
-            cmd("HSET").arg((AMOUNT, "amount", left)).exec(&mut primary)?;
+            cmd("HSET").arg((self.0.scoped(AMOUNT), "amount", left)).exec(&mut primary)?;
             return Ok(WriteResult::Accepted);
         }
-        let mut write = eval(include_str!("lua/write.lua"), &[AMOUNT]);
+        let mut write = eval(&self.0, include_str!("lua/write.lua"), &[AMOUNT]);
         Ok(WriteResult::of(write.arg((grant.token, left)).query(&mut primary)?))
     }
 
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
-        let (amount, token): (i64, Option<i64>) =
-            cmd("HMGET").arg((AMOUNT, "amount", "token")).query(&mut self.primary()?.1)?;
+        let (amount, token): (i64, Option<i64>) = cmd("HMGET")
+            .arg((self.0.scoped(AMOUNT), "amount", "token"))
+            .query(&mut self.primary()?.1)?;
         Ok((amount, token.map(Fence::Token)))
     }
 }

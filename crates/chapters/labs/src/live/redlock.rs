@@ -1,4 +1,4 @@
-//! 独立した5 ノードの Redis の、過半数で取るロック。取得できたかは、Redlock の章の規則で決める。
+//! 独立した 5 ノードの Redis の、過半数で取るロック。取得できたかは、Redlock の章の規則で決める。
 
 use std::time::Instant;
 
@@ -10,7 +10,7 @@ use sim::Nodes;
 
 use super::client::{Lock, Reply};
 use super::error::Result;
-use super::redis::{LOCK, connect, lock_state, release};
+use super::redis::{LOCK, connect, lock_states, release};
 use super::setup::Setup;
 use crate::lab::Scenario;
 
@@ -38,13 +38,14 @@ pub(super) struct Redlock {
 impl Lock for Redlock {
     fn acquire(&mut self, random: &str) -> Result<Reply> {
         let (begun, ttl) = (Instant::now(), self.setup.lease_millis());
+        let key = self.setup.scoped(LOCK);
         let set = |port: &u16| {
             let mut node = connect(*port).ok()?;
-            cmd("SET").arg((LOCK, random, "NX", "PX", ttl)).query::<bool>(&mut node).ok()
+            cmd("SET").arg((&key, random, "NX", "PX", ttl)).query::<bool>(&mut node).ok()
         };
         let votes: Votes = self.setup.ports.iter().map(set).collect();
         let granted = votes.iter().filter(|vote| **vote == Some(true)).count();
-        let mut rules = Rules::new(COUNT, ttl);
+        let mut rules = Rules::new(votes.len(), ttl);
         rules.margin = ttl / 100;
         if rules.validity(granted, begun.elapsed().as_millis() as u64).is_some() {
             return Ok(Reply::Granted(None, votes));
@@ -55,10 +56,10 @@ impl Lock for Redlock {
 
     fn release(&mut self, random: &str) -> Result<()> {
         let mut nodes = self.setup.ports.iter().filter_map(|port| connect(*port).ok());
-        nodes.try_for_each(|mut node| release(&mut node, random))
+        nodes.try_for_each(|mut node| release(&self.setup, &mut node, random))
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
-        self.setup.ports.iter().copied().map(lock_state).collect()
+        lock_states(&self.setup)
     }
 }

@@ -1,8 +1,10 @@
 //! どの実験を、どこで動かしているか。
 
 use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
 
-use harness::sandbox::Sandbox;
+use harness::sandbox::{Proxy, Sandbox};
 
 use super::error::Result;
 use crate::lab::Lab;
@@ -15,11 +17,25 @@ pub(super) struct Setup {
     pub(super) directory: PathBuf,
     /// ノードごとのポート。TCP を使わない製品では空である
     pub(super) ports: Vec<u16>,
+    pub(super) lease: Duration,
+    /// 1 つのサーバーに並べたロックと在庫を、ほかの組と分ける名前。サーバーを独り占めする実験では空である
+    pub(super) scope: String,
+    /// Redis のレプリカからプライマリへの通信路。記録する側だけが持つ
+    pub(super) replication: Option<Arc<Proxy>>,
 }
 
 impl Setup {
+    pub(super) fn new(lab: &'static Lab, directory: PathBuf, ports: Vec<u16>) -> Setup {
+        Setup { lab, directory, ports, lease: lab.lease(), scope: String::new(), replication: None }
+    }
+
+    /// キーやファイルの名前に、[`Setup::scope`] をつける。
+    pub(super) fn scoped(&self, name: &str) -> String {
+        format!("{}{name}", self.scope)
+    }
+
     pub(super) fn lease_millis(&self) -> u64 {
-        self.lab.lease().as_millis() as u64
+        self.lease.as_millis() as u64
     }
 
     /// 記録する側からサーバーにリクエストを送る。応答がなくても、中断とタイムアウトは効く。

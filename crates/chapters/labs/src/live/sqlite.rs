@@ -1,7 +1,7 @@
 //! SQLite。ロックの行と、在庫の行。在庫の行は、ほかの製品の実験でも使う。
 
 use history::{Fence, LockState, WriteResult};
-use rusqlite::{Connection, OptionalExtension as _};
+use rusqlite::{Connection, OptionalExtension as _, TransactionBehavior};
 use sim::Client;
 
 use super::client::{Grant, Lock, Reply, Stock};
@@ -20,10 +20,13 @@ const MARK: &str = include_str!("sql/sqlite/mark.sql");
 const WRITE_MARKED: &str = include_str!("sql/sqlite/write_marked.sql");
 
 pub(super) fn create(setup: &Setup) -> Result<()> {
-    let Sqlite { db, .. } = Sqlite::open(setup.clone())?;
-    db.execute_batch(CREATE_LOCKS)?;
-    db.execute_batch(CREATE_STOCK)?;
-    Ok(())
+    let Sqlite { mut db, .. } = Sqlite::open(setup.clone())?;
+    let creating = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    if !creating.prepare("SELECT 1 FROM sqlite_schema")?.exists(())? {
+        creating.execute_batch(CREATE_LOCKS)?;
+        creating.execute_batch(CREATE_STOCK)?;
+    }
+    Ok(creating.commit()?)
 }
 
 pub(super) struct Sqlite {
@@ -35,7 +38,7 @@ pub(super) struct Sqlite {
 
 impl Sqlite {
     pub(super) fn open(setup: Setup) -> Result<Sqlite> {
-        let db = Connection::open(setup.directory.join("shop.db"))?;
+        let db = Connection::open(setup.directory.join(setup.scoped("shop.db")))?;
         // 落とすのはプロセスだけなので、ディスクに届くのは待たない。
         db.execute_batch("PRAGMA synchronous = OFF")?;
         Ok(Sqlite { setup, db, version: 0 })

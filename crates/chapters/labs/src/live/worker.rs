@@ -67,7 +67,7 @@ pub fn work_if_spawned() -> Result<()> {
     let Some((task, mut parent)) = Parent::connect::<Task>()? else { return Ok(()) };
     let (by, name, directory, ports) = task;
     let lab = catalog::find(&name).ok_or(Error::Unexpected(name))?;
-    let clients = backends::connect(&Setup { lab, directory, ports })?;
+    let clients = backends::connect(&Setup::new(lab, directory, ports))?;
     let mut batch = Batch { by, clients, grant: Grant::default(), stock: 0 };
     parent.send(&Response::Ok(()));
     loop {

@@ -25,8 +25,17 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
         Scenario::PauseAndReap => &["-Dznode.container.checkIntervalMs=100"],
         _ => &[],
     };
-    setup.ports.push(sandbox.start_zookeeper(setup.lab.lease().max(OBSERVER_SESSION), jvm)?);
+    setup.ports.push(sandbox.start_zookeeper(setup.lease.max(OBSERVER_SESSION), jvm)?);
     Ok(software)
+}
+
+pub(super) fn create_root(setup: &Setup) -> Result<()> {
+    let (root, unscoped) =
+        (format!("/{}", setup.scope), Setup { scope: String::new(), ..setup.clone() });
+    let mode = CreateMode::Persistent.with_acls(Acls::anyone_all());
+    Zookeeper::new(setup.clone())?.runtime.block_on(async {
+        Ok(connect(&unscoped, OBSERVER_SESSION).await?.mkdir(&root, &mode).await?)
+    })
 }
 
 /// 空になった親を、サーバーが消すまで待つ。
@@ -47,7 +56,8 @@ fn children(setup: &Setup) -> Result<Option<Vec<String>>> {
 }
 
 async fn connect(setup: &Setup, session: Duration) -> Result<Client> {
-    let address = format!("127.0.0.1:{}", setup.ports[0]);
+    // アドレスに続けたパスが、このクライアントから見たルートになる(chroot)。
+    let address = format!("127.0.0.1:{}/{}", setup.ports[0], setup.scope);
     Ok(Client::connector().with_session_timeout(session).connect(&address).await?)
 }
 
@@ -112,7 +122,7 @@ async fn try_lock(client: &Client) -> Result<Option<Held>> {
 
 impl Lock for Zookeeper {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
-        let client = self.runtime.block_on(connect(&self.setup, self.setup.lab.lease()))?;
+        let client = self.runtime.block_on(connect(&self.setup, self.setup.lease))?;
         let Some(first) = self.runtime.block_on(try_lock(&client))? else {
             return Ok(Reply::of(None));
         };
