@@ -1,0 +1,44 @@
+# shellcheck shell=bash
+# 再現のスクリプトが読み込む。一時ディレクトリに移り、終わるときに、バックグラウンドのジョブごと片づける。
+set -euo pipefail
+directory=$(mktemp -d)
+cd "$directory"
+
+# ジョブを $1 という名前で起動し、標準出力を $1.log に残す。
+start() {
+  local name=$1
+  shift
+  "$@" >"$name.log" 2>&1 &
+  started+=($!)
+}
+
+# コマンドが成功するまで、最長で 90 秒待つ。
+await() {
+  local deadline=$((SECONDS + 90))
+  until "$@" >/dev/null 2>&1; do
+    test $SECONDS -lt $deadline || { echo "再現しない: $* が成功しない" >&2 && exit 1; }
+    sleep 0.1
+  done
+}
+
+# ロックの中で動かす処理。名前のファイルに 0.1 秒ごとに 1 行を足し、ディレクトリがなくなれば終わる。
+printf '#!/bin/sh\nwhile echo >>"$1"; do sleep 0.1; done\n' >work
+chmod +x work
+
+# 処理 $1 が、1 秒後にも動いていること。
+is_working() {
+  sleep 1
+  rm "$1"
+  sleep 1
+  test -e "$1"
+}
+
+start_etcd() {
+  export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=unix://client:0
+  start etcd etcd --listen-client-urls $ETCDCTL_ENDPOINTS --advertise-client-urls $ETCDCTL_ENDPOINTS \
+    --listen-peer-urls unix://peer:0
+  await etcdctl endpoint health
+}
+
+started=()
+trap 'exec 2>/dev/null; kill -KILL "${started[@]}" || true; wait; rm -rf "$directory" || rm -rf "$directory"' EXIT
