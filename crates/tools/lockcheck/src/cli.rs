@@ -42,7 +42,7 @@ pub(crate) enum Command {
     },
     /// `wrap` が、ロックを持つ間に動かすコマンドとして渡す
     WrapHolder {
-        socket: PathBuf,
+        socket: String,
     },
 }
 

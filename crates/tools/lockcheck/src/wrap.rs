@@ -5,9 +5,10 @@
 
 use std::io::{self, BufRead as _, Read as _};
 use std::net::Shutdown;
+use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::fs::PermissionsExt as _;
-use std::os::unix::net::{UnixListener, UnixStream};
-use std::path::{Path, PathBuf};
+use std::os::unix::net::{SocketAddr, UnixListener, UnixStream};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -55,8 +56,10 @@ fn own_path() -> Result<String> {
 }
 
 /// ロックを持つ間に動くコマンド。アダプターが切るか死ぬまで待つ。
-pub(crate) fn hold(socket: &Path) {
-    let _ = UnixStream::connect(socket).and_then(|mut it| it.read(&mut [0]));
+pub(crate) fn hold(socket: &str) {
+    let connected =
+        SocketAddr::from_abstract_name(socket).and_then(|it| UnixStream::connect_addr(&it));
+    let _ = connected.and_then(|mut it| it.read(&mut [0]));
 }
 
 /// 標準入力が閉じるまで、アダプターとして働く。
@@ -73,20 +76,20 @@ pub(crate) fn serve(terms: &Terms, template: &[String]) -> Result<()> {
         ("{host}", host.to_owned()),
         ("{port}", port.to_owned()),
         ("{name}", variable("LOCK_NAME")?),
-        ("{dir}", directory.clone()),
+        ("{dir}", directory),
         ("{ttl}", seconds.to_string()),
         ("{ttl_ms}", (seconds * 1000).to_string()),
     ];
     let fill = |word: &String| {
         values.iter().fold(word.clone(), |word, (key, value)| word.replace(key, value))
     };
-    let socket = format!("{directory}/{}.sock", variable("LOCK_CLIENT")?);
+    // ソケットのパスは 100 バイトほどまでなので、TMPDIR によらない抽象名前空間に置く。
+    let socket = variable("LOCK_NAME")? + &variable("LOCK_CLIENT")?;
     let words = with_holder(
         template.iter().map(fill).collect(),
         [own_path()?, "wrap-holder".to_owned(), socket.clone()],
     );
-    let mut wrapper =
-        Wrapper { words, socket: socket.into(), ttl: Duration::from_secs(seconds), holding: None };
+    let mut wrapper = Wrapper { words, socket, ttl: Duration::from_secs(seconds), holding: None };
     let (kind, can, library) = (&terms.kind, ["wait", "lost"], &template[0]);
     let ready = json!({"ev": "ready", "v": VERSION, "kind": kind, "can": can, "ttl_ms": seconds * 1000, "late_ms": terms.late, "library": library});
     println!("{ready}");
@@ -114,7 +117,7 @@ fn with_holder(mut words: Vec<String>, holder: [String; 3]) -> Vec<String> {
 
 struct Wrapper {
     words: Vec<String>,
-    socket: PathBuf,
+    socket: String,
     ttl: Duration,
     holding: Option<Holding>,
 }
@@ -143,8 +146,7 @@ impl Wrapper {
         }
         self.release()?;
         // あきらめたあとでつないできた前のコマンドと取り違えないよう、毎回作り直す。
-        let _ = std::fs::remove_file(&self.socket);
-        let listener = UnixListener::bind(&self.socket)?;
+        let listener = UnixListener::bind_addr(&SocketAddr::from_abstract_name(&self.socket)?)?;
         listener.set_nonblocking(true)?;
         let mut command = Command::new(&self.words[0])
             .args(&self.words[1..])

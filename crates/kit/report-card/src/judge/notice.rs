@@ -20,8 +20,8 @@ fn is_doubt(event: &Event) -> bool {
 pub(super) fn false_loss(run: &Run) -> Option<Finding> {
     run.each(Event::is_notice).find_map(|(client, notice)| {
         let is_change = |it: &Event| it.is_grant() || it.is_renewal() || it.is_release();
-        let changes = run.all(|it| it.is_by(client) && is_change(it));
-        let source = changes.filter(|it| it.called <= notice.called).last()?;
+        let mut changes = run.all(|it| it.is_by(client) && is_change(it));
+        let source = changes.rfind(|it| it.called <= notice.called)?;
         let expiry = source.called + run.ready.validity();
         let is_false = !source.event.is_release()
             && source.completed <= notice.called

@@ -3,7 +3,7 @@
 use std::fs;
 
 use anyhow::Result;
-use report_card::{History, Scenario};
+use report_card::History;
 
 use super::run::Place;
 
@@ -114,11 +114,9 @@ fn every_option_in_the_help_exists_and_every_scenario_is_listed() -> Result<()> 
         assert!(!told.contains("というオプション"), "{told}");
     }
     let listed = place.run("scenarios")?.exits(0)?;
-    assert!(
-        listed
-            .lines()
-            .map(|it| it.split(' ').next())
-            .eq(Scenario::ALL.iter().map(|it| Some(it.name())))
-    );
+    // 本のリファレンスが、このスナップショットを載せる。
+    insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false}, {
+        insta::assert_snapshot!("cli__scenarios", listed);
+    });
     Ok(())
 }
