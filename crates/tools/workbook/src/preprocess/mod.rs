@@ -154,6 +154,7 @@ impl Preprocessor for Workbook {
             if failed.is_some() || !self.takes(&page) {
                 return;
             }
+            tracing::trace!("ここで休める(site/turn.rs)");
             let raw = raw.get(&page.source).map_or("", String::as_str);
             match expander.page(&page, &chapter.content, raw) {
                 Ok(content) => chapter.content = content,

@@ -15,6 +15,7 @@ use crate::library;
 use crate::preprocess::Workbook;
 use crate::preprocess::numbering::Page;
 use crate::site::output::{self, Output, Work};
+use crate::site::turn::Turn;
 use crate::site::watch::Watch;
 use crate::site::{links, warnings};
 use crate::system::interrupt::{self, Interrupt};
@@ -32,13 +33,14 @@ pub const ENTRANCE: &str = "book/index.md";
 pub struct Builder {
     root: PathBuf,
     workbook: Workbook,
+    turn: Turn,
 }
 
 impl Builder {
     /// `root` にある本をビルドする。
     #[must_use]
     pub fn new(root: PathBuf) -> Builder {
-        Builder { root, workbook: Workbook::default() }
+        Builder { root, workbook: Workbook::default(), turn: Turn::default() }
     }
 
     /// ワークスペースのルート。
@@ -70,7 +72,8 @@ impl Builder {
         let work = output.work()?;
         config.build.build_dir = work.fresh();
         self.render(config, None)?;
-        links::check(&work.fresh()).context("ビルドしたページに誤りがある")?;
+        let (checked, _) = warnings::during(&self.turn, || links::check(&work.fresh()));
+        checked.context("ビルドしたページに誤りがある")?;
         Ok(Composed { output, work, inputs })
     }
 
@@ -81,6 +84,7 @@ impl Builder {
     /// # Errors
     /// book.toml や原稿の誤り、mdBook の警告があるとき。
     pub fn preview(&self, sources: &BTreeSet<String>, folder: &Path) -> Result<()> {
+        self.turn.take();
         let mut config = config(&self.root)?;
         let (src, work) = (config.book.src.clone(), self.work()?);
         let fresh = work.fresh();
@@ -115,7 +119,8 @@ impl Builder {
     }
 
     fn render(&self, config: Config, only: Option<&BTreeSet<String>>) -> Result<Book> {
-        let (result, messages) = warnings::during(|| {
+        let turn = if only.is_some() { &Turn::default() } else { &self.turn };
+        let (result, messages) = warnings::during(turn, || {
             let mut book = MDBook::load_with_config(&self.root, config)?;
             let src = &book.config.book.src;
             let workbook = match only {

@@ -3,5 +3,6 @@
 pub mod build;
 mod links;
 pub(crate) mod output;
+mod turn;
 mod warnings;
 pub(crate) mod watch;

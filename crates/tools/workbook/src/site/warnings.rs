@@ -9,6 +9,8 @@ use tracing::field::{Field, Visit};
 use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::layer::{Context, Layer, SubscriberExt as _};
 
+use crate::site::turn::Turn;
+
 #[derive(Clone, Default)]
 struct Collected(Arc<Mutex<Vec<String>>>);
 
@@ -33,10 +35,10 @@ impl Visit for Message {
     }
 }
 
-/// `work` の間に出た警告と誤りを、結果とともに返す。
-pub fn during<T>(work: impl FnOnce() -> T) -> (T, Vec<String>) {
+/// `work` の間に出た警告と誤りを、結果とともに返す。`work` は、`turn` を取られている間は休む。
+pub(crate) fn during<T>(turn: &Turn, work: impl FnOnce() -> T) -> (T, Vec<String>) {
     let collected = Collected::default();
-    let subscriber = tracing_subscriber::registry().with(collected.clone());
+    let subscriber = tracing_subscriber::registry().with(collected.clone()).with(turn.clone());
     let result = tracing::subscriber::with_default(subscriber, work);
     let messages = std::mem::take(&mut *collected.0.lock().unwrap_or_else(PoisonError::into_inner));
     (result, messages)
@@ -44,11 +46,11 @@ pub fn during<T>(work: impl FnOnce() -> T) -> (T, Vec<String>) {
 
 #[cfg(test)]
 mod tests {
-    use super::during;
+    use super::*;
 
     #[test]
     fn only_warnings_and_errors_are_collected() {
-        let ((), messages) = during(|| {
+        let ((), messages) = during(&Turn::default(), || {
             tracing::info!("知らせ");
             tracing::warn!("警告 {}", 1);
             tracing::error!("誤り");
