@@ -3,6 +3,7 @@
 use golden::{Chapter, Provenance};
 use report_card::Scenario::*;
 
+use crate::libraries::{self, LIBRARIES, PYTHON_REDIS_LOCK, SHEDLOCK};
 use crate::steps::{self, DURABLE, STEPS};
 
 /// この章の図と表。
@@ -14,10 +15,16 @@ pub fn chapter() -> Chapter {
         STEPS[2].figure(SweepRelease),
         STEPS[4].figure(StaleWrite),
         DURABLE.figure(Failover),
+        PYTHON_REDIS_LOCK.recorded.figure(ReorderRelease),
+        SHEDLOCK.recorded.figure(SweepAcquire),
     ];
-    Chapter { name: "redis-lock", timelines, ..Chapter::default() }
+    let chapter = Chapter { name: "redis-lock", timelines, ..Chapter::default() }
         .with_run_table("first", Provenance::Recording, steps::first)
         .with_run_table("steps", Provenance::Recording, steps::mending)
         .with_run_table("writes", Provenance::Recording, steps::writes)
         .with_run_table("server", Provenance::Recording, steps::server)
+        .with_run_table("libraries", Provenance::Recording, libraries::overview);
+    LIBRARIES.iter().fold(chapter, |chapter, library| {
+        chapter.with_run_table(&library.key(), Provenance::Recording, || library.table())
+    })
 }

@@ -2,6 +2,7 @@
 
 use anyhow::{Context as _, Result};
 use redis_lock::Recorded;
+use redis_lock::libraries::{LIBRARIES, PYTHON_REDIS_LOCK, SHEDLOCK};
 use redis_lock::steps::{DURABLE, STEPS};
 use report_card::Scenario::{self, *};
 use report_card::{Event, Fault, Problem, Verdict};
@@ -52,7 +53,10 @@ fn the_last_step_leaves_only_the_limits_of_leases_and_of_the_server() -> Result<
     let card = STEPS[5].card()?;
     assert_eq!(card.results.len(), Scenario::ALL.len());
     assert_eq!(card.verdict(), Verdict::Setting);
-    insta::assert_snapshot!("card", card.summary());
+    // snapshots に置くと、章にない図のものとして消される。
+    insta::with_settings!({ snapshot_path => "terminal" }, {
+        insta::assert_snapshot!("card", card.summary());
+    });
     Ok(())
 }
 
@@ -63,5 +67,50 @@ fn a_disk_mends_the_restart_but_not_the_failover() -> Result<()> {
     let problem = |scenario| DURABLE.outcome(scenario).map(|it| it.finding.map(|it| it.problem));
     assert_eq!(problem(Failover)?, Some(Problem::Forgotten));
     assert_eq!(problem(FailoverToken)?, Some(Problem::TokenReset));
+    Ok(())
+}
+
+#[test]
+fn the_libraries_fail_only_where_the_page_says() -> Result<()> {
+    let mut found = Vec::new();
+    for library in LIBRARIES {
+        let failing = failing(library.recorded)?;
+        found.extend((!failing.is_empty()).then_some((library.recorded.name, failing)));
+    }
+    let expected = [
+        ("python-redis-lock", vec![ZombieAgain, WaitCrash, ReorderRelease]),
+        ("redisson", vec![CancelAcquire]),
+        ("shedlock", vec![SweepRelease, SweepRenew, SweepAcquire]),
+        ("etcd-mutex", vec![SweepAcquire]),
+    ];
+    assert_eq!(found, expected);
+    Ok(())
+}
+
+#[test]
+fn the_libraries_are_held_up_at_the_requests_that_the_page_names() -> Result<()> {
+    for (library, scenario, command) in [
+        (PYTHON_REDIS_LOCK, ReorderRelease, "EVALSHA"),
+        (SHEDLOCK, SweepAcquire, "COMMIT"),
+        (SHEDLOCK, SweepRenew, "COMMIT"),
+        (SHEDLOCK, SweepRelease, "COMMIT"),
+    ] {
+        let (fault, request) = trapped(library.recorded, scenario)?;
+        assert!(fault == Fault::Delay && request.contains(command), "{scenario:?}: {request}");
+    }
+    Ok(())
+}
+
+/// 一覧は節へリンクするために原稿の表にしてあり、そこへ引けるのはセルの言葉だけである。
+#[test]
+fn the_signs_in_the_list_of_libraries_are_those_of_the_cards() -> Result<()> {
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../book/redis-lock_libraries.md");
+    let page = std::fs::read_to_string(page)?;
+    for library in LIBRARIES {
+        let status = chart::Cell::read(&library.found()?).status;
+        let sign = status.map_or(String::new(), |it| format!("{} ", it.sign()));
+        let cell = format!("| {sign}{{{{=libraries {} 結果}}}} |", library.recorded.label);
+        assert!(page.contains(&cell), "一覧に {cell} がない");
+    }
     Ok(())
 }
