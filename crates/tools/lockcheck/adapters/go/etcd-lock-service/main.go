@@ -37,7 +37,7 @@ func call(ctx context.Context, method string, body Message) error {
 func main() {
 	seconds := (TTLMs + 999) / 1000
 	session := Must(concurrency.NewSession(Must(etcd.New(etcd.Config{Endpoints: Addrs})), concurrency.WithTTL(seconds)))
-	ready := Message{"library": "etcd v3lock", "kind": "auto", "ttl_ms": seconds * 1000, "late_ms": 500}
+	ready := Message{"library": "etcd v3lock", "kind": "session", "ttl_ms": seconds * 1000, "late_ms": 500}
 	Serve(ready, []string{"wait"}, map[string]Operation{
 		"acquire": func(ctx context.Context, request Request) Message {
 			// 待たない取得はないので、少しだけ待つ。

@@ -89,7 +89,12 @@ func write(ctx context.Context, request Request) Message {
 
 func main() {
 	Must(0, open())
-	// サーバーは、失効したリースを 0.5 秒ごとに探す。
-	ready := Message{"library": "etcd concurrency.Mutex " + Version("go.etcd.io/etcd/client/v3"), "kind": "auto", "ttl_ms": seconds * 1000, "late_ms": 500}
+	ready := Message{
+		"library": "etcd concurrency.Mutex " + Version("go.etcd.io/etcd/client/v3"), "kind": "auto", "ttl_ms": seconds * 1000,
+		// リースはセッションのもので、取得しても延びない。延長の間隔(TTL の 3 分の 1 と、最大 0.5 秒)にマージンを足して引く。
+		"early_ms": seconds*500 + 500,
+		// サーバーは、失効したリースを 0.5 秒ごとに探す。
+		"late_ms": 500,
+	}
 	Serve(ready, []string{"wait", "cancel", "lost"}, map[string]Operation{"acquire": acquire, "release": release, "read": read, "write": write})
 }
