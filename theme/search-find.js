@@ -182,8 +182,10 @@ window.searchFind = ({ pages, aliases }, { WIDE, fold, bare, split, isQuoted, pa
   /* めったに出てこない言葉ほど重い。本にない言葉は、いちばん重い。だから「JWT 有効期限」は、「期限」だけでは当たらない。 */
   const weigh = (holders) => Math.log(1 + entries.length / Math.max(holders.size, 0.5));
   const sum = (all) => all.reduce((total, { weight }) => total + weight, 0);
+  /* 1 つの節にしかない言葉でも、1 つでは届かない重さ。言葉の重さは節が増えると増すので、定数にはできない。 */
+  const twoRare = weigh({ size: 1 }) + 0.05;
   /* 重さの半分あまりか、長い問いなら珍しい言葉の 2 つ分が揃えば、同じ話とみなす。どの言葉も本にあれば、4 割でよい。 */
-  const enoughFor = (all, isStranger) => Math.max(0.4 * sum(all), isStranger ? Math.min(0.55 * sum(all), 7) : 0);
+  const enoughFor = (all, isStranger) => Math.max(0.4 * sum(all), isStranger ? Math.min(0.55 * sum(all), twoRare) : 0);
   /* 題や解答のコードは、言葉が揃っても、問いには答えない。 */
   const isWeak = ({ path }) => ['references.html', 'solutions.html', 'verification.html'].includes(path);
 
