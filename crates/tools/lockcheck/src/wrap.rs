@@ -89,8 +89,9 @@ pub(crate) fn serve(terms: &Terms, template: &[String]) -> Result<()> {
         template.iter().map(fill).collect(),
         [own_path()?, "wrap-holder".to_owned(), socket.clone()],
     );
-    let mut wrapper = Wrapper { words, socket, ttl: Duration::from_secs(seconds), holding: None };
-    let (kind, can, library) = (&terms.kind, ["wait", "lost"], &template[0]);
+    let mut wrapper =
+        Wrapper { words, socket, ttl: Duration::from_secs(seconds), refusals: 0, holding: None };
+    let (kind, can, library) = (&terms.kind, ["wait", "lost"], template[0].rsplit('/').next());
     let ready = json!({"ev": "ready", "v": VERSION, "kind": kind, "can": can, "ttl_ms": seconds * 1000, "late_ms": terms.late, "library": library});
     println!("{ready}");
     for line in io::stdin().lock().lines() {
@@ -119,6 +120,8 @@ struct Wrapper {
     words: Vec<String>,
     socket: String,
     ttl: Duration,
+    /// 続けて取得をあきらめた回数
+    refusals: u32,
     holding: Option<Holding>,
 }
 
@@ -133,7 +136,11 @@ impl Wrapper {
     fn execute(&mut self, op: Op) -> io::Result<Answer> {
         match op {
             Op::Acquire { wait_ms } => {
-                self.acquire(Duration::from_millis(wait_ms).max(self.ttl / 4))
+                // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。あきらめるたびに延ばす。
+                let shortest = self.ttl / 4 * (1 + self.refusals.min(3));
+                let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
+                self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };
+                Ok(answer)
             }
             Op::Release => self.release(),
             _ => Err(io::ErrorKind::Unsupported.into()),
