@@ -22,6 +22,7 @@ await() {
 }
 
 # ロックの中で動かす処理。名前のファイルに 0.1 秒ごとに 1 行を足し、ディレクトリがなくなれば終わる。
+# shellcheck disable=SC2016 # $1 は、work の引数である。
 printf '#!/bin/sh\nwhile echo >>"$1"; do sleep 0.1; done\n' >work
 chmod +x work
 
