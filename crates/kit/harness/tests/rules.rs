@@ -464,6 +464,19 @@ mod proxy {
     }
 
     #[test]
+    fn arming_counts_the_next_bytes_even_if_the_last_got_no_reply() -> Result<()> {
+        let (listener, proxy) = open()?;
+        let (client, server) = connect(&proxy, &listener)?;
+        send(&client, "ack")?;
+        receives(&server, "ack")?;
+        proxy.arm(1, Trap::Hold);
+        send(&client, "Txn")?;
+        eventually("リクエストの到着", || {
+            proxy.trapped().is_some_and(|it| it.bytes == b"Txn")
+        })
+    }
+
+    #[test]
     fn healing_disarms() -> Result<()> {
         let (listener, proxy) = open()?;
         proxy.arm(1, Trap::LoseReply);

@@ -7,7 +7,7 @@ use crate::protocol::{Answer, Kind, Op};
 use crate::run::{Event, Fault, Operation, Run};
 
 fn is_failed_acquire(event: &Event) -> bool {
-    event.is_acquire() && event.reply().is_some() && !event.is_grant()
+    event.is_acquire() && (event.answered(Answer::No) || event.answered(Answer::Unknown))
 }
 
 /// 空いているはずの時刻から上限を過ぎても、取得が続けて失敗した。
@@ -48,7 +48,7 @@ fn free_since<'a>(
     };
     let earlier = run.operations.iter().filter(|it| it.called < attempt.completed);
     let since = earlier.clone().map(excused_until).max().unwrap_or(0);
-    let requests = earlier.filter(|it| it.event.op().is_some() && excused_until(it) > 0);
+    let requests = earlier.filter(|it| it.event.op().is_some());
     (since, requests.max_by_key(|it| excused_until(it)))
 }
 
@@ -92,7 +92,7 @@ pub(super) fn orphan(run: &Run) -> Option<Finding> {
 
 /// 故障が直り、待ってよい時間も過ぎてから、上限まで応答がなかった。
 pub(super) fn hung(run: &Run) -> Option<Finding> {
-    run.each(|it| it.op().is_some() && it.reply().is_none()).find_map(|(client, request)| {
+    run.each(|it| matches!(it, Event::Request { reply: None, .. })).find_map(|(client, request)| {
         let wait = if let Some(Op::Acquire { wait_ms }) = request.event.op() { wait_ms } else { 0 };
         let due = request.called.saturating_add(wait.saturating_mul(1000));
         let since = due.max(run.healed(client, request.completed));

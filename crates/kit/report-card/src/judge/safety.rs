@@ -127,7 +127,7 @@ pub(super) fn stale_grant(run: &Run) -> Option<Finding> {
     let promises = promises(run);
     run.each(Event::is_grant).find_map(|(waiter, grant)| {
         let pause = run.next(waiter, grant.called, |it| it.fault() == Some(Fault::Pause))?;
-        let holder = promises.iter().find(|it| it.client != waiter && it.contains(grant.called))?;
+        let holder = promises.iter().find(|it| it.contains(grant.called))?;
         let release = run.next(holder.client, grant.called, Event::is_release)?;
         let next = run.successor(waiter, release.called)?;
         let is_stale = release.called >= pause.called + run.ready.session_limit()

@@ -110,6 +110,9 @@ fn the_first_overlap_is_shown_with_what_led_to_it() {
         A pause 30-1110; ~B acquire 500-510 no; B acquire 1050-1060 yes; A release 1100-1120 yes;
         C acquire 1130-1140 {yes|no}; ~A acquire 1150-1160 {yes|no}";
     finds(Overlap, C, 0, &[text]);
+    let edges = "basic lease: C release 5-10 no; A acquire 10-20 yes; C acquire 15-40;
+        B acquire 30-40 {yes|no}; C lost 40";
+    finds(Overlap, B, 0, &[edges]);
 }
 
 #[test]
@@ -185,7 +188,8 @@ fn a_grant_to_a_waiter_whose_session_had_ended_is_stale() {
         ("B pause", "B {pause|cut}"),
         ("2130 yes", "2130 yes; ~C release {3211|3210}-3300 yes"),
         ("2130 yes", "2130 yes; A cut {2100|2099}-2105"),
-        ("0-10 yes", "0-{20|21} yes"),
+        ("2130 yes", "2130 yes; {|C release 3000-3010 yes; A acquire 3020-3030 yes}"),
+        ("A acquire 0-10", "~C acquire 0-1 yes; ~C release 2-3 yes; A acquire 4-{20|21}"),
     ] {
         finds(StaleGrant, B, 0, &[&story.replacen(part, choice, 1)]);
     }
@@ -232,6 +236,13 @@ fn a_lock_that_nobody_may_hold_is_free_within_the_bound() {
         "crash lease: B acquire 0-10 yes; B release 20-{30|31} yes; B acquire 100-110 no;
          B acquire 5030-5040 no",
         "crash lease: B renew 20-{30|31} yes; B acquire 100-110 no; B acquire 5030-5040 no",
+        "crash lease: B release 20-{30|31} no; B acquire 100-110 no; B acquire 5030-5040 no",
+        "crash lease: B acquire 0-10 no; B acquire {5000|4999}-5010 no",
+        "crash lease: B acquire 0-10 no; B {acquire|check} 5000-5010 no",
+        "crash lease: B acquire 0-10 no; B acquire 5000-5010 {no|}",
+        "crash lease: {A|B} acquire 0-10 yes; B acquire 1000-1010 no; B acquire 5010-5020 no",
+        "crash auto: A acquire 0-{30|31} yes; A pause 20-9000; B acquire 100-110 no;
+         B acquire 5030-5040 no",
         // 止めても、セッションは続いてよい。直った故障のあとは、ウォッチドッグも動いてよい。
         "crash {auto|session}: A acquire 0-10 yes; A pause 30-9000; B acquire 100-110 no;
          B acquire 5030-5040 no",
@@ -263,6 +274,8 @@ fn a_fresh_client_tells_a_stuck_handle_from_a_stuck_lock() {
     };
     let refused = story("A acquire 5030-5040 no; C acquire 5050-5060 {yes|no}");
     twins(StuckHandle, A, 5000, Some(NeverFree), &refused);
+    let own = story("A acquire 5030-5040 no; {C|A} acquire 5040-5060 yes");
+    twins(StuckHandle, A, 5000, Some(NeverFree), &own);
     let failed = story("A acquire 5030-5040 {unknown|no}; C acquire 5050-5060 yes");
     twins(DeadHandle, A, 5000, Some(StuckHandle), &failed);
 }
@@ -275,6 +288,9 @@ fn an_error_that_keeps_others_out_of_a_free_lock_left_an_orphan() {
         ("300-310", "{300|299}-310"),
         ("lease", "lease late={0|1}"),
         ("50 unknown", "50 {unknown|no}"),
+        ("A acquire", "A {acquire|check}"),
+        ("B acquire 300", "B {acquire|check} 300"),
+        ("release 20-30", "release {39|40}-45"),
         ("30 yes", "30 {yes|unknown}"),
         ("310 no", "310 {no|unknown}"),
         ("B acquire 300", "{B|A} acquire 300"),
@@ -342,15 +358,25 @@ fn a_deposed_holder_is_late_and_after_the_bound_silent() {
     twins(Silent, A, 5000, Some(Late), &story("lost", "A lost {6500|6499}"));
     twins(Silent, A, 5000, Some(Late), &story("check", "A check {6500|6499}-6510 yes"));
     twins(Silent, A, 5000, Some(Late), &story("{lost|}", "end 6500"));
-    for end in ["A release 1600-1610 no", "A kill 1600", "A acquire 1600-1610 no"] {
+    for end in ["A release 1600-1610 no", "A kill 1500", "A acquire 1600-1610 no"] {
         twins(Silent, A, 5000, Some(Late), &story("lost", &format!("{{|{end}}}; end 6500")));
     }
+    for end in ["A check 6500-6510 {yes|}", "A {check|read} 6500-6510 yes"] {
+        twins(Silent, A, 5000, Some(Late), &story("check", end));
+    }
+    let error = story("lost", "~A {renew|check} 1600-1610 unknown; end 6500");
+    twins(Silent, A, 5000, Some(Unannounced), &error);
+    let healed = "told_cut auto lost: A acquire 0-10 yes; A cut 20-30; B acquire 1000-1100 yes;
+        end {6100|6099}";
+    twins(Silent, A, 5000, Some(Late), healed);
     twins(Late, A, 500, Some(Silent), &story("lost", "A lost {1600|6500}"));
     twins(Late, A, 400, Some(Silent), &story("check", "A check 6500-6510 {no|yes}"));
     let texts = [
         "told_cut auto lost: A acquire 0-10 yes; A cut 20-1500; B acquire 1000-1100 yes;
          A lost {1101|1100}",
         "told_pause lease: A acquire 0-10 yes; A pause 20-{1101|1100}; B acquire 1000-1100 yes",
+        "told_pause lease: A acquire 0-10 yes; A pause 20-1200; B acquire 1000-1100 yes;
+         A release {1101|1100}-1210 no",
         "told_pause lease: A acquire 0-10 yes; A {pause|cut} 20-1101; B acquire 1000-1100 yes",
         "told_pause lease: A acquire 0-10 yes; {A|C} pause 20-1101; B acquire 1000-1100 yes",
         "told_pause lease: A acquire 0-10 yes; A pause {1100|1101}-1101; B acquire 1000-1100 yes",
@@ -378,6 +404,8 @@ fn a_handover_takes_at_most_half_the_ttl() {
     let texts = [
         "wait_prompt lease: A acquire 0-10 yes; B acquire 20-{611|610} yes; A release 100-110 yes",
         "wait_prompt lease: A acquire 0-10 yes; B acquire 20-611 yes; A release 100-110 {yes|no}",
+        "wait_prompt lease: B acquire 20-611 yes; A {release|check} 100-110 yes",
+        "basic lease: A release 100-110 yes; ~B check 120-130 no; B acquire {200|201}-701 yes",
         "wait_prompt lease late={0|1}: A acquire 0-10 yes; B acquire 20-611 yes; A release 100-110 yes",
         "wait_prompt lease: A acquire 0-10 yes; B acquire 20-701 yes; B delay 30-{200|201};
          A release 100-110 yes",
@@ -409,6 +437,7 @@ fn a_session_that_outlasts_its_limit_has_no_expiry() {
         "told_hole session: A acquire 0-10 yes; A pause 20-{2021|2020}; B acquire 2020-2030 no",
         "told_hole session: A acquire 0-10 yes; A {pause|cut} 20-3000; B acquire 2020-2030 no",
         "told_hole session: A acquire 0-10 yes; A pause 20-3000; B acquire 2020-2030 {no|unknown}",
+        "told_hole session: A acquire 0-10 yes; A pause 20-3000; B {acquire|check} 2020-2030 no",
         "told_hole {session|auto}: A acquire 0-10 yes; A pause 20-3000; B acquire 2020-2030 no",
         "told_hole session late={0|1}: A acquire 0-10 yes; A pause 20-3000; B acquire 2020-2030 no",
     ];
