@@ -57,9 +57,9 @@ pub(super) fn revived(run: &Run) -> Option<Finding> {
         // エラーになった取得は、ロックを取ったかもしれない。
         let may_grant = |it: &Event| it.is_acquire() && !it.answered(Answer::No);
         let grant = run.last(client, renewal.called, may_grant)?;
-        let mut others = run.all(|event| event.is_grant() && !event.is_by(client));
-        let other =
-            others.find(|it| it.called >= grant.completed && it.completed <= renewal.called)?;
+        let other = run
+            .all(Event::is_grant)
+            .find(|it| it.called >= grant.completed && it.completed <= renewal.called)?;
         Some(run.found(Problem::Revived, client, &[grant, other, renewal]))
     })
 }
