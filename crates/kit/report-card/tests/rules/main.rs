@@ -3,7 +3,7 @@
 #![expect(
     clippy::unwrap_used,
     clippy::panic,
-    reason = "テストの中だけでなく道具の中でも、失敗の知らせ方として unwrap と panic を使う"
+    reason = "テストの中だけでなくヘルパーの中でも、失敗の知らせ方として unwrap と panic を使う"
 )]
 
 mod brute_force;
