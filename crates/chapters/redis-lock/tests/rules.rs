@@ -81,7 +81,7 @@ fn the_libraries_fail_only_where_the_page_says() -> Result<()> {
         ("python-redis-lock", vec![ZombieAgain, WaitCrash, ReorderRelease]),
         ("redisson", vec![CancelAcquire]),
         ("shedlock", vec![SweepRelease, SweepRenew, SweepAcquire]),
-        ("etcd-mutex", vec![SweepAcquire]),
+        ("etcd-mutex", vec![SweepAcquire, CancelAcquire]),
     ];
     assert_eq!(found, expected);
     Ok(())
