@@ -49,6 +49,7 @@ def card(name, *options):
         if process.returncode not in (0, 1, 3):
             sys.exit(1)
         verdicts = {it["scenario"]: it["verdict"] for it in json.load(saved)["results"]}
+    print(f"{name}: {seconds:.0f} 秒", file=sys.stderr)
     return verdicts, seconds, sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
 
 
@@ -63,7 +64,8 @@ def speed():
 
 
 def five_each():
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
+    # 時間の多くは失効を待つ間なので、コアの数より多く並べる。
+    with ThreadPoolExecutor(2 * os.cpu_count()) as pool:
         return list(pool.map(lambda name: (name, card(name)[0]), RIGHT * 5))
 
 
