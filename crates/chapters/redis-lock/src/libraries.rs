@@ -3,7 +3,7 @@
 use chart::{Cell, Status};
 use golden::{ChapterError, RunCell, RunTable};
 use report_card::Scenario::{self, *};
-use report_card::{Card, Verdict};
+use report_card::{Subject, Verdict};
 
 use crate::Recorded;
 use crate::recorded::recorded;
@@ -40,6 +40,18 @@ pub const SHEDLOCK: Library = Library {
     )],
 };
 
+/// `etcdctl lock` コマンド。
+pub const ETCDCTL_LOCK: Library = Library {
+    recorded: recorded!("etcdctl-lock", "etcdctl lock"),
+    causes: &[
+        (
+            &[ZombieRenew, ZombieRevive, SweepRenew, ToldPause, ToldHole, ToldCut, PauseAlone],
+            "失ってもジョブを止めない",
+        ),
+        (&[WaitZombie], "待機中に失効してもジョブを起動する"),
+    ],
+};
+
 /// ページに並べる順。
 pub const LIBRARIES: &[Library] = &[
     plain(recorded!("redis-py", "redis-py")),
@@ -49,6 +61,10 @@ pub const LIBRARIES: &[Library] = &[
     Library {
         recorded: recorded!("redis-semaphore", "redis-semaphore"),
         causes: &[(&[ToldHole, ToldCut], "通信できない間は、失効を知らせない")],
+    },
+    Library {
+        recorded: recorded!("proper-lockfile", "proper-lockfile"),
+        causes: &[(&[ZombieRelease], "止まっていた持ち主が、他人のロックを解放する")],
     },
     Library {
         recorded: recorded!("redisson", "Redisson RLock"),
@@ -66,6 +82,12 @@ pub const LIBRARIES: &[Library] = &[
         )],
     },
     plain(recorded!("rslock", "rslock")),
+    ETCDCTL_LOCK,
+    Library {
+        recorded: recorded!("consul-lock", "consul lock"),
+        causes: &[(&[ToldHole], "応答がない間は、ジョブを止めない")],
+    },
+    plain(recorded!("flock", "flock")),
 ];
 
 impl Library {
@@ -92,8 +114,8 @@ impl Library {
     pub fn found(self) -> Result<String, ChapterError> {
         let card = self.recorded.card()?;
         let is_explained = |it: Scenario| self.causes.iter().any(|(all, _)| all.contains(&it));
-        let mut doubtful = card.results.iter().filter(|it| it.verdict >= Verdict::Undecided);
-        if let Some(new) = doubtful.find(|it| !is_explained(it.scenario)) {
+        let mut failures = card.results.iter().filter(|it| it.verdict.is_failure());
+        if let Some(new) = failures.find(|it| !is_explained(it.scenario)) {
             let (path, scenario) = (self.recorded.path, new.scenario.name());
             return Err(ChapterError::NotFound(format!("{path} の {scenario} の原因の説明")));
         }
@@ -108,23 +130,22 @@ impl Library {
     }
 
     fn row(self) -> Result<Vec<RunCell>, ChapterError> {
-        let card = self.recorded.card()?;
-        let tried = card.results.iter().filter(|it| it.verdict != Verdict::NotApplicable).count();
-        let (label, subject, found) = (self.recorded.label, &card.subject, self.found()?);
+        let (subject, found) = (self.recorded.card()?.subject, self.found()?);
         let cells =
-            [label, version(&card), &subject.server, &subject.date, &tried.to_string(), &found];
+            [self.recorded.label, version(&subject), &subject.server, &subject.date, &found];
         Ok(cells.map(RunCell::text).into())
     }
 }
 
-/// アダプターが申告した名前の、最後の語。
-fn version(card: &Card) -> &str {
-    card.subject.ready.library.rsplit(' ').next().unwrap_or_default()
+/// コマンドはバージョンを申告しないので、同じリリースに含まれるサーバーのものを使う。
+fn version(subject: &Subject) -> &str {
+    let name = if subject.subcommand == "wrap" { &subject.server } else { &subject.ready.library };
+    name.rsplit_once(' ').map_or("記録なし", |(_, version)| version)
 }
 
 /// どの成績表を、どの条件で記録したか。本文の一覧は、ここから値を引く。
 pub(crate) fn overview() -> Result<RunTable, ChapterError> {
-    let header = ["名前", "バージョン", "サーバー", "日付", "試した筋書き", "結果"];
+    let header = ["名前", "バージョン", "サーバー", "日付", "結果"];
     let rows = LIBRARIES.iter().map(|it| it.row()).collect::<Result<_, _>>()?;
     Ok(RunTable { header: header.map(str::to_owned).into(), rows })
 }

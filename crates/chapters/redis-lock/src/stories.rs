@@ -3,7 +3,7 @@
 use golden::{Chapter, Provenance};
 use report_card::Scenario::*;
 
-use crate::libraries::{self, LIBRARIES, PYTHON_REDIS_LOCK, SHEDLOCK};
+use crate::libraries::{self, ETCDCTL_LOCK, LIBRARIES, PYTHON_REDIS_LOCK, SHEDLOCK};
 use crate::steps::{self, DURABLE, STEPS};
 
 /// この章の図と表。
@@ -17,6 +17,7 @@ pub fn chapter() -> Chapter {
         DURABLE.figure(Failover),
         PYTHON_REDIS_LOCK.recorded.figure(ReorderRelease),
         SHEDLOCK.recorded.figure(SweepAcquire),
+        ETCDCTL_LOCK.recorded.figure(ToldHole),
     ];
     let chapter = Chapter { name: "redis-lock", timelines, ..Chapter::default() }
         .with_run_table("first", Provenance::Recording, steps::first)

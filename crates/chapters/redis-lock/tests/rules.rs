@@ -79,9 +79,14 @@ fn the_libraries_fail_only_where_the_page_says() -> Result<()> {
     }
     let expected = [
         ("python-redis-lock", vec![ZombieAgain, WaitCrash, ReorderRelease]),
+        ("proper-lockfile", vec![ZombieRelease]),
         ("redisson", vec![CancelAcquire]),
         ("shedlock", vec![SweepRelease, SweepRenew, SweepAcquire]),
         ("etcd-mutex", vec![SweepAcquire, CancelAcquire]),
+        (
+            "etcdctl-lock",
+            vec![ZombieRenew, ZombieRevive, ToldPause, ToldHole, ToldCut, PauseAlone, WaitZombie],
+        ),
     ];
     assert_eq!(found, expected);
     Ok(())
