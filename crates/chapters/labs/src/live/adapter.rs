@@ -13,17 +13,22 @@ use super::backends::{self, Clients};
 use super::client::{self, Grant};
 use super::error::{Error, Result};
 use super::setup::Setup;
-use crate::lab::{Lab, Lock, Server};
+use crate::lab::{LONG_LEASE, Lab, Server};
 
 /// `lab` のロックと在庫を、標準入力が閉じるまで、lockcheck のリクエストのとおりに操作する。
 ///
 /// # Errors
 /// lockcheck から起動されていないとき、サーバーに接続できないとき。
 pub fn adapt(lab: &'static Lab) -> Result<()> {
-    let setup = setup(lab).ok_or(Error::NotUnderLockcheck)?;
+    let mut setup = setup(lab).ok_or(Error::NotUnderLockcheck)?;
+    let ready = ready(&setup);
+    if ready.kind == Kind::Session {
+        // セッションのロックは、故障がなければ続くものとして判定される。アイドル状態のタイムアウトは、筋書きより長くする。
+        setup.lease = LONG_LEASE;
+    }
     backends::prepare(&setup)?;
     let mut adapter = Adapter { clients: backends::connect(&setup)?, grant: Grant::default() };
-    send(json!(ready(&setup)), "ev", json!("ready"))?;
+    send(json!(ready), "ev", json!("ready"))?;
     for line in io::stdin().lines() {
         let Request { id, op } = serde_json::from_str(&line?).map_err(io::Error::from)?;
         let unknown = |error: Error| Reply { msg: error.to_string(), ..Answer::Unknown.into() };
@@ -44,10 +49,11 @@ fn setup(lab: &'static Lab) -> Option<Setup> {
 }
 
 fn ready(Setup { lab, lease, .. }: &Setup) -> Ready {
-    let kind = match lab.lock {
-        Lock::Etcd | Lock::EtcdCluster | Lock::Czxid | Lock::Sequence => Kind::Auto,
-        Lock::Advisory | Lock::PooledSession | Lock::PooledTransaction => Kind::Session,
-        _ => Kind::Lease,
+    let kind = match lab.server() {
+        Server::Sqlite | Server::Redis | Server::Redlock => Kind::Lease,
+        Server::Etcd | Server::Zookeeper => Kind::Auto,
+        // タイムアウトをつけても、接続が切れればすぐに外れるので、リースではない。
+        Server::Postgres | Server::Pgbouncer => Kind::Session,
     };
     Ready {
         can: vec![Capability::Read, Capability::Write],
