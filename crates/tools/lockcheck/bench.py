@@ -55,7 +55,8 @@ def card(name, *options):
 
 def speed():
     listed = subprocess.check_output([LOCKCHECK, "scenarios"], text=True).splitlines()
-    first = ",".join(line.split()[0] for line in listed if not line.startswith(LATER))
+    names = (line.split()[0] for line in listed if line.startswith("  "))
+    first = ",".join(name for name in names if not name.startswith(LATER))
     _, quick, _ = card("redis-py", "--no-confirm", "--scenario", first)
     _, whole, own = card("redis-py")
     yield f"redis-py、キャンセル、追い越し、フェイルオーバー、乱数を除く: {quick:.1f} 秒(上限は 30 秒)", quick <= 30

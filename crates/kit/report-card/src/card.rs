@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::finding::{Finding, Verdict};
+use crate::finding::{Finding, Problem, Verdict};
 use crate::judge::judge;
 use crate::protocol::{Op, Ready};
 use crate::run::{Ending, Event, Reason, Run, Variant};
-use crate::scenario::{Guarantee, Scenario};
+use crate::scenario::{Guarantee, Page, Scenario};
 
 /// 履歴の時刻の上限(マイクロ秒)。30 日で、これに時間を足しても桁はあふれない。
 const LATEST: u64 = 30 * 86_400 * 1_000_000;
@@ -190,11 +190,25 @@ impl Outcome {
         }
     }
 
+    /// この結果を説明するページ。解放のあとで空かないのは、他人のロックではなく、ウォッチドッグの話である。
+    #[must_use]
+    pub fn page(&self) -> Page {
+        match (self.scenario, self.finding.as_ref().map(|it| it.problem)) {
+            (Scenario::SweepRelease, Some(Problem::NeverFree)) => Scenario::ReorderRenew.page(),
+            (scenario, _) => scenario.page(),
+        }
+    }
+
     /// 理由と、見つけたことを述べる文。問題がなければ空。
     #[must_use]
     pub fn sentence(&self) -> String {
         let found = self.finding.as_ref().map(Finding::sentence).unwrap_or_default();
-        found + self.reason.map_or("", Reason::sentence)
+        match self.reason {
+            Some(Reason::Unsupported) => {
+                format!("アダプターの can に {} が要る。", self.scenario.needs())
+            }
+            reason => found + reason.map_or("", Reason::sentence),
+        }
     }
 }
 

@@ -153,8 +153,8 @@ impl Problem {
             Problem::StuckHandle => "取得し直せない",
             Problem::Orphan => "ロックが残る",
             Problem::Hung => "応答がない",
-            Problem::Silent => "気づかない",
-            Problem::Died => "異常終了",
+            Problem::Silent => "つもりのまま",
+            Problem::Died => "プロセスが終了",
             Problem::Forgotten => "ロックが消える",
             Problem::TokenReset => "トークンが戻る",
             Problem::DeadHandle => "エラーが続く",
@@ -164,6 +164,30 @@ impl Problem {
             Problem::NoExpiry => "失効しない",
             Problem::GaveUp => "手放す",
             Problem::Late => "知るのが遅れる",
+        }
+    }
+
+    /// よくある原因。lockcheck はコードを読まないので、断定はできない。思い当たるものがなければ空。
+    #[must_use]
+    pub fn suspects(self) -> &'static str {
+        match self {
+            Problem::Overlap => {
+                "値を比べない解放や延長、比較と変更の分かれたコマンド、止まったウォッチドッグ"
+            }
+            Problem::Revived => "持ち主を確かめない延長、キーを作り直す延長",
+            Problem::TokenOrder => "ロックと一緒に消えるカウンター、時刻や乱数のトークン",
+            Problem::LostUpdate => "トークンを比べない書き込み、トークンを登録しない読み取り",
+            Problem::StaleGrant => "順番が来たあとで、セッションを確かめ直さない待機",
+            Problem::FalseLoss => "ほかのクライアントの解放、短すぎる期限",
+            Problem::NeverFree => {
+                "期限のないキー、解放や失効のあとも動くウォッチドッグ、列に残った待機"
+            }
+            Problem::StuckHandle | Problem::Orphan => {
+                "ロックを失ったときに戻していない、クライアントの中の状態"
+            }
+            Problem::Hung => "タイムアウトのない通信、止まったクライアントのトランザクション",
+            Problem::Silent => "エラーで黙って止まるウォッチドッグ、持ち主を確かめない延長",
+            _ => "",
         }
     }
 }
@@ -252,7 +276,9 @@ impl Finding {
                 format!("誰も奪おうとしていないのに、{who} は故障だけでロックを失った。")
             }
             Problem::Late => {
-                format!("ロックがほかに渡ったあとも、{who} は {long}、持っているつもりでいた。")
+                format!(
+                    "ロックがほかに渡ったあとも、{who} は故障の間を含めて {long}、持っているつもりでいた。"
+                )
             }
         }
     }

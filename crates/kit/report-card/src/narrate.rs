@@ -203,7 +203,8 @@ impl Narrator {
             Fault::Kill => {
                 ("落ちる", format!("を、リクエスト{request}がサーバーに届く前に落とした。"))
             }
-            Fault::Cut => ("切断", "の接続を切った。".to_owned()),
+            Fault::Cut if request.is_empty() => ("切断", "の接続を切った。".to_owned()),
+            Fault::Cut => ("切断", format!("の接続を、リクエスト{request}が届く前に切った。")),
             Fault::Blackhole => ("不通", "の通信を、接続は切らずに止めた。".to_owned()),
             Fault::Delay => ("遅延", format!("のリクエスト{request}を、途中で止めた。")),
             Fault::LoseReply => {
@@ -235,7 +236,7 @@ impl Narrator {
         if !self.has_event {
             self.mark(
                 finding.client,
-                "変化 なし",
+                "そのまま",
                 &format!("は、{}たっても変わらない。", seconds(finding.lasted)),
             );
         }

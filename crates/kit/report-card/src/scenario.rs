@@ -217,6 +217,23 @@ impl Scenario {
         ROWS[self as usize].guarantee
     }
 
+    /// アダプターの `can` に要るもの。なければ空。延長は、`kind` が `lease` のときだけ要る。
+    #[must_use]
+    pub fn needs(self) -> &'static str {
+        use Scenario::*;
+        match self {
+            LongHold | CrashLate | ZombieRenew | SweepRenew => "renew",
+            ZombieRevive => "renew か lost か check",
+            ToldHole | ToldCut => "lost か check",
+            WaitLong | WaitPrompt | WaitGiveup | WaitCrash => "wait",
+            WaitZombie => "wait と renew",
+            CancelWait => "wait と cancel",
+            CancelAcquire => "cancel",
+            StaleWrite | StaleWriteEarly => "read と write",
+            _ => "",
+        }
+    }
+
     /// 失敗したときに読むページ。
     #[must_use]
     pub fn page(self) -> Page {

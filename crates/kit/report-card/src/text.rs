@@ -9,6 +9,7 @@ use crate::card::{Card, Outcome};
 use crate::finding::{Verdict, seconds};
 use crate::protocol::Kind;
 use crate::run::{Fault, Variant};
+use crate::scenario::Guarantee;
 
 /// どの成績表にも添える断り。
 pub const DISCLAIMER: &str =
@@ -30,6 +31,7 @@ impl Outcome {
             Variant::Seed(seed) => format!("シードは {seed}。"),
             Variant::At(nth, Fault::Kill) => format!("{nth} 番目のリクエストで落とした。"),
             Variant::At(nth, Fault::LoseReply) => format!("{nth} 番目のリクエストの応答を捨てた。"),
+            Variant::At(nth, Fault::Cut) => format!("{nth} 番目のリクエストで接続を切った。"),
             Variant::At(nth, _) => format!("{nth} 番目のリクエストを遅らせた。"),
         };
         if self.runs > 1 {
@@ -43,6 +45,15 @@ impl Outcome {
             (true, true) => words + "単独で動かし直しても起きた。",
             (true, false) => words + "単独では確かめていない。",
             (false, _) => words,
+        }
+    }
+
+    /// よくある原因を述べる 1 文。なければ空。
+    #[must_use]
+    pub fn hint(&self) -> String {
+        match self.finding.as_ref().map_or("", |it| it.problem.suspects()) {
+            "" => String::new(),
+            suspects => format!("よくある原因: {suspects}。"),
         }
     }
 
@@ -128,6 +139,17 @@ impl Card {
         lines
     }
 
+    /// `guarantee` の行に添える言葉。`worst` のほかにも失敗した筋書きがあれば、その数を足す。
+    #[must_use]
+    pub fn remarks(&self, guarantee: Guarantee, worst: &Outcome) -> String {
+        let failures =
+            self.results.iter().filter(|it| it.guarantee() == guarantee && it.verdict.is_failure());
+        match failures.count() {
+            0 | 1 => worst.remark(),
+            count => format!("{}、ほか {} 個", worst.remark(), count - 1),
+        }
+    }
+
     /// 保証ごとに 1 行の表と、結論。
     #[must_use]
     pub fn summary(&self) -> String {
@@ -139,7 +161,7 @@ impl Card {
         for (guarantee, outcome) in rows {
             let line = padded(guarantee.title(), titles)
                 + &padded(&verdict(outcome), verdicts)
-                + &outcome.remark();
+                + &self.remarks(guarantee, outcome);
             let _ = writeln!(text, "{}", line.trim_end());
         }
         format!("{text}\n{}\n", self.conclusion().join("\n"))
@@ -159,7 +181,10 @@ impl Card {
                 .lines()
                 .for_each(|line| text += &format!("{}\n", format!("  {line}").trim_end()));
         }
-        let (page, command) = (outcome.scenario.page(), self.command(outcome));
+        if !outcome.hint().is_empty() {
+            let _ = writeln!(text, "  {}", outcome.hint());
+        }
+        let (page, command) = (outcome.page(), self.command(outcome));
         let command: String = command.chars().filter(|it| !it.is_control()).collect();
         format!("{text}  解説: 本の「{}」({})\n  再現: {command}\n", page.title, page.path)
     }

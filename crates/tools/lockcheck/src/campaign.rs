@@ -252,7 +252,7 @@ impl Campaign<'_> {
 
 /// 端末なら同じ行を書き換え、ログなら 10 回ごとに 1 行を足す。
 fn show_progress(finished: usize, total: usize) {
-    let line = format!("筋書きを動かしている: {finished}/{total}");
+    let line = format!("筋書きを、条件を変えながら動かしている: {finished}/{total} 回");
     if std::io::stderr().is_terminal() {
         let _ = write!(std::io::stderr(), "\r{line}{}", if finished == total { "\n" } else { "" });
     } else if finished > 0 && finished.is_multiple_of(10) || finished == total {

@@ -62,15 +62,25 @@ fn execute() -> Result<u8> {
         Command::Wrap { check, terms } => return run(&check, Some(&terms)),
         Command::Judge { file, outputs } => return judge(&file, &outputs),
         Command::Init { language, directory } => print(&init::write(language, &directory)?)?,
-        Command::Scenarios => {
-            let line = |it: &Scenario| format!("{:19}{}\n", it.name(), it.title());
-            print(&Scenario::ALL.iter().map(line).collect::<String>())?;
-        }
+        Command::Scenarios => print(&scenarios())?,
         Command::Schema => print(include_str!("../protocol.schema.json"))?,
         Command::WrapAdapter { terms, command } => wrap::serve(&terms, &command)?,
         Command::WrapHolder { socket } => wrap::hold(&socket),
     }
     Ok(0)
+}
+
+/// 成績表の行ごとにまとめた、筋書きの一覧。
+fn scenarios() -> String {
+    let line = |it: &Scenario| match it.needs() {
+        "" => format!("  {:19}{}\n", it.name(), it.title()),
+        needs => format!("  {:19}{} [{needs}]\n", it.name(), it.title()),
+    };
+    let groups = Scenario::ALL.chunk_by(|a, b| a.guarantee() == b.guarantee());
+    let group = |it: &[Scenario]| {
+        it[0].guarantee().title().to_owned() + "\n" + &it.iter().map(line).collect::<String>()
+    };
+    groups.map(group).collect::<String>() + "\n[ ] は、アダプターの can に要るもの。\n"
 }
 
 fn explain(error: &clap::Error) -> Result<()> {

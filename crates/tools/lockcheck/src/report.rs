@@ -34,7 +34,9 @@ pub(crate) fn html(card: &Card) -> String {
     let rows: String = card
         .rows()
         .into_iter()
-        .map(|(guarantee, outcome)| html_row(guarantee.title(), outcome))
+        .map(|(guarantee, outcome)| {
+            html_row(guarantee.title(), outcome, &card.remarks(guarantee, outcome))
+        })
         .collect();
     let mut detailed: Vec<&Outcome> = card.results.iter().filter(|it| it.needs_detail()).collect();
     detailed.sort_by_key(|it| std::cmp::Reverse(it.verdict));
@@ -46,6 +48,7 @@ pub(crate) fn html(card: &Card) -> String {
 <body><main><h1>{title}</h1>{}
 <table><thead><tr><th>保証</th><th>判定</th><th>見つけたこと</th></tr></thead><tbody>
 {rows}</tbody></table>{}
+<p class="dim">図の破線の帯は持っているつもりの間を、しま模様は停止を、⊘ は拒否を表す。波線は、そこに添えたミリ秒の数だけ時間を省いている。</p>
 {details}</main></body></html>
 "#,
         paragraphs(&card.conditions()),
@@ -53,8 +56,8 @@ pub(crate) fn html(card: &Card) -> String {
     )
 }
 
-fn html_row(title: &str, outcome: &Outcome) -> String {
-    let (verdict, mut remark) = (outcome.verdict, escape(&outcome.remark()));
+fn html_row(title: &str, outcome: &Outcome, remark: &str) -> String {
+    let (verdict, mut remark) = (outcome.verdict, escape(remark));
     let class = match verdict.status() {
         Some(Status::Harmful) => "harmful",
         Some(Status::Safe) => "safe",
@@ -72,7 +75,7 @@ fn html_row(title: &str, outcome: &Outcome) -> String {
 
 fn html_detail(card: &Card, outcome: &Outcome) -> String {
     let (name, heading) = (outcome.scenario.name(), escape(&outcome.heading()));
-    let words = escape(&(outcome.sentence() + &outcome.circumstances()));
+    let words = escape(&(outcome.sentence() + &outcome.circumstances() + &outcome.hint()));
     let mut html = format!("<h2 id=\"{name}\">{heading}</h2><p>{words}</p>");
     if let Some(timeline) = outcome.timeline() {
         let steps = timeline.steps.iter().skip(1);
@@ -85,7 +88,7 @@ fn html_detail(card: &Card, outcome: &Outcome) -> String {
             r#"<div class="drawing" tabindex="0" role="group" aria-label="{name} の時系列">{drawing}</div><ol>{steps}</ol>"#
         );
     }
-    let (page, command) = (outcome.scenario.page(), escape(&card.command(outcome)));
+    let (page, command) = (outcome.page(), escape(&card.command(outcome)));
     format!(
         "{html}<p>解説は、本の「{}」({})にある。次のコマンドで再現できる。</p><pre>{command}</pre>\n",
         page.title, page.path

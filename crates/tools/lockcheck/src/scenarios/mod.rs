@@ -126,6 +126,10 @@ pub(crate) fn variants(scenario: Scenario, survey: &Survey, seeds: &[u64]) -> Ve
     let (all, delay) = ([Fault::Kill, Fault::LoseReply, Fault::Delay], [Fault::Delay]);
     match scenario {
         SweepAcquire => each(survey.acquire, &all),
+        // 解放がエラーになったあとも動き続けるウォッチドッグは、解放がサーバーに届かないときにだけ害になる。
+        SweepRelease if survey.ready.kind == Kind::Auto => {
+            [each(survey.release, &all), each(1, &[Fault::Cut])].concat()
+        }
         SweepRelease => each(survey.release, &all),
         // ウォッチドッグの延長は数えられないので、値を読んでから書く 2 つのリクエストまでを試す。
         SweepRenew if survey.ready.kind == Kind::Auto => each(2, &all[1..]),

@@ -25,6 +25,12 @@ pub(super) fn sweep(trial: &mut Trial<'_>, op: Op, nth: usize, fault: Fault) -> 
         Fault::Kill => trial.obtain(B),
         Fault::LoseReply if is_background => outlast(trial),
         Fault::LoseReply => recover(trial, op),
+        Fault::Cut => {
+            // すぐに直すと、ライブラリのリトライが成功して、エラーにならない。
+            trial.wait(trial.ttl() / 2, |it| it.is_idle(A))?;
+            trial.heal(A, fault);
+            recover(trial, op)
+        }
         _ => overtake(trial, op, is_background),
     }
 }
