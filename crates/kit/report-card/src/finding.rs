@@ -232,7 +232,7 @@ impl Finding {
                 format!("{who} には故障がなく、期限も来ていないのに、ロックを失った。")
             }
             Problem::NeverFree => {
-                format!("持ち主がいなくなって {long}たっても、{who} は取得できない。")
+                format!("誰も持っていないはずなのに、{long}たっても、{who} は取得できない。")
             }
             Problem::StuckHandle => {
                 format!("新しいクライアントは取得できるのに、{who} は {long}たっても拒否される。")

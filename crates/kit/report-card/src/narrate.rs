@@ -76,6 +76,8 @@ struct Narrator {
     stops: [Option<Stop>; 3],
     /// 証拠の操作ごとの、送った手の番号
     sent: Vec<Option<usize>>,
+    /// クライアントごとの、最後にリクエストを捕まえた手の番号
+    trapped: [Option<usize>; 3],
     /// 書いている手に、もう出来事があるか
     has_event: bool,
 }
@@ -93,6 +95,7 @@ impl Narrator {
             clients,
             believers: Clients::default(),
             stops: [None; 3],
+            trapped: [None; 3],
             sent,
             has_event: false,
         }
@@ -128,7 +131,7 @@ impl Narrator {
             Event::Fault { client, fault, ref request } if moment.is_start => {
                 self.injure(client, fault, request)
             }
-            Event::Fault { client, fault, .. } => self.heal(client, fault),
+            Event::Fault { client, fault, ref request } => self.heal(client, fault, request),
             Event::Lost { client } => {
                 self.believers.remove(client);
                 self.mark(client, "通知", "のライブラリが、ロックを失ったと知らせた。");
@@ -183,7 +186,9 @@ impl Narrator {
             }
         };
         self.mark(client, &format!("{label}{suffix}"), &format!("の{name}{words}"));
-        if reply.r != Answer::Unknown {
+        // 途中で捕まえられた操作の矢印は、捕まえたリクエストのほうに描く。
+        let was_trapped = sent.is_some() && sent < self.trapped[client as usize];
+        if reply.r != Answer::Unknown && !was_trapped {
             let sent = sent.unwrap_or(self.pen.number());
             self.pen.arrow_since(sent, [&client.to_string(), SERVER], reply.r == Answer::Yes, "");
         }
@@ -195,6 +200,10 @@ impl Narrator {
     }
 
     fn injure(&mut self, client: Client, fault: Fault, request: &str) {
+        let command = command(request);
+        if !request.is_empty() {
+            self.trapped[client as usize] = Some(self.pen.number());
+        }
         let request =
             if request.is_empty() { String::new() } else { format!("「{}」", harmless(request)) };
         let (label, words) = match fault {
@@ -211,22 +220,28 @@ impl Narrator {
                 ("応答 消失", format!("のリクエスト{request}は届け、応答の前に接続を切った。"))
             }
         };
-        self.mark(client, label, &words);
+        let label =
+            if fault == Fault::Delay { format!("{command} {label}") } else { label.to_owned() };
+        self.mark(client, label.trim(), &words);
         match fault {
+            Fault::LoseReply => self.pen.arrow([&client.to_string(), SERVER], true, command),
             Fault::Pause => self.stops[client as usize] = Some(Stop::Paused),
             Fault::Kill => self.kill(client),
             _ => {}
         }
     }
 
-    fn heal(&mut self, client: Client, fault: Fault) {
+    fn heal(&mut self, client: Client, fault: Fault, request: &str) {
         match fault {
             Fault::Pause => {
                 self.stops[client as usize] = None;
                 self.mark(client, "再開", "を再開させた。");
             }
             Fault::Delay => {
-                self.mark(client, "到着", "の止めてあったリクエストを、サーバーに届けた。")
+                let sent = self.trapped[client as usize].unwrap_or(self.pen.number());
+                let label = format!("{} 到着", command(request));
+                self.pen.say(&format!("{client} の止めてあったリクエストを、サーバーに届けた。"));
+                self.pen.arrow_since(sent, [&client.to_string(), SERVER], true, label.trim());
             }
             _ => self.mark(client, "復旧", "の通信を元に戻した。"),
         }
@@ -244,6 +259,14 @@ impl Narrator {
             self.pen.effect(Effect::harm(&finding.client.to_string(), finding.problem.label()));
         }
     }
+}
+
+/// `DEL` や `COMMIT` のような、リクエストの最初の語。そう見えなければ空。
+fn command(request: &str) -> &str {
+    let first = request.split(' ').next().unwrap_or_default();
+    let is_command =
+        (3..=7).contains(&first.len()) && first.bytes().all(|it| it.is_ascii_uppercase());
+    if is_command { first } else { "" }
 }
 
 /// 図の印と、文の中での、操作の名前。

@@ -29,7 +29,7 @@ pub enum Guarantee {
     Cancellation,
     /// 通信が前後しても壊れない
     Reordering,
-    /// トークンは必ず増える
+    /// 取得のたびにトークンが増える
     Tokens,
     /// 古い書き込みを拒否する
     Fencing,
@@ -59,7 +59,7 @@ impl Guarantee {
             Guarantee::Waiting => "待てば順番が回る",
             Guarantee::Cancellation => "キャンセルの跡を残さない",
             Guarantee::Reordering => "通信が前後しても壊れない",
-            Guarantee::Tokens => "トークンは必ず増える",
+            Guarantee::Tokens => "取得のたびにトークンが増える",
             Guarantee::Fencing => "古い書き込みを拒否する",
             Guarantee::Restart => "再起動してもロックが残る",
             Guarantee::RestartToken => "再起動してもトークンが増える",
