@@ -137,7 +137,7 @@ impl Library {
     }
 }
 
-/// コマンドはバージョンを申告しないので、同じリリースに含まれるサーバーのものを使う。
+/// コマンドはバージョンを伝えないので、同じリリースに含まれるサーバーのものを使う。
 fn version(subject: &Subject) -> &str {
     let name = if subject.subcommand == "wrap" { &subject.server } else { &subject.ready.library };
     name.rsplit_once(' ').map_or("記録なし", |(_, version)| version)
