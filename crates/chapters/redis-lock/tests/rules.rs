@@ -113,7 +113,7 @@ fn the_signs_in_the_list_of_libraries_are_those_of_the_cards() -> Result<()> {
     let page = std::fs::read_to_string(page)?;
     for library in LIBRARIES {
         let status = chart::Cell::read(&library.found()?).status;
-        let sign = status.map_or("!", chart::Status::sign);
+        let sign = status.map_or("`!`", chart::Status::sign);
         let cell = format!("| {sign} {{{{=libraries {} 結果}}}} |", library.recorded.label);
         assert!(page.contains(&cell), "一覧に {cell} がない");
     }
