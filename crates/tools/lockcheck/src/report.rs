@@ -155,6 +155,9 @@ impl Expectation {
     /// 前の成績表にない筋書きは、失敗したか判定できなかったときだけ、変わったとみなす。
     pub(crate) fn changes(&self, card: &Card) -> Vec<Change> {
         let level = |verdict| if verdict == Verdict::Late { Verdict::Ok } else { verdict };
+        // 不具合の分かっているロックが random で失敗するかどうかは、応答の時機で決まる。
+        let has_failure = self.results.iter().any(|it| it.verdict.is_failure());
+        let is_compared = |it: &&Outcome| !(it.scenario == Scenario::Random && has_failure);
         let change = |outcome: &Outcome| {
             let (scenario, now) = (outcome.scenario, outcome.verdict);
             let before =
@@ -162,7 +165,7 @@ impl Expectation {
             let is_changed = before.map_or(now >= Verdict::Undecided, |it| level(it) != level(now));
             is_changed.then_some(Change { scenario, before, now })
         };
-        card.results.iter().filter_map(change).collect()
+        card.results.iter().filter(is_compared).filter_map(change).collect()
     }
 }
 

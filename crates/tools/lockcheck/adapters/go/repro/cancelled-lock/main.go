@@ -1,5 +1,6 @@
 // キーを書く Txn の応答を待つ間に ctx が終わると、Lock はエラーを返すが、キーを消さない。
 // キーはセッションとともに延長され続けるので、誰も持っているつもりのないロックが、空かなくなる。
+// Unlock がサーバーに届かずにエラーになったときも、同じである。
 package main
 
 import (
@@ -31,6 +32,13 @@ func main() {
 	client := must(etcd.New(etcd.Config{Endpoints: os.Args[1:], Logger: zap.NewNop()}))
 	a := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
 	b := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
+
+	released := concurrency.NewMutex(a, "released")
+	must(0, within(8*time.Second, released.Lock))
+	if within(0, released.Unlock) == nil || within(8*time.Second, concurrency.NewMutex(b, "released").Lock) == nil {
+		log.Fatal("再現しなかった: 失敗した Unlock は、キーを残さなかった")
+	}
+	fmt.Println("再現した: 終わった ctx で A が Unlock すると、B は TTL の 4 倍を待っても取得できない")
 
 	// タイムアウトを少しずつ変えて、書き込みと応答の間で切れる場合を探す。
 	for try := range 5000 {
