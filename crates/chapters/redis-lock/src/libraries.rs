@@ -77,8 +77,8 @@ pub const LIBRARIES: &[Library] = &[
     Library {
         recorded: recorded!("etcd-mutex", "etcd Mutex"),
         causes: &[(
-            &[SweepAcquire, CancelAcquire],
-            "取得がエラーになると、ロックが空かないことがある",
+            &[SweepRelease, SweepAcquire, CancelAcquire],
+            "エラーのあと、空かないことがある",
         )],
     },
     plain(recorded!("rslock", "rslock")),

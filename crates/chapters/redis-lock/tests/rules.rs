@@ -82,10 +82,19 @@ fn the_libraries_fail_only_where_the_page_says() -> Result<()> {
         ("proper-lockfile", vec![ZombieRelease]),
         ("redisson", vec![CancelAcquire]),
         ("shedlock", vec![SweepRelease, SweepRenew, SweepAcquire]),
-        ("etcd-mutex", vec![SweepAcquire, CancelAcquire]),
+        ("etcd-mutex", vec![SweepRelease, SweepAcquire, CancelAcquire]),
         (
             "etcdctl-lock",
-            vec![ZombieRenew, ZombieRevive, ToldPause, ToldHole, ToldCut, PauseAlone, WaitZombie],
+            vec![
+                ZombieRenew,
+                ZombieRevive,
+                SweepRenew,
+                ToldPause,
+                ToldHole,
+                ToldCut,
+                PauseAlone,
+                WaitZombie,
+            ],
         ),
     ];
     assert_eq!(found, expected);

@@ -250,10 +250,13 @@ impl Link {
     fn pass_requests(&self, connection: &Connection) {
         let mut buffer = [0; 8192];
         loop {
-            let length = (&connection.client).read(&mut buffer).unwrap_or(0);
-            let bytes = &buffer[..length];
-            self.count(connection, bytes);
+            let mut length = (&connection.client).read(&mut buffer).unwrap_or(0);
+            self.count(connection, &buffer[..length]);
             let was_held = connection.is_held.load(Ordering::Relaxed);
+            if was_held {
+                length += connection.read_remainder(&mut buffer[length..]).unwrap_or(0);
+            }
+            let bytes = &buffer[..length];
             drop(self.passable(|| connection.is_held.load(Ordering::Relaxed)));
             let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
             if is_over || (&connection.server).write_all(bytes).is_err() {
@@ -301,6 +304,14 @@ impl Connection {
     fn new(client: TcpStream, server: TcpStream) -> Connection {
         let [is_mid_request, is_held, loses_reply, is_cut] = Default::default();
         Connection { client, server, is_mid_request, is_held, loses_reply, is_cut }
+    }
+
+    /// HTTP/2 のヘッダーと本文のように、分けて書かれたリクエストの残りを、少しだけ待って読む。
+    fn read_remainder(&self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.client.set_read_timeout(Some(HEAD_START))?;
+        let length = (&self.client).read(buffer);
+        self.client.set_read_timeout(None)?;
+        length
     }
 
     fn cut(&self) {

@@ -89,6 +89,8 @@ pub(super) fn cancel(trial: &mut Trial<'_>, nth: usize) -> Step {
     trial.start(&[A, B])?;
     trial.cycle(A)?;
     let of = trial.trap(A, Some(TRY), nth, Fault::Delay)?;
+    // キャンセルが、止めたリクエストの一部として一緒に届かないよう、間を置く。
+    trial.sleep(trial.ttl() / 20)?;
     trial.send(A, Op::Cancel { of });
     trial.wait(trial.ttl() / 10, |it| it.is_idle(A))?;
     trial.heal(A, Fault::Delay);
