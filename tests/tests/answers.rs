@@ -80,16 +80,17 @@ fn every_way_of_writing_over_an_answer_is_recognised() -> Result<()> {
     Ok(())
 }
 
-/// 読者の打つコマンドは cargo だけである。どのシェルでも同じように動き、コピーするのはツールに任せられる。
+/// 読者の打つコマンドは、cargo と、cargo で入れる lockcheck だけである。どのシェルでも同じように動き、コピーするのはツールに任せられる。
 #[test]
-fn the_reader_types_nothing_but_cargo() -> Result<()> {
+fn the_reader_types_nothing_but_cargo_and_lockcheck() -> Result<()> {
     let mut texts = pages()?;
     texts.push(("README.md".to_owned(), read("README.md")?));
     let mut count = 0;
     for (name, text) in texts {
         for line in fenced(&text) {
             let mut words = line.split_whitespace();
-            assert_eq!(words.next(), Some("cargo"), "{name}: cargo でないコマンドがある: {line}");
+            let is_ours = matches!(words.next(), Some("cargo" | "lockcheck"));
+            assert!(is_ours, "{name}: cargo でも lockcheck でもないコマンドがある: {line}");
             assert!(
                 words.all(|word| !word.contains(['>', '|', ';', '&', '<', '$', '`'])),
                 "{name}: シェルの記号がある: {line}"

@@ -141,7 +141,7 @@ impl Narrator {
                 self.mark(
                     client,
                     "終了",
-                    &format!("が終了した。最後の出力は「{}」である。", harmless(output)),
+                    &format!("が終了した。最後の出力は「{}」である。", quoted(output)),
                 );
             }
             Event::Restart => {
@@ -182,7 +182,7 @@ impl Narrator {
             (_, Answer::Yes) => success(op, reply),
             (_, Answer::No) => (" 拒否".to_owned(), "は拒否された。".to_owned()),
             (_, Answer::Unknown) => {
-                (" エラー".to_owned(), format!("はエラーになった({})。", harmless(&reply.msg)))
+                (" エラー".to_owned(), format!("はエラーになった({})。", quoted(&reply.msg)))
             }
         };
         self.mark(client, &format!("{label}{suffix}"), &format!("の{name}{words}"));
@@ -205,7 +205,7 @@ impl Narrator {
             self.trapped[client as usize] = Some(self.pen.number());
         }
         let request =
-            if request.is_empty() { String::new() } else { format!("「{}」", harmless(request)) };
+            if request.is_empty() { String::new() } else { format!("「{}」", quoted(request)) };
         let (label, words) = match fault {
             Fault::Pause => ("停止", "を SIGSTOP で止めた。".to_owned()),
             Fault::Kill if request.is_empty() => ("落ちる", "を SIGKILL で落とした。".to_owned()),
@@ -261,12 +261,17 @@ impl Narrator {
     }
 }
 
-/// `DEL` や `COMMIT` のような、リクエストの最初の語。そう見えなければ空。
+/// `DEL` や `COMMIT` のような、リクエストの最初の語。そう見えないか、狭い画面の図に収まらない長さなら空。
 fn command(request: &str) -> &str {
     let first = request.split(' ').next().unwrap_or_default();
     let is_command =
-        (3..=7).contains(&first.len()) && first.bytes().all(|it| it.is_ascii_uppercase());
+        (3..=6).contains(&first.len()) && first.bytes().all(|it| it.is_ascii_uppercase());
     if is_command { first } else { "" }
+}
+
+/// アダプターの書いた文字を、図に引ける形にする。「…」は端末によって幅が違うので使わない。
+fn quoted(text: &str) -> String {
+    harmless(text).replace('…', "...")
 }
 
 /// 図の印と、文の中での、操作の名前。
@@ -284,7 +289,7 @@ fn names(op: Op) -> (&'static str, &'static str) {
 
 /// 成功した操作の、印に足す言葉と、文の続き。
 fn success(op: Op, reply: &Reply) -> (String, String) {
-    let (value, token) = (reply.value.unwrap_or(0), harmless(&reply.token));
+    let (value, token) = (reply.value.unwrap_or(0), quoted(&reply.token));
     match op {
         Op::Read => (format!(" {value}"), format!("が成功した。値は {value}。")),
         Op::Write { value } => (format!(" {value}"), format!("が受理された。値は {value}。")),
