@@ -251,7 +251,7 @@ impl Narrator {
         if !self.has_event {
             self.mark(
                 finding.client,
-                "そのまま",
+                "変化 なし",
                 &format!("は、{}たっても変わらない。", seconds(finding.lasted)),
             );
         }
