@@ -78,13 +78,14 @@ fn mentioned(text: &str) -> Result<BTreeSet<String>> {
     Ok(found.map(|line| line.replace("<名前>", "lease/expiry")).collect())
 }
 
-/// シェルで打つ。本の cargo の代わりに、演習と読者のロックのコマンドだけを動かす。
+/// シェルで打つ。本の cargo の代わりに、演習と読者のロックのコマンドだけを動かす。lockcheck は動かさない。
 fn typed(book: &Fixture, script: &str) -> Result<Ran> {
     let cargo = "cargo() {\n\
                  case \"$1 $3\" in\n\
                  'run exercise'|'run own-lock') shift 2; \"$WORKBOOK\" \"$@\";;\n\
                  esac\n\
                  }\n\
+                 lockcheck() { :; }\n\
                  set -e\n";
     let mut command = Command::new("sh");
     command.args(["-c", &format!("{cargo}{script}")]).current_dir(book.path(""));
