@@ -27,6 +27,7 @@ pub fn all() -> Result<Vec<Chapter>, ChapterError> {
         availability::chapter(),
         labs::chapter(),
         comparison::chapter(),
+        recipes::chapter(),
         redis_lock::chapter(),
     ])
 }

@@ -1,0 +1,21 @@
+//! レシピを本物のサーバーで試した記録から、表を作る。サーバーは動かさない。
+//!
+//! 本文に載せた SQL やスクリプトは `src/` の隣のディレクトリにあり、`tests/servers/` がそれをそのまま実行する。
+//! 結果は `recorded/` にあり、`tests/review -p recipes` で取り直す。モジュールは、本のページごとに分けてある。
+
+pub mod record;
+mod stories;
+
+mod kubernetes;
+
+mod lease;
+
+mod objects;
+
+mod outbox;
+
+mod redis;
+
+mod rows;
+
+pub use stories::chapter;

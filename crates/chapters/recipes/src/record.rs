@@ -1,0 +1,45 @@
+//! 本物のサーバーで試した結果の記録。`recorded/` の 1 つのファイルは、[`Outcome`] の配列である。
+
+use chart::{Status, Table};
+use serde::{Deserialize, Serialize};
+
+/// 1 つの状況で、1 つの書き方を試した結果。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outcome {
+    /// サーバーの名前とバージョン
+    pub server: String,
+    /// 表の行の見出し
+    pub row: String,
+    /// 表の列の見出し
+    pub column: String,
+    /// 害が起きたか
+    pub is_harmful: bool,
+    /// 起きたことを述べる、セルの言葉
+    pub words: String,
+}
+
+/// `outcomes` を、行と列が初めて現れた順に並べた表。左上の見出しは `corner` になる。
+#[must_use]
+pub fn table(corner: &str, outcomes: &[Outcome]) -> Table {
+    let columns = distinct(outcomes.iter().map(|it| &it.column));
+    let cell = |row: &String, column: &String| {
+        let found = outcomes.iter().find(|it| (&it.row, &it.column) == (row, column));
+        let cell = found.map(|it| Status::of(it.is_harmful).cell(&it.words));
+        cell.unwrap_or(Status::NotApplicable.cell("試していない")).to_string()
+    };
+    let rows = distinct(outcomes.iter().map(|it| &it.row)).into_iter().map(|row| {
+        let cells: Vec<_> = columns.iter().map(|column| cell(&row, column)).collect();
+        [vec![row], cells].concat()
+    });
+    Table { rows: rows.collect(), header: [vec![corner.to_owned()], columns.clone()].concat() }
+}
+
+fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {
+    let mut all = Vec::new();
+    for name in names {
+        if !all.contains(name) {
+            all.push(name.clone());
+        }
+    }
+    all
+}

@@ -1,0 +1,7 @@
+//! `book/recipes.md` の図と表。
+
+use golden::Chapter;
+
+pub fn add(chapter: Chapter) -> Chapter {
+    chapter
+}

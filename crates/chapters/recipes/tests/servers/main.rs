@@ -1,0 +1,21 @@
+//! 本文に載せたファイルを本物のサーバーで実行し、結果を `recorded/` の記録と比べる。モジュールは、本のページごとに分けてある。
+
+use anyhow::Result;
+use recipes::record::Outcome;
+
+/// `outcomes` が、`recorded/<name>.json` と同じであることを確かめる。
+///
+/// サーバーのバージョンは環境によって違うので、記録には残すが、比べない。
+fn pin(name: &str, outcomes: &[Outcome]) -> Result<()> {
+    let (folder, file) = (env!("CARGO_MANIFEST_DIR"), format!("recorded/{name}.json"));
+    let saved = std::fs::read_to_string(format!("{folder}/{file}")).unwrap_or_default();
+    let saved: Vec<Outcome> = golden::read("recorded", &saved).unwrap_or_default();
+    let unversioned = |all: &[Outcome]| -> Vec<Outcome> {
+        all.iter().map(|it| Outcome { server: String::new(), ..it.clone() }).collect()
+    };
+    if !saved.is_empty() && unversioned(&saved) == unversioned(outcomes) {
+        return Ok(());
+    }
+    let now = golden::lines(outcomes)?;
+    golden::pin(folder, &file, &now).map_err(|error| anyhow::anyhow!("{error}\n今の結果: {now}"))
+}
