@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use chart::harmless;
 use harness::sandbox::{
-    Address, Options, POSTGRES_PORT, POSTGRES_SOCKETS, Product, RedisPair, Sandbox,
+    Address, MYSQL_SOCKET, Options, POSTGRES_PORT, POSTGRES_SOCKETS, Product, RedisPair, Sandbox,
 };
 
 use crate::error::{Error, Result};
@@ -28,6 +28,7 @@ pub(crate) enum Kind {
     Zookeeper,
     Postgres,
     Mysql,
+    Mariadb,
     Memcached,
     Consul,
     None,
@@ -83,9 +84,12 @@ impl Choice {
         match kind {
             Kind::Redis | Kind::Redlock if *is_durable => "appendfsync always",
             Kind::Redis | Kind::Redlock | Kind::Memcached => "永続化なし",
-            Kind::Etcd | Kind::Zookeeper | Kind::Postgres | Kind::Mysql | Kind::Consul => {
-                "永続化あり"
-            }
+            Kind::Etcd
+            | Kind::Zookeeper
+            | Kind::Postgres
+            | Kind::Mysql
+            | Kind::Mariadb
+            | Kind::Consul => "永続化あり",
             Kind::None => "",
         }
     }
@@ -139,7 +143,8 @@ impl Server {
             Some(Kind::Etcd) => Product::Etcd,
             Some(Kind::Zookeeper) => Product::Zookeeper,
             Some(Kind::Postgres) => Product::Postgres,
-            Some(Kind::Mysql) => Product::Mariadb,
+            Some(Kind::Mysql) => Product::Mysql,
+            Some(Kind::Mariadb) => Product::Mariadb,
             Some(Kind::Memcached) => Product::Memcached,
             Some(Kind::Consul) => Product::Consul,
         };
@@ -167,6 +172,10 @@ fn launch(sandbox: &mut Sandbox, kind: Kind, redis: &[&str]) -> Result<Vec<Addre
             return socket(sandbox, &format!("{POSTGRES_SOCKETS}/.s.PGSQL.{POSTGRES_PORT}"));
         }
         Kind::Mysql => {
+            sandbox.start_mysql()?;
+            return socket(sandbox, MYSQL_SOCKET);
+        }
+        Kind::Mariadb => {
             sandbox.start_mariadb()?;
             return socket(sandbox, "mariadb/socket");
         }

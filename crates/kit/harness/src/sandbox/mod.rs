@@ -32,6 +32,7 @@ pub use process::Process;
 pub use proxy::{Address, Proxy, Trap, Trapped};
 pub use replica::RedisPair;
 pub use servers::{
-    MARIADB_CLIENT_OPTIONS, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Product,
+    MARIADB_CLIENT_OPTIONS, MYSQL_SOCKET, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS,
+    POSTGRES_USER, Product,
 };
 pub use worker::{Parent, Worker, own_executable};

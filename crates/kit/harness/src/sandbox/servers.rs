@@ -29,6 +29,8 @@ pub const PGBOUNCER_PORT: u16 = 6432;
 /// MariaDB に付属するクライアントのオプション。クライアントは、[`Sandbox::directory`] で動かす。
 pub const MARIADB_CLIENT_OPTIONS: &str =
     "--no-defaults --socket=mariadb/socket --user=root --database=test --batch --skip-column-names";
+/// MySQL のソケット。[`Sandbox::directory`] からの相対パスである。
+pub const MYSQL_SOCKET: &str = "mysql/socket";
 
 /// 落とした PostgreSQL の子プロセスがまだ残っているときに、次の PostgreSQL が出力する言葉。
 pub(super) const POSTGRES_LINGERS: &str = "pre-existing shared memory block";
@@ -39,6 +41,8 @@ const NOBODY: u32 = 65534;
 const LONGEST_PATH: usize = 78;
 /// Debian の置き場所。ほかの場所にあれば、環境変数 `ZOOKEEPER_CLASSPATH` で指定する。
 const ZOOKEEPER_JAR: &str = "/usr/share/java/zookeeper.jar";
+/// Debian にないサーバーを、`.ci/steps` がパッケージごとのディレクトリに入れる場所。
+const CONDA_FORGE: &str = "/opt/conda-forge";
 
 /// サンドボックスの中で起動できるサーバー。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,6 +59,8 @@ pub enum Product {
     Pgbouncer,
     /// [`Sandbox::start_mariadb`] で起動する
     Mariadb,
+    /// [`Sandbox::start_mysql`] で起動する
+    Mysql,
     /// [`Sandbox::start_memcached`] で起動する
     Memcached,
     /// [`Sandbox::start_consul`] で起動する
@@ -72,6 +78,10 @@ impl Product {
             Product::Pgbouncer => "pgbouncer postgresql",
             Product::Mariadb => "mariadb-server",
             Product::Memcached => "memcached",
+            Product::Mysql => {
+                let package = if program == "mysqld" { "mysql-server" } else { "mysql-client" };
+                return Error::NotInDebian(package.to_owned());
+            }
             Product::Consul => return Error::NotInDebian(program),
         };
         Error::NotInstalled { program, packages }
@@ -93,6 +103,7 @@ impl Sandbox {
             Product::Postgres => ("PostgreSQL", self.command(product, "postgres")?, "-V"),
             Product::Pgbouncer => ("PgBouncer", self.command(product, "pgbouncer")?, "-V"),
             Product::Mariadb => ("MariaDB", self.command(product, "mariadbd")?, "-V"),
+            Product::Mysql => ("MySQL", self.command(product, "mysqld")?, "-V"),
             Product::Memcached => ("memcached", self.command(product, "memcached")?, "-V"),
             Product::Consul => ("Consul", self.command(product, "consul")?, "version"),
         };
@@ -228,6 +239,50 @@ impl Sandbox {
         Ok(self.output("mariadb-client", &mut client)?.lines().map(str::to_owned).collect())
     }
 
+    /// 空のデータベース `test` を持つ MySQL を起動する。接続先は [`MYSQL_SOCKET`] で、`root` にパスワードはない。
+    ///
+    /// # Errors
+    /// インストールされていないとき、`TMPDIR` にソケットを置けないとき、起動しないとき。
+    pub fn start_mysql(&mut self) -> Result<()> {
+        let directory = self.create_socket_directory("mysql")?.display().to_string();
+        let (data, temporary) =
+            (format!("--datadir={directory}/data"), format!("--tmpdir={directory}"));
+        let options = ["--no-defaults", &data, &temporary, "--innodb-redo-log-capacity=8M"];
+        let setup = format!("{directory}/setup.sql");
+        fs::write(&setup, "CREATE DATABASE test;\n")?;
+        fs::set_permissions(&setup, Permissions::from_mode(0o644))?;
+        let mut initialize = unprivileged(self.command(Product::Mysql, "mysqld")?);
+        initialize.args(options).args(["--initialize-insecure", &format!("--init-file={setup}")]);
+        self.output("mysqld", &mut initialize)?;
+        let mut command = unprivileged(self.command(Product::Mysql, "mysqld")?);
+        command.args(options).args(["--skip-networking", "--mysqlx=OFF"]);
+        command.arg(format!("--socket={directory}/socket"));
+        self.launch("MySQL", command, logs("ready for connections"))?;
+        self.wait_until_ready()
+    }
+
+    /// MySQL に付属するクライアントを、`test` につなぐコマンド。結果の行を、カラムをタブで区切って出力する。
+    ///
+    /// # Errors
+    /// インストールされていないとき。
+    pub fn mysql_client(&self) -> Result<Command> {
+        let mut client = self.command(Product::Mysql, "mysql")?;
+        let socket = format!("--socket={}", self.directory().join(MYSQL_SOCKET).display());
+        client.args(["--no-defaults", &socket, "--user=root", "--database=test"]);
+        client.args(["--default-character-set=utf8mb4", "--batch", "--skip-column-names"]);
+        Ok(client)
+    }
+
+    /// [`Sandbox::mysql_client`] の新しい接続で `sql` を実行し、結果の行を返す。
+    ///
+    /// # Errors
+    /// どれかの文が失敗したとき。
+    pub fn execute_on_mysql(&mut self, sql: &str) -> Result<Vec<String>> {
+        let mut client = self.mysql_client()?;
+        client.arg(format!("--execute={sql}"));
+        Ok(self.output("mysql-client", &mut client)?.lines().map(str::to_owned).collect())
+    }
+
     /// memcached を起動し、ポートを返す。
     ///
     /// # Errors
@@ -278,7 +333,9 @@ impl Sandbox {
 
     fn command(&self, product: Product, program: &str) -> Result<Command> {
         let directories = self.options.from.clone().map_or_else(search_path, |from| vec![from]);
-        let found = directories.iter().map(|it| it.join(program)).find(|it| it.is_file());
+        let is_wanted =
+            |it: &PathBuf| it.is_file() && !(product == Product::Mysql && is_mariadb(it));
+        let found = directories.iter().map(|it| it.join(program)).find(is_wanted);
         let path = found.ok_or_else(|| match (program.to_owned(), &self.options.from) {
             (program, Some(_)) => Error::NotInDirectory(program),
             (program, None) => product.not_installed(program),
@@ -330,6 +387,12 @@ impl Sandbox {
     }
 }
 
+/// MariaDB は、`mysqld` と `mysql` という名前で、自分の実行ファイルへのリンクを置く。
+fn is_mariadb(program: &Path) -> bool {
+    let real = fs::canonicalize(program).unwrap_or_default();
+    real.file_name().is_some_and(|it| it.to_string_lossy().starts_with("mariadb"))
+}
+
 fn logs(line: &'static str) -> ReadinessProbe {
     Box::new(move |log| log.contains(line))
 }
@@ -360,11 +423,13 @@ fn unprivileged(mut command: Command) -> Command {
     command
 }
 
-/// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。
+/// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。最後に [`CONDA_FORGE`] を探す。
 fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
-    let versions: BTreeSet<PathBuf> = versions.map(|it| it.path().join("bin")).collect();
-    let more = versions.into_iter().rev().chain([PathBuf::from("/usr/sbin")]);
-    std::env::split_paths(&path).chain(more).collect()
+    let under = |parent: &str| {
+        let children = fs::read_dir(parent).into_iter().flatten().flatten();
+        children.map(|it| it.path().join("bin")).collect::<BTreeSet<_>>().into_iter().rev()
+    };
+    let debian = under("/usr/lib/postgresql").chain([PathBuf::from("/usr/sbin")]);
+    std::env::split_paths(&path).chain(debian).chain(under(CONDA_FORGE)).collect()
 }
