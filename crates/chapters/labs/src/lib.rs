@@ -21,6 +21,7 @@ mod labels;
 #[cfg(all(feature = "servers", unix))]
 pub mod live;
 pub mod report;
+mod sessions;
 mod stories;
 
 pub use catalog::{ALL, find};

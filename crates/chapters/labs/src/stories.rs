@@ -25,6 +25,7 @@ pub fn chapter() -> Chapter {
         TableSource::new("versions", Recording, versions),
     ];
     tables.extend(Server::ALL.map(table));
+    tables.extend(crate::sessions::tables());
     let timelines = ALL.iter().map(timeline).collect();
     Chapter { name: "labs", timelines, tables, ..Chapter::default() }
 }
@@ -96,7 +97,8 @@ fn versions() -> Result<Table, ChapterError> {
         let recorded = server.labs().next().map(Lab::recorded).transpose()?.unwrap_or_default();
         Ok([server.name(), software(&recorded).unwrap_or_default().to_owned()])
     };
-    let rows = Server::ALL.into_iter().map(row).collect::<Result<Vec<_>, ChapterError>>()?;
+    let mut rows = Server::ALL.into_iter().map(row).collect::<Result<Vec<_>, ChapterError>>()?;
+    rows.push(["mysql".to_owned(), crate::sessions::mysql_version()?]);
     Ok(Table::of(["実験", "サーバー"], rows))
 }
 

@@ -3,6 +3,7 @@
 //! `FULL=1` なら、どの実験も 20 回ずつ動かす。`INSTA_UPDATE=always` なら、結果の変わった記録を書き換える。
 
 mod recipes;
+mod sessions;
 
 use std::path::Path;
 

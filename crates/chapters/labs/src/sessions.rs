@@ -1,0 +1,40 @@
+//! 複数の接続に SQL を 1 文ずつ送った記録の表。記録は、`tests/sessions` が取る。
+
+use chart::Table;
+use golden::{ChapterError, Provenance, TableSource};
+
+/// どちらも、表の名前と行の組の配列である。同じ名前の最初の行が、見出しになる。
+const RECORDS: [&str; 2] = [
+    include_str!("../recorded/sessions/mysql.json"),
+    include_str!("../recorded/sessions/postgres.json"),
+];
+
+const TABLES: [&str; 8] = [
+    "mysql_idle",
+    "mysql_connections",
+    "mysql_snapshot",
+    "mysql_reads",
+    "mysql_rows",
+    "postgres_conflict",
+    "postgres_phantom",
+    "postgres_phantoms",
+];
+
+pub(crate) fn tables() -> [TableSource; TABLES.len()] {
+    TABLES.map(|name| TableSource::new(name, Provenance::Recording, move || table(name)))
+}
+
+/// 記録を取った MySQL の名前とバージョン。
+pub(crate) fn mysql_version() -> Result<String, ChapterError> {
+    Ok(table("mysql")?.header.concat())
+}
+
+fn table(name: &str) -> Result<Table, ChapterError> {
+    let mut all: Vec<(String, Vec<String>)> = Vec::new();
+    for json in RECORDS {
+        all.extend(golden::read::<Vec<_>>("crates/chapters/labs/recorded/sessions", json)?);
+    }
+    let mut rows = all.into_iter().filter(|(table, _)| table == name).map(|(_, row)| row);
+    let header = rows.next().ok_or_else(|| ChapterError::NotFound(format!("記録 {name} ")))?;
+    Ok(Table { header, rows: rows.collect() })
+}
