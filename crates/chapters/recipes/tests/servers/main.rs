@@ -1,5 +1,7 @@
 //! 本文に載せたファイルを本物のサーバーで実行し、結果を `recorded/` の記録と比べる。モジュールは、本のページごとに分けてある。
 
+mod objects;
+
 use anyhow::Result;
 use recipes::record::Outcome;
 

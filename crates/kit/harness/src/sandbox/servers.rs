@@ -65,6 +65,10 @@ pub enum Product {
     Memcached,
     /// [`Sandbox::start_consul`] で起動する
     Consul,
+    /// [`Sandbox::start_kubernetes`] で起動する
+    Kubernetes,
+    /// [`Sandbox::start_minio`] で起動する
+    Minio,
 }
 
 impl Product {
@@ -83,6 +87,8 @@ impl Product {
                 return Error::NotInDebian(package.to_owned());
             }
             Product::Consul => return Error::NotInDebian(program),
+            Product::Kubernetes => return Error::NotInDebian("kubernetes-server".to_owned()),
+            Product::Minio => return Error::NotInDebian("minio-server".to_owned()),
         };
         Error::NotInstalled { program, packages }
     }
@@ -106,8 +112,16 @@ impl Sandbox {
             Product::Mysql => ("MySQL", self.command(product, "mysqld")?, "-V"),
             Product::Memcached => ("memcached", self.command(product, "memcached")?, "-V"),
             Product::Consul => ("Consul", self.command(product, "consul")?, "version"),
+            Product::Kubernetes => {
+                ("kube-apiserver", self.command(product, "kube-apiserver")?, "--version")
+            }
+            Product::Minio => ("MinIO", self.minio()?, "--version"),
         };
         let output = self.output(name, command.arg(argument))?;
+        // MinIO のバージョンは、RELEASE.2025-01-20T14-49-07Z のような日時である。
+        if let Some((date, _)) = output.split_once("RELEASE.").and_then(|it| it.1.split_once('T')) {
+            return Ok(format!("{name} {date}"));
+        }
         let mut words = output.split(|it: char| !it.is_ascii_digit() && it != '.');
         let version = words.find(|word| word.trim_matches('.').contains('.')).unwrap_or("?");
         Ok(format!("{name} {version}"))
@@ -329,6 +343,60 @@ impl Sandbox {
         self.launch("Consul", command, Box::new(probe))?;
         self.wait_until_ready()?;
         Ok(http)
+    }
+
+    /// etcd と Kubernetes の API サーバーを起動し、kubeconfig のパスを返す。ノードやコントローラーはない。
+    ///
+    /// 名前空間 `default` ができるのは、戻った少しあとである。
+    ///
+    /// # Errors
+    /// インストールされていないとき、ポートを使えないとき、起動しないとき。
+    pub fn start_kubernetes(&mut self) -> Result<PathBuf> {
+        let mut command = self.command(Product::Kubernetes, "kube-apiserver")?;
+        let (etcd, port) = (self.start_etcd(1)?[0], self.reserve_port()?);
+        fs::write(self.directory().join("tokens.csv"), "sandbox,sandbox,sandbox\n")?;
+        command.arg(format!("--etcd-servers=http://127.0.0.1:{etcd}"));
+        command.args(["--bind-address=127.0.0.1", &format!("--secure-port={port}")]);
+        command.args(["--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none"]);
+        command.args(["--token-auth-file=tokens.csv", "--service-cluster-ip-range=10.0.0.0/24"]);
+        // サービスアカウントは使わないが、鍵は省けない。サーバーが自分で作る TLS の鍵で代用する。
+        command.args(["--cert-dir=certs", "--service-account-issuer=sandbox"]);
+        command.arg("--service-account-key-file=certs/apiserver.key");
+        command.arg("--service-account-signing-key-file=certs/apiserver.key");
+        self.launch("kube-apiserver", command, logs("Serving securely on"))?;
+        self.wait_until_ready()?;
+        let server = format!("https://127.0.0.1:{port}");
+        let cluster =
+            serde_json::json!({ "server": server, "certificate-authority": "certs/apiserver.crt" });
+        let config = serde_json::json!({
+            "clusters": [{ "name": "it", "cluster": cluster }],
+            "users": [{ "name": "it", "user": { "token": "sandbox" } }],
+            "contexts": [{ "name": "it", "context": { "cluster": "it", "user": "it" } }],
+            "current-context": "it",
+        });
+        let path = self.directory().join("kubeconfig");
+        fs::write(&path, config.to_string())?;
+        Ok(path)
+    }
+
+    /// MinIO を 1 ノード起動し、ポートを返す。アクセスキーもシークレットキーも、既定の `minioadmin` である。
+    ///
+    /// # Errors
+    /// インストールされていないとき、ポートを使えないとき、起動しないとき。
+    pub fn start_minio(&mut self) -> Result<u16> {
+        let (mut command, port) = (self.minio()?, self.reserve_port()?);
+        command.args(["server", "minio", "--address", &format!("127.0.0.1:{port}")]);
+        self.launch("MinIO", command, logs("API: http"))?;
+        self.wait_until_ready()?;
+        Ok(port)
+    }
+
+    fn minio(&self) -> Result<Command> {
+        let mut command = self.command(Product::Minio, "minio")?;
+        // 既定では、ホームディレクトリに書き込み、新しいバージョンを外へ問い合わせ、管理画面のポートを開く。
+        command.env("HOME", self.directory()).env("MINIO_UPDATE", "off");
+        command.env("MINIO_BROWSER", "off");
+        Ok(command)
     }
 
     fn command(&self, product: Product, program: &str) -> Result<Command> {

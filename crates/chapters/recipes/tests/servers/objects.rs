@@ -1,0 +1,53 @@
+//! `objects/` の Python のコードを、本物の MinIO につないで故障させる。手順は `objects/drill.py` にある。
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context as _, Result, ensure};
+use harness::sandbox::{Options, Product, Sandbox};
+use recipes::record::Outcome;
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/objects");
+
+fn output(command: &mut Command) -> Result<String> {
+    let output = command.current_dir(FOLDER).output()?;
+    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    Ok(String::from_utf8(output.stdout)?)
+}
+
+#[test]
+#[ignore = "boto3 と MinIO を入れる必要がある"]
+fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
+    let venv = Path::new(env!("CARGO_TARGET_TMPDIR")).join("boto3");
+    let python = || Command::new(venv.join("bin/python"));
+    if !venv.join("bin/pip").exists() {
+        output(Command::new("python3").args(["-m", "venv"]).arg(&venv))
+            .context("Python の仮想環境を作れないので、python3-venv を入れる。")?;
+    }
+    output(python().args(["-m", "pip", "install", "--no-compile", "-r", "requirements.txt"]))?;
+
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    let (server, port) = (sandbox.version(Product::Minio)?, sandbox.start_minio()?);
+    let mut drill = python();
+    // 読者の AWS の設定で、本物のバケットに書かないようにする。
+    drill.env_clear().env("HOME", sandbox.directory()).args(["-B", "drill.py"]);
+    drill.env("AWS_ENDPOINT_URL", format!("http://127.0.0.1:{port}"));
+    drill.env("AWS_ACCESS_KEY_ID", "minioadmin").env("AWS_SECRET_ACCESS_KEY", "minioadmin");
+    let tables: BTreeMap<String, Vec<(String, String, bool, String)>> =
+        serde_json::from_str(&output(&mut drill)?)?;
+    for (row, column, is_harmful, _) in &tables["objects"] {
+        assert!(column != "レシピ" || !is_harmful, "{row}");
+    }
+    for (name, cells) in tables {
+        let outcome = |(row, column, is_harmful, words)| Outcome {
+            server: server.clone(),
+            row,
+            column,
+            is_harmful,
+            words,
+        };
+        crate::pin(&name, &cells.into_iter().map(outcome).collect::<Vec<_>>())?;
+    }
+    Ok(())
+}
