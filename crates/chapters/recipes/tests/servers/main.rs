@@ -2,6 +2,8 @@
 
 mod objects;
 
+mod redis;
+
 use anyhow::Result;
 use recipes::record::Outcome;
 
