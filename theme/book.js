@@ -1,4 +1,4 @@
-/* 目次の開閉、今いるところと読んだ記録、配色、コードのコピー、←/→ でのページめくり。 */
+/* 目次の開閉、今いるところと読んだ記録、配色、コードのコピー、タブ、←/→ でのページめくり。 */
 'use strict';
 {
   const [toc, toggle, main] = ['toc', 'toc-toggle', 'content'].map((id) => document.getElementById(id));
@@ -177,6 +177,42 @@
     box.prepend(button);
   }
   document.body.append(said);
+
+  /* タブ。data-tabs が同じものは、そろって切り替わり、選んだものを覚える。 */
+  const showTabs = [...main.querySelectorAll('[data-tabs]')].map((group, number) => {
+    const [kind, panels] = [group.dataset.tabs, [...group.children]];
+    const choose = (tab) => {
+      const { top } = tab.getBoundingClientRect();
+      save(`tab:${kind}`, tab.textContent);
+      for (const show of showTabs) show(kind, tab.textContent);
+      /* 上にあるタブの高さが変わっても、押したタブは動かさない。 */
+      scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: 'instant' });
+      tab.focus();
+    };
+    const tabs = panels.map((panel, index) => {
+      const tab = make('button', { type: 'button', role: 'tab', id: `tab-${number}-${index}`, onclick: () => choose(tab) }, panel.dataset.tab);
+      Object.assign(panel, { role: 'tabpanel', id: `${tab.id}-panel` }).setAttribute('aria-labelledby', tab.id);
+      tab.setAttribute('aria-controls', panel.id);
+      tab.onkeydown = (event) => {
+        const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
+        if (to === undefined || event.altKey || event.metaKey) return;
+        event.preventDefault();
+        choose(tabs.at(to % tabs.length));
+      };
+      return tab;
+    });
+    group.prepend(make('div', { role: 'tablist', ariaLabel: kind }, ...tabs));
+    const show = (changed, name) => {
+      if (changed !== kind) return;
+      const chosen = tabs.find((tab) => tab.textContent === name) ?? tabs[0];
+      tabs.forEach((tab, index) => {
+        Object.assign(tab, { ariaSelected: tab === chosen, tabIndex: tab === chosen ? 0 : -1 });
+        panels[index].classList.toggle('unchosen', tab !== chosen);
+      });
+    };
+    show(kind, load(`tab:${kind}`));
+    return show;
+  });
 
   const select = document.getElementById('theme-select');
   const root = document.documentElement;

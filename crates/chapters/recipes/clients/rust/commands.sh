@@ -1,0 +1,2 @@
+cargo build --target-dir target
+lockcheck run --server $DB -- target/debug/lease $DB

@@ -1,0 +1,14 @@
+CREATE TABLE IF NOT EXISTS leases (
+  name       VARCHAR(200) PRIMARY KEY,
+  holder     VARCHAR(64),
+  token      BIGINT NOT NULL DEFAULT 0,
+  expires_at TIMESTAMPTZ NOT NULL DEFAULT '-infinity'
+);
+CREATE TABLE IF NOT EXISTS items (
+  sku     VARCHAR(200) PRIMARY KEY,
+  stock   BIGINT NOT NULL,
+  token   BIGINT NOT NULL DEFAULT 0,
+  version BIGINT NOT NULL DEFAULT 0
+);
+INSERT INTO leases (name) VALUES ('demo') ON CONFLICT DO NOTHING;
+INSERT INTO items (sku, stock) VALUES ('demo', 0) ON CONFLICT DO NOTHING;

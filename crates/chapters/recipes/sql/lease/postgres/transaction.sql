@@ -1,0 +1,4 @@
+BEGIN;
+SET LOCAL idle_in_transaction_session_timeout = '2s';
+-- ここで文を実行する。
+COMMIT;
