@@ -1,6 +1,7 @@
 //! 本物のサーバーで試した結果の記録。`recorded/` の 1 つのファイルは、[`Outcome`] の配列である。
 
 use chart::{Status, Table};
+use golden::{Provenance, TableSource};
 use serde::{Deserialize, Serialize};
 
 /// 1 つの状況で、1 つの書き方を試した結果。
@@ -32,6 +33,15 @@ pub fn table(corner: &str, outcomes: &[Outcome]) -> Table {
         [vec![row], cells].concat()
     });
     Table { rows: rows.collect(), header: [vec![corner.to_owned()], columns.clone()].concat() }
+}
+
+/// 記録 `json` の、サーバーを列にした表。列の見出しには、バージョンも入る。
+pub(crate) fn by_server(name: &str, corner: &'static str, json: &'static str) -> TableSource {
+    TableSource::new(name, Provenance::Recording, move || {
+        let mut outcomes: Vec<Outcome> = golden::read("crates/chapters/recipes/recorded", json)?;
+        outcomes.iter_mut().for_each(|it| it.column.clone_from(&it.server));
+        Ok(table(corner, &outcomes))
+    })
 }
 
 fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {

@@ -4,6 +4,8 @@ mod objects;
 
 mod redis;
 
+mod transactions;
+
 use anyhow::Result;
 use recipes::record::Outcome;
 

@@ -1,0 +1,2 @@
+SELECT request, response FROM idempotency_keys
+WHERE user_id = :user AND id = :key;

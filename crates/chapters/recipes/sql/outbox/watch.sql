@@ -1,0 +1,1 @@
+SELECT count(*), min(due_at), max(attempts) FROM outbox;
