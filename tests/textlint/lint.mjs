@@ -151,22 +151,13 @@ function read(terms, file, text) {
 const onlyInProse = (file, rule) =>
   rule === "no-doubled-joshi" && file.endsWith(".rs") && !file.includes("/starter");
 
-const unrevised = readFileSync(join(here, "exempt.txt"), "utf8")
-  .split(/\r?\n/u)
-  .filter((line) => line && !line.startsWith("#"))
-  .map((line) => new RegExp(`^(?:${line})`, "u"));
-
-/** まだ書き直していないファイルの、第 2 版でやめた言葉の指摘か。 */
-const exempt = (file, message) =>
-  message.endsWith("\n第 2 版でやめた言葉") && unrevised.some((path) => path.test(file));
-
 /** 1 つの原稿の指摘から、例外を除く。使われなかった例外を加える。 */
 function judge({ file, allowed, messages }) {
   const found = [];
   for (const { line, ruleId, message } of messages) {
     const rule = ruleId.split("/").pop();
     if (rule === "prh" && quotesEnglish.test(file) && /^[ -~]+ =>/u.test(message)) continue;
-    if (onlyInProse(file, rule) || exempt(file, message)) continue;
+    if (onlyInProse(file, rule)) continue;
     const exception = allowed.find(
       (one) => one.from <= line && line <= one.to && one.rule === rule && one.reason,
     );

@@ -89,14 +89,6 @@ test("やめた言葉は、文字列、コメント、概念図、SQL の中で�
   assert.deepEqual(await found("SELECT 1; -- 二つ\n", "crates/chapters/lease/src/a.sql"), ["1 prh"]);
 });
 
-test("書き直していないファイルでは、やめた言葉だけを見逃す", async () => {
-  const text = "// 返事を待つ。\n\n// オーナーが書く。\n";
-  assert.deepEqual(await found(text, "book/labs_recipes.md"), ["3 prh"]);
-  for (const file of ["book/consensus_log.md", "book/usage.md", "crates/chapters/labs/src/lib.rs"]) {
-    assert.deepEqual(await found(text, file), ["1 prh", "3 prh"], file);
-  }
-});
-
 test("演習の問題の説明も検査する", async () => {
   const text = "//! 演習: 境目を決める\n//!\n//! オーナーが書く。\n\nfn answer() {} // リソース\n";
   assert.deepEqual(await found(text, "crates/exercises/lease/expiry/starter.rs"), ["3 prh", "5 prh"]);

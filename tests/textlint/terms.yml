@@ -76,87 +76,61 @@ rules:
   - expected: ユーザー
     pattern: /ユーザ(?!ー)/
 
-  # 第 2 版でやめた言葉と表記。`prh` の注記は、exempt.txt のファイルでは見逃す規則であることも表す。
+  # 第 2 版でやめた言葉と表記。
   # 意味によっては使ってよい言葉(番号、印、余裕、交代、認める、確定など)は、規則にできないので読んで直す。
   - expected: ノード、サーバー
     pattern: '/(?<![\w}`)%何数一二三四五六七八九十百千万舞土屋秒分時円] ?|^ )台(?![数帳本所風頭湾詞]|無し|なし)/'
-    prh: &retired 第 2 版でやめた言葉
   - expected: バージョン、ETag
     pattern: '/(?<![\p{Script=Han}\p{Script=Katakana}ー]|\w ?)版(?![元画権])/'
-    prh: *retired
   - expected: リクエスト、送る
     patterns: ['/頼[むんまめ]/', '/(?<!\p{Script=Han})頼み(?!の綱)/']
-    prh: *retired
   - expected: 応答、レスポンス
     pattern: 返事
-    prh: *retired
   - expected: リトライ、再送
     pattern: /送り直[さしすせそ]/
-    prh: *retired
   - expected: 拒否する
     pattern: /(?<!\p{Script=Han}|そう|と)断(?:[らるれ]|っ(?!てお))/
-    prh: *retired
   - expected: レプリケーション
     pattern: /複製(?![さしすせ]|でき)/
-    prh: *retired
   - expected: ジョブ、処理
     pattern: /(?<![手力])仕事(?![で柄])/
-    prh: *retired
   - expected: 実行予定時刻(図形なら枠線)
     pattern: /(?<!\p{Script=Han}|[図線色]の|[赤青太細]い)枠(?![線組内外]|で囲|の[中内外])/
-    prh: *retired
   - expected: 実行する、再現する
     pattern: 演じ
-    prh: *retired
   - expected: シミュレーター
     pattern: 舞台
-    prh: *retired
   - expected: 秒、時刻
     pattern: /(?<![小秒分間日%] ?)刻み(?!込)/
-    prh: *retired
   - expected: 保証、制約、前提、不変条件
     pattern: 約束
-    prh: *retired
   - expected: 識別子、フラグ、受信ハンドル
     pattern: /(?<!\p{Script=Han})札(?!幌)/
-    prh: *retired
   - expected: マニフェスト
     pattern: 目録
-    prh: *retired
   - expected: タイムアウト
     pattern: 時間切れ
-    prh: *retired
   - expected: 応答しなくなる
     pattern: /(?<!(?:設計|仕様|方針)が)固ま[っらりる]/
-    prh: *retired
   - expected: クライアント、待機中のクライアント
     pattern: /(?<=[いうくぐすただつぬのぶむる])者/
-    prh: *retired
   - expected: ツール
     pattern: 道具
-    prh: *retired
   - expected: ドキュメント
     pattern: /文書(?!化|コメント)/
-    prh: *retired
   - expected: ビルドする
     pattern: /(?<=(?:本|ページ|クレート)を)組(?:[むんめま]|み(?![合込替]))/
-    prh: *retired
   - expected: コピーする
     pattern: /(?<!\p{Script=Han}|書き)写(?:[さすせそ]|し(?![がはをの]))/
-    prh: *retired
   # 「数十秒」「100 万回」と、慣用句(一度、二度、一通り、十分)は見逃す。
   - expected: (算用数字)
     patterns:
       - >-
         /(?<![\d}] ?|[数何幾唯同統均単択一二三四五六七八九十百千万億])(?!一(?:通り|回り|手に|段[と落]|本[化道]|枚岩|人[前称]|人ひとり|[日年]中)|[二三]人[称三]|三つ巴)[一二三四五六七八九十百千万億]+(?:[つ人台回個件行本枚秒倍通手桁票列段年日章字語巡周]|[か箇]所|時間|番目|種類|文字|ミリ|ページ|ビット|バイト|ノード|ゾーン)/
       - /(?<![\d}] ?|[数何幾一二三四五六七八九十百千万])(?:[三四五六七八九十百千]+度|(?:[一三四五六七八九]|[二三四五]十)分(?![のけか割散岐類]))/
-    prh: *retired
   - expected: (末尾の「ー」を除く)
     pattern: /(?:ブラウザ|ディレクトリ|ライブラリ|メモリ|エントリ|リポジトリ|プライマリ|バイナリ)ー/
-    prh: *retired
   - expected: 方
     pattern: /(?<=[いきぎしじちびみりえけげせてねべめれ見])かた(?![ちずづまむめよ]|が?な[いく])/
-    prh: *retired
   - expected: ところ
     pattern: /(?<=[いうくぐじすただつなぬのぶむる])所(?![有属要定在得持与詮望見感管以作用])/
-    prh: *retired

@@ -19,11 +19,9 @@ const KEYED: Way = Way { consume: &[Take, SendWithKey, Acknowledge], relay: &[] 
 /// オフセットを在庫の行と一緒にコミットし、外部へのリクエストにはキーを添える。
 const ADVANCED_AND_KEYED: Way = Way { consume: &[SendWithKey, TakeAndAdvance], relay: &[] };
 
-// ANCHOR: boxes
 /// インボックスとアウトボックスを在庫と一緒にコミットし、べき等キーを添えて送る。
 pub(crate) const BOXES: Way =
     Way { consume: &[TakeAndKeep, Acknowledge], relay: &[SendWithKey, Clear] };
-// ANCHOR_END: boxes
 
 /// 送信してから、アウトボックスの行を削除する。宛先は何も覚えない。
 pub(crate) const SENT_THEN_CLEARED: Way =

@@ -303,14 +303,12 @@ impl Simulation {
         let now = self.clock(client);
         let me = &mut self.electors[client as usize];
         (me.renewed_at, me.tried_at, me.progressed_at) = (Some(now), now, now);
-        // ANCHOR: epoch
         // 取得の応答の値を使う。あとで読み直すと、次のリーダーの値かもしれない。
         me.epoch = match self.scenario.fence {
             Fence::Unfenced => Token::NONE,
             Fence::Transitions => Token(self.record.lease_transitions),
             Fence::Version => Token(self.record.resource_version),
         };
-        // ANCHOR_END: epoch
         self.grants[client as usize] = self.grants[0].max(self.grants[1]) + 1;
     }
 

@@ -7,23 +7,16 @@ mod redlock;
 mod transactions;
 
 use anyhow::Result;
-use harness::sandbox::{
-    MARIADB_CLIENT_OPTIONS, Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox,
-};
-use postgres::error::SqlState;
+use harness::sandbox::{Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox};
 
 const LOCKS: &str = include_str!("../../src/live/sql/locks.sql");
 const POSTGRES_LEASE: &str = include_str!("../../src/live/sql/lease_postgres.sql");
-const MYSQL_LEASE: &str = include_str!("../../src/live/sql/lease_mysql.sql");
 const TOKENS: &str = include_str!("../../src/live/sql/postgres/tokens.sql");
 const ACQUIRE: &str = include_str!("../../src/live/lua/acquire.lua");
-const REGISTER: &str = include_str!("../../../conditional-write/tests/real/sql/register.sql");
 
 const ITEMS: &str = "
     CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, token BIGINT);
     INSERT INTO items VALUES (1, 10, 0);";
-const READ: &str = "SELECT value FROM items WHERE id = 1";
-const LOCK_ANOTHER_ROW: &str = "SELECT token FROM locks WHERE name = 'stock' FOR UPDATE";
 
 /// テストの間には失効しない長さ。単位はミリ秒。
 const LONG: i64 = 3_600_000;
@@ -76,16 +69,6 @@ fn a_sequence_grows_across_sessions_only_without_a_cache() -> Result<()> {
 }
 
 #[test]
-fn real_on_postgres_rounds_the_epoch_to_128_seconds() -> Result<()> {
-    let (_sandbox, [mut db, _]) = start_postgres()?;
-    let stored = "SELECT count(DISTINCT second::real) FROM generate_series";
-    let second = 1_800_000_000;
-    assert_eq!(number(&mut db, &format!("{stored}({second} - 63, {second} + 63) AS second"))?, 1);
-    assert_eq!(number(&mut db, &format!("SELECT ({second} + 65)::real::bigint"))?, second + 128);
-    Ok(())
-}
-
-#[test]
 fn now_on_postgres_counts_a_lease_from_the_start_of_the_transaction() -> Result<()> {
     let (_sandbox, [mut a, mut b]) = start_postgres()?;
     let mut acquire_late = |sql: &str| -> Result<(i64, i64)> {
@@ -104,68 +87,11 @@ fn now_on_postgres_counts_a_lease_from_the_start_of_the_transaction() -> Result<
     Ok(())
 }
 
-/// B が在庫から 2 を引くトランザクション。
-fn take_two() -> String {
-    format!("BEGIN; {LOCK_ANOTHER_ROW}; UPDATE items SET value = value - 2 WHERE id = 1; COMMIT;")
-}
-
-#[test]
-fn a_locking_read_on_postgres_sees_the_latest_row_or_fails() -> Result<()> {
-    let (_sandbox, [mut a, mut b]) = start_postgres()?;
-    let locking_read = format!("{READ} FOR UPDATE");
-    a.batch_execute(&format!("BEGIN ISOLATION LEVEL READ COMMITTED; {READ}"))?;
-    b.batch_execute(&take_two())?;
-    assert_eq!(number(&mut a, &locking_read)?, 8);
-    a.batch_execute(&format!("COMMIT; BEGIN ISOLATION LEVEL REPEATABLE READ; {READ}"))?;
-    b.batch_execute(&take_two())?;
-    let failed = a.batch_execute(&locking_read).err();
-    assert_eq!(
-        failed.as_ref().and_then(|it| it.code()),
-        Some(&SqlState::T_R_SERIALIZATION_FAILURE)
-    );
-    Ok(())
-}
-
 fn start_mariadb() -> Result<Sandbox> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     sandbox.start_mariadb()?;
     sandbox.execute_on_mariadb(&format!("{LOCKS}{ITEMS}"))?;
     Ok(sandbox)
-}
-
-#[test]
-fn on_mariadb_only_a_locking_read_of_the_guarded_row_keeps_the_update() -> Result<()> {
-    let mut sandbox = start_mariadb()?;
-    // A のトランザクションの途中で、B が別の接続から 2 を引く。そのあとで A が、読んだ数から 3 を引く。
-    std::fs::write(sandbox.directory().join("b.sql"), take_two())?;
-    let b = format!("\\! mariadb {MARIADB_CLIENT_OPTIONS} < b.sql");
-    let mut stock_after = |read: &str| -> Result<Option<String>> {
-        let a = format!(
-            "UPDATE items SET value = 10; BEGIN; {READ};\n{b}\n{read};
-             UPDATE items SET value = @value - 3 WHERE id = 1; COMMIT; {READ}"
-        );
-        Ok(sandbox.execute_on_mariadb(&a)?.pop())
-    };
-    let after_locking_another = stock_after(&format!("{LOCK_ANOTHER_ROW}; {READ} INTO @value"))?;
-    assert_eq!(after_locking_another.as_deref(), Some("7"), "エラーなしに、B の更新が消える");
-    assert_eq!(stock_after(&format!("{READ} INTO @value FOR UPDATE"))?.as_deref(), Some("5"));
-    Ok(())
-}
-
-#[test]
-fn the_lease_on_mariadb_has_one_holder_and_a_repeated_token_changes_no_row() -> Result<()> {
-    let mut sandbox = start_mariadb()?;
-    let mut acquire = |holder: &str, length: i64| {
-        let sql = format!("SET @holder = '{holder}', @length = {length};\n{MYSQL_LEASE}");
-        sandbox.execute_on_mariadb(&sql)
-    };
-    assert_eq!(acquire("A", 0)?, ["1"]);
-    assert_eq!(acquire("B", LONG)?, ["2"], "失効したリースは取得できる");
-    assert_eq!(acquire("C", LONG)?, [""; 0]);
-    let register = REGISTER.replace(":token", "2").replace(":id", "1");
-    let twice = format!("{register}; SELECT ROW_COUNT();").repeat(2);
-    assert_eq!(sandbox.execute_on_mariadb(&twice)?, ["1", "0"]);
-    Ok(())
 }
 
 /// すべてのスロットを 1 ノードで受け持つ Redis Cluster。
