@@ -12,6 +12,12 @@ pub mod labs_redlock;
 #[cfg(feature = "servers")]
 #[path = "../labs/worker/check.rs"]
 pub mod labs_worker;
+#[cfg(feature = "servers")]
+#[path = "../recipes/acquire/check.rs"]
+pub mod recipes_acquire;
+#[cfg(feature = "servers")]
+#[path = "../recipes/inbox/check.rs"]
+pub mod recipes_inbox;
 #[cfg(feature = "workshop")]
 #[path = "../workshop/job-worker/check.rs"]
 pub mod workshop_job_worker;

@@ -5,6 +5,7 @@
 //!   `tables` が SQLite の読み取りを、`simulation` が 1 回の実行とその判定を受け持つ。
 //! - `workshop/lock` の検査は、答えを `compare` で本のロックと比べてから、規則を確かめる。
 //! - `labs` の検査は、実験と同じ方法で Redis を起動し、答えに `Node` を渡す。
+//! - `recipes` の検査は、`database` で PostgreSQL を起動し、時系列を記録する。
 
 #[cfg(feature = "conditional-write")]
 mod between;
@@ -13,6 +14,8 @@ mod breakpoint;
 pub mod checks;
 #[cfg(feature = "workshop")]
 mod compare;
+#[cfg(feature = "servers")]
+mod database;
 #[cfg(all(unix, feature = "workshop"))]
 mod fault;
 #[cfg(feature = "servers")]

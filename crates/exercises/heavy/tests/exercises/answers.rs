@@ -40,6 +40,26 @@ pub mod labs_worker {
     crate::gate::tests!("labs/worker");
 }
 
+#[cfg(feature = "servers")]
+#[path = "../../recipes/acquire"]
+pub mod recipes_acquire {
+    mod right;
+    mod solution;
+    mod starter;
+    mod wrong;
+    crate::gate::tests!("recipes/acquire");
+}
+
+#[cfg(feature = "servers")]
+#[path = "../../recipes/inbox"]
+pub mod recipes_inbox {
+    mod right;
+    mod solution;
+    mod starter;
+    mod wrong;
+    crate::gate::tests!("recipes/inbox");
+}
+
 #[cfg(feature = "workshop")]
 #[path = "../../workshop/job-worker"]
 pub mod workshop_job_worker {
