@@ -7,7 +7,7 @@ mod cards;
 pub mod record;
 mod stories;
 
-mod kubernetes;
+pub mod kubernetes;
 
 mod lease;
 

@@ -1,5 +1,7 @@
 //! 本文に載せたファイルを本物のサーバーで実行し、結果を `recorded/` の記録と比べる。モジュールは、本のページごとに分けてある。
 
+mod kubernetes;
+
 mod objects;
 
 mod redis;

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"os"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	coordination "k8s.io/client-go/kubernetes/typed/coordination/v1"
+	"k8s.io/client-go/rest"
+	election "k8s.io/client-go/tools/leaderelection"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
+)
+
+var ErrNotLeader = errors.New("Lease の持ち主ではなくなった")
+var ErrFenced = errors.New("新しいエポックが登録されたか、行がない")
+
+// Lease は、この起動だけの名前で Lease を取り合う候補である。
+type Lease struct {
+	client *coordination.CoordinationV1Client
+	meta   metav1.ObjectMeta
+	id     string
+}
+
+func NewLease(config *rest.Config, namespace, name string) (Lease, error) {
+	config = rest.CopyConfig(config)
+	config.Timeout = 5 * time.Second // RenewDeadline の間にリトライできる長さ
+	client, err := coordination.NewForConfig(config)
+	meta := metav1.ObjectMeta{Namespace: namespace, Name: name}
+	return Lease{client, meta, os.Getenv("HOSTNAME") + "_" + rand.Text()}, err
+}
+
+// LeaseLock はスレッドセーフではないので、使う側ごとに作る。
+func (l Lease) lock() *resourcelock.LeaseLock {
+	return &resourcelock.LeaseLock{LeaseMeta: l.meta, Client: l.client,
+		LockConfig: resourcelock.ResourceLockConfig{Identity: l.id}}
+}
+
+// Lead は、取得を待って work を動かす。戻ったら、すぐにプロセスを終えること。
+func (l Lease) Lead(work func(context.Context) error) error {
+	ctx, stop := context.WithCancelCause(context.Background())
+	election.RunOrDie(ctx, election.LeaderElectionConfig{
+		Lock:          l.lock(),
+		LeaseDuration: 15 * time.Second,
+		RenewDeadline: 10 * time.Second,
+		RetryPeriod:   2 * time.Second,
+		Callbacks: election.LeaderCallbacks{
+			OnStartedLeading: func(ctx context.Context) { stop(work(ctx)) },
+			OnStoppedLeading: func() { stop(ErrNotLeader) },
+		},
+	})
+	return context.Cause(ctx)
+}
+
+// NewEpoch は、カウンターを進めてから、API サーバーで持ち主を確かめ直す。
+func (l Lease) NewEpoch(ctx context.Context, db *pgxpool.Pool) (int64, error) {
+	var epoch int64
+	err := db.QueryRow(ctx, `UPDATE leader_epoch SET epoch = epoch + 1
+		WHERE name = 'items' RETURNING epoch`).Scan(&epoch)
+	if err != nil {
+		return 0, err
+	}
+	record, _, err := l.lock().Get(ctx)
+	if err == nil && record.HolderIdentity != l.id {
+		err = ErrNotLeader
+	}
+	return epoch, err
+}
+
+// Read は、エポックの登録と在庫の読み取りを 1 つの文で行う。
+func Read(ctx context.Context, db *pgxpool.Pool,
+	epoch int64, sku string) (stock int64, err error) {
+	err = db.QueryRow(ctx, `UPDATE items SET token = $1
+		WHERE sku = $2 AND token <= $1 RETURNING stock`, epoch, sku).Scan(&stock)
+	if errors.Is(err, pgx.ErrNoRows) {
+		err = ErrFenced
+	}
+	return stock, err
+}
+
+// Write は、Read で登録したエポックが残っているときだけ書く。
+func Write(ctx context.Context, db *pgxpool.Pool,
+	epoch int64, sku string, stock int64) error {
+	tag, err := db.Exec(ctx, `UPDATE items SET stock = $3
+		WHERE sku = $2 AND token = $1`, epoch, sku, stock)
+	if err == nil && tag.RowsAffected() == 0 {
+		err = ErrFenced
+	}
+	return err
+}

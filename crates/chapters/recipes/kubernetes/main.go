@@ -1,0 +1,45 @@
+package main
+
+import (
+	"context"
+	"log"
+	"os"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgxpool"
+	"k8s.io/client-go/tools/clientcmd"
+)
+
+func main() {
+	// KUBECONFIG がなければ、Pod のサービスアカウントで接続する。
+	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
+	exitOn(err)
+	lease, err := NewLease(config, "default", "stock-worker")
+	exitOn(err)
+	db, err := pgxpool.New(context.Background(), os.Getenv("DATABASE_URL"))
+	exitOn(err)
+	exitOn(lease.Lead(func(ctx context.Context) error {
+		epoch, err := lease.NewEpoch(ctx, db)
+		for ; err == nil; time.Sleep(time.Second) {
+			err = restock(ctx, db, epoch)
+		}
+		return err
+	}))
+}
+
+// restock は、自分の処理に置き換える。この例は、在庫を 1 個増やす。
+func restock(ctx context.Context, db *pgxpool.Pool, epoch int64) error {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	stock, err := Read(ctx, db, epoch, "demo")
+	if err != nil {
+		return err
+	}
+	return Write(ctx, db, epoch, "demo", stock+1)
+}
+
+func exitOn(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}

@@ -1,0 +1,13 @@
+CREATE TABLE IF NOT EXISTS leader_epoch (
+  name  VARCHAR(200) PRIMARY KEY,
+  epoch BIGINT NOT NULL
+);
+CREATE TABLE IF NOT EXISTS items (
+  sku   VARCHAR(200) PRIMARY KEY,
+  stock BIGINT NOT NULL,
+  token BIGINT NOT NULL DEFAULT 0
+);
+INSERT INTO items (sku, stock) VALUES ('demo', 10) ON CONFLICT DO NOTHING;
+INSERT INTO leader_epoch (name, epoch)
+SELECT 'items', COALESCE(MAX(token), 0) FROM items
+ON CONFLICT DO NOTHING;

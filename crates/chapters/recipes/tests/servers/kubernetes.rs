@@ -1,0 +1,312 @@
+//! `kubernetes/` の Go のプログラムを、本物の API サーバーと PostgreSQL につないで故障させる。
+//!
+//! リースの長さは本文のままなので、どの実験も数十秒待つ。Lease とデータベースを実験ごとに分けて、同時に動かす。
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, Result, anyhow, ensure};
+use harness::sandbox::{Options, POSTGRES_SOCKETS, POSTGRES_USER, Product, Sandbox, Worker};
+use postgres::{Client, NoTls};
+use recipes::kubernetes::{Action, DRILLS, Drill, Event, Fault, Guard, PODS};
+use serde::Deserialize;
+use serde_json::json;
+
+const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
+/// A と B が、在庫から引く数。
+const ORDERS: [i64; 2] = [3, 2];
+/// `leader.go` の `LeaseDuration` より長い時間。
+const UNATTENDED: Duration = Duration::from_secs(20);
+
+fn build(name: &str, main: &str) -> Result<PathBuf> {
+    let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let mut go = Command::new("go");
+    go.args(["build", "-ldflags=-s -w", "-o"]).arg(&program).args(["leader.go", main]);
+    let built = go.current_dir(format!("{FOLDER}/kubernetes")).status();
+    let built = built.context("go が見つからないので、Go 1.26 以上(golang-go)を入れる。")?;
+    ensure!(built.success(), "{main} をビルドできない。");
+    Ok(program)
+}
+
+/// すべての実験が共有するもの。
+struct Cluster {
+    kubeconfig: PathBuf,
+    /// データベースの名前を除いた、接続文字列
+    postgres: String,
+    drill: PathBuf,
+}
+
+impl Cluster {
+    /// 本文のスキーマを入れたデータベースを作り、接続文字列と接続を返す。
+    fn database(&self, name: &str) -> Result<(String, Client)> {
+        Client::connect(&self.postgres, NoTls)?
+            .batch_execute(&format!("CREATE DATABASE {name}"))?;
+        let url = format!("{} dbname={name}", self.postgres);
+        let mut client = Client::connect(&url, NoTls)?;
+        for _ in 0..2 {
+            client.batch_execute(include_str!("../../kubernetes/schema.sql"))?;
+        }
+        Ok((url, client))
+    }
+}
+
+fn row(database: &mut Client) -> Result<(i64, i64)> {
+    let row = database.query_one("SELECT stock, token FROM items", &[])?;
+    Ok((row.get(0), row.get(1)))
+}
+
+#[derive(Deserialize)]
+struct Reply {
+    value: i64,
+    holder: String,
+    refused: bool,
+}
+
+/// 動かしている途中の、1 つの実験。
+struct Run<'a> {
+    cluster: &'a Cluster,
+    drill: Drill,
+    sandbox: Sandbox,
+    url: String,
+    database: Client,
+    /// A、B、運用者の順
+    workers: [Option<Worker>; 3],
+    stocks: [i64; 2],
+    since: Option<Instant>,
+    events: Vec<Event>,
+}
+
+const A: usize = 0;
+const B: usize = 1;
+const OPERATOR: usize = 2;
+
+impl Run<'_> {
+    fn spawn(&mut self, who: usize) -> Result<()> {
+        let name = PODS.get(who).unwrap_or(&"運用者");
+        let is_elsewhere = who == B && self.drill.fault == Fault::Moved;
+        let task = json!({
+            "Kubeconfig": self.cluster.kubeconfig,
+            "Database": self.url,
+            "Lease": self.drill.name.replace('_', "-") + if is_elsewhere { "-new" } else { "" },
+            "Guard": self.drill.guards.get(who).map_or(json!("operator"), |it| json!(it)),
+        });
+        let mut command = Command::new(&self.cluster.drill);
+        command.env_clear().env("HOSTNAME", name).stderr(Stdio::null());
+        self.workers[who] = Some(Worker::spawn(&self.sandbox, name, command, &task)?);
+        Ok(())
+    }
+
+    fn worker(&mut self, who: usize) -> Result<(&mut Worker, &mut Sandbox)> {
+        Ok((self.workers[who].as_mut().context("起動していない")?, &mut self.sandbox))
+    }
+
+    fn ask(&mut self, who: usize, verb: &str, stock: i64) -> Result<Reply> {
+        let (worker, sandbox) = self.worker(who)?;
+        worker.send(&json!({ "Verb": verb, "Stock": stock }))?;
+        worker
+            .receive(sandbox)?
+            .with_context(|| format!("{} が {verb} の途中で終了した", worker.name))
+    }
+
+    /// 出来事を記録し、拒否されなかったかを返す。
+    fn note(&mut self, pod: usize, action: Action, is_refused: bool) -> Result<bool> {
+        let time = self.since.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
+        let Reply { value, holder, refused } = self.ask(OPERATOR, "get", 0)?;
+        let lease = holder.split('_').next().filter(|_| !refused).map(|it| (it.to_owned(), value));
+        let (drill, row) = (self.drill.name.to_owned(), row(&mut self.database)?);
+        self.events.push(Event { drill, time, pod, action, is_refused, lease, row });
+        Ok(!is_refused)
+    }
+
+    fn start(&mut self, pod: usize) -> Result<()> {
+        self.note(pod, Action::Started, false)?;
+        self.spawn(pod)
+    }
+
+    /// リーダーになるまでは、どの指示にも応答しない。
+    fn elect(&mut self, pod: usize) -> Result<bool> {
+        self.ask(pod, "ping", 0)?;
+        self.note(pod, Action::Elected, false)
+    }
+
+    /// エポックを得て、在庫を読む。
+    fn prepare(&mut self, pod: usize) -> Result<bool> {
+        if self.drill.guards[pod] != Guard::None {
+            let epoch = self.ask(pod, "epoch", 0)?;
+            if !self.note(pod, Action::Epoch(epoch.value), epoch.refused)? {
+                return Ok(false);
+            }
+        }
+        let read = self.ask(pod, "read", 0)?;
+        self.stocks[pod] = read.value;
+        self.note(pod, Action::Read(read.value), read.refused)
+    }
+
+    fn write(&mut self, pod: usize) -> Result<bool> {
+        let left = self.stocks[pod] - ORDERS[pod];
+        let is_refused = self.ask(pod, "write", left)?.refused;
+        self.note(pod, Action::Wrote(left), is_refused)
+    }
+
+    /// 延長の途中で止めると、再開した直後に降りてしまう。延長の合間を選ぶ。
+    fn pause(&mut self) -> Result<bool> {
+        self.ask(A, "renewal", 0)?;
+        self.worker(A)?.0.process.pause()?;
+        self.note(A, Action::Paused, false)
+    }
+
+    fn resume(&mut self) -> Result<bool> {
+        self.worker(A)?.0.process.resume()?;
+        self.note(A, Action::Resumed, false)
+    }
+
+    fn play(&mut self) -> Result<()> {
+        let (fault, since) = (self.drill.fault, Instant::now());
+        self.spawn(OPERATOR)?;
+        while self.ask(OPERATOR, "create", 0)?.refused {
+            ensure!(since.elapsed() < Options::default().patience, "Lease を作れない");
+            std::thread::sleep(Duration::from_millis(500));
+        }
+        self.spawn(A)?;
+        self.elect(A)?;
+        if fault == Fault::Late {
+            return self.play_late();
+        }
+        self.prepare(A)?;
+        match fault {
+            Fault::Moved => self.start(B)?,
+            Fault::Stopped | Fault::Late => {
+                self.spawn(B)?;
+                self.pause()?;
+            }
+            Fault::Unattended => {
+                self.pause()?;
+                std::thread::sleep(UNATTENDED);
+                self.start(B)?;
+            }
+            Fault::Deleted => {
+                self.pause()?;
+                self.ask(OPERATOR, "delete", 0)?;
+                self.note(A, Action::Deleted, false)?;
+                self.start(B)?;
+            }
+        }
+        self.elect(B)?;
+        if self.prepare(B)? {
+            self.write(B)?;
+        }
+        if fault != Fault::Moved {
+            self.resume()?;
+        }
+        match (fault, self.write(A)?) {
+            (Fault::Stopped, true) => {
+                let (worker, sandbox) = self.worker(A)?;
+                ensure!(worker.receive::<Reply>(sandbox)?.is_none());
+                self.note(A, Action::GaveUp, false)?;
+            }
+            // Kubernetes は、終了した Pod を再起動する。
+            (Fault::Moved, false) => {
+                self.start(A)?;
+                self.elect(A)?;
+                self.prepare(A)?;
+                self.write(A)?;
+                self.write(B)?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn play_late(&mut self) -> Result<()> {
+        self.spawn(B)?;
+        self.pause()?;
+        self.elect(B)?;
+        self.prepare(B)?;
+        self.resume()?;
+        self.prepare(A)?;
+        self.write(B).map(drop)
+    }
+}
+
+fn record(cluster: &Cluster, drill: Drill) -> Result<Vec<Event>> {
+    let (sandbox, (url, database)) =
+        (Sandbox::open(&Options::default())?, cluster.database(drill.name)?);
+    let (workers, stocks, since, events) = Default::default();
+    let mut run = Run { cluster, drill, sandbox, url, database, workers, stocks, since, events };
+    run.play().with_context(|| format!("{}: {:?}", drill.name, run.events))?;
+    Ok(run.events)
+}
+
+/// 本文の `main.go` をそのまま 2 つ動かし、リーダーを止める。
+fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<()> {
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    let (url, mut database) = cluster.database("printed")?;
+    let mut command = Command::new(program);
+    command.env_clear().env("KUBECONFIG", &cluster.kubeconfig).env("DATABASE_URL", url);
+    let (stock, _) = row(&mut database)?;
+    let mut old = sandbox.spawn(command.stderr(Stdio::null()))?;
+    sandbox.wait_until("A の書き込み", |_| row(&mut database).map(|it| it.0 > stock))?;
+    let mut new = sandbox.spawn(&mut command)?;
+    old.pause()?;
+    sandbox.wait_until("B の登録", |_| row(&mut database).map(|it| it.1 == 2))?;
+    old.resume()?;
+    sandbox.wait_until("A の終了", |_| anyhow::Ok(old.has_exited()))?;
+    let (stock, _) = row(&mut database)?;
+    sandbox.wait_until("B の書き込み", |_| row(&mut database).map(|it| it.0 > stock))?;
+    ensure!(old.wait()?.code() == Some(1) && !new.has_exited() && row(&mut database)?.1 == 2);
+    Ok(())
+}
+
+/// 実験 `drill` で、最後の `from` から最後の `to` までにかかった秒数。
+fn seconds(events: &[Event], drill: &str, from: Action, to: Action) -> Result<u64> {
+    let time = |action| {
+        let found = events.iter().rfind(|it| it.drill == drill && it.action == action);
+        found.map(|it| it.time).with_context(|| format!("{drill} に {action:?} がない"))
+    };
+    Ok((time(to)? - time(from)?) / 1000)
+}
+
+#[test]
+#[ignore = "client-go のビルドと、リースを待つのに数分かかる"]
+fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
+    let (drill, program) = (build("drill", "drill.go")?, build("leader", "main.go")?);
+    let patience = Duration::from_secs(300);
+    let mut sandbox = Sandbox::open(&Options { patience, ..Options::default() })?;
+    sandbox.start_postgres()?;
+    let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
+    let postgres = format!("host={} user={POSTGRES_USER}", sockets.display());
+    let cluster = &Cluster { kubeconfig: sandbox.start_kubernetes()?, postgres, drill };
+    let events = std::thread::scope(|scope| {
+        let runs = DRILLS.map(|drill| scope.spawn(move || record(cluster, drill)));
+        the_printed_program_hands_over(cluster, &program)?;
+        let runs = runs.into_iter().map(|it| it.join().map_err(|_| anyhow!("パニックした"))?);
+        runs.collect::<Result<Vec<_>>>()
+    })?
+    .concat();
+
+    for drill in DRILLS {
+        let is_harmful = drill.timeline(&events).impact() == Some(chart::Impact::Harm);
+        let is_enough = drill.guards == [Guard::Recipe; 2] || drill.name == "stopped_transitions";
+        assert_eq!(is_harmful, !is_enough, "{}", drill.name);
+    }
+    // 本文は、この 2 つの待ち時間を述べる。混んだマシンでは延びるので、下限だけを確かめる。
+    assert!(seconds(&events, "unattended", Action::Started, Action::Elected)? >= 15);
+    assert!(seconds(&events, "stopped_none", Action::Resumed, Action::GaveUp)? >= 9);
+
+    let saved: Vec<Event> =
+        golden::read("recorded", include_str!("../../recorded/kubernetes.json"))?;
+    let untimed = |all: &[Event]| -> Vec<Event> {
+        all.iter().map(|it| Event { time: 0, ..it.clone() }).collect()
+    };
+    if untimed(&saved) != untimed(&events) {
+        let mut versions = vec![sandbox.version(Product::Kubernetes)?];
+        versions.extend([sandbox.version(Product::Etcd)?, sandbox.version(Product::Postgres)?]);
+        let client = include_str!("../../kubernetes/go.mod").split_once("k8s.io/client-go v");
+        let client = client.and_then(|it| it.1.lines().next()).context("go.mod")?;
+        versions.push(format!("client-go {client}"));
+        golden::pin(FOLDER, "recorded/kubernetes.json", &golden::lines(&events)?)?;
+        golden::pin(FOLDER, "recorded/kubernetes_versions.json", &golden::lines(&versions)?)?;
+    }
+    Ok(())
+}
