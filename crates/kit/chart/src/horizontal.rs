@@ -386,7 +386,7 @@ impl Horizontal<'_> {
         let side = leaves(flight);
         match flight.verdict {
             // 届かないものは、送った段を離れたところで消える。
-            Verdict::Lost => {
+            Verdict::Lost | Verdict::Pending => {
                 self.vanishes(flight).unwrap_or(side.away(self.departs(flight).1, LINE))
             }
             Verdict::Yes | Verdict::No => {

@@ -176,7 +176,7 @@ impl Layout {
         let impact = match flight.verdict {
             Verdict::Yes => Impact::Harm,
             Verdict::No => Impact::Protection,
-            Verdict::Lost => return None,
+            Verdict::Lost | Verdict::Pending => return None,
         };
         let mut here = self.badges_at(flight.step).filter(|badge| badge.lane == flight.to);
         here.any(|badge| badge.impact == impact).then_some(impact)
@@ -188,9 +188,9 @@ impl Layout {
         self.flights[near..].iter().take_while(move |flight| flight.step == column)
     }
 
-    /// 途中で消えるか。並ぶ働き手に届かないものは、届くはずだったところに丸を描く。
+    /// 宛先の手前で終わるか。並ぶ働き手に届かないものは、届くはずだったところに丸を描く。
     pub(crate) fn is_lost(&self, flight: &Flight) -> bool {
-        flight.verdict == Verdict::Lost && self.lanes[flight.to].kind != Kind::Node
+        !flight.verdict.has_arrived() && self.lanes[flight.to].kind != Kind::Node
     }
 
     /// 名前の指すレーンの番号。

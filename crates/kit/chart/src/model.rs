@@ -258,6 +258,8 @@ pub enum Verdict {
     No,
     /// 届かなかった
     Lost,
+    /// まだ届いておらず、これから届きうる。終わっていない実行の図で、送った手に置く
+    Pending,
 }
 
 impl Verdict {
@@ -268,6 +270,7 @@ impl Verdict {
             Verdict::Yes => "",
             Verdict::No => "⊘",
             Verdict::Lost => "?",
+            Verdict::Pending => "~",
         }
     }
 
@@ -278,7 +281,13 @@ impl Verdict {
             Verdict::Yes => "可",
             Verdict::No => "否",
             Verdict::Lost => "不着",
+            Verdict::Pending => "未着",
         }
+    }
+
+    /// 宛先に届いたか。
+    pub(crate) fn has_arrived(self) -> bool {
+        matches!(self, Verdict::Yes | Verdict::No)
     }
 }
 
@@ -405,7 +414,7 @@ impl Step {
         judged.into_iter().find_map(|(label, verdict)| match verdict {
             Some(Verdict::Yes) => Some((label, true)),
             Some(Verdict::No) => Some((label, false)),
-            Some(Verdict::Lost) | None => None,
+            Some(Verdict::Lost | Verdict::Pending) | None => None,
         })
     }
 }

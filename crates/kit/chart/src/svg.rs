@@ -108,8 +108,11 @@ impl Canvas {
     /// 届いた手に描く線。下の絵と紛れないように、地の色で縁を取る。
     pub(crate) fn line(&mut self, layout: &Layout, flight: &Flight, line: &str) {
         let harm = layout.impact(flight).filter(|impact| *impact == Impact::Harm);
-        let lost = if layout.is_lost(flight) { " tl-lost" } else { "" };
-        let class = format!("tl-arrow{lost}{}", tinted(harm));
+        let class = match flight.verdict {
+            Verdict::Pending => format!("tl-transit{}", tone(layout.lanes[flight.from].tone)),
+            _ if layout.is_lost(flight) => "tl-arrow tl-lost".to_owned(),
+            _ => format!("tl-arrow{}", tinted(harm)),
+        };
         self.put(Layer::Flights, flight.step, &(path("tl-halo", line) + &path(&class, line)));
     }
 
@@ -119,15 +122,14 @@ impl Canvas {
         layout: &Layout,
         flight: &Flight,
         line: &str,
-        (x, y): (usize, usize),
+        at: (usize, usize),
     ) {
         let tone = tone(layout.lanes[flight.from].tone);
         self.put(Layer::Overlay, flight.sent, &path(&format!("tl-transit{tone}"), line));
-        let envelope = format!("M{} {}h12v8h-12v-8l6 5l6 -5", x.saturating_sub(6), y - 4);
-        self.put(Layer::Flights, flight.sent, &path(&format!("tl-envelope{tone}"), &envelope));
+        self.put(Layer::Flights, flight.sent, &envelope(layout, flight, at));
     }
 
-    /// 矢印の先。矢じりは `tip` を指し、拒否なら棒に突き当たる。届かないものは、点線の丸で終わる。
+    /// 矢印の先。矢じりは `tip` を指し、拒否なら棒に突き当たる。届かないものは点線の丸で、まだ届いていないものは封筒で終わる。
     ///
     /// 同じところから出る応答の線の縁取りに消されないように、言葉の層に描く。
     pub(crate) fn head(
@@ -145,6 +147,7 @@ impl Canvas {
                     + &to.barrier(&format!("tl-barrier{impact}"), to.before(tip, 1))
             }
             Verdict::Lost => circle("tl-round tl-lost", tip.0, tip.1, ROUND - 1),
+            Verdict::Pending => envelope(layout, flight, tip),
         };
         self.put(Layer::Words, flight.step, &drawn);
     }
@@ -157,6 +160,9 @@ impl Canvas {
         to: Heading,
         at: (usize, usize),
     ) {
+        if flight.verdict == Verdict::Pending {
+            return self.head(layout, flight, to, at);
+        }
         let (verdict, impact, (x, y)) = (flight.verdict, tinted(layout.impact(flight)), at);
         let mut drawn = circle(&format!("tl-round {}{impact}", kind(verdict)), x, y, ROUND);
         if verdict == Verdict::No {
@@ -228,6 +234,12 @@ impl Canvas {
     }
 }
 
+/// `(x, y)` を中心にした、送ったレーンの色の封筒。
+fn envelope(layout: &Layout, flight: &Flight, (x, y): (usize, usize)) -> String {
+    let class = format!("tl-envelope{}", tone(layout.lanes[flight.from].tone));
+    path(&class, &format!("M{} {}h12v8h-12v-8l6 5l6 -5", x.saturating_sub(6), y - 4))
+}
+
 /// 今の手を指す線と、まだ起きていないことにかける幕。置くところは、1 手ずつ見せる側が `data-stops` から選ぶ。
 ///
 /// 幕は、上の端 `top` から図の全体を覆う。
@@ -278,7 +290,7 @@ pub(crate) fn kind(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Yes => "tl-ok",
         Verdict::No => "tl-ng",
-        Verdict::Lost => "tl-lost",
+        Verdict::Lost | Verdict::Pending => "tl-lost",
     }
 }
 
@@ -330,7 +342,7 @@ pub(crate) fn zigzag((x, y): (usize, usize), length: usize, tooth: &str) -> Stri
 pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
     match verdict {
         Verdict::No => format!("{} {label}", verdict.sign()).trim_end().to_owned(),
-        Verdict::Yes | Verdict::Lost => label.to_owned(),
+        Verdict::Yes | Verdict::Lost | Verdict::Pending => label.to_owned(),
     }
 }
 

@@ -88,7 +88,7 @@ impl Timeline {
         let mut spoken = self.clone();
         for arrow in spoken.steps.iter_mut().flat_map(|step| &mut step.arrows) {
             let is_both = accepted.contains(&arrow.label) && refused.contains(&arrow.label);
-            if is_both && arrow.verdict != Verdict::Lost {
+            if is_both && arrow.verdict.has_arrived() {
                 arrow.label = format!("{} {}", arrow.label, arrow.verdict.word());
             }
         }

@@ -345,8 +345,10 @@ impl Vertical<'_> {
         let (left_edge, right_edge) = self.edges(flight.to);
         match flight.verdict {
             // 届かないものは、送ったレーンを離れたところで消える。
-            Verdict::Lost if right => self.places[flight.from].right() - AFTER,
-            Verdict::Lost => self.places[flight.from].left.saturating_sub(BEFORE),
+            Verdict::Lost | Verdict::Pending if right => self.places[flight.from].right() - AFTER,
+            Verdict::Lost | Verdict::Pending => {
+                self.places[flight.from].left.saturating_sub(BEFORE)
+            }
             Verdict::Yes | Verdict::No if right => left_edge - 2,
             Verdict::Yes | Verdict::No => right_edge + 2,
         }
@@ -526,7 +528,7 @@ fn cells(layout: &Layout) -> Vec<Vec<Vec<Said>>> {
         let (lane, label) = match (layout.lanes[flight.to].kind, flight.verdict) {
             (Kind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
             // 届かないものは、送ったところに書く。
-            (_, Verdict::Lost) => (flight.from, flight.label.clone()),
+            (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
             // 記号と、続く 1 語は離さない。
             (_, Verdict::No) => {
                 let label = signed(flight.verdict, &flight.label);

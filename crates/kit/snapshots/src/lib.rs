@@ -11,14 +11,18 @@
 //! | `stories__名前.drawing.snap` | 絵の題、説明、SVG | 本 |
 //! | `stories__名前.text.snap`、`.table.snap` | 時系列と表を文字にしたもの | 差分を見る人 |
 //! | `source.txt` | 固定したときの、章の `src` のハッシュ値([`source`]) | 本 |
+//!
+//! プレイグラウンド([`PLAYGROUND`])は、同じ場所の `levels__名前.snap` に、課題を 1 つずつ固定する([`Level`])。
 
 mod error;
 mod format;
+mod level;
 mod provenance;
 pub mod source;
 
 pub use error::Error;
 pub use format::{Content, Entry, Kind, Pinned, read, records};
+pub use level::{Design, Level, PLAYGROUND, Role};
 pub use provenance::Provenance;
 
 /// 章のクレートが並ぶディレクトリ。ワークスペースのルートからのパス。

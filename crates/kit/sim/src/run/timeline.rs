@@ -17,6 +17,8 @@ use crate::types::{Client, Condition, Holder, Token, Value};
 pub struct Presentation {
     /// トークンと資源の最大を伏せるか。それらをまだ説明していないページの図に使う
     pub hides_tokens: bool,
+    /// 何もしていないクライアントのレーンも描くか。読者が 1 手ずつ進める図で、途中からレーンが増えないようにする
+    pub shows_idle_clients: bool,
     /// 時間の長さに比例させて描くなら、その単位。論理時刻なら「時刻」。「秒」なら、説明の文も秒で書く
     pub scale: Option<&'static str>,
     /// この実行が反例になっている性質の害。ほかの害がすでにある手には足さない
@@ -35,8 +37,8 @@ impl Run {
     pub fn timeline_with(&self, presentation: &Presentation) -> Timeline {
         let unit = if presentation.scale == Some("秒") { Unit::Seconds } else { Unit::Ticks };
         let mut timeline = match presentation.hides_tokens {
-            true => self.without_tokens().narrate(false, unit),
-            false => self.narrate(true, unit),
+            true => self.without_tokens().narrate(presentation, unit),
+            false => self.narrate(presentation, unit),
         };
         if let Some(unit) = presentation.scale {
             (timeline.to_scale, timeline.unit) = (true, unit.to_owned());
@@ -73,8 +75,13 @@ impl Run {
         run
     }
 
-    fn narrate(&self, shows_tokens: bool, unit: Unit) -> Timeline {
-        let (acting, shows_max) = (self.acting().collect(), self.events().any(involves_max));
+    fn narrate(&self, presentation: &Presentation, unit: Unit) -> Timeline {
+        let acting = match presentation.shows_idle_clients {
+            true => self.start.clients.iter().map(|view| view.client).collect(),
+            false => self.acting().collect(),
+        };
+        let (shows_tokens, shows_max) =
+            (!presentation.hides_tokens, self.events().any(involves_max));
         let narrator = Narrator { run: self, acting, shows_tokens, shows_max, unit };
         let mut timeline = Timeline::new(&self.title, "時刻", narrator.lanes());
         let mut steps = vec![narrator.start()];

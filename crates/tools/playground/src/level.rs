@@ -1,0 +1,73 @@
+//! 課題の定義。
+
+use snapshots::Role;
+
+use crate::game::Game;
+
+/// 1 つの課題。最短の手数や正しい設計は書かず、探索で求める。
+pub struct Level {
+    /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。変えると、送られたリンクが切れる
+    pub id: String,
+    /// 題
+    pub title: String,
+    /// 読者の役割
+    pub role: Role,
+    /// 目標の 1 文
+    pub goal: String,
+    /// 解いたあとに読む、この課題から分かること
+    pub lesson: String,
+    /// 読者が選べる設定
+    pub switches: Vec<Switch>,
+    pub(crate) game: Box<MakeGame>,
+}
+
+type MakeGame = dyn Fn(&Settings) -> Box<dyn Game>;
+
+/// 読者が選べる設定。
+pub struct Switch {
+    /// アドレスに書く名前
+    pub id: &'static str,
+    /// 画面に出す名前
+    pub label: &'static str,
+    /// 選択肢。先頭が既定である
+    pub choices: Vec<Choice>,
+}
+
+/// 設定の選択肢。
+pub struct Choice {
+    /// アドレスに書く名前
+    pub id: String,
+    /// 画面に出す名前
+    pub label: String,
+}
+
+impl Switch {
+    /// `choices` は (名前, 画面に出す名前) である。
+    pub(crate) fn new(id: &'static str, label: &'static str, choices: &[(&str, &str)]) -> Switch {
+        let choice = |&(id, label): &(&str, &str)| Choice { id: id.into(), label: label.into() };
+        Switch { id, label, choices: choices.iter().map(choice).collect() }
+    }
+}
+
+/// 設定ごとの、選ばれた選択肢の番号。
+pub(crate) struct Settings(pub(crate) Vec<(&'static str, usize)>);
+
+impl Settings {
+    /// 設定 `switch` で選ばれた選択肢の、[`Switch::choices`] の中の番号。
+    pub(crate) fn index(&self, switch: &str) -> usize {
+        self.0.iter().find(|(id, _)| *id == switch).map_or(0, |(_, index)| *index)
+    }
+}
+
+impl Level {
+    /// 設定のすべての組み合わせの、初期状態のアドレス。
+    #[must_use]
+    pub fn designs(&self) -> Vec<String> {
+        self.switches.iter().fold(vec![self.id.clone()], |heads, switch| {
+            let extend = |head: String| {
+                switch.choices.iter().map(move |it| format!("{head}~{}={}", switch.id, it.id))
+            };
+            heads.into_iter().flat_map(extend).collect()
+        })
+    }
+}

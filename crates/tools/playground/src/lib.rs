@@ -1,0 +1,68 @@
+//! 読者が敵の役になり、章のモデルを 1 手ずつ動かして壊すプレイグラウンド。
+//!
+//! ```text
+//! アドレス(課題、設定、手の名前の列) ──▶ Session ─┬─▶ View     図、選べる手、破れた性質
+//!                                                  ├─▶ Advice   ヒントと「もう壊せない」
+//!                                                  └─▶ Verdict  初期状態から壊せるか
+//! ```
+//!
+//! 状態はアドレスがすべてで、どの答えも初期状態から実行し直して作る。ページは [`answer`] を WebAssembly で
+//! 呼んで結果を並べるだけなので、規則も文も、端末とページで同じになる。課題は `levels/` に、
+//! 章のモデルを遊べるようにする実装は `models/` にある。
+
+mod address;
+mod game;
+mod level;
+mod levels;
+mod models;
+mod session;
+
+use serde::Serialize;
+
+pub use game::{Fact, Move, SEARCH_LIMIT};
+pub use level::{Choice, Level, Switch};
+pub use levels::all as levels;
+pub use session::{Advice, Breach, DeadEnd, Error, Session, Verdict, View};
+pub use snapshots::Role;
+
+/// ページからの要求に、JSON で答える。答えられなければ、`error` に理由の文が入る。
+///
+/// | 要求 | 答え | 探索 |
+/// |---|---|---|
+/// | `view アドレス` | [`View`] に、横と縦の図の SVG(`across`、`down`)を足したもの | しない |
+/// | `advise アドレス` | [`Advice`] | する |
+/// | `judge アドレス` | [`Verdict`] | する |
+#[must_use]
+pub fn answer(request: &str) -> String {
+    let (verb, rest) = request.split_once(' ').unwrap_or((request, ""));
+    let reply = match verb {
+        "view" => Session::open(rest).and_then(|it| json(&Drawn::of(it.view()?))),
+        "advise" => Session::open(rest).and_then(|it| json(&it.advise())),
+        "judge" => Session::open(rest).and_then(|it| json(&it.judge())),
+        _ => Err(Error::UnknownRequest),
+    };
+    reply.or_else(|error| json(&Refusal { error: error.to_string() })).unwrap_or_default()
+}
+
+fn json(reply: &impl Serialize) -> Result<String, Error> {
+    serde_json::to_string(reply).map_err(|error| Error::Undrawable(error.to_string()))
+}
+
+#[derive(Serialize)]
+struct Refusal {
+    error: String,
+}
+
+#[derive(Serialize)]
+struct Drawn {
+    #[serde(flatten)]
+    view: View,
+    across: String,
+    down: String,
+}
+
+impl Drawn {
+    fn of(view: View) -> Drawn {
+        Drawn { across: view.timeline.horizontal(), down: view.timeline.vertical(), view }
+    }
+}

@@ -1,0 +1,295 @@
+//! アドレスの指す局面を開き、読者に見せるものと、探索で分かることを文にする。
+
+use chart::{Timeline, grouped};
+use model_check::NotEnabled;
+use serde::Serialize;
+use snapshots::Role;
+
+use crate::address::{Address, MAX_MOVES};
+use crate::game::{Conclusion, Fact, Game, Move, Position, SEARCH_LIMIT, Searched};
+use crate::level::{Level, Settings};
+
+/// 要求に答えられない理由。アドレスは誰が書いたか分からないので、文には引用しない。
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Error {
+    /// その名前の課題がない
+    #[error("このアドレスの課題は、この版の本にはない。課題の一覧から選び直す。")]
+    UnknownLevel,
+    /// [`answer`](crate::answer) の知らない要求
+    #[error("プレイグラウンドが要求を読み取れなかった。ページを読み込み直す。")]
+    UnknownRequest,
+    /// 実行はできたが、図にできない
+    #[error("この局面を図にできない({0})。1 手戻すか、最初からやり直す。")]
+    Undrawable(String),
+}
+
+impl From<NotEnabled> for Error {
+    fn from(error: NotEnabled) -> Error {
+        Error::Undrawable(error.to_string())
+    }
+}
+
+/// 読者に見せる局面。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct View {
+    /// この局面のアドレス。読めなかった部分は除いてある
+    pub address: String,
+    /// 1 手前のアドレス。初期状態では `None`
+    pub undo: Option<String>,
+    /// 同じ設定の初期状態のアドレス
+    pub restart: String,
+    /// アドレスに読めない部分があったことを伝える文
+    pub notice: Option<String>,
+    /// 選べる手の範囲を述べる文
+    pub bounds: String,
+    /// 設定と、その選択肢
+    pub settings: Vec<Setting>,
+    /// 時刻、届いていないもの、残りの回数
+    pub facts: Vec<Fact>,
+    /// ここまでに打った手
+    pub played: Vec<Move>,
+    /// 最後の手で起きたことを述べる文。初期状態では空
+    pub last: String,
+    /// 選べる手。打ったあとのアドレスは、`next` に [`Move::key`] を続けたものである
+    pub moves: Vec<Move>,
+    /// 次の手の名前の前に置く文字列
+    pub next: String,
+    /// 性質が破れていないのに選べる手がないとき、その理由の文
+    pub stuck: Option<String>,
+    /// 破れた性質
+    pub breach: Option<Breach>,
+    /// ここまでの図
+    #[serde(skip)]
+    pub timeline: Timeline,
+}
+
+/// 設定の今の様子。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Setting {
+    /// 設定の名前
+    pub label: String,
+    /// 選択肢の (名前, 選んだときのアドレス)
+    pub choices: Vec<(String, String)>,
+    /// 選ばれている選択肢の番号
+    pub chosen: usize,
+}
+
+/// 目標の性質が破れたこと。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Breach {
+    /// 破れた手の番号。1 から数える
+    pub step: usize,
+    /// どの手でどの性質が破れ、何が起きたかを述べる文
+    pub sentence: String,
+}
+
+/// 今の局面から先を探索して分かること。
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Advice {
+    /// 順に見せるヒント。壊せる局面では、残りの手数、次の 1 手、手順の全部の 3 つである
+    pub hints: Vec<String>,
+    /// 最短の手順の、次の手の [`Move::key`]
+    pub next: Option<String>,
+    /// 途中で壊せなくなったときの案内。初めから壊せない課題では、答えを明かさないように `None` になる
+    pub dead_end: Option<DeadEnd>,
+}
+
+/// もう壊せない局面からの戻り方。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct DeadEnd {
+    /// どの手で壊せなくなったかを述べる文
+    pub sentence: String,
+    /// まだ壊せた、最後の局面のアドレス
+    pub rewind: String,
+}
+
+/// 選んだ設定の初期状態から探索した結論。「壊せない」という答えと、守る側の設計の判定に使う。
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Verdict {
+    /// 範囲の中のどの順序でも破れないか。探索を打ち切ったときは `false` である
+    pub holds: bool,
+    /// 調べた状態の数
+    pub states: usize,
+    /// 最短の手数
+    pub par: Option<usize>,
+    /// 最短の手順を打ち終えた局面のアドレス
+    pub attack: Option<String>,
+    /// 結論を述べる文
+    pub sentence: String,
+}
+
+/// 開いた局面。
+pub struct Session {
+    /// 局面のある課題
+    pub level: Level,
+    address: Address,
+    settings: Settings,
+    game: Box<dyn Game>,
+    position: Position,
+    notice: Option<String>,
+}
+
+impl Session {
+    /// `address` を開く。読めない設定は既定に戻し、手は、実行できる先頭の部分だけを使う。
+    ///
+    /// # Errors
+    /// その名前の課題がないとき。
+    pub fn open(address: &str) -> Result<Session, Error> {
+        let asked = Address::parse(address);
+        let level = crate::levels().into_iter().find(|level| level.id == asked.level);
+        let level = level.ok_or(Error::UnknownLevel)?;
+        let (settings, named) = choose(&level, &asked);
+        let game = (level.game)(&settings);
+        let position = game.position(&asked.keys[..asked.keys.len().min(MAX_MOVES)]);
+        let count = position.played.len();
+        let notice = if !asked.settings.iter().all(|setting| named.contains(setting)) {
+            Some("アドレスに読み取れない設定があったので、その設定は既定に戻した。".to_owned())
+        } else if count < asked.keys.len() {
+            Some(format!(
+                "アドレスの手 {} からあとは実行できないので、その手前までを開いた。",
+                count + 1
+            ))
+        } else {
+            None
+        };
+        let address = Address { settings: named, ..asked.with_keys(&asked.keys[..count]) };
+        Ok(Session { level, address, settings, game, position, notice })
+    }
+
+    /// 図と、選べる手。
+    ///
+    /// # Errors
+    /// 図にできないとき。章の規則を書き換えたときに起こりうる。
+    pub fn view(&self) -> Result<View, Error> {
+        let Position { played, moves, facts, broken } = &self.position;
+        let mut timeline = self.game.timeline(&self.address.keys)?;
+        timeline.title.clone_from(&self.level.title);
+        let (step, last) = (played.len(), timeline.steps.last().map(|it| it.words.clone()));
+        let moves = if step < MAX_MOVES { moves.clone() } else { Vec::new() };
+        let stuck = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。";
+        let sentence = |name| format!("手 {step} で、性質「{name}」が破れた。{}", timeline.outcome);
+        Ok(View {
+            address: self.address.to_string(),
+            undo: step.checked_sub(1).map(|count| self.after(count)),
+            restart: self.after(0),
+            notice: self.notice.clone(),
+            bounds: self.game.bounds(),
+            settings: self.shown_settings(),
+            facts: facts.clone(),
+            played: played.clone(),
+            last: last.unwrap_or_default(),
+            next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
+            stuck: (moves.is_empty() && broken.is_none()).then(|| stuck.to_owned()),
+            moves,
+            breach: broken.map(|name| Breach { step, sentence: sentence(name) }),
+            timeline,
+        })
+    }
+
+    /// 今の局面から先を探索する。
+    #[must_use]
+    pub fn advise(&self) -> Advice {
+        let only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
+        match self.game.search(&self.address.keys).conclusion {
+            Conclusion::Breakable(path) => self.hints(&path),
+            Conclusion::Unknown => only(gave_up()),
+            Conclusion::Unbreakable => match self.dead_end() {
+                Some(end) => Advice { dead_end: Some(end.clone()), ..only(end.sentence) },
+                None => only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
+            },
+        }
+    }
+
+    /// 選んだ設定の初期状態から探索する。
+    #[must_use]
+    pub fn judge(&self) -> Verdict {
+        let Searched { states, conclusion } = self.game.search(&[]);
+        let undecided =
+            Verdict { holds: false, states, par: None, attack: None, sentence: gave_up() };
+        match conclusion {
+            Conclusion::Unknown => undecided,
+            Conclusion::Unbreakable => {
+                let states = grouped(states);
+                let sentence =
+                    format!("この範囲では壊せない。起こりうる {states} 個の状態を、すべて調べた。");
+                Verdict { holds: true, sentence, ..undecided }
+            }
+            Conclusion::Breakable(path) => {
+                let subject = if self.level.role == Role::Defend {
+                    "この設計は"
+                } else {
+                    "この課題は"
+                };
+                let sentence = format!("{subject}、最短 {} 手で壊せる。", path.len());
+                let attack = Some(self.address.with_keys(&path).to_string());
+                Verdict { par: Some(path.len()), attack, sentence, ..undecided }
+            }
+        }
+    }
+
+    /// 初めの `count` 手を打った局面のアドレス。
+    fn after(&self, count: usize) -> String {
+        self.address.with_keys(&self.address.keys[..count]).to_string()
+    }
+
+    fn shown_settings(&self) -> Vec<Setting> {
+        let shown = |switch: &crate::Switch| {
+            let address = |id: &str| self.address.with_setting(switch.id, id).to_string();
+            Setting {
+                label: switch.label.to_owned(),
+                choices: switch
+                    .choices
+                    .iter()
+                    .map(|it| (it.label.clone(), address(&it.id)))
+                    .collect(),
+                chosen: self.settings.index(switch.id),
+            }
+        };
+        self.level.switches.iter().map(shown).collect()
+    }
+
+    fn hints(&self, path: &[String]) -> Advice {
+        let played = self.game.position(&[&self.address.keys, path].concat()).played;
+        let words: Vec<_> = played.iter().skip(self.address.keys.len()).map(Move::words).collect();
+        let Some(first) = words.first() else { return Advice::default() };
+        let hints = vec![
+            format!("ここから、あと {} 手で壊せる。", words.len()),
+            format!("次の手は「{first}」である。"),
+            format!("残りの手順は、「{}」である。", words.join("」→「")),
+        ];
+        Advice { hints, next: path.first().cloned(), dead_end: None }
+    }
+
+    /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。たいていは最後の手なので、後ろから探す。
+    fn dead_end(&self) -> Option<DeadEnd> {
+        let keys = &self.address.keys;
+        let is_lost = |count: &usize| {
+            matches!(self.game.search(&keys[..*count]).conclusion, Conclusion::Unbreakable)
+        };
+        if keys.is_empty() || is_lost(&0) {
+            return None;
+        }
+        let count = (0..keys.len()).rev().find(|count| !is_lost(count))?;
+        let (number, words) = (count + 1, self.position.played.get(count)?.words());
+        let sentence =
+            format!("もう壊せない。手 {number}「{words}」のあとは、どの順序でも目標に届かない。");
+        Some(DeadEnd { sentence, rewind: self.after(count) })
+    }
+}
+
+/// アドレスが選んだ設定と、その (設定, 選択肢) の名前。書かれていない設定は既定になる。
+fn choose(level: &Level, asked: &Address) -> (Settings, Vec<(String, String)>) {
+    let (mut indices, mut named) = (Vec::new(), Vec::new());
+    for switch in &level.switches {
+        let pairs = switch.choices.iter().map(|it| (switch.id.to_owned(), it.id.clone()));
+        let index = pairs.clone().position(|pair| asked.settings.contains(&pair)).unwrap_or(0);
+        indices.push((switch.id, index));
+        named.extend(pairs.skip(index).take(1));
+    }
+    (Settings(indices), named)
+}
+
+fn gave_up() -> String {
+    let limit = grouped(SEARCH_LIMIT);
+    format!("{limit} 個の状態を調べても結論が出なかった。手を進めるか、起こす故障を減らす。")
+}

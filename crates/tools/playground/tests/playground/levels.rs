@@ -1,0 +1,106 @@
+//! どの課題も守ること。環境変数 `LEVEL` に名前の先頭を書くと、その課題だけを調べる。
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context, Result, ensure};
+use oorandom::Rand32;
+use playground::{Level, Role, Session, View};
+use snapshots::Design;
+
+fn levels() -> impl Iterator<Item = Level> {
+    let prefix = std::env::var("LEVEL").unwrap_or_default();
+    playground::levels().into_iter().filter(move |level| level.id.starts_with(&prefix))
+}
+
+fn design(address: &str) -> Result<Design> {
+    let session = Session::open(address)?;
+    let (view, verdict) = (session.view()?, session.judge());
+    ensure!(verdict.holds || verdict.par.is_some(), "{address}: {}", verdict.sentence);
+    let won = verdict.attack.as_deref().map(|it| Session::open(it)?.view()).transpose()?;
+    ensure!(won.as_ref().and_then(|it| it.breach.as_ref()).map(|it| it.step) == verdict.par);
+    let chosen: Vec<_> = view.settings.iter().map(|it| it.choices[it.chosen].0.as_str()).collect();
+    Ok(Design {
+        label: chosen.join("、"),
+        states: verdict.states,
+        address: verdict.attack.unwrap_or(view.address),
+        par: won.map(|it| it.timeline),
+        bounds: view.bounds,
+    })
+}
+
+/// 差分を読む人のための、最短の手順の文字の図。
+fn text(design: &Design) -> String {
+    let par = design.par.as_ref().map_or("壊せない\n".to_owned(), chart::Timeline::text);
+    format!("{}\n{}\n{} 状態\n{par}\n", design.address, design.bounds, design.states)
+}
+
+#[test]
+fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
+    let mut settings = insta::Settings::clone_current();
+    settings.set_prepend_module_to_snapshot(false);
+    settings.set_omit_expression(true);
+    settings.set_snapshot_path("../snapshots");
+    let _guard = settings.bind_to_scope();
+    for level in levels() {
+        let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
+        let designs: Vec<_> = addresses.iter().map(|it| design(it)).collect::<Result<_>>()?;
+        let Level { id, title, role, goal, lesson, .. } = level;
+        if role == Role::Defend {
+            let holding = designs.iter().filter(|it| it.par.is_none()).count();
+            ensure!(
+                holding > 0 && designs[0].par.is_some(),
+                "{id}: 既定の設計は破れ、どれかは耐えること"
+            );
+        }
+        if matches!(role, Role::Attack | Role::Defend) {
+            insta::assert_snapshot!(
+                format!("pars__{id}"),
+                designs.iter().map(text).collect::<String>()
+            );
+        }
+        let name = format!("levels__{id}");
+        let pinned = snapshots::Level { id, title, role, goal, lesson, designs };
+        insta::assert_snapshot!(name, serde_json::to_string(&pinned)?);
+    }
+    Ok(())
+}
+
+fn check(view: &View) -> Result<()> {
+    view.timeline.check()?;
+    ensure!(view.notice.is_none(), "選べる手を打ったのに、アドレスを読めない");
+    ensure!(view.timeline.len() == view.played.len(), "読者の 1 手が、図の 1 手になっていない");
+    let words: BTreeSet<_> = view.moves.iter().map(playground::Move::words).collect();
+    ensure!(words.len() == view.moves.len(), "同じ言葉のボタンがある");
+    ensure!(!view.timeline.horizontal().is_empty() && !view.timeline.vertical().is_empty());
+    Ok(())
+}
+
+/// `FULL=1` では、合わせて 1 万回を超える。
+#[test]
+fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
+    let games = if golden::is_full() { 200 } else { 2 };
+    for level in levels() {
+        let (designs, mut random) = (level.designs(), Rand32::new(37));
+        let mut pick = |count: usize| random.rand_range(0..count as u32) as usize;
+        for _ in 0..games {
+            let mut view = Session::open(&designs[pick(designs.len())])?.view()?;
+            let lanes = view.timeline.lanes.clone();
+            while !view.moves.is_empty() && view.played.len() < 25 {
+                let address = format!("{}{}", view.next, view.moves[pick(view.moves.len())].key);
+                view = Session::open(&address)?.view().context(address.clone())?;
+                check(&view).context(address.clone())?;
+                ensure!(view.timeline.lanes == lanes, "{address}: 途中でレーンが変わった");
+            }
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn names_are_unique_and_fit_in_an_address() {
+    let ids: Vec<_> = playground::levels().into_iter().map(|level| level.id).collect();
+    assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len());
+    for id in &ids {
+        assert!(id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-')), "{id}");
+    }
+}

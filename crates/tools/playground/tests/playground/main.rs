@@ -1,0 +1,4 @@
+//! プレイグラウンドのテスト。
+
+mod levels;
+mod session;
