@@ -21,6 +21,6 @@ mod stories;
 
 pub use drift::{acquire, margin, process};
 pub use explored::{LeastMargin, breaking_skews, drift_counterexample, least_margins, searches};
-pub use model::{AnyClocks, Case, Choice};
+pub use model::{AnyClocks, Case, Choice, drifting};
 pub use restart::{Recovery, Skew};
 pub use stories::chapter;

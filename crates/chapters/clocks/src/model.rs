@@ -67,7 +67,8 @@ fn plan(first: &'static Program, margin: u8, horizon: Time, faults: Faults) -> P
 type Drifting = ProgramModel<LockService, NoResource>;
 
 /// A とサービスの時計を固定したモデル。A は、リースより `margin` だけ短く数える。
-pub(crate) fn drifting(case: Case, margin: u8, [client, service]: [Clock; 2]) -> Drifting {
+#[must_use]
+pub fn drifting(case: Case, margin: u8, [client, service]: [Clock; 2]) -> Drifting {
     // 時計の 1 秒未満の端数が元に戻るまでの、どの時刻に取得しても、失効までを調べられる。
     let plan = plan(&TRAVELS, margin, case.length + Time::from(case.one_in), Faults::NONE);
     let world = plan.set_up(World::new(LockService::new(case.length)));

@@ -16,6 +16,7 @@ mod level;
 mod levels;
 mod models;
 mod session;
+mod sliders;
 
 use serde::Serialize;
 
@@ -23,6 +24,7 @@ pub use game::{Fact, Move, SEARCH_LIMIT};
 pub use level::{Choice, Level, Switch};
 pub use levels::all as levels;
 pub use session::{Advice, Breach, DeadEnd, Error, Session, Verdict, View};
+pub use sliders::{Knob, Slide, Slider, all as sliders};
 pub use snapshots::Role;
 
 /// ページからの要求に、JSON で答える。答えられなければ、`error` に理由の文が入る。
@@ -32,6 +34,7 @@ pub use snapshots::Role;
 /// | `view アドレス` | [`View`] に、横と縦の図の SVG(`across`、`down`)を足したもの | しない |
 /// | `advise アドレス` | [`Advice`] | する |
 /// | `judge アドレス` | [`Verdict`] | する |
+/// | `slide 名前 値 値` | [`Slide`] | しない |
 #[must_use]
 pub fn answer(request: &str) -> String {
     let (verb, rest) = request.split_once(' ').unwrap_or((request, ""));
@@ -39,6 +42,7 @@ pub fn answer(request: &str) -> String {
         "view" => Session::open(rest).and_then(|it| json(&Drawn::of(it.view()?))),
         "advise" => Session::open(rest).and_then(|it| json(&it.advise())),
         "judge" => Session::open(rest).and_then(|it| json(&it.judge())),
+        "slide" => sliders::slide(rest).and_then(|it| json(&it)),
         _ => Err(Error::UnknownRequest),
     };
     reply.or_else(|error| json(&Refusal { error: error.to_string() })).unwrap_or_default()

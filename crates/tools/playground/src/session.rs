@@ -18,6 +18,9 @@ pub enum Error {
     /// [`answer`](crate::answer) の知らない要求
     #[error("プレイグラウンドが要求を読み取れなかった。ページを読み込み直す。")]
     UnknownRequest,
+    /// この名前のつまみでは選べない値
+    #[error("「{0}」に、その値は選べない。つまみの範囲の中で選び直す。")]
+    OutOfRange(&'static str),
     /// 実行はできたが、図にできない
     #[error("この局面を図にできない({0})。1 手戻すか、最初からやり直す。")]
     Undrawable(String),

@@ -1,0 +1,79 @@
+//! 停止の長さとリース期間。二重取得の章の表と同じく、A は取得の直後に止まる。
+
+use explore::{BookLock, BookResource};
+use sim::Action::{self, Acquire, Pause, Release, Renew, Resume, Tick, Write};
+use sim::Client::{A, B};
+use sim::{ActionError, Lock as _, Presentation, Run, SERVICE, System as _, Time, World};
+use snapshots::Provenance;
+
+use super::picture::Frame;
+use super::picture::Side::{Above, Below};
+use super::{Knob, ONE, Slide, Slider, class, undrawable};
+use crate::session::Error;
+
+const FRAME: Frame = Frame {
+    end: 70,
+    interval: 10,
+    per_second: 1,
+    marks: &[
+        ("A", "停止", Above),
+        ("A", "書込", Below),
+        ("B", "書込", Below),
+        (SERVICE, "失効", Below),
+    ],
+};
+
+pub(super) fn slider() -> Slider {
+    Slider {
+        id: "pause",
+        provenance: Provenance::Model,
+        caption: "A は取得の直後に止まり(縞)、再開したら書いて解放する。B は毎秒ロックを見て、空いていれば取得して書き、延長を続ける。".to_owned(),
+        knobs: [Knob::seconds("リース期間", [5, 40], 20), Knob::seconds("停止の長さ", [1, 60], 30)],
+        run,
+    }
+}
+
+fn run(values: [u64; 2]) -> Result<Slide, Error> {
+    let [length, pause] = values.map(|it| it / ONE);
+    let world = explore::variant("unfenced").ok_or(Error::UnknownRequest)?.world(length);
+    let actions = script(world, pause).map_err(undrawable)?;
+    let run = Run::play("リース期間と停止の長さ", world, &actions).map_err(undrawable)?;
+    let shown = Presentation { hides_tokens: true, scale: Some("秒"), ..Presentation::default() };
+    let timeline = run.timeline_with(&shown);
+    let expiry = run.steps.first().and_then(|step| step.after.expiry).unwrap_or_default();
+    let outcome = match run.is_damaged() {
+        true => format!("消失: {}", timeline.outcome),
+        false => "無事: A は失効の前に書き終え、そのあとで B が書いた".to_owned(),
+    };
+    Ok(Slide {
+        svg: FRAME.draw(&timeline),
+        words: FRAME.words(&timeline),
+        class: class(run.is_damaged()),
+        outcome,
+        note: format!("停止ではなくクラッシュだったら、B は失効まで {expiry} 秒待たされる。"),
+    })
+}
+
+/// 1 秒ずつ進めながら、手を決める。同じ秒では B が先に動く。
+fn script(
+    mut world: World<BookLock, BookResource>,
+    pause: Time,
+) -> Result<Vec<Action>, ActionError> {
+    let mut actions = Vec::new();
+    for now in 0..=pause + 1 {
+        let mut next = match world.lock.holder().map(|it| it.client) {
+            _ if now == 0 => vec![Acquire(A), Pause(A)],
+            None => vec![Acquire(B), Write(B, 1)],
+            Some(B) if world.lock.expiry() == Some(now + 1) => vec![Renew(B)],
+            Some(_) => Vec::new(),
+        };
+        if now == pause {
+            next.extend([Resume(A), Write(A, 1), Release(A)]);
+        }
+        for action in next.into_iter().chain([Tick(1)]) {
+            world.apply(action)?;
+            actions.push(action);
+        }
+    }
+    Ok(actions)
+}

@@ -1,0 +1,184 @@
+//! 時間軸を固定した図。
+//!
+//! 本の時系列の図は、手の数と実行の長さで大きさも目盛りも変わるので、つまみを動かすと跳ねる。ここでは
+//! 同じ [`Layout`] を、値によらない座標に置く。言葉も、帯の上か下の決まった側に書く。
+
+use chart::{Badge, Kind, Layout, Shape, Span, Timeline};
+
+/// 図の幅。幅 360 px の画面の本文と同じである。単位は SVG の座標(以下同じ)。
+const WIDTH: u64 = 324;
+/// 時間軸の左右の端。
+const LEFT: u64 = 50;
+const RIGHT: u64 = 308;
+/// 最初のレーンの上の端と、レーン 1 本の高さ。
+const TOP: u64 = 18;
+const ROW: u64 = 46;
+/// 帯の太さの半分。
+const HALF: u64 = 7;
+/// これより短い帯には、言葉を書かない。
+const ROOM: u64 = 24;
+
+/// 印の言葉を書く側。
+#[derive(Clone, Copy)]
+pub(super) enum Side {
+    Above,
+    Below,
+}
+
+/// 図のうち、つまみの値によらないところ。
+pub(super) struct Frame {
+    /// 時間軸の右端と、目盛りの間隔。単位は秒
+    pub(super) end: u64,
+    pub(super) interval: u64,
+    /// 1 秒に当たる、時系列の時刻の数
+    pub(super) per_second: u64,
+    /// 描く印の (レーン, 言葉の先頭, 側)。近づきうる印どうしは、違う側に置く
+    pub(super) marks: &'static [(&'static str, &'static str, Side)],
+}
+
+impl Frame {
+    /// `timeline` の SVG。最後の手のあとも続く帯は、右端まで伸ばす。
+    pub(super) fn draw(&self, timeline: &Timeline) -> String {
+        let picture = Picture { frame: self, layout: Layout::of(timeline) };
+        let Layout { spans, badges, .. } = &picture.layout;
+        let mut body = picture.axis();
+        body.extend(spans.iter().map(|span| picture.span(span)));
+        body += &picture.marks();
+        body.extend(badges.iter().map(|badge| picture.badge(badge)));
+        let (height, title) = (picture.foot() + 22, &timeline.title);
+        format!(
+            r#"<svg class="tl" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" height="{height}" role="img"><title>{title}</title>{body}</svg>"#
+        )
+    }
+
+    /// 印を描いた手を述べる文。
+    pub(super) fn words(&self, timeline: &Timeline) -> Vec<String> {
+        let is_drawn = |step: &&chart::Step| {
+            step.marks.iter().any(|mark| self.side(&mark.lane, &mark.label).is_some())
+        };
+        let steps = timeline.steps.iter().filter(is_drawn);
+        steps.map(|step| format!("{}: {}", timeline.when(step.time), step.words)).collect()
+    }
+
+    fn side(&self, lane: &str, label: &str) -> Option<Side> {
+        let mut marks = self.marks.iter();
+        marks.find(|(own, head, _)| *own == lane && label.starts_with(head)).map(|it| it.2)
+    }
+
+    fn at(&self, time: u64) -> u64 {
+        (LEFT + time * (RIGHT - LEFT) / (self.end * self.per_second)).min(RIGHT)
+    }
+}
+
+struct Picture<'a> {
+    frame: &'a Frame,
+    layout: Layout,
+}
+
+impl Picture<'_> {
+    /// 目盛りと、レーンの線と名前。
+    fn axis(&self) -> String {
+        let (Frame { end, interval, per_second, .. }, foot) = (self.frame, self.foot());
+        let mut drawn = text("tl-name tl-dim", LEFT - 14, foot + 16, "秒");
+        for second in (0..=*end).step_by(*interval as usize) {
+            let x = self.frame.at(second * per_second);
+            drawn += &path("tl-rule", &format!("M{x} {TOP}V{foot}"));
+            drawn += &text("tl-clock", x, foot + 16, &second.to_string());
+        }
+        for (number, lane) in self.layout.lanes.iter().enumerate() {
+            if lane.kind != Kind::Band {
+                drawn += &path("tl-lane", &format!("M{LEFT} {}H{RIGHT}", self.y(number)));
+                drawn += &text("tl-name", LEFT - 6, self.y(number) + 4, &lane.name);
+            }
+        }
+        drawn + &path("tl-link", &format!("M{LEFT} {foot}H{RIGHT}"))
+    }
+
+    fn span(&self, span: &Span) -> String {
+        let (left, right, y) = (self.x(span.from), self.x(span.to), self.y(span.lane));
+        let (lane, middle) = (&self.layout.lanes[span.lane], left.midpoint(right));
+        let bar = |class: &str| {
+            path(class, &format!("M{left} {}H{right}v{}H{left}z", y - HALF, HALF * 2))
+        };
+        let named =
+            |name| text("tl-value", middle, y + 4, if right - left < ROOM { "" } else { name });
+        let line = format!("M{left} {y}H{right}");
+        match span.shape {
+            Shape::Band => {
+                let actors = self.layout.lanes.iter().filter(|it| it.kind == Kind::Actor).count();
+                let area = format!("M{left} {TOP}H{right}v{}H{left}z", actors as u64 * ROW);
+                path("tl-band", &area) + &text("tl-value tl-band-name", middle, TOP - 5, &lane.name)
+            }
+            // 初めの値は、まだ何も書かれていないことを表す。
+            Shape::Box if span.from == 0 => String::new(),
+            Shape::Box => bar("tl-stored") + &named(&span.label),
+            Shape::Solid if lane.kind == Kind::Service => {
+                let holder = self.layout.lanes.iter().find(|it| it.tone == span.tone);
+                bar(&toned("tl-node", span.tone)) + &named(holder.map_or("", |it| &it.name))
+            }
+            Shape::Solid => bar(&toned("tl-holds", span.tone)),
+            Shape::Hollow => bar(&toned("tl-believes", span.tone)),
+            Shape::Paused => {
+                path("tl-paused", &line) + &path(&toned("tl-stripes", lane.tone), &line)
+            }
+            Shape::Dead => path("tl-dead", &line),
+        }
+    }
+
+    fn marks(&self) -> String {
+        let mark = |point: &chart::Point| {
+            let (x, y) = (self.x(point.step), self.y(point.lane));
+            let side = self.frame.side(&self.layout.lanes[point.lane].name, &point.label)?;
+            let (top, baseline) = match side {
+                Side::Above => (y - HALF - 3, y - HALF - 6),
+                Side::Below => (y - HALF, y + HALF + 15),
+            };
+            let tick = path("tl-note", &format!("M{x} {top}v{}", HALF * 2 + 3));
+            Some(tick + &text("tl-label", x, baseline, &point.label))
+        };
+        self.layout.points.iter().filter_map(mark).collect()
+    }
+
+    /// 害の印。何の害かは、図のすぐ下の結末の行が述べる。
+    fn badge(&self, badge: &Badge) -> String {
+        let (x, y, class) = (self.x(badge.step), self.y(badge.lane), badge.impact.class());
+        let cross = path("tl-cross", &format!("M{} {}l8 8m0 -8l-8 8", x - 4, y - 4));
+        format!(
+            r#"<g class="{class}"><circle class="tl-badge" cx="{x}" cy="{y}" r="9"/>{cross}</g>"#
+        )
+    }
+
+    fn x(&self, step: usize) -> u64 {
+        self.layout.times.get(step).map_or(RIGHT, |time| self.frame.at(*time))
+    }
+
+    fn y(&self, lane: usize) -> u64 {
+        self.top(lane) + ROW / 2 + 2
+    }
+
+    fn foot(&self) -> u64 {
+        self.top(self.layout.lanes.len()) + 4
+    }
+
+    /// 二重取得の帯は、あるときもないときも、レーンの高さを使わない。
+    fn top(&self, lane: usize) -> u64 {
+        let above = self.layout.lanes[..lane].iter().filter(|it| it.kind != Kind::Band);
+        TOP + above.count() as u64 * ROW
+    }
+}
+
+fn toned(class: &str, tone: Option<u8>) -> String {
+    tone.map_or(class.to_owned(), |tone| format!("{class} tl-{tone}"))
+}
+
+fn path(class: &str, line: &str) -> String {
+    format!(r#"<path class="{class}" d="{line}"/>"#)
+}
+
+/// `words` は、章のモデルの言葉か数で、読者の入力を含まない。
+fn text(class: &str, x: u64, y: u64, words: &str) -> String {
+    if words.is_empty() {
+        return String::new();
+    }
+    format!(r#"<text class="{class}" x="{x}" y="{y}">{words}</text>"#)
+}

@@ -1,0 +1,96 @@
+//! つまみで動かす図。選べる値のすべての組で、結末の境目が章の説明と合うことを確かめる。
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use playground::answer;
+use serde_json::{Value, json};
+
+const HARM: &str = "tl-harm";
+const SAFE: &str = "tl-safe";
+
+/// `values` は、単位の 1000 分の 1 で数える。ページと同じく、小数にして送る。
+fn slide(id: &str, values: [u64; 2]) -> Result<Value> {
+    let [first, second] = values.map(|it| it as f64 / 1000.0);
+    Ok(serde_json::from_str(&answer(&format!("slide {id} {first} {second}")))?)
+}
+
+fn text<'a>(slide: &'a Value, field: &str) -> &'a str {
+    slide[field].as_str().unwrap_or_default()
+}
+
+/// すべての組の結果を `check` に渡す。図の大きさと目盛りが動かず、害の印が結末と合うことも確かめる。
+fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
+    let slider = playground::sliders().into_iter().find(|it| it.id == id).context("図がない")?;
+    let [firsts, seconds] = slider.knobs.map(|it| (it.min..=it.max).step_by(it.step as usize));
+    let mut axes = BTreeSet::new();
+    for values in firsts.flat_map(|first| seconds.clone().map(move |second| [first, second])) {
+        let slide = slide(id, values)?;
+        check(values, &slide);
+        let (svg, class) = (text(&slide, "svg"), text(&slide, "class"));
+        assert!(class.is_empty() || svg.contains(HARM) == (class == HARM), "{values:?}");
+        axes.insert(svg.split_once("tl-link").context("時間軸がない")?.0.to_owned());
+    }
+    assert_eq!(axes.len(), 1);
+    Ok(())
+}
+
+#[test]
+fn every_slider_is_pinned_at_its_first_values() -> Result<()> {
+    for slider in playground::sliders() {
+        let playground::Slider { id, provenance, caption, knobs, .. } = slider;
+        let slide = slide(id, knobs.map(|it| it.start))?;
+        let pinned =
+            json!({ "provenance": provenance, "caption": caption, "knobs": knobs, "slide": slide });
+        let pinned = serde_json::to_string_pretty(&pinned)?;
+        insta::with_settings!(
+            { prepend_module_to_snapshot => false, omit_expression => true, snapshot_path => "../snapshots" },
+            { insta::assert_snapshot!(format!("sliders__{id}"), pinned) }
+        );
+    }
+    Ok(())
+}
+
+#[test]
+fn an_update_is_lost_exactly_when_the_pause_reaches_the_lease() -> Result<()> {
+    sweep("pause", |[lease, pause], slide| {
+        assert_eq!(slide["class"], if pause >= lease { HARM } else { SAFE }, "{lease} {pause}");
+        assert!(text(slide, "note").contains(&format!(" {} 秒", lease / 1000)), "{slide}");
+    })
+}
+
+#[test]
+fn holders_overlap_exactly_when_the_margin_is_below_the_formula() -> Result<()> {
+    sweep("drift", |[drift, margin], slide| {
+        let needed = clocks::margin(Duration::from_secs(10), drift as u32 * 10);
+        let is_short = Duration::from_millis(margin) < needed;
+        assert_eq!(slide["class"], if is_short { HARM } else { SAFE }, "{drift} {margin}");
+    })
+}
+
+#[test]
+fn workers_overlap_by_what_the_shutdown_exceeds_the_margin() -> Result<()> {
+    sweep("election", |values, slide| {
+        let ([lease, deadline], retry, drain) = (values.map(|it| it / 1000), 2, 2);
+        let (class, field, words) = match (retry + deadline + drain).saturating_sub(lease) {
+            _ if lease <= deadline => ("", "note", "greater than renewDeadline".to_owned()),
+            _ if deadline <= retry => ("", "note", "greater than retryPeriod".to_owned()),
+            0 => (SAFE, "outcome", "重ならない".to_owned()),
+            overlap => (HARM, "outcome", format!("、{overlap} 秒の間")),
+        };
+        assert_eq!(slide["class"], class, "{values:?}");
+        assert!(text(slide, field).contains(&words), "{values:?}: {}", slide[field]);
+    })
+}
+
+#[test]
+fn a_value_that_no_knob_offers_gets_a_sentence_that_does_not_quote_it() {
+    let refusal = r#"{"error":"「マージン」に、その値は選べない。つまみの範囲の中で選び直す。"}"#;
+    for margin in ["6.5", "0.25", "-1", "", "NaN", "1e0", "1 1", "<b>", "99999999999999999999"] {
+        assert_eq!(answer(&format!("slide drift 25 {margin}")), refusal, "{margin}");
+    }
+    for request in ["slide", "slide drift", "slide drift 25", "slide <b> 1 1"] {
+        assert_eq!(answer(request), answer("unknown"), "{request}");
+    }
+}
