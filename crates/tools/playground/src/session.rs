@@ -93,6 +93,8 @@ pub struct Advice {
     pub hints: Vec<String>,
     /// 最短の手順の、次の手の [`Move::key`]
     pub next: Option<String>,
+    /// 最短の手順を打ち終えた局面のアドレス
+    pub attack: Option<String>,
     /// 途中で壊せなくなったときの案内。初めから壊せない課題では、答えを明かさないように `None` になる
     pub dead_end: Option<DeadEnd>,
 }
@@ -198,6 +200,9 @@ impl Session {
             Conclusion::Unknown => only(gave_up()),
             Conclusion::Unbreakable => match self.dead_end() {
                 Some(end) => Advice { dead_end: Some(end.clone()), ..only(end.sentence) },
+                None if matches!(self.level.role, Role::Defend | Role::Sandbox) => {
+                    only("この設定は、範囲の中のどの順序でも壊せない。".to_owned())
+                }
                 None => only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
             },
         }
@@ -260,7 +265,8 @@ impl Session {
             format!("次の手は「{first}」である。"),
             format!("残りの手順は、「{}」である。", words.join("」→「")),
         ];
-        Advice { hints, next: path.first().cloned(), dead_end: None }
+        let attack = self.address.with_keys(&[&self.address.keys, path].concat()).to_string();
+        Advice { hints, next: path.first().cloned(), attack: Some(attack), dead_end: None }
     }
 
     /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。たいていは最後の手なので、後ろから探す。
