@@ -54,6 +54,26 @@ fn every_story_and_table_stands_in_a_page_of_its_own_chapter() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn every_level_but_those_of_the_gallery_stands_in_a_page() -> Result<()> {
+    let book: String = pages()?.into_iter().map(|(_, text)| text).collect();
+    for file in std::fs::read_dir(root().join(snapshots::PLAYGROUND).join("tests/snapshots"))? {
+        let path = file?.path();
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if !(name.starts_with("levels__") && name.ends_with(".snap")) {
+            continue;
+        }
+        let level: snapshots::Level =
+            serde_json::from_str(&snapshots::read(&path)?.unwrap_or_default())?;
+        let directive = format!("{{{{#level {}}}}}", level.id);
+        assert!(
+            level.role == snapshots::Role::Gallery || book.contains(&directive),
+            "{directive} がどのページにもない。章に置くか、なくした課題なら {name} を消す"
+        );
+    }
+    Ok(())
+}
+
 /// クラスを打ち間違えた図形は、エラーにならずに見えなくなる。
 #[test]
 fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {

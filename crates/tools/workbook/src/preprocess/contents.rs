@@ -113,6 +113,20 @@ impl Contents {
         )
     }
 
+    /// ページ `path` のある (部の題, 章の番号と題)。どの部にも入らないページでは `None`。
+    #[must_use]
+    pub fn whereabouts(&self, path: &Path) -> Option<(String, String)> {
+        let holds = |chapter: &&Entry| chapter.with_pages().iter().any(|page| page.path == path);
+        self.parts.iter().find_map(|part| {
+            let Entry { number, title, .. } = part.chapters.iter().find(holds)?;
+            // 副題は、一覧には長すぎる。
+            let title = escape(title.split(": ").next().unwrap_or_default());
+            let chapter =
+                if number.is_empty() { title } else { format!("第 {number} 章 {title}") };
+            Some((part.words(), chapter))
+        })
+    }
+
     /// 章 `first` から始まる部の案内。部の題、その部が答える問い、章へのリンクを、ページ `from` に置く。
     ///
     /// # Errors

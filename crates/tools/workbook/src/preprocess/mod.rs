@@ -9,6 +9,7 @@ mod exercises;
 mod figures;
 mod highlight;
 pub(crate) mod includes;
+pub(crate) mod levels;
 mod moves;
 pub(crate) mod numbering;
 mod player;
@@ -34,6 +35,7 @@ use crate::html::{rendered, typography};
 use crate::library::Library;
 use contents::Contents;
 use directives::{Directive, Found};
+use levels::Levels;
 use moves::Figures;
 use numbering::{Page, Places};
 use runs::Runs;
@@ -146,7 +148,8 @@ impl Preprocessor for Workbook {
         let places = Places::collect(&pages, library)?;
         let runs = Runs::collect(library, &places)?;
         let contents = Contents::of(&book);
-        let expander = Expander { root, library, places, terms, runs, contents };
+        let levels = Levels::collect(root, &pages)?;
+        let expander = Expander { root, library, places, terms, runs, contents, levels };
 
         let mut failed = None;
         book.for_each_chapter_mut(|chapter| {
@@ -223,6 +226,8 @@ pub struct Expander<'a> {
     runs: Runs<'a>,
     /// 部と章の並び
     contents: Contents,
+    /// プレイグラウンドの課題
+    levels: Levels,
 }
 
 impl Expander<'_> {
@@ -305,6 +310,9 @@ impl Expander<'_> {
                 Ok(block(figures::command(line, &commands::output(self.root, line)?)))
             }
             Directive::Exercise { key } => Ok(exercise::placed::render(self.root, key)?),
+            Directive::Level { id } => Ok(block(self.levels.block(id, page)?)),
+            Directive::Levels => Ok(block(self.levels.list(page, &self.contents)?)),
+            Directive::Gallery => Ok(block(self.levels.gallery()?)),
             Directive::Part { first, question } => {
                 Ok(block(self.contents.guide(first, question, &page.path)?))
             }

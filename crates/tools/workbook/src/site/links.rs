@@ -9,6 +9,7 @@ use anyhow::{Context as _, Result, bail};
 use percent_encoding::percent_decode_str;
 
 use crate::html::rendered::{self, Rendered};
+use crate::preprocess::levels::ANCHOR;
 use crate::system::paths::{resolve, slashed};
 
 /// 全ページをまとめた、印刷用のページ。文は元のページで検査する。
@@ -97,6 +98,12 @@ impl Site {
             return Some("飛び先のページがないので、名前を直すか、SUMMARY.md に足す".into());
         }
         let fragment = decode(fragment);
+        if fragment.starts_with(ANCHOR) {
+            // 設定と手は実行しないと分からない。ほかのページの課題へは、スクリプトが案内する。
+            let level = fragment.split(['~', '/']).next().unwrap_or_default();
+            let is_placed = self.pages.values().any(|page| page.ids.contains(level));
+            return (!is_placed).then(|| "その課題がどのページにもないので、名前を直す".into());
+        }
         let there = self.pages.get(&path)?;
         match fragment.is_empty() || there.ids.contains(&fragment) {
             true => None,
@@ -183,6 +190,16 @@ mod tests {
         );
         assert!(problems(&[("a.html", r#"<a href="../b">x</a>"#)]).contains("本の外を指している"));
         assert!(problems(&[("a.html", r#"<a href="/b">x</a>"#)]).contains("/ で始めず"));
+    }
+
+    #[test]
+    fn an_address_of_the_playground_needs_its_level_on_some_page() {
+        let of = |level: &str| {
+            let link = format!(r##"<a href="#play={level}~a=b/c.d">x</a>"##);
+            problems(&[("a.html", &link), ("b.html", r#"<div id="play=zombie"></div>"#)])
+        };
+        assert_eq!(of("zombie"), "なし");
+        assert!(of("zombi").contains("その課題がどのページにもない"));
     }
 
     #[test]

@@ -1,0 +1,303 @@
+//! プレイグラウンドの課題と、その一覧を HTML にする。遊ぶ部分は、スクリプト(`theme/play.js`)が足す。
+//!
+//! 課題の id は `play=名前` である。局面のアドレス `#play=名前/手.手` の先頭と同じなので、課題へのリンクは
+//! スクリプトがなくても届く。答えは `<noscript>` に入れる。隠すだけでは、その図の幅がページのほかの図の向きを
+//! 変えてしまう。
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Result, bail, ensure};
+use chart::{Status, grouped};
+use snapshots::{Design, Level, PLAYGROUND, Provenance, Role};
+
+use crate::html::typography::escape;
+use crate::preprocess::contents::Contents;
+use crate::preprocess::directives::{self, Directive};
+use crate::preprocess::numbering::{Page, Place, relative};
+use crate::preprocess::player;
+use crate::preprocess::tables::Grid;
+use crate::system::names::no_such;
+
+/// 課題の id と、局面のアドレスの前に置く文字列。
+pub(crate) const ANCHOR: &str = "play=";
+
+/// 固定された課題と、置かれたページ。中身は、そのページをビルドするときに読む。
+#[derive(Clone, Debug)]
+pub struct Levels {
+    folder: PathBuf,
+    /// 固定されたすべての課題の名前
+    names: Vec<String>,
+    /// 本に出てくる順の (名前, 置かれたページ)
+    placed: Vec<(String, Page)>,
+}
+
+impl Levels {
+    /// ページの並びから集める。
+    ///
+    /// # Errors
+    /// 知らない名前があるとき、同じ課題が 2 か所にあるとき。
+    pub fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
+        let folder = root.join(PLAYGROUND).join("tests/snapshots");
+        let mut levels = Levels { names: pinned(&folder), folder, placed: Vec::new() };
+        for (page, markdown) in pages.iter().filter(|(_, markdown)| markdown.contains("level")) {
+            for found in directives::scan(markdown)? {
+                let Directive::Level { id } = found.directive else { continue };
+                levels.place(id, page).with_context(|| page.source.clone())?;
+            }
+        }
+        Ok(levels)
+    }
+
+    fn place(&mut self, id: &str, page: &Page) -> Result<()> {
+        ensure!(
+            self.names.iter().any(|name| name == id),
+            "{}足したばかりなら、先に tests/review -p playground で固定する。",
+            no_such("課題", id, &self.names)
+        );
+        if let Some((_, first)) = self.placed.iter().find(|(name, _)| name == id) {
+            let (before, after, path) = (&first.source, &page.source, first.path.display());
+            bail!(
+                "課題 {id} が {before} と {after} の 2 か所にある。片方を消して、{path}#{ANCHOR}{id} へリンクする。"
+            );
+        }
+        self.placed.push((id.to_owned(), page.clone()));
+        Ok(())
+    }
+
+    fn read(&self, id: &str) -> Result<Level> {
+        let broken = || {
+            format!(
+                "課題 {id} を読めない。git restore で戻すか、tests/review -p playground で固定し直す"
+            )
+        };
+        let json = snapshots::read(&self.folder.join(format!("levels__{id}.snap")))?;
+        serde_json::from_str(&json.with_context(broken)?).with_context(broken)
+    }
+
+    /// `{{#level}}` が置くもの。
+    ///
+    /// # Errors
+    /// スナップショットを読めないとき。ページの原稿ではなく、差し込むファイルに書かれているとき。
+    pub fn block(&self, id: &str, page: &Page) -> Result<String> {
+        let at = self.placed.iter().position(|(name, _)| name == id);
+        let at = at.context("{{#include}} するファイルではなく、ページの原稿に書く。")?;
+        let level = self.read(id)?;
+        let (label, data) = (label(&level, at), data(&level));
+        let (title, goal) = (escape(&level.title), escape(&level.goal));
+        let bounds = escape(level.designs.first().map_or("", |design| &design.bounds));
+        let (answer, next) = (answer(&level, &label, page)?, self.next(at, page)?);
+        Ok(format!(
+            r#"<div class="level" id="{ANCHOR}{id}" role="group" aria-label="{label} {title}" {data}><p class="level-head"><b class="level-no" data-unsearched>{label}</b> <b class="level-title">{title}</b></p><p class="level-goal">{goal}</p><p class="level-bounds" data-unsearched>{bounds}</p>{answer}{next}</div>"#
+        ))
+    }
+
+    /// `at` 番目の次の課題へのリンク。スクリプトが、クリアしたときに見せる。
+    fn next(&self, at: usize, from: &Page) -> Result<String> {
+        let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
+        let (href, title) = (address(id, page, from), escape(&self.read(id)?.title));
+        Ok(format!(r#"<a class="level-next" href="{href}" hidden>{title}</a>"#))
+    }
+
+    /// `{{#levels}}` が置くもの。章に置かれた課題を、部ごとに並べる。
+    ///
+    /// # Errors
+    /// スナップショットを読めないとき。
+    pub fn list(&self, from: &Page, contents: &Contents) -> Result<String> {
+        let mut rows = Vec::new();
+        for (at, (id, page)) in self.placed.iter().enumerate() {
+            let level = self.read(id)?;
+            if level.role == Role::Sandbox {
+                continue;
+            }
+            let (part, chapter) = contents.whereabouts(&page.path).unwrap_or_default();
+            let side = if level.role == Role::Defend { "守る" } else { "壊す" };
+            let (href, title, number) = (address(id, page, from), escape(&level.title), at + 1);
+            let row = format!(
+                r#"<li data-level="{id}"><span class="no">{number}</span> <a href="{href}">{title}</a> <small>{side}・{chapter}</small></li>"#
+            );
+            rows.push((part, row));
+        }
+        let part = |rows: &[(String, String)]| {
+            let title = rows.first().map_or("", |(part, _)| part);
+            let items: String = rows.iter().map(|(_, row)| row.as_str()).collect();
+            format!(r#"<p class="levels-part">{title}</p><ul>{items}</ul>"#)
+        };
+        let parts: String = rows.chunk_by(|one, next| one.0 == next.0).map(part).collect();
+        Ok(format!(r#"<div class="levels" data-unsearched>{parts}</div>"#))
+    }
+
+    /// `{{#levels gallery}}` が置くもの。数が多いので名前だけを並べ、選んだものをスクリプトが一覧の下に開く。
+    ///
+    /// # Errors
+    /// スナップショットを読めないとき。
+    pub fn gallery(&self) -> Result<String> {
+        let mut levels = self.names.iter().map(|id| self.read(id)).collect::<Result<Vec<_>>>()?;
+        levels.retain(|level| level.role == Role::Gallery);
+        levels.sort_by_key(|level| number_in(&level.title));
+        let row = |level: &Level| {
+            let (id, data) = (&level.id, data(level));
+            let (title, goal) = (escape(&level.title), escape(&level.goal));
+            format!(
+                r##"<li id="{ANCHOR}{id}" {data} data-goal="{goal}"><a href="#{ANCHOR}{id}">{title}</a></li>"##
+            )
+        };
+        let rows: String = levels.iter().map(row).collect();
+        Ok(format!(r#"<div class="levels gallery" data-unsearched><ul>{rows}</ul></div>"#))
+    }
+}
+
+/// `folder` に固定された課題の名前。名前の順に並ぶ。
+fn pinned(folder: &Path) -> Vec<String> {
+    let files = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    let id = |file: &str| Some(file.strip_prefix("levels__")?.strip_suffix(".snap")?.to_owned());
+    let mut names: Vec<_> = files.filter_map(|file| id(file.file_name().to_str()?)).collect();
+    names.sort();
+    names
+}
+
+/// 題にある最初の数。図鑑の課題では項番である。
+fn number_in(title: &str) -> Option<usize> {
+    title.split(|it: char| !it.is_ascii_digit()).find_map(|digits| digits.parse().ok())
+}
+
+fn label(level: &Level, at: usize) -> String {
+    match level.role {
+        Role::Sandbox => "自由に試す".to_owned(),
+        Role::Attack | Role::Defend | Role::Gallery => format!("課題 {}", at + 1),
+    }
+}
+
+fn address(id: &str, page: &Page, from: &Page) -> String {
+    let page = if page == from { String::new() } else { relative(&from.path, &page.path) };
+    format!("{page}#{ANCHOR}{id}")
+}
+
+/// スクリプトに渡す属性。
+fn data(level: &Level) -> String {
+    let role = match level.role {
+        Role::Attack | Role::Gallery => "attack",
+        Role::Defend => "defend",
+        Role::Sandbox => "sandbox",
+    };
+    let (id, lesson) = (&level.id, escape(&level.lesson));
+    format!(r#"data-level="{id}" data-role="{role}" data-lesson="{lesson}""#)
+}
+
+/// 遊べない読者と、紙の読者のための答え。
+fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
+    let shown = match level.designs.as_slice() {
+        [] => return Ok("<noscript><p>動かすには JavaScript が要る。</p></noscript>".to_owned()),
+        [Design { par: Some(par), .. }] => {
+            let place = Place {
+                source: page.source.clone(),
+                path: page.path.clone(),
+                at_home: false,
+                id: format!("par-{}", level.id),
+                label: format!("{label} の答え"),
+                provenance: Provenance::Search,
+            };
+            player::timeline(par, &place, &format!("最短の手順は {} 手である。", par.len()))
+        }
+        [Design { states, .. }] => format!(
+            "<p>この範囲では壊せない。起こりうる {} 個の状態を、すべて調べた。</p>",
+            grouped(*states)
+        ),
+        designs => table(designs)?,
+    };
+    let lesson = escape(&level.lesson);
+    Ok(format!(
+        r#"<noscript data-unsearched><details class="level-answer"><summary>答えを見る</summary>{shown}<p>{lesson}</p></details></noscript>"#
+    ))
+}
+
+fn table(designs: &[Design]) -> Result<String> {
+    let row = |design: &Design| {
+        let words = match &design.par {
+            Some(par) => format!("{} 手で壊せる", par.len()),
+            None => format!("壊せない({} 状態)", grouped(design.states)),
+        };
+        vec![design.label.clone(), Status::of(design.par.is_some()).cell(&words).to_string()]
+    };
+    let rows: Vec<_> = designs.iter().map(row).collect();
+    let header = ["設計", "探索の結果"].map(str::to_owned);
+    Ok(Grid::of_data(&header, &rows, &|to| Ok(to.to_owned()))?.html())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::html::rendered;
+
+    fn page(name: &str) -> Page {
+        let (source, path) = (format!("book/{name}.md"), format!("{name}.md").into());
+        Page { source, path, stem: name.to_owned(), number: "1".to_owned() }
+    }
+
+    fn design(label: &str, breaks: bool) -> Design {
+        let library = crate::library::of_this_book();
+        let run = library.find("fencing::gc_pause_unfenced").unwrap().timeline().unwrap();
+        let (label, bounds, par) = (label.into(), "範囲。".into(), breaks.then(|| run.clone()));
+        Design { label, bounds, states: 1234, address: String::new(), par }
+    }
+
+    /// ページ `a` と `b` の原稿から集め、`check` に渡す。
+    fn with_levels<T>(markdown: [&str; 2], check: impl Fn(Result<Levels>) -> T) -> T {
+        let root = tempfile::tempdir().unwrap();
+        let folder = root.path().join(PLAYGROUND).join("tests/snapshots");
+        std::fs::create_dir_all(&folder).unwrap();
+        for (id, title, role, designs) in [
+            ("zombie", "<題>", Role::Attack, vec![design("", true)]),
+            ("fenced", "題", Role::Attack, vec![design("", false)]),
+            ("choose", "題", Role::Defend, vec![design("甲", true), design("乙", false)]),
+            ("early", "10. 題", Role::Gallery, vec![design("", true)]),
+            ("late", "9. 題", Role::Gallery, vec![design("", true)]),
+        ] {
+            let (goal, lesson) = ("目標。".into(), "教訓。".into());
+            let level = Level { id: id.into(), title: title.into(), role, goal, lesson, designs };
+            let json = serde_json::to_string(&level).unwrap();
+            std::fs::write(folder.join(format!("levels__{id}.snap")), json).unwrap();
+        }
+        let pages = [(page("a"), markdown[0].to_owned()), (page("b"), markdown[1].to_owned())];
+        check(Levels::collect(root.path(), &pages))
+    }
+
+    fn block(id: &str) -> String {
+        let markdown = ["{{#level zombie}}", "{{#level fenced}}\n\n{{#level choose}}"];
+        with_levels(markdown, |levels| levels.unwrap().block(id, &page("a")).unwrap())
+    }
+
+    #[test]
+    fn only_the_folded_answer_tells_whether_a_level_can_be_won() {
+        for (id, told) in [
+            ("zombie", "最短の手順は 7 手である。"),
+            ("fenced", "1,234 個の状態"),
+            ("choose", "壊せない(1,234 状態)"),
+        ] {
+            let html = block(id);
+            let (shown, answer) = html.split_once("<noscript").unwrap();
+            assert!(rendered::read(shown).texts.concat().ends_with("目標。範囲。"), "{shown}");
+            assert!(answer.contains(told) && !html.contains('\n'), "{html}");
+        }
+    }
+
+    #[test]
+    fn a_level_is_numbered_in_the_order_of_the_book_and_leads_to_the_next() {
+        let first = block("zombie");
+        assert!(first.contains(r#"aria-label="課題 1 &lt;題&gt;""#), "{first}");
+        assert!(first.contains(r#"href="b.md#play=fenced""#), "{first}");
+        assert!(!block("choose").contains("level-next"));
+    }
+
+    #[test]
+    fn the_gallery_is_in_the_order_of_its_numbers() {
+        let html = with_levels(["", ""], |levels| levels.unwrap().gallery().unwrap());
+        assert_eq!(rendered::read(&html).links, ["#play=late", "#play=early"]);
+    }
+
+    #[test]
+    fn an_unknown_or_repeated_level_is_refused_with_a_remedy() {
+        let refused = |markdown| with_levels(markdown, |it| format!("{:#}", it.unwrap_err()));
+        assert!(refused(["{{#level zombi}}", ""]).contains("近い名前は zombie である。"));
+        assert!(refused(["{{#level zombie}}"; 2]).contains("a.md#play=zombie へリンクする。"));
+    }
+}
