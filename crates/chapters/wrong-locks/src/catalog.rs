@@ -214,7 +214,9 @@ impl Case {
         possible.map(|(action, _)| *action).collect()
     }
 
-    fn world(&self) -> World<CaseLock, CaseResource> {
+    /// 初期状態。[`Setup::plan`] の構成と時計は、まだ設定していない。
+    #[must_use]
+    pub fn world(&self) -> World<CaseLock, CaseResource> {
         let lock = match self.lock {
             Locking::Service(rules) => Service::new(LENGTH, rules).into(),
             Locking::Line(rules) => Line::new(rules).into(),

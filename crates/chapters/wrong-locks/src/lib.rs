@@ -33,7 +33,8 @@ mod stories;
 mod wrong;
 
 pub use catalog::{
-    CATALOG, Case, Counterexample, Entry, Kind, LENGTH, Locking, Setup, Shown, Storing,
+    CATALOG, Case, CaseLock, CaseResource, Counterexample, Entry, Kind, LENGTH, Locking, Setup,
+    Shown, Storing,
 };
 pub use lease::Lock;
 pub use line::{Key, Line, LineRules};

@@ -35,6 +35,11 @@ pub(crate) trait Interactive: Narrate {
     fn button(&self, _played: &[Self::Action], state: &Self::State, action: Self::Action) -> Label {
         self.label(state, action)
     }
+
+    /// ボタンには並べないが、アドレスに `key` と書けば打てる手。
+    fn unlisted(&self, _state: &Self::State, _key: &str) -> Option<Self::Action> {
+        None
+    }
 }
 
 /// 局面についての情報。
@@ -79,7 +84,7 @@ impl Move {
 /// 手の名前の列のうち、実行できた先頭の部分と、そのあとの局面。
 pub(crate) struct Position {
     pub(crate) played: Vec<Move>,
-    /// 目標の性質が破れたあとは空である
+    /// 目標の性質が破れたあとは、[`Puzzle::endless`] でなければ空である
     pub(crate) moves: Vec<Move>,
     pub(crate) facts: Vec<Fact>,
     /// 最後の手で破れた性質の名前
@@ -117,13 +122,19 @@ pub(crate) struct Puzzle<M: Interactive, W> {
     goals: Vec<(usize, &'static str)>,
     /// (禁じる手の判定, それを述べる文)
     bans: Vec<(Ban<M>, &'static str)>,
+    is_endless: bool,
 }
 
 type Ban<M> = fn(&<M as Model>::State, <M as Model>::Action) -> bool;
 
 impl<M: Interactive + 'static, W: Monitor<M::Event> + 'static> Puzzle<M, W> {
     pub(crate) fn new(model: M, monitor: W, goals: &[(usize, &'static str)]) -> Self {
-        Puzzle { model, monitor, goals: goals.to_vec(), bans: Vec::new() }
+        Puzzle { model, monitor, goals: goals.to_vec(), bans: Vec::new(), is_endless: false }
+    }
+
+    /// 性質が破れたあとも、続きを打てるようにする。
+    pub(crate) fn endless(self) -> Self {
+        Puzzle { is_endless: true, ..self }
     }
 
     /// `ban` が真を返す手を選べなくする。章の主題を通らない抜け道をふさぐのに使い、`sentence` で読者に伝える。
@@ -141,7 +152,7 @@ impl<M: Interactive + 'static, W: Monitor<M::Event> + 'static> Puzzle<M, W> {
         let mut run = Played { puzzle: self, state, memory, log: Vec::new(), broken: None };
         for key in keys {
             let found = run.enabled().into_iter().find(|it| self.model.key(*it) == *key);
-            let Some(action) = found else { break };
+            let Some(action) = found.or_else(|| run.unlisted(key)) else { break };
             run.play(action);
         }
         run
@@ -172,8 +183,17 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
 
     fn enabled(&self) -> Vec<M::Action> {
         let mut enabled = self.puzzle.model.enabled(&self.state);
-        enabled.retain(|action| self.broken.is_none() && self.allows(&self.state, *action));
+        enabled.retain(|action| !self.is_over() && self.allows(&self.state, *action));
         enabled
+    }
+
+    fn is_over(&self) -> bool {
+        self.broken.is_some() && !self.puzzle.is_endless
+    }
+
+    fn unlisted(&self, key: &str) -> Option<M::Action> {
+        let action = self.puzzle.model.unlisted(&self.state, key).filter(|_| !self.is_over())?;
+        self.step(&mut self.state.clone(), action, &mut Vec::new()).then_some(action)
     }
 
     fn history(&self) -> Vec<M::Action> {
@@ -275,7 +295,8 @@ impl<M: Interactive + 'static, W: Monitor<M::Event> + 'static> Game for Puzzle<M
         };
         let limits = Limits { states: SEARCH_LIMIT, ..Limits::NONE };
         let report = check(&run, &run, Strategy::Breadth, limits, watch);
-        let conclusion = match wanted.iter().find_map(|property| report.path(property)) {
+        let paths = wanted.iter().filter_map(|property| report.path(property));
+        let conclusion = match paths.min_by_key(|path| path.len()) {
             Some(path) => {
                 Conclusion::Breakable(path.iter().map(|it| self.model.key(*it)).collect())
             }

@@ -1,11 +1,26 @@
 //! すべての課題。部ごとに 1 つのファイルにある。
 
+mod gallery;
+mod margin;
+mod optimistic;
 mod part1;
+mod part2;
+mod sandbox;
 
 use crate::level::Level;
 
 /// すべての課題。本に出てくる順で、図鑑とサンドボックスが最後に来る。
 #[must_use]
 pub fn all() -> Vec<Level> {
-    [part1::levels()].into_iter().flatten().collect()
+    [
+        part1::levels(),
+        part2::levels(),
+        optimistic::levels(),
+        margin::levels(),
+        gallery::levels(),
+        sandbox::levels(),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }

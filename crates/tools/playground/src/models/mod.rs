@@ -1,3 +1,6 @@
 //! 章のモデルを、1 手ずつ動かせるようにする([`Interactive`](crate::game::Interactive))。
 
-mod world;
+pub(crate) mod free;
+pub(crate) mod sandbox;
+pub(crate) mod scripted;
+pub(crate) mod world;

@@ -1,36 +1,188 @@
-//! 第 I 部と第 II 部の、ロックと資源のシミュレーター。
+//! `sim` の上のモデルが共有する、ロックと資源の型、図、局面の情報。
 
-use chart::Timeline;
-use explore::{BookLock, BookResource, WorldModel};
+use chart::{Arrow, Timeline, Verdict};
+use double_acquisition::UnfencedResource;
+use fencing::FencedResource;
+use lease::LockService;
 use model_check::NotEnabled;
-use properties::Property;
-use sim::{Action, Lock, Presentation, Run};
+use plain_lock::PlainLock;
+use properties::{Property, PropertyMonitor};
+use read_modify_write::{
+    CompareAndSet, ForgetfulResource, HeldService, LargerSequence, NextSequence,
+    RegisteringResource, RenumberedService, ReplicatedResource, RestoredService,
+    UnregisteringResource,
+};
+use sim::{
+    Action, CallState, Client, Event, Lock, ObservedEvent, Presentation, RESOURCE, Run, SERVICE,
+    Synchronous, System, Time, Transport, World,
+};
+use wrong_locks::{CaseLock, CaseResource};
 
-use crate::game::{Fact, Interactive};
+use crate::game::{Fact, Interactive, Puzzle};
 
-impl Interactive for WorldModel<BookLock, BookResource> {
-    fn bounds(&self) -> String {
-        format!("取得は {} 回まで、時刻は {} までである。", self.bounds.grants, self.bounds.horizon)
+sim::one_of_locks! {
+    /// 課題で使うロック。1 つの型にまとめて、WebAssembly に入る探索のコードを 1 つで済ませる。
+    pub(crate) enum AnyLock {
+        Plain(PlainLock),
+        Lease(LockService),
+        Held(HeldService),
+        Renumbered(RenumberedService),
+        Restored(RestoredService),
+        Gallery(CaseLock),
+    }
+}
+
+sim::one_of_resources! {
+    /// 課題で使う資源。まとめる理由は [`AnyLock`] と同じである。
+    pub(crate) enum AnyResource {
+        Unfenced(UnfencedResource),
+        Fenced(FencedResource),
+        Registering(RegisteringResource),
+        CompareAndSet(CompareAndSet),
+        LargerSequence(LargerSequence),
+        NextSequence(NextSequence),
+        Forgetful(ForgetfulResource),
+        Unregistering(UnregisteringResource),
+        Replicated(ReplicatedResource),
+        Gallery(CaseResource),
+    }
+}
+
+pub(crate) type AnyWorld<O = Synchronous> = World<AnyLock, AnyResource, O>;
+
+/// クライアントが A と B の初期状態。
+pub(crate) fn world(lock: impl Into<AnyLock>, resource: Option<AnyResource>) -> AnyWorld {
+    let mut world = World::with_resource(lock.into(), UnfencedResource::new().into());
+    *world.resource = resource;
+    world
+}
+
+/// `goals` の (性質, 読者に見せる名前) のどれかを破る課題。`length` は [`PropertyMonitor::length`] になる。
+pub(crate) fn puzzle<M: Interactive<Event = ObservedEvent> + 'static>(
+    model: M,
+    length: Time,
+    goals: &[(Property, &'static str)],
+) -> Puzzle<M, PropertyMonitor> {
+    let asked = goals.iter().map(|(property, _)| *property).collect();
+    let goals: Vec<_> = goals.iter().map(|&(property, name)| (property as usize, name)).collect();
+    Puzzle::new(model, PropertyMonitor { asked, length }, &goals)
+}
+
+/// 性質を、第 II 部での名前で呼ぶ目標。
+pub(crate) fn named(property: Property) -> (Property, &'static str) {
+    (property, property.name())
+}
+
+/// リース期間と、クライアントが期限を気にするかを述べる文。期限のないロックでは空。
+pub(super) fn lease_sentence<O: Transport>(world: &AnyWorld<O>, unit: &str) -> String {
+    let mut lock = *world.lock;
+    let Ok(Event::Acquired { expiry: Some(length), .. }) = lock.acquire(Client::A) else {
+        return String::new();
+    };
+    let manner = match world.clients().any(sim::Actor::watches_clock) {
+        true => "動いている間は自分の時計で期限を見張る",
+        false => "期限を気にせずに処理を続ける",
+    };
+    format!("リース期間は {length} {unit}で、クライアントは{manner}。")
+}
+
+/// 送られて、まだ届いていないもの。
+struct Flight {
+    client: Client,
+    cargo: Cargo,
+}
+
+#[derive(Clone, Copy)]
+enum Cargo {
+    Write(sim::Value),
+    Release,
+    Request(sim::Call),
+    Reply,
+}
+
+impl Flight {
+    fn all<O: Transport>(world: &AnyWorld<O>) -> Vec<Flight> {
+        let calling = |client| match world.rpc.rpc().calls.waiting(client)? {
+            CallState::Going(request) => Some((client, Cargo::Request(request.call))),
+            CallState::Back(_) => Some((client, Cargo::Reply)),
+            CallState::InLine(_) | CallState::Lost => None,
+        };
+        let writes = world.transit.packets().map(|it| (it.value.by, Cargo::Write(it.value)));
+        let release = world.transit.release().map(|(client, _)| (client, Cargo::Release));
+        let all = writes.chain(release).chain(Client::ALL.into_iter().filter_map(calling));
+        all.map(|(client, cargo)| Flight { client, cargo }).collect()
     }
 
-    fn now(&self, run: &Self::State) -> Option<u64> {
-        Some(run.world.lock.now())
+    fn words(&self) -> String {
+        match self.cargo {
+            Cargo::Write(value) => value.to_string(),
+            Cargo::Release => format!("{} の解放", self.client),
+            Cargo::Request(call) => format!("{} の{}", self.client, call.words()),
+            Cargo::Reply => format!("{} への応答", self.client),
+        }
     }
 
-    fn facts(&self, run: &Self::State) -> Vec<Fact> {
-        let left = u64::from(self.bounds.grants).saturating_sub(*run.world.grants);
-        vec![Fact::new("取得の残り", format!("{left} 回"))]
+    fn is_sent_by(&self, event: &Event) -> bool {
+        match (self.cargo, *event) {
+            (Cargo::Write(value), Event::Sent { value: sent, .. }) => value == sent,
+            (Cargo::Release, Event::ReleaseSent { client, .. })
+            | (Cargo::Request(_), Event::Requested { client, .. })
+            | (
+                Cargo::Reply,
+                Event::Landed { client, .. }
+                | Event::Handed { client, .. }
+                | Event::Dismissed { client },
+            ) => client == self.client,
+            _ => false,
+        }
     }
 
-    fn draw_so_far(
-        &self,
-        actions: &[Action],
-        broken: Option<usize>,
-    ) -> Result<Timeline, NotEnabled> {
-        let run = Run::play("", self.world, &explore::readable(actions))?;
-        let harm = broken.and_then(|property| Property::ALL.get(property)?.harm(run.steps.len()));
-        let harms = harm.into_iter().collect();
-        let presentation = Presentation { shows_idle_clients: true, harms, ..Default::default() };
-        Ok(run.timeline_with(&presentation))
+    fn arrow(&self, run: &Run) -> Option<Arrow> {
+        let sends = |step: &sim::Step| step.events.iter().any(|event| self.is_sent_by(event));
+        let (sent, client) = (run.steps.iter().rposition(sends)? + 1, self.client.to_string());
+        let (from, to) = match self.cargo {
+            Cargo::Write(_) => (client, RESOURCE.to_owned()),
+            Cargo::Release | Cargo::Request(_) => (client, SERVICE.to_owned()),
+            Cargo::Reply => (SERVICE.to_owned(), client),
+        };
+        Some(Arrow { from, to, sent, verdict: Verdict::Pending, label: String::new() })
     }
+}
+
+/// 届いていないものの一覧。
+pub(super) fn in_flight<O: Transport>(world: &AnyWorld<O>) -> Fact {
+    let words: Vec<_> = Flight::all(world).iter().map(Flight::words).collect();
+    Fact::new("送信中", if words.is_empty() { "なし".to_owned() } else { words.join("、") })
+}
+
+/// `limit` 回まで起こせることの、残りの回数。起こせないことは載せない。
+pub(super) fn left(name: &str, limit: u8, used: u64) -> Option<Fact> {
+    let left = u64::from(limit).saturating_sub(used);
+    (limit > 0).then(|| Fact::new(format!("{name}の残り"), format!("{left} 回")))
+}
+
+/// `start` から `actions` を実行した図。引数は [`Interactive::draw_so_far`] と同じ意味である。
+pub(super) fn draw<O: Transport>(
+    start: &AnyWorld<O>,
+    actions: &[Action],
+    broken: Option<usize>,
+    mut presentation: Presentation,
+) -> Result<Timeline, NotEnabled> {
+    let (run, mut end) = (Run::play("", start.clone(), actions)?, start.clone());
+    // 起こりえない手は、上の実行がエラーにしている。
+    actions.iter().for_each(|action| drop(end.apply(*action)));
+    let broken = broken.and_then(|property| Property::ALL.get(property).copied());
+    presentation.harms.extend(broken.and_then(|property| property.harm(run.steps.len())));
+    presentation.shows_idle_clients = true;
+    let mut timeline = Timeline { to_scale: false, ..run.timeline_with(&presentation) };
+    for arrow in Flight::all(&end).iter().filter_map(|flight| flight.arrow(&run)) {
+        timeline.steps[arrow.sent].arrows.push(arrow);
+    }
+    // 害も保護もない実行の結末は、実行が終わったものとして書かれている。
+    if broken == Some(Property::OneBeliever) {
+        "2 人が同時に、ロックを持っているつもりになった".clone_into(&mut timeline.outcome);
+    } else if timeline.impact().is_none() {
+        timeline.outcome.clear();
+    }
+    Ok(timeline)
 }

@@ -1,5 +1,7 @@
 //! プレイグラウンドのテスト。
 
+mod figures;
 mod levels;
 mod session;
 mod sliders;
+mod world;

@@ -1,0 +1,150 @@
+//! クライアントの手も読者が選ぶモデル。
+
+use chart::Timeline;
+use explore::{Bounds, ClientProtocol, Run, WorldModel};
+use model_check::{Interned, Label, Model, Narrate, NotEnabled};
+use sim::{Action, Client, ObservedEvent, Presentation, Scenario};
+
+use super::sandbox::Sandbox;
+use super::world::{self, AnyLock, AnyResource, AnyWorld};
+use crate::game::{Fact, Interactive};
+
+/// 2 つを 1 つの型にするのは、探索のコードを共有するためである。
+pub(crate) enum Free {
+    /// モデル検査の章と同じ手を、範囲の中で選ぶ
+    Bounded(WorldModel<AnyLock, AnyResource>),
+    /// 回数にも時刻にも上限がない
+    Unbounded(Sandbox),
+}
+
+/// クライアントごとの、これまでの書き込みの数。値を、図と同じ `A1`、`A2` の名前で呼ぶのに使う。
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Written([u8; Client::ALL.len()]);
+
+impl Written {
+    /// `client` が次に書く値の番号。
+    pub(super) fn next(self, client: Client) -> u8 {
+        self.0[client as usize].saturating_add(1)
+    }
+}
+
+impl Free {
+    pub(crate) fn bounded(world: AnyWorld, protocol: ClientProtocol, bounds: Bounds) -> Free {
+        Free::Bounded(WorldModel { world, protocol, bounds })
+    }
+
+    fn world(&self) -> AnyWorld {
+        match self {
+            Free::Bounded(model) => model.world,
+            Free::Unbounded(sandbox) => sandbox.world,
+        }
+    }
+}
+
+impl Model for Free {
+    type State = (Run<AnyLock, AnyResource>, Interned<Written>);
+    type Action = Action;
+    type Event = ObservedEvent;
+
+    fn start(&self) -> Self::State {
+        (Run { world: self.world(), used: Interned::default() }, Interned::default())
+    }
+
+    fn actions(&self, (run, written): &Self::State, out: &mut Vec<Action>) {
+        match self {
+            Free::Bounded(model) => model.actions(run, out),
+            Free::Unbounded(sandbox) => return sandbox.actions(&run.world, **written, out),
+        }
+        for action in out {
+            if let Action::Send(client, nth) = action {
+                *nth = written.next(*client);
+            }
+        }
+    }
+
+    fn step(&self, state: &mut Self::State, action: Action, out: &mut Vec<ObservedEvent>) -> bool {
+        let (run, written) = state;
+        if let Action::Send(client, nth) | Action::Write(client, nth) = action {
+            written.0[client as usize] = nth;
+        }
+        match self {
+            Free::Bounded(model) => model.step(run, action, out),
+            Free::Unbounded(_) => run.world.apply_observed(action, out).is_ok(),
+        }
+    }
+}
+
+impl Narrate for Free {
+    fn key(&self, action: Action) -> String {
+        action.key()
+    }
+
+    fn label(&self, _: &Self::State, action: Action) -> Label {
+        action.label()
+    }
+
+    fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
+        Ok(Timeline { title: title.to_owned(), ..self.draw_so_far(actions, None)? })
+    }
+}
+
+impl Interactive for Free {
+    fn bounds(&self) -> String {
+        let lease = world::lease_sentence(&self.world(), "");
+        match self {
+            Free::Bounded(model) => lease + &limits(model.bounds),
+            Free::Unbounded(_) => {
+                lease + "時刻にも回数にも上限はなく、性質が破れたあとも続けられる。"
+            }
+        }
+    }
+
+    fn now(&self, (run, _): &Self::State) -> Option<u64> {
+        Some(run.world.now())
+    }
+
+    fn facts(&self, (Run { world, used }, _): &Self::State) -> Vec<Fact> {
+        let Free::Bounded(WorldModel { bounds, .. }) = self else {
+            return vec![world::in_flight(world)];
+        };
+        let all = [
+            (bounds.writes > 0 || bounds.slow_releases).then(|| world::in_flight(world)),
+            world::left("取得", bounds.grants, *world.grants),
+            world::left("重複", bounds.copies, used.copies.into()),
+        ];
+        all.into_iter().flatten().collect()
+    }
+
+    fn draw_so_far(
+        &self,
+        actions: &[Action],
+        broken: Option<usize>,
+    ) -> Result<Timeline, NotEnabled> {
+        let presentation = match self {
+            Free::Bounded(_) => Presentation::default(),
+            // 前の手で破れた性質の印も残す。
+            Free::Unbounded(sandbox) => {
+                sandbox.monitor().mark(Scenario::new("", "", sandbox.world, actions))?.presentation
+            }
+        };
+        world::draw(&self.world(), actions, broken, presentation)
+    }
+
+    fn unlisted(&self, (_, written): &Self::State, key: &str) -> Option<Action> {
+        matches!(self, Free::Unbounded(_)).then(|| Sandbox::unlisted(**written, key))?
+    }
+}
+
+/// `bounds` と、`WorldModel` が探索を減らすために置いている制限を述べる文。
+fn limits(bounds: Bounds) -> String {
+    let Bounds { grants, writes, copies, horizon, pauses, crashes, slow_releases, .. } = bounds;
+    let all = [
+        (true, format!("時刻は {horizon} まで進められる。")),
+        (true, format!("取得は合わせて {grants} 回までで、先に取得するほうを A と呼ぶ。")),
+        (writes > 0, format!("書き込みは、読んだあとで、1 回の保持につき {writes} 回まで送れる。")),
+        (copies > 0, format!("書き込みの重複は {copies} 回まで起こせる。")),
+        (slow_releases, "遅らせておける解放は 1 つまでである。".to_owned()),
+        (pauses || crashes, "動けないクライアントは、同時に 1 人までである。".to_owned()),
+    ];
+    all.into_iter().filter_map(|(applies, sentence)| applies.then_some(sentence)).collect()
+}
