@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { launch } from './lib/browser.mjs';
 import { save, serveCopy, start } from './lib/copy.mjs';
+import { levels } from './lib/levels.mjs';
 import { ABSENT, FOUND, QUESTIONS } from './lib/queries.mjs';
 import { root, serve } from './lib/site.mjs';
 
 /* 上限。単位はミリ秒。 */
-const LIMITS = { firstPage: 2000, save: 1000, openSearch: 300, query: 20 };
+const LIMITS = { firstPage: 2000, save: 1000, openSearch: 300, query: 20, move: 50, hint: 2000 };
 /* 保存の間隔。単位は秒。前の保存のビルドと重なる間隔も、重ならない間隔も試す。 */
 const INTERVALS = [0.5, 2, 6, 20];
 const REPEATS = 3;
@@ -108,12 +109,41 @@ async function searches(page) {
   ];
 }
 
+/* 課題を `address` の局面で開き、`selector` のボタンを押してから、`changed` の中身が `words` を含んで配置されるまで。 */
+async function press(page, address, selector, changed, words) {
+  await page.goto('about:blank');
+  await page.goto(address);
+  const box = page.locator('.level:has(.level-stage)');
+  return box.evaluate((box, [selector, changed, words]) => new Promise((done) => {
+    const [began, target] = [performance.now(), box.querySelector(changed)];
+    new MutationObserver(() => { if (target.innerText.includes(words)) done(performance.now() - began); }).observe(target, { childList: true });
+    box.querySelector(selector).click();
+  }), [selector, changed, words]);
+}
+
+/* 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。ヒントは、探索のいちばん広い初期状態で測る。 */
+async function plays(page) {
+  const site = await serve();
+  after(site.close);
+  const [moves, hints] = [[], []];
+  for (const { home, designs: [{ start, address, keys }] } of levels.filter(({ role }) => role === 'attack')) {
+    const at = (address) => `${site.base}${home}#play=${address}`;
+    if (keys.length) moves.push(await fastest(() => press(page, at(address), '.level-undo', '.level-count', `手数 ${keys.length - 1}`)));
+    hints.push(await press(page, at(start), '.level-hint', '.level-note', '壊せ'));
+  }
+  return [
+    [`課題 ${moves.length} 題の 1 手のうち、いちばん遅いもの`, [Math.max(...moves)], LIMITS.move],
+    [`課題 ${hints.length} 題のヒントのうち、いちばん遅いもの`, [Math.max(...hints)], LIMITS.hint],
+  ];
+}
+
 /* 名前、測った時間、上限の組。 */
 async function measure() {
   const browser = await launch('chromium');
   after(() => browser.close());
   return [
     ...await searches(await browser.newPage()),
+    ...await plays(await browser.newPage()),
     ['何も変えずに cargo run を動かしてから、最初のページまで', await firstPages(await browser.newPage()), LIMITS.firstPage],
     ...(await saves(await browser.newPage())).map(([interval, times]) => [`${interval} 秒おきの保存から、表示まで`, times, LIMITS.save]),
   ];
