@@ -27,6 +27,6 @@ mod stories;
 pub use batch::{Action, Batch, Database, Event, ORDERS, Phase, State, Update, Worker};
 pub use design::{Design, Fault, Guard, ROWS, Service};
 pub use explored::{Worst, searches};
-pub use outcome::Outcome;
+pub use outcome::{Judge, Outcome};
 pub use real::{RECORDINGS, Recording};
 pub use stories::chapter;

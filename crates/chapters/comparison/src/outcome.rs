@@ -49,7 +49,8 @@ impl Outcome {
     }
 
     /// この結末に至る実行を見つける、[`Judge`] の性質の番号。
-    pub(crate) fn property(self) -> usize {
+    #[must_use]
+    pub fn property(self) -> usize {
         self as usize
     }
 }
@@ -61,11 +62,12 @@ pub(crate) const OVERLAP: usize = Outcome::ALL.len();
 ///
 /// [`Outcome::Fine`] に至る最短の実行では、故障が起きない。それでは何に耐えたのかが図に出ないので、
 /// ジョブの途中で故障が起き、A が続けるより先に B が取得を試みた実行だけを数える。
-pub(crate) struct Judge;
+#[derive(Clone, Copy, Debug)]
+pub struct Judge;
 
 /// 実行が、[`Outcome::Fine`] の図にする条件をどこまで満たしたか。
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Trial {
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Trial {
     Untested,
     Failed,
     Contended,

@@ -97,6 +97,12 @@ impl State {
         self.nodes.each_ref().map(|node| &**node)
     }
 
+    /// これまでに作られたエントリの数。
+    #[must_use]
+    pub fn proposed(&self) -> usize {
+        *self.proposed
+    }
+
     pub(crate) fn valid(&self) -> Clients {
         CLIENTS.into_iter().filter(|it| self.clients[*it as usize].remaining > 0).collect()
     }

@@ -139,7 +139,8 @@ impl Node {
     }
 
     /// いまのタームで投票した相手。
-    pub(crate) fn voted_for(&self) -> Option<usize> {
+    #[must_use]
+    pub fn voted_for(&self) -> Option<usize> {
         self.voted_for
     }
 
@@ -155,7 +156,9 @@ impl Node {
         matches!(self.role, Role::Leader { .. })
     }
 
-    pub(crate) fn is_candidate(&self) -> bool {
+    /// 立候補して、票を集めているところか。
+    #[must_use]
+    pub fn is_candidate(&self) -> bool {
         matches!(self.role, Role::Candidate(_))
     }
 

@@ -6,9 +6,10 @@ use sim::{Client, Clients, Event, ObservedEvent, Time, Token};
 
 use crate::cluster::CLIENTS;
 
-/// リースの長さと、調べる時刻の上限。単位は秒。
-pub(crate) const LEASE: Time = 3;
-pub(crate) const HORIZON: Time = 7;
+/// リースの長さ。単位は秒。
+pub const LEASE: Time = 3;
+/// 調べる時刻の上限。単位は秒。
+pub const HORIZON: Time = 7;
 /// エポックを置く桁。調べる範囲では、下の桁はあふれない。
 const EPOCH: u64 = 100;
 
@@ -74,7 +75,9 @@ pub struct State {
 }
 
 impl State {
-    pub(crate) fn now(&self) -> Time {
+    /// 時刻。単位は秒。
+    #[must_use]
+    pub fn now(&self) -> Time {
         self.servers[PRIMARY].now()
     }
 
@@ -88,7 +91,9 @@ impl Pair {
         state.has_failed && self.fault == Fault::Crash(server)
     }
 
-    pub(crate) fn lends(&self, state: &State, server: usize) -> bool {
+    /// ノード `server`(0 から)が、取得を受け付けるか。
+    #[must_use]
+    pub fn lends(&self, state: &State, server: usize) -> bool {
         if self.is_down(state, server) {
             return false;
         }

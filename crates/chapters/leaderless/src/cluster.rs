@@ -141,6 +141,17 @@ impl State {
         self.writes.iter().filter(|sent| sent.is_some()).count() as u64
     }
 
+    /// 送られた書き込みごとの、値、まだ届いていないレプリカ、成功までに必要な受理の数。
+    pub fn sent(&self) -> impl Iterator<Item = (Value, Nodes, usize)> {
+        self.writes.iter().filter_map(|it| **it).map(|it| (it.write.value, it.waiting, it.missing))
+    }
+
+    /// これから始められる読み取りの数。
+    #[must_use]
+    pub fn reads_left(&self) -> u8 {
+        *self.reads_left
+    }
+
     /// 2 つの読み取りが重なるときだけ、D が読む。
     fn may_read(&self, reader: Reader) -> bool {
         let is_free = self.readings[reader as usize].is_none();

@@ -56,8 +56,23 @@ impl Cluster {
         actions: &[Action],
         refuted: Option<Guarantee>,
     ) -> Result<Timeline, NotEnabled> {
+        let cast: Vec<String> = actions.iter().copied().map(actor).collect();
+        self.draw_cast(title, &cast, actions, refuted)
+    }
+
+    /// `cast` のクライアントにレーンを与えた、`actions` の図。保証 `refuted` が破れた手は、害として描く。
+    ///
+    /// # Errors
+    /// 選べない手があるとき。
+    pub fn draw_cast(
+        &self,
+        title: &str,
+        cast: &[String],
+        actions: &[Action],
+        refuted: Option<Guarantee>,
+    ) -> Result<Timeline, NotEnabled> {
         let (mut judge, mut end) = (Judge::new(refuted), self.start());
-        let mut narrator = Narrator { cluster: self, actions, sent: Vec::new() };
+        let mut narrator = Narrator { cluster: self, cast, actions, sent: Vec::new() };
         let mut timeline = Timeline::new(title, "時刻", narrator.lanes());
         let mut memory = GuaranteeMonitor.start();
         timeline.steps = vec![narrator.start(&self.start())];
@@ -80,6 +95,8 @@ impl Cluster {
 
 struct Narrator<'a> {
     cluster: &'a Cluster,
+    /// 出番のあるクライアントの名前
+    cast: &'a [String],
     actions: &'a [Action],
     /// これまでに送られた値と、送った手の番号
     sent: Vec<(Value, usize)>,
@@ -96,7 +113,7 @@ impl Narrator<'_> {
     }
 
     fn is_acting(&self, name: &str) -> bool {
-        self.actions.iter().any(|action| actor(*action) == name)
+        self.cast.iter().any(|it| it == name)
     }
 
     fn start(&self, state: &State) -> Step {

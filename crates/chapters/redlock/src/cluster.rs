@@ -116,6 +116,38 @@ impl Internable for State {
     }
 }
 
+impl State {
+    /// 本当の時刻。単位は秒。
+    #[must_use]
+    pub fn now(&self) -> Time {
+        *self.now
+    }
+
+    /// 番号が `node`(0 から)のノード。
+    #[must_use]
+    pub fn node(&self, node: usize) -> Node {
+        self.nodes[node]
+    }
+
+    /// `client` が応答を待っているなら、そのリクエストが成功したノード。
+    #[must_use]
+    pub fn granted(&self, client: Client) -> Option<Nodes> {
+        self.clients[client as usize].round.map(|round| round.granted)
+    }
+
+    /// `client` が持っているつもりなら、自分の時計での期限。
+    #[must_use]
+    pub fn deadline(&self, client: Client) -> Option<Time> {
+        self.clients[client as usize].deadline()
+    }
+
+    /// もう起きた故障の数。
+    #[must_use]
+    pub fn faults(&self) -> usize {
+        *self.faults
+    }
+}
+
 impl Action {
     /// リクエストを送る手なら、送り主と、コマンドと、すぐに届くノード。
     pub(crate) fn request(self) -> Option<(Client, Command, Nodes)> {
@@ -215,7 +247,9 @@ impl Cluster {
         facts.pop()
     }
 
-    pub(crate) fn all(&self) -> Nodes {
+    /// すべてのノード。
+    #[must_use]
+    pub fn all(&self) -> Nodes {
         Nodes::first(self.rules.nodes)
     }
 

@@ -34,7 +34,7 @@ mod stories;
 
 pub use explored::searches;
 pub use ledger::{Ledger, LedgerMonitor, Property, Runs};
-pub use model::SchedulerModel;
+pub use model::{HORIZON, LEASE, SchedulerModel};
 pub use rule::{Answer, Clocks, Done, Drawn, Rule, Why, Work};
 pub use rules::{
     Brpop, CronJob, LeaseLock, Quartz, Recorded, Recording, ShedLock, Sqs, SuperFetch,

@@ -8,9 +8,9 @@ use crate::simulation::{Action, Event, Simulation};
 use crate::slot::Slot;
 
 /// 時刻をここ(02:00:04)まで進める。
-const HORIZON: Time = Slot::FIRST.0 + 4;
+pub const HORIZON: Time = Slot::FIRST.0 + 4;
 /// 探索で使うリースの長さ。単位は秒で、状態を減らすために短くしてある。
-pub(crate) const LEASE: Time = 2;
+pub const LEASE: Time = 2;
 
 /// 2 台がいつ起動し、ジョブがいつ終わり、どちらがいつ落ちるかを、すべて試すモデル。
 #[derive(Clone, Debug)]

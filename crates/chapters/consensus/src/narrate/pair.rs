@@ -42,6 +42,21 @@ impl Narrate for Pair {
 }
 
 impl Pair {
+    /// 時刻が進むだけの手も省かない図。省くと、待機の終わりが次の手まで図に出ない。
+    ///
+    /// # Errors
+    /// 選べない手があるとき。
+    pub fn draw_every_second(&self, actions: &[Action]) -> Result<Timeline, NotEnabled> {
+        let tell = |pair: &Pair, pen: &mut Pen, step: &Transition<Pair>, notes: &mut Notes| {
+            if step.action == Action::Tick {
+                pen.say(&format!("{} 秒になった。", step.after.now()));
+            }
+            pair.tell(pen, step, notes);
+        };
+        let pen = Pen::new("", with_nodes(rival_lanes(), 2));
+        draw_steps(self, pen, actions, tell, Pair::show).map(in_seconds)
+    }
+
     fn tell(&self, pen: &mut Pen, step: &Transition<Pair>, notes: &mut Notes) {
         match (step.action, self.fault) {
             (Action::Acquire(client, server), _) => {
