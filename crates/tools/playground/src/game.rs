@@ -31,6 +31,11 @@ pub(crate) trait Interactive: Narrate {
         broken: Option<usize>,
     ) -> Result<Timeline, NotEnabled>;
 
+    /// `action` を読者に選ばせるか。どの課題でも要らない手をここで除き、[`Interactive::bounds`] で述べる。
+    fn offers(&self, _state: &Self::State, _action: Self::Action) -> bool {
+        true
+    }
+
     /// `played` のあとで選べる手 `action` の、ボタンの言葉。
     fn button(&self, _played: &[Self::Action], state: &Self::State, action: Self::Action) -> Label {
         self.label(state, action)
@@ -178,7 +183,8 @@ struct Entry<A> {
 
 impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
     fn allows(&self, state: &M::State, action: M::Action) -> bool {
-        !self.puzzle.bans.iter().any(|(ban, _)| ban(state, action))
+        let Puzzle { model, bans, .. } = self.puzzle;
+        model.offers(state, action) && !bans.iter().any(|(ban, _)| ban(state, action))
     }
 
     fn enabled(&self) -> Vec<M::Action> {

@@ -5,6 +5,10 @@ mod margin;
 mod optimistic;
 mod part1;
 mod part2;
+mod part3;
+mod part4;
+mod part5;
+mod part6;
 mod sandbox;
 
 use crate::level::Level;
@@ -16,7 +20,11 @@ pub fn all() -> Vec<Level> {
         part1::levels(),
         part2::levels(),
         optimistic::levels(),
+        part3::levels(),
         margin::levels(),
+        part4::levels(),
+        part5::levels(),
+        part6::levels(),
         gallery::levels(),
         sandbox::levels(),
     ]

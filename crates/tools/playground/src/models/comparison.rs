@@ -1,0 +1,54 @@
+//! 方式を比べる章の夜間バッチ。
+
+use chart::Timeline;
+use comparison::{Action, Batch, Fault};
+use model_check::{Label, Narrate as _, NotEnabled};
+use sim::Client;
+
+use super::concluded_if;
+use crate::game::{Fact, Interactive};
+
+impl Interactive for Batch {
+    fn bounds(&self) -> String {
+        format!(
+            "注文は {} 件で、故障は「{}」が 1 回まで起きる。リースは、延長が止まっている間だけ失効する。\
+             拒否される取得は選べない。",
+            self.orders,
+            self.fault.name()
+        )
+    }
+
+    fn now(&self, _: &Self::State) -> Option<u64> {
+        None
+    }
+
+    fn facts(&self, state: &Self::State) -> Vec<Fact> {
+        let progress = |order: usize| {
+            let flag = if state.database.processed[order] { "処理済み" } else { "未処理" };
+            let words = format!("{flag}(出荷 {} 回)", state.shipments[order]);
+            Fact::new(format!("注文 {}", order + 1), words)
+        };
+        (0..self.orders).map(progress).collect()
+    }
+
+    fn draw_so_far(
+        &self,
+        actions: &[Action],
+        broken: Option<usize>,
+    ) -> Result<Timeline, NotEnabled> {
+        Ok(concluded_if(broken.is_some(), self.draw("", actions)?))
+    }
+
+    /// どちらも状態を変えず、表のセルから開く図を選ぶためだけにある。
+    fn offers(&self, _: &Self::State, action: Action) -> bool {
+        !matches!(action, Action::Wait | Action::End)
+    }
+
+    fn button(&self, _: &[Action], state: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Fail if self.fault == Fault::Pause => Label::new(Client::A, "止まる"),
+            Action::Expire => Label::new(Label::ENVIRONMENT, "リースを失効させる"),
+            _ => self.label(state, action),
+        }
+    }
+}

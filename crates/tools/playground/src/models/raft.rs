@@ -1,0 +1,68 @@
+//! Raft の 3 ノード。選挙とレプリケーションの順序だけを選ばせる。
+
+use chart::Timeline;
+use consensus::cluster::{Action, Cluster, Delivery, State};
+use consensus::{Command, Node};
+use model_check::{Label, Narrate as _, NotEnabled};
+
+use super::{concluded_if, node_name};
+use crate::game::{Fact, Interactive};
+
+impl Interactive for Cluster {
+    fn bounds(&self) -> String {
+        format!(
+            "N1 がターム 1 のリーダーである状態から始まり、タームは {} まで、ログに追加する取得は {} 件までである。\
+             最初にリクエストするのは A で、N2 は最初の候補者にならない。\
+             AppendEntries はログ全体を運び、メッセージと応答はすぐに届く。時刻は進まず、延長も解放もしない。",
+            self.terms, self.entries
+        )
+    }
+
+    fn now(&self, _: &State) -> Option<u64> {
+        None
+    }
+
+    fn facts(&self, state: &State) -> Vec<Fact> {
+        let nodes = state.nodes().into_iter().enumerate();
+        let left = Fact::new("取得の残り", format!("{} 件", self.entries - state.proposed()));
+        nodes.map(|(id, node)| Fact::new(node_name(id), standing(node))).chain([left]).collect()
+    }
+
+    fn draw_so_far(
+        &self,
+        actions: &[Action],
+        broken: Option<usize>,
+    ) -> Result<Timeline, NotEnabled> {
+        Ok(concluded_if(broken.is_some(), self.draw("", actions)?))
+    }
+
+    /// 届かないメッセージは、送らないのと同じである。
+    fn offers(&self, _: &State, action: Action) -> bool {
+        matches!(
+            action,
+            Action::Ask(_, _, Command::Grant(_))
+                | Action::Campaign(_)
+                | Action::Send(_, _, 0, Delivery::Answered)
+                | Action::Restart(_)
+        )
+    }
+
+    fn button(&self, _: &[Action], state: &State, action: Action) -> Label {
+        let Action::Send(from, to, ..) = action else { return self.label(state, action) };
+        let verb = match state.nodes()[from].is_leader() {
+            true => "AppendEntries を送る",
+            false => "RequestVote を送る",
+        };
+        Label::new(node_name(from), verb).with_detail(format!("{} へ", node_name(to)))
+    }
+}
+
+/// 図の帯に出ない、役割と投票先。
+fn standing(node: &Node) -> String {
+    match node.voted_for() {
+        _ if node.is_leader() => "リーダー".to_owned(),
+        _ if node.is_candidate() => "候補者".to_owned(),
+        Some(candidate) => format!("{} に投票済み", node_name(candidate)),
+        None => "投票先なし".to_owned(),
+    }
+}

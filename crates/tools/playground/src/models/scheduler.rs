@@ -1,0 +1,51 @@
+//! 実行記録を使う、定期実行ジョブ。
+
+use chart::Timeline;
+use model_check::{Label, Narrate as _, NotEnabled};
+use scheduler::{Action, HORIZON, LEASE, Recorded, SchedulerModel, Slot};
+
+use super::concluded_if;
+use crate::game::{Fact, Interactive};
+
+/// 時刻を進められる、02:00 からの秒数。
+const SECONDS: u64 = HORIZON - Slot::FIRST.0;
+
+impl Interactive for SchedulerModel<Recorded> {
+    fn bounds(&self) -> String {
+        format!(
+            "時刻は 02:00 からの秒数で、{SECONDS} 秒まで進めると翌日を待てる。リースは {LEASE} 秒である。\
+             サーバーは {} 秒の時点までに、{} 回まで落ちる。\
+             完了を知らせる手は、実行記録がまだなければ書いてから、ロックを解放する。",
+            SECONDS - LEASE,
+            self.crashes
+        )
+    }
+
+    fn now(&self, (simulation, _): &Self::State) -> Option<u64> {
+        simulation.now().checked_sub(Slot::FIRST.0)
+    }
+
+    fn facts(&self, (_, crashes): &Self::State) -> Vec<Fact> {
+        vec![Fact::new("クラッシュの残り", format!("{} 回", **crashes))]
+    }
+
+    fn draw_so_far(
+        &self,
+        actions: &[Action],
+        broken: Option<usize>,
+    ) -> Result<Timeline, NotEnabled> {
+        Ok(concluded_if(broken.is_some(), self.draw("", actions)?))
+    }
+
+    /// 記録はロックを取得してから調べるので、探す手と始める手は分けない。`Finish` は、2 手を続けるのと同じである。
+    fn offers(&self, _: &Self::State, action: Action) -> bool {
+        !matches!(action, Action::Look(_) | Action::Claim(_) | Action::Finish(_))
+    }
+
+    fn button(&self, _: &[Action], state: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Wake(node) => Label::new(node, "ジョブの開始を試みる"),
+            _ => self.label(state, action),
+        }
+    }
+}
