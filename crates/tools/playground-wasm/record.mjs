@@ -60,9 +60,19 @@ function record({ id, designs }) {
   }
 }
 
-const levels = readdirSync(SNAPSHOTS).filter((name) => /^levels__.*\.snap$/.test(name)).sort()
-  .map((name) => JSON.parse(readFileSync(`${SNAPSHOTS}/${name}`, 'utf8').split('\n---\n')[1]));
+/** `種類__名前.snap` の中身に、名前を足したもの。 */
+const pinned = (kind) => readdirSync(SNAPSHOTS).sort().flatMap((file) => {
+  const id = file.match(`^${kind}__(.*)\\.snap$`)?.[1];
+  return id ? { id, ...JSON.parse(readFileSync(`${SNAPSHOTS}/${file}`, 'utf8').split('\n---\n')[1]) } : [];
+});
+
+const levels = pinned('levels');
 levels.forEach(record);
+
+for (const { id, knobs } of pinned('sliders')) {
+  const [firsts, seconds] = knobs.map(({ min, start, max }) => [min / 1000, start / 1000, max / 1000]);
+  for (const first of firsts) for (const second of [...seconds, -1]) ask(`slide ${id} ${first} ${second}`);
+}
 
 const { address } = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
 const broken = [address.slice(0, -1), `${address}.x`, address.replace('/', '~<b>=錠/'), '<img src=x>', '/~=.'];

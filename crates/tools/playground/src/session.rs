@@ -147,16 +147,7 @@ impl Session {
         let game = (level.game)(&settings);
         let position = game.position(&asked.keys[..asked.keys.len().min(MAX_MOVES)]);
         let count = position.played.len();
-        let notice = if !asked.settings.iter().all(|setting| named.contains(setting)) {
-            Some("アドレスに読み取れない設定があったので、その設定は既定に戻した。".to_owned())
-        } else if count < asked.keys.len() {
-            Some(format!(
-                "アドレスの手 {} からあとは実行できないので、その手前までを開いた。",
-                count + 1
-            ))
-        } else {
-            None
-        };
+        let notice = notice(&asked, &named, count);
         let address = Address { settings: named, ..asked.with_keys(&asked.keys[..count]) };
         Ok(Session { level, address, settings, game, position, notice })
     }
@@ -170,8 +161,11 @@ impl Session {
         let mut timeline = self.game.timeline(&self.address.keys)?;
         timeline.title.clone_from(&self.level.title);
         let (step, last) = (played.len(), timeline.steps.last().map(|it| it.words.clone()));
-        let moves = if step < MAX_MOVES { moves.clone() } else { Vec::new() };
-        let stuck = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。";
+        let used_up = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。";
+        let (moves, stuck) = match step < MAX_MOVES {
+            true => (moves.clone(), used_up.to_owned()),
+            false => (Vec::new(), too_long()),
+        };
         let sentence = |name| format!("手 {step} で、性質「{name}」が破れた。{}", timeline.outcome);
         Ok(View {
             address: self.address.to_string(),
@@ -184,7 +178,7 @@ impl Session {
             played: played.clone(),
             last: last.unwrap_or_default(),
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
-            stuck: (moves.is_empty() && broken.is_none()).then(|| stuck.to_owned()),
+            stuck: (moves.is_empty() && broken.is_none()).then_some(stuck),
             moves,
             breach: broken.map(|name| Breach { step, sentence: sentence(name) }),
             timeline,
@@ -196,6 +190,9 @@ impl Session {
     pub fn advise(&self) -> Advice {
         let only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
         match self.game.search(&self.address.keys).conclusion {
+            Conclusion::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
+                only(too_long())
+            }
             Conclusion::Breakable(path) => self.hints(&path),
             Conclusion::Unknown => only(gave_up()),
             Conclusion::Unbreakable => match self.dead_end() {
@@ -296,6 +293,24 @@ fn choose(level: &Level, asked: &Address) -> (Settings, Vec<(String, String)>) {
         named.extend(pairs.skip(index).take(1));
     }
     (Settings(indices), named)
+}
+
+/// `asked` のうち、設定 `named` と初めの `count` 手のほかに書かれていたものを、捨てたと伝える文。
+fn notice(asked: &Address, named: &[(String, String)], count: usize) -> Option<String> {
+    let mut notice = String::new();
+    if !asked.settings.iter().all(|setting| named.contains(setting)) {
+        notice += "アドレスに読み取れない設定があったので、その設定は既定に戻した。";
+    }
+    if count < asked.keys.len() {
+        let number = count + 1;
+        notice +=
+            &format!("アドレスの手 {number} からあとは実行できないので、その手前までを開いた。");
+    }
+    (!notice.is_empty()).then_some(notice)
+}
+
+fn too_long() -> String {
+    format!("1 回の実行で打てるのは {MAX_MOVES} 手までである。手を戻すか、最初からやり直す。")
 }
 
 fn gave_up() -> String {
