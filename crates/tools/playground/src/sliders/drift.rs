@@ -63,7 +63,9 @@ fn run([drift, margin]: [u64; 2]) -> Result<Slide, Error> {
     let is_harmful = timeline.impact() == Some(Impact::Harm);
     let seconds = |ticks| decimal(ticks * TICK);
     let outcome = match (is_harmful, expiry.abs_diff(deadline)) {
-        (true, late) => format!("重なる: 有効な持ち主が、{} 秒の間 2 人になった", seconds(late)),
+        (true, late) => {
+            format!("重なる: A と B が {} 秒の間、ともに有効な持ち主になった", seconds(late))
+        }
         (false, 0) => "重ならない: A は失効と同時にやめた".to_owned(),
         (false, early) => format!("重ならない: A は失効の {} 秒前にやめた", seconds(early)),
     };
@@ -71,7 +73,7 @@ fn run([drift, margin]: [u64; 2]) -> Result<Slide, Error> {
         format!("A は 0 秒に取得し、本当の時間で {} 秒に自分の期限を迎える。", seconds(deadline)),
         format!("リースは本当の時間で {} 秒に失効し、すぐに B が取得する。", seconds(expiry)),
     ];
-    let (svg, note) = (FRAME.draw(&timeline), formula(percent));
+    let (svg, note) = (FRAME.draw(&timeline, None), formula(percent));
     Ok(Slide { svg, words, class: class(is_harmful), outcome, note })
 }
 
@@ -85,5 +87,5 @@ fn when(run: &Run, is_it: fn(&Event) -> bool) -> Time {
 fn formula(percent: u8) -> String {
     let margin = clocks::margin(Duration::from_secs(LEASE), u32::from(percent) * 10_000);
     let millis = (margin.as_nanos() as u64).div_ceil(10_000_000) * 10;
-    format!("ドリフトが {percent}% のとき、式で求めたマージンは {} 秒である。", decimal(millis))
+    format!("ドリフトが {percent}% なら、式のマージンは {} 秒である。", decimal(millis))
 }

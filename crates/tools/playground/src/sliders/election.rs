@@ -46,7 +46,7 @@ fn run(values: [u64; 2]) -> Result<Slide, Error> {
     let overlaps = scenario.run().overlap() > 0;
     let word = if overlaps { "重なる" } else { "重ならない" };
     let slide = Slide {
-        svg: FRAME.draw(&timeline),
+        svg: FRAME.draw(&timeline, None),
         words: FRAME.words(&timeline),
         class: class(overlaps),
         outcome: format!("{word}: {}", timeline.outcome.trim_start_matches("ワーカーは重ならず、")),
@@ -55,7 +55,7 @@ fn run(values: [u64; 2]) -> Result<Slide, Error> {
     let Some(error) = refusal(timing) else { return Ok(slide) };
     Ok(Slide {
         class: "",
-        outcome: "⊘ 起動しない: client-go の検査が、この値を拒否する".to_owned(),
+        outcome: "⊘ 起動しない: client-go がこの値を拒否する".to_owned(),
         note: format!("エラーは「{error}」である。図は、検査がなかった場合を示す。"),
         ..slide
     })

@@ -3,7 +3,7 @@
 use explore::{BookLock, BookResource};
 use sim::Action::{self, Acquire, Pause, Release, Renew, Resume, Tick, Write};
 use sim::Client::{A, B};
-use sim::{ActionError, Lock as _, Presentation, Run, SERVICE, System as _, Time, World};
+use sim::{ActionError, Event, Lock as _, Presentation, Run, SERVICE, System as _, Time, World};
 use snapshots::Provenance;
 
 use super::picture::Frame;
@@ -41,16 +41,17 @@ fn run(values: [u64; 2]) -> Result<Slide, Error> {
     let shown = Presentation { hides_tokens: true, scale: Some("秒"), ..Presentation::default() };
     let timeline = run.timeline_with(&shown);
     let expiry = run.steps.first().and_then(|step| step.after.expiry).unwrap_or_default();
+    let has_expired = run.events().any(|it| matches!(it, Event::Expired { .. }));
     let outcome = match run.is_damaged() {
         true => format!("消失: {}", timeline.outcome),
-        false => "無事: A は失効の前に書き終え、そのあとで B が書いた".to_owned(),
+        false => "無事: A は期限の前に書き終え、そのあとで B が書いた".to_owned(),
     };
     Ok(Slide {
-        svg: FRAME.draw(&timeline),
+        svg: FRAME.draw(&timeline, (!has_expired).then_some(expiry)),
         words: FRAME.words(&timeline),
         class: class(run.is_damaged()),
         outcome,
-        note: format!("停止ではなくクラッシュだったら、B は失効まで {expiry} 秒待たされる。"),
+        note: format!("A がクラッシュしていたら、B は {expiry} 秒待たされる。"),
     })
 }
 

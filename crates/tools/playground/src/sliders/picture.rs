@@ -8,15 +8,15 @@ use chart::{Badge, Kind, Layout, Shape, Span, Timeline};
 /// 図の幅。幅 360 px の画面の本文と同じである。単位は SVG の座標(以下同じ)。
 const WIDTH: u64 = 324;
 /// 時間軸の左右の端。
-const LEFT: u64 = 50;
-const RIGHT: u64 = 308;
+const LEFT: u64 = 54;
+const RIGHT: u64 = 310;
 /// 最初のレーンの上の端と、レーン 1 本の高さ。
 const TOP: u64 = 18;
 const ROW: u64 = 46;
 /// 帯の太さの半分。
 const HALF: u64 = 7;
-/// これより短い帯には、言葉を書かない。
-const ROOM: u64 = 24;
+/// これより短い帯には、端の害の印と重なるので、言葉を書かない。
+const ROOM: u64 = 36;
 
 /// 印の言葉を書く側。
 #[derive(Clone, Copy)]
@@ -38,11 +38,14 @@ pub(super) struct Frame {
 
 impl Frame {
     /// `timeline` の SVG。最後の手のあとも続く帯は、右端まで伸ばす。
-    pub(super) fn draw(&self, timeline: &Timeline) -> String {
+    ///
+    /// `missed` は、実行では来なかった期限の時刻である。あとどれだけで害になったかを、破線で示す。
+    pub(super) fn draw(&self, timeline: &Timeline, missed: Option<u64>) -> String {
         let picture = Picture { frame: self, layout: Layout::of(timeline) };
         let Layout { spans, badges, .. } = &picture.layout;
         let mut body = picture.axis();
         body.extend(spans.iter().map(|span| picture.span(span)));
+        body.extend(missed.map(|time| picture.deadline(time)));
         body += &picture.marks();
         body.extend(badges.iter().map(|badge| picture.badge(badge)));
         let (height, title) = (picture.foot() + 22, &timeline.title);
@@ -137,6 +140,12 @@ impl Picture<'_> {
             Some(tick + &text("tl-label", x, baseline, &point.label))
         };
         self.layout.points.iter().filter_map(mark).collect()
+    }
+
+    fn deadline(&self, time: u64) -> String {
+        let x = self.frame.at(time);
+        path("tl-transit", &format!("M{x} {TOP}v{}", ROW / 2 + 2 + HALF))
+            + &text("tl-label", x, TOP - 5, &format!("期限 {}", time / self.frame.per_second))
     }
 
     /// 害の印。何の害かは、図のすぐ下の結末の行が述べる。
