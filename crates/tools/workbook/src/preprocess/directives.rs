@@ -15,6 +15,7 @@
 //! | `{{#exercise 章/名前}}` | 演習の、コマンド、不合格の理由、畳んだコードと出力。1 行に単独で書く |
 //! | `{{#level 名前}}` | プレイグラウンドの課題。1 行に単独で書く |
 //! | `{{#levels}}` | 章に置いた課題の一覧。`{{#levels gallery}}` なら、図鑑の課題の一覧。1 行に単独で書く |
+//! | `{{#slider 名前}}` | つまみで動かす図。1 行に単独で書く |
 //! | `{{#part 章 問い}}` | その章から始まる部の題と、問いと、章の一覧。1 行に単独で書く |
 //! | `{{#ref 章::名前}}` | 「図 4-1」「表 4-1」というリンク。ページのデモは `{{#ref 章::demo}}` |
 //! | `{{#ref 章::名前 手}}` | 「図 4-1 の手 5」というリンク。同じページの図なら、その手へ動かす |
@@ -110,6 +111,11 @@ pub enum Directive<'a> {
     Levels,
     /// 図鑑の課題の一覧
     Gallery,
+    /// つまみで動かす図
+    Slider {
+        /// 図の名前
+        id: &'a str,
+    },
     /// 部の案内
     Part {
         /// 部の先頭の章の名前
@@ -262,6 +268,7 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "levels" if rest.is_empty() => Directive::Levels,
         "levels" if rest == "gallery" => Directive::Gallery,
         "levels" => bail!("あとに書けるのは gallery だけである。1 つの課題は #level で置く"),
+        "slider" => Directive::Slider { id: single(rest)? },
         "part" => match split(rest) {
             (_, "") => bail!("部の先頭の章の名前のあとに、その部が答える問いを書く"),
             (first, question) => Directive::Part { first, question },
@@ -271,7 +278,7 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "command" => bail!("コマンドを書く"),
         word if OF_MDBOOK.contains(&word) => return Ok(None),
         word => bail!(
-            "#{word} という書き方はない。使えるのは #timeline、#demo、#table、#runs、#drawing、#diagram、#text、#command、#exercise、#level、#levels、#part、#ref である"
+            "#{word} という書き方はない。使えるのは #timeline、#demo、#table、#runs、#drawing、#diagram、#text、#command、#exercise、#level、#levels、#slider、#part、#ref である"
         ),
     };
     Ok(Some(directive))
@@ -412,7 +419,7 @@ mod tests {
         assert_eq!(
             refused("{{#timelin a::b c}}"),
             "{{#timelin a::b c}} を読めない: #timelin という書き方はない。\
-             使えるのは #timeline、#demo、#table、#runs、#drawing、#diagram、#text、#command、#exercise、#level、#levels、#part、#ref である"
+             使えるのは #timeline、#demo、#table、#runs、#drawing、#diagram、#text、#command、#exercise、#level、#levels、#slider、#part、#ref である"
         );
         assert_eq!(
             refused("{{#timeline a::b}}"),

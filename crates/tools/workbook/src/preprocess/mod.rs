@@ -15,6 +15,7 @@ pub(crate) mod numbering;
 mod player;
 mod predictions;
 mod runs;
+mod sliders;
 pub(crate) mod tables;
 mod terms;
 mod unclosed;
@@ -313,6 +314,10 @@ impl Expander<'_> {
             Directive::Level { id } => Ok(block(self.levels.block(id, page)?)),
             Directive::Levels => Ok(block(self.levels.list(page, &self.contents)?)),
             Directive::Gallery => Ok(block(self.levels.gallery()?)),
+            Directive::Slider { id } => {
+                let place = self.places.get(&page.key(&sliders::name(id)), page, self.library)?;
+                Ok(block(sliders::figure(self.root, id, place)?))
+            }
             Directive::Part { first, question } => {
                 Ok(block(self.contents.guide(first, question, &page.path)?))
             }

@@ -9,7 +9,7 @@ use snapshots::{Kind, Provenance};
 
 use crate::library::Library;
 use crate::preprocess::directives::{self, Directive};
-use crate::preprocess::runs;
+use crate::preprocess::{runs, sliders};
 use crate::system::paths::slashed;
 
 /// 表紙の原稿。
@@ -166,6 +166,12 @@ impl Places {
                         format!("demo-{}", page.stem),
                         provenance,
                     )?;
+                    continue;
+                }
+                Directive::Slider { id } => {
+                    // 出どころは、図を置くときに、固定されたものに替わる。
+                    let name = sliders::name(id);
+                    self.add(page, "図", page.key(&name), name, Provenance::Model)?;
                     continue;
                 }
                 Directive::Exercise { key } => {

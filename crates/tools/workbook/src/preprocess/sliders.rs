@@ -1,0 +1,102 @@
+//! つまみで動かす図を、初めの値で実行した結果から HTML にする。
+//!
+//! スクリプトのない読者と紙には、つまみを隠して、値の書かれたふつうの図として見せる(`theme/player.css`)。
+
+use std::path::Path;
+
+use anyhow::{Context as _, Result};
+use serde::Deserialize;
+use snapshots::{PLAYGROUND, Provenance};
+
+use crate::html::typography::escape;
+use crate::preprocess::figures::figcaption;
+use crate::preprocess::numbering::Place;
+
+/// プレイグラウンドのテストが固定した図。項目の意味は、その `sliders/mod.rs` にある。
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Slider {
+    provenance: Provenance,
+    caption: String,
+    knobs: [Knob; 2],
+    slide: Slide,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Knob {
+    name: String,
+    unit: String,
+    min: f64,
+    max: f64,
+    step: f64,
+    start: f64,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Slide {
+    svg: String,
+    words: Vec<String>,
+    class: String,
+    outcome: String,
+    note: String,
+}
+
+/// 図の番号を引く名前。
+pub(super) fn name(id: &str) -> String {
+    format!("slider-{id}")
+}
+
+/// 図 `id` の HTML。出どころは、`place` のものではなく、固定されたものを示す。
+pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
+    let Slider { provenance, caption, knobs, slide } = read(root, id)?;
+    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption);
+    let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
+    let Slide { svg, words, class, outcome, note } = slide;
+    let words: String = words.iter().map(|line| format!("<li>{}</li>", escape(line))).collect();
+    let (Place { id: anchor, label, .. }, outcome, note) = (place, escape(&outcome), escape(&note));
+    Ok(format!(
+        r#"<figure class="timeline slider" id="{anchor}" aria-label="{label}" data-slider="{id}"><div class="sheet">{svg}</div><p class="outcome {class}" role="status">{outcome}</p><div class="sl-knobs">{knobs}</div><p class="sl-note" role="status">{note}</p><div class="tl-tools"><details><summary data-unsearched>図を言葉で読む</summary><ul>{words}</ul></details></div>{caption}</figure>"#
+    ))
+}
+
+fn read(root: &Path, id: &str) -> Result<Slider> {
+    let file = format!("{PLAYGROUND}/tests/snapshots/sliders__{id}.snap");
+    let text = snapshots::read(&root.join(&file))?.with_context(|| {
+        format!("{id} という、つまみで動かす図はない。足したばかりなら、先に tests/review -p playground で固定する。")
+    })?;
+    serde_json::from_str(&text).with_context(|| format!("{file} を読めない。git restore で戻す"))
+}
+
+/// 読み込み直したときに、ブラウザがつまみだけを前の位置へ戻さないように、`autocomplete` を切る。
+fn knob(knob: &Knob, anchor: &str, nth: usize) -> String {
+    let [min, max, step, start] = [knob.min, knob.max, knob.step, knob.start].map(|it| it / 1000.0);
+    let (name, unit) = (escape(&knob.name), escape(&knob.unit));
+    format!(
+        r#"<div><label for="{anchor}-{nth}">{name}</label> <b>{start}{unit}</b><input id="{anchor}-{nth}" type="range" min="{min}" max="{max}" step="{step}" value="{start}" aria-valuetext="{start}{unit}" data-unit="{unit}" autocomplete="off"></div>"#
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slider_shows_its_pinned_provenance_and_an_unknown_one_is_refused() {
+        let root = crate::system::root::find().unwrap();
+        let place = Place {
+            source: "book/a.md".into(),
+            path: "a.md".into(),
+            at_home: true,
+            id: name("election"),
+            label: "図 1-1".into(),
+            provenance: Provenance::Model,
+        };
+        let html = figure(&root, "election", &place).unwrap();
+        assert!(html.contains(">製品のモデル</a>") && !html.contains('\n'), "{html}");
+        assert!(html.contains(r#"step="1" value="15" aria-valuetext="15 秒""#), "{html}");
+        let refusal = figure(&root, "elect", &place).unwrap_err().to_string();
+        assert!(refusal.starts_with("elect という、つまみで動かす図はない。"), "{refusal}");
+    }
+}
