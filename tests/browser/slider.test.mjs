@@ -58,7 +58,7 @@ for (const [name, knob, stops] of SLIDERS) {
       await page.waitForFunction((old) => document.querySelector('.slider .sheet').innerHTML !== old, before);
       await told(figure, word);
       assert.equal(await input.getAttribute('aria-valuetext'), value);
-      assert.ok(await figure.locator('b').getByText(value, { exact: true }).isVisible());
+      assert.equal(await input.locator('..').innerText(), `${knob} ${value}`);
       assert.deepEqual(await boxes(figure), still, value);
       assert.deepEqual(await axe(page, 'figure.slider'), [], value);
     }
