@@ -322,8 +322,10 @@ fn insert_silent(timeline: &mut Timeline, number: usize, told: &Move, now: Optio
     }
     let before = timeline.steps.get(number - 1).map_or(0, |step| step.time);
     let time = now.unwrap_or(before);
+    let when = timeline.when(time);
     let words = match time > before {
-        true => format!("{} になった。", timeline.when(time)),
+        true if when.ends_with(|last: char| last.is_ascii()) => format!("{when} になった。"),
+        true => format!("{when}になった。"),
         false => format!("{}。", told.words()),
     };
     let silent = Step { action: told.words(), ..Step::at(time, &words) };
