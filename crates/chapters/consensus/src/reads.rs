@@ -12,7 +12,7 @@ use crate::rules::Rules;
 /// フォロワーは、ハートビートを受けてからこの秒数の間、ほかの候補者に投票しない。
 pub const TIMEOUT: Time = 4;
 /// 調べる時刻の上限。単位は秒。
-pub(crate) const HORIZON: Time = 10;
+pub const HORIZON: Time = 10;
 
 /// N1 と N3 から、それぞれ届くノード。
 const OLD_SIDE: Nodes = Nodes::of([0, 1]);
@@ -60,6 +60,20 @@ pub struct State {
     pub(crate) now: Time,
     /// 過半数が受理したハートビートを、最後に送った時刻
     heartbeat: Time,
+}
+
+impl State {
+    /// 本当の時刻。単位は秒。
+    #[must_use]
+    pub fn now(&self) -> Time {
+        self.now
+    }
+
+    /// 過半数が受理したハートビートを、N1 が最後に送った本当の時刻。
+    #[must_use]
+    pub fn heartbeat(&self) -> Time {
+        self.heartbeat
+    }
 }
 
 impl Reads {

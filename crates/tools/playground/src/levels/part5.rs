@@ -2,16 +2,17 @@
 
 use consensus::cluster::{Action, Cluster};
 use consensus::pair::{Design, Fault, Pair};
+use consensus::reads::{Reads, TIMEOUT, Way};
 use consensus::{Rule, Rules};
-use properties::{Property, PropertyMonitor};
-use sim::ObservedEvent;
+use properties::{Freshness, Property, PropertyMonitor};
+use sim::{Clock, ObservedEvent};
 use snapshots::Role;
 
 use crate::game::{Interactive, Puzzle};
 use crate::level::{Level, Switch};
 
 pub(super) fn levels() -> Vec<Level> {
-    vec![two_servers(), raft_stale_log(), raft_lost_vote(), raft_restart()]
+    vec![two_servers(), raft_stale_log(), raft_lost_vote(), raft_restart(), leader_reads()]
 }
 
 /// `model` の上で、有効な持ち主を 2 人にする。
@@ -102,5 +103,36 @@ fn raft_restart() -> Level {
             .into(),
         switches: Vec::new(),
         game: Box::new(|_| raft(None).boxed()),
+    }
+}
+
+fn leader_reads() -> Level {
+    const WAYS: [(&str, &str, Way); 4] = [
+        ("local", "確かめずに答える", Way::Local),
+        ("lease", "リーダーリース(投票しない期間と同じ長さ)", Way::LeaderLease(TIMEOUT)),
+        ("short-lease", "リーダーリース(それより 1 秒短い)", Way::LeaderLease(TIMEOUT - 1)),
+        ("read-index", "ReadIndex", Way::Quorum),
+    ];
+    Level {
+        id: "leader-reads".into(),
+        title: "古いリーダーに古い値を返させない".into(),
+        role: Role::Defend,
+        goal:
+            "N1 の時計が 3/4 の速さで進んでも、B の取得のあとで N1 が「空き」と答えない方法を選ぶ。"
+                .into(),
+        lesson:
+            "リーダーリースは、時計の遅れの分だけ短くすれば使えるが、もっと遅い時計では破れる。\
+                 ReadIndex は時計に頼らない代わりに、読むたびに過半数との往復が要る。"
+                .into(),
+        switches: vec![Switch::new(
+            "way",
+            "読み取りの方法",
+            &WAYS.map(|(id, label, _)| (id, label)),
+        )],
+        game: Box::new(|settings| {
+            let (.., way) = WAYS[settings.index("way")];
+            let reads = Reads { way, clock: Clock::with_rate((3, 4)) };
+            Puzzle::new(reads, Freshness, &[(0, "古い値の読み取りなし")]).boxed()
+        }),
     }
 }

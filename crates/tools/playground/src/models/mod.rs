@@ -5,6 +5,7 @@ pub(crate) mod free;
 mod leaderless;
 mod pair;
 mod raft;
+mod reads;
 mod redlock;
 pub(crate) mod sandbox;
 mod scheduler;
@@ -12,6 +13,7 @@ pub(crate) mod scripted;
 pub(crate) mod world;
 
 use chart::Timeline;
+use model_check::{Interned, Model};
 use sim::Nodes;
 
 /// 図のレーンと同じ、ノードの名前。
@@ -21,6 +23,16 @@ fn node_name(node: usize) -> String {
 
 fn node_names(nodes: Nodes) -> String {
     nodes.iter().map(node_name).collect::<Vec<_>>().join("、")
+}
+
+/// `action` を実行すると、状態が変わるか。
+fn changes<M, S>(model: &M, state: &Interned<S>, action: M::Action) -> bool
+where
+    M: Model<State = Interned<S>>,
+    S: Clone + PartialEq,
+{
+    let mut after = state.clone();
+    model.step(&mut after, action, &mut Vec::new()) && *after != **state
 }
 
 /// 章の図は実行が終わったものとして結末を述べるので、性質が破れるまでは消しておく。

@@ -2,9 +2,9 @@
 
 use chart::Timeline;
 use consensus::pair::{Action, Fault, HORIZON, LEASE, Pair};
-use model_check::{Model as _, NotEnabled};
+use model_check::NotEnabled;
 
-use super::{concluded_if, node_name, node_names};
+use super::{changes, concluded_if, node_name, node_names};
 use crate::game::{Fact, Interactive};
 
 impl Interactive for Pair {
@@ -40,7 +40,6 @@ impl Interactive for Pair {
     }
 
     fn offers(&self, state: &Self::State, action: Action) -> bool {
-        let mut after = *state;
-        self.step(&mut after, action, &mut Vec::new()) && *after != **state
+        changes(self, state, action)
     }
 }
