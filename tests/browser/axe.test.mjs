@@ -6,12 +6,12 @@ import { axe, isFull, session } from './lib/browser.mjs';
 const book = session();
 
 /* ひな形ごとに 1 つのページで、組み合わせのすべてを見る。 */
-const TEMPLATES = ['introduction.html', 'fencing.html', 'systems.html', 'references.html', 'index.html', 'print.html'];
+const TEMPLATES = ['introduction.html', 'fencing.html', 'systems.html', 'references.html', 'index.html'];
 
 /* ふだん見る組み合わせ。図のあるページは、明るく広い画面と、暗く狭い画面で見る。ほかは、どちらか 1 つで見る。 */
 const isUsual = (name, colorScheme, width) => {
   const isWide = width === 1280;
-  if ((colorScheme === 'light') !== isWide || name === 'print.html') return false;
+  if ((colorScheme === 'light') !== isWide) return false;
   return name === 'fencing.html' || isWide === (TEMPLATES.indexOf(name) % 2 === 0);
 };
 
@@ -23,8 +23,6 @@ for (const name of TEMPLATES) {
         const page = await book.page(t, { colorScheme, viewport: { width, height: 800 }, reducedMotion: 'reduce' });
         await page.goto(book.url(name));
         assert.deepEqual(await axe(page), [], '検索は閉じている');
-        // 1 枚にまとめたページは大きい。検索の窓はどのページも同じなので、ほかのひな形で見る。
-        if (name === 'print.html') return;
         await page.keyboard.press('/');
         await page.fill('#search-input', 'リース');
         await page.waitForSelector('#search-results a');
@@ -43,4 +41,13 @@ for (const name of TEMPLATES) {
       });
     }
   }
+}
+
+// 色と大きさは、同じ中身を pages.test.mjs がページごとに見る。つなげて初めて起きる誤り(重複する id など)は、配色にも幅にもよらない。
+if (isFull) {
+  test('print.html', async (t) => {
+    const page = await book.page(t);
+    await page.goto(book.url('print.html'));
+    assert.deepEqual(await axe(page), []);
+  });
 }

@@ -5,16 +5,17 @@ import { axe, isFull, pages, scenarios, session } from './lib/browser.mjs';
 const book = session();
 const scenario = scenarios(book);
 /* 表や図が組み替わって崩れやすいのは狭い画面なので、ふだんはそちらを見る。 */
-const WIDTHS = isFull ? [390, 1280] : [390];
+const SCREENS = isFull ? [[390, 'light'], [1280, 'dark']] : [[390, 'light']];
 
-for (const width of WIDTHS) {
+for (const [width, colorScheme] of SCREENS) {
   for (const name of await pages()) {
-    const options = { viewport: { width, height: 800 }, reducedMotion: 'reduce' };
+    const options = { viewport: { width, height: 800 }, colorScheme, reducedMotion: 'reduce' };
     scenario(`${name} は幅 ${width} に収まり、コンソールにも axe にも誤りが出ない`, options, async (page) => {
       await page.goto(book.url(name));
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
       assert.equal(overflow, 0, 'ページが横にスクロールする');
-      assert.deepEqual(await axe(page), []);
+      // 本 1 冊分の axe は数分かかるので、axe.test.mjs が 1 回だけ動かす。
+      if (name !== 'print.html') assert.deepEqual(await axe(page), []);
     });
   }
 }
