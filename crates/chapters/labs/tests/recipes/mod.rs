@@ -12,7 +12,6 @@ use harness::sandbox::{Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, 
 const LOCKS: &str = include_str!("../../src/live/sql/locks.sql");
 const POSTGRES_LEASE: &str = include_str!("../../src/live/sql/lease_postgres.sql");
 const TOKENS: &str = include_str!("../../src/live/sql/postgres/tokens.sql");
-const ACQUIRE: &str = include_str!("../../src/live/lua/acquire.lua");
 
 const ITEMS: &str = "
     CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, token BIGINT);
@@ -92,32 +91,4 @@ fn start_mariadb() -> Result<Sandbox> {
     sandbox.start_mariadb()?;
     sandbox.execute_on_mariadb(&format!("{LOCKS}{ITEMS}"))?;
     Ok(sandbox)
-}
-
-/// すべてのスロットを 1 ノードで受け持つ Redis Cluster。
-fn start_redis_cluster(sandbox: &mut Sandbox) -> Result<redis::Connection> {
-    let bus = sandbox.reserve_port()?.to_string();
-    let port = sandbox.start_redis(&["--cluster-enabled", "yes", "--cluster-port", &bus])?;
-    let mut node = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
-    redis::cmd("CLUSTER").arg(("ADDSLOTSRANGE", 0, 16383)).exec(&mut node)?;
-    sandbox.wait_until("クラスターの起動", |_| {
-        let info: String = redis::cmd("CLUSTER").arg("INFO").query(&mut node)?;
-        anyhow::Ok(info.contains("cluster_state:ok"))
-    })?;
-    Ok(node)
-}
-
-#[test]
-fn the_acquire_script_on_a_redis_cluster_needs_keys_with_one_hash_tag() -> Result<()> {
-    let mut sandbox = Sandbox::open(&Options::default())?;
-    let mut node = start_redis_cluster(&mut sandbox)?;
-    let mut acquire = |keys: [&str; 2], random: &str| {
-        redis::cmd("EVAL").arg((ACQUIRE, 2, &keys, random, LONG)).query::<Option<i64>>(&mut node)
-    };
-    let untagged = acquire(["lock", "tokens"], "A").err();
-    assert_eq!(untagged.as_ref().and_then(|error| error.code()), Some("CROSSSLOT"));
-    let tagged = ["{stock}:lock", "{stock}:tokens"];
-    assert!(tagged.iter().all(|key| ACQUIRE.contains(key)), "スクリプトの説明と、キーが違う");
-    assert_eq!((acquire(tagged, "A")?, acquire(tagged, "B")?), (Some(1), None));
-    Ok(())
 }

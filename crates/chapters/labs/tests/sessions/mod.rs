@@ -5,6 +5,8 @@
 
 mod mysql;
 mod postgres;
+#[path = "../../../recipes/tests/servers/transactions/mysql.rs"]
+mod wire;
 
 use std::collections::BTreeMap;
 

@@ -1,12 +1,11 @@
 //! `book/labs_mysql.md` の実験。起動が重いので、1 つのサーバーで順に動かす。
 
-use std::io::{BufRead as _, BufReader, Write as _};
-use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 
-use anyhow::{Context as _, Result};
-use harness::sandbox::{Options, Product, Sandbox};
+use anyhow::{Result, anyhow, bail};
+use harness::sandbox::{MYSQL_SOCKET, Options, Product, Sandbox};
 
+use super::wire::{Client, Error};
 use super::{Recorder, STOCK, Session};
 
 /// B の `GET_LOCK` は、何も送らない A1 が切られるまで待つ。
@@ -48,45 +47,37 @@ const ROWS: &str = "
     B UPDATE stock SET token = 2 WHERE token <= 2
     A UPDATE stock SET token = 1 WHERE token <= 1";
 
-/// 付属のクライアントを起動したままにする。`-vv` をつけると、どの応答も決まった形の行で終わる。
-fn connect(sandbox: &Sandbox) -> Result<Session> {
-    let (ours, theirs) = UnixStream::pair()?;
-    ours.set_read_timeout(Some(Options::default().patience))?;
-    let end = || theirs.try_clone().map(OwnedFd::from);
-    let mut client = sandbox.mysql_client()?;
-    client.args(["-vv", "--force", "--unbuffered", "--skip-reconnect"]);
-    let process = sandbox.spawn(client.stdin(end()?).stdout(end()?).stderr(end()?))?;
-    let mut lines = BufReader::new(ours.try_clone()?).lines();
-    let mut session = move |sql: &str| {
-        let _running = &process;
-        writeln!(&ours, "{sql};")?;
-        let mut previous = String::new();
-        loop {
-            let line = lines.next().context("クライアントが終了した")??;
-            match line.split_whitespace().collect::<Vec<_>>()[..] {
-                // 切られた理由の通知を読むか、閉じたソケットに当たるかは、順序しだいである。
-                ["ERROR", "2006" | "2013" | "4031", ..] => return Ok("エラー 切断済み".to_owned()),
-                ["ERROR", code, ..] => return Ok(format!("エラー {code}")),
-                ["1", "row", "in", "set", ..] => return Ok(previous),
-                ["Query", "OK,", ..] if !sql.starts_with("UPDATE") => return Ok("成功".to_owned()),
-                ["Rows", "matched:", matched, ..] => {
-                    let affected = previous.split(' ').nth(2).context("影響行数がない")?;
-                    return Ok(format!("一致 {matched}、影響 {affected}"));
-                }
-                _ => previous = line,
+/// 文法のエラー。手順の書き誤りを、実験の結果として記録しない。
+const SYNTAX: u16 = 1064;
+/// アイドル状態の接続を切ったという通知。
+const IDLE_TIMEOUT: u16 = 4031;
+
+fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
+    let stream = UnixStream::connect(sandbox.directory().join(MYSQL_SOCKET))?;
+    stream.set_read_timeout(Some(Options::default().patience))?;
+    let mut client = Client::log_in(stream, FOUND_ROWS).map_err(|it| anyhow!("{it:?}"))?;
+    Ok(Box::new(move |sql| {
+        Ok(match client.execute(sql) {
+            Ok((_, affected)) if sql.starts_with("UPDATE") => format!("{affected} 行"),
+            Ok((rows, _)) => rows.first().map_or("成功".to_owned(), |row| row.join(" ")),
+            // 通知を読むか、閉じたソケットに当たるかは、順序しだいである。
+            Err(Error::Disconnected | Error::Refused(IDLE_TIMEOUT, _)) => {
+                "エラー 切断済み".to_owned()
             }
-        }
-    };
-    session("DO 0")?;
-    Ok(Box::new(session))
+            Err(Error::Refused(SYNTAX, message)) => bail!("{sql}: {message}"),
+            Err(Error::Refused(code, _)) => format!("エラー {code}"),
+            Err(Error::Unsupported(what)) => bail!("{sql}: {what}"),
+        })
+    }))
 }
 
 #[test]
 fn get_lock_snapshots_and_row_counts_are_as_recorded() -> Result<()> {
-    let mut it = Recorder::new(Product::Mysql, connect)?;
+    let mut it = Recorder::new(Product::Mysql, connect::<false>)?;
     it.sandbox.start_mysql()?;
-    let defaults = it.sandbox.execute_on_mysql("SELECT @@wait_timeout, @@transaction_isolation")?;
-    assert_eq!(defaults, ["28800\tREPEATABLE-READ"], "本文の述べる既定値");
+    let defaults =
+        connect::<false>(&it.sandbox)?("SELECT @@wait_timeout, @@transaction_isolation")?;
+    assert_eq!(defaults, "28800 REPEATABLE-READ", "本文の述べる既定値");
 
     let apart = it.play(STOCK, IDLE, Some("5"))?;
     // A の書き込みがエラーになれば、引かれるのは B の注文だけである。
@@ -113,7 +104,12 @@ fn get_lock_snapshots_and_row_counts_are_as_recorded() -> Result<()> {
     it.transcript("mysql_snapshot", &runs[0].1);
     it.summary("mysql_reads", ["A の書き方", "最後の在庫"], &runs);
 
-    let rows = it.play(STOCK, ROWS, None)?;
-    it.transcript("mysql_rows", &rows);
+    let changed = it.play(STOCK, ROWS, None)?;
+    it.connect = connect::<true>;
+    let found = it.play(STOCK, ROWS, None)?;
+    it.push("mysql_rows", &["手", "文", "指定なし", "指定あり"]);
+    for (number, ([name, sql, changed], [.., found])) in (1..).zip(changed.iter().zip(&found)) {
+        it.push("mysql_rows", &[&format!("{number}"), &format!("{name}: {sql}"), changed, found]);
+    }
     it.pin()
 }

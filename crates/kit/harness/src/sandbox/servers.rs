@@ -82,10 +82,7 @@ impl Product {
             Product::Pgbouncer => "pgbouncer postgresql",
             Product::Mariadb => "mariadb-server",
             Product::Memcached => "memcached",
-            Product::Mysql => {
-                let package = if program == "mysqld" { "mysql-server" } else { "mysql-client" };
-                return Error::NotInDebian(package.to_owned());
-            }
+            Product::Mysql => return Error::NotInDebian("mysql-server".to_owned()),
             Product::Consul => return Error::NotInDebian(program),
             Product::Kubernetes => return Error::NotInDebian("kubernetes-server".to_owned()),
             Product::Minio => return Error::NotInDebian("minio-server".to_owned()),
@@ -273,28 +270,6 @@ impl Sandbox {
         command.arg(format!("--socket={directory}/socket"));
         self.launch("MySQL", command, logs("ready for connections"))?;
         self.wait_until_ready()
-    }
-
-    /// MySQL に付属するクライアントを、`test` につなぐコマンド。結果の行を、カラムをタブで区切って出力する。
-    ///
-    /// # Errors
-    /// インストールされていないとき。
-    pub fn mysql_client(&self) -> Result<Command> {
-        let mut client = self.command(Product::Mysql, "mysql")?;
-        let socket = format!("--socket={}", self.directory().join(MYSQL_SOCKET).display());
-        client.args(["--no-defaults", &socket, "--user=root", "--database=test"]);
-        client.args(["--default-character-set=utf8mb4", "--batch", "--skip-column-names"]);
-        Ok(client)
-    }
-
-    /// [`Sandbox::mysql_client`] の新しい接続で `sql` を実行し、結果の行を返す。
-    ///
-    /// # Errors
-    /// どれかの文が失敗したとき。
-    pub fn execute_on_mysql(&mut self, sql: &str) -> Result<Vec<String>> {
-        let mut client = self.mysql_client()?;
-        client.arg(format!("--execute={sql}"));
-        Ok(self.output("mysql-client", &mut client)?.lines().map(str::to_owned).collect())
     }
 
     /// memcached を起動し、ポートを返す。

@@ -1,6 +1,7 @@
 //! PostgreSQL と MySQL への接続を、同じ形で扱う。
 
 use std::fmt::{self, Display};
+use std::net::TcpStream;
 
 use harness::sandbox::{Address, POSTGRES_USER};
 use postgres::SimpleQueryMessage;
@@ -60,6 +61,16 @@ impl From<std::io::Error> for Failure {
     }
 }
 
+impl From<mysql::Error> for Failure {
+    fn from(error: mysql::Error) -> Failure {
+        match error {
+            mysql::Error::Disconnected => Failure::Disconnected,
+            mysql::Error::Refused(code, message) => Failure::of(&code.to_string(), &message),
+            mysql::Error::Unsupported(what) => Failure::Unexpected(what.to_owned()),
+        }
+    }
+}
+
 impl From<postgres::Error> for Failure {
     fn from(error: postgres::Error) -> Failure {
         let refusal = error.as_db_error();
@@ -84,14 +95,15 @@ impl Reply {
 
 pub enum Connection {
     Postgres(Box<postgres::Client>),
-    Mysql(mysql::Client),
+    Mysql(mysql::Client<TcpStream>),
 }
 
 impl Connection {
     /// 127.0.0.1 の `port` に接続する。
     pub fn open(database: Database, port: u16) -> Result<Connection, Failure> {
         if database == Database::Mysql {
-            return Ok(Connection::Mysql(mysql::Client::log_in(Address::local(port).connect()?)?));
+            let stream = Address::local(port).connect()?;
+            return Ok(Connection::Mysql(mysql::Client::log_in(stream, false)?));
         }
         let mut config = postgres::Config::new();
         config.host("127.0.0.1").port(port).user(POSTGRES_USER);
@@ -101,7 +113,10 @@ impl Connection {
     /// 1 つの文を、1 回の往復で実行する。
     pub fn execute(&mut self, sql: &str) -> Result<Reply, Failure> {
         let client = match self {
-            Connection::Mysql(client) => return client.execute(sql),
+            Connection::Mysql(client) => {
+                let (rows, affected) = client.execute(sql)?;
+                return Ok(Reply { rows, affected });
+            }
             Connection::Postgres(client) => client,
         };
         let mut reply = Reply::default();
