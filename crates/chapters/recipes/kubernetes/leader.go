@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 	election "k8s.io/client-go/tools/leaderelection"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
+	"k8s.io/client-go/util/retry"
 )
 
 var ErrNotLeader = errors.New("Lease の持ち主ではなくなった")
@@ -40,7 +41,7 @@ func (l Lease) lock() *resourcelock.LeaseLock {
 		LockConfig: resourcelock.ResourceLockConfig{Identity: l.id}}
 }
 
-// Lead は、取得を待って work を動かす。戻ったら、すぐにプロセスを終えること。
+// Lead は、取得を待って work を動かす。戻ったら、work を待たずに終了すること。
 func (l Lease) Lead(work func(context.Context) error) error {
 	ctx, stop := context.WithCancelCause(context.Background())
 	election.RunOrDie(ctx, election.LeaderElectionConfig{
@@ -54,6 +55,19 @@ func (l Lease) Lead(work func(context.Context) error) error {
 		},
 	})
 	return context.Cause(ctx)
+}
+
+// Release は、自分の名前が残っていれば消す。work が戻ったあとでだけ呼ぶ。
+func (l Lease) Release(ctx context.Context) error {
+	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		lock := l.lock()
+		record, _, err := lock.Get(ctx)
+		if err != nil || record.HolderIdentity != l.id {
+			return err
+		}
+		record.HolderIdentity = ""
+		return lock.Update(ctx, *record) // 読んだときの resourceVersion が条件になる
+	})
 }
 
 // NewEpoch は、カウンターを進めてから、API サーバーで持ち主を確かめ直す。

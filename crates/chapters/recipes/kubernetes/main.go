@@ -2,13 +2,18 @@ package main
 
 import (
 	"context"
+	"errors"
 	"log"
 	"os"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgxpool"
 	"k8s.io/client-go/tools/clientcmd"
 )
+
+var errTerminated = errors.New("SIGTERM を受けた")
 
 func main() {
 	// KUBECONFIG がなければ、Pod のサービスアカウントで接続する。
@@ -18,13 +23,24 @@ func main() {
 	exitOn(err)
 	db, err := pgxpool.New(context.Background(), os.Getenv("DATABASE_URL"))
 	exitOn(err)
-	exitOn(lease.Lead(func(ctx context.Context) error {
+	err = lease.Lead(func(ctx context.Context) error {
+		term := make(chan os.Signal, 1)
+		signal.Notify(term, syscall.SIGTERM)
 		epoch, err := lease.NewEpoch(ctx, db)
-		for ; err == nil; time.Sleep(time.Second) {
-			err = restock(ctx, db, epoch)
+		for err == nil {
+			select {
+			case <-term:
+				return errTerminated
+			case <-time.After(time.Second):
+				err = restock(ctx, db, epoch)
+			}
 		}
 		return err
-	}))
+	})
+	if errors.Is(err, errTerminated) {
+		err = lease.Release(context.Background())
+	}
+	exitOn(err)
 }
 
 // restock は、自分の処理に置き換える。この例は、在庫を 1 個増やす。

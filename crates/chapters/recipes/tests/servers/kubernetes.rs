@@ -16,7 +16,9 @@ use serde_json::json;
 const FOLDER: &str = env!("CARGO_MANIFEST_DIR");
 /// A と B が、在庫から引く数。
 const ORDERS: [i64; 2] = [3, 2];
-/// `leader.go` の `LeaseDuration` より長い時間。
+/// `leader.go` の `LeaseDuration`。
+const LEASE_DURATION: Duration = Duration::from_secs(15);
+/// [`LEASE_DURATION`] より長い時間。
 const UNATTENDED: Duration = Duration::from_secs(20);
 
 fn build(name: &str, main: &str) -> Result<PathBuf> {
@@ -24,8 +26,11 @@ fn build(name: &str, main: &str) -> Result<PathBuf> {
     let mut go = Command::new("go");
     go.args(["build", "-ldflags=-s -w", "-o"]).arg(&program).args(["leader.go", main]);
     let built = go.current_dir(format!("{FOLDER}/kubernetes")).status();
-    let built = built.context("go が見つからないので、Go 1.26 以上(golang-go)を入れる。")?;
-    ensure!(built.success(), "{main} をビルドできない。");
+    let missing = "go が見つからないので、Go 1.26 以上(conda-forge のパッケージ go)を入れる。";
+    ensure!(
+        built.ok().context(missing)?.success(),
+        "{main} をビルドできない(Go 1.26 以上が要る)。"
+    );
     Ok(program)
 }
 
@@ -238,7 +243,7 @@ fn record(cluster: &Cluster, drill: Drill) -> Result<Vec<Event>> {
     Ok(run.events)
 }
 
-/// 本文の `main.go` をそのまま 2 つ動かし、リーダーを止める。
+/// 本文の `main.go` をそのまま 動かし、1 人目のリーダーを SIGSTOP で、2 人目を SIGTERM で止める。
 fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     let (url, mut database) = cluster.database("printed")?;
@@ -255,6 +260,14 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     let (stock, _) = row(&mut database)?;
     sandbox.wait_until("B の書き込み", |_| row(&mut database).map(|it| it.0 > stock))?;
     ensure!(old.wait()?.code() == Some(1) && !new.has_exited() && row(&mut database)?.1 == 2);
+
+    Command::new("sh").arg("-c").arg(format!("kill -TERM {}", new.pid())).status()?;
+    sandbox.wait_until("B の終了", |_| anyhow::Ok(new.has_exited()))?;
+    ensure!(new.wait()?.success(), "B が解放に失敗した");
+    // 解放されていなければ、あとから起動した候補は LeaseDuration だけ待つ。
+    let (since, _third) = (Instant::now(), sandbox.spawn(&mut command)?);
+    sandbox.wait_until("C の登録", |_| row(&mut database).map(|it| it.1 == 3))?;
+    ensure!(since.elapsed() < LEASE_DURATION, "C が失効を待った");
     Ok(())
 }
 
@@ -270,9 +283,13 @@ fn seconds(events: &[Event], drill: &str, from: Action, to: Action) -> Result<u6
 #[test]
 #[ignore = "client-go のビルドと、リースを待つのに数分かかる"]
 fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
-    let (drill, program) = (build("drill", "drill.go")?, build("leader", "main.go")?);
     let patience = Duration::from_secs(300);
     let mut sandbox = Sandbox::open(&Options { patience, ..Options::default() })?;
+    // 足りないサーバーは、長いビルドの前に知らせる。
+    let products = [Product::Kubernetes, Product::Etcd, Product::Postgres];
+    let versions = products.into_iter().map(|it| sandbox.version(it));
+    let mut versions = versions.collect::<Result<Vec<_>, _>>()?;
+    let (drill, program) = (build("drill", "drill.go")?, build("leader", "main.go")?);
     sandbox.start_postgres()?;
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let postgres = format!("host={} user={POSTGRES_USER}", sockets.display());
@@ -291,7 +308,10 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
         assert_eq!(is_harmful, !is_enough, "{}", drill.name);
     }
     // 本文は、この 2 つの待ち時間を述べる。混んだマシンでは延びるので、下限だけを確かめる。
-    assert!(seconds(&events, "unattended", Action::Started, Action::Elected)? >= 15);
+    assert!(
+        seconds(&events, "unattended", Action::Started, Action::Elected)?
+            >= LEASE_DURATION.as_secs()
+    );
     assert!(seconds(&events, "stopped_none", Action::Resumed, Action::GaveUp)? >= 9);
 
     let saved: Vec<Event> =
@@ -300,8 +320,6 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
         all.iter().map(|it| Event { time: 0, ..it.clone() }).collect()
     };
     if untimed(&saved) != untimed(&events) {
-        let mut versions = vec![sandbox.version(Product::Kubernetes)?];
-        versions.extend([sandbox.version(Product::Etcd)?, sandbox.version(Product::Postgres)?]);
         let client = include_str!("../../kubernetes/go.mod").split_once("k8s.io/client-go v");
         let client = client.and_then(|it| it.1.lines().next()).context("go.mod")?;
         versions.push(format!("client-go {client}"));

@@ -19,6 +19,8 @@ fn output(command: &mut Command) -> Result<String> {
 #[test]
 #[ignore = "boto3 と MinIO を入れる必要がある"]
 fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    let server = sandbox.version(Product::Minio)?;
     let venv = Path::new(env!("CARGO_TARGET_TMPDIR")).join("boto3");
     let python = || Command::new(venv.join("bin/python"));
     if !venv.join("bin/pip").exists() {
@@ -27,8 +29,7 @@ fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
     }
     output(python().args(["-m", "pip", "install", "--no-compile", "-r", "requirements.txt"]))?;
 
-    let mut sandbox = Sandbox::open(&Options::default())?;
-    let (server, port) = (sandbox.version(Product::Minio)?, sandbox.start_minio()?);
+    let port = sandbox.start_minio()?;
     let mut drill = python();
     // 読者の AWS の設定で、本物のバケットに書かないようにする。
     drill.env_clear().env("HOME", sandbox.directory()).args(["-B", "drill.py"]);
