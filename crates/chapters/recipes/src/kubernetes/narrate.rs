@@ -1,0 +1,145 @@
+//! 記録した出来事を、図の手にする。
+
+use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+
+use super::{Action, Drill, Event, Fault, PODS};
+
+const DOUBLE: &str = "二重取得";
+const LEASE: &str = "Lease";
+const STOCK: &str = "在庫";
+
+/// `event` を起こした Pod の名前。
+fn name(event: &Event) -> &'static str {
+    PODS[event.pod]
+}
+
+impl Drill {
+    /// `events` のうち、この実験のものの図。結末は、表のセルに入る短い言葉になる。
+    #[must_use]
+    pub fn timeline(&self, events: &[Event]) -> Timeline {
+        let lanes = vec![
+            Lane::new(DOUBLE, Kind::Band).short("二重"),
+            Lane::new(PODS[0], Kind::Actor).tone(1),
+            Lane::new(PODS[1], Kind::Actor).tone(2),
+            Lane::new(LEASE, Kind::Service),
+            Lane::new(STOCK, Kind::Store),
+        ];
+        let (mut pen, mut story) = (Pen::new(self.title, lanes), Story::default());
+        for event in events.iter().filter(|it| it.drill == self.name) {
+            if pen.number() == 0 {
+                pen.look(LEASE, State::idle("(空き)"));
+                pen.look(STOCK, State::idle(&event.row.0.to_string()));
+                pen.end(0);
+            }
+            self.tell(&mut pen, event);
+            story.assess(&mut pen, event);
+            self.show(&mut pen, event, &story);
+            pen.end((event.time + 500) / 1000);
+        }
+        let refused = format!("{} を拒否", story.refused.join(" と "));
+        let outcome = story.verdict.unwrap_or(refused);
+        Timeline { unit: "秒".to_owned(), to_scale: true, outcome, ..pen.finish() }
+    }
+
+    fn tell(&self, pen: &mut Pen, event: &Event) {
+        let who = name(event);
+        let (label, words) = match (event.action, event.is_refused) {
+            (Action::Started, _) => ("起動".into(), "を起動した".into()),
+            (Action::Elected, _) if self.fault == Fault::Moved && event.pod == 1 => {
+                ("別の取得".into(), "が別の Lease を取得し、リーダーになった".into())
+            }
+            (Action::Elected, _) => ("取得".into(), "が Lease を取得し、リーダーになった".into()),
+            (Action::Epoch(n), false) => (format!("#{n}"), format!("がエポック {n} を得た")),
+            (Action::Epoch(n), true) => (
+                "終了".into(),
+                format!("がエポック {n} を得たが、Lease を読み直すと持ち主ではないので、終了した"),
+            ),
+            (Action::Read(n), false) => (format!("読む {n}"), format!("が在庫の {n} を読んだ")),
+            (Action::Read(_), true) => ("登録".into(), "は、登録を拒否されて終了した".into()),
+            (Action::Wrote(n), false) => (format!("書込 {n}"), format!("が在庫に {n} を書いた")),
+            (Action::Wrote(n), true) => {
+                (format!("書込 {n}"), "は、書き込みを拒否されて終了した".into())
+            }
+            (Action::Paused, _) => ("停止".into(), "を SIGSTOP で止めた".into()),
+            (Action::Resumed, _) => ("再開".into(), "を SIGCONT で再開した".into()),
+            (Action::GaveUp, _) => ("降りる".into(), "が延長をあきらめて終了した".into()),
+            (Action::Deleted, _) => return pen.mark(LEASE, "削除", "Lease を削除した。"),
+        };
+        pen.mark(who, &label, &format!("{who} {words}。"));
+        if let (Action::Wrote(_), _) | (Action::Read(_), true) = (event.action, event.is_refused) {
+            let verdict = if event.is_refused { "拒否" } else { "受理" };
+            pen.arrow([who, STOCK], !event.is_refused, verdict);
+        }
+    }
+
+    fn show(&self, pen: &mut Pen, event: &Event, story: &Story) {
+        let holder = event.lease.as_ref().map(|it| it.0.as_str());
+        for (pod, who) in PODS.into_iter().enumerate() {
+            let look = match story.leads[pod] {
+                false => State::default(),
+                true if holder == Some(who) || self.fault == Fault::Moved => State::solid(""),
+                true => State::hollow(""),
+            };
+            pen.look(who, look.stopped((story.paused == Some(pod)).then_some(Stop::Paused)));
+        }
+        pen.look(
+            DOUBLE,
+            if story.leads == [true; 2] { State::solid("") } else { State::default() },
+        );
+        pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
+        pen.fact("持ち主", holder.unwrap_or("(なし)"));
+        let transitions = event.lease.as_ref().map_or("(なし)".to_owned(), |it| it.1.to_string());
+        pen.fact("leaseTransitions", &transitions);
+        let label = match event.row {
+            (stock, 0) => stock.to_string(),
+            (stock, token) => format!("{stock} 最大{token}"),
+        };
+        pen.look(STOCK, State::idle(&label));
+    }
+}
+
+/// 出来事を順にたどって分かること。
+#[derive(Default)]
+struct Story {
+    /// Pod ごとの、リーダーのつもりかどうか
+    leads: [bool; 2],
+    paused: Option<usize>,
+    /// 最後に取得した Pod
+    newest: usize,
+    /// Pod ごとの、読んだあとで相手が書いた手の番号
+    missed: [Option<usize>; 2],
+    refused: Vec<&'static str>,
+    /// 古いリーダーの拒否とは違う結末
+    verdict: Option<String>,
+}
+
+impl Story {
+    fn assess(&mut self, pen: &mut Pen, event: &Event) {
+        let (pod, who) = (event.pod, name(event));
+        self.leads[pod] &= !event.is_refused;
+        match (event.action, event.is_refused) {
+            (Action::Elected, _) => (self.leads[pod], self.newest) = (true, pod),
+            (Action::Paused, _) => self.paused = Some(pod),
+            (Action::Resumed, _) => self.paused = None,
+            (Action::GaveUp, _) => self.leads[pod] = false,
+            (Action::Epoch(_), true) => self.verdict = Some(format!("{who} が書かずに終了")),
+            (_, true) if pod == self.newest => {
+                pen.effect(Effect::harm(STOCK, "持ち主を拒否"));
+                self.verdict = Some(format!("新しい {who} を拒否"));
+            }
+            (_, true) => {
+                pen.effect(Effect::protection(STOCK, &format!("{} の更新を保護", PODS[1 - pod])));
+                self.refused.push(who);
+            }
+            (Action::Read(_), false) => self.missed[pod] = None,
+            (Action::Wrote(_), false) => {
+                self.missed[1 - pod] = Some(pen.number());
+                if let Some(step) = self.missed[pod] {
+                    pen.effect(Effect::harm(STOCK, "更新の消失").erasing(step));
+                    self.verdict = Some("更新の消失".to_owned());
+                }
+            }
+            (Action::Started | Action::Deleted | Action::Epoch(_), false) => {}
+        }
+    }
+}
