@@ -11,7 +11,7 @@ pub(crate) fn read(json: &str) -> Result<Card, ChapterError> {
 
 /// いちばん重い判定のセル。筋書きが複数ならその数を、何か見つかっていればその時系列を添える。
 pub(crate) fn worst(results: &[Outcome]) -> Result<RunCell, ChapterError> {
-    // 止まっている持ち主に知らせが遅れるのは、どのリースでも同じなので、本文で断って表からは外す。
+    // 止まっている持ち主に知らせが遅れるのは、どのリースでも同じなので、本文で述べて表からは外す。
     let skipped = [Verdict::NotApplicable, Verdict::Late];
     let judged: Vec<_> = results.iter().filter(|it| !skipped.contains(&it.verdict)).collect();
     let worst = judged.iter().max_by_key(|it| it.verdict);
