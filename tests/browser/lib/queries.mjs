@@ -36,7 +36,7 @@ export const FOUND = [
   ['図 4-1', /図/, /(?<!\d)4-1/],
 ];
 /* 本のどこにもないもの。図の絵の中や、埋め込んだ値の中にだけある言葉を含む。 */
-export const ABSENT = ['ブロックチェーン', '量子暗号', 'ｽﾏｰﾄｺﾝﾄﾗｸﾄ', 'viewBox', 'data-slot', 'xyzzy', '「トークソ」', '.*', '「リースフェンシング」', '「oken」'];
+export const ABSENT = ['ブロックチェーン', '量子暗号', 'ｽﾏｰﾄｺﾝﾄﾗｸﾄ', 'viewBox', 'data-slot', 'xyzzy', '「トークソ」', '.+?', '「リースフェンシング」', '「oken」'];
 /* 本にはない書き方と、直したあとの言葉。 */
 export const MENDED = {
   'トークソ': 'トークン', 'フェンシグ': 'フェンシング', 'フェシンング': 'フェンシング', 'zookeper': 'ZooKeeper', 'りーす': 'リース', 'zoo-keeper': 'ZooKeeper',
