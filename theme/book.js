@@ -216,6 +216,7 @@
 
   const select = document.getElementById('theme-select');
   const root = document.documentElement;
+  addEventListener('load', () => requestAnimationFrame(() => setTimeout(() => { root.dataset.loaded = ''; })));
   select.value = root.dataset.theme;
   select.addEventListener('change', () => {
     root.dataset.theme = select.value;
