@@ -20,7 +20,7 @@ import (
 var ErrNotLeader = errors.New("Lease の持ち主ではなくなった")
 var ErrFenced = errors.New("新しいエポックが登録されたか、行がない")
 
-// Lease は、この起動だけの名前で Lease を取り合う候補である。
+// Lease は、起動ごとに異なる識別子で Lease を取り合う候補である。
 type Lease struct {
 	client *coordination.CoordinationV1Client
 	meta   metav1.ObjectMeta
@@ -41,7 +41,8 @@ func (l Lease) lock() *resourcelock.LeaseLock {
 		LockConfig: resourcelock.ResourceLockConfig{Identity: l.id}}
 }
 
-// Lead は、取得を待って work を動かす。戻ったら、work を待たずに終了すること。
+// Lead は、取得を待って work を動かす。
+// Lead から戻ったら、work の終了を待たずにプロセスを終えること。
 func (l Lease) Lead(work func(context.Context) error) error {
 	ctx, stop := context.WithCancelCause(context.Background())
 	election.RunOrDie(ctx, election.LeaderElectionConfig{

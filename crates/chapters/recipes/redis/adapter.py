@@ -2,30 +2,40 @@
 import sys
 
 import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
 
 from protocol import NAME, TTL, TTL_MS, address, serve
-from stock import Stock
+from stock import Lease, Stock
 
-client = redis.Redis(*address(), socket_timeout=TTL, retry=None)
-stock = Stock(client, NAME, TTL_MS)
+client = redis.Redis(*address(), socket_timeout=TTL, retry=Retry(NoBackoff(), 0))
+stock, lease = Stock(client, NAME, TTL_MS), Lease("", 0)
 client.hsetnx(stock.data, "amount", 0)
 if sys.argv[1:] == ["unguarded"]:
-    stock.read = lambda: int(client.hget(stock.data, "amount"))
-    stock.write = lambda amount: client.hset(stock.data, "amount", amount) >= 0
+    stock.read = lambda _lease: int(client.hget(stock.data, "amount"))
+    stock.write = lambda _lease, amount: client.hset(stock.data, "amount", amount) >= 0
 
 
 def acquire(_wait):
-    token = stock.acquire()
-    return token is not None and {"token": str(token)}
+    global lease
+    acquired = stock.acquire()
+    lease = acquired or lease
+    return acquired is not None and {"token": str(acquired.token)}
 
 
 def read():
-    amount = stock.read()
+    amount = stock.read(lease)
     return amount is not None and {"value": amount}
 
 
 serve(
-    {"acquire": acquire, "renew": stock.renew, "release": stock.release, "read": read, "write": stock.write},
+    {
+        "acquire": acquire,
+        "renew": lambda: stock.renew(lease),
+        "release": lambda: stock.release(lease),
+        "read": read,
+        "write": lambda amount: stock.write(lease, amount),
+    },
     library="Redis のレシピ",
     kind="lease",
 )

@@ -1,8 +1,10 @@
 import secrets
+from collections import namedtuple
 from pathlib import Path
 
 SCRIPTS = {it.stem: it.read_text("utf-8")
            for it in Path(__file__).parent.glob("*.lua")}
+Lease = namedtuple("Lease", "random token")
 
 
 class Stock:
@@ -10,7 +12,6 @@ class Stock:
         self.client, self.ttl_ms = client, ttl_ms
         self.lock, self.tokens, self.data = (
             f"{{{name}}}:{it}" for it in ("lock", "tokens", "data"))
-        self.random, self.token = "", 0
 
     def run(self, script, keys, *args):
         return self.client.eval(SCRIPTS[script], len(keys), *keys, *args)
@@ -19,19 +20,17 @@ class Stock:
         random = secrets.token_hex(16)  # 取得のたびに作り直す
         keys = [self.lock, self.tokens]
         token = self.run("acquire", keys, random, self.ttl_ms)
-        if token is not None:
-            self.random, self.token = random, token
-        return token
+        return None if token is None else Lease(random, token)
 
-    def renew(self):
-        return self.run("extend", [self.lock], self.random, self.ttl_ms) == 1
+    def renew(self, lease):
+        return self.run("extend", [self.lock], lease.random, self.ttl_ms) == 1
 
-    def release(self):
-        return self.run("release", [self.lock], self.random) == 1
+    def release(self, lease):
+        return self.run("release", [self.lock], lease.random) == 1
 
-    def read(self):
-        amount = self.run("register", [self.data], self.token)
+    def read(self, lease):
+        amount = self.run("register", [self.data], lease.token)
         return None if amount is None else int(amount)
 
-    def write(self, amount):
-        return self.run("write", [self.data], self.token, amount) == 1
+    def write(self, lease, amount):
+        return self.run("write", [self.data], lease.token, amount) == 1

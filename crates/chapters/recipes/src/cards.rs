@@ -1,6 +1,6 @@
 //! `.ci/cards --record recipes` で取った成績表を、表のセルにする。
 
-use chart::Cell;
+use chart::{Cell, Status};
 use golden::{ChapterError, RunCell};
 use report_card::{Card, Outcome, Verdict};
 
@@ -16,11 +16,16 @@ pub(crate) fn worst(results: &[Outcome]) -> Result<RunCell, ChapterError> {
     let judged: Vec<_> = results.iter().filter(|it| !skipped.contains(&it.verdict)).collect();
     let worst = judged.iter().max_by_key(|it| it.verdict);
     let worst = worst.ok_or_else(|| ChapterError::NotFound("判定した筋書き".to_owned()))?;
-    let words = match judged.len() {
-        1 => worst.verdict.word().to_owned(),
-        count => format!("{}({count})", worst.verdict.word()),
+    // 原因がサーバーの側にあっても、レシピを使う人から見れば保証は破れている。
+    let (word, status) = match worst.verdict {
+        Verdict::Setting => ("書き込みを失う", Some(Status::Harmful)),
+        verdict => (verdict.word(), verdict.status()),
     };
-    let text = Cell { status: worst.verdict.status(), ..Cell::new(&words) }.to_string();
+    let words = match judged.len() {
+        1 => word.to_owned(),
+        count => format!("{word}({count})"),
+    };
+    let text = Cell { status, ..Cell::new(&words) }.to_string();
     Ok(match worst.timeline() {
         Some(run) => RunCell::Run(text, run),
         None => RunCell::Text(text),

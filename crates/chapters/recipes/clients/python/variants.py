@@ -6,7 +6,6 @@ import itertools, os, sys
 from functools import partial
 
 from adapter import NAME, SQL, connect, create, serve
-from job import restock
 from lease import Leases
 
 CLIENT = os.environ["LOCK_CLIENT"]
@@ -54,10 +53,17 @@ class Pooled(Leases):
         zones = ["-11:00", "+09:00"] if CLIENT == "A" else ["+13:00", "-05:00"]
         self.pool = itertools.cycle([self.open(level, zone) for zone in zones])
         super().__init__(next(self.pool), TEXT)
-        # 本文の使用例も動かす。2 回目は値を変えないので、変わった行だけを数えるドライバーの検査になる。
         name = f"{NAME}_{CLIENT}_{os.urandom(4).hex()}"
         create(self.db, name)
-        assert restock(self, name, name, 3) and restock(self, name, name, 0)
+        lease = self.acquire(name, 30_000)
+        # 値を変えない書き込みは、変わった行だけを数えるドライバーでも成功する。
+        assert self.write(lease, name, self.read(lease, name))
+        # 大文字と小文字だけが違う名前は、別の行である。
+        assert self.read(lease, name.upper()) is None
+        assert not self.release(lease._replace(name=name.upper()))
+        assert self.release(lease)
+        if SQL.name == "postgres":
+            check_job(name)
 
     @staticmethod
     def open(level, zone):
@@ -77,6 +83,27 @@ class Pooled(Leases):
     def _select(self, name, *args):
         self.db = next(self.pool)
         return retried(super()._select, name, *args)
+
+
+def check_job(name):
+    """本文の使用例は、拒否されたあとも、コミットしたあとも、やり直しで入荷を 1 回だけ足す。"""
+    from job import add, restock
+
+    leases = Leases(connect(), TEXT)
+    inbox = (SQL / "../../transaction/postgres/inbox.sql").read_text("utf-8")
+    leases.db.execute(inbox.replace("TABLE", "TEMP TABLE"))
+    deliveries = [("first", name, 3), ("second", name, 4)]
+
+    class Overtaken(Leases):
+        def read(self, lease, sku):
+            stock = super().read(lease, sku)
+            assert self.release(lease)
+            assert restock(leases, name, deliveries[1:])
+            return stock
+
+    assert not add(Overtaken(leases.db, TEXT), leases.acquire(name, 30_000), *deliveries[0])
+    assert restock(leases, name, deliveries) and restock(leases, name, deliveries)
+    assert leases.read(leases.acquire(name, 30_000), name) == 7
 
 
 def retried(statement, *args):

@@ -2,7 +2,7 @@
 
 mod narrate;
 
-use chart::{Impact, Status, Table, Timeline};
+use chart::{Cell, Impact, Status, Table, Timeline};
 use golden::Provenance::Recording;
 use golden::{Chapter, ChapterError, TableSource, TimelineSource};
 use serde::{Deserialize, Serialize};
@@ -173,6 +173,10 @@ impl Drill {
     fn cell(&self) -> Result<String, ChapterError> {
         let (timeline, run) = (self.recorded()?, format!("recipes::kubernetes__{}", self.name));
         let status = Status::of(timeline.impact() == Some(Impact::Harm));
-        Ok(status.cell(&timeline.outcome).linked(&run).to_string())
+        // Lease が 2 つあると、更新は消えなくても 2 人が拒否され合うので、成功とは見せない。
+        let is_plain = self.fault == Fault::Moved && status == Status::Safe;
+        let cell =
+            if is_plain { Cell::new(&timeline.outcome) } else { status.cell(&timeline.outcome) };
+        Ok(cell.linked(&run).to_string())
     }
 }

@@ -27,7 +27,7 @@ const FIRST: Order = Order { id: 7, quantity: 3 };
 const SECOND: Order = Order { id: 8, quantity: 2 };
 
 const DOUBLE: &str =
-    "同じ注文を 2 回引いている。キューが再配信するたびに、在庫が帳簿より少なくなる。";
+    "同じ注文を 2 回引いている。キューが再配信するたびに、記録上の在庫が実際より少なくなる。";
 const LOST: &str = "確認応答を返した注文が、在庫から引かれていない。その注文は二度と届かず、ない在庫を売ってしまう。";
 const ENDLESS: &str =
     "故障も競合もないのに、エラーを返している。確認応答が送られず、同じ注文がいつまでも届く。";
