@@ -49,5 +49,5 @@ fn drifting(margin: u8) -> Box<dyn Game> {
     plan.clients[0] = Some((&ASKS, policy));
     let plan = Plan { clock: Some((Owner::Client(Client::A), slow)), faults: Faults::NONE, ..plan };
     let model = Scripted::new(world(LockService::new(CASE.length), None), plan);
-    puzzle(model.with_service_clock(fast).hiding_tokens(), CASE.length, &[named(OneValid)]).boxed()
+    puzzle(model.with_service_clock(fast), CASE.length, &[named(OneValid)]).boxed()
 }

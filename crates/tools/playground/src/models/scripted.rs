@@ -90,9 +90,12 @@ impl Scripted {
     }
 }
 
-fn words(step: Instruction) -> &'static str {
-    match step {
-        Instruction::Call(call) | Instruction::Ask(call) | Instruction::Post(call) => call.words(),
+fn words(step: Instruction) -> String {
+    let words = match step {
+        Instruction::Ask(call) => {
+            return format!("{}のリクエストを送る → 応答を待つ", call.words());
+        }
+        Instruction::Call(call) | Instruction::Post(call) => call.words(),
         Instruction::Connect => "接続",
         Instruction::Check => "時計を見る",
         Instruction::Read | Instruction::ReadUnlessDone => "読む",
@@ -101,7 +104,8 @@ fn words(step: Instruction) -> &'static str {
         Instruction::Write => "書く",
         Instruction::Send => "書き込みを送る",
         Instruction::Finish => "ジョブの完了",
-    }
+    };
+    words.to_owned()
 }
 
 impl Model for Scripted {

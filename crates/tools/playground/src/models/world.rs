@@ -80,7 +80,7 @@ pub(super) fn lease_sentence<O: Transport>(world: &AnyWorld<O>, unit: &str) -> S
         return String::new();
     };
     let manner = match world.clients().any(sim::Actor::watches_clock) {
-        true => "動いている間は自分の時計で期限を見張る",
+        true => "動いていれば自分の時計で期限に気づく",
         false => "期限を気にせずに処理を続ける",
     };
     format!("リース期間は {length} {unit}で、クライアントは{manner}。")

@@ -145,6 +145,11 @@ fn in_sandbox(chapter: &str, name: &str, figure: &Timeline) -> Result<Replay> {
     let parts = PARTS.iter().find(|it| it.0 == chapter && name.starts_with(it.1));
     let (_, _, lock, resource) = parts.context("部品が決まっていない")?;
     for start in settings(figure, lock, resource) {
+        // この構成のクライアントは時計を見るが、その前に終わる反例もある。
+        let start = match name.starts_with("watching_") {
+            true => start.replace("clock=ignore", "clock=check"),
+            false => start,
+        };
         let replay = Replay::of(figure, &start)?;
         if replay.counts.len() == figure.steps.len() {
             return Ok(replay);
