@@ -31,7 +31,7 @@ function asRead(line) {
       .replace(/^- <a id="[^"]*"><\/a>.*?(?:<https?:[^>]*>|\.(?=\())/u, "- ")
       .replace(/^\{\{#(?:timeline|table|drawing|diagram|part) \S+ (.*)\}\}$/u, "$1")
       .replace(/^\{\{#demo \S+ \S+ (.*) \| (.*)\}\}$/u, "$1$2")
-      .replace(/^\{\{#(?:command|include|text) .*\}\}$/u, "")
+      .replace(/^\{\{#(?:command|include|text|level) .*\}\}$/u, "")
       .replace(/\{\{#ref [^}]*\}\}/gu, "図 1-1")
       .replace(/\{\{=[^}]* 文\}\}/gu, "A が取得する。")
       .replace(/\{\{=[^}]*\}\}/gu, "10")
