@@ -323,7 +323,10 @@
     /* 性質の破れた局面。送られたリンクや答えを開いただけなら、クリアにはしない。 */
     async function breached(isOwn) {
       const harm = part('p', 'breach', view.breach.sentence);
-      if (role === 'sandbox') return conclude('性質が破れた', harm);
+      if (role === 'sandbox') {
+        const resume = button('link', 'この先も動かす', () => steadily(show));
+        return conclude('性質が破れた', harm, part('p', 'onward', resume));
+      }
       if (role === 'defend') {
         const again = button('link', '設計を選び直す', () => settings.element.querySelector(':checked').focus());
         return conclude('この設計は壊された', harm, part('p', 'onward', again));

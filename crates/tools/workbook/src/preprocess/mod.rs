@@ -278,7 +278,7 @@ impl Expander<'_> {
             Directive::Timeline { name, caption } => {
                 let story = self.library.find(&page.key(name))?;
                 let place = self.places.get(&story.key(), page, self.library)?;
-                Ok(block(player::timeline(story.timeline()?, place, caption)))
+                Ok(block(player::story(story, place, caption)?))
             }
             Directive::Demo { off, on, caption, lessons } => {
                 let off = self.library.find(&page.key(off))?;

@@ -143,8 +143,7 @@ impl Run<'_> {
             path: path.to_owned(),
             ..table.clone()
         };
-        let timeline = item.timeline()?;
-        let figure = player::timeline(timeline, &place, &timeline.title);
+        let figure = player::story(item, &place, &item.timeline()?.title)?;
         let (heading, result) = (breakable(&self.heading), tables::result(self.cell));
         let back = format!("{}#{}", relative(path, &table.path), table.id);
         Ok(format!(
@@ -167,16 +166,16 @@ pub fn folded(key: &str, page: &Page, places: &Places, library: &Library) -> Res
         let own: Vec<&Linked<'_>> = cells.iter().filter(|it| it.cell.run == Some(run)).collect();
         let first = own.first().context("実行を指すセルがない")?;
         let (name, result) = (breakable(&first.heading(" × ")), tables::result(first.cell));
-        let timeline = library.find(run)?.timeline()?;
+        let item = library.find(run)?;
         // 図の題は最初のセルのものなので、ほかのセルを選んだ読者には合わない。
         let (more, caption) = match own.len() {
-            1 => (String::new(), timeline.title.clone()),
+            1 => (String::new(), item.timeline()?.title.clone()),
             count => (
                 format!(" <small>ほか {} セル</small>", count - 1),
                 format!("この実行になるセル: {}", by_row(&own)),
             ),
         };
-        let figure = player::timeline(timeline, places.get(run, page, library)?, &caption);
+        let figure = player::story(item, places.get(run, page, library)?, &caption)?;
         Ok(format!(
             r##"<details><summary><b>{name}</b> {result}{more}</summary>{figure}<p><a class="to-cell" href="#{id}">{label} に戻る</a></p></details>"##
         ))
