@@ -166,7 +166,8 @@ impl Session {
             true => (moves.clone(), used_up.to_owned()),
             false => (Vec::new(), too_long()),
         };
-        let sentence = |name| format!("手 {step} で、性質「{name}」が破れた。{}", timeline.outcome);
+        let sentence =
+            |name| format!("手 {step} で、性質「{name}」が破れた。{}。", timeline.outcome);
         Ok(View {
             address: self.address.to_string(),
             undo: step.checked_sub(1).map(|count| self.after(count)),
