@@ -1,6 +1,7 @@
 // rebuild の後半。ビルドした WebAssembly をページの読めるスクリプトにし、決まった要求への答えを記録する。
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { gunzipSync } from 'node:zlib';
 import { TRANSCRIPT, hash, line } from './transcript.mjs';
 
 const SCRIPT = 'theme/engine-wasm.js';
@@ -13,7 +14,7 @@ const SMALL = 1000;
 const [built, check] = process.argv.slice(2);
 const wasm = readFileSync(built);
 
-// 圧縮の結果は zlib のバージョンで変わるので、展開して比べ、同じなら書き直さない。
+// 圧縮の結果は zopfli のバージョンで変わるので、展開して比べ、同じなら書き直さない。
 const packed = existsSync(SCRIPT) && readFileSync(SCRIPT, 'utf8').match(/'(.*)'/)?.[1];
 const isSame = Boolean(packed) && gunzipSync(Buffer.from(packed, 'base64')).equals(wasm);
 if (check) {
@@ -78,7 +79,7 @@ const { address } = levels.flatMap(({ designs }) => designs).find(({ par }) => p
 const broken = [address.slice(0, -1), `${address}.x`, address.replace('/', '~<b>=錠/'), '<img src=x>', '/~=.'];
 for (const request of ['?', ...broken.map((it) => `view ${it}`)]) ask(request);
 
-const gzipped = isSame ? Buffer.from(packed, 'base64') : gzipSync(wasm, { level: 9, memLevel: 9 });
+const gzipped = isSame ? Buffer.from(packed, 'base64') : execFileSync('zopfli', ['--i3', '-c', built]);
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */
 window.engineWasm = '${gzipped.toString('base64')}';
 `;

@@ -1,14 +1,16 @@
 //! 停止の長さとリース期間。二重取得の章の表と同じく、A は取得の直後に止まる。
 
-use explore::{BookLock, BookResource};
+use double_acquisition::UnfencedResource;
+use lease::LockService;
 use sim::Action::{self, Acquire, Pause, Release, Renew, Resume, Tick, Write};
 use sim::Client::{A, B};
-use sim::{ActionError, Event, Lock as _, Presentation, Run, SERVICE, System as _, Time, World};
+use sim::{ActionError, Event, Lock as _, Presentation, Run, SERVICE, System as _, Time};
 use snapshots::Provenance;
 
 use super::picture::Frame;
 use super::picture::Side::{Above, Below};
 use super::{Knob, ONE, Slide, Slider, class, undrawable};
+use crate::models::world::{AnyWorld, world};
 use crate::session::Error;
 
 const FRAME: Frame = Frame {
@@ -35,7 +37,7 @@ pub(super) fn slider() -> Slider {
 
 fn run(values: [u64; 2]) -> Result<Slide, Error> {
     let [length, pause] = values.map(|it| it / ONE);
-    let world = explore::variant("unfenced").ok_or(Error::UnknownRequest)?.world(length);
+    let world = world(LockService::new(length), Some(UnfencedResource::new().into()));
     let actions = script(world, pause).map_err(undrawable)?;
     let run = Run::play("リース期間と停止の長さ", world, &actions).map_err(undrawable)?;
     let shown = Presentation { hides_tokens: true, scale: Some("秒"), ..Presentation::default() };
@@ -56,10 +58,7 @@ fn run(values: [u64; 2]) -> Result<Slide, Error> {
 }
 
 /// 1 秒ずつ進めながら、手を決める。同じ秒では B が先に動く。
-fn script(
-    mut world: World<BookLock, BookResource>,
-    pause: Time,
-) -> Result<Vec<Action>, ActionError> {
+fn script(mut world: AnyWorld, pause: Time) -> Result<Vec<Action>, ActionError> {
     let mut actions = Vec::new();
     for now in 0..=pause + 1 {
         let mut next = match world.lock.holder().map(|it| it.client) {
