@@ -21,10 +21,16 @@ fn built() -> Result<&'static PathBuf> {
     BUILT.get_or_init(build).as_ref().map_err(|error| anyhow::anyhow!(error.clone()))
 }
 
-fn page(name: &str) -> Result<Html> {
+fn source(name: &str) -> Result<String> {
     let path = built()?.join(format!("{name}.html"));
-    let text = std::fs::read_to_string(&path).with_context(|| path.display().to_string())?;
-    Ok(Html::parse_document(&text))
+    std::fs::read_to_string(&path).with_context(|| path.display().to_string())
+}
+
+/// 絵を除いたページ。要素の大半は絵の中にあり、それは [`figure`] で 1 枚ずつ読む。
+fn page(name: &str) -> Result<Html> {
+    let source = source(name)?;
+    let outside = source.split("<svg").map(|it| it.split_once("</svg>").map_or(it, |it| it.1));
+    Ok(Html::parse_document(&outside.collect::<String>()))
 }
 
 /// 表のセルだけが指す実行を載せたページの、拡張子を除いたパス。
@@ -34,34 +40,43 @@ fn run_pages() -> Result<Vec<String>> {
     Ok(names.filter_map(|name| Some(format!("runs/{}", name.strip_suffix(".html")?))).collect())
 }
 
-/// 章のページと、`章_続き` のページと、章の実行を載せたページを、一続きにしたもの。
-fn chapter_page(name: &str) -> Result<Html> {
-    let folder = built()?;
-    let mut files: Vec<String> = std::fs::read_dir(folder)?
-        .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
-        .collect::<Result<_>>()?;
-    files.retain(|file| {
-        let stem = file.strip_suffix(".html").unwrap_or_default();
-        stem == name || stem.starts_with(&format!("{name}_"))
-    });
-    files.sort();
-    let mut text = String::new();
-    for file in files {
-        text.push_str(&std::fs::read_to_string(folder.join(file))?);
-    }
-    for runs in run_pages()? {
-        let runs = std::fs::read_to_string(folder.join(format!("{runs}.html")))?;
-        if runs.contains(&format!(r#"id="fig-{name}-"#)) {
-            text.push_str(&runs);
+/// 本文のページと、実行を載せたページの、拡張子を除いたパス。
+fn all_pages() -> Result<Vec<String>> {
+    let written = tests::pages()?.into_iter().map(|(name, _)| name.replace(".md", ""));
+    Ok(written.filter(|name| name != "SUMMARY").chain(run_pages()?).collect())
+}
+
+/// すべての図と表の、id と HTML。
+fn figures() -> Result<BTreeMap<String, String>> {
+    let mut figures = BTreeMap::new();
+    for name in all_pages()? {
+        for rest in source(&name)?.split("<figure").skip(1) {
+            let (inside, _) = rest.split_once("</figure>").context("閉じていない図がある")?;
+            let id = inside.split(" id=\"").nth(1).and_then(|it| it.split('"').next());
+            figures.insert(id.unwrap_or_default().to_owned(), format!("<figure{inside}</figure>"));
         }
     }
-    Ok(Html::parse_document(&text))
+    Ok(figures)
+}
+
+/// `id` の図か表。ほかの章のページにだけ置いたものは、id のあとにその章の名前がついている。
+fn figure(id: &str) -> Result<Html> {
+    static ALL: LazyLock<Result<BTreeMap<String, String>>> = LazyLock::new(figures);
+    let all = ALL.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))?;
+    let visiting = || CHAPTERS.iter().find_map(|chapter| all.get(&format!("{id}-{chapter}")));
+    Ok(Html::parse_fragment(all.get(id).or_else(visiting).with_context(|| format!("{id} がない"))?))
+}
+
+static CHAPTERS: LazyLock<Vec<String>> = LazyLock::new(|| chapters(&root()));
+
+fn library() -> Result<&'static Library> {
+    static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Ok(Library::read(&root())?));
+    LIBRARY.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
 }
 
 /// 章 `chapter` が固定した、種類が `kind` のものの名前。
 fn names(chapter: &str, kind: Kind) -> Result<Vec<String>> {
-    let library = Library::read(&root())?;
-    let own = library.items().filter(|item| item.chapter == chapter && item.entry.kind == kind);
+    let own = library()?.items().filter(|item| item.chapter == chapter && item.entry.kind == kind);
     Ok(own.map(|item| item.entry.name.clone()).collect())
 }
 
@@ -128,16 +143,16 @@ fn shown_words(element: ElementRef<'_>) -> String {
 #[test]
 fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
     for chapter in chapters(&root()) {
-        let html = chapter_page(&chapter)?;
         for name in names(&chapter, Kind::Timeline)? {
-            let figure = format!("figure#fig-{}-{name}", chapter);
+            let id = format!("fig-{chapter}-{name}");
+            let html = figure(&id)?;
             let timeline = pinned(&format!("{}::{name}", chapter))?;
-            let shown = shapes(html.select(&select(&format!("{figure} svg"))?));
-            assert!(!shown.is_empty(), "{figure}");
-            assert_eq!(shown, drawn(&timeline), "{figure}");
+            let shown = shapes(html.select(&select("svg")?));
+            assert!(!shown.is_empty(), "{id}");
+            assert_eq!(shown, drawn(&timeline), "{id}");
 
             let told: Vec<String> =
-                html.select(&select(&format!("{figure} li"))?).map(words).collect();
+                html.select(&select("li")?).map(words).collect();
             let line = |frame: &chart::Frame| {
                 let effect = frame.impact.map(|it| format!("【{}: {}】", it.word(), frame.effect));
                 format!(
@@ -148,12 +163,12 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
                 )
             };
             let pinned: Vec<String> = timeline.frames().iter().skip(1).map(line).collect();
-            assert_eq!(told, pinned, "{figure}");
+            assert_eq!(told, pinned, "{id}");
 
-            let outcome = only(&html, &format!("{figure} .outcome"))?;
-            assert!(words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{figure}");
+            let outcome = only(&html, ".outcome")?;
+            assert!(words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
             let class = outcome.value().classes().find(|class| *class != "outcome");
-            assert_eq!(class, timeline.impact().map(chart::Impact::class), "{figure}");
+            assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");
         }
     }
     Ok(())
@@ -163,9 +178,8 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
 fn every_figure_and_table_shows_its_pinned_provenance() -> Result<()> {
     let usage = page("usage")?;
     let mut shown = BTreeMap::new();
-    let written = tests::pages()?.into_iter().map(|(name, _)| name);
-    for name in written.filter(|name| name != "SUMMARY.md").chain(run_pages()?) {
-        let html = page(name.trim_end_matches(".md"))?;
+    for name in all_pages()? {
+        let html = page(&name)?;
         for figure in html.select(&select("main figure")?) {
             let id = figure.attr("id").unwrap_or_default();
             let link = figure.select(&select("figcaption .fig-no + a.provenance")?).next();
@@ -177,8 +191,9 @@ fn every_figure_and_table_shows_its_pinned_provenance() -> Result<()> {
             shown.insert(id.to_owned(), words(link));
         }
     }
-    for item in Library::read(&root())?.items() {
-        let label = shown.get(&item.id()).map(String::as_str);
+    for item in library()?.items() {
+        let visiting = || CHAPTERS.iter().find_map(|it| shown.get(&format!("{}-{it}", item.id())));
+        let label = shown.get(&item.id()).or_else(visiting).map(String::as_str);
         assert_eq!(label, Some(item.entry.provenance.label()), "{}", item.key());
     }
     Ok(())
@@ -204,20 +219,20 @@ fn pinned_frames(key: &str) -> Result<Vec<Value>> {
 }
 
 /// 図に埋め込まれたデータ。
-fn embedded(html: &Html, figure: &str) -> Result<Vec<Value>> {
-    Ok(serde_json::from_str(&words(only(html, &format!("{figure} script.frames"))?))?)
+fn embedded(html: &Html) -> Result<Vec<Value>> {
+    Ok(serde_json::from_str(&words(only(html, "script.frames")?))?)
 }
 
 /// 一目で追える 3 手までの図には、1 手ずつ見せるコマを付けない。
 #[test]
 fn every_longer_figure_carries_the_frames_of_its_pinned_data() -> Result<()> {
     for chapter in chapters(&root()) {
-        let html = chapter_page(&chapter)?;
         for name in names(&chapter, Kind::Timeline)? {
-            let figure = format!("figure#fig-{}-{name}", chapter);
+            let id = format!("fig-{chapter}-{name}");
+            let html = figure(&id)?;
             let saved = pinned_frames(&format!("{}::{name}", chapter))?;
             if saved.len() <= 4 {
-                assert!(only(&html, &format!("{figure} .frames")).is_err(), "{figure}");
+                assert!(only(&html, ".frames").is_err(), "{id}");
                 continue;
             }
             // 時刻と文は、図に添えた言葉での説明から取る。
@@ -227,7 +242,7 @@ fn every_longer_figure_carries_the_frames_of_its_pinned_data() -> Result<()> {
                 keys.map(|key| (key.to_owned(), frame[key].clone())).collect()
             };
             let shown: Vec<Value> = saved.iter().map(pick).collect();
-            assert_eq!(embedded(&html, &figure)?, [json!({ "frames": shown })], "{figure}");
+            assert_eq!(embedded(&html)?, [json!({ "frames": shown })], "{id}");
         }
     }
     Ok(())
@@ -241,13 +256,14 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
         for found in directives::scan(&text)? {
             let Directive::Demo { off, on, lessons, .. } = found.directive else { continue };
             seen += 1;
-            let (html, figure) = (page(stem)?, format!("figure#demo-{stem}"));
-            let data = embedded(&html, &figure)?;
+            let id = format!("demo-{stem}");
+            let html = figure(&id)?;
+            let data = embedded(&html)?;
             let tables: Vec<ElementRef<'_>> =
-                html.select(&select(&format!("{figure} .demo-steps table"))?).collect();
+                html.select(&select(".demo-steps table")?).collect();
             let drawings: Vec<ElementRef<'_>> =
-                html.select(&select(&format!("{figure} .tl-forms"))?).collect();
-            assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{figure}");
+                html.select(&select(".tl-forms")?).collect();
+            assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
             for (index, story) in [off, on].into_iter().enumerate() {
                 let key = if story.contains("::") {
                     story.to_owned()
@@ -263,7 +279,7 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
                 let shown = shapes(drawings[index].select(&SVG));
                 assert_eq!(shown, drawn(&pinned(&key)?), "{key}");
             }
-            assert_eq!(words(only(&html, &format!("{figure} .takeaway"))?), lessons.concat());
+            assert_eq!(words(only(&html, ".takeaway")?), lessons.concat());
         }
     }
     assert!(seen > 0, "デモがない");
@@ -326,23 +342,26 @@ fn cell_words(cell: ElementRef<'_>) -> Result<String> {
     }
     let Some(link) = cell.select(&select("a")?).next() else { return Ok(words) };
     let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
-    let (chapter, name) = id["fig-".len()..].rsplit_once('-').context("図か表のアドレスでない")?;
+    let id = &id["fig-".len()..];
+    let owners = CHAPTERS.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
+    let chapter = owners.max_by_key(|chapter| chapter.len()).context("図か表のアドレスでない")?;
+    let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();
     Ok(format!("{words} [{chapter}::{name}]"))
 }
 
 #[test]
 fn every_table_is_its_snapshot() -> Result<()> {
     for chapter in chapters(&root()) {
-        let html = chapter_page(&chapter)?;
         for table in names(&chapter, Kind::Table)? {
-            let name = format!("figure#tbl-{}-{} table", chapter, table);
+            let name = format!("tbl-{chapter}-{table}");
+            let html = figure(&name)?;
             let path = format!(
                 "crates/chapters/{}/tests/snapshots/stories__{}.table.snap",
                 chapter, table
             );
             let saved: Vec<String> =
                 body(&read(&path)?).split_whitespace().map(str::to_owned).collect();
-            let shown = only(&html, &name)?;
+            let shown = only(&html, "table")?;
             let cell = select("th, td")?;
             let cells = shown.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?.join(" ");
             let cells: Vec<String> = cells.split_whitespace().map(str::to_owned).collect();
@@ -354,32 +373,32 @@ fn every_table_is_its_snapshot() -> Result<()> {
 
 #[test]
 fn every_drawing_is_its_snapshot() -> Result<()> {
-    let library = Library::read(&root())?;
+    let library = library()?;
     for chapter in chapters(&root()) {
-        let html = chapter_page(&chapter)?;
         for drawing in names(&chapter, Kind::Drawing)? {
             if library.diagram(&format!("{chapter}::{drawing}")).is_ok() {
                 continue;
             }
-            let figure = format!("figure#fig-{}-{}", chapter, drawing);
+            let id = format!("fig-{chapter}-{drawing}");
+            let html = figure(&id)?;
             let folder = format!("crates/chapters/{}/tests/snapshots", chapter);
             let saved = read(&format!("{folder}/stories__{}.drawing.snap", drawing))?;
             let svg = Html::parse_fragment(body(&saved));
             let svgs = |html: &Html, selector: &str| -> Result<Vec<Vec<String>>> {
                 Ok(html.select(&select(selector)?).map(shape).collect())
             };
-            let shown = svgs(&html, &format!("{figure} svg"))?;
+            let shown = svgs(&html, "svg")?;
             // 狭いところに収まる絵は、1 つで両方を兼ねる。
-            let narrow = svgs(&html, &format!("{figure} svg[width='324']:not(.gr-wide)"))?;
-            let wide = svgs(&html, &format!("{figure} svg.gr-wide:has(+ .gr-narrow)"))?;
-            let hidden = svgs(&html, &format!("{figure} svg.gr-narrow"))?;
-            assert_eq!(narrow.len(), 1, "{figure}: 狭いところに収まる絵");
-            assert_eq!(wide.len(), hidden.len(), "{figure}: 広いところで、代わりに見せる絵");
-            assert_eq!(shown, [wide, narrow].concat(), "{figure}");
-            assert_eq!(shown, svgs(&svg, "svg")?, "{figure}");
-            for line in html.select(&select(&format!("{figure} li"))?) {
+            let narrow = svgs(&html, "svg[width='324']:not(.gr-wide)")?;
+            let wide = svgs(&html, "svg.gr-wide:has(+ .gr-narrow)")?;
+            let hidden = svgs(&html, "svg.gr-narrow")?;
+            assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
+            assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
+            assert_eq!(shown, [wide, narrow].concat(), "{id}");
+            assert_eq!(shown, svgs(&svg, "svg")?, "{id}");
+            for line in html.select(&select("li")?) {
                 let line = words(line);
-                assert!(saved.contains(&line), "{figure}: 「{line}」が記録にない");
+                assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
             }
         }
     }
@@ -389,14 +408,13 @@ fn every_drawing_is_its_snapshot() -> Result<()> {
 #[test]
 fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
     let parts = select("svg > :not(title, desc)")?;
-    for item in Library::read(&root())?.items().filter(|item| item.directive() == "diagram") {
+    for item in library()?.items().filter(|item| item.directive() == "diagram") {
         let (chapter, name) = (&item.chapter, &item.entry.name);
         let pinned =
             format!("crates/chapters/{chapter}/tests/snapshots/stories__{name}.drawing.snap");
         let source =
             read(&format!("book/diagrams/{chapter}/{name}.svg")).or_else(|_| read(&pinned))?;
-        let html = chapter_page(chapter)?;
-        let shown = shapes(only(&html, &format!("#{}", item.id()))?.select(&parts));
+        let shown = shapes(figure(&item.id())?.select(&parts));
         assert!(!shown.is_empty(), "{}", item.key());
         assert_eq!(shown, shapes(Html::parse_fragment(&source).select(&parts)), "{}", item.key());
     }
@@ -455,7 +473,7 @@ fn no_directive_is_left_in_a_page() -> Result<()> {
         if name == "SUMMARY.md" {
             continue;
         }
-        let text = words(page(name.trim_end_matches(".md"))?.root_element());
+        let text = source(name.trim_end_matches(".md"))?;
         assert!(!text.contains("{{"), "{name} に差し込みの指示が残っている");
     }
     Ok(())

@@ -11,7 +11,7 @@ class Stock:
     def __init__(self, client, name, ttl_ms):
         self.client, self.ttl_ms = client, ttl_ms
         self.lock, self.tokens, self.data = (
-            f"{{{name}}}:{it}" for it in ("lock", "tokens", "data"))
+            "{" + name + "}:" + it for it in ("lock", "tokens", "data"))
 
     def run(self, script, keys, *args):
         return self.client.eval(SCRIPTS[script], len(keys), *keys, *args)
