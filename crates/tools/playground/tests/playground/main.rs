@@ -4,4 +4,5 @@ mod figures;
 mod levels;
 mod session;
 mod sliders;
+mod transcript;
 mod world;

@@ -1,1 +1,184 @@
-//! アドレスの読み方と、ヒント。
+//! アドレスの読み方、ヒント、判定、途中の図。
+
+use anyhow::{Context as _, Result};
+use chart::{Timeline, Verdict};
+use playground::{Advice, Error, Session, View, answer};
+
+/// 課題 `zombie` を、あと 2 手で壊せる局面。
+const ALMOST: &str = "zombie/acquire-A.pause-A.tick-1.tick-1.acquire-B.write-B1";
+
+fn view(address: &str) -> Result<View> {
+    Ok(Session::open(address)?.view()?)
+}
+
+fn advise(address: &str) -> Result<Advice> {
+    Ok(Session::open(address)?.advise())
+}
+
+#[test]
+fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> {
+    for (end, kept) in (0..=ALMOST.len()).skip("zombie".len()).map(|end| (end, &ALMOST[..end])) {
+        let (opened, whole) = (view(kept)?, kept.trim_end_matches(['/', '.']));
+        let is_between_moves = kept != whole || !ALMOST[end..].starts_with(|it| !"/.".contains(it));
+        let before = kept.rsplit_once(['/', '.']).map_or(kept, |(before, _)| before);
+        assert_eq!(opened.address, if is_between_moves { whole } else { before }, "{kept}");
+        assert_eq!(opened.notice.is_none(), is_between_moves, "{kept}");
+    }
+    Ok(())
+}
+
+#[test]
+fn nothing_after_a_move_that_cannot_be_played_is_played() -> Result<()> {
+    let opened = view("zombie/acquire-A.resume-A.pause-A")?;
+    assert_eq!(opened.address, "zombie/acquire-A");
+    assert!(opened.notice.is_some_and(|it| it.contains("手 2 からあと")));
+    Ok(())
+}
+
+#[test]
+fn a_run_ends_after_sixty_moves_however_long_its_address_is() -> Result<()> {
+    let address = format!("sandbox/acquire-A.{}", "pause-A.resume-A.".repeat(10_000));
+    let opened = view(&address)?;
+    assert_eq!((opened.played.len(), opened.moves.len()), (60, 0));
+    assert!(opened.notice.is_some_and(|it| it.contains("手 61 からあと")));
+    assert!(opened.stuck.is_some_and(|it| it.contains("60 手まで")));
+
+    let advice = advise(&format!("sandbox/acquire-A.{}", "pause-A.resume-A.".repeat(29)))?;
+    assert!(advice.hints[0].contains("60 手まで") && advice.next.is_none(), "{advice:?}");
+    Ok(())
+}
+
+#[test]
+fn an_unknown_setting_falls_back_to_the_default_and_says_so() -> Result<()> {
+    let default = view("resource-check")?;
+    assert_eq!(default.notice, None);
+    for address in ["resource-check~resource=gone", "resource-check~gone=token", "resource-check~"]
+    {
+        let opened = view(address)?;
+        assert_eq!(opened.address, default.address);
+        assert!(opened.notice.is_some_and(|it| it.contains("既定に戻した")), "{address}");
+    }
+    let both = view("resource-check~gone=1/acquire-A.gone")?.notice.unwrap_or_default();
+    assert!(both.contains("既定に戻した") && both.contains("手 2 からあと"), "{both}");
+    Ok(())
+}
+
+#[test]
+fn no_answer_quotes_what_it_could_not_read() {
+    const MARKUP: &str = "<img src=x onerror=alert(1)>\u{1b}";
+    let places =
+        ["@", "zombie/@", "zombie~@", "zombie~@=@/acquire-A.@", "resource-check~resource=@"];
+    for verb in ["view", "advise", "judge", "slide", "@"] {
+        for place in places {
+            let reply = answer(&format!("{verb} {place}").replace('@', MARKUP));
+            assert!(
+                reply.starts_with("{\"") && !reply.contains("onerror"),
+                "{verb} {place}: {reply}"
+            );
+        }
+    }
+    assert_eq!(Session::open(MARKUP).err(), Some(Error::UnknownLevel));
+}
+
+#[test]
+fn hints_tell_the_distance_then_the_next_move_then_the_rest() -> Result<()> {
+    let words = |address: &str, key: &str| -> Result<String> {
+        Ok(view(address)?.moves.iter().find(|it| it.key == key).context("選べない")?.words())
+    };
+    let next = words(ALMOST, "resume-A")?;
+    let last = words(&format!("{ALMOST}.resume-A"), "write-A1")?;
+    let advice = advise(ALMOST)?;
+    let hints = [
+        "ここから、あと 2 手で壊せる。".to_owned(),
+        format!("次の手は「{next}」である。"),
+        format!("残りの手順は、「{next}」→「{last}」である。"),
+    ];
+    assert_eq!(advice.hints, hints);
+    assert_eq!((advice.next.as_deref(), advice.dead_end), (Some("resume-A"), None));
+    Ok(())
+}
+
+#[test]
+fn a_win_names_its_step_and_ends_the_game() -> Result<()> {
+    let address = format!("{ALMOST}.resume-A.write-A1");
+    let won = view(&address)?;
+    assert!(won.breach.is_some_and(|it| it.step == 8 && it.sentence.starts_with("手 8 で")));
+    assert_eq!((won.moves.len(), won.stuck), (0, None));
+    assert_eq!(won.undo, Some(format!("{ALMOST}.resume-A")));
+    assert_eq!(advise(&address)?, Advice::default());
+    Ok(())
+}
+
+/// 持ち主が 1 回しかない書き込みを済ませると、あとから届く古い書き込みがなくなる。
+#[test]
+fn a_dead_end_names_the_move_that_lost_and_rewinds_to_just_before_it() -> Result<()> {
+    let lost = "zombie/acquire-A.write-A1";
+    for address in [lost.to_owned(), format!("{lost}.pause-A.tick-1")] {
+        let advice = advise(&address)?;
+        let end = advice.dead_end.context("行き止まりでない")?;
+        assert!(end.sentence.starts_with("もう壊せない。手 2「"), "{}", end.sentence);
+        assert_eq!((end.rewind.as_str(), advice.next), ("zombie/acquire-A", None));
+    }
+    assert_eq!(advise("zombie/acquire-A")?.hints.len(), 3);
+    Ok(())
+}
+
+#[test]
+fn a_level_that_was_never_winnable_tells_no_dead_end() -> Result<()> {
+    for address in ["fenced", "fenced/acquire-A.send-A1.deliver-A1"] {
+        let advice = advise(address)?;
+        assert_eq!((advice.dead_end, advice.next), (None, None));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_verdict_is_about_the_design_and_not_about_the_moves_played() -> Result<()> {
+    let judge = |address| Session::open(address).map(|it| it.judge());
+    let broken = judge("zombie/acquire-A.write-A1")?;
+    assert_eq!((broken.holds, broken.par), (false, Some(8)));
+    assert_eq!(broken, judge("zombie")?);
+    assert!(judge("resource-check~resource=token")?.sentence.starts_with("この設計は、最短"));
+    let proved = judge("resource-check~resource=register")?;
+    assert_eq!((proved.holds, proved.par, proved.attack), (true, None, None));
+    Ok(())
+}
+
+/// 矢印の (送った手, 描かれた手, 判定)。
+fn arrows(timeline: &Timeline) -> Vec<(usize, usize, Verdict)> {
+    let steps = timeline.steps.iter().enumerate();
+    steps
+        .flat_map(|(at, step)| step.arrows.iter().map(move |it| (it.sent, at, it.verdict)))
+        .collect()
+}
+
+/// 手 3 では時刻が進むだけで、モデルの図には何も出ない。
+const IN_FLIGHT: &str = "forgetful/acquire-A.send-A1.tick-1.tick-1.acquire-B.send-B1";
+
+#[test]
+fn a_silent_move_gets_a_step_and_later_steps_are_still_pointed_at() -> Result<()> {
+    let timeline = view(&format!("{IN_FLIGHT}.deliver-B1.restart-resource.deliver-A1"))?.timeline;
+    assert_eq!((timeline.len(), timeline.steps[3].words.as_str()), (9, "時刻 1 になった。"));
+    assert_eq!(arrows(&timeline), [(6, 7, Verdict::Yes), (2, 9, Verdict::Yes)]);
+    let erased: Vec<_> = timeline.steps[9].effects.iter().filter_map(|it| it.erases).collect();
+    assert_eq!(erased, [7]);
+    Ok(())
+}
+
+#[test]
+fn what_is_in_flight_is_an_envelope_in_every_drawing() -> Result<()> {
+    let pending = view(IN_FLIGHT)?.timeline;
+    assert_eq!(arrows(&pending), [(2, 2, Verdict::Pending), (6, 6, Verdict::Pending)]);
+    let mut lost = pending.clone();
+    lost.steps.iter_mut().flat_map(|it| &mut it.arrows).for_each(|it| it.verdict = Verdict::Lost);
+    for draw in [Timeline::horizontal, Timeline::vertical] {
+        let count = |timeline, class| draw(timeline).matches(class).count();
+        assert_eq!((count(&pending, "tl-envelope"), count(&pending, "tl-lost")), (2, 0));
+        assert!(count(&lost, "tl-envelope") == 0 && count(&lost, "tl-lost") > 0);
+    }
+    assert_eq!(
+        (pending.rows().matches("未着").count(), lost.rows().matches("未着").count()),
+        (2, 0)
+    );
+    Ok(())
+}

@@ -1,0 +1,99 @@
+//! ページが読む WebAssembly が、今のコードと同じ答えを返すこと。
+//!
+//! ここでは WebAssembly を動かさず、ビルドしたときに記録した答えと比べる。記録の形式は
+//! `playground-wasm/transcript.mjs` にあり、記録がそのファイルの答えであることはブラウザのテストが確かめる。
+
+use std::hash::Hasher as _;
+use std::path::Path;
+
+use anyhow::{Context as _, Result, ensure};
+
+const SCRIPT: &str = "theme/engine-wasm.js";
+const REBUILD: &str = "crates/tools/playground-wasm/rebuild";
+const TRANSCRIPT: &str = "crates/tools/playground-wasm/transcript.txt";
+/// 圧縮した WebAssembly の、バイト数の上限。
+const LARGEST: usize = 300_000;
+/// 状態がこれより多い探索は、`FULL=1` でだけやり直す。ふだんは、課題のスナップショットと状態の数を比べる。
+const SMALL: usize = 1_000;
+
+fn read(path: &str) -> Result<String> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    std::fs::read_to_string(root.join(path)).with_context(|| format!("{path} を読めない"))
+}
+
+fn hash(text: &str) -> String {
+    let mut hasher = fnv::FnvHasher::default();
+    hasher.write(text.as_bytes());
+    format!("{:016x}", hasher.finish())
+}
+
+/// 記録の 1 行。
+struct Recorded {
+    hash: String,
+    states: usize,
+    request: String,
+}
+
+fn recorded() -> Result<Vec<Recorded>> {
+    let parse = |line: &str| {
+        let (hash, rest) = line.split_once(' ')?;
+        let (states, request) = rest.split_once(' ')?;
+        Some(Recorded { hash: hash.into(), states: states.parse().ok()?, request: request.into() })
+    };
+    let lines: Option<_> = read(TRANSCRIPT)?.lines().skip(1).map(parse).collect();
+    lines.with_context(|| format!("{TRANSCRIPT} に読めない行がある。{REBUILD} で作り直す"))
+}
+
+fn ensure_none_differs(requests: &[String]) -> Result<()> {
+    ensure!(
+        requests.is_empty(),
+        "ページの課題を動かす WebAssembly が、今のコードと違う答えを返す({} 件。たとえば {})。\n\
+         規則を試しに書き換えたのなら、直さなくてよい。ページは元の規則のまま動き、書き換えた規則は cargo run -- play で試せる。\n\
+         変更を本に取り込むなら、tests/review -p playground で、課題の固定と WebAssembly のビルドをやり直す。",
+        requests.len(),
+        requests[0]
+    );
+    Ok(())
+}
+
+#[test]
+fn the_wasm_answers_as_the_present_code_does() -> Result<()> {
+    let mut lines = recorded()?;
+    lines.retain(|it| it.states < SMALL || golden::is_full());
+    lines.retain(|it| hash(&playground::answer(&it.request)) != it.hash);
+    ensure_none_differs(&lines.into_iter().map(|it| it.request).collect::<Vec<_>>())
+}
+
+#[test]
+fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
+    let (lines, mut missing) = (recorded()?, Vec::new());
+    let mut expect = |request: String, states: usize| {
+        if !lines.iter().any(|it| it.request == request && it.states == states) {
+            missing.push(request);
+        }
+    };
+    for level in playground::levels() {
+        let folder = snapshots::PLAYGROUND;
+        let snapshot = read(&format!("{folder}/tests/snapshots/levels__{}.snap", level.id))?;
+        let (_, json) = snapshot.split_once("\n---\n").context("スナップショットの形でない")?;
+        let pinned: snapshots::Level = serde_json::from_str(json)?;
+        expect(format!("view {}", level.id), 0);
+        for (start, design) in level.designs().iter().zip(pinned.designs) {
+            expect(format!("judge {start}"), design.states);
+            expect(format!("view {}", design.address), 0);
+        }
+    }
+    ensure_none_differs(&missing)
+}
+
+#[test]
+fn the_wasm_is_the_recorded_one_and_is_small() -> Result<()> {
+    let script = read(SCRIPT)?;
+    ensure!(
+        read(TRANSCRIPT)?.lines().next() == Some(&hash(&script)),
+        "{SCRIPT} が、{TRANSCRIPT} を記録したときのものと違う。{REBUILD} で両方を作り直す。"
+    );
+    let size = script.split('\'').nth(1).context("Base64 の文字列がない")?.len() / 4 * 3;
+    ensure!(size <= LARGEST, "WebAssembly が圧縮して {size} バイトあり、上限の {LARGEST} を超える");
+    Ok(())
+}
