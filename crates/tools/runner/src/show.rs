@@ -55,7 +55,8 @@ fn list(chapter: &Chapter) -> String {
     aligned(&chapter.names().map(row).collect::<Vec<_>>())
 }
 
-fn aligned(rows: &[(String, String)]) -> String {
+/// (名前, 説明) を、説明の桁をそろえて並べる。
+pub fn aligned(rows: &[(String, String)]) -> String {
     let widest = rows.iter().map(|(key, _)| key.width()).max().unwrap_or_default();
     rows.iter().map(|(key, title)| format!("{key:widest$}  {title}\n")).collect()
 }

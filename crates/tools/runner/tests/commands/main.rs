@@ -2,4 +2,5 @@
 
 mod explore;
 mod pauses;
+mod play;
 mod show;

@@ -76,6 +76,9 @@ enum Command {
         after_help = explore::NOTES
     )]
     Explore(explore::Explore),
+    /// プレイグラウンドの課題を、今のコードで 1 手ずつ動かす。名前を省けば一覧を見せる
+    #[command(help_template = TEMPLATE, override_usage = "cargo run -- play [課題]")]
+    Play(runner::Play),
     /// 自分のロックを確かめる。初めは、書き換えるひな型をコピーする
     #[command(
         help_template = COMMAND_TEMPLATE,
@@ -154,6 +157,7 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
         Command::OwnLock(arguments) => own_lock::run(&root::find()?, &arguments),
         Command::Show(arguments) => runner(Request::Show(arguments)),
         Command::Explore(arguments) => runner(Request::Explore(arguments)),
+        Command::Play(arguments) => runner(Request::Play(arguments)),
         Command::MeasurePauses(arguments) => runner(Request::MeasurePauses(arguments)),
         Command::LeaseLength(arguments) => runner(Request::LeaseLength(arguments)),
         Command::Preprocess { query: Some(Query::Supports { renderer }) } => {

@@ -22,6 +22,8 @@ pub enum Request {
     Show(Show),
     /// すべての順序を調べる
     Explore(Explore),
+    /// 課題を 1 手ずつ動かす
+    Play(Play),
     /// このマシンの停止を測る
     MeasurePauses(Measure),
     /// 測った停止を再生し、リースの長さの候補を表示する
@@ -49,6 +51,14 @@ pub struct Show {
         help_heading = "オプション"
     )]
     pub file: Option<PathBuf>,
+}
+
+/// `cargo run -- play` のあとに書くもの。
+#[derive(Args, Debug)]
+pub struct Play {
+    /// 課題の名前(例: zombie)。局面のアドレスや、#play= を含むページの URL なら、その続きから始める
+    #[arg(value_name = "課題", help_heading = "引数")]
+    pub level: Option<String>,
 }
 
 /// `cargo run -- measure-pauses` のあとに書くもの。

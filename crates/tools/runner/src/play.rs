@@ -1,0 +1,224 @@
+//! コマンド `play`。ページと同じ課題を、今のコードで 1 手ずつ動かす。
+
+use std::io::{BufRead as _, IsTerminal as _, Read as _};
+
+use anyhow::{Context as _, Result, anyhow, ensure};
+use percent_encoding::percent_decode_str;
+use playground::{Advice, Error, Role, Session, View};
+use workbook::cli::runner::Play;
+use workbook::system::names::no_such;
+use workbook::system::terminal::{print, say};
+
+use crate::show::aligned;
+
+/// 入力の 1 行の、バイト数の上限。
+const LONGEST: usize = 4096;
+
+/// # Errors
+/// その名前の課題がないとき、今のコードでは図にできないとき、入力を読めないとき。
+pub fn run(arguments: &Play) -> Result<()> {
+    let Some(typed) = &arguments.level else {
+        print(&list());
+        return Ok(());
+    };
+    let address = typed.split_once("#play=").map_or(typed.as_str(), |(_, address)| address);
+    let mut turn = Turn::at(&percent_decode_str(address).decode_utf8_lossy())?;
+    let level = &turn.session.level;
+    say(&format!("{}\n目標: {}", level.title, level.goal));
+    turn.show(None);
+    while !turn.is_won() {
+        match ask(turn.commands())?.map_or(Next::Quit, |typed| turn.obey(&typed)) {
+            Next::Stay => {}
+            Next::Quit => break,
+            Next::Open(address) => {
+                let before = std::mem::replace(&mut turn, Turn::at(&address)?);
+                turn.show(Some(&before.view));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn list() -> String {
+    let row = |level: playground::Level| {
+        let role = match level.role {
+            Role::Attack | Role::Sandbox => "",
+            Role::Defend => "(守る側) ",
+            Role::Gallery => "(図鑑) ",
+        };
+        (level.id, format!("{role}{}", level.title))
+    };
+    let rows: Vec<_> = playground::levels().into_iter().map(row).collect();
+    format!("{}\n課題は、cargo run -- play zombie のように始める。\n", aligned(&rows))
+}
+
+/// 1 行を読む。入力が終わっていれば `None`。日本語入力のままでも打てるように、全角の英数字は半角にする。
+fn ask(commands: &str) -> Result<Option<String>> {
+    print(&format!("{commands}\n> "));
+    let (input, mut line) = (std::io::stdin(), Vec::new());
+    let read = input.lock().take(LONGEST as u64).read_until(b'\n', &mut line);
+    if line.is_empty() || !input.is_terminal() {
+        say("");
+    }
+    ensure!(
+        read.context("入力を読めない")? < LONGEST,
+        "入力の行が長すぎる。1 行に、番号か英字を 1 つ書く。"
+    );
+    let narrow = |it: char| match it {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(it) - 0xfee0).unwrap_or(it),
+        _ => it,
+    };
+    let typed: String = String::from_utf8_lossy(&line).trim().chars().map(narrow).collect();
+    Ok((!line.is_empty()).then(|| typed.to_ascii_lowercase()))
+}
+
+enum Next {
+    Stay,
+    Open(String),
+    Quit,
+}
+
+/// 読者が次の入力を選んでいる局面。
+struct Turn {
+    session: Session,
+    view: View,
+    /// 壊す側の課題でだけ求める
+    advice: Advice,
+    /// この局面で見せたヒントの数
+    hinted: usize,
+}
+
+impl Turn {
+    fn at(address: &str) -> Result<Turn> {
+        let session = Session::open(address).map_err(|error| refusal(address, &error))?;
+        let view = session.view()?;
+        let mut turn = Turn { session, view, advice: Advice::default(), hinted: 0 };
+        if turn.attacks() {
+            turn.advice = turn.session.advise();
+        }
+        Ok(turn)
+    }
+
+    fn attacks(&self) -> bool {
+        matches!(self.session.level.role, Role::Attack | Role::Gallery)
+    }
+
+    fn defends(&self) -> bool {
+        self.session.level.role == Role::Defend
+    }
+
+    fn is_won(&self) -> bool {
+        self.attacks() && self.view.breach.is_some()
+    }
+
+    fn commands(&self) -> &'static str {
+        match self.session.level.role {
+            Role::Attack | Role::Gallery => {
+                "番号で選ぶ。u: 1 手戻す  r: 最初から  h: ヒント  n: 「壊せない」と答える  q: やめる"
+            }
+            Role::Defend => "番号で設計を変える。n: この設計を攻撃させる  q: やめる",
+            Role::Sandbox => "番号で選ぶ。u: 1 手戻す  r: 最初から  q: やめる",
+        }
+    }
+
+    /// 番号で選べるものの (言葉, 選んだあとのアドレス)。設定を変えると最初に戻るので、実行の途中では設定を出さない。
+    fn menu(&self) -> Vec<(String, String)> {
+        let View { moves, next, settings, played, .. } = &self.view;
+        let moves = moves.iter().filter(|_| !self.defends());
+        let mut menu: Vec<_> = moves.map(|it| (it.words(), format!("{next}{}", it.key))).collect();
+        if let Some(end) = &self.advice.dead_end {
+            menu.push(("まだ壊せた局面に戻る".to_owned(), end.rewind.clone()));
+        }
+        for setting in settings.iter().filter(|_| played.is_empty() || self.defends()) {
+            let others = setting.choices.iter().enumerate().filter(|(at, _)| *at != setting.chosen);
+            for (_, (choice, address)) in others {
+                menu.push((format!("{}を「{choice}」にする", setting.label), address.clone()));
+            }
+        }
+        menu
+    }
+
+    /// `before` は直前の局面である。範囲と設定は、変わったときだけ見せる。
+    fn show(&self, before: Option<&View>) {
+        let view = &self.view;
+        if before.is_none_or(|it| it.restart != view.restart) {
+            for setting in &view.settings {
+                say(&format!("{}: {}", setting.label, setting.choices[setting.chosen].0));
+            }
+            say(&format!("範囲: {}", view.bounds));
+        }
+        match &view.breach {
+            Some(breach) => say(&format!("\n{}\n{}", view.timeline.text(), breach.sentence)),
+            None if self.defends() => say(""),
+            None => say(&format!("\n{}\n{}", view.timeline.rows(), situation(view))),
+        }
+        let dead_end = self.advice.dead_end.as_ref().map(|it| &it.sentence);
+        [view.notice.as_ref(), dead_end.or(view.stuck.as_ref())]
+            .iter()
+            .flatten()
+            .for_each(|it| say(it));
+        if self.is_won() {
+            say(&format!(
+                "クリア。{}\n{}",
+                self.session.judge().sentence,
+                self.session.level.lesson
+            ));
+        }
+        say(&format!("アドレス: {}", view.address));
+        for (number, (words, _)) in (1..).zip(self.menu()) {
+            say(&format!("{number:>3}  {words}"));
+        }
+    }
+
+    /// 打たれた文字は、何が入っているか分からないので、表示しない。
+    fn obey(&mut self, typed: &str) -> Next {
+        let stay = |sentence: &str| {
+            say(sentence);
+            Next::Stay
+        };
+        match typed {
+            "q" => Next::Quit,
+            "u" => {
+                self.view.undo.clone().map_or_else(|| stay("まだ 1 手も打っていない。"), Next::Open)
+            }
+            "r" => Next::Open(self.view.restart.clone()),
+            "h" if self.attacks() => {
+                self.hinted += 1;
+                let hint = self.advice.hints.iter().take(self.hinted).next_back();
+                stay(hint.map_or("", String::as_str))
+            }
+            "n" if self.attacks() || self.defends() => self.claim(),
+            _ => {
+                let index = typed.parse::<usize>().ok().and_then(|it| it.checked_sub(1));
+                let chosen = index.and_then(|it| self.menu().into_iter().nth(it));
+                chosen.map_or_else(|| stay("その番号やコマンドはない。"), |it| Next::Open(it.1))
+            }
+        }
+    }
+
+    /// 「壊せない」という答えや設計を、探索で判定する。破れた設計には、その攻撃を見せる。
+    fn claim(&self) -> Next {
+        let verdict = self.session.judge();
+        say(&verdict.sentence);
+        if verdict.holds {
+            say(&format!("クリア。{}", self.session.level.lesson));
+            return Next::Quit;
+        }
+        verdict.attack.filter(|_| self.defends()).map_or(Next::Stay, Next::Open)
+    }
+}
+
+/// 最後の手で起きたことと、次の手を選ぶのに要る情報。
+fn situation(view: &View) -> String {
+    let facts: Vec<_> = view.facts.iter().map(|it| format!("{}: {}", it.name, it.value)).collect();
+    format!("{}\n{}", view.last, facts.join(" / ")).trim().to_owned()
+}
+
+fn refusal(address: &str, error: &Error) -> anyhow::Error {
+    if *error != Error::UnknownLevel {
+        return error.clone().into();
+    }
+    let name = address.split(['~', '/']).next().unwrap_or_default();
+    let names: Vec<_> = playground::levels().into_iter().map(|level| level.id).collect();
+    anyhow!("{}すべての課題は cargo run -- play で見られる。", no_such("課題", name, &names))
+}

@@ -1,0 +1,93 @@
+//! 課題を、端末で遊ぶ。
+
+use std::io::{Seek as _, Write as _};
+use std::process::Command;
+
+use anyhow::Result;
+
+/// `typed` を打ったときの、終了コードと、出力と、エラーメッセージ。
+fn play(arguments: &[&str], typed: impl AsRef<[u8]>) -> Result<(Option<i32>, String, String)> {
+    let mut input = tempfile::tempfile()?;
+    input.write_all(typed.as_ref())?;
+    input.rewind()?;
+    let mut command = Command::new(env!("CARGO_BIN_EXE_runner"));
+    command.current_dir(std::env::temp_dir()).arg("play").args(arguments).stdin(input);
+    let output = command.output()?;
+    Ok((output.status.code(), String::from_utf8(output.stdout)?, String::from_utf8(output.stderr)?))
+}
+
+/// 最後まで進んだゲームの出力。
+fn game(address: &str, typed: &str) -> Result<String> {
+    let (code, shown, told) = play(&[address], typed.replace(' ', "\n"))?;
+    assert_eq!((code, told.as_str()), (Some(0), ""));
+    Ok(shown)
+}
+
+#[test]
+fn without_a_name_every_level_is_listed() -> Result<()> {
+    let (_, list, _) = play(&[], "")?;
+    for level in playground::levels() {
+        let is_its = |line: &str| line.starts_with(&level.id) && line.ends_with(&level.title);
+        assert!(list.lines().any(is_its), "{}", level.id);
+    }
+    Ok(())
+}
+
+/// 1 手戻し、行き止まりから引き返し、誤って「壊せない」と答え、ヒントを読んで勝つ。
+#[test]
+fn a_game_is_played_to_its_win() -> Result<()> {
+    insta::assert_snapshot!(game("two-believers/acquire-A.pause-A.tick-1", "u 2 4 n 3 h h h 3 1")?);
+    Ok(())
+}
+
+#[test]
+fn a_defender_is_attacked_until_the_design_holds() -> Result<()> {
+    insta::assert_snapshot!(game("release-check", "n 2 n")?);
+    Ok(())
+}
+
+#[test]
+fn unbreakable_is_the_right_answer_where_it_is_true() -> Result<()> {
+    let shown = game("fenced", "n h")?;
+    assert!(shown.contains("この範囲では壊せない。"), "{shown}");
+    assert_eq!(shown.matches("\n> ").count(), 1, "正解したら終わる");
+    Ok(())
+}
+
+#[test]
+fn the_url_of_a_page_opens_the_same_position() -> Result<()> {
+    let url = "file:///book/fencing.html#play=resource-check%7Eresource%3Dtoken/acquire-A";
+    assert!(game(url, "")?.contains("アドレス: resource-check~resource=token/acquire-A\n"));
+    Ok(())
+}
+
+#[test]
+fn restarting_goes_back_to_the_start_and_quitting_reads_no_further() -> Result<()> {
+    let shown = game("zombie/acquire-A.pause-A", "r q 1")?;
+    let addresses: Vec<_> = shown.lines().filter_map(|it| it.strip_prefix("アドレス: ")).collect();
+    assert_eq!(addresses, ["zombie/acquire-A.pause-A", "zombie"]);
+    Ok(())
+}
+
+#[test]
+fn full_width_keys_are_read_as_narrow_ones() -> Result<()> {
+    assert_eq!(game("zombie", "1 U")?, game("zombie", "\u{ff11} \u{ff55}")?);
+    Ok(())
+}
+
+#[test]
+fn bad_input_is_refused_and_never_echoed() -> Result<()> {
+    let typed = b"\x1b[2J\n\xff\n0\n99\n99999999999999999999999\n\n";
+    let (code, shown, _) = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
+    assert_eq!((code, shown.matches("その番号やコマンドはない。").count()), (Some(0), 6));
+    assert!(shown.contains("手 2 からあとは実行できない") && !shown.contains('\u{1b}'), "{shown}");
+
+    let (code, _, told) = play(&["zombie"], [0; 10_000])?;
+    assert!(code == Some(1) && told.contains("長すぎる"), "{told}");
+    let (code, _, told) = play(&["zombi\u{1b}/acquire-A"], "")?;
+    assert!(
+        code == Some(1) && told.contains("zombi\\u{1b} という課題はない。近い名前は zombie"),
+        "{told}"
+    );
+    Ok(())
+}
