@@ -151,8 +151,7 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
             assert!(!shown.is_empty(), "{id}");
             assert_eq!(shown, drawn(&timeline), "{id}");
 
-            let told: Vec<String> =
-                html.select(&select("li")?).map(words).collect();
+            let told: Vec<String> = html.select(&select("li")?).map(words).collect();
             let line = |frame: &chart::Frame| {
                 let effect = frame.impact.map(|it| format!("【{}: {}】", it.word(), frame.effect));
                 format!(
@@ -259,10 +258,8 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
             let id = format!("demo-{stem}");
             let html = figure(&id)?;
             let data = embedded(&html)?;
-            let tables: Vec<ElementRef<'_>> =
-                html.select(&select(".demo-steps table")?).collect();
-            let drawings: Vec<ElementRef<'_>> =
-                html.select(&select(".tl-forms")?).collect();
+            let tables: Vec<ElementRef<'_>> = html.select(&select(".demo-steps table")?).collect();
+            let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
             assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
             for (index, story) in [off, on].into_iter().enumerate() {
                 let key = if story.contains("::") {

@@ -273,6 +273,7 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
                 Verdict::Yes => "tl-ok",
                 Verdict::No => "tl-ng",
                 Verdict::Lost => "tl-lost",
+                Verdict::Pending => continue,
             };
             let at = (columns[flight.step], ys[flight.to].unwrap());
             let stands = rounds.iter().any(|it| is(it, class) && extent(it).middle() == at);

@@ -280,6 +280,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
         for Flight { sent, step, to, verdict, .. } in &parsed.layout.flights {
             let ends: &[&str] = match (parsed.layout.lanes[*to].kind, verdict) {
                 (_, Verdict::Lost) => &["tl-round"],
+                (_, Verdict::Pending) => &["tl-envelope"],
                 (Kind::Node, Verdict::Yes) => &["tl-head", "tl-round"],
                 (Kind::Node, Verdict::No) => &["tl-head", "tl-round", "tl-slash"],
                 (_, Verdict::Yes) => &["tl-head"],

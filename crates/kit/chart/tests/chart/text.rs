@@ -249,6 +249,7 @@ fn an_arrow_without_a_label_says_how_it_ended() {
     assert_eq!(told(Verdict::Yes, ""), "1   1        可");
     assert_eq!(told(Verdict::No, ""), "1   1        否");
     assert_eq!(told(Verdict::Lost, ""), "1   1        不着");
+    assert_eq!(told(Verdict::Pending, ""), "1   1        未着");
     assert_eq!(told(Verdict::Yes, "満席"), "1   1        満席");
     assert_eq!(told(Verdict::No, "満席"), "1   1        満席");
     assert_eq!(told(Verdict::Lost, "満席"), "1   1        満席 不着");
