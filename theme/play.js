@@ -420,7 +420,7 @@
       box.scrollIntoView({ behavior: 'instant' });
       const chosen = !view.undo && settings.element.querySelector(':checked');
       if (chosen) return chosen.focus({ preventScroll: true });
-      board.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      if (board.getBoundingClientRect().bottom > innerHeight) board.scrollIntoView({ block: narrow.matches ? 'start' : 'nearest', behavior: 'instant' });
       focus();
     }
 
