@@ -351,7 +351,7 @@
       const mine = ++ticket;
       const next = await engine.ask(`view ${address}`);
       if (mine !== ticket) return;
-      [view, hints] = [next, 0];
+      [view, hints, par] = [next, 0, next.restart === view?.restart ? par : null];
       if (!stage.isConnected) starter.replaceWith(stage);
       steadily(show);
       /* 履歴は増やさない。続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。 */

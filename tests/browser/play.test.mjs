@@ -218,7 +218,7 @@ scenario('読めない記録は「まだ」として扱う', {}, async (page) =>
 });
 
 async function readAnswer(box) {
-  await box.getByText('答えを見る').click();
+  await box.locator('.level-answer > summary').click();
   assert.ok(await box.locator('figure svg:visible').isVisible());
   assert.ok((await box.innerText()).includes(zombie.goal) && (await box.innerText()).includes(zombie.lesson));
 }
@@ -260,6 +260,8 @@ scenario('サンドボックスは、設定を選び、その局面から探索�
 for (const level of attacks.filter(({ id, designs }) => designs[0].par && (isFull || /^(zombie|raft|redlock)/.test(id)))) {
   scenario(`${level.id} は、幅 390 の 1 画面に図と手が収まり、ボタンが指の下から動かない`, PHONE, async (page) => {
     const box = await open(page, level);
+    // 設定のある課題は、設定を見せて始まる。
+    if (level.designs.length > 1) await box.locator('.level-board').evaluate((board) => board.scrollIntoView());
     const tops = new Set();
     await play(box, level.designs[0].keys, mouse, async () => {
       const { figure, tools, bottom, overflow } = await box.evaluate((box) => ({
