@@ -351,7 +351,7 @@
       const mine = ++ticket;
       const next = await engine.ask(`view ${address}`);
       if (mine !== ticket) return;
-      [view, hints] = [next, 0];
+      [view, hints, par] = [next, 0, next.restart === view?.restart ? par : null];
       if (!stage.isConnected) starter.replaceWith(stage);
       steadily(show);
       /* 履歴は増やさない。続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。 */
@@ -420,7 +420,7 @@
       box.scrollIntoView({ behavior: 'instant' });
       const chosen = !view.undo && settings.element.querySelector(':checked');
       if (chosen) return chosen.focus({ preventScroll: true });
-      board.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      if (board.getBoundingClientRect().bottom > innerHeight) board.scrollIntoView({ block: narrow.matches ? 'start' : 'nearest', behavior: 'instant' });
       focus();
     }
 
