@@ -335,7 +335,7 @@ fn writings() -> Vec<(String, &'static str)> {
         ),
         (
             changed("\"verdict\":\"no\"", "\"verdict\":\"maybe\""),
-            "steps[1].arrows[0].verdict を読めない(16 行 192 桁)。「maybe」とは書けない。書けるのは yes、no、lost である。",
+            "steps[1].arrows[0].verdict を読めない(16 行 192 桁)。「maybe」とは書けない。書けるのは yes、no、lost、pending である。",
         ),
         (
             changed("\"time\":3", "\"time\":-3"),
