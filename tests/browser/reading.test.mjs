@@ -21,7 +21,7 @@ for (const width of isFull ? [1280, 390] : [390]) {
       assert.ok((await main.innerText()).length > (name === '404.html' ? 20 : 150), `${name}: 本文がない`);
       const folded = main.locator('details').first();
       if (await folded.count()) {
-        await folded.locator('summary').click();
+        await folded.locator(':scope > summary').click();
         assert.ok(await folded.locator(':scope > :not(summary)').first().isVisible(), `${name}: 畳まれた文が開かない`);
       }
       assert.equal(await page.locator('#toc a[href]').count(), all.length, `${name}: 目次`);
