@@ -56,7 +56,7 @@ pub struct Show {
 /// `cargo run -- play` のあとに書くもの。
 #[derive(Args, Debug)]
 pub struct Play {
-    /// 課題の名前(例: zombie)。局面のアドレスや、#play= を含むページの URL なら、その続きから始める
+    /// 課題の名前(例: fenced)。局面のアドレスや、#play= を含むページの URL なら、その続きから始める
     #[arg(value_name = "課題", help_heading = "引数")]
     pub level: Option<String>,
 }
