@@ -172,10 +172,22 @@ scenario('アドレスは局面を覚え、履歴を増やさない。コピー�
   assert.equal(await box.locator('desc').textContent(), drawn);
 });
 
-scenario('ファイルとして開いても遊べる。ほかのページのアドレスは課題のページへ移り、伏せた続きも開く', { veiled: true }, async (page) => {
+scenario('ファイルとして開いても遊べる。ほかのページのアドレスは課題のページへ移る', {}, async (page) => {
   const box = await open(page, { ...zombie, home: 'index.html' }, 'zombie', file);
   assert.ok(page.url().startsWith(file(zombie.home)));
   await attack(box, zombie, mouse);
+});
+
+scenario('予想の続きに伏せられた課題も、アドレスで開く', { veiled: true }, async (page) => {
+  // 原稿のどこに置かれていても調べられるように、課題を予想の直後へ移してから伏せさせる。
+  await page.route(/predictions.*\.js/, async (route) => {
+    const response = await route.fetch();
+    const move = `document.querySelector('.predict').after(document.getElementById('play=zombie'));`;
+    await route.fulfill({ contentType: 'text/javascript; charset=utf-8', body: move + await response.text() });
+  });
+  await page.goto(book.url(zombie.home));
+  assert.equal(await page.locator('.level[data-level="zombie"]').getAttribute('hidden'), 'until-found');
+  await play(await open(page, zombie, 'zombie/'), PAR.slice(0, 1));
 });
 
 scenario('壊れたアドレスは、文を添えて、読めるところまで開く', {}, async (page) => {
