@@ -395,6 +395,20 @@ scenario('「ここから自分で動かす」は、見ている手の局面を�
   await sandbox.locator('.level-last').getByText('1 < 2 なので拒否され').waitFor();
 });
 
+for (const [home, chapter, name, key] of [['redlock_faults', 'redlock', 'zombie', 'tick'], ['comparison', 'comparison', 'lost', 'resume']]) {
+  scenario(`${chapter} の図の続きは、その章のサンドボックスで打てる`, {}, async (page) => {
+    const figure = `#fig-${chapter}-${name}`;
+    await open(page, `${home}.html${figure}:4`);
+    const words = await slot(page, 'words', figure);
+    assert.equal(await page.locator(`${figure} .pl-try`).count(), 0);
+    await page.locator(figure).getByRole('link', { name: 'ここから自分で動かす' }).click();
+    const sandbox = page.locator(`.level[data-level="sandbox-${chapter}"]`);
+    await sandbox.locator('.level-last').getByText(words).waitFor();
+    await sandbox.locator(`[data-keys="${key}"]`).click();
+    await sandbox.locator('.level-last').getByText('手 5').waitFor();
+  });
+}
+
 scenario('害の出た手から開いたサンドボックスでも、続きを打てる', {}, async (page) => {
   const figure = `${FIG}_unfenced`;
   await open(page, `fencing.html${figure}:7`);

@@ -257,7 +257,7 @@ scenario('紙には、ボタンの代わりに答えを出す', {}, async (page)
 });
 
 scenario('サンドボックスは、設定を選び、その局面から探索させられる', {}, async (page) => {
-  const box = await open(page, levels.find(({ role }) => role === 'sandbox'));
+  const box = await open(page, levels.find(({ id }) => id === 'sandbox'));
   await box.locator('.level-move').first().click();
   await atStep(box, 1);
   const played = await addressOf(page);

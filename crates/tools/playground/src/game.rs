@@ -36,12 +36,17 @@ pub(crate) trait Interactive: Narrate {
         true
     }
 
+    /// 本の図の続きを打つとき([`Puzzle::widened`])に、[`Interactive::offers`] によらず並べる手の候補。
+    fn wider_actions(&self, state: &Self::State, out: &mut Vec<Self::Action>) {
+        self.actions(state, out);
+    }
+
     /// `played` のあとで選べる手 `action` の、ボタンの言葉。
     fn button(&self, _played: &[Self::Action], state: &Self::State, action: Self::Action) -> Label {
         self.label(state, action)
     }
 
-    /// ボタンには並べないが、アドレスに `key` と書けば打てる手。
+    /// ボタンには並べないが、アドレスに `key` と書けば打てる手。[`Puzzle::endless`] でだけ使う。
     fn unlisted(&self, _state: &Self::State, _key: &str) -> Option<Self::Action> {
         None
     }
@@ -128,18 +133,26 @@ pub(crate) struct Puzzle<M: Interactive, W> {
     /// (禁じる手の判定, それを述べる文)
     bans: Vec<(Ban<M>, &'static str)>,
     is_endless: bool,
+    /// 手を広げたときの、範囲を述べる文
+    wider_bounds: Option<String>,
 }
 
 type Ban<M> = fn(&<M as Model>::State, <M as Model>::Action) -> bool;
 
 impl<M: Interactive + 'static, W: Monitor<M::Event> + 'static> Puzzle<M, W> {
     pub(crate) fn new(model: M, monitor: W, goals: &[(usize, &'static str)]) -> Self {
-        Puzzle { model, monitor, goals: goals.to_vec(), bans: Vec::new(), is_endless: false }
+        let (goals, bans) = (goals.to_vec(), Vec::new());
+        Puzzle { model, monitor, goals, bans, is_endless: false, wider_bounds: None }
     }
 
     /// 性質が破れたあとも、続きを打てるようにする。
     pub(crate) fn endless(self) -> Self {
         Puzzle { is_endless: true, ..self }
+    }
+
+    /// 課題では除いてある手も選べるようにする。`bounds` は、その範囲を述べる文である。
+    pub(crate) fn widened(self, bounds: String) -> Self {
+        Puzzle { wider_bounds: Some(bounds), ..self }
     }
 
     /// `ban` が真を返す手を選べなくする。章の主題を通らない抜け道をふさぐのに使い、`sentence` で読者に伝える。
@@ -183,14 +196,24 @@ struct Entry<A> {
 
 impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
     fn allows(&self, state: &M::State, action: M::Action) -> bool {
-        let Puzzle { model, bans, .. } = self.puzzle;
-        model.offers(state, action) && !bans.iter().any(|(ban, _)| ban(state, action))
+        let Puzzle { model, bans, wider_bounds, .. } = self.puzzle;
+        (wider_bounds.is_some() || model.offers(state, action))
+            && !bans.iter().any(|(ban, _)| ban(state, action))
     }
 
     fn enabled(&self) -> Vec<M::Action> {
-        let mut enabled = self.puzzle.model.enabled(&self.state);
-        enabled.retain(|action| !self.is_over() && self.allows(&self.state, *action));
+        let (mut listed, mut enabled) = (Vec::new(), Vec::new());
+        self.actions(&self.state, &mut listed);
+        for action in listed {
+            if !self.is_over() && !enabled.contains(&action) && self.can_play(action) {
+                enabled.push(action);
+            }
+        }
         enabled
+    }
+
+    fn can_play(&self, action: M::Action) -> bool {
+        self.step(&mut self.state.clone(), action, &mut Vec::new())
     }
 
     fn is_over(&self) -> bool {
@@ -198,8 +221,8 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
     }
 
     fn unlisted(&self, key: &str) -> Option<M::Action> {
-        let action = self.puzzle.model.unlisted(&self.state, key).filter(|_| !self.is_over())?;
-        self.step(&mut self.state.clone(), action, &mut Vec::new()).then_some(action)
+        let action = self.puzzle.model.unlisted(&self.state, key)?;
+        (self.puzzle.is_endless && self.can_play(action)).then_some(action)
     }
 
     fn history(&self) -> Vec<M::Action> {
@@ -234,7 +257,10 @@ impl<M: Interactive, W: Monitor<M::Event>> Model for Played<'_, M, W> {
     }
 
     fn actions(&self, state: &M::State, out: &mut Vec<M::Action>) {
-        self.puzzle.model.actions(state, out);
+        match self.puzzle.wider_bounds {
+            Some(_) => self.puzzle.model.wider_actions(state, out),
+            None => self.puzzle.model.actions(state, out),
+        }
     }
 
     fn step(&self, state: &mut M::State, action: M::Action, events: &mut Vec<M::Event>) -> bool {
@@ -256,7 +282,8 @@ impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for Played<'_, M, W
 
 impl<M: Interactive + 'static, W: Monitor<M::Event> + 'static> Game for Puzzle<M, W> {
     fn bounds(&self) -> String {
-        self.bans.iter().fold(self.model.bounds(), |all, (_, sentence)| all + sentence)
+        let bounds = self.wider_bounds.clone().unwrap_or_else(|| self.model.bounds());
+        self.bans.iter().fold(bounds, |all, (_, sentence)| all + sentence)
     }
 
     fn position(&self, keys: &[String]) -> Position {

@@ -1,5 +1,6 @@
 //! すべての課題。部ごとに 1 つのファイルにある。
 
+mod figures;
 mod gallery;
 mod margin;
 mod optimistic;
@@ -27,6 +28,7 @@ pub fn all() -> Vec<Level> {
         part6::levels(),
         gallery::levels(),
         sandbox::levels(),
+        figures::levels(),
     ]
     .into_iter()
     .flatten()

@@ -37,17 +37,18 @@ fn job_record() -> Level {
     }
 }
 
+pub(super) const JOB_GOALS: [(usize, &str); 2] = [
+    (Property::CountedOnce as usize, "二重の反映なし"),
+    (Property::AtLeastOnce as usize, "実行漏れなし"),
+];
+
 fn nightly_job(settings: &Settings) -> Box<dyn Game> {
     let recordings = [Recording::After, Recording::Before, Recording::WithResult];
     let rule = Recorded::new(recordings[settings.index("record")], LEASE);
     let polls = settings.index("trigger") == 0;
     let mut start = Simulation::new(if polls { rule } else { rule.without_polling() });
     start.play(Action::Wait(Slot::FIRST.0));
-    let goals = [
-        (Property::CountedOnce as usize, "二重の反映なし"),
-        (Property::AtLeastOnce as usize, "実行漏れなし"),
-    ];
-    Puzzle::new(SchedulerModel { start, crashes: 1 }, LedgerMonitor, &goals)
+    Puzzle::new(SchedulerModel { start, crashes: 1 }, LedgerMonitor, &JOB_GOALS)
         .banning(
             "ジョブは短く、実行中に時刻は進まない。",
             |(simulation, _), action| {

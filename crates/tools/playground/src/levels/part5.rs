@@ -16,7 +16,7 @@ pub(super) fn levels() -> Vec<Level> {
 }
 
 /// `model` の上で、有効な持ち主を 2 人にする。
-fn two_holders<M>(model: M) -> Puzzle<M, PropertyMonitor>
+pub(super) fn two_holders<M>(model: M) -> Puzzle<M, PropertyMonitor>
 where
     M: Interactive<Event = ObservedEvent> + 'static,
 {
@@ -131,8 +131,11 @@ fn leader_reads() -> Level {
         )],
         game: Box::new(|settings| {
             let (.., way) = WAYS[settings.index("way")];
-            let reads = Reads { way, clock: Clock::with_rate((3, 4)) };
-            Puzzle::new(reads, Freshness, &[(0, "古い値の読み取りなし")]).boxed()
+            stale_read(Reads { way, clock: Clock::with_rate((3, 4)) }).boxed()
         }),
     }
+}
+
+pub(super) fn stale_read(reads: Reads) -> Puzzle<Reads, Freshness> {
+    Puzzle::new(reads, Freshness, &[(0, "古い値の読み取りなし")])
 }

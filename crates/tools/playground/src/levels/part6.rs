@@ -34,9 +34,14 @@ fn paused_batch(settings: &Settings) -> Box<dyn Game> {
         guard: [Guard::Unguarded, Guard::Token][settings.index("stock")],
         has_key: settings.index("warehouse") == 1,
     };
+    harmed(Batch::new(design, Fault::Pause)).boxed()
+}
+
+/// `batch` の上で、更新の消失か二重出荷を起こす。
+pub(super) fn harmed(batch: Batch) -> Puzzle<Batch, Judge> {
     let goals = [
         (Outcome::Lost.property(), "更新の消失なし"),
         (Outcome::Doubled.property(), "二重出荷なし"),
     ];
-    Puzzle::new(Batch::new(design, Fault::Pause), Judge, &goals).boxed()
+    Puzzle::new(batch, Judge, &goals)
 }

@@ -2,7 +2,7 @@
 
 use chart::{Timeline, Verdict};
 use leaderless::{Action, Cluster, Guarantee, REPLICAS, Reader, State, WRITES};
-use model_check::{Label, Narrate as _, NotEnabled};
+use model_check::{Label, Model as _, Narrate as _, NotEnabled};
 use sim::{Nodes, Value};
 
 use super::{concluded_if, node_names};
@@ -61,6 +61,11 @@ impl Interactive for Cluster {
             Action::Read(reader, _) => reader == Reader::C,
             Action::Land(..) | Action::Repair(..) => true,
         }
+    }
+
+    fn wider_actions(&self, state: &State, out: &mut Vec<Action>) {
+        self.actions(state, out);
+        out.retain(|action| !matches!(action, Action::Read(Reader::D, _)));
     }
 
     fn button(&self, _: &[Action], state: &State, action: Action) -> Label {

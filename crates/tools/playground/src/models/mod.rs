@@ -6,7 +6,7 @@ mod leaderless;
 mod pair;
 mod raft;
 mod reads;
-mod redlock;
+pub(crate) mod redlock;
 pub(crate) mod sandbox;
 mod scheduler;
 pub(crate) mod scripted;

@@ -1,7 +1,7 @@
-//! Redlock の取得。行は使わず、持ち主が 2 人になるかだけを見る。
+//! Redlock の取得。課題では行を使わず、持ち主が 2 人になるかだけを見る。
 
 use chart::{Effect, Timeline};
-use model_check::{Label, Narrate as _, NotEnabled};
+use model_check::{Label, Model as _, Narrate as _, NotEnabled};
 use properties::Property;
 use redlock::{Action, Cluster, Fault, State};
 use sim::Client;
@@ -45,7 +45,10 @@ impl Interactive for Cluster {
         broken: Option<usize>,
     ) -> Result<Timeline, NotEnabled> {
         let mut timeline = Timeline { to_scale: false, ..self.draw("", actions)? };
-        timeline.steps.iter_mut().for_each(|step| step.effects.clear());
+        // 誰かが行を読んでいれば取得はできているので、章の印をそのまま使える。
+        if !actions.iter().any(|action| matches!(action, Action::Read(_))) {
+            timeline.steps.iter_mut().for_each(|step| step.effects.clear());
+        }
         if let (Some(property), Some(Action::Count(client, _)), Some(step)) =
             (broken, actions.last(), timeline.steps.last_mut())
         {
@@ -67,6 +70,11 @@ impl Interactive for Cluster {
             Action::Renew(..) | Action::Release(..) | Action::Land(..) => false,
             _ => true,
         }
+    }
+
+    fn wider_actions(&self, state: &State, out: &mut Vec<Action>) {
+        self.actions(state, out);
+        out.retain(|it| !matches!(it, Action::Count(..)) || self.offers(state, *it));
     }
 
     fn button(&self, _: &[Action], state: &State, action: Action) -> Label {
@@ -92,7 +100,7 @@ fn progress(state: &State, client: Client) -> Fact {
     Fact::new(client, words)
 }
 
-fn fault_name(fault: Fault) -> &'static str {
+pub(crate) fn fault_name(fault: Fault) -> &'static str {
     match fault {
         Fault::Pause => "クライアントの停止",
         Fault::Jump => "ノードの時計の飛び",

@@ -4,6 +4,8 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use chart::{Frame, Timeline};
+use golden::ModelRun;
+use model_check::Narrate;
 use playground::{Session, View};
 use sim::{Action, Client};
 use snapshots::{CHAPTERS, Content, Kind, Pinned};
@@ -43,6 +45,81 @@ const PARTS: &[(&str, &str, &str, &str)] = &[
     ("explore", "forgetful_", "lease", "forgetful"),
     ("explore", "unregistering_", "lease", "unregistering"),
     ("explore", "", "lease", "fenced"),
+];
+
+/// 章のサンドボックスで開く、本文の図の (章, 図の名前, 設定, 手)。章が実行を公開している図では、手は空にする。
+const OWN_MODELS: &[(&str, &str, &str, &str)] = &[
+    ("scheduler", "recorded", "late", "wake-A.wait-1.finish-A.wait-2.wake-B"),
+    ("scheduler", "never", "timer", "wake-A.wake-B.wait-5.crash-A.wait-40.restart-A.settle"),
+    (
+        "scheduler",
+        "taken_over",
+        "polling",
+        "wake-A.wake-B.wait-5.crash-A.wait-55.wake-B.wait-10.finish-B",
+    ),
+    (
+        "scheduler",
+        "counted_twice",
+        "after",
+        "wake-A.wait-10.apply-A.crash-A.wait-50.wake-B.wait-10.apply-B",
+    ),
+    (
+        "scheduler",
+        "progress",
+        "polling",
+        "wake-A.wait-5.tally-A.wait-5.renew-A.hang-A.wait-10.renew-A.wait-40.wake-B.wait-10.finish-B.resume-A.finish-A",
+    ),
+    ("leaderless", "quorum_read", "token", "write-B-N1+N2.read-C-N2+N3.repair-C-N3"),
+    (
+        "leaderless",
+        "late_zombie",
+        "token",
+        "write-A-none.write-B-N1+N2.land-A2-N3.land-A2-N1.read-C-N2+N3.repair-C-N3",
+    ),
+    ("leaderless", "told_done", "token", "write-A-N1.write-B-N1+N2.land-A2-N3"),
+    ("leaderless", "by_clock", "clock", "write-B-N1+N2.write-A-N1+N2.read-C-N1+N2"),
+    ("leaderless", "recounted", "recounted", "write-A-N1+N2.read-C-N1+N3"),
+    ("leaderless", "vanishing", "unrepaired", "write-B-N1.read-C-N1+N2.read-C-N2+N3"),
+    ("leaderless", "sloppy", "sloppy", "write-B-N1+N4.read-C-N2+N3"),
+    ("redlock", "majority", "five", ""),
+    ("redlock", "split", "three", ""),
+    ("redlock", "renewal", "three", ""),
+    ("redlock", "retry", "same-random", ""),
+    ("redlock", "bare_majority", "restart", ""),
+    ("redlock", "waiting", "wait", ""),
+    ("redlock", "clock_jump", "jump", ""),
+    ("redlock", "late_replies", "pause", ""),
+    ("redlock", "zombie", "row", ""),
+    ("redlock", "marked", "marked", ""),
+    ("redlock", "late_mark", "marked", ""),
+    ("consensus", "failover", "async", ""),
+    ("consensus", "split_epoch", "epoch", ""),
+    ("consensus", "deposed", "raft", ""),
+    ("consensus", "stale_read", "local", ""),
+    (
+        "comparison",
+        "lost",
+        "plain",
+        "acquire-A.read-A-1.ship-A.fail.expire.acquire-B.read-B-2.ship-B.write-B.resume.write-A",
+    ),
+    (
+        "comparison",
+        "doubled",
+        "token",
+        "acquire-A.read-A-1.ship-A.fail.expire.acquire-B.read-B-1.ship-B",
+    ),
+    (
+        "comparison",
+        "lost_same_token",
+        "redis",
+        "acquire-A.read-A-1.ship-A.fail.acquire-B.read-B-2.ship-B.write-B.write-A",
+    ),
+    (
+        "comparison",
+        "recommended",
+        "key",
+        "acquire-A.read-A-1.ship-A.fail.expire.acquire-B.read-B-1.ship-B.write-B.release-B.acquire-B.read-B-2.ship-B.write-B.release-B.resume.write-A",
+    ),
 ];
 
 /// 章が固定した時系列の (名前, 中身)。
@@ -158,6 +235,59 @@ fn in_sandbox(chapter: &str, name: &str, figure: &Timeline) -> Result<Replay> {
     anyhow::bail!("サンドボックスで同じ実行にならない。PARTS の部品を見直す")
 }
 
+fn keys_in<M: Narrate + 'static>(runs: Vec<ModelRun<M>>, name: &str) -> Option<String> {
+    let run = runs.into_iter().find(|run| run.name == name)?;
+    let keys: Vec<_> = run.actions().ok()?.into_iter().map(|it| run.model.key(it)).collect();
+    Some(keys.join("."))
+}
+
+/// 章が公開している実行の、手の名前の列。
+fn published(chapter: &str, name: &str) -> Option<String> {
+    match chapter {
+        "redlock" => keys_in(redlock::runs(), name),
+        _ => keys_in(consensus::stories::two_servers(), name)
+            .or_else(|| keys_in(consensus::stories::three_nodes(), name))
+            .or_else(|| keys_in(consensus::stories::readings(), name)),
+    }
+}
+
+/// `address` が、`figure` と同じ実行か。図が省いてよいのは、時刻が進むだけの手である。
+///
+/// 章の文は、あとで届くメッセージを知っているので、最後まで打ってから比べる。
+fn in_own_model(figure: &Timeline, address: &str) -> Result<Replay> {
+    let view = Session::open(address)?.view()?;
+    ensure!(view.notice.is_none(), "{} までしか打てない", view.address);
+    let (mut wanted, mut counts) = (figure.frames().into_iter().skip(1).peekable(), vec![0]);
+    for (frame, played) in view.timeline.frames().iter().skip(1).zip(&view.played) {
+        let is_same = |it: &Frame| {
+            frame.words.ends_with(&it.words) && (frame.time, &frame.facts) == (it.time, &it.facts)
+        };
+        let is_wait = played.key == "tick" || played.key.starts_with("wait-");
+        match wanted.next_if(is_same) {
+            Some(_) => counts.push(frame.step),
+            None => ensure!(is_wait, "{frame:?} は、図の {:?} と違う", wanted.peek()),
+        }
+    }
+    ensure!(wanted.peek().is_none(), "図の {:?} が起きない", wanted.peek());
+    Ok(Replay { view, counts })
+}
+
+fn lines_of_own_models() -> Result<String> {
+    let (root, mut lines) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.."), String::new());
+    for &(chapter, name, setup, keys) in OWN_MODELS {
+        let pinned = Pinned::of(&root.join(CHAPTERS).join(chapter));
+        let entry = pinned.index()?.into_iter().find(|it| it.name == name).context(name)?;
+        let Content::Timeline(figure) = pinned.content(&entry)? else {
+            anyhow::bail!("{chapter}::{name} は時系列でない")
+        };
+        let keys = if keys.is_empty() { published(chapter, name) } else { Some(keys.to_owned()) };
+        let address = format!("sandbox-{chapter}~setup={setup}/{}", keys.context(name)?);
+        let replay = in_own_model(&figure, &address);
+        lines += &replay.with_context(|| format!("{chapter}::{name}"))?.line(chapter, name);
+    }
+    Ok(lines)
+}
+
 /// 1 行に、図の名前、最後の局面のアドレス、図の手ごとに打ってある手の数を並べる。
 #[test]
 fn figures_are_pinned_with_the_addresses_that_replay_them() -> Result<()> {
@@ -178,6 +308,7 @@ fn figures_are_pinned_with_the_addresses_that_replay_them() -> Result<()> {
         ensure!(replay.view.breach.is_some() || is_written, "{name}: 図と同じ実行にならない");
         lines += &replay.line("wrong-locks", name);
     }
+    lines += &lines_of_own_models()?;
     insta::with_settings!({
         prepend_module_to_snapshot => false, omit_expression => true, snapshot_path => "../snapshots"
     }, { insta::assert_snapshot!("figures", lines) });

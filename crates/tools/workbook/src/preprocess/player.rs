@@ -99,8 +99,8 @@ pub fn story(item: &Item, place: &Place, caption: &str) -> Result<String> {
 /// 見ている手から続けるリンク(行き先はスクリプトが決める)と、課題になっている図では、その初めへのリンク。
 fn links(Replay { address, moves }: &Replay, place: &Place) -> String {
     let page = relative(&place.path, Path::new("playground.html"));
-    let challenge = match address.split(['~', '/']).next() {
-        Some("sandbox") | None => String::new(),
+    let challenge = match address.split(['~', '/']).next().filter(|id| !id.starts_with("sandbox")) {
+        None => String::new(),
         Some(level) => format!(
             r#"<a class="pl-try" href="{page}#{ANCHOR}{level}" data-unsearched>自分で壊す</a>"#
         ),
