@@ -451,7 +451,7 @@
     return level(box);
   };
 
-  const lost = make('p', { className: 'level-lost', role: 'alert', tabIndex: -1 }, 'このアドレスの課題は、この版の本にはない。次の一覧から選び直す。');
+  const lost = make('p', { className: 'level-lost', role: 'alert', tabIndex: -1 }, 'このアドレスの課題は、今の本にはない。次の一覧から選び直す。');
   function follow() {
     lost.remove();
     if (!location.hash.startsWith(PREFIX)) return;

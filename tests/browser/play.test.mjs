@@ -205,7 +205,7 @@ scenario('壊れたアドレスは、文を添えて、読めるところまで�
     assert.ok(!(await box.innerHTML()).includes('onerror'));
   }
   await page.goto(book.url(`playground.html#play=${markup}`));
-  assert.match(await page.getByRole('alert').innerText(), /この版の本にはない/);
+  assert.match(await page.getByRole('alert').innerText(), /今の本にはない/);
   assert.equal(await page.locator('main img').count(), 0);
 });
 

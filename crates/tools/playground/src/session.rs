@@ -13,7 +13,7 @@ use crate::level::{Level, Settings};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     /// その名前の課題がない
-    #[error("このアドレスの課題は、この版の本にはない。課題の一覧から選び直す。")]
+    #[error("このアドレスの課題は、今の本にはない。課題の一覧から選び直す。")]
     UnknownLevel,
     /// [`answer`](crate::answer) の知らない要求
     #[error("プレイグラウンドが要求を読み取れなかった。ページを読み込み直す。")]
