@@ -70,7 +70,7 @@ fn figure(id: &str) -> Result<Html> {
 static CHAPTERS: LazyLock<Vec<String>> = LazyLock::new(|| chapters(&root()));
 
 fn library() -> Result<&'static Library> {
-    static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Ok(Library::read(&root())?));
+    static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Library::read(&root()));
     LIBRARY.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
 }
 

@@ -334,7 +334,7 @@ impl Sandbox {
         command.args(["--bind-address=127.0.0.1", &format!("--secure-port={port}")]);
         command.args(["--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none"]);
         command.args(["--token-auth-file=tokens.csv", "--service-cluster-ip-range=10.0.0.0/24"]);
-        // サービスアカウントは使わないが、鍵は省けない。サーバーが自分で作る TLS の鍵で代用する。
+        // サービスアカウントは使わないが、署名する鍵の指定は省けない。サーバーが自分で作る TLS の鍵で代用する。
         command.args(["--cert-dir=certs", "--service-account-issuer=sandbox"]);
         command.arg("--service-account-key-file=certs/apiserver.key");
         command.arg("--service-account-signing-key-file=certs/apiserver.key");
