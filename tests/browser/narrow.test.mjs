@@ -145,8 +145,9 @@ test('指で押すところは、44 px より小さくない', async (t) => {
   assert.deepEqual([...new Set(found)], []);
 });
 
+// 課題の答えは、スクリプトのないページにしかないので比べない。
 test('スクリプトがなくても、狭い画面の表と絵は同じ形になる', async (t) => {
-  const shape = () => [...document.querySelectorAll('main :is(figure.data table, .table-wrapper table, figure.drawing svg)')].map((whole) => {
+  const shape = () => [...document.querySelectorAll('main :is(figure.data table, .table-wrapper table, figure.drawing svg):not(.level-answer *)')].map((whole) => {
     const { width, height } = whole.getBoundingClientRect();
     return [getComputedStyle(whole).display, Math.round(width), Math.round(height)];
   });
