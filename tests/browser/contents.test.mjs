@@ -79,7 +79,7 @@ for (const [name, options] of Object.entries({ 広い画面: WIDE, 狭い画面:
     await openContents(page);
     assert.deepEqual(await read(page), ['plain-lock.html', 'glossary.html']);
     assert.equal(await page.getByRole('link', { name: '1 期限のないロック 読んだ' }).count(), 1);
-    assert.equal(await page.getByRole('img', { name: '4 ページのうち 1 ページを読んだ' }).innerText(), '1/4');
+    assert.equal(await page.getByRole('img', { name: '4 ページのうち 1 ページを読んだ', exact: true }).innerText(), '1/4');
     assert.equal(await resume(page).textContent(), `続きから読む 2 リース › ${words}`, '巻末を引いても、続きの位置は変わらない');
     assert.deepEqual(await axe(page, '#toc'), []);
     await resume(page).click();
