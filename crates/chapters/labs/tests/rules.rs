@@ -78,6 +78,16 @@ fn a_new_etcd_leader_counts_the_whole_lease_again() -> Result<()> {
 }
 
 #[test]
+fn a_lab_that_waits_for_no_expiry_ends_within_its_lease() -> Result<()> {
+    use Scenario::{Failover, Race, Restart};
+    for (lab, operations) in chosen(|lab| matches!(lab.scenario, Race | Failover | Restart))? {
+        let last = operations.last().context(lab.name)?;
+        assert!(u128::from(last.completed) < lab.lease().as_millis(), "{}", lab.name);
+    }
+    Ok(())
+}
+
+#[test]
 fn a_running_etcd_holder_renews_past_its_first_expiry() -> Result<()> {
     for (lab, operations) in chosen(|lab| lab.name == "etcd_slow")? {
         let last = operations.iter().rfind(|it| matches!(it.event, Event::Renewed(_)));

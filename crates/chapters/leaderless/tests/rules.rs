@@ -1,6 +1,7 @@
 //! この章の規則。タイムスタンプ、レプリカ、応答の選び方、保証のモニター、探索の記録。
 
 use anyhow::Result;
+use chart::Impact;
 use leaderless::*;
 use model_check::{Narrate as _, judge};
 use sim::Client::{self, A, B};
@@ -125,6 +126,63 @@ fn an_old_value_of_the_current_holder_is_not_called_a_zombie() -> Result<()> {
     let timeline =
         cluster.draw("読む", &[first, second, Action::Read(Reader::C, Nodes::only(0))])?;
     assert_eq!(timeline.outcome, "B2 の成功のあとで、古い B1 が返った");
+    Ok(())
+}
+
+#[test]
+fn a_state_tells_what_each_write_waits_for_and_how_many_reads_are_left() -> Result<()> {
+    let cluster = Cluster { rules: Rules::new(2, 2), writes: 1, reads: 2 };
+    let actions = [Action::Write(B, Nodes::only(0)), Action::Read(Reader::C, Nodes::first(2))];
+    let read = &cluster.replay(&actions)?[1];
+    assert_eq!(read.after.sent().collect::<Vec<_>>(), [(value(B, 1), Nodes::of([1, 2]), 1)]);
+    assert_eq!([read.before.reads_left(), read.after.reads_left()], [2, 1]);
+    Ok(())
+}
+
+#[test]
+fn a_refusal_protects_nothing_when_the_same_step_returns_a_stale_value() -> Result<()> {
+    let cluster = Cluster { rules: Rules::new(2, 1), writes: WRITES.len(), reads: 1 };
+    let actions = [
+        Action::Write(B, Nodes::only(0)),
+        Action::Write(B, Nodes::only(2)),
+        Action::Read(Reader::C, Nodes::first(2)),
+        Action::Land(B, 2, 1),
+        Action::Repair(Reader::C, 1),
+    ];
+    let timeline = cluster.draw("修復を拒否する", &actions)?;
+    let impacts: Vec<_> = timeline.steps[5].effects.iter().map(|it| it.impact).collect();
+    assert_eq!(impacts, [Impact::Harm]);
+    Ok(())
+}
+
+#[test]
+fn a_write_that_arrives_after_its_own_repair_loses_nothing() -> Result<()> {
+    let cluster = Cluster { rules: Rules::new(2, 2), writes: 1, reads: 1 };
+    let actions = [
+        Action::Write(B, Nodes::first(2)),
+        Action::Read(Reader::C, Nodes::of([1, 2])),
+        Action::Repair(Reader::C, 2),
+        Action::Land(B, 1, 2),
+    ];
+    assert_eq!(cluster.draw("遅れて届く", &actions)?.outcome, "C には、成功した B1 が返った");
+    Ok(())
+}
+
+#[test]
+fn a_value_that_was_read_but_never_done_is_told_as_rolled_back() -> Result<()> {
+    let cluster = Cluster { rules: Rules::new(1, 2), writes: 1, reads: 2 };
+    let [first, second] = [0, 1].map(|node| Action::Read(Reader::C, Nodes::only(node)));
+    let timeline = cluster.draw("2 回読む", &[Action::Write(B, Nodes::only(0)), first, second])?;
+    assert_eq!(timeline.outcome, "一度読めた値が、古い A1 に巻き戻った");
+    Ok(())
+}
+
+#[test]
+fn a_done_value_that_nobody_read_is_told_by_the_replicas_that_hold_it() -> Result<()> {
+    let cluster = Cluster { rules: Rules::new(2, 2), writes: 1, reads: 1 };
+    let actions = [Action::Read(Reader::C, Nodes::first(2)), Action::Write(B, Nodes::first(2))];
+    let timeline = cluster.draw("読んだあとで書く", &actions)?;
+    assert_eq!(timeline.outcome, "成功した B1 は、3 ノードのうち 2 つに残った");
     Ok(())
 }
 

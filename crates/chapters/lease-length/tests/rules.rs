@@ -89,6 +89,13 @@ fn the_simulation_agrees_with_the_closed_forms() {
 }
 
 #[test]
+fn the_simulation_gives_the_same_mean_on_every_machine() {
+    // 期待する値は、PCG32 の定義から別に計算した。
+    let found = simulate(0.5);
+    assert!((found - 2.006_233_309_791).abs() < 1e-11, "{found}");
+}
+
+#[test]
 fn phi_agrees_with_the_table_of_the_normal_distribution() {
     for (threshold, known) in [(1.0, 1.2816), (2.0, 2.3263), (3.0, 3.0902), (8.0, 5.6120)] {
         assert!((deviations(threshold) - known).abs() < 1e-4);

@@ -102,6 +102,14 @@ fn the_libraries_fail_only_where_the_page_says() -> Result<()> {
 }
 
 #[test]
+fn a_cause_is_no_longer_listed_once_its_scenarios_pass() -> Result<()> {
+    let mut mended = SHEDLOCK;
+    mended.recorded = STEPS[5];
+    assert_eq!(mended.found()?, chart::Status::Safe.cell("不具合は見つからず").to_string());
+    Ok(())
+}
+
+#[test]
 fn the_libraries_are_held_up_at_the_requests_that_the_page_names() -> Result<()> {
     for (library, scenario, command) in [
         (PYTHON_REDIS_LOCK, ReorderRelease, "EVALSHA"),

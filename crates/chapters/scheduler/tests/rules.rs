@@ -4,7 +4,7 @@ mod recipes;
 
 use std::ops::ControlFlow;
 
-use model_check::{Broken, Limits, Monitor, Strategy, check, judge};
+use model_check::{Broken, Limits, Model as _, Monitor, Narrate as _, Strategy, check, judge};
 use scheduler::Action::*;
 use scheduler::*;
 use sim::Client::{self, A, B, C};
@@ -42,6 +42,7 @@ fn a_slot_is_named_by_the_time_it_was_scheduled_for() {
     assert_eq!(edges.map(|reads| Slot::until(reads).count()), [0, 1, 1, 2]);
     assert_eq!(Slot::next(u64::MAX), Slot(u64::MAX));
     assert_eq!([MONDAY, WEDNESDAY].map(|slot| slot.to_string()), ["月曜 02:00", "水曜 02:00"]);
+    assert_eq!(Slot(u64::MAX).to_string(), "月曜 09:00", "最大の時刻でも、あふれない");
 }
 
 #[test]
@@ -422,6 +423,31 @@ fn a_right_to_work_ends_exactly_at_its_deadline() {
     assert_eq!(held(LeaseLock::new(4)), words("A 期限 02:00:04", "(空き)"));
     assert_eq!(held(Recorded::new(Recording::WithResult, 4)), words("A 期限 02:00:04", "(空き)"));
     assert_eq!(held(Sqs::new(4)), words("A 期限 02:00:04", "受信できる"));
+}
+
+#[test]
+fn a_lock_is_called_expired_from_its_very_deadline() {
+    let told = [13, 14].map(|now| Why::Deadline { now, until: 14 }.to_string());
+    assert_eq!(told, ["ロック中", "失効済み"]);
+}
+
+#[test]
+fn a_job_that_has_only_started_is_not_told_as_counted() -> anyhow::Result<()> {
+    let model = SchedulerModel { start: Simulation::new(LeaseLock::new(4)), crashes: 0 };
+    let timeline = model.draw("始める", &[Wait(10), Wake(A)])?;
+    assert_eq!(timeline.outcome, "どのジョブの結果も、まだ反映されていない");
+    Ok(())
+}
+
+#[test]
+fn a_crash_is_offered_only_while_one_is_left() {
+    let offered = [0, 1].map(|crashes| {
+        let model = SchedulerModel { start: Simulation::new(LeaseLock::new(4)), crashes };
+        let mut actions = Vec::new();
+        model.actions(&model.start(), &mut actions);
+        actions.contains(&Crash(A))
+    });
+    assert_eq!(offered, [false, true]);
 }
 
 #[test]

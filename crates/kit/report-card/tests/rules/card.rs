@@ -2,6 +2,7 @@
 
 use report_card::{
     Card, Ending, Fault, Guarantee, Outcome, Problem, Reason, Run, Scenario, Variant, Verdict,
+    judge,
 };
 
 use crate::written::{history, run};
@@ -46,6 +47,20 @@ fn a_stall_voids_both_an_ok_and_a_failure() {
             Outcome::of(&run(&format!("{text}; stall 40-400")));
         assert_eq!((verdict, reason, finding), (Verdict::Undecided, Some(Reason::Stalled), None));
     }
+}
+
+#[test]
+fn a_stall_is_no_part_of_a_proof() {
+    let stalled = judge(&run(&format!("{BROKEN}; stall 15-400"))).unwrap();
+    assert_eq!(stalled.witness, run(BROKEN).operations);
+}
+
+#[test]
+fn an_event_just_before_the_finding_has_a_step_of_its_own() {
+    let outcome = Outcome::of(&run("basic lease: A acquire 0-10 yes; B acquire 10-11 yes"));
+    let steps = outcome.timeline().unwrap().steps;
+    let told: Vec<_> = steps.iter().map(|it| (it.time, it.words.as_str())).collect();
+    assert_eq!(told, [(0, ""), (0, "A の取得が成功した。"), (1, "B の取得が成功した。")]);
 }
 
 #[test]
