@@ -63,7 +63,7 @@ const FILE: &str = "explored/searches.json";
 ///     }
 /// }
 ///
-/// // 3. 手の名前とラベル、図。
+/// // 3. 手の名前とラベル、図。本に載せる図には、句点のない 1 行の結末(outcome)が要る。
 /// impl Narrate for CheckThenSet {
 ///     fn key(&self, client: usize) -> String {
 ///         format!("next-{}", NAMES[client])
@@ -81,7 +81,7 @@ const FILE: &str = "explored/searches.json";
 ///             pen.mark(&who, &verb, &format!("{who} が{verb}した。"));
 ///             pen.end(0);
 ///         }
-///         Ok(pen.finish())
+///         Ok(Timeline { outcome: format!("{title}まで {} 手", actions.len()), ..pen.finish() })
 ///     }
 /// }
 ///
@@ -98,7 +98,7 @@ const FILE: &str = "explored/searches.json";
 ///
 /// // 5. 図と表は、記録から作る(src/stories.rs)。lib.rs は、chapter と searches を pub use する。
 /// fn record() -> Result<SearchRecord, ChapterError> {
-///     // 章では、固定した記録を golden::search_records!()? で読む。
+///     // 章では、次の行を let records = golden::search_records!()?; に替え、固定した記録を読む。
 ///     let records = searches().refresh(&SearchRecords::default(), Rerun::SmallOnly).unwrap();
 ///     Ok(records.get("check-then-set clients=2")?.clone())
 /// }
