@@ -68,7 +68,7 @@ scenario('キーボードだけで答えられ、矢印でページをめくら�
   assert.equal(page.url(), book.url(NAME));
 });
 
-scenario('当たりの説明は、図を決め手の手へ動かす', {}, async (page) => {
+scenario('当たりの説明は、図を結果の分かる手へ動かす', {}, async (page) => {
   await page.goto(book.url(NAME));
   await first(page).getByRole('radio').first().check();
   await decide(page).click();

@@ -54,6 +54,21 @@ fn every_story_and_table_stands_in_a_page_of_its_own_chapter() -> Result<()> {
     Ok(())
 }
 
+/// 紙の図は次のページへ送られることがあるので、「次の図」では指せない。畳んだものには、畳みの題がある。
+#[test]
+fn every_unfolded_figure_and_table_is_cited_by_its_number() -> Result<()> {
+    let folds = Regex::new(r"(?s)<details.*?</details>")?;
+    let placed = Regex::new(r"\{\{#(?:timeline|table|drawing|diagram) (\S+::(\S+))")?;
+    for (page, text) in pages()? {
+        for found in placed.captures_iter(&folds.replace_all(&text, "")) {
+            let (key, name) = (&found[1], &found[2]);
+            let cited = Regex::new(&format!(r"\{{\{{#ref (?:{key}|{name})[ }}]"))?.is_match(&text);
+            assert!(cited, "{page} の本文に {{{{#ref {key}}}}} を書いて、図や表を番号で指す");
+        }
+    }
+    Ok(())
+}
+
 #[test]
 fn every_level_but_those_of_the_gallery_stands_in_a_page() -> Result<()> {
     let book: String = pages()?.into_iter().map(|(_, text)| text).collect();

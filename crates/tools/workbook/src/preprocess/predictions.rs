@@ -161,7 +161,7 @@ impl Choice<'_> {
             _ => "",
         };
         if is_here {
-            format!("決め手は{{{{#ref {key} {step}}}}} にある。")
+            format!("この結果は{{{{#ref {key} {step}}}}} で確かめられる。")
         } else {
             String::new()
         }
@@ -402,8 +402,8 @@ mod tests {
                     .unwrap();
             expand(&block, &page(), &library, &places).unwrap()
         };
-        let told = "期限である決め手は{{#ref lease::crash 5}} にある。\n\n</details>";
+        let told = "期限であるこの結果は{{#ref lease::crash 5}} で確かめられる。\n\n</details>";
         assert!(html(figure, "").contains(told), "{}", html(figure, ""));
-        assert!(!html("", figure).contains("決め手"));
+        assert!(!html("", figure).contains("この結果は"));
     }
 }
