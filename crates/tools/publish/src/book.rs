@@ -99,7 +99,9 @@ impl Book {
         sections.extend(reader.sections);
         // ページ番号のない EPUB では、用語集が索引を兼ねる。
         if medium == Medium::Pdf {
-            let terms = index::html(parse(folder, "glossary")?.root_element());
+            let (glossary, systems) = (parse(folder, "glossary")?, parse(folder, "systems")?);
+            let terms =
+                index::html(glossary.root_element(), systems.root_element(), &sections[1..]);
             sections.push(unnumbered("terms", "索引", &terms));
         }
         for Section { title, html, .. } in &mut sections {

@@ -1,9 +1,10 @@
-//! 用語集から、用語を説明しているページの索引を作る。
+//! 用語と製品を説明しているページの索引を作る。
 
 use std::collections::BTreeMap;
 
 use scraper::ElementRef;
 
+use crate::book::Section;
 use crate::markup::{all, anchor, escape, text};
 use crate::page::reference;
 
@@ -11,28 +12,43 @@ use crate::page::reference;
 const ROWS: &str = "あかさたなはまやらわ";
 
 /// 英語の名前をアルファベット順に並べ、そのあとに用語を、用語集と同じ五十音順に並べる。
-pub fn html(glossary: ElementRef) -> String {
+///
+/// 製品は、製品別の一覧 `systems` の見出しと、`sections` の題のうち、英字で始まるものから取る。
+pub fn html(glossary: ElementRef, systems: ElementRef, sections: &[Section]) -> String {
     let (mut english, mut japanese) = (BTreeMap::new(), BTreeMap::<char, String>::new());
+    let listed =
+        all(systems, "h3").filter_map(|it| Some((escape(&text(it)), "systems", it.attr("id")?)));
+    let titled = sections.iter().map(|it| (it.title.clone(), it.name.as_str(), ""));
+    for (name, page, id) in listed.chain(titled).filter(|it| is_english(&it.0)) {
+        english.insert((name.to_lowercase(), page, id), line(page, id, &name));
+    }
     for row in all(glossary, "tr") {
         let href = all(row, "a").last().and_then(|it| it.attr("href"));
         let place = href.and_then(|it| it.split_once(".html#"));
         let (Some(term), Some((page, id))) = (all(row, "dfn").next(), place) else { continue };
-        let line =
-            |words: &str| format!("<p>{}</p>", reference(&anchor(page, id), true, &escape(words)));
         let names = all(row, "td").next().and_then(|it| it.child_elements().last()).map(text);
         for name in names.iter().chain([&text(term)]) {
-            if name.starts_with(|it: char| it.is_ascii_alphabetic()) {
-                english.insert((name.to_lowercase(), page, id), line(name));
+            let line = line(page, id, &escape(name));
+            if is_english(name) {
+                english.insert((name.to_lowercase(), page, id), line);
             } else {
                 let row = kana_row(term.attr("data-yomi").unwrap_or(name));
-                japanese.entry(row).or_default().push_str(&line(name));
+                japanese.entry(row).or_default().push_str(&line);
             }
         }
     }
     let groups = japanese.into_iter().map(|(row, lines)| (format!("{row}行"), lines));
-    let groups = [("英字".to_owned(), english.into_values().collect())].into_iter().chain(groups);
+    let groups = [("英数字".to_owned(), english.into_values().collect())].into_iter().chain(groups);
     let groups = groups.map(|(name, lines)| format!(r#"<p class="label">{name}</p>{lines}"#));
     format!(r#"<div class="index">{}</div>"#, groups.collect::<String>())
+}
+
+fn line(page: &str, id: &str, words: &str) -> String {
+    format!("<p>{}</p>", reference(&anchor(page, id), true, words))
+}
+
+fn is_english(name: &str) -> bool {
+    name.starts_with(|it: char| it.is_ascii_alphanumeric())
 }
 
 fn kana_row(reading: &str) -> char {

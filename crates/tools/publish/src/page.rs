@@ -32,8 +32,6 @@ const KEPT: [&str; 4] = ["colspan", "rowspan", "scope", "start"];
 const POINTING: [&str; 6] = ["この", "次の", "前の", "あとの", "続く", "つの"];
 /// 方式の比較表の `id`。本文が、この表の罫線と塗りつぶしを説明している。
 const COMPARISON: &str = "tbl-comparison-whole";
-/// 縦の図がこれより高いと、紙では、その下にキャプションが入らない。単位は px。
-const TALL: f64 = 800.0;
 /// 予想の選択肢につける記号。
 const CHOICES: &str = "アイウエオカキクケコ";
 
@@ -88,11 +86,7 @@ impl Writer<'_> {
             let mut timelines = printed.flat_map(|it| all(*it, "tl-across"));
             self.across = self.medium == Medium::Pdf
                 && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
-            let mut written: Vec<_> = section.iter().map(|it| self.element(*it) + "\n").collect();
-            if self.medium == Medium::Pdf {
-                cite_figures(section, &mut written);
-            }
-            html.extend(written);
+            html.extend(section.iter().map(|it| self.element(*it) + "\n"));
         }
         html
     }
@@ -103,9 +97,11 @@ impl Writer<'_> {
         let mut around =
             [*parent].into_iter().chain(parent.ancestors()).filter_map(ElementRef::wrap);
         let is_code = around.any(|it| it.value().name() == "code");
+        let is_listing = around.any(|it| it.value().name() == "pre");
         let written = parent.children().map(|node| match node.value().as_text() {
-            Some(words) if is_code => typeset::code(words),
-            Some(words) if is_prose => escape(&reworded(words)),
+            Some(words) if is_listing => typeset::code(words),
+            Some(words) if is_code => typeset::inline_code(words),
+            Some(words) if is_prose => typeset::prose(&reworded(words)),
             Some(words) => escape(words),
             None => ElementRef::wrap(node).map(|it| self.element(it)).unwrap_or_default(),
         });
@@ -134,6 +130,7 @@ impl Writer<'_> {
                 let level = usize::from(name.as_bytes()[1] - b'0') + self.depth;
                 self.tagged(&format!("h{}", level.min(6)), element, name, "")
             }
+            "p" if is_bold_alone(element) => label(&self.children(element)),
             "label" | "time" => self.children(element),
             "del" => self.tagged(name, element, "", r#"<b class="mark">正</b>"#),
             "ins" => self.tagged(name, element, "", r#"<b class="mark">誤</b>"#),
@@ -252,6 +249,9 @@ impl Writer<'_> {
             let is_far = page.split('_').next() != self.page.split('_').next();
             return reference(&target, is_far, &typeset::unbroken(&words));
         }
+        if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
+            return reference(&target, false, &words);
+        }
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
         reference(&target, true, &words)
     }
@@ -267,12 +267,7 @@ impl Writer<'_> {
             return format!(r#"<div class="picture">{}</div>"#, wide.svg());
         }
         let narrow = all(forms, "svg").filter(|svg| !is_wide(svg)).map(|svg| self.element(svg));
-        let narrow: String = narrow.collect();
-        let heights =
-            all(forms, "svg").filter(|svg| !is_wide(svg)).filter_map(|it| it.attr("height"));
-        let height: f64 = heights.filter_map(|it| it.parse::<f64>().ok()).sum();
-        let tall = if height > TALL { " tall" } else { "" };
-        format!(r#"<div class="picture narrow{tall}">{narrow}</div>"#)
+        format!(r#"<div class="picture narrow">{}</div>"#, narrow.collect::<String>())
     }
 
     fn unfolded(&mut self, details: ElementRef) -> String {
@@ -319,14 +314,13 @@ impl Writer<'_> {
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
-        let html = self.children(answer);
+        // 答えの図には番号がなく、紙では、ほかの答えの後ろへ送られることがある。
+        let figures = all(answer, "timeline").filter_map(|it| it.attr("id"));
+        let figures = figures.map(|id| reference(&anchor(self.page, id), true, "図"));
+        let lead: String = figures.map(|it| format!("<p>最短の手順を{it}に示す。</p>")).collect();
+        let html = lead + &self.children(answer);
         let pointer = self.answer(level, &name, &html);
-        // 設計を選ぶ課題の選択肢は、ページではスクリプトが並べる。答えの表の行の名前が、それと同じである。
-        let designs =
-            all(answer, "listed").flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
-        let designs: String = designs.map(|it| format!("<li>{}</li>", escape(&text(it)))).collect();
-        let designs = if designs.is_empty() { designs } else { format!("<ul>{designs}</ul>") };
-        format!(r#"{designs}<p class="pointer">答えと{pointer}</p>"#)
+        format!(r#"{}<p class="pointer">答えと{pointer}</p>"#, designs(level, answer))
     }
 
     /// 問い `question` の答え `html` を取り分け、そこへのリンクを返す。
@@ -339,28 +333,19 @@ impl Writer<'_> {
     }
 }
 
-/// 紙の図は次のページへ送られることがあるので、`section` の本文が番号で指していない図は、隣の段落に番号を添える。
-///
-/// `written` は、`section` の要素を 1 つずつ書き直したものである。
-fn cite_figures(section: &[ElementRef], written: &mut [String]) {
-    let is_figure = |at: &usize| section[*at].value().name() == "figure";
-    let prose: String =
-        (0..section.len()).filter(|at| !is_figure(at)).map(|at| written[at].as_str()).collect();
-    for at in (0..section.len()).filter(is_figure) {
-        let Some(number) = all(section[at], "fig-no").next().map(text) else { continue };
-        let ends_there = |rest: &str| !rest.starts_with(|it: char| it.is_ascii_digit());
-        if prose.split(&number).skip(1).any(ends_there) {
-            continue;
-        }
-        let before = (0..at).rev().find(|it| !is_figure(it));
-        let after = (at..section.len()).find(|it| !is_figure(it));
-        let is_sentence = |it: &usize| written[*it].ends_with("。</p>\n");
-        let Some(next_to) = before.into_iter().chain(after).find(is_sentence) else { continue };
-        let sentence = written[next_to].trim_end_matches("。</p>\n");
-        let opened =
-            sentence.strip_suffix(')').map_or(format!("{sentence}("), |it| format!("{it}、"));
-        written[next_to] = format!("{opened}{})。</p>\n", typeset::unbroken(&number));
+/// 課題 `level` で選べる設計。ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
+fn designs(level: ElementRef, answer: ElementRef) -> String {
+    let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
+    let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
+    let items: String = names.map(|it| format!("<li>{}</li>", escape(&text(it)))).collect();
+    if items.is_empty() {
+        return items;
     }
+    let task = match level.attr("data-role") {
+        Some("defend") => "次の中から選ぶ。",
+        _ => "次のそれぞれで、目標を果たせるかを考える。",
+    };
+    format!("<p><b>設計</b>　{task}</p><ul>{items}</ul>")
 }
 
 /// 名前 `anchor` へのリンク。`paged` なら、紙ではページ番号を添える。[`crate::book::Book::linked`] が仕上げる。
@@ -379,6 +364,12 @@ fn reworded(words: &str) -> String {
     POINTING
         .iter()
         .fold(kept, |words, it| words.replace(&format!("{it}ページ"), &format!("{it}節")))
+}
+
+/// 太字だけの段落か。原稿では、続く箇条書きの小見出しである。
+fn is_bold_alone(paragraph: ElementRef) -> bool {
+    let words = text(paragraph);
+    !words.ends_with('。') && all(paragraph, "strong").any(|it| text(it) == words)
 }
 
 fn code_cells(row: ElementRef) -> usize {

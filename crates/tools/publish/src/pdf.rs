@@ -164,15 +164,20 @@ fn with_folios(html: &str, folios: &Folios) -> String {
     let (mut html, mut marks) = (pieces.next().unwrap_or_default().to_owned(), String::new());
     for (at, (id, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
         let own = format!("x-{at}");
-        let words = match (folios.get(id), folios.get(&own)) {
+        let (digits, words) = match (folios.get(id), folios.get(&own)) {
             (Some(to), Some(from)) if to.0 == from.0 => {
-                format!("<b>{}記</b>", if to.1 < from.1 { '下' } else { '上' })
+                (2, format!("<b>{}記</b>", if to.1 < from.1 { '下' } else { '上' }))
             }
-            (to, _) => format!("<i>{}</i>", to.map_or(0, |it| it.0)),
+            (to, _) => {
+                let number = to.map_or(0, |it| it.0).to_string();
+                (number.len(), format!("<i>{number}</i>"))
+            }
         };
         // かぎ括弧の中は題なので、番号はその外に置く。
         let (closing, rest) = rest.split_at(rest.len() - rest.trim_start_matches('」').len());
-        html += &format!(r#"{closing}<span class="folio" id="{own}">{words}</span>{rest}"#);
+        // 括弧の中の最後に来る番号は、括弧を重ねない。
+        let class = format!("folio d{digits}{}", if rest.starts_with('）') { " last" } else { "" });
+        html += &format!(r#"{closing}<span class="{class}" id="{own}">{words}</span>{rest}"#);
         // Chromium が位置を書き出すのは、リンクされている要素だけである。
         marks += &format!(r##"<a href="#{own}"></a>"##);
     }

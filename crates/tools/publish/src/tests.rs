@@ -32,7 +32,7 @@ const LEASE: &str = r##"<div class="opening"><p class="opening-title">基礎</p>
 <details><summary>すぐ</summary><p>外れの理由</p></details><details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>
 <div class="level" id="play=x"><b class="level-no">課題 1</b>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
-<div class="listed"><table><tbody><tr><th>待機する<td>壊せない</table></div></details></noscript></div>
+<div class="table-wrapper"><table><tbody><tr><th>待機する<td>壊せない</table></div></details></noscript></div>
 <p><a href="lease_more.html#%E5%85%88">載る先</a><a href="runs/a.html#b">載らない先</a><button>押す</button></p>
 <p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a><a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>
 <details><summary>範囲</summary><p>a &lt; b</p></details>
@@ -46,8 +46,8 @@ A   取得
 B   待機</pre>
 <div class="told"><table><tr><td><code>a</code><td><code>b</code><td><code>c</code><td><code>d</code></table></div>
 <h2 class="browser-only">遊び場</h2><p>ボタンの説明</p><h2>まとめ</h2>
-<p>図 2-3 と図 2-21 を見る。</p><figure><a class="fig-no">図 2-2</a></figure><figure><a class="fig-no">図 2-3</a></figure>
-<figure><a class="fig-no">図 2-4</a></figure><h2>次</h2><figure><a class="fig-no">図 2-5</a></figure><p>続く。</p>
+<p>補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p><p><strong>原因の候補</strong></p><p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
+<pre><code>	long_name_in_a_listing</code></pre>
 <details><summary>畳んだ図の題</summary><figure class="timeline">畳んだ図。</figure></details>"##;
 
 fn timeline(width: u32) -> String {
@@ -69,6 +69,7 @@ fn book(medium: Medium) -> Book {
     let files = [
         ("a.css", THEME),
         ("glossary.html", GLOSSARY),
+        ("systems.html", r#"<h3 id="e">etcd の Mutex</h3><h3 id="f">トークンのないもの</h3>"#),
         ("index.html", &index),
         ("lease.html", &lease),
         (
@@ -121,7 +122,11 @@ fn the_contents_follow_the_sidebar() {
 fn answers_move_to_the_last_page_of_the_chapter() {
     let (files, answers) = (files(), ["外れの理由", "当たりの理由", "最短の手順"]);
     assert_holds(&files["book/lease.xhtml"], &["予想 2-1", "<b>イ</b>　期限に"], &answers);
-    assert_holds(&files["book/lease.xhtml"], &["<li>待機する</li>"], &["right", "壊せない"]);
+    assert_holds(
+        &files["book/lease.xhtml"],
+        &["考える。</p><ul><li>待機する</li>"],
+        &["right", "壊せない"],
+    );
     assert_holds(&files["book/lease_more.xhtml"], &answers, &["答えを見る"]);
 }
 
@@ -131,15 +136,6 @@ fn folds_are_opened_and_controls_and_logs_are_left_out() {
         (["a &lt; b", "$ cargo test -p lease"], ["<details", "押す", "動く", "... ok"]);
     assert_holds(&files()["book/lease.xhtml"], &kept, &dropped);
     assert_holds(&files()["book/lease.xhtml"], &["畳んだ図。"], &["畳んだ図の題"]);
-}
-
-#[test]
-fn on_paper_every_figure_is_cited_by_its_number() {
-    let html = pdf::html(&book(Medium::Pdf), &pdf::Folios::new());
-    let [second, fourth, fifth] = [2, 4, 5].map(|it| typeset::unbroken(&format!("図\u{a0}2-{it}")));
-    let cited = [format!("を見る（{second}、{fourth}"), format!("続く（{fifth}")];
-    assert_holds(&html, &cited.each_ref().map(String::as_str), &[]);
-    assert_holds(&files()["book/lease.xhtml"], &["続く。"], &[]);
 }
 
 #[test]
@@ -161,9 +157,11 @@ fn every_reference_can_be_followed_on_paper() {
     assert_holds(
         &html,
         &[
-            r#"上の問い</a><span class="folio""#,
-            r#"問いの題</a>」<span class="folio""#,
+            r#"上の問い</a><span class="folio "#,
+            r#"問いの題</a>」<span class="folio "#,
             "論文<sup>[2]</sup>",
+            r#"図の先</a><span class="folio d1 last""#,
+            "次の節</a>で",
         ],
         &[],
     );
@@ -221,6 +219,9 @@ fn lines_break_only_where_the_meaning_survives() {
         "<span class=\"unbroken\">図\u{a0}2-1</span>",
         "https://a.example/<wbr/>b",
         r#"class="told records""#,
+        r#"pg_<wbr/>tryLock::<wbr/>get(1)</code> <span class="unbroken">2026-12-27</span>"#,
+        "<code>    long_name_in_a_listing</code>",
+        r#"<p class="label"><strong>原因の候補"#,
     ];
     assert_holds(&files()["book/lease.xhtml"], &whole, &[]);
 }
@@ -268,6 +269,7 @@ fn the_book_has_a_title_page_an_index_and_a_colophon() {
         "目次</h1>",
         "索引</h1>",
         ">drift<",
+        "etcd の Mutex",
         ">target<",
         "さ行",
         ">先<",

@@ -9,6 +9,10 @@ const INLINE: [&str; 11] =
     ["a", "b", "dfn", "em", "i", "ref", "small", "span", "strong", "sup", "wbr"];
 /// 中身を変えないタグ。
 const VERBATIM: [&str; 4] = ["code", "kbd", "pre", "svg"];
+/// 文中のコードのうち、これより長い語は途中で行を変えてよい。丸ごと次の行へ送ると、前の行の字間が空く。
+const LONG_WORD: usize = 12;
+/// 切れ目のないままこれより長い名前があれば、その段落は行末をそろえない。
+const RAGGED: usize = 20;
 /// 前の数と同じ行に置く文字と、後ろの数と同じ行に置く文字。
 const COUNTERS: (&str, &str) = ("つ回人個秒分章部節件行本倍手日年枚", "第図表手");
 
@@ -102,12 +106,42 @@ fn is_aside(before: char, inside: &[Letter], after: char) -> bool {
 
 /// コードの文字 `words` を、`--test` のようなオプションの途中で行が変わらない HTML にする。
 pub fn code(words: &str) -> String {
+    // タブの位置は行の左端から数えるので、折り返しのために字下げした行では幅がそろわない。
+    with_options_whole(&words.replace('\t', "    "), escape)
+}
+
+/// 文中のコード。長い名前は、区切りの記号のあとで行を変えられる。
+pub fn inline_code(words: &str) -> String {
+    with_options_whole(words, |word| {
+        if word.len() <= LONG_WORD {
+            return escape(word);
+        }
+        let is_joint = |a: char, b: char| "_.:/(=".contains(a) && b.is_ascii_alphabetic();
+        let letters: Vec<_> = word.chars().collect();
+        let parts = letters.chunk_by(|a, b| !is_joint(*a, *b)).map(|part| {
+            let html = escape(&String::from_iter(part));
+            if part.len() > RAGGED { format!(r#"<span class="long">{html}</span>"#) } else { html }
+        });
+        parts.collect::<Vec<_>>().join("<wbr/>")
+    })
+}
+
+/// 文の文字 `words` を、2026-12-27 のような日付の途中で行が変わらない HTML にする。
+pub fn prose(words: &str) -> String {
+    let is_numeric = |it: &char| it.is_ascii_digit() || *it == '-';
+    let letters: Vec<_> = words.chars().collect();
+    let pieces = letters.chunk_by(|a, b| is_numeric(a) == is_numeric(b)).map(String::from_iter);
+    let is_date = |it: &str| it.split('-').map(str::len).eq([4, 2, 2]);
+    pieces.map(|it| if is_date(&it) { unbroken(&escape(&it)) } else { escape(&it) }).collect()
+}
+
+fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
     let written = words.split_inclusive([' ', '\n']).map(|piece| {
         let word = piece.trim_end();
         let name = word.trim_start_matches('-');
         match name != word && name.starts_with(|it: char| it.is_ascii_alphabetic()) {
             true => unbroken(&escape(word)) + &piece[word.len()..],
-            false => escape(piece),
+            false => write(piece),
         }
     });
     written.collect()
