@@ -175,8 +175,9 @@ fn with_folios(html: &str, folios: &Folios) -> String {
         };
         // かぎ括弧の中は題なので、番号はその外に置く。
         let (closing, rest) = rest.split_at(rest.len() - rest.trim_start_matches('」').len());
-        // 括弧の中の最後に来る番号は、括弧を重ねない。
-        let class = format!("folio d{digits}{}", if rest.starts_with('）') { " last" } else { "" });
+        // 括弧の中の番号には、括弧を重ねない。
+        let is_aside = html.rmatches(['（', '）']).next() == Some("（");
+        let class = format!("folio d{digits}{}", if is_aside { " bare" } else { "" });
         html += &format!(r#"{closing}<span class="{class}" id="{own}">{words}</span>{rest}"#);
         // Chromium が位置を書き出すのは、リンクされている要素だけである。
         marks += &format!(r##"<a href="#{own}"></a>"##);

@@ -160,7 +160,7 @@ fn every_reference_can_be_followed_on_paper() {
             r#"上の問い</a><span class="folio "#,
             r#"問いの題</a>」<span class="folio "#,
             "論文<sup>[2]</sup>",
-            r#"図の先</a><span class="folio d1 last""#,
+            r#"図の先</a><span class="folio d1 bare""#,
             "次の節</a>で",
         ],
         &[],
