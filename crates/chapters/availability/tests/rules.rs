@@ -10,7 +10,7 @@ use availability::placement::{
 use availability::reach::{Access, Cuts, Network, Outage, Outcome};
 use consensus::{Command, Group, Rules};
 use sim::Client::{A, B};
-use sim::Nodes;
+use sim::{Event, Nodes};
 
 #[test]
 fn a_failure_is_tolerated_only_if_a_majority_remains_wherever_it_strikes() {
@@ -35,6 +35,14 @@ fn the_possible_leaders_are_those_who_win_and_commit_in_the_consensus_chapter() 
             }
         }
     }
+}
+
+#[test]
+fn a_client_that_reaches_only_one_end_of_a_cut_link_depends_on_who_leads() {
+    // 0 番と 1 番の間だけが切れている。3 つとも、リーダーを務められる。
+    let network = Network(vec![Nodes::of([0, 2]), Nodes::of([1, 2]), Nodes::first(3)]);
+    let access = [0, 1, 2].map(|node| network.access(Nodes::only(node)));
+    assert_eq!(access, [Access::Depends, Access::Depends, Access::Yes]);
 }
 
 #[test]
@@ -102,6 +110,15 @@ fn only_the_fence_both_goes_on_and_keeps_the_updates() {
         assert_eq!(endings(policy), [Ending::KeptWriting, Ending::LostUpdate]);
     }
     assert_eq!(endings(Policy::Fenced), [Ending::KeptWriting, Ending::TakenOver]);
+}
+
+#[test]
+fn a_row_without_registration_still_compares_the_token_of_a_write() {
+    let compares = |policy| {
+        let last = run("", policy, Cause::CutOff).writes.pop().and_then(|it| it.event);
+        matches!(last, Some(Event::Accepted { compared: Some(_), .. }))
+    };
+    assert_eq!([Policy::Unfenced, Policy::Unregistered].map(compares), [false, true]);
 }
 
 #[test]

@@ -8,7 +8,8 @@ use chart::Cell;
 use comparison::{
     Action, Batch, Design, Fault, Guard, ORDERS, Outcome, Phase, RECORDINGS, ROWS, Service, State,
 };
-use model_check::{Interned, Model as _};
+use model_check::{Interned, Model as _, Narrate as _};
+use sim::Client::A;
 
 /// ページに載る表から読み戻したセル。
 fn printed() -> Result<Vec<(Batch, Outcome)>> {
@@ -149,6 +150,16 @@ fn a_lease_needs_a_guarded_stock_and_a_key() {
     assert_eq!(row(Service::Database, Guard::Unguarded, true), Some(Outcome::Lost));
     assert_eq!(row(Service::Redis, Guard::Token, true), Some(Outcome::Lost));
     assert_eq!(row(Service::Redis, Guard::Version, true), Some(Outcome::Refused));
+}
+
+#[test]
+fn a_partition_keeps_a_worker_from_the_stock_only_when_the_lock_is_in_the_same_database() {
+    let reads = |service| {
+        let design = Design { service, guard: Guard::Token, has_key: false };
+        let actions = [Action::Acquire(A, None), Action::Fail, Action::Read(A, 0)];
+        Batch::new(design, Fault::Partition).replay(&actions).is_ok()
+    };
+    assert_eq!([Service::Database, Service::Consensus].map(reads), [false, true]);
 }
 
 #[test]

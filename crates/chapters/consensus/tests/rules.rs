@@ -224,6 +224,7 @@ fn neither_a_stranger_nor_the_leader_itself_makes_a_second_copy() {
 fn a_leader_of_five_is_confirmed_by_two_others() {
     let mut group = Group::new(Rules::new(5, 10));
     assert!(!group.round(N1, to(N2)) && group.round(N1, Nodes::of([N2, N3])));
+    assert!(!group.commit(N1, Noop, to(N2)) && group.commit(N1, Noop, Nodes::of([N2, N3])));
 }
 
 /// `actions` を実行して起きたこと。
@@ -244,10 +245,28 @@ fn a_committed_renewal_makes_the_holder_valid_without_a_new_token() {
 }
 
 #[test]
-fn a_leader_lease_runs_from_the_last_heartbeat() {
+fn an_entry_counts_as_proposed_before_it_is_copied() -> Result<()> {
+    use cluster::Action::{Ask, Note};
+    let run = explored::ranges()[1].replay(&[Ask(A, N1, Grant(A)), Note(N1, Noop)])?;
+    assert_eq!([run[0].after.proposed(), run[1].after.proposed()], [1, 2]);
+    Ok(())
+}
+
+#[test]
+fn a_run_without_a_grant_does_not_claim_that_one_survived() -> Result<()> {
+    let timeline = explored::ranges()[1].draw("", &[cluster::Action::Campaign(N3)])?;
+    assert_eq!(timeline.outcome, "どの性質も破れなかった");
+    Ok(())
+}
+
+#[test]
+fn a_leader_lease_runs_from_the_last_heartbeat() -> Result<()> {
     use reads::Action::{Heartbeat, Read, Tick};
     let reads = reads::Reads { way: reads::Way::LeaderLease(2), clock: Clock::RIGHT };
     assert_eq!(events(&reads, &[Tick, Heartbeat, Tick, Read, Tick, Read]).len(), 1);
+    let run = reads.replay(&[Tick, Heartbeat, Tick])?;
+    assert_eq!((run[2].after.heartbeat(), run[2].after.now()), (1, 2));
+    Ok(())
 }
 
 #[test]

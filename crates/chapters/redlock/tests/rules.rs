@@ -3,16 +3,21 @@
 use std::ops::ControlFlow;
 
 use anyhow::Result;
-use model_check::{End, Limits, Model as _, Strategy, check};
+use model_check::{End, Limits, Model as _, Narrate as _, Strategy, check};
 use properties::{Property, PropertyMonitor};
-use redlock::Action::{self, Acquire, Count, Land, Pause, Release, Renew, Resume, Tick};
-use redlock::{Cluster, Fault, Flaw, Guard, Node, Random, Recovery, Row, Rules};
+use redlock::Action::{
+    self, Acquire, Count, Land, Pause, Read, Release, Renew, Resume, Tick, Write,
+};
+use redlock::{Cluster, Fault, Flaw, Guard, Node, Random, Recovery, Row, Rules, State};
 use sim::Client::{A, B};
 use sim::{Nodes, ObservedEvent, Value};
 
 const MINE: Random = Random { by: A, number: 83 };
 const OTHER: Random = Random { by: A, number: 51 };
 const ALL: Nodes = Nodes::first(3);
+/// A が取得して止まり、キーが失効したあとで B が取得する。
+const OVERTAKEN: [Action; 8] =
+    [Acquire(A, ALL), Count(A, ALL), Pause(A), Tick, Tick, Tick, Acquire(B, ALL), Count(B, ALL)];
 
 /// どの順序でも `property` が守られるか。
 fn keeps(cluster: Cluster, property: Property) -> bool {
@@ -29,6 +34,12 @@ fn play(actions: &[Action]) -> Option<ObservedEvent> {
     let cluster = Cluster { faults: &[Fault::Pause], ..Cluster::new(Rules::new(3, 3)) };
     let mut state = cluster.start();
     actions.iter().try_fold(ObservedEvent::default(), |_, action| cluster.play(&mut state, *action))
+}
+
+/// 図の結末の文。
+fn outcome(guard: Option<Guard>, actions: &[Action]) -> Result<String> {
+    let cluster = Cluster { guard, faults: &[Fault::Pause; 2], ..Cluster::new(Rules::new(3, 3)) };
+    Ok(cluster.draw("", actions)?.outcome)
 }
 
 #[test]
@@ -57,6 +68,18 @@ fn a_restarted_node_grants_nothing_while_it_waits() {
     assert!(!node.set(MINE, 6, 6));
     node.expire(7);
     assert!(node.set(MINE, 7, 6));
+}
+
+#[test]
+fn the_state_tells_the_grants_while_waiting_and_the_deadline_while_holding() -> Result<()> {
+    let cluster = Cluster { faults: &[Fault::Pause], ..Cluster::new(Rules::new(3, 6)) };
+    let two = Nodes::first(2);
+    let run = cluster.replay(&[Acquire(A, two), Tick, Count(A, two), Pause(A)])?;
+    let seen = |it: State| (it.now(), it.granted(A), it.deadline(A), it.faults());
+    assert_eq!(seen(run[0].after), (0, Some(two), None, 0));
+    // 期限は、送った時刻から数えた TTL より、マージンの分だけ早い。
+    assert_eq!(seen(run[3].after), (1, None, Some(6 - 1), 1));
+    Ok(())
 }
 
 #[test]
@@ -108,6 +131,31 @@ fn a_flaw_in_the_renewal_leaves_the_acquisition_as_it_is() {
     let mut state = cluster.start();
     cluster.play(&mut state, Acquire(A, one));
     assert!(cluster.play(&mut state, Count(A, one)).is_some_and(|fact| fact.believers.is_empty()));
+}
+
+#[test]
+fn a_request_that_lands_late_makes_up_the_majority() -> Result<()> {
+    let actions = [Acquire(A, Nodes::only(0)), Land(A, 0, 1), Count(A, Nodes::first(2))];
+    assert_eq!(outcome(None, &actions[..1])?, "ノードが足りず、誰も取得できなかった");
+    assert_eq!(outcome(None, &actions)?, "取得できたのは A だけだった");
+    Ok(())
+}
+
+#[test]
+fn the_outcome_of_an_overlap_speaks_of_updates_only_with_a_row() -> Result<()> {
+    assert_eq!(outcome(None, &OVERTAKEN)?, "二重取得は起きたが、有効な持ち主は 1 人だった");
+    assert_eq!(outcome(Some(Guard::Same), &OVERTAKEN)?, "二重取得は起きたが、更新は消えなかった");
+    Ok(())
+}
+
+#[test]
+fn a_later_protection_does_not_hide_a_harm() -> Result<()> {
+    let harm = [Read(B), Resume(A), Read(A), Pause(A), Write(B)];
+    let retry = [Release(B, ALL), Tick, Tick, Acquire(B, ALL), Count(B, ALL)];
+    let protection = [Read(B), Resume(A), Write(A)];
+    let actions = [&OVERTAKEN[..], &harm, &retry, &protection].concat();
+    assert_eq!(outcome(Some(Guard::Same), &actions)?, "いまの持ち主の B が拒否された");
+    Ok(())
 }
 
 #[test]

@@ -118,12 +118,21 @@ fn leases_end_a_deadlock_and_only_a_token_per_lock_stops_the_zombie() {
 fn only_a_reentrant_lock_lets_its_holder_in_again() {
     assert_eq!(waits(ONESELF, &turns(&[A, A])), [(A, X, A)]);
     assert_eq!(broken(Setup { locks: UPGRADE.locks, ..ONESELF }, &turns(&[A, A, A])), []);
+    assert_eq!(waits(Setup { locks: DETECTED.locks, ..ONESELF }, &turns(&[A, A])), []);
+    assert_eq!(ONESELF.locks.len(), 1, "ロックが 1 つでも、デッドロックは起きる");
 }
 
 #[test]
 fn a_pool_blocks_only_when_it_is_empty() {
     assert_eq!(waits(NESTED, &turns(&[A, B, A])), []);
     assert_eq!(broken(NESTED, &turns(&[A, B, C, A, B, C])), [NoDeadlock]);
+}
+
+#[test]
+fn the_holder_of_a_lock_waits_for_a_pool_that_its_waiters_emptied() {
+    let actions = turns(&[A, B, C, A, B, C]);
+    assert_eq!(waits(LOCK_AND_POOL, &actions), [(A, Y, B), (A, Y, C), (B, X, A), (C, X, A)]);
+    assert_eq!(broken(LOCK_AND_POOL, &actions), [NoDeadlock]);
 }
 
 #[test]
