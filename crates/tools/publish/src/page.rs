@@ -32,6 +32,8 @@ const KEPT: [&str; 4] = ["colspan", "rowspan", "scope", "start"];
 const POINTING: [&str; 6] = ["この", "次の", "前の", "あとの", "続く", "つの"];
 /// 方式の比較表の `id`。本文が、この表の罫線と塗りつぶしを説明している。
 const COMPARISON: &str = "tbl-comparison-whole";
+/// 縦の図を囲む要素の、初めのタグ。
+const NARROW: &str = r#"<div class="picture narrow">"#;
 /// 予想の選択肢につける記号。
 const CHOICES: &str = "アイウエオカキクケコ";
 
@@ -86,9 +88,25 @@ impl Writer<'_> {
             let mut timelines = printed.flat_map(|it| all(*it, "tl-across"));
             self.across = self.medium == Medium::Pdf
                 && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
-            html.extend(section.iter().map(|it| self.element(*it) + "\n"));
+            let is_pdf = self.medium == Medium::Pdf;
+            for blocks in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
+                html += &self.with_steps(blocks);
+            }
         }
         html
+    }
+
+    /// 1 つの要素か、図とその手をたどる箇条書き。紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
+    fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
+        let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
+        match (blocks, written.as_slice()) {
+            ([figure, list], [shown, steps])
+                if fit_a_page(*figure, *list, shown.contains(NARROW)) =>
+            {
+                format!("{}{steps}</figure>\n", shown.trim_end_matches("</figure>"))
+            }
+            _ => written.join("\n") + "\n",
+        }
     }
 
     /// `parent` の中身。
@@ -260,14 +278,13 @@ impl Writer<'_> {
     fn figure(&mut self, forms: ElementRef) -> String {
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
-        let is_wide = |svg: &ElementRef| has_class(*svg, "tl-across") || has_class(*svg, "gr-wide");
         let wide = all(forms, "svg").find(is_wide).filter(|_| may_be_wide);
         let wide = wide.map(|svg| Figure::draw(svg, self.theme)).filter(Figure::fits_paper);
         if let Some(wide) = wide {
             return format!(r#"<div class="picture">{}</div>"#, wide.svg());
         }
         let narrow = all(forms, "svg").filter(|svg| !is_wide(svg)).map(|svg| self.element(svg));
-        format!(r#"<div class="picture narrow">{}</div>"#, narrow.collect::<String>())
+        format!("{NARROW}{}</div>", narrow.collect::<String>())
     }
 
     fn unfolded(&mut self, details: ElementRef) -> String {
@@ -331,6 +348,27 @@ impl Writer<'_> {
         self.answers.html += &format!(r#"<div id="{asked}a" class="answer">{title}{html}</div>"#);
         reference(&format!("{asked}a"), true, "解説は章の終わり")
     }
+}
+
+fn is_wide(svg: &ElementRef) -> bool {
+    has_class(*svg, "tl-across") || has_class(*svg, "gr-wide")
+}
+
+/// `list` が、図 `figure` の手をたどる箇条書きか。前置きの文なしに図に続くものは、そうである。
+fn are_steps_of(list: ElementRef, figure: ElementRef) -> bool {
+    let is_picture = figure.value().name() == "figure" && all(figure, "svg").next().is_some();
+    is_picture && matches!(list.value().name(), "ol" | "ul")
+}
+
+/// 図と箇条書きが、合わせて 1 ページに入るか。箇条書きは、縦の図では横に、横の図では下に置く。
+fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
+    // 数は、キャプションの分を除いたページの行数と、1 行の字数と、1 行に当たる元の図の高さ(px)である。
+    let (room, letters, line) = (30, if is_narrow { 19 } else { 42 }, 24);
+    let items = list.child_elements().map(|it| text(it).chars().count().div_ceil(letters));
+    let above = all(figure, "svg").filter(|it| is_wide(it) && !is_narrow);
+    let heights =
+        above.filter_map(|it| it.attr("height")?.split('.').next()?.parse::<usize>().ok());
+    items.sum::<usize>() + heights.sum::<usize>() / line <= room
 }
 
 /// 課題 `level` で選べる設計。ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。

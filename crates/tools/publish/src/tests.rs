@@ -48,6 +48,7 @@ B   待機</pre>
 <h2 class="browser-only">遊び場</h2><p>ボタンの説明</p><h2>まとめ</h2>
 <p>補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p><p><strong>原因の候補</strong></p><p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
 <pre><code>	long_name_in_a_listing</code></pre>
+<figure><svg/></figure><ol><li>短い手順</li></ol><figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure><ol><li>入らない手順</li></ol>
 <details><summary>畳んだ図の題</summary><figure class="timeline">畳んだ図。</figure></details>"##;
 
 fn timeline(width: u32) -> String {
@@ -136,6 +137,13 @@ fn folds_are_opened_and_controls_and_logs_are_left_out() {
         (["a &lt; b", "$ cargo test -p lease"], ["<details", "押す", "動く", "... ok"]);
     assert_holds(&files()["book/lease.xhtml"], &kept, &dropped);
     assert_holds(&files()["book/lease.xhtml"], &["畳んだ図。"], &["畳んだ図の題"]);
+}
+
+#[test]
+fn on_paper_a_figure_takes_its_steps_along_if_both_fit_a_page() {
+    let html = pdf::html(&book(Medium::Pdf), &pdf::Folios::new());
+    assert_holds(&html, &["短い手順</li></ol></figure>", "</figure>\n<ol><li>入らない手順"], &[]);
+    assert_holds(&files()["book/lease.xhtml"], &["</figure>\n<ol><li>短い手順"], &[]);
 }
 
 #[test]
