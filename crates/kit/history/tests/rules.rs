@@ -1,9 +1,13 @@
 //! 判定と、動かし直した記録の比べ方と、図に描くこと。図の全体は、2 つの章のスナップショットが固定する。
 
-use chart::{Step, Stop};
+use chart::{Bar, Kind, Step, Stop};
 use history::scenario::{self, Driver};
-use history::{Event, Fence, LockState, Observation, Operation, Outcome, WriteResult, normalized};
+use history::{
+    Event, Fault, Fence, LockState, Observation, Operation, Outcome, Topology, WriteResult,
+    normalized,
+};
 use sim::Client::{self, A, B};
+use sim::Nodes;
 
 fn operation(event: Event, stock: i64) -> Operation {
     Operation {
@@ -72,6 +76,13 @@ fn the_order_of_tokens_and_the_fence_may_not() {
     }
     // 配られていない値は、どのトークンとも取り違えない。
     assert_ne!(run("", 0, [1, 2], 2), run("", 0, [1, 2], 3));
+}
+
+#[test]
+fn an_operation_without_an_observation_is_saved_without_the_field() {
+    let operation = Operation { called: 1, completed: 2, event: 3, observed: () };
+    let saved = serde_json::to_string(&operation).ok();
+    assert_eq!(saved.as_deref(), Some(r#"{"called":1,"completed":2,"event":3}"#));
 }
 
 /// 受けたコマンドを書き留める。ロックは、A が解放するか、`expires` のときに待つと空く。
@@ -227,6 +238,14 @@ fn the_expiry_on_several_nodes_is_marked_once_on_the_client_that_waited() {
 }
 
 #[test]
+fn the_expiry_on_a_single_node_is_told_of_the_lock() {
+    assert_eq!(
+        drawn(Event::Expired, &[LockState::Free], None).words,
+        "待つうちに、ロックが空いた。"
+    );
+}
+
+#[test]
 fn only_a_node_that_does_not_answer_is_drawn_dead() {
     let step = drawn(Event::Read(A, 10), &[LockState::Free, LockState::Down], None);
     assert_eq!(["N1", "N2"].map(|node| step.changes[node].stop), [None, Some(Stop::Dead)]);
@@ -242,4 +261,59 @@ fn the_row_shows_its_stock_and_what_it_compares_writes_with() {
     ] {
         assert_eq!(drawn(Event::Read(A, 10), &[], fence).changes[sim::RESOURCE].label, label);
     }
+}
+
+#[test]
+fn the_lanes_of_a_pool_are_its_connections() {
+    let observed = Observation { lock_states: vec![LockState::Free; 2], stock: 10, fence: None };
+    let lanes = Topology::Pool.timeline("履歴", &[Operation { observed, ..acquired(A) }]).lanes;
+    let names: Vec<_> =
+        lanes.iter().filter(|it| it.kind == Kind::Service).map(|it| &it.name).collect();
+    assert_eq!(names, ["接続1", "接続2"]);
+}
+
+#[test]
+fn only_a_history_of_real_software_is_drawn_to_scale() {
+    let is_to_scale = |software: &str| {
+        history::timeline("履歴", &[operation(Event::Ready(software.to_owned()), 10)]).to_scale
+    };
+    assert_eq!(["Redis 7.0.15", ""].map(is_to_scale), [true, false]);
+}
+
+/// A が、`nodes` 台のすべてで取得に成功し、初めの `held` 台にキーが残っている手。
+fn granted(nodes: usize, held: usize) -> Step {
+    let lock_states: Vec<_> = (0..nodes).map(|node| LockState::of(node < held)).collect();
+    drawn(
+        Event::Acquired { by: A, token: None, votes: vec![Some(true); nodes] },
+        &lock_states,
+        None,
+    )
+}
+
+#[test]
+fn votes_are_drawn_only_for_three_nodes_or_more() {
+    assert_eq!([1, 2, 3].map(|nodes| granted(nodes, nodes).arrows.len()), [0, 0, 3]);
+}
+
+#[test]
+fn a_believer_holds_the_lock_only_while_enough_nodes_keep_its_key() {
+    let bars = [2, 3].map(|held| granted(5, held).changes["A"].bar);
+    assert_eq!(bars, [Some(Bar::Hollow), Some(Bar::Solid)]);
+}
+
+#[test]
+fn an_accepted_write_that_others_cannot_see_yet_is_drawn_as_uncommitted() {
+    // 別の接続から見える在庫は、10 個である。
+    let label = |left| {
+        let event = Event::Wrote { by: A, left, result: WriteResult::Accepted };
+        drawn(event, &[], None).arrows.remove(0).label
+    };
+    assert_eq!([7, 10].map(label), ["コミット 前", "受理"]);
+}
+
+#[test]
+fn a_fault_is_marked_on_the_node_it_struck() {
+    let step = drawn(Event::Fault(Fault::Restarted, Nodes::only(1)), &[LockState::Free; 3], None);
+    let marks: Vec<_> = step.marks.iter().map(|mark| (&*mark.lane, &*mark.label)).collect();
+    assert_eq!(marks, [("N2", "再起動")]);
 }

@@ -129,6 +129,18 @@ fn a_frame_with_both_effects_tells_the_harm() {
 }
 
 #[test]
+fn a_protection_outweighs_a_harm_only_if_the_harm_is_containable() {
+    let impact = |harm| {
+        let mut timeline = protected();
+        timeline.steps[1].effects.push(harm);
+        timeline.impact()
+    };
+    let harm = Effect::harm("A", "持ち主が 2 人");
+    assert_eq!(impact(harm.clone()), Some(Impact::Harm));
+    assert_eq!(impact(harm.containable()), Some(Impact::Protection));
+}
+
+#[test]
 fn a_badge_stands_just_right_of_an_arrow_that_passes_under_its_lane() {
     let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("行", Kind::Store)];
     let timeline = Builder::new("矢印の通る印", lanes)

@@ -2,7 +2,7 @@
 
 use chart::{Axis, Plot, Table};
 
-use crate::parsed::is;
+use crate::parsed::{is, number};
 
 fn plot(points: &[(f64, f64)]) -> String {
     let axis = |name| Axis { name, ticks: vec![(10.0, "十".into()), (30.0, "三十".into())] };
@@ -30,6 +30,16 @@ fn lines_and_notes_are_named_once_in_each_form_and_an_empty_line_is_not() {
 }
 
 #[test]
+fn a_decimal_point_in_a_tick_takes_half_the_room_of_a_digit() {
+    let axis =
+        |word: &str| Axis { name: "軸", ticks: vec![(0.0, word.into()), (1.0, "1".into())] };
+    let (lines, harms, notes) = Default::default();
+    let plot = Plot { title: "題", x: axis("0"), y: axis("0.5"), lines, harms, notes };
+    // 目盛りの線は、数字 2 つ(16)と点(4)と余白(10)の右から始まる。
+    assert!(plot.drawing(Vec::new()).svg.contains("M30 290H616"));
+}
+
+#[test]
 fn a_point_outside_stays_on_the_edge() {
     assert_eq!(plot(&[(99.0, f64::NEG_INFINITY)]), plot(&[(30.0, 10.0)]));
 }
@@ -38,6 +48,22 @@ fn a_point_outside_stays_on_the_edge() {
 fn a_table_is_read_out_row_by_row() {
     let table = Table::of(["横", "縦"], [["1", "✗ 2 [a::b]"].map(str::to_owned)]);
     assert_eq!(table.sentences(), ["横: 1、縦: 2。"]);
+}
+
+/// 2 本の線は、左の端のほかは重なっている。左の端は印で混んでいるが、見分けがつくのはそこだけである。
+#[test]
+fn a_line_is_named_where_it_runs_alone_even_among_marks() {
+    let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (240.0, "240".into())] };
+    let line = |name: &str, from, y| (name.to_owned(), vec![(from, y), (240.0, y)]);
+    let lines = vec![line("A", 0.0, 120.0), line("B", 20.0, 118.0)];
+    let harms = (0..40).map(|nth| (f64::from(nth) / 2.0, 120.0)).collect();
+    let plot =
+        Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes: Vec::new() };
+    let svg = format!("<both>{}</both>", plot.drawing(Vec::new()).svg);
+    let document = roxmltree::Document::parse(&svg).unwrap();
+    let names = document.descendants().filter(|it| it.is_element() && it.text() == Some("A"));
+    let places: Vec<_> = names.map(|name| number(&name, "x")).collect();
+    assert!(matches!(places[..], [..120, ..120]), "{places:?}");
 }
 
 /// 線が交わり、重なり、注記が混み合うグラフ。`seed` ごとに、線の数と形が変わる。

@@ -1,6 +1,6 @@
 //! 表と、時系列ではない絵の規則。
 
-use chart::{Cell, Status, Table};
+use chart::{Cell, Status, Table, grouped};
 
 fn cells(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
@@ -45,4 +45,10 @@ fn a_cell_is_read_back_as_it_was_written() {
 fn only_harm_is_written_with_a_cross() {
     assert_eq!(Status::of(true).cell("消える").linked("a::b").to_string(), "✗ 消える [a::b]");
     assert_eq!(Status::of(false).cell("残る").to_string(), "✓ 残る");
+}
+
+#[test]
+fn digits_are_grouped_in_threes_from_the_right() {
+    let numbers = [0, 999, 1000, 12_345, 123_456, 1_234_567];
+    assert_eq!(numbers.map(grouped), ["0", "999", "1,000", "12,345", "123,456", "1,234,567"]);
 }

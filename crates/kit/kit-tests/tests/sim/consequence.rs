@@ -69,6 +69,13 @@ fn a_rejection_is_a_protection_only_if_accepting_would_have_done_harm() {
 }
 
 #[test]
+fn rejecting_an_older_holder_protects_the_newer_value_even_if_it_was_read() {
+    let newer = held().expire(10, A, 10).acquire(B, 2, Some(20)).accept(Write(B, 1), B1, 2, true);
+    let read = newer.then(Read(A), [Event::Read { client: A, value: Some(B1) }], |_| {});
+    assert_eq!(effects(read.reject(Write(A, 1), A1, 1, 2)), ["手 6: B1 を保護"]);
+}
+
+#[test]
 fn without_harm_the_outcome_tells_what_was_rejected_and_what_value_remained() {
     assert_eq!(outcome(harmless_rejection()), "A2 の書き込みを拒否し、値は A1 で終わった");
     let written = Script::new().acquire(B, 1, Some(10)).accept(Write(B, 1), B1, 1, true);

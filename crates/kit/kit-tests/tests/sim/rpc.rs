@@ -289,6 +289,16 @@ fn a_grant_that_comes_after_its_deadline_is_declined_unless_the_client_takes_lat
 }
 
 #[test]
+fn who_does_not_watch_the_clock_still_believes_at_the_deadline_but_is_not_seen_as_valid() {
+    let seen = |ticks| {
+        let seen = after(new_world(), &[Acquire(A), Tick(ticks)]).observe();
+        seen.client(A).map(|view| (view.belief, view.is_valid))
+    };
+    assert_eq!(seen(3), Some((Some(Token(1)), true)));
+    assert_eq!(seen(4), Some((Some(Token(1)), false)));
+}
+
+#[test]
 fn the_deadline_is_counted_as_the_client_counts() {
     let reached = |counts: DeadlineBasis| {
         let mut world = with(ClientPolicy { counts, ..WATCHES });
@@ -1022,10 +1032,20 @@ fn replayed(world: TestWorld, actions: &[Action]) -> Option<ObservedEvent> {
 fn a_replayed_request_concerns_the_hold_with_which_it_was_sent() {
     let grant = |actions: &[Action]| replayed(new_world(), actions).map(|last| last.grant);
     assert_eq!(grant(&[Acquire(A), Post(A, Call::Release), LandLate(A)]), Some(1));
+    assert_eq!(grant(&[Acquire(A), SendRelease(A), DeliverRelease(A)]), Some(1));
     // もう待っていない列から外されても、途中の延長には関わらない。
     let end = AdminOp(sim::AdminOp::End(Session(1)));
     let renewing = [Acquire(A), Ask(A, TAKE), Land(A), GiveUp(A), Ask(A, Call::Renew)];
     assert_eq!(grant(&[&renewing[..], &[end, Land(A)]].concat()), Some(1));
+}
+
+#[test]
+fn a_replayed_grant_that_nobody_waits_for_does_not_concern_the_next_request() {
+    let grant = |actions: &[Action]| replayed(new_world(), actions).map(|last| last.grant);
+    assert_eq!(grant(&[Ask(A, TAKE), GiveUp(A), Ask(A, TAKE), LandLate(A), Land(A)]), Some(0));
+    // 並んだという応答を失ったクライアントは、順番を待っていない。
+    let handed = [Acquire(A), AcquireReplyLost(B), Ask(B, TAKE), Release(A), Land(B)];
+    assert_eq!(grant(&handed), Some(0));
 }
 
 #[test]

@@ -107,3 +107,14 @@ fn a_trace_tells_each_action_and_goes_on_after_an_impossible_one() {
     assert!(trace[2].as_ref().unwrap().is_empty());
     assert_eq!(trace[3].as_ref().unwrap()[..], [granted]);
 }
+
+#[test]
+fn a_witness_numbers_its_events_as_the_figure_does_without_counting_a_quiet_tick() {
+    let world = World::new(Open);
+    let witness = world.witness(&[Acquire(A), Tick(1), Acquire(A)]).unwrap();
+    let steps: Vec<_> = witness.iter().map(|(step, observed)| (*step, observed.event)).collect();
+    let granted = Some(Event::Acquired { client: A, token: Token(1), expiry: Some(1) });
+    assert_eq!(steps, [(1, granted), (1, None), (2, granted)]);
+    // 誤りの番号は、何も起きない手も数える。
+    assert_eq!(world.witness(&[Tick(1), Resume(A)]).unwrap_err().number, 2);
+}

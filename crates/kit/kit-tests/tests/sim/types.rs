@@ -2,7 +2,7 @@
 
 use sim::Action::*;
 use sim::Client::{A, B, C};
-use sim::{ActionError, Client, Nodes, Token};
+use sim::{ActionError, Call, Client, Mode, Nodes, Token};
 
 use crate::script::{A1, Script, believe};
 
@@ -108,4 +108,6 @@ fn nodes_are_a_set_of_numbers() {
 fn the_key_of_an_action_names_what_is_done_and_by_whom() {
     let keys = [Acquire(A), Acquire(B), Write(A, 2), Tick(3)].map(sim::Action::key);
     assert_eq!(keys, ["acquire-A", "acquire-B", "write-A2", "tick-3"]);
+    let keys = [Ask(A, Call::Acquire(Mode::Shared)), Post(B, Call::Release)].map(sim::Action::key);
+    assert_eq!(keys, ["ask-A-acquire_shared", "post-B-release"]);
 }
