@@ -100,8 +100,8 @@ impl Book {
         // ページ番号のない EPUB では、用語集が索引を兼ねる。
         if medium == Medium::Pdf {
             let (glossary, systems) = (parse(folder, "glossary")?, parse(folder, "systems")?);
-            let terms =
-                index::html(glossary.root_element(), systems.root_element(), &sections[1..]);
+            let titles: Vec<_> = sections[1..].iter().map(|it| (&*it.name, &*it.title)).collect();
+            let terms = index::html(glossary.root_element(), systems.root_element(), &titles);
             sections.push(unnumbered("terms", "索引", &terms));
         }
         for Section { title, html, .. } in &mut sections {

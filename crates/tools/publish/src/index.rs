@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use scraper::ElementRef;
 
-use crate::book::Section;
 use crate::markup::{all, anchor, escape, text};
 use crate::page::reference;
 
@@ -13,12 +12,12 @@ const ROWS: &str = "あかさたなはまやらわ";
 
 /// 英語の名前をアルファベット順に並べ、そのあとに用語を、用語集と同じ五十音順に並べる。
 ///
-/// 製品は、製品別の一覧 `systems` の見出しと、`sections` の題のうち、英字で始まるものから取る。
-pub fn html(glossary: ElementRef, systems: ElementRef, sections: &[Section]) -> String {
+/// 製品は、製品別の一覧 `systems` の見出しと、`titles` の (ページの名前, 題) のうち、英字で始まるものから取る。
+pub fn html(glossary: ElementRef, systems: ElementRef, titles: &[(&str, &str)]) -> String {
     let (mut english, mut japanese) = (BTreeMap::new(), BTreeMap::<char, String>::new());
     let listed =
         all(systems, "h3").filter_map(|it| Some((escape(&text(it)), "systems", it.attr("id")?)));
-    let titled = sections.iter().map(|it| (it.title.clone(), it.name.as_str(), ""));
+    let titled = titles.iter().map(|&(page, title)| (title.to_owned(), page, ""));
     for (name, page, id) in listed.chain(titled).filter(|it| is_english(&it.0)) {
         english.insert((name.to_lowercase(), page, id), line(page, id, &name));
     }

@@ -162,7 +162,7 @@ impl Writer<'_> {
             }
             _ if is("predict") => self.prediction(element),
             _ if is("sl-knobs") => {
-                self.tagged(name, element, "", "<p>ブラウザでは、次の値をつまみで変えられる。</p>")
+                self.tagged(name, element, "", "<p>図は、次の値の場合である。</p>")
             }
             _ if is("level-goal") => self.tagged(name, element, "", "<b>目標</b>　"),
             _ if is("level-bounds") && !text(element).is_empty() => {
@@ -398,7 +398,6 @@ fn reworded(words: &str) -> String {
             && (it.ends_with("開く。") || it.ends_with("開ける。"))
     };
     let kept: String = words.split_inclusive('。').filter(|it| !opens_a_cell(it)).collect();
-    let kept = kept.replace("つまみで", "ブラウザのつまみで");
     POINTING
         .iter()
         .fold(kept, |words, it| words.replace(&format!("{it}ページ"), &format!("{it}節")))

@@ -173,16 +173,23 @@ fn with_folios(html: &str, folios: &Folios) -> String {
                 (number.len(), format!("<i>{number}</i>"))
             }
         };
-        // かぎ括弧の中は題なので、番号はその外に置く。
-        let (closing, rest) = rest.split_at(rest.len() - rest.trim_start_matches('」').len());
+        let (passed, rest) = rest.split_at(place_of_folio(rest));
+        html += passed;
         // 括弧の中の番号には、括弧を重ねない。
         let is_aside = html.rmatches(['（', '）']).next() == Some("（");
         let class = format!("folio d{digits}{}", if is_aside { " bare" } else { "" });
-        html += &format!(r#"{closing}<span class="{class}" id="{own}">{words}</span>{rest}"#);
+        html += &format!(r#"<span class="{class}" id="{own}">{words}</span>{rest}"#);
         // Chromium が位置を書き出すのは、リンクされている要素だけである。
         marks += &format!(r##"<a href="#{own}"></a>"##);
     }
     format!("{html}<div hidden>{marks}</div>")
+}
+
+/// リンクに続く `rest` の中の、番号を置く位置。題を囲むかぎ括弧の外か、すぐあとの補足の括弧の中に置く。
+fn place_of_folio(rest: &str) -> usize {
+    let aside =
+        rest.split('<').next().filter(|it| it.starts_with('（')).and_then(|it| it.find('）'));
+    aside.unwrap_or(rest.len() - rest.trim_start_matches('」').len())
 }
 
 /// Chromium の書いた PDF から、行き先のページ番号を読む。

@@ -46,7 +46,7 @@ A   取得
 B   待機</pre>
 <div class="told"><table><tr><td><code>a</code><td><code>b</code><td><code>c</code><td><code>d</code></table></div>
 <h2 class="browser-only">遊び場</h2><p>ボタンの説明</p><h2>まとめ</h2>
-<p>補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p><p><strong>原因の候補</strong></p><p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
+<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p><p><strong>原因の候補</strong></p><p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
 <pre><code>	long_name_in_a_listing</code></pre>
 <figure><svg/></figure><ol><li>短い手順</li></ol><figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure><ol><li>入らない手順</li></ol>
 <details><summary>畳んだ図の題</summary><figure class="timeline">畳んだ図。</figure></details>"##;
@@ -169,6 +169,7 @@ fn every_reference_can_be_followed_on_paper() {
             r#"問いの題</a>」<span class="folio "#,
             "論文<sup>[2]</sup>",
             r#"図の先</a><span class="folio d1 bare""#,
+            r#"用語</a>（term<span class="folio d1 bare""#,
             "次の節</a>で",
         ],
         &[],

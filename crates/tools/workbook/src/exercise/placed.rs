@@ -59,7 +59,7 @@ fn layout(one: &Exercise, starter: &str, output: &str) -> String {
         "<div class=\"typed\">\n\n```console\n{command}\n```\n\n</div>\n\n\
          <p>直さずに動かすと、次のように不合格になる。</p>\n\
          <p class=\"reason\"><b>不合格:</b> {reason}</p>\n\n{code}{output}\
-         編集するファイルは、上のコマンドが作って場所を示す。答えは `cargo test {selection} --test {target}` でも確かめられる。\
+         上のコマンドが、編集するファイルを作ってその場所を表示する。答えは `cargo test {selection} --test {target}` でも確かめられる。\
          解けたら、[解答](solutions.md#{target})と比べる。\n"
     )
 }
