@@ -17,9 +17,9 @@ const LONGEST_WAIT: u64 = 60;
 impl Interactive for SchedulerModel<Recorded> {
     fn bounds(&self) -> String {
         format!(
-            "時刻は 02:00 からの秒数で、{SECONDS} 秒まで進めると翌日を待てる。リースは {LEASE} 秒である。\
+            "時刻は 02:00 からの秒数で、{SECONDS} 秒のあとは翌日まで飛ばす。リースは {LEASE} 秒である。\
              サーバーは {} 秒の時点までに、{} 回まで落ちる。\
-             完了を知らせる手は、実行記録がまだなければ書いてから、ロックを解放する。",
+             ジョブを終えたサーバーは、実行記録がまだなければ書いてから、ロックを解放する。",
             SECONDS - LEASE,
             self.crashes
         )
