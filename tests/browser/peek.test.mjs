@@ -54,7 +54,8 @@ scenario('指で押せば、小窓は出ず、そのまま飛ぶ', { hasTouch: t
 
 scenario('ファイルとして開いたときは、同じページのものだけが出る', {}, async (page) => {
   await page.goto(file('read-modify-write.html'));
-  const [away, here] = [link(page, 'references.html#'), page.locator('main a[href^="#fig-"]:not(.fig-no, .at):visible').first()];
+  // 画面に見えている図は出さないので、図から離れたところのリンクを選ぶ。
+  const [away, here] = [link(page, 'references.html#'), page.locator('main a[href$="-lost_update"]:not(.fig-no, .at):visible').last()];
   await away.hover();
   await page.waitForTimeout(600);
   assert.equal(await card(page).count(), 0);
