@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chart::{Effect, Kind, Lane, Pen, State, Timeline};
+use sim::Client::{A, B};
+use sim::Ledger;
 
 use crate::record::{Action, CLIENTS, Event, Operation};
 
@@ -24,6 +26,7 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
         holders: locks.into_iter().map(|name| (name, None)).collect(),
         clients: Default::default(),
         stock: has_stock.then_some(operations.first()?.observed),
+        ledger: Ledger::default(),
         harm: None,
         outcome: String::new(),
     };
@@ -52,8 +55,6 @@ struct Client<'a> {
     /// 最後の取得の状況
     attempt: Option<&'a Action>,
     is_in_job: bool,
-    /// 読んだあとで、相手がコミットした手の番号
-    missed: Option<usize>,
 }
 
 struct Narrator<'a> {
@@ -63,6 +64,7 @@ struct Narrator<'a> {
     clients: [Client<'a>; 2],
     /// コミット済みの在庫。在庫を使わない実行では `None`
     stock: Option<i32>,
+    ledger: Ledger,
     harm: Option<&'static str>,
     /// 害がなかったときの結末
     outcome: String,
@@ -140,7 +142,6 @@ impl<'a> Narrator<'a> {
             }
             Action::ReleaseFailed(name, _) => _ = client.believed.remove(name.as_str()),
             Action::Expired(name) => _ = self.holders.insert(name, None),
-            Action::Read(_) => client.missed = None,
             Action::Started => {
                 client.is_in_job = true;
                 harm = other.is_in_job.then_some((who, "二重実行"));
@@ -158,17 +159,14 @@ impl<'a> Narrator<'a> {
 
     /// 在庫が変わっていたら、`by` の更新がコミットされている。
     fn observe(&mut self, by: usize, stock: i32) {
-        if self.stock.is_none_or(|before| before == stock) {
-            return;
-        }
+        let Some(before) = self.stock.filter(|before| *before != stock) else { return };
         self.stock = Some(stock);
         self.pen.arrow([CLIENTS[by], STOCK], true, "");
-        if let Some(step) = self.clients[by].missed {
-            let words = "更新の消失";
-            self.pen.effect(Effect::harm(STOCK, words).erasing(step));
-            self.harm = Some(words);
+        let write = history::deduction([A, B][by], before.into(), stock.into());
+        if let Some(found) = self.ledger.accept(write, self.pen.number()) {
+            self.pen.effect(found.effect(STOCK));
+            self.harm = Some(found.word());
         }
-        self.clients[1 - by].missed = Some(self.pen.number());
     }
 
     fn show(&mut self, seconds: u64) {

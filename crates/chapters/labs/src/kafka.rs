@@ -6,7 +6,7 @@ use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use golden::ChapterError;
 use serde::{Deserialize, Serialize};
 use sim::Client::{self, A, B};
-use sim::{Clients, rival_lanes, show_believers};
+use sim::{Clients, Deduction, Ledger, rival_lanes, show_believers};
 
 const PARTITION: &str = "担当";
 const STOCK: &str = "在庫";
@@ -97,6 +97,7 @@ impl Lab {
             if let Event::By(by, action) = *event {
                 consumers.tell(&mut pen, by, action);
             }
+            consumers.stock = observed.stock;
             consumers.show(&mut pen, observed.owner);
             let next = format!(" 位置{}", observed.next_offset);
             let next = if self.is_guarded { &next } else { "" };
@@ -119,8 +120,9 @@ struct Consumers {
     /// コンシューマーごとの、最後に受信したオフセットと個数。担当を外れたと知ると `None` に戻る
     orders: [Option<(usize, i64)>; 2],
     paused: Option<Client>,
-    /// 在庫に反映したオフセット
-    applied: Vec<usize>,
+    /// 前の手のあとの在庫
+    stock: i64,
+    ledger: Ledger,
     is_doubled: bool,
 }
 
@@ -159,14 +161,15 @@ impl Consumers {
             Action::Received(..) | Action::Resumed => return,
         };
         pen.arrow([&who, to], is_accepted, if is_accepted { "受理" } else { "拒否" });
-        match (action, self.applied.contains(&offset)) {
-            (Action::Wrote(true), false) => self.applied.push(offset),
-            (Action::Wrote(true), true) => {
-                self.is_doubled = true;
-                pen.effect(Effect::harm(STOCK, "二重の適用"));
-            }
-            (Action::Wrote(false), true) => pen.effect(Effect::protection(STOCK, "重複を防ぐ")),
-            _ => {}
+        let (before, after) = (self.stock, self.stock - count);
+        let write = Deduction { order: offset, quantity: count, before, after };
+        if action == Action::Wrote(true)
+            && let Some(found) = self.ledger.accept(write, pen.number())
+        {
+            self.is_doubled = true;
+            pen.effect(found.effect(STOCK));
+        } else if action == Action::Wrote(false) && self.ledger.check(write).is_some() {
+            pen.effect(Effect::protection(STOCK, "重複を防ぐ"));
         }
         if !is_accepted {
             self.orders[by as usize] = None;

@@ -24,7 +24,7 @@ pub mod scenario;
 
 pub use narrate::{Topology, timeline};
 pub use operation::{
-    Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, normalized,
-    order_size,
+    Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, deduction,
+    normalized, order_size,
 };
 pub use outcome::Outcome;

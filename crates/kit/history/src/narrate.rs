@@ -1,10 +1,10 @@
 //! 記録を、図のデータにする。ロックと在庫のレーンには、外から見た様子だけを描く。
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
-use sim::{Client, Clients, Nodes, RESOURCE, rival_lanes, show_believers};
+use sim::{Client, Clients, Discrepancy, Ledger, Nodes, RESOURCE, rival_lanes, show_believers};
 
 use crate::operation::{
-    Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, order_size,
+    Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, deduction,
 };
 use crate::outcome::Outcome;
 
@@ -62,7 +62,7 @@ fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timelin
         owners: vec![Vec::new(); count],
         workers: Default::default(),
         stock: STOCK,
-        written: None,
+        ledger: Ledger::default(),
         has_overlapped: false,
     };
     let outcome = Outcome::of(operations);
@@ -98,7 +98,6 @@ struct Worker {
     stop: Option<Stop>,
     /// まだ届いていない書き込みを送った手
     sent: Option<usize>,
-    has_written: bool,
 }
 
 struct Narrator {
@@ -111,8 +110,7 @@ struct Narrator {
     workers: [Worker; 2],
     /// 書いている手の直前の在庫
     stock: i64,
-    /// 最後に受理された書き込みの、ワーカーと手の番号
-    written: Option<(Client, usize)>,
+    ledger: Ledger,
     /// 有効な持ち主が 2 人になったことがある
     has_overlapped: bool,
 }
@@ -261,23 +259,14 @@ impl Narrator {
         self.judge_write(by, left, is_yes);
     }
 
-    /// 今の在庫から引いた数でない書き込みは、受理されれば、直前の更新を消す。
     fn judge_write(&mut self, by: Client, left: i64, is_accepted: bool) {
-        let overwritten = self.written.filter(|_| left != self.stock - order_size(by));
-        let effect = match (overwritten, is_accepted) {
-            (Some((_, step)), true) => Some(Effect::harm(RESOURCE, "更新の消失").erasing(step)),
-            (Some((owner, _)), false) => {
-                Some(Effect::protection(RESOURCE, &format!("{owner} の更新を保護")))
-            }
-            (None, true) if self.workers[by as usize].has_written => {
-                Some(Effect::harm(RESOURCE, "二重の適用"))
-            }
-            (None, _) => None,
-        };
-        effect.into_iter().for_each(|effect| self.pen.effect(effect));
+        let write = deduction(by, self.stock, left);
         if is_accepted {
-            self.workers[by as usize].has_written = true;
-            self.written = Some((by, self.pen.number()));
+            let found = self.ledger.accept(write, self.pen.number());
+            found.into_iter().for_each(|it| self.pen.effect(it.effect(RESOURCE)));
+        } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
+            let owner = WORKERS[1 - by as usize];
+            self.pen.effect(Effect::protection(RESOURCE, &format!("{owner} の更新を保護")));
         }
     }
 

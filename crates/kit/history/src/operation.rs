@@ -12,6 +12,12 @@ pub fn order_size(client: Client) -> i64 {
     if client == Client::A { 3 } else { 5 }
 }
 
+/// `client` が自分の注文のために、在庫を `before` 個から `after` 個にする書き込み。
+#[must_use]
+pub fn deduction(client: Client, before: i64, after: i64) -> sim::Deduction {
+    sim::Deduction { order: client as usize, quantity: order_size(client), before, after }
+}
+
 /// 1 つの操作。時刻は記録する側の時計で読み、単位は、実物ならミリ秒、モデルなら論理時刻である。
 ///
 /// 型の既定は、在庫を引く 2 つのワーカーのものである。lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。

@@ -44,6 +44,7 @@ pub use chart::{Cell, Drawing, Impact, Status, Table, Timeline};
 pub use action::Action;
 pub use action_error::ActionError;
 pub use event::{Asked, Event, Events, Refusal};
+pub use harm::ledger::{Deduction, Discrepancy, Ledger};
 pub use harm::marks::Consequence;
 pub use harm::monitor::{MonitorMemory, PropertyMonitor};
 pub use harm::property::{Properties, Property};

@@ -4,6 +4,7 @@ use anyhow::Result;
 use chart::{Effect, Impact, Kind, Lane, Pen, State, Stop, Timeline};
 use golden::Findings;
 use rusqlite::{Connection, named_params};
+use sim::{Deduction, Discrepancy, Ledger};
 
 const LANE: &str = "在庫";
 const FULL: i64 = 100;
@@ -71,8 +72,7 @@ pub struct Stock {
     issued: i64,
     /// 書き込みに成功したクライアント。在庫は、その注文の分だけ減っているはずである
     shipped: Vec<Writer>,
-    /// 最後に在庫が書かれた手
-    written: usize,
+    ledger: Ledger,
     pen: Pen,
     findings: Findings,
     /// 起きた害を、表のセルに書く言葉
@@ -84,8 +84,9 @@ impl Stock {
         let actors = writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, Kind::Actor).tone(n));
         let pen = Pen::new(title, actors.chain([Lane::new(LANE, Kind::Store)]).collect());
         let (db, shipped, findings) = (open()?, Vec::new(), Findings::default());
+        let ledger = Ledger::default();
         let mut stock =
-            Stock { db, guard, now: 0, issued: 0, shipped, written: 0, pen, findings, harm: None };
+            Stock { db, guard, now: 0, issued: 0, shipped, ledger, pen, findings, harm: None };
         stock.end()?;
         Ok(stock)
     }
@@ -210,26 +211,31 @@ impl Stock {
 
     /// `who` の書き込みが成功したあとの在庫を、成功した注文の合計と比べる。
     fn audit(&mut self, who: Writer) -> Result<()> {
-        if !self.shipped.contains(&who) {
+        let before = self.due();
+        let order = self.shipped.iter().position(|it| *it == who).unwrap_or_else(|| {
             self.shipped.push(who);
-        }
-        let right = FULL - self.shipped.iter().map(|it| it.count).sum::<i64>();
-        let (value, step) = (self.row()?.value, self.pen.number());
-        let before = std::mem::replace(&mut self.written, step);
-        let wrong = format!("{right} のはずの在庫が、{value} になった");
-        let (cell, effect, outcome) = if value > right {
-            ("更新が消える", Effect::harm(LANE, "更新の消失").erasing(before), wrong)
-        } else if value < right {
-            ("2 回引く", Effect::harm(LANE, "二重の適用"), wrong)
-        } else if self.is_zombie(who) {
-            let outcome = "在庫の数は合うが、もう持ち主でないゾンビが書けた".to_owned();
-            ("ゾンビが書ける", Effect::harm(LANE, "ゾンビを受理"), outcome)
-        } else {
-            return Ok(());
+            self.shipped.len() - 1
+        });
+        let (after, step) = (self.row()?.value, self.pen.number());
+        let write = Deduction { order, quantity: who.count, before, after };
+        let wrong = format!("{} のはずの在庫が、{after} になった", self.due());
+        let (cell, effect, outcome) = match self.ledger.accept(write, step) {
+            Some(it @ Discrepancy::Lost(_)) => ("更新が消える", it.effect(LANE), wrong),
+            Some(it @ Discrepancy::Twice) => ("2 回引く", it.effect(LANE), wrong),
+            None if self.is_zombie(who) => {
+                let outcome = "在庫の数は合うが、もう持ち主でないゾンビが書けた".to_owned();
+                ("ゾンビが書ける", Effect::harm(LANE, "ゾンビを受理"), outcome)
+            }
+            None => return Ok(()),
         };
         self.harm = Some(cell);
         self.findings.add(step, effect, outcome);
         Ok(())
+    }
+
+    /// あるはずの在庫。
+    fn due(&self) -> i64 {
+        FULL - self.shipped.iter().map(|it| it.count).sum::<i64>()
     }
 
     fn row(&self) -> Result<Row> {

@@ -1,6 +1,8 @@
 //! 記録した出来事を、図の手にする。
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use sim::Client::{A, B};
+use sim::Ledger;
 
 use super::{Action, Event, Observation, Operation, PODS, Scenario};
 
@@ -34,6 +36,7 @@ impl Scenario {
             }
             tell(&mut pen, event);
             state.assess(&mut pen, event);
+            state.stock = observed.row.0;
             show(&mut pen, observed, &state);
             pen.end((completed + 500) / 1000);
         }
@@ -97,8 +100,9 @@ struct RunState {
     paused: Option<usize>,
     /// 最後に取得した Pod
     newest: usize,
-    /// Pod ごとの、読んだあとで相手が書いた手の番号
-    missed: [Option<usize>; 2],
+    /// 前の手のあとの在庫
+    stock: i64,
+    ledger: Ledger,
     verdict: Option<String>,
 }
 
@@ -120,15 +124,14 @@ impl RunState {
                 pen.effect(Effect::protection(STOCK, &format!("{} の更新を保護", PODS[1 - pod])));
                 self.verdict = Some(format!("{who} を拒否"));
             }
-            (Action::Read(_), false) => self.missed[pod] = None,
-            (Action::Wrote(_), false) => {
-                self.missed[1 - pod] = Some(pen.number());
-                if let Some(step) = self.missed[pod] {
-                    pen.effect(Effect::harm(STOCK, "更新の消失").erasing(step));
-                    self.verdict = Some("更新の消失".to_owned());
+            (Action::Wrote(stock), false) => {
+                let write = history::deduction([A, B][pod], self.stock, stock);
+                if let Some(found) = self.ledger.accept(write, pen.number()) {
+                    pen.effect(found.effect(STOCK));
+                    self.verdict = Some(found.word().to_owned());
                 }
             }
-            (Action::Started | Action::Deleted | Action::Epoch(_), false) => {}
+            (Action::Started | Action::Deleted | Action::Epoch(_) | Action::Read(_), false) => {}
         }
     }
 }
