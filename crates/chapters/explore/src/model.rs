@@ -126,7 +126,9 @@ where
     }
 
     fn label(&self, _: &Run<L, R>, action: Action) -> Label {
-        action.label()
+        // 同じクライアントの書き込みが、同時にいくつも届く途中にありうる。
+        let (Deliver(_, nth) | DeliverCopy(_, nth)) = action else { return action.label() };
+        Label { detail: format!("{nth} 番の値"), ..action.label() }
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {

@@ -184,6 +184,8 @@ fn the_model_draws_what_it_allows() -> anyhow::Result<()> {
     assert_eq!(model.draw("題", &[Acquire(B)]), Err(refused), "最初に取得するのは A である");
     assert_eq!(model.label(&model.start(), Acquire(A)), Label::new("A", "取得する"));
     assert_eq!(model.label(&model.start(), Tick(1)).who, Label::ENVIRONMENT);
+    let label = |action| model.label(&model.start(), action);
+    assert_ne!(label(Deliver(A, 1)), label(Deliver(A, 2)));
     Ok(())
 }
 
