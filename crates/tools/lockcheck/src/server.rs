@@ -1,7 +1,7 @@
 //! 試すロックの相手になるサーバー。使い捨てのものを起動するか、読者のコマンドで起動するか、読者のテスト用のものを指す。
 
 use std::fs::{self, File};
-use std::net::{SocketAddr, ToSocketAddrs as _};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream, ToSocketAddrs as _};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -171,7 +171,7 @@ impl Server {
     pub(crate) fn restart(&self, only: Option<usize>) -> Result<()> {
         let (mut customs, mut sandbox) = (locked(&self.customs), self.sandbox());
         if !customs.is_empty() {
-            customs.iter_mut().for_each(|it| it.process = None);
+            customs.iter_mut().for_each(Custom::kill);
             *locked(&self.nodes) =
                 customs.iter_mut().map(|it| it.launch(&mut sandbox)).collect::<Result<_>>()?;
             return Ok(());
@@ -238,6 +238,17 @@ impl Custom {
             },
         )?;
         Ok(address)
+    }
+
+    /// シェルの子は、シェルより遅れて終わる。ポートやファイルのロックを手放したことは、接続が切れたことで知る。
+    fn kill(&mut self) {
+        let port = self.port.or_else(|| self.announced()).unwrap_or(0);
+        let connection = TcpStream::connect((Ipv4Addr::LOCALHOST, port));
+        self.process = None;
+        let _ = connection.and_then(|mut it| {
+            it.set_read_timeout(Some(Duration::from_secs(5)))?;
+            std::io::copy(&mut it, &mut std::io::sink())
+        });
     }
 
     /// 書き終えた行の中の、最初の `127.0.0.1:ポート`。

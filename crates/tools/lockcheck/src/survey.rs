@@ -29,14 +29,24 @@ impl Trial<'_> {
         if !self.server.nodes().is_empty() && self.proxy(A).requests() == before {
             return Err(Error::Bypass.into());
         }
-        let second = match self.insist(B, |it| it != Answer::Unknown) {
+        if self.challenge(B, |it| it != Answer::Unknown)? == Answer::Yes {
+            // B のエラーが、A の失効まで続いたのかもしれない。役を替えて、接続済みの A で確かめる。
+            self.call(A, Op::Release)?;
+            self.challenge(A, |_| true)?;
+        }
+        self.require_stoppable()
+    }
+
+    /// 使用中のロックの取得を `client` に試させる。待ち続けることと、エラーで終わることは認めない。
+    fn challenge(&mut self, client: Client, is_final: fn(Answer) -> bool) -> Step<Answer> {
+        let reply = match self.insist(client, is_final) {
             Err(Stop::Failed(Error::NoReply(..))) => return Err(Error::Blocks.into()),
             other => other?,
         };
-        if second.r == Answer::Unknown {
-            return Err(Error::NoRefusal(self.quote(B, &second)).into());
+        if reply.r == Answer::Unknown {
+            return Err(Error::NoRefusal(self.quote(client, &reply)).into());
         }
-        self.require_stoppable()
+        Ok(reply.r)
     }
 
     /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、正しいロックも空かないように見える。

@@ -422,7 +422,11 @@ impl<'a> Trial<'a> {
             Line::Reply(id, reply) => {
                 let request = self.pending.remove(&id).filter(|it| it.1 <= at);
                 let (client, called, op) = request.ok_or(Error::WrongId(id))?;
-                self.caller_mut(client).remember(op, &reply);
+                // 延長を切れ目なく送ると、ほかの操作の番が来ない。
+                let rest = if op == Op::Renew { self.now() + DELIVERY } else { 0 };
+                let caller = self.caller_mut(client);
+                caller.renews_at = caller.renews_at.map(|it| it.max(rest));
+                caller.remember(op, &reply);
                 self.run.record(called, at, Event::Request { client, op, reply: Some(reply) });
             }
         }

@@ -44,7 +44,7 @@ impl Trial<'_> {
     }
 
     /// `op` を送り、応答を待つ。宣言にない操作は送らない。
-    pub(super) fn call(&mut self, client: Client, op: Op) -> Step {
+    pub(crate) fn call(&mut self, client: Client, op: Op) -> Step {
         if self.supports(op) {
             self.settle(client)?;
             self.send(client, op);

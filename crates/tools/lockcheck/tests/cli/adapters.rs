@@ -45,6 +45,11 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
             "test $LOCK_CLIENT = B && acquire() { reply unknown; }; serve",
             "例外は捕まえて no を返す",
         ),
+        // エラーが続く間に、A のリースが失効する。
+        (
+            r#"acquire() { n=x$n; case $LOCK_CLIENT$n in Ax|Bxxx) reply yes;; *) reply unknown;; esac; }; serve"#,
+            "例外は捕まえて no を返す",
+        ),
     ];
     each(&mistakes, |place, (script, words)| {
         place.shell(&format!("{BASIC} --ttl 2000"), script)?.end()?.says(2, words)
@@ -71,6 +76,14 @@ fn a_client_out_of_reach_of_the_faults_is_refused() -> Result<()> {
     place.start(place.command("run", &rest))?.end()?.says(2, "プロキシを通っていない")?;
     let script = format!("SCRIPT='. ./lockcheck.sh; serve' {}", cast("fugitive")?);
     place.shell(&format!("{BASIC} --ttl 10000"), &script)?.end()?.says(2, "同じプロセスグループ")
+}
+
+#[test]
+fn renewals_leave_room_for_other_requests() -> Result<()> {
+    let ready = r#"{"ev":"ready","v":1,"kind":"lease","can":["renew"],"early_ms":1400}"#;
+    let renew = r#"test -n "$held" && reply yes || reply no"#;
+    let script = format!("ready() {{ echo '{ready}'; }}; renew() {{ {renew}; }}; serve");
+    Place::new()?.shell(BASIC, &script)?.end()?.exits(0).map(drop)
 }
 
 #[test]
