@@ -22,12 +22,14 @@ impl Adapter {
                 let name = self.name.as_str();
                 let lock = match request["wait_ms"].as_u64().unwrap_or(0) {
                     0 => self.manager.lock(name, self.ttl).await,
-                    wait => timeout(
-                        Duration::from_millis(wait),
-                        self.manager.acquire_no_guard(name, self.ttl),
-                    )
-                    .await
-                    .unwrap_or(Err(LockError::Unavailable)),
+                    wait => {
+                        // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、判定が実行ごとに変わる。
+                        let mut patient = self.manager.clone();
+                        patient.set_retry(u32::MAX, Duration::from_millis(200));
+                        let lock = patient.acquire_no_guard(name, self.ttl);
+                        let lock = timeout(Duration::from_millis(wait), lock).await;
+                        lock.unwrap_or(Err(LockError::Unavailable))
+                    }
                 };
                 self.lock = Some(lock?);
             }
