@@ -259,6 +259,7 @@ WHERE {id} = :id AND fence_token = :token AND version = :version;
         throw new LeaseException("write には、version と fence_token は指定しない");
       }
       try {
+        if (tx.getAutoCommit()) throw new LeaseException("write には、トランザクションを始めた接続を渡す");
         if (execute(tx, "write", row, changes).count() == 1) return;
         throw new Conflict(row.table() + " の行が、読んだあとで変わった");
       } catch (SQLException error) {

@@ -254,6 +254,9 @@ func (l *Lease) Write(ctx context.Context, tx Tx, row Row, changes Values) error
 	if err := l.Check(); err != nil {
 		return err
 	}
+	if _, ok := tx.(interface{ Commit() error }); !ok {
+		return fmt.Errorf("%w: Write には、トランザクションを始めた *sql.Tx を渡す", errUsage)
+	}
 	_, hasVersion := changes["version"]
 	_, hasToken := changes["fence_token"]
 	if row.table == "" || hasVersion || hasToken {

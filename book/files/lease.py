@@ -346,14 +346,12 @@ class Lease:
     def _borrow(self, stack):
         source = self._connect()
         db = stack.enter_context(source) if hasattr(source, "__enter__") else None
-        if hasattr(db, "pgconn"):
-            self._sql, usable = POSTGRES, db.autocommit and not db.info.transaction_status
-        elif hasattr(db, "server_status"):
-            self._sql, usable = MYSQL, db.get_autocommit() and not db.server_status & 1
-        else:
+        if not (hasattr(db, "pgconn") or hasattr(db, "server_status")):
             raise LeaseError("Leases に渡す関数は、psycopg 3 か PyMySQL の接続を返すようにする")
-        if not usable:
-            stack.pop_all()  # 呼び出し元のトランザクションかもしれないので、閉じない
+        self._sql = POSTGRES if hasattr(db, "pgconn") else MYSQL
+        if not _autocommits(db):
+            if source is db:  # 呼び出し元のトランザクションかもしれないので、閉じない
+                stack.pop_all()
             raise LeaseError("リース用には、トランザクションの外の自動コミットの接続を、毎回別に渡す")
         return db
 
@@ -401,7 +399,8 @@ def _bind(script, statement, names, args, columns=()):
 def _execute(db, sql, params):
     """SELECT なら行の並びを、ほかの文なら更新した行の数を返す。"""
     with db.cursor() as cursor:
-        cursor.execute(sql, params)
+        # プリペアした SELECT * は、テーブルにカラムを足すとエラーになる
+        cursor.execute(sql, params, **({"prepare": False} if hasattr(db, "pgconn") else {}))
         if not cursor.description:
             return cursor.rowcount
         names = [column[0] for column in cursor.description]
@@ -411,11 +410,18 @@ def _execute(db, sql, params):
 def _execute_in(tx, sql, params):
     if hasattr(tx, "flush"):  # SQLAlchemy の Session
         tx = tx.connection()
-    if hasattr(tx, "exec_driver_sql"):
-        return tx.exec_driver_sql(sql, params).rowcount
-    if not hasattr(tx, "cursor"):
+    is_wrapped = hasattr(tx, "exec_driver_sql")
+    db = tx.connection.dbapi_connection if is_wrapped else tx
+    if not hasattr(db, "cursor") or _autocommits(db):
         raise LeaseError("write には、トランザクションを始めた接続か Session を渡す")
-    return _execute(tx, sql, params)
+    return tx.exec_driver_sql(sql, params).rowcount if is_wrapped else _execute(tx, sql, params)
+
+
+def _autocommits(db):
+    """次に送る文が、それだけでコミットされるか。"""
+    if hasattr(db, "get_autocommit"):  # PyMySQL と Django
+        return db.get_autocommit() and not getattr(db, "server_status", 0) & 1
+    return db.autocommit and not db.info.transaction_status
 
 
 def _code(error):

@@ -220,7 +220,7 @@ class Lease {
    */
   async write(tx: Database, row: Row, changes: Values): Promise<void> {
     this.check();
-    if (typeof tx?.query !== 'function' || 'promise' in tx) {
+    if (!(await this.#isTransaction(tx))) {
       throw new LeaseError('write には、トランザクションを始めた pg か mysql2/promise の接続を渡す');
     }
     if (!row?.names || 'version' in changes || 'fence_token' in changes) {
@@ -378,6 +378,15 @@ class Lease {
     }
     const [rows] = await db.execute(sql, params);
     return { rows, count: rows.affectedRows, inTransaction: (rows.serverStatus & 1) === 1 };
+  }
+
+  /** プールや BEGIN の前の接続では、write だけが先にコミットされてしまう。 */
+  async #isTransaction(tx: any): Promise<boolean> {
+    if (typeof tx?.query !== 'function') return false;
+    if ('promise' in tx || 'getConnection' in tx || 'totalCount' in tx) return false;
+    if (this.#sql === POSTGRES) return tx.getTransactionStatus?.() !== 'I';
+    const [{ serverStatus }] = await tx.query('DO 0');
+    return (serverStatus & 3) !== 2; // 1 はトランザクションの中、2 は自動コミット
   }
 
   #advice(cause: any): LeaseError | undefined {

@@ -53,7 +53,15 @@ func say(line lease.Values) {
 }
 
 func transaction(ctx context.Context, body func(*sql.Tx) error) error {
-	tx, err := db.BeginTx(ctx, nil)
+	conn, err := db.Conn(ctx)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	for _, statement := range statements("TX_END") {
+		defer conn.ExecContext(context.WithoutCancel(ctx), statement)
+	}
+	tx, err := conn.BeginTx(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -66,7 +74,7 @@ func transaction(ctx context.Context, body func(*sql.Tx) error) error {
 	if err := body(tx); err != nil {
 		return err
 	}
-	return tx.Commit() // database/sql は切られた接続をつなぎ直すので、TX_END は省く
+	return tx.Commit()
 }
 
 type Order struct {
@@ -212,6 +220,8 @@ func serve(r request, reply lease.Values) error {
 		return h.Check()
 	case r.Op == "ship":
 		return orders.ship(ctx, h.Lease)
+	case r.Op == "bare":
+		return h.Write(ctx, db, h.row, lease.Values{"stock": 0})
 	case r.Op == "write":
 		changes := lease.Values{cmp.Or(r.Column, "stock"): r.Value}
 		return transaction(ctx, func(tx *sql.Tx) error { return h.Write(ctx, tx, h.row, changes) })

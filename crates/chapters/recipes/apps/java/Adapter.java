@@ -163,6 +163,11 @@ public class Adapter {
       }
       case "check" -> held.lease().check();
       case "ship" -> ship(held.lease(), new Orders(it.orders));
+      case "bare" -> {
+        try (var db = pool.getConnection()) {
+          held.lease().write(db, row, Map.of("stock", 0));
+        }
+      }
       case "write" -> transaction(tx -> held.lease().write(tx, row, Map.of(it.column == null ? "stock" : it.column, it.value)));
       default -> {
         row = held.lease().read(it.table, it.column == null ? "sku" : it.column, it.name);

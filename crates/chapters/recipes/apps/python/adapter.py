@@ -114,6 +114,9 @@ def serve(request):
         case "write":
             with transaction() as tx:
                 held.lease.write(tx, held.row, **{request.get("column", "stock"): request["value"]})
+        case "bare":
+            with connect() as db:
+                held.lease.write(django.db.connection if VARIANT == "django" else db, held.row, stock=0)
         case "ship":
             ship(held.lease, Orders(request))
 

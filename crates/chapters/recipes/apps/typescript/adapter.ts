@@ -112,6 +112,11 @@ async function serve(request: any): Promise<object | void> {
   if (op === 'release') return end(request.fail), ended;
   if (op === 'check') return lease.check();
   if (op === 'ship') return ship(lease, new Orders(request.orders));
+  if (op === 'bare') {
+    const db = await (isMysql ? pool.getConnection() : pool.connect());
+    const write = (tx: Database) => lease.write(tx, row, { stock: 0 });
+    return write(pool).catch(() => write(db)).finally(() => db.release());
+  }
   if (op === 'write') {
     return transaction((tx) => lease.write(tx, row, { [column ?? 'stock']: request.value }));
   }

@@ -52,7 +52,7 @@ const ACCIDENTS: [(&str, Accident); 10] = [
 
 type Rule = fn(&mut Scene) -> Result<()>;
 
-const RULES: [(&str, Rule); 9] = [
+const RULES: [(&str, Rule); 10] = [
     ("処理の失敗", a_failed_work_releases_and_stops_renewing),
     ("あきらめた取得", an_abandoned_acquire_leaves_no_lease),
     ("外側のトランザクション", an_outer_rollback_undoes_the_write_but_not_the_token),
@@ -60,6 +60,7 @@ const RULES: [(&str, Rule); 9] = [
     ("延長の拒否", a_stale_holder_neither_renews_nor_releases),
     ("引き継がれた注文", a_stale_holder_is_stopped_before_it_records),
     ("ロック待ち", no_lock_is_waited_for_without_end),
+    ("マイグレーション", |it| reads_outlive_a_migration(&mut it.server, &mut it.a)),
     ("誤った引数", a_wrong_argument_is_named),
     ("誤った設定", a_wrong_setup_says_what_to_do),
 ];
@@ -311,6 +312,18 @@ fn no_lock_is_waited_for_without_end(it: &mut Scene) -> Result<()> {
     Ok(())
 }
 
+/// ドライバーは、繰り返す文をプリペアする。`SELECT *` の結果の形が変わると、それが使えなくなる。
+fn reads_outlive_a_migration(server: &mut Server, client: &mut Client) -> Result<()> {
+    client.call(on(server, "acquire"))?.ok()?;
+    for change in ["ADD note TEXT", "DROP note"] {
+        server.execute(&format!("ALTER TABLE items {change}"))?;
+        for _ in 0..12 {
+            client.call(on(server, "read"))?.ok()?;
+        }
+    }
+    client.call(on(server, "release"))?.ok().map(drop)
+}
+
 fn a_wrong_argument_is_named(it: &mut Scene) -> Result<()> {
     it.a.call(json!({"op": "acquire", "name": "長".repeat(67)}))?.says("200 バイト")?;
     it.a.call(json!({"op": "acquire", "ttl": 30}))?.says("ttl")?;
@@ -326,6 +339,7 @@ fn a_wrong_argument_is_named(it: &mut Scene) -> Result<()> {
         (json!({"op": "read", "name": "unknown"}), "Missing"),
         (json!({"op": "read", "table": "bare"}), "fence_token と version を"),
         (json!({"op": "read", "table": "items; DROP TABLE items"}), "名前に使えない"),
+        (json!({"op": "bare"}), "トランザクションを始めた"),
         (json!({"op": "write", "column": "version", "value": 0}), "指定しない"),
         (json!({"op": "write", "column": "stock = 0, stock", "value": 0}), "名前に使えない"),
     ] {
@@ -384,9 +398,11 @@ fn python_on_postgres() -> Result<()> {
 }
 
 #[test]
-fn a_silent_connection_does_not_use_up_psycopg_pool() -> Result<()> {
-    let (app, server) = (app("python", Postgres)?, Server::start(Postgres)?);
+fn psycopg_pool_outlives_a_migration_and_a_silent_connection() -> Result<()> {
+    let (app, mut server) = (app("python", Postgres)?, Server::start(Postgres)?);
     let mut client = app.with("VARIANT", "pool").start(&server)?;
+    server.begin()?;
+    reads_outlive_a_migration(&mut server, &mut client)?;
     client.arm(0, 1, Trap::Hold);
     client.call(json!({"op": "acquire"}))?.says("成否は分からない")?;
     client.call(json!({"op": "acquire"}))?.ok().map(drop)
@@ -403,6 +419,7 @@ fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
         client.call(on(&server, "acquire"))?.ok()?;
         client.call(on(&server, "read"))?.ok()?;
         client.call(json!({"op": "write", "column": "x", "value": 0}))?.says("カラムがない")?;
+        client.call(json!({"op": "bare"}))?.says("トランザクションを始めた")?;
         client.call(json!({"op": "write", "value": 97}))?.ok()?;
         client.call(json!({"op": "write", "value": 95}))?.says("Conflict")?;
         assert_eq!(server.stock()?, 97);
