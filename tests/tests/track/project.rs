@@ -82,7 +82,8 @@ impl Project {
         cargo.args(line.split(' ')).current_dir(&self.0).env("TMPDIR", self.0.path());
         // lockcheck は、cargo test --workspace がビルドしてある。
         let path = std::env::var("PATH").unwrap_or_default();
-        cargo.env("PATH", format!("{}:{path}", root().join("target/debug").display()));
+        let (own, built) = (self.0.path(), root().join("target/debug"));
+        cargo.env("PATH", format!("{}:{}:{path}", own.display(), built.display()));
         cargo.env_remove("CARGO_TARGET_DIR").env_remove("RUST_BACKTRACE");
         cargo
     }
@@ -157,9 +158,16 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     let project = Project::new()?;
     project.solve(9)?;
     project.pin("accident_10", "accident 10", false)?;
-    assert!(project.cargo("judge 10", false)?.contains("✗ 不合格"));
+    let printed = project.cargo("judge 10", false)?;
+    assert!(printed.contains("✗ 不合格") && printed.contains("「BUSY A 0」で始まる"), "{printed}");
     project.solve(10)?;
-    project.cargo("accident 10", true).map(drop)
+    project.cargo("accident 10", true)?;
+    // 成績表が合格でも、応答が仕様と違えば通さない。
+    fs::copy("/usr/bin/true", project.0.path().join("lockcheck"))?;
+    project.cargo("judge 10", true)?;
+    let script = project.read("src/redis.lua")?.replace("'BUSY '", "'TAKEN '");
+    fs::write(project.0.path().join("src/redis.lua"), script)?;
+    project.cargo("judge 10", false).map(drop)
 }
 
 #[test]

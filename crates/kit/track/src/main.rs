@@ -96,10 +96,11 @@ fn judge(project: &Project, last: u8) -> Outcome<bool> {
             println!("✓ ステップ {step}: {title}");
         }
     };
-    let (mut failed, report) = project.judge(last.min(LAST), &mut reach)?;
+    let (mut failed, mut report) = project.judge(last.min(LAST), &mut reach)?;
     if failed.is_none() && last == REDIS {
         reach(REDIS);
-        failed = (!has_clean_card(project)?).then_some(REDIS);
+        report = redis::wrong_reply(&project.script())?.unwrap_or_default();
+        failed = (!has_clean_card(project)? || !report.is_empty()).then_some(REDIS);
     }
     reach(failed.unwrap_or(last + 1));
     // 本の側の、進み具合の一覧が読む。
