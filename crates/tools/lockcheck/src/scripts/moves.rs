@@ -150,6 +150,8 @@ impl Trial<'_> {
     /// 故障を直し、全員に解放させる。待っていたクライアントが取得したら、ほかが割り込めないことも試す。
     pub(super) fn wind_down(&mut self) -> Step {
         self.heal_all()?;
+        // 割り込みを試したクライアントも、待って取得することがある。数を限らないと、ロックが回り続ける。
+        let mut challenges = 0..Client::ALL.len();
         loop {
             for client in Client::ALL {
                 if self.holds(client) {
@@ -164,7 +166,9 @@ impl Trial<'_> {
             let has_news =
                 |it: &Trial<'_>| busy.iter().any(|client| it.is_idle(*client)) || busy.is_empty();
             self.wait(self.eternity(), has_news)?.then_some(()).ok_or(Stop::Aborted)?;
-            if let Some(rival) = idle.first().filter(|_| busy.iter().any(|it| self.holds(*it))) {
+            if let Some(rival) = idle.first().filter(|_| busy.iter().any(|it| self.holds(*it)))
+                && challenges.next().is_some()
+            {
                 self.probe(*rival, self.ttl() * 5 / 4)?;
             }
         }

@@ -86,6 +86,14 @@ fn renewals_leave_room_for_other_requests() -> Result<()> {
     Place::new()?.shell(BASIC, &script)?.end()?.exits(0).map(drop)
 }
 
+/// 割り込みを試したクライアントが次の持ち主になっても、実行は終わる。
+#[test]
+fn a_slow_refusal_does_not_pass_the_lock_around_forever() -> Result<()> {
+    let poll = r#"true 2>/dev/null >"$lock" && { held=1; reply yes; return; }; sleep 0.3"#;
+    let script = format!("acquire() {{ for _ in 1 2 3 4; do {poll}; done; reply no; }}; serve");
+    Place::new()?.shell(&format!("{BASIC} --ttl 500"), &script)?.end()?.exits(0).map(drop)
+}
+
 #[test]
 fn logs_between_the_lines_are_skipped() -> Result<()> {
     let log = r#"printf '%s\n' '{"id":1,"msg":"a"}' '{"ev":"up","r":"east"}' '["r"]' '' '{"id":'"#;
