@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 LOCKCHECK = os.environ.get("LOCKCHECK", "target/debug/lockcheck")
-RIGHT = ["redis-py", "right-memcached", "right-postgres", "kazoo", "flock"]
+RIGHT = ["redis-py", "right-memcached", "right-postgres", "step-10", "flock"]
 
 
 def card(name, *options):
