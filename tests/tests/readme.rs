@@ -1,17 +1,60 @@
-//! README の端末の出力は、固定した実行の記録と同じである。
+//! README の図と端末の出力は、固定した実行の記録と同じである。
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
+use chart::{Impact, Timeline};
+use regex::Regex;
 use tests::{read, root};
+use workbook::library::Library;
 use workbook::preprocess::commands::transcript;
 
 #[test]
-fn the_terminals_are_the_pinned_runs() -> Result<()> {
-    for name in ["accident_3", "accident_4"] {
-        let block = format!("```text\n$ {}\n```", transcript(&root(), name)?.trim_end());
-        ensure!(
-            read("README.md")?.contains(&block),
-            "README の出力を、次のものに替える。\n{block}"
-        );
+fn the_terminal_is_the_pinned_run() -> Result<()> {
+    let block = format!("```text\n$ {}\n```", transcript(&root(), "accident_3")?.trim_end());
+    ensure!(read("README.md")?.contains(&block), "README の出力を、次のものに替える。\n{block}");
+    Ok(())
+}
+
+#[test]
+fn the_pictures_are_the_pinned_timelines() -> Result<()> {
+    let library = Library::read(&root())?;
+    for (path, key, heading) in [
+        (".github/unfenced.svg", "fencing::gc_pause_unfenced", "フェンシングなし"),
+        (".github/fenced.svg", "fencing::gc_pause", "フェンシングあり"),
+    ] {
+        let drawn = picture(library.find(key)?.timeline()?, heading)?;
+        if std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always") {
+            std::fs::write(root().join(path), &drawn)?;
+        }
+        ensure!(read(path)? == drawn, "{path} が古い。tests/review -p tests で作り直す。");
     }
     Ok(())
+}
+
+/// 見出しと結末を添えた、縦の図。GitHub は本のスタイルシートを読まないので、図の中に入れる。
+fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
+    let svg = timeline.vertical();
+    let size =
+        Regex::new(r#"viewBox="0 0 (\d+) (\d+)""#)?.captures(&svg).context("大きさがない")?;
+    // 左右に 16、上に 48、下に 56 の余白をとる。
+    let width = size[1].parse::<usize>()? + 32;
+    let height = size[2].parse::<usize>()? + 104;
+
+    let book = read("theme/book.css")?;
+    let colours = book.split_inclusive('}').next().context("配色がない")?;
+    let shapes = read("theme/timeline.css")?;
+    let colour = if timeline.impact() == Some(Impact::Harm) { "harm" } else { "safe" };
+    let outcome = &timeline.outcome;
+    let baseline = height - 22;
+    Ok(format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}"
+  style="font: 700 13px var(--body); text-anchor: middle">
+<!-- tests/tests/readme.rs が作る。手で直さない。 -->
+<style><![CDATA[{colours}{shapes}]]></style>
+<rect width="100%" height="100%" rx="6" style="fill: var(--ground)"/>
+<text x="50%" y="28" style="fill: var(--ink); font-size: 16px">{heading}</text>
+<g transform="translate(16 48)" style="font-weight: 400; text-anchor: start">{svg}</g>
+<text x="50%" y="{baseline}" style="fill: var(--{colour})">{outcome}</text>
+</svg>
+"#
+    ))
 }
