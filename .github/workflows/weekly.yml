@@ -10,17 +10,36 @@ permissions:
 
 jobs:
   weekly:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # .ci/weekly の all と同じ並びにする。
+        stage:
+          - deny
+          - advisories
+          - doc
+          - lint
+          - wasm
+          - searches
+          - judges
+          - abuse
+          - crosscheck
+          - browser
+          - labs
+          - cards
+          - pairs
+          - pdf
     runs-on: ubuntu-24.04
     container:
       image: rust:1.95.0-bookworm
       options: --shm-size=1g --init # 理由は ci.yml にある
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v3
+      - uses: ./.github/actions/stage
         with:
-          init-shell: none
-          generate-run-shell: false
-      - run: .ci/weekly
+          script: .ci/weekly
+          stage: ${{ matrix.stage }}
