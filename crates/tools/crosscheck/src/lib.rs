@@ -2,6 +2,8 @@
 //!
 //! stateright は、いくつもの性質を一度に渡すと、前に見つけた反例を上書きする(0.31)ので、1 つずつ渡す。
 
+#![cfg(feature = "stateright")]
+
 use std::fmt::Debug;
 
 use model_check::{Broken, Model, Monitor};
