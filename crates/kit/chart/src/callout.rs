@@ -4,6 +4,7 @@
 
 use crate::svg::measure;
 
+/// 横と縦の座標。
 pub(crate) type Dot = (i32, i32);
 
 /// ラベルの 1 行の高さ。
@@ -14,6 +15,18 @@ const REACHES: [i32; 7] = [7, 16, 26, 38, 54, 74, 100];
 const DIRECTIONS: [Dot; 8] = [(1, 0), (0, -1), (1, -1), (-1, -1), (0, 1), (1, 1), (-1, 1), (-1, 0)];
 /// ほかの線がこれより近い点は、どの線を指しているのか紛らわしい。
 const APART: i32 = 16;
+/// 2 行に折ることの読みにくさ。離す長さと同じ尺度で数える。
+const ROW_COST: i32 = 20;
+/// 線の始まりを指すことの読みにくさ。終わりに近いほど小さくなる。
+const START_COST: usize = 12;
+/// 1 本の線で試す、指す点のおよその数。
+const ANCHORS: usize = 90;
+/// ラベルから、ほかのラベル、印、線までに空ける幅。
+const FROM_LABEL: i32 = 5;
+const FROM_MARK: i32 = 6;
+const FROM_LINE: i32 = 3;
+/// 引き出し線のないラベルから、これより近くにある線は、どれも名前の主に見える。
+const ADJACENT: i32 = 9;
 
 /// 端を含む長方形。
 #[derive(Clone, Copy, Debug)]
@@ -25,11 +38,13 @@ pub(crate) struct Area {
 }
 
 impl Area {
+    /// 周りを `margin` だけ広げると、点を含むか。
     fn has(&self, (x, y): Dot, margin: i32) -> bool {
         (self.left - margin..=self.right + margin).contains(&x)
             && (self.top - margin..=self.bottom + margin).contains(&y)
     }
 
+    /// 周りを `margin` だけ広げると、`other` と重なるか。
     fn meets(&self, other: &Area, margin: i32) -> bool {
         (self.left - margin <= other.right && other.left <= self.right + margin)
             && (self.top - margin <= other.bottom && other.top <= self.bottom + margin)
@@ -46,13 +61,17 @@ pub(crate) struct Callout<'a> {
 }
 
 impl<'a> Callout<'a> {
+    /// `from` から、向き `(dx, dy)` へ `reach` だけ離して置いたラベル。
     fn new(rows: &[&'a str], from: Dot, (dx, dy): Dot, reach: i32) -> Callout<'a> {
         let width = rows.iter().map(|row| measure(row)).max().unwrap_or(0) as i32;
         let height = LINE * rows.len() as i32;
         let to = (from.0 + dx * reach, from.1 + dy * reach);
-        let (left, top) = (to.0 + (dx - 1) * width / 2, to.1 + (dy - 1) * height / 2);
+        // `to` に、ラベルの手前の辺の真ん中か、角を合わせる。
+        let left = to.0 + (dx - 1) * width / 2;
+        let top = to.1 + (dy - 1) * height / 2;
         let area = Area { left, top, right: left + width, bottom: top + height };
-        Callout { rows: rows.to_vec(), area, leader: (reach > REACHES[0]).then_some([from, to]) }
+        let leader = if reach > REACHES[0] { Some([from, to]) } else { None };
+        Callout { rows: rows.to_vec(), area, leader }
     }
 
     fn leader_dots(&self) -> Vec<Dot> {
@@ -60,11 +79,22 @@ impl<'a> Callout<'a> {
     }
 }
 
+/// ラベルの置き方の候補。数が多いので、ラベルにするのは試すときだけにする。
+struct Candidate<'s, 'a> {
+    /// 読みにくさ
+    cost: i32,
+    rows: &'s [&'a str],
+    dot: Dot,
+    direction: Dot,
+    reach: i32,
+}
+
 /// ラベルを置いていく紙面。
 pub(crate) struct Sheet {
     room: Area,
     /// 線ごとの、通る点
     lines: Vec<Vec<Dot>>,
+    /// もう置いた引き出し線の、通る点
     leaders: Vec<Dot>,
     labels: Vec<Area>,
     marks: Vec<Dot>,
@@ -82,15 +112,14 @@ impl Sheet {
     /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。点のない線では `None`。
     pub(crate) fn name_line<'a>(&mut self, index: usize, name: &'a str) -> Option<Callout<'a>> {
         let own = self.lines.get(index)?;
-        let anchor = |(from_end, &dot): (usize, &Dot)| {
+        let mut anchors = Vec::new();
+        for (from_end, &dot) in own.iter().rev().enumerate().step_by(own.len() / ANCHORS + 1) {
             let others = self.others(Some(index)).chain(self.marks.iter().copied());
             let nearest = others.map(|other| distance(dot, other)).min().unwrap_or(APART);
             let crowding = (APART - nearest).max(0);
-            (dot, crowding * crowding / 2 + (from_end * 12 / own.len()) as i32)
-        };
-        let stride = own.len() / 90 + 1;
-        let mut anchors: Vec<_> =
-            own.iter().rev().enumerate().step_by(stride).map(anchor).collect();
+            let earliness = (from_end * START_COST / own.len()) as i32;
+            anchors.push((dot, crowding * crowding / 2 + earliness));
+        }
         // ほかの線と重なっている点は、指しても見分けがつかない。
         let is_alone =
             |(dot, _): &(Dot, i32)| self.others(Some(index)).all(|other| distance(*dot, other) > 2);
@@ -113,32 +142,27 @@ impl Sheet {
         line: Option<usize>,
     ) -> Option<Callout<'a>> {
         let shapes = shapes(words);
-        let mut candidates = Vec::new();
-        for &(dot, cost) in anchors {
-            for (rank, direction) in (0..).zip(DIRECTIONS) {
-                for (rows, reach) in
-                    shapes.iter().flat_map(|rows| REACHES.map(|reach| (rows, reach)))
-                {
-                    let cost = cost + rank + reach + 20 * rows.len() as i32;
-                    candidates.push((cost, rows, dot, direction, reach));
-                }
-            }
-        }
-        candidates.sort_by_key(|candidate| candidate.0);
-        let all = || {
-            candidates.iter().map(|&(_, rows, dot, to, reach)| Callout::new(rows, dot, to, reach))
-        };
+        let candidates = candidates(anchors, &shapes);
+        let all =
+            || candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
         let free = || all().filter(|callout| self.is_free(callout));
         let clear = free().find(|callout| self.is_unambiguous(callout, line));
-        let is_compromise = clear.is_none();
-        let chosen =
-            clear.or_else(|| free().find(|it| it.leader.is_some())).or_else(|| all().next())?;
-        self.compromises += usize::from(is_compromise);
+        let chosen = match clear {
+            Some(clear) => clear,
+            None => {
+                // 紛らわしくても、引き出し線があれば、たどることはできる。
+                let led = free().find(|callout| callout.leader.is_some());
+                let fallback = led.or_else(|| all().next())?;
+                self.compromises += 1;
+                fallback
+            }
+        };
         self.labels.push(chosen.area);
         self.leaders.extend(chosen.leader_dots());
         Some(chosen)
     }
 
+    /// `line` 番目のほかの線の、通る点。
     fn others(&self, line: Option<usize>) -> impl Iterator<Item = Dot> {
         let others = self.lines.iter().enumerate().filter(move |(index, _)| Some(*index) != line);
         others.flat_map(|(_, dots)| dots.iter().copied())
@@ -150,16 +174,21 @@ impl Sheet {
         let crosses = |dot: &Dot| self.labels.iter().any(|label| label.has(*dot, 2));
         self.room.has((area.left, area.top), 0)
             && self.room.has((area.right, area.bottom), 0)
-            && !self.labels.iter().any(|label| label.meets(area, 5))
-            && !self.marks.iter().any(|mark| area.has(*mark, 6))
-            && !self.lines.iter().flatten().chain(&self.leaders).any(|dot| area.has(*dot, 3))
+            && !self.labels.iter().any(|label| label.meets(area, FROM_LABEL))
+            && !self.marks.iter().any(|mark| area.has(*mark, FROM_MARK))
+            && !self
+                .lines
+                .iter()
+                .flatten()
+                .chain(&self.leaders)
+                .any(|dot| area.has(*dot, FROM_LINE))
             && !callout.leader_dots().iter().any(crosses)
     }
 
     /// 何を指すかを、取り違えようがないか。隣に置くならほかの線が近くになく、引き出すなら線をまたがない。
     fn is_unambiguous(&self, callout: &Callout<'_>, line: Option<usize>) -> bool {
         if callout.leader.is_none() {
-            return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, 9));
+            return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, ADJACENT));
         }
         let is_crossed = |dot: &Dot| {
             self.lines.iter().flatten().chain(&self.leaders).any(|other| distance(*dot, *other) < 2)
@@ -169,37 +198,63 @@ impl Sheet {
     }
 }
 
+/// 指す点、向き、形、離す長さのすべての組。読みやすい順に並ぶ。
+fn candidates<'s, 'a>(
+    anchors: &[(Dot, i32)],
+    shapes: &'s [Vec<&'a str>],
+) -> Vec<Candidate<'s, 'a>> {
+    let mut candidates = Vec::new();
+    for &(dot, cost) in anchors {
+        for (rank, direction) in (0..).zip(DIRECTIONS) {
+            for rows in shapes {
+                let cost = cost + rank + ROW_COST * rows.len() as i32;
+                let at = |reach| Candidate { cost: cost + reach, rows, dot, direction, reach };
+                candidates.extend(REACHES.map(at));
+            }
+        }
+    }
+    candidates.sort_by_key(|candidate| candidate.cost);
+    candidates
+}
+
+/// 横と縦の隔たりの、大きいほう。
 fn distance(a: Dot, b: Dot) -> i32 {
     (a.0 - b.0).abs().max((a.1 - b.1).abs())
 }
 
 /// 折れ線の上に、約 2 ずつ離して並べた点。
 fn trace(corners: &[Dot]) -> Vec<Dot> {
-    let between = |(&from, &to): (&Dot, &Dot)| {
+    let mut dots = Vec::new();
+    for pair in corners.windows(2) {
+        let from = pair[0];
+        let to = pair[1];
         let parts = distance(from, to) / 2 + 1;
-        (0..parts).map(move |nth| {
-            (from.0 + (to.0 - from.0) * nth / parts, from.1 + (to.1 - from.1) * nth / parts)
-        })
-    };
-    corners
-        .iter()
-        .zip(corners.iter().skip(1))
-        .flat_map(between)
-        .chain(corners.last().copied())
-        .collect()
+        for nth in 0..parts {
+            let x = from.0 + (to.0 - from.0) * nth / parts;
+            let y = from.1 + (to.1 - from.1) * nth / parts;
+            dots.push((x, y));
+        }
+    }
+    if let Some(last) = corners.last() {
+        dots.push(*last);
+    }
+    dots
 }
 
 /// 1 行の形と、中ほどの文節の切れ目で 2 行に折った形。
 fn shapes(words: &str) -> Vec<Vec<&str>> {
     let is_kana = |letter: char| matches!(letter, 'ぁ'..='ん');
-    let pairs = words.chars().zip(words.char_indices().skip(1));
-    let cuts = pairs.filter(|(before, (_, after))| {
-        (is_kana(*before) || *before == '、') && !is_kana(*after) && *after != '、'
-    });
-    let halves = cuts.map(|(_, (at, _))| words.split_at(at));
-    let folded = halves.min_by_key(|(first, second)| measure(first).max(measure(second)));
-    [vec![words]]
-        .into_iter()
-        .chain(folded.map(|(first, second)| vec![first, second.trim_start()]))
-        .collect()
+    let mut halves = Vec::new();
+    for (before, (at, after)) in words.chars().zip(words.char_indices().skip(1)) {
+        // ひらがなか読点のあとに、ほかの文字が来るところを、文節の切れ目とみなす。
+        if (is_kana(before) || before == '、') && !is_kana(after) && after != '、' {
+            halves.push(words.split_at(at));
+        }
+    }
+    let folded =
+        halves.into_iter().min_by_key(|(first, second)| measure(first).max(measure(second)));
+    match folded {
+        Some((first, second)) => vec![vec![words], vec![first, second.trim_start()]],
+        None => vec![vec![words]],
+    }
 }

@@ -32,23 +32,24 @@ impl Timeline {
     #[must_use]
     pub fn frames(&self) -> Vec<Frame> {
         let mut facts = BTreeMap::new();
-        let frame = |(step, one): (usize, &crate::Step)| {
-            facts.extend(one.facts.clone());
-            let impact = one.effects.iter().map(|effect| effect.impact).max();
-            let effects = one.effects.iter().filter(|effect| Some(effect.impact) == impact);
+        let mut frames = Vec::new();
+        for (number, step) in self.steps.iter().enumerate() {
+            facts.extend(step.facts.clone());
+            let impact = step.effects.iter().map(|effect| effect.impact).max();
+            let effects = step.effects.iter().filter(|effect| Some(effect.impact) == impact);
             let mut labels: Vec<&str> = effects.map(|effect| effect.label.as_str()).collect();
             labels.dedup();
-            Frame {
-                step,
-                time: one.time,
-                action: one.action.clone(),
-                words: one.words.clone(),
-                verdict: one.verdict().map(|(words, _)| words.to_owned()).unwrap_or_default(),
+            frames.push(Frame {
+                step: number,
+                time: step.time,
+                action: step.action.clone(),
+                words: step.words.clone(),
+                verdict: step.verdict().map(|(words, _)| words.to_owned()).unwrap_or_default(),
                 effect: labels.join("、"),
                 impact,
                 facts: facts.clone(),
-            }
-        };
-        self.steps.iter().enumerate().map(frame).collect()
+            });
+        }
+        frames
     }
 }

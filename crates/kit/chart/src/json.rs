@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::to_string as line;
-
 use crate::model::{Kind, Lane, Step, Timeline, VERSION};
 use crate::plain::{disturbs, harmless};
 
@@ -29,22 +27,20 @@ impl Timeline {
     /// # Errors
     /// JSON にできないとき。ふつうの文字と数だけなので、起こらない。
     pub fn to_json(&self) -> Result<String, ReadError> {
-        let lines = |items: Vec<String>| format!("[\n    {}\n  ]", items.join(",\n    "));
-        let lanes = self.lanes.iter().map(line).collect::<Result<Vec<_>, _>>()?;
-        let steps = self.steps.iter().map(line).collect::<Result<Vec<_>, _>>()?;
-        let scale = if self.to_scale { "  \"to_scale\": true,\n" } else { "" };
-        let outcome = match self.outcome.as_str() {
-            "" => String::new(),
-            outcome => format!("  \"outcome\": {},\n", line(&outcome)?),
-        };
-        Ok(format!(
-            "{{\n  \"version\": {},\n  \"title\": {},\n  \"unit\": {},\n{scale}{outcome}  \"lanes\": {},\n  \"steps\": {}\n}}\n",
-            self.version,
-            line(&self.title)?,
-            line(&self.unit)?,
-            lines(lanes),
-            lines(steps)
-        ))
+        let mut fields = vec![
+            format!("\"version\": {}", self.version),
+            format!("\"title\": {}", serde_json::to_string(&self.title)?),
+            format!("\"unit\": {}", serde_json::to_string(&self.unit)?),
+        ];
+        if self.to_scale {
+            fields.push("\"to_scale\": true".to_owned());
+        }
+        if !self.outcome.is_empty() {
+            fields.push(format!("\"outcome\": {}", serde_json::to_string(&self.outcome)?));
+        }
+        fields.push(format!("\"lanes\": {}", one_per_line(&self.lanes)?));
+        fields.push(format!("\"steps\": {}", one_per_line(&self.steps)?));
+        Ok(format!("{{\n  {}\n}}\n", fields.join(",\n  ")))
     }
 
     /// JSON から読み、確かめる。
@@ -70,6 +66,7 @@ impl Timeline {
         Ok(())
     }
 
+    /// 題、単位、レーンを確かめる。エラーは、守られていない決まりである。
     fn check_outline(&self) -> Result<(), String> {
         require(self.version == VERSION, "形式のバージョンが違う。")?;
         let has_unit = self.is_timed() || self.steps.iter().all(|step| step.time == 0);
@@ -84,39 +81,49 @@ impl Timeline {
             let has_colour = lane.tone.is_none_or(|tone| (1..=Lane::TONES).contains(&tone));
             require(has_colour, "その番号の色はない。")?;
         }
-        plain(names.into_iter().chain([&*self.title, &*self.unit, &*self.outcome]))
+        names.extend([&*self.title, &*self.unit, &*self.outcome]);
+        names.into_iter().try_for_each(plain)
     }
 
+    /// 手 `number` を、その前の手とレーンに照らして確かめる。
     fn check_step(&self, number: usize, step: &Step) -> Result<(), String> {
         let Step { time, words, marks, arrows, effects, changes, .. } = step;
         let earlier = &self.steps[..number];
         require(earlier.last().is_none_or(|last| last.time <= *time), "時刻が戻る。")?;
         let is_quiet = words.is_empty() && marks.is_empty() && effects.is_empty();
         require(number > 0 || is_quiet, "始まる前には、文も印も置けない。")?;
+        for mark in marks {
+            self.check_label(&mark.lane, &mark.label)?;
+        }
         for arrow in arrows {
             require(arrow.from != arrow.to, "矢印は、2 つのレーンの間に引く。")?;
             require((1..=number).contains(&arrow.sent), "矢印は、手 1 からこの手までに送る。")?;
-        }
-        let ends = arrows.iter().flat_map(|it| [&it.from, &it.to]);
-        let marked = marks.iter().map(|it| &it.lane).chain(effects.iter().map(|it| &it.lane));
-        for lane in marked.chain(ends) {
-            require(self.known(lane)?.kind != Kind::Band, "帯には、印も矢印も置けない。")?;
-        }
-        for lane in changes.keys().chain(changes.values().flat_map(|state| &state.by)) {
-            self.known(lane)?;
+            self.check_label(&arrow.from, "")?;
+            self.check_label(&arrow.to, &arrow.label)?;
         }
         for effect in effects {
+            self.check_label(&effect.lane, &effect.label)?;
+            let Some(written) = effect.erases else { continue };
             let wrote =
-                |at| earlier.get(at).is_some_and(|it: &Step| it.changes.contains_key(&effect.lane));
-            require(
-                effect.erases.is_none_or(wrote),
-                "erases には、そのレーンを変えた前の手を書く。",
-            )?;
+                earlier.get(written).is_some_and(|it| it.changes.contains_key(&effect.lane));
+            require(wrote, "erases には、そのレーンを変えた前の手を書く。")?;
         }
-        let labels = marks.iter().map(|it| &it.label).chain(arrows.iter().map(|it| &it.label));
-        let labels = labels.chain(effects.iter().map(|it| &it.label));
-        let states = changes.values().flat_map(|state| [&state.label, &state.note]);
-        plain(labels.chain(states).chain([words, &step.action]).map(String::as_str))
+        for (lane, state) in changes {
+            self.known(lane)?;
+            if let Some(by) = &state.by {
+                self.known(by)?;
+            }
+            plain(&state.label)?;
+            plain(&state.note)?;
+        }
+        plain(words)?;
+        plain(&step.action)
+    }
+
+    /// レーン `lane` に、言葉 `label` を置けるかを確かめる。
+    fn check_label(&self, lane: &str, label: &str) -> Result<(), String> {
+        require(self.known(lane)?.kind != Kind::Band, "帯には、印も矢印も置けない。")?;
+        plain(label)
     }
 
     fn known(&self, name: &str) -> Result<&Lane, String> {
@@ -125,12 +132,20 @@ impl Timeline {
     }
 }
 
-fn require(holds: bool, rule: &str) -> Result<(), String> {
-    holds.then_some(()).ok_or_else(|| rule.to_owned())
+/// 1 つの要素を 1 行に書いた、JSON の配列。
+fn one_per_line(items: &[impl serde::Serialize]) -> serde_json::Result<String> {
+    let lines: Vec<String> = items.iter().map(serde_json::to_string).collect::<Result<_, _>>()?;
+    Ok(format!("[\n    {}\n  ]", lines.join(",\n    ")))
 }
 
-fn plain<'a>(mut texts: impl Iterator<Item = &'a str>) -> Result<(), String> {
-    let found = texts.find(|text| text.contains(disturbs));
-    found
-        .map_or(Ok(()), |text| Err(format!("「{}」に、端末や図を乱す文字がある。", harmless(text))))
+fn require(holds: bool, rule: &str) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(rule.to_owned()) }
+}
+
+/// `text` を、そのまま端末や図に出せるかを確かめる。
+fn plain(text: &str) -> Result<(), String> {
+    if text.contains(disturbs) {
+        return Err(format!("「{}」に、端末や図を乱す文字がある。", harmless(text)));
+    }
+    Ok(())
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{Arrow, Bar, Effect, Impact, Kind, Lane, State, Stop, Timeline, Verdict};
+use crate::model::{Bar, Impact, Kind, Lane, State, Step, Stop, Timeline, Verdict};
 
 /// これより短い時間は、図の全体に比べて長くても、長い間とはみなさない。
 const SHORT: u64 = 5;
@@ -114,9 +114,8 @@ impl Layout {
     /// 時系列から図を組み立てる。
     #[must_use]
     pub fn of(timeline: &Timeline) -> Layout {
-        let shown: Vec<usize> = shown(timeline);
         let mut layout = Layout {
-            lanes: shown.iter().filter_map(|&lane| timeline.lanes.get(lane)).cloned().collect(),
+            lanes: timeline.lanes.iter().filter(|lane| is_shown(timeline, lane)).cloned().collect(),
             times: timeline.steps.iter().map(|step| step.time).collect(),
             spans: Vec::new(),
             points: Vec::new(),
@@ -126,9 +125,11 @@ impl Layout {
         for lane in 0..layout.lanes.len() {
             layout.add_spans(timeline, lane);
         }
-        for number in 0..timeline.steps.len() {
-            layout.add_points(timeline, number);
+        for (number, step) in timeline.steps.iter().enumerate() {
+            layout.add_step(number, step);
         }
+        // 棒の途中の言葉は、印より先に置いてある。手の順に並べ直しても、同じ手の中では先のままになる。
+        layout.points.sort_by_key(|point| point.step);
         layout.raise();
         layout
     }
@@ -142,8 +143,7 @@ impl Layout {
     /// その列で、前の列から時刻が進んだか。
     #[must_use]
     pub fn advances(&self, column: usize) -> bool {
-        let before = column.checked_sub(1).and_then(|column| self.times.get(column));
-        column <= 1 || self.times.get(column) != before
+        column <= 1 || self.times.get(column) != self.times.get(column - 1)
     }
 
     /// 手 0 から最後の手までの時間。
@@ -155,9 +155,12 @@ impl Layout {
     /// 前の列からこの列までが長い間なら、その長さ。全体の 4 分の 1 以上を占める間を、長いとする。
     #[must_use]
     pub fn long_gap(&self, column: usize) -> Option<u64> {
-        let before = self.times.get(column.checked_sub(1).filter(|before| *before > 0)?)?;
-        let elapsed = self.times.get(column)?.saturating_sub(*before);
-        (elapsed >= SHORT.max(self.duration().div_ceil(4))).then_some(elapsed)
+        // 手 0 は始まる前なので、そこから手 1 までは間とみなさない。
+        if column <= 1 {
+            return None;
+        }
+        let elapsed = self.times.get(column)?.saturating_sub(self.times[column - 1]);
+        if elapsed >= SHORT.max(self.duration().div_ceil(4)) { Some(elapsed) } else { None }
     }
 
     /// その列の害と保護。
@@ -178,8 +181,8 @@ impl Layout {
             Verdict::No => Impact::Protection,
             Verdict::Lost | Verdict::Pending => return None,
         };
-        let mut here = self.badges_at(flight.step).filter(|badge| badge.lane == flight.to);
-        here.any(|badge| badge.impact == impact).then_some(impact)
+        let is_its = |badge: &Badge| badge.lane == flight.to && badge.impact == impact;
+        if self.badges_at(flight.step).any(is_its) { Some(impact) } else { None }
     }
 
     /// その列に届くもの。
@@ -188,7 +191,7 @@ impl Layout {
         self.flights[near..].iter().take_while(move |flight| flight.step == column)
     }
 
-    /// 宛先の手前で終わるか。並ぶ働き手に届かないものは、届くはずだったところに丸を描く。
+    /// 宛先の手前で終わるか。並ぶノードに届かないものは、届くはずだったところに丸を描く。
     pub(crate) fn is_lost(&self, flight: &Flight) -> bool {
         !flight.verdict.has_arrived() && self.lanes[flight.to].kind != Kind::Node
     }
@@ -198,39 +201,37 @@ impl Layout {
         self.lanes.iter().position(|lane| lane.name == name)
     }
 
+    /// `state` の棒の色。借りるレーンがなければ、`lane` の色である。
     fn tone(&self, lane: usize, state: &State) -> Option<u8> {
         let by = state.by.as_ref().and_then(|name| self.lane(name)).unwrap_or(lane);
-        self.lanes.get(by).and_then(|lane| lane.tone)
+        self.lanes[by].tone
     }
 
+    /// レーン `lane` の様子の変化を、区間に束ねる。棒、その中の塗り、停止は、別々に始まって終わる。
     fn add_spans(&mut self, timeline: &Timeline, lane: usize) {
-        let Some(Lane { name, kind, .. }) = self.lanes.get(lane).cloned() else { return };
-        let changes = || {
-            let steps = timeline.steps.iter().enumerate();
-            steps.filter_map(|(at, step)| step.changes.get(&name).map(|state| (at, state)))
-        };
+        let Lane { name, kind, .. } = self.lanes[lane].clone();
         let end = self.end();
         let mut bars = Open::new(lane, end);
         let mut fills = Open::new(lane, end);
         let mut stops = Open::new(lane, end);
-        for (at, state) in changes() {
+        for (at, step) in timeline.steps.iter().enumerate() {
+            let Some(state) = step.changes.get(&name) else { continue };
             let tone = self.tone(lane, state);
-            let label = &state.label;
             let (outer, fill) = match (kind, state.bar) {
                 (Kind::Band, bar) => (bar.map(|_| Shape::Band), None),
                 (Kind::Store, _) => (Some(Shape::Box), None),
                 (_, None) => (None, None),
-                (Kind::Actor, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
+                (_, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
                 (Kind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
-                (Kind::Service | Kind::Node, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
                 (Kind::Service | Kind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
             };
-            bars.turn(at, outer, tone, label, state.continues);
+            bars.turn(at, outer, tone, &state.label, state.continues);
             fills.turn(at, fill, tone, "", state.continues);
             let stop = state.stop.map(|stop| match stop {
                 Stop::Paused => Shape::Paused,
                 Stop::Dead => Shape::Dead,
             });
+            // 停止は、棒が変わっても、理由が同じなら続く。
             stops.turn(at, stop, None, "", true);
             if !state.note.is_empty() {
                 self.points.push(Point {
@@ -247,23 +248,36 @@ impl Layout {
         }
     }
 
-    fn add_points(&mut self, timeline: &Timeline, number: usize) {
-        let Some(step) = timeline.steps.get(number) else { return };
+    /// 手 `number` の印、矢印、害と保護を足す。ないレーンを指すものは、描かない。
+    fn add_step(&mut self, number: usize, step: &Step) {
         for mark in &step.marks {
             let Some(lane) = self.lane(&mark.lane) else { continue };
-            let (label, verdict, clock) = (mark.label.clone(), mark.verdict, mark.clock);
-            self.points.push(Point { lane, step: number, label, verdict, clock });
+            self.points.push(Point {
+                lane,
+                step: number,
+                label: mark.label.clone(),
+                verdict: mark.verdict,
+                clock: mark.clock,
+            });
         }
-        for Arrow { from, to, sent, verdict, label } in &step.arrows {
-            let (Some(from), Some(to)) = (self.lane(from), self.lane(to)) else { continue };
-            let (sent, verdict, label) = (*sent, *verdict, label.clone());
-            self.flights.push(Flight { from, to, sent, step: number, verdict, label, level: 0 });
+        for arrow in &step.arrows {
+            let Some(from) = self.lane(&arrow.from) else { continue };
+            let Some(to) = self.lane(&arrow.to) else { continue };
+            self.flights.push(Flight {
+                from,
+                to,
+                sent: arrow.sent,
+                step: number,
+                verdict: arrow.verdict,
+                label: arrow.label.clone(),
+                level: 0,
+            });
         }
-        for Effect { impact, lane, label, erases, .. } in &step.effects {
-            let Some(lane) = self.lane(lane) else { continue };
-            let erased = erases.and_then(|written| self.value(lane, written)).cloned();
-            let (impact, label) = (*impact, label.clone());
-            self.badges.push(Badge { lane, step: number, impact, label, erased });
+        for effect in &step.effects {
+            let Some(lane) = self.lane(&effect.lane) else { continue };
+            let erased = effect.erases.and_then(|written| self.value(lane, written)).cloned();
+            let label = effect.label.clone();
+            self.badges.push(Badge { lane, step: number, impact: effect.impact, label, erased });
         }
     }
 
@@ -281,32 +295,20 @@ impl Layout {
             let landed = last.entry((flight.from, flight.sent)).or_default();
             *landed = flight.step.max(*landed);
         }
-        // 送った手が同じなら、重なり方も同じ。
-        let level = |&(from, sent): &(usize, usize)| {
-            let earlier = last.range((from, 0)..(from, sent));
-            earlier.filter(|(_, landed)| sent < **landed).count()
-        };
-        let levels: BTreeMap<_, _> = last.keys().map(|at| (*at, level(at))).collect();
         for flight in &mut self.flights {
-            flight.level = levels[&(flight.from, flight.sent)];
+            let earlier = last.range((flight.from, 0)..(flight.from, flight.sent));
+            flight.level = earlier.filter(|(_, landed)| flight.sent < **landed).count();
         }
-        // 印は、棒の途中の言葉が先に置かれている。手の順に並べ直し、同じ手の中では先に置いたほうを先にする。
-        self.points.sort_by_key(|point| point.step);
     }
 }
 
-/// 図に出すレーンの番号。一度も敷かれない帯は出さない。
-fn shown(timeline: &Timeline) -> Vec<usize> {
-    let laid = |name: &str| {
-        let mut states = timeline.steps.iter().filter_map(|step| step.changes.get(name));
-        states.any(|state| state.bar.is_some())
-    };
-    let lanes = timeline.lanes.iter().enumerate();
-    let kept = lanes.filter(|(_, lane)| lane.kind != Kind::Band || laid(&lane.name));
-    kept.map(|(index, _)| index).collect()
+/// 図に出すレーンか。一度も敷かれない帯は出さない。
+fn is_shown(timeline: &Timeline, lane: &Lane) -> bool {
+    let mut states = timeline.steps.iter().filter_map(|step| step.changes.get(&lane.name));
+    lane.kind != Kind::Band || states.any(|state| state.bar.is_some())
 }
 
-/// 開いている区間。様子が変わるたびに閉じる。
+/// 1 つのレーンに並べていく区間。最後の区間は右端 `end` まで伸ばしておき、様子が変わったところで閉じる。
 struct Open {
     lane: usize,
     end: usize,
@@ -328,16 +330,17 @@ impl Open {
         goes_on: bool,
     ) {
         let end = self.end;
-        let last = self.spans.last_mut().filter(|span| span.to == end);
-        if let Some(last) = last {
+        if let Some(last) = self.spans.last_mut()
+            && last.to == end
+        {
             if goes_on && shape == Some(last.shape) && tone == last.tone {
                 return;
             }
             last.to = at;
         }
         if let Some(shape) = shape {
-            let (lane, label) = (self.lane, label.to_owned());
-            self.spans.push(Span { lane, shape, from: at, to: end, tone, label });
+            let label = label.to_owned();
+            self.spans.push(Span { lane: self.lane, shape, from: at, to: end, tone, label });
         }
     }
 }

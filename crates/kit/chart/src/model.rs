@@ -60,7 +60,7 @@ pub enum Kind {
     Service,
     /// 値をもつもの。箱に値を書く
     Store,
-    /// いくつも並ぶ働き手。棒は低く、届いたものの判定を丸で書く
+    /// いくつも並ぶノード。棒は低く、届いたものの判定を丸で書く
     Node,
 }
 
@@ -211,8 +211,13 @@ impl Effect {
     /// `lane` を守った拒否。
     #[must_use]
     pub fn protection(lane: &str, label: &str) -> Effect {
-        let (lane, label) = (lane.to_owned(), label.to_owned());
-        Effect { impact: Impact::Protection, lane, label, erases: None, is_containable: false }
+        Effect {
+            impact: Impact::Protection,
+            lane: lane.to_owned(),
+            label: label.to_owned(),
+            erases: None,
+            is_containable: false,
+        }
     }
 
     /// 手 `written` が置いた値を失わせた害にする。
@@ -315,7 +320,8 @@ impl Timeline {
         self.len() == 0
     }
 
-    /// 結末の向き。害があれば害だが、[食い止められる害](Effect::containable)と保護だけなら保護になる。どちらもなければ `None`。
+    /// 結末の向き。害があれば害だが、[食い止められる害](Effect::containable)と保護だけなら保護になる。
+    /// どちらもなければ `None`。
     #[must_use]
     pub fn impact(&self) -> Option<Impact> {
         let effects = self.steps.iter().flat_map(|step| &step.effects);
@@ -414,7 +420,8 @@ impl Step {
 
     /// 印を置く。
     pub fn mark(&mut self, lane: &str, label: &str) {
-        let (lane, label) = (lane.to_owned(), label.to_owned());
+        let lane = lane.to_owned();
+        let label = label.to_owned();
         self.marks.push(Mark { lane, label, verdict: None, clock: None });
     }
 
@@ -430,8 +437,8 @@ impl Step {
     pub fn verdict(&self) -> Option<(&str, bool)> {
         let arrows = self.arrows.iter().map(|arrow| (arrow.label.as_str(), Some(arrow.verdict)));
         let marks = self.marks.iter().map(|mark| (mark.label.as_str(), mark.verdict));
-        let judged = arrows.chain(marks).filter(|(label, _)| !label.is_empty());
-        judged.into_iter().find_map(|(label, verdict)| match verdict {
+        let mut worded = arrows.chain(marks).filter(|(label, _)| !label.is_empty());
+        worded.find_map(|(label, verdict)| match verdict {
             Some(Verdict::Yes) => Some((label, true)),
             Some(Verdict::No) => Some((label, false)),
             Some(Verdict::Lost | Verdict::Pending) | None => None,

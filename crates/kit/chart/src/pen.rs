@@ -52,7 +52,7 @@ impl Pen {
         self.say(words);
     }
 
-    /// この手で送られ、この手で届いたもの。
+    /// この手で送られ、この手で届いたもの。`ends` は送ったレーンと届いたレーンで、`is_yes` は受理されたかである。
     pub fn arrow(&mut self, ends: [&str; 2], is_yes: bool, label: &str) {
         self.arrow_since(self.number(), ends, is_yes, label);
     }
@@ -70,18 +70,20 @@ impl Pen {
     }
 
     /// レーンの今の様子。言葉の同じ棒は、前の棒の続きになる。
-    pub fn look(&mut self, lane: &str, is: State) {
-        let was = self.looks.insert(lane.to_owned(), is.clone()).unwrap_or_default();
-        if was != is {
-            let is_same = was.bar.is_some() && is.bar.is_some() && was.label == is.label;
-            let continues = is.continues || is_same;
-            self.step.change(lane, State { continues, ..is });
+    pub fn look(&mut self, lane: &str, state: State) {
+        let before = self.looks.insert(lane.to_owned(), state.clone()).unwrap_or_default();
+        if before != state {
+            let is_same =
+                before.bar.is_some() && state.bar.is_some() && before.label == state.label;
+            let continues = state.continues || is_same;
+            self.step.change(lane, State { continues, ..state });
         }
     }
 
-    /// 事実の今の値。
+    /// 事実の今の値。前の手と同じなら、残さない。
     pub fn fact(&mut self, name: &str, text: &str) {
-        if self.facts.insert(name.to_owned(), text.to_owned()).as_deref() != Some(text) {
+        let before = self.facts.insert(name.to_owned(), text.to_owned());
+        if before.as_deref() != Some(text) {
             self.step.fact(name, text);
         }
     }

@@ -1,7 +1,5 @@
 //! 端末や SVG を乱さない文字。
 
-use std::fmt::Write as _;
-
 /// エラーメッセージに引くときの、文字の数の上限。
 const QUOTED: usize = 60;
 
@@ -45,7 +43,7 @@ pub fn harmless(text: &str) -> String {
             break;
         }
         if disturbs(character) {
-            let _ = write!(quoted, "\\u{{{:x}}}", u32::from(character));
+            quoted.extend(character.escape_unicode());
         } else {
             quoted.push(character);
         }

@@ -11,9 +11,11 @@ const TOP: usize = 50;
 const BOTTOM: usize = 290;
 /// ラベルを置ける範囲の上の端。縦の軸の名前のすぐ下である。
 const CEILING: i32 = 22;
+/// 図の高さ。線の下に、目盛りの言葉と軸の名前を書く。
 const HEIGHT: usize = BOTTOM + 46;
 /// 右に空ける幅。ふだんは目盛りの言葉がはみ出す分だけにし、ラベルを置きにくければ広げる。
-const MARGINS: [usize; 2] = [24, 92];
+const TIGHT: usize = 24;
+const ROOMY: usize = 92;
 /// 線の種類。スタイルシートの番号で、初めは実線である。
 const STYLES: [u8; 4] = [4, 1, 2, 3];
 
@@ -43,6 +45,12 @@ pub struct Plot {
     pub notes: Vec<(String, (f64, f64))>,
 }
 
+/// 描いたものと、紛らわしいところに置いたラベルの数。
+struct Attempt {
+    svg: String,
+    compromises: usize,
+}
+
 impl Axis {
     /// 長さ `length` の軸の、初めの目盛りから `value` まで。
     fn place(&self, value: f64, length: usize) -> usize {
@@ -55,18 +63,22 @@ impl Plot {
     /// 絵にする。`words` は、絵を見なくても同じことが分かる文。
     #[must_use]
     pub fn drawing(&self, words: Vec<String>) -> Drawing {
-        let best = |(class, width)| {
-            let [tight, roomy] = MARGINS;
-            let tight = self.svg(class, width, tight);
-            let roomy = (tight.1 > 0).then(|| self.svg(class, width, roomy));
-            roomy.filter(|roomy| roomy.1 < tight.1).unwrap_or(tight).0
-        };
-        let svg = FORMS.map(best).concat();
+        let mut svg = String::new();
+        for (class, width) in FORMS {
+            let mut best = self.attempt(class, width, TIGHT);
+            if best.compromises > 0 {
+                let roomy = self.attempt(class, width, ROOMY);
+                if roomy.compromises < best.compromises {
+                    best = roomy;
+                }
+            }
+            svg += &best.svg;
+        }
         Drawing { title: self.title.to_owned(), svg, words }
     }
 
-    /// 1 つの形の SVG と、紛らわしいところに置いたラベルの数。
-    fn svg(&self, class: &str, width: usize, margin: usize) -> (String, usize) {
+    /// 右を `margin` だけ空けて、1 つの形を描く。
+    fn attempt(&self, class: &str, width: usize, margin: usize) -> Attempt {
         let left = self.y.ticks.iter().map(|(_, word)| measure(word)).max().unwrap_or(0) + 10;
         let right = width - margin;
         let x = |value| left + self.x.place(value, right.saturating_sub(left));
@@ -89,49 +101,62 @@ impl Plot {
             right: width as i32 - 1,
             bottom: BOTTOM as i32 - 1,
         };
-        let (data, compromises) = self.data(room, |at| (x(at.0) as i32, y(at.1) as i32));
-        parts.extend(data);
+        let compromises = self.draw_data(room, |at| (x(at.0) as i32, y(at.1) as i32), &mut parts);
         let svg = format!(
             "<svg class=\"tl gr {class}\" viewBox=\"0 0 {width} {HEIGHT}\" width=\"{width}\" \
              height=\"{HEIGHT}\" role=\"img\"><title>{}</title>\n{}\n</svg>\n",
             escape(self.title),
             parts.join("\n")
         );
-        (svg, compromises)
+        Attempt { svg, compromises }
     }
 
-    /// 線と印とラベルの要素と、紛らわしいところに置いたラベルの数。`dot` は、値を SVG の座標にする。
-    fn data(&self, room: Area, dot: impl Fn(&(f64, f64)) -> Dot) -> (Vec<String>, usize) {
-        let mut lines: Vec<Vec<Dot>> =
-            self.lines.iter().map(|(_, points)| points.iter().map(&dot).collect()).collect();
-        lines.iter_mut().for_each(Vec::dedup);
+    /// 線と印とラベルを `parts` に足し、紛らわしいところに置いたラベルの数を返す。`dot` は、値を SVG の座標にする。
+    fn draw_data(
+        &self,
+        room: Area,
+        dot: impl Fn(&(f64, f64)) -> Dot,
+        parts: &mut Vec<String>,
+    ) -> usize {
+        let mut lines = Vec::new();
+        for (_, points) in &self.lines {
+            let mut corners: Vec<Dot> = points.iter().map(&dot).collect();
+            corners.dedup();
+            lines.push(corners);
+        }
         let marks = self.harms.iter().chain(self.notes.iter().map(|(_, at)| at)).map(&dot);
         let mut sheet = Sheet::new(room, &lines, marks.collect());
         let style = |index: usize| format!("gr-{}", STYLES[index % STYLES.len()]);
 
-        let mut parts = Vec::new();
         for (index, corners) in lines.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
             parts.push(path(&format!("gr-line {}", style(index)), &polyline(corners)));
         }
         // 点の説明は指す先を選べないので、線の名前より先に場所を取る。
-        let mut marks = Vec::new();
         for (words, at) in &self.notes {
-            let (is_harm, (x, y)) = (self.harms.contains(at), dot(at));
-            let class = if is_harm { "gr-note gr-0" } else { "gr-note" };
-            parts.extend(sheet.name_dot((x, y), words).map(|it| label(class, &it)));
-            marks.extend((!is_harm).then(|| circle("gr-point", x as usize, y as usize, 4)));
+            let class = if self.harms.contains(at) { "gr-note gr-0" } else { "gr-note" };
+            if let Some(callout) = sheet.name_dot(dot(at), words) {
+                parts.push(label(class, &callout));
+            }
         }
         for (index, (name, _)) in self.lines.iter().enumerate() {
-            parts.extend(sheet.name_line(index, name).map(|it| label(&style(index), &it)));
+            if let Some(callout) = sheet.name_line(index, name) {
+                parts.push(label(&style(index), &callout));
+            }
+        }
+        // 印は、引き出し線に隠れないように、最後に描く。
+        for (_, at) in self.notes.iter().filter(|(_, at)| !self.harms.contains(at)) {
+            let (x, y) = dot(at);
+            parts.push(circle("gr-point", x as usize, y as usize, 4));
         }
         for (x, y) in self.harms.iter().map(&dot) {
             let cross = format!("M{x} {y}m-4 -4l8 8m0 -8l-8 8");
-            marks.push(path("tl-halo", &cross) + &path("gr-line gr-0", &cross));
+            parts.push(path("tl-halo", &cross) + &path("gr-line gr-0", &cross));
         }
-        ([parts, marks].concat(), sheet.compromises)
+        sheet.compromises
     }
 }
 
+/// `corners` を順に結ぶ、SVG の `d` 属性。
 fn polyline(corners: &[Dot]) -> String {
     let corners: Vec<String> = corners.iter().map(|(x, y)| format!("{x} {y}")).collect();
     format!("M{}", corners.join("L"))
@@ -141,10 +166,14 @@ fn polyline(corners: &[Dot]) -> String {
 fn label(class: &str, Callout { rows, area, leader }: &Callout<'_>) -> String {
     let Area { left, top, right, bottom } = *area;
     let mut parts = vec![path("gr-blank", &format!("M{left} {top}H{right}V{bottom}H{left}z"))];
-    parts.extend(leader.map(|ends| path("gr-leader", &polyline(&ends))));
-    parts.extend(leader.map(|[from, _]| path("gr-leader gr-pin", &(polyline(&[from]) + "h0"))));
+    if let Some([from, to]) = *leader {
+        parts.push(path("gr-leader", &polyline(&[from, to])));
+        // 長さ 0 の線は、丸い端だけが残って点になる。
+        parts.push(path("gr-leader gr-pin", &(polyline(&[from]) + "h0")));
+    }
     for (row, words) in (1..).zip(rows) {
-        let (x, y) = (left.midpoint(right), top + row * LINE - 3);
+        let x = left.midpoint(right);
+        let y = top + row * LINE - 3;
         parts.push(text("tl-value", x.max(0) as usize, y.max(0) as usize, words));
     }
     format!("<g class=\"gr-label {class}\">{}</g>", parts.concat())

@@ -20,7 +20,21 @@ const LINKS: usize = 36;
 /// 隣り合う言葉の間。
 const GAP: usize = 10;
 
-/// 時間の長さに比例した図。
+/// 1 つにまとめて番号を書く、続いた手。
+#[derive(Clone, Copy)]
+struct Cluster {
+    first: usize,
+    last: usize,
+}
+
+impl Cluster {
+    fn words(self) -> String {
+        let Cluster { first, last } = self;
+        if first == last { first.to_string() } else { format!("{first}–{last}") }
+    }
+}
+
+/// 1 つの時系列の、時間の軸とレーン。
 pub(crate) struct Scale<'a> {
     layout: &'a Layout,
     unit: &'a str,
@@ -32,11 +46,12 @@ pub(crate) struct Scale<'a> {
 }
 
 impl<'a> Scale<'a> {
-    /// 比例させない時系列と、時刻の進まない時系列では `None`。
+    /// 右の端が `right` の図。比例させない時系列と、時刻の進まない時系列では `None`。
     pub(crate) fn of(timeline: &'a Timeline, layout: &'a Layout, right: usize) -> Option<Self> {
         if !timeline.to_scale || layout.duration() == 0 {
             return None;
         }
+        // 値の箱は、長さを見せても意味がない。棒か害のあるレーンだけを描く。
         let is_shown = |lane: &usize| {
             let mut spans = layout.spans.iter().filter(|span| span.lane == *lane);
             spans.any(|span| !matches!(span.shape, Shape::Band | Shape::Box))
@@ -56,12 +71,14 @@ impl<'a> Scale<'a> {
 
     /// それぞれの時刻から、下の図の列 `columns` へ線を引く。
     pub(crate) fn above_columns(&self, columns: &[usize]) -> String {
-        let (foot, below) = (self.foot(), self.height());
-        let link = |(step, column): (usize, &usize)| {
+        let foot = self.foot();
+        let below = self.height();
+        let mut links = String::new();
+        for (step, column) in columns.iter().enumerate().skip(1) {
             let line = format!("M{} {}V{}L{column} {below}", self.x(step), foot - 4, foot + 3);
-            of_step(step, &path("tl-link", &line))
-        };
-        self.draw(&columns.iter().enumerate().skip(1).map(link).collect::<String>())
+            links += &of_step(step, &path("tl-link", &line));
+        }
+        self.draw(&links)
     }
 
     /// それぞれの時刻の下に、手の番号を書く。番号が重なるほど近い手は、「2–5」のようにまとめる。
@@ -71,37 +88,37 @@ impl<'a> Scale<'a> {
         for step in 1..self.layout.end() {
             drawn += &path("tl-link", &format!("M{} {}v7", self.x(step), foot - 4));
         }
-        for steps in self.clusters() {
-            let (x, words) = self.numbers(steps);
-            drawn += &text("tl-clock", x, foot + 17, &words);
+        for cluster in self.clusters() {
+            drawn += &text("tl-clock", self.middle(cluster), foot + 17, &cluster.words());
         }
         self.draw(&drawn)
     }
 
-    /// 1 つにまとめて番号を書く、最初の手と最後の手。
-    fn clusters(&self) -> Vec<(usize, usize)> {
-        let meet = |one, next| {
-            let ((x, words), (next_x, next_words)) = (self.numbers(one), self.numbers(next));
-            next_x < x + (measure(&words) + measure(&next_words)) / 2 + GAP / 2
-        };
-        let mut clusters: Vec<(usize, usize)> = Vec::new();
+    /// すべての手を、番号が重ならなくなるまでまとめたもの。
+    fn clusters(&self) -> Vec<Cluster> {
+        let mut clusters = Vec::new();
         for step in 1..self.layout.end() {
-            let mut last = (step, step);
-            while let Some(before) = clusters.last().copied().filter(|it| meet(*it, last)) {
-                clusters.pop();
-                last.0 = before.0;
+            let mut cluster = Cluster { first: step, last: step };
+            // まとめると言葉が広がるので、さらに前のものとも重なりうる。
+            while let Some(before) = clusters.pop_if(|before| self.meet(*before, cluster)) {
+                cluster.first = before.first;
             }
-            clusters.push(last);
+            clusters.push(cluster);
         }
         clusters
     }
 
-    /// まとめた番号を書く位置と、その言葉。
-    fn numbers(&self, (first, last): (usize, usize)) -> (usize, String) {
-        let words = if first == last { first.to_string() } else { format!("{first}–{last}") };
-        (self.x(first).midpoint(self.x(last)), words)
+    /// 隣り合う番号が、重なるか。
+    fn meet(&self, one: Cluster, next: Cluster) -> bool {
+        let apart = (measure(&one.words()) + measure(&next.words())) / 2 + GAP / 2;
+        self.middle(next) < self.middle(one) + apart
     }
 
+    fn middle(&self, cluster: Cluster) -> usize {
+        self.x(cluster.first).midpoint(self.x(cluster.last))
+    }
+
+    /// 目盛り、レーン、害と保護に、下の図との対応 `links` を添える。
     fn draw(&self, links: &str) -> String {
         let mut drawn = self.ruler();
         for lane in &self.lanes {
@@ -110,7 +127,8 @@ impl<'a> Scale<'a> {
         }
         drawn.extend(self.layout.spans.iter().map(|span| self.span(span)));
         for badge in &self.layout.badges {
-            let (x, y) = (self.x(badge.step), self.y(badge.lane));
+            let x = self.x(badge.step);
+            let y = self.y(badge.lane);
             let mark = circle("tl-badge", x, y, 9) + &sign(badge.impact, x, y);
             drawn += &of_step(badge.step, &effect(badge.impact, &mark));
         }
@@ -119,9 +137,12 @@ impl<'a> Scale<'a> {
 
     /// 単位と目盛り。
     fn ruler(&self) -> String {
-        let (start, foot, interval) = (self.layout.times[0], self.foot(), self.interval());
+        let start = self.layout.times[0];
+        let foot = self.foot();
+        let interval = self.interval();
         let end = start + self.layout.duration();
         let mut drawn = text("tl-name tl-dim", self.left - GAP * 2, 13, self.unit);
+        // 時刻は `u64` の端まで来うるので、あふれたらやめる。
         let first = start.checked_next_multiple_of(interval);
         let ticks = std::iter::successors(first, |tick| tick.checked_add(interval));
         for tick in ticks.take_while(|tick| *tick <= end) {
@@ -134,14 +155,18 @@ impl<'a> Scale<'a> {
 
     /// 目盛りの間隔。1、2、5 に 10 のべきを掛けた数のうち、数字が重ならない最小のもの。
     fn interval(&self) -> u64 {
-        let (start, duration) = (self.layout.times[0], self.layout.duration());
+        let start = self.layout.times[0];
+        let duration = self.layout.duration();
         let room = measure(&(start + duration).to_string()) + GAP * 2;
-        let mut round = (0..19).flat_map(|power| [1, 2, 5].map(|head| head * 10_u64.pow(power)));
+        let powers = (0..u64::MAX.ilog10()).map(|exponent| 10_u64.pow(exponent));
+        let mut round = powers.flat_map(|power| [power, 2 * power, 5 * power]);
         round.find(|it| self.length(*it) >= room || *it >= duration).unwrap_or(duration)
     }
 
     fn span(&self, span: &Span) -> String {
-        let (x, y, tone) = (self.x(span.from), self.y(span.lane), tone(span.tone));
+        let x = self.x(span.from);
+        let y = self.y(span.lane);
+        let tone = tone(span.tone);
         // 一瞬で終わった棒も、あったことは分かるようにする。
         let width = (self.x(span.to) - x).max(1);
         let line = format!("M{x} {y}h{width}");
@@ -150,9 +175,8 @@ impl<'a> Scale<'a> {
             Shape::Box => String::new(),
             Shape::Band => {
                 let is_actor = |lane: &&usize| self.layout.lanes[**lane].kind == Kind::Actor;
-                let last = self.lanes.iter().rfind(is_actor);
-                let band = |last: &usize| self.y(*last) + ROW / 2 - TICKS;
-                last.map(|last| rect("tl-band", x, TICKS, width, band(last))).unwrap_or_default()
+                let Some(last) = self.lanes.iter().rfind(is_actor) else { return String::new() };
+                rect("tl-band", x, TICKS, width, self.y(*last) + ROW / 2 - TICKS)
             }
             Shape::Hollow => bar("tl-believes"),
             Shape::Solid => bar("tl-holds"),
@@ -168,6 +192,7 @@ impl<'a> Scale<'a> {
         usize::try_from(length).unwrap_or(usize::MAX)
     }
 
+    /// 時刻 `time` の横の位置。
     fn at(&self, time: u64) -> usize {
         self.left + self.length(time.saturating_sub(self.layout.times[0]))
     }
@@ -177,15 +202,18 @@ impl<'a> Scale<'a> {
         self.layout.times.get(column).map_or(self.right.max(self.left), |time| self.at(*time))
     }
 
+    /// レーン `lane` の縦の位置。描かないレーンの分は詰める。
     fn y(&self, lane: usize) -> usize {
         TICKS + self.lanes.partition_point(|it| *it < lane) * ROW + ROW / 2
     }
 
+    /// 時間の軸の線の、縦の位置。
     fn foot(&self) -> usize {
         TICKS + self.lanes.len() * ROW + 4
     }
 }
 
+/// 手 `step` から見せる組。
 fn of_step(step: usize, drawn: &str) -> String {
     format!("<g data-step=\"{step}\">{drawn}</g>")
 }

@@ -18,8 +18,25 @@ use crate::model::{Impact, Timeline, Verdict};
 pub(crate) const BADGE: usize = 22;
 /// 矢じりの長さ。
 pub(crate) const HEAD_LENGTH: usize = 8;
-/// 働き手に届いたものの判定を示す丸の半径。
+/// 手を打つものに置く印の半径。
+pub(crate) const DOT: usize = 4;
+/// 棒を横切る印の長さ。
+pub(crate) const NOTCH: usize = 18;
+/// 矢の先から、線の終わりまで。線の端が、矢じりの先からはみ出さないようにする。
+pub(crate) const SHAFT_GAP: usize = 6;
+/// 全角の文字の幅。文字の大きさと同じである。
+const EM: usize = 13;
+/// ぎざぎざの線の、山 1 つの長さ。
+const TOOTH: usize = 12;
+/// ノードに届いたものの判定を示す丸の半径。
 pub(crate) const ROUND: usize = 6;
+
+/// 言葉を書いた位置が、言葉のどこに当たるか。
+#[derive(Clone, Copy)]
+pub(crate) enum Align {
+    Left,
+    Centre,
+}
 
 /// 矢印の進む向き。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,19 +94,17 @@ pub(crate) enum Layer {
 }
 
 /// 組み立て中の SVG。
+#[derive(Default)]
 pub(crate) struct Canvas {
     /// 手によらず、いちばん下に敷くもの
     under: String,
     /// レーンの名前
     names: String,
+    /// 層と手ごとの要素
     parts: BTreeMap<(Layer, usize), String>,
 }
 
 impl Canvas {
-    pub(crate) fn new() -> Canvas {
-        Canvas { under: String::new(), names: String::new(), parts: BTreeMap::new() }
-    }
-
     /// 手によらずに見せるもの。いちばん下に敷く。
     pub(crate) fn under(&mut self, element: &str) {
         self.under.push_str(element);
@@ -107,16 +122,16 @@ impl Canvas {
 
     /// 届いた手に描く線。下の絵と紛れないように、地の色で縁を取る。
     pub(crate) fn line(&mut self, layout: &Layout, flight: &Flight, line: &str) {
-        let harm = layout.impact(flight).filter(|impact| *impact == Impact::Harm);
         let class = match flight.verdict {
             Verdict::Pending => format!("tl-transit{}", tone(layout.lanes[flight.from].tone)),
             _ if layout.is_lost(flight) => "tl-arrow tl-lost".to_owned(),
-            _ => format!("tl-arrow{}", tinted(harm)),
+            _ if layout.impact(flight) == Some(Impact::Harm) => "tl-arrow tl-harm".to_owned(),
+            _ => "tl-arrow".to_owned(),
         };
         self.put(Layer::Flights, flight.step, &(path("tl-halo", line) + &path(&class, line)));
     }
 
-    /// 送ってから届くまでの線と、`(x, y)` に置く封筒。送った手から見せる。
+    /// 送ってから届くまでの線と、`at` に置く封筒。送った手から見せる。
     pub(crate) fn transit(
         &mut self,
         layout: &Layout,
@@ -129,7 +144,8 @@ impl Canvas {
         self.put(Layer::Flights, flight.sent, &envelope(layout, flight, at));
     }
 
-    /// 矢印の先。矢じりは `tip` を指し、拒否なら棒に突き当たる。届かないものは点線の丸で、まだ届いていないものは封筒で終わる。
+    /// 矢印の先。矢じりは `tip` を指し、拒否なら棒に突き当たる。
+    /// 届かないものは点線の丸で、まだ届いていないものは封筒で終わる。
     ///
     /// 同じところから出る応答の線の縁取りに消されないように、言葉の層に描く。
     pub(crate) fn head(
@@ -152,7 +168,7 @@ impl Canvas {
         self.put(Layer::Words, flight.step, &drawn);
     }
 
-    /// 働き手に届いたものの、矢じりと判定の丸。受理は塗った丸、拒否は斜線の入った丸、不着は点線の丸になる。
+    /// ノードに届いたものの、矢じりと判定の丸。受理は塗った丸、拒否は斜線の入った丸、不着は点線の丸になる。
     pub(crate) fn round(
         &mut self,
         layout: &Layout,
@@ -163,8 +179,11 @@ impl Canvas {
         if flight.verdict == Verdict::Pending {
             return self.head(layout, flight, to, at);
         }
-        let (verdict, impact, (x, y)) = (flight.verdict, tinted(layout.impact(flight)), at);
-        let mut drawn = circle(&format!("tl-round {}{impact}", kind(verdict)), x, y, ROUND);
+        let (x, y) = at;
+        let verdict = flight.verdict;
+        let impact = tinted(layout.impact(flight));
+        let mut drawn =
+            circle(&format!("tl-round {}{impact}", verdict_class(verdict)), x, y, ROUND);
         if verdict == Verdict::No {
             drawn += &path(&format!("tl-slash{impact}"), &format!("M{} {}l8 -8", x - 4, y + 4));
         }
@@ -181,7 +200,8 @@ impl Canvas {
 
     /// 害か保護の、記号と言葉。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
     pub(crate) fn badge(&mut self, badge: &Badge, (x, y): (usize, usize), width: usize) {
-        let (left, middle) = (x + (width - badge_width(badge)) / 2, y + BADGE / 2);
+        let left = x + (width - badge_width(badge)) / 2;
+        let middle = y + BADGE / 2;
         let drawn = rect("tl-badge", x, y, width, BADGE)
             + &sign(badge.impact, left + 13, middle)
             + &text("tl-badge-word", left + 24, middle + 5, &badge.label);
@@ -205,30 +225,29 @@ impl Canvas {
     ) -> String {
         let stops: Vec<String> = stops.iter().map(usize::to_string).collect();
         let mut out = format!(
-            "<svg class=\"tl {class}\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" data-stops=\"{}\" role=\"img\" xmlns=\"http://www.w3.org/2000/svg\">\n",
+            "<svg class=\"tl {class}\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
+             height=\"{height}\" data-stops=\"{}\" role=\"img\" \
+             xmlns=\"http://www.w3.org/2000/svg\">\n",
             stops.join(" ")
         );
         let told: String = timeline.steps.iter().skip(1).map(|it| timeline.sentence(it)).collect();
-        out.push_str(&format!("<title>{}</title>\n", escape(&timeline.title)));
-        out.push_str(&format!("<desc>{}</desc>\n", escape(&told)));
-        out.push_str(&self.under);
-        out.push('\n');
-        for (name, first, last) in [
-            ("tl-ground", Layer::Tint, Layer::Overlay),
-            ("tl-flights", Layer::Flights, Layer::Flights),
-            ("tl-words", Layer::Words, Layer::Words),
-        ] {
-            out.push_str(&format!("<g class=\"{name}\">\n"));
-            for ((_, step), part) in self.parts.range((first, 0)..=(last, usize::MAX)) {
-                out.push_str(&format!("<g data-step=\"{step}\">{part}</g>\n"));
-            }
-            out.push_str("</g>\n");
-            if last == Layer::Overlay {
-                out.push_str(cursor);
-            }
+        out += &format!("<title>{}</title>\n", escape(&timeline.title));
+        out += &format!("<desc>{}</desc>\n", escape(&told));
+        out += &format!("{}\n", self.under);
+        out += &self.group("tl-ground", Layer::Tint, Layer::Overlay);
+        out += cursor;
+        out += &self.group("tl-flights", Layer::Flights, Layer::Flights);
+        out += &self.group("tl-words", Layer::Words, Layer::Words);
+        out + &format!("<g class=\"tl-names\">{}</g>\n</svg>\n", self.names)
+    }
+
+    /// `first` から `last` までの層を、手ごとの組に分けて 1 つにまとめる。
+    fn group(&self, class: &str, first: Layer, last: Layer) -> String {
+        let mut out = format!("<g class=\"{class}\">\n");
+        for ((_, step), part) in self.parts.range((first, 0)..=(last, usize::MAX)) {
+            out += &format!("<g data-step=\"{step}\">{part}</g>\n");
         }
-        out.push_str(&format!("<g class=\"tl-names\">{}</g>\n</svg>\n", self.names));
-        out
+        out + "</g>\n"
     }
 }
 
@@ -246,13 +265,14 @@ pub(crate) fn cursor(line: &str, top: usize, (width, height): (usize, usize)) ->
     format!("<g class=\"pl-cursor\">{veil}{}</g>\n", path("pl-line", line))
 }
 
-/// 13 の大きさで書いたときの、言葉の幅の見積もり。
+/// 言葉の幅の見積もり。フォントは読者の環境で決まるので、測ることはできない。
 pub(crate) fn measure(text: &str) -> usize {
-    let width = |c: char| match c {
+    let width = |letter: char| match letter {
+        // 折ってよいところを示す、幅のない空白。
         '\u{200b}' => 0,
         '.' => 4,
-        '@' => 13,
-        _ if c.width() == Some(2) => 13,
+        '@' => EM,
+        _ if letter.width() == Some(2) => EM,
         _ => 8,
     };
     text.chars().map(width).sum()
@@ -284,7 +304,7 @@ pub(crate) fn tone(tone: Option<u8>) -> String {
 }
 
 /// 判定のクラス。
-pub(crate) fn kind(verdict: Verdict) -> &'static str {
+pub(crate) fn verdict_class(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Yes => "tl-ok",
         Verdict::No => "tl-ng",
@@ -318,11 +338,14 @@ pub(crate) fn badge_width(badge: &Badge) -> usize {
     measure(&badge.label) + 32
 }
 
-/// 言葉の取り消し線。`(x, baseline)` は言葉を書いた位置で、`is_centred` なら真ん中、でなければ左の端である。
-pub(crate) fn strike((x, baseline): (usize, usize), is_centred: bool, words: &str) -> String {
+/// 位置 `(x, baseline)` に書いた `words` の、取り消し線。
+pub(crate) fn strike((x, baseline): (usize, usize), align: Align, words: &str) -> String {
     // 空白は見積もりよりも狭い。そのぶん縮めないと、線が箱の枠線に届く。
     let length = measure(words) - words.matches(' ').count() * 4;
-    let left = if is_centred { x.saturating_sub(length / 2) } else { x };
+    let left = match align {
+        Align::Left => x,
+        Align::Centre => x.saturating_sub(length / 2),
+    };
     path("tl-strike", &format!("M{left} {}h{length}", baseline - 5))
 }
 
@@ -333,7 +356,7 @@ pub(crate) fn stripes(lane: Option<u8>, line: &str) -> String {
 
 /// 長い間を省いたことを示すぎざぎざの線。`(x, y)` から `length` まで、`tooth` の形を繰り返す。
 pub(crate) fn zigzag((x, y): (usize, usize), length: usize, tooth: &str) -> String {
-    path("tl-gap", &format!("M{x} {y}{}", tooth.repeat(length / 12)))
+    path("tl-gap", &format!("M{x} {y}{}", tooth.repeat(length / TOOTH)))
 }
 
 /// 拒否の記号をつけた、届いたものの言葉。ほかの判定は、矢印の先の形だけで分かる。
@@ -344,7 +367,7 @@ pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
     }
 }
 
-/// 判定の記号をつけた、印の言葉。
+/// 判定の記号を、`space` を挟んでつけた、印の言葉。
 pub(crate) fn judged(point: &Point, space: char) -> String {
     match point.verdict.map(Verdict::sign) {
         None | Some("") => point.label.clone(),
@@ -352,6 +375,7 @@ pub(crate) fn judged(point: &Point, space: char) -> String {
     }
 }
 
+/// 要素の中身として書けるようにした文字。
 pub(crate) fn escape(text: &str) -> String {
     let mut escaped = String::new();
     // `String` への書き込みは失敗しない。

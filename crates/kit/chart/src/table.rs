@@ -30,12 +30,11 @@ impl Table {
     #[must_use]
     pub fn sentences(&self) -> Vec<String> {
         let sentence = |row: &Vec<String>| {
-            let cells = self
-                .header
-                .iter()
-                .zip(row)
-                .map(|(head, cell)| format!("{head}: {}", Cell::read(cell).words));
-            cells.collect::<Vec<_>>().join("、") + "。"
+            let mut cells = Vec::new();
+            for (head, cell) in self.header.iter().zip(row) {
+                cells.push(format!("{head}: {}", Cell::read(cell).words));
+            }
+            cells.join("、") + "。"
         };
         self.rows.iter().map(sentence).collect()
     }
@@ -114,6 +113,7 @@ impl<'a> Cell<'a> {
     #[must_use]
     pub fn read(text: &'a str) -> Cell<'a> {
         let link = text.strip_suffix(']').and_then(|text| text.rsplit_once(" ["));
+        // 「ログ [1, 2]」のような言葉を、リンクと取り違えない。
         let (text, run) = match link {
             Some((text, run)) if run.contains("::") => (text, Some(run)),
             _ => (text, None),
@@ -122,7 +122,8 @@ impl<'a> Cell<'a> {
             let words = text.strip_prefix(status.sign())?.strip_prefix(' ')?;
             Some(status.cell(words))
         };
-        Cell { run, ..Status::ALL.into_iter().find_map(signed).unwrap_or(Cell::new(text)) }
+        let cell = Status::ALL.into_iter().find_map(signed).unwrap_or(Cell::new(text));
+        Cell { run, ..cell }
     }
 }
 
@@ -132,7 +133,10 @@ impl fmt::Display for Cell<'_> {
             write!(f, "{} ", status.sign())?;
         }
         f.write_str(self.words)?;
-        self.run.map_or(Ok(()), |run| write!(f, " [{run}]"))
+        if let Some(run) = self.run {
+            write!(f, " [{run}]")?;
+        }
+        Ok(())
     }
 }
 

@@ -4,7 +4,6 @@
 //! 罫線や矢印(Ambiguous)は使わず、線と数字は ASCII で書く。
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 
 use unicode_width::UnicodeWidthStr;
 
@@ -23,6 +22,7 @@ fn pad(text: &str, width: usize) -> String {
     fill(text, width, ' ')
 }
 
+/// 右を `with` で埋めて、`width` 桁にそろえる。
 fn fill(text: &str, width: usize, with: char) -> String {
     let missing = width.saturating_sub(text.width());
     let mut filled = text.to_owned();
@@ -37,22 +37,23 @@ impl Timeline {
         let mut out = format!("{}\n\n", self.title);
         let layout = Layout::of(&self.spoken());
         if let Some(lanes) = horizontal(&layout, &self.unit) {
-            let _ = writeln!(out, "{lanes}");
+            out += &format!("{lanes}\n");
         }
         for (index, row) in self.rows().lines().enumerate() {
-            let _ = writeln!(out, "{row}");
+            out += &format!("{row}\n");
             // 1 行目は見出しである。
-            for badge in index.checked_sub(1).into_iter().flat_map(|step| layout.badges_at(step)) {
-                let _ = writeln!(out, "^^^ {}", explained(&layout, badge));
+            let Some(step) = index.checked_sub(1) else { continue };
+            for badge in layout.badges_at(step) {
+                out += &format!("^^^ {}\n", explained(&layout, badge));
             }
         }
         out.push('\n');
         for (number, step) in self.steps.iter().enumerate().skip(1) {
-            let _ = writeln!(out, "{number:>2}. {}", self.sentence(step));
+            out += &format!("{number:>2}. {}\n", self.sentence(step));
         }
         if !self.outcome.is_empty() {
             let impact = self.impact().map(tag).unwrap_or_default();
-            let _ = writeln!(out, "\n結末: {impact}{}", self.outcome);
+            out += &format!("\n結末: {impact}{}\n", self.outcome);
         }
         out
     }
@@ -74,8 +75,11 @@ impl Timeline {
             }
             table.push(row);
         }
+        // 順序しかない実行では、時刻の列を除く。
         if !self.is_timed() {
-            table.iter_mut().for_each(|row| drop(row.remove(1)));
+            for row in &mut table {
+                row.remove(1);
+            }
         }
         align(&table)
     }
@@ -87,7 +91,8 @@ impl Timeline {
             let judged = arrows.filter(|arrow| arrow.verdict == verdict && !arrow.label.is_empty());
             judged.map(|arrow| &arrow.label).collect()
         };
-        let (accepted, refused) = (labels(Verdict::Yes), labels(Verdict::No));
+        let accepted = labels(Verdict::Yes);
+        let refused = labels(Verdict::No);
         let mut spoken = self.clone();
         for arrow in spoken.steps.iter_mut().flat_map(|step| &mut step.arrows) {
             let is_both = accepted.contains(&arrow.label) && refused.contains(&arrow.label);
@@ -106,10 +111,11 @@ fn tag(impact: Impact) -> String {
 
 /// 害か保護と、それが起きたレーン。失われた値があれば、それも。
 fn explained(layout: &Layout, badge: &Badge) -> String {
-    let erased = badge.erased.as_ref();
-    let erased = erased.map(|span| format!("、手 {} の「{}」が消えた", span.from, span.label));
-    let (lane, erased) = (layout.lanes[badge.lane].brief(), erased.unwrap_or_default());
-    format!("{}{}({lane}{erased})", tag(badge.impact), badge.label)
+    let mut detail = layout.lanes[badge.lane].brief().to_owned();
+    if let Some(span) = &badge.erased {
+        detail += &format!("、手 {} の「{}」が消えた", span.from, span.label);
+    }
+    format!("{}{}({detail})", tag(badge.impact), badge.label)
 }
 
 /// `column` 桁目を下から指す行。言葉が右に収まらなければ、左に書く。
@@ -126,12 +132,12 @@ fn pointer(badge: &Badge, column: usize) -> String {
 /// 手を打つもののレーンの左の印は、`|` が棒のある間、`:` が停止中、`x` が落ちている間である。
 fn cell(lane: &Lane, state: &State, step: &Step) -> String {
     let marks = step.marks.iter().filter(|mark| mark.lane == lane.name);
-    let marks: Vec<String> =
-        marks.map(|mark| marked(&mark.label, mark.verdict, mark.clock)).collect();
+    let mut words: Vec<String> = marks.map(|it| marked(&it.label, it.verdict, it.clock)).collect();
     let arrows = step.arrows.iter().filter(|arrow| arrow.to == lane.name);
     let arrows = arrows.map(|arrow| told(&arrow.label, arrow.verdict));
     match lane.kind {
-        Kind::Band => if state.bar.is_some() { "!!" } else { "" }.to_owned(),
+        Kind::Band if state.bar.is_some() => "!!".to_owned(),
+        Kind::Band => String::new(),
         Kind::Actor => {
             let sign = match (state.stop, state.bar) {
                 (Some(Stop::Paused), _) => ':',
@@ -139,13 +145,17 @@ fn cell(lane: &Lane, state: &State, step: &Step) -> String {
                 (None, Some(Bar::Solid | Bar::Hollow)) => '|',
                 (None, None) => ' ',
             };
-            format!("{sign}{}", marks.into_iter().chain(arrows).collect::<Vec<_>>().join(" "))
+            words.extend(arrows);
+            format!("{sign}{}", words.join(" "))
         }
+        // レーン自身のことと、届いたものの間は、広く空ける。
         Kind::Service | Kind::Store | Kind::Node => {
-            let label = marks.iter().map(String::as_str).chain([state.label.as_str()]);
-            let label: Vec<&str> = label.filter(|word| !word.is_empty()).collect();
-            let parts = [label.join(" ")].into_iter().chain(arrows);
-            parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("  ")
+            words.push(state.label.clone());
+            words.retain(|word| !word.is_empty());
+            let mut parts = vec![words.join(" ")];
+            parts.extend(arrows);
+            parts.retain(|part| !part.is_empty());
+            parts.join("  ")
         }
     }
 }
@@ -169,29 +179,33 @@ fn told(label: &str, verdict: Verdict) -> String {
 fn horizontal(layout: &Layout, unit: &str) -> Option<String> {
     let longest = layout.lanes.iter().map(|lane| lane.brief().width() + 1).max();
     let names = NAMES.max(longest.unwrap_or_default());
-    let mut lines = vec![pad(unit, names), pad("手", names)];
-    lines.extend(layout.lanes.iter().map(|lane| pad(lane.brief(), names)));
+    let mut times = pad(unit, names);
+    let mut numbers = pad("手", names);
+    let mut lanes: Vec<String> = layout.lanes.iter().map(|lane| pad(lane.brief(), names)).collect();
     let cells = words(layout);
     let backgrounds = backgrounds(layout);
     let mut pointers = Vec::new();
     for column in 0..layout.end() {
-        pointers.extend(layout.badges_at(column).map(|badge| pointer(badge, lines[1].width())));
-        let time = layout.times.get(column).filter(|_| column > 0 && layout.advances(column));
-        let mut column_cells =
-            vec![time.map(u64::to_string).unwrap_or_default(), column.to_string()];
-        column_cells.extend(cells.iter().map(|lane| lane[column].join(" ")));
-        let widest = column_cells.iter().map(|cell| cell.width()).max().unwrap_or_default() + 1;
-        for (index, (line, cell)) in lines.iter_mut().zip(&column_cells).enumerate() {
-            let with = index.checked_sub(2).map_or(' ', |lane| backgrounds[lane][column]);
-            line.push_str(&fill(cell, widest, with));
-            if line.trim_end().width() > WIDEST {
-                return None;
-            }
+        pointers.extend(layout.badges_at(column).map(|badge| pointer(badge, numbers.width())));
+        let has_time = column > 0 && layout.advances(column);
+        let time = if has_time { layout.times[column].to_string() } else { String::new() };
+        let number = column.to_string();
+        let cells: Vec<String> = cells.iter().map(|lane| lane[column].join(" ")).collect();
+        let widths = cells.iter().chain([&time, &number]).map(|cell| cell.width());
+        let width = widths.max().unwrap_or_default() + 1;
+        times += &pad(&time, width);
+        numbers += &pad(&number, width);
+        for (lane, line) in lanes.iter_mut().enumerate() {
+            *line += &fill(&cells[lane], width, backgrounds[lane][column]);
+        }
+        if lanes.iter().chain([&times, &numbers]).any(|line| line.trim_end().width() > WIDEST) {
+            return None;
         }
     }
     pointers.dedup();
-    let shown = lines.iter().skip(usize::from(unit.is_empty())).chain(&pointers);
-    Some(shown.fold(String::new(), |all, line| all + line.trim_end() + "\n"))
+    let heads = if unit.is_empty() { vec![numbers] } else { vec![times, numbers] };
+    let lines = [heads, lanes, pointers].concat();
+    Some(lines.iter().map(|line| line.trim_end().to_owned() + "\n").collect())
 }
 
 /// レーンごと、列ごとに置く言葉。

@@ -2,20 +2,6 @@
 //!
 //! 本物のサーバーやプロセスを動かす章も、方式をモデルで比べる章も、[`Operation`] の列として記録する。
 //! 筋書き([`scenario`])、判定([`Outcome`])、図([`timeline`])も共通なので、実物とモデルの結果をそのまま並べられる。
-//!
-//! ```
-//! use history::{Event, Observation, Operation, Outcome, WriteResult};
-//! use sim::Client::{A, B};
-//!
-//! let wrote = |by, left| Operation {
-//!     called: 0,
-//!     completed: 0,
-//!     event: Event::Wrote { by, left, result: WriteResult::Accepted },
-//!     observed: Observation { stock: left, ..Observation::default() },
-//! };
-//! assert_eq!(Outcome::of(&[wrote(A, 97), wrote(B, 92)]), Outcome::Waited);
-//! assert_eq!(Outcome::of(&[wrote(B, 95), wrote(A, 97)]), Outcome::Lost);
-//! ```
 
 mod narrate;
 mod operation;

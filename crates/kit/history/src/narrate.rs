@@ -23,7 +23,8 @@ pub enum Topology {
 
 /// `operations` の図。ロックのレーンは、観測したノードの数だけ並ぶ。最後の手は、事実「結末」を持つ。
 ///
-/// 害と保護は、在庫に起きたことと、失効の前にロックが別のワーカーに渡ったことから決める。実物の記録は、ミリ秒の長さに比例させて描く。
+/// 害と保護は、在庫に起きたことと、失効の前にロックが別のワーカーに渡ったことから決める。
+/// 実物の記録は、ミリ秒の長さに比例させて描く。
 #[must_use]
 pub fn timeline(title: &str, operations: &[Operation]) -> Timeline {
     Topology::Nodes.timeline(title, operations)
@@ -54,6 +55,10 @@ fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timelin
     let count = counts.max().unwrap_or_default();
     let nodes = topology.lanes(count);
     let stock = Lane::new(RESOURCE, Kind::Store);
+    let is_real = matches!(
+        operations.first(),
+        Some(Operation { event: Event::Ready(software), .. }) if !software.is_empty()
+    );
     let lanes = [rival_lanes(), nodes.clone(), vec![stock]].concat();
     let mut narrator = Narrator {
         pen: Pen::new(title, lanes),
@@ -79,27 +84,25 @@ fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timelin
     if narrator.has_overlapped && !outcome.is_harmful() {
         timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
     }
-    if operations.first().is_some_and(is_real) {
-        (timeline.unit, timeline.to_scale) = ("ミリ秒".to_owned(), true);
+    if is_real {
+        timeline.unit = "ミリ秒".to_owned();
+        timeline.to_scale = true;
     }
     timeline
 }
 
-fn is_real(first: &Operation) -> bool {
-    matches!(&first.event, Event::Ready(software) if !software.is_empty())
-}
-
+/// ワーカーの様子。
 #[derive(Clone, Copy, Default)]
 struct Worker {
+    /// ロックを持っているつもりか
     believes: bool,
     /// 取得してから、まだ失効していない
     is_unexpired: bool,
     token: Option<i64>,
     stop: Option<Stop>,
-    /// まだ届いていない書き込みを送った手
-    sent: Option<usize>,
 }
 
+/// 描きかけの図と、続きを描くために覚えておくこと。
 struct Narrator {
     pen: Pen,
     topology: Topology,
@@ -116,10 +119,8 @@ struct Narrator {
 }
 
 impl Narrator {
+    /// 操作を、印と矢印と文にする。
     fn describe(&mut self, Operation { event, observed, .. }: &Operation) {
-        if *event == Event::Expired {
-            self.workers.iter_mut().for_each(|worker| worker.is_unexpired = false);
-        }
         match *event {
             Event::Ready(_) => {}
             Event::Acquired { by, token, ref votes } => self.acquired(by, token, votes),
@@ -128,51 +129,71 @@ impl Narrator {
                 self.draw_votes(by, votes);
             }
             Event::Released(by) => {
-                self.mark(by, "解放", "が解放のリクエストを送った。").believes = false;
-                self.owners.iter_mut().for_each(|owners| owners.retain(|owner| *owner != by));
+                self.mark(by, "解放", "が解放のリクエストを送った。");
+                self.worker(by).believes = false;
+                for owners in &mut self.owners {
+                    owners.retain(|owner| *owner != by);
+                }
             }
             Event::Read(by, stock) => {
                 self.mark(by, "読取", &format!("が読んだ。在庫は {stock} 個。"));
             }
-            Event::Sent(by, left) => {
-                let (number, words) = (self.pen.number(), "が書き込みを送った。まだ届かない。");
-                self.mark(by, &format!("送信 {left}"), words).sent = Some(number);
-            }
             Event::Wrote { by, left, result } => self.wrote(by, left, result, observed.stock),
-            Event::Paused(by) => self.mark(by, "停止", "が止まった。").stop = Some(Stop::Paused),
+            Event::Paused(by) => {
+                self.mark(by, "停止", "が止まった。");
+                self.worker(by).stop = Some(Stop::Paused);
+            }
             Event::Resumed(by) => {
-                self.mark(by, "再開", "が、止まったところから続ける。").stop = None
+                self.mark(by, "再開", "が、止まったところから続ける。");
+                self.worker(by).stop = None;
             }
             Event::Killed(by) => {
-                let dead = Worker { stop: Some(Stop::Dead), ..Worker::default() };
-                *self.mark(by, "落ちる", "が落ちた。") = dead;
+                self.mark(by, "落ちる", "が落ちた。");
+                *self.worker(by) = Worker { stop: Some(Stop::Dead), ..Worker::default() };
             }
-            // ノードごとに印を並べると、縦の図が狭い画面に収まらないので、待っていたクライアントのところに書く。
-            Event::Expired if self.nodes.len() > 1 => {
-                self.mark(Client::B, "失効 待ち", "が待つうちに、どのノードのキーも失効した。");
-            }
-            Event::Expired => self.mark_held("失効", "待つうちに、ロックが空いた。"),
+            Event::Expired => self.expired(),
             Event::StillHeld => self.mark_held("保持", "待っても、ロックは空かない。"),
             Event::Fault(fault, nodes) => self.fault(fault, nodes),
         }
     }
 
-    fn mark(&mut self, by: Client, label: &str, words: &str) -> &mut Worker {
-        self.pen.mark(&by.to_string(), label, &format!("{by} {words}"));
-        &mut self.workers[by as usize]
+    fn worker(&mut self, client: Client) -> &mut Worker {
+        &mut self.workers[client as usize]
     }
 
+    /// `by` に印 `label` を置く。文は、`by` の名前に `words` を続けたものである。
+    fn mark(&mut self, by: Client, label: &str, words: &str) {
+        self.pen.mark(&by.to_string(), label, &format!("{by} {words}"));
+    }
+
+    /// 持ち主のいるノードのすべてに、印 `label` を置く。
     fn mark_held(&mut self, label: &str, words: &str) {
-        let held = self.nodes.iter().zip(&self.owners).filter(|(_, owners)| !owners.is_empty());
-        held.for_each(|(node, _)| self.pen.mark(node, label, ""));
+        for (node, owners) in self.nodes.iter().zip(&self.owners) {
+            if !owners.is_empty() {
+                self.pen.mark(node, label, "");
+            }
+        }
         self.pen.say(words);
+    }
+
+    fn expired(&mut self) {
+        for worker in &mut self.workers {
+            worker.is_unexpired = false;
+        }
+        if self.nodes.len() > 1 {
+            // ノードごとに印を並べると、縦の図が狭い画面に収まらないので、待っていたクライアントのところに書く。
+            self.mark(Client::B, "失効 待ち", "が待つうちに、どのノードのキーも失効した。");
+        } else {
+            self.mark_held("失効", "待つうちに、ロックが空いた。");
+        }
     }
 
     fn acquired(&mut self, by: Client, token: Option<i64>, votes: &Votes) {
         let words = token.map(|token| format!("トークンは {token}。")).unwrap_or_default();
         let label = format!("取得{}", numbered(token));
-        let worker = self.mark(by, &label, &format!("がロックを取得した。{words}"));
-        (worker.believes, worker.is_unexpired, worker.token) = (true, true, token);
+        self.mark(by, &label, &format!("がロックを取得した。{words}"));
+        let worker = self.worker(by);
+        *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
         if self.workers.iter().all(|worker| worker.believes && worker.is_unexpired) {
             self.has_overlapped = true;
             self.pen.effect(Effect::harm(&by.to_string(), "有効な持ち主が 2 人").containable());
@@ -180,25 +201,28 @@ impl Narrator {
         if let Some(token) = token {
             self.pen.fact("トークン", &token.to_string());
         }
-        // クラスターのどのノードにキーがあるかは、応答ではなく、このあとの観測で決まる。
-        let is_granted =
-            |node| self.topology == Topology::Cluster || votes.get(node) == Some(&Some(true));
-        let granted = self.owners.iter_mut().enumerate().filter(|(node, _)| is_granted(*node));
-        granted.for_each(|(_, owners)| owners.push(by));
+        for (node, owners) in self.owners.iter_mut().enumerate() {
+            // クラスターのどのノードにキーがあるかは、応答ではなく、このあとの観測で決まる。
+            if self.topology == Topology::Cluster || votes.get(node) == Some(&Some(true)) {
+                owners.push(by);
+            }
+        }
         self.draw_votes(by, votes);
     }
 
     /// 過半数で取るロックならノードごとの応答を、プールなら文を実行した接続を描く。
     fn draw_votes(&mut self, by: Client, votes: &Votes) {
-        let told = match self.topology {
+        let [yes, no] = match self.topology {
             Topology::Nodes if self.nodes.len() > 2 => ["では成功した。", "では拒否された。"],
             Topology::Pool => ["が、この文を実行した。"; 2],
             Topology::Nodes | Topology::Cluster => return,
         };
-        for (is_yes, words) in [true, false].into_iter().zip(told) {
+        for (is_yes, words) in [(true, yes), (false, no)] {
             let voted = self.nodes.iter().zip(votes).filter(|(_, vote)| **vote == Some(is_yes));
             let names: Vec<&str> = voted.map(|(node, _)| node.as_str()).collect();
-            names.iter().for_each(|node| self.pen.arrow([&by.to_string(), node], is_yes, ""));
+            for node in &names {
+                self.pen.arrow([&by.to_string(), node], is_yes, "");
+            }
             if !names.is_empty() {
                 self.pen.say(&format!("{} {words}", names.join("、")));
             }
@@ -215,30 +239,25 @@ impl Narrator {
             WriteResult::Rejected => (false, "拒否", "条件に合わず、拒否された。"),
             WriteResult::Disconnected => (false, "切断", "接続は、もう切られていた。"),
         };
-        let worker = &mut self.workers[by as usize];
-        worker.believes &= is_yes;
-        let sent = worker.sent.take();
-        match sent {
-            Some(_) => self.pen.say(&format!("{by} の送った {left} 個が、遅れて届いた。")),
-            None => {
-                self.mark(
-                    by,
-                    &format!("書込 {left}"),
-                    &format!("が、在庫を {left} 個にする書き込みを送った。"),
-                );
-            }
-        }
+        // 拒否されたワーカーは、もう持ち主でないと知る。
+        self.worker(by).believes &= is_yes;
+        self.mark(
+            by,
+            &format!("書込 {left}"),
+            &format!("が、在庫を {left} 個にする書き込みを送った。"),
+        );
         self.pen.say(words);
-        let sent = sent.unwrap_or(self.pen.number());
-        self.pen.arrow_since(sent, [&by.to_string(), RESOURCE], is_yes, label);
+        self.pen.arrow([&by.to_string(), RESOURCE], is_yes, label);
         self.judge_write(by, left, is_yes);
     }
 
+    /// 受理された書き込みの害か、拒否が防いだ害の印を置く。
     fn judge_write(&mut self, by: Client, left: i64, is_accepted: bool) {
         let write = deduction(by, self.stock, left);
         if is_accepted {
-            let found = self.ledger.accept(write, self.pen.number());
-            found.into_iter().for_each(|it| self.pen.effect(it.effect(RESOURCE)));
+            if let Some(harm) = self.ledger.accept(write, self.pen.number()) {
+                self.pen.effect(harm.effect(RESOURCE));
+            }
         } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
             let owner = WORKERS[1 - by as usize];
             self.pen.effect(Effect::protection(RESOURCE, &format!("{owner} の更新を保護")));
@@ -264,25 +283,34 @@ impl Narrator {
             Fault::Elected => ("当選", "が、新しいリーダーに選ばれた。"),
             Fault::Reaped => ("削除", "が、空になった親の znode を消した。"),
         };
-        let names: Vec<&str> = nodes.iter().filter_map(|it| Some(&**self.nodes.get(it)?)).collect();
-        names.iter().for_each(|node| self.pen.mark(node, label, ""));
-        self.pen.say(&match self.nodes.len() {
-            1 => format!("ロックサービス{words}"),
-            _ => format!("{} {words}", names.join("、")),
-        });
+        let mut names = Vec::new();
+        for (index, node) in self.nodes.iter().enumerate() {
+            if nodes.has(index) {
+                self.pen.mark(node, label, "");
+                names.push(node.as_str());
+            }
+        }
+        if self.nodes.len() == 1 {
+            self.pen.say(&format!("ロックサービス{words}"));
+        } else {
+            self.pen.say(&format!("{} {words}", names.join("、")));
+        }
     }
 
+    /// すべてのレーンの様子を、操作のあとの観測に合わせる。
     fn show(&mut self, observed: &Observation) {
-        for (node, lock_state) in observed.lock_states.iter().enumerate().take(self.nodes.len()) {
+        for (node, lock_state) in observed.lock_states.iter().enumerate() {
             if *lock_state != LockState::Held {
                 self.owners[node].clear();
             }
-            let look =
-                self.node(node).stopped((*lock_state == LockState::Down).then_some(Stop::Dead));
+            let mut look = self.look_of_node(node);
+            if *lock_state == LockState::Down {
+                look.stop = Some(Stop::Dead);
+            }
             self.pen.look(&self.nodes[node], look);
         }
         for client in WORKERS {
-            self.pen.look(&client.to_string(), self.worker(client));
+            self.pen.look(&client.to_string(), self.look_of_worker(client));
         }
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
         show_believers(&mut self.pen, believers.collect::<Clients>());
@@ -291,21 +319,21 @@ impl Narrator {
         self.stock = observed.stock;
     }
 
-    fn node(&self, node: usize) -> State {
+    fn look_of_node(&self, node: usize) -> State {
         // 過半数で取るロックのノードは、レーンが低く、名前しか書けない。
         let is_alone = self.nodes.len() <= 2;
         let Some(last) = self.owners[node].last() else {
             return State::idle(if is_alone { "(空き)" } else { "" });
         };
         let name = |owner: &Client| {
-            let token = self.workers[*owner as usize].token.filter(|_| is_alone);
+            let token = if is_alone { self.workers[*owner as usize].token } else { None };
             format!("{owner}{}", numbered(token))
         };
         let names: Vec<String> = self.owners[node].iter().map(name).collect();
         State::solid(&names.join(" と ")).by(&last.to_string())
     }
 
-    fn worker(&self, client: Client) -> State {
+    fn look_of_worker(&self, client: Client) -> State {
         let Worker { believes, stop, .. } = self.workers[client as usize];
         let owned = self.owners.iter().filter(|owners| owners.contains(&client)).count();
         // プライマリとレプリカなら 1 台、5 台なら 3 台に、記録の残っている間が保持である。
@@ -318,10 +346,12 @@ impl Narrator {
     }
 }
 
+/// 「 #2」のような、言葉に添えるトークン。
 fn numbered(token: Option<i64>) -> String {
     token.map(|token| format!(" #{token}")).unwrap_or_default()
 }
 
+/// 在庫のレーンの言葉。書き込みと比べる値があれば、それも添える。
 fn stock(observed: &Observation) -> String {
     let fence = match observed.fence {
         None => String::new(),

@@ -34,6 +34,7 @@ pub struct Operation<E = Event, O = Observation> {
     pub observed: O,
 }
 
+/// 観測を持たない履歴の `()` か。そうなら、項目ごと省いて保存する。
 fn is_nothing<O>(_: &O) -> bool {
     size_of::<O>() == 0
 }
@@ -62,8 +63,6 @@ pub enum Event {
     Released(Client),
     /// 在庫を読み、この数を得た
     Read(Client, i64),
-    /// 在庫をこの数にする書き込みを送ったが、まだ届いていない
-    Sent(Client, i64),
     /// 書き込みの結果が出た
     Wrote {
         /// 書いたワーカー

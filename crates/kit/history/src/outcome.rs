@@ -26,10 +26,11 @@ impl Outcome {
     /// 記録から判定する。どの方式の記録かは見ない。
     #[must_use]
     pub fn of(operations: &[Operation]) -> Outcome {
-        let [a, b] = [Client::A, Client::B].map(|client| accepted(operations, client));
-        let expected = STOCK - a * order_size(Client::A) - b * order_size(Client::B);
+        let by_a = accepted(operations, Client::A);
+        let by_b = accepted(operations, Client::B);
+        let expected = STOCK - by_a * order_size(Client::A) - by_b * order_size(Client::B);
         let stock = operations.last().map_or(STOCK, |operation| operation.observed.stock);
-        match (a, b) {
+        match (by_a, by_b) {
             _ if stock != expected => Outcome::Lost,
             (2.., _) | (_, 2..) => Outcome::Twice,
             (_, 0) => Outcome::Stuck,

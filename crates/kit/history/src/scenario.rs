@@ -72,7 +72,8 @@ pub fn slow<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
 /// A が落ち、B が引き継ごうとする。
 pub fn crash<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
     driver.kill(A)?;
-    take_over(driver).map(drop)
+    take_over(driver)?;
+    Ok(())
 }
 
 /// A が書くより先に、B が待たずに 1 回だけ取得を試みる。ノードを故障させたあとに使う。
@@ -83,5 +84,8 @@ pub fn race<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
 
 /// B は、拒否されたらロックが空くのを待ってリトライする。書き込みまで進めたかを返す。
 fn take_over<D: Driver>(driver: &mut D) -> Result<bool, D::Error> {
-    Ok(work(driver)? || (driver.wait_until_free()? && work(driver)?))
+    if work(driver)? {
+        return Ok(true);
+    }
+    Ok(driver.wait_until_free()? && work(driver)?)
 }

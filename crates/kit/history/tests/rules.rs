@@ -59,7 +59,8 @@ fn run(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Obser
         |token| operation(Event::Acquired { by: A, token: Some(token), votes: vec![] }, 100);
     let mut operations = vec![operation(Event::Ready(software.to_owned()), 100)];
     operations.extend(tokens.map(granted));
-    (operations[2].completed, operations[2].observed.fence) = (at, Some(Fence::Token(max)));
+    operations[2].completed = at;
+    operations[2].observed.fence = Some(Fence::Token(max));
     normalized(&operations)
 }
 
@@ -104,7 +105,8 @@ impl Driver for Log {
 
     fn acquire(&mut self, by: Client) -> Result<bool, ()> {
         let was_free = !std::mem::replace(&mut self.is_held, true);
-        self.push(if was_free { "acquire" } else { "busy" }, by).map(|()| was_free)
+        self.push(if was_free { "acquire" } else { "busy" }, by)?;
+        Ok(was_free)
     }
 
     fn release(&mut self, by: Client) -> Result<(), ()> {
@@ -133,8 +135,11 @@ impl Driver for Log {
     }
 
     fn wait_until_free(&mut self) -> Result<bool, ()> {
-        self.is_held &= !self.expires;
-        self.push("wait", B).map(|()| self.expires)
+        if self.expires {
+            self.is_held = false;
+        }
+        self.push("wait", B)?;
+        Ok(self.expires)
     }
 }
 
@@ -275,11 +280,8 @@ fn only_a_history_of_real_software_is_drawn_to_scale() {
 /// A が、`nodes` 台のすべてで取得に成功し、初めの `held` 台にキーが残っている手。
 fn granted(nodes: usize, held: usize) -> Step {
     let lock_states: Vec<_> = (0..nodes).map(|node| LockState::of(node < held)).collect();
-    drawn(
-        Event::Acquired { by: A, token: None, votes: vec![Some(true); nodes] },
-        &lock_states,
-        None,
-    )
+    let event = Event::Acquired { by: A, token: None, votes: vec![Some(true); nodes] };
+    drawn(event, &lock_states, None)
 }
 
 #[test]

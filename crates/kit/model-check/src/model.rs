@@ -96,7 +96,11 @@ impl Broken {
     pub fn iter(self) -> impl Iterator<Item = usize> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
-            let next = (rest != 0).then(|| rest.trailing_zeros() as usize)?;
+            if rest == 0 {
+                return None;
+            }
+            let next = rest.trailing_zeros() as usize;
+            // いちばん下の、立っているビットを消す。
             rest &= rest - 1;
             Some(next)
         })
@@ -106,15 +110,20 @@ impl Broken {
 impl FromIterator<usize> for Broken {
     fn from_iter<I: IntoIterator<Item = usize>>(properties: I) -> Broken {
         let mut broken = Broken::NONE;
-        properties.into_iter().for_each(|property| broken.add(property));
+        for property in properties {
+            broken.add(property);
+        }
         broken
     }
 }
 
-/// 起きたことの記録を、探索と同じ見張りで判定する。性質ごとの、初めて破られたところが、
-/// 破られた順に並ぶ。
+/// 起きたことの記録を、探索と同じ見張りで判定する。
+///
+/// 性質ごとに、初めて破った出来事の添字と、性質の番号の組を返す。破られた順に並ぶ。
 pub fn judge<E, M: Monitor<E>>(monitor: &M, history: &[E]) -> Vec<(usize, usize)> {
-    let (mut memory, mut known, mut found) = (monitor.start(), Broken::NONE, Vec::new());
+    let mut memory = monitor.start();
+    let mut known = Broken::NONE;
+    let mut found = Vec::new();
     for (at, event) in history.iter().enumerate() {
         let mut broken = Broken::NONE;
         monitor.observe(&mut memory, event, &mut broken);
@@ -134,7 +143,8 @@ mod tests {
 
     #[test]
     fn what_is_broken_is_a_set() {
-        let (one, other) = (broken(&[0, 3]), broken(&[3, 31]));
+        let one = broken(&[0, 3]);
+        let other = broken(&[3, 31]);
         assert!(one.has(0) && one.has(3) && !one.has(1) && !one.has(32));
         assert_eq!(one.and(other), broken(&[0, 3, 31]));
         assert_eq!(one.within(other), broken(&[3]));

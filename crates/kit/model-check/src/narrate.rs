@@ -33,11 +33,12 @@ pub trait Narrate: Model + Sized {
 
     /// `state` で探索が試す手のうち、実行できるもの。[`Model::actions`] の順で、重複はない。
     fn enabled(&self, state: &Self::State) -> Vec<Self::Action> {
-        let (mut listed, mut enabled) = (Vec::new(), Vec::new());
+        let mut listed = Vec::new();
+        let mut enabled = Vec::new();
         self.actions(state, &mut listed);
         for action in listed {
-            if !enabled.contains(&action) && self.step(&mut state.clone(), action, &mut Vec::new())
-            {
+            let can_happen = self.step(&mut state.clone(), action, &mut Vec::new());
+            if can_happen && !enabled.contains(&action) {
                 enabled.push(action);
             }
         }
@@ -49,9 +50,11 @@ pub trait Narrate: Model + Sized {
     /// # Errors
     /// 選べない手があるとき。
     fn replay(&self, actions: &[Self::Action]) -> Result<Vec<Transition<Self>>, NotEnabled> {
-        let (mut state, mut run) = (self.start(), Vec::new());
+        let mut state = self.start();
+        let mut run = Vec::new();
         for (number, &action) in (1..).zip(actions) {
-            let (before, mut events) = (state.clone(), Vec::new());
+            let before = state.clone();
+            let mut events = Vec::new();
             if !(self.allows(&state, action) && self.step(&mut state, action, &mut events)) {
                 return Err(NotEnabled { number, key: self.key(action) });
             }
@@ -65,7 +68,8 @@ pub trait Narrate: Model + Sized {
     /// # Errors
     /// その名前の手を選べないとき。
     fn decode(&self, keys: &[String]) -> Result<Vec<Self::Action>, NotEnabled> {
-        let (mut state, mut actions) = (self.start(), Vec::new());
+        let mut state = self.start();
+        let mut actions = Vec::new();
         for (number, key) in (1..).zip(keys) {
             let found = self.enabled(&state).into_iter().find(|it| self.key(*it) == *key);
             let action = found.ok_or_else(|| NotEnabled { number, key: key.clone() })?;
@@ -131,4 +135,82 @@ pub struct NotEnabled {
     pub number: usize,
     /// その手の [`Narrate::key`]
     pub key: String,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// 0 から 3 まで数える。1 と 2 を足す手を並べるが、3 を超える手は実行できない。
+    struct Counter;
+
+    impl Model for Counter {
+        type State = u8;
+        type Action = u8;
+        type Event = u8;
+
+        fn start(&self) -> u8 {
+            0
+        }
+
+        fn actions(&self, _: &u8, out: &mut Vec<u8>) {
+            out.extend([1, 2, 1]);
+        }
+
+        fn step(&self, state: &mut u8, action: u8, events: &mut Vec<u8>) -> bool {
+            *state += action;
+            events.push(*state);
+            *state <= 3
+        }
+    }
+
+    impl Narrate for Counter {
+        fn key(&self, action: u8) -> String {
+            format!("add-{action}")
+        }
+
+        fn label(&self, _: &u8, action: u8) -> Label {
+            Label::new("A", "足す").with_detail(action)
+        }
+
+        fn draw(&self, title: &str, actions: &[u8]) -> Result<Timeline, NotEnabled> {
+            self.replay(actions).map(|_| Timeline::new(title, "時刻", Vec::new()))
+        }
+    }
+
+    fn not_enabled(number: usize, key: &str) -> Option<NotEnabled> {
+        Some(NotEnabled { number, key: key.to_owned() })
+    }
+
+    #[test]
+    fn a_replay_has_the_states_and_events_of_each_step() -> Result<(), NotEnabled> {
+        let run = Counter.replay(&[2, 1])?;
+        let run: Vec<_> = run.into_iter().map(|it| (it.before, it.after, it.events)).collect();
+        assert_eq!(run, [(0, 2, vec![2]), (2, 3, vec![3])]);
+        Ok(())
+    }
+
+    #[test]
+    fn an_action_that_is_not_listed_or_cannot_happen_ends_the_replay() {
+        assert_eq!(Counter.replay(&[3]).err(), not_enabled(1, "add-3"));
+        assert_eq!(Counter.replay(&[2, 2]).err(), not_enabled(2, "add-2"));
+    }
+
+    #[test]
+    fn only_actions_that_can_happen_are_enabled_and_each_once() {
+        assert_eq!([0, 2, 3].map(|state| Counter.enabled(&state)), [vec![1, 2], vec![1], vec![]]);
+    }
+
+    #[test]
+    fn keys_are_decoded_in_the_state_that_the_earlier_ones_lead_to() {
+        let decode = |keys: [&str; 2]| Counter.decode(&keys.map(str::to_owned));
+        assert_eq!(decode(["add-2", "add-1"]), Ok(vec![2, 1]));
+        assert_eq!(decode(["add-2", "add-2"]).err(), not_enabled(2, "add-2"));
+    }
+
+    #[test]
+    fn a_label_keeps_its_detail() {
+        let Label { who, verb, detail } = Counter.label(&Counter.start(), 2);
+        assert_eq!([who, verb, detail], ["A", "足す", "2"]);
+    }
 }

@@ -31,6 +31,7 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
     search.report
 }
 
+/// 進めている途中の探索。
 struct Search<'a, M: Model, W: Monitor<M::Event>> {
     model: &'a M,
     monitor: &'a W,
@@ -39,10 +40,12 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
     origins: Vec<Option<(usize, M::Action)>>,
     /// まだ手を試していない状態
     waiting: VecDeque<Waiting<M::State, W::Memory>>,
+    /// ここまでに破られた性質
     broken: Broken,
     report: Report<M::Action>,
 }
 
+/// 手を試す順番を待っている状態。
 struct Waiting<S, W> {
     /// 状態と、見張りの覚えていること。箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
     node: Box<(S, W)>,
@@ -63,6 +66,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
             for action in actions.drain(..) {
                 let mut next = (*node).clone();
                 let Some(broken) = self.step(&mut next, action) else { continue };
+                // 調べ済みの状態へ戻る手でも性質は破れるので、見た状態かを調べる前に記録する。
                 self.record(broken, number, action);
                 if !self.seen.insert(&next) {
                     continue;
@@ -79,6 +83,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         End::Complete
     }
 
+    /// 初めて見る状態に番号をつけて、待ち行列に入れる。
     fn add(
         &mut self,
         node: (M::State, W::Memory),
@@ -145,6 +150,7 @@ pub fn graph<M: Model>(model: &M) -> Graph<M::State, M::Action> {
             if !model.step(&mut next, action, &mut Vec::new()) {
                 continue;
             }
+            // 初めて見る状態には、次の番号がつく。
             let to = *numbers.entry(next.clone()).or_insert(graph.states.len());
             if to == graph.states.len() {
                 graph.states.push(next);

@@ -8,9 +8,11 @@ use std::hash::{BuildHasher as _, Hash, Hasher};
 
 use rustc_hash::FxBuildHasher;
 
+/// 見た状態を、`Hash` の書き出した値の列で覚える。
 #[derive(Default)]
 pub(crate) struct Seen {
     states: HashSet<Box<[u8]>, FxBuildHasher>,
+    /// いま調べている状態の列。確保し直さないように、使い回す
     written: Written,
 }
 

@@ -35,9 +35,10 @@ impl Clock {
         if self == Clock::RIGHT {
             return now;
         }
-        let (moves, while_moving) = self.rate;
-        let parts = u128::from(now) * u128::from(moves) + u128::from(self.phase);
-        let moved = parts / u128::from(while_moving.max(1));
+        let (ticks, per) = self.rate;
+        // 掛け算であふれないように、広い型で計算する。
+        let parts = u128::from(now) * u128::from(ticks) + u128::from(self.phase);
+        let moved = parts / u128::from(per.max(1));
         let moved = Time::try_from(moved).unwrap_or(Time::MAX);
         moved.saturating_add_signed(i64::from(self.offset))
     }

@@ -9,7 +9,7 @@ pub struct ObservedEvent {
     pub event: Option<Event>,
     /// 何回目に成功した取得に関わるか。どの取得にも関わらなければ 0
     pub grant: u64,
-    /// 届いた書き込みのもとになった値。読まずに書いたなら `None`
+    /// 届いた書き込みのもとになった値。読まずに書いたなら `None`、空の資源を読んだなら `Some(None)`
     pub base: Option<Option<Value>>,
     /// 起きたあとで、持っているつもりで、自分の時計でも期限を過ぎていないクライアント
     pub valid: Clients,

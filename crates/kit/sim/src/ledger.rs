@@ -47,20 +47,9 @@ impl Discrepancy {
 }
 
 /// 受理された書き込みの帳簿。
-///
-/// ```
-/// use sim::{Deduction, Discrepancy, Ledger};
-///
-/// let mut ledger = Ledger::default();
-/// let b = Deduction { order: 2, quantity: 5, before: 100, after: 95 };
-/// assert_eq!(ledger.accept(b, 7), None);
-/// assert_eq!(ledger.check(Deduction { before: 95, ..b }), None);
-/// assert_eq!(ledger.check(Deduction { before: 95, after: 90, ..b }), Some(Discrepancy::Twice));
-/// let a = Deduction { order: 1, quantity: 3, before: 95, after: 97 };
-/// assert_eq!(ledger.check(a), Some(Discrepancy::Lost(7)));
-/// ```
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
+    /// もう引いた注文
     orders: Vec<usize>,
     /// 最後に受理された手の番号
     written: usize,

@@ -43,6 +43,7 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
 
     fn observe(&self, memory: &mut MonitorMemory, observed: &ObservedEvent, broken: &mut Broken) {
         let found = memory.observe(observed);
+        // 問わない性質のために覚えると、探索の状態が増える。
         if self.asked.has(Property::NewestServed) {
             memory.newest = memory.newest.max(observed.grant);
         }
@@ -69,6 +70,7 @@ impl MonitorMemory {
                 if grant < self.accepted {
                     broken.add(Property::AcceptedNeverGoBack);
                 }
+                // 同じ書き込みのやり直しは、何も消さない。
                 let is_repeat = self.current == Some(value);
                 if !is_repeat && base.is_some_and(|base| base != self.current) {
                     broken.add(Property::NoLostUpdate);

@@ -19,7 +19,9 @@ impl Nodes {
     /// `nodes` に挙げたノードの集合。
     #[must_use]
     pub const fn of<const COUNT: usize>(nodes: [usize; COUNT]) -> Nodes {
-        let (mut all, mut at) = (Nodes::NONE, 0);
+        // `const fn` では、`for` もイテレーターも使えない。
+        let mut all = Nodes::NONE;
+        let mut at = 0;
         while at < COUNT {
             all = all.with(Nodes::only(nodes[at]));
             at += 1;

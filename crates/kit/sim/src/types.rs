@@ -16,12 +16,6 @@ pub struct Token(pub u64);
 impl Token {
     /// まだトークンがないこと。トークンを発行しないロックと、何も受け付けていない資源が使う。
     pub const NONE: Token = Token(0);
-
-    /// 次に発行するトークン。もう大きくできないときは `None` で、折り返して小さくなることはない。
-    #[must_use]
-    pub fn next(self) -> Option<Token> {
-        self.0.checked_add(1).map(Token)
-    }
 }
 
 impl fmt::Display for Token {
@@ -102,13 +96,9 @@ impl Clients {
         self.0.count_ones() > 1
     }
 
-    fn set(&mut self, client: Client, is_in: bool) {
-        self.0 |= u8::from(is_in) << client as u8;
-    }
-
     /// `client` を入れる。
     pub fn add(&mut self, client: Client) {
-        self.set(client, true);
+        self.0 |= 1 << client as u8;
     }
 
     /// `client` を除く。
@@ -126,7 +116,9 @@ impl Clients {
 impl FromIterator<Client> for Clients {
     fn from_iter<I: IntoIterator<Item = Client>>(clients: I) -> Clients {
         let mut all = Clients::default();
-        clients.into_iter().for_each(|client| all.set(client, true));
+        for client in clients {
+            all.add(client);
+        }
         all
     }
 }

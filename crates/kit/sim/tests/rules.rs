@@ -2,7 +2,10 @@
 
 use sim::Client::{A, B};
 use sim::Property::{self, *};
-use sim::{Asked, Client, Event, Nodes, ObservedEvent, PropertyMonitor, Refusal, Token, Value};
+use sim::{
+    Asked, Client, Deduction, Discrepancy, Event, Ledger, Nodes, ObservedEvent, PropertyMonitor,
+    Refusal, Token, Value,
+};
 
 fn breaks(property: Property, history: &[ObservedEvent]) -> bool {
     !model_check::judge(&PropertyMonitor::only(property), history).is_empty()
@@ -63,17 +66,26 @@ fn the_newest_grant_may_not_be_called_old() {
 }
 
 #[test]
-fn the_next_token_is_larger_and_never_wraps() {
-    assert_eq!((Token::NONE.next(), Token(u64::MAX).next()), (Some(Token(1)), None));
-}
-
-#[test]
 fn nodes_are_a_set_of_numbers() {
     let numbers = |nodes: Nodes| nodes.iter().collect::<Vec<_>>();
     assert_eq!(numbers(Nodes::first(3)), [0, 1, 2]);
     assert_eq!(numbers(Nodes::only(4)), [4]);
     assert_eq!(numbers(Nodes::of([2, 0, 2])), [0, 2]);
     assert_eq!(numbers(Nodes::first(3).without(Nodes::of([1, 4]))), [0, 2]);
-    assert_eq!((Nodes::NONE.is_empty(), Nodes::only(0).is_empty()), (true, false));
-    assert_eq!((Nodes::of([0, 2]).len(), Nodes::of([0, 2]).subsets().count()), (2, 4));
+    assert!(Nodes::NONE.is_empty());
+    assert!(!Nodes::only(0).is_empty());
+    assert_eq!(Nodes::of([0, 2]).len(), 2);
+    assert_eq!(Nodes::of([0, 2]).subsets().count(), 4);
+}
+
+#[test]
+fn a_write_is_checked_against_the_orders_already_deducted() {
+    let mut ledger = Ledger::default();
+    let first = Deduction { order: 2, quantity: 5, before: 100, after: 95 };
+    assert_eq!(ledger.accept(first, 7), None);
+    let retry = Deduction { before: 95, ..first };
+    assert_eq!(ledger.check(retry), None);
+    assert_eq!(ledger.check(Deduction { after: 90, ..retry }), Some(Discrepancy::Twice));
+    let stale = Deduction { order: 1, quantity: 3, before: 95, after: 97 };
+    assert_eq!(ledger.check(stale), Some(Discrepancy::Lost(7)));
 }

@@ -1,13 +1,21 @@
 //! 呼び出しとその結果を、印と矢印と文にする。
 
 use track::engine::{Defence, Delivery, Event, Exchange, Finding, Lane, Lease, Monitor};
-use track::{Call, Ms, Reply, Request, Role, Verb};
+use track::{Call, Ms, Name, Reply, Request, Role, Token, Verb};
 
-use crate::sketch::{LOCK, STOCK, Sketch, Unheard, WAREHOUSE};
+use crate::sketch::{Held, LOCK, STOCK, Sketch, Unheard, WAREHOUSE};
 use crate::view::Tokens;
 
+/// ロックサーバーとのやりとりを述べる言葉。
+struct Phrase {
+    /// 印の言葉
+    label: String,
+    /// 送った側の呼び名に続ける文
+    predicate: String,
+}
+
 impl Sketch {
-    /// `before` は、この呼び出しの前のモニターである。
+    /// 1 回の呼び出しを描く。`before` は、この呼び出しの前のモニターである。
     pub(crate) fn exchange(
         &mut self,
         event: &Event,
@@ -17,10 +25,9 @@ impl Sketch {
     ) {
         let Exchange { call, reply, delivery } = exchange;
         let is_for_lock = matches!(call, Call::Ask(request) if request.role() == Role::Lock);
-        if delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. })) {
-            self.actor(event.lane).belief = None;
-        }
-        if call.verb() == Verb::Release && delivery != Delivery::Landed {
+        let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
+        let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
+        if is_fenced || is_releasing {
             self.actor(event.lane).belief = None;
         }
         if !is_for_lock && !self.view.shows(call.verb()) {
@@ -75,6 +82,7 @@ impl Sketch {
         }
     }
 
+    /// 応答のない呼び出しを描く。滞ったものは、届いたときに矢印を引けるように控える。
     fn unanswered(&mut self, event: &Event, exchange: Exchange) {
         let lane = event.lane;
         let noun = self.noun(event, exchange.call);
@@ -88,43 +96,48 @@ impl Sketch {
             _ => "応答の前に、相手が落ちた",
         };
         if exchange.delivery == Delivery::Held {
-            self.held.push((lane, exchange.call, self.pen.number()));
+            self.held.push(Held { lane, call: exchange.call, sent: self.pen.number() });
         }
         self.mark(lane, &label, &format!("が{noun}を送った。{fate}。"));
     }
 
     /// 文の中での、呼び出しの名前。書き込みには、「(100 − 3 = 97)」のような計算を添える。
     fn noun(&mut self, event: &Event, call: Call) -> String {
-        let quantity = event.order.map(|order| order.quantity);
-        match (call.verb(), written_by(call), self.actor(event.lane).read.zip(quantity)) {
-            (_, Some(value), Some((read, quantity)))
-                if value.checked_add(quantity) == Some(read) =>
-            {
-                format!("書き込み({read} − {quantity} = {value})")
-            }
-            (_, Some(value), _) => format!("書き込み({value})"),
-            (Verb::Acquire, ..) => "取得".to_owned(),
-            (Verb::Renew, ..) => "延長".to_owned(),
-            (Verb::Release, ..) => "解放".to_owned(),
-            (Verb::Read, ..) => "読み取り".to_owned(),
-            _ => "出荷の依頼".to_owned(),
+        let Some(value) = written_by(call) else {
+            let noun = match call.verb() {
+                Verb::Acquire => "取得",
+                Verb::Renew => "延長",
+                Verb::Release => "解放",
+                Verb::Read => "読み取り",
+                _ => "出荷の依頼",
+            };
+            return noun.to_owned();
+        };
+        if let Some(read) = self.actor(event.lane).read
+            && let Some(order) = event.order
+            && value.checked_add(order.quantity) == Some(read)
+        {
+            return format!("書き込み({read} − {} = {value})", order.quantity);
         }
+        format!("書き込み({value})")
     }
 
     /// 届いた呼び出しの矢印を引く。滞っていたものなら送った手から引き、そうでなければ、送った側に印 `sent` も置く。
     fn arrive(&mut self, lane: Lane, exchange: Exchange, sent: &str, is_yes: bool, verdict: &str) {
         let ends = [lane.label(), destination(exchange.call)];
-        let origin = self.held.iter().position(|it| (it.0, it.1) == (lane, exchange.call));
-        match origin.filter(|_| exchange.delivery == Delivery::Landed) {
-            Some(index) => self.pen.arrow_since(self.held.remove(index).2, ends, is_yes, verdict),
-            None => {
-                self.pen.mark(lane.label(), sent, "");
-                self.pen.arrow(ends, is_yes, verdict);
-            }
+        let is_origin = |held: &Held| held.lane == lane && held.call == exchange.call;
+        if exchange.delivery == Delivery::Landed
+            && let Some(index) = self.held.iter().position(is_origin)
+        {
+            let origin = self.held.remove(index);
+            self.pen.arrow_since(origin.sent, ends, is_yes, verdict);
+        } else {
+            self.pen.mark(lane.label(), sent, "");
+            self.pen.arrow(ends, is_yes, verdict);
         }
     }
 
-    /// `previous` は、このリクエストの前に貸していたリースである。
+    /// ロックサーバーとのやりとりを描く。`previous` は、このリクエストの前に貸していたリースである。
     fn lock(
         &mut self,
         event: &Event,
@@ -139,14 +152,16 @@ impl Sketch {
         self.actor(lane).is_waiting = is_waiting;
         let is_refusal =
             is_waiting || matches!((request, reply), (Request::Release { .. }, Reply::Refused));
+        // ワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
         let is_repeat = was_waiting && is_waiting && event.order.is_some() && !self.view.is_live();
-        if is_refusal
-            && exchange.delivery == Delivery::Prompt
-            && (is_repeat || !self.view.shows_refusals)
-        {
+        let is_omitted = is_refusal && (is_repeat || !self.view.shows_refusals);
+        if is_omitted && exchange.delivery == Delivery::Prompt {
             return;
         }
-        let (label, predicate) = self.lock_words(event, request, reply, previous);
+        if let (Request::Acquire { .. }, Reply::Granted { .. }) = (request, reply) {
+            self.grants.push((event.at, lane));
+        }
+        let Phrase { label, predicate } = self.phrase(event, request, reply, previous);
         if exchange.delivery == Delivery::Landed {
             self.arrive(lane, exchange, "", !is_refusal, &label);
             return self.pen.say(&format!("滞っていたリクエストが届いた。{lane} {predicate}"));
@@ -154,6 +169,7 @@ impl Sketch {
         let label =
             if exchange.delivery == Delivery::ReplyLost { "応答の消失" } else { &label };
         self.mark(lane, label, &predicate);
+        // 持っているつもりかどうかは、応答を聞いて初めて変わる。
         if exchange.delivery != Delivery::Prompt {
             return;
         }
@@ -165,37 +181,26 @@ impl Sketch {
         };
     }
 
-    /// ロックサーバーとのやりとりの、印の言葉と、送った側の呼び名に続ける文。
-    fn lock_words(
-        &mut self,
+    /// `request` と `reply` を述べる言葉。`previous` は、その前に貸していたリースである。
+    fn phrase(
+        &self,
         event: &Event,
         request: Request,
         reply: Reply,
         previous: Option<Lease>,
-    ) -> (String, String) {
+    ) -> Phrase {
         let Event { at, lane, .. } = *event;
         let term = self.term(at);
         let (label, predicate) = match (request, reply) {
             (Request::Acquire { name }, Reply::Granted { token, .. }) => {
-                self.grants.push((at, lane));
-                let by = if self.view.shows_names {
-                    format!("、{name} という名前で")
-                } else {
-                    String::new()
-                };
-                let with = match self.view.tokens {
-                    Tokens::Hidden => String::new(),
-                    _ => format!("トークンは {token}、"),
-                };
-                let predicate = format!("が{by}ロックを取得した。{with}{term}。");
-                return (format!("取得{}", self.tag(token)), predicate);
+                return self.grant_phrase(name, token, &term);
             }
             (Request::Acquire { name }, Reply::Busy { holder, token, .. })
                 if holder == name && previous.is_some_and(|lease| lease.lane == lane) =>
             {
                 let predicate =
                     format!("は、使用中なのが自分の名前 {name} だと聞き、取得できていたと知った。");
-                return (format!("自分の{}", self.tag(token)), predicate);
+                return Phrase { label: format!("自分の{}", self.tag(token)), predicate };
             }
             (Request::Acquire { .. }, _) => match previous {
                 Some(lease) => (
@@ -214,7 +219,21 @@ impl Sketch {
             },
             _ => ("解放 拒否", "の解放は拒否された。".to_owned()),
         };
-        (label.to_owned(), predicate)
+        Phrase { label: label.to_owned(), predicate }
+    }
+
+    /// 成功した取得の言葉。名前とトークンは、それを見せる図でだけ述べる。
+    fn grant_phrase(&self, name: Name, token: Token, term: &str) -> Phrase {
+        let mut predicate = "が".to_owned();
+        if self.view.shows_names {
+            predicate += &format!("、{name} という名前で");
+        }
+        predicate += "ロックを取得した。";
+        if self.view.tokens != Tokens::Hidden {
+            predicate += &format!("トークンは {token}、");
+        }
+        predicate += &format!("{term}。");
+        Phrase { label: format!("取得{}", self.tag(token)), predicate }
     }
 
     /// 時刻 `at` に貸しているリースの期限を述べる節。
@@ -232,17 +251,18 @@ impl Sketch {
             return self.mark(lane, "登録", "の登録は拒否された。");
         };
         self.actor(lane).read = Some(stock);
-        match request.token().filter(|_| self.view.tokens != Tokens::Hidden) {
-            _ if self.pen.has_words() => self.pen.say(&format!("続けて、在庫 {stock} を読んだ。")),
-            None => {
-                self.mark(lane, &format!("読取 {stock}"), &format!("が在庫 {stock} を読んだ。"))
-            }
-            Some(token) => {
-                self.pen.arrow(ends, true, &format!("登録{}", self.tag(token)));
-                let predicate = format!("がトークン {token} を登録して、在庫 {stock} を読んだ。");
-                self.mark(lane, &format!("読取 {stock}"), &predicate);
-            }
+        // 取得と同じ手に含める読み取りには、印を置かない。
+        if self.pen.has_words() {
+            return self.pen.say(&format!("続けて、在庫 {stock} を読んだ。"));
         }
+        let predicate = match request.token() {
+            Some(token) if self.view.tokens != Tokens::Hidden => {
+                self.pen.arrow(ends, true, &format!("登録{}", self.tag(token)));
+                format!("がトークン {token} を登録して、在庫 {stock} を読んだ。")
+            }
+            _ => format!("が在庫 {stock} を読んだ。"),
+        };
+        self.mark(lane, &format!("読取 {stock}"), &predicate);
     }
 
     /// 拒否の矢印に添える言葉。
@@ -257,7 +277,7 @@ impl Sketch {
         }
     }
 
-    /// `is_repeat` は、ストアが反映済みの注文として無視したかである。
+    /// 届いた書き込みを描く。`is_repeat` は、ストアが反映済みの注文として無視したかである。
     fn write(
         &mut self,
         event: &Event,
@@ -288,6 +308,7 @@ impl Sketch {
             (Reply::Ok, _) => "受理".to_owned(),
             _ => self.refusal(request, reply),
         };
+        // 矢印の言葉に比較の式があれば、文でも理由として述べる。
         if let Some((_, comparison)) = verdict.split_once(' ') {
             self.pen.say(&format!("{comparison} なので"));
         }
@@ -301,10 +322,12 @@ impl Sketch {
         self.arrive(lane, exchange, &sent, reply == Reply::Ok, &verdict);
     }
 
+    /// 届いた出荷の依頼を描く。`is_repeat` は、倉庫が出荷済みの注文として無視したかである。
     fn ship(&mut self, lane: Lane, exchange: Exchange, quantity: u64, is_repeat: bool) {
-        let (verdict, result) = match is_repeat {
-            true => ("出荷済み", "前と同じキーなので、倉庫は出荷しない。"),
-            false => ("受理", "倉庫は出荷した。"),
+        let (verdict, result) = if is_repeat {
+            ("出荷済み", "前と同じキーなので、倉庫は出荷しない。")
+        } else {
+            ("受理", "倉庫は出荷した。")
         };
         self.pen.say(&format!("{lane} が {quantity} 個の出荷を依頼した。{result}"));
         self.arrive(lane, exchange, &format!("出荷 {quantity}"), !is_repeat, verdict);
@@ -313,17 +336,17 @@ impl Sketch {
     fn inspect(&mut self, event: &Event) {
         let until = event.at + event.order.map_or(0, |order| order.inspection);
         self.actor(event.lane).inspecting_until = until;
-        self.mark(
-            event.lane,
-            "検品",
-            &format!("が 1 箱の検品を始めた。{}までかかる。", self.when(until)),
-        );
+        let predicate = format!("が 1 箱の検品を始めた。{}までかかる。", self.when(until));
+        self.mark(event.lane, "検品", &predicate);
     }
 
     /// ロックを持っているつもりの間に時計を見たことだけを描く。
     fn look_at_clock(&mut self, event: &Event) {
         let Event { at, lane, .. } = *event;
-        let Some(expiry) = self.actor(lane).belief.and(self.monitor.expiry(lane)) else { return };
+        if self.actor(lane).belief.is_none() {
+            return;
+        }
+        let Some(expiry) = self.monitor.expiry(lane) else { return };
         let (label, relation) = if at < expiry {
             ("期限内", "より前である")
         } else {

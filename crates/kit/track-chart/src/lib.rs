@@ -33,6 +33,7 @@ pub fn accident(title: &str, program: Program, number: usize) -> Timeline {
 /// `step` の事故の実行を、結末の決まるところまで描く。そのあとの後始末は、結末を変えない。
 pub fn draw_accident(story: &Story, step: &Step) -> Timeline {
     let view = View::of(step);
+    // 結末を決めるのは、図に見せる最後の種類の呼び出しである。
     let is_decisive = |what: &What| match what {
         What::Exchanged(exchange) => {
             view.verbs.last().is_none_or(|verb| exchange.call.verb() == *verb)
@@ -40,6 +41,7 @@ pub fn draw_accident(story: &Story, step: &Step) -> Timeline {
         _ => false,
     };
     let mut last = story.events.iter().rposition(|event| is_decisive(&event.what));
+    // 検品が重なったなら、結末はそこで決まる。
     for (index, finding) in story.findings() {
         if view.shows(Verb::Inspect) && matches!(finding, Finding::Harm(Harm::Overlap { .. })) {
             last = last.min(Some(index));

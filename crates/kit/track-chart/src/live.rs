@@ -6,7 +6,7 @@ use track::engine::Story;
 
 use crate::exchanges::destination;
 use crate::marks::conclude;
-use crate::sketch::Sketch;
+use crate::sketch::{Held, Sketch};
 use crate::view::View;
 
 /// 読者の 1 手を、図の 1 手にする。`turns` は、それぞれの手を終えたときの、出来事の数と時刻である。
@@ -28,8 +28,9 @@ pub fn draw_live(story: &Story, turns: &[(usize, Ms)], view: View) -> Timeline {
     }
     let held = std::mem::take(&mut sketch.held);
     let mut timeline = conclude(sketch, story);
-    for (lane, call, sent) in held {
-        let [from, to] = [lane.label(), destination(call)].map(str::to_owned);
+    for Held { lane, call, sent } in held {
+        let from = lane.label().to_owned();
+        let to = destination(call).to_owned();
         let arrow = Arrow { from, to, sent, verdict: Verdict::Pending, label: String::new() };
         timeline.steps[sent].arrows.push(arrow);
     }

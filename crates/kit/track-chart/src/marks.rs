@@ -41,6 +41,7 @@ impl Sketch {
         is_drawn
     }
 
+    /// `harm` の印。害の出たレーンに置く。
     fn effect_of(&self, harm: &Harm) -> Effect {
         let (lane, label) = match harm {
             Harm::LostUpdate { .. } => {
@@ -61,6 +62,7 @@ impl Sketch {
         Effect::harm(lane, label)
     }
 
+    /// `defence` の印。取得を待たせただけなら、印はつけない。
     fn protection(&self, defence: Defence) -> Option<Effect> {
         let (lane, label) = match defence {
             Defence::Fenced => (STOCK, format!("{} を保護", self.monitor.stock())),
@@ -96,23 +98,31 @@ impl Sketch {
 pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
     let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
     let marked = sketch.harms.iter().min_by_key(|harm| !at_store.has(harm.property()));
+    let mut harm = marked.cloned();
+    let mut last_effect = None;
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
-    let unmarked = story.harm(sketch.view.properties).filter(|_| marked.is_none());
-    let effect = unmarked.as_ref().map(|(_, harm)| sketch.effect_of(harm));
-    let outcome = match marked.or(unmarked.as_ref().map(|(_, harm)| harm)) {
+    if harm.is_none()
+        && let Some((_, unmarked)) = story.harm(sketch.view.properties)
+    {
+        let mut effect = sketch.effect_of(&unmarked);
+        if !sketch.pen.has_lane(&effect.lane) {
+            effect.lane = LOCK.to_owned();
+        }
+        last_effect = Some(effect);
+        harm = Some(unmarked);
+    }
+    let outcome = match harm {
         Some(harm) => harm.to_string().trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),
     };
-    let unit = sketch.unit().0.to_owned();
+    let unit = sketch.unit.name.to_owned();
     let mut timeline =
         Timeline { unit, outcome, to_scale: sketch.view.to_scale, ..sketch.pen.finish() };
-    if let Some(mut effect) = effect {
-        if timeline.lane(&effect.lane).is_none() {
-            effect.lane = LOCK.to_owned();
-        }
-        if let [_, .., last] = &mut timeline.steps[..] {
-            last.effects.push(effect);
-        }
+    // 手 0 には、印を置けない。
+    if let Some(effect) = last_effect
+        && let [_, .., last] = &mut timeline.steps[..]
+    {
+        last.effects.push(effect);
     }
     timeline
 }

@@ -10,14 +10,26 @@ use track::{Call, Ms, Role, Token, Verb};
 
 use crate::view::{Tokens, View};
 
+// レーンの名前。
 const BAND: &str = "二重取得";
 pub(crate) const LOCK: &str = "ロック";
 pub(crate) const STOCK: &str = "在庫";
 pub(crate) const MACHINE: &str = "検品機";
 pub(crate) const WAREHOUSE: &str = "倉庫";
 
+/// 図の時刻の単位。
+pub(crate) struct Unit {
+    pub(crate) name: &'static str,
+    length: Ms,
+}
+
+const MILLISECOND: Unit = Unit { name: "ミリ秒", length: 1 };
+const SECOND: Unit = Unit { name: "秒", length: 1_000 };
+
+/// 描きかけの図と、続きを描くために覚えておくこと。
 pub(crate) struct Sketch {
     pub(crate) pen: Pen,
+    pub(crate) unit: Unit,
     pub(crate) view: View,
     pub(crate) setup: Setup,
     pub(crate) monitor: Monitor,
@@ -26,8 +38,8 @@ pub(crate) struct Sketch {
     lease: Option<Lease>,
     /// 送った側がまだ結果を知らない呼び出し
     pub(crate) unheard: Vec<Unheard>,
-    /// 途中で滞っている呼び出しと、それを送った手
-    pub(crate) held: Vec<(Lane, Call, usize)>,
+    /// 途中で滞っている呼び出し
+    pub(crate) held: Vec<Held>,
     /// いまの在庫を書いた手
     pub(crate) written: Option<usize>,
     /// 拒否された書き込みを述べる節
@@ -38,6 +50,7 @@ pub(crate) struct Sketch {
     pub(crate) harms: Vec<Harm>,
     /// 成功した取得の時刻と、取得したプロセス
     pub(crate) grants: Vec<(Ms, Lane)>,
+    /// 2 人が同時に、持っているつもりになったことがあるか
     pub(crate) had_double: bool,
 }
 
@@ -49,8 +62,17 @@ pub(crate) struct Actor {
     /// 最後に読んだ在庫
     pub(crate) read: Option<u64>,
     pub(crate) inspecting_until: Ms,
+    /// 取得を拒否されて、待っているか
     pub(crate) is_waiting: bool,
     stop: Option<Stop>,
+}
+
+/// 途中で滞っている呼び出し。
+pub(crate) struct Held {
+    pub(crate) lane: Lane,
+    pub(crate) call: Call,
+    /// 送った手
+    pub(crate) sent: usize,
 }
 
 /// 遅れている応答か、これから来るタイムアウト。
@@ -69,6 +91,7 @@ impl Sketch {
         let mut actors: BTreeMap<_, _> =
             view.live.iter().map(|lane| (*lane, Actor::default())).collect();
         for event in events {
+            // 管理者のレーンは、自分でリクエストを送るときだけ作る。
             if event.lane != Lane::Admin || matches!(event.what, What::Exchanged(_)) {
                 actors.insert(event.lane, Actor::default());
             }
@@ -85,8 +108,11 @@ impl Sketch {
                 lanes.push(chart::Lane::new(name, kind));
             }
         }
+        // リース期間の短い、本物の時計での実行は、秒では描けない。
+        let in_millis = view.in_millis || story.setup.ttl <= SECOND.length;
         let mut sketch = Sketch {
             pen: Pen::new(&story.title, lanes),
+            unit: if in_millis { MILLISECOND } else { SECOND },
             view,
             setup: story.setup,
             monitor: Monitor::new(story.setup),
@@ -109,20 +135,14 @@ impl Sketch {
         self.actors.entry(lane).or_default()
     }
 
-    /// 図の時刻の単位。リース期間の短い、本物の時計での実行だけは、ミリ秒で描く。
-    pub(crate) fn unit(&self) -> (&'static str, Ms) {
-        let in_millis = self.view.in_millis || self.setup.ttl <= 1_000;
-        if in_millis { ("ミリ秒", 1) } else { ("秒", 1_000) }
-    }
-
     /// 図の単位に切り捨てた時刻。
     pub(crate) fn time(&self, at: Ms) -> u64 {
-        at / self.unit().1
+        at / self.unit.length
     }
 
     /// 「10 秒」のような、単位のついた時刻。
     pub(crate) fn when(&self, at: Ms) -> String {
-        format!("{} {}", self.time(at), self.unit().0)
+        format!("{} {}", self.time(at), self.unit.name)
     }
 
     /// 「 #2」のような、言葉に添えるトークン。見せない図では空である。
@@ -171,6 +191,7 @@ impl Sketch {
 
     /// `lane` に印 `label` を置く。文は、`lane` の呼び名に `predicate` を続けたものである。
     pub(crate) fn mark(&mut self, lane: Lane, label: &str, predicate: &str) {
+        // 英字の呼び名のあとにだけ、空白を入れる。
         let space = if lane == Lane::Admin { "" } else { " " };
         self.pen.mark(lane.label(), label, &format!("{lane}{space}{predicate}"));
     }
@@ -192,7 +213,7 @@ impl Sketch {
 
     fn step_clock(&mut self, clock: Clock, by: i64) {
         let verb = if by < 0 { "戻った" } else { "進んだ" };
-        let label = &format!("時計 {:+}", by / self.unit().1 as i64);
+        let label = &format!("時計 {:+}", by / self.unit.length as i64);
         let predicate = format!("の時計が {}{verb}。", self.when(by.unsigned_abs()));
         match clock {
             Clock::Worker(lane) => self.mark(lane, label, &predicate),
@@ -225,6 +246,7 @@ impl Sketch {
         self.expire(now);
     }
 
+    /// 描いてあるリースが時刻 `now` までに切れていれば、失効の手を足す。
     fn expire(&mut self, now: Ms) {
         if let Some(Lease { lane, expiry, .. }) = self.lease
             && expiry <= now
@@ -284,6 +306,7 @@ impl Sketch {
         }
     }
 
+    /// 持っているつもりの間は棒を引き、本当に持っている間だけ塗る。
     fn show_actors(&mut self) {
         let holder = self.lease.map(|lease| (lease.lane, lease.token));
         let mut believers = Vec::new();

@@ -69,6 +69,7 @@ impl View {
 
     /// `step` の事故で、害の出るところを見せる図。
     pub(crate) fn of(step: &Step) -> View {
+        // ステップの番号は変わりうるので、章の名前で選ぶ。
         match step.page {
             "plain-lock" => View { tokens: Tokens::Hidden, ..View::LOCK },
             "lease" => View::LOCK,

@@ -59,6 +59,7 @@ impl Disk {
     }
 
     fn log(&self) -> MutexGuard<'_, Log> {
+        // 読者のコードがパニックしても、記録は読めるようにする。
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -76,6 +76,7 @@ impl Io {
     #[track_caller]
     pub fn unique(&mut self, name: Name) -> impl Future<Output = Name> {
         self.call(Call::Random, move |answer| {
+            // 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
             Name::new(&format!("{:.3}-{}", name.as_str(), number(answer)))
         })
     }
@@ -94,6 +95,7 @@ impl Io {
     }
 }
 
+/// 時計と乱数の答えに入っている数。
 fn number(answer: Option<Reply>) -> u64 {
     match answer {
         Some(Reply::Value(number)) => number,

@@ -137,6 +137,7 @@ impl Name {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Malformed;
 
+/// 行の中の 1 語を、数か名前として読む。
 pub(crate) fn parse<T: FromStr>(word: &str) -> Result<T, Malformed> {
     word.parse().map_err(|_| Malformed)
 }

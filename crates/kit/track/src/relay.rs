@@ -27,6 +27,10 @@ const FAILED: u8 = 71;
 const KEPT: usize = 160;
 /// `cargo explore` にかける時間の上限。
 const EXPLORING: Duration = Duration::from_secs(55);
+/// 子プロセスが、動いていることを知らせる間隔。
+const HEARTBEAT: Duration = Duration::from_millis(200);
+/// 親が読むより先に、ためておく行の数。出力し続ける読者のコードに、メモリを使い切らせない。
+const BACKLOG: usize = 1_024;
 
 /// 子プロセスの側。`words` が `--judge steps 1 2` のような判定の指示でなければ、`None` を返す。
 pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
@@ -34,14 +38,11 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
-        [CHILD, "shortage"] => shortage::check(subject).map(|runs| {
-            tell("say", &format!("故障と補充を組み合わせた {runs} 通りで、害はなかった。"));
-            tell("forget", "");
-        }),
+        [CHILD, "shortage"] => check_shortage(subject),
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
-    // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。
+    // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。応答しないプロセスは、待たされるだけなので除く。
     if !(verdict.has_failed() && subject.is_remote()) {
         tell("forget", "");
         verdict.story.replay(subject);
@@ -50,8 +51,10 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     Some(FAILED.into())
 }
 
+/// `numbers` のステップを、その順に判定する。
 fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdict>> {
     for (index, number) in numbers.iter().flat_map(|it| it.parse::<usize>()).enumerate() {
+        // いま書いているステップから始めて、ステップ 1 に戻ってきた。
         if number == 1 && index > 0 {
             tell("say", "前のステップを壊していないかも、続けて確かめる。");
         }
@@ -65,6 +68,14 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
     Ok(())
 }
 
+fn check_shortage(subject: &dyn Subject) -> Result<(), Box<Verdict>> {
+    let runs = shortage::check(subject)?;
+    tell("say", &format!("故障と補充を組み合わせた {runs} 通りで、害はなかった。"));
+    tell("forget", "");
+    Ok(())
+}
+
+/// 故障の数を `most` まで増やしながら、時間の許すかぎり探索する。
 fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>> {
     let started = Instant::now();
     for bound in 0..=most {
@@ -83,6 +94,12 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
     Ok(())
 }
 
+/// 親に知らせる。`kind` は、次のどれかである。
+///
+/// - `say`: `text` を、すぐ読者に見せる
+/// - `step`: `text` 番のステップの判定を始める
+/// - `forget`: ここまでの読者のコードの出力を捨てる
+/// - `alive`: まだ動いている
 fn tell(kind: &str, text: &str) {
     // 改行のない print! の出力を次の実行に持ち越さないように、標準出力に書く。
     println!("{MARK}{kind} {text}");
@@ -96,7 +113,7 @@ struct Beating<'a> {
 
 impl Subject for Beating<'_> {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
-        if self.last.get().elapsed() > Duration::from_millis(200) {
+        if self.last.get().elapsed() > HEARTBEAT {
             self.last.set(Instant::now());
             tell("alive", "");
         }
@@ -135,14 +152,18 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
     let mut process = child.stdout(input.try_clone()?).stderr(input).spawn()?;
     // パイプの書く側を手放さないと、子が終わっても読み終わらない。
     drop(child);
-    let (sender, lines) = mpsc::sync_channel(1_024);
+    let (sender, lines) = mpsc::sync_channel(BACKLOG);
     thread::spawn(move || lines_of(output).try_for_each(|line| sender.send(line)));
     let mut log = Log { step: 1, kept: VecDeque::new(), heard: Instant::now() };
     loop {
         match lines.recv_timeout(patience.saturating_sub(log.heard.elapsed())) {
             Ok(line) if log.heard.elapsed() < patience => log.take(line, say),
             Err(RecvTimeoutError::Disconnected) => break,
-            _ => break process.kill()?,
+            // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば終わらせる。
+            _ => {
+                process.kill()?;
+                break;
+            }
         }
     }
     let ending = match process.wait()?.code().and_then(|code| u8::try_from(code).ok()) {
@@ -164,6 +185,7 @@ struct Log {
 }
 
 impl Log {
+    /// 子プロセスの 1 行を受け取る。[`MARK`] がなければ、読者のコードの出力である。
     fn take(&mut self, line: String, say: fn(&str)) {
         let Some((_, message)) = line.split_once(MARK) else {
             if self.kept.len() == KEPT {

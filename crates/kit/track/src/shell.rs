@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use crate::disk::{Operation, Record, parse_record, spell};
-use crate::engine::{Input, Instance, Output, Subject};
+use crate::engine::{Input, Instance, Output, Setup, Subject};
 use crate::io::{Call, Order};
 use crate::process::{self, read_line};
 use crate::program::Program;
@@ -27,6 +27,11 @@ const USAGE: &str = "使い方:
 判定などのコマンドは、README.md にある。";
 /// 手で起動したサーバーが、記録とアドレスを置くディレクトリ。
 const DATA: &str = "data";
+/// 手で起動したサーバーが、使用中でなければ待ち受けるポート。
+const LOCK_PORT: u16 = 7001;
+const STORE_PORT: u16 = 7002;
+/// 手で起動したワーカーの、検品の時間。その間に、読者がプロセスを止められる長さにする。
+const INSPECTION: Ms = 4_000;
 
 /// エラーは、そのまま読者に見せる文である。
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
@@ -56,8 +61,8 @@ pub fn main(program: Program) -> ExitCode {
 /// 引数を読めないか、ディスクに書けないか、プログラムが続けられなくなった。
 pub fn run(subject: &dyn Subject, words: &[&str]) -> Outcome {
     match *words {
-        ["lockd"] => serve(subject, Role::Lock, 10_000, DATA, 7001),
-        ["store"] => serve(subject, Role::Store, 0, DATA, 7002),
+        ["lockd"] => serve(subject, Role::Lock, Setup::STORY.ttl, DATA, LOCK_PORT),
+        ["store"] => serve(subject, Role::Store, 0, DATA, STORE_PORT),
         ["worker", name, quantity] => work(subject, parse(name)?, parse(quantity)?),
         // lockcheck が使う。
         ["lockd", directory, ttl] => serve(subject, Role::Lock, parse(ttl)?, directory, 0),
@@ -86,6 +91,7 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
     for (request, client) in requests {
         let now = boot.elapsed().as_millis() as Ms;
         let reply = execute(&mut *server, &Input::Request { now, request }, &mut file)?;
+        // 応答を待たずに去ったクライアントには、届かなくてよい。
         let _ = client.send(reply);
     }
     Ok(())
@@ -108,7 +114,8 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
         File::open(directory)?.sync_all()?;
     }
     let records: Result<_, _> = text.lines().map(parse_record).collect();
-    Ok((file, records.map_err(|_| "記録が壊れている。data を消して始め直す。")?))
+    let records = records.map_err(|_| "記録が壊れている。data を消して始め直す。")?;
+    Ok((file, records))
 }
 
 /// `server` に `input` を渡し、ディスクの操作を `file` に済ませてから、応答を返す。
@@ -143,6 +150,7 @@ fn accept(listener: &TcpListener, queue: &Queue) {
     });
 }
 
+/// 接続が閉じるまで、1 行のリクエストに 1 行の応答を返す。
 fn converse(mut socket: &TcpStream, queue: &Queue) -> io::Result<()> {
     let mut reader = BufReader::new(socket);
     while let Some(line) = read_line(&mut reader)? {
@@ -152,15 +160,17 @@ fn converse(mut socket: &TcpStream, queue: &Queue) -> io::Result<()> {
     Ok(())
 }
 
+/// `line` のリクエストを列に入れて、応答を待つ。読めない行なら `None`。
 fn submit(line: &str, queue: &Queue) -> Option<Reply> {
+    let request = line.parse().ok()?;
     let (client, reply) = mpsc::channel();
-    queue.send((line.parse().ok()?, client)).ok()?;
+    queue.send((request, client)).ok()?;
     reply.recv().ok()
 }
 
 /// `quantity` 個の注文を 1 件、手で起動したサーバーを相手に処理する。
 fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
-    let order = Order { id: random(), quantity, boxes: 1, inspection: 4_000 };
+    let order = Order { id: random(), quantity, boxes: 1, inspection: INSPECTION };
     let mut input = Input::Start { name, order };
     let mut worker = subject.instance(&input)?;
     let mut outside = Outside { order, boot: Instant::now(), was_busy: false };
@@ -212,6 +222,7 @@ fn wait(duration: Ms) -> Reply {
     Reply::Ok
 }
 
+/// 1 以上で、名前に入れても長すぎない乱数。依存を持てないので、`HashMap` のための乱数の種を借りる。
 fn random() -> u64 {
     RandomState::new().hash_one(()) % 1_000_000_000_000 + 1
 }

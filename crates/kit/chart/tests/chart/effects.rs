@@ -4,31 +4,33 @@ use chart::{Effect, Impact, Kind, Lane, State, Timeline, Verdict};
 use unicode_width::UnicodeWidthStr;
 
 use crate::examples::{Builder, overwritten, protected, takeover};
-use crate::parsed::{Form, each, extent, is, is_within, no_faults, step_of, with, words};
-use crate::svg::pieces;
+use crate::parsed::{Form, Parsed, each, extent, is, is_within, no_faults, pieces, step_of, with};
 
 #[test]
 fn only_a_step_with_an_effect_has_its_colour_and_it_has_its_sign_and_its_word() {
     each(|parsed| {
-        let kinds = [(Impact::Harm, "tl-cross"), (Impact::Protection, "tl-shield")];
-        for (step, (impact, sign)) in
-            (0..parsed.layout.end()).flat_map(|at| kinds.map(|it| (at, it)))
-        {
-            let badges =
-                parsed.layout.badges.iter().filter(|it| (it.step, it.impact) == (step, impact));
-            let mut wanted: Vec<&str> = badges.map(|badge| badge.label.as_str()).collect();
-            let coloured: Vec<_> =
-                parsed.of_step(step).filter(|it| is_within(it, impact.class())).collect();
-            let written = coloured.iter().filter(|node| is(node, "tl-badge-word"));
-            let mut written: Vec<&str> = written.filter_map(|node| node.text()).collect();
-            let signs = coloured.iter().filter(|node| is(node, sign)).count();
-            assert_eq!(signs, written.len(), "{}: 手 {step}", parsed.name);
-            assert_eq!(coloured.is_empty(), wanted.is_empty(), "{}: 手 {step}", parsed.name);
-            wanted.dedup();
-            written.dedup();
-            assert_eq!(written, wanted, "{}: 手 {step}", parsed.name);
+        for step in 0..parsed.layout.end() {
+            assert_badges(parsed, step, Impact::Harm, "tl-cross");
+            assert_badges(parsed, step, Impact::Protection, "tl-shield");
         }
     });
+}
+
+/// 手 `step` の `impact` の印が、どれも色と、クラス `sign` の記号と、言葉を持つことを確かめる。
+fn assert_badges(parsed: &Parsed<'_>, step: usize, impact: Impact, sign: &str) {
+    let badges = parsed.layout.badges.iter().filter(|it| it.step == step && it.impact == impact);
+    let mut wanted: Vec<&str> = badges.map(|badge| badge.label.as_str()).collect();
+    let coloured: Vec<_> =
+        parsed.of_step(step).filter(|it| is_within(it, impact.class())).collect();
+    let written = coloured.iter().filter(|node| is(node, "tl-badge-word"));
+    let mut written: Vec<&str> = written.filter_map(|node| node.text()).collect();
+    let signs = coloured.iter().filter(|node| is(node, sign)).count();
+    assert_eq!(signs, written.len(), "{}: 手 {step}", parsed.name);
+    assert_eq!(coloured.is_empty(), wanted.is_empty(), "{}: 手 {step}", parsed.name);
+    // 縦の図は、同じ言葉を 1 つにまとめる。
+    wanted.dedup();
+    written.dedup();
+    assert_eq!(written, wanted, "{}: 手 {step}", parsed.name);
 }
 
 #[test]
@@ -51,10 +53,18 @@ fn the_line_from_a_lost_value_to_its_badge_crosses_no_words() {
         let texts = parsed.texts();
         for line in parsed.of_class("tl-cause") {
             let others = texts.iter().filter(|it| !it.is("tl-badge-word"));
-            let crossed = others.filter(|it| pieces(&line).any(|piece| piece.meets(it.area)));
+            let pieces = pieces(&line);
+            let crossed = others.filter(|it| pieces.iter().any(|piece| piece.meets(it.area)));
             faults.extend(crossed.map(|words| words.text.clone()));
         }
     });
+}
+
+/// 取り消し線のかかっている言葉。`step` で引いた線だけを見る。
+fn struck(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
+    let strikes: Vec<_> = parsed.of_step_and_class(step, "tl-strike").iter().map(extent).collect();
+    let is_struck = |area| strikes.iter().any(|strike| strike.meets(area));
+    parsed.texts().iter().filter(|it| is_struck(it.area)).map(|it| it.text.clone()).collect()
 }
 
 #[test]
@@ -62,28 +72,15 @@ fn the_lost_value_and_no_other_is_struck_from_the_step_that_loses_it() {
     each(|parsed| {
         for badge in &parsed.layout.badges {
             let Some(span) = &badge.erased else { continue };
-            let strikes = parsed.of_step_and_class(badge.step, "tl-strike");
-            let texts = parsed.of_step(span.from).filter(|node| node.has_tag_name("text"));
-            let struck = texts
-                .map(|node| words(&node))
-                .filter(|words| strikes.iter().any(|strike| extent(strike).meets(words.area)));
-            let struck: Vec<String> = struck.map(|words| words.text).collect();
-            let lost = span.label.replace(' ', "");
-            assert!(
-                struck.concat().replace(' ', "").contains(&lost),
-                "{}: {struck:?}",
-                parsed.name
-            );
+            // 縦の図は、値を折ることがある。
+            let struck = struck(parsed, badge.step).concat().replace(' ', "");
+            assert!(struck.contains(&span.label.replace(' ', "")), "{}: {struck}", parsed.name);
         }
     });
     for form in Form::BOTH {
         with(&overwritten(), form, |parsed| {
-            let strikes = parsed.of_class("tl-strike");
-            let struck = parsed
-                .texts()
-                .iter()
-                .filter(|words| strikes.iter().any(|strike| extent(strike).meets(words.area)));
-            assert_eq!(struck.map(|words| &words.text).collect::<Vec<_>>(), ["B1 最大2"]);
+            assert_eq!(parsed.of_class("tl-strike"), parsed.of_step_and_class(6, "tl-strike"));
+            assert_eq!(struck(parsed, 6), ["B1 最大2"]);
             let causes = parsed.of_class("tl-cause");
             let wanted = if form == Form::Horizontal { vec![Some(6)] } else { vec![] };
             assert_eq!(causes.iter().map(step_of).collect::<Vec<_>>(), wanted);

@@ -27,7 +27,8 @@ impl Builder {
 
     /// 判定のついた印。
     pub fn judged(mut self, lane: &str, label: &str, verdict: Verdict) -> Builder {
-        let (lane, label) = (lane.to_owned(), label.to_owned());
+        let lane = lane.to_owned();
+        let label = label.to_owned();
         self.now().marks.push(Mark { lane, label, verdict: Some(verdict), clock: None });
         self
     }
@@ -53,7 +54,9 @@ impl Builder {
         verdict: Verdict,
         label: &str,
     ) -> Builder {
-        let (from, to, label) = (from.to_owned(), to.to_owned(), label.to_owned());
+        let from = from.to_owned();
+        let to = to.to_owned();
+        let label = label.to_owned();
         self.now().arrows.push(Arrow { from, to, sent, verdict, label });
         self
     }
@@ -227,8 +230,8 @@ pub fn crowd() -> Timeline {
     let mut builder = Builder::new("三人が順に持つ", lock_lanes(&["A", "B", "C"], true))
         .freed()
         .row("(空) 最大0");
-    for (turn, name) in ["A", "B", "C"].into_iter().enumerate() {
-        let (turn, start) = (turn + 1, 10 * turn as u64);
+    for (turn, name) in (1..).zip(["A", "B", "C"]) {
+        let start = 10 * (turn - 1);
         let until = start + 10;
         builder = builder
             .step(start, "ロックを取得した。")
@@ -291,14 +294,14 @@ fn five_nodes() -> Vec<Lane> {
 
 /// 5 つの働き手に一度に頼み、多数で決める。届かないものと、落ちて忘れた働き手。
 pub fn nodes() -> Timeline {
-    let (yes, no, lost) = (Verdict::Yes, Verdict::No, Verdict::Lost);
+    use Verdict::{Lost, No, Yes};
     let mut builder = Builder::new("五台に頼む", five_nodes())
         .step(0, "A が三台から承諾を得た。")
-        .judged("A", "取得 3/5", yes)
+        .judged("A", "取得 3/5", Yes)
         .state("A", State::solid(""));
-    for (node, verdict) in [("N1", yes), ("N2", yes), ("N3", yes), ("N4", lost), ("N5", lost)] {
+    for (node, verdict) in [("N1", Yes), ("N2", Yes), ("N3", Yes), ("N4", Lost), ("N5", Lost)] {
         builder = builder.arrow("A", node, verdict, "");
-        if verdict == yes {
+        if verdict == Yes {
             builder = builder.state(node, State::solid("A ~10").by("A"));
         }
     }
@@ -311,12 +314,12 @@ pub fn nodes() -> Timeline {
         .mark("N3", "再起動")
         .state("N3", State::idle(""))
         .step(4, "B も三台から承諾を得た。")
-        .judged("B", "取得 3/5", yes)
+        .judged("B", "取得 3/5", Yes)
         .state("B", State::solid(""))
         .state("二重取得", State::solid(""));
-    for (node, verdict) in [("N1", no), ("N2", no), ("N3", yes), ("N4", yes), ("N5", yes)] {
+    for (node, verdict) in [("N1", No), ("N2", No), ("N3", Yes), ("N4", Yes), ("N5", Yes)] {
         builder = builder.arrow("B", node, verdict, "");
-        if verdict == yes {
+        if verdict == Yes {
             builder = builder.state(node, State::solid("B ~14").by("B"));
         }
     }
@@ -327,11 +330,11 @@ pub fn nodes() -> Timeline {
         .state("N1", State::idle(""))
         .state("N2", State::idle(""))
         .step(10, "A は延長できなかった。")
-        .judged("A", "延長 0/5", no)
+        .judged("A", "延長 0/5", No)
         .state("A", State::idle(""))
         .state("二重取得", State::idle(""));
     for node in ["N1", "N2", "N3", "N4", "N5"] {
-        builder = builder.arrow("A", node, no, "");
+        builder = builder.arrow("A", node, No, "");
     }
     builder.done()
 }
@@ -484,7 +487,7 @@ pub fn failover() -> Timeline {
 
 /// 1 つのところに、いくつもの言葉と矢印が重なる。
 pub fn tangled() -> Timeline {
-    let (yes, no, lost) = (Verdict::Yes, Verdict::No, Verdict::Lost);
+    use Verdict::{Lost, No, Yes};
     let lanes = vec![
         Lane::new("帯", Kind::Band),
         Lane::new("店主", Kind::Actor).tone(1),
@@ -507,14 +510,14 @@ pub fn tangled() -> Timeline {
         .mark("帳場", "受ける")
         .clock(9)
         .state("帳場", State::solid("店主の番").by("店主"))
-        .arrow("店主", "帳場", yes, "一つ目")
-        .arrow("客人", "帳場", no, "二つ目")
+        .arrow("店主", "帳場", Yes, "一つ目")
+        .arrow("客人", "帳場", No, "二つ目")
         .step(10, "店主が奥の棚から取った。")
         .mark("店主", "取る")
         .mark("店主", "数える")
         .mark("表の棚", "見るだけ")
         .mark("奥の棚", "減る")
-        .arrow("店主", "奥の棚", yes, "一つ")
+        .arrow("店主", "奥の棚", Yes, "一つ")
         .state("奥の棚", State::idle("蜜柑を四つ"))
         .step(11, "帳場からの知らせが三つ出た。")
         .mark("甲", "鳴る")
@@ -522,24 +525,24 @@ pub fn tangled() -> Timeline {
         .state("甲", State::solid("鈴"))
         .state("帯", State::solid(""))
         .step(12, "知らせの一つは失われた。")
-        .late("帳場", "店主", 4, lost, "知らせ")
-        .late("帳場", "客人", 4, lost, "")
+        .late("帳場", "店主", 4, Lost, "知らせ")
+        .late("帳場", "客人", 4, Lost, "")
         .mark("帳場", "待つ")
         .step(13, "甲と客人から、帳場へ届いた。")
-        .arrow("甲", "帳場", yes, "鳴った")
-        .late("客人", "表の棚", 3, no, "閉じている")
-        .late("店主", "甲", 4, no, "静かに")
+        .arrow("甲", "帳場", Yes, "鳴った")
+        .late("客人", "表の棚", 3, No, "閉じている")
+        .late("店主", "甲", 4, No, "静かに")
         .state("甲", State::hollow("余韻").going_on("止む"))
         .step(14, "客人が表の棚に返した。")
         .mark("客人", "返す")
-        .arrow("客人", "表の棚", yes, "返した")
-        .late("店主", "奥の棚", 5, lost, "荷")
-        .late("店主", "奥の棚", 6, yes, "荷")
+        .arrow("客人", "表の棚", Yes, "返した")
+        .late("店主", "奥の棚", 5, Lost, "荷")
+        .late("店主", "奥の棚", 6, Yes, "荷")
         .state("表の棚", State::idle("林檎を四つ"))
         .state("帯", State::idle(""))
         .step(15, "棚から客人と店主へ渡った。")
-        .arrow("奥の棚", "客人", yes, "蜜柑")
-        .late("奥の棚", "店主", 5, no, "売り切れ")
+        .arrow("奥の棚", "客人", Yes, "蜜柑")
+        .late("奥の棚", "店主", 5, No, "売り切れ")
         .state("奥の棚", State::idle("蜜柑を三つ"))
         .done()
 }

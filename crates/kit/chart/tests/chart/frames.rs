@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Frame, Layout, Verdict};
+use chart::{Frame, Kind, Lane, Layout, Verdict};
 
 use crate::examples::{Builder, protected, takeover};
 use crate::ordinary::everything;
@@ -11,8 +11,8 @@ fn facts(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect()
 }
 
+/// 2 人と棚のある、手 0 だけの時系列。
 fn blank() -> Builder {
-    use chart::{Kind, Lane};
     let lanes = vec![
         Lane::new("A", Kind::Actor),
         Lane::new("B", Kind::Actor),
@@ -85,27 +85,27 @@ fn verdict(tell: impl FnOnce(Builder) -> Builder) -> (String, Option<bool>) {
 
 #[test]
 fn the_verdict_is_of_an_arrow_first_and_then_of_a_mark() {
-    let (yes, no, lost) = (Verdict::Yes, Verdict::No, Verdict::Lost);
+    use Verdict::{Lost, No, Yes};
     let told = |words: &str, good| (words.to_owned(), good);
-    assert_eq!(verdict(|it| it.arrow("A", "棚", yes, "受")), told("受", Some(true)));
-    assert_eq!(verdict(|it| it.arrow("A", "棚", no, "断")), told("断", Some(false)));
-    assert_eq!(verdict(|it| it.judged("A", "3/5", yes)), told("3/5", Some(true)));
-    assert_eq!(verdict(|it| it.judged("A", "0/5", no)), told("0/5", Some(false)));
-    let both = |it: Builder| it.judged("A", "印", no).arrow("A", "棚", yes, "矢");
+    assert_eq!(verdict(|it| it.arrow("A", "棚", Yes, "受")), told("受", Some(true)));
+    assert_eq!(verdict(|it| it.arrow("A", "棚", No, "断")), told("断", Some(false)));
+    assert_eq!(verdict(|it| it.judged("A", "3/5", Yes)), told("3/5", Some(true)));
+    assert_eq!(verdict(|it| it.judged("A", "0/5", No)), told("0/5", Some(false)));
+    let both = |it: Builder| it.judged("A", "印", No).arrow("A", "棚", Yes, "矢");
     assert_eq!(verdict(both), told("矢", Some(true)));
-    let two = |it: Builder| it.arrow("A", "棚", no, "先").arrow("B", "棚", yes, "後");
+    let two = |it: Builder| it.arrow("A", "棚", No, "先").arrow("B", "棚", Yes, "後");
     assert_eq!(verdict(two), told("先", Some(false)));
     assert_eq!(verdict(|it| it.mark("A", "押す")), told("", None));
-    assert_eq!(verdict(|it| it.arrow("A", "棚", lost, "不明")), told("", None));
-    assert_eq!(verdict(|it| it.judged("A", "不明", lost)), told("", None));
+    assert_eq!(verdict(|it| it.arrow("A", "棚", Lost, "不明")), told("", None));
+    assert_eq!(verdict(|it| it.judged("A", "不明", Lost)), told("", None));
 }
 
 #[test]
 fn what_says_nothing_or_is_lost_gives_way_to_the_next() {
-    let (yes, no, lost) = (Verdict::Yes, Verdict::No, Verdict::Lost);
-    let silent = |it: Builder| it.judged("A", "2/3", yes).arrow("A", "B", no, "");
+    use Verdict::{Lost, No, Yes};
+    let silent = |it: Builder| it.judged("A", "2/3", Yes).arrow("A", "B", No, "");
     assert_eq!(verdict(silent), ("2/3".to_owned(), Some(true)));
-    let gone = |it: Builder| it.arrow("A", "B", lost, "消えた").arrow("B", "棚", no, "満杯");
+    let gone = |it: Builder| it.arrow("A", "B", Lost, "消えた").arrow("B", "棚", No, "満杯");
     assert_eq!(verdict(gone), ("満杯".to_owned(), Some(false)));
 }
 
@@ -133,8 +133,11 @@ fn the_json_of_a_frame_has_plain_numbers_and_names() {
 #[test]
 fn the_length_counts_the_steps_without_the_start() {
     let timeline = takeover();
-    assert_eq!((timeline.len(), timeline.is_empty()), (7, false));
+    assert_eq!(timeline.len(), 7);
+    assert!(!timeline.is_empty());
     let start = blank().done();
-    assert_eq!((start.len(), start.is_empty()), (0, true));
-    assert_eq!((start.lane("棚"), start.lane("箱")), (Some(2), None));
+    assert_eq!(start.len(), 0);
+    assert!(start.is_empty());
+    assert_eq!(start.lane("棚"), Some(2));
+    assert_eq!(start.lane("箱"), None);
 }

@@ -1,23 +1,21 @@
 //! 横の図の規則。時間は左から右へ進み、どの段も、どの列も、決まったところにあること。
 
-use chart::{Kind, Shape, Span, Verdict};
+use chart::{Kind, Lane, Shape, Span, Verdict};
 use roxmltree::Node;
 
 use crate::examples::{Builder, all, hand_over, lost_on_the_way};
 use crate::parsed::{
-    Form, Parsed, classes, each_in, extent, is, path, rect, step_of, width, with, words,
+    Form, Parsed, classes, each_in, extent, is, path, rect, sorted, step_of, width, with, words,
 };
 
 /// 段の縦の位置。帯の段には線がない。
 fn ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
-    let lanes = parsed.layout.lanes.iter();
-    let ys: Vec<Option<i64>> = lanes
-        .map(|lane| match lane.kind {
-            Kind::Band => None,
-            _ => Some(path(&lines.next().unwrap())[0].1),
-        })
-        .collect();
+    let y = |lane: &Lane| match lane.kind {
+        Kind::Band => None,
+        _ => Some(path(&lines.next().unwrap())[0].1),
+    };
+    let ys = parsed.layout.lanes.iter().map(y).collect();
     assert_eq!(lines.next(), None);
     ys
 }
@@ -44,7 +42,8 @@ fn the_first_stop_is_where_the_lanes_begin_and_the_last_is_the_right_edge() {
 #[test]
 fn the_names_stand_left_of_the_lanes_on_their_lines() {
     each_in(Form::Horizontal, |parsed| {
-        let (left, ys) = (parsed.middles()[0], ys(parsed));
+        let left = parsed.middles()[0];
+        let ys = ys(parsed);
         let lines = ys.into_iter().flatten();
         let names = parsed.of_class("tl-name").into_iter().filter(|name| !is(name, "tl-dim"));
         for (name, y) in names.zip(lines) {
@@ -57,7 +56,7 @@ fn the_names_stand_left_of_the_lanes_on_their_lines() {
 
 #[test]
 fn a_long_name_of_a_lane_moves_the_lanes_to_the_right() {
-    let lanes = vec![chart::Lane::new("とても長い名前のレーン", Kind::Actor)];
+    let lanes = vec![Lane::new("とても長い名前のレーン", Kind::Actor)];
     let timeline = Builder::new("題", lanes).step(0, "").done();
     with(&timeline, Form::Horizontal, |parsed| {
         assert!(parsed.middles()[0] > width("とても長い名前のレーン"));
@@ -67,7 +66,8 @@ fn a_long_name_of_a_lane_moves_the_lanes_to_the_right() {
 #[test]
 fn a_line_is_ruled_halfway_only_where_time_advances() {
     each_in(Form::Horizontal, |parsed| {
-        let (times, columns) = (&parsed.layout.times, parsed.middles());
+        let times = &parsed.layout.times;
+        let columns = parsed.middles();
         let advancing = (2..times.len()).filter(|step| times[*step] != times[step - 1]);
         let wanted: Vec<i64> =
             advancing.map(|step| columns[step].midpoint(columns[step - 1])).collect();
@@ -82,27 +82,22 @@ fn bars_and_boxes_reach_from_column_to_column_on_the_line_of_their_lane() {
     let shapes = [Shape::Hollow, Shape::Solid, Shape::Box, Shape::Paused, Shape::Dead];
     let drawn = ["tl-believes", "tl-holds", "tl-node", "tl-stored", "tl-paused", "tl-dead"];
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
-        let mut wanted: Vec<_> = spans(parsed, &shapes)
-            .map(|span| (columns[span.from], columns[span.to], ys[span.lane].unwrap()))
-            .collect();
+        let columns = parsed.middles();
+        let ys = ys(parsed);
+        let wanted = spans(parsed, &shapes)
+            .map(|span| (columns[span.from], columns[span.to], ys[span.lane].unwrap()));
         let bars = parsed.drawn().filter(|node| classes(node).any(|own| drawn.contains(&own)));
-        let mut found: Vec<_> = bars
-            .map(|bar| {
-                let area = extent(&bar);
-                (area.left, area.right, area.top.midpoint(area.bottom))
-            })
-            .collect();
-        wanted.sort_unstable();
-        found.sort_unstable();
-        assert_eq!(found, wanted, "{}", parsed.name);
+        let found =
+            bars.map(|bar| extent(&bar)).map(|area| (area.left, area.right, area.middle().1));
+        assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
 #[test]
 fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
+        let columns = parsed.middles();
+        let ys = ys(parsed);
         for band in parsed.of_class("tl-band") {
             let area = rect(&band);
             let is_actor = |lane: &usize| parsed.layout.lanes[*lane].kind == Kind::Actor;
@@ -116,8 +111,8 @@ fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
             }
             let from = step_of(&band).unwrap();
             let own = spans(parsed, &[Shape::Band]).filter(|span| span.from == from);
-            let ends = own.map(|span| (columns[span.from], columns[span.to]));
-            assert!(ends.into_iter().any(|ends| ends == (area.left, area.right)));
+            let mut ends = own.map(|span| (columns[span.from], columns[span.to]));
+            assert!(ends.any(|ends| ends == (area.left, area.right)), "{}", parsed.name);
         }
     });
 }
@@ -126,7 +121,8 @@ fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
 fn the_value_is_written_inside_its_box() {
     each_in(Form::Horizontal, |parsed| {
         for stored in parsed.of_class("tl-stored") {
-            let (area, step) = (rect(&stored), step_of(&stored).unwrap());
+            let area = rect(&stored);
+            let step = step_of(&stored).unwrap();
             let own = parsed.of_step(step).filter(|node| node.tag_name().name() == "text");
             let inside = own.map(|node| words(&node)).filter(|it| {
                 (area.top..area.bottom).contains(&it.baseline) && it.area.left >= area.left
@@ -142,18 +138,13 @@ fn the_value_is_written_inside_its_box() {
 #[test]
 fn marks_stand_on_their_lane_in_their_column() {
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
-        let mut wanted: Vec<_> = parsed
-            .layout
-            .points
-            .iter()
-            .map(|point| (columns[point.step], ys[point.lane].unwrap()))
-            .collect();
+        let columns = parsed.middles();
+        let ys = ys(parsed);
+        let points = parsed.layout.points.iter();
+        let wanted = points.map(|point| (columns[point.step], ys[point.lane].unwrap()));
         let marks = parsed.drawn().filter(|node| is(node, "tl-act") || is(node, "tl-note"));
-        let mut found: Vec<_> = marks.map(|mark| extent(&mark).middle()).collect();
-        wanted.sort_unstable();
-        found.sort_unstable();
-        assert_eq!(found, wanted, "{}", parsed.name);
+        let found = marks.map(|mark| extent(&mark).middle());
+        assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -162,10 +153,11 @@ fn the_label_of_a_mark_is_above_its_lane_and_a_second_one_below() {
     with(&hand_over(), Form::Horizontal, |parsed| {
         let y = ys(parsed)[1].unwrap();
         let baseline = |label: &str| {
-            let labels = parsed.of_class("tl-label").into_iter().map(|label| words(&label));
-            labels.filter(|words| words.text == label).map(|words| words.baseline).next().unwrap()
+            let mut labels = parsed.of_class("tl-label").into_iter().map(|label| words(&label));
+            labels.find(|words| words.text == label).unwrap().baseline
         };
-        assert_eq!((baseline("取得 #2"), baseline("クラッシュ")), (y - 12, y - 12));
+        assert_eq!(baseline("取得 #2"), y - 12);
+        assert_eq!(baseline("クラッシュ"), y - 12);
         assert_eq!(baseline("返事なし"), y + 22);
     });
 }
@@ -179,29 +171,33 @@ fn ends(line: &Node<'_, '_>) -> ((i64, i64), (i64, i64)) {
 #[test]
 fn an_arrow_leaves_its_lane_and_reaches_another_with_a_halo_under_it() {
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
+        let columns = parsed.middles();
+        let ys = ys(parsed);
         let mut lines = parsed.drawn().filter(|node| is(node, "tl-arrow"));
         let mut halos = parsed.of_class("tl-halo").into_iter();
         for flight in &parsed.layout.flights {
-            let (line, halo) = (lines.next().unwrap(), halos.next().unwrap());
+            let line = lines.next().unwrap();
+            let halo = halos.next().unwrap();
             assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
             let (mut start, end) = ends(&line);
+            // 遅れて届くものは、途中にある間の線から続く。
             if flight.sent < flight.step {
                 let transits = parsed.of_step_and_class(flight.sent, "tl-transit");
                 start = transits.iter().map(ends).find(|ends| ends.1 == start).unwrap().0;
             }
             assert_eq!((start.0, end.0), (columns[flight.sent], columns[flight.step]));
-            let (from, to) = (ys[flight.from].unwrap(), ys[flight.to].unwrap());
+            let from = ys[flight.from].unwrap();
+            let to = ys[flight.to].unwrap();
             let down = if from < to { 1 } else { -1 };
             assert!((5..=16).contains(&((start.1 - from) * down)), "{}: すぐそばから", parsed.name);
             let rest = (to - end.1) * down;
-            match (parsed.layout.lanes[flight.to].kind == Kind::Node, flight.verdict) {
-                (true, _) => assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name),
-                (false, Verdict::Lost) => {
-                    let gone = (end.1 - from) * down;
-                    assert!((10..60).contains(&gone) && rest > 10, "{}: 途中まで", parsed.name);
-                }
-                (false, _) => assert!((12..=24).contains(&rest), "{}: 手前まで", parsed.name),
+            if parsed.layout.lanes[flight.to].kind == Kind::Node {
+                assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name);
+            } else if flight.verdict == Verdict::Lost {
+                let gone = (end.1 - from) * down;
+                assert!((10..60).contains(&gone) && rest > 10, "{}: 途中まで", parsed.name);
+            } else {
+                assert!((12..=24).contains(&rest), "{}: 手前まで", parsed.name);
             }
         }
         assert_eq!((lines.next(), halos.next()), (None, None));
@@ -211,10 +207,12 @@ fn an_arrow_leaves_its_lane_and_reaches_another_with_a_halo_under_it() {
 #[test]
 fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
+        let columns = parsed.middles();
+        let ys = ys(parsed);
         let reached = parsed.layout.flights.iter().filter(|it| it.verdict != Verdict::Lost);
         for (flight, head) in reached.zip(parsed.of_class("tl-head")) {
-            let (points, to) = (path(&head), ys[flight.to].unwrap());
+            let points = path(&head);
+            let to = ys[flight.to].unwrap();
             assert_eq!((points.len(), points[0].0), (3, columns[flight.step]), "{}", parsed.name);
             assert!((points[0].1 - to).abs() < (points[1].1 - to).abs(), "{}", parsed.name);
         }
@@ -228,8 +226,8 @@ fn what_is_lost_ends_beside_its_words() {
         let heads: Vec<_> = heads.collect();
         assert_eq!(heads.len(), 3);
         for label in ["要求", "返事"] {
-            let verdicts = parsed.of_class("tl-verdict").into_iter().map(|node| words(&node));
-            let label = verdicts.into_iter().find(|words| words.text == label).unwrap();
+            let mut verdicts = parsed.of_class("tl-verdict").into_iter().map(|node| words(&node));
+            let label = verdicts.find(|words| words.text == label).unwrap();
             let beside = heads.iter().map(extent).filter(|head| {
                 (0..=12).contains(&(label.area.left - head.right))
                     && (label.area.top..=label.area.bottom).contains(&head.middle().1)
@@ -244,7 +242,7 @@ fn what_is_lost_ends_beside_its_words() {
 fn what_is_lost_moves_no_words_on_the_lanes_between() {
     let waiting = |verdict: Option<Verdict>| {
         let lanes = [("A", Kind::Actor), ("B", Kind::Actor), ("棚", Kind::Store)];
-        let lanes = lanes.map(|(name, kind)| chart::Lane::new(name, kind)).to_vec();
+        let lanes = lanes.map(|(name, kind)| Lane::new(name, kind)).to_vec();
         let builder = Builder::new("題", lanes).step(0, "").mark("A", "送る").mark("B", "待つ");
         let builder = match verdict {
             Some(verdict) => builder.arrow("A", "棚", verdict, "x"),
@@ -264,7 +262,8 @@ fn what_is_lost_moves_no_words_on_the_lanes_between() {
 #[test]
 fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
     each_in(Form::Horizontal, |parsed| {
-        let (columns, ys) = (parsed.middles(), ys(parsed));
+        let columns = parsed.middles();
+        let ys = ys(parsed);
         let nodes = parsed.layout.flights.iter();
         let reached = nodes.filter(|flight| parsed.layout.lanes[flight.to].kind == Kind::Node);
         let rounds = parsed.of_class("tl-round");
@@ -285,7 +284,7 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
 #[test]
 fn changing_only_the_labels_of_verdicts_changes_no_column() {
     let written = |label: &str| {
-        let lanes = vec![chart::Lane::new("A", Kind::Actor), chart::Lane::new("棚", Kind::Store)];
+        let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("棚", Kind::Store)];
         let builder = Builder::new("題", lanes).step(0, "").mark("A", "書く");
         builder.arrow("A", "棚", Verdict::Yes, label).step(0, "").done()
     };
@@ -305,7 +304,7 @@ fn its_width_is_told_without_drawing_it() {
 
 #[test]
 fn words_moved_aside_by_an_arrow_end_before_those_of_the_next_column() {
-    let lanes = ["A", "B"].map(|name| chart::Lane::new(name, Kind::Actor)).into();
+    let lanes = ["A", "B"].map(|name| Lane::new(name, Kind::Actor)).into();
     let timeline = Builder::new("矢印をよけた言葉", lanes)
         .step(1, "B が通知を受け取った。")
         .arrow("A", "B", Verdict::Yes, "")

@@ -60,10 +60,11 @@ fn a_kitchen_is_drawn_in_every_form_from_data_that_was_read_back() {
         assert!(text.contains(word), "{word}: {text}");
     }
     for svg in [timeline.horizontal(), timeline.vertical()] {
-        for word in ["注文", "二皿", "焼く ⊘", "時計 722", "湿り", "残り一皿", "不足|足りない"]
-        {
-            assert!(word.split('|').any(|word| svg.contains(word)), "{word}");
+        for word in ["注文", "二皿", "焼く ⊘", "時計 722", "湿り", "残り一皿"] {
+            assert!(svg.contains(word), "{word}");
         }
+        // 帯の名前は、収まらなければ短くなる。
+        assert!(svg.contains("火口が足りない") || svg.contains("不足"));
     }
     assert_eq!(timeline.frames()[5].facts["待ち客"], "1");
 }

@@ -56,7 +56,9 @@ fn full() -> Timeline {
         ..Step::at(3, "続いた。")
     };
     let steps = vec![Step::at(0, ""), first, second];
-    let (title, unit, outcome) = (text("題"), text("秒"), text("消えた。"));
+    let title = text("題");
+    let unit = text("秒");
+    let outcome = text("消えた。");
     Timeline { version: VERSION, title, unit, to_scale: true, outcome, lanes, steps }
 }
 

@@ -29,19 +29,26 @@ fn changing(kind: Kind, states: Vec<State>) -> Timeline {
         Lane::new("B", Kind::Actor).tone(2),
         Lane::new("棚", Kind::Store),
     ];
-    let builder = Builder::new("題", lanes);
-    // 帯には、言葉を書けない。
-    let wordless = |state: State| State { label: String::new(), ..state };
-    let states = states.into_iter();
-    let states = states.map(|it| if kind == Kind::Band { wordless(it) } else { it });
-    states.fold(builder, |it, state| it.step(0, "").state("甲", state)).done()
+    let mut builder = Builder::new("題", lanes);
+    for state in states {
+        builder = builder.step(0, "").state("甲", state);
+    }
+    builder.done()
 }
 
-/// 「甲」の区間の、描き方・始まり・終わり・色・言葉。
-fn drawn(kind: Kind, states: Vec<State>) -> Vec<(Shape, usize, usize, Option<u8>, String)> {
+/// 区間の、描き方、始まりの列、終わりの列、色、言葉。期待する値を 1 行で書けるように、組にする。
+type Drawn = (Shape, usize, usize, Option<u8>, String);
+
+/// 「甲」の区間。
+fn drawn(kind: Kind, states: Vec<State>) -> Vec<Drawn> {
     let layout = Layout::of(&changing(kind, states));
     let own = layout.spans.into_iter().filter(|span| layout.lanes[span.lane].name == "甲");
     own.map(|span| (span.shape, span.from, span.to, span.tone, span.label)).collect()
+}
+
+/// `kind` のレーンが `state` になったときの、描き方。
+fn shapes(kind: Kind, state: State) -> Vec<Shape> {
+    drawn(kind, vec![state]).into_iter().map(|(shape, ..)| shape).collect()
 }
 
 fn told(words: &str) -> String {
@@ -68,19 +75,13 @@ fn the_solid_bar_of_an_actor_lies_inside_a_hollow_one_that_goes_on() {
 
 #[test]
 fn what_lies_below_comes_first() {
-    let shapes: Vec<Shape> = drawn(Kind::Actor, vec![State::solid("").stopped(Some(Stop::Paused))])
-        .into_iter()
-        .map(|span| span.0)
-        .collect();
-    assert_eq!(shapes, [Shape::Hollow, Shape::Solid, Shape::Paused]);
+    let paused = State::solid("").stopped(Some(Stop::Paused));
+    assert_eq!(shapes(Kind::Actor, paused), [Shape::Hollow, Shape::Solid, Shape::Paused]);
 }
 
 #[test]
 fn every_kind_of_lane_draws_its_bar_in_its_own_way() {
-    let shapes = |kind, state: State| {
-        drawn(kind, vec![state]).into_iter().map(|span| span.0).collect::<Vec<_>>()
-    };
-    let (idle, solid, hollow) = (State::idle("x"), State::solid("x"), State::hollow("x"));
+    let states = [State::idle("x"), State::solid("x"), State::hollow("x")];
     for (kind, expected) in [
         (Kind::Band, [vec![], vec![Shape::Band], vec![Shape::Band]]),
         (Kind::Actor, [vec![], vec![Shape::Hollow, Shape::Solid], vec![Shape::Hollow]]),
@@ -88,7 +89,7 @@ fn every_kind_of_lane_draws_its_bar_in_its_own_way() {
         (Kind::Node, [vec![], vec![Shape::Solid], vec![Shape::Hollow]]),
         (Kind::Store, [vec![Shape::Box], vec![Shape::Box], vec![Shape::Box]]),
     ] {
-        let found = [&idle, &solid, &hollow].map(|state| shapes(kind, state.clone()));
+        let found = states.clone().map(|state| shapes(kind, state));
         assert_eq!(found, expected, "{kind:?}");
     }
 }
@@ -97,7 +98,7 @@ fn every_kind_of_lane_draws_its_bar_in_its_own_way() {
 fn a_bar_goes_on_only_if_it_says_so_and_looks_the_same() {
     let again = vec![State::solid("一"), State::solid("二")];
     assert_eq!(
-        drawn(Kind::Service, again.clone()),
+        drawn(Kind::Service, again),
         [(Shape::Solid, 1, 2, Some(3), told("一")), (Shape::Solid, 2, 3, Some(3), told("二"))]
     );
     let on = vec![State::solid("一"), still(State::solid("二"))];
@@ -121,7 +122,7 @@ fn a_bar_goes_on_only_if_it_says_so_and_looks_the_same() {
 
 #[test]
 fn the_tone_is_that_of_the_lane_named_or_else_its_own() {
-    let of = |state: State| drawn(Kind::Node, vec![state])[0].3;
+    let of = |state| Layout::of(&changing(Kind::Node, vec![state])).spans[0].tone;
     assert_eq!(of(State::solid("")), Some(3));
     assert_eq!(of(State::solid("").by("B")), Some(2));
     assert_eq!(of(State::solid("").by("棚")), None);
@@ -139,10 +140,8 @@ fn stops_merge_whatever_the_bar_does_and_change_only_with_their_reason() {
         State::idle(""),
         dead(State::idle("")),
     ];
-    let stops: Vec<_> = drawn(Kind::Actor, states)
-        .into_iter()
-        .filter(|span| matches!(span.0, Shape::Paused | Shape::Dead))
-        .collect();
+    let mut stops = drawn(Kind::Actor, states);
+    stops.retain(|(shape, ..)| matches!(shape, Shape::Paused | Shape::Dead));
     assert_eq!(
         stops,
         [
@@ -198,8 +197,11 @@ fn a_point_keeps_all_that_its_mark_says() {
             .judged("A", "見る", Verdict::No)
             .clock(9)
             .done();
-    let (label, verdict, clock) = (told("見る"), Some(Verdict::No), Some(9));
-    assert_eq!(Layout::of(&timeline).points, [Point { lane: 0, step: 1, label, verdict, clock }]);
+    let point =
+        Point {
+            lane: 0, step: 1, label: told("見る"), verdict: Some(Verdict::No), clock: Some(9)
+        };
+    assert_eq!(Layout::of(&timeline).points, [point]);
 }
 
 #[test]
@@ -219,13 +221,16 @@ fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
 
 /// 「A」か「B」を (送った手, 届いた手) で出たものの、ずらす分。
 fn levels(flights: &[(&str, usize, usize)]) -> Vec<usize> {
-    let lanes = ["A", "B"].map(|name| Lane::new(name, Kind::Actor));
-    let lanes = lanes.into_iter().chain([Lane::new("棚", Kind::Store)]).collect();
-    let last = flights.iter().map(|flight| flight.2).max().unwrap();
+    let lanes = vec![
+        Lane::new("A", Kind::Actor),
+        Lane::new("B", Kind::Actor),
+        Lane::new("棚", Kind::Store),
+    ];
+    let last = flights.iter().map(|(.., arrived)| *arrived).max().unwrap();
     let mut builder = Builder::new("題", lanes);
     for step in 1..=last {
         builder = builder.step(0, "");
-        for (from, sent, _) in flights.iter().filter(|flight| flight.2 == step) {
+        for (from, sent, _) in flights.iter().filter(|(.., arrived)| *arrived == step) {
             builder = builder.late(from, "棚", *sent, Verdict::Yes, "");
         }
     }

@@ -21,8 +21,8 @@ fn read() -> Vec<(String, Timeline)> {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../chapters");
     let mut found = Vec::new();
     for chapter in fs::read_dir(crates).unwrap().flatten() {
-        let files = fs::read_dir(chapter.path().join("tests/snapshots"));
-        for file in files.into_iter().flatten().flatten() {
+        let Ok(files) = fs::read_dir(chapter.path().join("tests/snapshots")) else { continue };
+        for file in files.flatten() {
             let file_name = file.file_name().into_string().unwrap();
             let Some(name) = file_name.strip_suffix(".timeline.snap") else { continue };
             let name = name.trim_start_matches("stories__");
@@ -30,8 +30,9 @@ fn read() -> Vec<(String, Timeline)> {
             let text = fs::read_to_string(file.path()).unwrap();
             // 2 本目の --- までは、insta の覚え書き。
             let json = text.splitn(3, "---\n").nth(2).unwrap();
-            let read = Timeline::from_json(json);
-            found.push((name.clone(), read.unwrap_or_else(|error| panic!("{name}: {error}"))));
+            let timeline =
+                Timeline::from_json(json).unwrap_or_else(|error| panic!("{name}: {error}"));
+            found.push((name, timeline));
         }
     }
     found.sort_by(|one, other| one.0.cmp(&other.0));

@@ -1,6 +1,5 @@
 //! 描いた図を読み取るツール。言葉の幅は、描く側とは別に見積もる。
 
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
@@ -49,6 +48,7 @@ struct Index {
 }
 
 impl Index {
+    /// `node` とその子孫を足す。`step` と `is_scale` は、親から引き継ぐ。
     fn add(&mut self, node: Node<'_, '_>, step: Option<usize>, is_scale: bool) {
         if is(&node, "pl-cursor") {
             return;
@@ -66,7 +66,9 @@ impl Index {
                 self.by_class.entry(class.to_owned()).or_default().push(node.id());
             }
         }
-        node.children().filter(Node::is_element).for_each(|child| self.add(child, step, is_scale));
+        for child in node.children().filter(Node::is_element) {
+            self.add(child, step, is_scale);
+        }
     }
 }
 
@@ -114,34 +116,43 @@ static PARSED: LazyLock<Vec<Parsed<'static>>> = LazyLock::new(|| {
         .collect()
 });
 
+/// `form` で描いた、すべての時系列。
+fn all_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
+    PARSED.iter().filter(move |parsed| parsed.form == form)
+}
+
 /// `form` で描いたすべての時系列を、1 枚ずつ渡す。
 pub fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
-    PARSED.iter().filter(|parsed| parsed.form == form).for_each(check);
+    all_in(form).for_each(check);
 }
 
 /// `form` で描いた、章の筋書き。
 pub fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
     let examples = everything().count() - stories().len();
-    PARSED.iter().filter(move |parsed| parsed.form == form).skip(examples)
+    all_in(form).skip(examples)
 }
 
 /// すべての時系列を両方の形で描き、1 枚ずつ渡す。
 pub fn each(check: impl Fn(&Parsed<'_>)) {
-    Form::BOTH.into_iter().for_each(|form| each_in(form, &check));
+    PARSED.iter().for_each(check);
 }
 
 /// すべての図で、規則に合わないところを集める。1 つもなければよい。
-pub fn no_faults(form: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
-    let all = RefCell::new(Vec::new());
-    for form in form {
-        each_in(*form, |parsed| {
-            let mut own = Vec::new();
-            find(parsed, &mut own);
-            all.borrow_mut().extend(own.iter().map(|fault| format!("{}: {fault}", parsed.name)));
-        });
+pub fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
+    let mut all = Vec::new();
+    for parsed in PARSED.iter().filter(|parsed| forms.contains(&parsed.form)) {
+        let mut own = Vec::new();
+        find(parsed, &mut own);
+        all.extend(own.iter().map(|fault| format!("{}: {fault}", parsed.name)));
     }
-    let all = all.into_inner();
     assert!(all.is_empty(), "{} か所\n{}", all.len(), all.join("\n"));
+}
+
+/// 順序を問わずに比べるために、並べ替えたもの。
+pub fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    items.sort();
+    items
 }
 
 /// 長方形。
@@ -202,6 +213,7 @@ pub fn width(text: &str) -> i64 {
     text.chars().map(width).sum()
 }
 
+/// 属性 `name` の整数。
 pub fn number(node: &Node<'_, '_>, name: &str) -> i64 {
     let value = node.attribute(name).unwrap_or_default();
     value.parse().unwrap_or_else(|_| panic!("{name}={value:?} は整数のはず"))
@@ -211,6 +223,7 @@ pub fn classes<'a>(node: &'a Node<'_, '_>) -> impl Iterator<Item = &'a str> {
     node.attribute("class").unwrap_or_default().split(' ')
 }
 
+/// クラス `class` を持つか。
 pub fn is(node: &Node<'_, '_>, class: &str) -> bool {
     classes(node).any(|own| own == class)
 }
@@ -223,7 +236,9 @@ pub fn is_within(node: &Node<'_, '_>, class: &str) -> bool {
 /// 言葉の置かれる範囲。どこを基準に置くかは、スタイルシートの text-anchor と同じ。
 pub fn words(node: &Node<'_, '_>) -> Words {
     let text = node.text().unwrap_or_default().to_owned();
-    let (x, baseline, width) = (number(node, "x"), number(node, "y"), width(&text));
+    let x = number(node, "x");
+    let baseline = number(node, "y");
+    let width = width(&text);
     let classes: Vec<String> = classes(node).map(str::to_owned).collect();
     let left = match classes[0].as_str() {
         "tl-step" | "tl-time" | "tl-label" | "tl-value" | "tl-clock" => x - width / 2,
@@ -235,13 +250,9 @@ pub fn words(node: &Node<'_, '_>) -> Words {
     Words { text, classes, area, baseline, x }
 }
 
-/// 道の通る点。使ってよいコマンドは M L H V h v l m z だけ。
-pub fn points(path: &str) -> Vec<(i64, i64)> {
-    strokes(path).into_iter().flatten().collect()
-}
-
-/// 道を、ペンを上げるところで分けたもの。
-pub fn strokes(path: &str) -> Vec<Vec<(i64, i64)>> {
+/// 道の通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
+fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
+    let path = node.attribute("d").unwrap_or_default();
     let mut spaced = String::new();
     for c in path.chars() {
         match c {
@@ -252,7 +263,9 @@ pub fn strokes(path: &str) -> Vec<Vec<(i64, i64)>> {
         }
     }
     let mut tokens = spaced.split_whitespace();
-    let (mut x, mut y, mut strokes) = (0, 0, Vec::new());
+    let mut x = 0;
+    let mut y = 0;
+    let mut strokes = Vec::new();
     while let Some(command) = tokens.next() {
         let mut next = || -> i64 {
             let token = tokens.next().unwrap_or_default();
@@ -276,13 +289,32 @@ pub fn strokes(path: &str) -> Vec<Vec<(i64, i64)>> {
     strokes
 }
 
+/// 道の通る点。
 pub fn path(node: &Node<'_, '_>) -> Vec<(i64, i64)> {
-    points(node.attribute("d").unwrap_or_default())
+    strokes(node).concat()
+}
+
+/// 折れ線の、まっすぐな部分。幅は線の太さ。
+pub fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
+    let mut pieces = Vec::new();
+    for stroke in strokes(line) {
+        for (from, to) in stroke.iter().zip(&stroke[1..]) {
+            pieces.push(Area {
+                left: from.0.min(to.0) - 1,
+                right: from.0.max(to.0) + 1,
+                top: from.1.min(to.1) - 1,
+                bottom: from.1.max(to.1) + 1,
+            });
+        }
+    }
+    pieces
 }
 
 pub fn rect(node: &Node<'_, '_>) -> Area {
-    let (left, top) = (number(node, "x"), number(node, "y"));
-    let (right, bottom) = (left + number(node, "width"), top + number(node, "height"));
+    let left = number(node, "x");
+    let top = number(node, "y");
+    let right = left + number(node, "width");
+    let bottom = top + number(node, "height");
     assert!(left < right && top < bottom, "{node:?}");
     Area { left, top, right, bottom }
 }
@@ -292,12 +324,15 @@ pub fn extent(node: &Node<'_, '_>) -> Area {
     match node.tag_name().name() {
         "rect" => rect(node),
         "circle" => {
-            let (x, y, r) = (number(node, "cx"), number(node, "cy"), number(node, "r"));
+            let x = number(node, "cx");
+            let y = number(node, "cy");
+            let r = number(node, "r");
             Area { left: x - r, top: y - r, right: x + r, bottom: y + r }
         }
         "path" => {
             let points = path(node);
-            let (xs, ys) = (points.iter().map(|at| at.0), points.iter().map(|at| at.1));
+            let xs = points.iter().map(|at| at.0);
+            let ys = points.iter().map(|at| at.1);
             Area {
                 left: xs.clone().min().unwrap(),
                 right: xs.max().unwrap(),
@@ -333,6 +368,7 @@ impl<'d> Parsed<'d> {
     pub fn top(&self) -> i64 {
         let names = self.root().children().find(|node| is(node, "tl-names")).unwrap();
         let first = names.children().find(|node| node.has_tag_name("text")).unwrap();
+        // 最初の名前は見出しの「手」で、上の端から決まった高さに書いてある。
         number(&first, "y") - if self.form == Form::Horizontal { 16 } else { 14 }
     }
 
@@ -371,10 +407,10 @@ impl<'d> Parsed<'d> {
             return self.stops().into_iter().chain([width]).collect();
         }
         let groups = self.root().descendants().filter(|node| is(node, "tl-step"));
-        let numbers = groups.filter_map(|group| group.first_element_child());
-        let numbers = numbers
-            .map(|number| number.attribute("y").and_then(|y| y.parse::<i64>().ok()).unwrap() - 4);
-        [self.top() + 39].into_iter().chain(numbers).chain([height - 2]).collect()
+        let labels = groups.filter_map(|group| group.first_element_child());
+        // 番号は、印より 4 だけ下の線に並ぶ。手 0 には番号がないが、いつも同じ高さにある。
+        let ys = labels.map(|label| number(&label, "y") - 4);
+        [self.top() + 39].into_iter().chain(ys).chain([height - 2]).collect()
     }
 }
 

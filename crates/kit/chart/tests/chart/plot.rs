@@ -4,10 +4,11 @@ use chart::{Axis, Plot, Table};
 
 use crate::parsed::{is, number};
 
+/// `points` を通る線のグラフ。初めの点に説明を、残りの点に害の印をつける。
 fn plot(points: &[(f64, f64)]) -> String {
     let axis = |name| Axis { name, ticks: vec![(10.0, "十".into()), (30.0, "三十".into())] };
     let lines = vec![("a < b".into(), points.to_vec()), ("点のない線".into(), Vec::new())];
-    let notes = points.first().map(|at| ("ここ".to_owned(), *at)).into_iter().collect();
+    let notes = vec![("ここ".to_owned(), points[0])];
     let harms = points.iter().skip(1).copied().collect();
     Plot { title: "題 & 副題", x: axis("横"), y: axis("縦"), lines, harms, notes }
         .drawing(Vec::new())
@@ -33,8 +34,14 @@ fn lines_and_notes_are_named_once_in_each_form_and_an_empty_line_is_not() {
 fn a_decimal_point_in_a_tick_takes_half_the_room_of_a_digit() {
     let axis =
         |word: &str| Axis { name: "軸", ticks: vec![(0.0, word.into()), (1.0, "1".into())] };
-    let (lines, harms, notes) = Default::default();
-    let plot = Plot { title: "題", x: axis("0"), y: axis("0.5"), lines, harms, notes };
+    let plot = Plot {
+        title: "題",
+        x: axis("0"),
+        y: axis("0.5"),
+        lines: vec![],
+        harms: vec![],
+        notes: vec![],
+    };
     // 目盛りの線は、数字 2 つ(16)と点(4)と余白(10)の右から始まる。
     assert!(plot.drawing(Vec::new()).svg.contains("M30 290H616"));
 }
@@ -72,12 +79,11 @@ fn crowded(seed: u32) -> String {
         ["固定", "遅延に合わせて伸び縮みするリース", "上限つき", "短いリース、長い停止", "A"];
     let height =
         |line: u32, at: u32| f64::from((seed * 7 + line * line * 3 + at * at * (line + seed)) % 11);
-    let lines: Vec<(String, Vec<_>)> = (0..2 + seed % 4)
-        .zip(names)
-        .map(|(line, name)| {
-            (name.to_owned(), (0..4).map(|at| (f64::from(at) * 3.3, height(line, at))).collect())
-        })
-        .collect();
+    let mut lines: Vec<(String, Vec<_>)> = Vec::new();
+    for (line, name) in (0..2 + seed % 4).zip(names) {
+        let points = (0..4).map(|at| (f64::from(at) * 3.3, height(line, at)));
+        lines.push((name.to_owned(), points.collect()));
+    }
     let note = |words: &str, at: u32| (words.to_owned(), lines[0].1[at as usize % 4]);
     let notes = vec![note("ここで失効する", seed), note("飽和", seed / 2 + 1)];
     let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (10.0, "10".into())] };

@@ -13,6 +13,7 @@ fn in_scale<'p, 'd>(parsed: &'p Parsed<'d>, class: &str) -> Vec<Node<'p, 'd>> {
 #[test]
 fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
     each(|parsed| {
+        // 比例した図のないものは、手を並べた図が上の端から始まる。
         if parsed.top() == 0 {
             return;
         }
@@ -20,8 +21,9 @@ fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
         let links: Vec<i64> = in_scale(parsed, "tl-link").iter().map(|it| path(it)[0].0).collect();
         let times: Vec<i64> = parsed.layout.times.iter().map(|time| *time as i64).collect();
         assert_eq!(links.len(), times.len(), "{}", parsed.name);
-        let (width, duration) =
-            (links[links.len() - 1] - links[0], times[times.len() - 1] - times[0]);
+        let width = links[links.len() - 1] - links[0];
+        let duration = times[times.len() - 1] - times[0];
+        // 目盛りの数字は図の上の端に、手の番号は下にある。
         let ticks = in_scale(parsed, "tl-clock").into_iter().map(|node| words(&node));
         let ticks = ticks.filter(|it| it.baseline < 20).map(|it| (it.x, it.text.parse().unwrap()));
         let ticks: Vec<(i64, i64)> = ticks.collect();
@@ -37,7 +39,8 @@ fn a_bar_three_times_as_long_is_drawn_three_times_as_long() {
     for form in Form::BOTH {
         with(&measured(), form, |parsed| {
             let bars: Vec<_> = in_scale(parsed, "tl-holds").iter().map(extent).collect();
-            let (waited, held) = (bars[1].left - bars[0].left, bars[1].right - bars[1].left);
+            let waited = bars[1].left - bars[0].left;
+            let held = bars[1].right - bars[1].left;
             assert!((waited - held * 3).abs() <= 6, "{waited} {held}");
             assert_eq!(in_scale(parsed, "tl-name")[0].text(), Some("ミリ秒"));
         });
@@ -56,7 +59,9 @@ fn steps_too_near_to_be_numbered_apart_are_numbered_together() {
 #[test]
 fn there_is_no_scale_unless_it_is_asked_for_and_time_passes() {
     let mut instant = measured();
-    instant.steps.iter_mut().for_each(|step| step.time = 7);
+    for step in &mut instant.steps {
+        step.time = 7;
+    }
     for timeline in [instant, Timeline { to_scale: false, ..measured() }] {
         assert!(Form::BOTH.iter().all(|form| !form.draw(&timeline).contains("tl-scale")));
     }
@@ -82,10 +87,8 @@ fn a_gap_of_a_quarter_of_the_whole_is_long_and_is_marked_with_its_length() {
         with(&takeover(), form, |parsed| {
             let elapsed = parsed.of_class("tl-elapsed");
             let elapsed: Vec<_> = elapsed.iter().map(|it| (step_of(it), it.text())).collect();
-            assert_eq!(
-                (elapsed, parsed.of_class("tl-gap").len()),
-                (vec![(Some(3), Some("+8"))], 1)
-            );
+            assert_eq!(elapsed, [(Some(3), Some("+8"))]);
+            assert_eq!(parsed.of_class("tl-gap").len(), 1);
         });
     }
 }

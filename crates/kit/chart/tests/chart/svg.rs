@@ -7,7 +7,8 @@ use roxmltree::Node;
 
 use crate::examples::{nothing, takeover};
 use crate::parsed::{
-    Area, Form, Parsed, classes, each, extent, is, no_faults, number, step_of, strokes, with, words,
+    Area, Form, Parsed, classes, each, extent, is, no_faults, path, pieces, sorted, step_of, with,
+    words,
 };
 
 #[test]
@@ -72,20 +73,7 @@ fn it_has_no_ids_and_no_styles_of_its_own() {
     });
 }
 
-#[test]
-fn every_coordinate_is_an_integer() {
-    each(|parsed| {
-        for node in parsed.document.descendants().filter(Node::is_element) {
-            for name in ["x", "y", "width", "height", "cx", "cy", "r"] {
-                if node.has_attribute(name) {
-                    number(&node, name);
-                }
-            }
-            strokes(node.attribute("d").unwrap_or_default());
-        }
-    });
-}
-
+/// 座標を読むので、どれも整数であることも確かめる。
 #[test]
 fn everything_lies_inside_the_view_box() {
     no_faults(&Form::BOTH, |parsed, faults| {
@@ -114,14 +102,10 @@ fn no_words_overlap_other_words() {
 #[test]
 fn no_line_of_a_flight_crosses_words() {
     no_faults(&Form::BOTH, |parsed, faults| {
-        let lines: Vec<Node<'_, '_>> = ["tl-arrow", "tl-transit", "tl-instant"]
-            .into_iter()
-            .flat_map(|class| parsed.of_class(class))
-            .collect();
+        let lines = ["tl-arrow", "tl-transit", "tl-instant"].map(|it| parsed.of_class(it)).concat();
         let heads = ["tl-head", "tl-barrier", "tl-round", "tl-envelope", "tl-cause-head"];
         let heads = heads.map(|class| parsed.of_class(class)).concat();
-        let lines: Vec<(_, Vec<Area>)> =
-            lines.iter().map(|it| (it, pieces(it).collect())).collect();
+        let lines: Vec<_> = lines.iter().map(|line| (line, pieces(line))).collect();
         let heads: Vec<_> = heads.iter().map(|head| (head, extent(head))).collect();
         // 害と保護の言葉は、線の上を塗ってから書く。
         for words in parsed.texts().iter().filter(|words| !words.is("tl-badge-word")) {
@@ -137,20 +121,6 @@ fn no_line_of_a_flight_crosses_words() {
     });
 }
 
-/// 折れ線の、まっすぐな部分。幅は線の太さ。
-pub fn pieces(line: &Node<'_, '_>) -> impl Iterator<Item = Area> + use<> {
-    let strokes = strokes(line.attribute("d").unwrap_or_default());
-    strokes.into_iter().flat_map(|stroke| {
-        let ends: Vec<_> = stroke.windows(2).map(|ends| (ends[0], ends[1])).collect();
-        ends.into_iter().map(|(from, to)| Area {
-            left: from.0.min(to.0) - 1,
-            right: from.0.max(to.0) + 1,
-            top: from.1.min(to.1) - 1,
-            bottom: from.1.max(to.1) + 1,
-        })
-    })
-}
-
 /// 要素の書かれ方。
 fn shown(node: &Node<'_, '_>) -> String {
     node.document().input_text()[node.range()].to_owned()
@@ -159,7 +129,8 @@ fn shown(node: &Node<'_, '_>) -> String {
 #[test]
 fn the_stops_are_one_growing_number_for_each_step() {
     each(|parsed| {
-        let (name, stops) = (&parsed.name, parsed.stops());
+        let name = &parsed.name;
+        let stops = parsed.stops();
         assert_eq!(stops.len(), parsed.timeline.steps.len(), "{name}");
         assert!(stops.is_sorted_by(|one, next| one < next), "{name}: {stops:?}");
     });
@@ -190,7 +161,7 @@ fn the_cursor_is_a_veil_and_a_line_over_the_whole_figure() {
         let veil = extent(&parts[0]);
         assert_eq!((veil.left, veil.top), (0, top));
         assert!(veil.right >= width && veil.bottom >= height);
-        assert_eq!(crate::parsed::path(&parts[1]), line, "{}", parsed.name);
+        assert_eq!(path(&parts[1]), line, "{}", parsed.name);
     });
 }
 
@@ -220,19 +191,10 @@ fn class_of(span: &Span, layout: &Layout) -> &'static str {
     }
 }
 
-/// 手ごと、クラスごとの、要素の数。
-type Counted = BTreeMap<(usize, String), usize>;
-
-fn count(of: impl Iterator<Item = (usize, String)>) -> Counted {
-    let mut counted = Counted::new();
-    of.for_each(|key| *counted.entry(key).or_default() += 1);
-    counted
-}
-
-/// `names` の要素を、手ごとに数える。色と判定のクラスも名前に含める。
-fn drawn(parsed: &Parsed<'_>, names: &[&str]) -> Counted {
+/// `names` の要素の、手とクラス。色と判定のクラスも含める。
+fn drawn(parsed: &Parsed<'_>, names: &[&str]) -> Vec<(usize, String)> {
     let wanted = parsed.drawn().filter(|node| classes(node).any(|own| names.contains(&own)));
-    count(wanted.map(|node| {
+    sorted(wanted.map(|node| {
         let step = step_of(&node).unwrap_or_else(|| panic!("{}: {node:?}", parsed.name));
         (step, node.attribute("class").unwrap_or_default().to_owned())
     }))
@@ -244,13 +206,13 @@ fn every_span_of_the_layout_is_drawn_once_in_the_step_where_it_begins() {
         ["tl-band", "tl-believes", "tl-node", "tl-holds", "tl-stored", "tl-paused", "tl-dead"];
     each(|parsed| {
         let wanted = parsed.layout.spans.iter().map(|span| {
-            let toned =
-                !matches!(span.shape, Shape::Band | Shape::Box | Shape::Paused | Shape::Dead);
-            let tone = span.tone.filter(|_| toned).map(|tone| format!(" tl-{tone}"));
-            let class = format!("{}{}", class_of(span, &parsed.layout), tone.unwrap_or_default());
+            let mut class = class_of(span, &parsed.layout).to_owned();
+            if let (Shape::Hollow | Shape::Solid, Some(tone)) = (span.shape, span.tone) {
+                class += &format!(" tl-{tone}");
+            }
             (span.from, class)
         });
-        assert_eq!(drawn(parsed, &names), count(wanted), "{}", parsed.name);
+        assert_eq!(drawn(parsed, &names), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -266,7 +228,7 @@ fn every_point_of_the_layout_is_drawn_once_in_its_step() {
             };
             (point.step, class)
         });
-        assert_eq!(drawn(parsed, &["tl-act", "tl-note"]), count(wanted), "{}", parsed.name);
+        assert_eq!(drawn(parsed, &["tl-act", "tl-note"]), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -292,10 +254,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
         let found = names.split(' ').flat_map(|name| {
             parsed.of_class(name).into_iter().map(move |node| (step_of(&node).unwrap(), name))
         });
-        let mut found: Vec<_> = found.collect();
-        wanted.sort_unstable();
-        found.sort_unstable();
-        assert_eq!(found, wanted, "{}", parsed.name);
+        assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -313,6 +272,7 @@ fn told(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
     columns.into_values().map(join).collect()
 }
 
+/// 手 `step` の言葉のどこかに、`wanted` が書いてあるか。
 fn has(parsed: &Parsed<'_>, step: usize, wanted: &str) -> bool {
     let spaced = wanted.split_whitespace().collect::<Vec<_>>().join(" ");
     // 縦の図だけは、幅が足りなければ語の途中でも折る。
@@ -356,8 +316,10 @@ fn every_band_is_named_in_the_step_where_it_begins() {
             let lane = &parsed.layout.lanes[span.lane];
             let here = written.entry(Some(span.from)).or_default();
             // 縦の図では、折っても収まらなければ、短い名前を書く。
-            let brief = here.strip_prefix(lane.brief()).filter(|_| parsed.form == Form::Vertical);
-            let rest = here.strip_prefix(&lane.name).or(brief);
+            let mut rest = here.strip_prefix(&lane.name);
+            if rest.is_none() && parsed.form == Form::Vertical {
+                rest = here.strip_prefix(lane.brief());
+            }
             *here = rest.unwrap_or_else(|| panic!("{}: {span:?}", parsed.name)).to_owned();
         }
         assert!(written.values().all(String::is_empty), "{}: {written:?}", parsed.name);

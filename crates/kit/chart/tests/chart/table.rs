@@ -32,8 +32,8 @@ fn an_empty_table_is_one_empty_line() {
 fn a_cell_is_read_back_as_it_was_written() {
     let statuses = [Status::Safe, Status::Harmful, Status::NotApplicable];
     for words in ["消える", "拒否 1 < 2", "ログ [1, 2]", "-1", ""] {
-        for cell in statuses.map(|status| status.cell(words)).into_iter().chain([Cell::new(words)])
-        {
+        let [safe, harmful, neither] = statuses.map(|status| status.cell(words));
+        for cell in [safe, harmful, neither, Cell::new(words)] {
             for cell in [cell, cell.linked("lease-length::too_short")] {
                 assert_eq!(Cell::read(&cell.to_string()), cell);
             }

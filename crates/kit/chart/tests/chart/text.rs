@@ -1,14 +1,11 @@
-//! 文字の図の規則。端末で桁がそろうこと。
+//! 文字の図の規則。端末で桁がそろうこと。見本の図の全体は、`golden.rs` が固定する。
 
 use std::sync::LazyLock;
 
 use chart::{Kind, Lane, Layout, Shape, State, Step, Stop, Timeline, Verdict};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use crate::examples::{
-    Builder, alarms, all, clocks, crowd, failover, far_ahead, hand_over, late_packet,
-    lost_on_the_way, nothing, takeover,
-};
+use crate::examples::{Builder, all, crowd, far_ahead, hand_over, nothing, takeover};
 use crate::ordinary::everything;
 
 /// レーンの図。100 桁に収まらなければ `None`。
@@ -23,7 +20,7 @@ fn from_column(line: &str, column: usize) -> Option<&str> {
     let mut width = 0;
     for (index, c) in line.char_indices() {
         if width >= column {
-            return (width == column).then_some(&line[index..]);
+            return if width == column { Some(&line[index..]) } else { None };
         }
         width += c.width().unwrap_or_default();
     }
@@ -67,9 +64,12 @@ fn no_line_ends_in_a_space() {
 #[test]
 fn the_lanes_are_shown_only_where_they_fit_a_hundred_columns() {
     for (name, timeline, text) in &*TEXTS {
-        let shown = text.contains(&format!("\n\n{} ", timeline.unit));
+        let has_lanes = text.contains(&format!("\n\n{} ", timeline.unit));
+        if !has_lanes {
+            continue;
+        }
         let (drawn, _sentences) = text.split_once("\n 1. ").unwrap_or((text, ""));
-        for line in drawn.lines().filter(|_| shown) {
+        for line in drawn.lines() {
             assert!(line.width() <= 100, "{name}: {line}");
         }
     }
@@ -131,19 +131,6 @@ fn every_label_starts_where_its_step_number_starts() {
 }
 
 #[test]
-fn the_lanes_show_bars_pauses_and_the_band() {
-    let expected = "\
-時刻               0        2    10                                 12
-手      0          1        2    3    4        5                    6    7
-二重                                  !!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!
-A                  取得 #1==停止....................................再開-書込 A1
-B                                     取得 #2==書込 B1==============================
-ロック             A #1 ~10======失効 B #2 ~20======================================
-row-42  (空) 最大0                             B1 最大2 受理 2 >= 0      拒否 1 < 2";
-    assert_eq!(lanes(&takeover()).as_deref(), Some(expected));
-}
-
-#[test]
 fn the_lanes_show_what_is_dead_a_note_within_a_bar_and_two_notes_in_a_cell() {
     let expected = "\
 時刻      0        6                                            16
@@ -155,19 +142,6 @@ B                            取得 #2 返事なし クラッシュx再起動
 }
 
 #[test]
-fn the_lanes_show_what_is_late_where_it_arrives() {
-    let expected = "\
-時刻               0                10
-手      0          1        2       3    4        5             6
-二重                                     !!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!!
-A                  取得 #1==送信 A1=------------------------------------------
-B                                        取得 #2==書込 B1=====================
-ロック             A #1 ~10=========失効 B #2 ~20=============================
-row-42  (空) 最大0                                B1 最大2 受理 A1 最大2 受理";
-    assert_eq!(lanes(&late_packet()).as_deref(), Some(expected));
-}
-
-#[test]
 fn a_large_time_takes_the_room_it_needs() {
     let expected = "\
 時刻      0    3          1000002
@@ -176,68 +150,6 @@ A         取得=クラッシュxxxxxxxxx
 B                         取得 断
 ロック    A=======================";
     assert_eq!(lanes(&far_ahead()).as_deref(), Some(expected));
-}
-
-#[test]
-fn the_lanes_of_nodes_are_filled_like_bars() {
-    insta::assert_snapshot!(lanes(&failover()).unwrap(), @r"
-    時刻         0    1        2    3       4       6       7
-    手      0    1    2        3    4       5       6       7
-    A            頼む
-    甲      主===x=1===========停電xxxxxxxxxxxxxxxxx復帰 副-x=0-
-    乙      副--------x=1 不着------昇格 主=====================
-    row-42  (空)                            x=0 x=0 古い
-    ");
-}
-
-#[test]
-fn what_is_lost_says_so_with_or_without_a_label() {
-    insta::assert_snapshot!(lanes(&lost_on_the_way()).unwrap(), @r"
-    時刻         0         1           2         3    4       6
-    手      0    1         2           3         4    5       6
-    A            頼む      また頼む    返事 不着 返事=書込 A1======
-    ロック       要求 不着 A #1 認める=============================
-    row-42  (空)                                      不着    満杯
-    ");
-}
-
-#[test]
-fn the_clock_of_a_lane_stands_in_brackets() {
-    insta::assert_snapshot!(lanes(&clocks()).unwrap(), @r"
-    時刻      0           5           10        12
-    手      0 1           2           3         4
-    A         取得 #1 [0]=============----------時計 前 [7] 書くと決めた [7]-
-    B                     取得 断 [8]
-    ロック    A #1 ~10================失効 [10]
-    ");
-}
-
-#[test]
-fn two_bands_are_two_lanes_and_an_unused_one_is_none() {
-    insta::assert_snapshot!(lanes(&alarms()).unwrap(), @r"
-    時刻      0    1    2    4      5
-    手      0 1    2    3    4      5
-    重なり         !!!!!!!!!!
-    不足                !!!!!!!!!!!!
-    A         開始======停止........再開=
-    B              開始------落ちるxxxxxx
-    ");
-}
-
-#[test]
-fn the_rows_show_each_step_in_a_line() {
-    let expected = "\
-手  時刻  二重  A         B         ロック       row-42
-0   0                               (空き)       (空) 最大0
-1   0           |取得 #1            A #1 ~10     (空) 最大0
-2   2           :停止               A #1 ~10     (空) 最大0
-3   10          :                   失効 (空き)  (空) 最大0
-4   10    !!    :         |取得 #2  B #2 ~20     (空) 最大0
-5   10    !!    :         |書込 B1  B #2 ~20     B1 最大2  受理 2 >= 0
-6   12    !!    |再開     |         B #2 ~20     B1 最大2
-7   12           書込 A1  |         B #2 ~20     B1 最大2  拒否 1 < 2
-";
-    assert_eq!(takeover().rows(), expected);
 }
 
 #[test]
@@ -319,17 +231,15 @@ fn a_paused_or_dead_lane_has_its_sign_with_or_without_a_bar() {
 
 #[test]
 fn the_text_begins_with_the_title_and_ends_with_the_sentences() {
-    let timeline = Builder::new(
-        "題",
-        vec![Lane::new("二重取得", Kind::Band).short("二重"), Lane::new("A", Kind::Actor)],
-    )
-    .step(0, "A が取得した。")
-    .mark("A", "取得")
-    .state("A", State::solid(""))
-    .step(3, "A が解放した。")
-    .mark("A", "解放")
-    .state("A", State::idle(""))
-    .done();
+    let lanes = vec![Lane::new("二重取得", Kind::Band).short("二重"), Lane::new("A", Kind::Actor)];
+    let timeline = Builder::new("題", lanes)
+        .step(0, "A が取得した。")
+        .mark("A", "取得")
+        .state("A", State::solid(""))
+        .step(3, "A が解放した。")
+        .mark("A", "解放")
+        .state("A", State::idle(""))
+        .done();
     let expected = "\
 題
 

@@ -7,7 +7,8 @@ use roxmltree::Node;
 
 use crate::examples::{Builder, far_ahead, hand_over, lost_on_the_way, takeover};
 use crate::parsed::{
-    Form, Parsed, classes, each_in, extent, is, no_faults, path, step_of, stories_in, with, words,
+    Form, Parsed, classes, each_in, extent, is, no_faults, path, sorted, step_of, stories_in, with,
+    words,
 };
 
 /// 狭い画面の欄の幅。
@@ -19,14 +20,13 @@ fn no_words_lie_over_a_bar_or_in_the_box_of_another() {
         let thick = |node: &Node<'_, '_>| {
             ["tl-holds", "tl-believes", "tl-node"].iter().any(|class| is(node, class))
         };
-        let bars: Vec<_> = parsed.drawn().filter(thick).collect();
-        let boxes = parsed.of_class("tl-stored");
+        let bars: Vec<_> = parsed.drawn().filter(thick).map(|bar| extent(&bar)).collect();
+        let boxes: Vec<_> = parsed.of_class("tl-stored").iter().map(extent).collect();
         for words in parsed.texts().iter().filter(|words| !words.is("tl-badge-word")) {
-            if bars.iter().any(|bar| extent(bar).meets(words.area)) {
+            if bars.iter().any(|bar| bar.meets(words.area)) {
                 faults.push(format!("{} が棒にかかる", words.text));
             }
-            let over = boxes.iter().filter(|stored| extent(stored).meets(words.area));
-            if !words.is("tl-value") && over.count() > 0 {
+            if !words.is("tl-value") && boxes.iter().any(|stored| stored.meets(words.area)) {
                 faults.push(format!("{} が箱にかかる", words.text));
             }
         }
@@ -64,24 +64,21 @@ const PACKED: i64 = 387;
 
 #[test]
 fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
-    let mut fitted = 0;
-    for parsed in stories_in(Form::Vertical).filter(|it| columns(it) >= 8) {
-        fitted += 1;
+    let packed: Vec<_> = stories_in(Form::Vertical).filter(|it| columns(it) >= 8).collect();
+    assert!(!packed.is_empty());
+    for parsed in packed {
         assert!(parsed.size().0 <= PACKED, "{}: {}", parsed.name, parsed.size().0);
     }
-    assert!(fitted > 0);
 }
 
 /// レーンの棒の真ん中の横の位置。帯と箱にはない。
 fn xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
-    let lanes = parsed.layout.lanes.iter();
-    let xs: Vec<Option<i64>> = lanes
-        .map(|lane| match lane.kind {
-            Kind::Band | Kind::Store => None,
-            _ => Some(path(&lines.next().unwrap())[0].0),
-        })
-        .collect();
+    let x = |lane: &Lane| match lane.kind {
+        Kind::Band | Kind::Store => None,
+        _ => Some(path(&lines.next().unwrap())[0].0),
+    };
+    let xs = parsed.layout.lanes.iter().map(x).collect();
     assert_eq!(lines.next(), None);
     xs
 }
@@ -90,21 +87,15 @@ fn xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
 fn bars_reach_from_row_to_row_on_the_line_of_their_lane() {
     let drawn = ["tl-believes", "tl-holds", "tl-node", "tl-paused", "tl-dead"];
     each_in(Form::Vertical, |parsed| {
-        let (rows, xs) = (parsed.middles(), xs(parsed));
+        let rows = parsed.middles();
+        let xs = xs(parsed);
         let bars = parsed.layout.spans.iter();
         let bars = bars.filter(|span| !matches!(span.shape, Shape::Band | Shape::Box));
-        let mut wanted: Vec<_> =
-            bars.map(|span| (xs[span.lane].unwrap(), rows[span.from], rows[span.to])).collect();
+        let wanted = bars.map(|span| (xs[span.lane].unwrap(), rows[span.from], rows[span.to]));
         let found = parsed.drawn().filter(|node| classes(node).any(|own| drawn.contains(&own)));
-        let mut found: Vec<_> = found
-            .map(|bar| {
-                let area = extent(&bar);
-                (area.left.midpoint(area.right), area.top, area.bottom)
-            })
-            .collect();
-        wanted.sort_unstable();
-        found.sort_unstable();
-        assert_eq!(found, wanted, "{}", parsed.name);
+        let found =
+            found.map(|bar| extent(&bar)).map(|area| (area.middle().0, area.top, area.bottom));
+        assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -115,7 +106,8 @@ fn the_boxes_of_a_store_lie_one_below_the_other_without_a_gap() {
         let mut lanes: BTreeMap<i64, Vec<_>> = BTreeMap::new();
         for stored in parsed.of_class("tl-stored") {
             let area = extent(&stored);
-            let (from, to) = (rows[step_of(&stored).unwrap()], area.bottom);
+            let from = rows[step_of(&stored).unwrap()];
+            let to = area.bottom;
             assert!(area.top < from && from < to, "{}: 印の行から", parsed.name);
             lanes.entry(area.left).or_default().push(area);
         }
@@ -155,15 +147,17 @@ fn a_band_covers_the_columns_of_the_actors_from_mark_to_mark() {
 #[test]
 fn the_cursor_stops_between_rows_and_crosses_no_words() {
     each_in(Form::Vertical, |parsed| {
-        let (stops, rows) = (parsed.stops(), parsed.middles());
+        let stops = parsed.stops();
+        let rows = parsed.middles();
         assert!(stops[stops.len() - 1] <= parsed.size().1, "{}", parsed.name);
-        for (step, stop) in stops.into_iter().enumerate() {
-            assert!(rows[step] < stop && stop < rows[step + 1], "{}: 手 {step}", parsed.name);
-            for node in parsed.drawn().filter(|node| node.has_tag_name("text")) {
-                let Some(at) = step_of(&node) else { continue };
+        for (step, stop) in stops.iter().enumerate() {
+            assert!(rows[step] < *stop && *stop < rows[step + 1], "{}: 手 {step}", parsed.name);
+            // どの言葉も、前の手の線と、自分の手の線の間にある。
+            let above = if step == 0 { 0 } else { stops[step - 1] };
+            for node in parsed.of_step(step).filter(|node| node.has_tag_name("text")) {
                 let area = words(&node).area;
-                let apart = if at > step { stop <= area.top } else { area.bottom <= stop };
-                assert!(apart, "{}: 手 {step} と {:?}", parsed.name, node.text());
+                let is_between = above <= area.top && area.bottom <= *stop;
+                assert!(is_between, "{}: 手 {step} と {:?}", parsed.name, node.text());
             }
         }
     });
@@ -172,42 +166,36 @@ fn the_cursor_stops_between_rows_and_crosses_no_words() {
 #[test]
 fn marks_stand_on_their_lane_in_their_row() {
     each_in(Form::Vertical, |parsed| {
-        let (rows, xs) = (parsed.middles(), xs(parsed));
+        let rows = parsed.middles();
+        let xs = xs(parsed);
         for act in parsed.of_class("tl-act") {
             assert_eq!(extent(&act).middle().1, rows[step_of(&act).unwrap()], "{}", parsed.name);
         }
-        let mut wanted: Vec<_> = parsed
-            .layout
-            .points
-            .iter()
-            .filter_map(|point| Some((xs[point.lane]?, rows[point.step])))
-            .collect();
+        let points = parsed.layout.points.iter();
+        let wanted = points.filter_map(|point| Some((xs[point.lane]?, rows[point.step])));
         let on_a_bar = |node: &Node<'_, '_>| {
             is(node, "tl-act") || (is(node, "tl-note") && extent(node).top == extent(node).bottom)
         };
-        let mut found: Vec<_> = parsed
-            .drawn()
-            .filter(on_a_bar)
-            .map(|mark| extent(&mark).middle())
-            .filter(|(x, _)| xs.contains(&Some(*x)))
-            .collect();
-        wanted.sort_unstable();
-        found.sort_unstable();
-        assert_eq!(found, wanted, "{}", parsed.name);
+        let marks = parsed.drawn().filter(on_a_bar).map(|mark| extent(&mark).middle());
+        let found = marks.filter(|(x, _)| xs.contains(&Some(*x)));
+        assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
 #[test]
 fn an_arrow_runs_level_in_the_row_where_it_arrives() {
     each_in(Form::Vertical, |parsed| {
-        let (rows, xs) = (parsed.middles(), xs(parsed));
+        let rows = parsed.middles();
+        let xs = xs(parsed);
         let mut lines = parsed.drawn().filter(|node| is(node, "tl-arrow"));
         let mut halos = parsed.of_class("tl-halo").into_iter();
         for flight in &parsed.layout.flights {
-            let (line, halo) = (lines.next().unwrap(), halos.next().unwrap());
+            let line = lines.next().unwrap();
+            let halo = halos.next().unwrap();
             assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
             let points = path(&line);
-            let (mut start, end) = (points[0], points[points.len() - 1]);
+            let mut start = points[0];
+            let end = points[points.len() - 1];
             assert_eq!((points.len(), start.1, end.1), (2, rows[flight.step], rows[flight.step]));
             if flight.sent < flight.step {
                 let transits = parsed.of_step_and_class(flight.sent, "tl-transit");
@@ -233,18 +221,19 @@ fn what_is_lost_ends_near_the_lane_that_sent_it() {
         let xs = xs(parsed);
         let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
         let heads: Vec<i64> = heads.map(|head| extent(&head).middle().0).collect();
-        let (a, service) = (xs[0].unwrap(), xs[1].unwrap());
+        let a = xs[0].unwrap();
+        let service = xs[1].unwrap();
         assert_eq!(heads.len(), 3);
         // 1 つ目と 3 つ目は右へ、2 つ目は左へ送った。
-        assert!(a < heads[0] && heads[0] < service && a < heads[2] && heads[2] < service);
-        assert!(a < heads[1] && heads[1] < service);
+        assert!(heads.iter().all(|head| a < *head && *head < service), "{heads:?}");
     });
 }
 
 #[test]
 fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
     each_in(Form::Vertical, |parsed| {
-        let (rows, xs) = (parsed.middles(), xs(parsed));
+        let rows = parsed.middles();
+        let xs = xs(parsed);
         for flight in &parsed.layout.flights {
             let y = rows[flight.step];
             for node in parsed.of_step_and_class(flight.step, "tl-word") {

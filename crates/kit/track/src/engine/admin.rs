@@ -4,6 +4,7 @@ use crate::io::Io;
 use crate::program::Program;
 use crate::protocol::{Name, Reply, Request};
 
+/// ワーカーだけのプログラム。サーバーは、読者のものを使う。
 pub(super) const ADMIN: Program = Program {
     lock: |_, _| Box::new(|_, _| Reply::Error),
     store: |_| Box::new(|_, _| Reply::Error),

@@ -55,6 +55,7 @@ impl Target {
     }
 }
 
+/// 呼び出しの宛先が、ロックサーバーかストアなら、そのどちらか。
 fn server_of(call: Call) -> Option<Role> {
     match call {
         Call::Ask(request) => Some(request.role()),
@@ -115,9 +116,9 @@ impl World {
             }
             // 1 箱の検品は、半分にしたリース期間の 4 割も超えてはならない。
             (Fault::ShortenLease, Some(Role::Lock)) if self.longest_box() <= self.setup.ttl / 5 => {
-                let ttl = Some(self.setup.ttl / 2);
-                moves
-                    .push(Move::Restart(Restart { ttl, ..Restart::of(Role::Lock, Loss::Nothing) }));
+                let mut restart = Restart::of(Role::Lock, Loss::Nothing);
+                restart.ttl = Some(self.setup.ttl / 2);
+                moves.push(Move::Restart(restart));
             }
             (Fault::Interrupt, Some(role)) => {
                 // 最初の追記だけが残る場合と、最初の fsync まで済む場合。
@@ -130,10 +131,12 @@ impl World {
         }
     }
 
-    /// もう入れた故障を、`next` より先に終わらせる手を `moves` に足す。止まったプロセスの再開と、滞ったリクエストの到着である。
+    /// もう入れた故障を、`next` より先に終わらせる手を `moves` に足す。
+    /// 止まったプロセスの再開と、滞ったリクエストの到着である。
     ///
     /// いつ終わるかも故障のうちなので、故障の数には数えない。
     pub fn hasten(&self, faults: &[Fault], next: Move, moves: &mut Vec<Move>) {
+        // 時計を読む前に終わらせても、その次の呼び出しの前に終わらせても、ほかからは同じに見える。
         let is_noticeable = match next {
             Move::Call(lane, _) => self.next_call(lane).is_some_and(|(call, _)| call != Call::Now),
             Move::WaitUntil(_) => true,

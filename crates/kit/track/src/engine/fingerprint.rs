@@ -5,6 +5,12 @@
 use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasherDefault, Hash, Hasher};
 
+/// 入力が 0 でも積が 0 にならないように重ねる数。円周率の小数部である。
+const SALT: u64 = 0x243F_6A88_85A3_08D3;
+/// ビットを散らすために掛ける奇数。黄金比の小数部である。
+const MULTIPLIER: u128 = 0x9E37_79B9_7F4A_7C15;
+
+/// フィンガープリントをキーにする表と、フィンガープリントの集合。
 pub(crate) type Map<V> = HashMap<u64, V, BuildHasherDefault<Mixer>>;
 pub(crate) type Set = HashSet<u64, BuildHasherDefault<Mixer>>;
 
@@ -28,7 +34,7 @@ impl Hasher for Mixer {
     }
 
     fn write_u64(&mut self, word: u64) {
-        let product = u128::from(self.0 ^ word ^ 0x243F_6A88_85A3_08D3) * 0x9E37_79B9_7F4A_7C15;
+        let product = u128::from(self.0 ^ word ^ SALT) * MULTIPLIER;
         self.0 = product as u64 ^ (product >> 64) as u64;
     }
 

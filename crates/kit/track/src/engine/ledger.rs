@@ -4,6 +4,7 @@ use super::event::{Event, Exchange, Lane, What};
 use crate::io::{Order, Verb};
 use crate::protocol::{INITIAL_STOCK, Reply};
 
+/// 届いた注文と、それを賄う在庫。
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Ledger {
     /// 初めの在庫と、補充の合計
@@ -12,6 +13,7 @@ pub(super) struct Ledger {
     entries: Vec<Entry>,
 }
 
+/// 1 件の注文の記録。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Entry {
     order: Order,
@@ -45,6 +47,7 @@ impl Ledger {
         let arrived = self.entries.len();
         let entry = self.entries.iter_mut().find(|entry| entry.order == order)?;
         entry.shipped = shipped;
+        // 出荷せずに終えることが、キャンセルである。
         if event.what == What::Finished && shipped == 0 {
             entry.refusal.get_or_insert(arrived);
         }
@@ -58,10 +61,16 @@ impl Ledger {
             return Some(format!("注文 {id} は {quantity} 個なのに、{shipped} 個を出荷した。"));
         }
         let total = total_shipped(&self.entries);
-        (total > self.supply)
-            .then(|| format!("合わせて {} 個しかないのに、{total} 個を出荷した。", self.supply))
+        if total > self.supply {
+            return Some(format!(
+                "合わせて {} 個しかないのに、{total} 個を出荷した。",
+                self.supply
+            ));
+        }
+        None
     }
 
+    /// 最後の在庫 `stock` が出荷と合い、キャンセルがどれもやむをえなかったかを確かめる。
     fn audit(&self, stock: u64) -> Option<String> {
         let total = total_shipped(&self.entries);
         let expected = self.supply.saturating_sub(total);
@@ -69,14 +78,17 @@ impl Ledger {
             return Some(format!("出荷は {total} 個なので、在庫は {expected} のはずである。"));
         }
         // ほかの注文がいつ在庫を引いたかは分からないので、届いてすぐに引いたものとして、いちばん少ない在庫を求める。
-        self.entries.iter().find_map(|entry| {
-            let taken = total_shipped(&self.entries[..entry.refusal?]);
-            let least = entry.supply.saturating_sub(taken);
+        for entry in &self.entries {
+            let Some(arrived) = entry.refusal else { continue };
+            let least = entry.supply.saturating_sub(total_shipped(&self.entries[..arrived]));
             let Order { id, quantity, .. } = entry.order;
-            (least >= quantity).then(|| {
-                format!("在庫は {least} 個あったのに、{quantity} 個の注文 {id} をキャンセルした。")
-            })
-        })
+            if least >= quantity {
+                return Some(format!(
+                    "在庫は {least} 個あったのに、{quantity} 個の注文 {id} をキャンセルした。"
+                ));
+            }
+        }
+        None
     }
 }
 

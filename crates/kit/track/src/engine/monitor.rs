@@ -38,7 +38,9 @@ pub struct Monitor {
     tallies: Vec<Tally>,
     /// 倉庫が覚えたキー
     shipped_keys: Vec<u64>,
+    /// 故障が 1 つでも起きたか
     has_faults: bool,
+    /// 注文をキャンセルしてよい実行でだけ、つける
     ledger: Option<Ledger>,
 }
 
@@ -57,8 +59,16 @@ struct Client {
     released: Option<Token>,
     /// 最後に時計を読んだあとで止められたか。そうなら、期限を過ぎて検品しても責められない
     is_excused: bool,
-    /// いまの検品が終わる時刻と、それがリースをはみ出すか。責められない検品は控えない
-    inspection: Option<(Ms, bool)>,
+    /// 最後の検品。責められない検品は控えない
+    inspection: Option<Inspection>,
+}
+
+/// 1 箱の検品。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Inspection {
+    end: Ms,
+    /// リースをはみ出すか
+    is_overrun: bool,
 }
 
 /// ストアについて分かったこと。
@@ -108,7 +118,7 @@ impl Monitor {
             tallies: Vec::new(),
             shipped_keys: Vec::new(),
             has_faults: false,
-            ledger: setup.may_refuse.then_some(Ledger::NEW),
+            ledger: if setup.may_refuse { Some(Ledger::NEW) } else { None },
         }
     }
 
@@ -187,17 +197,21 @@ impl Monitor {
             What::Overdue => {
                 found.push(Finding::Harm(Harm::Unfinished { lane, limit: self.setup.limit }));
             }
-            What::Audited(stock) => found.extend(self.audit(stock).map(Finding::Harm)),
+            What::Audited(stock) => self.audit(stock, &mut found),
             What::Failed(ref sentence) => found.push(Finding::Harm(Harm::Failed(sentence.clone()))),
         }
-        found.extend(self.settle(event));
+        self.settle(event, &mut found);
         found
     }
 
-    fn settle(&mut self, event: &Event) -> Option<Finding> {
+    /// キャンセルの帳簿をつけていれば、そちらにも `event` を記帳する。
+    fn settle(&mut self, event: &Event, found: &mut Vec<Finding>) {
         let shipped = self.tally(event).map_or(0, |tally| tally.shipped);
-        let sentence = self.ledger.as_mut()?.observe(event, shipped)?;
-        Some(Finding::Flaw(Property::Settled, sentence))
+        if let Some(ledger) = &mut self.ledger
+            && let Some(sentence) = ledger.observe(event, shipped)
+        {
+            found.push(Finding::Flaw(Property::Settled, sentence));
+        }
     }
 
     fn client(&mut self, lane: Lane) -> &mut Client {
@@ -250,23 +264,30 @@ impl Monitor {
         }
     }
 
-    fn audit(&self, stock: u64) -> Option<Harm> {
+    /// 最後の在庫 `stock` と出荷を、注文と突き合わせる。
+    fn audit(&self, stock: u64, found: &mut Vec<Finding>) {
         let ordered = self.tallies.iter().map(|tally| tally.order.quantity).sum();
         let expected = INITIAL_STOCK.saturating_sub(ordered);
         if stock != expected {
-            return Some(Harm::Stock { actual: stock, expected });
+            return found.push(Finding::Harm(Harm::Stock { actual: stock, expected }));
         }
-        let Tally { lane, order, shipped, .. } =
-            *self.tallies.iter().find(|tally| tally.shipped != tally.order.quantity)?;
-        Some(Harm::Shipment { lane, actual: shipped, expected: order.quantity })
+        for &Tally { lane, order, shipped, .. } in &self.tallies {
+            if shipped != order.quantity {
+                let harm = Harm::Shipment { lane, actual: shipped, expected: order.quantity };
+                return found.push(Finding::Harm(harm));
+            }
+        }
     }
 
     fn exchange(&mut self, event: &Event, exchange: Exchange, found: &mut Vec<Finding>) {
         self.has_faults |= exchange.delivery != Delivery::Prompt;
+        // 滞っていたリクエストは、送ったときに調べてある。
         if let Call::Ask(request) = exchange.call
             && exchange.delivery != Delivery::Landed
         {
-            found.extend(self.objection(event, request).map(misconduct));
+            if let Some(sentence) = self.objection(event, request) {
+                found.push(misconduct(sentence));
+            }
             if let Request::Release { token, .. } = request {
                 self.client(event.lane).released = Some(token);
             }
@@ -281,7 +302,7 @@ impl Monitor {
             }
             Call::Ask(request) => self.store_replied(event, request, reply, found),
             Call::Inspect => self.inspect(event, found),
-            Call::Ship { quantity, key } => found.extend(self.ship(event, quantity, key)),
+            Call::Ship { quantity, key } => self.ship(event, quantity, key, found),
             Call::Now => self.client(event.lane).is_excused = false,
             Call::Sleep(_) | Call::Random => {}
         }
@@ -292,6 +313,7 @@ impl Monitor {
         let lane = event.lane;
         let token = request.token()?;
         let Tally { order, inspected, .. } = *self.tally(event)?;
+        // 一度も取得していないトークンの `None` は、どの位置よりも小さい。
         if self.grant_of(lane, token) < Some(self.client(lane).earlier_grants) {
             return Some(format!("{token} は、この {lane} が取得したトークンではない。"));
         }
@@ -343,9 +365,9 @@ impl Monitor {
                 if self.grant_of(lane, token).is_some() && left > 0 {
                     self.client(lane).expiry = Some(expiry);
                 }
-                found.extend(self.refusal(at));
+                self.refuse(at, found);
             }
-            (Request::Acquire { .. }, Reply::Refused) => found.extend(self.refusal(at)),
+            (Request::Acquire { .. }, Reply::Refused) => self.refuse(at, found),
             (Request::Release { token, .. }, Reply::Ok) => {
                 self.recorded = None;
                 self.is_vacated = true;
@@ -364,6 +386,7 @@ impl Monitor {
         now.saturating_add(left.saturating_mul(100).div_ceil(self.setup.lock_clock))
     }
 
+    /// 新しい保持を控える。前の保持と重なるか、トークンが増えていなければ、害である。
     fn grant(&mut self, now: Ms, lease: Lease, found: &mut Vec<Finding>) {
         let Lease { lane, token, .. } = lease;
         if let Some(previous) = self.promised
@@ -381,20 +404,22 @@ impl Monitor {
     }
 
     /// 取得の拒否は、ふつうは順番待ちにすぎない。そうでない 2 つの場合を見分ける。
-    fn refusal(&mut self, now: Ms) -> Option<Finding> {
+    fn refuse(&mut self, now: Ms, found: &mut Vec<Finding>) {
         self.refused = now;
         self.is_vacated = false;
-        let Lease { lane, expiry, .. } = self.promised?;
+        let Some(Lease { lane, expiry, .. }) = self.promised else { return };
+        // 再起動で忘れたはずのリースが切れるまで、サーバーが貸さずに待っている。
         if self.recorded.is_none() && now < expiry {
-            return Some(Finding::Defence(Defence::Recovering));
+            found.push(Finding::Defence(Defence::Recovering));
         }
+        // 持ち主はもういないのに、待っても空かない。
         let will_expire = now < expiry && expiry < Ms::MAX;
         if self.recorded.is_some() && self.client(lane).is_gone && !will_expire {
-            return Some(Finding::Harm(Harm::Orphaned { holder: lane }));
+            found.push(Finding::Harm(Harm::Orphaned { holder: lane }));
         }
-        None
     }
 
+    /// 検品がリースのうちに終わり、ほかの検品と重ならないかを調べる。
     fn inspect(&mut self, event: &Event, found: &mut Vec<Finding>) {
         let Event { at, lane, .. } = *event;
         let Some(tally) = self.tally(event) else { return };
@@ -413,14 +438,14 @@ impl Monitor {
             Some(_) => {}
         }
         for first in Lane::ALL {
-            if let Some((until, is_also_overrun)) = self.client(first).inspection
-                && at < until
+            if let Some(other) = self.client(first).inspection
+                && at < other.end
             {
-                let is_overrun = is_overrun || is_also_overrun;
+                let is_overrun = is_overrun || other.is_overrun;
                 found.push(Finding::Harm(Harm::Overlap { first, second: lane, is_overrun }));
             }
         }
-        self.client(lane).inspection = Some((end, is_overrun));
+        self.client(lane).inspection = Some(Inspection { end, is_overrun });
     }
 }
 
@@ -443,7 +468,8 @@ impl Monitor {
             }
             (Reply::Stale { max }, value) => {
                 self.store.max = Some(max);
-                if grant.is_some_and(|grant| grant + 1 == self.grants.len()) {
+                let is_newest = grant.is_some_and(|grant| grant + 1 == self.grants.len());
+                if is_newest {
                     found.push(Finding::Harm(Harm::HolderRejected(event.lane)));
                 } else if value.is_some() && grant < self.store.newest_written {
                     found.push(Finding::Defence(Defence::Fenced));
@@ -461,7 +487,7 @@ impl Monitor {
                 if grant < self.store.newest_written {
                     found.push(Finding::Harm(Harm::Overwritten));
                 }
-                found.extend(self.deduct(event, value).map(Finding::Harm));
+                self.deduct(event, value, found);
                 self.store.stock = value;
                 self.store.max = self.store.max.max(token);
                 self.store.writer = event.lane;
@@ -471,36 +497,35 @@ impl Monitor {
         }
     }
 
-    /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、その害を返す。
-    fn deduct(&mut self, event: &Event, actual: u64) -> Option<Harm> {
-        let tally = self.tally(event)?;
+    /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、害である。
+    fn deduct(&mut self, event: &Event, actual: u64, found: &mut Vec<Finding>) {
+        let Some(tally) = self.tally(event) else { return };
         let due = if tally.is_deducted { 0 } else { tally.order.quantity };
         tally.is_deducted = true;
         let next = self.store.stock.saturating_sub(due);
         let expected = self.right_stock();
         if actual > next {
             let victim = self.store.writer;
-            return Some(Harm::LostUpdate { actual, expected, victim, lost: actual - next });
+            let lost = actual - next;
+            found.push(Finding::Harm(Harm::LostUpdate { actual, expected, victim, lost }));
+        } else if actual < next {
+            found.push(Finding::Harm(Harm::AppliedTwice { actual, expected }));
         }
-        if actual < next {
-            return Some(Harm::AppliedTwice { actual, expected });
-        }
-        None
     }
 
-    fn ship(&mut self, event: &Event, quantity: u64, key: Option<u64>) -> Option<Finding> {
+    /// 倉庫の代わりに、出荷を数える。前と同じキーの依頼は無視する。
+    fn ship(&mut self, event: &Event, quantity: u64, key: Option<u64>, found: &mut Vec<Finding>) {
         if let Some(key) = key
             && !insert(&mut self.shipped_keys, key)
         {
-            return Some(Finding::Defence(Defence::ShippedOnce));
+            return found.push(Finding::Defence(Defence::ShippedOnce));
         }
-        let tally = self.tally(event)?;
+        let Some(tally) = self.tally(event) else { return };
         tally.shipped = tally.shipped.saturating_add(quantity);
-        if tally.shipped <= tally.order.quantity {
-            return None;
-        }
         let expected = tally.order.quantity;
-        Some(Finding::Harm(Harm::ShippedTwice { actual: tally.shipped, expected }))
+        if tally.shipped > expected {
+            found.push(Finding::Harm(Harm::ShippedTwice { actual: tally.shipped, expected }));
+        }
     }
 }
 
@@ -508,6 +533,7 @@ fn misconduct(sentence: String) -> Finding {
     Finding::Flaw(Property::Conduct, sentence)
 }
 
+/// 並べておくのは、届いた順だけが違う状態を、探索が同じとみなせるようにするためである。
 /// 小さい順に並んだ `keys` に `key` を入れる。もうあれば `false` を返す。
 fn insert(keys: &mut Vec<u64>, key: u64) -> bool {
     let Err(index) = keys.binary_search(&key) else {

@@ -21,6 +21,7 @@ const MOST_RUNNING: usize = 8;
 #[derive(Clone)]
 pub(super) struct Part(Rc<Node>);
 
+/// 入力の木の節。`parent` までの入力に続けて `input` を渡すと、`output` が返った。
 struct Node {
     parent: Option<Part>,
     input: Input,
@@ -68,11 +69,13 @@ impl Part {
 
     /// このサーバーが、起動してから `fsync` した回数。
     pub(super) fn syncs(&self) -> usize {
-        let operations = self.history().into_iter().flat_map(|node| match &node.output {
-            Output::Reply { operations, .. } => &operations[..],
-            _ => &[],
-        });
-        operations.filter(|it| **it == Operation::Sync).count()
+        let mut syncs = 0;
+        for node in self.history() {
+            if let Output::Reply { operations, .. } = &node.output {
+                syncs += operations.iter().filter(|it| **it == Operation::Sync).count();
+            }
+        }
+        syncs
     }
 
     /// 受けた入力と出力。古い順に並ぶ。
@@ -157,9 +160,11 @@ impl<'a> Parts<'a> {
     /// `part` を動かしているもの。
     pub(super) fn running(&mut self, part: &Part) -> Option<&mut Box<dyn Instance>> {
         let index = self.position(part)?;
-        Some(&mut self.running[index].1)
+        let (_, instance) = &mut self.running[index];
+        Some(instance)
     }
 
+    /// 読者のコードに `input` を渡す。続きを受けられるなら、`key` の列を受けたものとして動かしておく。
     fn execute(
         &mut self,
         parent: Option<&Part>,
@@ -204,7 +209,8 @@ impl<'a> Parts<'a> {
 
     fn take(&mut self, part: &Part) -> Option<Box<dyn Instance>> {
         let index = self.position(part)?;
-        Some(self.running.remove(index).1)
+        let (_, instance) = self.running.remove(index);
+        Some(instance)
     }
 
     fn position(&self, part: &Part) -> Option<usize> {
@@ -212,6 +218,8 @@ impl<'a> Parts<'a> {
     }
 }
 
+/// 同じ入力への 2 回の出力が、同じか。
+///
 /// ディスクの中身は比べない。`HashSet` を書き出す正しいストアでは、実行のたびに順序が変わる。
 pub(crate) fn is_repeated(before: &Output, now: &Output) -> bool {
     match (before, now) {

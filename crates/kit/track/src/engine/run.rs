@@ -137,6 +137,7 @@ impl<'a> Run<'a> {
         Story { title: title.to_owned(), setup: world.setup, jobs, moves, events }
     }
 
+    /// `lane` が、いますぐ `verb` の呼び出しをするところか。
     fn is_before(&self, lane: Lane, verb: Verb) -> bool {
         let stands_there = self.world.next_call(lane).is_some_and(|(call, _)| call.verb() == verb);
         stands_there && self.world.can_call(lane)
@@ -155,6 +156,7 @@ impl<'a> Run<'a> {
             }
             // 時計を読んでから検品を始めるまでに時刻を進めると、判定の側の遅れをワーカーのせいにしてしまう。
             Move::Call(lane, _) if !self.is_before(lane, Verb::Inspect) => {
+                // 時間が過ぎると手番は消えるが、ここでは同じワーカーに続けさせる。
                 let turn = self.world.turn;
                 self.record(Move::WaitUntil(started.elapsed().as_millis() as Ms));
                 self.world.turn = turn;

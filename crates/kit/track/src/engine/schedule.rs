@@ -23,13 +23,13 @@ impl World {
         let Some((at, lane, next)) = self.earliest() else {
             return self.when_nobody_can_move();
         };
-        Some(if at <= self.now {
-            next
-        } else if at <= self.setup.limit {
-            Move::WaitUntil(at)
-        } else {
-            Move::GiveUp(lane)
-        })
+        if at <= self.now {
+            return Some(next);
+        }
+        if at > self.setup.limit {
+            return Some(Move::GiveUp(lane));
+        }
+        Some(Move::WaitUntil(at))
     }
 
     /// `lane` のワーカーが、いますぐ次の呼び出しに進めるか。
@@ -52,9 +52,8 @@ impl World {
 
     /// いちばん早く起こせる、呼び出しか注文の到着。同じ時刻なら、レーンの順である。
     fn earliest(&self) -> Option<(Ms, Lane, Move)> {
-        let calls = Lane::ALL.into_iter().filter_map(|lane| {
-            Some((self.ready_at(lane)?, lane, Move::Call(lane, Delivery::Prompt)))
-        });
+        let call = |lane| Some((self.ready_at(lane)?, lane, Move::Call(lane, Delivery::Prompt)));
+        let calls = Lane::ALL.into_iter().filter_map(call);
         let startable = self.queue.iter().filter(|job| self.workers[job.lane as usize].is_none());
         let starts = startable.map(|job| (job.at, job.lane, Move::Start(job.lane, job.order)));
         calls.chain(starts).min_by_key(|(at, ..)| *at)

@@ -64,7 +64,8 @@ impl Search<'_> {
         Outcome { runs: explorer.runs, is_complete: !explorer.is_stopped, failure }
     }
 
-    /// 小さいほど、読者に分かりやすい。在庫か A の出荷に出る害、ほかの害、仕様から外れただけの例の順で、その中では短い順である。
+    /// 小さいほど、読者に分かりやすい。
+    /// 在庫か A の出荷に出る害、ほかの害、仕様から外れただけの例の順で、その中では短い順である。
     ///
     /// 同点なら先に見つけたもの、つまり A に故障の入るものが残る。
     fn obscurity(&self, story: &Story) -> (u8, usize) {
@@ -77,6 +78,7 @@ impl Search<'_> {
     }
 }
 
+/// 深さ優先で進めている途中の探索。
 struct Explorer<'a> {
     search: &'a Search<'a>,
     may_go_on: &'a dyn Fn() -> bool,
@@ -97,6 +99,7 @@ impl Explorer<'_> {
         let mut branches = Vec::new();
         while let Some(next) = world.next_move() {
             world.hasten(self.search.faults, next, &mut branches);
+            // ここまでの枝は、もう入れた故障を終わらせるだけなので、故障の数を使わない。
             let free = branches.len();
             if left > 0 {
                 for fault in self.search.faults {
@@ -108,7 +111,8 @@ impl Explorer<'_> {
                 return self.count_run();
             }
             for (index, branch) in branches.drain(..).enumerate() {
-                self.branch(&world, branch, if index < free { left } else { left - 1 });
+                let left = if index < free { left } else { left - 1 };
+                self.branch(&world, branch, left);
                 if self.is_stopped {
                     return;
                 }
@@ -122,6 +126,7 @@ impl Explorer<'_> {
         self.count_run();
     }
 
+    /// `world` のコピーで `chosen` から先を試し、手と出来事の列を元に戻す。
     fn branch(&mut self, world: &World, chosen: Move, left: usize) {
         let moves = self.moves.len();
         let events = self.events.len();

@@ -9,6 +9,10 @@ use crate::io::Call;
 
 /// 端末に出す行の数の上限。長い実行は、初めと終わりだけを見せる。
 const SHOWN: usize = 48;
+/// 箱の数がこれを超える注文では、続く検品の初めと終わりだけを見せる。
+const FEW_BOXES: u64 = 4;
+/// 時刻とレーンの欄の幅。出来事でない行は、これだけ下げる。
+const INDENT: usize = 16;
 
 /// 1 回の実行の記録。設定と注文と手があれば、同じ実行を繰り返せる。
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,10 +61,12 @@ impl Story {
             if !skipped.contains(&row) || noted == Some(index) {
                 text += &format!("{}\n", self.events[index]);
             } else if row == skipped.start {
-                text += &format!("{:16}(途中を省く)\n", "");
+                text += &format!("{:INDENT$}(途中を省く)\n", "");
             }
-            if let Some((_, sentence)) = note.filter(|_| noted == Some(index)) {
-                text += &format!("{:16}↑ {sentence}\n", "");
+            if let Some((at, sentence)) = note
+                && at == index
+            {
+                text += &format!("{:INDENT$}↑ {sentence}\n", "");
             }
         }
         text
@@ -82,6 +88,7 @@ impl Story {
                     is_waiting[event.lane as usize] = exchange.is_turned_away();
                     !(was_waiting && exchange.is_turned_away())
                 }
+                // 初めて届いた注文は、題に書いてある。
                 What::Started => self.events[..index].iter().any(|it| it.order == event.order),
                 What::Finished | What::Overdue | What::Failed(_) => false,
                 _ => true,
@@ -95,14 +102,14 @@ impl Story {
         shown
     }
 
-    /// `index` の検品の前後も、同じワーカーの検品か。箱の多い注文では、続く検品の初めと終わりだけを見せる。
+    /// `index` の検品が、箱の多い注文の、続く検品の途中にあるか。
     fn is_amid_boxes(&self, index: usize) -> bool {
         let event = &self.events[index];
         let is_visible = |other: &&Event| {
             !matches!(other.what, What::Exchanged(Exchange { call: Call::Now, .. }))
         };
         let is_same = |other: &Event| other.lane == event.lane && other.what == event.what;
-        event.order.is_some_and(|order| order.boxes > 4)
+        event.order.is_some_and(|order| order.boxes > FEW_BOXES)
             && self.events[..index].iter().rfind(is_visible).is_some_and(is_same)
             && self.events[index + 1..].iter().find(is_visible).is_some_and(is_same)
     }

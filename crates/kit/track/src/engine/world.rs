@@ -27,12 +27,13 @@ pub struct World {
     /// これから届く注文
     pub(super) queue: Vec<Job>,
     /// 途中で滞っている呼び出し
-    held: Vec<(Lane, Option<Order>, Call)>,
+    held: Vec<Message>,
     /// 最後に動いたプロセス。時間が過ぎたあとは `None`
     pub(super) turn: Option<Lane>,
     /// `io.unique` に渡した最後の数
     random: u64,
     pub(super) monitor: Monitor,
+    /// ここまでに破れた性質
     broken: Properties,
     pub(super) is_over: bool,
 }
@@ -51,7 +52,16 @@ pub(super) struct Worker {
     pub(super) is_waiting: bool,
     /// この時刻まで、ロックサーバーに届かない
     cut_until: Ms,
+    /// 時刻を進めずに続けた呼び出しの数
     burst: u32,
+}
+
+/// ネットワークを通る呼び出しと、それを送ったプロセスと注文。
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Message {
+    lane: Lane,
+    order: Option<Order>,
+    call: Call,
 }
 
 /// プロセスの様子。
@@ -142,7 +152,7 @@ impl World {
 
     /// 途中で滞っている呼び出しと、それを送ったプロセス。古い順に並ぶ。
     pub fn held(&self) -> impl ExactSizeIterator<Item = (Lane, Call)> {
-        self.held.iter().map(|(lane, _, call)| (*lane, *call))
+        self.held.iter().map(|message| (message.lane, message.call))
     }
 
     /// `chosen` を実行し、起きたことを `events` に足す。
@@ -260,8 +270,6 @@ impl Turn<'_, '_> {
     fn perform(&mut self, lane: Lane, call: Call, delivery: Delivery) {
         let Some(mut worker) = self.worker(lane).cloned() else { return };
         let World { now, setup, .. } = *self.world;
-        let is_cut = now < worker.cut_until
-            && matches!(call, Call::Ask(request) if request.role() == Role::Lock);
         let (answer, duration) = match call {
             Call::Sleep(duration) => (Some(Reply::Ok), duration),
             Call::Random => {
@@ -273,19 +281,7 @@ impl Turn<'_, '_> {
                 (self.answer_locally(lane, call, reading), 0)
             }
             Call::Inspect => (self.answer_locally(lane, call, Reply::Ok), worker.order.inspection),
-            Call::Ask(_) | Call::Ship { .. } => {
-                let delivery = if is_cut { Delivery::Dropped } else { delivery };
-                let exchange = self.deliver(lane, Some(worker.order), call, delivery);
-                // 自分のリースだと気づいたワーカーは待たない。続けて拒否されたなら、気づいていない。
-                let may_notice = !worker.was_refused && self.world.monitor.is_own_lease(now, lane);
-                worker.was_refused = exchange.is_turned_away();
-                worker.is_waiting = worker.was_refused && !may_notice;
-                match delivery {
-                    Delivery::Prompt => (exchange.reply, 0),
-                    Delivery::ReplyLate(delay) => (exchange.reply, delay),
-                    _ => (None, setup.timeout()),
-                }
-            }
+            Call::Ask(_) | Call::Ship { .. } => self.communicate(&mut worker, lane, call, delivery),
         };
         // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、あとで渡すのと変わらない。
         if !self.world.is_over {
@@ -295,6 +291,31 @@ impl Turn<'_, '_> {
         self.world.workers[lane as usize] = Some(worker);
     }
 
+    /// `worker` の呼び出しを届けて、答えと、それを得るまでにかかる時間を返す。
+    fn communicate(
+        &mut self,
+        worker: &mut Worker,
+        lane: Lane,
+        call: Call,
+        delivery: Delivery,
+    ) -> (Option<Reply>, Ms) {
+        let now = self.world.now;
+        let is_cut = now < worker.cut_until
+            && matches!(call, Call::Ask(request) if request.role() == Role::Lock);
+        let delivery = if is_cut { Delivery::Dropped } else { delivery };
+        let exchange = self.deliver(Message { lane, order: Some(worker.order), call }, delivery);
+        // 自分のリースだと気づいたワーカーは待たない。続けて拒否されたなら、気づいていない。
+        let may_notice = !worker.was_refused && self.world.monitor.is_own_lease(now, lane);
+        worker.was_refused = exchange.is_turned_away();
+        worker.is_waiting = worker.was_refused && !may_notice;
+        match delivery {
+            Delivery::Prompt => (exchange.reply, 0),
+            Delivery::ReplyLate(delay) => (exchange.reply, delay),
+            _ => (None, self.world.setup.timeout()),
+        }
+    }
+
+    /// ネットワークを通らない呼び出しに `reply` と答え、出来事にする。
     fn answer_locally(&mut self, lane: Lane, call: Call, reply: Reply) -> Option<Reply> {
         let reply = Some(reply);
         self.note(lane, What::Exchanged(Exchange { call, reply, delivery: Delivery::Prompt }));
@@ -312,6 +333,7 @@ impl Turn<'_, '_> {
         }
         self.note(lane, What::Finished);
         self.remove(lane);
+        // 止まっている間に、ほかの注文が先に終わった。
         for condition in &mut self.world.conditions {
             if *condition == Condition::Paused {
                 *condition = Condition::Overtaken;
@@ -332,37 +354,34 @@ impl Turn<'_, '_> {
         }
         self.world.conditions[lane as usize] = Condition::Running;
         let order = self.worker(lane).map(|worker| worker.order);
-        self.deliver(lane, order, Call::Ask(request), delivery);
+        self.deliver(Message { lane, order, call: Call::Ask(request) }, delivery);
     }
 
     fn land(&mut self, index: usize) {
         if index < self.world.held.len() {
-            let (lane, order, call) = self.world.held.remove(index);
-            self.deliver(lane, order, call, Delivery::Landed);
+            let message = self.world.held.remove(index);
+            self.deliver(message, Delivery::Landed);
         }
     }
 
-    /// ネットワークを通る呼び出しを、`delivery` のとおりに届ける。
-    fn deliver(
-        &mut self,
-        lane: Lane,
-        order: Option<Order>,
-        call: Call,
-        delivery: Delivery,
-    ) -> Exchange {
+    /// `message` を、`delivery` のとおりに届ける。
+    fn deliver(&mut self, message: Message, delivery: Delivery) -> Exchange {
+        let Message { lane, order, call } = message;
         if delivery == Delivery::Held {
-            self.hold(lane, order, call);
+            self.hold(message);
         }
-        let mut result = match (call, delivery) {
+        let result = match (call, delivery) {
             (_, Delivery::Dropped | Delivery::Held) => Ok(None),
             (Call::Ask(request), _) => self.serve(request).map(Some),
             // 倉庫はいつも成功を返す。何個を出荷したかは、モニターが数える。
             _ => Ok(Some(Reply::Ok)),
         };
-        if let (Delivery::Interrupted(_), Ok(reply)) = (delivery, &mut result) {
-            *reply = None;
-        }
-        let exchange = Exchange { call, reply: result.clone().unwrap_or(None), delivery };
+        let reply = match (&result, delivery) {
+            // 途中で落ちるサーバーは、実行しても応答を返せない。
+            (Err(_), _) | (_, Delivery::Interrupted(_)) => None,
+            (Ok(reply), _) => *reply,
+        };
+        let exchange = Exchange { call, reply, delivery };
         self.record(Event { at: self.world.now, lane, order, what: What::Exchanged(exchange) });
         if let Err(sentence) = result {
             self.end(lane, What::Failed(sentence));
@@ -372,9 +391,9 @@ impl Turn<'_, '_> {
         exchange
     }
 
-    fn hold(&mut self, lane: Lane, order: Option<Order>, call: Call) {
-        self.world.held.push((lane, order, call));
-        if let Call::Ask(request) = call
+    fn hold(&mut self, message: Message) {
+        self.world.held.push(message);
+        if let Call::Ask(request) = message.call
             && let Some(server) = self.parts.running(&self.world.servers[request.role() as usize])
         {
             server.stall(request);
@@ -390,6 +409,7 @@ impl Turn<'_, '_> {
             Role::Store => 0,
         };
         let server = &mut world.servers[request.role() as usize];
+        // 起動に失敗したサーバーには渡さず、そのわけを返す。
         if let Output::Reply { .. } = server.output() {
             *server = self.parts.feed(Some(server), Input::Request { now, request });
         }
@@ -401,11 +421,10 @@ impl Turn<'_, '_> {
     }
 
     fn pause(&mut self, lane: Lane) {
-        // 止まったままにしておくだけなので、出来事にはしない。
         if self.world.is_paused(lane) {
+            // 追い越されていても、止まったままにしておく。何も起きないので、出来事にはしない。
             self.world.conditions[lane as usize] = Condition::Paused;
-        }
-        if self.world.conditions[lane as usize] == Condition::Running {
+        } else if self.world.conditions[lane as usize] == Condition::Running {
             self.world.conditions[lane as usize] = Condition::Paused;
             self.world.turn = Some(lane);
             self.signal(lane, Signal::Stop);
@@ -430,6 +449,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `heir` があれば、リース期間の 1 割あとに、同じ注文をそこへ届ける。
     fn crash(&mut self, lane: Lane, heir: Option<Lane>) {
         if self.world.conditions[lane as usize] == Condition::Absent {
             return;
@@ -473,14 +493,18 @@ impl Turn<'_, '_> {
     }
 
     fn step_clock(&mut self, clock: Clock, by: i64) {
-        let (lane, stepped) = match clock {
-            Clock::Lock => (Lane::Admin, Some(&mut self.world.lock_clock)),
-            Clock::Worker(lane) => (lane, self.worker(lane).map(|worker| &mut worker.clock)),
+        let lane = match clock {
+            Clock::Lock => {
+                self.world.lock_clock.stepped += by;
+                Lane::Admin
+            }
+            Clock::Worker(lane) => {
+                let Some(worker) = self.worker(lane) else { return };
+                worker.clock.stepped += by;
+                lane
+            }
         };
-        if let Some(stepped) = stepped {
-            stepped.stepped += by;
-            self.note(lane, What::ClockStepped(clock, by));
-        }
+        self.note(lane, What::ClockStepped(clock, by));
     }
 
     fn audit(&mut self) {

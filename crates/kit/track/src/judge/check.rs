@@ -97,7 +97,10 @@ impl Step {
         for bound in 0..=coverage.bound {
             for trial in self.trials.iter().filter(|trial| bound <= trial.bound) {
                 let runs = Cell::new(0);
-                let may_go_on = || runs.replace(runs.get() + 1) + 1 < MOST_RUNS;
+                let may_go_on = || {
+                    runs.set(runs.get() + 1);
+                    runs.get() < MOST_RUNS
+                };
                 let outcome = trial.search(self.examiner(subject), bound, &may_go_on)?;
                 // 上限の大きい探索は、小さい探索の実行を含む。
                 if bound == trial.bound {

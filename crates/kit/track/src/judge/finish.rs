@@ -29,6 +29,7 @@ enum Attack {
     LoseReply(Verb),
 }
 
+/// 1 つにつき、3 人が 1 件ずつ注文を処理する。
 const ATTACKS: [Attack; 10] = [
     Attack::LateWrite,
     Attack::LateWrite,
@@ -59,8 +60,10 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
         attack.make(&mut run, lanes, orders);
         run.settle();
         // 3 人目には、ねらいのない故障を入れる。
+        let verb = random.pick(&VERBS);
+        let fault = random.pick(STEPS[LAST - 1].faults);
         run.start_with(lanes[2], orders[2]);
-        disturb(&mut run, lanes[2], random.pick(&VERBS), random.pick(STEPS[LAST - 1].faults));
+        disturb(&mut run, lanes[2], verb, fault);
         run.settle();
     }
     run.finish();
@@ -70,6 +73,7 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
 }
 
 impl Attack {
+    /// 初めの 2 人に注文を渡し、故障を起こす。落ちたワーカーの注文は、3 人目に届く。
     fn make(self, run: &mut Run, [first, second, third]: [Lane; 3], orders: [Order; 3]) {
         run.start_with(first, orders[0]);
         match self {
@@ -143,13 +147,13 @@ fn times(story: &Story, defence: Defence) -> usize {
         if finding != Finding::Defence(defence) {
             continue;
         }
-        let is_restart = |what: &What| matches!(what, What::Restarted(_));
-        indices.push(match defence {
-            Defence::Recovering => {
-                story.events[..index].iter().rposition(|it| is_restart(&it.what))
-            }
-            _ => Some(index),
-        });
+        if defence == Defence::Recovering {
+            let earlier = &story.events[..index];
+            indices
+                .push(earlier.iter().rposition(|event| matches!(event.what, What::Restarted(_))));
+        } else {
+            indices.push(Some(index));
+        }
     }
     indices.dedup();
     indices.len()

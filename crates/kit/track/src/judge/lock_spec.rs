@@ -18,6 +18,7 @@ pub(super) struct LockSpec {
     unanswered: Vec<Name>,
 }
 
+/// サーバーが貸すと答えたリース。
 #[derive(Clone, Copy, Debug)]
 struct Lease {
     name: Name,
@@ -47,6 +48,7 @@ impl LockSpec {
     pub(super) fn restart(&mut self, now: Ms, ttl: Option<Ms>) {
         self.ttl = ttl.unwrap_or(self.ttl);
         self.longest = self.longest.max(self.ttl);
+        // 前のリースが切れるまで待つサーバーには、余裕をとって、その 2 倍まで許す。
         self.recovering_until = now + 2 * self.longest;
     }
 
@@ -64,6 +66,7 @@ impl LockSpec {
         }
     }
 
+    /// 時刻 `now` に、まだ続いているリース。
     fn held(&self, now: Ms) -> Option<Lease> {
         self.last.filter(|lease| now < lease.expiry)
     }
@@ -109,6 +112,7 @@ impl LockSpec {
         }
     }
 
+    /// 空いているロックを貸した応答を調べる。
     fn grant(&mut self, now: Ms, name: Name, token: Token, left: Ms) -> Check {
         let before = self.last.map_or(0, |lease| lease.token);
         self.last = Some(Lease { name, token, expiry: now + self.ttl });
@@ -131,6 +135,7 @@ impl LockSpec {
             && let Some(lease) = &mut self.last
         {
             lease.expiry = lease.expiry.max(now + self.ttl);
+            // 再起動の前のリースを延ばしたなら、それが切れるまで待ってよい。
             if now < self.recovering_until {
                 self.recovering_until = self.recovering_until.max(lease.expiry);
             }
@@ -156,14 +161,15 @@ impl LockSpec {
         let is_either = reply == success || reply == Reply::Refused;
         let is_last = self.last.is_some_and(|lease| lease.is_of(name, token));
         match self.held(now).filter(|lease| lease.name == name) {
+            // 再起動したサーバーは、前のリースを覚えていても、忘れていてもよい。
             _ if is_last && is_either && now < self.recovering_until => Ok(()),
-            None if is_last => expect(
-                reply,
-                Reply::Refused,
-                &format!("{name} のリースは、失効か解放で終わっている"),
-            ),
+            None if is_last => {
+                let reason = format!("{name} のリースは、失効か解放で終わっている");
+                expect(reply, Reply::Refused, &reason)
+            }
             None => expect(reply, Reply::Refused, &format!("{name} は、いまの持ち主ではない")),
             Some(_) if is_last => expect(reply, success, &format!("{name} は、いまの持ち主である")),
+            // 名前は同じで、トークンが違う。見分けることを求めるのは、あとのステップである。
             Some(_) if is_either && !self.rules.contains(&Rule::Ownership) => Ok(()),
             Some(lease) => {
                 let reason =

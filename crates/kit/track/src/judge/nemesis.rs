@@ -2,6 +2,7 @@
 
 use super::random::Random;
 use super::rule::Rule;
+use super::server_walk::TTLS;
 use super::step::Step;
 use super::trial::describe;
 use super::verdict::{Judged, Verdict};
@@ -15,6 +16,8 @@ const REPEATS: u64 = 90;
 const DAY: Ms = 24 * 60 * 60 * 1_000;
 /// 1 回の実行の手の数の上限。終わらないワーカーに、メモリを使い切らせない。
 const MOST_MOVES: usize = 200_000;
+/// 管理者が延長を繰り返して、A を待たせる回数。
+const RENEWALS: u64 = 40;
 /// 故障を入れる呼び出しの種類。
 pub(super) const VERBS: [Verb; 7] =
     [Verb::Acquire, Verb::Renew, Verb::Read, Verb::Inspect, Verb::Write, Verb::Ship, Verb::Release];
@@ -49,15 +52,7 @@ impl Step {
     /// A が `verb` を呼ぶたびに `fault` を起こし、その回数を返す。B には、注文が次々に届く。
     fn repeat(&self, subject: &dyn Subject, fault: Fault, verb: Verb) -> Judged<u64> {
         let setup = Setup { skips_polls: true, limit: DAY, ..Setup::STORY };
-        let mut order = setup.order(Lane::A);
-        if verb == Verb::Renew {
-            order = Order { boxes: 4, inspection: 4_000, ..order };
-        }
-        let mut jobs = vec![Job { lane: Lane::A, at: setup.ttl / 10, order }];
-        for nth in 0..REPEATS {
-            let order = Order { id: 100 + nth, quantity: 1, ..setup.order(Lane::B) };
-            jobs.push(Job { lane: Lane::B, at: nth * 3 * setup.ttl, order });
-        }
+        let jobs = steady_jobs(setup, verb);
         let mut count = 0;
         // 停止のように呼び出しの前に入る故障は、その呼び出しが済むまで入れ直さない。
         let mut is_armed = true;
@@ -93,7 +88,7 @@ impl Step {
         run.send(Lane::Admin, Request::Acquire { name });
         let token = run.world().monitor().last_token().unwrap_or(0);
         run.start(Lane::A);
-        for nth in 1..=40 {
+        for nth in 1..=RENEWALS {
             run.until(nth * setup.ttl * 9 / 10);
             run.send(Lane::Admin, Request::Renew { name, token });
         }
@@ -107,6 +102,7 @@ impl Step {
         let Err(verdict) = self.walk_with(subject, seed, self.depth) else {
             return Ok(());
         };
+        // 応答しないプログラムは、試すたびに待たされるので、減らさない。
         if !verdict.has_failed() {
             for depth in 0..self.depth {
                 self.walk_with(subject, seed, depth)?;
@@ -122,7 +118,8 @@ impl Step {
         let mut faults = self.faults.to_vec();
         random.shuffle(&mut faults);
         faults.truncate(1 + random.below(4) as usize);
-        let mut nemesis = Nemesis { rarity: random.pick(&[2, 4, 12]), random, faults, left: depth };
+        let rarity = random.pick(&[2, 4, 12]);
+        let mut nemesis = Nemesis { random, faults, rarity, left: depth };
         let mut run = Run::new(subject, setup, &jobs);
         drive(&mut run, |world, next| nemesis.choose(world, next));
         let story = run.story(&describe(setup, &jobs));
@@ -132,7 +129,7 @@ impl Step {
     /// リース期間、時計の速さ、注文の数と中身を、このステップの仕様の範囲で選ぶ。
     fn draw_workload(&self, random: &mut Random) -> (Setup, Vec<Job>) {
         let can_renew = self.properties.has(Property::WithinLease);
-        let ttl = random.pick(&[10_000, 10_000, 1_537, 90_000]);
+        let ttl = random.pick(&TTLS);
         let mut setup = Setup { limit: DAY, ..Setup::leasing(ttl) };
         // 長いリースを待つ問い合わせは数千回になるが、長く待たせることは `keep_waiting` が試す。
         setup.skips_polls = !random.one_in(8) || ttl > Setup::STORY.ttl;
@@ -146,6 +143,7 @@ impl Step {
         let mut jobs = Vec::new();
         let mut stock = INITIAL_STOCK;
         for nth in 0..2 + random.below(2) {
+            // 1 箱の検品は、延長できるならリース期間の 4 割まで、できなければ 2 割までにする。
             let (boxes, percent) = if can_renew {
                 (random.pick(&[1, 1, 3, 6, 12, 30]), 2 + random.below(39))
             } else {
@@ -164,6 +162,20 @@ impl Step {
     }
 }
 
+/// A の 1 件の注文と、B に次々に届く注文。A の注文は、`verb` の呼び出しが必ず現れるものにする。
+fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
+    let mut order = setup.order(Lane::A);
+    if verb == Verb::Renew {
+        order = Order { boxes: 4, inspection: 4_000, ..order };
+    }
+    let mut jobs = vec![Job { lane: Lane::A, at: setup.ttl / 10, order }];
+    for nth in 0..REPEATS {
+        let order = Order { id: 100 + nth, quantity: 1, ..setup.order(Lane::B) };
+        jobs.push(Job { lane: Lane::B, at: nth * 3 * setup.ttl, order });
+    }
+    jobs
+}
+
 /// ランダムに故障を入れるもの。
 struct Nemesis {
     random: Random,
@@ -175,6 +187,7 @@ struct Nemesis {
 }
 
 impl Nemesis {
+    /// ふつうなら `next` が起きるところで、実際に起こす手。
     fn choose(&mut self, world: &World, next: Move) -> Move {
         let mut moves = Vec::new();
         world.hasten(&self.faults, next, &mut moves);

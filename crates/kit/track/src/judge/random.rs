@@ -1,5 +1,6 @@
 //! シードで決まる乱数(Steele らの SplitMix64)。同じシードなら、どのマシンでも同じ列になる。
 
+/// 乱数の状態。初めの値が、シードである。
 pub(super) struct Random(pub(super) u64);
 
 impl Random {

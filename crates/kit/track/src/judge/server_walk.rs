@@ -32,31 +32,43 @@ enum Pick {
 
 /// 1 つのサーバーに送る、列の数。
 const SEQUENCES: u64 = 600;
+/// 短い列の、手の数の上限。
+const SHORT: u64 = 40;
+/// 最後の 1 本の、手の数。覚える数に上限のあるサーバーを見つける。
+const LONG: u64 = 12_000;
+/// 列を縮める間に実行してよい、手の数の合計。長い列を縮めきるには、時間がかかりすぎる。
+const SHRINKING: usize = 300_000;
+/// 試すリース期間。決め打ちを見逃さないように、半端なものと長いものを混ぜる。
+pub(super) const TTLS: [Ms; 4] = [10_000, 10_000, 1_537, 90_000];
+/// 1 回に待つ時間の上限。どのリースも、これだけ待てば切れる。
+const LONGEST_WAIT: Ms = 200_000;
 
 /// `role` のサーバーを `rules` に照らして試し、試した列の数を返す。
 pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -> Judged<usize> {
+    // 規則の数をシードにして、ステップごとに違う列を送る。
     let mut drawer = Drawer { random: Random(rules.len() as u64), rules, role };
     for nth in 1..=SEQUENCES {
-        // 短い列から試す。最後の長い列は、覚える数に上限のあるサーバーを見つける。
-        let length = if nth == SEQUENCES { 20 * SEQUENCES } else { 1 + nth * 40 / SEQUENCES };
+        // 短い列から試す。
+        let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
         let actions: Vec<Action> = (0..length).map(|at| drawer.draw(at, length)).collect();
-        // リース期間の決め打ちを見逃さないように、ときどき設定を変える。
-        let setup = Setup::leasing([10_000, 10_000, 1_537, 90_000][nth as usize % 4]);
+        let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
+        if verdict.is_sound() {
+            continue;
+        }
+        // 応答しないプロセスは、試すたびに待たされるので、縮めない。
         if verdict.has_failed() && subject.is_remote() {
             return Err(Box::new(verdict));
         }
-        if !verdict.is_sound() {
-            // 長い列を縮めきるには時間がかかるので、実行する手の数を限る。
-            let mut budget = 500 * SEQUENCES as usize;
-            let shortest = judge(&shrink(actions, |actions| {
-                budget = budget.saturating_sub(actions.len());
-                budget > 0 && !judge(actions).is_sound()
-            }));
-            // 決定的でないサーバーでは、縮めた列が通ってしまうことがある。
-            return Err(Box::new(if shortest.is_sound() { verdict } else { shortest }));
-        }
+        let mut budget = SHRINKING;
+        let shortened = shrink(actions, |actions| {
+            budget = budget.saturating_sub(actions.len());
+            budget > 0 && !judge(actions).is_sound()
+        });
+        let shortest = judge(&shortened);
+        // 決定的でないサーバーでは、縮めた列が通ってしまうことがある。
+        return Err(Box::new(if shortest.is_sound() { verdict } else { shortest }));
     }
     Ok(SEQUENCES as usize)
 }
@@ -72,8 +84,8 @@ impl Drawer {
     /// 長さ `length` の列の、`at` 番目の手。
     fn draw(&mut self, at: u64, length: u64) -> Action {
         // 長い列では、動き続けて多くを覚えたあとで落とす。
-        let may_restart = at < 40 || length - at < 400;
-        let rarity = if at < 40 { 4 } else { 100 };
+        let may_restart = at < SHORT || length - at < 10 * SHORT;
+        let rarity = if at < SHORT { 4 } else { 100 };
         if self.rules.contains(&Rule::Durability) && may_restart && self.random.one_in(rarity) {
             return self.restart();
         }
@@ -85,8 +97,8 @@ impl Drawer {
     }
 
     fn restart(&mut self) -> Action {
-        let mut restart =
-            Restart::of(self.role, self.random.pick(&[Loss::Nothing, Loss::Unsynced]));
+        let loss = self.random.pick(&[Loss::Nothing, Loss::Unsynced]);
+        let mut restart = Restart::of(self.role, loss);
         if self.role == Role::Lock {
             restart.ttl = self.random.pick(&[None, Some(3_000), Some(1_537), Some(90_000)]);
         }
@@ -100,13 +112,14 @@ impl Drawer {
     fn for_lock(&mut self) -> Action {
         let lane = self.random.pick(&[Lane::A, Lane::A, Lane::B]);
         let pick = self.random.pick(&[Pick::Own, Pick::Own, Pick::OwnPrevious, Pick::Latest]);
+        // 範囲の広さが、その手の出やすさである。リースがなければ、取得と解放だけを選ぶ。
         let kinds = if self.rules.contains(&Rule::Lease) { 11 } else { 5 };
         match self.random.below(kinds) {
             0..3 => Action::Acquire(lane),
             3..5 => Action::Release(lane, pick),
             5..7 => Action::Renew(lane, pick),
             7..9 => Action::WaitForExpiry(self.random.below(2)),
-            _ => Action::Wait(self.random.pick(&[1_000, 4_000, 4_000, 200_000])),
+            _ => Action::Wait(self.random.pick(&[1_000, 4_000, 4_000, LONGEST_WAIT])),
         }
     }
 
@@ -118,8 +131,10 @@ impl Drawer {
             0..2 => Request::Read,
             2 if self.rules.contains(&Rule::Register) => Request::Register { token },
             3..6 if self.rules.contains(&Rule::Apply) => {
+                // ときどき、32 ビットに縮めると重なる ID にする。
                 let high = self.random.pick(&[0, 0, 0, 1 << 32]);
-                Request::Apply { token, value, order: high + 41 + self.random.below(3 + at / 4) }
+                let order = high + 41 + self.random.below(3 + at / 4);
+                Request::Apply { token, value, order }
             }
             _ => Request::Write { token, value },
         }
@@ -136,6 +151,7 @@ fn shrink(mut actions: Vec<Action>, mut fails: impl FnMut(&[Action]) -> bool) ->
         let starts = (0..(actions.len() + 1).saturating_sub(size)).rev().step_by(stride);
         match starts.map(without).find(|shorter| fails(shorter)) {
             Some(shorter) => actions = shorter,
+            // 3 を半分にすると、2 手ずつを飛ばしてしまう。
             None if size == 3 => size = 2,
             None => size /= 2,
         }
@@ -143,6 +159,7 @@ fn shrink(mut actions: Vec<Action>, mut fails: impl FnMut(&[Action]) -> bool) ->
     actions
 }
 
+/// `actions` を順に実行し、応答を `rules` に照らす。
 fn play(
     subject: &dyn Subject,
     rules: &'static [Rule],
@@ -158,8 +175,10 @@ fn play(
     Verdict::of(story, rules, RESPONSIVE)
 }
 
+/// 実行している途中の列。手の指すトークンと時刻を、それまでの応答から決める。
 struct Walk<'a> {
     run: Run<'a>,
+    /// 成功した取得。古い順に並ぶ
     grants: Vec<(Lane, Token)>,
     /// 最後に貸したリースの期限
     expiry: Ms,
@@ -172,10 +191,8 @@ impl Walk<'_> {
         match action {
             Action::Acquire(lane) => self.send(lane, Request::Acquire { name: lane.name() }),
             Action::Renew(lane, pick) => {
-                self.send(
-                    lane,
-                    Request::Renew { name: lane.name(), token: self.token(lane, pick) },
-                );
+                let token = self.token(lane, pick);
+                self.send(lane, Request::Renew { name: lane.name(), token });
             }
             Action::Release(lane, pick) => {
                 let token = self.token(lane, pick);
@@ -201,7 +218,7 @@ impl Walk<'_> {
         self.delivery = Delivery::Prompt;
         let Some(&What::Exchanged(Exchange { call, reply, .. })) = self.last() else { return };
         let Some(Reply::Granted { token, left }) = reply else { return };
-        self.expiry = self.run.world().now() + left.min(200_000);
+        self.expiry = self.run.world().now() + left.min(LONGEST_WAIT);
         if let Call::Ask(Request::Acquire { .. }) = call {
             self.grants.push((lane, token));
         }

@@ -21,6 +21,7 @@ pub struct Step {
     pub backend: Backend,
     /// どの実行でも成り立つべき性質
     pub properties: Properties,
+    /// `cargo accident` が起こす事故
     pub(super) accident: Accident,
     /// 事故を直すのが、このステップか。そうでなければ、次のステップで直す
     pub(super) mends_accident: bool,

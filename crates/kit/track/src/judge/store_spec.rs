@@ -11,6 +11,7 @@ pub(super) struct StoreSpec {
     possible: Vec<State>,
 }
 
+/// ストアの、ありうる状態の 1 つ。
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
     stock: u64,
@@ -34,15 +35,17 @@ impl StoreSpec {
                 }
             }
         }
-        match reply {
-            Some(reply) if next.is_empty() => return self.possible[0].explain(request, reply),
-            Some(_) => {}
+        if let Some(reply) = reply
+            && next.is_empty()
+        {
+            return self.possible[0].explain(request, reply);
+        }
+        if reply.is_none() {
             // トークンだけが残るのは、登録されたのと同じで、害がない。
-            None => {
-                let max = next.iter().map(|state| state.max).max().unwrap_or(0);
-                next.extend(self.possible.iter().map(|state| State { max, ..state.clone() }));
-                next.append(&mut self.possible);
-            }
+            let max = next.iter().map(|state| state.max).max().unwrap_or(0);
+            next.extend(self.possible.iter().map(|state| State { max, ..state.clone() }));
+            // 何も残らなくてもよい。
+            next.append(&mut self.possible);
         }
         next.sort();
         next.dedup();
@@ -76,12 +79,14 @@ impl State {
             }
             _ => Reply::Value(self.stock),
         };
+        // フェンシングを求める前のステップでは、新しくないトークンを拒否しても、しなくてもよい。
         if !is_fenced && token <= self.max {
             return vec![(reply, next), stale];
         }
         vec![if token < self.max { stale } else { (reply, next) }]
     }
 
+    /// この状態で、`request` に `reply` を返してはいけないわけを述べる。
     fn explain(&self, request: Request, reply: Reply) -> Check {
         let (expected, _) = self.outcomes(request, true).swap_remove(0);
         let reason = match (request, expected) {

@@ -28,6 +28,7 @@ impl Verdict {
     /// `properties` を破る害だけを問う。
     pub(super) fn of_harm(mut story: Story, properties: Properties) -> Verdict {
         let found = story.harm(properties);
+        // 検品の重なりは、起きたところまでを見せれば分かる。
         if let Some((index, Harm::Overlap { .. })) = found {
             story.events.truncate(index + 1);
         }
@@ -38,6 +39,7 @@ impl Verdict {
     pub(super) fn of(story: Story, rules: &'static [Rule], properties: Properties) -> Verdict {
         let mut verdict = Verdict::of_harm(story, properties);
         let flaws = [server_flaw(&verdict.story, rules), worker_flaw(&verdict.story, properties)];
+        // 先に外れたほうが、原因である。
         verdict.flaw = flaws.into_iter().flatten().min();
         if let Some((index, _)) = verdict.flaw
             && verdict.harm.is_none()
@@ -80,6 +82,7 @@ impl Verdict {
         }
         Some(match self.story.events.last()?.what {
             What::Audited(stock) => format!("✓ 在庫は {stock} で、出荷も注文と合っている。"),
+            // 在庫を調べずに終わるのは、ワーカーのないステップの事故だけである。
             _ => "✓ B はロックを取得できた。".to_owned(),
         })
     }

@@ -19,6 +19,7 @@ const STARTUP: Duration = Duration::from_secs(8);
 /// 捨てると、子孫ごと終わるプロセス。
 pub(super) struct Process {
     child: Child,
+    /// [`GUARD`] を実行する `sh`。シグナルのない OS では `None`
     guard: Option<Child>,
 }
 
@@ -42,11 +43,12 @@ impl Process {
         let (sender, receiver) = mpsc::channel();
         thread::spawn(move || {
             for line in lines_of(output) {
-                let is_taken =
-                    line.trim().parse().is_ok_and(|address| sender.send(address).is_ok());
-                if !is_taken {
-                    eprintln!("{line}");
+                if let Ok(address) = line.trim().parse()
+                    && sender.send(address).is_ok()
+                {
+                    continue;
                 }
+                eprintln!("{line}");
             }
         });
         receiver.recv_timeout(STARTUP).ok()

@@ -31,6 +31,7 @@ fn converse(program: Program, mut socket: &TcpStream) -> Option<()> {
     let mut lines = iter::from_fn(|| read_line(&mut reader).ok()?).peekable();
     let mut running = None;
     loop {
+        // 判定は接続を使い回す。前のものを捨てて、次の入力で新しく起動する。
         if lines.next_if_eq(KILL).is_some() {
             running = None;
         }

@@ -13,6 +13,10 @@ use super::wire::TIMEOUT;
 use crate::engine::{Input, Instance, Output, Subject};
 use crate::protocol::{Ms, Reply, Request, Role};
 
+/// 起動を待つ間に、接続を試す回数と間隔。
+const ATTEMPTS: usize = 500;
+const INTERVAL: Duration = Duration::from_millis(10);
+
 /// ロック `key` への `request` を、`address` の Redis で `script` に処理させる。エラーの応答も、そのまま返す。
 ///
 /// # Errors
@@ -26,11 +30,13 @@ pub fn eval(
     request: Request,
 ) -> io::Result<String> {
     let script = fs::read_to_string(script)?;
+    // キーの数、2 つのキー、スクリプトの引数の順に並べる。
     let rest = format!("2 {{{key}}}:lock {{{key}}}:tokens {ttl} {request}");
     let words: Vec<&str> = ["EVAL", &script].into_iter().chain(rest.split(' ')).collect();
     send(address, &words)
 }
 
+/// `words` を 1 つのコマンドとして、Redis のプロトコル(RESP)で送る。
 fn send(address: &str, words: &[&str]) -> io::Result<String> {
     let mut command = format!("*{}\r\n", words.len());
     for word in words {
@@ -82,16 +88,17 @@ impl Redis {
     }
 }
 
+/// 空いているポートで Redis を起動し、待ち受けるまで待つ。
 fn spawn() -> io::Result<(Process, String)> {
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let mut command = Command::new("redis-server");
     command.args(["--bind", "127.0.0.1", "--save", "", "--port", &address.port().to_string()]);
     let process = Process::spawn(&mut command)?;
-    for _ in 0..500 {
+    for _ in 0..ATTEMPTS {
         if TcpStream::connect(address).is_ok() {
             return Ok((process, address.to_string()));
         }
-        thread::sleep(Duration::from_millis(10));
+        thread::sleep(INTERVAL);
     }
     Err(io::ErrorKind::TimedOut.into())
 }

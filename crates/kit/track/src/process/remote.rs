@@ -36,13 +36,16 @@ impl Instance for Dedicated {
     }
 }
 
+/// コマンド `words` でプログラムを起動し、待ち受けるアドレスを聞く。
 pub(super) fn launch(words: &[String]) -> Result<(Process, SocketAddr), String> {
     let (program, arguments) = words.split_first().ok_or("起動するコマンドが空である。")?;
-    let mut process = Process::spawn(Command::new(program).args(arguments).arg("host"))
+    let mut command = Command::new(program);
+    command.args(arguments).arg("host");
+    let mut process = Process::spawn(&mut command)
         .map_err(|error| format!("`{}` を起動できない({error})。", words.join(" ")))?;
-    let address = process.address();
     let silent = "プログラムが待ち受けない。上にエラーがなければ、アドレスの表示を確かめる。";
-    Ok((process, address.ok_or(silent)?))
+    let address = process.address().ok_or(silent)?;
+    Ok((process, address))
 }
 
 /// プログラムへの、1 本の接続。
@@ -64,6 +67,7 @@ impl Connection {
         Ok(Connection { socket: BufReader::new(socket), unwritten: String::new() })
     }
 
+    /// `input` を、次に応答を待つときに送る。
     pub(super) fn send(&mut self, input: &Input) {
         self.unwritten += &spell_input(input);
     }
@@ -94,6 +98,7 @@ impl Connection {
     }
 }
 
+/// `who` から行が届かなかったわけを述べる文。
 fn silence(who: &str, error: &io::Error) -> String {
     if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) {
         let seconds = TIMEOUT.as_secs();
@@ -104,6 +109,7 @@ fn silence(who: &str, error: &io::Error) -> String {
     format!("{who}が、途中で接続を閉じた。異常終了したのなら、プログラムのエラーが上にある。")
 }
 
+/// `who` の送ってきた `line` を読めないわけを述べる文。
 fn nonsense(who: &str, line: &str) -> String {
     let reason = if line.starts_with("APPLY") && line.contains(" -") {
         "在庫が負である。反映済みの注文がもう一度届くと、読んだ在庫は個数に足りないことがある。"

@@ -76,7 +76,10 @@ impl Guest {
     /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
     fn execute(&mut self, input: &Input) -> Result<Output, String> {
         let reused = self.connection.take().or_else(|| self.host.idle.borrow_mut().pop());
-        let mut connection = reused.map_or_else(|| Connection::open(self.host.address), Ok)?;
+        let mut connection = match reused {
+            Some(connection) => connection,
+            None => Connection::open(self.host.address)?,
+        };
         for batch in std::mem::take(&mut self.unsent).chunks(BATCH) {
             for (input, _) in batch {
                 connection.send(input);
@@ -112,6 +115,7 @@ impl Instance for Guest {
 }
 
 impl Drop for Guest {
+    /// 接続は閉じずに、次のものに使い回す。
     fn drop(&mut self) {
         if let Some(mut connection) = self.connection.take() {
             connection.kill();

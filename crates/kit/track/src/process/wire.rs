@@ -68,34 +68,35 @@ pub(super) fn spell_input(input: &Input) -> String {
 /// [`spell_input`] の逆。`lines` から、1 つの入力のぶんだけ読む。
 pub(super) fn parse_input(lines: &mut impl Iterator<Item = String>) -> Result<Input, Malformed> {
     let mut records = Vec::new();
-    loop {
-        let line = lines.next().ok_or(Malformed)?;
-        let (head, rest) = line.split_once(' ').unwrap_or((&line, ""));
-        return Ok(match head {
-            "RECORD" => {
-                records.push(parse_record(rest)?);
-                continue;
-            }
-            "LOCK" => Input::Boot { role: Role::Lock, ttl: parse(rest)?, records },
-            "STORE" => Input::Boot { role: Role::Store, ttl: 0, records },
-            "AT" => {
-                let (now, request) = rest.split_once(' ').ok_or(Malformed)?;
-                Input::Request { now: parse(now)?, request: request.parse()? }
-            }
-            "WORKER" => {
-                let (name, order) = rest.split_once(' ').ok_or(Malformed)?;
-                let [id, quantity, boxes, inspection] = parse_record(order)?[..] else {
-                    return Err(Malformed);
-                };
-                Input::Start {
-                    name: name.parse()?,
-                    order: Order { id, quantity, boxes, inspection },
-                }
-            }
-            "TIMEOUT" => Input::Answer(None),
-            _ => Input::Answer(Some(line.parse()?)),
-        });
+    let mut line = lines.next().ok_or(Malformed)?;
+    // サーバーの起動の前には、ディスクに残っている記録が並ぶ。
+    while let ("RECORD", record) = split_head(&line) {
+        records.push(parse_record(record)?);
+        line = lines.next().ok_or(Malformed)?;
     }
+    Ok(match split_head(&line) {
+        ("LOCK", ttl) => Input::Boot { role: Role::Lock, ttl: parse(ttl)?, records },
+        ("STORE", _) => Input::Boot { role: Role::Store, ttl: 0, records },
+        ("AT", rest) => {
+            let (now, request) = split_head(rest);
+            Input::Request { now: parse(now)?, request: request.parse()? }
+        }
+        ("WORKER", rest) => {
+            let (name, numbers) = split_head(rest);
+            let [id, quantity, boxes, inspection] = parse_record(numbers)?[..] else {
+                return Err(Malformed);
+            };
+            let order = Order { id, quantity, boxes, inspection };
+            Input::Start { name: name.parse()?, order }
+        }
+        ("TIMEOUT", _) => Input::Answer(None),
+        _ => Input::Answer(Some(line.parse()?)),
+    })
+}
+
+/// 初めの語と、残り。
+fn split_head(line: &str) -> (&str, &str) {
+    line.split_once(' ').unwrap_or((line, ""))
 }
 
 /// `output` を表す行。続けられなくなったことは、接続を閉じて伝えるので `None`。
@@ -124,7 +125,7 @@ pub(super) fn parse_output(
     operations: &mut Vec<Operation>,
 ) -> Result<Option<Output>, Malformed> {
     let is_server = matches!(input, Input::Boot { .. } | Input::Request { .. });
-    match line.split_once(' ').unwrap_or((line, "")) {
+    match split_head(line) {
         ("APPEND", record) if is_server => {
             operations.push(Operation::Append(parse_record(record)?))
         }

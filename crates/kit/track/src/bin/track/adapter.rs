@@ -8,7 +8,7 @@ use track::{Name, Reply, Request};
 
 use crate::project::Outcome;
 
-/// `script` があれば Redis に、なければロックサーバーに送る。
+/// 標準入力が閉じるまで、操作に答える。`script` があれば Redis に、なければロックサーバーに送る。
 pub fn run(script: Option<&Path>) -> Outcome<bool> {
     let setting = |key| env::var(key).map_err(|_| "アダプターは、lockcheck から起動する。");
     let address = setting("LOCK_ADDRS")?;
@@ -19,6 +19,7 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
         None => ask(&address, request),
     };
     println!(r#"{{"ev":"ready","v":1,"kind":"lease","can":["renew"],"library":"my-lock"}}"#);
+    // 延長と解放には、最後に成功した取得の名前とトークンを使う。
     let mut name = Name::new("-");
     let mut token = 0;
     for line in io::stdin().lines() {
@@ -46,8 +47,8 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
     Ok(true)
 }
 
-/// JSON の行から、数か英単語の値を取り出す。
+/// JSON の行から、数か英単語の値を取り出す。依存を持てないので、`key` の次の語を値とみなす。
 fn field<'a>(line: &'a str, key: &str) -> &'a str {
-    let words = line.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
+    let words = line.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
     words.skip_while(|word| *word != key).nth(1).unwrap_or_default()
 }

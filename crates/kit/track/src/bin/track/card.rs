@@ -21,7 +21,8 @@ pub fn check(project: &Project, script: &Path) -> Check<String> {
     check_replies(&Redis::launch(script, TTL)?)?;
     let mut lockcheck = Command::new("lockcheck");
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
-    let missing = "lockcheck がない。本のフォルダーで cargo install --path crates/tools/lockcheck --locked を実行する。";
+    let missing = "lockcheck がない。\
+        本のフォルダーで cargo install --path crates/tools/lockcheck --locked を実行する。";
     if lockcheck.status().map_err(|_| missing)?.success() {
         return Ok("応答とキーの TTL、上の成績表の故障を試した。".to_owned());
     }
@@ -33,6 +34,7 @@ fn check_replies(redis: &Redis) -> Check {
     let a = Name::new("A");
     let b = Name::new("B");
     let first = acquire(redis, a, 0)?;
+    // リース期間の半分がたったことにする。誰かが TTL を戻せば、それと分かる。
     redis.command(&format!("PEXPIRE {LOCK} {}", TTL / 2));
     expect_refusal(redis, b, first, "持ち主は A である")?;
     expect_refusal(redis, a, first.wrapping_add(1), "トークンが違う")?;
@@ -43,6 +45,7 @@ fn check_replies(redis: &Redis) -> Check {
     expect_full_lease(redis)?;
     expect(redis, Request::Release { name: a, token: first }, Reply::Ok, "持ち主の解放である")?;
     let second = acquire(redis, b, first)?;
+    // B のリースが、失効したことにする。
     redis.command(&format!("PEXPIRE {LOCK} 0"));
     expect_refusal(redis, b, second, "リースは失効している")?;
     acquire(redis, a, second)?;
@@ -74,6 +77,7 @@ fn acquire(redis: &Redis, name: Name, before: Token) -> Check<Token> {
 fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
+    // 応答のあとで測るので、応答の残りがこれより短いことはない。
     let least = time_left(redis, LOCK).unwrap_or(0);
     if least > TTL / 2 {
         return Err("持ち主が延長していないのに、ロックのキーの TTL が延びた。".into());
@@ -88,11 +92,13 @@ fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     ))
 }
 
+/// `name` と `token` では、延長も解放もできないことを確かめる。
 fn expect_refusal(redis: &Redis, name: Name, token: Token, reason: &str) -> Check {
     expect(redis, Request::Renew { name, token }, Reply::Refused, reason)?;
     expect(redis, Request::Release { name, token }, Reply::Refused, reason)
 }
 
+/// `reason` なので、`request` への応答は `right` でなければならない。
 fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check {
     let reply = ask(redis, request)?;
     if reply.parse() == Ok(right) {
@@ -103,13 +109,12 @@ fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check 
     ))
 }
 
+/// 貸した直後なので、ロックのキーの TTL がリース期間に戻っていることを確かめる。
 fn expect_full_lease(redis: &Redis) -> Check {
-    match time_left(redis, LOCK) {
-        Some(left) if TTL / 2 < left && left <= TTL => Ok(()),
-        _ => {
-            Err(format!("GRANTED を返したのに、ロックのキーの TTL が {TTL} ミリ秒になっていない。"))
-        }
+    if time_left(redis, LOCK).is_some_and(|left| TTL / 2 < left && left <= TTL) {
+        return Ok(());
     }
+    Err(format!("GRANTED を返したのに、ロックのキーの TTL が {TTL} ミリ秒になっていない。"))
 }
 
 /// スクリプトの応答。どのリクエストのあとでも、カウンターに TTL があってはならない。

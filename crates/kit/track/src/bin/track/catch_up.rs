@@ -20,13 +20,14 @@ const CHOICES: [&[&str]; 8] = [
     &FILES,
 ];
 
+/// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
 pub fn run(project: &Project, step: usize) -> Outcome<bool> {
     if !project.custom.is_empty() || step > LAST {
-        let remedy = format!("track/solutions/{step} を読んで書き写す。");
-        return Err(format!(
-            "替えられるのは、ひな型の言語の、ステップ 9 までのファイルだけである。{remedy}"
-        )
-        .into());
+        let sentence = format!(
+            "替えられるのは、ひな型の言語の、ステップ 9 までのファイルだけである。\
+             track/solutions/{step} を読んで書き写す。"
+        );
+        return Err(sentence.into());
     }
     let attic = back_up(project)?;
     let found = find_choice(project, step, &attic);
@@ -34,6 +35,7 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
         project.record_passed(project.passed().max(step))?;
         return report(project, step, &attic, replaced);
     }
+    // 途中でエラーになったときも、読者のファイルを元に戻してから知らせる。
     install(project, step, &attic, &[])?;
     fs::remove_dir_all(attic)?;
     found?;
@@ -68,6 +70,7 @@ fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> O
     Ok(())
 }
 
+/// `lock.rs` のような、ディレクトリを除いたファイルの名前。
 fn name(project: &Project, stem: &str) -> String {
     format!("{stem}.{}", project.language.extension)
 }
@@ -91,6 +94,7 @@ fn back_up(project: &Project) -> Outcome<PathBuf> {
     Ok(attic)
 }
 
+/// 何を替えたかを、差分とともに見せる。
 fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Outcome<bool> {
     if replaced.is_empty() {
         fs::remove_dir_all(attic)?;

@@ -10,8 +10,9 @@ use track::judge::{LAST, STEPS};
 use track::process::Resident;
 
 use crate::language::RUST;
-use crate::project::{Outcome, Project, say};
+use crate::project::{Failure, Outcome, Project, say};
 
+/// `number` 番の課題を判定し、合格したかを返す。
 pub fn run(project: &Project, number: &str) -> Outcome<bool> {
     let is_passed = match number {
         "1" => break_the_books(project)?,
@@ -27,6 +28,7 @@ pub fn run(project: &Project, number: &str) -> Outcome<bool> {
     Ok(is_passed)
 }
 
+/// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
 fn break_the_books(project: &Project) -> Outcome<bool> {
     let source = "exam1".to_owned();
     let colleague = Project { binary: "exam1", source, custom: Vec::new(), ..project.clone() };
@@ -43,6 +45,7 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     Ok(harm.property() == Property::Books)
 }
 
+/// 課題 3。`fsync` を目標まで減らし、それでもすべてのステップに通れば合格である。
 fn sync_less(project: &Project) -> Outcome<bool> {
     let syncs = cost::syncs(&Resident::new(project.command()));
     println!("{ORDERS} 件の注文で、fsync は {syncs} 回だった。目標は {TARGET} 回以下である。");
@@ -50,7 +53,7 @@ fn sync_less(project: &Project) -> Outcome<bool> {
     if syncs > TARGET {
         return Ok(false);
     }
-    let Some((step, report)) = project.judge(LAST, LAST, say)? else {
+    let Some(Failure { step, report }) = project.judge(LAST, LAST, say)? else {
         return Ok(true);
     };
     println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
@@ -68,12 +71,9 @@ fn copy_of(project: &Project, binary: &'static str) -> Outcome<Project> {
         }
         fs::create_dir_all(directory)?;
         for file in fs::read_dir(&project.source)?.flatten() {
-            if file
-                .path()
-                .extension()
-                .is_some_and(|extension| extension == project.language.extension)
-            {
-                fs::copy(file.path(), directory.join(file.file_name()))?;
+            let path = file.path();
+            if path.extension() == Some(project.language.extension.as_ref()) {
+                fs::copy(path, directory.join(file.file_name()))?;
             }
         }
         println!(

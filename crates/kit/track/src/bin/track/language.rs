@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
+/// ひな型のある言語の、見分け方と動かし方。
 #[derive(Debug, PartialEq, Eq)]
 pub struct Language {
     /// プロジェクトの直下にあれば、この言語だと分かるファイル
@@ -12,10 +13,19 @@ pub struct Language {
     pub source: &'static str,
     /// ソースをそのまま実行するコマンド。コンパイルする言語では空
     pub interpreter: &'static [&'static str],
-    /// 処理系の名前と、バージョンを表示するコマンドと、要るバージョン
-    toolchain: (&'static str, [&'static str; 2], [u32; 2]),
-    /// 判定の仮想の時計では動かないものと、代わりに使うもの
+    toolchain: Toolchain,
+    /// 判定の仮想の時計では動かないものの名前と、代わりに使うものを述べる文
     unsupported: &'static [(&'static [&'static str], &'static str)],
+}
+
+/// 言語の処理系。
+#[derive(Debug, PartialEq, Eq)]
+struct Toolchain {
+    name: &'static str,
+    /// バージョンを表示するコマンド
+    command: [&'static str; 2],
+    /// 動かせる、いちばん古いバージョン
+    oldest: [u32; 2],
 }
 
 const REAL_SLEEP: &str = "判定の時計は進まない。待つには、io の sleep を使う。";
@@ -23,14 +33,15 @@ const OWN_THREAD: &str =
     "判定は、自分で作ったスレッドを動かせない。保存も延長も、同じ流れの中で行う。";
 const REAL_CLOCK: &str =
     "判定の時計とは合わない。サーバーは引数の now を、ワーカーは io の now を使う。";
-const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。";
+const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。\
+    重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。";
 
 pub const RUST: Language = Language {
     marker: "Cargo.toml",
     extension: "rs",
     source: "src",
     interpreter: &[],
-    toolchain: ("Rust", ["cargo", "--version"], [1, 89]),
+    toolchain: Toolchain { name: "Rust", command: ["cargo", "--version"], oldest: [1, 89] },
     unsupported: &[
         (&["thread::sleep"], REAL_SLEEP),
         (&["thread::spawn", "thread::scope"], OWN_THREAD),
@@ -43,7 +54,7 @@ const GO: Language = Language {
     extension: "go",
     source: ".",
     interpreter: &[],
-    toolchain: ("Go", ["go", "version"], [1, 22]),
+    toolchain: Toolchain { name: "Go", command: ["go", "version"], oldest: [1, 22] },
     unsupported: &[
         (&["time.Sleep", "time.After", "time.NewTi"], REAL_SLEEP),
         (&["\tgo "], OWN_THREAD),
@@ -58,7 +69,7 @@ const PYTHON: Language = Language {
     source: "src",
     // キャッシュは秒の単位でしか保存を見分けないので、作らせない。
     interpreter: &["python3", "-B"],
-    toolchain: ("Python", ["python3", "--version"], [3, 10]),
+    toolchain: Toolchain { name: "Python", command: ["python3", "--version"], oldest: [3, 10] },
     unsupported: &[
         (&["time.sleep"], REAL_SLEEP),
         (&["Thread(", "Timer(", "asyncio."], OWN_THREAD),
@@ -75,7 +86,7 @@ const TYPESCRIPT: Language = Language {
     extension: "ts",
     source: "src",
     interpreter: &["node", "--no-warnings"],
-    toolchain: ("Node.js", ["node", "--version"], [22, 18]),
+    toolchain: Toolchain { name: "Node.js", command: ["node", "--version"], oldest: [22, 18] },
     unsupported: &[
         (&["setTimeout", "setInterval"], REAL_SLEEP),
         (&["Date.now", "new Date", "performance.now", "hrtime"], REAL_CLOCK),
@@ -91,12 +102,14 @@ impl Language {
 
     /// 処理系がないか古ければ、そう述べる文。
     pub fn toolchain_problem(&self) -> Option<String> {
-        let (name, [program, argument], [major, minor]) = self.toolchain;
+        let Toolchain { name, command: [program, argument], oldest: [major, minor] } =
+            self.toolchain;
         let remedy = format!("{name} {major}.{minor} 以上を入れて、{program} を PATH に加える。");
         let Ok(output) = Command::new(program).arg(argument).output() else {
             return Some(format!("{program} がない。{remedy}"));
         };
         let printed = String::from_utf8_lossy(&output.stdout);
+        // 表示の形は処理系ごとに違うが、どれも初めの 2 つの数がバージョンである。
         let numbers = printed.split(|it: char| !it.is_ascii_digit()).flat_map(str::parse::<u32>);
         if numbers.ge([major, minor]) {
             return None;
@@ -108,9 +121,11 @@ impl Language {
     pub fn objection(&self, line: &str) -> Option<String> {
         let comment = if *self == PYTHON { "#" } else { "//" };
         let code = line.split(comment).next()?;
-        self.unsupported.iter().find_map(|(names, remedy)| {
-            let name = names.iter().find(|name| code.contains(*name))?;
-            Some(format!("{} がある。{remedy}", name.trim()))
-        })
+        for (names, remedy) in self.unsupported {
+            if let Some(name) = names.iter().find(|name| code.contains(*name)) {
+                return Some(format!("{} がある。{remedy}", name.trim()));
+            }
+        }
+        None
     }
 }

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::process::{Command, ExitCode};
 
 use language::RUST;
-use project::{Outcome, Project, say};
+use project::{Failure, Outcome, Project, say};
 use track::judge::{self, LAST, Pace, STEPS};
 use track::process::{Backend, Resident};
 use track::{relay, shell};
@@ -35,6 +35,7 @@ fn main() -> ExitCode {
     let end = arguments.iter().position(|word| word == "--").unwrap_or(arguments.len());
     let command = arguments.get(end + 1..).unwrap_or_default().to_vec();
     let words: Vec<&str> = arguments[..end].iter().map(String::as_str).collect();
+    // 判定の子プロセスとして起動されたのなら、それだけを行う。
     if let Some(code) = relay::serve(&Resident::new(command.clone()), &words) {
         return code;
     }
@@ -76,6 +77,7 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
     }
 }
 
+/// サーバーかワーカーを、判定にかけずに動かす。
 fn by_hand(project: &Project, words: &[&str]) -> Outcome<bool> {
     project.build()?;
     shell::run(&Resident::new(project.command()), words)?;
@@ -89,20 +91,24 @@ fn step_number(word: &str) -> Outcome<usize> {
     }
 }
 
+/// ステップ `last` までを判定し、どこまで通ったかを控える。
 fn judge(project: &Project, last: usize) -> Outcome<bool> {
     project.build()?;
-    let before = project.passed();
-    let Some((number, report)) = project.judge(before + 1, last.min(LAST), say)? else {
-        project.record_passed(before.max(last.min(LAST)))?;
+    let passed = project.passed();
+    let current = passed + 1;
+    let Some(Failure { step, report }) = project.judge(current, last.min(LAST), say)? else {
+        project.record_passed(passed.max(last.min(LAST)))?;
         return judge_on_server(project, last);
     };
-    project.record_passed(before.max(number - 1))?;
-    println!("✗ ステップ {number}: {}\n{report}", STEPS[number - 1].title);
-    // 前に通ったステップが落ちたなら、原因はいま書いているステップの変更にある。
-    if number <= before {
-        println!("ステップ {number} には、前は通っていた。そのあとの変更を見直す。");
+    project.record_passed(passed.max(step - 1))?;
+    println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
+    if step <= passed {
+        println!("ステップ {step} には、前は通っていた。そのあとの変更を見直す。");
+        // 原因は、いま書いているステップの変更にある。
+        point_to(current.min(last));
+    } else {
+        point_to(step);
     }
-    point_to(number.max(last.min(before + 1)));
     Ok(false)
 }
 
@@ -128,11 +134,13 @@ fn judge_on_server(project: &Project, number: usize) -> Outcome<bool> {
     Ok(result.is_ok())
 }
 
+/// ステップ `number` の、仕様とヒントの場所を知らせる。
 fn point_to(number: usize) {
     let page = STEPS[number - 1].page;
     println!("仕様は本の {page}.html#build に、ヒントは cargo hint {number} にある。");
 }
 
+/// ステップ `number` の事故を本物のプロセスで起こし、害がなかったかを返す。
 fn accident(project: &Project, number: usize) -> Outcome<bool> {
     project.build()?;
     // 本のプログラムがあれば任せる。同じ事故を起こして、本と同じ図も描く。
@@ -150,7 +158,7 @@ fn accident(project: &Project, number: usize) -> Outcome<bool> {
     Ok(verdict.is_sound())
 }
 
-/// `name` は、ステップの番号か、修了課題の名前である。
+/// `nth` 番目のヒントを見せる。`name` は、ステップの番号か、修了課題の名前である。
 fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
     let hints = match judge::exam::HINTS.iter().find(|(exam, _)| *exam == name) {
         Some((_, hints)) => hints,
@@ -176,6 +184,7 @@ fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.search(&["explore", bound])
 }
 
+/// `cargo finish`。`words` は残りの引数で、あればシードである。
 fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> {
     let seed = match words {
         [] => 1,

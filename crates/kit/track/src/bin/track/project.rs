@@ -20,13 +20,24 @@ pub const FILES: [&str; 3] = ["lock", "store", "worker"];
 const PASSED: &str = ".cargo/passed";
 /// リンクした判定から、この時間より長く知らせがなければ、無限ループとみなす。
 const PATIENCE: Duration = Duration::from_secs(4);
+/// `--watch` が、保存を調べる間隔。
+const POLL: Duration = Duration::from_millis(100);
+/// プログラムやエディターが書くので、保存とはみなさないもの。
+const GENERATED: [&str; 7] =
+    ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
 /// 判定の途中の結果を見せる。
 pub fn say(line: &str) {
     println!("{line}");
 }
 
-/// パスは、どれもプロジェクトの直下から数える。
+/// 初めて外れたステップの番号と、読者に見せる報告。
+pub struct Failure {
+    pub step: usize,
+    pub report: String,
+}
+
+/// 判定にかけるプログラム。パスは、どれもプロジェクトの直下から数える。
 #[derive(Clone)]
 pub struct Project {
     pub language: &'static Language,
@@ -44,12 +55,10 @@ impl Project {
     /// いまのディレクトリを含むプロジェクトの、直下へ移る。`custom` が空なら、`command.txt` のコマンドを使う。
     pub fn enter(mut custom: Vec<String>) -> Outcome<Project> {
         let current = env::current_dir()?;
+        let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
         let root = current.ancestors().find(|path| path.join("track/solutions").is_dir());
-        let Some((root, language)) = root.zip(root.and_then(Language::of)) else {
-            return Err(
-                "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。".into()
-            );
-        };
+        let root = root.ok_or(outside)?;
+        let language = Language::of(root).ok_or(outside)?;
         env::set_current_dir(root)?;
         if custom.is_empty() {
             let saved = fs::read_to_string("command.txt").unwrap_or_default();
@@ -122,6 +131,7 @@ impl Project {
         {
             return Ok(String::from_utf8_lossy(&output.stderr).into_owned());
         }
+        // 処理系がないか古いのなら、コンパイラのメッセージを読んでも直せない。
         if let Some(sentence) = self.language.toolchain_problem() {
             return Err(sentence.into());
         }
@@ -165,15 +175,10 @@ impl Project {
         Ok(())
     }
 
-    /// ステップ `last` までを判定し、初めて外れたステップと、その報告を返す。通ったステップは `say` に知らせる。
+    /// ステップ `last` までを判定する。すべて通れば `None`。通ったステップは `say` に知らせる。
     ///
     /// リンクしないプログラムの判定には時間がかかるので、いま書いているステップ `current` から先を、初めに判定する。
-    pub fn judge(
-        &self,
-        current: usize,
-        last: usize,
-        say: fn(&str),
-    ) -> Outcome<Option<(usize, String)>> {
+    pub fn judge(&self, current: usize, last: usize, say: fn(&str)) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
         if !self.is_linked() {
             numbers.rotate_left(current.min(last) - 1);
@@ -182,7 +187,7 @@ impl Project {
         words.extend(numbers.iter().map(String::as_str));
         let (step, output) = match self.relay(&words, say)? {
             (Ending::Passed, _) => return Ok(None),
-            (Ending::Failed(step), report) => return Ok(Some((step, report))),
+            (Ending::Failed(step), report) => return Ok(Some(Failure { step, report })),
             (Ending::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
@@ -190,7 +195,7 @@ impl Project {
             (Ending::Failed(_), report) => report,
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
         };
-        Ok(Some((step, report)))
+        Ok(Some(Failure { step, report }))
     }
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
@@ -206,7 +211,7 @@ impl Project {
     }
 
     /// `words` の判定を、子プロセスで実行する。
-    pub fn relay(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
+    fn relay(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
         if !self.is_linked() {
             return self.relay_to_process(words, say);
         }
@@ -215,6 +220,7 @@ impl Project {
         relay::run(child, PATIENCE, say)
     }
 
+    /// プログラムを、判定とは別のプロセスで動かす。応答がなければ判定が自分で気づくので、待つ時間は限らない。
     fn relay_to_process(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
         let mut child = Command::new(&self.track);
         child.arg(CHILD).args(words).arg("--").args(self.command());
@@ -226,6 +232,7 @@ impl Project {
         loop {
             let seen = last_change(Path::new("."));
             if io::stdout().is_terminal() {
+                // 画面を消して、カーソルを左上に戻す。
                 print!("\x1b[2J\x1b[H");
             }
             println!("判定している…");
@@ -234,23 +241,22 @@ impl Project {
             }
             println!("\n保存すると、判定し直す。Ctrl-C で終わる。");
             while last_change(Path::new(".")) == seen {
-                thread::sleep(Duration::from_millis(100));
+                thread::sleep(POLL);
             }
         }
     }
 }
 
-/// `directory` の下のファイルが、最後に保存された時刻。プログラムやエディターが書くものは除く。
+/// `directory` の下のファイルが、最後に保存された時刻。
 fn last_change(directory: &Path) -> Option<SystemTime> {
-    let ignored =
-        ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
-    let changes = fs::read_dir(directory).ok()?.flatten().filter_map(|entry| {
-        let name = entry.file_name().into_string().ok()?;
-        match entry.metadata().ok()? {
-            _ if name.starts_with('.') || ignored.contains(&name.as_str()) => None,
-            metadata if metadata.is_dir() => last_change(&entry.path()),
-            metadata => metadata.modified().ok(),
-        }
-    });
-    changes.max()
+    fs::read_dir(directory).ok()?.flatten().filter_map(saved_at).max()
+}
+
+fn saved_at(entry: fs::DirEntry) -> Option<SystemTime> {
+    let name = entry.file_name().into_string().ok()?;
+    if name.starts_with('.') || GENERATED.contains(&name.as_str()) {
+        return None;
+    }
+    let metadata = entry.metadata().ok()?;
+    if metadata.is_dir() { last_change(&entry.path()) } else { metadata.modified().ok() }
 }

@@ -3,6 +3,10 @@
 use crate::engine::{Delivery, Lane, Move, Properties, Property, Run, Setup, Subject, What};
 use crate::io::Order;
 use crate::judge::verdict::Verdict;
+use crate::protocol::Ms;
+
+/// 筋書きの実行の期限。読者がどれだけ待たせても、届かない長さにする。
+const HOUR: Ms = 60 * 60 * 1_000;
 
 /// エラーは、読者に見せる文である。
 type Played<T = ()> = Result<T, String>;
@@ -14,7 +18,7 @@ type Played<T = ()> = Result<T, String>;
 /// 実行できない行がある。エラーは、そこまでの時系列と、わけを述べる文である。
 pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
     let title = "在庫は 100 個、リース期間は 10 秒である。検品は 2 秒、タイムアウトは 3 秒かかる。";
-    let mut run = Run::new(subject, Setup { limit: 3_600_000, ..Setup::STORY }, &[]);
+    let mut run = Run::new(subject, Setup { limit: HOUR, ..Setup::STORY }, &[]);
     for (number, line) in (1..).zip(script.lines()) {
         let code = line.split('#').next().unwrap_or_default();
         let words: Vec<&str> = code.split_whitespace().collect();
@@ -28,6 +32,7 @@ pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
     Ok(Verdict::of_harm(run.story(title), properties))
 }
 
+/// 1 行の手を実行する。
 fn play_line(run: &mut Run, words: &[&str]) -> Played {
     let chosen = match *words {
         [] => return Ok(()),
@@ -44,6 +49,7 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
         ["wait", seconds] => return number(seconds).map(|seconds| wait(run, seconds)),
         _ => return Err("この形の手はない。書ける手は、ファイルの先頭にある。".into()),
     };
+    // 起こせない手は何も変えないので、出来事が増えたかで見分ける。
     let before = run.events().len();
     run.play(chosen);
     if run.events().len() == before {
@@ -52,10 +58,10 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
     Ok(())
 }
 
-/// 新しい ID の注文を、`lane` に渡す手。
+/// 新しい ID の注文を、`lane` に渡す手。ID は、本の話の A の注文から続ける。
 fn order(run: &Run, lane: Lane, quantity: u64) -> Move {
     let started = run.events().iter().filter(|event| event.what == What::Started);
-    let id = 41 + started.count() as u64;
+    let id = run.setup().order(Lane::A).id + started.count() as u64;
     Move::Start(lane, Order { id, quantity, ..run.setup().order(lane) })
 }
 
@@ -64,8 +70,10 @@ fn reach(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
     let lane = lane(name)?;
     loop {
         let world = run.world();
-        let next = world.next_call(lane).filter(|_| world.can_call(lane));
-        if next.is_some_and(|(next, _)| next.to_string().starts_with(call)) {
+        if let Some((next, _)) = world.next_call(lane)
+            && world.can_call(lane)
+            && next.to_string().starts_with(call)
+        {
             return Ok(lane);
         }
         let missed =
@@ -75,6 +83,7 @@ fn reach(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
     }
 }
 
+/// `seconds` 秒の間、動けるワーカーを進める。
 fn wait(run: &mut Run, seconds: u64) {
     let end = run.world().now() + seconds * 1_000;
     while let Some(next) = next_move(run) {
@@ -88,6 +97,7 @@ fn wait(run: &mut Run, seconds: u64) {
 
 /// ふつうなら次に起きる手。止めたワーカーと滞らせたリクエストは、筋書きが言うまでそのままにする。
 fn next_move(run: &mut Run) -> Option<Move> {
+    // 止め直しておかないと、ほかのワーカーが注文を終えたところで動き出す。
     for lane in Lane::ALL {
         if run.world().is_paused(lane) {
             run.play(Move::Pause(lane));

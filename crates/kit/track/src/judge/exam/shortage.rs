@@ -13,12 +13,17 @@ const PROPERTIES: Properties = Properties::of(&[Settled, OneInspector, Progress]
 
 /// 届く注文と、入れる故障の数の上限。管理者の注文は、補充である。
 const TRIALS: [(&[Job], usize); 4] = [
+    // 在庫をちょうど使い切る。
     (&[job(A, 0, 41, 60), job(B, 1, 42, 40)], 1),
+    // あとの注文には足りない。
     (&[job(A, 0, 41, 60), job(B, 1, 42, 50)], 1),
+    // キャンセルした注文が、補充のあとでもう一度届く。
     (&[job(A, 0, 41, 120), job(Admin, 1, 1, 30), job(B, 5, 41, 120)], 2),
+    // キャンセルと補充のあとで、別の注文が届く。
     (&[job(A, 0, 41, 60), job(B, 1, 42, 50), job(Admin, 5, 1, 30), job(C, 6, 43, 50)], 1),
 ];
 
+/// `second` 秒に `lane` へ届く、`quantity` 個の注文 `id`。
 const fn job(lane: Lane, second: u64, id: u64, quantity: u64) -> Job {
     Job { lane, at: second * 1_000, order: Order { id, quantity, ..SETUP.order(lane) } }
 }

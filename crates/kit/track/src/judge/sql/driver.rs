@@ -14,16 +14,26 @@ pub(super) const TTL: Ms = 600_000;
 /// 1 回の実行のうちに、本当に過ぎてよい時間。`BUSY` の残りは、これを単位に切り上げて記録する。
 const SLACK: Ms = 30_000;
 
+/// 待たされている文に、結果の代わりに添える言葉。
 const WAITS: &str = "(ロックを待つ)";
+/// 時系列に見せる SQL の文字数。
+const SHOWN: usize = 50;
+
+/// 途中で止める側のセッションの添字。
+pub(super) const STALLED: usize = 0;
+/// 割り込む側のセッションの添字。
+const RIVAL: usize = 1;
 
 /// エラーは、読者に見せる文か、時系列である。
 pub(super) type Outcome<T = ()> = Result<T, String>;
 
+/// 使い捨ての PostgreSQL への接続と、いまの実行の記録。
 pub(super) struct Driver {
     database: Database,
     /// 判定が自分の SQL を送る接続
     pub(super) admin: Session,
     sessions: [Session; 2],
+    /// 判定が進めた時間
     now: Ms,
     pub(super) history: History,
 }
@@ -43,6 +53,7 @@ impl Driver {
         self.database.reset(&mut self.admin)
     }
 
+    /// ここまでの応答を、仕様に照らす。
     pub(super) fn check(&self) -> Outcome {
         self.history.check(STEPS[LAST - 1].rules, TTL)
     }
@@ -53,6 +64,7 @@ impl Driver {
         self.history.report([(last, sentence.to_owned())].into())
     }
 
+    /// 時系列に 1 行を足す。
     pub(super) fn note(&mut self, line: String) {
         self.history.lines.push(line);
     }
@@ -61,7 +73,8 @@ impl Driver {
     pub(super) fn ask(&mut self, request: Request) -> Outcome<Reply> {
         // コネクションプールと同じく、続きが同じ接続に届くとは限らない。貸すたびに替える。
         let is_grant = |entry: &&Entry| matches!(entry.reply, Some(Reply::Granted { .. }));
-        let session = &mut self.sessions[self.history.entries.iter().filter(is_grant).count() % 2];
+        let grants = self.history.entries.iter().filter(is_grant).count();
+        let session = &mut self.sessions[grants % 2];
         self.database.begin(session, request)?;
         let outcome = session.finish().map(round_up);
         self.note(format!("   {}", exchange(request, &outcome)));
@@ -70,12 +83,12 @@ impl Driver {
         Ok(reply)
     }
 
+    /// `duration` がたったことにする。本当には待たず、期限のほうを早める。
     pub(super) fn wait(&mut self, duration: Ms) -> Outcome {
         self.now += duration;
         self.note(format!("   ({} 秒たつ)", seconds(duration)));
-        self.admin.run(&format!(
-            "UPDATE leases SET expires_at = expires_at - INTERVAL '{duration} ms'"
-        ))?;
+        let sql = format!("UPDATE leases SET expires_at = expires_at - INTERVAL '{duration} ms'");
+        self.admin.run(&sql)?;
         Ok(())
     }
 
@@ -89,18 +102,18 @@ impl Driver {
 
     /// 1 つ目のセッションで、`request` を `count` 文だけ実行する。まだ続きがあるかを返す。
     pub(super) fn start(&mut self, request: Request, count: usize) -> Outcome<bool> {
-        self.begin(0, request)?;
+        self.begin(STALLED, request)?;
         for _ in 0..count {
-            if !self.advance(0)? {
+            if !self.advance(STALLED)? {
                 break;
             }
         }
-        Ok(self.sessions[0].next().is_some())
+        Ok(self.sessions[STALLED].next().is_some())
     }
 
     /// 始めてある `request` の接続を切る。
     pub(super) fn cut(&mut self, request: Request) -> Outcome {
-        self.sessions[0].hang_up();
+        self.sessions[STALLED].hang_up();
         self.note("1  (接続が切れる)".to_owned());
         self.record(request, None);
         Ok(())
@@ -109,21 +122,22 @@ impl Driver {
     /// 始めてある `request` に、2 つ目のセッションの `rivals` を割り込ませる。
     pub(super) fn interleave(&mut self, request: Request, rivals: &[Request]) -> Outcome {
         let race = [rivals, &[request]].concat();
+        // 止めてあるリクエストは、割り込んだどのリクエストの前後で効いたことにしてもよい。
         let mut positions = vec![self.history.entries.len()];
         for &rival in rivals {
-            self.begin(1, rival)?;
-            while self.sessions[1].next().is_some() {
+            self.begin(RIVAL, rival)?;
+            while self.sessions[RIVAL].next().is_some() {
                 // 割り込んだ側がロックを待たされている間だけ、止めてある側を進める。
                 // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、片方をエラーにする。
-                if !self.advance(1)? {
-                    self.advance(0)?;
+                if !self.advance(RIVAL)? {
+                    self.advance(STALLED)?;
                 }
             }
-            let reply = self.conclude(1, rival)?;
+            let reply = self.conclude(RIVAL, rival)?;
             self.record(rival, reply.and_then(|reply| binding(rival, reply, &race)));
             positions.push(self.history.entries.len());
         }
-        let reply = self.conclude(0, request)?;
+        let reply = self.conclude(STALLED, request)?;
         self.record(request, reply.and_then(|reply| binding(request, reply, &race)));
         self.history.interrupted = self.history.entries.pop().map(|entry| (entry, positions));
         Ok(())
@@ -162,22 +176,21 @@ impl Driver {
         Err(self.blame(STUCK))
     }
 
+    /// `index` のセッションの `statement` と、その結果を、時系列に書く。
     fn narrate(&mut self, index: usize, statement: &Statement, result: &str) {
         let session = index + 1;
         let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
-        if sql.chars().count() > 50 {
-            sql = format!("{sql:.49}…");
+        if sql.chars().count() > SHOWN {
+            sql = format!("{sql:.kept$}…", kept = SHOWN - 1);
         }
+        let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
         let line = match statement {
             // 自動コミットは、相手がそれを待っていたときだけ見せる。
-            Statement::AutoCommit
-                if !self.history.lines.last().is_some_and(|it| it.ends_with(WAITS)) =>
-            {
-                return;
-            }
+            Statement::AutoCommit if !is_awaited => return,
             Statement::AutoCommit => format!("{session}    (自動コミット)"),
+            // BEGIN や COMMIT には、見せる結果がない。
             _ if !sql.contains(' ') => format!("{session}    {sql}"),
-            _ => format!("{session}    {sql:50}  {result}"),
+            _ => format!("{session}    {sql:SHOWN$}  {result}"),
         };
         // 待たされている文は何度も様子を見るが、記録は 1 回にする。
         if result != WAITS || !self.history.lines.contains(&line) {
@@ -201,6 +214,7 @@ fn round_up(reply: Reply) -> Reply {
     }
 }
 
+/// リクエストと応答を、時系列の 1 行にする。
 fn exchange(request: Request, outcome: &Outcome<Reply>) -> String {
     let request = request.to_string();
     match outcome {

@@ -21,6 +21,7 @@ pub(super) struct Entry {
     pub(super) line: usize,
 }
 
+/// 1 回の実行の、時系列と応答。
 #[derive(Default)]
 pub(super) struct History {
     /// 読者に見せる時系列
@@ -47,9 +48,11 @@ impl History {
             first.sentence.insert_str(0, "1 が先だとすると、");
             last.sentence.insert_str(0, "2 が先だとすると、");
         }
-        let mut report = self.report(flaws.into_iter().map(|it| (it.line, it.sentence)).collect());
+        let notes = flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence)).collect();
+        let mut report = self.report(notes);
         if self.interrupted.is_some() {
-            report += "\n行頭の 1 と 2 はセッションである。\n1 つずつ処理したのなら、どの順でもこの結果にはならない。\n";
+            report += "\n行頭の 1 と 2 はセッションである。\
+                \n1 つずつ処理したのなら、どの順でもこの結果にはならない。\n";
         }
         Err(report)
     }
@@ -68,6 +71,7 @@ impl History {
         text
     }
 
+    /// 1 つずつ処理したとみなせる、すべての順。
     fn orders(&self) -> Vec<Vec<Entry>> {
         let Some((entry, positions)) = &self.interrupted else {
             return vec![self.entries.clone()];
@@ -86,6 +90,7 @@ struct Flaw {
     sentence: String,
 }
 
+/// `entries` の順に処理したとして、初めて仕様から外れる応答。
 fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw> {
     let mut lock = LockSpec::new(rules, ttl);
     let mut store = StoreSpec::new(rules);

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-use self::driver::{Driver, Outcome, TTL};
+use self::driver::{Driver, Outcome, STALLED, TTL};
 use crate::protocol::{Name, Reply, Request, Role, Token};
 
 /// 実行の初めの状態。
@@ -47,7 +47,8 @@ pub fn check(script: &Path) -> Result<String, String> {
     keep_waiting(driver)?;
     crash(driver)?;
     Ok(format!(
-        "1 つずつの {alone} 通り、文の切れ目での割り込みと切断の {overlapping} 通り、行ロックの待ち、クラッシュを試した。"
+        "1 つずつの {alone} 通り、文の切れ目での割り込みと切断の {overlapping} 通り、行ロックの待ち、\
+         クラッシュを試した。"
     ))
 }
 
@@ -57,7 +58,7 @@ impl Start {
         driver.reset()?;
         if self == Start::Registered {
             driver.ask(apply(2, 99, 40))?;
-            driver.ask(Request::Register { token: 3 })?;
+            driver.ask(register(3))?;
         }
         if matches!(self, Start::Unused | Start::Registered) {
             return Ok(0);
@@ -66,14 +67,15 @@ impl Start {
         match self {
             Start::Held => driver.wait(TTL / 2)?,
             Start::Expired => driver.wait(TTL)?,
-            _ => _ = driver.ask(release("A", token))?,
+            _ => {
+                driver.ask(release("A", token))?;
+            }
         }
         Ok(token)
     }
 
     /// この状態で重ねる、リクエストの列。`token` は、A の得たトークンである。
     fn rivals(self, token: Token) -> Vec<Vec<Request>> {
-        let register = |token| Request::Register { token };
         match self {
             Start::Unused | Start::Released => vec![vec![acquire("A")], vec![acquire("B")]],
             Start::Held | Start::Expired => vec![
@@ -95,19 +97,21 @@ impl Start {
     fn requests(self, token: Token) -> Vec<Request> {
         let mut requests = self.rivals(token).concat();
         if self == Start::Registered {
-            let registers = [2, 3].map(|token| Request::Register { token });
             requests.extend([
+                // 古いトークン、反映済みの注文、32 ビットに収まらない ID、在庫を変えない値。
                 apply(2, 96, 41),
                 apply(3, 96, 40),
                 apply(3, 0, 1 << 32),
                 apply(3, 99, 42),
+                register(2),
+                register(3),
             ]);
-            requests.extend(registers);
             return requests;
         }
-        for (name, token) in
-            [("A", token), ("B", token), ("A", token + 1), ("A", token.saturating_sub(1))]
-        {
+        // 持ち主と、名前かトークンだけが違うもの。
+        let senders =
+            [("A", token), ("B", token), ("A", token + 1), ("A", token.saturating_sub(1))];
+        for (name, token) in senders {
             requests.extend([renew(name, token), release(name, token)]);
         }
         requests
@@ -125,7 +129,9 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
         return driver.check();
     }
     driver.ask(Request::Read)?;
-    driver.ask(Request::Register { token: 1 })?;
+    // 古いトークンへの応答から、覚えている最大のトークンが分かる。
+    driver.ask(register(1))?;
+    // いちばん新しいトークンで書いてみると、どの注文が反映済みかが分かる。
     for order in [41, 42] {
         driver.ask(apply(9, order + 30, order))?;
         driver.ask(Request::Read)?;
@@ -133,8 +139,10 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
     driver.check()
 }
 
+/// `start` の状態でリクエストを 1 つずつ処理させ、試した数を返す。
 fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
-    let requests = start.requests(start.reach(driver)?);
+    let token = start.reach(driver)?;
+    let requests = start.requests(token);
     for &request in &requests {
         start.reach(driver)?;
         driver.ask(request)?;
@@ -143,13 +151,15 @@ fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
     Ok(requests.len())
 }
 
+/// `start` の状態で、リクエストの途中に割り込みと切断を起こし、試した実行の数を返す。
 fn interrupt(driver: &mut Driver, start: Start) -> Outcome<usize> {
-    let all = start.rivals(start.reach(driver)?);
+    let token = start.reach(driver)?;
+    let all = start.rivals(token);
     let mut runs = 0;
     for request in all.iter().map(|rivals| rivals[0]) {
         for rivals in all.iter().rev() {
-            runs +=
-                at_every_gap(driver, start, request, |driver| driver.interleave(request, rivals))?;
+            let interleave = |driver: &mut Driver| driver.interleave(request, rivals);
+            runs += at_every_gap(driver, start, request, interleave)?;
         }
         // 途中で切れたリースの操作は、期限が来れば片づく。
         if request.role() == Role::Store {
@@ -182,6 +192,7 @@ fn at_every_gap(
 fn keep_waiting(driver: &mut Driver) -> Outcome {
     const EARLY: &str =
         "待たされる前の時刻を使っている。now() や、待つ前に求めた値は、待つ間に進まない。";
+    // `expires` なら、待たされている間に A のリースが切れる。
     for (start, expires) in [(Start::Expired, false), (Start::Held, false), (Start::Held, true)] {
         let token = start.reach(driver)?;
         let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
@@ -190,20 +201,20 @@ fn keep_waiting(driver: &mut Driver) -> Outcome {
         driver.start(request, usize::MAX)?;
         thread::sleep(Duration::from_millis(50));
         if expires {
-            driver
-                .admin
-                .run("UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'")?;
+            let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
+            driver.admin.run(expire)?;
             driver.note("   (A のリースが切れる)".to_owned());
         }
-        let earliest = driver
-            .admin
-            .run(&format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10))?;
+        // 待ち終えてから数えたリースは、この時刻より前には切れない。
+        let commit = format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10);
+        let earliest = driver.admin.run(&commit)?;
         driver.note("2  (しばらくして、コミットする)".to_owned());
-        let Some(Reply::Granted { .. }) = driver.conclude(0, request)? else { continue };
+        let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { continue };
         if expires {
             return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
         }
-        if driver.admin.run(&format!("SELECT max(expires_at) < '{earliest}' FROM leases"))? == "t" {
+        let is_short = format!("SELECT max(expires_at) < '{earliest}' FROM leases");
+        if driver.admin.run(&is_short)? == "t" {
             return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
         }
     }
@@ -216,7 +227,7 @@ fn crash(driver: &mut Driver) -> Outcome {
     for (start, request) in [
         (Start::Unused, acquire("A")),
         (Start::Held, renew("A", token)),
-        (Start::Registered, Request::Register { token: 4 }),
+        (Start::Registered, register(4)),
         (Start::Registered, apply(3, 96, 41)),
     ] {
         start.reach(driver)?;
@@ -237,6 +248,10 @@ fn renew(name: &str, token: Token) -> Request {
 
 fn release(name: &str, token: Token) -> Request {
     Request::Release { name: Name::new(name), token }
+}
+
+fn register(token: Token) -> Request {
+    Request::Register { token }
 }
 
 fn apply(token: Token, value: u64, order: u64) -> Request {

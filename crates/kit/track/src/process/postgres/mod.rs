@@ -42,9 +42,8 @@ impl Database {
     /// テーブルを作り直す。
     pub(crate) fn reset(&self, session: &mut Session) -> Result<(), String> {
         let schema = &self.script.schema;
-        match session
-            .run(&format!("DROP SCHEMA public CASCADE; CREATE SCHEMA public;\n{schema}\n;SELECT"))
-        {
+        let sql = format!("DROP SCHEMA public CASCADE; CREATE SCHEMA public;\n{schema}\n;SELECT");
+        match session.run(&sql) {
             Ok(_) => Ok(()),
             Err(error) => Err(format!("ファイルの初めの、テーブルを作る文が失敗した: {error}")),
         }
@@ -68,6 +67,7 @@ pub(super) struct OnPostgres {
     workers: Processes,
 }
 
+/// ロックサーバーとストアの役が共有する、1 つの PostgreSQL。
 struct Shared {
     database: Database,
     session: Session,
@@ -117,6 +117,7 @@ impl Instance for Rc<RefCell<Shared>> {
 impl Shared {
     fn boot(&mut self, role: Role, ttl: Ms) -> Result<Reply, String> {
         self.database.ttl = ttl;
+        // 同じ役の 2 回目の起動は、再起動である。
         if self.booted.contains(&role) {
             self.database.restart()?;
             self.session = self.database.connect()?;

@@ -6,9 +6,12 @@ use std::path::Path;
 
 use crate::protocol::Request;
 
+/// 見出しになる言葉。
 const VERBS: [&str; 7] = ["ACQUIRE", "RENEW", "RELEASE", "READ", "WRITE", "REGISTER", "APPLY"];
 
+/// 見出しで分けた、読者の SQL。
 pub(super) struct Script {
+    /// 最初の見出しより前にある、テーブルを作る文
     pub(super) schema: String,
     /// 見出しと、その下の、コメントを除いた SQL
     sections: Vec<(String, String)>,
@@ -44,6 +47,7 @@ impl Statement {
 }
 
 impl Script {
+    /// `path` を読んで、見出しで分ける。エラーは、読者に見せる文である。
     pub(super) fn read(path: &Path) -> Result<Script, String> {
         let text = fs::read_to_string(path)
             .map_err(|error| format!("{} を読めない({error})。", path.display()))?;
@@ -73,6 +77,7 @@ impl Script {
             return Err(format!("「-- {verb}」だけの行を 1 つ置き、その下に SQL を書く。"));
         };
         let mut statements = VecDeque::new();
+        // 読者の書いたトランザクションの中にいるか。
         let mut is_open = false;
         for sql in text.split(';').map(str::trim).filter(|sql| !sql.is_empty()) {
             let statement = Statement::Inside(sql.to_owned());

@@ -31,7 +31,7 @@ const MISSING: &str = "PostgreSQL のサーバーがない。Debian や Ubuntu �
     macOS なら brew install postgresql@17 で入れる。入れてあるなら、initdb のある場所を PATH に加える。";
 const STOPPED: &str = "PostgreSQL を起動できない。上のメッセージと、/tmp の空きを確かめる。";
 
-/// 捨てると、データごと消える。
+/// [`KEEPER`] が動かしているサーバー。捨てると、データごと消える。
 pub(super) struct Server {
     keeper: Child,
     /// `initdb` や `psql` のあるディレクトリ
@@ -68,6 +68,7 @@ impl Server {
         command
     }
 
+    /// 起動するたびに [`KEEPER`] が表示する、ディレクトリの行を待つ。
     fn await_start(&mut self) -> Option<String> {
         BufReader::new(self.keeper.stdout.as_mut()?).lines().next()?.ok()
     }
@@ -80,6 +81,7 @@ impl Drop for Server {
     }
 }
 
+/// サーバーのコマンドと `psql` がそろっている、最初のディレクトリ。
 fn find_programs() -> Option<PathBuf> {
     let mut candidates: Vec<PathBuf> = env::split_paths(&env::var_os("PATH")?).collect();
     for entries in INSTALLATIONS.iter().flat_map(fs::read_dir) {
@@ -104,6 +106,7 @@ fn give_up_root(command: &mut Command) {
     #[cfg(unix)]
     if Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n") {
         use std::os::unix::process::CommandExt as _;
-        command.uid(65_534).gid(65_534);
+        const NOBODY: u32 = 65_534;
+        command.uid(NOBODY).gid(NOBODY);
     }
 }

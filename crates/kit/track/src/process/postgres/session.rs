@@ -5,7 +5,7 @@ use std::io::{self, Write as _};
 use std::process::{Child, Command};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::Duration;
-use std::{mem, thread};
+use std::{fmt, mem, thread};
 
 use super::script::Statement;
 use crate::process::lines_of;
@@ -15,6 +15,7 @@ use crate::protocol::{Ms, Reply, Request};
 const DONE: &str = "-- done ";
 /// 1 文を待つ時間。
 pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
+/// [`PATIENCE`] を過ぎたときの文。
 pub(crate) const STUCK: &str =
     "SQL の文が終わらない。閉じていない引用符や、終わらないループがないかを確かめる。";
 
@@ -41,14 +42,17 @@ pub struct Session {
     statements: VecDeque<Statement>,
     /// 先頭の文を、もう送ったか
     is_sent: bool,
+    /// ここでリクエストが終わった場合の、応答かエラー
     outcome: Result<Reply, String>,
 }
 
 impl Session {
     pub(super) fn connect(mut psql: Command) -> Result<Session, String> {
         let mut spawn = || -> io::Result<_> {
+            // 結果とエラーを起きた順に読めるように、1 本のパイプにまとめる。
             let (output, input) = io::pipe()?;
-            Ok((psql.stdout(input.try_clone()?).stderr(input).spawn()?, output))
+            psql.stdout(input.try_clone()?).stderr(input);
+            Ok((psql.spawn()?, output))
         };
         let (psql, output) = spawn().map_err(|error| format!("psql を起動できない({error})。"))?;
         let (sender, lines) = mpsc::channel();
@@ -72,28 +76,33 @@ impl Session {
     pub fn run(&mut self, sql: &str) -> Result<String, String> {
         self.send(sql);
         let answer = self.receive(PATIENCE).ok_or(STUCK)?;
-        answer.error.map_or(Ok(answer.rows.concat()), Err)
+        match answer.error {
+            Some(error) => Err(error),
+            None => Ok(answer.rows.concat()),
+        }
     }
 
     /// `request` の処理を始める。
     pub(super) fn begin(&mut self, request: Request, ttl: Ms, statements: VecDeque<Statement>) {
-        let mut variables =
-            vec![("name", quote("stock")), ("sku", quote("X")), ("ms", ttl.to_string())];
+        // 前のリクエストの値が残っていると、そのリクエストにない値を使う誤りに気づけない。
+        self.write("\\unset holder \\unset token \\unset value \\unset order");
+        self.set("name", quote("stock"));
+        self.set("sku", quote("X"));
+        self.set("ms", ttl);
         if let Request::Acquire { name }
         | Request::Renew { name, .. }
         | Request::Release { name, .. } = request
         {
-            variables.push(("holder", quote(name.as_str())));
+            self.set("holder", quote(name.as_str()));
         }
         if let Request::Apply { order, .. } = request {
-            variables.push(("order", order.to_string()));
+            self.set("order", order);
         }
-        variables.extend(request.token().map(|token| ("token", token.to_string())));
-        variables.extend(request.value().map(|value| ("value", value.to_string())));
-        // 前のリクエストの値が残っていると、そのリクエストにない値を使う誤りに気づけない。
-        self.write("\\unset holder \\unset token \\unset value \\unset order");
-        for (name, value) in variables {
-            self.write(&format!("\\set {name} {value}"));
+        if let Some(token) = request.token() {
+            self.set("token", token);
+        }
+        if let Some(value) = request.value() {
+            self.set("value", value);
         }
         self.statements = statements;
         self.outcome = Err("どの文も、応答の行を返さなかった。".to_owned());
@@ -149,6 +158,11 @@ impl Session {
         let _ = self.run("ROLLBACK; RESET ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all()");
     }
 
+    /// 読者の SQL が `:name` のように使う、`psql` の変数を決める。
+    fn set(&mut self, name: &str, value: impl fmt::Display) {
+        self.write(&format!("\\set {name} {value}"));
+    }
+
     /// `\g` は `;` と違い、かっこが閉じていなくても文を送るので、書き誤りがエラーとして返る。
     fn send(&mut self, sql: &str) {
         self.write(&format!("{sql}\n\\g\n\\echo {DONE} :ROW_COUNT"));
@@ -161,6 +175,7 @@ impl Session {
         }
     }
 
+    /// [`DONE`] の印までを読む。`patience` の間、次の行が来なければ `None`。
     fn receive(&mut self, patience: Duration) -> Option<Answer> {
         loop {
             let line = match self.lines.recv_timeout(patience) {
@@ -175,9 +190,11 @@ impl Session {
                 self.answer.count = count.to_owned();
                 return Some(mem::take(&mut self.answer));
             }
-            match line.split_once("ERROR:  ") {
-                Some((_, message)) => _ = self.answer.error.get_or_insert(message.to_owned()),
-                None => self.answer.rows.push(line),
+            if let Some((_, message)) = line.split_once("ERROR:  ") {
+                // 最初のエラーが、原因である。
+                self.answer.error.get_or_insert(message.to_owned());
+            } else {
+                self.answer.rows.push(line);
             }
         }
     }

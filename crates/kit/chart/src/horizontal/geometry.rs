@@ -1,0 +1,103 @@
+//! 段と矢印の位置の関係。言葉をどこに置くかも、段の高さと列の幅も、これで決まる。
+//!
+//! 長さの単位は、どれも SVG の座標である。
+
+use crate::layout::{Flight, Layout, Span};
+use crate::model::Kind;
+
+/// 隣り合う言葉の間。
+pub const GAP: usize = 10;
+/// 縦の線から、その右に書く言葉まで。
+pub const BESIDE: usize = 9;
+/// 言葉の 1 行の高さ。
+pub const LINE: usize = 15;
+/// 箱の高さの半分。
+pub const BOX: usize = 14;
+/// 棒の太さの半分。
+const HALF: usize = 6;
+/// 途中にあるものを、送った段からどれだけ離して描くか。
+const FLIGHT: usize = 9;
+/// 同時に途中にあるものの、線と線の間。
+const STACK: usize = 6;
+
+/// 段のどちら側か。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Side {
+    Above,
+    Below,
+    /// 低い段の、棒の中
+    Inside,
+}
+
+impl Side {
+    /// 段から離れる向きに進めた縦の位置。
+    pub fn away(self, y: usize, by: usize) -> usize {
+        match self {
+            Side::Above => y.saturating_sub(by),
+            Side::Below => y + by,
+            Side::Inside => y,
+        }
+    }
+
+    /// 反対の側。
+    pub fn other(self) -> Side {
+        match self {
+            Side::Above => Side::Below,
+            Side::Below => Side::Above,
+            Side::Inside => Side::Inside,
+        }
+    }
+}
+
+/// 段の真ん中から、棒や箱の縁まで。
+pub fn reach(kind: Kind) -> usize {
+    match kind {
+        Kind::Band => 0,
+        Kind::Actor | Kind::Service => HALF,
+        Kind::Store => BOX,
+        Kind::Node => BOX + 1,
+    }
+}
+
+/// 送った段を、どちらの側へ離れるか。
+pub fn leaves(flight: &Flight) -> Side {
+    if flight.from < flight.to { Side::Below } else { Side::Above }
+}
+
+/// 送った段の縁から、途中にある間の線まで。
+pub fn altitude(flight: &Flight) -> usize {
+    FLIGHT + flight.level * STACK
+}
+
+/// 列 `step` で、段 `lane` の `side` の側を縦の線が通るか。
+pub fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool {
+    layout.arriving(step).any(|flight| {
+        let top = flight.from.min(flight.to);
+        let bottom = flight.from.max(flight.to);
+        match side {
+            _ if layout.is_lost(flight) => flight.from == lane && leaves(flight) == side,
+            Side::Above => top < lane && lane <= bottom,
+            Side::Below => top <= lane && lane < bottom,
+            Side::Inside => false,
+        }
+    })
+}
+
+/// 箱の途中を、縦の線が突き抜けるか。
+pub fn is_pierced(layout: &Layout, span: &Span) -> bool {
+    (span.from + 1..span.to).any(|step| {
+        is_crossed(layout, span.lane, step, Side::Above)
+            && is_crossed(layout, span.lane, step, Side::Below)
+    })
+}
+
+/// 列 `step` で、段 `lane` を出て `side` の側の途中にあるものの、いちばん大きい [`altitude`]。
+pub fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<usize> {
+    // 届いた順に並んでいるので、もう届いたものは飛ばせる。
+    let arrived = layout.flights.partition_point(|flight| flight.step < step);
+    let is_here = |flight: &&Flight| {
+        let is_on_the_way = flight.sent <= step && flight.sent < flight.step;
+        is_on_the_way && flight.from == lane && leaves(flight) == side
+    };
+    layout.flights[arrived..].iter().filter(is_here).map(altitude).max()
+}

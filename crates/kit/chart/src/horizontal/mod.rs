@@ -1,0 +1,353 @@
+//! 横の図。時間は左から右へ進み、レーンは上から下へ並ぶ。[`Layout`] を座標に移すだけで、何を描くかは決めない。
+//!
+//! 段のそばの言葉を先に並べ(`notes.rs`)、それが収まるように列の幅(`columns.rs`)と段の高さ(`rows.rs`)を
+//! 決めてから、このファイルで描く。長さの単位は、どれも SVG の座標である。
+
+mod columns;
+mod geometry;
+mod notes;
+mod rows;
+
+use self::columns::{NARROWEST, columns, indent};
+use self::geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, reach};
+use self::notes::{Anchor, Ink, Note, Place, notes};
+use self::rows::{ABOVE_BADGE, Rows, stacked, under};
+use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
+use crate::model::{Impact, Kind, Timeline};
+use crate::scale::Scale;
+use crate::svg::{
+    Align, BADGE, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, SHAFT_GAP, badge_width, circle,
+    cursor, measure, path, rect, strike, stripes, text, tinted, tone, zigzag,
+};
+
+/// 上の余白の中の、手の番号と時刻の並ぶ線。
+const NUMBERS: usize = 16;
+const TIMES: usize = 34;
+/// 文字の真ん中から、文字の並ぶ線まで。
+const BASELINE: usize = 5;
+/// 害の起きた列に敷く色の幅。
+const ALARM: usize = 28;
+/// 長い間の長さを書くために、図の下に足す高さ。
+const ELAPSED: usize = 10;
+
+impl Timeline {
+    /// 時間が左から右へ進む図。色と線は、ページのスタイルシートがクラスで決める。
+    #[must_use]
+    pub fn horizontal(&self) -> String {
+        Horizontal::new(self, &Layout::of(self)).draw()
+    }
+
+    /// 横の図の幅。単位は SVG の座標で、そのまま表示すれば CSS の px と同じ。
+    #[must_use]
+    pub fn horizontal_width(&self) -> usize {
+        Horizontal::new(self, &Layout::of(self)).right()
+    }
+}
+
+/// 位置の決まった、描いている途中の図。
+struct Horizontal<'a> {
+    timeline: &'a Timeline,
+    layout: &'a Layout,
+    notes: Vec<Note>,
+    /// 列 0 から右端までの、横の位置
+    xs: Vec<usize>,
+    rows: Rows,
+    /// 手の番号を書く余白の、上の端。時間に比例した図があれば、その下になる
+    top: usize,
+    canvas: Canvas,
+}
+
+impl<'a> Horizontal<'a> {
+    fn new(timeline: &'a Timeline, layout: &'a Layout) -> Horizontal<'a> {
+        let notes = notes(layout);
+        let xs = columns(layout, &notes, timeline);
+        // 比例した図の高さは、幅によらない。
+        let top = Scale::of(timeline, layout, 0).map_or(0, |scale| scale.height());
+        let rows = Rows::new(layout, &notes, top);
+        Horizontal { timeline, layout, notes, xs, rows, top, canvas: Canvas::default() }
+    }
+
+    fn draw(mut self) -> String {
+        let layout = self.layout;
+        let stops = self.xs[..layout.end()].to_vec();
+        if let Some(scale) = Scale::of(self.timeline, layout, self.right()) {
+            self.canvas.under(&scale.above_columns(&stops));
+        }
+        self.heads();
+        self.names();
+        for span in &layout.spans {
+            self.span(span);
+        }
+        for flight in &layout.flights {
+            self.flight(flight);
+        }
+        // 同じ列に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
+        for flight in &layout.flights {
+            self.head(flight);
+        }
+        for point in &layout.points {
+            self.point(point);
+        }
+        for note in &self.notes {
+            let drawn = text(&note.class(), self.x(note), self.baseline(note), &note.words);
+            self.canvas.put(Layer::Words, note.place.step, &drawn);
+        }
+        for (row, badge) in stacked(layout) {
+            self.badge(badge, row);
+        }
+        let has_gap = (1..layout.end()).any(|column| layout.long_gap(column).is_some());
+        let height = self.rows.bottom + GAP + if has_gap { ELAPSED } else { 0 };
+        let size = (self.right(), height);
+        // カーソルの線は手の番号の下から、幕は時刻の下から始める。
+        let line = format!("M0 {}V{height}", self.top + NUMBERS + 6);
+        let cursor = cursor(&line, self.top + TIMES + 8, size);
+        self.canvas.finish(self.timeline, "tl-across", size, &stops, &cursor)
+    }
+
+    fn right(&self) -> usize {
+        self.xs[self.layout.end()]
+    }
+
+    fn kind(&self, lane: usize) -> Kind {
+        self.layout.lanes[lane].kind
+    }
+
+    /// 手の番号と時刻。
+    fn heads(&mut self) {
+        for (y, name) in [(NUMBERS, "手"), (TIMES, &self.timeline.unit)] {
+            self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, self.top + y, name));
+        }
+        for column in 1..self.layout.end() {
+            self.number(column);
+            if !self.timeline.is_timed() {
+                continue;
+            }
+            if self.layout.advances(column) {
+                self.time(column);
+            } else {
+                self.instant(column);
+            }
+        }
+    }
+
+    /// 手の番号。害の起きた手では、列に色を敷く。
+    fn number(&mut self, column: usize) {
+        let x = self.xs[column];
+        let baseline = self.top + NUMBERS;
+        let mut harm = None;
+        if self.layout.is_harmful(column) {
+            harm = Some(Impact::Harm);
+            let y = baseline - BASELINE;
+            let tint = rect("tl-alarm", x - ALARM / 2, y, ALARM, self.rows.bottom - y);
+            self.canvas.alarm(column, &tint, (x, y));
+        }
+        let class = format!("tl-step{}", tinted(harm));
+        self.canvas.put(Layer::Words, column, &text(&class, x, baseline, &column.to_string()));
+    }
+
+    /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
+    fn instant(&mut self, column: usize) {
+        let time = measure(&self.layout.times[column].to_string());
+        // 前の列に時刻が書いてあれば、その右から引く。
+        let clear = if self.layout.advances(column - 1) { time / 2 + 4 } else { 0 };
+        let from = self.xs[column - 1] + clear;
+        let to = self.xs[column];
+        let line = format!("M{from} {}H{to}v-6", self.top + TIMES - 4);
+        self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
+    }
+
+    /// 進んだ時刻と、その手前の縦の線。長い間のあとなら、線をぎざぎざにして、その下に長さを書く。
+    fn time(&mut self, column: usize) {
+        let baseline = self.top + TIMES;
+        let bottom = self.rows.bottom;
+        let time = self.layout.times[column].to_string();
+        self.canvas.put(Layer::Words, column, &text("tl-time", self.xs[column], baseline, &time));
+        if column == 1 {
+            return;
+        }
+        let x = self.xs[column].midpoint(self.xs[column - 1]);
+        let Some(elapsed) = self.layout.long_gap(column) else {
+            let line = format!("M{x} {}V{bottom}", baseline - GAP);
+            return self.canvas.under(&path("tl-rule", &line));
+        };
+        let top = baseline + 6;
+        self.canvas.under(&zigzag((x - 2, top), bottom - top, "l4 6l-4 6"));
+        let elapsed = text("tl-clock tl-elapsed", x, bottom + 14, &format!("+{elapsed}"));
+        self.canvas.put(Layer::Words, column, &elapsed);
+    }
+
+    /// 段の名前と線。
+    fn names(&mut self) {
+        let left = self.xs[0];
+        let right = self.right();
+        for (lane, y) in self.layout.lanes.iter().zip(&self.rows.ys) {
+            if lane.kind != Kind::Band {
+                self.canvas.name(&text("tl-name", left - GAP, y + 4, &lane.name));
+                self.canvas.under(&path("tl-lane", &format!("M{left} {y}H{right}")));
+            }
+        }
+    }
+
+    /// 帯、棒、箱と、その中に書く言葉。
+    fn span(&mut self, span: &Span) {
+        let lane = &self.layout.lanes[span.lane];
+        let x = self.xs[span.from];
+        let y = self.rows.ys[span.lane];
+        let end = self.xs[span.to];
+        let half = reach(lane.kind);
+        let bar = |class: &str| {
+            rect(&(class.to_owned() + &tone(span.tone)), x, y - half, end - x, half * 2)
+        };
+        let line = format!("M{x} {y}H{end}");
+        let (layer, drawn) = match span.shape {
+            Shape::Band => (Layer::Ground, rect("tl-band", x, y, end - x, self.rows.band_foot - y)),
+            Shape::Hollow => (Layer::Ground, bar("tl-believes")),
+            Shape::Solid if lane.kind == Kind::Node => (Layer::Ground, bar("tl-node")),
+            Shape::Solid => (Layer::Ground, bar("tl-holds")),
+            Shape::Box => (Layer::Ground, rect("tl-stored", x, y - BOX, end - x, BOX * 2)),
+            Shape::Paused => (Layer::Overlay, stripes(lane.tone, &line)),
+            Shape::Dead => (Layer::Ground, path("tl-dead", &line)),
+        };
+        self.canvas.put(layer, span.from, &drawn);
+        let words = match span.shape {
+            Shape::Band => text("tl-band-name", x + 6, y + 14, &lane.name),
+            Shape::Box if is_pierced(self.layout, span) => {
+                text("tl-word", x + BESIDE, y + BASELINE, &span.label)
+            }
+            Shape::Box => text("tl-value", x.midpoint(end), y + BASELINE, &span.label),
+            _ => return,
+        };
+        self.canvas.put(Layer::Words, span.from, &words);
+    }
+
+    /// 害か保護の印。段の下の、言葉より外側の `row` 行目に置く。
+    fn badge(&mut self, badge: &Badge, row: usize) {
+        let x = self.xs[badge.step] + indent(self.layout, badge) - GAP;
+        let below = self.rows.ys[badge.lane] + under(self.layout, &self.notes, badge.lane);
+        let y = below + ABOVE_BADGE + row * (BADGE + ABOVE_BADGE);
+        self.canvas.badge(badge, (x, y), badge_width(badge));
+        self.erase(badge, (x, y + BADGE / 2), below);
+    }
+
+    /// 失われた値があれば、枠で囲み、取り消し線を引く。印の左の縁 `(x, y)` から、段の下の端 `below` へ矢印も引く。
+    fn erase(&mut self, badge: &Badge, (x, y): (usize, usize), below: usize) {
+        let Some(span) = &badge.erased else { return };
+        let left = self.xs[span.from];
+        let half = reach(self.kind(span.lane));
+        let width = self.xs[span.to.min(badge.step)] - left;
+        let frame = rect("tl-erased", left, self.rows.ys[span.lane] - half, width, half * 2);
+        self.canvas.effect(Layer::Overlay, badge, &frame);
+        let Some((at, align)) = self.label(span) else { return };
+        self.canvas.effect(Layer::Words, badge, &strike(at, align, &span.label));
+        let middle = match align {
+            Align::Centre => at.0,
+            Align::Left => at.0 + measure(&span.label) / 2,
+        };
+        let target = middle.min(x - GAP);
+        let line = format!("M{x} {y}H{target}V{}", below + HEAD_LENGTH);
+        let head = Heading::Up.arrowhead("tl-cause-head", (target, below + 1));
+        self.canvas.effect(Layer::Flights, badge, &(path("tl-cause", &line) + &head));
+    }
+
+    /// 区間の言葉を書いた位置と、そのそろえ方。
+    fn label(&self, span: &Span) -> Option<((usize, usize), Align)> {
+        if span.shape == Shape::Box {
+            let x = self.xs[span.from];
+            let y = self.rows.ys[span.lane] + BASELINE;
+            if is_pierced(self.layout, span) {
+                return Some(((x + BESIDE, y), Align::Left));
+            }
+            return Some(((x.midpoint(self.xs[span.to]), y), Align::Centre));
+        }
+        let note = self.notes.iter().find(|Note { place, ink, .. }| {
+            place.lane == span.lane && place.step == span.from && matches!(ink, Ink::State)
+        })?;
+        Some(((self.x(note), self.baseline(note)), Align::Left))
+    }
+
+    /// 送った列の段から、届いた列の段へ。途中にある間は、送った段のすぐそばを進む。
+    fn flight(&mut self, flight: &Flight) {
+        let x = self.xs[flight.sent];
+        let end = self.xs[flight.step];
+        let (mut start, along) = self.departs(flight);
+        if flight.sent < flight.step {
+            let line = format!("M{x} {start}V{along}H{end}");
+            self.canvas.transit(self.layout, flight, &line, (x + NARROWEST / 3, along));
+            start = along;
+        }
+        let reached = match self.kind(flight.to) {
+            Kind::Node => self.rows.ys[flight.to],
+            _ => leaves(flight).other().away(self.tip(flight), SHAFT_GAP),
+        };
+        self.canvas.line(self.layout, flight, &format!("M{end} {start}V{reached}"));
+    }
+
+    /// 送った段の縁と、途中にある間の縦の位置。
+    fn departs(&self, flight: &Flight) -> (usize, usize) {
+        let side = leaves(flight);
+        let start = side.away(self.rows.ys[flight.from], reach(self.kind(flight.from)));
+        (start, side.away(start, altitude(flight)))
+    }
+
+    /// 矢の先の縦の位置。
+    fn tip(&self, flight: &Flight) -> usize {
+        let side = leaves(flight);
+        if flight.verdict.has_arrived() {
+            return side.other().away(self.rows.ys[flight.to], reach(self.kind(flight.to)) + 2);
+        }
+        // 届かないものは、送った段を離れたところで消える。添える言葉があれば、その左である。
+        let place = Place { lane: flight.from, step: flight.step, side };
+        let is_label = |note: &&Note| note.place == place && note.words == flight.label;
+        if let Some(note) = self.notes.iter().find(is_label) {
+            return self.baseline(note) - BASELINE;
+        }
+        let (_, along) = self.departs(flight);
+        side.away(along, LINE)
+    }
+
+    /// 矢の先か、届いたものの判定の丸。
+    fn head(&mut self, flight: &Flight) {
+        let heading = if flight.from < flight.to { Heading::Down } else { Heading::Up };
+        let x = self.xs[flight.step];
+        let y = self.rows.ys[flight.to];
+        match self.kind(flight.to) {
+            Kind::Node => self.canvas.round(self.layout, flight, heading, (x, y)),
+            _ => self.canvas.head(self.layout, flight, heading, (x, self.tip(flight))),
+        }
+    }
+
+    /// 印。手を打つものでは丸、ほかでは段を横切る線になる。
+    fn point(&mut self, point: &Point) {
+        let x = self.xs[point.step];
+        let y = self.rows.ys[point.lane];
+        let drawn = match self.kind(point.lane) {
+            Kind::Actor => {
+                let tone = tone(self.layout.lanes[point.lane].tone);
+                circle(&format!("tl-act{tone}"), x, y, DOT)
+            }
+            Kind::Service => path("tl-note", &format!("M{x} {}v{NOTCH}", y - NOTCH / 2)),
+            kind => {
+                let half = reach(kind);
+                path("tl-note", &format!("M{x} {}v{}", y - half, half * 2))
+            }
+        };
+        self.canvas.put(Layer::Words, point.step, &drawn);
+    }
+
+    /// 言葉の横の位置。
+    fn x(&self, note: &Note) -> usize {
+        match note.anchor {
+            Anchor::Middle => self.xs[note.place.step],
+            Anchor::From(beside) => self.xs[note.place.step] + beside,
+        }
+    }
+
+    /// 言葉の並ぶ線。
+    fn baseline(&self, note: &Note) -> usize {
+        let y = self.rows.ys[note.place.lane];
+        match note.place.side {
+            Side::Inside => y + BASELINE,
+            side => side.away(y, note.distance(self.layout)),
+        }
+    }
+}

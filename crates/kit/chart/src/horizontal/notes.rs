@@ -1,0 +1,223 @@
+//! 段のそばに書く言葉を、段の上か下に積む。縦の線が通るところでは、線の右へずらす。
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::geometry::{BESIDE, LINE, Side, flying, is_crossed, leaves, reach};
+use crate::layout::{Flight, Layout, Point, Shape, Span};
+use crate::model::{Kind, Verdict};
+use crate::svg::{ROUND, judged, measure, signed, verdict_class};
+
+/// 文字の高さ。
+pub const LETTER: usize = 11;
+/// 低い段の棒の中で、言葉の前に空ける幅。
+const PADDING: usize = 8;
+
+/// 言葉を置くところ。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Place {
+    pub lane: usize,
+    pub step: usize,
+    pub side: Side,
+}
+
+/// 言葉を列のどこに置くか。
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Anchor {
+    /// 列の真上
+    Middle,
+    /// 列から右へ、この幅だけ離れたところから
+    From(usize),
+}
+
+/// 段のそばに書く 1 行。
+#[derive(Clone, Debug)]
+pub struct Note {
+    pub place: Place,
+    /// 段に近いほうから何行目か
+    row: usize,
+    pub anchor: Anchor,
+    pub ink: Ink,
+    pub words: String,
+}
+
+/// 段のそばに書く言葉の種類。
+#[derive(Clone, Copy, Debug)]
+pub enum Ink {
+    /// 段の様子
+    State,
+    /// 印の言葉。判定があれば、それも
+    Mark(Option<Verdict>),
+    /// レーンの時計
+    Clock,
+    /// 届いたものの判定
+    Verdict(Verdict),
+}
+
+impl Note {
+    /// 段の外に書く、届いたものの判定か。
+    pub fn is_verdict(&self) -> bool {
+        matches!(self.ink, Ink::Verdict(_)) && self.place.side != Side::Inside
+    }
+
+    /// 次の列にかかってよいか。印の言葉がかかると、どちらの列の印のことかが分からない。
+    pub fn may_reach(&self) -> bool {
+        self.place.side == Side::Inside || matches!(self.ink, Ink::State | Ink::Verdict(_))
+    }
+
+    /// 列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
+    pub fn class(&self) -> String {
+        let (label, clock) = match self.anchor {
+            Anchor::Middle => ("tl-label", "tl-clock"),
+            Anchor::From(_) => ("tl-word", "tl-word tl-dim"),
+        };
+        match self.ink {
+            Ink::State => "tl-word".to_owned(),
+            Ink::Mark(None) => label.to_owned(),
+            Ink::Clock => clock.to_owned(),
+            Ink::Verdict(verdict) if self.is_verdict() => {
+                format!("tl-verdict {}", verdict_class(verdict))
+            }
+            Ink::Mark(Some(verdict)) | Ink::Verdict(verdict) => {
+                format!("{label} tl-judged {}", verdict_class(verdict))
+            }
+        }
+    }
+
+    /// 段の真ん中から、言葉の並ぶ線まで。
+    pub fn distance(&self, layout: &Layout) -> usize {
+        let Place { lane, step, side } = self.place;
+        let kind = layout.lanes[lane].kind;
+        // 途中にあるものの線があれば、その外側に書く。
+        let clear = match (kind, flying(layout, lane, step, side)) {
+            (Kind::Store, None) => 9,
+            (_, None) => 6,
+            (_, Some(line)) => line + 7,
+        };
+        // 文字は線の上に立つので、下の側では、その高さだけ余計に離す。
+        let letter = if side == Side::Below { LETTER - 1 } else { 0 };
+        reach(kind) + clear + letter + self.row * LINE
+    }
+}
+
+/// 段のそばに書く言葉のすべて。
+pub fn notes(layout: &Layout) -> Vec<Note> {
+    let mut pile = Pile { layout, notes: Vec::new(), used: BTreeMap::new() };
+    let states = layout.spans.iter().filter(|it| !matches!(it.shape, Shape::Band | Shape::Box));
+    // 様子の言葉は、棒にもっとも近いところに書く。低い段では、起きたことを書いてから、そのあとの様子を書く。
+    let (nodes, others): (Vec<&Span>, Vec<&Span>) = states.partition(|it| pile.is_node(it.lane));
+    for span in others {
+        pile.state(span);
+    }
+    for flight in &layout.flights {
+        pile.verdict(flight);
+    }
+    // 同じところに印が続けば、2 つ目からは段の下に書く。
+    let is_together = |one: &Point, next: &Point| one.lane == next.lane && one.step == next.step;
+    for together in layout.points.chunk_by(is_together) {
+        pile.point(&together[0], Side::Above);
+        for point in &together[1..] {
+            pile.point(point, Side::Below);
+        }
+    }
+    for span in nodes {
+        pile.state(span);
+    }
+    pile.notes
+}
+
+/// 積んでいる途中の言葉。
+struct Pile<'a> {
+    layout: &'a Layout,
+    notes: Vec<Note>,
+    used: BTreeMap<Place, Used>,
+}
+
+/// 1 つのところで、もう使った分。
+#[derive(Default)]
+struct Used {
+    rows: BTreeSet<usize>,
+    /// 低い段の棒の中で、右へ伸びた幅
+    width: usize,
+}
+
+impl Pile<'_> {
+    fn is_node(&self, lane: usize) -> bool {
+        self.layout.lanes[lane].kind == Kind::Node
+    }
+
+    /// 段から見て、`least` 行目からあとの、まだ空いている行に置く。
+    fn put(&mut self, place: Place, least: usize, anchor: Anchor, ink: Ink, words: String) {
+        if words.is_empty() {
+            return;
+        }
+        let crossed = is_crossed(self.layout, place.lane, place.step, place.side);
+        let anchor = match anchor {
+            Anchor::Middle if crossed => Anchor::From(BESIDE),
+            Anchor::From(beside) if crossed => Anchor::From(beside.max(BESIDE)),
+            anchor => anchor,
+        };
+        let taken = &mut self.used.entry(place).or_default().rows;
+        let row = (least..).find(|row| !taken.contains(row)).unwrap_or(least);
+        taken.insert(row);
+        self.notes.push(Note { place, row, anchor, ink, words });
+    }
+
+    /// 低い段では、棒の中に左から並べる。
+    fn inside(&mut self, lane: usize, step: usize, ink: Ink, words: String) {
+        if words.is_empty() {
+            return;
+        }
+        // 何かが届く列には、判定の丸がある。
+        let has_round = self.layout.arriving(step).any(|flight| flight.to == lane);
+        let first = if has_round { ROUND + 5 } else { PADDING };
+        let place = Place { lane, step, side: Side::Inside };
+        let used = self.used.entry(place).or_default();
+        let beside = first.max(used.width);
+        used.width = beside + measure(&words) + PADDING;
+        self.notes.push(Note { place, row: 0, anchor: Anchor::From(beside), ink, words });
+    }
+
+    /// 様子の言葉。棒の始まりにそろえる。
+    fn state(&mut self, span: &Span) {
+        if self.is_node(span.lane) {
+            return self.inside(span.lane, span.from, Ink::State, span.label.clone());
+        }
+        let place = Place { lane: span.lane, step: span.from, side: Side::Above };
+        self.put(place, 0, Anchor::From(2), Ink::State, span.label.clone());
+    }
+
+    /// 届いたものの判定。届かないものは、送った段のそばに書く。
+    fn verdict(&mut self, flight: &Flight) {
+        let ink = Ink::Verdict(flight.verdict);
+        let step = flight.step;
+        if self.is_node(flight.to) {
+            return self.inside(flight.to, step, ink, flight.label.clone());
+        }
+        let is_lost = self.layout.is_lost(flight);
+        let place = if is_lost {
+            Place { lane: flight.from, step, side: leaves(flight) }
+        } else if self.layout.lanes[flight.to].kind == Kind::Store {
+            Place { lane: flight.to, step, side: leaves(flight).other() }
+        } else {
+            Place { lane: flight.to, step, side: Side::Below }
+        };
+        // 途中で消える矢印のために、1 行を空けておく。
+        let least = if is_lost { 1 } else { 0 };
+        self.put(place, least, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
+    }
+
+    /// 印の言葉と、レーンの時計。
+    fn point(&mut self, point: &Point, side: Side) {
+        let Point { lane, step, .. } = *point;
+        let ink = Ink::Mark(point.verdict);
+        let label = judged(point, ' ');
+        let clock = point.clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
+        if self.is_node(lane) {
+            self.inside(lane, step, ink, label);
+            return self.inside(lane, step, Ink::Clock, clock);
+        }
+        let place = Place { lane, step, side };
+        self.put(place, 0, Anchor::Middle, ink, label);
+        self.put(place, 0, Anchor::Middle, Ink::Clock, clock);
+    }
+}

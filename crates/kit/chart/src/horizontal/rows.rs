@@ -1,0 +1,105 @@
+//! 段の縦の位置。段の高さは、その上と下に積んだ言葉と印の数で決まる。
+
+use std::collections::BTreeMap;
+
+use super::geometry::{BOX, Side, altitude, leaves, reach};
+use super::notes::{LETTER, Note};
+use crate::layout::{Badge, Layout, Shape};
+use crate::model::Kind;
+use crate::svg::BADGE;
+
+/// 手の番号と時刻を書く上の余白。
+const HEAD: usize = 44;
+/// 帯の名前を書く高さ。
+const BAND: usize = 20;
+/// 段の真ん中から上の、もっとも低い高さ。
+const UPPER: usize = 37;
+/// 段の真ん中から下の、もっとも低い高さ。
+const LOWER: usize = 29;
+/// 低い段の、真ん中から上と下の高さ。
+const LOW: usize = 24;
+/// 害と保護の印の、上に空ける高さ。
+pub const ABOVE_BADGE: usize = 6;
+
+/// すべての段の、縦の位置。
+pub struct Rows {
+    /// 段ごとの、真ん中の線。帯では、重ねる段の上の端
+    pub ys: Vec<usize>,
+    /// 帯の下の端
+    pub band_foot: usize,
+    /// 描くものの下の端
+    pub bottom: usize,
+}
+
+impl Rows {
+    /// 手の番号の余白が `top` から始まるとして、段を上から並べる。
+    pub fn new(layout: &Layout, notes: &[Note], top: usize) -> Rows {
+        let mut ys = Vec::new();
+        let mut next = top + HEAD;
+        let mut bottom = next;
+        let mut band_foot = None;
+        for (index, lane) in layout.lanes.iter().enumerate() {
+            let (upper, lower) = match lane.kind {
+                Kind::Band => (0, BAND),
+                Kind::Node => (LOW, LOW),
+                Kind::Actor | Kind::Service | Kind::Store => (UPPER, LOWER),
+            };
+            let y = next + upper.max(extent(layout, notes, index, Side::Above));
+            let depth = depth(layout, notes, index);
+            ys.push(y);
+            next = y + lower.max(depth);
+            bottom = bottom.max(y + BOX.max(depth));
+            // 帯は、手を打つものの段すべてにかかる。
+            if lane.kind == Kind::Actor {
+                band_foot = Some(next - 2);
+            }
+        }
+        let band_foot = band_foot.unwrap_or(bottom);
+        if layout.spans.iter().any(|span| span.shape == Shape::Band) {
+            bottom = bottom.max(band_foot);
+        }
+        Rows { ys, band_foot, bottom }
+    }
+}
+
+/// 段の真ん中から、`side` の側に書いた言葉と線の、いちばん遠いところまで。
+fn extent(layout: &Layout, notes: &[Note], lane: usize, side: Side) -> usize {
+    let letter = if side == Side::Above { LETTER } else { 3 };
+    let mut furthest = 0;
+    for note in notes {
+        if note.place.lane == lane && note.place.side == side {
+            furthest = furthest.max(note.distance(layout) + letter);
+        }
+    }
+    for flight in &layout.flights {
+        if flight.from == lane && flight.sent < flight.step && leaves(flight) == side {
+            // 線に載せる封筒の分も空ける。
+            furthest = furthest.max(reach(layout.lanes[lane].kind) + altitude(flight) + 5);
+        }
+    }
+    furthest
+}
+
+/// 段の真ん中から、その下に描いた棒と言葉と線の、いちばん遠いところまで。
+pub fn under(layout: &Layout, notes: &[Note], lane: usize) -> usize {
+    reach(layout.lanes[lane].kind).max(extent(layout, notes, lane, Side::Below))
+}
+
+/// 害と保護の印を置く行と、その印。同じ段の同じ列にあるものは、下へ積む。
+pub fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
+    let mut rows: BTreeMap<(usize, usize), usize> = BTreeMap::new();
+    let mut stacked = Vec::new();
+    for badge in &layout.badges {
+        let row = rows.entry((badge.lane, badge.step)).or_default();
+        stacked.push((*row, badge));
+        *row += 1;
+    }
+    stacked
+}
+
+/// 段の真ん中から、害と保護の印の下まで。印のない段では [`under`] と同じ。
+fn depth(layout: &Layout, notes: &[Note], lane: usize) -> usize {
+    let own = stacked(layout).into_iter().filter(|(_, badge)| badge.lane == lane);
+    let badges = own.map(|(row, _)| (row + 1) * (BADGE + ABOVE_BADGE) + 4).max();
+    under(layout, notes, lane) + badges.unwrap_or_default()
+}

@@ -1,0 +1,404 @@
+//! 縦の図。時間は上から下へ進み、レーンは左から右へ並ぶ。狭い欄のための図で、横の図と同じ [`Layout`] から描く。
+//!
+//! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を決めてから、
+//! このファイルで描く。長さの単位は、どれも SVG の座標である。
+
+mod columns;
+mod rows;
+mod words;
+
+use self::columns::{
+    AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
+};
+use self::rows::{
+    BAND, LID, LINE, Row, STRIP, band_name, gap, is_crossed, lifted, lowered, strips,
+};
+use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
+use crate::model::{Impact, Kind, Timeline, Verdict};
+use crate::scale::Scale;
+use crate::svg::{
+    Align, Canvas, DOT, Heading, Layer, NOTCH, SHAFT_GAP, badge_width, circle, cursor, measure,
+    path, rect, strike, stripes, text, tinted, tone, verdict_class, zigzag,
+};
+
+/// レーンの名前を書く上の余白。
+const HEAD: usize = 26;
+/// 上の余白の中の、名前の並ぶ線。
+const NAMES: usize = 14;
+/// 文字の真ん中から、文字の並ぶ線まで。
+const BASELINE: usize = 4;
+/// 途中にあるものを、棒や箱の縁からどれだけ左に描くか。
+const FLIGHT: usize = 3;
+/// 同時に途中にあるものの、線と線の間。
+const STACK: usize = 4;
+
+impl Timeline {
+    /// 時間が上から下へ進む図。色と線は、ページのスタイルシートがクラスで決める。
+    #[must_use]
+    pub fn vertical(&self) -> String {
+        let layout = &Layout::of(self);
+        let mut cells = words::cells(layout);
+        let columns = Columns::fit(layout, &mut cells, &self.unit);
+        // 比例した図の高さは、幅によらない。
+        let top = Scale::of(self, layout, 0).map_or(0, |scale| scale.height());
+        let rows = rows::rows(layout, &cells, &columns.places, top + HEAD);
+        Vertical { timeline: self, layout, top, columns, rows, canvas: Canvas::default() }.draw()
+    }
+}
+
+/// 位置の決まった、描いている途中の図。
+struct Vertical<'a> {
+    timeline: &'a Timeline,
+    layout: &'a Layout,
+    /// レーンの名前を書く余白の、上の端。時間に比例した図があれば、その下になる
+    top: usize,
+    columns: Columns,
+    /// 列 0 からの行と、終わりの行
+    rows: Vec<Row>,
+    canvas: Canvas,
+}
+
+impl Vertical<'_> {
+    fn draw(mut self) -> String {
+        let layout = self.layout;
+        let end = layout.end();
+        if let Some(scale) = Scale::of(self.timeline, layout, self.columns.right()) {
+            self.canvas.under(&scale.above_rows());
+        }
+        self.names();
+        for column in 1..end {
+            self.step(column);
+        }
+        for span in &layout.spans {
+            self.span(span);
+        }
+        for flight in &layout.flights {
+            self.flight(flight);
+        }
+        // 同じ行に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
+        for flight in &layout.flights {
+            self.head(flight);
+        }
+        for point in &layout.points {
+            self.point(point);
+        }
+        for column in 0..end {
+            for lane in 0..layout.lanes.len() {
+                self.cell(column, lane);
+            }
+            self.badges(column);
+        }
+        // 線を印の高さに置くと、今の手の言葉に重なる。今の行と次の行の境に置く。
+        let stops: Vec<usize> = self.rows[1..=end].iter().map(|row| row.top).collect();
+        // 列に分けきれなかった端数は、右の余白にする。
+        let width = self.columns.right().max(WIDTH) + 1;
+        let size = (width, self.y(end) + 2);
+        let cursor = cursor(&format!("M0 0H{width}"), 0, size);
+        self.canvas.finish(self.timeline, "tl-down", size, &stops, &cursor)
+    }
+
+    fn kind(&self, lane: usize) -> Kind {
+        self.layout.lanes[lane].kind
+    }
+
+    /// 棒の真ん中。箱では箱の真ん中。
+    fn x(&self, lane: usize) -> usize {
+        let Place { left, width } = self.columns.places[lane];
+        if self.kind(lane) == Kind::Store { left + width / 2 } else { left + BEFORE }
+    }
+
+    /// 印と矢印の縦の位置。
+    fn y(&self, column: usize) -> usize {
+        self.rows[column].y
+    }
+
+    /// 時刻の右の端。
+    fn time_x(&self) -> usize {
+        self.columns.left - AFTER_TIME
+    }
+
+    /// 見出しと、レーンの名前と線。
+    fn names(&mut self) {
+        let top = self.top + HEAD;
+        let y = self.top + NAMES;
+        let bottom = self.y(self.layout.end());
+        let mut names = text("tl-head-name tl-dim", 0, y, "手");
+        // 単位は、「手」の隣に収まらなければ次の行に書く。手 0 には番号も時刻もないので、そこは空いている。
+        let unit = &self.timeline.unit;
+        let lowered = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
+        names += &text("tl-name tl-dim", self.time_x(), y + lowered, unit);
+        for lane in 0..self.layout.lanes.len() {
+            let x = self.x(lane);
+            let name = self.layout.lanes[lane].brief();
+            match self.kind(lane) {
+                Kind::Band => {}
+                Kind::Store => names.push_str(&text("tl-value tl-strong", x, y, name)),
+                Kind::Actor | Kind::Service | Kind::Node => {
+                    names.push_str(&text("tl-head-name", x - HALF, y, name));
+                    self.canvas.under(&path("tl-lane", &format!("M{x} {top}V{bottom}")));
+                }
+            }
+        }
+        self.canvas.name(&names);
+    }
+
+    /// 手の番号と、進んだ時刻。害の起きた手では、行に色を敷く。
+    fn step(&mut self, column: usize) {
+        let Row { top, y, .. } = self.rows[column];
+        let mut harm = None;
+        if self.layout.is_harmful(column) {
+            harm = Some(Impact::Harm);
+            let top = top + gap(self.layout, column);
+            let height = self.rows[column + 1].top - top;
+            let tint = rect("tl-alarm", 0, top, self.columns.right(), height);
+            self.canvas.alarm(column, &tint, (NUMBER, y));
+        }
+        let class = format!("tl-clock{}", tinted(harm));
+        let mut head = text(&class, NUMBER, y + BASELINE, &column.to_string());
+        let is_timed = self.timeline.is_timed();
+        if is_timed && self.layout.advances(column) {
+            let time = self.layout.times[column].to_string();
+            head += &text("tl-name tl-when", self.time_x(), y + BASELINE, &time);
+            self.rule(column);
+        } else if is_timed {
+            self.instant(column);
+        }
+        self.canvas.put(Layer::Words, column, &format!("<g class=\"tl-step\">{head}</g>"));
+    }
+
+    /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
+    fn instant(&mut self, column: usize) {
+        // 前の行に時刻が書いてあれば、その下から引く。
+        let clear = if self.layout.advances(column - 1) { 9 } else { 0 };
+        let top = self.y(column - 1) + clear;
+        let line = format!("M{} {top}V{}h4", self.time_x() - 4, self.y(column));
+        self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
+    }
+
+    /// 時刻が進むところの横の線。長い間のあとなら、線をぎざぎざにして、長さを書く。
+    fn rule(&mut self, column: usize) {
+        let top = self.rows[column].top;
+        let left = self.columns.left;
+        let right = self.columns.right();
+        if let Some(elapsed) = self.layout.long_gap(column) {
+            self.canvas.under(&zigzag((left, top + 6), right - left, "l6 4l6 -4"));
+            let elapsed =
+                text("tl-name tl-elapsed", self.time_x(), top + 13, &format!("+{elapsed}"));
+            self.canvas.put(Layer::Words, column, &elapsed);
+        } else if column > 1 {
+            self.canvas.under(&path("tl-rule", &format!("M0 {top}H{right}")));
+        }
+    }
+
+    /// 害と保護の印。言葉の下に行を足し、起きたレーンの下に置く。
+    fn badges(&mut self, column: usize) {
+        for (row, alike) in strips(self.layout, column).iter().enumerate() {
+            let places = || alike.iter().map(|badge| self.columns.places[badge.lane]);
+            let left = places().map(|place| place.left).min().unwrap_or_default();
+            let right = places().map(|place| place.right()).max().unwrap_or_default();
+            let width = badge_width(&alike[0]).max(right - left);
+            // 左の余白にかかるなら右へ、図からはみ出すなら左へ寄せる。
+            let rightmost = self.columns.right().saturating_sub(width);
+            let x = right.saturating_sub(width).max(self.columns.left).min(rightmost);
+            let y = self.rows[column].foot + row * STRIP;
+            for badge in alike {
+                self.erase(badge);
+            }
+            self.canvas.badge(&alike[0], (x, y), width);
+        }
+    }
+
+    /// 失われた値に取り消し線を引き、枠で囲む。印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
+    fn erase(&mut self, badge: &Badge) {
+        let Some(span) = &badge.erased else { return };
+        let lane = span.lane;
+        let until = span.to.min(badge.step);
+        let (x, baseline) = self.origin(span.from, lane);
+        let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
+        let lines = self.rows[span.from].lines[lane].iter().enumerate();
+        for (index, line) in lines.filter(|(_, line)| line.is_state) {
+            let drawn = strike((x, baseline + index * LINE), align, &line.shown());
+            self.canvas.effect(Layer::Words, badge, &drawn);
+        }
+        let Place { left, width } = self.columns.places[lane];
+        let top = self.y(span.from);
+        let height = self.y(until) - top;
+        let half = if self.kind(lane) == Kind::Node { NODE } else { HALF };
+        let frame = match span.shape {
+            Shape::Box => rect("tl-erased", left, top - LID, width, height),
+            _ => rect("tl-erased", self.x(lane) - half, top, half * 2, height),
+        };
+        self.canvas.effect(Layer::Overlay, badge, &frame);
+    }
+
+    /// 帯、棒、箱。
+    fn span(&mut self, span: &Span) {
+        let x = self.x(span.lane);
+        let y = self.y(span.from);
+        let end = self.y(span.to);
+        let height = end - y;
+        let tone = tone(span.tone);
+        let Place { left, width } = self.columns.places[span.lane];
+        let is_node = self.kind(span.lane) == Kind::Node;
+        let bar = |class: &str, half: usize| {
+            rect(&format!("{class}{tone}"), x - half, y, half * 2, height)
+        };
+        let ground = match span.shape {
+            Shape::Band => return self.band(span),
+            Shape::Hollow => bar("tl-believes", HALF),
+            Shape::Solid if is_node => bar("tl-node", NODE),
+            Shape::Solid => bar("tl-holds", HALF),
+            Shape::Box => {
+                // 箱は印より上から始まるので、次の箱があれば、その手前で終える。
+                let below = if span.to == self.layout.end() { end } else { end - LID };
+                rect("tl-stored", left, y - LID, width, below + LID - y)
+            }
+            Shape::Paused => {
+                let drawn = stripes(self.layout.lanes[span.lane].tone, &format!("M{x} {y}V{end}"));
+                return self.canvas.put(Layer::Overlay, span.from, &drawn);
+            }
+            Shape::Dead => path("tl-dead", &format!("M{x} {y}V{end}")),
+        };
+        self.canvas.put(Layer::Ground, span.from, &ground);
+    }
+
+    /// 帯。手を打つものの列すべてに、棒と同じく、印から印まで敷く。名前は、始まる手の言葉の下に書く。
+    fn band(&mut self, span: &Span) {
+        let actors = (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == Kind::Actor);
+        let places: Vec<Place> = actors.map(|lane| self.columns.places[lane]).collect();
+        let (Some(first), Some(last)) = (places.first(), places.last()) else { return };
+        let top = self.y(span.from);
+        let bottom = self.y(span.to);
+        let x = first.left;
+        let width = last.right() - first.left;
+        // 上と下の縁には、言葉と矢印が載る。線を引くのは、左右だけにする。
+        let sides = format!("M{x} {top}V{bottom}M{} {top}V{bottom}", last.right());
+        let drawn = rect("tl-band", x, top, width, bottom - top) + &path("tl-band-side", &sides);
+        self.canvas.put(Layer::Ground, span.from, &drawn);
+        let lines = band_name(self.layout, &self.columns.places, span);
+        let x = first.left + BEFORE + BESIDE;
+        let below = self.rows[span.from].foot - BAND;
+        for (index, line) in lines.iter().enumerate() {
+            let y = below - (lines.len() - 1 - index) * LINE;
+            self.canvas.put(Layer::Words, span.from, &text("tl-band-name", x, y, line));
+        }
+    }
+
+    /// 送った行のレーンから、届いた行のレーンへ。途中にある間は、送ったレーンのすぐ左を下る。
+    fn flight(&mut self, flight: &Flight) {
+        let goes_right = flight.from < flight.to;
+        let sent = self.y(flight.sent);
+        let y = self.y(flight.step);
+        let (left_edge, right_edge) = self.edges(flight.from);
+        let start = if flight.sent == flight.step {
+            format!("M{} {y}", if goes_right { right_edge } else { left_edge })
+        } else {
+            // ノードの棒は太い。その縁に重ねない。
+            let wider = if self.kind(flight.from) == Kind::Node { NODE - HALF } else { 0 };
+            let aside = left_edge.saturating_sub(wider + FLIGHT + flight.level * STACK);
+            let line = format!("M{left_edge} {sent}H{aside}V{y}");
+            let envelope = (aside.saturating_sub(FLIGHT), self.rows[flight.sent + 1].top - 4);
+            self.canvas.transit(self.layout, flight, &line, envelope);
+            format!("M{aside} {y}")
+        };
+        let reached = match self.kind(flight.to) {
+            Kind::Node => self.x(flight.to),
+            _ if goes_right => self.tip(flight) - SHAFT_GAP,
+            _ => self.tip(flight) + SHAFT_GAP,
+        };
+        self.canvas.line(self.layout, flight, &format!("{start}H{reached}"));
+    }
+
+    /// 矢の先の横の位置。
+    fn tip(&self, flight: &Flight) -> usize {
+        let goes_right = flight.from < flight.to;
+        let sender = self.columns.places[flight.from];
+        let (left_edge, right_edge) = self.edges(flight.to);
+        match flight.verdict {
+            // 届かないものは、送ったレーンを離れたところで消える。
+            Verdict::Lost | Verdict::Pending if goes_right => sender.right() - AFTER,
+            Verdict::Lost | Verdict::Pending => sender.left.saturating_sub(BEFORE),
+            Verdict::Yes | Verdict::No if goes_right => left_edge - 2,
+            Verdict::Yes | Verdict::No => right_edge + 2,
+        }
+    }
+
+    /// 矢の先か、届いたものの判定の丸。
+    fn head(&mut self, flight: &Flight) {
+        let heading = if flight.from < flight.to { Heading::Right } else { Heading::Left };
+        let y = self.y(flight.step);
+        match self.kind(flight.to) {
+            Kind::Node => self.canvas.round(self.layout, flight, heading, (self.x(flight.to), y)),
+            _ => self.canvas.head(self.layout, flight, heading, (self.tip(flight), y)),
+        }
+    }
+
+    /// 棒や箱の、左右の縁。
+    fn edges(&self, lane: usize) -> (usize, usize) {
+        let place = self.columns.places[lane];
+        match self.kind(lane) {
+            Kind::Store => (place.left, place.right()),
+            _ => (self.x(lane) - HALF, self.x(lane) + HALF),
+        }
+    }
+
+    /// 印。手を打つものでは丸、ほかでは棒や箱を横切る線になる。
+    fn point(&mut self, point: &Point) {
+        let x = self.x(point.lane);
+        let y = self.y(point.step);
+        let tone = tone(self.layout.lanes[point.lane].tone);
+        let mark = match self.kind(point.lane) {
+            Kind::Band => String::new(),
+            Kind::Actor => circle(&format!("tl-act{tone}"), x, y, DOT),
+            Kind::Service | Kind::Node => {
+                path("tl-note", &format!("M{} {y}h{NOTCH}", x - NOTCH / 2))
+            }
+            Kind::Store => {
+                let Place { left, width } = self.columns.places[point.lane];
+                path("tl-note", &format!("M{left} {}h{width}", y - LID))
+            }
+        };
+        self.canvas.put(Layer::Words, point.step, &mark);
+    }
+
+    /// 言葉の 1 行目を書く位置。
+    ///
+    /// 矢印の出る行では言葉を線の上に、ほかの行では印の横に書く。ノードの言葉は、そこから始まる棒の
+    /// 中身なので、線の下に書く。
+    fn origin(&self, column: usize, lane: usize) -> (usize, usize) {
+        let Row { y, lines, .. } = &self.rows[column];
+        let lines = &lines[lane];
+        let kind = self.kind(lane);
+        let baseline = match kind {
+            Kind::Store => y + BASELINE + lowered(self.layout, lane, column),
+            _ if !is_crossed(self.layout, column) => y + BASELINE,
+            Kind::Node => y + LINE + 2,
+            _ => {
+                // 最後の行が、線のすぐ上に来るようにする。
+                let lifted = lifted(self.layout, &self.columns.places, lines, lane, column);
+                y - 6 - lifted - lines.len().saturating_sub(1) * LINE
+            }
+        };
+        let beside = match kind {
+            Kind::Store => 0,
+            Kind::Node => BESIDE_NODE,
+            _ => BESIDE,
+        };
+        (self.x(lane) + beside, baseline)
+    }
+
+    /// 1 つの手の、1 つのレーンの言葉。
+    fn cell(&mut self, column: usize, lane: usize) {
+        let (x, first) = self.origin(column, lane);
+        let class = if self.kind(lane) == Kind::Store { "tl-value" } else { "tl-word" };
+        let mut drawn = String::new();
+        for (index, line) in self.rows[column].lines[lane].iter().enumerate() {
+            let class = match line.verdict {
+                Some(verdict) => format!("{class} tl-judged {}", verdict_class(verdict)),
+                None => class.to_owned(),
+            };
+            drawn.push_str(&text(&class, x, first + index * LINE, &line.shown()));
+        }
+        self.canvas.put(Layer::Words, column, &drawn);
+    }
+}

@@ -1,0 +1,152 @@
+//! 手ごとの行の、縦の位置。行の高さは、いちばん多く折った言葉と、そこを通る矢印で決まる。
+
+use super::columns::{BEFORE, BESIDE, HALF, NODE, Place, around};
+use super::words::{Cells, Said};
+use crate::layout::{Badge, Layout, Shape, Span};
+use crate::model::Kind;
+use crate::svg::{BADGE, measure};
+
+/// 害と保護の印を置く 1 行の高さ。
+pub const STRIP: usize = BADGE + 5;
+/// 言葉の 1 行の高さ。
+pub const LINE: usize = 15;
+/// 帯の名前の下に空ける高さ。
+pub const BAND: usize = 7;
+/// 行の印より上に出る、箱の高さ。
+pub const LID: usize = 13;
+/// 長い間の印を置く高さ。
+const BREAK: usize = 18;
+/// 行の、言葉のほかの高さ。
+const GAP: usize = 14;
+/// 矢の先の、線より上に出る高さ。
+const TIP: usize = 5;
+/// 右隣の箱へ届く矢の先が、言葉の側に出る幅。
+const HEADROOM: usize = 13;
+
+/// 縦の図の 1 行が占める高さと、そこに書く言葉。
+pub struct Row {
+    /// 行の上の端
+    pub top: usize,
+    /// 印と矢印の縦の位置
+    pub y: usize,
+    /// 言葉の下の端。害と保護の印は、この下に置く
+    pub foot: usize,
+    /// レーンごとの、折った言葉
+    pub lines: Cells,
+}
+
+/// `top` から並べた、手 0 からの行。最後に、終わりの位置を足す。
+pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for (column, cell) in cells.iter().enumerate() {
+        let mut lines = Vec::new();
+        for (index, lane) in layout.lanes.iter().enumerate() {
+            let room = places[index].width.saturating_sub(around(lane));
+            lines.push(cell[index].iter().flat_map(|said| said.wrap(room)).collect());
+        }
+        let (above, below) = heights(layout, places, &lines, column);
+        let starts = |span: &&Span| span.shape == Shape::Band && span.from == column;
+        let names = layout.spans.iter().filter(starts).map(|span| band_name(layout, places, span));
+        let band = names.map(|lines| lines.len() * LINE + BAND).max().unwrap_or_default();
+        let y = top + gap(layout, column) + above;
+        let foot = y + below + band + GAP - LID;
+        rows.push(Row { top, y, foot, lines });
+        top = foot + strips(layout, column).len() * STRIP;
+    }
+    rows.push(Row { top, y: top + 4, foot: top, lines: Vec::new() });
+    rows
+}
+
+/// 折った言葉 `lines` を書くために、印より上と下に要る高さ。
+fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (usize, usize) {
+    let tallest = |kinds: &[Kind]| {
+        let lanes = layout.lanes.iter().zip(lines);
+        let heights = lanes.filter(|(lane, _)| kinds.contains(&lane.kind));
+        heights.map(|(_, lines)| lines.len()).max().unwrap_or_default()
+    };
+    let actors = tallest(&[Kind::Actor, Kind::Service]);
+    let nodes = tallest(&[Kind::Node]);
+    let lanes = 0..layout.lanes.len();
+    let lowered = lanes.clone().map(|lane| lowered(layout, lane, column)).max();
+    let boxes = tallest(&[Kind::Store]).max(1) * LINE + lowered.unwrap_or_default();
+    if !is_crossed(layout, column) {
+        return (LID, boxes.max(actors.max(nodes) * LINE));
+    }
+    // 矢印のある行では、ノードの言葉は線の下に、ほかの棒の言葉は線の上に書く。
+    let lifted = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, column)).max();
+    let above = LID.max(actors * LINE + 4 + lifted.unwrap_or_default());
+    let below = boxes.max(nodes * LINE + NODE);
+    (above, below)
+}
+
+/// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。それでも長ければ、短い名前だけにする。
+pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
+    let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == Kind::Actor);
+    let room = first.map_or(0, |(_, place)| place.width.saturating_sub(BESIDE + HALF));
+    let lane = &layout.lanes[span.lane];
+    if measure(&lane.name) < room {
+        return vec![lane.name.clone()];
+    }
+    let mut lines = vec![lane.brief().to_owned()];
+    if let Some(rest) = lane.name.strip_prefix(lane.brief())
+        && !rest.is_empty()
+        && measure(rest) < room
+    {
+        lines.push(rest.to_owned());
+    }
+    lines
+}
+
+/// この行を矢印が横切るか。
+pub fn is_crossed(layout: &Layout, column: usize) -> bool {
+    layout.arriving(column).next().is_some()
+}
+
+/// 箱を線が突き抜けるか、箱から線が出る行で、箱の言葉を線の下へ下げる分。
+pub fn lowered(layout: &Layout, lane: usize, column: usize) -> usize {
+    let pierced = layout.arriving(column).any(|flight| {
+        let first = flight.from.min(flight.to);
+        let last = flight.from.max(flight.to);
+        let passes = first < lane && lane < last && !layout.is_lost(flight);
+        flight.from == lane || passes
+    });
+    if pierced { LINE } else { 0 }
+}
+
+/// 言葉の下に矢の先が来る行で、言葉を上げる分。
+pub fn lifted(
+    layout: &Layout,
+    places: &[Place],
+    lines: &[Said],
+    lane: usize,
+    column: usize,
+) -> usize {
+    // 右隣へ届く矢の先は、長い言葉の終わりにかかる。
+    let words = lines.last().map_or(0, |line| measure(&line.words));
+    let reaches = BEFORE + BESIDE + words + HEADROOM > places[lane].width;
+    let is_under = layout.arriving(column).any(|flight| {
+        let goes_right = flight.from < flight.to;
+        // 届かないものは、送ったレーンのすぐ隣で消える。
+        if layout.is_lost(flight) {
+            return flight.from == if goes_right { lane } else { lane + 1 };
+        }
+        // ノードに届く矢じりは、言葉にかからない。
+        if layout.lanes[flight.to].kind == Kind::Node {
+            return false;
+        }
+        if goes_right { flight.to == lane + 1 && reaches } else { flight.to == lane }
+    });
+    if is_under { TIP } else { 0 }
+}
+
+/// 行の上に空ける、長い間の印の高さ。
+pub fn gap(layout: &Layout, column: usize) -> usize {
+    if layout.long_gap(column).is_some() { BREAK } else { 0 }
+}
+
+/// その行の害と保護を、1 行に置くものごとに分けたもの。同じ言葉は、レーンをまたいで 1 つにまとめる。
+pub fn strips(layout: &Layout, column: usize) -> Vec<Vec<Badge>> {
+    let badges: Vec<Badge> = layout.badges_at(column).cloned().collect();
+    let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));
+    alike.map(<[Badge]>::to_vec).collect()
+}

@@ -1,0 +1,169 @@
+//! 列に書く言葉と、その折り方。折るのは空白のところだけで、折ってはいけない空白は、別の文字にしておく。
+
+use crate::layout::{Layout, Shape};
+use crate::model::{Kind, Verdict};
+use crate::svg::{judged, measure, signed};
+
+/// 言葉の間の空白の幅。
+const SPACE: usize = 4;
+/// レーンがこの数になると、ノードの印を縦に書く。横に書くと、狭い画面で、文字が読めないほど縮む。
+const PACKED: usize = 8;
+/// 折らない空白。描くときに、ふつうの空白に戻す。
+const GLUE: char = '\u{a0}';
+/// 語の途中の、折ってよいところ。折らなければ何も描かない。
+const SEAM: &str = "\u{200b} ";
+
+/// 1 つの段落か、それを折った 1 行。
+#[derive(Clone, Debug)]
+pub struct Said {
+    pub words: String,
+    pub verdict: Option<Verdict>,
+    /// レーンの様子の言葉か
+    pub is_state: bool,
+}
+
+/// 1 つの手の、レーンごとの言葉。
+pub type Cells = Vec<Vec<Said>>;
+
+impl Said {
+    /// 折るための文字を除いた言葉。
+    pub fn shown(&self) -> String {
+        self.words.replace(SEAM, "").replace(SEAM.trim_end(), "").replace(GLUE, " ")
+    }
+
+    /// 幅 `width` で折った行。
+    pub fn wrap(&self, width: usize) -> Vec<Said> {
+        wrap(&self.words, width).into_iter().map(|words| Said { words, ..*self }).collect()
+    }
+}
+
+/// 手ごとの、折る前の言葉。1 つが 1 つの段落になる。
+pub fn cells(layout: &Layout) -> Vec<Cells> {
+    let mut cells = vec![vec![Vec::new(); layout.lanes.len()]; layout.end()];
+    let is_packed = is_packed(layout);
+    for point in &layout.points {
+        let cell = &mut cells[point.step][point.lane];
+        let mut words = judged(point, if is_packed { ' ' } else { GLUE });
+        if is_packed && layout.lanes[point.lane].kind == Kind::Node {
+            words = upright(&words);
+        }
+        cell.push(Said { words, verdict: point.verdict, is_state: false });
+        if let Some(clock) = point.clock {
+            let words = format!("時計{GLUE}{clock}");
+            cell.push(Said { words, verdict: None, is_state: false });
+        }
+    }
+    for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
+        let said = Said { words: span.label.clone(), verdict: None, is_state: true };
+        cells[span.from][span.lane].push(said);
+    }
+    for flight in &layout.flights {
+        let (lane, words) = match (layout.lanes[flight.to].kind, flight.verdict) {
+            (Kind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
+            // 届かないものは、送ったところに書く。
+            (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
+            // 記号と、続く 1 語は離さない。
+            (_, Verdict::No) => {
+                let label = signed(flight.verdict, &flight.label);
+                (flight.to, label.replacen(' ', &GLUE.to_string(), 1))
+            }
+        };
+        let said = Said { words, verdict: Some(flight.verdict), is_state: false };
+        cells[flight.step][lane].push(said);
+    }
+    for cell in cells.iter_mut().flatten() {
+        cell.retain(|said| !said.words.is_empty());
+    }
+    cells
+}
+
+/// 列になるレーンの数。
+pub fn shown(layout: &Layout) -> usize {
+    layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
+}
+
+/// レーンが多く、詰めて描く図か。
+pub fn is_packed(layout: &Layout) -> bool {
+    shown(layout) >= PACKED
+}
+
+/// 1 字ずつ折れるようにした言葉。
+fn upright(words: &str) -> String {
+    words.chars().filter(|it| *it != ' ').map(String::from).collect::<Vec<_>>().join(" ")
+}
+
+/// レーン `lane` の幅を決めている、いちばん長い語を、途中でも折れるようにする。
+pub fn add_seams(cells: &mut [Cells], lane: usize) {
+    let words = cells.iter().flat_map(|row| &row[lane]).flat_map(|said| said.words.split(' '));
+    let widest = words.map(measure).max().unwrap_or_default();
+    let loosen = |word: &str| if measure(word) < widest { word.to_owned() } else { seamed(word) };
+    for said in cells.iter_mut().flat_map(|row| &mut row[lane]) {
+        said.words = said.words.split(' ').map(loosen).collect::<Vec<_>>().join(" ");
+    }
+}
+
+/// `A/order-7` の記号や、「在庫を引く」「出荷済み」の切れ目で、折れるようにした語。
+fn seamed(word: &str) -> String {
+    let mut word = word.to_owned();
+    for sign in ['-', '(', '済'] {
+        word = word.replace(sign, &format!("{SEAM}{sign}"));
+    }
+    for sign in ['/', '~', 'を'] {
+        word = word.replace(sign, &format!("{sign}{SEAM}"));
+    }
+    word.trim_start_matches(SEAM).to_owned()
+}
+
+/// 空白で折る。行の数を増やさずに、いちばん長い行を短くする。
+fn wrap(words: &str, width: usize) -> Vec<String> {
+    let words = &glue_numbers(words, width);
+    let lines = fill(words, width);
+    let longest = words.split(' ').map(measure).max().unwrap_or_default();
+    let mut narrower = (longest..width).map(|width| fill(words, width));
+    narrower.find(|tried| tried.len() == lines.len()).unwrap_or(lines)
+}
+
+/// 数を、その前の語と離れないようにする。2 つで幅に収まらなければ、そのままにする。
+fn glue_numbers(words: &str, width: usize) -> String {
+    let mut glued: Vec<String> = Vec::new();
+    for word in words.split(' ').filter(|word| !word.is_empty()) {
+        let is_number =
+            word.trim_start_matches(['#', '~']).starts_with(|c: char| c.is_ascii_digit());
+        let takes = |before: &str| {
+            !before.ends_with(SEAM.trim_end()) && measure(before) + SPACE + measure(word) <= width
+        };
+        match glued.last_mut() {
+            Some(before) if is_number && takes(before) => *before = format!("{before}{GLUE}{word}"),
+            _ => glued.push(word.to_owned()),
+        }
+    }
+    glued.join(" ")
+}
+
+/// 幅に収まるだけを 1 行にする。収まらない 1 語も、途中では折らない。
+pub fn fill(words: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in words.split(' ').filter(|word| !word.is_empty()) {
+        match lines.last_mut() {
+            Some(line) if measure(line) + SPACE + measure(word) <= width => {
+                line.push(' ');
+                line.push_str(word);
+            }
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+/// 続く何語かを 1 行に書くのに要る幅のすべて。折り方が変わるのは、このどれかの幅でだけである。
+pub fn runs(words: &str) -> Vec<usize> {
+    let widths: Vec<usize> =
+        words.split(' ').filter(|word| !word.is_empty()).map(measure).collect();
+    let mut runs = Vec::new();
+    for first in 0..widths.len() {
+        for last in first..widths.len() {
+            runs.push(widths[first..=last].iter().sum::<usize>() + (last - first) * SPACE);
+        }
+    }
+    runs
+}
