@@ -55,10 +55,6 @@ fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timelin
     let count = counts.max().unwrap_or_default();
     let nodes = topology.lanes(count);
     let stock = Lane::new(RESOURCE, Kind::Store);
-    let is_real = matches!(
-        operations.first(),
-        Some(Operation { event: Event::Ready(software), .. }) if !software.is_empty()
-    );
     let lanes = [rival_lanes(), nodes.clone(), vec![stock]].concat();
     let mut narrator = Narrator {
         pen: Pen::new(title, lanes),
@@ -84,7 +80,10 @@ fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timelin
     if narrator.has_overlapped && !outcome.is_harmful() {
         timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
     }
-    if is_real {
+    // ソフトウェアの名前があれば、実物の記録である。
+    if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
+        && !software.is_empty()
+    {
         timeline.unit = "ミリ秒".to_owned();
         timeline.to_scale = true;
     }
@@ -241,11 +240,8 @@ impl Narrator {
         };
         // 拒否されたワーカーは、もう持ち主でないと知る。
         self.worker(by).believes &= is_yes;
-        self.mark(
-            by,
-            &format!("書込 {left}"),
-            &format!("が、在庫を {left} 個にする書き込みを送った。"),
-        );
+        let sent = format!("が、在庫を {left} 個にする書き込みを送った。");
+        self.mark(by, &format!("書込 {left}"), &sent);
         self.pen.say(words);
         self.pen.arrow([&by.to_string(), RESOURCE], is_yes, label);
         self.judge_write(by, left, is_yes);
