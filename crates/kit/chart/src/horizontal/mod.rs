@@ -200,7 +200,11 @@ impl<'a> Horizontal<'a> {
         };
         let line = format!("M{x} {y}H{end}");
         let (layer, drawn) = match span.shape {
-            Shape::Band => (Layer::Ground, rect("tl-band", x, y, end - x, self.rows.band_foot - y)),
+            Shape::Band => {
+                // 下に手を打つものの段がない帯は、自分の名前だけに敷く。
+                let foot = self.rows.band_foot.max(y + BOX);
+                (Layer::Ground, rect("tl-band", x, y, end - x, foot - y))
+            }
             Shape::Hollow => (Layer::Ground, bar("tl-believes")),
             Shape::Solid if lane.kind == Kind::Node => (Layer::Ground, bar("tl-node")),
             Shape::Solid => (Layer::Ground, bar("tl-holds")),

@@ -1,6 +1,6 @@
 //! 横の図の規則。時間は左から右へ進み、どの段も、どの列も、決まったところにあること。
 
-use chart::{Kind, Lane, Shape, Span, Verdict};
+use chart::{Kind, Lane, Shape, Span, State, Verdict};
 use roxmltree::Node;
 
 use crate::examples::{Builder, all, hand_over, lost_on_the_way};
@@ -315,5 +315,16 @@ fn words_moved_aside_by_an_arrow_end_before_those_of_the_next_column() {
     with(&timeline, Form::Horizontal, |parsed| {
         let area = |text| parsed.texts().iter().find(|words| words.text == text).unwrap().area;
         assert!(area("通知を受け取る").right < area("ロックを取得する").left);
+    });
+}
+
+#[test]
+fn a_band_listed_below_every_actor_covers_only_its_own_name() {
+    let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("帯", Kind::Band)];
+    let timeline = Builder::new("題", lanes).step(0, "").state("帯", State::solid("")).done();
+    with(&timeline, Form::Horizontal, |parsed| {
+        let band = rect(&parsed.of_class("tl-band")[0]);
+        assert!(ys(parsed)[0].unwrap() < band.top);
+        assert_eq!(band.bottom, words(&parsed.of_class("tl-band-name")[0]).baseline);
     });
 }
