@@ -194,6 +194,11 @@ pub(crate) fn solution(root: &Path, chapter: &str) -> impl Iterator<Item = PathB
     FILES.into_iter().map(move |file| source.join(file)).filter(|path| path.exists())
 }
 
+/// 読者が書くファイルの、書き始める前のもの。
+pub(crate) fn starter(root: &Path) -> [PathBuf; FILES.len()] {
+    FILES.map(|file| root.join(TRACK).join("project/src").join(file))
+}
+
 /// 最後に作ったプロジェクトの場所。
 pub(crate) fn place(root: &Path) -> Option<String> {
     let place = fs::read_to_string(root.join(ANSWERS).join(PLACE)).ok();

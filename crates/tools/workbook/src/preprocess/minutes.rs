@@ -59,6 +59,8 @@ fn building(root: &Path, chapter: &str) -> Option<usize> {
     let step = STEPS.iter().position(|step| step.page == chapter)?;
     let code = |steps: &[Step]| -> BTreeSet<String> {
         let files = steps.iter().flat_map(|step| crate::track::solution(root, step.page));
+        // ひな型に初めからある行は、どちらの側にも入れて、書く行に数えない。
+        let files = files.chain(crate::track::starter(root));
         let text: String = files.filter_map(|path| read(&path).ok()).collect();
         text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
     };
