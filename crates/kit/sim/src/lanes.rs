@@ -29,6 +29,6 @@ pub fn rival_lanes() -> Vec<Lane> {
 pub fn show_believers(pen: &mut Pen, believers: Clients) {
     pen.look(DOUBLE, if believers.is_many() { State::solid("") } else { State::default() });
     let names = Client::ALL.iter().filter(|it| believers.has(**it)).map(Client::to_string);
-    let names = names.collect::<Vec<_>>().join("と");
+    let names = names.collect::<Vec<_>>().join(" と ");
     pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
 }

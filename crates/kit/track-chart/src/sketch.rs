@@ -324,7 +324,7 @@ impl Sketch {
         let is_double = believers.len() > 1;
         self.had_double |= is_double;
         self.pen.look(BAND, if is_double { State::solid("") } else { State::idle("") });
-        let names = believers.join("と");
+        let names = believers.join(" と ");
         self.pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
     }
 
