@@ -49,9 +49,10 @@ pub fn pages() -> io::Result<Vec<(String, String)>> {
     names.into_iter().map(page).collect()
 }
 
-/// スナップショットの、頭書きを除いた中身。
-#[must_use]
-pub fn body(snapshot: &str) -> &str {
-    let parts: Vec<&str> = snapshot.splitn(3, "---\n").collect();
-    parts.get(2).map_or("", |body| body.trim())
+/// すべての原稿をつないだもの。
+///
+/// # Errors
+/// 読めないとき。
+pub fn whole_book() -> io::Result<String> {
+    Ok(pages()?.into_iter().map(|(_, text)| text).collect())
 }

@@ -5,13 +5,14 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 use regex::Regex;
 use tests::root;
+use workbook::preprocess::commands::{in_book, slug};
 
 #[test]
 #[ignore = "章のテストをもう一度動かすことになる。.ci/run が動かす"]
 fn every_quoted_command_prints_what_the_page_shows() -> Result<()> {
-    for line in workbook::preprocess::commands::in_book(&root())? {
+    for line in in_book(&root())? {
         let output = run(&line)?;
-        insta::assert_snapshot!(workbook::preprocess::commands::slug(&line), output);
+        insta::assert_snapshot!(slug(&line), output);
     }
     Ok(())
 }

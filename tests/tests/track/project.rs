@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use std::{fs, thread};
 
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use regex::Regex;
 use tempfile::TempDir;
 use tests::root;
@@ -19,14 +19,18 @@ use track::judge::exam::cost::{BASELINE, REFERENCE, syncs};
 /// 誤った解答と、変わった作りの正しい解答。形は、そのファイルの先頭にある。
 const VARIANTS: [&str; 2] = [include_str!("variants.txt"), include_str!("exams.txt")];
 
-/// プロジェクトと、読者の書くファイルのあるディレクトリ。
-struct Project(TempDir, &'static str);
+/// 一時のディレクトリに作った、読者のプロジェクト。
+struct Project {
+    directory: TempDir,
+    /// 読者の書くファイルのあるディレクトリ
+    source: &'static str,
+}
 
 impl Project {
     /// 本のフォルダーから離れた場所に作り、本のプログラムの場所も忘れさせる。
     fn new() -> Result<Project> {
         let project = Project::beside_the_book()?;
-        fs::remove_file(project.0.path().join(".cargo/book"))?;
+        fs::remove_file(project.path(".cargo/book"))?;
         Ok(project)
     }
 
@@ -39,12 +43,12 @@ impl Project {
             if kept.exists() {
                 fs::remove_dir_all(&kept)?;
             }
-            copy(project.0.path(), &kept)?;
+            copy(project.directory.path(), &kept)?;
             Ok(kept)
         });
         let directory = TempDir::new()?;
         copy(BUILT.as_ref().map_err(|error| anyhow!("{error}"))?, directory.path())?;
-        Ok(Project(directory, "src"))
+        Ok(Project { directory, source: "src" })
     }
 
     fn create(language: &str) -> Result<Project> {
@@ -53,18 +57,33 @@ impl Project {
         cargo.args(["run", "-q", "--", "track", "new", "--lang", language]);
         cargo.arg(directory.path()).current_dir(root());
         ensure!(cargo.output()?.status.success(), "プロジェクトを作れない");
-        Ok(Project(directory, if language == "go" { "." } else { "src" }))
+        let source = if language == "go" { "." } else { "src" };
+        Ok(Project { directory, source })
     }
 
+    /// プロジェクトの中のパス。
+    fn path(&self, name: impl AsRef<Path>) -> PathBuf {
+        self.directory.path().join(name)
+    }
+
+    /// 読者の書くファイルを、ステップ `step` までの解答にする。
     fn solve(&self, step: u8) -> Result<()> {
-        (0..=step).try_for_each(|step| self.install(&step.to_string(), self.1))
+        self.install_steps(step, self.source)
+    }
+
+    /// ひな型の上に、ステップ `last` までの解答を順に重ねる。
+    fn install_steps(&self, last: u8, directory: &str) -> Result<()> {
+        for step in 0..=last {
+            self.install(&step.to_string(), directory)?;
+        }
+        Ok(())
     }
 
     /// `name` の解答を、`directory` に置く。
     fn install(&self, name: &str, directory: &str) -> Result<()> {
-        let directory = self.0.path().join(directory);
+        let directory = self.path(directory);
         fs::create_dir_all(&directory)?;
-        for file in self.0.path().join("track/solutions").join(name).read_dir()?.flatten() {
+        for file in self.path("track/solutions").join(name).read_dir()?.flatten() {
             fs::write(directory.join(file.file_name()), fs::read(file.path())?)?;
         }
         Ok(())
@@ -73,37 +92,40 @@ impl Project {
     /// ステップか修了課題の解答を置き、それを判定するコマンドを返す。
     fn prepare(&self, name: &str) -> Result<String> {
         let Some(number) = name.strip_prefix("exam") else {
-            return self.solve(name.parse()?).map(|()| format!("judge {name}"));
+            self.solve(name.parse()?)?;
+            return Ok(format!("judge {name}"));
         };
         if number == "1" {
             self.install(name, name)?;
         } else {
             let parent = if self.read("Cargo.toml").is_ok() { "src/bin/" } else { "" };
             let directory = format!("{parent}{name}");
-            (0..=9).try_for_each(|step| self.install(&step.to_string(), &directory))?;
+            self.install_steps(9, &directory)?;
             self.install(name, &directory)?;
         }
         Ok(format!("exam {number}"))
     }
 
     fn read(&self, path: &str) -> Result<String> {
-        Ok(fs::read_to_string(self.0.path().join(path))?)
+        Ok(fs::read_to_string(self.path(path))?)
     }
 
+    /// `file` の中の、初めの `before` を `after` に替える。`lock` のような名前は、`src/lock.rs` を指す。
     fn edit(&self, file: &str, before: &str, after: &str) -> Result<()> {
         let path = if file.contains('/') { file.to_owned() } else { format!("src/{file}.rs") };
         let text = self.read(&path)?;
         ensure!(text.contains(before), "{path} に {before} がない");
-        Ok(fs::write(self.0.path().join(path), text.replacen(before, after, 1))?)
+        Ok(fs::write(self.path(path), text.replacen(before, after, 1))?)
     }
 
     fn command(&self, line: &str) -> Command {
         let mut cargo = Command::new(env!("CARGO"));
-        cargo.args(line.split(' ')).current_dir(&self.0);
+        cargo.args(line.split(' ')).current_dir(&self.directory);
         // lockcheck は、cargo test --workspace がビルドしてある。
         let path = std::env::var("PATH").unwrap_or_default();
-        let (own, built) = (self.0.path(), root().join("target/debug"));
-        cargo.env("PATH", format!("{}:{}:{path}", own.display(), built.display()));
+        let built = root().join("target/debug");
+        cargo
+            .env("PATH", format!("{}:{}:{path}", self.directory.path().display(), built.display()));
         cargo.env_remove("CARGO_TARGET_DIR").env_remove("RUST_BACKTRACE");
         cargo
     }
@@ -126,10 +148,10 @@ impl Project {
             snapshots::read(&root().join(format!("tests/tests/snapshots/track__{name}.snap")))?;
         let steady = |text: &str| varying.replace_all(text.trim(), "").into_owned();
         let is_real = line.starts_with("accident") || line.starts_with("finish");
-        pin(
-            name,
-            &saved.filter(|saved| is_real && steady(saved) == steady(&printed)).unwrap_or(printed),
-        );
+        match saved {
+            Some(saved) if is_real && steady(&saved) == steady(&printed) => pin(name, &saved),
+            _ => pin(name, &printed),
+        }
         Ok(())
     }
 }
@@ -192,7 +214,7 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     project.cargo("accident 10", true)?;
     // 応答が正しければ、成績表が合否を決める。
     for (lockcheck, is_ok) in [("/usr/bin/true", true), ("/usr/bin/false", false)] {
-        fs::copy(lockcheck, project.0.path().join("lockcheck"))?;
+        fs::copy(lockcheck, project.path("lockcheck"))?;
         project.cargo("judge 10", is_ok)?;
     }
     Ok(())
@@ -215,11 +237,11 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
 #[ignore = "1 つずつビルドして判定する。.ci/weekly が動かす"]
 fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
     let project = Project::new()?;
-    fs::copy("/usr/bin/true", project.0.path().join("lockcheck"))?;
+    fs::copy("/usr/bin/true", project.path("lockcheck"))?;
     for variant in VARIANTS.iter().flat_map(|text| text.split("\n== ").skip(1)) {
         let (head, edits) = variant.split_once('\n').context("書き換えがない")?;
         let [verdict, step, ..] = head.split(' ').collect::<Vec<_>>()[..] else {
-            anyhow::bail!("{head} を読めない");
+            bail!("{head} を読めない");
         };
         let line = project.prepare(step)?;
         for edit in edits.split("-- ").skip(1) {
@@ -241,7 +263,7 @@ fn an_exam_fails_until_it_is_solved_in_a_copy_of_the_program() -> Result<()> {
     let project = Project::new()?;
     assert!(project.cargo("exam 2", false)?.contains("ステップ 9 までを通す"));
     project.solve(9)?;
-    fs::write(project.0.path().join(".cargo/passed"), "9")?;
+    fs::write(project.path(".cargo/passed"), "9")?;
     for number in 1..=3 {
         project.pin(&format!("exam_{number}"), &format!("exam {number}"), false)?;
     }
@@ -378,7 +400,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     let project = Project::create("python")?;
     assert!(project.cargo("hint 1 3", true)?.contains("+    def acquire"));
     project.cargo("catch-up 1", true)?;
-    fs::write(project.0.path().join(".cargo/passed"), "2")?;
+    fs::write(project.path(".cargo/passed"), "2")?;
     let write = "self.stock = value";
     for (before, after, sentence) in [
         (write, "self.stock =", "SyntaxError"),
@@ -398,7 +420,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
         assert!(printed.contains(sentence), "{printed}");
     }
     // 読み込みに失敗したら、先に処理系のバージョンを疑う。
-    let python = project.0.path().join("python3");
+    let python = project.path("python3");
     fs::write(&python, "#!/bin/sh\necho Python 3.9.2; exit 1")?;
     fs::set_permissions(python, fs::Permissions::from_mode(0o755))?;
     assert!(project.cargo("judge", false)?.contains("Python 3.10 以上を入れて"));
@@ -415,14 +437,17 @@ fn a_server_outlives_bad_lines_and_nothing_outlives_ctrl_c() -> Result<()> {
     let address = address.context("アドレスがない")??;
     let talk = |lines: &[&str]| -> Result<String> {
         let mut socket = BufReader::new(TcpStream::connect(&address)?);
-        lines.iter().try_fold(String::new(), |mut transcript, line| {
+        let mut transcript = String::new();
+        for line in lines {
             socket.get_mut().write_all(format!("{line}\n").as_bytes())?;
             transcript += &format!("{line:.20}\n");
-            Ok(socket.read_line(&mut transcript).map(|_| transcript)?)
-        })
+            socket.read_line(&mut transcript)?;
+        }
+        Ok(transcript)
     };
     let bad = talk(&["@99999 READ", "\u{0}\u{ff}", &"x".repeat(100_000)]);
     let good = talk(&["ACQUIRE A", "ACQUIRE B", "RELEASE A 0", "ACQUIRE B"]);
+    // 途中で失敗してもサーバーを残さないように、結果は止めてから調べる。
     let second = project.cargo("lockd", false);
     server.kill().and_then(|()| server.wait())?;
     assert!(second?.contains("もう動いている"));
@@ -430,25 +455,25 @@ fn a_server_outlives_bad_lines_and_nothing_outlives_ctrl_c() -> Result<()> {
     pin("nc", &format!("nc 127.0.0.1 7001\n{}", good?));
 
     project.solve(3)?;
-    let ours = |state: &str| -> Result<usize> {
-        let all = String::from_utf8(
-            Command::new("ps").args(["-eww", "-o", "stat=,args="]).output()?.stdout,
-        )?;
-        let path = project.0.path().display().to_string();
-        Ok(all.lines().filter(|line| line.contains(&path) && line.starts_with(state)).count())
-    };
-    let wait_until = |is_so: &dyn Fn() -> bool| {
-        (0..3_000).any(|_| {
-            is_so() || {
-                thread::sleep(Duration::from_millis(20));
-                false
-            }
-        })
-    };
     let mut accident = project.command("accident 3").process_group(0).spawn()?;
-    assert!(wait_until(&|| ours("T").is_ok_and(|count| count == 1)), "ワーカーが止まらない");
+    // ps は、止まっているプロセスの状態を T と書く。
+    wait_for_processes(&project, "T", 1).context("ワーカーが止まらない")?;
     Command::new("sh").args(["-c", &format!("kill -s INT -- -{}", accident.id())]).status()?;
     assert!(!accident.wait()?.success());
-    assert!(wait_until(&|| ours("").is_ok_and(|count| count == 0)), "プロセスが残った");
-    Ok(())
+    wait_for_processes(&project, "", 0).context("プロセスが残った")
+}
+
+/// `project` のプロセスのうち、状態が `state` で始まるものが `count` 個になるまで、1 分ほど待つ。
+fn wait_for_processes(project: &Project, state: &str, count: usize) -> Result<()> {
+    let path = project.directory.path().display().to_string();
+    for _ in 0..3_000 {
+        let output = Command::new("ps").args(["-eww", "-o", "stat=,args="]).output()?;
+        let all = String::from_utf8_lossy(&output.stdout);
+        let ours = all.lines().filter(|line| line.contains(&path) && line.starts_with(state));
+        if ours.count() == count {
+            return Ok(());
+        }
+        thread::sleep(Duration::from_millis(20));
+    }
+    bail!("時間切れ")
 }

@@ -118,10 +118,8 @@ impl Chapter {
     pub fn run(&self, name: &str) -> Result<(Entry, Content), ChapterError> {
         let entry = |kind, provenance| Entry { name: name.to_owned(), kind, provenance };
         if let Some(source) = self.timelines.iter().find(|it| it.name == name) {
-            return Ok((
-                entry(Kind::Timeline, source.provenance),
-                Content::Timeline((source.make)()?.without_idle_time()),
-            ));
+            let timeline = (source.make)()?.without_idle_time();
+            return Ok((entry(Kind::Timeline, source.provenance), Content::Timeline(timeline)));
         }
         if let Some(source) = self.tables.iter().find(|it| it.name == name) {
             return Ok((entry(Kind::Table, source.provenance), Content::Table((source.make)()?)));

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use snapshots::{Content, Error, Pinned, source};
 
 use crate::chapter::{Chapter, ChapterError};
+use crate::is_updating;
 
 /// 章の図と表を作り直し、スナップショットと比べる。章の `tests/figures.rs` から呼ぶ。
 ///
@@ -24,7 +25,10 @@ macro_rules! assert_pinned {
             }
         });
         let unused = $crate::settle(env!("CARGO_MANIFEST_DIR").as_ref(), &records)?;
-        assert!(unused.is_empty(), "章にない図や表のスナップショットがある。tests/review で消す: {unused:?}");
+        assert!(
+            unused.is_empty(),
+            "章にない図や表のスナップショットがある。tests/review で消す: {unused:?}"
+        );
     };
 }
 
@@ -53,7 +57,7 @@ pub fn settle(chapter: &Path, records: &[(String, String)]) -> Result<Vec<PathBu
     let pinned = Pinned::of(chapter);
     let used: Vec<PathBuf> = records.iter().map(|(name, _)| pinned.path(name)).collect();
     let unused = pinned.paths().into_iter().filter(|path| !used.contains(path)).collect();
-    if !std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always") {
+    if !is_updating() {
         return Ok(unused);
     }
     for path in unused {

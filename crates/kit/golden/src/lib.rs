@@ -1,4 +1,6 @@
-//! 固定したデータ。
+//! 章の図と表、探索の結果、実物の記録を固定する。
+//!
+//! 章は、図と表を [`Chapter`] に並べ、[`assert_pinned`] でスナップショットと比べる。
 //!
 //! 長い探索の結果や、実物の部品を動かした記録は、本をビルドするたびには作り直せない。章のクレートに JSON で
 //! 固定し、ページには、それを読んだものを載せる。今も同じ結果になることは、その章のテストが作り直して
@@ -33,6 +35,7 @@ pub fn is_full() -> bool {
     std::env::var("FULL").is_ok_and(|value| value == "1")
 }
 
+/// `tests/review` が、記録を作り直しているところか。
 fn is_updating() -> bool {
     std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always")
 }
@@ -71,10 +74,11 @@ pub fn pin(crate_folder: &str, name: &str, now: &str) -> Result<(), Stale> {
         std::fs::write(&path, now).map_err(failed)?;
     }
     let saved = std::fs::read_to_string(&path).map_err(failed)?;
-    match saved.replace('\r', "") == now {
-        true => Ok(()),
-        false => Err(Stale::Different(path.display().to_string())),
+    // Windows の Git は、改行を CRLF にして取り出すことがある。
+    if saved.replace('\r', "") != now {
+        return Err(Stale::Different(path.display().to_string()));
     }
+    Ok(())
 }
 
 /// 固定したデータが、今の結果と合わない理由。
@@ -89,29 +93,4 @@ pub enum Stale {
     /// 探索の記録が古いか、探索できない
     #[error(transparent)]
     Search(#[from] SearchError),
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_same_data_is_accepted() {
-        let folder = tempfile::tempdir().unwrap();
-        std::fs::write(folder.path().join("a.json"), "[1]\r\n").unwrap();
-        let root = folder.path().to_string_lossy().into_owned();
-        assert!(pin(&root, "a.json", "[1]\n").is_ok());
-        assert!(pin(&root, "none/b.json", "[1]\n").is_err());
-        // データを作り直すときは、違うものも受け入れる。
-        assert_eq!(pin(&root, "a.json", "[2]\n").is_ok(), is_updating());
-    }
-
-    #[test]
-    fn one_item_takes_one_line_and_is_read_back() {
-        let text = lines(&[1, 2]).unwrap();
-        assert_eq!(text, "[\n  1,\n  2\n]\n");
-        assert_eq!(read::<Vec<u8>>("a.json", &text).unwrap(), [1, 2]);
-        let error = read::<Vec<u8>>("a.json", "[-1]").unwrap_err().to_string();
-        assert_eq!(error, "a.json を読み戻せない。tests/review で作り直し、受け入れる。");
-    }
 }

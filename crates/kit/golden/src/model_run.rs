@@ -17,8 +17,11 @@ pub struct ModelRun<M: Narrate> {
     source: Source<M::Action>,
 }
 
+/// 手の列の出どころ。
 enum Source<A> {
+    /// 書き手が決めた
     Written(Vec<A>),
+    /// 探索が見つけた
     Found(SearchRecord),
 }
 
@@ -31,7 +34,10 @@ impl<M: Narrate + 'static> ModelRun<M> {
 
     /// `record` にある最短の反例。性質が守られていれば `None`。
     pub fn found(name: &str, title: &str, model: M, record: &SearchRecord) -> Option<Self> {
-        let source = (!record.holds()).then(|| Source::Found(record.clone()))?;
+        if record.holds() {
+            return None;
+        }
+        let source = Source::Found(record.clone());
         Some(ModelRun { name: name.to_owned(), title: title.to_owned(), model, source })
     }
 
@@ -62,16 +68,19 @@ impl<M: Narrate + 'static> ModelRun<M> {
         &self,
         monitor: &impl Monitor<M::Event>,
     ) -> Result<Vec<usize>, ChapterError> {
-        let (actions, mut counts, mut events) = (self.actions()?, Vec::new(), Vec::new());
+        let actions = self.actions()?;
+        let mut events = Vec::new();
+        // 出来事ごとの、それが起きるまでに実行した手の数。
+        let mut counts = Vec::new();
         for (count, transition) in (1..).zip(self.model.replay(&actions)?) {
             events.extend(transition.events);
             counts.resize(events.len(), count);
         }
-        // 時刻が進むだけの手は図に出ないので、そこまでを描いて番号を求める。
-        let step = |(at, _): (usize, usize)| self.model.draw(&self.title, &actions[..counts[at]]);
         let mut steps = Vec::new();
-        for timeline in judge(monitor, &events).into_iter().map(step) {
-            steps.push(timeline?.len());
+        for (event, _) in judge(monitor, &events) {
+            // 時刻が進むだけの手は図に出ないので、そこまでを描いて番号を求める。
+            let timeline = self.model.draw(&self.title, &actions[..counts[event]])?;
+            steps.push(timeline.len());
         }
         steps.dedup();
         Ok(steps)

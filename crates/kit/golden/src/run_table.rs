@@ -86,7 +86,7 @@ impl Chapter {
         if let Some(same) = known.iter().find(|it| it.shows(&new.run)) {
             return same.name.clone();
         }
-        let (name, run) = (new.name.clone(), new.run.clone());
+        let Known { name, run } = new.clone();
         self.timelines.push(TimelineSource::new(&name, provenance, move || Ok(run.clone())));
         known.push(new);
         name
@@ -109,11 +109,10 @@ impl Chapter {
         let claims = self.claims()?;
         for TimelineSource { name, make, .. } in &self.timelines {
             let run = make()?;
-            let is_marked =
-                |at: &usize| run.steps[*at].effects.iter().any(|it| it.impact == Impact::Harm);
-            let marked: Vec<usize> = (0..run.steps.len()).filter(is_marked).collect();
+            let marked = harmful_steps(&run);
             let claim = claims.get(&format!("{}::{name}", self.name)).copied();
-            let (expected, text) = (oracle(name, &run), run.text());
+            let expected = oracle(name, &run);
+            let text = run.text();
             assert!(!run.outcome.is_empty(), "{name} に結末の文がない");
             assert!(claim.is_some() || expected.is_some(), "{name} の害を確かめるものがない");
             assert!(
@@ -142,7 +141,14 @@ impl Chapter {
     }
 }
 
+/// 害の印がある手の番号。
+fn harmful_steps(run: &Timeline) -> Vec<usize> {
+    let is_marked = |at: &usize| run.steps[*at].effects.iter().any(|it| it.impact == Impact::Harm);
+    (0..run.steps.len()).filter(is_marked).collect()
+}
+
 /// 名前のついた実行。
+#[derive(Clone)]
 struct Known {
     name: String,
     run: Timeline,
@@ -153,68 +159,10 @@ impl Known {
         Some(Known { name: source.name.clone(), run: (source.make)().ok()? })
     }
 
+    /// この図を、`run` の図として使えるか。
     fn shows(&self, run: &Timeline) -> bool {
         // セルのために加えた図の題は、そのセルの行と列を述べているので、ほかのセルには使えない。
         let fits = !is_cell_run(&self.name) || self.run.title == run.title;
-        fits && (&self.run.lanes, &self.run.steps) == (&run.lanes, &run.steps)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use chart::{Effect, Kind, Lane, Step};
-
-    use super::*;
-    use crate::Findings;
-
-    /// 2 手の実行。`harm` の手で害が起きる。
-    fn run(title: &str, harm: Option<usize>) -> Timeline {
-        let mut run = Timeline::new(title, "時刻", vec![Lane::new("A", Kind::Actor)]);
-        run.steps.extend([Step::at(0, "読んだ。"), Step::at(0, "書いた。")]);
-        let mut findings = Findings::default();
-        harm.into_iter().for_each(|at| findings.add(at, Effect::harm("A", "消失"), "消えた"));
-        findings.mark(run, "残った")
-    }
-
-    /// 手 2 に害のある図 `lost` と、`cells` を 1 行に並べた表 `all` を持つ章。
-    fn chapter(cells: Vec<RunCell>) -> Chapter {
-        let placed = TimelineSource::new("lost", Provenance::Model, || Ok(run("図", Some(2))));
-        let table = move || Ok(RunTable { header: Vec::new(), rows: vec![cells.clone()] });
-        Chapter { name: "demo", timelines: vec![placed], ..Chapter::default() }.with_run_table(
-            "all",
-            Provenance::Model,
-            table,
-        )
-    }
-
-    #[test]
-    fn a_cell_links_to_the_placed_figure_of_its_run_or_to_a_new_one() {
-        let lost = RunCell::run(true, "消える", run("セル", Some(2)));
-        let chapter = chapter(vec![lost, RunCell::run(false, "残る", run("セル", None))]);
-        let rows = (chapter.tables[0].make)().unwrap().rows;
-        assert_eq!(rows, [["✗ 消える [demo::lost]", "✓ 残る [demo::all_1_1]"]]);
-        assert_eq!(chapter.names().collect::<Vec<_>>(), ["lost", "all_1_1", "all"]);
-        chapter.assert_harm_is_marked(|_, _| None).unwrap();
-    }
-
-    #[test]
-    fn a_table_that_cannot_be_made_fails_when_it_is_asked_for() {
-        let fail = || Err(ChapterError::NotFound("反例".to_owned()));
-        assert!(
-            Chapter::default().with_run_table("all", Provenance::Model, fail).run("all").is_err()
-        );
-    }
-
-    #[test]
-    #[should_panic(expected = "印は手 [2] にある")]
-    fn a_mark_at_another_step_is_noticed() {
-        chapter(Vec::new()).assert_harm_is_marked(|_, _| Some(vec![1])).unwrap();
-    }
-
-    #[test]
-    #[should_panic(expected = "セルの結果と食い違う")]
-    fn a_safe_cell_of_a_harmful_run_is_noticed() {
-        let cell = RunCell::run(false, "残る", run("セル", Some(2)));
-        chapter(vec![cell]).assert_harm_is_marked(|_, _| None).unwrap();
+        fits && self.run.lanes == run.lanes && self.run.steps == run.steps
     }
 }

@@ -45,8 +45,11 @@ pub enum SearchError {
 /// 探索を打ち切る条件。
 #[derive(Clone, Copy)]
 enum Until {
+    /// どれかの性質が破れた
     AnyBroken,
+    /// 挙げた性質が、すべて破れた
     AllBroken(Broken),
+    /// すべての状態を調べた
     Exhausted,
 }
 
@@ -59,6 +62,7 @@ impl Until {
         }
     }
 
+    /// `property` の反例を記録するか。
     fn records(self, property: usize) -> bool {
         match self {
             Until::AllBroken(wanted) => wanted.has(property),
@@ -66,6 +70,7 @@ impl Until {
         }
     }
 
+    /// 記録に書く名前。
     fn key(self) -> String {
         match self {
             Until::AnyBroken => "any".to_owned(),
@@ -83,6 +88,7 @@ pub struct Search<M, W> {
     model: M,
     monitor: W,
     until: Until,
+    /// [`Search::large`] に渡された、範囲を狭めたモデル
     smaller: Option<Vec<M>>,
 }
 
@@ -93,8 +99,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// モデルの値から組み立てれば、設定を変えたときに、前の記録が誤って引かれることがない。表の見出しは、
     /// 言い回しを直すたびに探索し直すことになるので使わない。
     pub fn new(name: impl Into<String>, model: M, monitor: W) -> Search<M, W> {
-        let (name, until) = (name.into(), Until::AnyBroken);
-        Search { name, model, monitor, until, smaller: None }
+        Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
     }
 
     /// 番号が `properties` の性質がすべて破れるまで調べる。ほかの性質の反例は記録しない。
@@ -155,14 +160,21 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
     fn breaks(&self, property: usize, keys: &[String]) -> bool {
         let run = self.model.decode(keys).and_then(|actions| self.model.replay(&actions));
-        let (mut memory, mut broken) = (self.monitor.start(), Broken::NONE);
-        let first = run.iter().flatten().position(|step| {
-            step.events.iter().for_each(|it| self.monitor.observe(&mut memory, it, &mut broken));
-            broken.has(property)
-        });
-        first.is_some_and(|at| at + 1 == keys.len())
+        let Ok(run) = run else { return false };
+        let mut memory = self.monitor.start();
+        let mut broken = Broken::NONE;
+        for (count, step) in (1..).zip(&run) {
+            for event in &step.events {
+                self.monitor.observe(&mut memory, event, &mut broken);
+            }
+            if broken.has(property) {
+                return count == keys.len();
+            }
+        }
+        false
     }
 
+    /// 大きい探索の記録 `known` を、探索し直さずに信じてよいか。
     fn is_current(&self, known: &SearchRecord) -> Result<bool, SearchError> {
         let mut counterexamples = known.counterexamples.iter();
         Ok(counterexamples.all(|(property, keys)| self.breaks(*property, keys))
@@ -183,11 +195,16 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
             let keys = finding.path.iter().map(|action| self.model.key(*action));
             counterexamples.insert(finding.property, keys.collect());
         }
-        let depth = matches!(self.until, Until::Exhausted).then_some(report.depth);
-        let states = report.states;
-        let record = SearchRecord { name, states, depth, counterexamples, basis: None };
-        let basis = (states > SMALL_SEARCH).then(|| self.basis(&record)).transpose()?;
-        Ok(SearchRecord { basis, ..record })
+        let depth = match self.until {
+            Until::Exhausted => Some(report.depth),
+            Until::AnyBroken | Until::AllBroken(_) => None,
+        };
+        let mut record =
+            SearchRecord { name, states: report.states, depth, counterexamples, basis: None };
+        if record.states > SMALL_SEARCH {
+            record.basis = Some(self.basis(&record)?);
+        }
+        Ok(record)
     }
 
     /// ページに載せない反例も図にでき、その途中のどの状態でも、手を名前とラベルで見分けられること。
@@ -198,11 +215,12 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         timeline.check().map_err(|why| undrawable(why.to_string()))?;
         for step in model.replay(path).map_err(|why| undrawable(why.to_string()))? {
             // collect は並べ替えを伴い、そのコードがモデルの型ごとにコンパイルされる。
-            let (mut keys, mut labels) = (BTreeSet::new(), BTreeSet::new());
+            let mut keys = BTreeSet::new();
+            let mut labels = BTreeSet::new();
             for action in model.enabled(&step.before) {
-                if !(keys.insert(model.key(action))
-                    && labels.insert(model.label(&step.before, action)))
-                {
+                let is_new_key = keys.insert(model.key(action));
+                let is_new_label = labels.insert(model.label(&step.before, action));
+                if !is_new_key || !is_new_label {
                     return Err(SearchError::Ambiguous(name.clone()));
                 }
             }
@@ -233,7 +251,10 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
         known: Option<&SearchRecord>,
         rerun: Rerun,
     ) -> Result<SearchRecord, SearchError> {
-        if let Some(known) = known.filter(|it| it.states > SMALL_SEARCH && rerun != Rerun::All) {
+        if rerun != Rerun::All
+            && let Some(known) = known
+            && known.states > SMALL_SEARCH
+        {
             if self.is_current(known)? {
                 return Ok(known.clone());
             }

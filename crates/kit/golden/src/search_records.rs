@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Cell, Status};
+use chart::Status;
 use model_check::Narrate;
 use serde::{Deserialize, Serialize};
 
@@ -84,8 +84,11 @@ impl SearchRecord {
     /// [`SearchRecord::verdict`] に結果の種類をつけたセル。破れたなら、反例の図 `run`(`章::名前`)へリンクする。
     #[must_use]
     pub fn cell(&self, run: &str) -> String {
-        let (words, is_broken) = (self.verdict(), !self.holds());
-        Cell { run: is_broken.then_some(run), ..Status::of(is_broken).cell(&words) }.to_string()
+        let words = self.verdict();
+        if self.holds() {
+            return Status::Safe.cell(&words).to_string();
+        }
+        Status::Harmful.cell(&words).linked(run).to_string()
     }
 
     /// 最短の反例を、`model` の手の列に戻す。
@@ -109,6 +112,7 @@ impl SearchRecord {
         Ok(self.counterexamples.get(&property).map(|keys| model.decode(keys)).transpose()?)
     }
 
+    /// すべての性質の反例のうち、最も短いもの。
     fn first(&self) -> Option<&Vec<String>> {
         self.counterexamples.values().min_by_key(|keys| keys.len())
     }

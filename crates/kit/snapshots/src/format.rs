@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::Error;
 use crate::provenance::Provenance;
 
+/// 章の一覧を固定するスナップショットの名前。
 const INDEX: &str = "index";
 
 /// 図や表の種類。
@@ -70,6 +71,7 @@ impl Content {
         }
     }
 
+    /// スナップショットに書くデータ。[`Content::parse`] で読み戻せる。
     fn data(&self) -> Result<String, String> {
         match self {
             Content::Timeline(timeline) => timeline.to_json().map_err(reason),
@@ -122,18 +124,23 @@ fn json_lines<T: Serialize>(items: impl Iterator<Item = T>) -> Result<String, St
 /// # Errors
 /// 名前が重なるとき。データから同じものを読み戻せないとき。
 pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Error> {
-    let (mut texts, mut data) = (Vec::new(), Vec::new());
+    let mut texts = Vec::new();
+    let mut data = Vec::new();
     for (position, (Entry { name, kind, .. }, content)) in items.iter().enumerate() {
         let unpinnable = |reason| Error::Unpinnable { name: name.clone(), reason };
         if items[..position].iter().any(|(earlier, _)| earlier.name == *name) {
             return Err(unpinnable("同じ名前が章に 2 つある".to_owned()));
         }
-        let record =
-            (format!("{name}.{}", kind.suffix()), lossless(*kind, content).map_err(unpinnable)?);
+        let written = lossless(*kind, content).map_err(unpinnable)?;
+        let record = (format!("{name}.{}", kind.suffix()), written);
         if *kind == Kind::Timeline && !is_cell_run(name) {
             texts.push((format!("{name}.text"), content.text()));
         }
-        if *kind == Kind::Table { texts.push(record) } else { data.push(record) }
+        // 表は、データのままで読める。
+        match kind {
+            Kind::Table => texts.push(record),
+            Kind::Timeline | Kind::Drawing => data.push(record),
+        }
     }
     let index = json_lines(items.iter().map(|(entry, _)| entry));
     let index = index.map_err(|reason| Error::Unpinnable { name: INDEX.to_owned(), reason })?;
@@ -230,8 +237,8 @@ mod tests {
     }
 
     fn drawing(words: &str) -> (Entry, Content) {
-        let (title, svg) = ("題".to_owned(), "<svg>\n\n</svg>".to_owned());
-        let drawing = Drawing { title, svg, words: vec![words.to_owned(), "次。".to_owned()] };
+        let words = vec![words.to_owned(), "次。".to_owned()];
+        let drawing = Drawing { title: "題".to_owned(), svg: "<svg>\n\n</svg>".to_owned(), words };
         item("picture", Kind::Drawing, Content::Drawing(drawing))
     }
 

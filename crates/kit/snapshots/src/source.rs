@@ -33,6 +33,7 @@ fn digest(chapter: &Path) -> String {
     format!("{:016x}\n", hasher.finish())
 }
 
+/// `dir` の下にあるファイルの名前と中身を、名前の順に `hasher` に渡す。
 fn add(dir: &Path, hasher: &mut FnvHasher) {
     let entries = std::fs::read_dir(dir).into_iter().flatten().flatten();
     let mut names: Vec<String> =
@@ -45,6 +46,7 @@ fn add(dir: &Path, hasher: &mut FnvHasher) {
         hasher.write(name.as_bytes());
         match std::fs::read(&path) {
             Ok(bytes) => hasher.write(&bytes),
+            // ファイルとして読めないものは、ディレクトリとして試す。
             Err(_) => add(&path, hasher),
         }
     }

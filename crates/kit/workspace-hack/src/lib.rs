@@ -5,5 +5,5 @@
 //! `lease` までが 2 回ビルドされる。このクレートは、ワークスペース全体で有効になる機能を初めから求めておく。
 //! どの章も `golden` を通してここに依存するので、どれを選んでも同じビルドの結果を使える。
 //!
-//! 足りない機能は、`cargo test -p tests --test manifests -- --ignored` が知らせる。cargo の設定
-//! `resolver.feature-unification` が安定版に入れば、このクレートは要らなくなる。
+//! 機能が足りなければ、`.ci/run` の「続けて章のテストを動かしても、ビルドし直さないこと」の段が知らせる。
+//! cargo の設定 `resolver.feature-unification` が安定版に入れば、このクレートは要らなくなる。

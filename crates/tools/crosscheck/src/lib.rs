@@ -7,14 +7,15 @@ use std::fmt::Debug;
 use model_check::{Broken, Model, Monitor};
 use stateright::Checker as _;
 
+/// stateright に渡す、ただ 1 つの性質の名前。
 const NAME: &str = "性質";
 
-/// stateright に渡すモデル。手の並びも、1 手の実行の仕方も、見張りも、探索と同じものを使う。
+/// stateright に渡すモデル。手の並びも、1 手の実行の仕方も、モニターも、探索と同じものを使う。
 #[derive(Clone, Debug)]
 pub struct Compared<M, W> {
     /// モデル
     pub model: M,
-    /// 見張り
+    /// モニター
     pub monitor: W,
     /// 確かめる性質。`None` なら、状態を数えるだけ
     pub property: Option<usize>,
@@ -36,7 +37,7 @@ pub struct Counted {
 pub struct Watched<S, W> {
     /// モデルの状態
     pub state: S,
-    /// 見張りの覚えていること
+    /// モニターの覚えていること
     pub memory: W,
     /// ここへ来た手が、性質を破ったか
     pub broken: bool,
@@ -61,8 +62,16 @@ where
     }
 
     fn next_state(&self, watched: &Self::State, action: M::Action) -> Option<Self::State> {
-        let (mut state, mut memory) = (watched.state.clone(), watched.memory.clone());
-        let broken = step(&self.model, &self.monitor, &mut state, &mut memory, action)?;
+        let mut state = watched.state.clone();
+        let mut events = Vec::new();
+        if !self.model.step(&mut state, action, &mut events) {
+            return None;
+        }
+        let mut memory = watched.memory.clone();
+        let mut broken = Broken::NONE;
+        for event in &events {
+            self.monitor.observe(&mut memory, event, &mut broken);
+        }
         let broken = self.property.is_some_and(|property| broken.has(property));
         Some(Watched { state, memory, broken })
     }
@@ -70,20 +79,6 @@ where
     fn properties(&self) -> Vec<stateright::Property<Self>> {
         vec![stateright::Property::always(NAME, |_, watched: &Self::State| !watched.broken)]
     }
-}
-
-/// 1 手を実行して、見張りに聞かせる。起こりえない手なら `None`。
-fn step<M: Model, W: Monitor<M::Event>>(
-    model: &M,
-    monitor: &W,
-    state: &mut M::State,
-    memory: &mut W::Memory,
-    action: M::Action,
-) -> Option<Broken> {
-    let (mut events, mut broken) = (Vec::new(), Broken::NONE);
-    let played = model.step(state, action, &mut events);
-    events.iter().for_each(|event| monitor.observe(memory, event, &mut broken));
-    played.then_some(broken)
 }
 
 /// 1 つのスレッドで、幅優先に調べさせる。stateright の深さは、初めの状態を 1 と数える。

@@ -49,9 +49,9 @@ impl fmt::Display for Address {
         for (switch, choice) in &self.settings {
             write!(f, "~{switch}={choice}")?;
         }
-        match self.keys.is_empty() {
-            true => Ok(()),
-            false => write!(f, "/{}", self.keys.join(".")),
+        if !self.keys.is_empty() {
+            write!(f, "/{}", self.keys.join("."))?;
         }
+        Ok(())
     }
 }

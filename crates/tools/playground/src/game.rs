@@ -1,7 +1,7 @@
 //! モデル、モニター、目標を組にして、型によらず同じように遊べるようにする。
 
 use chart::{Step, Timeline};
-use model_check::{Broken, End, Label, Model, Monitor, Narrate, NotEnabled, check};
+use model_check::{Broken, End, Label, Model, Monitor, Narrate, NotEnabled, Report, check};
 use serde::Serialize;
 
 /// 1 回の探索で調べる状態の数の上限。ブラウザで待てる長さから決めた。
@@ -142,8 +142,10 @@ pub(crate) trait Game {
     fn position(&self, keys: &[String]) -> Position;
     /// 読者の 1 手が、図の 1 手になる。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled>;
-    /// 結論と、調べた状態の数。`is_exhaustive` なら、性質が破れても止めずに、すべての状態を調べる。
-    fn search(&self, keys: &[String], is_exhaustive: bool) -> (Conclusion, usize);
+    /// 結論と、調べた状態の数。
+    fn search(&self, keys: &[String]) -> (Conclusion, usize);
+    /// 初期状態から起こりうる状態の数。性質が破れた先も数える。[`SEARCH_LIMIT`] を超えれば `None`。
+    fn state_count(&self) -> Option<usize>;
 }
 
 /// `model` の上で、`goals` の (モニターでの番号, 名前) のどれか 1 つを破る課題。
@@ -155,6 +157,7 @@ pub(crate) fn puzzle<M: Interactive + 'static>(
     Box::new(Puzzle { model, monitor, goals: goals.to_vec() })
 }
 
+/// [`puzzle`] が作る課題。
 struct Puzzle<M, W> {
     model: M,
     monitor: W,
@@ -162,9 +165,15 @@ struct Puzzle<M, W> {
 }
 
 impl<M: Interactive, W: Monitor<M::Event>> Puzzle<M, W> {
+    /// `keys` の手を、選べないものに当たるまで実行する。
     fn replay(&self, keys: &[String]) -> Played<'_, M, W> {
-        let (state, memory) = (self.model.start(), self.monitor.start());
-        let mut run = Played { puzzle: self, state, memory, log: Vec::new(), broken: None };
+        let mut run = Played {
+            puzzle: self,
+            state: self.model.start(),
+            memory: self.monitor.start(),
+            log: Vec::new(),
+            broken: None,
+        };
         for key in keys {
             let found = run.choices().into_iter().find(|it| self.model.key(*it) == *key);
             let Some(action) = found else { break };
@@ -181,31 +190,35 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
 
     fn position(&self, keys: &[String]) -> Position {
         let run = self.replay(keys);
-        let now = self.model.now(&run.state).map(|now| Field::new("時刻", format!("{now} 秒")));
+        let mut facts = self.model.facts(&run.state);
+        if let Some(now) = self.model.now(&run.state) {
+            facts.insert(0, Field::new("時刻", format!("{now} 秒")));
+        }
         Position {
             moves: run.choices().into_iter().map(|action| run.tell(action)).collect(),
-            facts: now.into_iter().chain(self.model.facts(&run.state)).collect(),
+            facts,
             listing: self.model.listing(&run.state),
             idle: self.model.idle(&run.state),
             broken: run.broken,
-            played: run.log.into_iter().map(|(_, told, _)| told).collect(),
+            played: run.log.into_iter().map(|turn| turn.told).collect(),
         }
     }
 
     /// 本の図は、時刻が進むだけのような手を省く。ここでは、押した手が消えたように見えないように補う。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled> {
         let Played { log, broken, .. } = self.replay(keys);
-        let actions: Vec<_> = log.iter().map(|(action, ..)| *action).collect();
+        let actions: Vec<_> = log.iter().map(|turn| turn.action).collect();
         let mut timeline = self.model.draw_so_far(&actions)?;
         let mut drawn = 0;
-        for (number, (_, told, now)) in (1..).zip(&log) {
+        for (number, turn) in (1..).zip(&log) {
             if timeline.len() >= log.len() {
                 break;
             }
             let steps = self.model.draw_so_far(&actions[..number])?.len();
-            if std::mem::replace(&mut drawn, steps) == steps {
-                insert_silent(&mut timeline, number, told, *now);
+            if steps == drawn {
+                insert_silent(&mut timeline, number, &turn.told, turn.now);
             }
+            drawn = steps;
         }
         // 章の図は実行が終わったものとして結末を述べるので、性質が破れるまでは消しておく。
         if broken.is_none() {
@@ -214,14 +227,13 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         Ok(timeline)
     }
 
-    fn search(&self, keys: &[String], is_exhaustive: bool) -> (Conclusion, usize) {
+    fn search(&self, keys: &[String]) -> (Conclusion, usize) {
         let run = self.replay(keys);
         if run.broken.is_some() {
             return (Conclusion::Breakable(Vec::new()), 0);
         }
-        let goals = self.goals.iter().filter(|_| !is_exhaustive);
-        let wanted: Broken = goals.map(|(property, _)| *property).collect();
-        let report = check(&run, &run, SEARCH_LIMIT, |broken| !broken.within(wanted).is_empty());
+        let wanted: Broken = self.goals.iter().map(|(property, _)| *property).collect();
+        let report = run.explore(wanted);
         // 破れた状態の手を試し終えると止まるので、見つかった手順は、どれも同じ長さである。
         let conclusion = match report.findings.iter().find(|it| wanted.has(it.property)) {
             Some(found) => {
@@ -232,6 +244,11 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         };
         (conclusion, report.states)
     }
+
+    fn state_count(&self) -> Option<usize> {
+        let report = self.replay(&[]).explore(Broken::NONE);
+        (report.end == End::Complete).then_some(report.states)
+    }
 }
 
 /// 途中まで実行した [`Puzzle`]。この局面を初期状態とするモデルとモニターでもある。
@@ -239,12 +256,26 @@ struct Played<'a, M: Interactive, W: Monitor<M::Event>> {
     puzzle: &'a Puzzle<M, W>,
     state: M::State,
     memory: W::Memory,
-    /// (打った手, その言葉, そのあとの時刻)
-    log: Vec<(M::Action, Move, Option<u64>)>,
+    log: Vec<Turn<M::Action>>,
+    /// 最後の手で破れた、目標の性質の名前
     broken: Option<&'static str>,
 }
 
+/// 打った 1 手。
+struct Turn<A> {
+    action: A,
+    /// 読者に見せる言葉
+    told: Move,
+    /// 打ったあとの時刻
+    now: Option<u64>,
+}
+
 impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
+    /// この局面から先を、`wanted` の性質のどれかが破れるまで探索する。
+    fn explore(&self, wanted: Broken) -> Report<M::Action> {
+        check(self, self, SEARCH_LIMIT, |broken| !broken.within(wanted).is_empty())
+    }
+
     fn choices(&self) -> Vec<M::Action> {
         let mut enabled = self.puzzle.model.enabled(&self.state);
         enabled.retain(|it| self.broken.is_none() && self.puzzle.model.offers(&self.state, *it));
@@ -259,13 +290,15 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
     fn play(&mut self, action: M::Action) {
         let Puzzle { model, monitor, goals } = self.puzzle;
         let told = self.tell(action);
-        let (mut events, mut broken) = (Vec::new(), Broken::NONE);
+        let mut events = Vec::new();
         model.step(&mut self.state, action, &mut events);
+        let mut broken = Broken::NONE;
         for event in &events {
             monitor.observe(&mut self.memory, event, &mut broken);
         }
-        self.broken = goals.iter().find(|(property, _)| broken.has(*property)).map(|it| it.1);
-        self.log.push((action, told, model.now(&self.state)));
+        let breached = goals.iter().find(|(property, _)| broken.has(*property));
+        self.broken = breached.map(|(_, name)| *name);
+        self.log.push(Turn { action, told, now: model.now(&self.state) });
     }
 }
 
@@ -301,10 +334,12 @@ impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for Played<'_, M, W
 
 /// 図に出ない手 `told` を、手 `number` として差し込む。あとの手を指す番号は、1 つずつずれる。
 fn insert_silent(timeline: &mut Timeline, number: usize, told: &Move, now: Option<u64>) {
-    let shift = |step: &mut usize| *step += usize::from(*step >= number);
     for step in &mut timeline.steps {
-        step.arrows.iter_mut().for_each(|arrow| shift(&mut arrow.sent));
-        step.effects.iter_mut().filter_map(|effect| effect.erases.as_mut()).for_each(shift);
+        let sent = step.arrows.iter_mut().map(|arrow| &mut arrow.sent);
+        let erased = step.effects.iter_mut().filter_map(|effect| effect.erases.as_mut());
+        for later in sent.chain(erased).filter(|at| **at >= number) {
+            *later += 1;
+        }
     }
     let before = timeline.steps.get(number - 1).map_or(0, |step| step.time);
     let time = now.unwrap_or(before);

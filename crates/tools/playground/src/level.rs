@@ -19,6 +19,7 @@ pub struct Level {
     pub lesson: &'static str,
     /// 読者が選べる設定
     pub switches: &'static [Switch],
+    /// 選ばれた設定で、遊べるモデルを作る
     pub(crate) game: fn(&Settings) -> Box<dyn Game>,
 }
 
@@ -46,11 +47,12 @@ impl Level {
     /// 設定のすべての組み合わせの、初期状態のアドレス。
     #[must_use]
     pub fn designs(&self) -> Vec<String> {
-        self.switches.iter().fold(vec![self.id.to_owned()], |heads, switch| {
-            let extend = |head: String| {
-                switch.choices.iter().map(move |it| format!("{head}~{}={}", switch.id, it.0))
-            };
-            heads.into_iter().flat_map(extend).collect()
-        })
+        let mut addresses = vec![self.id.to_owned()];
+        for Switch { id, choices, .. } in self.switches {
+            for head in std::mem::take(&mut addresses) {
+                addresses.extend(choices.iter().map(|(choice, _)| format!("{head}~{id}={choice}")));
+            }
+        }
+        addresses
     }
 }

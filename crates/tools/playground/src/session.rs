@@ -161,12 +161,14 @@ impl Session {
         let mut position = self.position.clone();
         let mut timeline = self.game.timeline(&self.address.keys)?;
         timeline.title = self.level.title.into();
-        let (step, last) =
-            (position.played.len(), timeline.steps.last().map(|it| it.words.clone()));
-        let mut stuck = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。".to_owned();
+        let step = position.played.len();
+        let mut stuck = None;
         if step >= MAX_MOVES {
             position.moves.clear();
-            stuck = too_long();
+        }
+        if position.moves.is_empty() && position.broken.is_none() {
+            let exhausted = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。";
+            stuck = Some(if step >= MAX_MOVES { too_long() } else { exhausted.to_owned() });
         }
         let sentence =
             |name| format!("手 {step} で、「{name}」という保証が破れた。{}。", timeline.outcome);
@@ -177,9 +179,9 @@ impl Session {
             notice: self.notice.clone(),
             bounds: self.game.bounds(),
             settings: self.shown_settings(),
-            last: last.unwrap_or_default(),
+            last: timeline.steps.last().map(|step| step.words.clone()).unwrap_or_default(),
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
-            stuck: (position.moves.is_empty() && position.broken.is_none()).then_some(stuck),
+            stuck,
             breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
             position,
             across: timeline.horizontal(),
@@ -192,7 +194,7 @@ impl Session {
     #[must_use]
     pub fn advise(&self) -> Advice {
         let only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
-        match self.game.search(&self.address.keys, false).0 {
+        match self.game.search(&self.address.keys).0 {
             Conclusion::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
                 only(too_long())
             }
@@ -211,7 +213,7 @@ impl Session {
     /// 選んだ設定の初期状態から探索する。
     #[must_use]
     pub fn judge(&self) -> Verdict {
-        let (conclusion, states) = self.game.search(&[], false);
+        let (conclusion, states) = self.game.search(&[]);
         let undecided =
             Verdict { holds: false, states, par: None, attack: None, sentence: gave_up() };
         match conclusion {
@@ -240,8 +242,7 @@ impl Session {
     /// 超えなければ、どの局面からの探索にも結論が出る。
     #[must_use]
     pub fn state_count(&self) -> Option<usize> {
-        let (conclusion, states) = self.game.search(&[], true);
-        matches!(conclusion, Conclusion::Unbreakable).then_some(states)
+        self.game.state_count()
     }
 
     /// 初めの `count` 手を打った局面のアドレス。
@@ -259,8 +260,10 @@ impl Session {
         self.level.switches.iter().map(shown).collect()
     }
 
+    /// ここから `path` の手を続ければ壊せるときのヒント。
     fn hints(&self, path: &[String]) -> Advice {
-        let played = self.game.position(&[&self.address.keys, path].concat()).played;
+        let keys = [&self.address.keys, path].concat();
+        let played = self.game.position(&keys).played;
         let words: Vec<_> = played.iter().skip(self.address.keys.len()).map(Move::words).collect();
         let Some(first) = words.first() else { return Advice::default() };
         let hints = vec![
@@ -268,21 +271,21 @@ impl Session {
             format!("次の手は「{first}」である。"),
             format!("残りの手順は、「{}」である。", words.join("」→「")),
         ];
-        let attack = self.address.with_keys(&[&self.address.keys, path].concat()).to_string();
+        let attack = self.address.with_keys(&keys).to_string();
         Advice { hints, next: path.first().cloned(), attack: Some(attack), dead_end: None }
     }
 
     /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。たいていは最後の手なので、後ろから探す。
     fn dead_end(&self) -> Option<DeadEnd> {
         let keys = &self.address.keys;
-        let is_lost = |count: &usize| {
-            matches!(self.game.search(&keys[..*count], false).0, Conclusion::Unbreakable)
-        };
+        let is_lost =
+            |count: &usize| matches!(self.game.search(&keys[..*count]).0, Conclusion::Unbreakable);
         if keys.is_empty() || is_lost(&0) {
             return None;
         }
         let count = (0..keys.len()).rev().find(|count| !is_lost(count))?;
-        let (number, words) = (count + 1, self.position.played.get(count)?.words());
+        let number = count + 1;
+        let words = self.position.played.get(count)?.words();
         let sentence =
             format!("もう壊せない。手 {number}「{words}」のあとは、どの順序でも目標に届かない。");
         Some(DeadEnd { sentence, rewind: self.after(count) })
@@ -291,12 +294,15 @@ impl Session {
 
 /// アドレスが選んだ設定と、その (設定, 選択肢) の名前。書かれていない設定は既定になる。
 fn choose(level: &Level, asked: &Address) -> (Settings, Vec<(String, String)>) {
-    let (mut indices, mut named) = (Vec::new(), Vec::new());
+    let mut indices = Vec::new();
+    let mut named = Vec::new();
     for switch in level.switches {
-        let pairs = switch.choices.iter().map(|it| (switch.id.to_owned(), it.0.to_owned()));
-        let index = pairs.clone().position(|pair| asked.settings.contains(&pair)).unwrap_or(0);
+        let setting = |index: usize| (switch.id.to_owned(), switch.choices[index].0.to_owned());
+        let chosen =
+            (0..switch.choices.len()).find(|index| asked.settings.contains(&setting(*index)));
+        let index = chosen.unwrap_or(0);
         indices.push((switch.id, index));
-        named.extend(pairs.skip(index).take(1));
+        named.push(setting(index));
     }
     (Settings(indices), named)
 }
@@ -312,7 +318,7 @@ fn notice(asked: &Address, named: &[(String, String)], count: usize) -> Option<S
         notice +=
             &format!("アドレスの手 {number} からあとは実行できないので、その手前までを開いた。");
     }
-    (!notice.is_empty()).then_some(notice)
+    if notice.is_empty() { None } else { Some(notice) }
 }
 
 fn too_long() -> String {

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use scraper::{ElementRef, Html};
+use scraper::Html;
 
 use crate::markup::{all, anchor, escape};
 
@@ -15,22 +15,32 @@ pub const WEB: &str = "web";
 pub struct Appendix {
     /// 本に載せる参考文献の `id`
     pub sources: Vec<String>,
-    /// Web 版にだけ載せるページの (名前, 題)
-    pub web: Vec<(String, String)>,
+    /// Web 版にだけ載せるページ
+    pub web: Vec<WebPage>,
     /// Web 版のアドレス。`/` で終わる。公開するところを渡さずにビルドした本にはない
     pub address: Option<String>,
+}
+
+/// Web 版にだけ載せるページ。
+pub struct WebPage {
+    /// 拡張子を除いたファイルの名前
+    pub name: String,
+    /// 題。エスケープしてある
+    pub title: String,
 }
 
 impl Appendix {
     /// `page` の `id` が参考文献の項目なら、その番号。
     pub fn source(&self, page: &str, id: &str) -> Option<usize> {
-        let at = self.sources.iter().position(|it| page == "references" && it == id)?;
-        Some(at + 1)
+        if page != "references" {
+            return None;
+        }
+        Some(self.sources.iter().position(|source| source == id)? + 1)
     }
 
     /// `page` が Web 版にだけあれば、その番号。
     pub fn web_page(&self, page: &str) -> Option<usize> {
-        Some(self.web.iter().position(|it| it.0 == page)? + 1)
+        Some(self.web.iter().position(|web| web.name == page)? + 1)
     }
 
     /// Web 版にだけあるページの一覧。
@@ -44,8 +54,9 @@ impl Appendix {
         }
         html +=
             "本のリポジトリで <code>cargo run</code> を実行すると、Web 版を手元で読める。</p><ul>";
-        for (number, (page, title)) in (1..).zip(&self.web) {
-            let (id, mut file) = (anchor(WEB, page), format!("<code>{page}.html</code>"));
+        for (number, WebPage { name: page, title }) in (1..).zip(&self.web) {
+            let id = anchor(WEB, page);
+            let mut file = format!("<code>{page}.html</code>");
             if let Some(place) = &place {
                 file = format!(r#"<a href="{place}{page}.html">{file}</a>"#);
             }
@@ -65,19 +76,24 @@ pub fn cited(page: &Html) -> Vec<String> {
 
 /// 参考文献のページから、`cited` にない項目と、項目の残らない節を除く。残った項目の `id` を返す。
 pub fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String> {
-    let source = |item: ElementRef| {
-        all(item, "a").find_map(|it| it.attr("id")).filter(|id| cited.contains(*id)).map(Into::into)
-    };
     let main = all(references.root_element(), "main");
-    let blocks: Vec<_> = main.flat_map(|it| it.child_elements()).collect();
-    let (mut kept, mut dropped) = (Vec::<String>::new(), Vec::new());
+    let blocks: Vec<_> = main.flat_map(|main| main.child_elements()).collect();
+    let mut kept = Vec::new();
+    let mut dropped = Vec::new();
     for section in blocks.chunk_by(|_, next| next.value().name() != "h2") {
-        let items: Vec<_> = section.iter().flat_map(|it| all(*it, "li")).collect();
-        let uncited: Vec<_> = items.iter().copied().filter(|it| source(*it).is_none()).collect();
-        let is_emptied = !items.is_empty() && uncited.len() == items.len();
-        dropped.extend(if is_emptied { section } else { &uncited }.iter().map(|it| it.id()));
-        kept.extend(items.into_iter().filter_map(source));
+        let kept_before = kept.len();
+        let mut uncited = Vec::new();
+        for item in section.iter().flat_map(|block| all(*block, "li")) {
+            match all(item, "a").find_map(|link| link.attr("id")) {
+                Some(id) if cited.contains(id) => kept.push(id.to_owned()),
+                _ => uncited.push(item),
+            }
+        }
+        let is_emptied = !uncited.is_empty() && kept.len() == kept_before;
+        let unwanted = if is_emptied { section } else { &uncited };
+        dropped.extend(unwanted.iter().map(|element| element.id()));
     }
+    // 要素を借りている間は木を変えられないので、読み終えてから除く。
     for id in dropped {
         if let Some(mut node) = references.tree.get_mut(id) {
             node.detach();

@@ -6,10 +6,10 @@ use std::path::Path;
 use anyhow::{Context as _, Result};
 use scraper::{ElementRef, Html};
 
-use crate::appendix::{self, Appendix, PRINTED, WEB};
+use crate::appendix::{self, Appendix, PRINTED, WEB, WebPage};
 use crate::figure::Figure;
-use crate::markup::{all, anchor, escape, has_class, text};
-use crate::page::{Answers, Medium, Writer, reference};
+use crate::markup::{PAGED, all, anchor, escape, has_class, paged_reference, text};
+use crate::page::{Answers, Medium, Writer};
 use crate::style::{self, Theme};
 use crate::{index, typeset};
 
@@ -19,11 +19,14 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 pub const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
 const LICENSE: &str = include_str!("../../../../LICENSE-MIT");
 const CSS: &str = include_str!("publish.css");
-const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文と用語集を収めた。製品ごとの解説、障害のときの手順、\
-    演習のヒントと解答は、Web 版にある。本文の [1] は巻末の参考文献を、[W1] は巻末の「Web 版のリファレンス」を指す。</p>\
-    <p>時系列の図では、クライアント、ロック、在庫に 1 本ずつのレーンがあり、出来事に「手」の通し番号がつく。時間は、\
-    左から右へ進むか、幅が足りなければ上から下へ進む。手と手の間隔は、時間の長さに比例しない。帯はロックを持っている期間、\
-    縞は止まっている期間、破線で縁取った帯は、失効を知らずに持っているつもりの期間である。#1 は、トークン 1 を表す。</p>\
+/// 「この本について」の本文。
+const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文と用語集を収めた。\
+    製品ごとの解説、障害のときの手順、演習のヒントと解答は、Web 版にある。\
+    本文の [1] は巻末の参考文献を、[W1] は巻末の「Web 版のリファレンス」を指す。</p>\
+    <p>時系列の図では、クライアント、ロック、在庫に 1 本ずつのレーンがあり、\
+    出来事に「手」の通し番号がつく。時間は、左から右へ進むか、幅が足りなければ上から下へ進む。\
+    手と手の間隔は、時間の長さに比例しない。帯はロックを持っている期間、縞は止まっている期間、\
+    破線で縁取った帯は、失効を知らずに持っているつもりの期間である。#1 は、トークン 1 を表す。</p>\
     <p>結果の表の ✓ は、試した範囲では害が起きなかったことを、✗ は害が起きたことを表す。</p>\
     <p>「予想」と「課題」は、先を読む前に考えてほしい。答えは、章の終わりにまとめた。</p>";
 
@@ -61,6 +64,18 @@ impl Section {
     }
 }
 
+/// 行き先が本に載っているリンク。
+pub struct Link<'a> {
+    /// 行き先のある節
+    pub section: &'a Section,
+    /// 行き先の名前
+    pub id: &'a str,
+    /// 紙で、ページ番号を添えるか
+    pub is_paged: bool,
+    /// リンクの文字の HTML
+    pub words: &'a str,
+}
+
 /// スクリプトなしで読める形にした本。
 pub struct Book {
     /// 書名。エスケープしてある
@@ -84,10 +99,11 @@ impl Book {
     pub fn read(folder: &Path, medium: Medium) -> Result<Book> {
         let index = parse(folder, "index")?;
         let index = index.root_element();
-        let sheets = all(index, "link").filter(|it| it.attr("rel") == Some("stylesheet"));
-        let sheets = sheets.filter_map(|it| it.attr("href")).map(|it| read(&folder.join(it)));
-        let mut theme = Theme::parse(&sheets.collect::<Result<String>>()?);
-        let (cover, css) = (cover(index, &mut theme)?, style::resolve(CSS, &theme.style(index)));
+        let mut theme = read_theme(folder, index)?;
+        let cover = cover(index, &mut theme)?;
+        let css = style::resolve(CSS, &theme.style(index));
+
+        // 目次の最後のまとまりがリファレンスで、その前が本文である。
         let groups: Vec<_> = first(index, "toc-list")?.child_elements().collect();
         let (reference, spine) = groups.split_last().context("目次が空である")?;
         let (appendix, references) = read_appendix(folder, index, spine, *reference)?;
@@ -102,52 +118,56 @@ impl Book {
             let document = if page_of(link) == "glossary" { &glossary } else { &references };
             reader.page(link, document, Role::Chapter, 0, &mut Answers::default())?;
         }
-        let title = escape(&text(first(index, "title")?));
-        let description = escape(&text(first(index, "promise")?));
+
         let mut sections = reader.sections;
         // ページ番号のない EPUB では、用語集が索引を兼ねる。
         if medium == Medium::Pdf {
             let terms = index::html(glossary.root_element(), &reader.appendix);
             sections.push(unnumbered("terms", "索引", &terms));
         }
-        for Section { title, html, .. } in &mut sections {
-            (*title, *html) = (typeset::japanese(title), typeset::japanese(html));
+        for section in &mut sections {
+            section.title = typeset::japanese(&section.title);
+            section.html = typeset::japanese(&section.html);
         }
+
+        let title = escape(&text(first(index, "title")?));
+        let description = escape(&text(first(index, "promise")?));
+        let colophon = colophon(&title);
         let title_page = format!(
-            r#"<div class="title-page"><p class="name">{title}</p><p>{description}</p><p>バージョン {VERSION}</p></div>"#
+            "<div class=\"title-page\"><p class=\"name\">{title}</p><p>{description}</p>\
+             <p>バージョン {VERSION}</p></div>"
         );
-        Ok(Book {
-            colophon: colophon(&title),
-            title,
-            description,
-            cover,
-            title_page,
-            sections,
-            css,
-        })
+        Ok(Book { colophon, title, description, cover, title_page, sections, css })
     }
 
     /// リンクを仕上げた、節ごとの本文。行き先の載っていないリンクは、ただの文字にする。
     ///
-    /// `link` は、行き先の節と名前、ページ番号を添えるかどうか、リンクの文字から、`<a>` を作る。
-    pub fn linked(&self, link: &dyn Fn(&Section, &str, bool, &str) -> String) -> Vec<String> {
+    /// `<a>` は、`link` が作る。
+    pub fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
         let mut places = HashMap::new();
         for section in &self.sections {
             let ids = section.html.split(" id=\"").skip(1).filter_map(|it| it.split_once('"'));
             places.extend(ids.map(|(id, _)| (id, section)));
         }
+        // `piece` は、`markup::reference` などが書いた `<ref ` の続きである。
         let finish = |piece: &str| {
             let (id, rest) = piece.split_once(' ')?;
-            let (paged, rest) = rest.split_once('>')?;
+            let (folio, rest) = rest.split_once('>')?;
             let (words, rest) = rest.split_once("</ref>")?;
-            let link = places.get(id).map(|section| link(section, id, paged == "true", words));
-            Some(link.unwrap_or_else(|| words.to_owned()) + rest)
+            let link = match places.get(id) {
+                Some(section) => link(&Link { section, id, is_paged: folio == PAGED, words }),
+                None => words.to_owned(),
+            };
+            Some(link + rest)
         };
-        let linked = |section: &Section| {
+        let mut bodies = Vec::new();
+        for section in &self.sections {
             let mut pieces = section.html.split("<ref ");
-            pieces.next().map(str::to_owned).into_iter().chain(pieces.filter_map(finish)).collect()
-        };
-        self.sections.iter().map(linked).collect()
+            let mut body = pieces.next().unwrap_or_default().to_owned();
+            body.extend(pieces.filter_map(finish));
+            bodies.push(body);
+        }
+        bodies
     }
 
     /// 入れ子の `<ol>` にした目次。1 行の中身は `line` が作る。
@@ -165,7 +185,18 @@ impl Book {
     }
 }
 
-/// 目次の本文の側 `spine` と、リファレンスの側 `reference` から、巻末の一覧と、本に載せる分だけの参考文献のページを作る。
+/// 表紙のページ `index` が使う、すべてのスタイルシート。
+fn read_theme(folder: &Path, index: ElementRef) -> Result<Theme> {
+    let sheets = all(index, "link").filter(|link| link.attr("rel") == Some("stylesheet"));
+    let mut css = String::new();
+    for href in sheets.filter_map(|link| link.attr("href")) {
+        css += &read(&folder.join(href))?;
+    }
+    Ok(Theme::parse(&css))
+}
+
+/// 目次の本文の側 `spine` と、リファレンスの側 `reference` から、巻末の一覧と、
+/// 本に載せる分だけの参考文献のページを作る。
 fn read_appendix(
     folder: &Path,
     index: ElementRef,
@@ -179,12 +210,15 @@ fn read_appendix(
     let mut references = parse(folder, "references")?;
     let sources = appendix::keep_cited(&mut references, &cited);
     let web = all(reference, "a").filter(|it| !PRINTED.contains(&page_of(*it)));
-    let web = web.map(|it| (page_of(it).to_owned(), numbered(it).1)).collect();
+    let web = web
+        .map(|link| WebPage { name: page_of(link).to_owned(), title: numbered(link).1 })
+        .collect();
     let canonical = all(index, "link").find(|it| it.attr("rel") == Some("canonical"));
     let address = canonical.and_then(|it| it.attr("href")?.strip_suffix("index.html"));
     Ok((Appendix { sources, web, address: address.map(str::to_owned) }, references))
 }
 
+/// ページを目次の順に読んで、`sections` に足していくもの。
 struct Reader<'a> {
     folder: &'a Path,
     medium: Medium,
@@ -211,17 +245,34 @@ impl Reader<'_> {
                 let document = parse(self.folder, page_of(link))?;
                 self.page(link, &document, role, depth + at.min(1), &mut answers)?;
             }
-            if let Some(last) = self.sections.last_mut().filter(|_| !answers.html.is_empty()) {
-                let (tag, html) = (format!("h{}", depth + 2), answers.html);
-                let title = if html.contains("課題 ") {
-                    "予想と課題の答え"
-                } else {
-                    "予想の答え"
-                };
-                last.html += &format!(r#"<{tag} class="h2">{title}</{tag}>{html}"#);
-            }
+            self.append_answers(&answers.html, depth);
         }
         Ok(())
+    }
+
+    /// 深さ `depth` の章の答えを、その最後のページの終わりに置く。
+    fn append_answers(&mut self, answers: &str, depth: usize) {
+        if answers.is_empty() {
+            return;
+        }
+        let Some(last) = self.sections.last_mut() else { return };
+        let level = depth + 2;
+        let title = if answers.contains("課題 ") {
+            "予想と課題の答え"
+        } else {
+            "予想の答え"
+        };
+        last.html += &format!(r#"<h{level} class="h2">{title}</h{level}>{answers}"#);
+    }
+
+    fn writer<'a>(
+        &'a mut self,
+        page: &'a str,
+        depth: usize,
+        answers: &'a mut Answers,
+    ) -> Writer<'a> {
+        let Reader { medium, theme, appendix, .. } = self;
+        Writer { page, depth, medium: *medium, theme, appendix, answers, across: false }
     }
 
     /// 部の扉。部が答える問いは表紙のページから、前書きは最初の章から取る。
@@ -230,11 +281,12 @@ impl Reader<'_> {
         let page = page_of(*links.first().context("章のない部がある")?);
         let name = format!("part-{page}");
         let mut html = heading(&name, 0, "part-title", &number, &title);
-        let (document, answers) = (parse(self.folder, page)?, &mut Answers::default());
-        let (medium, theme, appendix) = (self.medium, &mut self.theme, &self.appendix);
-        let mut writer = Writer { page, depth: 0, medium, theme, appendix, answers, across: false };
-        let guides = all(self.index, "part").filter(|it| all(*it, "a").any(|a| page_of(a) == page));
-        for question in guides.flat_map(|it| all(it, "part-question")) {
+        let document = parse(self.folder, page)?;
+        let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
+        let guides = all(self.index, "part").filter(is_own);
+        let mut answers = Answers::default();
+        let mut writer = self.writer(page, 0, &mut answers);
+        for question in guides.flat_map(|guide| all(guide, "part-question")) {
             html += &format!(r#"<p class="part-question">{}</p>"#, writer.children(question));
         }
         let opening = all(document.root_element(), "opening").flat_map(|it| it.child_elements());
@@ -244,13 +296,14 @@ impl Reader<'_> {
         for link in links {
             let (number, title) = numbered(link);
             let words = format!("<b>第 {number} 章</b>　{title}");
-            let link = reference(&anchor(page_of(link), ""), true, &words);
+            let link = paged_reference(&anchor(page_of(link), ""), &words);
             html += &format!(r#"<p class="part-chapter">{link}</p>"#);
         }
         self.sections.push(Section { name, role: Role::Part, depth: 0, number, title, html });
         Ok(())
     }
 
+    /// 目次の `link` が指すページ `document` を、1 つの節にする。
     fn page(
         &mut self,
         link: ElementRef,
@@ -259,14 +312,14 @@ impl Reader<'_> {
         depth: usize,
         answers: &mut Answers,
     ) -> Result<()> {
-        let (page, (mut number, title)) = (page_of(link), numbered(link));
+        let page = page_of(link);
+        let (mut number, title) = numbered(link);
         if role == Role::Chapter && !number.is_empty() {
             answers.chapter.clone_from(&number);
             number = format!("第 {number} 章");
         }
         let main = first(document.root_element(), "main")?;
-        let (medium, theme, appendix) = (self.medium, &mut self.theme, &self.appendix);
-        let mut writer = Writer { page, depth, medium, theme, appendix, answers, across: false };
+        let mut writer = self.writer(page, depth, answers);
         let class = if role == Role::Chapter { "chapter-title" } else { "sequel-title" };
         let words = writer.children(first(main, "h1")?);
         let html = heading(page, depth, class, &number, &words) + &writer.body(main);
@@ -276,7 +329,8 @@ impl Reader<'_> {
 }
 
 fn heading(page: &str, depth: usize, class: &str, number: &str, title: &str) -> String {
-    let (level, id) = (depth + 1, anchor(page, ""));
+    let level = depth + 1;
+    let id = anchor(page, "");
     let number = match number {
         "" => String::new(),
         _ => format!(r#"<span class="no">{number}　</span>"#),
@@ -286,37 +340,51 @@ fn heading(page: &str, depth: usize, class: &str, number: &str, title: &str) -> 
 
 /// 表紙のページの題、紹介、最初の図を、B5 判の縦横比の 1 枚に並べる。
 fn cover(index: ElementRef, theme: &mut Theme) -> Result<String> {
-    let lines =
-        |name| -> Result<Vec<String>> { Ok(first(index, name)?.text().map(escape).collect()) };
+    let heading = first(index, "h1")?;
+    // 題は、小さく書く前半と、大きく書く後半からなる。
+    let lead = escape(&text(first(heading, "span")?));
+    let main = escape(&text(heading)).replacen(&lead, "", 1);
+    let mut promise = String::new();
+    for (line, y) in first(index, "promise")?.text().zip([372, 408]) {
+        promise += &format!(r#"<tspan x="64" y="{y}">{}</tspan>"#, escape(line));
+    }
+    let audience: String = first(index, "audience")?.text().map(escape).collect();
+    // 図は、題の下に空いた、幅 600、高さ 370 の場所に収める。
     let Figure { width, height, shapes, .. } = Figure::draw(first(index, "tl-across")?, theme);
-    let (title, promise) = (first(index, "h1")?, lines("promise")?);
-    let lead = escape(&text(first(title, "span")?));
-    let main = escape(&text(title)).replacen(&lead, "", 1);
-    let promise = promise.iter().zip([372, 408]);
-    let promise: String =
-        promise.map(|(it, y)| format!(r#"<tspan x="64" y="{y}">{it}</tspan>"#)).collect();
-    let (audience, scale) = (lines("audience")?.concat(), (600.0 / width).min(370.0 / height));
+    let scale = (600.0 / width).min(370.0 / height);
     let svg = format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 728 1028" font-family="sans-serif"><title>{lead}{main}</title>
-<rect width="728" height="1028" fill="var(--ground)"/><rect width="728" height="470" fill="var(--accent)"/>
-<g fill="var(--ground)"><text x="64" y="160" font-size="44" letter-spacing="8">{lead}</text>
-<text x="58" y="290" font-size="116" font-weight="700">{main}</text><text font-size="22">{promise}</text></g>
-<g transform="translate(64 530) scale({scale:.3})">{shapes}</g>
-<text x="64" y="968" font-size="19" fill="var(--ink)">{audience}</text></svg>"#
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" viewBox=\"0 0 728 1028\" \
+         font-family=\"sans-serif\"><title>{lead}{main}</title>\n\
+         <rect width=\"728\" height=\"1028\" fill=\"var(--ground)\"/>\
+         <rect width=\"728\" height=\"470\" fill=\"var(--accent)\"/>\n\
+         <g fill=\"var(--ground)\">\
+         <text x=\"64\" y=\"160\" font-size=\"44\" letter-spacing=\"8\">{lead}</text>\n\
+         <text x=\"58\" y=\"290\" font-size=\"116\" font-weight=\"700\">{main}</text>\
+         <text font-size=\"22\">{promise}</text></g>\n\
+         <g transform=\"translate(64 530) scale({scale:.3})\">{shapes}</g>\n\
+         <text x=\"64\" y=\"968\" font-size=\"19\" fill=\"var(--ink)\">{audience}</text></svg>"
     );
     Ok(style::resolve(&svg, &theme.style(index)))
 }
 
+/// 原稿にない、番号のない節。
 fn unnumbered(name: &str, title: &str, body: &str) -> Section {
     let html = heading(name, 0, "chapter-title", "", title) + body;
-    let (name, title) = (name.to_owned(), title.to_owned());
-    Section { name, role: Role::Chapter, depth: 0, number: String::new(), title, html }
+    Section {
+        name: name.to_owned(),
+        role: Role::Chapter,
+        depth: 0,
+        number: String::new(),
+        title: title.to_owned(),
+        html,
+    }
 }
 
 fn colophon(title: &str) -> String {
     let copyright = LICENSE.lines().find(|it| it.starts_with("Copyright")).unwrap_or_default();
     format!(
-        r#"<div class="colophon"><p class="name">{title}</p><p>バージョン {VERSION}</p><p>{}<br/>ライセンス　MIT または Apache License 2.0</p></div>"#,
+        "<div class=\"colophon\"><p class=\"name\">{title}</p><p>バージョン {VERSION}</p>\
+         <p>{}<br/>ライセンス　MIT または Apache License 2.0</p></div>",
         copyright.replace("(c)", "©")
     )
 }
@@ -331,6 +399,7 @@ fn page_of(link: ElementRef<'_>) -> &str {
     link.attr("href").unwrap_or_default().trim_end_matches(".html")
 }
 
+/// `within` の中で、タグかクラスが `name` の、初めの要素。
 fn first<'a>(within: ElementRef<'a>, name: &str) -> Result<ElementRef<'a>> {
     all(within, name).next().with_context(|| format!("ビルドしたページに {name} がない"))
 }

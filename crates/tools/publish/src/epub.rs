@@ -7,12 +7,23 @@ use anyhow::Result;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::book::{AUTHORS, Book, Role, VERSION};
+use crate::book::{AUTHORS, Book, Link, Role, VERSION};
 
 /// この本の識別子。改訂しても変えないので、リーダーは同じ本の更新として扱う。
 const IDENTIFIER: &str = "urn:uuid:184a738e-5d0f-4199-b857-061e2a741364";
 const XML: &str = r#"<?xml version="1.0" encoding="UTF-8"?>"#;
-const CONTAINER: &str = r#"<container version="1.0" xmlns="urn:oasis:names:tc:opendocument:xmlns:container"><rootfiles><rootfile full-path="book/package.opf" media-type="application/oebps-package+xml"/></rootfiles></container>"#;
+const CONTAINER: &str = "<container version=\"1.0\" \
+    xmlns=\"urn:oasis:names:tc:opendocument:xmlns:container\"><rootfiles>\
+    <rootfile full-path=\"book/package.opf\" media-type=\"application/oebps-package+xml\"/>\
+    </rootfiles></container>";
+
+/// 1 つの XHTML のファイル。
+struct Page<'a> {
+    /// 拡張子を除いたファイルの名前
+    name: &'a str,
+    title: String,
+    body: String,
+}
 
 /// EPUB のファイルの中身。
 pub fn write(book: &Book) -> Result<Vec<u8>> {
@@ -30,25 +41,7 @@ pub fn write(book: &Book) -> Result<Vec<u8>> {
 
 /// コンテナーに入れるファイルの、(パス, 中身)。
 pub fn files(book: &Book) -> Vec<(String, String)> {
-    let contents =
-        book.contents(&|it| format!(r#"<a href="{}.xhtml">{}</a>"#, it.name, it.name_in_full()));
-    let nav = format!(
-        r#"<nav epub:type="toc" role="doc-toc" class="contents"><h1 class="chapter-title">目次</h1>{contents}</nav>"#
-    );
-    let cover = format!(r#"<div class="cover"><img src="cover.svg" alt="{}"/></div>"#, book.title);
-    let mut pages = vec![
-        ("cover", "表紙".to_owned(), cover),
-        ("title", "扉".to_owned(), book.title_page.clone()),
-        ("nav", "目次".to_owned(), nav),
-    ];
-    let bodies =
-        book.linked(&|to, id, _, words| format!(r#"<a href="{}.xhtml#{id}">{words}</a>"#, to.name));
-    for (section, body) in book.sections.iter().zip(bodies) {
-        let class = if section.role == Role::Part { "part" } else { "text" };
-        let body = format!(r#"<section class="{class} at-{}">{body}</section>"#, section.name);
-        pages.push((&section.name, section.name_in_full(), body));
-    }
-    pages.push(("colophon", "奥付".to_owned(), book.colophon.clone()));
+    let pages = pages(book);
     // 紙のための規則は、リーダーの検査が読めない書き方を含む。
     let css = book.css.split("@media print").next().unwrap_or_default();
     let mut files = vec![
@@ -57,21 +50,48 @@ pub fn files(book: &Book) -> Vec<(String, String)> {
         ("book/cover.svg".to_owned(), format!("{XML}{}", book.cover)),
         ("book/style.css".to_owned(), css.to_owned()),
     ];
-    files.extend(pages.iter().map(|(name, title, body)| {
+    for Page { name, title, body } in pages {
         let page = format!(
             r#"{XML}<!DOCTYPE html>
 <html xmlns="http://www.w3.org/1999/xhtml" xmlns:epub="http://www.idpf.org/2007/ops" lang="ja" xml:lang="ja">
 <head><title>{title}</title><link rel="stylesheet" type="text/css" href="style.css"/></head><body>{body}</body></html>"#
         );
-        (format!("book/{name}.xhtml"), page)
-    }));
+        files.push((format!("book/{name}.xhtml"), page));
+    }
     files
 }
 
-/// 書誌と、ファイルの一覧と、読む順序。`pages` は (名前, 題, 本文) である。
-fn package(book: &Book, pages: &[(&str, String, String)]) -> String {
-    let (mut manifest, mut spine) = (String::new(), String::new());
-    for (name, _, body) in pages {
+/// 表紙から奥付までを、読む順に並べる。
+fn pages(book: &Book) -> Vec<Page<'_>> {
+    let contents =
+        book.contents(&|it| format!(r#"<a href="{}.xhtml">{}</a>"#, it.name, it.name_in_full()));
+    let nav = format!(
+        r#"<nav epub:type="toc" role="doc-toc" class="contents"><h1 class="chapter-title">目次</h1>{contents}</nav>"#
+    );
+    let cover = format!(r#"<div class="cover"><img src="cover.svg" alt="{}"/></div>"#, book.title);
+    let page = |name, title: &str, body| Page { name, title: title.to_owned(), body };
+    let mut pages = vec![
+        page("cover", "表紙", cover),
+        page("title", "扉", book.title_page.clone()),
+        page("nav", "目次", nav),
+    ];
+    let bodies = book.linked(&|Link { section, id, words, .. }| {
+        format!(r#"<a href="{}.xhtml#{id}">{words}</a>"#, section.name)
+    });
+    for (section, body) in book.sections.iter().zip(bodies) {
+        let class = if section.role == Role::Part { "part" } else { "text" };
+        let body = format!(r#"<section class="{class} at-{}">{body}</section>"#, section.name);
+        pages.push(page(&section.name, &section.name_in_full(), body));
+    }
+    pages.push(page("colophon", "奥付", book.colophon.clone()));
+    pages
+}
+
+/// 書誌と、ファイルの一覧と、読む順序。
+fn package(book: &Book, pages: &[Page]) -> String {
+    let mut manifest = String::new();
+    let mut spine = String::new();
+    for Page { name, body, .. } in pages {
         let properties = match *name {
             "nav" => r#" properties="nav""#,
             _ if body.contains("<svg") => r#" properties="svg""#,
@@ -85,16 +105,21 @@ fn package(book: &Book, pages: &[(&str, String, String)]) -> String {
     let Book { title, description, .. } = book;
     let modified = humantime::format_rfc3339_seconds(SystemTime::now());
     format!(
-        r#"{XML}
-<package xmlns="http://www.idpf.org/2007/opf" version="3.0" unique-identifier="id" xml:lang="ja">
-<metadata xmlns:dc="http://purl.org/dc/elements/1.1/">
-<dc:identifier id="id">{IDENTIFIER}</dc:identifier><dc:title>{title}</dc:title><dc:language>ja</dc:language>
-<dc:creator>{AUTHORS}</dc:creator><dc:description>{description}</dc:description><dc:rights>MIT OR Apache-2.0</dc:rights>
-<meta property="dcterms:modified">{modified}</meta><meta property="schema:version">{VERSION}</meta><meta name="cover" content="cover"/>
-</metadata>
-<manifest><item id="cover" href="cover.svg" media-type="image/svg+xml" properties="cover-image"/>
-<item id="style" href="style.css" media-type="text/css"/>{manifest}</manifest>
-<spine page-progression-direction="ltr">{spine}</spine>
-</package>"#
+        "{XML}\n\
+         <package xmlns=\"http://www.idpf.org/2007/opf\" version=\"3.0\" unique-identifier=\"id\" \
+         xml:lang=\"ja\">\n\
+         <metadata xmlns:dc=\"http://purl.org/dc/elements/1.1/\">\n\
+         <dc:identifier id=\"id\">{IDENTIFIER}</dc:identifier><dc:title>{title}</dc:title>\
+         <dc:language>ja</dc:language>\n\
+         <dc:creator>{AUTHORS}</dc:creator><dc:description>{description}</dc:description>\
+         <dc:rights>MIT OR Apache-2.0</dc:rights>\n\
+         <meta property=\"dcterms:modified\">{modified}</meta>\
+         <meta property=\"schema:version\">{VERSION}</meta><meta name=\"cover\" content=\"cover\"/>\n\
+         </metadata>\n\
+         <manifest><item id=\"cover\" href=\"cover.svg\" media-type=\"image/svg+xml\" \
+         properties=\"cover-image\"/>\n\
+         <item id=\"style\" href=\"style.css\" media-type=\"text/css\"/>{manifest}</manifest>\n\
+         <spine page-progression-direction=\"ltr\">{spine}</spine>\n\
+         </package>"
     )
 }

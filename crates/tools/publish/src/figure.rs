@@ -6,7 +6,8 @@ use crate::markup::{escape, has_class, text};
 use crate::style::{Style, Theme};
 
 /// 紙のうち、図に使える幅と高さ。単位は px で、`publish.css` の `@page` に合わせてある。
-const ROOM: (f64, f64) = (626.0, 810.0);
+const ROOM_WIDTH: f64 = 626.0;
+const ROOM_HEIGHT: f64 = 810.0;
 /// 本文の幅。図は、文字が小さくなりすぎるときだけ、ここから余白へはみ出す。
 const MEASURE: f64 = 566.0;
 /// 紙でのふつうの倍率。図の文字が、キャプションと同じ大きさになる。
@@ -22,16 +23,19 @@ pub struct Figure {
     pub height: f64,
     /// `<svg>` の中身
     pub shapes: String,
+    /// いちばん小さい文字の大きさ。図をどこまで縮められるかを決める
     smallest_text: f64,
 }
 
 impl Figure {
     /// ページの `<svg>` を描く。暗い配色のリーダーでも読めるように、白い背景を敷く。
     pub fn draw(svg: ElementRef, theme: &mut Theme) -> Figure {
-        let (width, height) = (number(svg.attr("width")), number(svg.attr("height")));
+        let width = number(svg.attr("width"));
+        let height = number(svg.attr("height"));
         let mut figure = Figure { width, height, shapes: String::new(), smallest_text: f64::MAX };
         figure.children(svg, theme);
         let ground = format!(r##"<rect width="{width}" height="{height}" fill="#fff"/>"##);
+        // 題と説明は `<svg>` の先頭になければならないので、背景はその後ろに置く。
         let after_words = figure.shapes.find("</desc>").map_or(0, |at| at + "</desc>".len());
         figure.shapes.insert_str(after_words, &ground);
         figure
@@ -39,15 +43,18 @@ impl Figure {
 
     /// 文字を 7 pt より小さくせずに、紙の幅に収まるか。
     pub fn fits_paper(&self) -> bool {
-        self.width * LEGIBLE / self.smallest_text <= ROOM.0
+        self.width * LEGIBLE / self.smallest_text <= ROOM_WIDTH
     }
 
     /// 紙での幅を指定した `<svg>`。電子書籍での幅は、スタイルシートが決める。
     pub fn svg(&self) -> String {
         let Figure { width, height, shapes, smallest_text } = self;
-        let scale = SCALE.min(MEASURE / width).min(ROOM.1 / height).max(LEGIBLE / smallest_text);
+        let scale =
+            SCALE.min(MEASURE / width).min(ROOM_HEIGHT / height).max(LEGIBLE / smallest_text);
         format!(
-            r#"<svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="0 0 {width} {height}" width="{:.2}" height="{:.2}" font-family="sans-serif">{shapes}</svg>"#,
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" \
+             viewBox=\"0 0 {width} {height}\" width=\"{:.2}\" height=\"{:.2}\" \
+             font-family=\"sans-serif\">{shapes}</svg>",
             width * scale,
             height * scale
         )
@@ -68,26 +75,42 @@ impl Figure {
         let name = element.value().name();
         let own =
             element.value().attrs().filter(|(name, _)| !matches!(*name, "class" | "data-step"));
-        let mut attributes: Style = own.map(|(name, it)| (name.into(), it.into())).collect();
+        let mut attributes: Style = own.map(|(name, value)| (name.into(), value.into())).collect();
         if !matches!(name, "g" | "title" | "desc") {
-            let (style, is_text) = (theme.style(element), matches!(name, "text" | "tspan"));
-            let wanted: &[&str] =
-                if is_text { &["fill", "font-", "text-"] } else { &["fill", "stroke", "rx"] };
-            let paints = style.iter().filter(|(it, _)| wanted.iter().any(|w| it.starts_with(w)));
-            attributes.extend(paints.map(|(name, value)| (name.clone(), plain(value))));
-            attributes.retain(|it, _| it != "rx" || matches!(name, "rect" | "ellipse"));
+            let style = theme.style(element);
+            paint(name, &style, &mut attributes);
             if let Some(size) = attributes.get("font-size") {
                 self.smallest_text = self.smallest_text.min(number(Some(size)));
             }
-            if name == "text" && style.get("stroke").is_some_and(|it| it != "none") {
+            let is_outlined = name == "text" && style.get("stroke").is_some_and(|it| it != "none");
+            if is_outlined {
                 let lines = element.descendent_elements().filter(|it| it.attr("x").is_some());
                 self.shapes.extend(lines.map(|line| backdrop(line, &style)));
             }
         }
-        let attributes = attributes.iter().map(|(name, it)| format!(r#" {name}="{}""#, escape(it)));
-        self.shapes += &format!("<{name}{}>", attributes.collect::<String>());
+        self.shapes += &format!("<{name}");
+        for (name, value) in &attributes {
+            self.shapes += &format!(r#" {name}="{}""#, escape(value));
+        }
+        self.shapes += ">";
         self.children(element, theme);
         self.shapes += &format!("</{name}>");
+    }
+}
+
+/// `style` のうち、タグが `tag` の要素に効くものを、`attributes` に写す。
+fn paint(tag: &str, style: &Style, attributes: &mut Style) {
+    let prefixes = match tag {
+        "text" | "tspan" => ["fill", "font-", "text-"],
+        _ => ["fill", "stroke", "rx"],
+    };
+    for (name, value) in style {
+        if prefixes.iter().any(|prefix| name.starts_with(prefix)) {
+            attributes.insert(name.clone(), plain(value));
+        }
+    }
+    if !matches!(tag, "rect" | "ellipse") {
+        attributes.remove("rx");
     }
 }
 
@@ -97,6 +120,7 @@ impl Figure {
 /// 1 文字ずつの図形になって重い。
 fn backdrop(line: ElementRef, style: &Style) -> String {
     let size = number(style.get("font-size").map(String::as_str));
+    // 書体はリーダーが決めるので、半角を 0.5 em、全角を 1 em と見積もる。
     let ems: f64 = text(line).chars().map(|it| if it.is_ascii() { 0.5 } else { 1.0 }).sum();
     let width = ems * size + 2.0;
     let left = match style.get("text-anchor").map(String::as_str) {
@@ -104,7 +128,9 @@ fn backdrop(line: ElementRef, style: &Style) -> String {
         Some("end") => width - 1.0,
         _ => 1.0,
     };
-    let (x, y) = (number(line.attr("x")) - left, number(line.attr("y")) - size * 0.88);
+    let x = number(line.attr("x")) - left;
+    // 文字の `y` はベースラインで、全角の文字の上端は、その 0.88 em 上にある。
+    let y = number(line.attr("y")) - size * 0.88;
     format!(
         r##"<rect x="{x:.1}" y="{y:.1}" width="{width:.1}" height="{size}" rx="2" fill="#fff" fill-opacity=".8"/>"##
     )

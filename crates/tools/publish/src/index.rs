@@ -5,45 +5,55 @@ use std::collections::BTreeMap;
 use scraper::ElementRef;
 
 use crate::appendix::Appendix;
-use crate::markup::{all, anchor, escape, text};
-use crate::page::reference;
+use crate::markup::{all, anchor, escape, paged_reference, text};
 
 /// 五十音の行の、最初の文字。
 const ROWS: &str = "あかさたなはまやらわ";
 
 /// 英語の名前をアルファベット順に並べ、そのあとに用語を、用語集と同じ五十音順に並べる。
 pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
-    let (mut english, mut japanese) = (BTreeMap::new(), BTreeMap::<char, String>::new());
+    let mut english = BTreeMap::new();
+    let mut japanese: BTreeMap<char, String> = BTreeMap::new();
     for row in all(glossary, "tr") {
-        let href = all(row, "a").last().and_then(|it| it.attr("href"));
-        let place = href.and_then(|it| it.split_once(".html#"));
-        let place = place.filter(|(page, _)| appendix.web_page(page).is_none());
-        let (Some(term), Some((page, id))) = (all(row, "dfn").next(), place) else { continue };
-        let names = all(row, "td").next().and_then(|it| it.child_elements().last()).map(text);
-        for name in names.iter().chain([&text(term)]) {
-            let line = line(page, id, &escape(name));
-            if is_english(name) {
+        let Some(term) = all(row, "dfn").next() else { continue };
+        let Some((page, id)) = explanation(row) else { continue };
+        // Web 版にだけあるページには、ページ番号がない。
+        if appendix.web_page(page).is_some() {
+            continue;
+        }
+        let in_english = all(row, "td").next().and_then(|cell| cell.child_elements().last());
+        for name in in_english.into_iter().chain([term]).map(text) {
+            let line = line(page, id, &escape(&name));
+            if is_english(&name) {
                 english.insert((name.to_lowercase(), page, id), line);
             } else {
-                let row = kana_row(term.attr("data-yomi").unwrap_or(name));
+                let row = kana_row(term.attr("data-yomi").unwrap_or(&name));
                 japanese.entry(row).or_default().push_str(&line);
             }
         }
     }
-    let groups = japanese.into_iter().map(|(row, lines)| (format!("{row}行"), lines));
-    let groups = [("英数字".to_owned(), english.into_values().collect())].into_iter().chain(groups);
-    let groups = groups.map(|(name, lines)| format!(r#"<p class="label">{name}</p>{lines}"#));
-    format!(r#"<div class="index">{}</div>"#, groups.collect::<String>())
+    let mut html = r#"<div class="index"><p class="label">英数字</p>"#.to_owned();
+    html.extend(english.into_values());
+    for (row, lines) in japanese {
+        html += &format!(r#"<p class="label">{row}行</p>{lines}"#);
+    }
+    html + "</div>"
+}
+
+/// 用語集の行 `row` の用語を説明している、ページの名前と `id`。行の最後のリンクが、そこを指す。
+fn explanation(row: ElementRef<'_>) -> Option<(&str, &str)> {
+    all(row, "a").last()?.attr("href")?.split_once(".html#")
 }
 
 fn line(page: &str, id: &str, words: &str) -> String {
-    format!("<p>{}</p>", reference(&anchor(page, id), true, words))
+    format!("<p>{}</p>", paged_reference(&anchor(page, id), words))
 }
 
 fn is_english(name: &str) -> bool {
     name.starts_with(|it: char| it.is_ascii_alphanumeric())
 }
 
+/// `reading` の入る、五十音の行の最初の文字。
 fn kana_row(reading: &str) -> char {
     let first = reading.chars().next().map_or(0, u32::from);
     // カタカナは、ひらがなと同じ順に 0x60 だけ後ろに並んでいる。

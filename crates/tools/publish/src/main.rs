@@ -2,7 +2,8 @@
 //!
 //! 原稿は読まず、ビルドしたページを読む。[`book`] がそれをスクリプトの要らない 1 つの形に直し、[`epub`] と [`pdf`] が
 //! その形からファイルを作る。見た目は、どちらも `publish.css` で決まる。
-//! 載せるのは、「おわりに」までの本文と、用語集と、それらが引く参考文献である。ほかのリファレンスは、番号で Web 版を指す。
+//! 載せるのは、「おわりに」までの本文と、用語集と、それらが引く参考文献である。
+//! ほかのリファレンスは、番号で Web 版を指す。
 //!
 //! # ページに新しい種類の要素を足したとき
 //!
@@ -45,9 +46,10 @@ fn run(arguments: &[PathBuf]) -> Result<()> {
     let [folder, file] = arguments else {
         bail!("cargo run -- epub か cargo run -- pdf で動かす。")
     };
-    let bytes = match file.extension().is_some_and(|it| it == "pdf") {
-        true => pdf::Printer::find()?.write(&Book::read(folder, Medium::Pdf)?)?,
-        false => epub::write(&Book::read(folder, Medium::Epub)?)?,
+    let bytes = if file.extension().is_some_and(|extension| extension == "pdf") {
+        pdf::Printer::find()?.write(&Book::read(folder, Medium::Pdf)?)?
+    } else {
+        epub::write(&Book::read(folder, Medium::Epub)?)?
     };
     replace(file, &bytes).with_context(|| format!("{} に書けない", file.display()))
 }

@@ -4,6 +4,19 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use scraper::ElementRef;
 
+/// 仕上げる前のリンクにつける、紙ではページ番号を添えるという印。
+pub const PAGED: &str = "paged";
+
+/// 名前 `anchor` へのリンク。行き先が本に載るかはまだ分からないので、`Book::linked` があとで `<a>` に仕上げる。
+pub fn reference(anchor: &str, words: &str) -> String {
+    format!("<ref {anchor} plain>{words}</ref>")
+}
+
+/// [`reference()`] と同じで、紙ではページ番号を添える。
+pub fn paged_reference(anchor: &str, words: &str) -> String {
+    format!("<ref {anchor} {PAGED}>{words}</ref>")
+}
+
 /// `text` を、XML の本文にも属性にも書けるようにする。
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")

@@ -12,69 +12,104 @@ use flate2::write::ZlibEncoder;
 /// 1 つのストリームに入れる辞書の数。ビューアーは、1 つを読むのにストリームの全体を展開する。
 const BATCH: usize = 500;
 
-/// 相互参照表の 1 行。種類が 1 ならファイルの中の位置を、2 ならストリームの番号とその中での順番を持つ。
-type Entry = (u8, usize, usize);
+/// 相互参照表の 1 行。オブジェクトのある場所を示す。
+#[derive(Clone, Copy)]
+enum Entry {
+    /// 使っていない番号
+    Free,
+    /// ファイルの先頭から `offset` バイトのところ
+    Direct { offset: usize },
+    /// 番号が `holder` のストリームの、`position` 番目
+    Packed { holder: usize, position: usize },
+}
 
 /// 相互参照表が 1 つだけの PDF を、書き直す。
 pub fn pack(pdf: &[u8]) -> Result<Vec<u8>> {
     let (objects, trailer) = read(pdf).context("相互参照表を読めない")?;
+    // 2 行目は、バイナリのファイルであることを示すコメントである。
     let mut out = b"%PDF-1.5\n%\xd3\xeb\xe9\xe1\n".to_vec();
-    let mut entries: Vec<Entry> = vec![(0, 0, 0xffff); objects.len() + 1];
-    let numbered = objects.into_iter().zip(1..);
+    let mut entries = vec![Entry::Free; objects.len() + 1];
+
+    // ストリームは、ほかのストリームに入れられないので、そのまま書く。
     let (streams, small): (Vec<_>, Vec<_>) =
-        numbered.partition(|(it, _)| it.ends_with(b"endstream"));
-    for (body, number) in streams {
-        entries[number] = (1, out.len(), 0);
+        (1..).zip(objects).partition(|(_, body)| body.ends_with(b"endstream"));
+    for (number, body) in streams {
+        entries[number] = Entry::Direct { offset: out.len() };
         object(&mut out, number, body);
     }
     for batch in small.chunks(BATCH) {
-        let (holder, mut index, mut bodies) = (entries.len(), String::new(), Vec::new());
-        for (at, (body, number)) in batch.iter().enumerate() {
-            entries[*number] = (2, holder, at);
-            index += &format!("{number} {} ", bodies.len());
-            bodies.extend_from_slice(body);
-            bodies.push(b'\n');
+        let holder = entries.len();
+        for (position, (number, _)) in batch.iter().enumerate() {
+            entries[*number] = Entry::Packed { holder, position };
         }
-        entries.push((1, out.len(), 0));
-        let keys = format!("/Type /ObjStm /N {} /First {}", batch.len(), index.len());
-        object(&mut out, holder, &stream(&keys, &[index.as_bytes(), &bodies].concat())?);
+        entries.push(Entry::Direct { offset: out.len() });
+        object(&mut out, holder, &object_stream(batch)?);
     }
-    let (number, start) = (entries.len(), out.len());
-    entries.push((1, start, 0));
-    let mut table = Vec::new();
-    for (kind, place, at) in entries {
-        table.push(kind);
-        table.extend(u32::try_from(place)?.to_be_bytes());
-        table.extend(u16::try_from(at)?.to_be_bytes());
-    }
-    let keys = format!("/Type /XRef /W [1 4 2] /Size {} {trailer}", number + 1);
-    object(&mut out, number, &stream(&keys, &table)?);
-    write!(out, "startxref\n{start}\n%%EOF\n")?;
+
+    // 相互参照表もストリームになるので、自分の行を持つ。
+    let number = entries.len();
+    let offset = out.len();
+    entries.push(Entry::Direct { offset });
+    object(&mut out, number, &cross_references(&entries, trailer)?);
+    write!(out, "startxref\n{offset}\n%%EOF\n")?;
     Ok(out)
+}
+
+/// `batch` の (番号, 中身) をまとめたストリーム。番号と位置の索引のあとに、中身が並ぶ。
+fn object_stream(batch: &[(usize, &[u8])]) -> Result<Vec<u8>> {
+    let mut index = String::new();
+    let mut bodies = Vec::new();
+    for (number, body) in batch {
+        index += &format!("{number} {} ", bodies.len());
+        bodies.extend_from_slice(body);
+        bodies.push(b'\n');
+    }
+    let keys = format!("/Type /ObjStm /N {} /First {}", batch.len(), index.len());
+    stream(&keys, &[index.as_bytes(), &bodies].concat())
+}
+
+/// 相互参照ストリーム(7.5.8)。1 行は、1 バイトの種類と、4 バイトと 2 バイトの値からなる。
+fn cross_references(entries: &[Entry], trailer: &str) -> Result<Vec<u8>> {
+    let mut table = Vec::new();
+    for entry in entries {
+        let (kind, first, second) = match *entry {
+            Entry::Free => (0, 0, 0xffff),
+            Entry::Direct { offset } => (1, offset, 0),
+            Entry::Packed { holder, position } => (2, holder, position),
+        };
+        table.push(kind);
+        table.extend(u32::try_from(first)?.to_be_bytes());
+        table.extend(u16::try_from(second)?.to_be_bytes());
+    }
+    stream(&format!("/Type /XRef /W [1 4 2] /Size {} {trailer}", entries.len()), &table)
 }
 
 /// 番号の順に並べたオブジェクトの中身と、トレーラーの `/Size` より後ろの項目。
 fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
     let end = pdf.windows(6).rposition(|it| it == b"\nxref\n")?;
     let (table, trailer) = str::from_utf8(&pdf[end..]).ok()?.split_once("trailer\n<</Size ")?;
-    let trailer = trailer.split_once('\n')?.1.rsplit_once(">>")?.0;
+    let (_size, trailer) = trailer.split_once('\n')?;
+    let (trailer, _) = trailer.rsplit_once(">>")?;
     // 空行、「xref」、範囲、0 番の行を飛ばす。
     let starts = table.lines().skip(4).map(|it| it.strip_suffix(" 00000 n ")?.parse().ok());
     let starts: Vec<usize> = starts.collect::<Option<_>>()?;
+    // オブジェクトは、番号の順には並んでいない。ファイルの中で次にあるものの手前までが、1 つである。
     let mut ends = [&starts[..], &[end]].concat();
     ends.sort_unstable();
-    let body = |(start, number): (usize, usize)| {
-        let whole = pdf.get(start..*ends.get(ends.partition_point(|it| *it <= start))?)?;
-        let body = whole.strip_prefix(format!("{number} 0 obj\n").as_bytes())?;
-        body.trim_ascii_end().strip_suffix(b"\nendobj")
-    };
-    Some((starts.into_iter().zip(1..).map(body).collect::<Option<_>>()?, trailer))
+    let mut objects = Vec::new();
+    for (number, start) in (1..).zip(starts) {
+        let end = *ends.get(ends.partition_point(|end| *end <= start))?;
+        let body = pdf.get(start..end)?.strip_prefix(format!("{number} 0 obj\n").as_bytes())?;
+        objects.push(body.trim_ascii_end().strip_suffix(b"\nendobj")?);
+    }
+    Some((objects, trailer))
 }
 
 fn object(out: &mut Vec<u8>, number: usize, body: &[u8]) {
     out.extend([format!("{number} 0 obj\n").as_bytes(), body, b"\nendobj\n"].concat());
 }
 
+/// `content` を圧縮したストリーム。`keys` は、その辞書に足す項目である。
 fn stream(keys: &str, content: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(content)?;

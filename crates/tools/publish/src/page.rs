@@ -7,7 +7,7 @@ use scraper::ElementRef;
 
 use crate::appendix::{Appendix, WEB};
 use crate::figure::Figure;
-use crate::markup::{all, anchor, escape, has_class, text};
+use crate::markup::{all, anchor, escape, has_class, paged_reference, reference, text};
 use crate::style::Theme;
 use crate::typeset;
 
@@ -76,12 +76,11 @@ impl Writer<'_> {
     /// ページの題より後ろの本文。見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
     pub fn body(&mut self, main: ElementRef) -> String {
         let blocks: Vec<_> = main.child_elements().collect();
+        let is_pdf = self.medium == Medium::Pdf;
         let mut html = String::new();
         for section in blocks.chunk_by(|_, next| !matches!(next.value().name(), "h2" | "h3")) {
             let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
-            self.across = self.medium == Medium::Pdf
-                && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
-            let is_pdf = self.medium == Medium::Pdf;
+            self.across = is_pdf && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
             for blocks in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
                 html += &self.with_steps(blocks);
             }
@@ -108,6 +107,7 @@ impl Writer<'_> {
             matches!(parent.value().name(), "p" | "a" | "li" | "span" | "td" | "figcaption");
         let mut around =
             [*parent].into_iter().chain(parent.ancestors()).filter_map(ElementRef::wrap);
+        // 内側から順に見るので、`<pre>` は、`<code>` より外にあるものだけが見つかる。
         let is_code = around.any(|it| it.value().name() == "code");
         let is_listing = around.any(|it| it.value().name() == "pre");
         let written = parent.children().map(|node| match node.value().as_text() {
@@ -120,8 +120,10 @@ impl Writer<'_> {
         written.collect()
     }
 
+    /// 1 つの要素の、本での形。上の規則ほど優先する。
     fn element(&mut self, element: ElementRef) -> String {
-        let (name, is) = (element.value().name(), |class| has_class(element, class));
+        let name = element.value().name();
+        let is = |class| has_class(element, class);
         match name {
             _ if DROPPED.into_iter().any(is) => String::new(),
             // デモの図と、狭い画面で出す列の名前は、隠してあっても載せる。
@@ -145,6 +147,7 @@ impl Writer<'_> {
             "details" => self.unfolded(element),
             "h2" | "h3" | "h4" => {
                 let level = usize::from(name.as_bytes()[1] - b'0') + self.depth;
+                // 見た目は元の深さで決めるので、元のタグをクラスに残す。
                 self.tagged(&format!("h{}", level.min(6)), element, name, "")
             }
             "p" if is_bold_alone(element) => label(&self.children(element)),
@@ -176,10 +179,8 @@ impl Writer<'_> {
             tag += &format!(r#" class="{}""#, escape(class.trim()));
         }
         for (name, value) in element.value().attrs() {
-            let indent = value.strip_prefix("--i:").and_then(|it| it.parse::<f64>().ok());
-            // 折り返した続きは、その行の字下げより 2 桁下げる。等幅の書体の 1 桁は、広いもので 0.6 em である。
-            if let Some(em) = indent.filter(|_| name == "style").map(|it| (it + 2.0) * 6.0 / 10.0) {
-                tag += &format!(r#" style="padding-left:{em}em;text-indent:-{em}em""#);
+            if name == "style" {
+                tag += &hanging_indent(value).unwrap_or_default();
             } else if KEPT.contains(&name) {
                 tag += &format!(r#" {name}="{}""#, escape(value));
             }
@@ -224,11 +225,7 @@ impl Writer<'_> {
     fn link(&mut self, link: ElementRef) -> String {
         let href = link.attr("href").unwrap_or_default();
         if href.contains("://") {
-            let (class, words) = match text(link).contains("://") {
-                true => ("", escape(&text(link)).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2)),
-                false => (r#" class="out""#, self.children(link)),
-            };
-            return format!(r#"<a{class} href="{}">{words}</a>"#, escape(href));
+            return self.external_link(link, href);
         }
         if let Some(number) = link.attr("id").and_then(|id| self.appendix.source(self.page, id)) {
             return self.tagged("span", link, "source", &format!("[{number}] "));
@@ -236,12 +233,29 @@ impl Writer<'_> {
         if href.is_empty() || link.attr("class").is_some() {
             return self.tagged("span", link, "", "");
         }
+        self.internal_link(link, href)
+    }
+
+    fn external_link(&mut self, link: ElementRef, href: &str) -> String {
+        let href = escape(href);
+        let words = text(link);
+        if !words.contains("://") {
+            return format!(r#"<a class="out" href="{href}">{}</a>"#, self.children(link));
+        }
+        // URL をそのまま見せるリンクは、スキームのあとの `//` を除き、`/` の後ろで折れるようにする。
+        let words = escape(&words).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2);
+        format!(r#"<a href="{href}">{words}</a>"#)
+    }
+
+    /// 紙でもたどれるように、行き先に応じて、巻末の一覧の番号かページ番号を添える。
+    fn internal_link(&mut self, link: ElementRef, href: &str) -> String {
         let decoded = percent_decode_str(href).decode_utf8_lossy();
         let (file, id) = decoded.split_once('#').unwrap_or((&decoded, ""));
         let page = file.strip_suffix(".html").unwrap_or(self.page);
-        let (target, words) = (anchor(page, id), self.children(link));
+        let target = anchor(page, id);
+        let words = self.children(link);
         if let Some(number) = self.appendix.source(page, id) {
-            return reference(&target, false, &format!("{words}<sup>[{number}]</sup>"));
+            return reference(&target, &format!("{words}<sup>[{number}]</sup>"));
         }
         if let Some(number) = self.appendix.web_page(page) {
             let words = format!("{words}<sup>[W{number}]</sup>");
@@ -249,29 +263,35 @@ impl Writer<'_> {
                 Some(address) => {
                     format!(r#"<a href="{}">{words}</a>"#, escape(&(address.clone() + href)))
                 }
-                None => reference(&anchor(WEB, page), false, &words),
+                None => reference(&anchor(WEB, page), &words),
             };
         }
         // 同じ章の図と表は、番号で探せる。
         if words.starts_with(['図', '表']) && words.contains('-') {
-            let is_far = page.split('_').next() != self.page.split('_').next();
-            return reference(&target, is_far, &typeset::unbroken(&words));
+            let words = typeset::unbroken(&words);
+            let is_same_chapter = page.split('_').next() == self.page.split('_').next();
+            return if is_same_chapter {
+                reference(&target, &words)
+            } else {
+                paged_reference(&target, &words)
+            };
         }
         if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
-            return reference(&target, false, &words);
+            return reference(&target, &words);
         }
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
-        reference(&target, true, &words)
+        paged_reference(&target, &words)
     }
 
     /// 図の 2 つの形のうち、載せるほう。
     fn figure(&mut self, forms: ElementRef) -> String {
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
-        let wide = all(forms, "svg").find(is_wide).filter(|_| may_be_wide);
-        let wide = wide.map(|svg| Figure::draw(svg, self.theme)).filter(Figure::fits_paper);
-        if let Some(wide) = wide {
-            return format!(r#"<div class="picture">{}</div>"#, wide.svg());
+        if may_be_wide && let Some(svg) = all(forms, "svg").find(is_wide) {
+            let wide = Figure::draw(svg, self.theme);
+            if wide.fits_paper() {
+                return format!(r#"<div class="picture">{}</div>"#, wide.svg());
+            }
         }
         let narrow = all(forms, "svg").filter(|svg| !is_wide(svg)).map(|svg| self.element(svg));
         format!("{NARROW}{}</div>", narrow.collect::<String>())
@@ -290,7 +310,8 @@ impl Writer<'_> {
         let (choices, question): (Vec<_>, Vec<_>) =
             prediction.child_elements().partition(|it| it.value().name() == "details");
         let question: String = question.into_iter().map(|it| self.element(it)).collect();
-        let (mut listed, mut reasons) = (String::new(), String::new());
+        let mut listed = String::new();
+        let mut reasons = String::new();
         for (choice, mark) in choices.into_iter().zip(CHOICES.chars()) {
             let words: String = all(choice, "summary").map(|it| self.children(it)).collect();
             let class = if choice.attr("data-right").is_some() { "choice right" } else { "choice" };
@@ -298,18 +319,20 @@ impl Writer<'_> {
             reasons += &format!(r#"<p class="{class}"><b>{mark}</b>　{words}</p>"#);
             reasons += &format!(r#"<div class="why">{}</div>"#, self.children(choice));
         }
-        let (id, pointer) = (self.id(prediction), self.answer(prediction, &name, &reasons));
+        let id = self.id(prediction);
+        let pointer = self.answer(prediction, &name, &reasons);
         let pointer = format!(r#"<p class="pointer">選択肢ごとの{pointer}</p>"#);
         format!(r#"<div{id} class="predict">{}{question}{listed}{pointer}</div>"#, label(&name))
     }
 
+    /// 課題の答えを取り分け、その代わりに置く案内を返す。
     fn level_answer(&mut self, answer: ElementRef) -> String {
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
         // 答えの図には番号がなく、紙では、ほかの答えの後ろへ送られることがある。
         let figures = all(answer, "timeline").filter_map(|it| it.attr("id"));
-        let figures = figures.map(|id| reference(&anchor(self.page, id), true, "図"));
+        let figures = figures.map(|id| paged_reference(&anchor(self.page, id), "図"));
         let lead: String = figures.map(|it| format!("<p>最短の手順を{it}に示す。</p>")).collect();
         let html = lead + &self.children(answer);
         let pointer = self.answer(level, &name, &html);
@@ -319,11 +342,19 @@ impl Writer<'_> {
     /// 問い `question` の答え `html` を取り分け、そこへのリンクを返す。
     fn answer(&mut self, question: ElementRef, name: &str, html: &str) -> String {
         let asked = anchor(self.page, question.attr("id").unwrap_or_default());
-        let title = reference(&asked, true, "問題");
+        let title = paged_reference(&asked, "問題");
         let title = label(&format!(r#"{name} の答え　<span class="asked">{title}</span>"#));
         self.answers.html += &format!(r#"<div id="{asked}a" class="answer">{title}{html}</div>"#);
-        reference(&format!("{asked}a"), true, "解説は章の終わり")
+        paged_reference(&format!("{asked}a"), "解説は章の終わり")
     }
+}
+
+/// コードの行の `style`(`--i:字下げの桁`)を、変数を使わない属性にする。
+fn hanging_indent(style: &str) -> Option<String> {
+    let indent: f64 = style.strip_prefix("--i:")?.parse().ok()?;
+    // 折り返した続きは、その行の字下げより 2 桁下げる。等幅の書体の 1 桁は、広いもので 0.6 em である。
+    let em = (indent + 2.0) * 6.0 / 10.0;
+    Some(format!(r#" style="padding-left:{em}em;text-indent:-{em}em""#))
 }
 
 /// 演習の囲みの中の、ヒントか、その後ろにある解答へのリンクか。
@@ -352,13 +383,19 @@ fn are_steps_of(list: ElementRef, figure: ElementRef) -> bool {
 
 /// 図と箇条書きが、合わせて 1 ページに入るか。箇条書きは、縦の図では横に、横の図では下に置く。
 fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
-    // 数は、キャプションの分を除いたページの行数と、1 行の字数と、1 行に当たる元の図の高さ(px)である。
-    let (room, letters, line) = (30, if is_narrow { 19 } else { 42 }, 24);
-    let items = list.child_elements().map(|it| text(it).chars().count().div_ceil(letters));
-    let above = all(figure, "svg").filter(|it| is_wide(it) && !is_narrow);
-    let heights =
-        above.filter_map(|it| it.attr("height")?.split('.').next()?.parse::<usize>().ok());
-    items.sum::<usize>() + heights.sum::<usize>() / line <= room
+    /// キャプションの分を除いた、1 ページの行数。
+    const LINES: usize = 30;
+    /// 1 行に当たる、元の図の高さ(px)。
+    const LINE_HEIGHT: usize = 24;
+
+    let letters_per_line = if is_narrow { 19 } else { 42 };
+    let items = list.child_elements().map(|item| text(item).chars().count());
+    let mut lines: usize = items.map(|letters| letters.div_ceil(letters_per_line)).sum();
+    if !is_narrow {
+        let height = |svg: ElementRef| svg.attr("height")?.split('.').next()?.parse::<usize>().ok();
+        lines += all(figure, "svg").filter(is_wide).filter_map(height).sum::<usize>() / LINE_HEIGHT;
+    }
+    lines <= LINES
 }
 
 /// 課題 `level` で選べる設計。ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
@@ -376,21 +413,17 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
     format!("<p><b>設計</b>　{task}</p><ul>{items}</ul>")
 }
 
-/// 名前 `anchor` へのリンク。`paged` なら、紙ではページ番号を添える。[`crate::book::Book::linked`] が仕上げる。
-pub fn reference(anchor: &str, paged: bool, words: &str) -> String {
-    format!("<ref {anchor} {paged}>{words}</ref>")
-}
-
 /// 1 冊の本として読める文にする。表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
 fn reworded(words: &str) -> String {
     let opens_a_cell = |it: &str| {
         it.replace("キャンセル", "").contains("セル")
             && (it.ends_with("開く。") || it.ends_with("開ける。"))
     };
-    let kept: String = words.split_inclusive('。').filter(|it| !opens_a_cell(it)).collect();
-    POINTING
-        .iter()
-        .fold(kept, |words, it| words.replace(&format!("{it}ページ"), &format!("{it}節")))
+    let mut kept: String = words.split_inclusive('。').filter(|it| !opens_a_cell(it)).collect();
+    for word in POINTING {
+        kept = kept.replace(&format!("{word}ページ"), &format!("{word}節"));
+    }
+    kept
 }
 
 /// 太字だけの段落か。原稿では、続く箇条書きの小見出しである。

@@ -11,7 +11,7 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 use tempfile::TempDir;
 
-use crate::book::{Book, Role, Section};
+use crate::book::{Book, Link, Role, Section};
 use crate::markup::anchor;
 use crate::pack::pack;
 
@@ -33,8 +33,17 @@ const FONTS: [(&str, &str); 4] = [
     ("DejaVu Sans", "fonts-dejavu-core"),
 ];
 
-/// リンクの行き先の名前と、その (ページ番号, 紙の下端からの高さ)。
-pub type Folios = HashMap<String, (usize, f64)>;
+/// 紙の上の位置。
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Folio {
+    /// ページ番号
+    pub page: usize,
+    /// 紙の下端からの高さ
+    pub height: f64,
+}
+
+/// リンクの行き先の名前から、その位置を引く表。
+pub type Folios = HashMap<String, Folio>;
 
 /// HTML を PDF にするブラウザ。
 pub struct Printer {
@@ -45,13 +54,7 @@ pub struct Printer {
 impl Printer {
     /// ブラウザを探し、書体がそろっていることを、試しに 1 枚組んで確かめる。
     pub fn find() -> Result<Printer> {
-        let named = std::env::var_os("CHROMIUM").map(|it| vec![it]);
-        let runs = |it: &OsString| {
-            Path::new(it).is_file() || Command::new(it).arg("--version").output().is_ok()
-        };
-        let browser =
-            named.unwrap_or_else(|| BROWSERS.map(OsString::from).into()).into_iter().find(runs);
-        let browser = browser.context(
+        let browser = find_browser().context(
             "PDF を作るには Chromium が要るので、パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
         )?;
         let printer = Printer { browser, work: tempfile::tempdir()? };
@@ -61,10 +64,11 @@ impl Printer {
         let pdf = String::from_utf8_lossy(&pdf);
         let missing = FONTS.iter().filter(|(font, _)| !pdf.contains(&font.replace(' ', "")));
         let (fonts, packages): (Vec<_>, Vec<_>) = missing.copied().unzip();
-        let (fonts, packages) = (fonts.join("、"), packages.join(" "));
         ensure!(
             fonts.is_empty(),
-            "PDF を作るには書体 {fonts} が要るので、パッケージ {packages} を入れる。"
+            "PDF を作るには書体 {} が要るので、パッケージ {} を入れる。",
+            fonts.join("、"),
+            packages.join(" ")
         );
         Ok(printer)
     }
@@ -76,7 +80,7 @@ impl Printer {
         ensure!(!draft.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
         let pdf = self.print(&html(book, &draft), "--generate-pdf-document-outline")?;
         ensure!(
-            folios(&pdf).iter().all(|(id, at)| draft.get(id).is_some_and(|it| it.0 == at.0)),
+            folios(&pdf).iter().all(|(id, at)| draft.get(id).is_some_and(|it| it.page == at.page)),
             "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。"
         );
         pack(&pdf).context("Chromium の作った PDF を圧縮できない")
@@ -108,30 +112,28 @@ impl Printer {
     }
 }
 
+fn find_browser() -> Option<OsString> {
+    let candidates = match std::env::var_os("CHROMIUM") {
+        Some(named) => vec![named],
+        None => BROWSERS.map(OsString::from).into(),
+    };
+    candidates.into_iter().find(|browser| {
+        Path::new(browser).is_file() || Command::new(browser).arg("--version").output().is_ok()
+    })
+}
+
 /// 本の全体を並べた 1 枚の HTML。柱は、章ごとに名前をつけた `@page` に書く。
 pub fn html(book: &Book, folios: &Folios) -> String {
-    let folio = |id: &str| folios.get(id).map_or(0, |it| it.0);
-    let contents = book.contents(&|it| {
-        let (id, Section { number, title, .. }) = (anchor(&it.name, ""), it);
-        let class = if it.role == Role::Part { "to-part" } else { "to-page" };
-        format!(
-            r##"<a class="{class}" href="#{id}"><b>{number}</b><span>{title}</span><i>{}</i></a>"##,
-            folio(&id)
-        )
-    });
-    let bodies = book.linked(&|_, id, paged, words| match paged {
-        true => format!(r##"<a href="#{id}">{words}</a><folio {id}>"##),
-        false => format!(r##"<a href="#{id}">{words}</a>"##),
-    });
     let Book { title, cover, title_page, colophon, css, .. } = book;
-    let head = |page: &str, left: &str, right: &str| {
-        let [left, right] = [left, right].map(|it| it.replace("&amp;", "&"));
-        format!(
-            r#"@page {page}:left {{ @top-left {{ content: "{left}" }} }} @page {page}:right {{ @top-right {{ content: "{right}" }} }}"#
-        )
-    };
-    let (mut heads, mut main, mut part) =
-        (head("contents", title, "目次"), String::new(), title.clone());
+    let contents = book.contents(&|section| contents_line(section, folios));
+    let bodies = book.linked(&|&Link { id, is_paged, words, .. }| {
+        let link = format!(r##"<a href="#{id}">{words}</a>"##);
+        if is_paged { format!("{link}<folio {id}>") } else { link }
+    });
+    let mut heads = running_heads("contents", title, "目次");
+    let mut main = String::new();
+    // 左のページの柱。部の中では部の題、外では書名になる。
+    let mut part = title.clone();
     for (at, (section, body)) in book.sections.iter().zip(bodies).enumerate() {
         if section.depth == 0 {
             part = if section.role == Role::Part { section.name_in_full() } else { title.clone() };
@@ -139,7 +141,7 @@ pub fn html(book: &Book, folios: &Folios) -> String {
         match section.role {
             Role::Part => main += r#"</section><section class="part">"#,
             Role::Chapter => {
-                heads += &head(&format!("p{at}"), &part, &section.name_in_full());
+                heads += &running_heads(&format!("p{at}"), &part, &section.name_in_full());
                 let name = &section.name;
                 main +=
                     &format!(r#"</section><section class="text at-{name}" style="page:p{at}">"#);
@@ -148,28 +150,52 @@ pub fn html(book: &Book, folios: &Folios) -> String {
         }
         main += &body;
     }
+    let mut main = with_folios(&main, folios);
     // この書体には、続く約物の間を詰める機能がない。
-    let main = ["。", "、", "：", "」"].iter().fold(with_folios(&main, folios), |html, next| {
-        html.replace(&format!("）{next}"), &format!(r#"<span class="tight">）</span>{next}"#))
-    });
+    for next in ["。", "、", "：", "」"] {
+        main =
+            main.replace(&format!("）{next}"), &format!(r#"<span class="tight">）</span>{next}"#));
+    }
     format!(
-        r#"<!DOCTYPE html><html lang="ja"><meta charset="utf-8"><title>{title}</title><style>{css}{heads}</style>
-<div class="cover">{cover}</div>{title_page}<section class="contents"><h1 class="chapter-title">目次</h1>{contents}{main}</section>{colophon}"#
+        "<!DOCTYPE html><html lang=\"ja\"><meta charset=\"utf-8\"><title>{title}</title>\
+         <style>{css}{heads}</style>\n\
+         <div class=\"cover\">{cover}</div>{title_page}<section class=\"contents\">\
+         <h1 class=\"chapter-title\">目次</h1>{contents}{main}</section>{colophon}"
+    )
+}
+
+fn contents_line(section: &Section, folios: &Folios) -> String {
+    let Section { name, role, number, title, .. } = section;
+    let id = anchor(name, "");
+    let class = if *role == Role::Part { "to-part" } else { "to-page" };
+    let page = folios.get(&id).map_or(0, |folio| folio.page);
+    format!(
+        r##"<a class="{class}" href="#{id}"><b>{number}</b><span>{title}</span><i>{page}</i></a>"##
+    )
+}
+
+/// 名前が `page` のページの、左右の柱を決める CSS。
+fn running_heads(page: &str, left: &str, right: &str) -> String {
+    let [left, right] = [left, right].map(|it| it.replace("&amp;", "&"));
+    format!(
+        "@page {page}:left {{ @top-left {{ content: \"{left}\" }} }} \
+         @page {page}:right {{ @top-right {{ content: \"{right}\" }} }}"
     )
 }
 
 /// `<folio 行き先>` を、ページ番号にする。行き先が同じページにあれば、番号の代わりに上下を示す。
 fn with_folios(html: &str, folios: &Folios) -> String {
     let mut pieces = html.split("<folio ");
-    let (mut html, mut marks) = (pieces.next().unwrap_or_default().to_owned(), String::new());
+    let mut html = pieces.next().unwrap_or_default().to_owned();
+    let mut marks = String::new();
     for (at, (id, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
         let own = format!("x-{at}");
         let (digits, words) = match (folios.get(id), folios.get(&own)) {
-            (Some(to), Some(from)) if to.0 == from.0 => {
-                (2, format!("<b>{}記</b>", if to.1 < from.1 { '下' } else { '上' }))
+            (Some(to), Some(from)) if to.page == from.page => {
+                (2, format!("<b>{}記</b>", if to.height < from.height { '下' } else { '上' }))
             }
             (to, _) => {
-                let number = to.map_or(0, |it| it.0).to_string();
+                let number = to.map_or(0, |folio| folio.page).to_string();
                 (number.len(), format!("<i>{number}</i>"))
             }
         };
@@ -198,15 +224,20 @@ fn place_of_folio(rest: &str) -> usize {
 /// `/名前 [7 0 R /XYZ 横 縦 0]` の形をしている。
 pub fn folios(pdf: &[u8]) -> Folios {
     let pdf = String::from_utf8_lossy(pdf);
-    let before = |mark| {
-        pdf.match_indices(mark)
-            .map(|(at, _)| pdf[..at].rsplit(['\n', '<']).next().unwrap_or_default())
+    let mut pages = HashMap::new();
+    for (page, (at, _)) in (1..).zip(pdf.match_indices(" 0 obj\n<</Type /Page\n")) {
+        pages.insert(last_line(&pdf[..at]), page);
+    }
+    let destination = |(at, mark): (usize, &str)| {
+        // この本のつけた名前は、どれも x で始まる。
+        let (name, object) = last_line(&pdf[..at]).strip_prefix("/x")?.split_once(" [")?;
+        let height = pdf[at + mark.len()..].split(' ').nth(2)?.parse().ok()?;
+        Some((format!("x{name}"), Folio { page: *pages.get(object)?, height }))
     };
-    let pages: HashMap<&str, usize> = before(" 0 obj\n<</Type /Page\n").zip(1..).collect();
-    let folio = |(line, place): (&str, &str)| {
-        let height = place.split(' ').nth(2)?.parse().ok()?;
-        let (name, object) = line.strip_prefix('/')?.split_once(" [")?;
-        name.starts_with('x').then_some((name.to_owned(), (*pages.get(object)?, height)))
-    };
-    before(" 0 R /XYZ").zip(pdf.split(" 0 R /XYZ").skip(1)).filter_map(folio).collect()
+    pdf.match_indices(" 0 R /XYZ").filter_map(destination).collect()
+}
+
+/// `text` の最後の行。行の途中で辞書が始まっていれば、その中だけを返す。
+fn last_line(text: &str) -> &str {
+    text.rsplit(['\n', '<']).next().unwrap_or_default()
 }

@@ -14,6 +14,7 @@ const PAINT: [&str; 6] = ["fill", "stroke", "font-", "text-anchor", "paint-order
 /// プロパティと変数の、求め終えた値。
 pub type Style = BTreeMap<String, String>;
 
+/// セレクター 1 つと、その宣言の (名前, 値)。
 struct Rule {
     selector: Selector,
     declarations: Vec<(String, String)>,
@@ -33,11 +34,7 @@ impl Theme {
         let mut rules = Vec::new();
         for block in split_outside(css, '}') {
             let Some((selectors, body)) = block.split_once('{') else { continue };
-            let declarations = body.split(';').filter_map(|it| it.split_once(':'));
-            let declarations: Vec<_> = declarations
-                .map(|(name, value)| (name.trim().to_owned(), value.trim().to_owned()))
-                .filter(|(name, _)| name.starts_with("--") || is_paint(name))
-                .collect();
+            let declarations = declarations(body);
             if declarations.is_empty() || selectors.trim_start().starts_with('@') {
                 continue;
             }
@@ -54,11 +51,7 @@ impl Theme {
 
     /// `element` に効く値。SVG の外の要素では、変数だけを求める。
     pub fn style(&mut self, element: ElementRef) -> Rc<Style> {
-        let mut path = String::new();
-        let ancestors = element.ancestors().filter_map(|node| node.value().as_element());
-        for it in [element.value()].into_iter().chain(ancestors) {
-            path.extend([it.name(), ".", it.attr("class").unwrap_or_default(), "<"]);
-        }
+        let path = path(element);
         if let Some(style) = self.known.get(&path) {
             return Rc::clone(style);
         }
@@ -68,8 +61,12 @@ impl Theme {
         let rules = self.rules.iter().filter(|rule| rule.selector.matches(&element));
         let (variables, paints): (Vec<_>, Vec<_>) =
             rules.flat_map(|rule| &rule.declarations).partition(|(name, _)| !is_paint(name));
-        let in_svg = element.value().name.ns.ends_with("svg");
-        for (name, value) in variables.into_iter().chain(paints.into_iter().filter(|_| in_svg)) {
+        // プロパティは変数を使うので、変数を先に求める。
+        let mut declarations = variables;
+        if element.value().name.ns.ends_with("svg") {
+            declarations.extend(paints);
+        }
+        for (name, value) in declarations {
             let value = resolve(value, &style);
             if !matches!(value.as_str(), "" | "inherit") {
                 style.insert(name.clone(), value);
@@ -77,6 +74,25 @@ impl Theme {
         }
         Rc::clone(self.known.entry(path).or_insert(Rc::new(style)))
     }
+}
+
+/// 規則の本体 `body` にある宣言のうち、変数と、図に効くプロパティ。
+fn declarations(body: &str) -> Vec<(String, String)> {
+    body.split(';')
+        .filter_map(|declaration| declaration.split_once(':'))
+        .map(|(name, value)| (name.trim().to_owned(), value.trim().to_owned()))
+        .filter(|(name, _)| name.starts_with("--") || is_paint(name))
+        .collect()
+}
+
+/// `element` からルートまでの、タグとクラスの並び。
+fn path(element: ElementRef) -> String {
+    let ancestors = element.ancestors().filter_map(|node| node.value().as_element());
+    let mut path = String::new();
+    for it in [element.value()].into_iter().chain(ancestors) {
+        path.extend([it.name(), ".", it.attr("class").unwrap_or_default(), "<"]);
+    }
+    path
 }
 
 fn is_paint(name: &str) -> bool {
@@ -87,7 +103,11 @@ fn is_paint(name: &str) -> bool {
 fn split_outside(text: &str, separator: char) -> impl Iterator<Item = &str> {
     let mut depth = 0;
     text.split(move |letter| {
-        depth += i32::from("({".contains(letter)) - i32::from(")}".contains(letter));
+        match letter {
+            '(' | '{' => depth += 1,
+            ')' | '}' => depth -= 1,
+            _ => {}
+        }
         depth == 0 && letter == separator
     })
 }
@@ -129,13 +149,20 @@ pub fn resolve(text: &str, variables: &Style) -> String {
 fn mix(first: &str, second: &str) -> Option<String> {
     let (first, share) = first.strip_suffix('%')?.split_once(' ')?;
     let share: u32 = share.parse().ok()?;
-    let channel = |color: &str, at: usize| {
-        let digits = color.len() / 3;
-        let value = u32::from_str_radix(color.get(1 + at * digits..)?.get(..digits)?, 16).ok()?;
-        Some(if digits == 1 { value * 17 } else { value })
-    };
-    (0..3).try_fold("#".to_owned(), |color, at| {
-        let sum = channel(first, at)? * share + channel(second, at)? * 100u32.checked_sub(share)?;
-        Some(format!("{color}{:02x}", (sum + 50) / 100))
-    })
+    let rest = 100u32.checked_sub(share)?;
+    let mut mixed = "#".to_owned();
+    for at in 0..3 {
+        let sum = channel(first, at)? * share + channel(second, at)? * rest;
+        // 四捨五入する。
+        mixed += &format!("{:02x}", (sum + 50) / 100);
+    }
+    Some(mixed)
+}
+
+/// `#rgb` か `#rrggbb` の色の、`at` 番目の成分。
+fn channel(color: &str, at: usize) -> Option<u32> {
+    let digits = color.len() / 3;
+    let value = u32::from_str_radix(color.get(1 + at * digits..)?.get(..digits)?, 16).ok()?;
+    // 1 桁の `f` は、`ff` の略である。
+    Some(if digits == 1 { value * 0x11 } else { value })
 }

@@ -17,46 +17,62 @@ const THEME: &str = "
 .bar { fill: red; }
 @media print { .tl .bar { fill: green; } }";
 
-const CONTENTS: &str = r#"<div class="toc-list"><ol><li><a href="index.html"><span>表紙</span></a></li></ol>
+const CONTENTS: &str = r#"<div class="toc-list">
+<ol><li><a href="index.html"><span>表紙</span></a></li></ol>
 <details><summary><span class="no">第 I 部</span> <span>基礎</span></summary><ol>
 <li><a href="lease.html"><span class="no">2</span> <span>リース</span></a>
-<details><ol><li><a href="lease_more.html"><span class="no">2.1</span> <span>続き</span></a></li></ol></details></li>
-</ol></details><details><summary><span>リファレンス</span></summary><ol><li><a href="etcd.html"><span>etcd の解説</span></a>
-<li><a href="glossary.html"><span>用語集</span></a><li><a href="references.html"><span>文献</span></a></ol></details></div>"#;
+<details><ol><li><a href="lease_more.html"><span class="no">2.1</span> <span>続き</span></a>
+</li></ol></details></li></ol></details>
+<details><summary><span>リファレンス</span></summary><ol>
+<li><a href="etcd.html"><span>etcd の解説</span></a>
+<li><a href="glossary.html"><span>用語集</span></a>
+<li><a href="references.html"><span>文献</span></a></ol></details></div>"#;
 
 const GLOSSARY: &str = r#"<main><h1>用語集</h1><table><tr><th>用語<th>英語<th>章
 <tr><th><dfn data-yomi="さき">先</dfn><td><span>target</span><td><a href="lease_more.html#先">続き</a>
 <tr><th><dfn>ドリフト</dfn><td><span>drift</span><td><a href="lease.html#p">リース</a>
 <tr><th><dfn>リビジョン</dfn><td><span>revision</span><td><a href="etcd.html#r">etcd</a></table></main>"#;
 
-const REFERENCES: &str = r#"<main><h1>文献</h1><h2>本</h2><ul><li><a id="a"></a>引かない本<li><a id="b"></a>引く本</ul>
+const REFERENCES: &str = r#"<main><h1>文献</h1>
+<h2>本</h2><ul><li><a id="a"></a>引かない本<li><a id="b"></a>引く本</ul>
 <h2>ログ</h2><ul><li><a id="c"></a>引かない報告</ul></main>"#;
 
-const LEASE: &str = r##"<div class="opening"><p class="opening-title">基礎</p><p>部の前書き</p></div><h1>リース</h1>
+const LEASE: &str = r##"<div class="opening"><p class="opening-title">基礎</p><p>部の前書き</p></div>
+<h1>リース</h1>
 <div class="predict" id="p"><p>いつ空くか</p>
-<details><summary>すぐ</summary><p>外れの理由</p></details><details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>
+<details><summary>すぐ</summary><p>外れの理由</p></details>
+<details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>
 <div class="level" id="play=x"><b class="level-no">課題 1</b>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
 <div class="table-wrapper"><table><tbody><tr><th>待機する<td>壊せない</table></div></details></noscript></div>
 <p><a href="lease_more.html#%E5%85%88">載る先</a><a href="runs/a.html#b">載らない先</a><button>押す</button></p>
-<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a><a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>
+<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
+<a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>
 <details><summary>範囲</summary><p>a &lt; b</p></details>
-<div class="exercise"><p>演習の問い</p><details><summary>ヒント</summary></details><p>解答を見る</p></div><script>動く()</script>
-<p>「<a href="#p">問いの題</a>」(補足)<code>a -- --test</code><a href="https://a.example/b">https://a.example/b</a></p>
+<div class="exercise"><p>演習の問い</p><details><summary>ヒント</summary></details><p>解答を見る</p></div>
+<script>動く()</script>
+<p>「<a href="#p">問いの題</a>」(補足)<code>a -- --test</code>
+<a href="https://a.example/b">https://a.example/b</a></p>
 <pre>$ show
 
 手  1
 A   取得
 B   待機</pre>
 <p><a href="etcd.html#r">製品の話</a><span class="screen-only">ボタンの説明</span></p><h2>まとめ</h2>
-<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p><p><strong>原因の候補</strong></p><p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
+<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p>
+<p><strong>原因の候補</strong></p>
+<p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
 <pre><code>	long_name_in_a_listing</code></pre>
-<figure><svg/></figure><ol><li>短い手順</li></ol><figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure><ol><li>入らない手順</li></ol>"##;
+<figure><svg/></figure><ol><li>短い手順</li></ol>
+<figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure>
+<ol><li>入らない手順</li></ol>"##;
 
 fn timeline(width: u32) -> String {
     format!(
-        r#"<div class="tl-forms"><svg class="tl tl-across" width="{width}" height="99"><text x="1" y="9">横{width}</text></svg>
-<svg class="tl tl-down" width="325" height="99"><g class="blue"><rect class="bar"/></g><text x="1" y="9">縦{width}</text></svg></div>"#
+        r#"<div class="tl-forms"><svg class="tl tl-across" width="{width}" height="99">
+<text x="1" y="9">横{width}</text></svg>
+<svg class="tl tl-down" width="325" height="99"><g class="blue"><rect class="bar"/></g>
+<text x="1" y="9">縦{width}</text></svg></div>"#
     )
 }
 
@@ -91,6 +107,11 @@ fn files() -> BTreeMap<String, String> {
     epub::files(&book(Medium::Epub)).into_iter().collect()
 }
 
+fn folio(page: usize, height: f64) -> pdf::Folio {
+    pdf::Folio { page, height }
+}
+
+/// `html` に、`present` がすべてあり、`absent` がどれもないこと。
 #[track_caller]
 fn assert_holds(html: &str, present: &[&str], absent: &[&str]) {
     for words in present {
@@ -123,7 +144,8 @@ fn the_contents_follow_the_sidebar() {
 
 #[test]
 fn answers_move_to_the_last_page_of_the_chapter() {
-    let (files, answers) = (files(), ["外れの理由", "当たりの理由", "最短の手順"]);
+    let files = files();
+    let answers = ["外れの理由", "当たりの理由", "最短の手順"];
     assert_holds(&files["book/lease.xhtml"], &["予想 2-1", "<b>イ</b>　期限に"], &answers);
     assert_holds(
         &files["book/lease.xhtml"],
@@ -146,7 +168,8 @@ fn only_the_cited_sources_are_listed() {
 
 #[test]
 fn a_reference_page_is_left_to_the_web_edition() {
-    let (files, words) = (files(), "製品の話<sup>[W1]</sup></a>");
+    let files = files();
+    let words = "製品の話<sup>[W1]</sup></a>";
     assert!(!files.contains_key("book/etcd.xhtml"));
     let listed = format!(r#"web.xhtml#{}">{words}"#, anchor("web", "etcd"));
     assert_holds(&files["book/lease.xhtml"], &[&listed], &[]);
@@ -167,7 +190,8 @@ fn on_paper_a_figure_takes_its_steps_along_if_both_fit_a_page() {
 
 #[test]
 fn a_link_stays_only_if_its_target_is_in_the_book() {
-    let (files, id) = (files(), anchor("lease_more", "先"));
+    let files = files();
+    let id = anchor("lease_more", "先");
     let links = format!(r#"<a href="lease_more.xhtml#{id}">載る先</a>載らない先</p>"#);
     assert_holds(&files["book/lease.xhtml"], &[&links], &[]);
     assert_holds(&files["book/lease_more.xhtml"], &[&format!(r#"id="{id}""#)], &[]);
@@ -216,7 +240,7 @@ fn page_numbers_come_from_the_destinations_of_the_draft() {
          <</x1 [2 0 R /XYZ 0 5 0]\n/{id} [9 0 R /XYZ 0 7.5 0]>>"
     );
     let folios = pdf::folios(draft.as_bytes());
-    assert_eq!(folios, [("x1".to_owned(), (1, 5.0)), (id, (2, 7.5))].into());
+    assert_eq!(folios, [("x1".to_owned(), folio(1, 5.0)), (id, folio(2, 7.5))].into());
     let html = pdf::html(&book(Medium::Pdf), &folios);
     assert_holds(&html, &["<i>2</i></span>載らない先", r#"content: "第 2 章　リース""#], &[]);
 }
@@ -225,8 +249,9 @@ fn page_numbers_come_from_the_destinations_of_the_draft() {
 fn a_reference_to_its_own_page_points_up_or_down() {
     let book = book(Medium::Pdf);
     for (height, words) in [(1.0, "上記"), (9.0, "下記")] {
-        let mut folios: pdf::Folios = (0..20).map(|at| (format!("x-{at}"), (2, height))).collect();
-        folios.insert(anchor("lease_more", "先"), (2, 5.0));
+        let mut folios: pdf::Folios =
+            (0..20).map(|at| (format!("x-{at}"), folio(2, height))).collect();
+        folios.insert(anchor("lease_more", "先"), folio(2, 5.0));
         assert_holds(
             &pdf::html(&book, &folios),
             &[&format!("<b>{words}</b></span>載らない先")],
@@ -283,7 +308,7 @@ fn punctuation_is_full_width_only_in_japanese_prose() {
 
 #[test]
 fn the_book_has_a_title_page_an_index_and_a_colophon() {
-    let folios = [(anchor("lease_more", "先"), (7, 0.0))].into();
+    let folios = [(anchor("lease_more", "先"), folio(7, 0.0))].into();
     let html = pdf::html(&book(Medium::Pdf), &folios);
     let mut rest = html.as_str();
     let order = [

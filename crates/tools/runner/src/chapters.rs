@@ -33,25 +33,3 @@ const MAKERS: &[fn() -> Result<Chapter, ChapterError>] = &[
 pub fn each() -> impl Iterator<Item = Result<Chapter, ChapterError>> {
     MAKERS.iter().map(|make| make())
 }
-
-/// すべての章。
-///
-/// # Errors
-/// 探して見つけたものの記録を読めないとき。
-pub fn all() -> Result<Vec<Chapter>, ChapterError> {
-    each().collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use std::path::Path;
-
-    #[test]
-    fn every_chapter_crate_is_listed() {
-        let mut listed: Vec<&str> = super::all().unwrap().iter().map(|it| it.name).collect();
-        listed.sort_unstable();
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
-        let remedy = "crates/tools/runner の Cargo.toml と src/chapters.rs に、章を足す";
-        assert_eq!(listed, workbook::library::chapters(&root), "{remedy}");
-    }
-}

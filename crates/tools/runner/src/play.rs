@@ -14,6 +14,8 @@ use crate::show::aligned;
 /// 入力の 1 行の、バイト数の上限。
 const LONGEST: usize = 4096;
 
+/// 課題を始め、解けるか読者がやめるまで続ける。名前がなければ、課題の一覧を見せる。
+///
 /// # Errors
 /// その名前の課題がないとき、今のコードでは図にできないとき、入力を読めないとき。
 pub fn run(arguments: &Play) -> Result<()> {
@@ -27,7 +29,8 @@ pub fn run(arguments: &Play) -> Result<()> {
     say(&format!("{}\n目標: {}", level.title, level.goal));
     turn.show(None);
     while !turn.is_won() {
-        match ask(turn.commands())?.map_or(Next::Quit, |typed| turn.obey(&typed)) {
+        let Some(typed) = ask(turn.commands())? else { break };
+        match turn.obey(&typed) {
             Next::Stay => {}
             Next::Quit => break,
             Next::Open(address) => {
@@ -51,8 +54,10 @@ fn list() -> String {
 /// 1 行を読む。入力が終わっていれば `None`。日本語入力のままでも打てるように、全角の英数字は半角にする。
 fn ask(commands: &str) -> Result<Option<String>> {
     print(&format!("{commands}\n> "));
-    let (input, mut line) = (std::io::stdin(), Vec::new());
+    let input = std::io::stdin();
+    let mut line = Vec::new();
     let read = input.lock().take(LONGEST as u64).read_until(b'\n', &mut line);
+    // 改行が端末に表示されなかったときは、次の出力がプロンプトに続かないように補う。
     if line.is_empty() || !input.is_terminal() {
         say("");
     }
@@ -60,16 +65,24 @@ fn ask(commands: &str) -> Result<Option<String>> {
         read.context("入力を読めない")? < LONGEST,
         "入力の行が長すぎる。1 行に、番号か英字を 1 つ書く。"
     );
-    let narrow = |it: char| match it {
-        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(it) - 0xfee0).unwrap_or(it),
-        _ => it,
-    };
+    if line.is_empty() {
+        return Ok(None);
+    }
     let typed: String = String::from_utf8_lossy(&line).trim().chars().map(narrow).collect();
-    Ok((!line.is_empty()).then(|| typed.to_ascii_lowercase()))
+    Ok(Some(typed.to_ascii_lowercase()))
 }
 
+/// 全角の英数字と記号を、半角にする。どちらも同じ順に並んでいる。
+fn narrow(letter: char) -> char {
+    let pair = ('！'..='～').zip('!'..).find(|(wide, _)| *wide == letter);
+    pair.map_or(letter, |(_, narrow)| narrow)
+}
+
+/// 1 つの入力のあとにすること。
 enum Next {
+    /// 同じ局面で、もう一度尋ねる
     Stay,
+    /// このアドレスの局面へ移る
     Open(String),
     Quit,
 }
@@ -120,12 +133,17 @@ impl Turn {
     /// 番号で選べるものの (言葉, 選んだあとのアドレス)。設定を変えると最初に戻るので、実行の途中では設定を出さない。
     fn menu(&self) -> Vec<(String, String)> {
         let View { position: Position { moves, played, .. }, next, settings, .. } = &self.view;
-        let moves = moves.iter().filter(|_| !self.defends());
-        let mut menu: Vec<_> = moves.map(|it| (it.words(), format!("{next}{}", it.key))).collect();
+        let mut menu = Vec::new();
+        if !self.defends() {
+            menu.extend(moves.iter().map(|it| (it.words(), format!("{next}{}", it.key))));
+        }
         if let Some(end) = &self.advice.dead_end {
             menu.push(("まだ壊せた局面に戻る".to_owned(), end.rewind.clone()));
         }
-        for setting in settings.iter().filter(|_| played.is_empty() || self.defends()) {
+        if !played.is_empty() && !self.defends() {
+            return menu;
+        }
+        for setting in settings {
             let others = setting.choices.iter().enumerate().filter(|(at, _)| *at != setting.chosen);
             for (_, (choice, address)) in others {
                 menu.push((format!("{}を「{choice}」にする", setting.label), address.clone()));
@@ -139,7 +157,8 @@ impl Turn {
         let view = &self.view;
         if before.is_none_or(|it| it.restart != view.restart) {
             for setting in &view.settings {
-                say(&format!("{}: {}", setting.label, setting.choices[setting.chosen].0));
+                let (choice, _) = setting.choices[setting.chosen];
+                say(&format!("{}: {choice}", setting.label));
             }
             say(&format!("範囲: {}", view.bounds));
         }
@@ -148,11 +167,14 @@ impl Turn {
             None if self.defends() => say(""),
             None => say(&format!("\n{}\n{}", view.timeline.rows(), situation(view))),
         }
-        let dead_end = self.advice.dead_end.as_ref().map(|it| &it.sentence);
-        [view.notice.as_ref(), dead_end.or(view.stuck.as_ref())]
-            .iter()
-            .flatten()
-            .for_each(|it| say(it));
+        if let Some(notice) = &view.notice {
+            say(notice);
+        }
+        if let Some(end) = &self.advice.dead_end {
+            say(&end.sentence);
+        } else if let Some(stuck) = &view.stuck {
+            say(stuck);
+        }
         if self.is_won() {
             say(&format!(
                 "クリア。{}\n{}",
@@ -174,12 +196,14 @@ impl Turn {
         };
         match typed {
             "q" => Next::Quit,
-            "u" => {
-                self.view.undo.clone().map_or_else(|| stay("まだ 1 手も打っていない。"), Next::Open)
-            }
+            "u" => match &self.view.undo {
+                Some(address) => Next::Open(address.clone()),
+                None => stay("まだ 1 手も打っていない。"),
+            },
             "r" => Next::Open(self.view.restart.clone()),
             "h" if self.attacks() => {
                 self.hinted += 1;
+                // 出し尽くしたあとは、最後のヒントを繰り返す。
                 let hint = self.advice.hints.iter().take(self.hinted).next_back();
                 stay(hint.map_or("", String::as_str))
             }
@@ -187,7 +211,10 @@ impl Turn {
             _ => {
                 let index = typed.parse::<usize>().ok().and_then(|it| it.checked_sub(1));
                 let chosen = index.and_then(|it| self.menu().into_iter().nth(it));
-                chosen.map_or_else(|| stay("その番号やコマンドはない。"), |it| Next::Open(it.1))
+                match chosen {
+                    Some((_, address)) => Next::Open(address),
+                    None => stay("その番号やコマンドはない。"),
+                }
             }
         }
     }
@@ -200,7 +227,10 @@ impl Turn {
             say(&format!("クリア。{}", self.session.level.lesson));
             return Next::Quit;
         }
-        verdict.attack.filter(|_| self.defends()).map_or(Next::Stay, Next::Open)
+        match verdict.attack {
+            Some(address) if self.defends() => Next::Open(address),
+            _ => Next::Stay,
+        }
     }
 }
 
@@ -226,6 +256,7 @@ fn program(Listing { lines, cursors }: &Listing) -> String {
     text
 }
 
+/// `address` を開けなかった理由。課題の名前の誤りには、近い名前を添える。
 fn refusal(address: &str, error: &Error) -> anyhow::Error {
     if *error != Error::UnknownLevel {
         return error.clone().into();

@@ -10,38 +10,42 @@ use workbook::system::terminal::print;
 
 use crate::chapters;
 
+/// 名前がなければ章の一覧を、章の名前なら中の名前を、`章::名前` ならその図か表を見せる。
+///
 /// # Errors
 /// その名前のものがないか、今のコードでは実行できないとき。
 pub fn run(arguments: &Show) -> Result<()> {
-    print(&match arguments.name.as_deref().map(find).transpose()? {
-        Some(Found::Chapter(chapter)) => list(&chapter),
-        Some(Found::Content(content)) => content.text(),
+    let text = match &arguments.name {
+        Some(name) => find(name)?,
         None => overview()?,
-    });
+    };
+    print(&text);
     Ok(())
 }
 
 /// 章の一覧。名前は全部で数百あるので、章ごとの数だけを見せる。
 fn overview() -> Result<String> {
-    let row = |chapter: &Chapter| {
+    let mut rows = Vec::new();
+    for chapter in chapters::each() {
+        let chapter = chapter?;
         let tables = chapter.tables.len();
-        (
-            chapter.name.to_owned(),
-            format!("図 {:3}、表 {tables:2}", chapter.names().count() - tables),
-        )
-    };
-    let rows = aligned(&chapters::all()?.iter().map(row).collect::<Vec<_>>());
+        let figures = chapter.names().count() - tables;
+        rows.push((chapter.name.to_owned(), format!("図 {figures:3}、表 {tables:2}")));
+    }
+    let rows = aligned(&rows);
     Ok(format!(
-        "{rows}章の中の名前は cargo run -- show fencing のように、図は cargo run -- show fencing::gc_pause のように見る。\n"
+        "{rows}章の中の名前は cargo run -- show fencing のように、\
+         図は cargo run -- show fencing::gc_pause のように見る。\n"
     ))
 }
 
 fn list(chapter: &Chapter) -> String {
     let row = |name| {
         // 規則を壊して実行できなくなったものがあっても、ほかの名前は見せる。
-        let title = chapter
-            .run(name)
-            .map_or("(今のコードでは実行できない)".to_owned(), |it| title(it.1));
+        let title = match chapter.run(name) {
+            Ok((_, content)) => title(content),
+            Err(_) => "(今のコードでは実行できない)".to_owned(),
+        };
         (key(chapter, name), title)
     };
     aligned(&chapter.names().map(row).collect::<Vec<_>>())
@@ -65,23 +69,19 @@ fn key(chapter: &Chapter, name: &str) -> String {
     format!("{}::{name}", chapter.name)
 }
 
-/// 名前の指すもの。
-enum Found {
-    Chapter(Box<Chapter>),
-    Content(Content),
-}
-
-fn find(wanted: &str) -> Result<Found> {
+/// `wanted` が指す章の中の名前の一覧か、図や表の文字。
+fn find(wanted: &str) -> Result<String> {
     let mut others = Vec::new();
     for chapter in chapters::each() {
         let chapter = chapter?;
         if chapter.name == wanted {
-            return Ok(Found::Chapter(Box::new(chapter)));
+            return Ok(list(&chapter));
         }
         for name in chapter.names() {
             if key(&chapter, name) == wanted {
                 let failed = || format!("{wanted} は、今のコードでは実行できない");
-                return Ok(Found::Content(chapter.run(name).with_context(failed)?.1));
+                let (_, content) = chapter.run(name).with_context(failed)?;
+                return Ok(content.text());
             }
             others.push(key(&chapter, name));
         }

@@ -13,18 +13,20 @@
 //! 4. `tests/browser/run diagrams.test.mjs` で、文字の重なり、はみ出し、コントラストを確かめる。
 //!
 //! ログの中身のような、実行して初めて分かる値は、手で書かない。
-//! `crates/chapters/consensus/src/narrate/logs.rs` にならって状態から SVG を作り、`chapter()` の `drawings` に、その実行の出どころで足す。
+//! `crates/chapters/consensus/src/narrate/logs.rs` にならって状態から SVG を作り、
+//! `chapter()` の `drawings` に、その実行の出どころで足す。
 //! 置き方と検査は、手で描いた図と同じである。
 //!
 //! 使えるのは図形と文字だけで、色や `id` を書くとビルドが止まる。
 //! 矢じりは `M先端 l-4.5 -9h9z`(下向き)のような `<path>` で描き、見た目は次のクラスを重ねて決める。
 //!
-//! | 種類 | クラス |
-//! |---|---|
-//! | 色(`<g>` につければ中身にも効く) | クライアントは `dg-a`、`dg-b`、`dg-c`、補足は `dg-dim`、害は `dg-harm`、保護は `dg-safe`、塗りつぶしの上は `dg-inverse` |
-//! | 面 | 薄く塗った箱は `dg-box`、枠線だけなら `dg-frame`、枠線のない面は `dg-area`、塗りつぶしは `dg-solid` |
-//! | 線 | 矢印は `dg-line`、罫線は `dg-rule`、停止中のしま模様は `dg-stripes`。`dg-dashed` で破線に、`dg-bold` で太くする |
-//! | 文字(指定しなければ 13 px で中央ぞろえ) | 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`、太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end` |
+//! - 色(`<g>` につければ中身にも効く): クライアントは `dg-a`、`dg-b`、`dg-c`、補足は `dg-dim`、
+//!   害は `dg-harm`、保護は `dg-safe`、塗りつぶしの上は `dg-inverse`
+//! - 面: 薄く塗った箱は `dg-box`、枠線だけなら `dg-frame`、枠線のない面は `dg-area`、塗りつぶしは `dg-solid`
+//! - 線: 矢印は `dg-line`、罫線は `dg-rule`、停止中のしま模様は `dg-stripes`。
+//!   `dg-dashed` で破線に、`dg-bold` で太くする
+//! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`、
+//!   太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end`
 
 use std::cell::RefCell;
 
@@ -41,6 +43,7 @@ pub const FOLDER: &str = "book/diagrams";
 /// 幅 360 px の画面での、本文の幅。この幅で描けば、どの画面でも文字が縮まない。
 const WIDTH: &str = "324";
 
+/// 使える要素と属性。空白で区切る。
 const ELEMENTS: &str = "g rect circle ellipse line path polygon polyline text tspan";
 const ATTRIBUTES: &str =
     "class transform d points x y dx dy width height x1 y1 x2 y2 cx cy r rx ry";
@@ -50,9 +53,10 @@ const ATTRIBUTES: &str =
 /// # Errors
 /// 題か説明がないとき。幅が違うとき。色、スクリプト、参照のように、図形と文字でないものがあるとき。
 pub fn prepare(source: Drawing) -> Result<Drawing> {
-    let mut reader = Reader { title: source.title, ..Reader::default() };
-    reader.description = source.words.join("\n");
-    for (token, line) in tokenize(&source.svg, Tokens::default()).0.into_inner() {
+    let description = source.words.join("\n");
+    let mut reader = Reader { title: source.title, description, ..Reader::default() };
+    let Tokens(tokens) = tokenize(&source.svg, Tokens::default());
+    for (token, line) in tokens.into_inner() {
         reader.read(token).with_context(|| format!("{line} 行目"))?;
     }
     reader.finish()
@@ -140,7 +144,8 @@ impl Reader {
             "説明がない。図を見なくても同じことが分かる文を、<desc> に 1 行ずつ書く。"
         );
         let svg = format!(
-            r#"<svg class="dg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" height="{height}" role="img"><title>{}</title><desc>{}</desc>{}</svg>"#,
+            "<svg class=\"dg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
+             height=\"{height}\" role=\"img\"><title>{}</title><desc>{}</desc>{}</svg>",
             escape(&title),
             escape(&words.concat()),
             self.body
@@ -234,7 +239,9 @@ mod tests {
         assert_eq!(drawing.words, ["1 < 2 である。", "拒否する。"]);
         assert_eq!(
             drawing.svg,
-            r#"<svg class="dg" viewBox="0 0 324 90" width="324" height="90" role="img"><title>題</title><desc>1 &lt; 2 である。拒否する。</desc><g class="dg-a"><path d="M0 0H9"></path><text x="1">1 &lt; 2</text></g></svg>"#
+            "<svg class=\"dg\" viewBox=\"0 0 324 90\" width=\"324\" height=\"90\" role=\"img\">\
+             <title>題</title><desc>1 &lt; 2 である。拒否する。</desc><g class=\"dg-a\">\
+             <path d=\"M0 0H9\"></path><text x=\"1\">1 &lt; 2</text></g></svg>"
         );
     }
 

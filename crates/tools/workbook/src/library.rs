@@ -10,6 +10,7 @@ use chart::{Drawing, Table, Timeline};
 use snapshots::{CHAPTERS, Content, Entry, Kind, Pinned, Provenance, source};
 
 use crate::diagram;
+use crate::system::files;
 use crate::system::names::{near, no_such};
 
 /// 1 つの図か表。中身は、初めて使うときに読む。
@@ -33,6 +34,10 @@ enum Origin {
 }
 
 impl Item {
+    fn new(chapter: String, entry: Entry, origin: Origin) -> Item {
+        Item { chapter, entry, origin, content: OnceLock::new() }
+    }
+
     /// `章::名前`。
     #[must_use]
     pub fn key(&self) -> String {
@@ -125,8 +130,13 @@ impl Item {
     }
 
     fn is_not(&self, wanted: Kind) -> String {
-        let (key, wanted, actual) = (self.key(), noun(wanted), noun(self.entry.kind));
-        format!("{key} は{wanted}ではなく{actual}である。{{{{#{}}}}} で置く。", self.directive())
+        let key = self.key();
+        let directive = self.directive();
+        format!(
+            "{key} は{}ではなく{}である。{{{{#{directive}}}}} で置く。",
+            noun(wanted),
+            noun(self.entry.kind)
+        )
     }
 }
 
@@ -144,12 +154,13 @@ fn diagram_file(key: &str) -> String {
 
 /// `root` の下にある、手で描いた概念図。
 fn hand_drawn(root: &Path) -> impl Iterator<Item = Item> {
-    let inside = |dir| std::fs::read_dir(dir).into_iter().flatten().flatten().map(|it| it.path());
-    inside(root.join(diagram::FOLDER)).flat_map(inside).filter_map(|path| {
+    let chapters = files::entries(&root.join(diagram::FOLDER));
+    chapters.flat_map(|chapter| files::entries(&chapter.path())).filter_map(|file| {
+        let path = file.path();
         let name = path.file_name()?.to_str()?.strip_suffix(".svg")?.to_owned();
         let chapter = path.parent()?.file_name()?.to_str()?.to_owned();
         let entry = Entry { name, kind: Kind::Drawing, provenance: Provenance::Concept };
-        Some(Item { chapter, entry, origin: Origin::Svg(path), content: OnceLock::new() })
+        Some(Item::new(chapter, entry, Origin::Svg(path)))
     })
 }
 
@@ -173,8 +184,7 @@ impl Library {
         for chapter in chapters(root) {
             let pinned = Pinned::of(&root.join(CHAPTERS).join(&chapter));
             for entry in pinned.index().map_err(|error| broken(&chapter, error))? {
-                let (chapter, origin) = (chapter.clone(), Origin::Pinned(pinned.clone()));
-                let item = Item { chapter, entry, origin, content: OnceLock::new() };
+                let item = Item::new(chapter.clone(), entry, Origin::Pinned(pinned.clone()));
                 items.insert(item.key(), item);
             }
         }
@@ -239,8 +249,7 @@ impl Library {
 /// `root` の下にある章の名前。名前の順に並ぶ。
 #[must_use]
 pub fn chapters(root: &Path) -> Vec<String> {
-    let entries = std::fs::read_dir(root.join(CHAPTERS)).into_iter().flatten().flatten();
-    let dirs = entries.filter(|entry| entry.path().is_dir());
+    let dirs = files::entries(&root.join(CHAPTERS)).filter(|entry| entry.path().is_dir());
     let mut names: Vec<String> =
         dirs.filter_map(|dir| dir.file_name().into_string().ok()).collect();
     names.sort();

@@ -9,18 +9,16 @@ use clap::{Subcommand, ValueEnum};
 use track::judge::{LAST, Pace, STEPS, Step};
 use track::process::Backend;
 
-use crate::exercise::ANSWERS;
 use crate::html::typography::escape;
 use crate::preprocess::figures;
+use crate::system::files;
 use crate::system::terminal::{print, say};
+use crate::{progress, solutions};
 
+/// 判定のクレート。ひな型も、この下にある。
 const TRACK: &str = "crates/kit/track";
 /// 修了課題の解答。
 const EXAMS: &str = "crates/chapters/explore/exams";
-/// 読者のプロジェクトの場所を控える、答えのディレクトリの中のファイル。
-const PLACE: &str = ".track";
-/// 読者が書くファイル。
-const FILES: [&str; 5] = ["lock.rs", "store.rs", "worker.rs", Backend::LUA, Backend::SQL];
 
 /// `track` のコマンド。
 #[derive(Debug, Subcommand)]
@@ -64,7 +62,6 @@ pub enum Command {
 
 /// ひな型のある言語。
 #[derive(Clone, Copy, Debug, ValueEnum)]
-#[allow(missing_docs)]
 pub enum Language {
     Rust,
     Go,
@@ -105,9 +102,10 @@ fn create(root: &Path, directory: &Path, language: Language) -> Result<()> {
         Language::Typescript => create_in(root, directory, "typescript", "src")?,
     }
     // 進み具合の一覧が、このプロジェクトを見つけられるようにする。
-    fs::create_dir_all(root.join(ANSWERS))?;
-    fs::write(root.join(ANSWERS).join(PLACE), directory.canonicalize()?.display().to_string())?;
-    Ok(fs::write(directory.join(".cargo/book"), std::env::current_exe()?.display().to_string())?)
+    progress::remember_project(root, directory)?;
+    // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
+    let workbook = std::env::current_exe()?;
+    Ok(fs::write(directory.join(".cargo/book"), workbook.display().to_string())?)
 }
 
 fn create_in_rust(root: &Path, directory: &Path) -> Result<()> {
@@ -146,18 +144,14 @@ fn create_in(root: &Path, directory: &Path, language: &str, source: &str) -> Res
 
 /// Rust のひな型 `shared` の設定と説明のうち、どの言語にも要るものを足す。
 fn share_settings(shared: &Path, directory: &Path) -> Result<()> {
-    let after = |name: &str, mark: &str| -> Result<String> {
-        let text = read(&shared.join(name))?;
-        Ok(text[text.find(mark).context("ひな型が壊れている")?..].to_owned())
-    };
-    let manifest = after("Cargo.toml", "[workspace]")?;
+    let manifest = read_from(&shared.join("Cargo.toml"), "[workspace]")?;
     let members = "[workspace]\nmembers = [\"track\"]\nresolver = \"3\"";
     append(&directory.join(".judge/Cargo.toml"), &manifest.replace("[workspace]", members))?;
     let aliases = read(&shared.join(".cargo/config.toml"))?;
     let aliases = aliases.replace("-p track", "--manifest-path .judge/Cargo.toml");
     append(&directory.join(".cargo/config.toml"), &aliases)?;
     append(&directory.join(".gitignore"), &read(&shared.join(".gitignore"))?)?;
-    let reference = after("README.md", "\n## コマンド")?;
+    let reference = read_from(&shared.join("README.md"), "\n## コマンド")?;
     let reference = reference.split("\n## ほかの言語").next().unwrap_or_default();
     append(&directory.join("README.md"), reference)
 }
@@ -170,7 +164,7 @@ fn copy_judge(root: &Path, directory: &Path) -> Result<()> {
 /// ステップ `first` から先の解答を、章のクレートからコピーする。
 fn copy_solutions(root: &Path, directory: &Path, first: usize) -> Result<()> {
     for (step, Step { page, .. }) in (1..).zip(STEPS).skip(first - 1) {
-        for file in solution(root, page) {
+        for file in solutions::of(root, page) {
             let name = file.file_name().unwrap_or_default().display();
             copy(&file, &directory.join(format!("track/solutions/{step}/{name}")))?;
         }
@@ -188,41 +182,29 @@ fn copy_code(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// 章 `chapter` のステップが書き換えるファイル。
-pub(crate) fn solution(root: &Path, chapter: &str) -> impl Iterator<Item = PathBuf> + use<> {
-    let source = root.join("crates/chapters").join(chapter).join("src");
-    FILES.into_iter().map(move |file| source.join(file)).filter(|path| path.exists())
-}
-
-/// 最後に作ったプロジェクトの場所。
-pub(crate) fn place(root: &Path) -> Option<String> {
-    let place = fs::read_to_string(root.join(ANSWERS).join(PLACE)).ok();
-    place.filter(|place| Path::new(place).is_dir())
-}
-
-/// `place` のプロジェクトが、ステップ `step` の判定に通ったことがあるか。
-pub(crate) fn has_passed(place: &str, step: usize) -> bool {
-    let record = format!("{place}/.cargo/passed");
-    let furthest = fs::read_to_string(&record).unwrap_or_default();
-    furthest.parse().is_ok_and(|furthest| step <= furthest)
-        || Path::new(&format!("{record}-{step}")).exists()
-}
-
 /// ファイルかディレクトリをコピーする。
 fn copy(from: &Path, to: &Path) -> Result<()> {
-    if from.is_dir() {
-        let mut names = from.read_dir()?.flatten().map(|entry| entry.file_name());
-        return names.try_for_each(|name| copy(&from.join(&name), &to.join(&name)));
+    if !from.is_dir() {
+        return write(to, &read(from)?);
     }
-    write(to, &read(from)?)
+    for entry in from.read_dir()?.flatten() {
+        copy(&entry.path(), &to.join(entry.file_name()))?;
+    }
+    Ok(())
 }
 
 /// ファイルの中身。本に載せる範囲の印は、除く。
 fn read(path: &Path) -> Result<String> {
-    let text =
-        fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))?;
+    let text = files::read(path)?;
     let lines = text.lines().filter(|line| !line.contains(" ANCHOR"));
     Ok(lines.flat_map(|line| [line, "\n"]).collect())
+}
+
+/// ファイルの中身のうち、`mark` から後ろ。
+fn read_from(path: &Path, mark: &str) -> Result<String> {
+    let mut text = read(path)?;
+    let start = text.find(mark).context("ひな型が壊れている")?;
+    Ok(text.split_off(start))
 }
 
 fn write(path: &Path, text: &str) -> Result<()> {
@@ -254,19 +236,21 @@ fn hand_back(step: &str, program: &[String]) -> Result<ExitCode> {
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
+/// `program` でステップの事故を起こし、その図を今のディレクトリの `accident.html` に描く。
 fn draw(root: &Path, step: &Step, source: &Path, program: Vec<String>) -> Result<ExitCode> {
     let subject = step.backend.launch(source, program).map_err(anyhow::Error::msg)?;
     let verdict = step.accident(&*subject, Pace::Real);
     print(&verdict.to_string());
-    let styles =
-        ["book.css", "timeline.css"].map(|name| fs::read_to_string(root.join("theme").join(name)));
-    let styles: String = styles.into_iter().collect::<Result<_, _>>()?;
+    let theme = root.join("theme");
+    let styles = files::read(&theme.join("book.css"))? + &files::read(&theme.join("timeline.css"))?;
     let title = escape(&verdict.story.title);
     let figure = figures::forms(&track_chart::draw_accident(&verdict.story, step));
     let page = format!(
-        r#"<!doctype html><html lang="ja" class="light"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>{title}</title><style>{styles}</style><body style="max-width:76rem;margin:2rem auto;padding:0 1rem;font-size:16px">
-<main class="content"><figure class="timeline"><p>{title}</p>{figure}</figure></main>"#
+        "<!doctype html><html lang=\"ja\" class=\"light\"><meta charset=\"utf-8\">\
+         <meta name=\"viewport\" content=\"width=device-width\">\n\
+         <title>{title}</title><style>{styles}</style>\
+         <body style=\"max-width:76rem;margin:2rem auto;padding:0 1rem;font-size:16px\">\n\
+         <main class=\"content\"><figure class=\"timeline\"><p>{title}</p>{figure}</figure></main>"
     );
     let file = std::env::current_dir()?.join("accident.html");
     fs::write(&file, page).with_context(|| format!("{} に書けない", file.display()))?;

@@ -8,6 +8,7 @@ use track_chart::{Tokens, View};
 use crate::level::Level;
 use crate::models::workers::{Fault, Goal, Scene, Source, source};
 
+// いくつもの課題が使う、目標の文と、それに当たる性質。
 pub(super) const OVERWRITE: &str = "新しい持ち主が書いた値を、古い持ち主の書き込みで上書きさせる。";
 pub(super) const KEPT: Goal = (Property::NoOverwrite, "古い持ち主は上書きしない");
 pub(super) const MISCOUNT: &str =
@@ -108,7 +109,7 @@ pub(super) const FENCED: Level = Level {
              ただし、新しい持ち主がまだ書いていなければ、古い書き込みも通る。この隙間は次の章でふさぐ。",
     switches: &[],
     game: |_| {
-        Scene { faults: &[Fault::Pause, Fault::Hold(Verb::Write)], budget: 2, ..FENCED_SCENE }
-            .game(&[KEPT])
+        let faults = &[Fault::Pause, Fault::Hold(Verb::Write)];
+        Scene { faults, budget: 2, ..FENCED_SCENE }.game(&[KEPT])
     },
 };

@@ -50,6 +50,7 @@ pub(super) const FORGETFUL: Level = Level {
 };
 
 const BY_NAME: Program = read_modify_write::PROGRAM;
+/// 設定「解放で照合するもの」の順に並ぶ。
 static RELEASES: [Program; 3] = [
     Program { lock: ownership::variants::unchecked, ..BY_NAME },
     BY_NAME,
@@ -90,7 +91,8 @@ pub(super) const MARGIN: Level = Level {
     id: "margin",
     title: "マージンを選ぶ",
     role: Role::Defend,
-    goal: "5 秒のリースで、ワーカーの時計が 25% 遅く、サーバーの時計が 25% 速くても、2 人が同時に検品しないようにする。",
+    goal: "5 秒のリースで、ワーカーの時計が 25% 遅く、サーバーの時計が 25% 速くても、\
+           2 人が同時に検品しないようにする。",
     lesson: "式で求めたマージンは 2 秒で、それ以上なら A は失効までにやめる。\
              ただし、マージンを増やした分だけ 1 回の取得で使える時間が減り、延長を送る回数が増える。\
              応答が少し遅れただけで、取得したロックを使えずに捨てることにもなる。",

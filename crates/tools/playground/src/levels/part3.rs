@@ -27,13 +27,13 @@ pub(super) const OPTIMISTIC: Level = Level {
     switches: &[],
     game: |_| {
         // この章のコードは SQL なので、ワーカーのコードは見せない。
-        Scene {
+        let scene = Scene {
             program: &OPTIMISTIC_PROGRAM,
             source: Source::default(),
             view: UNFENCED_SCENE.view,
             ..FENCED_SCENE
-        }
-        .game(&[KEPT])
+        };
+        scene.game(&[KEPT])
     },
 };
 

@@ -47,8 +47,8 @@ fn progress(&Sent { write, waiting, missing }: &Sent) -> Field {
         0 => "成功".to_owned(),
         _ => format!("成功まで受理があと {missing} つ"),
     };
-    match waiting.is_empty() {
-        true => Field::new(name, result),
-        false => Field::new(name, format!("{result}({} へ送信中)", node_names(waiting))),
+    if waiting.is_empty() {
+        return Field::new(name, result);
     }
+    Field::new(name, format!("{result}({} へ送信中)", node_names(waiting)))
 }

@@ -14,8 +14,10 @@ impl Interactive for Pair {
             Fault::Partition => "ノードの間が分断されること".to_owned(),
         };
         format!(
-            "N1 がプライマリ、N2 がレプリカで、リースは {LEASE} 秒、時刻は {HORIZON} 秒までである。\
-             故障は{fault}だけで、1 回起こせる。そのあと N2 は昇格できる。拒否される取得のような、何も変えない手は選べない。"
+            "N1 がプライマリ、N2 がレプリカで、リースは {LEASE} 秒、\
+             時刻は {HORIZON} 秒までである。\
+             故障は{fault}だけで、1 回起こせる。そのあと N2 は昇格できる。\
+             拒否される取得のような、何も変えない手は選べない。"
         )
     }
 
@@ -35,6 +37,7 @@ impl Interactive for Pair {
         self.draw_every_second(actions)
     }
 
+    /// 何も変えない手は、選ばせない。
     fn offers(&self, state: &Self::State, action: Action) -> bool {
         let mut after = *state;
         self.step(&mut after, action, &mut Vec::new()) && after != *state

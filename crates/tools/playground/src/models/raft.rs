@@ -10,9 +10,11 @@ use crate::game::{Field, Interactive};
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
         format!(
-            "N1 がターム 1 のリーダーである状態から始まり、タームは {} まで、ログに追加する取得は {} 件までである。\
+            "N1 がターム 1 のリーダーである状態から始まり、タームは {} まで、\
+             ログに追加する取得は {} 件までである。\
              最初にリクエストするのは A で、N2 は最初の候補者にならない。\
-             AppendEntries はログ全体を運び、メッセージと応答はすぐに届く。時刻は進まず、延長も解放もしない。ノードは再起動しない。",
+             AppendEntries はログ全体を運び、メッセージと応答はすぐに届く。\
+             時刻は進まず、延長も解放もしない。ノードは再起動しない。",
             self.terms, self.entries
         )
     }
@@ -35,10 +37,8 @@ impl Interactive for Cluster {
 
     fn button(&self, state: &State, action: Action) -> Label {
         let Action::Send(from, to, ..) = action else { return self.label(state, action) };
-        let verb = match state.nodes()[from].is_leader() {
-            true => "AppendEntries を送る",
-            false => "RequestVote を送る",
-        };
+        let is_leader = state.nodes()[from].is_leader();
+        let verb = if is_leader { "AppendEntries を送る" } else { "RequestVote を送る" };
         Label::new(node_name(from), verb).with_detail(format!("{} へ", node_name(to)))
     }
 }

@@ -9,7 +9,8 @@ use crate::game::{Field, Interactive};
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
         format!(
-            "ノードは {} つ、TTL は {} 秒、マージンは {} 秒で、時刻は {} 秒までである。再起動は、どれか 1 ノードに 1 回まで起きる。\
+            "ノードは {} つ、TTL は {} 秒、マージンは {} 秒で、時刻は {} 秒までである。\
+             再起動は、どれか 1 ノードに 1 回まで起きる。\
              A と B は 1 回ずつ取得を試み、どちらかが失敗するか期限に気づくと、そこで終わる。\
              SET は少なくとも過半数のノードに届き、遅れない。応答は失われない。",
             self.rules.nodes, self.rules.ttl, self.rules.margin, self.horizon

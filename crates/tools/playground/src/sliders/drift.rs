@@ -28,12 +28,15 @@ const FRAME: Frame = Frame {
 };
 
 pub(super) fn slider() -> Slider {
+    // 1 ppm は、1% の 1000 分の 1 の、さらに 10 分の 1 である。
     let start = u64::from(Case::PAGE.ppm()) / 10;
     Slider {
         id: "drift",
         provenance: Provenance::Model,
         caption: format!(
-            "リースは {LEASE} 秒で、ドリフトの分だけ A の時計は遅く、サーバーの時計は速い。A は {TICK} ミリ秒ごとに時計を見て、自分の期限が来たら検品をやめて解放する。横軸は本当の時間である。"
+            "リースは {LEASE} 秒で、ドリフトの分だけ A の時計は遅く、サーバーの時計は速い。\
+             A は {TICK} ミリ秒ごとに時計を見て、自分の期限が来たら検品をやめて解放する。\
+             横軸は本当の時間である。"
         ),
         knobs: [
             Knob {
@@ -45,7 +48,7 @@ pub(super) fn slider() -> Slider {
                 start,
             },
             Knob {
-                step: MARGIN_STEP, start: 5 * ONE / 2, ..seconds_knob("マージン", [0, 6], 0)
+                step: MARGIN_STEP, start: 5 * ONE / 2, ..seconds_knob("マージン", 0..=6, 0)
             },
         ],
         run,
@@ -76,22 +79,26 @@ fn run([drift, margin]: [u64; 2]) -> Slide {
     let timeline = draw(&run.story("ドリフトとマージン"), view);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
     let gap = seconds(expiry.abs_diff(stop));
-    let outcome = match is_harmful {
-        true => format!("重なる: A と B が {gap} 秒の間、同時に検品した"),
-        false if stop == expiry => "重ならない: A は失効と同時にやめた".to_owned(),
-        false => format!("重ならない: A は失効の {gap} 秒前にやめた"),
+    let outcome = if is_harmful {
+        format!("重なる: A と B が {gap} 秒の間、同時に検品した")
+    } else if stop == expiry {
+        "重ならない: A は失効と同時にやめた".to_owned()
+    } else {
+        format!("重ならない: A は失効の {gap} 秒前にやめた")
     };
     let words = vec![
         format!("A は 0 秒に取得し、本当の時間で {} 秒に自分の期限を迎える。", seconds(stop)),
         format!("リースの期限は本当の時間で {} 秒で、そのとき B が取得する。", seconds(expiry)),
     ];
-    let svg = FRAME.draw(&timeline, (stop < expiry).then_some(expiry));
+    let missed = if stop < expiry { Some(expiry) } else { None };
+    let svg = FRAME.draw(&timeline, missed);
     Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
 }
 
 /// 章の式の値。足りない値を示さないように、10 ミリ秒に切り上げる。
 fn formula(percent: u64) -> String {
-    let margin = clocks::margin(Duration::from_secs(LEASE), percent as u32 * 10_000);
+    let ppm = percent as u32 * 10_000;
+    let margin = clocks::margin(Duration::from_secs(LEASE), ppm);
     let millis = (margin.as_nanos() as u64).div_ceil(10_000_000) * 10;
     format!("ドリフトが {percent}% なら、式のマージンは {} 秒である。", seconds(millis))
 }

@@ -6,6 +6,8 @@ mod drift;
 mod pause;
 mod picture;
 
+use std::ops::RangeInclusive;
+
 use chart::Impact;
 use snapshots::{Knob, Provenance, Slide};
 use track::engine::seconds;
@@ -36,16 +38,23 @@ pub(crate) fn slide(request: &str) -> Result<Slide, Error> {
     let parts: Vec<_> = request.splitn(3, ' ').collect();
     let [id, first, second] = parts[..] else { return Err(Error::UnknownRequest) };
     let slider = all().into_iter().find(|it| it.id == id).ok_or(Error::UnknownRequest)?;
-    Ok((slider.run)([read(&slider.knobs[0], first)?, read(&slider.knobs[1], second)?]))
+    let values = [read(&slider.knobs[0], first)?, read(&slider.knobs[1], second)?];
+    Ok((slider.run)(values))
 }
 
 /// 単位 1 つ分の、[`Knob`] の値。
 const ONE: u64 = 1000;
 
 /// 1 秒ずつ動くつまみ。引数の単位は秒である。
-fn seconds_knob(name: &str, [min, max]: [u64; 2], start: u64) -> Knob {
-    let (name, unit) = (name.into(), " 秒".into());
-    Knob { name, unit, min: min * ONE, max: max * ONE, step: ONE, start: start * ONE }
+fn seconds_knob(name: &str, range: RangeInclusive<u64>, start: u64) -> Knob {
+    Knob {
+        name: name.into(),
+        unit: " 秒".into(),
+        min: range.start() * ONE,
+        max: range.end() * ONE,
+        step: ONE,
+        start: start * ONE,
+    }
 }
 
 /// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、モデルには届かない。

@@ -9,7 +9,7 @@ use track_chart::{Tokens, View, draw};
 
 use super::picture::Frame;
 use super::picture::Side::{Above, Below};
-use super::{Slide, Slider, class, seconds_knob};
+use super::{ONE, Slide, Slider, class, seconds_knob};
 
 const FRAME: Frame = Frame {
     end: 70,
@@ -27,8 +27,10 @@ pub(super) fn slider() -> Slider {
     Slider {
         id: "pause",
         provenance: Provenance::Model,
-        caption: "A は在庫を読んだ直後に止まり(縞)、再開したら書いて解放する。B はロックが空くとすぐに取得し、2 秒の検品のあとで書く。".to_owned(),
-        knobs: [seconds_knob("リース期間", [5, 40], 20), seconds_knob("停止の長さ", [2, 60], 30)],
+        caption: "A は在庫を読んだ直後に止まり(縞)、再開したら書いて解放する。\
+                  B はロックが空くとすぐに取得し、2 秒の検品のあとで書く。"
+            .to_owned(),
+        knobs: [seconds_knob("リース期間", 5..=40, 20), seconds_knob("停止の長さ", 2..=60, 30)],
         run,
     }
 }
@@ -52,12 +54,14 @@ fn run([ttl, pause]: [u64; 2]) -> Slide {
     let view = View { tokens: Tokens::Hidden, shows_refusals: true, ..View::STOCK };
     let timeline = draw(&run.story("リース期間と停止の長さ"), view);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
-    let outcome = match is_harmful {
-        true => format!("消失: {}", timeline.outcome),
-        false => format!("無事: A が期限の前に書き終えてから B が書き、{}", timeline.outcome),
+    let outcome = if is_harmful {
+        format!("消失: {}", timeline.outcome)
+    } else {
+        format!("無事: A が期限の前に書き終えてから B が書き、{}", timeline.outcome)
     };
+    let missed = if has_expired { None } else { Some(ttl / ONE) };
     Slide {
-        svg: FRAME.draw(&timeline, (!has_expired).then_some(ttl / 1_000)),
+        svg: FRAME.draw(&timeline, missed),
         words: FRAME.words(&timeline),
         class: class(is_harmful),
         outcome,

@@ -18,6 +18,10 @@ const ROW: u64 = 46;
 const HALF: u64 = 7;
 /// これより短い帯には、端の害の印と重なるので、言葉を書かない。
 const ROOM: u64 = 36;
+/// 時間軸の下にある、目盛りの数の欄の高さ。
+const SCALE: u64 = 22;
+/// 文字を縦の中央にそろえるときの、中央からベースラインまでの距離。
+const BASELINE: u64 = 4;
 
 /// 印の言葉を書く側。
 #[derive(Clone, Copy)]
@@ -46,12 +50,16 @@ impl Frame {
         let Layout { spans, badges, .. } = &picture.layout;
         let mut body = picture.axis();
         body.extend(spans.iter().map(|span| picture.span(span)));
-        body.extend(missed.map(|time| picture.deadline(time)));
+        if let Some(time) = missed {
+            body += &picture.deadline(time);
+        }
         body += &picture.marks();
         body.extend(badges.iter().map(|badge| picture.badge(badge)));
-        let (height, title) = (picture.foot() + 22, &timeline.title);
+        let height = picture.foot() + SCALE;
+        let title = &timeline.title;
         format!(
-            r#"<svg class="tl" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" height="{height}" role="img"><title>{title}</title>{body}</svg>"#
+            "<svg class=\"tl\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
+             height=\"{height}\" role=\"img\"><title>{title}</title>{body}</svg>"
         )
     }
 
@@ -65,15 +73,18 @@ impl Frame {
     }
 
     fn side(&self, lane: &str, label: &str) -> Option<Side> {
-        let mut marks = self.marks.iter();
-        marks.find(|(own, head, _)| *own == lane && label.starts_with(head)).map(|it| it.2)
+        let (.., side) =
+            self.marks.iter().find(|(own, head, _)| *own == lane && label.starts_with(head))?;
+        Some(*side)
     }
 
+    /// 時刻 `time` の横の座標。
     fn at(&self, time: u64) -> u64 {
         (LEFT + time * (RIGHT - LEFT) / (self.end * self.per_second)).min(RIGHT)
     }
 }
 
+/// 1 回の実行の配置と、それを置く枠。
 struct Picture<'a> {
     frame: &'a Frame,
     layout: Layout,
@@ -82,7 +93,8 @@ struct Picture<'a> {
 impl Picture<'_> {
     /// 目盛りと、レーンの線と名前。
     fn axis(&self) -> String {
-        let (Frame { end, interval, per_second, .. }, foot) = (self.frame, self.foot());
+        let Frame { end, interval, per_second, .. } = self.frame;
+        let foot = self.foot();
         let mut drawn = text("tl-name tl-dim", LEFT - 14, foot + 16, "秒");
         for second in (0..=*end).step_by(*interval as usize) {
             let x = self.frame.at(second * per_second);
@@ -92,20 +104,24 @@ impl Picture<'_> {
         for (number, lane) in self.layout.lanes.iter().enumerate() {
             if lane.kind != Kind::Band {
                 drawn += &path("tl-lane", &format!("M{LEFT} {}H{RIGHT}", self.y(number)));
-                drawn += &text("tl-name", LEFT - 6, self.y(number) + 4, &lane.name);
+                drawn += &text("tl-name", LEFT - 6, self.y(number) + BASELINE, &lane.name);
             }
         }
         drawn + &path("tl-link", &format!("M{LEFT} {foot}H{RIGHT}"))
     }
 
     fn span(&self, span: &Span) -> String {
-        let (left, right, y) = (self.x(span.from), self.x(span.to), self.y(span.lane));
-        let (lane, middle) = (&self.layout.lanes[span.lane], left.midpoint(right));
+        let left = self.x(span.from);
+        let right = self.x(span.to);
+        let middle = left.midpoint(right);
+        let y = self.y(span.lane);
+        let lane = &self.layout.lanes[span.lane];
         let bar = |class: &str| {
             path(class, &format!("M{left} {}H{right}v{}H{left}z", y - HALF, HALF * 2))
         };
-        let named =
-            |name| text("tl-value", middle, y + 4, if right - left < ROOM { "" } else { name });
+        let named = |name| {
+            text("tl-value", middle, y + BASELINE, if right - left < ROOM { "" } else { name })
+        };
         let line = format!("M{left} {y}H{right}");
         match span.shape {
             Shape::Band => {
@@ -129,7 +145,8 @@ impl Picture<'_> {
 
     fn marks(&self) -> String {
         let mark = |point: &chart::Point| {
-            let (x, y) = (self.x(point.step), self.y(point.lane));
+            let x = self.x(point.step);
+            let y = self.y(point.lane);
             let side = self.frame.side(&self.layout.lanes[point.lane].name, &point.label)?;
             let (top, baseline) = match side {
                 Side::Above => (y - HALF - 3, y - HALF - 6),
@@ -150,21 +167,26 @@ impl Picture<'_> {
 
     /// 害の印。何の害かは、図のすぐ下の結末の行が述べる。
     fn badge(&self, badge: &Badge) -> String {
-        let (x, y, class) = (self.x(badge.step), self.y(badge.lane), badge.impact.class());
+        let x = self.x(badge.step);
+        let y = self.y(badge.lane);
+        let class = badge.impact.class();
         let cross = path("tl-cross", &format!("M{} {}l8 8m0 -8l-8 8", x - 4, y - 4));
         format!(
             r#"<g class="{class}"><circle class="tl-badge" cx="{x}" cy="{y}" r="9"/>{cross}</g>"#
         )
     }
 
+    /// 手 `step` の横の座標。最後の手より後ろは、右端になる。
     fn x(&self, step: usize) -> u64 {
         self.layout.times.get(step).map_or(RIGHT, |time| self.frame.at(*time))
     }
 
+    /// レーン `lane` の線の、縦の座標。
     fn y(&self, lane: usize) -> u64 {
         self.top(lane) + ROW / 2 + 2
     }
 
+    /// 時間軸の、縦の座標。
     fn foot(&self) -> u64 {
         self.top(self.layout.lanes.len()) + 4
     }

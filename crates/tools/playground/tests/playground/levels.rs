@@ -12,18 +12,24 @@ fn levels() -> impl Iterator<Item = Level> {
     playground::LEVELS.iter().copied().filter(move |level| level.id.starts_with(&prefix))
 }
 
+/// `address` の設計を探索する。見つけた手順で本当に勝てることも確かめる。
 fn design(address: &str) -> Result<Design> {
     let session = Session::open(address)?;
-    let (view, verdict) = (session.view()?, session.judge());
+    let view = session.view()?;
+    let verdict = session.judge();
     ensure!(verdict.holds || verdict.par.is_some(), "{address}: {}", verdict.sentence);
-    let won = verdict.attack.as_deref().map(|it| Session::open(it)?.view()).transpose()?;
-    ensure!(won.as_ref().and_then(|it| it.breach.as_ref()).map(|it| it.step) == verdict.par);
+    let mut par = None;
+    if let Some(attack) = &verdict.attack {
+        let won = Session::open(attack)?.view()?;
+        ensure!(won.breach.map(|breach| breach.step) == verdict.par);
+        par = Some(won.timeline);
+    }
     let chosen: Vec<_> = view.settings.iter().map(|it| it.choices[it.chosen].0).collect();
     Ok(Design {
         label: chosen.join("、"),
         states: verdict.states,
         address: verdict.attack.unwrap_or(view.address),
-        par: won.map(|it| it.timeline),
+        par,
         bounds: view.bounds,
     })
 }
@@ -84,6 +90,7 @@ fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     Ok(())
 }
 
+/// 選べる手を打ったあとの、どの局面でも成り立つこと。
 fn check(view: &View) -> Result<()> {
     view.timeline.check()?;
     ensure!(view.notice.is_none(), "選べる手を打ったのに、アドレスを読めない");
@@ -104,17 +111,15 @@ fn check(view: &View) -> Result<()> {
 fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
     let games = if golden::is_full() { 200 } else { 2 };
     for level in levels() {
-        let (designs, mut random) = (level.designs(), Rand32::new(37));
+        let designs = level.designs();
+        let mut random = Rand32::new(37);
         let mut pick = |count: usize| random.rand_range(0..count as u32) as usize;
         for _ in 0..games {
             let mut view = Session::open(&designs[pick(designs.len())])?.view()?;
             let lanes = view.timeline.lanes.clone();
             while !view.position.moves.is_empty() && view.position.played.len() < 25 {
-                let address = format!(
-                    "{}{}",
-                    view.next,
-                    view.position.moves[pick(view.position.moves.len())].key
-                );
+                let chosen = &view.position.moves[pick(view.position.moves.len())];
+                let address = format!("{}{}", view.next, chosen.key);
                 view = Session::open(&address)?.view().context(address.clone())?;
                 check(&view).context(address.clone())?;
                 ensure!(view.timeline.lanes == lanes, "{address}: 途中でレーンが変わった");

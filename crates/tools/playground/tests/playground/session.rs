@@ -16,9 +16,12 @@ fn advise(address: &str) -> Result<Advice> {
 
 #[test]
 fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> {
-    for (end, kept) in (0..=ALMOST.len()).skip("zombie".len()).map(|end| (end, &ALMOST[..end])) {
-        let (opened, whole) = (view(kept)?, kept.trim_end_matches(['/', '.']));
-        let is_between_moves = kept != whole || !ALMOST[end..].starts_with(|it| !"/.".contains(it));
+    for end in "zombie".len()..=ALMOST.len() {
+        let (kept, dropped) = ALMOST.split_at(end);
+        let opened = view(kept)?;
+        let whole = kept.trim_end_matches(['/', '.']);
+        let is_between_moves =
+            kept != whole || dropped.is_empty() || dropped.starts_with(['/', '.']);
         let before = kept.rsplit_once(['/', '.']).map_or(kept, |(before, _)| before);
         assert_eq!(opened.address, if is_between_moves { whole } else { before }, "{kept}");
         assert_eq!(opened.notice.is_none(), is_between_moves, "{kept}");

@@ -28,9 +28,11 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
     for values in firsts.flat_map(|first| seconds.clone().map(move |second| [first, second])) {
         let slide = slide(id, values)?;
         check(values, &slide);
-        let (svg, class) = (text(&slide, "svg"), text(&slide, "class"));
+        let svg = text(&slide, "svg");
+        let class = text(&slide, "class");
         assert!(class.is_empty() || svg.contains(HARM) == (class == HARM), "{values:?}");
-        axes.insert(svg.split_once("tl-link").context("時間軸がない")?.0.to_owned());
+        let (axis, _) = svg.split_once("tl-link").context("時間軸がない")?;
+        axes.insert(axis.to_owned());
     }
     assert_eq!(axes.len(), 1);
     Ok(())
@@ -43,10 +45,13 @@ fn every_slider_is_pinned_at_its_first_values() -> Result<()> {
         let slide = serde_json::from_value(slide(id, knobs.each_ref().map(|it| it.start))?)?;
         let pinned = serde_json::to_value(snapshots::Slider { provenance, caption, knobs, slide })?;
         let pinned = serde_json::to_string_pretty(&pinned)?;
-        insta::with_settings!(
-            { prepend_module_to_snapshot => false, omit_expression => true, snapshot_path => "../snapshots" },
-            { insta::assert_snapshot!(format!("sliders__{id}"), pinned) }
-        );
+        insta::with_settings!({
+            prepend_module_to_snapshot => false,
+            omit_expression => true,
+            snapshot_path => "../snapshots",
+        }, {
+            insta::assert_snapshot!(format!("sliders__{id}"), pinned);
+        });
     }
     Ok(())
 }

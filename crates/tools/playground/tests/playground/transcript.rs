@@ -48,8 +48,10 @@ fn ensure_none_differs(requests: &[String]) -> Result<()> {
     ensure!(
         requests.is_empty(),
         "ページの課題を動かす WebAssembly が、今のコードと違う答えを返す({} 件。たとえば {})。\n\
-         規則を試しに書き換えたのなら、直さなくてよい。ページは元の規則のまま動き、書き換えた規則は cargo run -- play で試せる。\n\
-         変更を本に取り込むなら、tests/review -p playground で、課題の固定と WebAssembly のビルドをやり直す。",
+         規則を試しに書き換えたのなら、直さなくてよい。\
+         ページは元の規則のまま動き、書き換えた規則は cargo run -- play で試せる。\n\
+         変更を本に取り込むなら、tests/review -p playground で、\
+         課題の固定と WebAssembly のビルドをやり直す。",
         requests.len(),
         requests[0]
     );
@@ -66,7 +68,8 @@ fn the_wasm_answers_as_the_present_code_does() -> Result<()> {
 
 #[test]
 fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
-    let (lines, mut missing) = (recorded()?, Vec::new());
+    let lines = recorded()?;
+    let mut missing = Vec::new();
     let mut expect = |request: String, states: usize| {
         if !lines.iter().any(|it| it.request == request && it.states == states) {
             missing.push(request);
@@ -93,7 +96,8 @@ fn the_wasm_is_the_recorded_one_and_is_small() -> Result<()> {
         read(TRANSCRIPT)?.lines().next() == Some(&hash(&script)),
         "{SCRIPT} が、{TRANSCRIPT} を記録したときのものと違う。{REBUILD} で両方を作り直す。"
     );
-    let size = script.split('"').nth(1).context("Base64 の文字列がない")?.len() / 4 * 3;
+    let base64 = script.split('"').nth(1).context("Base64 の文字列がない")?;
+    let size = base64.len() / 4 * 3;
     ensure!(size <= LARGEST, "WebAssembly が圧縮して {size} バイトあり、上限の {LARGEST} を超える");
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! コマンド `show`。
 
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::Result;
@@ -14,10 +15,22 @@ fn shown(arguments: &[&str]) -> Result<(Option<i32>, String, String)> {
 }
 
 #[test]
-fn stories_are_listed_and_shown() -> Result<()> {
+fn every_chapter_crate_is_listed() -> Result<()> {
     let (_, chapters, _) = shown(&[])?;
-    assert!(chapters.lines().any(|line| line.starts_with("fencing ")), "{chapters}");
+    let mut listed: Vec<&str> =
+        chapters.lines().filter_map(|line| line.split(' ').next()).collect();
+    // 最後の行は、使い方の案内である。
+    listed.pop();
+    listed.sort_unstable();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let remedy = "crates/tools/runner の Cargo.toml と src/chapters.rs に、章を足す";
+    assert_eq!(listed, workbook::library::chapters(&root), "{remedy}");
     assert!(chapters.lines().count() <= 24, "1 画面に収まらない:\n{chapters}");
+    Ok(())
+}
+
+#[test]
+fn stories_are_listed_and_shown() -> Result<()> {
     let (_, list, _) = shown(&["fencing"])?;
     assert!(list.lines().all(|line| line.starts_with("fencing::")), "{list}");
     let line = list.lines().find(|line| line.starts_with("fencing::gc_pause "));

@@ -20,12 +20,12 @@ use mdbook_preprocessor::book::Chapter;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::assets::styles;
 use crate::html::rendered::tokenize;
 use crate::html::typography;
+use crate::system::files;
 use crate::system::paths::slashed;
 
-/// 索引の置き場。組むたびに作り直すので、Git の管理の外に置く。
+/// 索引の置き場。ビルドのたびに作り直すので、Git の管理の外に置く。
 pub const FILE: &str = "target/search-data.js";
 /// スクリプトの初めの行の、書き出し。行の残りは JSON である。
 pub const BEGIN: &str = "window.searchData = ";
@@ -101,10 +101,10 @@ pub fn write(root: &Path, pages: &[Value]) -> Result<()> {
     })?;
     let data = json!({ "aliases": aliases, "pages": pages });
     let script = format!("{BEGIN}{data};\n{}", read(root, FINDER)?);
-    styles::replace(&path, &script)
+    files::replace(&path, &script)
 }
 
-/// 根からの道で指すファイル。なければ空とみなす。検索を置かない本もある。
+/// ルートからのパスで指すファイル。なければ空とみなす。検索を置かない本もある。
 fn read(root: &Path, path: &str) -> Result<String> {
     match std::fs::read_to_string(root.join(path)) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
@@ -118,13 +118,14 @@ pub fn page(chapter: &Chapter) -> Value {
     let path = slashed(&chapter.path.clone().unwrap_or_default().with_extension("html"));
     let number = chapter.number.as_ref().map(|number| format!("{number} ")).unwrap_or_default();
     let sections = sections(&chapter.content);
-    let terms: Vec<&Row> = match path == GLOSSARY {
-        true => sections.iter().flat_map(|section| &section.rows).collect(),
-        false => Vec::new(),
-    };
-    let indexed =
-        |section: &Section| json!([section.id, section.heading, section.text, section.defined]);
-    let indexed: Vec<Value> = sections.iter().map(indexed).collect();
+    let mut indexed = Vec::new();
+    let mut terms = Vec::new();
+    for section in &sections {
+        indexed.push(json!([section.id, section.heading, section.text, section.defined]));
+        if path == GLOSSARY {
+            terms.extend(&section.rows);
+        }
+    }
     json!([path, format!("{number}{}", chapter.name), indexed, terms])
 }
 
@@ -159,7 +160,8 @@ pub struct Row {
 pub fn sections(markdown: &str) -> Vec<Section> {
     let mut html = String::new();
     push_html(&mut html, typography::parser(markdown));
-    tokenize(&without_drawings(&html), Sink::default()).0.into_inner().finish()
+    let Sink(state) = tokenize(&without_drawings(&html), Sink::default());
+    state.into_inner().finish()
 }
 
 /// SVG を除く。どのみち読み飛ばすが、ページのタグの大半を占めるので、1 つずつ読むと遅い。入れ子の外側は残る。
@@ -178,9 +180,12 @@ fn without_drawings(html: &str) -> String {
 #[derive(Default)]
 struct Sink(RefCell<State>);
 
+/// 字句を読みながら、節を作っている途中の状態。
 #[derive(Default)]
 struct State {
+    /// 読み終えた節
     sections: Vec<Section>,
+    /// 読んでいる節
     now: Section,
     /// 見出しの中にいるか
     in_heading: bool,
@@ -229,36 +234,45 @@ impl State {
             _ if BLOCKS.contains(&name) => self.cut('\n'),
             "td" | "th" => self.cut('\t'),
             "dfn" if opens => self.term = Some(self.now.text.len()),
-            "dfn" => {
-                let term = self.term.take().and_then(|start| self.now.text.get(start..));
-                self.now.defined.extend(term.map(|term| term.trim().to_owned()));
-            }
+            "dfn" => self.end_term(),
             _ => {}
         }
         self.row(tag, opens);
         TokenSinkResult::Continue
     }
 
+    fn end_term(&mut self) {
+        let Some(start) = self.term.take() else { return };
+        if let Some(term) = self.now.text.get(start..) {
+            self.now.defined.push(term.trim().to_owned());
+        }
+    }
+
     /// 表の行の始まりと終わり。列の見出しの行は除く。
     fn row(&mut self, tag: &Tag, opens: bool) {
         if &*tag.name == "tr" {
-            let ended = self.row.take();
-            self.row = opens.then(|| (Row::default(), self.now.text.len()));
-            if let Some((row, start)) = ended {
-                let text = self.now.text.get(start..).unwrap_or_default().trim_end();
-                let cells = text.split('\t').map(str::to_owned).collect();
-                self.now.rows.push(Row { cells, ..row });
+            self.end_row();
+            if opens {
+                self.row = Some((Row::default(), self.now.text.len()));
             }
         }
         if attribute(tag, "scope").is_some_and(|scope| scope == "col") {
             self.row = None;
         }
+        // 行の中で初めに現れた値を、行の id と読みにする。
         let Some((row, _)) = &mut self.row else { return };
-        for (to, name) in [(&mut row.id, "id"), (&mut row.yomi, "data-yomi")] {
-            if to.is_empty() {
-                *to = attribute(tag, name).unwrap_or_default();
+        for (field, name) in [(&mut row.id, "id"), (&mut row.yomi, "data-yomi")] {
+            if field.is_empty() {
+                *field = attribute(tag, name).unwrap_or_default();
             }
         }
+    }
+
+    fn end_row(&mut self) {
+        let Some((row, start)) = self.row.take() else { return };
+        let text = self.now.text.get(start..).unwrap_or_default().trim_end();
+        let cells = text.split('\t').map(str::to_owned).collect();
+        self.now.rows.push(Row { cells, ..row });
     }
 
     /// 読み飛ばす要素の始まりか、その中か、終わりか。
@@ -288,9 +302,7 @@ impl State {
             let before = std::mem::replace(&mut self.now, Section { id, ..Section::default() });
             self.sections.push(before);
         } else if self.now.id.is_empty() {
-            let heading = std::mem::take(&mut self.now.heading);
-            self.now.id = self.unique(&heading);
-            self.now.heading = heading;
+            self.now.id = self.unique_id();
         }
     }
 
@@ -325,18 +337,17 @@ impl State {
         }
     }
 
-    /// mdBook と同じ決め方の id。
-    fn unique(&mut self, text: &str) -> String {
-        let letters = text.trim().to_lowercase();
-        let letters = letters.chars().filter_map(|character| match character {
-            c if c.is_alphanumeric() || c == '_' || c == '-' => Some(c),
-            c if c.is_whitespace() => Some('-'),
-            _ => None,
-        });
-        let id: String = letters.collect();
-        let numbered = (1..).map(|number| format!("{id}-{number}"));
-        let mut candidates = std::iter::once(id.clone()).chain(numbered);
-        candidates.find(|candidate| self.used.insert(candidate.clone())).unwrap_or(id)
+    /// 読み終えた見出しに、mdBook と同じ決め方でつける id。
+    fn unique_id(&mut self) -> String {
+        let mut base = self.now.heading.trim().to_lowercase().replace(char::is_whitespace, "-");
+        base.retain(|letter| letter.is_alphanumeric() || letter == '_' || letter == '-');
+        let mut id = base.clone();
+        let mut number = 0;
+        while !self.used.insert(id.clone()) {
+            number += 1;
+            id = format!("{base}-{number}");
+        }
+        id
     }
 
     fn finish(mut self) -> Vec<Section> {
@@ -407,7 +418,8 @@ mod tests {
 
     #[test]
     fn the_words_explained_and_the_rows_of_a_table_are_kept() {
-        let markdown = "前の<dfn>リース</dfn>と\n<dfn>失効</dfn>。\n\n|名|値|\n|-|-|\n|a b|<i id=\"x\" data-yomi=\"し\">c</i>|\n";
+        let markdown = "前の<dfn>リース</dfn>と\n<dfn>失効</dfn>。\n\n|名|値|\n|-|-|\n\
+            |a b|<i id=\"x\" data-yomi=\"し\">c</i>|\n";
         let section = sections(&tables::render(markdown)).remove(0);
         assert_eq!(section.defined, ["リース", "失効"]);
         let cells = vec!["a b".to_owned(), "c".to_owned()];
@@ -416,13 +428,17 @@ mod tests {
 
     #[test]
     fn no_space_is_added_between_tokens_of_code() {
-        let code = r#"<pre><code><span class="hl-t">Token</span>::<span class="hl-f">new</span>(&lt;)&#10;&#10;    x   y</code></pre>"#;
+        let code = "<pre><code><span class=\"hl-t\">Token</span>::<span class=\"hl-f\">new</span>\
+                    (&lt;)&#10;&#10;    x   y</code></pre>";
         assert_eq!(texts(code), ["Token::new(<)\nx y"]);
     }
 
     #[test]
     fn drawings_scripts_and_hidden_text_are_left_out() {
-        let figure = r#"<figure><svg><title>題</title><desc>説明</desc><g><text>絵</text></g></svg><script type="application/json">{"a":"<b>"}</script><input hidden><p hidden>隠</p><div data-unsearched><div>二度目</div></div><figcaption><a href="x">図 1</a> 言葉</figcaption></figure>"#;
+        let figure = "<figure><svg><title>題</title><desc>説明</desc><g><text>絵</text></g></svg>\
+                      <script type=\"application/json\">{\"a\":\"<b>\"}</script><input hidden>\
+                      <p hidden>隠</p><div data-unsearched><div>二度目</div></div><figcaption>\
+                      <a href=\"x\">図 1</a> 言葉</figcaption></figure>";
         assert_eq!(texts(figure), ["図 1 言葉"]);
         let nested = r#"<p>前<svg x="0"><svg x="1">中</svg>外</svg>と<svg x="2"/>後</p>"#;
         assert_eq!(texts(nested), ["前と後"]);

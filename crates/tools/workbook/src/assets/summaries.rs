@@ -1,7 +1,7 @@
 //! ページごとの、短い説明と正式なアドレス。検索サイトの結果に出る。
 //!
-//! mdBook の紙面には、ページごとに替わる説明の置き場所がない。そこで前処理が、すべてのページの分を
-//! [`FILE`] に置く。紙面は、その中から自分のページの分を選ぶ。
+//! mdBook のテンプレートには、ページごとに替わる説明の置き場所がない。そこで前処理が、すべてのページの分を
+//! [`FILE`] に置く。テンプレートは、その中から自分のページの分を選ぶ。
 //!
 //! 正式なアドレスは、`https://` から書かないと働かない。公開するときだけ、公開するところ([`ORIGIN`])を渡して書く。
 
@@ -11,8 +11,8 @@ use anyhow::Result;
 use mdbook_preprocessor::config::Config;
 use serde_json::{Map, Value};
 
-use crate::assets::styles;
 use crate::html::typography::escape;
+use crate::system::files;
 
 /// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。ビルドするたびに作るので、Git の管理の外に置く。
 pub const FILE: &str = "theme/head.hbs";
@@ -29,11 +29,11 @@ const SUMMARY: &str = "30 秒要約";
 /// 公開するところを読めないとき。書けないとき。
 pub fn write(root: &Path, config: &Config, pages: &[Value]) -> Result<()> {
     let path = root.join(FILE);
-    // 自前の紙面を持たない本では、使われない。
+    // 自前のテンプレートを持たない本では、使われない。
     if !path.parent().is_some_and(Path::is_dir) {
         return Ok(());
     }
-    styles::replace(&path, &head(pages, published(config)?.as_deref()))
+    files::replace(&path, &head(pages, published(config)?.as_deref()))
 }
 
 /// 本を公開するアドレス。公開するところが書かれていなければ `None`。
@@ -67,19 +67,24 @@ fn head(pages: &[Value], published: Option<&str>) -> String {
 
 /// 要約か、それがなければ初めの節の、頭の数文。
 fn described(page: &Value) -> String {
-    let sections = page[2].as_array().map_or(&[][..], Vec::as_slice);
-    let text = |section: &Value| section[2].as_str().unwrap_or_default().to_owned();
-    let summary = sections.iter().find(|section| section[1] == SUMMARY).map(text);
-    let text = summary.or_else(|| sections.iter().map(text).find(|text| !text.is_empty()));
+    let text = summary(page).unwrap_or_default();
     let mut words = String::new();
-    for sentence in text.unwrap_or_default().split('\n').flat_map(|line| line.split_inclusive('。'))
-    {
+    for sentence in text.split('\n').flat_map(|line| line.split_inclusive('。')) {
         if !words.is_empty() && words.chars().count() + sentence.chars().count() > LENGTH {
             break;
         }
         words.push_str(sentence);
     }
     words
+}
+
+/// 要約の節の文。なければ、文のある初めの節の文。
+fn summary(page: &Value) -> Option<&str> {
+    // 索引のページは `[パス, 題, 節, 用語]`、節は `[id, 見出し, 文, 説明している言葉]` である。
+    let sections = page[2].as_array()?;
+    let summary = sections.iter().find(|section| section[1] == SUMMARY);
+    let section = summary.or_else(|| sections.iter().find(|section| section[2] != ""))?;
+    section[2].as_str()
 }
 
 #[cfg(test)]

@@ -66,7 +66,11 @@ enum Command {
     #[command(help_template = TEMPLATE, override_usage = "cargo run -- show [章::名前]")]
     Show(runner::Show),
     /// 自分のロックを書くプロジェクトを作る
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- track new ディレクトリ", subcommand)]
+    #[command(
+        help_template = TEMPLATE,
+        override_usage = "cargo run -- track new ディレクトリ",
+        subcommand
+    )]
     Track(track::Command),
     /// 演習を確かめる。名前を省けば、どこまで解けたかと、次にすることを表示する
     #[command(
@@ -88,7 +92,7 @@ enum Command {
 #[derive(Args, Debug)]
 struct Serve {
     /// 待ち受けるポート(0 なら空いている番号)
-    #[arg(long, value_name = "番号", default_value_t = 3000, hide_default_value = true)]
+    #[arg(long, value_name = "番号", default_value_t = serve::PORT, hide_default_value = true)]
     port: u16,
     /// ブラウザで開く
     #[arg(long)]
@@ -97,7 +101,7 @@ struct Serve {
 
 impl Default for Serve {
     fn default() -> Serve {
-        Serve { port: 3000, open: false }
+        Serve { port: serve::PORT, open: false }
     }
 }
 
@@ -146,8 +150,8 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
             Ok(if preprocess::supports(&renderer) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
         Command::Preprocess { query: None } => {
-            let (input, output) = (std::io::stdin().lock(), std::io::stdout().lock());
-            preprocess::pipe(input, output).map(|()| ExitCode::SUCCESS)
+            preprocess::pipe(std::io::stdin().lock(), std::io::stdout().lock())?;
+            Ok(ExitCode::SUCCESS)
         }
     }
 }
@@ -161,6 +165,7 @@ fn refuse(error: &clap::Error) -> ExitCode {
     let typed = std::env::args_os().skip(1);
     let typed: Vec<String> = typed.map(|word| word.to_string_lossy().into_owned()).collect();
     complain(&refusal(error, &typed));
+    // 使い方の誤りは、慣例どおり 2 で終わる。
     ExitCode::from(2)
 }
 
@@ -178,6 +183,7 @@ fn help(typed: &[String]) -> String {
     format!("{line} --help")
 }
 
+/// clap のエラーを、何が悪いかと、使い方の見方を述べる文にする。
 fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
     let of = |kind| harmless(&error.get(kind).map(ToString::to_string).unwrap_or_default());
     let argument = of(ContextKind::InvalidArg);
@@ -188,19 +194,21 @@ fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
         ErrorKind::UnknownArgument => format!("{argument} というオプションや引数はない。"),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
             let value = of(ContextKind::InvalidValue);
-            match value.is_empty() {
-                true => format!("{argument} に値がない。"),
-                false => format!("{argument} に {value} は指定できない。"),
+            if value.is_empty() {
+                format!("{argument} に値がない。")
+            } else {
+                format!("{argument} に {value} は指定できない。")
             }
         }
         ErrorKind::ArgumentConflict => {
-            let (command, prior) = (of(ContextKind::InvalidSubcommand), of(ContextKind::PriorArg));
-            match (command.as_str(), prior.as_str()) {
-                ("", prior) if prior != argument && !prior.is_empty() => {
-                    format!("{argument} と {prior} は、一緒には書けない。")
-                }
-                ("", _) => format!("{argument} は一度しか書けない。"),
-                (command, _) => format!("コマンド {command} は、名前やオプションより前に書く。"),
+            let command = of(ContextKind::InvalidSubcommand);
+            let prior = of(ContextKind::PriorArg);
+            if !command.is_empty() {
+                format!("コマンド {command} は、名前やオプションより前に書く。")
+            } else if prior.is_empty() || prior == argument {
+                format!("{argument} は一度しか書けない。")
+            } else {
+                format!("{argument} と {prior} は、一緒には書けない。")
             }
         }
         ErrorKind::MissingRequiredArgument => format!("{argument} が要る。"),

@@ -18,8 +18,12 @@ pub(super) fn run(root: &Path, extension: &str) -> Result<ExitCode> {
     }
     let folder = root.join(build::FOLDER);
     let file = folder.with_file_name("distributed-locks").with_extension(extension);
-    let status = Command::new(&program).args([&folder, &file]).status();
-    if !status.with_context(|| format!("{} を動かせない", program.display()))?.success() {
+    let status = Command::new(&program)
+        .args([&folder, &file])
+        .status()
+        .with_context(|| format!("{} を動かせない", program.display()))?;
+    // 失敗した理由は、`publish` がもう端末に出している。
+    if !status.success() {
         return Ok(ExitCode::FAILURE);
     }
     say(&format!("{} を作った。", file.display()));

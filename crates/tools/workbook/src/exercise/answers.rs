@@ -8,9 +8,9 @@ use anyhow::{Context as _, Result};
 use sha2::{Digest as _, Sha256};
 
 use super::catalog::Catalog;
+use crate::progress::ANSWERS;
+use crate::system::files;
 
-/// 答えのディレクトリ。Git の管理の外にある。
-pub(crate) const ANSWERS: &str = "crates/exercises/answers";
 /// 合格した答えと、知らせ終えたことの記録。1 行ずつ足すだけなので、2 つのコマンドが同時に動いても壊れない。
 const PROGRESS: &str = ".progress";
 
@@ -40,6 +40,7 @@ pub(super) enum State {
     Solved,
 }
 
+/// 答えのディレクトリにある、読者の答え。
 #[derive(Debug)]
 pub(super) struct Answers {
     pub(super) catalog: Catalog,
@@ -71,7 +72,9 @@ impl Answers {
         }
         let starter = self.catalog.part(key, "starter.rs")?;
         let copy = || -> io::Result<()> {
-            path.parent().map_or(Ok(()), fs::create_dir_all)?;
+            if let Some(chapter) = path.parent() {
+                fs::create_dir_all(chapter)?;
+            }
             File::create_new(&path)?.write_all(starter.as_bytes())?;
             fs::write(self.folder().join("Cargo.toml"), self.manifest())
         };
@@ -79,11 +82,14 @@ impl Answers {
         Ok(true)
     }
 
+    /// [`MANIFEST`] に、始めた演習を 1 つずつバイナリとして足したもの。
     fn manifest(&self) -> String {
-        let begun = self.catalog.keys.iter().filter(|key| self.path(key).is_file());
-        begun.fold(MANIFEST.to_owned(), |text, key| {
-            format!("{text}\n[[bin]]\nname = \"{}\"\npath = \"{key}.rs\"\n", key.replace('/', "-"))
-        })
+        let mut manifest = MANIFEST.to_owned();
+        for key in self.catalog.keys.iter().filter(|key| self.path(key).is_file()) {
+            let binary = key.replace('/', "-");
+            manifest += &format!("\n[[bin]]\nname = \"{binary}\"\npath = \"{key}.rs\"\n");
+        }
+        manifest
     }
 
     /// 答えを問題に戻す。手をつけてあれば、名前を変えて残し、そのパスを返す。
@@ -93,7 +99,8 @@ impl Answers {
             return Ok(None);
         }
         let file = name(key);
-        let (mut backup, mut number) = (format!("{file}.bak"), 1);
+        let mut backup = format!("{file}.bak");
+        let mut number = 1;
         while exists(&self.catalog.root.join(&backup)) {
             number += 1;
             backup = format!("{file}.bak.{number}");
@@ -135,7 +142,8 @@ impl Answers {
 
     /// 本からなくなった演習の答えのうち、まだ知らせていないもの。呼ぶと、知らせたものとして覚える。
     pub(super) fn take_dropped(&self) -> Result<Vec<String>> {
-        let (told, mut dropped) = (self.progress(), Vec::new());
+        let told = self.progress();
+        let mut dropped = Vec::new();
         for chapter in names(&self.folder()) {
             let files = names(&self.folder().join(&chapter));
             for stem in files.iter().filter_map(|file| file.strip_suffix(".rs")) {
@@ -156,10 +164,12 @@ impl Answers {
     }
 
     fn record(&self, line: &str) -> Result<()> {
-        let file = File::options().create(true).append(true).open(self.folder().join(PROGRESS));
-        file.and_then(|mut file| file.write_all(format!("{line}\n").as_bytes())).with_context(
-            || format!("進み具合を {ANSWERS}/{PROGRESS} に書けない。書ける場所かを確かめる"),
-        )
+        let path = self.folder().join(PROGRESS);
+        let unwritable =
+            || format!("進み具合を {ANSWERS}/{PROGRESS} に書けない。書ける場所かを確かめる");
+        let mut file =
+            File::options().create(true).append(true).open(path).with_context(unwritable)?;
+        file.write_all(format!("{line}\n").as_bytes()).with_context(unwritable)
     }
 }
 
@@ -176,8 +186,8 @@ fn exists(path: &Path) -> bool {
 
 /// ディレクトリの中の名前。エディターの作る隠しファイルは除く。
 fn names(folder: &Path) -> Vec<String> {
-    let entries = folder.read_dir().into_iter().flatten().flatten();
-    let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
+    let names =
+        files::entries(folder).map(|entry| entry.file_name().to_string_lossy().into_owned());
     let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
     names.sort();
     names

@@ -19,6 +19,7 @@ pub(crate) struct Catalog {
 }
 
 impl Catalog {
+    /// `exercises.toml` から、演習の一覧を読む。
     pub(crate) fn open(root: &Path) -> Result<Catalog> {
         #[derive(Deserialize)]
         struct List {
@@ -51,7 +52,8 @@ impl Catalog {
 
     /// 段階ごとのヒント。
     pub(crate) fn hints(&self, key: &str) -> Result<Vec<String>> {
-        Ok(self.part(key, "hint.md")?.split("\n---").map(|it| it.trim().to_owned()).collect())
+        let hints = self.part(key, "hint.md")?;
+        Ok(hints.split("\n---").map(|hint| hint.trim().to_owned()).collect())
     }
 }
 

@@ -33,12 +33,19 @@ pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<Ran
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let (mut child, group) = spawn(command)?;
     group.limit_memory(MEMORY);
-    let (_stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
-    let (mut out, mut err) = (Vec::new(), Vec::new());
-    let ending =
-        async { tokio::join!(child.wait(), keep(stdout, &mut out), keep(stderr, &mut err)).0 };
-    let status = tokio::time::timeout(limit, ending).await.ok().transpose()?;
-    Ok(Ran { status, output: text(&out) + &text(&err) })
+    // `wait` は標準入力を閉じるので、先に取り出して持っておく。子は、入力が閉じると終わる。
+    let _stdin = child.stdin.take();
+    let mut stdout = Vec::new();
+    let mut stderr = Vec::new();
+    // パイプがいっぱいになると子が止まるので、待ちながら読む。
+    let reading_stdout = keep(child.stdout.take(), &mut stdout);
+    let reading_stderr = keep(child.stderr.take(), &mut stderr);
+    let ending = async { tokio::join!(child.wait(), reading_stdout, reading_stderr) };
+    let status = match tokio::time::timeout(limit, ending).await {
+        Ok((status, (), ())) => Some(status?),
+        Err(_elapsed) => None,
+    };
+    Ok(Ran { status, output: text(&stdout) + &text(&stderr) })
 }
 
 fn spawn(mut command: Command) -> io::Result<(Child, ProcessGroup)> {
@@ -58,8 +65,15 @@ async fn keep(source: Option<impl AsyncRead + Unpin>, tail: &mut Vec<u8>) {
     }
 }
 
+/// [`keep`] が残したバイト列を、改行で終わる文字列にする。
 fn text(tail: &[u8]) -> String {
-    let head =
-        if tail.len() == KEPT { "(出力が長いので、初めを省いた)\n" } else { "" };
-    String::from_utf8_lossy(tail).lines().fold(head.to_owned(), |text, line| text + line + "\n")
+    let mut text = String::new();
+    if tail.len() == KEPT {
+        text += "(出力が長いので、初めを省いた)\n";
+    }
+    for line in String::from_utf8_lossy(tail).lines() {
+        text += line;
+        text += "\n";
+    }
+    text
 }

@@ -34,35 +34,38 @@ pub(super) async fn judge(root: &Path, key: &str, limit: Duration) -> Result<boo
     }
     let ran = child::run(Command::new(program), limit).await.context("答えを動かせない")?;
     print(&ran.output);
-    match ran.status.map(|status| status.code()) {
-        Some(Some(PASSED)) => return Ok(true),
-        Some(Some(FAILED)) => {}
-        None => say(&format!(
-            "{} 秒たっても終わらないので止めた。無限ループがないかを確かめる。もっと待つなら --limit に秒数を書く。",
-            limit.as_secs()
-        )),
-        Some(_) => say(
-            "答えが、検査の途中で終わった。終わらない再帰、際限なく増えるコレクション、exit の呼び出しがないかを確かめる。",
-        ),
+    let Some(status) = ran.status else {
+        let seconds = limit.as_secs();
+        say(&format!(
+            "{seconds} 秒たっても終わらないので止めた。無限ループがないかを確かめる。\
+             もっと待つなら --limit に秒数を書く。"
+        ));
+        return Ok(false);
+    };
+    if !matches!(status.code(), Some(PASSED | FAILED)) {
+        say("答えが、検査の途中で終わった。\
+             終わらない再帰、際限なく増えるコレクション、exit の呼び出しがないかを確かめる。");
     }
-    Ok(false)
+    Ok(status.code() == Some(PASSED))
 }
 
 /// エラーと警告は、rustc がそのまま端末に出す。
 async fn compile(root: &Path, key: &str, program: &Path) -> Result<bool> {
     let source = program.with_extension("rs");
-    let written = std::fs::write(&source, main(key)).and_then(|()| File::open(&source));
+    let unwritable = "一時ファイルに書けない。ディスクの空きを確かめる";
+    std::fs::write(&source, program_source(key)).context(unwritable)?;
     let mut rustc = Command::new("rustc");
     // 標準入力から渡すと、パスをルートから数えるので、エラーの場所を端末からそのまま開ける。
     rustc.current_dir(root).args(["-", "--edition=2024", "-o"]).arg(program);
-    rustc.stdin(written.context("一時ファイルに書けない。ディスクの空きを確かめる")?);
+    rustc.stdin(File::open(&source).context(unwritable)?);
     let status = child::wait(rustc).await.context("rustc を動かせない。PATH にあるかを確かめる")?;
     Ok(status.success())
 }
 
 /// クレート `exercises` のうち、この演習の検査だけを取り込んで、答えを動かすプログラム。
-fn main(key: &str) -> String {
-    let (module, answer) = (key.replace(['/', '-'], "_"), name(key));
+fn program_source(key: &str) -> String {
+    let module = key.replace(['/', '-'], "_");
+    let answer = name(key);
     format!(
         r#"extern crate self as exercises;
         #[allow(unused)] #[path = "{FOLDER}/src/judge.rs"] mod judge;

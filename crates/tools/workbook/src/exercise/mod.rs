@@ -6,7 +6,7 @@
 mod answers;
 pub mod args;
 pub(crate) mod catalog;
-pub(crate) mod child;
+mod child;
 mod judge;
 mod saves;
 
@@ -15,13 +15,13 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::Result;
-use track::judge::{STEPS, Step};
+use track::judge::STEPS;
 
-pub(crate) use answers::ANSWERS;
 use answers::{Answers, State};
 use args::{Action, Exercise};
 use catalog::Catalog;
 
+use crate::progress::{self, ANSWERS};
 use crate::system::interrupt::{self, until_stopped};
 use crate::system::terminal::{print, say};
 
@@ -64,26 +64,20 @@ fn tell_dropped(answers: &Answers) -> Result<()> {
     Ok(())
 }
 
-/// ステップと演習を、本の順に並べる。
+/// 一覧の 1 行。ステップか、演習である。
+struct Row<'a> {
+    /// ステップなら章の名前、演習なら `章/名前`
+    name: &'a str,
+    title: String,
+    state: State,
+}
+
+/// どこまで解けたかと、次にすることを表示する。
 fn list(answers: &Answers) -> Result<()> {
-    let keys = &answers.catalog.keys;
-    let project = crate::track::place(&answers.catalog.root);
-    let has_passed = |step| project.as_ref().is_some_and(|it| crate::track::has_passed(it, step));
-    let names = keys.iter().map(String::as_str).chain(STEPS.map(|step| step.page));
-    let width = names.map(str::len).max().unwrap_or_default();
-    let summary = std::fs::read_to_string(answers.catalog.root.join("book/SUMMARY.md"));
-    let place = |chapter: &str| summary.as_ref().ok()?.find(&format!("({chapter}.md)"));
-    let mut rows = Vec::new();
-    for (step, Step { title, page: chapter, .. }) in (1..).zip(STEPS) {
-        let state = if has_passed(step) { State::Solved } else { State::Untouched };
-        rows.push((place(chapter), state, chapter, format!("ステップ {step}: {title}")));
-    }
-    for key in keys {
-        let chapter = key.split('/').next().unwrap_or_default();
-        rows.push((place(chapter), answers.state(key)?, key, answers.catalog.title(key)?));
-    }
-    rows.sort_by_key(|(place, ..)| *place);
-    for (_, state, name, title) in &rows {
+    let project = progress::last_project(&answers.catalog.root);
+    let rows = rows(answers, project.as_deref())?;
+    let width = rows.iter().map(|row| row.name.len()).max().unwrap_or_default();
+    for Row { name, title, state } in &rows {
         let mark = match state {
             State::Untouched => "まだ  ",
             State::Begun => "途中  ",
@@ -91,16 +85,40 @@ fn list(answers: &Answers) -> Result<()> {
         };
         say(&format!("{mark}  {name:width$}  {title}"));
     }
-    let solved = rows.iter().filter(|(_, state, ..)| *state == State::Solved).count();
+    let solved = rows.iter().filter(|row| row.state == State::Solved).count();
     say(&format!("\n{} 題のうち、{solved} 題を解いた。", rows.len()));
-    match (&project, (1..=STEPS.len()).find(|step| !has_passed(*step))) {
-        (None, _) => say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。"),
-        (Some(place), Some(step)) => {
-            say(&format!("ステップ {step} は、{place} で cargo judge {step} を実行して進める。"));
-        }
-        (Some(_), None) => {}
-    }
+    tell_next_step(project.as_deref());
     tell_next(answers)
+}
+
+/// ステップと演習を、本の順に並べる。同じ章では、ステップが先になる。
+fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>> {
+    let catalog = &answers.catalog;
+    let mut rows = Vec::new();
+    for (number, step) in (1..).zip(STEPS) {
+        let has_passed = project.is_some_and(|project| progress::has_passed(project, number));
+        let state = if has_passed { State::Solved } else { State::Untouched };
+        let title = format!("ステップ {number}: {}", step.title);
+        rows.push(Row { name: step.page, title, state });
+    }
+    for key in &catalog.keys {
+        rows.push(Row { name: key, state: answers.state(key)?, title: catalog.title(key)? });
+    }
+    let summary = std::fs::read_to_string(catalog.root.join("book/SUMMARY.md")).unwrap_or_default();
+    rows.sort_by_key(|row| {
+        let chapter = row.name.split('/').next().unwrap_or_default();
+        summary.find(&format!("({chapter}.md)"))
+    });
+    Ok(rows)
+}
+
+fn tell_next_step(project: Option<&str>) {
+    let Some(project) = project else {
+        return say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。");
+    };
+    if let Some(step) = (1..=STEPS.len()).find(|step| !progress::has_passed(project, *step)) {
+        say(&format!("ステップ {step} は、{project} で cargo judge {step} を実行して進める。"));
+    }
 }
 
 fn tell_next(answers: &Answers) -> Result<()> {
@@ -111,6 +129,7 @@ fn tell_next(answers: &Answers) -> Result<()> {
     Ok(())
 }
 
+/// 演習 `key` を 1 回だけ判定する。
 async fn once(answers: &Answers, key: &str, limit: Duration) -> Result<ExitCode> {
     if !attempt(answers, key, limit).await? {
         say("直したら、同じコマンドで判定する。--watch をつけると、保存するたびに判定する。");
@@ -120,6 +139,7 @@ async fn once(answers: &Answers, key: &str, limit: Duration) -> Result<ExitCode>
     Ok(ExitCode::SUCCESS)
 }
 
+/// 保存されるたびに判定し、合格すれば次の演習へ進む。`named` がなければ、次に解く演習から始める。
 async fn watch(answers: &Answers, named: Option<&str>, limit: Duration) -> Result<()> {
     let keys = &answers.catalog.keys;
     let first = named.or(answers.next()?);
@@ -147,7 +167,8 @@ async fn watch(answers: &Answers, named: Option<&str>, limit: Duration) -> Resul
 
 /// 答えがなければ問題をコピーし、判定する。合格なら `true` を返す。
 async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> {
-    let (catalog, file) = (&answers.catalog, answers::name(key));
+    let catalog = &answers.catalog;
+    let file = answers::name(key);
     say(&format!("\n== {key} {}\n", catalog.title(key)?));
     if answers.begin(key)? {
         say(&format!("問題を {file} にコピーした。直す前の判定は、次のとおりである。\n"));
@@ -161,12 +182,14 @@ async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> 
     say(&format!("\n直すファイル  {file}\nヒント        cargo run -- exercise hint {key}"));
     if statement(&answer) != statement(&catalog.part(key, "starter.rs")?) {
         say(&format!(
-            "答えの初めにある問題の文が、今の本と違う。cargo run -- exercise reset {key} で、答えをバックアップして今の問題に戻せる。"
+            "答えの初めにある問題の文が、今の本と違う。\
+             cargo run -- exercise reset {key} で、答えをバックアップして今の問題に戻せる。"
         ));
     }
     Ok(false)
 }
 
+/// 答えの初めにある、問題の文。
 fn statement(source: &str) -> Vec<&str> {
     source.lines().filter(|line| line.starts_with("//!")).collect()
 }

@@ -1,4 +1,4 @@
-//! 保存されるたびに、何かをする。
+//! ファイルの保存を監視する。
 //!
 //! OS の通知は使わず、時刻と中身を見に行く。エディターには、別のファイルに書いてから名前を変えるものも、
 //! 一度の保存で何度も書くものもある。
@@ -13,7 +13,21 @@ use crate::system::terminal::complain;
 /// 見に行く間隔。これだけの間変わらなければ、書き終わったとみなす。
 const INTERVAL: Duration = Duration::from_millis(100);
 
-type Stamp = Option<(SystemTime, Vec<u8>)>;
+/// ある時点のファイルの様子。
+#[derive(PartialEq)]
+struct Stamp {
+    modified: SystemTime,
+    content: Vec<u8>,
+}
+
+impl Stamp {
+    /// ファイルがないか読めなければ `None`。
+    fn of(path: &Path) -> Option<Stamp> {
+        let modified = path.metadata().ok()?.modified().ok()?;
+        let content = std::fs::read(path).ok()?;
+        Some(Stamp { modified, content })
+    }
+}
 
 /// `files[first]` で一度、それからは `files` のどれかが保存されるたびに、その番号で `act` を呼ぶ。
 ///
@@ -30,7 +44,9 @@ pub(super) async fn on_save(
     loop {
         let acting = async {
             for &number in &saved {
-                act(number).await.unwrap_or_else(|error| complain(&error));
+                if let Err(error) = act(number).await {
+                    complain(&error);
+                }
             }
             std::future::pending().await
         };
@@ -41,25 +57,32 @@ pub(super) async fn on_save(
     }
 }
 
-async fn next_saves(files: &[PathBuf], originals: &[String], seen: &mut [Stamp]) -> Vec<usize> {
+/// `seen` から変わったファイルが現れるまで待ち、その番号を返す。
+async fn next_saves(
+    files: &[PathBuf],
+    originals: &[String],
+    seen: &mut [Option<Stamp>],
+) -> Vec<usize> {
     let mut saved = Vec::new();
     while saved.is_empty() {
-        let now = settled(files).await;
-        // 名前を変えて保存する途中のファイルは、見えないことがある。前のようすを覚えたままにする。
-        for (number, now) in now.into_iter().enumerate().filter(|(_, now)| now.is_some()) {
-            let is_original = now.as_ref().is_some_and(|it| it.1 == originals[number].as_bytes());
-            let is_just_copied = seen[number].is_none() && is_original;
-            if seen[number] != now && !is_just_copied {
+        for (number, now) in settled(files).await.into_iter().enumerate() {
+            // 名前を変えて保存する途中のファイルは、見えないことがある。前の様子を覚えたままにする。
+            let Some(now) = now else { continue };
+            let is_saved = match &seen[number] {
+                Some(before) => *before != now,
+                None => now.content != originals[number].as_bytes(),
+            };
+            if is_saved {
                 saved.push(number);
             }
-            seen[number] = now;
+            seen[number] = Some(now);
         }
     }
     saved
 }
 
 /// 間をおいても変わらなくなるまで見直す。書いている途中のファイルを、書き終えたものと取り違えない。
-async fn settled(files: &[PathBuf]) -> Vec<Stamp> {
+async fn settled(files: &[PathBuf]) -> Vec<Option<Stamp>> {
     loop {
         let before = stamps(files);
         tokio::time::sleep(INTERVAL).await;
@@ -69,8 +92,6 @@ async fn settled(files: &[PathBuf]) -> Vec<Stamp> {
     }
 }
 
-fn stamps(files: &[PathBuf]) -> Vec<Stamp> {
-    let stamp =
-        |path: &Path| Some((path.metadata().ok()?.modified().ok()?, std::fs::read(path).ok()?));
-    files.iter().map(|path| stamp(path)).collect()
+fn stamps(files: &[PathBuf]) -> Vec<Option<Stamp>> {
+    files.iter().map(|path| Stamp::of(path)).collect()
 }

@@ -1,4 +1,5 @@
 //! HTML を書くときの文字の扱いと、できた HTML の読み取り。
 
 pub(crate) mod rendered;
+pub(crate) mod splicer;
 pub(crate) mod typography;

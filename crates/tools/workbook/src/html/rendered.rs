@@ -1,4 +1,4 @@
-//! ビルドでき上がった HTML から、検査に要るものを取り出す。
+//! ビルドした HTML から、検査に要るものを取り出す。
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -54,8 +54,11 @@ struct Sink {
 #[derive(Default)]
 struct State {
     rendered: Rendered,
+    /// 開いている [`VERBATIM`] の要素の数
     verbatim: usize,
+    /// 開いている `<strong>` の数
     strong: usize,
+    /// 直前のタグから続く文字
     text: String,
 }
 

@@ -4,6 +4,8 @@ use mdbook_markdown::pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
+use crate::html::splicer::Splicer;
+
 /// HTML の文字として読まれるように書き換える。
 #[must_use]
 pub fn escape(text: &str) -> String {
@@ -13,7 +15,7 @@ pub fn escape(text: &str) -> String {
     out
 }
 
-/// mdBook と同じ読み方をするもの。
+/// mdBook と同じ読み方をするパーサー。
 pub(crate) fn parser(markdown: &str) -> Parser<'_> {
     let mut options = MarkdownOptions::default();
     // 引用符の書き換えは、字の位置を変えないので、ここでは要らない。
@@ -34,90 +36,97 @@ const COMPOUND: (&str, &str) = ("リーダーレス", "レプリケーション"
 /// 行を折ってよいところ。バイトの位置。空白と句読点の後ろは、ブラウザが折るので含めない。
 ///
 /// 平仮名の後ろで、漢字・片仮名・鉤括弧が始まるところが、文節の切れ目になる。
-fn folds(text: &str) -> impl Iterator<Item = usize> {
-    let is_kana = |character: char| matches!(character, 'ぁ'..='ん');
-    let starts = |character: char| {
-        matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
-            || character.is_ascii_alphanumeric()
-    };
-    let mut run: Vec<char> = Vec::new();
-    text.char_indices().filter_map(move |(at, character)| {
-        let ends = match run.as_slice() {
+fn folds(text: &str) -> Vec<usize> {
+    let mut folds = Vec::new();
+    // 直前まで続いている平仮名。
+    let mut kana = Vec::new();
+    for (at, character) in text.char_indices() {
+        let ends_phrase = match kana[..] {
             [] => false,
-            [one] => PARTICLES.contains(*one),
+            [one] => PARTICLES.contains(one),
             _ => true,
         };
         let (before, after) = text.split_at(at);
         let is_joint = before.ends_with(COMPOUND.0) && after.starts_with(COMPOUND.1);
-        let folds = is_joint || ends && starts(character);
-        if is_kana(character) {
-            run.push(character)
-        } else {
-            run.clear()
+        if is_joint || (ends_phrase && starts_phrase(character)) {
+            folds.push(at);
         }
-        folds.then_some(at)
-    })
+        match character {
+            'ぁ'..='ん' => kana.push(character),
+            _ => kana.clear(),
+        }
+    }
+    folds
+}
+
+fn starts_phrase(character: char) -> bool {
+    matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
+        || character.is_ascii_alphanumeric()
+}
+
+/// `text` を、[`folds`] の位置で分けたもの。
+fn phrases(text: &str) -> Vec<&str> {
+    let mut phrases = Vec::new();
+    let mut start = 0;
+    for end in folds(text) {
+        phrases.push(&text[start..end]);
+        start = end;
+    }
+    phrases.push(&text[start..]);
+    phrases
 }
 
 /// 文節の切れ目でだけ折れる HTML にする。スタイルシートの `word-break: keep-all` と合わせて使う。
 pub(crate) fn breakable(text: &str) -> String {
-    let mut out = String::new();
-    let mut done = 0;
-    for at in folds(text).chain([text.len()]) {
-        if done > 0 {
-            out.push_str("<wbr>");
-        }
-        out.push_str(&escape(text.get(done..at).unwrap_or_default()));
-        done = at;
-    }
-    out
+    let phrases: Vec<String> = phrases(text).into_iter().map(escape).collect();
+    phrases.join("<wbr>")
 }
 
 /// HTML の中の片仮名の語を、途中で折れないようにする。ブラウザは、文節で折るときも「バー/ジョン」と折る。
 pub(crate) fn unbroken(html: &str) -> String {
     let is_katakana = |character: &char| matches!(character, 'ァ'..='ヶ' | 'ー');
     let characters: Vec<char> = html.chars().collect();
-    let (mut out, mut in_tag) = (String::new(), false);
+    let mut out = String::new();
+    let mut in_tag = false;
+    // 片仮名は続くかぎりまとめ、ほかの文字は 1 つずつ見る。
     for run in characters.chunk_by(|a, b| is_katakana(a) && is_katakana(b)) {
-        in_tag = run == ['<'] || in_tag && run != ['>'];
-        let (open, close) = match run.len() > 1 && !in_tag {
-            true => (r#"<span class="word">"#, "</span>"),
-            false => ("", ""),
-        };
-        out.extend(open.chars().chain(run.iter().copied()).chain(close.chars()));
+        match run {
+            ['<'] => in_tag = true,
+            ['>'] => in_tag = false,
+            _ => {}
+        }
+        if run.len() > 1 && !in_tag {
+            out += &format!(r#"<span class="word">{}</span>"#, String::from_iter(run));
+        } else {
+            out.extend(run);
+        }
     }
     out
 }
 
 /// [`breakable`] で折ったときの、いちばん長い行の桁。
 pub(crate) fn softened(text: &str) -> usize {
-    let cuts: Vec<usize> = [0].into_iter().chain(folds(text)).chain([text.len()]).collect();
-    let pieces = cuts.windows(2).filter_map(|cut| text.get(cut[0]..cut[1]));
-    let pieces = pieces.flat_map(|piece| piece.split_inclusive([' ', '、']));
+    let pieces = phrases(text).into_iter().flat_map(|phrase| phrase.split_inclusive([' ', '、']));
     pieces.map(|piece| piece.trim_end().width()).max().unwrap_or(0)
 }
 
 /// 見出しを、文節の切れ目でだけ折れるようにする。
 #[must_use]
 pub fn soften_headings(markdown: &str) -> String {
-    let (mut out, mut done, mut in_heading) = (String::with_capacity(markdown.len()), 0, false);
+    let mut out = Splicer::new(markdown);
+    let mut in_heading = false;
     for (event, range) in parser(markdown).into_offset_iter() {
         match event {
             Event::Start(Tag::Heading { .. }) => in_heading = true,
             Event::End(TagEnd::Heading(_)) => in_heading = false,
             // 文字参照のように、原稿と違う文字になるものは、そのままにする。
             Event::Text(text) if in_heading && markdown.get(range.clone()) == Some(&text) => {
-                for at in folds(&text).map(|at| range.start + at) {
-                    out.push_str(markdown.get(done..at).unwrap_or_default());
-                    out.push_str("<wbr>");
-                    done = at;
-                }
+                out.replace(range, &phrases(&text).join("<wbr>"));
             }
             _ => {}
         }
     }
-    out.push_str(markdown.get(done..).unwrap_or_default());
-    out
+    out.finish()
 }
 
 #[cfg(test)]

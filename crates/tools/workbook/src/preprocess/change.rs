@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
 use similar::{Algorithm, ChangeTag, capture_diff_slices};
-use track::judge::STEPS;
+use track::judge::{STEPS, Step};
 
 use crate::preprocess::code;
+use crate::solutions;
 use crate::system::paths::slashed;
-use crate::track::solution;
 
 /// Rust のほかの言語の名前と、拡張子と、ひな型のファイルのある場所。
 const LANGUAGES: [(&str, &str, &str); 3] =
@@ -17,21 +17,31 @@ const LANGUAGES: [(&str, &str, &str); 3] =
 /// 関数の宣言の、初めの語。
 const DECLARING: [&str; 7] = ["fn", "pub", "async", "func", "def", "function", "export"];
 
+/// 1 つの言語の、ステップの前とあとのファイル。
+struct Revision {
+    language: &'static str,
+    old: PathBuf,
+    new: PathBuf,
+}
+
 /// ステップ `step` の `file` のうち、`names` に挙げた関数の、言語ごとのタブ。
 ///
 /// Rust のほかは `hidden` にして、検索、EPUB と PDF、スクリプトのないページから外す。
 pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result<String> {
     let mut panels = String::new();
-    for (language, [old, new]) in versions(root, step, file)? {
+    for Revision { language, old, new } in revisions(root, step, file)? {
         let path = slashed(new.strip_prefix(root)?);
         let before = read_to_string(old)?;
         let after = read_to_string(new)?;
         let mut shown = Vec::new();
         for name in names.split(' ') {
-            shown.push((' ', ""));
+            // 関数の間に、空行を置く。
+            if !shown.is_empty() {
+                shown.push((' ', ""));
+            }
             shown.extend(changes(&before, &after, name).context(language)?);
         }
-        let (signs, lines): (Vec<_>, Vec<_>) = shown.into_iter().skip(1).unzip();
+        let (signs, lines): (Vec<_>, Vec<_>) = shown.into_iter().unzip();
         let listing = code::changed(&path, &signs, &lines);
         let hidden = if panels.is_empty() { "" } else { " hidden" };
         panels += &format!(r#"<div data-tab="{language}"{hidden}>{listing}</div>"#);
@@ -39,28 +49,34 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
     Ok(format!(r#"<div data-tabs="言語">{panels}</div>"#))
 }
 
-/// 言語ごとの、名前と、ステップ `step` の前とあとの `file` の場所。
-fn versions(root: &Path, step: &str, file: &str) -> Result<Vec<(&'static str, [PathBuf; 2])>> {
+/// 言語ごとの、ステップ `step` の前とあとの `file`。前のどのステップも変えていなければ、ひな型と比べる。
+fn revisions(root: &Path, step: &str, file: &str) -> Result<Vec<Revision>> {
     let steps = step.parse().ok().and_then(|step| STEPS.get(..step));
     let steps = steps.context("ステップの番号とファイルの名前を書く")?;
-    let mut rust =
-        steps.iter().rev().map(|it| solution(root, it.page).find(|path| path.ends_with(file)));
-    let new = rust.next().flatten().context("そのステップは、そのファイルを変えない")?;
-    let starter = root.join("crates/kit/track/project/src").join(file);
-    let mut all = vec![("Rust", [rust.flatten().next().unwrap_or(starter), new])];
+    let mut all = vec![in_rust(root, steps, file)?];
     for (language, extension, starter) in LANGUAGES {
         let home = root.join("crates/kit/track/languages").join(language.to_lowercase());
         let at = |folder: &str| home.join(folder).join(file).with_extension(extension);
         let solved = |step| at(&format!("solutions/{step}"));
         let old = (1..steps.len()).map(solved).rfind(|path| path.exists());
-        all.push((language, [old.unwrap_or(at(starter)), solved(steps.len())]));
+        all.push(Revision { language, old: old.unwrap_or(at(starter)), new: solved(steps.len()) });
     }
     Ok(all)
 }
 
+/// `steps` の最後のステップが、Rust の `file` に加える変更。Rust の解答は、章のクレートにある。
+fn in_rust(root: &Path, steps: &[Step], file: &str) -> Result<Revision> {
+    let solved = |step: &Step| solutions::of(root, step.page).find(|path| path.ends_with(file));
+    let new = steps.last().and_then(solved).context("そのステップは、そのファイルを変えない")?;
+    let old = steps.iter().rev().skip(1).find_map(solved);
+    let starter = root.join("crates/kit/track/project/src").join(file);
+    Ok(Revision { language: "Rust", old: old.unwrap_or(starter), new })
+}
+
 /// 関数 `name` の、印と行。
 fn changes<'a>(old: &'a str, new: &'a str, name: &str) -> Result<Vec<(char, &'a str)>> {
-    let (old, new) = (item(old, name), item(new, name));
+    let old = item(old, name);
+    let new = item(new, name);
     ensure!(!new.is_empty(), "「{name}」がない。ファイルの名前のあとに、関数の名前を書く");
     let operations = capture_diff_slices(Algorithm::Patience, &old, &new);
     let all = operations.iter().flat_map(|it| it.iter_changes(&old, &new));

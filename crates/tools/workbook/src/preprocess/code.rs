@@ -6,7 +6,7 @@
 //!
 //! コードの行は、狭いところでは折り返し、続きを字下げする。桁をそろえた出力は折り返さない。
 
-use ra_ap_rustc_lexer::{FrontmatterAllowed, LiteralKind, Token, TokenKind, tokenize};
+use ra_ap_rustc_lexer::{FrontmatterAllowed, LiteralKind, TokenKind, tokenize};
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::html::typography::escape;
@@ -15,7 +15,7 @@ use crate::preprocess::highlight;
 
 /// 囲みの言語に続けて書く、ファイルの名前の印。書くのは人ではなく、[`crate::preprocess::includes`] である。
 pub(crate) const FILE: &str = "file=";
-/// 電話の画面でも、字下げの後ろに、折らずに入る桁。
+/// スマートフォンの画面でも、字下げの後ろに、折らずに入る桁。
 const NARROW: usize = 24;
 
 /// Markdown の中の囲みを、すべて HTML に置き換える。
@@ -43,20 +43,20 @@ pub fn render(markdown: &str) -> String {
     out
 }
 
+/// 1 つの囲みの HTML。`info` は、囲みの始まりに書かれた言語などである。
 fn html(info: &str, lines: &[&str]) -> String {
     let code = dedent(lines);
     let language = info.split(',').next().unwrap_or_default();
     let file = info.split(',').find_map(|part| part.strip_prefix(FILE));
-    let name = file.map(name).unwrap_or_default();
     let pre = match language {
         "rust" => wrapped(&rust(&code)),
         // 横に長い出力を、キーボードでも送れるようにする。
         "text" => format!(r#"<pre tabindex="0"><code>{}</code></pre>"#, one_line(&widen(&code))),
         _ => wrapped(&highlight::lines(language, &code)),
     };
-    match name.is_empty() {
-        true => pre,
-        false => format!(r#"<div class="code">{name}{pre}</div>"#),
+    match file {
+        Some(file) => format!(r#"<div class="code">{}{pre}</div>"#, name(file)),
+        None => pre,
     }
 }
 
@@ -122,64 +122,67 @@ fn is_long(line: &str) -> bool {
 
 /// Rust のコードに色のクラスをつけた、行の並び。
 fn rust(code: &str) -> Vec<String> {
-    let tokens: Vec<(Token, &str)> = pieces(code);
-    let folding: Vec<bool> = code.lines().map(is_long).collect();
-    let mut lines = vec![String::new()];
-    let mut attribute = 0;
-    for (index, (token, text)) in tokens.iter().enumerate() {
-        let next = tokens.get(index + 1).map(|(token, _)| token.kind);
-        if token.kind == TokenKind::Pound && next == Some(TokenKind::OpenBracket) {
-            attribute = 1;
-        }
-        let class = class(token.kind, text, next, attribute > 0);
+    let (kinds, texts) = lex(code);
+    let long_lines: Vec<bool> = code.lines().map(is_long).collect();
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    let mut in_attribute = false;
+    for (index, text) in texts.into_iter().enumerate() {
+        let ahead = &kinds[index..];
+        in_attribute |= matches!(ahead, [TokenKind::Pound, TokenKind::OpenBracket, ..]);
+        let class = class(kinds[index], text, ahead.get(1).copied(), in_attribute);
+        // 文字列やコメントは行をまたぐので、行ごとに囲み直す。
         for (number, part) in text.split('\n').enumerate() {
             if number > 0 {
-                lines.push(String::new());
+                lines.push(std::mem::take(&mut line));
             }
-            let folds = folding.get(lines.len() - 1) == Some(&true);
-            let Some(line) = lines.last_mut().filter(|_| !part.is_empty()) else { continue };
-            let part = escape(part);
-            match class {
-                Some(class) => line.push_str(&format!(r#"<span class="{class}">{part}</span>"#)),
-                None => line.push_str(&part),
+            if part.is_empty() {
+                continue;
             }
-            // 長い呼び出しは、語の途中ではなく、区切りの後ろで折れるようにする。
-            let is_joint = match token.kind {
-                TokenKind::Colon => next != Some(TokenKind::Colon) && line.ends_with("::"),
-                TokenKind::OpenParen => next != Some(TokenKind::CloseParen),
-                TokenKind::Whitespace => false,
-                // 範囲の `..` の前では折らない。
-                TokenKind::Dot => false,
-                _ => {
-                    next == Some(TokenKind::Dot)
-                        && tokens.get(index + 2).map(|(token, _)| token.kind)
-                            != Some(TokenKind::Dot)
-                }
-            };
-            if is_joint && folds {
-                line.push_str("<wbr>");
+            line += &highlight::span(class, part);
+            if long_lines.get(lines.len()) == Some(&true) && is_joint(ahead, &line) {
+                line += "<wbr>";
             }
         }
-        if token.kind == TokenKind::CloseBracket {
-            attribute = 0;
-        }
+        in_attribute &= kinds[index] != TokenKind::CloseBracket;
     }
+    lines.push(line);
     // ハイフンの後ろは折れるところなので、矢印が 2 行に分かれる。
     let arrow = r#"<span class="option">-&gt;</span>"#;
     lines.into_iter().map(|line| line.replace("-&gt;", arrow)).collect()
 }
 
-fn pieces(code: &str) -> Vec<(Token, &str)> {
-    let mut rest = code;
-    let mut pieces = Vec::new();
-    for token in tokenize(code, FrontmatterAllowed::No) {
-        let (text, after) = rest.split_at(token.len as usize);
-        pieces.push((token, text));
-        rest = after;
+/// `ahead` の先頭の字句の後ろで、行を折ってよいか。`line` は、その字句までを書いた行である。
+///
+/// 長い呼び出しは、語の途中ではなく、`::` と `(` の後ろか、`.` の前で折る。
+fn is_joint(ahead: &[TokenKind], line: &str) -> bool {
+    use TokenKind::{CloseParen, Colon, Dot, OpenParen, Whitespace};
+    match ahead {
+        [Colon, Colon, ..] | [OpenParen, CloseParen, ..] => false,
+        [Colon, ..] => line.ends_with("::"),
+        [OpenParen, ..] => true,
+        // 範囲の `..` の前と途中では折らない。
+        [Whitespace | Dot, ..] | [_, Dot, Dot, ..] => false,
+        [_, Dot, ..] => true,
+        _ => false,
     }
-    pieces
 }
 
+/// 字句の種類と、その文字を、同じ順に並べたもの。
+fn lex(code: &str) -> (Vec<TokenKind>, Vec<&str>) {
+    let mut kinds = Vec::new();
+    let mut texts = Vec::new();
+    let mut rest = code;
+    for token in tokenize(code, FrontmatterAllowed::No) {
+        let (text, after) = rest.split_at(token.len as usize);
+        kinds.push(token.kind);
+        texts.push(text);
+        rest = after;
+    }
+    (kinds, texts)
+}
+
+/// 字句の色のクラス。`next` は、次の字句の種類である。
 fn class(
     kind: TokenKind,
     text: &str,

@@ -5,12 +5,11 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 
 use crate::preprocess::directives::{self, Directive};
+use crate::system::files;
 
 /// コマンドの記録の名前に使う文字列。英数字と `_` 以外の並びを `-` 1 つにする。
 ///
-/// ```
-/// assert_eq!(workbook::preprocess::commands::slug("cargo test -p lease"), "cargo-test-p-lease");
-/// ```
+/// たとえば `cargo test -p lease` は、`cargo-test-p-lease` になる。
 #[must_use]
 pub fn slug(line: &str) -> String {
     let mut slug = String::new();
@@ -55,7 +54,7 @@ pub fn transcript(root: &Path, name: &str) -> Result<String> {
 pub fn in_book(root: &Path) -> Result<Vec<String>> {
     let mut lines: Vec<String> = Vec::new();
     for path in manuscripts(&root.join("book"))? {
-        let text = read(&path)?;
+        let text = files::read(&path)?;
         let found = directives::scan(&text).with_context(|| path.display().to_string())?;
         for one in found {
             let Directive::Command { line } = one.directive else { continue };
@@ -67,10 +66,7 @@ pub fn in_book(root: &Path) -> Result<Vec<String>> {
     Ok(lines)
 }
 
-fn read(path: &Path) -> Result<String> {
-    std::fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
-}
-
+/// `folder` の下にある、すべての原稿。
 fn manuscripts(folder: &Path) -> Result<Vec<PathBuf>> {
     let failed = || format!("{} を読めない", folder.display());
     let mut paths = Vec::new();

@@ -12,9 +12,9 @@ use anyhow::{Context as _, Result};
 use mdbook_preprocessor::book::{Book, BookItem};
 use serde_json::{Value, json};
 
-use crate::assets::styles;
 use crate::html::typography::{breakable, escape};
 use crate::preprocess::numbering::relative;
+use crate::system::files;
 use crate::system::paths::slashed;
 
 /// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。ビルドのたびに作るので、Git では管理しない。
@@ -103,11 +103,13 @@ impl Contents {
         if !path.parent().is_some_and(Path::is_dir) {
             return Ok(());
         }
-        let front = listing("", &self.front);
-        let parts = self.parts.iter().map(|it| listing(&it.words(), &it.chapters));
-        let parts: Value = [front].into_iter().chain(parts).collect();
-        let part = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
-        styles::replace(&path, &format!("{part}{{{{#each {parts}}}}}{{{{> part}}}}{{{{/each}}}}"))
+        let mut parts = vec![listing("", &self.front)];
+        parts.extend(self.parts.iter().map(|part| listing(&part.words(), &part.chapters)));
+        let parts = Value::from(parts).to_string();
+        // テンプレートを部品 `part` として定義し、部ごとに呼ぶ。
+        let definition = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
+        let calls = ["{{#each ", &parts, "}}{{> part}}{{/each}}"].concat();
+        files::replace(&path, &(definition + &calls))
     }
 
     /// ページ `path` の題の上に置く、部と章の番号。どの部にも入らないページでは空。
@@ -156,14 +158,17 @@ impl Contents {
             format!("{first} から始まる部はない。SUMMARY.md で部の先頭にある章の名前を書く。")
         })?;
         let item = |chapter: &Entry| {
-            let (href, words) = (relative(from, &chapter.path), chapter.words());
-            format!(r#"<li><a href="{href}">{words}</a></li>"#)
+            let href = relative(from, &chapter.path);
+            format!(r#"<li><a href="{href}">{}</a></li>"#, chapter.words())
         };
         let chapters: String = part.chapters.iter().map(item).collect();
-        let (href, title) = (relative(from, &path), part.words());
+        let href = relative(from, &path);
+        let title = part.words();
         let question = breakable(question);
         Ok(format!(
-            r#"<div class="part" data-unsearched><p class="part-title"><a href="{href}">{title}</a></p><p class="part-question">{question}</p><ol>{chapters}</ol></div>"#
+            "<div class=\"part\" data-unsearched><p class=\"part-title\">\
+             <a href=\"{href}\">{title}</a></p><p class=\"part-question\">{question}</p>\
+             <ol>{chapters}</ol></div>"
         ))
     }
 }
@@ -217,8 +222,8 @@ impl Entry {
         if page.path == self.path {
             return Some(format!(" <b>{chapter}</b>"));
         }
-        let (href, chapter) =
-            (relative(path, &self.path), numbered(&chapter, &breakable(&self.title)));
+        let href = relative(path, &self.path);
+        let chapter = numbered(&chapter, &breakable(&self.title));
         Some(format!(r#" <a href="{href}">{chapter}</a> <b>{}</b>"#, page.number))
     }
 
@@ -249,6 +254,7 @@ fn paths<'a>(pages: impl IntoIterator<Item = &'a Entry>) -> Value {
     pages.into_iter().map(|page| (page.path.to_string_lossy(), true)).collect()
 }
 
+/// 番号と題の HTML。`title` は、もう HTML になっている。
 fn numbered(number: &str, title: &str) -> String {
     match number {
         "" => format!("<span>{title}</span>"),
@@ -264,7 +270,9 @@ mod tests {
 
     fn chapter(name: &str, path: &str, number: &[u32], sub_items: Vec<BookItem>) -> BookItem {
         let mut chapter = Chapter::new(name, String::new(), path, Vec::new());
-        chapter.number = (!number.is_empty()).then(|| SectionNumber::new(number));
+        if !number.is_empty() {
+            chapter.number = Some(SectionNumber::new(number));
+        }
         chapter.sub_items = sub_items;
         BookItem::Chapter(chapter)
     }

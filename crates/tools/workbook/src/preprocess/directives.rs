@@ -4,25 +4,27 @@
 //!
 //! | 書き方 | 置かれるもの |
 //! |---|---|
-//! | `{{#timeline 章::名前 キャプション}}` | 図。1 行に単独で書く |
-//! | `{{#demo 章::名前 章::名前 キャプション \| 1 つ目の結び \| 2 つ目の結び}}` | 2 つの筋書きを見比べるデモ。1 行に単独で書く |
-//! | `{{#table 章::名前 キャプション}}` | 表。1 行に単独で書く |
-//! | `{{#drawing 章::名前 キャプション}}` | 絵。1 行に単独で書く |
-//! | `{{#diagram 章::名前 キャプション}}` | 概念図。`book/diagrams/章/名前.svg` か、章が固定したもの。1 行に単独で書く |
-//! | `{{#command cargo test -p lease}}` | コマンドと、その出力の記録。1 行に単独で書く |
-//! | `{{#about 前提の文}}` | この章を読む時間と作る時間。章の題の次に、1 行に単独で書く |
+//! | `{{#timeline 章::名前 キャプション}}` | 図 |
+//! | `{{#demo 章::名前 章::名前 キャプション \| 1 つ目の結び \| 2 つ目の結び}}` | 2 つの筋書きを見比べるデモ |
+//! | `{{#table 章::名前 キャプション}}` | 表 |
+//! | `{{#drawing 章::名前 キャプション}}` | 絵 |
+//! | `{{#diagram 章::名前 キャプション}}` | 概念図。`book/diagrams/章/名前.svg` か、章が固定したもの |
+//! | `{{#command cargo test -p lease}}` | コマンドと、その出力の記録 |
+//! | `{{#about 前提の文}}` | この章を読む時間と作る時間。章の題の次に書く |
 //! | `{{#minutes 章 章+}}` | 章を読む時間の合計。`+` をつけた章は、作る時間も足す |
-//! | `{{#transcript 名前}}` | 読者のプロジェクトで打つコマンドと、その出力の記録(`tests/tests/track`)。1 行に単独で書く |
-//! | `{{#change 4 worker.rs run process}}` | ステップの解答のうち、名前を挙げた関数の、前のステップからの変更。言語ごとのタブになる。1 行に単独で書く |
-//! | `{{#exercise 章/名前}}` | 演習の、コマンド、畳んだヒント、解答へのリンク。1 行に単独で書く |
-//! | `{{#level 名前}}` | プレイグラウンドの課題。1 行に単独で書く |
-//! | `{{#levels}}` | 章に置いた課題の一覧。1 行に単独で書く |
-//! | `{{#slider 名前}}` | つまみで動かす図。1 行に単独で書く |
-//! | `{{#part 章 問い}}` | その章から始まる部の題と、問いと、章の一覧。1 行に単独で書く |
+//! | `{{#transcript 名前}}` | 読者のプロジェクトで打つコマンドと、その出力の記録(`tests/tests/track`) |
+//! | `{{#change 4 worker.rs run process}}` | ステップの解答のうち、名前を挙げた関数の、前のステップからの変更 |
+//! | `{{#exercise 章/名前}}` | 演習の、コマンド、畳んだヒント、解答へのリンク |
+//! | `{{#level 名前}}` | プレイグラウンドの課題 |
+//! | `{{#levels}}` | 章に置いた課題の一覧 |
+//! | `{{#slider 名前}}` | つまみで動かす図 |
+//! | `{{#part 章 問い}}` | その章から始まる部の題と、問いと、章の一覧 |
 //! | `{{#ref 章::名前}}` | 「図 4-1」「表 4-1」というリンク。ページのデモは `{{#ref 章::demo}}` |
 //! | `{{#ref 章::名前 手}}` | 「図 4-1 の手 5」というリンク。同じページの図なら、その手へ動かす |
 //! | `{{=章::名前 手 項目}}` | 筋書きの、その手の値。項目は 時刻、判定、文と、持ち主、期限、トークンなどの事実 |
 //! | `{{=章::名前 行 列}}` | 表のセル。1 から数えた番号か、見出しの言葉で指す |
+//!
+//! `#ref`、`#minutes`、`=` のほかは、1 行に単独で書く。
 //!
 //! 筋書きの値は、その図が同じページにあれば、図をその手へ動かすリンクになる。見出しとリンクの
 //! 中ではならない。ほかのところでも、`{{=!章::名前 手 項目}}` と書けば、ただの文字になる。
@@ -33,7 +35,7 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use mdbook_markdown::pulldown_cmark::{Event, Tag};
 use regex::Regex;
 
@@ -193,26 +195,27 @@ pub fn scan(markdown: &str) -> Result<Vec<Found<'_>>> {
     let ranges = Ranges::of(markdown);
     let mut found = Vec::new();
     for hit in pattern.find_iter(markdown) {
-        if ranges.inert.iter().any(|range| range.contains(&hit.start())) {
+        let around =
+            |all: &[Range<usize>]| all.iter().find(|range| range.contains(&hit.start())).cloned();
+        if around(&ranges.inert).is_some() {
             continue;
         }
-        let around = |all: &[Range<usize>]| -> Option<Range<usize>> {
-            all.iter().find(|range| range.contains(&hit.start())).cloned()
-        };
-        let (code, is_bare) = (around(&ranges.values), around(&ranges.bare).is_some());
         let text = hit.as_str();
         let parsed = parse(text).with_context(|| format!("{text} を読めない"))?;
         let Some(directive) = parsed else { continue };
         if directive.is_block() && !stands_alone(markdown, &hit.range()) {
             bail!("{text} が行の途中にある。1 行に単独で書く。");
         }
-        let is_bare = is_bare || text.starts_with("{{=!");
-        let (in_code, range) = (code.is_some(), code.unwrap_or(hit.range()));
+        let is_bare = around(&ranges.bare).is_some() || text.starts_with("{{=!");
+        let code = around(&ranges.values);
+        let in_code = code.is_some();
+        let range = code.unwrap_or(hit.range());
         found.push(Found { range, text, directive, in_code, is_bare });
     }
     Ok(found)
 }
 
+/// 原稿のうち、書き方の扱いが変わる範囲。
 #[derive(Default)]
 struct Ranges {
     /// コードとコメント。ここに書かれたものは、書き方の説明とみなして触らない
@@ -244,6 +247,7 @@ impl Ranges {
     }
 }
 
+/// インラインコード `source` の中身が、1 つの値だけか。
 fn is_value(source: &str) -> bool {
     let inner = source.strip_prefix("`{{=").and_then(|rest| rest.strip_suffix("}}`"));
     inner.is_some_and(|inner| !inner.contains("}}"))
@@ -262,10 +266,8 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
     let inner = text.trim_start_matches("{{").trim_end_matches("}}").trim();
     if let Some(value) = inner.strip_prefix('=') {
         let (name, place) = split(value.trim_start_matches('!'));
-        return match name.is_empty() || !place.contains(char::is_whitespace) {
-            true => bail!("名前・手・項目の 3 つを空白で区切って書く"),
-            false => Ok(Some(Directive::Value { name, place })),
-        };
+        ensure!(place.contains(char::is_whitespace), "名前・手・項目の 3 つを空白で区切って書く");
+        return Ok(Some(Directive::Value { name, place }));
     }
     let (word, rest) = split(inner.strip_prefix('#').unwrap_or(inner));
     let directive = match word {
@@ -296,25 +298,23 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "command" if !rest.is_empty() => Directive::Command { line: rest },
         "command" => bail!("コマンドを書く"),
         word if OF_MDBOOK.contains(&word) => return Ok(None),
-        word => bail!(
-            "#{word} という書き方はない。使えるのは #timeline、#demo、#table、#drawing、#diagram、#command、#exercise、#level、#levels、#slider、#part、#ref である"
-        ),
+        word => bail!("#{word} という書き方はない。一覧は {} の先頭にある", file!()),
     };
     Ok(Some(directive))
 }
 
+/// 初めの語と、残り。
 fn split(text: &str) -> (&str, &str) {
     let text = text.trim();
     let (first, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     (first, rest.trim())
 }
 
+/// 名前と、キャプション。
 fn captioned(rest: &str) -> Result<(&str, &str)> {
     let (name, caption) = split(rest);
-    match name.is_empty() || caption.is_empty() {
-        true => bail!("名前のあとに、何を見る図や表かを述べるキャプションを書く"),
-        false => Ok((name, caption)),
-    }
+    ensure!(!caption.is_empty(), "名前のあとに、何を見る図や表かを述べるキャプションを書く");
+    Ok((name, caption))
 }
 
 fn demo(rest: &str) -> Result<Directive<'_>> {
@@ -340,6 +340,7 @@ fn reference(rest: &str) -> Result<Directive<'_>> {
     }
 }
 
+/// ほかに何も続かない、1 つの名前。
 fn single(rest: &str) -> Result<&str> {
     match split(rest) {
         ("", _) => bail!("名前を書く"),
@@ -362,10 +363,11 @@ mod tests {
 
     #[test]
     fn every_directive_is_read() {
-        let markdown = "{{#timeline fencing::a 題 と説明}}\n\n{{#table fencing::b 表の題}}\n\n{{#drawing fencing::c 絵の題}}\n\n\
-                        {{#command cargo test -p fencing}}\n\n\
-                        {{#exercise fencing/compare}}\n\n\
-                        次の{{#ref fencing::a}}の{{#ref a 5}}は、時刻 {{=a 5 時刻}}である。\n";
+        let markdown = "{{#timeline fencing::a 題 と説明}}\n\n{{#table fencing::b 表の題}}\n\n\
+            {{#drawing fencing::c 絵の題}}\n\n\
+            {{#command cargo test -p fencing}}\n\n\
+            {{#exercise fencing/compare}}\n\n\
+            次の{{#ref fencing::a}}の{{#ref a 5}}は、時刻 {{=a 5 時刻}}である。\n";
         assert_eq!(
             directives(markdown),
             [
@@ -436,8 +438,10 @@ mod tests {
     fn wrong_directives_are_refused() {
         assert_eq!(
             refused("{{#timelin a::b c}}"),
-            "{{#timelin a::b c}} を読めない: #timelin という書き方はない。\
-             使えるのは #timeline、#demo、#table、#drawing、#diagram、#command、#exercise、#level、#levels、#slider、#part、#ref である"
+            format!(
+                "{{{{#timelin a::b c}}}} を読めない: #timelin という書き方はない。一覧は {} の先頭にある",
+                file!()
+            )
         );
         assert_eq!(
             refused("{{#timeline a::b}}"),

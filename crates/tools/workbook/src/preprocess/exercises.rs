@@ -30,7 +30,7 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
 /// # Errors
 /// 演習の前に、その演習だけの `### 題` がないとき。
 pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
-    let mut out = String::with_capacity(markdown.len());
+    let mut out = String::new();
     let mut done = 0;
     for found in directives::scan(markdown)? {
         let Directive::Exercise { key } = found.directive else { continue };
@@ -46,7 +46,8 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
             )
         })?;
         out.push_str(&format!(
-            "{above}\n<div class=\"exercise\">\n<p class=\"exercise-no\" data-unsearched>{label}</p>\n\n### {exercise}\n\n</div>\n"
+            "{above}\n<div class=\"exercise\">\n\
+             <p class=\"exercise-no\" data-unsearched>{label}</p>\n\n### {exercise}\n\n</div>\n"
         ));
         done = found.range.end;
     }
@@ -54,14 +55,16 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
 }
 
 /// 解答のページで、`<details id="章-名前">` の題の前に、その演習の番号を置く。
-pub(super) fn number_solutions(markdown: String, places: &Places) -> String {
+pub(super) fn number_solutions(mut markdown: String, places: &Places) -> String {
     if !markdown.contains("<details id=") {
         return markdown;
     }
-    places.exercises.iter().fold(markdown, |markdown, (key, label)| {
+    for (key, label) in &places.exercises {
         let opening = format!("<details id=\"{}\">\n<summary>", key.replace('/', "-"));
-        markdown.replace(&opening, &format!("{opening}<span class=\"exercise-no\">{label}</span> "))
-    })
+        let numbered = format!("{opening}<span class=\"exercise-no\">{label}</span> ");
+        markdown = markdown.replace(&opening, &numbered);
+    }
+    markdown
 }
 
 #[cfg(test)]
@@ -73,8 +76,7 @@ mod tests {
         "## 演習\n\n### 甲\n\n文\n\n{{#exercise a/x}}\n\n### 乙\n\n{{#exercise a/y}}\n\n## 次\n";
 
     fn places(number: &str, markdown: &str) -> Places {
-        let (source, path, stem) = ("book/a.md".into(), "a.md".into(), "a".into());
-        let page = Page { source, path, stem, number: number.into() };
+        let page = Page::sample("a", number);
         Places::collect(&[(page, markdown.to_owned())], &crate::library::of_this_book()).unwrap()
     }
 

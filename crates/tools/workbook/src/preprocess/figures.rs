@@ -26,9 +26,11 @@ const SPREAD: usize = fitting(1232);
 /// 縦の図が、縮めずに狭い欄に収まるレーンの数。
 const FEW: usize = 5;
 
-/// 横の図と縦の図と、結末の 1 行。どちらの図を見せるかは、欄の幅と、ページでいちばん広い図から、スタイルシートが決める。
+/// 横の図と縦の図と、結末の 1 行。
+/// どちらの図を見せるかは、欄の幅と、ページでいちばん広い図から、スタイルシートが決める。
 pub(crate) fn forms(timeline: &Timeline) -> String {
-    let (label, width) = (escape(&timeline.title), timeline.horizontal_width());
+    let label = escape(&timeline.title);
+    let width = timeline.horizontal_width();
     let across = one_line(&timeline.horizontal());
     let down = one_line(&timeline.vertical());
     let class = match width {
@@ -41,7 +43,9 @@ pub(crate) fn forms(timeline: &Timeline) -> String {
     let crowded = if lanes > FEW { " tl-crowded" } else { "" };
     let outcome = outcome(timeline);
     format!(
-        r#"<div class="tl-forms{class}{crowded}" style="--w:{width}px"><div class="tl-scroll" tabindex="0" role="group" aria-label="{label}">{across}</div>{down}</div>{outcome}"#
+        "<div class=\"tl-forms{class}{crowded}\" style=\"--w:{width}px\">\
+         <div class=\"tl-scroll\" tabindex=\"0\" role=\"group\" aria-label=\"{label}\">{across}\
+         </div>{down}</div>{outcome}"
     )
 }
 
@@ -68,18 +72,32 @@ pub fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let svg = one_line(&drawing.svg);
     let caption = figcaption(place, caption);
-    let words = drawing.words.iter().map(|line| format!("<li>{}</li>", escape(line)));
-    let words: String = words.collect();
+    let words = in_words(&drawing.words);
     format!(
-        r#"<figure class="timeline drawing" id="{id}" aria-label="{label}"><div class="sheet">{svg}</div><div class="tl-tools"><details><summary data-unsearched>図を言葉で読む</summary><ul>{words}</ul></details></div>{caption}</figure>"#
+        "<figure class=\"timeline drawing\" id=\"{id}\" aria-label=\"{label}\">\
+         <div class=\"sheet\">{svg}</div>{words}{caption}</figure>"
     )
 }
 
-pub(crate) fn figcaption(place: &Place, caption: &str) -> String {
-    let (Place { id, label, .. }, caption) = (place, escape(caption));
-    let (address, provenance) = (place.provenance_address(), place.provenance.label());
+/// 絵の下に畳んで置く、言葉での説明。
+pub(super) fn in_words(lines: &[String]) -> String {
+    let items: String = lines.iter().map(|line| format!("<li>{}</li>", escape(line))).collect();
     format!(
-        r##"<figcaption><a class="fig-no" href="#{id}">{label}</a> <a class="provenance" href="{address}" data-unsearched>{provenance}</a> {caption}</figcaption>"##
+        "<div class=\"tl-tools\"><details><summary data-unsearched>図を言葉で読む</summary>\
+         <ul>{items}</ul></details></div>"
+    )
+}
+
+/// 番号、出どころ、キャプション。
+pub(crate) fn figcaption(place: &Place, caption: &str) -> String {
+    let Place { id, label, .. } = place;
+    let caption = escape(caption);
+    let address = place.provenance_address();
+    let provenance = place.provenance.label();
+    format!(
+        "<figcaption><a class=\"fig-no\" href=\"#{id}\">{label}\
+         </a> <a class=\"provenance\" href=\"{address}\" data-unsearched>{provenance}\
+         </a> {caption}</figcaption>"
     )
 }
 
@@ -119,9 +137,10 @@ pub(crate) fn widen(text: &str) -> String {
         let wide = is_wide(first);
         let end = rest.find(|character| is_wide(character) != wide).unwrap_or(rest.len());
         let (run, after) = rest.split_at(end);
-        match wide {
-            true => out.push_str(&format!(r#"<span class="w">{}</span>"#, escape(run))),
-            false => out.push_str(&escape(run)),
+        if wide {
+            out.push_str(&format!(r#"<span class="w">{}</span>"#, escape(run)));
+        } else {
+            out.push_str(&escape(run));
         }
         rest = after;
     }
@@ -157,14 +176,7 @@ mod tests {
                 vec!["待つ [a::c]".into(), "✗ 消える [a::b]".into()],
             ],
         };
-        let place = Place {
-            source: "book/fencing.md".into(),
-            path: "fencing.md".into(),
-            at_home: true,
-            id: "tbl-fencing-ways".into(),
-            label: "表 4-1".into(),
-            provenance: snapshots::Provenance::Model,
-        };
+        let place = Place::sample("tbl-fencing-ways", "表 4-1");
         let html = table(&content, &place, "比べる", &|to| Ok(format!("#{to}"))).unwrap();
         assert!(html.contains(r##"<td><a class="result harm" href="#a::b">"##), "{html}");
         assert!(html.contains(r##"<a href="#a::c">待つ</a></th>"##), "{html}");

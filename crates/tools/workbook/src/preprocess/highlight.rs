@@ -123,10 +123,14 @@ fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
     let highlighter = built.entry(language.names).or_insert_with(|| build(language)).as_mut()?;
     let lines: Vec<String> = code.lines().chain([PROBE]).map(str::to_owned).collect();
     highlighter.run(&lines);
-    let each = lines.iter().enumerate();
-    let mut html: Vec<String> =
-        each.map(|(y, line)| spans(line, &highlighter.line(y, line))).collect();
-    (html.pop()? == PROBE).then_some(html)
+    let mut html = Vec::new();
+    for (number, line) in lines.iter().enumerate() {
+        html.push(spans(line, &highlighter.line(number, line)));
+    }
+    if html.pop()? != PROBE {
+        return None;
+    }
+    Some(html)
 }
 
 fn build(language: &Language) -> Option<Highlighter> {
@@ -136,6 +140,7 @@ fn build(language: &Language) -> Option<Highlighter> {
         None => Highlighter::new(1),
     };
     for &(kind, start, end) in language.blocks {
+        // バックスラッシュでエスケープできるのは、文字列だけである。
         highlighter.bounded(kind, start, end, kind == "string");
     }
     for (kind, pattern) in language.additions {
@@ -158,14 +163,19 @@ fn spans(line: &str, tokens: &[TokOpt]) -> String {
         // 字下げと、折り返せる空白は、要素の外に置く。
         let (space, word) = text.split_at(text.len() - text.trim_start().len());
         html.push_str(space);
-        html.push_str(&match class {
-            Some(class) if !word.is_empty() => {
-                format!(r#"<span class="{class}">{}</span>"#, escape(word))
-            }
-            _ => escape(word),
-        });
+        if !word.is_empty() {
+            html.push_str(&span(class, word));
+        }
     }
     html
+}
+
+/// `text` を HTML にし、色のクラスがあれば、それで囲む。
+pub(super) fn span(class: Option<&str>, text: &str) -> String {
+    match class {
+        Some(class) => format!(r#"<span class="{class}">{}</span>"#, escape(text)),
+        None => escape(text),
+    }
 }
 
 /// 字句の種類 `kind` の色。`after` は、行の残りである。

@@ -55,7 +55,10 @@ fn file(inside: &[&str], folder: &Path) -> Option<String> {
         included.split(':').next().map(|file| file.trim().to_owned())
     };
     let files = inside.iter().map(included).collect::<Option<BTreeSet<String>>>()?;
-    let file = files.first().filter(|it| files.len() == 1 && !it.ends_with(".sh"))?;
+    let file = files.first()?;
+    if files.len() > 1 || file.ends_with(".sh") {
+        return None;
+    }
     Some(slashed(&resolve(folder, file)?))
 }
 
@@ -69,15 +72,14 @@ pub fn check(markdown: &str, folder: &Path) -> Result<()> {
     });
     let pattern = PATTERN.as_ref().context("アンカーを探す正規表現を作れない")?;
     for captures in pattern.captures_iter(markdown) {
-        let [escaped, file, anchor] = [1, 2, 3].map(|index| captures.get(index));
-        let (Some(file), Some(anchor)) = (file, anchor) else { continue };
-        let is_line = anchor.as_str().parse::<usize>().is_ok();
-        if is_line || escaped.is_some_and(|mark| !mark.is_empty()) {
+        let (_, [backslash, file, anchor]) = captures.extract();
+        let is_line_number = anchor.parse::<usize>().is_ok();
+        if is_line_number || !backslash.is_empty() {
             continue;
         }
         // ファイルがないことは、mdBook の警告が知らせる。
-        let Ok(text) = std::fs::read_to_string(folder.join(file.as_str())) else { continue };
-        check_anchor(&text, file.as_str(), anchor.as_str())?;
+        let Ok(text) = std::fs::read_to_string(folder.join(file)) else { continue };
+        check_anchor(&text, file, anchor)?;
     }
     Ok(())
 }
@@ -101,7 +103,8 @@ mod tests {
 
     #[test]
     fn code_from_one_file_gets_its_name() {
-        let raw = "```rust,ignore\n{{#include ../crates/a/src/b.rs:c}}\n{{#include ../crates/a/src/b.rs:d}}\n```\n文\n```console\ncargo run\n```\n\
+        let raw = "```rust,ignore\n{{#include ../crates/a/src/b.rs:c}}\n\
+                   {{#include ../crates/a/src/b.rs:d}}\n```\n文\n```console\ncargo run\n```\n\
                    ```text\n{{#include d.txt}}\n```\n";
         let included = raw.replace("{{#include ../crates/a/src/b.rs:c}}", "f();\ng();");
         let included = included.replace("{{#include ../crates/a/src/b.rs:d}}", "");

@@ -16,6 +16,7 @@ use crate::preprocess::directives::{self, Directive};
 use crate::preprocess::numbering::{PLAY_ANCHOR, Page, Place, relative};
 use crate::preprocess::player;
 use crate::preprocess::tables::Grid;
+use crate::system::files;
 use crate::system::names::no_such;
 
 /// 固定された課題と、置かれたページ。中身は、そのページをビルドするときに読む。
@@ -36,6 +37,7 @@ impl Levels {
     pub fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
         let folder = root.join(PLAYGROUND).join("tests/snapshots");
         let mut levels = Levels { names: pinned(&folder), folder, placed: Vec::new() };
+        // 原稿の解析は重いので、課題のないページは飛ばす。
         for (page, markdown) in pages.iter().filter(|(_, markdown)| markdown.contains("level")) {
             for found in directives::scan(markdown)? {
                 let Directive::Level { id } = found.directive else { continue };
@@ -52,9 +54,11 @@ impl Levels {
             no_such("課題", id, &self.names)
         );
         if let Some((_, first)) = self.placed.iter().find(|(name, _)| name == id) {
-            let (before, after, path) = (&first.source, &page.source, first.path.display());
             bail!(
-                "課題 {id} が {before} と {after} の 2 か所にある。片方を消して、{path}#{PLAY_ANCHOR}{id} へリンクする。"
+                "課題 {id} が {} と {} の 2 か所にある。片方を消して、{}#{PLAY_ANCHOR}{id} へリンクする。",
+                first.source,
+                page.source,
+                first.path.display()
             );
         }
         self.placed.push((id.to_owned(), page.clone()));
@@ -79,19 +83,27 @@ impl Levels {
         let at = self.placed.iter().position(|(name, _)| name == id);
         let at = at.context("{{#include}} するファイルではなく、ページの原稿に書く。")?;
         let level = self.read(id)?;
-        let (label, data) = (label(&level, at), data(&level));
-        let (title, goal) = (escape(&level.title), escape(&level.goal));
+        let label = label(&level, at);
+        let data = data(&level);
+        let title = escape(&level.title);
+        let goal = escape(&level.goal);
         let bounds = escape(level.designs.first().map_or("", |design| &design.bounds));
-        let (answer, next) = (answer(&level, &label, page)?, self.next(at, page)?);
+        let answer = answer(&level, &label, page)?;
+        let next = self.next(at, page)?;
         Ok(format!(
-            r#"<div class="level" id="{PLAY_ANCHOR}{id}" role="group" aria-label="{label} {title}" {data}><p class="level-head"><b class="level-no" data-unsearched>{label}</b> <b class="level-title">{title}</b></p><p class="level-goal">{goal}</p><p class="level-bounds" data-unsearched>{bounds}</p>{answer}{next}</div>"#
+            "<div class=\"level\" id=\"{PLAY_ANCHOR}\
+             {id}\" role=\"group\" aria-label=\"{label} {title}\" {data}><p class=\"level-head\">\
+             <b class=\"level-no\" data-unsearched>{label}</b> <b class=\"level-title\">{title}\
+             </b></p><p class=\"level-goal\">{goal}</p>\
+             <p class=\"level-bounds\" data-unsearched>{bounds}</p>{answer}{next}</div>"
         ))
     }
 
     /// `at` 番目の次の課題へのリンク。スクリプトが、クリアしたときに見せる。
     fn next(&self, at: usize, from: &Page) -> Result<String> {
         let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
-        let (href, title) = (address(id, page, from), escape(&self.read(id)?.title));
+        let href = address(id, page, from);
+        let title = escape(&self.read(id)?.title);
         Ok(format!(r#"<a class="level-next" href="{href}" hidden>{title}</a>"#))
     }
 
@@ -108,31 +120,35 @@ impl Levels {
             }
             let (part, chapter) = contents.whereabouts(&page.path).unwrap_or_default();
             let side = if level.role == Role::Defend { "守る" } else { "壊す" };
-            let (href, title, number) = (address(id, page, from), escape(&level.title), at + 1);
+            let href = address(id, page, from);
+            let title = escape(&level.title);
+            let number = at + 1;
             let row = format!(
-                r#"<li data-level="{id}"><span class="no">{number}</span> <a href="{href}">{title}</a> <small>{side}・{chapter}</small></li>"#
+                "<li data-level=\"{id}\"><span class=\"no\">{number}</span> <a href=\"{href}\">\
+                 {title}</a> <small>{side}・{chapter}</small></li>"
             );
             rows.push((part, row));
         }
-        let part = |rows: &[(String, String)]| {
-            let title = rows.first().map_or("", |(part, _)| part);
+        let mut parts = String::new();
+        for rows in rows.chunk_by(|(part, _), (next, _)| part == next) {
+            let (title, _) = &rows[0];
             let items: String = rows.iter().map(|(_, row)| row.as_str()).collect();
-            format!(r#"<p class="levels-part">{title}</p><ul>{items}</ul>"#)
-        };
-        let parts: String = rows.chunk_by(|one, next| one.0 == next.0).map(part).collect();
+            parts += &format!(r#"<p class="levels-part">{title}</p><ul>{items}</ul>"#);
+        }
         Ok(format!(r#"<div class="levels" data-unsearched>{parts}</div>"#))
     }
 }
 
 /// `folder` に固定された課題の名前。名前の順に並ぶ。
 fn pinned(folder: &Path) -> Vec<String> {
-    let files = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    let files = files::entries(folder);
     let id = |file: &str| Some(file.strip_prefix("levels__")?.strip_suffix(".snap")?.to_owned());
     let mut names: Vec<_> = files.filter_map(|file| id(file.file_name().to_str()?)).collect();
     names.sort();
     names
 }
 
+/// 本の中で `at` 番目の課題の呼び名。
 fn label(level: &Level, at: usize) -> String {
     match level.role {
         Role::Sandbox => "自由に試す".to_owned(),
@@ -140,6 +156,7 @@ fn label(level: &Level, at: usize) -> String {
     }
 }
 
+/// `from` のページから見た、`page` にある課題 `id` のアドレス。
 fn address(id: &str, page: &Page, from: &Page) -> String {
     let page = if page == from { String::new() } else { relative(&from.path, &page.path) };
     format!("{page}#{PLAY_ANCHOR}{id}")
@@ -152,7 +169,8 @@ fn data(level: &Level) -> String {
         Role::Defend => "defend",
         Role::Sandbox => "sandbox",
     };
-    let (id, lesson) = (&level.id, escape(&level.lesson));
+    let id = &level.id;
+    let lesson = escape(&level.lesson);
     format!(r#"data-level="{id}" data-role="{role}" data-lesson="{lesson}""#)
 }
 
@@ -179,10 +197,12 @@ fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
     };
     let lesson = escape(&level.lesson);
     Ok(format!(
-        r#"<noscript data-unsearched><details class="level-answer"><summary>答えを見る</summary>{shown}<p>{lesson}</p></details></noscript>"#
+        "<noscript data-unsearched><details class=\"level-answer\">\
+         <summary>答えを見る</summary>{shown}<p>{lesson}</p></details></noscript>"
     ))
 }
 
+/// 設計を選ぶ課題の、設計ごとの探索の結果。
 fn table(designs: &[Design]) -> Result<String> {
     let row = |design: &Design| {
         let words = match &design.par {
@@ -202,15 +222,20 @@ mod tests {
     use crate::html::rendered;
 
     fn page(name: &str) -> Page {
-        let (source, path) = (format!("book/{name}.md"), format!("{name}.md").into());
-        Page { source, path, stem: name.to_owned(), number: "1".to_owned() }
+        Page::sample(name, "1")
     }
 
     fn design(label: &str, breaks: bool) -> Design {
         let library = crate::library::of_this_book();
         let run = library.find("fencing::gc_pause_unfenced").unwrap().timeline().unwrap();
-        let (label, bounds, par) = (label.into(), "範囲。".into(), breaks.then(|| run.clone()));
-        Design { label, bounds, states: 1234, address: String::new(), par }
+        let par = if breaks { Some(run.clone()) } else { None };
+        Design {
+            label: label.into(),
+            bounds: "範囲。".into(),
+            states: 1234,
+            address: String::new(),
+            par,
+        }
     }
 
     /// ページ `a` と `b` の原稿から集め、`check` に渡す。
@@ -223,8 +248,14 @@ mod tests {
             ("fenced", "題", Role::Attack, vec![design("", false)]),
             ("choose", "題", Role::Defend, vec![design("甲", true), design("乙", false)]),
         ] {
-            let (goal, lesson) = ("目標。".into(), "教訓。".into());
-            let level = Level { id: id.into(), title: title.into(), role, goal, lesson, designs };
+            let level = Level {
+                id: id.into(),
+                title: title.into(),
+                role,
+                goal: "目標。".into(),
+                lesson: "教訓。".into(),
+                designs,
+            };
             let json = serde_json::to_string(&level).unwrap();
             std::fs::write(folder.join(format!("levels__{id}.snap")), json).unwrap();
         }

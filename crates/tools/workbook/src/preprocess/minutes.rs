@@ -8,6 +8,9 @@ use anyhow::{Context as _, Result};
 use regex::Regex;
 use track::judge::{STEPS, Step};
 
+use crate::solutions;
+use crate::system::files::read;
+
 /// 1 分に読む文字数。
 const PACE: usize = 500;
 /// 仕様を読み、判定と事故を試す時間(分)。これに、変わる 1 行につき 1 分を足す。
@@ -15,20 +18,26 @@ const PER_STEP: usize = 15;
 
 /// 章の題の下に置く、かかる時間と前提。
 pub(super) fn about(root: &Path, chapter: &str, needs: &str) -> Result<String> {
-    let mut parts = vec![format!("読むのに{}", words(reading(root, chapter)?))];
-    parts.extend(building(root, chapter).map(|minutes| format!("作るのに{}", words(minutes))));
-    Ok(format!("<p class=\"about\" data-unsearched>{}。{needs}</p>", parts.join("、")))
+    let mut time = format!("読むのに{}", words(reading(root, chapter)?));
+    if let Some(minutes) = building(root, chapter) {
+        time += &format!("、作るのに{}", words(minutes));
+    }
+    Ok(format!("<p class=\"about\" data-unsearched>{time}。{needs}</p>"))
 }
 
 /// 空白で区切った章 `chapters` の合計。`+` のついた章は、作る時間も数える。
 pub(super) fn total(root: &Path, chapters: &str) -> Result<String> {
-    let minutes = chapters.split_whitespace().map(|word| {
-        let built = word.strip_suffix('+').and_then(|chapter| building(root, chapter));
-        Ok(reading(root, word.trim_end_matches('+'))? + built.unwrap_or(0))
-    });
-    minutes.sum::<Result<usize>>().map(words)
+    let mut minutes = 0;
+    for word in chapters.split_whitespace() {
+        minutes += reading(root, word.trim_end_matches('+'))?;
+        if let Some(chapter) = word.strip_suffix('+') {
+            minutes += building(root, chapter).unwrap_or(0);
+        }
+    }
+    Ok(words(minutes))
 }
 
+/// 見積もりは粗いので、90 分までは 5 分単位に、それより長ければ 1 時間単位に丸める。
 fn words(minutes: usize) -> String {
     match minutes {
         ..90 => format!("約 {} 分", ((minutes + 2) / 5).max(1) * 5),
@@ -38,6 +47,7 @@ fn words(minutes: usize) -> String {
 
 /// 章の、続きのページも合わせた長さ。図、表、コードは、1 つにつき 30 秒とする。
 fn reading(root: &Path, chapter: &str) -> Result<usize> {
+    /// 字数に数えないもの。指示、リンクの行き先、タグ、予想の答え、空白である。
     static UNREAD: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s").ok());
     let unread = UNREAD.as_ref().context("正規表現を作れない")?;
@@ -58,15 +68,13 @@ fn reading(root: &Path, chapter: &str) -> Result<usize> {
 fn building(root: &Path, chapter: &str) -> Option<usize> {
     let step = STEPS.iter().position(|step| step.page == chapter)?;
     let code = |steps: &[Step]| -> BTreeSet<String> {
-        let files = steps.iter().flat_map(|step| crate::track::solution(root, step.page));
+        let files = steps.iter().flat_map(|step| solutions::of(root, step.page));
         let text: String = files.filter_map(|path| read(&path).ok()).collect();
         text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
     };
-    Some(PER_STEP + code(&STEPS[step..=step]).difference(&code(&STEPS[..step])).count())
-}
-
-fn read(path: &Path) -> Result<String> {
-    std::fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
+    let before = code(&STEPS[..step]);
+    let after = code(&STEPS[step..=step]);
+    Some(PER_STEP + after.difference(&before).count())
 }
 
 #[cfg(test)]

@@ -31,13 +31,14 @@ use mdbook_preprocessor::book::Book;
 use mdbook_preprocessor::{Preprocessor, PreprocessorContext, parse_input};
 
 use crate::assets::{search, styles, summaries};
+use crate::html::splicer::Splicer;
 use crate::html::typography;
 use crate::library::Library;
 use contents::Contents;
 use directives::{Directive, Found};
 use levels::Levels;
 use moves::Figures;
-use numbering::{Page, Places, slider_name};
+use numbering::{Page, Place, Places, slider_name};
 use runs::Runs;
 use terms::Terms;
 
@@ -60,52 +61,30 @@ impl Preprocessor for Workbook {
     }
 
     fn run(&self, context: &PreprocessorContext, mut book: Book) -> Result<Book> {
-        let (root, src) = (context.root.as_path(), &context.config.book.src);
-        let library = &Library::read(root)?;
+        let root = &context.root;
+        let src = &context.config.book.src;
+        let library = Library::read(root)?;
         contents::unnumber(&mut book);
+
+        // 番号とリンクはほかのページにもよるので、置き換える前に、すべての原稿を読む。
         let mut pages = Vec::new();
         for page in book.chapters().filter_map(|chapter| Page::of(chapter, src)) {
             let markdown = manuscript(root, &page)?;
             pages.push((page, markdown));
         }
-        let terms = Terms::collect(&pages)?;
-        let places = Places::collect(&pages, library)?;
-        let runs = Runs::collect(library, &places)?;
-        let contents = Contents::of(&book);
-        let levels = Levels::collect(root, &pages)?;
-        let expander = Expander { root, library, places, terms, runs, contents, levels };
+        let expander = Expander::new(root, &library, &book, &pages)?;
+        self.expand(&mut book, context, &expander, &pages)?;
 
-        let repository = context.config.get::<String>("preprocessor.workbook.repository")?;
-        let mut failed = None;
-        book.for_each_chapter_mut(|chapter| {
-            let Some(page) = Page::of(chapter, src) else { return };
-            let Some((_, raw)) = pages.iter().find(|(it, _)| it.source == page.source) else {
-                return;
-            };
-            if failed.is_some() || self.only.as_ref().is_some_and(|only| *only != page.path) {
-                chapter.content.clear();
-                return;
-            }
-            if let Some(address) = &repository {
-                chapter.content = chapter.content.replace(REPOSITORY, address);
-            }
-            match expander.page(&page, &chapter.content, raw) {
-                Ok(content) => chapter.content = content,
-                Err(error) => failed = Some(error.context(page.source.clone())),
-            }
-        });
-        if let Some(error) = failed {
-            return Err(error);
-        }
         // 題の上の案内を検索に掛けないように、索引を先に作る。
-        let pages = book.chapters().filter(|chapter| Page::of(chapter, src).is_some());
-        let index: Vec<_> = pages.map(search::page).collect();
+        let written = book.chapters().filter(|chapter| chapter.path.is_some());
+        let index: Vec<_> = written.map(search::page).collect();
         book.for_each_chapter_mut(|chapter| {
-            let Some(page) = Page::of(chapter, src) else { return };
-            let opening = contents::opening(&root.join(src), &page.path);
-            let locator = expander.contents.locator(&page.path, opening.as_deref());
+            let Some(path) = &chapter.path else { return };
+            let opening = contents::opening(&root.join(src), path);
+            let locator = expander.contents.locator(path, opening.as_deref());
             chapter.content.insert_str(0, &locator);
         });
+
         // 1 ページだけのときは、ほかのページと共有するファイルを、今ある本のままにする。
         if self.only.is_none() {
             expander.contents.write(root)?;
@@ -119,6 +98,37 @@ impl Preprocessor for Workbook {
 
     fn supports_renderer(&self, renderer: &str) -> Result<bool> {
         Ok(supports(renderer))
+    }
+}
+
+impl Workbook {
+    /// `book` のページを、順に置き換える。`pages` は、差し込みの前の原稿である。
+    fn expand(
+        &self,
+        book: &mut Book,
+        context: &PreprocessorContext,
+        expander: &Expander<'_>,
+        pages: &[(Page, String)],
+    ) -> Result<()> {
+        let repository = context.config.get::<String>("preprocessor.workbook.repository")?;
+        // mdBook の走査は途中でやめられないので、初めのエラーを覚えて、残りのページは飛ばす。
+        let mut result = Ok(());
+        book.for_each_chapter_mut(|chapter| {
+            let own = pages.iter().find(|(page, _)| chapter.path.as_ref() == Some(&page.path));
+            let Some((page, raw)) = own else { return };
+            if result.is_err() || self.only.as_ref().is_some_and(|only| *only != page.path) {
+                chapter.content.clear();
+                return;
+            }
+            if let Some(address) = &repository {
+                chapter.content = chapter.content.replace(REPOSITORY, address);
+            }
+            match expander.page(page, &chapter.content, raw) {
+                Ok(content) => chapter.content = content,
+                Err(error) => result = Err(error.context(page.source.clone())),
+            }
+        });
+        result
     }
 }
 
@@ -136,22 +146,24 @@ fn manuscript(root: &Path, page: &Page) -> Result<String> {
     let markdown = std::fs::read_to_string(&path)
         .with_context(|| format!("原稿 {} を読めない", page.source))?;
     let folder = path.parent().unwrap_or(root);
-    let checked = unclosed::check(&markdown).and_then(|()| includes::check(&markdown, folder));
-    checked.and_then(|()| directives::scan(&markdown)).with_context(|| page.source.clone())?;
+    let source = || page.source.clone();
+    unclosed::check(&markdown).with_context(source)?;
+    includes::check(&markdown, folder).with_context(source)?;
+    directives::scan(&markdown).with_context(source)?;
     Ok(markdown)
 }
 
 /// 書き方を置き換えるもの。
 #[derive(Clone, Debug)]
-pub struct Expander<'a> {
+struct Expander<'a> {
     /// コマンドの記録を探す、ワークスペースのルート
-    pub root: &'a Path,
+    root: &'a Path,
     /// 筋書きと表
-    pub library: &'a Library,
+    library: &'a Library,
     /// 図と表の番号
-    pub places: Places,
+    places: Places,
     /// 用語と、説明したところ
-    pub terms: Terms,
+    terms: Terms,
     /// 表のセルだけが指している実行
     runs: Runs<'a>,
     /// 部と章の並び
@@ -160,12 +172,23 @@ pub struct Expander<'a> {
     levels: Levels,
 }
 
-impl Expander<'_> {
+impl<'a> Expander<'a> {
+    /// すべてのページの原稿 `pages` から、ページをまたぐ情報を集める。
+    fn new(
+        root: &'a Path,
+        library: &'a Library,
+        book: &Book,
+        pages: &[(Page, String)],
+    ) -> Result<Self> {
+        let terms = Terms::collect(pages)?;
+        let places = Places::collect(pages, library)?;
+        let runs = Runs::collect(library, &places)?;
+        let levels = Levels::collect(root, pages)?;
+        Ok(Expander { root, library, places, terms, runs, contents: Contents::of(book), levels })
+    }
+
     /// 1 つのページを置き換える。`raw` は、差し込みの前の原稿である。
-    ///
-    /// # Errors
-    /// 知らない名前や項目、ない記録があるとき。
-    pub fn page(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
+    fn page(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
         let folder = Path::new(&page.source).parent().unwrap_or(Path::new(""));
         let markdown = includes::name_files(markdown, raw, folder)?;
         let markdown = self.terms.link(&markdown)?;
@@ -174,37 +197,40 @@ impl Expander<'_> {
         let markdown = exercises::number_solutions(markdown, &self.places);
         let all = directives::scan(&markdown)?;
         let movable = Figures::of(page, &all, &self.places, self.library)?;
-        let mut out = String::with_capacity(markdown.len());
-        let mut done = 0;
+        let mut out = Splicer::new(&markdown);
         for found in &all {
-            let with = self.one(page, found, &movable).with_context(|| found.text.to_owned())?;
-            out.push_str(markdown.get(done..found.range.start).unwrap_or_default());
-            out.push_str(&with);
-            done = found.range.end;
+            let text = self.one(page, found, &movable).with_context(|| found.text.to_owned())?;
+            out.replace(found.range.clone(), &text);
         }
-        out.push_str(markdown.get(done..).unwrap_or_default());
+        let mut out = out.finish();
         // 紙で読む予想の答えは、ページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
         out.insert_str(end, &pinned::footer(page, &all, &self.places, self.library)?);
         Ok(code::render(&tables::render(&typography::soften_headings(&out))))
     }
 
+    /// `name` の図か表の、`page` から見た場所。
+    fn place(&self, page: &Page, name: &str) -> Result<&Place> {
+        self.places.get(&page.key(name), page, self.library)
+    }
+
+    /// 1 つの書き方の代わりに置くもの。
     fn one(&self, page: &Page, found: &Found<'_>, movable: &Figures<'_>) -> Result<String> {
         match found.directive {
             Directive::Timeline { name, caption } => {
                 let story = self.library.find(&page.key(name))?;
-                let place = self.places.get(&story.key(), page, self.library)?;
+                let place = self.place(page, name)?;
                 Ok(block(player::timeline(story.timeline()?, place, caption)))
             }
             Directive::Demo { off, on, caption, lessons } => {
                 let off = self.library.find(&page.key(off))?;
                 let on = self.library.find(&page.key(on))?;
-                let place = self.places.get(&page.key("demo"), page, self.library)?;
+                let place = self.place(page, "demo")?;
                 Ok(block(player::demo([off, on], place, caption, lessons)?))
             }
             Directive::Table { name, caption } => {
                 let table = self.library.find(&page.key(name))?;
-                let place = self.places.get(&table.key(), page, self.library)?;
+                let place = self.place(page, name)?;
                 let address = |to: &str| match self.runs.address(to, page) {
                     Some(address) => Ok(address),
                     None => Ok(self.places.get(to, page, self.library)?.address_from(page)),
@@ -213,7 +239,7 @@ impl Expander<'_> {
             }
             Directive::Drawing { name, caption } | Directive::Diagram { name, caption } => {
                 let drawing = self.library.find(&page.key(name))?;
-                let place = self.places.get(&drawing.key(), page, self.library)?;
+                let place = self.place(page, name)?;
                 Ok(block(figures::drawing(drawing.drawing()?, place, caption)))
             }
             Directive::Command { line } => {
@@ -233,18 +259,16 @@ impl Expander<'_> {
             Directive::Level { id } => Ok(block(self.levels.block(id, page)?)),
             Directive::Levels => Ok(block(self.levels.list(page, &self.contents)?)),
             Directive::Slider { id } => {
-                let place = self.places.get(&page.key(&slider_name(id)), page, self.library)?;
+                let place = self.place(page, &slider_name(id))?;
                 Ok(block(sliders::figure(self.root, id, place)?))
             }
             Directive::Part { first, question } => {
                 Ok(block(self.contents.guide(first, question, &page.path)?))
             }
-            Directive::Ref { name } => {
-                Ok(self.places.get(&page.key(name), page, self.library)?.link_from(page))
-            }
+            Directive::Ref { name } => Ok(self.place(page, name)?.link_from(page)),
             Directive::Step { name, step } => {
                 let key = page.key(name);
-                let place = self.places.get(&key, page, self.library)?;
+                let place = self.place(page, name)?;
                 let words = format!("{} の手 {step}", place.label);
                 let link = movable.link(found.range.start, &key, step, &words);
                 Ok(link.unwrap_or_else(|| place.link_from(page)))
@@ -252,12 +276,13 @@ impl Expander<'_> {
             Directive::Value { name, place } => {
                 let key = page.key(name);
                 let value = values::look_up(self.library, &key, place)?;
-                let words = match found.in_code {
-                    true => format!("`{value}`"),
-                    false => values::escape(&value),
-                };
+                let words =
+                    if found.in_code { format!("`{value}`") } else { values::escape(&value) };
+                if found.is_bare {
+                    return Ok(words);
+                }
+                // 筋書きの値なら、`place` は手の番号で始まる。
                 let step = place.split_whitespace().next().and_then(|step| step.parse().ok());
-                let step = step.filter(|_| !found.is_bare);
                 let link =
                     step.and_then(|step| movable.link(found.range.start, &key, step, &words));
                 Ok(link.unwrap_or(words))

@@ -3,6 +3,8 @@
 //! 押すと、スクリプト(`theme/player.js`)が、図を `data-at` の手へ動かす。スクリプトがなければ、図へのリンクとして
 //! 働く。
 
+use std::iter::zip;
+
 use anyhow::Result;
 use chart::Timeline;
 
@@ -40,20 +42,16 @@ impl<'a> Figures<'a> {
     ) -> Result<Figures<'a>> {
         let mut figures = Vec::new();
         for found in all {
-            let (names, key) = match found.directive {
-                Directive::Timeline { name, .. } => (vec![(name, "")], page.key(name)),
-                Directive::Demo { off, on, .. } => (
-                    player::SIDES
-                        .into_iter()
-                        .zip([off, on])
-                        .map(|(side, name)| (name, side))
-                        .collect(),
-                    page.key("demo"),
-                ),
+            let (placed, stories) = match found.directive {
+                Directive::Timeline { name, .. } => (name, vec![("", name)]),
+                Directive::Demo { off, on, .. } => {
+                    ("demo", zip(player::SIDES, [off, on]).collect())
+                }
                 _ => continue,
             };
-            let (at, id) = (found.range.start, places.get(&key, page, library)?.id.as_str());
-            for (name, side) in names {
+            let at = found.range.start;
+            let id = &places.get(&page.key(placed), page, library)?.id;
+            for (side, name) in stories {
                 let key = page.key(name);
                 let timeline = library.find(&key)?.timeline()?;
                 figures.push(Figure { at, key, timeline, id, side });

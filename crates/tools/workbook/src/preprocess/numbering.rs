@@ -62,7 +62,7 @@ impl Page {
 pub struct Place {
     /// 置いたページの原稿
     pub source: String,
-    /// 置いたページの道
+    /// 置いたページのパス
     pub path: PathBuf,
     /// 筋書きの章のページに置いたか
     pub at_home: bool,
@@ -79,7 +79,9 @@ pub struct Place {
 /// 図は、その章のページのほかに、導入のような別のページにも置ける。指す先は、章のページを選ぶ。
 #[derive(Clone, Debug, Default)]
 pub struct Places {
+    /// `章::名前` ごとの、置かれた場所
     by_key: BTreeMap<String, Vec<Place>>,
+    /// (図、表、演習のどれか, 章の番号) ごとの、これまでに置いた数
     counts: BTreeMap<(&'static str, String), usize>,
     /// 演習の `章/名前` から引く、「演習 2-1」のような番号
     pub(super) exercises: BTreeMap<String, String>,
@@ -110,13 +112,8 @@ impl Places {
                 Directive::Demo { off, on, .. } => {
                     library.get(&page.key(off), Kind::Timeline)?;
                     let provenance = library.get(&page.key(on), Kind::Timeline)?.entry.provenance;
-                    self.add(
-                        page,
-                        "図",
-                        page.key("demo"),
-                        format!("demo-{}", page.stem),
-                        provenance,
-                    )?;
+                    let id = format!("demo-{}", page.stem);
+                    self.add(page, "図", page.key("demo"), id, provenance)?;
                     continue;
                 }
                 Directive::Slider { id } => {
@@ -158,14 +155,21 @@ impl Places {
         let known = self.by_key.entry(key.clone()).or_default();
         // 章のページと、ほかの 1 つのページまで。同じ側に 2 つあれば、読者はどちらを指すか迷う。
         if let Some(first) = known.iter().find(|place| place.at_home == at_home) {
-            let (before, after) = (&first.source, &page.source);
             bail!(
-                "{kind} {key} が {before} と {after} の 2 か所にある。片方を消して {{{{#ref {key}}}}} で指す。"
+                "{kind} {key} が {} と {} の 2 か所にある。片方を消して {{{{#ref {key}}}}} で指す。",
+                first.source,
+                page.source
             );
         }
         let id = if at_home { id } else { format!("{id}-{}", page.stem) };
-        let (source, path) = (page.source.clone(), page.path.clone());
-        known.push(Place { source, path, at_home, id, label, provenance });
+        known.push(Place {
+            source: page.source.clone(),
+            path: page.path.clone(),
+            at_home,
+            id,
+            label,
+            provenance,
+        });
         Ok(())
     }
 
@@ -221,11 +225,10 @@ impl Place {
     /// `from` のページから見た、この図や表のアドレス。
     #[must_use]
     pub fn address_from(&self, from: &Page) -> String {
-        let page = match self.path == from.path {
-            true => String::new(),
-            false => relative(&from.path, &self.path),
-        };
-        format!("{page}#{}", self.id)
+        if self.path == from.path {
+            return format!("#{}", self.id);
+        }
+        format!("{}#{}", relative(&from.path, &self.path), self.id)
     }
 }
 
@@ -245,6 +248,35 @@ pub(super) fn relative(from: &Path, to: &Path) -> String {
 }
 
 #[cfg(test)]
+impl Page {
+    /// 原稿が `book/{name}.md` で、章の番号が `number` のページ。
+    pub(super) fn sample(name: &str, number: &str) -> Page {
+        Page {
+            source: format!("book/{name}.md"),
+            path: format!("{name}.md").into(),
+            stem: name.to_owned(),
+            number: number.to_owned(),
+        }
+    }
+}
+
+#[cfg(test)]
+impl Place {
+    /// フェンシングの章に置いた、モデルの図か表。
+    pub(super) fn sample(id: &str, label: &str) -> Place {
+        let Page { source, path, .. } = Page::sample("fencing", "4");
+        Place {
+            source,
+            path,
+            at_home: true,
+            id: id.to_owned(),
+            label: label.to_owned(),
+            provenance: Provenance::Model,
+        }
+    }
+}
+
+#[cfg(test)]
 mod tests {
     use super::*;
 
@@ -253,12 +285,8 @@ mod tests {
         let mut places = Places::default();
         let pages =
             [("a", "0"), ("a", "0"), ("a", "1"), ("conclusion", "0"), ("a", "0"), ("a", "0")];
-        let labels = pages.map(|(name, number)| {
-            let path = format!("{name}.md").into();
-            let (source, stem) = (String::new(), String::new());
-            let page = Page { source, path, stem, number: number.to_owned() };
-            places.next_label(&page, "図")
-        });
+        let labels =
+            pages.map(|(name, number)| places.next_label(&Page::sample(name, number), "図"));
         assert_eq!(labels, ["図 0-1", "図 0-2", "図 1-1", "結びの図", "図 A-1", "図 A-2"]);
     }
 

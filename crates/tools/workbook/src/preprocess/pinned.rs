@@ -19,6 +19,7 @@ pub(super) fn footer(
     library: &Library,
 ) -> Result<String> {
     let mut crates = BTreeSet::new();
+    // 番号のある章には、同じ名前のクレートがある。ほかの章の図を借りていれば、そのクレートも挙げる。
     if page.number != "0" {
         crates.insert(page.stem.clone());
     }
@@ -32,7 +33,9 @@ pub(super) fn footer(
             _ => continue,
         };
         let keys: Vec<String> = names.into_iter().map(|name| page.key(name)).collect();
-        crates.extend(keys.iter().filter_map(|key| Some(key.split_once("::")?.0.to_owned())));
+        for (chapter, _) in keys.iter().filter_map(|key| key.split_once("::")) {
+            crates.insert(chapter.to_owned());
+        }
         let label = &places.get(&page.key(placed), page, library)?.label;
         figures.push(format!("{label} `{}`", keys.join("` と `")));
     }

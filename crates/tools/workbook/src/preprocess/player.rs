@@ -7,6 +7,8 @@
 //! スクリプトが動かない読者には、ここで作る手の表が残る。HTML を 1 行に書くのは、[`crate::preprocess::figures`] と同じ
 //! 理由による。
 
+use std::iter::zip;
+
 use anyhow::{Result, ensure};
 use chart::{Frame, Kind, Timeline};
 use serde_json::{Value, json};
@@ -63,10 +65,13 @@ const PANELS: &str = r#"
     </dl></div>
     </div>"#;
 
-/// 型の中の大文字のところを、時系列の言葉で埋める。
+/// テンプレートの中の大文字のところを、時系列の言葉で埋める。
 fn fill(template: &str, words: &[(&str, &str)]) -> String {
-    let fill = |filled: String, (name, words): &(&str, &str)| filled.replace(name, &escape(words));
-    words.iter().fold(one_line(template), fill)
+    let mut filled = one_line(template);
+    for (name, words) in words {
+        filled = filled.replace(name, &escape(words));
+    }
+    filled
 }
 
 /// 1 手ずつ見せるほどの長さがあるか。
@@ -82,24 +87,28 @@ pub fn is_long(timeline: &Timeline) -> bool {
 #[must_use]
 pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
-    let (drawing, player, caption) =
-        (forms(timeline), player(timeline), figcaption(place, caption));
+    let drawing = forms(timeline);
+    let player = player(timeline);
+    let caption = figcaption(place, caption);
     let steps: String = timeline.frames().iter().skip(1).map(|one| step(timeline, one)).collect();
     format!(
-        r#"<figure class="timeline" id="{id}" aria-label="{label}">{drawing}{player}<div class="tl-tools"><details><summary data-unsearched>図を言葉で読む</summary><ol>{steps}</ol></details></div>{caption}</figure>"#
+        "<figure class=\"timeline\" id=\"{id}\" aria-label=\"{label}\">{drawing}{player}\
+         <div class=\"tl-tools\"><details><summary data-unsearched>図を言葉で読む</summary>\
+         <ol>{steps}</ol></details></div>{caption}</figure>"
     )
 }
 
 fn step(timeline: &Timeline, frame: &Frame) -> String {
-    let (when, words) = (escape(&timeline.when(frame.time)), escape(&frame.words));
+    let when = escape(&timeline.when(frame.time));
+    let words = escape(&frame.words);
     format!(r#"<li><span class="t">{when}</span> {}{words}</li>"#, effect(frame))
 }
 
 /// その手の害か保護を、文の前に書いたもの。
 fn effect(frame: &Frame) -> String {
     let Some(impact) = frame.impact else { return String::new() };
-    let (class, word, label) = (impact.class(), impact.word(), escape(&frame.effect));
-    format!(r#"<b class="pl-effect {class}">【{word}: {label}】</b>"#)
+    let label = escape(&frame.effect);
+    format!(r#"<b class="pl-effect {}">【{}: {label}】</b>"#, impact.class(), impact.word())
 }
 
 /// ふつうの図に添えるもの。手の少ない図では空。
@@ -122,7 +131,8 @@ fn shown_in_figure(frame: &Frame) -> Value {
         shown["verdict"] = json!(frame.verdict);
     }
     if frame.impact.is_some() {
-        (shown["effect"], shown["impact"]) = (json!(frame.effect), json!(frame.impact));
+        shown["effect"] = json!(frame.effect);
+        shown["impact"] = json!(frame.impact);
     }
     shown
 }
@@ -148,19 +158,34 @@ impl Side<'_> {
         Ok(json!({ "name": self.name, "lesson": self.lesson, "frames": frames }))
     }
 
+    /// `at` 番目の側の図。
+    fn drawing(&self, at: &str, subject: &str) -> String {
+        let name = escape(self.name);
+        let forms = forms(self.timeline);
+        format!(
+            r#"<div class="pl-run" data-side="{at}"><p class="pl-name">{subject} {name}</p>{forms}</div>"#
+        )
+    }
+
     /// スクリプトのない読者と、紙の読者のための表。
     fn table(&self, subject: &str) -> String {
-        let (name, closing) = (escape(self.name), escape(&self.timeline.outcome));
+        let name = escape(self.name);
+        let closing = escape(&self.timeline.outcome);
         let rows: String = self.timeline.frames().iter().skip(1).map(row).collect();
         format!(
-            r#"<table><caption>{subject} {name}</caption><thead><tr><th scope="col">手</th><th scope="col">時刻</th><th scope="col">起きたこと</th><th scope="col">判定</th></tr></thead><tbody>{rows}</tbody><tfoot><tr><th scope="row" colspan="2">結末</th><td colspan="2">{closing}</td></tr></tfoot></table>"#
+            "<table><caption>{subject} {name}</caption><thead><tr><th scope=\"col\">手</th>\
+             <th scope=\"col\">時刻</th><th scope=\"col\">起きたこと</th>\
+             <th scope=\"col\">判定</th></tr></thead><tbody>{rows}</tbody><tfoot><tr>\
+             <th scope=\"row\" colspan=\"2\">結末</th>\
+             <td colspan=\"2\">{closing}</td></tr></tfoot></table>"
         )
     }
 }
 
 fn row(frame: &Frame) -> String {
     let Frame { step, time, .. } = frame;
-    let (sentence, verdict) = (escape(&frame.words), escape(&frame.verdict));
+    let sentence = escape(&frame.words);
+    let verdict = escape(&frame.verdict);
     format!(
         r#"<tr><th scope="row">{step}</th><td>{time}</td><td>{sentence}</td><td>{verdict}</td></tr>"#
     )
@@ -169,14 +194,17 @@ fn row(frame: &Frame) -> String {
 /// 2 つの筋書きの題「フェンシング無: …」と「フェンシング有: …」から、切り替えの見出し「フェンシング」と、
 /// 2 つの言葉「無」「有」を得る。
 fn named([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
-    let heads = [off, on].map(|title| title.split_once(": ").map_or("", |(head, _)| head));
-    let same = heads[0].char_indices().zip(heads[1].chars());
-    let end = same.take_while(|((_, a), b)| a == b).map(|((at, a), _)| at + a.len_utf8()).last();
-    let (subject, first) = heads[0].split_at(end.unwrap_or_default());
-    let second = heads[1].get(subject.len()..).unwrap_or_default();
+    let [first, second] =
+        [off, on].map(|title| title.split_once(": ").map_or("", |(head, _)| head));
+    let common = zip(first.chars(), second.chars()).take_while(|(a, b)| a == b);
+    let length = common.map(|(letter, _)| letter.len_utf8()).sum();
+    let (subject, first) = first.split_at(length);
+    let second = &second[length..];
     ensure!(
         ![subject, first, second].contains(&""),
-        "デモの 2 つの筋書きの題「{off}」と「{on}」を、「フェンシング無: …」と「フェンシング有: …」のように、同じ言葉で始め、違う言葉と「: 」を続ける。"
+        "デモの 2 つの筋書きの題「{off}」と「{on}」を、\
+         「フェンシング無: …」と「フェンシング有: …」のように、同じ言葉で始め、\
+         違う言葉と「: 」を続ける。"
     );
     Ok((subject, [first, second]))
 }
@@ -198,50 +226,62 @@ pub fn demo(
     let (subject, names) = named(timelines.map(|timeline| timeline.title.as_str()))?;
     let sides =
         [0, 1].map(|at| Side { name: names[at], timeline: timelines[at], lesson: lessons[at] });
+    let parts = first_difference(timelines)?;
+
+    let Place { id, label, .. } = place;
+    let subject = escape(subject);
+    let radios = radios(id, names);
+    let action = fill(ACTION, &[("UNIT", &timelines[0].unit)]);
+    let panels = panels(timelines[0]);
+    let mut said = String::new();
+    let mut drawings = String::new();
+    let mut tables = String::new();
+    for (at, side) in zip(["0", "1"], &sides) {
+        said += &fill(SAID, &[("SIDE", at), ("NAME", side.name)]);
+        drawings += &side.drawing(at, &subject);
+        tables += &side.table(&subject);
+    }
+    let script = script(&json!([sides[0].data()?, sides[1].data()?]));
+    let takeaway = escape(&lessons.concat());
+    let caption = figcaption(place, caption);
+    Ok(format!(
+        "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parts}\">\
+         <div class=\"pl\" hidden><fieldset class=\"pl-switch\">\
+         <legend>{subject}</legend>{radios}</fieldset>\
+         <div class=\"pl-told\" aria-live=\"polite\" aria-atomic=\"true\">{action}{said}</div>\
+         <div class=\"pl-runs\">{drawings}</div>{panels}</div>\
+         <div class=\"demo-steps\" data-unsearched>{tables}\
+         <p class=\"takeaway\">{takeaway}</p></div>{script}{caption}</figure>"
+    ))
+}
+
+/// 2 つの筋書きが初めて食い違う手。判定の理由が違うだけの手は、数えない。
+fn first_difference(timelines: [&Timeline; 2]) -> Result<usize> {
     let [off, on] = timelines.map(Timeline::frames);
     ensure!(off.len() == on.len(), "デモの 2 つの筋書きの、手の数が違う。");
-    // 初めて食い違う手。判定の理由が違うだけの手は、数えない。
-    let differ = |(off, on): (&Frame, &Frame)| (off.impact, &off.facts) != (on.impact, &on.facts);
-    let parts = off.iter().zip(&on).position(differ).unwrap_or(off.len());
+    let first =
+        zip(&off, &on).position(|(off, on)| off.impact != on.impact || off.facts != on.facts);
+    Ok(first.unwrap_or(off.len()))
+}
 
-    let (id, label, subject) = (&place.id, &place.label, escape(subject));
-    let radio = |(key, name, checked): (&str, &str, &str)| {
+/// デモ `id` の、見る筋書きを選ぶラジオボタン。
+fn radios(id: &str, [off, on]: [&str; 2]) -> String {
+    let radio = |key: &str, name: &str, checked: &str| {
         let name = escape(name);
         format!(
             r#"<label><input type="radio" name="{id}-switch" value="{key}" autocomplete="off"{checked}> {name}</label>"#
         )
     };
-    let radios = [(SIDES[0], names[0], " checked"), (SIDES[1], names[1], ""), ("both", "両方", "")];
-    let radios = radios.map(radio).concat();
-    let first = timelines[0];
-    let lane = |kind: Kind| {
-        let lanes = first.lanes.iter().filter(|lane| lane.kind == kind);
+    [radio(SIDES[0], off, " checked"), radio(SIDES[1], on, ""), radio("both", "両方", "")].concat()
+}
+
+/// [`PANELS`] に、`timeline` のレーンの名前を入れたもの。
+fn panels(timeline: &Timeline) -> String {
+    let [service, store, actors] = [Kind::Service, Kind::Store, Kind::Actor].map(|kind| {
+        let lanes = timeline.lanes.iter().filter(|lane| lane.kind == kind);
         lanes.map(|lane| lane.name.as_str()).collect::<Vec<_>>().join("、")
-    };
-    let action = fill(ACTION, &[("UNIT", &first.unit)]);
-    let panels = fill(
-        PANELS,
-        &[
-            ("SERVICE", &lane(Kind::Service)),
-            ("STORE", &lane(Kind::Store)),
-            ("ACTORS", &lane(Kind::Actor)),
-        ],
-    );
-    let (mut said, mut drawings, mut tables) = (String::new(), String::new(), String::new());
-    for (at, side) in ["0", "1"].into_iter().zip(&sides) {
-        said.push_str(&fill(SAID, &[("SIDE", at), ("NAME", side.name)]));
-        let (name, forms) = (escape(side.name), forms(side.timeline));
-        drawings.push_str(&format!(
-            r#"<div class="pl-run" data-side="{at}"><p class="pl-name">{subject} {name}</p>{forms}</div>"#
-        ));
-        tables.push_str(&side.table(&subject));
-    }
-    let [off, on] = &sides;
-    let script = script(&json!([off.data()?, on.data()?]));
-    let (takeaway, caption) = (escape(&lessons.concat()), figcaption(place, caption));
-    Ok(format!(
-        r#"<figure class="demo" id="{id}" aria-label="{label}" data-parts="{parts}"><div class="pl" hidden><fieldset class="pl-switch"><legend>{subject}</legend>{radios}</fieldset><div class="pl-told" aria-live="polite" aria-atomic="true">{action}{said}</div><div class="pl-runs">{drawings}</div>{panels}</div><div class="demo-steps" data-unsearched>{tables}<p class="takeaway">{takeaway}</p></div>{script}{caption}</figure>"#
-    ))
+    });
+    fill(PANELS, &[("SERVICE", &service), ("STORE", &store), ("ACTORS", &actors)])
 }
 
 #[cfg(test)]
@@ -249,19 +289,13 @@ mod tests {
     use super::*;
     use crate::library::of_this_book as library;
 
-    fn place(path: &str) -> Place {
-        Place {
-            source: "book/fencing.md".into(),
-            path: path.into(),
-            at_home: true,
-            id: "demo-fencing".into(),
-            label: "図 4-3".into(),
-            provenance: snapshots::Provenance::Model,
-        }
+    fn gc_pause() -> Timeline {
+        library().find("fencing::gc_pause").unwrap().timeline().unwrap().clone()
     }
 
     fn demo_of_fencing() -> String {
-        let (library, place) = (library(), place("fencing.md"));
+        let library = library();
+        let place = Place::sample("demo-fencing", "図 4-3");
         let stories = ["fencing::gc_pause_unfenced", "fencing::gc_pause"];
         let stories = stories.map(|name| library.find(name).unwrap());
         demo(stories, &place, "見比べる", ["壊れる。", "持ち帰る & 1 文"]).unwrap()
@@ -282,7 +316,7 @@ mod tests {
 
     #[test]
     fn a_figure_gets_frames_only_when_it_has_more_than_three_steps() {
-        let mut timeline = library().find("fencing::gc_pause").unwrap().timeline().unwrap().clone();
+        let mut timeline = gc_pause();
         timeline.steps.truncate(5);
         let html = player(&timeline);
         let frames = data_of(&html);
@@ -316,8 +350,7 @@ mod tests {
         assert_eq!(html.matches(r#"<tr><th scope="row">7</th><td>12</td>"#).count(), 2);
         assert!(html.contains("<caption>フェンシング 無</caption>"), "{html}");
         assert!(html.contains("<td>拒否 1 &lt; 2</td></tr></tbody>"), "{html}");
-        let outcome =
-            library().find("fencing::gc_pause").unwrap().timeline().unwrap().outcome.clone();
+        let outcome = gc_pause().outcome;
         assert!(html.contains(&format!("結末</th><td colspan=\"2\">{outcome}</td>")), "{html}");
     }
 
@@ -341,10 +374,7 @@ mod tests {
     #[test]
     fn everything_stays_on_one_line() {
         assert!(!demo_of_fencing().contains('\n'));
-        assert!(
-            !player(library().find("fencing::gc_pause").unwrap().timeline().unwrap())
-                .contains('\n')
-        );
+        assert!(!player(&gc_pause()).contains('\n'));
     }
 
     #[test]

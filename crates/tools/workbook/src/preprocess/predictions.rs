@@ -16,7 +16,8 @@
 //! ```
 //! ````
 //!
-//! 「もし」には、その選択が当たりなら値がどうなるかを、筋書きは「名前 手 項目 = 値」、表は「名前 行 列 = 値」の形で書く。
+//! 「もし」には、その選択が当たりなら値がどうなるかを、筋書きは「名前 手 項目 = 値」、
+//! 表は「名前 行 列 = 値」の形で書く。
 //! 当たりか外れかは、書き手ではなく、実行の結果が決める。当たりがちょうど 1 つでなければ、本はビルドできない。
 
 use anyhow::{Context as _, Result, bail, ensure};
@@ -39,9 +40,13 @@ struct Question<'a> {
 /// 1 つの選択。
 #[derive(Debug, Default)]
 struct Choice<'a> {
+    /// 「選択」の行
     words: &'a str,
+    /// 「もし」の行
     claim: &'a str,
+    /// 「説明」の行
     reason: &'a str,
+    /// `claim` が、実行した結果と一致するか
     is_right: bool,
 }
 
@@ -101,16 +106,19 @@ impl<'a> Question<'a> {
             unlinked(self.asked)
         );
         for choice in &self.choices {
-            let (words, verdict, reason) =
-                (unlinked(choice.words), choice.verdict(), choice.reason);
-            let (mark, decided) = match choice.is_right {
-                true => (" data-right", choice.decided(page, library, places)),
-                false => ("", String::new()),
+            let reason = choice.reason;
+            let words = unlinked(choice.words);
+            let verdict = choice.verdict();
+            let (mark, decided) = if choice.is_right {
+                (" data-right", choice.decided(page, library, places))
+            } else {
+                ("", String::new())
             };
             // 同じ name の details は、1 つ開くとほかが閉じる。スクリプトはいらない。検索の結果から答えが見えない
             // ように、探さない。
             html.push_str(&format!(
-                "<details name=\"{name}\" data-unsearched{mark}><summary>{words}</summary>\n\n<strong>{verdict}</strong> {reason}{decided}\n\n</details>\n\n"
+                "<details name=\"{name}\" data-unsearched{mark}><summary>{words}</summary>\n\n\
+                 <strong>{verdict}</strong> {reason}{decided}\n\n</details>\n\n"
             ));
         }
         html + "</div>\n"
@@ -135,15 +143,14 @@ impl Choice<'_> {
         let Ok((name, place)) = target(self.claim) else { return String::new() };
         let key = page.key(name);
         let is_here = places.get(&key, page, library).is_ok_and(|place| place.path == page.path);
+        if !is_here {
+            return String::new();
+        }
         let step = match library.find(&key).map(|item| item.entry.kind) {
             Ok(Kind::Timeline) => place.split_whitespace().next().unwrap_or_default(),
             _ => "",
         };
-        if is_here {
-            format!("この結果は{{{{#ref {key} {step}}}}} で確かめられる。")
-        } else {
-            String::new()
-        }
+        format!("この結果は{{{{#ref {key} {step}}}}} で確かめられる。")
     }
 }
 
@@ -196,12 +203,7 @@ mod tests {
     use super::*;
 
     fn page() -> Page {
-        Page {
-            source: "book/fencing.md".into(),
-            path: "fencing.md".into(),
-            stem: "fencing".into(),
-            number: "2".into(),
-        }
+        Page::sample("fencing", "2")
     }
 
     fn try_block(lines: &str) -> Result<String> {
@@ -210,7 +212,8 @@ mod tests {
         expand(&markdown, &page(), &library, &Places::default())
     }
 
-    const ASKED: &str = "問い: いつか\n選択: 九\nもし: gc_pause 4 時刻 = 9\n説明: 前である\n選択: 十\nもし: gc_pause 4 時刻 = ";
+    const ASKED: &str = "問い: いつか\n選択: 九\nもし: gc_pause 4 時刻 = 9\n説明: 前である\n\
+        選択: 十\nもし: gc_pause 4 時刻 = ";
 
     #[test]
     fn the_run_decides_which_choice_is_right() -> Result<()> {
@@ -226,10 +229,9 @@ mod tests {
             "{right}<summary>十</summary>\n\n<strong>そのとおり。</strong> 期限 {{{{=gc_pause"
         );
         assert!(html.contains(&right), "{html}");
-        assert!(html.ends_with(
-            "</div>\n後\n\n<section class=\"answers\" data-unsearched>\n\n予想 1 の答え\n\n\
-             - 九: **違う。** 前である\n- 十: **そのとおり。** 期限 {{=!gc_pause 1 期限}} である\n\n</section>\n"
-        ), "{html}");
+        let answers = "</div>\n後\n\n<section class=\"answers\" data-unsearched>\n\n予想 1 の答え\n\n\
+             - 九: **違う。** 前である\n- 十: **そのとおり。** 期限 {{=!gc_pause 1 期限}} である\n\n</section>\n";
+        assert!(html.ends_with(answers), "{html}");
         Ok(())
     }
 

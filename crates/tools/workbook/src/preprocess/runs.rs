@@ -11,11 +11,11 @@ use chart::{Cell, Table};
 use mdbook_preprocessor::PreprocessorContext;
 use snapshots::Kind;
 
-use crate::assets::styles;
 use crate::html::typography::{breakable, escape};
 use crate::library::{Item, Library};
 use crate::preprocess::numbering::{Page, Place, Places, relative};
 use crate::preprocess::{player, tables};
+use crate::system::files;
 
 /// ページの置き場所。ビルドのたびに作るので、Git の管理の外に置く。
 const FOLDER: &str = "runs";
@@ -54,30 +54,38 @@ impl<'a> Runs<'a> {
         let mut runs = Runs::default();
         for table in library.items().filter(|item| item.entry.kind == Kind::Table) {
             let Some(place) = places.home(&table.key()) else { continue };
-            let mut count = 0;
-            for (heading, cell) in headed(table.table()?) {
-                let is_new =
-                    |key: &&str| places.home(key).is_none() && !runs.paths.contains_key(key);
-                let Some(key) = cell.run.filter(is_new) else { continue };
-                let item =
-                    library.find(key).with_context(|| format!("表 {} のセル", table.key()))?;
-                if item.entry.kind != Kind::Timeline {
-                    continue;
-                }
-                let (chapter, name, number) =
-                    (&table.chapter, &table.entry.name, count / PER_PAGE + 1);
-                let path = Path::new(FOLDER).join(format!("{chapter}-{name}-{number}.html"));
-                count += 1;
-                runs.paths.insert(key, path.clone());
-                runs.pages.entry(path).or_default().push(Run {
-                    item,
-                    cell,
-                    heading,
-                    table: place.clone(),
-                });
-            }
+            runs.add_table(table, place, library, places)?;
         }
         Ok(runs)
+    }
+
+    /// `place` に置かれた表 `table` のセルが指す実行を、[`PER_PAGE`] 個ずつのページに分けて加える。
+    fn add_table(
+        &mut self,
+        table: &'a Item,
+        place: &Place,
+        library: &'a Library,
+        places: &Places,
+    ) -> Result<()> {
+        let mut count = 0;
+        for (heading, cell) in headed(table.table()?) {
+            let Some(key) = cell.run else { continue };
+            if places.home(key).is_some() || self.paths.contains_key(key) {
+                continue;
+            }
+            let item = library.find(key).with_context(|| format!("表 {} のセル", table.key()))?;
+            if item.entry.kind != Kind::Timeline {
+                continue;
+            }
+            let file =
+                format!("{}-{}-{}.html", table.chapter, table.entry.name, count / PER_PAGE + 1);
+            let path = Path::new(FOLDER).join(file);
+            count += 1;
+            self.paths.insert(key, path.clone());
+            let run = Run { item, cell, heading, table: place.clone() };
+            self.pages.entry(path).or_default().push(run);
+        }
+        Ok(())
     }
 
     /// `from` のページから見た、実行 `key` のアドレス。ここに集めた実行でなければ `None`。
@@ -94,47 +102,56 @@ impl<'a> Runs<'a> {
     /// 時系列のスナップショットを読めないとき。書けないとき。
     pub fn write(&self, context: &PreprocessorContext) -> Result<()> {
         let PreprocessorContext { root, config, .. } = context;
-        let mut files = BTreeMap::new();
+        let mut fresh = BTreeMap::new();
         for (path, runs) in &self.pages {
             let book = config.book.title.as_deref().unwrap_or_default();
-            files.insert(path.clone(), page(path, runs, book)?);
+            fresh.insert(path.clone(), page(path, runs, book)?);
         }
-        if !files.is_empty() {
+        if !fresh.is_empty() {
             // mdBook はスタイルシートの名前にハッシュ値を入れるので、本のものを名前で指せない。
             let read = |path: &Path| std::fs::read_to_string(root.join(path)).unwrap_or_default();
             let sheets = config.html_config().unwrap_or_default().additional_css;
             let sheets = sheets.iter().map(|path| read(path)).collect();
-            files.insert(Path::new(FOLDER).join("runs.css"), sheets);
-            files.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER)));
+            fresh.insert(Path::new(FOLDER).join("runs.css"), sheets);
+            fresh.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER)));
         }
         let src = root.join(&config.book.src);
-        for old in std::fs::read_dir(src.join(FOLDER)).into_iter().flatten().flatten() {
+        for old in files::entries(&src.join(FOLDER)) {
             let path = Path::new(FOLDER).join(old.file_name());
-            if path.extension().is_some_and(|it| it == "html") && !files.contains_key(&path) {
+            if path.extension().is_some_and(|it| it == "html") && !fresh.contains_key(&path) {
                 std::fs::remove_file(old.path())
                     .with_context(|| format!("{} を消せない", path.display()))?;
             }
         }
-        files.iter().try_for_each(|(path, text)| styles::replace(&src.join(path), text))
+        for (path, text) in &fresh {
+            files::replace(&src.join(path), text)?;
+        }
+        Ok(())
     }
 }
 
 /// 表の本体のセルと、その行と列の見出し。
-fn headed(table: &Table) -> impl Iterator<Item = (String, Cell<'_>)> {
-    table.rows.iter().flat_map(|row| {
-        let [corner, head] =
-            [&table.header, row].map(|it| it.first().map_or("", |it| Cell::read(it).words));
+fn headed(table: &Table) -> Vec<(String, Cell<'_>)> {
+    let columns: Vec<&str> = table.header.iter().map(|head| Cell::read(head).words).collect();
+    let Some((corner, columns)) = columns.split_first() else { return Vec::new() };
+    let mut cells = Vec::new();
+    for row in &table.rows {
+        let mut row = row.iter().map(|cell| Cell::read(cell));
+        let Some(first) = row.next() else { continue };
+        let mut head = first.words.to_owned();
         // 数だけの見出しでは、何の数か分からない。
-        let head = match head.starts_with(|first: char| first.is_ascii_digit()) {
-            true => format!("{corner} {head}"),
-            false => head.to_owned(),
-        };
-        let columns = table.header.iter().skip(1).map(|it| format!(" / {}", Cell::read(it).words));
-        let columns = [String::new()].into_iter().chain(columns);
-        columns.zip(row).map(move |(column, cell)| (format!("{head}{column}"), Cell::read(cell)))
-    })
+        if head.starts_with(|letter: char| letter.is_ascii_digit()) {
+            head = format!("{corner} {head}");
+        }
+        cells.push((head.clone(), first));
+        for (column, cell) in columns.iter().zip(row) {
+            cells.push((format!("{head} / {column}"), cell));
+        }
+    }
+    cells
 }
 
+/// 1 つの表の `runs` を載せた、`path` のページの HTML。`book` は書名である。
 fn page(path: &Path, runs: &[Run<'_>], book: &str) -> Result<String> {
     let table = &runs.first().context("実行のないページがある")?.table;
     let title = format!("{} のもとになった実行", table.label);
@@ -150,19 +167,21 @@ fn page(path: &Path, runs: &[Run<'_>], book: &str) -> Result<String> {
 impl Run<'_> {
     fn section(&self, path: &Path) -> Result<String> {
         let Run { item, table, .. } = self;
-        let (id, provenance) = (item.id(), item.entry.provenance);
         let place = Place {
-            id,
+            id: item.id(),
             label: "実行".to_owned(),
-            provenance,
+            provenance: item.entry.provenance,
             path: path.to_owned(),
             ..table.clone()
         };
-        let figure = player::timeline(item.timeline()?, &place, &item.timeline()?.title);
-        let (heading, result) = (breakable(&self.heading), tables::result(self.cell));
+        let timeline = item.timeline()?;
+        let figure = player::timeline(timeline, &place, &timeline.title);
+        let heading = breakable(&self.heading);
+        let result = tables::result(self.cell);
         let back = format!("{}#{}", relative(path, &table.path), table.id);
         Ok(format!(
-            r#"<section class="run"><h2>{heading}</h2><p>{result} <a href="{back}">{} に戻る</a></p>{figure}</section>"#,
+            "<section class=\"run\"><h2>{heading}</h2>\
+             <p>{result} <a href=\"{back}\">{} に戻る</a></p>{figure}</section>",
             table.label
         ))
     }

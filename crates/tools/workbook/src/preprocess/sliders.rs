@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result};
 use snapshots::{Knob, PLAYGROUND, Slide, Slider};
 
 use crate::html::typography::escape;
-use crate::preprocess::figures::figcaption;
+use crate::preprocess::figures::{figcaption, in_words};
 use crate::preprocess::numbering::Place;
 
 /// 図 `id` の HTML。出どころは、`place` のものではなく、固定されたものを示す。
@@ -17,10 +17,16 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     let caption = figcaption(&Place { provenance, ..place.clone() }, &caption);
     let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
     let Slide { svg, words, class, outcome, note } = slide;
-    let words: String = words.iter().map(|line| format!("<li>{}</li>", escape(line))).collect();
-    let (Place { id: anchor, label, .. }, outcome, note) = (place, escape(&outcome), escape(&note));
+    let words = in_words(&words);
+    let outcome = escape(&outcome);
+    let note = escape(&note);
+    let Place { id: anchor, label, .. } = place;
     Ok(format!(
-        r#"<figure class="timeline slider" id="{anchor}" aria-label="{label}" data-slider="{id}"><div class="sheet">{svg}</div><p class="outcome {class}" role="status">{outcome}</p><div class="sl-knobs">{knobs}</div><p class="sl-note" role="status">{note}</p><div class="tl-tools"><details><summary data-unsearched>図を言葉で読む</summary><ul>{words}</ul></details></div>{caption}</figure>"#
+        "<figure class=\"timeline slider\" id=\"{anchor}\" aria-label=\"{label}\" \
+         data-slider=\"{id}\"><div class=\"sheet\">{svg}</div>\
+         <p class=\"outcome {class}\" role=\"status\">{outcome}</p>\
+         <div class=\"sl-knobs\">{knobs}</div>\
+         <p class=\"sl-note\" role=\"status\">{note}</p>{words}{caption}</figure>"
     ))
 }
 
@@ -32,13 +38,20 @@ fn read(root: &Path, id: &str) -> Result<Slider> {
     serde_json::from_str(&text).with_context(|| format!("{file} を読めない。git restore で戻す"))
 }
 
+/// 図 `anchor` の `nth` 番目のつまみ。
+///
 /// 読み込み直したときに、ブラウザがつまみだけを前の位置へ戻さないように、`autocomplete` を切る。
 fn knob(knob: &Knob, anchor: &str, nth: usize) -> String {
+    // つまみの値は、単位の 1000 分の 1 で固定してある。
     let [min, max, step, start] =
         [knob.min, knob.max, knob.step, knob.start].map(|it| it as f64 / 1000.0);
-    let (name, unit) = (escape(&knob.name), escape(&knob.unit));
+    let name = escape(&knob.name);
+    let unit = escape(&knob.unit);
     format!(
-        r#"<div><label for="{anchor}-{nth}">{name}</label> <b>{start}{unit}</b><input id="{anchor}-{nth}" type="range" min="{min}" max="{max}" step="{step}" value="{start}" aria-valuetext="{start}{unit}" data-unit="{unit}" autocomplete="off"></div>"#
+        "<div><label for=\"{anchor}-{nth}\">{name}</label> <b>{start}{unit}</b>\
+         <input id=\"{anchor}-{nth}\" type=\"range\" min=\"{min}\" max=\"{max}\" step=\"{step}\" \
+         value=\"{start}\" aria-valuetext=\"{start}\
+         {unit}\" data-unit=\"{unit}\" autocomplete=\"off\"></div>"
     )
 }
 
@@ -47,19 +60,12 @@ mod tests {
     use snapshots::Provenance;
 
     use super::*;
-    use crate::preprocess::numbering::slider_name;
 
     #[test]
     fn a_slider_shows_its_pinned_provenance_and_an_unknown_one_is_refused() {
         let root = crate::system::root::find().unwrap();
-        let place = Place {
-            source: "book/a.md".into(),
-            path: "a.md".into(),
-            at_home: true,
-            id: slider_name("drift"),
-            label: "図 1-1".into(),
-            provenance: Provenance::Search,
-        };
+        let place =
+            Place { provenance: Provenance::Search, ..Place::sample("slider-drift", "図 1-1") };
         let html = figure(&root, "drift", &place).unwrap();
         assert!(html.contains(">モデル</a>") && !html.contains('\n'), "{html}");
         assert!(html.contains(r#"step="0.5" value="2.5" aria-valuetext="2.5 秒""#), "{html}");

@@ -12,6 +12,7 @@ use mdbook_markdown::pulldown_cmark::html::push_html;
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::html::splicer::Splicer;
 use crate::html::typography::{breakable, escape, parser, softened, unbroken};
 
 /// 狭い画面の本文の桁。幅 360 の画面で、表の字なら半角 46 字が入る。
@@ -90,9 +91,12 @@ fn marked(words: &str, status: Option<Status>, address: Option<&str>) -> String 
         None => return words.to_owned(),
     };
     let Some(status) = status else { return format!("<a{href}>{words}</a>") };
-    let ((class, meaning), sign) = (names(status), status.sign());
+    let (class, meaning) = names(status);
+    let sign = status.sign();
     format!(
-        r#"<{tag} class="result {class}"{href}><span class="sign" role="img" aria-label="{meaning}" data-unsearched>{sign}</span><span>{words}</span></{tag}>"#
+        "<{tag} class=\"result {class}\"{href}>\
+         <span class=\"sign\" role=\"img\" aria-label=\"{meaning}\" data-unsearched>{sign}</span>\
+         <span>{words}</span></{tag}>"
     )
 }
 
@@ -131,16 +135,17 @@ impl Cell {
 
     /// 語の途中で折れない見出し。
     fn heading(&self) -> String {
-        let (plain, broken) = (escape(&self.text), breakable(&self.text));
-        match self.html == plain {
-            true => broken,
-            // 囲む要素の中の文字だけを替える。
-            false => self.html.replacen(&format!(">{plain}<"), &format!(">{broken}<"), 1),
+        let plain = escape(&self.text);
+        let broken = breakable(&self.text);
+        if self.html == plain {
+            return broken;
         }
+        // 囲む要素の中の文字だけを替える。
+        self.html.replacen(&format!(">{plain}<"), &format!(">{broken}<"), 1)
     }
 
     fn width(&self) -> usize {
-        self.text.width() + self.status.map_or(0, |_| SIGN)
+        self.text.width() + if self.status.is_some() { SIGN } else { 0 }
     }
 }
 
@@ -209,7 +214,8 @@ impl Grid {
             _ => String::new(),
         };
         format!(
-            r#"<div class="{}"><table{}{columns}><thead{}><tr{}>{header}</tr></thead><tbody{}>{rows}</tbody></table></div>"#,
+            "<div class=\"{}\"><table{}{columns}><thead{}><tr{}>{header}</tr></thead>\
+             <tbody{}>{rows}</tbody></table></div>",
             self.class(form),
             role("table"),
             role("rowgroup"),
@@ -240,6 +246,7 @@ impl Grid {
         class
     }
 
+    /// 狭い画面に収まる形のうち、表にいちばん近いもの。
     fn form(&self) -> Form {
         let values = self.rows.iter().flat_map(|row| row.iter().skip(1));
         let widest = values.map(Cell::width).max().unwrap_or(0);
@@ -278,15 +285,14 @@ impl Grid {
         columns.sum::<usize>() + gap * self.header.len()
     }
 
+    /// 幅が `place` 桁の場所に置いたときに、列 `column` に要る桁。
     fn column(&self, column: usize, place: usize) -> usize {
         let head = self.header.get(column).map_or(0, |cell| softened(&cell.text));
         let cells = self.rows.iter().filter_map(|row| row.get(column));
         // 文の列は、狭いところでは折り返してよい。
         let wraps = self.prose && (column > 0 || place > PHONE);
-        let cells = cells.map(|cell| match wraps {
-            true => cell.width().min(PROSE),
-            false => cell.width(),
-        });
+        let limit = if wraps { PROSE } else { usize::MAX };
+        let cells = cells.map(|cell| cell.width().min(limit));
         cells.max().unwrap_or(0).max(head)
     }
 
@@ -317,16 +323,18 @@ impl Grid {
     fn alignment(&self, column: usize) -> &'static str {
         let cells = self.rows.iter().filter_map(|row| row.get(column));
         let numbers = cells.filter(|cell| cell.is_number()).count();
-        let is_numeric = match self.prose || column == 0 {
-            true => numbers == self.rows.len(),
+        let is_numeric = if self.prose || column == 0 {
+            numbers == self.rows.len()
+        } else {
             // 数の出なかったところには、言葉が混じる。
-            false => numbers * 2 >= self.rows.len(),
+            numbers * 2 >= self.rows.len()
         };
         if is_numeric { r#" class="number""# } else { "" }
     }
 
     fn column_head(&self, index: usize, cell: &Cell, form: Form) -> String {
-        let (class, role) = (self.alignment(index), role_of(form, "columnheader"));
+        let class = self.alignment(index);
+        let role = role_of(form, "columnheader");
         format!(r#"<th scope="col"{class}{role}>{}</th>"#, cell.heading())
     }
 
@@ -339,29 +347,31 @@ impl Grid {
     fn cell(&self, index: usize, cell: &Cell, form: Form) -> String {
         let label = self.label(index, form);
         if index == 0 {
-            let (class, role) = (self.alignment(index), role_of(form, "rowheader"));
+            let class = self.alignment(index);
+            let role = role_of(form, "rowheader");
             return format!(r#"<th scope="row"{class}{role}>{label}{}</th>"#, cell.heading());
         }
         // 値のセルは折り返さないが、文ほどに長ければ折り返す。
         let is_long = !self.prose && cell.width() > LONG;
         let class = if is_long { r#" class="long""# } else { self.alignment(index) };
-        let (role, value) = (role_of(form, "cell"), unbroken(&cell.html));
+        let role = role_of(form, "cell");
+        let value = unbroken(&cell.html);
         // セルが grid になる形では、リンクや片仮名の語の混じる文を、1 つの要素の中で折り返す。
         let is_split = value != cell.html && !cell.html.starts_with('<');
-        match form == Form::Told || is_split && matches!(form, Form::Listed | Form::Matrix) {
-            true => format!("<td{class}{role}>{label}<span>{value}</span></td>"),
-            false => format!("<td{class}{role}>{label}{value}</td>"),
+        if form == Form::Told || (is_split && matches!(form, Form::Listed | Form::Matrix)) {
+            return format!("<td{class}{role}>{label}<span>{value}</span></td>");
         }
+        format!("<td{class}{role}>{label}{value}</td>")
     }
 
     /// 積んだときに添える、列の見出し。表のままなら隠れ、検索にも拾われない。
     fn label(&self, index: usize, form: Form) -> String {
-        let wanted = match (form, index) {
-            (Form::Listed | Form::Told, 0) => self.heads_are_numbers(),
-            (Form::Listed | Form::Told, _) => true,
-            _ => false,
-        };
-        let Some(head) = self.header.get(index).filter(|_| wanted) else { return String::new() };
+        let is_stacked = matches!(form, Form::Listed | Form::Told);
+        let is_wanted = is_stacked && (index > 0 || self.heads_are_numbers());
+        if !is_wanted {
+            return String::new();
+        }
+        let Some(head) = self.header.get(index) else { return String::new() };
         // 読み上げでは、列の見出しがもう読まれている。
         format!(r#"<span class="head" hidden aria-hidden="true">{}</span> "#, head.heading())
     }
@@ -380,18 +390,14 @@ fn role_of(form: Form, role: &str) -> String {
 /// セルを `✓ ` や `✗ ` で始めれば、章の表の結果と同じ見た目になる。
 #[must_use]
 pub fn render(markdown: &str) -> String {
-    let mut out = String::with_capacity(markdown.len());
-    let mut done = 0;
+    let mut out = Splicer::new(markdown);
     for (range, grid) in tables(markdown) {
-        out.push_str(markdown.get(done..range.start).unwrap_or_default());
-        out.push_str(&grid.html());
-        out.push('\n');
-        done = range.end;
+        out.replace(range, &(grid.html() + "\n"));
     }
-    out.push_str(markdown.get(done..).unwrap_or_default());
-    out
+    out.finish()
 }
 
+/// 原稿の中の表と、その範囲。
 fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
     let mut tables = Vec::new();
     let mut now: Option<Grid> = None;
@@ -405,8 +411,9 @@ fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
                 let row = grid.rows.last_mut().unwrap_or(&mut grid.header);
                 row.push(of_events(std::mem::take(&mut cell)));
             }
-            (Event::End(TagEnd::Table), _) => {
-                tables.extend(now.take().map(|grid| (range, grid)));
+            (Event::End(TagEnd::Table), Some(grid)) => {
+                tables.push((range, std::mem::take(grid)));
+                now = None;
             }
             (event, Some(_)) => cell.push(event),
             _ => {}
@@ -415,6 +422,7 @@ fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
     tables
 }
 
+/// 原稿の 1 つのセル。先頭に結果の記号があれば、文字からは除く。
 fn of_events(mut events: Vec<Event<'_>>) -> Cell {
     let mut cell = Cell::default();
     if let Some(Event::Text(first)) = events.first_mut()
@@ -443,9 +451,12 @@ fn of_events(mut events: Vec<Event<'_>>) -> Cell {
 
 /// コマンドは空白で折り、`--members` のような指定の途中では折らない。名前は、区切りの後ろでも折れる。
 fn identifier(code: &str) -> String {
-    let words = code.split(' ').map(|word| match word.starts_with('-') {
-        true => format!(r#"<span class="option">{}</span>"#, escape(word)),
-        false => foldable(word),
+    let words = code.split(' ').map(|word| {
+        if word.starts_with('-') {
+            format!(r#"<span class="option">{}</span>"#, escape(word))
+        } else {
+            foldable(word)
+        }
     });
     words.collect::<Vec<_>>().join(" ")
 }
@@ -488,8 +499,12 @@ mod tests {
     #[test]
     fn a_result_has_a_sign_that_is_read_aloud_and_links_as_a_whole() {
         let html = data(&["方法", "停止", "遅延"], &["A", "✗ 消える [a::b]", "✓ 1 < 2"], 1).html();
-        let harm = r#"<td><a class="result harm" href="a::b"><span class="sign" role="img" aria-label="害あり" data-unsearched>✗</span><span>消える</span></a></td>"#;
-        let safe = r#"<td><span class="result safe"><span class="sign" role="img" aria-label="害なし" data-unsearched>✓</span><span>1 &lt; 2</span></span></td>"#;
+        let harm = "<td><a class=\"result harm\" href=\"a::b\">\
+                    <span class=\"sign\" role=\"img\" aria-label=\"害あり\" \
+                    data-unsearched>✗</span><span>消える</span></a></td>";
+        let safe = "<td><span class=\"result safe\">\
+                    <span class=\"sign\" role=\"img\" aria-label=\"害なし\" \
+                    data-unsearched>✓</span><span>1 &lt; 2</span></span></td>";
         assert!(html.contains(harm) && html.contains(safe), "{html}");
         let typed = render("| 方法 | 遅延 |\n|---|---|\n| A | ✓ 1 < 2 |\n");
         assert!(typed.contains(safe), "{typed}");

@@ -15,13 +15,16 @@ use std::sync::LazyLock;
 use anyhow::{Context as _, Result};
 use regex::Regex;
 
+use crate::html::splicer::Splicer;
 use crate::preprocess::numbering::Page;
 use crate::system::paths::slashed;
 
 /// 用語集の用語と、それを説明したページ。
 #[derive(Clone, Debug, Default)]
 pub struct Terms {
+    /// 用語から、用語集での id を引く
     ids: BTreeMap<String, String>,
+    /// (ページ, そこで説明している用語)
     explained: BTreeSet<(String, String)>,
 }
 
@@ -35,9 +38,11 @@ impl Terms {
         for (page, markdown) in pages {
             for found in pattern()?.captures_iter(markdown) {
                 let word = found[2].to_owned();
-                match found.get(1) {
-                    Some(id) => drop(terms.ids.insert(word, id.as_str().to_owned())),
-                    None => drop(terms.explained.insert((slashed(&page.path), word))),
+                // id を持つのは、用語集の行だけである。
+                if let Some(id) = found.get(1) {
+                    terms.ids.insert(word, id.as_str().to_owned());
+                } else {
+                    terms.explained.insert((slashed(&page.path), word));
                 }
             }
         }
@@ -50,40 +55,39 @@ impl Terms {
     /// 用語を探せないとき。
     pub fn link(&self, markdown: &str) -> Result<String> {
         let mut out = String::with_capacity(markdown.len());
+        // id が重ならないように、ページで初めての説明にだけつける。
         let mut seen = BTreeSet::new();
         for line in markdown.split_inclusive('\n') {
-            let mut done = 0;
-            let mut linked = String::new();
+            let mut marked = Splicer::new(line);
             let mut entry = None;
             for found in pattern()?.captures_iter(line) {
-                let (Some(whole), word) = (found.get(0), &found[2]) else { continue };
-                let Some(id) = self.ids.get(word) else { continue };
+                let Some(whole) = found.get(0) else { continue };
+                let Some((word, id)) = self.ids.get_key_value(&found[2]) else { continue };
                 if found.get(1).is_some() {
-                    entry = Some((word.to_owned(), id));
-                } else if seen.insert(word.to_owned()) {
-                    linked.push_str(line.get(done..whole.start()).unwrap_or_default());
-                    linked.push_str(&format!("<dfn id=\"dfn-{id}\">{word}</dfn>"));
-                    done = whole.end();
+                    entry = Some((word, id));
+                } else if seen.insert(word) {
+                    marked.replace(whole.range(), &format!("<dfn id=\"dfn-{id}\">{word}</dfn>"));
                 }
             }
-            linked.push_str(line.get(done..).unwrap_or_default());
-            out.push_str(&match entry {
-                Some((word, id)) => self.towards(&linked, &word, id),
-                None => linked,
-            });
+            let mut line = marked.finish();
+            if let Some((word, id)) = entry {
+                line = self.towards(line, word, id);
+            }
+            out.push_str(&line);
         }
         Ok(out)
     }
 
     /// 用語集の行 `line` のリンクのうち、説明のあるページを指すものを、説明のところまで延ばす。
-    fn towards(&self, line: &str, word: &str, id: &str) -> String {
-        let pages = self.explained.iter().filter(|(_, explained)| explained == word);
-        pages.fold(line.to_owned(), |line, (page, _)| {
-            line.replace(&format!("]({page})"), &format!("]({page}#dfn-{id})"))
-        })
+    fn towards(&self, mut line: String, word: &str, id: &str) -> String {
+        for (page, _) in self.explained.iter().filter(|(_, explained)| explained == word) {
+            line = line.replace(&format!("]({page})"), &format!("]({page}#dfn-{id})"));
+        }
+        line
     }
 }
 
+/// `<dfn>` に合う正規表現。1 つ目のグループが id、2 つ目が用語である。
 fn pattern() -> Result<&'static Regex> {
     static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
         Regex::new(r#"<dfn(?: id="([^"]*)")?(?: data-yomi="[^"]*")?>([^<]*)</dfn>"#).ok()
@@ -97,17 +101,11 @@ mod tests {
 
     #[test]
     fn the_glossary_points_to_the_place_of_the_explanation() {
-        let page = |path: &str| Page {
-            source: format!("book/{path}"),
-            path: path.into(),
-            stem: String::new(),
-            number: String::new(),
-        };
         let chapter = "期限つきの<dfn>リース</dfn>と<dfn>別</dfn>。\n\n<dfn>リース</dfn>\n";
         let row = "| <dfn id=\"lease\" data-yomi=\"りーす\">リース</dfn> | lease | [章](lease.md)と[別](b.md) |\n";
-        let (lease, glossary) = (page("lease.md"), page("glossary.md"));
-        let terms =
-            Terms::collect(&[(lease, chapter.to_owned()), (glossary, row.to_owned())]).unwrap();
+        let pages = [("lease", chapter), ("glossary", row)]
+            .map(|(name, text)| (Page::sample(name, "0"), text.to_owned()));
+        let terms = Terms::collect(&pages).unwrap();
         assert_eq!(
             terms.link(chapter).unwrap(),
             "期限つきの<dfn id=\"dfn-lease\">リース</dfn>と<dfn>別</dfn>。\n\n<dfn>リース</dfn>\n"

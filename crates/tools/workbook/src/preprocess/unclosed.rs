@@ -26,7 +26,8 @@ const EMPTY: [&str; 13] = [
 /// 閉じていない囲み、コード、コメント、要素、書き方があるとき。初めの 1 つの行を言う。
 pub fn check(markdown: &str) -> Result<()> {
     directives(markdown)?;
-    let (mut html, mut codes) = (String::new(), Vec::<Range<usize>>::new());
+    let mut html = String::new();
+    let mut codes: Vec<Range<usize>> = Vec::new();
     for (event, range) in typography::parser(markdown).into_offset_iter() {
         let source = markdown.get(range.clone()).unwrap_or_default();
         match event {
@@ -117,9 +118,15 @@ fn comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
 
 /// HTML の要素の、始まりと終わりがそろっているか。
 fn elements(html: &str) -> Result<()> {
-    let Elements { open, problem } = tokenize(html, Sink::default()).0.into_inner();
-    let left = open.last().map(|(name, line)| unclosed(name, *line));
-    problem.or(left).map_or(Ok(()), |problem| bail!("{problem}"))
+    let Sink(elements) = tokenize(html, Sink::default());
+    let Elements { open, problem } = elements.into_inner();
+    if let Some(problem) = problem {
+        bail!(problem);
+    }
+    if let Some((name, line)) = open.last() {
+        bail!(unclosed(name, *line));
+    }
+    Ok(())
 }
 
 fn unclosed(name: &str, line: u64) -> String {

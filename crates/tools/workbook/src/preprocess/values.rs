@@ -1,6 +1,6 @@
-//! 文の中に置く値。
+//! 文の中に置く値(`{{=章::名前 手 項目}}`)を、固定した時系列か表から引く。
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use chart::{Cell, Frame, Table, Timeline};
 use snapshots::Content;
 
@@ -28,10 +28,8 @@ fn of_story(timeline: &Timeline, place: &str) -> Result<String> {
         format!("手 {step} はない。手は 0 から {} までである", frames.len().saturating_sub(1))
     })?;
     let value = field_of(frame, field.trim())?;
-    match value.is_empty() {
-        false => Ok(value),
-        true => bail!("手 {step} に{field}はない。ほかの手か項目を指す"),
-    }
+    ensure!(!value.is_empty(), "手 {step} に{field}はない。ほかの手か項目を指す");
+    Ok(value)
 }
 
 fn field_of(frame: &Frame, field: &str) -> Result<String> {
@@ -59,8 +57,7 @@ fn of_table(table: &Table, place: &str) -> Result<String> {
         .map(|row| row.first().map_or("", |head| Cell::read(head).words))
         .collect();
     let columns: Vec<&str> = table.header.iter().map(|head| Cell::read(head).words).collect();
-    let cuts = place.match_indices(char::is_whitespace);
-    let hit = cuts.into_iter().find_map(|(at, _)| {
+    let hit = place.match_indices(char::is_whitespace).find_map(|(at, _)| {
         let (row, column) = place.split_at(at);
         Some((position(&heads, row.trim())?, position(&columns, column.trim())?))
     });
@@ -78,8 +75,11 @@ fn of_table(table: &Table, place: &str) -> Result<String> {
 
 /// 1 から数えた番号か、見出しの言葉で指された位置。
 fn position(names: &[&str], wanted: &str) -> Option<usize> {
-    let by_name = names.iter().position(|name| *name == wanted);
-    by_name.or_else(|| wanted.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < names.len()))
+    if let Some(at) = names.iter().position(|name| *name == wanted) {
+        return Some(at);
+    }
+    let number: usize = wanted.parse().ok()?;
+    number.checked_sub(1).filter(|at| *at < names.len())
 }
 
 /// Markdown の記号として読まれないように書き換える。文字参照は、表のセルでも HTML の中でも効く。

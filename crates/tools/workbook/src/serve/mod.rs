@@ -17,6 +17,8 @@ use crate::site::sources::Sources;
 use crate::system::terminal::{complain, say};
 use http::Status;
 
+/// 指定がなければ待ち受けるポート。
+pub(crate) const PORT: u16 = 3000;
 /// 材料を見に行く間隔。短くすると、読んでいるだけの間も CPU を使う。
 const INTERVAL: Duration = Duration::from_secs(1);
 const FAILED: &str = "本をビルドし直せなかった。理由は端末にある";
@@ -43,6 +45,7 @@ pub fn run(root: &Path, port: u16, open: bool) -> Result<Infallible> {
 
 /// `built` から材料が変わるたびに、ビルドし直して、開いているページに知らせる。
 fn follow(root: &Path, mut built: Sources, status: &watch::Sender<Status>) -> ! {
+    // 失敗した材料では、次に変わるまでやり直さない。
     let mut tried = built.clone();
     loop {
         std::thread::sleep(INTERVAL);
@@ -89,9 +92,12 @@ fn refresh(root: &Path, sources: &Sources, saved: Option<&Path>) -> Result<Statu
 fn bind(port: u16) -> Result<TcpListener> {
     TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => anyhow!(
-            "ポート {port} はほかのプログラムが使っている。--port で別の番号を指定する(例: cargo run -- serve --port {})。",
-            port.checked_add(1).unwrap_or(3000)
+            "ポート {port} はほかのプログラムが使っている。\
+             --port で別の番号を指定する(例: cargo run -- serve --port {})。",
+            port.checked_add(1).unwrap_or(PORT)
         ),
-        _ => anyhow!(error).context(format!("ポート {port} を使えない。--port で別の番号を指定する")),
+        _ => {
+            anyhow!(error).context(format!("ポート {port} を使えない。--port で別の番号を指定する"))
+        }
     })
 }

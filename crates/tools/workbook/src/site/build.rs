@@ -42,7 +42,7 @@ pub fn run(root: &Path) -> Result<()> {
 /// book.toml や原稿の誤り、mdBook の警告、切れたリンクがあるとき。本を書けないとき。
 pub fn build(root: &Path) -> Result<PathBuf> {
     // 配っている間に別の端末でビルドしても、互いのビルド途中の本を壊さないように、順番を待つ。
-    let _lock = lock(root).with_context(|| format!("{LOCK} を作れない"))?;
+    let _lock = lock(root)?;
     // ビルドの途中で変わった材料を、本に入ったとみなさないように、先に調べる。
     let version = Sources::read(root).version();
     render(root, Workbook::default())?;
@@ -56,10 +56,11 @@ pub(crate) fn rebuild_page(root: &Path, file: &Path) -> Result<bool> {
     let Ok(source) = file.strip_prefix(root.join("book")) else { return Ok(false) };
     let page = source.with_extension("html");
     let built = root.join(FOLDER).join(&page);
+    // Markdown でないファイルと、まだ本にないページは、全体のビルドに任せる。
     if page.with_extension("md") != source || !built.exists() {
         return Ok(false);
     }
-    let _lock = lock(root).with_context(|| format!("{LOCK} を作れない"))?;
+    let _lock = lock(root)?;
     render(root, Workbook { only: Some(source.to_owned()) })?;
     std::fs::rename(root.join(FRESH).join(&page), &built)
         .with_context(|| format!("{} を置けない", built.display()))?;
@@ -71,13 +72,16 @@ pub(crate) fn is_built_from(root: &Path, version: &str) -> bool {
     std::fs::read_to_string(root.join(FOLDER).join(VERSION)).is_ok_and(|built| built == version)
 }
 
-fn lock(root: &Path) -> io::Result<File> {
-    std::fs::create_dir_all(root.join("target"))?;
-    let file = File::create(root.join(LOCK))?;
-    file.lock()?;
+/// ほかのビルドが終わるのを待つ。返したファイルを閉じるまで、次のビルドは待たされる。
+fn lock(root: &Path) -> Result<File> {
+    let failed = || format!("{LOCK} を作れない");
+    std::fs::create_dir_all(root.join("target")).with_context(failed)?;
+    let file = File::create(root.join(LOCK)).with_context(failed)?;
+    file.lock().with_context(failed)?;
     Ok(file)
 }
 
+/// mdBook で、本を [`FRESH`] にビルドする。警告も失敗として扱う。
 fn render(root: &Path, workbook: Workbook) -> Result<()> {
     let mut config = config(root)?;
     config.build.build_dir = root.join(FRESH);
@@ -93,6 +97,7 @@ fn render(root: &Path, workbook: Workbook) -> Result<()> {
     Ok(())
 }
 
+/// [`FRESH`] の本を、今ある本と入れ替える。
 fn place(root: &Path, version: &str) -> io::Result<()> {
     let folder = root.join(FOLDER);
     if folder.exists() {

@@ -1,11 +1,11 @@
-//! ビルドでき上がったページの検査。リンクの飛び先と、置き換えられずに残った記号を見る。
+//! ビルドしたページの検査。リンクの飛び先と、置き換えられずに残った記号を見る。
 //!
 //! 外のサイトへのリンクは、読むときにもビルドするときにも取りに行かない。
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, ensure};
 use percent_encoding::percent_decode_str;
 
 use crate::html::rendered::{self, Rendered};
@@ -16,6 +16,12 @@ use crate::system::paths::{resolve, slashed};
 const PRINT: &str = "print.html";
 /// メッセージに添える、前後の字の数。
 const AROUND: usize = 15;
+/// 文に残っていてはいけない記号と、それを知らせる文の続き。
+const STRAY_MARKS: [(&str, &str); 3] = [
+    ("**", "に ** が残っている。括弧や句点の隣では強調と読まれない。<strong>…</strong> で囲む。"),
+    ("{{#", "の {{# が置き換えられていない。}} までを 1 行に書く。"),
+    ("{{=", "の {{= が置き換えられていない。}} までを 1 行に書く。"),
+];
 
 /// `folder` にビルドされた本を検査する。
 ///
@@ -27,13 +33,13 @@ pub fn check(folder: &Path) -> Result<()> {
     for (path, page) in &site.pages {
         problems.extend(site.broken_links(path, page));
         if path != Path::new(PRINT) {
-            problems.extend(leftovers(page).map(|problem| format!("{}: {problem}", name(path))));
+            for problem in leftovers(page) {
+                problems.push(format!("{}: {problem}", name(path)));
+            }
         }
     }
-    match problems.is_empty() {
-        true => Ok(()),
-        false => bail!("{}", problems.join("\n")),
-    }
+    ensure!(problems.is_empty(), "{}", problems.join("\n"));
+    Ok(())
 }
 
 /// 読み手が直す原稿の名前。
@@ -41,6 +47,7 @@ fn name(path: &Path) -> String {
     slashed(&path.with_extension("md"))
 }
 
+/// ビルドした本の、すべてのページ。
 struct Site {
     folder: PathBuf,
     pages: BTreeMap<PathBuf, Rendered>,
@@ -85,29 +92,34 @@ impl Site {
         if target.starts_with('/') {
             return Some("/ で始めず、ファイルとして開いても届くように、相対パスで書く".into());
         }
-        let path = match target.is_empty() {
-            true => from.to_owned(),
-            false => match resolve(start(from, page), &target) {
-                Some(path) => path,
-                None => return Some("本の外を指しているので、本の中のページを指す".into()),
-            },
+        let path = match target.as_str() {
+            "" => Some(from.to_owned()),
+            target => resolve(start(from, page), target),
+        };
+        let Some(path) = path else {
+            return Some("本の外を指しているので、本の中のページを指す".into());
         };
         let path = if self.folder.join(&path).is_dir() { path.join("index.html") } else { path };
         if !self.folder.join(&path).is_file() {
             return Some("飛び先のページがないので、名前を直すか、SUMMARY.md に足す".into());
         }
-        let fragment = decode(fragment);
+        self.missing_fragment(&path, &decode(fragment))
+    }
+
+    /// ページ `path` に `fragment` の行き先がなければ、その直し方。
+    fn missing_fragment(&self, path: &Path, fragment: &str) -> Option<String> {
         if fragment.starts_with(PLAY_ANCHOR) {
             // 設定と手は実行しないと分からない。ほかのページの課題へは、スクリプトが案内する。
             let level = fragment.split(['~', '/']).next().unwrap_or_default();
-            let is_placed = self.pages.values().any(|page| page.ids.contains(level));
-            return (!is_placed).then(|| "その課題がどのページにもないので、名前を直す".into());
+            if self.pages.values().any(|page| page.ids.contains(level)) {
+                return None;
+            }
+            return Some("その課題がどのページにもないので、名前を直す".into());
         }
-        let there = self.pages.get(&path)?;
-        match fragment.is_empty() || there.ids.contains(&fragment) {
-            true => None,
-            false => Some(format!("{} に #{fragment} がないので、# のあとを直す", name(&path))),
+        if fragment.is_empty() || self.pages.get(path)?.ids.contains(fragment) {
+            return None;
         }
+        Some(format!("{} に #{fragment} がないので、# のあとを直す", name(path)))
     }
 }
 
@@ -127,21 +139,19 @@ fn decode(text: &str) -> String {
 }
 
 /// 読まれなかった強調と、置き換えられなかった書き方。
-fn leftovers(page: &Rendered) -> impl Iterator<Item = String> + '_ {
-    let found = |mark: &'static str, problem: &'static str| {
-        let texts = page.texts.iter().filter(move |text| text.contains(mark));
-        texts.map(move |text| format!("「{}」{problem}", excerpt(text, mark)))
-    };
-    let doubled = page.doubly_strong.iter().map(|text| {
-        format!("「{text}」が二重の強調になっている。<strong>…</strong> で、強調する範囲を囲む。")
-    });
-    found(
-        "**",
-        "に ** が残っている。括弧や句点の隣では強調と読まれない。<strong>…</strong> で囲む。",
-    )
-    .chain(found("{{#", "の {{# が置き換えられていない。}} までを 1 行に書く。"))
-    .chain(found("{{=", "の {{= が置き換えられていない。}} までを 1 行に書く。"))
-    .chain(doubled)
+fn leftovers(page: &Rendered) -> Vec<String> {
+    let mut problems = Vec::new();
+    for (mark, problem) in STRAY_MARKS {
+        for text in page.texts.iter().filter(|text| text.contains(mark)) {
+            problems.push(format!("「{}」{problem}", excerpt(text, mark)));
+        }
+    }
+    for text in &page.doubly_strong {
+        problems.push(format!(
+            "「{text}」が二重の強調になっている。<strong>…</strong> で、強調する範囲を囲む。"
+        ));
+    }
+    problems
 }
 
 /// 記号の前後だけを抜き出す。

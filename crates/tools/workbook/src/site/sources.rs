@@ -7,10 +7,13 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use crate::system::files;
+
 /// 本を配信するパスと、公開するところを渡す環境変数。mdBook も同じ名前で読む。
 pub(super) const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
 pub(super) const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
 
+/// 材料のある、ルートの直下のファイルとディレクトリ。
 const WATCHED: [&str; 5] = ["book.toml", "book", "theme", "crates", "tests"];
 /// ビルドが書くものと、本に載らないもの。ビルドが書くものを見ると、ビルドが次のビルドを起こす。
 const SKIPPED: [&str; 6] =
@@ -37,8 +40,7 @@ impl Sources {
             self.0.insert(path, (about.modified().ok(), about.len()));
             return;
         }
-        let entries = std::fs::read_dir(path).into_iter().flatten().flatten();
-        for path in entries.map(|entry| entry.path()).filter(|path| is_source(path)) {
+        for path in files::entries(&path).map(|entry| entry.path()).filter(|path| is_source(path)) {
             self.add(path);
         }
     }

@@ -9,6 +9,7 @@ use tracing::field::{Field, Visit};
 use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::layer::{Context, Layer, SubscriberExt as _};
 
+/// 警告とエラーの文を集める、`tracing` のレイヤー。
 #[derive(Clone, Default)]
 struct Collected(Arc<Mutex<Vec<String>>>);
 
@@ -23,6 +24,7 @@ impl<S: Subscriber> Layer<S> for Collected {
     }
 }
 
+/// イベントのフィールドのうち、文だけを取り出す。
 struct Message(String);
 
 impl Visit for Message {

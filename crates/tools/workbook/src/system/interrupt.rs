@@ -29,6 +29,7 @@ pub(crate) fn until_stopped<T>(
     })
 }
 
+/// 呼んだスレッドだけで動くランタイム。
 pub(crate) fn runtime() -> std::io::Result<Runtime> {
     Builder::new_current_thread().enable_all().build()
 }

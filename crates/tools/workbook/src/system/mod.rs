@@ -1,5 +1,6 @@
-//! どのコマンドも使う、端末、シグナル、パスの扱い。
+//! どのコマンドも使う、端末、シグナル、ファイルの扱い。
 
+pub(crate) mod files;
 pub mod interrupt;
 pub mod names;
 pub(crate) mod paths;

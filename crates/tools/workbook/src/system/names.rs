@@ -1,6 +1,7 @@
 //! 打ち間違えた名前に、近い名前を添える。
 
 use chart::harmless;
+use strsim::jaro_winkler;
 
 /// 名前の近さの下限。これより遠い名前は、書き間違いの候補に挙げない。
 const NEAR: f64 = 0.8;
@@ -16,19 +17,28 @@ pub fn no_such(kind: &str, key: &str, names: &[String]) -> String {
 
 /// `names` のうち、`key` に近いものを知らせる文。なければ空である。
 pub(crate) fn near(key: &str, names: &[String]) -> String {
-    match candidates(key, names).join("、") {
-        near if near.is_empty() => near,
-        near => format!("近い名前は {near} である。"),
+    let candidates = candidates(key, names);
+    if candidates.is_empty() {
+        return String::new();
     }
+    format!("近い名前は {} である。", candidates.join("、"))
 }
 
 /// 近い順に並べた候補。章の名前は長く、どれも似て見えるので、後ろの名前の近さで選び、全体の近さで並べる。
 fn candidates<'a>(key: &str, names: &'a [String]) -> Vec<&'a str> {
-    let own = |full: &str| full.rsplit([':', '/']).next().unwrap_or_default().to_owned();
-    let score =
-        |name: &str| (strsim::jaro_winkler(&own(key), &own(name)), strsim::jaro_winkler(key, name));
-    let scored = names.iter().map(|name| (score(name), name.as_str()));
-    let mut scored: Vec<_> = scored.filter(|((own, _), _)| *own >= NEAR).collect();
-    scored.sort_by(|((a, c), x), ((b, d), y)| b.total_cmp(a).then(d.total_cmp(c)).then(x.cmp(y)));
-    scored.into_iter().take(CANDIDATES).map(|(_, name)| name).collect()
+    let last_part = |name: &str| jaro_winkler(without_chapter(key), without_chapter(name));
+    let whole = |name: &str| jaro_winkler(key, name);
+    let mut near: Vec<&str> = names.iter().map(String::as_str).collect();
+    near.retain(|name| last_part(name) >= NEAR);
+    near.sort_by(|a, b| {
+        let by_last_part = last_part(b).total_cmp(&last_part(a));
+        by_last_part.then(whole(b).total_cmp(&whole(a))).then(a.cmp(b))
+    });
+    near.truncate(CANDIDATES);
+    near
+}
+
+/// `章::名前` か `章/名前` の、後ろの名前。
+fn without_chapter(name: &str) -> &str {
+    name.rsplit([':', '/']).next().unwrap_or_default()
 }

@@ -14,7 +14,8 @@ use serde_json::Value;
 pub(crate) fn build(root: &Path, name: &str) -> Result<PathBuf> {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let mut command = Command::new(&cargo);
-    // 依存の機能は、一緒にビルドするものによって変わる。このツールも挙げると、cargo run のビルドした依存をそのまま使える。
+    // 依存の機能は、一緒にビルドするものによって変わる。
+    // このツールも挙げると、cargo run のビルドした依存をそのまま使える。
     command.args(["build", "--package", "workbook", "--package", name, "--bin", name]);
     command.arg("--message-format=json-render-diagnostics");
     // 今のディレクトリを変えると、相対の CARGO_TARGET_DIR が別の場所を指す。
@@ -27,9 +28,16 @@ pub(crate) fn build(root: &Path, name: &str) -> Result<PathBuf> {
     let output = command.output().with_context(|| {
         format!("{} を動かせない。cargo が使えるかを確かめる", cargo.to_string_lossy())
     })?;
-    let messages = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
-    let mut own = messages.map_while(Result::ok).filter(|it| it["target"]["name"] == name);
-    own.find_map(|it| it["executable"].as_str().map(PathBuf::from)).with_context(|| {
+    executable(&output.stdout, name).with_context(|| {
         format!("{name} をビルドできない。{}", String::from_utf8_lossy(&output.stderr).trim_end())
     })
+}
+
+/// cargo が JSON で出した `messages` から、バイナリ `name` のパスを読む。
+fn executable(messages: &[u8], name: &str) -> Option<PathBuf> {
+    serde_json::Deserializer::from_slice(messages)
+        .into_iter::<Value>()
+        .map_while(Result::ok)
+        .filter(|message| message["target"]["name"] == name)
+        .find_map(|message| message["executable"].as_str().map(PathBuf::from))
 }

@@ -30,12 +30,14 @@ mod tests {
 
     #[test]
     fn the_current_folder_comes_first() {
-        let (a, b) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
-        let error = choose(a.path(), b.path()).unwrap_err().to_string();
+        let current = tempfile::tempdir().unwrap();
+        let built = tempfile::tempdir().unwrap();
+        let chosen = || choose(current.path(), built.path());
+        let error = chosen().unwrap_err().to_string();
         assert!(error.starts_with("book.toml が見つからない。"), "{error}");
-        std::fs::write(b.path().join("book.toml"), "").unwrap();
-        assert_eq!(choose(a.path(), b.path()).unwrap(), b.path().canonicalize().unwrap());
-        std::fs::write(a.path().join("book.toml"), "").unwrap();
-        assert_eq!(choose(a.path(), b.path()).unwrap(), a.path().canonicalize().unwrap());
+        for folder in [built.path(), current.path()] {
+            std::fs::write(folder.join("book.toml"), "").unwrap();
+            assert_eq!(chosen().unwrap(), folder.canonicalize().unwrap());
+        }
     }
 }

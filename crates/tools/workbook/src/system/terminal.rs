@@ -11,6 +11,7 @@ pub fn say(text: &str) {
     print(&format!("{text}\n"));
 }
 
+/// 標準出力に書けなかったことがあるか。コマンドの終わりに、1 回だけ知らせる。
 static LOST: AtomicBool = AtomicBool::new(false);
 
 /// 文字列をそのまま出す。`| head` のように読み手が先に閉じることがあるので、それだけは騒がない。
@@ -22,14 +23,14 @@ pub fn print(text: &str) {
     }
 }
 
-/// 1 行を、出力とは別に知らせる。
+/// 1 行を、標準エラー出力に書く。そこにも書けなければ、知らせる先はもうない。
 pub fn note(text: &str) {
     let _ = writeln!(std::io::stderr().lock(), "{text}");
 }
 
 /// 誤りを、原因まで 1 行にして知らせる。
 pub fn complain(error: &anyhow::Error) {
-    let _ = writeln!(std::io::stderr().lock(), "誤り: {error:#}");
+    note(&format!("誤り: {error:#}"));
 }
 
 /// 出力の一部を、書けなかったか。

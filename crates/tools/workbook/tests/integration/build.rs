@@ -29,7 +29,9 @@ fn every_directive_becomes_a_page() -> Result<()> {
     for expected in [
         r#"<figure class="timeline" id="fig-demo-gc_pause" aria-label="図 1-1">"#,
         r#"<div class="tl-scroll" tabindex="0" role="group" aria-label="#,
-        r##"<a class="fig-no" href="#fig-demo-gc_pause">図 1-1</a> <a class="provenance" href="usage.html#from-model" data-unsearched="">モデル</a> A の "書き込み" は 1 &lt; 2 で拒否</figcaption>"##,
+        "<a class=\"fig-no\" href=\"#fig-demo-gc_pause\">図 1-1</a> <a class=\"provenance\" \
+         href=\"usage.html#from-model\" data-unsearched=\"\">モデル</a> A の \"書き込み\" \
+         は 1 &lt; 2 で拒否</figcaption>",
         "<summary data-unsearched=\"\">図を言葉で読む</summary>",
         r#"<li><span class="t">0 秒</span> A がロックを取得した。"#,
         r##"<a class="fig-no" href="#fig-demo-again">図 1-2</a>"##,
@@ -37,7 +39,8 @@ fn every_directive_becomes_a_page() -> Result<()> {
         r##"<a class="fig-no" href="#tbl-demo-ways">表 1-1</a>"##,
         "</a> 方法を比べる</figcaption>",
         r#"<th scope="row">フェンシング 有</th><td>1 &lt; 2 で拒否</td>"#,
-        "<pre class=\"command\" tabindex=\"0\"><code>$ cargo test -p demo\n<span class=\"w\">テスト</span> 1 <span class=\"w\">件</span>\n\nok</code></pre>",
+        "<pre class=\"command\" tabindex=\"0\"><code>$ cargo test -p demo\n\
+         <span class=\"w\">テスト</span> 1 <span class=\"w\">件</span>\n\nok</code></pre>",
         r##"時刻 <a class="at" href="#fig-demo-gc_pause" data-at="3">10</a> に失効し、"##,
         r##"判定は「<a class="at tl-1" href="#fig-demo-gc_pause" data-at="7">拒否 1 &lt; 2</a>」、"##,
         r##"値は <a class="at tl-1" href="#fig-demo-gc_pause" data-at="7"><code>95</code></a> である。"##,
@@ -47,7 +50,8 @@ fn every_directive_becomes_a_page() -> Result<()> {
         assert!(page.contains(expected), "{expected} がない:\n{page}");
     }
     let other = book.page("other.html")?;
-    let links = r#"<a href="demo.html#fig-demo-again">図 1-2</a>と<a href="demo.html#tbl-demo-ways">表 1-1</a>を見る。"#;
+    let links = "<a href=\"demo.html#fig-demo-again\">図 1-2</a>と<a \
+                 href=\"demo.html#tbl-demo-ways\">表 1-1</a>を見る。";
     assert!(other.contains(links), "{other}");
     Ok(())
 }

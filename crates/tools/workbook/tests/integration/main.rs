@@ -3,6 +3,8 @@
 mod build;
 mod diagrams;
 mod errors;
+#[cfg(test)]
+mod exercise;
 mod fixture;
 mod search;
 mod server;

@@ -100,7 +100,8 @@ fn an_unchanged_index_is_not_rewritten() -> Result<()> {
 fn every_row_of_the_glossary_is_a_term() -> Result<()> {
     let book = Fixture::demo()?;
     let glossary = "# 用語集\n\n| 用語 | 英語 | 意味 |\n|---|---|---|\n\
-         | <dfn id=\"lease\" data-yomi=\"りーす\">リース</dfn> | lease | 期限つきの[ロック](demo.md)。 |\n| 失効 | expire | 期限が来ること。 |\n";
+        | <dfn id=\"lease\" data-yomi=\"りーす\">リース</dfn> | lease | \
+        期限つきの[ロック](demo.md)。 |\n| 失効 | expire | 期限が来ること。 |\n";
     book.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n- [用語集](glossary.md)\n")?;
     book.write("book/glossary.md", glossary)?;
     book.write("book/demo.md", &glossary.replace("demo.md", "glossary.md"))?;

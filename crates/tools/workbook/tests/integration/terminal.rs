@@ -41,7 +41,7 @@ fn build_for(book: &Fixture, name: &str, place: &str) -> Result<Output> {
 const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
 const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
 
-/// 本物の紙面。検索の索引は、本の設定で並べたときにだけある。
+/// 本物のテンプレート。検索の索引は、本の設定で並べたときにだけある。
 fn put_theme(book: &Fixture) -> Result<()> {
     let theme = include_str!("../../../../../theme/index.hbs");
     book.write("theme/index.hbs", &theme.replace(r#"{{ resource "target/search-data.js" }}"#, ""))
@@ -132,10 +132,10 @@ fn an_unknown_command_is_refused() -> Result<()> {
 #[test]
 fn supported_renderers_answer_by_exit_code() -> Result<()> {
     let folder = tempfile::tempdir()?;
-    let code =
-        |renderer| Ok(run(folder.path(), &["preprocess", "supports", renderer])?.status.code());
-    assert_eq!(code("html").map_err(|error: anyhow::Error| error)?, Some(0));
-    assert_eq!(code("markdown").map_err(|error: anyhow::Error| error)?, Some(1));
+    for (renderer, code) in [("html", 0), ("markdown", 1)] {
+        let output = run(folder.path(), &["preprocess", "supports", renderer])?;
+        assert_eq!(output.status.code(), Some(code), "{renderer}");
+    }
     Ok(())
 }
 

@@ -1,4 +1,5 @@
-//! 章に載せたロックサーバー、ストア、ワーカーを、エンジンで動かす。読者が選ぶのは、誰を進めるかと、いつ故障を起こすかである。
+//! 章に載せたロックサーバー、ストア、ワーカーを、エンジンで動かす。
+//! 読者が選ぶのは、誰を進めるかと、いつ故障を起こすかである。
 //!
 //! ここには選べる手を、`words.rs` にはその言葉と図を、`source.rs` にはワーカーのコードの見せ方を置く。
 
@@ -66,11 +67,14 @@ impl Scene {
     }
 }
 
+/// [`Scene`] を、探索できるモデルにしたもの。
 struct Workers {
     scene: Scene,
+    /// プログラムの部品。エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない
     parts: RefCell<Parts<'static>>,
 }
 
+/// エンジンの状態に、選べる手を決めるのに要ることを足したもの。
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     world: World,
@@ -86,7 +90,9 @@ struct State {
 /// 読者の 1 手。
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Action {
+    /// ワーカーに、次の呼び出しをさせる
     Call(Lane, Verb, Delivery),
+    /// エンジンの手を、そのまま打つ
     Other(Move),
 }
 
@@ -96,6 +102,7 @@ impl Workers {
         Move::Start(lane, Order { inspection, ..setup.order(lane) })
     }
 
+    /// すべてのワーカーを起動したところの状態。
     fn opening(&self, events: &mut Vec<Event>) -> State {
         let parts = &mut self.parts.borrow_mut();
         let mut world = World::new(parts, self.scene.setup, &[]);
@@ -114,7 +121,8 @@ impl Workers {
             // 取得の前に時計を読むことは、取得の手に含める。先に済ませると、待った分だけ期限が縮む。
             Verb::Now if is_outside => Some(Verb::Acquire),
             verb @ (Verb::Acquire | Verb::Renew | Verb::Release) => Some(verb),
-            verb => self.scene.view.verbs.contains(&verb).then_some(verb),
+            verb if self.scene.view.verbs.contains(&verb) => Some(verb),
+            _ => None,
         }
     }
 
@@ -167,6 +175,7 @@ impl Workers {
             Action::Other(chosen) => world.play(parts, chosen, events),
             Action::Call(lane, verb, delivery) => {
                 world.play(parts, Move::WaitUntil(world.ready_at(lane).unwrap_or(0)), events);
+                // 取得の前に時計を読むワーカーには、先にそれを済ませさせる。
                 if world.next_call(lane).is_some_and(|(call, _)| call.verb() != verb) {
                     world.play(parts, Move::Call(lane, Delivery::Prompt), events);
                 }
@@ -205,8 +214,10 @@ impl Model for Workers {
             out.extend(self.scene.faults.iter().flat_map(|fault| self.injections(world, *fault)));
         }
         let mut others = Vec::new();
-        if self.working(world).is_empty() {
-            others.extend(self.next_time(state).map(Move::WaitUntil));
+        if self.working(world).is_empty()
+            && let Some(at) = self.next_time(state)
+        {
+            others.push(Move::WaitUntil(at));
         }
         let paused = self.scene.view.live.iter().filter(|lane| world.is_paused(**lane));
         others.extend(paused.map(|lane| Move::Resume(*lane)));

@@ -18,11 +18,15 @@ impl Source {
         let mut shown = Vec::new();
         let mut is_inside = false;
         for (number, line) in (1..).zip(self.0.lines()) {
-            is_inside |= matches!(defined(line), Some("run" | "process"));
+            if matches!(defined(line), Some("run" | "process")) {
+                is_inside = true;
+            }
             if is_inside && !line.trim_start().starts_with("//") {
                 shown.push((number, line));
             }
-            is_inside &= line != "}";
+            if line == "}" {
+                is_inside = false;
+            }
         }
         shown
     }

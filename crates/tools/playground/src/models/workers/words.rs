@@ -8,9 +8,18 @@ use track::{Call, Role, Verb};
 use super::{Action, Fault, NAP, State, Workers};
 use crate::game::{Cursor, Field, Interactive, Listing};
 
-/// 呼び出しの、アドレスに書く名前、文の中での名前、ボタンの言葉。
-fn names(verb: Verb) -> [&'static str; 3] {
-    match verb {
+/// 1 種類の呼び出しの呼び名。
+struct Names {
+    /// アドレスに書く名前
+    key: &'static str,
+    /// 文の中での名前
+    noun: &'static str,
+    /// ボタンの言葉
+    button: &'static str,
+}
+
+fn names(verb: Verb) -> Names {
+    let [key, noun, button] = match verb {
         Verb::Acquire => ["acquire", "取得", "取得する"],
         Verb::Renew => ["renew", "延長", "延長する"],
         Verb::Release => ["release", "解放", "解放する"],
@@ -19,7 +28,8 @@ fn names(verb: Verb) -> [&'static str; 3] {
         Verb::Inspect => ["inspect", "検品", "1 箱を検品する"],
         Verb::Ship => ["ship", "出荷の依頼", "出荷する"],
         Verb::Now | Verb::Sleep | Verb::Random => ["check", "時計", "時計を見る"],
-    }
+    };
+    Names { key, noun, button }
 }
 
 /// 書き込みなら、書く在庫。
@@ -32,18 +42,19 @@ fn value(call: Call) -> Option<u64> {
 fn cargo((lane, call): (Lane, Call)) -> String {
     match value(call) {
         Some(value) => format!("{lane} の {value}"),
-        None => format!("{lane} の{}", names(call.verb())[1]),
+        None => format!("{lane} の{}", names(call.verb()).noun),
     }
 }
 
 impl Fault {
+    /// 範囲の文に書く名前。故障に数えないものには、ない。
     fn name(self) -> Option<String> {
         Some(match self {
             Fault::Pause => "停止".to_owned(),
             Fault::Crash => "クラッシュ".to_owned(),
             Fault::Redeliver => return None,
-            Fault::Hold(verb) => format!("{}の遅れ", names(verb)[1]),
-            Fault::LoseReply(verb) => format!("{}の応答の消失", names(verb)[1]),
+            Fault::Hold(verb) => format!("{}の遅れ", names(verb).noun),
+            Fault::LoseReply(verb) => format!("{}の応答の消失", names(verb).noun),
             Fault::Restart(role) => format!("{}の再起動", role.label()),
         })
     }
@@ -52,7 +63,7 @@ impl Fault {
 impl Narrate for Workers {
     fn key(&self, action: Action) -> String {
         let (head, lane) = match action {
-            Action::Call(lane, verb, Delivery::Prompt) => (names(verb)[0], lane),
+            Action::Call(lane, verb, Delivery::Prompt) => (names(verb).key, lane),
             Action::Call(lane, _, Delivery::Held) => ("hold", lane),
             Action::Call(lane, ..) => ("lose", lane),
             Action::Other(Move::Pause(lane)) => ("pause", lane),
@@ -66,6 +77,7 @@ impl Narrate for Workers {
             Action::Other(Move::Restart(_)) => return "restart-store".into(),
             Action::Other(_) => return "wait".into(),
         };
+        // A' の `'` は、URL にそのまま書けない。
         format!("{head}-{}", lane.label().replace('\'', "2"))
     }
 
@@ -75,7 +87,7 @@ impl Narrate for Workers {
             Action::Call(lane, verb, delivery) => (lane, verb, delivery),
             Action::Other(chosen) => return other_label(state, chosen),
         };
-        let [_, noun, button] = names(verb);
+        let Names { noun, button, .. } = names(verb);
         match (delivery, world.next_call(lane).and_then(|(call, _)| value(call))) {
             (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
             (Delivery::Prompt, None) => Label::new(lane, button),
@@ -98,6 +110,7 @@ impl Narrate for Workers {
     }
 }
 
+/// 呼び出しでない手の、ボタンの言葉。
 fn other_label(State { world, .. }: &State, chosen: Move) -> Label {
     let environment = |verb| Label::new(Label::ENVIRONMENT, verb);
     match chosen {
@@ -140,20 +153,22 @@ impl Interactive for Workers {
     }
 
     fn facts(&self, state: &State) -> Vec<Field> {
-        let (scene, world) = (self.scene, &state.world);
+        let scene = self.scene;
+        let world = &state.world;
         let mut facts = Vec::new();
         // 狭い画面では、図の中の在庫の数が、枠の外へ送られてしまう。
         if scene.view.verbs.contains(&Verb::Write) {
             facts.push(Field::new("在庫", world.monitor().stock()));
         }
+        // 時計の速さは百分率である。ずれている時計だけを見せる。
         let clocks = [("ワーカー", scene.setup.worker_clock), ("サーバー", scene.setup.lock_clock)];
         for (owner, rate) in clocks.into_iter().filter(|(_, rate)| *rate != 100) {
             let reading = seconds(world.now() * rate / 100);
             facts.push(Field::new(format!("{owner}の時計"), format!("{reading} 秒")));
         }
-        if world.held().len() > 0 {
-            facts
-                .push(Field::new("送信中", world.held().map(cargo).collect::<Vec<_>>().join("、")));
+        let held: Vec<_> = world.held().map(cargo).collect();
+        if !held.is_empty() {
+            facts.push(Field::new("送信中", held.join("、")));
         }
         if scene.budget > 0 {
             facts.push(Field::new("故障の残り", format!("{} 回", state.budget)));
@@ -162,7 +177,8 @@ impl Interactive for Workers {
     }
 
     fn listing(&self, state: &State) -> Listing {
-        let (source, world) = (self.scene.source, &state.world);
+        let source = self.scene.source;
+        let world = &state.world;
         let cursor = |&lane: &Lane| {
             let condition = match world.ready_at(lane) {
                 _ if world.is_paused(lane) => "停止中",

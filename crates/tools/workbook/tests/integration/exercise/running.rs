@@ -4,7 +4,7 @@ use std::fs::File;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
-use crate::book::{Book, FIRST, SECOND, THIRD};
+use super::book::{Book, FIRST, SECOND, THIRD};
 
 /// 混んだマシンでも届かない長さ。
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -13,6 +13,7 @@ const PATIENCE: Duration = Duration::from_secs(120);
 const ENDLESS: &str = r#"std::fs::write("crates/exercises/pid", std::process::id().to_string()).unwrap();
     loop { std::thread::park() }"#;
 
+/// 動いているコマンド。捨てると終わらせる。
 struct Running(Child);
 
 impl Drop for Running {
@@ -22,6 +23,7 @@ impl Drop for Running {
     }
 }
 
+/// コマンドを起動する。出力は、ファイル `log` に書かせる。
 fn start(book: &Book, arguments: &[&str]) -> Running {
     let log = File::create(book.path("log")).unwrap();
     let mut command = book.command(arguments);

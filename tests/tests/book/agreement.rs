@@ -1,16 +1,17 @@
 //! 原稿とコードの一致。載っていない筋書き、持ち主のいない記録、手で書いた出力を見つける。
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use regex::Regex;
 use snapshots::{Kind, Provenance};
-use tests::{crate_dir, pages, read, root};
+use tests::{crate_dir, pages, read, root, whole_book};
 use workbook::library::{Item, Library};
+use workbook::preprocess::commands;
 
-/// 本文を Markdown として読む。差し込みの指示は、出力そのものではないので取り除く。
+/// 原稿から、`{{…}}` の指示を除いたもの。
 fn prose(text: &str) -> Result<String> {
     Ok(Regex::new(r"\{\{[^}]*\}\}")?.replace_all(text, "").into_owned())
 }
@@ -26,7 +27,7 @@ fn every_story_and_table_stands_in_a_page() -> Result<()> {
     let tables = library.items().filter_map(|item| item.table().ok());
     let cells = tables.flat_map(|table| table.rows.iter().flatten());
     let linked: BTreeSet<&str> = cells.filter_map(|cell| chart::Cell::read(cell).run).collect();
-    let book: String = pages()?.into_iter().map(|(_, text)| text).collect();
+    let book = whole_book()?;
     let demos: String = book.lines().filter(|line| line.starts_with("{{#demo ")).collect();
     for item in library.items() {
         if item.entry.kind == Kind::Timeline && linked.contains(item.key().as_str()) {
@@ -48,9 +49,14 @@ fn every_unfolded_figure_and_table_is_cited_by_its_number() -> Result<()> {
     let placed = Regex::new(r"\{\{#(?:timeline|table|drawing|diagram) (\S+::(\S+))")?;
     for (page, text) in pages()? {
         for found in placed.captures_iter(&folds.replace_all(&text, "")) {
-            let (key, name) = (&found[1], &found[2]);
-            let cited = Regex::new(&format!(r"\{{\{{#ref (?:{key}|{name})[ }}]"))?.is_match(&text);
-            assert!(cited, "{page} の本文に {{{{#ref {key}}}}} を書いて、図や表を番号で指す");
+            let (_, [key, name]) = found.extract();
+            // 正規表現を図ごとに作ると、最適化しないビルドでは遅い。
+            let mut cited =
+                text.split("{{#ref ").skip(1).filter_map(|rest| rest.split([' ', '}']).next());
+            assert!(
+                cited.any(|it| it == key || it == name),
+                "{page} の本文に {{{{#ref {key}}}}} を書いて、図や表を番号で指す"
+            );
         }
     }
     Ok(())
@@ -58,7 +64,7 @@ fn every_unfolded_figure_and_table_is_cited_by_its_number() -> Result<()> {
 
 #[test]
 fn every_level_stands_in_a_page() -> Result<()> {
-    let book: String = pages()?.into_iter().map(|(_, text)| text).collect();
+    let book = whole_book()?;
     for file in std::fs::read_dir(root().join(snapshots::PLAYGROUND).join("tests/snapshots"))? {
         let path = file?.path();
         let name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -124,12 +130,12 @@ fn links_to_a_recording(item: &Item, library: &Library) -> bool {
 /// セルのために加えた図で、出どころがその表と同じか。そうなら、証拠は表のほうで確かめる。
 fn is_vouched_for_by_its_table(item: &Item, library: &Library) -> bool {
     let key = item.key();
-    let table = key.rsplitn(3, '_').last().filter(|_| golden::is_cell_run(&key));
-    let Some(table) = table else { return false };
-    library.items().any(|it| {
-        let (kind, provenance) = (it.entry.kind, it.entry.provenance);
-        (it.key().as_str(), kind, provenance) == (table, Kind::Table, item.entry.provenance)
-    })
+    if !golden::is_cell_run(&key) {
+        return false;
+    }
+    // `表_行_列` から、行と列を除く。
+    let table = key.rsplitn(3, '_').last().and_then(|table| library.get(table, Kind::Table).ok());
+    table.is_some_and(|table| table.entry.provenance == item.entry.provenance)
 }
 
 #[test]
@@ -140,9 +146,10 @@ fn every_provenance_has_its_evidence() -> Result<()> {
         .items()
         .filter(|it| (it.entry.kind, it.entry.provenance) != (Kind::Drawing, Provenance::Concept));
     for item in claims.filter(|it| !is_vouched_for_by_its_table(it, &library)) {
-        let (key, is_timeline) = (item.key(), item.entry.kind == Kind::Timeline);
-        let (is_recorded, provenance) = (has_recorded_file(item)?, item.entry.provenance);
-        match provenance {
+        let key = item.key();
+        let is_timeline = item.entry.kind == Kind::Timeline;
+        let is_recorded = has_recorded_file(item)?;
+        match item.entry.provenance {
             Provenance::Recording => assert!(
                 is_recorded || links_to_a_recording(item, &library),
                 "{key} は実物の記録だというが、記録のファイルがない"
@@ -166,13 +173,13 @@ fn no_paragraph_breaks_a_line_between_wide_characters() -> Result<()> {
     for (name, text) in pages()? {
         let text = prose(&text)?;
         let lines: Vec<&str> = text.lines().collect();
-        let events: Vec<_> = parse(&text).into_offset_iter().collect();
-        for (event, range) in events {
+        for (event, range) in parse(&text).into_offset_iter() {
             if event != Event::SoftBreak {
                 continue;
             }
             let line = text[..range.start].lines().count();
-            let (before, after) = (lines[line - 1].trim_end(), lines[line].trim_start());
+            let before = lines[line - 1].trim_end();
+            let after = lines[line].trim_start();
             let is_wide = |character: Option<char>| character.is_some_and(|it| it > '\u{2fff}');
             let splits = is_wide(before.chars().last()) && is_wide(after.chars().next());
             assert!(!splits, "{name}: 「{before}」のあとの改行を取る");
@@ -183,11 +190,9 @@ fn no_paragraph_breaks_a_line_between_wide_characters() -> Result<()> {
 
 #[test]
 fn every_quoted_output_belongs_to_a_command_in_a_page() -> Result<()> {
-    let commands = workbook::preprocess::commands::in_book(&root())?;
-    let known: BTreeSet<String> = commands
-        .iter()
-        .map(|line| format!("commands__{}.snap", workbook::preprocess::commands::slug(line)))
-        .collect();
+    let lines = commands::in_book(&root())?;
+    let known: BTreeSet<String> =
+        lines.iter().map(|line| format!("commands__{}.snap", commands::slug(line))).collect();
     let mut saved = BTreeSet::new();
     for entry in std::fs::read_dir(root().join("tests/tests/snapshots"))? {
         saved.insert(entry?.file_name().to_string_lossy().into_owned());
@@ -252,64 +257,65 @@ const QUOTES_OTHERS: [&str; 2] = ["incident.md", "systems.md"];
 #[test]
 fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
     let sources = rust_sources()?;
-    let references = std::fs::read_to_string(root().join("book/references.md"))?;
+    let references = read("book/references.md")?;
     let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
     let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
     let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
     for (name, text) in pages()? {
-        let text = prose(&text)?;
-        let mut in_console = false;
-        for event in parse(&text) {
-            let words = match event {
-                Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                    in_console = &*info == "console";
-                    continue;
-                }
-                Event::End(TagEnd::CodeBlock) => {
-                    in_console = false;
-                    continue;
-                }
-                Event::Code(words) => words,
-                Event::Text(words) if in_console => words,
-                _ => continue,
-            };
+        for words in code_in(&prose(&text)?) {
             if words.starts_with("crates/") && !words.contains(['<', '*', ' ']) {
-                let exists = root().join(&*words).exists();
                 let is_the_readers = words.starts_with("crates/exercises/answers");
-                assert!(exists || is_the_readers, "{name}: {words} がない");
+                assert!(is_the_readers || root().join(&words).exists(), "{name}: {words} がない");
             }
             if test_name.is_match(&words) && !QUOTES_OTHERS.contains(&name.as_str()) {
                 let is_declared = sources.contains(&format!("fn {words}("))
                     || scenarios.contains(&format!("\"{words}\""));
                 assert!(
-                    is_declared || references.contains(&*words),
+                    is_declared || references.contains(&words),
                     "{name}: {words} という関数がない。製品の設定などの名前なら、参考文献の出典にも書く"
                 );
             }
             let cargo = words.lines().filter(|line| line.starts_with("cargo "));
             for found in cargo.flat_map(|line| package.captures_iter(line)) {
                 let folder = crate_dir(&found[1]).with_context(|| name.clone())?;
-                if let Some(test) = found.get(2) {
-                    let test = test.as_str();
-                    let manifest = std::fs::read_to_string(folder.join("Cargo.toml"))?;
-                    let exists = folder.join(format!("tests/{test}.rs")).exists()
-                        || folder.join(format!("tests/{test}/main.rs")).exists()
-                        || manifest.contains(&format!("name = \"{test}\""));
-                    assert!(exists, "{name}: テスト {test} が {} にない", &found[1]);
-                }
+                let Some(test) = found.get(2).map(|test| test.as_str()) else { continue };
+                assert!(has_test(&folder, test)?, "{name}: テスト {test} が {} にない", &found[1]);
             }
         }
     }
     Ok(())
 }
 
-fn rust_sources() -> Result<String> {
-    let files = rust_files(vec![root().join("crates"), root().join("tests")])?;
-    files.iter().map(|path| Ok(std::fs::read_to_string(path)?)).collect()
+/// 本文の中の、インラインコードと、`console` の囲みの中身。
+fn code_in(text: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    let mut in_console = false;
+    for event in parse(text) {
+        match event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                in_console = &*info == "console"
+            }
+            Event::End(TagEnd::CodeBlock) => in_console = false,
+            Event::Code(words) => found.push(words.into_string()),
+            Event::Text(words) if in_console => found.push(words.into_string()),
+            _ => {}
+        }
+    }
+    found
 }
 
-fn rust_files(mut folders: Vec<PathBuf>) -> Result<Vec<PathBuf>> {
-    let mut all = Vec::new();
+/// `folder` のパッケージに、`--test` で選べるテスト `test` があるか。
+fn has_test(folder: &Path, test: &str) -> Result<bool> {
+    let manifest = std::fs::read_to_string(folder.join("Cargo.toml"))?;
+    Ok(folder.join(format!("tests/{test}.rs")).exists()
+        || folder.join(format!("tests/{test}/main.rs")).exists()
+        || manifest.contains(&format!("name = \"{test}\"")))
+}
+
+/// ワークスペースの Rust のソースを、すべてつないだもの。
+fn rust_sources() -> Result<String> {
+    let mut folders = vec![root().join("crates"), root().join("tests")];
+    let mut all = String::new();
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(&folder)? {
             let path = entry?.path();
@@ -319,7 +325,7 @@ fn rust_files(mut folders: Vec<PathBuf>) -> Result<Vec<PathBuf>> {
             if path.is_dir() {
                 folders.push(path);
             } else if path.extension().is_some_and(|extension| extension == "rs") {
-                all.push(path);
+                all += &std::fs::read_to_string(path)?;
             }
         }
     }

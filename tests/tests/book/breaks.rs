@@ -5,7 +5,7 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 use regex::Regex;
-use tests::{pages, root};
+use tests::{root, whole_book};
 
 /// 端末の 1 画面の行数。
 const SCREEN: usize = 50;
@@ -48,7 +48,7 @@ fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
     for name in ["Cargo.toml", "Cargo.lock", "crates", "tests"] {
         copy(&root().join(name), &workspace.join(name))?;
     }
-    let book: String = pages()?.into_iter().map(|(_, text)| text).collect();
+    let book = whole_book()?;
     let invitations: Vec<_> = Regex::new(INVITATION)?.captures_iter(&book).collect();
     ensure!(!invitations.is_empty(), "規則を壊す誘いが、本文に見つからない");
     for (_, [file, from, to, arguments]) in invitations.iter().map(|it| it.extract()) {

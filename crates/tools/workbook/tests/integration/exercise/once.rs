@@ -1,6 +1,6 @@
 //! 1 回ずつのコマンド。
 
-use crate::book::{Book, FIRST, SECOND, THIRD};
+use super::book::{Book, FIRST, SECOND, THIRD};
 
 const ANSWER: &str = "answers/clocks/margin.rs";
 

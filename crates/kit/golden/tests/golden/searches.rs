@@ -11,7 +11,9 @@ struct Digits {
     limit: usize,
     /// 行かない数。規則の変更の代わりに使う
     skipped: Option<usize>,
+    /// 図で印をつけるレーン。A でなければ、図にできない
     lane: &'static str,
+    /// どの手にも、同じ名前をつけるか
     has_one_key: bool,
 }
 
@@ -69,7 +71,9 @@ impl Monitor<usize> for Never {
     fn start(&self) {}
 
     fn observe(&self, (): &mut (), number: &usize, broken: &mut Broken) {
-        self.0.iter().position(|it| it == number).into_iter().for_each(|it| broken.add(it));
+        if let Some(property) = self.0.iter().position(|never| never == number) {
+            broken.add(property);
+        }
     }
 }
 
@@ -92,6 +96,7 @@ fn refresh(
     all.refresh(known, rerun)
 }
 
+/// 記録のないところから探索する。
 fn first(search: Search<Digits, Never>) -> Result<SearchRecords, SearchError> {
     refresh(search, &SearchRecords::default(), Rerun::Stale)
 }
@@ -166,6 +171,7 @@ fn what_cannot_be_told_apart_or_drawn_is_not_recorded() {
     assert_eq!(first(search(Digits { has_one_key: true, ..SMALL }, &[1])), Err(Ambiguous(name())));
     assert!(matches!(first(search(Digits { lane: "B", ..SMALL }, &[1])), Err(Undrawable(..))));
     let mut twice = Searches::default();
-    (0..2).for_each(|_| twice.add(search(SMALL, &[])));
+    twice.add(search(SMALL, &[]));
+    twice.add(search(SMALL, &[]));
     assert_eq!(twice.refresh(&SearchRecords::default(), Rerun::All), Err(Duplicate(name())));
 }

@@ -9,7 +9,7 @@ use chart::{Frame, Timeline};
 use scraper::{ElementRef, Html, Selector};
 use serde_json::{Value, json};
 use snapshots::Kind;
-use tests::{body, read, root};
+use tests::{crate_dir, read, root};
 use workbook::library::{Library, chapters};
 use workbook::preprocess::commands;
 use workbook::preprocess::directives::{self, Directive};
@@ -22,6 +22,7 @@ fn built() -> Result<&'static PathBuf> {
     BUILT.get_or_init(build).as_ref().map_err(|error| anyhow::anyhow!(error.clone()))
 }
 
+/// ビルドしたページの HTML。`name` は、拡張子を除いたパスである。
 fn source(name: &str) -> Result<String> {
     let path = built()?.join(format!("{name}.html"));
     std::fs::read_to_string(&path).with_context(|| path.display().to_string())
@@ -67,12 +68,14 @@ fn placed<'a, T>(all: &'a BTreeMap<String, T>, id: &str) -> Result<&'a T> {
     all.get(id).or_else(visiting).with_context(|| format!("{id} がない"))
 }
 
+/// `id` の図か表の HTML。
 fn figure_source(id: &str) -> Result<&'static String> {
     static ALL: LazyLock<Result<BTreeMap<String, String>>> = LazyLock::new(figures);
     placed(ALL.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))?, id)
 }
 
-/// 図や表として置いたか。デモにだけ出る筋書きは、デモのテストが確かめる。どこにもないものは、`agreement.rs` が見つける。
+/// 図や表として置いたか。デモにだけ出る筋書きは、デモのテストが確かめる。
+/// どこにもないものは、`agreement.rs` が見つける。
 fn is_placed(id: &str) -> bool {
     figure_source(id).is_ok()
 }
@@ -98,6 +101,7 @@ fn select(selector: &str) -> Result<Selector> {
     Selector::parse(selector).map_err(|error| anyhow::anyhow!("{error}"))
 }
 
+/// `within` の中で、`selector` に合う初めの要素。
 fn only<'a>(within: ElementRef<'a>, selector: &str) -> Result<ElementRef<'a>> {
     within.select(&select(selector)?).next().with_context(|| format!("{selector} がない"))
 }
@@ -133,7 +137,7 @@ struct Pinned {
 
 impl Pinned {
     fn read(chapter: &'static str, name: String) -> Result<Pinned> {
-        let timeline = Timeline::from_json(body(&saved(chapter, &format!("{name}.timeline"))?))?;
+        let timeline = Timeline::from_json(&saved(chapter, &format!("{name}.timeline"))?)?;
         Ok(Pinned { chapter, name, frames: timeline.frames(), timeline })
     }
 
@@ -147,10 +151,13 @@ impl Pinned {
     }
 }
 
+/// 章 `chapter` のスナップショット `name` の中身。
 fn saved(chapter: &str, name: &str) -> Result<String> {
-    Ok(read(&format!("crates/chapters/{chapter}/tests/snapshots/stories__{name}.snap"))?)
+    let path = snapshots::Pinned::of(&crate_dir(chapter)?).path(name);
+    snapshots::read(&path)?.with_context(|| format!("{} がない", path.display()))
 }
 
+/// すべての章の、すべての時系列。
 fn all_pinned() -> Result<&'static Vec<Pinned>> {
     static ALL: LazyLock<Result<Vec<Pinned>>> = LazyLock::new(|| {
         let mut all = Vec::new();
@@ -164,6 +171,7 @@ fn all_pinned() -> Result<&'static Vec<Pinned>> {
     ALL.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
 }
 
+/// 文字列の SVG の、それぞれの [`shape`]。
 fn shapes_of(svgs: &[String]) -> Vec<Vec<String>> {
     svgs.iter().flat_map(|svg| shapes(Html::parse_fragment(svg).select(&SVG))).collect()
 }
@@ -187,9 +195,10 @@ fn shown_words(element: ElementRef<'_>) -> String {
 
 #[test]
 fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
-    assert!(!figures()?.is_empty());
+    assert!(all_pinned()?.iter().any(|it| is_placed(&it.id())));
     for pinned in all_pinned()?.iter().filter(|it| is_placed(&it.id())) {
-        let (id, drawn) = (pinned.id(), pinned.drawn());
+        let id = pinned.id();
+        let drawn = pinned.drawn();
         assert!(drawn.iter().all(|svg| svg.starts_with("<svg")), "{id}");
         // つづりまで同じなら、要素に分けて比べるまでもない。
         let shown = figure_source(&id)?.split("<svg").skip(1);
@@ -232,7 +241,8 @@ fn every_page_agrees_with_the_records() -> Result<()> {
 }
 
 fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> Result<()> {
-    let (id, timeline) = (pinned.id(), &pinned.timeline);
+    let id = pinned.id();
+    let timeline = &pinned.timeline;
     let told: Vec<String> = figure.select(&select("li")?).map(words).collect();
     let line = |frame: &Frame| {
         let effect = frame.impact.map(|it| format!("【{}: {}】", it.word(), frame.effect));
@@ -279,8 +289,10 @@ fn embedded(figure: ElementRef<'_>) -> Result<Vec<Value>> {
 
 fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<()> {
     let usage = pages.get("usage").context("usage がない")?.root_element();
-    let (figures, links) = (select("main figure")?, select("figcaption .fig-no + a.provenance")?);
-    let (mut shown, mut explained) = (BTreeMap::new(), BTreeMap::new());
+    let figures = select("main figure")?;
+    let links = select("figcaption .fig-no + a.provenance")?;
+    let mut shown = BTreeMap::new();
+    let mut explained = BTreeMap::new();
     for (name, html) in pages {
         for figure in html.select(&figures) {
             let id = figure.attr("id").unwrap_or_default();
@@ -316,29 +328,27 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
             let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
             assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
             for (index, story) in [off, on].into_iter().enumerate() {
-                let key = if story.contains("::") {
-                    story.to_owned()
-                } else {
-                    format!("{stem}::{story}")
-                };
-                let (chapter, name) = key.split_once("::").context("章のない名前")?;
-                let pinned =
-                    all_pinned()?.iter().find(|it| it.chapter == chapter && it.name == name);
-                let pinned = pinned.with_context(|| format!("{key} がない"))?;
+                let pinned = story_of(stem, story)?;
                 let saved: Vec<Value> = pinned.frames.iter().map(|frame| json!(frame)).collect();
-                assert_eq!(data[index]["frames"], json!(saved), "{key}");
-                assert_eq!(table_of(tables[index])?, told(&saved), "{key}");
-                let closing =
-                    words(tables[index].select(&select("tfoot td")?).next().context(key.clone())?);
-                assert_eq!(pinned.timeline.outcome, closing, "{key}");
+                assert_eq!(data[index]["frames"], json!(saved), "{story}");
+                assert_eq!(table_of(tables[index])?, told(&saved), "{story}");
+                let closing = words(only(tables[index], "tfoot td")?);
+                assert_eq!(pinned.timeline.outcome, closing, "{story}");
                 let shown = shapes(drawings[index].select(&SVG));
-                assert_eq!(shown, shapes_of(&pinned.drawn()), "{key}");
+                assert_eq!(shown, shapes_of(&pinned.drawn()), "{story}");
             }
             assert_eq!(words(only(html.root_element(), ".takeaway")?), lessons.concat());
         }
     }
     assert!(seen > 0, "デモがない");
     Ok(())
+}
+
+/// 章 `own` のページに `story` と書かれた筋書き。
+fn story_of(own: &str, story: &str) -> Result<&'static Pinned> {
+    let (chapter, name) = story.split_once("::").unwrap_or((own, story));
+    let pinned = all_pinned()?.iter().find(|it| it.chapter == chapter && it.name == name);
+    pinned.with_context(|| format!("{story} がない"))
 }
 
 /// 文の中の値のリンクは、その値を持つ手へ図を動かす。
@@ -349,7 +359,8 @@ fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages)
     for (name, html) in pages {
         let mut moving = BTreeSet::new();
         for link in html.select(&select("a.at")?) {
-            let (text, figure) = (words(link), link.attr("href").unwrap_or_default());
+            let text = words(link);
+            let figure = link.attr("href").unwrap_or_default();
             let at = link.attr("data-at").unwrap_or_default();
             if moving.insert(figure) {
                 only(html.root_element(), &format!("figure{figure} script.frames"))?;
@@ -374,7 +385,8 @@ fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages)
 
 /// 表の本体の、手・時刻・文・判定。
 fn table_of(table: ElementRef<'_>) -> Result<Vec<Vec<String>>> {
-    let (row, cell) = (select("tbody tr")?, select("th, td")?);
+    let row = select("tbody tr")?;
+    let cell = select("th, td")?;
     Ok(table.select(&row).map(|row| row.select(&cell).map(words).collect()).collect())
 }
 
@@ -407,7 +419,7 @@ fn every_table_is_its_snapshot() -> Result<()> {
             let name = format!("tbl-{chapter}-{table}");
             let html = figure(&name)?;
             let saved = saved(&chapter, &format!("{table}.cells"))?;
-            let saved = serde_json::from_str::<Vec<Vec<String>>>(body(&saved))?.concat().join(" ");
+            let saved = serde_json::from_str::<Vec<Vec<String>>>(&saved)?.concat().join(" ");
             let saved: Vec<&str> = saved.split_whitespace().collect();
             let shown = only(html.root_element(), "table")?;
             let cell = select("th, td")?;
@@ -430,7 +442,7 @@ fn every_drawing_is_its_snapshot() -> Result<()> {
             let id = format!("fig-{chapter}-{drawing}");
             let html = figure(&id)?;
             let saved = saved(&chapter, &format!("{drawing}.drawing"))?;
-            let svg = Html::parse_fragment(body(&saved));
+            let svg = Html::parse_fragment(&saved);
             let svgs = |html: &Html, selector: &str| -> Result<Vec<Vec<String>>> {
                 Ok(html.select(&select(selector)?).map(shape).collect())
             };
@@ -456,7 +468,8 @@ fn every_drawing_is_its_snapshot() -> Result<()> {
 fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
     let parts = select("svg > :not(title, desc)")?;
     for item in library()?.items().filter(|item| item.directive() == "diagram") {
-        let (chapter, name) = (&item.chapter, &item.entry.name);
+        let chapter = &item.chapter;
+        let name = &item.entry.name;
         let source = read(&format!("book/diagrams/{chapter}/{name}.svg"));
         let source = source.or_else(|_| saved(chapter, &format!("{name}.drawing")))?;
         let shown = shapes(figure(&item.id())?.select(&parts));

@@ -6,10 +6,12 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
+// コピーする演習。この順に解く。
 pub const FIRST: &str = "restart/restore";
 pub const SECOND: &str = "clocks/margin";
 pub const THIRD: &str = "fencing/two-rows";
 
+/// 演習のほかには何もない本。捨てると消える。
 pub struct Book(TempDir);
 
 impl Book {
@@ -44,11 +46,13 @@ impl Book {
     /// 問題の関数を `function` に書き換えて、保存する。
     pub fn answer(&self, key: &str, function: &str) {
         let starter = self.read(&format!("{key}/starter.rs"));
-        let (from, to) = (starter.find("\nfn ").unwrap(), starter.find("\npub fn main").unwrap());
+        let from = starter.find("\nfn ").unwrap();
+        let to = starter.find("\npub fn main").unwrap();
         let answer = format!("{}\n{function}{}", &starter[..from], &starter[to..]);
         self.write(&format!("answers/{key}.rs"), &answer);
     }
 
+    /// 解答を、読者の答えとして保存する。
     pub fn solve(&self, key: &str) {
         self.answer(key, &self.read(&format!("{key}/solution.rs")));
     }
@@ -58,6 +62,7 @@ impl Book {
         self.answer(SECOND, &format!("fn usable(_: u64, _: u64) -> u64 {{ {body} }}"));
     }
 
+    /// この本で動かす `cargo run -- exercise`。
     pub fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_workbook"));
         command.current_dir(self.0.path()).arg("exercise").args(arguments);

@@ -26,9 +26,13 @@ struct Entry {
     reading: String,
 }
 
-fn entry(row: &str) -> Result<Entry> {
-    let pattern = r#"^\| <dfn id="([a-z0-9-]+)"(?: data-yomi="([^"]+)")?>([^<]+)</dfn> \| "#;
-    let found = Regex::new(pattern)?.captures(row);
+/// 用語集の行の頭。グループは、id、読み、用語の順である。
+const HEAD: &str = r#"^\| <dfn id="([a-z0-9-]+)"(?: data-yomi="([^"]+)")?>([^<]+)</dfn> \| "#;
+/// 片仮名は、平仮名と同じ順に、これだけ後ろに並んでいる。
+const KATAKANA_OFFSET: u32 = 'ァ' as u32 - 'ぁ' as u32;
+
+fn entry(row: &str, head: &Regex) -> Result<Entry> {
+    let found = head.captures(row);
     let found = found.context("行の頭を <dfn id=\"英字\" data-yomi=\"よみ\">用語</dfn> にする")?;
     let term = found[3].to_owned();
     let reading = found.get(2).map_or(term.clone(), |reading| reading.as_str().to_owned());
@@ -40,27 +44,40 @@ fn entry(row: &str) -> Result<Entry> {
 /// 五十音順に比べる文字列。清音で比べ、同じなら、もとの仮名で比べる。
 fn order(reading: &str) -> (String, String) {
     let hiragana = |c: char| match c {
-        'ァ'..='ヴ' => char::from_u32(c as u32 - 0x60).unwrap_or(c),
+        'ァ'..='ヴ' => char::from_u32(c as u32 - KATAKANA_OFFSET).unwrap_or(c),
         c => c,
     };
     let reading: String = reading.chars().map(hiragana).collect();
     let mut plain = String::new();
     for c in reading.chars() {
-        let base = MARKED.chars().position(|marked| marked == c);
-        let base = base.and_then(|at| PLAIN.chars().nth(at)).unwrap_or(c);
-        let before = plain.chars().last().unwrap_or(c);
-        let vowel = VOWELS.iter().find(|(_, row)| row.contains(before)).map(|(vowel, _)| *vowel);
-        plain.push(if c == 'ー' { vowel.unwrap_or(c) } else { base });
+        let letter = match plain.chars().last() {
+            Some(before) if c == 'ー' => {
+                VOWELS.iter().find(|(_, row)| row.contains(before)).map(|(vowel, _)| *vowel)
+            }
+            _ => MARKED
+                .chars()
+                .zip(PLAIN.chars())
+                .find(|(marked, _)| *marked == c)
+                .map(|(_, plain)| plain),
+        };
+        plain.push(letter.unwrap_or(c));
     }
     (plain, reading)
 }
 
-fn check(page: &str) -> Result<usize> {
+#[test]
+fn every_term_can_be_linked_to_and_stands_in_the_order_of_its_reading() -> Result<()> {
+    let page = read("book/glossary.md")?;
+    let head = Regex::new(HEAD)?;
     let rows = page.lines().skip_while(|line| !line.starts_with("|---")).skip(1);
-    let rows = rows.take_while(|line| line.starts_with('|'));
-    let entries =
-        rows.map(|row| entry(row).with_context(|| row.to_owned())).collect::<Result<Vec<_>>>()?;
-    let (mut ids, mut terms) = (BTreeSet::new(), BTreeSet::new());
+    let mut entries = Vec::new();
+    for row in rows.take_while(|line| line.starts_with('|')) {
+        entries.push(entry(row, &head).with_context(|| row.to_owned())?);
+    }
+    assert!(entries.len() >= 30, "用語が {} 個しか見つからない", entries.len());
+
+    let mut ids = BTreeSet::new();
+    let mut terms = BTreeSet::new();
     for Entry { id, term, .. } in &entries {
         ensure!(ids.insert(id), "{term}: id {id} が 2 つある");
         ensure!(terms.insert(term), "{term} が 2 つある");
@@ -76,17 +93,10 @@ fn check(page: &str) -> Result<usize> {
             b.reading
         );
     }
-    Ok(entries.len())
-}
-
-#[test]
-fn every_term_can_be_linked_to_and_stands_in_the_order_of_its_reading() -> Result<()> {
-    let count = check(&read("book/glossary.md")?)?;
-    assert!(count >= 30, "用語が {count} 個しか見つからない");
     Ok(())
 }
 
-/// 用語の行の `章` が指すページと、そこで説明している用語。
+/// 用語を説明しているところの、(ページ, 用語)。
 fn explained() -> Result<BTreeSet<(String, String)>> {
     let pattern = Regex::new("<dfn>([^<]+)</dfn>")?;
     let mut found = BTreeSet::new();
