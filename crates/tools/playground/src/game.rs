@@ -247,7 +247,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
 
     fn state_count(&self) -> Option<usize> {
         let report = self.replay(&[]).explore(Broken::NONE);
-        (report.end == End::Complete).then_some(report.states)
+        if report.end == End::Complete { Some(report.states) } else { None }
     }
 }
 

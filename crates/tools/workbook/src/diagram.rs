@@ -28,13 +28,11 @@
 //! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`、
 //!   太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end`
 
-use std::cell::RefCell;
-
 use anyhow::{Context as _, Result, bail, ensure};
 use chart::Drawing;
-use html5ever::tokenizer::{Tag, TagKind, Token, TokenSink, TokenSinkResult};
+use html5ever::tokenizer::{Tag, TagKind, Token};
 
-use crate::html::rendered::tokenize;
+use crate::html::tokens::tokenize;
 use crate::html::typography::escape;
 
 /// 手で描いた概念図を置くディレクトリ。`章/名前.svg` が `章::名前` になる。
@@ -55,26 +53,13 @@ const ATTRIBUTES: &str =
 pub fn prepare(source: Drawing) -> Result<Drawing> {
     let description = source.words.join("\n");
     let mut reader = Reader { title: source.title, description, ..Reader::default() };
-    let Tokens(tokens) = tokenize(&source.svg, Tokens::default());
-    for (token, line) in tokens.into_inner() {
+    for (token, line) in tokenize(&source.svg) {
         reader.read(token).with_context(|| format!("{line} 行目"))?;
     }
     reader.finish()
 }
 
-/// 字句と、その行の番号。
-#[derive(Default)]
-struct Tokens(RefCell<Vec<(Token, u64)>>);
-
-impl TokenSink for Tokens {
-    type Handle = ();
-
-    fn process_token(&self, token: Token, line: u64) -> TokenSinkResult<()> {
-        self.0.borrow_mut().push((token, line));
-        TokenSinkResult::Continue
-    }
-}
-
+/// 字句を 1 つずつ検査しながら、ページに置く絵を作るもの。
 #[derive(Default)]
 struct Reader {
     /// まだ閉じていない要素。外側から並ぶ

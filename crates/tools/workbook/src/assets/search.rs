@@ -7,20 +7,18 @@
 //! 索引には、本にない言葉で探すための別名の表と、見つけるしくみも入れる。どれも、検索を初めて開くまでは
 //! 要らない。開く側は theme/search.js にある。どこで文が切れるかは、2 つの間でそろえる。
 
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use html5ever::tokenizer::states::RawKind;
-use html5ever::tokenizer::{Tag, TagKind, Token, TokenSink, TokenSinkResult};
+use html5ever::tokenizer::{Tag, TagKind, Token};
 use mdbook_markdown::pulldown_cmark::html::push_html;
 use mdbook_preprocessor::book::Chapter;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::html::rendered::tokenize;
+use crate::html::tokens::tokenize;
 use crate::html::typography;
 use crate::system::files;
 use crate::system::paths::slashed;
@@ -160,8 +158,15 @@ pub struct Row {
 pub fn sections(markdown: &str) -> Vec<Section> {
     let mut html = String::new();
     push_html(&mut html, typography::parser(markdown));
-    let Sink(state) = tokenize(&without_drawings(&html), Sink::default());
-    state.into_inner().finish()
+    let mut state = State::default();
+    for (token, _) in tokenize(&without_drawings(&html)) {
+        match token {
+            Token::TagToken(tag) => state.tag(&tag),
+            Token::CharacterTokens(text) => state.text(&text),
+            _ => {}
+        }
+    }
+    state.finish()
 }
 
 /// SVG を除く。どのみち読み飛ばすが、ページのタグの大半を占めるので、1 つずつ読むと遅い。入れ子の外側は残る。
@@ -176,9 +181,6 @@ fn without_drawings(html: &str) -> String {
     }
     rest
 }
-
-#[derive(Default)]
-struct Sink(RefCell<State>);
 
 /// 字句を読みながら、節を作っている途中の状態。
 #[derive(Default)]
@@ -201,30 +203,12 @@ struct State {
     used: BTreeSet<String>,
 }
 
-impl TokenSink for Sink {
-    type Handle = ();
-
-    fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
-        let mut state = self.0.borrow_mut();
-        match token {
-            Token::TagToken(tag) => return state.tag(&tag),
-            Token::CharacterTokens(text) => state.text(&text),
-            _ => {}
-        }
-        TokenSinkResult::Continue
-    }
-}
-
 impl State {
-    fn tag(&mut self, tag: &Tag) -> TokenSinkResult<()> {
+    fn tag(&mut self, tag: &Tag) {
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
         if self.skips(tag, opens) {
-            return match name {
-                "script" if opens => TokenSinkResult::RawData(RawKind::ScriptData),
-                "style" if opens => TokenSinkResult::RawData(RawKind::Rawtext),
-                _ => TokenSinkResult::Continue,
-            };
+            return;
         }
         if name == "pre" {
             self.in_pre = opens;
@@ -238,7 +222,6 @@ impl State {
             _ => {}
         }
         self.row(tag, opens);
-        TokenSinkResult::Continue
     }
 
     fn end_term(&mut self) {

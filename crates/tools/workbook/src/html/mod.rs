@@ -2,4 +2,5 @@
 
 pub(crate) mod rendered;
 pub(crate) mod splicer;
+pub(crate) mod tokens;
 pub(crate) mod typography;

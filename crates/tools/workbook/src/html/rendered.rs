@@ -1,13 +1,10 @@
 //! ビルドした HTML から、検査に要るものを取り出す。
 
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use html5ever::tendril::StrTendril;
-use html5ever::tokenizer::states::RawKind;
-use html5ever::tokenizer::{
-    BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
-};
+use html5ever::tokenizer::{Tag, TagKind, Token};
+
+use crate::html::tokens::tokenize;
 
 /// 文字をそのまま見せる要素。この中の `**` は誤りではない。
 const VERBATIM: [&str; 5] = ["code", "pre", "script", "style", "textarea"];
@@ -30,27 +27,19 @@ pub struct Rendered {
 /// HTML を読む。
 #[must_use]
 pub fn read(html: &str) -> Rendered {
-    let mut state = tokenize(html, Sink::default()).state.into_inner();
+    let mut state = State::default();
+    for (token, _) in tokenize(html) {
+        match token {
+            Token::TagToken(tag) => state.tag(&tag),
+            Token::CharacterTokens(text) => state.text.push_str(&text),
+            _ => {}
+        }
+    }
     state.end_text();
     state.rendered
 }
 
-/// `html` の要素と文字を、順に `sink` に渡す。
-pub(crate) fn tokenize<S: TokenSink<Handle = ()>>(html: &str, sink: S) -> S {
-    let queue = BufferQueue::default();
-    queue.push_back(StrTendril::from(html));
-    let tokenizer = Tokenizer::new(sink, TokenizerOpts::default());
-    // スクリプトの要素を特別に扱わないので、途中で止まることはない。
-    let _ = tokenizer.feed(&queue);
-    tokenizer.end();
-    tokenizer.sink
-}
-
-#[derive(Default)]
-struct Sink {
-    state: RefCell<State>,
-}
-
+/// ページを読んでいる途中の状態。
 #[derive(Default)]
 struct State {
     rendered: Rendered,
@@ -62,24 +51,8 @@ struct State {
     text: String,
 }
 
-impl TokenSink for Sink {
-    type Handle = ();
-
-    fn process_token(&self, token: Token, _: u64) -> TokenSinkResult<()> {
-        let mut state = self.state.borrow_mut();
-        match token {
-            Token::TagToken(tag) => state.tag(&tag),
-            Token::CharacterTokens(text) => {
-                state.text.push_str(&text);
-                TokenSinkResult::Continue
-            }
-            _ => TokenSinkResult::Continue,
-        }
-    }
-}
-
 impl State {
-    fn tag(&mut self, tag: &Tag) -> TokenSinkResult<()> {
+    fn tag(&mut self, tag: &Tag) {
         self.end_text();
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
@@ -90,15 +63,8 @@ impl State {
         if name == "strong" {
             self.strong = step(self.strong);
         }
-        if !opens {
-            return TokenSinkResult::Continue;
-        }
-        self.attributes(name, tag);
-        match name {
-            "script" => TokenSinkResult::RawData(RawKind::ScriptData),
-            "style" => TokenSinkResult::RawData(RawKind::Rawtext),
-            "title" | "textarea" => TokenSinkResult::RawData(RawKind::Rcdata),
-            _ => TokenSinkResult::Continue,
+        if opens {
+            self.attributes(name, tag);
         }
     }
 

@@ -3,15 +3,13 @@
 //! Markdown は、閉じ忘れた囲みやコメントを誤りとせず、そのあとの見出しや文を飲み込む。mdBook も、どの行かは
 //! 言わない。そこで、差し込みの前の原稿を調べ、行を示してエラーにする。
 
-use std::cell::RefCell;
 use std::ops::Range;
 
-use anyhow::{Result, bail};
-use html5ever::tokenizer::states::RawKind;
-use html5ever::tokenizer::{Tag, TagKind, Token, TokenSink, TokenSinkResult};
+use anyhow::{Result, bail, ensure};
+use html5ever::tokenizer::{TagKind, Token};
 use mdbook_markdown::pulldown_cmark::{CodeBlockKind, Event, Tag as Block};
 
-use crate::html::rendered::tokenize;
+use crate::html::tokens::tokenize;
 use crate::html::typography;
 
 /// 終わりのタグのない要素。
@@ -118,10 +116,21 @@ fn comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
 
 /// HTML の要素の、始まりと終わりがそろっているか。
 fn elements(html: &str) -> Result<()> {
-    let Sink(elements) = tokenize(html, Sink::default());
-    let Elements { open, problem } = elements.into_inner();
-    if let Some(problem) = problem {
-        bail!(problem);
+    // 開いている要素の名前と、その行。
+    let mut open = Vec::new();
+    for (token, line) in tokenize(html) {
+        let Token::TagToken(tag) = token else { continue };
+        if tag.self_closing || EMPTY.contains(&&*tag.name) {
+            continue;
+        }
+        if tag.kind == TagKind::StartTag {
+            open.push((tag.name, line));
+            continue;
+        }
+        let Some((name, start)) = open.pop() else {
+            bail!("{line} 行目の </{}> には、始まりがない。消すか、始まりを書く。", tag.name);
+        };
+        ensure!(name == tag.name, unclosed(&name, start));
     }
     if let Some((name, line)) = open.last() {
         bail!(unclosed(name, *line));
@@ -131,51 +140,6 @@ fn elements(html: &str) -> Result<()> {
 
 fn unclosed(name: &str, line: u64) -> String {
     format!("{line} 行目の <{name}> が閉じていない。終わりに </{name}> を書く。")
-}
-
-#[derive(Default)]
-struct Sink(RefCell<Elements>);
-
-#[derive(Default)]
-struct Elements {
-    /// 開いている要素の名前と、その行
-    open: Vec<(String, u64)>,
-    /// 初めに見つけた誤り
-    problem: Option<String>,
-}
-
-impl TokenSink for Sink {
-    type Handle = ();
-
-    fn process_token(&self, token: Token, line: u64) -> TokenSinkResult<()> {
-        let Token::TagToken(tag) = token else { return TokenSinkResult::Continue };
-        self.0.borrow_mut().tag(&tag, line);
-        match (tag.kind, &*tag.name) {
-            (TagKind::StartTag, "script") => TokenSinkResult::RawData(RawKind::ScriptData),
-            (TagKind::StartTag, "style") => TokenSinkResult::RawData(RawKind::Rawtext),
-            _ => TokenSinkResult::Continue,
-        }
-    }
-}
-
-impl Elements {
-    fn tag(&mut self, tag: &Tag, line: u64) {
-        let name = tag.name.to_string();
-        if self.problem.is_some() || tag.self_closing || EMPTY.contains(&name.as_str()) {
-            return;
-        }
-        if tag.kind == TagKind::StartTag {
-            self.open.push((name, line));
-            return;
-        }
-        self.problem = match self.open.pop() {
-            Some((open, _)) if open == name => None,
-            Some((open, start)) => Some(unclosed(&open, start)),
-            None => {
-                Some(format!("{line} 行目の </{name}> には、始まりがない。消すか、始まりを書く。"))
-            }
-        };
-    }
 }
 
 #[cfg(test)]
