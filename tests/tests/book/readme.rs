@@ -48,7 +48,7 @@ fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
     Ok(format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}"
   style="font: 700 13px var(--body); text-anchor: middle">
-<!-- tests/tests/readme.rs が作る。手で直さない。 -->
+<!-- tests/tests/book/readme.rs が作る。手で直さない。 -->
 <style><![CDATA[{colours}{shapes}]]></style>
 <rect width="100%" height="100%" rx="6" style="fill: var(--ground)"/>
 <text x="50%" y="28" style="fill: var(--ink); font-size: 16px">{heading}</text>
