@@ -60,10 +60,16 @@ impl Case {
 /// `items` を重複を許して `longest` 個まで並べた、すべての列。読みやすい反例が先に見つかるように、短い順に返す。
 pub(crate) fn sequences<T: Copy>(items: &[T], longest: usize) -> Vec<Vec<T>> {
     let mut all = vec![Vec::new()];
-    let mut next = 0;
-    while let Some(shorter) = all.get(next).filter(|it| it.len() < longest).cloned() {
-        all.extend(items.iter().map(|&item| [&shorter[..], &[item]].concat()));
-        next += 1;
+    // いちばん長い列のそれぞれに、1 つずつ足していく。
+    let mut start = 0;
+    for _ in 0..longest {
+        let end = all.len();
+        for shorter in start..end {
+            for &item in items {
+                all.push([&all[shorter][..], &[item]].concat());
+            }
+        }
+        start = end;
     }
     all
 }

@@ -20,6 +20,7 @@ fn read(path: &str) -> Result<String> {
         .with_context(|| format!("{path} を読めない"))
 }
 
+/// 演習 `key` の問題、2 つの正解、`wrong.txt` の誤答。
 fn samples(key: &str) -> Result<Vec<Sample>> {
     let starter = read(&format!("{key}/starter.rs"))?;
     let solution = read(&format!("{key}/solution.rs"))?;
@@ -53,7 +54,8 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
 
 /// すべての答えを 1 つのプログラムにして動かし、答えごとの判定を返す。1 つずつコンパイルすると、10 倍かかる。
 fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
-    let (mut modules, mut calls) = (String::new(), String::new());
+    let mut modules = String::new();
+    let mut calls = String::new();
     for (number, sample) in samples.iter().enumerate() {
         modules += &format!("mod answer{number} {{\n{}}}\n", sample.source);
         calls += &format!("answer{number}::main(),");
@@ -74,7 +76,8 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
         }}"#
     );
     let folder = tempfile::tempdir()?;
-    let (file, program) = (folder.path().join("all.rs"), folder.path().join("all.exe"));
+    let file = folder.path().join("all.rs");
+    let program = folder.path().join("all.exe");
     std::fs::write(&file, source)?;
     let mut rustc = Command::new("rustc");
     rustc.args(["--edition=2024", "--deny=warnings", "-o"]).args([&program, &file]);
@@ -91,6 +94,7 @@ fn output(command: &mut Command) -> Result<String> {
 #[test]
 fn every_sample_answer_gets_its_verdict() -> Result<()> {
     let mut all = Vec::new();
+    // 引用符の中にあるのは、演習の名前だけである。
     for key in read("exercises.toml")?.split('"').skip(1).step_by(2) {
         all.extend(samples(key)?);
     }

@@ -48,7 +48,9 @@ pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
         for (level, depth) in [(Level::Region, 1), (Level::Zone, 2), (Level::Machine, 3)] {
             let domains: Vec<&[u8]> = places.iter().map(|place| &place[..depth]).collect();
             let mut case = case!(nodes, level);
-            match case.ask(|| tolerated(&nodes, level))?.cmp(&(fewest_fatal(&domains) - 1)) {
+            let given = case.ask(|| tolerated(&nodes, level))?;
+            let most = fewest_fatal(&domains) - 1;
+            match given.cmp(&most) {
                 Ordering::Greater => return case.fail(OVER),
                 Ordering::Less => return case.fail(UNDER),
                 Ordering::Equal => {}
@@ -61,6 +63,7 @@ pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
 /// 半数以上のノードを止めるのに要る、最少の故障の数。`domains` は、ノードごとの場所である。
 fn fewest_fatal(domains: &[&[u8]]) -> usize {
     let nodes = domains.len();
+    // 止まるノードの組を、ビットの並びで表す。
     let fatal = (0..1_usize << nodes).filter(|down| 2 * down.count_ones() as usize >= nodes);
     let failures = fatal.map(|down| {
         let stopped = (0..nodes).filter(|node| down >> node & 1 == 1);

@@ -36,7 +36,9 @@ pub fn check(lock_name: fn(&Job) -> String) -> Verdict {
         let mut case = Case::default();
         let given = name_of(&mut case, &job)?;
         let moved = Job { host: "web2".into(), directory: "v2".into(), ..job.clone() };
-        if let Some(other) = seen.insert(given.clone(), job.clone()).filter(|it| *it != job) {
+        if let Some(other) = seen.insert(given.clone(), job.clone())
+            && other != job
+        {
             name_of(&mut case, &other)?;
             return case.fail(SHARED);
         }
@@ -58,7 +60,8 @@ fn targets() -> Vec<[String; 3]> {
     }
     // 答えの選びそうな区切りと、そのエスケープを、境目の両側に置く。
     for mark in (0..128_u8).filter(|it| !it.is_ascii_alphanumeric()) {
-        let (plain, encoded) = (char::from(mark).to_string(), format!("%{mark:02X}"));
+        let plain = char::from(mark).to_string();
+        let encoded = format!("%{mark:02X}");
         let mut texts: Vec<String> =
             sequences(&[plain.as_str(), "\\"], 2).iter().map(|it| it.concat()).collect();
         texts.push(encoded);

@@ -84,6 +84,7 @@ struct Transaction {
     written: Option<u64>,
 }
 
+/// ロックサービスとデータベース。サーバーは、[`ORDERS`] の添字で表す。
 #[derive(Clone, Default)]
 struct World {
     stock: u64,
@@ -123,16 +124,19 @@ impl World {
             }
             Call::ReadOrder => {
                 transaction.snapshot.get_or_insert(self.stock);
-                (transaction.has_order, reply) = (true, Some(quantity));
+                transaction.has_order = true;
+                reply = Some(quantity);
             }
             Call::ReadStock => reply = Some(*transaction.snapshot.get_or_insert(self.stock)),
             Call::ReadStockForUpdate => {
-                self.row_lock = self.transactions[who].as_ref().map(|_| who);
+                // トランザクションの外で取った行ロックは、その文の終わりで外れる。
+                self.row_lock = if self.transactions[who].is_some() { Some(who) } else { None };
                 reply = Some(self.stock);
             }
             Call::WriteStock(_) if !transaction.has_order => return self.case.fail(APART),
             Call::WriteStock(stock) => {
-                (transaction.written, self.row_lock) = (Some(stock), Some(who))
+                transaction.written = Some(stock);
+                self.row_lock = Some(who);
             }
         }
         self.replies[who].push(reply.unwrap_or(0));
@@ -147,13 +151,17 @@ pub fn check(ship: fn(&mut App)) -> Verdict {
     explore(ship, World { stock: STOCK, ..World::default() })
 }
 
+/// `world` から、進めるサーバーを 1 手ずつ進める。どちらも進めなくなったら、在庫を確かめる。
 fn explore(ship: fn(&mut App), mut world: World) -> Verdict {
-    let (mut is_finished, mut has_moved) = (true, false);
+    let mut is_finished = true;
+    let mut has_moved = false;
     for who in [0, 1] {
         let mut app = App { replies: world.replies[who].clone().into_iter(), next: None };
         world.case.run(|| ship(&mut app))?;
         is_finished &= app.next.is_none();
-        if let Some(call) = app.next.filter(|&call| !world.must_wait(who, call)) {
+        if let Some(call) = app.next
+            && !world.must_wait(who, call)
+        {
             let mut next = world.clone();
             next.step(who, call)?;
             explore(ship, next)?;

@@ -96,7 +96,9 @@ impl Store {
         };
         self.case.note(format!("commit({version}, ファイル {}) → {reply:?}{truth}", file.id));
         self.land();
-        self.late = (fault == Fault::Late).then_some((version, file));
+        if fault == Fault::Late {
+            self.late = Some((version, file));
+        }
         Ok(reply)
     }
 
@@ -109,6 +111,7 @@ impl Store {
         Ok(())
     }
 
+    /// 操作を 1 つ数え、そこで起きることを返す。
     fn begin(&mut self) -> Result<Fault, TooManyCalls> {
         let fault = self.faults.next().ok_or(TooManyCalls)?;
         if let Fault::Rival(day) = fault
@@ -121,6 +124,7 @@ impl Store {
         Ok(fault)
     }
 
+    /// 遅れていたリクエストがあれば、届ける。
     fn land(&mut self) {
         let Some((version, file)) = self.late.take() else { return };
         let result = if self.add(version, file) { "載る" } else { "拒否される" };
@@ -153,7 +157,8 @@ pub fn check(publish: Answer) -> Verdict {
     let mut all = sequences(&[Nothing, ReplyLost, RequestLost, Late, Rival(7), Rival(8)], 4);
     // あきらめる回数を決めてある答えは、故障が続くと失敗する。
     all.push(vec![RequestLost; 40]);
-    let (other, rival) = (File { id: 9, day: 6 }, File { id: 5, day: 7 });
+    let other = File { id: 9, day: 6 };
+    let rival = File { id: 5, day: 7 };
     for files in [vec![], vec![other], vec![MINE, other], vec![other, rival]] {
         for faults in &all {
             play(publish, Manifest { version: 1, files: files.clone() }, faults)?;

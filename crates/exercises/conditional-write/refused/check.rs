@@ -51,7 +51,8 @@ pub fn check(next: fn(&Row, &Attempt) -> Next) -> Verdict {
             for version in [2, 3, u64::MAX] {
                 let row = Row { version, token: theirs, orders: orders.to_vec() };
                 let attempt = Attempt { order: 5, version: 1, token };
-                let (is_done, is_stale) = (orders.contains(&attempt.order), theirs > token);
+                let is_done = orders.contains(&attempt.order);
+                let is_stale = theirs > token;
                 let mut case = case!(row, attempt);
                 let harm = match case.ask(|| next(&row, &attempt))? {
                     Next::Done if !is_done => OVERSOLD,

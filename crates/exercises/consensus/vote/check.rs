@@ -74,7 +74,8 @@ pub fn check(vote: Answer) -> Verdict {
 fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
     let ballot = Ballot { term: log.term, voted_for: None };
     let mut node = Node { memory: ballot, disk: ballot };
-    let (mut newest, mut votes) = (log.term, Vec::new());
+    let mut newest = log.term;
+    let mut votes = Vec::new();
     let mut case = case!(log);
     for &step in steps {
         let Some(request) = step else {
@@ -84,14 +85,19 @@ fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
         };
         newest = newest.max(request.term);
         let is_rival = |it: &Request| it.term == request.term && it.candidate != request.candidate;
-        let objection = [
-            (request.term < newest, OLD),
-            (votes.iter().any(is_rival), TWICE),
-            ((request.log.term, request.log.length) < (log.term, log.length), BEHIND),
-        ];
+        let objection = if request.term < newest {
+            Some(OLD)
+        } else if votes.iter().any(is_rival) {
+            Some(TWICE)
+        } else if (request.log.term, request.log.length) < (log.term, log.length) {
+            Some(BEHIND)
+        } else {
+            None
+        };
         case.note(format!("{request:?}"));
-        match (case.ask(|| vote(&mut node, log, request))?, objection.iter().find(|it| it.0)) {
-            (true, Some((_, harm))) => return case.fail(harm),
+        let is_granted = case.ask(|| vote(&mut node, log, request))?;
+        match (is_granted, objection) {
+            (true, Some(harm)) => return case.fail(harm),
             (false, None) => return case.fail(DENIED),
             (true, None) => votes.push(request),
             (false, Some(_)) => {}

@@ -3,9 +3,11 @@ fn vote(node: &mut Node, log: LogEnd, request: Request) -> bool {
     if request.term < term {
         return false;
     }
-    let earlier = voted_for.filter(|_| request.term == term);
+    let mut voted_for = if request.term == term { voted_for } else { None };
     let is_behind = (request.log.term, request.log.length) < (log.term, log.length);
-    let voted_for = earlier.or((!is_behind).then_some(request.candidate));
+    if voted_for.is_none() && !is_behind {
+        voted_for = Some(request.candidate);
+    }
     node.disk = Ballot { term: request.term, voted_for };
     voted_for == Some(request.candidate)
 }

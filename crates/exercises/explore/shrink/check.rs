@@ -58,6 +58,7 @@ struct World {
 }
 
 impl World {
+    /// 1 手を実行し、時系列に添える言葉を返す。
     fn step(&mut self, action: Action) -> String {
         let token = |client| self.tokens[client as usize];
         match action {
@@ -70,16 +71,19 @@ impl World {
                 return "止まっているので、何もできない".into();
             }
             Acquire(it) if self.left == 0 => {
-                (self.left, self.issued) = (LENGTH, self.issued + 1);
+                self.left = LENGTH;
+                self.issued += 1;
                 self.tokens[it as usize] = self.issued;
                 return format!("トークン {}", self.issued);
             }
             Renew(it) if self.left > 0 && token(it) == self.issued => self.left = LENGTH,
             Register(it) if token(it) >= self.max.max(1) => {
-                (self.max, self.registered) = (token(it), self.registered.max(token(it)));
+                self.max = token(it);
+                self.registered = self.registered.max(token(it));
             }
             Write(it) if token(it) >= self.max.max(1) => {
-                (self.max, self.written) = (token(it), token(it));
+                self.max = token(it);
+                self.written = token(it);
                 self.is_broken |= self.written < self.registered;
                 return format!("トークン {} の書き込みを受理", self.written);
             }
@@ -92,7 +96,8 @@ impl World {
 
 /// 答えを確かめる。
 pub fn check(scenario: fn() -> Vec<Action>) -> Verdict {
-    let (mut case, mut world) = (Case::default(), World::default());
+    let mut case = Case::default();
+    let mut world = World::default();
     let actions = case.run(scenario)?;
     for (number, &action) in (1..).zip(&actions) {
         let line = format!("{number:>2}  {:17}{}", format!("{action:?}"), world.step(action));
@@ -114,7 +119,9 @@ fn nothing_shorter_breaks_the_property() {
     let actions = [actions, vec![Tick(LENGTH), RestartResource]].concat();
     for scenario in crate::judge::sequences(&actions, SHORTEST - 1) {
         let mut world = World::default();
-        scenario.iter().for_each(|&action| drop(world.step(action)));
+        for &action in &scenario {
+            world.step(action);
+        }
         assert!(!world.is_broken, "{scenario:?}");
     }
 }

@@ -22,7 +22,8 @@ const MISREPORTED: &str = "戻り値が行と合わないので、呼び出し�
 /// 答えを確かめる。
 pub fn check(transfer: fn(&mut Row, &mut Row, u64, u64) -> bool) -> Verdict {
     for [from_max, to_max, token] in tuples(&[1, 2, 3, 1 << 32, u64::MAX]) {
-        let (mut from, mut to) = (Row { max: from_max, value: 0 }, Row { max: to_max, value: 0 });
+        let mut from = Row { max: from_max, value: 0 };
+        let mut to = Row { max: to_max, value: 0 };
         let value = 500;
         let mut case = case!(from, to, token, value);
         let accepted = case.ask(|| transfer(&mut from, &mut to, token, value))?;

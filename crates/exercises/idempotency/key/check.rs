@@ -47,9 +47,9 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
         case.ask(|| key(attempt))
     };
     let mut seen: HashMap<String, Case> = HashMap::new();
-    for [order, part] in
-        tuples(&[1, 11, 2, 0, 10, 101, 1_001, (1 << 32) + 1, u64::MAX - 1, u64::MAX])
-    {
+    // 区切らずにつなぐと重なる組(1 と 11、11 と 1)と、型の端を含める。
+    let numbers = [1, 11, 2, 0, 10, 101, 1_001, (1 << 32) + 1, u64::MAX - 1, u64::MAX];
+    for [order, part] in tuples(&numbers) {
         for kind in [Kind::Charge, Kind::Refund] {
             let first =
                 Attempt { server: "A".into(), token: 1, tries: 0, order, part, kind, yen: 3_000 };

@@ -59,7 +59,10 @@ pub fn check(predictions: fn() -> Vec<(Action, Outcome)>) -> Verdict {
     if steps.len() < STEPS {
         return case.fail("筋書きの手が、問題より少ない。手は変えずに、結果だけを書く。");
     }
-    let (mut now, mut token, mut holder, mut expiry) = (0_u64, 0, None, 0);
+    let mut now = 0_u64;
+    let mut token = 0;
+    let mut holder = None;
+    let mut expiry = 0;
     for (action, predicted) in steps {
         case.note(format!("時刻 {now:>2}  {action:?} → {predicted:?}"));
         if let Tick(length) = action {
@@ -77,7 +80,9 @@ pub fn check(predictions: fn() -> Vec<(Action, Outcome)>) -> Verdict {
             return case.fail(harm(action, predicted, outcome));
         }
         holder = next;
-        token += u64::from(matches!(outcome, Granted(_)));
+        if let Granted(issued) = outcome {
+            token = issued;
+        }
         if matches!(outcome, Granted(_) | Renewed) {
             expiry = now.saturating_add(LENGTH);
         }

@@ -35,7 +35,7 @@ struct Process {
 impl Machine {
     /// プロセス `pid` の開始時刻。このサーバーで動いていなければ `None`。
     pub fn started(&self, pid: u32) -> Option<u64> {
-        (self.running.pid == pid).then_some(self.running.started)
+        if self.running.pid == pid { Some(self.running.started) } else { None }
     }
 }
 

@@ -54,11 +54,12 @@ const MISKEPT: &str = "応答とキーの中身が合わないので、持ち主
 pub fn check(handle: Answer) -> Verdict {
     let node = Node { key: None, started: 5_000, max_ttl: 10_000 };
     let held = Node { key: Some(Key { value: 11, expiry: 18_000 }), ..node };
+    // 起動のあとの待機が終わる前後と、キーの期限の前後を試す。
     let empty = [5_000, 9_000, 14_999, 15_000].map(|now| (node, now));
-    for (node, now) in [empty, [16_000, 17_999, 18_000, 30_000].map(|now| (held, now))].concat() {
-        for command in
-            [Command::Set { ttl: 3_000 }, Command::Extend { ttl: 3_000 }, Command::Release]
-        {
+    let locked = [16_000, 17_999, 18_000, 30_000].map(|now| (held, now));
+    let commands = [Command::Set { ttl: 3_000 }, Command::Extend { ttl: 3_000 }, Command::Release];
+    for (node, now) in [empty, locked].concat() {
+        for command in commands {
             judge(handle, node, command, 11, now)?;
             judge(handle, node, command, 22, now)?;
         }
@@ -68,7 +69,8 @@ pub fn check(handle: Answer) -> Verdict {
 
 fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64) -> Verdict {
     let live = |node: Node| node.key.filter(|key| now < key.expiry);
-    let (before, is_waiting) = (live(node), now - node.started < node.max_ttl);
+    let before = live(node);
+    let is_waiting = now - node.started < node.max_ttl;
     let is_holder = before.is_some_and(|key| key.value == value);
     let (is_allowed, harm, after) = match command {
         Command::Set { ttl } => (before.is_none(), TAKEN, Some(Key { value, expiry: now + ttl })),
@@ -78,11 +80,12 @@ fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64)
     let mut case = case!(node, command, value, now);
     let accepted = case.ask(|| handle(&mut node, command, value, now))?;
     case.note(format!("そのあとのキー: {:?}", node.key));
+    let expected = if accepted { after } else { before };
     match accepted {
         true if is_waiting => case.fail(EARLY),
         true if !is_allowed => case.fail(harm),
         false if is_allowed && !is_waiting => case.fail(DENIED),
-        _ if live(node) != if accepted { after } else { before } => case.fail(MISKEPT),
+        _ if live(node) != expected => case.fail(MISKEPT),
         _ => Ok(()),
     }
 }

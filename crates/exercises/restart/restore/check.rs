@@ -3,7 +3,8 @@
 use crate::Verdict;
 use crate::judge::{case, tuples};
 
-const REUSED: &str = "発行済みかもしれないトークンから始めるので、在庫の行が、障害の前とあとの持ち主を見分けられない。";
+const REUSED: &str = "発行済みかもしれないトークンから始めるので、\
+    在庫の行が、障害の前とあとの持ち主を見分けられない。";
 const WASTED: &str = "必要より先までトークンを飛ばすので、復元のたびにトークンを無駄にする。";
 const STOPPED: &str =
     "まだ発行できるのにトークンが尽きたと答えるので、復元しても誰も取得できない。";
