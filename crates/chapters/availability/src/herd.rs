@@ -66,6 +66,7 @@ fn backoff(failures: u32, random: u64) -> Time {
 }
 // ANCHOR_END: backoff
 
+/// 1 台のクライアントと、サービスが持つそのセッション。
 #[derive(Clone, Copy, Default)]
 struct Member {
     /// 次にリクエストを送る時刻
@@ -86,6 +87,15 @@ impl Member {
         (self.turn..self.deadline).contains(&now)
     }
 
+    /// いま送ったリクエストが失敗した場合の予定を入れておく。応答が間に合えば、`succeed` が延長の予定に替える。
+    fn plan_retry(&mut self, retry: Retry, now: Time, random: u64) {
+        self.attempts += 1;
+        self.next = now + TIMEOUT;
+        if retry == Retry::Backoff {
+            self.next += backoff(self.attempts, random);
+        }
+    }
+
     /// `sent` に送ったリクエストの応答が、タイムアウトの前に届いた。
     fn succeed(&mut self, session: Session, sent: Time, now: Time) {
         if session == Session::New && now >= self.deadline {
@@ -103,20 +113,21 @@ impl Member {
 pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
     let member = |next| Member { next, deadline: LEASE, kept_until: LEASE, ..Member::default() };
     let mut members: Vec<Member> = (0..INTERVAL).cycle().take(CLIENTS).map(member).collect();
-    let (mut queue, mut valid, mut random) = (VecDeque::new(), Vec::new(), Pcg32::new(1, 0));
+    let mut queue = VecDeque::new();
+    let mut valid = Vec::new();
+    // どのマシンでも同じ図になるように、乱数の種は固定する。
+    let mut random = Pcg32::new(1, 0);
     let back = ONSET + outage * SECOND;
     for now in 0..=back + WATCH {
-        for (id, me) in members.iter_mut().enumerate() {
-            me.has_expired |= now >= me.deadline;
+        for (id, member) in members.iter_mut().enumerate() {
+            member.has_expired |= now >= member.deadline;
+            // 復旧したサービスは、覚えているセッションを最初から数え直す。
             if now == back {
-                me.kept_until = now + LEASE;
+                member.kept_until = now + LEASE;
             }
-            if me.next == now {
+            if member.next == now {
                 queue.push_back((id, now));
-                me.attempts += 1;
-                // 失敗した場合の予定を入れておく。応答が間に合えば、`succeed` が延長の予定に替える。
-                let wait = backoff(me.attempts, random.next_u64());
-                me.next = now + TIMEOUT + if retry == Retry::Backoff { wait } else { 0 };
+                member.plan_retry(retry, now, random.next_u64());
             }
         }
         if (ONSET..back).contains(&now) {
@@ -124,14 +135,18 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
         }
         serve(&mut queue, &mut members, session, now);
         if now.is_multiple_of(SECOND) {
-            valid.push(members.iter().filter(|me| me.is_valid(now)).count());
+            valid.push(members.iter().filter(|member| member.is_valid(now)).count());
         }
     }
-    let after = &valid[(back / SECOND) as usize..];
-    let settled = after.iter().rposition(|count| *count < CLIENTS).map_or(0, |at| at + 1);
-    let seconds = (settled < after.len()).then_some(settled);
-    let expired = members.iter().filter(|me| me.has_expired).count();
+    let seconds = settled_at(&valid[(back / SECOND) as usize..]);
+    let expired = members.iter().filter(|member| member.has_expired).count();
     Recovery { valid, expired, seconds }
+}
+
+/// 1 秒ごとの有効な持ち主の数 `valid` が、何秒目から終わりまで全員のままか。
+fn settled_at(valid: &[usize]) -> Option<usize> {
+    let settled = valid.iter().rposition(|count| *count < CLIENTS).map_or(0, |at| at + 1);
+    if settled < valid.len() { Some(settled) } else { None }
 }
 
 /// 届いた順に処理する。タイムアウト済みのリクエストも処理能力を使うが、応答は受け取られない。

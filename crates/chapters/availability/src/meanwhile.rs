@@ -34,27 +34,33 @@ pub enum Cause {
 /// 在庫に起きたことと、題が `title` の図。A が読んでから書くまでの間に、B は取得できれば出荷する。
 #[must_use]
 pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Timeline) {
-    let mut it = World::new(title, policy);
-    let old = it.acquire(A).filter(|_| policy != Policy::Stop);
-    it.lose_contact(cause);
-    it.pass_deadline();
-    it.access(A, old, Stock::read);
-    let new = it.acquire(B);
-    it.access(B, new, Stock::read);
-    it.access(B, new, Stock::write);
-    it.access(A, old, Stock::write);
-    (
-        it.stock.ending(),
-        Timeline { unit: "秒".to_owned(), outcome: it.stock.outcome(), ..it.pen.finish() },
-    )
+    let mut world = World::new(title, policy);
+    let mut old = world.acquire(A);
+    world.lose_contact(cause);
+    world.pass_deadline();
+    if policy == Policy::Stop {
+        old = None;
+    }
+    world.access(A, old, Stock::read);
+    let new = world.acquire(B);
+    world.access(B, new, Stock::read);
+    world.access(B, new, Stock::write);
+    world.access(A, old, Stock::write);
+
+    let outcome = world.stock.outcome();
+    let timeline = Timeline { unit: "秒".to_owned(), outcome, ..world.pen.finish() };
+    (world.stock.ending(), timeline)
 }
 
+/// ロックサービスと在庫と、書きかけの図。
 struct World {
     policy: Policy,
     now: Time,
     lock: Lock,
+    /// ロックサービスから見た持ち主
     holder: Option<Client>,
     is_down: bool,
+    /// 持っているつもりのクライアント
     believers: Clients,
     stock: Stock,
     pen: Pen,
@@ -63,11 +69,18 @@ struct World {
 impl World {
     fn new(title: &str, policy: Policy) -> World {
         let lanes = [rival_lanes(), vec![Lane::new(SERVICE, Kind::Service), Stock::lane()]];
-        let (lock, pen) = (Lock::new(LEASE, Disk::default()), Pen::new(title, lanes.concat()));
-        let (now, holder, is_down, believers, stock) = Default::default();
-        let mut it = World { policy, now, lock, holder, is_down, believers, stock, pen };
-        it.end_step();
-        it
+        let mut world = World {
+            policy,
+            now: 0,
+            lock: Lock::new(LEASE, Disk::default()),
+            holder: None,
+            is_down: false,
+            believers: Clients::default(),
+            stock: Stock::default(),
+            pen: Pen::new(title, lanes.concat()),
+        };
+        world.end_step();
+        world
     }
 
     fn acquire(&mut self, who: Client) -> Option<Hold> {
@@ -99,7 +112,8 @@ impl World {
     }
 
     fn pass_deadline(&mut self) {
-        (self.now, self.holder) = (LEASE, None);
+        self.now = LEASE;
+        self.holder = None;
         if self.policy == Policy::Stop {
             self.believers.remove(A);
             self.pen.mark("A", "期限", "期限が来たので、A は処理をやめた。");

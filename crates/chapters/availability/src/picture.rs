@@ -26,30 +26,35 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
     let mut words = Vec::new();
     let mut parts = vec![REGIONS.to_owned()];
     for zone in EAST {
-        let (x, name) = (LEFT[zone as usize] + WIDTH / 2, zone.name());
+        let x = LEFT[zone as usize] + WIDTH / 2;
+        let name = zone.name();
         parts.push(format!(r#"<text class="dg-note dg-dim" x="{x}" y="40">{name}</text>"#));
     }
     for (row, (placement, down)) in cases.iter().enumerate() {
-        let (top, name) = (HEAD + row * ROW, placement.name);
-        let (class, verdict) = match placement.survives(down) {
-            true => ("dg-safe", "過半数あり"),
-            false => ("dg-harm", "過半数なし"),
+        let top = HEAD + row * ROW;
+        let name = placement.name;
+        let (class, verdict) = if placement.survives(down) {
+            ("dg-safe", "過半数あり")
+        } else {
+            ("dg-harm", "過半数なし")
         };
-        let (left, y) = (placement.nodes.len() - placement.count(down), top + 14);
+        let left = placement.nodes.len() - placement.count(down);
+        let y = top + 14;
         parts.push(format!(
-            r#"<text class="dg-bold dg-start" x="2" y="{y}">{name}: <tspan class="{class}">残り {left}、{verdict}</tspan></text>"#
+            "<text class=\"dg-bold dg-start\" x=\"2\" y=\"{y}\">{name}: \
+             <tspan class=\"{class}\">残り {left}、{verdict}</tspan></text>"
         ));
-        let count = |zone: Zone| placement.count(&[zone]);
-        parts.extend(Zone::ALL.map(|it| zone_box(it, count(it), down.contains(&it), top + 23)));
+        for zone in Zone::ALL {
+            parts.push(zone_box(zone, placement.count(&[zone]), down.contains(&zone), top + 23));
+        }
         let [nodes, down] = [placement.nodes, down].map(names);
         words.push(format!("{name}({nodes})で {down} が止まると、残り {left}、{verdict}。"));
     }
     let bottom = HEAD + cases.len() * ROW;
     parts.push(format!(r#"<g transform="translate(0 {bottom})">{LEGEND}</g>"#));
     let svg = format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", bottom + 20, parts.join("\n"));
-    Drawing {
-        title: "ノードの配置と、故障のあとに残るノード".to_owned(), svg, words
-    }
+    let title = "ノードの配置と、故障のあとに残るノード".to_owned();
+    Drawing { title, svg, words }
 }
 
 fn names(zones: &[Zone]) -> String {
@@ -61,12 +66,14 @@ fn zone_box(zone: Zone, nodes: usize, is_down: bool, top: usize) -> String {
     let (frame, dot) =
         if is_down { ("dg-frame dg-dashed", "dg-frame") } else { ("dg-box", "dg-solid") };
     let left = LEFT[zone as usize];
-    let mut parts = vec![format!(
+    let mut svg = format!(
         r#"<rect class="{frame}" x="{left}" y="{top}" width="{WIDTH}" height="30" rx="4"/>"#
-    )];
-    parts.extend((0..nodes).map(|node| {
-        let (x, y) = (left + WIDTH / 2 + 16 * node + 8 - 8 * nodes, top + 15);
-        format!(r#"<circle class="{dot}" cx="{x}" cy="{y}" r="6"/>"#)
-    }));
-    parts.concat()
+    );
+    let y = top + 15;
+    for node in 0..nodes {
+        // 16 おきの丸の列を、箱の中央に置く。
+        let x = left + WIDTH / 2 + 16 * node + 8 - 8 * nodes;
+        svg += &format!(r#"<circle class="{dot}" cx="{x}" cy="{y}" r="6"/>"#);
+    }
+    svg
 }

@@ -38,7 +38,11 @@ impl Zone {
 
     /// 往復時間。単位はミリ秒。同じゾーンの中は、公表値がないので 1 とおく。
     fn round_trip(self, other: Zone) -> u64 {
-        let region = |zone| [0, 0, 0, 1, 2][zone as usize];
+        let region = |zone| match zone {
+            EastA | EastB | EastC => 0,
+            West => 1,
+            America => 2,
+        };
         if self == other { 1 } else { ROUND_TRIPS[region(self)][region(other)] }
     }
 }

@@ -42,13 +42,11 @@ pub fn chapter() -> Chapter {
         },
         DrawingSource { name: "herd", provenance: Model, make: || Ok(holders()) },
     ];
-    Chapter { name: "availability", tables, drawings, ..Chapter::default() }.with_run_table(
-        "policies",
-        Model,
-        || Ok(policies()),
-    )
+    let chapter = Chapter { name: "availability", tables, drawings, ..Chapter::default() };
+    chapter.with_run_table("policies", Model, || Ok(policies()))
 }
 
+/// 配置ごとの、耐えられる故障と取得の時間。
 fn placements() -> Table {
     let row = |(placement, _): (Placement, _)| {
         let survived = [
@@ -71,6 +69,7 @@ fn placements() -> Table {
     Table::of(header, PLACEMENTS.map(row))
 }
 
+/// 延長できない A の方針と、その原因ごとの結末。
 fn policies() -> RunTable {
     let policies = [
         ("期限で止まる", Policy::Stop),
@@ -97,32 +96,39 @@ fn policies() -> RunTable {
     RunTable { header: ["A の方針", causes[0].0, causes[1].0].map(str::to_owned).into(), rows }
 }
 
+/// 停止の長さとリトライの仕方ごとの、復旧までの時間。
 fn outages() -> Table {
     let row = |outage| {
-        let [a, b, c] = RETRIES.map(|(_, retry, session)| {
-            let run = herd::run(outage, retry, session);
-            let words = match (grouped(run.expired), run.seconds) {
-                _ if run.expired == 0 => "失効なし".to_owned(),
-                (count, Some(seconds)) => format!("{count} 台が失効、{seconds} 秒で戻る"),
-                (count, None) => format!("{count} 台が失効、戻らない"),
-            };
-            Status::of(run.seconds.is_none()).cell(&words).to_string()
-        });
-        [format!("{outage} 秒"), a, b, c]
+        let [at_once, backoff, new_session] =
+            RETRIES.map(|(_, retry, session)| recovery_cell(outage, retry, session));
+        [format!("{outage} 秒"), at_once, backoff, new_session]
     };
     Table::of(["停止", RETRIES[0].0, RETRIES[1].0, RETRIES[2].0], OUTAGES.map(row))
+}
+
+fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
+    let run = herd::run(outage, retry, session);
+    let count = grouped(run.expired);
+    let words = match run.seconds {
+        _ if run.expired == 0 => "失効なし".to_owned(),
+        Some(seconds) => format!("{count} 台が失効、{seconds} 秒で戻る"),
+        None => format!("{count} 台が失効、戻らない"),
+    };
+    Status::of(run.seconds.is_none()).cell(&words).to_string()
 }
 
 /// 有効な持ち主の数のグラフ。
 fn holders() -> Drawing {
     let [.., outage] = OUTAGES;
-    let (down, back) = ((ONSET / SECOND) as usize, (ONSET / SECOND + outage) as usize);
+    let down = (ONSET / SECOND) as usize;
+    let back = (ONSET / SECOND + outage) as usize;
     let runs =
         RETRIES.map(|(name, retry, session)| (name, herd::run(outage, retry, session).valid));
     let point = |valid: &[usize], at: usize| (at as f64, valid[at] as f64);
     let line = |(name, valid): &(&str, Vec<usize>)| {
         ((*name).to_owned(), (0..=PLOTTED).map(|at| point(valid, at)).collect())
     };
+    // 復旧のあとで、持ち主の数が初めて減る点に印をつける。
     let relapse = runs.iter().find_map(|(_, valid)| {
         (back..PLOTTED).find(|at| valid[at + 1] < valid[*at]).map(|at| point(valid, at))
     });

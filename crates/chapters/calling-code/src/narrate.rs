@@ -15,17 +15,21 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
     let operations: Vec<&Operation> = all.iter().filter(|it| it.event.run == run).collect();
     let actions = || operations.iter().map(|it| &it.event.action);
     let locks: BTreeSet<&str> = actions().filter_map(Action::lock).collect();
-    let has_stock = actions().any(|it| matches!(it, Action::Read(_)));
 
     let clients = CLIENTS.into_iter().zip(1..);
     let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
     lanes.extend(locks.iter().map(|name| Lane::new(name, Kind::Service)));
-    lanes.extend(has_stock.then(|| Lane::new(STOCK, Kind::Store)));
+    let first = operations.first()?;
+    let mut stock = None;
+    if actions().any(|it| matches!(it, Action::Read(_))) {
+        lanes.push(Lane::new(STOCK, Kind::Store));
+        stock = Some(first.observed);
+    }
     let mut narrator = Narrator {
         pen: Pen::new(title, lanes),
         holders: locks.into_iter().map(|name| (name, None)).collect(),
         clients: Default::default(),
-        stock: has_stock.then_some(operations.first()?.observed),
+        stock,
         ledger: Ledger::default(),
         harm: None,
         outcome: String::new(),
@@ -48,6 +52,7 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
     Some(narrator.finish())
 }
 
+/// 1 つのプロセスについて、出来事から分かること。
 #[derive(Default)]
 struct Client<'a> {
     /// 持っているつもりのロック
@@ -57,6 +62,7 @@ struct Client<'a> {
     is_in_job: bool,
 }
 
+/// 書きかけの図と、そこまでの出来事から分かること。
 struct Narrator<'a> {
     pen: Pen,
     /// ロックごとの持ち主
@@ -71,8 +77,10 @@ struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
+    /// 出来事の印と文を書く。
     fn tell(&mut self, Event { by, action, .. }: &Event) {
-        let (who, attempt) = (CLIENTS[*by], self.clients[*by].attempt);
+        let who = CLIENTS[*by];
+        let attempt = self.clients[*by].attempt;
         let (label, words): (&str, &str) = match action {
             Action::Libraries(_) | Action::Servers(_) => return,
             Action::Expired(name) => {
@@ -112,7 +120,8 @@ impl<'a> Narrator<'a> {
 
     /// 誰が何を持っているかを追い、ロックとジョブの害を見つける。
     fn follow(&mut self, Event { by, action, .. }: &'a Event) {
-        let (by, who) = (*by, CLIENTS[*by]);
+        let by = *by;
+        let who = CLIENTS[by];
         let [a, b] = &mut self.clients;
         let (client, other) = if by == 0 { (a, &*b) } else { (b, &*a) };
         let has_failed = matches!(client.attempt, Some(Action::AcquireFailed(..)));
@@ -120,8 +129,9 @@ impl<'a> Narrator<'a> {
         match action {
             Action::Waiting(name) => {
                 client.attempt = Some(action);
-                let is_cycle = matches!(other.attempt, Some(Action::Waiting(_)));
-                harm = is_cycle.then_some((name.as_str(), "デッドロック"));
+                if let Some(Action::Waiting(_)) = other.attempt {
+                    harm = Some((name.as_str(), "デッドロック"));
+                }
             }
             Action::Acquired(name) => {
                 client.attempt = Some(action);
@@ -131,8 +141,10 @@ impl<'a> Narrator<'a> {
             }
             Action::Refused(name) => {
                 client.attempt = Some(action);
-                let is_orphan = !other.believed.contains(name.as_str());
-                harm = is_orphan.then_some((name.as_str(), "ロックが残る"));
+                // 相手も持っているつもりでないなら、解放されずに残ったロックである。
+                if !other.believed.contains(name.as_str()) {
+                    harm = Some((name.as_str(), "ロックが残る"));
+                }
                 self.outcome = format!("{who} が見送る");
             }
             Action::AcquireFailed(..) => client.attempt = Some(action),
@@ -140,11 +152,17 @@ impl<'a> Narrator<'a> {
                 client.believed.remove(name.as_str());
                 self.holders.insert(name, None);
             }
-            Action::ReleaseFailed(name, _) => _ = client.believed.remove(name.as_str()),
-            Action::Expired(name) => _ = self.holders.insert(name, None),
+            Action::ReleaseFailed(name, _) => {
+                client.believed.remove(name.as_str());
+            }
+            Action::Expired(name) => {
+                self.holders.insert(name, None);
+            }
             Action::Started => {
                 client.is_in_job = true;
-                harm = other.is_in_job.then_some((who, "二重実行"));
+                if other.is_in_job {
+                    harm = Some((who, "二重実行"));
+                }
             }
             Action::Finished | Action::Cancelled => client.is_in_job = false,
             Action::Returned(None) if has_failed => harm = Some((who, "実行せずに成功")),
@@ -159,7 +177,10 @@ impl<'a> Narrator<'a> {
 
     /// 在庫が変わっていたら、`by` の更新がコミットされている。
     fn observe(&mut self, by: usize, stock: i32) {
-        let Some(before) = self.stock.filter(|before| *before != stock) else { return };
+        let Some(before) = self.stock else { return };
+        if before == stock {
+            return;
+        }
         self.stock = Some(stock);
         self.pen.arrow([CLIENTS[by], STOCK], true, "");
         let write = history::deduction([A, B][by], before.into(), stock.into());
@@ -169,6 +190,7 @@ impl<'a> Narrator<'a> {
         }
     }
 
+    /// すべてのレーンの様子を書いて、手を終える。
     fn show(&mut self, seconds: u64) {
         for (by, Client { believed, .. }) in self.clients.iter().enumerate() {
             let look = if believed.is_empty() {

@@ -36,29 +36,35 @@ const SIDES: [Side; 2] = [("wrong", "誤ったコード"), ("right", "正しい�
 #[must_use]
 pub fn chapter() -> Chapter {
     let mut chapter = Chapter { name: "calling-code", ..Chapter::default() };
-    for mistake @ ((file, _), run, _) in MISTAKES {
-        chapter.timelines.extend(SIDES.map(|side| {
-            let name = format!("{file}__{run}_{}", side.0);
-            TimelineSource::new(&name, Recording, move || timeline(mistake, side))
-        }));
+    for mistake in MISTAKES {
+        let ((file, _), run, _) = mistake;
+        for side in SIDES {
+            let (suffix, _) = side;
+            let name = format!("{file}__{run}_{suffix}");
+            let make = move || timeline(mistake, side);
+            chapter.timelines.push(TimelineSource::new(&name, Recording, make));
+        }
     }
     chapter.with_run_table("mistakes", Recording, mistakes)
 }
 
-fn timeline(((_, json), run, title): Mistake, side: Side) -> Result<Timeline, ChapterError> {
+fn timeline(mistake: Mistake, (suffix, column): Side) -> Result<Timeline, ChapterError> {
+    let ((_, json), run, title) = mistake;
     let all: Vec<Operation> = golden::read("crates/chapters/calling-code/recorded", json)?;
-    let run = format!("{run}_{}", side.0);
-    let title = format!("{title}({})", side.1);
+    let run = format!("{run}_{suffix}");
+    let title = format!("{title}({column})");
     narrate::timeline(&title, &all, &run).ok_or(ChapterError::NotFound(run))
 }
 
 fn mistakes() -> Result<RunTable, ChapterError> {
     let mut rows = Vec::new();
     for mistake in MISTAKES {
-        let mut row = vec![RunCell::text(mistake.2)];
+        let (_, _, heading) = mistake;
+        let mut row = vec![RunCell::text(heading)];
         for side in SIDES {
             let run = timeline(mistake, side)?;
-            let (is_harmful, words) = (run.impact() == Some(Impact::Harm), run.outcome.clone());
+            let is_harmful = run.impact() == Some(Impact::Harm);
+            let words = run.outcome.clone();
             row.push(RunCell::run(is_harmful, &words, run));
         }
         rows.push(row);

@@ -7,6 +7,7 @@ use chart::Table;
 /// 期間 `lease` のリースから引くマージン。`ppm` はドリフトの上限で、1% なら 10,000。
 #[must_use]
 pub fn margin(lease: Duration, ppm: u32) -> Duration {
+    // サービスの時計が速く、自分の時計が遅い場合の差。期間 × (1 − (1 − ρ) / (1 + ρ)) を整理した式である。
     lease * 2 * ppm / (1_000_000 + ppm)
 }
 
@@ -48,7 +49,8 @@ fn under_chrony(maxslewrate: u32, maxdrift: u32) -> u32 {
 
 /// 時刻同期の設定ごとの、10 秒のリースのマージン。ミリ秒に切り上げる。
 pub(crate) fn real_margins() -> Table {
-    let (maxslewrate, maxdrift) = (1_000, 500);
+    let maxslewrate = 1_000;
+    let maxdrift = 500;
     let bounds = [
         ("時刻同期なし(水晶の誤差だけ)".to_owned(), CRYSTAL),
         (

@@ -5,7 +5,7 @@ use sim::Client::{self, A, B};
 
 use crate::design::{Design, Fault, Guard, Service};
 use crate::lock::Lock;
-use crate::outcome::Outcome;
+use crate::outcome::{Event, Outcome};
 
 /// 初めの在庫の数。
 pub const STOCK: i64 = 100;
@@ -83,14 +83,20 @@ impl Database {
             Guard::Version if update.stamp == self.stamp => self.stamp + 1,
             Guard::Transaction | Guard::Token | Guard::Version => return false,
         };
-        (self.stock, self.processed[update.order]) = (update.left, true);
+        self.stock = update.left;
+        self.processed[update.order] = true;
         true
     }
 
     /// 処理済みの注文をすべて引いた、あるべき在庫の数。
     pub(crate) fn expected(&self) -> i64 {
-        let sizes = ORDERS.into_iter().zip(self.processed);
-        STOCK - sizes.filter_map(|(size, is_done)| is_done.then_some(size)).sum::<i64>()
+        let mut stock = STOCK;
+        for (size, is_processed) in ORDERS.into_iter().zip(self.processed) {
+            if is_processed {
+                stock -= size;
+            }
+        }
+        stock
     }
 }
 
@@ -120,7 +126,8 @@ impl State {
     fn start_over(&mut self, client: Client) {
         self.lock.abandon(client);
         let worker = &mut self.workers[client as usize];
-        (worker.phase, worker.token) = (Phase::Idle, 0);
+        worker.phase = Phase::Idle;
+        worker.token = 0;
     }
 }
 
@@ -151,15 +158,6 @@ pub enum Action {
     End,
 }
 
-/// 1 手で起きたことのうち、結末の判定に使うもの。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Event {
-    /// 2 人が、同時に持っているつもりになった
-    Overlapped,
-    /// この結末に当たることが起きた
-    Reached(Outcome),
-}
-
 impl Batch {
     /// 表と同じ範囲(注文 2 件)のモデル。
     #[must_use]
@@ -181,18 +179,25 @@ impl Batch {
         (0..self.orders).filter(move |order| !processed[*order])
     }
 
+    fn has_work(&self, state: &State) -> bool {
+        self.unprocessed(state).next().is_some()
+    }
+
+    /// 止まっているワーカー。落ちたワーカーは含まない。
     fn paused(&self, state: &State) -> Option<Client> {
-        (state.is_stopped && self.fault == Fault::Pause).then_some(A)
+        if state.is_stopped && self.fault == Fault::Pause { Some(A) } else { None }
     }
 
     fn worker_actions(&self, state: &State, by: Client, out: &mut Vec<Action>) {
-        let Design { service, .. } = self.design;
-        let (phase, lock) = (state.worker(by).phase, &state.lock);
-        let has_work = self.unprocessed(state).next().is_some();
+        let phase = state.worker(by).phase;
+        let lock = &state.lock;
+        let has_work = self.has_work(state);
         match phase {
             Phase::Idle if self.has_lock() => {
                 let may_try = has_work && usize::from(lock.issued(by)) < self.last_token();
-                out.extend(lock.acquired(by).filter(|_| may_try).map(|_| Action::Acquire(by)));
+                if may_try && lock.acquired(by).is_some() {
+                    out.push(Action::Acquire(by));
+                }
             }
             Phase::Acquired if !has_work => out.push(Action::Release(by)),
             Phase::Idle | Phase::Acquired => {
@@ -202,13 +207,16 @@ impl Batch {
             Phase::Shipped(_) => out.push(Action::Write(by)),
             Phase::Done => out.push(Action::Release(by)),
         }
-        if service.expires() && !matches!(phase, Phase::Idle | Phase::Done) && !lock.can_renew(by) {
+        let is_working = !matches!(phase, Phase::Idle | Phase::Done);
+        if is_working && self.design.service.expires() && !lock.can_renew(by) {
             out.push(Action::GiveUp(by));
         }
     }
 
+    /// 在庫を読み、次の段階を返す。登録を拒否されたら、あとは解放するだけである。
     fn read(&self, state: &mut State, by: Client, order: usize) -> Phase {
-        let (worker, database) = (state.worker(by), &mut state.database);
+        let worker = state.worker(by);
+        let database = &mut state.database;
         if self.design.guard == Guard::Token {
             if worker.token < database.stamp {
                 return Phase::Done;
@@ -225,7 +233,9 @@ impl Batch {
             return;
         }
         state.shipments[order] += 1;
-        events.extend(is_repeated.then_some(Event::Reached(Outcome::Doubled)));
+        if is_repeated {
+            events.push(Event::Reached(Outcome::Doubled));
+        }
     }
 
     fn deliver(&self, state: &mut State, update: Update, is_open: bool, events: &mut Vec<Event>) {
@@ -244,7 +254,8 @@ impl Batch {
         match self.fault {
             Fault::Crash => {
                 state.lock.abandon(A);
-                (state.workers[0], state.is_stopped) = (Worker::default(), true);
+                state.workers[A as usize] = Worker::default();
+                state.is_stopped = true;
             }
             Fault::Pause => state.is_stopped = true,
             // 結果の分からない書き込みを残して解放すると、どのロックでも次の持ち主の更新が消えうる。
@@ -284,8 +295,10 @@ impl Batch {
                 if self.design.guard == Guard::Token {
                     state.workers[at].token = state.lock.issue(by)?;
                 }
-                let is_overlap = state.workers[1 - at].phase != Phase::Idle;
-                events.extend(is_overlap.then_some(Event::Overlapped));
+                let rival = state.workers[1 - at];
+                if rival.phase != Phase::Idle {
+                    events.push(Event::Overlapped);
+                }
                 Phase::Acquired
             }
             (Action::Read(_, order), _) => self.read(state, by, order),
@@ -325,8 +338,8 @@ impl Batch {
                 self.deliver(state, update, is_open, events);
             }
             Action::Expire => state.lock = state.lock.expired(self.paused(state))?,
-            Action::End => events
-                .extend(self.unprocessed(state).next().map(|_| Event::Reached(Outcome::Stuck))),
+            Action::End if self.has_work(state) => events.push(Event::Reached(Outcome::Stuck)),
+            Action::End => {}
         }
         Some(())
     }
@@ -356,14 +369,22 @@ impl Model for Batch {
         }
         let listed = out.len();
         // 同じ長さの実行のうち、A が始めて、故障のあとは B が先に動くものが図になる。
-        for by in if state.has_failed { [B, A] } else { [A, B] } {
+        let turns = if state.has_failed { [B, A] } else { [A, B] };
+        for by in turns {
             if by == B || !state.is_stopped {
                 self.worker_actions(state, by, out);
             }
         }
-        out.extend(state.lock.expired(self.paused(state)).map(|_| Action::Expire));
-        out.extend(self.paused(state).map(|_| Action::Resume));
-        out.extend(state.in_flight.map(|_| Action::Arrive));
+        let paused = self.paused(state);
+        if state.lock.expired(paused).is_some() {
+            out.push(Action::Expire);
+        }
+        if paused.is_some() {
+            out.push(Action::Resume);
+        }
+        if state.in_flight.is_some() {
+            out.push(Action::Arrive);
+        }
         if out.len() == listed {
             out.push(Action::End);
             return;
@@ -371,7 +392,9 @@ impl Model for Batch {
         // 故障は起きなくてもよいので、「先へ進める」には数えない。
         let can_fail =
             self.fault != Fault::Delay || matches!(state.worker(A).phase, Phase::Shipped(_));
-        out.extend((can_fail && !state.has_failed).then_some(Action::Fail));
+        if can_fail && !state.has_failed {
+            out.push(Action::Fail);
+        }
     }
 
     fn step(&self, state: &mut State, action: Action, events: &mut Vec<Event>) -> bool {

@@ -35,6 +35,7 @@ pub(crate) fn ratios(lock: &str) -> Result<[f64; 3], ChapterError> {
     Ok(quartiles(pairs.map(|(own, base)| f64::from(*own) / f64::from(*base)).collect()))
 }
 
+/// ロックごとの、時間の中央値と、Redis との比の範囲。
 pub(crate) fn costs() -> Result<Table, ChapterError> {
     let mut rows = Vec::new();
     for Timing { lock, server, rounds } in timings()? {

@@ -4,7 +4,7 @@ use golden::{ChapterError, Search, SearchRecord, SearchRecords, Searches};
 use model_check::{UNLIMITED, check};
 
 use crate::batch::{Action, Batch};
-use crate::design::{Fault, ROWS};
+use crate::design::{Design, Fault, ROWS};
 use crate::outcome::{Judge, Outcome};
 
 /// すべての順序のうち最悪の結末と、そこへ至る最短の実行。
@@ -36,14 +36,17 @@ impl Batch {
     #[must_use]
     pub fn search(&self) -> Worst {
         let report = check(self, &Judge, UNLIMITED, |_| false);
-        let found = Outcome::ALL.into_iter().find_map(|it| Some((it, report.path(it.property())?)));
-        let (outcome, actions) = found.unwrap_or((Outcome::Fine, &[]));
-        Worst { outcome, actions: actions.to_vec() }
+        for outcome in Outcome::ALL {
+            if let Some(actions) = report.path(outcome.property()) {
+                return Worst { outcome, actions: actions.to_vec() };
+            }
+        }
+        Worst { outcome: Outcome::Fine, actions: Vec::new() }
     }
 
     fn search_name(&self) -> String {
         let Batch { design, fault, orders } = self;
-        let (service, guard, key) = (design.service, design.guard, design.has_key);
+        let Design { service, guard, has_key: key } = design;
         let tokens = self.last_token();
         format!("{service:?} {guard:?} key={key} fault={fault:?} orders={orders} tokens={tokens}")
             .to_lowercase()
@@ -56,6 +59,7 @@ impl Batch {
         records.get(&self.search_name())
     }
 
+    /// [`Batch::search`] と同じ結果を、記録から読む。
     pub(crate) fn recorded(&self, records: &SearchRecords) -> Result<Worst, ChapterError> {
         let record = self.record(records)?;
         for outcome in Outcome::ALL {

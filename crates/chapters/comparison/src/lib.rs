@@ -12,9 +12,9 @@ mod narrate;
 mod outcome;
 mod stories;
 
-pub use batch::{Action, Batch, Database, Event, ORDERS, Phase, STOCK, State, Update, Worker};
+pub use batch::{Action, Batch, Database, ORDERS, Phase, STOCK, State, Update, Worker};
 pub use cost::Timing;
 pub use design::{Design, Fault, Guard, ROWS, Service};
 pub use explored::{Worst, searches};
-pub use outcome::{Judge, Outcome};
+pub use outcome::{Event, Judge, Outcome};
 pub use stories::chapter;

@@ -25,6 +25,7 @@ struct Node {
     issued: u8,
 }
 
+/// プライマリとレプリカの記録と、それぞれに誰が届くか。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Lock {
     service: Service,
@@ -47,7 +48,8 @@ impl Lock {
             Service::None => None,
             Service::Redis if self.is_primary_gone && !is_isolated => Some(REPLICA),
             Service::Redis => Some(PRIMARY),
-            _ => (!is_isolated).then_some(PRIMARY),
+            _ if is_isolated => None,
+            _ => Some(PRIMARY),
         }
     }
 
@@ -66,7 +68,10 @@ impl Lock {
 
     /// 取得のあとの記録。取得できなければ `None`。
     pub(crate) fn acquired(&self, by: Client) -> Option<Lock> {
-        let node = self.node(by).filter(|it| self.nodes[*it].key.is_none())?;
+        let node = self.node(by)?;
+        if self.nodes[node].key.is_some() {
+            return None;
+        }
         let mut next = *self;
         next.nodes[node].key = Some(Key { by, is_current: true });
         Some(next)
@@ -91,19 +96,27 @@ impl Lock {
 
     /// `by` が、解放せずに延長をやめる。
     pub(crate) fn abandon(&mut self, by: Client) {
-        let keys = self.nodes.iter_mut().filter_map(|node| node.key.as_mut());
-        keys.filter(|key| key.by == by).for_each(|key| key.is_current = false);
+        for node in &mut self.nodes {
+            if let Some(key) = &mut node.key
+                && key.by == by
+            {
+                key.is_current = false;
+            }
+        }
     }
 
     /// 延長されていないキーが失効したあとの記録。そういうキーがなければ `None`。
     ///
     /// 延長が届かないだけのワーカーは、自分の時計で期限より先に処理をやめるので、それまでは失効しない。
     pub(crate) fn expired(&self, paused: Option<Client>) -> Option<Lock> {
+        if !self.service.expires() {
+            return None;
+        }
         let mut next = *self;
-        for node in self.serving().filter(|_| self.service.expires()) {
+        for node in self.serving() {
             next.nodes[node].key.take_if(|key| !key.is_current || paused == Some(key.by));
         }
-        (next != *self).then_some(next)
+        if next == *self { None } else { Some(next) }
     }
 
     /// ロックサービスに起きる故障を与える。
@@ -114,7 +127,10 @@ impl Lock {
             Fault::StockFailover if matches!(self.service, Service::Plain | Service::Database) => {
                 *self = Lock::new(self.service);
             }
-            Fault::Partition => (self.is_primary_gone, self.is_split) = (true, true),
+            Fault::Partition => {
+                self.is_primary_gone = true;
+                self.is_split = true;
+            }
             _ => {}
         }
     }

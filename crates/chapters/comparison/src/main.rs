@@ -29,7 +29,8 @@ fn main() -> Result<()> {
         ("DB のリース", Product::Postgres, "fsync あり", table(&sandbox)?),
         ("合意のリース", Product::Etcd, "3 ノード、fsync あり", etcd(&mut sandbox)?),
     ];
-    let (mut timings, mut pairs) = (Vec::new(), Vec::new());
+    let mut timings = Vec::new();
+    let mut pairs = Vec::new();
     for (lock, product, settings, pair) in locks {
         let server = format!("{}、{settings}", sandbox.version(product)?);
         timings.push(Timing { lock: lock.to_owned(), server, rounds: Vec::new() });
@@ -58,8 +59,8 @@ fn median_micros(pair: &mut Pair) -> Result<u32> {
 fn redis(sandbox: &mut Sandbox) -> Result<Pair> {
     const RELEASE: &str =
         "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])";
-    let mut server =
-        redis::Client::open(("127.0.0.1", sandbox.start_redis(&[])?))?.get_connection()?;
+    let port = sandbox.start_redis(&[])?;
+    let mut server = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
     Ok(Box::new(move || {
         let acquire = ["lock", "A", "NX", "PX", "30000"];
         let is_acquired: bool = redis::cmd("SET").arg(&acquire).query(&mut server)?;
@@ -118,7 +119,8 @@ fn table(sandbox: &Sandbox) -> Result<Pair> {
 fn etcd(sandbox: &mut Sandbox) -> Result<Pair> {
     /// `lock` の Base64。
     const KEY: &str = "bG9jaw==";
-    let (ports, agent) = (sandbox.start_etcd(3)?, ureq::Agent::new_with_defaults());
+    let ports = sandbox.start_etcd(3)?;
+    let agent = ureq::Agent::new_with_defaults();
     let post = move |port: u16, path: &str, body: &Value| -> Result<Value> {
         let mut reply =
             agent.post(format!("http://127.0.0.1:{port}/v3/{path}")).send(body.to_string())?;

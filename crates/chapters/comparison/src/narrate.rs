@@ -5,10 +5,10 @@ use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
 use sim::{Clients, rival_lanes, show_believers};
 
-use crate::batch::{Action, Batch, Event, ORDERS, Phase, State, Update};
+use crate::batch::{Action, Batch, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
 use crate::explored::Worst;
-use crate::outcome::Outcome;
+use crate::outcome::{Event, Outcome};
 
 const LOCK: &str = "ロック";
 const WAREHOUSE: &str = "倉庫";
@@ -82,7 +82,8 @@ impl Batch {
             Guard::Transaction => "行ロック",
         };
         let has_failed = worst.actions.contains(&Action::Fail);
-        let cause = if has_failed { self.cause().1 } else { "故障がなくても競合する" };
+        let (_, clause) = self.cause();
+        let cause = if has_failed { clause } else { "故障がなくても競合する" };
         format!("{cause}。結末は「{}」({guard})", worst.outcome.word())
     }
 
@@ -101,6 +102,7 @@ impl Batch {
     }
 }
 
+/// 書きかけの図と、あとの手から指す手の番号。
 struct Narrator {
     batch: Batch,
     pen: Pen,
@@ -173,7 +175,9 @@ impl Narrator {
         if after.worker(by).phase == Phase::Done {
             return self.mark(by, "登録 拒否", "のトークンは古く、登録を拒否された。");
         }
-        let (stock, number, size) = (after.database.stock, order + 1, ORDERS[order]);
+        let stock = after.database.stock;
+        let number = order + 1;
+        let size = ORDERS[order];
         let registers = self.batch.design.guard == Guard::Token;
         let first = if registers { "トークンを登録してから" } else { "" };
         let words =
@@ -183,7 +187,8 @@ impl Narrator {
 
     fn shipped(&mut self, by: Client, step: &Transition<Batch>) {
         let Phase::Read(Update { order, .. }) = step.before.worker(by).phase else { return };
-        let (number, is_new) = (order + 1, step.before.shipments != step.after.shipments);
+        let number = order + 1;
+        let is_new = step.before.shipments != step.after.shipments;
         let words = format!("が注文 {number} の出荷を依頼した。");
         self.mark(by, &format!("依頼 注文{number}"), &words);
         self.pen.arrow([&by.to_string(), WAREHOUSE], is_new, if is_new { "出荷" } else { "無視" });
@@ -197,13 +202,15 @@ impl Narrator {
         }
     }
 
+    /// 手 `sent` で `by` が送った `update` が、在庫に届いた。
     fn delivered(&mut self, by: Client, sent: usize, update: Update, step: &Transition<Batch>) {
         let is_accepted = !step.events.contains(&Event::Reached(Outcome::Refused));
         let label = if is_accepted { "受理" } else { "拒否" };
         self.pen.arrow_since(sent, [&by.to_string(), STOCK], is_accepted, label);
         let database = step.after.database;
         if !is_accepted {
-            let (old, new) = (update.stamp, database.stamp);
+            let old = update.stamp;
+            let new = database.stamp;
             self.pen.say(&match self.batch.design.guard {
                 Guard::Token => format!("トークン {old} は {new} より古いので、拒否された。"),
                 Guard::Version => format!("バージョン {old} は {new} より古いので、拒否された。"),
@@ -216,29 +223,34 @@ impl Narrator {
         }
         self.pen.say(&format!("受理され、注文 {} は処理済みになった。", update.order + 1));
         if let [Event::Reached(outcome)] = step.events[..] {
-            let harm = Effect::harm(STOCK, outcome.word());
-            self.pen.effect(if outcome == Outcome::Lost {
-                harm.erasing(self.written)
-            } else {
-                harm
-            });
-            let (expected, stock) = (database.expected(), database.stock);
+            let mut harm = Effect::harm(STOCK, outcome.word());
+            if outcome == Outcome::Lost {
+                harm = harm.erasing(self.written);
+            }
+            self.pen.effect(harm);
+            let expected = database.expected();
+            let stock = database.stock;
             self.outcome = format!("{expected} 個になるはずの在庫が、{stock} 個になった");
         }
         self.written = self.pen.number();
     }
 
+    /// すべてのレーンに `state` を書いて、手を終える。
     fn show(&mut self, state: &State) {
         let believes = |it: &Client| state.worker(*it).phase != Phase::Idle;
         for client in [A, B] {
-            let look = match believes(&client) && self.batch.has_lock() {
-                false => Look::default(),
-                true if state.lock.is_holder(client) => Look::solid(""),
-                true => Look::hollow(""),
+            let mut look = if !believes(&client) || !self.batch.has_lock() {
+                Look::default()
+            } else if state.lock.is_holder(client) {
+                Look::solid("")
+            } else {
+                Look::hollow("")
             };
-            let stop = if self.batch.fault == Fault::Crash { Stop::Dead } else { Stop::Paused };
-            let stop = (client == A && state.is_stopped).then_some(stop);
-            self.pen.look(&client.to_string(), look.stopped(stop));
+            if client == A && state.is_stopped {
+                let stop = if self.batch.fault == Fault::Crash { Stop::Dead } else { Stop::Paused };
+                look = look.stopped(Some(stop));
+            }
+            self.pen.look(&client.to_string(), look);
         }
         if self.batch.has_lock() {
             show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect::<Clients>());
@@ -247,7 +259,8 @@ impl Narrator {
         let shipped = ORDERS.into_iter().zip(state.shipments);
         let shipped: i64 = shipped.map(|(size, times)| size * i64::from(times)).sum();
         self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped}個")));
-        let (stock, stamp) = (state.database.stock, state.database.stamp);
+        let stock = state.database.stock;
+        let stamp = state.database.stamp;
         let stamp = match self.batch.design.guard {
             Guard::Version => format!(" v{stamp}"),
             Guard::Token | Guard::Transaction | Guard::Unguarded => numbered(stamp),

@@ -2,8 +2,6 @@
 
 use model_check::{Broken, Monitor};
 
-use crate::batch::Event;
-
 /// 実行の結末。大きいほど悪い。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
@@ -60,6 +58,15 @@ impl Outcome {
     pub fn property(self) -> usize {
         self as usize
     }
+}
+
+/// 1 手で起きたことのうち、結末の判定に使うもの。
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Event {
+    /// 2 人が、同時に持っているつもりになった
+    Overlapped,
+    /// この結末に当たることが起きた
+    Reached(Outcome),
 }
 
 /// 二重取得を見つける、[`Judge`] の性質の番号。

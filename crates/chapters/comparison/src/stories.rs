@@ -33,6 +33,7 @@ fn draw(batch: Batch, worst: &Worst) -> Result<Timeline, ChapterError> {
     Ok(batch.draw(&batch.title(worst), &worst.actions)?)
 }
 
+/// 基本の故障ごとの結末に、時間と運用の列を足した表。
 fn whole() -> Result<RunTable, ChapterError> {
     let mut table = outcomes(Fault::BASIC)?;
     table.header.extend(["時間の比", "増える運用"].map(str::to_owned));
@@ -67,6 +68,7 @@ fn cell(batch: Batch, records: &SearchRecords) -> Result<RunCell, ChapterError> 
     })
 }
 
+/// `design` の、取得にかかる時間の比と、増える運用のセル。
 fn burden(design: Design) -> Result<[RunCell; 2], ChapterError> {
     let (lock, to_operate) = match (design.service, design.guard) {
         (Service::None, _) => (None, "なし"),
@@ -76,8 +78,13 @@ fn burden(design: Design) -> Result<[RunCell; 2], ChapterError> {
         (Service::Consensus, _) => (Some("合意のリース"), "etcd など"),
         (Service::Database, _) => (Some("DB のリース"), "DB の行"),
     };
-    let ratio = lock.map(ratios).transpose()?;
-    let ratio = ratio.map_or("なし".to_owned(), |[_, median, _]| format!("約 {median:.0} 倍"));
+    let ratio = match lock {
+        Some(lock) => {
+            let [_, median, _] = ratios(lock)?;
+            format!("約 {median:.0} 倍")
+        }
+        None => "なし".to_owned(),
+    };
     Ok([RunCell::text(ratio), RunCell::text(to_operate)])
 }
 

@@ -1,4 +1,8 @@
 //! 章の図と表を、スナップショットに固定する。本は、このスナップショットから組み立てる。
+//!
+//! ほかのテストも、ここにモジュールとして入れる。実行ファイルを分けると、その数だけリンクを待つ。
+
+mod rules;
 
 use std::collections::BTreeSet;
 
@@ -12,13 +16,15 @@ fn every_figure_and_table_is_pinned() -> Result<()> {
 
 #[test]
 fn harm_is_marked_in_the_runs_of_harmful_cells_only() -> Result<()> {
-    let told = |name: &str, _: &_| (name == "doubled").then(|| vec![8]);
+    // 本文に置いた図にはセルがないので、害の出る手を直接書く。
+    let told = |name: &str, _: &_| if name == "doubled" { Some(vec![8]) } else { None };
     Ok(comparison::chapter().assert_harm_is_marked(told)?)
 }
 
 #[test]
 fn no_two_figures_share_a_title_or_a_run() -> Result<()> {
-    let (mut titles, mut runs) = (BTreeSet::new(), Vec::new());
+    let mut titles = BTreeSet::new();
+    let mut runs = Vec::new();
     for source in comparison::chapter().timelines {
         let run = (source.make)()?;
         assert!(titles.insert(run.title.clone()), "題が重なる: {}", run.title);

@@ -77,6 +77,7 @@ impl Delay {
     }
 }
 
+/// 予定に入れる出来事。同じ時刻なら、ここに並べた順に起きる。
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Event {
     Pause,
@@ -88,6 +89,7 @@ enum Event {
     Sync,
 }
 
+/// モールの手前で、トークンを比べるサーバー。
 #[derive(Default)]
 struct Gateway {
     max_token: u64,
@@ -97,10 +99,12 @@ struct Gateway {
     queued: Option<Client>,
 }
 
+/// 実行の途中の状態と、書きかけの図。
 struct World {
     defence: Defence,
     delay: Delay,
     now: u64,
+    /// これから起きることと、その時刻
     agenda: BTreeSet<(u64, Event)>,
     gateway: Gateway,
     /// B の値がモールに届いた手
@@ -125,14 +129,19 @@ impl World {
     fn new(defence: Defence, delay: Delay) -> World {
         let mut lanes =
             vec![Lane::new(A.name, Kind::Actor).tone(1), Lane::new(B.name, Kind::Actor).tone(2)];
-        lanes.extend((defence == Defence::Gateway).then(|| Lane::new(GATEWAY, Kind::Store)));
+        if defence == Defence::Gateway {
+            lanes.push(Lane::new(GATEWAY, Kind::Store));
+        }
         lanes.push(Lane::new(MALL, Kind::Store));
         let pen = Pen::new(&format!("{}({})", defence.name(), delay.name()), lanes);
 
         let first = if delay == Delay::Paused { Event::Pause } else { Event::Send(A) };
         let mut agenda = BTreeSet::from([(EXPIRY - 1, first), (EXPIRY, Event::Expire)]);
-        agenda.extend((defence == Defence::Sync).then_some((SYNC, Event::Sync)));
-        let (gateway, outcome) = (Gateway::default(), format!("B の {} が最後に残った", B.stock));
+        if defence == Defence::Sync {
+            agenda.insert((SYNC, Event::Sync));
+        }
+        let gateway = Gateway::default();
+        let outcome = format!("B の {} が最後に残った", B.stock);
         let mut world =
             World { defence, delay, now: 0, agenda, gateway, newest: None, pen, outcome };
         world.store(100);
@@ -235,8 +244,11 @@ impl World {
         if client == B {
             self.newest = Some(self.pen.number());
         } else if let Some(written) = self.newest {
-            let lost = Effect::harm(MALL, "更新の消失").erasing(written);
-            self.pen.effect(if self.defence == Defence::Sync { lost.containable() } else { lost });
+            let mut lost = Effect::harm(MALL, "更新の消失").erasing(written);
+            if self.defence == Defence::Sync {
+                lost = lost.containable();
+            }
+            self.pen.effect(lost);
             self.outcome = format!("古い {} が、B の {} を上書きした", A.stock, B.stock);
         }
         if self.gateway.passed == Some(client) {

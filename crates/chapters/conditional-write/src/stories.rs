@@ -1,6 +1,6 @@
 //! この章の図と表。
 //!
-//! `recorded/` のうち、SQLite の記録はテスト `real` が取る。PostgreSQL と MariaDB の記録はサーバーが要るので、
+//! `recorded/` のうち、SQLite の記録は `tests/real` が取る。PostgreSQL と MariaDB の記録はサーバーが要るので、
 //! クレート `labs` のテスト `servers` が取る。
 
 use chart::{Table, Timeline};
@@ -39,6 +39,7 @@ pub fn chapter() -> Chapter {
     chapter.with_run_table("reach", Recording, reach).with_run_table("ways", Model, ways)
 }
 
+/// 記録の JSON `rows` に、見出しをつけた表。
 fn recorded(name: &'static str, header: [&'static str; 3], rows: &'static str) -> TableSource {
     TableSource::new(name, Recording, move || {
         Ok(Table { header: header.map(str::to_owned).to_vec(), rows: read(name, rows)? })

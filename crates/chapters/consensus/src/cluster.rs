@@ -64,8 +64,16 @@ pub(crate) struct Requester {
     pub(crate) holds: Option<Holder>,
     /// 有効な持ち主でいられる残りの秒数
     pub(crate) remaining: Time,
-    /// コミットを待っているインデックスとエントリ、リースの残りの秒数
-    waits: Option<(usize, Entry, Time)>,
+    waits: Option<Pending>,
+}
+
+/// クライアントがコミットを待っている取得。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Pending {
+    index: usize,
+    entry: Entry,
+    /// リースの残りの秒数。待っている間にも減る
+    remaining: Time,
 }
 
 /// 3 つのノード、2 人のクライアント、遅れているメッセージ(1 つまで)。
@@ -97,10 +105,14 @@ impl State {
     }
 
     fn tick(&mut self) {
-        self.nodes.iter_mut().filter(|it| it.is_leader()).for_each(|node| node.tick(1));
-        for me in self.clients.iter_mut() {
-            me.remaining = me.remaining.saturating_sub(1);
-            me.waits = me.waits.map(|(at, entry, left)| (at, entry, left.saturating_sub(1)));
+        for node in &mut self.nodes {
+            node.tick(1);
+        }
+        for client in &mut self.clients {
+            client.remaining = client.remaining.saturating_sub(1);
+            if let Some(pending) = &mut client.waits {
+                pending.remaining = pending.remaining.saturating_sub(1);
+            }
         }
     }
 }
@@ -111,9 +123,13 @@ impl Model for Cluster {
     type Event = ObservedEvent;
 
     fn start(&self) -> State {
-        let nodes = NODES.map(Node::new);
-        let (clients, late, proposed, grants) = Default::default();
-        State { nodes, clients, late, proposed, grants }
+        State {
+            nodes: NODES.map(Node::new),
+            clients: Default::default(),
+            late: None,
+            proposed: 0,
+            grants: 0,
+        }
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
@@ -126,20 +142,23 @@ impl Model for Cluster {
         }
         self.campaigns(state, out);
         if state.late.is_some() {
-            out.extend(
-                [Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate].map(Action::Arrive),
-            );
+            let deliveries = [Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate];
+            out.extend(deliveries.map(Action::Arrive));
         }
         out.extend(NODES.map(Action::Restart));
         // 時間は、リーダーの次の判断を変えうるときだけ進める。ほかのときは、有効な持ち主を減らすだけである。
         let is_counting = state.nodes.iter().any(|node| node.remaining() > 0);
-        out.extend((is_counting && state.proposed < self.entries).then_some(Action::Tick));
+        if is_counting && state.proposed < self.entries {
+            out.push(Action::Tick);
+        }
     }
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
         match action {
             Action::Ask(client, node, command) => self.ask(state, client, node, command),
-            Action::Note(node, command) => _ = self.propose(state, node, command),
+            Action::Note(node, command) => {
+                self.propose(state, node, command);
+            }
             Action::Campaign(node) => state.nodes[node].campaign(&self.rules),
             Action::Send(from, to, after, delivery) => {
                 let Some(request) = state.nodes[from].request(to, after) else { return false };
@@ -154,8 +173,12 @@ impl Model for Cluster {
         }
         // 同時にコミットされたときは、ログの順に応答する。
         let mut clients = CLIENTS;
-        clients.sort_by_key(|it| state.clients[*it as usize].waits.map(|(position, ..)| position));
-        facts.extend(clients.into_iter().filter_map(|client| self.answer(state, client)));
+        clients.sort_by_key(|it| state.clients[*it as usize].waits.map(|pending| pending.index));
+        for client in clients {
+            if let Some(fact) = self.answer(state, client) {
+                facts.push(fact);
+            }
+        }
         true
     }
 }
@@ -172,8 +195,12 @@ impl Cluster {
         // N2 と N3 は、名前のほかは同じである。最初の候補者がどちらかなら、それを N3 と呼ぶ。
         let is_first = state.nodes.iter().all(|node| node.term() == 1);
         for (id, node) in state.nodes.iter().enumerate() {
-            let may = !node.is_leader() && node.term() < self.terms;
-            out.extend((may && !(is_first && id == 1)).then_some(Action::Campaign(id)));
+            if is_first && id == 1 {
+                continue;
+            }
+            if !node.is_leader() && node.term() < self.terms {
+                out.push(Action::Campaign(id));
+            }
         }
     }
 
@@ -185,32 +212,38 @@ impl Cluster {
         // A と B は、名前のほかは同じである。最初にリクエストするクライアントを A と呼ぶ。
         let askers = if state.proposed == 0 { &CLIENTS[..1] } else { &CLIENTS };
         for &client in askers.iter().rev() {
-            let holds = state.clients[client as usize].holds;
-            let grant = Some(Command::Grant(client));
-            let commands = [grant, holds.map(Command::Release)];
-            out.extend(commands.into_iter().flatten().map(|it| Action::Ask(client, id, it)));
+            out.push(Action::Ask(client, id, Command::Grant(client)));
+            if let Some(holder) = state.clients[client as usize].holds {
+                out.push(Action::Ask(client, id, Command::Release(holder)));
+            }
         }
-        let expired = node.log().holder().filter(|_| node.remaining() == 0);
-        out.extend(expired.map(|holder| Action::Note(id, Command::Release(holder))));
+        // 数え終えたリースは、リーダーが片づける。
+        if node.remaining() == 0
+            && let Some(holder) = node.log().holder()
+        {
+            out.push(Action::Note(id, Command::Release(holder)));
+        }
         out.push(Action::Note(id, Command::Noop));
     }
 
     fn requests(&self, state: &State, from: usize, out: &mut Vec<Action>) {
         let node = &state.nodes[from];
-        let deliveries =
-            [Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate, Delivery::Late];
-        let deliveries =
-            if self.delays && state.late.is_none() { &deliveries } else { &deliveries[..2] };
+        let deliveries: &[Delivery] = if self.delays && state.late.is_none() {
+            &[Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate, Delivery::Late]
+        } else {
+            &[Delivery::Answered, Delivery::ReplyLost]
+        };
         let last = if node.is_leader() { node.log().entries.len() } else { 0 };
         for to in NODES.into_iter().filter(|to| node.request(*to, 0).is_some()) {
             for after in 0..=last {
-                out.extend(
-                    deliveries.iter().map(|delivery| Action::Send(from, to, after, *delivery)),
-                );
+                for &delivery in deliveries {
+                    out.push(Action::Send(from, to, after, delivery));
+                }
             }
         }
     }
 
+    /// `message` と、それへの応答を、`delivery` のとおりに運ぶ。
     fn carry(&self, state: &mut State, message: Message, delivery: Delivery) {
         if delivery == Delivery::Late {
             state.late = Some(message);
@@ -229,7 +262,9 @@ impl Cluster {
             return false;
         }
         state.proposed += 1;
-        state.grants += usize::from(matches!(command, Command::Grant(_)));
+        if let Command::Grant(_) = command {
+            state.grants += 1;
+        }
         true
     }
 
@@ -237,20 +272,26 @@ impl Cluster {
         if !self.propose(state, node, command) {
             return;
         }
-        let (term, position) = state.nodes[node].log().last();
+        let (term, index) = state.nodes[node].log().last();
         let me = &mut state.clients[client as usize];
-        match command {
-            Command::Release(_) => *me = Requester::default(),
-            _ => me.waits = Some((position, Entry { term, command }, self.rules.lease)),
+        if let Command::Release(_) = command {
+            *me = Requester::default();
+        } else {
+            let entry = Entry { term, command };
+            me.waits = Some(Pending { index, entry, remaining: self.rules.lease });
         }
     }
 
     /// 待っているエントリを、どのリーダーがコミットしても、クライアントはそれを知る。
     fn answer(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
-        let (position, entry, remaining) = state.clients[client as usize].waits?;
-        let mut leaders = state.nodes.iter().filter(|it| it.committed(&self.rules) >= position);
-        leaders.find(|it| it.log().entries[position - 1] == entry)?;
-        let token = Token(position as u64);
+        let Pending { index, entry, remaining } = state.clients[client as usize].waits?;
+        let has_committed = |node: &Node| {
+            node.committed(&self.rules) >= index && node.log().entries[index - 1] == entry
+        };
+        if !state.nodes.iter().any(has_committed) {
+            return None;
+        }
+        let token = Token(index as u64);
         let event = Some(Event::Acquired { client, token });
         let holds = Some(Holder { client, token });
         state.clients[client as usize] = Requester { holds, remaining, waits: None };

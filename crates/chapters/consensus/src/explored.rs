@@ -6,7 +6,7 @@ use model_check::Narrate;
 use sim::{Property, PropertyMonitor, Table};
 
 use crate::cluster::{Action, Cluster};
-use crate::log::Term;
+
 use crate::pair::{Design, Fault, PRIMARY, Pair, REPLICA};
 use crate::renewal::Guard::{self, Majority, Unchecked};
 use crate::renewal::{LEASE, Renewals};
@@ -53,9 +53,8 @@ const GUARDS: [(Guard, Guard, &str, &str); 4] = [
 
 /// 規則を守った Raft を調べる範囲。遅延とターム 4 を同時に許すと 5,000 万状態を超えるので、2 つに分ける。
 fn ranges() -> [Cluster; 2] {
-    let range =
-        |terms: Term, delays| Cluster { rules: Rules::new(3, 2), terms, entries: 2, delays };
-    [range(3, true), range(4, false)]
+    let delayed = Cluster { rules: Rules::new(3, 2), terms: 3, entries: 2, delays: true };
+    [delayed, Cluster { terms: 4, delays: false, ..delayed }]
 }
 
 /// `rule` を省いた設定。範囲は [`ranges`] のどちらかなので、反例の原因は省いた規則だけである。
@@ -171,6 +170,7 @@ pub fn counterexample(rule: Rule) -> Result<(Cluster, Vec<Action>), ChapterError
     Ok((cluster, recorded()?.get(&raft_name(cluster))?.counterexample(&cluster)?))
 }
 
+/// 2 ノードの方式と、故障ごとの結果。
 pub(crate) fn pair_table() -> Result<Table, ChapterError> {
     let all = recorded()?;
     let mut table = Table::of(["方式", FAULTS[0].0, FAULTS[1].0, FAULTS[2].0], []);
@@ -193,16 +193,19 @@ pub(crate) fn pair_table() -> Result<Table, ChapterError> {
     Ok(table)
 }
 
+/// Raft の規則を 1 つずつ省いた結果と、何も省かない結果。
 pub(crate) fn removal_table() -> Result<Table, ChapterError> {
     let all = recorded()?;
     let mut table = Table::of(["省いた規則", "有効な持ち主"], []);
     for (rule, name, heading) in REMOVALS {
-        let words = format!("{} 手で 2 人", counterexample(rule)?.1.len());
+        let (_, actions) = counterexample(rule)?;
+        let words = format!("{} 手で 2 人", actions.len());
         let cell = Status::Harmful.cell(&words).linked(&format!("consensus::{name}")).to_string();
         table.rows.push(vec![heading.to_owned(), cell]);
     }
-    let [delayed, longer] = ranges().map(|it| all.get(&raft_name(it)));
-    let (delayed, longer) = (delayed?, longer?);
+    let [delayed, longer] = ranges();
+    let delayed = all.get(&raft_name(delayed))?;
+    let longer = all.get(&raft_name(longer))?;
     let holds = delayed.holds() && longer.holds();
     let words = if holds { "1 人まで" } else { "2 人になる" };
     let heading = format!("何も省かない({} 状態)", grouped(delayed.states + longer.states));
@@ -210,6 +213,7 @@ pub(crate) fn removal_table() -> Result<Table, ChapterError> {
     Ok(table)
 }
 
+/// 延長と破棄の規則ごとの結果。
 pub(crate) fn renewal_table() -> Result<Table, ChapterError> {
     let all = recorded()?;
     let heading = |guard| match guard {

@@ -68,7 +68,9 @@ impl Notes {
     fn assess_grants(&mut self, pen: &mut Pen, facts: &[ObservedEvent], before: Clients) {
         for fact in facts {
             let newcomer = CLIENTS.into_iter().find(|it| fact.valid.has(*it) && !before.has(*it));
-            if let Some(client) = newcomer.filter(|_| fact.valid.is_many()) {
+            if fact.valid.is_many()
+                && let Some(client) = newcomer
+            {
                 self.harm(pen, Harm::TwoHolders, &client.to_string(), None);
             }
             let Some(Event::Acquired { client, token }) = fact.event else { continue };
@@ -133,6 +135,7 @@ fn mark(pen: &mut Pen, lane: &str, label: &str, words: &str) {
     pen.mark(lane, label, &format!("{lane} {words}"));
 }
 
+/// 1 秒進め、期限の来たクライアントに印をつける。`before` と `after` は、その前後の有効な持ち主である。
 fn tick(pen: &mut Pen, notes: &mut Notes, before: Clients, after: Clients) {
     notes.now += 1;
     for client in CLIENTS.into_iter().filter(|it| before.has(*it) && !after.has(*it)) {

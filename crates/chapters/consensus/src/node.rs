@@ -184,6 +184,9 @@ impl Node {
     /// `to` へのリクエスト。候補者は票を求め、リーダーはインデックス `after` の続きを送る。送れなければ `None`。
     #[must_use]
     pub fn request(&self, to: usize, after: usize) -> Option<Message> {
+        if to == self.id {
+            return None;
+        }
         let body = match self.role {
             Role::Follower => return None,
             Role::Candidate(_) => Body::RequestVote(self.log.last()),
@@ -192,7 +195,7 @@ impl Node {
                 Body::AppendEntries(previous, Log { entries: self.log.entries[after..].into() })
             }
         };
-        (to != self.id).then_some(Message { from: self.id, to, term: self.term, body })
+        Some(Message { from: self.id, to, term: self.term, body })
     }
 
     /// メッセージを処理し、リクエストなら応答を返す。知らないノードからのものは捨てる。

@@ -83,7 +83,11 @@ impl State {
     }
 
     pub(crate) fn valid(&self) -> Clients {
-        CLIENTS.into_iter().filter(|it| self.now() < self.leases[*it as usize].1).collect()
+        let is_valid = |client: &Client| {
+            let (_, expiry) = self.leases[*client as usize];
+            self.now < expiry
+        };
+        CLIENTS.into_iter().filter(is_valid).collect()
     }
 }
 
@@ -122,9 +126,8 @@ impl Pair {
     #[must_use]
     pub fn recovers(&self) -> bool {
         let mut state = self.start();
-        for action in
-            [Action::Fail, Action::Promote].into_iter().chain([Action::Tick; LEASE as usize])
-        {
+        let wait = [Action::Tick; LEASE as usize];
+        for action in [Action::Fail, Action::Promote].into_iter().chain(wait) {
             self.step(&mut state, action, &mut Vec::new());
         }
         self.lends(&state, PRIMARY) || self.lends(&state, REPLICA)
@@ -137,28 +140,34 @@ impl Model for Pair {
     type Event = ObservedEvent;
 
     fn start(&self) -> State {
-        let (servers, leases) = ([Server::new(LEASE); 2], Default::default());
+        let servers = [Server::new(LEASE); 2];
+        let leases = Default::default();
         State { now: 0, servers, has_failed: false, promoted_at: None, leases }
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         for server in [PRIMARY, REPLICA].into_iter().filter(|it| self.lends(state, *it)) {
             // 同じ長さの反例のうち、2 人が出てくるものを先に見つける。
-            out.extend(
-                [CLIENTS[server], CLIENTS[1 - server]].map(|it| Action::Acquire(it, server)),
-            );
+            out.push(Action::Acquire(CLIENTS[server], server));
+            out.push(Action::Acquire(CLIENTS[1 - server], server));
         }
         if !state.has_failed {
             out.extend([Action::Replicate, Action::Fail]);
         } else if state.promoted_at.is_none() && !self.is_down(state, REPLICA) {
             out.push(Action::Promote);
         }
-        out.extend((state.now() < HORIZON).then_some(Action::Tick));
+        if state.now() < HORIZON {
+            out.push(Action::Tick);
+        }
     }
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
         match action {
-            Action::Acquire(client, server) => facts.extend(self.acquire(state, client, server)),
+            Action::Acquire(client, server) => {
+                if let Some(fact) = self.acquire(state, client, server) {
+                    facts.push(fact);
+                }
+            }
             Action::Replicate => state.servers[REPLICA] = state.servers[PRIMARY],
             Action::Fail => state.has_failed = true,
             Action::Promote => state.promoted_at = Some(state.now()),

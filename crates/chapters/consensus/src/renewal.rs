@@ -81,8 +81,14 @@ pub struct State {
 
 impl State {
     pub(crate) fn valid(&self) -> Clients {
-        let a = (self.remaining > 0).then_some(Client::A);
-        a.into_iter().chain(self.holder.filter(|it| *it == Client::B)).collect()
+        let mut valid = Clients::default();
+        if self.remaining > 0 {
+            valid.add(Client::A);
+        }
+        if self.holder == Some(Client::B) {
+            valid.add(Client::B);
+        }
+        valid
     }
 
     fn elect(&mut self) {
@@ -106,7 +112,9 @@ impl State {
             // 延長は送った瞬間に届くものとする。A の期限は、この場合がいちばん遅い。
             Task::Renewal => self.remaining = self.remaining.max(self.nodes[node].remaining),
             Task::Revocation => {
-                self.holder = self.holder.filter(|it| *it != Client::A);
+                if self.holder == Some(Client::A) {
+                    self.holder = None;
+                }
                 self.nodes[self.leader].remaining = 0;
             }
         }
@@ -123,7 +131,8 @@ impl State {
 impl Renewals {
     /// `node` が次に行えること。過半数に拒否される手は、何も変えないので並べない。
     fn next(&self, state: &State, node: usize) -> Option<Action> {
-        let (memory, leads) = (state.nodes[node], node == state.leader);
+        let memory = state.nodes[node];
+        let leads = node == state.leader;
         let (task, guard) = match memory.task {
             None if memory.remaining > 0 => return Some(Action::Begin(node, Task::Renewal)),
             None => return Some(Action::Begin(node, Task::Revocation)),
@@ -131,9 +140,10 @@ impl Renewals {
             Some(task @ Task::Revocation) => (task, self.revocation),
         };
         match guard {
-            Guard::Majority if !memory.is_confirmed => leads.then_some(Action::Confirm(node)),
-            Guard::Unchecked | Guard::Majority => Some(Action::Finish(node, task)),
-            Guard::Term => leads.then_some(Action::Finish(node, task)),
+            Guard::Majority if memory.is_confirmed => Some(Action::Finish(node, task)),
+            Guard::Majority | Guard::Term if !leads => None,
+            Guard::Majority => Some(Action::Confirm(node)),
+            Guard::Unchecked | Guard::Term => Some(Action::Finish(node, task)),
         }
     }
 }
@@ -149,9 +159,13 @@ impl Model for Renewals {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        out.extend((state.leader == OLD).then_some(Action::Elect));
+        if state.leader == OLD {
+            out.push(Action::Elect);
+        }
         out.extend((OLD..=state.leader).filter_map(|node| self.next(state, node)));
-        out.extend(state.holder.is_none().then_some(Action::Acquire));
+        if state.holder.is_none() {
+            out.push(Action::Acquire);
+        }
         out.push(Action::Tick);
     }
 

@@ -4,6 +4,7 @@ use lease::lock::Lock;
 use sim::{Client, Holder, Time, Token};
 use track::{Disk, Name, Reply, Request};
 
+/// ロックと、図に描くための貸し出しの記録。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Server {
     lock: Lock,
@@ -25,6 +26,7 @@ impl Server {
     }
 
     pub(crate) fn holder(&self, now: Time) -> Option<Holder> {
-        self.lent.filter(|(_, expiry)| now < *expiry).map(|(holder, _)| holder)
+        let (holder, expiry) = self.lent?;
+        if now < expiry { Some(holder) } else { None }
     }
 }

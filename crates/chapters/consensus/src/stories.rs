@@ -4,7 +4,7 @@ use chart::Timeline;
 use golden::Provenance::{Model, Search};
 use golden::{Chapter, ChapterError, DrawingSource, TableSource, TimelineSource};
 use sim::Client::{A, B};
-use sim::{Drawing, Holder, Token};
+use sim::{Holder, Token};
 
 use crate::cluster::Action::{self, Ask, Campaign, Note, Restart, Tick};
 use crate::cluster::{Cluster, Delivery};
@@ -59,35 +59,45 @@ const DEPOSED: [Action; 9] = [
     send(N3, N1),
 ];
 
+/// ログを箱の列として描く図。
 fn drawings() -> Vec<DrawingSource> {
-    type Made = Result<Drawing, ChapterError>;
-    fn logs(title: &str, run: (Cluster, Vec<Action>), steps: &[usize], shows_votes: bool) -> Made {
-        LogFigure { title, cluster: run.0, actions: &run.1, steps, shows_votes }.draw()
-    }
-    let source = |name, provenance, make: fn() -> Made| DrawingSource { name, provenance, make };
+    let source = |name, provenance, make| DrawingSource { name, provenance, make };
     vec![
         source("replication", Model, || {
-            logs("取得をコミットする", (raft(), HEALTHY.into()), &[1, 2], false)
+            logs("取得をコミットする", raft(), &HEALTHY, &[1, 2]).draw()
         }),
         source("election", Model, || {
-            logs("次のリーダーを選ぶ", (raft(), HEALTHY.into()), &[4, 5, 6], true)
+            let figure = logs("次のリーダーを選ぶ", raft(), &HEALTHY, &[4, 5, 6]);
+            LogFigure { shows_votes: true, ..figure }.draw()
         }),
         source("stale_candidate_logs", Search, || {
-            logs("ログの古い候補者が当選する", counterexample(Rule::UpToDate)?, &[2, 4, 6], false)
+            let (cluster, actions) = counterexample(Rule::UpToDate)?;
+            logs("ログの古い候補者が当選する", cluster, &actions, &[2, 4, 6]).draw()
         }),
         source("deposed", Model, || {
-            logs("古いリーダーを締め出す", (raft(), DEPOSED.into()), &[5, 6, 8, 9], false)
+            logs("古いリーダーを締め出す", raft(), &DEPOSED, &[5, 6, 8, 9]).draw()
         }),
         source("older_term_logs", Search, || {
-            let run = counterexample(Rule::OwnTerm)?;
-            logs("過半数にあったエントリが上書きされる", run, &[5, 8, 11, 12], false)
+            let (cluster, actions) = counterexample(Rule::OwnTerm)?;
+            logs("過半数にあったエントリが上書きされる", cluster, &actions, &[5, 8, 11, 12]).draw()
         }),
     ]
 }
 
+/// `actions` のうち、手 `steps` の直後を描く図。
+fn logs<'a>(
+    title: &'a str,
+    cluster: Cluster,
+    actions: &'a [Action],
+    steps: &'a [usize],
+) -> LogFigure<'a> {
+    LogFigure { title, cluster, actions, steps, shows_votes: false }
+}
+
 /// A のリースの途中で、リーダーが N3 に替わる。
 fn recounted() -> Result<Timeline, ChapterError> {
-    let (b_asks, a) = (Ask(B, N3, Grant(B)), Holder { client: A, token: Token(1) });
+    let b_asks = Ask(B, N3, Grant(B));
+    let a = Holder { client: A, token: Token(1) };
     let actions = [
         &[Ask(A, N1, Grant(A)), send(N1, N3), Tick, Tick, Tick][..],
         &[Restart(N1), Campaign(N3), send(N3, N2), Tick, b_asks, Tick, Tick, Tick],

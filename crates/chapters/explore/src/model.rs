@@ -271,6 +271,7 @@ impl Monitor<Event> for Properties {
         if write.token < *newest {
             broken.add(Property::NeverGoBack as usize);
         }
+        // 上書きされた値では引いてあった注文が、新しい値にない。
         if overwritten & !write.value != 0 {
             broken.add(Property::NoLostUpdate as usize);
         }

@@ -69,6 +69,7 @@ impl Narrate for Shop {
     }
 }
 
+/// 書きかけの図と、あとの手から指す手の番号。
 struct Narrator {
     pen: Pen,
     design: Design,
@@ -93,15 +94,13 @@ impl Narrator {
                 let value = stock(after.stock);
                 let first =
                     if self.design.registers() { "トークンを登録して、" } else { "" };
-                self.mark(
-                    client,
-                    &format!("読取 {value}"),
-                    &format!("{first}在庫 {value} を読んだ。"),
-                );
+                let words = format!("{first}在庫 {value} を読んだ。");
+                self.mark(client, &format!("読取 {value}"), &words);
             }
             Action::Send(client) => {
                 let write = after.network[self.sent_at.len()];
-                let (base, value) = (stock(write.base), stock(write.value));
+                let base = stock(write.base);
+                let value = stock(write.value);
                 let first = if self.design == Design::Watching {
                     "期限内だと確かめて、"
                 } else {
@@ -126,11 +125,14 @@ impl Narrator {
 
     fn deliver(&mut self, nth: usize, state: &State, events: &[Event]) {
         let write = state.network[nth];
-        let (by, token, value) = (write.by.to_string(), write.token, stock(write.value));
-        let verdict = if events.is_empty() { "拒否" } else { "受理" };
-        self.pen.arrow_since(self.sent_at[nth], [&by, STOCK], !events.is_empty(), verdict);
-        self.pen
-            .say(&format!("{by} の書き込み {value}(トークン {token})が届き、{verdict}された。"));
+        let by = write.by.to_string();
+        let token = write.token;
+        let value = stock(write.value);
+        let is_accepted = !events.is_empty();
+        let verdict = if is_accepted { "受理" } else { "拒否" };
+        self.pen.arrow_since(self.sent_at[nth], [&by, STOCK], is_accepted, verdict);
+        let words = format!("{by} の書き込み {value}(トークン {token})が届き、{verdict}された。");
+        self.pen.say(&words);
         let [Event::Accepted(_, overwritten)] = *events else { return };
         let right = stock(overwritten | write.value);
         if right != value {

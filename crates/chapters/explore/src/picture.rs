@@ -73,10 +73,14 @@ fn frame(number: usize, state: &State) -> String {
 fn arrow(edge: &Edge<Action>) -> String {
     let ((x1, y1), (x2, y2)) = (CENTERS[edge.from], CENTERS[edge.to]);
     let (dx, dy) = (x2 - x1, y2 - y1);
+    // 線の全長のうち、箱とその周りの余白に隠れる割合。
     let inside = ((HALF.0 + 4.0) / dx.abs()).min((HALF.1 + 4.0) / dy.abs());
     let at = |share: f64| format!("{:.0} {:.0}", x1 + dx * share, y1 + dy * share);
-    let (start, middle, end) = (at(inside), at(0.5), at(1.0 - inside));
-    let (angle, name) = (dy.atan2(dx).to_degrees(), words(edge.action));
+    let start = at(inside);
+    let middle = at(0.5);
+    let end = at(1.0 - inside);
+    let angle = dy.atan2(dx).to_degrees();
+    let name = words(edge.action);
     // 横の矢印は短いので、言葉で隠さないように、線の上に書く。
     let baseline = if dy == 0.0 { -7 } else { 4 };
     format!(

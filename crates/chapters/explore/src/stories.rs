@@ -31,9 +31,9 @@ const COLUMNS: [(Property, u8, &str); 4] = [
 
 /// ページに書いた範囲のモデルと、その探索の名前。
 fn named(design: Design, key: &str, writes: u8) -> (String, Shop) {
-    let (grants, orders) = (2, 3);
-    let name = format!("{key} grants={grants} orders={orders} writes={writes}");
-    (name, Shop { design, grants, orders, writes })
+    let shop = Shop { design, grants: 2, orders: 3, writes };
+    let name = format!("{key} grants={} orders={} writes={writes}", shop.grants, shop.orders);
+    (name, shop)
 }
 
 /// 表のために調べる、すべてのモデルとその名前。
@@ -58,9 +58,8 @@ pub fn chapter() -> Chapter {
     let overtaken = TimelineSource::new("overtaken", provenance, || {
         let run = counterexample(ROWS[1], COLUMNS[1])?;
         let run = run.ok_or_else(|| ChapterError::NotFound("締め出しの反例".to_owned()))?;
-        Ok(Timeline {
-            title: "A の書き込みを、A 自身の次の書き込みが追い越す".to_owned(), ..run
-        })
+        let title = "A の書き込みを、A 自身の次の書き込みが追い越す".to_owned();
+        Ok(Timeline { title, ..run })
     });
     let chapter = Chapter {
         name: "explore",
@@ -91,7 +90,7 @@ fn holds() -> RunCell {
 
 /// 二重取得だけでは害にならないので、害の印は、図に害があるときだけつける。
 fn broken(run: Timeline) -> RunCell {
-    let status = run.impact().map(|_| Status::Harmful);
+    let status = if run.impact().is_some() { Some(Status::Harmful) } else { None };
     RunCell::Run(Cell { status, ..Cell::new("破れる") }.to_string(), run)
 }
 

@@ -52,7 +52,8 @@ impl Step {
             Step::TakeAndKeep if shop.inbox => {}
             Step::TakeAndKeep => {
                 shop.taken += 1;
-                (shop.inbox, shop.outbox) = (true, true);
+                shop.inbox = true;
+                shop.outbox = true;
             }
             Step::Send => shop.served += 1,
             Step::SendWithKey if shop.known => {}
@@ -104,7 +105,8 @@ impl Way {
 
     /// `left` から始めて、`limit` 手を終えたところで、次の手があれば落ちる。
     pub(crate) fn live(&self, mut left: Shop, limit: usize) -> Life {
-        let (mut plan, mut steps) = (self.plan(left), Vec::new());
+        let mut plan = self.plan(left);
+        let mut steps = Vec::new();
         while steps.len() < limit {
             let Some(step) = self.step(&mut plan, &mut left) else { break };
             steps.push((step, left));
@@ -112,12 +114,14 @@ impl Way {
         Life { steps, left, has_crashed: !plan.is_empty() }
     }
 
-    /// 1 つの注文を `workers` 個までのワーカーに渡し、各自の手をすべての順序で進める。落ちたワーカーは、二度と進まないワーカーとして扱う。
+    /// 1 つの注文を `workers` 個までのワーカーに渡し、各自の手をすべての順序で進める。
+    /// 落ちたワーカーは、二度と進まないワーカーとして扱う。
     ///
     /// 新しいワーカーにすることが残っていない状態をすべて返す。
     #[must_use]
     pub fn endings(&self, workers: usize) -> BTreeSet<Shop> {
         let mut seen = BTreeSet::new();
+        // 状態は、店と、ワーカーごとの残りの手の組である。
         let mut next = vec![(Shop::default(), Vec::new())];
         while let Some((shop, plans)) = next.pop() {
             if !seen.insert((shop, plans.clone())) {
@@ -127,7 +131,8 @@ impl Way {
                 next.push((shop, [plans.clone(), vec![self.plan(shop)]].concat()));
             }
             for index in 0..plans.len() {
-                let (mut shop, mut plans) = (shop, plans.clone());
+                let mut shop = shop;
+                let mut plans = plans.clone();
                 if self.step(&mut plans[index], &mut shop).is_some() {
                     next.push((shop, plans));
                 }

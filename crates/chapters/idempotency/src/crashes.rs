@@ -1,5 +1,7 @@
 //! 注文を処理する方式を並べ、すべての時点でワーカーを落としてみる。
 
+use std::collections::BTreeSet;
+
 use chart::{Status, Timeline};
 use golden::{RunCell, RunTable};
 
@@ -41,28 +43,35 @@ pub(crate) fn table() -> RunTable {
     ];
     let row = |(name, way): (&str, Way)| {
         let endings = way.endings(WORKERS);
-        let cell = |count: fn(&Shop) -> u8| {
-            let (words, is_bad): (_, fn(u8) -> bool) = match endings.iter().map(count).min() {
-                Some(0) => ("漏れることがある", |count| count == 0),
-                _ => ("二重になることがある", |count| count > 1),
-            };
-            if !endings.iter().map(count).any(is_bad) {
-                return RunCell::text(Status::Safe.cell("必ず 1 回"));
-            }
-            match first_crash(name, way, |shop| is_bad(count(shop))) {
-                Some(run) => RunCell::run(true, words, run),
-                None => RunCell::text(Status::Harmful.cell(words)),
-            }
-        };
-        vec![RunCell::text(name), cell(|shop| shop.taken), cell(|shop| shop.served)]
+        let taken = cell(name, way, &endings, |shop| shop.taken);
+        let served = cell(name, way, &endings, |shop| shop.served);
+        vec![RunCell::text(name), taken, served]
     };
     RunTable { header, rows: ways.map(row).to_vec() }
+}
+
+/// どの結末でも、`count` が 1 回になるか。漏れと二重の両方があれば、漏れを見せる。
+fn cell(name: &str, way: Way, endings: &BTreeSet<Shop>, count: fn(&Shop) -> u8) -> RunCell {
+    let is_missed = |shop: &Shop| count(shop) == 0;
+    let is_doubled = |shop: &Shop| count(shop) > 1;
+    let (words, run) = if endings.iter().any(is_missed) {
+        ("漏れることがある", first_crash(name, way, is_missed))
+    } else if endings.iter().any(is_doubled) {
+        ("二重になることがある", first_crash(name, way, is_doubled))
+    } else {
+        return RunCell::text(Status::Safe.cell("必ず 1 回"));
+    };
+    match run {
+        Some(run) => RunCell::run(true, words, run),
+        None => RunCell::text(Status::Harmful.cell(words)),
+    }
 }
 
 /// 1 回落ちるだけで `is_bad` な状態に終わる最初の例の図。
 fn first_crash(name: &str, way: Way, is_bad: impl Fn(&Shop) -> bool) -> Option<Timeline> {
     let limit = after_a_crash(way).iter().position(is_bad)?;
-    let last = match way.live(Shop::default(), limit).steps.last()?.0 {
+    let (step, _) = way.live(Shop::default(), limit).steps.pop()?;
+    let last = match step {
         Acknowledge => "ack ",
         Take | TakeAndAdvance | TakeAndKeep => "コミット",
         Send | SendWithKey => "出荷",

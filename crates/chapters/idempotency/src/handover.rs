@@ -19,11 +19,13 @@ const TAKEOVER: u64 = 10;
 pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
     let mut lanes = vec![A.lane(), B.lane()];
     lanes.extend([QUEUE, DATABASE, WAREHOUSE].map(|name| Lane::new(name, Kind::Store)));
-    let (mut pen, mut shop) = (Pen::new(title, lanes), Shop::default());
+    let mut pen = Pen::new(title, lanes);
+    let mut shop = Shop::default();
     show(&mut pen, shop, 0);
     for (nth, &limit) in (0..).zip(limits.iter().chain(&[usize::MAX])) {
         // 狭い画面に収まるように、2 つのワーカーを交互に使う。
-        let (by, now) = (if nth % 2 == 0 { "A" } else { "B" }, nth * TAKEOVER);
+        let by = if nth % 2 == 0 { "A" } else { "B" };
+        let now = nth * TAKEOVER;
         if nth >= 2 {
             pen.mark(by, "再起動", &format!("{by} が再起動した。"));
             pen.look(by, State::default());
@@ -38,6 +40,7 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
         if life.has_crashed {
             pen.mark(by, "落ちる", &format!("{by} が落ちた。"));
             pen.look(by, State::default().stopped(Some(Stop::Dead)));
+            // 次のワーカーが最後まで動いても出荷されないなら、注文はここで消えている。
             if way.live(shop, usize::MAX).left.served == 0 {
                 pen.effect(Effect::harm(QUEUE, "注文の消失").erasing(0));
             }
@@ -47,6 +50,7 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
     Timeline { unit: "秒".to_owned(), outcome: outcome(shop), ..pen.finish() }
 }
 
+/// ワーカー `by` の 1 手を書く。何も変わらなかった手は、宛先が重複を見分けたものである。
 fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
     let is_ignored = before == after;
     let (to, action, words) = match step {
@@ -63,7 +67,8 @@ fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
     pen.mark(by, action, &format!("{by} が{words}。"));
     pen.arrow([by, to], !is_ignored, if is_ignored { "重複" } else { "受理" });
     if after.taken > before.taken {
-        pen.say(&format!("残りは {}。", books(after).0));
+        let (stock, _) = books(after);
+        pen.say(&format!("残りは {stock}。"));
     }
     if is_ignored {
         pen.say("済んだ注文なので、何も変わらない。");
@@ -79,7 +84,8 @@ fn books(shop: Shop) -> (u64, u64) {
 }
 
 fn outcome(shop: Shop) -> String {
-    let ((stock, shipped), right) = (books(shop), INITIAL_STOCK - QUANTITY);
+    let (stock, shipped) = books(shop);
+    let right = INITIAL_STOCK - QUANTITY;
     let harm = match (shop.taken, shop.served) {
         (1, 1) => return format!("在庫は {stock} で、出荷も注文と合っている"),
         (0, _) => return format!("在庫は {stock} のままである。正しくは {right} である"),

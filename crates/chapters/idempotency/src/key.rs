@@ -46,6 +46,7 @@ impl Subject for Key {
     }
 }
 
+/// 本文のワーカーを包み、出荷の依頼のキーだけを書き換える。
 struct Rekeyed {
     printed: Box<dyn Instance>,
     key: Key,
@@ -111,7 +112,8 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
     script(&mut run);
     run.play(Move::Audit);
     let monitor = run.world().monitor();
-    let (shipped, ordered) = (monitor.shipped(), track::INITIAL_STOCK - monitor.right_stock());
+    let shipped = monitor.shipped();
+    let ordered = track::INITIAL_STOCK - monitor.right_stock();
     if shipped == ordered {
         return RunCell::text(Status::Safe.cell("注文どおり"));
     }

@@ -8,6 +8,7 @@ use Compared::{Key, Sequence, Token};
 
 const LOG: &str = "ログ";
 
+/// ログが、受理する前に比べるもの。
 #[derive(PartialEq)]
 enum Compared {
     Token,
@@ -46,16 +47,18 @@ const FAULTS: [(&str, Request); 4] = [
 #[derive(Default)]
 struct Log {
     compares: &'static [Compared],
-    /// 最後に受理したトークンと、シーケンス番号
-    last: (u64, u64),
+    /// 最後に受理したリクエストのトークン
+    token: u64,
+    /// 同じリクエストのシーケンス番号
+    sequence: u64,
     orders: Vec<u64>,
 }
 
 impl Log {
     fn accepts(&self, Request { token, sequence, order }: Request) -> bool {
-        let next = if token > self.last.0 { 1 } else { self.last.1 + 1 };
+        let next = if token > self.token { 1 } else { self.sequence + 1 };
         self.compares.iter().all(|compared| match compared {
-            Token => token >= self.last.0,
+            Token => token >= self.token,
             Sequence => sequence == next,
             Key => !self.orders.contains(&order),
         })
@@ -70,12 +73,15 @@ impl Log {
         if !is_accepted {
             return;
         }
-        if let Some(&previous) = self.orders.last().filter(|it| **it >= request.order) {
+        if let Some(&previous) = self.orders.last()
+            && previous >= request.order
+        {
             let label =
                 if previous == request.order { "二重に処理" } else { "順序が逆転" };
             pen.effect(Effect::harm(LOG, label));
         }
-        self.last = (request.token, request.sequence);
+        self.token = request.token;
+        self.sequence = request.sequence;
         self.orders.push(request.order);
         pen.look(LOG, State::idle(&self.to_text()));
     }
@@ -91,13 +97,15 @@ impl Request {
     }
 
     fn send(self, pen: &mut Pen) {
-        let (Request { token, sequence, order }, by) = (self, self.sender());
+        let Request { token, sequence, order } = self;
+        let by = self.sender();
         let words =
             format!("{by} が、トークン {token} の {sequence} 番として注文 {order} を送った。");
         pen.mark(by, &format!("注文{order} #{token} {sequence}番"), &words);
     }
 }
 
+/// [`FIRST`] と `second` を、`compares` を比べるログに届ける。
 fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline {
     let mut pen = Pen::new(title, vec![A.lane(), B.lane(), Lane::new(LOG, Kind::Store)]);
     let mut log = Log { compares, ..Log::default() };
@@ -111,8 +119,10 @@ fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline 
         pen.mark("A", "応答の消失", "応答は、途中で失われた。");
     }
     pen.end(0);
-    let now = if second.token == FIRST.token { 3 } else { 10 };
-    if second.token != FIRST.token {
+    // 同じ持ち主はタイムアウトのあとで、次の持ち主は失効のあとで送る。
+    let is_taken_over = second.token != FIRST.token;
+    let now = if is_taken_over { 10 } else { 3 };
+    if is_taken_over {
         pen.mark("B", "取得 #2", "A のリースが失効し、B が引き継いだ。");
         pen.end(now);
     }

@@ -124,7 +124,10 @@ impl State {
             Step::Look => {}
             Step::Record => self.is_recorded = true,
             Step::Take => self.stock -= SHIPPED,
-            Step::RecordAndTake => (self.is_recorded, self.stock) = (true, self.stock - SHIPPED),
+            Step::RecordAndTake => {
+                self.is_recorded = true;
+                self.stock -= SHIPPED;
+            }
         }
         true
     }
@@ -142,19 +145,21 @@ impl Run {
     /// 2 台が `recording` の手順で動く日に、`fault` を起こす。
     #[must_use]
     pub fn play(recording: Recording, fault: Fault) -> Run {
-        let (steps, mut run) =
-            (recording.steps(), Run { state: State::new(), history: Vec::new() });
+        let steps = recording.steps();
+        let mut run = Run { state: State::new(), history: Vec::new() };
         let (Fault::Crash(done) | Fault::Pause(done)) = fault else {
             run.work(A, steps);
             run.state.now = LAG;
             run.work(B, steps);
             return run;
         };
+        // 故障は、取得のあと、解放の前に起こす。
         let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
         let is_paused = matches!(fault, Fault::Pause(_));
         run.work(A, first);
         run.note(if is_paused { Happened::Paused } else { Happened::Crashed });
-        (run.state.now, run.state.holder) = (LEASE, None);
+        run.state.now = LEASE;
+        run.state.holder = None;
         run.note(Happened::Expired);
         run.state.now = POLL;
         run.work(B, steps);
@@ -174,13 +179,12 @@ impl Run {
     /// `steps` を順に実行する。途中で拒否されたら、残りを飛ばして解放する。
     fn work(&mut self, who: Client, steps: &[Step]) {
         for &step in steps {
-            let is_done = self.state.apply(who, step);
-            self.note(if is_done {
-                Happened::Did(who, step)
-            } else {
-                Happened::Refused(who, step)
-            });
-            if !is_done && step != Step::Release {
+            if self.state.apply(who, step) {
+                self.note(Happened::Did(who, step));
+                continue;
+            }
+            self.note(Happened::Refused(who, step));
+            if step != Step::Release {
                 return self.work(who, &[Step::Release]);
             }
         }

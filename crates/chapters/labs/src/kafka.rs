@@ -96,6 +96,7 @@ impl Lab {
         for Operation { completed, event, observed, .. } in operations {
             if let Event::By(by, action) = *event {
                 consumers.tell(&mut pen, by, action);
+                consumers.follow(&mut pen, by, action);
             }
             consumers.stock = observed.stock;
             consumers.show(&mut pen, observed.owner);
@@ -103,6 +104,7 @@ impl Lab {
             let next = if self.is_guarded { &next } else { "" };
             pen.look(STOCK, State::idle(&format!("{} 個{next}", observed.stock)));
             pen.fact("値", &observed.stock.to_string());
+            // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
         let outcome = if consumers.is_doubled {
@@ -127,50 +129,59 @@ struct Consumers {
 }
 
 impl Consumers {
-    fn tell(&mut self, pen: &mut Pen, by: Client, action: Action) {
-        let (who, (offset, count)) = (by.to_string(), self.orders[by as usize].unwrap_or_default());
-        let (label, words) = match action {
-            Action::Received(offset, count) => {
-                self.orders[by as usize] = Some((offset, count));
-                (
-                    format!("受信 {offset}番"),
-                    format!("がオフセット {offset} の注文({count} 個)を受信した"),
-                )
-            }
+    /// `by` に起きたことの、印と文を書く。
+    fn tell(&self, pen: &mut Pen, by: Client, action: Action) {
+        let (_, count) = self.orders[by as usize].unwrap_or_default();
+        let (label, words): (&str, &str) = match action {
+            Action::Received(offset, count) => (
+                &format!("受信 {offset}番"),
+                &format!("がオフセット {offset} の注文({count} 個)を受信した"),
+            ),
             Action::Wrote(true) => {
-                (format!("引く {count}"), format!("が在庫から {count} 個を引いた"))
+                (&format!("引く {count}"), &format!("が在庫から {count} 個を引いた"))
             }
             Action::Wrote(false) => {
-                (format!("引く {count}"), "は位置を進められず、ロールバックした".into())
+                (&format!("引く {count}"), "は位置を進められず、ロールバックした")
             }
-            Action::Committed(true) => {
-                ("コミット".into(), "がオフセットを Kafka にコミットした".into())
-            }
-            Action::Committed(false) => {
-                ("コミット".into(), "のオフセットのコミットは、失敗した".into())
-            }
-            Action::Paused => ("停止".into(), "が止まった".into()),
-            Action::Resumed => ("再開".into(), "が、止まったところから続ける".into()),
+            Action::Committed(true) => ("コミット", "がオフセットを Kafka にコミットした"),
+            Action::Committed(false) => ("コミット", "のオフセットのコミットは、失敗した"),
+            Action::Paused => ("停止", "が止まった"),
+            Action::Resumed => ("再開", "が、止まったところから続ける"),
         };
-        pen.mark(&who, &label, &format!("{who} {words}。"));
-        self.paused = self.paused.filter(|_| action != Action::Resumed);
-        let (to, is_accepted) = match action {
-            Action::Wrote(is_accepted) => (STOCK, is_accepted),
-            Action::Committed(is_accepted) => (PARTITION, is_accepted),
-            Action::Paused => return self.paused = Some(by),
-            Action::Received(..) | Action::Resumed => return,
-        };
-        pen.arrow([&who, to], is_accepted, if is_accepted { "受理" } else { "拒否" });
-        let (before, after) = (self.stock, self.stock - count);
-        let write = Deduction { order: offset, quantity: count, before, after };
-        if action == Action::Wrote(true)
-            && let Some(found) = self.ledger.accept(write, pen.number())
-        {
-            self.is_doubled = true;
-            pen.effect(found.effect(STOCK));
-        } else if action == Action::Wrote(false) && self.ledger.check(write).is_some() {
+        pen.mark(&by.to_string(), label, &format!("{by} {words}。"));
+    }
+
+    /// 誰がどの注文を持っているかを追い、リクエストの矢印を書く。
+    fn follow(&mut self, pen: &mut Pen, by: Client, action: Action) {
+        match action {
+            Action::Received(offset, count) => self.orders[by as usize] = Some((offset, count)),
+            Action::Paused => self.paused = Some(by),
+            Action::Resumed => self.paused = None,
+            Action::Wrote(is_accepted) => {
+                self.audit(pen, by, is_accepted);
+                self.answer(pen, by, STOCK, is_accepted);
+            }
+            Action::Committed(is_accepted) => self.answer(pen, by, PARTITION, is_accepted),
+        }
+    }
+
+    /// 同じ注文の 2 回目の書き込みなら、害か保護の印を置く。
+    fn audit(&mut self, pen: &mut Pen, by: Client, is_accepted: bool) {
+        let (order, quantity) = self.orders[by as usize].unwrap_or_default();
+        let write = Deduction { order, quantity, before: self.stock, after: self.stock - quantity };
+        if is_accepted {
+            if let Some(found) = self.ledger.accept(write, pen.number()) {
+                self.is_doubled = true;
+                pen.effect(found.effect(STOCK));
+            }
+        } else if self.ledger.check(write).is_some() {
             pen.effect(Effect::protection(STOCK, "重複を防ぐ"));
         }
+    }
+
+    /// 拒否されたコンシューマーは、担当を外れたと知る。
+    fn answer(&mut self, pen: &mut Pen, by: Client, to: &str, is_accepted: bool) {
+        pen.arrow([&by.to_string(), to], is_accepted, if is_accepted { "受理" } else { "拒否" });
         if !is_accepted {
             self.orders[by as usize] = None;
         }
@@ -179,13 +190,15 @@ impl Consumers {
     fn show(&self, pen: &mut Pen, owner: Option<Client>) {
         let believes = |client: &Client| self.orders[*client as usize].is_some();
         for client in [A, B] {
-            let state = match believes(&client) {
-                false => State::default(),
-                true if owner == Some(client) => State::solid(""),
-                true => State::hollow(""),
+            let mut state = match (believes(&client), owner == Some(client)) {
+                (false, _) => State::default(),
+                (true, true) => State::solid(""),
+                (true, false) => State::hollow(""),
             };
-            let stop = (self.paused == Some(client)).then_some(Stop::Paused);
-            pen.look(&client.to_string(), state.stopped(stop));
+            if self.paused == Some(client) {
+                state = state.stopped(Some(Stop::Paused));
+            }
+            pen.look(&client.to_string(), state);
         }
         show_believers(pen, [A, B].into_iter().filter(believes).collect::<Clients>());
         let owner = owner.map(|it| it.to_string());

@@ -15,7 +15,11 @@ pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
         }
         // 中抜きの帯は失効を表す。ノードがキーを失っても、持ち主の期限は残っている。
         if matches!(lab.scenario, Scenario::Failover | Scenario::Restart) {
-            step.changes.values_mut().for_each(|state| state.bar = state.bar.and(Some(Bar::Solid)));
+            for state in step.changes.values_mut() {
+                if state.bar.is_some() {
+                    state.bar = Some(Bar::Solid);
+                }
+            }
         }
     }
 }
@@ -23,11 +27,14 @@ pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
 fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
     let has_votes = step.arrows.iter().any(|arrow| arrow.verdict == Verdict::Yes);
     let label = match step.action.as_str() {
+        // etcd の失効はログを通るので、どのノードでも同時に起きる。
         "失効 待ち" if lab.lock == Lock::EtcdCluster => {
             let nodes = step.changes.keys().filter(|lane| lane.starts_with('N'));
             let nodes: Vec<String> = nodes.cloned().collect();
             step.marks.clear();
-            nodes.iter().for_each(|node| step.mark(node, ""));
+            for node in &nodes {
+                step.mark(node, "");
+            }
             "失効"
         }
         "失効 待ち" => "キー 失効",
@@ -52,5 +59,7 @@ fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
         _ => return,
     };
     label.clone_into(&mut step.action);
-    step.marks.iter_mut().for_each(|mark| label.clone_into(&mut mark.label));
+    for mark in &mut step.marks {
+        label.clone_into(&mut mark.label);
+    }
 }

@@ -76,7 +76,9 @@ fn list() -> Result<()> {
     say(&format!("使い方: {COMMAND} 名前\n{USAGE}"))?;
     for product in Product::ALL {
         say(&format!("\n{}", product.name()))?;
-        product.labs().try_for_each(|lab| say(&format!("  {:24}{}", lab.name, lab.title)))?;
+        for lab in product.labs() {
+            say(&format!("  {:24}{}", lab.name, lab.title))?;
+        }
     }
     Ok(())
 }
@@ -85,11 +87,13 @@ fn choose(name: &str) -> Result<Vec<&'static Lab>> {
     let wanted = name.to_lowercase();
     let is_chosen = |lab: &&Lab| lab.name == wanted || lab.product().name() == wanted;
     let chosen: Vec<&Lab> = labs::ALL.iter().filter(is_chosen).collect();
-    let (name, products) = (chart::harmless(name), Product::ALL.map(Product::name).join("、"));
+    let name = chart::harmless(name);
+    let products = Product::ALL.map(Product::name).join("、");
     ensure!(!chosen.is_empty(), "{name} という実験はないので、{products} から選ぶ。");
     Ok(chosen)
 }
 
+/// `lab` を動かしながら見せ、終わったら本の記録と比べる。
 fn show(lab: &'static Lab, options: &Options) -> Result<()> {
     let own =
         std::env::current_exe().context("自分の実行ファイルが分からないので、ビルドし直す。")?;

@@ -65,14 +65,15 @@ fn versions() -> Result<Table, ChapterError> {
             all.push(software.clone());
         }
     }
-    if let Some(kafka::Event::Ready(software)) =
-        kafka::ALL[0].recorded()?.first().map(|it| &it.event)
+    if let Some(kafka::Operation { event: kafka::Event::Ready(software), .. }) =
+        kafka::ALL[0].recorded()?.first()
     {
         all.push(software.clone());
     }
     all.dedup();
-    let rows = all.iter().filter_map(|it| it.split_once(' '));
-    Ok(Table::of(["製品", "バージョン"], rows.map(|it| [it.0.to_owned(), it.1.to_owned()])))
+    let pairs = all.iter().filter_map(|software| software.split_once(' '));
+    let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);
+    Ok(Table::of(["製品", "バージョン"], rows))
 }
 
 /// 1 つの製品の、実験ごとの結末。セルは、その実験の図へリンクする。

@@ -67,7 +67,8 @@ impl Run {
     fn end(self) -> Result<(Option<i32>, String, String)> {
         let shown: Vec<String> = self.lines.collect::<Result<_, _>>()?;
         let output = self.child.wait_with_output()?;
-        let (folder, begun) = (self.temporary.path(), Instant::now());
+        let folder = self.temporary.path();
+        let begun = Instant::now();
         let is_empty = || Ok::<_, std::io::Error>(fs::read_dir(folder)?.next().is_none());
         // 殺されたのでなければ、ディレクトリは、終わる前に消してある。
         ensure!(output.status.code().is_none() || is_empty()?, "ディレクトリが残っている");
@@ -78,7 +79,7 @@ impl Run {
         Ok((output.status.code(), String::from_utf8(output.stderr)?, shown.join("\n")))
     }
 
-    /// `code` で終わり、`words` を含む1 つの文だけを知らせること。
+    /// `code` で終わり、`words` を含む 1 つの文だけを知らせること。
     fn fails(self, code: i32, words: &str) -> Result<()> {
         let (ended, told, _) = self.end()?;
         ensure!(ended == Some(code) && told.contains(words), "{ended:?}: {told}");
@@ -87,11 +88,13 @@ impl Run {
     }
 }
 
+/// `folder` の中を作業ディレクトリにしているプロセスと、その名前。
 fn processes_in(folder: &Path) -> Result<Vec<(Pid, String)>> {
     let one = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
         let name = fs::read_to_string(entry.path().join("comm")).ok()?.trim_end().to_owned();
-        fs::read_link(entry.path().join("cwd")).ok()?.starts_with(folder).then_some((pid, name))
+        let directory = fs::read_link(entry.path().join("cwd")).ok()?;
+        if directory.starts_with(folder) { Some((pid, name)) } else { None }
     };
     Ok(fs::read_dir("/proc")?.flatten().filter_map(one).collect())
 }
@@ -119,13 +122,11 @@ fn impostor(script: &str) -> Result<TempDir> {
 fn a_product_runs_all_its_labs_and_leaves_nothing() -> Result<()> {
     let (code, told, shown) = Run::start(&["Redis"])?.end()?;
     assert_eq!((code, told.as_str()), (Some(0), ""));
-    assert_eq!(
-        shown.matches("本の記録と同じである。").count(),
-        labs::Product::Redis.labs().count()
-    );
-    for part in
-        ["の用意ができた。", "ミリ秒  A が読んだ。", "消えた。在庫は 97 個", "book/redis.md"]
-    {
+    let matched = shown.matches("本の記録と同じである。").count();
+    assert_eq!(matched, labs::Product::Redis.labs().count());
+    let parts =
+        ["の用意ができた。", "ミリ秒  A が読んだ。", "消えた。在庫は 97 個", "book/redis.md"];
+    for part in parts {
         assert!(shown.contains(part), "{part} がない:\n{shown}");
     }
     Ok(())

@@ -35,7 +35,8 @@ fn ends(name: &str, outcome: Outcome) -> Result<()> {
         ensure!(Outcome::of(&operations) == outcome, "{outcome:?} で終わらない: {shown}");
         if normalized(&operations) != saved {
             ensure!(round == 1, "動かすたびに、結果が違う: {shown}");
-            let (file, now) = (format!("recorded/{name}.json"), golden::lines(&operations)?);
+            let file = format!("recorded/{name}.json");
+            let now = golden::lines(&operations)?;
             golden::pin(env!("CARGO_MANIFEST_DIR"), &file, &now).context(shown)?;
             saved = normalized(&operations);
         }

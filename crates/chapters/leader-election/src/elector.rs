@@ -48,8 +48,11 @@ impl Lease {
         if self.resource_version != seen {
             return false;
         }
-        self.lease_transitions += u64::from(holder.is_some() && holder != self.holder_identity);
-        (self.holder_identity, self.resource_version) = (holder, seen + 1);
+        if holder.is_some() && holder != self.holder_identity {
+            self.lease_transitions += 1;
+        }
+        self.holder_identity = holder;
+        self.resource_version = seen + 1;
         true
     }
 }

@@ -15,13 +15,14 @@ const END: Time = 18;
 /// 候補の B と、`leaders` の設定で動く A。既定値と、`RenewDeadline` を延ばした設定を渡す。
 pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
     let lease = leaders[0].timing.lease_duration;
-    let (expiry, waiting) =
-        (x(lease), bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒")));
+    let expiry = x(lease);
+    let waiting = bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒"));
     let mut parts = vec![
         axis(),
         format!(
-            r#"<g class="dg-b" transform="translate(0 54)"><text class="dg-bold dg-start" x="{LEFT}" y="13">候補の B</text>
-{waiting}<text class="dg-bold dg-start" x="{}" y="38">取得</text></g>"#,
+            "<g class=\"dg-b\" transform=\"translate(0 54)\">\
+             <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">候補の B</text>\n\
+             {waiting}<text class=\"dg-bold dg-start\" x=\"{}\" y=\"38\">取得</text></g>",
             expiry + 7
         ),
     ];
@@ -35,15 +36,15 @@ pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
     parts.push(format!(r#"<path class="dg-line dg-dashed dg-b" d="M{expiry} 46V{}"/>"#, 139 + ROW));
     let svg =
         format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", 114 + 2 * ROW, parts.join("\n"));
-    Drawing {
-        title: "LeaseDuration、RenewDeadline、RetryPeriod の物差し".to_owned(), svg, words
-    }
+    let title = "LeaseDuration、RenewDeadline、RetryPeriod の物差し".to_owned();
+    Drawing { title, svg, words }
 }
 
 /// リーダーの 1 段と、それを述べる文。
 fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
     let Timing { lease_duration, renew_deadline, retry_period } = timing;
-    let (gives_up, stops) = (timing.give_up_after(), timing.give_up_after() + drain);
+    let gives_up = timing.give_up_after();
+    let stops = gives_up + drain;
     let (name, colour, [from, to], verdict) = match timing.margin() {
         Some(margin) => ("既定値", "", [gives_up, lease_duration], format!("マージン {margin} 秒")),
         None => {
@@ -60,16 +61,22 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
             x(gives_up).midpoint(x(stops))
         ),
     ];
-    let (first, from, to) = (x(retry_period).midpoint(LEFT), x(from), x(to));
+    let first = x(retry_period).midpoint(LEFT);
+    let from = x(from);
+    let to = x(to);
     let shapes = format!(
-        r#"<g class="dg-a"><text class="dg-bold dg-start" x="{LEFT}" y="13">リーダーの A({name})</text>
-{}<path class="dg-line" d="M{first} 37V57"/><text class="dg-start" x="{LEFT}" y="73">RetryPeriod {retry_period} 秒</text></g>
-<g class="dg-bold {colour}"><path class="dg-line" d="M{from} 49v7H{to}v-7"/><text class="dg-end" x="{}" y="73">{verdict}</text></g>"#,
+        "<g class=\"dg-a\">\
+         <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">リーダーの A({name})</text>\n\
+         {}<path class=\"dg-line\" d=\"M{first} 37V57\"/>\
+         <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
+         <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{from} 49v7H{to}v-7\"/>\
+         <text class=\"dg-end\" x=\"{}\" y=\"73\">{verdict}</text></g>",
         bars.concat(),
         to - 5
     );
     let sentence = format!(
-        "RenewDeadline が {renew_deadline} 秒の A は {gives_up} 秒後に降り、ワーカーは {stops} 秒後に止まる。候補の取得と比べると、{verdict}になる。"
+        "RenewDeadline が {renew_deadline} 秒の A は {gives_up} 秒後に降り、ワーカーは {stops} 秒後に止まる。\
+         候補の取得と比べると、{verdict}になる。"
     );
     (shapes, sentence)
 }
@@ -87,8 +94,10 @@ fn axis() -> String {
     )
 }
 
+/// 時刻 `from` から `to` までの帯。
 fn bar(class: &str, from: Time, to: Time, label: &str) -> String {
-    let (left, right) = (x(from), x(to));
+    let left = x(from);
+    let right = x(to);
     let shape = format!(r#"<path class="{class}" d="M{left} 21H{right}v24H{left}z"/>"#);
     if label.is_empty() {
         return shape;
@@ -96,6 +105,7 @@ fn bar(class: &str, from: Time, to: Time, label: &str) -> String {
     format!(r#"{shape}<text class="dg-note" x="{}" y="37">{label}</text>"#, left.midpoint(right))
 }
 
+/// 時刻 `time` の、物差しの上での横の位置。
 fn x(time: Time) -> u64 {
     LEFT + time * SECOND
 }

@@ -89,19 +89,13 @@ impl Scenario {
     /// 実行する。`title` は図の題。
     #[must_use]
     pub fn run(self, title: &str) -> Run {
-        let mut it = Simulation::new(self, title);
-        it.take(A, it.lease.resource_version);
+        let mut simulation = Simulation::new(self, title);
+        simulation.take(A, simulation.lease.resource_version);
         let last = if self.pauses() { self.onset.saturating_add(PAUSE) } else { LENGTH };
-        while it.now < last {
-            it.campaign();
-            it.overlap += Time::from(it.workers.is_many() && !it.is_paused);
-            it.now += 1;
-            it.inject_fault();
-            it.work(A);
-            it.work(B);
-            it.lead();
+        while simulation.now < last {
+            simulation.tick();
         }
-        it.finish()
+        simulation.finish()
     }
 
     fn pauses(&self) -> bool {
@@ -109,6 +103,7 @@ impl Scenario {
     }
 }
 
+/// 実行の途中の状態と、書きかけの図。
 struct Simulation {
     scenario: Scenario,
     now: Time,
@@ -136,8 +131,10 @@ impl Simulation {
     fn new(scenario: Scenario, title: &str) -> Simulation {
         let mut lanes = rival_lanes();
         lanes.push(Lane::new(LEASE, Kind::Service));
-        lanes.extend(scenario.pauses().then(Stock::lane));
-        let mut it = Simulation {
+        if scenario.pauses() {
+            lanes.push(Stock::lane());
+        }
+        let mut simulation = Simulation {
             scenario,
             now: 0,
             lease: Lease { lease_transitions: PAST_LEADERS, ..Lease::default() },
@@ -153,14 +150,28 @@ impl Simulation {
             stock: Stock::default(),
             pen: Pen::new(title, lanes),
         };
-        it.pen.fact("LeaseDuration", &scenario.timing.lease_duration.to_string());
-        it.pen.fact("RenewDeadline", &scenario.timing.renew_deadline.to_string());
-        it.pen.fact("RetryPeriod", &scenario.timing.retry_period.to_string());
-        it.pen.fact("終了処理", &scenario.drain.to_string());
-        it.end_step();
-        it
+        simulation.pen.fact("LeaseDuration", &scenario.timing.lease_duration.to_string());
+        simulation.pen.fact("RenewDeadline", &scenario.timing.renew_deadline.to_string());
+        simulation.pen.fact("RetryPeriod", &scenario.timing.retry_period.to_string());
+        simulation.pen.fact("終了処理", &scenario.drain.to_string());
+        simulation.end_step();
+        simulation
     }
 
+    /// 1 秒進める。
+    fn tick(&mut self) {
+        self.campaign();
+        if self.workers.is_many() && !self.is_paused {
+            self.overlap += 1;
+        }
+        self.now += 1;
+        self.inject_fault();
+        self.work(A);
+        self.work(B);
+        self.lead();
+    }
+
+    /// 障害が始まってからの秒数に応じて、筋書きの出来事を起こす。
     fn inject_fault(&mut self) {
         match (self.scenario.incident, self.now.checked_sub(self.scenario.onset)) {
             (Incident::Cut, Some(0)) => {
@@ -175,7 +186,8 @@ impl Simulation {
                 self.tell("停止", "A がプロセスごと止まった。");
             }
             (Incident::Pause { deletes: true }, Some(1)) => {
-                (self.lease.holder_identity, self.is_deleted) = (None, true);
+                self.lease.holder_identity = None;
+                self.is_deleted = true;
                 self.pen.mark(LEASE, "削除", "運用者が Lease を削除した。");
                 self.end_step();
             }
@@ -190,9 +202,11 @@ impl Simulation {
     /// ワーカーは Lease を見ずに在庫を読み書きし、拒否されたら止まる。
     fn work(&mut self, who: Client) {
         let is_running = self.workers.has(who) && !(who == A && self.is_paused);
+        if !is_running || !self.scenario.pauses() {
+            return;
+        }
         let Some((hold, since)) = self.holds[who as usize] else { return };
         let is_accepted = match self.now - since {
-            _ if !is_running || !self.scenario.pauses() => return,
             READ_AFTER => self.stock.read(&mut self.pen, who, hold),
             WRITE_AFTER.. => {
                 self.holds[who as usize] = None;
@@ -223,7 +237,8 @@ impl Simulation {
             _ => !(incident == Incident::Cut && has_begun),
         };
         if self.now - renewed_at >= timing.give_up_after() {
-            (self.renewed_at, self.stops_at) = (None, Some(self.now.saturating_add(drain)));
+            self.renewed_at = None;
+            self.stops_at = Some(self.now.saturating_add(drain));
             self.tell("降りる", "A が延長をあきらめ、ワーカーに停止を指示した。");
             self.stop_worker();
         } else if may_renew && self.now - renewed_at >= timing.retry_period {
@@ -285,13 +300,15 @@ impl Simulation {
     fn end_step(&mut self) {
         show_believers(&mut self.pen, self.workers);
         for who in [A, B] {
-            let bar = match (self.workers.has(who), self.lease.holder_identity == Some(who)) {
+            let mut bar = match (self.workers.has(who), self.lease.holder_identity == Some(who)) {
                 (false, _) => State::default(),
                 (true, true) => State::solid(""),
                 (true, false) => State::hollow(""),
             };
-            let stop = (who == A && self.is_paused).then_some(Stop::Paused);
-            self.pen.look(&who.to_string(), bar.stopped(stop));
+            if who == A && self.is_paused {
+                bar = bar.stopped(Some(Stop::Paused));
+            }
+            self.pen.look(&who.to_string(), bar);
         }
         let holder = self.lease.holder_identity.map(|it| it.to_string());
         self.pen.look(LEASE, holder.map_or(State::idle("(空き)"), |it| State::solid(&it).by(&it)));
@@ -307,7 +324,8 @@ impl Simulation {
             0 => "A のワーカーが止まってから、B が引き継いだ".to_owned(),
             seconds => format!("2 つのワーカーが、{seconds} 秒の間、同時に動いた"),
         };
-        let (unit, to_scale) = ("秒".to_owned(), !self.scenario.pauses());
+        let unit = "秒".to_owned();
+        let to_scale = !self.scenario.pauses();
         let timeline = Timeline { unit, to_scale, outcome, ..self.pen.finish() };
         Run { overlap: self.overlap, ending: self.stock.ending(), timeline }
     }

@@ -43,9 +43,15 @@ pub struct Stock {
 
 impl Default for Stock {
     fn default() -> Stock {
-        let (row, count, ending) = (Store::new(Disk::default()), INITIAL_STOCK, Ending::Untouched);
-        let (value, reads, events, written_at) = Default::default();
-        Stock { row, count, value, reads, events, written_at, ending }
+        Stock {
+            row: Store::new(Disk::default()),
+            count: INITIAL_STOCK,
+            value: None,
+            reads: Default::default(),
+            events: Vec::new(),
+            written_at: 0,
+            ending: Ending::Untouched,
+        }
     }
 }
 
@@ -80,7 +86,8 @@ impl Stock {
 
     /// `who` が、読んだ在庫から出荷の分を引いて書く。拒否されたら `false` を返す。
     pub fn write(&mut self, pen: &mut Pen, who: Client, hold: Hold) -> bool {
-        let count = self.reads[who as usize].0.saturating_sub(ORDERS[who as usize]);
+        let (read, _) = self.reads[who as usize];
+        let count = read.saturating_sub(ORDERS[who as usize]);
         let value = Value { by: who, nth: 1 };
         let reply = self.row.handle(Request::Write { token: hold.token.0, value: count });
         let is_accepted = self.deliver(pen, hold, Asked::Write(value), reply);
@@ -88,7 +95,9 @@ impl Stock {
         let words = format!("{who} が {count} を書き、{verdict}された。");
         pen.mark(&who.to_string(), &format!("書込 {count}"), &words);
         if is_accepted {
-            (self.count, self.value, self.written_at) = (count, Some(value), pen.number());
+            self.count = count;
+            self.value = Some(value);
+            self.written_at = pen.number();
             self.ending = self.ending.max(Ending::Shipped(who));
         }
         is_accepted
@@ -103,7 +112,8 @@ impl Stock {
     /// 図に添える、結末の文。
     #[must_use]
     pub fn outcome(&self) -> String {
-        let (count, right) = (self.count, INITIAL_STOCK - ORDERS.iter().sum::<u64>());
+        let count = self.count;
+        let right = INITIAL_STOCK - ORDERS.iter().sum::<u64>();
         match self.ending {
             Ending::Untouched => format!("誰も出荷せず、在庫は {count} のままである"),
             Ending::Shipped(who) => format!("{who} だけが出荷し、在庫は {count} になった"),
@@ -115,7 +125,8 @@ impl Stock {
 
     /// 行の判定を矢印にし、害か保護の印を置く。
     fn deliver(&mut self, pen: &mut Pen, hold: Hold, asked: Asked, reply: Reply) -> bool {
-        let (who, Hold { token, grant }) = (asked.client(), hold);
+        let who = asked.client();
+        let Hold { token, grant } = hold;
         let (event, label) = match (reply, asked) {
             (Reply::Stale { max }, _) => {
                 let reason = Refusal::Older { max: Token(max) };
@@ -124,8 +135,8 @@ impl Stock {
             (_, Asked::Write(value)) => (Some(Event::Accepted { value, token }), "受理".to_owned()),
             _ => (None, "読取".to_owned()),
         };
-        let base = Some(self.reads[who as usize].1);
-        self.events.push(ObservedEvent { event, grant, base, ..Default::default() });
+        let (_, base) = self.reads[who as usize];
+        self.events.push(ObservedEvent { event, grant, base: Some(base), ..Default::default() });
         let is_accepted = !matches!(reply, Reply::Stale { .. });
         pen.arrow([&who.to_string(), LANE], is_accepted, &label);
         let (ending, effect) = if self.breaks(Property::NoLostUpdate) {

@@ -35,6 +35,7 @@ fn paused(epoch: Epoch, deletes: bool) -> Scenario {
     Scenario { epoch, incident: Incident::Pause { deletes }, ..CUT }
 }
 
+/// A に起きることごとの、2 つのワーカーが重なる秒数。
 fn overlaps() -> RunTable {
     let shutdown = |waits| Scenario { incident: Incident::Shutdown { waits }, ..CUT };
     let cases = [
@@ -57,6 +58,7 @@ fn overlaps() -> RunTable {
     RunTable { header, rows: cases.map(row).into() }
 }
 
+/// エポックの作り方ごとの、一時停止していた A の書き込みの結末。
 fn epochs() -> RunTable {
     let epochs = [
         ("なし", Epoch::None),
@@ -65,7 +67,8 @@ fn epochs() -> RunTable {
     ];
     let cases = [("A が一時停止", false), ("さらに Lease を削除", true)];
     let row = |(name, epoch)| {
-        let cells = cases.map(|(case, deletes)| {
+        let mut cells = vec![RunCell::text(name)];
+        for (case, deletes) in cases {
             let run = paused(epoch, deletes).run(&format!("{case}(エポック: {name})"));
             let (is_harmful, words) = match run.ending {
                 Ending::LostUpdate => (true, "更新の消失"),
@@ -73,9 +76,9 @@ fn epochs() -> RunTable {
                 Ending::Protected => (false, "A を拒否"),
                 Ending::Untouched | Ending::Shipped(_) => (false, "競合しない"),
             };
-            RunCell::run(is_harmful, words, run.timeline)
-        });
-        [vec![RunCell::text(name)], cells.into()].concat()
+            cells.push(RunCell::run(is_harmful, words, run.timeline));
+        }
+        cells
     };
     let header = ["エポック", cases[0].0, cases[1].0].map(str::to_owned).into();
     RunTable { header, rows: epochs.map(row).into() }

@@ -108,7 +108,9 @@ impl State {
         sent.waiting = sent.waiting.without(Nodes::only(node));
         if accepted && sent.missing > 0 {
             sent.missing -= 1;
-            events.extend((sent.missing == 0).then_some(Event::Done(writer)));
+            if sent.missing == 0 {
+                events.push(Event::Done(writer));
+            }
         }
         true
     }
@@ -116,6 +118,7 @@ impl State {
     fn read(&mut self, asked: Nodes, events: &mut Vec<Event>) -> bool {
         let answers: Vec<_> = asked.iter().map(|node| self.replicas[node].stored).collect();
         let Some(chosen) = newest(&answers) else { return false };
+        // 読み取りのついでに、古い値を返したレプリカを修復する。
         for node in asked.iter() {
             self.replicas[node].write(chosen);
         }
@@ -186,7 +189,8 @@ impl Model for Cluster {
             Action::Write(writer, reached) => {
                 let timestamp = self.timestamp(Some(writer), state.time() + 1);
                 let write = Versioned { stock: writer.stock(), timestamp };
-                let (waiting, missing) = (Nodes::first(REPLICAS), self.writes);
+                let waiting = Nodes::first(REPLICAS);
+                let missing = self.writes;
                 state.sent[writer as usize] = Some(Sent { write, waiting, missing });
                 reached.iter().all(|node| state.land(writer, node, events))
             }

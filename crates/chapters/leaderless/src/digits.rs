@@ -11,7 +11,8 @@ const ROW: usize = 58;
 
 /// A の書き込みと、A が使える最後の書き込みと、B の最初の書き込みを並べる。
 pub(crate) fn draw() -> Drawing {
-    let (upper, lower) = (Timestamp::TOKEN_BITS, Timestamp::COUNTER_BITS);
+    let upper = Timestamp::TOKEN_BITS;
+    let lower = Timestamp::COUNTER_BITS;
     let writes = [
         (Client::A, "A の 97", 1, 2),
         (Client::A, "A の上限", 1, (1 << lower) - 1),
@@ -24,28 +25,36 @@ pub(crate) fn draw() -> Drawing {
     for (row, (client, name, token, counter)) in writes.into_iter().enumerate() {
         let packed = Timestamp { token: Token(token), counter }.pack();
         let packed = packed.map_or_else(|error| error.to_string(), |it| grouped(it as usize));
-        let (counter, colour) = (grouped(counter as usize), format!("dg-{client}").to_lowercase());
+        let counter = grouped(counter as usize);
+        let colour = format!("dg-{client}").to_lowercase();
         words.push(format!(
             "「{name}」は、トークンが {token}、シーケンス番号が {counter} で、整数は {packed} になる。"
         ));
         let top = HEAD + row * ROW + 22;
-        let (above, baseline) = (top - 7, top + 19);
+        let above = top - 7;
+        let baseline = top + 19;
         rows.push(format!(
-            r#"<rect class="dg-frame" x="2" y="{top}" width="32" height="28"/><text class="dg-dim" x="18" y="{baseline}">0</text>
-<g class="{colour}"><rect class="dg-box" x="34" y="{top}" width="176" height="28"/><rect class="dg-frame" x="210" y="{top}" width="112" height="28"/>
-<text class="dg-bold" x="122" y="{baseline}">{token}</text><text x="266" y="{baseline}">{counter}</text>
-<text class="dg-bold dg-start" x="2" y="{above}">{name}</text></g><text class="dg-end" x="322" y="{above}">64 ビット全体で {packed}</text>"#
+            "<rect class=\"dg-frame\" x=\"2\" y=\"{top}\" width=\"32\" height=\"28\"/>\
+             <text class=\"dg-dim\" x=\"18\" y=\"{baseline}\">0</text>\n\
+             <g class=\"{colour}\">\
+             <rect class=\"dg-box\" x=\"34\" y=\"{top}\" width=\"176\" height=\"28\"/>\
+             <rect class=\"dg-frame\" x=\"210\" y=\"{top}\" width=\"112\" height=\"28\"/>\n\
+             <text class=\"dg-bold\" x=\"122\" y=\"{baseline}\">{token}</text>\
+             <text x=\"266\" y=\"{baseline}\">{counter}</text>\n\
+             <text class=\"dg-bold dg-start\" x=\"2\" y=\"{above}\">{name}</text></g>\
+             <text class=\"dg-end\" x=\"322\" y=\"{above}\">64 ビット全体で {packed}</text>"
         ));
     }
     let svg = format!(
-        r#"<svg viewBox="0 0 324 {}">
-<text class="dg-note dg-dim" x="18" y="33">符号</text>
-<text class="dg-name" x="122" y="16">トークン</text><text class="dg-note dg-dim" x="122" y="33">上位 {upper} ビット</text>
-<text class="dg-name" x="266" y="16">シーケンス番号</text><text class="dg-note dg-dim" x="266" y="33">下位 {lower} ビット</text>
-<path class="dg-rule dg-dim" d="M2 44v-4h30v4M36 44v-4h172v4M212 44v-4h110v4"/>
-{}
-</svg>
-"#,
+        "<svg viewBox=\"0 0 324 {}\">\n\
+         <text class=\"dg-note dg-dim\" x=\"18\" y=\"33\">符号</text>\n\
+         <text class=\"dg-name\" x=\"122\" y=\"16\">トークン</text>\
+         <text class=\"dg-note dg-dim\" x=\"122\" y=\"33\">上位 {upper} ビット</text>\n\
+         <text class=\"dg-name\" x=\"266\" y=\"16\">シーケンス番号</text>\
+         <text class=\"dg-note dg-dim\" x=\"266\" y=\"33\">下位 {lower} ビット</text>\n\
+         <path class=\"dg-rule dg-dim\" d=\"M2 44v-4h30v4M36 44v-4h172v4M212 44v-4h110v4\"/>\n\
+         {}\n\
+         </svg>\n",
         HEAD + writes.len() * ROW,
         rows.join("\n")
     );

@@ -50,13 +50,15 @@ fn claim(setting: &str, cluster: Cluster, guarantee: Guarantee) -> Result<RunCel
 
 /// 設定ごとの、すべての保証。
 pub(crate) fn guarantees() -> Result<RunTable, ChapterError> {
-    let row = |(setting, cluster)| {
-        let cells = Guarantee::ALL.map(|guarantee| claim(setting, cluster, guarantee));
-        std::iter::once(Ok(RunCell::text(setting))).chain(cells).collect()
-    };
-    let header = std::iter::once("設定").chain(Guarantee::ALL.map(Guarantee::name));
-    Ok(RunTable {
-        header: header.map(str::to_owned).collect(),
-        rows: SETTINGS.into_iter().map(row).collect::<Result<_, _>>()?,
-    })
+    let mut header = vec!["設定".to_owned()];
+    header.extend(Guarantee::ALL.map(|guarantee| guarantee.name().to_owned()));
+    let mut rows = Vec::new();
+    for (setting, cluster) in SETTINGS {
+        let mut row = vec![RunCell::text(setting)];
+        for guarantee in Guarantee::ALL {
+            row.push(claim(setting, cluster, guarantee)?);
+        }
+        rows.push(row);
+    }
+    Ok(RunTable { header, rows })
 }

@@ -43,7 +43,9 @@ impl Narrate for Cluster {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let run = self.replay(actions)?;
         let mut timeline = Timeline::new(title, "", lanes(actions));
-        (0..REPLICAS).for_each(|node| hold(&mut timeline.steps[0], node, &self.start()));
+        for node in 0..REPLICAS {
+            hold(&mut timeline.steps[0], node, &self.start());
+        }
         for (number, transition) in (1..).zip(&run) {
             timeline.steps.push(step(number, transition, actions));
         }
@@ -64,9 +66,12 @@ fn actor(action: Action) -> String {
 
 /// A と B は、読者が 1 手ずつ進める図で途中からレーンが増えないように、出番がなくても置く。
 fn lanes(actions: &[Action]) -> Vec<Lane> {
-    let reader = actions.iter().any(|it| matches!(it, Action::Read(_))).then_some(READER);
-    let clients = ["A", "B"].into_iter().chain(reader).zip(1..);
-    let actors = clients.map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone));
+    let mut clients = vec!["A", "B"];
+    if actions.iter().any(|it| matches!(it, Action::Read(_))) {
+        clients.push(READER);
+    }
+    let actors =
+        clients.into_iter().zip(1..).map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone));
     actors.chain(NODES.map(|name| Lane::new(name, Kind::Node))).collect()
 }
 
@@ -83,8 +88,10 @@ fn step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> 
     let Transition { action, before, after, events } = transition;
     let mut told = Step::at(0, &words(transition));
     told.arrows = arrows(number, events, actions);
-    told.marks.extend(mark(*action, events));
-    told.action = told.marks.first().map(|mark| mark.label.clone()).unwrap_or_default();
+    if let Some(mark) = mark(*action, events) {
+        told.action.clone_from(&mark.label);
+        told.marks.push(mark);
+    }
     for node in (0..REPLICAS).filter(|node| before.replicas[*node] != after.replicas[*node]) {
         hold(&mut told, node, after);
     }
@@ -100,14 +107,15 @@ fn arrows(number: usize, events: &[Event], actions: &[Action]) -> Vec<Arrow> {
     let is_origin = |it: &Action| matches!(it, Action::Write(..)) && actor(*it) == actor(action);
     let sent = actions.iter().position(is_origin).map_or(number, |at| at + 1);
     let verdict = |node| match action {
-        Action::Read(asked) => asked.has(node).then_some(Verdict::Yes),
+        Action::Read(asked) if asked.has(node) => Some(Verdict::Yes),
         _ if events.contains(&Event::Landed { node, accepted: true }) => Some(Verdict::Yes),
         _ if events.contains(&Event::Landed { node, accepted: false }) => Some(Verdict::No),
         Action::Write(by, _) if !actions.contains(&Action::Land(by, node)) => Some(Verdict::Lost),
-        Action::Write(..) | Action::Land(..) => None,
+        _ => None,
     };
     let arrow = |node: usize| {
-        let (from, to) = (actor(action), NODES[node].to_owned());
+        let from = actor(action);
+        let to = NODES[node].to_owned();
         Some(Arrow { from, to, sent, verdict: verdict(node)?, label: String::new() })
     };
     (0..REPLICAS).filter_map(arrow).collect()
@@ -115,11 +123,13 @@ fn arrows(number: usize, events: &[Event], actions: &[Action]) -> Vec<Arrow> {
 
 /// クライアントの印。遅れて届いただけでは、送ったクライアントは何も知らない。
 fn mark(action: Action, events: &[Event]) -> Option<Mark> {
-    let verdict = events.iter().any(|it| matches!(it, Event::Done(_))).then_some(Verdict::Yes);
+    let is_done = events.iter().any(|it| matches!(it, Event::Done(_)));
+    let verdict = if is_done { Some(Verdict::Yes) } else { None };
     let label = match (action, events) {
         (Action::Write(writer, _), _) => format!("書込 {}", writer.stock()),
         (_, [Event::Read(stock)]) => format!("読取 {stock}"),
-        _ => verdict.map(|_| "成功".to_owned())?,
+        _ if is_done => "成功".to_owned(),
+        _ => return None,
     };
     Some(Mark { lane: actor(action), label, verdict, clock: None })
 }
@@ -152,9 +162,15 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
 
 /// 保証の破れた手と、B の値をゾンビの値から守った手。
 fn findings(run: &[Transition<Cluster>]) -> Findings {
-    let numbered =
-        (1..).zip(run).flat_map(|(at, step)| step.events.iter().map(move |it| (at, *it)));
-    let (numbers, events): (Vec<usize>, Vec<Event>) = numbered.unzip();
+    // モニターは出来事の列を判定するので、出来事ごとに、どの手のものかを控える。
+    let mut numbers = Vec::new();
+    let mut events = Vec::new();
+    for (number, step) in (1..).zip(run) {
+        for &event in &step.events {
+            numbers.push(number);
+            events.push(event);
+        }
+    }
     let broken = judge(&GuaranteeMonitor, &events);
     let [old, new] = Writer::ALL.map(Writer::stock);
     let mut findings = Findings::default();

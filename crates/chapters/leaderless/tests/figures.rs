@@ -1,4 +1,8 @@
 //! 章の図と表を、スナップショットに固定する。本は、このスナップショットから組み立てる。
+//!
+//! ほかのテストも、ここにモジュールとして入れる。実行ファイルを分けると、その数だけリンクを待つ。
+
+mod rules;
 
 #[test]
 fn every_figure_and_table_is_pinned() -> anyhow::Result<()> {
@@ -9,6 +13,7 @@ fn every_figure_and_table_is_pinned() -> anyhow::Result<()> {
 /// 表のセルが指す反例には害の印があり、本文に置いた図にはない。
 #[test]
 fn harm_is_marked_only_in_the_counterexamples() -> anyhow::Result<()> {
-    let harmless = |name: &str, _: &_| (!golden::is_cell_run(name)).then(Vec::new);
+    let harmless =
+        |name: &str, _: &_| if golden::is_cell_run(name) { None } else { Some(Vec::new()) };
     Ok(leaderless::chapter().assert_harm_is_marked(harmless)?)
 }

@@ -26,9 +26,12 @@ impl Renewal {
     }
 }
 
+/// 延長が `gaps` の間隔で届いたときに、検出器の決めるリース。
 fn replay(gaps: &[Millis]) -> Vec<Renewal> {
     let mut detector = Detector::new(INTERVAL);
-    let (mut now, mut expiry, mut renewals) = (0, 0, Vec::new());
+    let mut now = 0;
+    let mut expiry = 0;
+    let mut renewals = Vec::new();
     for &gap in gaps {
         // 検出器が短い長さを出しても、すでに伝えた期限は縮めない。
         expiry = Millis::max(expiry, now + detector.length());
@@ -72,20 +75,28 @@ pub(crate) fn following() -> Result<Drawing, ChapterError> {
     let point = |at: Millis, value: Millis| (at as f64 / MINUTE as f64, libm::log10(value as f64));
     let (gaps, lengths) = closest.map(|it| (point(it.at, it.gap), point(it.at, it.length))).unzip();
     let late: Vec<&Renewal> = renewals.iter().filter(|it| it.is_late()).collect();
-    let worst = late.iter().max_by_key(|it| it.gap);
-    let note = worst.map(|it| (format!("10 分間で誤失効 {} 回", late.len()), point(it.at, it.gap)));
+    let mut notes = Vec::new();
+    if let Some(worst) = late.iter().max_by_key(|it| it.gap) {
+        notes.push((format!("10 分間で誤失効 {} 回", late.len()), point(worst.at, worst.gap)));
+    }
     let plot = Plot {
         title: "延長の間隔を追いかけるリース",
         x: axes::linear("経過時間(分)", &[0.0, 2.0, 4.0, 6.0, 8.0, 10.0]),
         y: axes::log("長さ(ミリ秒)", &[100.0, 300.0, 1_000.0, 3_000.0, 10_000.0]),
         harms: late.iter().map(|it| point(it.at, it.gap)).collect(),
-        notes: note.into_iter().collect(),
+        notes,
         lines: vec![("届いた間隔".to_owned(), gaps), ("リースの長さ".to_owned(), lengths)],
     };
-    let rows = renewals.chunk_by(|a, b| a.at / MINUTE == b.at / MINUTE).map(|some| {
-        let longest =
-            |of: fn(&Renewal) -> Millis| format!("{} ms", some.iter().map(of).max().unwrap_or(0));
-        [format!("{} 分台", some[0].at / MINUTE), longest(|it| it.gap), longest(|it| it.length)]
-    });
-    Ok(plot.drawing(Table::of(["時間", "最長の間隔", "最長のリース"], rows).sentences()))
+    Ok(plot.drawing(by_minute(&renewals).sentences()))
+}
+
+/// グラフの代わりに読む、1 分ごとの最長の間隔とリース。
+fn by_minute(renewals: &[Renewal]) -> Table {
+    let row = |minute: &[Renewal]| {
+        let gap = minute.iter().map(|it| it.gap).max().unwrap_or(0);
+        let length = minute.iter().map(|it| it.length).max().unwrap_or(0);
+        [format!("{} 分台", minute[0].at / MINUTE), format!("{gap} ms"), format!("{length} ms")]
+    };
+    let minutes = renewals.chunk_by(|a, b| a.at / MINUTE == b.at / MINUTE);
+    Table::of(["時間", "最長の間隔", "最長のリース"], minutes.map(row))
 }

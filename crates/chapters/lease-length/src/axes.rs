@@ -2,6 +2,7 @@
 
 use chart::Axis;
 
+/// 目盛りの値を、そのまま位置にする軸。
 pub(crate) fn linear(name: &'static str, ticks: &[f64]) -> Axis {
     Axis { name, ticks: ticks.iter().map(|tick| (*tick, tick.to_string())).collect() }
 }

@@ -22,7 +22,8 @@ fn main() -> ExitCode {
 
 fn measure(limit: Duration) -> io::Result<()> {
     let mut out = io::stdout();
-    let (start, mut woke) = (Instant::now(), Duration::ZERO);
+    let start = Instant::now();
+    let mut woke = Duration::ZERO;
     writeln!(out, "at_ms,pause_ms")?;
     while woke < limit {
         // ANCHOR: nap
@@ -36,5 +37,6 @@ fn measure(limit: Duration) -> io::Result<()> {
             writeln!(out, "{},{}", due.as_millis(), pause.as_millis())?;
         }
     }
+    // 長さ 0 の行で、どこまで測ったかを残す。
     writeln!(out, "{},0", woke.as_millis())
 }

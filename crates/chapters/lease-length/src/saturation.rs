@@ -12,12 +12,20 @@ use crate::axes;
 #[must_use]
 pub fn responses(percent: u32, seconds: u32) -> (f64, f64) {
     let mut random = Pcg32::new(1, 0);
-    let mut exponential = || -libm::log((f64::from(random.next_u32()) + 0.5) / 4_294_967_296.0);
+    // 平均 1 の指数分布。0.5 を足して、0 の対数を避ける。
+    let mut exponential = || {
+        let uniform = (f64::from(random.next_u32()) + 0.5) / (f64::from(u32::MAX) + 1.0);
+        -libm::log(uniform)
+    };
+    // 利用率 100% が毎秒 1,000 件に当たる。
     let requests = 10 * u64::from(percent) * u64::from(seconds);
-    let (mut wait, mut total, mut longest) = (0.0, 0.0, 0.0);
+    let mut wait = 0.0;
+    let mut total = 0.0;
+    let mut longest = 0.0;
     for _ in 0..requests {
         let response = wait + exponential();
-        (total, longest) = (total + response, f64::max(longest, response));
+        total += response;
+        longest = f64::max(longest, response);
         let until_next = exponential() * 100.0 / f64::from(percent);
         wait = f64::max(response - until_next, 0.0);
     }
@@ -28,8 +36,8 @@ pub fn responses(percent: u32, seconds: u32) -> (f64, f64) {
 pub(crate) fn curve() -> Drawing {
     let runs = [50, 60, 70, 80, 90, 95, 100, 105, 110].map(|it| (it, responses(it, 60)));
     let point = |percent: u32, millis| (f64::from(percent), libm::log10(millis));
-    let (means, longests) =
-        runs.iter().map(|(at, (mean, longest))| (point(*at, *mean), point(*at, *longest))).unzip();
+    let means = runs.map(|(percent, (mean, _))| point(percent, mean)).into();
+    let longests = runs.map(|(percent, (_, longest))| point(percent, longest)).into();
     let noted = runs.iter().filter(|(percent, _)| [50, 90, 110].contains(percent));
     let plot = Plot {
         title: "利用率と応答時間",

@@ -26,9 +26,13 @@ impl Trace {
     pub fn parse(text: &str) -> Result<Trace, TraceError> {
         let mut trace = Trace { pauses: Vec::new(), duration: 0 };
         for (line, row) in (1..).zip(text.lines()).skip(1) {
-            let span = span(row).filter(|(start, _)| *start >= trace.duration);
-            let (start, end) = span.ok_or(TraceError(line))?;
-            trace.pauses.extend((start < end).then_some((start, end)));
+            let (start, end) = span(row).ok_or(TraceError(line))?;
+            if start < trace.duration {
+                return Err(TraceError(line));
+            }
+            if start < end {
+                trace.pauses.push((start, end));
+            }
             trace.duration = end;
         }
         Ok(trace)
@@ -52,7 +56,9 @@ impl Trace {
     /// 前の延長の `interval` 後に次を送る持ち主の、実際の間隔。止まっていれば、再開してから送る。
     #[must_use]
     pub fn gaps(&self, interval: Millis) -> Vec<Millis> {
-        let (interval, mut gaps, mut sent) = (interval.max(1), Vec::new(), 0);
+        let interval = interval.max(1);
+        let mut gaps = Vec::new();
+        let mut sent = 0;
         let mut ahead = self.pauses.iter().peekable();
         while self.duration - sent >= interval {
             let mut due = sent + interval;
@@ -72,6 +78,7 @@ impl Trace {
     }
 }
 
+/// 「始まり,長さ」の行の、始まりと終わり。
 fn span(row: &str) -> Option<(Millis, Millis)> {
     let (start, length) = row.split_once(',')?;
     let start: Millis = start.parse().ok()?;

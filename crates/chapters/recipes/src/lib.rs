@@ -3,13 +3,10 @@
 //! 本文に載せた SQL やスクリプトは `src/` の隣のディレクトリにあり、`tests/servers/` がそれをそのまま実行する。
 //! 結果は `recorded/` にあり、`tests/review -p recipes` で取り直す。モジュールは、本のページごとに分けてある。
 
-pub mod record;
-mod stories;
-
 pub mod kubernetes;
-
 mod objects;
-
+pub mod record;
 mod sql;
+mod stories;
 
 pub use stories::chapter;

@@ -9,19 +9,23 @@ use crate::record::{Outcome, table};
 const FAULTS: &str = include_str!("../recorded/objects.json");
 const STATUSES: &str = include_str!("../recorded/objects_statuses.json");
 
-pub fn add(mut chapter: Chapter) -> Chapter {
+/// このページの表を、`chapter` に足す。
+pub(crate) fn add(chapter: &mut Chapter) {
     chapter.tables.extend([
         TableSource::new("objects", Recording, || Ok(table("状況", &recorded(FAULTS)?))),
         TableSource::new("objects_statuses", Recording, statuses),
     ]);
-    chapter
 }
 
 fn recorded(json: &str) -> Result<Vec<Outcome>, ChapterError> {
     golden::read("recorded", json)
 }
 
+/// 条件つきの PUT に返ったステータス。列の見出しは、サーバーの名前にする。
 fn statuses() -> Result<Table, ChapterError> {
-    let named = |it: Outcome| Outcome { column: it.server.clone(), ..it };
-    Ok(table("PUT", &recorded(STATUSES)?.into_iter().map(named).collect::<Vec<_>>()))
+    let mut outcomes = recorded(STATUSES)?;
+    for outcome in &mut outcomes {
+        outcome.column.clone_from(&outcome.server);
+    }
+    Ok(table("PUT", &outcomes))
 }

@@ -22,16 +22,19 @@ pub struct Outcome {
 #[must_use]
 pub fn table(corner: &str, outcomes: &[Outcome]) -> Table {
     let columns = distinct(outcomes.iter().map(|it| &it.column));
-    let cell = |row: &String, column: &String| {
-        let found = outcomes.iter().find(|it| (&it.row, &it.column) == (row, column));
-        let cell = found.map(|it| Status::of(it.is_harmful).cell(&it.words));
-        cell.unwrap_or(Status::NotApplicable.cell("試していない")).to_string()
-    };
-    let rows = distinct(outcomes.iter().map(|it| &it.row)).into_iter().map(|row| {
-        let cells: Vec<_> = columns.iter().map(|column| cell(&row, column)).collect();
-        [vec![row], cells].concat()
-    });
-    Table { rows: rows.collect(), header: [vec![corner.to_owned()], columns.clone()].concat() }
+    let mut rows = Vec::new();
+    for row in distinct(outcomes.iter().map(|it| &it.row)) {
+        let mut cells = vec![row.clone()];
+        for column in &columns {
+            let cell = match outcomes.iter().find(|it| it.row == row && it.column == *column) {
+                Some(found) => Status::of(found.is_harmful).cell(&found.words),
+                None => Status::NotApplicable.cell("試していない"),
+            };
+            cells.push(cell.to_string());
+        }
+        rows.push(cells);
+    }
+    Table { header: [vec![corner.to_owned()], columns].concat(), rows }
 }
 
 fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {

@@ -3,13 +3,13 @@
 use chart::Table;
 use golden::{Chapter, Provenance, TableSource};
 
-pub fn add(mut chapter: Chapter) -> Chapter {
+/// このページの表を、`chapter` に足す。
+pub(crate) fn add(chapter: &mut Chapter) {
     chapter.tables.extend([
         recorded("lease", include_str!("../recorded/lease.json")),
         recorded("orms", include_str!("../recorded/orms.json")),
         recorded("outbox", include_str!("../recorded/outbox.json")),
     ]);
-    chapter
 }
 
 /// `json` はセルの行の並びで、最初の行が見出しである。

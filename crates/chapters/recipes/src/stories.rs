@@ -7,6 +7,9 @@ use crate::{kubernetes, objects, sql};
 /// この章の図と表。
 #[must_use]
 pub fn chapter() -> Chapter {
-    let pages = [sql::add, kubernetes::add, objects::add];
-    pages.iter().fold(Chapter { name: "recipes", ..Chapter::default() }, |it, add| add(it))
+    let mut chapter = Chapter { name: "recipes", ..Chapter::default() };
+    sql::add(&mut chapter);
+    kubernetes::add(&mut chapter);
+    objects::add(&mut chapter);
+    chapter
 }

@@ -52,15 +52,21 @@ const COLUMNS: [(&str, &[Guarantee]); 4] = [
 impl Library {
     /// `guarantees` のうち、いちばん重い判定。ドキュメントの保証が破れていれば、それを先に見せる。
     fn cell(self, card: &Card, guarantees: &[Guarantee]) -> RunCell {
-        let findings = guarantees.iter().filter_map(|it| Some((it, card.findings(*it).next()?.1)));
-        let Some((broken, finding)) = findings.min_by_key(|it| self.unpromised.contains(it.0))
-        else {
+        let mut findings = Vec::new();
+        for guarantee in guarantees {
+            if let Some((_, finding)) = card.findings(*guarantee).next() {
+                findings.push((self.unpromised.contains(guarantee), finding));
+            }
+        }
+        let worst = findings.into_iter().min_by_key(|(is_unpromised, _)| *is_unpromised);
+        let Some((is_unpromised, finding)) = worst else {
             let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);
             return RunCell::text(Cell { status: mark.status(), ..Cell::new(mark.word()) });
         };
-        let words = match self.unpromised.contains(broken) {
-            true => "△ 保証なし".to_owned(),
-            false => Status::Harmful.cell(Mark::Failed.word()).to_string(),
+        let words = if is_unpromised {
+            "△ 保証なし".to_owned()
+        } else {
+            Status::Harmful.cell(Mark::Failed.word()).to_string()
         };
         RunCell::Run(words, self.recorded.timeline(finding))
     }
@@ -75,7 +81,8 @@ impl Library {
     fn conditions(self) -> Result<Vec<RunCell>, ChapterError> {
         let Card { subject, outcomes, .. } = self.recorded.card()?;
         let tried: usize = outcomes.iter().map(|it| it.passed + it.failed).sum();
-        let (ttl, tried) = (subject.ready.ttl_ms.to_string(), tried.to_string());
+        let ttl = subject.ready.ttl_ms.to_string();
+        let tried = tried.to_string();
         Ok([self.recorded.label, &subject.server, &ttl, &tried].map(RunCell::text).into())
     }
 }
@@ -88,7 +95,7 @@ fn version(subject: &Subject) -> &str {
 
 /// ライブラリごとの判定。
 pub(crate) fn marks() -> Result<RunTable, ChapterError> {
-    let header = ["ライブラリ"].into_iter().chain(COLUMNS.map(|it| it.0));
+    let header = ["ライブラリ"].into_iter().chain(COLUMNS.map(|(heading, _)| heading));
     let rows = LIBRARIES.iter().map(|it| it.marks()).collect::<Result<_, _>>()?;
     Ok(RunTable { header: header.map(str::to_owned).collect(), rows })
 }

@@ -57,7 +57,8 @@ impl Recorded {
     /// `guarantee` の判定を述べるセル。
     pub(crate) fn guarantee_cell(self, guarantee: Guarantee) -> Result<RunCell, ChapterError> {
         let card = self.card()?;
-        Ok(self.marked(card.mark(guarantee), card.findings(guarantee).next().map(|it| it.1)))
+        let finding = card.findings(guarantee).next().map(|(_, finding)| finding);
+        Ok(self.marked(card.mark(guarantee), finding))
     }
 
     fn marked(self, mark: Mark, finding: Option<&Finding>) -> RunCell {

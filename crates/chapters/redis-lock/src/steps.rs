@@ -1,7 +1,7 @@
 //! 本文で直していくロックの成績表と、それを並べた表。
 
 use golden::{ChapterError, RunCell, RunTable};
-use report_card::Guarantee;
+
 use report_card::Scenario::{Hold, Release, Try};
 
 use crate::Recorded;
@@ -23,23 +23,29 @@ pub const GET_DEL: Recorded = recorded!("step-get-del", "GET と DEL");
 /// 読者のロックの、保証ごとの判定。解答で試せた保証だけを並べる。
 pub(crate) fn mending() -> Result<RunTable, ChapterError> {
     let columns = [COUNTED, SOLUTION, OWN_SERVER];
-    let row = |guarantee: &Guarantee| {
-        let cells = columns.iter().map(|card| card.guarantee_cell(*guarantee));
-        [Ok(RunCell::text(guarantee.title()))].into_iter().chain(cells).collect()
-    };
-    let rows = SOLUTION.card()?.exercised.keys().map(row).collect::<Result<_, _>>()?;
+    let mut rows = Vec::new();
+    for &guarantee in SOLUTION.card()?.exercised.keys() {
+        let mut row = vec![RunCell::text(guarantee.title())];
+        for card in columns {
+            row.push(card.guarantee_cell(guarantee)?);
+        }
+        rows.push(row);
+    }
     Ok(RunTable { header: header("保証", &columns), rows })
 }
 
 /// コマンドの合間のあるロックの、筋書きごとの判定。
 pub(crate) fn gaps() -> Result<RunTable, ChapterError> {
     let columns = [SETNX, GET_DEL];
-    let row = |(name, scenario)| {
-        let cells = columns.iter().map(|card| card.cell(scenario));
-        [Ok(RunCell::text(name))].into_iter().chain(cells).collect()
-    };
-    let rows = [("取得したあと", Hold), ("取得の途中", Try), ("解放の途中", Release)];
-    let rows = rows.into_iter().map(row).collect::<Result<_, _>>()?;
+    let moments = [("取得したあと", Hold), ("取得の途中", Try), ("解放の途中", Release)];
+    let mut rows = Vec::new();
+    for (name, scenario) in moments {
+        let mut row = vec![RunCell::text(name)];
+        for card in columns {
+            row.push(card.cell(scenario)?);
+        }
+        rows.push(row);
+    }
     Ok(RunTable { header: header("故障を起こす時点", &columns), rows })
 }
 

@@ -87,6 +87,7 @@ pub(crate) enum Phase {
     Out,
 }
 
+/// 持ち主が、在庫の読み書きをどこまで終えたか。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Work {
     Unread,
@@ -94,6 +95,7 @@ pub(crate) enum Work {
     Written,
 }
 
+/// 1 人のクライアントの状態。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Contender {
     pub(crate) phase: Phase,
@@ -147,7 +149,9 @@ impl State {
 
     fn tick(&mut self) {
         self.now += 1;
-        self.nodes.iter_mut().for_each(|node| node.advance(1));
+        for node in &mut self.nodes {
+            node.advance(1);
+        }
         for client in CLIENTS {
             let is_over = self.deadline(client).is_some_and(|deadline| deadline <= self.now());
             if is_over && !self.clients[client as usize].is_paused {
@@ -185,21 +189,25 @@ impl Model for Cluster {
             out.extend(me.pending.iter().map(|node| Action::Land(client, node)));
         }
         let nodes = self.all().iter();
-        match self.fault.filter(|_| !state.has_failed()) {
+        match self.fault {
+            _ if state.has_failed => {}
             Some(Fault::Restart) => out.extend(nodes.map(Action::Restart)),
             Some(Fault::Replace) => out.extend(nodes.map(Action::Replace)),
             Some(Fault::Jump) => out.extend(nodes.map(Action::Jump)),
             Some(Fault::Pause) => out.extend(CLIENTS.map(Action::Pause)),
             None => {}
         }
-        out.extend((state.now() < self.horizon).then_some(Action::Tick));
+        if state.now() < self.horizon {
+            out.push(Action::Tick);
+        }
     }
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
         use Action::{
             Acquire, Count, Jump, Land, Pause, Read, Replace, Restart, Resume, Tick, Write,
         };
-        let (mut fact, ttl) = (ObservedEvent::default(), self.rules.ttl);
+        let mut fact = ObservedEvent::default();
+        let ttl = self.rules.ttl;
         match action {
             Acquire(client, reached) => self.acquire(state, client, reached),
             Land(client, node) => self.land(state, client, node),
@@ -243,7 +251,8 @@ impl Cluster {
 
     fn own_actions(&self, client: Client, me: &Contender, out: &mut Vec<Action>) {
         if me.is_paused {
-            return out.push(Action::Resume(client));
+            out.push(Action::Resume(client));
+            return;
         }
         match me.phase {
             Phase::Idle => {
@@ -253,7 +262,9 @@ impl Cluster {
                 out.extend(granted.subsets().rev().map(|it| Action::Count(client, it)));
             }
             Phase::Holding { work: Work::Unread, .. } => {
-                out.extend(self.guard.map(|_| Action::Read(client)));
+                if self.guard.is_some() {
+                    out.push(Action::Read(client));
+                }
             }
             Phase::Holding { work: Work::Read(_), .. } => out.push(Action::Write(client)),
             Phase::Holding { work: Work::Written, .. } | Phase::Out => {}
@@ -263,8 +274,11 @@ impl Cluster {
     fn acquire(&self, state: &mut State, client: Client, reached: Nodes) {
         let phase = Phase::Acquiring { began: state.now(), granted: Nodes::NONE };
         let me = &mut state.clients[client as usize];
-        (me.phase, me.pending) = (phase, self.all());
-        reached.iter().for_each(|node| self.land(state, client, node));
+        me.phase = phase;
+        me.pending = self.all();
+        for node in reached.iter() {
+            self.land(state, client, node);
+        }
     }
 
     fn land(&self, state: &mut State, client: Client, node: usize) {
@@ -277,7 +291,8 @@ impl Cluster {
     }
 
     fn count(&self, state: &mut State, client: Client, replied: Nodes) -> ObservedEvent {
-        let (now, newest) = (state.now(), state.clients[0].grant.max(state.clients[1].grant));
+        let now = state.now();
+        let newest = state.clients[0].grant.max(state.clients[1].grant);
         let me = &mut state.clients[client as usize];
         let Phase::Acquiring { began, .. } = me.phase else { return ObservedEvent::default() };
         let Some(left) = self.rules.validity(replied.len(), now - began) else {
@@ -292,12 +307,14 @@ impl Cluster {
 
     /// まだ読んでいなければ読み、読んでいれば書く。拒否されたら処理をやめる。
     fn work(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
-        let (me, row) = (&mut state.clients[client as usize], &mut state.row);
+        let me = &mut state.clients[client as usize];
+        let row = &mut state.row;
         let Phase::Holding { deadline, work } = me.phase else { return None };
         let guard = self.guard?;
         let mark = if guard == Guard::Token { me.grant } else { RANDOMS[client as usize] };
-        let (token, registered, value) =
-            (Token(mark), Token(row.mark), Value { by: client, nth: 1 });
+        let token = Token(mark);
+        let registered = Token(row.mark);
+        let value = Value { by: client, nth: 1 };
         let holding = |work| Phase::Holding { deadline, work };
         let rejected = |asked, reason| (Phase::Out, Event::Rejected { asked, token, reason });
         let base = if let Work::Read(stock) = work { Some(stock) } else { None };

@@ -106,7 +106,10 @@ impl Model for Counters {
     }
 }
 
-/// 性質 0: トークンは、作り始める前にできていたどのトークンよりも大きい。
+/// [`Increasing`] が見張る、ただ 1 つの性質の番号。
+const INCREASES: usize = 0;
+
+/// トークンは、作り始める前にできていたどのトークンよりも大きい。
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Increasing;
 
@@ -130,7 +133,7 @@ impl Monitor<Event> for Increasing {
             Event::Issued(client, token) => {
                 let before = std::mem::take(&mut issued.before[client as usize]);
                 if token <= before {
-                    broken.add(0);
+                    broken.add(INCREASES);
                 }
                 issued.highest = issued.highest.max(token);
             }
@@ -159,7 +162,8 @@ impl Narrate for Counters {
         let clients = Client::ALL.map(Client::lane);
         let nodes = NODES.map(|it| Lane::new(it, Kind::Service));
         let mut pen = Pen::new(title, [&clients[..self.clients], &nodes].concat());
-        let (mut history, mut outcome) = (Vec::new(), "トークンは増えた");
+        let mut history = Vec::new();
+        let mut outcome = "トークンは増えた";
         pen.end(0);
         for step in self.replay(actions)? {
             tell(&mut pen, &step);
@@ -167,7 +171,7 @@ impl Narrate for Counters {
             if let [Event::Issued(client, token)] = step.events[..] {
                 pen.say(&format!("{client} のトークンは {token} になった。"));
                 pen.look(&client.to_string(), Look::solid(&format!("#{token}")));
-                if judge(&Increasing, &history).contains(&(history.len() - 1, 0)) {
+                if judge(&Increasing, &history).contains(&(history.len() - 1, INCREASES)) {
                     pen.effect(Effect::harm(&client.to_string(), "トークンが戻る"));
                     outcome = "あとから作ったトークンのほうが小さい";
                 }
@@ -181,12 +185,14 @@ impl Narrate for Counters {
 fn tell(pen: &mut Pen, step: &Transition<Counters>) {
     match step.action {
         Action::Read(client, node) => {
-            let (name, count) = (NODES[node], step.after.counters[node]);
+            let name = NODES[node];
+            let count = step.after.counters[node];
             pen.arrow([&client.to_string(), name], true, &format!("読む {count}"));
             pen.say(&format!("{client} が {name} から {count} を読んだ。"));
         }
         Action::Write(client, node) => {
-            let (name, count) = (NODES[node], step.after.attempts[client as usize].next);
+            let name = NODES[node];
+            let count = step.after.attempts[client as usize].next;
             pen.arrow([&client.to_string(), name], true, &format!("書く {count}"));
             pen.say(&format!("{client} が {name} に {count} を書き戻した。"));
         }

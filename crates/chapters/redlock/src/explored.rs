@@ -1,4 +1,4 @@
-//! 3 ノードでの探索と、その記録から作る表。探索するのは `tests/rules.rs` で、表は記録を読むだけである。
+//! 3 ノードでの探索と、その記録から作る表。探索するのはテストで、表は記録を読むだけである。
 
 use chart::{Status, Table, grouped};
 use golden::{ChapterError, ModelRun, Search, SearchRecord, Searches};
@@ -25,7 +25,8 @@ impl Cell {
     /// 記録を引く名前。フィールドを足したときに書き漏らさないように、`..` を使わずに分解する。
     fn name(&self) -> String {
         let Cluster { rules, recovery, guard, fault, horizon } = self.cluster;
-        let (Rules { nodes, ttl, margin }, property) = (rules, self.property.key());
+        let Rules { nodes, ttl, margin } = rules;
+        let property = self.property.key();
         format!(
             "nodes={nodes} ttl={ttl} margin={margin} recovery={recovery:?} guard={guard:?} \
              fault={fault:?} horizon={horizon} property={property}"
@@ -114,7 +115,9 @@ fn counters_name(Counters { clients, copies, losses }: Counters) -> String {
 #[must_use]
 pub fn searches() -> Searches {
     let mut all = Searches::default();
-    faults().iter().chain(&guards()).for_each(|cell| all.add(cell.search()));
+    for cell in faults().iter().chain(&guards()) {
+        all.add(cell.search());
+    }
     for (.., model) in COUNTERS {
         let search = Search::new(counters_name(model), model, Increasing);
         all.add(search.large([Counters { clients: 2, ..model }]));
@@ -152,17 +155,17 @@ pub(crate) fn counter_table() -> Result<Table, ChapterError> {
 
 /// 行の順に並んだ `cells` の結果を、守られたときと破れたときの言葉で表にする。
 fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Table, ChapterError> {
-    let (mut header, mut rows) = (Vec::new(), Vec::new());
+    let mut header = Vec::new();
+    let mut rows = Vec::new();
     for cells in cells.chunk_by(|a, b| a.row == b.row) {
         let mut row = vec![cells[0].row.to_owned()];
         header = vec![corner.to_owned()];
         for cell in cells {
-            let result = match cell.record()?.holds() {
-                true => Status::Safe.cell(kept).to_string(),
-                false => {
-                    let run = format!("redlock::{}", cell.key);
-                    Status::Harmful.cell(broken).linked(&run).to_string()
-                }
+            let result = if cell.record()?.holds() {
+                Status::Safe.cell(kept).to_string()
+            } else {
+                let run = format!("redlock::{}", cell.key);
+                Status::Harmful.cell(broken).linked(&run).to_string()
             };
             header.push(cell.column.to_owned());
             row.push(result);

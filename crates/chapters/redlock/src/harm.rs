@@ -34,7 +34,8 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
             "A と B が、同時に有効な持ち主になった".to_owned(),
         ),
         Some(NoLostUpdate) => {
-            let (loser, found) = (last.before.row.stock.by?, last.after.row.stock.amount);
+            let loser = last.before.row.stock.by?;
+            let found = last.after.row.stock.amount;
             let right = Stock::FIRST.shipped(A).shipped(B).amount;
             let outcome = format!("{loser} の更新が消え、{right} のはずの在庫が {found} になった");
             (Effect::harm(STOCK, "更新の消失").erasing(written), outcome)

@@ -2,7 +2,7 @@
 
 use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, Timeline, Verdict};
 use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
-use sim::{Client, Nodes};
+use sim::{Client, Nodes, rival_lanes};
 
 use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
 use crate::harm::{self, STOCK};
@@ -29,9 +29,12 @@ impl Narrate for Cluster {
     }
 
     fn label(&self, _: &State, action: Action) -> Label {
-        let detail = |nodes: Nodes, some: &str, none: &str| match nodes.is_empty() {
-            true => none.to_owned(),
-            false => format!("{} {some}", names(nodes, "、")),
+        let detail = |nodes: Nodes, some: &str, none: &str| {
+            if nodes.is_empty() {
+                none.to_owned()
+            } else {
+                format!("{} {some}", names(nodes, "、"))
+            }
         };
         match action {
             Action::Acquire(client, reached) => Label::new(client, "SET を送る")
@@ -53,14 +56,19 @@ impl Narrate for Cluster {
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut timeline = Timeline::new(title, "秒", lanes(self));
-        let (start, run) = (self.start(), self.replay(actions)?);
+        let start = self.start();
+        let run = self.replay(actions)?;
         timeline.outcome = harm::uneventful(run.last().map_or(&start, |it| &it.after)).to_owned();
         timeline.steps[0].fact("TTL", self.rules.ttl.to_string());
         timeline.steps[0].fact("マージン", self.rules.margin.to_string());
-        timeline.steps[0].changes.extend(row(self, &start).map(|it| (STOCK.to_owned(), it)));
-        let (mut sent, mut written) = ([0; 2], 0);
+        if let Some(look) = row(self, &start) {
+            timeline.steps[0].change(STOCK, look);
+        }
+        let mut sent = [0; 2];
+        let mut written = 0;
         for (at, &Transition { action, before, after, .. }) in run.iter().enumerate() {
-            let (number, mut step) = (timeline.steps.len(), Step::at(after.now(), ""));
+            let number = timeline.steps.len();
+            let mut step = Step::at(after.now(), "");
             if let Some((effect, outcome)) = harm::assess(&run[..=at], written) {
                 step.effects.push(effect);
                 timeline.outcome = outcome;
@@ -73,6 +81,7 @@ impl Narrate for Cluster {
             let mut told = Narrator { cluster: self, actions, sent, number, before, after, step };
             told.tell(action);
             told.changes();
+            // 時刻が進んだだけの手は、図に載せない。
             if !told.step.words.is_empty() {
                 timeline.steps.push(told.step);
             }
@@ -82,10 +91,11 @@ impl Narrate for Cluster {
 }
 
 fn lanes(cluster: &Cluster) -> Vec<Lane> {
-    let mut lanes = vec![Lane::new(DOUBLE, Kind::Band).short("二重")];
-    lanes.extend(CLIENTS.map(|it| Lane::new(&it.to_string(), Kind::Actor).tone(it as u8 + 1)));
+    let mut lanes = rival_lanes();
     lanes.extend(cluster.all().iter().map(|node| Lane::new(&name(node), Kind::Node)));
-    lanes.extend(cluster.guard.map(|_| Lane::new(STOCK, Kind::Store)));
+    if cluster.guard.is_some() {
+        lanes.push(Lane::new(STOCK, Kind::Store));
+    }
     lanes
 }
 
@@ -158,8 +168,10 @@ impl Narrator<'_> {
 
     fn count(&mut self, client: Client, replied: Nodes) {
         let Phase::Acquiring { began, .. } = self.before.phase(client) else { return };
-        let (now, deadline) = (self.after.now(), self.after.deadline(client));
-        let (replied, elapsed) = (replied.len(), now - began);
+        let now = self.after.now();
+        let deadline = self.after.deadline(client);
+        let replied = replied.len();
+        let elapsed = now - began;
         let (label, verdict, words) = match deadline {
             Some(at) => ("取得", None, format!("{at} 秒の時点まで使える。")),
             None => ("失敗", Some(Verdict::No), "ロックは使えない。".to_owned()),
@@ -167,7 +179,8 @@ impl Narrator<'_> {
         self.step.words += &format!(
             "{client} が応答を数えた。成功は {replied} ノードで、経過時間は {elapsed} 秒である。{words}"
         );
-        let (lane, label) = (client.to_string(), label.to_owned());
+        let lane = client.to_string();
+        let label = label.to_owned();
         self.step.marks.push(Mark { lane, label, verdict, clock: None });
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
@@ -200,16 +213,21 @@ impl Narrator<'_> {
         let stock = self.after.row.stock.amount;
         self.mark(client, label, &format!("{words}{result}され、在庫は {stock} である。"));
         self.step.fact("値", amount.to_string());
-        let (from, to, label) = (client.to_string(), STOCK.to_owned(), result.to_owned());
+        let from = client.to_string();
+        let to = STOCK.to_owned();
+        let label = result.to_owned();
         self.step.arrows.push(Arrow { from, to, sent: self.number, verdict, label });
     }
 
     fn tick(&mut self) {
-        let (before, after) = (self.before.nodes, self.after.nodes);
+        let before = self.before.nodes;
+        let after = self.after.nodes;
         let nodes = self.cluster.all().iter();
         let expired: Nodes =
             nodes.filter(|it| before[*it].holder() != after[*it].holder()).collect();
-        expired.iter().for_each(|node| self.step.mark(&name(node), "失効"));
+        for node in expired.iter() {
+            self.step.mark(&name(node), "失効");
+        }
         self.about(expired, "のキーが失効した。");
         for client in CLIENTS {
             if self.before.deadline(client) != self.after.deadline(client) {
@@ -221,9 +239,13 @@ impl Narrator<'_> {
     /// 様子の変わったレーンを書く。
     fn changes(&mut self) {
         let [before, after] = [&self.before, &self.after].map(|it| looks(self.cluster, it));
-        for ((lane, was), (_, mut is)) in before.into_iter().zip(after).filter(|(a, b)| a != b) {
-            is.continues = was.bar.is_some() && is.bar.is_some() && is.label.is_empty();
-            self.step.change(&lane, is);
+        for ((lane, old), (_, mut new)) in before.into_iter().zip(after) {
+            if old == new {
+                continue;
+            }
+            // 塗り方が変わるだけなら、同じ保持の続きとして描く。
+            new.continues = old.bar.is_some() && new.bar.is_some() && new.label.is_empty();
+            self.step.change(&lane, new);
         }
     }
 }
@@ -237,7 +259,9 @@ fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
         let holder = state.nodes[node].holder().map(|it| it.to_string());
         all.push((name(node), holder.map_or(Look::default(), |by| Look::solid(&by).by(&by))));
     }
-    all.extend(row(cluster, state).map(|look| (STOCK.to_owned(), look)));
+    if let Some(look) = row(cluster, state) {
+        all.push((STOCK.to_owned(), look));
+    }
     all
 }
 
@@ -249,11 +273,13 @@ fn belief(cluster: &Cluster, state: &State, client: Client) -> Look {
         Some(_) if keys > cluster.rules.nodes / 2 => Look::solid(""),
         Some(_) => Look::hollow(""),
     };
-    look.stopped(state.clients[client as usize].is_paused.then_some(Stop::Paused))
+    if state.clients[client as usize].is_paused { look.stopped(Some(Stop::Paused)) } else { look }
 }
 
+/// 在庫の行の様子。在庫を使わないモデルでは `None`。
 fn row(cluster: &Cluster, state: &State) -> Option<Look> {
-    let (amount, mark) = (state.row.stock.amount, state.row.mark);
+    let amount = state.row.stock.amount;
+    let mark = state.row.mark;
     Some(Look::idle(&match cluster.guard? {
         Guard::Random if mark != 0 => format!("{amount} 乱数{mark}"),
         _ => amount.to_string(),

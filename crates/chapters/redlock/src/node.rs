@@ -34,7 +34,10 @@ impl Node {
 
     /// 時計が進む。本当に時間がたったのか、時計が飛んだのかは、ノードには分からない。
     pub(crate) fn advance(&mut self, seconds: Time) {
-        self.key = self.key.filter(|(_, ttl)| *ttl > seconds).map(|(by, ttl)| (by, ttl - seconds));
+        self.key = match self.key {
+            Some((by, ttl)) if ttl > seconds => Some((by, ttl - seconds)),
+            _ => None,
+        };
         self.wait = self.wait.saturating_sub(seconds);
     }
 

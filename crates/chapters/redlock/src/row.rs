@@ -37,6 +37,7 @@ impl Stock {
     }
 }
 
+/// 在庫と、書き手を見分けるための値。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Row {
     pub(crate) stock: Stock,

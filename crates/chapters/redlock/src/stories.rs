@@ -52,16 +52,22 @@ fn majority() -> ModelRun<Cluster> {
 }
 
 fn restart() -> ModelRun<Cluster> {
-    let (guard, fault) = (Some(Guard::Unguarded), Some(Fault::Restart));
+    let guard = Some(Guard::Unguarded);
+    let fault = Some(Fault::Restart);
     let cluster = Cluster { guard, fault, ..Cluster::new(5, TTL) };
     let b = [Acquire(B, FIVE), Count(B, FIVE.without(TWO)), Read(B), Write(B)];
     let actions = [A_READS, &[Tick, Restart(N3)], &b, &[Write(A)]].concat();
     ModelRun::written("restart", "N3 が再起動してキーを失う", cluster, actions)
 }
 
+/// 読んだあとで止まった A が、B の書いたあとで再開して書く。
+fn overtaken() -> Vec<Action> {
+    [A_READS, &[Pause(A)], WAIT, B_READS, &[Write(B), Resume(A), Write(A)]].concat()
+}
+
 fn zombie() -> ModelRun<Cluster> {
-    let actions = [A_READS, &[Pause(A)], WAIT, B_READS, &[Write(B), Resume(A), Write(A)]].concat();
-    ModelRun::written("zombie", "取得したあとで止まる", pausing(Some(Guard::Unguarded)), actions)
+    let cluster = pausing(Some(Guard::Unguarded));
+    ModelRun::written("zombie", "取得したあとで止まる", cluster, overtaken())
 }
 
 fn late_replies() -> ModelRun<Cluster> {
@@ -71,7 +77,6 @@ fn late_replies() -> ModelRun<Cluster> {
 }
 
 fn marked() -> ModelRun<Cluster> {
-    let actions = [A_READS, &[Pause(A)], WAIT, B_READS, &[Write(B), Resume(A), Write(A)]].concat();
     let title = "登録した乱数が残っているときだけ書く";
-    ModelRun::written("marked", title, pausing(Some(Guard::Random)), actions)
+    ModelRun::written("marked", title, pausing(Some(Guard::Random)), overtaken())
 }

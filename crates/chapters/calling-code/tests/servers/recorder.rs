@@ -17,6 +17,7 @@ use harness::sandbox::{
 pub const A: usize = 0;
 pub const B: usize = 1;
 
+/// サーバーと、A と B のプロセスと、ここまでの記録。
 pub struct Recorder {
     workers: Vec<Worker>,
     /// ロックが空くのを待っていて、指示を送らなくても次の出来事を知らせるか
@@ -64,7 +65,9 @@ impl Recorder {
             since: Instant::now(),
             sandbox,
         };
-        let (libraries, _) = (recorder.receive(A)?, recorder.receive(B)?);
+        // どちらのプロセスも、初めに同じライブラリのバージョンを知らせる。
+        let libraries = recorder.receive(A)?;
+        recorder.receive(B)?;
         recorder.record(A, libraries)?;
         recorder.record(A, Action::Servers(versions.join("、")))?;
         Ok(recorder)
@@ -79,7 +82,8 @@ impl Recorder {
 
     pub fn begin_with_the_keys_left(&mut self, run: &str) -> Result<()> {
         self.database.batch_execute("UPDATE items SET stock = 100")?;
-        (self.run, self.since) = (run.to_owned(), Instant::now());
+        self.run = run.to_owned();
+        self.since = Instant::now();
         Ok(())
     }
 
@@ -91,6 +95,7 @@ impl Recorder {
         let action = self.receive(who)?;
         self.record(who, action.clone())?;
         self.is_waiting[who] = matches!(action, Action::Waiting(_));
+        // 待っている間も、プログラムには先へ進ませておく。
         if self.is_waiting[who] {
             self.workers[who].send(&self.run)?;
         }
@@ -99,7 +104,12 @@ impl Recorder {
 
     /// `who` を、`stops` に合う出来事の直後か、ロックを待ち始めるところまで進める。
     pub fn advance(&mut self, who: usize, stops: fn(&Action) -> bool) -> Result<()> {
-        while !self.is_waiting[who] && !stops(&self.step(who)?) {}
+        while !self.is_waiting[who] {
+            let action = self.step(who)?;
+            if stops(&action) {
+                break;
+            }
+        }
         Ok(())
     }
 
@@ -167,7 +177,8 @@ impl Recorder {
 
     /// 記録が `recorded/<name>.json` と同じであることを確かめる。時刻とサーバーのバージョンは比べない。
     pub fn pin(&self, name: &str) -> Result<()> {
-        let (folder, file) = (env!("CARGO_MANIFEST_DIR"), format!("recorded/{name}.json"));
+        let folder = env!("CARGO_MANIFEST_DIR");
+        let file = format!("recorded/{name}.json");
         let saved = std::fs::read_to_string(format!("{folder}/{file}"))?;
         let saved: Vec<Operation> = golden::read("recorded", &saved).unwrap_or_default();
         let stable = |all: &[Operation]| -> Vec<Operation> {

@@ -83,10 +83,17 @@ impl Stock {
     pub fn new(title: &str, guard: Guard, writers: [Writer; 2]) -> Result<Stock> {
         let actors = writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, Kind::Actor).tone(n));
         let pen = Pen::new(title, actors.chain([Lane::new(LANE, Kind::Store)]).collect());
-        let (db, shipped, findings) = (open()?, Vec::new(), Findings::default());
-        let ledger = Ledger::default();
-        let mut stock =
-            Stock { db, guard, now: 0, issued: 0, shipped, ledger, pen, findings, harm: None };
+        let mut stock = Stock {
+            db: open()?,
+            guard,
+            now: 0,
+            issued: 0,
+            shipped: Vec::new(),
+            ledger: Ledger::default(),
+            pen,
+            findings: Findings::default(),
+            harm: None,
+        };
         stock.end()?;
         Ok(stock)
     }
@@ -149,9 +156,10 @@ impl Stock {
         let mut update = self.db.prepare(self.guard.sql())?;
         let values =
             [(":id", 1), (":value", value), (":version", seen.version), (":token", who.token)];
-        for (name, it) in values {
+        // 文によって使う名前が違うので、その文にあるものだけを渡す。
+        for (name, bound) in values {
             if let Some(index) = update.parameter_index(name)? {
-                update.raw_bind_parameter(index, it)?;
+                update.raw_bind_parameter(index, bound)?;
             }
         }
         let rows = update.raw_execute()?;
@@ -192,6 +200,7 @@ impl Stock {
         Ok((self.harm, timeline))
     }
 
+    /// `who` のあとに、誰かが取得したか。ロックを取らない書き手(トークン 0)は含めない。
     fn is_zombie(&self, who: Writer) -> bool {
         (1..self.issued).contains(&who.token)
     }
@@ -203,9 +212,10 @@ impl Stock {
         if rows == 1 || self.harm.is_some() {
             return;
         }
-        let (label, outcome) = match self.is_zombie(who) {
-            true => ("ゾンビを拒否", "ゾンビを拒否し、持ち主の更新が残った"),
-            false => ("更新を保護", "古い値から計算した書き込みを拒否した"),
+        let (label, outcome) = if self.is_zombie(who) {
+            ("ゾンビを拒否", "ゾンビを拒否し、持ち主の更新が残った")
+        } else {
+            ("更新を保護", "古い値から計算した書き込みを拒否した")
         };
         self.findings.add(self.pen.number(), Effect::protection(LANE, label), outcome);
     }
@@ -213,11 +223,13 @@ impl Stock {
     /// `who` の書き込みが成功したあとの在庫を、成功した注文の合計と比べる。
     fn audit(&mut self, who: Writer) -> Result<()> {
         let before = self.due();
-        let order = self.shipped.iter().position(|it| *it == who).unwrap_or_else(|| {
+        // やり直した書き込みは、同じ注文として数える。
+        let order = self.shipped.iter().position(|it| *it == who).unwrap_or(self.shipped.len());
+        if order == self.shipped.len() {
             self.shipped.push(who);
-            self.shipped.len() - 1
-        });
-        let (after, step) = (self.row()?.value, self.pen.number());
+        }
+        let after = self.row()?.value;
+        let step = self.pen.number();
         let write = Deduction { order, quantity: who.count, before, after };
         let wrong = format!("{} のはずの在庫が、{after} になった", self.due());
         let (cell, effect, outcome) = match self.ledger.accept(write, step) {

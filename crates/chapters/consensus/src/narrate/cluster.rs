@@ -76,16 +76,24 @@ impl Cluster {
     ) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
         lanes.extend(leaders.map(|id| Lane::new(&name(id), Kind::Node)));
-        let show = |_: &Cluster, pen: &mut Pen, state: &State| {
-            show_clients(pen, state.valid());
-            for id in NODES.into_iter().filter(|id| state.nodes[*id].voted_for() == Some(*id)) {
-                let node = &state.nodes[id];
-                let holder = node.log().holder().filter(|_| node.remaining() > 0);
-                let look = holder.map(|it| Look::solid("").by(&it.client.to_string()));
-                pen.look(&name(id), look.unwrap_or_default());
+        draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell_lease, Cluster::show_leases)
+    }
+
+    fn show_leases(&self, pen: &mut Pen, state: &State) {
+        show_clients(pen, state.valid());
+        for (id, node) in state.nodes.iter().enumerate() {
+            // レーンがあるのは、リーダーになるノードだけである。
+            if node.voted_for() != Some(id) {
+                continue;
             }
-        };
-        draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell_lease, show)
+            let look = match node.log().holder() {
+                Some(holder) if node.remaining() > 0 => {
+                    Look::solid("").by(&holder.client.to_string())
+                }
+                _ => Look::default(),
+            };
+            pen.look(&name(id), look);
+        }
     }
 
     fn tell_lease(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
@@ -119,25 +127,21 @@ impl Cluster {
         let Transition { action, before, after, .. } = step;
         match *action {
             Action::Ask(client, node, command) => {
-                let (who, to) = (client.to_string(), name(node));
+                let who = client.to_string();
+                let to = name(node);
                 let is_added = before.nodes[node] != after.nodes[node];
-                let result = match is_added {
-                    true => format!(
-                        "ターム {} のエントリとしてログに追加した",
-                        after.nodes[node].term()
-                    ),
-                    false => "拒否した".to_owned(),
+                let term = after.nodes[node].term();
+                let result = if is_added {
+                    format!("ターム {term} のエントリとしてログに追加した")
+                } else {
+                    "拒否した".to_owned()
                 };
                 pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
                 pen.arrow([&who, &to], is_added, "");
             }
             Action::Note(node, command) => {
-                mark(
-                    pen,
-                    &name(node),
-                    "追加",
-                    &format!("が、{}をログに追加した。", describe(command)),
-                );
+                let words = format!("が、{}をログに追加した。", describe(command));
+                mark(pen, &name(node), "追加", &words);
             }
             Action::Campaign(node) => {
                 let words = format!("がターム {} で立候補した。", after.nodes[node].term());
@@ -188,7 +192,8 @@ impl Cluster {
     /// Raft の 2 つの不変条件。1 つのタームのリーダーは 1 台までで、コミット済みのエントリはログから消えない。
     fn assess_nodes(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         for id in NODES {
-            let (was, is) = (&step.before.nodes[id], &step.after.nodes[id]);
+            let was = &step.before.nodes[id];
+            let is = &step.after.nodes[id];
             if has_rival(step, id) {
                 notes.harm(pen, Harm::TwoLeaders, &name(id), None);
             }
@@ -214,9 +219,12 @@ impl Cluster {
 
     fn show(&self, pen: &mut Pen, state: &State) {
         show_clients(pen, state.valid());
-        NODES.into_iter().for_each(|id| show_node(pen, id, &state.nodes[id]));
+        for id in NODES {
+            show_node(pen, id, &state.nodes[id]);
+        }
     }
 
+    /// 手 `sent` で送られた `message` の矢印と、宛先の応答を書く。
     fn land(
         &self,
         pen: &mut Pen,
@@ -228,7 +236,9 @@ impl Cluster {
         if delivery == Delivery::Late {
             return pen.say("これは途中で遅れる。");
         }
-        let (from, to) = (name(message.from), name(message.to));
+        let from = name(message.from);
+        let to = name(message.to);
+        // 応答は状態に残らないので、宛先のコピーに同じメッセージを渡して求める。
         let reply = before.nodes[message.to].clone().receive(&self.rules, message);
         let is_yes = reply.as_ref().unwrap_or(message).body != Body::Refused;
         pen.arrow_since(sent, [&from, &to], is_yes, if sent == pen.number() { "" } else { "遅れ" });
@@ -245,7 +255,8 @@ impl Cluster {
 
 /// この手で当選した `id` と同じタームに、別のリーダーがいるか。
 pub(super) fn has_rival(step: &Transition<Cluster>, id: usize) -> bool {
-    let (was, is) = (&step.before.nodes[id], &step.after.nodes[id]);
+    let was = &step.before.nodes[id];
+    let is = &step.after.nodes[id];
     let leaders = step.after.nodes.iter().filter(|it| it.is_leader() && it.term() == is.term());
     is.is_leader() && !was.is_leader() && leaders.count() > 1
 }
@@ -256,7 +267,8 @@ pub(super) fn erased(
     id: usize,
     committed: &[(usize, Entry)],
 ) -> Option<Entry> {
-    let (was, is) = (&step.before.nodes[id], &step.after.nodes[id]);
+    let was = &step.before.nodes[id];
+    let is = &step.after.nodes[id];
     committed.iter().find(|it| stores(was, it) && !stores(is, it)).map(|(_, entry)| *entry)
 }
 

@@ -49,6 +49,7 @@ impl LogFigure<'_> {
         Ok(Drawing { title: self.title.to_owned(), svg, words })
     }
 
+    /// 手 `number` の見出し、3 ノードの段、注記を描く。
     fn panel(
         &self,
         canvas: &mut Canvas,
@@ -56,10 +57,14 @@ impl LogFigure<'_> {
         step: &Transition<Cluster>,
         committed: &[(usize, Entry)],
     ) {
-        let (top, heading) = (canvas.bottom, self.heading(number, step));
-        let (baseline, rows) = (top + 20, top + 30);
+        let top = canvas.bottom;
+        let heading = self.heading(number, step);
+        let baseline = top + 20;
+        let rows = top + 30;
         canvas.parts.push(format!(
-            r#"<path class="dg-rule" d="M0 {top}H324"/><text class="dg-bold dg-start" x="2" y="{baseline}">手 {number}</text><text class="dg-start" x="46" y="{baseline}">{heading}</text>"#
+            "<path class=\"dg-rule\" d=\"M0 {top}H324\"/>\
+             <text class=\"dg-bold dg-start\" x=\"2\" y=\"{baseline}\">手 {number}</text>\
+             <text class=\"dg-start\" x=\"46\" y=\"{baseline}\">{heading}</text>"
         ));
         canvas.words.push(format!("手 {number}: {heading}。"));
         if let Action::Send(from, to, ..) = step.action {
@@ -73,7 +78,8 @@ impl LogFigure<'_> {
         canvas.bottom = rows + NODES.len() * ROW;
         for (class, note) in notes(step, committed) {
             canvas.bottom += 19;
-            let (sign, baseline) = (if class == HARM { "✗ " } else { "" }, canvas.bottom - 5);
+            let sign = if class == HARM { "✗ " } else { "" };
+            let baseline = canvas.bottom - 5;
             canvas.parts.push(format!(
                 r#"<text class="dg-bold dg-start {class}" x="24" y="{baseline}">{sign}{note}</text>"#
             ));
@@ -82,6 +88,7 @@ impl LogFigure<'_> {
         canvas.bottom += 7;
     }
 
+    /// 1 ノードの役割とログを、高さ `top` に描く。
     fn row(
         &self,
         canvas: &mut Canvas,
@@ -90,16 +97,22 @@ impl LogFigure<'_> {
         committed: &[(usize, Entry)],
         top: usize,
     ) {
-        let (who, term) = (name(id), node.term());
+        let who = name(id);
+        let term = node.term();
         let (role, weight) = match (node.is_leader(), node.is_candidate()) {
             _ if is_down => ("故障ノード", " dg-dim dg-dashed"),
             (true, _) => ("リーダー", " dg-bold"),
             (_, true) => ("候補者", ""),
             _ => ("フォロワー", ""),
         };
-        let (upper, middle, lower) = (top + 15, top + 22, top + 30);
+        let upper = top + 15;
+        let middle = top + 22;
+        let lower = top + 30;
         canvas.parts.push(format!(
-            r#"<rect class="dg-frame{weight}" x="24" y="{top}" width="106" height="35" rx="8"/><text class="dg-name" x="43" y="{middle}">{who}</text><text class="dg-note dg-start{weight}" x="62" y="{upper}">{role}</text><text class="dg-note dg-start" x="62" y="{lower}">ターム {term}</text>"#
+            "<rect class=\"dg-frame{weight}\" x=\"24\" y=\"{top}\" width=\"106\" height=\"35\" rx=\"8\"/>\
+             <text class=\"dg-name\" x=\"43\" y=\"{middle}\">{who}</text>\
+             <text class=\"dg-note dg-start{weight}\" x=\"62\" y=\"{upper}\">{role}</text>\
+             <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
         ));
         let mut entries = Vec::new();
         for (index, entry) in (1..).zip(node.log().entries.iter().copied()) {
@@ -197,10 +210,9 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
             notes.push((HARM, format!("ターム {} のリーダーが 2 台", step.after.nodes[id].term())));
         }
         if let Some(entry) = erased(step, id, committed) {
-            notes.push((
-                HARM,
-                format!("コミットした {}が {} から消えた", describe(entry.command), name(id)),
-            ));
+            let words =
+                format!("コミットした {}が {} から消えた", describe(entry.command), name(id));
+            notes.push((HARM, words));
         }
     }
     if step.events.iter().any(|it| it.valid.is_many()) {
@@ -209,23 +221,31 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
     notes
 }
 
+/// エントリの箱。コミット済みなら塗る。
 fn cell(entry: Entry, is_committed: bool, left: usize, top: usize) -> String {
     let (shape, ink) =
         if is_committed { ("dg-solid", " dg-inverse") } else { ("dg-box dg-dashed", "") };
     let what =
         if entry.command == Command::Noop { "no-op".to_owned() } else { describe(entry.command) };
-    let (colour, term, center, upper, lower) =
-        (colour(entry.command), entry.term, left + 30, top + 15, top + 30);
+    let colour = colour(entry.command);
+    let term = entry.term;
+    let center = left + 30;
+    let upper = top + 15;
+    let lower = top + 30;
     format!(
-        r#"<g class="{colour}"><rect class="{shape}" x="{left}" y="{top}" width="60" height="35"/><text class="dg-note{ink}" x="{center}" y="{upper}">{what}</text><text class="dg-note{ink}" x="{center}" y="{lower}">ターム {term}</text></g>"#
+        "<g class=\"{colour}\">\
+         <rect class=\"{shape}\" x=\"{left}\" y=\"{top}\" width=\"60\" height=\"35\"/>\
+         <text class=\"dg-note{ink}\" x=\"{center}\" y=\"{upper}\">{what}</text>\
+         <text class=\"dg-note{ink}\" x=\"{center}\" y=\"{lower}\">ターム {term}</text></g>"
     )
 }
 
 /// 左の余白を通って、高さ `from` から `to` へ向かう矢印。拒否されたなら、短い棒に突き当たる。
 fn arrow(from: usize, to: usize, is_refused: bool) -> String {
-    let head = match is_refused {
-        true => format!(r#"<path class="dg-line dg-bold" d="M17 {}v16"/>"#, to - 8),
-        false => format!(r#"<path class="dg-solid" d="M23 {to}l-9 -4.5v9z"/>"#),
+    let head = if is_refused {
+        format!(r#"<path class="dg-line dg-bold" d="M17 {}v16"/>"#, to - 8)
+    } else {
+        format!(r#"<path class="dg-solid" d="M23 {to}l-9 -4.5v9z"/>"#)
     };
     format!(r#"<path class="dg-line" d="M23 {from}H5V{to}H17"/>{head}"#)
 }

@@ -58,7 +58,8 @@ impl Pair {
     fn tell(&self, pen: &mut Pen, step: &Transition<Pair>, notes: &mut Notes) {
         match (step.action, self.fault) {
             (Action::Acquire(client, server), _) => {
-                let (who, (token, _)) = (client.to_string(), step.after.leases[client as usize]);
+                let who = client.to_string();
+                let (token, _) = step.after.leases[client as usize];
                 let words = format!("が {} から取得した。トークンは {token}。", name(server));
                 mark(pen, &who, &format!("取得 #{token}"), &words);
                 pen.arrow([&who, &name(server)], !step.events.is_empty(), "");
@@ -85,10 +86,14 @@ impl Pair {
         let is_waiting = state.promoted_at.is_some() && !self.lends(state, REPLICA);
         for (id, server) in state.servers.iter().enumerate() {
             let lent = server.holder(state.now()).map(|it| it.client.to_string());
-            let look = match self.is_down(state, id) {
-                true => Look::default().stopped(Some(Stop::Dead)),
-                false if id == REPLICA && is_waiting => Look::hollow("待機"),
-                false => lent.map(|who| Look::solid(&who).by(&who)).unwrap_or_default(),
+            let look = if self.is_down(state, id) {
+                Look::default().stopped(Some(Stop::Dead))
+            } else if id == REPLICA && is_waiting {
+                Look::hollow("待機")
+            } else if let Some(who) = lent {
+                Look::solid(&who).by(&who)
+            } else {
+                Look::default()
             };
             pen.look(&name(id), look);
         }

@@ -57,7 +57,12 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
 fn show(_: &Renewals, pen: &mut Pen, state: &State) {
     show_clients(pen, state.valid());
     for (id, node) in state.nodes.iter().enumerate() {
-        let look = (node.remaining > 0).then(|| Look::solid("A").by("A"));
-        pen.look(&name(id), look.unwrap_or_default());
+        // ラベルは「当選」の印のすぐあとに並ぶ。名前だけでは、A が当選したように読める。
+        let look = if node.remaining > 0 {
+            Look::solid("(Aのリース)").by("A")
+        } else {
+            Look::default()
+        };
+        pen.look(&name(id), look);
     }
 }

@@ -1,6 +1,6 @@
 //! 定期実行ジョブの実行を、図と表にする。
 
-use chart::{Effect, Kind, Lane, Pen, Status, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State as Look, Status, Stop, Timeline};
 use golden::{Findings, RunCell, RunTable};
 use sim::Client::{self, A, B};
 use sim::{Clients, SERVICE, rival_lanes, show_believers};
@@ -23,9 +23,11 @@ pub(crate) fn table() -> RunTable {
     let row = |(name, way): (&str, Recording)| {
         let faults =
             [vec![Fault::Late], way.at_every_step(Fault::Crash), way.at_every_step(Fault::Pause)];
-        let cells = faults.iter().zip(&header[1..]);
-        let cells = cells.map(|(faults, column)| cell(&format!("{name}: {column}"), way, faults));
-        [RunCell::text(name)].into_iter().chain(cells).collect()
+        let mut cells = vec![RunCell::text(name)];
+        for (faults, column) in faults.iter().zip(&header[1..]) {
+            cells.push(cell(&format!("{name}: {column}"), way, faults));
+        }
+        cells
     };
     RunTable { header: header.map(str::to_owned).to_vec(), rows: ways.map(row).to_vec() }
 }
@@ -45,8 +47,10 @@ fn cell(title: &str, recording: Recording, faults: &[Fault]) -> RunCell {
 pub(crate) fn timeline(title: &str, run: &Run) -> Timeline {
     let mut lanes = rival_lanes();
     lanes.extend([Lane::new(SERVICE, Kind::Service), Lane::new(DATABASE, Kind::Store)]);
-    let (mut pen, mut findings) = (Pen::new(title, lanes), Findings::default());
-    let (mut believers, mut stop) = (Clients::default(), None);
+    let mut pen = Pen::new(title, lanes);
+    let mut findings = Findings::default();
+    let mut believers = Clients::default();
+    let mut stop = None;
     show(&mut pen, &State::new(), believers, stop);
     for (happened, after) in &run.history {
         match *happened {
@@ -54,7 +58,10 @@ pub(crate) fn timeline(title: &str, run: &Run) -> Timeline {
             Happened::Did(who, Step::Release) | Happened::Refused(who, Step::Release) => {
                 believers.remove(who);
             }
-            Happened::Crashed => (believers, stop) = (Clients::default(), Some(Stop::Dead)),
+            Happened::Crashed => {
+                believers = Clients::default();
+                stop = Some(Stop::Dead);
+            }
             Happened::Paused => stop = Some(Stop::Paused),
             Happened::Resumed => stop = None,
             Happened::Did(..) | Happened::Refused(..) | Happened::Expired => {}
@@ -118,7 +125,6 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
 
 /// `stop` は、A の止まり方である。
 fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
-    use chart::State as Look;
     let holder = state.holder;
     let look = |client: Client| match (believers.has(client), holder == Some(client)) {
         (false, _) => Look::default(),

@@ -34,8 +34,10 @@ pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, 
     Ok((setup, software))
 }
 
+/// 起動済みのサーバーの、ロックと在庫のクライアントを作る。
 pub(super) fn connect(setup: &Setup) -> Result<Clients> {
-    let (lab, own) = (setup.lab, setup.clone());
+    let lab = setup.lab;
+    let own = setup.clone();
     let file = || sqlite::Sqlite::open(setup).map(Box::new);
     Ok(match lab.product() {
         _ if matches!(lab.lock, Redlock | RedlockFsync) => {
@@ -70,6 +72,7 @@ fn both(client: impl Lock + Stock + Clone + 'static) -> Clients {
 /// ロックと在庫を、ワーカーとは別の接続から見る。
 pub(super) fn observe(setup: &Setup) -> Result<Observation> {
     let Clients { mut lock, mut stock } = connect(setup)?;
-    let (lock_states, (stock, fence)) = (lock.lock_states()?, stock.observe()?);
+    let lock_states = lock.lock_states()?;
+    let (stock, fence) = stock.observe()?;
     Ok(Observation { lock_states, stock, fence })
 }

@@ -38,6 +38,7 @@ pub(super) struct Grant {
     pub(super) token: i64,
 }
 
+/// ロックの操作。`random` は、取得ごとの乱数である。
 pub(super) trait Lock {
     /// 待たずに 1 回だけ取得を試みる。
     fn acquire(&mut self, random: &str) -> Result<Reply>;
@@ -46,6 +47,7 @@ pub(super) trait Lock {
     fn lock_states(&mut self) -> Result<Vec<LockState>>;
 }
 
+/// 在庫の操作。
 pub(super) trait Stock {
     /// 在庫の数を読む。守り方によっては、先に登録する。
     fn read(&mut self, grant: &Grant) -> Result<i64>;

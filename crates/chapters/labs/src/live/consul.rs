@@ -63,7 +63,8 @@ impl Lock for Consul {
             self.put(&format!("session/destroy/{session}"), &Value::Null)?;
             return Ok(Reply::of(None));
         };
-        let (consul, path) = (self.clone(), format!("session/renew/{session}"));
+        let consul = self.clone();
+        let path = format!("session/renew/{session}");
         let renew = move || drop(consul.put(&path, &Value::Null));
         self.session = Some((session, Renewal::start(lab.lease(), renew)));
         let field = if lab.lock == lab::Lock::LockIndex { "LockIndex" } else { "ModifyIndex" };

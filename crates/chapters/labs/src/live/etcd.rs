@@ -27,18 +27,19 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     let software = sandbox.version(Product::Etcd)?;
     let count = if setup.lab.lock == crate::lab::Lock::EtcdCluster { 3 } else { 1 };
     setup.ports = sandbox.start_etcd(count)?;
-    // 起動した直後は、ゲートウェイがエラーを返すことがある。
-    let is_stocked = |setup: &Setup| {
-        let etcd = Etcd::new(setup.clone());
-        let serves = |port: &u16| etcd.post_to(*port, "kv/range", &key(LOCK)).is_ok();
-        Ok(etcd.post("kv/put", &put(AMOUNT, &STOCK.to_string())).is_ok()
-            && setup.ports.iter().all(serves))
-    };
-    sandbox.wait_until("etcd の起動", |sandbox| setup.call(sandbox, is_stocked))?;
+    sandbox.wait_until("etcd の起動", |sandbox| setup.call(sandbox, put_the_stock))?;
     sandbox.wait_until("etcd のリーダーの移動", |sandbox| {
         setup.call(sandbox, move_the_leader)
     })?;
     Ok(software)
+}
+
+/// 在庫を置き、すべてのノードが応答するかを返す。起動した直後は、ゲートウェイがエラーを返すことがある。
+fn put_the_stock(setup: &Setup) -> Result<bool> {
+    let etcd = Etcd::new(setup.clone());
+    let is_stocked = etcd.post("kv/put", &put(AMOUNT, &STOCK.to_string())).is_ok();
+    let serves = |port: &u16| etcd.post_to(*port, "kv/range", &key(LOCK)).is_ok();
+    Ok(is_stocked && setup.ports.iter().all(serves))
 }
 
 /// どの実行も同じ図になるように、リーダーを [`FIRST_LEADER`] に移す。もう移っていれば `true`。
@@ -84,10 +85,6 @@ fn leader(setup: &Setup) -> Result<Option<usize>> {
     Ok(statuses.iter().position(|status| status.as_ref().is_some_and(leads)))
 }
 
-fn url(port: u16) -> String {
-    format!("http://127.0.0.1:{port}")
-}
-
 fn key(key: &str) -> Value {
     json!({ "key": STANDARD.encode(key) })
 }
@@ -131,17 +128,20 @@ impl Etcd {
         path: &str,
         body: &Value,
     ) -> std::result::Result<Value, ureq::Error> {
-        let mut reply =
-            self.agent.post(format!("{}/v3/{path}", url(port))).send(body.to_string())?;
-        let reply = reply.body_mut().read_to_string()?;
+        let url = format!("http://127.0.0.1:{port}/v3/{path}");
+        let reply = self.agent.post(url).send(body.to_string())?.body_mut().read_to_string()?;
         Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
     }
 
     /// 落ちているノードは飛ばして送る。ノードを落とすのはリクエストの合間なので、二重に実行されることはない。
     fn post(&self, path: &str, body: &Value) -> Result<Value> {
-        let replies = self.setup.ports.iter().map(|port| self.post_to(*port, path, body));
-        let reply = replies.into_iter().find(|reply| !matches!(reply, Err(ureq::Error::Io(_))));
-        Ok(reply.unwrap_or(Err(ureq::Error::ConnectionFailed))?)
+        for &port in &self.setup.ports {
+            match self.post_to(port, path, body) {
+                Err(ureq::Error::Io(_)) => continue,
+                reply => return Ok(reply?),
+            }
+        }
+        Err(ureq::Error::ConnectionFailed.into())
     }
 
     fn status(&self, port: u16) -> Result<Value> {
@@ -170,7 +170,8 @@ impl Etcd {
             self.post("lease/revoke", &json!({ "ID": lease["ID"] }))?;
             return Ok(None);
         }
-        let (etcd, id) = (self.clone(), json!({ "ID": lease["ID"] }));
+        let etcd = self.clone();
+        let id = json!({ "ID": lease["ID"] });
         let renew = move || drop(etcd.post("lease/keepalive", &id));
         self.lease = Some((lease["ID"].clone(), Renewal::start(self.setup.lab.lease(), renew)));
         number(reply["header"]["revision"].as_str()).map(Some)
@@ -210,7 +211,8 @@ impl Stock for Etcd {
         if self.setup.lab.guard == Guard::Key {
             return self.write_if_held(grant.token, left).map(WriteResult::of);
         }
-        self.post("kv/put", &put(AMOUNT, &left.to_string())).map(|_| WriteResult::Accepted)
+        self.post("kv/put", &put(AMOUNT, &left.to_string()))?;
+        Ok(WriteResult::Accepted)
     }
 
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {

@@ -18,10 +18,11 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     sandbox.start_mysql()?;
     setup.call(sandbox, |setup| {
         let mut db = connect(setup)?;
-        Ok(STOCK_TABLE
-            .trim()
-            .split_terminator(';')
-            .try_for_each(|sql| db.execute(sql).map(drop))?)
+        // このクライアントは、1 回に 1 つの文しか送れない。
+        for sql in STOCK_TABLE.trim().split_terminator(';') {
+            db.execute(sql)?;
+        }
+        Ok(())
     })?;
     Ok(software)
 }
@@ -56,8 +57,9 @@ impl Lock for Mysql {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
         let mut db = connect(&self.setup)?;
         db.execute(&format!("SET wait_timeout = {}", self.setup.lab.lease().as_secs()))?;
-        let is_granted = db.execute("SELECT GET_LOCK('stock', 0)")?.0 == [["1"]];
-        *self.held.borrow_mut() = is_granted.then_some(db);
+        let (rows, _) = db.execute("SELECT GET_LOCK('stock', 0)")?;
+        let is_granted = rows == [["1"]];
+        *self.held.borrow_mut() = if is_granted { Some(db) } else { None };
         Ok(Reply::tokenless(is_granted))
     }
 
@@ -79,7 +81,8 @@ impl Stock for Mysql {
     fn write(&mut self, _: &Grant, left: i64) -> Result<WriteResult> {
         match self.execute(&format!("UPDATE stock SET amount = {left} WHERE id = 1")) {
             Err(Error::Disconnected) => Ok(WriteResult::Disconnected),
-            written => Ok(written.map(|_| WriteResult::Accepted)?),
+            Err(error) => Err(error.into()),
+            Ok(_) => Ok(WriteResult::Accepted),
         }
     }
 

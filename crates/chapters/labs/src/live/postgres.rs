@@ -56,7 +56,8 @@ fn token_statements() -> (&'static str, &'static str) {
 }
 
 fn create_tables(setup: &Setup) -> Result<()> {
-    let statements = [STOCK_TABLE, token_statements().0].concat();
+    let (sequence, _) = token_statements();
+    let statements = [STOCK_TABLE, sequence].concat();
     Ok(connect(setup, POSTGRES_PORT)?.batch_execute(&statements)?)
 }
 
@@ -82,8 +83,16 @@ fn first(
     rows.first().map(|row: &Row| row.try_get(0)).transpose()
 }
 
-fn some(number: Option<i64>) -> Result<i64> {
+fn required(number: Option<i64>) -> Result<i64> {
     number.ok_or_else(|| Error::Unexpected("行がない".to_owned()))
+}
+
+/// 1 種類のロックに使う SQL。
+struct Statements {
+    /// 取得の前に、タイムアウトを設定したり、トランザクションを始めたりする
+    before: String,
+    acquire: &'static str,
+    release: &'static str,
 }
 
 #[derive(Clone)]
@@ -100,10 +109,8 @@ impl Postgres {
 
     /// ワーカーの接続先へ、新しく接続する。
     fn open(&self) -> Result<Client> {
-        connect(
-            &self.setup,
-            if self.setup.lab.is_pooled() { PGBOUNCER_PORT } else { POSTGRES_PORT },
-        )
+        let port = if self.setup.lab.is_pooled() { PGBOUNCER_PORT } else { POSTGRES_PORT };
+        connect(&self.setup, port)
     }
 
     /// [`POOLED`] の結果。
@@ -120,33 +127,39 @@ impl Postgres {
         }
     }
 
-    /// 取得の前の文、取得の文、解放の文。
-    fn statements(&self) -> (String, &'static str, &'static str) {
+    fn statements(&self) -> Statements {
         use crate::lab::Lock::{AdvisoryTimeout, PooledTransaction, Row};
-        let (millis, unlock) = (self.setup.lease_millis(), "SELECT pg_advisory_unlock(1)");
-        let advisory =
-            if self.setup.lab.guard == Guard::Token { token_statements().1 } else { ADVISORY };
+        let millis = self.setup.lease_millis();
+        let (_, with_token) = token_statements();
+        let advisory = if self.setup.lab.guard == Guard::Token { with_token } else { ADVISORY };
+        let session = |before| Statements {
+            before,
+            acquire: advisory,
+            release: "SELECT pg_advisory_unlock(1)",
+        };
+        let transaction = |before, acquire| Statements { before, acquire, release: "COMMIT" };
         match self.setup.lab.lock {
-            AdvisoryTimeout => (format!("SET idle_session_timeout = {millis}"), advisory, unlock),
-            Row => (
+            AdvisoryTimeout => session(format!("SET idle_session_timeout = {millis}")),
+            Row => transaction(
                 format!("SET idle_in_transaction_session_timeout = {millis}; BEGIN"),
                 ROW,
-                "COMMIT",
             ),
-            PooledTransaction => ("BEGIN".to_owned(), ADVISORY_XACT, "COMMIT"),
-            _ => (String::new(), advisory, unlock),
+            PooledTransaction => transaction("BEGIN".to_owned(), ADVISORY_XACT),
+            _ => session(String::new()),
         }
     }
 }
 
 impl Lock for Postgres {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
-        let (mut db, (before, acquire, _)) = (self.open()?, self.statements());
+        let Statements { before, acquire, .. } = self.statements();
+        let mut db = self.open()?;
         db.batch_execute(&before)?;
         let token = first(&mut db, acquire, &[])?;
         let mut votes = vec![Some(token.is_some())];
         if self.setup.lab.is_pooled() {
-            let vote = |(_, has_run): (bool, bool)| has_run.then_some(token.is_some());
+            // PgBouncer の先の接続を 1 つずつノードとして描く。答えたのは、文を実行した接続だけである。
+            let vote = |(_, has_run)| if has_run { Some(token.is_some()) } else { None };
             votes = self.pooled()?.into_iter().map(vote).collect();
         }
         if token.is_none() {
@@ -154,12 +167,14 @@ impl Lock for Postgres {
             return Ok(Reply::Busy(votes));
         }
         *self.held.borrow_mut() = Some(db);
-        Ok(Reply::Granted(token.filter(|_| self.setup.lab.guard == Guard::Token), votes))
+        // トークンを使わない取得の文が返す数に、意味はない。
+        let token = if self.setup.lab.guard == Guard::Token { token } else { None };
+        Ok(Reply::Granted(token, votes))
     }
 
     fn release(&mut self, _: &str) -> Result<()> {
         let Some(mut db) = self.held.take() else { return Ok(()) };
-        Ok(db.batch_execute(self.statements().2)?)
+        Ok(db.batch_execute(self.statements().release)?)
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
@@ -167,16 +182,17 @@ impl Lock for Postgres {
             return Ok(self.pooled()?.iter().map(|(is_held, _)| LockState::of(*is_held)).collect());
         }
         let count = first(&mut connect(&self.setup, POSTGRES_PORT)?, IS_HELD, &[])?;
-        Ok(vec![LockState::of(some(count)? > 0)])
+        Ok(vec![LockState::of(required(count)? > 0)])
     }
 }
 
 impl Stock for Postgres {
     fn read(&mut self, grant: &Grant) -> Result<i64> {
-        some(self.with(|db| match self.setup.lab.guard {
+        let amount = self.with(|db| match self.setup.lab.guard {
             Guard::Token => first(db, REGISTER, &[grant.token]),
             _ => first(db, "SELECT amount FROM stock", &[]),
-        })??)
+        })?;
+        required(amount?)
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
@@ -193,8 +209,10 @@ impl Stock for Postgres {
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
         let row = connect(&self.setup, POSTGRES_PORT)?
             .query_one("SELECT amount, token FROM stock", &[])?;
-        let (amount, token) = (row.try_get(0)?, row.try_get(1)?);
-        Ok((amount, (token > 0).then_some(Fence::Token(token))))
+        let amount = row.try_get(0)?;
+        let token = row.try_get(1)?;
+        let fence = if token > 0 { Some(Fence::Token(token)) } else { None };
+        Ok((amount, fence))
     }
 }
 

@@ -58,6 +58,7 @@ pub fn record(
     history
 }
 
+/// 起動したサーバーとワーカーと、ここまでの履歴。
 struct Recorder<'a> {
     sandbox: &'a mut Sandbox,
     setup: Setup,
@@ -80,7 +81,8 @@ impl Recorder<'_> {
         let (setup, software) = backends::start(sandbox, lab)?;
         let mut spawn = |by| worker::spawn(sandbox, program, &setup, by);
         let workers = [spawn(Client::A)?, spawn(Client::B)?];
-        let (clock, history) = (Instant::now(), Vec::new());
+        let clock = Instant::now();
+        let history = Vec::new();
         let mut recorder = Recorder { sandbox, setup, workers, clock, patience, history, progress };
         recorder.record(|_| Ok(Event::Ready(software)))?;
         recorder.play()?;
@@ -102,8 +104,14 @@ impl Recorder<'_> {
             }
             Scenario::Slow => scenario::slow(self),
             Scenario::Race => scenario::race(self),
-            Scenario::Failover => self.fail_over().and_then(|()| scenario::race(self)),
-            Scenario::Restart => self.restart().and_then(|()| scenario::race(self)),
+            Scenario::Failover => {
+                self.fail_over()?;
+                scenario::race(self)
+            }
+            Scenario::Restart => {
+                self.restart()?;
+                scenario::race(self)
+            }
         }
     }
 
@@ -111,7 +119,11 @@ impl Recorder<'_> {
         self.inject(Fault::Killed, Nodes::only(etcd::FIRST_LEADER), etcd::kill_the_leader)?;
         (self.progress)(Progress::Waiting("リーダーの選挙", self.patience));
         let elected = Event::Fault(Fault::Elected, Nodes::only(etcd::NEXT_LEADER));
-        self.record(|it| etcd::until_elected(it.sandbox, &mut it.setup).map(|()| elected)).map(drop)
+        self.record(|this| {
+            etcd::until_elected(this.sandbox, &mut this.setup)?;
+            Ok(elected)
+        })?;
+        Ok(())
     }
 
     fn fail_over(&mut self) -> Result<()> {
@@ -122,13 +134,19 @@ impl Recorder<'_> {
         self.inject(Fault::Promoted, Nodes::only(redis::REPLICA), redis::promote)
     }
 
+    /// 止めてあったノードを起動してから、A のキーのあるノードを再起動する。
     fn restart(&mut self) -> Result<()> {
-        let faults = [(Fault::Started, redlock::LATE), (Fault::Restarted, Nodes::only(2))];
-        faults.iter().try_for_each(|&(fault, nodes)| {
+        for (fault, nodes) in
+            [(Fault::Started, redlock::LATE), (Fault::Restarted, redlock::RESTARTED)]
+        {
             self.inject(fault, nodes, |sandbox, _| {
-                Ok(nodes.iter().try_for_each(|node| sandbox.restart(node))?)
-            })
-        })
+                for node in nodes.iter() {
+                    sandbox.restart(node)?;
+                }
+                Ok(())
+            })?;
+        }
+        Ok(())
     }
 
     /// `operation` を実行し、前後の時刻と、そのあとの観測を添えて履歴に足す。
@@ -148,7 +166,7 @@ impl Recorder<'_> {
     }
 
     fn request(&mut self, by: Client, request: Request) -> Result<Event> {
-        self.record(|it| worker::call(it.sandbox, &mut it.workers[by as usize], request))
+        self.record(|this| worker::call(this.sandbox, &mut this.workers[by as usize], request))
     }
 
     fn process(&mut self, by: Client) -> &mut Process {
@@ -162,7 +180,7 @@ impl Recorder<'_> {
         nodes: Nodes,
         cause: impl FnOnce(&mut Sandbox, &Setup) -> Result<()>,
     ) -> Result<()> {
-        self.record(|it| cause(it.sandbox, &it.setup).map(|()| Event::Fault(fault, nodes)))?;
+        self.record(|this| cause(this.sandbox, &this.setup).map(|()| Event::Fault(fault, nodes)))?;
         Ok(())
     }
 }
@@ -180,10 +198,10 @@ impl Driver for Recorder<'_> {
         // 空いているのに拒否されるのは、Consul の lock-delay である。長さは計算せず、取得できるまで試して測る。
         (self.progress)(Progress::Waiting("lock-delay が過ぎるの", LONGEST_WAIT));
         let deadline = Instant::now() + LONGEST_WAIT;
-        let last = self.record(|it| {
+        let last = self.record(|this| {
             loop {
                 let event =
-                    worker::call(it.sandbox, &mut it.workers[by as usize], Request::Acquire)?;
+                    worker::call(this.sandbox, &mut this.workers[by as usize], Request::Acquire)?;
                 if !matches!(event, Event::Busy(..)) || Instant::now() > deadline {
                     return Ok(event);
                 }
@@ -206,7 +224,7 @@ impl Driver for Recorder<'_> {
     }
 
     fn pause(&mut self, by: Client) -> Result<()> {
-        self.record(|it| Ok(it.process(by).pause().map(|()| Event::Paused(by))?))?;
+        self.record(|this| Ok(this.process(by).pause().map(|()| Event::Paused(by))?))?;
         if self.setup.lab.scenario == Scenario::PauseAndFailover {
             self.replace_the_etcd_leader()?;
         }
@@ -214,12 +232,12 @@ impl Driver for Recorder<'_> {
     }
 
     fn resume(&mut self, by: Client) -> Result<()> {
-        self.record(|it| Ok(it.process(by).resume().map(|()| Event::Resumed(by))?)).map(drop)
+        self.record(|this| Ok(this.process(by).resume().map(|()| Event::Resumed(by))?)).map(drop)
     }
 
     fn kill(&mut self, by: Client) -> Result<()> {
-        self.record(|it| {
-            it.process(by).kill();
+        self.record(|this| {
+            this.process(by).kill();
             Ok(Event::Killed(by))
         })?;
         Ok(())
@@ -229,19 +247,19 @@ impl Driver for Recorder<'_> {
     fn wait_until_free(&mut self) -> Result<bool> {
         (self.progress)(Progress::Waiting("ロックが空くの", LONGEST_WAIT));
         let deadline = Instant::now() + LONGEST_WAIT;
-        let event = self.record(|it| {
-            while it.observe()?.lock_states.contains(&LockState::Held) {
+        let event = self.record(|this| {
+            while this.observe()?.lock_states.contains(&LockState::Held) {
                 if Instant::now() > deadline {
                     return Ok(Event::StillHeld);
                 }
-                it.sandbox.check()?;
+                this.sandbox.check()?;
                 std::thread::sleep(POLLING);
             }
             Ok(Event::Expired)
         })?;
         let is_free = event == Event::Expired;
         let lab = self.setup.lab;
-        if is_free && (lab.scenario, lab.product()) == (Scenario::PauseAndReap, Product::Zookeeper)
+        if is_free && lab.scenario == Scenario::PauseAndReap && lab.product() == Product::Zookeeper
         {
             self.inject(Fault::Reaped, SERVICE, zookeeper::until_reaped)?;
         }

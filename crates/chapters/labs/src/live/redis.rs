@@ -25,19 +25,23 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     let software = sandbox.version(Product::Redis)?;
     if setup.lab.lock == crate::lab::Lock::RedisPair {
         let RedisPair { primary, replica, link } = sandbox.start_redis_pair(&[])?;
-        (setup.ports, setup.replication) = (vec![primary, replica], Some(Arc::new(link)));
+        setup.ports = vec![primary, replica];
+        setup.replication = Some(Arc::new(link));
     } else {
         setup.ports.push(sandbox.start_redis(&[])?);
     }
     setup.call(sandbox, |setup| {
-        Ok(cmd("HSET").arg((AMOUNT, "amount", STOCK)).exec(&mut connect(setup.ports[PRIMARY])?)?)
+        let mut primary = connect(setup.ports[PRIMARY])?;
+        Ok(cmd("HSET").arg((AMOUNT, "amount", STOCK)).exec(&mut primary)?)
     })?;
     Ok(software)
 }
 
 /// レプリケーションを途切れさせる。戻ったあとの書き込みは、レプリカに届かない。
 pub(super) fn unlink(setup: &Setup) {
-    setup.replication.iter().for_each(|link| link.cut());
+    if let Some(link) = &setup.replication {
+        link.cut();
+    }
 }
 
 pub(super) fn promote(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
@@ -70,9 +74,12 @@ pub(super) struct Redis(pub(super) Setup);
 impl Redis {
     /// 接続できる最初のノードと、その番号。
     fn primary(&self) -> Result<(usize, Connection)> {
-        let mut nodes = self.0.ports.iter().enumerate();
-        let found = nodes.find_map(|(node, port)| Some((node, connect(*port).ok()?)));
-        found.ok_or_else(|| Error::Unexpected("どの Redis にもつながらない".to_owned()))
+        for (node, &port) in self.0.ports.iter().enumerate() {
+            if let Ok(connection) = connect(port) {
+                return Ok((node, connection));
+            }
+        }
+        Err(Error::Unexpected("どの Redis にもつながらない".to_owned()))
     }
 }
 
@@ -88,7 +95,8 @@ impl Lock for Redis {
     }
 
     fn release(&mut self, random: &str) -> Result<()> {
-        release(&mut self.primary()?.1, random)
+        let (_, mut primary) = self.primary()?;
+        release(&mut primary, random)
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
@@ -99,10 +107,12 @@ impl Lock for Redis {
 impl Stock for Redis {
     fn read(&mut self, grant: &Grant) -> Result<i64> {
         if self.0.lab.guard != Guard::Token {
-            return Ok(self.observe()?.0);
+            let (amount, _) = self.observe()?;
+            return Ok(amount);
         }
+        let (_, mut primary) = self.primary()?;
         let mut register = eval(include_str!("lua/register.lua"), &[AMOUNT]);
-        Ok(register.arg(grant.token).query(&mut self.primary()?.1)?)
+        Ok(register.arg(grant.token).query(&mut primary)?)
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
@@ -116,8 +126,9 @@ impl Stock for Redis {
     }
 
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
+        let (_, mut primary) = self.primary()?;
         let (amount, token): (i64, Option<i64>) =
-            cmd("HMGET").arg((AMOUNT, "amount", "token")).query(&mut self.primary()?.1)?;
+            cmd("HMGET").arg((AMOUNT, "amount", "token")).query(&mut primary)?;
         Ok((amount, token.map(Fence::Token)))
     }
 }

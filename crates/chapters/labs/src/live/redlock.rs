@@ -17,6 +17,8 @@ use crate::lab::Scenario;
 const COUNT: usize = 5;
 /// 再起動の実験で、A が取得するときには止まっているノード。
 pub(super) const LATE: Nodes = Nodes::of([3, 4]);
+/// 同じ実験で、A が取得したあとに再起動するノード。
+pub(super) const RESTARTED: Nodes = Nodes::only(2);
 
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Redis)?;
@@ -24,9 +26,13 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
         crate::lab::Lock::RedlockFsync => &["--appendonly", "yes", "--appendfsync", "always"],
         _ => &[],
     };
-    setup.ports = (0..COUNT).map(|_| Ok(sandbox.start_redis(more)?)).collect::<Result<_>>()?;
+    for _ in 0..COUNT {
+        setup.ports.push(sandbox.start_redis(more)?);
+    }
     if setup.lab.scenario == Scenario::Restart {
-        LATE.iter().for_each(|node| sandbox.kill(node));
+        for node in LATE.iter() {
+            sandbox.kill(node);
+        }
     }
     Ok(software)
 }
@@ -35,7 +41,8 @@ pub(super) struct Redlock(pub(super) Setup);
 
 impl Lock for Redlock {
     fn acquire(&mut self, random: &str) -> Result<Reply> {
-        let (begun, ttl) = (Instant::now(), self.0.lease_millis());
+        let begun = Instant::now();
+        let ttl = self.0.lease_millis();
         let set = |port: &u16| {
             let mut node = connect(*port).ok()?;
             cmd("SET").arg((LOCK, random, "NX", "PX", ttl)).query::<bool>(&mut node).ok()
@@ -51,8 +58,13 @@ impl Lock for Redlock {
     }
 
     fn release(&mut self, random: &str) -> Result<()> {
-        let mut nodes = self.0.ports.iter().filter_map(|port| connect(*port).ok());
-        nodes.try_for_each(|mut node| release(&mut node, random))
+        for &port in &self.0.ports {
+            // 落ちているノードは飛ばす。
+            if let Ok(mut node) = connect(port) {
+                release(&mut node, random)?;
+            }
+        }
+        Ok(())
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {

@@ -21,10 +21,18 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     let create = |setup: &Setup| {
         let object = Object::new(setup.clone());
         object.send("shop", &["-X", "PUT"])?;
-        Ok(object.send(OBJECT, &["-X", "PUT", "-d", &STOCK.to_string()])?[1] == "200")
+        let response = object.send(OBJECT, &["-X", "PUT", "-d", &STOCK.to_string()])?;
+        Ok(response.status == "200")
     };
     sandbox.wait_until("バケットの作成", |sandbox| setup.call(sandbox, create))?;
     Ok(software)
+}
+
+/// HTTP の応答。
+struct Response {
+    status: String,
+    etag: String,
+    body: String,
 }
 
 pub(super) struct Object {
@@ -38,8 +46,8 @@ impl Object {
         Object { setup, etag: String::new() }
     }
 
-    /// ETag、ステータス、本文を返す。
-    fn send(&self, path: &str, arguments: &[&str]) -> Result<[String; 3]> {
+    /// `path` に、curl の引数 `arguments` でリクエストを送る。
+    fn send(&self, path: &str, arguments: &[&str]) -> Result<Response> {
         let mut curl = Command::new("curl");
         curl.args(["-q", "-s", "--noproxy", "*", "-w", "\n%{http_code}\n%header{etag}"]);
         curl.args(["--aws-sigv4", "aws:amz:us-east-1:s3", "-u", "minioadmin:minioadmin"]);
@@ -48,25 +56,28 @@ impl Object {
         let missing = sandbox::Error::NotInstalled { program: "curl".to_owned(), packages: "curl" };
         let output = curl.output().map_err(|_| missing)?.stdout;
         let output = String::from_utf8_lossy(&output);
+        // -w で本文のあとに足した 2 行を、後ろから切り出す。
         let mut parts = output.rsplitn(3, '\n');
-        Ok([(); 3].map(|()| parts.next().unwrap_or_default().to_owned()))
+        let mut next = || parts.next().unwrap_or_default().to_owned();
+        Ok(Response { etag: next(), status: next(), body: next() })
     }
 }
 
 impl Stock for Object {
     fn read(&mut self, _: &Grant) -> Result<i64> {
-        let [etag, _, body] = self.send(OBJECT, &[])?;
+        let Response { etag, body, .. } = self.send(OBJECT, &[])?;
         self.etag = etag;
         Ok(body.parse()?)
     }
 
     fn write(&mut self, _: &Grant, left: i64) -> Result<WriteResult> {
-        let (left, condition) = (left.to_string(), format!("If-Match: {}", self.etag));
+        let left = left.to_string();
+        let condition = format!("If-Match: {}", self.etag);
         let mut arguments = vec!["-X", "PUT", "-d", &left];
         if self.setup.lab.guard == Guard::Version {
             arguments.extend(["-H", &condition]);
         }
-        let [_, status, body] = self.send(OBJECT, &arguments)?;
+        let Response { status, body, .. } = self.send(OBJECT, &arguments)?;
         match status.as_str() {
             "200" => Ok(WriteResult::Accepted),
             "412" => Ok(WriteResult::Rejected),

@@ -60,7 +60,8 @@ impl Stock for Sqlite {
         let (amount, token, version) = self.row()?;
         let fence = match self.guard {
             Guard::Version => Some(Fence::Version(version)),
-            _ => (token > 0).then_some(Fence::Token(token)),
+            _ if token > 0 => Some(Fence::Token(token)),
+            _ => None,
         };
         Ok((amount, fence))
     }

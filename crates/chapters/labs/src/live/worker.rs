@@ -54,7 +54,8 @@ pub(super) fn call(sandbox: &mut Sandbox, worker: &mut Worker, request: Request)
 
 fn response<T: DeserializeOwned>(sandbox: &mut Sandbox, worker: &mut Worker) -> Result<T> {
     let response: Option<Response<T>> = worker.receive(sandbox)?;
-    response.ok_or_else(|| sandbox::Error::Died(worker.name.clone()))?.map_err(Error::Unexpected)
+    let response = response.ok_or_else(|| sandbox::Error::Died(worker.name.clone()))?;
+    response.map_err(Error::Unexpected)
 }
 
 /// ワーカーとして起動されたプロセスなら、記録する側がいなくなるまでリクエストを実行して終了する。そうでなければ、すぐに戻る。
@@ -77,6 +78,7 @@ pub fn work_if_spawned() -> Result<()> {
     }
 }
 
+/// ワーカーが、リクエストの間で覚えているもの。
 struct Batch {
     by: Client,
     clients: Clients,
@@ -87,7 +89,8 @@ struct Batch {
 
 impl Batch {
     fn execute(&mut self, request: Request) -> Result<Event> {
-        let (by, Clients { lock, stock }) = (self.by, &mut self.clients);
+        let by = self.by;
+        let Clients { lock, stock } = &mut self.clients;
         match request {
             Request::Read => {
                 self.stock = stock.read(&self.grant)?;

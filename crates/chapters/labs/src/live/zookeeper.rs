@@ -113,7 +113,9 @@ impl Lock for Zookeeper {
         };
         self.held = Some((client, first.path));
         let is_by_name = self.setup.lab.lock == crate::lab::Lock::Sequence;
-        Ok(Reply::of(Some(if is_by_name { first.sequence + 1 } else { first.czxid })))
+        // 0 は「トークンなし」を表すので、連番には 1 を足す。
+        let token = if is_by_name { first.sequence + 1 } else { first.czxid };
+        Ok(Reply::of(Some(token)))
     }
 
     fn release(&mut self, _: &str) -> Result<()> {

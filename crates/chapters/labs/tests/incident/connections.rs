@@ -11,14 +11,14 @@ const LOCK_ROW: &str = "BEGIN; SELECT * FROM stock FOR UPDATE SKIP LOCKED;";
 
 /// どちらの製品でも、`sql` は標準入力の文を実行する。
 fn postgres() -> Result<Terminal> {
-    let it = Terminal::open("postgres", |sandbox| {
+    let terminal = Terminal::open("postgres", |sandbox| {
         sandbox.start_postgres()?;
         let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
         let target = format!("PGHOST={} PGUSER={POSTGRES_USER}", sockets.display());
         Ok(format!(r#"export {target}; sql() {{ psql -Atq "$@"; }}"#))
     })?;
-    it.query(TABLES)?;
-    Ok(it)
+    terminal.query(TABLES)?;
+    Ok(terminal)
 }
 
 impl Terminal {
@@ -51,139 +51,148 @@ impl Terminal {
 
 #[test]
 fn the_holder_of_any_key_in_this_database_is_found_on_postgres() -> Result<()> {
-    let mut it = postgres()?;
+    let mut terminal = postgres()?;
     let keys = ["77431133147203", "-1735858704", "-1/2"];
     let locks = keys.map(|key| format!("SELECT pg_advisory_lock({});", key.replace('/', ",")));
-    let _neighbor = it.session("template1", &locks.concat())?;
-    let _watching = it.watch()?;
+    let _neighbor = terminal.session("template1", &locks.concat())?;
+    let _watching = terminal.watch()?;
     for (key, lock) in keys.iter().zip(&locks) {
-        let _holder = it.session("", lock)?;
-        it.until("grep template1 watched", &format!("|{key}"))?;
-        let holder = it.note(&[&format!("{{{key}}}"), "idle"])?;
-        assert_eq!(it.ask("holder")?.matches(&format!("{{{key}}}")).count(), 1);
+        let _holder = terminal.session("", lock)?;
+        terminal.until("grep template1 watched", &format!("|{key}"))?;
+        let holder = terminal.note(&[&format!("{{{key}}}"), "idle"])?;
+        assert_eq!(terminal.ask("holder")?.matches(&format!("{{{key}}}")).count(), 1);
         // ページが効かないと述べる 2 つの方法。
         let unlock = lock.replace("_lock", "_unlock");
-        it.run(&format!("{holder}; sql -c \"{unlock} SELECT pg_cancel_backend($HOLDER)\""))?;
-        assert_eq!(it.ask_with(&format!("{holder} LOCK=7"), "release")?, "");
-        assert_eq!(it.ask_with(&format!("{holder} LOCK={key}"), "release")?, "t");
+        terminal
+            .run(&format!("{holder}; sql -c \"{unlock} SELECT pg_cancel_backend($HOLDER)\""))?;
+        assert_eq!(terminal.ask_with(&format!("{holder} LOCK=7"), "release")?, "");
+        assert_eq!(terminal.ask_with(&format!("{holder} LOCK={key}"), "release")?, "t");
     }
     Ok(())
 }
 
 #[test]
 fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
-    let mut it = postgres()?;
-    it.sandbox.start_pgbouncer()?;
+    let mut terminal = postgres()?;
+    terminal.sandbox.start_pgbouncer()?;
     let pooled = format!("sql -p {PGBOUNCER_PORT}");
-    it.run(&format!("{pooled} -c 'SELECT pg_advisory_lock(9)'"))?;
+    terminal.run(&format!("{pooled} -c 'SELECT pg_advisory_lock(9)'"))?;
     let order = "echo 'BEGIN; UPDATE stock SET amount = 97;'; cat go; echo 'COMMIT;'";
-    let mut bystander = it.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
-    let holder = it.note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
-    it.ask_with(&holder, "release")?;
-    it.run("echo >go")?;
+    let mut bystander = terminal.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
+    let holder = terminal.note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
+    terminal.ask_with(&holder, "release")?;
+    terminal.run("echo >go")?;
     bystander.wait()?;
-    assert_eq!(it.query("SELECT amount FROM stock")?, "97", "無関係の注文をロールバックした");
-    it.until(&format!("{holder}\n{}", it.printed("release")?), "t")?;
-    it.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
+    assert_eq!(terminal.query("SELECT amount FROM stock")?, "97", "無関係の注文をロールバックした");
+    terminal.until(&format!("{holder}\n{}", terminal.printed("release")?), "t")?;
+    terminal.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
 }
 
 /// `SKIP LOCKED` の持ち主は、待つ接続がなくても列ができても見つかり、そのトランザクションだけを切れる。
-fn a_row_lock_is_released(it: &mut Terminal, no_one: &str) -> Result<()> {
-    let _holder = it.session("", LOCK_ROW)?;
-    let holder = it.note(&["stock", no_one])?;
+fn a_row_lock_is_released(terminal: &mut Terminal, no_one: &str) -> Result<()> {
+    let _holder = terminal.session("", LOCK_ROW)?;
+    let holder = terminal.note(&["stock", no_one])?;
     let mut waiters = Vec::new();
     for amount in [3, 5] {
         let order = format!("UPDATE stock SET amount = amount - {amount}");
-        waiters.push(it.session("", &format!("{order};"))?);
-        it.note(&[&order])?;
+        waiters.push(terminal.session("", &format!("{order};"))?);
+        terminal.note(&[&order])?;
     }
-    assert_eq!(it.note(&["stock", no_one])?, holder);
-    assert_eq!(it.ask_with(&format!("{holder} STARTED=2026-01-01"), "abort")?, "");
-    it.ask_with(&holder, "abort")?;
-    it.until("echo 'SELECT amount FROM stock' | sql", "92")
+    assert_eq!(terminal.note(&["stock", no_one])?, holder);
+    assert_eq!(terminal.ask_with(&format!("{holder} STARTED=2026-01-01"), "abort")?, "");
+    terminal.ask_with(&holder, "abort")?;
+    terminal.until("echo 'SELECT amount FROM stock' | sql", "92")
 }
 
 /// 落ちた持ち主の `INSERT` は動き続ける。手順 3 で切れば、次の持ち主の請求だけが残る。
 #[test]
 fn a_dead_holder_does_not_bill_twice_on_postgres() -> Result<()> {
-    let mut it = postgres()?;
+    let mut terminal = postgres()?;
     let bill =
         "INSERT INTO invoices SELECT id FROM stock WHERE NOT EXISTS (SELECT 1 FROM invoices)";
     // 時間に頼らずに遅い文を作るため、gate の持つロックを文の中で待たせる。
-    let mut gate = it.session("", "SELECT pg_advisory_lock(1);")?;
-    it.note(&["{1}"])?;
-    let mut holder = it.session("", &format!("{bill} AND pg_advisory_lock(1) IS NOT NULL;"))?;
-    it.note(&["INSERT"])?;
+    let mut gate = terminal.session("", "SELECT pg_advisory_lock(1);")?;
+    terminal.note(&["{1}"])?;
+    let mut holder =
+        terminal.session("", &format!("{bill} AND pg_advisory_lock(1) IS NOT NULL;"))?;
+    terminal.note(&["INSERT"])?;
     holder.kill();
-    let statement = it.note(&["INSERT"])?;
-    it.ask_with(&statement, "abort")?;
-    it.query(bill)?;
+    let statement = terminal.note(&["INSERT"])?;
+    terminal.ask_with(&statement, "abort")?;
+    terminal.query(bill)?;
     gate.kill();
-    it.until(&format!("{{ {} }} | grep -c INSERT", it.printed("holder")?), "0")?;
-    assert_eq!(it.query("SELECT count(*) FROM invoices")?, "1", "二重に請求した");
+    terminal.until(&format!("{{ {} }} | grep -c INSERT", terminal.printed("holder")?), "0")?;
+    assert_eq!(terminal.query("SELECT count(*) FROM invoices")?, "1", "二重に請求した");
     Ok(())
 }
 
 #[test]
 fn a_row_lock_is_released_on_postgres() -> Result<()> {
-    let mut it = postgres()?;
-    let mut holder = it.session("", LOCK_ROW)?;
-    it.note(&["stock", "idle in transaction"])?;
-    it.note(&[&format!("backend_xid | {} ", it.query("SELECT xmax FROM stock")?)])?;
+    let mut terminal = postgres()?;
+    let mut holder = terminal.session("", LOCK_ROW)?;
+    terminal.note(&["stock", "idle in transaction"])?;
+    terminal.note(&[&format!("backend_xid | {} ", terminal.query("SELECT xmax FROM stock")?)])?;
     holder.kill();
-    it.shows("holder", "(0 rows)")?;
-    a_row_lock_is_released(&mut it, "waits_for | {} client_addr | state | idle in")
+    terminal.shows("holder", "(0 rows)")?;
+    a_row_lock_is_released(&mut terminal, "waits_for | {} client_addr | state | idle in")
 }
 
 #[test]
 fn the_probe_waits_for_an_absent_standby_on_postgres() -> Result<()> {
-    let mut it = postgres()?;
-    assert_eq!(it.ask("probe")?, "CREATE TABLE");
+    let mut terminal = postgres()?;
+    assert_eq!(terminal.ask("probe")?, "CREATE TABLE");
     let replica = "export PGOPTIONS=--default_transaction_read_only=on";
-    assert!(it.ask_with(replica, "probe")?.contains("read-only"));
-    it.query("ALTER SYSTEM SET synchronous_standby_names = absent; SELECT pg_reload_conf()")?;
+    assert!(terminal.ask_with(replica, "probe")?.contains("read-only"));
+    terminal
+        .query("ALTER SYSTEM SET synchronous_standby_names = absent; SELECT pg_reload_conf()")?;
     // 設定が行き渡るまでは成功するので、繰り返す。キャンセルは、Ctrl-C の代わりである。
-    let _probe =
-        it.background(&format!("for _ in $(seq 600); do {} done 2>told", it.printed("probe")?))?;
+    let _probe = terminal.background(&format!(
+        "for _ in $(seq 600); do {} done 2>told",
+        terminal.printed("probe")?
+    ))?;
     let cancel = "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
-    it.until(&format!("sql -c \"{cancel}\"; cat told"), "synchronous replication")
+    terminal.until(&format!("sql -c \"{cancel}\"; cat told"), "synchronous replication")
 }
 
 #[test]
 #[ignore = "MySQL を入れる必要がある"]
 fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
-    let mut it = Terminal::open("mysql", |sandbox| {
+    let mut terminal = Terminal::open("mysql", |sandbox| {
         sandbox.start_mysql()?;
         let client = format!(r#"command mysql --no-defaults -uroot -S {MYSQL_SOCKET} "$@""#);
         Ok(format!("mysql() {{ {client}; }}; sql() {{ mysql -Nn test; }}"))
     })?;
-    it.query(TABLES)?;
-    assert_eq!(it.ask("probe")?, "0\t0");
+    terminal.query(TABLES)?;
+    assert_eq!(terminal.ask("probe")?, "0\t0");
     a_row_lock_is_released(
-        &mut it,
+        &mut terminal,
         "tables: stock waits_for: NULL host: localhost command: Sleep",
     )?;
 
     // ロックの残った接続を、無関係のトランザクションが借りている。
     let order = format!("echo \"DO GET_LOCK('$LOCK', 0); {LOCK_ROW}\"; cat go; echo 'COMMIT;'");
-    let _pooled = it.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
-    let holder = it.note(&["holds: 1 tables: stock", "Sleep"])?;
-    it.ask_with(&holder, "release")?;
-    assert!(it.ask("holder")?.contains("holds: 1"), "無関係のトランザクションを切った");
-    it.run("echo >go")?;
-    it.note(&["holds: 1", "trx_started: NULL"])?;
-    let id = it.query("SELECT IS_USED_LOCK('$LOCK')")?;
-    let _watching = it.watch()?;
-    it.until("cat watched", &format!(" {id} |"))?;
-    it.query(&format!("KILL QUERY {id}; DO RELEASE_LOCK('$LOCK')"))?;
-    it.frees(&id, r#"mysql -Ne "SELECT IF(GET_LOCK('$LOCK', 0), 'granted', '')""#, "granted")?;
+    let _pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
+    let holder = terminal.note(&["holds: 1 tables: stock", "Sleep"])?;
+    terminal.ask_with(&holder, "release")?;
+    assert!(terminal.ask("holder")?.contains("holds: 1"), "無関係のトランザクションを切った");
+    terminal.run("echo >go")?;
+    terminal.note(&["holds: 1", "trx_started: NULL"])?;
+    let id = terminal.query("SELECT IS_USED_LOCK('$LOCK')")?;
+    let _watching = terminal.watch()?;
+    terminal.until("cat watched", &format!(" {id} |"))?;
+    terminal.query(&format!("KILL QUERY {id}; DO RELEASE_LOCK('$LOCK')"))?;
+    terminal.frees(
+        &id,
+        r#"mysql -Ne "SELECT IF(GET_LOCK('$LOCK', 0), 'granted', '')""#,
+        "granted",
+    )?;
 
-    it.query(
+    terminal.query(
         "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so';
         SET GLOBAL rpl_semi_sync_source_timeout = 600000, GLOBAL rpl_semi_sync_source_enabled = 1",
     )?;
-    let _write = it.session("", "UPDATE stock SET amount = 0;")?;
-    it.shows("probe", "0\t1")?;
-    it.query("SET GLOBAL rpl_semi_sync_source_enabled = 0; SET GLOBAL read_only = 1")?;
-    it.shows("probe", "1\t0")
+    let _write = terminal.session("", "UPDATE stock SET amount = 0;")?;
+    terminal.shows("probe", "0\t1")?;
+    terminal.query("SET GLOBAL rpl_semi_sync_source_enabled = 0; SET GLOBAL read_only = 1")?;
+    terminal.shows("probe", "1\t0")
 }

@@ -13,49 +13,49 @@ fn redis() -> Result<Terminal> {
 }
 
 /// 読者と同じように、表示の終わりのハッシュ値を控える。
-fn noted(it: &Terminal) -> Result<String> {
-    let told = it.ask("holder")?;
+fn noted(terminal: &Terminal) -> Result<String> {
+    let told = terminal.ask("holder")?;
     Ok(told.rsplit('"').nth(1).context(told.clone())?.to_owned())
 }
 
 #[test]
 fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
-    let mut it = redis()?;
-    it.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
-    assert!(it.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
-    assert_eq!(it.ask_with("URL=${URL%/1} LOCK=worker", "find")?, "db1 stock-worker");
-    it.frees(&noted(&it)?, "app SET $LOCK next NX", "OK")
+    let mut terminal = redis()?;
+    terminal.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
+    assert!(terminal.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
+    assert_eq!(terminal.ask_with("URL=${URL%/1} LOCK=worker", "find")?, "db1 stock-worker");
+    terminal.frees(&noted(&terminal)?, "app SET $LOCK next NX", "OK")
 }
 
 #[test]
 fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
-    let it = redis()?;
-    it.run("app SET $LOCK 1 NX EX 600")?;
-    let stale = format!("HOLDER={}", noted(&it)?);
-    it.run("app PEXPIRE $LOCK 0; app SET $LOCK 1 NX EX 600")?;
-    assert_eq!(it.ask_with(&stale, "release")?, "0", "次の持ち主のキーを消した");
+    let terminal = redis()?;
+    terminal.run("app SET $LOCK 1 NX EX 600")?;
+    let stale = format!("HOLDER={}", noted(&terminal)?);
+    terminal.run("app PEXPIRE $LOCK 0; app SET $LOCK 1 NX EX 600")?;
+    assert_eq!(terminal.ask_with(&stale, "release")?, "0", "次の持ち主のキーを消した");
 
     // PEXPIRETIME のない Redis 6 でも、読んで外せる。
-    it.run("app ACL SETUSER default -pexpiretime")?;
-    assert_eq!(it.ask_with(&format!("HOLDER={}", noted(&it)?), "release")?, "1");
+    terminal.run("app ACL SETUSER default -pexpiretime")?;
+    assert_eq!(terminal.ask_with(&format!("HOLDER={}", noted(&terminal)?), "release")?, "1");
     Ok(())
 }
 
 #[test]
 fn the_probe_needs_only_the_keys_of_the_application_on_redis() -> Result<()> {
-    let it = redis()?;
-    it.run("app ACL SETUSER job on '>secret' '~job:*' +@all")?;
+    let terminal = redis()?;
+    terminal.run("app ACL SETUSER job on '>secret' '~job:*' +@all")?;
     let restricted = "URL=redis://job:secret@${URL#*//} LOCK=job:1";
-    assert!(it.ask_with(restricted, "probe")?.ends_with("OK"));
-    it.run("app REPLICAOF 127.0.0.1 1")?;
-    assert!(it.ask("probe")?.starts_with("READONLY"));
+    assert!(terminal.ask_with(restricted, "probe")?.ends_with("OK"));
+    terminal.run("app REPLICAOF 127.0.0.1 1")?;
+    assert!(terminal.ask("probe")?.starts_with("READONLY"));
     Ok(())
 }
 
 #[test]
 fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
-    let mut it = redis()?;
-    let _watching = it.watch()?;
+    let mut terminal = redis()?;
+    let _watching = terminal.watch()?;
     let evict = "app CONFIG SET maxmemory-policy volatile-ttl maxmemory 1; app PING";
     for (event, line) in [
         ("app SET $LOCK A EX 600; app SET $LOCK B NX", r#""A" [0-9]{6} evicted_keys:0"#),
@@ -63,8 +63,8 @@ fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
         ("app SET $LOCK A EX 600; app FLUSHDB", "-2 evicted_keys:0 flushdb:calls=1"),
         (&format!("app SET $LOCK A EX 600; {evict}"), "-2 evicted_keys:1 flushdb:calls=1"),
     ] {
-        it.run(event)?;
-        it.until(&format!("tail -1 watched | grep -E -- '{line}' && echo seen"), "seen")?;
+        terminal.run(event)?;
+        terminal.until(&format!("tail -1 watched | grep -E -- '{line}' && echo seen"), "seen")?;
     }
     Ok(())
 }
@@ -76,61 +76,62 @@ fn etcd() -> Result<Terminal> {
 }
 
 /// 記録を読み、`meanwhile` が起きたあとで、読んだ `ModRevision` を使って解放する。
-fn release_after(it: &Terminal, meanwhile: &str) -> Result<String> {
-    let holder = it.printed("holder")?;
+fn release_after(terminal: &Terminal, meanwhile: &str) -> Result<String> {
+    let holder = terminal.printed("holder")?;
     let note = "HOLDER=$(awk '/ModRevision/ { print $3 }' told)";
-    it.ask_with(&format!("{{ {holder} }} >told; {note}; {meanwhile}"), "release")
+    terminal.ask_with(&format!("{{ {holder} }} >told; {note}; {meanwhile}"), "release")
 }
 
 #[test]
 fn a_key_made_by_hand_is_read_and_released_on_etcd() -> Result<()> {
-    let mut it = etcd()?;
-    assert_eq!(it.ask("probe")?, "OK\n1");
-    it.run("etcdctl put $LOCK-2 neighbor")?;
-    assert_eq!(it.ask("holder")?, r#""Count" : 0"#);
-    let _watching = it.watch()?;
-    it.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
-    assert!(it.ask("holder")?.contains("host-a"));
-    assert!(release_after(&it, "etcdctl put $LOCK host-a")?.contains("FAILURE"));
-    assert!(release_after(&it, ":")?.contains("SUCCESS"));
-    assert_eq!(it.run("etcdctl get --prefix $LOCK --print-value-only")?, "neighbor");
-    it.sandbox.kill(0);
-    assert!(it.ask("probe")?.contains("Error"));
+    let mut terminal = etcd()?;
+    assert_eq!(terminal.ask("probe")?, "OK\n1");
+    terminal.run("etcdctl put $LOCK-2 neighbor")?;
+    assert_eq!(terminal.ask("holder")?, r#""Count" : 0"#);
+    let _watching = terminal.watch()?;
+    terminal.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
+    assert!(terminal.ask("holder")?.contains("host-a"));
+    assert!(release_after(&terminal, "etcdctl put $LOCK host-a")?.contains("FAILURE"));
+    assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
+    assert_eq!(terminal.run("etcdctl get --prefix $LOCK --print-value-only")?, "neighbor");
+    terminal.sandbox.kill(0);
+    assert!(terminal.ask("probe")?.contains("Error"));
     Ok(())
 }
 
 #[test]
 fn the_job_under_etcdctl_ends_before_the_next_one_starts() -> Result<()> {
-    let mut it = etcd()?;
+    let mut terminal = etcd()?;
     // 処理は、生きている間ファイル job をロックしている。
     let job = "flock job sh -c 'touch started; sleep 600; touch continued'";
-    let holder = it.background(&format!("exec etcdctl lock --ttl 600 $LOCK -- {job}"))?;
-    it.until("ls", "started")?;
-    assert!(it.ask("holder")?.contains("remaining"));
-    it.ask_with(&format!("PID={}", holder.pid().as_raw_nonzero()), "process:stop")?;
-    assert!(release_after(&it, ":")?.contains("SUCCESS"));
-    let next = it.run("etcdctl lock $LOCK -- flock -w 30 job echo alone")?;
+    let holder = terminal.background(&format!("exec etcdctl lock --ttl 600 $LOCK -- {job}"))?;
+    terminal.until("ls", "started")?;
+    assert!(terminal.ask("holder")?.contains("remaining"));
+    terminal.ask_with(&format!("PID={}", holder.pid().as_raw_nonzero()), "process:stop")?;
+    assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
+    let next = terminal.run("etcdctl lock $LOCK -- flock -w 30 job echo alone")?;
     assert_eq!(next, "alone", "前の処理が動いたまま、次の持ち主が始まった");
-    assert!(!it.run("ls")?.contains("continued"));
+    assert!(!terminal.run("ls")?.contains("continued"));
     Ok(())
 }
 
 #[test]
 fn a_full_etcd_accepts_locks_again() -> Result<()> {
-    let mut it = Terminal::open("etcd", |sandbox| {
-        let (client, peer) = (sandbox.reserve_port()?, sandbox.reserve_port()?);
+    let mut terminal = Terminal::open("etcd", |sandbox| {
+        let client = sandbox.reserve_port()?;
+        let peer = sandbox.reserve_port()?;
         Ok(format!("export ETCDCTL_ENDPOINTS=http://127.0.0.1:{client} PEER={peer}"))
     })?;
-    let _server = it.background(
+    let _server = terminal.background(
         "ETCD_UNSUPPORTED_ARCH=arm64 etcd --quota-backend-bytes 2000000 \
          --listen-peer-urls http://127.0.0.1:$PEER \
          --listen-client-urls $ETCDCTL_ENDPOINTS --advertise-client-urls $ETCDCTL_ENDPOINTS",
     )?;
-    it.until("etcdctl put $LOCK host-a", "OK")?;
-    it.until("seq 30000 | etcdctl put history 2>&1", "space exceeded")?;
-    it.shows("probe", "NOSPACE")?;
-    it.ask("reclaim")?;
-    assert_eq!(it.ask("probe")?, "OK\n1");
-    assert!(it.ask("holder")?.contains("host-a"));
+    terminal.until("etcdctl put $LOCK host-a", "OK")?;
+    terminal.until("seq 30000 | etcdctl put history 2>&1", "space exceeded")?;
+    terminal.shows("probe", "NOSPACE")?;
+    terminal.ask("reclaim")?;
+    assert_eq!(terminal.ask("probe")?, "OK\n1");
+    assert!(terminal.ask("holder")?.contains("host-a"));
     Ok(())
 }

@@ -63,9 +63,8 @@ impl Terminal {
     }
 
     fn background(&self, script: &str) -> Result<Process> {
-        Ok(self
-            .sandbox
-            .spawn_group(&mut self.shell(&format!("exec >/dev/null 2>&1\n{script}"))?)?)
+        let mut shell = self.shell(&format!("exec >/dev/null 2>&1\n{script}"))?;
+        Ok(self.sandbox.spawn_group(&mut shell)?)
     }
 
     /// `script` の出力に `wanted` が現れるまで繰り返す。
@@ -95,7 +94,7 @@ impl Terminal {
 #[test]
 #[ignore = "ZooKeeper を入れる必要がある"]
 fn a_znode_of_a_hung_job_on_zookeeper() -> Result<()> {
-    let mut it = Terminal::open("zookeeper", |sandbox| {
+    let mut terminal = Terminal::open("zookeeper", |sandbox| {
         let port = sandbox.start_zookeeper(Duration::from_secs(60), &[])?;
         let java =
             "java -XX:-UsePerfData -cp ${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar}";
@@ -103,39 +102,40 @@ fn a_znode_of_a_hung_job_on_zookeeper() -> Result<()> {
         Ok(format!(r#"LOCK=/stock; zkCli.sh() {{ {client} "$@"; }}"#))
     })?;
     let create = r#"echo "create $LOCK"; echo "create -e -s $LOCK/lock- host-a""#;
-    let _holder = it.background(&format!("({create}; sleep 600) | zkCli.sh"))?;
-    it.shows("holder", "lock-0000000000")?;
-    let told = it.ask_with("HOLDER=lock-0000000000", "session")?;
+    let _holder = terminal.background(&format!("({create}; sleep 600) | zkCli.sh"))?;
+    terminal.shows("holder", "lock-0000000000")?;
+    let told = terminal.ask_with("HOLDER=lock-0000000000", "session")?;
     assert!(["host-a", "cZxid", "ephemeralOwner"].iter().all(|it| told.contains(it)), "{told}");
-    it.frees("lock-0000000000", "zkCli.sh ls $LOCK", "[]")
+    terminal.frees("lock-0000000000", "zkCli.sh ls $LOCK", "[]")
 }
 
 #[test]
 #[ignore = "Consul を入れる必要がある"]
 fn a_session_without_a_ttl_on_consul() -> Result<()> {
-    let mut it = Terminal::open("consul", |sandbox| {
+    let mut terminal = Terminal::open("consul", |sandbox| {
         Ok(format!("export no_proxy='*' CONSUL_HTTP_ADDR=127.0.0.1:{}", sandbox.start_consul()?))
     })?;
     let create = r#"curl -s -X PUT $CONSUL_HTTP_ADDR/v1/session/create | cut -d'"' -f4"#;
-    let (holder, next) = (it.run(create)?, it.run(create)?);
-    it.run(&format!("consul kv put -acquire -session={holder} $LOCK"))?;
-    let told = it.ask_with(&format!("HOLDER={holder}"), "session")?;
+    let holder = terminal.run(create)?;
+    let next = terminal.run(create)?;
+    terminal.run(&format!("consul kv put -acquire -session={holder} $LOCK"))?;
+    let told = terminal.ask_with(&format!("HOLDER={holder}"), "session")?;
     assert!(told.contains(r#""Node":"consul""#) && told.contains(r#""TTL":"""#), "{told}");
-    it.frees(&holder, &format!("consul kv put -acquire -session={next} $LOCK"), "Success")?;
+    terminal.frees(&holder, &format!("consul kv put -acquire -session={next} $LOCK"), "Success")?;
 
     // ページが、LockIndex の戻る場面として挙げる 2 つ。
     let index = "consul kv get -detailed $LOCK | awk '/LockIndex/ { print $2 }'";
-    assert_eq!(it.run(index)?, "2");
-    assert_eq!(it.run(&format!("consul kv put $LOCK note >/dev/null; {index}"))?, "0");
+    assert_eq!(terminal.run(index)?, "2");
+    assert_eq!(terminal.run(&format!("consul kv put $LOCK note >/dev/null; {index}"))?, "0");
     let job = format!("LOCK=job/.lock; consul lock job \"{}\"", index.replace("$2", "\\$2"));
-    assert_eq!([it.run(&job)?, it.run(&job)?], ["1", "1"]);
+    assert_eq!([terminal.run(&job)?, terminal.run(&job)?], ["1", "1"]);
     Ok(())
 }
 
 #[test]
 #[ignore = "Kubernetes と Go を入れる必要がある"]
 fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
-    let mut it = Terminal::open("kubernetes", |sandbox| {
+    let mut terminal = Terminal::open("kubernetes", |sandbox| {
         let config = sandbox.start_kubernetes()?;
         Ok(format!("export KUBECONFIG={} NS=default ACCOUNT=batch", config.display()))
     })?;
@@ -143,28 +143,32 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
         "metadata": {"name": "stock-worker"},
         "spec": {"holderIdentity": "pod-0", "leaseDurationSeconds": 86400,
             "renewTime": "2026-01-01T00:00:00.000000Z"}}"#;
-    it.until(&format!("echo '{lease}' | kubectl create -f -"), "created")?;
-    it.shows("probe", "okno")?;
-    it.run("kubectl create role batch --verb=update --resource=leases")?;
-    it.run("kubectl create rolebinding batch --role=batch --serviceaccount=default:batch")?;
-    it.shows("probe", "okyes")?;
-    let _watching = it.watch()?;
-    it.until("cat watched", "pod-0")?;
+    terminal.until(&format!("echo '{lease}' | kubectl create -f -"), "created")?;
+    terminal.shows("probe", "okno")?;
+    terminal.run("kubectl create role batch --verb=update --resource=leases")?;
+    terminal.run("kubectl create rolebinding batch --role=batch --serviceaccount=default:batch")?;
+    terminal.shows("probe", "okyes")?;
+    let _watching = terminal.watch()?;
+    terminal.until("cat watched", "pod-0")?;
 
     // 読んだあとで、同じ名前の Pod が取得し直した。
-    it.run(
+    terminal.run(
         "kubectl get lease $LOCK -o yaml | sed s/2026-01-01T/2026-01-02T/ | kubectl replace -f -",
     )?;
     for stale in ["HOLDER=pod-0", "HOLDER=2026-01-01T00:00:00.000000Z"] {
-        it.ask_with(stale, "release")?;
-        assert!(it.ask("holder")?.contains("pod-0"), "次の持ち主の Lease を外した");
+        terminal.ask_with(stale, "release")?;
+        assert!(terminal.ask("holder")?.contains("pod-0"), "次の持ち主の Lease を外した");
     }
 
     // レシピの候補(client-go)に、本当に待たせる。
     let recipe = concat!(env!("CARGO_MANIFEST_DIR"), "/../recipes/kubernetes");
-    let program = it.sandbox.directory().join("candidate");
+    let program = terminal.sandbox.directory().join("candidate");
     let mut go = Command::new("go");
     go.args(["build", "-o"]).arg(&program).args(["leader.go", "main.go"]).current_dir(recipe);
     ensure!(go.status()?.success(), "候補をビルドできない(Go 1.26 以上が要る)。");
-    it.frees("2026-01-02T00:00:00.000000Z", "timeout 5 ./candidate 2>&1", "uccessfully acquired")
+    terminal.frees(
+        "2026-01-02T00:00:00.000000Z",
+        "timeout 5 ./candidate 2>&1",
+        "uccessfully acquired",
+    )
 }

@@ -13,41 +13,40 @@ def bill(): pass";
 #[test]
 #[ignore = "Celery を入れる必要がある"]
 fn a_task_booked_beyond_the_timer_is_redelivered_on_celery() -> Result<()> {
-    let mut it = Terminal::open("celery", |sandbox| {
+    let mut terminal = Terminal::open("celery", |sandbox| {
         let url = format!("redis://127.0.0.1:{}", sandbox.start_redis(&[])?);
         let venv = concat!(env!("CARGO_TARGET_TMPDIR"), "/celery");
         Ok(format!("export URL={url} APP=shop LOGS=. VENV={venv} PATH={venv}/bin:$PATH"))
     })?;
     // pip の設定を読めるように、サンドボックスの HOME では動かさない。
     let install = "python3 -m venv $VENV && pip install -q --no-compile 'celery[redis]==5.6.3'";
-    let script = format!("{}\n{install}", it.prelude);
+    let script = format!("{}\n{install}", terminal.prelude);
     assert!(std::process::Command::new("bash").args(["-c", &script]).status()?.success());
-    std::fs::write(it.sandbox.directory().join("shop.py"), SHOP)?;
-    let _worker = it.background("celery -A shop worker -P solo -l INFO -f worker.log")?;
-    let task = it.run("celery -A shop call bill --countdown 3600")?;
-    it.prelude += &format!(" TASK={task}");
-    it.until(&format!("{{ {} }} | grep received | sed 1d", it.printed("holder")?), &task)?;
-    it.shows("holder", r#""visibility_timeout": 1"#)
+    std::fs::write(terminal.sandbox.directory().join("shop.py"), SHOP)?;
+    let _worker = terminal.background("celery -A shop worker -P solo -l INFO -f worker.log")?;
+    let task = terminal.run("celery -A shop call bill --countdown 3600")?;
+    terminal.prelude += &format!(" TASK={task}");
+    terminal
+        .until(&format!("{{ {} }} | grep received | sed 1d", terminal.printed("holder")?), &task)?;
+    terminal.shows("holder", r#""visibility_timeout": 1"#)
 }
 
 #[test]
 #[ignore = "Kubernetes を入れる必要がある"]
 fn overlapping_runs_are_listed_and_suspended_on_kubernetes() -> Result<()> {
-    let mut it = Terminal::open("kubernetes", |sandbox| {
+    let mut terminal = Terminal::open("kubernetes", |sandbox| {
         let config = sandbox.start_kubernetes()?;
         Ok(format!("export KUBECONFIG={} NS=default JOB=bill", config.display()))
     })?;
-    it.until("kubectl create cronjob bill --image=bill --schedule='* * * * *'", "created")?;
-    let _controllers = it.background(
+    terminal.until("kubectl create cronjob bill --image=bill --schedule='* * * * *'", "created")?;
+    let _controllers = terminal.background(
         "kube-controller-manager --kubeconfig $KUBECONFIG --controllers job,cronjob \
          --secure-port 0 --leader-elect=false",
     )?;
     // ノードがないので、どの回も終わらないまま次の回が始まる。
-    it.until(
-        &format!("{{ {} }} | grep -E '^bill-.*Z +<none>' | sed 1d", it.printed("runs")?),
-        "bill",
-    )?;
-    it.ask("suspend")?;
-    assert_eq!(it.run("kubectl get cronjob bill -o jsonpath={.spec.suspend}")?, "true");
+    let runs = terminal.printed("runs")?;
+    terminal.until(&format!("{{ {runs} }} | grep -E '^bill-.*Z +<none>' | sed 1d"), "bill")?;
+    terminal.ask("suspend")?;
+    assert_eq!(terminal.run("kubectl get cronjob bill -o jsonpath={.spec.suspend}")?, "true");
     Ok(())
 }

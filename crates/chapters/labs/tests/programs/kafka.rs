@@ -18,7 +18,8 @@ const TABLES: &str =
 /// ブローカーとコントローラーを兼ねる 1 つのプロセスを起動する。アドレスとバージョンも返す。
 fn start_kafka(sandbox: &mut Sandbox) -> Result<(Process, String, String)> {
     let mut address = || sandbox.reserve_port().map(|port| format!("127.0.0.1:{port}"));
-    let (broker, controller) = (address()?, address()?);
+    let broker = address()?;
+    let controller = address()?;
     let config = format!(
         "process.roles=broker,controller\nnode.id=1\nlog.dirs=kafka\n\
          listeners=PLAINTEXT://{broker},CONTROLLER://{controller}\n\
@@ -44,6 +45,7 @@ fn start_kafka(sandbox: &mut Sandbox) -> Result<(Process, String, String)> {
     Ok((process, broker, format!("Kafka {}", version.context("バージョンがない")?)))
 }
 
+/// 動かしている途中の実験。
 struct Run {
     sandbox: Sandbox,
     db: postgres::Client,
@@ -63,7 +65,8 @@ impl Run {
 
     fn note(&mut self, by: Client, action: Action) -> Result<()> {
         let now = self.clock.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
-        let (event, observed) = (Event::By(by, action), self.observe()?);
+        let event = Event::By(by, action);
+        let observed = self.observe()?;
         self.history.push(Operation { called: now, completed: now, event, observed });
         Ok(())
     }
@@ -75,10 +78,11 @@ impl Run {
     }
 
     fn advance(&mut self, by: Client, consumer: &mut Worker, steps: usize) -> Result<()> {
-        (0..steps).try_for_each(|_| {
+        for _ in 0..steps {
             consumer.send(&"続ける")?;
-            self.hear(by, consumer)
-        })
+            self.hear(by, consumer)?;
+        }
+        Ok(())
     }
 }
 
@@ -122,14 +126,18 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     // A は、受信済みの 2 件目を捨てて参加し直す。捨てなければ、その受信を知らせて待つので、担当に戻らない。
     b.send(&"続ける")?;
     a.send(&"続ける")?;
-    let prelude = format!(
-        r#"BROKER={broker} GROUP=stock; kafka-consumer-groups.sh() {{ {:?} "$@"; }}"#,
-        java("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand")?
-    );
-    let mut terminal = Terminal { sandbox: run.sandbox, product: "kafka", prelude };
-    let described = format!("{{ {} }} 2>&1 | tr -s ' '", terminal.printed("holder")?);
-    terminal.until(&described, "stock orders 0 2 2 0 A-")?;
+    wait_for_a_to_own(run.sandbox, &broker)?;
     Ok(run.history)
+}
+
+/// ページに載せたコマンドが、2 件とも処理済みで、担当は A だと表示するまで待つ。
+fn wait_for_a_to_own(sandbox: Sandbox, broker: &str) -> Result<()> {
+    let tool = java("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand")?;
+    let prelude =
+        format!(r#"BROKER={broker} GROUP=stock; kafka-consumer-groups.sh() {{ {tool:?} "$@"; }}"#);
+    let mut terminal = Terminal { sandbox, product: "kafka", prelude };
+    let described = format!("{{ {} }} 2>&1 | tr -s ' '", terminal.printed("holder")?);
+    terminal.until(&described, "stock orders 0 2 2 0 A-")
 }
 
 /// `lab` の在庫が `stock` 個で終わり、時刻のほかは保存した記録と同じであること。

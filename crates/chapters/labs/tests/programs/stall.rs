@@ -65,9 +65,12 @@ fn stall(sandbox: &mut Sandbox, node: usize) -> Result<Process> {
     Ok(strace)
 }
 
+/// 延長を続ける A と、取得を試し続ける B。
 struct Rivals {
-    /// A と B が使うノードのポート
-    ports: [u16; 2],
+    /// A が使うノードのポート
+    renews_at: u16,
+    /// B が使うノードのポート
+    acquires_at: u16,
     /// 成功した最後の延長を送った時点から、A が数えた期限
     deadline: Instant,
 }
@@ -75,7 +78,7 @@ struct Rivals {
 impl Rivals {
     fn renew(&mut self) {
         let sent = Instant::now();
-        let reply = post(self.ports[0], "lease/keepalive", &json!({ "ID": 1 }));
+        let reply = post(self.renews_at, "lease/keepalive", &json!({ "ID": 1 }));
         if reply.is_ok_and(|it| it["result"]["TTL"].is_string()) {
             self.deadline = sent + TTL;
         }
@@ -86,7 +89,7 @@ impl Rivals {
         let since = Instant::now();
         while since.elapsed() < limit {
             self.renew();
-            if acquire(self.ports[1], 0) {
+            if acquire(self.acquires_at, 0) {
                 return true;
             }
             sleep(INTERVAL);
@@ -95,6 +98,7 @@ impl Rivals {
     }
 }
 
+/// リーダーのディスクを止め、結末のセルを返す。
 fn run(options: &Options, target: Target) -> Result<String> {
     let mut sandbox = Sandbox::open(options)?;
     let ports = sandbox.start_etcd(3)?;
@@ -105,7 +109,7 @@ fn run(options: &Options, target: Target) -> Result<String> {
     post(ports[leader], "lease/grant", &lease)?;
     ensure!(acquire(ports[leader], 1), "A が取得できない");
     let renews_at = if target == Target::Follower { followers[0] } else { ports[leader] };
-    let mut rivals = Rivals { ports: [renews_at, followers[0]], deadline: Instant::now() };
+    let mut rivals = Rivals { renews_at, acquires_at: followers[0], deadline: Instant::now() };
     rivals.renew();
 
     let stalled = stall(&mut sandbox, leader)?;

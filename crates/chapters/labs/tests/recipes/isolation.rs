@@ -10,7 +10,7 @@ use harness::sandbox::{MARIADB_CLIENT_OPTIONS, Sandbox};
 use postgres::Client;
 use postgres::error::SqlState;
 
-use super::{number, start_mariadb, start_postgres};
+use super::{bind, has_waiter, number, start_mariadb, start_postgres};
 
 macro_rules! printed {
     ($name:literal) => {
@@ -30,9 +30,7 @@ fn reset(value: i64) -> String {
 }
 
 fn update(id: i64, value: i64, version: i64) -> String {
-    let bound = [(":id", id), (":value", value), (":version", version)];
-    let bind = |sql: String, (name, it): &(&str, i64)| sql.replace(name, &it.to_string());
-    bound.iter().fold(printed!("version").to_owned(), bind)
+    bind(printed!("version"), &[(":id", id), (":value", value), (":version", version)])
 }
 
 fn pin(name: &str, rows: &[[String; 3]]) -> Result<()> {
@@ -117,20 +115,20 @@ fn the_loser_of_a_conditional_update_succeeds_in_a_new_transaction() -> Result<(
 #[test]
 fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     let (_postgres, [mut db, _]) = start_postgres()?;
-    let bind = |sql: &str| sql.replace(":id", "1").replace(":token", "1");
+    let as_holder = |sql| bind(sql, &[(":id", 1), (":token", 1)]);
     db.batch_execute(&reset(100))?;
     db.batch_execute("ALTER TABLE items ADD token BIGINT DEFAULT 0")?;
     db.batch_execute("CREATE TABLE orders (id BIGINT PRIMARY KEY)")?;
     for _ in ["A", "B"] {
-        assert_eq!(db.execute(&bind(printed!("register")), &[])?, 1);
+        assert_eq!(db.execute(&as_holder(printed!("register")), &[])?, 1);
     }
     // 書いてから、(注文が記録されているか, 在庫, バージョン, トークン)を 1 つの SELECT で読む。
     let mut write = |order: i64, value: i64, version: i64| -> Result<(bool, i64, i64, i64)> {
-        let both = bind(printed!("both")).replace(":value", &value.to_string());
+        let both = bind(&as_holder(printed!("both")), &[(":value", value), (":version", version)]);
         let mut tx = db.transaction()?;
         let is_new =
             tx.execute("INSERT INTO orders VALUES ($1) ON CONFLICT DO NOTHING", &[&order])?;
-        let changed = tx.execute(&both.replace(":version", &version.to_string()), &[])?;
+        let changed = tx.execute(&both, &[])?;
         if (is_new, changed) == (1, 1) {
             tx.commit()?
         } else {
@@ -233,7 +231,7 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
         let reading = scope.spawn(|| may_ship(b, read, 5));
         let mut waited = false;
         while !reading.is_finished() && !waited {
-            waited = number(a, "SELECT count(*) FROM pg_locks WHERE NOT granted")? > 0;
+            waited = has_waiter(a)?;
         }
         a.batch_execute(&format!("{}; COMMIT", update(1, 47, 1)))?;
         anyhow::Ok((reading.join().ok().context("B が読めない")??, waited))
@@ -252,7 +250,8 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
 #[test]
 fn write_skew_on_postgres_needs_serializable_or_locking_reads() -> Result<()> {
     let (_postgres, mut clients) = start_postgres()?;
-    let (plain, locking) = ("SELECT value FROM items", printed!("lock_rows"));
+    let plain = "SELECT value FROM items";
+    let locking = printed!("lock_rows");
     let mut rows = Vec::new();
     for level in ["READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"] {
         rows.push(skew(&mut clients, level, level, plain)?);

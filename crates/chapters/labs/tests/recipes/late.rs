@@ -5,7 +5,7 @@ use harness::sandbox::{Options, Sandbox};
 use postgres::Client;
 use redis::cmd;
 
-use super::{number, start_postgres};
+use super::{bind, has_waiter, number, start_postgres};
 
 macro_rules! printed {
     ($path:literal) => {
@@ -13,20 +13,17 @@ macro_rules! printed {
     };
 }
 
-/// `sql` の `:名前` を、`values` の値で置き換える。
-fn bind(sql: &str, values: &[(&str, i64)]) -> String {
-    values.iter().fold(sql.to_owned(), |sql, (name, it)| sql.replace(name, &it.to_string()))
-}
-
 /// `first` をコミットする前に `second` を送り、待たされた `second` の更新件数を返す。
 fn overlap([a, b]: &mut [Client; 2], first: &str, second: &str) -> Result<u64> {
     a.batch_execute(&format!("BEGIN; {first}"))?;
     std::thread::scope(|scope| {
         let second = scope.spawn(|| b.simple_query(second));
-        let waiting = "SELECT count(*) FROM pg_locks WHERE NOT granted";
-        while !second.is_finished() && number(a, waiting)? == 0 {}
+        while !second.is_finished() && !has_waiter(a)? {
+            std::thread::yield_now();
+        }
         a.batch_execute("COMMIT")?;
-        match second.join().ok().context("2 つ目の接続がパニックした")??.pop() {
+        let mut messages = second.join().ok().context("2 つ目の接続がパニックした")??;
+        match messages.pop() {
             Some(postgres::SimpleQueryMessage::CommandComplete(rows)) => Ok(rows),
             other => anyhow::bail!("更新件数がない: {other:?}"),
         }
@@ -61,8 +58,8 @@ fn an_older_token_or_a_skipped_version_changes_no_row() -> Result<()> {
 #[test]
 fn a_zombie_on_redis_does_not_lower_the_registered_token() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
-    let mut node =
-        redis::Client::open(("127.0.0.1", sandbox.start_redis(&[])?))?.get_connection()?;
+    let port = sandbox.start_redis(&[])?;
+    let mut node = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
     cmd("HSET").arg(("stock", "amount", 10)).exec(&mut node)?;
     let script = printed!("labs/src/live/lua/register.lua");
     for (token, read) in [(2, Some(10)), (1, None), (1, None), (2, Some(10))] {

@@ -26,9 +26,33 @@ fn start_postgres() -> Result<(Sandbox, [postgres::Client; 2])> {
         .host_path(sandbox.directory().join(POSTGRES_SOCKETS))
         .port(POSTGRES_PORT)
         .user(POSTGRES_USER);
-    let (mut a, b) = (config.connect(postgres::NoTls)?, config.connect(postgres::NoTls)?);
+    let mut a = config.connect(postgres::NoTls)?;
+    let b = config.connect(postgres::NoTls)?;
     a.batch_execute(ITEMS)?;
     Ok((sandbox, [a, b]))
+}
+
+/// `sql` の文が返した、各行の最初のカラム。
+fn values(db: &mut postgres::Client, sql: &str) -> Result<Vec<String>> {
+    let first = |message| match message {
+        postgres::SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
+        _ => None,
+    };
+    Ok(db.simple_query(sql)?.into_iter().filter_map(first).collect())
+}
+
+/// ロックが空くのを待っている接続があるか。
+fn has_waiter(db: &mut postgres::Client) -> Result<bool> {
+    Ok(number(db, "SELECT count(*) FROM pg_locks WHERE NOT granted")? > 0)
+}
+
+/// `sql` の `:名前` を、`values` の値で置き換える。
+fn bind(sql: &str, values: &[(&str, i64)]) -> String {
+    let mut sql = sql.to_owned();
+    for (name, value) in values {
+        sql = sql.replace(name, &value.to_string());
+    }
+    sql
 }
 
 fn number(db: &mut postgres::Client, sql: &str) -> Result<i64> {

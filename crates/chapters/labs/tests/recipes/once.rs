@@ -5,11 +5,10 @@ use std::thread;
 use anyhow::{Result, anyhow};
 use harness::sandbox::{Options, Sandbox};
 use postgres::error::SqlState;
-use postgres::{Client, SimpleQueryMessage};
 
-use super::{number, start_postgres};
+use super::{has_waiter, number, start_postgres, values};
 
-#[path = "../../../idempotency/tests/recipes/mod.rs"]
+#[path = "../../../idempotency/tests/rules/recipes.rs"]
 mod idempotency;
 
 const ITEMS: &str = "
@@ -17,27 +16,21 @@ const ITEMS: &str = "
     CREATE TABLE items (id BIGINT PRIMARY KEY, stock BIGINT);
     INSERT INTO items VALUES (42, 10);";
 
-fn on_postgres(db: &mut Client, sql: &str) -> Result<Vec<String>> {
-    let first = |message: &SimpleQueryMessage| match message {
-        SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
-        _ => None,
-    };
-    Ok(db.simple_query(sql)?.iter().filter_map(first).collect())
-}
-
 #[test]
 fn boxes_and_runs_work_on_postgres_as_printed() -> Result<()> {
     let (_sandbox, [mut db, _]) = start_postgres()?;
-    idempotency::an_offset_advances_once(|sql| on_postgres(&mut db, sql))?;
+    idempotency::an_offset_advances_once(|sql| values(&mut db, sql))?;
     db.batch_execute(ITEMS)?;
-    idempotency::an_order_is_consumed_once(|sql| on_postgres(&mut db, sql))?;
-    idempotency::each_run_counts_once(|sql| on_postgres(&mut db, sql))
+    idempotency::an_order_is_consumed_once(|sql| values(&mut db, sql))?;
+    idempotency::each_run_counts_once(|sql| values(&mut db, sql))
 }
 
 #[test]
 fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> {
     let (mut sandbox, [mut a, mut b]) = start_postgres()?;
-    let (conflict, duplicate) = (&SqlState::T_R_SERIALIZATION_FAILURE, &SqlState::UNIQUE_VIOLATION);
+    let conflict = &SqlState::T_R_SERIALIZATION_FAILURE;
+    let duplicate = &SqlState::UNIQUE_VIOLATION;
+    // テーブル、レシピの文、分離レベルごとの 2 つ目のエラー、残る在庫。
     let recipes = [
         (idempotency::BOXES, idempotency::CONSUME, [None, Some(conflict)], 7),
         (idempotency::RUNS, idempotency::RUN_ONCE, [Some(duplicate); 2], 2),
@@ -51,12 +44,11 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
             a.batch_execute(&sql.replace("COMMIT;", ""))?;
             let second = thread::scope(|scope| {
                 let second = scope.spawn(|| b.batch_execute(sql));
-                let waited =
-                    sandbox.wait_until("2 つ目のトランザクションの待機", |_| {
-                        anyhow::Ok(
-                            number(&mut a, "SELECT count(*) FROM pg_locks WHERE NOT granted")? > 0,
-                        )
+                let waited = sandbox
+                    .wait_until("2 つ目のトランザクションの待機", |_| {
+                        has_waiter(&mut a)
                     });
+                // 待つのに失敗しても、コミットしないとスレッドが終わらない。
                 a.batch_execute("COMMIT")?;
                 waited?;
                 second.join().map_err(|_| anyhow!("2 つ目の接続のスレッドがパニックした"))

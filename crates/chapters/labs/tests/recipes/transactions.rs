@@ -2,22 +2,13 @@
 
 use anyhow::Result;
 use harness::sandbox::{PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER};
-use postgres::{Client, Config, NoTls, SimpleQueryMessage};
+use postgres::{Config, NoTls};
 
-use super::{number, start_postgres};
+use super::{number, start_postgres, values};
 
 const STOCK: &str = include_str!("../../sql/stock.sql");
 const ROW: &str = include_str!("../../sql/row_transaction.sql");
 const ADVISORY: &str = include_str!("../../sql/advisory_transaction.sql");
-
-/// `sql` の文が返した、各行の最初のカラム。
-fn values(db: &mut Client, sql: &str) -> Result<Vec<String>> {
-    let first = |message: SimpleQueryMessage| match message {
-        SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
-        _ => None,
-    };
-    Ok(db.simple_query(sql)?.into_iter().filter_map(first).collect())
-}
 
 /// `UPDATE` の手前で止まった A が、タイムアウトまで B を拒み、そのあとは書けないこと。
 fn cuts_a_paused_holder(sql: &str, port: u16, granted: &[&str], busy: &[&str]) -> Result<()> {
@@ -28,7 +19,8 @@ fn cuts_a_paused_holder(sql: &str, port: u16, granted: &[&str], busy: &[&str]) -
     }
     let mut config = Config::new();
     config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port).user(POSTGRES_USER);
-    let (mut a, mut b) = (config.connect(NoTls)?, config.connect(NoTls)?);
+    let mut a = config.connect(NoTls)?;
+    let mut b = config.connect(NoTls)?;
     let (acquire, write) = sql.split_at(sql.find("UPDATE stock").unwrap_or_default());
 
     assert_eq!(values(&mut a, acquire)?, granted);

@@ -83,7 +83,8 @@ fn replicate(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Client> {
 
 /// A がプライマリで読んだ行。コミットがレプリカを待ち続けるなら `None`。
 fn take_on_primary(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Option<Row>> {
-    let (mut a, mut primary) = (client(sandbox, POSTGRES_PORT)?, client(sandbox, POSTGRES_PORT)?);
+    let mut a = client(sandbox, POSTGRES_PORT)?;
+    let mut primary = client(sandbox, POSTGRES_PORT)?;
     let taking = thread::spawn(move || a.query_one(TAKE, &[]));
     let waiting = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     sandbox.wait_until("A のコミット", |_| {
@@ -104,12 +105,12 @@ fn take_on_primary(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Option<Row
 /// 書き込んだあとの行。拒否されたら `None`。
 fn subtract(server: &mut Client, read: &Row, count: i32, twists: &[Twist]) -> Result<Option<Row>> {
     let [amount, token, version]: [i32; 3] = ["amount", "token", "version"].map(|it| read.get(it));
-    Ok(server.query_opt(
-        WRITE,
-        &[&(amount - count), &count, &token, &version, &twists.contains(&Version)],
-    )?)
+    let left = amount - count;
+    let compares_version = twists.contains(&Version);
+    Ok(server.query_opt(WRITE, &[&left, &count, &token, &version, &compares_version])?)
 }
 
+/// 実験を 1 つ動かし、表の行を返す。
 fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
     let mut sandbox = Sandbox::open(&crate::options())?;
     let mut replica = replicate(&mut sandbox, twists)?;
@@ -122,7 +123,8 @@ fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
         }
     }
     let last = replica.query_one("SELECT amount::text, (100 - shipped)::text FROM stock", &[])?;
-    let (amount, right): (&str, &str) = (last.get(0), last.get(1));
+    let amount: &str = last.get(0);
+    let right: &str = last.get(1);
     let token = |read: Row| read.get::<_, i32>("token").to_string();
     Ok([
         name.to_owned(),

@@ -24,6 +24,7 @@ type Session = Box<dyn FnMut(&str) -> Result<String>>;
 /// 接続の名前、送った文、応答。
 type Step = [String; 3];
 
+/// サーバーと、記録する表の行。
 struct Recorder {
     sandbox: Sandbox,
     connect: fn(&Sandbox) -> Result<Session>,
@@ -50,17 +51,21 @@ impl Recorder {
                 sessions.insert(name, (self.connect)(&self.sandbox)?);
             }
         }
-        let (mut steps, mut reads) = (Vec::new(), BTreeMap::<&str, String>::new());
+        let mut steps = Vec::new();
+        let mut reads = BTreeMap::<&str, String>::new();
         for (name, sql) in &lines {
             let read = reads.entry(&name[..1]).or_default();
             let sql = sql.replace("{read}", read);
-            let response = sessions.get_mut(name).context("接続がない")?(&sql)?;
+            let session = sessions.get_mut(name).context("接続がない")?;
+            let response = session(&sql)?;
             if sql.starts_with("SELECT amount") {
                 read.clone_from(&response);
             }
             steps.push([(*name).to_owned(), sql, response]);
         }
-        if let Some(([.., last], right)) = steps.last_mut().zip(right) {
+        if let Some(right) = right
+            && let Some([.., last]) = steps.last_mut()
+        {
             *last = Status::of(last != right).cell(last).to_string();
         }
         Ok(steps)
@@ -71,7 +76,8 @@ impl Recorder {
     }
 
     fn pin(self, name: &str) -> Result<()> {
-        let (file, now) = (format!("recorded/sessions/{name}.json"), golden::lines(&self.rows)?);
+        let file = format!("recorded/sessions/{name}.json");
+        let now = golden::lines(&self.rows)?;
         golden::pin(env!("CARGO_MANIFEST_DIR"), &file, &now).context(now)
     }
 }

@@ -36,6 +36,7 @@ const ROWS: &str = "
     B UPDATE stock SET token = 2 WHERE token <= 2
     A UPDATE stock SET token = 1 WHERE token <= 1";
 
+/// `FOUND_ROWS` なら、`UPDATE` は、変えた行ではなく条件に合った行を数える。
 fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
     let socket = UnixStream::connect(sandbox.directory().join(MYSQL_SOCKET))?;
     let mut db = Client::log_in(socket, FOUND_ROWS)?;
@@ -54,20 +55,22 @@ fn with_the_recipe() -> String {
     let (before, _) = SNAPSHOT.split_once("A SELECT GET_LOCK").unwrap_or_default();
     let statements = RECIPE.lines().filter_map(|line| line.strip_suffix(';'));
     let recipe: String = statements.map(|sql| format!("A {sql}\n")).collect();
-    let (before, recipe) = (before.replace("A BEGIN", ""), recipe.replace('?', "{read} - 3"));
+    let before = before.replace("A BEGIN", "");
+    let recipe = recipe.replace('?', "{read} - 3");
     format!("{before}{recipe}B SELECT amount FROM stock")
 }
 
 #[test]
 #[ignore = "MySQL を入れる必要がある"]
 fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
-    let mut it = Recorder::new(connect::<false>)?;
-    it.sandbox.start_mysql()?;
+    let mut recorder = Recorder::new(connect::<false>)?;
+    recorder.sandbox.start_mysql()?;
     let defaults = "SELECT CONCAT(@@wait_timeout, ' ', @@transaction_isolation)";
-    assert_eq!(connect::<false>(&it.sandbox)?(defaults)?, "28800 REPEATABLE-READ");
+    assert_eq!(connect::<false>(&recorder.sandbox)?(defaults)?, "28800 REPEATABLE-READ");
 
     let schema = format!("{STOCK}{ORDERS}");
-    let with = |old: &str, new: &str| it.play(&schema, &SNAPSHOT.replace(old, new), Some("92"));
+    let with =
+        |old: &str, new: &str| recorder.play(&schema, &SNAPSHOT.replace(old, new), Some("92"));
     let read = "A SELECT amount FROM stock";
     let level = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
     let on_a_row = SNAPSHOT
@@ -75,27 +78,27 @@ fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
         .replace("GET_LOCK('stock', 5)", "id FROM locks FOR UPDATE")
         .replace("SELECT RELEASE_LOCK('stock')", "COMMIT");
     let runs = [
-        ("そのまま", it.play(&schema, SNAPSHOT, Some("92"))?),
-        ("ロック用の行を FOR UPDATE", it.play(&schema, &on_a_row, Some("92"))?),
+        ("そのまま", recorder.play(&schema, SNAPSHOT, Some("92"))?),
+        ("ロック用の行を FOR UPDATE", recorder.play(&schema, &on_a_row, Some("92"))?),
         ("在庫の行を FOR UPDATE", with(read, &format!("{read} FOR UPDATE"))?),
-        ("取得してから BEGIN(レシピ)", it.play(&schema, &with_the_recipe(), Some("92"))?),
+        ("取得してから BEGIN(レシピ)", recorder.play(&schema, &with_the_recipe(), Some("92"))?),
         ("READ COMMITTED", with("A BEGIN", level)?),
     ];
-    it.push("mysql_snapshot", &["文", "応答"]);
+    recorder.push("mysql_snapshot", &["文", "応答"]);
     for (number, [name, sql, response]) in (1..).zip(&runs[0].1) {
-        it.push("mysql_snapshot", &[&format!("{number}. {name}: {sql}"), response]);
+        recorder.push("mysql_snapshot", &[&format!("{number}. {name}: {sql}"), response]);
     }
-    it.push("mysql_reads", &["A の書き方", "最後の在庫"]);
+    recorder.push("mysql_reads", &["A の書き方", "最後の在庫"]);
     for (name, steps) in &runs {
-        it.push("mysql_reads", &[name, steps.last().map_or("", |[.., stock]| stock)]);
+        recorder.push("mysql_reads", &[name, steps.last().map_or("", |[.., stock]| stock)]);
     }
 
-    let changed = it.play(STOCK, ROWS, None)?;
-    it.connect = connect::<true>;
-    let found = it.play(STOCK, ROWS, None)?;
-    it.push("mysql_rows", &["文", "指定なし", "指定あり"]);
+    let changed = recorder.play(STOCK, ROWS, None)?;
+    recorder.connect = connect::<true>;
+    let found = recorder.play(STOCK, ROWS, None)?;
+    recorder.push("mysql_rows", &["文", "指定なし", "指定あり"]);
     for (number, ([name, sql, changed], [.., found])) in (1..).zip(changed.iter().zip(&found)) {
-        it.push("mysql_rows", &[&format!("{number}. {name}: {sql}"), changed, found]);
+        recorder.push("mysql_rows", &[&format!("{number}. {name}: {sql}"), changed, found]);
     }
-    it.pin("mysql")
+    recorder.pin("mysql")
 }

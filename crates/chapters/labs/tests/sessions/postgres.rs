@@ -41,23 +41,23 @@ fn connect(sandbox: &Sandbox) -> Result<Session> {
 
 #[test]
 fn phantoms_are_as_recorded() -> Result<()> {
-    let mut it = Recorder::new(connect)?;
-    it.sandbox.start_postgres()?;
+    let mut recorder = Recorder::new(connect)?;
+    recorder.sandbox.start_postgres()?;
 
     let at = |level: &str| {
         let script = PHANTOM.replace("BEGIN", &format!("BEGIN ISOLATION LEVEL {level}"));
-        it.play(SHIPMENTS, &script, Some("1"))
+        recorder.play(SHIPMENTS, &script, Some("1"))
     };
     let runs = [
-        ("READ COMMITTED", it.play(SHIPMENTS, PHANTOM, Some("1"))?),
+        ("READ COMMITTED", recorder.play(SHIPMENTS, PHANTOM, Some("1"))?),
         ("REPEATABLE READ", at("REPEATABLE READ")?),
         ("SERIALIZABLE", at("SERIALIZABLE")?),
-        ("一意制約", it.play(&SHIPMENTS.replace("INT", "INT UNIQUE"), PHANTOM, Some("1"))?),
+        ("一意制約", recorder.play(&SHIPMENTS.replace("INT", "INT UNIQUE"), PHANTOM, Some("1"))?),
     ];
-    it.push("postgres_phantoms", &["設定", "B の INSERT", "出荷の行数"]);
+    recorder.push("postgres_phantoms", &["設定", "B の INSERT", "出荷の行数"]);
     for (name, steps) in &runs {
         let [.., [.., inserted], _commit, [.., count]] = &steps[..] else { continue };
-        it.push("postgres_phantoms", &[name, inserted, count]);
+        recorder.push("postgres_phantoms", &[name, inserted, count]);
     }
-    it.pin("postgres")
+    recorder.pin("postgres")
 }

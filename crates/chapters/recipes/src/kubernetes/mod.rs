@@ -113,7 +113,8 @@ pub struct Observation {
 /// Pod の名前。
 pub const PODS: [&str; 2] = ["A", "B"];
 
-pub(crate) fn add(mut chapter: Chapter) -> Chapter {
+/// このページの図と表を、`chapter` に足す。
+pub(crate) fn add(chapter: &mut Chapter) {
     let timeline = |it: Scenario| {
         TimelineSource::new(&format!("kubernetes__{}", it.name), Recording, move || it.recorded())
     };
@@ -122,7 +123,6 @@ pub(crate) fn add(mut chapter: Chapter) -> Chapter {
         TableSource::new("kube", Recording, outcomes),
         TableSource::new("kube_versions", Recording, versions),
     ]);
-    chapter
 }
 
 fn outcomes() -> Result<Table, ChapterError> {
@@ -133,8 +133,9 @@ fn outcomes() -> Result<Table, ChapterError> {
 fn versions() -> Result<Table, ChapterError> {
     let json = include_str!("../../recorded/kubernetes_versions.json");
     let versions: Vec<String> = golden::read("recorded/kubernetes_versions.json", json)?;
-    let rows = versions.iter().filter_map(|it| it.split_once(' '));
-    Ok(Table::of(["製品", "バージョン"], rows.map(|it| [it.0.to_owned(), it.1.to_owned()])))
+    let pairs = versions.iter().filter_map(|software| software.split_once(' '));
+    let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);
+    Ok(Table::of(["製品", "バージョン"], rows))
 }
 
 impl Scenario {
@@ -144,7 +145,8 @@ impl Scenario {
     }
 
     fn cell(&self) -> Result<String, ChapterError> {
-        let (timeline, run) = (self.recorded()?, format!("recipes::kubernetes__{}", self.name));
+        let timeline = self.recorded()?;
+        let run = format!("recipes::kubernetes__{}", self.name);
         let status = Status::of(timeline.impact() == Some(Impact::Harm));
         Ok(status.cell(&timeline.outcome).linked(&run).to_string())
     }

@@ -26,18 +26,21 @@ impl Scenario {
             Lane::new(LEASE, Kind::Service),
             Lane::new(STOCK, Kind::Store),
         ];
-        let (mut pen, mut state) = (Pen::new(self.title, lanes), RunState::default());
+        let mut pen = Pen::new(self.title, lanes);
+        let mut state = RunState::default();
         let own = operations.iter().filter(|it| it.event.scenario == self.name);
         for Operation { completed, event, observed, .. } in own {
+            let (stock, _) = observed.row;
             if pen.number() == 0 {
                 pen.look(LEASE, State::idle("(空き)"));
-                pen.look(STOCK, State::idle(&format!("{} 個", observed.row.0)));
+                pen.look(STOCK, State::idle(&format!("{stock} 個")));
                 pen.end(0);
             }
             tell(&mut pen, event);
             state.assess(&mut pen, event);
-            state.stock = observed.row.0;
+            state.stock = stock;
             show(&mut pen, observed, &state);
+            // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
         let outcome = state.verdict.unwrap_or_default();
@@ -74,14 +77,17 @@ fn tell(pen: &mut Pen, event: &Event) {
 }
 
 fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
-    let holder = observed.lease.as_ref().map(|it| it.0.as_str());
+    let holder = observed.lease.as_ref().map(|(holder, _)| holder.as_str());
     for (pod, who) in PODS.into_iter().enumerate() {
-        let look = match state.leads[pod] {
-            false => State::default(),
-            true if holder == Some(who) => State::solid(""),
-            true => State::hollow(""),
+        let mut look = match (state.leads[pod], holder == Some(who)) {
+            (false, _) => State::default(),
+            (true, true) => State::solid(""),
+            (true, false) => State::hollow(""),
         };
-        pen.look(who, look.stopped((state.paused == Some(pod)).then_some(Stop::Paused)));
+        if state.paused == Some(pod) {
+            look = look.stopped(Some(Stop::Paused));
+        }
+        pen.look(who, look);
     }
     pen.look(DOUBLE, if state.leads == [true; 2] { State::solid("") } else { State::default() });
     pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
@@ -108,10 +114,17 @@ struct RunState {
 
 impl RunState {
     fn assess(&mut self, pen: &mut Pen, event: &Event) {
-        let (pod, who) = (event.pod, name(event));
-        self.leads[pod] &= !event.is_refused;
+        let pod = event.pod;
+        let who = name(event);
+        // 拒否された Pod は、そこで終了する。
+        if event.is_refused {
+            self.leads[pod] = false;
+        }
         match (event.action, event.is_refused) {
-            (Action::Elected, _) => (self.leads[pod], self.newest) = (true, pod),
+            (Action::Elected, _) => {
+                self.leads[pod] = true;
+                self.newest = pod;
+            }
             (Action::Paused, _) => self.paused = Some(pod),
             (Action::Resumed, _) => self.paused = None,
             (Action::GaveUp, _) => self.leads[pod] = false,

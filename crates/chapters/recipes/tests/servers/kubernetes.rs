@@ -49,6 +49,7 @@ impl Cluster {
             .batch_execute(&format!("CREATE DATABASE {name}"))?;
         let url = format!("{} dbname={name}", self.postgres);
         let mut client = Client::connect(&url, NoTls)?;
+        // 本文のスキーマは、何度実行してもよい。
         for _ in 0..2 {
             client.batch_execute(include_str!("../../kubernetes/schema.sql"))?;
         }
@@ -56,11 +57,15 @@ impl Cluster {
     }
 }
 
-fn row(database: &mut Client) -> Result<(i64, i64)> {
-    let row = database.query_one("SELECT stock, token FROM items", &[])?;
-    Ok((row.get(0), row.get(1)))
+fn stock(database: &mut Client) -> Result<i64> {
+    Ok(database.query_one("SELECT stock FROM items", &[])?.get(0))
 }
 
+fn token(database: &mut Client) -> Result<i64> {
+    Ok(database.query_one("SELECT token FROM items", &[])?.get(0))
+}
+
+/// `driver.go` の応答。
 #[derive(Deserialize)]
 struct Reply {
     value: i64,
@@ -108,18 +113,22 @@ impl Run<'_> {
     fn ask(&mut self, who: usize, verb: &str, stock: i64) -> Result<Reply> {
         let (worker, sandbox) = self.worker(who)?;
         worker.send(&json!({ "Verb": verb, "Stock": stock }))?;
-        worker
-            .receive(sandbox)?
-            .with_context(|| format!("{} が {verb} の途中で終了した", worker.name))
+        let reply = worker.receive(sandbox)?;
+        reply.with_context(|| format!("{} が {verb} の途中で終了した", worker.name))
     }
 
     /// 出来事を記録し、拒否されなかったかを返す。
     fn note(&mut self, pod: usize, action: Action, is_refused: bool) -> Result<bool> {
         let now = self.since.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
         let Reply { value, holder, refused } = self.ask(OPERATOR, "get", 0)?;
-        let lease = holder.split('_').next().filter(|_| !refused).map(|it| (it.to_owned(), value));
+        // 持ち主の名前には、Pod の名前に続けて、起動ごとの ID がつく。
+        let lease = match holder.split('_').next() {
+            Some(pod) if !refused => Some((pod.to_owned(), value)),
+            _ => None,
+        };
         let event = Event { scenario: self.scenario.name.to_owned(), pod, action, is_refused };
-        let observed = Observation { lease, row: row(&mut self.database)? };
+        let row = self.database.query_one("SELECT stock, token FROM items", &[])?;
+        let observed = Observation { lease, row: (row.get(0), row.get(1)) };
         self.operations.push(Operation { called: now, completed: now, event, observed });
         Ok(!is_refused)
     }
@@ -157,17 +166,20 @@ impl Run<'_> {
     /// 延長の途中で止めると、再開した直後に降りてしまう。延長の合間を選ぶ。
     fn pause(&mut self) -> Result<bool> {
         self.ask(A, "renewal", 0)?;
-        self.worker(A)?.0.process.pause()?;
+        let (worker, _) = self.worker(A)?;
+        worker.process.pause()?;
         self.note(A, Action::Paused, false)
     }
 
     fn resume(&mut self) -> Result<bool> {
-        self.worker(A)?.0.process.resume()?;
+        let (worker, _) = self.worker(A)?;
+        worker.process.resume()?;
         self.note(A, Action::Resumed, false)
     }
 
     fn play(&mut self) -> Result<()> {
-        let (fault, since) = (self.scenario.fault, Instant::now());
+        let fault = self.scenario.fault;
+        let since = Instant::now();
         self.spawn(OPERATOR)?;
         while self.ask(OPERATOR, "create", 0)?.refused {
             ensure!(since.elapsed() < Options::default().patience, "Lease を作れない");
@@ -213,11 +225,19 @@ impl Run<'_> {
 }
 
 fn record(cluster: &Cluster, scenario: Scenario) -> Result<Vec<Operation>> {
-    let (sandbox, (url, database)) =
-        (Sandbox::open(&Options::default())?, cluster.database(scenario.name)?);
-    let (workers, stocks, since, operations) = Default::default();
-    let mut run =
-        Run { cluster, scenario, sandbox, url, database, workers, stocks, since, operations };
+    let sandbox = Sandbox::open(&Options::default())?;
+    let (url, database) = cluster.database(scenario.name)?;
+    let mut run = Run {
+        cluster,
+        scenario,
+        sandbox,
+        url,
+        database,
+        workers: Default::default(),
+        stocks: [0; 2],
+        since: None,
+        operations: Vec::new(),
+    };
     run.play().with_context(|| format!("{}: {:?}", scenario.name, run.operations))?;
     Ok(run.operations)
 }
@@ -228,24 +248,25 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     let (url, mut database) = cluster.database("printed")?;
     let mut command = Command::new(program);
     command.env_clear().env("KUBECONFIG", &cluster.kubeconfig).env("DATABASE_URL", url);
-    let (stock, _) = row(&mut database)?;
+    let before = stock(&mut database)?;
     let mut old = sandbox.spawn(command.stderr(Stdio::null()))?;
-    sandbox.wait_until("A の書き込み", |_| row(&mut database).map(|it| it.0 > stock))?;
+    sandbox.wait_until("A の書き込み", |_| stock(&mut database).map(|now| now > before))?;
     let mut new = sandbox.spawn(&mut command)?;
     old.pause()?;
-    sandbox.wait_until("B の登録", |_| row(&mut database).map(|it| it.1 == 2))?;
+    sandbox.wait_until("B の登録", |_| token(&mut database).map(|now| now == 2))?;
     old.resume()?;
     sandbox.wait_until("A の終了", |_| anyhow::Ok(old.has_exited()))?;
-    let (stock, _) = row(&mut database)?;
-    sandbox.wait_until("B の書き込み", |_| row(&mut database).map(|it| it.0 > stock))?;
-    ensure!(old.wait()?.code() == Some(1) && !new.has_exited() && row(&mut database)?.1 == 2);
+    let before = stock(&mut database)?;
+    sandbox.wait_until("B の書き込み", |_| stock(&mut database).map(|now| now > before))?;
+    ensure!(old.wait()?.code() == Some(1) && !new.has_exited() && token(&mut database)? == 2);
 
     Command::new("sh").arg("-c").arg(format!("kill -TERM {}", new.pid())).status()?;
     sandbox.wait_until("B の終了", |_| anyhow::Ok(new.has_exited()))?;
     ensure!(new.wait()?.success(), "B が解放に失敗した");
     // 解放されていなければ、あとから起動した候補は LeaseDuration だけ待つ。
-    let (since, _third) = (Instant::now(), sandbox.spawn(&mut command)?);
-    sandbox.wait_until("C の登録", |_| row(&mut database).map(|it| it.1 == 3))?;
+    let since = Instant::now();
+    let _third = sandbox.spawn(&mut command)?;
+    sandbox.wait_until("C の登録", |_| token(&mut database).map(|now| now == 3))?;
     ensure!(since.elapsed() < LEASE_DURATION, "C が失効を待った");
     Ok(())
 }
@@ -269,8 +290,9 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
     // 足りないサーバーは、長いビルドの前に知らせる。
     let products = [Product::Kubernetes, Product::Etcd, Product::Postgres];
     let versions = products.into_iter().map(|it| sandbox.version(it));
-    let mut versions = versions.collect::<Result<Vec<_>, _>>()?;
-    let (driver, program) = (build("driver", "driver.go")?, build("leader", "main.go")?);
+    let versions = versions.collect::<Result<Vec<_>, _>>()?;
+    let driver = build("driver", "driver.go")?;
+    let program = build("leader", "main.go")?;
     sandbox.start_postgres()?;
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let postgres = format!("host={} user={POSTGRES_USER}", sockets.display());
@@ -290,16 +312,21 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
     // 本文の述べる待ち時間。混んだマシンでは延びるので、下限だけを確かめる。
     assert!(seconds(&operations, "stopped_none", Action::Resumed, Action::GaveUp)? >= 9);
 
+    pin(&operations, versions)
+}
+
+/// 時刻のほかに違いがあれば、記録を、サーバーと client-go のバージョンと一緒に取り直す。
+fn pin(operations: &[Operation], mut versions: Vec<String>) -> Result<()> {
     let saved: Vec<Operation> =
         golden::read("recorded", include_str!("../../recorded/kubernetes.json"))?;
     let untimed = |all: &[Operation]| -> Vec<Operation> {
         all.iter().map(|it| Operation { called: 0, completed: 0, ..it.clone() }).collect()
     };
-    if untimed(&saved) != untimed(&operations) {
+    if untimed(&saved) != untimed(operations) {
         let client = include_str!("../../kubernetes/go.mod").split_once("k8s.io/client-go v");
         let client = client.and_then(|it| it.1.lines().next()).context("go.mod")?;
         versions.push(format!("client-go {client}"));
-        golden::pin(FOLDER, "recorded/kubernetes.json", &golden::lines(&operations)?)?;
+        golden::pin(FOLDER, "recorded/kubernetes.json", &golden::lines(operations)?)?;
         golden::pin(FOLDER, "recorded/kubernetes_versions.json", &golden::lines(&versions)?)?;
     }
     Ok(())

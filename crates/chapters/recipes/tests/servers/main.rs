@@ -1,9 +1,7 @@
 //! 本文に載せたファイルを本物のサーバーで実行し、結果を `recorded/` の記録と比べる。モジュールは、本のページごとに分けてある。
 
 mod kubernetes;
-
 mod objects;
-
 mod redis;
 
 use anyhow::Result;
@@ -13,7 +11,8 @@ use recipes::record::Outcome;
 ///
 /// サーバーのバージョンは環境によって違うので、記録には残すが、比べない。
 fn pin(name: &str, outcomes: &[Outcome]) -> Result<()> {
-    let (folder, file) = (env!("CARGO_MANIFEST_DIR"), format!("recorded/{name}.json"));
+    let folder = env!("CARGO_MANIFEST_DIR");
+    let file = format!("recorded/{name}.json");
     let saved = std::fs::read_to_string(format!("{folder}/{file}")).unwrap_or_default();
     let saved: Vec<Outcome> = golden::read("recorded", &saved).unwrap_or_default();
     let unversioned = |all: &[Outcome]| -> Vec<Outcome> {

@@ -35,6 +35,7 @@ fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
     driver.env_clear().env("HOME", sandbox.directory()).args(["-B", "driver.py"]);
     driver.env("AWS_ENDPOINT_URL", format!("http://127.0.0.1:{port}"));
     driver.env("AWS_ACCESS_KEY_ID", "minioadmin").env("AWS_SECRET_ACCESS_KEY", "minioadmin");
+    // 表の名前ごとの、行、列、害の有無、セルの言葉。
     let tables: BTreeMap<String, Vec<(String, String, bool, String)>> =
         serde_json::from_str(&output(&mut driver)?)?;
     for (row, column, is_harmful, _) in &tables["objects"] {

@@ -85,17 +85,16 @@ impl App {
         let (input, theirs) = UnixStream::pair()?;
         let mut command = Command::new(&self.command[0]);
         command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[0]));
-        command.envs(proxy.ports().last().map(|port| ("WAREHOUSE", address(port))));
+        if let Some(port) = proxy.ports().last() {
+            command.env("WAREHOUSE", address(port));
+        }
         command.env("LOCK_NAME", "unused").env("LOCK_TTL_MS", LONG.to_string());
         command.envs(self.env.clone()).env("LC_ALL", "C.UTF-8").stderr(File::create(&log)?);
         command.stdin(OwnedFd::from(theirs.try_clone()?)).stdout(OwnedFd::from(theirs));
         let process = server.sandbox.spawn(&mut command)?;
+        // 子に渡した端を閉じないと、子が終わっても読み取りが終わらない。
         drop(command);
-        let ((sender, lines), output) = (channel(), BufReader::new(input.try_clone()?));
-        std::thread::spawn(move || {
-            let lines = output.lines().map_while(Result::ok);
-            lines.filter_map(|it| serde_json::from_str(&it).ok()).try_for_each(|it| sender.send(it))
-        });
+        let lines = json_lines(input.try_clone()?);
         let mut client =
             Client { process, proxy, input, lines, unread: vec![], sent: 0, trapped: None, log };
         client.event("ready")?;
@@ -103,11 +102,27 @@ impl App {
     }
 }
 
+/// `stream` に届く JSON の行を、別のスレッドで読み続ける。ライブラリのログのような、ほかの行は捨てる。
+fn json_lines(stream: UnixStream) -> Receiver<Value> {
+    let (sender, receiver) = channel();
+    std::thread::spawn(move || {
+        for line in BufReader::new(stream).lines().map_while(Result::ok) {
+            let Ok(value) = serde_json::from_str(&line) else { continue };
+            if sender.send(value).is_err() {
+                break;
+            }
+        }
+    });
+    receiver
+}
+
+/// 動いているアプリケーション。
 pub struct Client {
     pub process: Process,
     pub proxy: Proxy,
     input: UnixStream,
     lines: Receiver<Value>,
+    /// 届いたが、まだ誰も待っていない応答とイベント
     unread: Vec<Value>,
     sent: u64,
     trapped: Option<Heard>,
@@ -190,11 +205,14 @@ impl Client {
         let since = Instant::now();
         while self.trapped().is_none() && !self.unread.iter().any(|it| it["id"] == id) {
             ensure!(since.elapsed() < PATIENCE, "リクエストも応答もない");
-            self.unread.extend(self.lines.recv_timeout(Duration::from_millis(2)));
+            if let Ok(line) = self.lines.recv_timeout(Duration::from_millis(2)) {
+                self.unread.push(line);
+            }
         }
         Ok(self.trapped().is_some())
     }
 
+    /// 項目 `key` が `value` の行が届くのを待って、取り出す。
     fn take(&mut self, key: &str, value: &Value) -> Result<Value> {
         loop {
             if let Some(at) = self.unread.iter().position(|it| it[key] == *value) {
@@ -209,7 +227,8 @@ impl Client {
 
 /// いまの場面の商品を `count` 個出荷する注文。A は 3 個、B は 5 個を出荷する。
 pub fn order(server: &Server, count: u64) -> Value {
-    json!({"id": format!("{}-{count}", server.name), "sku": server.name, "count": count, "sql": "SELECT 1"})
+    let id = format!("{}-{count}", server.name);
+    json!({"id": id, "sku": server.name, "count": count, "sql": "SELECT 1"})
 }
 
 /// `order` を処理させるリクエスト。`token` は、自分ではリースを取らない ORM のアプリケーションが使う。

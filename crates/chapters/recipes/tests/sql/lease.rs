@@ -30,6 +30,7 @@ fn app(language: &str, database: Database) -> Result<App> {
     }
 }
 
+/// 同じアプリケーションの 2 つのプロセスと、サーバー。
 struct Scene {
     a: Client,
     b: Client,
@@ -46,21 +47,25 @@ const ACCIDENTS: [(&str, Accident); 12] = [
     ("処理が TTL より長くかかる", long_work),
     ("A が止まり、リースが失効する", paused),
     ("A の接続が 8 秒切れる", outage),
-    ("A のリクエストが 1 つ止まる", |it| swept(it, Trap::Hold)),
-    ("A への応答が 1 つ失われる", |it| swept(it, Trap::LoseReply)),
+    ("A のリクエストが 1 つ止まる", |scene| swept(scene, Trap::Hold)),
+    ("A への応答が 1 つ失われる", |scene| swept(scene, Trap::LoseReply)),
     ("B が別の名前のリースで書く", two_names),
     ("B が行ロックを 8 秒持つ", locked_row),
     ("A の通信が within を過ぎても戻らない", endless_outage),
     ("A が計算するたびに、行が変わる", busy_row),
     ("B が version を進めずに書く", careless_writer),
-    ("先に読んだ B が、version を進めるだけで書く", |it| late_writer(it, "TRUE")),
-    ("先に読んだ B が、version を比べて書く", |it| late_writer(it, COMPARES)),
+    ("先に読んだ B が、version を進めるだけで書く", |scene| {
+        late_writer(scene, "TRUE")
+    }),
+    ("先に読んだ B が、version を比べて書く", |scene| late_writer(scene, COMPARES)),
 ];
 
 const COMPARES: &str = "version = :version";
+/// A の計算を止めておく文。テストの接続が先に実行して、行ロックを持っておく。
 const GATE: &str = "UPDATE items SET stock = 0 WHERE sku = 'item-1'";
 const RECORD_B: &str = "INSERT INTO inbox (id) VALUES ('{name}-5')";
 
+/// レシピの保証を 1 つ確かめる。
 type Rule = fn(&mut Scene) -> Result<()>;
 
 const RULES: [(&str, Rule); 14] = [
@@ -81,17 +86,17 @@ const RULES: [(&str, Rule); 14] = [
 ];
 
 fn survives(language: &str, database: Database) -> Result<()> {
-    let mut it = Scene::open(app(language, database)?, database)?;
+    let mut scene = Scene::open(app(language, database)?, database)?;
     let mut rows = Vec::new();
     for (title, accident) in ACCIDENTS {
-        it.begin()?;
-        let reply = accident(&mut it).context(title)?;
+        scene.begin()?;
+        let reply = accident(&mut scene).context(title)?;
         let ended = if reply.is_ok() { "完了" } else { reply.kind() };
-        rows.push(vec![title.to_owned(), ended.to_owned(), it.audit(&reply).context(title)?]);
+        rows.push(vec![title.to_owned(), ended.to_owned(), scene.audit(&reply).context(title)?]);
     }
     for (title, rule) in RULES {
-        it.begin()?;
-        rule(&mut it).context(title)?;
+        scene.begin()?;
+        rule(&mut scene).context(title)?;
     }
     crate::pin("lease", &["事故", "A のジョブ", "在庫"], rows)
 }
@@ -100,7 +105,9 @@ impl Scene {
     fn open(app: App, database: Database) -> Result<Scene> {
         let mut server = Server::start(database)?;
         server.begin()?;
-        let (a, b, other) = (app.start(&server)?, app.start(&server)?, server.connect()?);
+        let a = app.start(&server)?;
+        let b = app.start(&server)?;
+        let other = server.connect()?;
         Ok(Scene { a, b, app, other, server })
     }
 
@@ -120,7 +127,8 @@ impl Scene {
                 "SELECT count(*) * {count} FROM inbox WHERE id = '{{name}}-{count}'"
             ))
         };
-        let (a, b) = (shipped(3)?, shipped(5)?);
+        let a = shipped(3)?;
+        let b = shipped(5)?;
         ensure!(reply.is_ok() == (a == 3), "応答が、注文の記録と合わない: {reply:?}");
         let stock = self.server.stock()?;
         Ok(Status::of(stock != 100 - a - b).cell(&stock.to_string()).to_string())
@@ -152,10 +160,9 @@ impl Scene {
         let mut request = and(self.job(3), options);
         request["orders"][0]["sql"] = json!(GATE);
         let id = self.a.send(request)?;
-        let waiting = self
-            .server
-            .database
-            .choose("pg_locks WHERE NOT granted", "performance_schema.data_lock_waits");
+        let database = self.server.database;
+        let waiting =
+            database.choose("pg_locks WHERE NOT granted", "performance_schema.data_lock_waits");
         self.server.wait_for(&format!("SELECT count(*) FROM {waiting}"), 1)?;
         Ok(id)
     }
@@ -166,14 +173,14 @@ impl Scene {
     }
 }
 
-fn long_work(it: &mut Scene) -> Result<Reply> {
-    let id = it.a_computes(json!({"ttl": SHORT * 2}))?;
-    let waiting = it.b.send(it.job(5))?;
+fn long_work(scene: &mut Scene) -> Result<Reply> {
+    let id = scene.a_computes(json!({"ttl": SHORT * 2}))?;
+    let waiting = scene.b.send(scene.job(5))?;
     sleep(Duration::from_millis(SHORT * 3));
-    ensure!(it.server.stock()? == 100, "B が、A のリースを待たなかった");
-    let reply = it.a_goes_on(id);
-    it.b.reply(waiting)?.ok()?;
-    it.server.wait_for(
+    ensure!(scene.server.stock()? == 100, "B が、A のリースを待たなかった");
+    let reply = scene.a_goes_on(id);
+    scene.b.reply(waiting)?.ok()?;
+    scene.server.wait_for(
         "SELECT count(finished_at) - count(error) FROM job_runs WHERE name = '{name}'",
         2,
     )?;
@@ -181,48 +188,49 @@ fn long_work(it: &mut Scene) -> Result<Reply> {
 }
 
 /// B は、A の注文も引き継ぐ。
-fn paused(it: &mut Scene) -> Result<Reply> {
-    let id = it.a_computes(json!({"ttl": SHORT}))?;
-    it.a.process.pause()?;
-    it.b_ships()?;
-    it.b.call(it.job(3))?.ok()?;
-    it.a.process.resume()?;
-    it.a_goes_on(id)
+fn paused(scene: &mut Scene) -> Result<Reply> {
+    let id = scene.a_computes(json!({"ttl": SHORT}))?;
+    scene.a.process.pause()?;
+    scene.b_ships()?;
+    scene.b.call(scene.job(3))?.ok()?;
+    scene.a.process.resume()?;
+    scene.a_goes_on(id)
 }
 
 /// TTL は within より長いので、解放できなかった自分のリースの失効を待つと、間に合わない。
-fn outage(it: &mut Scene) -> Result<Reply> {
-    let id = it.a_computes(json!({}))?;
-    it.a.proxy.cut();
+fn outage(scene: &mut Scene) -> Result<Reply> {
+    let id = scene.a_computes(json!({}))?;
+    scene.a.proxy.cut();
     sleep(Duration::from_secs(8));
-    it.a.proxy.heal();
-    let reply = it.a_goes_on(id);
-    it.b_ships()?;
+    scene.a.proxy.heal();
+    let reply = scene.a_goes_on(id);
+    scene.b_ships()?;
     reply
 }
 
-fn endless_outage(it: &mut Scene) -> Result<Reply> {
-    it.b_ships()?;
-    let (id, since) = (it.a_computes(json!({"within": 5_000}))?, Instant::now());
-    it.a.proxy.blackhole();
-    let reply = it.a_goes_on(id);
+fn endless_outage(scene: &mut Scene) -> Result<Reply> {
+    scene.b_ships()?;
+    let id = scene.a_computes(json!({"within": 5_000}))?;
+    let since = Instant::now();
+    scene.a.proxy.blackhole();
+    let reply = scene.a_goes_on(id);
     ensure!(since.elapsed() < Duration::from_secs(5 + 3 + 2), "失敗を知らせるのが遅い");
-    it.a.proxy.heal();
+    scene.a.proxy.heal();
     reply
 }
 
 /// A のリクエストの 1 つずつに `trap` を起こし、その間に B が引き継ぐ。
-fn swept(it: &mut Scene, trap: Trap) -> Result<Reply> {
+fn swept(scene: &mut Scene, trap: Trap) -> Result<Reply> {
     for nth in 1..200 {
-        it.server.begin()?;
-        it.a.arm(0, nth, trap);
-        let id = it.a.send(and(it.job(3), json!({"ttl": SHORT * 4})))?;
-        let is_trapped = it.a.is_trapped_before(id)?;
-        it.server.expire()?;
-        it.b_ships()?;
-        it.a.proxy.heal();
-        let reply = it.a.reply(id)?;
-        ensure!(reply.is_ok() && it.server.stock()? == 92, "{nth} 番目のリクエスト: {reply:?}");
+        scene.server.begin()?;
+        scene.a.arm(0, nth, trap);
+        let id = scene.a.send(and(scene.job(3), json!({"ttl": SHORT * 4})))?;
+        let is_trapped = scene.a.is_trapped_before(id)?;
+        scene.server.expire()?;
+        scene.b_ships()?;
+        scene.a.proxy.heal();
+        let reply = scene.a.reply(id)?;
+        ensure!(reply.is_ok() && scene.server.stock()? == 92, "{nth} 番目のリクエスト: {reply:?}");
         if !is_trapped {
             return Ok(reply);
         }
@@ -231,130 +239,138 @@ fn swept(it: &mut Scene, trap: Trap) -> Result<Reply> {
 }
 
 /// B のリースは何度も使われていて、トークンが A よりずっと大きい。
-fn two_names(it: &mut Scene) -> Result<Reply> {
-    it.server.execute("INSERT INTO leases (name, token) VALUES ('restock', 100000)")?;
-    let id = it.a_computes(json!({}))?;
-    it.b.call(and(it.job(5), json!({"name": "restock"})))?.ok()?;
-    it.a_goes_on(id)
+fn two_names(scene: &mut Scene) -> Result<Reply> {
+    scene.server.execute("INSERT INTO leases (name, token) VALUES ('restock', 100000)")?;
+    let id = scene.a_computes(json!({}))?;
+    scene.b.call(and(scene.job(5), json!({"name": "restock"})))?.ok()?;
+    scene.a_goes_on(id)
 }
 
-fn locked_row(it: &mut Scene) -> Result<Reply> {
-    let id = it.a_computes(json!({}))?;
-    it.server.execute("BEGIN; SELECT stock FROM items WHERE sku = '{name}' FOR UPDATE")?;
-    it.other.execute("ROLLBACK")?;
+fn locked_row(scene: &mut Scene) -> Result<Reply> {
+    let id = scene.a_computes(json!({}))?;
+    scene.server.execute("BEGIN; SELECT stock FROM items WHERE sku = '{name}' FOR UPDATE")?;
+    scene.other.execute("ROLLBACK")?;
     sleep(Duration::from_secs(8));
-    it.server.execute("UPDATE items SET stock = 95, version = version + 1 WHERE sku = '{name}'")?;
-    it.server.execute(&format!("{RECORD_B}; COMMIT"))?;
-    it.a.reply(id)
+    scene
+        .server
+        .execute("UPDATE items SET stock = 95, version = version + 1 WHERE sku = '{name}'")?;
+    scene.server.execute(&format!("{RECORD_B}; COMMIT"))?;
+    scene.a.reply(id)
 }
 
 /// あきらめた注文があっても、そのあとの注文は処理する。
-fn busy_row(it: &mut Scene) -> Result<Reply> {
-    let sql = format!("UPDATE items SET version = version + 1 WHERE sku = '{}'", it.server.name);
-    let orders = [and(order(&it.server, 3), json!({"sql": sql})), order(&it.server, 5)];
-    let reply = it.a.call(and(it.job(3), json!({"orders": orders})))?;
+fn busy_row(scene: &mut Scene) -> Result<Reply> {
+    let sql = format!("UPDATE items SET version = version + 1 WHERE sku = '{}'", scene.server.name);
+    let orders = [and(order(&scene.server, 3), json!({"sql": sql})), order(&scene.server, 5)];
+    let reply = scene.a.call(and(scene.job(3), json!({"orders": orders})))?;
     reply.says("1 件の注文をあきらめた")?;
-    ensure!(it.server.number("SELECT version FROM items WHERE sku = '{name}'")? == 5 + 1);
-    it.server
+    ensure!(scene.server.number("SELECT version FROM items WHERE sku = '{name}'")? == 5 + 1);
+    scene
+        .server
         .wait_for("SELECT count(*) FROM job_runs WHERE error LIKE '%{name}-3%変わった%'", 1)?;
     Ok(reply)
 }
 
-fn careless_writer(it: &mut Scene) -> Result<Reply> {
-    let id = it.a_computes(json!({}))?;
-    it.server.execute("UPDATE items SET stock = stock - 5 WHERE sku = '{name}'")?;
-    it.server.execute(RECORD_B)?;
-    it.a_goes_on(id)
+fn careless_writer(scene: &mut Scene) -> Result<Reply> {
+    let id = scene.a_computes(json!({}))?;
+    scene.server.execute("UPDATE items SET stock = stock - 5 WHERE sku = '{name}'")?;
+    scene.server.execute(RECORD_B)?;
+    scene.a_goes_on(id)
 }
 
 /// リースを取らない B が 100 を読み、A が 97 を書いたあとで、`condition` をつけて 95 を書く。
-fn late_writer(it: &mut Scene, condition: &str) -> Result<Reply> {
-    let reply = it.a.call(it.job(3));
+fn late_writer(scene: &mut Scene, condition: &str) -> Result<Reply> {
+    let reply = scene.a.call(scene.job(3));
     let sql = printed(PRINTED, "writer")?.replace(COMPARES, condition).replace(":sku", "'{name}'");
-    it.server.execute(&sql.replace(":stock", "95").replace(":version", "0"))?;
-    if it.server.stock()? != 95 {
+    scene.server.execute(&sql.replace(":stock", "95").replace(":version", "0"))?;
+    if scene.server.stock()? != 95 {
         // 0 行だったので、B は読み直す。
-        it.server.execute(&sql.replace(":stock", "92").replace(":version", "1"))?;
+        scene.server.execute(&sql.replace(":stock", "92").replace(":version", "1"))?;
     }
-    it.server.execute(RECORD_B)?;
+    scene.server.execute(RECORD_B)?;
     reply
 }
 
-fn a_hung_job_fails_in_time_and_frees_the_lease(it: &mut Scene) -> Result<()> {
-    let id = it.a_computes(json!({"within": 4_000}))?;
-    it.b.call(and(it.job(5), json!({"within": 1_000})))?.says("Failed")?;
-    let words = format!("最後に始めた処理: 注文 {}-3", it.server.name);
-    let reply = it.a.reply(id)?;
+fn a_hung_job_fails_in_time_and_frees_the_lease(scene: &mut Scene) -> Result<()> {
+    let id = scene.a_computes(json!({"within": 4_000}))?;
+    scene.b.call(and(scene.job(5), json!({"within": 1_000})))?.says("Failed")?;
+    let words = format!("最後に始めた処理: 注文 {}-3", scene.server.name);
+    let reply = scene.a.reply(id)?;
     reply.says("時間内に終わらない")?;
     reply.says(&words)?;
-    it.other.execute("ROLLBACK")?;
-    it.b_ships()?;
-    ensure!(it.server.stock()? == 95, "失敗を知らせたあとで、書き込んだ");
-    it.a.call(and(on(&it.server, "acquire"), json!({"within": SHORT})))?.ok()?;
-    it.a.event("lost")?;
-    it.a("release")?.says("保持できる時間")
+    scene.other.execute("ROLLBACK")?;
+    scene.b_ships()?;
+    ensure!(scene.server.stock()? == 95, "失敗を知らせたあとで、書き込んだ");
+    scene.a.call(and(on(&scene.server, "acquire"), json!({"within": SHORT})))?.ok()?;
+    scene.a.event("lost")?;
+    scene.a("release")?.says("保持できる時間")
 }
 
-fn only_another_name_can_be_nested(it: &mut Scene) -> Result<()> {
-    it.a.call(and(it.job(3), json!({"inner": it.server.name})))?.says("入れ子")?;
-    it.a.call(and(it.job(3), json!({"inner": "inner"})))?.ok().map(drop)
+fn only_another_name_can_be_nested(scene: &mut Scene) -> Result<()> {
+    scene.a.call(and(scene.job(3), json!({"inner": scene.server.name})))?.says("入れ子")?;
+    scene.a.call(and(scene.job(3), json!({"inner": "inner"})))?.ok().map(drop)
 }
 
-fn an_unrecorded_order_is_not_repeated(it: &mut Scene) -> Result<()> {
-    if it.server.database == Postgres {
-        it.server.execute("CREATE RULE forget AS ON INSERT TO inbox DO INSTEAD NOTHING")?;
-        it.a.call(it.job(3))?.says("pending に残っている")?;
-        ensure!(it.server.stock()? == 97, "同じ注文を繰り返した");
-        it.server.execute("DROP RULE forget ON inbox")?;
+fn an_unrecorded_order_is_not_repeated(scene: &mut Scene) -> Result<()> {
+    if scene.server.database == Postgres {
+        scene.server.execute("CREATE RULE forget AS ON INSERT TO inbox DO INSTEAD NOTHING")?;
+        scene.a.call(scene.job(3))?.says("pending に残っている")?;
+        ensure!(scene.server.stock()? == 97, "同じ注文を繰り返した");
+        scene.server.execute("DROP RULE forget ON inbox")?;
     }
     Ok(())
 }
 
-fn a_stale_holder_neither_registers_nor_writes(it: &mut Scene) -> Result<()> {
-    it.a("acquire")?.ok()?;
-    it.a("read")?.ok()?;
-    it.server.expire()?;
-    it.b("acquire")?.ok()?;
-    it.b("read")?.ok()?;
-    it.a.call(json!({"op": "write", "value": 97}))?.says("Conflict")?;
-    it.a("read")?.says("行のトークン 2")?;
-    it.a("release")?;
-    it.b.call(json!({"op": "write", "value": 95}))?.ok()?;
-    it.b("release")?.ok().map(drop)
+fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> {
+    scene.a("acquire")?.ok()?;
+    scene.a("read")?.ok()?;
+    scene.server.expire()?;
+    scene.b("acquire")?.ok()?;
+    scene.b("read")?.ok()?;
+    scene.a.call(json!({"op": "write", "value": 97}))?.says("Conflict")?;
+    scene.a("read")?.says("行のトークン 2")?;
+    scene.a("release")?;
+    scene.b.call(json!({"op": "write", "value": 95}))?.ok()?;
+    scene.b("release")?.ok().map(drop)
 }
 
 /// 2 回書いたトランザクションをロールバックすると、1 回目の `write` も消え、リースは残る。
-fn a_row_is_written_once_for_each_read(it: &mut Scene) -> Result<()> {
-    it.server.execute(
+fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
+    scene.server.execute(
         "CREATE TABLE bins (site CHAR(1), sku CHAR(1), stock INT, fence_token BIGINT, version BIGINT);
          INSERT INTO bins VALUES ('a', 'X', 100, 0, 0), ('b', 'X', 100, 0, 0), ('a', 'Y', 100, 0, 0)",
     )?;
-    it.a("acquire")?.ok()?;
-    it.a.call(json!({"op": "read", "table": "bins", "key": {"sku": "X"}}))?.says("一意でない")?;
-    it.a.call(json!({"op": "read", "table": "bins", "key": {"site": "a", "sku": "X"}}))?.ok()?;
-    it.a.call(json!({"op": "write", "value": 1, "again": 1}))?.says("同じ行を 2 回")?;
-    it.a.call(json!({"op": "write", "value": 97}))?.ok()?;
-    it.a.call(json!({"op": "write", "value": 95}))?.says("Conflict")?;
-    ensure!(it.server.number("SELECT sum(stock) FROM bins")? == 297);
-    it.a("release")?.ok().map(drop)
+    scene.a("acquire")?.ok()?;
+    scene
+        .a
+        .call(json!({"op": "read", "table": "bins", "key": {"sku": "X"}}))?
+        .says("一意でない")?;
+    scene.a.call(json!({"op": "read", "table": "bins", "key": {"site": "a", "sku": "X"}}))?.ok()?;
+    scene.a.call(json!({"op": "write", "value": 1, "again": 1}))?.says("同じ行を 2 回")?;
+    scene.a.call(json!({"op": "write", "value": 97}))?.ok()?;
+    scene.a.call(json!({"op": "write", "value": 95}))?.says("Conflict")?;
+    ensure!(scene.server.number("SELECT sum(stock) FROM bins")? == 297);
+    scene.a("release")?.ok().map(drop)
 }
 
-fn a_silent_network_is_reported_before_the_expiry(it: &mut Scene) -> Result<()> {
-    it.a_acquires_briefly()?;
-    it.a.proxy.blackhole();
-    it.a.event("lost")?;
-    it.b("acquire")?.says("Busy").context("失効する前に、A に知らせる")?;
-    it.a("release")?.says("成否は分からない").context("延長できなかった理由を伝える")?;
-    it.a.proxy.heal();
+fn a_silent_network_is_reported_before_the_expiry(scene: &mut Scene) -> Result<()> {
+    scene.a_acquires_briefly()?;
+    scene.a.proxy.blackhole();
+    scene.a.event("lost")?;
+    scene.b("acquire")?.says("Busy").context("失効する前に、A に知らせる")?;
+    scene.a("release")?.says("成否は分からない").context("延長できなかった理由を伝える")?;
+    scene.a.proxy.heal();
     Ok(())
 }
 
-fn an_operator_releases_only_the_lease_inspected(it: &mut Scene) -> Result<()> {
-    let (database, name) = (it.server.database, it.server.name.clone());
-    let (inspect, mut operator) = (database.incident("inspect")?, it.server.connect()?);
+fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()> {
+    let database = scene.server.database;
+    let name = scene.server.name.clone();
+    let inspect = database.incident("inspect")?;
+    let mut operator = scene.server.connect()?;
     for offset in ["+09:00", "-09:00"] {
         operator.execute(&database.time_zone(offset))?;
-        it.a("acquire")?.ok()?;
+        scene.a("acquire")?.ok()?;
         let held = operator.execute(inspect)?.into_iter().find(|row| row[0] == name);
         let held = held.context("持ち主がいるのに、空いて見える")?;
         ensure!((1..=600).contains(&held[3].parse::<i64>()?), "残りの秒数が違う: {held:?}");
@@ -362,113 +378,120 @@ fn an_operator_releases_only_the_lease_inspected(it: &mut Scene) -> Result<()> {
         let release = release.replace(":token", &held[2]);
         operator.execute(&release)?;
         ensure!(!operator.execute(inspect)?.concat().contains(&name), "外しても、空かない");
-        it.b("acquire")?.ok()?;
+        scene.b("acquire")?.ok()?;
         operator.execute(&release)?;
-        it.a("release")?;
-        it.a("acquire")?.says("Busy").context("次の持ち主のリースを外した")?;
-        it.b("release")?.ok()?;
+        scene.a("release")?;
+        scene.a("acquire")?.says("Busy").context("次の持ち主のリースを外した")?;
+        scene.b("release")?.ok()?;
     }
     Ok(())
 }
 
-fn a_failed_work_releases_and_stops_renewing(it: &mut Scene) -> Result<()> {
-    it.a_acquires_briefly()?;
-    it.a("read")?.ok()?;
-    it.a.call(json!({"op": "release", "fail": true}))?.says("わざと失敗")?;
-    it.b("acquire")?.ok()?;
-    it.b("release")?.ok()?;
+fn a_failed_work_releases_and_stops_renewing(scene: &mut Scene) -> Result<()> {
+    scene.a_acquires_briefly()?;
+    scene.a("read")?.ok()?;
+    scene.a.call(json!({"op": "release", "fail": true}))?.says("わざと失敗")?;
+    scene.b("acquire")?.ok()?;
+    scene.b("release")?.ok()?;
     sleep(Duration::from_millis(200));
-    let requests = it.a.proxy.requests();
+    let requests = scene.a.proxy.requests();
     sleep(Duration::from_millis(SHORT));
-    ensure!(it.a.proxy.requests() == requests, "延長が続いている");
-    it.a.call(json!({"op": "write", "value": 97}))?.says("Lost")
+    ensure!(scene.a.proxy.requests() == requests, "延長が続いている");
+    scene.a.call(json!({"op": "write", "value": 97}))?.says("Lost")
 }
 
-fn an_abandoned_acquire_leaves_no_lease(it: &mut Scene) -> Result<()> {
+fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
     // 取得の UPDATE に続くリクエストを探して、止める。前の接続を閉じる通知で番号がずれるので、何周か試す。
     for nth in (1..10).cycle().take(90) {
-        it.a.arm(0, nth, Trap::Hold);
-        let id = it.a.send(on(&it.server, "acquire"))?;
-        it.a.is_trapped_before(id)?;
-        if it.server.number("SELECT count(holder) FROM leases WHERE name = '{name}'")? == 0 {
-            it.a.proxy.heal();
+        scene.a.arm(0, nth, Trap::Hold);
+        let id = scene.a.send(on(&scene.server, "acquire"))?;
+        scene.a.is_trapped_before(id)?;
+        if scene.server.number("SELECT count(holder) FROM leases WHERE name = '{name}'")? == 0 {
+            scene.a.proxy.heal();
         }
-        let reply = it.a.reply(id)?;
-        it.a.proxy.heal();
+        let reply = scene.a.reply(id)?;
+        scene.a.proxy.heal();
         if !reply.is_ok() {
             reply.says("成否は分からない")?;
-            return it.b_ships();
+            return scene.b_ships();
         }
-        it.a("release")?;
+        scene.a("release")?;
     }
     anyhow::bail!("取得の途中で止められない")
 }
 
-fn a_stale_holder_neither_renews_nor_releases(it: &mut Scene) -> Result<()> {
+fn a_stale_holder_neither_renews_nor_releases(scene: &mut Scene) -> Result<()> {
     // 誰も取得していなくても、失効したリースは延長できない。
-    it.a_acquires_briefly()?;
-    it.server.expire()?;
-    it.a.event("lost")?;
-    it.a("release")?.says("延長を拒否された")?;
-    it.a_acquires_briefly()?;
-    it.a.process.pause()?;
-    it.server.expire()?;
-    it.b("acquire")?.ok()?;
-    it.a.process.resume()?;
-    it.a.event("lost")?;
-    it.a("release")?.says("Lost")?;
-    it.a("acquire")?.says("Busy")?;
-    it.b("release")?.ok().map(drop)
+    scene.a_acquires_briefly()?;
+    scene.server.expire()?;
+    scene.a.event("lost")?;
+    scene.a("release")?.says("延長を拒否された")?;
+    scene.a_acquires_briefly()?;
+    scene.a.process.pause()?;
+    scene.server.expire()?;
+    scene.b("acquire")?.ok()?;
+    scene.a.process.resume()?;
+    scene.a.event("lost")?;
+    scene.a("release")?.says("Lost")?;
+    scene.a("acquire")?.says("Busy")?;
+    scene.b("release")?.ok().map(drop)
 }
 
-fn no_lock_is_waited_for_without_end(it: &mut Scene) -> Result<()> {
-    let (database, mut other) = (it.server.database, it.server.connect()?);
-    let row = format!("BEGIN; SELECT 1 FROM items WHERE sku = '{}' FOR UPDATE", it.server.name);
+fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
+    let database = scene.server.database;
+    let mut other = scene.server.connect()?;
+    let row = format!("BEGIN; SELECT 1 FROM items WHERE sku = '{}' FOR UPDATE", scene.server.name);
     let table = database.choose("BEGIN; LOCK TABLE items", "LOCK TABLES items WRITE");
     for lock in [&row, table] {
-        it.a("acquire")?.ok()?;
-        it.a("read")?.ok()?;
-        it.server.expire()?;
-        it.b("acquire")?.ok()?;
+        scene.a("acquire")?.ok()?;
+        scene.a("read")?.ok()?;
+        scene.server.expire()?;
+        scene.b("acquire")?.ok()?;
         other.execute(lock)?;
-        let (since, read) = (Instant::now(), it.b.send(on(&it.server, "read"))?);
-        it.a.call(json!({"op": "write", "value": 97}))?.says("行のロックが空かない")?;
-        it.b.reply(read)?.says("ロック")?;
+        let since = Instant::now();
+        let read = scene.b.send(on(&scene.server, "read"))?;
+        scene.a.call(json!({"op": "write", "value": 97}))?.says("行のロックが空かない")?;
+        scene.b.reply(read)?.says("ロック")?;
         ensure!(since.elapsed() < Duration::from_secs(10), "待ちすぎた");
         other.execute(database.choose("ROLLBACK", "ROLLBACK; UNLOCK TABLES"))?;
-        it.a("release")?;
-        it.b("release")?.ok()?;
+        scene.a("release")?;
+        scene.b("release")?.ok()?;
     }
     Ok(())
 }
 
 /// ドライバーは、繰り返す文をプリペアする。`SELECT *` の結果の形が変わると、それが使えなくなる。
-fn reads_outlive_a_migration(it: &mut Scene) -> Result<()> {
-    it.a("acquire")?.ok()?;
+fn reads_outlive_a_migration(scene: &mut Scene) -> Result<()> {
+    scene.a("acquire")?.ok()?;
     for change in ["ADD note TEXT", "DROP note"] {
-        it.server.execute(&format!("ALTER TABLE items {change}"))?;
+        scene.server.execute(&format!("ALTER TABLE items {change}"))?;
         // 重ねて送ると、別々のスレッドが 1 つのリースを使う。
-        let reads: Result<Vec<_>> = (0..12).map(|_| it.a.send(on(&it.server, "read"))).collect();
-        reads?.into_iter().try_for_each(|id| it.a.reply(id)?.ok().map(drop))?;
+        let mut ids = Vec::new();
+        for _ in 0..12 {
+            ids.push(scene.a.send(on(&scene.server, "read"))?);
+        }
+        for id in ids {
+            scene.a.reply(id)?.ok()?;
+        }
     }
-    it.a("release")?.ok().map(drop)
+    scene.a("release")?.ok().map(drop)
 }
 
-fn a_wrong_argument_is_named(it: &mut Scene) -> Result<()> {
-    it.a.call(json!({"op": "acquire", "name": "長".repeat(67)}))?.says("200 バイト")?;
-    it.a.call(json!({"op": "acquire", "ttl": 30}))?.says("1 秒から")?;
-    it.server.execute("CREATE TABLE bare (sku VARCHAR(200) PRIMARY KEY)")?;
+fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
+    scene.a.call(json!({"op": "acquire", "name": "長".repeat(67)}))?.says("200 バイト")?;
+    scene.a.call(json!({"op": "acquire", "ttl": 30}))?.says("1 秒から")?;
+    scene.server.execute("CREATE TABLE bare (sku VARCHAR(200) PRIMARY KEY)")?;
     // SQL で意味を持つ文字も、値としてなら使える。
-    it.a.call(json!({"op": "acquire", "name": "出荷 '%s' :name $1 ?; --"}))?.ok()?;
-    it.a("read")?.ok()?;
-    let is_go = it.app.command[0].ends_with("go/adapter");
+    scene.a.call(json!({"op": "acquire", "name": "出荷 '%s' :name $1 ?; --"}))?.ok()?;
+    scene.a("read")?.ok()?;
+    let is_go = scene.app.command[0].ends_with("go/adapter");
     if !is_go {
         // Go では、型が *sql.Tx に限る。
-        it.a("bare")?.says("トランザクションを始めた")?;
+        scene.a("bare")?.says("トランザクションを始めた")?;
     }
-    if it.server.database == Postgres && !is_go {
+    if scene.server.database == Postgres && !is_go {
         // MySQL は型を合わせてしまい、pgx は送る前に自分でエラーにする。
-        it.a.call(json!({"op": "read", "key": {"stock": "x"}}))?.says("値の型")?;
+        scene.a.call(json!({"op": "read", "key": {"stock": "x"}}))?.says("値の型")?;
     }
     for (request, words) in [
         (json!({"op": "read", "name": "unknown"}), "行がない"),
@@ -478,31 +501,31 @@ fn a_wrong_argument_is_named(it: &mut Scene) -> Result<()> {
         (json!({"op": "write", "column": "version", "value": 0}), "指定しない"),
         (json!({"op": "write", "column": "stock = 0, stock", "value": 0}), "名前に使えない"),
     ] {
-        it.a.call(request)?.says(words)?;
-        ensure!(it.server.stock()? == 100, "エラーを返したのに、書き込んでいる");
+        scene.a.call(request)?.says(words)?;
+        ensure!(scene.server.stock()? == 100, "エラーを返したのに、書き込んでいる");
     }
-    it.a("release")?.ok().map(drop)
+    scene.a("release")?.ok().map(drop)
 }
 
-fn a_wrong_setup_says_what_to_do(it: &mut Scene) -> Result<()> {
-    it.server.execute("CREATE USER stranger")?;
-    if it.server.database == Mysql {
-        it.server.execute("GRANT SELECT ON test.* TO stranger")?;
+fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
+    scene.server.execute("CREATE USER stranger")?;
+    if scene.server.database == Mysql {
+        scene.server.execute("GRANT SELECT ON test.* TO stranger")?;
     }
     let says = |name, value, words| {
-        let mut client = it.app.with(name, value).start(&it.server)?;
+        let mut client = scene.app.with(name, value).start(&scene.server)?;
         // 起動した直後は、ドライバーの読み込みだけでタイムアウトすることがある。
-        let mut attempt = || client.call(on(&it.server, "acquire"))?.says(words);
+        let mut attempt = || client.call(on(&scene.server, "acquire"))?.says(words);
         if (0..5).any(|_| attempt().is_ok()) { Ok(()) } else { attempt() }
     };
     says("DB_USER", "stranger", "GRANT")?;
     says("LOCK_ADDRS", "127.0.0.1:1", "サーバーが動いているか")?;
     // database/sql は、トランザクションの中の PostgreSQL の接続を貸さない。
-    if !(it.app.command[0].ends_with("go/adapter") && it.server.database == Postgres) {
+    if !(scene.app.command[0].ends_with("go/adapter") && scene.server.database == Postgres) {
         says("VARIANT", "manual", "自動コミット")?;
     }
-    it.server.execute("DROP TABLE job_runs")?;
-    it.a.call(it.job(3))?.says("レシピの SQL で作る")
+    scene.server.execute("DROP TABLE job_runs")?;
+    scene.a.call(scene.job(3))?.says("レシピの SQL で作る")
 }
 
 /// lockcheck の筋書きのどれでも、保証が破れないこと。SQL はどのファイルも同じなので、データベースは言語ごとに片方にする。
@@ -532,7 +555,8 @@ fn python_on_postgres() -> Result<()> {
 
 #[test]
 fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
-    let (app, mut server) = (app("python", Postgres)?, Server::start(Postgres)?);
+    let app = app("python", Postgres)?;
+    let mut server = Server::start(Postgres)?;
     for framework in ["django", "sqlalchemy"] {
         let mut client = app.with("VARIANT", framework).start(&server)?;
         server.begin()?;
@@ -550,28 +574,29 @@ fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
 
 #[test]
 fn a_job_timeout_raised_by_a_signal_is_not_swallowed() -> Result<()> {
-    let mut it = Scene::open(app("python", Postgres)?, Postgres)?;
-    it.begin()?;
-    let id = it.a_computes(json!({"alarm": 4}))?;
-    it.a.reply(id)?.says("JobTimeout")?;
-    it.other.execute("ROLLBACK")?;
-    it.b_ships()?;
-    assert_eq!(it.server.stock()?, 95);
+    let mut scene = Scene::open(app("python", Postgres)?, Postgres)?;
+    scene.begin()?;
+    let id = scene.a_computes(json!({"alarm": 4}))?;
+    scene.a.reply(id)?.says("JobTimeout")?;
+    scene.other.execute("ROLLBACK")?;
+    scene.b_ships()?;
+    assert_eq!(scene.server.stock()?, 95);
     Ok(())
 }
 
 #[test]
 fn a_forked_child_is_refused_and_the_parent_goes_on() -> Result<()> {
-    let mut it = Scene::open(app("python", Postgres)?, Postgres)?;
-    it.a("acquire")?.ok()?;
-    it.a("fork")?.says("子プロセス")?;
-    it.a("read")?.ok().map(drop)
+    let mut scene = Scene::open(app("python", Postgres)?, Postgres)?;
+    scene.a("acquire")?.ok()?;
+    scene.a("fork")?.says("子プロセス")?;
+    scene.a("read")?.ok().map(drop)
 }
 
 #[test]
 #[ignore = "Node.js が要る"]
 fn typescript_refuses_a_driver_it_cannot_check() -> Result<()> {
-    let (app, mut server) = (app("typescript", Postgres)?, Server::start(Postgres)?);
+    let app = app("typescript", Postgres)?;
+    let mut server = Server::start(Postgres)?;
     server.begin()?;
     let mut client = app.start(&server)?;
     client.call(on(&server, "acquire"))?.ok()?;
@@ -583,11 +608,11 @@ fn typescript_refuses_a_driver_it_cannot_check() -> Result<()> {
 #[test]
 #[ignore = "Go が要る"]
 fn a_panic_in_go_fails_the_job_and_frees_the_lease() -> Result<()> {
-    let mut it = Scene::open(app("go", Postgres)?, Postgres)?;
+    let mut scene = Scene::open(app("go", Postgres)?, Postgres)?;
     // ship の型アサーションが panic する。
-    it.server.execute("ALTER TABLE items ALTER stock TYPE TEXT")?;
-    it.a.call(it.job(3))?.says("panic")?;
-    it.b("acquire")?.ok().map(drop)
+    scene.server.execute("ALTER TABLE items ALTER stock TYPE TEXT")?;
+    scene.a.call(scene.job(3))?.says("panic")?;
+    scene.b("acquire")?.ok().map(drop)
 }
 
 /// 導入の手順が、カラムを足す前に旧コードを直させる理由。

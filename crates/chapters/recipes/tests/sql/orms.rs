@@ -17,6 +17,7 @@ use crate::client::{App, Client, JAVA, Reply, and, install, job, order};
 use crate::server::{Database, Server};
 use crate::sweep::{sweep, until_done};
 
+/// 本文に載せた、1 つの ORM のコード。
 struct Orm {
     title: &'static str,
     language: &'static str,
@@ -53,6 +54,7 @@ const ORMS: [Orm; 3] = [
     },
 ];
 
+/// `is_trap` なら、落とし穴の書き方に置き換えてからビルドする。
 fn app(orm: &Orm, server: &Server, is_trap: bool) -> Result<App> {
     let out = install(orm.language)?;
     let mut source = fs::read_to_string(format!("{out}/{}", orm.file))?;
@@ -60,7 +62,8 @@ fn app(orm: &Orm, server: &Server, is_trap: bool) -> Result<App> {
         source = source.replace(orm.trap[0], orm.trap[1]);
     }
     let folder = format!("{}/{}-{is_trap}", server.sandbox.directory().display(), orm.language);
-    let (file, classes) = (format!("{folder}/{}", orm.file), format!("{folder}:{out}/lib/*"));
+    let file = format!("{folder}/{}", orm.file);
+    let classes = format!("{folder}:{out}/lib/*");
     fs::create_dir(&folder)?;
     fs::write(&file, source)?;
     if orm.language != "java" {
@@ -108,7 +111,8 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
 fn bad_orders(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     // B が読んでから書くまでの間に、A の書き込みと登録が届く。
     server.begin()?;
-    let (first, second) = (pause(server, a, 3, 33)?, pause(server, b, 5, 34)?);
+    let first = pause(server, a, 3, 33)?;
+    let second = pause(server, b, 5, 34)?;
     ensure!(!resume(a, first)?.is_ok(), "B が登録したあとで、A が書けた");
     a.call(job(server, order(server, 3), 33))?.says("LeaseLost")?;
     resume(b, second)?.ok()?;
@@ -129,7 +133,8 @@ fn bad_orders(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()>
 
 fn row(orm: &Orm, server: &mut Server) -> Result<Row> {
     let right = app(orm, server, false)?;
-    let (mut a, mut b) = (right.start(server)?, right.start(server)?);
+    let mut a = right.start(server)?;
+    let mut b = right.start(server)?;
     let mut row = vec![orm.title.to_owned(), zombie(server, &mut a, &mut b)?];
     bad_orders(server, &mut a, &mut b)?;
     row.push(zombie(server, &mut app(orm, server, true)?.start(server)?, &mut b)?);

@@ -34,6 +34,8 @@ const WAITING: &str = "SELECT count(*) FROM outbox WHERE id = 'ship-{name}-5'";
 /// 倉庫がキーを忘れるまでの時間を、過ぎたことにする。
 const A_DAY_LATER: &str = "DELETE FROM inbox;
     UPDATE outbox SET retry_until = retry_until - INTERVAL '24' HOUR, due_at = '2000-01-01'";
+/// 3 個と 5 個の注文を 1 回ずつ処理したあとの、在庫と出荷の件数。
+const RIGHT: (i64, i64) = (92, 2);
 const KILLS: &[Fault] = &[Fault::KillBefore, Fault::KillAfter];
 const ROWS: [(&str, Role, &[Fault]); 4] = [
     ("ワーカーを落とす", Role::Worker, KILLS),
@@ -42,6 +44,7 @@ const ROWS: [(&str, Role, &[Fault]); 4] = [
     ("倉庫を落とす", Role::Warehouse, KILLS),
 ];
 
+/// 3 つのプロセスと、それらが使うデータベース。
 struct Shop {
     worker: Client,
     relay: Client,
@@ -62,16 +65,17 @@ fn start(app: &App, server: &Server, port: u16, role: Role) -> Result<Client> {
 
 impl Shop {
     fn open(database: Database, variant: &str) -> Result<Shop> {
-        let (out, mut server) = (install("python")?, Server::start(database)?);
+        let out = install("python")?;
+        let mut server = Server::start(database)?;
         let command = [format!("{out}/.venv/bin/python"), format!("{out}/shop.py")];
         let app = App::new(&[&command[0], &command[1]], database)?.with("VARIANT", variant);
         server.execute("CREATE TABLE shipments (sku VARCHAR(200), order_id VARCHAR(200))")?;
         let port = server.sandbox.reserve_port()?;
-        let [worker, relay, warehouse] =
-            [Role::Worker, Role::Relay, Role::Warehouse].map(|it| start(&app, &server, port, it));
-        let mut relay = relay?;
+        let worker = start(&app, &server, port, Role::Worker)?;
+        let mut relay = start(&app, &server, port, Role::Relay)?;
+        let warehouse = start(&app, &server, port, Role::Warehouse)?;
         relay.send(json!({"op": "relay"}))?;
-        Ok(Shop { worker: worker?, relay, warehouse: warehouse?, port, app, server })
+        Ok(Shop { worker, relay, warehouse, port, app, server })
     }
 
     fn start(&self, role: Role) -> Result<Client> {
@@ -107,7 +111,8 @@ impl Shop {
             Role::Relay => self.break_relay(fault, node, nth),
             Role::Warehouse => self.break_warehouse(fault, nth),
         }?;
-        self.drain().map(|()| is_trapped)
+        self.drain()?;
+        Ok(is_trapped)
     }
 
     fn break_worker(&mut self, fault: Fault, nth: usize) -> Result<bool> {
@@ -118,7 +123,8 @@ impl Shop {
         self.worker = self.start(Role::Worker)?;
         // ack がないので、キューは再配信する。先の行が送られたあとのほうが、害が出やすい。
         self.drain()?;
-        self.worker.call(self.consume(3))?.ok().map(|_| is_trapped)
+        self.worker.call(self.consume(3))?.ok()?;
+        Ok(is_trapped)
     }
 
     fn break_relay(&mut self, fault: Fault, node: usize, nth: usize) -> Result<bool> {
@@ -155,30 +161,45 @@ impl Shop {
 
     /// どのリクエストで故障を起こしても害がなければ最後の結果を、あれば最初の害を、セルにする。
     fn sweep(&mut self, role: Role, faults: &[Fault]) -> Result<String> {
-        let mut result = (0, 0);
         // 倉庫にもリクエストを送るのは、リレーだけである。
         let nodes = if role == Role::Relay { 0..2 } else { 0..1 };
-        'faults: for (node, &fault) in
-            nodes.flat_map(|node| faults.iter().map(move |it| (node, it)))
-        {
-            for nth in 1.. {
-                self.server.begin()?;
-                self.worker.call(self.consume(5))?.ok()?;
-                let is_trapped = self.drain().and_then(|()| self.break_at(role, fault, node, nth));
-                let is_trapped = is_trapped.with_context(|| format!("{nth} 番目の {fault:?}"))?;
-                result = (self.server.stock()?, self.server.number(SHIPPED)?);
-                if result != (92, 2) {
-                    break 'faults;
-                }
-                if !is_trapped {
-                    ensure!(nth > [4, 1][node], "故障を起こせていない");
-                    break;
+        for node in nodes {
+            for &fault in faults {
+                let books = self.break_each_request(role, fault, node)?;
+                if books != RIGHT {
+                    return Ok(cell(books));
                 }
             }
         }
-        let words = format!("在庫 {}、出荷 {} 件", result.0, result.1);
-        Ok(Status::of(result != (92, 2)).cell(&words).to_string())
+        Ok(cell(RIGHT))
     }
+
+    /// `node` へのリクエストに、1 番目から順に故障を起こす。合わなかった最初の在庫と出荷の件数か、[`RIGHT`] を返す。
+    fn break_each_request(&mut self, role: Role, fault: Fault, node: usize) -> Result<(i64, i64)> {
+        for nth in 1.. {
+            self.server.begin()?;
+            self.worker.call(self.consume(5))?.ok()?;
+            self.drain()?;
+            let is_trapped = self
+                .break_at(role, fault, node, nth)
+                .with_context(|| format!("{nth} 番目の {fault:?}"))?;
+            let books = (self.server.stock()?, self.server.number(SHIPPED)?);
+            if books != RIGHT {
+                return Ok(books);
+            }
+            if !is_trapped {
+                // データベースへは 4 つ以上、倉庫へは 1 つ以上のリクエストがあるはずである。
+                ensure!(nth > [4, 1][node], "故障を起こせていない");
+                break;
+            }
+        }
+        Ok(RIGHT)
+    }
+}
+
+fn cell(books: (i64, i64)) -> String {
+    let (stock, shipments) = books;
+    Status::of(books != RIGHT).cell(&format!("在庫 {stock}、出荷 {shipments} 件")).to_string()
 }
 
 /// `client` のリクエストが捕まるか、アウトボックスが空になるまで待ち、行が残っているかを返す。
@@ -218,7 +239,8 @@ fn keeps_its_rules(database: Database) -> Result<()> {
     a_forgotten_key_is_not_sent_again(&mut shop)?;
     a_key_is_applied_once(&mut shop)?;
     a_missing_key_is_refused(&mut shop)?;
-    let (consume, relay) = (shop.consume(3), json!({"op": "relay"}));
+    let consume = shop.consume(3);
+    let relay = json!({"op": "relay"});
     let start = |name, value| shop.app.with(name, value).start(&shop.server);
     start("VARIANT", "autocommit")?.call(consume.clone())?.says("トランザクションの中で")?;
     if database == Database::Postgres {
@@ -292,12 +314,18 @@ fn a_missing_key_is_refused(shop: &mut Shop) -> Result<()> {
 
 fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
-    let post = |user: u64, key: &str, count| json!({"op": "post", "user": user, "key": key, "order": order(&shop.server, count)});
-    let (mut a, mut b) = (shop.start(Role::Worker)?, shop.start(Role::Worker)?);
+    let post = |user: u64, key: &str, count| {
+        let order = order(&shop.server, count);
+        json!({"op": "post", "user": user, "key": key, "order": order})
+    };
+    let mut a = shop.start(Role::Worker)?;
+    let mut b = shop.start(Role::Worker)?;
     for round in 0..20 {
         let request = post(1, &format!("key-{round}"), 3);
-        let (first, second) = (a.send(request.clone())?, b.send(request)?);
-        let (first, second) = (a.reply(first)?.ok()?, b.reply(second)?.ok()?);
+        let first = a.send(request.clone())?;
+        let second = b.send(request)?;
+        let first = a.reply(first)?.ok()?;
+        let second = b.reply(second)?.ok()?;
         ensure!(first["msg"] == second["msg"], "同時に届いた同じキーに、違う応答を返した");
     }
     ensure!(a.call(post(1, "key-0", 5))?.ok()?["value"] == 422, "キーの使い回しを見逃した");

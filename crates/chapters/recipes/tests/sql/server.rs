@@ -59,6 +59,7 @@ impl Database {
     }
 }
 
+/// テストが、アプリケーションを通さずに使う接続。
 pub enum Connection {
     Postgres(Box<postgres::Client>),
     Mysql(mysql::Client<TcpStream>),
@@ -89,6 +90,7 @@ fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
     Some((0..row.len()).map(|column| row.get(column).unwrap_or_default().to_owned()).collect())
 }
 
+/// 起動したデータベースと、いまの場面。
 pub struct Server {
     pub database: Database,
     pub db: Connection,

@@ -49,7 +49,8 @@ pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) ->
         let stock = server.stock()?;
         ensure!(stock == 92, "{nth} 番目の {:?} の {trap:?} で、在庫が {stock}", a.trapped());
     }
-    let wanted = i64::from(trap == Trap::LoseReply);
+    // 応答を失えば、エラーなのに記録は残る。止められて拒否されれば、記録は残らない。
+    let wanted = if trap == Trap::LoseReply { 1 } else { 0 };
     ensure!(recorded.contains(&wanted), "COMMIT の応答を失う場合か、拒否される場合に届いていない");
     Ok(())
 }

@@ -68,7 +68,9 @@ fn the_detector_forgets_a_long_gap_after_its_window() {
     let mut detector = Detector::new(200);
     let calm = detector.length();
     detector.hear(2_000);
-    (0..99).for_each(|_| detector.hear(200));
+    for _ in 0..99 {
+        detector.hear(200);
+    }
     assert_eq!((calm, detector.length()), (762, 1_224));
     detector.hear(200);
     assert_eq!(detector.length(), calm);

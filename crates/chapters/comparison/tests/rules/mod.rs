@@ -15,8 +15,10 @@ fn printed() -> Result<Vec<(Batch, Outcome)>> {
     for (name, faults) in [("whole", Fault::BASIC), ("failovers", Fault::FAILOVERS)] {
         let table = chapter.tables.iter().find(|it| it.name == name).context("表がない")?;
         for ((_, design), row) in ROWS.into_iter().zip((table.make)()?.rows) {
-            for (fault, text) in faults.into_iter().zip(&row[1..]).filter(|it| it.1 != "使わない")
-            {
+            for (fault, text) in faults.into_iter().zip(&row[1..]) {
+                if text == "使わない" {
+                    continue;
+                }
                 let outcome =
                     Outcome::ALL.into_iter().find(|it| it.word() == Cell::read(text).words);
                 cells.push((Batch::new(design, fault), outcome.context("結末のないセル")?));
@@ -32,8 +34,10 @@ fn actions(batch: Batch, state: State) -> Vec<Action> {
     actions
 }
 
+/// 初期状態から行けるすべての状態。`can_fail` でなければ、故障は起こさない。
 fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
-    let (mut seen, mut stack) = (HashSet::new(), vec![batch.start()]);
+    let mut seen = HashSet::new();
+    let mut stack = vec![batch.start()];
     while let Some(state) = stack.pop() {
         if !seen.insert(state) {
             continue;
@@ -41,7 +45,9 @@ fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
         for action in actions(batch, state) {
             let mut next = state;
             assert!(batch.step(&mut next, action, &mut Vec::new()), "{action:?}");
-            stack.extend((can_fail || action != Action::Fail).then_some(next));
+            if can_fail || action != Action::Fail {
+                stack.push(next);
+            }
         }
     }
     seen
@@ -49,16 +55,17 @@ fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
 
 /// 在庫と倉庫に残りうる、いちばん悪い害。表を作ったモニターも出来事も使わずに決める。
 fn damage(batch: Batch, can_fail: bool) -> Option<Outcome> {
-    let of = |State { database, shipments, .. }| {
+    let damage_in = |State { database, shipments, .. }| {
         let done = (0..ORDERS.len()).filter(|it| database.processed[*it]);
         assert!(done.clone().all(|it| shipments[it] > 0), "出荷せずに処理済みにした");
         match database.stock + done.map(|it| ORDERS[it]).sum::<i64>() - comparison::STOCK {
             1.. => Some(Outcome::Lost),
             ..0 => Some(Outcome::Overdrawn),
-            0 => shipments.iter().any(|times| *times > 1).then_some(Outcome::Doubled),
+            0 if shipments.iter().any(|times| *times > 1) => Some(Outcome::Doubled),
+            0 => None,
         }
     };
-    reachable(batch, can_fail).into_iter().filter_map(of).max()
+    reachable(batch, can_fail).into_iter().filter_map(damage_in).max()
 }
 
 #[test]
@@ -69,11 +76,8 @@ fn searches_are_pinned() -> Result<(), golden::Stale> {
 #[test]
 fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
     for (batch, outcome) in printed()? {
-        assert_eq!(
-            damage(batch, true),
-            Some(outcome).filter(|it| *it >= Outcome::Doubled),
-            "{batch:?}"
-        );
+        let expected = if outcome >= Outcome::Doubled { Some(outcome) } else { None };
+        assert_eq!(damage(batch, true), expected, "{batch:?}");
     }
     Ok(())
 }
@@ -93,6 +97,7 @@ fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
         let states = reachable(batch, true).into_iter();
         let failing = states.filter(|it| actions(batch, *it).contains(&Action::Fail));
         let phases: HashSet<_> = failing.map(|it| discriminant(&it.workers[0].phase)).collect();
+        // 遅延は書き込みの直前にしか起きない。ロックがなければ、取得と解放の段階がない。
         let expected = match (batch.fault, batch.design.service) {
             (Fault::Delay, _) => 1,
             (_, Service::None) => 3,
@@ -115,11 +120,8 @@ fn without_a_fault_no_design_does_damage() {
 fn every_keyed_design_needs_both_its_key_and_its_guard() {
     for (name, design) in ROWS.into_iter().filter(|(_, it)| it.has_key) {
         let keyless = Batch::new(Design { has_key: false, ..design }, Fault::Crash);
-        assert_eq!(
-            damage(keyless, design.service != Service::None),
-            Some(Outcome::Doubled),
-            "{name}"
-        );
+        let needs_a_fault = design.service != Service::None;
+        assert_eq!(damage(keyless, needs_a_fault), Some(Outcome::Doubled), "{name}");
         let unguarded = Batch::new(Design { guard: Guard::Unguarded, ..design }, Fault::Pause);
         assert_eq!(damage(unguarded, true), Some(Outcome::Lost), "{name}");
     }

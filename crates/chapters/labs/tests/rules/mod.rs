@@ -31,10 +31,8 @@ fn every_product_has_a_lab_that_loses_and_one_that_refuses() -> Result<()> {
     for product in Product::ALL {
         let all = chosen(|lab| lab.product() == product)?;
         for outcome in [Outcome::Lost, Outcome::Refused] {
-            assert!(
-                all.iter().any(|(_, it)| Outcome::of(it) == outcome),
-                "{product:?} {outcome:?}"
-            );
+            let is_shown = all.iter().any(|(_, operations)| Outcome::of(operations) == outcome);
+            assert!(is_shown, "{product:?} {outcome:?}");
         }
     }
     Ok(())
@@ -124,6 +122,7 @@ fn both_survivors_of_an_etcd_leader_keep_the_key() -> Result<()> {
 #[test]
 fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> {
     for (lab, operations) in chosen(|lab| lab.name.starts_with("pgbouncer"))? {
+        // 取得の試みごとの、文を実行した接続の番号と、取得できたか。
         let attempts = operations.iter().filter_map(|it| match &it.event {
             Event::Acquired { votes, .. } | Event::Busy(_, votes) => {
                 votes.iter().enumerate().find_map(|(at, vote)| Some((at, (*vote)?)))
@@ -139,11 +138,8 @@ fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> 
 #[test]
 fn every_record_is_on_one_clock() -> Result<()> {
     for (lab, operations) in chosen(|_| true)? {
-        assert!(
-            operations.iter().flat_map(|it| [it.called, it.completed]).is_sorted(),
-            "{}",
-            lab.name
-        );
+        let times = operations.iter().flat_map(|it| [it.called, it.completed]);
+        assert!(times.is_sorted(), "{}", lab.name);
     }
     Ok(())
 }

@@ -7,7 +7,7 @@ use chart::Timeline;
 use golden::{RunCell, lines};
 use rusqlite::named_params;
 
-use crate::stock::{Guard, Stock, Writer};
+use self::stock::{Guard, Stock, Writer};
 
 const A: Writer = Writer { name: "A", token: 1, count: 3 };
 const B: Writer = Writer { name: "B", token: 2, count: 5 };
@@ -53,7 +53,8 @@ fn rereading_zombie(stock: &mut Stock) -> Result<()> {
 }
 
 fn one_token(stock: &mut Stock) -> Result<()> {
-    let (first, second) = (stock.read(FIRST)?, stock.read(SECOND)?);
+    let first = stock.read(FIRST)?;
+    let second = stock.read(SECOND)?;
     stock.write(FIRST, first)?;
     if !stock.write(SECOND, second)? {
         stock.take(SECOND)?;
@@ -75,6 +76,7 @@ fn bypass(stock: &mut Stock) -> Result<()> {
     stock.write(A, seen).map(drop)
 }
 
+/// 起きた害の言葉と、図を返す。
 fn play((name, writers, steps): Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline)> {
     let mut stock = Stock::new(&format!("{name}({})", guard.name()), guard, writers)?;
     steps(&mut stock)?;
@@ -87,7 +89,8 @@ fn pin(name: &str, json: &str) -> Result<()> {
 
 #[test]
 fn a_zombie_that_reads_after_waking_passes_the_version() -> Result<()> {
-    pin("zombie", &play(REREADING_ZOMBIE, Guard::Version)?.1.to_json()?)
+    let (_, run) = play(REREADING_ZOMBIE, Guard::Version)?;
+    pin("zombie", &run.to_json()?)
 }
 
 #[test]

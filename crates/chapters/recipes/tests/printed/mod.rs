@@ -1,5 +1,8 @@
 //! 4 つのファイルとステップ 11 の解答には、空白を除いて同じ SQL が入っていなければならない。
 
+const RECIPE: &str = include_str!("../../../../../book/files/lease.py");
+const SOLUTION: &str = include_str!("../../src/postgres.sql");
+
 fn squeeze(text: &str) -> String {
     text.split_whitespace().collect()
 }
@@ -7,11 +10,11 @@ fn squeeze(text: &str) -> String {
 /// 解答は、レシピの文の後ろに、応答のための `RETURNING` と、プロトコルの求める条件を足してある。
 #[test]
 fn step_11_shares_its_updates_with_the_recipe() {
-    let recipe = include_str!("../../../../book/files/lease.py")
+    let recipe = RECIPE
         .replace("FROM set_config('lock_timeout', '2s', true)", "")
         .replace("{table}", "items")
         .replace("{key}", "sku = :sku");
-    let solution = squeeze(include_str!("../src/postgres.sql"));
+    let solution = squeeze(SOLUTION);
     for (verb, name) in [
         ("ACQUIRE", "acquire"),
         ("RENEW", "renew"),
@@ -24,19 +27,29 @@ fn step_11_shares_its_updates_with_the_recipe() {
     }
 }
 
+/// レシピの書き込みはバージョンも比べるので、`APPLY` と同じ文にはならない。トークンの条件があることを、直接確かめる。
+#[test]
+fn step_11_writes_the_stock_only_under_the_token() {
+    let (_, write) = SOLUTION.split_once("UPDATE items SET stock").unwrap();
+    let (write, _) = write.split_once(';').unwrap();
+    assert!(write.ends_with("AND fence_token <= :token"), "古いトークンでも書ける: {write}");
+}
+
 #[test]
 fn every_file_holds_the_same_sql() {
-    let python = include_str!("../../../../book/files/lease.py");
     let others = [
-        include_str!("../../../../book/files/lease.ts"),
-        include_str!("../../../../book/files/lease.go"),
-        include_str!("../../../../book/files/Leases.java"),
+        include_str!("../../../../../book/files/lease.ts"),
+        include_str!("../../../../../book/files/lease.go"),
+        include_str!("../../../../../book/files/Leases.java"),
     ];
     let is_sql = |it: &&str| it.contains("= :") || it.contains("(:") || it.contains("{key}");
-    let statements: Vec<_> =
-        python.split("TRIES").take(1).flat_map(|it| it.split('"')).filter(is_sql).collect();
+    // SQL は、最初の定数 TRIES より前にまとめてある。
+    let (head, _) = RECIPE.split_once("TRIES").unwrap();
+    let statements: Vec<_> = head.split('"').filter(is_sql).collect();
     assert_eq!(statements.len(), 17);
     for file in others.map(squeeze) {
-        statements.iter().for_each(|sql| assert!(file.contains(&squeeze(sql)), "{sql}"));
+        for sql in &statements {
+            assert!(file.contains(&squeeze(sql)), "{sql}");
+        }
     }
 }

@@ -12,7 +12,8 @@ fn searches_are_pinned() -> anyhow::Result<()> {
 /// 誰も書けないモデルや、書き込みの遅れないモデルなら、どの性質も守られてしまう。
 #[test]
 fn every_design_takes_all_orders_and_only_a_guarded_stock_refuses_a_late_write() {
-    for (name, shop) in explore::shops() {
+    // 2 回書けるモデルは、1 回書くモデルの実行をすべて含む。状態の少ないほうで確かめれば足りる。
+    for (name, shop) in explore::shops().filter(|(_, shop)| shop.writes == 1) {
         let all = graph(&shop);
         let is_done =
             |state: &State| state.stock == 0b111 && state.network.iter().any(|write| write.by == B);

@@ -22,11 +22,14 @@ fn only_the_first_write_on_a_version_wins_and_only_a_new_holder_is_counted() {
 #[test]
 fn workers_never_overlap_exactly_when_the_margin_covers_the_drain() {
     assert_eq!(Timing::KUBERNETES.margin(), Some(3));
-    for (renew_deadline, retry_period) in (5..15).flat_map(|it| (1..5).map(move |n| (it, n))) {
-        let timing = Timing { renew_deadline, retry_period, ..CUT.timing };
-        for drain in 0..6 {
-            let scenario = Scenario { timing, drain, ..CUT };
-            assert_eq!(never_overlaps(scenario), timing.margin() >= Some(drain), "{scenario:?}");
+    for renew_deadline in 5..15 {
+        for retry_period in 1..5 {
+            let timing = Timing { renew_deadline, retry_period, ..CUT.timing };
+            for drain in 0..6 {
+                let scenario = Scenario { timing, drain, ..CUT };
+                let is_covered = timing.margin() >= Some(drain);
+                assert_eq!(never_overlaps(scenario), is_covered, "{scenario:?}");
+            }
         }
     }
 }

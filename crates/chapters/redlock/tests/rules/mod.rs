@@ -41,7 +41,8 @@ fn a_key_lives_for_the_ttl_from_when_it_landed() -> Result<()> {
 
 #[test]
 fn a_restarted_node_grants_nothing_until_the_ttl_is_over() -> Result<()> {
-    let (recovery, fault) = (Recovery::Wait, Some(Fault::Restart));
+    let recovery = Recovery::Wait;
+    let fault = Some(Fault::Restart);
     let cluster = Cluster { recovery, fault, ..Cluster::new(3, 3) };
     assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick])?, Some(2));
     assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick, Tick])?, Some(3));

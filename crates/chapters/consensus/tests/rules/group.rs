@@ -20,14 +20,13 @@ impl Group {
 
     /// `node` が立候補する。当選したか。
     pub fn elect(&mut self, node: usize, reached: Nodes) -> bool {
-        let Some(candidate) = self.nodes.get_mut(node) else { return false };
-        candidate.campaign(&self.rules);
+        self.nodes[node].campaign(&self.rules);
         self.round(node, reached)
     }
 
     /// `node` が `command` をログに追加し、複製する。コミットできたか。
     pub fn commit(&mut self, node: usize, command: Command, reached: Nodes) -> bool {
-        if !self.nodes.get_mut(node).is_some_and(|it| it.propose(&self.rules, command)) {
+        if !self.nodes[node].propose(&self.rules, command) {
             return false;
         }
         self.round(node, reached);
@@ -38,12 +37,12 @@ impl Group {
     pub fn round(&mut self, node: usize, reached: Nodes) -> bool {
         let replies = reached.iter().filter_map(|to| self.exchange(node, to));
         let agreed = 1 + replies.filter(|reply| *reply != Body::Refused).count();
-        self.rules.is_majority(agreed) && self.nodes.get(node).is_some_and(Node::is_leader)
+        self.rules.is_majority(agreed) && self.nodes[node].is_leader()
     }
 
     fn exchange(&mut self, from: usize, to: usize) -> Option<Body> {
-        let request = self.nodes.get(from)?.request(to, 0)?;
-        let reply = self.nodes.get_mut(to)?.receive(&self.rules, &request)?;
+        let request = self.nodes[from].request(to, 0)?;
+        let reply = self.nodes[to].receive(&self.rules, &request)?;
         self.nodes[from].receive(&self.rules, &reply);
         Some(reply.body)
     }

@@ -64,11 +64,8 @@ pub fn each_run_counts_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) ->
         if is_repeated {
             run("ROLLBACK")?;
         }
-        assert_eq!(
-            run("SELECT CAST(stock AS CHAR(3)) FROM items")?.concat().trim(),
-            stock,
-            "{why}"
-        );
+        let left = run("SELECT CAST(stock AS CHAR(3)) FROM items")?.concat();
+        assert_eq!(left.trim(), stock, "{why}");
     }
     assert_eq!(run(MISSING)?, ["2026-12-20T02:00+09:00"], "記録のない回だけが見つかる");
     assert_eq!(run(&MISSING.replace("shipping", "billing"))?.len(), 2, "記録はジョブごとである");

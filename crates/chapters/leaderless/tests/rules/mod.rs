@@ -39,7 +39,8 @@ fn a_packed_timestamp_keeps_the_order_and_never_overflows() -> Result<()> {
 
 #[test]
 fn a_replica_keeps_the_newer_write_in_whatever_order_they_arrive() {
-    let (old, new) = (write(97, 1, 9), write(95, 2, 1));
+    let old = write(97, 1, 9);
+    let new = write(95, 2, 1);
     let mut replica = Replica { stored: write(100, 1, 1) };
     assert!(replica.write(new));
     assert!(!replica.write(old), "古いほうは拒否する");
@@ -55,7 +56,8 @@ fn a_replica_that_has_not_seen_the_new_holder_accepts_the_old_one() {
 
 #[test]
 fn a_read_chooses_by_the_timestamp_and_not_by_the_number_of_replicas() {
-    let (old, new) = (write(97, 1, 9), write(95, 2, 1));
+    let old = write(97, 1, 9);
+    let new = write(95, 2, 1);
     assert_eq!(newest(&[old, new, old]), Some(new));
     assert_eq!(newest(&[]), None);
 }
@@ -112,7 +114,8 @@ fn two_writes_from_the_same_stock_both_succeed_and_one_is_lost() -> Result<()> {
 
 #[test]
 fn a_write_cannot_land_before_it_is_sent_or_twice() {
-    let (write, land) = (Action::Write(A, Nodes::NONE), Action::Land(A, 0));
+    let write = Action::Write(A, Nodes::NONE);
+    let land = Action::Land(A, 0);
     assert!(Cluster::QUORUM.replay(&[write, land]).is_ok());
     assert!(Cluster::QUORUM.replay(&[land]).is_err());
     assert!(Cluster::QUORUM.replay(&[write, land, land]).is_err());

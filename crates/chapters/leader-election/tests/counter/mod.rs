@@ -32,6 +32,7 @@ fn is_always_ordered(state: State, rereads: bool) -> bool {
     [A, B, C].into_iter().all(|client| {
         let mut next = state;
         let me = &mut next.processes[client as usize];
+        // 手順は、取得する、カウンターを進める、ワーカーを起動する、の 3 つである。
         match me.done {
             0 => {
                 assert!(next.lease.update(state.lease.resource_version, Some(client)));

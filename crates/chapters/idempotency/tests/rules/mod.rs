@@ -76,7 +76,9 @@ fn the_printed_boxes_and_runs_work_on_sqlite() -> anyhow::Result<()> {
     let db = rusqlite::Connection::open_in_memory()?;
     db.execute_batch("CREATE TABLE items (id INT, stock TEXT); INSERT INTO items VALUES (42, 10)")?;
     let run = |sql: &str| {
-        if !sql.starts_with("SELECT") && !sql.starts_with("WITH") && !sql.contains("RETURNING") {
+        let returns_rows =
+            sql.starts_with("SELECT") || sql.starts_with("WITH") || sql.contains("RETURNING");
+        if !returns_rows {
             db.execute_batch(sql)?;
             return Ok(Vec::new());
         }
