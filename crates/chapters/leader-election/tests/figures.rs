@@ -1,9 +1,4 @@
 //! 章の図と表を、スナップショットに固定する。本は、このスナップショットから組み立てる。
-//!
-//! ほかのテストも、ここにモジュールとして入れる。実行ファイルを分けると、その数だけリンクを待つ。
-
-mod counter;
-mod rules;
 
 #[test]
 fn every_figure_and_table_is_pinned() -> anyhow::Result<()> {

@@ -8,7 +8,7 @@ use postgres::error::SqlState;
 
 use super::{has_waiter, number, start_postgres, values};
 
-#[path = "../../../idempotency/tests/rules/recipes.rs"]
+#[path = "../../../idempotency/tests/recipes/mod.rs"]
 mod idempotency;
 
 const ITEMS: &str = "

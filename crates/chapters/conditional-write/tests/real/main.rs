@@ -7,7 +7,7 @@ use chart::Timeline;
 use golden::{RunCell, lines};
 use rusqlite::named_params;
 
-use self::stock::{Guard, Stock, Writer};
+use crate::stock::{Guard, Stock, Writer};
 
 const A: Writer = Writer { name: "A", token: 1, count: 3 };
 const B: Writer = Writer { name: "B", token: 2, count: 5 };

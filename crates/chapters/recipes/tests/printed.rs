@@ -1,7 +1,7 @@
 //! 4 つのファイルとステップ 11 の解答には、空白を除いて同じ SQL が入っていなければならない。
 
-const RECIPE: &str = include_str!("../../../../../book/files/lease.py");
-const SOLUTION: &str = include_str!("../../src/postgres.sql");
+const RECIPE: &str = include_str!("../../../../book/files/lease.py");
+const SOLUTION: &str = include_str!("../src/postgres.sql");
 
 fn squeeze(text: &str) -> String {
     text.split_whitespace().collect()
@@ -38,9 +38,9 @@ fn step_11_writes_the_stock_only_under_the_token() {
 #[test]
 fn every_file_holds_the_same_sql() {
     let others = [
-        include_str!("../../../../../book/files/lease.ts"),
-        include_str!("../../../../../book/files/lease.go"),
-        include_str!("../../../../../book/files/Leases.java"),
+        include_str!("../../../../book/files/lease.ts"),
+        include_str!("../../../../book/files/lease.go"),
+        include_str!("../../../../book/files/Leases.java"),
     ];
     let is_sql = |it: &&str| it.contains("= :") || it.contains("(:") || it.contains("{key}");
     // SQL は、最初の定数 TRIES より前にまとめてある。
