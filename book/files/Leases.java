@@ -52,44 +52,54 @@ import javax.sql.DataSource;
 public final class Leases {
   /** データベースによって違う文。:名前 には値が、{名前} には検査した識別子が入る。 */
   public record Dialect(
-      String quote, String create, String acquire, String renew, String register, String start, String finish) {}
+      String quote,
+      String create,
+      String acquire,
+      String renew,
+      String register,
+      String start,
+      String finish) {}
 
-  public static final Dialect POSTGRES = new Dialect(
-      /* quote= */ "\"",
-      /* create= */ "INSERT INTO leases (name) VALUES (:name) ON CONFLICT DO NOTHING",
-      /* acquire= */ """
+  public static final Dialect POSTGRES =
+      new Dialect(
+          /* quote= */ "\"",
+          /* create= */ "INSERT INTO leases (name) VALUES (:name) ON CONFLICT DO NOTHING",
+          /* acquire= */ """
           UPDATE leases SET holder = :holder, token = token + 1,
             expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
           WHERE name = :name AND expires_at <= clock_timestamp()""",
-      /* renew= */ """
+          /* renew= */ """
           UPDATE leases SET expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
           WHERE name = :name AND holder = :holder AND expires_at > clock_timestamp()""",
-      /* register= */ """
+          /* register= */ """
           UPDATE {table} SET fence_token = :token
           FROM set_config('lock_timeout', '2s', true)
           WHERE {key} AND fence_token < :token""",
-      /* start= */ "INSERT INTO job_runs (id, name) VALUES (:run, :name) ON CONFLICT DO NOTHING",
-      /* finish= */ "UPDATE job_runs SET finished_at = now(), error = :error WHERE id = :run");
-  public static final Dialect MYSQL = new Dialect(
-      /* quote= */ "`",
-      /* create= */ "INSERT IGNORE INTO leases (name) VALUES (:name)",
-      /* acquire= */ """
+          /* start= */ "INSERT INTO job_runs (id, name) VALUES (:run, :name) ON CONFLICT DO NOTHING",
+          /* finish= */ "UPDATE job_runs SET finished_at = now(), error = :error WHERE id = :run");
+  public static final Dialect MYSQL =
+      new Dialect(
+          /* quote= */ "`",
+          /* create= */ "INSERT IGNORE INTO leases (name) VALUES (:name)",
+          /* acquire= */ """
           UPDATE leases SET holder = :holder, token = token + 1,
             expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
           WHERE name = :name AND expires_at <= UTC_TIMESTAMP(6)""",
-      /* renew= */ """
+          /* renew= */ """
           UPDATE leases SET expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
           WHERE name = :name AND holder = :holder AND expires_at > UTC_TIMESTAMP(6)""",
-      /* register= */ "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
-      /* start= */ "INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
-      /* finish= */ "UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run");
-  private static final String TOKEN = "SELECT token FROM leases WHERE name = :name AND holder = :holder";
+          /* register= */ "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
+          /* start= */ "INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
+          /* finish= */ "UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run");
+  private static final String TOKEN =
+      "SELECT token FROM leases WHERE name = :name AND holder = :holder";
   private static final String RELEASE =
       "UPDATE leases SET holder = NULL, expires_at = DEFAULT WHERE name = :name AND holder = :holder";
   private static final String CATCH_UP =
       "UPDATE leases SET token = :seen WHERE name = :name AND holder = :holder AND token < :seen";
   private static final String READ = "SELECT * FROM {table} WHERE {key}";
-  private static final String WRITE = """
+  private static final String WRITE =
+      """
       UPDATE {table} SET {changes} version = version + 1
       WHERE {key} AND fence_token = :token AND version = :version""";
 
@@ -102,13 +112,17 @@ public final class Leases {
       "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す";
 
   private static final System.Logger LOG = System.getLogger(Leases.class.getName());
+
   /** 外側のリースの名前と、保持できる期限。 */
   private static final ThreadLocal<Map<String, Long>> HELD = ThreadLocal.withInitial(HashMap::new);
-  private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
-    var thread = new Thread(task, "lease");
-    thread.setDaemon(true);
-    return thread;
-  });
+
+  private static final ExecutorService THREADS =
+      Executors.newCachedThreadPool(
+          task -> {
+            var thread = new Thread(task, "lease");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   /** エラーの種類。 */
   public enum Kind {
@@ -127,13 +141,17 @@ public final class Leases {
     /** データベースが応答しないか、ロックが空かない。 */
     UNAVAILABLE;
 
-    private LeaseException error(String message) { return new LeaseException(this, message, null); }
+    private LeaseException error(String message) {
+      return new LeaseException(this, message, null);
+    }
 
     private LeaseException error(String message, Throwable cause) {
       return new LeaseException(this, message + "(" + cause + ")", cause);
     }
 
-    private boolean matches(Throwable error) { return error instanceof LeaseException it && it.kind == this; }
+    private boolean matches(Throwable error) {
+      return error instanceof LeaseException it && it.kind == this;
+    }
   }
 
   /** このファイルのエラー。Spring がロールバックするよう、非検査例外にする。 */
@@ -170,7 +188,9 @@ public final class Leases {
 
   /** read が返す行。1 回の write にだけ使える。 */
   public record Row(Lease lease, String table, Map<String, ?> key, Map<String, Object> values) {
-    public long getLong(String name) { return ((Number) values.get(name)).longValue(); }
+    public long getLong(String name) {
+      return ((Number) values.get(name)).longValue();
+    }
   }
 
   private record Bound(String sql, List<Object> params) {}
@@ -213,6 +233,7 @@ public final class Leases {
     return HELD.get().values().stream().reduce(now() + options.within.toMillis(), Math::min);
   }
 
+  /** runJob の 1 回の実行。期限まで、リースを取り直しては残りの注文を処理する。 */
   private final class Job {
     final Options options;
     final Callable<List<String>> pending;
@@ -262,8 +283,8 @@ public final class Leases {
         }
         waitFor(new CompletableFuture<>(), Math.min(BACKOFF, deadline - now()));
       }
-      return Kind.FAILED.error("ジョブ " + options.name + " が時間内に終わらない。最後に始めた処理: " + step
-          + "。最後のエラー: " + lastError);
+      return Kind.FAILED.error(
+          "ジョブ " + options.name + " が時間内に終わらない。最後に始めた処理: " + step + "。最後のエラー: " + lastError);
     }
 
     void attempt() throws Exception {
@@ -271,11 +292,13 @@ public final class Leases {
       send(List.of(RELEASE, sql.start), args, null, Math.min(LIMIT, deadline - now()));
       var lease = new Lease(options, deadline);
       args.put("holder", lease.args.get("holder"));
-      var done = THREADS.submit(() -> {
-        HELD.set(new HashMap<>(outers));
-        lease.hold(this::drain);
-        return null;
-      });
+      var done =
+          THREADS.submit(
+              () -> {
+                HELD.set(new HashMap<>(outers));
+                lease.hold(this::drain);
+                return null;
+              });
       try {
         done.get(deadline - now(), MILLISECONDS);
       } finally {
@@ -287,7 +310,8 @@ public final class Leases {
     void drain(Lease lease) throws Exception {
       for (var orders = listOrders(); !orders.isEmpty(); orders = listOrders()) {
         if (orders.stream().noneMatch(this::isOpen)) {
-          var examples = orders.stream().limit(5).map(id -> id + "(" + reasons.get(id) + ")").toList();
+          var examples =
+              orders.stream().limit(5).map(id -> id + "(" + reasons.get(id) + ")").toList();
           throw Kind.REFUSED.error(orders.size() + " 件の注文をあきらめた: " + examples);
         }
         for (var id : orders) {
@@ -301,7 +325,9 @@ public final class Leases {
       return pending.call();
     }
 
-    boolean isOpen(String id) { return tries.getOrDefault(id, 0) < TRIES; }
+    boolean isOpen(String id) {
+      return tries.getOrDefault(id, 0) < TRIES;
+    }
 
     void tryOrder(Lease lease, String id) {
       lease.check();
@@ -359,7 +385,9 @@ public final class Leases {
     }
 
     /** フェンシングトークン。 */
-    public long token() { return ((Number) args.get("token")).longValue(); }
+    public long token() {
+      return ((Number) args.get("token")).longValue();
+    }
 
     /** リースを失うか処理が終わると、その理由を値として完了する。コールバックは runJob を待たせない。 */
     public CompletableFuture<String> lost() {
@@ -383,7 +411,8 @@ public final class Leases {
      */
     public Row read(String table, Map<String, ?> key) {
       check();
-      var row = select(List.of(sql.register, READ), new Row(this, table, new TreeMap<>(key), Map.of()));
+      var row =
+          select(List.of(sql.register, READ), new Row(this, table, new TreeMap<>(key), Map.of()));
       long seen = row.getLong("fence_token");
       if (seen > token()) {
         // まだ持ち主なら、登録したのは別の名前のリースである。次の取得で、そのトークンを追い越す。
@@ -403,13 +432,16 @@ public final class Leases {
      */
     public void write(Connection tx, Row row, Map<String, ?> changes) throws SQLException {
       check();
-      if (row.lease != this || changes.containsKey("version") || changes.containsKey("fence_token")) {
+      if (row.lease != this
+          || changes.containsKey("version")
+          || changes.containsKey("fence_token")) {
         throw Kind.REFUSED.error("write には、同じリースで read した行を渡し、version と fence_token は指定しない");
       }
       if (tx.getAutoCommit()) throw Kind.REFUSED.error("write には、トランザクションを始めた接続を渡す");
       if (execute(tx, bind(WRITE, args, row, changes)).count == 1) return;
       var committed = select(List.of(READ), row);
-      if (committed.getLong("fence_token") != token() || committed.getLong("version") != row.getLong("version")) {
+      if (committed.getLong("fence_token") != token()
+          || committed.getLong("version") != row.getLong("version")) {
         throw Kind.CONFLICT.error(row.table + " の行 " + row.key + " が、読んだあとで変わった");
       }
       // ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある。
@@ -421,7 +453,9 @@ public final class Leases {
       if (rows.isEmpty()) throw Kind.MISSING.error(row.table + " に、" + row.key + " の行がない");
       if (rows.size() > 1) throw Kind.REFUSED.error(row.key + " は一意でない。主キーのカラムをすべて渡す");
       var values = Collections.unmodifiableMap(rows.get(0));
-      if (values.get("fence_token") == null || values.get("version") == null) throw Kind.REFUSED.error(ADD_COLUMNS);
+      if (values.get("fence_token") == null || values.get("version") == null) {
+        throw Kind.REFUSED.error(ADD_COLUMNS);
+      }
       return new Row(this, row.table, row.key, values);
     }
 
@@ -464,7 +498,8 @@ public final class Leases {
     }
 
     private void release() {
-      if (!lost.complete("処理は、もう終わっている")) LOG.log(WARNING, "リース " + name + " を失った: " + lost.join());
+      var wasHeld = lost.complete("処理は、もう終わっている");
+      if (!wasHeld) LOG.log(WARNING, "リース " + name + " を失った: " + lost.join());
       try {
         send(List.of(RELEASE), args, null, LIMIT);
       } catch (LeaseException error) {
@@ -473,7 +508,9 @@ public final class Leases {
     }
 
     /** 延長できないまま、処理に中止を知らせる時刻。 */
-    private long stopAt() { return renewed + ttl * 4 / 5; }
+    private long stopAt() {
+      return renewed + ttl * 4 / 5;
+    }
   }
 
   /** 1 文ずつコミットし、最後の結果を返す。2 回届いても、遅れて届いても害のない文だけを渡す。 */
@@ -491,7 +528,7 @@ public final class Leases {
         if (Kind.REFUSED.matches(error)) throw (LeaseException) error;
         if (now() + 2 * PAUSE >= deadline) {
           throw Kind.UNAVAILABLE.error(
-              "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。read はトランザクションの前に呼ぶ", error);
+              "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。" + "read はトランザクションの前に呼ぶ", error);
         }
       }
       waitFor(new CompletableFuture<>(), PAUSE);
@@ -523,9 +560,11 @@ public final class Leases {
       var set = new StringJoiner(", ", "", ",").setEmptyValue("");
       row.key.forEach((column, value) -> key.add(term(column, value, values)));
       changes.forEach((column, value) -> set.add(term(column, value, values)));
-      statement = statement.replace("{table}", quote(row.table))
-          .replace("{key}", key.toString())
-          .replace("{changes}", set.toString());
+      statement =
+          statement
+              .replace("{table}", quote(row.table))
+              .replace("{key}", key.toString())
+              .replace("{changes}", set.toString());
     }
     var names = Pattern.compile(":(\\w+)").matcher(statement);
     var params = names.results().map(it -> values.get(it.group(1))).toList();
@@ -559,10 +598,13 @@ public final class Leases {
       return new Result(rows, 0);
     } catch (SQLException error) {
       // PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、種類と直し方。
-      throw switch (String.valueOf(error.getErrorCode() == 0 ? error.getSQLState() : error.getErrorCode())) {
-        case "42P01", "1146" -> Kind.REFUSED.error("テーブルがない。leases と job_runs は、レシピの SQL で作る", error);
+      var code = error.getErrorCode() == 0 ? error.getSQLState() : error.getErrorCode();
+      throw switch (String.valueOf(code)) {
+        case "42P01", "1146" ->
+            Kind.REFUSED.error("テーブルがない。leases と job_runs は、レシピの SQL で作る", error);
         case "42703", "1054" -> Kind.REFUSED.error("カラムがない。名前を確かめる。" + ADD_COLUMNS, error);
-        case "42501", "1142", "1143" -> Kind.REFUSED.error("権限がない。SELECT、INSERT、UPDATE を GRANT する", error);
+        case "42501", "1142", "1143" ->
+            Kind.REFUSED.error("権限がない。SELECT、INSERT、UPDATE を GRANT する", error);
         case "22P02", "42804", "42883", "1292" -> Kind.REFUSED.error("値の型が、カラムと合わない", error);
         case "42601", "1064" -> Kind.REFUSED.error("Dialect が、データベースと合わない", error);
         case "55P03", "1205" -> Kind.UNAVAILABLE.error("行のロックが空かない。開いたままのトランザクションを調べる", error);

@@ -134,7 +134,8 @@ type Leases struct {
 type (
 	// Pending は、記録のない注文の ID を、プライマリから読んですべて返す。
 	Pending func(context.Context) ([]string, error)
-	// Handle は、Write と注文の記録を 1 つのトランザクションでコミットする。記録は ID を主キーとする INSERT にする。
+	// Handle は、Write と注文の記録を 1 つのトランザクションでコミットする。
+	// 記録は ID を主キーとする INSERT にする。
 	Handle func(context.Context, *Lease, string) error
 
 	heldKey string
@@ -188,6 +189,7 @@ func (s Leases) validate(ctx context.Context, o Options) error {
 	return nil
 }
 
+// job は、RunJob の 1 回の実行である。期限まで、リースを取り直しては残りの注文を処理する。
 type job struct {
 	Leases
 	Options
@@ -217,8 +219,9 @@ func (j *job) attempt(ctx context.Context, args Values) error {
 	if _, err := j.run(ctx, args, Row{}, releaseSQL, j.Dialect.start); err != nil {
 		return err
 	}
-	holder, done := newID(), make(chan error, 1)
+	holder := newID()
 	args["holder"] = holder
+	done := make(chan error, 1)
 	go func() { done <- j.hold(ctx, j.Options, holder, j.drain) }()
 	select {
 	case err := <-done:
@@ -305,8 +308,11 @@ type renewal struct {
 	err  error
 }
 
-func (s Leases) hold(ctx context.Context, o Options, holder string, work func(context.Context, *Lease) error) error {
-	l := &Lease{leases: s, ttl: o.TTL, args: Values{"name": o.Name, "holder": holder, "ms": o.TTL.Milliseconds()}}
+func (s Leases) hold(
+	ctx context.Context, o Options, holder string, work func(context.Context, *Lease) error,
+) error {
+	args := Values{"name": o.Name, "holder": holder, "ms": o.TTL.Milliseconds()}
+	l := &Lease{leases: s, ttl: o.TTL, args: args}
 	l.held, l.lose = context.WithCancelCause(context.WithValue(ctx, heldKey(o.Name), true))
 	l.renewal.Store(&renewal{sent: time.Now()}) // 期限は、リクエストを送る前から数える
 	defer l.release()                           // 応答のなかった取得も、成功していたかもしれない
@@ -449,14 +455,16 @@ func (s Leases) run(ctx context.Context, args Values, row Row, statements ...str
 	for len(statements) > 0 {
 		got, err = s.send(ctx, statements[0], args, row)
 		// キャンセルされたコミットは、同期レプリカに届いていなくても成功を返すことがある。
-		switch err = explain(cmp.Or(err, ctx.Err())); {
+		err = explain(cmp.Or(err, ctx.Err()))
+		switch {
 		case err == nil:
 			statements = statements[1:]
 		case errors.Is(err, ErrRefused):
 			return got, err
 		case ctx.Err() != nil || time.Until(deadline) <= 2*pause:
 			return got, fmt.Errorf(
-				"%w: 成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。Read はトランザクションの前に呼ぶ(%v)",
+				"%w: 成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。"+
+					"Read はトランザクションの前に呼ぶ(%v)",
 				ErrUnavailable, err)
 		default:
 			sleep(ctx, pause)
@@ -472,7 +480,8 @@ func (s Leases) send(ctx context.Context, statement string, args Values, row Row
 	}
 	if s.Dialect == MySQL && statement == MySQL.create {
 		var isOn bool
-		if err = s.DB.QueryRowContext(ctx, "SELECT @@autocommit").Scan(&isOn); !isOn {
+		err = s.DB.QueryRowContext(ctx, "SELECT @@autocommit").Scan(&isOn)
+		if !isOn {
 			return got, cmp.Or(err, refuse("リース用には、自動コミットの接続を渡す"))
 		}
 	}
@@ -499,11 +508,12 @@ func scan(rows *sql.Rows, err error) ([]Values, error) {
 	var all []Values
 	columns, err := rows.Columns()
 	for err == nil && rows.Next() {
-		values, targets := Values{}, make([]any, len(columns))
+		targets := make([]any, len(columns))
 		for i := range targets {
 			targets[i] = new(any)
 		}
 		err = rows.Scan(targets...)
+		values := Values{}
 		for i, column := range columns {
 			values[column] = *targets[i].(*any)
 		}
@@ -554,7 +564,8 @@ func (d *Dialect) bind(text string, args Values, row Row, changes Values) (_ str
 	return text, params, err
 }
 
-// explain は、ドライバーのエラーに種類と直し方を添える。ドライバーを import しないので、コードはメッセージから読む。
+// explain は、ドライバーのエラーに種類と直し方を添える。
+// ドライバーを import しないので、コードはメッセージから読む。
 func explain(err error) error {
 	found := errorCode.FindStringSubmatch(fmt.Sprint(err))
 	for codes, kind := range known {

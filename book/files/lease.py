@@ -79,7 +79,8 @@ MYSQL = Dialect(
 TOKEN = "SELECT token FROM leases WHERE name = :name AND holder = :holder"
 RELEASE = """UPDATE leases SET holder = NULL, expires_at = DEFAULT
     WHERE name = :name AND holder = :holder"""
-CATCH_UP = "UPDATE leases SET token = :seen WHERE name = :name AND holder = :holder AND token < :seen"
+CATCH_UP = """UPDATE leases SET token = :seen
+    WHERE name = :name AND holder = :holder AND token < :seen"""
 READ = "SELECT * FROM {table} WHERE {key}"
 # ANCHOR: write
 WRITE = """UPDATE {table} SET {changes} version = version + 1
@@ -94,7 +95,8 @@ RENEW_AT = 1 / 3  # 延長する時点(TTL に対する割合)
 STOP_AT = 0.8  # 延長できないまま、処理に中止を知らせる時点
 
 log = logging.getLogger(__name__)
-_held = contextvars.ContextVar("held", default={})  # 外側のリースの名前と、保持できる期限
+# 外側のリースの名前と、保持できる期限。
+_held = contextvars.ContextVar("held", default={})  # noqa: B039 書き換えず、辞書ごと置き換える
 
 
 class LeaseError(Exception):
@@ -148,7 +150,8 @@ class Leases:
         """dialect は POSTGRES か MYSQL、connect は autocommit=True の新しい接続を返す関数である。"""
         if not (isinstance(dialect, Dialect) and callable(connect)):
             raise Refused("Leases には、POSTGRES か MYSQL と、接続を作る関数を渡す")
-        self._dialect, self._connect = dialect, connect
+        self._dialect = dialect
+        self._connect = connect
 
     def run_job(self, name, pending, handle, *, ttl, within):
         """すべての注文を 1 回ずつ処理して戻るか、within 秒(と記録の LIMIT 秒)までに Failed を投げる。
@@ -186,14 +189,20 @@ def _deadline_after(within):
 
 
 class _Job:
+    """run_job の 1 回の実行。期限まで、リースを取り直しては残りの注文を処理する。"""
+
     def __init__(self, db, name, ttl, within, pending, handle):
-        self.db, self.name, self.ttl = db, name, ttl
-        self.pending, self.handle = pending, handle
+        self.db = db
+        self.name = name
+        self.ttl = ttl
+        self.pending = pending
+        self.handle = handle
         self.deadline = _deadline_after(within)
         self.args = {"name": name, "run": str(uuid.uuid4()), "holder": ""}
         self.tries = collections.Counter()
         self.reasons = {}
-        self.step, self.last_error = "リースの取得", "なし"
+        self.step = "リースの取得"
+        self.last_error = "なし"
 
     def run(self):
         try:
@@ -289,7 +298,9 @@ class Row(dict):
 
     def __init__(self, values, lease, table, key):
         super().__init__(values)
-        self._lease, self._table, self._key = lease, table, key
+        self._lease = lease
+        self._table = table
+        self._key = key
         self._version = values["version"]
 
 
@@ -300,10 +311,16 @@ class Lease:
     """
 
     def __init__(self, db, name, ttl, deadline):
-        self.name, self.token, self.lost = name, None, threading.Event()
-        self._db, self._ttl, self._deadline = db, ttl, deadline
+        self.name = name
+        self.token = None
+        self.lost = threading.Event()
+        self._db = db
+        self._ttl = ttl
+        self._deadline = deadline
         self._args = {"name": name, "holder": str(uuid.uuid4()), "ms": round(ttl * 1000)}
-        self._renewed = self._reason = self._renew_error = None
+        self._renewed = None
+        self._reason = None
+        self._renew_error = None
 
     def check(self):
         """続けてはいけなければ Lost を投げる。長い計算の区切りで呼ぶ。"""
@@ -360,7 +377,9 @@ class Lease:
         if (committed["fence_token"], committed["version"]) != (self.token, row._version):
             return Conflict(f"{row._table} の行 {row._key} が、読んだあとで変わった")
         # ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある
-        return Refused("同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する")
+        return Refused(
+            "同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する"
+        )
 
     def _select(self, statements, table, key):
         rows = self._db.run(statements, self._args, table, key)
@@ -411,7 +430,8 @@ class Lease:
             self._renew_error = error
             return
         if count == 1:
-            self._renewed, self._renew_error = sent, None
+            self._renewed = sent
+            self._renew_error = None
         else:
             self._lose("延長を拒否された。失効したか、手で解放された")
 
@@ -439,7 +459,8 @@ class _Database:
     """リース用の接続。1 回の run_job か with_lease の間だけ、使い回す。"""
 
     def __init__(self, dialect, connect):
-        self.sql, self.connect = dialect, connect
+        self.sql = dialect
+        self.connect = connect
         self.driver = importlib.import_module(dialect.driver)
         self.pid = os.getpid()
         self.idle = queue.SimpleQueue()
@@ -452,7 +473,8 @@ class _Database:
             result, error = _in_thread(deadline - time.monotonic(), self.send, bound, deadline)
             if error is None:
                 return result
-            if isinstance(known := _explain(error), Refused):
+            known = _explain(error)
+            if isinstance(known, Refused):
                 raise known
             if time.monotonic() + 2 * PAUSE >= deadline:
                 raise Unavailable(
@@ -532,7 +554,8 @@ class _Database:
             if not cursor.description:
                 return cursor.rowcount
             names = [column[0] for column in cursor.description]
-            return [it if isinstance(it, dict) else dict(zip(names, it)) for it in cursor.fetchall()]
+            rows = cursor.fetchall()
+            return [row if isinstance(row, dict) else dict(zip(names, row)) for row in rows]
 
 
 def _explain(error):

@@ -18,9 +18,9 @@
 // 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
 // 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
 
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { AsyncLocalStorage } from "node:async_hooks";
+import { randomUUID } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 
 // :名前 には値が、{名前} には検査した識別子が入る。
 const POSTGRES = {
@@ -38,7 +38,7 @@ const POSTGRES = {
   finish: "UPDATE job_runs SET finished_at = now(), error = :error WHERE id = :run",
 };
 const MYSQL: typeof POSTGRES = {
-  quote: '`',
+  quote: "`",
   create: "INSERT IGNORE INTO leases (name) VALUES (:name)",
   acquire: `UPDATE leases SET holder = :holder, token = token + 1,
     expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
@@ -87,12 +87,12 @@ const DRIVERS = "pg(8.21 以上)か mysql2/promise";
 const ADD_COLUMNS = "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す";
 /** PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、種類と直し方。 */
 const ERRORS: [unknown[], typeof LeaseError, string][] = [
-  [['42P01', 1146], Refused, "テーブルがない。leases と job_runs は、レシピの SQL で作る"],
-  [['42703', 1054], Refused, `カラムがない。名前を確かめる。${ADD_COLUMNS}`],
-  [['42501', 1142, 1143], Refused, "権限がない。SELECT、INSERT、UPDATE を GRANT する"],
-  [['22P02', '42804', '42883', 1292], Refused, "値の型が、カラムと合わない"],
-  [['55P03', 1205], Unavailable, "行のロックが空かない。開いたままのトランザクションを調べる"],
-  [['40001', '40P01', 1213], Conflict, "ほかのトランザクションと競合した"],
+  [["42P01", 1146], Refused, "テーブルがない。leases と job_runs は、レシピの SQL で作る"],
+  [["42703", 1054], Refused, `カラムがない。名前を確かめる。${ADD_COLUMNS}`],
+  [["42501", 1142, 1143], Refused, "権限がない。SELECT、INSERT、UPDATE を GRANT する"],
+  [["22P02", "42804", "42883", 1292], Refused, "値の型が、カラムと合わない"],
+  [["55P03", 1205], Unavailable, "行のロックが空かない。開いたままのトランザクションを調べる"],
+  [["40001", "40P01", 1213], Conflict, "ほかのトランザクションと競合した"],
 ];
 
 /** pg か mysql2/promise の、プールか接続。使わないほうを import せずに済むよう、実行時に確かめる。 */
@@ -124,7 +124,11 @@ export class Leases {
    * 記録を 1 つのトランザクションでコミットする。記録は ID を主キーとする INSERT にし、例外は
    * 握りつぶさない。延長も期限もイベントループで動くので、長い同期の計算はワーカースレッドに移す。
    */
-  async runJob<Id extends string | number>(options: Options, pending: Pending<Id>, handle: Handle<Id>) {
+  async runJob<Id extends string | number>(
+    options: Options,
+    pending: Pending<Id>,
+    handle: Handle<Id>,
+  ) {
     validate(options);
     await new Job(this.#db, options, pending, handle).run();
   }
@@ -141,7 +145,9 @@ export class Leases {
 }
 
 function validate({ name, ttlMs, withinMs }: Options): void {
-  if (!name || Buffer.byteLength(name) > 200) throw new Refused("リースの名前は、1〜200 バイトにする");
+  if (!name || Buffer.byteLength(name) > 200) {
+    throw new Refused("リースの名前は、1〜200 バイトにする");
+  }
   if (!(ttlMs >= 1000 && ttlMs <= 3_600_000 && withinMs > 0 && withinMs <= 604_800_000)) {
     throw new Refused("ttlMs は 1 秒から 1 時間まで、withinMs は 7 日までのミリ秒にする");
   }
@@ -152,9 +158,13 @@ function validate({ name, ttlMs, withinMs }: Options): void {
 
 /** 外側のジョブが Failed になったあとで書かないよう、入れ子のリースは外側の期限までにする。 */
 function deadlineAfter(withinMs: number): number {
-  return Math.min(performance.now() + withinMs, ...(held.getStore() ?? []).map((outer) => outer.deadline));
+  return Math.min(
+    performance.now() + withinMs,
+    ...(held.getStore() ?? []).map((outer) => outer.deadline),
+  );
 }
 
+/** runJob の 1 回の実行。期限まで、リースを取り直しては残りの注文を処理する。 */
 class Job<Id> {
   #db;
   #options;
@@ -164,8 +174,8 @@ class Job<Id> {
   #args;
   #tries = new Map<Id, number>();
   #reasons = new Map<Id, string>();
-  #step = 'リースの取得';
-  #lastError = 'なし';
+  #step = "リースの取得";
+  #lastError = "なし";
 
   constructor(db: Database, options: Options, pending: Pending<Id>, handle: Handle<Id>) {
     this.#db = db;
@@ -173,13 +183,14 @@ class Job<Id> {
     this.#pending = pending;
     this.#handle = handle;
     this.#deadline = deadlineAfter(options.withinMs);
-    this.#args = { name: options.name, run: randomUUID(), holder: '' };
+    this.#args = { name: options.name, run: randomUUID(), holder: "" };
   }
 
   async run(): Promise<void> {
     const error = await this.#keepTrying();
+    const statements = [RELEASE, this.#db.sql.start, this.#db.sql.finish];
     await this.#db
-      .run([RELEASE, this.#db.sql.start, this.#db.sql.finish], { ...this.#args, error: error?.message ?? null })
+      .run(statements, { ...this.#args, error: error?.message ?? null })
       .catch((cause) => console.warn(`ジョブ ${this.#args.name} の結果を記録できない: ${cause}`));
     if (error) throw error;
   }
@@ -189,13 +200,16 @@ class Job<Id> {
       try {
         return await before(this.#deadline, this.#attempt());
       } catch (cause) {
-        if (cause instanceof Refused) return new Failed(`ジョブ ${this.#args.name}: ${cause}`, { cause });
+        if (cause instanceof Refused) {
+          return new Failed(`ジョブ ${this.#args.name}: ${cause}`, { cause });
+        }
         this.#note(String(cause));
       }
       await sleep(Math.min(BACKOFF, until(this.#deadline)));
     }
     return new Failed(
-      `ジョブ ${this.#args.name} が時間内に終わらない。最後に始めた処理: ${this.#step}。最後のエラー: ${this.#lastError}`,
+      `ジョブ ${this.#args.name} が時間内に終わらない。` +
+        `最後に始めた処理: ${this.#step}。最後のエラー: ${this.#lastError}`,
     );
   }
 
@@ -210,15 +224,18 @@ class Job<Id> {
   async #drain(lease: Lease): Promise<void> {
     const isOpen = (id: Id) => (this.#tries.get(id) ?? 0) < TRIES;
     for (;;) {
-      if (until(this.#deadline)) this.#step = 'pending'; // 時間切れで中断した注文を、Failed に残す
+      if (until(this.#deadline)) this.#step = "pending"; // 時間切れで中断した注文を、Failed に残す
       const orders = await this.#pending();
-      if (!Array.isArray(orders) || !orders.every((id) => ['string', 'number'].includes(typeof id))) {
+      if (
+        !Array.isArray(orders) ||
+        !orders.every((id) => ["string", "number"].includes(typeof id))
+      ) {
         throw new Refused("pending は、注文の ID を文字列か数の配列で返すようにする");
       }
       if (orders.length === 0) return;
       if (!orders.some(isOpen)) {
         const examples = orders.slice(0, 5).map((id) => `${id}(${this.#reasons.get(id)})`);
-        throw new Refused(`${orders.length} 件の注文をあきらめた: ${examples.join('、')}`);
+        throw new Refused(`${orders.length} 件の注文をあきらめた: ${examples.join("、")}`);
       }
       for (const id of orders) {
         if (isOpen(id)) await this.#tryOrder(lease, id);
@@ -325,13 +342,14 @@ class Lease {
   async write(tx: Queryable, row: Row, changes: Values): Promise<void> {
     this.check();
     if (row?.lease !== this) throw new Refused("write には、同じリースで read した行を渡す");
-    if ('version' in changes || 'fence_token' in changes) {
+    if ("version" in changes || "fence_token" in changes) {
       throw new Refused("write には、version と fence_token は指定しない");
     }
     if (!(await this.#db.isTransaction(tx))) {
       throw new Refused(`write には、トランザクションを始めた ${DRIVERS} の接続を渡す`);
     }
-    const bound = this.#db.bind(WRITE, { ...this.#args, version: row.values.version }, row, changes);
+    const args = { ...this.#args, version: row.values.version };
+    const bound = this.#db.bind(WRITE, args, row, changes);
     const { count } = await this.#db.execute(tx, bound).catch((error) => {
       throw explain(error) ?? error;
     });
@@ -344,7 +362,10 @@ class Lease {
   async hold<T>(work: (lease: Lease) => Promise<T>): Promise<T> {
     try {
       // 応答を失ってリトライしても、holder で自分の取得だと分かる。
-      const { rows } = await this.#db.run([this.#db.sql.create, this.#db.sql.acquire, TOKEN], this.#args);
+      const { rows } = await this.#db.run(
+        [this.#db.sql.create, this.#db.sql.acquire, TOKEN],
+        this.#args,
+      );
       if (!rows[0]) throw new Busy(`リース ${this.name} には、ほかに持ち主がいる`);
       this.token = Number(rows[0].token);
       this.#keepRenewing().catch(ignore); // Lost で終わる
@@ -365,7 +386,9 @@ class Lease {
       return new Conflict(`${describe(row)}が、読んだあとで変わった`);
     }
     // ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある。
-    return new Refused("同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する");
+    return new Refused(
+      "同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する",
+    );
   }
 
   async #select(statements: string[], target: Target): Promise<Values> {
@@ -400,7 +423,9 @@ class Lease {
     this.deadline = Infinity; // 処理が残したタイマーから取る次のリースは、入れ子ではない
     await this.#db
       .run([RELEASE], this.#args)
-      .catch((error) => console.warn(`リース ${this.name} を解放できない。期限が来れば空く: ${error}`));
+      .catch((error) =>
+        console.warn(`リース ${this.name} を解放できない。期限が来れば空く: ${error}`),
+      );
   }
 
   /** 最後の延長から、TTL の ratio 倍が過ぎる時刻。 */
@@ -420,10 +445,10 @@ class Database {
 
   constructor(pool: any) {
     this.#pool = pool;
-    this.sql = 'totalCount' in pool ? POSTGRES : MYSQL;
+    this.sql = "totalCount" in pool ? POSTGRES : MYSQL;
     if (this.sql === POSTGRES) {
-      pool.on('error', ignore); // pg は、使っていない接続の切断を誰も受けないと、プロセスを落とす
-    } else if (!('getConnection' in pool) || 'promise' in pool) {
+      pool.on("error", ignore); // pg は、使っていない接続の切断を誰も受けないと、プロセスを落とす
+    } else if (!("getConnection" in pool) || "promise" in pool) {
       throw new Refused(`Leases には、接続ではなく、${DRIVERS} のプールを渡す`);
     }
   }
@@ -439,7 +464,9 @@ class Database {
         const known = explain(cause);
         if (known instanceof Refused) throw known;
         if (until(deadline) <= 2 * PAUSE) {
-          const advice = "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。read はトランザクションの前に呼ぶ";
+          const advice =
+            "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。" +
+            "read はトランザクションの前に呼ぶ";
           throw new Unavailable(`${advice}(${cause.message || cause.code})`, { cause });
         }
       }
@@ -454,7 +481,7 @@ class Database {
       borrowing.then((late: any) => late.release(), ignore);
       throw error;
     });
-    db.on('error', ignore);
+    db.on("error", ignore);
     let result!: Result;
     try {
       for (const statement of bound) {
@@ -466,7 +493,7 @@ class Database {
       else db.release(true);
       throw error;
     }
-    db.off('error', ignore);
+    db.off("error", ignore);
     db.release();
     return result;
   }
@@ -478,14 +505,14 @@ class Database {
     }
     if (!db.getTransactionStatus) throw new Refused(`ドライバーは、${DRIVERS} にする`);
     const { rows, rowCount } = await db.query(...bound);
-    return { rows, count: rowCount, inTransaction: db.getTransactionStatus() === 'T' };
+    return { rows, count: rowCount, inTransaction: db.getTransactionStatus() === "T" };
   }
 
   /** トランザクションの外では write だけがコミットされるので、確かめられない相手も拒否する。 */
   async isTransaction(tx: any): Promise<boolean> {
-    if (this.sql === POSTGRES) return ['T', 'E'].includes(tx?.getTransactionStatus?.());
-    if (!tx?.beginTransaction || 'promise' in tx || 'getConnection' in tx) return false;
-    const status = (await tx.query('DO 0'))?.[0]?.serverStatus;
+    if (this.sql === POSTGRES) return ["T", "E"].includes(tx?.getTransactionStatus?.());
+    if (!tx?.beginTransaction || "promise" in tx || "getConnection" in tx) return false;
+    const status = (await tx.query("DO 0"))?.[0]?.serverStatus;
     return Number.isInteger(status) && (status & 3) !== 2; // 1 はトランザクションの中、2 は自動コミット
   }
 
@@ -498,24 +525,27 @@ class Database {
       return `${this.#quote(column)} = :${name}`;
     };
     if (target) {
-      const key = Object.entries(target.key).map(equals).join(' AND ');
+      const key = Object.entries(target.key).map(equals).join(" AND ");
       if (!key) throw new Refused("read には、主キーのカラムと値を渡す");
+      const assignments = Object.entries(changes).map((change) => `${equals(change)},`);
       statement = statement
-        .replace('{table}', this.#quote(target.table))
-        .replace('{key}', key)
-        .replace('{changes}', Object.entries(changes).map((it) => `${equals(it)},`).join(' '));
+        .replace("{table}", this.#quote(target.table))
+        .replace("{key}", key)
+        .replace("{changes}", assignments.join(" "));
     }
     const params: unknown[] = [];
     const sql = statement.replace(/:(\w+)/g, (_, name) => {
       if (values[name] === undefined) throw new Refused("undefined は渡せない。null にする");
       params.push(values[name]);
-      return this.sql === MYSQL ? '?' : `$${params.length}`;
+      return this.sql === MYSQL ? "?" : `$${params.length}`;
     });
     return [sql, params];
   }
 
   #quote(name: string): string {
-    if (!/^\w+(\.\w+)?$/.test(name)) throw new Refused(`${name} は、テーブルやカラムの名前に使えない`);
+    if (!/^\w+(\.\w+)?$/.test(name)) {
+      throw new Refused(`${name} は、テーブルやカラムの名前に使えない`);
+    }
     return name.replace(/\w+/g, (part) => this.sql.quote + part + this.sql.quote);
   }
 }
@@ -524,14 +554,16 @@ class Database {
 function explain(cause: any): LeaseError | undefined {
   if (cause instanceof Refused) return cause;
   for (const [codes, Kind, advice] of ERRORS) {
-    if (codes.includes(cause.errno ?? cause.code)) return new Kind(`${advice}(${cause.message})`, { cause });
+    if (codes.includes(cause.errno ?? cause.code)) {
+      return new Kind(`${advice}(${cause.message})`, { cause });
+    }
   }
 }
 
 /** task を deadline まで待つ。過ぎても task は止まらない。 */
 function before<T>(deadline: number, task: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('応答がない')), Math.ceil(until(deadline)) + 1);
+    const timer = setTimeout(() => reject(new Error("応答がない")), Math.ceil(until(deadline)) + 1);
     task.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -7,7 +7,8 @@ file=$answers/$key.rs
 
 # 答えの行儀の悪さ: 説明、出るはずの文、main の中身。
 while IFS='|' read -r about told body; do
-  abuse "答えが$about" 1 "$told" 'mkdir -p ${file%/*}; echo "pub fn main() -> exercises::Verdict { $body }" >$file' \
+  answer="pub fn main() -> exercises::Verdict { $body }"
+  abuse "答えが$about" 1 "$told" "mkdir -p ${file%/*}; echo ${answer@Q} >$file" \
     "tool exercise $key --limit 5"
 done <<'BODIES'
 回り続ける|終わらないので止めた。|loop {}
@@ -34,7 +35,8 @@ abuse "答えのディレクトリがリンクである" 0 "不合格" "mkdir mi
   "tool exercise $key; test -e mine/$key.rs"
 abuse "答えのディレクトリがファイルである" 1 "書ける場所かを確かめる" "echo メモ >$answers" "tool exercise $key"
 abuse "演習の並びが消えている" 1 "git restore" "rm crates/exercises/exercises.toml" "tool exercise"
-abuse "進み具合の記録が壊れている" 0 "次の演習は、" "mkdir $answers; head -c 999 /dev/urandom >$answers/.progress" "tool exercise"
+abuse "進み具合の記録が壊れている" 0 "次の演習は、" \
+  "mkdir $answers; head -c 999 /dev/urandom >$answers/.progress" "tool exercise"
 abuse "章のコードが壊れている" 1 "不合格" "echo { >crates/chapters/clocks/src/lib.rs" "tool exercise $key"
 abuse "rustc がない" 1 "PATH にあるかを確かめる" "" "PATH=/nonexistent tool exercise $key"
 abuse "見張りの入力が終わっている" 124 "保存すると判定する。" "" 'timeout 15 "$programs/workbook" exercise --watch'

@@ -1,4 +1,5 @@
 # 本をビルドし、配る。
+# shellcheck disable=SC2016,SC2154 # 変数は、動かすときに読む。programs は、run が決める。
 
 # 2 ページだけの、見た目に凝らない本にする。ビルドするのが速い。
 small='rm -r book theme && sed -i "/^additional/d; /\.html. = /d" book.toml && mkdir book &&
@@ -23,7 +24,10 @@ begin() {
   local line
   while read -r line <&3; do
     echo "$line"
-    [[ $line =~ ^http://127.0.0.1:([0-9]+)/ ]] && port=${BASH_REMATCH[1]} && return
+    if [[ $line =~ ^http://127.0.0.1:([0-9]+)/ ]]; then
+      port=${BASH_REMATCH[1]}
+      return
+    fi
   done
   return 1
 }

@@ -6,6 +6,7 @@
 
 アダプターは、先に .ci/cards で入れておく。
 """
+
 import os
 import shlex
 import subprocess
@@ -18,12 +19,21 @@ LOCKCHECK = os.environ.get("LOCKCHECK", "target/debug/lockcheck")
 RIGHT = ["redis-py", "right-memcached", "right-postgres", "step-10", "flock"]
 
 
+def arguments_of(name):
+    """カードの行のうち、名前に続く語。"""
+    for file in HERE.glob("adapters/*/cards"):
+        for line in file.read_text().splitlines():
+            if line.startswith(name + " "):
+                return shlex.split(line)[1:]
+    raise LookupError(name)
+
+
 def card(name, *options):
     """成績表を 1 枚作り、終了コードと、かかった秒数を返す。"""
-    lines = (line for file in HERE.glob("adapters/*/cards") for line in file.read_text().splitlines())
-    subcommand, *arguments = next(shlex.split(line)[1:] for line in lines if line.startswith(name + " "))
+    subcommand, *arguments = arguments_of(name)
+    command = [LOCKCHECK, subcommand, *options, *arguments]
     began = time.monotonic()
-    done = subprocess.run([LOCKCHECK, subcommand, *options, *arguments], capture_output=True, text=True)
+    done = subprocess.run(command, check=False, capture_output=True, text=True)
     seconds = time.monotonic() - began
     print(f"{name}: 終了コード {done.returncode}、{seconds:.0f} 秒", file=sys.stderr)
     if done.returncode != 0:
@@ -31,10 +41,12 @@ def card(name, *options):
     return done.returncode, seconds
 
 
+# 測る関数は、結果の文と、上限に収まったかの組を返していく。
 def speed():
     for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 120)]:
         code, seconds = card("redis-py", *options)
-        yield f"redis-py、{title}: {seconds:.0f} 秒(上限は {limit} 秒)", code == 0 and seconds <= limit
+        is_met = code == 0 and seconds <= limit
+        yield f"redis-py、{title}: {seconds:.0f} 秒(上限は {limit} 秒)", is_met
 
 
 def stability():
@@ -46,8 +58,10 @@ def stability():
         for loop in loops:
             loop.terminate()
             loop.wait()
-    yield f"{len(codes)} 枚のうち、不合格は {codes.count(1)} 枚(上限は 0 枚)", 1 not in codes
-    yield f"動かせなかったのは {codes.count(2)} 枚、判定できなかったのは {codes.count(3)} 枚", 2 not in codes
+    failed = codes.count(1)
+    broken = codes.count(2)
+    yield f"{len(codes)} 枚のうち、不合格は {failed} 枚(上限は 0 枚)", failed == 0
+    yield f"動かせなかったのは {broken} 枚、判定できなかったのは {codes.count(3)} 枚", broken == 0
 
 
 def main():
@@ -56,7 +70,9 @@ def main():
         sys.exit(__doc__)
     os.chdir(HERE.parents[2])
     results = list(measure())
-    print(f"測った日: {time.strftime('%F')}、{os.cpu_count()} コア", *(line for line, _ in results), sep="\n")
+    print(f"測った日: {time.strftime('%F')}、{os.cpu_count()} コア")
+    for line, _ in results:
+        print(line)
     if not all(is_met for _, is_met in results):
         sys.exit("限度を満たさない値がある。限度ではなく、lockcheck を直す。")
 

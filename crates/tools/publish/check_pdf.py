@@ -25,9 +25,15 @@ def mutool(*arguments):
 
 def read_pages(path):
     """ページごとの、版面の中にある行。"""
-    pages = json.loads(mutool("draw", "-F", "stext.json", "-o", "-", path))["pages"]
-    lines = ([line for block in page["blocks"] for line in block.get("lines", [])] for page in pages)
-    return [[it for it in page if TOP < it["y"] < BOTTOM and it["text"].strip()] for page in lines]
+    document = json.loads(mutool("draw", "-F", "stext.json", "-o", "-", path))
+    return [list(body_lines(page)) for page in document["pages"]]
+
+
+def body_lines(page):
+    for block in page["blocks"]:
+        for line in block.get("lines", []):
+            if TOP < line["y"] < BOTTOM and line["text"].strip():
+                yield line
 
 
 def read_bookmarks(path):
@@ -36,10 +42,13 @@ def read_bookmarks(path):
     return [(re.sub(r"\s", "", title), int(page)) for title, page in found]
 
 
+def shared(a, b, start, size):
+    """2 つの矩形が、1 つの軸の上で重なる長さ。"""
+    return min(a[start] + a[size], b[start] + b[size]) - max(a[start], b[start])
+
+
 def overlap(a, b):
-    a, b = a["bbox"], b["bbox"]
-    shared = lambda at, size: min(a[at] + a[size], b[at] + b[size]) - max(a[at], b[at])
-    return shared("x", "w") > 8 and shared("y", "h") > 5
+    return shared(a, b, "x", "w") > 8 and shared(a, b, "y", "h") > 5
 
 
 def page_faults(page, lines):
@@ -66,7 +75,7 @@ def page_faults(page, lines):
     if found := re.search(SCREEN_WORDS, "".join(it["text"] for it in lines)):
         yield f"「{found[0]}」は、紙ではできない"
     for a, b in itertools.combinations(lines, 2):
-        if overlap(a, b):
+        if overlap(a["bbox"], b["bbox"]):
             yield f"「{a['text']}」と「{b['text']}」が重なっている"
 
 
@@ -80,15 +89,21 @@ def contents_faults(pages, bookmarks):
         if not numbers:
             yield "目次にページ番号がない"
         for number in numbers:
-            row = sorted((it for it in page if abs(it["y"] - number["y"]) < 4), key=lambda it: it["x"])
+            row = [it for it in page if abs(it["y"] - number["y"]) < 4]
+            row.sort(key=lambda it: it["x"])
             title = re.sub(r"\s", "", "".join(it["text"] for it in row[:-1]))
-            if not any(at == int(number["text"]) and it.startswith(title) for it, at in bookmarks):
+            titles = [name for name, at in bookmarks if at == int(number["text"])]
+            if not any(name.startswith(title) for name in titles):
                 yield f"目次の「{title}」は、{number['text']} ページから始まっていない"
 
 
 def main(path):
-    pages, bookmarks, size = read_pages(path), read_bookmarks(path), os.path.getsize(path)
-    faults = [f"{at} ページ: {it}" for at, page in enumerate(pages, 1) for it in page_faults(at, page)]
+    pages = read_pages(path)
+    bookmarks = read_bookmarks(path)
+    size = os.path.getsize(path)
+    faults = []
+    for number, lines in enumerate(pages, 1):
+        faults += [f"{number} ページ: {fault}" for fault in page_faults(number, lines)]
     faults += contents_faults(pages, bookmarks)
     if len(pages) > MAX_PAGES:
         faults.append(f"{MAX_PAGES} ページを超えている")

@@ -16,7 +16,8 @@ done
 # ANCHOR_END: find
 # ANCHOR: watch
 while sleep 1; do
-  { date +%T
+  {
+    date +%T
     redis-cli -u "$URL" --no-raw GET "$LOCK"
     redis-cli -u "$URL" PTTL "$LOCK"
     redis-cli -u "$URL" INFO all | grep -oE '(evicted_keys:|flush(db|all):calls=)[0-9]+'

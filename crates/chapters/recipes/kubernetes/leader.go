@@ -1,3 +1,5 @@
+// Lease でリーダーを選び、古いリーダーの書き込みをエポックで拒否する。
+
 package main
 
 import (

@@ -13,28 +13,38 @@ from botocore.exceptions import ClientError, ConnectionClosedError
 from botocore.httpsession import URLLib3Session
 
 HERE = Path(__file__).parent
-STOCK, RIVALS, ROUNDS = 100, 6, 20
+STOCK = 100
+RIVALS = 6  # 同時に書く人数
+ROUNDS = 20  # 同時に書く実験を繰り返す回数
 s3 = boto3.client("s3")
 
 
-def recipe(*removals):
-    source, names = (HERE / "fenced.py").read_text(encoding="utf-8"), {}
-    for old, new in removals:
+def recipe(*replacements):
+    """fenced.py を、(前, あと) の組で書き換えて読み込む。"""
+    source = (HERE / "fenced.py").read_text(encoding="utf-8")
+    for old, new in replacements:
         assert source.count(old) == 1, old
         source = source.replace(old, new)
-    exec(source, names)
+    names = {}
+    exec(source, names)  # noqa: S102 本に載せたコードそのものから、防御を外すため
     return SimpleNamespace(**names)
 
 
 NO_CHECKS = [('request_id in old["applied"]', "False"), ('old["token"] > token', "False")]
-PLAIN = recipe(*NO_CHECKS, (", **condition)\n", ")\n"))
+NO_CONDITION = (", **condition)\n", ")\n")
 RECIPE = recipe()
-WAYS = {"条件なし": PLAIN, "条件だけ": recipe(*NO_CHECKS), "レシピ": RECIPE}
+WAYS = {
+    "条件なし": recipe(*NO_CHECKS, NO_CONDITION),
+    "条件だけ": recipe(*NO_CHECKS),
+    "レシピ": RECIPE,
+}
 
 
 def fresh(exists=True):
+    """まだ使っていないキー。"""
     at = {"Bucket": "shop", "Key": uuid.uuid4().hex}
-    assert not exists or RECIPE.create(s3, at, STOCK)
+    if exists:
+        assert RECIPE.create(s3, at, STOCK)
     return at
 
 
@@ -61,10 +71,16 @@ def race(client):
         return list(pool.map(lambda n: client(n, barrier.wait), range(RIVALS)))
 
 
+# ここからの実験は、どれも、害があったかと、表のセルに書く文を返す。
 def creators(way):
     def winners(at):
-        return sum(race(lambda n, wait: (wait(), way.create(s3, at, n))[1]))
+        def create(number, wait):
+            wait()
+            return way.create(s3, at, number)
 
+        return sum(race(create))
+
+    # どの回も同じ結果でなければ、ここで失敗する。
     (count,) = {winners(fresh(exists=False)) for _ in range(ROUNDS)}
     return count != 1, f"{count} 人が成功"
 
@@ -95,7 +111,9 @@ def zombie(way):
 
 
 def lost_reply(way):
-    at, client, sent = fresh(), boto3.client("s3"), []
+    at = fresh()
+    client = boto3.client("s3")
+    sent = []
 
     # サーバーには届け、1 回目の応答だけを捨てる。リトライするのは boto3 自身である。
     def lose(request, **_):
@@ -111,6 +129,7 @@ def lost_reply(way):
 
 
 def status(at, **condition):
+    """条件つきの書き込みに返る、HTTP のステータスコード。"""
     try:
         response = s3.put_object(**at, Body="", **condition)
     except ClientError as error:
@@ -120,18 +139,26 @@ def status(at, **condition):
 
 
 s3.create_bucket(Bucket="shop")
+# 本に載せた例は、2 回動かしても 1 回しか引かない。
 for _ in range(2):
     example = runpy.run_path(str(HERE / "example.py"))
     assert stock(example["at"]) == STOCK - 3
 
-FAULTS = {"同時に作成": creators, "同時に更新": updaters, "ゾンビ": zombie, "応答の消失": lost_reply}
-OTHER = '"' + "0" * 32 + '"'
+FAULTS = {
+    "同時に作成": creators,
+    "同時に更新": updaters,
+    "ゾンビ": zombie,
+    "応答の消失": lost_reply,
+}
+OTHER_ETAG = '"' + "0" * 32 + '"'
 tables = {
-    "objects": [(row, name, *fault(way)) for row, fault in FAULTS.items() for name, way in WAYS.items()],
+    "objects": [
+        (row, name, *fault(way)) for row, fault in FAULTS.items() for name, way in WAYS.items()
+    ],
     "objects_statuses": [
         ("あるキーに If-None-Match", "応答", *status(fresh(), IfNoneMatch="*")),
-        ("違う ETag で If-Match", "応答", *status(fresh(), IfMatch=OTHER)),
-        ("ないキーに If-Match", "応答", *status(fresh(exists=False), IfMatch=OTHER)),
+        ("違う ETag で If-Match", "応答", *status(fresh(), IfMatch=OTHER_ETAG)),
+        ("ないキーに If-Match", "応答", *status(fresh(exists=False), IfMatch=OTHER_ETAG)),
     ],
 }
 print(json.dumps(tables))

@@ -1,3 +1,5 @@
+"""fenced.py で、在庫を 3 個引く。"""
+
 import boto3
 
 from fenced import create, register, update

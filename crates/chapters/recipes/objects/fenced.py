@@ -1,3 +1,5 @@
+"""S3 の条件つき書き込みで、古いトークンと、リクエストの重複を拒否する。"""
+
 import json
 import random
 import time

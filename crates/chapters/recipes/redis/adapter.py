@@ -1,4 +1,5 @@
 """stock.py を lockcheck に操作させる。"""
+
 import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
@@ -7,20 +8,25 @@ from protocol import NAME, TTL, TTL_MS, address, serve
 from stock import Lease, Stock
 
 client = redis.Redis(*address(), socket_timeout=TTL, retry=Retry(NoBackoff(), 0))
-stock, lease = Stock(client, NAME, TTL_MS), Lease("", 0)
+stock = Stock(client, NAME, TTL_MS)
+lease = Lease("", 0)
 client.hsetnx(stock.data, "amount", 0)
 
 
 def acquire(_wait):
     global lease
     acquired = stock.acquire()
-    lease = acquired or lease
-    return acquired is not None and {"token": str(acquired.token)}
+    if acquired is None:
+        return False
+    lease = acquired
+    return {"token": str(lease.token)}
 
 
 def read():
     amount = stock.read(lease)
-    return amount is not None and {"value": amount}
+    if amount is None:
+        return False
+    return {"value": amount}
 
 
 serve(

@@ -1,17 +1,22 @@
+"""隣の Lua スクリプトで、リースと、トークンで守る在庫を操作する。"""
+
 import secrets
 from collections import namedtuple
 from pathlib import Path
 
-SCRIPTS = {it.stem: it.read_text("utf-8")
-           for it in Path(__file__).parent.glob("*.lua")}
+HERE = Path(__file__).parent
+SCRIPTS = {path.stem: path.read_text("utf-8") for path in HERE.glob("*.lua")}
 Lease = namedtuple("Lease", "random token")
 
 
 class Stock:
     def __init__(self, client, name, ttl_ms):
-        self.client, self.ttl_ms = client, ttl_ms
-        self.lock, self.tokens, self.data = (
-            "{" + name + "}:" + it for it in ("lock", "tokens", "data"))
+        self.client = client
+        self.ttl_ms = ttl_ms
+        tag = "{" + name + "}"  # Cluster でも、3 つのキーを同じスロットに置く
+        self.lock = tag + ":lock"
+        self.tokens = tag + ":tokens"
+        self.data = tag + ":data"
 
     def run(self, script, keys, *args):
         return self.client.eval(SCRIPTS[script], len(keys), *keys, *args)

@@ -20,7 +20,9 @@ import (
 type event = map[string]any
 
 var (
+	// 標準入力はソケットなので、書くのにも使う。
 	fromTest = json.NewDecoder(os.Stdin)
+	toTest   = json.NewEncoder(os.Stdin)
 	// redsync は、取得に失敗したときにも解放を送る。それは知らせない。
 	acquired bool
 	// ジョブの最中に起こすこと
@@ -29,12 +31,13 @@ var (
 
 // tell は出来事を知らせ、次の指示が届くまで止まる。
 func tell(happened any) (run string) {
-	if json.NewEncoder(os.Stdin).Encode(happened) != nil || fromTest.Decode(&run) != nil {
+	if toTest.Encode(happened) != nil || fromTest.Decode(&run) != nil {
 		os.Exit(1)
 	}
 	return run
 }
 
+// writeReport は、ロックの中で行うジョブである。
 func writeReport(ctx context.Context) error {
 	tell("started")
 	meanwhile()
@@ -46,6 +49,7 @@ func writeReport(ctx context.Context) error {
 	return ctx.Err()
 }
 
+// reporting で始まる型は、本物を包んで、起きたことをテストに知らせる。
 type reportingLog struct{}
 
 func (reportingLog) Write(line []byte) (int, error) {
@@ -63,7 +67,8 @@ func (p reportingPool) Get(ctx context.Context) (pools.Conn, error) {
 
 func (c reportingConn) SetNX(name, value string, expiry time.Duration) (bool, error) {
 	ok, err := c.Conn.SetNX(name, value, expiry)
-	switch acquired = ok; {
+	acquired = ok
+	switch {
 	case err != nil:
 		tell(event{"acquire_failed": []string{name, err.Error()}})
 	case ok:
@@ -95,6 +100,7 @@ func libraries() string {
 		"、pgx " + versions["github.com/jackc/pgx/v5"]
 }
 
+// handle は、run という名前の例を 1 回実行する。
 func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -138,7 +144,8 @@ func main() {
 	if err != nil {
 		panic(err)
 	}
-	for run := tell(event{"libraries": libraries()}); ; {
+	run := tell(event{"libraries": libraries()})
+	for {
 		var message any
 		if err := handle(run, locks, db); err != nil {
 			message = err.Error()

@@ -1,3 +1,5 @@
+// 本に載せる、ロックの誤った呼び出し方と正しい呼び出し方。driver.go が動かす。
+
 package main
 
 import (

@@ -35,14 +35,17 @@ type reportingRows struct {
 }
 
 // 行を読む文は、取得だけである。
-func (s *reportingSession) QueryContext(ctx context.Context, query string, arguments []driver.NamedValue) (driver.Rows, error) {
+func (s *reportingSession) QueryContext(
+	ctx context.Context, query string, arguments []driver.NamedValue,
+) (driver.Rows, error) {
 	rows, err := s.Conn.QueryContext(ctx, query, arguments)
 	return reportingRows{rows, s}, err
 }
 
 func (r reportingRows) Next(row []driver.Value) error {
 	err := r.Rows.Next(row)
-	if r.session.holds = row[0] == true; r.session.holds {
+	r.session.holds = row[0] == true
+	if r.session.holds {
 		tell(event{"acquired": advisory})
 	} else {
 		tell(event{"refused": advisory})
@@ -51,7 +54,9 @@ func (r reportingRows) Next(row []driver.Value) error {
 }
 
 // 行を読まない文は、解放だけである。呼び出し元が捨てる戻り値を、代わりに読む。
-func (s *reportingSession) ExecContext(ctx context.Context, query string, _ []driver.NamedValue) (driver.Result, error) {
+func (s *reportingSession) ExecContext(
+	ctx context.Context, query string, _ []driver.NamedValue,
+) (driver.Result, error) {
 	var isReleased bool
 	err := s.Conn.Conn().QueryRow(ctx, query).Scan(&isReleased)
 	if isReleased {

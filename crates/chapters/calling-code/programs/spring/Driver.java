@@ -23,9 +23,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 @EnableTransactionManagement
 public class Driver {
   static final BufferedReader FROM_TEST = new BufferedReader(new InputStreamReader(System.in));
+  // 標準入力はソケットなので、書くのにも使う。
   static final PrintStream TO_TEST = new PrintStream(new FileOutputStream(FileDescriptor.in));
-  static final DriverManagerDataSource DATABASE = new DriverManagerDataSource(
-      "jdbc:postgresql://" + System.getenv("POSTGRES") + "/postgres?user=postgres");
+  static final DriverManagerDataSource DATABASE =
+      new DriverManagerDataSource(
+          "jdbc:postgresql://" + System.getenv("POSTGRES") + "/postgres?user=postgres");
 
   /** 出来事を知らせ、次の指示が届くまで止まる。 */
   static String report(String event) {
@@ -39,8 +41,10 @@ public class Driver {
 
   /** 例外の名前とメッセージ。実行のたびに変わる、ノードの ID から後ろは除く。 */
   static String quoted(Throwable e) {
-    var message = String.valueOf(e.getMessage()).replaceAll(": [0-9a-f-]{36}.*", "")
-        .replaceAll("[\"\\\\\\p{Cntrl}]", " "); // JSON の文字列を壊す文字
+    var message =
+        String.valueOf(e.getMessage())
+            .replaceAll(": [0-9a-f-]{36}.*", "")
+            .replaceAll("[\"\\\\\\p{Cntrl}]", " "); // JSON の文字列を壊す文字
     return "\"" + e.getClass().getSimpleName() + ": " + message + "\"";
   }
 
@@ -48,37 +52,46 @@ public class Driver {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
+  /** lock を包み、取得と解放をテストに知らせる。 */
   static RLock reporting(RLock lock) {
     Class<? extends RLock> type = lock instanceof RFencedLock ? RFencedLock.class : RLock.class;
     var name = "\"" + lock.getName() + "\"";
-    return proxy(type, (self, method, arguments) -> {
-      var isUnlock = method.getName().equals("unlock");
-      if (!isUnlock && lock.isLocked()) {
-        report("{\"waiting\":" + name + "}");
-      }
-      try {
-        var result = method.invoke(lock, arguments);
-        var taken = result == null && method.getName().startsWith("try") ? "refused" : "acquired";
-        report("{\"" + (isUnlock ? "released" : taken) + "\":" + name + "}");
-        return result;
-      } catch (InvocationTargetException e) {
-        var failure = isUnlock ? "release_failed" : "acquire_failed";
-        report("{\"" + failure + "\":[" + name + "," + quoted(e.getCause()) + "]}");
-        throw e.getCause();
-      }
-    });
+    return proxy(
+        type,
+        (self, method, arguments) -> {
+          var isUnlock = method.getName().equals("unlock");
+          if (!isUnlock && lock.isLocked()) {
+            report("{\"waiting\":" + name + "}");
+          }
+          try {
+            var result = method.invoke(lock, arguments);
+            var taken =
+                result == null && method.getName().startsWith("try") ? "refused" : "acquired";
+            report("{\"" + (isUnlock ? "released" : taken) + "\":" + name + "}");
+            return result;
+          } catch (InvocationTargetException e) {
+            var failure = isUnlock ? "release_failed" : "acquire_failed";
+            report("{\"" + failure + "\":[" + name + "," + quoted(e.getCause()) + "]}");
+            throw e.getCause();
+          }
+        });
   }
 
   @Bean
   RedissonClient redisson() {
     var config = new Config();
-    config.useSingleServer().setAddress("redis://" + System.getenv("REDIS"))
-        .setConnectionMinimumIdleSize(1).setTimeout(60_000);
+    config
+        .useSingleServer()
+        .setAddress("redis://" + System.getenv("REDIS"))
+        .setConnectionMinimumIdleSize(1)
+        .setTimeout(60_000);
     var real = Redisson.create(config);
-    return proxy(RedissonClient.class, (self, method, arguments) -> {
-      var result = method.invoke(real, arguments);
-      return result instanceof RLock lock ? reporting(lock) : result;
-    });
+    return proxy(
+        RedissonClient.class,
+        (self, method, arguments) -> {
+          var result = method.invoke(real, arguments);
+          return result instanceof RLock lock ? reporting(lock) : result;
+        });
   }
 
   @Bean
@@ -120,8 +133,12 @@ public class Driver {
     int count = isA ? 3 : 5;
     var names = isA ? List.of("stock:X", "stock:Y") : List.of("stock:Y", "stock:X");
     Runnable work = () -> report("\"finished\"");
-    var run = report("{\"libraries\":\"Spring Framework " + SpringVersion.getVersion()
-        + "、Redisson " + Redisson.class.getPackage().getImplementationVersion() + "\"}");
+    var run =
+        report(
+            "{\"libraries\":\"Spring Framework %s、Redisson %s\"}"
+                .formatted(
+                    SpringVersion.getVersion(),
+                    Redisson.class.getPackage().getImplementationVersion()));
     while (true) {
       var error = "null";
       try {

@@ -8,6 +8,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
+/** 本に載せる、ロックの誤った呼び出し方と正しい呼び出し方。Driver.java が動かす。 */
 @Service
 class Orders {
   @Autowired RedissonClient redisson;

@@ -17,13 +17,18 @@ import (
 	"locks/etcdlock"
 )
 
-func must[T any](value T, err error) T {
+func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+func must[T any](value T, err error) T {
+	exitOn(err)
 	return value
 }
 
+// work は、ロックを失うか、テストから 1 行が届くまで待つ。
 func work(ctx context.Context, token int64) error {
 	fmt.Fprintln(os.Stdin, token)
 	finished := make(chan bool)
@@ -37,12 +42,13 @@ func work(ctx context.Context, token int64) error {
 }
 
 func main() {
-	ctx, product, address, ttl := context.Background(), os.Args[1], os.Args[2], os.Args[3]
+	ctx := context.Background()
+	product, address, ttl := os.Args[1], os.Args[2], os.Args[3]
 	if product == "etcd" {
 		client := must(clientv3.NewFromURL(address))
-		must(0, etcdlock.With(ctx, client, "stock", must(strconv.Atoi(ttl)), work))
+		exitOn(etcdlock.With(ctx, client, "stock", must(strconv.Atoi(ttl)), work))
 		return
 	}
 	client := must(api.NewClient(&api.Config{Address: address}))
-	must(0, consullock.With(ctx, client, "stock", ttl+"s", work))
+	exitOn(consullock.With(ctx, client, "stock", ttl+"s", work))
 }

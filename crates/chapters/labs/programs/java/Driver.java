@@ -13,7 +13,8 @@ import org.apache.kafka.common.serialization.*;
 class Driver {
   static final PrintStream parent = new PrintStream(new FileOutputStream(FileDescriptor.in), true);
   static final Scanner commands = new Scanner(System.in);
-  static final String TOPIC = "orders", GROUP = "stock";
+  static final String TOPIC = "orders";
+  static final String GROUP = "stock";
 
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
@@ -26,20 +27,26 @@ class Driver {
 
   /** ../go/main.go と同じ手順を、ZooKeeper のレシピで行う。 */
   static void hold(String address, int ttl) throws Exception {
-    var client = CuratorFrameworkFactory.newClient(address, ttl * 1000, 60_000, new RetryNTimes(3, 1000));
+    var client =
+        CuratorFrameworkFactory.newClient(address, ttl * 1000, 60_000, new RetryNTimes(3, 1000));
     client.start();
-    ZooKeeperLock.with(client, "/stock", 600, (token, lost) -> {
-      parent.println(token);
-      while (!lost.getAsBoolean() && System.in.available() == 0) Thread.sleep(20);
-      parent.println(lost.getAsBoolean());
-    });
+    ZooKeeperLock.with(
+        client,
+        "/stock",
+        600,
+        (token, lost) -> {
+          parent.println(token);
+          while (!lost.getAsBoolean() && System.in.available() == 0) Thread.sleep(20);
+          parent.println(lost.getAsBoolean());
+        });
   }
 
   /** 注文を 2 件入れる。そのあとは、尋ねられるたびに、ブローカーから見たパーティションの担当を答える。 */
   static void operate(Map<String, Object> config) throws Exception {
     var admin = Admin.create(config);
     admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
-    try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+    try (var producer =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
       for (var count : List.of("3", "5")) producer.send(new ProducerRecord<>(TOPIC, count)).get();
     }
     parent.println("null");
@@ -57,19 +64,28 @@ class Driver {
   }
 
   static void consume(boolean isGuarded, String broker, String url, String name) throws Exception {
-    Map<String, Object> config = Map.of("bootstrap.servers", broker, "group.id", GROUP,
-        "client.id", name, "enable.auto.commit", false, "auto.offset.reset", isGuarded ? "none" : "earliest");
+    Map<String, Object> config =
+        Map.of(
+            "bootstrap.servers", broker,
+            "group.id", GROUP,
+            "client.id", name,
+            "enable.auto.commit", false,
+            "auto.offset.reset", isGuarded ? "none" : "earliest");
     var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
     var db = DriverManager.getConnection(url);
     db.setAutoCommit(false);
-    (isGuarded ? new Guarded(consumer, db) : new Unguarded(consumer, db)).run(TOPIC);
+    var orders = isGuarded ? new Guarded(consumer, db) : new Unguarded(consumer, db);
+    orders.run(TOPIC);
   }
 
   /** レシピのまま。 */
   static class Guarded extends OrderConsumer {
-    Guarded(Consumer<String, String> consumer, Connection db) { super(consumer, db); }
+    Guarded(Consumer<String, String> consumer, Connection db) {
+      super(consumer, db);
+    }
 
-    boolean apply(TopicPartition partition, ConsumerRecord<String, String> record) throws SQLException {
+    boolean apply(TopicPartition partition, ConsumerRecord<String, String> record)
+        throws SQLException {
       report("received", List.of(record.offset(), record.value()));
       boolean isApplied = super.apply(partition, record);
       report("wrote", isApplied);
@@ -79,11 +95,14 @@ class Driver {
 
   /** 在庫をコミットしてから、オフセットを Kafka にコミットする。 */
   static class Unguarded extends OrderConsumer {
-    Unguarded(Consumer<String, String> consumer, Connection db) { super(consumer, db); }
+    Unguarded(Consumer<String, String> consumer, Connection db) {
+      super(consumer, db);
+    }
 
     void seekToSaved(TopicPartition partition) {}
 
-    boolean apply(TopicPartition partition, ConsumerRecord<String, String> record) throws SQLException {
+    boolean apply(TopicPartition partition, ConsumerRecord<String, String> record)
+        throws SQLException {
       report("received", List.of(record.offset(), record.value()));
       update("UPDATE stock SET amount = amount - ? WHERE id = 1", Long.parseLong(record.value()));
       db.commit();

@@ -4,6 +4,7 @@ import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.common.TopicPartition;
 
+/** 読んだ位置を、在庫と同じトランザクションで保存する。 */
 class OrderConsumer implements ConsumerRebalanceListener {
   // enable.auto.commit=false と auto.offset.reset=none で作る
   final Consumer<String, String> consumer;
@@ -35,9 +36,10 @@ class OrderConsumer implements ConsumerRebalanceListener {
   boolean apply(TopicPartition partition, ConsumerRecord<String, String> record)
       throws SQLException {
     long next = record.offset() + 1;
-    if (update("UPDATE offsets SET next_offset = ?"
+    int advanced = update("UPDATE offsets SET next_offset = ?"
             + " WHERE topic = ? AND partition_id = ? AND next_offset = ?",
-        next, partition.topic(), partition.partition(), saved.get(partition)) == 0) {
+        next, partition.topic(), partition.partition(), saved.get(partition));
+    if (advanced == 0) {
       db.rollback();
       return false;
     }

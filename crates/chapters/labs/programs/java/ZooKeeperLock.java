@@ -6,6 +6,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.state.ConnectionStateListener;
 
+/** Curator のロックの中で、トークンを渡して処理を実行する。 */
 class ZooKeeperLock {
   interface Work {
     /** lost が true を返したら、ロックを失ったものとして処理をやめる。 */

@@ -23,12 +23,16 @@ import (
 )
 
 var (
-	db, leaseDB = open(4, ""), open(2, map[string]string{"manual": "?autocommit=0"}[os.Getenv("VARIANT")])
-	output      sync.Mutex
+	// VARIANT ごとの、リース用の接続のオプション。manual は、わざと誤った設定である。
+	variants = map[string]string{"manual": "?autocommit=0"}
+	db       = open(4, "")
+	leaseDB  = open(2, variants[os.Getenv("VARIANT")])
+	output   sync.Mutex
 )
 
 func open(size int, options string) *sql.DB {
-	user, addr := os.Getenv("DB_USER"), os.Getenv("LOCK_ADDRS")
+	user := os.Getenv("DB_USER")
+	addr := os.Getenv("LOCK_ADDRS")
 	driver, url := "pgx", "postgres://"+user+"@"+addr+"/postgres?sslmode=disable"
 	if os.Getenv("DB") == "mysql" {
 		driver, url = "mysql", user+"@tcp("+addr+")/test"+options
@@ -41,6 +45,7 @@ func open(size int, options string) *sql.DB {
 	return db
 }
 
+// statements は、環境変数 name にある SQL を、文に分ける。
 func statements(name string) []string {
 	all := strings.Split(os.Getenv(name), ";")
 	return all[:len(all)-1]
@@ -84,17 +89,20 @@ type Order struct {
 
 var (
 	dialect = map[string]*lease.Dialect{"postgres": lease.Postgres, "mysql": lease.MySQL}[os.Getenv("DB")]
+	// 実行中のジョブのリクエスト。
 	current atomic.Pointer[request]
 )
 
 func pending(ctx context.Context) (ids []string, err error) {
 	r := current.Load()
 	if r.Inner != "" {
-		err = leases.WithLease(ctx, r.options(r.Inner), func(context.Context, *lease.Lease) error { return nil })
+		nothing := func(context.Context, *lease.Lease) error { return nil }
+		err = leases.WithLease(ctx, r.options(r.Inner), nothing)
 	}
 	for _, order := range r.Orders {
 		var done bool
-		err = cmp.Or(err, db.QueryRow("SELECT count(*) FROM inbox WHERE id = '"+order.ID+"'").Scan(&done))
+		row := db.QueryRow("SELECT count(*) FROM inbox WHERE id = '" + order.ID + "'")
+		err = cmp.Or(err, row.Scan(&done))
 		if !done {
 			ids = append(ids, order.ID)
 		}
@@ -144,20 +152,23 @@ func ship(ctx context.Context, l *lease.Lease, id string) error {
 
 // ANCHOR_END: call
 
+// holding は、acquire で取得して、release まで持ち続けるリースである。
 type holding struct {
 	*lease.Lease
 	row  lease.Row
-	end  chan bool
-	done chan struct{}
+	end  chan bool     // release が、処理を失敗させるかどうかを送る
+	done chan struct{} // WithLease が戻ると閉じる
 	err  error
 }
 
 var held atomic.Pointer[holding]
 
 func acquire(options lease.Options, reply lease.Values) error {
-	h, granted := &holding{end: make(chan bool, 1), done: make(chan struct{})}, make(chan bool)
+	h := &holding{end: make(chan bool, 1), done: make(chan struct{})}
+	granted := make(chan bool)
 	work := func(ctx context.Context, l *lease.Lease) error {
-		h.Lease, reply["token"] = l, fmt.Sprint(l.Token)
+		h.Lease = l
+		reply["token"] = fmt.Sprint(l.Token)
 		held.Store(h)
 		close(granted)
 		select {
@@ -202,7 +213,9 @@ func (r request) options(name string) lease.Options {
 }
 
 func serve(r request, reply lease.Values) error {
-	ctx, h, options := context.Background(), held.Load(), r.options(r.Name)
+	ctx := context.Background()
+	h := held.Load()
+	options := r.options(r.Name)
 	if r.Key == nil {
 		r.Key = lease.Values{"sku": options.Name}
 	}
@@ -234,36 +247,55 @@ func serve(r request, reply lease.Values) error {
 	}
 	row, err := h.Read(ctx, r.Table, r.Key)
 	if err == nil {
-		h.row, reply["value"] = row, row.Values["stock"]
+		h.row = row
+		reply["value"] = row.Values["stock"]
 	}
 	return err
+}
+
+// classify は、エラーを、応答の結果と、ほかの言語にそろえた種類の名前にする。
+func classify(err error) (result, kind string) {
+	switch {
+	case errors.Is(err, lease.ErrFailed):
+		return "unknown", "Failed"
+	case errors.Is(err, lease.ErrBusy):
+		return "no", "Busy"
+	case errors.Is(err, lease.ErrLost):
+		return "no", "Lost"
+	case errors.Is(err, lease.ErrConflict):
+		return "no", "Conflict"
+	}
+	return "unknown", "error"
 }
 
 func answer(r request) {
 	reply := lease.Values{"id": r.ID, "r": "yes"}
 	if err := serve(r, reply); err != nil {
-		reply["r"], reply["msg"] = "unknown", "error: "+err.Error()
-		for kind, it := range map[string]error{"Busy": lease.ErrBusy, "Lost": lease.ErrLost, "Conflict": lease.ErrConflict} {
-			if errors.Is(err, it) {
-				reply["r"], reply["msg"] = "no", kind+": "+err.Error()
-			}
-		}
-		if errors.Is(err, lease.ErrFailed) {
-			reply["msg"] = "Failed: " + err.Error()
-		}
+		result, kind := classify(err)
+		reply["r"] = result
+		reply["msg"] = kind + ": " + err.Error()
 	}
 	say(reply)
 }
 
 func main() {
+	// ほかのプロセスが先に済ませた文は失敗するが、それでよい。
 	for _, statement := range statements("SETUP") {
 		db.Exec(strings.ReplaceAll(statement, "{name}", os.Getenv("LOCK_NAME")))
 	}
 	say(lease.Values{"ev": "ready", "v": 1, "kind": "auto", "can": []string{"check", "lost", "read", "write"}})
 	ttl, _ := strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
-	for in := json.NewDecoder(os.Stdin); ; {
-		r := request{Name: os.Getenv("LOCK_NAME"), TTL: time.Duration(ttl), Within: 600_000, Table: "items", Column: "stock"}
-		if in.Decode(&r) != nil {
+	input := json.NewDecoder(os.Stdin)
+	for {
+		// リクエストにない項目は、この値になる。
+		r := request{
+			Name:   os.Getenv("LOCK_NAME"),
+			TTL:    time.Duration(ttl),
+			Within: 600_000,
+			Table:  "items",
+			Column: "stock",
+		}
+		if input.Decode(&r) != nil {
 			return
 		}
 		go answer(r)

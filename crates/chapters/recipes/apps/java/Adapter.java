@@ -1,7 +1,5 @@
 import com.google.gson.Gson;
 import com.zaxxer.hikari.HikariDataSource;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -9,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -19,8 +18,10 @@ public class Adapter {
 
   static HikariDataSource pool(int size, boolean autoCommit) {
     var pool = new HikariDataSource();
-    var url = ENV.get("DB").equals("mysql")
-        ? "jdbc:mysql://%s/test?sslMode=DISABLED" : "jdbc:postgresql://%s/postgres?sslmode=disable";
+    var url =
+        ENV.get("DB").equals("mysql")
+            ? "jdbc:mysql://%s/test?sslMode=DISABLED"
+            : "jdbc:postgresql://%s/postgres?sslmode=disable";
     pool.setJdbcUrl(url.formatted(ENV.get("LOCK_ADDRS")));
     pool.setUsername(ENV.get("DB_USER"));
     pool.setMaximumPoolSize(size);
@@ -41,7 +42,9 @@ public class Adapter {
     System.out.println(JSON.toJson(line));
   }
 
-  final HikariDataSource pool = pool(4, true), leasePool = pool(2, !"manual".equals(ENV.get("VARIANT")));
+  final HikariDataSource pool = pool(4, true);
+  // manual は、わざと誤った設定である。
+  final HikariDataSource leasePool = pool(2, !"manual".equals(ENV.get("VARIANT")));
 
   Adapter() {
     leasePool.addDataSourceProperty("socketTimeout", dialect == Leases.MYSQL ? "3000" : "3");
@@ -72,9 +75,11 @@ public class Adapter {
   List<String> pending() throws Exception {
     if (job.inner != null) leases.withLease(job.options(job.inner), lease -> {});
     var ids = new ArrayList<String>();
-    try (var db = pool.getConnection(); var statement = db.createStatement()) {
+    try (var db = pool.getConnection();
+        var statement = db.createStatement()) {
       for (var order : job.orders) {
-        if (!statement.executeQuery("SELECT 1 FROM inbox WHERE id = '" + order.id + "'").next()) ids.add(order.id);
+        var rows = statement.executeQuery("SELECT 1 FROM inbox WHERE id = '" + order.id + "'");
+        if (!rows.next()) ids.add(order.id);
       }
     }
     return ids;
@@ -114,39 +119,55 @@ public class Adapter {
   }
   // ANCHOR_END: call
 
+  /** 持ち続けているリース。end には、release が、処理を失敗させるかどうかを入れる。 */
   record Held(Leases.Lease lease, CompletableFuture<Boolean> end, CompletableFuture<Void> ended) {}
 
   volatile Held held;
   volatile Leases.Row row;
 
+  /** 別のスレッドで withLease の処理に入り、release が届くまでそこにとどまる。 */
   String acquire(Leases.Options options) {
     var granted = new CompletableFuture<String>();
     var ended = new CompletableFuture<Void>();
-    Leases.Work work = lease -> {
-      var end = new CompletableFuture<Boolean>();
-      held = new Held(lease, end, ended);
-      granted.complete(String.valueOf(lease.token()));
-      if (CompletableFuture.anyOf(end, lease.lost()).join() instanceof String) say(Map.of("ev", "lost"));
-      lease.check();
-      if (end.join()) {
-        Thread.currentThread().interrupt(); // 割り込まれたスレッドでも、解放する
-        throw new InterruptedException("わざと失敗");
-      }
-    };
-    new Thread(() -> {
-      try {
-        leases.withLease(options, work);
-        ended.complete(null);
-      } catch (Exception error) {
-        (granted.isDone() ? ended : granted).completeExceptionally(error);
-      }
-    }).start();
+    Leases.Work work =
+        lease -> {
+          var end = new CompletableFuture<Boolean>();
+          held = new Held(lease, end, ended);
+          granted.complete(String.valueOf(lease.token()));
+          // 先にリースを失ったら、その理由の文字列が返る。
+          var first = CompletableFuture.anyOf(end, lease.lost()).join();
+          if (first instanceof String) say(Map.of("ev", "lost"));
+          lease.check();
+          if (end.join()) {
+            Thread.currentThread().interrupt(); // 割り込まれたスレッドでも、解放する
+            throw new InterruptedException("わざと失敗");
+          }
+        };
+    new Thread(
+            () -> {
+              try {
+                leases.withLease(options, work);
+                ended.complete(null);
+              } catch (Exception error) {
+                var awaited = granted.isDone() ? ended : granted;
+                awaited.completeExceptionally(error);
+              }
+            })
+        .start();
     return granted.join();
   }
 
   static class Request {
-    long id, value, again, within = 600_000, ttl = Long.parseLong(ENV.get("LOCK_TTL_MS"));
-    String op, inner, name = ENV.get("LOCK_NAME"), table = "items", column = "stock";
+    long id;
+    long value;
+    long again;
+    long within = 600_000;
+    long ttl = Long.parseLong(ENV.get("LOCK_TTL_MS"));
+    String op;
+    String inner;
+    String name = ENV.get("LOCK_NAME");
+    String table = "items";
+    String column = "stock";
     Map<String, String> key;
     boolean fail;
     List<Order> orders;
@@ -156,18 +177,20 @@ public class Adapter {
     }
   }
 
-  void serve(Request it, Map<String, Object> reply) throws Exception {
-    var options = it.options(it.name);
-    var key = it.key == null ? Map.of("sku", it.name) : it.key;
-    if (held == null && !List.of("acquire", "job").contains(it.op)) throw new Exception("LOST: 取得していない");
-    switch (it.op) {
+  void serve(Request request, Map<String, Object> reply) throws Exception {
+    var options = request.options(request.name);
+    var key = request.key == null ? Map.of("sku", request.name) : request.key;
+    if (held == null && !List.of("acquire", "job").contains(request.op)) {
+      throw new Exception("LOST: 取得していない");
+    }
+    switch (request.op) {
       case "acquire" -> reply.put("token", acquire(options));
       case "job" -> {
-        job = it;
+        job = request;
         run(options);
       }
       case "release" -> {
-        held.end().complete(it.fail);
+        held.end().complete(request.fail);
         held.ended().join();
       }
       case "check" -> held.lease().check();
@@ -176,11 +199,15 @@ public class Adapter {
           held.lease().write(db, row, Map.of("stock", 0));
         }
       }
-      case "write" -> transaction(tx -> {
-        for (int i = 0; i <= it.again; i++) held.lease().write(tx, row, Map.of(it.column, it.value));
-      });
+      case "write" ->
+          transaction(
+              tx -> {
+                for (int i = 0; i <= request.again; i++) {
+                  held.lease().write(tx, row, Map.of(request.column, request.value));
+                }
+              });
       default -> {
-        row = held.lease().read(it.table, key);
+        row = held.lease().read(request.table, key);
         reply.put("value", row.getLong("stock"));
       }
     }
@@ -210,9 +237,21 @@ public class Adapter {
         continue;
       }
     }
-    say(Map.of("ev", "ready", "v", 1, "kind", "auto", "can", List.of("check", "lost", "read", "write")));
-    new BufferedReader(new InputStreamReader(System.in)).lines()
-        .forEach(line -> new Thread(() -> adapter.answer(JSON.fromJson(line, Request.class))).start());
+    say(
+        Map.of(
+            "ev",
+            "ready",
+            "v",
+            1,
+            "kind",
+            "auto",
+            "can",
+            List.of("check", "lost", "read", "write")));
+    var input = new Scanner(System.in);
+    while (input.hasNextLine()) {
+      var request = JSON.fromJson(input.nextLine(), Request.class);
+      new Thread(() -> adapter.answer(request)).start();
+    }
     System.exit(0);
   }
 }

@@ -5,8 +5,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.*;
 import java.util.*;
 import org.springframework.context.annotation.*;
-import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -57,6 +57,7 @@ public class Jpa {
 
   JdbcTemplate jdbc;
 
+  /** pause のある注文では、テストから 1 行が届くまで止まる。 */
   long allocate(long stock, Order order) {
     if (order.pause()) {
       System.out.println("{\"ev\":\"paused\"}");
@@ -72,10 +73,13 @@ public class Jpa {
   @Configuration
   @EnableJpaRepositories(considerNestedRepositories = true)
   static class Beans {
-    @Bean HikariDataSource pool() {
+    @Bean
+    HikariDataSource pool() {
       var pool = new HikariDataSource();
-      var url = ENV.get("DB").equals("mysql")
-          ? "jdbc:mysql://%s/test?sslMode=DISABLED" : "jdbc:postgresql://%s/postgres?sslmode=disable";
+      var url =
+          ENV.get("DB").equals("mysql")
+              ? "jdbc:mysql://%s/test?sslMode=DISABLED"
+              : "jdbc:postgresql://%s/postgres?sslmode=disable";
       pool.setJdbcUrl(url.formatted(ENV.get("LOCK_ADDRS")));
       pool.setUsername(ENV.get("DB_USER"));
       pool.setMaximumPoolSize(1);
@@ -83,18 +87,22 @@ public class Jpa {
       return pool;
     }
 
-    @Bean LocalContainerEntityManagerFactoryBean entityManagerFactory(HikariDataSource pool) {
+    @Bean
+    LocalContainerEntityManagerFactoryBean entityManagerFactory(HikariDataSource pool) {
       var factory = new LocalContainerEntityManagerFactoryBean();
       factory.setDataSource(pool);
       factory.setPackagesToScan("shop");
       factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
       // Spring Boot の既定と同じく、fenceToken を fence_token にする。
-      factory.setJpaPropertyMap(Map.of("hibernate.physical_naming_strategy",
-          "org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl"));
+      factory.setJpaPropertyMap(
+          Map.of(
+              "hibernate.physical_naming_strategy",
+              "org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl"));
       return factory;
     }
 
-    @Bean JpaTransactionManager transactionManager(EntityManagerFactory factory) {
+    @Bean
+    JpaTransactionManager transactionManager(EntityManagerFactory factory) {
       return new JpaTransactionManager(factory);
     }
   }
@@ -115,7 +123,8 @@ public class Jpa {
           app.ship(order, request.token());
         }
       } catch (RuntimeException error) {
-        reply.putAll(Map.of("r", "unknown", "msg", error.getClass().getSimpleName() + ": " + error.getMessage()));
+        reply.put("r", "unknown");
+        reply.put("msg", error.getClass().getSimpleName() + ": " + error.getMessage());
       }
       System.out.println(new Gson().toJson(reply));
     }

@@ -1,5 +1,10 @@
 """lease.py を貼ったアプリケーション。プロトコルは、tests/sql/client.rs の先頭にある。"""
-import json, os, signal, sys, threading
+
+import json
+import os
+import signal
+import sys
+import threading
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from types import SimpleNamespace
@@ -8,18 +13,31 @@ from app import ENV, HOST, PORT, VARIANT, answer, connect, execute, say, transac
 from lease import MYSQL, POSTGRES, Leases, Lost
 
 dialect = MYSQL if ENV["DB"] == "mysql" else POSTGRES
+
+# ORM の場合は、そのトランザクションからドライバーの接続を取り出す。
 if VARIANT == "sqlalchemy":
     from sqlalchemy import create_engine, orm
+
     engine = create_engine(f"postgresql+psycopg://postgres@{HOST}:{PORT}/postgres")
 
     @contextmanager
     def transaction():
         with orm.sessionmaker(engine).begin() as session:
             yield session.connection().connection.driver_connection
+
+
 if VARIANT == "django":
-    import django.conf, django.db.transaction
-    database = dict(ENGINE="django.db.backends.postgresql", NAME="postgres", USER="postgres")
-    django.conf.settings.configure(DATABASES={"default": dict(database, HOST=HOST, PORT=PORT)})
+    import django.conf
+    import django.db.transaction
+
+    database = {
+        "ENGINE": "django.db.backends.postgresql",
+        "NAME": "postgres",
+        "USER": "postgres",
+        "HOST": HOST,
+        "PORT": PORT,
+    }
+    django.conf.settings.configure(DATABASES={"default": database})
 
     @contextmanager
     def transaction():
@@ -27,16 +45,20 @@ if VARIANT == "django":
             yield django.db.connection.connection
 
 
-def time_out(*_):  # RQ のように、シグナルのハンドラーの例外でジョブを打ち切る
+def time_out(*_):
+    """RQ のように、シグナルのハンドラーの例外でジョブを打ち切る。"""
     raise TimeoutError("JobTimeout")
 
 
+# 実行中のジョブの注文。
 orders = {}
+# リクエストをまたいで覚えておく、リース、読んだ行など。
+held = SimpleNamespace(lease=None)
 
 
 def pending():
     if held.inner:
-        leases.with_lease(held.inner, id, ttl=30, within=30)
+        leases.with_lease(held.inner, lambda _: None, ttl=30, within=30)
     with connect() as db:
         return [it for it in orders if not execute(db, "SELECT 1 FROM inbox WHERE id = %s", it)]
 
@@ -54,8 +76,10 @@ def allocate(stock, order):
 # ANCHOR: call
 leases = Leases(dialect, connect)  # POSTGRES か MYSQL
 
+
 def run(name, ttl, within):  # どちらも秒
     leases.run_job(name, pending, ship, ttl=ttl, within=within)
+
 
 def ship(lease, order_id):
     order = orders[order_id]
@@ -64,30 +88,33 @@ def ship(lease, order_id):
     with transaction() as tx:
         lease.write(tx, row, stock=stock)
         record(tx, order_id)
-# ANCHOR_END: call
-
-
-held = SimpleNamespace(lease=None)
+    # ANCHOR_END: call
 
 
 def acquire(name, ttl, within):
-    granted, order, ended = Future(), Future(), Future()
+    """別のスレッドで with_lease の処理に入り、release が届くまでそこにとどまる。"""
+    granted = Future()
+    end = Future()  # release が、処理を失敗させるかどうかを入れる
+    ended = Future()
 
     def work(lease):
-        held.lease, held.order, held.ended = lease, order, ended
+        held.lease = lease
+        held.end = end
+        held.ended = ended
         granted.set_result({"token": str(lease.token)})
-        while not order.done():
+        while not end.done():
             if lease.lost.wait(0.005):
                 say(ev="lost")
                 lease.check()
-        if order.result():
+        if end.result():
             raise ZeroDivisionError("わざと失敗")
 
     def hold():
         try:
             ended.set_result(leases.with_lease(name, work, ttl=ttl, within=within))
         except Exception as error:
-            (ended if granted.done() else granted).set_exception(error)
+            awaited = ended if granted.done() else granted
+            awaited.set_exception(error)
 
     threading.Thread(target=hold, daemon=True).start()
     return granted.result()
@@ -108,18 +135,20 @@ def serve(request):
         case _ if not held.lease:
             raise Lost("取得していない")
         case "release":
-            if not held.order.done():
-                held.order.set_result(request.get("fail"))
+            if not held.end.done():
+                held.end.set_result(request.get("fail"))
             held.ended.result()
         case "check":
             held.lease.check()
         case "read":
-            held.row = held.lease.read(request.get("table", "items"), **request.get("key", {"sku": name}))
+            key = request.get("key", {"sku": name})
+            held.row = held.lease.read(request.get("table", "items"), **key)
             return {"value": held.row["stock"]}
         case "write":
+            changes = {request.get("column", "stock"): request["value"]}
             with transaction() as tx:
                 for _ in range(1 + request.get("again", 0)):
-                    held.lease.write(tx, held.row, **{request.get("column", "stock"): request["value"]})
+                    held.lease.write(tx, held.row, **changes)
         case "bare":
             with suppress(Exception), connect() as db, db.pipeline():
                 db.execute("SELECT 1")  # 応答を待つ接続は、トランザクションの中に見える
@@ -133,6 +162,7 @@ def serve(request):
             os.wait()
 
 
+# ほかのプロセスが先に済ませた文は失敗するが、それでよい。
 for statement in ENV["SETUP"].replace("{name}", ENV["LOCK_NAME"]).split(";")[:-1]:
     with suppress(Exception), connect() as db:
         execute(db, statement)
@@ -145,4 +175,5 @@ for line in sys.stdin:
         answer(request, serve)
         continue
     threading.Thread(target=answer, args=(request, serve), daemon=True).start()
+# リースを持ったままのスレッドがあっても終わる。
 os._exit(0)

@@ -1,17 +1,25 @@
 """adapter.py と shop.py に共通の、アプリケーションの側の接続とトランザクション。"""
-import contextlib, json, os, sys
+
+import contextlib
+import json
+import os
+import sys
 
 ENV = os.environ
 HOST, PORT = ENV["LOCK_ADDRS"].split(":")
+# テストが選ぶ、接続やトランザクションの作り方。
 VARIANT = ENV.get("VARIANT")
 
 
 def connect(autocommit=VARIANT != "manual"):
-    server = dict(host=HOST, port=int(PORT), user=ENV["DB_USER"], autocommit=autocommit)
+    server = {"host": HOST, "port": int(PORT), "user": ENV["DB_USER"], "autocommit": autocommit}
+    # 起動を軽くするために、使うほうのドライバーだけを読み込む。
     if ENV["DB"] == "mysql":
         import pymysql
+
         return pymysql.connect(**server, database="test", ssl_disabled=True)
     import psycopg
+
     return psycopg.connect(**server, dbname="postgres", sslmode="disable", gssencmode="disable")
 
 
@@ -31,14 +39,16 @@ def transaction():
 
 
 def say(**line):
+    """どのスレッドから呼んでも行が混ざらないように、1 回の write で書く。"""
     sys.stdout.write(json.dumps(line) + "\n")
     sys.stdout.flush()
 
 
 def answer(request, run):
+    """run(request) の結果か例外を、応答にする。"""
     try:
         say(id=request["id"], r="yes", **(run(request) or {}))
     except Exception as error:
         kind = type(error).__name__
-        r = "no" if kind in ("Busy", "Lost", "Conflict") else "unknown"
-        say(id=request["id"], r=r, msg=f"{kind}: {error}")
+        result = "no" if kind in ("Busy", "Lost", "Conflict") else "unknown"
+        say(id=request["id"], r=result, msg=f"{kind}: {error}")

@@ -1,5 +1,7 @@
 """outbox.py を貼ったアプリケーション。引数で、ワーカー、リレー、倉庫のどれかになる。"""
-import json, sys
+
+import json
+import sys
 from contextlib import closing, contextmanager
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -8,11 +10,18 @@ from app import ENV, VARIANT, answer, connect, execute, say, transaction
 from outbox import KeyReused, enqueue, once, relay
 
 WAREHOUSE = ENV["WAREHOUSE"]
+
+# わざと誤った使い方をする場合。
 if VARIANT == "unrecorded":
-    once = lambda tx, key, request, work: work()
+
+    def once(tx, key, request, work):
+        return work()
+
+
 if VARIANT == "autocommit":
     transaction = connect
 if VARIANT == "pipeline":
+
     @contextmanager
     def transaction(plain=transaction):
         with plain() as tx, tx.pipeline():
@@ -27,7 +36,8 @@ def take_stock(tx, order):
 def create_shipment(tx, body):
     order = json.loads(body)
     execute(tx, "INSERT INTO shipments VALUES (%s, %s)", order["sku"], order["id"])
-    return f"{execute(tx, 'SELECT count(*) FROM shipments')[0][0]} 件目"
+    [(count,)] = execute(tx, "SELECT count(*) FROM shipments")
+    return f"{count} 件目"
 
 
 # ANCHOR: consume
@@ -42,7 +52,7 @@ def consume(body):  # 例外なしで戻ったら、キューに ack を返す
 
     with transaction() as tx:
         once(tx, f"order-{order['id']}", body, ship)
-# ANCHOR_END: consume
+    # ANCHOR_END: consume
 
 
 # ANCHOR: relay
@@ -54,9 +64,10 @@ def send(key, payload):
         if not 200 <= status < 300:
             raise RuntimeError(f"倉庫が {status} を返した")
 
+
 def run_relay():  # connect は、autocommit=True の接続を作る関数
     relay(connect, send, retry_for=12 * 3600)  # 秒
-# ANCHOR_END: relay
+    # ANCHOR_END: relay
 
 
 # ANCHOR: receive
@@ -65,14 +76,16 @@ def post_shipment(user_id, key, body):
         return 400, "Idempotency-Key ヘッダーが要る"
     try:
         with transaction() as tx:
-            work = lambda: create_shipment(tx, body)
-            return 201, once(tx, f"{user_id}:{key}", body, work)
+            scoped = f"{user_id}:{key}"
+            return 201, once(tx, scoped, body, lambda: create_shipment(tx, body))
     except KeyReused:
         return 422, "同じキーで内容が違う"
-# ANCHOR_END: receive
+    # ANCHOR_END: receive
 
 
 class Warehouse(BaseHTTPRequestHandler):
+    """リレーの宛先になる、倉庫の API。"""
+
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         try:
@@ -88,7 +101,8 @@ def serve(request):
         case "consume":
             consume(json.dumps(request["order"]))
         case "post":
-            status, response = post_shipment(request["user"], request["key"], json.dumps(request["order"]))
+            body = json.dumps(request["order"])
+            status, response = post_shipment(request["user"], request["key"], body)
             return {"value": status, "msg": response}
         case "relay":
             run_relay()

@@ -1,12 +1,21 @@
 // lease.ts を貼ったアプリケーション。プロトコルは、tests/sql/client.rs の先頭にある。
-import { createInterface } from 'node:readline';
-import mysql from 'mysql2/promise';
-import pg from 'pg';
-import { Busy, Conflict, Leases, Lost, type Lease, type Options, type Queryable, type Row } from './lease.js';
+import { createInterface } from "node:readline";
+import mysql from "mysql2/promise";
+import pg from "pg";
+import {
+  Busy,
+  Conflict,
+  Leases,
+  Lost,
+  type Lease,
+  type Options,
+  type Queryable,
+  type Row,
+} from "./lease.js";
 
 const env = process.env as Record<string, string>;
-const isMysql = env.DB === 'mysql';
-const statements = (name: string) => env[name].split(';').slice(0, -1);
+const isMysql = env.DB === "mysql";
+const statements = (name: string) => env[name].split(";").slice(0, -1);
 const say = (line: object) => console.log(JSON.stringify(line));
 const ignore = () => {};
 
@@ -16,29 +25,38 @@ function createPool(max: number, connectionTimeoutMillis = 0): any {
   return new pg.Pool({ connectionString: `${server}/postgres`, max, connectionTimeoutMillis });
 }
 
-const [pool, leasePool] = [createPool(4).on('error', ignore), createPool(2, 3000)];
-if (env.VARIANT === 'manual') {
-  leasePool.on(isMysql ? 'connection' : 'connect', (db: any) => db.query('BEGIN'));
+const pool = createPool(4).on("error", ignore);
+const leasePool = createPool(2, 3000);
+const borrow = () => (isMysql ? pool.getConnection() : pool.connect());
+
+// 自動コミットでない接続を渡す、誤った設定。
+if (env.VARIANT === "manual") {
+  leasePool.on(isMysql ? "connection" : "connect", (db: any) => db.query("BEGIN"));
 }
 // 8.20 までの pg には、このメソッドがない。
-if (env.VARIANT === 'old') delete (pg.Client.prototype as any).getTransactionStatus;
+if (env.VARIANT === "old") delete (pg.Client.prototype as any).getTransactionStatus;
 
 /** TypeORM の DataSource のように、行だけを返す query。 */
-const rowsOf = (db: Queryable) => (...args: unknown[]) =>
-  db.query(...args).then((result: any) => result.rows ?? result[0]);
+function rowsOf(db: Queryable) {
+  return async (...args: unknown[]) => {
+    const result = await db.query(...args);
+    return result.rows ?? result[0];
+  };
+}
 
 async function transaction(body: (tx: Queryable) => Promise<void>) {
-  const tx = await (isMysql ? pool.getConnection() : pool.connect());
+  const tx = await borrow();
   try {
-    tx.on('error', ignore);
-    for (const sql of ['BEGIN', ...statements('TX_BEGIN')]) await tx.query(sql);
+    tx.on("error", ignore);
+    for (const sql of ["BEGIN", ...statements("TX_BEGIN")]) await tx.query(sql);
     await body(tx);
-    for (const sql of ['COMMIT', ...statements('TX_END')]) await tx.query(sql);
-    tx.off('error', ignore);
+    for (const sql of ["COMMIT", ...statements("TX_END")]) await tx.query(sql);
+    tx.off("error", ignore);
     tx.release();
   } catch (error) {
-    await tx.query('ROLLBACK').catch(ignore);
-    isMysql ? tx.destroy() : tx.release(true);
+    await tx.query("ROLLBACK").catch(ignore);
+    if (isMysql) tx.destroy();
+    else tx.release(true);
     throw error;
   }
 }
@@ -50,12 +68,16 @@ let inner: Options;
 
 async function pending() {
   if (inner) await leases.withLease(inner, async () => {});
-  const done = (await rowsOf(pool)('SELECT id FROM inbox')).map((it: any) => String(it.id));
+  const done = (await rowsOf(pool)("SELECT id FROM inbox")).map((it: any) => String(it.id));
   return Object.keys(orders).filter((id) => !done.includes(id));
 }
 
 const record = (tx: Queryable, id: string) => tx.query(`INSERT INTO inbox (id) VALUES ('${id}')`);
-const allocate = (stock: number, order: Order) => pool.query(order.sql).then(() => stock - order.count);
+
+async function allocate(stock: number, order: Order) {
+  await pool.query(order.sql);
+  return stock - order.count;
+}
 
 // ANCHOR: call
 const leases = new Leases(leasePool); // pg か mysql2/promise
@@ -65,7 +87,7 @@ const run = (job: Options) => leases.runJob(job, pending, ship);
 
 async function ship(lease: Lease, orderId: string) {
   const order = orders[orderId];
-  const row = await lease.read('items', { sku: order.sku });
+  const row = await lease.read("items", { sku: order.sku });
   const stock = await allocate(Number(row.values.stock), order);
   await transaction(async (tx) => {
     await lease.write(tx, row, { stock });
@@ -74,20 +96,25 @@ async function ship(lease: Lease, orderId: string) {
 }
 // ANCHOR_END: call
 
+/** 持ち続けているリース。end を呼ぶと処理が終わり、withLease が戻ると ended が完了する。 */
 let held: { lease: Lease; end: (fail: boolean) => void; ended: Promise<void> } | undefined;
 let row: Row;
 
+/** withLease の処理に入り、release が届くまでそこにとどまる。 */
 function acquire(options: Options) {
   return new Promise<object>((granted, refused) => {
     const ended: Promise<void> = leases.withLease(options, async (lease) => {
       const fail = await new Promise<boolean>((end) => {
         held = { lease, end, ended };
-        lease.signal.onabort = () => (say({ ev: 'lost' }), end(false));
+        lease.signal.onabort = () => {
+          say({ ev: "lost" });
+          end(false);
+        };
         granted({ token: String(lease.token) });
       });
       lease.signal.onabort = null;
       lease.check();
-      if (fail) throw new Error('わざと失敗');
+      if (fail) throw new Error("わざと失敗");
     });
     ended.catch(refused);
   });
@@ -96,49 +123,54 @@ function acquire(options: Options) {
 async function serve(request: any): Promise<any> {
   const { op, name = env.LOCK_NAME, ttl = Number(env.LOCK_TTL_MS), within = 600_000 } = request;
   const options = { name, ttlMs: ttl, withinMs: within };
-  if (op === 'acquire') return acquire(options);
-  if (op === 'job') {
+  if (op === "acquire") return acquire(options);
+  if (op === "job") {
     orders = Object.fromEntries(request.orders.map((it: Order) => [it.id, it]));
     inner = request.inner && { ...options, name: request.inner };
     return run(options);
   }
-  if (!held) throw new Lost('取得していない');
+  if (!held) throw new Lost("取得していない");
   const { lease, end, ended } = held;
-  if (op === 'release') return end(request.fail), ended;
-  if (op === 'check') return lease.check();
-  if (op === 'bare') {
-    const db = await (isMysql ? pool.getConnection() : pool.connect());
+  if (op === "release") {
+    end(request.fail);
+    return ended;
+  }
+  if (op === "check") return lease.check();
+  if (op === "bare") {
+    const db = await borrow();
     const write = (tx: Queryable) => lease.write(tx, row, { stock: 0 });
     const old = { query: db.query.bind(db) };
     for (const tx of [pool, { query: rowsOf(pool) }, old]) await write(tx).catch(ignore);
     return write(db).finally(() => db.release());
   }
-  if (op === 'uncounted') {
+  if (op === "uncounted") {
+    // 更新した行の数を返さない接続を渡す。
     const wrap = (tx: Queryable) => Object.create(tx, { query: { value: rowsOf(tx) } });
     return transaction((tx) => lease.write(wrap(tx), row, { stock: 0 }));
   }
-  if (op === 'write') {
-    const changes = { [request.column ?? 'stock']: request.value };
+  if (op === "write") {
+    const changes = { [request.column ?? "stock"]: request.value };
     return transaction(async (tx) => {
       await lease.write(tx, row, changes);
       if (request.again) await lease.write(tx, row, changes);
     });
   }
-  row = await lease.read(request.table ?? 'items', request.key ?? { sku: name });
+  row = await lease.read(request.table ?? "items", request.key ?? { sku: name });
   return { value: Number(row.values.stock) };
 }
 
-for (const sql of statements('SETUP')) {
-  await pool.query(sql.replace('{name}', env.LOCK_NAME)).catch(ignore);
+// ほかのプロセスが先に済ませた文は失敗するが、それでよい。
+for (const sql of statements("SETUP")) {
+  await pool.query(sql.replace("{name}", env.LOCK_NAME)).catch(ignore);
 }
-say({ ev: 'ready', v: 1, kind: 'auto', can: ['check', 'lost', 'read', 'write'] });
+say({ ev: "ready", v: 1, kind: "auto", can: ["check", "lost", "read", "write"] });
 for await (const line of createInterface({ input: process.stdin })) {
   const request = JSON.parse(line);
   serve(request).then(
-    (result) => say({ id: request.id, r: 'yes', ...result }),
+    (result) => say({ id: request.id, r: "yes", ...result }),
     (error) => {
-      const r = [Busy, Lost, Conflict].some((it) => error instanceof it) ? 'no' : 'unknown';
-      say({ id: request.id, r, msg: String(error) });
+      const isRefusal = [Busy, Lost, Conflict].some((kind) => error instanceof kind);
+      say({ id: request.id, r: isRefusal ? "no" : "unknown", msg: String(error) });
     },
   );
 }

@@ -5,53 +5,80 @@ import java.util.List;
 import java.util.Map;
 import org.redisson.Redisson;
 import org.redisson.api.RScript;
+import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.LongCodec;
 import org.redisson.config.Config;
 
 /** Redisson の RLock。引数が fenced なら RFencedLock。どちらも期間を指定せず、ウォッチドッグに延長させる。 */
 public class RedissonAdapter {
-    /** トークンを比べるのは資源の役目である。読むときにも書くときにも、それまでの最大のトークンより小さければ拒否する。 */
-    static final String FENCED_COUNTER = """
+  /** トークンを比べるのは資源の役目である。読むときも書くときも、これまでの最大より小さければ拒否する。 */
+  static final String FENCED_COUNTER =
+      """
         if tonumber(ARGV[1]) < tonumber(redis.call('HGET', KEYS[1], 'token') or 0) then return -1 end
         redis.call('HSET', KEYS[1], 'token', ARGV[1])
         if ARGV[2] then redis.call('HSET', KEYS[1], 'value', ARGV[2]) end
         return tonumber(redis.call('HGET', KEYS[1], 'value') or 0)""";
 
-    static long token;
+  static long token;
 
-    public static void main(String[] args) throws Exception {
-        // 何十ものプロセスを並べるので、スレッドと、前もって開く接続を減らす。タイムアウトとリトライは既定のままにする。
-        var config = new Config().setLockWatchdogTimeout(Protocol.TTL_MS).setCodec(LongCodec.INSTANCE).setNettyThreads(2);
-        config.useSingleServer().setAddress("redis://" + Protocol.ADDRS).setConnectionMinimumIdleSize(1);
-        var client = Redisson.create(config);
-        var fenced = List.of(args).contains("fenced") ? client.getFencedLock(Protocol.NAME) : null;
-        var lock = fenced != null ? fenced : client.getLock(Protocol.NAME);
+  static RedissonClient connect() {
+    // 何十ものプロセスを並べるので、スレッドと、前もって開く接続を減らす。タイムアウトとリトライは既定のままにする。
+    var config =
+        new Config()
+            .setLockWatchdogTimeout(Protocol.TTL_MS)
+            .setCodec(LongCodec.INSTANCE)
+            .setNettyThreads(2);
+    config
+        .useSingleServer()
+        .setAddress("redis://" + Protocol.ADDRS)
+        .setConnectionMinimumIdleSize(1);
+    return Redisson.create(config);
+  }
 
-        var operations = new HashMap<String, Protocol.Operation>();
-        operations.put("check", none -> lock.isHeldByCurrentThread());
-        operations.put("release", none -> {
-            lock.unlock();
-            return true;
+  /** カウンターの値を返す。トークンが古ければ、-1 を返す。 */
+  static long counter(RScript script, Object... arguments) {
+    var keys = List.<Object>of(Protocol.NAME + "-counter");
+    return script.<Long>eval(
+        RScript.Mode.READ_WRITE, FENCED_COUNTER, RScript.ReturnType.LONG, keys, arguments);
+  }
+
+  public static void main(String[] args) throws Exception {
+    var client = connect();
+    var fenced = List.of(args).contains("fenced") ? client.getFencedLock(Protocol.NAME) : null;
+    var lock = fenced != null ? fenced : client.getLock(Protocol.NAME);
+
+    var operations = new HashMap<String, Protocol.Operation>();
+    operations.put("check", none -> lock.isHeldByCurrentThread());
+    operations.put(
+        "release",
+        none -> {
+          lock.unlock();
+          return true;
         });
-        if (fenced == null) {
-            operations.put("acquire", wait -> lock.tryLock(wait, MILLISECONDS));
-        } else {
-            operations.put("acquire", wait -> {
-                var granted = fenced.tryLockAndGetToken(wait, MILLISECONDS);
-                if (granted == null) return false;
-                token = granted;
-                return Map.of("token", granted.toString());
-            });
-            var script = client.getScript();
-            var counter = List.<Object>of(Protocol.NAME + "-counter");
-            operations.put("read", none -> {
-                long value = script.eval(RScript.Mode.READ_WRITE, FENCED_COUNTER, RScript.ReturnType.LONG, counter, token);
-                return value < 0 ? false : Map.of("value", value);
-            });
-            operations.put("write", value ->
-                script.<Long>eval(RScript.Mode.READ_WRITE, FENCED_COUNTER, RScript.ReturnType.LONG, counter, token, value) >= 0);
-        }
-        var library = "Redisson " + (fenced == null ? "RLock " : "RFencedLock ") + Protocol.version(Redisson.class);
-        Protocol.serve(library, "auto", List.of("wait", "cancel", "reenter"), operations);
+    if (fenced == null) {
+      operations.put("acquire", wait -> lock.tryLock(wait, MILLISECONDS));
+    } else {
+      operations.put(
+          "acquire",
+          wait -> {
+            var granted = fenced.tryLockAndGetToken(wait, MILLISECONDS);
+            if (granted == null) return false;
+            token = granted;
+            return Map.of("token", granted.toString());
+          });
+      var script = client.getScript();
+      operations.put(
+          "read",
+          none -> {
+            long value = counter(script, token);
+            return value < 0 ? false : Map.of("value", value);
+          });
+      operations.put("write", value -> counter(script, token, value) >= 0);
     }
+    var library =
+        "Redisson "
+            + (fenced == null ? "RLock " : "RFencedLock ")
+            + Protocol.version(Redisson.class);
+    Protocol.serve(library, "auto", List.of("wait", "cancel", "reenter"), operations);
+  }
 }

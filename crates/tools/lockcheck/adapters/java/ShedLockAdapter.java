@@ -14,32 +14,49 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * プロセスごとに別の名前をつけて、別々のホストに見立てる。
  */
 public class ShedLockAdapter {
-    static SimpleLock lock;
+  static SimpleLock lock;
 
-    static boolean keep(Optional<SimpleLock> granted) {
-        granted.ifPresent(fresh -> lock = fresh);
-        return granted.isPresent();
-    }
+  /** 取得か延長ができていたら、そのロックを覚える。 */
+  static boolean keep(Optional<SimpleLock> granted) {
+    granted.ifPresent(fresh -> lock = fresh);
+    return granted.isPresent();
+  }
 
-    public static void main(String[] args) throws Exception {
-        var jdbc = new JdbcTemplate(new DriverManagerDataSource("jdbc:postgresql://" + Protocol.ADDRS + "/postgres?sslmode=disable", "postgres", ""));
-        // IF NOT EXISTS だけでは、同時に作ろうとしたプロセスが失敗する。
-        jdbc.execute("""
+  public static void main(String[] args) throws Exception {
+    var url = "jdbc:postgresql://" + Protocol.ADDRS + "/postgres?sslmode=disable";
+    var jdbc = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
+    // IF NOT EXISTS だけでは、同時に作ろうとしたプロセスが失敗する。
+    jdbc.execute(
+        """
             SELECT pg_advisory_xact_lock(1);
             CREATE TABLE IF NOT EXISTS shedlock(
-                name VARCHAR(64) PRIMARY KEY, lock_until TIMESTAMP NOT NULL, locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)""");
-        var configuration = JdbcTemplateLockProvider.Configuration.builder().withJdbcTemplate(jdbc).usingDbTime();
-        configuration.withLockedByValue("host-" + ProcessHandle.current().pid());
-        var provider = new JdbcTemplateLockProvider(configuration.build());
-        var atMost = Duration.ofMillis(Protocol.TTL_MS);
-        Protocol.serve("ShedLock JdbcTemplate " + Protocol.version(SimpleLock.class), "lease", List.of(), Map.of(
-            "acquire", none -> keep(provider.lock(new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO))),
-            "renew", none -> lock != null && keep(lock.extend(atMost, Duration.ZERO)),
-            "release", none -> {
-                if (lock == null) return false;
-                // 解放できたかどうかは、返ってこない。
-                lock.unlock();
-                return true;
-            }));
-    }
+                name VARCHAR(64) PRIMARY KEY,
+                lock_until TIMESTAMP NOT NULL,
+                locked_at TIMESTAMP NOT NULL,
+                locked_by VARCHAR(255) NOT NULL)""");
+    var configuration =
+        JdbcTemplateLockProvider.Configuration.builder().withJdbcTemplate(jdbc).usingDbTime();
+    configuration.withLockedByValue("host-" + ProcessHandle.current().pid());
+    var provider = new JdbcTemplateLockProvider(configuration.build());
+
+    var atMost = Duration.ofMillis(Protocol.TTL_MS);
+    Protocol.Operation acquire =
+        none -> {
+          var request = new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO);
+          return keep(provider.lock(request));
+        };
+    Protocol.Operation renew = none -> lock != null && keep(lock.extend(atMost, Duration.ZERO));
+    Protocol.Operation release =
+        none -> {
+          if (lock == null) return false;
+          // 解放できたかどうかは、返ってこない。
+          lock.unlock();
+          return true;
+        };
+    Protocol.serve(
+        "ShedLock JdbcTemplate " + Protocol.version(SimpleLock.class),
+        "lease",
+        List.of(),
+        Map.of("acquire", acquire, "renew", renew, "release", release));
+  }
 }

@@ -1,4 +1,5 @@
 """memcached の add で取得し、cas で延長、解放するロック。"""
+
 import uuid
 from math import ceil
 

@@ -1,4 +1,5 @@
 """portalocker の RedisLock。チャンネルを購読している間、ロックを持つ。"""
+
 import portalocker
 import redis
 

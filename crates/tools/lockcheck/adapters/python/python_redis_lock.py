@@ -1,4 +1,5 @@
 """python-redis-lock の Lock を、自動延長(auto_renewal)つきで使う。"""
+
 from math import ceil
 
 import redis

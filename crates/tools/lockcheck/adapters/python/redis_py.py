@@ -1,4 +1,5 @@
 """redis-py の Lock。"""
+
 import redis
 
 from protocol import NAME, TTL, address, serve, unless_raised

@@ -1,4 +1,5 @@
-"""接続に結びついたロック。引数が postgres ならアドバイザリーロックを、mysql なら GET_LOCK を使う。"""
+"""接続に結びついたロック。引数が postgres なら勧告的ロックを、mysql なら GET_LOCK を使う。"""
+
 import sys
 from contextlib import suppress
 
@@ -12,7 +13,9 @@ if sys.argv[1] == "postgres":
     RELEASE = "SELECT pg_advisory_unlock(hashtextextended(%s, 0))"
 
     def connect():
-        connection = pg8000.dbapi.connect("postgres", host=host, port=port, ssl_context=False, timeout=TTL)
+        connection = pg8000.dbapi.connect(
+            "postgres", host=host, port=port, ssl_context=False, timeout=TTL
+        )
         connection.autocommit = True
         return connection
 else:
@@ -22,12 +25,15 @@ else:
     RELEASE = "SELECT RELEASE_LOCK(%s)"
 
     def connect():
-        return pymysql.connect(host=host, port=port, user="root", ssl_disabled=True, autocommit=True, read_timeout=TTL)
+        return pymysql.connect(
+            host=host, port=port, user="root", ssl_disabled=True, autocommit=True, read_timeout=TTL
+        )
 
 
 class Lock:
     def __init__(self):
-        self.connection, self.held = connect(), False
+        self.connection = connect()
+        self.held = False
 
     def ask(self, statement, *parameters):
         try:
@@ -39,7 +45,8 @@ class Lock:
             # 結果の分からない接続は、ロックを持っているかもしれない。閉じれば、サーバーが解放する。
             with suppress(Exception):
                 self.connection.close()
-            self.connection, self.held = None, False
+            self.connection = None
+            self.held = False
             raise
 
     def check(self):

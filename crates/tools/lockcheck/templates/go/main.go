@@ -48,7 +48,8 @@ func main() {
 	if err := client.Ping(ctx).Err(); err != nil {
 		log.Fatal(err)
 	}
-	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
+	in := json.NewDecoder(os.Stdin)
+	out := json.NewEncoder(os.Stdout)
 	out.Encode(map[string]any{"ev": "ready", "v": 1, "kind": "lease", "can": []string{"renew"}})
 	ops := map[string]func() (bool, error){"acquire": acquire, "release": release, "renew": renew}
 	var request struct {
@@ -57,8 +58,10 @@ func main() {
 	}
 	for in.Decode(&request) == nil {
 		reply := map[string]any{"id": request.ID, "r": "no"}
-		if ok, err := ops[request.Op](); err != nil {
-			reply["r"], reply["msg"] = "unknown", err.Error()
+		ok, err := ops[request.Op]()
+		if err != nil {
+			reply["r"] = "unknown"
+			reply["msg"] = err.Error()
 		} else if ok {
 			reply["r"] = "yes"
 		}

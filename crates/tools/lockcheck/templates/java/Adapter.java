@@ -5,47 +5,56 @@ import redis.clients.jedis.params.SetParams;
 
 /** lockcheck のアダプター。標準入力から 1 行に 1 つの操作を読み、結果を 1 行で返す。 */
 public class Adapter {
-    static final String NAME = System.getenv("LOCK_NAME"), TTL_MS = System.getenv("LOCK_TTL_MS");
-    static final RedisClient redis = RedisClient.create("redis://" + System.getenv("LOCK_ADDRS"));
+  static final String NAME = System.getenv("LOCK_NAME");
+  static final String TTL_MS = System.getenv("LOCK_TTL_MS");
+  static final Gson JSON = new Gson();
+  static final RedisClient redis = RedisClient.create("redis://" + System.getenv("LOCK_ADDRS"));
 
-    // ---- ここから、自分のロックに置き換える。成功は true、拒否は false を返し、成否が不明なら例外を投げる ----
-    static String owner = "";
+  // ---- ここから、自分のロックに置き換える。成功は true、拒否は false を返し、成否が不明なら例外を投げる ----
+  static String owner = "";
 
-    static boolean acquire() {
-        var value = UUID.randomUUID().toString();
-        if (redis.set(NAME, value, SetParams.setParams().nx().px(Long.parseLong(TTL_MS))) == null) return false;
-        owner = value;
-        return true;
+  static boolean acquire() {
+    var value = UUID.randomUUID().toString();
+    var ifAbsent = SetParams.setParams().nx().px(Long.parseLong(TTL_MS));
+    if (redis.set(NAME, value, ifAbsent) == null) return false;
+    owner = value;
+    return true;
+  }
+
+  static boolean release() {
+    var script = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
+    return redis.eval(script, 1, NAME, owner).equals(1L);
+  }
+
+  static boolean renew() {
+    var script =
+        "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2]) or 0";
+    return redis.eval(script, 1, NAME, owner, TTL_MS).equals(1L);
+  }
+
+  // ---- ここまで ----
+
+  static void send(Map<String, ?> message) {
+    System.out.println(JSON.toJson(message));
+  }
+
+  public static void main(String[] args) {
+    redis.ping();
+    send(Map.of("ev", "ready", "v", 1, "kind", "lease", "can", List.of("renew")));
+    for (var in = new Scanner(System.in); in.hasNextLine(); ) {
+      var request = JSON.fromJson(in.nextLine(), JsonObject.class);
+      try {
+        var ok =
+            switch (request.get("op").getAsString()) {
+              case "acquire" -> acquire();
+              case "renew" -> renew();
+              default -> release();
+            };
+        send(Map.of("id", request.get("id"), "r", ok ? "yes" : "no"));
+      } catch (Exception e) {
+        send(Map.of("id", request.get("id"), "r", "unknown", "msg", e.toString()));
+      }
     }
-
-    static boolean release() {
-        var script = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
-        return redis.eval(script, 1, NAME, owner).equals(1L);
-    }
-
-    static boolean renew() {
-        var script = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2]) or 0";
-        return redis.eval(script, 1, NAME, owner, TTL_MS).equals(1L);
-    }
-    // ---- ここまで ----
-
-    public static void main(String[] args) {
-        var json = new Gson();
-        redis.ping();
-        System.out.println(json.toJson(Map.of("ev", "ready", "v", 1, "kind", "lease", "can", List.of("renew"))));
-        for (var in = new Scanner(System.in); in.hasNextLine(); ) {
-            var request = json.fromJson(in.nextLine(), JsonObject.class);
-            try {
-                var ok = switch (request.get("op").getAsString()) {
-                    case "acquire" -> acquire();
-                    case "renew" -> renew();
-                    default -> release();
-                };
-                System.out.println(json.toJson(Map.of("id", request.get("id"), "r", ok ? "yes" : "no")));
-            } catch (Exception e) {
-                System.out.println(json.toJson(Map.of("id", request.get("id"), "r", "unknown", "msg", e.toString())));
-            }
-        }
-        System.exit(0);
-    }
+    System.exit(0);
+  }
 }

@@ -1,15 +1,22 @@
 """lockcheck のアダプター。標準入力の 1 行が 1 つの操作で、結果を標準出力に 1 行で返す。"""
-import json, os, sys, uuid
+
+import json
+import os
+import sys
+import uuid
+
 import redis
 
 HOST, PORT = os.environ["LOCK_ADDRS"].split(",")[0].split(":")
-NAME, TTL_MS = os.environ["LOCK_NAME"], int(os.environ["LOCK_TTL_MS"])
+NAME = os.environ["LOCK_NAME"]
+TTL_MS = int(os.environ["LOCK_TTL_MS"])
 
 # ---- ここから、自分のロックに書き換える。できたら真を、断られたら偽を返す ----
 client = redis.Redis(HOST, int(PORT))
 client.ping()  # ready を返す前に接続しておく。
 IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end "
 owner = ""
+
 
 def acquire():
     global owner
@@ -19,17 +26,25 @@ def acquire():
     owner = value
     return True
 
+
 def renew():
-    return client.eval(IF_MINE + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])", 1, NAME, owner, TTL_MS)
+    script = IF_MINE + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+    return client.eval(script, 1, NAME, owner, TTL_MS)
+
 
 def release():
-    return client.eval(IF_MINE + "return redis.call('DEL', KEYS[1])", 1, NAME, owner)
+    script = IF_MINE + "return redis.call('DEL', KEYS[1])"
+    return client.eval(script, 1, NAME, owner)
+
+
 # ---- ここまで ----
 
-print(json.dumps({"ev": "ready", "v": 1, "kind": "lease", "can": ["renew"]}), flush=True)
+operations = {"acquire": acquire, "renew": renew, "release": release}
+ready = {"ev": "ready", "v": 1, "kind": "lease", "can": ["renew"]}
+print(json.dumps(ready), flush=True)
 for request in map(json.loads, sys.stdin):
     try:
-        done = {"acquire": acquire, "renew": renew, "release": release}[request["op"]]()
+        done = operations[request["op"]]()
         answer = {"r": "yes" if done else "no"}
     except Exception as error:  # サーバーが実行したかどうかは分からない。
         answer = {"r": "unknown", "msg": f"{type(error).__name__}: {error}"}

@@ -1,3 +1,4 @@
+// Package consullock は、Consul のロックの中で処理を実行する。
 package consullock
 
 import (
@@ -25,7 +26,10 @@ func With(ctx context.Context, client *api.Client, key, ttl string,
 	defer lock.Unlock()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	go func() { <-lost; cancel() }()
+	go func() {
+		<-lost
+		cancel()
+	}()
 
 	// 読むまでの間に失っていたら、次の持ち主のトークンを使ってしまう。
 	options := &api.QueryOptions{RequireConsistent: true}

@@ -1,3 +1,4 @@
+// Package etcdlock は、etcd のロックの中で処理を実行する。
 package etcdlock
 
 import (
@@ -24,7 +25,10 @@ func With(ctx context.Context, client *clientv3.Client, name string, ttl int,
 	defer session.Close() // リースを破棄するので、ロックのキーも消える
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	go func() { <-session.Done(); cancel() }()
+	go func() {
+		<-session.Done()
+		cancel()
+	}()
 
 	mutex := concurrency.NewMutex(session, name)
 	if err := mutex.Lock(ctx); err != nil {

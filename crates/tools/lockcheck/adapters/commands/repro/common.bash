@@ -1,10 +1,9 @@
-# shellcheck shell=bash
 # 再現のスクリプトが読み込む。一時ディレクトリに移り、終わるときに、バックグラウンドのジョブごと片づける。
 set -euo pipefail
 directory=$(mktemp -d)
 cd "$directory"
 
-# ジョブを $1 という名前で起動し、標準出力を $1.log に残す。
+# ジョブを $1 という名前で起動し、出力を $1.log に残す。
 start() {
   local name=$1
   shift
@@ -16,7 +15,10 @@ start() {
 await() {
   local deadline=$((SECONDS + 90))
   until "$@" >/dev/null 2>&1; do
-    test $SECONDS -lt $deadline || { echo "再現しない: $* が成功しない" >&2 && exit 1; }
+    if test $SECONDS -ge $deadline; then
+      echo "再現しない: $* が成功しない" >&2
+      exit 1
+    fi
     sleep 0.1
   done
 }
@@ -41,5 +43,14 @@ start_etcd() {
   await etcdctl endpoint health
 }
 
+clean_up() {
+  # 終わらせたジョブの知らせは、見せない。
+  exec 2>/dev/null
+  kill -KILL "${started[@]}" || true
+  wait
+  # 消している間にも work がファイルを作ることがあるので、失敗したらもう一度消す。
+  rm -rf "$directory" || rm -rf "$directory"
+}
+
 started=()
-trap 'exec 2>/dev/null; kill -KILL "${started[@]}" || true; wait; rm -rf "$directory" || rm -rf "$directory"' EXIT
+trap clean_up EXIT

@@ -6,8 +6,9 @@ port=$((30000 + $$ % 500 * 4))
 
 # エージェント $1 を、ポート $2 とその次の番号で起動する。
 agent() {
-  start "$1" consul agent -node "$1" -data-dir "$1" -bind 127.0.0.1 -serf-lan-port "$2" -server-port $(($2 + 1)) \
-    -serf-wan-port -1 -dns-port -1 -hcl "disable_update_check = true, addresses { http = \"unix://$1.sock\" }" "${@:3}"
+  start "$1" consul agent -node "$1" -data-dir "$1" -bind 127.0.0.1 \
+    -serf-lan-port "$2" -server-port $(($2 + 1)) -serf-wan-port -1 -dns-port -1 \
+    -hcl "disable_update_check = true, addresses { http = \"unix://$1.sock\" }" "${@:3}"
   await grep -q "Synced node info" "$1.log"
 }
 agent server $port -server -bootstrap

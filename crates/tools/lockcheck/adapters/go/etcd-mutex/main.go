@@ -10,16 +10,17 @@ import (
 	etcd "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 
-	. "adapters/protocol"
+	"adapters/protocol"
 )
 
 var (
-	client  = Must(etcd.New(etcd.Config{Endpoints: Addrs}))
-	seconds = (TTLMs + 999) / 1000
-	counter = Name + "-counter"
+	client  = protocol.Must(etcd.New(etcd.Config{Endpoints: protocol.Addrs}))
+	seconds = (protocol.TTLMs + 999) / 1000
+	counter = protocol.Name + "-counter"
 	session *concurrency.Session
 	mutex   *concurrency.Mutex
-	holder  atomic.Pointer[concurrency.Session]
+	// ロックを持っている間だけ、そのセッションが入る。
+	holder atomic.Pointer[concurrency.Session]
 )
 
 // open は、生きているセッションがなければ作る。
@@ -28,73 +29,86 @@ func open() error {
 		return nil
 	}
 	fresh, err := concurrency.NewSession(client, concurrency.WithTTL(seconds))
-	if err == nil {
-		session, mutex = fresh, concurrency.NewMutex(fresh, Name)
+	if err != nil {
+		return err
 	}
-	return err
+	session = fresh
+	mutex = concurrency.NewMutex(session, protocol.Name)
+	return nil
 }
 
-func acquire(ctx context.Context, request Request) Message {
+func acquire(ctx context.Context, request protocol.Request) protocol.Message {
 	if err := open(); err != nil {
-		return Answer(err, false)
+		return protocol.Answer(err, false)
 	}
 	lock := mutex.Lock
 	if request.WaitMs == 0 {
 		lock = mutex.TryLock
 	}
 	if err := lock(ctx); err != nil {
-		return Answer(err, errors.Is(err, concurrency.ErrLocked) || errors.Is(err, concurrency.ErrSessionExpired) || ctx.Err() != nil)
+		refused := errors.Is(err, concurrency.ErrLocked) || errors.Is(err, concurrency.ErrSessionExpired)
+		return protocol.Answer(err, refused || ctx.Err() != nil)
 	}
-	if held := session; holder.Swap(held) != held {
+	// セッションごとに 1 回だけ見張りを始め、持っている間に失効したら知らせる。
+	held := session
+	if holder.Swap(held) != held {
 		go func() {
 			<-held.Done()
 			if holder.CompareAndSwap(held, nil) {
-				Send(Message{"ev": "lost"})
+				protocol.Send(protocol.Message{"ev": "lost"})
 			}
 		}()
 	}
-	return Message{"r": "yes", "token": strconv.FormatInt(mutex.Header().Revision, 10)}
+	return protocol.Message{"r": "yes", "token": strconv.FormatInt(mutex.Header().Revision, 10)}
 }
 
-func release(ctx context.Context, _ Request) Message {
+func release(ctx context.Context, _ protocol.Request) protocol.Message {
 	holder.Store(nil)
 	err := mutex.Unlock(ctx)
-	return Answer(err, errors.Is(err, concurrency.ErrLockReleased))
+	return protocol.Answer(err, errors.Is(err, concurrency.ErrLockReleased))
 }
 
 // ifOwner は、まだ持ち主であるときだけ ops を実行する。
-func ifOwner(ctx context.Context, ops ...etcd.Op) (*etcd.TxnResponse, Message) {
+func ifOwner(ctx context.Context, ops ...etcd.Op) (*etcd.TxnResponse, protocol.Message) {
 	response, err := client.Txn(ctx).If(mutex.IsOwner()).Then(ops...).Commit()
 	if err != nil {
-		return nil, Answer(err, false)
+		return nil, protocol.Answer(err, false)
 	}
-	return response, YesIf(response.Succeeded)
+	return response, protocol.YesIf(response.Succeeded)
 }
 
-func read(ctx context.Context, _ Request) Message {
+func read(ctx context.Context, _ protocol.Request) protocol.Message {
 	response, answer := ifOwner(ctx, etcd.OpGet(counter))
 	if answer["r"] == "yes" {
 		answer["value"] = 0
 		for _, kv := range response.Responses[0].GetResponseRange().Kvs {
-			answer["value"] = Must(strconv.Atoi(string(kv.Value)))
+			answer["value"] = protocol.Must(strconv.Atoi(string(kv.Value)))
 		}
 	}
 	return answer
 }
 
-func write(ctx context.Context, request Request) Message {
+func write(ctx context.Context, request protocol.Request) protocol.Message {
 	_, answer := ifOwner(ctx, etcd.OpPut(counter, strconv.Itoa(request.Value)))
 	return answer
 }
 
 func main() {
-	Must(0, open())
-	ready := Message{
-		"library": "etcd concurrency.Mutex " + Version("go.etcd.io/etcd/client/v3"), "kind": "auto", "ttl_ms": seconds * 1000,
-		// リースはセッションのもので、取得しても延びない。延長の間隔(TTL の 3 分の 1 と、最大 0.5 秒)にマージンを足して引く。
+	protocol.Must(0, open())
+	ready := protocol.Message{
+		"library": "etcd concurrency.Mutex " + protocol.Version("go.etcd.io/etcd/client/v3"),
+		"kind":    "auto",
+		"ttl_ms":  seconds * 1000,
+		// リースはセッションのもので、取得しても延びない。
+		// 延長の間隔(TTL の 3 分の 1 と、最大 0.5 秒)にマージンを足して引く。
 		"early_ms": seconds*500 + 500,
 		// サーバーは、失効したリースを 0.5 秒ごとに探す。
 		"late_ms": 500,
 	}
-	Serve(ready, []string{"wait", "cancel", "lost"}, map[string]Operation{"acquire": acquire, "release": release, "read": read, "write": write})
+	protocol.Serve(ready, []string{"wait", "cancel", "lost"}, map[string]protocol.Operation{
+		"acquire": acquire,
+		"release": release,
+		"read":    read,
+		"write":   write,
+	})
 }

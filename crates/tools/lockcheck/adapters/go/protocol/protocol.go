@@ -15,6 +15,7 @@ import (
 	"time"
 )
 
+// lockcheck が環境変数で渡す、ロックの名前、サーバーのアドレス、TTL。
 var (
 	Name     = os.Getenv("LOCK_NAME")
 	Addrs    = strings.Split(os.Getenv("LOCK_ADDRS"), ",")
@@ -83,36 +84,42 @@ func Serve(ready Message, can []string, operations map[string]Operation) {
 	}
 	maps.Copy(ready, Message{"ev": "ready", "v": 1, "can": can})
 	Send(ready)
+
+	// 実行中の操作の ID と、それを取り消す関数。
 	var pending sync.Map
-	for in := json.NewDecoder(os.Stdin); ; {
+	input := json.NewDecoder(os.Stdin)
+	for {
 		var request Request
-		if in.Decode(&request) != nil {
+		if input.Decode(&request) != nil {
 			return
-		}
-		reply := func(answer Message) {
-			answer["id"] = request.ID
-			Send(answer)
 		}
 		if request.Op == "cancel" {
 			cancel, found := pending.Load(request.Of)
 			if found {
 				cancel.(context.CancelFunc)()
 			}
-			reply(YesIf(found))
+			request.reply(YesIf(found))
 			continue
 		}
-		ctx, cancel := context.WithCancel(context.Background())
+		ctx, cancel := request.context()
 		pending.Store(request.ID, cancel)
 		go func() {
 			defer cancel()
-			if request.WaitMs > 0 {
-				var stop context.CancelFunc
-				ctx, stop = context.WithTimeout(ctx, time.Duration(request.WaitMs)*time.Millisecond)
-				defer stop()
-			}
 			answer := operations[request.Op](ctx, request)
 			pending.Delete(request.ID)
-			reply(answer)
+			request.reply(answer)
 		}()
 	}
+}
+
+func (r Request) context() (context.Context, context.CancelFunc) {
+	if r.WaitMs > 0 {
+		return context.WithTimeout(context.Background(), time.Duration(r.WaitMs)*time.Millisecond)
+	}
+	return context.WithCancel(context.Background())
+}
+
+func (r Request) reply(answer Message) {
+	answer["id"] = r.ID
+	Send(answer)
 }

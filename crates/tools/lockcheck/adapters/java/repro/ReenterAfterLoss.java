@@ -7,37 +7,44 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryNTimes;
 
-/** InterProcessMutex は、再入をプロセス内の記録だけで判定する。LOST のあとでも、release する前の acquire は成功する。 */
+/**
+ * InterProcessMutex は、再入をプロセス内の記録だけで判定する。
+ * LOST のあとでも、release する前の acquire は成功する。
+ */
 public class ReenterAfterLoss {
-    static CuratorFramework connect(String address) throws InterruptedException {
-        var client = CuratorFrameworkFactory.newClient(address, 4000, 4000, new RetryNTimes(10, 200));
-        client.start();
-        require(client.blockUntilConnected(60, SECONDS), "ZooKeeper につながらない");
-        return client;
-    }
+  static CuratorFramework connect(String address) throws InterruptedException {
+    var client = CuratorFrameworkFactory.newClient(address, 4000, 4000, new RetryNTimes(10, 200));
+    client.start();
+    require(client.blockUntilConnected(60, SECONDS), "ZooKeeper につながらない");
+    return client;
+  }
 
-    static void require(boolean condition, String otherwise) {
-        if (!condition) throw new AssertionError(otherwise);
-    }
+  static void require(boolean condition, String otherwise) {
+    if (!condition) throw new AssertionError(otherwise);
+  }
 
-    public static void main(String[] args) throws Exception {
-        try (var clientA = connect(args[0]); var clientB = connect(args[0])) {
-            var a = new InterProcessMutex(clientA, "/job");
-            var b = new InterProcessMutex(clientB, "/job");
-            var lost = new CountDownLatch(1);
-            clientA.getConnectionStateListenable().addListener((source, state) -> {
+  public static void main(String[] args) throws Exception {
+    try (var clientA = connect(args[0]);
+        var clientB = connect(args[0])) {
+      var a = new InterProcessMutex(clientA, "/job");
+      var b = new InterProcessMutex(clientB, "/job");
+      var lost = new CountDownLatch(1);
+      clientA
+          .getConnectionStateListenable()
+          .addListener(
+              (source, state) -> {
                 if (state == ConnectionState.LOST) lost.countDown();
-            });
-            a.acquire();
-            clientA.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
-            require(lost.await(30, SECONDS) && b.acquire(30, SECONDS), "ロックが B に渡らなかった");
+              });
+      a.acquire();
+      clientA.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+      require(lost.await(30, SECONDS) && b.acquire(30, SECONDS), "ロックが B に渡らなかった");
 
-            require(a.acquire(0, SECONDS), "再現しなかった: A の acquire は失敗した");
-            System.out.println("再現した: A は LOST を受け取り、ロックは B が持っているのに、A の acquire が true を返した");
-            a.release();
-            a.release();
-            require(!a.acquire(0, SECONDS), "release のあとでも、A は取得できた");
-            System.out.println("取得した回数だけ release したあとなら、A の acquire は false を返した");
-        }
+      require(a.acquire(0, SECONDS), "再現しなかった: A の acquire は失敗した");
+      System.out.println("再現した: A は LOST を受け取り、ロックは B が持っているのに、A の acquire が true を返した");
+      a.release();
+      a.release();
+      require(!a.acquire(0, SECONDS), "release のあとでも、A は取得できた");
+      System.out.println("取得した回数だけ release したあとなら、A の acquire は false を返した");
     }
+  }
 }

@@ -1,5 +1,6 @@
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,49 +16,69 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A が行を書いてから COMMIT を送るまでの間に止まると、B は行ロックを待ち続け、lockAtMostFor を過ぎても戻らない。 */
 public class StalledCommit {
-    static CompletableFuture<Boolean> lock(DataSource source, String name) {
-        var provider = new JdbcTemplateLockProvider(
-            JdbcTemplateLockProvider.Configuration.builder().withJdbcTemplate(new JdbcTemplate(source)).usingDbTime().build());
-        var configuration = new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
-        return CompletableFuture.supplyAsync(() -> provider.lock(configuration).isPresent(), task -> new Thread(task).start());
-    }
+  static CompletableFuture<Boolean> lock(DataSource source, String name) {
+    var builder = JdbcTemplateLockProvider.Configuration.builder();
+    var provider =
+        new JdbcTemplateLockProvider(
+            builder.withJdbcTemplate(new JdbcTemplate(source)).usingDbTime().build());
+    var configuration =
+        new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
+    return CompletableFuture.supplyAsync(
+        () -> provider.lock(configuration).isPresent(), task -> new Thread(task).start());
+  }
 
-    /** A を COMMIT の直前で止めてから B に取得させ、B の結果を返す。8 秒たっても戻らなければ null。 */
-    static Boolean contend(String url, String name) throws Exception {
-        var stalled = new CountDownLatch(1);
-        lock(new DriverManagerDataSource(url) {
-            @Override
-            public Connection getConnection() throws SQLException {
-                var real = super.getConnection();
-                return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Connection.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("commit")) {
-                        stalled.countDown();
-                        Thread.sleep(Long.MAX_VALUE);
-                    }
-                    return method.invoke(real, arguments);
-                });
-            }
-        }, name);
-        stalled.await();
-        return lock(new DriverManagerDataSource(url), name).completeOnTimeout(null, 8, SECONDS).get();
-    }
+  /** COMMIT の直前で、stalled に知らせて止まる接続を作る。 */
+  static DataSource stalling(String url, CountDownLatch stalled) {
+    return new DriverManagerDataSource(url) {
+      @Override
+      public Connection getConnection() throws SQLException {
+        var real = super.getConnection();
+        InvocationHandler handler =
+            (self, method, arguments) -> {
+              if (method.getName().equals("commit")) {
+                stalled.countDown();
+                Thread.sleep(Long.MAX_VALUE);
+              }
+              return method.invoke(real, arguments);
+            };
+        return (Connection)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Connection.class}, handler);
+      }
+    };
+  }
 
-    static void require(boolean condition, String otherwise) {
-        if (condition) return;
-        System.err.println(otherwise);
-        System.exit(1);
-    }
+  /** A を COMMIT の直前で止めてから B に取得させ、B の結果を返す。8 秒たっても戻らなければ null。 */
+  static Boolean contend(String url, String name) throws Exception {
+    var stalled = new CountDownLatch(1);
+    lock(stalling(url, stalled), name);
+    stalled.await();
+    return lock(new DriverManagerDataSource(url), name).completeOnTimeout(null, 8, SECONDS).get();
+  }
 
-    public static void main(String[] args) throws Exception {
-        var url = "jdbc:postgresql://" + args[0] + "/postgres?user=postgres";
-        new JdbcTemplate(new DriverManagerDataSource(url)).execute("""
+  static void require(boolean condition, String otherwise) {
+    if (condition) return;
+    System.err.println(otherwise);
+    System.exit(1);
+  }
+
+  public static void main(String[] args) throws Exception {
+    var url = "jdbc:postgresql://" + args[0] + "/postgres?user=postgres";
+    new JdbcTemplate(new DriverManagerDataSource(url))
+        .execute(
+            """
             CREATE TABLE shedlock(
-                name VARCHAR(64) PRIMARY KEY, lock_until TIMESTAMP NOT NULL, locked_at TIMESTAMP NOT NULL, locked_by VARCHAR(255) NOT NULL)""");
-        require(contend(url, "first") == null, "再現しなかった: B の lock は戻った");
-        System.out.println("再現した: A が COMMIT の前で止まると、B の lock は、lockAtMostFor の 4 倍を過ぎても戻らない");
-        var limited = url + "&options=-c%20idle_in_transaction_session_timeout=2s";
-        require(Boolean.TRUE.equals(contend(limited, "second")), "idle_in_transaction_session_timeout があっても、B は取得できなかった");
-        System.out.println("idle_in_transaction_session_timeout を設定すると、B は取得できた");
-        System.exit(0);
-    }
+                name VARCHAR(64) PRIMARY KEY,
+                lock_until TIMESTAMP NOT NULL,
+                locked_at TIMESTAMP NOT NULL,
+                locked_by VARCHAR(255) NOT NULL)""");
+    require(contend(url, "first") == null, "再現しなかった: B の lock は戻った");
+    System.out.println("再現した: A が COMMIT の前で止まると、B の lock は、lockAtMostFor の 4 倍を過ぎても戻らない");
+    var limited = url + "&options=-c%20idle_in_transaction_session_timeout=2s";
+    require(
+        Boolean.TRUE.equals(contend(limited, "second")),
+        "idle_in_transaction_session_timeout があっても、B は取得できなかった");
+    System.out.println("idle_in_transaction_session_timeout を設定すると、B は取得できた");
+    System.exit(0);
+  }
 }

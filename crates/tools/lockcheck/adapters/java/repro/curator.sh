@@ -1,10 +1,13 @@
 #!/usr/bin/env bash
 # 使い捨ての ZooKeeper を起動し、ReenterAfterLoss.java を動かす。
-root=$PWD here=$(realpath "$(dirname "$0")")
-source "$here/../../commands/repro/common.bash"
+root=$PWD
+here=$(realpath "$(dirname "$0")")
+source "$(dirname "$0")/../../commands/repro/common.bash"
 java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8)
 # OS が割り当てる範囲より下から選ぶ。
 port=$((20000 + RANDOM % 10000))
-printf '%s\n' tickTime=200 "dataDir=$directory" clientPort=$port clientPortAddress=127.0.0.1 admin.enableServer=false >zoo.cfg
-start zookeeper "${java[@]}" -cp "${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar}" org.apache.zookeeper.server.ZooKeeperServerMain zoo.cfg
+printf '%s\n' tickTime=200 "dataDir=$directory" \
+  clientPort=$port clientPortAddress=127.0.0.1 admin.enableServer=false >zoo.cfg
+start zookeeper "${java[@]}" -cp "${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar}" \
+  org.apache.zookeeper.server.ZooKeeperServerMain zoo.cfg
 "${java[@]}" -cp "$root/target/lockcheck/java/lib/*" "$here/ReenterAfterLoss.java" 127.0.0.1:$port

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # 使い捨ての Redis を起動し、InterruptedAcquire.java を動かす。
-root=$PWD here=$(realpath "$(dirname "$0")")
-source "$here/../../commands/repro/common.bash"
+root=$PWD
+here=$(realpath "$(dirname "$0")")
+source "$(dirname "$0")/../../commands/repro/common.bash"
 # OS が割り当てる範囲より下から選ぶ。
 port=$((20000 + RANDOM % 10000))
 start redis redis-server --port $port --bind 127.0.0.1

@@ -1,5 +1,6 @@
 #!/usr/bin/env -S target/lockcheck/python/current/bin/python -B
 """ロックを 1 度失った Lock で取得し直すと、キーを書いてから AlreadyStarted を投げる。"""
+
 import queue
 import threading
 

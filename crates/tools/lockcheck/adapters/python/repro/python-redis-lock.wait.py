@@ -1,5 +1,9 @@
 #!/usr/bin/env -S target/lockcheck/python/current/bin/python -B
-"""redis-py の socket_timeout(既定は 5 秒)より長く待つ acquire は、持ち主が落ちてキーが失効しても、timeout を過ぎて戻らない。"""
+"""redis-py の socket_timeout(既定は 5 秒)より長く待つ acquire は、戻らなくなる。
+
+持ち主が落ちてキーが失効しても、timeout を過ぎても戻らない。
+"""
+
 import threading
 
 import redis
@@ -9,9 +13,14 @@ from server import redis_server
 
 
 def waiter(name, client):
+    """3 秒で失効するキーを置き、それが空くのを別のスレッドで待つ。"""
     client.set(f"lock:{name}", "落ちた持ち主", ex=3)
     lock = redis_lock.Lock(client, name, expire=3, auto_renewal=True)
-    thread = threading.Thread(target=lambda: print(name, "の acquire:", lock.acquire(timeout=6)), daemon=True)
+
+    def wait():
+        print(name, "の acquire:", lock.acquire(timeout=6))
+
+    thread = threading.Thread(target=wait, daemon=True)
     thread.start()
     return thread
 
@@ -22,4 +31,6 @@ with redis_server() as path:
     default.join(14)
     assert not patient.is_alive()
     assert default.is_alive(), "再現しなかった: 既定の設定でも戻った"
-    print("再現した: キーは 3 秒で失効したのに、既定の設定の acquire(timeout=6) は 14 秒たっても戻らない")
+    print(
+        "再現した: キーは 3 秒で失効したのに、既定の設定の acquire(timeout=6) は 14 秒たっても戻らない"
+    )

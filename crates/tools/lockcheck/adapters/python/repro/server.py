@@ -1,4 +1,5 @@
 """再現スクリプトが使う、使い捨ての Redis。"""
+
 import os
 import subprocess
 import tempfile

@@ -1,3 +1,5 @@
+// 判定との通信。1 つのプロセスの中で、サーバーとワーカーを何度も起動する。
+
 package track
 
 import (
@@ -53,16 +55,19 @@ func Main(p Program) {
 	}
 }
 
+// 接続が切れるまで、起動と KILL を繰り返す。
 func (p Program) converse(socket net.Conn) {
 	defer socket.Close()
-	in, out := bufio.NewReader(socket), bufio.NewWriter(socket)
+	in := bufio.NewReader(socket)
+	out := bufio.NewWriter(socket)
 	defer out.Flush()
 	for {
 		s := &session{in: in, out: out}
+		// KILL は goroutine ごと終わらせるので、起動のたびに別の goroutine を使う。
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			defer report()
+			defer reportPanic()
 			p.start(s)
 		}()
 		<-done
@@ -72,7 +77,7 @@ func (p Program) converse(socket net.Conn) {
 	}
 }
 
-func report() {
+func reportPanic() {
 	if cause := recover(); cause != nil {
 		log.Printf("panic: %v\n\n%s", cause, debug.Stack())
 	}
@@ -82,8 +87,9 @@ func report() {
 func (p Program) start(s *session) {
 	disk := &Disk{}
 	words := s.exchange("")
-	for ; words[0] == "RECORD"; words = s.exchange("") {
+	for words[0] == "RECORD" {
 		disk.records = append(disk.records, numbers(words[1:]))
+		words = s.exchange("")
 	}
 	n := numbers(words)
 	switch words[0] {
@@ -107,6 +113,7 @@ type session struct {
 	reusable bool // KILL で終わったので、同じ接続で次のものを動かせる
 }
 
+// リクエストに答え続ける。最初の OK は、起動できたという知らせである。
 func (s *session) serve(disk *Disk, handle LockHandler) {
 	var reply Reply = OK
 	for {
@@ -136,7 +143,8 @@ func (s *session) exchange(text string) []string {
 	}
 	line, err := s.in.ReadString('\n')
 	if err != nil || line == "KILL\n" {
-		s.ended, s.reusable = true, err == nil
+		s.ended = true
+		s.reusable = err == nil
 		runtime.Goexit()
 	}
 	return strings.Fields(line)

@@ -1,3 +1,5 @@
+// ワーカーが使う IO と、サーバーが使う Disk。
+
 package track
 
 import (
@@ -48,6 +50,7 @@ func (io *IO) Unique(name string) string {
 	return fmt.Sprintf("%.3s-%d", name, io.call("RANDOM\n").(Value).Stock)
 }
 
+// line を送り、答えを返す。時刻と乱数も、在庫と同じ Value の形で届く。
 func (io *IO) call(line string) Reply {
 	reply, _ := parse(io.session.exchange(line)).(Reply)
 	return reply

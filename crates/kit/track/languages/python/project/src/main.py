@@ -4,7 +4,7 @@ import sys
 
 
 def main():
-    if sys.version_info < (3, 10):
+    if sys.version_info < (3, 10):  # noqa: UP036 古い Python で動かした読者に知らせる
         sys.exit("Python が古いので、python3 を 3.10 以上にする。")
     if sys.argv[1:] not in (["host"], ["check"]):
         sys.exit("このプログラムは、cargo judge などのコマンドから動かす(README.md)。")

@@ -168,6 +168,7 @@ class Io:
         return f"{name[:3]}-{self._call('RANDOM').stock}"
 
     def _call(self, line):
+        """line を送り、答えを返す。時刻と乱数も、在庫と同じ Value の形で届く。"""
         return _parse(self._exchange(line + "\n"))
 
 
@@ -192,15 +193,14 @@ class Disk:
         self._output.append("SYNC\n")
 
 
-_KINDS = {
-    kind.__name__.upper(): kind
-    for kind in Request.__subclasses__() + Reply.__subclasses__()
-}
+# 行の初めの語と、その型。
+_KINDS = {kind.__name__.upper(): kind for kind in Request.__subclasses__() + Reply.__subclasses__()}
 
 
 # 判定は、同じ行を何万回も送る。
 @lru_cache(maxsize=4096)
 def _parse(line):
+    """届く行は判定が作ったものなので、形は確かめない。"""
     if line == "TIMEOUT":
         return None
     head, *words = line.split()
@@ -221,6 +221,8 @@ class _Killed(BaseException):
 
 
 class _Connection:
+    """判定との 1 本の接続。その上で、サーバーかワーカーを 1 つずつ動かす。"""
+
     def __init__(self, peer):
         self.peer = peer
         self.output = []
@@ -254,6 +256,7 @@ class _Connection:
         return self.line
 
     def converse(self, *program):
+        """接続が切れるまで、起動と KILL を繰り返す。読者のコードの例外は、表示して接続を閉じる。"""
         with self.peer:
             self.peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while self.line is not None:
@@ -268,6 +271,7 @@ class _Connection:
                     return
 
     def start(self, lock_class, store_class, run):
+        """ディスクの記録と役割を受け取り、その役割を KILL が届くまで動かす。"""
         records = []
         while (words := self.exchange().split())[0] == "RECORD":
             records.append([int(word) for word in words[1:]])
@@ -283,6 +287,7 @@ class _Connection:
                 self.exchange("DONE\n")
 
     def serve(self, handle):
+        """リクエストに答え続ける。最初の Ok は、起動できたという知らせである。"""
         reply = Ok()
         while True:
             _, now, request = self.exchange(_spell(reply) + "\n").split(" ", 2)

@@ -127,10 +127,14 @@ function spell(message: any): string {
   return fields.reduce((line, field) => `${line} ${message[field]}`, message.kind);
 }
 
+/** 判定との 1 本の接続。その上で、サーバーかワーカーを 1 つずつ動かす。 */
 class Connection {
   socket: Socket;
+  /** 届いていて、まだ読んでいない行 */
   lines: string[] = [];
+  /** まだ送っていない行 */
   output = "";
+  /** 行を待っている next を起こす */
   wake = () => {};
 
   constructor(socket: Socket) {
@@ -157,6 +161,7 @@ class Connection {
     return line === "KILL" ? null : line.trimEnd().split(" ");
   }
 
+  /** 起動と KILL を繰り返す。読者のコードの例外は、表示して接続を閉じる。 */
   async converse(program: Program) {
     try {
       while (true) await this.start(program);
@@ -166,11 +171,13 @@ class Connection {
     }
   }
 
+  /** ディスクの記録と役割を受け取り、その役割を KILL が届くまで動かす。 */
   async start(program: Program) {
     const records: number[][] = [];
-    let words;
-    while ((words = await this.next())?.[0] === "RECORD") {
-      records.push(words!.slice(1).map(Number));
+    let words = await this.next();
+    while (words?.[0] === "RECORD") {
+      records.push(words.slice(1).map(Number));
+      words = await this.next();
     }
     if (!words) return;
     const [role, argument, ...rest] = words;
@@ -179,6 +186,8 @@ class Connection {
       const order = { id, quantity, boxes, inspection };
       return this.work(async (io) => program.run(io, argument, order));
     }
+
+    // ディスクの操作は、次の応答の前にまとめて伝える。
     let unsent = "";
     const disk: Disk = {
       records: () => records.map((record) => [...record]),
@@ -190,8 +199,9 @@ class Connection {
         unsent += "SYNC\n";
       },
     };
-    const handle =
-      role === "LOCK" ? program.lock(Number(argument), disk) : program.store(disk);
+    const handle = role === "LOCK" ? program.lock(Number(argument), disk) : program.store(disk);
+
+    // 最初の OK は、起動できたという知らせである。
     let reply = "OK";
     while (true) {
       this.output += `${unsent}${reply}\n`;
@@ -204,9 +214,11 @@ class Connection {
 
   /** KILL のあとは答えを渡さないので、ワーカーは await したまま捨てられる。 */
   async work(run: (io: Io) => Promise<void>) {
+    // ワーカーが答えを待っている操作。
     let waiting: { line: string; resolve(answer: unknown): void } | undefined;
     let failure: { error: unknown } | undefined;
     let wake = () => {};
+
     function call(line: string) {
       if (waiting) {
         const error = new Error(
@@ -218,21 +230,23 @@ class Connection {
       wake();
       return new Promise<any>((resolve) => (waiting = { line, resolve }));
     }
-    run({
+
+    // 時刻と乱数も、在庫と同じ VALUE の形で届く。
+    const io: Io = {
       ask: (request) => call(spell(request)),
       inspect: () => call("INSPECT"),
-      ship: (quantity, key) =>
-        call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
+      ship: (quantity, key) => call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
       sleep: (duration) => call(`SLEEP ${duration}`),
       now: () => call("NOW").then(({ stock }) => stock),
-      unique: (name) =>
-        call("RANDOM").then(({ stock }) => `${name.slice(0, 3)}-${stock}`),
-    })
+      unique: (name) => call("RANDOM").then(({ stock }) => `${name.slice(0, 3)}-${stock}`),
+    };
+    run(io)
       .then(() => call("DONE"))
       .catch((error) => {
         failure ??= { error };
         wake();
       });
+
     while (true) {
       if (!waiting && !failure) await new Promise<void>((resolve) => (wake = resolve));
       // ワーカーが進めるところまで進むのを待つ。await の書き忘れは、その間に見つかる。
@@ -257,9 +271,7 @@ export function main(program: Program) {
   const command = process.argv.slice(2).join(" ");
   if (command === "check") process.exit();
   if (command !== "host") {
-    console.error(
-      "このプログラムは、cargo judge などのコマンドから動かす(README.md)。",
-    );
+    console.error("このプログラムは、cargo judge などのコマンドから動かす(README.md)。");
     process.exit(1);
   }
   // await のない関数の例外で、ほかの接続まで止めない。

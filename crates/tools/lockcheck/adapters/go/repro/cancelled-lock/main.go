@@ -15,10 +15,14 @@ import (
 	"go.uber.org/zap"
 )
 
-func must[T any](value T, err error) T {
+func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
+}
+
+func must[T any](value T, err error) T {
+	exitOn(err)
 	return value
 }
 
@@ -28,14 +32,19 @@ func within(timeout time.Duration, call func(context.Context) error) error {
 	return call(ctx)
 }
 
+// lock は、TTL の 4 倍まで待って取得する。
+func lock(session *concurrency.Session, name string) error {
+	return within(8*time.Second, concurrency.NewMutex(session, name).Lock)
+}
+
 func main() {
 	client := must(etcd.New(etcd.Config{Endpoints: os.Args[1:], Logger: zap.NewNop()}))
 	a := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
 	b := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
 
 	released := concurrency.NewMutex(a, "released")
-	must(0, within(8*time.Second, released.Lock))
-	if within(0, released.Unlock) == nil || within(8*time.Second, concurrency.NewMutex(b, "released").Lock) == nil {
+	exitOn(within(8*time.Second, released.Lock))
+	if within(0, released.Unlock) == nil || lock(b, "released") == nil {
 		log.Fatal("再現しなかった: 失敗した Unlock は、キーを残さなかった")
 	}
 	fmt.Println("再現した: 終わった ctx で A が Unlock すると、B は TTL の 4 倍を待っても取得できない")
@@ -49,12 +58,13 @@ func main() {
 			continue
 		}
 		unlocked := mutex.Unlock(client.Ctx())
-		if within(8*time.Second, concurrency.NewMutex(b, name).Lock) == nil {
+		if lock(b, name) == nil {
 			log.Fatal("再現しなかった: B は取得できた")
 		}
-		fmt.Printf("再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n", failure, unlocked)
-		must(0, a.Close())
-		must(0, within(8*time.Second, concurrency.NewMutex(b, name).Lock))
+		fmt.Printf("再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
+			failure, unlocked)
+		exitOn(a.Close())
+		exitOn(lock(b, name))
 		fmt.Println("A がセッションを閉じると、B は取得できた")
 		return
 	}
