@@ -284,7 +284,8 @@ public final class Leases {
         waitFor(new CompletableFuture<>(), Math.min(BACKOFF, deadline - now()));
       }
       return Kind.FAILED.error(
-          "ジョブ " + options.name + " が時間内に終わらない。最後に始めた処理: " + step + "。最後のエラー: " + lastError);
+          "ジョブ " + options.name + " が時間内に終わらない。最後に始めた処理: " + step
+              + "。最後のエラー: " + lastError);
     }
 
     void attempt() throws Exception {
@@ -528,7 +529,9 @@ public final class Leases {
         if (Kind.REFUSED.matches(error)) throw (LeaseException) error;
         if (now() + 2 * PAUSE >= deadline) {
           throw Kind.UNAVAILABLE.error(
-              "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。" + "read はトランザクションの前に呼ぶ", error);
+              "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。"
+                  + "read はトランザクションの前に呼ぶ",
+              error);
         }
       }
       waitFor(new CompletableFuture<>(), PAUSE);
@@ -607,7 +610,8 @@ public final class Leases {
             Kind.REFUSED.error("権限がない。SELECT、INSERT、UPDATE を GRANT する", error);
         case "22P02", "42804", "42883", "1292" -> Kind.REFUSED.error("値の型が、カラムと合わない", error);
         case "42601", "1064" -> Kind.REFUSED.error("Dialect が、データベースと合わない", error);
-        case "55P03", "1205" -> Kind.UNAVAILABLE.error("行のロックが空かない。開いたままのトランザクションを調べる", error);
+        case "55P03", "1205" ->
+            Kind.UNAVAILABLE.error("行のロックが空かない。開いたままのトランザクションを調べる", error);
         case "40001", "40P01", "1213" -> Kind.CONFLICT.error("ほかのトランザクションと競合した", error);
         default -> throw error;
       };

@@ -102,8 +102,9 @@ var known = map[string]error{
 	"42501 1142 1143":        refuse("権限がない。SELECT、INSERT、UPDATE を GRANT する"),
 	"22P02 42804 42883 1292": refuse("値の型が、カラムと合わない"),
 	"42601 1064":             refuse("Dialect が、データベースと合わない"),
-	"55P03 1205":             fmt.Errorf("%w: 行のロックが空かない。開いたままのトランザクションを調べる", ErrUnavailable),
-	"40001 40P01 1213":       ErrConflict,
+	"55P03 1205": fmt.Errorf("%w: 行のロックが空かない。開いたままのトランザクションを調べる",
+		ErrUnavailable),
+	"40001 40P01 1213": ErrConflict,
 }
 
 // Values は、カラムの名前と値である。

@@ -343,6 +343,8 @@ fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
     Ok(())
 }
 
+/// 判定は、まだ通っていないステップから始めて、落ちたところでやめる。
+/// 解答を次のステップの判定にかければ、通ることと落ちることの両方を、前のステップを繰り返さずに確かめられる。
 #[test]
 #[ignore = "Go、Python、Node.js で、すべてのステップを判定する。.ci/weekly が動かす"]
 fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() -> Result<()> {
@@ -354,11 +356,14 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
     }
     for language in ["go", "python", "typescript"] {
         let project = Project::create(language)?;
+        assert!(project.cargo("judge", false).context(language)?.contains("✗ ステップ 1"));
         for step in 1..=9 {
-            let printed = project.cargo(&format!("judge {step}"), false).context(language)?;
-            assert!(printed.contains(&format!("✗ ステップ {step}")), "{printed}");
             project.solve(step)?;
-            let printed = project.cargo(&format!("judge {step}"), true).context(language)?;
+            // 最後の解答は落ちないので、ステップ 1 から 8 の判定にもかかる。
+            let is_last = step == 9;
+            let printed = project.cargo("judge", is_last).context(language)?;
+            assert!(printed.starts_with(&format!("✓ ステップ {step}")), "{printed}");
+            assert!(is_last || printed.contains(&format!("✗ ステップ {}", step + 1)), "{printed}");
             // 試した実行の数まで、Rust の解答と同じである。
             assert!(printed.lines().take(2).all(|line| tried.contains(line)), "{printed}");
         }

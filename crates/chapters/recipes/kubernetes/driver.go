@@ -30,16 +30,13 @@ type reply struct {
 }
 
 // watcher は、Lease の更新が成功したことを、待っている受け手に知らせる。
-type watcher struct {
-	http.RoundTripper
-	renewed chan struct{}
-}
+type watcher struct{ http.RoundTripper }
 
 func (w watcher) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := w.RoundTripper.RoundTrip(request)
 	if err == nil && request.Method == http.MethodPut && response.StatusCode == http.StatusOK {
 		select {
-		case w.renewed <- struct{}{}:
+		case renewed <- struct{}{}:
 		default:
 		}
 	}
@@ -57,48 +54,49 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-type driver struct {
+// 指示をまたいで使うもの。
+var (
 	lease   Lease
 	db      *pgxpool.Pool
-	renewed chan struct{}
 	epoch   int64
-}
+	renewed = make(chan struct{})
+)
 
 // step は、指示を 1 つ実行する。同じ指示でも、何をするかは task.Guard で変わる。
-func (d *driver) step(ctx context.Context, verb string, stock int64) (result reply, err error) {
+func step(ctx context.Context, verb string, stock int64) (result reply, err error) {
 	switch verb + " " + task.Guard {
 	case "create operator":
 		// 何度か引き継がれたあとの、空いている Lease。起動したばかりの API サーバーは、まだ作らせない。
 		record := resourcelock.LeaderElectionRecord{LeaseDurationSeconds: 1, LeaderTransitions: 3}
-		result.Refused = d.lease.lock().Create(ctx, record) != nil
+		result.Refused = lease.lock().Create(ctx, record) != nil
 	case "delete operator":
-		err = d.lease.client.Leases("default").Delete(ctx, task.Lease, metav1.DeleteOptions{})
+		err = lease.client.Leases("default").Delete(ctx, task.Lease, metav1.DeleteOptions{})
 	case "get operator", "epoch transitions":
-		record, _, failure := d.lease.lock().Get(ctx)
+		record, _, failure := lease.lock().Get(ctx)
 		if apierrors.IsNotFound(failure) {
 			return reply{Refused: true}, nil
 		}
 		exitOn(failure)
-		d.epoch = int64(record.LeaderTransitions)
-		result = reply{Value: d.epoch, Holder: record.HolderIdentity}
+		epoch = int64(record.LeaderTransitions)
+		result = reply{Value: epoch, Holder: record.HolderIdentity}
 	case "epoch recipe", "epoch unchecked":
-		d.epoch, err = d.lease.NewEpoch(ctx, d.db)
-		result.Value = d.epoch
+		epoch, err = lease.NewEpoch(ctx, db)
+		result.Value = epoch
 		if task.Guard == "unchecked" && errors.Is(err, ErrNotLeader) {
 			err = nil
 		}
 	case "read none":
-		err = d.db.QueryRow(ctx, "SELECT stock FROM items").Scan(&result.Value)
+		err = db.QueryRow(ctx, "SELECT stock FROM items").Scan(&result.Value)
 	case "write none":
-		_, err = d.db.Exec(ctx, "UPDATE items SET stock = $1", stock)
+		_, err = db.Exec(ctx, "UPDATE items SET stock = $1", stock)
 	default:
 		switch verb {
 		case "read":
-			result.Value, err = Read(ctx, d.db, d.epoch, "demo")
+			result.Value, err = Read(ctx, db, epoch, "demo")
 		case "write":
-			err = Write(ctx, d.db, d.epoch, "demo", stock)
+			err = Write(ctx, db, epoch, "demo", stock)
 		case "renewal":
-			<-d.renewed
+			<-renewed
 			time.Sleep(100 * time.Millisecond) // client-go が応答を読み終えるのを待つ。
 		}
 	}
@@ -106,7 +104,7 @@ func (d *driver) step(ctx context.Context, verb string, stock int64) (result rep
 }
 
 // serve は、拒否されるまで、指示に 1 つずつ答える。
-func (d *driver) serve(ctx context.Context) error {
+func serve(ctx context.Context) error {
 	commands := json.NewDecoder(os.Stdin)
 	replies := json.NewEncoder(os.Stdin)
 	for {
@@ -115,7 +113,7 @@ func (d *driver) serve(ctx context.Context) error {
 			Stock int64
 		}
 		exitOn(commands.Decode(&command))
-		result, err := d.step(ctx, command.Verb, command.Stock)
+		result, err := step(ctx, command.Verb, command.Stock)
 		if errors.Is(err, ErrFenced) || errors.Is(err, ErrNotLeader) {
 			result.Refused = true
 		} else {
@@ -130,14 +128,13 @@ func (d *driver) serve(ctx context.Context) error {
 
 func main() {
 	exitOn(json.Unmarshal([]byte(os.Getenv("HARNESS_WORKER_TASK")), &task))
-	d := driver{renewed: make(chan struct{})}
 	config := must(clientcmd.BuildConfigFromFlags("", task.Kubeconfig))
-	config.Wrap(func(inner http.RoundTripper) http.RoundTripper { return watcher{inner, d.renewed} })
-	d.lease = must(NewLease(config, "default", task.Lease))
-	d.db = must(pgxpool.New(context.Background(), task.Database))
+	config.Wrap(func(inner http.RoundTripper) http.RoundTripper { return watcher{inner} })
+	lease = must(NewLease(config, "default", task.Lease))
+	db = must(pgxpool.New(context.Background(), task.Database))
 	// 運用者は、リーダーにならずに操作する。
 	if task.Guard == "operator" {
-		exitOn(d.serve(context.Background()))
+		exitOn(serve(context.Background()))
 	}
-	log.Fatal(d.lease.Lead(d.serve))
+	log.Fatal(lease.Lead(serve))
 }

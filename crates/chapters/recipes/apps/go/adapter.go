@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -27,7 +26,6 @@ var (
 	variants = map[string]string{"manual": "?autocommit=0"}
 	db       = open(4, "")
 	leaseDB  = open(2, variants[os.Getenv("VARIANT")])
-	output   sync.Mutex
 )
 
 func open(size int, options string) *sql.DB {
@@ -51,9 +49,8 @@ func statements(name string) []string {
 	return all[:len(all)-1]
 }
 
+// say は、どの goroutine から呼んでもよい。1 行を 1 回の Write で書く。
 func say(line lease.Values) {
-	output.Lock()
-	defer output.Unlock()
 	json.NewEncoder(os.Stdout).Encode(line)
 }
 

@@ -234,7 +234,7 @@ public class Adapter {
       try (var db = adapter.pool.getConnection()) {
         execute(db, sql);
       } catch (SQLException alreadyDone) {
-        continue;
+        // ほかのプロセスが先に済ませた文は失敗するが、それでよい。
       }
     }
     say(

@@ -25,7 +25,6 @@ public class CuratorAdapter {
     client.start();
     client.blockUntilConnected();
 
-    Protocol.Operation acquire = wait -> lock.acquire(wait, MILLISECONDS);
     Protocol.Operation release =
         none -> {
           lock.release();
@@ -35,6 +34,6 @@ public class CuratorAdapter {
         "Curator InterProcessMutex " + Protocol.version(InterProcessMutex.class),
         "session",
         List.of("wait", "lost", "cancel", "reenter"),
-        Map.of("acquire", acquire, "release", release));
+        Map.of("acquire", wait -> lock.acquire(wait, MILLISECONDS), "release", release));
   }
 }

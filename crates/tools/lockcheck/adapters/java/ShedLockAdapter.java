@@ -45,7 +45,6 @@ public class ShedLockAdapter {
           var request = new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO);
           return keep(provider.lock(request));
         };
-    Protocol.Operation renew = none -> lock != null && keep(lock.extend(atMost, Duration.ZERO));
     Protocol.Operation release =
         none -> {
           if (lock == null) return false;
@@ -57,6 +56,9 @@ public class ShedLockAdapter {
         "ShedLock JdbcTemplate " + Protocol.version(SimpleLock.class),
         "lease",
         List.of(),
-        Map.of("acquire", acquire, "renew", renew, "release", release));
+        Map.of(
+            "acquire", acquire,
+            "renew", none -> lock != null && keep(lock.extend(atMost, Duration.ZERO)),
+            "release", release));
   }
 }

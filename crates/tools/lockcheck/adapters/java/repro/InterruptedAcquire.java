@@ -43,7 +43,8 @@ public class InterruptedAcquire {
     var lock = b.getLock("job");
     require(!lock.tryLock(8, SECONDS), "再現しなかった: B は取得できた");
     System.out.printf(
-        "再現した: A の tryLock は %s を投げ、スレッドも終わったが、B は TTL の 4 倍を待っても取得できない%n", attempt.get());
+        "再現した: A の tryLock は %s を投げ、スレッドも終わったが、B は TTL の 4 倍を待っても取得できない%n",
+        attempt.get());
     a.shutdown();
     require(lock.tryLock(8, SECONDS), "A の Redisson を終了しても、B は取得できなかった");
     System.out.println("A の Redisson を終了すると、B は取得できた");

@@ -17,10 +17,12 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** A が行を書いてから COMMIT を送るまでの間に止まると、B は行ロックを待ち続け、lockAtMostFor を過ぎても戻らない。 */
 public class StalledCommit {
   static CompletableFuture<Boolean> lock(DataSource source, String name) {
-    var builder = JdbcTemplateLockProvider.Configuration.builder();
     var provider =
         new JdbcTemplateLockProvider(
-            builder.withJdbcTemplate(new JdbcTemplate(source)).usingDbTime().build());
+            JdbcTemplateLockProvider.Configuration.builder()
+                .withJdbcTemplate(new JdbcTemplate(source))
+                .usingDbTime()
+                .build());
     var configuration =
         new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
     return CompletableFuture.supplyAsync(

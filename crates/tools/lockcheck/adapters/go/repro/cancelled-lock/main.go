@@ -61,7 +61,8 @@ func main() {
 		if lock(b, name) == nil {
 			log.Fatal("再現しなかった: B は取得できた")
 		}
-		fmt.Printf("再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
+		fmt.Printf(
+			"再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
 			failure, unlocked)
 		exitOn(a.Close())
 		exitOn(lock(b, name))
