@@ -19,7 +19,6 @@ jobs:
           - deny
           - advisories
           - doc
-          - lint
           - wasm
           - searches
           - judges
@@ -29,6 +28,7 @@ jobs:
           - labs
           - cards
           - pairs
+          - lint
           - pdf
     runs-on: ubuntu-24.04
     container:

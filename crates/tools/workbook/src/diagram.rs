@@ -10,7 +10,7 @@
 //! 2. `<title>` に題を、`<desc>` に、図を見なくても同じことが分かる文を 1 行ずつ書く。
 //! 3. ページに `{{#diagram 章::名前 キャプション}}` と書き、`cargo run` で見ながら直す。
 //!    保存すれば、ページが読み直される。
-//! 4. `tests/browser/run diagrams.test.mjs` で、文字の重なり、はみ出し、コントラストを確かめる。
+//! 4. `tests/browser/run pages.test.mjs` で、文字の重なり、はみ出し、コントラストを確かめる。
 //!
 //! ログの中身のような、実行して初めて分かる値は、手で書かない。
 //! `crates/chapters/consensus/src/narrate/logs.rs` にならって状態から SVG を作り、
