@@ -3,18 +3,20 @@
 // 1 行目は、記録を取った theme/engine-wasm.js のハッシュ値である。残りは 1 行が 1 つの要求で、
 // 答えのハッシュ値、答えに書かれた探索の状態数(なければ 0)、要求の順に、空白で区切る。
 
-export const TRANSCRIPT = new URL('transcript.txt', import.meta.url);
+export const TRANSCRIPT = new URL("transcript.txt", import.meta.url);
 
 /** UTF-8 の FNV-1a(64 ビット)。 */
 export function hash(text) {
   let sum = 0xcbf29ce484222325n;
-  for (const byte of Buffer.from(text)) sum = BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n);
-  return sum.toString(16).padStart(16, '0');
+  for (const byte of Buffer.from(text))
+    sum = BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n);
+  return sum.toString(16).padStart(16, "0");
 }
 
-export const line = (request, answer) => `${hash(answer)} ${JSON.parse(answer).states ?? 0} ${request}`;
+export const line = (request, answer) =>
+  `${hash(answer)} ${JSON.parse(answer).states ?? 0} ${request}`;
 
-export const requestOf = (line) => line.split(' ').slice(2).join(' ');
+export const requestOf = (line) => line.split(" ").slice(2).join(" ");
 
 /** WebAssembly のバイト列を、要求に JSON の文字列で答える関数にする。トラップは例外になる。 */
 export function instantiate(wasm) {

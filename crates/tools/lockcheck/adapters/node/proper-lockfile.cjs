@@ -17,11 +17,22 @@ serve(
     acquire(waitMs) {
       const retries = { retries: Math.ceil(waitMs / RETRY_MS), minTimeout: RETRY_MS, factor: 1 };
       return lockfile
-        .lock(`${process.env.LOCK_DIR}/${NAME}`, { stale, retries, realpath: false, onCompromised: lost })
+        .lock(`${process.env.LOCK_DIR}/${NAME}`, {
+          stale,
+          retries,
+          realpath: false,
+          onCompromised: lost,
+        })
         .then((granted) => (release = granted), refused);
     },
     release: () => release?.().then(() => true, refused),
   },
   // 最初の取得は、時刻の精度を調べるために mtime を 1 秒ほど先まで進める。
-  { library: library("proper-lockfile"), kind: "auto", can: ["wait", "lost"], ttl_ms: stale, late_ms: 1005 },
+  {
+    library: library("proper-lockfile"),
+    kind: "auto",
+    can: ["wait", "lost"],
+    ttl_ms: stale,
+    late_ms: 1005,
+  },
 );

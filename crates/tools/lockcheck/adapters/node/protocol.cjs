@@ -13,14 +13,18 @@ exports.lost = () => send({ ev: "lost" });
 /** 入っているパッケージの、名前とバージョン。 */
 exports.library = (alias) => {
   const { readFileSync } = require("node:fs");
-  const { name, version } = JSON.parse(readFileSync(`${process.env.NODE_PATH}/${alias}/package.json`));
+  const { name, version } = JSON.parse(
+    readFileSync(`${process.env.NODE_PATH}/${alias}/package.json`),
+  );
   return `${name} ${version.replace(/^v/, "")}`;
 };
 
 /** LOCK_ADDRS のすべての Redis に、ioredis の既定の設定で接続する。 */
 exports.connectRedis = async () => {
   const Redis = require("ioredis");
-  const clients = process.env.LOCK_ADDRS.split(",").map((address) => new Redis(`redis://${address}`));
+  const clients = process.env.LOCK_ADDRS.split(",").map(
+    (address) => new Redis(`redis://${address}`),
+  );
   await Promise.all(clients.map((client) => client.ping()));
   return clients;
 };
@@ -31,7 +35,9 @@ exports.connectRedis = async () => {
  */
 exports.serve = (operations, { can = [], ...ready }) => {
   const pending = new Map();
-  const optional = Object.keys(operations).filter((name) => name !== "acquire" && name !== "release");
+  const optional = Object.keys(operations).filter(
+    (name) => name !== "acquire" && name !== "release",
+  );
   send({ ev: "ready", v: 1, can: [...can, ...optional], ...ready });
   const input = createInterface({ input: process.stdin });
   input.on("close", () => process.exit());

@@ -6,7 +6,11 @@ connectRedis().then(([client]) => {
   // 待つ長さは、Mutex を作るときにしか決められない。同じ Mutex を使い続けるために、AbortSignal で区切る。
   // AbortSignal を受け取らない 5.7.0 より前の版は、引数 nowait をつけて、待たせずに使う。
   const waits = process.argv[2] !== "nowait";
-  const mutex = new Mutex(client, NAME, { lockTimeout: TTL_MS, onLockLost: lost, acquireTimeout: waits ? Infinity : 10 });
+  const mutex = new Mutex(client, NAME, {
+    lockTimeout: TTL_MS,
+    onLockLost: lost,
+    acquireTimeout: waits ? Infinity : 10,
+  });
   serve(
     {
       async acquire(waitMs, cancelled) {
@@ -26,6 +30,10 @@ connectRedis().then(([client]) => {
       },
       check: () => mutex.isAcquired,
     },
-    { library: library("redis-semaphore"), kind: "auto", can: waits ? ["lost", "wait", "cancel"] : ["lost"] },
+    {
+      library: library("redis-semaphore"),
+      kind: "auto",
+      can: waits ? ["lost", "wait", "cancel"] : ["lost"],
+    },
   );
 });

@@ -26,12 +26,19 @@ connectRedis().then((clients) => {
     {
       acquire: (waitMs) =>
         attempt(async () => {
-          lock = await redlock.acquire([NAME], TTL_MS, { retryCount: Math.ceil(waitMs / retryDelay) });
+          lock = await redlock.acquire([NAME], TTL_MS, {
+            retryCount: Math.ceil(waitMs / retryDelay),
+          });
         }),
       renew: () => lock && attempt(async () => (lock = await lock.extend(TTL_MS))),
       release: () => lock && attempt(() => lock.release()),
       check: () => lock?.expiration > Date.now(),
     },
-    { library: library("redlock"), kind: "lease", can: ["wait"], early_ms: Math.round(driftFactor * TTL_MS) + 2 },
+    {
+      library: library("redlock"),
+      kind: "lease",
+      can: ["wait"],
+      early_ms: Math.round(driftFactor * TTL_MS) + 2,
+    },
   );
 });

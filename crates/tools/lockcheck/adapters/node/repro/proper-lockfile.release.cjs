@@ -30,7 +30,9 @@ async function main() {
     await release();
     assert(!existsSync(`${file}.lock`), "再現しなかった: B のロックは残っている");
     await lockfile.lock(file, options);
-    console.log("再現した: A の release が B のロックを消し、B が解放していないのに、次の lock が成功した");
+    console.log(
+      "再現した: A の release が B のロックを消し、B が解放していないのに、次の lock が成功した",
+    );
   } finally {
     b.kill("SIGKILL");
     rmSync(directory, { recursive: true });

@@ -13,7 +13,10 @@ const lockTimeout = 1000;
 async function main() {
   const cwd = mkdtempSync(`${tmpdir()}/repro-`);
   const socket = `${cwd}/redis.sock`;
-  const server = spawn("redis-server", ["--port", "0", "--unixsocket", socket, "--save", ""], { cwd, stdio: "ignore" });
+  const server = spawn("redis-server", ["--port", "0", "--unixsocket", socket, "--save", ""], {
+    cwd,
+    stdio: "ignore",
+  });
   const client = new Redis(socket, { lazyConnect: true });
   try {
     while (!existsSync(socket) && server.exitCode === null) await sleep(10);
@@ -26,7 +29,9 @@ async function main() {
     assert(mutex.isAcquired && !told, "再現しなかった: 応答がない間に知らせた");
     server.kill("SIGCONT");
     assert.equal(await client.get("mutex:job"), null);
-    console.log("再現した: キーが失効していても、lockTimeout の 4 倍の間、isAcquired は真のままだった");
+    console.log(
+      "再現した: キーが失効していても、lockTimeout の 4 倍の間、isAcquired は真のままだった",
+    );
   } finally {
     client.disconnect();
     server.kill("SIGKILL");
