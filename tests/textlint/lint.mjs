@@ -21,7 +21,7 @@ const root = join(here, "../..");
 const tools = join(root, "target/textlint");
 const tool = createRequire(join(tools, "package.json"));
 const { createLinter, loadTextlintrc } = tool("textlint");
-const { fromYAMLFilePath } = tool("prh");
+const terms = tool("prh").fromYAMLFilePath(join(here, "terms.yml"));
 
 /** 原稿の 1 行を、読者の見る形にする。 */
 function asRead(line) {
@@ -39,7 +39,10 @@ function asRead(line) {
       .replace(/\{\{=[^}]*\}\}/gu, "10")
       // 開くまで隠れている部分の見出しも、文ではない。
       .replace(/<(summary|dt)>.*<\/\1>/u, "")
-      .replace(/(`+).*?[^`]\1(?!`)|<\/?[a-z][a-z0-9]*(?:\s[^>]*)?>/gu, (all, code) => (code ? all : ""))
+      // タグは除く。コードの中のものは残す。
+      .replace(/(`+).*?[^`]\1(?!`)|<\/?[a-z][a-z0-9]*(?:\s[^>]*)?>/gu, (all, code) =>
+        code ? all : "",
+      )
   );
 }
 
@@ -55,15 +58,16 @@ function asDocumented(line) {
   return text.replace(/^演習: /u, "# ").replace(/\[(`[^`]*`)\](?:\([^)]*\))?/gu, "$1");
 }
 
-/** 文書コメントの並び。欄や種類の説明は、文ではなく句で終わるので、箇条書きとして読む。 */
+/** 文書コメントの並び。欄や種類の説明は、文ではなく句で終わるので、その段落は箇条書きとして読む。 */
 function asItems(lines) {
   const fence = fences(lines);
-  let from = 0;
+  const isBreak = (index) => !lines[index] || fence[index] || lines[index].startsWith("<!--");
   return lines.map((line, index) => {
-    if (!line || fence[index] || line.startsWith("<!--")) from = index + 1;
-    if (index !== from || /^(?:[-#|]|\d+\.)/u.test(line)) return line;
-    const end = lines.indexOf("", index);
-    return lines[(end < 0 ? lines.length : end) - 1].endsWith("。") ? line : `- ${line}`;
+    const startsParagraph = !isBreak(index) && isBreak(index - 1);
+    if (!startsParagraph || /^(?:[-#|]|\d+\.)/u.test(line)) return line;
+    let last = index;
+    while (lines[last + 1]) last += 1;
+    return lines[last].endsWith("。") ? line : `- ${line}`;
   });
 }
 
@@ -73,20 +77,19 @@ function asAsked(line) {
   return words ? `- ${asRead(words)}` : "";
 }
 
-/** 行ごとの、囲みの名前。囲みの外では空。 */
+/** 行ごとの、囲みの名前。囲みの外では空で、開く行と閉じる行は中に数える。 */
 function fences(lines) {
-  let fence = "";
+  let open = "";
   return lines.map((line) => {
-    const [mark, name] = line.match(/^```(.*)$/u) ?? [];
-    if (mark === undefined) return fence;
-    const around = fence || name || "text";
-    fence = fence ? "" : around;
-    return around;
+    if (!line.startsWith("```")) return open;
+    const name = open || line.slice("```".length) || "text";
+    open = open ? "" : name;
+    return name;
   });
 }
 
 /** 原稿を、読者の見る形にする。 */
-function manuscript(lines) {
+function asPage(lines) {
   const fence = fences(lines);
   return lines.map((line, index) => {
     if (fence[index] === "predict") return asAsked(line);
@@ -101,15 +104,17 @@ function manuscript(lines) {
 function exceptions(lines, isCode) {
   const fence = fences(lines);
   const found = [];
-  lines.forEach((text, index) => {
-    const comment = text.match(/^\s*<!-- 例外 (\S+?)(?::\s*(.*?))?\s*-->$/u);
-    if (!comment || fence[index]) return;
+  for (const [index, text] of lines.entries()) {
+    const [, rule, reason] = text.match(/^\s*<!-- 例外 (\S+?)(?::\s*(.*?))?\s*-->$/u) ?? [];
+    if (!rule || fence[index]) continue;
+    // 例外は、続けていくつも書ける。
     let from = index + 1;
     while (/^\s*<!--.*-->$/u.test(lines[from] ?? "")) from += 1;
     let to = fence[from] === "predict" ? lines.indexOf("```", from) : from;
     while (isCode && lines[to + 1]) to += 1;
-    found.push({ at: index + 1, from: from + 1, to: to + 1, rule: comment[1], reason: comment[2], used: false });
-  });
+    // 行の番号は、1 から数える。
+    found.push({ at: index + 1, from: from + 1, to: to + 1, rule, reason, used: false });
+  }
   return found;
 }
 
@@ -125,28 +130,34 @@ const otherWords = /^crates\/(?:kit\/chart\/tests|tools\/workbook\/src\/assets\/
 const onlyWords = /\.(?:snap|svg|sql|lua)$|^tests\/|^crates\/.+\/(?:tests|benches)\//u;
 
 /** 文として調べない言葉(コードの中の文字列とコメント、記録した出力)の指摘。英語はコードの名前なので、調べない。 */
-function outside(terms, file, text) {
+function findTerms(file, text) {
   if (file.endsWith(".md") || otherWords.test(file)) return [];
   return text.split(/\r?\n/u).flatMap((line, index) => {
     if (!japanese.test(line) || (documented.test(line) && !onlyWords.test(file))) return [];
     return terms
       .makeChangeSet("", line)
       .diffs.filter(({ matches }) => japanese.test(matches[0]))
-      .map(({ matches, expected, rule }) => ({
+      .map(({ matches, expected }) => ({
         line: index + 1,
         ruleId: "prh",
-        message: `${matches[0]} => ${expected}\n${rule.raw.prh ?? ""}`,
+        message: `${matches[0]} => ${expected}`,
       }));
   });
 }
 
 /** 1 つの原稿。textlint に渡す行と、例外の一覧と、文にならない言葉の指摘を持つ。 */
-function read(terms, file, text) {
+function read(file) {
+  const text = readFileSync(join(root, file), "utf8");
   const isCode = file.endsWith(".rs");
   const whole = text.split(/\r?\n/u);
   const lines = isCode ? asItems(whole.map(asDocumented)) : whole;
-  const spoken = onlyWords.test(file) ? [] : manuscript(lines);
-  return { file, lines: spoken, allowed: exceptions(lines, isCode), messages: outside(terms, file, text) };
+  const spoken = onlyWords.test(file) ? [] : asPage(lines);
+  return {
+    file,
+    lines: spoken,
+    allowed: exceptions(lines, isCode),
+    messages: findTerms(file, text),
+  };
 }
 
 /** 文書コメントでは見逃す検査。「よいか悪いか」「番号も期限もない」のような、句の並びが多い。 */
@@ -161,10 +172,15 @@ function judge({ file, allowed, messages }) {
     if (rule === "prh" && quotesEnglish.test(file) && /^[ -~]+ =>/u.test(message)) continue;
     if (onlyInProse(file, rule)) continue;
     const exception = allowed.find(
-      (one) => one.from <= line && line <= one.to && one.rule === rule && one.reason,
+      (entry) => entry.from <= line && line <= entry.to && entry.rule === rule && entry.reason,
     );
-    if (exception) exception.used = true;
-    else found.push({ file, line, rule, message: message.split("\n")[0].replace(/^Line \d+ /u, "") });
+    if (exception) {
+      exception.used = true;
+      continue;
+    }
+    // 文の中の行番号は、つなげた原稿のものなので除く。
+    const [summary] = message.replace(/^Line \d+ /u, "").split("\n");
+    found.push({ file, line, rule, message: summary });
   }
   for (const { at, rule, reason, used } of allowed) {
     if (!reason) found.push({ file, line: at, rule, message: "例外に理由がない。" });
@@ -173,33 +189,18 @@ function judge({ file, allowed, messages }) {
   return found.sort((a, b) => a.line - b.line);
 }
 
-/**
- * 原稿の指摘。`{ file, line, rule, message }` の列。`texts` は、ファイルの名前と中身の組である。
- *
- * textlint は、呼ぶたびに用意をし直す。小さなファイルは、いくつかつなげて渡すほうが速い。
- */
-async function lint({ linter, terms }, texts) {
-  const manuscripts = texts.map(([file, text]) => read(terms, file, text));
-  const lines = manuscripts.flatMap((one) => [...one.lines, ""]);
+/** いくつかの原稿をつなげて textlint に渡し、指摘をそれぞれの原稿の `messages` に足す。 */
+async function lint(linter, manuscripts) {
+  const lines = manuscripts.flatMap((manuscript) => [...manuscript.lines, ""]);
   const { messages } = await linter.lintText(lines.join("\n"), join(root, "all.md"));
   let start = 0;
-  for (const one of manuscripts) {
-    const end = start + one.lines.length;
-    for (const message of messages) {
-      if (start < message.line && message.line <= end) one.messages.push({ ...message, line: message.line - start });
+  for (const manuscript of manuscripts) {
+    const end = start + manuscript.lines.length;
+    for (const message of messages.filter(({ line }) => start < line && line <= end)) {
+      manuscript.messages.push({ ...message, line: message.line - start });
     }
     start = end + 1;
   }
-  return manuscripts.flatMap(judge);
-}
-
-/** 設定どおりの検査。 */
-async function load() {
-  const descriptor = await loadTextlintrc({
-    configFilePath: join(here, "textlintrc.yml"),
-    node_modulesDir: join(tools, "node_modules"),
-  });
-  return { linter: createLinter({ descriptor }), terms: fromYAMLFilePath(join(here, "terms.yml")) };
 }
 
 /** 文章のあるファイル。ルートからのパスで、名前の順に並べる。 */
@@ -211,45 +212,68 @@ function files() {
       .filter((name) => ending.test(name) && !name.includes("/answers/"))
       .sort();
   return [
-    ...readdirSync(root).filter((name) => name.endsWith(".md")).sort(),
+    ...readdirSync(root)
+      .filter((name) => name.endsWith(".md"))
+      .sort(),
     ...["book", "crates/exercises"].flatMap((folder) => inside(folder, /\.(?:md|svg)$/u)),
     ...["crates", "tests"].flatMap((folder) => inside(folder, /\.(?:rs|snap|sql|lua)$/u)),
   ];
 }
 
-/** 一度に渡す文字の数の目安。多すぎても遅くなる。 */
-const TOGETHER = 40_000;
+/**
+ * 一度に渡す文字の数の目安。textlint は呼ぶたびに規則を用意し直すので、少なすぎると遅い。文を切り出す処理は、
+ * 段落ごとに文書の先頭から数え直すので、多すぎても遅い。
+ */
+const BATCH_SIZE = 5000;
 
-/** 名前と中身の組を、いくつかずつまとめる。 */
-function batches(texts) {
+/** 原稿を、`BATCH_SIZE` 字ほどずつにまとめる。 */
+function batches(manuscripts) {
   const made = [[]];
   let size = 0;
-  for (const one of texts) {
-    if (size + one[1].length > TOGETHER) {
+  for (const manuscript of manuscripts) {
+    const { length } = manuscript.lines.join("\n");
+    if (size + length > BATCH_SIZE) {
       made.push([]);
       size = 0;
     }
-    made.at(-1).push(one);
-    size += one[1].length;
+    made.at(-1).push(manuscript);
+    size += length;
   }
   return made;
 }
 
-/** `2/3` なら、3 つに分けた 2 つ目だけを調べる。ファイルの名前を並べれば、それだけを調べる。 */
-async function main(given) {
-  const [part, parts] = given[0].split("/").map(Number);
-  const checks = await load();
-  const mine = !parts ? given : files().filter((_, index) => index % parts === part - 1);
-  const all = mine.map((file) => [file, readFileSync(join(root, file), "utf8")]);
-  let count = 0;
-  for (const texts of batches(all)) {
-    for (const { file, line, rule, message } of await lint(checks, texts)) {
-      count += 1;
-      console.log(`${file}:${line}: ${message}(${rule})`);
-    }
-  }
-  console.log(`文章の検査: ${all.length} 個のファイル、指摘 ${count} 件`);
-  process.exitCode = count === 0 ? 0 : 1;
+/**
+ * 6 つの規則が、同じ段落を別々に文へ切る。検査の時間の 4 分の 1 を占めるので、切った結果を使い回させる。
+ * 規則によって句点とみなす文字が違うことがあるので、それも同じときだけにする。
+ */
+function shareSentences() {
+  const splitter = tool("./node_modules/sentence-splitter/lib/sentence-splitter.js");
+  const { splitAST, DefaultSentenceSplitterOptions: defaults } = splitter;
+  const cache = new WeakMap();
+  splitter.splitAST = (paragraph, options) => {
+    const { separatorCharacters } = options?.SeparatorParser ?? defaults;
+    const key = [...separatorCharacters].sort().join("");
+    const results = cache.get(paragraph) ?? {};
+    results[key] ??= splitAST(paragraph, options);
+    cache.set(paragraph, results);
+    return results[key];
+  };
 }
 
-await main(process.argv.slice(2));
+shareSentences();
+const descriptor = await loadTextlintrc({
+  configFilePath: join(here, "textlintrc.yml"),
+  node_modulesDir: join(tools, "node_modules"),
+});
+const linter = createLinter({ descriptor });
+
+const given = process.argv.slice(2);
+const manuscripts = (given.length > 0 ? given : files()).map(read);
+for (const batch of batches(manuscripts)) await lint(linter, batch);
+
+const findings = manuscripts.flatMap(judge);
+for (const { file, line, rule, message } of findings) {
+  console.log(`${file}:${line}: ${message}(${rule})`);
+}
+console.log(`文章の検査: ${manuscripts.length} 個のファイル、指摘 ${findings.length} 件`);
+process.exitCode = findings.length === 0 ? 0 : 1;
