@@ -1,305 +1,344 @@
-/* 目次の開閉、今いるところと読んだ記録、配色、コードのコピー、タブ、←/→ でのページめくり。 */
+// どのページにもある操作。目次、読んだ記録、コードのコピー、タブ、配色、←/→ でのページめくり。
 "use strict";
 {
-  const [toc, toggle, main] = ["toc", "toc-toggle", "content"].map((id) =>
-    document.getElementById(id),
-  );
-  const make = (tag, properties = {}, ...children) => {
+  const root = document.documentElement;
+  const main = document.getElementById("content");
+  const toc = document.getElementById("toc");
+  const list = toc.querySelector(".toc-list");
+  /** 目次の、すべてのページへのリンクと、今のページへのリンク。目次にないページでは null である。 */
+  const pages = [...list.querySelectorAll("a")];
+  const page = list.querySelector('[aria-current="page"]');
+  const isCover = Boolean(page && main.querySelector(".cover"));
+
+  function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);
     return element;
-  };
-  const said = make("p", { className: "visually-hidden", role: "status" });
-  const list = toc.querySelector(".toc-list");
-  const pages = [...list.querySelectorAll("a")];
-  const page = list.querySelector('[aria-current="page"]');
+  }
 
-  /* 目次の今のページの下に、見出しを並べる。 */
-  const headings =
-    page && !main.querySelector(".cover") ? [...main.querySelectorAll("h2[id]")] : [];
-  const sections = headings.map(({ id, textContent }) =>
-    make("a", { href: `#${encodeURIComponent(id)}`, textContent }),
-  );
-  if (sections.length > 1)
-    page.after(
-      make("ol", { className: "sections" }, ...sections.map((link) => make("li", {}, link))),
-    );
-
-  /* `link` が見えるところまで、目次だけをスクロールする。scrollIntoView では、本文も動いてしまう。 */
-  const reveal = (link, margin) => {
-    if (!link?.checkVisibility()) return;
-    const [{ top, bottom }, box] = [link.getBoundingClientRect(), list.getBoundingClientRect()];
-    if (top < box.top) list.scrollTop -= box.top - top + margin;
-    else if (bottom > box.bottom) list.scrollTop += bottom - box.bottom + margin;
-  };
-  const revealPlace = () => {
-    reveal(page, list.clientHeight / 2);
-    reveal(list.querySelector('[aria-current="location"]'), 40);
-  };
-  const open = (wanted) => {
-    toc.classList.toggle("open", wanted);
-    toggle.setAttribute("aria-expanded", String(wanted));
-    if (wanted) revealPlace();
-  };
-  toggle.addEventListener("click", () => open(!toc.classList.contains("open")));
-  toc.addEventListener("click", ({ target }) => {
-    if (target.closest("a")) open(false);
-  });
-  document.addEventListener("keydown", (event) => {
-    if (event.key === "Escape" && toc.classList.contains("open")) {
-      open(false);
-      toggle.focus();
-    }
-  });
-
-  /* 読んだ記録。別のタブの更新を上書きしないように、ページごとにキーを分ける。保存できないブラウザでは、何も表示しない。 */
-  const RESUME = "resume";
-  const nameOf = (link) => link.pathname.split("/").pop();
-  const readKey = (link) => `read:${nameOf(link)}`;
-  const load = (key) => {
+  function load(key) {
     try {
       return JSON.parse(localStorage.getItem(key));
     } catch {
       return null;
     }
-  };
-  const save = (key, value) => {
+  }
+
+  /** 文字列を保存する。 */
+  function store(key, text) {
     try {
-      localStorage.setItem(key, JSON.stringify(value));
+      localStorage.setItem(key, text);
     } catch {
-      /* 記録がなくても読める。 */
+      // 保存できないブラウザでも、本は読める。
     }
-  };
+  }
+  const save = (key, value) => store(key, JSON.stringify(value));
+
+  /** 操作の結果を、スクリーンリーダーに伝える。 */
+  const announcer = make("p", { className: "visually-hidden", role: "status" });
+  document.body.append(announcer);
+
+  // ── 目次 ──
+
+  const toggle = document.getElementById("toc-toggle");
+  const headings = page && !isCover ? [...main.querySelectorAll("h2[id]")] : [];
+  const sections = headings.map(({ id, textContent }) =>
+    make("a", { href: `#${encodeURIComponent(id)}`, textContent }),
+  );
+  if (sections.length > 1) {
+    const items = sections.map((link) => make("li", {}, link));
+    page.after(make("ol", { className: "sections" }, ...items));
+  }
+
+  /** `link` が見えるところまで、目次だけをスクロールする。scrollIntoView では、本文も動いてしまう。 */
+  function reveal(link, margin = 40) {
+    if (!link?.checkVisibility()) return;
+    const { top, bottom } = link.getBoundingClientRect();
+    const frame = list.getBoundingClientRect();
+    if (top < frame.top) list.scrollTop -= frame.top - top + margin;
+    else if (bottom > frame.bottom) list.scrollTop += bottom - frame.bottom + margin;
+  }
+
+  function revealPlace() {
+    reveal(page, list.clientHeight / 2);
+    reveal(list.querySelector('[aria-current="location"]'));
+  }
+
+  function setOpen(isOpen) {
+    toc.classList.toggle("open", isOpen);
+    toggle.ariaExpanded = isOpen;
+    if (isOpen) revealPlace();
+  }
+
+  toggle.addEventListener("click", () => setOpen(!toc.matches(".open")));
+  toc.addEventListener("click", ({ target }) => {
+    if (target.closest("a")) setOpen(false);
+  });
+  document.addEventListener("keydown", ({ key }) => {
+    if (key !== "Escape" || !toc.matches(".open")) return;
+    setOpen(false);
+    toggle.focus();
+  });
+
+  // ── 読んだ記録 ──
+
+  const RESUME_KEY = "resume";
+  const nameOf = (link) => link.pathname.split("/").pop();
+  /** 別のタブの更新を上書きしないように、ページごとにキーを分ける。 */
+  const readKey = (link) => `read:${nameOf(link)}`;
   const progress = toc.querySelector(".toc-progress");
-  /* 表紙では、入り口の先頭にも置く。 */
-  const ways = page && main.querySelector(".ways");
-  ways?.prepend(progress.querySelector(".resume").cloneNode(true));
-  /* このページを読み始めたか。それまでは、前回の続きを案内する。 */
+  /** このページを読み始めたか。それまでは、前回の続きを案内する。 */
   let isReading = false;
 
-  const showResume = () => {
-    const { name, hash = "", heading = "" } = load(RESUME) ?? {};
-    const to = pages.find((link) => nameOf(link) === name);
+  // 表紙では、「続きから読む」を入り口の先頭にも置く。
+  if (isCover) {
+    main.querySelector(".ways").prepend(progress.querySelector(".resume").cloneNode(true));
+  }
+
+  /** 「続きから読む」を書き直し、続きの記録があるかを返す。 */
+  function showResume() {
+    const { name, hash = "", heading = "" } = load(RESUME_KEY) ?? {};
+    const target = pages.find((link) => nameOf(link) === name);
     for (const link of document.querySelectorAll(".resume")) {
-      link.hidden = !to || isReading || (to === page && !hash);
+      link.hidden = !target || isReading || (target === page && !hash);
       if (link.hidden) continue;
-      link.href = Object.assign(new URL(to.href), { hash });
-      link.lastChild.textContent = [to.textContent, heading].filter(Boolean).join(" › ");
+      link.href = target.href + hash;
+      link.lastChild.textContent = [target.textContent, heading].filter(Boolean).join(" › ");
     }
-    return Boolean(to);
-  };
-  const showProgress = () => {
+    return Boolean(target);
+  }
+
+  function showProgress() {
     for (const mark of list.querySelectorAll(".toc-read, .toc-count")) mark.remove();
-    for (const link of pages.filter((link) => load(readKey(link)))) {
+    const finished = pages.filter((link) => load(readKey(link)));
+    for (const link of finished) {
       link.append(make("span", { className: "toc-read", role: "img", ariaLabel: "読んだ" }));
     }
     for (const part of list.querySelectorAll(".toc-part:has(.toc-read)")) {
-      const [read, all] = [".toc-read", "ol:not(.sections) > li"].map(
-        (kind) => part.querySelectorAll(kind).length,
-      );
+      const read = part.querySelectorAll(".toc-read").length;
+      const total = part.querySelectorAll("ol:not(.sections) > li").length;
+      const ariaLabel = `${total} ページのうち ${read} ページを読んだ`;
       part.firstChild.append(
-        make(
-          "span",
-          {
-            className: "toc-count",
-            role: "img",
-            ariaLabel: `${all} ページのうち ${read} ページを読んだ`,
-          },
-          `${read}/${all}`,
-        ),
+        make("span", { className: "toc-count", role: "img", ariaLabel }, `${read}/${total}`),
       );
     }
-    progress.hidden = !showResume() && !list.querySelector(".toc-read");
-  };
-  /* 用語集などの巻末は途中で引くものなので、開いても続きの位置を変えない。 */
-  const isInSequence = !page?.closest(".toc-part:last-child");
-  const remember = (section, isAtEnd) => {
-    if (!page || ways || (section < 0 && !isAtEnd)) return;
+    const canResume = showResume();
+    progress.hidden = !canResume && finished.length === 0;
+  }
+
+  /** 節 `section` を読んでいることか、ページを読み終えたことを記録する。 */
+  function remember(section, isAtEnd) {
+    if (!page || isCover || (!section && !isAtEnd)) return;
     if (isAtEnd) save(readKey(page), true);
-    if (isInSequence) {
-      const [next, link] = [pages[pages.indexOf(page) + 1], sections[section]];
-      save(
-        RESUME,
-        isAtEnd
-          ? { name: nameOf(next) }
-          : { name: nameOf(page), hash: link.hash, heading: link.textContent },
-      );
+    // 用語集などの巻末は途中で引くものなので、開いても続きの位置を変えない。
+    if (!page.closest(".toc-part:last-child")) {
+      const next = pages[pages.indexOf(page) + 1];
+      if (isAtEnd) save(RESUME_KEY, { name: nameOf(next) });
+      else {
+        save(RESUME_KEY, { name: nameOf(page), hash: section.hash, heading: section.textContent });
+      }
       isReading = true;
     }
     showProgress();
-  };
+  }
+
   progress.querySelector("button").addEventListener("click", () => {
-    for (const key of [RESUME, ...pages.map(readKey)]) localStorage.removeItem(key);
-    /* 押したボタンは消えるので、フォーカスを目次に残す。 */
-    (page?.checkVisibility() ? page : pages[0]).focus();
+    for (const key of [RESUME_KEY, ...pages.map(readKey)]) localStorage.removeItem(key);
+    // 押したボタンは消えるので、フォーカスを目次に残す。
+    const remaining = page?.checkVisibility() ? page : pages[0];
+    remaining.focus();
     showProgress();
-    said.textContent = "読んだ記録を消した。";
+    announcer.textContent = "読んだ記録を消した。";
   });
   addEventListener("storage", showProgress);
   addEventListener("pageshow", ({ persisted }) => {
     if (persisted) showProgress();
   });
+  showProgress();
 
-  /* 読んでいる節に、目次で印をつける。狭い画面では、上の帯にも書く。 */
-  const [bar, named] = [document.querySelector(".bar"), document.getElementById("bar-section")];
-  const sectionInView = () => {
-    /* ページの終わりに近づくほど、下の見出しまで数える。上の端まで送れない短い節にも、印がつく。 */
-    const left = document.documentElement.scrollHeight - innerHeight - scrollY;
-    const line = bar.offsetHeight + 40 + Math.max(0, 1 - left / 200) * innerHeight;
+  // ── 読んでいる節 ──
+
+  /** ページの終わりとみなす、残りの長さ。単位は px。 */
+  const NEAR_END = 200;
+
+  /** 読んでいる節への、目次のリンク。題の下では undefined である。 */
+  function sectionInView() {
+    const remaining = root.scrollHeight - innerHeight - scrollY;
     const tops = headings.map((heading) =>
       heading.checkVisibility() ? heading.getBoundingClientRect().top : Infinity,
     );
-    const asked = sections.findIndex((link) => link.hash === location.hash);
-    return left < 200 && tops[asked] > 0 && tops[asked] < innerHeight
-      ? asked
-      : tops.findLastIndex((top) => top <= line);
-  };
-  let [now, wasAtEnd] = [-1, false];
-  const follow = () => {
-    const [next, isAtEnd] = [sectionInView(), main.getBoundingClientRect().bottom <= innerHeight];
-    if (next === now && isAtEnd === wasAtEnd) return;
-    sections[now]?.removeAttribute("aria-current");
-    sections[next]?.setAttribute("aria-current", "location");
-    if (named) named.textContent = sections[next]?.textContent ?? "";
-    [now, wasAtEnd] = [next, isAtEnd];
-    remember(next, isAtEnd);
-    reveal(sections[next] ?? page, 40);
-  };
-  let waiting = false;
-  const soon = () => {
-    if (waiting) return;
-    waiting = true;
-    requestAnimationFrame(() => {
-      waiting = false;
-      follow();
+    // 終わりに近い節は、画面の上端までスクロールできない。アドレスの指す節が見えていれば、それを選ぶ。
+    const addressed = sections.findIndex((link) => link.hash === location.hash);
+    if (remaining < NEAR_END && tops[addressed] > 0 && tops[addressed] < innerHeight) {
+      return sections[addressed];
+    }
+    // 同じ理由で、ページの終わりに近づくほど、下の見出しまで数える。
+    const reach = Math.max(0, 1 - remaining / NEAR_END) * innerHeight;
+    const line = document.querySelector(".bar").offsetHeight + 40 + reach;
+    return sections[tops.findLastIndex((top) => top <= line)];
+  }
+
+  let current;
+  let wasAtEnd = false;
+
+  /** 読んでいる節に、目次で印をつける。狭い画面では、上の帯にも書く。 */
+  function follow() {
+    const section = sectionInView();
+    const isAtEnd = main.getBoundingClientRect().bottom <= innerHeight;
+    if (section === current && isAtEnd === wasAtEnd) return;
+    current?.removeAttribute("aria-current");
+    section?.setAttribute("aria-current", "location");
+    document.getElementById("bar-section")?.replaceChildren(section?.textContent ?? "");
+    current = section;
+    wasAtEnd = isAtEnd;
+    remember(section, isAtEnd);
+    reveal(section ?? page);
+  }
+
+  // 測るのは、描画 1 回につき一度までにする。
+  let frameRequest;
+  for (const type of ["scroll", "resize", "hashchange"]) {
+    addEventListener(type, () => {
+      cancelAnimationFrame(frameRequest);
+      frameRequest = requestAnimationFrame(follow);
     });
-  };
-  addEventListener("scroll", soon, { passive: true });
-  addEventListener("resize", soon);
-  addEventListener("hashchange", soon);
-  showProgress();
-  /* ほかのスクリプトが目次と本文に手を入れ終えてから測る。 */
+  }
+  // ほかのスクリプトが、目次と本文に手を入れ終えてから測る。
   addEventListener("DOMContentLoaded", () => {
     revealPlace();
     follow();
   });
 
-  /* コードとコマンドのコピー。出力と、変更の印と、消した行は含めない。 */
-  const words = (pre) => {
+  // ── コードとコマンドのコピー ──
+
+  /** コピーする文字列。プロンプトと出力、変更の印と消した行は含めない。 */
+  function textToCopy(pre) {
+    if (pre.matches(".command")) return pre.textContent.split("\n")[0].slice("$ ".length);
     const kept = pre.cloneNode(true);
     for (const dropped of kept.querySelectorAll("del, .gutter")) dropped.remove();
-    return pre.matches(".command") ? kept.textContent.split("\n")[0].slice(2) : kept.textContent;
-  };
-  /* ファイルとして開いたときなど、クリップボードを使えないところでは、選んでコピーする。 */
-  const copy = async (pre) => {
+    return kept.textContent;
+  }
+
+  /** ファイルとして開いたときなど、クリップボードの API を使えないところでのコピー。できたかを返す。 */
+  function copyBySelection(pre) {
+    const field = make("textarea", { className: "visually-hidden", value: textToCopy(pre) });
+    pre.after(field);
+    field.select();
+    const isCopied = document.execCommand("copy");
+    field.remove();
+    return isCopied;
+  }
+
+  /** コピーして、読者に伝える言葉を返す。 */
+  async function copy(pre) {
     try {
-      await navigator.clipboard.writeText(words(pre));
-      return "コピーした";
+      await navigator.clipboard.writeText(textToCopy(pre));
     } catch {
-      const field = document.createElement("textarea");
-      field.value = words(pre);
-      field.className = "visually-hidden";
-      pre.after(field);
-      field.select();
-      const copied = document.execCommand("copy");
-      field.remove();
-      if (copied) return "コピーした";
-      getSelection().selectAllChildren(pre);
-      return "選択した。Ctrl+C でコピーする";
+      if (!copyBySelection(pre)) {
+        getSelection().selectAllChildren(pre);
+        return "選択した。Ctrl+C でコピーする";
+      }
     }
-  };
+    return "コピーした";
+  }
+
   for (const pre of main.querySelectorAll("pre:is(.wraps, .command)")) {
     let box = pre.closest(".code");
     if (!box) {
-      box = document.createElement("div");
-      box.className = "code";
+      box = make("div", { className: "code" });
       pre.replaceWith(box);
       box.append(pre);
     }
-    const button = document.createElement("button");
-    button.type = "button";
-    button.className = "copy";
-    button.textContent = "コピー";
+    const button = make("button", { type: "button", className: "copy" }, "コピー");
     button.addEventListener("click", async () => {
-      said.textContent = button.textContent = await copy(pre);
+      button.textContent = await copy(pre);
+      announcer.textContent = button.textContent;
       setTimeout(() => {
-        said.textContent = "";
         button.textContent = "コピー";
+        announcer.textContent = "";
       }, 2000);
     });
     box.prepend(button);
   }
-  document.body.append(said);
 
-  /* タブ。data-tabs が同じものは、そろって切り替わり、選んだものを覚える。それのない組では、初めのものを選ぶ。 */
-  const showTabs = [...main.querySelectorAll("[data-tabs]")].map((group, number) => {
-    const [kind, panels] = [group.dataset.tabs, [...group.children]];
-    /* 初めから隠してある組(解答)は、紙でも 1 つだけを見せる。 */
-    const isSingle = panels.some((panel) => panel.hidden);
-    const choose = (tab) => {
-      const { top } = tab.getBoundingClientRect();
-      save(`tab:${kind}`, tab.textContent);
-      for (const show of showTabs) show(kind, tab.textContent);
-      /* 上にあるタブの高さが変わっても、押したタブは動かさない。 */
-      scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: "instant" });
-      tab.focus();
-    };
+  // ── タブ ──
+
+  /** タブの組。種類(data-tabs)の同じ組は、そろって切り替わる。 */
+  const tabGroups = Array.from(main.querySelectorAll("[data-tabs]"), makeTabs);
+  for (const group of tabGroups) showTab(group, load(`tab:${group.kind}`));
+
+  function makeTabs(element, number) {
+    const kind = element.dataset.tabs;
+    const panels = [...element.children];
     const tabs = panels.map((panel, index) => {
       const tab = make(
         "button",
-        { type: "button", role: "tab", id: `tab-${number}-${index}`, onclick: () => choose(tab) },
+        { type: "button", role: "tab", id: `tab-${number}-${index}` },
         panel.dataset.tab,
       );
-      Object.assign(panel, { role: "tabpanel", id: `${tab.id}-panel` }).setAttribute(
-        "aria-labelledby",
-        tab.id,
-      );
+      panel.role = "tabpanel";
+      panel.id = `${tab.id}-panel`;
+      panel.setAttribute("aria-labelledby", tab.id);
       tab.setAttribute("aria-controls", panel.id);
-      tab.onkeydown = (event) => {
-        const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
-        if (to === undefined || event.altKey || event.metaKey) return;
+      tab.addEventListener("click", () => chooseTab(kind, tab));
+      tab.addEventListener("keydown", (event) => {
+        const target = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
+        if (target === undefined || event.altKey || event.metaKey) return;
         event.preventDefault();
-        choose(tabs.at(to % tabs.length));
-      };
+        chooseTab(kind, tabs.at(target % tabs.length));
+      });
       return tab;
     });
-    group.prepend(make("div", { role: "tablist", ariaLabel: kind }, ...tabs));
-    const show = (changed, name) => {
-      if (changed !== kind) return;
-      const chosen = tabs.find((tab) => tab.textContent === name) ?? tabs[0];
-      tabs.forEach((tab, index) => {
-        Object.assign(tab, { ariaSelected: tab === chosen, tabIndex: tab === chosen ? 0 : -1 });
-        panels[index].classList.toggle("unchosen", tab !== chosen);
-        panels[index].hidden = isSingle && tab !== chosen;
-      });
-    };
-    show(kind, load(`tab:${kind}`));
-    return show;
+    element.prepend(make("div", { role: "tablist", ariaLabel: kind }, ...tabs));
+    // 初めから隠してある組(解答)は、紙でも 1 つだけを見せる。
+    return { kind, tabs, panels, isSingle: panels.some((panel) => panel.hidden) };
+  }
+
+  /** 名前が `name` のタブを見せる。それのない組では、初めのものを見せる。 */
+  function showTab({ tabs, panels, isSingle }, name) {
+    const chosen = tabs.find((tab) => tab.textContent === name) ?? tabs[0];
+    for (const [index, tab] of tabs.entries()) {
+      const isChosen = tab === chosen;
+      tab.ariaSelected = isChosen;
+      tab.tabIndex = isChosen ? 0 : -1;
+      panels[index].classList.toggle("unchosen", !isChosen);
+      panels[index].hidden = isSingle && !isChosen;
+    }
+  }
+
+  function chooseTab(kind, tab) {
+    const { top } = tab.getBoundingClientRect();
+    save(`tab:${kind}`, tab.textContent);
+    for (const group of tabGroups) {
+      if (group.kind === kind) showTab(group, tab.textContent);
+    }
+    // 上にある組の高さが変わっても、押したタブは動かさない。
+    scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: "instant" });
+    tab.focus();
+  }
+
+  // ── 配色とページめくり ──
+
+  // 保存した配色は、ページを描く前に index.hbs が当てている。
+  const themeSelect = document.getElementById("theme-select");
+  themeSelect.value = root.dataset.theme;
+  themeSelect.addEventListener("change", () => {
+    root.dataset.theme = themeSelect.value;
+    store("theme", themeSelect.value);
   });
 
-  const select = document.getElementById("theme-select");
-  const root = document.documentElement;
-  addEventListener("load", () =>
-    requestAnimationFrame(() =>
-      setTimeout(() => {
-        root.dataset.loaded = "";
-      }),
-    ),
-  );
-  select.value = root.dataset.theme;
-  select.addEventListener("change", () => {
-    root.dataset.theme = select.value;
-    try {
-      localStorage.setItem("theme", select.value);
-    } catch {
-      /* 覚えられなくても、このページでは効く。 */
-    }
+  // 滑らかなスクロール(book.css)は、開いたときの移動が済んでから有効にする。
+  addEventListener("load", async () => {
+    await new Promise(requestAnimationFrame);
+    setTimeout(() => root.toggleAttribute("data-loaded", true));
   });
 
   document.addEventListener("keydown", (event) => {
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing)
+    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing) {
       return;
-    if (event.target !== document.body && event.target.id !== "content") return;
+    }
+    // 操作するものの上では、矢印はそのもののために使う。
+    if (event.target !== document.body && event.target !== main) return;
     const rel = { ArrowLeft: "prev", ArrowRight: "next" }[event.key];
     const link = rel && document.querySelector(`.turn [rel="${rel}"]`);
     if (link) location.href = link.href;

@@ -1,115 +1,151 @@
-/* プレイグラウンドの Rust(crates/tools/playground の answer)を、WebAssembly で呼ぶ。読み込むのは、初めて使うときである。
-   engine.ask はその場で答え、engine.search は Worker で探索する。どちらも、答えられなければ、読者に見せる文の Error で失敗する。 */
+// プレイグラウンドの Rust(crates/tools/playground の answer)を、WebAssembly で呼ぶ。初めて使うときに読み込む。
+// engine.ask はその場で答え、engine.search は Worker で探索する。答えられなければ、読者に見せる文の Error で失敗する。
 "use strict";
 {
-  /* file:// では fetch を使えないので、スクリプトとして読む。名前は mdBook が埋める。 */
+  /** file:// では fetch を使えないので、スクリプトとして読む。名前は mdBook が埋める。 */
   const SOURCE = new URL('{{ resource "theme/engine-wasm.js" }}', document.currentScript.src);
-  /* WebAssembly のメモリは縮まない。これより増えた Worker は、終わらせてメモリを返す。 */
-  const MEMORY = 16 << 20;
+  /** WebAssembly のメモリは縮まない。このバイト数より増えた Worker は、終わらせてメモリを返す。 */
+  const MEMORY_LIMIT = 16 * 2 ** 20;
   const UNSUPPORTED = "このブラウザでは WebAssembly を使えないので、ここでは動かせない。";
   const UNLOADED = "プレイグラウンドを読み込めなかった。接続を確かめて、もう一度試す。";
   const TRAPPED = "計算が途中で止まった。もう一度試すか、最初からやり直す。";
 
-  /* Worker でも動かすので、外の名前を使わない。 */
+  /** 要求を渡し、答えの JSON を受け取る。Worker でも動かすので、外の名前を使わない。 */
   function call({ exports }, request) {
-    const bytes = (length) => {
+    const buffer = (length) => {
+      // buffer を呼ぶとメモリが増えることがあるので、memory.buffer はそのあとで読む。
       const start = exports.buffer(length);
       return new Uint8Array(exports.memory.buffer, start, length);
     };
-    const asked = new TextEncoder().encode(request);
-    bytes(asked.length).set(asked);
-    return new TextDecoder().decode(bytes(exports.answer()));
+    const encoded = new TextEncoder().encode(request);
+    buffer(encoded.length).set(encoded);
+    return new TextDecoder().decode(buffer(exports.answer()));
   }
 
-  function read(text) {
-    const answer = JSON.parse(text);
+  function parse(json) {
+    const answer = JSON.parse(json);
     if (answer.error) throw new Error(answer.error);
     return answer;
   }
 
+  // ── 読み込み ──
+
   async function download() {
-    const script = Object.assign(document.createElement("script"), { src: SOURCE });
-    await new Promise((onload, onerror) =>
-      document.head.append(Object.assign(script, { onload, onerror })),
-    ).finally(() => script.remove());
+    const script = document.createElement("script");
+    await new Promise((resolve, reject) => {
+      script.src = SOURCE;
+      script.onload = resolve;
+      script.onerror = reject;
+      document.head.append(script);
+    }).finally(() => script.remove());
+
+    // スクリプトは、gzip と Base64 にかけた WebAssembly を、この変数に置く。
     const text = atob(window.engineWasm);
     delete window.engineWasm;
-    const packed = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
-    const bytes = await new Response(
-      new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip")),
-    ).arrayBuffer();
+    const packed = new Uint8Array(text.length).map((_, index) => text.charCodeAt(index));
+    const unpacked = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
+    const bytes = await new Response(unpacked).arrayBuffer();
     return { bytes, module: await WebAssembly.compile(bytes) };
   }
 
   let loading;
-  const load = () =>
-    (loading ??= download().catch(() => {
+
+  /** 一度だけ読み込む。失敗したら、次に呼ばれたときに読み直す。 */
+  function load() {
+    loading ??= download().catch(() => {
       loading = undefined;
       throw new Error(window.WebAssembly && window.DecompressionStream ? UNLOADED : UNSUPPORTED);
-    }));
+    });
+    return loading;
+  }
+
+  // ── その場で答える ──
 
   let instance;
+
   async function ask(request) {
     const { module } = await load();
-    let text;
+    let json;
     try {
-      text = call(await (instance ??= WebAssembly.instantiate(module)), request);
+      instance ??= WebAssembly.instantiate(module);
+      json = call(await instance, request);
     } catch {
-      /* 途中で止まったインスタンスのメモリは、当てにできない。 */
+      // 途中で止まったインスタンスのメモリは、当てにできない。
       instance = undefined;
       throw new Error(TRAPPED);
     }
-    return read(text);
+    return parse(json);
   }
 
-  /* file:// のページは、Worker をファイルからは作れない。 */
-  const WORKER = `let instance;
+  // ── Worker で探索する ──
+
+  /** file:// のページは、Worker をファイルからは作れないので、文字列から作る。 */
+  const WORKER_SCRIPT = `let instance;
     onmessage = ({ data: { bytes, request } }) => {
       instance ??= new WebAssembly.Instance(new WebAssembly.Module(bytes));
-      postMessage({ text: (${call})(instance, request), memory: instance.exports.memory.buffer.byteLength });
+      const json = (${call})(instance, request);
+      postMessage({ json, memory: instance.exports.memory.buffer.byteLength });
     };`;
-  let address;
+  let workerUrl;
   let worker;
-  /* 答えを待っている探索を、取り消す関数。 */
-  let cancel;
-  const dismiss = () => {
-    worker?.terminate();
-    worker = undefined;
-  };
+  /** 答えを待っている探索の、resolve と reject。同時に動かす探索は 1 つである。 */
+  let pending;
 
-  const search = (request) =>
-    new Promise((resolve, reject) => {
-      cancel?.();
-      const fail = (error) => {
-        if (cancel !== mine) return;
-        cancel = undefined;
-        dismiss();
-        reject(error);
-      };
-      const mine = (cancel = () =>
-        fail(new DOMException("次の探索を始めたので、取り消した。", "AbortError")));
-      const trapped = (event) => {
-        event.preventDefault?.();
-        fail(new Error(TRAPPED));
-      };
-      load()
-        .then(({ bytes }) => {
-          if (cancel !== mine) return;
-          const message = worker ? { request } : { bytes, request };
-          worker ??= new Worker(
-            (address ??= URL.createObjectURL(new Blob([WORKER], { type: "text/javascript" }))),
-          );
-          worker.onerror = trapped;
-          worker.onmessage = ({ data }) => {
-            if (cancel !== mine) return;
-            cancel = undefined;
-            if (data.memory > MEMORY) dismiss();
-            resolve(data.text);
-          };
-          worker.postMessage(message);
-        }, fail)
-        .catch(trapped);
-    }).then(read);
+  function dismissWorker() {
+    if (!worker) return;
+    // 送られたあとの答えが、次の探索の答えとして届かないようにする。
+    worker.onmessage = null;
+    worker.onerror = null;
+    worker.terminate();
+    worker = undefined;
+  }
+
+  /** 答えを待っている探索があれば、`error` で終わらせる。 */
+  function abandon(error) {
+    if (!pending) return;
+    pending.reject(error);
+    pending = undefined;
+    dismissWorker();
+  }
+
+  function startWorker() {
+    workerUrl ??= URL.createObjectURL(new Blob([WORKER_SCRIPT], { type: "text/javascript" }));
+    worker = new Worker(workerUrl);
+    worker.onmessage = ({ data }) => {
+      pending.resolve(data.json);
+      pending = undefined;
+      if (data.memory > MEMORY_LIMIT) dismissWorker();
+    };
+    worker.onerror = (event) => {
+      event.preventDefault();
+      abandon(new Error(TRAPPED));
+    };
+  }
+
+  function post(bytes, request) {
+    // WebAssembly のバイト列は大きいので、新しい Worker にだけ送る。
+    const message = worker ? { request } : { bytes, request };
+    try {
+      if (!worker) startWorker();
+      worker.postMessage(message);
+    } catch {
+      abandon(new Error(TRAPPED));
+    }
+  }
+
+  async function search(request) {
+    abandon(new DOMException("次の探索を始めたので、取り消した。", "AbortError"));
+    const json = await new Promise((resolve, reject) => {
+      const mine = { resolve, reject };
+      pending = mine;
+      // 読み込みを待つ間に、取り消されていることがある。
+      load().then(
+        ({ bytes }) => pending === mine && post(bytes, request),
+        (error) => pending === mine && abandon(error),
+      );
+    });
+    return parse(json);
+  }
 
   window.engine = { ask, search };
 }

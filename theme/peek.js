@@ -1,111 +1,147 @@
-/* 離れたところにある図、表、用語の説明、文献を、リンクの隣に小さく見せる。マウスを重ねるか、鍵で焦点を移して少し待つと出る。 */
+// 離れたところにある図、表、用語の説明、文献を、リンクの隣の小窓に見せる。
+// マウスを重ねるか、キーボードでフォーカスを移して、少し待つと出る。
 "use strict";
 {
+  /** 小窓が出たり消えたりするまでの待ち。単位はミリ秒。 */
+  const DELAY = 350;
+  /** 小窓と、画面の左右の端の間。単位は px。 */
+  const MARGIN = 8;
+  /** 小窓には要らない、動かすための部品と、デモの 2 つ目の図。 */
+  const CONTROLS = `.pl, .tl-tools, .frames, .tl-forms ~ .tl-forms, .head[hidden],
+    details, button, fieldset, label, script`;
+
   const main = document.getElementById("content");
-  const WAIT = 350;
   const card = document.createElement("div");
   card.className = "peek";
-  /* 読み上げでは、リンクの言葉で足りる。飛んだ先にも、同じものがある。 */
+  // 読み上げでは、リンクの言葉で足りる。飛んだ先にも、同じものがある。
   card.ariaHidden = "true";
+
+  /** 小窓を出しているか、これから出すリンク。 */
+  let activeLink = null;
   let timer;
-  let asked = null;
-  const close = () => {
+
+  /** 待っている処理を、`action` に替える。 */
+  function schedule(action) {
+    clearTimeout(timer);
+    timer = setTimeout(action, DELAY);
+  }
+
+  function close() {
     clearTimeout(timer);
     card.remove();
-    asked = null;
-  };
-
-  /* ほかのページは、一度だけ読む。ファイルとして開いたときは、読めない。 */
-  const read = new Map([[location.pathname, document]]);
-  async function load({ href, pathname }) {
-    if (!read.has(pathname))
-      read.set(
-        pathname,
-        fetch(href)
-          .then((page) => page.text())
-          .then((text) => new DOMParser().parseFromString(text, "text/html")),
-      );
-    return read.get(pathname);
+    activeLink = null;
   }
 
-  /* 見せるもののコピー。動かす部品と、重なる id は除く。 */
-  function copy(page, hash) {
-    const target = page.getElementById(decodeURIComponent(hash.slice(1)).replace(/:.*/, ""));
-    const whole = target?.closest("figure") ?? target?.closest("p, li, tr");
-    const { top, bottom } = whole?.getBoundingClientRect() ?? {};
-    const isSeen = page === document && bottom > 0 && top < innerHeight;
-    if (!whole || isSeen) return null;
-    const made = document.importNode(whole, true);
-    for (const part of made.querySelectorAll(
-      ".pl, .tl-tools, .frames, .tl-forms ~ .tl-forms, details, button, fieldset, label, script, .head[hidden]",
-    ))
-      part.remove();
-    for (const part of [made, ...made.querySelectorAll("[id], [tabindex], [hidden], a")]) {
+  /** 読んだページ。同じページは、一度だけ読む。 */
+  const pages = new Map([[location.pathname, document]]);
+
+  async function download(url) {
+    const response = await fetch(url);
+    return new DOMParser().parseFromString(await response.text(), "text/html");
+  }
+
+  /** リンクの先の図や段落。読めないときと、もう画面に見えているときは、null を返す。 */
+  async function targetOf(link) {
+    if (!pages.has(link.pathname)) {
+      pages.set(
+        link.pathname,
+        download(link.href).catch(() => null),
+      );
+    }
+    const page = await pages.get(link.pathname);
+    // 図への断片には、コロンのあとに手の番号がつくことがある。
+    const [id] = decodeURIComponent(link.hash.slice(1)).split(":");
+    const anchor = page?.getElementById(id);
+    const target = anchor?.closest("figure") ?? anchor?.closest("p, li, tr");
+    if (!target) return null;
+    const { top, bottom } = target.getBoundingClientRect();
+    const isOnScreen = page === document && bottom > 0 && top < innerHeight;
+    return isOnScreen ? null : target;
+  }
+
+  /** 見せるためのコピー。id は元のものと重なり、リンクはフォーカスを奪うので、除く。 */
+  function copyOf(target) {
+    const copy = document.importNode(target, true);
+    for (const control of copy.querySelectorAll(CONTROLS)) control.remove();
+    for (const part of [copy, ...copy.querySelectorAll("[id], [tabindex], [hidden], a")]) {
       for (const name of ["id", "tabindex", "hidden", "href"]) part.removeAttribute(name);
     }
-    if (!made.matches("tr")) return made;
-    const row = document.createElement("p");
-    row.append(...[...made.cells].flatMap(({ childNodes }) => [...childNodes, " "]));
-    return row;
+    if (!copy.matches("tr")) return copy;
+
+    // 表の行は、表の外には置けないので、段落にする。
+    const paragraph = document.createElement("p");
+    for (const cell of copy.cells) paragraph.append(...cell.childNodes, " ");
+    return paragraph;
   }
 
-  async function show(link) {
-    const made = await load(link).then(
-      (page) => copy(page, link.hash),
-      () => null,
-    );
-    /* 読む間に、離れていることがある。 */
-    if (!made || asked !== link) return;
-    card.replaceChildren(made);
-    document.body.append(card);
-    /* 上の帯とリンクの間か、リンクの下の、広いほうに収める。 */
-    const at = [...link.getClientRects()].at(-1);
-    const bar = document.querySelector(".bar").offsetHeight;
-    const [above, below] = [at.top - bar, innerHeight - at.bottom];
+  /** 小窓を、リンクの下に置く。下に入らず、上のほうが広ければ、上に置く。 */
+  function placeBeside(link) {
+    // 2 行にまたがるリンクでは、あとの行を基準にする。
+    const { left, top, bottom } = [...link.getClientRects()].at(-1);
+    const above = top - document.querySelector(".bar").offsetHeight;
+    const below = innerHeight - bottom;
     card.style.maxHeight = `${Math.floor(Math.max(above, below))}px`;
-    card.style.left = `${Math.max(8, Math.min(at.left, document.documentElement.clientWidth - card.offsetWidth - 8))}px`;
-    card.style.top = `${below >= Math.min(card.offsetHeight, above) ? at.bottom : at.top - card.offsetHeight}px`;
+
+    const rightmost = document.documentElement.clientWidth - card.offsetWidth - MARGIN;
+    card.style.left = `${Math.max(MARGIN, Math.min(left, rightmost))}px`;
+    const goesBelow = below >= Math.min(card.offsetHeight, above);
+    card.style.top = `${goesBelow ? bottom : top - card.offsetHeight}px`;
   }
 
-  const ask = ({ target }) => {
-    const link = target.closest?.('a[href*="#"]:not(.fig-no, .at, .header)');
-    if ((link === asked && link) || card.contains(target)) return clearTimeout(timer);
-    const isReadable =
-      link &&
-      (link.pathname === location.pathname ||
-        (link.host === location.host && location.protocol !== "file:"));
-    if (!isReadable) return;
+  async function show() {
+    const link = activeLink;
+    const target = await targetOf(link);
+    // ページを読む間に、リンクから離れていることがある。
+    if (!target || link !== activeLink) return;
+    card.replaceChildren(copyOf(target));
+    document.body.append(card);
+    placeBeside(link);
+  }
+
+  /** ファイルとして開いたときは、ほかのページを読めない。 */
+  function isReadable(link) {
+    if (link.pathname === location.pathname) return true;
+    return link.host === location.host && location.protocol !== "file:";
+  }
+
+  function enter({ target }) {
+    const link = target.closest('a[href*="#"]:not(.fig-no, .at, .header)');
+    if (!link || !isReadable(link)) return;
+    if (link === activeLink && card.isConnected) {
+      clearTimeout(timer);
+      return;
+    }
     close();
-    asked = link;
-    timer = setTimeout(show, WAIT, link);
-  };
-  /* 小窓まで動かす間は、残しておく。 */
-  const leave = ({ relatedTarget: next }) => {
-    clearTimeout(timer);
-    if (!card.contains(next) && !asked?.contains(next)) timer = setTimeout(close, WAIT);
-  };
+    activeLink = link;
+    schedule(show);
+  }
+
+  /** マウスをリンクから小窓まで動かす間は、残しておく。 */
+  function leave({ relatedTarget }) {
+    if (card.contains(relatedTarget) || activeLink?.contains(relatedTarget)) clearTimeout(timer);
+    else schedule(close);
+  }
+
   main.addEventListener("pointerover", (event) => {
-    if (event.pointerType === "mouse") ask(event);
+    if (event.pointerType === "mouse") enter(event);
   });
   main.addEventListener("pointerout", leave);
-  card.addEventListener("pointerover", ask);
+  card.addEventListener("pointerover", () => clearTimeout(timer));
   card.addEventListener("pointerout", leave);
   main.addEventListener("focusin", (event) => {
-    if (event.target.matches(":focus-visible")) ask(event);
+    if (event.target.matches(":focus-visible")) enter(event);
   });
   main.addEventListener("focusout", close);
   main.addEventListener("click", close);
-  /* 焦点を移すと、そこまで送られる。止まってから出す。 */
-  addEventListener(
-    "scroll",
-    () => {
-      if (!asked) return;
-      card.remove();
-      clearTimeout(timer);
-      timer = setTimeout(show, WAIT, asked);
-    },
-    { passive: true },
-  );
+
+  // フォーカスを移すと、そこまでスクロールする。止まってから出す。
+  addEventListener("scroll", () => {
+    if (!activeLink) return;
+    card.remove();
+    schedule(show);
+  });
+
+  // 1 つの Esc が 2 つのものを閉じないように、目次(book.js)より先に受け取る。
   document.addEventListener(
     "keydown",
     (event) => {
@@ -113,6 +149,6 @@
       event.stopImmediatePropagation();
       close();
     },
-    true,
+    { capture: true },
   );
 }

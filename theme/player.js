@@ -1,59 +1,309 @@
-/* 図を 1 手ずつ見せる。ロックの規則はここにない。見せる値と文は、ビルドのときに Rust で実行した筋書き
-   から埋め込まれたもので、ここでは data-slot の名前でコピーするだけである。 */
+// 図を 1 手ずつ見せる。ロックの規則はここにない。見せる値と文は、ビルドのときに Rust で実行した筋書きから
+// 埋め込まれたもので、ここでは data-slot と data-fact の名前でコピーするだけである。
+// 実行のページ(runs/)はこのファイルだけを読むので、ほかのスクリプトに頼らない。
 "use strict";
 {
-  /* 印刷用のページには本のすべての図がある。id を作らないので、図が増えても重ならない。 */
-  const make = (tag, properties = {}, ...children) => {
+  /** 再生で 1 手を見せておく時間。手の説明を読める長さにする。単位はミリ秒。 */
+  const BEAT = 1800;
+
+  function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);
     return element;
-  };
+  }
 
-  /* 再生で 1 手を見せておく時間。手の説明を読める長さにする。単位はミリ秒。 */
-  const BEAT = 1800;
+  const button = (className, words, onclick) =>
+    make("button", { type: "button", className, onclick }, words);
+  const hasModifier = (event) => event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
 
-  /* 1 つの図の、横の形か縦の形。ビルドのときに付けた番号だけを見て、座標は読まない。まだ起きていない手の組を
-     薄くし、カーソルを、手ごとに決められたところへ動かす。 */
-  const form = (svg) => {
+  /** アドレスの断片を書き換える。履歴は増やさない。 */
+  function replaceFragment(fragment) {
+    try {
+      history.replaceState("placed", "", `${location.href.split("#")[0]}#${fragment}`);
+    } catch {
+      // 続けざまに書き換えると拒否するブラウザがあるが、見るのに差し支えはない。
+    }
+  }
+
+  /** 図の横の形か縦の形で、まだ起きていない手を薄くし、カーソルを、ビルドのときに決めた位置へ動かす。 */
+  function drawStep(svg, step) {
     const stops = svg.dataset.stops.split(" ").map(Number);
-    const parts = [...svg.querySelectorAll("[data-step]")];
-    const isCropped = svg.matches(".demo .tl-down");
-    const box = svg.closest(".tl-forms");
-    const names = svg.querySelector(".tl-names");
-    if (isCropped)
-      names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
-    return (step) => {
-      svg.classList.toggle("pl-on", step !== null);
-      if (step === null) return;
-      svg.classList.toggle("pl-end", step === stops.length - 1);
-      svg.style.setProperty("--at", `${stops[step]}px`);
-      for (const part of parts) {
-        const at = Number(part.dataset.step);
-        part.classList.toggle("pl-later", at > step);
-        part.classList.toggle("pl-now", at === step && step > 0);
-      }
-      /* 狭い画面のデモでは、縦の図は今の手のまわりだけになる。列の名前は上に残す。 */
-      if (isCropped && svg.checkVisibility()) {
-        const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
-        box.scrollTop = stops[step] * scale - box.clientHeight + 2;
-        names.style.transform = `translateY(${box.scrollTop / scale}px)`;
-      }
-    };
-  };
+    svg.classList.add("pl-on");
+    svg.classList.toggle("pl-end", step === stops.length - 1);
+    svg.style.setProperty("--at", `${stops[step]}px`);
+    for (const part of svg.querySelectorAll("[data-step]")) {
+      const own = Number(part.dataset.step);
+      part.classList.toggle("pl-later", own > step);
+      part.classList.toggle("pl-now", own === step && step > 0);
+    }
 
-  /* 動かせる図。id で引く。 */
-  const players = new Map();
+    // デモの縦の図は、今の手のまわりだけを見せる。レーンの名前は上に残す。
+    if (!svg.matches(".demo .tl-down") || !svg.checkVisibility()) return;
+    const frame = svg.closest(".tl-forms");
+    const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
+    frame.scrollTop = stops[step] * scale - frame.clientHeight + 2;
+    svg.querySelector(".tl-names").style.transform = `translateY(${frame.scrollTop / scale}px)`;
+  }
 
-  /* 表紙の図は、画面に入ったら一度だけ再生する。読者が触るまでは、手の説明を読み上げに割り込ませない。 */
-  const playOnce = (figure, play) => {
-    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-    const [told, threshold] = [figure.querySelector(".pl-told"), 0.5];
+  /** 図に埋め込まれた筋書き。ふつうの図には 1 つ、デモには切り替える 2 つがある。 */
+  function storiesOf(figure) {
+    const stories = JSON.parse(figure.querySelector("script.frames").textContent);
+    // ふつうの図の時刻と文は、同じものを二度送らないように、「図を言葉で読む」から取る。
+    for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
+      const frame = stories[0].frames[index + 1];
+      frame.time = item.firstChild.textContent;
+      frame.words = item.lastChild.textContent.trim();
+    }
+    for (const { frames, lesson } of stories) frames.at(-1).lesson = lesson;
+    return stories;
+  }
+
+  /** 手 `step` で、項目 `element` に見せる言葉。並べた筋書きで違えば、どちらのものかを添える。 */
+  function wordsFor(element, stories, step) {
+    const { slot, fact, empty = "" } = element.dataset;
+    const texts = stories.map(({ frames }) => {
+      const value = fact ? frames[step].facts[fact] : frames[step][slot];
+      return String(value ?? "");
+    });
+    if (texts.every((text) => text === texts[0])) return texts[0] || empty;
+    return texts.map((text, index) => `${stories[index].name} ${text}`).join("、");
+  }
+
+  /** 1 つの図の操作。印刷用のページには本のすべての図があるので、重なるおそれのある id は作らない。 */
+  class Player {
+    step = 0;
+    /** 見せている筋書きの番号。筋書きの数と同じなら、両方を並べる。 */
+    side = 0;
+    /** 再生している間の、次の手へのタイマー。 */
+    timer = null;
+
+    constructor(figure) {
+      this.figure = figure;
+      this.panel = figure.querySelector(".pl");
+      this.radios = [...this.panel.querySelectorAll('[type="radio"]')];
+      this.stories = storiesOf(figure);
+      this.last = this.stories[0].frames.length - 1;
+      this.isOnCover = figure.matches(".at-cover figure");
+
+      // data-parts は、2 つの筋書きが初めて食い違う手である。
+      for (const part of figure.querySelectorAll(`svg [data-step="${figure.dataset.parts}"]`)) {
+        part.classList.add("pl-split");
+      }
+      for (const names of figure.querySelectorAll(".demo .tl-down .tl-names")) {
+        names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
+      }
+      for (const [side, radio] of this.radios.entries()) {
+        radio.addEventListener("change", () => this.switchTo(side));
+      }
+      figure.addEventListener("keydown", (event) => this.onKey(event));
+      this.addControls();
+
+      // ふつうの図は押されるまで全体を見せ、デモは初めから開いておく。
+      const tools = figure.querySelector(".tl-tools");
+      if (tools) this.addOpeners(tools);
+      else this.open();
+    }
+
+    addControls() {
+      const stepper = (words, target) => ({
+        target,
+        element: button("", words, () => this.stepTo(target())),
+      });
+      this.steppers = [
+        stepper("最初へ", () => 0),
+        stepper("◀\uFE0E", () => this.step - 1),
+        stepper("1手すすめる", () => this.step + 1),
+        stepper("最後へ", () => this.last),
+      ];
+      const buttons = this.steppers.map(({ element }) => element);
+      const [, back, next] = buttons;
+      back.ariaLabel = "1手もどす";
+      next.className = "pl-next";
+      this.toggle = button("pl-play", "再生", () => this.togglePlaying());
+      this.slider = make("input", { type: "range", min: 0, max: this.last, autocomplete: "off" });
+      this.slider.addEventListener("input", () => this.go(Number(this.slider.value)));
+      this.count = make("span", { className: "pl-count" });
+
+      const name = make("span", { className: "visually-hidden" }, "手");
+      const row = make(
+        "div",
+        { className: "pl-row" },
+        make("div", { className: "pl-buttons" }, ...buttons, this.toggle),
+        make("label", { className: "pl-slider" }, name, this.slider),
+        this.count,
+      );
+      this.panel.querySelector(".pl-told").before(row);
+    }
+
+    /** 開くボタンと閉じるボタン。どちらも押すと消えるので、フォーカスを移す。 */
+    addOpeners(tools) {
+      const start = button("pl-start", "再生する", () => {
+        this.open();
+        this.play(1);
+        this.toggle.focus();
+      });
+      const open = button("pl-open", "1 手ずつ見る", () => {
+        this.open();
+        this.go(0);
+        this.panel.querySelector(".pl-next").focus();
+      });
+      const close = button("pl-close", "全体を見る", () => {
+        this.close();
+        open.focus();
+      });
+      tools.prepend(start, open);
+      this.count.after(close);
+    }
+
+    setOpen(isOpen) {
+      this.panel.hidden = !isOpen;
+      for (const opener of this.figure.querySelectorAll(".pl-start, .pl-open")) {
+        opener.hidden = isOpen;
+      }
+    }
+
+    open() {
+      this.setOpen(true);
+      this.figure.classList.add("pl-live");
+      // 図の余白をクリックしたときにフォーカスが本文に移ると、←/→ でページがめくられてしまう。
+      this.figure.tabIndex = -1;
+      this.show();
+    }
+
+    close() {
+      this.pause();
+      this.setOpen(false);
+      this.figure.classList.remove("pl-midway");
+      this.figure.removeAttribute("tabindex");
+      for (const svg of this.figure.querySelectorAll("svg.tl")) svg.classList.remove("pl-on");
+      replaceFragment(this.figure.id);
+    }
+
+    clamp(step) {
+      return Math.min(Math.max(step, 0), this.last);
+    }
+
+    /** 再生を止めて、手 `step` を見せる。 */
+    go(step, side = this.side) {
+      this.pause();
+      this.step = this.clamp(step);
+      this.side = side;
+      this.show();
+      if (this.isOnCover) return;
+      const suffix = this.radios[side] ? `:${this.radios[side].value}` : "";
+      replaceFragment(`${this.figure.id}:${this.step}${suffix}`);
+    }
+
+    /** 端を越えて動かそうとしたときは、何もしない。 */
+    stepTo(step) {
+      if (this.clamp(step) !== this.step) this.go(step);
+    }
+
+    switchTo(side) {
+      // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
+      const keepsPlaying = this.isOnCover && this.timer;
+      this.go(this.step, side);
+      if (keepsPlaying) this.play(this.step);
+    }
+
+    play(from) {
+      this.go(from);
+      if (this.step === this.last) return;
+      this.timer = setTimeout(() => this.play(this.step + 1), BEAT);
+      this.toggle.textContent = "止める";
+    }
+
+    pause() {
+      clearTimeout(this.timer);
+      this.timer = null;
+      this.toggle.textContent = "再生";
+    }
+
+    togglePlaying() {
+      if (this.timer) this.pause();
+      else this.play(this.step < this.last ? this.step + 1 : 0);
+    }
+
+    onKey(event) {
+      if (this.panel.hidden || hasModifier(event)) return;
+      if (event.key === " " && [this.figure, this.slider].includes(event.target)) {
+        event.preventDefault();
+        this.togglePlaying();
+        return;
+      }
+      const target = {
+        ArrowLeft: this.step - 1,
+        ArrowRight: this.step + 1,
+        Home: 0,
+        End: this.last,
+      }[event.key];
+      // 切り替えとスライダーは、矢印で自分で動く。
+      if (target === undefined || event.target.matches("input")) return;
+      event.preventDefault();
+      this.stepTo(target);
+    }
+
+    show() {
+      const { figure, stories, step, side } = this;
+      const showsBoth = side === stories.length;
+      const isApart = stories.some(
+        ({ frames }) => frames[step].words !== stories[0].frames[step].words,
+      );
+      figure.classList.toggle("pl-midway", step < this.last);
+      figure.classList.toggle("pl-both", showsBoth);
+      figure.classList.toggle("pl-apart", showsBoth && isApart);
+      figure.classList.toggle("pl-parting", showsBoth && step === Number(figure.dataset.parts));
+      for (const part of this.panel.querySelectorAll("[data-side]")) {
+        part.hidden = !showsBoth && Number(part.dataset.side) !== side;
+      }
+      this.showSlots();
+      this.showControls();
+      for (const svg of figure.querySelectorAll("svg.tl")) drawStep(svg, step);
+    }
+
+    showSlots() {
+      const { step } = this;
+      for (const slot of this.panel.querySelectorAll("[data-slot], [data-fact]")) {
+        const own = this.stories[slot.closest("[data-side]")?.dataset.side ?? this.side];
+        const stories = own ? [own] : this.stories;
+        const words = wordsFor(slot, stories, step);
+        slot.textContent = words;
+        slot.classList.toggle(
+          "pl-changed",
+          step > 0 && words !== wordsFor(slot, stories, step - 1),
+        );
+        if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
+      }
+    }
+
+    showControls() {
+      // disabled にするとフォーカスが失われ、キーボードで続けられない。
+      for (const { element, target } of this.steppers) {
+        element.ariaDisabled = this.clamp(target()) === this.step;
+      }
+      for (const [side, radio] of this.radios.entries()) radio.checked = side === this.side;
+      this.count.textContent = `手 ${this.step} / ${this.last}`;
+      this.slider.value = this.step;
+      this.slider.ariaValueText = `${this.count.textContent}、${this.panel.querySelector(".t").textContent}`;
+    }
+  }
+
+  /** 表紙の図は、結末を見せておき、画面に半分入ったら一度だけ再生する。 */
+  function playOnce(player) {
+    const { figure } = player;
+    player.go(player.last);
+    const isAddressed = location.hash.startsWith(`#${figure.id}:`);
+    if (isAddressed || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+
+    const told = figure.querySelector(".pl-told");
+    const threshold = 0.5;
     const observer = new IntersectionObserver(
       (entries) => {
         if (entries.at(-1).intersectionRatio < threshold) return;
         observer.disconnect();
+        // 読者が触るまでは、手の説明を読み上げに割り込ませない。
         told.ariaLive = "off";
-        play();
+        player.play(1);
       },
       { threshold },
     );
@@ -64,271 +314,73 @@
         told.ariaLive = "polite";
       });
     }
-  };
+  }
 
-  const player = (script) => {
-    const figure = script.closest("figure");
-    const [live, tools] = [".pl", ".tl-tools"].map((part) => figure.querySelector(part));
-    const sides = JSON.parse(script.textContent);
-    const cursors = [...figure.querySelectorAll("svg.tl")].map(form);
-    const owned = [...live.querySelectorAll("[data-side]")];
-    const slots = [...live.querySelectorAll("[data-slot], [data-fact]")];
-    const radios = [...live.querySelectorAll('[type="radio"]')];
-    const last = sides[0].frames.length - 1;
-    const parts = Number(figure.dataset.parts);
-    const clamp = (to) => Math.min(Math.max(to, 0), last);
-    /* 2 つの筋書きのあとの番号は、両方を並べることを表す。 */
-    let [step, side, isOpen, timer] = [0, 0, false, null];
-    /* ふつうの図の時刻と文は、「図を言葉で読む」にある。 */
-    tools?.querySelectorAll("li").forEach(({ firstChild, lastChild }, index) => {
-      Object.assign(sides[0].frames[index + 1], {
-        time: firstChild.textContent,
-        words: lastChild.textContent.trim(),
-      });
-    });
-    for (const { frames, lesson } of sides) Object.assign(frames[last], { lesson });
-    figure
-      .querySelectorAll(`svg [data-step="${parts}"]`)
-      .forEach((part) => part.classList.add("pl-split"));
+  /** 動かせる図。id で引く。 */
+  const players = new Map();
+  for (const script of document.querySelectorAll("script.frames")) {
+    const player = new Player(script.closest("figure"));
+    players.set(player.figure.id, player);
+    if (player.isOnCover) playOnce(player);
+  }
 
-    const isOnCover = figure.matches(".at-cover figure");
+  // ── アドレスと、文の中の値 ──
 
-    /* 再生は、最後の手か、ほかの操作で止まる。 */
-    const pause = () => {
-      clearTimeout(timer);
-      [timer, toggle.textContent] = [null, "再生"];
-    };
-    const play = (from) => {
-      go(from);
-      if (step < last)
-        [timer, toggle.textContent] = [setTimeout(() => play(step + 1), BEAT), "止める"];
-    };
-    const go = (to, on = side) => {
-      pause();
-      [step, side] = [clamp(to), on];
-      show();
-      const key = radios[side] ? `:${radios[side].value}` : "";
-      if (!isOnCover) place(`${figure.id}:${step}${key}`);
-    };
-    /* 履歴は増やさない。続けざまに書き換えると拒否するブラウザがあるが、見るのに差し支えはない。 */
-    const place = (fragment) => {
-      const url = `${location.href.split("#")[0]}#${fragment}`;
-      try {
-        history.replaceState("placed", "", url);
-      } catch {
-        return;
-      }
-    };
-    const button = (textContent, to) => {
-      const element = make("button", { type: "button", textContent });
-      /* disabled にすると焦点が失われ、キーボードで続けられない。 */
-      const isEnd = () => clamp(to()) === step;
-      element.addEventListener("click", () => {
-        if (!isEnd()) go(to());
-      });
-      return { element, update: () => element.setAttribute("aria-disabled", isEnd()) };
-    };
-    const buttons = [
-      button("最初へ", () => 0),
-      button("◀\uFE0E", () => step - 1),
-      button("1手すすめる", () => step + 1),
-      button("最後へ", () => last),
-    ];
-    const [, back, next] = buttons.map(({ element }) => element);
-    back.setAttribute("aria-label", "1手もどす");
-    next.className = "pl-next";
-    const toggle = make("button", { type: "button", className: "pl-play", textContent: "再生" });
-    toggle.addEventListener("click", () => (timer ? pause() : play(step < last ? step + 1 : 0)));
-    const slider = make("input", {
-      type: "range",
-      min: 0,
-      max: last,
-      step: 1,
-      autocomplete: "off",
-    });
-    slider.addEventListener("input", () => go(Number(slider.value)));
-    const count = make("span", { className: "pl-count" });
-    const close = make("button", {
-      type: "button",
-      className: "pl-close",
-      textContent: "全体を見る",
-    });
-    const open = make("button", {
-      type: "button",
-      className: "pl-open",
-      textContent: "1 手ずつ見る",
-    });
-    const start = make("button", {
-      type: "button",
-      className: "pl-start",
-      textContent: "再生する",
-    });
-    const row = make(
-      "div",
-      { className: "pl-row" },
-      make("div", { className: "pl-buttons" }, ...buttons.map(({ element }) => element), toggle),
-      make(
-        "label",
-        { className: "pl-slider" },
-        make("span", { className: "visually-hidden", textContent: "手" }),
-        slider,
-      ),
-      count,
-      ...(tools ? [close] : []),
-    );
-    live.querySelector(".pl-told").before(row);
+  /** `#図の id:手:切り替え` の指す図をその手へ動かし、図を返す。そういう断片でなければ、null を返す。 */
+  function moveTo(fragment) {
+    const [id, step, sideName] = fragment.slice(1).split(/:|%3A/i);
+    // 畳まれたままの図は測れないので、先に開く。
+    const fold = document.getElementById(id)?.closest("details:has(> figure.timeline)");
+    if (fold) fold.open = true;
 
-    /* 手 `at` で slot に見せる言葉。並べた 2 つで違えば、どちらのものかを添える。 */
-    const read = ({ dataset: { slot, fact, empty = "" } }, from, at) => {
-      const texts = from.map(({ frames }) =>
-        String((fact ? frames[at].facts[fact] : frames[at][slot]) ?? ""),
-      );
-      if (texts.every((text) => text === texts[0])) return texts[0] || empty;
-      return texts.map((text, index) => `${from[index].name} ${text}`).join("、");
-    };
-    const show = () => {
-      const both = side === sides.length;
-      for (const part of owned) part.hidden = !both && Number(part.dataset.side) !== side;
-      for (const slot of slots) {
-        const own = sides[slot.closest("[data-side]")?.dataset.side ?? side];
-        const from = own ? [own] : sides;
-        const text = read(slot, from, step);
-        slot.textContent = text;
-        slot.classList.toggle("pl-changed", step > 0 && text !== read(slot, from, step - 1));
-        if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
-      }
-      /* 同じことは、一度だけ言う。 */
-      const apart = sides.some(({ frames }) => frames[step].words !== sides[0].frames[step].words);
-      figure.classList.toggle("pl-midway", step < last);
-      figure.classList.toggle("pl-both", both);
-      figure.classList.toggle("pl-apart", both && apart);
-      figure.classList.toggle("pl-parting", both && step === parts);
-      buttons.forEach(({ update }) => update());
-      slider.value = step;
-      count.textContent = `手 ${step} / ${last}`;
-      slider.setAttribute(
-        "aria-valuetext",
-        `${count.textContent}、${live.querySelector(".t").textContent}`,
-      );
-      radios.forEach((radio, index) => {
-        radio.checked = index === side;
-      });
-      cursors.forEach((cursor) => cursor(step));
-    };
-    const enter = () => {
-      [isOpen, live.hidden, open.hidden, start.hidden] = [true, false, true, true];
-      figure.classList.add("pl-live");
-      /* 図の地をクリックした焦点が本文に移ると、←/→ でページがめくられてしまう。 */
-      figure.tabIndex = -1;
-      show();
-    };
-    radios.forEach((radio, index) =>
-      radio.addEventListener("change", () => {
-        /* 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。 */
-        const goesOn = isOnCover && timer;
-        go(step, index);
-        if (goesOn) play(step);
-      }),
-    );
-    open.addEventListener("click", () => {
-      enter();
-      go(0);
-      next.focus();
-    });
-    start.addEventListener("click", () => {
-      enter();
-      play(1);
-      toggle.focus();
-    });
-    close.addEventListener("click", () => {
-      pause();
-      [isOpen, live.hidden, open.hidden, start.hidden] = [false, true, false, false];
-      figure.classList.remove("pl-midway");
-      figure.removeAttribute("tabindex");
-      cursors.forEach((cursor) => cursor(null));
-      place(figure.id);
-      open.focus();
-    });
+    const player = players.get(id);
+    if (!player || !/^\d+$/.test(step)) return null;
+    const side = player.radios.findIndex((radio) => radio.value === sideName);
+    player.open();
+    player.go(Number(step), Math.max(side, 0));
+    return player.figure;
+  }
 
-    /* 切り替えの上では、矢印は切り替えを選ぶ。 */
-    figure.addEventListener("keydown", (event) => {
-      if (!isOpen || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-      if (event.key === " " && [figure, slider].includes(event.target)) {
-        event.preventDefault();
-        toggle.click();
-      }
-      const to = { ArrowLeft: step - 1, ArrowRight: step + 1, Home: 0, End: last }[event.key];
-      if (to === undefined || radios.includes(event.target)) return;
-      event.stopPropagation();
-      if (event.target === slider) return;
-      event.preventDefault();
-      if (clamp(to) !== step) go(to);
-    });
-
-    players.set(figure.id, (to, key) => {
-      if (!isOpen) enter();
-      go(
-        to,
-        Math.max(
-          radios.findIndex((radio) => radio.value === key),
-          0,
-        ),
-      );
-      return figure;
-    });
-    if (tools) tools.prepend(start, open);
-    else enter();
-
-    if (!isOnCover) return;
-    go(last);
-    const isAddressed = location.hash.startsWith(`#${figure.id}:`);
-    if (!isAddressed) playOnce(figure, () => play(1));
-  };
-  document.querySelectorAll("script.frames").forEach(player);
-
-  /* `#図の id:手:切り替え` の指す図を、その手へ動かす。 */
-  const move = (fragment) => {
-    const [id, to, key] = fragment.slice(1).split(/:|%3A/i);
-    /* 折り畳みの中にある図は、畳まれたままでは測れないので、先に開く。 */
-    document
-      .getElementById(id)
-      ?.closest("details:has(> figure.timeline)")
-      ?.setAttribute("open", "");
-    return /^\d+$/.test(to) && players.get(id)?.(Number(to), key);
-  };
-  const arrive = (figure) => {
+  function scrollToFigure(figure) {
     figure.focus({ preventScroll: true });
     figure.scrollIntoView({ behavior: "instant" });
-  };
-  /* 戻ったときと読み直したときは、読んでいたところをブラウザが覚えている。 */
-  const follow = (state) => {
-    const figure = move(location.hash);
-    if (figure && !state) arrive(figure);
-  };
-  follow(history.state);
-  addEventListener("popstate", ({ state }) => follow(state));
+  }
 
-  /* 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
-  const isSeen = (figure, step) => {
-    const svg = [...figure.querySelectorAll("svg.tl")].find((one) => one.checkVisibility());
-    const row = svg.matches(".tl-down") && svg.querySelector(`.tl-words > [data-step="${step}"]`);
-    const { top, bottom } = (row || svg).getBoundingClientRect();
+  function followAddress() {
+    // 戻ったときと読み直したときは state があり、読んでいたところをブラウザが覚えている。
+    const isRevisit = Boolean(history.state);
+    const figure = moveTo(location.hash);
+    if (figure && !isRevisit) scrollToFigure(figure);
+  }
+
+  /** 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
+  function isInView(figure, step) {
+    const svg = [...figure.querySelectorAll("svg.tl")].find((form) => form.checkVisibility());
+    const part = svg.querySelector(`.tl-down .tl-words > [data-step="${step}"]`) ?? svg;
+    const { top, bottom } = part.getBoundingClientRect();
     return top >= document.querySelector(".bar").offsetHeight && bottom <= innerHeight;
-  };
-  /* 文の中の値は、図をその手へ動かす。図が見えていれば、読んでいる行は動かさない。見えていなければ図へ移り、「戻る」で
-     読んでいた行へ帰れる。 */
-  for (const link of document.querySelectorAll("a[data-at]")) {
-    const [figure, step] = [document.querySelector(link.hash), parseInt(link.dataset.at)];
+  }
+
+  /** 文の中の値を押すと、図がその手へ動くようにする。 */
+  function linkValue(link) {
+    const figure = document.querySelector(link.hash);
+    const step = parseInt(link.dataset.at);
     link.hash += `:${link.dataset.at}`;
-    link.title = `${figure.getAttribute("aria-label")} の手 ${step}`;
+    link.title = `${figure.ariaLabel} の手 ${step}`;
     link.addEventListener("click", (event) => {
-      if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      if (hasModifier(event)) return;
       event.preventDefault();
+      // 図へ移るときは、「戻る」で読んでいた行へ帰れるようにする。
+      if (!isInView(figure, step)) history.pushState("placed", "", link.hash);
+      // 図が開いて高さが変わっても、読んでいる行は動かさない。
       const { top } = link.getBoundingClientRect();
-      if (!isSeen(figure, step)) history.pushState("placed", "", link.hash);
-      move(link.hash);
+      moveTo(link.hash);
       scrollBy({ top: link.getBoundingClientRect().top - top, behavior: "instant" });
-      if (!isSeen(figure, step)) arrive(figure);
+      if (!isInView(figure, step)) scrollToFigure(figure);
     });
   }
+
+  followAddress();
+  addEventListener("popstate", followAddress);
+  document.querySelectorAll("a[data-at]").forEach(linkValue);
 }

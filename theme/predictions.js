@@ -1,123 +1,141 @@
-/* 予想。1 つを選び、答えを決めると、当たりと、すべての選択の理由が開く。決めた答えは、このマシンにだけ覚える。
-   スクリプトがなければ、選択は開けば答えの見える details のままである。 */
+// 予想。1 つを選び、答えを決めると、当たりと、すべての選択肢の理由が開く。決めた答えは、このマシンにだけ覚える。
+// スクリプトがなければ、選択肢は、開けば答えの見える details のままである。
 "use strict";
 {
-  const make = (tag, properties = {}, ...children) => {
+  function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);
     return element;
-  };
-
-  /* 問いの名前から、決めた選択の言葉へ。ページの名前からは、そのページの問いの数へ。
-     覚えられないブラウザでも、このページの間は働く。 */
-  const KEY = "predictions";
-  let said = {};
-  try {
-    said = JSON.parse(localStorage.getItem(KEY)) ?? {};
-  } catch {
-    /* 初めから始める。 */
   }
-  const keep = (name, words) => {
-    said[name] = words;
+
+  // ── 記録 ──
+
+  const STORAGE_KEY = "predictions";
+
+  function load() {
     try {
-      localStorage.setItem(KEY, JSON.stringify(said));
+      return JSON.parse(localStorage.getItem(STORAGE_KEY)) ?? {};
     } catch {
-      /* このページの間だけ覚える。 */
+      return {};
     }
-    mark();
-  };
+  }
 
-  /* 目次の章の横に、決めた答えの数を添える。 */
-  const chapters = [...document.querySelectorAll("#toc li > a")].filter((link) => !link.hash);
-  const marks = chapters.map((link) => {
-    const page = `predict-${decodeURI(link.pathname).split("/").pop().replace(".html", "")}`;
-    const count = make("span", { className: "toc-predicted", hidden: true });
-    link.after(count);
-    return [page, count];
+  /** 問いの id(predict-lease-1)からは決めた選択肢の言葉を、ページの名前(predict-lease)からは問いの数を引く。 */
+  const record = load();
+  const pageOf = (id) => id.match(/^(.*)-\d+$/)?.[1];
+
+  function keep(id, words) {
+    record[id] = words;
+    showTallies();
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify(record));
+    } catch {
+      // 保存できないブラウザでも、このページを開いている間は覚えている。
+    }
+  }
+
+  /** 目次の章の横に添える、決めた答えの数。 */
+  const tallies = Array.from(document.querySelectorAll('#toc li > a:not([href^="#"])'), (link) => {
+    const file = decodeURI(link.pathname).split("/").pop();
+    const element = make("span", { className: "toc-predicted" });
+    link.after(element);
+    return { page: `predict-${file.replace(".html", "")}`, element };
   });
-  const mark = () => {
-    for (const [page, count] of marks) {
-      const decided = Object.keys(said).filter(
-        (name) => name !== page && name.replace(/-\d+$/, "") === page && said[name],
-      );
-      count.hidden = !decided.length;
-      count.textContent = decided.length ? `予想 ${decided.length}/${said[page]}` : "";
+
+  function showTallies() {
+    for (const { page, element } of tallies) {
+      const decided = Object.keys(record).filter((id) => pageOf(id) === page && record[id]);
+      element.hidden = decided.length === 0;
+      element.textContent = element.hidden ? "" : `予想 ${decided.length}/${record[page]}`;
     }
-  };
+  }
 
-  const ask = (box) => {
-    const choices = [...box.querySelectorAll("details")].map((details) => {
-      const [summary, ...why] = details.children;
-      const radio = make("input", { type: "radio", name: box.id, autocomplete: "off" });
-      const words = make("span", {}, ...summary.childNodes);
-      const note = make("b", { className: "predict-note" });
-      const reason = make("div", { className: "predict-why" }, ...why);
-      const row = make(
-        "div",
-        { className: "predict-choice" },
-        make("label", {}, radio, words, note),
-        reason,
-      );
-      details.replaceWith(row);
-      return {
-        row,
-        radio,
-        words: words.textContent,
-        note,
-        reason,
-        isRight: "right" in details.dataset,
-      };
-    });
-    const told = make("span", { role: "status" });
+  // ── 問い ──
+
+  /** details を、ラジオボタンの選択肢に作り替える。 */
+  function makeChoice(details, name) {
+    const [summary, ...explanation] = details.children;
+    const radio = make("input", { type: "radio", name, autocomplete: "off" });
+    const words = make("span", {}, ...summary.childNodes);
+    const note = make("b", { className: "predict-note" });
+    const reason = make("div", { className: "predict-why" }, ...explanation);
+    const row = make(
+      "div",
+      { className: "predict-choice" },
+      make("label", {}, radio, words, note),
+      reason,
+    );
+    details.replaceWith(row);
+    return {
+      row,
+      radio,
+      note,
+      reason,
+      words: words.textContent,
+      isRight: "right" in details.dataset,
+    };
+  }
+
+  /** 色分けに使う、選択肢の結果。`chosen` は読者の決めた選択肢で、決める前は undefined である。 */
+  function resultOf(choice, chosen) {
+    if (!chosen) return "";
+    if (choice.isRight) return "right";
+    return choice === chosen ? "wrong" : "other";
+  }
+
+  function showChoice(choice, chosen) {
+    const isChosen = choice === chosen;
+    const notes = [];
+    if (chosen && choice.isRight) notes.push("当たり");
+    if (isChosen) notes.push("あなたの答え");
+    choice.note.textContent = notes.join("、");
+    choice.row.dataset.result = resultOf(choice, chosen);
+    choice.reason.hidden = !chosen;
+    choice.radio.disabled = Boolean(chosen) && !isChosen;
+    choice.radio.checked = isChosen;
+  }
+
+  const VERDICTS = { right: "予想のとおりだった。", wrong: "予想とは違った。" };
+
+  function setUp(box) {
+    const choices = Array.from(box.querySelectorAll("details"), (details) =>
+      makeChoice(details, box.id),
+    );
+    const status = make("span", { role: "status" });
     const button = make("button", { type: "button" });
-    box.append(make("p", { className: "predict-decide" }, button, told));
+    box.append(make("p", { className: "predict-decide" }, button, status));
     box.role = "group";
-    box.setAttribute("aria-label", box.querySelector("p").textContent);
+    box.ariaLabel = box.querySelector("p").textContent;
 
-    const decided = () => choices.find(({ words }) => words === said[box.id]);
+    const decided = () => choices.find(({ words }) => words === record[box.id]);
     const show = () => {
       const chosen = decided();
-      for (const choice of choices) {
-        const notes = [choice.isRight && "当たり", choice === chosen && "あなたの答え"];
-        choice.note.textContent = chosen ? notes.filter(Boolean).join("、") : "";
-        choice.row.dataset.result = !chosen
-          ? ""
-          : choice.isRight
-            ? "right"
-            : choice === chosen
-              ? "wrong"
-              : "other";
-        choice.reason.hidden = !chosen;
-        choice.radio.disabled = Boolean(chosen) && choice !== chosen;
-        choice.radio.checked = choice === chosen;
-      }
+      for (const choice of choices) showChoice(choice, chosen);
       box.classList.toggle("predict-decided", Boolean(chosen));
       button.textContent = chosen ? "もう一度考える" : "答えを決める";
-      told.dataset.result = chosen?.row.dataset.result ?? "";
-      told.textContent = !chosen
-        ? ""
-        : chosen.isRight
-          ? "予想のとおりだった。"
-          : "予想とは違った。";
+      status.dataset.result = resultOf(chosen, chosen);
+      status.textContent = VERDICTS[status.dataset.result] ?? "";
     };
+
     button.addEventListener("click", () => {
-      const chosen = choices.find(({ radio }) => radio.checked);
-      if (!chosen) {
-        told.textContent = "1 つ選んでから決める。";
+      const checked = choices.find(({ radio }) => radio.checked);
+      if (!checked) {
+        status.textContent = "1 つ選んでから決める。";
         return;
       }
-      keep(box.id, decided() ? undefined : chosen.words);
+      // 決めたあとでは、同じボタンが答えを消す。
+      keep(box.id, decided() ? undefined : checked.words);
       show();
     });
     show();
-  };
+  }
 
   const boxes = [...document.querySelectorAll(".predict")];
-  boxes.forEach(ask);
-  const count = boxes.reduce((count, { id }) => {
-    const page = id.replace(/-\d+$/, "");
-    return { ...count, [page]: (count[page] ?? 0) + 1 };
-  }, {});
-  Object.assign(said, count);
-  mark();
+  for (const box of boxes) {
+    setUp(box);
+    // 印刷用のページには、すべてのページの問いがある。
+    const page = pageOf(box.id);
+    record[page] = boxes.filter(({ id }) => pageOf(id) === page).length;
+  }
+  showTallies();
 }

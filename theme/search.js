@@ -1,380 +1,437 @@
-/* 本の中を探す。索引は、初めて開いたときにだけ読む。飛んだ先では、見つかったところに印をつける。 */
+// 本の中を探す画面と、飛んだ先の印。どの節が当たるかは search-find.js が決め、初めて開いたときに索引と一緒に読む。
 "use strict";
 {
-  const $ = (id) => document.getElementById(id);
-  const [box, toggle, input, status, list] = ["", "-toggle", "-input", "-status", "-results"].map(
-    (name) => $(`search${name}`),
-  );
-  const main = $("content");
-  const SHOWN = 20;
+  const MOST_SHOWN = 20;
 
-  /* ── 比べ方 ── 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、max_token と maxToken を区別しない。 */
+  const main = document.getElementById("content");
+  const box = document.getElementById("search");
+  const toggle = document.getElementById("search-toggle");
+  const input = document.getElementById("search-input");
+  const status = document.getElementById("search-status");
+  const list = document.getElementById("search-results");
+
+  function make(tag, properties = {}, ...children) {
+    const element = Object.assign(document.createElement(tag), properties);
+    element.append(...children);
+    return element;
+  }
+
+  // ── 比べ方 ──
+  // 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、max_token と maxToken を区別しない。
+
+  const JAPANESE = /[\p{scx=Han}\p{scx=Hira}\p{scx=Kana}]/u;
+  const KATAKANA = /[ァ-ヺ]/;
+
   const fold = (text) => text.normalize("NFKC");
-  const WIDE = /[\p{scx=Han}\p{scx=Hira}\p{scx=Kana}]/u;
-  const KANA = /[ァ-ヺ]/;
-  const either = (c) => {
-    const [low, up] = [c.toLowerCase(), c.toUpperCase()];
-    return low !== up && low.length === up.length
-      ? `[${low}${up}]`
-      : c.replace(/[\\^$.*+?()[\]{}|/]/, "\\$&");
-  };
-
-  /* 区別しないものを、すべて除いた文字列。これに含まれなければ、正規表現で探すまでもない。 */
+  const escape = (text) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
+  /** 区別しないものを、すべて除いた文字列。これに含まれなければ、正規表現で探すまでもない。 */
   const bare = (text) => text.toLowerCase().replace(/[\sー_]+/g, "");
 
-  /* 1 つの言葉を正規表現にする。英字の言葉は、語か、識別子の中の語の頭からだけ当てる(lock で block を拾わない)。 */
-  function pattern(term) {
-    const letters = [...term];
-    const parts = letters.map((c, i) => {
-      const [before, after] = [letters[i - 1] ?? "", letters[i + 1] ?? ""];
-      const gap = before && (WIDE.test(before) || WIDE.test(c)) ? " ?" : "";
-      const ends = !KANA.test(after) && after !== "ー";
-      if (c === "ー" && KANA.test(before) && ends) return after ? "ー?" : "(?:ー|(?![ァ-ヺー]))";
-      if (KANA.test(c) && ends) return `${gap}${c}ー?`;
-      if (c === "_" && before && after) return "_?";
-      if (c === " ") return WIDE.test(before + after) ? " ?" : " ";
-      if (i === 0 && /[a-z]/i.test(c))
-        return `(?:(?<![A-Za-z0-9])${either(c)}|(?<=[a-z0-9])${c.toUpperCase()})`;
-      if (i === 0 && /\d/.test(c)) return `(?<!\\d)${c}`;
-      return (/[a-z]/.test(before) && /[A-Z]/.test(c) ? "_?" : gap) + either(c);
-    });
-    /* 正規表現そのものにプロパティを足すと、V8 は照合に遅い経路を使う。 */
-    return { regex: new RegExp(parts.join(""), "gu"), bare: bare(term) };
+  function eitherCase(letter) {
+    const lower = letter.toLowerCase();
+    const upper = letter.toUpperCase();
+    return lower !== upper && lower.length === upper.length ? `[${lower}${upper}]` : escape(letter);
   }
 
-  /* 空白で分けた言葉。「」か "" で囲んだものは、空白があっても一続きに探す。 */
+  /** 言葉の中の 1 字に当たる正規表現。`before` と `after` は隣の字で、言葉の端では空である。 */
+  function letterSource(letter, before, after) {
+    const space = before && JAPANESE.test(before + letter) ? " ?" : "";
+    // 片仮名の語の終わりの長音は、あってもなくてもよい。
+    const endsKatakana = !KATAKANA.test(after) && after !== "ー";
+    if (letter === "ー" && KATAKANA.test(before) && endsKatakana) {
+      return after ? "ー?" : "(?:ー|(?![ァ-ヺー]))";
+    }
+    if (KATAKANA.test(letter) && endsKatakana) return `${space}${letter}ー?`;
+    if (letter === " ") return JAPANESE.test(before + after) ? " ?" : " ";
+    // max_token と maxToken は、互いに当たる。
+    if (letter === "_" && before && after) return "_?";
+    if (/[a-z]/.test(before) && /[A-Z]/.test(letter)) return `_?${eitherCase(letter)}`;
+    // 英数字は、語か、識別子の中の語の頭からだけ当てる。lock で block を拾わない。
+    if (!before && /[a-z]/i.test(letter)) {
+      return `(?:(?<![A-Za-z0-9])${eitherCase(letter)}|(?<=[a-z0-9])${letter.toUpperCase()})`;
+    }
+    if (!before && /\d/.test(letter)) return `(?<!\\d)${letter}`;
+    return space + eitherCase(letter);
+  }
+
+  function patternOf(word) {
+    const letters = [...word];
+    const sources = letters.map((letter, index) =>
+      letterSource(letter, letters[index - 1] ?? "", letters[index + 1] ?? ""),
+    );
+    // 正規表現そのものにプロパティを足すと、V8 は照合に遅い経路を使う。
+    return { regex: new RegExp(sources.join(""), "gu"), bare: bare(word) };
+  }
+
+  /** 空白で分けた言葉。「」か "" で囲んだものは、空白があっても一続きに探す。 */
   const split = (query) => fold(query).match(/["「『“][^"」』”]*["」』”]?|\S+/gu) ?? [];
   const isQuoted = (word) => /^["「『“]/.test(word);
-  const unquote = (word) =>
-    isQuoted(word)
-      ? word
-          .replace(/["「『“」』”]/g, "")
-          .trim()
-          .replace(/\s+/g, " ")
-      : word;
-  const patterns = (query) => [...new Set(split(query).map(unquote).filter(Boolean))].map(pattern);
-  const has = (text, one) => text.search(one.regex) >= 0;
 
-  /* 見つかった範囲を、元の文字列での位置で返す。重なりと隣り合わせは、1 つにまとめる。lines なら、行をまたがせない。 */
-  function ranges(text, all, lines = true) {
-    const [folded, starts, ends] = trace(text, lines);
-    const found = all.flatMap((one) =>
-      [...folded.matchAll(one.regex)].map((hit) => [hit.index, hit.index + hit[0].length]),
-    );
-    const merged = [];
-    for (const [start, end] of found.sort((a, b) => a[0] - b[0])) {
-      if (merged.length && start <= merged.at(-1)[1])
-        merged.at(-1)[1] = Math.max(end, merged.at(-1)[1]);
-      else merged.push([start, end]);
-    }
-    return starts ? merged.map(([start, end]) => [starts[start], ends[end - 1]]) : merged;
+  function unquote(word) {
+    if (!isQuoted(word)) return word;
+    return word
+      .replace(/["「『“」』”]/g, "")
+      .trim()
+      .replace(/\s+/g, " ");
   }
 
-  /* 揃えた文字列と、その各字の元の位置。揃えても変わらないなら、位置は要らない。 */
-  function trace(text, lines) {
-    if (fold(text) === text && !/\s\s|[\r\n]/.test(text)) return [text];
-    const [starts, ends] = [[], []];
+  function patternsOf(query) {
+    const words = new Set(split(query).map(unquote));
+    return [...words].filter(Boolean).map(patternOf);
+  }
+
+  const has = (text, pattern) => text.search(pattern.regex) >= 0;
+  const countMatching = (text, patterns) => patterns.filter((pattern) => has(text, pattern)).length;
+
+  /** 字の幅と空白をそろえた文字列と、その各字の、元の文字列での範囲。そろえても変わらなければ、範囲は返さない。 */
+  function foldWithOrigins(text, keepsLines) {
+    if (fold(text) === text && !/\s\s|[\r\n]/.test(text)) return { folded: text };
     let folded = "";
+    const origins = [];
+    // 空白の並びか、濁点などのついた 1 字ごとにそろえる。
     for (const { 0: piece, index } of text.matchAll(/\s+|\S[\p{M}ﾞﾟ]*/gu)) {
-      const letters = piece.trim() ? fold(piece) : lines && piece.includes("\n") ? "\n" : " ";
-      folded += letters;
-      for (let i = 0; i < letters.length; i++) {
-        starts.push(index);
-        ends.push(index + piece.length);
+      const blank = keepsLines && piece.includes("\n") ? "\n" : " ";
+      folded += piece.trim() ? fold(piece) : blank;
+      while (origins.length < folded.length) {
+        origins.push({ start: index, end: index + piece.length });
       }
     }
-    return [folded, starts, ends];
+    return { folded, origins };
   }
 
-  /* ── 索引 ── 見つけるしくみ(search-find.js)と 1 つのファイルにある。file:// でも読めるように、スクリプトとして読む。 */
-  let index;
-  const load = () =>
-    (index ??= new Promise((resolve, reject) => {
-      const script = document.createElement("script");
-      script.src = box.dataset.index;
-      script.onload = () =>
-        resolve(
-          window.searchFind(window.searchData, {
-            WIDE,
-            fold,
-            bare,
-            split,
-            isQuoted,
-            patterns,
-            has,
-          }),
-        );
+  /** `text` の中の当たりの範囲。重なりと隣り合わせは、1 つにまとめる。`keepsLines` なら、行をまたがせない。 */
+  function findRanges(text, patterns, keepsLines = true) {
+    const { folded, origins } = foldWithOrigins(text, keepsLines);
+    const matches = patterns.flatMap(({ regex }) => [...folded.matchAll(regex)]);
+    const ranges = [];
+    for (const { 0: found, index } of matches.sort((a, b) => a.index - b.index)) {
+      const previous = ranges.at(-1);
+      const end = index + found.length;
+      if (previous && index <= previous.end) previous.end = Math.max(previous.end, end);
+      else ranges.push({ start: index, end });
+    }
+    if (!origins) return ranges;
+    return ranges.map(({ start, end }) => ({
+      start: origins[start].start,
+      end: origins[end - 1].end,
+    }));
+  }
+
+  // ── 結果 ──
+
+  /** 抜粋の長さと、初めの当たりの前に残す長さ。単位は字。 */
+  const EXCERPT_LENGTH = 90;
+  const LEAD_LENGTH = 30;
+  /** この字数までの行や書き出しは、短いとみなす。 */
+  const SHORT = 40;
+
+  /** `text` の `from` から `to` までの、範囲 `ranges` を <mark> で囲んだノードの列。 */
+  function highlight(text, ranges, from = 0, to = text.length) {
+    // 索引では、表のセルをタブで区切ってある。
+    const plain = (start, end) => text.slice(start, end).replaceAll("\t", " | ");
+    const nodes = [];
+    let done = from;
+    for (const { start, end } of ranges) {
+      if (start < from || end > to) continue;
+      nodes.push(plain(done, start), make("mark", {}, text.slice(start, end)));
+      done = end;
+    }
+    return [...nodes, plain(done, to)];
+  }
+
+  /** 節の中の、言葉がいちばん多くそろう段落。コードや表の短い行には、隣の行も添える。 */
+  function bestBlock(entry, patterns) {
+    const counts = [];
+    for (const block of entry.folded.text.split("\n")) {
+      counts.push(countMatching(block, patterns));
+      if (counts.at(-1) === patterns.length) break;
+    }
+    const index = counts.indexOf(Math.max(...counts));
+    const blocks = entry.text.split("\n");
+    if (blocks[index].length >= SHORT) return blocks[index];
+    return blocks.slice(Math.max(index - 1, 0), index + 2).join("\n");
+  }
+
+  /** 節の、初めの当たりの前後。 */
+  function excerpt(entry, patterns) {
+    const block = bestBlock(entry, patterns);
+    const ranges = findRanges(block, patterns);
+    const { start, end } = ranges[0] ?? { start: 0, end: 0 };
+    let from = 0;
+    if (start > SHORT) {
+      // 当たりが遠ければ、その手前の句読点か空白から始める。当たりの直前では切らない。
+      const lead = block.slice(start - LEAD_LENGTH, start - 6);
+      from = start - LEAD_LENGTH + 1 + Math.max(lead.search(/[。、\s]/), 0);
+    }
+    const to = Math.min(block.length, Math.max(from + EXCERPT_LENGTH, end));
+    return [
+      from > 0 ? "…" : "",
+      ...highlight(block, ranges, from, to),
+      to < block.length ? "…" : "",
+    ];
+  }
+
+  /** 1 つの結果。`words` は、節 `entry` の中で印をつける言葉である。 */
+  function makeResult({ words, entry }) {
+    const patterns = patternsOf(words);
+    const whole = (text) => highlight(text, findRanges(text, patterns));
+    const chapter = entry.title.endsWith(entry.heading) ? "" : entry.title;
+    const context = entry.isTerm ? whole(entry.text) : excerpt(entry, patterns);
+    const href = `${box.dataset.root}${entry.path}?q=${encodeURIComponent(words)}#${encodeURIComponent(entry.id)}`;
+    const link = make(
+      "a",
+      { href },
+      make("span", { className: "chapter" }, ...whole(chapter)),
+      make("span", { className: "heading" }, ...whole(entry.heading || entry.title)),
+      make("span", { className: "context" }, ...context),
+    );
+    return make("li", {}, link);
+  }
+
+  function showResults({ notes, hits, isPoor }) {
+    list.replaceChildren(...hits.slice(0, MOST_SHOWN).map(makeResult));
+    status.replaceChildren(...notes.map((note) => make("span", {}, note)));
+    const addLine = (...nodes) => status.append(make("span", {}, ...nodes));
+    if (isPoor) {
+      const guide = make("a", { href: `${box.dataset.root}incident.html` }, "障害のとき");
+      addLine("障害なら、「", guide, "」の問いに答える。");
+    }
+    if (hits.length > MOST_SHOWN) {
+      addLine(
+        `${hits.length} 件のうち、初めの ${MOST_SHOWN} 件。言葉を足すか、「」で囲むと絞り込める。`,
+      );
+    } else if (hits.length > 0) {
+      addLine(`${hits.length} 件`);
+    }
+  }
+
+  let finderLoading;
+
+  /** 索引を一度だけ読み、言葉から結果を求める関数を返す。file:// でも読めるように、スクリプトとして読む。 */
+  function loadFinder() {
+    finderLoading ??= new Promise((resolve, reject) => {
+      const script = make("script", { src: box.dataset.index });
+      script.onload = () => {
+        const matching = { JAPANESE, fold, escape, bare, split, isQuoted, patternsOf, has };
+        resolve(window.searchFind(window.searchData, matching));
+      };
       script.onerror = () => {
-        index = undefined;
+        finderLoading = undefined;
         script.remove();
         reject();
       };
       document.head.append(script);
-    }));
-
-  /* ── 結果 ── */
-  const element = (name, className, ...children) => {
-    const made = document.createElement(name);
-    if (className) made.className = className;
-    made.append(...children.filter(Boolean));
-    return made;
-  };
-
-  /* 見つかったところを <mark> で囲んだ文字列。 */
-  function marked(text, found, from = 0, to = text.length) {
-    const pieces = [];
-    let done = from;
-    for (const [start, end] of found) {
-      if (start < from || end > to) continue;
-      pieces.push(text.slice(done, start), element("mark", "", text.slice(start, end)));
-      done = end;
-    }
-    return [...pieces, text.slice(done, to)].map((piece) =>
-      typeof piece === "string" ? piece.replaceAll("\t", " | ") : piece,
-    );
-  }
-
-  /* 言葉がいちばん多く揃う段落の、初めの当たりの前後。コードや表の短い行では、隣の行も見せる。 */
-  function context({ text, folded: [, , folded] }, all) {
-    const blocks = text.split("\n");
-    const counts = [];
-    for (const block of folded.split("\n")) {
-      counts.push(all.filter((one) => has(block, one)).length);
-      if (counts.at(-1) === all.length) break;
-    }
-    const at = counts.indexOf(Math.max(...counts));
-    const block =
-      blocks[at].length < 40 ? blocks.slice(Math.max(at - 1, 0), at + 2).join("\n") : blocks[at];
-    const found = ranges(block, all);
-    const [start, end] = found[0] ?? [0, 0];
-    /* 遠ければ、手前の句読点か空白から始める。 */
-    const near = start > 40 ? start - 30 : 0;
-    const from = near && near + 1 + Math.max(block.slice(near, start - 6).search(/[。、\s]/), 0);
-    const to = Math.min(block.length, Math.max(from + 90, end));
-    return [from ? "…" : "", ...marked(block, found, from, to), to < block.length ? "…" : ""];
-  }
-
-  function result(entry, all, query) {
-    const whole = (text) => marked(text, ranges(text, all));
-    const link = element(
-      "a",
-      "",
-      element(
-        "span",
-        "chapter",
-        ...(entry.title.endsWith(entry.heading) ? [] : whole(entry.title)),
-      ),
-      element("span", "heading", ...whole(entry.heading || entry.title)),
-      element("span", "context", ...(entry.isTerm ? whole(entry.text) : context(entry, all))),
-    );
-    link.href = `${box.dataset.root}${entry.path}?q=${encodeURIComponent(query)}#${encodeURIComponent(entry.id)}`;
-    return element("li", "", link);
-  }
-
-  function guide() {
-    const link = element("a", "", "障害のとき");
-    link.href = `${box.dataset.root}incident.html`;
-    return ["障害なら、「", link, "」の問いに答える。"];
-  }
-
-  /* 変換の途中に索引が読めても、途中の字では探さない。 */
-  let query = "";
-  function show(find) {
-    const { notes, hits, isPoor } = find(query);
-    list.replaceChildren(
-      ...hits.slice(0, SHOWN).map(([words, entry]) => result(entry, patterns(words), words)),
-    );
-    const count =
-      hits.length > SHOWN
-        ? `${hits.length} 件のうち、初めの ${SHOWN} 件。言葉を足すか、「」で囲むと絞り込める。`
-        : hits.length && `${hits.length} 件`;
-    status.replaceChildren(
-      ...[...notes, isPoor && guide(), count]
-        .filter(Boolean)
-        .map((line) => element("span", "", ...[line].flat())),
-    );
-  }
-
-  const search = () => {
-    query = input.value.trim();
-    load().then(show, () => {
-      status.textContent = "索引を読めない。ページを読み直してから、もう一度探す。";
     });
-  };
+    return finderLoading;
+  }
 
-  /* ── 開け閉め ── */
+  /** 最後に確定した言葉。変換の途中に索引が届いても、途中の字では探さない。 */
+  let query = "";
+
+  async function search() {
+    query = input.value.trim();
+    const find = await loadFinder().catch(() => null);
+    if (find) showResults(find(query));
+    else status.textContent = "索引を読めない。ページを読み直してから、もう一度探す。";
+  }
+
+  // ── 飛んだ先の印 ──
+
+  // 文の切れ目と、読み飛ばすものは、crates/tools/workbook/src/assets/search.rs とそろえる。
+  const HEADINGS = "h1, h2, h3, h4, h5, h6";
+  const BLOCKS = `${HEADINGS}, blockquote, br, dd, details, div, dl, dt, figcaption, figure, hr,
+    li, ol, p, pre, section, summary, table, tbody, td, tfoot, th, thead, tr, ul`;
+  const SKIPPED = "button, script, style, svg, template, [hidden], [data-unsearched]";
+
+  /** このページで印をつけている言葉。 */
+  let markedWords = new URLSearchParams(location.search).get("q")?.trim() ?? "";
+  /** 印から、その段落にそろっている言葉の数を引く。 */
+  const marks = new Map();
+
+  /** `node` の中のテキストノードを、段落ごとに分けて `blocks` に足す。 */
+  function collectBlocks(node, blocks = [[]]) {
+    for (const child of node.childNodes) {
+      if (child instanceof Text) blocks.at(-1).push(child);
+      if (!(child instanceof Element) || child.matches(SKIPPED)) continue;
+      const isBlock = child.matches(BLOCKS);
+      if (isBlock) blocks.push([]);
+      collectBlocks(child, blocks);
+      if (isBlock) blocks.push([]);
+    }
+    return blocks;
+  }
+
+  /** 1 つの段落の当たりに印をつけ、当たりの数を返す。要素をまたぐ当たりは、テキストノードごとに分けて囲む。 */
+  function markBlock(nodes, patterns) {
+    const text = nodes.map((node) => node.data).join("");
+    const isCode = Boolean(nodes[0].parentElement.closest("pre"));
+    const ranges = findRanges(text, patterns, isCode);
+    if (ranges.length === 0) return 0;
+
+    const wordCount = countMatching(fold(text), patterns);
+    // 前の位置がずれないように、後ろから囲む。
+    let nodeEnd = text.length;
+    for (const node of nodes.toReversed()) {
+      const nodeStart = nodeEnd - node.length;
+      for (const { start, end } of ranges.toReversed()) {
+        if (end <= nodeStart || start >= nodeEnd) continue;
+        const range = new Range();
+        range.setStart(node, Math.max(start, nodeStart) - nodeStart);
+        range.setEnd(node, Math.min(end, nodeEnd) - nodeStart);
+        const mark = make("mark", { className: "hit" });
+        range.surroundContents(mark);
+        marks.set(mark, wordCount);
+      }
+      nodeEnd = nodeStart;
+    }
+    return ranges.length;
+  }
+
+  /** 見出し `heading` の節にある印。見出しがなければ、ページのすべての印である。 */
+  function marksUnder(heading) {
+    const places = [...main.querySelectorAll(`mark.hit, ${HEADINGS}`)];
+    if (!heading) return places.filter((place) => marks.has(place));
+    const following = places.slice(places.indexOf(heading) + 1);
+    const end = following.findIndex((place) => !marks.has(place));
+    return end < 0 ? following : following.slice(0, end);
+  }
+
+  /** アドレスの指す節の中の、言葉がいちばん多くそろう段落の、初めの印までスクロールする。 */
+  function scrollToMark() {
+    const heading = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+    // 図の手など、見出しでない断片には、手を出さない。
+    if (marks.size === 0 || (location.hash && !heading?.matches(HEADINGS))) return;
+    const [best] = marksUnder(heading).sort((a, b) => marks.get(b) - marks.get(a));
+    const target = best ?? heading;
+    for (const details of main.querySelectorAll("details")) {
+      if (details.contains(target)) details.open = true;
+    }
+    target.scrollIntoView({ block: best ? "center" : "start", behavior: "instant" });
+  }
+
+  function clearMarks() {
+    markedWords = "";
+    document.getElementById("search-marks").remove();
+    for (const mark of marks.keys()) mark.replaceWith(...mark.childNodes);
+    marks.clear();
+    main.normalize();
+    try {
+      // 読み直したときに、また印がつかないようにする。
+      history.replaceState(null, "", location.pathname + location.hash);
+    } catch {
+      // file:// では拒否されることがある。次に読み直すまでは、消えている。
+    }
+  }
+
+  function showMarks() {
+    const patterns = patternsOf(markedWords);
+    let count = 0;
+    for (const nodes of collectBlocks(main)) {
+      if (nodes.length > 0) count += markBlock(nodes, patterns);
+    }
+
+    const words = isQuoted(markedWords) ? markedWords : `「${markedWords}」`;
+    const button = make("button", { type: "button" }, "印を消す");
+    button.addEventListener("click", () => {
+      clearMarks();
+      main.focus({ preventScroll: true });
+    });
+    const strip = make("section", {
+      id: "search-marks",
+      className: "search-marks",
+      ariaLabel: "探した言葉の印",
+    });
+    strip.append(make("span", {}, `${words} ${count} か所`), button);
+    main.after(strip);
+
+    // ブラウザが見出しまでスクロールし終えてから、印へ移る。
+    addEventListener("load", () => setTimeout(scrollToMark));
+    addEventListener("hashchange", scrollToMark);
+  }
+
+  if (markedWords) showMarks();
+
+  // ── 開け閉め ──
+
+  /** 閉じたときに、フォーカスを戻す先。 */
   let opener;
+  const isContentsOpen = () => document.getElementById("toc").matches(".open");
+
   function open() {
-    if (!box.hidden) return input.select();
-    opener = document.activeElement === document.body ? toggle : document.activeElement;
-    if ($("toc").classList.contains("open")) $("toc-toggle").click();
-    box.hidden = false;
-    toggle.setAttribute("aria-expanded", "true");
-    input.value ||= words ?? "";
+    if (box.hidden) {
+      opener = document.activeElement === document.body ? toggle : document.activeElement;
+      if (isContentsOpen()) document.getElementById("toc-toggle").click();
+      box.hidden = false;
+      toggle.ariaExpanded = true;
+      input.value ||= markedWords;
+      search();
+    }
     input.focus();
     input.select();
-    search();
   }
 
-  function close(back) {
+  function close() {
     box.hidden = true;
-    toggle.setAttribute("aria-expanded", "false");
-    if (back) (opener?.isConnected ? opener : toggle).focus();
+    toggle.ariaExpanded = false;
   }
 
-  /* 変換の途中の鍵は、変換のもの。Safari は、変換を決める Enter を 229 で知らせる。 */
-  const composing = (event) => event.isComposing || event.keyCode === 229;
-  const writes = (target) => target.closest("input, textarea, select, [contenteditable]");
+  function closeAndReturn() {
+    close();
+    const target = opener.isConnected ? opener : toggle;
+    target.focus();
+  }
 
-  toggle.addEventListener("click", () => (box.hidden ? open() : close(true)));
-  input.addEventListener("input", (event) => {
-    if (!event.isComposing) search();
+  const isOutside = (element) => !box.contains(element) && !toggle.contains(element);
+
+  /** かな漢字変換とブラウザのためのキー。Safari は、変換を決める Enter を 229 で知らせる。 */
+  const isReserved = (event) =>
+    event.isComposing || event.keyCode === 229 || event.altKey || event.ctrlKey || event.metaKey;
+
+  toggle.addEventListener("click", () => (box.hidden ? open() : closeAndReturn()));
+  input.addEventListener("input", ({ isComposing }) => {
+    if (!isComposing) search();
   });
   input.addEventListener("compositionend", search);
-  list.addEventListener("click", (event) => {
-    if (event.target.closest("a")) close(false);
+  list.addEventListener("click", ({ target }) => {
+    if (target.closest("a")) close();
   });
-  box.addEventListener("focusout", ({ relatedTarget: next }) => {
-    if (next && next !== toggle && !box.contains(next)) close(false);
+  box.addEventListener("focusout", ({ relatedTarget }) => {
+    if (relatedTarget && isOutside(relatedTarget)) close();
   });
   document.addEventListener("pointerdown", ({ target }) => {
-    if (!box.hidden && !box.contains(target) && !toggle.contains(target)) close(false);
+    if (isOutside(target)) close();
   });
 
   box.addEventListener("keydown", (event) => {
-    if (composing(event) || event.altKey || event.ctrlKey || event.metaKey) return;
     const links = [...list.querySelectorAll("a")];
-    const at = links.indexOf(document.activeElement);
-    const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (move && links.length) {
+    if (isReserved(event) || links.length === 0) return;
+    const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (offset) {
       event.preventDefault();
-      (at + move < 0 ? input : links[Math.min(at + move, links.length - 1)]).focus();
-    } else if (event.key === "Enter" && event.target === input && links.length) {
+      // 最初の結果の上は、入力の欄である。
+      const index = Math.min(links.indexOf(document.activeElement) + offset, links.length - 1);
+      const target = links[index] ?? input;
+      target.focus();
+    } else if (event.key === "Enter" && event.target === input) {
       event.preventDefault();
       links[0].click();
     }
   });
 
-  /* 1 つの Esc が 2 つのものを閉じないように、目次(book.js)より先に聞く。 */
-  document.addEventListener(
-    "keydown",
-    (event) => {
-      if (composing(event) || event.altKey || event.ctrlKey || event.metaKey) return;
-      if (event.key === "/" && !writes(event.target)) {
-        event.preventDefault();
-        open();
-      } else if (event.key === "Escape" && !box.hidden) {
-        /* 欄の中の言葉は残す。 */
-        event.preventDefault();
-        event.stopImmediatePropagation();
-        close(true);
-      } else if (event.key === "Escape" && words && !$("toc").classList.contains("open")) {
-        clear();
-      }
-    },
-    true,
-  );
-
-  /* ── 飛んだ先 ── 文の切れ目と、読み飛ばすものは、crates/tools/workbook/src/assets/search.rs とそろえる。 */
-  const BLOCKS =
-    "blockquote, br, dd, details, div, dl, dt, figcaption, figure, h1, h2, h3, h4, h5, h6, hr, li, ol, p, pre, section, summary, table, tbody, td, tfoot, th, thead, tr, ul";
-  const SKIPPED = "button, script, style, svg, template, [hidden], [data-unsearched]";
-  let words = new URLSearchParams(location.search).get("q")?.trim() || null;
-
-  function read(node, blocks = [[]]) {
-    for (const child of node.childNodes) {
-      if (child.nodeType === Node.TEXT_NODE) blocks.at(-1).push(child);
-      else if (child.nodeType === Node.ELEMENT_NODE && !child.matches(SKIPPED)) {
-        const cuts = child.matches(BLOCKS);
-        if (cuts) blocks.push([]);
-        read(child, blocks);
-        if (cuts) blocks.push([]);
-      }
-    }
-    return blocks;
-  }
-
-  /* 要素をまたぐ当たりは、文字の節ごとに分けて囲む。前の位置がずれないように、後ろから囲む。 */
-  function mark(nodes, all) {
-    const text = nodes.map((node) => node.data).join("");
-    const found = ranges(text, all, Boolean(nodes[0].parentElement.closest("pre")));
-    const kinds = found.length && all.filter((one) => has(fold(text), one)).length;
-    let end = nodes.reduce((sum, node) => sum + node.length, 0);
-    for (const node of nodes.toReversed()) {
-      const start = end - node.length;
-      for (const [from, to] of found.toReversed()) {
-        if (to <= start || from >= end) continue;
-        const range = document.createRange();
-        range.setStart(node, Math.max(from, start) - start);
-        range.setEnd(node, Math.min(to, end) - start);
-        range.surroundContents(Object.assign(element("mark", "hit"), { kinds }));
-      }
-      end = start;
-    }
-    return found.length;
-  }
-
-  const marks = () => [...main.querySelectorAll("mark.hit")];
-
-  /* 見出しの節の中の、言葉がいちばん多く揃う段落の初めの印へ。畳まれた中にあれば、開く。見出しでない断片(図の手など)には、手を出さない。 */
-  function jump() {
-    const place = $(decodeURIComponent(location.hash.slice(1)));
-    if (location.hash && !place?.matches("h1, h2, h3, h4, h5, h6")) return;
-    const after = (a, b) => a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING;
-    const next =
-      place &&
-      [...main.querySelectorAll("h1, h2, h3, h4, h5, h6")].find(
-        (heading) => after(place, heading) && !place.contains(heading),
-      );
-    const all = marks().filter(
-      (one) => !place || (after(place, one) && !(next && after(next, one))),
-    );
-    const most = Math.max(...all.map(({ kinds }) => kinds));
-    const here = all.find(({ kinds }) => kinds === most) ?? place;
-    for (let fold = here?.closest("details"); fold; fold = fold.parentElement.closest("details"))
-      fold.open = true;
-    here?.scrollIntoView({ block: here === place ? "start" : "center", behavior: "instant" });
-  }
-
-  function clear() {
-    words = null;
-    $("search-marks")?.remove();
-    for (const one of marks()) {
-      const parent = one.parentNode;
-      one.replaceWith(...one.childNodes);
-      parent.normalize();
-    }
-    /* 読み直したときに、また印がつかないようにする。file:// では拒否されることがある。 */
-    try {
-      history.replaceState(null, "", location.pathname + location.hash);
-    } catch {
-      /* 次に読み直すまでは消えている。 */
+  function onPageKey(event) {
+    if (isReserved(event)) return;
+    if (event.key === "/" && !event.target.closest("input, textarea, select, [contenteditable]")) {
+      event.preventDefault();
+      open();
+    } else if (event.key === "Escape" && !box.hidden) {
+      // 既定の動作は、欄の中の言葉を消してしまう。
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      closeAndReturn();
+    } else if (event.key === "Escape" && markedWords && !isContentsOpen()) {
+      clearMarks();
     }
   }
-
-  if (words) {
-    const all = patterns(words);
-    const count = read(main).reduce((sum, nodes) => sum + (nodes.length ? mark(nodes, all) : 0), 0);
-    const button = element("button", "", "印を消す");
-    button.type = "button";
-    button.addEventListener("click", () => {
-      clear();
-      main.focus({ preventScroll: true });
-    });
-    const strip = element(
-      "section",
-      "search-marks",
-      element("span", "", `${isQuoted(words) ? words : `「${words}」`} ${count} か所`),
-      button,
-    );
-    strip.id = "search-marks";
-    strip.ariaLabel = "探した言葉の印";
-    main.after(strip);
-    if (count) {
-      addEventListener("load", () => setTimeout(jump));
-      addEventListener("hashchange", () => {
-        if (words) jump();
-      });
-    }
-  }
+  // 1 つの Esc が 2 つのものを閉じないように、目次(book.js)より先に受け取る。
+  document.addEventListener("keydown", onPageKey, { capture: true });
 }

@@ -1,66 +1,69 @@
-/* つまみで動かす図。値をプレイグラウンド(engine.js)に渡し、返ってきた図と文に差し替える。 */
+// つまみで動かす図。値をプレイグラウンド(engine.js)に渡し、返ってきた図と文に差し替える。
 "use strict";
 for (const figure of document.querySelectorAll("figure[data-slider]")) {
   const inputs = [...figure.querySelectorAll("input")];
-  const [sheet, outcome, note, words] = [".sheet", ".outcome", ".sl-note", "details ul"].map(
-    (part) => figure.querySelector(part),
-  );
-  const values = () => inputs.map(({ value }) => value);
-  /* 今の図を作った値。 */
-  let drawn = inputs.map(({ defaultValue }) => defaultValue);
-  let latest = 0;
+  const outcome = figure.querySelector(".outcome");
+  const note = figure.querySelector(".sl-note");
+  /** 今の図を作った値。 */
+  let drawnValues = inputs.map((input) => input.defaultValue);
+  /** 最後に出した要求の番号。続けて動かされたら、最後の答えだけを見せる。 */
+  let latestTurn = 0;
 
-  /* 同じ文を書き直すと、もう一度読み上げられる。 */
-  const say = (element, text) => {
+  /** 同じ文を書き直すと、もう一度読み上げられるので、違うときだけ書く。 */
+  function say(element, text) {
     if (element.textContent !== text) element.textContent = text;
-  };
+  }
 
-  const label = () =>
-    inputs.forEach((input) => {
-      input.previousElementSibling.textContent = input.ariaValueText =
-        input.value + input.dataset.unit;
-    });
+  function showValues() {
+    for (const input of inputs) {
+      input.ariaValueText = input.value + input.dataset.unit;
+      input.previousElementSibling.textContent = input.ariaValueText;
+    }
+  }
 
-  function show(slide) {
-    sheet.innerHTML = slide.svg;
+  function showSlide(slide) {
+    figure.querySelector(".sheet").innerHTML = slide.svg;
     outcome.className = `outcome ${slide.class}`;
     say(outcome, slide.outcome);
     say(note, slide.note);
-    words.replaceChildren(
-      ...slide.words.map((textContent) =>
-        Object.assign(document.createElement("li"), { textContent }),
-      ),
+    const items = slide.words.map((textContent) =>
+      Object.assign(document.createElement("li"), { textContent }),
     );
+    figure.querySelector("details ul").replaceChildren(...items);
   }
 
-  /* 図と値が食い違ったままにならないように、つまみを戻す。 */
-  function fail(sentence) {
-    inputs.forEach((input, at) => {
-      input.value = drawn[at];
-    });
-    label();
-    say(note, sentence);
+  /** 図と値が食い違ったままにならないように、つまみを戻す。 */
+  function showFailure(error) {
+    for (const [index, input] of inputs.entries()) input.value = drawnValues[index];
+    showValues();
+    say(note, error.message);
   }
 
   async function update() {
-    const [turn, asked] = [++latest, values()];
-    label();
-    const slide = await window.engine
-      .ask(`slide ${figure.dataset.slider} ${asked.join(" ")}`)
-      .catch((error) => error);
-    if (turn !== latest) return;
-    note.classList.toggle("sl-failed", slide instanceof Error);
-    if (slide instanceof Error) return fail(slide.message);
-    drawn = asked;
-    show(slide);
+    latestTurn += 1;
+    const turn = latestTurn;
+    const values = inputs.map((input) => input.value);
+    showValues();
+
+    const request = `slide ${figure.dataset.slider} ${values.join(" ")}`;
+    const answer = await window.engine.ask(request).catch((error) => error);
+    if (turn !== latestTurn) return;
+    const hasFailed = answer instanceof Error;
+    note.classList.toggle("sl-failed", hasFailed);
+    if (hasFailed) {
+      showFailure(answer);
+      return;
+    }
+    drawnValues = values;
+    showSlide(answer);
   }
 
-  /* 動かし始める前に読み込みが進むように、触れたときにも尋ねる。 */
-  for (const type of ["focus", "pointerdown", "input"])
-    inputs.forEach((input) => input.addEventListener(type, update));
-  /* このスクリプトが届く前に、もう触れていることがある。 */
-  if (
-    inputs.some((input) => input === document.activeElement || input.value !== input.defaultValue)
-  )
-    update();
+  for (const input of inputs) {
+    // 動かし始める前に読み込みが進むように、触れたときにも尋ねる。
+    for (const type of ["focus", "pointerdown", "input"]) input.addEventListener(type, update);
+  }
+  // このスクリプトが届く前に、もう触れていることがある。
+  const isTouched = (input) =>
+    input === document.activeElement || input.value !== input.defaultValue;
+  if (inputs.some(isTouched)) update();
 }
