@@ -1,168 +1,165 @@
 // 文の中の値。押すと、いちばん近い図がその手へ動く。読んでいる行は、見失わない。
 import assert from "node:assert/strict";
-import { chapters, pagesWith, scenarios, session } from "./lib/browser.mjs";
+import { assertOnScreen, hashOf, historyLength, pathOf, rectOf } from "./lib/page.mjs";
+import { ANIMATED, FRESH, NO_SCRIPT, scenario } from "./lib/scenario.mjs";
+import { chaptersWith } from "./lib/site.mjs";
 
-const book = session();
-const scenario = scenarios(book);
+const scrollOf = (page) => page.evaluate(() => Math.round(scrollY));
 
-const scroll = (page) => page.evaluate(() => Math.round(scrollY));
-const count = (page, figure) => page.locator(`${figure} .pl-count`).innerText();
-const place = (link) => link.evaluate((element) => Math.round(element.getBoundingClientRect().top));
-/* 章の中から、図のすぐ下にある値を 1 つ選ぶ。 */
-const pick = async (page) => {
-  for (const name of (await chapters()).slice(3)) {
-    await page.goto(book.url(name));
-    for (const link of await page.locator("main a.at").all()) {
-      if (!(await link.isVisible())) continue;
-      const [away, span, figure] = await link.evaluate((element) => {
-        const figure = `#${element.hash.slice(1).split(":")[0]}`;
-        const { bottom, top } = document.querySelector(figure).getBoundingClientRect();
-        const at = element.getBoundingClientRect().top;
-        return [at > bottom ? at - bottom : top - at, at - top, figure];
-      });
-      // 画面の下の端に寄せたときに、その上に図の全体が見えるものにする。
-      if (away > 0 && span > 0 && span < 750) return [link, figure];
-    }
+/** ページの中で動かす。図の下にあり、画面の下端に寄せれば図の全体も見える値の番号を返す。 */
+function findBelowFigure(links) {
+  return links.findIndex((link) => {
+    const [id] = link.hash.split(":");
+    const figure = document.querySelector(id).getBoundingClientRect();
+    const { top } = link.getBoundingClientRect();
+    return link.checkVisibility() && top > figure.bottom && top - figure.top < 750;
+  });
+}
+
+/** 図のすぐ下にある値を、章の中から 1 つ選ぶ。 */
+async function openValue(page) {
+  for (const name of chaptersWith('class="at ')) {
+    await page.goto(name);
+    const links = page.locator("main a.at");
+    const index = await links.evaluateAll(findBelowFigure);
+    if (index < 0) continue;
+    const link = links.nth(index);
+    const [id] = await link.evaluate((element) => element.hash.split(":"));
+    return { name, link, id, figure: page.locator(id) };
   }
   throw new Error("試せる値がない");
-};
+}
+
+async function assertMoved({ link, figure }) {
+  const step = await link.getAttribute("data-at");
+  assert.match(await figure.locator(".pl-count").innerText(), new RegExp(`^手 ${step} /`));
+}
 
 scenario(
   "図が見えていれば、図だけが動き、読んでいる行は動かず、履歴も増えない",
-  {},
+  ANIMATED,
   async (page) => {
-    const [link, figure] = await pick(page);
+    const value = await openValue(page);
+    const { name, link } = value;
     await link.evaluate((element) => element.scrollIntoView({ block: "end", behavior: "instant" }));
-    const [before, history] = [await place(link), await page.evaluate(() => window.history.length)];
-    const step = await link.getAttribute("data-at");
-    await link.focus();
-    await page.keyboard.press("Enter");
-    assert.ok((await count(page, figure)).startsWith(`手 ${step} /`));
-    assert.ok(
-      Math.abs((await place(link)) - before) <= 1,
-      `${before} から ${await place(link)} へ動いた`,
-    );
-    assert.equal(await page.evaluate(() => window.history.length), history);
+    const before = await rectOf(link);
+    const length = await historyLength(page);
+    await link.press("Enter");
+    await assertMoved(value);
+    const after = await rectOf(link);
+    assert.ok(Math.abs(after.top - before.top) <= 1, `${before.top} から ${after.top} へ動いた`);
+    assert.equal(await historyLength(page), length);
     assert.ok(await link.evaluate((element) => element === document.activeElement));
-    const here = page.url().split("#")[0];
     await page.keyboard.press("ArrowRight");
-    assert.ok(page.url().startsWith(here), "ページがめくられた");
+    assert.equal(pathOf(page), name, "ページがめくられた");
   },
 );
 
-scenario("図が画面の外なら、図へ移り、「戻る」で読んでいた行へ帰る", {}, async (page) => {
-  const [link, figure] = await pick(page);
+scenario("図が画面の外なら、図へ移り、「戻る」で読んでいた行へ帰る", ANIMATED, async (page) => {
+  const value = await openValue(page);
+  const { link, figure } = value;
   // 図から遠い値が原稿にあるとは限らないので、図の下を空けて作る。
-  await page.locator(figure).evaluate((element) => {
-    element.style.marginBottom = "900px";
-  });
+  await figure.evaluate((element) => element.style.setProperty("margin-bottom", "900px"));
   await link.evaluate((element) =>
     element.scrollIntoView({ block: "center", behavior: "instant" }),
   );
-  const before = await scroll(page);
+  const before = await scrollOf(page);
   await link.click();
-  const { top, bottom } = await page
-    .locator(`${figure} svg:visible`)
-    .evaluate((svg) => svg.getBoundingClientRect().toJSON());
-  assert.ok(top >= 48 && bottom <= 900, `${top} ${bottom}`);
-  assert.ok((await count(page, figure)).startsWith(`手 ${await link.getAttribute("data-at")} /`));
+  await assertOnScreen(figure.locator("svg:visible"));
+  await assertMoved(value);
+
   await page.keyboard.press("ArrowLeft");
   await page.goBack();
   await page.waitForFunction((before) => Math.abs(scrollY - before) < 200, before);
-  assert.equal((await place(link)) > 0 && (await place(link)) < 900, true, "押した行が見えない");
+  await assertOnScreen(link);
 });
+
+/** ページの中で動かす。描画のたびのスクロールの位置を、`window.trail` にためる。 */
+function recordTrail() {
+  window.trail = [];
+  const record = () => {
+    window.trail.push(scrollY);
+    requestAnimationFrame(record);
+  };
+  record();
+}
+
+/** スクロールが止まるのを待ち、それまでに描かれた位置を取り出す。 */
+async function takeTrail(page) {
+  const STILL_FRAMES = 20;
+  await page.waitForFunction((frames) => {
+    const latest = window.trail.slice(-frames);
+    return latest.length === frames && new Set(latest).size === 1;
+  }, STILL_FRAMES);
+  return page.evaluate(() => window.trail.splice(0));
+}
+
+/** 出発と到着のどちらからも遠い位置では、描かれていないこと。 */
+function assertJumped(trail, from) {
+  const isMidway = (position) =>
+    [from, trail.at(-1)].every((end) => Math.abs(position - end) > 400);
+  assert.deepEqual(trail.filter(isMidway), []);
+}
 
 scenario(
   "読み直しても戻っても、遠くへ滑らかに飛ばない",
-  { reducedMotion: "no-preference" },
+  { ...FRESH, ...ANIMATED },
   async (page) => {
-    /* 絵の更新のたびに、どこにいたか。 */
-    const record = () => {
-      window.path = [];
-      const look = () => {
-        window.path.push(Math.round(scrollY));
-        requestAnimationFrame(look);
-      };
-      look();
-    };
-    await page.addInitScript(record);
-    await page.goto(book.url("fencing.html"));
+    await page.addInitScript(recordTrail);
+    await page.goto("fencing.html");
     await page.locator("#demo-fencing").scrollIntoViewIfNeeded();
-    await page.locator("#demo-fencing").getByRole("button", { name: "1手すすめる" }).click();
-    /* 出発と到着の、どちらからも遠いところで描かれた場所。 */
-    const between = async (start) => {
-      await page.waitForTimeout(700);
-      const path = await page.evaluate(() => window.path);
-      return path.filter((at) => [start, path.at(-1)].every((end) => Math.abs(at - end) > 400));
-    };
-    const before = await scroll(page);
+    await page.locator("#demo-fencing .pl-next").click();
+    const reading = await scrollOf(page);
     await page.reload();
-    const flown = await between(0);
-    assert.ok(
-      Math.abs((await scroll(page)) - before) < 50,
-      `${before} から ${await scroll(page)} へ`,
-    );
-    assert.deepEqual(flown, [], "読み直し");
+    assertJumped(await takeTrail(page), 0);
+    assert.ok(Math.abs((await scrollOf(page)) - reading) < 50, "読み直すと、位置が変わる");
 
     await page.locator('a[href^="#fig-"]').last().click();
-    await page.waitForTimeout(1500);
-    const from = await scroll(page);
-    assert.ok(Math.abs(from - before) > 1000);
-    await page.evaluate(() => {
-      window.path = [];
-    });
+    const away = (await takeTrail(page)).at(-1);
+    assert.ok(Math.abs(away - reading) > 1000);
     await page.goBack();
-    assert.deepEqual(await between(from), [], "戻る");
+    await page.waitForFunction((away) => scrollY !== away, away);
+    assertJumped(await takeTrail(page), away);
   },
 );
 
-scenario("スクリプトがなければ、図へのリンクである", { javaScriptEnabled: false }, async (page) => {
-  const [link, figure] = await pick(page);
+scenario("スクリプトがなければ、図へのリンクである", NO_SCRIPT, async (page) => {
+  const { link, id, figure } = await openValue(page);
   await link.click();
-  assert.equal(new URL(page.url()).hash, figure);
-  assert.ok(
-    await page
-      .locator(`${figure} svg:visible`)
-      .evaluate((svg) => svg.getBoundingClientRect().top < 900),
-  );
+  assert.equal(await hashOf(page), id);
+  await assertOnScreen(figure.locator("svg:visible"));
 });
+
+/** ページの中で動かす。値ごとの下線と、動いたクライアントのレーンの色を返す。 */
+function describeUnderlines(links) {
+  return links.map((link) => {
+    const {
+      textDecorationLine: line,
+      textDecorationColor: colour,
+      textDecorationStyle: style,
+    } = getComputedStyle(link);
+    const lane = [...link.classList].find((name) => name.startsWith("tl-"));
+    const laneColour = lane && getComputedStyle(document.querySelector(`.tl-holds.${lane}`)).fill;
+    return { line, colour, style, laneColour };
+  });
+}
 
 scenario(
   "値は、動いたクライアントの色で引いた下線で分かり、紙では、ただの文字になる",
-  {},
   async (page) => {
-    const withB = await pagesWith('class="at tl-2"');
-    await page.goto(
-      book.url((await pagesWith('class="at tl-1"')).find((name) => withB.includes(name))),
-    );
-    const drawn = await page.evaluate(() =>
-      [...document.querySelectorAll("a.at")].map((link) => {
-        const {
-          textDecorationLine: line,
-          textDecorationColor: color,
-          textDecorationStyle: style,
-        } = getComputedStyle(link);
-        const lane = [...link.classList].find((name) => name.startsWith("tl-"));
-        const bar = lane && document.querySelector(`.tl-holds.${lane}`);
-        return { line, color, style, lane, bar: bar && getComputedStyle(bar).fill };
-      }),
-    );
-    assert.ok(drawn.every(({ line }) => line === "underline"));
-    const moved = drawn.filter(({ lane }) => lane);
-    for (const { color, bar, lane } of moved) assert.equal(color, bar, lane);
-    const [lanes, styles] = ["lane", "style"].map((key) => new Set(moved.map((one) => one[key])));
-    assert.ok(
-      lanes.size > 1 && styles.size === lanes.size,
-      `線の形で分けられていない: ${[...styles]}`,
-    );
+    const movingB = chaptersWith('class="at tl-2"');
+    await page.goto(chaptersWith('class="at tl-1"').find((name) => movingB.includes(name)));
+    const underlines = () => page.locator("a.at").evaluateAll(describeUnderlines);
+    const onScreen = await underlines();
+    assert.ok(onScreen.every(({ line }) => line === "underline"));
+
+    const moved = onScreen.filter(({ laneColour }) => laneColour);
+    for (const { colour, laneColour } of moved) assert.equal(colour, laneColour);
+    const colours = new Set(moved.map(({ colour }) => colour));
+    const styles = new Set(moved.map(({ style }) => style));
+    assert.ok(colours.size > 1 && styles.size === colours.size, "線の形で分けられていない");
+
     await page.emulateMedia({ media: "print" });
-    assert.equal(
-      await page.evaluate(() =>
-        [...document.querySelectorAll("a.at")].some(
-          (link) => getComputedStyle(link).textDecorationLine !== "none",
-        ),
-      ),
-      false,
-    );
+    assert.ok((await underlines()).every(({ line }) => line === "none"));
   },
 );

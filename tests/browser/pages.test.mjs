@@ -1,35 +1,175 @@
-// すべてのページを、毎回 1 度は開く。ほかのファイルの多くは、一部のページしか見ない。
+// すべてのページを 1 度ずつ開き、ページごとの検査を続けて行う。検査の中身は probes/ にある。
 import assert from "node:assert/strict";
-import { axe, pages, scenarios, session } from "./lib/browser.mjs";
-import { SMALLEST, measure } from "./lib/fit.mjs";
+import { gzipSync } from "node:zlib";
+import { assertAccessible, probe, settle } from "./lib/page.mjs";
+import { FULL, NO_SCRIPT, PHONE, sample, scenario, screenOf } from "./lib/scenario.mjs";
+import { chapters, readBuilt, runPages } from "./lib/site.mjs";
 
-const book = session();
-const scenario = scenarios(book);
-/* 表や図が組み替わって崩れやすいのは狭い画面なので、そちらを見る。 */
-const [width, colorScheme] = [390, "light"];
+/** 初めて開いたときの重さの上限。 */
+const MOST_BYTES = 120_000;
+const MOST_REQUESTS = 12;
 
-for (const name of await pages()) {
-  const options = { viewport: { width, height: 800 }, colorScheme, reducedMotion: "reduce" };
-  scenario(
-    `${name} は図と表も幅 ${width} に収まり、コンソールにも axe にも誤りが出ない`,
-    options,
-    async (page) => {
-      await page.goto(book.url(name));
-      const overflow = await page.evaluate(
-        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-      );
-      assert.equal(overflow, 0, "ページが横にスクロールする");
-      const hidden = await page
-        .locator("main > :is(figure, h2, h3, pre):not(.print-only)")
-        .filter({ visible: false })
-        .count();
-      assert.equal(hidden, 0, "初めて開いた読者に見えない図、見出し、コードがある");
-      assert.deepEqual(await axe(page), []);
-      assert.deepEqual(
-        await page.evaluate(measure, { smallest: SMALLEST }),
-        [],
-        "横に送らないと読めない図か表がある",
-      );
-    },
-  );
+const PAGES = [...chapters, "404.html"];
+/** ふだんからすべての画面で見るページ。時系列、デモ、表、グラフ、概念図を含む。 */
+const SAMPLES = FULL ? PAGES : ["fencing.html", "availability.html"];
+
+/** 表と図は狭い画面で組み替わり、文字もそこでいちばん小さくなる。どのページも、初めはこの幅で開く。 */
+const NARROW = 360;
+const WIDE = 1280;
+/** 紙面の形が替わる境の幅。 */
+const OTHER_WIDTHS = [390, 768, 1024, 1279, 1535];
+/** A4 の幅から、左右の余白を引いたもの。 */
+const PAPER = 658;
+
+const resize = (page, width) => page.setViewportSize({ width, height: 800 });
+
+async function assertLaidOut(page, width) {
+  await resize(page, width);
+  assert.deepEqual(await probe(page, "layout"), [], `幅 ${width}`);
 }
+
+/** 圧縮した大きさを数える。前のページのキャッシュから読んだものも含む。 */
+async function assertLight(page, t) {
+  await settle(page);
+  const sizes = await page.evaluate(async () => {
+    // ウィンドウのないブラウザはアイコンを読まないので、代わりに読む。
+    const icon = await fetch(document.querySelector('[rel="icon"]').href);
+    await icon.blob();
+    const entries = performance
+      .getEntries()
+      .filter((entry) => entry instanceof PerformanceResourceTiming);
+    return entries.map((entry) => entry.encodedBodySize);
+  });
+  const bytes = sizes.reduce((sum, size) => sum + size);
+  const weight = `${bytes} バイト、${sizes.length} 回`;
+  t.diagnostic(weight);
+  assert.ok(bytes <= MOST_BYTES && sizes.length <= MOST_REQUESTS, weight);
+}
+
+async function inspectOtherScreens(page) {
+  assert.deepEqual(await probe(page, "anchors"), []);
+  for (const width of OTHER_WIDTHS) await assertLaidOut(page, width);
+
+  // WCAG 2.2 は、幅 320 でも横にスクロールしないことを求める。
+  await resize(page, 320);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320);
+
+  await resize(page, WIDE);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await assertAccessible(page);
+  assert.deepEqual(await probe(page, "diagrams"), [], "暗い配色");
+  await page.emulateMedia({ forcedColors: "active" });
+  assert.deepEqual(await probe(page, "diagrams"), [], "強制カラー");
+  await page.emulateMedia({ forcedColors: "none", media: "print" });
+  await assertLaidOut(page, PAPER);
+  assert.deepEqual(await probe(page, "diagrams"), [], "紙");
+}
+
+scenario("どのページも、軽く、画面に収まり、axe の誤りがない", async (page, t) => {
+  for (const name of PAGES) {
+    await t.test(name, async (t) => {
+      await resize(page, NARROW);
+      await page.emulateMedia({ colorScheme: "light", forcedColors: "none", media: "screen" });
+      await page.goto(name);
+      await assertLight(page, t);
+      const hidden = page
+        .locator("main > :is(figure, h2, h3, pre):not(.print-only)")
+        .filter({ visible: false });
+      assert.equal(await hidden.count(), 0, "初めて開いた読者に見えない図、見出し、コードがある");
+      await assertAccessible(page);
+      await assertLaidOut(page, NARROW);
+      assert.deepEqual(await probe(page, "diagrams"), []);
+      await assertLaidOut(page, WIDE);
+      if (SAMPLES.includes(name)) await inspectOtherScreens(page);
+    });
+  }
+});
+
+scenario(
+  "実行のページは、軽く、狭い画面に収まり、axe の誤りがない",
+  screenOf(NARROW),
+  async (page) => {
+    const weigh = (name) => gzipSync(readBuilt(name)).length;
+    const shared = weigh("runs/runs.css") + weigh("runs/runs.js");
+    for (const name of runPages) assert.ok(shared + weigh(name) <= MOST_BYTES, name);
+
+    for (const name of sample(runPages, 2)) {
+      await page.goto(name);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), NARROW, name);
+      await assertAccessible(page);
+    }
+  },
+);
+
+scenario("指で押すものは、44 px より小さくない", PHONE, async (page) => {
+  for (const name of [...SAMPLES, "fencing.html#fig-fencing-delayed_packet:1"]) {
+    await page.goto(name);
+    assert.deepEqual(await probe(page, "touch"), [], name);
+  }
+  await page.locator("#toc-toggle").tap();
+  assert.deepEqual(await probe(page, "touch"), [], "目次");
+});
+
+scenario("段落の最後の行に、1 字や 2 字だけが残らない", async (page) => {
+  for (const name of ["lease.html", "fencing.html", "explore.html"]) {
+    await page.goto(name);
+    for (const width of [390, WIDE]) {
+      await resize(page, width);
+      assert.deepEqual(await probe(page, "widows"), [], `${name} 幅 ${width}`);
+    }
+  }
+});
+
+/** ページの中で動かす。スクリプトのない読者に欠けているものがある図の id を返す。 */
+function findIncomplete(figures) {
+  const isDrawn = (part) =>
+    part.checkVisibility({ visibilityProperty: true }) && part.clientHeight > 0;
+  const isComplete = (figure) => {
+    const hasPicture = [...figure.querySelectorAll("svg, table")].some(isDrawn);
+    const hasCaption = figure.querySelector("figcaption").innerText.length > 10;
+    const hasWords =
+      !figure.matches(".timeline") || figure.querySelectorAll("details li").length >= 2;
+    return hasPicture && hasCaption && hasWords;
+  };
+  return figures.filter((figure) => !isComplete(figure)).map((figure) => figure.id);
+}
+
+scenario(
+  "スクリプトがなくても、文も図も目次も読める",
+  { ...NO_SCRIPT, ...screenOf(390) },
+  async (page) => {
+    for (const name of SAMPLES) {
+      await page.goto(name);
+      assert.ok(await page.locator("main h1").isVisible(), name);
+      assert.equal(await page.locator("#toc a[href]").count(), chapters.length, name);
+      assert.equal(
+        await page.locator("header :is(button, select):visible").count(),
+        0,
+        `${name}: 働かないボタンが見える`,
+      );
+      assert.deepEqual(
+        await page.locator("main figure:not(details:not([open]) *)").evaluateAll(findIncomplete),
+        [],
+        name,
+      );
+    }
+  },
+);
+
+// ページは少しずつ届く。届くたびに全体を計算し直すと、開く時間がページの長さの 2 乗で増える。
+scenario("本文に要素が増えても、スタイルを計算し直すのは一部だけである", async (page) => {
+  await page.goto("fencing.html");
+  const total = await page
+    .locator("main *")
+    .evaluateAll((all) => all.filter((element) => element.checkVisibility()).length);
+  const browser = page.context().browser();
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.locator("main").evaluate((main) => {
+    main.insertAdjacentHTML("beforeend", "<table><tr><td></td></tr></table>");
+    // 高さを読むと、その場でスタイルが計算される。
+    return main.offsetHeight;
+  });
+  const { traceEvents } = JSON.parse(await browser.stopTracing());
+  const restyled = Math.max(...traceEvents.map(({ args }) => args?.elementCount ?? 0));
+  assert.ok(restyled > 0 && restyled < total / 2, `${total} 個のうち ${restyled} 個`);
+});

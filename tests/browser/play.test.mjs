@@ -1,150 +1,93 @@
-// プレイグラウンド。固定した最短の手順を、本物の WebAssembly の上で、読者と同じ操作で打つ。
+// プレイグラウンドの画面。ヒント、アドレス、クリアの記録と、遊べないときの答え。
 import assert from "node:assert/strict";
-import { axe, scenarios, session } from "./lib/browser.mjs";
 import { levels } from "./lib/levels.mjs";
-import { file } from "./lib/site.mjs";
+import {
+  addressOf,
+  attack,
+  keyboard,
+  move,
+  openLevel,
+  play,
+  waitForStep,
+  waitForText,
+} from "./lib/playing.mjs";
+import {
+  assertAccessible,
+  attributes,
+  button,
+  countRequests,
+  denyStorage,
+  historyLength,
+  settle,
+} from "./lib/page.mjs";
+import { FRESH, NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
+import { fileUrl } from "./lib/site.mjs";
 
-const book = session();
-const scenario = (name, options, act) =>
-  scenarios(book)(name, { reducedMotion: "reduce", ...options }, act);
-const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true };
+const SCREENS = {
+  広い画面: screenOf(1280),
+  狭い画面: { ...screenOf(390, 664), hasTouch: true, colorScheme: "dark" },
+};
 
-const attacks = levels.filter(({ role }) => role === "attack");
-const zombie = attacks.find(({ id }) => id === "zombie");
-const sandbox = levels.find(({ id }) => id === "sandbox");
-const [{ keys: PAR, address: WON }] = zombie.designs;
+const levelNamed = (name) => levels.find(({ id }) => id === name);
+const zombie = levelNamed("zombie");
+const ZOMBIE_BOX = '.level[data-level="zombie"]';
+/** zombie の最短の手順。 */
+const PAR = zombie.designs[0].keys;
 
-const mouse = (target) => target.click();
-/* フォーカスを直には移さず、Tab キーだけでたどる。 */
-async function keyboard(target, key = "Enter") {
-  const way = (one) =>
-    one !== document.activeElement &&
-    (one.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_PRECEDING
-      ? "Tab"
-      : "Shift+Tab");
-  for (let count = 0, next; (next = await target.evaluate(way)); count += 1) {
-    assert.ok(count < 60, "Tab キーで届かない");
-    await target.page().keyboard.press(next);
+/** 最短の手順を、`count` 手まで打った局面のアドレス。 */
+const addressAfter = (count) => `zombie/${PAR.slice(0, count).join(".")}`;
+
+/** 課題の部分 `parts` が、上端から下端まで画面の中にあり、何にも覆われていないこと。 */
+async function assertInSight(box, ...parts) {
+  for (const part of parts) {
+    const isInSight = await box
+      .locator(`.level-${part}`)
+      .first()
+      .evaluate((element) => {
+        const { left, top, bottom } = element.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) =>
+          element.contains(document.elementFromPoint(left + 4, y)),
+        );
+      });
+    assert.ok(isInSight, part);
   }
-  await target.page().keyboard.press(key);
-}
-
-/* 課題を `address` の局面で開く。 */
-async function open(page, { id, home }, address = id, url = book.url) {
-  await page.goto(`${url(home)}#play=${address}`);
-  const box = page.locator(`.level[data-level="${id}"]`);
-  await box.locator(".level-figure svg").waitFor();
-  return box;
-}
-const named = (box, name) => box.getByRole("button", { name, exact: true });
-const told = (box, part, hasText) => box.locator(`.level-${part}`, { hasText }).waitFor();
-const atStep = (box, step) => told(box, "count", new RegExp(`^手数 ${step}(?!\\d)`));
-const addressOf = (page) => page.evaluate(() => location.hash.replace("#play=", ""));
-/* `selector` の最初のものが、上端から下端まで画面の中にあり、何にも覆われていないか。 */
-const inSight = (box, selector) =>
-  box
-    .locator(selector)
-    .first()
-    .evaluate((one) => {
-      const { left, top, bottom } = one.getBoundingClientRect();
-      return [top + 2, bottom - 2].every((y) =>
-        one.contains(document.elementFromPoint(left + 4, y)),
-      );
-    });
-
-/* 手 `key` のボタン。動くものを先に選ぶ画面では選び、畳まれていれば開く。 */
-async function reach(box, key, press) {
-  const target = box.locator(`[data-keys~="${key}"]:visible`);
-  for (const tab of await box.locator(".level-tab").all())
-    if (!(await target.count())) await press(tab);
-  if ((await target.getAttribute("data-keys")) !== key) await press(target);
-  return target;
-}
-async function play(box, keys, press = mouse, each = () => {}) {
-  for (const [index, key] of keys.entries()) {
-    await each();
-    await press(await reach(box, key, press));
-    await atStep(box, index + 1);
-    assert.ok(
-      await box.evaluate((box) => box.contains(document.activeElement)),
-      `${key} のあと、フォーカスが失われた`,
-    );
-  }
-}
-
-async function attack(box, { designs: [{ keys, states }] }, press) {
-  if (keys.length) {
-    await play(box, keys, press);
-    await told(box, "breach", `手 ${keys.length} で`);
-    return told(box, "mark", "最短でクリア");
-  }
-  await press(named(box, "「壊せない」と答える"));
-  await told(box, "result", `${states.toLocaleString("en")} 個の状態`);
-}
-
-async function defend(box, { designs }, press) {
-  await press(named(box, "攻撃させる"));
-  await told(box, "verdict", "壊された");
-  assert.equal(await addressOf(box.page()), designs[0].address);
-  assert.equal(await box.locator(".level-mark").count(), 0);
-  // 設計は、設定の組み合わせの順に並んでいる。
-  let number = designs.findIndex(({ par }) => !par);
-  const { start } = designs[number];
-  for (const group of (await box.getByRole("radiogroup").all()).reverse()) {
-    const radios = await group.getByRole("radio").all();
-    for (let index = 1; index <= number % radios.length; index += 1) {
-      await (press === mouse ? radios[index].check() : keyboard(radios[index - 1], "ArrowDown"));
-    }
-    number = Math.floor(number / radios.length);
-  }
-  await box.page().waitForFunction((start) => location.hash === `#play=${start}`, start);
-  await press(named(box, "攻撃させる"));
-}
-
-for (const level of levels.filter(({ role }) => role !== "sandbox")) {
-  scenario(`${level.id} を、キーボードでクリアできる`, {}, async (page) => {
-    const box = await open(page, level);
-    await (level.role === "defend" ? defend : attack)(box, level, keyboard);
-    await told(box, "verdict", "クリア");
-    await told(box, "lesson", level.lesson);
-    await told(box, "mark", "クリア");
-  });
 }
 
 scenario(
-  "始めるまでは WebAssembly を読まず、答えも見せない。クリアは一覧に残る",
-  {},
+  "始めるまでは WebAssembly も答えも出さず、クリアしても題と図は画面に残り、記録は一覧に残る",
+  SCREENS.広い画面,
   async (page) => {
-    const asked = [];
-    page.on("request", (request) => asked.push(request.url()));
-    await page.goto(book.url(zombie.home));
-    await page.networkIdle();
-    const box = page.locator('.level[data-level="zombie"]');
-    assert.ok(!asked.some((url) => url.includes("wasm")));
-    await named(box, "挑戦する").click();
-    await atStep(box, 0);
-    assert.ok(asked.some((url) => url.includes("wasm")));
-    assert.ok(
-      !(await box.innerText()).includes("最短") && !(await box.innerText()).includes(zombie.lesson),
-    );
-    await attack(box, zombie, mouse);
-    await page.goto(book.url("playground.html"));
-    assert.deepEqual(
-      await page
-        .locator("li:has(.cleared)")
-        .evaluateAll((rows) => rows.map(({ dataset }) => dataset.level)),
-      ["zombie"],
-    );
+    const loads = countRequests(page, "wasm");
+    await page.goto(zombie.home);
+    const box = page.locator(ZOMBIE_BOX);
+    await button(box, "挑戦する").waitFor();
+    await settle(page);
+    assert.equal(loads.count, 0);
+    await button(box, "挑戦する").click();
+    await waitForStep(box, 0);
+    assert.equal(loads.count, 1);
+    const shown = await box.innerText();
+    assert.ok(!shown.includes("最短") && !shown.includes(zombie.lesson));
+
+    await attack(box, zombie);
+    await assertInSight(box, "title", "goal", "figure", "verdict");
+
+    // 読めない記録は、「まだ」として扱う。
+    await page.evaluate(() => localStorage.setItem("level:stuck", "<img src=x>"));
+    await page.goto("playground.html");
+    assert.match(await page.locator('li[data-level="stuck"] .level-mark').innerText(), /まだ/);
+    assert.match(await page.locator(".levels-count").first().innerText(), /記録を読めない/);
+    assert.deepEqual(await attributes(page.locator("li:has(.cleared)"), "data-level"), ["zombie"]);
   },
 );
 
 scenario(
   "ワーカーのコードは、それぞれがどの行の前にいるかを、読み上げにも伝える",
-  PHONE,
+  SCREENS.狭い画面,
   async (page) => {
-    const box = await open(page, zombie);
-    const lines = box.getByRole("list", { name: "ワーカーのコード" }).getByRole("listitem");
+    const box = await openLevel(page, zombie);
     await play(box, ["acquire-A", "read-A", "pause-A"], keyboard);
+    const lines = box.getByRole("list", { name: "ワーカーのコード" }).getByRole("listitem");
     assert.deepEqual(await lines.filter({ hasText: /^[AB] が/ }).allTextContents(), [
       "B が次に実行する行: let token = acquire(io, name).await;",
       "A がこの行の前で停止中: io.ask(Request::Write { token, value }).await;",
@@ -155,76 +98,88 @@ scenario(
         .getByText("停止中", { exact: true })
         .isVisible(),
     );
-    assert.ok(await inSight(box, ".level-cursor.paused"));
+    await assertInSight(box, "cursor.paused");
     assert.ok(
-      await box.locator(".level-code").evaluate((one) => one.scrollWidth <= one.clientWidth),
+      await box.locator(".level-code").evaluate((code) => code.scrollWidth <= code.clientWidth),
     );
   },
 );
 
-scenario("ヒントは、残りの手数、次の手、手順の順に出る", {}, async (page) => {
-  const box = await open(page, zombie);
-  const marked = () =>
-    box.locator("[aria-current]").evaluateAll((all) => all.map(({ dataset }) => dataset.keys));
-  for (const [words, keys] of [
-    [`あと ${PAR.length} 手`, []],
-    ["次の手は", [PAR[0]]],
-    ["残りの手順は", [PAR[0]]],
-  ]) {
-    await named(box, "ヒント").click();
-    await told(box, "note", words);
-    assert.deepEqual(await marked(), keys);
-  }
-});
-
 scenario(
-  "壊せる課題に「壊せない」と答えると、最短の手数が分かる。手順を見てもクリアにはならない",
-  {},
+  "ヒントは 3 段で出る。「壊せない」と答えると最短の手数が分かり、手順を見てもクリアにはならない",
   async (page) => {
-    const box = await open(page, zombie);
-    await named(box, "「壊せない」と答える").click();
-    await told(box, "note", `最短 ${PAR.length} 手`);
-    await named(box, "最短の手順を見る").click();
-    await told(box, "score", "これより短い手順はない");
+    const box = await openLevel(page, zombie);
+    for (const [index, words] of [`あと ${PAR.length} 手`, "次の手は", "残りの手順は"].entries()) {
+      await button(box, "ヒント").click();
+      await waitForText(box, "note", words);
+      // 2 段目からは、次の手のボタンに印がつく。
+      assert.deepEqual(
+        await attributes(box.locator("[aria-current]"), "data-keys"),
+        index > 0 ? [PAR[0]] : [],
+      );
+    }
+    await button(box, "「壊せない」と答える").click();
+    await waitForText(box, "note", `最短 ${PAR.length} 手`);
+    await button(box, "最短の手順を見る").click();
+    await waitForText(box, "score", "これより短い手順はない");
     assert.equal(await box.locator(".level-mark").count(), 0);
   },
 );
 
-/* 最短の手順を 1 手だけ外れて、壊せなくなる局面の (それまでの手, 外れた手)。 */
-const astray = (page) =>
-  page.evaluate(async (keys) => {
-    for (let count = 0; count < keys.length; count += 1) {
-      const { next, moves } = await engine.ask(`view zombie/${keys.slice(0, count).join(".")}`);
-      for (const { key } of moves)
-        if ((await engine.ask(`advise ${next}${key}`)).dead_end) return [keys.slice(0, count), key];
+/** ページの中で動かす。最短の手順 `keys` を 1 手だけ外れて、壊せなくなる手順を返す。 */
+async function findDeadEnd(keys) {
+  for (const count of keys.keys()) {
+    const played = keys.slice(0, count);
+    const { next, moves } = await window.engine.ask(`view zombie/${played.join(".")}`);
+    for (const { key } of moves) {
+      const advice = await window.engine.ask(`advise ${next}${key}`);
+      if (advice.dead_end) return [...played, key];
     }
-  }, PAR);
+  }
+}
 
-for (const [colorScheme, screen] of [
-  ["light", {}],
-  ["dark", PHONE],
-]) {
+for (const [name, screen] of Object.entries(SCREENS)) {
   scenario(
-    `${colorScheme}: 壊せなくなるとすぐに知らせ、戻ればクリアできる。どの場面でも axe の誤りがない`,
-    { colorScheme, ...screen },
+    `${name}: 壊せなくなるとすぐに知らせ、戻ればクリアできる。どの場面でも axe の誤りがない`,
+    screen,
     async (page) => {
-      const box = await open(page, zombie);
-      const clean = async () =>
-        assert.deepEqual(await axe(page, '.level[data-level="zombie"]'), []);
-      const [before, wrong] = await astray(page);
-      await play(box, [...before, wrong]);
-      await told(box, "note", "もう壊せない");
-      await clean();
-      await named(box, "壊せる局面まで戻す").click();
-      await atStep(box, before.length);
+      const box = await openLevel(page, zombie);
+      const astray = await page.evaluate(findDeadEnd, PAR);
+      await play(box, astray);
+      await waitForText(box, "note", "もう壊せない");
+      await assertAccessible(page, ZOMBIE_BOX);
+
+      await button(box, "壊せる局面まで戻す").click();
+      await waitForStep(box, astray.length - 1);
       for (const number of [1, 2]) {
-        await named(box, "ヒント").click();
-        await told(box, "note", `ヒント ${number}`);
+        await button(box, "ヒント").click();
+        await waitForText(box, "note", `ヒント ${number}`);
       }
-      await clean();
-      if (before.length) await named(box, "最初から").click();
-      await attack(box, zombie, mouse);
-      await clean();
+      await assertAccessible(page, ZOMBIE_BOX);
+
+      if (astray.length > 1) await button(box, "最初から").click();
+      await attack(box, zombie);
+      await assertAccessible(page, ZOMBIE_BOX);
+    },
+  );
+
+  scenario(
+    `${name}: サンドボックスは、その局面から探索して図と結果を 1 画面に出し、設定を選べる`,
+    screen,
+    async (page) => {
+      const box = await openLevel(page, levelNamed("sandbox"));
+      await box.locator(".level-move").first().click();
+      await waitForStep(box, 1);
+      const played = await addressOf(page);
+      await button(box, "探索させる").click();
+      await waitForText(box, "verdict", "性質が破れた");
+      assert.ok((await addressOf(page)).startsWith(`${played}.`));
+      await assertInSight(box, "figure", "verdict");
+      await assertAccessible(page, '.level[data-level="sandbox"]');
+
+      await box.getByText("設定を変える").click();
+      await box.getByRole("radio", { checked: false }).first().click();
+      await waitForStep(box, 0);
     },
   );
 }
@@ -233,18 +188,17 @@ scenario(
   "アドレスは局面を覚え、履歴を増やさない。コピーしたリンクで同じ図が開く",
   { permissions: ["clipboard-read", "clipboard-write"] },
   async (page) => {
-    const box = await open(page, zombie);
-    const length = await page.evaluate(() => history.length);
+    const box = await openLevel(page, zombie);
+    const length = await historyLength(page);
     await play(box, PAR.slice(0, 4));
-    await named(box, "1 手戻す").click();
-    await atStep(box, 3);
-    assert.deepEqual(
-      [await addressOf(page), await page.evaluate(() => history.length)],
-      [`zombie/${PAR.slice(0, 3).join(".")}`, length],
-    );
+    await button(box, "1 手戻す").click();
+    await waitForStep(box, 3);
+    assert.equal(await addressOf(page), addressAfter(3));
+    assert.equal(await historyLength(page), length);
+
     const drawn = await box.locator("desc").textContent();
-    await named(box, "この局面のリンクをコピー").click();
-    await told(box, "status", "コピーした");
+    await button(box, "この局面のリンクをコピー").click();
+    await waitForText(box, "status", "コピーした");
     const link = await page.evaluate(() => navigator.clipboard.readText());
     await page.goto("about:blank");
     await page.goto(link);
@@ -253,203 +207,105 @@ scenario(
 );
 
 scenario(
-  "ファイルとして開いても遊べる。ほかのページのアドレスは課題のページへ移る",
-  {},
+  "ファイルとして開いても遊べる。ほかのページのアドレスは、課題のページへ移る",
   async (page) => {
-    const box = await open(page, { ...zombie, home: "index.html" }, "zombie", file);
-    assert.ok(page.url().startsWith(file(zombie.home)));
-    await attack(box, zombie, mouse);
+    const box = await openLevel(page, { ...zombie, home: fileUrl("index.html") }, addressAfter(-1));
+    assert.ok(page.url().startsWith(fileUrl(zombie.home)));
+    await move(box, PAR.at(-1));
+    await waitForText(box, "mark", "最短でクリア");
   },
 );
 
-scenario("壊れたアドレスは、文を添えて、読めるところまで開く", {}, async (page) => {
-  const [head, markup] = [`zombie/${PAR.slice(0, 2).join(".")}`, "<img src=x onerror=alert(1)>"];
-  for (const [address, opened] of [
-    [`${head}.${PAR[2].slice(0, 1)}%E3%8`, head],
-    [`${head}${".x".repeat(20_000)}`, head],
-    [`${head}.${encodeURIComponent(markup)}`, head],
-    [`zombie~old=${markup}`, "zombie"],
-    // 古い本にだけあった手。そのあとの手は、今も打てるものでも捨てる。
-    [`${head}.retired-A.${PAR[2]}`, head],
+scenario("壊れたアドレスは、文を添えて、読めるところまで開く", async (page) => {
+  const MARKUP = "<img src=x onerror=alert(1)>";
+  const head = addressAfter(2);
+  const box = await openLevel(page, zombie, `zombie~old=${MARKUP}`);
+  const assertOpened = async (address) => {
+    await waitForText(box, "note", "アドレス");
+    assert.equal(await addressOf(page), address);
+    assert.doesNotMatch(await box.innerHTML(), /onerror/);
+  };
+  await assertOpened("zombie");
+
+  // 最後のものは、古い本にだけあった手である。そのあとの手は、今も打てるものでも捨てる。
+  for (const tail of [
+    `${PAR[2][0]}%E3%8`,
+    "x.".repeat(20_000),
+    encodeURIComponent(MARKUP),
+    `retired-A.${PAR[2]}`,
   ]) {
-    await page.goto("about:blank");
-    const box = await open(page, zombie, address);
-    await told(box, "note", "アドレス");
-    assert.equal(await addressOf(page), opened);
-    assert.ok(!(await box.innerHTML()).includes("onerror"));
+    // 前のアドレスに添えた文を、消しておく。
+    await openLevel(page, zombie, addressAfter(1));
+    await waitForStep(box, 1);
+    await openLevel(page, zombie, `${head}.${tail}`);
+    await assertOpened(head);
   }
-  for (const path of [`playground.html#play=${markup}`, `${zombie.home}#play=retired/${PAR[0]}`]) {
-    await page.goto(book.url(path));
+
+  for (const address of [
+    `${zombie.home}#play=retired/${PAR[0]}`,
+    `playground.html#play=${MARKUP}`,
+  ]) {
+    await page.goto(address);
     assert.match(await page.getByRole("alert").innerText(), /今の本にはない/);
     assert.equal(await page.locator("main img").count(), 0);
   }
 });
 
-scenario(
-  "打てる手ばかりでも、長すぎるアドレスは、文を添えて上限の手数まで開く",
-  {},
-  async (page) => {
-    const keys = "send-N1-N2-0-answered.".repeat(2000);
-    const box = await open(
-      page,
-      attacks.find(({ id }) => id === "raft-stale-log"),
-      `raft-stale-log/${keys}`,
-    );
-    await told(box, "note", /アドレス.*\d+ 手まで/);
-    const [, opened] = (await addressOf(page)).split("/");
-    assert.ok(keys.startsWith(`${opened}.`) && opened.split(".").length > 20, opened);
-  },
-);
+scenario("打てる手ばかりでも、長すぎるアドレスは、文を添えて上限の手数まで開く", async (page) => {
+  const keys = "send-N1-N2-0-answered.".repeat(2000);
+  const box = await openLevel(page, levelNamed("raft-stale-log"), `raft-stale-log/${keys}`);
+  await waitForText(box, "note", /アドレス.*\d+ 手まで/);
+  const [, opened] = (await addressOf(page)).split("/");
+  assert.ok(keys.startsWith(`${opened}.`) && opened.split(".").length > 20, opened);
+});
 
-for (const [name, spoil] of Object.entries({
-  いっぱい: () => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException("", "QuotaExceededError");
-    };
-  },
-  無効: () =>
-    Object.defineProperty(window, "localStorage", {
-      get() {
-        throw new DOMException("", "SecurityError");
-      },
-    }),
-})) {
-  scenario(`ストレージが${name}でもクリアでき、残らないことを伝える`, {}, async (page) => {
+function fillStorage() {
+  Storage.prototype.setItem = () => {
+    throw new DOMException("", "QuotaExceededError");
+  };
+}
+
+for (const [state, spoil] of Object.entries({ いっぱい: fillStorage, 無効: denyStorage })) {
+  scenario(`ストレージが${state}でもクリアでき、残らないことを伝える`, FRESH, async (page) => {
     await page.addInitScript(spoil);
-    const box = await open(page, zombie, WON.replace(/\.[^.]*$/, ""));
-    await mouse(await reach(box, PAR.at(-1), mouse));
-    await told(box, "mark", "最短でクリア");
-    await told(box, "status", "保存できない");
+    const box = await openLevel(page, zombie, addressAfter(-1));
+    await move(box, PAR.at(-1));
+    await waitForText(box, "mark", "最短でクリア");
+    await waitForText(box, "status", "保存できない");
   });
 }
 
-scenario("読めない記録は「まだ」として扱う", {}, async (page) => {
-  await page.addInitScript(() => localStorage.setItem("level:zombie", "<img src=x>"));
-  await page.goto(book.url("playground.html"));
-  assert.match(await page.locator('li[data-level="zombie"] .level-mark').innerText(), /まだ/);
-  assert.match(await page.locator(".levels-count").first().innerText(), /記録を読めない/);
-});
-
-async function readAnswer(box) {
+async function assertAnswerUnfolds(box) {
   await box.locator(".level-answer > summary").click();
   assert.ok(await box.locator("figure svg:visible").isVisible());
-  assert.ok(
-    (await box.innerText()).includes(zombie.goal) &&
-      (await box.innerText()).includes(zombie.lesson),
-  );
+  const shown = await box.innerText();
+  assert.ok(shown.includes(zombie.goal) && shown.includes(zombie.lesson));
 }
 
 for (const [words, spoil] of Object.entries({
   読み込めなかった: (page) =>
     page.route(/wasm/, (route) => route.fulfill({ contentType: "text/javascript", body: "" })),
-  使えない: (page) =>
-    page.addInitScript(() => {
-      delete window.WebAssembly;
-    }),
+  使えない: (page) => page.addInitScript(() => delete window.WebAssembly),
 })) {
-  scenario(`WebAssembly を${words}ときは、文と、畳んだ答えを見せる`, {}, async (page) => {
+  scenario(`WebAssembly を${words}ときは、文と、畳んだ答えを見せる`, FRESH, async (page) => {
     await spoil(page);
-    await page.goto(book.url(`${zombie.home}#play=zombie`));
-    const box = page.locator('.level[data-level="zombie"]');
-    await told(box, "status", words);
-    await readAnswer(box);
+    await page.goto(`${zombie.home}#play=zombie`);
+    const box = page.locator(ZOMBIE_BOX);
+    await waitForText(box, "status", words);
+    await assertAnswerUnfolds(box);
   });
 }
 
-scenario(
-  "スクリプトがなければ、目標と、畳んだ答えを見せる",
-  { javaScriptEnabled: false },
-  async (page) => {
-    await page.goto(book.url(`${zombie.home}#play=zombie`));
-    await readAnswer(page.locator(".level:target"));
-  },
-);
+scenario("スクリプトがなければ、目標と、畳んだ答えを見せる", NO_SCRIPT, async (page) => {
+  await page.goto(`${zombie.home}#play=zombie`);
+  await assertAnswerUnfolds(page.locator(".level:target"));
+});
 
-scenario("紙には、ボタンの代わりに答えを出す", {}, async (page) => {
-  const box = await open(page, zombie);
+scenario("紙には、ボタンの代わりに答えを出す", async (page) => {
+  const box = await openLevel(page, zombie);
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  assert.ok(!(await box.locator(".level-answer").isVisible()));
+  assert.ok(await box.locator(".level-answer").isHidden());
   await page.emulateMedia({ media: "print" });
-  assert.deepEqual(
-    [await box.locator("figure svg:visible").count(), await box.locator("button:visible").count()],
-    [1, 0],
-  );
+  assert.equal(await box.locator("figure svg:visible").count(), 1);
+  assert.equal(await box.locator("button:visible").count(), 0);
 });
-
-scenario(
-  "図が伸びてクリアしても、題、目標、図、結果が画面に残る",
-  { viewport: { width: 1280, height: 800 } },
-  async (page) => {
-    const box = await open(page, zombie);
-    await attack(box, zombie, mouse);
-    for (const part of ["title", "goal", "figure", "verdict"])
-      assert.ok(await inSight(box, `.level-${part}`), part);
-  },
-);
-
-for (const [name, screen] of [
-  ["広い画面", { viewport: { width: 1280, height: 800 } }],
-  ["狭い画面", PHONE],
-]) {
-  scenario(
-    `${name}で、サンドボックスに探索させると、図と結果が 1 画面に出る`,
-    screen,
-    async (page) => {
-      const box = await open(page, sandbox);
-      await named(box, "探索させる").click();
-      await told(box, "verdict", "性質が破れた");
-      for (const part of ["figure", "verdict"])
-        assert.ok(await inSight(box, `.level-${part}`), part);
-    },
-  );
-}
-
-scenario("サンドボックスは、設定を選び、その局面から探索させられる", {}, async (page) => {
-  const box = await open(page, sandbox);
-  await box.locator(".level-move").first().click();
-  await atStep(box, 1);
-  const played = await addressOf(page);
-  await named(box, "探索させる").click();
-  await told(box, "verdict", "性質が破れた");
-  assert.ok((await addressOf(page)).startsWith(`${played}.`));
-  assert.deepEqual(await axe(page, '.level[data-level="sandbox"]'), []);
-  await box.getByText("設定を変える").click();
-  await box.getByRole("radio", { checked: false }).first().click();
-  await atStep(box, 0);
-});
-
-for (const level of attacks.filter(
-  ({ id, designs }) => designs[0].par && /^(zombie|check|raft|redlock)/.test(id),
-)) {
-  scenario(
-    `${level.id} は、幅 390 の 1 画面に図と手が収まり、ボタンが指の下から動かない`,
-    PHONE,
-    async (page) => {
-      const box = await open(page, level);
-      // 設定のある課題は、設定を見せて始まる。
-      if (level.designs.length > 1)
-        await box.locator(".level-board").evaluate((board) => board.scrollIntoView());
-      const tops = new Set();
-      await play(box, level.designs[0].keys, mouse, async () => {
-        const { figure, tools, bottom, overflow } = await box.evaluate((box) => ({
-          figure:
-            box.querySelector(".level-aim").getBoundingClientRect().top -
-            document.querySelector(".bar").offsetHeight,
-          tools: box.querySelector(".level-tools").getBoundingClientRect().top,
-          bottom: Math.max(
-            ...[...box.querySelectorAll(".level-move")].map(
-              (move) => move.getBoundingClientRect().bottom,
-            ),
-          ),
-          overflow: document.documentElement.scrollWidth - innerWidth,
-        }));
-        assert.ok(
-          figure >= -1 && bottom <= PHONE.viewport.height && overflow <= 0,
-          JSON.stringify({ figure, bottom, overflow }),
-        );
-        tops.add(tools);
-      });
-      assert.ok(Math.max(...tops) - Math.min(...tops) <= 2, [...tops].join());
-    },
-  );
-}

@@ -1,177 +1,141 @@
 // つまみで動かす図。境目の位置は Rust のテストが調べるので、ここでは操作が図と文に届くことを確かめる。
 import assert from "node:assert/strict";
-import { test } from "node:test";
-import { axe, scenarios, session } from "./lib/browser.mjs";
+import { assertAccessible, countRequests, probe, settle } from "./lib/page.mjs";
+import { FRESH, NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 
-const book = session();
-const scenario = scenarios(book);
-const WASM = /engine-wasm/;
+const FIGURE = "figure.slider";
 
-/* ページと、動かすつまみと、初めの値から右へ動かしていったときの (押す回数, 値, 結末の言葉)。 */
+/** 動かすつまみと、初めの値から右へ動かしていったときの、押す回数、値、結末の言葉。 */
 const SLIDERS = [
-  [
-    "double-acquisition.html",
-    "リース期間",
-    [
+  {
+    name: "double-acquisition.html",
+    knob: "リース期間",
+    stops: [
       [10, "30 秒", "消失"],
       [1, "31 秒", "無事"],
     ],
-  ],
-  [
-    "clocks.html",
-    "マージン",
-    [
+  },
+  {
+    name: "clocks.html",
+    knob: "マージン",
+    stops: [
       [2, "3.5 秒", "重なる"],
       [1, "4 秒", "重ならない"],
     ],
-  ],
+  },
 ];
 
-async function open(page, name, knob) {
-  await page.goto(book.url(name));
-  const figure = page.locator("figure.slider");
+async function openSlider(page, name, knob) {
+  await page.goto(name);
+  const figure = page.locator(FIGURE);
   await figure.scrollIntoViewIfNeeded();
-  return [figure, figure.getByRole("slider", { name: knob })];
+  return { figure, input: figure.getByRole("slider", { name: knob }) };
 }
-const told = (figure, word) =>
-  figure
-    .getByRole("status")
-    .filter({ hasText: `${word}:` })
-    .waitFor();
-const picture = (figure) => figure.locator(".sheet").innerHTML();
-/* 図とつまみの、ページの中での位置と大きさ。 */
-const boxes = (figure) =>
-  figure.locator("svg, input").evaluateAll((all) =>
-    all.map((one) => {
-      const { left, top, width, height } = one.getBoundingClientRect();
+
+const waitForStatus = (figure, hasText) => figure.getByRole("status").filter({ hasText }).waitFor();
+const pictureOf = (figure) => figure.locator(".sheet").innerHTML();
+
+/** 図とつまみの、ページの中での位置と大きさ。 */
+function layoutOf(figure) {
+  return figure.locator("svg, input").evaluateAll((parts) =>
+    parts.map((part) => {
+      const { left, top, width, height } = part.getBoundingClientRect();
       return [left, top + scrollY, width, height].map(Math.round);
     }),
   );
-
-/* ページの中で動かす。つまみの両端と中ほどの組ごとに、切れる言葉、重なる言葉、小さすぎる言葉を挙げる。 */
-async function illegible(figure) {
-  const stops = ({ min, max, step }) => [
-    +min,
-    +min + +step,
-    +min + Math.round((max - min) / step / 2) * step,
-    +max,
-  ];
-  const [firsts, seconds] = [...figure.querySelectorAll("input")].map(stops);
-  const meets = (a, b) =>
-    a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-  const [sheet, found] = [figure.querySelector(".sheet"), []];
-  for (const values of firsts.flatMap((first) => seconds.map((second) => `${first} ${second}`))) {
-    sheet.innerHTML = (await window.engine.ask(`slide ${figure.dataset.slider} ${values}`)).svg;
-    const frame = sheet.firstChild.getBoundingClientRect();
-    const words = [...sheet.querySelectorAll("text")].map((text) => {
-      const size = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
-      const { left, right, top, bottom } = text.getBoundingClientRect();
-      return {
-        text: text.textContent,
-        size,
-        left,
-        right,
-        top: (top + bottom - size) / 2,
-        bottom: (top + bottom + size) / 2,
-      };
-    });
-    const isWrong = (one, at) =>
-      one.size < 11.99 ||
-      one.left < frame.left ||
-      one.right > frame.right ||
-      words.slice(at + 1).some((other) => meets(one, other));
-    found.push(...words.filter(isWrong).map(({ text }) => `${values}: ${text}`));
-  }
-  return found;
 }
 
-for (const [name, knob, stops] of SLIDERS) {
+for (const { name, knob, stops } of SLIDERS) {
   scenario(
-    `${name}: 幅 360 で、キーで境目を越えると結末が変わり、図もつまみも動かない`,
-    { viewport: { width: 360, height: 740 }, colorScheme: "dark" },
+    `${name}: キーで境目を越えると結末が変わり、図もつまみも動かない`,
+    { ...screenOf(360, 740), colorScheme: "dark" },
     async (page) => {
-      const [figure, input] = await open(page, name, knob);
-      const still = await boxes(figure);
+      const { figure, input } = await openSlider(page, name, knob);
+      const layout = await layoutOf(figure);
       for (const [presses, value, word] of stops) {
-        const before = await picture(figure);
+        const before = await pictureOf(figure);
         for (let count = 0; count < presses; count += 1) await input.press("ArrowRight");
         await page.waitForFunction(
-          (old) => document.querySelector(".slider .sheet").innerHTML !== old,
+          (before) => document.querySelector(".slider .sheet").innerHTML !== before,
           before,
         );
-        await told(figure, word);
+        await waitForStatus(figure, `${word}:`);
         assert.equal(await input.getAttribute("aria-valuetext"), value);
         assert.equal(await input.locator("..").innerText(), `${knob} ${value}`);
-        assert.deepEqual(await boxes(figure), still, value);
-        assert.deepEqual(await axe(page, "figure.slider"), [], value);
+        assert.deepEqual(await layoutOf(figure), layout, value);
+        await assertAccessible(page, FIGURE);
       }
-      assert.deepEqual(await figure.evaluate(illegible), []);
+      assert.deepEqual(await probe(page, "slider"), []);
     },
   );
 }
 
 scenario(
   "触れるまで WebAssembly を読まず、ドラッグすると、放す前に結末と言葉が変わる",
-  {},
   async (page) => {
-    const loaded = [];
-    page.on("request", (request) => {
-      if (WASM.test(request.url())) loaded.push(request.url());
-    });
-    const [figure, input] = await open(page, "double-acquisition.html", "停止の長さ");
-    await page.networkIdle();
-    assert.deepEqual(loaded, []);
+    const loads = countRequests(page, "engine-wasm");
+    const script = page.waitForEvent("requestfinished", (request) =>
+      request.url().includes("slider"),
+    );
+    const { figure, input } = await openSlider(page, "double-acquisition.html", "停止の長さ");
+    await script;
+    await settle(page);
+    assert.equal(loads.count, 0);
+
     const { x, y, width, height } = await input.boundingBox();
-    const isExpired = async () =>
-      (await figure.locator("details").textContent()).includes("失効した");
-    await page.mouse.move(x + width / 2, y + height / 2);
+    const dragTo = (share) => page.mouse.move(x + width * share, y + height / 2, { steps: 5 });
+    await dragTo(0.5);
     await page.mouse.down();
-    for (const [to, word, sign, expires] of [
-      [0.1, "無事", "tl-safe", false],
-      [0.9, "消失", "tl-harm", true],
+    for (const [share, word, impact] of [
+      [0.1, "無事", "safe"],
+      [0.9, "消失", "harm"],
     ]) {
-      await page.mouse.move(x + width * to, y + height / 2, { steps: 5 });
-      await told(figure, word);
-      assert.equal(await figure.locator(".outcome").getAttribute("class"), `outcome ${sign}`);
-      assert.equal(await isExpired(), expires);
+      await dragTo(share);
+      await waitForStatus(figure, `${word}:`);
+      assert.equal(await figure.locator(".outcome").getAttribute("class"), `outcome tl-${impact}`);
+      const words = await figure.locator("details").textContent();
+      assert.equal(words.includes("失効した"), impact === "harm");
     }
     await page.mouse.up();
-    assert.equal(loaded.length, 1);
-    assert.deepEqual(await axe(page, "figure.slider"), []);
+    assert.equal(loads.count, 1);
+    await assertAccessible(page, FIGURE);
   },
 );
 
-test("読み込めなければ、文で伝えて図と値を元のままにし、つながれば動く", async (t) => {
-  const page = await book.page(t);
-  let isDown = true;
-  await page.route(WASM, (route) => (isDown ? route.abort() : route.continue()));
-  const [figure, input] = await open(page, "clocks.html", "マージン");
-  const [drawn, value] = [await picture(figure), await input.inputValue()];
-  await input.press("End");
-  await figure.getByRole("status").filter({ hasText: "読み込めなかった" }).waitFor();
-  await page.waitForFunction(
-    ([input, value]) => input.value === value,
-    [await input.elementHandle(), value],
-  );
-  assert.equal(await picture(figure), drawn);
-  assert.deepEqual(await axe(page, "figure.slider"), []);
-  isDown = false;
-  await input.press("End");
-  await told(figure, "重ならない");
-  assert.equal(await figure.getByText("読み込めなかった").count(), 0);
-});
+scenario(
+  "読み込めなければ、文で伝えて図と値を元のままにし、つながれば動く",
+  { ...FRESH, tolerate: /engine-wasm/ },
+  async (page) => {
+    let isDown = true;
+    await page.route(/engine-wasm/, (route) => (isDown ? route.abort() : route.continue()));
+    const { figure, input } = await openSlider(page, "clocks.html", "マージン");
+    const picture = await pictureOf(figure);
+    await input.press("End");
+    await waitForStatus(figure, "読み込めなかった");
+    await page.waitForFunction(
+      (input) => input.value === input.defaultValue,
+      await input.elementHandle(),
+    );
+    assert.equal(await pictureOf(figure), picture);
+    await assertAccessible(page, FIGURE);
 
-test("スクリプトがないときと紙では、つまみのない図になり、値は残る", async (t) => {
-  for (const [javaScriptEnabled, media] of [
-    [false, "screen"],
-    [true, "print"],
-  ]) {
-    const page = await book.page(t, { javaScriptEnabled });
+    isDown = false;
+    await input.press("End");
+    await waitForStatus(figure, "重ならない:");
+    assert.equal(await figure.getByText("読み込めなかった").count(), 0);
+  },
+);
+
+for (const [where, options, media] of [
+  ["スクリプトがないとき", NO_SCRIPT, "screen"],
+  ["紙で", {}, "print"],
+]) {
+  scenario(`${where}は、つまみのない図になり、値は残る`, options, async (page) => {
     await page.emulateMedia({ media });
-    await page.goto(book.url("clocks.html"));
-    const figure = page.locator("figure.slider");
-    assert.ok(await figure.locator("svg").isVisible(), media);
-    assert.equal(await figure.locator("input:visible").count(), 0, media);
+    await page.goto("clocks.html");
+    const figure = page.locator(FIGURE);
+    assert.ok(await figure.locator("svg").isVisible());
+    assert.equal(await figure.locator("input:visible").count(), 0);
     assert.match(await figure.innerText(), /重なる.*ドリフト \d.*マージン [\d.]+ 秒.*モデル/s);
-  }
-});
+  });
+}

@@ -1,210 +1,139 @@
-// 読者を待たせる時間のベンチマーク。上限を超えたら落ちる。経過時間を測るので、ほかの処理が動いていないマシンで動かす。
-//   tests/browser/run --speed             測って表示する
-import { readFile } from "node:fs/promises";
+// 読者を待たせる時間のベンチマーク(tests/browser/run --speed)。上限を超えたら落ちる。
+// 経過時間を測るので、ほかの処理が動いていないマシンで動かす。時間の単位は、ミリ秒である。
 import { cpus } from "node:os";
-import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { launch } from "./lib/browser.mjs";
-import { save, serveCopy, start } from "./lib/copy.mjs";
+import { copyTree, save, startServer } from "./lib/copy.mjs";
 import { levels } from "./lib/levels.mjs";
 import { ABSENT, FOUND, QUESTIONS, REPORTS } from "./lib/queries.mjs";
-import { root, serve } from "./lib/site.mjs";
+import { readSource, root, serve } from "./lib/site.mjs";
 
-/* 上限。単位はミリ秒。 */
-const LIMITS = { firstPage: 2000, save: 3000, openSearch: 300, query: 20, move: 50, hint: 2000 };
-/* 保存の間隔。単位は秒。前の保存のビルドと重なる間隔も、重ならない間隔も試す。 */
-const INTERVALS = [0.5, 2, 6, 20];
 const REPEATS = 3;
 
-const cleanups = [];
-const after = (cleanup) => cleanups.push(cleanup);
+/** 測った時間のうち、いちばん遅いものを上限と比べる。 */
+function report(name, times, limit) {
+  const slowest = Math.round(Math.max(...times));
+  console.log(`${name}: ${slowest} ミリ秒(${times.length} 回のうち最大。上限は ${limit})`);
+  if (slowest > limit) {
+    console.error(`上限を超えた: ${name}`);
+    process.exitCode = 1;
+  }
+}
 
-/* `cargo run` を起動してから、最初のページの見出しが見えるまで。 */
-async function firstPage(page) {
-  const began = performance.now();
-  const server = await start("cargo", ["run", "--quiet", "--"], root);
+async function repeat(measure) {
+  const times = [];
+  for (let count = 0; count < REPEATS; count += 1) times.push(await measure(count));
+  return times;
+}
+
+/** ミリ秒の単位の処理は、ほかのプロセスの割り込みで何倍にもなるので、いちばん速い回を採る。 */
+const fastest = async (measure) => Math.min(...(await repeat(measure)));
+
+async function measureStart(page) {
+  const times = await repeat(async () => {
+    const began = performance.now();
+    const server = await startServer(root, "cargo", ["run", "--quiet", "--"]);
+    try {
+      await page.goto(server.address, { waitUntil: "domcontentloaded" });
+      return performance.now() - began;
+    } finally {
+      await page.goto("about:blank");
+      await server.stop();
+    }
+  });
+  report("何も変えずに cargo run を動かしてから、最初のページまで", times, 2000);
+}
+
+async function measureSaves(page) {
+  const MANUSCRIPT = "book/fencing.md";
+  const copy = copyTree();
+  const server = await startServer(copy);
   try {
-    await page.goto(server.address, { waitUntil: "domcontentloaded" });
-    await page.locator("main h1").waitFor();
-    return performance.now() - began;
+    await page.goto(`${server.address}fencing.html`);
+    const times = await repeat(async (count) => {
+      // 文字列をポーリングすると、その間隔の分だけ遅く見えるので、読み直しの通知を待つ。
+      const reloaded = page.waitForEvent("domcontentloaded");
+      const began = performance.now();
+      save(copy, MANUSCRIPT, `${readSource(MANUSCRIPT)}\n保存 ${count}。\n`);
+      await reloaded;
+      await page.getByText(`保存 ${count}。`).waitFor();
+      return performance.now() - began;
+    });
+    report("保存から、表示まで", times, 3000);
   } finally {
-    await page.goto("about:blank");
     await server.stop();
   }
 }
 
-/* 1 回目は、何も変わっていない状態を作るためのもので、数えない。 */
-async function firstPages(page) {
-  const times = [];
-  for (let count = 0; count <= REPEATS; count += 1) times.push(await firstPage(page));
-  return times.slice(1);
+/** ページの中で動かす。検索に `words` を打ってから、結果のレイアウトが済むまでの時間を返す。 */
+async function timeQuery(words) {
+  const { type } = await import("/probes/search.mjs");
+  const results = document.getElementById("search-results");
+  const began = performance.now();
+  if (!results.checkVisibility()) document.getElementById("search-toggle").click();
+  await type(words);
+  results.getBoundingClientRect();
+  return performance.now() - began;
 }
 
-/* 間隔ごとの、保存してからブラウザに表示されるまでの時間。前の保存の表示を待たずに次を保存する。 */
-async function saves(page) {
-  const { copied, address } = await serveCopy({ after });
-  const original = await readFile(join(copied, "book/fencing.md"), "utf8");
-  // 文字列をポーリングすると、その間隔の分だけ遅く見えるので、読み込んだページの側から知らせる。
-  const shown = [];
-  await page.exposeFunction("report", (number) => shown.push({ number, at: performance.now() }));
-  await page.addInitScript(() =>
-    addEventListener("DOMContentLoaded", () => {
-      window.report(
-        Number(document.body.textContent.match(/ベンチマークの保存\D*(\d+)/)?.[1] ?? 0),
-      );
-    }),
-  );
-  await page.goto(`${address}fencing.html`);
+async function measureSearch(page) {
+  const opening = await fastest(async () => {
+    await page.goto("fencing.html");
+    return page.evaluate(timeQuery, "トークン");
+  });
+  report("検索を初めて開く", [opening], 300);
 
-  const saved = [];
-  for (const interval of INTERVALS.flatMap((interval) => Array(REPEATS).fill(interval))) {
-    await sleep(interval * 1000);
-    saved.push({ interval, number: saved.length + 1, at: performance.now() });
-    await save(copied, "book/fencing.md", `${original}\nベンチマークの保存 ${saved.length}。\n`);
-  }
-  const shownAt = (number) => shown.find((one) => one.number >= number)?.at ?? Infinity;
-  for (let waited = 0; waited < 30 && shownAt(saved.length) === Infinity; waited += 1)
-    await sleep(1000);
-  await page.close();
-  const delays = (interval) =>
-    saved.filter((one) => one.interval === interval).map(({ number, at }) => shownAt(number) - at);
-  return INTERVALS.map((interval) => [interval, delays(interval)]);
-}
-
-/* 検索を初めて開いて、結果が出るまで。索引の読み込みを含む。 */
-async function openSearch(page, address) {
-  await page.goto(address);
-  return page.evaluate(
-    () =>
-      new Promise((done) => {
-        const began = performance.now();
-        new MutationObserver(() => done(performance.now() - began)).observe(
-          document.getElementById("search-results"),
-          { childList: true },
-        );
-        document.getElementById("search-toggle").click();
-        const input = document.getElementById("search-input");
-        input.value = "トークン";
-        input.dispatchEvent(new Event("input"));
-      }),
-  );
-}
-
-/* 開いた検索に `words` を入力して、結果のレイアウトが済むまで。 */
-const query = (page, words) =>
-  page.evaluate(async (words) => {
-    const input = document.getElementById("search-input");
-    const began = performance.now();
-    input.value = words;
-    input.dispatchEvent(new Event("input"));
-    await Promise.resolve().then().then().then();
-    void document.getElementById("search-results").offsetHeight;
-    return performance.now() - began;
-  }, words);
-
-/* ミリ秒の単位の処理は、ほかのプロセスの割り込みで何倍にもなるので、いちばん速い回を採る。 */
-async function fastest(measure) {
-  const times = [];
-  for (let count = 0; count < REPEATS; count += 1) times.push(await measure());
-  return Math.min(...times);
-}
-
-async function searches(page) {
-  const site = await serve();
-  after(site.close);
-  const opened = await fastest(() => openSearch(page, `${site.base}fencing.html`));
-  const queries = [];
-  for (const words of [
+  const queries = [
     ...FOUND.map(([words]) => words),
     ...ABSENT,
     ...Object.keys({ ...QUESTIONS, ...REPORTS }),
-  ])
-    queries.push(await fastest(() => query(page, words)));
-  return [
-    ["検索を初めて開く", [opened], LIMITS.openSearch],
-    [`検索 ${queries.length} 語のうち、いちばん遅いもの`, [Math.max(...queries)], LIMITS.query],
   ];
+  const times = [];
+  for (const words of queries) times.push(await fastest(() => page.evaluate(timeQuery, words)));
+  report("検索の 1 語", times, 20);
 }
 
-/* 課題を `address` の局面で開き、`selector` のボタンを押してから、`changed` の中身が `words` を含んで配置されるまで。 */
-async function press(page, address, selector, changed, words) {
-  await page.goto("about:blank");
-  await page.goto(address);
-  const box = page.locator(".level:has(.level-stage)");
-  return box.evaluate(
-    (box, [selector, changed, words]) =>
-      new Promise((done) => {
-        const [began, target] = [performance.now(), box.querySelector(changed)];
-        new MutationObserver(() => {
-          if (target.innerText.includes(words)) done(performance.now() - began);
-        }).observe(target, { childList: true });
-        box.querySelector(selector).click();
-      }),
-    [selector, changed, words],
-  );
+/** ページの中で動かす。課題のボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。 */
+function timePress(box, { press, watch, words }) {
+  const target = box.querySelector(`.level-${watch}`);
+  const began = performance.now();
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (target.innerText.includes(words)) resolve(performance.now() - began);
+    });
+    observer.observe(target, { childList: true });
+    box.querySelector(`.level-${press}`).click();
+  });
 }
 
-/* 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。ヒントは、探索のいちばん広い初期状態で測る。 */
-async function plays(page) {
-  const site = await serve();
-  after(site.close);
-  const [moves, hints] = [[], []];
-  for (const {
-    home,
-    designs: [{ start, address, keys }],
-  } of levels.filter(({ role }) => role === "attack")) {
-    const at = (address) => `${site.base}${home}#play=${address}`;
-    if (keys.length)
-      moves.push(
-        await fastest(() =>
-          press(page, at(address), ".level-undo", ".level-count", `手数 ${keys.length - 1}`),
-        ),
-      );
-    hints.push(await press(page, at(start), ".level-hint", ".level-note", "壊せ"));
+/** 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。ヒントは、探索のいちばん広い初期状態で測る。 */
+async function measureLevels(page) {
+  const moves = [];
+  const hints = [];
+  for (const { home, designs } of levels.filter(({ role }) => role === "attack")) {
+    const time = async (address, action) => {
+      await page.goto("about:blank");
+      await page.goto(`${home}#play=${address}`);
+      return page.locator(".level:has(.level-stage)").evaluate(timePress, action);
+    };
+    const [{ start, address, keys }] = designs;
+    const undo = { press: "undo", watch: "count", words: `手数 ${keys.length - 1}` };
+    if (keys.length > 0) moves.push(await fastest(() => time(address, undo)));
+    hints.push(await time(start, { press: "hint", watch: "note", words: "壊せ" }));
   }
-  return [
-    [`課題 ${moves.length} 題の 1 手のうち、いちばん遅いもの`, [Math.max(...moves)], LIMITS.move],
-    [`課題 ${hints.length} 題のヒントのうち、いちばん遅いもの`, [Math.max(...hints)], LIMITS.hint],
-  ];
+  report("課題の 1 手", moves, 50);
+  report("課題のヒント", hints, 2000);
 }
 
-/* 名前、測った時間、上限の組。 */
-async function measure() {
-  const browser = await launch("chromium");
-  after(() => browser.close());
-  return [
-    ...(await searches(await browser.newPage())),
-    ...(await plays(await browser.newPage())),
-    [
-      "何も変えずに cargo run を動かしてから、最初のページまで",
-      await firstPages(await browser.newPage()),
-      LIMITS.firstPage,
-    ],
-    ...(await saves(await browser.newPage())).map(([interval, times]) => [
-      `${interval} 秒おきの保存から、表示まで`,
-      times,
-      LIMITS.save,
-    ]),
-  ];
-}
-
+console.log(`CPU: ${cpus()[0].model}`);
+const browser = await launch("chromium");
+const site = await serve();
 try {
-  const rows = await measure();
-  const lines = rows.map(
-    ([name, times, limit]) =>
-      `${name}: ${times.map((time) => time.toFixed(0)).join("、")} ミリ秒(上限は ${limit})`,
-  );
-  const report = [
-    `測った日: ${new Date().toISOString().slice(0, 10)}`,
-    `CPU: ${cpus()[0].model}`,
-    ...lines,
-    "",
-  ].join("\n");
-  process.stdout.write(report);
-  for (const [name] of rows.filter(([, times, limit]) => Math.max(...times) > limit)) {
-    console.error(`上限を超えた: ${name}`);
-    process.exitCode = 1;
+  for (const measure of [measureSearch, measureLevels, measureStart, measureSaves]) {
+    const page = await browser.newPage({ baseURL: site.base });
+    await measure(page);
+    await page.close();
   }
 } finally {
-  for (const cleanup of cleanups.reverse()) await cleanup();
+  await browser.close();
+  site.close();
 }

@@ -1,6 +1,9 @@
 // 検索のテストとベンチマークが入力する言葉。
 
-/* 打つ言葉と、当たるべきものを別に書いた正規表現。和字の隣の空白は、比べる前に除いてある。複数あるものは、すべてが当たること。 */
+/**
+ * 打つ言葉と、当たるべきものを別に書いた正規表現。正規表現がいくつもあれば、すべてが当たること。
+ * 和字の隣の空白は、比べる前に除いてある。
+ */
 export const FOUND = [
   ["トークン", /トークン/g],
   ["フェンシング", /フェンシング/g],
@@ -35,7 +38,8 @@ export const FOUND = [
   ["1 < 2", /(?<!\d)1/, /</, /(?<!\d)2/],
   ["図 4-1", /図/, /(?<!\d)4-1/],
 ];
-/* 本のどこにもないもの。図の絵の中や、埋め込んだ値の中にだけある言葉を含む。 */
+
+/** 本のどこにもないもの。図の絵の中や、埋め込んだ値の中にだけある言葉を含む。 */
 export const ABSENT = [
   "ブロックチェーン",
   "量子暗号",
@@ -48,7 +52,8 @@ export const ABSENT = [
   "「リースフェンシング」",
   "「oken」",
 ];
-/* 本にはない書き方と、直したあとの言葉。 */
+
+/** 本にはない書き方と、直したあとの言葉。 */
 export const MENDED = {
   トークソ: "トークン",
   フェンシグ: "フェンシング",
@@ -61,7 +66,8 @@ export const MENDED = {
   リースフェンシング: "リース フェンシング",
   失効延長: "失効 延長",
 };
-/* 読者の問いと、初めの 3 つに入るべきページ。空なら、どの言葉も本にないので、何も出さない。 */
+
+/** 読者の問いと、初めの 3 つに入るべきページ。空なら、どの言葉も本にないので、何も出さない。 */
 export const QUESTIONS = {
   ロックを取ったプロセスが死んだら: "lease.html",
   TTLは何秒にすればいい: "lease-length",
@@ -70,7 +76,8 @@ export const QUESTIONS = {
   機械学習: "",
   確定申告: "",
 };
-/* 障害に出会った人の打つ文と、初めの 3 つに入るべきカード。 */
+
+/** 障害に出会った人の打つ文と、初めの 3 つに入るべきカード。 */
 export const REPORTS = {
   "Pod が再起動してから Liquibase の Waiting for changelog lock で止まってアプリが立ち上がらない":
     "stuck",
@@ -95,7 +102,8 @@ export const REPORTS = {
   二重請求: "repeated",
   "Oban の cron が毎回2件ずつ登録される": "repeated",
 };
-/* カードの言い方を語の一部に含む問いと、初めに出るべきカード。空なら、どのカードも初めには出さない。 */
+
+/** カードの言い方を語の一部に含む問いと、初めに出るべきカード。空なら、どのカードも初めには出さない。 */
 export const LOOKALIKES = {
   "Laravel ShouldBeUnique ロック 残る": "stuck",
   "error retrieving resource lock: client rate limiter Wait returned an error": "lost",
@@ -104,7 +112,8 @@ export const LOOKALIKES = {
   max_retry_count_exceeded: "",
   exchange: "",
 };
-/* 言葉の一部だけが本にある、よその話。 */
+
+/** 言葉の一部だけが本にある、よその話。 */
 export const UNRELATED = [
   "laravel_unique_job",
   "RabbitMQ exchange の作り方",

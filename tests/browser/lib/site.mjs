@@ -1,59 +1,79 @@
-// ビルドした本を、手元だけに配る。
-import { readFile, stat } from "node:fs/promises";
+// ビルドした本。ファイルとして読むことも、手元だけに配ることもできる。
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join, normalize } from "node:path";
+import { extname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { promisify } from "node:util";
-import { gzip } from "node:zlib";
+import { gzipSync } from "node:zlib";
 
 export const root = fileURLToPath(new URL("../../../", import.meta.url));
 export const folder = process.env.BOOK ?? join(root, "target/book");
-export const file = (path) => pathToFileURL(join(folder, path)).href;
+assert.ok(existsSync(folder), `${folder} がない。cargo run -- build でビルドする。`);
 
-const kinds = {
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".css": "text/css; charset=utf-8",
-  ".svg": "image/svg+xml",
-  ".woff2": "font/woff2",
-  ".json": "application/json",
-};
+export const fileUrl = (name) => pathToFileURL(join(folder, name)).href;
+export const readBuilt = (name) => readFileSync(join(folder, name), "utf8");
+export const readSource = (path) => readFileSync(join(root, path), "utf8");
+export const manuscriptOf = (name) => readSource(`book/${name.replace(".html", ".md")}`);
 
-/* 同じファイルは一度しか圧縮しない。検索の索引は圧縮に 0.2 秒かかり、毎回では、読者の待ち時間よりこのサーバーを測ることになる。 */
-const compressed = new Map();
-function gzipped(target, { mtimeMs }) {
-  const key = `${mtimeMs} ${target}`;
-  if (!compressed.has(key)) compressed.set(key, readFile(target).then(promisify(gzip)));
-  return compressed.get(key);
+/** 目次に並ぶページ。本の順。 */
+export const chapters = Array.from(
+  readBuilt("toc.html").matchAll(/href="([^"#]+\.html)"/g),
+  ([, name]) => decodeURI(name),
+);
+
+/** 表のセルだけが指す実行を載せたページ。 */
+export const runPages = readdirSync(join(folder, "runs"))
+  .filter((name) => name.endsWith(".html"))
+  .map((name) => `runs/${name}`);
+
+/** HTML に `text` のあるページ。見たいものがどのページにあるかを、テストに書かずに済む。 */
+export function chaptersWith(text) {
+  const found = chapters.filter((name) => readBuilt(name).includes(text));
+  assert.ok(found.length > 0, `${text} のあるページがない`);
+  return found;
 }
 
-/** 127.0.0.1 の空いているポートで配る。`close()` で終わる。 */
+const CONTENT_TYPES = {
+  ".html": "text/html; charset=utf-8",
+  ".js": "text/javascript; charset=utf-8",
+  ".mjs": "text/javascript; charset=utf-8",
+  ".css": "text/css; charset=utf-8",
+  ".svg": "image/svg+xml",
+};
+
+/** アドレスの指すファイル。本のほかに、ページの中で動かす検査と axe も配る。 */
+function locate(url) {
+  const { pathname } = new URL(url, "http://localhost");
+  if (pathname === "/probes/axe.min.js") {
+    return join(root, "target/browser/node_modules/axe-core/axe.min.js");
+  }
+  if (pathname.startsWith("/probes/")) return join(root, "tests/browser", pathname);
+  return join(folder, pathname === "/" ? "index.html" : pathname);
+}
+
+/** 127.0.0.1 の空いているポートで配る。GitHub Pages などと同じく、圧縮し、キャッシュを許す。 */
 export async function serve() {
-  const server = createServer(async (request, response) => {
-    const path = normalize(decodeURIComponent(new URL(request.url, "http://x").pathname));
-    const target = join(folder, path.endsWith("/") ? `${path}index.html` : path);
-    const found =
-      target.startsWith(folder) &&
-      (await stat(target).catch((error) => {
-        if (["ENOENT", "ENOTDIR"].includes(error.code)) return null;
-        throw error;
-      }));
-    if (!found?.isFile()) return response.writeHead(404).end();
-    // 配る先(GitHub Pages など)と同じく、縮めて送る。重さのテストは、この大きさを数える。
+  // 検索の索引は圧縮に 0.2 秒かかるので、同じファイルは一度しか圧縮しない。
+  const compressed = new Map();
+  const server = createServer((request, response) => {
+    const path = locate(request.url);
+    if (!existsSync(path)) return response.writeHead(404).end();
+    if (!compressed.has(path)) compressed.set(path, gzipSync(readFileSync(path)));
     response.writeHead(200, {
-      "content-type": kinds[extname(target)] ?? "application/octet-stream",
+      "content-type": CONTENT_TYPES[extname(path)] ?? "application/octet-stream",
       "content-encoding": "gzip",
+      "cache-control": "max-age=600",
     });
-    response.end(await gzipped(target, found));
+    response.end(compressed.get(path));
   });
-  await new Promise((ready) => server.listen(0, "127.0.0.1", ready));
-  const base = `http://127.0.0.1:${server.address().port}/`;
+  server.listen(0, "127.0.0.1");
+  await once(server, "listening");
   return {
-    base,
-    close: () =>
-      new Promise((done) => {
-        server.close(done);
-        server.closeAllConnections();
-      }),
+    base: `http://127.0.0.1:${server.address().port}/`,
+    close() {
+      server.close();
+      server.closeAllConnections();
+    },
   };
 }

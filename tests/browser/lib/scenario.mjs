@@ -1,0 +1,103 @@
+// ページを開いてするテストの土台。ブラウザとサーバーは、1 つのファイルのテストが分け合う。
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { launch } from "./browser.mjs";
+import { serve } from "./site.mjs";
+
+const browser = await launch();
+const site = await serve();
+after(async () => {
+  await browser.close();
+  site.close();
+});
+
+/** ふだんは見本でだけ試すものを、すべて試すか。 */
+export const FULL = process.env.FULL === "1";
+
+/** `all` の見本。初めから終わりまで、同じ間をおいて `count` 個まで選ぶ。 */
+export function sample(all, count) {
+  const stride = FULL ? 1 : Math.ceil(all.length / count);
+  return all.filter((_, index) => index % stride === 0);
+}
+
+export const screenOf = (width, height = 800) => ({ viewport: { width, height } });
+export const PHONE = { ...screenOf(390), hasTouch: true, isMobile: true };
+export const NO_SCRIPT = { javaScriptEnabled: false };
+/** 滑らかなスクロールは終わるまで待たされるので、それが関わるテストでだけ使う。 */
+export const ANIMATED = { reducedMotion: "no-preference" };
+
+/** キャッシュのない新しいページを使う。addInitScript、route、clock は取り消せないので、使うならこれを指定する。 */
+export const FRESH = { storageState: { cookies: [], origins: [] } };
+
+/** 狭く暗い画面と、広く明るい画面。広く明るい画面はほかのテストが使うので、ふだんは試さない。 */
+export const LOOKS = sample(
+  [
+    { ...screenOf(390), colorScheme: "dark" },
+    { ...screenOf(1280), colorScheme: "light" },
+  ],
+  1,
+);
+
+/** 今のテストの間に、ページの出した誤りと、外のホストへの通信。 */
+let complaints = [];
+
+async function openPage(options) {
+  const page = await browser.newPage({ baseURL: site.base, ...options });
+  page.on("pageerror", (error) => complaints.push(String(error)));
+  // 届かなかったリクエストも、コンソールに出る。
+  page.on("console", (message) => {
+    if (message.type() !== "info") complaints.push(`${message.text()} ${message.location().url}`);
+  });
+  page.on("request", (request) => {
+    const url = request.url();
+    if (/^https?:\/\/(?!127\.0\.0\.1:)/.test(url)) complaints.push(`外へ: ${url}`);
+  });
+  return page;
+}
+
+let shared;
+
+/** テストが使い回すページを、初めての訪問と同じ状態にして返す。新しく開くより、CPU 時間が半分で済む。 */
+async function reusePage({ viewport, ...media }) {
+  if (!shared) {
+    const page = await openPage();
+    const refuse = () => assert.fail("あとのテストに残るので、scenario に FRESH を指定する");
+    Object.assign(page, { addInitScript: refuse, route: refuse });
+    page.clock.install = refuse;
+    shared = { page, devtools: await page.context().newCDPSession(page) };
+  }
+  const { page, devtools } = shared;
+  await page.goto("about:blank");
+  await devtools.send("Storage.clearDataForOrigin", {
+    origin: site.base,
+    storageTypes: "local_storage",
+  });
+  await devtools.send("Page.resetNavigationHistory");
+  await page.mouse.move(0, 0);
+  await page.setViewportSize(viewport);
+  await page.emulateMedia({ media: null, forcedColors: null, ...media });
+  return page;
+}
+
+const DEFAULTS = { ...screenOf(1280, 900), colorScheme: "light", reducedMotion: "reduce" };
+
+/**
+ * 初めて本を訪れた読者のページを、`act` に渡すテスト。その間、ページは誤りを出してはならない。
+ * 名前と `act` の間には、Playwright の newPage に渡す設定を置ける。わざと起こす誤りは、その `tolerate` に書く。
+ */
+export function scenario(name, ...rest) {
+  const act = rest.pop();
+  const { tolerate, ...options } = { ...DEFAULTS, ...rest[0] };
+  // あとから変えられるのは、画面の大きさと、メディアの設定だけである。
+  const canReuse = Object.keys(options).every((key) => key in DEFAULTS);
+  test(name, async (t) => {
+    const page = await (canReuse ? reusePage(options) : openPage(options));
+    if (!canReuse) t.after(() => page.close());
+    complaints = [];
+    await act(page, t);
+    assert.deepEqual(
+      complaints.filter((complaint) => !tolerate?.test(complaint)),
+      [],
+    );
+  });
+}

@@ -1,0 +1,65 @@
+// 紙に刷ったときの、ページ番号、リンク、解答、チェックリスト。
+import assert from "node:assert/strict";
+import { scenario } from "./lib/scenario.mjs";
+
+const textAfter = (link) =>
+  link.evaluate((element) => getComputedStyle(element, "::after").content);
+
+scenario("ページに番号があり、外へのリンクのアドレスと、畳んだ解答が読める", async (page) => {
+  await page.emulateMedia({ media: "print" });
+  await page.goto("solutions.html");
+  // ブラウザの読めなかった規則は、ここに出てこない。
+  const rules = await page.evaluate(() =>
+    [...document.styleSheets].flatMap((sheet) =>
+      Array.from(sheet.cssRules, (rule) => rule.cssText),
+    ),
+  );
+  assert.match(rules.join(), /@bottom-center \{[^}]*counter\(page\)/);
+  const code = await page.locator("main > details pre").first().boundingBox();
+  assert.ok(code.height > 50, "解答が畳まれたままである");
+  assert.ok(await page.locator(".copy").first().isHidden());
+
+  await page.locator("main").evaluate((main) => {
+    main.insertAdjacentHTML(
+      "beforeend",
+      '<p><a class="outside" href="https://example.com/a">例</a></p>',
+    );
+  });
+  assert.equal(await textAfter(page.locator(".outside")), '"(https://example.com/a)"');
+  await page.goto("references.html");
+  assert.equal(
+    await textAfter(page.locator('main a[href^="http"]').first()),
+    '" "',
+    "アドレスが二度出る",
+  );
+});
+
+/** ページの中で動かす。行ごとに、頭に印の欄があるかと、右に証拠を書く欄があるかを返す。 */
+function findBlanks(lines) {
+  const hasBlank = (line, pseudo, leastWidth) => {
+    const { content, width, borderBottomWidth } = getComputedStyle(line, pseudo);
+    return (
+      content !== "none" && parseFloat(width) > leastWidth && parseFloat(borderBottomWidth) > 0
+    );
+  };
+  return lines.flatMap((line) => [hasBlank(line, "::before", 8), hasBlank(line, "::after", 80)]);
+}
+
+scenario(
+  "チェックリストは A4 の 1 枚に収まり、印の欄と証拠を書く欄は、紙にだけある",
+  async (page) => {
+    await page.goto("checklist.html");
+    const blanks = async () => new Set(await page.locator(".checklist li").evaluateAll(findBlanks));
+    assert.deepEqual(await blanks(), new Set([false]), "画面に、書き込めそうな欄が出ている");
+    await page.emulateMedia({ media: "print" });
+    assert.deepEqual(await blanks(), new Set([true]), "欄のない行がある");
+    assert.ok(await page.locator(".screen-only").isHidden(), "画面のための文が刷られる");
+
+    // 書体の幅はマシンによって違う。あふれる手前で気づけるように、少し大きくしても収まることを見る。
+    for (const scale of [1, 1.05]) {
+      const pdf = await page.pdf({ format: "A4", preferCSSPageSize: true, scale });
+      const sheets = pdf.toString("latin1").match(/\/Type\s*\/Page\b/g);
+      assert.equal(sheets.length, 1, `倍率 ${scale}: 1 枚に収まらない。問いを短くするか、減らす`);
+    }
+  },
+);

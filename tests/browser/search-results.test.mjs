@@ -1,0 +1,302 @@
+// 検索の結果。あるものを見つけ、ないものを見つけない。索引を読むのは重いので、1 つのページで続けて試す。
+import assert from "node:assert/strict";
+import {
+  ABSENT,
+  FOUND,
+  LOOKALIKES,
+  MENDED,
+  QUESTIONS,
+  REPORTS,
+  UNRELATED,
+} from "./lib/queries.mjs";
+import { probe } from "./lib/page.mjs";
+import { ANIMATED, sample, scenario } from "./lib/scenario.mjs";
+import { chapters, readBuilt } from "./lib/site.mjs";
+
+const GLOSSARY = "glossary.html";
+const CARDS = "incident_cards.html";
+
+const hits = (text, pattern) => text.search(pattern) >= 0;
+/** 用語集の見出しから、括弧の中の英語を除く。 */
+const termOf = ({ heading }) => heading.split("(")[0];
+/** 別名を比べるときの形。字の幅、大文字と小文字、空白、長音、かぎ括弧を区別しない。 */
+const plain = (text) =>
+  text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[\sー「」]/g, "");
+
+/** 1 つの言葉の結果を、別に数えた節と比べる。`patterns` は、すべてが当たるべき正規表現である。 */
+function assertFound({ sections, terms }, words, patterns, { said, results }) {
+  const hitsAll = (...texts) =>
+    patterns.every((pattern) => texts.some((text) => hits(text, pattern)));
+  const named = terms.filter(({ term, english }) => hitsAll(`${term}(${english})`));
+  // 用語集の項目が出れば、用語集のページそのものは出ない。
+  const expected = sections.filter(
+    ({ path, heading, body }) => hitsAll(heading, body) && !(named.length > 0 && path === GLOSSARY),
+  );
+  // そろう節が少なければ、近いものが続く。比べるのは、そろう節までである。
+  const count = Number((said.match(/言葉の揃う (\d+) 節/) ?? said.match(/(\d+) 件/))?.[1] ?? 0);
+  const exact = results.slice(0, count);
+  assert.ok(
+    exact.every(({ isMarked, heading }) => isMarked && heading),
+    `${words}: 印か見出しのない結果がある`,
+  );
+  assert.deepEqual(
+    exact.slice(0, named.length).map(termOf).sort(),
+    named.map(({ term }) => term).sort(),
+    words,
+  );
+
+  const found = [];
+  let splitHits = 0;
+  for (const { path, id, chapter, heading } of exact.slice(named.length)) {
+    const section = expected.find((section) => section.path === path && section.id === id);
+    if (section) {
+      found.push(section);
+      continue;
+    }
+    // 2 つ以上の言葉は、章の題と見出しに分かれて当たってもよい。
+    assert.ok(
+      patterns.length > 1 && hitsAll(`${chapter} ${heading}`.normalize("NFKC")),
+      `${words}: ${heading}`,
+    );
+    splitHits += 1;
+  }
+  assert.equal(count - splitHits - named.length, expected.length, `${words}: ${said}`);
+  assert.ok(words === "「トークンmax」" || expected.length > 0, `${words}: 1 つも見つからない`);
+
+  // 見出しに当たる節と、言葉を説明している節が、先に並ぶ。
+  const leads = ({ heading, defined }) =>
+    patterns.every(
+      (pattern) =>
+        hits(heading, pattern) || defined.some((term) => term.match(pattern)?.[0] === term),
+    );
+  const leaders = expected.filter(leads).length;
+  assert.ok(found.slice(0, leaders).every(leads), `${words}: 見出しに当たったものが、後ろにある`);
+}
+
+/** aliases.toml の別名。`name` は読者の言葉で、`to` は本の言葉である。 */
+function* listAliases(tables) {
+  for (const kind of ["called", "treated", "written"]) {
+    for (const [to, names] of Object.entries(tables[kind])) {
+      for (const name of names.split("、")) yield { kind, name, to };
+    }
+  }
+}
+
+/** 別名への答えが、本での呼び方を告げ、その言葉のある節を、カードのほかでは初めに出しているか。 */
+function leadsToBookWords({ sections, terms }, { name, to }, { said, results }) {
+  const first = results.find(({ path }) => path !== CARDS);
+  if (!first?.isMarked || !said.includes(`「${name}」`)) return false;
+  const term = terms.find(({ term }) => first.path === GLOSSARY && termOf(first) === term);
+  const place = term ?? sections.find(({ path, id }) => path === first.path && id === first.id);
+  const text = plain(Object.values(place).join("\n"));
+  return to
+    .replace(/[「」]/g, "")
+    .split(" ")
+    .every((word) => said.includes(`「${word}」`) && text.includes(plain(word)));
+}
+
+/** ページの中で動かす。見出し `id` の節の初めの印を返す。節に印がなければ、見出しを返す。 */
+function firstMarkOf(id) {
+  const heading = document.getElementById(id);
+  const places = [...document.querySelectorAll("mark.hit, h1, h2, h3, h4, h5, h6")];
+  const next = places[places.indexOf(heading) + 1];
+  return next?.matches("mark") ? next : heading;
+}
+
+scenario("検索の結果", ANIMATED, async (page, t) => {
+  await page.goto(CARDS);
+  const book = await probe(page, "sections", chapters);
+  const askAll = async (queries) => JSON.parse(await probe(page, "search", queries));
+  const ask = async (words) => (await askAll([words]))[0];
+  const topOf = async (words) => (await ask(words)).results.slice(0, 3).map(({ place }) => place);
+
+  await t.test(
+    "言葉ごとに、別に数えた節だけが、用語集、言葉の説明か見出し、本文の順に並ぶ",
+    async () => {
+      for (const [words, ...patterns] of FOUND) {
+        assertFound(book, words, patterns, await ask(words));
+      }
+    },
+  );
+
+  await t.test("ない言葉では何も見つけず、次に打つものを言う", async () => {
+    for (const { said, results } of await askAll(ABSENT)) {
+      assert.match(said, /^「[^「].*出てこない。短くするか、別の言葉で探す。/);
+      assert.deepEqual(results, [], said);
+    }
+  });
+
+  await t.test("打ち間違い、送りがなの違い、続けて打った言葉は、直して探したと言う", async () => {
+    for (const [words, mended] of Object.entries(MENDED)) {
+      const { said, results } = await ask(words);
+      const quoted = `「${mended.replaceAll(" ", "」「")}」`;
+      assert.ok(said.includes(`「${words}」は見つからないので、${quoted}で探した。`), said);
+      const direct = await ask(mended);
+      assert.deepEqual(
+        results.map(({ place }) => place),
+        direct.results.map(({ place }) => place),
+        words,
+      );
+    }
+  });
+
+  await t.test("どの別名でも、本での呼び方が分かり、本の言葉の出てくる節が初めに出る", async () => {
+    const tables = await page.evaluate(() => window.searchData.aliases);
+    // 用語集の見出しは、本の言葉なので、別名としては働かない。
+    const aliases = [...listAliases(tables)].filter(
+      ({ name }) => !book.terms.some(({ term }) => term === name),
+    );
+    const answers = await askAll(aliases.map(({ name }) => name));
+    const lost = aliases.filter((alias, index) => !leadsToBookWords(book, alias, answers[index]));
+    assert.deepEqual(
+      lost,
+      [],
+      "theme/aliases.toml の左の言葉が、本に出てこない。今の本文の言葉に直す",
+    );
+
+    const names = aliases.map(({ name }) => plain(name));
+    assert.deepEqual(
+      names.filter((name, index) => names.indexOf(name) !== index),
+      [],
+      "同じ別名が二度ある",
+    );
+    assert.deepEqual(
+      aliases.filter(({ kind, to }) => kind === "called" && to.includes(" ")),
+      [],
+      "呼び名は、一続きの言葉にする",
+    );
+  });
+
+  await t.test("別名は当たりを足すだけで、打った言葉の当たりも初めの 3 つに残る", async () => {
+    for (const words of ["cron", "unlock"]) {
+      const [own] = await topOf(`「${words}」`);
+      assert.ok((await topOf(words)).includes(own), words);
+      assert.ok((await ask(words)).said.startsWith(`「${words}」`), words);
+    }
+  });
+
+  await t.test(
+    "読者の問いには答えるページが、障害を述べた文にはそのカードが、初めの 3 つに入る",
+    async () => {
+      for (const [words, path] of Object.entries(QUESTIONS)) {
+        const top = await topOf(words);
+        assert.ok(
+          path ? top.some((place) => place.startsWith(path)) : top.length === 0,
+          `${words}: ${top}`,
+        );
+      }
+      for (const [words, id] of Object.entries(REPORTS)) {
+        assert.ok((await topOf(words)).includes(`${CARDS}#${id}`), words);
+      }
+    },
+  );
+
+  await t.test("語や識別子の一部では、カードを選ばない", async () => {
+    for (const [words, id] of Object.entries(LOOKALIKES)) {
+      const [first] = (await ask(words)).results;
+      assert.equal(first?.path === CARDS ? first.id : "", id, words);
+    }
+  });
+
+  await t.test("よく合う節がないときだけ、そう言って「障害のとき」へ案内する", async () => {
+    const queries = [...Object.keys(REPORTS), "TTLは何秒にすればいい", "リース", ...UNRELATED];
+    const answers = await askAll(queries);
+    assert.deepEqual(
+      queries.filter((_, index) => answers[index].isGuided),
+      UNRELATED,
+    );
+    assert.match(answers.at(-1).said, /^よく合う節はない。/);
+    assert.equal(await page.locator("#search-status a").getAttribute("href"), "incident.html");
+  });
+
+  await t.test("本にない言葉は、除いて探したと言い、結果を変えない", async () => {
+    for (const [words, rest] of [
+      ["二重取得 xyzzy", "二重取得"],
+      ["Laravel xyzzy 二重実行 リース", "Laravel 二重実行 リース"],
+      ["xyzzy で残高の更新が消えてしまう", "残高の更新が消えてしまう"],
+    ]) {
+      assert.match((await ask(words)).said, /「xyzzy」はこの本に出てこないので、除いて探した。/);
+      const top = await topOf(words);
+      assert.equal(top.length, 3, words);
+      assert.deepEqual(top, await topOf(rest), words);
+    }
+  });
+
+  await t.test(
+    "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
+    async () => {
+      const logs = await page.locator(".card dd:first-of-type li > code").evaluateAll((codes) =>
+        codes.map((code) => ({
+          message: code.textContent.replaceAll("…", "42"),
+          id: code.closest(".card").previousElementSibling.id,
+        })),
+      );
+      assert.ok(logs.length > 0);
+      for (const { message, id } of logs) {
+        const [first] = await topOf(`本番で 02:00:01 ERROR ${message} が出る`);
+        assert.equal(first, `${CARDS}#${id}`, message);
+      }
+    },
+  );
+
+  await t.test("用語集の項目は初めに出て、その行へ飛ぶ", async () => {
+    for (const { id, term, text } of book.terms) {
+      const [first] = (await ask(term)).results;
+      assert.equal(first.place, `${GLOSSARY}#${id}`);
+      assert.equal(termOf(first), term);
+      assert.ok(first.context.includes(text.slice(0, 30)), term);
+    }
+  });
+
+  await t.test("索引の指す見出しは、すべてページにあり、部と章の番号は索引に入らない", async () => {
+    const json = await page.evaluate(() => JSON.stringify(window.searchData.pages));
+    assert.doesNotMatch(json, /部 ロックを作る/);
+    assert.match(readBuilt("fencing.html"), /<h1 id="フェンシングトークン"/);
+    const indexed = JSON.parse(json);
+    assert.deepEqual(
+      indexed.map(([path]) => path),
+      chapters,
+    );
+    for (const [path, , sections, terms] of indexed) {
+      assert.equal(terms.length > 0, path === GLOSSARY, path);
+      const html = readBuilt(path);
+      const ids = [...sections.map(([id]) => id), ...terms.map(({ id }) => id)];
+      assert.deepEqual(
+        ids.filter((id) => id && !html.includes(` id="${id}"`)),
+        [],
+        path,
+      );
+    }
+  });
+
+  // ほかのページへ移るので、最後に置く。
+  await t.test("飛んだ先では、数えたとおりのところに印がつき、節の初めの印が見える", async () => {
+    const singles = sample(
+      FOUND.filter((query) => query.length === 2),
+      7,
+    );
+    const answers = await askAll(singles.map(([words]) => words));
+    for (const [index, [words, pattern]] of singles.entries()) {
+      const last = answers[index].results.at(-1);
+      if (!last) continue;
+      const texts = book.sections
+        .filter(({ path }) => path === last.path)
+        .flatMap(({ heading, body }) => [heading, body]);
+      const count = texts.flatMap((text) => [...text.matchAll(pattern)]).length;
+      await page.goto(last.href);
+      assert.match(await page.textContent("#search-marks"), new RegExp(` ${count} か所`), words);
+      const mark = await page.evaluateHandle(firstMarkOf, last.id);
+      await page.waitForFunction((mark) => {
+        const { top, bottom } = mark.getBoundingClientRect();
+        return (
+          mark.checkVisibility() &&
+          top >= document.querySelector(".bar").offsetHeight &&
+          bottom <= innerHeight
+        );
+      }, mark);
+    }
+  });
+});
