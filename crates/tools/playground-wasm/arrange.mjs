@@ -4,113 +4,163 @@
 //   node arrange.mjs rank ファイル     似た関数が隣り合う順の番号を、関数の名前にする
 import { readFileSync, writeFileSync } from "node:fs";
 
-const [CUSTOM, CODE, FUNCTION_NAMES] = [0, 10, 1];
-/** 戻らない関数。ページにはパニックの文を出す先がなく、どのみちトラップで終わる。 */
-const PANICS =
-  /^_RI?Nv\w*?_(4core(9panicking|6option13\w+_failed|6result13unwrap_failed|5slice5index16slice_index_fail|3str16slice_error_fail)|5alloc(5alloc18handle_alloc_error|7raw_vec(12handle_error|17capacity_overflow)))/;
+/** WebAssembly のバイナリ形式の、ヘッダーのバイト数と、セクションの番号。 */
+const HEADER_SIZE = 8;
+const CUSTOM_SECTION = 0;
+const CODE_SECTION = 10;
+const FUNCTION_NAMES = 1;
+
+/** 戻らない関数の、マングルした名前。ページにはパニックの文を出す先がなく、どのみちトラップで終わる。 */
+const PANIC_PATHS = [
+  "4core9panicking",
+  "4core6option13\\w+_failed",
+  "4core6result13unwrap_failed",
+  "4core5slice5index16slice_index_fail",
+  "4core3str16slice_error_fail",
+  "5alloc5alloc18handle_alloc_error",
+  "5alloc7raw_vec12handle_error",
+  "5alloc7raw_vec17capacity_overflow",
+];
+const PANICS = new RegExp(`^_RI?Nv\\w*?_(${PANIC_PATHS.join("|")})`);
 /** ローカル変数なし、`unreachable`、`end`。 */
 const TRAP = Buffer.from([0x00, 0x00, 0x0b]);
+
 /** 似ているかを比べる断片のバイト数。 */
-const GRAM = 6;
+const FRAGMENT_SIZE = 6;
 /** これより多くの関数にある断片は、どこに置いても近くにあるので数えない。 */
 const COMMON = 40;
 /** 直前の何バイトと比べるか。 */
 const WINDOW = 12_000;
 
-const leb = (n) => Buffer.from(n < 128 ? [n] : [(n & 127) | 128, ...leb(n >>> 7)]);
+/** LEB128。下の桁から 7 ビットずつ書き、続きがあれば最上位のビットを立てる。 */
+function leb(number) {
+  if (number < 128) return Buffer.from([number]);
+  return Buffer.from([128 + (number % 128), ...leb(number >>> 7)]);
+}
 const sized = (bytes) => Buffer.concat([leb(bytes.length), bytes]);
 const vector = (items) => Buffer.concat([leb(items.length), ...items]);
 
-function reader(bytes) {
-  let at = 0;
-  const number = () => (bytes[at++] < 128 ? bytes[at - 1] : bytes[at - 1] - 128 + 128 * number());
-  const chunk = (length = number()) => bytes.subarray(at, (at += length));
-  const vector = (item) => Array.from({ length: number() }, item);
-  const sections = () =>
-    at < bytes.length ? [{ id: number(), bytes: chunk() }, ...sections()] : [];
-  return { number, chunk, vector, sections };
+/** バイト列を、前から順に読む。 */
+class Reader {
+  constructor(bytes) {
+    this.rest = bytes;
+  }
+
+  take(length) {
+    const taken = this.rest.subarray(0, length);
+    this.rest = this.rest.subarray(length);
+    return taken;
+  }
+
+  number() {
+    const [byte] = this.take(1);
+    return byte < 128 ? byte : byte - 128 + 128 * this.number();
+  }
+
+  sized() {
+    return this.take(this.number());
+  }
+
+  vector(readItem) {
+    return Array.from({ length: this.number() }, readItem);
+  }
+
+  sections() {
+    const sections = [];
+    while (this.rest.length > 0) sections.push({ id: this.number(), bytes: this.sized() });
+    return sections;
+  }
 }
 
-function fragments(body) {
-  const starts = Array.from({ length: Math.max(body.length - GRAM + 1, 0) }, (_, at) => at);
-  return new Set(starts.map((at) => body.readUIntLE(at, GRAM)));
+function fragmentsOf(body) {
+  const fragments = new Set();
+  for (let start = 0; start + FRAGMENT_SIZE <= body.length; start += 1) {
+    fragments.add(body.readUIntLE(start, FRAGMENT_SIZE));
+  }
+  return fragments;
 }
 
 /** gzip は近くの繰り返ししか縮められない。直前に置いた関数と珍しい断片を多く共有する関数を、次に置く。 */
 function order(bodies) {
-  const owners = new Map();
-  const all = bodies.map((body, index) => ({
+  const unplaced = bodies.map((body, index) => ({
     index,
     size: body.length,
-    fragments: fragments(body),
+    fragments: fragmentsOf(body),
     score: 0,
   }));
-  for (const it of all) {
-    for (const fragment of it.fragments) {
-      if (!owners.has(fragment)) owners.set(fragment, { near: 0, functions: [] });
-      owners.get(fragment).functions.push(it);
+  /** 断片から、それを持つ関数と、そのうち窓の中にあるものの数を引く。 */
+  const usage = new Map();
+  for (const func of unplaced) {
+    for (const fragment of func.fragments) {
+      if (!usage.has(fragment)) usage.set(fragment, { owners: [], inWindow: 0 });
+      usage.get(fragment).owners.push(func);
     }
   }
-  let nearBytes = 0;
-  const count = ({ size, fragments }, sign) => {
-    nearBytes += sign * size;
-    for (const fragment of fragments) {
-      const entry = owners.get(fragment);
-      const changed = !entry.near !== !(entry.near += sign);
-      if (changed && entry.functions.length <= COMMON)
-        for (const it of entry.functions) it.score += sign / entry.functions.length;
+
+  let windowSize = 0;
+  /** 関数を窓に入れる(`sign` が 1)か、出す(-1)。窓に現れた断片と消えた断片の分だけ、持ち主の点を変える。 */
+  function slide(func, sign) {
+    windowSize += sign * func.size;
+    for (const fragment of func.fragments) {
+      const used = usage.get(fragment);
+      const wasAbsent = used.inWindow === 0;
+      used.inWindow += sign;
+      const hasChanged = wasAbsent || used.inWindow === 0;
+      if (!hasChanged || used.owners.length > COMMON) continue;
+      for (const owner of used.owners) owner.score += sign / used.owners.length;
     }
-  };
+  }
+
   // 小さな関数は、偶然の一致でも割合が高くなるので、割り引く。
-  const likeness = (it) => it.score / (it.fragments.size + 20);
-  const [placed, near] = [[], []];
-  while (all.length) {
-    const best = all.reduce((best, it) => (likeness(it) > likeness(best) ? it : best));
-    all.splice(all.indexOf(best), 1);
+  const likeness = (func) => func.score / (func.fragments.size + 20);
+  const placed = [];
+  const recent = [];
+  while (unplaced.length > 0) {
+    const best = unplaced.reduce((best, func) => (likeness(func) > likeness(best) ? func : best));
+    unplaced.splice(unplaced.indexOf(best), 1);
     placed.push(best.index);
-    near.push(best);
-    count(best, 1);
-    while (nearBytes > WINDOW && near.length > 1) count(near.shift(), -1);
+    recent.push(best);
+    slide(best, 1);
+    while (windowSize > WINDOW && recent.length > 1) slide(recent.shift(), -1);
   }
   return placed;
 }
 
+/** name セクションから、関数の番号と名前の対応を読む。 */
+function readNames(bytes) {
+  const section = new Reader(bytes);
+  // 先頭は、セクション自身の名前である。
+  section.sized();
+  const names = new Reader(section.sections().find(({ id }) => id === FUNCTION_NAMES).bytes);
+  return new Map(names.vector(() => [names.number(), String(names.sized())]));
+}
+
+/** 関数の名前 `names` だけを持つ、name セクション。 */
+function writeNames(names) {
+  const entries = names.map((name, index) => Buffer.concat([leb(index), sized(Buffer.from(name))]));
+  return Buffer.concat([sized(Buffer.from("name")), leb(FUNCTION_NAMES), sized(vector(entries))]);
+}
+
 const [task, file] = process.argv.slice(2);
-const wasm = readFileSync(file);
-const sections = reader(wasm.subarray(8)).sections();
-const code = sections.find(({ id }) => id === CODE);
-const custom = sections.find(
-  ({ id, bytes }) => id === CUSTOM && `${reader(bytes).chunk()}` === "name",
+const wasm = new Reader(readFileSync(file));
+const header = wasm.take(HEADER_SIZE);
+const sections = wasm.sections();
+const codeSection = sections.find(({ id }) => id === CODE_SECTION);
+const nameSection = sections.find(
+  ({ id, bytes }) => id === CUSTOM_SECTION && String(new Reader(bytes).sized()) === "name",
 );
-const inCode = reader(code.bytes);
 // 何もインポートしないので、関数の番号は、本体の並びの番号と同じである。
-const bodies = inCode.vector(() => inCode.chunk());
+const code = new Reader(codeSection.bytes);
+const bodies = code.vector(() => code.sized());
 
 if (task === "snip") {
-  const inCustom = reader(custom.bytes);
-  inCustom.chunk();
-  const inNames = reader(inCustom.sections().find(({ id }) => id === FUNCTION_NAMES).bytes);
-  const names = new Map(inNames.vector(() => [inNames.number(), `${inNames.chunk()}`]));
-  code.bytes = vector(
-    bodies.map((body, index) => sized(PANICS.test(names.get(index)) ? TRAP : body)),
-  );
+  const names = readNames(nameSection.bytes);
+  const snipped = bodies.map((body, index) => (PANICS.test(names.get(index)) ? TRAP : body));
+  codeSection.bytes = vector(snipped.map(sized));
 } else {
-  const ranks = new Map(
-    order(bodies).map((index, rank) => [index, `f${`${rank}`.padStart(6, "0")}`]),
-  );
-  const names = bodies.map((_, index) =>
-    Buffer.concat([leb(index), sized(Buffer.from(ranks.get(index)))]),
-  );
-  custom.bytes = Buffer.concat([
-    sized(Buffer.from("name")),
-    leb(FUNCTION_NAMES),
-    sized(vector(names)),
-  ]);
+  const placed = order(bodies);
+  const ranks = bodies.map((_, index) => String(placed.indexOf(index)).padStart(6, "0"));
+  nameSection.bytes = writeNames(ranks.map((rank) => `f${rank}`));
 }
-writeFileSync(
-  file,
-  Buffer.concat([
-    wasm.subarray(0, 8),
-    ...sections.flatMap(({ id, bytes }) => [leb(id), sized(bytes)]),
-  ]),
-);
+const encoded = sections.flatMap(({ id, bytes }) => [leb(id), sized(bytes)]);
+writeFileSync(file, Buffer.concat([header, ...encoded]));

@@ -14,97 +14,111 @@ const SMALL = 1000;
 const [built, check] = process.argv.slice(2);
 const wasm = readFileSync(built);
 
+/** 今のスクリプトの中の、圧縮した WebAssembly。ビルドしたものと中身が違えば、null を返す。 */
+function reusableGzip() {
+  if (!existsSync(SCRIPT)) return null;
+  const [, base64] = readFileSync(SCRIPT, "utf8").split('"');
+  if (!base64) return null;
+  const gzip = Buffer.from(base64, "base64");
+  return gunzipSync(gzip).equals(wasm) ? gzip : null;
+}
+
 // 圧縮の結果は zopfli のバージョンで変わるので、展開して比べ、同じなら書き直さない。
-const packed = existsSync(SCRIPT) && readFileSync(SCRIPT, "utf8").match(/"(.*)"/)?.[1];
-const isSame = Boolean(packed) && gunzipSync(Buffer.from(packed, "base64")).equals(wasm);
+const reusable = reusableGzip();
 if (check) {
-  if (!isSame)
+  if (!reusable) {
     console.error(
       `${SCRIPT} が、今のコードからビルドしたものと違う。--check を外して動かし、コミットする。`,
     );
-  process.exit(isSame ? 0 : 1);
+  }
+  process.exit(reusable ? 0 : 1);
 }
 
 const answer = instantiate(wasm);
+/** 記録する、要求と答え。 */
 const answers = new Map();
 
+/** 尋ねて、記録する。 */
 function ask(request) {
   if (!answers.has(request)) answers.set(request, answer(request));
   return JSON.parse(answers.get(request));
 }
 
-/** 設定と手を、課題の名前で決まる乱数で選ぶ。途中の局面は、最後の図に含まれるので記録しない。 */
+/** 設定と手を、アドレスで決まる乱数で選ぶ。途中の局面は、最後の図に含まれるので記録しない。 */
 function walk(id, length) {
-  const pick = (from, seed) =>
-    from[parseInt(hash(`${length} ${seed}`).slice(4, 12), 16) % from.length];
-  const peek = (address) => {
-    const isKept = answers.has(`view ${address}`);
-    const view = ask(`view ${address}`);
-    if (!isKept) answers.delete(`view ${address}`);
-    return view;
+  const peek = (address) => JSON.parse(answer(`view ${address}`));
+  const pick = (choices, seed) => {
+    const random = parseInt(hash(`${length} ${seed}`).slice(4, 12), 16);
+    return choices[random % choices.length];
   };
+
   let view = ask(`view ${id}`);
-  for (const at of view.settings.keys())
-    view = peek(pick(view.settings[at].choices, `${at} ${view.address}`)[1]);
-  while (view.played.length < length && view.moves.length)
-    view = peek(view.next + pick(view.moves, `${view.address}.`).key);
+  for (const index of view.settings.keys()) {
+    const [, address] = pick(view.settings[index].choices, `${index} ${view.address}`);
+    view = peek(address);
+  }
+  while (view.played.length < length && view.moves.length > 0) {
+    const { key } = pick(view.moves, `${view.address}.`);
+    view = peek(view.next + key);
+  }
   return ask(`view ${view.address}`);
 }
 
-function record({ id, designs }) {
+function recordLevel({ id, designs }) {
   const verdicts = designs.map(({ address }) => ask(`judge ${address.split("/")[0]}`));
-  const [view] = designs.map(({ address }) => ask(`view ${address}`));
-  const [short] = WALKS.map((length) => walk(id, length));
-  if (designs.length && verdicts.every(({ states }) => states < SMALL)) {
-    for (const address of [view.undo ?? view.address, short.address]) ask(`advise ${address}`);
+  const views = designs.map(({ address }) => ask(`view ${address}`));
+  const walks = WALKS.map((length) => walk(id, length));
+  if (designs.length === 0 || !verdicts.every(({ states }) => states < SMALL)) return;
+  ask(`advise ${views[0].undo ?? views[0].address}`);
+  ask(`advise ${walks[0].address}`);
+}
+
+/** 2 つのつまみの、両端と初めの値の組を尋ねる。範囲の外の値も 1 つ試す。 */
+function recordSlider({ id, knobs }) {
+  const [firsts, seconds] = knobs.map(({ min, start, max }) =>
+    [min, start, max].map((millis) => millis / 1000),
+  );
+  for (const first of firsts) {
+    for (const second of [...seconds, -1]) ask(`slide ${id} ${first} ${second}`);
   }
 }
 
-/** `種類__名前.snap` の中身に、名前を足したもの。 */
-const pinned = (kind) =>
-  readdirSync(SNAPSHOTS)
-    .sort()
-    .flatMap((file) => {
-      const id = file.match(`^${kind}__(.*)\\.snap$`)?.[1];
-      return id
-        ? { id, ...JSON.parse(readFileSync(`${SNAPSHOTS}/${file}`, "utf8").split("\n---\n")[1]) }
-        : [];
-    });
-
-const levels = pinned("levels");
-levels.forEach(record);
-
-for (const { id, knobs } of pinned("sliders")) {
-  const [firsts, seconds] = knobs.map(({ min, start, max }) => [
-    min / 1000,
-    start / 1000,
-    max / 1000,
-  ]);
-  for (const first of firsts)
-    for (const second of [...seconds, -1]) ask(`slide ${id} ${first} ${second}`);
+/** 読めない要求と、正しいアドレス `address` を壊したものを尋ねる。 */
+function recordMistakes({ address }) {
+  ask("?");
+  const broken = [
+    address.slice(0, -1),
+    `${address}.x`,
+    address.replace("/", "~<b>=錠/"),
+    "<img src=x>",
+    "/~=.",
+  ];
+  for (const mistake of broken) ask(`view ${mistake}`);
 }
 
-const { address } = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
-const broken = [
-  address.slice(0, -1),
-  `${address}.x`,
-  address.replace("/", "~<b>=錠/"),
-  "<img src=x>",
-  "/~=.",
-];
-for (const request of ["?", ...broken.map((it) => `view ${it}`)]) ask(request);
+/** `種類__名前.snap` の中身に、名前を足したもの。 */
+function readSnapshots(kind) {
+  const snapshots = [];
+  for (const file of readdirSync(SNAPSHOTS).sort()) {
+    const id = file.match(`^${kind}__(.*)\\.snap$`)?.[1];
+    if (!id) continue;
+    const [, json] = readFileSync(`${SNAPSHOTS}/${file}`, "utf8").split("\n---\n");
+    snapshots.push({ id, ...JSON.parse(json) });
+  }
+  return snapshots;
+}
 
-const gzipped = isSame
-  ? Buffer.from(packed, "base64")
-  : execFileSync("zopfli", ["--i8", "-c", built]);
+const levels = readSnapshots("levels");
+levels.forEach(recordLevel);
+readSnapshots("sliders").forEach(recordSlider);
+recordMistakes(levels.flatMap(({ designs }) => designs).find(({ par }) => par));
+
+const gzip = reusable ?? execFileSync("zopfli", ["--i8", "-c", built]);
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */
-window.engineWasm = "${gzipped.toString("base64")}";
+window.engineWasm = "${gzip.toString("base64")}";
 `;
 writeFileSync(SCRIPT, script);
-writeFileSync(
-  TRANSCRIPT,
-  [hash(script), ...[...answers].map((entry) => line(...entry)), ""].join("\n"),
-);
-console.log(
-  `${SCRIPT}: ${wasm.length} バイト、圧縮して ${gzipped.length} バイト。${answers.size} 個の答えを記録した。`,
-);
+const lines = Array.from(answers, ([request, json]) => line(request, json));
+writeFileSync(TRANSCRIPT, [hash(script), ...lines, ""].join("\n"));
+console.log(`${SCRIPT}: ${wasm.length} バイト、圧縮して ${gzip.length} バイト。`);
+console.log(`${answers.size} 個の答えを記録した。`);

@@ -8,8 +8,9 @@ export const TRANSCRIPT = new URL("transcript.txt", import.meta.url);
 /** UTF-8 の FNV-1a(64 ビット)。 */
 export function hash(text) {
   let sum = 0xcbf29ce484222325n;
-  for (const byte of Buffer.from(text))
+  for (const byte of Buffer.from(text)) {
     sum = BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n);
+  }
   return sum.toString(16).padStart(16, "0");
 }
 

@@ -14,16 +14,14 @@ const refused = (error) => {
 
 serve(
   {
-    acquire(waitMs) {
+    async acquire(waitMs) {
       const retries = { retries: Math.ceil(waitMs / RETRY_MS), minTimeout: RETRY_MS, factor: 1 };
-      return lockfile
-        .lock(`${process.env.LOCK_DIR}/${NAME}`, {
-          stale,
-          retries,
-          realpath: false,
-          onCompromised: lost,
-        })
-        .then((granted) => (release = granted), refused);
+      const options = { stale, retries, realpath: false, onCompromised: lost };
+      const granted = await lockfile
+        .lock(`${process.env.LOCK_DIR}/${NAME}`, options)
+        .catch(refused);
+      if (granted) release = granted;
+      return granted;
     },
     release: () => release?.().then(() => true, refused),
   },

@@ -5,7 +5,8 @@ const { NAME, TTL_MS, connectRedis, library, serve } = require("./protocol.cjs")
 connectRedis().then((clients) => {
   const redlock = new Redlock(clients, { retryCount: 0 });
   const { driftFactor, retryDelay } = redlock.settings;
-  let lock, trouble;
+  let lock;
+  let trouble;
 
   // 断られたときも、届かなかったときも ExecutionError になる。違いは、error イベントで分かる。
   redlock.on("error", (error) => {
@@ -22,6 +23,10 @@ connectRedis().then((clients) => {
     }
   };
 
+  const extend = async () => {
+    lock = await lock.extend(TTL_MS);
+  };
+
   serve(
     {
       acquire: (waitMs) =>
@@ -30,7 +35,7 @@ connectRedis().then((clients) => {
             retryCount: Math.ceil(waitMs / retryDelay),
           });
         }),
-      renew: () => lock && attempt(async () => (lock = await lock.extend(TTL_MS))),
+      renew: () => lock && attempt(extend),
       release: () => lock && attempt(() => lock.release()),
       check: () => lock?.expiration > Date.now(),
     },

@@ -11,9 +11,9 @@ const send = (message) => console.log(JSON.stringify(message));
 const client = new Redis(`redis://${LOCK_ADDRS.split(",")[0]}`);
 await client.ping(); // ready を返す前に接続しておく。
 const IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end";
-let owner = "",
-  deadline = 0,
-  alarm;
+let owner = "";
+let deadline = 0;
+let alarm;
 
 // リクエストを送った時刻 sent から期限を数え、過ぎたら知らせる(lost)。
 function keep(sent) {
@@ -26,8 +26,8 @@ function keep(sent) {
 const lock = {
   // waitMs が 0 でなければ、その長さまで待つ(wait)。
   async acquire(waitMs) {
-    const value = randomUUID(),
-      sent = performance.now();
+    const value = randomUUID();
+    const sent = performance.now();
     if (await client.set(LOCK_NAME, value, "PX", LOCK_TTL_MS, "NX")) {
       owner = value;
       return keep(sent);
@@ -38,15 +38,9 @@ const lock = {
   },
   async renew() {
     const sent = performance.now();
-    return (
-      (await client.eval(
-        `${IF_MINE} return redis.call('PEXPIRE', KEYS[1], ARGV[2])`,
-        1,
-        LOCK_NAME,
-        owner,
-        LOCK_TTL_MS,
-      )) && keep(sent)
-    );
+    const script = `${IF_MINE} return redis.call('PEXPIRE', KEYS[1], ARGV[2])`;
+    const renewed = await client.eval(script, 1, LOCK_NAME, owner, LOCK_TTL_MS);
+    return renewed && keep(sent);
   },
   // まだ持っているか(check)。
   check: () => performance.now() < deadline,

@@ -1,47 +1,53 @@
-// 手元のサーバーだけが足すスクリプト。ビルドされた本には入らない。
-(() => {
-  const { status, version } = document.currentScript.dataset;
+// 本がビルドし直されたらページを読み直し、サーバーからの通知を見せる。
+// 手元のサーバーだけが足し、ビルドした本には入らない。
+"use strict";
+{
+  const { status: statusUrl, version } = document.currentScript.dataset;
+  /** サーバーに尋ねる間隔。単位はミリ秒。 */
+  const INTERVAL = 300;
+  /** 読者が閉じた通知を覚えるキー。規則を壊したまま読み進める人の本文を、ページを移るたびに隠さないようにする。 */
+  const CLOSED_KEY = "closed-notice";
 
-  const tell = (notice) => {
-    if (sessionStorage.getItem("closed-notice") === notice) return;
-    let toast = document.getElementById("workbook-notice");
-    if (!toast) {
-      toast = document.createElement("p");
-      toast.id = "workbook-notice";
-      toast.setAttribute("role", "status");
-      toast.style.cssText =
-        "position:fixed;right:1rem;bottom:1rem;z-index:1000;margin:0;" +
-        "max-width:min(32em,100vw - 2rem);box-sizing:border-box;padding:.5rem 1rem;" +
-        "border:1px solid #888;background:#222;color:#fff;font-size:.875rem;line-height:1.7";
-      // 規則を壊したまま読み進める人の、本文を隠し続けない。閉じた通知は、ページを移っても出さない。
-      const close = document.createElement("button");
-      close.textContent = "閉じる";
-      close.style.cssText =
-        "margin-left:1em;padding:.2em .8em;border:1px solid;background:none;" +
-        "color:inherit;font:inherit;cursor:pointer";
-      close.onclick = () => {
-        sessionStorage.setItem("closed-notice", toast.firstChild.textContent);
-        toast.remove();
-      };
-      toast.append(document.createElement("span"), close);
-      document.body.append(toast);
+  const message = document.createElement("span");
+  const close = document.createElement("button");
+  close.textContent = "閉じる";
+  close.style.cssText = `margin-left: 1em; padding: 0.2em 0.8em; border: 1px solid;
+    background: none; color: inherit; font: inherit; cursor: pointer`;
+  const toast = document.createElement("p");
+  toast.role = "status";
+  toast.style.cssText = `position: fixed; right: 1rem; bottom: 1rem; z-index: 1000; margin: 0;
+    max-width: min(32em, 100vw - 2rem); box-sizing: border-box; padding: 0.5rem 1rem;
+    border: 1px solid #888; background: #222; color: #fff; font-size: 0.875rem; line-height: 1.7`;
+  toast.append(message, close);
+
+  close.addEventListener("click", () => {
+    sessionStorage.setItem(CLOSED_KEY, message.textContent);
+    toast.remove();
+  });
+
+  function showNotice(notice) {
+    if (!notice) {
+      sessionStorage.removeItem(CLOSED_KEY);
+      toast.remove();
+      return;
     }
+    if (sessionStorage.getItem(CLOSED_KEY) === notice) return;
+    if (!toast.isConnected) document.body.append(toast);
     // 同じ文でも、書き直すとスクリーンリーダーがもう一度読む。
-    if (toast.firstChild.textContent !== notice) toast.firstChild.textContent = notice;
-  };
+    if (message.textContent !== notice) message.textContent = notice;
+  }
 
-  const check = async () => {
-    const now = await (await fetch(status)).json();
-    if (now.version !== version) return location.reload();
-    if (now.notice) return tell(now.notice);
-    sessionStorage.removeItem("closed-notice");
-    document.getElementById("workbook-notice")?.remove();
-  };
+  async function check() {
+    const response = await fetch(statusUrl);
+    const latest = await response.json();
+    if (latest.version === version) showNotice(latest.notice);
+    else location.reload();
+  }
 
-  const follow = async () => {
+  async function poll() {
     // サーバーが止まっていても、読んでいるページはそのままにして、起動し直されるのを待つ。
     if (!document.hidden) await check().catch(() => {});
-    setTimeout(follow, 300);
-  };
-  follow();
-})();
+    setTimeout(poll, INTERVAL);
+  }
+  poll();
+}

@@ -39,4 +39,6 @@ async function main() {
   }
 }
 
-process.argv[2] ? successor(process.argv[2]) : main();
+// B は、このファイルに引数をつけて起動する。
+if (process.argv[2]) successor(process.argv[2]);
+else main();

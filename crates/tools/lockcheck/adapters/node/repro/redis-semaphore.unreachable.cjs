@@ -21,7 +21,10 @@ async function main() {
   try {
     while (!existsSync(socket) && server.exitCode === null) await sleep(10);
     let told = false;
-    const mutex = new Mutex(client, "job", { lockTimeout, onLockLost: () => (told = true) });
+    const onLockLost = () => {
+      told = true;
+    };
+    const mutex = new Mutex(client, "job", { lockTimeout, onLockLost });
     await mutex.acquire();
 
     server.kill("SIGSTOP");
