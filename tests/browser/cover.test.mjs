@@ -9,7 +9,7 @@ import {
   radio,
   rectOf,
 } from "./lib/page.mjs";
-import { ANIMATED, FRESH, NO_SCRIPT, PHONE, scenario, screenOf } from "./lib/scenario.mjs";
+import { ANIMATED, FRESH, NO_SCRIPT, PHONE, sample, scenario, screenOf } from "./lib/scenario.mjs";
 
 const LAST_STEP = 7;
 const HARM = "outcome tl-harm";
@@ -30,10 +30,12 @@ async function openPaused(page, address) {
   await page.goto(address);
 }
 
-for (const [width, height, colorScheme] of [
+const PHONES = [
   [360, 640, "light"],
   [390, 780, "dark"],
-]) {
+];
+
+for (const [width, height, colorScheme] of sample(PHONES, 1)) {
   scenario(
     `題から最初の入り口までが、どの手でも 1 画面に収まる(${width}×${height})`,
     { ...PHONE, ...screenOf(width, height), colorScheme },

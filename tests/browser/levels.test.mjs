@@ -1,8 +1,8 @@
-// すべての課題は、固定した最短の手順で、本物の WebAssembly の上でクリアできる。
+// 課題は、固定した最短の手順でクリアできる。どの課題の答えも engine.test.mjs が毎回調べるので、ふだんは見本だけを打つ。
 import assert from "node:assert/strict";
 import { levels } from "./lib/levels.mjs";
 import { attack, defend, keyboard, mouse, openLevel, waitForText } from "./lib/playing.mjs";
-import { FULL, scenario, screenOf } from "./lib/scenario.mjs";
+import { sample, scenario, screenOf } from "./lib/scenario.mjs";
 
 const SMALL_PHONE = { ...screenOf(390, 664), hasTouch: true };
 
@@ -30,7 +30,7 @@ function measureBoard(box) {
   };
 }
 
-for (const level of levels.filter(isCrowded)) {
+for (const level of sample(levels.filter(isCrowded), 2)) {
   scenario(
     `${level.id} は、スマートフォンの 1 画面でクリアでき、ボタンが指の下から動かない`,
     SMALL_PHONE,
@@ -52,10 +52,9 @@ for (const level of levels.filter(isCrowded)) {
   );
 }
 
-// 上で打った課題は、ふだんは打ち直さない。
-for (const level of levels.filter(
-  (level) => level.role !== "sandbox" && (FULL || !isCrowded(level)),
-)) {
+const withRole = (wanted) => levels.filter(({ role }) => role === wanted);
+
+for (const level of [...sample(withRole("attack"), 2), ...sample(withRole("defend"), 1)]) {
   scenario(`${level.id} を、キーボードでクリアできる`, async (page) => {
     const box = await openLevel(page, level);
     if (level.role === "defend") await defend(box, level);

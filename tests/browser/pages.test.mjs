@@ -10,8 +10,8 @@ const MOST_BYTES = 120_000;
 const MOST_REQUESTS = 12;
 
 const PAGES = [...chapters, "404.html"];
-/** ふだんからすべての画面で見るページ。時系列、デモ、表、グラフ、概念図を含む。 */
-const SAMPLES = FULL ? PAGES : ["fencing.html", "availability.html"];
+/** ふだんからすべての画面で見るページ。時系列、デモ、表、概念図を含む。 */
+const SAMPLES = FULL ? PAGES : ["fencing.html"];
 
 /** 表と図は狭い画面で組み替わり、文字もそこでいちばん小さくなる。どのページも、初めはこの幅で開く。 */
 const NARROW = 360;

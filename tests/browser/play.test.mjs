@@ -20,12 +20,12 @@ import {
   historyLength,
   settle,
 } from "./lib/page.mjs";
-import { FRESH, NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
+import { FRESH, NO_SCRIPT, sample, scenario, screenOf } from "./lib/scenario.mjs";
 import { fileUrl } from "./lib/site.mjs";
 
 const SCREENS = {
-  広い画面: screenOf(1280),
   狭い画面: { ...screenOf(390, 664), hasTouch: true, colorScheme: "dark" },
+  広い画面: screenOf(1280),
 };
 
 const levelNamed = (name) => levels.find(({ id }) => id === name);
@@ -138,7 +138,7 @@ async function findDeadEnd(keys) {
   }
 }
 
-for (const [name, screen] of Object.entries(SCREENS)) {
+for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
   scenario(
     `${name}: 壊せなくなるとすぐに知らせ、戻ればクリアできる。どの場面でも axe の誤りがない`,
     screen,
