@@ -14,14 +14,23 @@ const refused = (error) => {
 
 serve(
   {
-    acquire(waitMs) {
+    async acquire(waitMs) {
       const retries = { retries: Math.ceil(waitMs / RETRY_MS), minTimeout: RETRY_MS, factor: 1 };
-      return lockfile
-        .lock(`${process.env.LOCK_DIR}/${NAME}`, { stale, retries, realpath: false, onCompromised: lost })
-        .then((granted) => (release = granted), refused);
+      const options = { stale, retries, realpath: false, onCompromised: lost };
+      const granted = await lockfile
+        .lock(`${process.env.LOCK_DIR}/${NAME}`, options)
+        .catch(refused);
+      if (granted) release = granted;
+      return granted;
     },
     release: () => release?.().then(() => true, refused),
   },
   // 最初の取得は、時刻の精度を調べるために mtime を 1 秒ほど先まで進める。
-  { library: library("proper-lockfile"), kind: "auto", can: ["wait", "lost"], ttl_ms: stale, late_ms: 1005 },
+  {
+    library: library("proper-lockfile"),
+    kind: "auto",
+    can: ["wait", "lost"],
+    ttl_ms: stale,
+    late_ms: 1005,
+  },
 );
