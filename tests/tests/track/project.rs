@@ -381,7 +381,7 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
     built.cargo("hint 1", true)?;
     for language in ["go", "python", "typescript"] {
         let project = Project::create(language)?;
-        copy(&built.directory.path().join(".judge"), &project.0.path().join(".judge"))?;
+        copy(&built.directory.path().join(".judge"), &project.directory.path().join(".judge"))?;
         assert!(project.cargo("judge", false).context(language)?.contains("✗ ステップ 1"));
         for step in 1..=9 {
             project.solve(step)?;

@@ -58,11 +58,8 @@ fn show(_: &Renewals, pen: &mut Pen, state: &State) {
     show_clients(pen, state.valid());
     for (id, node) in state.nodes.iter().enumerate() {
         // ラベルは「当選」の印のすぐあとに並ぶ。名前だけでは、A が当選したように読める。
-        let look = if node.remaining > 0 {
-            Look::solid("(Aのリース)").by("A")
-        } else {
-            Look::default()
-        };
+        let look =
+            if node.remaining > 0 { Look::solid("貸与中").by("A") } else { Look::default() };
         pen.look(&name(id), look);
     }
 }
