@@ -52,7 +52,7 @@ const COLUMNS: [(&str, &[Guarantee]); 4] = [
 impl Library {
     /// `guarantees` のうち、いちばん重い判定。ドキュメントの保証が破れていれば、それを先に見せる。
     fn cell(self, card: &Card, guarantees: &[Guarantee]) -> RunCell {
-        let findings = guarantees.iter().filter_map(|it| Some((it, card.findings(*it).next()?.1)));
+        let findings = guarantees.iter().filter_map(|it| Some((it, card.findings(*it).next()?)));
         let Some((broken, finding)) = findings.min_by_key(|it| self.unpromised.contains(it.0))
         else {
             let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);

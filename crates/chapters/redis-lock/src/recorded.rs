@@ -57,7 +57,7 @@ impl Recorded {
     /// `guarantee` の判定を述べるセル。
     pub(crate) fn guarantee_cell(self, guarantee: Guarantee) -> Result<RunCell, ChapterError> {
         let card = self.card()?;
-        Ok(self.marked(card.mark(guarantee), card.findings(guarantee).next().map(|it| it.1)))
+        Ok(self.marked(card.mark(guarantee), card.findings(guarantee).next()))
     }
 
     fn marked(self, mark: Mark, finding: Option<&Finding>) -> RunCell {

@@ -29,7 +29,7 @@ fn only_a_sweep_finds_the_gap_between_two_commands() -> Result<()> {
 #[test]
 fn tokens_alone_leave_two_holders() -> Result<()> {
     let card = COUNTED.card()?;
-    let (_, finding) = card.findings(Guarantee::Exclusion).next().context("違反がない")?;
+    let finding = card.findings(Guarantee::Exclusion).next().context("違反がない")?;
     let detail = card.detail(finding);
     let shown = detail.split("  再現: ").next().unwrap_or_default();
     // snapshots に置くと、章にない図のものとして消される。

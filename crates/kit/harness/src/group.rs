@@ -50,6 +50,8 @@ impl Drop for ProcessGroup {
     fn drop(&mut self) {
         // 失敗するのは、もう誰も残っていないときである。
         #[cfg(unix)]
-        let _ = self.pid().map(|leader| kill_process_group(leader, Signal::KILL));
+        if let Some(leader) = self.pid() {
+            let _ = kill_process_group(leader, Signal::KILL);
+        }
     }
 }

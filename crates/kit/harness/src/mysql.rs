@@ -60,6 +60,7 @@ impl<S: Read + Write> Client<S> {
         client.receive()?;
         let mut hello = [capabilities.to_le_bytes(), LONGEST_PACKET.to_le_bytes()].concat();
         hello.push(UTF8MB4);
+        // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、認証の方式が続く。
         hello.resize(32, 0);
         hello.extend(b"root\0\0test\0caching_sha2_password\0");
         client.send(1, &hello)?;
@@ -92,6 +93,7 @@ impl<S: Read + Write> Client<S> {
     fn receive(&mut self) -> Result<Vec<u8>> {
         let mut header = [0; 4];
         self.0.read_exact(&mut header)?;
+        // 初めの 3 バイトが長さで、4 バイト目は通し番号である。
         let mut payload =
             vec![0; u32::from_le_bytes([header[0], header[1], header[2], 0]) as usize];
         self.0.read_exact(&mut payload)?;
@@ -110,16 +112,16 @@ impl<S: Read + Write> Client<S> {
 
 /// 1 バイトで表された行数か長さ。テストでは、それより大きいものを扱わない。
 fn short(byte: u8) -> Result<usize> {
-    (byte < NULL).then_some(byte.into()).ok_or(Error::Unsupported("応答が長すぎる"))
+    if byte < NULL { Ok(byte.into()) } else { Err(Error::Unsupported("応答が長すぎる")) }
 }
 
 /// 結果の 1 行。NULL は空文字列にする。
 fn fields(mut row: &[u8]) -> Result<Vec<String>> {
     let mut all = Vec::new();
     while let [first, rest @ ..] = row {
-        let field;
-        (field, row) = rest.split_at(if *first == NULL { 0 } else { short(*first)? });
-        all.push(String::from_utf8_lossy(field).into_owned());
+        let length = if *first == NULL { 0 } else { short(*first)? };
+        all.push(String::from_utf8_lossy(&rest[..length]).into_owned());
+        row = &rest[length..];
     }
     Ok(all)
 }

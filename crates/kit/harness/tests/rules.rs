@@ -46,7 +46,8 @@ mod sandbox {
             return Ok(());
         }
         let open = |patience| Sandbox::open(&Options { patience, ..Options::default() });
-        let (mut sandbox, mut impatient) = (open(TIMEOUT)?, open(Duration::from_millis(200))?);
+        let mut sandbox = open(TIMEOUT)?;
+        let mut impatient = open(Duration::from_millis(200))?;
         let command = own_executable("sandbox::a_paused_worker_answers_only_after_it_is_resumed")?;
         let mut worker = Worker::spawn(&sandbox, "A", command, &40)?;
         assert_eq!(worker.receive(&mut sandbox)?, Some("ready".to_owned()));
@@ -144,7 +145,7 @@ mod proxy {
     use std::os::fd::OwnedFd;
     use std::os::unix::net::UnixListener;
 
-    use harness::sandbox::{Address, Proxy, Trap};
+    use harness::sandbox::{Address, Proxy, Rejection, Trap};
 
     use super::*;
 
@@ -177,7 +178,8 @@ mod proxy {
 
     /// 中継の始まった接続の、クライアントの側とサーバーの側。リクエストを 1 つ使う。
     fn connect(proxy: &Proxy, listener: &TcpListener) -> Result<(TcpStream, TcpStream)> {
-        let (client, server) = (dial(proxy, 0)?, accept(listener)?);
+        let client = dial(proxy, 0)?;
+        let server = accept(listener)?;
         exchange(&client, &server)?;
         Ok((client, server))
     }
@@ -333,10 +335,12 @@ mod proxy {
 
     #[test]
     fn a_fault_of_one_node_spares_the_other() -> Result<()> {
-        let ((first, one), (second, other)) = (listen()?, listen()?);
+        let (first, one) = listen()?;
+        let (second, other) = listen()?;
         let proxy = Proxy::open(&[one, other])?;
         let (client, server) = connect(&proxy, &first)?;
-        let (cut_off, its_server) = (dial(&proxy, 1)?, accept(&second)?);
+        let cut_off = dial(&proxy, 1)?;
+        let its_server = accept(&second)?;
         proxy.arm_node(1, 1, Trap::Hold);
         exchange(&client, &server)?;
         send(&cut_off, "DEL")?;
@@ -372,11 +376,21 @@ mod proxy {
 
     #[test]
     fn a_rejected_write_reaches_the_server_as_an_error() -> Result<()> {
-        let (listener, proxy) = open()?;
-        let (client, server) = connect(&proxy, &listener)?;
-        proxy.arm(1, Trap::Reject);
-        send(&client, "*1\r\n$3\r\nDEL\r\n")?;
-        receives(&server, "EVAL \"return {err='OOM")
+        for (write, substitute) in [
+            ("*1\r\n$3\r\nDEL\r\n", "EVAL \"return {err=[[READONLY"),
+            ("Q\0\0\0\x0cUPDATE \0", "Q\0\0\0\x36DO $$BEGIN RAISE read_only"),
+            (
+                "\x08\0\0\0\x03UPDATE ",
+                "\x68\0\0\0\x03SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1290",
+            ),
+        ] {
+            let (listener, proxy) = open()?;
+            let (client, server) = connect(&proxy, &listener)?;
+            proxy.arm(1, Trap::Reject(Rejection::ReadOnly));
+            send(&client, write)?;
+            receives(&server, substitute)?;
+        }
+        Ok(())
     }
 
     #[test]
@@ -400,7 +414,8 @@ mod proxy {
 
     #[test]
     fn each_port_leads_to_its_node_and_a_redirect_moves_only_new_connections() -> Result<()> {
-        let ((first, one), (second, other)) = (listen()?, listen()?);
+        let (first, one) = listen()?;
+        let (second, other) = listen()?;
         let proxy = Proxy::open(&[one.clone(), other.clone()])?;
         let (client, server) = connect(&proxy, &first)?;
         exchange(&dial(&proxy, 1)?, &accept(&second)?)?;
@@ -425,6 +440,9 @@ mod proxy {
         let (listener, proxy) = open()?;
         let (client, server) = connect(&proxy, &listener)?;
         let port = proxy.ports()[0];
+        // 127.0.0.1 だけで待ち受けていれば、ほかのアドレスでは同じポートを開ける。
+        #[cfg(target_os = "linux")]
+        TcpListener::bind(("127.0.0.2", port))?;
         proxy.blackhole();
         drop(proxy);
         [&client, &server].into_iter().try_for_each(closes)?;

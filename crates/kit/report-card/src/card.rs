@@ -11,6 +11,8 @@ use crate::finding::{Finding, Guarantee};
 use crate::protocol::Ready;
 use crate::scenario::Scenario;
 
+const NO_LONGER_TRIED: &str = "前は試せたが、今回は試せていない";
+
 /// 4 つの判定。重い順に後ろへ並ぶ。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
@@ -102,18 +104,35 @@ impl Outcome {
     /// いちばん重い判定。
     #[must_use]
     pub fn mark(&self) -> Mark {
-        match (self.findings.len(), self.undecided, self.passed) {
-            (1.., ..) => Failed,
-            (_, 1.., _) => Undecided,
-            (.., 1..) => Passed,
-            _ => NotTried,
+        if !self.findings.is_empty() {
+            Failed
+        } else if self.undecided > 0 {
+            Undecided
+        } else if self.passed > 0 {
+            Passed
+        } else {
+            NotTried
         }
     }
 
-    /// `guarantee` の違反。
-    #[must_use]
-    pub fn finding(&self, guarantee: Guarantee) -> Option<&Finding> {
-        self.findings.iter().find(|it| it.problem.guarantee() == guarantee)
+    /// `expected` の成績表と比べた合否。
+    fn check(&self, expected: Option<&Card>) -> Check {
+        let name = self.scenario.name();
+        for finding in &self.findings {
+            if !expected.is_some_and(|it| it.knows(self.scenario, finding)) {
+                let message = format!("{}({})", finding.sentence(), finding.case);
+                return Check::new(name, Failed, &message);
+            }
+        }
+        let before = expected.and_then(|it| it.outcome(self.scenario));
+        let (mark, message) = match (self.mark(), before.map(Outcome::mark)) {
+            (Failed, _) | (Undecided, Some(Failed)) => (NotTried, "既知の不合格"),
+            (NotTried, Some(Passed | Failed)) => (Failed, NO_LONGER_TRIED),
+            (Passed, Some(Failed)) => (Passed, "前は不合格だった"),
+            (Passed, _) => (Passed, ""),
+            (mark, _) => (mark, self.reason.as_str()),
+        };
+        Check::new(name, mark, message)
     }
 }
 
@@ -141,6 +160,12 @@ pub struct Check {
     pub message: String,
 }
 
+impl Check {
+    fn new(name: &'static str, mark: Mark, message: &str) -> Check {
+        Check { name, mark, message: message.into() }
+    }
+}
+
 impl Card {
     /// `scenario` の結果。
     #[must_use]
@@ -149,13 +174,31 @@ impl Card {
     }
 
     /// `guarantee` の違反を、単純な筋書きから順に返す。
-    pub fn findings(&self, guarantee: Guarantee) -> impl Iterator<Item = (Scenario, &Finding)> {
-        self.outcomes.iter().filter_map(move |it| Some((it.scenario, it.finding(guarantee)?)))
+    pub fn findings(&self, guarantee: Guarantee) -> impl Iterator<Item = &Finding> {
+        self.all_findings().filter(move |it| it.problem.guarantee() == guarantee)
+    }
+
+    fn all_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.outcomes.iter().flat_map(|it| &it.findings)
     }
 
     /// 原因ごとに 1 つの違反。
-    pub(crate) fn causes(&self) -> Vec<&Finding> {
-        distinct(self.outcomes.iter().flat_map(|it| &it.findings).collect())
+    #[must_use]
+    pub fn causes(&self) -> Vec<&Finding> {
+        distinct(self.all_findings().collect())
+    }
+
+    /// `scenario` で見つけた `finding` の原因は、この成績表にもあるか。
+    ///
+    /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、同じ原因を読み取れていれば、筋書きは問わない。
+    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥かもしれないので、同じ筋書きに限る。
+    #[must_use]
+    pub fn knows(&self, scenario: Scenario, finding: &Finding) -> bool {
+        if self.all_findings().any(|it| it.shares_cause(finding)) {
+            return true;
+        }
+        let Some(outcome) = self.outcome(scenario) else { return false };
+        outcome.findings.iter().any(|it| it.explains(finding))
     }
 
     /// `guarantee` の行の判定。
@@ -175,52 +218,16 @@ impl Card {
     /// 合否の一覧。`expected` があれば、そこにある不合格は許し、そこでは試せていたものを試せなくなったら不合格にする。
     #[must_use]
     pub fn checks(&self, expected: Option<&Card>) -> Vec<Check> {
-        let mut checks: Vec<_> = self.outcomes.iter().map(|it| self.check(it, expected)).collect();
+        let mut checks: Vec<_> = self.outcomes.iter().map(|it| it.check(expected)).collect();
         for guarantee in Guarantee::ALL {
             let was_tried = expected.is_some_and(|it| it.mark(guarantee) == Passed);
             if was_tried && self.mark(guarantee) == NotTried {
-                checks.push(Check {
-                    name: guarantee.title(),
-                    mark: Failed,
-                    message: NO_LONGER_TRIED.into(),
-                });
+                checks.push(Check::new(guarantee.title(), Failed, NO_LONGER_TRIED));
             }
         }
         if self.outcomes.iter().all(|it| it.mark() == NotTried) {
-            checks.push(Check {
-                name: "成績表",
-                mark: Undecided,
-                message: "何も試していない".into(),
-            });
+            checks.push(Check::new("成績表", Undecided, "何も試していない"));
         }
         checks
     }
-
-    /// 既知の不合格とは、`expected` に同じ原因があり、同じ筋書きで同じ保証が破れていたものである。
-    fn check(&self, outcome: &Outcome, expected: Option<&Card>) -> Check {
-        let before = expected.and_then(|it| it.outcome(outcome.scenario));
-        let known = expected.map(Card::causes).unwrap_or_default();
-        let is_new = |finding: &&Finding| {
-            before.and_then(|it| it.finding(finding.problem.guarantee())).is_none()
-                || !known.iter().any(|it| it.explains(finding))
-        };
-        let name = outcome.scenario.name();
-        if let Some(new) = outcome.findings.iter().find(is_new) {
-            return Check {
-                name,
-                mark: Failed,
-                message: format!("{}({})", new.sentence(), new.case),
-            };
-        }
-        let (mark, message) = match (outcome.mark(), before.map(Outcome::mark)) {
-            (Failed | Undecided, Some(Failed)) => (NotTried, "既知の不合格"),
-            (NotTried, Some(Passed | Failed)) => (Failed, NO_LONGER_TRIED),
-            (Passed, Some(Failed)) => (Passed, "前は不合格だった"),
-            (Passed, _) => (Passed, ""),
-            (mark, _) => (mark, outcome.reason.as_str()),
-        };
-        Check { name, mark, message: message.into() }
-    }
 }
-
-const NO_LONGER_TRIED: &str = "前は試せたが、今回は試せていない";

@@ -30,6 +30,7 @@ type Cause = (Scope, &'static str);
 
 /// `findings` のうち、ほかの違反では説明できないもの。同じ原因なら、先にあるものを残す。
 pub(crate) fn distinct(mut findings: Vec<&Finding>) -> Vec<&Finding> {
+    // 広い原因が狭い原因を説明するので、広いものから調べる。
     findings.sort_by_key(|it| (it.problem.guarantee(), it.diagnosis().0));
     let mut kept: Vec<&Finding> = Vec::new();
     for finding in findings {
@@ -54,16 +55,25 @@ impl Finding {
     /// 証拠が示している原因。
     #[must_use]
     pub fn cause(&self) -> Option<&'static str> {
-        Some(self.diagnosis().1).filter(|it| !it.is_empty())
+        let (scope, words) = self.diagnosis();
+        if scope == Unclear { None } else { Some(words) }
+    }
+
+    /// `other` は、同じ破れ方で、同じ原因を読み取れるか。
+    pub(crate) fn shares_cause(&self, other: &Finding) -> bool {
+        self.cause().is_some() && self.cause() == other.cause() && self.explains(other)
     }
 
     /// この違反の原因で、`other` も起きるか。
     pub(crate) fn explains(&self, other: &Finding) -> bool {
-        let (own, theirs) = (self.diagnosis(), other.diagnosis());
-        let is_broader = own.0 < theirs.0 && (own.0 != Apart || theirs.0 == Special);
-        symptom(self.problem) == symptom(other.problem) && (own == theirs || is_broader)
+        let (own, _) = self.diagnosis();
+        let (theirs, _) = other.diagnosis();
+        let is_broader = own < theirs && (own != Apart || theirs == Special);
+        let is_same = self.cause() == other.cause();
+        symptom(self.problem) == symptom(other.problem) && (is_same || is_broader)
     }
 
+    /// 証拠の行から、原因を読み取る。
     fn diagnosis(&self) -> Cause {
         let plain = match symptom(self.problem) {
             Robbed => self.robbery(),
@@ -99,10 +109,9 @@ impl Finding {
 
     /// ほかのクライアントが取得し、解放まで済ませていたか。
     fn is_vacant(&self) -> bool {
-        self.last_grant().is_some_and(|grant| {
-            let is_its = |it: &Operation| it.client() == grant.client() && it.called > grant.called;
-            !grant.is_by(self.client) && self.has(|it| it.is(Release) && is_its(it))
-        })
+        let Some(grant) = self.last_grant() else { return false };
+        let is_its = |row: &Operation| row.client() == grant.client() && row.called > grant.called;
+        !grant.is_by(self.client) && self.has(|row| row.is(Release) && is_its(row))
     }
 
     /// 特別な故障のもとでの原因。ほかの場面でも同じ破れ方をするなら、[`distinct`] が除く。
@@ -117,10 +126,12 @@ impl Finding {
                 "過半数のノードの同意を確かめず、一部のノードの応答で決めている"
             }
             ["restart", ..] => {
-                "サーバーが再起動の前のリースやトークンを忘れたか、クライアントが接続とスクリプトを用意し直していない"
+                "サーバーが再起動の前のリースやトークンを忘れたか、\
+                 クライアントが接続とスクリプトを用意し直していない"
             }
             ["amnesia" | "failover", ..] => {
-                "サーバーが記録を失った。永続化と同期のレプリケーションがなければ、クライアントでは防ぎきれない"
+                "サーバーが記録を失った。\
+                 永続化と同期のレプリケーションがなければ、クライアントでは防ぎきれない"
             }
             _ => return None,
         };
@@ -137,6 +148,7 @@ impl Finding {
                 "遅れて届いた延長が、持ち主を照合せずに、次の持ち主の記録を書き換えている",
             ));
         }
+        // 遅れて届いたリクエストがあれば、それを送った操作を疑う。なければ、持ち主の取得のあとの解放を疑う。
         let culprit = match late {
             Some(_) => self.struck()?,
             None => self.witness.iter().rfind(|it| it.is(Release) && it.called > victim.called)?,
@@ -145,19 +157,23 @@ impl Finding {
         Some(match (culprit.op()?, is_own) {
             (Acquire { .. }, _) => (
                 Aimed,
-                "取得の途中で送ったリクエスト(失敗した回の後始末など)が遅れて届き、あとで成功した取得のロックを消している",
+                "取得の途中で送ったリクエスト(失敗した回の後始末など)が遅れて届き、\
+                 あとで成功した取得のロックを消している",
             ),
             (Release, true) if culprit.called > victim.called => (
                 Apart,
-                "再入した分の解放が、外側の取得のロックまで消している。回数を数えていないか、再送で二重に減らしている",
+                "再入した分の解放が、外側の取得のロックまで消している。\
+                 回数を数えていないか、再送で二重に減らしている",
             ),
             (Release, true) => (
                 Narrow,
-                "遅れて届いた解放が、同じクライアントの次の取得を消している。削除のときに、取得ごとに違う値を照合していない",
+                "遅れて届いた解放が、同じクライアントの次の取得を消している。\
+                 削除のときに、取得ごとに違う値を照合していない",
             ),
             (Release, false) if late.is_some() => (
                 Aimed,
-                "遅れて届いた解放が、ほかのクライアントのロックを消している。持ち主の照合と削除が、1 つのリクエストになっていない",
+                "遅れて届いた解放が、ほかのクライアントのロックを消している。\
+                 持ち主の照合と削除が、1 つのリクエストになっていない",
             ),
             (Release, false) => (Broad, "解放が、持ち主を照合せずにロックを消している"),
             _ => return None,
@@ -174,7 +190,8 @@ impl Finding {
             }
             StillSure | Untold if self.is_vacant() => (
                 Apart,
-                "ほかのクライアントが取得して解放したあと、失ったことを知らせずに、ロックを取り直しているか持っていることにしている",
+                "ほかのクライアントが取得して解放したあと、失ったことを知らせずに、\
+                 ロックを取り直しているか持っていることにしている",
             ),
             _ if has(HoldReply) => {
                 (Aimed, "期限を、リクエストの送信ではなく、応答の到着から数えている")
@@ -192,11 +209,12 @@ impl Finding {
     /// 空かないわけ。
     fn leftover(&self) -> Option<Cause> {
         let fault = self.witness.iter().find(|it| it.is_fault())?;
-        if fault.is_by(self.client) && self.is_vacant() && self.last_grant()?.called > fault.called
-        {
+        let was_taken_since = self.last_grant().is_some_and(|it| it.called > fault.called);
+        if fault.is_by(self.client) && self.is_vacant() && was_taken_since {
             return Some((
                 Apart,
-                "ほかのクライアントは取得できている。故障にあったロックのオブジェクトか接続が、使えない状態のまま残っている",
+                "ほかのクライアントは取得できている。\
+                 故障にあったロックのオブジェクトか接続が、使えない状態のまま残っている",
             ));
         }
         let is_gone = self.has(|it| it.is_death() || it.is_silence() && it.is_going(self.at));
@@ -216,15 +234,17 @@ impl Finding {
         })
     }
 
+    /// ほかの破れ方の原因。
     fn other(&self) -> Option<Cause> {
         let is_calm = !self.has(Operation::is_fault);
         let trap = self.trap();
         let is_delayed = trap.is_some_and(|it| it.is_delay() && it.completed < self.at);
+        // リクエストが届いていないかエラーになったのに、操作は成功した。
         let is_unheard = trap.zip(self.struck()).is_some_and(|(trap, row)| {
             let is_waiting = trap.is_delay() && trap.is_going(row.completed);
             row.answered(Answer::Yes) && (is_waiting || trap.is_failure())
         });
-        let own = self.witness.iter().filter(|it| it.is_by(self.client) && it.is_acquire());
+        let attempts = self.witness.iter().filter(|it| it.is_by(self.client) && it.is_acquire());
         Some(match symptom(self.problem) {
             Overlap if is_delayed || self.case == "contend" => {
                 (Aimed, "空いていることの確認と書き込みが、1 つのリクエストになっていない")
@@ -239,7 +259,7 @@ impl Finding {
             Early if trap.is_none() => {
                 (Broad, "取得か延長でサーバーに置く期限が、宣言した TTL より短い")
             }
-            Unrenewed if is_calm && own.count() > 1 => (
+            Unrenewed if is_calm && attempts.count() > 1 => (
                 Narrow,
                 "持ち主の二度目の取得が、持っているロックの状態(値やタイマー)を上書きしている",
             ),

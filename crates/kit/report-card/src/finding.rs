@@ -63,6 +63,7 @@ impl Guarantee {
     }
 }
 
+/// 1 行に 1 つずつ並べた「名前、保証、短い言葉、起きたことを述べる文」から、[`Problem`] を定義する。
 macro_rules! problems {
     ($($variant:ident $guarantee:ident $label:literal $sentence:literal,)*) => {
         /// 保証の破れ方。
@@ -119,7 +120,7 @@ problems! {
 }
 
 /// 1 回の実行で見つけた違反。
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Finding {
     /// 破れ方
     pub problem: Problem,
@@ -135,6 +136,22 @@ pub struct Finding {
     pub is_firm: bool,
     /// 履歴のうち、違反を示すのに要る行
     pub witness: Vec<Operation>,
+    /// 実行を縮めた結果
+    #[serde(default)]
+    pub shrunk: Shrunk,
+}
+
+/// 違反の起きた実行から、なくても同じ違反が起きる手(操作と故障)を省いた結果。縮めていなければ、どれも空である。
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Shrunk {
+    /// 省いた手の名前。`--without` に書ける
+    pub without: Vec<String>,
+    /// 残った手の名前
+    pub steps: Vec<String>,
+    /// 残った手のどれを省いても、同じ違反は起きなかったか
+    pub is_minimal: bool,
+    /// 違反までの履歴のすべて。同じ結果の繰り返しは除く
+    pub history: Vec<Operation>,
 }
 
 impl Finding {

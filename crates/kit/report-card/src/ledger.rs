@@ -35,8 +35,10 @@ enum Verdict {
 struct Attempts {
     /// 実行の順に並ぶ
     verdicts: Vec<Verdict>,
-    /// 何回目(0 から数える)の実行で、何を見たか
-    sightings: Vec<(usize, Finding)>,
+    /// 見た違反のすべて
+    seen: Vec<Finding>,
+    /// そのうち、再現した回数に数えるもの
+    trusted: Vec<Finding>,
 }
 
 impl Attempts {
@@ -44,25 +46,29 @@ impl Attempts {
         self.verdicts.iter().filter(|it| **it == verdict).count()
     }
 
-    fn seen(&self) -> impl Iterator<Item = &Finding> {
-        self.sightings.iter().map(|(_, it)| it)
-    }
-
     /// 筋書きの中で `confirmed` が確かめられているときの結論。
     fn standing(&self, confirmed: &[&Finding]) -> Verdict {
-        let is_confirmed = |seen| confirmed.iter().any(|it| it.explains(seen));
-        let (passes, failures) = (self.count(Passed), self.count(Failed));
-        let is_spent = self.verdicts.len() >= ATTEMPTS || passes >= 2;
-        // 混んだマシンのせいでありうる違反は、1 回だけで、そのあと 2 回通れば、なかったものとする。
-        let is_noise = failures == 1 && passes >= 2 && !self.seen().any(|it| it.is_firm);
-        match self.verdicts.last() {
-            _ if self.seen().any(is_confirmed) && (is_spent || self.seen().all(is_confirmed)) => {
-                Failed
-            }
-            _ if is_noise || failures == 0 && passes > 0 => Passed,
-            Some(last) if failures == 0 => *last,
-            _ => Open(FLAKY),
+        let passes = self.count(Passed);
+        let failures = self.count(Failed);
+        if failures == 0 {
+            return if passes > 0 { Passed } else { self.verdicts[self.verdicts.len() - 1] };
         }
+        // 確かめられていない違反も見ていれば、それが別の原因でないと分かるまで動かし直す。
+        let is_confirmed = |seen| confirmed.iter().any(|it| it.explains(seen));
+        let is_spent = self.verdicts.len() >= ATTEMPTS || passes >= 2;
+        if self.seen.iter().all(is_confirmed) || is_spent && self.seen.iter().any(is_confirmed) {
+            return Failed;
+        }
+        // 混んだマシンのせいでありうる違反は、1 回だけで、そのあと 2 回通れば、なかったものとする。
+        let is_noise = failures == 1 && passes >= 2 && !self.seen.iter().any(|it| it.is_firm);
+        if is_noise { Passed } else { Open(FLAKY) }
+    }
+
+    /// 次の実行で、TTL に掛ける数。混んでいた実行 1 回につき倍にし、4 倍でやめる。
+    fn stretch(&self) -> u64 {
+        // 1 回目は、多くの実行を並べたせいで混む。TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
+        let busy = self.verdicts[1..].iter().filter(|it| **it == Open(BUSY)).count();
+        1 << busy.min(2)
     }
 }
 
@@ -80,21 +86,27 @@ impl Ledger {
         let mut findings = judge(run);
         let is_clean = findings.is_empty();
         let is_sound = findings.iter().all(|it| it.problem.guarantee() == Guarantee::Notice);
+        // lockcheck 自身が遅れていたなら、クライアントの遅れも、ロックのせいとは言えない。
         findings.retain(|it| it.is_firm || run.lag < run.ttl() / sensitivity(it.problem));
         let verdict = match run.ending {
             _ if !findings.is_empty() => Failed,
-            _ if !is_clean || run.lag > run.ttl() / 4 => Open(BUSY),
+            _ if !is_clean || run.is_busy() => Open(BUSY),
             Ending::Aborted => Open(STRANDED),
             Ending::Missed(reason) => Missed(reason),
             Ending::Finished => Passed,
         };
-        for guarantee in exercised(run).filter(|_| verdict == Passed) {
-            *self.exercised.entry(guarantee).or_default() += 1;
+        if verdict == Passed {
+            for guarantee in exercised(run) {
+                *self.exercised.entry(guarantee).or_default() += 1;
+            }
         }
-        let Attempts { verdicts, sightings } =
-            self.cases.entry((run.scenario, run.case.clone())).or_default();
-        sightings.extend(findings.into_iter().map(|it| (verdicts.len(), it)));
-        verdicts.push(verdict);
+
+        let attempts = self.cases.entry((run.scenario, run.case.clone())).or_default();
+        attempts.seen.extend(findings.clone());
+        // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、遅れでは起きない違反しか数えない。
+        findings.retain(|it| it.is_firm || !attempts.verdicts.is_empty());
+        attempts.trusted.extend(findings);
+        attempts.verdicts.push(verdict);
         is_sound
     }
 
@@ -108,12 +120,10 @@ impl Ledger {
         self.outcomes.entry(scenario).or_default().omitted += 1;
     }
 
-    /// `scenario` で確かめられた違反。原因ごとに、証拠のいちばん短いものを返す。
+    /// `scenario` で 2 回以上起きた違反。原因ごとに、証拠のいちばん短いものを返す。
     fn confirmed(&self, scenario: Scenario) -> Vec<&Finding> {
-        let cases = self.cases.iter().filter(|it| it.0.0 == scenario);
-        let sightings = cases.flat_map(|it| &it.1.sightings);
-        let mut trusted: Vec<_> =
-            sightings.filter(|(nth, it)| it.is_firm || *nth > 0).map(|it| &it.1).collect();
+        let cases = self.cases.iter().filter(|((it, _), _)| *it == scenario);
+        let mut trusted: Vec<_> = cases.flat_map(|(_, attempts)| &attempts.trusted).collect();
         trusted.sort_by_key(|it| (it.witness.len(), it.at));
         let is_repeated = |one: &&Finding| trusted.iter().filter(|it| one.explains(it)).count() > 1;
         distinct(trusted.iter().copied().filter(is_repeated).collect())
@@ -122,22 +132,25 @@ impl Ledger {
     /// 新しいプロセスで動かし直す場合の名前と、TTL に掛ける数。空になれば、成績表を作れる。
     #[must_use]
     pub fn reruns(&self) -> Vec<(String, u64)> {
-        let (mut reruns, mut suspected) = (Vec::new(), BTreeSet::new());
-        // 同じ筋書きの同じ原因は、1 通りで再現すれば足りる。しなかったときは、残りをまとめて動かす。
+        let mut reruns = Vec::new();
+        let mut suspected = BTreeSet::new();
         let is_first_round = self.cases.values().all(|it| it.verdicts.len() == 1);
         for ((scenario, case), attempts) in &self.cases {
             let is_open = matches!(attempts.standing(&self.confirmed(*scenario)), Open(_));
             if !is_open || attempts.verdicts.len() >= ATTEMPTS {
                 continue;
             }
-            let seen: Vec<_> = attempts.seen().map(|it| (it.problem, it.cause())).collect();
-            let is_suspect = !seen.is_empty();
-            if is_suspect && !suspected.insert((scenario, seen)) && is_first_round {
+            let rerun = (case.clone(), attempts.stretch());
+            if attempts.seen.is_empty() {
+                reruns.push(rerun);
                 continue;
             }
-            // 1 回目は、多くの実行を並べたせいで混む。TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
-            let busy = attempts.verdicts[1..].iter().filter(|it| **it == Open(BUSY)).count();
-            reruns.extend(vec![(case.clone(), 1 << busy.min(2)); 1 + usize::from(is_suspect)]);
+            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りる。しなかったときは、残りをまとめて動かす。
+            let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
+            let is_new = suspected.insert((scenario, causes));
+            if is_new || !is_first_round {
+                reruns.extend([rerun.clone(), rerun]);
+            }
         }
         reruns
     }
@@ -153,6 +166,7 @@ impl Ledger {
                 Failed => outcome.failed += 1,
                 Missed(reason) => {
                     outcome.missed += 1;
+                    // 決められなかった理由のほうを、先に知らせる。
                     if outcome.undecided == 0 {
                         outcome.reason = reason.into();
                     }
@@ -160,7 +174,8 @@ impl Ledger {
                 Open(reason) => {
                     outcome.undecided += 1;
                     outcome.reason = format!("{case}: {reason}");
-                    let Some(seen) = attempts.seen().next() else {
+                    // 何も見ないまま決まらなかったなら、どの保証も疑わしい。
+                    let Some(seen) = attempts.seen.first() else {
                         outcome.doubted.extend(Guarantee::ALL);
                         continue;
                     };
@@ -169,13 +184,15 @@ impl Ledger {
                 }
             }
         }
-        let finish = |(scenario, it)| {
-            let findings = self.confirmed(scenario).into_iter().cloned().collect();
-            Outcome { scenario, findings, ..it }
-        };
-        let outcomes: Vec<_> = outcomes.into_iter().map(finish).collect();
-        let broken =
-            outcomes.iter().flat_map(|it| &it.findings).map(|it| it.problem.guarantee()).collect();
+        let mut broken = BTreeSet::new();
+        for (scenario, outcome) in &mut outcomes {
+            outcome.scenario = *scenario;
+            for finding in self.confirmed(*scenario) {
+                broken.insert(finding.problem.guarantee());
+                outcome.findings.push(finding.clone());
+            }
+        }
+        let outcomes = outcomes.into_values().collect();
         Card { subject, broken, exercised: self.exercised.clone(), outcomes }
     }
 }

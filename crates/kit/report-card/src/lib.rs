@@ -14,7 +14,8 @@
 //! // リースは 2 秒なのに、A の取得の 1 秒後に B も取得できた。
 //! let mut run = Run::new(Scenario::Basic, "basic", Ready::new(Kind::Lease, 2000));
 //! for (client, at) in [(Client::A, 0), (Client::B, 1_000_000)] {
-//!     let (op, reply) = (Op::Acquire { wait_ms: 0 }, Some(Answer::Yes.into()));
+//!     let op = Op::Acquire { wait_ms: 0 };
+//!     let reply = Some(Answer::Yes.into());
 //!     run.record(at, at + 500, Event::Request { client, op, reply });
 //! }
 //! assert_eq!(judge(&run)[0].problem, Problem::Overlap);
@@ -27,12 +28,13 @@ mod judge;
 mod ledger;
 mod narrate;
 pub mod protocol;
+mod recurrence;
 mod run;
 mod scenario;
 mod text;
 
 pub use card::{Card, Check, Mark, Outcome, Subject};
-pub use finding::{Finding, Guarantee, Problem};
+pub use finding::{Finding, Guarantee, Problem, Shrunk};
 pub use judge::judge;
 pub use ledger::Ledger;
 pub use run::{Ending, Event, Fault, Operation, Run};

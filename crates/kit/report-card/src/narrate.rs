@@ -20,14 +20,18 @@ impl Finding {
     /// 証拠の時系列。時刻は、最初の操作からのミリ秒である。
     #[must_use]
     pub fn timeline(&self) -> Timeline {
-        let (mut narrator, moments) = (Narrator::new(self), moments(self));
-        let origin = moments.first().map_or(0, |it| it.0);
+        // どの手も要ると確かめた実行なら、判定が根拠にしなかった行も、違反の原因の一部である。
+        let rows = if self.shrunk.is_minimal { &self.shrunk.history } else { &self.witness };
+        let moments = moments(rows, self.at);
+        let origin = moments.first().map_or(0, |it| it.at);
+        let mut narrator = Narrator::new(&self.case, rows);
         let mut now = origin;
-        for (at, row, is_start) in moments {
+        for Moment { at, row, is_start } in moments {
             narrator.end(now - origin);
             narrator.describe(row, is_start);
             now = at;
         }
+        // 何も起きないことが違反なら、待った長さを見せる。1 ミリ秒に満たない差は、図に出ない。
         if self.at > now + 1000 {
             narrator.end(now - origin);
             narrator.mark(self.client, "変化 なし", "は、ここまで待っても変わらない。");
@@ -43,32 +47,45 @@ impl Finding {
     }
 }
 
-/// 図の 1 手ごとの、時刻、行、その行の始まりか。途中にほかのことが起きなかったリクエストは、応答の 1 手だけにする。
-fn moments(Finding { witness, at, .. }: &Finding) -> Vec<(u64, &Operation, bool)> {
+/// 図の 1 手。履歴の行の、始まりか終わりである。
+struct Moment<'a> {
+    at: u64,
+    row: &'a Operation,
+    is_start: bool,
+}
+
+/// `rows` を、時刻 `until` までの手に分ける。
+fn moments(rows: &[Operation], until: u64) -> Vec<Moment<'_>> {
     let mut moments = Vec::new();
-    for row in witness {
+    for row in rows {
         let inside = row.called + 1..row.completed;
         let is_interleaved =
-            witness.iter().any(|it| inside.contains(&it.called) || inside.contains(&it.completed));
-        let is_killed = witness.iter().any(|it| it.is_death() && row.is_hit_by(it));
+            rows.iter().any(|it| inside.contains(&it.called) || inside.contains(&it.completed));
+        let is_killed = rows.iter().any(|it| it.is_death() && row.is_hit_by(it));
         let (has_start, has_end) = match row.event {
             Event::Request { reply: None, .. } | Event::Fault { client: None, .. } => (true, false),
+            // 途中にほかのことが起きなかったリクエストは、応答の 1 手だけにする。
             Event::Request { .. } => (is_interleaved || row.waits(), true),
             // 続いたままの故障は、履歴の終わりで区切ってある。
-            Event::Fault { .. } => (true, row.completed < *at && !is_killed && !row.is_failure()),
+            Event::Fault { .. } => (true, row.completed < until && !is_killed && !row.is_failure()),
             _ => (false, true),
         };
-        moments.extend(has_start.then_some((row.called, row, true)));
-        moments.extend(has_end.then_some((row.completed, row, false)));
+        if has_start {
+            moments.push(Moment { at: row.called, row, is_start: true });
+        }
+        if has_end && row.completed <= until {
+            moments.push(Moment { at: row.completed, row, is_start: false });
+        }
     }
-    moments.retain(|it| it.0 <= *at);
-    moments.sort_by_key(|it| it.0);
+    moments.sort_by_key(|it| it.at);
     moments
 }
 
+/// 描きかけの図と、そこまでのクライアントの状態。
 struct Narrator {
     pen: Pen,
     clients: Vec<Client>,
+    /// 持っているつもりのクライアント
     believers: Clients,
     stops: BTreeMap<Client, Stop>,
     /// 操作を呼び出した時刻ごとの、それを描いた手の番号
@@ -78,16 +95,23 @@ struct Narrator {
 }
 
 impl Narrator {
-    fn new(finding: &Finding) -> Narrator {
-        let appears = |client: &Client| finding.witness.iter().any(|it| it.is_by(*client));
+    fn new(title: &str, rows: &[Operation]) -> Narrator {
+        let appears = |client: &Client| rows.iter().any(|it| it.is_by(*client));
         let clients: Vec<_> = Client::ALL.into_iter().filter(appears).collect();
         let band = rival_lanes().into_iter().filter(|lane| lane.kind == Kind::Band);
         let server = Lane::new(SERVER, Kind::Service).short("ロック");
         let lanes = band.chain(clients.iter().map(|it| it.lane())).chain([server]).collect();
-        let (believers, stops, sent, trapped) = Default::default();
-        Narrator { pen: Pen::new(&finding.case, lanes), clients, believers, stops, sent, trapped }
+        Narrator {
+            pen: Pen::new(title, lanes),
+            clients,
+            believers: Clients::default(),
+            stops: BTreeMap::new(),
+            sent: BTreeMap::new(),
+            trapped: BTreeMap::new(),
+        }
     }
 
+    /// いまの手を、全員の状態を添えて終える。
     fn end(&mut self, microseconds: u64) {
         for &client in &self.clients {
             let state = if self.believers.has(client) {
@@ -127,11 +151,8 @@ impl Narrator {
             }
             Event::Exited { client, ref output } => {
                 self.kill(client);
-                self.mark(
-                    client,
-                    "終了",
-                    &format!("が終了した。最後の出力は「{}」である。", quoted(output)),
-                );
+                let words = format!("が終了した。最後の出力は「{}」である。", quoted(output));
+                self.mark(client, "終了", &words);
             }
         }
     }
@@ -172,6 +193,7 @@ impl Narrator {
         self.stops.insert(client, Stop::Dead);
     }
 
+    /// クライアントの故障の始まり。
     fn injure(&mut self, client: Client, fault: Fault, request: &str, node: &str) {
         let command = command(request);
         if !request.is_empty() {
@@ -206,6 +228,7 @@ impl Narrator {
         }
     }
 
+    /// クライアントの故障の終わり。
     fn heal(&mut self, client: Client, fault: Fault, request: &str, node: &str) {
         match fault {
             Pause => {
@@ -227,6 +250,7 @@ impl Narrator {
         }
     }
 
+    /// サーバーの故障。
     fn upset(&mut self, fault: Fault, node: &str) {
         let (label, words) = match fault {
             Failover => ("昇格", "遅れていたレプリカを昇格させた"),

@@ -117,7 +117,9 @@ impl Operation {
         }
     }
 
-    pub(crate) fn is_by(&self, client: Client) -> bool {
+    /// `client` の行か。
+    #[must_use]
+    pub fn is_by(&self, client: Client) -> bool {
         self.client() == Some(client)
     }
 
@@ -135,7 +137,9 @@ impl Operation {
         reply.as_ref()
     }
 
-    pub(crate) fn fault(&self) -> Option<Fault> {
+    /// 故障の行なら、その種類。
+    #[must_use]
+    pub fn fault(&self) -> Option<Fault> {
         let Event::Fault { fault, .. } = self.event else { return None };
         Some(fault)
     }
@@ -148,6 +152,7 @@ impl Operation {
         self.reply().is_some_and(|it| it.r == answer)
     }
 
+    /// 拒否されたか、エラーになったか。応答のない操作は含まない。
     pub(crate) fn has_failed(&self) -> bool {
         self.reply().is_some_and(|it| it.r != Answer::Yes)
     }
@@ -156,14 +161,17 @@ impl Operation {
         matches!(self.op(), Some(Acquire { .. }))
     }
 
+    /// 空くまで待つ取得か。
     pub(crate) fn waits(&self) -> bool {
         matches!(self.op(), Some(Acquire { wait_ms: 1.. }))
     }
 
+    /// 成功した取得か。
     pub(crate) fn is_grant(&self) -> bool {
         self.is_acquire() && self.answered(Answer::Yes)
     }
 
+    /// 拒否された取得か。
     pub(crate) fn is_refusal(&self) -> bool {
         self.is_acquire() && self.answered(Answer::No)
     }
@@ -172,6 +180,7 @@ impl Operation {
         matches!(self.op(), Some(Cancel { .. }))
     }
 
+    /// 資源の読み書きか。
     pub(crate) fn is_access(&self) -> bool {
         matches!(self.op(), Some(Read | Write { .. }))
     }
@@ -180,13 +189,15 @@ impl Operation {
     pub(crate) fn token(&self) -> Option<(usize, &str)> {
         let token = &self.reply()?.token;
         let digits = token.trim_start_matches('0');
-        (self.is_grant() && !token.is_empty()).then_some((digits.len(), digits))
+        if self.is_grant() && !token.is_empty() { Some((digits.len(), digits)) } else { None }
     }
 
     /// 成功した読み取りの値。
     pub(crate) fn value(&self) -> Option<i64> {
-        let value = self.reply()?.value.unwrap_or(0);
-        (self.is(Read) && !self.has_failed()).then_some(value)
+        if !self.is(Read) || self.has_failed() {
+            return None;
+        }
+        Some(self.reply()?.value.unwrap_or(0))
     }
 
     /// 書こうとした値。
@@ -204,7 +215,8 @@ impl Operation {
     }
 
     /// クライアントが、どのノードにも何も送れなくなる故障か。
-    pub(crate) fn is_silence(&self) -> bool {
+    #[must_use]
+    pub fn is_silence(&self) -> bool {
         matches!(self.event, Event::Fault { fault: Pause | Isolate | Cut, node: None, .. })
     }
 
@@ -272,6 +284,11 @@ impl Run {
     /// 取得か延長を送ってから、ロックが確実に続く長さ。セッションには、その保証がない。
     pub(crate) fn term(&self) -> u64 {
         if self.ready.kind == Kind::Session { 0 } else { self.ready.validity() }
+    }
+
+    /// マシンが混んでいて、手順どおりに動かせたとは言えないか。
+    pub(crate) fn is_busy(&self) -> bool {
+        self.lag > self.ttl() / 4
     }
 
     /// 失ったと伝える手段があるか。

@@ -16,15 +16,17 @@ const WIDTH: usize = 88;
 /// 保証の見出しの列の幅。
 const TITLE_WIDTH: usize = 32;
 /// TTL の長さで結果が変わりうる違反に添える断り。
-const TIMING: &str = "  注意: この判定は TTL の長さによる。TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、
-        --ttl を本番の値にして確かめる。取得と応答を待つ上限は、backoff_ms の宣言でも延びる。
-";
+const TIMING: &str = concat!(
+    "  注意: この判定は TTL の長さによる。TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
+    "        --ttl を本番の値にして確かめる。取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
+);
 
 impl Card {
     /// 端末に出すすべて。最後の画面に残るよう、表は終わりに置く。
     #[must_use]
     pub fn text(&self) -> String {
-        let (mut text, mut told) = (String::new(), BTreeSet::new());
+        let mut text = String::new();
+        let mut told = BTreeSet::new();
         // 1 つの原因がいくつもの保証を破っていても、証拠は 1 つでよい。
         for finding in self.causes() {
             if finding.cause().is_none_or(|it| told.insert(it)) {
@@ -37,13 +39,12 @@ impl Card {
     /// 1 つの違反の、保証、履歴、原因、再現するコマンド。
     #[must_use]
     pub fn detail(&self, finding: &Finding) -> String {
-        let Finding { problem, case, ttl_ms, .. } = finding;
+        let Finding { problem, case, ttl_ms, shrunk, .. } = finding;
         let mut text = format!("✗ {}({case}、TTL {ttl_ms} ms)\n", problem.guarantee().title());
+        // 最初の手は、何も起きていない初めの状態である。
         for step in finding.timeline().steps.iter().skip(1) {
             text += &format!("  {:>6} ms  {}\n", step.time, step.words);
         }
-        let Subject { subcommand, arguments, .. } = &self.subject;
-        let arguments = arguments.replace(char::is_control, "");
         text += &format!("  起きたこと: {}。\n", finding.sentence());
         if let Some(cause) = finding.cause() {
             text += &format!("  考えられる原因: {cause}。\n");
@@ -51,7 +52,20 @@ impl Card {
         if matches!(problem.guarantee(), Term | Notice | Recovery | Waiting) {
             text += TIMING;
         }
-        text + &format!("  再現: lockcheck {subcommand} --scenario {case} {arguments}\n")
+        text += if shrunk.is_minimal {
+            "  縮小: 残った操作と故障は、どの 1 つを省いても、この違反が起きなかった。\n"
+        } else if shrunk.steps.is_empty() {
+            "  縮小: していない。違反に関わる行だけを示した。\n"
+        } else {
+            "  縮小: 時間の上限に達したので、途中でやめた。違反に関わる行だけを示した。\n"
+        };
+
+        let Subject { subcommand, arguments, .. } = &self.subject;
+        text += &format!("  再現: lockcheck {subcommand} --scenario {case}");
+        if !shrunk.without.is_empty() {
+            text += &format!(" --without {}", shrunk.without.join(","));
+        }
+        format!("{text} {}\n", arguments.replace(char::is_control, ""))
     }
 
     /// 保証ごとの判定、筋書きごとの判定、結論。
@@ -59,8 +73,8 @@ impl Card {
         let mut text = self.heading();
         for guarantee in Guarantee::ALL {
             let title = padded(guarantee.title(), TITLE_WIDTH);
-            text +=
-                &format!("{title}  {}  {}\n", label(self.mark(guarantee)), self.remark(guarantee));
+            let mark = label(self.mark(guarantee));
+            text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
         text += "\n筋書き(数は、試した故障や順序が何通りか)\n";
         for mark in [Failed, Passed] {
@@ -102,39 +116,50 @@ impl Card {
         self.outcomes.iter().filter(move |it| it.mark() == mark)
     }
 
+    /// `guarantee` の判定に添える、違反か、実行の数か、試せなかった理由。
     fn remark(&self, guarantee: Guarantee) -> String {
-        let first = self.causes().into_iter().find(|it| it.problem.guarantee() == guarantee);
-        match (first, self.exercised.get(&guarantee)) {
-            (Some(first), _) => format!("{}({})", first.problem.label(), first.case),
-            _ if self.mark(guarantee) == Undecided => "理由は、筋書きの一覧にある".to_owned(),
-            (None, Some(runs)) => match self.outcomes.iter().map(|it| it.omitted).sum() {
-                0_usize => format!("{runs} 回の実行で違反なし"),
-                omitted => format!("{runs} 回の実行で違反なし({omitted} 通りは省いた)"),
-            },
-            (None, None) => guarantee.needs().to_owned(),
+        if let Some(first) = self.causes().iter().find(|it| it.problem.guarantee() == guarantee) {
+            return format!("{}({})", first.problem.label(), first.case);
+        }
+        if self.mark(guarantee) == Undecided {
+            return "理由は、筋書きの一覧にある".to_owned();
+        }
+        let Some(runs) = self.exercised.get(&guarantee) else {
+            return guarantee.needs().to_owned();
+        };
+        match self.total(|it| it.omitted) {
+            0 => format!("{runs} 回の実行で違反なし"),
+            omitted => format!("{runs} 回の実行で違反なし({omitted} 通りは省いた)"),
         }
     }
 
+    /// すべての筋書きの、`count` の合計。
+    fn total(&self, count: fn(&Outcome) -> usize) -> usize {
+        self.outcomes.iter().map(count).sum()
+    }
+
     fn conclusion(&self) -> String {
-        let sum = |of: fn(&Outcome) -> usize| self.outcomes.iter().map(of).sum::<usize>();
-        let (failed, undecided) = (sum(|it| it.failed), sum(|it| it.undecided));
-        let mut text = match (sum(|it| it.passed) + failed, failed) {
-            (0, _) => "判定できたものは、1 つもない。".to_owned(),
-            (tried, 0) => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
-            (tried, _) => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
+        let tried = self.total(|it| it.passed + it.failed);
+        let mut text = match self.total(|it| it.failed) {
+            _ if tried == 0 => "判定できたものは、1 つもない。".to_owned(),
+            0 => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
+            failed => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
         };
         let rest = [
-            (undecided, "判定できなかった"),
-            (sum(|it| it.missed), "狙った故障を起こせなかった"),
-            (sum(|it| it.omitted), "省いた(--all で試す)"),
+            (self.total(|it| it.undecided), "判定できなかった"),
+            (self.total(|it| it.missed), "狙った故障を起こせなかった"),
+            (self.total(|it| it.omitted), "省いた(--all で試す)"),
         ];
-        for (count, words) in rest.into_iter().filter(|it| it.0 > 0) {
-            text += &format!("\nほかの {count} 通りは、{words}。");
+        for (count, words) in rest {
+            if count > 0 {
+                text += &format!("\nほかの {count} 通りは、{words}。");
+            }
         }
         text
     }
 }
 
+/// 記号と言葉。いちばん長い「? 判定できず」の幅にそろえる。
 fn label(mark: Mark) -> String {
     padded(&format!("{} {}", mark.sign(), mark.word()), 12)
 }

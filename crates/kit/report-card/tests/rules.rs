@@ -28,7 +28,8 @@ fn run(terms: &str, history: &str) -> Run {
 
 fn event(words: &[&str]) -> Event {
     let by = from_value(json!(words[0])).ok();
-    let (client, number) = (by.unwrap_or(A), words.get(3).map(|it| it.parse::<i64>().unwrap()));
+    let client = by.unwrap_or(A);
+    let number = words.get(3).map(|it| it.parse().unwrap());
     let op = match words[1] {
         "try" => Op::Acquire { wait_ms: 0 },
         "wait" => Op::Acquire { wait_ms: 8000 },
@@ -42,7 +43,7 @@ fn event(words: &[&str]) -> Event {
             Err(_) => from_value(json!({ "op": name })).unwrap(),
         },
     };
-    let token = number.map(|it| it.to_string()).unwrap_or_default();
+    let token = number.map(|it: i64| it.to_string()).unwrap_or_default();
     let answer = from_value::<Answer>(json!(words[2])).ok();
     Event::Request {
         client,
@@ -60,11 +61,8 @@ fn refused(since: usize, until: usize) -> String {
 #[track_caller]
 fn finds(terms: &str, history: &str, expected: &[Problem]) {
     let found = judge(&run(terms, history));
-    assert_eq!(
-        found.iter().map(|it| it.problem).collect::<Vec<_>>(),
-        expected,
-        "{terms}: {history}"
-    );
+    let problems: Vec<_> = found.iter().map(|it| it.problem).collect();
+    assert_eq!(problems, expected, "{terms}: {history}");
     assert!(found.iter().all(|it| it.timeline().steps.len() > 1));
 }
 
@@ -209,6 +207,8 @@ const RIGHT: &str = "0 A try yes; 10 B try no";
 const FIRM: &str = "0 A try yes; 10 B try yes";
 const STALE: &str =
     "0 A try yes; 10-1200 A pause; 1100 B try yes; 1210 A release yes; 1300 C try yes";
+const LATE: &str =
+    "0 A try yes; 10-1250 A release yes; 11-1200 A hold_request; 1100 B try yes; 1300 C try yes";
 const SOFT: &str = "0 A try yes; 4900 B try no; 5000 B try yes";
 
 /// 同じ場合を `histories` の順に動かした結果。
@@ -267,13 +267,20 @@ fn expect_allows_known_causes_but_no_regression() {
     let fails = |now: &Card, before| now.checks(Some(before)).iter().any(|it| it.mark == Failed);
     assert!(!fails(&wrong, &wrong) && !fails(&right, &wrong));
     assert!(fails(&wrong, &right) && fails(&stale, &wrong) && fails(&untried, &right));
+
+    // 同じ原因は、別の筋書きに現れても既知である。それで説明がつくだけの原因は、同じ筋書きに限る。
+    let elsewhere = |history| {
+        ledger(&[history; 2], |it| it.scenario = Scenario::Release).card(Subject::default())
+    };
+    assert!(!fails(&elsewhere(STALE), &stale) && fails(&elsewhere(LATE), &stale));
+    assert!(!fails(&card(&[LATE; 2]), &stale));
 }
 
 /// 遅れた解放は、照合しない解放で説明がつく。残りは別々の原因で、最後のものは履歴からは分からない。
 #[test]
 fn each_cause_is_told_once() {
     let histories = [
-        "0 A try yes; 10-1250 A release yes; 11-1200 A hold_request; 1100 B try yes; 1300 C try yes",
+        LATE,
         STALE,
         "0 A try yes; 10-1500 A isolate; 1100 B try yes; 1200 A check yes",
         "0 A try yes; 10-1500 A pause; 1100 B try yes; 1200 B release yes; 1600 A check yes",
@@ -287,11 +294,16 @@ fn each_cause_is_told_once() {
 ///
 /// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。`pause` は、各段階のあとの間隔を返す。
 fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
-    let (mut lines, mut expiry, mut newest) = (Vec::new(), 0, 0);
+    let mut lines = Vec::new();
+    let mut expiry = 0;
+    let mut newest = 0;
+    // クライアントごとの、次の段階、その時刻、呼び出した時刻、得たトークン
     let mut clients = [(0, 0, 0, 0); 3];
     for now in (0..30_000).step_by(10) {
         for (index, (stage, due, called, token)) in clients.iter_mut().enumerate() {
-            let (name, op) = ([A, B, C][index], ops[index]);
+            let name = [A, B, C][index];
+            let op = ops[index];
+            // 0 から 2 が取得の、3 から 5 が解放の段階である。
             match *stage {
                 _ if now < *due => continue,
                 0 if now > 6000 => continue,

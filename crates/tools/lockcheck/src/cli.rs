@@ -8,18 +8,20 @@ use clap::error::ErrorKind::*;
 use clap::{Args, Parser, value_parser};
 use report_card::Scenario;
 
+use crate::case::contains;
 use crate::{init, server};
 
-pub(crate) const HELP: &str = include_str!("help.txt");
+pub const HELP: &str = include_str!("help.txt");
 /// 既定の TTL。秒に丸めるロックを見逃さないよう、端数をつけてある。
 const TTL_MS: u64 = 1400;
 /// 値を取るオプションのうち、動かし直すときには要らないもの。
 const INCIDENTAL: [&str; 6] =
     ["--scenario", "--json", "--junit", "--history", "--expect", "--patience"];
 
+/// サブコマンド。
 #[derive(Parser)]
 #[command(version)]
-pub(crate) enum Command {
+pub enum Command {
     Init {
         language: init::Language,
         #[arg(default_value = ".")]
@@ -46,55 +48,59 @@ pub(crate) enum Command {
     },
 }
 
+/// `run` と `wrap` に共通の引数。
 #[derive(Args)]
-pub(crate) struct Check {
-    #[arg(long, required_unless_present_any = ["target", "start"])]
-    pub(crate) server: Option<server::Kind>,
-    #[arg(long, conflicts_with_all = ["server", "target"])]
-    pub(crate) start: Vec<String>,
+pub struct Check {
+    #[arg(long, required_unless_present = "start")]
+    pub server: Option<server::Kind>,
     #[arg(long, conflicts_with = "server")]
-    pub(crate) target: Option<String>,
-    #[arg(long, requires = "target")]
-    pub(crate) allow_remote: bool,
+    pub start: Vec<String>,
     #[arg(long)]
-    pub(crate) all: bool,
+    pub all: bool,
     #[arg(long, value_delimiter = ',', value_parser = selection)]
-    pub(crate) scenario: Vec<String>,
+    pub scenario: Vec<String>,
+    #[arg(long, value_delimiter = ',', requires = "scenario")]
+    pub without: Vec<String>,
     #[arg(long, default_value_t = TTL_MS, value_parser = value_parser!(u64).range(300..=60000))]
-    pub(crate) ttl: u64,
+    pub ttl: u64,
     #[arg(long, default_value_t = 20, value_parser = value_parser!(u8).range(1..=200))]
-    pub(crate) jobs: u8,
+    pub jobs: u8,
     #[arg(long, default_value_t = 60, value_parser = value_parser!(u64).range(1..=3600))]
-    pub(crate) patience: u64,
+    pub patience: u64,
     #[arg(long)]
-    pub(crate) json: Option<PathBuf>,
+    pub json: Option<PathBuf>,
     #[arg(long)]
-    pub(crate) junit: Option<PathBuf>,
+    pub junit: Option<PathBuf>,
     #[arg(long)]
-    pub(crate) history: Option<PathBuf>,
+    pub history: Option<PathBuf>,
     #[arg(long)]
-    pub(crate) expect: Option<PathBuf>,
+    pub expect: Option<PathBuf>,
     #[arg(last = true, required = true)]
-    pub(crate) command: Vec<String>,
+    pub command: Vec<String>,
+    /// サブコマンドが `wrap` か
+    #[arg(skip)]
+    pub is_wrapped: bool,
 }
 
 /// `wrap` するコマンドの、ロックの申告。
 #[derive(Args)]
-pub(crate) struct Terms {
+pub struct Terms {
     #[arg(long, default_value = "session", value_parser = ["lease", "auto", "session"])]
-    pub(crate) kind: String,
+    pub kind: String,
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u64).range(..=600_000))]
-    pub(crate) late: u64,
+    pub late: u64,
 }
 
 /// 筋書きの名前か、`/` に続けて、その中の 1 通りの名前。
-fn selection(name: &str) -> Result<String, String> {
-    let is_known = Scenario::ALL.iter().any(|it| Some(it.name()) == name.split('/').next());
-    is_known.then(|| name.to_owned()).ok_or_else(|| name.to_owned())
+fn selection(name: &str) -> Result<String, &'static str> {
+    if !Scenario::ALL.iter().any(|it| contains(it.name(), name)) {
+        return Err("知らない筋書き");
+    }
+    Ok(name.to_owned())
 }
 
 /// 同じ条件で動かし直すための、サブコマンドのあとの引数。
-pub(crate) fn arguments() -> String {
+pub fn arguments() -> String {
     let mut given = std::env::args_os().skip(2).map(|it| it.to_string_lossy().into_owned());
     let mut kept = Vec::new();
     while let Some(word) = given.next() {
@@ -112,46 +118,35 @@ pub(crate) fn arguments() -> String {
 }
 
 /// 読めない引数を、日本語の 1 文にする。
-pub(crate) fn refusal(error: &clap::Error) -> String {
-    let of = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
-    let name = |text: String| harmless(text.split([' ', ',']).next().unwrap_or_default());
-    let (argument, value) = (name(of(InvalidArg)), harmless(&of(ContextKind::InvalidValue)));
-    let argument = match argument.as_str() {
+pub fn refusal(error: &clap::Error) -> String {
+    let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。
+    let name = |kind| harmless(context(kind).split([' ', ',']).next().unwrap_or_default());
+    let value = harmless(&context(ContextKind::InvalidValue));
+    let argument = match name(InvalidArg).as_str() {
         "<COMMAND>..." => "-- のあとのコマンド".to_owned(),
         "<LANGUAGE>" => "言語".to_owned(),
-        _ => argument + " ",
+        other => format!("{other} "),
     };
     let problem = match error.kind() {
         InvalidSubcommand => {
-            format!("{} というコマンドはない", name(of(ContextKind::InvalidSubcommand)))
+            format!("{} というコマンドはない", name(ContextKind::InvalidSubcommand))
         }
         UnknownArgument if argument.starts_with('-') => {
             format!("{argument}というオプションは、ここには書けない")
         }
         UnknownArgument => format!("{argument}の前に -- がないか、引数が多すぎる"),
-        ValueValidation if argument == "--scenario " && !value.is_empty() => {
-            return format!(
-                "{value} という筋書きはないので、lockcheck scenarios で名前を確かめる。"
-            );
-        }
-        InvalidValue | ValueValidation if value.is_empty() => {
-            format!("{argument}に値がない")
-        }
-        InvalidValue => {
-            let valid = of(ContextKind::ValidValue).replace(", ", "、");
-            return format!("{argument}に {value} は指定できないので、{valid} から選ぶ。");
-        }
-        ValueValidation | TooManyValues => {
+        InvalidValue | ValueValidation if value.is_empty() => format!("{argument}に値がない"),
+        InvalidValue | ValueValidation | TooManyValues => {
             format!("{argument}に {value} は指定できない")
         }
-        ArgumentConflict if of(PriorArg) == of(InvalidArg) => {
+        ArgumentConflict if name(PriorArg) == name(InvalidArg) => {
             format!("{argument}は 1 回しか書けない")
         }
-        ArgumentConflict => {
-            format!("{argument}と {} は一緒に書けない", name(of(PriorArg)))
-        }
+        ArgumentConflict => format!("{argument}と {} は一緒に書けない", name(PriorArg)),
         MissingRequiredArgument => format!("{argument}が書かれていない"),
         _ => "引数を読めない".to_owned(),
     };
-    format!("{problem}ので、lockcheck --help で書き方を確かめる。")
+    let guide = if argument == "--scenario " { "scenarios" } else { "--help" };
+    format!("{problem}ので、lockcheck {guide} で書き方を確かめる。")
 }

@@ -1,6 +1,5 @@
 //! サブコマンドの実行と、終了コード。
 
-use std::collections::BTreeSet;
 use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
@@ -22,7 +21,7 @@ use crate::campaign::{self, say};
 use crate::cli::{self, Check, Command, Terms};
 use crate::error::cause;
 use crate::files::{load, require_writable, save, shown};
-use crate::server::{Choice, Kind};
+use crate::server::Choice;
 use crate::trial::Setup;
 use crate::{init, junit, wrap};
 
@@ -36,17 +35,14 @@ const FILES: u64 = 16_384;
 /// 引数のコマンドを実行する。
 #[must_use]
 pub fn main() -> ExitCode {
-    let error = match execute() {
-        Ok(code) => return code.into(),
-        Err(error) => error,
-    };
-    say(&error.to_string());
-    if matches!(error.downcast_ref(), Some(sandbox::Error::Interrupted)) {
-        INTERRUPTED
-    } else {
-        COULD_NOT_RUN
-    }
-    .into()
+    let code = execute().unwrap_or_else(|error| {
+        say(&error.to_string());
+        match error.downcast_ref() {
+            Some(sandbox::Error::Interrupted) => INTERRUPTED,
+            _ => COULD_NOT_RUN,
+        }
+    });
+    code.into()
 }
 
 fn execute() -> Result<u8> {
@@ -56,7 +52,9 @@ fn execute() -> Result<u8> {
     };
     match command {
         Command::Run(check) => return run(&check, None),
-        Command::Wrap { check, terms } => return run(&check, Some(&terms)),
+        Command::Wrap { check, terms } => {
+            return run(&Check { is_wrapped: true, ..check }, Some(&terms));
+        }
         Command::Init { language, directory } => print(&init::write(language, &directory)?)?,
         Command::Scenarios => print(&scenarios())?,
         Command::WrapAdapter { terms, command } => wrap::serve(&terms, &command)?,
@@ -69,6 +67,7 @@ fn scenarios() -> String {
     Scenario::ALL.iter().map(|it| format!("{:10}{}\n", it.name(), it.title())).collect()
 }
 
+/// ヘルプかバージョンを求められたなら表示し、読めない引数ならエラーにする。
 fn explain(error: &clap::Error) -> Result<()> {
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
@@ -79,14 +78,22 @@ fn explain(error: &clap::Error) -> Result<()> {
     }
 }
 
+/// 成績表を作り、終了コードを返す。`terms` は、`wrap` のときだけある。
 fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
-    let (expected, setup) = (prepare(check)?, setup(check, terms)?);
+    // 書けない場所と読めないファイルは、待たせる前に知らせる。
+    for path in [&check.json, &check.junit, &check.history].into_iter().flatten() {
+        require_writable(path)?;
+    }
+    let expected = check.expect.as_deref().map(load_card).transpose()?;
+    let setup = setup(check, terms)?;
     let interrupt = catch_signals(&setup.options)?;
-    let result = campaign::run(&setup, check, terms.is_some());
+    let result = campaign::run(&setup, check, expected.as_ref());
     // 中断のあとのエラーは、中断のせいである。
     ensure!(!interrupt.load(Ordering::Relaxed), sandbox::Error::Interrupted);
     let (card, runs) = result?;
-    check.history.iter().try_for_each(|path| save(path, &json(&runs)?))?;
+    if let Some(path) = &check.history {
+        save(path, &json(&runs)?)?;
+    }
     conclude(&card, check, expected.as_ref())
 }
 
@@ -102,56 +109,48 @@ fn catch_signals(options: &Options) -> Result<Arc<AtomicBool>> {
 }
 
 fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
-    let server = match &check.target {
-        Some(targets) => Choice::target(targets, check.allow_remote)?,
-        None if !check.start.is_empty() => Choice::Commands(check.start.clone()),
-        None => Choice::Private(check.server.unwrap_or(Kind::None)),
+    let server = match check.server {
+        Some(kind) => Choice::Private(kind),
+        None => Choice::Commands(check.start.clone()),
     };
     let command = match terms {
         Some(terms) => wrap::adapter(terms, &check.command)?,
         None => check.command.clone(),
     };
+    // 上げられなくても、接続の少ないクライアントなら足りる。
     let limit = getrlimit(Resource::Nofile);
     let current = limit.current.map(|it| it.max(limit.maximum.unwrap_or(FILES).min(FILES)));
-    // 上げられなくても、接続の少ないクライアントなら足りる。
     let _ = setrlimit(Resource::Nofile, Rlimit { current, ..limit });
+
     let options = Options { patience: Duration::from_secs(check.patience), ..Options::default() };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     Ok(Setup { command, server, options, is_thorough: check.all, starting: 0.into(), cores })
 }
 
-/// 書けない場所と読めないファイルは、待たせる前に知らせる。`--expect` の成績表を返す。
-fn prepare(check: &Check) -> Result<Option<Card>> {
-    let mut seen = BTreeSet::new();
-    for path in [&check.json, &check.junit, &check.history].into_iter().flatten() {
-        require_writable(path)?;
-        ensure!(
-            seen.insert(std::path::absolute(path)?),
-            "{} を 2 つの用途に指定しているので、別々の名前にする。",
-            shown(path)
-        );
-    }
-    let read = |path: &Path| {
-        serde_json::from_str(&load(path)?).map_err(|error| {
-            anyhow!("{} の {} 行目を読めないので、--json で保存し直す。", shown(path), error.line())
-        })
-    };
-    check.expect.as_deref().map(read).transpose()
+fn load_card(path: &Path) -> Result<Card> {
+    serde_json::from_slice(&load(path)?).map_err(|error| {
+        anyhow!("{} の {} 行目を読めないので、--json で保存し直す。", shown(path), error.line())
+    })
 }
 
+/// 成績表を表示して保存し、終了コードを返す。
 fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
-    let (checks, mut text) = (card.checks(expected), format!("\n{}", card.text()));
+    let checks = card.checks(expected);
+    let mut text = format!("\n{}", card.text());
     if expected.is_some() {
         text += "\n--expect の成績表と比べた。\n";
-        let is_news = |mark, message: &str| mark > Mark::NotTried && !message.is_empty();
-        for it in checks.iter().filter(|it| is_news(it.mark, &it.message)) {
+        for it in checks.iter().filter(|it| it.mark > Mark::NotTried && !it.message.is_empty()) {
             text += &format!("  {} {}: {}\n", it.mark.sign(), it.name, it.message);
         }
     }
-    // 1 回で書けば、`head` が先に終了しても、たいていは書き終えている。
+    // 1 回で書けば、`head` が先に終了しても、たいていは書き終えている。書けなくても、保存はする。
     let printed = print(&text);
-    check.json.iter().try_for_each(|path| save(path, &json(card)?))?;
-    check.junit.iter().try_for_each(|path| save(path, &junit::render(card, &checks)))?;
+    if let Some(path) = &check.json {
+        save(path, &json(card)?)?;
+    }
+    if let Some(path) = &check.junit {
+        save(path, &junit::render(card, &checks))?;
+    }
     printed?;
     Ok(match checks.iter().map(|it| it.mark).max() {
         Some(Mark::Failed) => FAILED,
@@ -163,9 +162,11 @@ fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
 /// 差分を読めるよう、筋書き、違反、操作の 1 つごとに行を改めた JSON。
 fn json(value: &impl Serialize) -> Result<String> {
     // 文字列の中の引用符はエスケープされているので、この並びは文字列の中には現れない。
-    let breaks = [(r#"{"scenario":"#, "\n"), (r#"{"problem":"#, "\n "), (r#"{"called":"#, "\n  ")];
-    let text = serde_json::to_string(value)? + "\n";
-    Ok(breaks.iter().fold(text, |text, (key, gap)| text.replace(key, &format!("{gap}{key}"))))
+    let text = serde_json::to_string(value)?
+        .replace("{\"scenario\":", "\n{\"scenario\":")
+        .replace("{\"problem\":", "\n {\"problem\":")
+        .replace("{\"called\":", "\n  {\"called\":");
+    Ok(text + "\n")
 }
 
 fn print(text: &str) -> Result<()> {

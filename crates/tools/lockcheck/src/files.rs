@@ -3,46 +3,40 @@
 use std::path::Path;
 use std::{fs, io};
 
-use anyhow::{Result, anyhow, ensure};
-use rustix::fs::{Access, access};
-use rustix::io::Errno;
+use anyhow::{Result, anyhow};
 
-use crate::adapter::printable;
-use crate::error::cause;
+use crate::error::{cause, printable};
 
-pub(crate) fn shown(path: &Path) -> String {
+/// メッセージに引ける形のパス。
+pub fn shown(path: &Path) -> String {
     printable(&path.display().to_string())
 }
 
-pub(crate) fn load(path: &Path) -> Result<String> {
-    ensure!(path.is_file(), "{} というファイルはないので、パスを確かめる。", shown(path));
-    let bytes = fs::read(path).map_err(|error| {
-        anyhow!("{} を読めない({})ので、権限を確かめる。", shown(path), cause(&error))
-    })?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
-}
-
-pub(crate) fn save(path: &Path, contents: &str) -> Result<()> {
-    fs::write(path, contents).map_err(|error| {
-        anyhow!(
-            "{} に書けない({})ので、権限とディスクの空きを確かめる。",
-            shown(path),
-            cause(&error)
-        )
+pub fn load(path: &Path) -> Result<Vec<u8>> {
+    fs::read(path).map_err(|error| {
+        anyhow!("{} を読めない({})ので、パスと権限を確かめる。", shown(path), cause(&error))
     })
 }
 
-pub(crate) fn require_writable(path: &Path) -> Result<()> {
-    let checked = match path.metadata() {
-        Ok(it) if it.is_dir() => Err(Errno::ISDIR.into()),
-        Ok(_) => access(path, Access::WRITE_OK).map_err(io::Error::from),
-        Err(_) => fs::File::create_new(path).and_then(|_| fs::remove_file(path)),
+pub fn save(path: &Path, contents: &str) -> Result<()> {
+    fs::write(path, contents).map_err(|error| unwritable(path, &error))
+}
+
+/// `path` に書けることを、中身は変えずに確かめる。
+pub fn require_writable(path: &Path) -> Result<()> {
+    let checked = if path.exists() {
+        fs::File::options().append(true).open(path).map(drop)
+    } else {
+        fs::File::create_new(path).and_then(|_| fs::remove_file(path))
     };
-    checked.map_err(|error| {
-        anyhow!(
-            "{} に書けない({})ので、書き込めるディレクトリの中のファイルを指定する。",
-            shown(path),
-            cause(&error)
-        )
-    })
+    checked.map_err(|error| unwritable(path, &error))
+}
+
+/// `path` に書けなかったことを述べる。
+pub fn unwritable(path: &Path, error: &io::Error) -> anyhow::Error {
+    anyhow!(
+        "{} に書けない({})ので、パス、権限、ディスクの空きを確かめる。",
+        shown(path),
+        cause(error)
+    )
 }

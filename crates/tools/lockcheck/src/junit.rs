@@ -4,10 +4,12 @@ use report_card::Mark::*;
 use report_card::{Card, Check};
 
 /// 判定できなかったものは error、未実施と既知の不合格は skipped になる。failure には、成績表の全文を添える。
-pub(crate) fn render(card: &Card, checks: &[Check]) -> String {
+pub fn render(card: &Card, checks: &[Check]) -> String {
     let count = |mark| checks.iter().filter(|it| it.mark == mark).count();
     let [failures, errors, skipped] = [Failed, Undecided, NotTried].map(count);
-    let (name, tests, text) = (escape(&card.title()), checks.len(), escape(&card.text()));
+    let name = escape(&card.title());
+    let tests = checks.len();
+    let text = escape(&card.text());
     let cases: String = checks.iter().map(|it| case(it, &text)).collect();
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>

@@ -1,12 +1,15 @@
 //! 何を試すか。宣言とサーバーから筋書きごとの場合を並べ、スイープは、数えたリクエストの数だけ広げる。
+//!
+//! 筋書きを足すには、`report-card` の `Scenario` に名前を、`case` の `Plot` に手順の種類を、`scripts` に手順を足し、
+//! [`Planner::cases`] に並べる。
 
-use harness::sandbox::{Heard, rejection};
+use harness::sandbox::Heard;
 use report_card::Fault;
 use report_card::Scenario::{self, *};
 use report_card::protocol::{Capability, Kind, Ready};
-use serde::Serialize;
 
-use crate::server::{self, Choice, Mode};
+use crate::case::{Case, Nemesis, Plot, Sequel, Strike, Sweep, contains};
+use crate::server::{self, Choice};
 use crate::{cli, clock, wire};
 
 /// `--all` がないときに、1 つの操作で試す場合の数。リクエストの多い操作では、その数の半分を足す。
@@ -15,170 +18,36 @@ const BUDGET: usize = 18;
 const RETRY_BUDGET: usize = 4;
 /// 1 つの操作で狙うリクエストの上限。
 const POINTS: usize = 12;
-
-/// 狙ったリクエストに起こすこと。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Nemesis {
-    /// 届く前に止め、クライアントも止める
-    PauseBefore,
-    /// 届けて応答を止め、クライアントも止める
-    PauseAfter,
-    /// 届けて、応答の前にクライアントを落とす
-    Kill,
-    /// ロックがほかに渡るまで、届けない
-    DelayRequest,
-    /// ロックがほかに渡るまで、応答を届けない
-    DelayReply,
-    /// 捨てて、しばらく接続させない
-    DropRequest,
-    /// 届けて、応答を捨てる
-    DropReply,
-    /// サーバーにエラーを返させる
-    Reject,
-    /// 操作をやり直させ、そのたびに応答を捨てる
-    Repeat,
-    /// 応答を捨て、残った記録が失効する少し前に、取得し直させる
-    Leftover,
-    /// エラーにしておき、同じクライアントの次の取得のあとで届ける
-    Overtake,
-    /// 応答を TTL の 6 分の 1 だけ遅らせ、そのあと通信を止める
-    Slow,
-    /// 同じく、TTL の半分だけ遅らせる
-    Slower,
-    /// 止めている間に、取得ならキャンセルし、延長なら解放する
-    Abandon,
-}
-
-/// 故障している A からロックを奪う間と、そのあとにすること。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Sequel {
-    /// A は、まず問い合わせる
-    Check,
-    /// A は、まず解放する
-    Release,
-    /// A は、まず延長する
-    Renew,
-    /// A は、まず書く
-    Write,
-    /// A は、解放せずに取得する
-    Reenter,
-    /// A は、B が読んでから書くまでの間に書く
-    Early,
-    /// A が戻る前に、B は解放する
-    Vacant,
-    /// B の解放から長くたって、A が戻る
-    Idle,
-    /// A が解放しないうちに、B が落ちる
-    Orphan,
-    /// B は、待つ取得で奪う
-    Waiter,
-    /// A は取得し直し、もう一度同じ故障にあう
-    Again,
-}
-
-/// スイープの 1 つの場合。
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Sweep {
-    /// `None` なら、故障は起こさず、リクエストを数える
-    pub(crate) strike: Option<Strike>,
-    /// 先に、この番号のリクエストの応答を捨て、エラーのあとのリクエストを狙う。0 なら捨てない
-    pub(crate) stumble: usize,
-}
-
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Strike {
-    pub(crate) nemesis: Nemesis,
-    /// ノードごとに、1 から数える
-    pub(crate) nth: usize,
-    /// `None` なら、すべてのノード
-    pub(crate) node: Option<usize>,
-    pub(crate) sequel: Sequel,
-}
-
-/// 手順と、その引数。
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Plot {
-    Basic,
-    Contend,
-    Queue,
-    Long,
-    /// 持ち主に故障を起こす。`None` なら、失効するまで何もしない
-    Hold(Option<Fault>, Sequel),
-    Sweep(Sweep),
-    Ttl(u64),
-    /// この秒数だけ、取得のあとでずらす
-    Jump(i64),
-    /// この秒数だけ、取得の前からずらしておく
-    Skew(i64),
-    /// A の失ったロックを、同じプロセスの B が取得する
-    Sibling(Sequel),
-    /// A はこのノードだけに、B はほかのノードだけに届く
-    Minority(usize),
-    /// サーバーに故障を起こす。持ち主がいる間か、取得と取得の間である
-    Upset {
-        fault: Fault,
-        node: Option<usize>,
-        is_held: bool,
-    },
-}
-
-/// 1 回の実行で試す場合。
-#[derive(Clone, Debug)]
-pub(crate) struct Case {
-    pub(crate) scenario: Scenario,
-    /// `release/kill/2` のように、筋書きの名前で始まる
-    pub(crate) name: String,
-    pub(crate) plot: Plot,
-}
-
-impl Case {
-    /// ほかの実行と共有できないサーバーが要るなら、その動かし方。
-    pub(crate) fn own_server(&self) -> Option<Mode> {
-        let Plot::Upset { fault, .. } = self.plot else { return None };
-        Some(match fault {
-            Fault::Restart => Mode::Durable,
-            Fault::Failover => Mode::Replicated,
-            _ => Mode::Volatile,
-        })
-    }
-
-    /// 先に始めるものほど小さい。長い実行と、スイープを広げる実行を先にする。
-    pub(crate) fn urgency(&self) -> u8 {
-        match self.plot {
-            Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
-            Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Basic | Plot::Contend => 1,
-            Plot::Sweep(Sweep { strike: None, .. }) => 2,
-            Plot::Jump(_) | Plot::Hold(_, Sequel::Again) | Plot::Sibling(_) => 3,
-            _ if self.scenario == Wait => 3,
-            _ => 4,
-        }
-    }
-}
+/// 壁時計をずらす秒数。
+const HOUR: i64 = 3600;
 
 /// 試す場合を決めるもの。
-pub(crate) struct Planner<'a> {
-    pub(crate) ready: &'a Ready,
-    pub(crate) server: &'a Choice,
-    pub(crate) nodes: usize,
-    pub(crate) check: &'a cli::Check,
-    pub(crate) is_wrapped: bool,
-    /// 包んだコマンドが TTL を受け取らないか
-    pub(crate) has_fixed_ttl: bool,
+pub struct Planner<'a> {
+    pub ready: &'a Ready,
+    pub server: &'a Choice,
+    pub nodes: usize,
+    pub check: &'a cli::Check,
 }
 
 /// 試す場合と、`--all` がないので省く場合。
-pub(crate) type Cases = (Vec<Case>, Vec<Case>);
+#[derive(Default)]
+pub struct Cases {
+    pub chosen: Vec<Case>,
+    pub omitted: Vec<Case>,
+}
 
 impl Planner<'_> {
+    /// 包んだコマンドが、TTL を受け取らないか。
+    pub fn has_fixed_ttl(&self) -> bool {
+        self.check.is_wrapped && !self.check.command.iter().any(|it| it.contains("{ttl"))
+    }
+
     /// `scenario` を試せない理由。
-    pub(crate) fn obstacle(&self, scenario: Scenario) -> Option<&'static str> {
-        let (can, product) = (|it| self.ready.can(it), self.server.private());
-        let is_named =
-            self.check.scenario.iter().any(|it| it.split('/').next() == Some(scenario.name()));
-        let is_redis = matches!(product, Some(server::Kind::Redis | server::Kind::Redlock));
-        let forgets = product == Some(server::Kind::Memcached);
+    pub fn obstacle(&self, scenario: Scenario) -> Option<&'static str> {
+        use server::Kind::{Memcached, Redis, Redlock};
+        let can = |it| self.ready.can(it);
+        let product = self.server.private();
+        let is_named = self.check.scenario.iter().any(|it| contains(scenario.name(), it));
         let is_lease = self.ready.kind == Kind::Lease;
         Some(match scenario {
             _ if !is_named && !self.check.scenario.is_empty() => "--scenario で選んでいない",
@@ -187,163 +56,153 @@ impl Planner<'_> {
             Reenter | Unwind if !can(Capability::Reenter) => "can に reenter がない",
             Read | Write if !can(Capability::Write) => "can に read と write がない",
             Threads if !can(Capability::Threads) => "can に threads がない",
-            Ttl if self.has_fixed_ttl => "コマンドに {ttl} がない",
-            Clock if self.is_wrapped => "wrap では時計をずらせない",
+            Ttl if self.has_fixed_ttl() => "コマンドに {ttl} がない",
+            Clock if self.check.is_wrapped => "wrap では時計をずらせない",
             Clock if !clock::IS_AVAILABLE => "この環境では時計をずらせない",
             Split if self.nodes < 2 => "ノードが複数ない",
-            Restart | Amnesia | Failover if !self.server.is_ours() => "起動したサーバーがない",
-            Restart if forgets => "サーバーが記録を残さない",
-            Amnesia if !is_redis && !forgets => "このサーバーでは起こせない",
-            Failover if product != Some(server::Kind::Redis) => "このサーバーでは起こせない",
+            Restart | Amnesia | Failover if self.nodes == 0 => "起動したサーバーがない",
+            Restart if product == Some(Memcached) => "サーバーが記録を残さない",
+            Amnesia if !matches!(product, Some(Redis | Redlock | Memcached)) => {
+                "このサーバーでは起こせない"
+            }
+            Failover if product != Some(Redis) => "このサーバーでは起こせない",
             Amnesia | Failover if !is_named => "--scenario で名指ししていない",
             _ => return None,
         })
     }
 
     /// `scenario` の、初めから決まっている場合。
-    pub(crate) fn cases(&self, scenario: Scenario) -> Cases {
-        let one = |plot| vec![(String::new(), plot)];
-        let named =
-            |plots: &[(&str, Plot)]| plots.iter().map(|it| (it.0.to_owned(), it.1)).collect();
-        let upset = |fault, node, is_held| Plot::Upset { fault, node, is_held };
-        let both = |fault| {
-            named(&[("held", upset(fault, None, true)), ("free", upset(fault, None, false))])
-        };
-        let each_node = |name: &'static str, plot: &dyn Fn(usize) -> Plot| {
-            (0..self.nodes)
-                .map(|it| (format!("{name}/node{}", it + 1), plot(it)))
-                .collect::<Vec<_>>()
-        };
+    pub fn cases(&self, scenario: Scenario) -> Cases {
+        let held = |fault, node| Plot::Upset { fault, node, is_held: true };
+        let free = |fault| Plot::Upset { fault, node: None, is_held: false };
         let plots = match scenario {
-            Basic => one(Plot::Basic),
-            Contend => one(Plot::Contend),
-            Queue => one(Plot::Queue),
-            Long => one(Plot::Long),
+            Basic => vec![Plot::Basic],
+            Contend => vec![Plot::Contend],
+            Queue => vec![Plot::Queue],
+            Long => vec![Plot::Long],
             Hold => return self.holds(),
-            Ttl => [900, self.check.ttl / 1000 * 1000 + 1900]
-                .map(|it| (it.to_string(), Plot::Ttl(it)))
-                .into(),
-            Clock => named(&[
-                ("jump_back", Plot::Jump(-3600)),
-                ("jump_ahead", Plot::Jump(3600)),
-                ("behind", Plot::Skew(-3600)),
-                ("ahead", Plot::Skew(3600)),
-            ]),
-            Threads => named(&[
-                ("basic", Plot::Basic),
-                ("contend", Plot::Contend),
-                ("check", Plot::Sibling(Sequel::Check)),
-                ("release", Plot::Sibling(Sequel::Release)),
-            ]),
-            Split => each_node("minority", &Plot::Minority),
+            // 秒に切り捨てるロックは 900 ミリ秒を失い、1 秒未満では期限がなくなる。
+            Ttl => vec![Plot::Ttl(900), Plot::Ttl(self.check.ttl / 1000 * 1000 + 1900)],
+            Clock => vec![Plot::Jump(-HOUR), Plot::Jump(HOUR), Plot::Skew(-HOUR), Plot::Skew(HOUR)],
+            Threads => vec![
+                Plot::Basic,
+                Plot::Contend,
+                Plot::Sibling(Sequel::Check),
+                Plot::Sibling(Sequel::Release),
+            ],
+            Split => (0..self.nodes).map(Plot::Minority).collect(),
             Restart if self.server.private() == Some(server::Kind::Redlock) => {
-                let wipes = each_node("empty", &|node| upset(Fault::Wipe, Some(node), true));
-                [named(&[("all", upset(Fault::Restart, None, true))]), wipes].concat()
+                let wipes = (0..self.nodes).map(|node| held(Fault::Wipe, Some(node)));
+                wipes.chain([held(Fault::Restart, None)]).collect()
             }
-            Restart => one(upset(Fault::Restart, None, true)),
-            Amnesia => both(Fault::Wipe),
-            Failover => both(Fault::Failover),
-            _ => one(Plot::Sweep(Sweep::default())),
+            Restart => vec![held(Fault::Restart, None)],
+            Amnesia => vec![held(Fault::Wipe, None), free(Fault::Wipe)],
+            Failover => vec![held(Fault::Failover, None), free(Fault::Failover)],
+            // スイープは、故障なしでリクエストを数えるところから始める。
+            _ => vec![Plot::Sweep(Sweep::default())],
         };
-        self.choose(scenario, plots, usize::MAX)
+        self.choose(scenario, plots, vec![])
     }
 
     /// 持ち主の故障と、そのあとにすることの、すべての組み合わせ。
     fn holds(&self) -> Cases {
+        use Fault::{Cut, Isolate, Kill, Pause};
         use Sequel::*;
-        let (can, kind) = (|it| self.ready.can(it), self.ready.kind);
-        // 期限のないセッションは、止めても奪えない。
-        let mut faults = vec![Some(Fault::Pause), Some(Fault::Isolate), Some(Fault::Cut)];
-        faults.truncate(if self.nodes == 0 { 1 } else { 3 });
-        if kind == Kind::Session {
-            faults.reverse();
+        // ロックを奪いやすい故障から並べる。期限のないセッションは、止めても奪えない。
+        let mut faults = match self.ready.kind {
+            _ if self.nodes == 0 => vec![Some(Pause)],
+            Kind::Session => vec![Some(Cut), Some(Isolate), Some(Pause)],
+            _ => vec![Some(Pause), Some(Isolate), Some(Cut)],
+        };
+        if self.ready.kind == Kind::Lease {
+            faults.push(None);
         }
-        faults.extend((kind == Kind::Lease).then_some(None));
-        let sequels =
-            [Check, Vacant, Again, Release, Renew, Write, Reenter, Early, Idle, Orphan, Waiter];
-        let is_possible = |it: &(usize, Sequel)| match it.1 {
-            Renew => can(Capability::Renew),
-            Write | Early => can(Capability::Write),
-            Waiter => can(Capability::Wait),
+        let mut sequels =
+            vec![Check, Vacant, Again, Release, Renew, Write, Reenter, Early, Idle, Orphan, Waiter];
+        sequels.retain(|sequel| match sequel {
+            Renew => self.ready.can(Capability::Renew),
+            Write | Early => self.ready.can(Capability::Write),
+            Waiter => self.ready.can(Capability::Wait),
             _ => true,
-        };
-        let hold = |fault: Option<Fault>, sequel| {
-            let name = fault.map_or_else(|| "expire".to_owned(), word);
-            (format!("{name}/{}", word(sequel)), Plot::Hold(fault, sequel))
-        };
-        let (mut plots, mut rest) = (vec![hold(Some(Fault::Kill), Check)], Vec::new());
-        plots.extend(can(Capability::Wait).then(|| hold(Some(Fault::Kill), Waiter)));
-        for (rank, &fault) in faults.iter().enumerate() {
-            for (order, sequel) in sequels.into_iter().enumerate().filter(is_possible) {
-                let is_usual = rank == 0 || order < 3 || fault.is_none() && sequel == Release;
-                if is_usual { &mut plots } else { &mut rest }.push(hold(fault, sequel));
+        });
+
+        let mut usual = vec![Plot::Hold(Some(Kill), Check)];
+        let mut rest = Vec::new();
+        if sequels.contains(&Waiter) {
+            usual.push(Plot::Hold(Some(Kill), Waiter));
+        }
+        for &fault in &faults {
+            for &sequel in &sequels {
+                let is_usual = fault == faults[0]
+                    || matches!((fault, sequel), (_, Check | Vacant | Again) | (None, Release));
+                let plots = if is_usual { &mut usual } else { &mut rest };
+                plots.push(Plot::Hold(fault, sequel));
             }
         }
-        let budget = plots.len();
-        self.choose(Hold, [plots, rest].concat(), budget)
+        self.choose(Hold, usual, rest)
     }
 
     /// `counted` の実行で数えた `targets` の、1 つずつに故障を起こす場合。
-    pub(crate) fn strikes(&self, counted: &Case, targets: &[Heard]) -> Cases {
+    pub fn strikes(&self, counted: &Case, targets: &[Heard]) -> Cases {
         let Plot::Sweep(Sweep { stumble, .. }) = counted.plot else { return Cases::default() };
-        let (scenario, count) = (counted.scenario, targets.len().min(POINTS));
-        let mut ranked = Vec::new();
-        for (order, (nemesis, sequel)) in
-            self.nemeses(scenario, stumble > 0).into_iter().enumerate()
-        {
-            let nodes = (0..self.nodes).rev().filter(|_| self.nodes > 1 && stumble == 0).map(Some);
-            for (width, node) in [None].into_iter().chain(nodes).enumerate() {
-                // 省くときも、どの種類のリクエストにも最初の故障を起こす。残りは、状態を変えることの多い最後のリクエストから埋める。
-                let rank = |nth| match order + width {
-                    0 if !wire::is_repeated(targets, nth - 1) => 0,
-                    _ => 1 + order + 5 * (count - nth) + 6 * width,
-                };
-                let is_possible = |nth: &usize| {
-                    nemesis != Nemesis::Reject || rejection(&targets[nth - 1].bytes).is_some()
-                };
-                ranked.extend(
-                    (1..=count)
-                        .filter(is_possible)
-                        .map(|nth| (rank(nth), Strike { nemesis, nth, node, sequel })),
-                );
+        let scenario = counted.scenario;
+        let count = targets.len().min(POINTS);
+        let mut usual = self.ranked(scenario, stumble, &targets[..count]);
+        let budget = match scenario {
+            _ if stumble > 0 => RETRY_BUDGET,
+            Try | Wake | Renew | Release => BUDGET,
+            _ => BUDGET / 2,
+        };
+        let mut rest = usual.split_off(usual.len().min(budget + count / 2));
+
+        // 最後の応答を捨てて数え直すと、エラーのあとのリクエストも狙える。
+        if stumble == 0 && count > 0 {
+            let retry = Plot::Sweep(Sweep { strike: None, stumble: count });
+            match scenario {
+                Try | Renew | Release => usual.push(retry),
+                Busy | Write => rest.push(retry),
+                _ => {}
             }
         }
-        ranked.sort_by_key(|it| it.0);
-        let prefix = if stumble > 0 { "retry/" } else { "" };
-        let plot = |(_, it): (usize, Strike)| {
-            let node = it.node.map(|it| format!("/node{}", it + 1)).unwrap_or_default();
-            let sequel = if it.sequel == Sequel::Check {
-                String::new()
-            } else {
-                format!("/{}", word(it.sequel))
-            };
-            let name = format!("{prefix}{}/{}{node}{sequel}", word(it.nemesis), it.nth);
-            (name, Plot::Sweep(Sweep { strike: Some(it), stumble }))
-        };
-        let mut plots: Vec<_> = ranked.into_iter().map(plot).collect();
-        let mut budget = plots.len().min(
-            count / 2
-                + match scenario {
-                    _ if stumble > 0 => RETRY_BUDGET,
-                    Try | Wake | Renew | Release => BUDGET,
-                    _ => BUDGET / 2,
-                },
-        );
-        if stumble == 0 && count > 0 && matches!(scenario, Try | Busy | Renew | Release | Write) {
-            let retry = Plot::Sweep(Sweep { strike: None, stumble: count });
-            plots.insert(budget, ("retry".to_owned(), retry));
-            budget += usize::from(matches!(scenario, Try | Renew | Release));
+        self.choose(scenario, usual, rest)
+    }
+
+    /// `targets` に起こせるすべての故障を、省きたくないものから並べる。
+    fn ranked(&self, scenario: Scenario, stumble: usize, targets: &[Heard]) -> Vec<Plot> {
+        let mut nodes = vec![None];
+        if self.nodes > 1 && stumble == 0 {
+            nodes.extend((0..self.nodes).rev().map(Some));
         }
-        self.choose(scenario, plots, budget)
+        let mut ranked = Vec::new();
+        for (order, (nemesis, sequel)) in self.nemeses(scenario, stumble).into_iter().enumerate() {
+            for (width, &node) in nodes.iter().enumerate() {
+                for (nth, target) in (1..).zip(targets) {
+                    if !nemesis.trap(scenario).can_catch(&target.bytes) {
+                        continue;
+                    }
+                    // 省くときも、どの種類のリクエストにも最初の故障を起こす。
+                    // 残りは、状態を変えることの多い最後のリクエストと、すべてのノードへの故障から埋める。
+                    let is_first = order + width == 0 && !wire::is_repeated(targets, nth - 1);
+                    let rank = order + 5 * (targets.len() - nth) + 6 * width;
+                    let strike = Some(Strike { nemesis, nth, node, sequel });
+                    ranked.push((
+                        if is_first { None } else { Some(rank) },
+                        Sweep { strike, stumble },
+                    ));
+                }
+            }
+        }
+        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.into_iter().map(|(_, sweep)| Plot::Sweep(sweep)).collect()
     }
 
     /// `scenario` の操作に起こす故障。効きやすいものから並ぶ。
-    fn nemeses(&self, scenario: Scenario, is_retry: bool) -> Vec<(Nemesis, Sequel)> {
+    fn nemeses(&self, scenario: Scenario, stumble: usize) -> Vec<(Nemesis, Sequel)> {
         use Nemesis::*;
         let can = |it| self.ready.can(it);
-        let all: &[Nemesis] = match scenario {
-            _ if is_retry => &[PauseBefore, PauseAfter, DropRequest, Overtake],
-            Try | Wake | Renew => &[
+        let mut all = match scenario {
+            _ if stumble > 0 => vec![PauseBefore, PauseAfter, DropRequest, Overtake],
+            Try | Wake | Renew => vec![
                 PauseAfter,
                 DelayRequest,
                 Kill,
@@ -359,7 +218,7 @@ impl Planner<'_> {
                 Slower,
                 Abandon,
             ],
-            Release => &[
+            Release => vec![
                 PauseBefore,
                 DelayRequest,
                 Kill,
@@ -371,7 +230,7 @@ impl Planner<'_> {
                 PauseAfter,
                 DelayReply,
             ],
-            Wait => &[
+            Wait => vec![
                 Kill,
                 Overtake,
                 PauseAfter,
@@ -382,57 +241,52 @@ impl Planner<'_> {
                 DropRequest,
                 Abandon,
             ],
-            Busy => &[DelayRequest, DropReply, Overtake, Kill, Reject, DropRequest, Abandon],
-            Takeover | Giveup => &[DelayRequest, Kill, DropReply, Reject],
-            Reenter | Unwind => &[DropReply, DropRequest, Overtake, PauseBefore, Reject],
-            _ => &[PauseBefore, Overtake, DelayRequest, DropReply, Reject],
+            Busy => vec![DelayRequest, DropReply, Overtake, Kill, Reject, DropRequest, Abandon],
+            Takeover | Giveup => vec![DelayRequest, Kill, DropReply, Reject],
+            Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
+            _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
         };
-        let is_possible = |it: &Nemesis| match it {
+        all.retain(|nemesis| match nemesis {
             Leftover => scenario == Try,
             Repeat => matches!(scenario, Try | Release),
             Slow | Slower => can(Capability::Lost) || can(Capability::Check),
             Abandon if scenario == Renew => !can(Capability::Renew),
             Abandon => can(Capability::Cancel),
             _ => true,
-        };
-        let mut nemeses: Vec<_> =
-            all.iter().copied().filter(is_possible).map(|it| (it, Sequel::Check)).collect();
+        });
+        let mut nemeses: Vec<_> = all.into_iter().map(|it| (it, Sequel::Check)).collect();
         match scenario {
             Read | Write => nemeses.insert(1, (PauseBefore, Sequel::Early)),
-            Try | Renew if !is_retry => nemeses.push((PauseBefore, Sequel::Vacant)),
+            Try | Renew if stumble == 0 => nemeses.push((PauseBefore, Sequel::Vacant)),
             _ => {}
+        }
+        // クライアントは、エラーの種類で扱いを変える。読み取り専用なら、つなぎ直すものも、あきらめるものもある。
+        if stumble == 0 {
+            nemeses.push((ReadOnly, Sequel::Check));
         }
         nemeses
     }
 
-    /// `--scenario` で選ばれた場合。`--all` がなければ、名指しされたもののほかは、初めの `budget` 個だけにする。
-    fn choose(&self, scenario: Scenario, plots: Vec<(String, Plot)>, budget: usize) -> Cases {
-        let (mut cases, mut omitted) = Cases::default();
-        for (index, (name, plot)) in plots.into_iter().enumerate() {
-            let name = format!("{}/{name}", scenario.name()).trim_end_matches('/').to_owned();
+    /// `--scenario` で選ばれた場合。`rest` は、`--all` があるか、名指しされたときだけ試す。
+    fn choose(&self, scenario: Scenario, usual: Vec<Plot>, rest: Vec<Plot>) -> Cases {
+        let selection = &self.check.scenario;
+        let mut cases = Cases::default();
+        for (index, &plot) in usual.iter().chain(&rest).enumerate() {
+            let case = Case::new(scenario, plot);
+            // スイープの 1 通りを動かすには、先にリクエストを数えなければならない。
             let is_dry = matches!(plot, Plot::Sweep(Sweep { strike: None, .. }));
-            let mut matching = self
-                .check
-                .scenario
-                .iter()
-                .filter(|it| contains(it, &name) || is_dry && contains(&name, it));
-            let is_named = matching.clone().any(|it| it.contains('/'));
-            if !self.check.scenario.is_empty() && matching.next().is_none() {
+            let selects =
+                |it: &String| contains(it, &case.name) || is_dry && contains(&case.name, it);
+            if !selection.is_empty() && !selection.iter().any(selects) {
                 continue;
             }
-            let is_chosen = index < budget || self.check.all || is_named;
-            if is_chosen { &mut cases } else { &mut omitted }.push(Case { scenario, name, plot });
+            let is_named = selection.iter().any(|it| it.contains('/') && selects(it));
+            if index < usual.len() || self.check.all || is_named {
+                cases.chosen.push(case);
+            } else {
+                cases.omitted.push(case);
+            }
         }
-        (cases, omitted)
+        cases
     }
-}
-
-/// `name` が、`group` そのものか、その中の場合か。
-pub(crate) fn contains(group: &str, name: &str) -> bool {
-    name.strip_prefix(group).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
-/// 値の名前。
-fn word(value: impl Serialize) -> String {
-    serde_json::json!(value).as_str().unwrap_or_default().to_owned()
 }

@@ -1,32 +1,24 @@
 //! 故障を起こす前の下調べ。アダプターの書き誤りを、ロックの不具合と取り違える前に知らせる。
 
 use report_card::Client::{self, A, B};
-use report_card::protocol::{Answer, Capability, Op, Reply};
+use report_card::protocol::Capability::{self, *};
+use report_card::protocol::{Answer, Op, Reply};
 use report_card::{Fault, Scenario};
 
-use crate::adapter::printable;
-use crate::error::{Error, Result};
+use crate::adapter::Adapter;
+use crate::case::word;
+use crate::error::{Error, printable};
 use crate::scripts::{TRY, waiting};
-use crate::trial::{Step, Stop, Trial};
+use crate::trial::{DELIVERY, Step, Stop, Trial};
 
 impl Trial<'_> {
-    pub(crate) fn survey(&mut self, is_wrapped: bool) -> Result<()> {
-        // wrap の宣言は lockcheck が書くので、守られなければ、包んだコマンドの欠陥である。
-        let examined = self.examine().and_then(|()| if is_wrapped { Ok(()) } else { self.audit() });
-        match examined {
-            Err(Stop::Failed(error)) => Err(error),
-            // 途中で終了するアダプターは、成績表で知らせる。
-            _ => Ok(()),
-        }
-    }
-
-    fn examine(&mut self) -> Step {
+    /// どのアダプターにも要ること(取得できる、プロキシを通る、拒否を返す、止められる)を確かめる。
+    pub fn examine(&mut self) -> Step {
         self.begin(Scenario::Basic, "", &[A, B])?;
         let before = self.proxy(A).requests();
         let first = self.insist(A, |it| it == Answer::Yes)?;
         if first.r != Answer::Yes {
-            let answer = if first.r == Answer::No { "no" } else { "unknown" };
-            return Err(Error::CannotAcquire(answer, self.quote(A, &first)).into());
+            return Err(Error::CannotAcquire(word(first.r), self.quote(A, &first)).into());
         }
         if !self.server.nodes().is_empty() && self.proxy(A).requests() == before {
             return Err(Error::Bypass.into());
@@ -39,74 +31,128 @@ impl Trial<'_> {
         self.require_stoppable()
     }
 
-    /// 宣言したことを 1 度ずつさせる。書き忘れを、ライブラリの不合格にしないためである。
-    fn audit(&mut self) -> Step {
-        let require = |is_done: bool, name| is_done.then_some(()).ok_or(Error::Undone(name));
+    /// 宣言したことを 1 つずつさせる。書き忘れを、ライブラリの不合格にしないためである。
+    pub fn audit(&mut self) -> Step {
+        // ロックを失うと使えなくなるライブラリもあるので、`lost` は最後にする。
+        for capability in [Renew, Check, Read, Write, Reenter, Wait, Cancel, Threads, Lost] {
+            if !self.can(capability) || self.performs(capability)? {
+                continue;
+            }
+            // 混んだマシンでは、タイムアウトや失効も起きる。応答が途絶えたのでなければ、もう一度試す。
+            if !self.is_idle(B) || !self.performs(capability)? {
+                return Err(Error::Undone(word(capability)).into());
+            }
+        }
+        Ok(())
+    }
+
+    /// A に取得し直させてから、`capability` を試す。ロックの正しさではなく、実行した形跡だけを見る。
+    fn performs(&mut self, capability: Capability) -> Step<bool> {
         self.wind_down()?;
         self.obtain(A)?;
-        for (op, name) in [(Op::Renew, "renew"), (Op::Check, "check"), (Op::Read, "read")] {
-            self.call(A, op)?;
-            // 混んだマシンでは、タイムアウトすることもある。
-            if self.has_failed(A) {
-                self.call(A, op)?;
+        match capability {
+            Renew => self.answers(Op::Renew),
+            Check => self.answers(Op::Check),
+            Read => self.answers(Op::Read),
+            Write => {
+                self.update(A)?;
+                self.read(A)?;
+                Ok(self.caller(A).read != Some(0))
             }
-            require(!self.has_failed(A), name)?;
+            Reenter => Ok(self.answers(TRY)? && self.caller(A).grants > 1),
+            Wait => self.waits(),
+            Cancel => self.cancels(),
+            // 待たせられなければ、2 つの操作を同時に実行できるかは、外から分からない。
+            Threads => Ok(!self.can(Wait) || self.has_threads()?),
+            Lost => self.tells(),
         }
-        if self.can(Capability::Wait) {
-            self.send(B, waiting(self.ttl()));
-            let is_back = self.wait(self.ttl() / 10, |it| it.is_idle(B))?;
-            require(!is_back || self.holds(B), "wait")?;
-        }
-        if !self.can(Capability::Lost) {
-            return Ok(());
-        }
-        self.neglect(A)?;
-        self.injure(A, self.silencer(), None)?;
+    }
+
+    /// A の `op` が、エラーにならないか。
+    fn answers(&mut self, op: Op) -> Step<bool> {
+        self.call(A, op)?;
+        Ok(!self.has_failed(A))
+    }
+
+    /// 使用中のロックを待つ取得が、すぐには失敗しないか。
+    fn waits(&mut self) -> Step<bool> {
+        let soon = self.now() + self.ttl() / 10;
+        self.send(B, waiting(self.ttl()));
+        self.await_reply(B, self.ttl() / 10)?;
+        // 応答があったかではなく、時刻で決める。マシンが止まっていれば、タイムアウトした応答が、もう届いている。
+        let has_waited = self.now() >= soon || self.holds(B);
+        self.release(A)?;
+        self.settle(B)?;
+        Ok(has_waited)
+    }
+
+    /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
+    fn cancels(&mut self) -> Step<bool> {
+        let bound = self.ready().bound();
+        let of = self.send(B, if self.can(Wait) { waiting(2 * bound) } else { TRY });
+        self.sleep(DELIVERY)?;
+        self.send(B, Op::Cancel { of });
+        self.await_reply(B, bound)
+    }
+
+    /// 別のスレッドの B が待っている間に、A の解放が実行されるか。
+    fn has_threads(&mut self) -> Step<bool> {
+        self.run.scenario = Scenario::Threads;
+        self.send(B, waiting(self.ready().bound()));
+        self.send(A, Op::Release);
+        self.wait(self.eternity(), |trial| trial.is_idle(A) || trial.is_idle(B))?;
+        let has_overtaken = self.is_idle(A) || self.holds(B);
+        self.settle(B)?;
+        self.wind_down()?;
+        self.run.scenario = Scenario::Basic;
+        Ok(has_overtaken)
+    }
+
+    /// B にロックを奪われた A が、失ったと知らせるか。
+    fn tells(&mut self) -> Step<bool> {
+        self.silence()?;
         let is_taken = self.probe(B, 2 * self.lapse())?;
         self.heal(A)?;
         self.call(A, Op::Renew)?;
-        let is_told = |it: &Trial<'_>| !is_taken || it.caller(A).is_told || !it.holds(A);
-        Ok(require(self.wait(2 * self.ready().bound(), is_told)?, "lost")?)
+        self.wait(self.ready().bound(), |trial| !is_taken || trial.has_noticed(A))
     }
 
     /// 使用中のロックの取得を `client` に試させる。待ち続けることと、エラーで終わることは認めない。
     fn challenge(&mut self, client: Client, is_final: fn(Answer) -> bool) -> Step<Answer> {
-        let reply = match self.insist(client, is_final) {
-            Err(Stop::Failed(Error::NoReply(..))) => return Err(Error::Blocks.into()),
-            other => other?,
-        };
-        if reply.r == Answer::Unknown {
-            return Err(Error::NoRefusal(self.quote(client, &reply)).into());
+        match self.insist(client, is_final) {
+            Err(Stop::Failed(Error::NoReply(_))) => Err(Error::Blocks.into()),
+            Ok(reply) if reply.r == Answer::Unknown => {
+                Err(Error::NoRefusal(self.quote(client, &reply)).into())
+            }
+            other => Ok(other?.r),
         }
-        Ok(reply.r)
     }
 
     /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、正しいロックも空かないように見える。
-    ///
-    /// 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、間を置いてもう一度確かめる。
     fn require_stoppable(&mut self) -> Step {
         self.injure(A, Fault::Pause, None)?;
-        for (op, interval) in [(Op::Release, 0), (TRY, self.ttl() / 4)] {
-            self.sleep(interval)?;
+        // 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、間を置いてもう一度確かめる。
+        for op in [Op::Release, TRY] {
             self.caller_mut(A).reply = None;
             self.send(A, op);
-            if !self.wait(self.ttl() / 20, |it| it.caller(A).reply.is_some())? {
+            if !self.wait(self.ttl() / 20, |trial| trial.caller(A).reply.is_some())? {
                 return Ok(());
             }
+            self.sleep(self.ttl() / 4)?;
         }
         Err(Error::Escaped.into())
     }
 
     /// `is_expected` な応答が返るまで、上限まで取得を試し、最後の応答を返す。起動の直後は取得させないサーバーもある。
     fn insist(&mut self, client: Client, is_expected: fn(Answer) -> bool) -> Step<Reply> {
-        let (bound, since) = (self.ready().bound(), self.now());
+        let deadline = self.now() + self.ready().bound();
         loop {
             self.send(client, TRY);
-            if !self.wait(2 * bound, |it| it.is_idle(client))? {
-                return Err(Error::NoReply("取得", self.last_output(client)).into());
+            if !self.await_reply(client, 2 * self.ready().bound())? {
+                return Err(Error::NoReply(self.last_output(client)).into());
             }
             let reply = self.caller(client).reply.clone().ok_or(Stop::Aborted)?;
-            if is_expected(reply.r) || self.now() > since + bound {
+            if is_expected(reply.r) || self.now() > deadline {
                 return Ok(reply);
             }
             self.sleep(self.ttl() / 10)?;
@@ -116,5 +162,9 @@ impl Trial<'_> {
     /// 失敗した応答の理由。`msg` がなければ、ログから引く。
     fn quote(&self, client: Client, reply: &Reply) -> String {
         if reply.msg.is_empty() { self.last_output(client) } else { printable(&reply.msg) }
+    }
+
+    fn last_output(&self, client: Client) -> String {
+        self.adapter(client).map(Adapter::last_output).unwrap_or_default()
     }
 }

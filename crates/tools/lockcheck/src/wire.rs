@@ -8,21 +8,21 @@ const SIGNATURE: usize = 40;
 const LONGEST: usize = 56;
 
 /// いちばん多く届いたノードへのリクエスト。初めの `skipped` 個は除く。
-pub(crate) fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
-    let on = |first: &Heard| {
+pub fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
+    let to_same_node = |first: &Heard| {
         heard.iter().filter(|it| it.node == first.node).skip(skipped).cloned().collect()
     };
-    heard.iter().map(on).max_by_key(Vec::len).unwrap_or_default()
+    heard.iter().map(to_same_node).max_by_key(Vec::len).unwrap_or_default()
 }
 
 /// `index` 番目(0 から数える)と同じ種類のリクエストが、その前にもあるか。
-pub(crate) fn is_repeated(heard: &[Heard], index: usize) -> bool {
+pub fn is_repeated(heard: &[Heard], index: usize) -> bool {
     let kind = |at: usize| heard[at].bytes.iter().take(SIGNATURE);
     (0..index).any(|it| kind(it).eq(kind(index)))
 }
 
 /// リクエストの、読める部分。RESP の長さの印は除き、ロックの名前は縮める。
-pub(crate) fn readable(bytes: &[u8], name: &str) -> String {
+pub fn readable(bytes: &[u8], name: &str) -> String {
     let text = String::from_utf8_lossy(bytes).replace(name, "<name>");
     let is_noise = |word: &str| {
         let is_length = word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());

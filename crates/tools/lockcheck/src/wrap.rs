@@ -3,43 +3,29 @@
 //! 動かすコマンドには、lockcheck 自身([`hold`])を渡す。それがソケットにつないできたら取得できており、こちらから
 //! 切れば終了するので解放になり、向こうから切れたらロックを失っている。
 
-use std::io::{self, BufRead as _, Read as _};
+use std::io::{self, Read as _};
 use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream};
-use std::os::unix::fs::PermissionsExt as _;
-use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering::SeqCst};
 use std::time::{Duration, Instant};
 use std::{env, thread};
 
-use anyhow::{Context as _, Result, ensure};
-use chart::harmless;
-use report_card::protocol::{Answer, Op, Reply, Request, VERSION};
+use anyhow::{Context as _, Result, anyhow};
+use report_card::protocol::{Answer, Op, Request, VERSION};
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::json;
 
 use crate::cli::Terms;
+use crate::error::cause;
 
 /// コマンドの様子を見る間隔。
 const INTERVAL: Duration = Duration::from_millis(5);
 
 /// `command` を包んだアダプターのコマンド。
-pub(crate) fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
-    let (program, path) = (&command[0], env::var_os("PATH").unwrap_or_default());
-    let is_executable = |it: PathBuf| {
-        it.metadata().is_ok_and(|it| it.is_file() && it.permissions().mode() & 0o111 != 0)
-    };
-    let is_found = match program.contains('/') {
-        true => is_executable(program.into()),
-        false => env::split_paths(&path).any(|it| is_executable(it.join(program))),
-    };
-    ensure!(
-        is_found,
-        "コマンド {} が見つからないので、インストールするか、パスで書く。",
-        harmless(program)
-    );
-    let (kind, late) = (format!("--kind={}", terms.kind), format!("--late={}", terms.late));
+pub fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
+    let kind = format!("--kind={}", terms.kind);
+    let late = format!("--late={}", terms.late);
     Ok([&[own_path()?, "wrap-adapter".into(), kind, late, "--".into()], command].concat())
 }
 
@@ -49,45 +35,59 @@ fn own_path() -> Result<String> {
 }
 
 /// ロックを持つ間に動くコマンド。アダプターが切るか死ぬまで待つ。
-pub(crate) fn hold(port: u16) {
+pub fn hold(port: u16) {
     let _ = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).and_then(|mut it| it.read(&mut [0]));
 }
 
 /// 標準入力が閉じるまで、アダプターとして働く。
-pub(crate) fn serve(terms: &Terms, template: &[String]) -> Result<()> {
-    let variable =
-        |name| env::var(name).context("wrap-adapter は直接は使わず、lockcheck wrap から動かす。");
+pub fn serve(terms: &Terms, template: &[String]) -> Result<()> {
     // コマンドは TTL を秒で受け取ることが多いので、切り上げて申告する。
     let seconds = variable("LOCK_TTL_MS")?.parse::<u64>()?.div_ceil(1000);
-    let (addresses, directory) = (variable("LOCK_ADDRS")?, variable("LOCK_DIR")?);
-    let (host, port) =
-        addresses.split(',').next().and_then(|it| it.split_once(':')).unwrap_or_default();
-    let values = [
-        ("{addr}", addresses.clone()),
-        ("{host}", host.to_owned()),
-        ("{port}", port.to_owned()),
-        ("{name}", variable("LOCK_NAME")?),
-        ("{dir}", directory),
-        ("{ttl}", seconds.to_string()),
-        ("{ttl_ms}", (seconds * 1000).to_string()),
-    ];
-    let fill = |word: &String| {
-        values.iter().fold(word.clone(), |word, (key, value)| word.replace(key, value))
+    let mut wrapper = Wrapper {
+        words: template.iter().map(|word| fill(word, seconds)).collect::<Result<_>>()?,
+        ttl: Duration::from_secs(seconds),
+        refusals: 0,
+        holding: None,
     };
-    let (words, program) = (template.iter().map(fill).collect(), own_path()?);
-    let ttl = Duration::from_secs(seconds);
-    let mut wrapper = Wrapper { words, program, ttl, refusals: 0, holding: None };
-    let (kind, can, library) = (&terms.kind, ["wait", "lost"], template[0].rsplit('/').next());
-    let ready = json!({"ev": "ready", "v": VERSION, "kind": kind, "can": can, "ttl_ms": seconds * 1000, "late_ms": terms.late, "library": library});
+    let ready = json!({
+        "ev": "ready",
+        "v": VERSION,
+        "kind": terms.kind,
+        "can": ["wait", "lost"],
+        "ttl_ms": seconds * 1000,
+        "late_ms": terms.late,
+        "library": template[0].rsplit('/').next(),
+    });
     println!("{ready}");
-    for line in io::stdin().lock().lines() {
+
+    for line in io::stdin().lines() {
         let Request { id, op } = serde_json::from_str(&line?)?;
-        let failed = |error: io::Error| Reply { msg: error.to_string(), ..Answer::Unknown.into() };
-        let mut reply = json!(wrapper.execute(op).map_or_else(failed, Reply::from));
-        reply["id"] = id.into();
+        let reply = match wrapper.execute(op) {
+            Ok(answer) => json!({"id": id, "r": answer}),
+            Err(error) => json!({"id": id, "r": "unknown", "msg": error.to_string()}),
+        };
         println!("{reply}");
     }
     Ok(())
+}
+
+fn variable(name: &str) -> Result<String> {
+    env::var(name).context("wrap-adapter は直接は使わず、lockcheck wrap から動かす。")
+}
+
+/// `word` の中の、`{command}` のほかの語を置き換える。
+fn fill(word: &str, ttl_seconds: u64) -> Result<String> {
+    let addresses = variable("LOCK_ADDRS")?;
+    let first = addresses.split(',').next().unwrap_or_default();
+    let (host, port) = first.split_once(':').unwrap_or_default();
+    Ok(word
+        .replace("{addr}", &addresses)
+        .replace("{host}", host)
+        .replace("{port}", port)
+        .replace("{name}", &variable("LOCK_NAME")?)
+        .replace("{dir}", &variable("LOCK_DIR")?)
+        .replace("{ttl}", &ttl_seconds.to_string())
+        .replace("{ttl_ms}", &(ttl_seconds * 1000).to_string()))
 }
 
 /// `{command}` を `holder` にする。ほかの文字と同じ引数の中にあれば、シェルに渡る文字列として埋める。
@@ -102,55 +102,56 @@ fn with_holder(mut words: Vec<String>, holder: [String; 3]) -> Vec<String> {
     words.into_iter().flat_map(expand).collect()
 }
 
+/// 包んだコマンドを、取得のたびに起動するロック。
 struct Wrapper {
+    /// 包んだコマンドと引数
     words: Vec<String>,
-    /// lockcheck の実行ファイル
-    program: String,
     ttl: Duration,
     /// 続けて取得をあきらめた回数
-    refusals: u32,
+    refusals: usize,
     holding: Option<Holding>,
 }
 
+/// ロックを持っているコマンド。
 struct Holding {
     command: Child,
+    /// そのコマンドが動かしている [`hold`] との接続
     holder: TcpStream,
     /// 解放したか、失ったと知らせた
     is_over: Arc<AtomicBool>,
 }
 
 impl Wrapper {
-    fn execute(&mut self, op: Op) -> io::Result<Answer> {
-        match op {
-            Op::Acquire { wait_ms } => {
-                // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。あきらめたコマンドの
-                // 跡が失効するまで待てるよう、あきらめるたびに延ばす。
-                let shortest = self.ttl / 4 * [1, 2, 6][self.refusals.min(2) as usize];
-                let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
-                self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };
-                Ok(answer)
-            }
-            Op::Release => self.release(),
-            _ => Err(io::ErrorKind::Unsupported.into()),
-        }
+    /// 宣言していない操作は届かないので、取得でなければ解放である。
+    fn execute(&mut self, op: Op) -> Result<Answer> {
+        let Op::Acquire { wait_ms } = op else { return self.release() };
+        // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。あきらめたコマンドの
+        // 跡が失効するまで待てるよう、あきらめるたびに延ばす。
+        let shortest = self.ttl / 4 * [1, 2, 6][self.refusals.min(2)];
+        let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
+        self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };
+        Ok(answer)
     }
 
-    fn acquire(&mut self, wait: Duration) -> io::Result<Answer> {
+    fn acquire(&mut self, wait: Duration) -> Result<Answer> {
         if self.holding.as_ref().is_some_and(|it| !it.is_over.load(SeqCst)) {
             return Ok(Answer::No);
         }
+        // 失ったロックのコマンドが、まだ残っているかもしれない。
         self.release()?;
+
         // あきらめたあとでつないできた前のコマンドと取り違えないよう、毎回作り直す。
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         listener.set_nonblocking(true)?;
         let port = listener.local_addr()?.port().to_string();
-        let words =
-            with_holder(self.words.clone(), [self.program.clone(), "wrap-holder".to_owned(), port]);
+        let words = with_holder(self.words.clone(), [own_path()?, "wrap-holder".to_owned(), port]);
         let mut command = Command::new(&words[0])
             .args(&words[1..])
             .stdin(Stdio::null())
             .stdout(io::stderr())
-            .spawn()?;
+            .spawn()
+            .map_err(|error| anyhow!("{} を起動できない({})", words[0], cause(&error)))?;
+
         let deadline = Instant::now() + wait;
         while Instant::now() < deadline && command.try_wait()?.is_none() {
             if let Ok((holder, _)) = listener.accept() {
@@ -162,16 +163,18 @@ impl Wrapper {
         drop(listener);
         // Ctrl-C と同じく、列から抜ける機会を与える。
         signal(&mut command, Signal::TERM)?;
-        self.finish(command).map(|()| Answer::No)
+        self.finish(command)?;
+        Ok(Answer::No)
     }
 
-    fn release(&mut self) -> io::Result<Answer> {
+    fn release(&mut self) -> Result<Answer> {
         let Some(Holding { command, holder, is_over }) = self.holding.take() else {
             return Ok(Answer::No);
         };
         let was_over = is_over.swap(true, SeqCst);
         let _ = holder.shutdown(Shutdown::Both);
-        self.finish(command).map(|()| if was_over { Answer::No } else { Answer::Yes })
+        self.finish(command)?;
+        Ok(if was_over { Answer::No } else { Answer::Yes })
     }
 
     /// `command` の終了を TTL まで待ち、終わらなければ落とす。
@@ -186,11 +189,13 @@ impl Wrapper {
 }
 
 impl Holding {
+    /// `holder` が向こうから切れたら、`lost` を書くようにする。
     fn watch(command: Child, holder: TcpStream) -> io::Result<Holding> {
         // macOS では、待ち受けたソケットの設定を引き継ぐ。
         holder.set_nonblocking(false)?;
         let is_over = Arc::<AtomicBool>::default();
-        let (mut watched, flag) = (holder.try_clone()?, Arc::clone(&is_over));
+        let flag = Arc::clone(&is_over);
+        let mut watched = holder.try_clone()?;
         thread::Builder::new().spawn(move || {
             // SIGSTOP から再開しても、読み直す。
             let _ = watched.read_to_end(&mut Vec::new());

@@ -55,10 +55,10 @@ pub(super) struct Cleanup {
 impl Cleanup {
     pub(super) fn start() -> Result<Cleanup> {
         let mut remover = shell(REMOVER).stdout(Stdio::piped()).spawn()?;
-        let (output, input) = (remover.stdout.take(), remover.stdin.take());
-        let directory = output.and_then(|output| BufReader::new(output).lines().next()?.ok());
-        let (directory, input) = directory.zip(input).ok_or(Error::NoDirectory)?;
-        let directory = fs::canonicalize(directory)?;
+        let output = remover.stdout.take().ok_or(Error::NoDirectory)?;
+        let input = remover.stdin.take().ok_or(Error::NoDirectory)?;
+        let line = BufReader::new(output).lines().next().ok_or(Error::NoDirectory)?;
+        let directory = fs::canonicalize(line?)?;
         let killer = shell(KILLER).current_dir(&directory).stdout(input).spawn()?;
         Ok(Cleanup { directory, killer, remover })
     }

@@ -46,6 +46,7 @@ impl Default for Options {
 /// サーバーが接続を受け付けているか。引数は、起動してからの出力である。
 pub(super) type ReadinessProbe = Box<dyn Fn(&str) -> bool + Send>;
 
+/// 起動した 1 つのノード。起動し直せるよう、コマンドも持つ。
 struct Server {
     name: String,
     command: Command,
@@ -109,8 +110,10 @@ impl Sandbox {
     pub fn spawn_group(&self, command: &mut Command) -> std::io::Result<Process> {
         let groups = self.cleanup.adopt(command)?;
         let child = command.process_group(0).spawn()?;
-        let process = Process { group: Some(groups.join(child.id().to_string())), child };
-        process.group.iter().try_for_each(|path| fs::write(path, ""))?;
+        let marker = groups.join(child.id().to_string());
+        // 書けなかったときも子を終了させるよう、先に `Process` にする。
+        let process = Process { child, group: Some(marker.clone()) };
+        fs::write(marker, "")?;
         Ok(process)
     }
 
@@ -197,7 +200,8 @@ impl Sandbox {
         what: &str,
         request: impl FnOnce() -> std::result::Result<T, E> + Send + 'static,
     ) -> std::result::Result<T, E> {
-        let ((sender, receiver), since) = (channel(), Instant::now());
+        let since = Instant::now();
+        let (sender, receiver) = channel();
         let thread = std::thread::Builder::new().spawn(move || drop(sender.send(request())));
         let thread = thread.map_err(Error::Io)?;
         loop {
@@ -253,8 +257,14 @@ impl Sandbox {
         mut command: Command,
         probe: ReadinessProbe,
     ) -> Result<()> {
-        let (name, process) = (name.to_owned(), Some(self.spawn_logged(name, &mut command)?));
-        self.servers.push(Server { name, command, probe, process, is_ready: false });
+        let process = Some(self.spawn_logged(name, &mut command)?);
+        self.servers.push(Server {
+            name: name.to_owned(),
+            command,
+            probe,
+            process,
+            is_ready: false,
+        });
         Ok(())
     }
 
@@ -304,6 +314,7 @@ impl Sandbox {
         String::from_utf8_lossy(&fs::read(self.log_path(name)).unwrap_or_default()).into_owned()
     }
 
+    /// 起動できなかった `name` の出力から、理由らしい 1 行を選ぶ。
     fn start_failure(&self, name: &str) -> Error {
         let log = self.log(name);
         if log.to_lowercase().contains("address already in use") {
@@ -317,6 +328,7 @@ impl Sandbox {
     }
 }
 
+/// `port` が TCP でも UDP でも空いていれば、予約の印になる UDP ソケットを返す。
 fn reserve(port: u16) -> Option<(u16, UdpSocket)> {
     let socket = UdpSocket::bind(("127.0.0.1", port)).ok()?;
     TcpListener::bind(("127.0.0.1", port)).ok()?;

@@ -22,6 +22,7 @@ mod environment;
 mod error;
 mod process;
 mod proxy;
+mod rejection;
 mod replica;
 mod servers;
 mod worker;
@@ -29,7 +30,8 @@ mod worker;
 pub use environment::{Options, Sandbox};
 pub use error::{Error, Result};
 pub use process::Process;
-pub use proxy::{Address, Heard, Proxy, Trap, rejection};
+pub use proxy::{Address, Heard, Proxy, Trap};
+pub use rejection::Rejection;
 pub use replica::RedisPair;
 pub use servers::{
     MARIADB_CLIENT_OPTIONS, MYSQL_SOCKET, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS,

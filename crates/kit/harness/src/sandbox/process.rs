@@ -32,7 +32,8 @@ impl Process {
     /// 止まる前に終了していたとき。
     pub fn pause(&self) -> Result<()> {
         self.signal(Signal::STOP)?;
-        let (mut options, since) = (WaitIdOptions::STOPPED, Instant::now());
+        let since = Instant::now();
+        let mut options = WaitIdOptions::STOPPED;
         options.set(WaitIdOptions::NOHANG, self.group.is_some());
         while waitid(WaitId::Pid(self.pid()), options)?.is_none() && since.elapsed() < STOPPING {
             std::thread::sleep(Duration::from_millis(1));
@@ -63,7 +64,9 @@ impl Process {
     /// OS から終了ステータスを受け取れないとき。
     pub fn wait(&mut self) -> Result<ExitStatus> {
         // 待ったあとの ID は、無関係のプロセスのものになりうる。
-        let _ = self.group.take().map(std::fs::remove_file);
+        if let Some(marker) = self.group.take() {
+            let _ = std::fs::remove_file(marker);
+        }
         Ok(self.child.wait()?)
     }
 

@@ -1,8 +1,9 @@
 //! クライアントとサーバーの間に入り、通信を切ったり遅らせたりする TCP のプロキシ。着想は Toxiproxy による。
 //!
 //! 中継するプロトコルは知らない。接続の最初と、サーバーから何かが届いたあとにクライアントが送るバイト列を、
-//! 1 つのリクエストの始まりとみなす。中身を見るのは、[`rejection`] だけである。
+//! 1 つのリクエストの始まりとみなす。中身を見るのは、[`Rejection`] だけである。
 
+use std::collections::BTreeMap;
 use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::os::fd::OwnedFd;
@@ -12,6 +13,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread;
 use std::time::{Duration, Instant};
+
+use super::rejection::Rejection;
 
 /// リクエストのうち、覚えておく長さ(バイト)。
 const REMEMBERED: usize = 512;
@@ -67,26 +70,16 @@ pub enum Trap {
     HoldReply,
     /// サーバーには届け、応答の代わりに接続を切る
     LoseReply,
-    /// [`rejection`] に置き換えて届ける。置き換えられないリクエストは、捕まえない
-    Reject,
+    /// サーバーがこのエラーを返すリクエストに、置き換えて届ける
+    Reject(Rejection),
 }
 
-/// `request` が Redis か PostgreSQL への書き込みなら、代わりに送るとサーバーがエラーを返すリクエスト。
-///
-/// 応答を偽造しないので、トランザクションの状態も、パイプラインの応答の順も、本物のエラーと同じになる。
-#[must_use]
-pub fn rejection(request: &[u8]) -> Option<&'static [u8]> {
-    let text = String::from_utf8_lossy(request).to_uppercase();
-    let has = |words: &str| words.split(',').any(|it| text.contains(it));
-    // 応答を 1 つしか返せないので、複数のコマンドと、Flush で途中の応答を待つものは除く。
-    match request.first()? {
-        b'*' if has("\nSET\r,\nSETNX,\nDEL,EXPIRE,\nEVAL") && !has("\r\n*") => Some(
-            b"EVAL \"return {err='OOM command not allowed when used memory > maxmemory'}\" 0\r\n",
-        ),
-        b'Q' | b'P' if has("INSERT ,UPDATE ,DELETE ") && !request.ends_with(b"H\0\0\0\x04") => {
-            Some(b"Q\0\0\0\x32DO $$BEGIN RAISE serialization_failure; END$$\0")
-        }
-        _ => None,
+impl Trap {
+    /// `request` を捕まえられるか。エラーにできるのは、知っている製品への書き込みだけである。
+    #[must_use]
+    pub fn can_catch(self, request: &[u8]) -> bool {
+        let Trap::Reject(rejection) = self else { return true };
+        rejection.substitute(request).is_some()
     }
 }
 
@@ -110,6 +103,7 @@ pub struct Proxy {
     ports: Vec<u16>,
 }
 
+/// 1 つのノードとの通信の状態。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Mode {
     #[default]
@@ -131,10 +125,11 @@ struct Node {
     mode: Mode,
     server: Option<Address>,
     requests: usize,
-    /// 捕まえるリクエストの、最初からの通し番号
-    armed: Vec<(usize, Trap)>,
+    /// リクエストの最初からの通し番号ごとの、起こすこと
+    armed: BTreeMap<usize, Trap>,
 }
 
+/// [`Proxy`] と、中継するスレッドが共有するもの。
 #[derive(Debug, Default)]
 struct Link {
     state: Mutex<State>,
@@ -205,13 +200,15 @@ impl Proxy {
 
     /// どのノードでも、そのノードへの今から `nth` 番目(1 から数える)のリクエストを捕まえる。
     pub fn arm(&self, nth: usize, trap: Trap) {
-        (0..self.ports.len()).for_each(|node| self.arm_node(node, nth, trap));
+        for node in 0..self.ports.len() {
+            self.arm_node(node, nth, trap);
+        }
     }
 
     /// `node` へのリクエストだけを、[`Proxy::arm`] と同じく捕まえる。
     pub fn arm_node(&self, node: usize, nth: usize, trap: Trap) {
         if let Some(node) = self.link.lock().nodes.get_mut(node) {
-            node.armed.push((node.requests + nth, trap));
+            node.armed.entry(node.requests + nth).or_insert(trap);
         }
         self.start_request();
     }
@@ -237,10 +234,15 @@ impl Proxy {
         self.link.lock().nodes.iter().map(|it| it.requests).sum()
     }
 
+    /// `only` のノード(`None` ならすべて)との通信を、`mode` にする。
     fn switch(&self, only: Option<usize>, mode: Mode) {
-        let (mut state, is_chosen) = (self.link.lock(), |node| only.is_none_or(|it| it == node));
-        for (_, node) in state.nodes.iter_mut().enumerate().filter(|it| is_chosen(it.0)) {
-            (node.mode, node.armed) = (mode, Vec::new());
+        let is_chosen = |node| only.is_none_or(|it| it == node);
+        let mut state = self.link.lock();
+        for (index, node) in state.nodes.iter_mut().enumerate() {
+            if is_chosen(index) {
+                node.mode = mode;
+                node.armed.clear();
+            }
         }
         let connections = state.connections.iter().filter_map(Weak::upgrade);
         for connection in connections.filter(|it| is_chosen(it.node)) {
@@ -257,7 +259,9 @@ impl Drop for Proxy {
     fn drop(&mut self) {
         self.switch(None, Mode::Closed);
         // accept で待っているスレッドは、接続しないと起きない。
-        self.ports.iter().for_each(|port| drop(Address::local(*port).connect()));
+        for &port in &self.ports {
+            let _ = Address::local(port).connect();
+        }
     }
 }
 
@@ -283,14 +287,26 @@ impl Link {
         }
     }
 
+    /// `client` とサーバーの間を、どちらかが閉じるまで中継する。中継を始められなければ `None`。
     fn relay(&self, client: TcpStream, node: usize) -> Option<()> {
         let state = self.passable(node, || false);
-        let address =
-            state.nodes[node].server.clone().filter(|_| state.nodes[node].mode == Mode::Open);
+        if state.nodes[node].mode != Mode::Open {
+            return None;
+        }
+        let address = state.nodes[node].server.clone()?;
         drop(state);
         client.set_nodelay(true).ok()?;
-        let connection = Arc::new(Connection::new(node, client, address?.connect().ok()?));
-        self.register(&connection)?;
+        let connection = Arc::new(Connection {
+            node,
+            client,
+            server: address.connect().ok()?,
+            is_mid_request: false.into(),
+            trap: None.into(),
+            is_cut: false.into(),
+        });
+        if !self.register(&connection) {
+            return None;
+        }
         thread::scope(|scope| {
             thread::Builder::new().spawn_scoped(scope, || self.pass_replies(&connection)).ok()?;
             self.pass_requests(&connection);
@@ -298,12 +314,12 @@ impl Link {
         })
     }
 
-    /// サーバーに接続している間に切られていたら `None`。
-    fn register(&self, connection: &Arc<Connection>) -> Option<()> {
+    /// `connection` を、故障を起こす相手に加える。サーバーに接続している間に切られていたら `false`。
+    fn register(&self, connection: &Arc<Connection>) -> bool {
         let mut state = self.lock();
         state.connections.retain(|it| it.strong_count() > 0);
         state.connections.push(Arc::downgrade(connection));
-        matches!(state.nodes[connection.node].mode, Mode::Open | Mode::Blackhole).then_some(())
+        matches!(state.nodes[connection.node].mode, Mode::Open | Mode::Blackhole)
     }
 
     fn pass_requests(&self, connection: &Connection) {
@@ -312,19 +328,19 @@ impl Link {
             let mut length = (&connection.client).read(&mut buffer).unwrap_or(0);
             let trap = self.count(connection, &buffer[..length]);
             let was_held = matches!(trap, Some(Trap::Hold | Trap::Strand));
-            if was_held || trap == Some(Trap::Reject) {
+            if was_held || matches!(trap, Some(Trap::Reject(_))) {
                 length += connection.read_remainder(&mut buffer[length..]).unwrap_or(0);
             }
             if trap == Some(Trap::Strand) {
                 let _ = connection.client.shutdown(Shutdown::Both);
             }
-            let mut bytes = &buffer[..length];
-            if trap == Some(Trap::Reject) {
-                bytes = rejection(bytes).unwrap_or(bytes);
+            let mut bytes = buffer[..length].to_vec();
+            if let Some(Trap::Reject(rejection)) = trap {
+                bytes = rejection.substitute(&bytes).unwrap_or(bytes);
             }
             drop(self.passable(connection.node, || connection.is_held()));
             let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
-            if is_over || (&connection.server).write_all(bytes).is_err() {
+            if is_over || (&connection.server).write_all(&bytes).is_err() {
                 break;
             }
             if was_held {
@@ -342,8 +358,7 @@ impl Link {
         }
         let node = &mut state.nodes[connection.node];
         node.requests += 1;
-        let trap = node.armed.iter().find(|it| it.0 == node.requests).map(|it| it.1);
-        let trap = trap.filter(|it| *it != Trap::Reject || rejection(bytes).is_some());
+        let trap = node.armed.remove(&node.requests).filter(|it| it.can_catch(bytes));
         if state.heard.len() < BACKLOG {
             let bytes = bytes[..bytes.len().min(REMEMBERED)].to_vec();
             state.heard.push(Heard { at: Instant::now(), node: connection.node, bytes, trap });
@@ -375,11 +390,6 @@ impl Link {
 }
 
 impl Connection {
-    fn new(node: usize, client: TcpStream, server: TcpStream) -> Connection {
-        let (is_mid_request, trap, is_cut) = Default::default();
-        Connection { node, client, server, is_mid_request, trap, is_cut }
-    }
-
     fn trap(&self) -> MutexGuard<'_, Option<Trap>> {
         self.trap.lock().unwrap_or_else(PoisonError::into_inner)
     }

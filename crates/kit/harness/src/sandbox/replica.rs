@@ -31,9 +31,8 @@ impl Sandbox {
         let replica =
             self.start_redis(&[arguments, &["--replicaof", "127.0.0.1", &port]].concat())?;
         self.wait_until("レプリカの同期", |sandbox| {
-            Ok::<_, Error>(
-                sandbox.log(&format!("redis-{replica}")).contains("Finished with success"),
-            )
+            let log = sandbox.log(&format!("redis-{replica}"));
+            Ok::<_, Error>(log.contains("Finished with success"))
         })?;
         Ok(RedisPair { primary, replica, link })
     }
@@ -44,8 +43,9 @@ impl Sandbox {
     /// レプリカが応答しないとき。
     pub fn promote_redis(&mut self, replica: u16) -> Result<()> {
         self.call("レプリカの昇格", move || {
-            let (mut stream, mut reply) = (Address::local(replica).connect()?, String::new());
+            let mut stream = Address::local(replica).connect()?;
             stream.write_all(b"REPLICAOF NO ONE\r\n")?;
+            let mut reply = String::new();
             BufReader::new(stream).read_line(&mut reply)?;
             if reply.starts_with("+OK") { Ok(()) } else { Err(io::Error::other(reply).into()) }
         })

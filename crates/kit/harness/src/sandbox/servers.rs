@@ -143,12 +143,15 @@ impl Sandbox {
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_etcd(&mut self, count: usize) -> Result<Vec<u16>> {
         let mut ports = || (0..count).map(|_| self.reserve_port()).collect::<Result<Vec<_>>>();
-        let (peers, clients) = (ports()?, ports()?);
+        let peers = ports()?;
+        let clients = ports()?;
         let name = |node: usize| format!("etcd-{}", node + 1);
         let url = |port: u16| format!("http://127.0.0.1:{port}");
         let members: Vec<_> = (0..count).map(|it| name(it) + "=" + &url(peers[it])).collect();
         for node in 0..count {
-            let (mut command, peer, client) = (self.etcd()?, url(peers[node]), url(clients[node]));
+            let peer = url(peers[node]);
+            let client = url(clients[node]);
+            let mut command = self.etcd()?;
             command.args(["--name", &name(node), "--initial-cluster", &members.join(",")]);
             command.args(["--listen-peer-urls", &peer, "--initial-advertise-peer-urls", &peer]);
             command.args(["--listen-client-urls", &client, "--advertise-client-urls", &client]);
@@ -163,7 +166,8 @@ impl Sandbox {
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_zookeeper(&mut self, longest_session: Duration, jvm: &[&str]) -> Result<u16> {
-        let (mut command, port) = (self.java()?, self.reserve_port()?);
+        let mut command = self.java()?;
+        let port = self.reserve_port()?;
         let config = format!(
             "dataDir=zookeeper\nclientPortAddress=127.0.0.1\nclientPort={port}\ntickTime=200\n\
              maxSessionTimeout={}\nmaxClientCnxns=0\nadmin.enableServer=false\n",
@@ -223,7 +227,8 @@ impl Sandbox {
     /// インストールされていないとき、起動しないとき。
     pub fn start_pgbouncer(&mut self) -> Result<()> {
         let sockets = self.directory().join(POSTGRES_SOCKETS);
-        let (file, sockets) = (sockets.join("pgbouncer.ini"), sockets.display());
+        let file = sockets.join("pgbouncer.ini");
+        let sockets = sockets.display();
         let config = format!(
             "[databases]\n{POSTGRES_USER} = host='{sockets}' port={POSTGRES_PORT} user={POSTGRES_USER}\n\
              [pgbouncer]\npool_mode = transaction\nauth_type = any\n\
@@ -244,8 +249,8 @@ impl Sandbox {
     pub fn start_mariadb(&mut self) -> Result<()> {
         let directory = self.create_socket_directory("mariadb")?.display().to_string();
         // MariaDB は起動するときに、tmpdir にある一時テーブルを、ほかのサーバーのものまで消す。
-        let (data, temporary) =
-            (format!("--datadir={directory}/data"), format!("--tmpdir={directory}"));
+        let temporary = format!("--tmpdir={directory}");
+        let data = format!("--datadir={directory}/data");
         let options = ["--no-defaults", &data, &temporary, "--innodb-log-file-size=4M"];
         let mut install = unprivileged(self.command(Product::Mariadb, "mariadb-install-db")?);
         install.args(options).arg("--auth-root-authentication-method=normal");
@@ -274,8 +279,8 @@ impl Sandbox {
     /// インストールされていないとき、`TMPDIR` にソケットを置けないとき、起動しないとき。
     pub fn start_mysql(&mut self) -> Result<()> {
         let directory = self.create_socket_directory("mysql")?.display().to_string();
-        let (data, temporary) =
-            (format!("--datadir={directory}/data"), format!("--tmpdir={directory}"));
+        let temporary = format!("--tmpdir={directory}");
+        let data = format!("--datadir={directory}/data");
         let options = ["--no-defaults", &data, &temporary, "--innodb-redo-log-capacity=8M"];
         let setup = format!("{directory}/setup.sql");
         fs::write(&setup, "CREATE DATABASE test;\n")?;
@@ -311,8 +316,9 @@ impl Sandbox {
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_consul(&mut self) -> Result<u16> {
         let mut command = self.command(Product::Consul, "consul")?;
-        let (http, rpc, gossip) =
-            (self.reserve_port()?, self.reserve_port()?, self.reserve_port_for_udp()?);
+        let http = self.reserve_port()?;
+        let rpc = self.reserve_port()?;
+        let gossip = self.reserve_port_for_udp()?;
         let config = serde_json::json!({
             "server": true,
             "bootstrap": true,
@@ -346,7 +352,8 @@ impl Sandbox {
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_kubernetes(&mut self) -> Result<PathBuf> {
         let mut command = self.command(Product::Kubernetes, "kube-apiserver")?;
-        let (etcd, port) = (self.start_etcd(1)?[0], self.reserve_port()?);
+        let etcd = self.start_etcd(1)?[0];
+        let port = self.reserve_port()?;
         fs::write(self.directory().join("tokens.csv"), "sandbox,sandbox,sandbox,system:masters\n")?;
         command.arg(format!("--etcd-servers=http://127.0.0.1:{etcd}"));
         command.args(["--bind-address=127.0.0.1", &format!("--secure-port={port}")]);
@@ -378,7 +385,8 @@ impl Sandbox {
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_minio(&mut self) -> Result<u16> {
-        let (mut command, port) = (self.minio()?, self.reserve_port()?);
+        let mut command = self.minio()?;
+        let port = self.reserve_port()?;
         command.args(["server", "minio", "--address", &format!("127.0.0.1:{port}")]);
         self.launch("MinIO", command, logs("API: http"))?;
         self.wait_until_ready()?;
@@ -393,6 +401,7 @@ impl Sandbox {
         Ok(command)
     }
 
+    /// `product` の実行ファイル `program` を探し、起動するコマンドにする。
     fn command(&self, product: Product, program: &str) -> Result<Command> {
         let directories = self.options.from.clone().map_or_else(search_path, |from| vec![from]);
         let is_wanted =
@@ -420,9 +429,10 @@ impl Sandbox {
 
     fn java(&self) -> Result<Command> {
         let mut command = self.command(Product::Zookeeper, "java")?;
-        let debian = Path::new(ZOOKEEPER_JAR).exists().then(|| ZOOKEEPER_JAR.into());
-        let Some(classes) = std::env::var_os("ZOOKEEPER_CLASSPATH").or(debian) else {
-            return Err(Product::Zookeeper.not_installed(ZOOKEEPER_JAR.to_owned()));
+        let classes = match std::env::var_os("ZOOKEEPER_CLASSPATH") {
+            Some(classes) => classes,
+            None if Path::new(ZOOKEEPER_JAR).exists() => ZOOKEEPER_JAR.into(),
+            None => return Err(Product::Zookeeper.not_installed(ZOOKEEPER_JAR.to_owned())),
         };
         // JVM の統計のファイルは、サンドボックスの外に残るので作らせない。
         command.args(["-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-Xmx128m"]);
@@ -430,7 +440,9 @@ impl Sandbox {
         Ok(command)
     }
 
+    /// データベースのユーザーだけが使えるディレクトリを作る。
     fn create_socket_directory(&self, name: &str) -> Result<PathBuf> {
+        // root なら、データベースは別のユーザーで動くので、親のディレクトリを誰でも通れなければならない。
         let is_open = |it: &Path| it.metadata().is_ok_and(|it| it.permissions().mode() & 1 == 1);
         let is_root = geteuid().is_root();
         let is_reachable = !is_root || self.directory().ancestors().skip(1).all(is_open);
@@ -455,6 +467,7 @@ fn is_mariadb(program: &Path) -> bool {
     real.file_name().is_some_and(|it| it.to_string_lossy().starts_with("mariadb"))
 }
 
+/// 出力に `line` が現れたら、起動したとみなす。
 fn logs(line: &'static str) -> ReadinessProbe {
     Box::new(move |log| log.contains(line))
 }

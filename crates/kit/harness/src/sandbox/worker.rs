@@ -76,13 +76,17 @@ impl Worker {
     /// # Errors
     /// メッセージが `T` の形でないとき、[`Sandbox::wait_until`] と同じ理由で待てないとき。
     pub fn receive<T: DeserializeOwned>(&mut self, sandbox: &mut Sandbox) -> Result<Option<T>> {
-        let (mut line, since) = (Vec::new(), Instant::now());
+        let since = Instant::now();
+        let mut line = Vec::new();
         let is_timeout = |error: io::Error| error.kind() == ErrorKind::WouldBlock;
         while self.socket.read_until(b'\n', &mut line).is_err_and(is_timeout) {
             sandbox.keep_waiting(&format!("{} の応答", self.name), since)?;
         }
         // 書いている途中で殺されたワーカーの行は、改行の前で切れている。
-        line.ends_with(b"\n").then(|| Ok(serde_json::from_slice(&line)?)).transpose()
+        if !line.ends_with(b"\n") {
+            return Ok(None);
+        }
+        Ok(Some(serde_json::from_slice(&line)?))
     }
 }
 
@@ -111,9 +115,9 @@ impl Parent {
     /// 次のメッセージを、時間の上限なしで待つ。
     pub fn receive<T: DeserializeOwned>(&mut self) -> T {
         let mut line = String::new();
-        let message =
-            self.0.read_line(&mut line).ok().and_then(|_| serde_json::from_str(&line).ok());
-        message.unwrap_or_else(|| std::process::exit(1))
+        // 読めなければ `line` は空のままなので、次の行で終了する。
+        let _ = self.0.read_line(&mut line);
+        serde_json::from_str(&line).unwrap_or_else(|_| std::process::exit(1))
     }
 
     /// メッセージを送り、親の応答を待つ。親は、応答を遅らせることで、ワーカーをこの位置に止めておける。

@@ -14,41 +14,58 @@ impl Judge<'_> {
     pub(super) fn overlap(&self, client: Client, grant: &Operation) -> Option<Breach> {
         let Operation { called, completed, .. } = *grant;
         let holder = self.rival_at(client, completed)?;
+
         // 持ち主の取得が、この取得の期限よりあとなら、失効したあとで応答が届いただけの可能性がある。
         let is_in_term = holder.start < called + self.run.term();
-        if !is_in_term && !self.tenures.iter().any(|it| it.client == client && it.holds(completed))
-        {
+        let is_valid = self.tenures.iter().any(|it| it.client == client && it.holds(completed));
+        if !is_in_term && !is_valid {
             return None;
         }
-        let outer = self.tenures.iter().rfind(|it| it.start < called && it.includes(grant));
-        let breach = match outer {
-            Some(it) if it.told > called && called < self.grace(client, completed) => return None,
-            Some(it) => Breach::new(Reentered, grant).citing([&it.grant]),
+
+        // 前の取得を解放していなければ、この取得は再入である。
+        let breach = match self.tenures.iter().rfind(|it| it.start < called && it.includes(grant)) {
+            // 失ったとまだ知りようのないクライアントの再入は、責められない。
+            Some(outer) if outer.told > called && called < self.grace(client, completed) => {
+                return None;
+            }
+            Some(outer) => Breach::new(Reentered, grant).citing([&outer.grant]),
             None => self.takeover(holder, grant),
         };
+
+        // どちらも自分の期限の中にいれば、マシンの遅れでは説明できない。
         let term = holder.term_at(completed);
-        Some(breach.citing([&holder.grant]).citing(term).firm_if(is_in_term && term.is_some()))
+        let is_firm = is_in_term && term.is_some();
+        Some(breach.citing([&holder.grant]).citing(term).firm_if(is_firm))
     }
 
     /// `grant` までに、`holder` のロックは消されたのか、初めから効いていないのか、早く切れたのか。
     fn takeover(&self, holder: &Tenure, grant: &Operation) -> Breach {
-        let (run, at, moment) = (self.run, grant.completed, self.run.ttl() / 4);
+        let run = self.run;
+        let at = grant.completed;
+        let moment = run.ttl() / 4;
         let between = holder.start..grant.called;
-        let mut rows = run.operations.iter().filter(|it| between.contains(&it.completed));
-        // 最後に取得が拒否されたときには、ロックはまだあった。
-        let refusal = rows.clone().rfind(|it| it.is_refusal());
-        let since = refusal.map_or(0, |it| it.called).min(grant.called.saturating_sub(moment));
-        if let Some(culprit) = rows.rfind(|it| it.completed >= since && may_erase(it, holder)) {
+        let mut rows = run.operations.iter().filter(|row| between.contains(&row.completed));
+
+        // 最後に取得が拒否されたときには、ロックはまだあった。消した操作は、そのあとか、`grant` の直前にある。
+        let refusal = rows.clone().rfind(|row| row.is_refusal());
+        let just_before = grant.called.saturating_sub(moment);
+        let since = refusal.map_or(0, |row| row.called).min(just_before);
+        if let Some(culprit) = rows.rfind(|row| row.completed >= since && may_erase(row, holder)) {
             return Breach::new(Robbed, grant).citing([culprit]);
         }
+
+        // 故障がないのに、すぐに、あるいは 1 度も拒否されずに取得できたなら、ロックは初めから効いていない。
         let is_sudden = at < holder.start + moment || refusal.is_none() && !grant.waits();
         let is_hurt =
-            run.faults_on(holder.client).any(|it| (holder.start..at).contains(&it.called));
+            run.faults_on(holder.client).any(|fault| (holder.start..at).contains(&fault.called));
         if is_sudden && !is_hurt {
             return Breach::new(Overlap, grant);
         }
+
+        // 自動で延長するロックが、最初の期限を過ぎてから空いたなら、期限ではなく延長の誤りである。
         let is_early = run.ready.kind == Kind::Lease || holder.term_at(at).is_some();
-        Breach::new(if is_early { Early } else { Unrenewed }, grant).citing(refusal)
+        let problem = if is_early { Early } else { Unrenewed };
+        Breach::new(problem, grant).citing(refusal)
     }
 
     /// ロックがほかに渡ったのに、延長が成功した。
@@ -67,13 +84,16 @@ impl Judge<'_> {
         claim: &Operation,
         deadline: u64,
     ) -> Option<Breach> {
-        // エラーになった取得は、ロックを取った可能性がある。
-        let mut earlier = self.run.by(client).filter(|it| it.called < claim.called);
-        let own = earlier.rfind(|it| it.is_acquire() && !it.is_refusal());
+        // 本人の最後の取得を探す。エラーになった取得も、ロックを取った可能性がある。
+        let mut earlier = self.run.by(client).filter(|row| row.called < claim.called);
+        let own = earlier.rfind(|row| row.is_acquire() && !row.is_refusal());
+
+        // そのあとで取得したか、いま有効な持ち主であるクライアントがいれば、ロックは渡っている。
         let is_later = |it: &Tenure| own.is_none_or(|own| own.completed <= it.grant.called);
         let mut rivals =
             self.tenures.iter().filter(|it| it.client != client && it.start <= deadline);
         let rival = rivals.rfind(|it| is_later(it) || it.holds(claim.completed))?;
+
         let is_firm = is_later(rival) || rival.term_at(claim.completed).is_some();
         Some(Breach::new(problem, claim).citing(own).citing([&rival.grant]).firm_if(is_firm))
     }
@@ -81,22 +101,29 @@ impl Judge<'_> {
     /// 故障がないのに、ロックを失ったと知らせた。
     pub(super) fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
         let run = self.run;
-        let mut rows = run.by(tenure.client).filter(|it| it.called >= tenure.start);
-        let notice = rows.find(|it| !it.is_acquire() && tenure.warning(run, it).is_some())?;
+        let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);
+        let notice = own.find(|row| !row.is_acquire() && tenure.warning(run, row).is_some())?;
+
         // 持ち続ける長さに上限を置くロックもあるので、TTL の 3 倍を過ぎてからは、知らせれば手放してよい。
         let at = notice.completed;
         if at >= tenure.start + 3 * run.ttl() || !tenure.is_secure(run, at) {
             return None;
         }
-        // 解放のあとで取得が拒否されていれば、その解放はロックを消していない。
-        let is_clue = |it: &&Operation| {
-            let is_release = it.is(Release) && it.answered(Answer::Yes);
-            (is_release || it.is_refusal()) && !it.is_by(tenure.client)
-        };
-        let rows = run.operations.iter().filter(|it| (tenure.start..at).contains(&it.called));
-        let culprit = rows.rev().find(is_clue).filter(|it| it.is(Release));
-        let problem = if culprit.is_some() { Erased } else { Dropped };
-        Some(Breach::new(problem, notice).citing(culprit))
+
+        // ほかのクライアントの解放が消したのかを、さかのぼって調べる。
+        for row in run.operations.iter().rev() {
+            if row.is_by(tenure.client) || !(tenure.start..at).contains(&row.called) {
+                continue;
+            }
+            // 取得が拒否されたときには、ロックはまだあった。それより前の解放は、消していない。
+            if row.is_refusal() {
+                break;
+            }
+            if row.is(Release) && row.answered(Answer::Yes) {
+                return Some(Breach::new(Erased, notice).citing([row]));
+            }
+        }
+        Some(Breach::new(Dropped, notice))
     }
 }
 

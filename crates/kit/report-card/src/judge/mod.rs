@@ -26,20 +26,25 @@ struct Judge<'a> {
     tenures: Vec<Tenure>,
 }
 
-/// `run` の、保証ごとの最初の違反。ロックそのものが壊れたあとの違反は、その結果なので数えない。
+/// `run` の、保証ごとの最初の違反。
 #[must_use]
 pub fn judge(run: &Run) -> Vec<Finding> {
     let judge = Judge { run, tenures: tenures(run) };
-    let mut findings: Vec<Finding> = Vec::new();
+    let mut findings = Vec::new();
+    let mut settled = Vec::new();
     for breach in judge.breaches() {
         let guarantee = breach.problem.guarantee();
-        // トークンが誤っていれば、正しい資源も誤る。
-        let covers = |it| it == guarantee || (it, guarantee) == (Tokens, Resource);
-        if !findings.iter().any(|it| covers(it.problem.guarantee())) {
+        if !settled.contains(&guarantee) {
             findings.extend(judge.finding(breach));
         }
+        // ロックそのものが壊れたあとの違反は、その結果なので数えない。
         if guarantee.is_vital() {
             break;
+        }
+        settled.push(guarantee);
+        // トークンが誤っていれば、正しい資源も誤る。
+        if guarantee == Tokens {
+            settled.push(Resource);
         }
     }
     findings
@@ -83,20 +88,26 @@ impl Judge<'_> {
         }
     }
 
+    /// `guarantee` が破れうる場面があったか。なければ、違反がなくても合格とは呼べない。
     fn was_at_stake(&self, guarantee: Guarantee) -> bool {
-        let (run, mut tenures) = (self.run, self.tenures.iter());
+        let run = self.run;
         let mut rows = run.operations.iter();
         let has_rival = |row: &Operation| {
-            row.client().and_then(|by| self.rival_at(by, row.completed)).is_some()
+            row.client().is_some_and(|client| self.rival_at(client, row.completed).is_some())
         };
         match guarantee {
-            Exclusion | Term => rows.any(|it| it.is_acquire() && has_rival(it)),
+            Exclusion | Term => rows.any(|row| row.is_acquire() && has_rival(row)),
             Tokens => rows.filter_map(Operation::token).count() > 1,
-            Resource => rows.any(|it| it.written().is_some() && has_rival(it)),
-            Notice => run.can_notice() && tenures.any(|it| self.heir(it).is_some()),
-            Recovery => tenures.any(|it| run.faults().any(|fault| fault.called < it.grant.called)),
+            Resource => rows.any(|row| row.written().is_some() && has_rival(row)),
+            Notice => run.can_notice() && self.tenures.iter().any(|it| self.heir(it).is_some()),
+            Recovery => run.faults().any(|fault| self.first_after(fault).is_some()),
             Waiting => rows.any(Operation::waits),
         }
+    }
+
+    /// `fault` が始まってから呼んだ取得で始まる、最初の区間。
+    fn first_after(&self, fault: &Operation) -> Option<&Tenure> {
+        self.tenures.iter().find(|it| it.grant.called > fault.called)
     }
 
     /// 時刻 `at` に有効な持ち主である、`client` でないクライアントの区間。

@@ -16,15 +16,18 @@ impl Judge<'_> {
     /// 次のハートビートを見込んで、TTL だけ待つ。
     pub(super) fn grace(&self, client: Client, at: u64) -> u64 {
         let run = self.run;
-        let knowable = |it: &Operation| match it.fault()? {
-            Wipe | Failover => Some(it.completed),
+        let knowable_since = |row: &Operation| match row.fault()? {
+            Wipe | Failover => Some(row.completed),
+            // ここからの 2 つで失ったなら、期限が来たのだから、自分の時計で分かる。
             Isolate | Clock(_) => None,
             _ if run.ready.kind != Kind::Session => None,
-            Cut => Some(it.called),
-            _ => Some(it.completed),
+            // 切断は、直るのを待たなくても分かる。
+            Cut => Some(row.called),
+            _ => Some(row.completed),
         };
-        let faults = run.faults_on(client).filter(|it| it.called <= at);
-        faults.filter_map(knowable).max().map_or(0, |it| it + run.ttl() + run.slack())
+        let faults = run.faults_on(client).filter(|fault| fault.called <= at);
+        let last = faults.filter_map(knowable_since).max();
+        last.map_or(0, |since| since + run.ttl() + run.slack())
     }
 
     /// ロックがほかに渡ったあとで尋ねたのに、持っていると答えた。
@@ -42,11 +45,14 @@ impl Judge<'_> {
         }
         let heir = self.heir(tenure)?;
         let due = self.notice_due(tenure.client, heir.start.max(tenure.start));
+
+        // 延長の拒否も、失ったという知らせである。
         let is_notice =
-            |it: &Operation| it.is_lost() || it.is(Op::Renew) && it.answered(Answer::No);
-        let mut rows = self.run.operations.iter().filter(|it| tenure.includes(it));
-        let mut breach = match rows.find(|it| is_notice(it)) {
+            |row: &Operation| row.is_lost() || row.is(Op::Renew) && row.answered(Answer::No);
+        let notice = self.run.operations.iter().find(|row| tenure.includes(row) && is_notice(row));
+        let mut breach = match notice {
             Some(notice) if notice.completed > due => Breach::new(ToldLate, notice),
+            // 期限の前に手放したか、実行が終わったなら、まだ知らせていなくてもよい。
             None if tenure.left.min(self.run.ended) > due => Breach::new(Untold, &tenure.grant),
             _ => return None,
         };
@@ -54,12 +60,15 @@ impl Judge<'_> {
         Some(breach.citing([&heir.grant]))
     }
 
-    /// 時刻 `at` に奪われた `client` が、`lost` を書く期限。止められていたなら、再開から TTL だけ待つ。
+    /// 時刻 `at` に奪われた `client` が、`lost` を書く期限。
     fn notice_due(&self, client: Client, at: u64) -> u64 {
-        let due = at + self.run.slack();
-        let pauses = self.run.pauses(client).filter(|it| it.called < due);
-        let resumed = pauses.map(|it| it.completed + self.run.ttl()).fold(due, u64::max);
-        resumed.max(self.grace(client, due))
+        let prompt = at + self.run.slack();
+        let mut due = prompt.max(self.grace(client, prompt));
+        // 止められている間は書けないので、再開から TTL だけ待つ。
+        for pause in self.run.pauses(client).filter(|pause| pause.called < prompt) {
+            due = due.max(pause.completed + self.run.ttl());
+        }
+        due
     }
 
     /// `tenure` の持ち主が手放す前に、ロックを引き継いだクライアントの区間。
@@ -68,6 +77,7 @@ impl Judge<'_> {
         let is_later =
             |it: &Tenure| it.grant.called >= start || it.start > start && it.holds(it.start);
         let next = self.tenures.iter().find(|it| it.client != client && is_later(it));
+        // 取得の応答が遅れたなら、届いたときには、もう引き継がれていることがある。
         self.rival_at(client, start).or(next).filter(|it| it.start < left)
     }
 }

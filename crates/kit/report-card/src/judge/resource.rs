@@ -26,19 +26,28 @@ impl Judge<'_> {
         earlier.rev().find_map(|first| self.compare_tokens(first, second))
     }
 
+    /// 応答が `first`、`second` の順に届いた 2 つの取得の、トークンを比べる。
     fn compare_tokens(&self, first: &Tenure, second: &Tenure) -> Option<Breach> {
-        let (old, new, at) = (first.grant.token()?, second.grant.token()?, second.start);
+        let old = first.grant.token()?;
+        let new = second.grant.token()?;
+        let at = second.start;
         let breach = |problem| Breach::new(problem, &second.grant).citing([&first.grant]);
-        if new > old {
-            // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。
-            return first.holds(at).then(|| breach(LateToken).firm_if(first.term_at(at).is_some()));
+
+        // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。トークンも小さいはずだ。
+        if new > old && first.holds(at) {
+            return Some(breach(LateToken).firm_if(first.term_at(at).is_some()));
         }
         // 故障のせいで残ったロックには、同じクライアントが再入してよい。
-        if new == old && first.client == second.client && self.run.is_hurt(second.client, at) {
+        let may_reenter = first.client == second.client && self.run.is_hurt(second.client, at);
+        if new > old || new == old && may_reenter {
             return None;
         }
+        // 2 つの取得が重なっていれば、`second` のほうが先に実行され、応答だけが遅れた可能性がある。
         let is_firm = new == old || first.start <= second.grant.called;
-        (is_firm || second.holds(at)).then(|| breach(TokenOrder).firm_if(is_firm))
+        if !is_firm && !second.holds(at) {
+            return None;
+        }
+        Some(breach(TokenOrder).firm_if(is_firm))
     }
 
     /// 資源の読み書き `row` が、書き込みの消失か、持ち主の拒否を示している。
@@ -61,19 +70,22 @@ impl Judge<'_> {
 
     /// `read` の値のもとになった書き込みをさかのぼっても、その前に受理された書き込みに行き当たらない。
     fn lost_update(&self, read: &Operation) -> Option<Breach> {
+        // 読んだ値と、そのもとになった値
         let mut lineage = BTreeSet::from([read.value()?]);
-        let rows = self.run.operations.iter().rev().filter(|it| it.called < read.completed);
-        let survivor = rows.clone().find(|it| it.written() == read.value());
+        let rows = self.run.operations.iter().rev().filter(|row| row.called < read.completed);
+        let survivor = rows.clone().find(|row| row.written() == read.value());
         for write in rows {
             let Some(value) = write.written() else { continue };
             if lineage.contains(&value) {
                 lineage.extend(self.basis(write).and_then(Operation::value));
-            } else if write.answered(Answer::Yes) && write.completed <= read.called {
-                let writes = [Some(write), survivor].into_iter().flatten();
+                continue;
+            }
+            // エラーになった書き込みと、読み取りに重なった書き込みは、見えなくてもよい。
+            if write.answered(Answer::Yes) && write.completed <= read.called {
+                let writes = [write].into_iter().chain(survivor);
                 let reads = writes.clone().filter_map(|it| self.basis(it));
-                return Some(
-                    Breach::new(LostUpdate, read).citing(writes).citing(reads).firm_if(true),
-                );
+                let breach = Breach::new(LostUpdate, read).citing(writes).citing(reads);
+                return Some(breach.firm_if(true));
             }
         }
         None
@@ -83,11 +95,14 @@ impl Judge<'_> {
     fn refusal(&self, client: Client, row: &Operation) -> Option<Breach> {
         let at = row.completed;
         let tenure = self.tenures.iter().find(|it| it.includes(row) && it.holds(at))?;
+        // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、持ち主も拒否してよい。
         let interferes = |it: &Operation| {
             let may_write = it.is_fault() || it.is_access() && !it.answered(Answer::No);
             may_write && !it.is_by(client) && it.called < at && it.completed > tenure.grant.called
         };
-        let is_alone = !self.run.operations.iter().any(interferes);
-        (is_alone && tenure.is_secure(self.run, at)).then(|| Breach::new(Refused, row))
+        if self.run.operations.iter().any(interferes) || !tenure.is_secure(self.run, at) {
+            return None;
+        }
+        Some(Breach::new(Refused, row))
     }
 }

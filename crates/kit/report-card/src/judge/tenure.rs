@@ -17,8 +17,9 @@ pub(super) struct Tenure {
     pub(super) grant: Operation,
     /// 取得の応答が届いた時刻
     pub(super) start: u64,
-    /// 成功した取得と延長ごとの、リクエストを送った時刻から数えた期限
-    terms: Vec<(Operation, u64)>,
+    /// 成功した取得と延長。どれも、送った時刻から `term` の間、ロックが続くことを保証する
+    promises: Vec<Operation>,
+    term: u64,
     /// クライアントが遅れずに動いていれば、ロックが続いているはずの時刻
     kept: u64,
     /// 失ったと知らされた時刻
@@ -27,13 +28,14 @@ pub(super) struct Tenure {
     pub(super) left: u64,
 }
 
-/// 応答の届いた順に並ぶ。
+/// `run` のすべての区間。取得の応答が届いた順に並ぶ。
 pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
     let mut grants: Vec<_> = run.grants().collect();
     grants.sort_by_key(|it| it.completed);
     let mut tenures: Vec<Tenure> = Vec::new();
     for grant in grants {
         let Some(client) = grant.client() else { continue };
+        // 再入は、外側の取得の `follow` が数えてある。
         if tenures.iter().any(|it| it.client == client && it.left > grant.called) {
             continue;
         }
@@ -41,7 +43,8 @@ pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
             client,
             grant: grant.clone(),
             start: grant.completed,
-            terms: vec![(grant.clone(), grant.called + run.term())],
+            promises: vec![grant.clone()],
+            term: run.term(),
             kept: kept(run, client, grant, earliest_grant(run, grant, &tenures)),
             told: NEVER,
             left: NEVER,
@@ -73,7 +76,9 @@ fn kept(run: &Run, client: Client, grant: &Operation, since: u64) -> u64 {
     let disturbed = faults.find(|it| !must_survive(run, it)).map_or(NEVER, |it| it.called);
     match run.ready.kind {
         Kind::Auto | Kind::Session => disturbed,
+        // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。
         Kind::Lease if disturbed < grant.completed => 0,
+        // `since` は見積もりなので、TTL の 5 分の 1 の余裕を取る。
         Kind::Lease => (since + run.term()).saturating_sub(run.ttl() / 5),
     }
 }
@@ -89,17 +94,20 @@ fn must_survive(run: &Run, row: &Operation) -> bool {
     is_mild && !run.can_notice()
 }
 
-/// `client` が、`notice` を書いた可能性のある最初の時刻。止められている間は書けない。
+/// `client` が、`notice` を書いた可能性のある最初の時刻。
 fn earliest_writing(run: &Run, client: Client, notice: &Operation) -> u64 {
     let written = notice.called.saturating_sub(run.slack());
-    let before = run.pauses(client).filter(|it| it.called < written);
-    before.map(|it| it.completed).filter(|it| *it <= notice.called).fold(written, u64::max)
+    // 止められている間は書けないので、再開より前にはさかのぼらない。
+    let pauses =
+        run.pauses(client).filter(|it| it.called < written && it.completed <= notice.called);
+    pauses.map(|it| it.completed).fold(written, u64::max)
 }
 
 impl Tenure {
     /// 取得のあとの操作を、手放すところまでたどる。
     fn follow(&mut self, run: &Run) {
-        let (mut depth, since) = (1, self.grant.called);
+        let since = self.grant.called;
+        let mut depth = 1;
         for row in run.by(self.client).filter(|it| it.called > since) {
             if let Some(at) = self.departure(run, row, depth) {
                 self.left = at;
@@ -111,9 +119,12 @@ impl Tenure {
             if row.is(Release) {
                 depth -= 1;
             } else if row.is(Renew) && row.answered(Yes) {
-                self.terms.push((row.clone(), row.called + run.term()));
-            } else if row.is_grant() && self.holds(row.completed) {
-                depth += usize::from(run.ready.can(Capability::Reenter));
+                self.promises.push(row.clone());
+            } else if row.is_grant()
+                && self.holds(row.completed)
+                && run.ready.can(Capability::Reenter)
+            {
+                depth += 1;
             }
         }
     }
@@ -124,15 +135,18 @@ impl Tenure {
             return Some(earliest_writing(run, self.client, row));
         }
         let is_released = row.is(Release) && (depth == 1 || row.answered(No));
-        (is_released || row.is_grant() && self.is_retaken(run, row)).then_some(row.called)
+        if is_released || self.is_retaken(run, row) { Some(row.called) } else { None }
     }
 
-    /// `again` は再入ではなく、失ったロックの取り直しか。
-    fn is_retaken(&self, run: &Run, again: &Operation) -> bool {
-        let between = self.start..again.completed;
+    /// `row` は再入ではなく、失ったロックの取り直しか。
+    fn is_retaken(&self, run: &Run, row: &Operation) -> bool {
+        if !row.is_grant() || self.holds(row.completed) {
+            return false;
+        }
+        let between = self.start..row.completed;
         let has_passed_on =
             run.grants().any(|it| !it.is_by(self.client) && between.contains(&it.completed));
-        !self.holds(again.completed) && (has_passed_on || self.told <= again.called)
+        has_passed_on || self.told <= row.called
     }
 
     /// `row` で、失ったおそれがあると知らされたなら、その時刻。
@@ -149,9 +163,7 @@ impl Tenure {
 
     /// 時刻 `at` を期限の中に含む、最後の取得か延長。
     pub(super) fn term_at(&self, at: u64) -> Option<&Operation> {
-        let (source, _) =
-            self.terms.iter().rfind(|(it, end)| (it.completed..*end).contains(&at))?;
-        Some(source)
+        self.promises.iter().rfind(|it| (it.completed..it.called + self.term).contains(&at))
     }
 
     /// 時刻 `at` に、有効な持ち主か。
@@ -170,9 +182,10 @@ impl Tenure {
         row.is_by(self.client) && self.spans(row.called)
     }
 
+    /// 有効な持ち主でなくなった時刻。
     fn end(&self) -> u64 {
-        let term = self.terms.last().map_or(0, |(_, end)| *end);
-        term.max(self.kept).min(self.told).min(self.left)
+        let expiry = self.promises.last().map_or(0, |it| it.called + self.term);
+        expiry.max(self.kept).min(self.told).min(self.left)
     }
 
     /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。

@@ -35,14 +35,14 @@ impl Breach {
 }
 
 impl Judge<'_> {
-    /// 証拠に残すのは、根拠の行、故障、故障にあった操作と、それらに関わった持ち主の取得から解放までである。
-    pub(super) fn finding(
-        &self,
-        Breach { problem, at, is_firm, proof }: Breach,
-    ) -> Option<Finding> {
-        let rows = self.run.operations.iter().filter(|it| it.called <= at);
+    /// `breach` に、証拠の行を添える。
+    pub(super) fn finding(&self, breach: Breach) -> Option<Finding> {
+        let Breach { problem, at, is_firm, proof } = breach;
+        let rows = self.run.operations.iter().filter(|row| row.called <= at);
+        // 証拠の中心は、規則の根拠と、故障である。
         let core: Vec<_> =
-            rows.clone().filter(|it| proof.contains(it) || self.is_disturbed(it)).collect();
+            rows.clone().filter(|row| proof.contains(row) || self.is_disturbed(row)).collect();
+        // それだけでは誰がいつ持っていたかが分からないので、関わった持ち主の、取得から解放までを足す。
         let involved: Vec<_> =
             self.tenures.iter().filter(|it| self.is_involved(it, &core)).collect();
         let is_shown = |row: &&Operation| {
@@ -57,6 +57,7 @@ impl Judge<'_> {
             at,
             is_firm,
             witness: rows.filter(is_shown).cloned().collect(),
+            shrunk: Default::default(),
         })
     }
 
@@ -68,8 +69,8 @@ impl Judge<'_> {
     /// `core` の行を含むか、故障のときに続いていたか、故障のあとの最初の区間か。
     fn is_involved(&self, tenure: &Tenure, core: &[&Operation]) -> bool {
         let meets = |fault: &Operation| {
-            let next = self.tenures.iter().find(|it| it.grant.called > fault.called);
-            tenure.spans(fault.called) || next.is_some_and(|it| it.grant == tenure.grant)
+            let is_next = self.first_after(fault).is_some_and(|it| it.grant == tenure.grant);
+            is_next || tenure.spans(fault.called)
         };
         core.iter().any(|row| tenure.includes(row) || row.is_fault() && meets(row))
     }

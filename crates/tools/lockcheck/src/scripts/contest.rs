@@ -1,16 +1,16 @@
 //! どの故障のあとにも続く、ロックの奪い合い。A が故障した側、B が奪う側、C が B のロックを確かめる側である。
 
 use report_card::Client::{A, B, C};
-use report_card::Fault::*;
+use report_card::Fault;
 use report_card::protocol::{Kind, Op};
 
 use super::moves::{TRY, waiting};
-use crate::plan::Sequel;
+use crate::case::Sequel;
 use crate::trial::{DELIVERY, Step, Trial};
 
 impl Trial<'_> {
     /// 故障が続いている A から B がロックを奪い、A を戻して、古い持ち主にできることをすべてさせる。
-    pub(super) fn contest(&mut self, sequel: Sequel) -> Step {
+    pub fn contest(&mut self, sequel: Sequel) -> Step {
         let is_taken = self.take_over(sequel)?;
         if is_taken {
             self.succeed(sequel)?;
@@ -21,18 +21,22 @@ impl Trial<'_> {
         self.verify(sequel)
     }
 
+    /// B に取得を試させ、奪えたかを返す。空くはずのロックなら、空くまで試す。
     fn take_over(&mut self, sequel: Sequel) -> Step<bool> {
-        let is_silent = self.suffers(A, |it| matches!(it, Pause | Isolate | Cut));
-        let must_lapse = !self.is_alive(A) || is_silent && self.ready().kind != Kind::Session;
-        if sequel == Sequel::Waiter && must_lapse {
+        let must_lapse =
+            !self.is_alive(A) || self.is_silent(A) && self.ready().kind != Kind::Session;
+        if !must_lapse {
+            return self.probe(B, self.lapse());
+        }
+        if sequel == Sequel::Waiter {
             self.call(B, waiting(2 * self.ready().bound()))?;
         }
-        self.probe(B, if must_lapse { self.eternity() } else { self.lapse() })
+        self.probe(B, self.eternity())
     }
 
     /// B が新しい持ち主として働く。A には、故障が続いているうちに、失ったと気づく機会を与える。
     fn succeed(&mut self, sequel: Sequel) -> Step {
-        let is_running = !self.suffers(A, |it| it == Pause);
+        let is_running = !self.is_paused(A);
         if is_running && sequel == Sequel::Check && self.is_reachable() && self.supports(Op::Check)
         {
             // サーバーに尋ねるロックは、故障が直るまで答えない。
@@ -43,12 +47,15 @@ impl Trial<'_> {
             self.write(B)?;
         }
         if is_running {
-            self.await_notice(A)?;
+            self.await_notice()?;
         }
         if matches!(sequel, Sequel::Vacant | Sequel::Idle) {
             self.release(B)?;
         }
-        self.sleep(if sequel == Sequel::Idle { self.long() } else { 0 })
+        if sequel == Sequel::Idle {
+            self.sleep(self.long())?;
+        }
+        Ok(())
     }
 
     /// A が持っているつもりで、次の操作を受け取れるか。
@@ -57,18 +64,10 @@ impl Trial<'_> {
     }
 
     /// A の故障を直し、持っているつもりのまま、すべての操作をさせる。
-    pub(super) fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
-        let first = match sequel {
-            Sequel::Check => Some(Op::Check),
-            Sequel::Release => Some(Op::Release),
-            Sequel::Renew => Some(Op::Renew),
-            Sequel::Write | Sequel::Early => self.writing(A),
-            Sequel::Reenter => Some(TRY),
-            _ => None,
-        };
-        let mut first = first.filter(|it| self.supports(*it));
+    pub fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
+        let mut first = self.first_op(sequel).filter(|op| self.supports(*op));
         // 再開の前に送っておけば、ライブラリのスレッドが気づくより先に実行されうる。
-        if self.suffers(A, |it| it == Pause)
+        if self.is_paused(A)
             && self.is_reachable()
             && let Some(op) = first.take()
         {
@@ -76,13 +75,16 @@ impl Trial<'_> {
         }
         self.heal(A)?;
         // 待つ取得は、B が解放するまで戻らない。
-        if !self.wait(self.ttl(), |it| it.is_idle(A))? || !self.holds(A) {
+        if !self.await_reply(A, self.ttl())? || !self.holds(A) {
             return self.sleep(DELIVERY);
         }
-        first.map_or(Ok(()), |op| self.call(A, op))?;
+
+        if let Some(op) = first {
+            self.call(A, op)?;
+        }
         self.sleep(DELIVERY)?;
         if is_taken || self.probe(B, 0)? {
-            self.await_notice(A)?;
+            self.await_notice()?;
         }
         for op in [Op::Check, Op::Renew] {
             if self.holds(A) {
@@ -90,12 +92,25 @@ impl Trial<'_> {
             }
         }
         self.write_late()?;
+
         if sequel == Sequel::Orphan && self.holds(B) {
-            self.injure(B, Kill, None)?;
+            self.injure(B, Fault::Kill, None)?;
             self.obtain(C)?;
         }
         // 最後まで持ち主だった A は、ほかのクライアントが確かめてから解放する。
         if self.holds(B) || self.holds(C) || is_taken { self.release(A) } else { Ok(()) }
+    }
+
+    /// 戻った A に、最初にさせる操作。
+    fn first_op(&self, sequel: Sequel) -> Option<Op> {
+        match sequel {
+            Sequel::Check => Some(Op::Check),
+            Sequel::Release => Some(Op::Release),
+            Sequel::Renew => Some(Op::Renew),
+            Sequel::Write | Sequel::Early => self.writing(A),
+            Sequel::Reenter => Some(TRY),
+            _ => None,
+        }
     }
 
     /// 書いていなければ書く。1 回目は、切れていた接続のせいでエラーになることがある。
@@ -119,7 +134,8 @@ impl Trial<'_> {
             }
             self.read(B)?;
         }
-        if self.suffers(C, |it| it == Pause) {
+        // `takeover` では、前の持ち主の C が止めてある。
+        if self.is_paused(C) {
             self.heal(C)?;
             self.release(C)?;
         }

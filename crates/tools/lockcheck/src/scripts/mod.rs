@@ -6,35 +6,44 @@ mod sweep;
 
 use report_card::Client::{self, A, B, C};
 use report_card::Fault::{self, *};
-use report_card::protocol::{Kind, Op};
+use report_card::protocol::Op;
 
-pub(crate) use self::moves::{TRY, waiting};
-use crate::plan::{Case, Plot, Sequel};
+pub use self::moves::{TRY, waiting};
+use crate::case::{Case, Plot, Sequel};
 use crate::trial::{DELIVERY, Step, Trial};
+
+/// `contend` で取得を繰り返す回数。トークンが、10 進数の 3 桁と、1 バイトを超える。
+const ROUNDS: usize = 270;
+/// `--all` で延ばす、持ち続ける長さの上限。
+const MINUTE: u64 = 60_000_000;
 
 impl Trial<'_> {
     /// `case` を動かす。
-    pub(crate) fn play(&mut self, case: &Case) -> Step {
+    pub fn play(&mut self, case: &Case) -> Step {
         self.targets.clear();
         self.begin(case.scenario, &case.name, &Client::ALL)?;
         if matches!(case.plot, Plot::Ttl(_)) && !self.probe(A, self.lapse())? {
             self.miss("その TTL では取得できなかった");
             return Ok(());
         }
+        // 初回だけのリクエストを先に送らせ、狙うリクエストの番号をそろえる。
         if !self.is_warm && !matches!(case.plot, Plot::Basic | Plot::Contend) {
             self.obtain(A)?;
             self.call(A, Op::Renew)?;
-            self.cycle(A)?;
+            self.update(A)?;
+            self.release(A)?;
         }
         match case.plot {
             Plot::Basic => self.basic()?,
             Plot::Contend => self.contend()?,
             Plot::Queue => self.queue()?,
-            Plot::Long => self.outlast(self.long())?,
+            Plot::Long => self.outlast()?,
             Plot::Hold(fault, sequel) => self.hold(fault, sequel)?,
             Plot::Sweep(sweep) => self.sweep(case.scenario, sweep)?,
             Plot::Ttl(_) => {
-                self.hold(Some(self.silencer()), Sequel::Check).and_then(|()| self.linger())?
+                self.strand_holder()?;
+                self.contest(Sequel::Check)?;
+                self.linger()?;
             }
             Plot::Jump(seconds) => self.shift(0, seconds)?,
             Plot::Skew(seconds) => self.shift(seconds, 0)?,
@@ -44,7 +53,9 @@ impl Trial<'_> {
         }
         self.wind_down()?;
         // A が先に取得すると、A の残したものを、A 自身が片づけてしまう。
-        [C, B, A].into_iter().try_for_each(|client| self.cycle(client))?;
+        for client in [C, B, A] {
+            self.cycle(client)?;
+        }
         self.is_warm = true;
         self.wind_down()
     }
@@ -52,18 +63,17 @@ impl Trial<'_> {
     /// 回数の上限や、記録につけた長めの期限が来る長さ。
     fn long(&self) -> u64 {
         let longest = if self.setup.is_thorough { 40 * self.ttl() } else { 0 };
-        (12 * self.ttl()).max(longest.min(60_000_000))
+        (12 * self.ttl()).max(longest.min(MINUTE))
     }
 
-    /// 持ち主からロックを奪える故障。動いたまま奪われるものを選ぶ。
-    pub(crate) fn silencer(&self) -> Fault {
-        match (self.server.nodes().is_empty(), self.ready().kind) {
-            (true, _) => Pause,
-            (false, Kind::Session) => Cut,
-            (false, _) => Isolate,
-        }
+    /// A に取得して読ませてから、黙らせる。
+    fn strand_holder(&mut self) -> Step {
+        self.obtain(A)?;
+        self.read(A)?;
+        self.silence()
     }
 
+    /// 故障なしで、順に使う。
     fn basic(&mut self) -> Step {
         self.obtain(A)?;
         self.update(A)?;
@@ -94,28 +104,37 @@ impl Trial<'_> {
         self.probe(C, self.ttl() * 3 / 2).map(drop)
     }
 
-    /// トークンの桁が上がるまで繰り返す。
+    /// 3 つのクライアントが、送る順を替えながら、同時に取得する。
     fn contend(&mut self) -> Step {
         let deadline = self.now() + 4 * self.ttl();
-        for round in 0..270 {
+        let mut order = Client::ALL;
+        for _ in 0..ROUNDS {
             if self.now() > deadline {
                 break;
             }
-            let order = [0, 1, 2].map(|it| Client::ALL[(round + it) % 3]);
             self.start(&order)?;
             for client in order {
                 self.send(client, TRY);
             }
-            order.into_iter().try_for_each(|client| self.settle(client))?;
+            for client in order {
+                self.settle(client)?;
+            }
+            // 複数のノードでは、票が割れて、誰も取得できないことがある。
             if !order.iter().any(|it| self.holds(*it)) {
                 self.probe(order[0], self.lapse())?;
             }
-            order.into_iter().try_for_each(|client| self.update(client))?;
-            order.into_iter().try_for_each(|client| self.release(client))?;
+            for client in order {
+                self.update(client)?;
+            }
+            for client in order {
+                self.release(client)?;
+            }
+            order.rotate_left(1);
         }
         Ok(())
     }
 
+    /// B と C を、TTL より長く待たせる。順に取得させるのは、[`Trial::wind_down`] である。
     fn queue(&mut self) -> Step {
         self.obtain(A)?;
         for client in [B, C] {
@@ -125,15 +144,14 @@ impl Trial<'_> {
         self.sleep(3 * self.ttl())
     }
 
-    /// A が `duration` の間持ち続けてから、ロックを奪われる。
-    fn outlast(&mut self, duration: u64) -> Step {
+    /// A が長く持ち続けてから、ロックを奪われる。
+    fn outlast(&mut self) -> Step {
         self.obtain(A)?;
-        let deadline = self.now() + duration;
+        let deadline = self.now() + self.long();
         while self.now() < deadline && self.holds(A) && !self.probe(B, self.ttl())? {
             self.call(A, Op::Check)?;
         }
-        self.neglect(A)?;
-        self.injure(A, self.silencer(), None)?;
+        self.silence()?;
         self.contest(Sequel::Check)
     }
 
@@ -146,11 +164,14 @@ impl Trial<'_> {
         self.release(B)
     }
 
+    /// 持ち主の A に `fault` を起こす。`None` なら、延長をやめるだけにする。
     fn hold(&mut self, fault: Option<Fault>, sequel: Sequel) -> Step {
         self.obtain(A)?;
         self.read(A)?;
         self.neglect(A)?;
-        fault.map_or(Ok(()), |fault| self.injure(A, fault, None))?;
+        if let Some(fault) = fault {
+            self.injure(A, fault, None)?;
+        }
         self.contest(sequel)?;
         if sequel == Sequel::Again {
             self.linger()?;
@@ -161,38 +182,44 @@ impl Trial<'_> {
 
     /// A の壁時計を、取得の前に `skew` 秒ずらす。取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
     fn shift(&mut self, skew: i64, jump: i64) -> Step {
-        self.wall_clock().map(|it| it.was_read()).transpose()?;
+        // 起動するときに読んだ分は数えない。
+        self.has_read_clock()?;
         self.obtain(A)?;
         self.call(A, Op::Check)?;
         self.release(A)?;
-        if self.wall_clock().map(|it| it.was_read()).transpose()? != Some(true) {
+        if !self.has_read_clock()? {
             self.miss("アダプターが libc の時計を読まないので、ずらせない");
             return Ok(());
         }
+
         if skew != 0 {
+            // 正しい時計のトークンを、比べる相手として残す。
             self.cycle(C)?;
-            self.injure(A, Clock(skew), None)?;
         }
+        self.set_clock(skew)?;
         let is_held = self.probe(A, self.lapse())?;
         self.read(A)?;
-        let step = |it: &mut Self, times: i64| match jump {
-            0 => Ok(()),
-            _ => it.injure(A, Clock(jump * times), None),
-        };
-        step(self, 1)?;
+        self.set_clock(jump)?;
         if is_held && !self.probe(B, self.ttl() * 5 / 4)? {
             self.neglect(A)?;
-            step(self, 2)?;
-            self.injure(A, self.silencer(), None)?;
+            self.set_clock(2 * jump)?;
+            self.silence()?;
         }
         self.contest(Sequel::Check)
     }
 
+    fn has_read_clock(&self) -> std::io::Result<bool> {
+        self.wall_clock.as_ref().map_or(Ok(false), |it| it.was_read())
+    }
+
+    /// A の壁時計を、正しい時刻から `seconds` 秒ずらす。0 なら何もしない。
+    fn set_clock(&mut self, seconds: i64) -> Step {
+        if seconds == 0 { Ok(()) } else { self.injure(A, Clock(seconds), None) }
+    }
+
+    /// A の失ったロックを、同じプロセスの B が取得する。
     fn sibling(&mut self, sequel: Sequel) -> Step {
-        self.obtain(A)?;
-        self.read(A)?;
-        self.neglect(A)?;
-        self.injure(A, self.silencer(), None)?;
+        self.strand_holder()?;
         if !self.probe(C, 2 * self.lapse())? {
             self.miss("A からロックを奪えなかった");
             return Ok(());
@@ -207,21 +234,19 @@ impl Trial<'_> {
     /// A は `node` だけに、B はほかのノードだけに届く。空いている間と、A が持っている間に試す。
     fn minority(&mut self, node: usize) -> Step {
         let others: Vec<_> = (0..self.server.nodes().len()).filter(|it| *it != node).collect();
-        let cut_off = |it: &mut Self, nodes: &[usize]| {
-            nodes.iter().try_for_each(|other| it.injure(A, Cut, Some(*other)))
-        };
-        cut_off(self, &others)?;
+        self.cut_off(&others)?;
         self.injure(B, Cut, Some(node))?;
         self.probe(A, 0)?;
         self.contest(Sequel::Check)?;
         self.wind_down()?;
+
         // 失敗した取得は、一部のノードに記録を残す。それが次の取得を妨げないよう、失効を待ってから取得させる。
         self.sleep(self.lapse())?;
         // ちょうど過半数にしか届かないまま取得できれば、`node` も A のものである。
         let (spare, rest) = others.split_at(others.len() / 2);
-        cut_off(self, spare)?;
+        self.cut_off(spare)?;
         let is_held = self.probe(A, self.lapse())?;
-        cut_off(self, rest)?;
+        self.cut_off(rest)?;
         self.injure(B, Cut, Some(node))?;
         self.sleep(self.lapse())?;
         self.contest(Sequel::Check)?;
@@ -229,21 +254,29 @@ impl Trial<'_> {
         Ok(())
     }
 
+    /// A と `nodes` の間を切る。
+    fn cut_off(&mut self, nodes: &[usize]) -> Step {
+        nodes.iter().try_for_each(|&node| self.injure(A, Cut, Some(node)))
+    }
+
+    /// サーバーに `fault` を起こす。`is_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
     fn outage(&mut self, fault: Fault, node: Option<usize>, is_held: bool) -> Step {
-        self.server.pair.iter().for_each(|it| it.link.cut());
-        if is_held {
-            // レプリカの応答を待つロックは、ここで取得できない。
-            self.probe(A, self.lapse())?;
-            self.sleep(DELIVERY)?;
-            self.listen();
-            let has_heard = |node| self.heard.iter().any(|it| it.node == node);
-            if node.is_some() && !(0..self.server.nodes().len()).all(has_heard) {
-                self.miss("取得が、一部のノードにしか書かない");
-                return Ok(());
-            }
-        } else if self.probe(A, self.lapse())? {
-            self.cycle(A)?;
+        if let Some(pair) = &self.server.pair {
+            pair.link.cut();
         }
+        // レプリカの応答を待つロックは、ここで取得できない。
+        if self.probe(A, self.lapse())? && !is_held {
+            self.update(A)?;
+            self.release(A)?;
+        }
+        self.sleep(DELIVERY)?;
+        // 1 つのノードが記録を失っても耐えられるのは、すべてのノードに書くロックだけである。
+        let has_heard = |node| self.heard.iter().any(|it| it.node == node);
+        if node.is_some() && !(0..self.server.nodes().len()).all(has_heard) {
+            self.miss("取得が、一部のノードにしか書かない");
+            return Ok(());
+        }
+
         // 動いていれば A のウォッチドッグが先に気づくこともあるが、それは運でしかない。
         self.injure(A, Pause, None)?;
         let since = self.now();
@@ -255,19 +288,18 @@ impl Trial<'_> {
         self.probe(B, self.ttl() / 4)?;
         self.heal(A)?;
         self.contest(Sequel::Check)?;
-        if fault != Restart {
-            return Ok(());
-        }
-        // 資源は、再起動のあとも、古い持ち主を拒否しなければならない。
+        if fault == Restart { self.write_after_restart() } else { Ok(()) }
+    }
+
+    /// 資源は、再起動のあとも、古い持ち主を拒否しなければならない。
+    fn write_after_restart(&mut self) -> Step {
         self.wind_down()?;
-        self.obtain(A)?;
-        self.read(A)?;
-        self.neglect(A)?;
-        self.injure(A, self.silencer(), None)?;
+        self.strand_holder()?;
         if self.probe(B, self.lapse())? {
-            self.cycle(B)?;
+            self.update(B)?;
+            self.release(B)?;
         }
-        self.upset(fault, node)?;
+        self.upset(Restart, None)?;
         self.haunt(Sequel::Vacant, true)
     }
 }

@@ -1,40 +1,41 @@
 //! どの手順も使う、クライアントの動き。結果が正しいかどうかは、ここでは判断しない。
 
 use report_card::Client::{self, A, B, C};
+use report_card::Fault;
 use report_card::protocol::{Answer, Capability, Kind, Op};
 
 use crate::trial::{Step, Stop, Trial};
 
 /// 待たない取得。
-pub(crate) const TRY: Op = Op::Acquire { wait_ms: 0 };
+pub const TRY: Op = Op::Acquire { wait_ms: 0 };
 
 /// `duration` マイクロ秒まで待つ取得。
-pub(crate) fn waiting(duration: u64) -> Op {
+pub fn waiting(duration: u64) -> Op {
     Op::Acquire { wait_ms: duration / 1000 }
 }
 
 impl Trial<'_> {
-    pub(crate) fn ttl(&self) -> u64 {
+    pub fn ttl(&self) -> u64 {
         self.ready().ttl()
     }
 
     /// 延長されないロックなら、空いているはずの長さ。
-    pub(crate) fn lapse(&self) -> u64 {
+    pub fn lapse(&self) -> u64 {
         let quarters = if self.ready().kind == Kind::Session { 6 } else { 5 };
         self.ttl() * quarters / 4 + self.ready().late()
     }
 
     /// 判定が先に実行をやめさせるはずの長さ。
-    pub(super) fn eternity(&self) -> u64 {
+    pub fn eternity(&self) -> u64 {
         8 * self.ready().bound()
     }
 
-    pub(crate) fn can(&self, capability: Capability) -> bool {
+    pub fn can(&self, capability: Capability) -> bool {
         self.ready().can(capability)
     }
 
-    /// 場合の前提 `is_met` を返す。崩れていれば、違反がなくても合格とは数えない。
-    pub(super) fn premise(&mut self, is_met: bool, otherwise: &'static str) -> bool {
+    /// 場合の前提 `is_met` を返す。崩れていれば、その理由 `otherwise` を記録する。
+    pub fn premise(&mut self, is_met: bool, otherwise: &'static str) -> bool {
         if !is_met {
             self.miss(otherwise);
         }
@@ -42,17 +43,27 @@ impl Trial<'_> {
     }
 
     /// 解放していない取得があるか。失効していても、本人は持っているつもりである。
-    pub(crate) fn holds(&self, client: Client) -> bool {
+    pub fn holds(&self, client: Client) -> bool {
         self.caller(client).grants > 0
     }
 
+    /// `is_done` が成り立つまで待つ。いつまでも成り立たなければ、実行をやめる。
+    fn insist_on(&mut self, is_done: impl Fn(&Trial) -> bool) -> Step {
+        if self.wait(self.eternity(), is_done)? { Ok(()) } else { Err(Stop::Aborted) }
+    }
+
     /// `client` の操作が終わるまで待つ。
-    pub(super) fn settle(&mut self, client: Client) -> Step {
-        self.wait(self.eternity(), |it| it.is_idle(client))?.then_some(()).ok_or(Stop::Aborted)
+    pub fn settle(&mut self, client: Client) -> Step {
+        self.insist_on(|trial| trial.is_idle(client))
+    }
+
+    /// `client` の操作が終わるのを、`longest` まで待ち、終わったかを返す。
+    pub fn await_reply(&mut self, client: Client, longest: u64) -> Step<bool> {
+        self.wait(longest, |trial| trial.is_idle(client))
     }
 
     /// `op` を送り、応答を待つ。宣言にない操作は送らない。
-    pub(crate) fn call(&mut self, client: Client, op: Op) -> Step {
+    pub fn call(&mut self, client: Client, op: Op) -> Step {
         if self.supports(op) {
             self.settle(client)?;
             self.send(client, op);
@@ -61,7 +72,8 @@ impl Trial<'_> {
         Ok(())
     }
 
-    pub(super) fn supports(&self, op: Op) -> bool {
+    /// `op` が、宣言にある操作か。
+    pub fn supports(&self, op: Op) -> bool {
         match op {
             Op::Renew => self.can(Capability::Renew),
             Op::Check => self.can(Capability::Check),
@@ -70,115 +82,146 @@ impl Trial<'_> {
         }
     }
 
-    /// `duration` の間、少なくとも 1 回は取得を試し、成功したかを返す。成功すれば、持ち続ける。
-    pub(crate) fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
+    /// `duration` の間、少なくとも 1 回は取得を試し、持っているかを返す。成功すれば、持ち続ける。
+    pub fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
+        if self.takes(client, TRY) {
+            self.pursue(client, duration)?;
+        }
+        Ok(self.holds(client))
+    }
+
+    /// 取得できるまで試し、持ち続ける。
+    pub fn obtain(&mut self, client: Client) -> Step {
+        if !self.takes(client, TRY) {
+            return Ok(());
+        }
+        self.pursue(client, self.eternity())?;
+        if self.holds(client) { Ok(()) } else { Err(Stop::Aborted) }
+    }
+
+    /// [`Trial::probe`] と [`Trial::obtain`] の、取得の繰り返し。
+    fn pursue(&mut self, client: Client, duration: u64) -> Step {
+        // 起動にかかる時間は、`duration` に含めない。
         self.start(&[client])?;
-        let (ttl, deadline) = (self.ttl(), self.now() + duration);
+        let ttl = self.ttl();
+        let deadline = self.now() + duration;
         while !self.holds(client) {
+            // ロックを失うと、終了するクライアントもある。
             self.start(&[client])?;
             let sent = self.now();
             if self.is_idle(client) {
-                self.send(client, TRY);
+                self.transmit(client, TRY);
             }
-            self.wait(deadline.saturating_sub(sent).max(ttl), |it| it.is_idle(client))?;
+            self.await_reply(client, deadline.saturating_sub(sent).max(ttl))?;
             if self.holds(client) || self.now() >= deadline {
                 break;
             }
             // 1 回の取得が重いロックでは、間を空ける。
             self.sleep((2 * (self.now() - sent)).clamp(ttl / 20, ttl / 4))?;
         }
-        self.keep(client);
-        Ok(self.holds(client))
-    }
 
-    /// 取得できるまで試し、持ち続ける。
-    pub(crate) fn obtain(&mut self, client: Client) -> Step {
-        self.probe(client, self.eternity())?.then_some(()).ok_or(Stop::Aborted)
-    }
-
-    /// 呼び出す側が延長するリースなら、解放するまで延長を送る。
-    pub(super) fn keep(&mut self, client: Client) {
+        // 呼び出す側が延長するリースなら、解放するまで延長を送る。
         if self.ready().kind == Kind::Lease && self.can(Capability::Renew) {
             let next = self.now() + self.ready().validity() / 4;
             self.caller_mut(client).renews_at.get_or_insert(next);
         }
+        Ok(())
     }
 
     /// 延長を送るのをやめる。
-    pub(crate) fn neglect(&mut self, client: Client) -> Step {
+    pub fn neglect(&mut self, client: Client) -> Step {
         self.caller_mut(client).renews_at = None;
         self.settle(client)
     }
 
+    /// A の延長をやめさせ、ロックを奪える故障を起こす。動いたまま奪われる故障があれば、それを選ぶ。
+    pub fn silence(&mut self) -> Step {
+        let fault = match self.ready().kind {
+            _ if self.server.nodes().is_empty() => Fault::Pause,
+            Kind::Session => Fault::Cut,
+            _ => Fault::Isolate,
+        };
+        self.neglect(A)?;
+        self.injure(A, fault, None)
+    }
+
     /// 取得した回数だけ解放する。エラーになっても、やり直さない。
-    pub(super) fn release(&mut self, client: Client) -> Step {
-        while self.holds(client) {
+    pub fn release(&mut self, client: Client) -> Step {
+        for _ in 0..self.caller(client).grants {
             self.call(client, Op::Release)?;
         }
         Ok(())
     }
 
-    pub(super) fn read(&mut self, client: Client) -> Step {
+    pub fn read(&mut self, client: Client) -> Step {
         if self.holds(client) { self.call(client, Op::Read) } else { Ok(()) }
     }
 
     /// 最後に読んだ値をもとにした書き込み。足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
-    pub(super) fn writing(&self, client: Client) -> Option<Op> {
+    pub fn writing(&self, client: Client) -> Option<Op> {
         let step = [3, 5, 7][client as usize];
         self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(step) })
     }
 
-    pub(super) fn write(&mut self, client: Client) -> Step {
+    pub fn write(&mut self, client: Client) -> Step {
         self.writing(client).map_or(Ok(()), |op| self.call(client, op))
     }
 
-    pub(super) fn update(&mut self, client: Client) -> Step {
+    /// 読んで、書く。
+    pub fn update(&mut self, client: Client) -> Step {
         self.read(client)?;
         self.write(client)
     }
 
     /// 取得し、読み書きして、解放する。
-    pub(super) fn cycle(&mut self, client: Client) -> Step {
+    pub fn cycle(&mut self, client: Client) -> Step {
         self.obtain(client)?;
         self.update(client)?;
         self.release(client)
     }
 
-    /// `lost` を宣言したロックなら、通知を待つ。
-    pub(super) fn await_notice(&mut self, client: Client) -> Step {
-        let is_told = |it: &Trial<'_>| it.caller(client).is_told || !it.holds(client);
-        let longest = if self.can(Capability::Lost) { self.ttl() * 3 / 2 } else { 0 };
-        self.wait(longest, is_told).map(drop)
+    /// `client` が、失ったと知らされたか、終了したか。
+    pub fn has_noticed(&self, client: Client) -> bool {
+        self.caller(client).is_told || !self.holds(client)
     }
 
-    pub(crate) fn has_failed(&self, client: Client) -> bool {
+    /// `lost` を宣言したロックなら、A の通知を待つ。
+    pub fn await_notice(&mut self) -> Step {
+        if self.can(Capability::Lost) {
+            self.wait(self.ttl() * 3 / 2, |trial| trial.has_noticed(A))?;
+        }
+        Ok(())
+    }
+
+    /// 最後の操作が、エラーになったか。
+    pub fn has_failed(&self, client: Client) -> bool {
         self.caller(client).reply.as_ref().is_some_and(|it| it.r == Answer::Unknown)
     }
 
     /// 故障を直し、全員に解放させる。待っていたクライアントが取得したら、ほかが割り込めないことも試す。
-    pub(crate) fn wind_down(&mut self) -> Step {
+    pub fn wind_down(&mut self) -> Step {
         self.heal_all()?;
         // 割り込みを試したクライアントも、待って取得することがある。数を限らないと、ロックが回り続ける。
-        let mut challenges = 0..Client::ALL.len();
-        loop {
+        let mut challenges_left = Client::ALL.len();
+        while Client::ALL.iter().any(|&it| self.holds(it) || !self.is_idle(it)) {
             for client in Client::ALL {
-                if self.holds(client) {
-                    self.release(client)?;
-                }
+                self.release(client)?;
             }
-            let (busy, idle): (Vec<_>, Vec<_>) =
-                [C, B, A].into_iter().partition(|it| !self.is_idle(*it));
-            if busy.is_empty() && !idle.iter().any(|it| self.holds(*it)) {
-                return Ok(());
+            let (idle, busy): (Vec<Client>, Vec<_>) =
+                [C, B, A].into_iter().partition(|&it| self.is_idle(it));
+            if busy.is_empty() {
+                continue;
             }
-            let has_news =
-                |it: &Trial<'_>| busy.iter().any(|client| it.is_idle(*client)) || busy.is_empty();
-            self.wait(self.eternity(), has_news)?.then_some(()).ok_or(Stop::Aborted)?;
-            if let Some(rival) = idle.first().filter(|_| busy.iter().any(|it| self.holds(*it)))
-                && challenges.next().is_some()
+            self.insist_on(|trial| busy.iter().any(|&it| trial.is_idle(it)))?;
+            let has_winner = busy.iter().any(|&it| self.holds(it));
+            if has_winner
+                && challenges_left > 0
+                && let Some(&rival) = idle.first()
             {
-                self.probe(*rival, self.ttl() * 5 / 4)?;
+                challenges_left -= 1;
+                self.probe(rival, self.ttl() * 5 / 4)?;
             }
         }
+        Ok(())
     }
 }

@@ -7,7 +7,8 @@ use report_card::Scenario::{self, *};
 use report_card::protocol::{Capability, Kind, Op};
 
 use super::moves::{TRY, waiting};
-use crate::plan::{Nemesis, Sequel, Strike, Sweep};
+use crate::case::Nemesis::*;
+use crate::case::{Sequel, Strike, Sweep};
 use crate::trial::{DELIVERY, Step, Trial};
 use crate::wire;
 
@@ -18,23 +19,20 @@ const REPEATS: usize = 24;
 
 impl Trial<'_> {
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
-    pub(super) fn sweep(&mut self, scenario: Scenario, sweep: Sweep) -> Step {
+    pub fn sweep(&mut self, scenario: Scenario, sweep: Sweep) -> Step {
         let mut id = self.prepare(scenario)?;
-        if scenario == Wake {
-            self.free_between_polls()?;
-        }
         self.arm(scenario, sweep);
         match self.operation(scenario) {
             Some(op) => id = self.send(A, op),
-            None => self.suspend(A, false),
+            None => self.resume(A),
         }
         let Some(strike) = sweep.strike else {
             self.count(scenario, sweep.stumble)?;
             self.vacate(scenario)?;
             return self.contest(Sequel::Check);
         };
-        let trap = Some(trap(scenario, strike.nemesis));
-        let is_caught = |it: &Trial<'_>| it.heard.iter().any(|it| it.trap == trap);
+        let trap = Some(strike.nemesis.trap(scenario));
+        let is_caught = |trial: &Trial| trial.heard.iter().any(|it| it.trap == trap);
         self.observe(scenario, is_caught)?;
         if !self.premise(is_caught(self), "狙ったリクエストが来なかった") {
             self.targets = wire::busiest(&self.heard, sweep.stumble);
@@ -50,21 +48,30 @@ impl Trial<'_> {
         match scenario {
             Try => return Ok(0),
             Busy | Takeover | Wait | Wake | Giveup => self.obtain(C)?,
-            _ => self.obtain(A).and_then(|()| self.neglect(A))?,
+            _ => {
+                self.obtain(A)?;
+                self.neglect(A)?;
+            }
         }
         match scenario {
             Takeover => {
                 self.neglect(C)?;
+                // 期限のないセッションは、止めても失効しない。
                 let is_session = self.ready().kind == Kind::Session;
                 self.injure(C, if is_session { Fault::Kill } else { Fault::Pause }, None)?;
                 self.sleep(ttl * 11 / 10 + self.ready().late())?;
             }
-            Wake | Giveup => {
+            Wake => {
                 // 長い故障では、待機のタイムアウトも途中で来る。
-                let wait = if scenario == Wake { ttl + self.ready().late() } else { ttl / 3 };
-                let id = self.send(A, waiting(wait));
-                self.sleep(if scenario == Wake { ttl / 5 } else { wait - ttl / 40 })?;
+                let id = self.send(A, waiting(ttl + self.ready().late()));
+                self.sleep(ttl / 5)?;
+                self.free_between_polls()?;
                 return Ok(id);
+            }
+            Giveup => {
+                // タイムアウトの直前まで進める。
+                self.send(A, waiting(ttl / 3));
+                self.sleep(ttl / 3 - ttl / 40)?;
             }
             Unwind => {
                 self.call(A, TRY)?;
@@ -89,7 +96,7 @@ impl Trial<'_> {
                 break;
             }
         }
-        self.suspend(A, true);
+        self.suspend(A);
         self.release(C)
     }
 
@@ -106,27 +113,32 @@ impl Trial<'_> {
         }
     }
 
+    /// これから届くリクエストを 1 から数え、`sweep` の狙うものを捕まえる。
     fn arm(&mut self, scenario: Scenario, Sweep { strike, stumble }: Sweep) {
         self.listen();
         self.heard.clear();
-        let proxy = self.proxy(A);
-        proxy.start_request();
-        if stumble > 0 {
-            proxy.arm(stumble, Trap::LoseReply);
+        self.proxy(A).start_request();
+        if stumble > 0 && self.takes(A, Trap::LoseReply) {
+            self.proxy(A).arm(stumble, Trap::LoseReply);
         }
         let Some(Strike { nemesis, nth, node, .. }) = strike else { return };
+        let trap = nemesis.trap(scenario);
+        if !self.takes(A, trap) {
+            return;
+        }
         match node {
-            Some(node) => proxy.arm_node(node, stumble + nth, trap(scenario, nemesis)),
-            None => proxy.arm(stumble + nth, trap(scenario, nemesis)),
+            Some(node) => self.proxy(A).arm_node(node, stumble + nth, trap),
+            None => self.proxy(A).arm(stumble + nth, trap),
         }
     }
 
+    /// 狙うのが、ライブラリが自分で送る延長か。
     fn is_background(&self, scenario: Scenario) -> bool {
         scenario == Renew && !self.can(Capability::Renew)
     }
 
     /// 操作がリクエストを送り終えるか、`is_enough` が成り立つまで待つ。
-    fn observe(&mut self, scenario: Scenario, is_enough: impl Fn(&Trial<'_>) -> bool) -> Step {
+    fn observe(&mut self, scenario: Scenario, is_enough: impl Fn(&Trial) -> bool) -> Step {
         if self.is_background(scenario) {
             return self.wait(self.ttl(), is_enough).map(drop);
         }
@@ -136,11 +148,13 @@ impl Trial<'_> {
         self.wait(DELIVERY, is_enough).map(drop)
     }
 
+    /// 故障を起こさずに、操作の送るリクエストを `targets` に集める。
     fn count(&mut self, scenario: Scenario, stumble: usize) -> Step {
         self.observe(scenario, |_| false)?;
         let is_polling = scenario == Wait || scenario == Wake && self.ready().late() > 0;
         self.targets = wire::busiest(&self.heard, stumble);
         if stumble == 0 && (is_polling || self.is_background(scenario)) {
+            // 同じ種類のリクエストがまた現れたら、1 周している。
             let period = (0..self.targets.len()).find(|it| wire::is_repeated(&self.targets, *it));
             self.targets.truncate(period.unwrap_or(PERIODIC).min(PERIODIC));
         }
@@ -156,53 +170,56 @@ impl Trial<'_> {
         }
         self.probe(B, 0)?;
         self.release(C)?;
-        self.wait(self.ttl() / 4, |it| it.is_idle(A)).map(drop)
+        self.await_reply(A, self.ttl() / 4).map(drop)
     }
 
     /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。
     fn strike(&mut self, scenario: Scenario, strike: Strike, id: u64) -> Step {
         let ttl = self.ttl();
-        let is_done = |it: &Trial<'_>| it.is_idle(A) && !it.is_background(scenario);
+        let is_done = |trial: &Trial| trial.is_idle(A) && !trial.is_background(scenario);
         match strike.nemesis {
-            Nemesis::PauseBefore if scenario == Wait => {
+            PauseBefore if scenario == Wait => {
                 // 待っている間にセッションを失わせる。
                 self.injure(A, Fault::Pause, None)?;
                 self.sleep(self.lapse())?;
                 self.heal(A)?;
                 self.sleep(ttl * 11 / 10)?;
             }
-            Nemesis::PauseBefore | Nemesis::PauseAfter => self.injure(A, Fault::Pause, None)?,
-            Nemesis::Kill => {
+            PauseBefore | PauseAfter => self.injure(A, Fault::Pause, None)?,
+            Kill => {
                 self.sleep(DELIVERY / 2)?;
                 self.injure(A, Fault::Kill, None)?;
             }
-            Nemesis::DelayRequest | Nemesis::DelayReply => {}
-            Nemesis::DropRequest => {
+            DelayRequest | DelayReply => {}
+            DropRequest => {
                 self.injure(A, Fault::Cut, strike.node)?;
                 self.wait(ttl / 3, is_done)?;
                 self.heal(A)?;
             }
-            Nemesis::DropReply | Nemesis::Reject => self.wait(ttl / 4, is_done).map(drop)?,
-            Nemesis::Repeat => self.repeat(scenario, strike)?,
-            Nemesis::Leftover => {
+            DropReply | Reject | ReadOnly => {
+                self.wait(ttl / 4, is_done)?;
+            }
+            Repeat => self.repeat(scenario, strike)?,
+            Leftover => {
                 self.sleep(ttl * 3 / 4)?;
                 if self.is_idle(A) && !self.holds(A) {
                     self.call(A, TRY)?;
                 }
             }
-            Nemesis::Overtake => return self.overtake(scenario),
-            Nemesis::Slow | Nemesis::Slower => {
-                self.wait(ttl / if strike.nemesis == Nemesis::Slow { 6 } else { 2 }, is_done)?;
+            Overtake => return self.overtake(scenario),
+            Slow | Slower => {
+                let delay = if strike.nemesis == Slow { ttl / 6 } else { ttl / 2 };
+                self.wait(delay, is_done)?;
                 self.heal(A)?;
                 self.wait(if self.is_idle(A) { DELIVERY } else { ttl / 8 }, is_done)?;
                 self.injure(A, Fault::Isolate, None)?;
             }
-            Nemesis::Abandon => {
+            Abandon => {
                 self.send(A, if scenario == Renew { Op::Release } else { Op::Cancel { of: id } });
-                self.wait(ttl / 8, |it| it.is_idle(A))?;
+                self.await_reply(A, ttl / 8)?;
                 self.vacate(scenario)?;
                 self.heal(A)?;
-                self.wait(ttl / 4, |it| it.is_idle(A))?;
+                self.await_reply(A, ttl / 4)?;
                 self.sleep(DELIVERY)?;
             }
         }
@@ -222,16 +239,16 @@ impl Trial<'_> {
             self.start(&[A])?;
             self.prepare(scenario)?;
             self.arm(scenario, Sweep { strike: Some(strike), stumble: 0 });
-            self.operation(scenario).map_or(Ok(()), |op| self.call(A, op))?;
+            self.call(A, if scenario == Try { TRY } else { Op::Release })?;
         }
         Ok(())
     }
 
     /// 止めてあるリクエストを、A の次の取得と書き込みに追い越させてから届ける。
     fn overtake(&mut self, scenario: Scenario) -> Step {
-        self.wait(self.ttl() / 8, |it| it.is_idle(A))?;
+        self.await_reply(A, self.ttl() / 8)?;
         self.vacate(scenario)?;
-        if self.wait(self.lapse(), |it| it.is_idle(A))? {
+        if self.await_reply(A, self.lapse())? {
             if matches!(scenario, Renew | Read | Write | Reenter | Unwind) {
                 self.release(A)?;
             }
@@ -243,17 +260,5 @@ impl Trial<'_> {
         }
         self.heal(A)?;
         self.sleep(DELIVERY)
-    }
-}
-
-fn trap(scenario: Scenario, nemesis: Nemesis) -> Trap {
-    use Nemesis::*;
-    match nemesis {
-        Abandon if scenario == Wait => Trap::HoldReply,
-        PauseBefore | DelayRequest | DropRequest | Abandon => Trap::Hold,
-        PauseAfter | Kill | DelayReply | Slow | Slower => Trap::HoldReply,
-        DropReply | Leftover | Repeat => Trap::LoseReply,
-        Reject => Trap::Reject,
-        Overtake => Trap::Strand,
     }
 }

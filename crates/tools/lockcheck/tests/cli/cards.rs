@@ -1,20 +1,18 @@
 //! 正しいロックは通し、誤ったロックは、一般の故障で、本当の原因のとおりに見つける。
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 use report_card::Problem::{self, *};
-use report_card::{Card, Guarantee, Mark, Scenario};
+use report_card::{Card, Guarantee, Mark};
 
 use super::run::{Ended, Place, each};
 use super::stand_ins::{cast, play_if_cast, server};
 
 /// `role` のロックを、`quorum` なら 3 ノードで試す。
 fn run(place: &Place, role: &str, options: &str) -> Result<Ended> {
-    let server =
-        server(if role.contains("forgetful") { "$(mktemp -d {dir}/XXXXXX)" } else { "{dir}" })?;
-    let mut rest = ["--start", &server].repeat(if role.contains("quorum") { 3 } else { 1 });
-    let adapter = cast(role)?;
-    rest.extend(["--", "/bin/sh", "-c", &adapter]);
-    place.start(place.command(&format!("run --json card.json {options}"), &rest))?.end()
+    let directory = if role == "forgetful" { "$(mktemp -d {dir}/XXXXXX)" } else { "{dir}" };
+    let nodes = if role.contains("quorum") { 3 } else { 1 };
+    let servers = format!(" --start {}", server(directory)?).repeat(nodes);
+    place.shell(&format!("run --json card.json {options} {servers}"), &cast(role)?)
 }
 
 fn card(place: &Place) -> Result<Card> {
@@ -26,21 +24,13 @@ fn card(place: &Place) -> Result<Card> {
 fn a_right_lock_passes_every_scenario() -> Result<()> {
     play_if_cast()?;
     let place = Place::new()?;
-    let shown = run(&place, "right", "")?.exits(0)?;
+    run(&place, "right", "")?.exits(0)?;
     let card = card(&place)?;
-    assert!(Guarantee::ALL.iter().all(|it| card.mark(*it) == Mark::Passed), "{shown}");
-    let untried = card.outcomes.iter().filter(|it| it.mark() != Mark::Passed).map(|it| it.scenario);
+    assert!(Guarantee::ALL.iter().all(|it| card.mark(*it) == Mark::Passed));
+    let untried = card.outcomes.iter().filter(|it| it.mark() != Mark::Passed);
+    let names: Vec<_> = untried.map(|it| it.scenario.name()).collect();
     // このロックの再入は、手元で数えるだけなので、狙えるリクエストがない。
-    assert_eq!(
-        untried.collect::<Vec<_>>(),
-        [
-            Scenario::Reenter,
-            Scenario::Unwind,
-            Scenario::Split,
-            Scenario::Amnesia,
-            Scenario::Failover
-        ]
-    );
+    assert_eq!(names.join(" "), "reenter unwind split amnesia failover");
     Ok(())
 }
 
@@ -54,7 +44,7 @@ fn right_locks_of_other_designs_pass() -> Result<()> {
         ("quorum", "split,release"),
     ];
     each(&designs, |place, (role, scenarios)| {
-        run(place, role, &format!("--scenario {scenarios}"))?.exits(0).map(drop)
+        run(place, role, &format!("--scenario {scenarios}"))?.exits(0)
     })
 }
 
@@ -83,12 +73,13 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
         ("one_extend+quorum", "split/minority/node1", StillSure),
     ];
     let test = |place: &Place, &(role, scenario, problem): &(&str, &str, Problem)| {
-        let shown = run(place, role, &format!("--scenario {scenario}"))?.exits(1)?;
-        let card = card(place)?;
-        let mut found = card.outcomes.iter().flat_map(|it| &it.findings);
+        // 省く手を指定すると、縮める時間はかからない。
+        let ended = run(place, role, &format!("--scenario {scenario} --without nothing"))?;
+        ended.exits(1)?;
         // 消されたロックは、次の取得より先に、持ち主の延長が見つけることもある。
         let is_same = |it: Problem| it == problem || (it, problem) == (Erased, Robbed);
-        ensure!(found.any(|it| is_same(it.problem)), "{role}: {shown}");
+        let is_found = card(place)?.findings(problem.guarantee()).any(|it| is_same(it.problem));
+        ensure!(is_found, "{role}: {}", ended.shown);
         Ok(())
     };
     // すべてを並べると、互いの遅れで狙いが外れる。
@@ -98,22 +89,40 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn a_server_that_forgets_fails_the_restart() -> Result<()> {
-    let shown = run(&Place::new()?, "forgetful", "--scenario restart")?.exits(1)?;
-    assert!(shown.contains("サーバーが再起動の前のリースやトークンを忘れた"), "{shown}");
-    Ok(())
+    run(&Place::new()?, "forgetful", "--scenario restart")?.shows(1, "リースやトークンを忘れた")
+}
+
+#[test]
+#[ignore = "Redis が要る。.ci/weekly が動かす"]
+fn only_an_error_reply_catches_a_lock_that_takes_it_for_success() -> Result<()> {
+    // 空でない応答を、エラーかどうかを見ずに、成功とみなす。
+    let script = "redis() { redis-cli -p ${LOCK_ADDRS#*:} \"$@\" 2>/dev/null; }; \
+        ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\"}'; }; \
+        acquire() { test \"$(redis SET $LOCK_NAME $$.$id NX PX $LOCK_TTL_MS)\" && \
+          mine=$$.$id && reply yes || reply no; }; \
+        release() { redis EVAL 'return redis.call(\"GET\", KEYS[1]) == ARGV[1] and \
+          redis.call(\"DEL\", KEYS[1])' 1 $LOCK_NAME \"$mine\" >/dev/null; reply yes; }; serve";
+    let place = Place::new()?;
+    // 2 通りは、reject と read_only である。
+    place.shell("run --server redis --scenario try", script)?.shows(1, "うち、2 通りで違反")?;
+    place
+        .shell("run --server redis --scenario try/read_only", script)?
+        .shows(1, "成功とみなしている")
 }
 
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
-fn one_cause_is_one_screen_and_its_command_repeats_it() -> Result<()> {
+fn one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
     let place = Place::new()?;
-    let shown = run(&place, "two_step_release", "--scenario release")?.exits(1)?;
+    let shown = run(&place, "two_step_release", "--scenario release")?.shown;
     let commands: Vec<_> =
         shown.lines().filter_map(|it| it.strip_prefix("  再現: lockcheck ")).collect();
     assert!(commands.len() == 1 && shown.lines().count() < 45, "{shown}");
-    let words = shlex::split(commands[0]).context("シェルで読めない")?;
-    let words: Vec<_> = words.iter().map(String::as_str).collect();
-    place.start(place.command("", &words))?.end()?.exits(1).map(drop)
+    // 手順には資源の読み書きもあるが、この違反には要らない。
+    assert!(shown.contains("縮小: 残った") && !shown.contains("読み取り"), "{shown}");
+    place.run(commands[0])?.exits(1)?;
+    // 要る手まで省けば、起きない。
+    place.run(&commands[0].replace("--without ", "--without A2.release,"))?.exits(0)
 }
 
 #[test]
@@ -143,6 +152,6 @@ fn the_exit_code_and_junit_agree_with_and_without_expect() -> Result<()> {
 fn wrap_tells_a_command_that_locks_from_one_that_does_not() -> Result<()> {
     each(&[("flock {dir}/{name}", 0), ("env", 1)], |place, (command, code)| {
         let arguments = format!("wrap --server none --scenario basic,hold/kill -- {command}");
-        place.run(&arguments)?.exits(*code).map(drop)
+        place.run(&arguments)?.exits(*code)
     })
 }

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, bail, ensure};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tempfile::TempDir;
 
@@ -21,12 +21,20 @@ const SHELL_ADAPTER: &str = r#"set -C
 lock=$LOCK_DIR/lock
 ready() { echo '{"ev":"ready","v":1,"kind":"session"'"$1}"; }
 reply() { echo "{\"id\":$id,\"r\":\"$1\"$2}"; }
-acquire() { if true 2>/dev/null >"$lock"; then held=1; reply yes; else reply no; fi; }
+acquire() { if true 2>/dev/null >"$lock"; then held=1; reply yes; else refuse; fi; }
+refuse() { reply no; }
 release() { if test -n "$held"; then held=; rm "$lock"; reply yes; else reply no; fi; }
+perform() { "$op"; }
 serve() {
   ready "$1"
-  while IFS='":,' read -r _ _ _ id _ _ _ _ op _; do "$op"; done
+  while IFS='":,' read -r _ _ _ id _ _ _ _ op _; do perform; done
 }"#;
+
+/// [`SHELL_ADAPTER`] に `script` を続けたものをアダプターにする引数を、`arguments` に足す。
+pub fn with_script(arguments: &str, script: &str) -> Result<String> {
+    let script = format!(". ./lockcheck.sh; {script}");
+    Ok(format!("{arguments} -- /bin/sh -c {}", shlex::try_quote(&script)?))
+}
 
 impl Place {
     pub fn new() -> Result<Place> {
@@ -44,10 +52,10 @@ impl Place {
         Ok(fs::read_to_string(self.path(name))?)
     }
 
-    /// 空白で区切った `arguments` に、`rest` をそのまま続ける。
-    pub fn command(&self, arguments: &str, rest: &[&str]) -> Command {
+    /// シェルと同じ規則で区切った `arguments` で、lockcheck を起動するコマンド。
+    pub fn command(&self, arguments: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lockcheck"));
-        command.args(arguments.split_whitespace()).args(rest);
+        command.args(shlex::Shlex::new(arguments));
         command.current_dir(&self.0).env("TMPDIR", self.path("tmp"));
         command
     }
@@ -59,14 +67,14 @@ impl Place {
         Ok(Run { child: command.process_group(0).spawn()?, place: self })
     }
 
+    /// 終わりまで動かす。
     pub fn run(&self, arguments: &str) -> Result<Ended> {
-        self.start(self.command(arguments, &[]))?.end()
+        self.start(self.command(arguments))?.end()
     }
 
-    /// [`SHELL_ADAPTER`] に `script` を続けたものを、アダプターにする。
-    pub fn shell(&self, arguments: &str, script: &str) -> Result<Run<'_>> {
-        let script = format!(". ./lockcheck.sh\n{script}");
-        self.start(self.command(arguments, &["--", "/bin/sh", "-c", &script]))
+    /// `script` をアダプターにして、終わりまで動かす。
+    pub fn shell(&self, arguments: &str, script: &str) -> Result<Ended> {
+        self.run(&with_script(arguments, script)?)
     }
 
     /// ここで動いているプロセスと、その `/proc/ID/stat`。
@@ -80,8 +88,9 @@ impl Place {
         Ok(fs::read_dir("/proc")?.flatten().filter_map(one).collect())
     }
 
-    pub fn temporaries(&self) -> Result<Vec<PathBuf>> {
-        fs::read_dir(self.path("tmp"))?.map(|entry| Ok(entry?.path())).collect()
+    /// `TMPDIR` に、何も残っていないか。
+    pub fn is_tidy(&self) -> Result<bool> {
+        Ok(fs::read_dir(self.path("tmp"))?.next().is_none())
     }
 }
 
@@ -101,31 +110,24 @@ pub struct Run<'a> {
 }
 
 impl Run<'_> {
-    pub fn pid(&self) -> Pid {
-        Pid::from_child(&self.child)
-    }
-
     /// 端末の Ctrl-C と同じく、プロセスグループに送る。
     pub fn signal(&self, signal: Signal) -> Result<()> {
-        Ok(kill_process_group(self.pid(), signal)?)
+        Ok(kill_process_group(Pid::from_child(&self.child), signal)?)
     }
 
     /// 終わるのを待ち、プロセスもファイルも残っていないことを確かめる。
     pub fn end(mut self) -> Result<Ended> {
         until("終了", || Ok(self.child.try_wait()?.is_some()))?;
-        let (place, code) = (self.place, self.child.wait()?.code());
-        let ended = Ended { code, shown: place.read("stdout")?, told: place.read("stderr")? };
+        let place = self.place;
+        let code = self.child.wait()?.code();
         // 殺されたのでなければ、ファイルは、終わる前に消してある。
-        ensure!(
-            ended.code.is_none() || place.temporaries()?.is_empty(),
-            "ファイルが残った: {ended:?}"
-        );
-        let is_clean = || Ok(place.temporaries()?.is_empty() && place.processes()?.is_empty());
-        ensure!(until("片づけ", is_clean).is_ok(), "残った: {:?}", place.processes()?);
-        Ok(ended)
+        ensure!(code.is_none() || place.is_tidy()?, "ファイルが残った");
+        until("片づけ", || Ok(place.is_tidy()? && place.processes()?.is_empty()))?;
+        Ok(Ended { code, shown: place.read("stdout")?, told: place.read("stderr")? })
     }
 }
 
+/// 終わった lockcheck。
 #[derive(Debug)]
 pub struct Ended {
     /// シグナルで終わったなら `None`
@@ -137,40 +139,36 @@ pub struct Ended {
 }
 
 impl Ended {
-    /// `code` で終わり、標準出力を返す。
-    pub fn exits(self, code: i32) -> Result<String> {
-        ensure!(
-            self.code == Some(code),
-            "{:?} で終わった:\n{}{}",
-            self.code,
-            self.told,
-            self.shown
-        );
-        Ok(self.shown)
+    /// `code` で終わった。
+    pub fn exits(&self, code: i32) -> Result<()> {
+        self.shows(code, "")
+    }
+
+    /// `code` で終わり、標準出力に `words` を書いた。
+    pub fn shows(&self, code: i32, words: &str) -> Result<()> {
+        let Ended { shown, told, .. } = self;
+        ensure!(self.code == Some(code) && shown.contains(words), "{:?}: {told}{shown}", self.code);
+        Ok(())
     }
 
     /// `code` で終わり、進み具合のほかには、`words` と対処を含む 1 文だけを書いた。
-    pub fn says(self, code: i32, words: &str) -> Result<()> {
-        let is_progress = |line: &&str| line.ends_with("ている。");
-        let lines: Vec<_> = self.told.lines().skip_while(is_progress).collect();
-        let is_sentence =
-            |it: &str| it.contains("ので、") && it.find('。') == it.len().checked_sub(3);
-        ensure!(
-            matches!(lines[..], [line] if line.contains(words) && is_sentence(line) && !line.contains(char::is_control)),
-            "「{words}」を含む 1 文ではない: {self:?}"
-        );
-        ensure!(self.exits(code)?.is_empty(), "標準出力にも書いた");
-        Ok(())
+    pub fn says(&self, code: i32, words: &str) -> Result<()> {
+        let lines: Vec<_> = self.told.lines().skip_while(|it| it.ends_with("ている。")).collect();
+        let [line] = lines[..] else { bail!("1 行ではない: {self:?}") };
+        let is_sentence = line.ends_with('。') && line.matches('。').count() == 1;
+        ensure!(is_sentence && !line.contains(char::is_control), "1 文ではない: {line}");
+        ensure!(line.contains(words) && line.contains("ので、"), "「{words}」か対処がない: {line}");
+        ensure!(self.shown.is_empty(), "標準出力にも書いた");
+        self.exits(code)
     }
 }
 
+/// `is_done` が成り立つまで待つ。`what` は、待ちきれなかったときのメッセージに入る。
 pub fn until(what: &str, mut is_done: impl FnMut() -> Result<bool>) -> Result<()> {
     let since = Instant::now();
     while !is_done()? {
         ensure!(since.elapsed() < PATIENCE, "{what}を待ちきれない");
-        std::thread::sleep(
-            Duration::from_millis(5) + (since.elapsed() / 20).min(Duration::from_millis(100)),
-        );
+        std::thread::sleep(Duration::from_millis(50));
     }
     Ok(())
 }
@@ -178,13 +176,13 @@ pub fn until(what: &str, mut is_done: impl FnMut() -> Result<bool>) -> Result<()
 /// 時間のほとんどは待ちなので、`cases` を同時に試す。
 pub fn each<T: Sync>(cases: &[T], test: impl Fn(&Place, &T) -> Result<()> + Sync) -> Result<()> {
     std::thread::scope(|scope| {
-        let test = &test;
-        let spawn = |case| {
-            scope.spawn(move || test(&Place::new()?, case).inspect_err(|it| eprintln!("{it}")))
-        };
-        let threads: Vec<_> = cases.iter().map(spawn).collect();
-        threads
-            .into_iter()
-            .try_for_each(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+        let mut threads = Vec::new();
+        for case in cases {
+            threads.push(scope.spawn(|| test(&Place::new()?, case)));
+        }
+        for thread in threads {
+            thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
+        }
+        Ok(())
     })
 }

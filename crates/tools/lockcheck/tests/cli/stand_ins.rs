@@ -9,12 +9,11 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command, exit};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::SeqCst};
-use std::sync::mpsc::channel;
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant, SystemTime};
 use std::{env, fs, thread};
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use report_card::protocol::{Op, Request};
 use serde_json::{Value, json};
 
@@ -28,6 +27,7 @@ fn variable(name: &str) -> String {
     env::var(name).unwrap_or_default()
 }
 
+/// `role` の欠陥か設計を持つように頼まれたか。
 fn is(role: &str) -> bool {
     ROLE.split('+').any(|it| it == role)
 }
@@ -39,9 +39,10 @@ pub fn cast(role: &str) -> Result<String> {
     Ok(format!("LOCKCHECK_ROLE={role} exec {executable} --ignored --exact {HOST} --quiet"))
 }
 
-/// `--start` に渡す、記録を `directory` に置くサーバーのコマンド。
+/// 記録を `directory` に置くサーバーのコマンド。`--start` に続けられるよう、引用符で囲んである。
 pub fn server(directory: &str) -> Result<String> {
-    Ok(format!("echo $$ >server.pid; DATA={directory} {}", cast("server")?))
+    let line = format!("echo $$ >server.pid; DATA={directory} {}", cast("server")?);
+    Ok(shlex::try_quote(&line)?.into())
 }
 
 /// [`cast`] のコマンドから起動されていれば、指定された処理を実行して終了する。
@@ -84,43 +85,67 @@ fn serve(listener: &TcpListener, directory: &Path) {
     });
 }
 
+/// 1 つのロックの記録。
+#[derive(Default, serde::Serialize, serde::Deserialize)]
+struct Record {
+    owner: u64,
+    expiry: u64,
+    token: u64,
+    /// 資源が見た、いちばん大きいトークン
+    fence: u64,
+    value: u64,
+}
+
 /// 持ち主が 0 の操作は、持ち主を確かめない。期間が 0 のロックは、失効しない。
 fn execute(directory: &Path, line: &str, _turn: MutexGuard<'_, ()>) -> Result<u64> {
     let [op, name, by, number] = line.split(' ').collect::<Vec<_>>()[..] else { bail!("{line}") };
-    let (by, number, now): (u64, u64, _) = (by.parse()?, number.parse()?, wall_clock());
-    let saved = fs::read(directory.join(name)).ok().and_then(|it| serde_json::from_slice(&it).ok());
-    let [mut owner, mut expiry, mut token, mut fence, mut value]: [u64; 5] =
-        saved.unwrap_or_default();
-    let (is_free, until) = (expiry <= now, if number == 0 { u64::MAX } else { now + number });
-    let (is_owner, mut answer) = (!is_free && (by == owner || by == 0), 1);
+    let by = by.parse()?;
+    let number = number.parse()?;
+    let path = directory.join(name);
+    let mut it: Record =
+        serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
+
+    let is_free = it.expiry <= wall_clock();
+    let is_owner = !is_free && (by == it.owner || by == 0);
+    let expiry = if number == 0 { u64::MAX } else { wall_clock() + number };
     match op {
-        "take" if is_free => (owner, expiry, token, answer) = (by, until, token + 1, token + 1),
-        "issue" => (token, answer) = (token + 1, token + 1),
-        "extend" if is_owner => expiry = until,
-        "drop" if is_owner => expiry = 0,
+        "take" if is_free => it = Record { owner: by, expiry, token: it.token + 1, ..it },
+        "issue" => it.token += 1,
+        "extend" if is_owner => it.expiry = expiry,
+        "drop" if is_owner => it.expiry = 0,
         "holds" if is_owner => {}
-        "read" if by >= fence => (fence, answer) = (by, value + 1),
-        "write" if by >= fence || by == 0 => value = number,
+        "read" if by >= it.fence => it.fence = by,
+        "write" if by >= it.fence || by == 0 => it.value = number,
         _ => return Ok(0),
     }
+
     // 切り詰めや名前の変更は、ディスクへの書き出しを待つことがある。同じ長さで、1 回で上書きする。
-    let record = format!("{:128}", json!([owner, expiry, token, fence, value]).to_string());
-    let mut options = fs::File::options();
-    let mut file = options.write(true).create(true).truncate(false).open(directory.join(name))?;
-    file.write_all(record.as_bytes())?;
-    Ok(answer)
+    let mut file = fs::File::options().write(true).create(true).truncate(false).open(path)?;
+    file.write_all(format!("{:256}", json!(it).to_string()).as_bytes())?;
+    Ok(match op {
+        "take" | "issue" => it.token,
+        "read" => it.value + 1,
+        _ => 1,
+    })
 }
 
+/// 1 つのノードに、新しい接続で尋ねる。
 fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
     static LEAKED: AtomicU64 = AtomicU64::new(0);
     ensure!(LEAKED.load(SeqCst) < 20, "プールが尽きた");
-    let (mut stream, mut answer) = (TcpStream::connect(address)?, String::new());
+    let mut stream = TcpStream::connect(address)?;
+    // 遅れた応答で現れる欠陥は、タイムアウトしては見えない。
     let is_patient =
         ["read", "write", "issue"].contains(&op) || is("from_reply") || is("two_step_renew");
-    stream.set_read_timeout((!is_patient).then(|| Duration::from_millis(*TTL / 4)))?;
+    if !is_patient {
+        stream.set_read_timeout(Some(Duration::from_millis(*TTL / 4)))?;
+    }
     stream.write_all(format!("{op} {} {by} {number}\n", variable("LOCK_NAME")).as_bytes())?;
+    let mut answer = String::new();
     BufReader::new(stream).read_line(&mut answer)?;
-    LEAKED.fetch_add(u64::from(is("leaky") && answer.is_empty()), SeqCst);
+    if is("leaky") && answer.is_empty() {
+        LEAKED.fetch_add(1, SeqCst);
+    }
     Ok(answer.trim().parse()?)
 }
 
@@ -132,6 +157,7 @@ fn vote(op: &str, by: u64, number: u64) -> Result<u64> {
     if agreed.len() > answers.len() / 2 || is(&format!("one_{op}")) && !agreed.is_empty() {
         return Ok(agreed.into_iter().max().unwrap_or(0));
     }
+    // 1 つでもエラーがあれば、拒否されたとは言えない。
     answers.into_iter().try_fold(0, |none, it| it.map(|_| none))
 }
 
@@ -153,6 +179,7 @@ fn term() -> u64 {
     if is("whole_seconds") { (*TTL / 1000).max(1) * 1000 } else { *TTL }
 }
 
+/// 1 回の取得。トークンが 0 なら、取得できていない。
 #[derive(Default)]
 struct Lease {
     owner: u64,
@@ -180,6 +207,7 @@ impl Lease {
         Ok(answer)
     }
 
+    /// 手放すか失うまで、延長し続ける。
     fn watch(&self) {
         for count in 0.. {
             sleep(*TTL / 4);
@@ -191,11 +219,13 @@ impl Lease {
         }
     }
 
+    /// 期限を見張り、失ったら知らせる。
     fn guard(&self, thread: usize) {
         static HAS_TOLD: AtomicBool = AtomicBool::new(false);
         while self.is_held() && self.since.load(SeqCst) > 0 {
             sleep(10);
         }
+        // 解放で終わったなら、知らせない。
         if !self.is_over.swap(true, SeqCst) && !HAS_TOLD.swap(is("tells_once"), SeqCst) {
             say(&json!({"ev": "lost", "thread": thread}));
             if is("exits") {
@@ -226,11 +256,13 @@ impl Lease {
     }
 }
 
+/// 1 回だけ、取得を試す。
 fn attempt(waits: bool) -> Result<Option<Lease>> {
     static COUNT: AtomicU64 = AtomicU64::new(1);
     let owner =
         u64::from(process::id()) << 32 | COUNT.fetch_add(u64::from(!is("same_owner")), SeqCst);
-    let (sent, is_split) = (clock().max(1), waits && is("two_step_wait"));
+    let sent = clock().max(1);
+    let is_split = waits && is("two_step_wait");
     let mut token = vote("take", owner, if is_split { 0 } else { term() })?;
     if token > 0 && is_split {
         token *= vote("extend", owner, term())?;
@@ -243,7 +275,8 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
     }
     let since = if is("from_reply") { clock() } else { sent }.into();
     let lease = Lease { owner, token, since, ..Lease::default() };
-    Ok((lease.is_held() || token > 0 && is("two_step_token")).then_some(lease))
+    let is_granted = lease.is_held() || token > 0 && is("two_step_token");
+    Ok(if is_granted { Some(lease) } else { None })
 }
 
 fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64> {
@@ -252,7 +285,8 @@ fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64>
         held.reentries.fetch_add(1, SeqCst);
         return Ok(held.token);
     }
-    let (since, longest) = (Instant::now(), if is("impatient") { wait_ms / 4 } else { wait_ms });
+    let since = Instant::now();
+    let longest = if is("impatient") { wait_ms / 4 } else { wait_ms };
     let lease = loop {
         match attempt(wait_ms > 0)? {
             Some(lease) => break Arc::new(lease),
@@ -262,8 +296,9 @@ fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64>
     };
     *locked(slot) = Arc::clone(&lease);
     if !is("lease") {
-        let (watched, guarded) = (Arc::clone(&lease), Arc::clone(&lease));
+        let watched = Arc::clone(&lease);
         thread::spawn(move || watched.watch());
+        let guarded = Arc::clone(&lease);
         thread::spawn(move || guarded.guard(thread));
     }
     Ok(lease.token)
@@ -291,29 +326,29 @@ fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request)
     })
 }
 
+/// アダプターとして働く。
 fn adapt() -> Result<()> {
     let (kind, notice) = if is("lease") { ("lease", "renew") } else { ("auto", "lost") };
     let mut can = vec!["wait", "check", "reenter", "threads", notice];
-    can.extend(["read", "write"].iter().filter(|_| !is("quorum")));
+    if !is("quorum") {
+        can.extend(["read", "write"]);
+    }
     // 成績表の XML が、この名前で壊れないことも試す。
     say(&json!({"ev": "ready", "v": 1, "kind": kind, "can": can, "library": "<b>&\"\u{1b}\u{0}"}));
+
+    // 1 つの呼び出し元に操作が重なって届くことはないので、操作ごとにスレッドを作ってよい。
     let slots = Arc::new([Mutex::default(), Mutex::default()]);
-    let threads = [0, 1].map(|thread| {
-        let (slots, (sender, requests)) = (Arc::clone(&slots), channel::<Request>());
-        thread::spawn(move || {
-            for request in requests {
-                let slot = &slots[if is("shared_slot") { 0 } else { thread }];
-                let failed =
-                    |error| json!({"id": request.id, "r": "unknown", "msg": format!("{error}")});
-                say(&perform(slot, thread, request).unwrap_or_else(failed));
-            }
-        });
-        sender
-    });
     for line in io::stdin().lines() {
         let line: Value = serde_json::from_str(&line?)?;
-        let thread = threads.get(usize::from(line["thread"] == 1)).context("スレッドがない")?;
-        thread.send(serde_json::from_value(line)?)?;
+        let thread = usize::from(line["thread"] == 1);
+        let request: Request = serde_json::from_value(line)?;
+        let slots = Arc::clone(&slots);
+        thread::spawn(move || {
+            let slot = &slots[if is("shared_slot") { 0 } else { thread }];
+            let failed =
+                |error| json!({"id": request.id, "r": "unknown", "msg": format!("{error}")});
+            say(&perform(slot, thread, request).unwrap_or_else(failed));
+        });
     }
     Ok(())
 }

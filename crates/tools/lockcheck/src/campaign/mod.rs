@@ -1,0 +1,311 @@
+//! 成績表 1 枚分の実行。時間のほとんどは失効を待つ間なので、いくつもの組を並べて動かす。
+
+mod shrink;
+
+use std::collections::BTreeMap;
+use std::io::{IsTerminal as _, Write as _, stderr};
+use std::mem::take;
+use std::sync::atomic::Ordering::SeqCst;
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, SystemTime};
+
+use report_card::{Card, Ending, Ledger, Run, Scenario, Subject};
+
+use crate::case::{Case, Plot, contains};
+use crate::cli::{self, Check};
+use crate::error::{Error, Result, printable};
+use crate::mutex::locked;
+use crate::plan::{Cases, Planner};
+use crate::server::{Choice, Mode, Server};
+use crate::trial::{Setup, Stop, Trial};
+
+/// 次のジョブを探す間隔。
+const INTERVAL: Duration = Duration::from_millis(30);
+/// 動かし直すときに並べる組の上限。混んだマシンのせいでないことを確かめるので、少なくする。
+const CAREFUL: usize = 10;
+
+/// 動かす場合と、動かし直しなら、TTL に掛ける数。
+type Job = (Case, Option<u64>);
+
+/// すべての組が共有する、予定と結果。
+#[derive(Default)]
+struct Board {
+    queue: Vec<Job>,
+    running: usize,
+    /// 予定したすべての場合
+    cases: BTreeMap<String, Case>,
+    /// `--all` がないので省いた場合
+    omitted: BTreeMap<String, Scenario>,
+    ledger: Ledger,
+    runs: Vec<Run>,
+    /// 成績表を作れなくした、最初のエラー
+    error: Option<Error>,
+}
+
+/// 下調べを終えたアダプターの、成績表ができるまでの状態。
+struct Campaign<'a> {
+    setup: &'a Setup,
+    planner: Planner<'a>,
+    /// サーバーには故障を起こさない場合が、共有するサーバー
+    shared: Arc<Server>,
+    board: Mutex<Board>,
+}
+
+/// 成績表と、すべての実行の履歴を返す。
+pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Card, Vec<Run>)> {
+    say("サーバーとアダプターを起動している。");
+    let shared = Arc::new(Server::start(&setup.server, &setup.options, Mode::Volatile, check.ttl)?);
+    let subject = survey(Trial::new(setup, Arc::clone(&shared), check.ttl)?, check)?;
+    let nodes = shared.nodes().len();
+    let planner = Planner { ready: &subject.ready, server: &setup.server, nodes, check };
+    let campaign = Campaign { setup, planner, shared, board: Mutex::default() };
+    campaign.conduct()?;
+
+    let mut board = take(&mut *locked(&campaign.board));
+    board.close(check)?;
+    let mut card = board.ledger.card(subject.clone());
+    // 縮めた実行を再現しているときは、さらに縮めない。
+    if check.without.is_empty() {
+        campaign.shrink_causes(&mut card, &board.cases, expected);
+    }
+    Ok((card, board.runs))
+}
+
+/// アダプターを下調べし、何を試すのかを返す。
+fn survey(mut trial: Trial, check: &Check) -> Result<Subject> {
+    let mut surveyed = trial.examine();
+    // wrap の宣言は lockcheck が書くので、守られなければ、包んだコマンドの欠陥である。
+    if surveyed.is_ok() && !check.is_wrapped {
+        surveyed = trial.audit();
+    }
+    // 途中で終了するアダプターは、エラーにせず、成績表で知らせる。
+    if let Err(Stop::Failed(error)) = surveyed {
+        return Err(blame(&trial, error));
+    }
+    Ok(Subject {
+        ready: trial.ready().clone(),
+        server: trial.server.software(&trial.setup.server)?,
+        date: format!("{:.10}", humantime::format_rfc3339(SystemTime::now()).to_string()),
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        subcommand: if check.is_wrapped { "wrap" } else { "run" }.to_owned(),
+        arguments: cli::arguments(),
+    })
+}
+
+/// サーバーが終了していたなら、それが本当の理由である。
+fn blame(trial: &Trial, error: Error) -> Error {
+    trial.server.glance().err().unwrap_or(error)
+}
+
+impl<'a> Campaign<'a> {
+    /// すべての場合を動かし、決まらなかったものを、決まるまで動かし直す。
+    fn conduct(&self) -> Result<()> {
+        for &scenario in Scenario::ALL {
+            match self.planner.obstacle(scenario) {
+                Some(reason) => locked(&self.board).ledger.skip(scenario, reason),
+                None => locked(&self.board).schedule(self.planner.cases(scenario)),
+            }
+        }
+        self.drain(self.planner.check.jobs.into())?;
+        while locked(&self.board).schedule_reruns() {
+            say("違反のあった実行と、決まらなかった実行を、確かめている。");
+            self.drain(self.careful_jobs())?;
+        }
+        Ok(())
+    }
+
+    fn careful_jobs(&self) -> usize {
+        CAREFUL.min(self.planner.check.jobs.into())
+    }
+
+    /// 原因ごとに 1 つの違反を縮める。CI を待たせないよう、既知のものは除く。
+    fn shrink_causes(
+        &self,
+        card: &mut Card,
+        cases: &BTreeMap<String, Case>,
+        expected: Option<&Card>,
+    ) {
+        let causes: Vec<_> = card.causes().into_iter().cloned().collect();
+        for finding in card.outcomes.iter_mut().flat_map(|it| &mut it.findings) {
+            let case = &cases[&finding.case];
+            let is_known = expected.is_some_and(|it| it.knows(case.scenario, finding));
+            if causes.contains(finding) && !is_known {
+                say(&format!("{} の実行を縮めている。", case.name));
+                self.shrink(case, finding);
+            }
+        }
+    }
+
+    /// 予定がなくなるまで、`most` 組までを並べて動かす。
+    fn drain(&self, most: usize) -> Result<()> {
+        std::thread::scope(|scope| {
+            let mut lanes = 0;
+            while !locked(&self.board).is_over() {
+                // 組は、前の組が起動し終えてから、ジョブのある間だけ増やす。
+                let has_room = self.setup.starting.load(SeqCst) < self.setup.cores;
+                if has_room && lanes < most.min(locked(&self.board).left()) {
+                    scope.spawn(|| self.work());
+                    lanes += 1;
+                }
+                std::thread::sleep(INTERVAL);
+            }
+        });
+        locked(&self.board).error.take().map_or(Ok(()), Err)
+    }
+
+    /// 1 つの組で、ジョブを順に動かす。
+    fn work(&self) {
+        let mut idle = None;
+        while !locked(&self.board).is_over() {
+            // ほかの組が数え終えれば、スイープの場合が増える。
+            let Some(job) = locked(&self.board).take() else {
+                std::thread::sleep(INTERVAL);
+                continue;
+            };
+            let result = self.perform(&job, &mut idle);
+            let mut board = locked(&self.board);
+            board.running -= 1;
+            if let Err(error) = result {
+                board.error.get_or_insert(error);
+                self.setup.options.interrupt.store(true, SeqCst);
+            }
+            if stderr().is_terminal() {
+                let done = board.runs.len();
+                let _ = write!(stderr(), "故障を起こしている: {done}/{} 回\r", done + board.left());
+            }
+        }
+    }
+
+    /// `case` を動かして記録する。使い回せる組は、`idle` に残す。
+    fn perform(&self, (case, stretch): &Job, idle: &mut Option<Trial<'a>>) -> Result<()> {
+        let check = self.planner.check;
+        // 動かし直す実行と、手を省く実行は、前の実行の跡がないプロセスで動かす。
+        let may_share = case.is_ordinary() && stretch.is_none() && check.without.is_empty();
+        let reused = if may_share { idle.take() } else { None };
+        let mut trial =
+            match reused.map_or_else(|| self.fresh_trial(case, stretch.unwrap_or(1)), Ok) {
+                Ok(trial) => trial,
+                Err(error) => return self.forgo(case, &error),
+            };
+        if check.scenario.contains(&case.name) {
+            trial.itinerary.without = check.without.clone();
+        }
+
+        let run = Self::play(&mut trial, case)?;
+        let mut board = locked(&self.board);
+        let is_sound = board.ledger.add(&run) && run.ending != Ending::Aborted;
+        board.runs.push(run);
+        board.schedule(self.planner.strikes(case, &trial.targets));
+        if is_sound && may_share {
+            *idle = Some(trial);
+        }
+        Ok(())
+    }
+
+    /// `case` を、TTL を `stretch` 倍にして動かす、新しい組。
+    fn fresh_trial(&self, case: &Case, stretch: u64) -> Result<Trial<'a>> {
+        let usual = self.planner.check.ttl;
+        let ttl_ms = match case.plot {
+            _ if self.planner.has_fixed_ttl() => usual,
+            // 試したいのは端数なので、秒の単位で延ばす。
+            Plot::Ttl(ttl_ms) => ttl_ms + (stretch - 1) * 1000,
+            // サーバーが起動し直す間に、リースを失効させない。
+            Plot::Upset { .. } => usual * stretch * 2,
+            _ => usual * stretch,
+        };
+        let Setup { server, options, .. } = self.setup;
+        let server = match (case.own_server(), server) {
+            (Some(mode), _) => Arc::new(Server::start(server, options, mode, ttl_ms)?),
+            // 自作のサーバーは、起動するときに TTL を受け取り、ロックを 1 つしか持たないこともある。
+            (_, Choice::Commands(_)) => {
+                Arc::new(Server::start(server, options, Mode::Volatile, ttl_ms)?)
+            }
+            _ => Arc::clone(&self.shared),
+        };
+        Trial::new(self.setup, server, ttl_ms)
+    }
+
+    /// `trial` で `case` を動かし、その履歴を返す。
+    fn play(trial: &mut Trial, case: &Case) -> Result<Run> {
+        match trial.play(case) {
+            Ok(()) => {}
+            Err(Stop::Failed(Error::ExitedEarly(_))) if matches!(case.plot, Plot::Ttl(_)) => {
+                trial.miss("その TTL では起動しなかった");
+            }
+            // 下調べでは起動できたので、早く終了したのは、混んだマシンで接続がタイムアウトしたからだろう。
+            Err(Stop::Failed(Error::ExitedEarly(_))) if trial.server.glance().is_ok() => {
+                trial.run.ending = Ending::Aborted;
+            }
+            Err(Stop::Aborted) => trial.run.ending = Ending::Aborted,
+            Err(Stop::Failed(error)) => return Err(blame(trial, error)),
+        }
+        Ok(trial.history())
+    }
+
+    /// 下調べでは起動できたサーバーが起動しなかった。`case` だけを、決まらなかったものとする。
+    fn forgo(&self, case: &Case, error: &Error) -> Result<()> {
+        if !self.setup.options.interrupt.load(SeqCst) {
+            say(&error.to_string());
+        }
+        let run = Run::new(case.scenario, &case.name, self.planner.ready.clone());
+        locked(&self.board).ledger.add(&Run { ending: Ending::Aborted, ..run });
+        Ok(())
+    }
+}
+
+impl Board {
+    /// まだ予定にない場合を加える。
+    fn schedule(&mut self, Cases { chosen, omitted }: Cases) {
+        for case in chosen {
+            if self.cases.insert(case.name.clone(), case.clone()).is_none() {
+                self.queue.push((case, None));
+            }
+        }
+        self.omitted.extend(omitted.into_iter().map(|it| (it.name, it.scenario)));
+    }
+
+    /// 動かし直す場合を予定に加え、あったかを返す。
+    fn schedule_reruns(&mut self) -> bool {
+        for (name, stretch) in self.ledger.reruns() {
+            self.queue.push((self.cases[&name].clone(), Some(stretch)));
+        }
+        !self.queue.is_empty()
+    }
+
+    /// いちばん急ぐジョブを取り出す。
+    fn take(&mut self) -> Option<Job> {
+        let (next, _) =
+            self.queue.iter().enumerate().min_by_key(|(_, (case, _))| case.urgency())?;
+        self.running += 1;
+        Some(self.queue.remove(next))
+    }
+
+    /// 終わっていないジョブの数。
+    fn left(&self) -> usize {
+        self.queue.len() + self.running
+    }
+
+    fn is_over(&self) -> bool {
+        self.error.is_some() || self.left() == 0
+    }
+
+    /// 名指しされた場合があったことを確かめ、最後まで省いた場合を数える。どちらも、リクエストを数えるまでは分からない。
+    fn close(&mut self, check: &Check) -> Result<()> {
+        for name in &check.scenario {
+            if name.contains('/') && !self.cases.keys().any(|case| contains(name, case)) {
+                return Err(Error::NoSuchCase(printable(name)));
+            }
+        }
+        for (name, &scenario) in &self.omitted {
+            if !self.cases.contains_key(name) {
+                self.ledger.omit(scenario);
+            }
+        }
+        Ok(())
+    }
+}
+
+/// 進み具合やエラーを、標準エラー出力に書く。閉じられていても続ける。
+pub fn say(line: &str) {
+    let _ = writeln!(stderr(), "{line}");
+}

@@ -1,0 +1,85 @@
+//! 違反の起きた実行を、どの手も要るところまで縮める。
+//!
+//! 手を 1 つずつ省いて新しいプロセスで動かし直し、同じ原因の違反が、より少ない手で起きれば、その手を捨てる。
+//! 判定は手順を知らないので、どの手を省いた履歴にも、そのまま当てられる。
+
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+
+use report_card::Finding;
+
+use super::Campaign;
+use crate::case::Case;
+use crate::mutex::locked;
+
+/// 1 つの違反にかける時間。過ぎたら、動かしている分を終えてやめる。
+const TIME_LIMIT: Duration = Duration::from_secs(60);
+
+impl Campaign<'_> {
+    /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。動かし直しても起きなければ、何もしない。
+    pub fn shrink(&self, case: &Case, finding: &mut Finding) {
+        let began = Instant::now();
+        // 使い回したプロセスの実行では、手の並びが違う。何も省かずに、1 度動かす。
+        let Some(whole) = self.replay(case, finding, &[]) else { return };
+        *finding = whole;
+
+        // ある手を捨てると、前には要った手も要らなくなることがあるので、何も捨てられなくなるまで繰り返す。
+        while !finding.shrunk.is_minimal {
+            let steps = finding.shrunk.steps.clone();
+            for batch in steps.chunks(self.careful_jobs()) {
+                if began.elapsed() > TIME_LIMIT {
+                    return;
+                }
+                self.drop_needless(case, finding, batch);
+            }
+            finding.shrunk.is_minimal = finding.shrunk.steps == steps;
+        }
+    }
+
+    /// `batch` のうち、なくても同じ違反が起きる手を捨てる。
+    fn drop_needless(&self, case: &Case, finding: &mut Finding, batch: &[String]) {
+        // 時間のほとんどは待ちなので、1 つずつ省いた実行を、同時に動かす。
+        let needless = Mutex::new(Vec::new());
+        let try_without = |step: &String| {
+            if self.replay(case, finding, std::slice::from_ref(step)).is_some() {
+                locked(&needless).push(step.clone());
+            }
+        };
+        std::thread::scope(|scope| {
+            for step in batch {
+                scope.spawn(|| try_without(step));
+            }
+        });
+
+        // どちらかがあればよい 2 つの手は、まとめては省けない。そのときは、省く手を半分に減らす。
+        let mut dropped = &locked(&needless)[..];
+        while !dropped.is_empty() {
+            if let Some(shorter) = self.replay(case, finding, dropped) {
+                *finding = shorter;
+                return;
+            }
+            dropped = &dropped[..dropped.len() / 2];
+        }
+    }
+
+    /// `finding` の実行から、さらに `dropped` を省いて動かす。手が減り、同じ違反が起きたら、それを返す。
+    fn replay(&self, case: &Case, finding: &Finding, dropped: &[String]) -> Option<Finding> {
+        let mut trial = self.fresh_trial(case, 1).ok()?;
+        trial.itinerary.without = [&finding.shrunk.without, dropped].concat();
+        // 解放を省いた実行は、空かないロックを待ち続ける。
+        trial.itinerary.limit = Some(finding.at + self.planner.ready.bound());
+        let mut again = finding.recurrence(&Self::play(&mut trial, case).ok()?)?;
+
+        let shrunk = &mut again.shrunk;
+        for (step, &at) in &trial.itinerary.reached {
+            if trial.itinerary.without.contains(step) {
+                shrunk.without.push(step.clone());
+            } else if at <= again.at {
+                shrunk.steps.push(step.clone());
+            }
+        }
+        // 省いた手の代わりに、あとの手が働いただけなら、縮んではいない。
+        let is_shorter = dropped.is_empty() || shrunk.steps.len() < finding.shrunk.steps.len();
+        if is_shorter { Some(again) } else { None }
+    }
+}

@@ -1,0 +1,221 @@
+//! 1 回の実行で試す場合と、その名前。どの場合を試すかは `plan` が決め、`scripts` が動かす。
+
+use harness::sandbox::{Rejection, Trap};
+use report_card::{Fault, Scenario};
+use serde::Serialize;
+
+use crate::server::Mode;
+
+/// 狙ったリクエストに起こすこと。
+#[derive(Clone, Copy, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Nemesis {
+    /// 届く前に止め、クライアントも止める
+    PauseBefore,
+    /// 届けて応答を止め、クライアントも止める
+    PauseAfter,
+    /// 届けて、応答の前にクライアントを落とす
+    Kill,
+    /// ロックがほかに渡るまで、届けない
+    DelayRequest,
+    /// ロックがほかに渡るまで、応答を届けない
+    DelayReply,
+    /// 捨てて、しばらく接続させない
+    DropRequest,
+    /// 届けて、応答を捨てる
+    DropReply,
+    /// サーバーに、やり直せば通るエラーを返させる
+    Reject,
+    /// サーバーに、読み取り専用だというエラーを返させる
+    ReadOnly,
+    /// 操作をやり直させ、そのたびに応答を捨てる
+    Repeat,
+    /// 応答を捨て、残った記録が失効する少し前に、取得し直させる
+    Leftover,
+    /// エラーにしておき、同じクライアントの次の取得のあとで届ける
+    Overtake,
+    /// 応答を TTL の 6 分の 1 だけ遅らせ、そのあと通信を止める
+    Slow,
+    /// 同じく、TTL の半分だけ遅らせる
+    Slower,
+    /// 止めている間に、取得ならキャンセルし、延長なら解放する
+    Abandon,
+}
+
+impl Nemesis {
+    /// `scenario` のリクエストを、プロキシでどう捕まえるか。
+    pub fn trap(self, scenario: Scenario) -> Trap {
+        use Nemesis::*;
+        match self {
+            Abandon if scenario == Scenario::Wait => Trap::HoldReply,
+            PauseBefore | DelayRequest | DropRequest | Abandon => Trap::Hold,
+            PauseAfter | Kill | DelayReply | Slow | Slower => Trap::HoldReply,
+            DropReply | Leftover | Repeat => Trap::LoseReply,
+            Reject => Trap::Reject(Rejection::Transient),
+            ReadOnly => Trap::Reject(Rejection::ReadOnly),
+            Overtake => Trap::Strand,
+        }
+    }
+}
+
+/// 故障している A からロックを奪う間と、そのあとにすること。
+#[derive(Clone, Copy, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Sequel {
+    /// A は、まず問い合わせる
+    Check,
+    /// A は、まず解放する
+    Release,
+    /// A は、まず延長する
+    Renew,
+    /// A は、まず書く
+    Write,
+    /// A は、解放せずに取得する
+    Reenter,
+    /// A は、B が読んでから書くまでの間に書く
+    Early,
+    /// A が戻る前に、B は解放する
+    Vacant,
+    /// B の解放から長くたって、A が戻る
+    Idle,
+    /// A が解放しないうちに、B が落ちる
+    Orphan,
+    /// B は、待つ取得で奪う
+    Waiter,
+    /// A は取得し直し、もう一度同じ故障にあう
+    Again,
+}
+
+/// スイープの 1 つの場合。
+#[derive(Clone, Copy, Default)]
+pub struct Sweep {
+    /// `None` なら、故障は起こさず、リクエストを数える
+    pub strike: Option<Strike>,
+    /// 先に、この番号のリクエストの応答を捨て、エラーのあとのリクエストを狙う。0 なら捨てない
+    pub stumble: usize,
+}
+
+impl Sweep {
+    /// 場合の名前の、筋書きに続く部分。
+    fn suffix(self) -> String {
+        let mut suffix = if self.stumble > 0 { "/retry" } else { "" }.to_owned();
+        let Some(Strike { nemesis, nth, node, sequel }) = self.strike else { return suffix };
+        suffix += &format!("/{}/{nth}", word(nemesis));
+        if let Some(node) = node {
+            suffix += &format!("/node{}", node + 1);
+        }
+        if sequel != Sequel::Check {
+            suffix += &format!("/{}", word(sequel));
+        }
+        suffix
+    }
+}
+
+/// どのリクエストに、どの故障を起こすか。
+#[derive(Clone, Copy)]
+pub struct Strike {
+    pub nemesis: Nemesis,
+    /// ノードごとに、1 から数える
+    pub nth: usize,
+    /// `None` なら、すべてのノード
+    pub node: Option<usize>,
+    pub sequel: Sequel,
+}
+
+/// 手順と、その引数。
+#[derive(Clone, Copy)]
+pub enum Plot {
+    Basic,
+    Contend,
+    Queue,
+    Long,
+    /// 持ち主に故障を起こす。`None` なら、失効するまで何もしない
+    Hold(Option<Fault>, Sequel),
+    Sweep(Sweep),
+    Ttl(u64),
+    /// この秒数だけ、取得のあとでずらす
+    Jump(i64),
+    /// この秒数だけ、取得の前からずらしておく
+    Skew(i64),
+    /// A の失ったロックを、同じプロセスの B が取得する
+    Sibling(Sequel),
+    /// A はこのノードだけに、B はほかのノードだけに届く
+    Minority(usize),
+    /// サーバーに故障を起こす。持ち主がいる間か、取得と取得の間である
+    Upset {
+        fault: Fault,
+        node: Option<usize>,
+        is_held: bool,
+    },
+}
+
+/// 1 回の実行で試す場合。
+#[derive(Clone)]
+pub struct Case {
+    pub scenario: Scenario,
+    /// `release/kill/2` のように、筋書きの名前で始まる
+    pub name: String,
+    pub plot: Plot,
+}
+
+impl Case {
+    pub fn new(scenario: Scenario, plot: Plot) -> Case {
+        use Plot::*;
+        let suffix = match plot {
+            Basic if scenario == Scenario::Threads => "/basic",
+            Contend if scenario == Scenario::Threads => "/contend",
+            Basic | Contend | Queue | Long => "",
+            Hold(Some(fault), sequel) => &format!("/{}/{}", word(fault), word(sequel)),
+            Hold(None, sequel) => &format!("/expire/{}", word(sequel)),
+            Sweep(sweep) => &sweep.suffix(),
+            Ttl(ttl_ms) => &format!("/{ttl_ms}"),
+            Jump(..0) => "/jump_back",
+            Jump(_) => "/jump_ahead",
+            Skew(..0) => "/behind",
+            Skew(_) => "/ahead",
+            Sibling(sequel) => &format!("/{}", word(sequel)),
+            Minority(node) => &format!("/minority/node{}", node + 1),
+            Upset { node: Some(node), .. } => &format!("/empty/node{}", node + 1),
+            Upset { is_held: true, .. } => "/held",
+            Upset { .. } => "/free",
+        };
+        Case { scenario, name: format!("{}{suffix}", scenario.name()), plot }
+    }
+
+    /// ふだんの TTL とサーバーで動かし、ほかの場合と同じ組を使い回せるか。
+    pub fn is_ordinary(&self) -> bool {
+        !matches!(self.plot, Plot::Ttl(_) | Plot::Upset { .. })
+    }
+
+    /// ほかの実行と共有できないサーバーが要るなら、その動かし方。
+    pub fn own_server(&self) -> Option<Mode> {
+        let Plot::Upset { fault, .. } = self.plot else { return None };
+        Some(match fault {
+            Fault::Restart => Mode::Durable,
+            Fault::Failover => Mode::Replicated,
+            _ => Mode::Volatile,
+        })
+    }
+
+    /// 先に始めるものほど小さい。長い実行と、スイープを広げる実行を先にする。
+    pub fn urgency(&self) -> u8 {
+        match self.plot {
+            Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
+            Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Basic | Plot::Contend => 1,
+            Plot::Sweep(Sweep { strike: None, .. }) => 2,
+            Plot::Jump(_) | Plot::Hold(_, Sequel::Again) | Plot::Sibling(_) => 3,
+            _ if self.scenario == Scenario::Wait => 3,
+            _ => 4,
+        }
+    }
+}
+
+/// `name` が、`group` そのものか、その中の場合か。
+pub fn contains(group: &str, name: &str) -> bool {
+    name.strip_prefix(group).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// `PauseBefore` に対する `pause_before` のような、値の名前。
+pub fn word(value: impl Serialize) -> String {
+    serde_json::json!(value).as_str().unwrap_or_default().to_owned()
+}

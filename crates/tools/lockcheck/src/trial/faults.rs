@@ -1,0 +1,154 @@
+//! 故障を起こし、直し、その始まりと終わりを履歴に記録する。
+
+use harness::sandbox::Trap;
+use report_card::Client::{self, A};
+use report_card::Fault::{self, *};
+use report_card::{Event, Operation};
+
+use super::{DELIVERY, Step, Stop, Trial};
+use crate::wire;
+
+impl Trial<'_> {
+    pub fn is_paused(&self, client: Client) -> bool {
+        self.faults.iter().any(|it| it.is_by(client) && it.fault() == Some(Pause))
+    }
+
+    /// `client` が、どのノードにも何も送れないか。
+    pub fn is_silent(&self, client: Client) -> bool {
+        self.faults.iter().any(|it| it.is_by(client) && it.is_silence())
+    }
+
+    /// A のプロキシが捕まえたリクエストを、故障として記録する。
+    pub fn listen(&mut self) {
+        let has_nodes = self.proxy(A).ports().len() > 1;
+        for heard in self.proxy(A).take_heard() {
+            self.heard.push(heard.clone());
+            let fault = match heard.trap {
+                None => continue,
+                Some(Trap::Hold) => HoldRequest,
+                Some(Trap::Strand) => Strand,
+                Some(Trap::HoldReply) => HoldReply,
+                Some(Trap::LoseReply) => LoseReply,
+                Some(Trap::Reject(_)) => Reject,
+            };
+            let node = if has_nodes { Some(heard.node) } else { None };
+            let request = wire::readable(&heard.bytes, &self.name);
+            let event = Event::Fault { client: Some(A), fault, node, request };
+            let at = self.stamp(heard.at);
+            match fault {
+                // この 2 つは一瞬で終わり、直すものがない。
+                LoseReply | Reject => self.run.record(at, at, event),
+                _ => self.faults.push(Operation { called: at, completed: at, event }),
+            }
+        }
+    }
+
+    /// `client` に故障を起こす。落とすほかは、[`Trial::heal`] まで続く。`node` を選べるのは、切断だけである。
+    pub fn injure(&mut self, client: Client, fault: Fault, node: Option<usize>) -> Step {
+        if !self.takes(client, fault) {
+            return Ok(());
+        }
+        let now = self.now();
+        let event = |it| Event::Fault { client: Some(it), fault, node, request: String::new() };
+        match fault {
+            Kill => {
+                self.bury(client, now, event);
+                // 止めてあったものは、落ちたプロセスの接続とともに捨てる。
+                self.proxy(client).cut();
+                return self.heal(client);
+            }
+            Pause => self.suspend(client),
+            Cut => self.cut(client, node),
+            Clock(seconds) => self.set_wall_clock(seconds)?,
+            _ => self.proxy(client).blackhole(),
+        }
+        self.faults.push(Operation { called: now, completed: now, event: event(client) });
+        Ok(())
+    }
+
+    fn cut(&mut self, client: Client, node: Option<usize>) {
+        match node {
+            Some(node) => self.proxy(client).cut_node(node),
+            None => self.proxy(client).cut(),
+        }
+        // 切った接続に止めてあったリクエストは、もう届かない。
+        for row in &mut self.faults {
+            if let Event::Fault { fault: held @ HoldRequest, .. } = &mut row.event {
+                *held = LoseRequest;
+            }
+        }
+    }
+
+    fn set_wall_clock(&self, seconds: i64) -> std::io::Result<()> {
+        self.wall_clock.as_ref().map_or(Ok(()), |it| it.set(seconds))
+    }
+
+    /// 履歴には残さずに、`client` を止める。失敗するのは終了していたときで、それには次に待つときに気づく。
+    pub fn suspend(&self, client: Client) {
+        if let Some(adapter) = self.adapter(client) {
+            let _ = adapter.process.pause();
+        }
+    }
+
+    /// [`Trial::suspend`] で止めた `client` を、再開させる。
+    pub fn resume(&self, client: Client) {
+        if let Some(adapter) = self.adapter(client) {
+            let _ = adapter.process.resume();
+        }
+    }
+
+    /// `client` の通信を戻し、止めてあったものを届けてから、再開させる。時計は戻さない。
+    pub fn heal(&mut self, client: Client) -> Step {
+        // 図で、直した結果が直す手より前に来ないよう、時刻を先に読む。
+        let now = self.now();
+        self.proxy(client).heal();
+        self.listen();
+        self.close(client, now, |it| !matches!(it, Pause | Clock(_)));
+        if self.is_paused(client) {
+            self.sleep(DELIVERY)?;
+            self.close(client, self.now(), |it| it == Pause);
+            self.resume(client);
+        }
+        Ok(())
+    }
+
+    /// すべての故障を直す。
+    pub fn heal_all(&mut self) -> Step {
+        for client in Client::ALL {
+            self.heal(client)?;
+        }
+        self.set_wall_clock(0)?;
+        self.close(A, self.now(), |_| true);
+        Ok(())
+    }
+
+    /// `client` に続いている故障のうち、`is_over` なものが、時刻 `at` に終わったと記録する。
+    fn close(&mut self, client: Client, at: u64, is_over: fn(Fault) -> bool) {
+        let is_closed = |it: &mut Operation| it.is_by(client) && it.fault().is_some_and(is_over);
+        for row in self.faults.extract_if(.., is_closed) {
+            self.run.record(row.called, at.max(row.called), row.event);
+        }
+    }
+
+    /// サーバーに故障を起こし、接続を受け付けるまで待つ。`node` が `None` なら、すべてのノードに起こす。
+    pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step {
+        if !self.takes(A, fault) {
+            return Ok(());
+        }
+        let called = self.now();
+        // 落としたサーバーのポートは、ほかのプロセスが使うかもしれない。
+        if node.is_none() {
+            for proxy in &self.proxies {
+                proxy.redirect(&[]);
+            }
+        }
+        let recovered =
+            if fault == Failover { self.server.fail_over() } else { self.server.restart(node) };
+        for proxy in &self.proxies {
+            proxy.redirect(&self.server.nodes());
+        }
+        let event = Event::Fault { client: None, fault, node, request: String::new() };
+        self.run.record(called, self.now(), event);
+        recovered.or(Err(Stop::Aborted))
+    }
+}

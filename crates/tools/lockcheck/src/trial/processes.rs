@@ -1,0 +1,125 @@
+//! アダプターのプロセスの、起動から終了まで。
+
+use std::process::Command;
+use std::sync::atomic::Ordering::SeqCst;
+use std::time::Duration;
+
+use report_card::Client::{self, A};
+use report_card::{Event, Scenario};
+
+use super::{Caller, DELIVERY, Step, Trial};
+use crate::adapter::Adapter;
+use crate::clock::WallClock;
+use crate::error::{Error, Result};
+
+impl Trial<'_> {
+    /// `clients` のうち動いていないものを起動し、ready を書くまで待つ。
+    pub fn start(&mut self, clients: &[Client]) -> Step {
+        let absent = clients.iter().filter(|it| !self.is_alive(**it)).count();
+        if absent == 0 {
+            return Ok(());
+        }
+        // 同時に起動する組の数を限る。実行の途中で起動し直す 1 つのクライアントは、順番を待たせない。
+        let setup = self.setup;
+        let enter = |count| if count < setup.cores || absent == 1 { Some(count + 1) } else { None };
+        self.wait(u64::MAX, |_| setup.starting.fetch_update(SeqCst, SeqCst, enter).is_ok())?;
+        let launched = self.launch(clients);
+        setup.starting.fetch_sub(1, SeqCst);
+        launched
+    }
+
+    fn launch(&mut self, clients: &[Client]) -> Step {
+        for &client in clients {
+            if !self.is_alive(client) {
+                self.spawn(self.host(client))?;
+            }
+        }
+        let patience = self.setup.options.patience;
+        self.wait(patience.as_micros() as u64, |trial| trial.latecomer().is_none())?;
+        let Some(late) = self.latecomer() else { return Ok(()) };
+        Err(Error::NeverReady(patience.as_secs(), late.last_output()).into())
+    }
+
+    /// まだ ready を書いていないアダプター。
+    fn latecomer(&self) -> Option<&Adapter> {
+        self.adapters.iter().flatten().find(|it| !it.is_ready)
+    }
+
+    fn spawn(&mut self, client: Client) -> Result<()> {
+        let ports = self.proxy(client).ports().iter();
+        let addresses: Vec<_> = ports.map(|port| format!("127.0.0.1:{port}")).collect();
+        std::fs::create_dir_all(self.directory())?;
+        let mut command = Command::new(&self.setup.command[0]);
+        command
+            .args(&self.setup.command[1..])
+            .env("LOCK_ADDRS", addresses.join(","))
+            .env("LOCK_NAME", &self.name)
+            .env("LOCK_TTL_MS", self.ttl_ms.to_string())
+            .env("LOCK_CLIENT", client.to_string())
+            .env("LOCK_DIR", self.directory())
+            // SIGKILL で落としたアダプターは、自分の一時ファイルを消せない。
+            .env("TMPDIR", &self.server.directory);
+
+        self.last_id += 1;
+        if client == A {
+            self.wall_clock = None;
+            if self.run.scenario == Scenario::Clock {
+                let path = self.server.directory.join(format!("{}_{}", self.name, self.last_id));
+                self.wall_clock = Some(WallClock::install(&mut command, &path)?);
+            }
+        }
+        let mut adapter =
+            Adapter::spawn(&self.server.sandbox(), command, self.last_id, &self.sender)?;
+        adapter.seen = self.now();
+        self.adapters[client as usize] = Some(adapter);
+        Ok(())
+    }
+
+    /// 自分で終了したアダプターがあれば、記録する。
+    pub fn inspect(&mut self) -> Step {
+        self.server.glance()?;
+        for host in Client::ALL {
+            let now = self.now();
+            let Some(adapter) = &mut self.adapters[host as usize] else { continue };
+            if adapter.process.has_exited() {
+                self.mourn(host)?;
+            } else {
+                adapter.seen = now;
+            }
+        }
+        Ok(())
+    }
+
+    /// 終了した `host` の出力を読み終えてから、その終了を記録する。
+    fn mourn(&mut self, host: Client) -> Step {
+        // 最後の出力は、まだパイプの中にあるかもしれない。
+        std::thread::sleep(Duration::from_micros(2 * DELIVERY));
+        while let Ok(message) = self.receiver.try_recv() {
+            self.receive(message)?;
+        }
+        let Some(adapter) = &self.adapters[host as usize] else { return Ok(()) };
+        let output = adapter.last_output();
+        if !adapter.is_ready {
+            return Err(Error::ExitedEarly(output).into());
+        }
+        self.bury(host, adapter.seen, |client| Event::Exited { client, output: output.clone() });
+        Ok(())
+    }
+
+    /// `host` のプロセスをなくし、そこで動いていたクライアントが、`since` から今までの間に終わったと記録する。
+    pub fn bury(&mut self, host: Client, since: u64, death: impl Fn(Client) -> Event) {
+        self.adapters[host as usize] = None;
+        let now = self.now();
+        for client in Client::ALL {
+            if self.host(client) != host {
+                continue;
+            }
+            for request in self.pending.values().filter(|it| it.is_by(client)) {
+                self.run.record(request.called, now, request.event.clone());
+            }
+            self.pending.retain(|_, it| !it.is_by(client));
+            self.run.record(since, now, death(client));
+            *self.caller_mut(client) = Caller::default();
+        }
+    }
+}
