@@ -54,7 +54,7 @@ impl Library {
     fn cell(self, card: &Card, guarantees: &[Guarantee]) -> RunCell {
         let mut findings = Vec::new();
         for guarantee in guarantees {
-            if let Some((_, finding)) = card.findings(*guarantee).next() {
+            if let Some(finding) = card.findings(*guarantee).next() {
                 findings.push((self.unpromised.contains(guarantee), finding));
             }
         }

@@ -102,6 +102,7 @@ fn isolated(program: &Path) -> Command {
 }
 
 /// PostgreSQL は root では起動しないので、nobody で動かす。
+#[cfg_attr(not(unix), expect(unused_variables))]
 fn give_up_root(command: &mut Command) {
     #[cfg(unix)]
     if Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n") {
