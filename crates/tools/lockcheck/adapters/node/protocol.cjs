@@ -30,7 +30,7 @@ exports.connectRedis = async () => {
 };
 
 /**
- * 標準入力が終わるまで、操作を実行する。operations の関数は、できたら真を、断られたら偽を返す。
+ * 標準入力が終わるまで、操作を実行する。operations の関数は、できたら真を、拒否されたら偽を返す。
  * acquire は、待つミリ秒と、取り消しを知らせる AbortSignal を受け取る。
  */
 exports.serve = (operations, { can = [], ...ready }) => {

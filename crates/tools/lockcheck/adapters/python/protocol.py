@@ -34,7 +34,7 @@ def serve(operations, *, can=(), refusals=(), **ready):
     """標準入力が終わるまで、操作を 1 つずつ実行する。
 
     operations は、操作の名前から関数への辞書である。
-    関数は、できたら真を返し、断られたら偽を返すか refusals の例外を投げる。
+    関数は、できたら真を返し、拒否されたら偽を返すか refusals の例外を投げる。
     acquire は待つ秒数を受け取り、真の代わりに {"token": …} を返してもよい。read は {"value": …} を返す。
     can に "cancel" があれば、acquire は、取り消されると完了する Future も受け取る。
     """

@@ -7,7 +7,7 @@ import Redis from "ioredis";
 const { LOCK_ADDRS, LOCK_NAME, LOCK_TTL_MS } = process.env;
 const send = (message) => console.log(JSON.stringify(message));
 
-// ---- ここから、自分のロックに書き換える。できたら真を、断られたら偽を返す ----
+// ---- ここから、自分のロックに書き換える。できたら真を、拒否されたら偽を返す ----
 const client = new Redis(`redis://${LOCK_ADDRS.split(",")[0]}`);
 await client.ping(); // ready を返す前に接続しておく。
 const IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end";

@@ -11,7 +11,7 @@ HOST, PORT = os.environ["LOCK_ADDRS"].split(",")[0].split(":")
 NAME = os.environ["LOCK_NAME"]
 TTL_MS = int(os.environ["LOCK_TTL_MS"])
 
-# ---- ここから、自分のロックに書き換える。できたら真を、断られたら偽を返す ----
+# ---- ここから、自分のロックに書き換える。できたら真を、拒否されたら偽を返す ----
 client = redis.Redis(HOST, int(PORT))
 client.ping()  # ready を返す前に接続しておく。
 IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end "
