@@ -484,5 +484,5 @@ fn wait_for_processes(project: &Project, state: &str, count: usize) -> Result<()
         }
         thread::sleep(Duration::from_millis(20));
     }
-    bail!("時間切れ")
+    bail!("タイムアウトした")
 }

@@ -191,7 +191,7 @@ impl Card {
     /// `scenario` で見つけた `finding` の原因は、この成績表にもあるか。
     ///
     /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、同じ原因を読み取れていれば、筋書きは問わない。
-    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥かもしれないので、同じ筋書きに限る。
+    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥でありうるので、同じ筋書きに限る。
     #[must_use]
     pub fn knows(&self, scenario: Scenario, finding: &Finding) -> bool {
         if self.all_findings().any(|it| it.shares_cause(finding)) {

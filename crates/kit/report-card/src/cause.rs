@@ -157,8 +157,8 @@ impl Finding {
         Some(match (culprit.op()?, is_own) {
             (Acquire { .. }, _) => (
                 Aimed,
-                "取得の途中で送ったリクエスト(失敗した回の後始末など)が遅れて届き、\
-                 あとで成功した取得のロックを消している",
+                "取得の途中で送ったリクエスト(失敗した回の後始末など)が、\
+                 成功した別の取得のロックを消している",
             ),
             (Release, true) if culprit.called > victim.called => (
                 Apart,

@@ -159,7 +159,7 @@ impl Card {
     }
 }
 
-/// 記号と言葉。いちばん長い「? 判定できず」の幅にそろえる。
+/// 記号と言葉。いちばん長い「判定できず」の幅にそろえる。
 fn label(mark: Mark) -> String {
     padded(&format!("{} {}", mark.sign(), mark.word()), 12)
 }

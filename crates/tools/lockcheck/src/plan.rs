@@ -1,7 +1,7 @@
 //! 何を試すか。宣言とサーバーから筋書きごとの場合を並べ、スイープは、数えたリクエストの数だけ広げる。
 //!
-//! 筋書きを足すには、`report-card` の `Scenario` に名前を、`case` の `Plot` に手順の種類を、`scripts` に手順を足し、
-//! [`Planner::cases`] に並べる。
+//! 筋書きを足すには、`report-card` の `Scenario` に名前を、`case` の `Plot` に手順の種類を、`scripts` に手順を足す。
+//! それを [`Planner::cases`] に並べる。
 
 use harness::sandbox::Heard;
 use report_card::Fault;

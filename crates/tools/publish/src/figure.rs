@@ -98,7 +98,7 @@ impl Figure {
     }
 }
 
-/// `style` のうち、タグが `tag` の要素に効くものを、`attributes` に写す。
+/// `style` のうち、タグが `tag` の要素に効くものを、`attributes` にコピーする。
 fn paint(tag: &str, style: &Style, attributes: &mut Style) {
     let prefixes = match tag {
         "text" | "tspan" => ["fill", "font-", "text-"],

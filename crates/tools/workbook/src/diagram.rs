@@ -13,8 +13,8 @@
 //! 4. `tests/browser/run pages.test.mjs` で、文字の重なり、はみ出し、コントラストを確かめる。
 //!
 //! ログの中身のような、実行して初めて分かる値は、手で書かない。
-//! `crates/chapters/consensus/src/narrate/logs.rs` にならって状態から SVG を作り、
-//! `chapter()` の `drawings` に、その実行の出どころで足す。
+//! `crates/chapters/consensus/src/narrate/logs.rs` にならって状態から SVG を作る。
+//! それを `chapter()` の `drawings` に、その実行の出どころで足す。
 //! 置き方と検査は、手で描いた図と同じである。
 //!
 //! 使えるのは図形と文字だけで、色や `id` を書くとビルドが止まる。
@@ -25,7 +25,7 @@
 //! - 面: 薄く塗った箱は `dg-box`、枠線だけなら `dg-frame`、枠線のない面は `dg-area`、塗りつぶしは `dg-solid`
 //! - 線: 矢印は `dg-line`、罫線は `dg-rule`、停止中のしま模様は `dg-stripes`。
 //!   `dg-dashed` で破線に、`dg-bold` で太くする
-//! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`、
+//! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`。
 //!   太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end`
 
 use anyhow::{Context as _, Result, bail, ensure};

@@ -27,7 +27,7 @@ fn variable(name: &str) -> String {
     env::var(name).unwrap_or_default()
 }
 
-/// `role` の欠陥か設計を持つように頼まれたか。
+/// `role` の欠陥か設計を持つように指定されたか。
 fn is(role: &str) -> bool {
     ROLE.split('+').any(|it| it == role)
 }

@@ -84,7 +84,7 @@ impl Frame {
     }
 }
 
-/// 1 回の実行の配置と、それを置く枠。
+/// 1 回の実行の配置と、それを置く領域。
 struct Picture<'a> {
     frame: &'a Frame,
     layout: Layout,
