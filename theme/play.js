@@ -197,55 +197,61 @@
     return filled.slice(0, filled.findLastIndex(Boolean) + 1);
   }
 
-  /** 動くものごとに 1 列の、手のボタン。押したあとも選べる手は、同じ場所に残す。押されたら `play` を呼ぶ。 */
-  function makePad(play) {
-    const listing = makeListing();
+  /** 動くものごとに 1 列の、手のボタン。押したあとも選べる手は、同じ場所に残す。 */
+  class Pad {
+    listing = makeListing();
     /** 列が画面に入らないときに、動くものを先に選ばせるタブ。 */
-    const picker = group("picker", { ariaLabel: "動かすもの" });
-    const columns = group("columns");
+    picker = group("picker", { ariaLabel: "動かすもの" });
+    columns = group("columns");
     /** 同じ動詞の手がいくつもあるときの、2 段目の選択肢。 */
-    const details = group("details");
-    const element = group(
-      "moves",
-      { ariaLabel: "選べる手" },
-      listing.element,
-      picker,
-      columns,
-      details,
-    );
+    details = group("details");
+    element = group("moves", { ariaLabel: "選べる手" });
 
     /** 動くものの名前から、その列の動詞の並びを引く。 */
-    const slots = new Map();
-    let view;
+    slots = new Map();
+    view;
     /** 図のレーンの名前。列は、この順に並べる。 */
-    let lanes;
-    let pickedActor;
-    let hintedKey;
+    lanes;
+    pickedActor;
+    hintedKey;
     /** 最後に押したボタンの、列と位置。 */
-    let pressed = {};
+    pressed = {};
 
-    const movesOf = (actor) => view.moves.filter(({ who }) => who === actor);
+    /** 手が選ばれたら、`play` を呼ぶ。 */
+    constructor(play) {
+      this.play = play;
+      this.element.append(this.listing.element, this.picker, this.columns, this.details);
+      this.details.addEventListener("keydown", ({ key }) => {
+        if (key === "Escape") this.fold();
+      });
+    }
 
-    function moveButton(moves, words, action) {
+    movesOf(actor) {
+      return this.view.moves.filter(({ who }) => who === actor);
+    }
+
+    moveButton(moves, words, action) {
       const keys = moves.map(({ key }) => key);
       const element = button("move", words, action);
       element.dataset.keys = keys.join(" ");
-      if (keys.includes(hintedKey)) element.ariaCurrent = "step";
+      if (keys.includes(this.hintedKey)) element.ariaCurrent = "step";
       return element;
     }
 
-    function fold() {
-      show();
-      focus();
+    fold() {
+      this.show();
+      this.focus();
     }
 
-    function unfold(moves) {
+    unfold(moves) {
+      const { picker, columns, details } = this;
       const [{ who, verb }] = moves;
       const choices = moves.map((move) =>
-        moveButton([move], move.detail || verb, () => play(move)),
+        this.moveButton([move], move.detail || verb, () => this.play(move)),
       );
       details.ariaLabel = `${who}: ${verb}`;
-      const head = make("p", {}, make("b", {}, details.ariaLabel), button("link", "やめる", fold));
+      const cancel = button("link", "やめる", () => this.fold());
+      const head = make("p", {}, make("b", {}, details.ariaLabel), cancel);
       details.replaceChildren(head, make("div", {}, ...choices));
       picker.hidden = true;
       columns.hidden = true;
@@ -254,32 +260,29 @@
       first.focus();
     }
 
-    function makeSlot(who, verb, index) {
-      const moves = movesOf(who).filter((move) => move.verb === verb);
+    makeSlot(who, verb, index) {
+      const moves = this.movesOf(who).filter((move) => move.verb === verb);
       if (moves.length === 0) return part("span", "gap");
-      const slot = moveButton(moves, verb, () => {
-        pressed = { who, index };
-        if (moves.length > 1) unfold(moves);
-        else play(moves[0]);
+      const slot = this.moveButton(moves, verb, () => {
+        this.pressed = { who, index };
+        if (moves.length > 1) this.unfold(moves);
+        else this.play(moves[0]);
       });
       const detail = moves.length > 1 ? `${moves.length} 通りから選ぶ` : moves[0].detail;
       if (detail) slot.append(make("small", {}, ` ${detail}`));
       return slot;
     }
 
-    function makeColumn(who) {
+    makeColumn(who) {
+      const { view } = this;
       const name = part("p", "who", make("span", { ariaHidden: "true" }, who));
       const condition = view.listing.cursors.find((cursor) => cursor.who === who)?.condition;
       if (condition) name.append(make("small", {}, condition));
 
-      const buttons = slots.get(who).map((verb, index) => makeSlot(who, verb, index));
-      const column = make(
-        "div",
-        { role: "group", ariaLabel: who },
-        part("div", "actor", name),
-        ...buttons,
-      );
-      column.classList.toggle("level-aside", !lanes.includes(who));
+      const buttons = this.slots.get(who).map((verb, index) => this.makeSlot(who, verb, index));
+      const column = make("div", { role: "group", ariaLabel: who });
+      column.append(part("div", "actor", name), ...buttons);
+      column.classList.toggle("level-aside", !this.lanes.includes(who));
       if (buttons.length === 0) {
         const reason = view.idle.find((idle) => idle.name === who)?.value;
         column.append(part("p", "idle", reason ?? "選べる手はない"));
@@ -287,28 +290,32 @@
       return column;
     }
 
-    function makeTab(who) {
+    makeTab(who) {
       const tab = button("tab", who, () => {
-        pickedActor = who;
-        show();
-        focusInPlace(picker.querySelector('[aria-pressed="true"]'));
+        this.pickedActor = who;
+        this.show();
+        focusInPlace(this.picker.querySelector('[aria-pressed="true"]'));
       });
-      tab.classList.toggle("level-idle", movesOf(who).length === 0);
-      tab.ariaPressed = who === pickedActor;
+      tab.classList.toggle("level-idle", this.movesOf(who).length === 0);
+      tab.ariaPressed = who === this.pickedActor;
       return tab;
     }
 
-    function show() {
+    show() {
+      const { picker, columns, details, lanes } = this;
       const rank = (who) => (lanes.includes(who) ? lanes.indexOf(who) : lanes.length);
-      const actors = [...slots.keys()].sort((a, b) => rank(a) - rank(b));
-      const isPicking = actors.length > (narrowScreen.matches ? 3 : 6);
-      if (movesOf(pickedActor).length === 0) {
-        pickedActor = actors.find((who) => movesOf(who).length > 0);
+      const actors = [...this.slots.keys()].sort((a, b) => rank(a) - rank(b));
+      const mostColumns = narrowScreen.matches ? 3 : 6;
+      const isPicking = actors.length > mostColumns;
+      if (this.movesOf(this.pickedActor).length === 0) {
+        this.pickedActor = actors.find((who) => this.movesOf(who).length > 0);
       }
-      const shown = actors.filter((who) => !isPicking || who === pickedActor);
+      const tabs = isPicking ? actors.map((who) => this.makeTab(who)) : [];
+      const shown = actors.filter((who) => !isPicking || who === this.pickedActor);
 
-      picker.replaceChildren(...(isPicking ? actors.map(makeTab) : []));
-      columns.replaceChildren(...shown.map(makeColumn));
+      picker.replaceChildren(...tabs);
+      columns.replaceChildren(...shown.map((who) => this.makeColumn(who)));
+      // 列が少なくても、ボタンを横に広げすぎない。
       columns.style.setProperty("--columns", isPicking ? 1 : Math.max(actors.length, 3));
       picker.hidden = !isPicking;
       columns.hidden = false;
@@ -316,7 +323,8 @@
     }
 
     /** 押した場所か、その近くの手にフォーカスを置く。置けたかを返す。 */
-    function focus() {
+    focus() {
+      const { columns, pressed } = this;
       const column = [...columns.children].find(({ ariaLabel }) => ariaLabel === pressed.who);
       // 列の最初の子は、名前である。
       const candidates = [
@@ -329,34 +337,30 @@
       return Boolean(nearest);
     }
 
-    function update(nextView, laneNames) {
+    update(view, lanes) {
+      const { slots } = this;
       // 設定を変えたときと、最初に戻ったときは、ボタンを詰め直す。
-      if (nextView.restart !== view?.restart || !nextView.undo) slots.clear();
-      view = nextView;
-      lanes = laneNames;
-      hintedKey = null;
+      if (view.restart !== this.view?.restart || !view.undo) slots.clear();
+      this.view = view;
+      this.lanes = lanes;
+      this.hintedKey = null;
 
       const active = [...view.listing.cursors, ...view.played, ...view.moves].map(({ who }) => who);
       const idle = view.idle.map(({ name }) => name);
       for (const who of new Set([...slots.keys(), ...active, ...idle])) {
-        const verbs = new Set(movesOf(who).map(({ verb }) => verb));
+        const verbs = new Set(this.movesOf(who).map(({ verb }) => verb));
         slots.set(who, refill(slots.get(who) ?? [], [...verbs]));
       }
-      show();
-      listing.draw(view);
+      this.show();
+      this.listing.draw(view);
     }
 
     /** 手 `key` のボタンに、ヒントの印をつける。 */
-    function hint(key) {
-      hintedKey = key;
-      pickedActor = view.moves.find((move) => move.key === key)?.who;
-      show();
+    hint(key) {
+      this.hintedKey = key;
+      this.pickedActor = this.view.moves.find((move) => move.key === key)?.who;
+      this.show();
     }
-
-    details.addEventListener("keydown", ({ key }) => {
-      if (key === "Escape") fold();
-    });
-    return { element, update, hint, focus };
   }
 
   // ── 設定 ──
@@ -397,6 +401,220 @@
     return { element, update };
   }
 
+  // ── 遊んでいる画面 ──
+
+  /** 図、ボタン、結果を並べた画面。何を見せるかは、Level が決める。 */
+  class Stage {
+    /** 見せている局面。始める前は null である。 */
+    view = null;
+    /** 読者に明かした、最短の手数。 */
+    par = null;
+
+    drawing = makeDrawing();
+    facts = part("dl", "facts");
+    lastMove = part("p", "last");
+    note = part("p", "note");
+    count = part("span", "count");
+    result = group("result", { tabIndex: -1, hidden: true });
+    chosenSetting = make("small");
+
+    /** `actions` は、ボタンが押されたときに呼ぶ関数の組である。 */
+    constructor(box, actions) {
+      this.box = box;
+      this.role = box.dataset.role;
+      this.isSandbox = this.role === "sandbox";
+
+      this.undo = button("undo", "1 手戻す", () => actions.go(this.view.undo));
+      this.restart = button("restart", "最初から", () => actions.go(this.view.restart));
+      this.help = this.isSandbox
+        ? button("hint", "探索させる", actions.explore)
+        : button("hint", "ヒント", actions.hint);
+      this.tools = part("div", "tools", this.count, this.undo, this.restart, this.help);
+      this.pad = new Pad(actions.play);
+      this.scene = this.makeScene();
+      this.board = part("div", "board", this.scene, this.tools, this.pad.element, this.result);
+
+      this.settings = makeSettings(box.dataset.level, actions.go);
+      this.setup = this.makeSetup();
+      const attack = this.role === "defend" && button("attack", "攻撃させる", actions.defend);
+      this.element = part("div", "stage", this.setup, attack, this.board, this.makeFoot(actions));
+
+      narrowScreen.addEventListener("change", () => this.fitScreen());
+    }
+
+    makeScene() {
+      const told = make("div", { className: "level-told", ariaLive: "polite" });
+      told.append(this.lastMove, this.note);
+      const scene = part("div", "scene", this.drawing.element, this.facts, told);
+      if (this.isSandbox) return scene;
+
+      // 狭い画面では課題の頭が画面の外に出るので、図の上に目標を繰り返す。
+      const goal = this.box.querySelector(".level-goal").textContent;
+      scene.prepend(
+        make("p", { className: "level-aim", ariaHidden: "true" }, make("b", {}, "目標 "), goal),
+      );
+      return scene;
+    }
+
+    /** サンドボックスの設定は数が多く、開いたままでは手のボタンを画面の外へ押し出すので、畳む。 */
+    makeSetup() {
+      if (!this.isSandbox) return this.settings.element;
+      const summary = make("summary", {}, make("b", {}, "設定を変える"), this.chosenSetting);
+      return part("details", "fold", summary, this.settings.element);
+    }
+
+    makeFoot(actions) {
+      const claim =
+        this.role === "attack" && button("claim", "「壊せない」と答える", actions.claim);
+      const copy = button("link level-copy", "この局面のリンクをコピー", actions.copyLink);
+      return part("div", "foot", claim, copy);
+    }
+
+    /** 題と目標は、遊んでいる間、画面の上に残す。その下へスクロールするために、高さを CSS に渡す。 */
+    mount(starter) {
+      const { box } = this;
+      const brief = part("div", "brief", ...box.querySelectorAll(".level-head, .level-goal"));
+      box.prepend(brief);
+      starter.replaceWith(this.element);
+      box.style.setProperty("--brief", `${brief.offsetHeight}px`);
+    }
+
+    /** 最初の設定の、選ばれているラジオボタン。設定がなければ null を返す。 */
+    checkedRadio() {
+      return this.settings.element.querySelector(":checked");
+    }
+
+    /** `change` で図や文の高さが変わっても、押したボタンを指の下から動かさない。 */
+    steadily(change) {
+      const focused = document.activeElement;
+      const isPlaying = this.element.contains(focused);
+      const anchor = this.settings.element.contains(focused) ? focused : this.tools;
+      const { top } = anchor.getBoundingClientRect();
+      change();
+      if (!isPlaying) return;
+      scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
+      if (!focused.checkVisibility()) this.restoreFocus();
+    }
+
+    restoreFocus() {
+      if (!this.result.hidden) return focusInPlace(this.result);
+      const isFocused = this.pad.focus();
+      if (!isFocused) focusInPlace(this.undo);
+    }
+
+    say(...words) {
+      this.steadily(() => this.note.replaceChildren(...words.filter(Boolean)));
+    }
+
+    /** 局面 `view` を見せる。`isOwn` は、読者が自分で手を打って着いたことを表す。 */
+    show(view, isOwn) {
+      // 最短の手数は、設定が変われば変わる。
+      if (view.restart !== this.view?.restart) this.par = null;
+      this.view = view;
+      this.steadily(() => {
+        this.showSettings();
+        this.board.classList.toggle("level-replay", Boolean(view.breach) && !isOwn);
+        this.showScene();
+        this.showMoves();
+        this.showCount();
+      });
+    }
+
+    showSettings() {
+      const { view } = this;
+      this.box.querySelector(".level-bounds").textContent = view.bounds;
+      this.settings.update(view);
+      // 設定が 1 つだけなら、畳んだままでも、選んだものを見せる。
+      if (view.settings.length === 1) {
+        this.chosenSetting.textContent = this.checkedRadio().parentElement.textContent;
+      }
+    }
+
+    showScene() {
+      const { view } = this;
+      this.scene.hidden = false;
+      this.drawing.draw(view);
+      const facts = view.facts.map(({ name, value }) =>
+        make("div", {}, make("dt", {}, name), make("dd", {}, value)),
+      );
+      this.facts.replaceChildren(...facts);
+      this.showLastMove();
+      this.note.textContent = [view.notice, view.stuck].join("");
+    }
+
+    showLastMove() {
+      const { view, lastMove } = this;
+      if (view.undo) {
+        lastMove.replaceChildren(make("b", {}, `手 ${view.played.length} `), view.last);
+        return;
+      }
+      const guide =
+        this.role === "defend"
+          ? "設計を選んで「攻撃させる」を押す。下のボタンで、自分で攻めてもよい。"
+          : "下のボタンから、最初の手を選ぶ。";
+      lastMove.replaceChildren(make("b", {}, "始まる前 "), guide);
+    }
+
+    /** 列の順は図から読むので、図を描いたあとで呼ぶ。 */
+    showMoves() {
+      const { view } = this;
+      this.result.hidden = true;
+      this.pad.element.hidden = false;
+      const names = this.drawing.element.querySelectorAll(".tl-names text");
+      const lanes = Array.from(names, (text) => text.textContent);
+      this.pad.update(view, lanes);
+      this.undo.ariaDisabled = !view.undo;
+      this.restart.ariaDisabled = !view.undo;
+      this.help.ariaDisabled = Boolean(view.breach);
+    }
+
+    showCount() {
+      const par = this.par ? `(最短 ${this.par})` : "";
+      this.count.textContent = `手数 ${this.view.played.length}${par}`;
+    }
+
+    /** 手のボタンの代わりに、結果を見せる。 */
+    conclude(heading, ...children) {
+      const { view, result, scene } = this;
+      const isPlaying = this.element.contains(document.activeElement);
+      this.steadily(() => {
+        result.ariaLabel = heading;
+        result.replaceChildren(part("p", "verdict", heading), ...children);
+        result.hidden = false;
+        this.pad.element.hidden = true;
+        this.note.textContent = view.notice ?? "";
+        this.restart.ariaDisabled = false;
+        // 1 手も打たずに決着したら、空の図と最初の案内は要らない。
+        scene.hidden = !view.undo;
+      });
+      if (!isPlaying) return;
+      focusInPlace(result);
+      // 全部が画面に入らなければ、あとのものを優先する。
+      for (const element of [result, scene, result.firstChild]) reveal(element);
+    }
+
+    /** 目標から見せる。手のボタンが画面に入らなければ、そちらを優先する。 */
+    bringIntoView() {
+      const { board, isSandbox } = this;
+      reveal(this.box, "start");
+      // 設定のある課題は、設定を選ぶところから始める。
+      const chosen = this.checkedRadio();
+      if (chosen && !this.view.undo && !isSandbox) return focusInPlace(chosen);
+      if (board.getBoundingClientRect().bottom > innerHeight) {
+        if (narrowScreen.matches) reveal(isSandbox ? this.setup : board, "start");
+        else reveal(board);
+      }
+      this.restoreFocus();
+    }
+
+    /** 画面の幅が変わると、図の向きと、並べられる列の数が変わる。 */
+    fitScreen() {
+      if (!this.view) return;
+      this.drawing.draw(this.view);
+      this.pad.hint(null);
+    }
+  }
+
   // ── 1 つの課題 ──
 
   const START_LABELS = { attack: "挑戦する", defend: "設計を選ぶ", sandbox: "動かす" };
@@ -407,361 +625,63 @@
     if (source) source.outerHTML = source.textContent;
   }
 
-  /** 課題 `box` に開始のボタンを置き、アドレスの局面で始める関数を返す。 */
-  function setUpLevel(box) {
-    const { level: id, role, lesson } = box.dataset;
-    const isSandbox = role === "sandbox";
-    let view = null;
+  /** 1 つの課題の進行。読者の操作を Rust に尋ね、その答えを Stage に見せる。 */
+  class Level {
     /** 今の局面で見せたヒントの数。 */
-    let hintsShown = 0;
-    /** 読者に明かした、最短の手数。 */
-    let par = null;
+    hintsShown = 0;
     /** 最後に開こうとした局面の番号。続けて押されたら、最後の局面だけを見せる。 */
-    let latestTurn = 0;
+    latestTurn = 0;
+    /** 探索の答え。同じ探索は、二度はしない。 */
+    answers = new Map();
+    status = make("p", { className: "level-status", role: "status" });
 
-    /** 読者の操作 `action` を、失敗したら文で知らせるようにする。 */
-    const guarded = (action) => async (argument) => {
-      status.textContent = "";
+    /** 課題 `box` に、開始のボタンを置く。 */
+    constructor(box) {
+      this.box = box;
+      this.id = box.dataset.level;
+      this.role = box.dataset.role;
+      this.stage = new Stage(box, {
+        go: (address) => this.go(address),
+        play: (move) => this.guard(() => this.play(move)),
+        hint: () => this.guard(() => this.hint()),
+        explore: () => this.guard(() => this.explore()),
+        claim: () => this.guard(() => this.claim()),
+        defend: () => this.guard(() => this.defend()),
+        copyLink: () => this.guard(() => this.copyLink()),
+      });
+      this.starter = button("start", START_LABELS[this.role], () => this.start(this.id));
+      box.querySelector(".level-bounds").after(this.starter, this.status);
+    }
+
+    get view() {
+      return this.stage.view;
+    }
+
+    get url() {
+      return `${location.href.split("#")[0]}${HASH_PREFIX}${this.view.address}`;
+    }
+
+    /** 読者の操作 `action` を実行し、失敗したら文で知らせる。 */
+    async guard(action) {
+      this.status.textContent = "";
       try {
-        await action(argument);
+        await action();
       } catch (error) {
         // 探索が取り消されたのは次の操作があったからなので、何も言わない。
-        if (error.name !== "AbortError") note.textContent = error.message;
-      }
-    };
-    const go = guarded(open);
-
-    const status = make("p", { className: "level-status", role: "status" });
-    const starter = button("start", START_LABELS[role], () => start(id));
-
-    const drawing = makeDrawing();
-    const facts = part("dl", "facts");
-    const lastMove = part("p", "last");
-    const note = part("p", "note");
-    const told = make("div", { className: "level-told", ariaLive: "polite" }, lastMove, note);
-    const scene = part("div", "scene", drawing.element, facts, told);
-    if (!isSandbox) {
-      // 狭い画面では課題の頭が画面の外に出るので、図の上に目標を繰り返す。
-      const goal = box.querySelector(".level-goal").textContent;
-      scene.prepend(
-        make("p", { className: "level-aim", ariaHidden: "true" }, make("b", {}, "目標 "), goal),
-      );
-    }
-
-    const count = part("span", "count");
-    const undo = button("undo", "1 手戻す", () => go(view.undo));
-    const restart = button("restart", "最初から", () => go(view.restart));
-    const help = isSandbox
-      ? button("hint", "探索させる", guarded(explore))
-      : button("hint", "ヒント", guarded(hint));
-    const tools = part("div", "tools", count, undo, restart, help);
-    const pad = makePad(guarded(({ key }) => open(view.next + key, { isOwn: true })));
-    const result = group("result", { tabIndex: -1, hidden: true });
-    const board = part("div", "board", scene, tools, pad.element, result);
-
-    // サンドボックスの設定は数が多く、開いたままでは手のボタンを画面の外へ押し出すので、畳む。
-    const settings = makeSettings(id, go);
-    const chosenSetting = make("small");
-    const summary = make("summary", {}, make("b", {}, "設定を変える"), chosenSetting);
-    const setup = isSandbox ? part("details", "fold", summary, settings.element) : settings.element;
-
-    const attackButton = role === "defend" && button("attack", "攻撃させる", guarded(defend));
-    const claimButton =
-      role === "attack" && button("claim", "「壊せない」と答える", guarded(claim));
-    const copyButton = button("link level-copy", "この局面のリンクをコピー", guarded(copyLink));
-    const stage = part(
-      "div",
-      "stage",
-      setup,
-      attackButton,
-      board,
-      part("div", "foot", claimButton, copyButton),
-    );
-
-    // ── 表示 ──
-
-    /** `change` で図や文の高さが変わっても、押したボタンを指の下から動かさない。 */
-    function steadily(change) {
-      const focused = document.activeElement;
-      const isPlaying = stage.contains(focused);
-      const anchor = settings.element.contains(focused) ? focused : tools;
-      const { top } = anchor.getBoundingClientRect();
-      change();
-      if (!isPlaying) return;
-      scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
-      if (!focused.checkVisibility()) restoreFocus();
-    }
-
-    function restoreFocus() {
-      if (!result.hidden) focusInPlace(result);
-      else if (!pad.focus()) focusInPlace(undo);
-    }
-
-    const say = (...words) => steadily(() => note.replaceChildren(...words.filter(Boolean)));
-
-    function showCount() {
-      count.textContent = `手数 ${view.played.length}${par ? `(最短 ${par})` : ""}`;
-    }
-
-    function showLastMove() {
-      const guide =
-        role === "defend"
-          ? "設計を選んで「攻撃させる」を押す。下のボタンで、自分で攻めてもよい。"
-          : "下のボタンから、最初の手を選ぶ。";
-      if (view.undo) {
-        lastMove.replaceChildren(make("b", {}, `手 ${view.played.length} `), view.last);
-      } else lastMove.replaceChildren(make("b", {}, "始まる前 "), guide);
-    }
-
-    function show(isOwn) {
-      box.querySelector(".level-bounds").textContent = view.bounds;
-      settings.update(view);
-      // 設定が 1 つだけなら、畳んだままでも、選んだものを見せる。
-      if (view.settings.length === 1) {
-        chosenSetting.textContent =
-          settings.element.querySelector(":checked").parentElement.textContent;
-      }
-
-      scene.hidden = false;
-      board.classList.toggle("level-replay", Boolean(view.breach) && !isOwn);
-      drawing.draw(view);
-      facts.replaceChildren(
-        ...view.facts.map(({ name, value }) =>
-          make("div", {}, make("dt", {}, name), make("dd", {}, value)),
-        ),
-      );
-      showLastMove();
-      note.textContent = [view.notice, view.stuck].join("");
-
-      result.hidden = true;
-      pad.element.hidden = false;
-      const lanes = Array.from(
-        drawing.element.querySelectorAll(".tl-names text"),
-        (text) => text.textContent,
-      );
-      pad.update(view, lanes);
-      undo.ariaDisabled = !view.undo;
-      restart.ariaDisabled = !view.undo;
-      help.ariaDisabled = Boolean(view.breach);
-      showCount();
-    }
-
-    /** 手のボタンの代わりに、結果を見せる。 */
-    function conclude(heading, ...children) {
-      const isPlaying = stage.contains(document.activeElement);
-      steadily(() => {
-        result.ariaLabel = heading;
-        result.replaceChildren(part("p", "verdict", heading), ...children);
-        result.hidden = false;
-        pad.element.hidden = true;
-        note.textContent = view.notice ?? "";
-        restart.ariaDisabled = false;
-        // 1 手も打たずに決着したら、空の図と最初の案内は要らない。
-        scene.hidden = !view.undo;
-      });
-      if (!isPlaying) return;
-      focusInPlace(result);
-      // 全部が画面に入らなければ、あとのものを優先する。
-      for (const element of [result, scene, result.firstChild]) reveal(element);
-    }
-
-    function makeOnward() {
-      const next = box.querySelector(".level-next");
-      return part(
-        "p",
-        "onward",
-        next && make("a", { href: next.href }, `次へ: ${next.textContent}`),
-      );
-    }
-
-    const shortestButton = ({ attack }) =>
-      button("link level-par", "最短の手順を見る", () => go(attack));
-
-    // ── 探索と判定 ──
-
-    /** 探索の答え。同じ探索は、二度はしない。 */
-    const answers = new Map();
-
-    /** 今の局面について探索する。`verb` が judge なら設計の全体を判定し、advise ならこの先の手を探す。 */
-    async function consult(verb) {
-      const asked = view;
-      const request = `${verb} ${verb === "judge" ? view.restart : view.address}`;
-      if (!answers.has(request)) answers.set(request, window.engine.search(request));
-      const answer = await answers.get(request).catch((error) => {
-        answers.delete(request);
-        throw error;
-      });
-      // 答えが届くまでに局面が変わっていれば、その答えは捨てる。
-      if (asked !== view) throw new DOMException("", "AbortError");
-      return answer;
-    }
-
-    function consultAloud(verb) {
-      say("調べている。");
-      return consult(verb);
-    }
-
-    function record(mark) {
-      const isSaved = saveRecord(id, mark);
-      if (!isSaved) {
-        status.textContent =
-          "このブラウザには保存できないので、クリアの記録はページを閉じると消える。";
+        if (error.name !== "AbortError") this.stage.note.textContent = error.message;
       }
     }
 
-    /** 壊せないことを、探索が確かめた。 */
-    function showProof({ sentence }) {
-      conclude("クリア", make("p", {}, sentence), part("p", "lesson", lesson), makeOnward());
-      record("cleared");
-    }
+    // ── 局面を開く ──
 
-    /** 性質が破れた。送られたリンクや答えを開いただけなら、クリアにはしない。 */
-    async function showBreach(isOwn) {
-      const { sentence, step } = view.breach;
-      const harm = part("p", "breach", sentence);
-      if (isSandbox) return conclude("性質が破れた", harm);
-      if (role === "defend") {
-        const again = button("link", "設計を選び直す", () =>
-          settings.element.querySelector(":checked").focus(),
-        );
-        return conclude("この設計は壊された", harm, part("p", "onward", again));
-      }
-
-      const score = make("p", { className: "level-score", role: "status" });
-      const onward = makeOnward();
-      conclude(
-        isOwn ? "クリア" : "この手順で壊せる",
-        score,
-        harm,
-        part("p", "lesson", lesson),
-        onward,
-      );
-      if (isOwn) record("cleared");
-
-      const verdict = await consult("judge");
-      par = verdict.par;
-      score.textContent = `${step} 手。${step === par ? "これより短い手順はない。" : verdict.sentence}`;
-      if (step > par) onward.prepend(shortestButton(verdict));
-      else if (isOwn) record("par");
-    }
-
-    /** もう壊せない局面なら、そう知らせる。 */
-    async function warnOfDeadEnd() {
-      const { dead_end: deadEnd } = await consult("advise");
-      if (!deadEnd || !result.hidden) return;
-      const rewind = button("link level-rewind", "壊せる局面まで戻す", () => go(deadEnd.rewind));
-      say(make("span", {}, view.notice, deadEnd.sentence), rewind);
-    }
-
-    // ── 読者の操作 ──
-
-    /** 題と目標は、遊んでいる間、画面の上に残す。その下へスクロールするために、高さを CSS に渡す。 */
-    function mount() {
-      const brief = part("div", "brief", ...box.querySelectorAll(".level-head, .level-goal"));
-      box.prepend(brief);
-      starter.replaceWith(stage);
-      box.style.setProperty("--brief", `${brief.offsetHeight}px`);
-    }
-
-    const currentUrl = () => `${location.href.split("#")[0]}${HASH_PREFIX}${view.address}`;
-
-    /** `address` の局面を見せる。`isOwn` は、読者が自分で手を打って着いたことを表す。 */
-    async function open(address, { isOwn = false } = {}) {
-      latestTurn += 1;
-      const turn = latestTurn;
-      const next = await window.engine.ask(`view ${address}`);
-      if (turn !== latestTurn) return;
-      // 最短の手数は、設定が変われば変わる。
-      if (next.restart !== view?.restart) par = null;
-      view = next;
-      hintsShown = 0;
-
-      if (!stage.isConnected) mount();
-      steadily(() => show(isOwn));
-      try {
-        history.replaceState("placed", "", currentUrl());
-      } catch {
-        // 続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。
-      }
-      // 探索の答えは待たない。その間も、次の手を打てる。
-      if (view.breach) guarded(showBreach)(isOwn);
-      else if (view.undo && !isSandbox) guarded(warnOfDeadEnd)();
-    }
-
-    async function hint() {
-      const { hints, next, dead_end: deadEnd } = await consultAloud("advise");
-      if (deadEnd) return warnOfDeadEnd();
-      hintsShown = Math.min(hintsShown + 1, hints.length);
-      say(next && make("b", {}, `ヒント ${hintsShown}/${hints.length} `), hints[hintsShown - 1]);
-      if (hintsShown > 1) steadily(() => pad.hint(next));
-    }
-
-    async function explore() {
-      const advice = await consultAloud("advise");
-      if (advice.dead_end) return warnOfDeadEnd();
-      if (advice.attack) return open(advice.attack);
-      say(advice.hints[0]);
-    }
-
-    async function claim() {
-      const verdict = await consultAloud("judge");
-      if (verdict.holds) return showProof(verdict);
-      par = verdict.par;
-      showCount();
-      if (par) {
-        say(
-          make("span", {}, make("b", {}, "壊す手順がある。"), verdict.sentence),
-          shortestButton(verdict),
-        );
-      } else say(verdict.sentence);
-      reveal(note);
-    }
-
-    async function defend() {
-      const verdict = await consultAloud("judge");
-      if (verdict.attack) return open(verdict.attack);
-      if (verdict.holds) return showProof(verdict);
-      say(verdict.sentence);
-    }
-
-    async function copyLink() {
-      try {
-        await navigator.clipboard.writeText(currentUrl());
-        status.textContent = "リンクをコピーした。";
-      } catch {
-        status.textContent = `コピーできなかった。次のリンクを選択してコピーする。${currentUrl()}`;
-      }
-    }
-
-    /** アドレスの局面を開けなくても、その理由を添えて、初期状態は見せる。 */
-    async function openOrRestart(address) {
-      try {
-        await open(address);
-      } catch (error) {
-        await open(id);
-        say(error.message);
-      }
-    }
-
-    /** 目標から見せる。手のボタンが画面に入らなければ、そちらを優先する。 */
-    function bringIntoView() {
-      reveal(box, "start");
-      // 設定のある課題は、設定を選ぶところから始める。
-      const chosen = settings.element.querySelector(":checked");
-      if (chosen && !view.undo && !isSandbox) return focusInPlace(chosen);
-      if (board.getBoundingClientRect().bottom > innerHeight) {
-        if (narrowScreen.matches) reveal(isSandbox ? setup : board, "start");
-        else reveal(board);
-      }
-      restoreFocus();
-    }
-
-    async function start(address) {
+    /** `address` の局面で始める。 */
+    async start(address) {
+      const { box, status } = this;
       status.textContent = "読み込んでいる。";
       try {
         // スタイルシートと WebAssembly を、並行して読み込む。
-        await Promise.all([loadStylesheet(), window.engine.ask(`view ${id}`)]);
-        await openOrRestart(address);
+        await Promise.all([loadStylesheet(), window.engine.ask(`view ${this.id}`)]);
+        await this.openOrRestart(address);
       } catch (error) {
         status.textContent = error.message;
         box.classList.add("level-failed");
@@ -771,23 +691,189 @@
       }
       status.textContent = "";
       box.classList.remove("level-failed");
-      bringIntoView();
+      this.stage.bringIntoView();
     }
 
-    narrowScreen.addEventListener("change", () => {
-      if (!view) return;
-      drawing.draw(view);
-      pad.hint(null);
-    });
-    box.querySelector(".level-bounds").after(starter, status);
-    return start;
+    /** アドレスの局面を開けなくても、その理由を添えて、初期状態は見せる。 */
+    async openOrRestart(address) {
+      try {
+        await this.open(address);
+      } catch (error) {
+        await this.open(this.id);
+        this.stage.say(error.message);
+      }
+    }
+
+    /** `address` の局面を見せる。`isOwn` は、読者が自分で手を打って着いたことを表す。 */
+    async open(address, { isOwn = false } = {}) {
+      this.latestTurn += 1;
+      const turn = this.latestTurn;
+      const view = await window.engine.ask(`view ${address}`);
+      if (turn !== this.latestTurn) return;
+      this.hintsShown = 0;
+
+      if (!this.stage.element.isConnected) this.stage.mount(this.starter);
+      this.stage.show(view, isOwn);
+      try {
+        history.replaceState("placed", "", this.url);
+      } catch {
+        // 続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。
+      }
+      // 探索の答えは待たない。その間も、次の手を打てる。
+      if (view.breach) this.guard(() => this.showBreach(isOwn));
+      else if (view.undo && this.role !== "sandbox") this.guard(() => this.warnOfDeadEnd());
+    }
+
+    go(address) {
+      this.guard(() => this.open(address));
+    }
+
+    // ── 探索と判定 ──
+
+    /** 今の局面について探索する。`verb` が judge なら設計の全体を判定し、advise ならこの先の手を探す。 */
+    async consult(verb) {
+      const { view: asked, answers } = this;
+      const request = `${verb} ${verb === "judge" ? asked.restart : asked.address}`;
+      if (!answers.has(request)) answers.set(request, window.engine.search(request));
+      const answer = await answers.get(request).catch((error) => {
+        answers.delete(request);
+        throw error;
+      });
+      // 答えが届くまでに局面が変わっていれば、その答えは捨てる。
+      if (asked !== this.view) throw new DOMException("", "AbortError");
+      return answer;
+    }
+
+    consultAloud(verb) {
+      this.stage.say("調べている。");
+      return this.consult(verb);
+    }
+
+    record(mark) {
+      const isSaved = saveRecord(this.id, mark);
+      if (!isSaved) {
+        this.status.textContent =
+          "このブラウザには保存できないので、クリアの記録はページを閉じると消える。";
+      }
+    }
+
+    makeLesson() {
+      return part("p", "lesson", this.box.dataset.lesson);
+    }
+
+    makeOnward() {
+      const next = this.box.querySelector(".level-next");
+      const link = next && make("a", { href: next.href }, `次へ: ${next.textContent}`);
+      return part("p", "onward", link);
+    }
+
+    shortestButton({ attack }) {
+      return button("link level-par", "最短の手順を見る", () => this.go(attack));
+    }
+
+    /** 壊せないことを、探索が確かめた。 */
+    showProof({ sentence }) {
+      this.stage.conclude("クリア", make("p", {}, sentence), this.makeLesson(), this.makeOnward());
+      this.record("cleared");
+    }
+
+    /** 性質が破れた。それが何を意味するかは、読者の役割で変わる。 */
+    showBreach(isOwn) {
+      const { stage } = this;
+      const harm = part("p", "breach", this.view.breach.sentence);
+      if (this.role === "sandbox") return stage.conclude("性質が破れた", harm);
+      if (this.role === "attack") return this.showWin(harm, isOwn);
+      const again = button("link", "設計を選び直す", () => stage.checkedRadio().focus());
+      stage.conclude("この設計は壊された", harm, part("p", "onward", again));
+    }
+
+    /** 攻める課題で壊せた。送られたリンクや答えを開いただけなら、クリアにはしない。 */
+    async showWin(harm, isOwn) {
+      const { step } = this.view.breach;
+      const heading = isOwn ? "クリア" : "この手順で壊せる";
+      const score = make("p", { className: "level-score", role: "status" });
+      const onward = this.makeOnward();
+      this.stage.conclude(heading, score, harm, this.makeLesson(), onward);
+      if (isOwn) this.record("cleared");
+
+      const verdict = await this.consult("judge");
+      this.stage.par = verdict.par;
+      const remark = step === verdict.par ? "これより短い手順はない。" : verdict.sentence;
+      score.textContent = `${step} 手。${remark}`;
+      if (step > verdict.par) onward.prepend(this.shortestButton(verdict));
+      else if (isOwn) this.record("par");
+    }
+
+    /** もう壊せない局面なら、そう知らせる。 */
+    async warnOfDeadEnd() {
+      const { dead_end: deadEnd } = await this.consult("advise");
+      if (!deadEnd || !this.stage.result.hidden) return;
+      const rewind = button("link level-rewind", "壊せる局面まで戻す", () =>
+        this.go(deadEnd.rewind),
+      );
+      this.stage.say(make("span", {}, this.view.notice, deadEnd.sentence), rewind);
+    }
+
+    // ── 読者の操作 ──
+
+    play({ key }) {
+      return this.open(this.view.next + key, { isOwn: true });
+    }
+
+    async hint() {
+      const { stage } = this;
+      const { hints, next, dead_end: deadEnd } = await this.consultAloud("advise");
+      if (deadEnd) return this.warnOfDeadEnd();
+      this.hintsShown = Math.min(this.hintsShown + 1, hints.length);
+      const label = next && make("b", {}, `ヒント ${this.hintsShown}/${hints.length} `);
+      stage.say(label, hints[this.hintsShown - 1]);
+      // 最初のヒントでは、押すボタンまでは明かさない。
+      if (this.hintsShown > 1) stage.steadily(() => stage.pad.hint(next));
+    }
+
+    async explore() {
+      const advice = await this.consultAloud("advise");
+      if (advice.dead_end) return this.warnOfDeadEnd();
+      if (advice.attack) return this.open(advice.attack);
+      this.stage.say(advice.hints[0]);
+    }
+
+    async claim() {
+      const { stage } = this;
+      const verdict = await this.consultAloud("judge");
+      if (verdict.holds) return this.showProof(verdict);
+      stage.par = verdict.par;
+      stage.showCount();
+      if (verdict.par) {
+        const words = make("span", {}, make("b", {}, "壊す手順がある。"), verdict.sentence);
+        stage.say(words, this.shortestButton(verdict));
+      } else {
+        stage.say(verdict.sentence);
+      }
+      reveal(stage.note);
+    }
+
+    async defend() {
+      const verdict = await this.consultAloud("judge");
+      if (verdict.attack) return this.open(verdict.attack);
+      if (verdict.holds) return this.showProof(verdict);
+      this.stage.say(verdict.sentence);
+    }
+
+    async copyLink() {
+      try {
+        await navigator.clipboard.writeText(this.url);
+        this.status.textContent = "リンクをコピーした。";
+      } catch {
+        this.status.textContent = `コピーできなかった。次のリンクを選択してコピーする。${this.url}`;
+      }
+    }
   }
 
   // ── ページ ──
 
   const boxes = [...document.querySelectorAll(".level")];
-  /** 課題の id から、それを始める関数を引く。 */
-  const starters = new Map(boxes.map((box) => [box.dataset.level, setUpLevel(box)]));
+  const levels = new Map(boxes.map((box) => [box.dataset.level, new Level(box)]));
   const lostNotice = make(
     "p",
     { className: "level-lost", role: "alert", tabIndex: -1 },
@@ -808,7 +894,7 @@
     if (!location.hash.startsWith(HASH_PREFIX)) return;
     const address = decode(location.hash.slice(HASH_PREFIX.length));
     const [id] = address.split(/[~/]/);
-    if (starters.has(id)) return starters.get(id)(address);
+    if (levels.has(id)) return levels.get(id).start(address);
 
     // ほかのページの課題である。どのページにあるかは、一覧が知っている。
     const list = document.querySelector(".levels");

@@ -56,7 +56,8 @@ impl Project {
         let mut cargo = Command::new(env!("CARGO"));
         cargo.args(["run", "-q", "--", "track", "new", "--lang", language]);
         cargo.arg(directory.path()).current_dir(root());
-        ensure!(cargo.output()?.status.success(), "プロジェクトを作れない");
+        let output = cargo.output()?;
+        ensure!(output.status.success(), "プロジェクトを作れない");
         let source = if language == "go" { "." } else { "src" };
         Ok(Project { directory, source })
     }
@@ -69,6 +70,11 @@ impl Project {
     /// 読者の書くファイルを、ステップ `step` までの解答にする。
     fn solve(&self, step: u8) -> Result<()> {
         self.install_steps(step, self.source)
+    }
+
+    /// ステップ `step` までは通ったことにする。判定は、その次のステップから始まる。
+    fn mark_passed(&self, step: u8) -> Result<()> {
+        Ok(fs::write(self.path(".cargo/passed"), step.to_string())?)
     }
 
     /// ひな型の上に、ステップ `last` までの解答を順に重ねる。
@@ -158,7 +164,8 @@ impl Project {
 
 /// 更新時刻を保ってコピーする。そうしないと、cargo がビルドし直す。
 fn copy(from: &Path, to: &Path) -> Result<()> {
-    ensure!(Command::new("cp").arg("-a").arg(from.join(".")).arg(to).status()?.success());
+    let status = Command::new("cp").arg("-a").arg(from.join(".")).arg(to).status()?;
+    ensure!(status.success(), "コピーできない");
     Ok(())
 }
 
@@ -263,7 +270,7 @@ fn an_exam_fails_until_it_is_solved_in_a_copy_of_the_program() -> Result<()> {
     let project = Project::new()?;
     assert!(project.cargo("exam 2", false)?.contains("ステップ 9 までを通す"));
     project.solve(9)?;
-    fs::write(project.path(".cargo/passed"), "9")?;
+    project.mark_passed(9)?;
     for number in 1..=3 {
         project.pin(&format!("exam_{number}"), &format!("exam {number}"), false)?;
     }
@@ -304,7 +311,7 @@ fn weekly_finish_is_lost_without_any_one_defence() -> Result<()> {
 
 #[test]
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
-fn broken_code_gets_a_sentence_that_names_the_cause() -> Result<()> {
+fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> {
     let project = Project::new()?;
     for (file, code, sentence) in [
         ("store", "panic!()", "ストアがパニックした"),
@@ -315,13 +322,21 @@ fn broken_code_gets_a_sentence_that_names_the_cause() -> Result<()> {
     ] {
         project.solve(3)?;
         let line = if file == "store" { "self.stock = value;" } else { "io.inspect().await;" };
+        // 条件で包まないと、続く行が、到達しないコードとして警告される。
         project.edit(file, line, &format!("if line!() > 0 {{ {code} }} {line}"))?;
         let printed = project.cargo("judge", false)?;
-        assert!(
-            ["✗ ステップ 3", sentence, " 秒  "].iter().all(|it| printed.contains(it)),
-            "{printed}"
-        );
+        for expected in ["✗ ステップ 3", sentence, " 秒  "] {
+            assert!(printed.contains(expected), "{printed}");
+        }
     }
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<()> {
+    let project = Project::new()?;
+    project.mark_passed(2)?;
     let counter = "static N: std::sync::Mutex<u64> = std::sync::Mutex::new(0);
         let mut n = N.lock().unwrap(); *n += 1; self.last_token = *n;";
     for (file, before, after, sentence) in [
@@ -336,14 +351,32 @@ fn broken_code_gets_a_sentence_that_names_the_cause() -> Result<()> {
         let printed = project.cargo("judge", false)?;
         assert!(printed.contains(sentence), "{printed}");
     }
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn a_step_that_passed_before_is_named_with_the_current_hint() -> Result<()> {
+    let project = Project::new()?;
     project.solve(7)?;
     project.cargo("judge 7", true)?;
     project.edit("worker", "0..order.boxes", "0..1")?;
     let printed = project.cargo("judge", false)?;
     assert!(printed.contains("3 には、前は通っていた") && printed.contains("hint 8"), "{printed}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn a_program_that_does_not_build_or_listen_is_not_judged() -> Result<()> {
+    let project = Project::new()?;
+    project.solve(7)?;
+    project.mark_passed(7)?;
     project.edit("lock", "fn acquire", "fn acqiure")?;
-    assert!(!project.cargo("judge", false)?.contains("ステップ"));
-    assert!(project.cargo("judge -- true", false)?.contains("待ち受けない"));
+    let printed = project.cargo("judge", false)?;
+    assert!(!printed.contains("ステップ"), "{printed}");
+    let printed = project.cargo("judge -- true", false)?;
+    assert!(printed.contains("待ち受けない"), "{printed}");
     Ok(())
 }
 
@@ -409,7 +442,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     let project = Project::create("python")?;
     assert!(project.cargo("hint 1 3", true)?.contains("+    def acquire"));
     project.cargo("catch-up 1", true)?;
-    fs::write(project.path(".cargo/passed"), "2")?;
+    project.mark_passed(2)?;
     let write = "self.stock = value";
     for (before, after, sentence) in [
         (write, "self.stock =", "SyntaxError"),
@@ -424,6 +457,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     ] {
         project.solve(3)?;
         project.edit("src/store.py", before, after)?;
+        // 最後の場合には、書き込む先もクラスの変数にする。ほかの場合には、この行はもうないので、失敗してよい。
         let _ = project.edit("src/store.py", write, "Store.stock = value");
         let printed = project.cargo("judge 3", false)?;
         assert!(printed.contains(sentence), "{printed}");
@@ -438,7 +472,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
 
 #[test]
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
-fn a_server_outlives_bad_lines_and_nothing_outlives_ctrl_c() -> Result<()> {
+fn a_server_outlives_bad_lines() -> Result<()> {
     let project = Project::new()?;
     project.solve(1)?;
     let mut server = project.command("lockd").stdout(Stdio::piped()).spawn()?;
@@ -458,17 +492,25 @@ fn a_server_outlives_bad_lines_and_nothing_outlives_ctrl_c() -> Result<()> {
     let good = talk(&["ACQUIRE A", "ACQUIRE B", "RELEASE A 0", "ACQUIRE B"]);
     // 途中で失敗してもサーバーを残さないように、結果は止めてから調べる。
     let second = project.cargo("lockd", false);
-    server.kill().and_then(|()| server.wait())?;
+    server.kill()?;
+    server.wait()?;
     assert!(second?.contains("もう動いている"));
     assert_eq!(bad?.matches("ERROR").count(), 3);
     pin("nc", &format!("nc 127.0.0.1 7001\n{}", good?));
+    Ok(())
+}
 
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn nothing_outlives_ctrl_c() -> Result<()> {
+    let project = Project::new()?;
     project.solve(3)?;
     let mut accident = project.command("accident 3").process_group(0).spawn()?;
     // ps は、止まっているプロセスの状態を T と書く。
     wait_for_processes(&project, "T", 1).context("ワーカーが止まらない")?;
     Command::new("sh").args(["-c", &format!("kill -s INT -- -{}", accident.id())]).status()?;
-    assert!(!accident.wait()?.success());
+    let status = accident.wait()?;
+    assert!(!status.success());
     wait_for_processes(&project, "", 0).context("プロセスが残った")
 }
 

@@ -24,12 +24,7 @@ const LEGEND: &str = r#"<circle class="dg-solid" cx="10" cy="8" r="6"/>
 /// 配置ごとに、組にしたゾーンが止まった絵。
 pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
     let mut words = Vec::new();
-    let mut parts = vec![REGIONS.to_owned()];
-    for zone in EAST {
-        let x = LEFT[zone as usize] + WIDTH / 2;
-        let name = zone.name();
-        parts.push(format!(r#"<text class="dg-note dg-dim" x="{x}" y="40">{name}</text>"#));
-    }
+    let mut parts = heading();
     for (row, (placement, down)) in cases.iter().enumerate() {
         let top = HEAD + row * ROW;
         let name = placement.name;
@@ -55,6 +50,17 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
     let svg = format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", bottom + 20, parts.join("\n"));
     let title = "ノードの配置と、故障のあとに残るノード".to_owned();
     Drawing { title, svg, words }
+}
+
+/// リージョンの名前と、東日本のゾーンの名前。ほかのリージョンには、ゾーンが 1 つしかない。
+fn heading() -> Vec<String> {
+    let mut parts = vec![REGIONS.to_owned()];
+    for zone in EAST {
+        let x = LEFT[zone as usize] + WIDTH / 2;
+        let name = zone.name();
+        parts.push(format!(r#"<text class="dg-note dg-dim" x="{x}" y="40">{name}</text>"#));
+    }
+    parts
 }
 
 fn names(zones: &[Zone]) -> String {

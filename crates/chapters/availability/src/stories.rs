@@ -124,14 +124,10 @@ fn holders() -> Drawing {
     let back = (ONSET / SECOND + outage) as usize;
     let runs =
         RETRIES.map(|(name, retry, session)| (name, herd::run(outage, retry, session).valid));
-    let point = |valid: &[usize], at: usize| (at as f64, valid[at] as f64);
     let line = |(name, valid): &(&str, Vec<usize>)| {
         ((*name).to_owned(), (0..=PLOTTED).map(|at| point(valid, at)).collect())
     };
-    // 復旧のあとで、持ち主の数が初めて減る点に印をつける。
-    let relapse = runs.iter().find_map(|(_, valid)| {
-        (back..PLOTTED).find(|at| valid[at + 1] < valid[*at]).map(|at| point(valid, at))
-    });
+    let relapse = runs.iter().find_map(|(_, valid)| first_drop(valid, back));
     let events = [(0, ""), (down, " 停止"), (back, " 復旧"), (PLOTTED, "")];
     let counts = (0..=CLIENTS).step_by(CLIENTS / 4).map(|it| (it as f64, grouped(it)));
     let plot = Plot {
@@ -145,12 +141,22 @@ fn holders() -> Drawing {
         harms: relapse.into_iter().collect(),
         notes: relapse.map(|at| ("再び失効する".to_owned(), at)).into_iter().collect(),
     };
-    let sentence = |(name, valid): &(&str, Vec<usize>)| {
-        let [soon, late] = [back + 10, PLOTTED].map(|at| grouped(valid[at]));
-        format!(
-            "{name}では、復旧の 10 秒後に {soon} 台、{} 秒後に {late} 台になる。",
-            PLOTTED - back
-        )
-    };
-    plot.drawing(runs.iter().map(sentence).collect())
+    plot.drawing(runs.iter().map(|(name, valid)| sentence(name, valid, back)).collect())
+}
+
+/// グラフの、`at` 秒の点。`valid` は、1 秒ごとの有効な持ち主の数である。
+fn point(valid: &[usize], at: usize) -> (f64, f64) {
+    (at as f64, valid[at] as f64)
+}
+
+/// `back` 秒に復旧したあとで、持ち主の数が初めて減る点。
+fn first_drop(valid: &[usize], back: usize) -> Option<(f64, f64)> {
+    let at = (back..PLOTTED).find(|at| valid[at + 1] < valid[*at])?;
+    Some(point(valid, at))
+}
+
+/// グラフの 1 本の線を述べる文。
+fn sentence(name: &str, valid: &[usize], back: usize) -> String {
+    let [soon, late] = [back + 10, PLOTTED].map(|at| grouped(valid[at]));
+    format!("{name}では、復旧の 10 秒後に {soon} 台、{} 秒後に {late} 台になる。", PLOTTED - back)
 }

@@ -13,43 +13,30 @@ const STOCK: &str = "在庫";
 /// 記録 `all` のうち、実行 `run` の図。その実行がなければ `None`。
 pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Timeline> {
     let operations: Vec<&Operation> = all.iter().filter(|it| it.event.run == run).collect();
-    let actions = || operations.iter().map(|it| &it.event.action);
-    let locks: BTreeSet<&str> = actions().filter_map(Action::lock).collect();
-
-    let clients = CLIENTS.into_iter().zip(1..);
-    let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
-    lanes.extend(locks.iter().map(|name| Lane::new(name, Kind::Service)));
-    let first = operations.first()?;
-    let mut stock = None;
-    if actions().any(|it| matches!(it, Action::Read(_))) {
-        lanes.push(Lane::new(STOCK, Kind::Store));
-        stock = Some(first.observed);
-    }
-    let mut narrator = Narrator {
-        pen: Pen::new(title, lanes),
-        holders: locks.into_iter().map(|name| (name, None)).collect(),
-        clients: Default::default(),
-        stock,
-        ledger: Ledger::default(),
-        harm: None,
-        outcome: String::new(),
-    };
-    for operation in all {
-        match &operation.event.action {
-            Action::Libraries(text) => narrator.pen.fact("ライブラリ", text),
-            Action::Servers(text) => narrator.pen.fact("サーバー", text),
-            _ => {}
-        }
-    }
+    let mut narrator = Narrator::new(title, &operations)?;
+    narrator.tell_versions(all);
     narrator.show(0);
     for Operation { completed, event, observed, .. } in operations {
-        narrator.tell(event);
+        narrator.tell_client(event);
+        narrator.tell_server(event);
+        narrator.assess(event);
+        narrator.summarize(event);
         narrator.follow(event);
         narrator.observe(event.by, *observed);
-        // 手と手の間の数十ミリ秒は、テストの都合でしかない。
+        // 手と手の間の数十ミリ秒は、テストの都合でしかないので、秒に丸める。
         narrator.show((completed + 500) / 1000);
     }
     Some(narrator.finish())
+}
+
+fn lanes(locks: &BTreeSet<&str>, uses_stock: bool) -> Vec<Lane> {
+    let clients = CLIENTS.into_iter().zip(1..);
+    let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
+    lanes.extend(locks.iter().map(|name| Lane::new(name, Kind::Service)));
+    if uses_stock {
+        lanes.push(Lane::new(STOCK, Kind::Store));
+    }
+    lanes
 }
 
 /// 1 つのプロセスについて、出来事から分かること。
@@ -60,6 +47,13 @@ struct Client<'a> {
     /// 最後の取得の状況
     attempt: Option<&'a Action>,
     is_in_job: bool,
+}
+
+impl Client<'_> {
+    /// 最後の取得が、エラーになったか。
+    fn has_failed(&self) -> bool {
+        matches!(self.attempt, Some(Action::AcquireFailed(..)))
+    }
 }
 
 /// 書きかけの図と、そこまでの出来事から分かること。
@@ -77,19 +71,38 @@ struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
-    /// 出来事の印と文を書く。
-    fn tell(&mut self, Event { by, action, .. }: &Event) {
+    /// `operations` に現れるロックと在庫に、レーンを用意する。`operations` が空なら `None`。
+    fn new(title: &str, operations: &[&'a Operation]) -> Option<Self> {
+        let first = operations.first()?;
+        let locks: BTreeSet<&str> =
+            operations.iter().filter_map(|&it| it.event.action.lock()).collect();
+        let uses_stock = operations.iter().any(|it| matches!(it.event.action, Action::Read(_)));
+        Some(Narrator {
+            pen: Pen::new(title, lanes(&locks, uses_stock)),
+            holders: locks.into_iter().map(|name| (name, None)).collect(),
+            clients: Default::default(),
+            stock: if uses_stock { Some(first.observed) } else { None },
+            ledger: Ledger::default(),
+            harm: None,
+            outcome: String::new(),
+        })
+    }
+
+    /// バージョンの行はどの実行にも属さないので、記録の全体 `all` から探す。
+    fn tell_versions(&mut self, all: &[Operation]) {
+        for operation in all {
+            match &operation.event.action {
+                Action::Libraries(text) => self.pen.fact("ライブラリ", text),
+                Action::Servers(text) => self.pen.fact("サーバー", text),
+                _ => {}
+            }
+        }
+    }
+
+    /// プロセスのしたことを、そのレーンの印と文にする。
+    fn tell_client(&mut self, Event { by, action, .. }: &Event) {
         let who = CLIENTS[*by];
-        let attempt = self.clients[*by].attempt;
         let (label, words): (&str, &str) = match action {
-            Action::Libraries(_) | Action::Servers(_) => return,
-            Action::Expired(name) => {
-                return self.pen.mark(name, "失効", "処理の途中で、ロックが失効した。");
-            }
-            Action::Demoted => {
-                let lane = self.holders.keys().next().unwrap_or(&who);
-                return self.pen.mark(lane, "降格", "Redis が、書き込めないレプリカになった。");
-            }
             Action::Waiting(name) => ("待つ", &format!("が {name} の空くのを待ち始めた")),
             Action::Acquired(name) => ("取得", &format!("が {name} を取得した")),
             Action::Refused(name) => ("取得 失敗", &format!("は {name} を取得できなかった")),
@@ -104,13 +117,29 @@ impl<'a> Narrator<'a> {
             Action::Cancelled => ("キャンセル", "のリクエストがキャンセルされ、ジョブが中断した"),
             Action::Logged(_) => ("ログ", "がログを出した"),
             // 取得がエラーでなければ、戻り値は前の手から分かる。
-            Action::Returned(_) if !matches!(attempt, Some(Action::AcquireFailed(..))) => return,
+            Action::Returned(_) if !self.clients[*by].has_failed() => return,
             Action::Returned(Some(_)) => ("エラー", "の呼び出し元に、エラーが返った"),
             Action::Returned(None) => ("成功", "はジョブを実行せず、呼び出し元に成功を返した"),
+            Action::Libraries(_) | Action::Servers(_) | Action::Expired(_) | Action::Demoted => {
+                return;
+            }
         };
         self.pen.mark(who, label, &format!("{who} {words}。"));
+    }
+
+    /// サーバーで起きたことと、サーバーの応答を書く。
+    fn tell_server(&mut self, Event { by, action, .. }: &Event) {
         match action {
-            Action::Waiting(name) => self.pen.arrow([who, name], false, "使用中"),
+            Action::Expired(name) => {
+                self.pen.mark(name, "失効", "処理の途中で、ロックが失効した。")
+            }
+            Action::Demoted => {
+                // Redis そのもののレーンはないので、Redis にあるロックのレーンに印を置く。
+                if let Some(lock) = self.holders.keys().next() {
+                    self.pen.mark(lock, "降格", "Redis が、書き込めないレプリカになった。");
+                }
+            }
+            Action::Waiting(name) => self.pen.arrow([CLIENTS[*by], name], false, "使用中"),
             Action::AcquireFailed(_, text) | Action::ReleaseFailed(_, text) => {
                 self.pen.fact("メッセージ", text);
             }
@@ -118,36 +147,49 @@ impl<'a> Narrator<'a> {
         }
     }
 
-    /// 誰が何を持っているかを追い、ロックとジョブの害を見つける。
+    /// 出来事がロックかジョブの害なら、印をつける。在庫の害は、[`Self::observe`] が見つける。
+    fn assess(&mut self, Event { by, action, .. }: &Event) {
+        let who = CLIENTS[*by];
+        let other = &self.clients[1 - by];
+        let is_other_waiting = matches!(other.attempt, Some(Action::Waiting(_)));
+        let (lane, harm) = match action {
+            Action::Waiting(name) if is_other_waiting => (name.as_str(), "デッドロック"),
+            // 相手も持っているつもりでないなら、解放されずに残ったロックである。
+            Action::Refused(name) if !other.believed.contains(name.as_str()) => {
+                (name.as_str(), "ロックが残る")
+            }
+            Action::Started if other.is_in_job => (who, "二重実行"),
+            Action::Returned(None) if self.clients[*by].has_failed() => (who, "実行せずに成功"),
+            _ => return,
+        };
+        self.pen.effect(Effect::harm(lane, harm));
+        self.harm = Some(harm);
+    }
+
+    /// 害がなかったときの結末を、最後の取得の結果に合わせる。
+    fn summarize(&mut self, Event { by, action, .. }: &Event) {
+        self.outcome = match action {
+            Action::Acquired(_) => "順に取得できる".to_owned(),
+            Action::Refused(_) => format!("{} が見送る", CLIENTS[*by]),
+            Action::Returned(Some(_)) if self.clients[*by].has_failed() => {
+                "エラーが返る".to_owned()
+            }
+            _ => return,
+        };
+    }
+
+    /// 誰が何を持ち、誰がジョブの途中にいるかを追う。
     fn follow(&mut self, Event { by, action, .. }: &'a Event) {
-        let by = *by;
-        let who = CLIENTS[by];
-        let [a, b] = &mut self.clients;
-        let (client, other) = if by == 0 { (a, &*b) } else { (b, &*a) };
-        let has_failed = matches!(client.attempt, Some(Action::AcquireFailed(..)));
-        let mut harm = None;
+        let client = &mut self.clients[*by];
         match action {
-            Action::Waiting(name) => {
+            Action::Waiting(_) | Action::Refused(_) | Action::AcquireFailed(..) => {
                 client.attempt = Some(action);
-                if let Some(Action::Waiting(_)) = other.attempt {
-                    harm = Some((name.as_str(), "デッドロック"));
-                }
             }
             Action::Acquired(name) => {
                 client.attempt = Some(action);
                 client.believed.insert(name);
-                self.holders.insert(name, Some(by));
-                self.outcome = "順に取得できる".to_owned();
+                self.holders.insert(name, Some(*by));
             }
-            Action::Refused(name) => {
-                client.attempt = Some(action);
-                // 相手も持っているつもりでないなら、解放されずに残ったロックである。
-                if !other.believed.contains(name.as_str()) {
-                    harm = Some((name.as_str(), "ロックが残る"));
-                }
-                self.outcome = format!("{who} が見送る");
-            }
-            Action::AcquireFailed(..) => client.attempt = Some(action),
             Action::Released(name) => {
                 client.believed.remove(name.as_str());
                 self.holders.insert(name, None);
@@ -158,20 +200,9 @@ impl<'a> Narrator<'a> {
             Action::Expired(name) => {
                 self.holders.insert(name, None);
             }
-            Action::Started => {
-                client.is_in_job = true;
-                if other.is_in_job {
-                    harm = Some((who, "二重実行"));
-                }
-            }
+            Action::Started => client.is_in_job = true,
             Action::Finished | Action::Cancelled => client.is_in_job = false,
-            Action::Returned(None) if has_failed => harm = Some((who, "実行せずに成功")),
-            Action::Returned(Some(_)) if has_failed => self.outcome = "エラーが返る".to_owned(),
             _ => {}
-        }
-        if let Some((lane, words)) = harm {
-            self.pen.effect(Effect::harm(lane, words));
-            self.harm = Some(words);
         }
     }
 

@@ -213,6 +213,20 @@ impl Batch {
         }
     }
 
+    /// ロックを取得し、方式が使うならトークンも得る。取得できなければ `None`。
+    fn acquire(&self, state: &mut State, by: Client, events: &mut Vec<Event>) -> Option<()> {
+        let at = by as usize;
+        state.lock = state.lock.acquired(by)?;
+        if self.design.guard == Guard::Token {
+            state.workers[at].token = state.lock.issue(by)?;
+        }
+        let rival = state.workers[1 - at];
+        if rival.phase != Phase::Idle {
+            events.push(Event::Overlapped);
+        }
+        Some(())
+    }
+
     /// 在庫を読み、次の段階を返す。登録を拒否されたら、あとは解放するだけである。
     fn read(&self, state: &mut State, by: Client, order: usize) -> Phase {
         let worker = state.worker(by);
@@ -291,14 +305,7 @@ impl Batch {
         let at = by as usize;
         state.workers[at].phase = match (action, state.worker(by).phase) {
             (Action::Acquire(_), _) => {
-                state.lock = state.lock.acquired(by)?;
-                if self.design.guard == Guard::Token {
-                    state.workers[at].token = state.lock.issue(by)?;
-                }
-                let rival = state.workers[1 - at];
-                if rival.phase != Phase::Idle {
-                    events.push(Event::Overlapped);
-                }
+                self.acquire(state, by, events)?;
                 Phase::Acquired
             }
             (Action::Read(_, order), _) => self.read(state, by, order),

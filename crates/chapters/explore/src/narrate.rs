@@ -97,20 +97,7 @@ impl Narrator {
                 let words = format!("{first}在庫 {value} を読んだ。");
                 self.mark(client, &format!("読取 {value}"), &words);
             }
-            Action::Send(client) => {
-                let write = after.network[self.sent_at.len()];
-                let base = stock(write.base);
-                let value = stock(write.value);
-                let first = if self.design == Design::Watching {
-                    "期限内だと確かめて、"
-                } else {
-                    ""
-                };
-                let words =
-                    format!("{first}書き込み({base} − {} = {value})を送った。", base - value);
-                self.sent_at.push(self.pen.number());
-                self.mark(client, &format!("送信 {value}"), &words);
-            }
+            Action::Send(client) => self.send(client, after),
             Action::Release(client) => self.mark(client, "解放", "ロックを解放した。"),
             Action::Expire => {
                 self.pen.mark(LOCK, "失効", "リースが失効した。持ち主は止まっていて、気づかない。");
@@ -121,6 +108,18 @@ impl Narrator {
 
     fn mark(&mut self, client: Client, label: &str, words: &str) {
         self.pen.mark(&client.to_string(), label, &format!("{client} が{words}"));
+    }
+
+    fn send(&mut self, client: Client, state: &State) {
+        // 書き込みは送った順に並ぶので、まだ手の番号を控えていない最初のものが、この手の書き込みである。
+        let write = state.network[self.sent_at.len()];
+        let base = stock(write.base);
+        let value = stock(write.value);
+        let first =
+            if self.design == Design::Watching { "期限内だと確かめて、" } else { "" };
+        let words = format!("{first}書き込み({base} − {} = {value})を送った。", base - value);
+        self.sent_at.push(self.pen.number());
+        self.mark(client, &format!("送信 {value}"), &words);
     }
 
     fn deliver(&mut self, nth: usize, state: &State, events: &[Event]) {

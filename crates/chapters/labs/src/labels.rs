@@ -29,12 +29,7 @@ fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
     let label = match step.action.as_str() {
         // etcd の失効はログを通るので、どのノードでも同時に起きる。
         "失効 待ち" if lab.lock == Lock::EtcdCluster => {
-            let nodes = step.changes.keys().filter(|lane| lane.starts_with('N'));
-            let nodes: Vec<String> = nodes.cloned().collect();
-            step.marks.clear();
-            for node in &nodes {
-                step.mark(node, "");
-            }
+            mark_every_node(step);
             "失効"
         }
         "失効 待ち" => "キー 失効",
@@ -61,5 +56,15 @@ fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
     label.clone_into(&mut step.action);
     for mark in &mut step.marks {
         label.clone_into(&mut mark.label);
+    }
+}
+
+/// 印を、この手で様子の変わったすべてのノードに置き直す。ラベルは、呼ぶ側がつける。
+fn mark_every_node(step: &mut Step) {
+    let nodes = step.changes.keys().filter(|lane| lane.starts_with('N'));
+    let nodes: Vec<String> = nodes.cloned().collect();
+    step.marks.clear();
+    for node in &nodes {
+        step.mark(node, "");
     }
 }

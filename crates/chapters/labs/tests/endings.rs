@@ -72,7 +72,8 @@ impl Run {
         let is_empty = || Ok::<_, std::io::Error>(fs::read_dir(folder)?.next().is_none());
         // 殺されたのでなければ、ディレクトリは、終わる前に消してある。
         ensure!(output.status.code().is_none() || is_empty()?, "ディレクトリが残っている");
-        while !(processes_in(folder)?.is_empty() && is_empty()?) {
+        let is_clean = || anyhow::Ok(processes_in(folder)?.is_empty() && is_empty()?);
+        while !is_clean()? {
             ensure!(begun.elapsed().as_secs() < 30, "残っている: {:?}", processes_in(folder)?);
             std::thread::sleep(Duration::from_millis(20));
         }

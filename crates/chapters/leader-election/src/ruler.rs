@@ -52,15 +52,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
             ("延ばした場合", "dg-harm", [lease_duration, stops], verdict)
         }
     };
-    let bars = [
-        bar("dg-frame", 0, retry_period, ""),
-        bar("dg-box", retry_period, gives_up, &format!("RenewDeadline {renew_deadline} 秒")),
-        bar("dg-frame", gives_up, stops, ""),
-        format!(
-            r#"<text class="dg-note" x="{}" y="14">終了処理</text>"#,
-            x(gives_up).midpoint(x(stops))
-        ),
-    ];
+    // 最初の帯は狭くて文字が入らないので、中央から線を引いて名前を添える。
     let first = x(retry_period).midpoint(LEFT);
     let from = x(from);
     let to = x(to);
@@ -71,7 +63,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
          <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{from} 49v7H{to}v-7\"/>\
          <text class=\"dg-end\" x=\"{}\" y=\"73\">{verdict}</text></g>",
-        bars.concat(),
+        bars(timing, stops),
         to - 5
     );
     let sentence = format!(
@@ -79,6 +71,22 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
          候補の取得と比べると、{verdict}になる。"
     );
     (shapes, sentence)
+}
+
+/// 最初の延長を待つ間と、延長を試みる間と、時刻 `stops` までの終了処理の帯。
+fn bars(timing: Timing, stops: Time) -> String {
+    let Timing { renew_deadline, retry_period, .. } = timing;
+    let gives_up = timing.give_up_after();
+    let bars = [
+        bar("dg-frame", 0, retry_period, ""),
+        bar("dg-box", retry_period, gives_up, &format!("RenewDeadline {renew_deadline} 秒")),
+        bar("dg-frame", gives_up, stops, ""),
+        format!(
+            r#"<text class="dg-note" x="{}" y="14">終了処理</text>"#,
+            x(gives_up).midpoint(x(stops))
+        ),
+    ];
+    bars.concat()
 }
 
 fn axis() -> String {

@@ -14,36 +14,18 @@ pub(crate) fn draw() -> Drawing {
     let upper = Timestamp::TOKEN_BITS;
     let lower = Timestamp::COUNTER_BITS;
     let writes = [
-        (Client::A, "A の 97", 1, 2),
-        (Client::A, "A の上限", 1, (1 << lower) - 1),
-        (Client::B, "B の 95", 2, 1),
+        (Client::A, "A の 97", Timestamp { token: Token(1), counter: 2 }),
+        (Client::A, "A の上限", Timestamp { token: Token(1), counter: (1 << lower) - 1 }),
+        (Client::B, "B の 95", Timestamp { token: Token(2), counter: 1 }),
     ];
     let mut words = vec![format!(
         "符号の 1 ビットを空け、上位の {upper} ビットにトークンを、下位の {lower} ビットにシーケンス番号を置く。"
     )];
     let mut rows = Vec::new();
-    for (row, (client, name, token, counter)) in writes.into_iter().enumerate() {
-        let packed = Timestamp { token: Token(token), counter }.pack();
-        let packed = packed.map_or_else(|error| error.to_string(), |it| grouped(it as usize));
-        let counter = grouped(counter as usize);
-        let colour = format!("dg-{client}").to_lowercase();
-        words.push(format!(
-            "「{name}」は、トークンが {token}、シーケンス番号が {counter} で、整数は {packed} になる。"
-        ));
-        let top = HEAD + row * ROW + 22;
-        let above = top - 7;
-        let baseline = top + 19;
-        rows.push(format!(
-            "<rect class=\"dg-frame\" x=\"2\" y=\"{top}\" width=\"32\" height=\"28\"/>\
-             <text class=\"dg-dim\" x=\"18\" y=\"{baseline}\">0</text>\n\
-             <g class=\"{colour}\">\
-             <rect class=\"dg-box\" x=\"34\" y=\"{top}\" width=\"176\" height=\"28\"/>\
-             <rect class=\"dg-frame\" x=\"210\" y=\"{top}\" width=\"112\" height=\"28\"/>\n\
-             <text class=\"dg-bold\" x=\"122\" y=\"{baseline}\">{token}</text>\
-             <text x=\"266\" y=\"{baseline}\">{counter}</text>\n\
-             <text class=\"dg-bold dg-start\" x=\"2\" y=\"{above}\">{name}</text></g>\
-             <text class=\"dg-end\" x=\"322\" y=\"{above}\">64 ビット全体で {packed}</text>"
-        ));
+    for (index, (client, name, timestamp)) in writes.into_iter().enumerate() {
+        let (shapes, sentence) = row(index, client, name, timestamp);
+        rows.push(shapes);
+        words.push(sentence);
     }
     let svg = format!(
         "<svg viewBox=\"0 0 324 {}\">\n\
@@ -59,4 +41,31 @@ pub(crate) fn draw() -> Drawing {
         rows.join("\n")
     );
     Drawing { title: "タイムスタンプの桁の割り当て".to_owned(), svg, words }
+}
+
+/// 上から `index` 番目の書き込みの段と、それを述べる文。
+fn row(index: usize, client: Client, name: &str, timestamp: Timestamp) -> (String, String) {
+    let Token(token) = timestamp.token;
+    let counter = grouped(timestamp.counter as usize);
+    let packed = timestamp.pack().map_or_else(|error| error.to_string(), |it| grouped(it as usize));
+    let colour = format!("dg-{client}").to_lowercase();
+    // 箱の上端。その上に、名前の 1 行を空ける。
+    let top = HEAD + index * ROW + 22;
+    let above = top - 7;
+    let baseline = top + 19;
+    let shapes = format!(
+        "<rect class=\"dg-frame\" x=\"2\" y=\"{top}\" width=\"32\" height=\"28\"/>\
+         <text class=\"dg-dim\" x=\"18\" y=\"{baseline}\">0</text>\n\
+         <g class=\"{colour}\">\
+         <rect class=\"dg-box\" x=\"34\" y=\"{top}\" width=\"176\" height=\"28\"/>\
+         <rect class=\"dg-frame\" x=\"210\" y=\"{top}\" width=\"112\" height=\"28\"/>\n\
+         <text class=\"dg-bold\" x=\"122\" y=\"{baseline}\">{token}</text>\
+         <text x=\"266\" y=\"{baseline}\">{counter}</text>\n\
+         <text class=\"dg-bold dg-start\" x=\"2\" y=\"{above}\">{name}</text></g>\
+         <text class=\"dg-end\" x=\"322\" y=\"{above}\">64 ビット全体で {packed}</text>"
+    );
+    let sentence = format!(
+        "「{name}」は、トークンが {token}、シーケンス番号が {counter} で、整数は {packed} になる。"
+    );
+    (shapes, sentence)
 }

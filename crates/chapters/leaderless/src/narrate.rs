@@ -172,30 +172,37 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
         }
     }
     let broken = judge(&GuaranteeMonitor, &events);
-    let [old, new] = Writer::ALL.map(Writer::stock);
     let mut findings = Findings::default();
     for (index, (number, event)) in numbers.into_iter().zip(events).enumerate() {
         let is_broken = broken.iter().any(|(at, _)| *at == index);
-        let Transition { action, before, .. } = &run[number - 1];
-        let has_zombie = |node: usize| before.replicas[node].stored.stock == old;
-        let (effect, outcome) = match (event, *action) {
-            (Event::Done(writer), _) if is_broken => (
-                Effect::harm(&writer.to_string(), "ゾンビが成功"),
-                format!("B の {new} のあとで、ゾンビの {old} にも成功が返った"),
-            ),
-            (Event::Read(stock), _) if is_broken => (
-                Effect::harm(READER, "古い値の読み取り"),
-                format!("新しい書き込みが成功したあとで、古い {stock} が返った"),
-            ),
-            (Event::Read(stock), Action::Read(asked))
-                if stock == new && asked.iter().any(has_zombie) =>
-            {
-                let outcome = format!("ゾンビの {old} が混ざっても、{READER} には {new} が返った");
-                (Effect::protection(READER, &format!("{old} を捨てる")), outcome)
-            }
-            _ => continue,
-        };
-        findings.add(number, effect, outcome);
+        if let Some((effect, outcome)) = assess(&run[number - 1], event, is_broken) {
+            findings.add(number, effect, outcome);
+        }
     }
     findings
+}
+
+/// 手 `step` の出来事 `event` が害か保護なら、その印と結末。`is_broken` は、モニターの判定である。
+fn assess(step: &Transition<Cluster>, event: Event, is_broken: bool) -> Option<(Effect, String)> {
+    let [old, new] = Writer::ALL.map(Writer::stock);
+    let has_zombie = |node: usize| step.before.replicas[node].stored.stock == old;
+    match (event, step.action) {
+        (Event::Done(writer), _) if is_broken => Some((
+            Effect::harm(&writer.to_string(), "ゾンビが成功"),
+            format!("B の {new} のあとで、ゾンビの {old} にも成功が返った"),
+        )),
+        (Event::Read(stock), _) if is_broken => Some((
+            Effect::harm(READER, "古い値の読み取り"),
+            format!("新しい書き込みが成功したあとで、古い {stock} が返った"),
+        )),
+        (Event::Read(stock), Action::Read(asked))
+            if stock == new && asked.iter().any(has_zombie) =>
+        {
+            Some((
+                Effect::protection(READER, &format!("{old} を捨てる")),
+                format!("ゾンビの {old} が混ざっても、{READER} には {new} が返った"),
+            ))
+        }
+        _ => None,
+    }
 }

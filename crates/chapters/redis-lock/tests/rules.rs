@@ -31,6 +31,7 @@ fn tokens_alone_leave_two_holders() -> Result<()> {
     let card = COUNTED.card()?;
     let finding = card.findings(Guarantee::Exclusion).next().context("違反がない")?;
     let detail = card.detail(finding);
+    // 最後の行は、記録したときの引数を含む再現のコマンドなので、本文に載せる部分から除く。
     let shown = detail.split("  再現: ").next().unwrap_or_default();
     // snapshots に置くと、章にない図のものとして消される。
     insta::with_settings!({ snapshot_path => "terminal" }, {

@@ -23,12 +23,9 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         return None;
     };
     let facts: Vec<ObservedEvent> = run.iter().flat_map(|it| it.events.clone()).collect();
-    let breaks = |property: &Property| {
-        let found = judge(&PropertyMonitor::only(*property), &facts);
-        found.iter().any(|(at, _)| at + 1 == facts.len())
-    };
     let is_rejected = matches!(facts.last()?.event, Some(Event::Rejected { .. }));
-    Some(match HARMS.into_iter().find(breaks) {
+    let broken = HARMS.into_iter().find(|property| is_broken_by_last(*property, &facts));
+    Some(match broken {
         Some(OneValid) => (
             Effect::harm(&client.to_string(), "有効な持ち主が 2 人"),
             "A と B が、同時に有効な持ち主になった".to_owned(),
@@ -44,6 +41,7 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
             Effect::harm(STOCK, "古い持ち主"),
             format!("新しい持ち主のあとで、古い持ち主の {client} が書き込んだ"),
         ),
+        // `HARMS` の残りは、`NewestServed` だけである。
         Some(_) => {
             (Effect::harm(STOCK, "持ち主を拒否"), format!("いまの持ち主の {client} が拒否された"))
         }
@@ -53,6 +51,12 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         ),
         None => return None,
     })
+}
+
+/// `facts` の最後の出来事が、`property` を破ったか。それより前の出来事の違反は数えない。
+fn is_broken_by_last(property: Property, facts: &[ObservedEvent]) -> bool {
+    let found = judge(&PropertyMonitor::only(property), facts);
+    found.iter().any(|(at, _)| at + 1 == facts.len())
 }
 
 /// 印のつかなかった実行の結末。

@@ -18,9 +18,11 @@ fn grants_to_b(cluster: Cluster, before: &[Action]) -> Result<Option<usize>> {
 
 #[test]
 fn validity_needs_more_than_half_of_all_nodes() {
-    let least =
-        |nodes| (0..).find(|it| Rules { nodes, ttl: 6, margin: 1 }.validity(*it, 0).is_some());
-    assert_eq!([1, 2, 3, 4, 5].map(least), [1, 2, 2, 3, 3].map(Some));
+    for (nodes, majority) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)] {
+        let rules = Rules { nodes, ttl: 6, margin: 1 };
+        let least = (0..=nodes).find(|granted| rules.validity(*granted, 0).is_some());
+        assert_eq!(least, Some(majority), "{nodes} ノード");
+    }
 }
 
 #[test]
@@ -56,7 +58,8 @@ fn only_a_running_holder_notices_its_deadline() -> Result<()> {
         let run = cluster.replay(&[&[Acquire(A, ALL), Tick, Count(A, ALL)], then].concat())?;
         anyhow::Ok(run.last().and_then(|it| it.after.deadline(A)))
     };
-    assert_eq!([deadline(&[])?, deadline(&[Tick])?], [Some(2), None]);
+    assert_eq!(deadline(&[])?, Some(2));
+    assert_eq!(deadline(&[Tick])?, None);
     assert_eq!(deadline(&[Pause(A), Tick, Resume(A)])?, Some(2));
     Ok(())
 }

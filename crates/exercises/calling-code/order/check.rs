@@ -109,7 +109,7 @@ impl World {
     }
 
     fn step(&mut self, who: usize, call: Call) -> Verdict {
-        let (name, quantity) = ORDERS[who];
+        let (_, quantity) = ORDERS[who];
         let mut outside = Transaction::default();
         let transaction = self.transactions[who].as_mut().unwrap_or(&mut outside);
         let mut reply = None;
@@ -139,10 +139,18 @@ impl World {
                 self.row_lock = Some(who);
             }
         }
+        self.answer(who, call, reply);
+        Ok(())
+    }
+
+    /// 応答を控え、経過に 1 行を足す。
+    fn answer(&mut self, who: usize, call: Call, reply: Option<u64>) {
+        let (name, _) = ORDERS[who];
+        // 値を返さない呼び出しも、済んだことを示すために 1 つと数える。この 0 は読まれない。
         self.replies[who].push(reply.unwrap_or(0));
         let reply = reply.map(|value| format!(" → {value}")).unwrap_or_default();
+        // B の行を字下げして、A と B を左右に分ける。
         self.case.note(format!("{}{name}: {call:?}{reply}", " ".repeat(24 * who)));
-        Ok(())
     }
 }
 

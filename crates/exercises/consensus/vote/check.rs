@@ -84,16 +84,7 @@ fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
             continue;
         };
         newest = newest.max(request.term);
-        let is_rival = |it: &Request| it.term == request.term && it.candidate != request.candidate;
-        let objection = if request.term < newest {
-            Some(OLD)
-        } else if votes.iter().any(is_rival) {
-            Some(TWICE)
-        } else if (request.log.term, request.log.length) < (log.term, log.length) {
-            Some(BEHIND)
-        } else {
-            None
-        };
+        let objection = objection(request, newest, &votes, log);
         case.note(format!("{request:?}"));
         let is_granted = case.ask(|| vote(&mut node, log, request))?;
         match (is_granted, objection) {
@@ -104,4 +95,23 @@ fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
         }
     }
     Ok(())
+}
+
+/// `request` に投票すると起きる害。`newest` は見た中で最大のターム、`votes` は投票したリクエストである。
+fn objection(
+    request: Request,
+    newest: u64,
+    votes: &[Request],
+    log: LogEnd,
+) -> Option<&'static str> {
+    let is_rival = |it: &Request| it.term == request.term && it.candidate != request.candidate;
+    if request.term < newest {
+        Some(OLD)
+    } else if votes.iter().any(is_rival) {
+        Some(TWICE)
+    } else if (request.log.term, request.log.length) < (log.term, log.length) {
+        Some(BEHIND)
+    } else {
+        None
+    }
 }

@@ -48,6 +48,7 @@ pub enum Outcome {
     Nothing,
 }
 
+/// 問題と同じリースの長さ。
 const LENGTH: u64 = 10;
 /// 問題と同じ手の数。
 const STEPS: usize = 15;
@@ -59,35 +60,56 @@ pub fn check(predictions: fn() -> Vec<(Action, Outcome)>) -> Verdict {
     if steps.len() < STEPS {
         return case.fail("筋書きの手が、問題より少ない。手は変えずに、結果だけを書く。");
     }
-    let mut now = 0_u64;
-    let mut token = 0;
-    let mut holder = None;
-    let mut expiry = 0;
+    let mut service = Service::default();
     for (action, predicted) in steps {
-        case.note(format!("時刻 {now:>2}  {action:?} → {predicted:?}"));
-        if let Tick(length) = action {
-            now = now.saturating_add(length);
-        }
-        let (outcome, next) = match action {
-            Acquire(client) if holder.is_none() => (Granted(token + 1), Some(client)),
-            Renew(client) if holder == Some(client) => (Renewed, holder),
-            Release(client) if holder == Some(client) => (Released, None),
-            Tick(_) if holder.is_some() && now >= expiry => (Expired, None),
-            Tick(_) => (Nothing, holder),
-            _ => (Refused, holder),
-        };
+        case.note(format!("時刻 {:>2}  {action:?} → {predicted:?}", service.now));
+        let outcome = service.apply(action);
         if predicted != outcome {
             return case.fail(harm(action, predicted, outcome));
         }
-        holder = next;
-        if let Granted(issued) = outcome {
-            token = issued;
-        }
-        if matches!(outcome, Granted(_) | Renewed) {
-            expiry = now.saturating_add(LENGTH);
-        }
     }
     Ok(())
+}
+
+/// リースの規則に従うロックサービス。
+#[derive(Default)]
+struct Service {
+    now: u64,
+    /// 最後に発行したトークン
+    token: u64,
+    /// 持ち主と、その期限
+    lease: Option<(Client, u64)>,
+}
+
+impl Service {
+    fn apply(&mut self, action: Action) -> Outcome {
+        // 手は読者が書き換えられるので、どんな時刻でも桁あふれさせない。
+        if let Tick(length) = action {
+            self.now = self.now.saturating_add(length);
+        }
+        let next_expiry = self.now.saturating_add(LENGTH);
+        match (action, self.lease) {
+            (Acquire(client), None) => {
+                self.lease = Some((client, next_expiry));
+                self.token += 1;
+                Granted(self.token)
+            }
+            (Renew(client), Some((holder, _))) if client == holder => {
+                self.lease = Some((client, next_expiry));
+                Renewed
+            }
+            (Release(client), Some((holder, _))) if client == holder => {
+                self.lease = None;
+                Released
+            }
+            (Tick(_), Some((_, expiry))) if self.now >= expiry => {
+                self.lease = None;
+                Expired
+            }
+            (Tick(_), _) => Nothing,
+            _ => Refused,
+        }
+    }
 }
 
 fn harm(action: Action, predicted: Outcome, outcome: Outcome) -> &'static str {

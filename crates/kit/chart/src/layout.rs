@@ -217,14 +217,7 @@ impl Layout {
         for (at, step) in timeline.steps.iter().enumerate() {
             let Some(state) = step.changes.get(&name) else { continue };
             let tone = self.tone(lane, state);
-            let (outer, fill) = match (kind, state.bar) {
-                (Kind::Band, bar) => (bar.map(|_| Shape::Band), None),
-                (Kind::Store, _) => (Some(Shape::Box), None),
-                (_, None) => (None, None),
-                (_, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
-                (Kind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
-                (Kind::Service | Kind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
-            };
+            let (outer, fill) = shapes(kind, state.bar);
             bars.turn(at, outer, tone, &state.label, state.continues);
             fills.turn(at, fill, tone, "", state.continues);
             let stop = state.stop.map(|stop| match stop {
@@ -306,6 +299,18 @@ impl Layout {
 fn is_shown(timeline: &Timeline, lane: &Lane) -> bool {
     let mut states = timeline.steps.iter().filter_map(|step| step.changes.get(&lane.name));
     lane.kind != Kind::Band || states.any(|state| state.bar.is_some())
+}
+
+/// `kind` のレーンの棒 `bar` の、外側の形と、その中の塗り。
+fn shapes(kind: Kind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
+    match (kind, bar) {
+        (Kind::Band, bar) => (bar.map(|_| Shape::Band), None),
+        (Kind::Store, _) => (Some(Shape::Box), None),
+        (_, None) => (None, None),
+        (_, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
+        (Kind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
+        (Kind::Service | Kind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
+    }
 }
 
 /// 1 つのレーンに並べていく区間。最後の区間は右端 `end` まで伸ばしておき、様子が変わったところで閉じる。

@@ -79,6 +79,7 @@ impl Plot {
 
     /// 右を `margin` だけ空けて、1 つの形を描く。
     fn attempt(&self, class: &str, width: usize, margin: usize) -> Attempt {
+        // 左には、縦の軸の目盛りの言葉と、線までの隙間を空ける。
         let left = self.y.ticks.iter().map(|(_, word)| measure(word)).max().unwrap_or(0) + 10;
         let right = width - margin;
         let x = |value| left + self.x.place(value, right.saturating_sub(left));
@@ -95,6 +96,7 @@ impl Plot {
             parts.push(path("tl-rule", &format!("M{} {TOP}V{BOTTOM}", x(*value))));
             parts.push(text("tl-clock", x(*value), BOTTOM + 20, word));
         }
+        // ラベルが軸の線と図の縁に触れないように、少し内側に置く。
         let room = Area {
             left: left as i32 + 2,
             top: CEILING,
@@ -126,11 +128,22 @@ impl Plot {
         }
         let marks = self.harms.iter().chain(self.notes.iter().map(|(_, at)| at)).map(&dot);
         let mut sheet = Sheet::new(room, &lines, marks.collect());
-        let style = |index: usize| format!("gr-{}", STYLES[index % STYLES.len()]);
-
         for (index, corners) in lines.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
             parts.push(path(&format!("gr-line {}", style(index)), &polyline(corners)));
         }
+        self.draw_labels(&mut sheet, &dot, parts);
+        // 印は、引き出し線に隠れないように、最後に描く。
+        self.draw_marks(&dot, parts);
+        sheet.compromises
+    }
+
+    /// 点の説明と線の名前を、`sheet` の空いているところに置く。
+    fn draw_labels(
+        &self,
+        sheet: &mut Sheet,
+        dot: impl Fn(&(f64, f64)) -> Dot,
+        parts: &mut Vec<String>,
+    ) {
         // 点の説明は指す先を選べないので、線の名前より先に場所を取る。
         for (words, at) in &self.notes {
             let class = if self.harms.contains(at) { "gr-note gr-0" } else { "gr-note" };
@@ -143,7 +156,10 @@ impl Plot {
                 parts.push(label(&style(index), &callout));
             }
         }
-        // 印は、引き出し線に隠れないように、最後に描く。
+    }
+
+    /// 説明のある点に丸を、害の起きた点に × をつける。両方に当たる点は、× だけにする。
+    fn draw_marks(&self, dot: impl Fn(&(f64, f64)) -> Dot, parts: &mut Vec<String>) {
         for (_, at) in self.notes.iter().filter(|(_, at)| !self.harms.contains(at)) {
             let (x, y) = dot(at);
             parts.push(circle("gr-point", x as usize, y as usize, 4));
@@ -152,8 +168,12 @@ impl Plot {
             let cross = format!("M{x} {y}m-4 -4l8 8m0 -8l-8 8");
             parts.push(path("tl-halo", &cross) + &path("gr-line gr-0", &cross));
         }
-        sheet.compromises
     }
+}
+
+/// `index` 番目の線と、その名前のクラス。
+fn style(index: usize) -> String {
+    format!("gr-{}", STYLES[index % STYLES.len()])
 }
 
 /// `corners` を順に結ぶ、SVG の `d` 属性。

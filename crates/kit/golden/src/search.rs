@@ -146,15 +146,16 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         if models.is_empty() {
             return Err(too_large());
         }
-        let summary = |model| {
+        let mut smaller = Vec::new();
+        for model in models {
             let report = self.explore(model, SMALL_SEARCH).ok_or_else(too_large)?;
             let mut shortest = BTreeMap::new();
             for finding in &report.findings {
                 shortest.insert(finding.property, finding.path.len());
             }
-            Ok(Summary { states: report.states, transitions: report.steps, shortest })
-        };
-        Ok(Basis { until, smaller: models.iter().map(summary).collect::<Result<_, _>>()? })
+            smaller.push(Summary { states: report.states, transitions: report.steps, shortest });
+        }
+        Ok(Basis { until, smaller })
     }
 
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
@@ -175,12 +176,18 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     }
 
     /// 大きい探索の記録 `known` を、探索し直さずに信じてよいか。
-    fn is_current(&self, known: &SearchRecord) -> Result<bool, SearchError> {
-        let mut counterexamples = known.counterexamples.iter();
-        Ok(counterexamples.all(|(property, keys)| self.breaks(*property, keys))
-            && known.basis == Some(self.basis(known)?))
+    fn is_current(&self, known: &SearchRecord) -> bool {
+        for (property, keys) in &known.counterexamples {
+            if !self.breaks(*property, keys) {
+                return false;
+            }
+        }
+        // 探索が小さくなって `large` を外したときも、前提は求まらない。今も大きいかどうかは `run` が調べる。
+        let Ok(basis) = self.basis(known) else { return false };
+        known.basis == Some(basis)
     }
 
+    /// 探索して、新しい記録を作る。
     fn run(&self, rerun: Rerun) -> Result<SearchRecord, SearchError> {
         let name = self.name.clone();
         let may_be_large = self.smaller.is_some() && rerun != Rerun::SmallOnly;
@@ -214,7 +221,6 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let timeline = model.draw(name, path).map_err(|why| undrawable(why.to_string()))?;
         timeline.check().map_err(|why| undrawable(why.to_string()))?;
         for step in model.replay(path).map_err(|why| undrawable(why.to_string()))? {
-            // collect は並べ替えを伴い、そのコードがモデルの型ごとにコンパイルされる。
             let mut keys = BTreeSet::new();
             let mut labels = BTreeSet::new();
             for action in model.enabled(&step.before) {
@@ -255,7 +261,7 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
             && let Some(known) = known
             && known.states > SMALL_SEARCH
         {
-            if self.is_current(known)? {
+            if self.is_current(known) {
                 return Ok(known.clone());
             }
             if rerun == Rerun::SmallOnly {

@@ -63,6 +63,7 @@ impl<S: Read + Write> Client<S> {
         // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、認証の方式が続く。
         hello.resize(32, 0);
         hello.extend(b"root\0\0test\0caching_sha2_password\0");
+        // サーバーの挨拶が 0 番なので、返事は 1 番である。
         client.send(1, &hello)?;
         match client.receive()?[0] {
             OK => Ok(client),
@@ -81,8 +82,9 @@ impl<S: Read + Write> Client<S> {
             return Ok((Vec::new(), short(first[1])?));
         }
         let _columns = self.receive_until_eof()?;
-        let rows = self.receive_until_eof()?.iter().map(|row| fields(row)).collect::<Result<_>>();
-        Ok((rows?, 0))
+        let packets = self.receive_until_eof()?;
+        let rows = packets.iter().map(|row| fields(row)).collect::<Result<_>>()?;
+        Ok((rows, 0))
     }
 
     fn send(&mut self, sequence: u8, payload: &[u8]) -> io::Result<()> {
@@ -105,8 +107,14 @@ impl<S: Read + Write> Client<S> {
     }
 
     fn receive_until_eof(&mut self) -> Result<Vec<Vec<u8>>> {
-        let is_eof = |packet: &Result<Vec<u8>>| matches!(packet.as_deref(), Ok([EOF, ..]));
-        std::iter::repeat_with(|| self.receive()).take_while(|it| !is_eof(it)).collect()
+        let mut packets = Vec::new();
+        loop {
+            let packet = self.receive()?;
+            if packet.first() == Some(&EOF) {
+                return Ok(packets);
+            }
+            packets.push(packet);
+        }
     }
 }
 

@@ -44,6 +44,7 @@ impl Topology {
         match (self, count) {
             (Topology::Pool, _) => numbered("接続", Kind::Service),
             (_, 1) => vec![Lane::new("ロック", Kind::Service)],
+            // 2 台は、プライマリとレプリカである。過半数で取るロックは、3 台からになる。
             (_, 2) => numbered("N", Kind::Service),
             _ => numbered("N", Kind::Node),
         }
@@ -51,21 +52,7 @@ impl Topology {
 }
 
 fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timeline {
-    let counts = operations.iter().map(|operation| operation.observed.lock_states.len());
-    let count = counts.max().unwrap_or_default();
-    let nodes = topology.lanes(count);
-    let stock = Lane::new(RESOURCE, Kind::Store);
-    let lanes = [rival_lanes(), nodes.clone(), vec![stock]].concat();
-    let mut narrator = Narrator {
-        pen: Pen::new(title, lanes),
-        topology,
-        nodes: nodes.into_iter().map(|lane| lane.name).collect(),
-        owners: vec![Vec::new(); count],
-        workers: Default::default(),
-        stock: STOCK,
-        ledger: Ledger::default(),
-        has_overlapped: false,
-    };
+    let mut narrator = Narrator::new(topology, title, operations);
     let outcome = Outcome::of(operations);
     for (number, operation) in (1..).zip(operations) {
         narrator.describe(operation);
@@ -118,6 +105,25 @@ struct Narrator {
 }
 
 impl Narrator {
+    /// `operations` で観測したノードの数だけ、ロックのレーンを持つ図を描き始める。
+    fn new(topology: Topology, title: &str, operations: &[Operation]) -> Narrator {
+        let counts = operations.iter().map(|operation| operation.observed.lock_states.len());
+        let count = counts.max().unwrap_or_default();
+        let nodes = topology.lanes(count);
+        let stock = Lane::new(RESOURCE, Kind::Store);
+        let lanes = [rival_lanes(), nodes.clone(), vec![stock]].concat();
+        Narrator {
+            pen: Pen::new(title, lanes),
+            topology,
+            nodes: nodes.into_iter().map(|lane| lane.name).collect(),
+            owners: vec![Vec::new(); count],
+            workers: Default::default(),
+            stock: STOCK,
+            ledger: Ledger::default(),
+            has_overlapped: false,
+        }
+    }
+
     /// 操作を、印と矢印と文にする。
     fn describe(&mut self, Operation { event, observed, .. }: &Operation) {
         match *event {

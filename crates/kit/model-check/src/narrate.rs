@@ -53,10 +53,15 @@ pub trait Narrate: Model + Sized {
         let mut state = self.start();
         let mut run = Vec::new();
         for (number, &action) in (1..).zip(actions) {
+            let not_enabled = || NotEnabled { number, key: self.key(action) };
+            if !self.allows(&state, action) {
+                return Err(not_enabled());
+            }
             let before = state.clone();
             let mut events = Vec::new();
-            if !(self.allows(&state, action) && self.step(&mut state, action, &mut events)) {
-                return Err(NotEnabled { number, key: self.key(action) });
+            let has_happened = self.step(&mut state, action, &mut events);
+            if !has_happened {
+                return Err(not_enabled());
             }
             run.push(Transition { action, before, after: state.clone(), events });
         }
@@ -73,6 +78,7 @@ pub trait Narrate: Model + Sized {
         for (number, key) in (1..).zip(keys) {
             let found = self.enabled(&state).into_iter().find(|it| self.key(*it) == *key);
             let action = found.ok_or_else(|| NotEnabled { number, key: key.clone() })?;
+            // `enabled` が同じ状態で試した手なので、必ず実行できる。
             self.step(&mut state, action, &mut Vec::new());
             actions.push(action);
         }

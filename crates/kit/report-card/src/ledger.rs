@@ -64,6 +64,32 @@ impl Attempts {
         if is_noise { Passed } else { Open(FLAKY) }
     }
 
+    /// この 1 通り `case` の結論を、筋書きの結果 `outcome` に数える。
+    fn tally(&self, case: &str, confirmed: &[&Finding], outcome: &mut Outcome) {
+        match self.standing(confirmed) {
+            Passed => outcome.passed += 1,
+            Failed => outcome.failed += 1,
+            Missed(reason) => {
+                outcome.missed += 1;
+                // 決められなかった理由のほうを、先に知らせる。
+                if outcome.undecided == 0 {
+                    outcome.reason = reason.into();
+                }
+            }
+            Open(reason) => {
+                outcome.undecided += 1;
+                outcome.reason = format!("{case}: {reason}");
+                // 何も見ないまま決まらなかったなら、どの保証も疑わしい。
+                let Some(seen) = self.seen.first() else {
+                    outcome.doubted.extend(Guarantee::ALL);
+                    return;
+                };
+                outcome.reason += &format!("({})", seen.sentence());
+                outcome.doubted.insert(seen.problem.guarantee());
+            }
+        }
+    }
+
     /// 次の実行で、TTL に掛ける数。混んでいた実行 1 回につき倍にし、4 倍でやめる。
     fn stretch(&self) -> u64 {
         // 1 回目は、多くの実行を並べたせいで混む。TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
@@ -161,29 +187,9 @@ impl Ledger {
         let mut outcomes = self.outcomes.clone();
         for ((scenario, case), attempts) in &self.cases {
             let outcome = outcomes.entry(*scenario).or_default();
-            match attempts.standing(&self.confirmed(*scenario)) {
-                Passed => outcome.passed += 1,
-                Failed => outcome.failed += 1,
-                Missed(reason) => {
-                    outcome.missed += 1;
-                    // 決められなかった理由のほうを、先に知らせる。
-                    if outcome.undecided == 0 {
-                        outcome.reason = reason.into();
-                    }
-                }
-                Open(reason) => {
-                    outcome.undecided += 1;
-                    outcome.reason = format!("{case}: {reason}");
-                    // 何も見ないまま決まらなかったなら、どの保証も疑わしい。
-                    let Some(seen) = attempts.seen.first() else {
-                        outcome.doubted.extend(Guarantee::ALL);
-                        continue;
-                    };
-                    outcome.reason += &format!("({})", seen.sentence());
-                    outcome.doubted.insert(seen.problem.guarantee());
-                }
-            }
+            attempts.tally(case, &self.confirmed(*scenario), outcome);
         }
+        // 違反の証拠は、1 通りごとではなく、筋書きの全体から選ぶ。
         let mut broken = BTreeSet::new();
         for (scenario, outcome) in &mut outcomes {
             outcome.scenario = *scenario;

@@ -89,6 +89,12 @@ impl Ready {
         self.can.contains(&capability)
     }
 
+    /// 失ったと伝える手段があるか。
+    #[must_use]
+    pub fn can_notice(&self) -> bool {
+        self.can(Capability::Lost) || self.can(Capability::Check)
+    }
+
     /// TTL(マイクロ秒)。
     #[must_use]
     pub fn ttl(&self) -> u64 {
@@ -99,6 +105,11 @@ impl Ready {
     #[must_use]
     pub fn late(&self) -> u64 {
         self.late_ms * 1000
+    }
+
+    /// TTL に合わせて縮まない待ち時間の最長(マイクロ秒)。
+    pub(crate) fn backoff(&self) -> u64 {
+        self.backoff_ms * 1000
     }
 
     /// リクエストを送ってから、リースが確実に続く長さ(マイクロ秒)。
@@ -112,7 +123,8 @@ impl Ready {
     /// ロックが空くことと、応答を待つ上限(マイクロ秒)。落ちた持ち主のあとに、落ちた待機者がいても足りる。
     #[must_use]
     pub fn bound(&self) -> u64 {
-        2 * (self.ttl() + self.late()) + (self.backoff_ms + 1000) * 1000
+        // 2 つの失効を続けて待ち、マシンの遅れのために 1 秒を足す。
+        2 * (self.ttl() + self.late()) + self.backoff() + 1_000_000
     }
 }
 

@@ -5,7 +5,7 @@ use sim::Client;
 
 use self::Fault::*;
 use crate::protocol::Op::{self, *};
-use crate::protocol::{Answer, Capability, Kind, Ready, Reply};
+use crate::protocol::{Answer, Kind, Ready, Reply};
 use crate::scenario::Scenario;
 
 /// 履歴の 1 行。
@@ -161,9 +161,14 @@ impl Operation {
         matches!(self.op(), Some(Acquire { .. }))
     }
 
+    /// ロックが空くのを待つよう、指定した長さ。取得のほかは、待たない。
+    pub(crate) fn wait(&self) -> u64 {
+        if let Some(Acquire { wait_ms }) = self.op() { wait_ms * 1000 } else { 0 }
+    }
+
     /// 空くまで待つ取得か。
     pub(crate) fn waits(&self) -> bool {
-        matches!(self.op(), Some(Acquire { wait_ms: 1.. }))
+        self.wait() > 0
     }
 
     /// 成功した取得か。
@@ -197,6 +202,7 @@ impl Operation {
         if !self.is(Read) || self.has_failed() {
             return None;
         }
+        // まだ書かれていないカウンターは、0 である。
         Some(self.reply()?.value.unwrap_or(0))
     }
 
@@ -288,16 +294,14 @@ impl Run {
 
     /// マシンが混んでいて、手順どおりに動かせたとは言えないか。
     pub(crate) fn is_busy(&self) -> bool {
+        // 手順は、TTL の数分の 1 の間隔で手を打つ。同じだけ遅れれば、狙った順序にならない。
         self.lag > self.ttl() / 4
-    }
-
-    /// 失ったと伝える手段があるか。
-    pub(crate) fn can_notice(&self) -> bool {
-        self.ready.can(Capability::Lost) || self.ready.can(Capability::Check)
     }
 
     /// 通知や終了が、起きてから lockcheck に届くまでに見込む長さ。
     pub(crate) fn slack(&self) -> u64 {
+        // スレッドが起きてパイプに書くまでに、短い TTL でも 50 ミリ秒は見込む。
+        // クライアントは lockcheck より重いので、lockcheck の遅れは 3 倍にして足す。
         (self.ttl() / 20).max(50_000) + 3 * self.lag
     }
 

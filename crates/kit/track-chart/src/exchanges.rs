@@ -14,6 +14,12 @@ struct Phrase {
     predicate: String,
 }
 
+impl Phrase {
+    fn new(label: &str, predicate: &str) -> Phrase {
+        Phrase { label: label.to_owned(), predicate: predicate.to_owned() }
+    }
+}
+
 impl Sketch {
     /// 1 回の呼び出しを描く。`before` は、この呼び出しの前のモニターである。
     pub(crate) fn exchange(
@@ -23,13 +29,9 @@ impl Sketch {
         before: &Monitor,
         findings: &[Finding],
     ) {
-        let Exchange { call, reply, delivery } = exchange;
+        let Exchange { call, reply, .. } = exchange;
         let is_for_lock = matches!(call, Call::Ask(request) if request.role() == Role::Lock);
-        let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
-        let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
-        if is_fenced || is_releasing {
-            self.actor(event.lane).belief = None;
-        }
+        self.drop_belief(event.lane, exchange);
         if !is_for_lock && !self.view.shows(call.verb()) {
             return;
         }
@@ -52,6 +54,15 @@ impl Sketch {
             _ => self.look_at_clock(event),
         }
         self.await_outcome(event, exchange);
+    }
+
+    /// 解放を送るか、トークンが古いと聞いたら、もう持っているつもりではない。図に描かない呼び出しでも同じである。
+    fn drop_belief(&mut self, lane: Lane, Exchange { call, reply, delivery }: Exchange) {
+        let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
+        let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
+        if is_fenced || is_releasing {
+            self.actor(lane).belief = None;
+        }
     }
 
     /// 送った側が結果をすぐには知らないなら、知るときの手を予約する。
@@ -152,23 +163,14 @@ impl Sketch {
         self.actor(lane).is_waiting = is_waiting;
         let is_refusal =
             is_waiting || matches!((request, reply), (Request::Release { .. }, Reply::Refused));
-        // ワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
-        let is_repeat = was_waiting && is_waiting && event.order.is_some() && !self.view.is_live();
-        let is_omitted = is_refusal && (is_repeat || !self.view.shows_refusals);
-        if is_omitted && exchange.delivery == Delivery::Prompt {
+        if is_refusal && self.omits_refusal(event, exchange, was_waiting && is_waiting) {
             return;
         }
         if let (Request::Acquire { .. }, Reply::Granted { .. }) = (request, reply) {
             self.grants.push((event.at, lane));
         }
-        let Phrase { label, predicate } = self.phrase(event, request, reply, previous);
-        if exchange.delivery == Delivery::Landed {
-            self.arrive(lane, exchange, "", !is_refusal, &label);
-            return self.pen.say(&format!("滞っていたリクエストが届いた。{lane} {predicate}"));
-        }
-        let label =
-            if exchange.delivery == Delivery::ReplyLost { "応答の消失" } else { &label };
-        self.mark(lane, label, &predicate);
+        let phrase = self.phrase(event, request, reply, previous);
+        self.draw_phrase(lane, exchange, phrase, !is_refusal);
         // 持っているつもりかどうかは、応答を聞いて初めて変わる。
         if exchange.delivery != Delivery::Prompt {
             return;
@@ -181,6 +183,27 @@ impl Sketch {
         };
     }
 
+    /// この拒否を、図から省くか。`is_again` は、同じプロセスの前の取得も拒否されていたかである。
+    fn omits_refusal(&self, event: &Event, exchange: Exchange, is_again: bool) -> bool {
+        // ワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
+        let is_repeat = is_again && event.order.is_some() && !self.view.is_live();
+        // 通信の故障があった拒否は、どの図でも描く。
+        exchange.delivery == Delivery::Prompt && (is_repeat || !self.view.shows_refusals)
+    }
+
+    /// `phrase` を、滞っていたリクエストなら矢印に、そうでなければ送った側の印にする。
+    fn draw_phrase(&mut self, lane: Lane, exchange: Exchange, phrase: Phrase, is_yes: bool) {
+        let Phrase { label, predicate } = phrase;
+        match exchange.delivery {
+            Delivery::Landed => {
+                self.arrive(lane, exchange, "", is_yes, &label);
+                self.pen.say(&format!("滞っていたリクエストが届いた。{lane} {predicate}"));
+            }
+            Delivery::ReplyLost => self.mark(lane, "応答の消失", &predicate),
+            _ => self.mark(lane, &label, &predicate),
+        }
+    }
+
     /// `request` と `reply` を述べる言葉。`previous` は、その前に貸していたリースである。
     fn phrase(
         &self,
@@ -191,35 +214,33 @@ impl Sketch {
     ) -> Phrase {
         let Event { at, lane, .. } = *event;
         let term = self.term(at);
-        let (label, predicate) = match (request, reply) {
-            (Request::Acquire { name }, Reply::Granted { token, .. }) => {
-                return self.grant_phrase(name, token, &term);
+        let holder = previous.map(|lease| lease.lane);
+        match (request, reply, holder) {
+            (Request::Acquire { name }, Reply::Granted { token, .. }, _) => {
+                self.grant_phrase(name, token, &term)
             }
-            (Request::Acquire { name }, Reply::Busy { holder, token, .. })
-                if holder == name && previous.is_some_and(|lease| lease.lane == lane) =>
+            (Request::Acquire { name }, Reply::Busy { holder: named, token, .. }, Some(holder))
+                if named == name && holder == lane =>
             {
                 let predicate =
                     format!("は、使用中なのが自分の名前 {name} だと聞き、取得できていたと知った。");
-                return Phrase { label: format!("自分の{}", self.tag(token)), predicate };
+                Phrase::new(&format!("自分の{}", self.tag(token)), &predicate)
             }
-            (Request::Acquire { .. }, _) => match previous {
-                Some(lease) => (
-                    "取得 拒否",
-                    format!("の取得は拒否された。持ち主は {} で、{term}。", lease.lane),
-                ),
-                None => ("取得 拒否", "の取得は拒否された。".to_owned()),
-            },
-            (Request::Renew { .. }, Reply::Granted { .. }) => {
-                ("延長", format!("が延長した。{term}。"))
+            (Request::Acquire { .. }, _, Some(holder)) => {
+                let predicate = format!("の取得は拒否された。持ち主は {holder} で、{term}。");
+                Phrase::new("取得 拒否", &predicate)
             }
-            (Request::Renew { .. }, _) => ("延長 拒否", "の延長は拒否された。".to_owned()),
-            (_, Reply::Ok) => match previous.filter(|lease| lease.lane != lane) {
-                Some(lease) => ("解放", format!("の解放で、{} のロックが外れた。", lease.lane)),
-                None => ("解放", "がロックを解放した。".to_owned()),
-            },
-            _ => ("解放 拒否", "の解放は拒否された。".to_owned()),
-        };
-        Phrase { label: label.to_owned(), predicate }
+            (Request::Acquire { .. }, _, None) => Phrase::new("取得 拒否", "の取得は拒否された。"),
+            (Request::Renew { .. }, Reply::Granted { .. }, _) => {
+                Phrase::new("延長", &format!("が延長した。{term}。"))
+            }
+            (Request::Renew { .. }, _, _) => Phrase::new("延長 拒否", "の延長は拒否された。"),
+            (_, Reply::Ok, Some(holder)) if holder != lane => {
+                Phrase::new("解放", &format!("の解放で、{holder} のロックが外れた。"))
+            }
+            (_, Reply::Ok, _) => Phrase::new("解放", "がロックを解放した。"),
+            _ => Phrase::new("解放 拒否", "の解放は拒否された。"),
+        }
     }
 
     /// 成功した取得の言葉。名前とトークンは、それを見せる図でだけ述べる。
@@ -265,6 +286,16 @@ impl Sketch {
         self.mark(lane, &format!("読取 {stock}"), &predicate);
     }
 
+    /// 受理の矢印に添える言葉。`max` は、ストアがそれまでに見た、いちばん大きいトークンである。
+    fn acceptance(&self, request: Request, max: Option<Token>) -> String {
+        match (request.token(), max) {
+            (Some(token), Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
+                format!("受理 {token} >= {max}")
+            }
+            _ => "受理".to_owned(),
+        }
+    }
+
     /// 拒否の矢印に添える言葉。
     fn refusal(&self, request: Request, reply: Reply) -> String {
         match (request.token(), reply) {
@@ -288,38 +319,43 @@ impl Sketch {
         is_repeat: bool,
     ) {
         let lane = event.lane;
-        let token = request.token().unwrap_or_default();
         let value = request.value().unwrap_or_default();
-        let with = match self.view.tokens {
-            Tokens::Hidden => String::new(),
-            _ => format!("トークン {token} とともに"),
-        };
-        let noun = self.noun(event, exchange.call);
-        self.pen.say(&format!("{lane} の{noun}が{with}届いた。"));
+        self.say_arrival(event, request);
         let sent = format!("書込 {value}");
         if is_repeat {
             self.pen.say("反映済みの注文なので、在庫は変わらない。");
             return self.arrive(lane, exchange, &sent, false, "反映済み");
         }
-        let verdict = match (reply, before.max_token()) {
-            (Reply::Ok, Some(max)) if self.view.tokens == Tokens::Compared && token >= max => {
-                format!("受理 {token} >= {max}")
-            }
-            (Reply::Ok, _) => "受理".to_owned(),
-            _ => self.refusal(request, reply),
+        let is_accepted = reply == Reply::Ok;
+        let verdict = if is_accepted {
+            self.acceptance(request, before.max_token())
+        } else {
+            self.refusal(request, reply)
         };
         // 矢印の言葉に比較の式があれば、文でも理由として述べる。
         if let Some((_, comparison)) = verdict.split_once(' ') {
             self.pen.say(&format!("{comparison} なので"));
         }
-        if reply == Reply::Ok {
+        if is_accepted {
             self.pen.say(&format!("受理され、在庫は {value} になった。"));
         } else {
             self.pen.say("拒否され、在庫は変わらない。");
             self.rejected.push(format!("{lane} の {value} は拒否され、"));
         }
-        self.is_last_accepted = reply == Reply::Ok;
-        self.arrive(lane, exchange, &sent, reply == Reply::Ok, &verdict);
+        self.is_last_accepted = is_accepted;
+        self.arrive(lane, exchange, &sent, is_accepted, &verdict);
+    }
+
+    /// 書き込みが届いたことを述べる。トークンは、それを見せる図でだけ添える。
+    fn say_arrival(&mut self, event: &Event, request: Request) {
+        let with = match request.token() {
+            Some(token) if self.view.tokens != Tokens::Hidden => {
+                format!("トークン {token} とともに")
+            }
+            _ => String::new(),
+        };
+        let noun = self.noun(event, Call::Ask(request));
+        self.pen.say(&format!("{} の{noun}が{with}届いた。", event.lane));
     }
 
     /// 届いた出荷の依頼を描く。`is_repeat` は、倉庫が出荷済みの注文として無視したかである。

@@ -88,26 +88,8 @@ pub(crate) struct Unheard {
 impl Sketch {
     /// `events` に出てくるプロセスのレーンを持つ、手 0 だけの図。
     pub(crate) fn new(story: &Story, events: &[Event], view: View) -> Sketch {
-        let mut actors: BTreeMap<_, _> =
-            view.live.iter().map(|lane| (*lane, Actor::default())).collect();
-        for event in events {
-            // 管理者のレーンは、自分でリクエストを送るときだけ作る。
-            if event.lane != Lane::Admin || matches!(event.what, What::Exchanged(_)) {
-                actors.insert(event.lane, Actor::default());
-            }
-        }
-        let mut lanes = vec![chart::Lane::new(BAND, Kind::Band).short("二重")];
-        lanes.extend(actors.keys().map(|lane| actor_lane(*lane)));
-        lanes.push(chart::Lane::new(LOCK, Kind::Service));
-        for (verb, name, kind) in [
-            (Verb::Write, STOCK, Kind::Store),
-            (Verb::Inspect, MACHINE, Kind::Service),
-            (Verb::Ship, WAREHOUSE, Kind::Store),
-        ] {
-            if view.shows(verb) {
-                lanes.push(chart::Lane::new(name, kind));
-            }
-        }
+        let actors = actors(events, view);
+        let lanes = lanes(&actors, view);
         // リース期間の短い、本物の時計での実行は、秒では描けない。
         let in_millis = view.in_millis || story.setup.ttl <= SECOND.length;
         let mut sketch = Sketch {
@@ -158,24 +140,11 @@ impl Sketch {
         let findings = self.monitor.observe(event);
         match event.what {
             What::Exchanged(exchange) => self.exchange(event, exchange, &before, &findings),
-            What::Started if self.view.is_live() && self.actor(lane).stop.is_some() => {
-                *self.actor(lane) = Actor::default();
-                self.mark(lane, "起動", "が起動し直し、同じ注文を受け取った。");
-            }
-            What::Started | What::Finished => *self.actor(lane) = Actor::default(),
-            What::Paused => {
-                self.actor(lane).stop = Some(Stop::Paused);
-                self.mark(lane, "停止", "が止まった。止まったことに自分では気づけない。");
-            }
-            What::Resumed => {
-                self.actor(lane).stop = None;
-                self.mark(lane, "再開", "が再開した。止まったところから続ける。");
-            }
-            What::Crashed => {
-                *self.actor(lane) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
-                self.unheard.retain(|unheard| unheard.lane != lane);
-                self.mark(lane, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
-            }
+            What::Started => self.start(lane),
+            What::Finished => *self.actor(lane) = Actor::default(),
+            What::Paused => self.pause(lane),
+            What::Resumed => self.resume(lane),
+            What::Crashed => self.crash(lane),
             What::Restarted(restart) => self.restart(restart),
             What::ClockStepped(clock, by) => self.step_clock(clock, by),
             What::Overdue | What::Audited(_) | What::Failed(_) => return,
@@ -194,6 +163,32 @@ impl Sketch {
         // 英字の呼び名のあとにだけ、空白を入れる。
         let space = if lane == Lane::Admin { "" } else { " " };
         self.pen.mark(lane.label(), label, &format!("{lane}{space}{predicate}"));
+    }
+
+    /// 起動は、途中の実行で、読者が起動し直したときだけ描く。
+    fn start(&mut self, lane: Lane) {
+        let was_stopped = self.actor(lane).stop.is_some();
+        *self.actor(lane) = Actor::default();
+        if was_stopped && self.view.is_live() {
+            self.mark(lane, "起動", "が起動し直し、同じ注文を受け取った。");
+        }
+    }
+
+    fn pause(&mut self, lane: Lane) {
+        self.actor(lane).stop = Some(Stop::Paused);
+        self.mark(lane, "停止", "が止まった。止まったことに自分では気づけない。");
+    }
+
+    fn resume(&mut self, lane: Lane) {
+        self.actor(lane).stop = None;
+        self.mark(lane, "再開", "が再開した。止まったところから続ける。");
+    }
+
+    fn crash(&mut self, lane: Lane) {
+        *self.actor(lane) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
+        // 落ちたプロセスには、遅れた応答もタイムアウトも届かない。
+        self.unheard.retain(|unheard| unheard.lane != lane);
+        self.mark(lane, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
     }
 
     fn restart(&mut self, restart: Restart) {
@@ -353,6 +348,36 @@ impl Sketch {
         };
         self.pen.look(MACHINE, state);
     }
+}
+
+/// `events` に出てくるプロセスと、読者がこれから動かせるプロセス。
+fn actors(events: &[Event], view: View) -> BTreeMap<Lane, Actor> {
+    let mut actors: BTreeMap<_, _> =
+        view.live.iter().map(|lane| (*lane, Actor::default())).collect();
+    for event in events {
+        // 管理者のレーンは、自分でリクエストを送るときだけ作る。
+        if event.lane != Lane::Admin || matches!(event.what, What::Exchanged(_)) {
+            actors.insert(event.lane, Actor::default());
+        }
+    }
+    actors
+}
+
+/// 図のレーン。資源のレーンは、そこへの呼び出しを見せる図にだけ置く。
+fn lanes(actors: &BTreeMap<Lane, Actor>, view: View) -> Vec<chart::Lane> {
+    let mut lanes = vec![chart::Lane::new(BAND, Kind::Band).short("二重")];
+    lanes.extend(actors.keys().map(|lane| actor_lane(*lane)));
+    lanes.push(chart::Lane::new(LOCK, Kind::Service));
+    for (verb, name, kind) in [
+        (Verb::Write, STOCK, Kind::Store),
+        (Verb::Inspect, MACHINE, Kind::Service),
+        (Verb::Ship, WAREHOUSE, Kind::Store),
+    ] {
+        if view.shows(verb) {
+            lanes.push(chart::Lane::new(name, kind));
+        }
+    }
+    lanes
 }
 
 /// A と B は、本のほかの図と同じ色にする。

@@ -43,7 +43,8 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
     // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。応答しないプロセスは、待たされるだけなので除く。
-    if !(verdict.has_failed() && subject.is_remote()) {
+    let may_hang = verdict.has_failed() && subject.is_remote();
+    if !may_hang {
         tell("forget", "");
         verdict.story.replay(subject);
     }
@@ -86,6 +87,7 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
             tell("say", &format!("△ 故障が {bound} つまで: {tried}"));
             break;
         }
+        // 故障のない実行の結果は、それだけを求められたときに見せる。
         if bound > 0 || most == 0 {
             tell("say", &format!("✓ 故障が {bound} つまで: {runs} 通りのすべてで、害はなかった。"));
         }
@@ -166,7 +168,8 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
             }
         }
     }
-    let ending = match process.wait()?.code().and_then(|code| u8::try_from(code).ok()) {
+    let status = process.wait()?;
+    let ending = match status.code().and_then(|code| u8::try_from(code).ok()) {
         Some(PASSED) => Ending::Passed,
         Some(FAILED) => Ending::Failed(log.step),
         _ => Ending::Aborted(log.step),
@@ -191,13 +194,15 @@ impl Log {
             if self.kept.len() == KEPT {
                 self.kept.pop_front();
             }
-            return self.kept.push_back(line + "\n");
+            self.kept.push_back(line + "\n");
+            return;
         };
         self.heard = Instant::now();
         match message.split_once(' ') {
             Some(("step", number)) => self.step = number.parse().unwrap_or(self.step),
             Some(("say", text)) => say(text),
             Some(("forget", _)) => self.kept.clear(),
+            // `alive` は、届いた時点を控えるだけでよい。
             _ => {}
         }
     }

@@ -1,7 +1,7 @@
 //! 読者のプログラムの `main`。手で起動したときの、ソケット、ファイル、時計を受け持つ。
 
 use std::error::Error;
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::hash::{BuildHasher as _, RandomState};
 use std::io::{self, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -62,9 +62,10 @@ pub fn main(program: Program) -> ExitCode {
 pub fn run(subject: &dyn Subject, words: &[&str]) -> Outcome {
     match *words {
         ["lockd"] => serve(subject, Role::Lock, Setup::STORY.ttl, DATA, LOCK_PORT),
+        // ストアは、リース期間を使わない。
         ["store"] => serve(subject, Role::Store, 0, DATA, STORE_PORT),
         ["worker", name, quantity] => work(subject, parse(name)?, parse(quantity)?),
-        // lockcheck が使う。
+        // lockcheck が使う。ポートの 0 は、空いているものを OS に選ばせる。
         ["lockd", directory, ttl] => serve(subject, Role::Lock, parse(ttl)?, directory, 0),
         _ => Err(USAGE.into()),
     }
@@ -101,7 +102,10 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
 fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
     let mut file = File::options().read(true).append(true).create(true).open(path)?;
     // 同じ記録を 2 つのサーバーが使うと、同じトークンを 2 回渡す。落ちれば、OS がこのロックを外す。
-    file.try_lock().map_err(|_| "同じサーバーがもう動いている。先に止める。")?;
+    file.try_lock().map_err(|error| match error {
+        TryLockError::WouldBlock => "同じサーバーがもう動いている。先に止める。".to_owned(),
+        TryLockError::Error(error) => format!("{} をロックできない({error})。", path.display()),
+    })?;
     let mut text = String::new();
     file.read_to_string(&mut text)?;
     // 改行のない最後の行は、書いている途中で落ちた跡である。
@@ -109,12 +113,12 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
     file.set_len(text.len() as u64)?;
     // 前のプロセスが fsync の前に落ちていても、これから読ませる記録は、もう消えないようにする。
     file.sync_all()?;
+    let directory = path.parent().unwrap_or(path);
     #[cfg(unix)]
-    if let Some(directory) = path.parent() {
-        File::open(directory)?.sync_all()?;
-    }
-    let records: Result<_, _> = text.lines().map(parse_record).collect();
-    let records = records.map_err(|_| "記録が壊れている。data を消して始め直す。")?;
+    File::open(directory)?.sync_all()?;
+    let Ok(records) = text.lines().map(parse_record).collect() else {
+        return Err(format!("記録が壊れている。{} を消して始め直す。", directory.display()).into());
+    };
     Ok((file, records))
 }
 
@@ -160,7 +164,7 @@ fn converse(mut socket: &TcpStream, queue: &Queue) -> io::Result<()> {
     Ok(())
 }
 
-/// `line` のリクエストを列に入れて、応答を待つ。読めない行なら `None`。
+/// `line` のリクエストを列に入れて、応答を待つ。行を読めないか、サーバーが終了する途中なら `None`。
 fn submit(line: &str, queue: &Queue) -> Option<Reply> {
     let request = line.parse().ok()?;
     let (client, reply) = mpsc::channel();
@@ -173,47 +177,75 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
     let order = Order { id: random(), quantity, boxes: 1, inspection: INSPECTION };
     let mut input = Input::Start { name, order };
     let mut worker = subject.instance(&input)?;
-    let mut outside = Outside { order, boot: Instant::now(), was_busy: false };
+    let boot = Instant::now();
+    let mut console = Console { last: Progress::Going };
     loop {
-        match worker.feed(&input) {
-            Output::Call { call, .. } => input = Input::Answer(outside.answer(call)),
+        let call = match worker.feed(&input) {
+            Output::Call { call, .. } => call,
             Output::Failed(sentence) => return Err(sentence.into()),
             _ => return Ok(()),
+        };
+        if call == Call::Inspect {
+            println!("検品している…");
         }
+        let reply = answer(call, boot);
+        if call.is_message() {
+            console.show(call, reply);
+        }
+        input = Input::Answer(reply);
     }
 }
 
-/// 手で起動したワーカーの、外の世界。検品と出荷は、表示するだけで済ませる。
-struct Outside {
-    order: Order,
-    boot: Instant,
-    /// 前のリクエストが、待たされたか。同じ表示を繰り返さないために覚える
-    was_busy: bool,
+/// `boot` に起動したワーカーの呼び出しに答える。検品は待つだけで、出荷はいつも成功する。
+fn answer(call: Call, boot: Instant) -> Option<Reply> {
+    match call {
+        Call::Now => Some(Reply::Value(boot.elapsed().as_millis() as Ms)),
+        Call::Random => Some(Reply::Value(random())),
+        Call::Sleep(duration) => Some(wait(duration)),
+        Call::Inspect => Some(wait(INSPECTION)),
+        Call::Ship { .. } => Some(Reply::Ok),
+        Call::Ask(request) => ask(request),
+    }
 }
 
-impl Outside {
-    fn answer(&mut self, call: Call) -> Option<Reply> {
-        let reply = match call {
-            Call::Now => return Some(Reply::Value(self.boot.elapsed().as_millis() as Ms)),
-            Call::Random => return Some(Reply::Value(random())),
-            Call::Sleep(duration) => return Some(wait(duration)),
-            Call::Inspect => {
-                println!("検品している…");
-                return Some(wait(self.order.inspection));
-            }
-            Call::Ship { .. } => Ok(Reply::Ok.to_string()),
-            Call::Ask(request) => {
-                let address = fs::read_to_string(Path::new(DATA).join(request.role().command()));
-                address.and_then(|address| process::ask(&address, request))
-            }
+/// 手で起動したサーバーに `request` を送る。読める応答が返らなければ `None`。
+fn ask(request: Request) -> Option<Reply> {
+    // 起動し直したサーバーはポートが変わることがあるので、アドレスは毎回読む。
+    let address = fs::read_to_string(Path::new(DATA).join(request.role().command())).ok()?;
+    let line = process::ask(&address, request).ok()?;
+    line.parse().ok()
+}
+
+/// 手で起動したワーカーの、やりとりの表示。
+struct Console {
+    /// 前の応答から分かったこと
+    last: Progress,
+}
+
+/// ワーカーが先へ進めるか。進めないなら、そのわけ。
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Progress {
+    Going,
+    Busy,
+    Unanswered,
+}
+
+impl Console {
+    /// 待たされたワーカーはリクエストを繰り返すので、同じわけで待つ間は、最初の 1 回だけを表示する。
+    fn show(&mut self, call: Call, reply: Option<Reply>) {
+        let progress = match reply {
+            Some(Reply::Busy { .. }) => Progress::Busy,
+            Some(_) => Progress::Going,
+            None => Progress::Unanswered,
         };
-        let shown = reply.as_deref().unwrap_or("応答なし。サーバーは動いているか");
-        let is_busy = shown.starts_with("BUSY") || reply.is_err();
-        if !(self.was_busy && is_busy) {
-            println!("{call} → {shown}");
+        if progress == self.last && progress != Progress::Going {
+            return;
         }
-        self.was_busy = is_busy;
-        reply.ok()?.parse().ok()
+        self.last = progress;
+        match reply {
+            Some(reply) => println!("{call} → {reply}"),
+            None => println!("{call} → 応答なし。サーバーは動いているか"),
+        }
     }
 }
 

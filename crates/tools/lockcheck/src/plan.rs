@@ -133,6 +133,7 @@ impl Planner<'_> {
         }
         for &fault in &faults {
             for &sequel in &sequels {
+                // ふだんは、いちばん奪いやすい故障ですべての続きを試し、ほかの故障では主なものだけを試す。
                 let is_usual = fault == faults[0]
                     || matches!((fault, sequel), (_, Check | Vacant | Again) | (None, Release));
                 let plots = if is_usual { &mut usual } else { &mut rest };
@@ -148,6 +149,7 @@ impl Planner<'_> {
         let scenario = counted.scenario;
         let count = targets.len().min(POINTS);
         let mut usual = self.ranked(scenario, stumble, &targets[..count]);
+        // ロックの状態を変える基本の操作に、多くを割り当てる。
         let budget = match scenario {
             _ if stumble > 0 => RETRY_BUDGET,
             Try | Wake | Renew | Release => BUDGET,
@@ -199,7 +201,6 @@ impl Planner<'_> {
     /// `scenario` の操作に起こす故障。効きやすいものから並ぶ。
     fn nemeses(&self, scenario: Scenario, stumble: usize) -> Vec<(Nemesis, Sequel)> {
         use Nemesis::*;
-        let can = |it| self.ready.can(it);
         let mut all = match scenario {
             _ if stumble > 0 => vec![PauseBefore, PauseAfter, DropRequest, Overtake],
             Try | Wake | Renew => vec![
@@ -246,12 +247,13 @@ impl Planner<'_> {
             Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
             _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
         };
+        // この筋書きと宣言では、起こせないか、結果を見られない故障を除く。
         all.retain(|nemesis| match nemesis {
             Leftover => scenario == Try,
             Repeat => matches!(scenario, Try | Release),
-            Slow | Slower => can(Capability::Lost) || can(Capability::Check),
-            Abandon if scenario == Renew => !can(Capability::Renew),
-            Abandon => can(Capability::Cancel),
+            Slow | Slower => self.ready.can_notice(),
+            Abandon if scenario == Renew => !self.ready.can(Capability::Renew),
+            Abandon => self.ready.can(Capability::Cancel),
             _ => true,
         });
         let mut nemeses: Vec<_> = all.into_iter().map(|it| (it, Sequel::Check)).collect();

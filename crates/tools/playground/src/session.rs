@@ -162,13 +162,8 @@ impl Session {
         let mut timeline = self.game.timeline(&self.address.keys)?;
         timeline.title = self.level.title.into();
         let step = position.played.len();
-        let mut stuck = None;
         if step >= MAX_MOVES {
             position.moves.clear();
-        }
-        if position.moves.is_empty() && position.broken.is_none() {
-            let exhausted = "範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。";
-            stuck = Some(if step >= MAX_MOVES { too_long() } else { exhausted.to_owned() });
         }
         let sentence =
             |name| format!("手 {step} で、「{name}」という保証が破れた。{}。", timeline.outcome);
@@ -181,7 +176,7 @@ impl Session {
             settings: self.shown_settings(),
             last: timeline.steps.last().map(|step| step.words.clone()).unwrap_or_default(),
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
-            stuck,
+            stuck: why_stuck(&position),
             breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
             position,
             across: timeline.horizontal(),
@@ -319,6 +314,17 @@ fn notice(asked: &Address, named: &[(String, String)], count: usize) -> Option<S
             &format!("アドレスの手 {number} からあとは実行できないので、その手前までを開いた。");
     }
     if notice.is_empty() { None } else { Some(notice) }
+}
+
+/// 保証が破れないまま、選べる手がなくなっていれば、その理由。
+fn why_stuck(position: &Position) -> Option<String> {
+    if !position.moves.is_empty() || position.broken.is_some() {
+        return None;
+    }
+    if position.played.len() >= MAX_MOVES {
+        return Some(too_long());
+    }
+    Some("範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。".to_owned())
 }
 
 fn too_long() -> String {

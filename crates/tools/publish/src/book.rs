@@ -102,29 +102,7 @@ impl Book {
         let mut theme = read_theme(folder, index)?;
         let cover = cover(index, &mut theme)?;
         let css = style::resolve(CSS, &theme.style(index));
-
-        // 目次の最後のまとまりがリファレンスで、その前が本文である。
-        let groups: Vec<_> = first(index, "toc-list")?.child_elements().collect();
-        let (reference, spine) = groups.split_last().context("目次が空である")?;
-        let (appendix, references) = read_appendix(folder, index, spine, *reference)?;
-        let sections = vec![unnumbered("about", "この本について", ABOUT)];
-        let mut reader = Reader { folder, medium, theme, appendix, index, sections };
-        for group in spine {
-            reader.group(*group)?;
-        }
-        reader.sections.push(unnumbered(WEB, "Web 版のリファレンス", &reader.appendix.web_list()));
-        let glossary = parse(folder, "glossary")?;
-        for link in all(*reference, "a").filter(|it| PRINTED.contains(&page_of(*it))) {
-            let document = if page_of(link) == "glossary" { &glossary } else { &references };
-            reader.page(link, document, Role::Chapter, 0, &mut Answers::default())?;
-        }
-
-        let mut sections = reader.sections;
-        // ページ番号のない EPUB では、用語集が索引を兼ねる。
-        if medium == Medium::Pdf {
-            let terms = index::html(glossary.root_element(), &reader.appendix);
-            sections.push(unnumbered("terms", "索引", &terms));
-        }
+        let mut sections = read_sections(folder, medium, index, theme)?;
         for section in &mut sections {
             section.title = typeset::japanese(&section.title);
             section.html = typeset::japanese(&section.html);
@@ -146,16 +124,19 @@ impl Book {
     pub fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
         let mut places = HashMap::new();
         for section in &self.sections {
-            let ids = section.html.split(" id=\"").skip(1).filter_map(|it| it.split_once('"'));
-            places.extend(ids.map(|(id, _)| (id, section)));
+            for piece in section.html.split(" id=\"").skip(1) {
+                if let Some((id, _)) = piece.split_once('"') {
+                    places.insert(id, section);
+                }
+            }
         }
         // `piece` は、`markup::reference` などが書いた `<ref ` の続きである。
         let finish = |piece: &str| {
             let (id, rest) = piece.split_once(' ')?;
-            let (folio, rest) = rest.split_once('>')?;
+            let (kind, rest) = rest.split_once('>')?;
             let (words, rest) = rest.split_once("</ref>")?;
             let link = match places.get(id) {
-                Some(section) => link(&Link { section, id, is_paged: folio == PAGED, words }),
+                Some(section) => link(&Link { section, id, is_paged: kind == PAGED, words }),
                 None => words.to_owned(),
             };
             Some(link + rest)
@@ -176,13 +157,35 @@ impl Book {
         for (at, section) in self.sections.iter().enumerate() {
             html += &format!("<li>{}", line(section));
             let next = self.sections.get(at + 1).map_or(0, |it| it.depth);
-            html += &match section.depth.checked_sub(next) {
-                Some(closed) => format!("</li>{}", "</ol></li>".repeat(closed)),
-                None => "<ol>".to_owned(),
-            };
+            if next > section.depth {
+                html += "<ol>";
+            } else {
+                html += "</li>";
+                html += &"</ol></li>".repeat(section.depth - next);
+            }
         }
         html + "</ol>"
     }
+}
+
+/// 表紙のページ `index` の目次に沿って、本文から索引までを読む。
+fn read_sections(
+    folder: &Path,
+    medium: Medium,
+    index: ElementRef,
+    theme: Theme,
+) -> Result<Vec<Section>> {
+    // 目次の最後のまとまりがリファレンスで、その前が本文である。
+    let groups: Vec<_> = first(index, "toc-list")?.child_elements().collect();
+    let (reference, spine) = groups.split_last().context("目次が空である")?;
+    let (appendix, references) = read_appendix(folder, index, spine, *reference)?;
+    let sections = vec![unnumbered("about", "この本について", ABOUT)];
+    let mut reader = Reader { folder, medium, theme, appendix, index, sections };
+    for group in spine {
+        reader.group(*group)?;
+    }
+    reader.back_matter(*reference, &references)?;
+    Ok(reader.sections)
 }
 
 /// 表紙のページ `index` が使う、すべてのスタイルシート。
@@ -209,10 +212,11 @@ fn read_appendix(
     }
     let mut references = parse(folder, "references")?;
     let sources = appendix::keep_cited(&mut references, &cited);
-    let web = all(reference, "a").filter(|it| !PRINTED.contains(&page_of(*it)));
-    let web = web
-        .map(|link| WebPage { name: page_of(link).to_owned(), title: numbered(link).1 })
-        .collect();
+    let mut web = Vec::new();
+    for link in all(reference, "a").filter(|it| !PRINTED.contains(&page_of(*it))) {
+        let (_, title) = numbered(link);
+        web.push(WebPage { name: page_of(link).to_owned(), title });
+    }
     let canonical = all(index, "link").find(|it| it.attr("rel") == Some("canonical"));
     let address = canonical.and_then(|it| it.attr("href")?.strip_suffix("index.html"));
     Ok((Appendix { sources, web, address: address.map(str::to_owned) }, references))
@@ -239,13 +243,38 @@ impl Reader<'_> {
             self.part(number, title, &chapters)?;
         }
         for chapter in chapters {
-            let mut answers = Answers::default();
-            for (at, link) in all(chapter, "a").filter(|it| page_of(*it) != "index").enumerate() {
-                let role = if at == 0 { Role::Chapter } else { Role::Sequel };
-                let document = parse(self.folder, page_of(link))?;
-                self.page(link, &document, role, depth + at.min(1), &mut answers)?;
+            self.chapter(chapter, depth)?;
+        }
+        Ok(())
+    }
+
+    /// 目次の 1 つの章を、続きのページまで読む。表紙のページは、本文に入れない。
+    fn chapter(&mut self, chapter: ElementRef, depth: usize) -> Result<()> {
+        let mut answers = Answers::default();
+        for (at, link) in all(chapter, "a").filter(|it| page_of(*it) != "index").enumerate() {
+            let document = parse(self.folder, page_of(link))?;
+            if at == 0 {
+                self.page(link, &document, Role::Chapter, depth, &mut answers)?;
+            } else {
+                self.page(link, &document, Role::Sequel, depth + 1, &mut answers)?;
             }
-            self.append_answers(&answers.html, depth);
+        }
+        self.append_answers(&answers.html, depth);
+        Ok(())
+    }
+
+    /// 巻末の、Web 版のページの一覧、用語集、参考文献 `references`、索引。`group` は、目次のリファレンスである。
+    fn back_matter(&mut self, group: ElementRef, references: &Html) -> Result<()> {
+        self.sections.push(unnumbered(WEB, "Web 版のリファレンス", &self.appendix.web_list()));
+        let glossary = parse(self.folder, "glossary")?;
+        for link in all(group, "a").filter(|it| PRINTED.contains(&page_of(*it))) {
+            let document = if page_of(link) == "glossary" { &glossary } else { references };
+            self.page(link, document, Role::Chapter, 0, &mut Answers::default())?;
+        }
+        // ページ番号のない EPUB では、用語集が索引を兼ねる。
+        if self.medium == Medium::Pdf {
+            let terms = index::html(glossary.root_element(), &self.appendix);
+            self.sections.push(unnumbered("terms", "索引", &terms));
         }
         Ok(())
     }
@@ -256,6 +285,7 @@ impl Reader<'_> {
             return;
         }
         let Some(last) = self.sections.last_mut() else { return };
+        // 章の題が `depth + 1` の見出しなので、その 1 段下にする。
         let level = depth + 2;
         let title = if answers.contains("課題 ") {
             "予想と課題の答え"
@@ -275,24 +305,13 @@ impl Reader<'_> {
         Writer { page, depth, medium: *medium, theme, appendix, answers, across: false }
     }
 
-    /// 部の扉。部が答える問いは表紙のページから、前書きは最初の章から取る。
+    /// 部の扉。題と前書きのあとに、章を並べる。
     fn part(&mut self, number: String, title: String, chapters: &[ElementRef]) -> Result<()> {
         let links: Vec<_> = chapters.iter().filter_map(|it| all(*it, "a").next()).collect();
         let page = page_of(*links.first().context("章のない部がある")?);
         let name = format!("part-{page}");
         let mut html = heading(&name, 0, "part-title", &number, &title);
-        let document = parse(self.folder, page)?;
-        let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
-        let guides = all(self.index, "part").filter(is_own);
-        let mut answers = Answers::default();
-        let mut writer = self.writer(page, 0, &mut answers);
-        for question in guides.flat_map(|guide| all(guide, "part-question")) {
-            html += &format!(r#"<p class="part-question">{}</p>"#, writer.children(question));
-        }
-        let opening = all(document.root_element(), "opening").flat_map(|it| it.child_elements());
-        for paragraph in opening.filter(|it| !has_class(*it, "opening-title")) {
-            html += &format!("<p>{}</p>", writer.children(paragraph));
-        }
+        html += &self.preface(page)?;
         for link in links {
             let (number, title) = numbered(link);
             let words = format!("<b>第 {number} 章</b>　{title}");
@@ -301,6 +320,24 @@ impl Reader<'_> {
         }
         self.sections.push(Section { name, role: Role::Part, depth: 0, number, title, html });
         Ok(())
+    }
+
+    /// 章 `page` から始まる部の、問いと前書き。問いは表紙のページから、前書きはその章から取る。
+    fn preface(&mut self, page: &str) -> Result<String> {
+        let document = parse(self.folder, page)?;
+        let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
+        let guides = all(self.index, "part").filter(is_own);
+        let mut answers = Answers::default();
+        let mut writer = self.writer(page, 0, &mut answers);
+        let mut html = String::new();
+        for question in guides.flat_map(|guide| all(guide, "part-question")) {
+            html += &format!(r#"<p class="part-question">{}</p>"#, writer.children(question));
+        }
+        let opening = all(document.root_element(), "opening").flat_map(|it| it.child_elements());
+        for paragraph in opening.filter(|it| !has_class(*it, "opening-title")) {
+            html += &format!("<p>{}</p>", writer.children(paragraph));
+        }
+        Ok(html)
     }
 
     /// 目次の `link` が指すページ `document` を、1 つの節にする。
@@ -344,6 +381,7 @@ fn cover(index: ElementRef, theme: &mut Theme) -> Result<String> {
     // 題は、小さく書く前半と、大きく書く後半からなる。
     let lead = escape(&text(first(heading, "span")?));
     let main = escape(&text(heading)).replacen(&lead, "", 1);
+    // 紹介は 2 行で、それぞれの高さを決めてある。
     let mut promise = String::new();
     for (line, y) in first(index, "promise")?.text().zip([372, 408]) {
         promise += &format!(r#"<tspan x="64" y="{y}">{}</tspan>"#, escape(line));

@@ -32,8 +32,9 @@ pub fn write(book: &Book) -> Result<Vec<u8>> {
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
     zip.start_file("mimetype", stored)?;
     zip.write_all(b"application/epub+zip")?;
+    let deflated = stored.compression_method(CompressionMethod::Deflated);
     for (name, content) in files(book) {
-        zip.start_file(name, stored.compression_method(CompressionMethod::Deflated))?;
+        zip.start_file(name, deflated)?;
         zip.write_all(content.as_bytes())?;
     }
     Ok(zip.finish()?.into_inner())
@@ -102,24 +103,31 @@ fn package(book: &Book, pages: &[Page]) -> String {
         );
         spine += &format!(r#"<itemref idref="p-{name}"/>"#);
     }
-    let Book { title, description, .. } = book;
-    let modified = humantime::format_rfc3339_seconds(SystemTime::now());
+    let metadata = metadata(book);
     format!(
         "{XML}\n\
          <package xmlns=\"http://www.idpf.org/2007/opf\" version=\"3.0\" unique-identifier=\"id\" \
          xml:lang=\"ja\">\n\
-         <metadata xmlns:dc=\"http://purl.org/dc/elements/1.1/\">\n\
+         {metadata}\n\
+         <manifest><item id=\"cover\" href=\"cover.svg\" media-type=\"image/svg+xml\" \
+         properties=\"cover-image\"/>\n\
+         <item id=\"style\" href=\"style.css\" media-type=\"text/css\"/>{manifest}</manifest>\n\
+         <spine page-progression-direction=\"ltr\">{spine}</spine>\n\
+         </package>"
+    )
+}
+
+/// 書誌。
+fn metadata(Book { title, description, .. }: &Book) -> String {
+    let modified = humantime::format_rfc3339_seconds(SystemTime::now());
+    format!(
+        "<metadata xmlns:dc=\"http://purl.org/dc/elements/1.1/\">\n\
          <dc:identifier id=\"id\">{IDENTIFIER}</dc:identifier><dc:title>{title}</dc:title>\
          <dc:language>ja</dc:language>\n\
          <dc:creator>{AUTHORS}</dc:creator><dc:description>{description}</dc:description>\
          <dc:rights>MIT OR Apache-2.0</dc:rights>\n\
          <meta property=\"dcterms:modified\">{modified}</meta>\
          <meta property=\"schema:version\">{VERSION}</meta><meta name=\"cover\" content=\"cover\"/>\n\
-         </metadata>\n\
-         <manifest><item id=\"cover\" href=\"cover.svg\" media-type=\"image/svg+xml\" \
-         properties=\"cover-image\"/>\n\
-         <item id=\"style\" href=\"style.css\" media-type=\"text/css\"/>{manifest}</manifest>\n\
-         <spine page-progression-direction=\"ltr\">{spine}</spine>\n\
-         </package>"
+         </metadata>"
     )
 }

@@ -49,8 +49,9 @@ impl Figure {
     /// 紙での幅を指定した `<svg>`。電子書籍での幅は、スタイルシートが決める。
     pub fn svg(&self) -> String {
         let Figure { width, height, shapes, smallest_text } = self;
-        let scale =
-            SCALE.min(MEASURE / width).min(ROOM_HEIGHT / height).max(LEGIBLE / smallest_text);
+        let fitting = SCALE.min(MEASURE / width).min(ROOM_HEIGHT / height);
+        // 本文の幅に収めることよりも、文字が読めることを優先する。
+        let scale = fitting.max(LEGIBLE / smallest_text);
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" \
              viewBox=\"0 0 {width} {height}\" width=\"{:.2}\" height=\"{:.2}\" \
@@ -85,7 +86,9 @@ impl Figure {
             let is_outlined = name == "text" && style.get("stroke").is_some_and(|it| it != "none");
             if is_outlined {
                 let lines = element.descendent_elements().filter(|it| it.attr("x").is_some());
-                self.shapes.extend(lines.map(|line| backdrop(line, &style)));
+                for line in lines {
+                    self.shapes += &backdrop(line, &style);
+                }
             }
         }
         self.shapes += &format!("<{name}");
@@ -122,6 +125,7 @@ fn backdrop(line: ElementRef, style: &Style) -> String {
     let size = number(style.get("font-size").map(String::as_str));
     // 書体はリーダーが決めるので、半角を 0.5 em、全角を 1 em と見積もる。
     let ems: f64 = text(line).chars().map(|it| if it.is_ascii() { 0.5 } else { 1.0 }).sum();
+    // 左右に 1 px ずつ、余白を取る。
     let width = ems * size + 2.0;
     let left = match style.get("text-anchor").map(String::as_str) {
         Some("middle") => width / 2.0,

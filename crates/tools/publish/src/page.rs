@@ -54,6 +54,16 @@ pub struct Answers {
     pub html: String,
 }
 
+impl Answers {
+    /// 最後の予想の、「予想 2-1」のような名前。
+    fn last_prediction(&self) -> String {
+        match self.chapter.as_str() {
+            "" => format!("予想 {}", self.predictions),
+            chapter => format!("予想 {chapter}-{}", self.predictions),
+        }
+    }
+}
+
 /// ページの要素を書き直すもの。
 pub struct Writer<'a> {
     /// 拡張子を除いた、ページのファイルの名前
@@ -91,33 +101,26 @@ impl Writer<'_> {
     /// 1 つの要素か、図とその手をたどる箇条書き。紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
     fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
         let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
-        match (blocks, written.as_slice()) {
-            ([figure, list], [shown, steps])
-                if fit_a_page(*figure, *list, shown.contains(NARROW)) =>
-            {
-                format!("{}{steps}</figure>\n", shown.trim_end_matches("</figure>"))
-            }
-            _ => written.join("\n") + "\n",
+        if let [figure, list] = blocks
+            && let [shown, steps] = written.as_slice()
+            && fit_a_page(*figure, *list, shown.contains(NARROW))
+        {
+            return format!("{}{steps}</figure>\n", shown.trim_end_matches("</figure>"));
         }
+        written.join("\n") + "\n"
     }
 
     /// `parent` の中身。
     pub fn children(&mut self, parent: ElementRef) -> String {
-        let is_prose =
-            matches!(parent.value().name(), "p" | "a" | "li" | "span" | "td" | "figcaption");
-        let mut around =
-            [*parent].into_iter().chain(parent.ancestors()).filter_map(ElementRef::wrap);
-        // 内側から順に見るので、`<pre>` は、`<code>` より外にあるものだけが見つかる。
-        let is_code = around.any(|it| it.value().name() == "code");
-        let is_listing = around.any(|it| it.value().name() == "pre");
-        let written = parent.children().map(|node| match node.value().as_text() {
-            Some(words) if is_listing => typeset::code(words),
-            Some(words) if is_code => typeset::inline_code(words),
-            Some(words) if is_prose => typeset::prose(&reworded(words)),
-            Some(words) => escape(words),
-            None => ElementRef::wrap(node).map(|it| self.element(it)).unwrap_or_default(),
-        });
-        written.collect()
+        let mut html = String::new();
+        for node in parent.children() {
+            if let Some(words) = node.value().as_text() {
+                html += &set_in(parent, words);
+            } else if let Some(child) = ElementRef::wrap(node) {
+                html += &self.element(child);
+            }
+        }
+        html
     }
 
     /// 1 つの要素の、本での形。上の規則ほど優先する。
@@ -145,11 +148,9 @@ impl Writer<'_> {
             "a" => self.link(element),
             "pre" if !is("wraps") => self.output(element),
             "details" => self.unfolded(element),
-            "h2" | "h3" | "h4" => {
-                let level = usize::from(name.as_bytes()[1] - b'0') + self.depth;
-                // 見た目は元の深さで決めるので、元のタグをクラスに残す。
-                self.tagged(&format!("h{}", level.min(6)), element, name, "")
-            }
+            "h2" => self.heading(element, 2),
+            "h3" => self.heading(element, 3),
+            "h4" => self.heading(element, 4),
             "p" if is_bold_alone(element) => label(&self.children(element)),
             "label" | "time" => self.children(element),
             "td" | "th" => self.cell(element),
@@ -171,11 +172,18 @@ impl Writer<'_> {
         }
     }
 
+    /// ページでの深さが `level` の見出しを、本での深さに下げる。HTML の見出しは、`<h6>` までである。
+    fn heading(&mut self, heading: ElementRef, level: usize) -> String {
+        let tag = format!("h{}", (level + self.depth).min(6));
+        // 見た目は元の深さで決めるので、元のタグをクラスに残す。
+        self.tagged(&tag, heading, heading.value().name(), "")
+    }
+
     /// `element` をタグ `name` で書く。クラス `class` を足し、中身の前に `lead` を置く。
     fn tagged(&mut self, name: &str, element: ElementRef, class: &str, lead: &str) -> String {
         let mut tag = format!("<{name}{}", self.id(element));
         let class = format!("{} {class}", element.attr("class").unwrap_or_default());
-        if class != " " {
+        if !class.trim().is_empty() {
             tag += &format!(r#" class="{}""#, escape(class.trim()));
         }
         for (name, value) in element.value().attrs() {
@@ -198,17 +206,21 @@ impl Writer<'_> {
     fn output(&mut self, pre: ElementRef) -> String {
         let output: String = pre.text().collect();
         let blocks: Vec<_> = output.trim_end().split("\n\n").collect();
-        if all(pre, "l").next().is_some() || blocks.len() == 1 && !self.is_drawn(&output) {
+        // クラス `l` は、コードの 1 行である。
+        let is_listing = all(pre, "l").next().is_some();
+        if is_listing || (blocks.len() == 1 && !self.is_drawn(&output)) {
             return self.tagged("pre", pre, "", "");
         }
-        let blocks = blocks.into_iter().map(|block| {
+        let mut html = String::new();
+        for block in blocks {
             if self.is_drawn(block) {
-                return typeset::drawn(block);
+                html += &typeset::drawn(block);
+            } else {
+                let class = if block.contains('\n') { "" } else { r#" class="lead""# };
+                html += &format!("<pre{class}><code>{}</code></pre>", typeset::code(block));
             }
-            let class = if block.contains('\n') { "" } else { r#" class="lead""# };
-            format!("<pre{class}><code>{}</code></pre>", typeset::code(block))
-        });
-        format!(r#"<div class="output">{}</div>"#, blocks.collect::<String>())
+        }
+        format!(r#"<div class="output">{html}</div>"#)
     }
 
     fn is_drawn(&self, block: &str) -> bool {
@@ -266,21 +278,26 @@ impl Writer<'_> {
                 None => reference(&anchor(WEB, page), &words),
             };
         }
-        // 同じ章の図と表は、番号で探せる。
+        self.link_in_text(page, &target, words)
+    }
+
+    /// 本文のページ `page` にある `target` へのリンク。すぐに探せる行き先には、ページ番号を添えない。
+    fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
+        // 同じ章の図と表は、図や表の番号で探せる。
         if words.starts_with(['図', '表']) && words.contains('-') {
             let words = typeset::unbroken(&words);
             let is_same_chapter = page.split('_').next() == self.page.split('_').next();
             return if is_same_chapter {
-                reference(&target, &words)
+                reference(target, &words)
             } else {
-                paged_reference(&target, &words)
+                paged_reference(target, &words)
             };
         }
         if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
-            return reference(&target, &words);
+            return reference(target, &words);
         }
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
-        paged_reference(&target, &words)
+        paged_reference(target, &words)
     }
 
     /// 図の 2 つの形のうち、載せるほう。
@@ -305,8 +322,7 @@ impl Writer<'_> {
     /// 予想の問いと選択肢。答えは取り分ける。
     fn prediction(&mut self, prediction: ElementRef) -> String {
         self.answers.predictions += 1;
-        let Answers { chapter, predictions, .. } = &self.answers;
-        let name = format!("予想 {}", format!("{chapter}-{predictions}").trim_start_matches('-'));
+        let name = self.answers.last_prediction();
         let (choices, question): (Vec<_>, Vec<_>) =
             prediction.child_elements().partition(|it| it.value().name() == "details");
         let question: String = question.into_iter().map(|it| self.element(it)).collect();
@@ -331,10 +347,12 @@ impl Writer<'_> {
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
         // 答えの図には番号がなく、紙では、ほかの答えの後ろへ送られることがある。
-        let figures = all(answer, "timeline").filter_map(|it| it.attr("id"));
-        let figures = figures.map(|id| paged_reference(&anchor(self.page, id), "図"));
-        let lead: String = figures.map(|it| format!("<p>最短の手順を{it}に示す。</p>")).collect();
-        let html = lead + &self.children(answer);
+        let mut html = String::new();
+        for id in all(answer, "timeline").filter_map(|it| it.attr("id")) {
+            let figure = paged_reference(&anchor(self.page, id), "図");
+            html += &format!("<p>最短の手順を{figure}に示す。</p>");
+        }
+        html += &self.children(answer);
         let pointer = self.answer(level, &name, &html);
         format!(r#"{}<p class="pointer">答えと{pointer}</p>"#, designs(level, answer))
     }
@@ -347,6 +365,21 @@ impl Writer<'_> {
         self.answers.html += &format!(r#"<div id="{asked}a" class="answer">{title}{html}</div>"#);
         paged_reference(&format!("{asked}a"), "解説は章の終わり")
     }
+}
+
+/// `parent` の直下の文字 `words` を、コードか文かに応じて組む。
+fn set_in(parent: ElementRef, words: &str) -> String {
+    let is_in = |name| parent.value().name() == name || is_inside(parent, name);
+    match parent.value().name() {
+        _ if is_in("code") && is_in("pre") => typeset::code(words),
+        _ if is_in("code") => typeset::inline_code(words),
+        "p" | "a" | "li" | "span" | "td" | "figcaption" => typeset::prose(&reworded(words)),
+        _ => escape(words),
+    }
+}
+
+fn is_inside(element: ElementRef, tag: &str) -> bool {
+    element.ancestors().filter_map(ElementRef::wrap).any(|it| it.value().name() == tag)
 }
 
 /// コードの行の `style`(`--i:字下げの桁`)を、変数を使わない属性にする。
@@ -388,6 +421,7 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     /// 1 行に当たる、元の図の高さ(px)。
     const LINE_HEIGHT: usize = 24;
 
+    // 縦の図の横に置くと、箇条書きの幅は本文の半分に満たない。
     let letters_per_line = if is_narrow { 19 } else { 42 };
     let items = list.child_elements().map(|item| text(item).chars().count());
     let mut lines: usize = items.map(|letters| letters.div_ceil(letters_per_line)).sum();

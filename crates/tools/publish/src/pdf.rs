@@ -52,15 +52,21 @@ pub struct Printer {
 }
 
 impl Printer {
-    /// ブラウザを探し、書体がそろっていることを、試しに 1 枚組んで確かめる。
+    /// ブラウザを探す。書体が足りなければ、本を組む前にエラーにする。
     pub fn find() -> Result<Printer> {
         let browser = find_browser().context(
             "PDF を作るには Chromium が要るので、パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
         )?;
         let printer = Printer { browser, work: tempfile::tempdir()? };
+        printer.check_fonts()?;
+        Ok(printer)
+    }
+
+    /// 書体がそろっていることを、試しに 1 枚組んで確かめる。使われた書体の名前は、空白を除いて PDF に残る。
+    fn check_fonts(&self) -> Result<()> {
         let sample =
             FONTS.map(|(font, _)| format!(r#"<p style="font-family:'{font}',monospace">A"#));
-        let pdf = printer.print(&sample.concat(), "--disable-pdf-tagging")?;
+        let pdf = self.print(&sample.concat(), "--disable-pdf-tagging")?;
         let pdf = String::from_utf8_lossy(&pdf);
         let missing = FONTS.iter().filter(|(font, _)| !pdf.contains(&font.replace(' ', "")));
         let (fonts, packages): (Vec<_>, Vec<_>) = missing.copied().unzip();
@@ -70,19 +76,24 @@ impl Printer {
             fonts.join("、"),
             packages.join(" ")
         );
-        Ok(printer)
+        Ok(())
     }
 
     /// PDF のファイルの中身。
     pub fn write(&self, book: &Book) -> Result<Vec<u8>> {
         eprintln!("PDF を組んでいる。数分かかる。");
-        let draft = folios(&self.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?);
+        // 1 回目はページ番号を読むだけなので、読み上げのためのタグを省く。
+        let draft = self.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?;
+        let draft = folios(&draft);
         ensure!(!draft.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
         let pdf = self.print(&html(book, &draft), "--generate-pdf-document-outline")?;
-        ensure!(
-            folios(&pdf).iter().all(|(id, at)| draft.get(id).is_some_and(|it| it.page == at.page)),
-            "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。"
-        );
+        for (id, folio) in folios(&pdf) {
+            let has_stayed = draft.get(&id).is_some_and(|it| it.page == folio.page);
+            ensure!(
+                has_stayed,
+                "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。"
+            );
+        }
         pack(&pdf).context("Chromium の作った PDF を圧縮できない")
     }
 
@@ -122,46 +133,48 @@ fn find_browser() -> Option<OsString> {
     })
 }
 
-/// 本の全体を並べた 1 枚の HTML。柱は、章ごとに名前をつけた `@page` に書く。
+/// 本の全体を並べた 1 枚の HTML。1 回目は `folios` が空で、番号の欄には仮に 0 を書く。
 pub fn html(book: &Book, folios: &Folios) -> String {
     let Book { title, cover, title_page, colophon, css, .. } = book;
     let contents = book.contents(&|section| contents_line(section, folios));
-    let bodies = book.linked(&|&Link { id, is_paged, words, .. }| {
-        let link = format!(r##"<a href="#{id}">{words}</a>"##);
-        if is_paged { format!("{link}<folio {id}>") } else { link }
-    });
-    let mut heads = running_heads("contents", title, "目次");
-    let mut main = String::new();
-    // 左のページの柱。部の中では部の題、外では書名になる。
-    let mut part = title.clone();
-    for (at, (section, body)) in book.sections.iter().zip(bodies).enumerate() {
-        if section.depth == 0 {
-            part = if section.role == Role::Part { section.name_in_full() } else { title.clone() };
-        }
-        match section.role {
-            Role::Part => main += r#"</section><section class="part">"#,
-            Role::Chapter => {
-                heads += &running_heads(&format!("p{at}"), &part, &section.name_in_full());
-                let name = &section.name;
-                main +=
-                    &format!(r#"</section><section class="text at-{name}" style="page:p{at}">"#);
-            }
-            Role::Sequel => {}
-        }
-        main += &body;
-    }
-    let mut main = with_folios(&main, folios);
-    // この書体には、続く約物の間を詰める機能がない。
-    for next in ["。", "、", "：", "」"] {
-        main =
-            main.replace(&format!("）{next}"), &format!(r#"<span class="tight">）</span>{next}"#));
-    }
+    let heads = all_running_heads(book);
+    let main = tightened(with_folios(&main_text(book), folios));
     format!(
         "<!DOCTYPE html><html lang=\"ja\"><meta charset=\"utf-8\"><title>{title}</title>\
          <style>{css}{heads}</style>\n\
          <div class=\"cover\">{cover}</div>{title_page}<section class=\"contents\">\
          <h1 class=\"chapter-title\">目次</h1>{contents}{main}</section>{colophon}"
     )
+}
+
+/// 章と部の扉ごとに `<section>` を改めた本文。目次の `<section>` の中から始まり、最後は閉じない。
+fn main_text(book: &Book) -> String {
+    let bodies = book.linked(&|&Link { id, is_paged, words, .. }| {
+        let link = format!(r##"<a href="#{id}">{words}</a>"##);
+        if is_paged { format!("{link}<folio {id}>") } else { link }
+    });
+    let mut html = String::new();
+    for (at, (Section { name, role, .. }, body)) in book.sections.iter().zip(bodies).enumerate() {
+        match role {
+            Role::Part => html += r#"</section><section class="part">"#,
+            Role::Chapter => {
+                html +=
+                    &format!(r#"</section><section class="text at-{name}" style="page:p{at}">"#);
+            }
+            Role::Sequel => {}
+        }
+        html += &body;
+    }
+    html
+}
+
+/// 閉じ括弧と、続く約物の間を詰める。本文の書体には、その機能がない。
+fn tightened(mut html: String) -> String {
+    for next in ["。", "、", "：", "」"] {
+        html =
+            html.replace(&format!("）{next}"), &format!(r#"<span class="tight">）</span>{next}"#));
+    }
+    html
 }
 
 fn contents_line(section: &Section, folios: &Folios) -> String {
@@ -174,6 +187,24 @@ fn contents_line(section: &Section, folios: &Folios) -> String {
     )
 }
 
+/// 目次と、すべての章の柱。章のページの名前は、[`main_text`] と同じく、節の番号からつける。
+fn all_running_heads(book: &Book) -> String {
+    let mut css = running_heads("contents", &book.title, "目次");
+    // 左のページの柱。部の中では部の題、外では書名になる。
+    let mut left = book.title.clone();
+    for (at, section) in book.sections.iter().enumerate() {
+        if section.role == Role::Part {
+            left = section.name_in_full();
+        } else if section.depth == 0 {
+            left.clone_from(&book.title);
+        }
+        if section.role == Role::Chapter {
+            css += &running_heads(&format!("p{at}"), &left, &section.name_in_full());
+        }
+    }
+    css
+}
+
 /// 名前が `page` のページの、左右の柱を決める CSS。
 fn running_heads(page: &str, left: &str, right: &str) -> String {
     let [left, right] = [left, right].map(|it| it.replace("&amp;", "&"));
@@ -183,22 +214,14 @@ fn running_heads(page: &str, left: &str, right: &str) -> String {
     )
 }
 
-/// `<folio 行き先>` を、ページ番号にする。行き先が同じページにあれば、番号の代わりに上下を示す。
+/// `<folio 行き先>` を、ページ番号にする。
 fn with_folios(html: &str, folios: &Folios) -> String {
     let mut pieces = html.split("<folio ");
     let mut html = pieces.next().unwrap_or_default().to_owned();
     let mut marks = String::new();
     for (at, (id, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
         let own = format!("x-{at}");
-        let (digits, words) = match (folios.get(id), folios.get(&own)) {
-            (Some(to), Some(from)) if to.page == from.page => {
-                (2, format!("<b>{}記</b>", if to.height < from.height { '下' } else { '上' }))
-            }
-            (to, _) => {
-                let number = to.map_or(0, |folio| folio.page).to_string();
-                (number.len(), format!("<i>{number}</i>"))
-            }
-        };
+        let (digits, words) = folio_words(folios.get(&own), folios.get(id));
         let (passed, rest) = rest.split_at(place_of_folio(rest));
         html += passed;
         // 括弧の中の番号には、括弧を重ねない。
@@ -211,11 +234,27 @@ fn with_folios(html: &str, folios: &Folios) -> String {
     format!("{html}<div hidden>{marks}</div>")
 }
 
+/// `from` から `to` を指す欄の、(桁で数えた幅, 中身)。同じページなら、番号の代わりに上下を示す。
+fn folio_words(from: Option<&Folio>, to: Option<&Folio>) -> (usize, String) {
+    if let (Some(from), Some(to)) = (from, to)
+        && from.page == to.page
+    {
+        let side = if to.height < from.height { '下' } else { '上' };
+        return (2, format!("<b>{side}記</b>"));
+    }
+    let number = to.map_or(0, |folio| folio.page).to_string();
+    (number.len(), format!("<i>{number}</i>"))
+}
+
 /// リンクに続く `rest` の中の、番号を置く位置。題を囲むかぎ括弧の外か、すぐあとの補足の括弧の中に置く。
 fn place_of_folio(rest: &str) -> usize {
-    let aside =
-        rest.split('<').next().filter(|it| it.starts_with('（')).and_then(|it| it.find('）'));
-    aside.unwrap_or(rest.len() - rest.trim_start_matches('」').len())
+    let plain = rest.split('<').next().unwrap_or_default();
+    if plain.starts_with('（')
+        && let Some(end) = plain.find('）')
+    {
+        return end;
+    }
+    rest.len() - rest.trim_start_matches('」').len()
 }
 
 /// Chromium の書いた PDF から、行き先のページ番号を読む。

@@ -125,6 +125,7 @@ fn assert_holds(html: &str, present: &[&str], absent: &[&str]) {
 #[test]
 fn the_epub_starts_with_its_type_and_holds_well_formed_xml() {
     let bytes = epub::write(&book(Medium::Epub)).unwrap();
+    // ZIP のヘッダーの 30 バイトに、最初のファイルの名前と中身が続く。
     assert!(bytes[30..].starts_with(b"mimetypeapplication/epub+zip"));
     for (name, xml) in files().iter().filter(|(name, _)| !name.ends_with(".css")) {
         let options = roxmltree::ParsingOptions { allow_dtd: true, ..Default::default() };
@@ -169,16 +170,18 @@ fn only_the_cited_sources_are_listed() {
 #[test]
 fn a_reference_page_is_left_to_the_web_edition() {
     let files = files();
-    let words = "製品の話<sup>[W1]</sup></a>";
     assert!(!files.contains_key("book/etcd.xhtml"));
-    let listed = format!(r#"web.xhtml#{}">{words}"#, anchor("web", "etcd"));
+    let listed = format!(r#"web.xhtml#{}">製品の話<sup>[W1]</sup></a>"#, anchor("web", "etcd"));
     assert_holds(&files["book/lease.xhtml"], &[&listed], &[]);
     assert_holds(&files["book/web.xhtml"], &["[W1] </span>etcd の解説"], &["用語集"]);
+}
 
+#[test]
+fn a_book_that_knows_its_address_links_to_the_web_edition() {
     let head = r#"<link rel="canonical" href="https://a.example/lock/index.html">"#;
     let published = pdf::html(&book_with_head(Medium::Pdf, head), &pdf::Folios::new());
-    let direct = format!(r#"href="https://a.example/lock/etcd.html#r">{words}"#);
-    assert_holds(&published, &[&direct, ">https://a.example/lock/</a>"], &[]);
+    let direct = r#"href="https://a.example/lock/etcd.html#r">製品の話<sup>[W1]</sup></a>"#;
+    assert_holds(&published, &[direct, ">https://a.example/lock/</a>"], &[]);
 }
 
 #[test]
@@ -289,6 +292,7 @@ fn punctuation_is_full_width_only_in_japanese_prose() {
     assert_holds(&files()["book/lease.xhtml"], &["（補足）"], &[]);
     for (written, set) in [
         ("予想: <b>TTL</b>(time to live)は 2 秒", "予想：<b>TTL</b>（time to live）は 2\u{a0}秒"),
+        ("設定 &quot;ttl&quot;: 30", "設定 &quot;ttl&quot;：30"),
         (
             "ID(<code>f(値): 1</code>)を使う(flock(2))。",
             "ID（<code>f(値): 1</code>）を使う（flock(2)）。",

@@ -9,6 +9,8 @@ const INLINE: [&str; 11] =
     ["a", "b", "dfn", "em", "i", "ref", "small", "span", "strong", "sup", "wbr"];
 /// 中身を変えないタグ。
 const VERBATIM: [&str; 4] = ["code", "kbd", "pre", "svg"];
+/// [`escape`] の書く文字参照と、それが表す文字。
+const ENTITIES: [(&str, char); 4] = [("&amp;", '&'), ("&lt;", '<'), ("&gt;", '>'), ("&quot;", '"')];
 /// 文中のコードのうち、これより長い語は途中で行を変えてよい。丸ごと次の行へ送ると、前の行の字間が空く。
 const LONG_WORD: usize = 12;
 /// 切れ目のないままこれより長い名前があれば、その段落は行末をそろえない。
@@ -33,16 +35,22 @@ struct Letter {
 /// HTML の中の位置と、そこにある ASCII の 1 文字の代わりに書くもの。
 type Edits = BTreeMap<usize, &'static str>;
 
-/// 全角の文字か。
+/// 全角の文字か。U+2E80 は、漢字の部首の始まりで、かなも漢字もその後ろにある。
 fn is_wide(letter: char) -> bool {
     letter >= '\u{2e80}'
+}
+
+fn has_japanese(letters: &[Letter]) -> bool {
+    letters.iter().any(|it| is_wide(it.value))
 }
 
 /// 和文の丸括弧とコロンを全角にし、数と助数詞の間で行が変わらないようにする。
 pub fn japanese(html: &str) -> String {
     let mut edits = Edits::new();
-    for run in runs(html).iter().filter(|run| run.iter().any(|it| is_wide(it.value))) {
-        edit(run, &mut edits);
+    for run in runs(html).iter().filter(|run| has_japanese(run)) {
+        widen_parentheses(run, &mut edits);
+        widen_colons(run, &mut edits);
+        tie_counters(run, &mut edits);
     }
     let mut written = String::new();
     let mut from = 0;
@@ -58,64 +66,108 @@ fn runs(html: &str) -> Vec<Vec<Letter>> {
     let mut runs = Vec::new();
     let mut run = Vec::new();
     let mut at = 0;
-    while let Some(letter) = html[at..].chars().next() {
+    while let Some(first) = html[at..].chars().next() {
         let rest = &html[at..];
-        if letter != '<' {
-            let value = if rest.starts_with("&quot;") { '"' } else { letter };
+        if first != '<' {
+            let (value, length) = entity(rest).unwrap_or((first, first.len_utf8()));
             run.push(Letter { offset: at, value });
-            at += letter.len_utf8();
+            at += length;
             continue;
         }
-        let name = rest.trim_start_matches(['<', '/']).split([' ', '/', '>']).next();
-        let name = name.unwrap_or_default();
-        let mut end = ">".to_owned();
+        let name = tag_name(rest);
         if VERBATIM.contains(&name) {
             run.push(Letter { offset: at, value: 'x' });
-            end = format!("</{name}>");
-        } else if !INLINE.contains(&name) {
+            at += length_through(rest, &format!("</{name}>"));
+            continue;
+        }
+        if !INLINE.contains(&name) {
             runs.push(std::mem::take(&mut run));
         }
-        at += rest.find(&end).map_or(rest.len(), |it| it + end.len());
+        at += length_through(rest, ">");
     }
     runs.push(run);
     runs
 }
 
-/// 和文を含む 1 つの段落 `run` の、書き換えるところを `edits` に足す。
-fn edit(run: &[Letter], edits: &mut Edits) {
-    // 段落の外は、改行とみなす。
-    let letter = |at: usize| run.get(at).map_or('\n', |it| it.value);
-    let before = |at: usize| at.checked_sub(1).map_or('\n', letter);
-    let is_near_japanese =
-        |at: usize| (at.saturating_sub(NEARBY)..=at + NEARBY).map(letter).any(is_wide);
-    let mut opened = Vec::new();
+/// `html` が文字参照で始まれば、それが表す文字と、文字参照のバイト数。
+fn entity(html: &str) -> Option<(char, usize)> {
+    let (written, value) = ENTITIES.iter().find(|(written, _)| html.starts_with(written))?;
+    Some((*value, written.len()))
+}
+
+/// `html` の先頭にある、開始タグか終了タグの名前。
+fn tag_name(html: &str) -> &str {
+    html.trim_start_matches(['<', '/']).split([' ', '/', '>']).next().unwrap_or_default()
+}
+
+/// `html` の先頭から、初めの `end` の終わりまでのバイト数。`end` がなければ、全体である。
+fn length_through(html: &str, end: &str) -> usize {
+    html.find(end).map_or(html.len(), |at| at + end.len())
+}
+
+/// `at` 番目の文字の、前の文字。段落の外は、改行とみなす。
+fn before(run: &[Letter], at: usize) -> char {
+    run[..at].last().map_or('\n', |it| it.value)
+}
+
+/// `at` 番目の文字の、次の文字。
+fn after(run: &[Letter], at: usize) -> char {
+    run.get(at + 1).map_or('\n', |it| it.value)
+}
+
+/// `"` で囲まれていない文字と、その番号。囲まれたところは英文の引用なので、変えない。
+fn unquoted(run: &[Letter]) -> Vec<(usize, Letter)> {
+    let mut letters = Vec::new();
     let mut is_quoted = false;
-    for (at, &Letter { offset, value }) in run.iter().enumerate() {
-        let after = letter(at + 1);
-        match value {
-            '"' => is_quoted = !is_quoted,
-            _ if is_quoted => {}
-            '(' => opened.push(at),
-            ')' => {
-                let Some(open) = opened.pop() else { continue };
-                if !is_aside(before(open), &run[open + 1..at], after) {
-                    continue;
-                }
-                edits.insert(run[open].offset, "（");
-                edits.insert(offset, "）");
-                // 全角の約物は、字の中に空きを持つので、隣の空白は除く。
-                if before(open) == ' ' {
-                    edits.insert(run[open - 1].offset, "");
-                }
-            }
-            ':' if after == ' ' && is_near_japanese(at) => {
-                edits.insert(offset, "：");
-                edits.insert(run[at + 1].offset, "");
-            }
-            ' ' if is_counted(before(at), after) => {
-                edits.insert(offset, "\u{a0}");
-            }
-            _ => {}
+    for (at, letter) in run.iter().enumerate() {
+        if letter.value == '"' {
+            is_quoted = !is_quoted;
+        } else if !is_quoted {
+            letters.push((at, *letter));
+        }
+    }
+    letters
+}
+
+/// 和文の補足を囲む丸括弧を、全角にする。
+fn widen_parentheses(run: &[Letter], edits: &mut Edits) {
+    let mut opened = Vec::new();
+    for (at, Letter { offset, value }) in unquoted(run) {
+        if value == '(' {
+            opened.push(at);
+        }
+        if value != ')' {
+            continue;
+        }
+        let Some(open) = opened.pop() else { continue };
+        if !is_aside(before(run, open), &run[open + 1..at], after(run, at)) {
+            continue;
+        }
+        edits.insert(run[open].offset, "（");
+        edits.insert(offset, "）");
+        // 全角の約物は、字の中に空きを持つので、隣の空白は除く。
+        if before(run, open) == ' ' {
+            edits.insert(run[open - 1].offset, "");
+        }
+    }
+}
+
+/// 和文の近くにあるコロンと、続く空白を、全角のコロンにする。
+fn widen_colons(run: &[Letter], edits: &mut Edits) {
+    for (at, Letter { offset, value }) in unquoted(run) {
+        let nearby = at.saturating_sub(NEARBY)..run.len().min(at + NEARBY + 1);
+        if value == ':' && after(run, at) == ' ' && has_japanese(&run[nearby]) {
+            edits.insert(offset, "：");
+            edits.insert(run[at + 1].offset, "");
+        }
+    }
+}
+
+/// 数と助数詞の間の空白を、行を変えない空白にする。
+fn tie_counters(run: &[Letter], edits: &mut Edits) {
+    for (at, Letter { offset, value }) in unquoted(run) {
+        if value == ' ' && is_counted(before(run, at), after(run, at)) {
+            edits.insert(offset, "\u{a0}");
         }
     }
 }
@@ -131,9 +183,8 @@ fn is_aside(before: char, inside: &[Letter], after: char) -> bool {
     let is_name =
         before.is_ascii_alphabetic() && matches!(inside, [] | [Letter { value: '0'..='9', .. }]);
     let is_formula = after == ' ' || inside.iter().any(|it| it.value == '\'');
-    let has_japanese = inside.iter().any(|it| is_wide(it.value));
     let is_among_japanese = is_wide(before) || (before != ' ' && is_wide(after));
-    !is_name && !is_formula && (has_japanese || is_among_japanese)
+    !is_name && !is_formula && (has_japanese(inside) || is_among_japanese)
 }
 
 /// コードの文字 `words` を、`--test` のようなオプションの途中で行が変わらない HTML にする。
@@ -144,27 +195,42 @@ pub fn code(words: &str) -> String {
 
 /// 文中のコード。長い名前は、区切りの記号のあとで行を変えられる。
 pub fn inline_code(words: &str) -> String {
-    with_options_whole(words, |word| {
-        if word.len() <= LONG_WORD {
-            return escape(word);
+    with_options_whole(words, breakable)
+}
+
+/// `word` が長ければ、区切りの記号のあとに `<wbr/>` を入れる。
+fn breakable(word: &str) -> String {
+    if word.len() <= LONG_WORD {
+        return escape(word);
+    }
+    let is_joint = |a: char, b: char| "_.:/(=".contains(a) && b.is_ascii_alphabetic();
+    let letters: Vec<_> = word.chars().collect();
+    let mut parts = Vec::new();
+    for part in letters.chunk_by(|a, b| !is_joint(*a, *b)) {
+        let mut html = escape(&String::from_iter(part));
+        if part.len() > RAGGED {
+            html = format!(r#"<span class="long">{html}</span>"#);
         }
-        let is_joint = |a: char, b: char| "_.:/(=".contains(a) && b.is_ascii_alphabetic();
-        let letters: Vec<_> = word.chars().collect();
-        let parts = letters.chunk_by(|a, b| !is_joint(*a, *b)).map(|part| {
-            let html = escape(&String::from_iter(part));
-            if part.len() > RAGGED { format!(r#"<span class="long">{html}</span>"#) } else { html }
-        });
-        parts.collect::<Vec<_>>().join("<wbr/>")
-    })
+        parts.push(html);
+    }
+    parts.join("<wbr/>")
 }
 
 /// 文の文字 `words` を、2026-12-27 のような日付の途中で行が変わらない HTML にする。
 pub fn prose(words: &str) -> String {
     let is_numeric = |it: &char| it.is_ascii_digit() || *it == '-';
     let letters: Vec<_> = words.chars().collect();
-    let pieces = letters.chunk_by(|a, b| is_numeric(a) == is_numeric(b)).map(String::from_iter);
-    let is_date = |it: &str| it.split('-').map(str::len).eq([4, 2, 2]);
-    pieces.map(|it| if is_date(&it) { unbroken(&escape(&it)) } else { escape(&it) }).collect()
+    let mut html = String::new();
+    for piece in letters.chunk_by(|a, b| is_numeric(a) == is_numeric(b)) {
+        let piece = String::from_iter(piece);
+        let is_date = piece.split('-').map(str::len).eq([4, 2, 2]);
+        if is_date {
+            html += &unbroken(&piece);
+        } else {
+            html += &escape(&piece);
+        }
+    }
+    html
 }
 
 /// `words` のうち、`--test` のようなオプションは途中で行が変わらないようにし、ほかの語は `write` で書く。

@@ -61,10 +61,8 @@ fn ask(commands: &str) -> Result<Option<String>> {
     if line.is_empty() || !input.is_terminal() {
         say("");
     }
-    ensure!(
-        read.context("入力を読めない")? < LONGEST,
-        "入力の行が長すぎる。1 行に、番号か英字を 1 つ書く。"
-    );
+    let length = read.context("入力を読めない")?;
+    ensure!(length < LONGEST, "入力の行が長すぎる。1 行に、番号か英字を 1 つ書く。");
     if line.is_empty() {
         return Ok(None);
     }
@@ -154,14 +152,31 @@ impl Turn {
 
     /// `before` は直前の局面である。範囲と設定は、変わったときだけ見せる。
     fn show(&self, before: Option<&View>) {
-        let view = &self.view;
-        if before.is_none_or(|it| it.restart != view.restart) {
-            for setting in &view.settings {
-                let (choice, _) = setting.choices[setting.chosen];
-                say(&format!("{}: {choice}", setting.label));
-            }
-            say(&format!("範囲: {}", view.bounds));
+        if before.is_none_or(|it| it.restart != self.view.restart) {
+            self.show_settings();
         }
+        self.show_position();
+        if self.is_won() {
+            let verdict = self.session.judge();
+            say(&format!("クリア。{}\n{}", verdict.sentence, self.session.level.lesson));
+        }
+        say(&format!("アドレス: {}", self.view.address));
+        for (number, (words, _)) in (1..).zip(self.menu()) {
+            say(&format!("{number:>3}  {words}"));
+        }
+    }
+
+    fn show_settings(&self) {
+        for setting in &self.view.settings {
+            let (choice, _) = setting.choices[setting.chosen];
+            say(&format!("{}: {choice}", setting.label));
+        }
+        say(&format!("範囲: {}", self.view.bounds));
+    }
+
+    /// ここまでに起きたこと。行き詰まっていれば、そのことも伝える。
+    fn show_position(&self) {
+        let view = &self.view;
         match &view.breach {
             Some(breach) => say(&format!("\n{}\n{}", view.timeline.text(), breach.sentence)),
             None if self.defends() => say(""),
@@ -174,17 +189,6 @@ impl Turn {
             say(&end.sentence);
         } else if let Some(stuck) = &view.stuck {
             say(stuck);
-        }
-        if self.is_won() {
-            say(&format!(
-                "クリア。{}\n{}",
-                self.session.judge().sentence,
-                self.session.level.lesson
-            ));
-        }
-        say(&format!("アドレス: {}", view.address));
-        for (number, (words, _)) in (1..).zip(self.menu()) {
-            say(&format!("{number:>3}  {words}"));
         }
     }
 
@@ -208,15 +212,18 @@ impl Turn {
                 stay(hint.map_or("", String::as_str))
             }
             "n" if self.attacks() || self.defends() => self.claim(),
-            _ => {
-                let index = typed.parse::<usize>().ok().and_then(|it| it.checked_sub(1));
-                let chosen = index.and_then(|it| self.menu().into_iter().nth(it));
-                match chosen {
-                    Some((_, address)) => Next::Open(address),
-                    None => stay("その番号やコマンドはない。"),
-                }
-            }
+            _ => match self.chosen(typed) {
+                Some(address) => Next::Open(address),
+                None => stay("その番号やコマンドはない。"),
+            },
         }
+    }
+
+    /// `typed` が [`Turn::menu`] の番号なら、選んだあとのアドレス。番号は 1 から始まる。
+    fn chosen(&self, typed: &str) -> Option<String> {
+        let number: usize = typed.parse().ok()?;
+        let (_, address) = self.menu().into_iter().nth(number.checked_sub(1)?)?;
+        Some(address)
     }
 
     /// 「壊せない」という答えや設計を、探索で判定する。破れた設計には、その攻撃を見せる。

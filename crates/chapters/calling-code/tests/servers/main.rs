@@ -1,6 +1,7 @@
 //! `programs/` のコードを本物の Redis と PostgreSQL につないで動かし、結果を `recorded/` の記録と比べる。
 //!
 //! 誤ったコードと正しいコードは、同じ手順で動かす。
+//! 在庫は 100 個から始まり、A は 3 個、B は 5 個を引く。どちらも反映されれば 92 個になる。
 
 mod recorder;
 
@@ -43,8 +44,10 @@ fn spring_callers_run_as_recorded() -> Result<()> {
     an_outer_transaction_is_refused(&mut recorder)?;
     an_interrupted_acquire_leaves_no_lock(&mut recorder)?;
     recorder.forget_runs();
-    lost_updates(&mut recorder)?;
-    deadlock(&mut recorder)?;
+    releasing_before_the_commit_loses_an_update(&mut recorder)?;
+    reading_before_the_lock_loses_an_update(&mut recorder)?;
+    outliving_the_ttl_loses_an_update(&mut recorder)?;
+    locking_in_opposite_orders_deadlocks(&mut recorder)?;
     recorder.pin("spring")
 }
 
@@ -52,54 +55,72 @@ fn a_failed_release_does_not_fail_the_order(recorder: &mut Recorder) -> Result<(
     recorder.begin("ship")?;
     recorder.advance(A, |it| *it == Committed)?;
     recorder.lose_keys()?;
-    assert!(matches!(recorder.step(A)?, ReleaseFailed(..)));
-    assert_eq!((recorder.finish(A)?, recorder.stock()?), (None, 97));
+    let release = recorder.step(A)?;
+    assert!(matches!(release, ReleaseFailed(..)));
+    recorder.succeed(A)?;
+    assert_eq!(recorder.stock()?, 97);
     Ok(())
 }
 
 fn an_outer_transaction_is_refused(recorder: &mut Recorder) -> Result<()> {
     recorder.begin("nested")?;
-    assert!(recorder.finish(A)?.is_some_and(|it| it.ends_with("lock in a transaction")));
+    let error = recorder.finish(A)?;
+    assert!(error.is_some_and(|it| it.ends_with("lock in a transaction")));
     assert_eq!(recorder.stock()?, 100);
     Ok(())
 }
 
 fn an_interrupted_acquire_leaves_no_lock(recorder: &mut Recorder) -> Result<()> {
     recorder.begin("interrupted")?;
+    // `Driver.java` は 700 ミリ秒後に割り込む。それより長く、取得の応答を待たせる。
     recorder.stall(1_500)?;
     recorder.finish(A)?;
     recorder.begin_with_the_keys_left("ship")?;
-    assert_eq!((recorder.finish(B)?, recorder.stock()?), (None, 95));
+    recorder.succeed(B)?;
+    assert_eq!(recorder.stock()?, 95);
     Ok(())
 }
 
-fn lost_updates(recorder: &mut Recorder) -> Result<()> {
+fn releasing_before_the_commit_loses_an_update(recorder: &mut Recorder) -> Result<()> {
     for (run, left) in [("commit_wrong", 95), ("commit_right", 92)] {
         recorder.begin(run)?;
         recorder.advance(A, |it| matches!(it, Released(_)))?;
         recorder.advance(B, |it| matches!(it, Read(_)))?;
-        assert_eq!((recorder.finish(A)?, recorder.finish(B)?), (None, None), "{run}");
+        recorder.succeed(A)?;
+        recorder.succeed(B)?;
         assert_eq!(recorder.stock()?, left, "{run}");
-    }
-    for (run, left) in [("read_wrong", 95), ("read_right", 92)] {
-        recorder.begin(run)?;
-        recorder.advance(A, |it| matches!(it, Acquired(_)))?;
-        recorder.advance(B, |it| matches!(it, Acquired(_)))?;
-        assert_eq!((recorder.finish(A)?, recorder.finish(B)?), (None, None), "{run}");
-        assert_eq!(recorder.stock()?, left, "{run}");
-    }
-    for (run, left, is_expired) in [("ttl_wrong", 95, true), ("ttl_right", 92, false)] {
-        recorder.begin(run)?;
-        recorder.advance(A, |it| matches!(it, Read(_)))?;
-        recorder.linger(6, "stock:X")?;
-        recorder.advance(B, |it| matches!(it, Read(_)))?;
-        assert_eq!(recorder.finish(A)?.is_some(), is_expired, "{run}");
-        assert_eq!((recorder.finish(B)?, recorder.stock()?), (None, left), "{run}");
     }
     Ok(())
 }
 
-fn deadlock(recorder: &mut Recorder) -> Result<()> {
+fn reading_before_the_lock_loses_an_update(recorder: &mut Recorder) -> Result<()> {
+    for (run, left) in [("read_wrong", 95), ("read_right", 92)] {
+        recorder.begin(run)?;
+        recorder.advance(A, |it| matches!(it, Acquired(_)))?;
+        recorder.advance(B, |it| matches!(it, Acquired(_)))?;
+        recorder.succeed(A)?;
+        recorder.succeed(B)?;
+        assert_eq!(recorder.stock()?, left, "{run}");
+    }
+    Ok(())
+}
+
+fn outliving_the_ttl_loses_an_update(recorder: &mut Recorder) -> Result<()> {
+    for (run, left, is_expired) in [("ttl_wrong", 95, true), ("ttl_right", 92, false)] {
+        recorder.begin(run)?;
+        recorder.advance(A, |it| matches!(it, Read(_)))?;
+        // 誤ったコードの TTL は 5 秒なので、それより長く待つ。
+        recorder.linger(6, "stock:X")?;
+        recorder.advance(B, |it| matches!(it, Read(_)))?;
+        let error = recorder.finish(A)?;
+        assert_eq!(error.is_some(), is_expired, "{run}");
+        recorder.succeed(B)?;
+        assert_eq!(recorder.stock()?, left, "{run}");
+    }
+    Ok(())
+}
+
+fn locking_in_opposite_orders_deadlocks(recorder: &mut Recorder) -> Result<()> {
     for (run, gives_up) in [("order_wrong", true), ("order_right", false)] {
         recorder.begin(run)?;
         for who in [A, B, A] {
@@ -108,7 +129,9 @@ fn deadlock(recorder: &mut Recorder) -> Result<()> {
         // 待ち始める時刻をずらして、A の待ち時間が先に切れるようにする。
         recorder.linger(2, "stock:X")?;
         recorder.advance(B, |it| matches!(it, Acquired(_)))?;
-        assert_eq!((recorder.finish(A)?.is_some(), recorder.finish(B)?), (gives_up, None), "{run}");
+        let error = recorder.finish(A)?;
+        assert_eq!(error.is_some(), gives_up, "{run}");
+        recorder.succeed(B)?;
     }
     Ok(())
 }
@@ -124,41 +147,69 @@ fn go_callers_run_as_recorded() -> Result<()> {
     })?;
     a_failed_release_is_logged(&mut recorder)?;
     recorder.forget_runs();
+    a_cancelled_context_sends_no_release(&mut recorder)?;
+    a_swallowed_error_looks_like_success(&mut recorder)?;
+    different_names_let_jobs_overlap(&mut recorder)?;
+    // 誤ったコードは A のプールにロックを残すので、最後に動かす。
+    a_pooled_connection_keeps_the_lock(&mut recorder)?;
+    recorder.pin("go")
+}
 
+fn a_cancelled_context_sends_no_release(recorder: &mut Recorder) -> Result<()> {
     for (run, is_sent) in [("cancel_wrong", false), ("cancel_right", true)] {
         recorder.begin(run)?;
         recorder.advance(A, |it| *it == Cancelled)?;
         let before = recorder.proxy.requests();
         recorder.finish(A)?;
         assert_eq!(recorder.proxy.requests() > before, is_sent, "{run}");
-        assert_eq!(takes_over(&mut recorder)?, is_sent, "{run}");
+        let is_acquired = takes_over(recorder)?;
+        assert_eq!(is_acquired, is_sent, "{run}");
     }
+    Ok(())
+}
+
+fn a_swallowed_error_looks_like_success(recorder: &mut Recorder) -> Result<()> {
     for (run, is_reported) in [("error_wrong", false), ("error_right", true)] {
         recorder.begin(run)?;
         recorder.demote()?;
-        assert_eq!(recorder.finish(A)?.is_some(), is_reported, "{run}");
+        let error = recorder.finish(A)?;
+        assert_eq!(error.is_some(), is_reported, "{run}");
     }
+    Ok(())
+}
+
+fn different_names_let_jobs_overlap(recorder: &mut Recorder) -> Result<()> {
     for (run, overlaps) in [("name_wrong", true), ("name_right", false)] {
         recorder.begin(run)?;
         recorder.advance(A, |it| *it == Started)?;
-        assert_eq!(matches!(recorder.step(B)?, Acquired(_)), overlaps, "{run}");
-        assert_eq!((recorder.finish(B)?, recorder.finish(A)?), (None, None), "{run}");
+        let attempt = recorder.step(B)?;
+        assert_eq!(matches!(attempt, Acquired(_)), overlaps, "{run}");
+        // A をジョブの途中に止めたまま、B を先に終わらせる。B が取得していれば、ジョブが重なる。
+        recorder.succeed(B)?;
+        recorder.succeed(A)?;
     }
-    // 誤ったコードは A のプールにロックを残すので、最後に動かす。
+    Ok(())
+}
+
+fn a_pooled_connection_keeps_the_lock(recorder: &mut Recorder) -> Result<()> {
+    // 残ったロックが次の実行を妨げないように、正しいコードを先に動かす。
     for (run, is_released) in [("pool_right", true), ("pool_wrong", false)] {
         recorder.begin(run)?;
-        assert_eq!(recorder.finish(A)?, None, "{run}");
-        assert_eq!(takes_over(&mut recorder)?, is_released, "{run}");
+        recorder.succeed(A)?;
+        let is_acquired = takes_over(recorder)?;
+        assert_eq!(is_acquired, is_released, "{run}");
     }
-    recorder.pin("go")
+    Ok(())
 }
 
 fn a_failed_release_is_logged(recorder: &mut Recorder) -> Result<()> {
     recorder.begin("cancel_right")?;
     recorder.advance(A, |it| *it == Cancelled)?;
     recorder.demote()?;
-    assert!(matches!(recorder.step(A)?, ReleaseFailed(..)));
-    assert!(matches!(recorder.step(A)?, Logged(line) if line.contains("READONLY")));
+    let release = recorder.step(A)?;
+    assert!(matches!(release, ReleaseFailed(..)));
+    let log = recorder.step(A)?;
+    assert!(matches!(log, Logged(line) if line.contains("READONLY")));
     recorder.finish(A)?;
     assert!(recorder.is_locked("report")?);
     Ok(())
@@ -166,7 +217,7 @@ fn a_failed_release_is_logged(recorder: &mut Recorder) -> Result<()> {
 
 /// B を終わりまで進め、取得できたかを返す。
 fn takes_over(recorder: &mut Recorder) -> Result<bool> {
-    let is_acquired = matches!(recorder.step(B)?, Acquired(_));
+    let attempt = recorder.step(B)?;
     recorder.finish(B)?;
-    Ok(is_acquired)
+    Ok(matches!(attempt, Acquired(_)))
 }

@@ -3,6 +3,7 @@
 //! プログラムは、何かが起きるたびに [`Action`] を 1 行の JSON で知らせ、次の指示まで止まる。指示は実行の名前で、
 //! 止まっていた処理があれば続け、なければその名前の処理を始める。ロックを待つ間のほかは 1 つしか動かないので、順序は負荷によらない。
 
+use std::path::Path;
 use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -40,20 +41,10 @@ impl Recorder {
         sandbox.start_postgres()?;
         let versions = [sandbox.version(Product::Redis)?, sandbox.version(Product::Postgres)?];
         let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
-        let mut database = postgres::Config::new()
-            .host_path(&sockets)
-            .user(POSTGRES_USER)
-            .connect(postgres::NoTls)?;
-        database.batch_execute("CREATE TABLE items AS SELECT 'X' AS sku, 0 AS stock")?;
+        let database = create_items(&sockets)?;
         let socket = sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}"));
         let proxy = Proxy::open(&[Address::local(port), Address::Unix(socket)])?;
-        let mut workers = Vec::new();
-        for (who, name) in CLIENTS.into_iter().enumerate() {
-            let mut command = program(who);
-            let addresses = proxy.ports().iter().map(|port| format!("127.0.0.1:{port}"));
-            command.env("WHO", name).envs(["REDIS", "POSTGRES"].into_iter().zip(addresses));
-            workers.push(Worker::spawn(&sandbox, name, command, &())?);
-        }
+        let workers = spawn_clients(&sandbox, &proxy, program)?;
         let mut recorder = Recorder {
             workers,
             is_waiting: [false; 2],
@@ -120,6 +111,13 @@ impl Recorder {
                 return Ok(error);
             }
         }
+    }
+
+    /// `who` を処理の終わりまで進め、エラーが返らなかったことを確かめる。
+    pub fn succeed(&mut self, who: usize) -> Result<()> {
+        let error = self.finish(who)?;
+        assert_eq!(error, None, "{} の {}", self.run, CLIENTS[who]);
+        Ok(())
     }
 
     /// 誰も進めずに `seconds` 秒待つ。その間にロック `name` が失効したら、記録する。
@@ -191,4 +189,28 @@ impl Recorder {
         let now = golden::lines(&self.operations)?;
         golden::pin(folder, &file, &now).with_context(|| format!("今の結果: {now}"))
     }
+}
+
+/// `sockets` で待つ PostgreSQL に在庫のテーブルを作り、その接続を返す。
+fn create_items(sockets: &Path) -> Result<postgres::Client> {
+    let mut database =
+        postgres::Config::new().host_path(sockets).user(POSTGRES_USER).connect(postgres::NoTls)?;
+    database.batch_execute("CREATE TABLE items AS SELECT 'X' AS sku, 0 AS stock")?;
+    Ok(database)
+}
+
+/// A と B を起動する。どちらも、`proxy` を通して Redis と PostgreSQL につなぐ。
+fn spawn_clients(
+    sandbox: &Sandbox,
+    proxy: &Proxy,
+    program: impl Fn(usize) -> Command,
+) -> Result<Vec<Worker>> {
+    let mut workers = Vec::new();
+    for (who, name) in CLIENTS.into_iter().enumerate() {
+        let mut command = program(who);
+        let addresses = proxy.ports().iter().map(|port| format!("127.0.0.1:{port}"));
+        command.env("WHO", name).envs(["REDIS", "POSTGRES"].into_iter().zip(addresses));
+        workers.push(Worker::spawn(sandbox, name, command, &())?);
+    }
+    Ok(workers)
 }

@@ -113,8 +113,11 @@ fn each_hazard_is_played_under_each_condition() -> Result<()> {
 fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> Result<()> {
     let db = stock::open()?;
     let subtract = include_str!("../../sql/subtract.sql");
-    let take = |count: i64| db.execute(subtract, named_params! { ":id": 1, ":count": count });
-    assert_eq!([take(3)?, take(5)?, take(93)?, take(92)?], [1, 1, 0, 1]);
+    // 100 個から 3 個と 5 個を引くと、残りは 92 個である。93 個は引けない。
+    for (count, expected) in [(3, 1), (5, 1), (93, 0), (92, 1)] {
+        let changed = db.execute(subtract, named_params! { ":id": 1, ":count": count })?;
+        assert_eq!(changed, expected, "{count} 個");
+    }
     let stale = named_params! { ":id": 1, ":value": 95, ":version": 1 };
     assert_eq!(db.execute(include_str!("../../sql/version.sql"), stale)?, 0);
     Ok(())

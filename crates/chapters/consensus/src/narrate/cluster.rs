@@ -2,7 +2,7 @@
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
 use model_check::{Label, Narrate, NotEnabled, Transition};
-use sim::{Event, rival_lanes};
+use sim::{Client, Event, rival_lanes};
 
 use super::{
     Harm, Notes, describe, draw_steps, mark, name, node_label, show_clients, show_node, tick,
@@ -123,22 +123,22 @@ impl Cluster {
 }
 
 impl Cluster {
+    /// 1 つの手と、その結果と、起きた害を書く。
     fn tell(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
+        self.tell_action(pen, step, notes);
+        // 遅れたメッセージの矢印は、届いた手で、この手から引く。
+        if step.before.late != step.after.late {
+            notes.sent = pen.number();
+        }
+        consequences(pen, step);
+        self.assess_nodes(pen, step, notes);
+        notes.assess_grants(pen, &step.events, step.before.valid());
+    }
+
+    fn tell_action(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         let Transition { action, before, after, .. } = step;
         match *action {
-            Action::Ask(client, node, command) => {
-                let who = client.to_string();
-                let to = name(node);
-                let is_added = before.nodes[node] != after.nodes[node];
-                let term = after.nodes[node].term();
-                let result = if is_added {
-                    format!("ターム {term} のエントリとしてログに追加した")
-                } else {
-                    "拒否した".to_owned()
-                };
-                pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
-                pen.arrow([&who, &to], is_added, "");
-            }
+            Action::Ask(client, node, command) => tell_request(pen, step, client, node, command),
             Action::Note(node, command) => {
                 let words = format!("が、{}をログに追加した。", describe(command));
                 mark(pen, &name(node), "追加", &words);
@@ -163,12 +163,6 @@ impl Cluster {
             Action::Restart(node) => mark(pen, &name(node), "再起動", "が再起動した。"),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
         }
-        if before.late != after.late {
-            notes.sent = pen.number();
-        }
-        consequences(pen, step);
-        self.assess_nodes(pen, step, notes);
-        notes.assess_grants(pen, &step.events, before.valid());
     }
 
     /// コミット済みのエントリを持たないノードのリクエストを、持つノードが拒否したなら、保護である。
@@ -251,6 +245,27 @@ impl Cluster {
             Delivery::Answered | Delivery::Late => "",
         });
     }
+}
+
+/// `client` が `node` に `command` をリクエストした手。ノードが変わっていなければ、拒否されている。
+fn tell_request(
+    pen: &mut Pen,
+    step: &Transition<Cluster>,
+    client: Client,
+    node: usize,
+    command: Command,
+) {
+    let who = client.to_string();
+    let to = name(node);
+    let is_added = step.before.nodes[node] != step.after.nodes[node];
+    let term = step.after.nodes[node].term();
+    let result = if is_added {
+        format!("ターム {term} のエントリとしてログに追加した")
+    } else {
+        "拒否した".to_owned()
+    };
+    pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
+    pen.arrow([&who, &to], is_added, "");
 }
 
 /// この手で当選した `id` と同じタームに、別のリーダーがいるか。

@@ -34,6 +34,51 @@ struct Canvas {
     bottom: usize,
 }
 
+impl Canvas {
+    /// 区切りの線と、手 `number` の見出しを下に足す。
+    fn heading(&mut self, number: usize, heading: &str) {
+        let top = self.bottom;
+        let baseline = top + 20;
+        self.parts.push(format!(
+            "<path class=\"dg-rule\" d=\"M0 {top}H324\"/>\
+             <text class=\"dg-bold dg-start\" x=\"2\" y=\"{baseline}\">手 {number}</text>\
+             <text class=\"dg-start\" x=\"46\" y=\"{baseline}\">{heading}</text>"
+        ));
+        self.words.push(format!("手 {number}: {heading}。"));
+        self.bottom += 30;
+    }
+
+    /// 色のクラスが `class` の注記を、下に 1 行足す。
+    fn note(&mut self, class: &str, note: &str) {
+        self.bottom += 19;
+        let sign = if class == HARM { "✗ " } else { "" };
+        let baseline = self.bottom - 5;
+        self.parts.push(format!(
+            r#"<text class="dg-bold dg-start {class}" x="24" y="{baseline}">{sign}{note}</text>"#
+        ));
+        self.words.push(format!("{note}。"));
+    }
+
+    /// `node` のログを高さ `top` に描き、その中身を述べる言葉を返す。
+    fn log(&mut self, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
+        if node.log().entries.is_empty() {
+            let middle = top + 22;
+            self.parts.push(format!(
+                r#"<text class="dg-note dg-dim dg-start" x="{LEFT}" y="{middle}">エントリなし</text>"#
+            ));
+            return "空".to_owned();
+        }
+        let mut entries = Vec::new();
+        for (index, entry) in (1..).zip(node.log().entries.iter().copied()) {
+            let is_committed = committed.contains(&(index, entry));
+            self.parts.push(cell(entry, is_committed, LEFT + (index - 1) * CELL, top));
+            let state = if is_committed { "コミット済み" } else { "未コミット" };
+            entries.push(format!("{}(ターム {}、{state})", describe(entry.command), entry.term));
+        }
+        entries.join("、")
+    }
+}
+
 impl LogFigure<'_> {
     pub(crate) fn draw(&self) -> Result<Drawing, ChapterError> {
         let mut canvas = Canvas { parts: vec![LEGEND.to_owned()], words: Vec::new(), bottom: 24 };
@@ -57,17 +102,10 @@ impl LogFigure<'_> {
         step: &Transition<Cluster>,
         committed: &[(usize, Entry)],
     ) {
-        let top = canvas.bottom;
-        let heading = self.heading(number, step);
-        let baseline = top + 20;
-        let rows = top + 30;
-        canvas.parts.push(format!(
-            "<path class=\"dg-rule\" d=\"M0 {top}H324\"/>\
-             <text class=\"dg-bold dg-start\" x=\"2\" y=\"{baseline}\">手 {number}</text>\
-             <text class=\"dg-start\" x=\"46\" y=\"{baseline}\">{heading}</text>"
-        ));
-        canvas.words.push(format!("手 {number}: {heading}。"));
+        canvas.heading(number, &self.heading(number, step));
+        let rows = canvas.bottom;
         if let Action::Send(from, to, ..) = step.action {
+            // 矢印は、ノードの箱の中央の高さを結ぶ。
             let [from, to] = [from, to].map(|id| rows + id * ROW + 17);
             canvas.parts.push(arrow(from, to, self.is_refused(step)));
         }
@@ -77,13 +115,7 @@ impl LogFigure<'_> {
         }
         canvas.bottom = rows + NODES.len() * ROW;
         for (class, note) in notes(step, committed) {
-            canvas.bottom += 19;
-            let sign = if class == HARM { "✗ " } else { "" };
-            let baseline = canvas.bottom - 5;
-            canvas.parts.push(format!(
-                r#"<text class="dg-bold dg-start {class}" x="24" y="{baseline}">{sign}{note}</text>"#
-            ));
-            canvas.words.push(format!("{note}。"));
+            canvas.note(class, &note);
         }
         canvas.bottom += 7;
     }
@@ -99,12 +131,7 @@ impl LogFigure<'_> {
     ) {
         let who = name(id);
         let term = node.term();
-        let (role, weight) = match (node.is_leader(), node.is_candidate()) {
-            _ if is_down => ("故障ノード", " dg-dim dg-dashed"),
-            (true, _) => ("リーダー", " dg-bold"),
-            (_, true) => ("候補者", ""),
-            _ => ("フォロワー", ""),
-        };
+        let (role, weight) = role(node, is_down);
         let upper = top + 15;
         let middle = top + 22;
         let lower = top + 30;
@@ -114,21 +141,8 @@ impl LogFigure<'_> {
              <text class=\"dg-note dg-start{weight}\" x=\"62\" y=\"{upper}\">{role}</text>\
              <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
         ));
-        let mut entries = Vec::new();
-        for (index, entry) in (1..).zip(node.log().entries.iter().copied()) {
-            let is_committed = committed.contains(&(index, entry));
-            canvas.parts.push(cell(entry, is_committed, LEFT + (index - 1) * CELL, top));
-            let state = if is_committed { "コミット済み" } else { "未コミット" };
-            entries.push(format!("{}(ターム {}、{state})", describe(entry.command), entry.term));
-        }
-        if entries.is_empty() {
-            canvas.parts.push(format!(
-                r#"<text class="dg-note dg-dim dg-start" x="{LEFT}" y="{middle}">エントリなし</text>"#
-            ));
-            entries.push("空".to_owned());
-        }
-        let mut words =
-            format!("{who} はターム {term} の{role}で、ログは {}。", entries.join("、"));
+        let entries = canvas.log(node, committed, top);
+        let mut words = format!("{who} はターム {term} の{role}で、ログは {entries}。");
         if self.shows_votes {
             let vote =
                 node.voted_for().map_or("投票なし".to_owned(), |it| name(it) + " に投票");
@@ -196,6 +210,19 @@ const LEGEND: &str = r#"<g class="dg-dim dg-note dg-start">
 <rect class="dg-box dg-dashed" x="178" y="5" width="12" height="12"/><text x="193" y="15">未コミット</text>
 <rect class="dg-solid" x="259" y="5" width="12" height="12"/><text x="274" y="15">コミット</text>
 </g>"#;
+
+/// ノードの役割の名前と、それを描くときに足すクラス。
+fn role(node: &Node, is_down: bool) -> (&'static str, &'static str) {
+    if is_down {
+        ("故障ノード", " dg-dim dg-dashed")
+    } else if node.is_leader() {
+        ("リーダー", " dg-bold")
+    } else if node.is_candidate() {
+        ("候補者", "")
+    } else {
+        ("フォロワー", "")
+    }
+}
 
 /// この手でクライアントに返した応答と、起きた害。色のクラスを添える。
 fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'static str, String)> {

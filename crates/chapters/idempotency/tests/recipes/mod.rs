@@ -43,7 +43,8 @@ pub fn an_order_is_consumed_once(mut run: impl FnMut(&str) -> Result<Vec<String>
 
     run("DROP TABLE items; CREATE TABLE items (id INT, stock INT CHECK (stock >= 0))")?;
     run("INSERT INTO items VALUES (42, 0)")?;
-    assert!(run(&CONSUME.replace("-41", "-43")).is_err(), "在庫が足りなければエラーになる");
+    let result = run(&CONSUME.replace("-41", "-43"));
+    assert!(result.is_err(), "在庫が足りなければエラーになる");
     run("ROLLBACK")?;
     assert_eq!(run(READ)?, ["ship-42"], "在庫のない注文の依頼は残らない");
     Ok(())
@@ -51,6 +52,7 @@ pub fn an_order_is_consumed_once(mut run: impl FnMut(&str) -> Result<Vec<String>
 
 pub fn each_run_counts_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) -> Result<()> {
     run(RUNS)?;
+    // 前の検査が残した行と制約に左右されないように、在庫のテーブルを作り直す。
     run("DROP TABLE items; CREATE TABLE items (id INT, stock INT)")?;
     run("INSERT INTO items VALUES (42, 100)")?;
     for (sql, is_repeated, stock, why) in [
@@ -60,11 +62,14 @@ pub fn each_run_counts_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) ->
         (RUN_ONCE.replace("12-21", "12-22"), false, "84", "翌日の回は反映される"),
         (RUN_ONCE.replace("shipping", "billing"), false, "76", "同じ時刻の別のジョブも反映される"),
     ] {
-        assert_eq!(run(&sql).is_err(), is_repeated, "{why}");
+        let result = run(&sql);
+        assert_eq!(result.is_err(), is_repeated, "{why}");
         if is_repeated {
             run("ROLLBACK")?;
         }
+        // SQLite の `run` は文字列しか読めない。MariaDB の CAST には TEXT がないので、CHAR にする。
         let left = run("SELECT CAST(stock AS CHAR(3)) FROM items")?.concat();
+        // PostgreSQL は、CHAR の余りを空白で埋める。
         assert_eq!(left.trim(), stock, "{why}");
     }
     assert_eq!(run(MISSING)?, ["2026-12-20T02:00+09:00"], "記録のない回だけが見つかる");

@@ -21,6 +21,16 @@ fn postgres() -> Result<Terminal> {
     Ok(terminal)
 }
 
+fn mysql() -> Result<Terminal> {
+    let terminal = Terminal::open("mysql", |sandbox| {
+        sandbox.start_mysql()?;
+        let client = format!(r#"command mysql --no-defaults -uroot -S {MYSQL_SOCKET} "$@""#);
+        Ok(format!("mysql() {{ {client}; }}; sql() {{ mysql -Nn test; }}"))
+    })?;
+    terminal.query(TABLES)?;
+    Ok(terminal)
+}
+
 impl Terminal {
     fn query(&self, sql: &str) -> Result<String> {
         self.run(&format!("echo \"{sql}\" | sql"))
@@ -157,28 +167,27 @@ fn the_probe_waits_for_an_absent_standby_on_postgres() -> Result<()> {
 #[test]
 #[ignore = "MySQL を入れる必要がある"]
 fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
-    let mut terminal = Terminal::open("mysql", |sandbox| {
-        sandbox.start_mysql()?;
-        let client = format!(r#"command mysql --no-defaults -uroot -S {MYSQL_SOCKET} "$@""#);
-        Ok(format!("mysql() {{ {client}; }}; sql() {{ mysql -Nn test; }}"))
-    })?;
-    terminal.query(TABLES)?;
+    let mut terminal = mysql()?;
     assert_eq!(terminal.ask("probe")?, "0\t0");
     a_row_lock_is_released(
         &mut terminal,
         "tables: stock waits_for: NULL host: localhost command: Sleep",
     )?;
+    let _running = a_bystander_on_mysql_is_spared(&mut terminal)?;
+    the_probe_tells_why_mysql_cannot_write(&mut terminal)
+}
 
-    // ロックの残った接続を、無関係のトランザクションが借りている。
+/// ロックの残った接続を、無関係のトランザクションが借りている。動かしたままのプロセスを返す。
+fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<[Process; 2]> {
     let order = format!("echo \"DO GET_LOCK('$LOCK', 0); {LOCK_ROW}\"; cat go; echo 'COMMIT;'");
-    let _pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
+    let pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
     let holder = terminal.note(&["holds: 1 tables: stock", "Sleep"])?;
     terminal.ask_with(&holder, "release")?;
     assert!(terminal.ask("holder")?.contains("holds: 1"), "無関係のトランザクションを切った");
     terminal.run("echo >go")?;
     terminal.note(&["holds: 1", "trx_started: NULL"])?;
     let id = terminal.query("SELECT IS_USED_LOCK('$LOCK')")?;
-    let _watching = terminal.watch()?;
+    let watching = terminal.watch()?;
     terminal.until("cat watched", &format!(" {id} |"))?;
     terminal.query(&format!("KILL QUERY {id}; DO RELEASE_LOCK('$LOCK')"))?;
     terminal.frees(
@@ -186,7 +195,11 @@ fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
         r#"mysql -Ne "SELECT IF(GET_LOCK('$LOCK', 0), 'granted', '')""#,
         "granted",
     )?;
+    Ok([watching, pooled])
+}
 
+/// 準同期レプリケーションの応答待ちと、読み取り専用とを見分けられる。
+fn the_probe_tells_why_mysql_cannot_write(terminal: &mut Terminal) -> Result<()> {
     terminal.query(
         "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so';
         SET GLOBAL rpl_semi_sync_source_timeout = 600000, GLOBAL rpl_semi_sync_source_enabled = 1",

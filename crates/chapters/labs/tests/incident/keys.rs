@@ -37,7 +37,8 @@ fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
 
     // PEXPIRETIME のない Redis 6 でも、読んで外せる。
     terminal.run("app ACL SETUSER default -pexpiretime")?;
-    assert_eq!(terminal.ask_with(&format!("HOLDER={}", noted(&terminal)?), "release")?, "1");
+    let current = format!("HOLDER={}", noted(&terminal)?);
+    assert_eq!(terminal.ask_with(&current, "release")?, "1");
     Ok(())
 }
 

@@ -83,9 +83,11 @@ impl Terminal {
 
     /// 違う持ち主を指した解放では空かず、`holder` を指すと `acquire` が `granted` を返すようになる。
     fn frees(&mut self, holder: &str, acquire: &str, granted: &str) -> Result<()> {
-        ensure!(self.ask("holder")?.contains(holder), "{}", self.ask("holder")?);
+        let shown = self.ask("holder")?;
+        ensure!(shown.contains(holder), "{shown}");
         self.ask_with("HOLDER=999999", "release")?;
-        ensure!(!self.run(acquire)?.contains(granted), "解放する前から取得できる");
+        let too_early = self.run(acquire)?;
+        ensure!(!too_early.contains(granted), "解放する前から取得できる");
         self.ask_with(&format!("HOLDER={holder}"), "release")?;
         self.until(acquire, granted)
     }
@@ -128,7 +130,9 @@ fn a_session_without_a_ttl_on_consul() -> Result<()> {
     assert_eq!(terminal.run(index)?, "2");
     assert_eq!(terminal.run(&format!("consul kv put $LOCK note >/dev/null; {index}"))?, "0");
     let job = format!("LOCK=job/.lock; consul lock job \"{}\"", index.replace("$2", "\\$2"));
-    assert_eq!([terminal.run(&job)?, terminal.run(&job)?], ["1", "1"]);
+    let first = terminal.run(&job)?;
+    let second = terminal.run(&job)?;
+    assert_eq!([first, second], ["1", "1"]);
     Ok(())
 }
 
@@ -161,14 +165,20 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
     }
 
     // レシピの候補(client-go)に、本当に待たせる。
-    let recipe = concat!(env!("CARGO_MANIFEST_DIR"), "/../recipes/kubernetes");
-    let program = terminal.sandbox.directory().join("candidate");
-    let mut go = Command::new("go");
-    go.args(["build", "-o"]).arg(&program).args(["leader.go", "main.go"]).current_dir(recipe);
-    ensure!(go.status()?.success(), "候補をビルドできない(Go 1.26 以上が要る)。");
+    build_candidate(terminal.sandbox.directory())?;
     terminal.frees(
         "2026-01-02T00:00:00.000000Z",
         "timeout 5 ./candidate 2>&1",
         "uccessfully acquired",
     )
+}
+
+/// レシピの Go のプログラムを、`folder` の `candidate` としてビルドする。
+fn build_candidate(folder: &Path) -> Result<()> {
+    let recipe = concat!(env!("CARGO_MANIFEST_DIR"), "/../recipes/kubernetes");
+    let program = folder.join("candidate");
+    let mut go = Command::new("go");
+    go.args(["build", "-o"]).arg(&program).args(["leader.go", "main.go"]).current_dir(recipe);
+    ensure!(go.status()?.success(), "候補をビルドできない(Go 1.26 以上が要る)。");
+    Ok(())
 }

@@ -86,7 +86,7 @@ impl Run {
     }
 }
 
-/// `lab` を動かして、履歴を返す。
+/// サーバーを起動して注文を入れ、`lab` を動かして、履歴を返す。
 fn record(lab: &Lab) -> Result<Vec<Operation>> {
     let mut sandbox = Sandbox::open(&crate::options())?;
     let (_kafka, broker, software) = start_kafka(&mut sandbox)?;
@@ -108,8 +108,17 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     let observed = Observation { stock: history::STOCK, ..Observation::default() };
     let history =
         vec![Operation { called: 0, completed: 0, event: Event::Ready(software), observed }];
-    let mut run = Run { sandbox, db, operator, clock: None, history };
+    let run = Run { sandbox, db, operator, clock: None, history };
+    play(run, lab, &broker, spawn)
+}
 
+/// 1 件目を受信した A を止め、B が 2 件とも処理してから再開する。`spawn` は、役割と名前を受け取る。
+fn play(
+    mut run: Run,
+    lab: &Lab,
+    broker: &str,
+    spawn: impl Fn(&Sandbox, &str, &str) -> Result<Worker>,
+) -> Result<Vec<Operation>> {
     // 1 件の注文は、受信、書き込みと、レシピでなければオフセットのコミットからなる。
     let (role, steps) = if lab.is_guarded { ("guarded", 2) } else { ("unguarded", 3) };
     let mut a = spawn(&run.sandbox, role, "A")?;
@@ -118,6 +127,7 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     run.note(A, Action::Paused)?;
     let mut b = spawn(&run.sandbox, role, "B")?;
     run.hear(B, &mut b)?;
+    // 1 件目の受信は A も B も済んでいるので、その 1 手を引く。
     run.advance(B, &mut b, 2 * steps - 1)?;
     a.process.resume()?;
     run.note(A, Action::Resumed)?;
@@ -126,7 +136,7 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     // A は、受信済みの 2 件目を捨てて参加し直す。捨てなければ、その受信を知らせて待つので、担当に戻らない。
     b.send(&"続ける")?;
     a.send(&"続ける")?;
-    wait_for_a_to_own(run.sandbox, &broker)?;
+    wait_for_a_to_own(run.sandbox, broker)?;
     Ok(run.history)
 }
 

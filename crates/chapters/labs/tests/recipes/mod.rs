@@ -64,9 +64,15 @@ fn a_sequence_grows_across_sessions_only_without_a_cache() -> Result<()> {
     let (_sandbox, [mut a, mut b]) = start_postgres()?;
     let next = |db: &mut postgres::Client| number(db, "SELECT nextval('tokens')");
     a.batch_execute(include_str!("../../sql/advisory_token.sql"))?;
-    assert_eq!([next(&mut b)?, next(&mut a)?, next(&mut b)?], [2, 3, 4]);
+    assert_eq!(next(&mut b)?, 2);
+    assert_eq!(next(&mut a)?, 3);
+    assert_eq!(next(&mut b)?, 4);
+
+    // 接続ごとに 20 個ずつ先取りするので、あとから得た番号のほうが小さくなりうる。
     a.batch_execute("DROP SEQUENCE tokens; CREATE SEQUENCE tokens CACHE 20")?;
-    assert_eq!([next(&mut a)?, next(&mut b)?, next(&mut a)?], [1, 21, 2]);
+    assert_eq!(next(&mut a)?, 1);
+    assert_eq!(next(&mut b)?, 21);
+    assert_eq!(next(&mut a)?, 2);
     Ok(())
 }
 

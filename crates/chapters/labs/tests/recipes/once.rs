@@ -25,6 +25,25 @@ fn boxes_and_runs_work_on_postgres_as_printed() -> Result<()> {
     idempotency::each_run_counts_once(|sql| values(&mut db, sql))
 }
 
+/// `a` が `sql` をコミットする前に、`b` にも同じ `sql` を実行させて待たせる。`b` の結果を返す。
+fn overlap(
+    sandbox: &mut Sandbox,
+    a: &mut postgres::Client,
+    b: &mut postgres::Client,
+    sql: &str,
+) -> Result<Result<(), postgres::Error>> {
+    a.batch_execute(&sql.replace("COMMIT;", ""))?;
+    thread::scope(|scope| {
+        let second = scope.spawn(|| b.batch_execute(sql));
+        let waited =
+            sandbox.wait_until("2 つ目のトランザクションの待機", |_| has_waiter(a));
+        // 待つのに失敗しても、コミットしないとスレッドが終わらない。
+        a.batch_execute("COMMIT")?;
+        waited?;
+        second.join().map_err(|_| anyhow!("2 つ目の接続のスレッドがパニックした"))
+    })
+}
+
 #[test]
 fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> {
     let (mut sandbox, [mut a, mut b]) = start_postgres()?;
@@ -38,21 +57,10 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
     for (tables, sql, errors, left) in recipes {
         for (level, error) in ["READ COMMITTED", "REPEATABLE READ"].into_iter().zip(errors) {
             a.batch_execute(&format!(
-                "DROP TABLE IF EXISTS inbox, outbox, job_runs;{ITEMS}{tables}"
+                "DROP TABLE IF EXISTS inbox, outbox, scheduled_runs;{ITEMS}{tables}"
             ))?;
             b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
-            a.batch_execute(&sql.replace("COMMIT;", ""))?;
-            let second = thread::scope(|scope| {
-                let second = scope.spawn(|| b.batch_execute(sql));
-                let waited = sandbox
-                    .wait_until("2 つ目のトランザクションの待機", |_| {
-                        has_waiter(&mut a)
-                    });
-                // 待つのに失敗しても、コミットしないとスレッドが終わらない。
-                a.batch_execute("COMMIT")?;
-                waited?;
-                second.join().map_err(|_| anyhow!("2 つ目の接続のスレッドがパニックした"))
-            })?;
+            let second = overlap(&mut sandbox, &mut a, &mut b, sql)?;
             assert_eq!(second.as_ref().err().and_then(|it| it.code()), error, "{level}");
             b.batch_execute("ROLLBACK")?;
             // リトライしても、何も変わらない。

@@ -30,8 +30,10 @@ fn start_locked() -> Result<(Sandbox, Connection)> {
 #[test]
 fn the_release_script_deletes_only_its_own_key() -> Result<()> {
     let (_sandbox, mut node) = start_locked()?;
-    let mut release = |random| cmd("EVAL").arg((RELEASE, 1, KEY, random)).query::<i64>(&mut node);
-    assert_eq!([release("B")?, release("A")?, release("A")?], [0, 1, 0]);
+    for (random, expected) in [("B", 0), ("A", 1), ("A", 0)] {
+        let deleted: i64 = cmd("EVAL").arg((RELEASE, 1, KEY, random)).query(&mut node)?;
+        assert_eq!(deleted, expected, "{random}");
+    }
     Ok(())
 }
 

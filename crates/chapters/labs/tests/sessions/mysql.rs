@@ -66,11 +66,19 @@ fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
     let mut recorder = Recorder::new(connect::<false>)?;
     recorder.sandbox.start_mysql()?;
     let defaults = "SELECT CONCAT(@@wait_timeout, ' ', @@transaction_isolation)";
-    assert_eq!(connect::<false>(&recorder.sandbox)?(defaults)?, "28800 REPEATABLE-READ");
+    let mut session = connect::<false>(&recorder.sandbox)?;
+    assert_eq!(session(defaults)?, "28800 REPEATABLE-READ");
+    drop(session);
+    record_snapshots(&mut recorder)?;
+    record_row_counts(&mut recorder)?;
+    recorder.pin("mysql")
+}
 
+/// [`SNAPSHOT`] の 1 文ごとの応答と、A の書き方を変えたときの最後の在庫を記録する。
+fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
     let schema = format!("{STOCK}{ORDERS}");
-    let with =
-        |old: &str, new: &str| recorder.play(&schema, &SNAPSHOT.replace(old, new), Some("92"));
+    // 100 個から 5 個と 3 個を引くので、正しい在庫は 92 個である。
+    let play = |script: &str| recorder.play(&schema, script, Some("92"));
     let read = "A SELECT amount FROM stock";
     let level = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
     let on_a_row = SNAPSHOT
@@ -78,11 +86,11 @@ fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
         .replace("GET_LOCK('stock', 5)", "id FROM locks FOR UPDATE")
         .replace("SELECT RELEASE_LOCK('stock')", "COMMIT");
     let runs = [
-        ("そのまま", recorder.play(&schema, SNAPSHOT, Some("92"))?),
-        ("ロック用の行を FOR UPDATE", recorder.play(&schema, &on_a_row, Some("92"))?),
-        ("在庫の行を FOR UPDATE", with(read, &format!("{read} FOR UPDATE"))?),
-        ("取得してから BEGIN(レシピ)", recorder.play(&schema, &with_the_recipe(), Some("92"))?),
-        ("READ COMMITTED", with("A BEGIN", level)?),
+        ("そのまま", play(SNAPSHOT)?),
+        ("ロック用の行を FOR UPDATE", play(&on_a_row)?),
+        ("在庫の行を FOR UPDATE", play(&SNAPSHOT.replace(read, &format!("{read} FOR UPDATE")))?),
+        ("取得してから BEGIN(レシピ)", play(&with_the_recipe())?),
+        ("READ COMMITTED", play(&SNAPSHOT.replace("A BEGIN", level))?),
     ];
     recorder.push("mysql_snapshot", &["文", "応答"]);
     for (number, [name, sql, response]) in (1..).zip(&runs[0].1) {
@@ -92,7 +100,11 @@ fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
     for (name, steps) in &runs {
         recorder.push("mysql_reads", &[name, steps.last().map_or("", |[.., stock]| stock)]);
     }
+    Ok(())
+}
 
+/// [`ROWS`] の `UPDATE` が返す行数を、`FOUND_ROWS` の指定なしと指定ありで記録する。
+fn record_row_counts(recorder: &mut Recorder) -> Result<()> {
     let changed = recorder.play(STOCK, ROWS, None)?;
     recorder.connect = connect::<true>;
     let found = recorder.play(STOCK, ROWS, None)?;
@@ -100,5 +112,5 @@ fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
     for (number, ([name, sql, changed], [.., found])) in (1..).zip(changed.iter().zip(&found)) {
         recorder.push("mysql_rows", &[&format!("{number}. {name}: {sql}"), changed, found]);
     }
-    recorder.pin("mysql")
+    Ok(())
 }

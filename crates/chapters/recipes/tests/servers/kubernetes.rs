@@ -177,14 +177,20 @@ impl Run<'_> {
         self.note(A, Action::Resumed, false)
     }
 
-    fn play(&mut self) -> Result<()> {
-        let fault = self.scenario.fault;
+    /// 運用者を起動し、API サーバーが受け付けるまで、Lease の作成を繰り返す。
+    fn create_lease(&mut self) -> Result<()> {
         let since = Instant::now();
         self.spawn(OPERATOR)?;
         while self.ask(OPERATOR, "create", 0)?.refused {
             ensure!(since.elapsed() < Options::default().patience, "Lease を作れない");
             std::thread::sleep(Duration::from_millis(500));
         }
+        Ok(())
+    }
+
+    fn play(&mut self) -> Result<()> {
+        let fault = self.scenario.fault;
+        self.create_lease()?;
         self.spawn(A)?;
         self.elect(A)?;
         if fault == Fault::Late {
@@ -201,15 +207,24 @@ impl Run<'_> {
             self.pause()?;
         }
         self.elect(B)?;
-        if self.prepare(B)? {
+        let is_prepared = self.prepare(B)?;
+        if is_prepared {
             self.write(B)?;
         }
         self.resume()?;
-        if self.write(A)? && fault == Fault::Stopped {
-            let (worker, sandbox) = self.worker(A)?;
-            ensure!(worker.receive::<Reply>(sandbox)?.is_none());
-            self.note(A, Action::GaveUp, false)?;
+        let is_accepted = self.write(A)?;
+        if is_accepted && fault == Fault::Stopped {
+            self.wait_for_a_to_give_up()?;
         }
+        Ok(())
+    }
+
+    /// リーダーを降りたプロセスは、何も応答せずに終了する。
+    fn wait_for_a_to_give_up(&mut self) -> Result<()> {
+        let (worker, sandbox) = self.worker(A)?;
+        let reply = worker.receive::<Reply>(sandbox)?;
+        ensure!(reply.is_none(), "A が終了せずに応答した");
+        self.note(A, Action::GaveUp, false)?;
         Ok(())
     }
 
@@ -258,7 +273,10 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     sandbox.wait_until("A の終了", |_| anyhow::Ok(old.has_exited()))?;
     let before = stock(&mut database)?;
     sandbox.wait_until("B の書き込み", |_| stock(&mut database).map(|now| now > before))?;
-    ensure!(old.wait()?.code() == Some(1) && !new.has_exited() && token(&mut database)? == 2);
+    let status = old.wait()?;
+    ensure!(status.code() == Some(1), "A の終わり方が違う: {status}");
+    ensure!(!new.has_exited(), "B も終了した");
+    ensure!(token(&mut database)? == 2, "B のあとに登録した候補がいる");
 
     Command::new("sh").arg("-c").arg(format!("kill -TERM {}", new.pid())).status()?;
     sandbox.wait_until("B の終了", |_| anyhow::Ok(new.has_exited()))?;

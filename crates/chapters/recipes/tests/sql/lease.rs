@@ -230,7 +230,9 @@ fn swept(scene: &mut Scene, trap: Trap) -> Result<Reply> {
         scene.b_ships()?;
         scene.a.proxy.heal();
         let reply = scene.a.reply(id)?;
-        ensure!(reply.is_ok() && scene.server.stock()? == 92, "{nth} 番目のリクエスト: {reply:?}");
+        ensure!(reply.is_ok(), "{nth} 番目のリクエスト: {reply:?}");
+        let stock = scene.server.stock()?;
+        ensure!(stock == 92, "{nth} 番目のリクエストのあとの在庫: {stock}");
         if !is_trapped {
             return Ok(reply);
         }

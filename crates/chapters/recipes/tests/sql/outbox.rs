@@ -304,7 +304,8 @@ fn a_missing_key_is_refused(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
     for key in [json!(null), json!("")] {
         let post = json!({"op": "post", "user": 1, "key": key, "order": order(&shop.server, 3)});
-        ensure!(shop.worker.call(post)?.ok()?["value"] == 400, "キー {key} を受け付けた");
+        let response = shop.worker.call(post)?.ok()?;
+        ensure!(response["value"] == 400, "キー {key} を受け付けた");
         let mut consume = shop.consume(3);
         consume["order"]["id"] = key;
         shop.worker.call(consume)?.says("ID がない")?;
@@ -328,7 +329,8 @@ fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
         let second = b.reply(second)?.ok()?;
         ensure!(first["msg"] == second["msg"], "同時に届いた同じキーに、違う応答を返した");
     }
-    ensure!(a.call(post(1, "key-0", 5))?.ok()?["value"] == 422, "キーの使い回しを見逃した");
+    let reused = a.call(post(1, "key-0", 5))?.ok()?;
+    ensure!(reused["value"] == 422, "キーの使い回しを見逃した");
     a.call(post(1, &"長".repeat(85), 3))?.says("255 バイト")?;
     for other in [post(1, "KEY-0", 3), post(1, "key-0 ", 3), post(2, "key-0", 3)] {
         a.call(other)?.ok()?;

@@ -95,13 +95,19 @@ impl<'a> Horizontal<'a> {
         for (row, badge) in stacked(layout) {
             self.badge(badge, row);
         }
+        self.finish(&stops)
+    }
+
+    /// 大きさと、今の手を示すカーソルを決めて、SVG にする。`stops` は、カーソルの止まる位置である。
+    fn finish(self, stops: &[usize]) -> String {
+        let layout = self.layout;
         let has_gap = (1..layout.end()).any(|column| layout.long_gap(column).is_some());
         let height = self.rows.bottom + GAP + if has_gap { ELAPSED } else { 0 };
         let size = (self.right(), height);
         // カーソルの線は手の番号の下から、幕は時刻の下から始める。
         let line = format!("M0 {}V{height}", self.top + NUMBERS + 6);
         let cursor = cursor(&line, self.top + TIMES + 8, size);
-        self.canvas.finish(self.timeline, "tl-across", size, &stops, &cursor)
+        self.canvas.finish(self.timeline, "tl-across", size, stops, &cursor)
     }
 
     fn right(&self) -> usize {

@@ -88,6 +88,12 @@ impl Vertical<'_> {
             }
             self.badges(column);
         }
+        self.finish()
+    }
+
+    /// 大きさと、今の手を示すカーソルを決めて、SVG にする。
+    fn finish(self) -> String {
+        let end = self.layout.end();
         // 線を印の高さに置くと、今の手の言葉に重なる。今の行と次の行の境に置く。
         let stops: Vec<usize> = self.rows[1..=end].iter().map(|row| row.top).collect();
         // 列に分けきれなかった端数は、右の余白にする。

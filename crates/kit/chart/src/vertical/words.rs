@@ -1,6 +1,6 @@
 //! 列に書く言葉と、その折り方。折るのは空白のところだけで、折ってはいけない空白は、別の文字にしておく。
 
-use crate::layout::{Layout, Shape};
+use crate::layout::{Flight, Layout, Point, Shape};
 use crate::model::{Kind, Verdict};
 use crate::svg::{judged, measure, signed};
 
@@ -40,34 +40,15 @@ impl Said {
 /// 手ごとの、折る前の言葉。1 つが 1 つの段落になる。
 pub fn cells(layout: &Layout) -> Vec<Cells> {
     let mut cells = vec![vec![Vec::new(); layout.lanes.len()]; layout.end()];
-    let is_packed = is_packed(layout);
     for point in &layout.points {
-        let cell = &mut cells[point.step][point.lane];
-        let mut words = judged(point, if is_packed { ' ' } else { GLUE });
-        if is_packed && layout.lanes[point.lane].kind == Kind::Node {
-            words = upright(&words);
-        }
-        cell.push(Said { words, verdict: point.verdict, is_state: false });
-        if let Some(clock) = point.clock {
-            let words = format!("時計{GLUE}{clock}");
-            cell.push(Said { words, verdict: None, is_state: false });
-        }
+        add_point(layout, point, &mut cells[point.step][point.lane]);
     }
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
         let said = Said { words: span.label.clone(), verdict: None, is_state: true };
         cells[span.from][span.lane].push(said);
     }
     for flight in &layout.flights {
-        let (lane, words) = match (layout.lanes[flight.to].kind, flight.verdict) {
-            (Kind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
-            // 届かないものは、送ったところに書く。
-            (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
-            // 記号と、続く 1 語は離さない。
-            (_, Verdict::No) => {
-                let label = signed(flight.verdict, &flight.label);
-                (flight.to, label.replacen(' ', &GLUE.to_string(), 1))
-            }
-        };
+        let (lane, words) = flight_words(layout, flight);
         let said = Said { words, verdict: Some(flight.verdict), is_state: false };
         cells[flight.step][lane].push(said);
     }
@@ -75,6 +56,34 @@ pub fn cells(layout: &Layout) -> Vec<Cells> {
         cell.retain(|said| !said.words.is_empty());
     }
     cells
+}
+
+/// 印の言葉と、あればレーンの時計を、`cell` に足す。
+fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
+    let is_packed = is_packed(layout);
+    let mut words = judged(point, if is_packed { ' ' } else { GLUE });
+    if is_packed && layout.lanes[point.lane].kind == Kind::Node {
+        words = upright(&words);
+    }
+    cell.push(Said { words, verdict: point.verdict, is_state: false });
+    if let Some(clock) = point.clock {
+        let words = format!("時計{GLUE}{clock}");
+        cell.push(Said { words, verdict: None, is_state: false });
+    }
+}
+
+/// 矢印の言葉を書くレーンと、その言葉。
+fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
+    match (layout.lanes[flight.to].kind, flight.verdict) {
+        (Kind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
+        // 届かないものは、送ったところに書く。
+        (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
+        // 記号と、続く 1 語は離さない。
+        (_, Verdict::No) => {
+            let label = signed(flight.verdict, &flight.label);
+            (flight.to, label.replacen(' ', &GLUE.to_string(), 1))
+        }
+    }
 }
 
 /// 列になるレーンの数。

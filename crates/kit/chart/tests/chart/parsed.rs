@@ -250,9 +250,8 @@ pub fn words(node: &Node<'_, '_>) -> Words {
     Words { text, classes, area, baseline, x }
 }
 
-/// 道の通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
-fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
-    let path = node.attribute("d").unwrap_or_default();
+/// 道 `path` のコマンドと数を、どれも空白で区切ったもの。
+fn spaced(path: &str) -> String {
     let mut spaced = String::new();
     for c in path.chars() {
         match c {
@@ -262,6 +261,13 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
             c => spaced.push(c),
         }
     }
+    spaced
+}
+
+/// 道の通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
+fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
+    let path = node.attribute("d").unwrap_or_default();
+    let spaced = spaced(path);
     let mut tokens = spaced.split_whitespace();
     let mut x = 0;
     let mut y = 0;
@@ -272,8 +278,14 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
             token.parse().unwrap_or_else(|_| panic!("{path}: {token:?} は整数のはず"))
         };
         match command {
-            "M" | "L" => (x, y) = (next(), next()),
-            "m" | "l" => (x, y) = (x + next(), y + next()),
+            "M" | "L" => {
+                x = next();
+                y = next();
+            }
+            "m" | "l" => {
+                x += next();
+                y += next();
+            }
             "H" => x = next(),
             "V" => y = next(),
             "h" => x += next(),

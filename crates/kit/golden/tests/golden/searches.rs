@@ -129,6 +129,13 @@ fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
 }
 
 #[test]
+fn a_large_search_that_became_small_is_recorded_anew() {
+    let known = first(large(LARGE, &[])).unwrap();
+    assert_eq!(refresh(search(SMALL, &[]), &known, Rerun::Stale), first(search(SMALL, &[])));
+    assert_eq!(refresh(search(LARGE, &[]), &known, Rerun::Stale), Err(TooLarge(name())));
+}
+
+#[test]
 fn a_change_beyond_the_smaller_model_is_found_only_by_rerunning_all() {
     let known = first(large(LARGE, &[])).unwrap();
     let changed = || large(Digits { skipped: Some(LARGE.limit - 1), ..LARGE }, &[]);
@@ -170,6 +177,10 @@ fn a_search_stops_where_it_is_told_to() {
 fn what_cannot_be_told_apart_or_drawn_is_not_recorded() {
     assert_eq!(first(search(Digits { has_one_key: true, ..SMALL }, &[1])), Err(Ambiguous(name())));
     assert!(matches!(first(search(Digits { lane: "B", ..SMALL }, &[1])), Err(Undrawable(..))));
+}
+
+#[test]
+fn two_searches_cannot_share_a_name() {
     let mut twice = Searches::default();
     twice.add(search(SMALL, &[]));
     twice.add(search(SMALL, &[]));

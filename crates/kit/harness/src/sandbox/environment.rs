@@ -167,11 +167,12 @@ impl Sandbox {
             return Err(Error::Interrupted);
         }
         let has_exited = |it: &mut Server| it.process.as_mut().is_some_and(Process::has_exited);
-        match self.servers.iter_mut().position(has_exited).map(|node| &self.servers[node]) {
-            None => Ok(()),
-            Some(server) if server.is_ready => Err(Error::Died(server.name.clone())),
-            Some(server) => Err(self.start_failure(&server.name)),
+        let Some(node) = self.servers.iter_mut().position(has_exited) else { return Ok(()) };
+        let server = &self.servers[node];
+        if server.is_ready {
+            return Err(Error::Died(server.name.clone()));
         }
+        Err(self.start_failure(&server.name))
     }
 
     /// `condition` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る名詞句である。
@@ -229,16 +230,13 @@ impl Sandbox {
     /// # Errors
     /// [`Options::port`] から数えた番号が使用中のとき、空きがないとき。
     pub fn reserve_port(&mut self) -> Result<u16> {
-        static NEXT: AtomicU32 = AtomicU32::new(0);
-        // 同時に動くほかのプロセスと、同じ番号を選びにくくする。
-        let any = |_| {
-            let nth = std::process::id() % 100 * 100 + NEXT.fetch_add(1, Ordering::Relaxed);
-            (PORTS.start + nth % (PORTS.end - PORTS.start)) as u16
+        let (port, socket) = match self.options.port {
+            Some(first) => {
+                let port = first.saturating_add(self.ports.len() as u16);
+                reserve(port).ok_or(Error::PortTaken(port))?
+            }
+            None => reserve_any().ok_or(Error::PortTaken(PORTS.start as u16))?,
         };
-        let given = self.options.port.map(|first| first.saturating_add(self.ports.len() as u16));
-        let reserved = given.map_or_else(|| PORTS.map(any).find_map(reserve), reserve);
-        let (port, socket) =
-            reserved.ok_or(Error::PortTaken(given.unwrap_or(PORTS.start as u16)))?;
         self.ports.push(Some(socket));
         Ok(port)
     }
@@ -320,12 +318,28 @@ impl Sandbox {
         if log.to_lowercase().contains("address already in use") {
             return Error::PortLost(name.to_owned());
         }
+        // Error にも error にも合うよう、頭の文字は省く。
         let is_fatal = |line: &&str| ["FATAL", "PANIC", "rror"].iter().any(|it| line.contains(it));
         let lines = log.lines().map(str::trim).filter(|line| !line.is_empty());
         let line = lines.clone().rfind(is_fatal).or(lines.clone().next_back()).unwrap_or("(なし)");
         let reason = line.chars().filter(|it| !it.is_control()).take(QUOTED).collect();
         Error::StartFailed { name: name.to_owned(), reason }
     }
+}
+
+/// [`PORTS`] のうち、空いているものを予約する。
+fn reserve_any() -> Option<(u16, UdpSocket)> {
+    static NEXT: AtomicU32 = AtomicU32::new(0);
+    // 同時に動くほかのプロセスと重なりにくいよう、範囲を 100 個ずつの 100 組に分け、プロセス ID で始める組を選ぶ。
+    let offset = std::process::id() % 100 * 100;
+    for _ in PORTS {
+        let nth = offset + NEXT.fetch_add(1, Ordering::Relaxed);
+        let port = PORTS.start + nth % (PORTS.end - PORTS.start);
+        if let Some(reserved) = reserve(port as u16) {
+            return Some(reserved);
+        }
+    }
+    None
 }
 
 /// `port` が TCP でも UDP でも空いていれば、予約の印になる UDP ソケットを返す。

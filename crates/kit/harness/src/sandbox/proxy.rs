@@ -16,6 +16,8 @@ use std::time::{Duration, Instant};
 
 use super::rejection::Rejection;
 
+/// 1 回に読む長さ(バイト)。ロックのリクエストと応答は、ふつう 1 回に収まる。
+const CHUNK: usize = 8192;
 /// リクエストのうち、覚えておく長さ(バイト)。
 const REMEMBERED: usize = 512;
 /// 取り出されないまま、覚えておくリクエストの数。
@@ -322,28 +324,20 @@ impl Link {
         matches!(state.nodes[connection.node].mode, Mode::Open | Mode::Blackhole)
     }
 
+    /// クライアントの送るものを、故障を起こしながら、サーバーに届ける。
     fn pass_requests(&self, connection: &Connection) {
-        let mut buffer = [0; 8192];
+        let mut buffer = [0; CHUNK];
         loop {
-            let mut length = (&connection.client).read(&mut buffer).unwrap_or(0);
+            // 読み取りのエラーは、閉じられたのと同じに扱う。
+            let length = (&connection.client).read(&mut buffer).unwrap_or(0);
             let trap = self.count(connection, &buffer[..length]);
-            let was_held = matches!(trap, Some(Trap::Hold | Trap::Strand));
-            if was_held || matches!(trap, Some(Trap::Reject(_))) {
-                length += connection.read_remainder(&mut buffer[length..]).unwrap_or(0);
-            }
-            if trap == Some(Trap::Strand) {
-                let _ = connection.client.shutdown(Shutdown::Both);
-            }
-            let mut bytes = buffer[..length].to_vec();
-            if let Some(Trap::Reject(rejection)) = trap {
-                bytes = rejection.substitute(&bytes).unwrap_or(bytes);
-            }
+            let bytes = connection.intercept(trap, &mut buffer, length);
             drop(self.passable(connection.node, || connection.is_held()));
             let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
             if is_over || (&connection.server).write_all(&bytes).is_err() {
                 break;
             }
-            if was_held {
+            if matches!(trap, Some(Trap::Hold | Trap::Strand)) {
                 thread::sleep(HEAD_START);
             }
         }
@@ -353,7 +347,11 @@ impl Link {
     /// `bytes` がリクエストの始まりなら数え、捕まえたなら、起こすことを返す。
     fn count(&self, connection: &Connection, bytes: &[u8]) -> Option<Trap> {
         let mut state = self.lock();
-        if bytes.is_empty() || connection.is_mid_request.swap(true, Ordering::Relaxed) {
+        if bytes.is_empty() {
+            return None;
+        }
+        let is_continuation = connection.is_mid_request.swap(true, Ordering::Relaxed);
+        if is_continuation {
             return None;
         }
         let node = &mut state.nodes[connection.node];
@@ -363,12 +361,15 @@ impl Link {
             let bytes = bytes[..bytes.len().min(REMEMBERED)].to_vec();
             state.heard.push(Heard { at: Instant::now(), node: connection.node, bytes, trap });
         }
-        *connection.trap() = Some(trap?);
+        if trap.is_some() {
+            *connection.trap() = trap;
+        }
         trap
     }
 
+    /// サーバーの返すものを、故障を起こしながら、クライアントに届ける。
     fn pass_replies(&self, connection: &Connection) {
-        let mut buffer = [0; 8192];
+        let mut buffer = [0; CHUNK];
         loop {
             let length = (&connection.server).read(&mut buffer).unwrap_or(0);
             let is_held = || *connection.trap() == Some(Trap::HoldReply);
@@ -396,6 +397,19 @@ impl Connection {
 
     fn is_held(&self) -> bool {
         matches!(*self.trap(), Some(Trap::Hold | Trap::Strand))
+    }
+
+    /// `buffer` に `length` バイトまで読んだリクエストに `trap` を起こし、サーバーに届けるバイト列を返す。
+    fn intercept(&self, trap: Option<Trap>, buffer: &mut [u8], mut length: usize) -> Vec<u8> {
+        if matches!(trap, Some(Trap::Hold | Trap::Strand | Trap::Reject(_))) {
+            length += self.read_remainder(&mut buffer[length..]).unwrap_or(0);
+        }
+        if trap == Some(Trap::Strand) {
+            let _ = self.client.shutdown(Shutdown::Both);
+        }
+        let bytes = buffer[..length].to_vec();
+        let Some(Trap::Reject(rejection)) = trap else { return bytes };
+        rejection.substitute(&bytes).unwrap_or(bytes)
     }
 
     /// HTTP/2 のヘッダーと本文のように、分けて書かれたリクエストの残りを、少しだけ待って読む。

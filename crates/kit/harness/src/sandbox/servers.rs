@@ -112,13 +112,7 @@ impl Sandbox {
             Product::Minio => ("MinIO", self.minio()?, "--version"),
         };
         let output = self.output(name, command.arg(argument))?;
-        // MinIO のバージョンは、RELEASE.2025-01-20T14-49-07Z のような日時である。
-        if let Some((date, _)) = output.split_once("RELEASE.").and_then(|it| it.1.split_once('T')) {
-            return Ok(format!("{name} {date}"));
-        }
-        let mut words = output.split(|it: char| !it.is_ascii_digit() && it != '.');
-        let version = words.find(|word| word.trim_matches('.').contains('.')).unwrap_or("?");
-        Ok(format!("{name} {version}"))
+        Ok(format!("{name} {}", version_in(&output)))
     }
 
     /// Redis を 1 ノード起動し、ポートを返す。`arguments` で指定しない限り、ディスクには何も書かない。
@@ -366,6 +360,11 @@ impl Sandbox {
         command.arg("--service-account-signing-key-file=certs/apiserver.key");
         self.launch("kube-apiserver", command, logs("Serving securely on"))?;
         self.wait_until_ready()?;
+        self.write_kubeconfig(port)
+    }
+
+    /// `port` の API サーバーに管理者として接続する kubeconfig を書き、そのパスを返す。
+    fn write_kubeconfig(&self, port: u16) -> Result<PathBuf> {
         let server = format!("https://127.0.0.1:{port}");
         let cluster =
             serde_json::json!({ "server": server, "certificate-authority": "certs/apiserver.crt" });
@@ -443,9 +442,11 @@ impl Sandbox {
     /// データベースのユーザーだけが使えるディレクトリを作る。
     fn create_socket_directory(&self, name: &str) -> Result<PathBuf> {
         // root なら、データベースは別のユーザーで動くので、親のディレクトリを誰でも通れなければならない。
+        // モードの最下位のビットが、その他のユーザーの通る権限である。
         let is_open = |it: &Path| it.metadata().is_ok_and(|it| it.permissions().mode() & 1 == 1);
         let is_root = geteuid().is_root();
         let is_reachable = !is_root || self.directory().ancestors().skip(1).all(is_open);
+        // パスは設定ファイルやオプションに埋めるので、区切りや引用符になる文字は使えない。
         let path = self.directory().to_string_lossy();
         if !is_reachable || path.len() > LONGEST_PATH || path.contains([',', '\'', '"', '\n']) {
             return Err(Error::BadDirectory);
@@ -459,6 +460,18 @@ impl Sandbox {
         }
         Ok(sockets)
     }
+}
+
+/// 製品の出力の中の、最初のバージョン番号。見つからなければ `?`。
+fn version_in(output: &str) -> &str {
+    // MinIO のバージョンは、RELEASE.2025-01-20T14-49-07Z のような日時である。
+    if let Some((_, release)) = output.split_once("RELEASE.")
+        && let Some((date, _)) = release.split_once('T')
+    {
+        return date;
+    }
+    let mut words = output.split(|it: char| !it.is_ascii_digit() && it != '.');
+    words.find(|word| word.trim_matches('.').contains('.')).unwrap_or("?")
 }
 
 /// MariaDB は、`mysqld` と `mysql` という名前で、自分の実行ファイルへのリンクを置く。

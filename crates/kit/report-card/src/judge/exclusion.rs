@@ -2,8 +2,7 @@
 
 use sim::Client;
 
-use super::tenure::Tenure;
-use super::{Breach, Judge};
+use super::{Breach, Judge, Tenure};
 use crate::finding::Problem::{self, *};
 use crate::protocol::Op::*;
 use crate::protocol::{Answer, Kind};
@@ -11,7 +10,7 @@ use crate::run::Operation;
 
 impl Judge<'_> {
     /// 有効な持ち主がいる間に、ほかのクライアントの取得が成功した。
-    pub(super) fn overlap(&self, client: Client, grant: &Operation) -> Option<Breach> {
+    pub fn overlap(&self, client: Client, grant: &Operation) -> Option<Breach> {
         let Operation { called, completed, .. } = *grant;
         let holder = self.rival_at(client, completed)?;
 
@@ -23,11 +22,10 @@ impl Judge<'_> {
         }
 
         // 前の取得を解放していなければ、この取得は再入である。
+        let is_in_grace = self.grace(client, completed).is_some_and(|end| called < end);
         let breach = match self.tenures.iter().rfind(|it| it.start < called && it.includes(grant)) {
             // 失ったとまだ知りようのないクライアントの再入は、責められない。
-            Some(outer) if outer.told > called && called < self.grace(client, completed) => {
-                return None;
-            }
+            Some(outer) if outer.told > called && is_in_grace => return None,
             Some(outer) => Breach::new(Reentered, grant).citing([&outer.grant]),
             None => self.takeover(holder, grant),
         };
@@ -42,6 +40,8 @@ impl Judge<'_> {
     fn takeover(&self, holder: &Tenure, grant: &Operation) -> Breach {
         let run = self.run;
         let at = grant.completed;
+        // 「直前」や「すぐに」とみなす長さ。lockcheck が取得を繰り返す、最長の間隔である。
+        // 違反であることはもう決まっていて、この値は、破れ方の名前と証拠を選ぶだけである。
         let moment = run.ttl() / 4;
         let between = holder.start..grant.called;
         let mut rows = run.operations.iter().filter(|row| between.contains(&row.completed));
@@ -49,7 +49,7 @@ impl Judge<'_> {
         // 最後に取得が拒否されたときには、ロックはまだあった。消した操作は、そのあとか、`grant` の直前にある。
         let refusal = rows.clone().rfind(|row| row.is_refusal());
         let just_before = grant.called.saturating_sub(moment);
-        let since = refusal.map_or(0, |row| row.called).min(just_before);
+        let since = refusal.map_or(holder.start, |row| row.called).min(just_before);
         if let Some(culprit) = rows.rfind(|row| row.completed >= since && may_erase(row, holder)) {
             return Breach::new(Robbed, grant).citing([culprit]);
         }
@@ -71,13 +71,13 @@ impl Judge<'_> {
     /// ロックがほかに渡ったのに、延長が成功した。
     ///
     /// 延長の成功は、送った時刻から TTL の間、ロックが途切れないことを意味する。応答が遅れても、これは変わらない。
-    pub(super) fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
+    pub fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
         let deadline = renewal.completed.min(renewal.called + self.run.term());
         self.false_claim(Revived, client, renewal, deadline)
     }
 
     /// `client` が `claim` で持っていると答えたロックは、`deadline` までにほかへ渡っていた。
-    pub(super) fn false_claim(
+    pub fn false_claim(
         &self,
         problem: Problem,
         client: Client,
@@ -94,17 +94,19 @@ impl Judge<'_> {
             self.tenures.iter().filter(|it| it.client != client && it.start <= deadline);
         let rival = rivals.rfind(|it| is_later(it) || it.holds(claim.completed))?;
 
+        // 取得の順序か、相手の期限から言えることは、マシンの遅れでは説明できない。
         let is_firm = is_later(rival) || rival.term_at(claim.completed).is_some();
         Some(Breach::new(problem, claim).citing(own).citing([&rival.grant]).firm_if(is_firm))
     }
 
     /// 故障がないのに、ロックを失ったと知らせた。
-    pub(super) fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
+    pub fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
         let run = self.run;
         let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);
         let notice = own.find(|row| !row.is_acquire() && tenure.warning(run, row).is_some())?;
 
         // 持ち続ける長さに上限を置くロックもあるので、TTL の 3 倍を過ぎてからは、知らせれば手放してよい。
+        // 3 倍まで続けば、延長が繰り返し効くことは確かめられている。
         let at = notice.completed;
         if at >= tenure.start + 3 * run.ttl() || !tenure.is_secure(run, at) {
             return None;

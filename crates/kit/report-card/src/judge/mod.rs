@@ -31,6 +31,7 @@ struct Judge<'a> {
 pub fn judge(run: &Run) -> Vec<Finding> {
     let judge = Judge { run, tenures: tenures(run) };
     let mut findings = Vec::new();
+    // 違反をもう数えない保証
     let mut settled = Vec::new();
     for breach in judge.breaches() {
         let guarantee = breach.problem.guarantee();
@@ -64,7 +65,8 @@ impl Judge<'_> {
             for row in self.run.by(client) {
                 breaches.extend(self.outcome(client, row));
                 breaches.extend(self.blockage(client, row));
-                breaches.extend(self.timing(client, row));
+                breaches.extend(self.impatience(client, row));
+                breaches.extend(self.hang(client, row));
             }
         }
         for tenure in &self.tenures {
@@ -83,7 +85,7 @@ impl Judge<'_> {
             (Acquire { .. }, Answer::Yes) => self.overlap(client, row),
             (Renew, Answer::Yes) => self.revival(client, row),
             (Check, Answer::Yes) => self.false_confidence(client, row),
-            (Read | Write { .. }, _) => self.access(client, row),
+            (Read | Write { .. }, _) => self.access(row),
             _ => None,
         }
     }
@@ -97,9 +99,12 @@ impl Judge<'_> {
         };
         match guarantee {
             Exclusion | Term => rows.any(|row| row.is_acquire() && has_rival(row)),
+            // 順序を比べるには、トークンが 2 つ要る。
             Tokens => rows.filter_map(Operation::token).count() > 1,
             Resource => rows.any(|row| row.written().is_some() && has_rival(row)),
-            Notice => run.can_notice() && self.tenures.iter().any(|it| self.heir(it).is_some()),
+            Notice => {
+                run.ready.can_notice() && self.tenures.iter().any(|it| self.heir(it).is_some())
+            }
             Recovery => run.faults().any(|fault| self.first_after(fault).is_some()),
             Waiting => rows.any(Operation::waits),
         }

@@ -2,19 +2,18 @@
 
 use sim::Client;
 
-use super::tenure::Tenure;
-use super::{Breach, Judge};
+use super::{Breach, Judge, Tenure};
 use crate::finding::Problem::{StillSure, ToldLate, Untold};
 use crate::protocol::{Answer, Capability, Kind, Op};
 use crate::run::Fault::*;
 use crate::run::Operation;
 
 impl Judge<'_> {
-    /// 時刻 `at` までの故障で失ったことを、`client` が知らなくてもよい最後の時刻。
+    /// 時刻 `at` までの故障で失ったことを、`client` が知らなくてもよい最後の時刻。猶予がなければ `None`。
     ///
     /// サーバーが記録を失ったことと、接続とともにセッションが終わったことは、自分の時計からは分からない。
     /// 次のハートビートを見込んで、TTL だけ待つ。
-    pub(super) fn grace(&self, client: Client, at: u64) -> u64 {
+    pub fn grace(&self, client: Client, at: u64) -> Option<u64> {
         let run = self.run;
         let knowable_since = |row: &Operation| match row.fault()? {
             Wipe | Failover => Some(row.completed),
@@ -26,20 +25,20 @@ impl Judge<'_> {
             _ => Some(row.completed),
         };
         let faults = run.faults_on(client).filter(|fault| fault.called <= at);
-        let last = faults.filter_map(knowable_since).max();
-        last.map_or(0, |since| since + run.ttl() + run.slack())
+        let last = faults.filter_map(knowable_since).max()?;
+        Some(last + run.ttl() + run.slack())
     }
 
     /// ロックがほかに渡ったあとで尋ねたのに、持っていると答えた。
-    pub(super) fn false_confidence(&self, client: Client, check: &Operation) -> Option<Breach> {
-        if check.called < self.grace(client, check.called) {
+    pub fn false_confidence(&self, client: Client, check: &Operation) -> Option<Breach> {
+        if self.grace(client, check.called).is_some_and(|end| check.called < end) {
             return None;
         }
         self.false_claim(StillSure, client, check, check.called)
     }
 
     /// ロックがほかに渡っても、`lost` を書かなかったか、書くのが遅れた。
-    pub(super) fn silence(&self, tenure: &Tenure) -> Option<Breach> {
+    pub fn silence(&self, tenure: &Tenure) -> Option<Breach> {
         if !self.run.ready.can(Capability::Lost) {
             return None;
         }
@@ -56,6 +55,7 @@ impl Judge<'_> {
             None if tenure.left.min(self.run.ended) > due => Breach::new(Untold, &tenure.grant),
             _ => return None,
         };
+        // 書かなかったことは、期限が来て初めて確定する。
         breach.at = breach.at.max(due);
         Some(breach.citing([&heir.grant]))
     }
@@ -63,7 +63,7 @@ impl Judge<'_> {
     /// 時刻 `at` に奪われた `client` が、`lost` を書く期限。
     fn notice_due(&self, client: Client, at: u64) -> u64 {
         let prompt = at + self.run.slack();
-        let mut due = prompt.max(self.grace(client, prompt));
+        let mut due = self.grace(client, prompt).unwrap_or(prompt).max(prompt);
         // 止められている間は書けないので、再開から TTL だけ待つ。
         for pause in self.run.pauses(client).filter(|pause| pause.called < prompt) {
             due = due.max(pause.completed + self.run.ttl());
@@ -72,8 +72,9 @@ impl Judge<'_> {
     }
 
     /// `tenure` の持ち主が手放す前に、ロックを引き継いだクライアントの区間。
-    pub(super) fn heir(&self, tenure: &Tenure) -> Option<&Tenure> {
+    pub fn heir(&self, tenure: &Tenure) -> Option<&Tenure> {
         let Tenure { client, start, left, .. } = *tenure;
+        // あとから呼んだ取得か、あとから届いて、そのときに有効だった取得が、引き継いでいる。
         let is_later =
             |it: &Tenure| it.grant.called >= start || it.start > start && it.holds(it.start);
         let next = self.tenures.iter().find(|it| it.client != client && is_later(it));

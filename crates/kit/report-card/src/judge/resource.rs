@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use sim::Client;
-
-use super::tenure::Tenure;
-use super::{Breach, Judge};
+use super::{Breach, Judge, Tenure};
 use crate::finding::Problem::{LateToken, LostUpdate, Refused, TokenOrder};
 use crate::protocol::Answer;
 use crate::run::{Event, Fault, Operation};
@@ -18,7 +15,7 @@ impl Judge<'_> {
     }
 
     /// `second` のトークンが、先に応答の届いた取得のものと、順序が合わない。
-    pub(super) fn token_order(&self, second: &Tenure) -> Option<Breach> {
+    pub fn token_order(&self, second: &Tenure) -> Option<Breach> {
         if self.has_lost_node() {
             return None;
         }
@@ -51,12 +48,12 @@ impl Judge<'_> {
     }
 
     /// 資源の読み書き `row` が、書き込みの消失か、持ち主の拒否を示している。
-    pub(super) fn access(&self, client: Client, row: &Operation) -> Option<Breach> {
+    pub fn access(&self, row: &Operation) -> Option<Breach> {
         if self.has_lost_node() {
             return None;
         }
         if row.has_failed() {
-            return self.refusal(client, row);
+            return self.refusal(row);
         }
         self.lost_update(row)
     }
@@ -72,6 +69,7 @@ impl Judge<'_> {
     fn lost_update(&self, read: &Operation) -> Option<Breach> {
         // 読んだ値と、そのもとになった値
         let mut lineage = BTreeSet::from([read.value()?]);
+        // 新しい書き込みから古いほうへ、もとになった値をたどる。
         let rows = self.run.operations.iter().rev().filter(|row| row.called < read.completed);
         let survivor = rows.clone().find(|row| row.written() == read.value());
         for write in rows {
@@ -82,6 +80,7 @@ impl Judge<'_> {
             }
             // エラーになった書き込みと、読み取りに重なった書き込みは、見えなくてもよい。
             if write.answered(Answer::Yes) && write.completed <= read.called {
+                // 証拠は、消えた書き込みと残った書き込み、それぞれのもとになった読み取りである。
                 let writes = [write].into_iter().chain(survivor);
                 let reads = writes.clone().filter_map(|it| self.basis(it));
                 let breach = Breach::new(LostUpdate, read).citing(writes).citing(reads);
@@ -92,13 +91,16 @@ impl Judge<'_> {
     }
 
     /// 故障もほかの書き手もないのに、持ち主の読み書きが失敗した。
-    fn refusal(&self, client: Client, row: &Operation) -> Option<Breach> {
+    fn refusal(&self, row: &Operation) -> Option<Breach> {
         let at = row.completed;
         let tenure = self.tenures.iter().find(|it| it.includes(row) && it.holds(at))?;
         // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、持ち主も拒否してよい。
         let interferes = |it: &Operation| {
             let may_write = it.is_fault() || it.is_access() && !it.answered(Answer::No);
-            may_write && !it.is_by(client) && it.called < at && it.completed > tenure.grant.called
+            may_write
+                && !it.is_by(tenure.client)
+                && it.called < at
+                && it.completed > tenure.grant.called
         };
         if self.run.operations.iter().any(interferes) || !tenure.is_secure(self.run, at) {
             return None;

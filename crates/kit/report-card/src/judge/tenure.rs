@@ -13,19 +13,19 @@ const NEVER: u64 = u64::MAX;
 
 /// 1 回の取得から、手放すまで。再入は、外側の取得の区間に含める。
 pub(super) struct Tenure {
-    pub(super) client: Client,
-    pub(super) grant: Operation,
+    pub client: Client,
+    pub grant: Operation,
     /// 取得の応答が届いた時刻
-    pub(super) start: u64,
+    pub start: u64,
     /// 成功した取得と延長。どれも、送った時刻から `term` の間、ロックが続くことを保証する
     promises: Vec<Operation>,
     term: u64,
     /// クライアントが遅れずに動いていれば、ロックが続いているはずの時刻
     kept: u64,
     /// 失ったと知らされた時刻
-    pub(super) told: u64,
+    pub told: u64,
     /// 解放を呼んだか、終了した時刻
-    pub(super) left: u64,
+    pub left: u64,
 }
 
 /// `run` のすべての区間。取得の応答が届いた順に並ぶ。
@@ -71,14 +71,14 @@ fn earliest_grant(run: &Run, grant: &Operation, earlier: &[Tenure]) -> u64 {
 
 /// サーバーが `since` 以降に与えたロックの、故障がなければ続くはずの時刻。
 fn kept(run: &Run, client: Client, grant: &Operation, since: u64) -> u64 {
-    // 直ったばかりの故障は、セッションを弱らせている。
+    // 故障の間は延長が届かないので、直ってから TTL の間は、そのせいで失効しうる。
     let mut faults = run.faults_on(client).filter(|it| it.completed + run.ttl() > since);
     let disturbed = faults.find(|it| !must_survive(run, it)).map_or(NEVER, |it| it.called);
     match run.ready.kind {
         Kind::Auto | Kind::Session => disturbed,
-        // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。
-        Kind::Lease if disturbed < grant.completed => 0,
-        // `since` は見積もりなので、TTL の 5 分の 1 の余裕を取る。
+        // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。送った時刻より先は、見込まない。
+        Kind::Lease if disturbed < grant.completed => grant.called,
+        // `since` は見積もりなので、TTL の 5 分の 1 の余裕を取る。区間が縮むだけなので、誤って責めることはない。
         Kind::Lease => (since + run.term()).saturating_sub(run.ttl() / 5),
     }
 }
@@ -88,10 +88,11 @@ fn must_survive(run: &Run, row: &Operation) -> bool {
     let is_mild = match row.fault() {
         Some(Clock(_)) => true,
         Some(LoseReply | Reject) => run.ready.kind == Kind::Auto,
+        // 延長は、ふつう TTL の 3 分の 1 以上を残して送る。10 分の 1 の遅れなら、期限に間に合う。
         Some(HoldRequest) => row.duration() < run.ttl() / 10,
         _ => false,
     };
-    is_mild && !run.can_notice()
+    is_mild && !run.ready.can_notice()
 }
 
 /// `client` が、`notice` を書いた可能性のある最初の時刻。
@@ -106,9 +107,10 @@ fn earliest_writing(run: &Run, client: Client, notice: &Operation) -> u64 {
 impl Tenure {
     /// 取得のあとの操作を、手放すところまでたどる。
     fn follow(&mut self, run: &Run) {
-        let since = self.grant.called;
+        let can_reenter = run.ready.can(Capability::Reenter);
+        // 解放していない取得の数
         let mut depth = 1;
-        for row in run.by(self.client).filter(|it| it.called > since) {
+        for row in run.by(self.client).filter(|it| it.called > self.grant.called) {
             if let Some(at) = self.departure(run, row, depth) {
                 self.left = at;
                 return;
@@ -120,10 +122,7 @@ impl Tenure {
                 depth -= 1;
             } else if row.is(Renew) && row.answered(Yes) {
                 self.promises.push(row.clone());
-            } else if row.is_grant()
-                && self.holds(row.completed)
-                && run.ready.can(Capability::Reenter)
-            {
+            } else if can_reenter && row.is_grant() && self.holds(row.completed) {
                 depth += 1;
             }
         }
@@ -134,6 +133,7 @@ impl Tenure {
         if row.is_death() {
             return Some(earliest_writing(run, self.client, row));
         }
+        // 拒否された解放は、外側の取得も、もうないことを示す。
         let is_released = row.is(Release) && (depth == 1 || row.answered(No));
         if is_released || self.is_retaken(run, row) { Some(row.called) } else { None }
     }
@@ -150,11 +150,12 @@ impl Tenure {
     }
 
     /// `row` で、失ったおそれがあると知らされたなら、その時刻。
-    pub(super) fn warning(&self, run: &Run, row: &Operation) -> Option<u64> {
+    pub fn warning(&self, run: &Run, row: &Operation) -> Option<u64> {
         if row.is_lost() {
             return Some(earliest_writing(run, self.client, row));
         }
         match (row.op()?, row.reply()?.r) {
+            // 延長の結果は、応答で初めて知る。ほかの 2 つは、呼んだときにもう知っていた可能性がある。
             (Renew, No | Unknown) => Some(row.completed),
             (Check, No) | (Acquire { .. }, Unknown) => Some(row.called),
             _ => None,
@@ -162,34 +163,35 @@ impl Tenure {
     }
 
     /// 時刻 `at` を期限の中に含む、最後の取得か延長。
-    pub(super) fn term_at(&self, at: u64) -> Option<&Operation> {
+    pub fn term_at(&self, at: u64) -> Option<&Operation> {
         self.promises.iter().rfind(|it| (it.completed..it.called + self.term).contains(&at))
     }
 
     /// 時刻 `at` に、有効な持ち主か。
-    pub(super) fn holds(&self, at: u64) -> bool {
+    pub fn holds(&self, at: u64) -> bool {
         (self.start..self.told.min(self.left)).contains(&at)
             && (at < self.kept || self.term_at(at).is_some())
     }
 
     /// 時刻 `at` が、取得を呼んでから手放すまでの間か。
-    pub(super) fn spans(&self, at: u64) -> bool {
+    pub fn spans(&self, at: u64) -> bool {
         (self.grant.called..=self.left).contains(&at)
     }
 
     /// `row` が、その間の本人の行か。
-    pub(super) fn includes(&self, row: &Operation) -> bool {
+    pub fn includes(&self, row: &Operation) -> bool {
         row.is_by(self.client) && self.spans(row.called)
     }
 
     /// 有効な持ち主でなくなった時刻。
     fn end(&self) -> u64 {
-        let expiry = self.promises.last().map_or(0, |it| it.called + self.term);
+        let expiry = self.promises.last().unwrap_or(&self.grant).called + self.term;
         expiry.max(self.kept).min(self.told).min(self.left)
     }
 
     /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。
-    pub(super) fn is_secure(&self, run: &Run, at: u64) -> bool {
+    pub fn is_secure(&self, run: &Run, at: u64) -> bool {
+        // マージンの大きさは宣言にないので、リースの後半は、すべてマージンでありうるとする。
         let is_fresh = self.term_at(at).is_some_and(|it| at < it.called + run.term() / 2);
         (self.start..self.left).contains(&at)
             && !run.is_hurt_between(self.client, self.grant.called, at)

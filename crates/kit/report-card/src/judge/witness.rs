@@ -1,16 +1,15 @@
 //! 規則の見つけた違反に、履歴から証拠の行を選んで添える。
 
-use super::Judge;
-use super::tenure::Tenure;
+use super::{Judge, Tenure};
 use crate::finding::{Finding, Problem};
 use crate::protocol::Op;
 use crate::run::Operation;
 
 /// 規則の見つけた違反。
 pub(super) struct Breach {
-    pub(super) problem: Problem,
+    pub problem: Problem,
     /// 違反が確定した時刻
-    pub(super) at: u64,
+    pub at: u64,
     is_firm: bool,
     /// 規則が根拠にした行。最初の行が、害の現れたクライアントのものである
     proof: Vec<Operation>,
@@ -18,25 +17,25 @@ pub(super) struct Breach {
 
 impl Breach {
     /// `row` が完了したときに確定した違反。
-    pub(super) fn new(problem: Problem, row: &Operation) -> Breach {
+    pub fn new(problem: Problem, row: &Operation) -> Breach {
         Breach { problem, at: row.completed, is_firm: false, proof: vec![row.clone()] }
     }
 
     /// 根拠に `rows` を加える。
-    pub(super) fn citing<'a>(mut self, rows: impl IntoIterator<Item = &'a Operation>) -> Breach {
+    pub fn citing<'a>(mut self, rows: impl IntoIterator<Item = &'a Operation>) -> Breach {
         self.proof.extend(rows.into_iter().cloned());
         self
     }
 
     /// マシンがどれだけ混んでいても、正しいロックでは起こりえないかを記す。
-    pub(super) fn firm_if(self, is_firm: bool) -> Breach {
+    pub fn firm_if(self, is_firm: bool) -> Breach {
         Breach { is_firm, ..self }
     }
 }
 
 impl Judge<'_> {
     /// `breach` に、証拠の行を添える。
-    pub(super) fn finding(&self, breach: Breach) -> Option<Finding> {
+    pub fn finding(&self, breach: Breach) -> Option<Finding> {
         let Breach { problem, at, is_firm, proof } = breach;
         let rows = self.run.operations.iter().filter(|row| row.called <= at);
         // 証拠の中心は、規則の根拠と、故障である。

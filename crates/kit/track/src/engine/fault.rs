@@ -84,47 +84,57 @@ impl World {
         let Move::Call(lane @ (Lane::A | Lane::Twin | Lane::B | Lane::C), _) = next else { return };
         let Some((call, _)) = self.next_call(lane) else { return };
         let sent = |delivery| Move::Call(lane, delivery);
-        match (fault, server_of(call)) {
-            (Fault::LongPause | Fault::Pause, _) => moves.push(Move::Pause(lane)),
+        match fault {
+            Fault::LongPause | Fault::Pause => moves.push(Move::Pause(lane)),
             // 外から見えない呼び出しの前で落ちるのは、次の通信の前で落ちるのと同じである。
-            (Fault::Crash, _) if call.is_message() => {
+            Fault::Crash if call.is_message() => {
                 moves.push(Move::Crash(lane, Some(lane)));
                 if let Some(spare) = self.spare_lane() {
                     moves.push(Move::Crash(lane, Some(spare)));
                 }
             }
-            (Fault::Redeliver, _) if call.is_message() => {
+            Fault::Redeliver if call.is_message() => {
                 if let Some(spare) = self.spare_lane()
                     && let Some(worker) = &self.workers[lane as usize]
                 {
                     moves.push(Move::Start(spare, worker.order));
                 }
             }
-            (Fault::Drop(target), _) if target.includes(call) => {
-                moves.push(sent(Delivery::Dropped))
-            }
-            (Fault::Hold(target), _) if target.includes(call) => moves.push(sent(Delivery::Held)),
-            (Fault::LoseReply(target), _) if target.includes(call) => {
+            Fault::Drop(target) if target.includes(call) => moves.push(sent(Delivery::Dropped)),
+            Fault::Hold(target) if target.includes(call) => moves.push(sent(Delivery::Held)),
+            Fault::LoseReply(target) if target.includes(call) => {
                 moves.push(sent(Delivery::ReplyLost));
             }
-            (Fault::SlowReply(percent), Some(_)) => {
-                moves.push(sent(Delivery::ReplyLate(self.setup.ttl * percent / 100)));
+            _ => {
+                if let Some(role) = server_of(call) {
+                    self.inject_at_server(fault, lane, role, moves);
+                }
             }
-            (Fault::Cut, Some(Role::Lock)) => moves.push(Move::Cut(lane)),
-            (Fault::PowerCut, Some(role)) => {
+        }
+    }
+
+    /// [`World::inject`] のうち、宛先がサーバー `role` の呼び出しにだけ入る故障。
+    fn inject_at_server(&self, fault: Fault, lane: Lane, role: Role, moves: &mut Vec<Move>) {
+        match (fault, role) {
+            (Fault::SlowReply(percent), _) => {
+                let delay = self.setup.ttl * percent / 100;
+                moves.push(Move::Call(lane, Delivery::ReplyLate(delay)));
+            }
+            (Fault::Cut, Role::Lock) => moves.push(Move::Cut(lane)),
+            (Fault::PowerCut, _) => {
                 moves.push(Move::Restart(Restart::of(role, Loss::Unsynced)));
             }
             // 1 箱の検品は、半分にしたリース期間の 4 割も超えてはならない。
-            (Fault::ShortenLease, Some(Role::Lock)) if self.longest_box() <= self.setup.ttl / 5 => {
+            (Fault::ShortenLease, Role::Lock) if self.longest_box() <= self.setup.ttl / 5 => {
                 let mut restart = Restart::of(Role::Lock, Loss::Nothing);
                 restart.ttl = Some(self.setup.ttl / 2);
                 moves.push(Move::Restart(restart));
             }
-            (Fault::Interrupt, Some(role)) => {
+            (Fault::Interrupt, _) => {
                 // 最初の追記だけが残る場合と、最初の fsync まで済む場合。
                 for operations in [Some(1), Some(2)] {
                     let restart = Restart { operations, ..Restart::of(role, Loss::Nothing) };
-                    moves.push(sent(Delivery::Interrupted(restart)));
+                    moves.push(Move::Call(lane, Delivery::Interrupted(restart)));
                 }
             }
             _ => {}

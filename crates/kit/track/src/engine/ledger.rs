@@ -34,24 +34,42 @@ impl Ledger {
         }
         let order = event.order?;
         if event.lane == Lane::Admin {
-            if let What::Exchanged(Exchange { call, reply: Some(Reply::Ok), .. }) = event.what
-                && call.verb() == Verb::Write
-            {
-                self.supply += order.quantity;
-            }
+            self.restock(event, order.quantity);
             return None;
         }
-        if self.entries.iter().all(|entry| entry.order != order) {
+        let entry = self.record(event, order, shipped);
+        self.check(entry)
+    }
+
+    /// 管理者の `event` が受理された書き込みなら、`quantity` 個の補充として記帳する。
+    fn restock(&mut self, event: &Event, quantity: u64) {
+        if let What::Exchanged(Exchange { call, reply: Some(Reply::Ok), .. }) = event.what
+            && call.verb() == Verb::Write
+        {
+            self.supply += quantity;
+        }
+    }
+
+    /// ワーカーの `event` を `order` の記録に書き、その記録を返す。
+    fn record(&mut self, event: &Event, order: Order, shipped: u64) -> Entry {
+        let known = self.entries.iter().position(|entry| entry.order == order);
+        let index = known.unwrap_or(self.entries.len());
+        if known.is_none() {
             self.entries.push(Entry { order, supply: self.supply, shipped, refusal: None });
         }
         let arrived = self.entries.len();
-        let entry = self.entries.iter_mut().find(|entry| entry.order == order)?;
+        let entry = &mut self.entries[index];
         entry.shipped = shipped;
         // 出荷せずに終えることが、キャンセルである。
         if event.what == What::Finished && shipped == 0 {
             entry.refusal.get_or_insert(arrived);
         }
-        let Order { id, quantity, .. } = order;
+        *entry
+    }
+
+    /// `entry` の出荷が、注文か、ここまでの補充と合わなければ、そう述べる。
+    fn check(&self, entry: Entry) -> Option<String> {
+        let Entry { order: Order { id, quantity, .. }, shipped, .. } = entry;
         if shipped > 0 && entry.refusal.is_some() {
             return Some(format!(
                 "注文 {id} は、前のワーカーが出荷せずに終えて、もうキャンセルしてある。"

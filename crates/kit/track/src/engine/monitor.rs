@@ -344,38 +344,49 @@ impl Monitor {
         match (request, reply) {
             (_, Reply::Granted { token, left }) => {
                 let lease = Lease { lane, token, expiry: self.expiry_after(at, left) };
-                // 失効したリースを延ばすのは、前と同じトークンで取得させるのと変わらない。
-                let is_renewal = matches!(request, Request::Renew { .. })
-                    && self.promised.is_some_and(|it| it.token == token && at < it.expiry);
-                if !is_renewal {
+                if !self.is_renewal(at, request, token) {
                     self.grant(at, lease, found);
                 }
-                self.recorded = Some(lease);
-                self.promised = Some(lease);
+                self.lend(lease);
                 self.client(lane).expiry = Some(lease.expiry);
             }
             (Request::Acquire { name }, Reply::Busy { holder, token, left }) => {
-                let expiry = self.expiry_after(at, left);
+                let lease = Lease { lane, token, expiry: self.expiry_after(at, left) };
                 // 応答の前にサーバーが落ちた取得は、ここで初めて、成功していたと分かる。
                 if holder == name && Some(token) > self.last_token() {
                     self.grants.push((lane, token));
-                    self.recorded = Some(Lease { lane, token, expiry });
-                    self.promised = self.recorded;
+                    self.lend(lease);
                 }
+                // 使用中なのが自分の保持なら、その期限も分かる。
                 if self.grant_of(lane, token).is_some() && left > 0 {
-                    self.client(lane).expiry = Some(expiry);
+                    self.client(lane).expiry = Some(lease.expiry);
                 }
                 self.refuse(at, found);
             }
             (Request::Acquire { .. }, Reply::Refused) => self.refuse(at, found),
-            (Request::Release { token, .. }, Reply::Ok) => {
-                self.recorded = None;
-                self.is_vacated = true;
-                self.promised.take_if(|lease| lease.lane == lane && lease.token == token);
-                self.client(lane).expiry = None;
-            }
+            (Request::Release { token, .. }, Reply::Ok) => self.release(lane, token),
             _ => {}
         }
+    }
+
+    /// `token` を返した `request` が、続いている保持の延長か。
+    /// 失効したリースを延ばすのは、前と同じトークンで取得させるのと変わらない。
+    fn is_renewal(&self, now: Ms, request: Request, token: Token) -> bool {
+        matches!(request, Request::Renew { .. })
+            && self.promised.is_some_and(|lease| lease.token == token && now < lease.expiry)
+    }
+
+    fn lend(&mut self, lease: Lease) {
+        self.recorded = Some(lease);
+        self.promised = Some(lease);
+    }
+
+    /// 成功した解放を控える。持ち主でないものの解放では、持ち主への約束は残る。
+    fn release(&mut self, lane: Lane, token: Token) {
+        self.recorded = None;
+        self.is_vacated = true;
+        self.promised.take_if(|lease| lease.lane == lane && lease.token == token);
+        self.client(lane).expiry = None;
     }
 
     /// ロックサーバーの時計で `left` が過ぎる時刻。残りの 0 は、期限がないことを表す。
@@ -383,6 +394,7 @@ impl Monitor {
         if left == 0 {
             return Ms::MAX;
         }
+        // 時計の速さは、百分率である。
         now.saturating_add(left.saturating_mul(100).div_ceil(self.setup.lock_clock))
     }
 
@@ -459,42 +471,63 @@ impl Monitor {
         found: &mut Vec<Finding>,
     ) {
         let token = request.token();
-        let grant = token.and_then(|token| self.grant_of(event.lane, token));
         match (reply, request.value()) {
             (Reply::Value(stock), _) => {
                 self.client(event.lane).read = Some(stock);
                 self.store.stock = stock;
                 self.store.max = self.store.max.max(token);
             }
-            (Reply::Stale { max }, value) => {
+            (Reply::Stale { max }, _) => {
                 self.store.max = Some(max);
-                let is_newest = grant.is_some_and(|grant| grant + 1 == self.grants.len());
-                if is_newest {
-                    found.push(Finding::Harm(Harm::HolderRejected(event.lane)));
-                } else if value.is_some() && grant < self.store.newest_written {
-                    found.push(Finding::Defence(Defence::Fenced));
-                } else if value.is_some() {
-                    found.push(Finding::Defence(Defence::Registered));
+                if let Some(finding) = self.rejection(event.lane, request) {
+                    found.push(finding);
                 }
             }
             (Reply::Ok, Some(value)) => {
-                if let Request::Apply { order, .. } = request
-                    && !insert(&mut self.store.applied, order)
-                {
-                    found.push(Finding::Defence(Defence::AppliedOnce));
-                    return;
+                if let Request::Apply { order, .. } = request {
+                    let is_new = insert(&mut self.store.applied, order);
+                    if !is_new {
+                        return found.push(Finding::Defence(Defence::AppliedOnce));
+                    }
                 }
-                if grant < self.store.newest_written {
-                    found.push(Finding::Harm(Harm::Overwritten));
-                }
-                self.deduct(event, value, found);
-                self.store.stock = value;
-                self.store.max = self.store.max.max(token);
-                self.store.writer = event.lane;
-                self.store.newest_written = self.store.newest_written.max(grant);
+                self.accept(event, token, value, found);
             }
             _ => {}
         }
+    }
+
+    /// ストアが `request` を古いとして拒否したことの意味。古い保持の登録を拒否しただけなら `None`。
+    fn rejection(&self, lane: Lane, request: Request) -> Option<Finding> {
+        let grant = request.token().and_then(|token| self.grant_of(lane, token));
+        let is_newest = grant.is_some_and(|grant| grant + 1 == self.grants.len());
+        if is_newest {
+            Some(Finding::Harm(Harm::HolderRejected(lane)))
+        } else if request.value().is_none() {
+            None
+        } else if grant < self.store.newest_written {
+            Some(Finding::Defence(Defence::Fenced))
+        } else {
+            Some(Finding::Defence(Defence::Registered))
+        }
+    }
+
+    /// 受理された書き込みを控える。新しい保持がもう書いていれば、害である。
+    fn accept(
+        &mut self,
+        event: &Event,
+        token: Option<Token>,
+        value: u64,
+        found: &mut Vec<Finding>,
+    ) {
+        let grant = token.and_then(|token| self.grant_of(event.lane, token));
+        if grant < self.store.newest_written {
+            found.push(Finding::Harm(Harm::Overwritten));
+        }
+        self.deduct(event, value, found);
+        self.store.stock = value;
+        self.store.max = self.store.max.max(token);
+        self.store.writer = event.lane;
+        self.store.newest_written = self.store.newest_written.max(grant);
     }
 
     /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、害である。
@@ -515,10 +548,11 @@ impl Monitor {
 
     /// 倉庫の代わりに、出荷を数える。前と同じキーの依頼は無視する。
     fn ship(&mut self, event: &Event, quantity: u64, key: Option<u64>, found: &mut Vec<Finding>) {
-        if let Some(key) = key
-            && !insert(&mut self.shipped_keys, key)
-        {
-            return found.push(Finding::Defence(Defence::ShippedOnce));
+        if let Some(key) = key {
+            let is_new = insert(&mut self.shipped_keys, key);
+            if !is_new {
+                return found.push(Finding::Defence(Defence::ShippedOnce));
+            }
         }
         let Some(tally) = self.tally(event) else { return };
         tally.shipped = tally.shipped.saturating_add(quantity);
@@ -533,8 +567,8 @@ fn misconduct(sentence: String) -> Finding {
     Finding::Flaw(Property::Conduct, sentence)
 }
 
-/// 並べておくのは、届いた順だけが違う状態を、探索が同じとみなせるようにするためである。
 /// 小さい順に並んだ `keys` に `key` を入れる。もうあれば `false` を返す。
+/// 並べておくのは、届いた順だけが違う状態を、探索が同じとみなせるようにするためである。
 fn insert(keys: &mut Vec<u64>, key: u64) -> bool {
     let Err(index) = keys.binary_search(&key) else {
         return false;

@@ -25,22 +25,27 @@ pub(crate) fn host(program: Program) -> io::Result<()> {
 }
 
 /// 判定が接続を閉じるか、読者のコードが続けられなくなるまで、入力に答える。
-fn converse(program: Program, mut socket: &TcpStream) -> Option<()> {
-    socket.set_nodelay(true).ok()?;
+fn converse(program: Program, mut socket: &TcpStream) -> io::Result<()> {
+    // 短い行を往復させるので、まとめて送るのを待たない。
+    socket.set_nodelay(true)?;
     let mut reader = BufReader::new(socket);
-    let mut lines = iter::from_fn(|| read_line(&mut reader).ok()?).peekable();
+    // 読めなくなった接続は、閉じたものとして扱う。
+    let next_line = || read_line(&mut reader).unwrap_or(None);
+    let mut lines = iter::from_fn(next_line).peekable();
     let mut running = None;
     loop {
         // 判定は接続を使い回す。前のものを捨てて、次の入力で新しく起動する。
-        if lines.next_if_eq(KILL).is_some() {
+        let kill = lines.next_if_eq(KILL);
+        if kill.is_some() {
             running = None;
         }
-        let input = parse_input(&mut lines).ok()?;
+        let Ok(input) = parse_input(&mut lines) else { return Ok(()) };
         let instance = match &mut running {
             Some(instance) => instance,
-            None => running.insert(program.instance(&input).ok()?),
+            None => running.insert(program.instance(&input).map_err(io::Error::other)?),
         };
-        let output = spell_output(&instance.feed(&input))?;
-        socket.write_all(output.as_bytes()).ok()?;
+        let output = instance.feed(&input);
+        let Some(text) = spell_output(&output) else { return Ok(()) };
+        socket.write_all(text.as_bytes())?;
     }
 }

@@ -49,6 +49,7 @@ fn send(address: &str, words: &[&str]) -> io::Result<String> {
     let mut lines = BufReader::new(socket).lines();
     let mut next = || lines.next().unwrap_or(Err(io::ErrorKind::UnexpectedEof.into()));
     match next()? {
+        // 長さの -1 は、値がないことを表す。
         head if head == "$-1" => Ok("nil".to_owned()),
         head if head.starts_with('$') => next(),
         other => Ok(other),
@@ -70,18 +71,25 @@ impl Redis {
     ///
     /// 起動できない。エラーは、読者に見せる文である。
     pub fn launch(script: &Path, ttl: Ms) -> Result<Redis, String> {
-        let missing = "redis-server を起動できない。先に入れる。";
-        let (_process, address) = spawn().map_err(|_| missing)?;
+        let (_process, address) = spawn().map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => "redis-server を起動できない。先に入れる。".to_owned(),
+            _ => format!("redis-server を起動できない({error})。"),
+        })?;
         Ok(Redis { _process, address, script: script.to_owned(), ttl })
     }
 
-    /// `request` に対する応答の行。応答がなければ、そのわけ。
-    pub fn ask(&self, request: Request) -> String {
+    /// `request` に対する応答の行。
+    ///
+    /// # Errors
+    ///
+    /// スクリプトを読めないか、Redis が応答しない。エラーは、読者に見せる文である。
+    pub fn ask(&self, request: Request) -> Result<String, String> {
         let reply = eval(&self.address, &self.script, "stock", self.ttl, request);
-        reply.unwrap_or_else(|error| error.to_string())
+        let script = self.script.display();
+        reply.map_err(|error| format!("「{request}」で、{script} を実行できない({error})。"))
     }
 
-    /// スクリプトを通さずに、Redis のコマンドを実行する。
+    /// スクリプトを通さずに、Redis のコマンドを実行する。応答がなければ、そのわけを返す。
     pub fn command(&self, line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
         send(&self.address, &words).unwrap_or_else(|error| error.to_string())
@@ -105,9 +113,13 @@ fn spawn() -> io::Result<(Process, String)> {
 
 impl Instance for Redis {
     fn feed(&mut self, input: &Input) -> Output {
-        let line = match input {
+        let result = match input {
             Input::Request { request, .. } => self.ask(*request),
-            _ => Reply::Ok.to_string(),
+            _ => Ok(Reply::Ok.to_string()),
+        };
+        let line = match result {
+            Ok(line) => line,
+            Err(sentence) => return Output::Failed(sentence),
         };
         match line.parse() {
             Ok(reply) => Output::Reply { reply, operations: Vec::new() },

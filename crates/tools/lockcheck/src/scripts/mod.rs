@@ -39,7 +39,7 @@ impl Trial<'_> {
             Plot::Queue => self.queue()?,
             Plot::Long => self.outlast()?,
             Plot::Hold(fault, sequel) => self.hold(fault, sequel)?,
-            Plot::Sweep(sweep) => self.sweep(case.scenario, sweep)?,
+            Plot::Sweep(sweep) => self.sweep(sweep)?,
             Plot::Ttl(_) => {
                 self.strand_holder()?;
                 self.contest(Sequel::Check)?;

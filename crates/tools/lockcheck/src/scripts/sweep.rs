@@ -1,9 +1,11 @@
 //! スイープ。A の 1 つの操作が送るリクエストを数え、その 1 つに故障を起こす。
+//!
+//! TTL の数分の 1 だけ待つところは、リースを失効させずに、ライブラリに反応する時間を与えている。
 
 use harness::sandbox::Trap;
 use report_card::Client::{A, B, C};
 use report_card::Fault;
-use report_card::Scenario::{self, *};
+use report_card::Scenario::*;
 use report_card::protocol::{Capability, Kind, Op};
 
 use super::moves::{TRY, waiting};
@@ -19,46 +21,47 @@ const REPEATS: usize = 24;
 
 impl Trial<'_> {
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
-    pub fn sweep(&mut self, scenario: Scenario, sweep: Sweep) -> Step {
-        let mut id = self.prepare(scenario)?;
-        self.arm(scenario, sweep);
-        match self.operation(scenario) {
-            Some(op) => id = self.send(A, op),
+    pub fn sweep(&mut self, sweep: Sweep) -> Step {
+        let mut id = self.prepare()?;
+        self.arm(sweep);
+        match self.operation() {
+            Some(op) => id = Some(self.send(A, op)),
             None => self.resume(A),
         }
         let Some(strike) = sweep.strike else {
-            self.count(scenario, sweep.stumble)?;
-            self.vacate(scenario)?;
+            self.count(sweep.stumble)?;
+            self.vacate()?;
             return self.contest(Sequel::Check);
         };
-        let trap = Some(strike.nemesis.trap(scenario));
+        let trap = Some(strike.nemesis.trap(self.run.scenario));
         let is_caught = |trial: &Trial| trial.heard.iter().any(|it| it.trap == trap);
-        self.observe(scenario, is_caught)?;
+        self.observe(is_caught)?;
         if !self.premise(is_caught(self), "狙ったリクエストが来なかった") {
             self.targets = wire::busiest(&self.heard, sweep.stumble);
             return Ok(());
         }
-        self.strike(scenario, strike, id)?;
+        self.strike(strike, id)?;
         self.contest(strike.sequel)
     }
 
     /// 操作の直前の状態を作る。A が待ち始めていれば、そのリクエストの ID を返す。
-    fn prepare(&mut self, scenario: Scenario) -> Step<u64> {
+    fn prepare(&mut self) -> Step<Option<u64>> {
         let ttl = self.ttl();
-        match scenario {
-            Try => return Ok(0),
+        match self.run.scenario {
+            Try => return Ok(None),
             Busy | Takeover | Wait | Wake | Giveup => self.obtain(C)?,
             _ => {
                 self.obtain(A)?;
                 self.neglect(A)?;
             }
         }
-        match scenario {
+        match self.run.scenario {
             Takeover => {
                 self.neglect(C)?;
                 // 期限のないセッションは、止めても失効しない。
                 let is_session = self.ready().kind == Kind::Session;
                 self.injure(C, if is_session { Fault::Kill } else { Fault::Pause }, None)?;
+                // 確実に失効させるため、1 割だけ長く待つ。
                 self.sleep(ttl * 11 / 10 + self.ready().late())?;
             }
             Wake => {
@@ -66,7 +69,7 @@ impl Trial<'_> {
                 let id = self.send(A, waiting(ttl + self.ready().late()));
                 self.sleep(ttl / 5)?;
                 self.free_between_polls()?;
-                return Ok(id);
+                return Ok(Some(id));
             }
             Giveup => {
                 // タイムアウトの直前まで進める。
@@ -84,11 +87,12 @@ impl Trial<'_> {
             Renew | Write => self.read(A)?,
             _ => {}
         }
-        Ok(0)
+        Ok(None)
     }
 
     /// 待っている A をポーリングの合間で一瞬止め、その間に C に解放させる。A の次のリクエストは、成功する取得のものになる。
     fn free_between_polls(&mut self) -> Step {
+        // 切れ目なく送るクライアントもあるので、合間を探す回数は限る。
         for _ in 0..10 {
             let before = self.proxy(A).requests();
             self.sleep(DELIVERY / 3)?;
@@ -101,11 +105,11 @@ impl Trial<'_> {
     }
 
     /// これから A に送る操作。待機の続きと、ライブラリが自分で送る延長では `None`。
-    fn operation(&self, scenario: Scenario) -> Option<Op> {
-        match scenario {
+    fn operation(&self) -> Option<Op> {
+        match self.run.scenario {
             Try | Busy | Takeover | Reenter => Some(TRY),
             Wait => Some(waiting(2 * self.lapse() + 2 * self.ready().bound())),
-            Renew => Some(Op::Renew).filter(|it| self.supports(*it)),
+            Renew if !self.is_background() => Some(Op::Renew),
             Release | Unwind => Some(Op::Release),
             Read => Some(Op::Read),
             Write => self.writing(A),
@@ -114,7 +118,7 @@ impl Trial<'_> {
     }
 
     /// これから届くリクエストを 1 から数え、`sweep` の狙うものを捕まえる。
-    fn arm(&mut self, scenario: Scenario, Sweep { strike, stumble }: Sweep) {
+    fn arm(&mut self, Sweep { strike, stumble }: Sweep) {
         self.listen();
         self.heard.clear();
         self.proxy(A).start_request();
@@ -122,7 +126,7 @@ impl Trial<'_> {
             self.proxy(A).arm(stumble, Trap::LoseReply);
         }
         let Some(Strike { nemesis, nth, node, .. }) = strike else { return };
-        let trap = nemesis.trap(scenario);
+        let trap = nemesis.trap(self.run.scenario);
         if !self.takes(A, trap) {
             return;
         }
@@ -133,27 +137,28 @@ impl Trial<'_> {
     }
 
     /// 狙うのが、ライブラリが自分で送る延長か。
-    fn is_background(&self, scenario: Scenario) -> bool {
-        scenario == Renew && !self.can(Capability::Renew)
+    fn is_background(&self) -> bool {
+        self.run.scenario == Renew && !self.can(Capability::Renew)
     }
 
     /// 操作がリクエストを送り終えるか、`is_enough` が成り立つまで待つ。
-    fn observe(&mut self, scenario: Scenario, is_enough: impl Fn(&Trial) -> bool) -> Step {
-        if self.is_background(scenario) {
+    fn observe(&mut self, is_enough: impl Fn(&Trial) -> bool) -> Step {
+        if self.is_background() {
             return self.wait(self.ttl(), is_enough).map(drop);
         }
-        let longest = if scenario == Wait { self.ttl() / 4 } else { self.lapse() };
+        let longest = if self.run.scenario == Wait { self.ttl() / 4 } else { self.lapse() };
         self.wait(longest, |it| is_enough(it) || it.is_idle(A))?;
         // 応答のあとで、後始末を送るロックもある。
         self.wait(DELIVERY, is_enough).map(drop)
     }
 
     /// 故障を起こさずに、操作の送るリクエストを `targets` に集める。
-    fn count(&mut self, scenario: Scenario, stumble: usize) -> Step {
-        self.observe(scenario, |_| false)?;
+    fn count(&mut self, stumble: usize) -> Step {
+        self.observe(|_| false)?;
+        let scenario = self.run.scenario;
         let is_polling = scenario == Wait || scenario == Wake && self.ready().late() > 0;
         self.targets = wire::busiest(&self.heard, stumble);
-        if stumble == 0 && (is_polling || self.is_background(scenario)) {
+        if stumble == 0 && (is_polling || self.is_background()) {
             // 同じ種類のリクエストがまた現れたら、1 周している。
             let period = (0..self.targets.len()).find(|it| wire::is_repeated(&self.targets, *it));
             self.targets.truncate(period.unwrap_or(PERIODIC).min(PERIODIC));
@@ -164,8 +169,8 @@ impl Trial<'_> {
     }
 
     /// 前の持ち主の C に、ロックを手放させる。待っている A がいれば、先に取得する機会を与える。
-    fn vacate(&mut self, scenario: Scenario) -> Step {
-        if scenario == Takeover || !self.holds(C) {
+    fn vacate(&mut self) -> Step {
+        if self.run.scenario == Takeover || !self.holds(C) {
             return Ok(());
         }
         self.probe(B, 0)?;
@@ -173,12 +178,12 @@ impl Trial<'_> {
         self.await_reply(A, self.ttl() / 4).map(drop)
     }
 
-    /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。
-    fn strike(&mut self, scenario: Scenario, strike: Strike, id: u64) -> Step {
+    /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。`id` は、A に送った操作のものである。
+    fn strike(&mut self, strike: Strike, id: Option<u64>) -> Step {
         let ttl = self.ttl();
-        let is_done = |trial: &Trial| trial.is_idle(A) && !trial.is_background(scenario);
+        let is_done = |trial: &Trial| trial.is_idle(A) && !trial.is_background();
         match strike.nemesis {
-            PauseBefore if scenario == Wait => {
+            PauseBefore if self.run.scenario == Wait => {
                 // 待っている間にセッションを失わせる。
                 self.injure(A, Fault::Pause, None)?;
                 self.sleep(self.lapse())?;
@@ -199,14 +204,14 @@ impl Trial<'_> {
             DropReply | Reject | ReadOnly => {
                 self.wait(ttl / 4, is_done)?;
             }
-            Repeat => self.repeat(scenario, strike)?,
+            Repeat => self.repeat(strike)?,
             Leftover => {
                 self.sleep(ttl * 3 / 4)?;
                 if self.is_idle(A) && !self.holds(A) {
                     self.call(A, TRY)?;
                 }
             }
-            Overtake => return self.overtake(scenario),
+            Overtake => return self.overtake(),
             Slow | Slower => {
                 let delay = if strike.nemesis == Slow { ttl / 6 } else { ttl / 2 };
                 self.wait(delay, is_done)?;
@@ -215,19 +220,20 @@ impl Trial<'_> {
                 self.injure(A, Fault::Isolate, None)?;
             }
             Abandon => {
-                self.send(A, if scenario == Renew { Op::Release } else { Op::Cancel { of: id } });
+                // ライブラリが自分で送る延長には ID がないので、解放でやめさせる。
+                self.send(A, id.map_or(Op::Release, |of| Op::Cancel { of }));
                 self.await_reply(A, ttl / 8)?;
-                self.vacate(scenario)?;
+                self.vacate()?;
                 self.heal(A)?;
                 self.await_reply(A, ttl / 4)?;
                 self.sleep(DELIVERY)?;
             }
         }
-        self.vacate(scenario)
+        self.vacate()
     }
 
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
-    fn repeat(&mut self, scenario: Scenario, strike: Strike) -> Step {
+    fn repeat(&mut self, strike: Strike) -> Step {
         let deadline = self.now() + 8 * self.ttl();
         for _ in 1..REPEATS {
             self.settle(A)?;
@@ -237,19 +243,19 @@ impl Trial<'_> {
                 break;
             }
             self.start(&[A])?;
-            self.prepare(scenario)?;
-            self.arm(scenario, Sweep { strike: Some(strike), stumble: 0 });
-            self.call(A, if scenario == Try { TRY } else { Op::Release })?;
+            self.prepare()?;
+            self.arm(Sweep { strike: Some(strike), stumble: 0 });
+            self.call(A, if self.run.scenario == Try { TRY } else { Op::Release })?;
         }
         Ok(())
     }
 
     /// 止めてあるリクエストを、A の次の取得と書き込みに追い越させてから届ける。
-    fn overtake(&mut self, scenario: Scenario) -> Step {
+    fn overtake(&mut self) -> Step {
         self.await_reply(A, self.ttl() / 8)?;
-        self.vacate(scenario)?;
+        self.vacate()?;
         if self.await_reply(A, self.lapse())? {
-            if matches!(scenario, Renew | Read | Write | Reenter | Unwind) {
+            if matches!(self.run.scenario, Renew | Read | Write | Reenter | Unwind) {
                 self.release(A)?;
             }
             self.probe(A, self.lapse())?;

@@ -55,8 +55,8 @@ pub(super) fn slider() -> Slider {
     }
 }
 
-fn run([drift, margin]: [u64; 2]) -> Slide {
-    let percent = drift / ONE;
+/// A が検品を続け、リースの期限に B が取得する実行と、本当の時間でのその期限。
+fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
     let setup = Setup::leasing(LEASE * ONE);
     let setup = Setup { worker_clock: 100 - percent, lock_clock: 100 + percent, ..setup };
     let mut run = Run::new(&WITH_MARGIN[(margin / MARGIN_STEP) as usize], setup, &[]);
@@ -72,6 +72,13 @@ fn run([drift, margin]: [u64; 2]) -> Slide {
     run.start_with(B, Order { inspection: FRAME.end * ONE, ..setup.order(B) });
     run.until_after(B, Verb::Inspect);
     run.until_after(A, Verb::Release);
+    (run, expiry)
+}
+
+fn run([drift, margin]: [u64; 2]) -> Slide {
+    let percent = drift / ONE;
+    let (run, expiry) = play(percent, margin);
+    // B は検品の途中なので、注文を終えているのは、解放した A だけである。
     let finish = run.events().iter().find(|event| event.what == What::Finished);
     let stop = finish.map_or(0, |event| event.at);
 
@@ -97,6 +104,7 @@ fn run([drift, margin]: [u64; 2]) -> Slide {
 
 /// 章の式の値。足りない値を示さないように、10 ミリ秒に切り上げる。
 fn formula(percent: u64) -> String {
+    // 1% は 10,000 ppm、10 ミリ秒は 10,000,000 ナノ秒である。
     let ppm = percent as u32 * 10_000;
     let margin = clocks::margin(Duration::from_secs(LEASE), ppm);
     let millis = (margin.as_nanos() as u64).div_ceil(10_000_000) * 10;

@@ -40,6 +40,22 @@ fn text(design: &Design) -> String {
     format!("{}\n{}\n{} 状態\n{par}\n", design.address, design.bounds, design.states)
 }
 
+/// 名前がアドレスに使えて、ほかの課題と重ならないこと。守る側の課題には、直す余地と正解があること。
+fn check_level(Level { id, title, role, .. }: Level, designs: &[Design]) -> Result<()> {
+    let is_plain = id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+    ensure!(is_plain, "{id}: 名前を見直す");
+    let opened = Session::open(id)?;
+    ensure!(opened.level.title == title, "{id}: 名前を見直す");
+    if role == Role::Defend {
+        let has_solution = designs.iter().any(|it| it.par.is_none());
+        ensure!(
+            has_solution && designs[0].par.is_some(),
+            "{id}: 既定の設計は破れ、どれかは耐えること"
+        );
+    }
+    Ok(())
+}
+
 #[test]
 fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     let mut settings = insta::Settings::clone_current();
@@ -50,16 +66,8 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     for level in levels() {
         let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
         let designs: Vec<_> = addresses.iter().map(|it| design(it)).collect::<Result<_>>()?;
+        check_level(level, &designs)?;
         let Level { id, title, role, goal, lesson, .. } = level;
-        let is_plain = id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-        ensure!(is_plain && Session::open(id)?.level.title == title, "{id}: 名前を見直す");
-        if role == Role::Defend {
-            let holding = designs.iter().filter(|it| it.par.is_none()).count();
-            ensure!(
-                holding > 0 && designs[0].par.is_some(),
-                "{id}: 既定の設計は破れ、どれかは耐えること"
-            );
-        }
         if matches!(role, Role::Attack | Role::Defend) {
             insta::assert_snapshot!(
                 format!("pars__{id}"),

@@ -30,6 +30,7 @@ fn hash(text: &str) -> String {
 /// 記録の 1 行。
 struct Recorded {
     hash: String,
+    /// 答えるために調べた状態の数。探索しない要求では 0
     states: usize,
     request: String,
 }
@@ -40,6 +41,7 @@ fn recorded() -> Result<Vec<Recorded>> {
         let (states, request) = rest.split_once(' ')?;
         Some(Recorded { hash: hash.into(), states: states.parse().ok()?, request: request.into() })
     };
+    // 1 行目は、スクリプトのハッシュである。
     let lines: Option<_> = read(TRANSCRIPT)?.lines().skip(1).map(parse).collect();
     lines.with_context(|| format!("{TRANSCRIPT} に読めない行がある。{REBUILD} で作り直す"))
 }
@@ -60,10 +62,14 @@ fn ensure_none_differs(requests: &[String]) -> Result<()> {
 
 #[test]
 fn the_wasm_answers_as_the_present_code_does() -> Result<()> {
-    let mut lines = recorded()?;
-    lines.retain(|it| it.states < SMALL || golden::is_full());
-    lines.retain(|it| hash(&playground::answer(&it.request)) != it.hash);
-    ensure_none_differs(&lines.into_iter().map(|it| it.request).collect::<Vec<_>>())
+    let mut differing = Vec::new();
+    for line in recorded()? {
+        let is_rerun = line.states <= SMALL || golden::is_full();
+        if is_rerun && hash(&playground::answer(&line.request)) != line.hash {
+            differing.push(line.request);
+        }
+    }
+    ensure_none_differs(&differing)
 }
 
 #[test]
@@ -81,7 +87,17 @@ fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
         let (_, json) = snapshot.split_once("\n---\n").context("スナップショットの形でない")?;
         let pinned: snapshots::Level = serde_json::from_str(json)?;
         expect(format!("view {}", level.id), 0);
-        for (start, design) in level.designs().iter().zip(pinned.designs) {
+        // 自由に動かす課題では、設計ごとの判定を固定していない。
+        if level.role == playground::Role::Sandbox {
+            continue;
+        }
+        let starts = level.designs();
+        ensure!(
+            starts.len() == pinned.designs.len(),
+            "{} の設計の数が、固定した数と違う",
+            level.id
+        );
+        for (start, design) in starts.iter().zip(pinned.designs) {
             expect(format!("judge {start}"), design.states);
             expect(format!("view {}", design.address), 0);
         }
@@ -97,6 +113,7 @@ fn the_wasm_is_the_recorded_one_and_is_small() -> Result<()> {
         "{SCRIPT} が、{TRANSCRIPT} を記録したときのものと違う。{REBUILD} で両方を作り直す。"
     );
     let base64 = script.split('"').nth(1).context("Base64 の文字列がない")?;
+    // Base64 は、3 バイトを 4 文字で表す。
     let size = base64.len() / 4 * 3;
     ensure!(size <= LARGEST, "WebAssembly が圧縮して {size} バイトあり、上限の {LARGEST} を超える");
     Ok(())

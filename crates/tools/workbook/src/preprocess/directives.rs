@@ -282,19 +282,12 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "level" => Directive::Level { id: single(rest)? },
         "levels" => Directive::Levels,
         "slider" => Directive::Slider { id: single(rest)? },
-        "part" => match split(rest) {
-            (_, "") => bail!("部の先頭の章の名前のあとに、その部が答える問いを書く"),
-            (first, question) => Directive::Part { first, question },
-        },
+        "part" => part(rest)?,
         "ref" => reference(rest)?,
         "about" => Directive::About { needs: rest },
         "minutes" => Directive::Minutes { chapters: rest },
         "transcript" => Directive::Transcript { name: single(rest)? },
-        "change" => {
-            let (step, rest) = split(rest);
-            let (file, names) = split(rest);
-            Directive::Change { step, file, names }
-        }
+        "change" => change(rest),
         "command" if !rest.is_empty() => Directive::Command { line: rest },
         "command" => bail!("コマンドを書く"),
         word if OF_MDBOOK.contains(&word) => return Ok(None),
@@ -329,6 +322,18 @@ fn demo(rest: &str) -> Result<Directive<'_>> {
             "2 つの名前のあとに、キャプションと、それぞれの最後の手で見せる結びの文を | で区切って書く"
         ),
     }
+}
+
+fn part(rest: &str) -> Result<Directive<'_>> {
+    let (first, question) = split(rest);
+    ensure!(!question.is_empty(), "部の先頭の章の名前のあとに、その部が答える問いを書く");
+    Ok(Directive::Part { first, question })
+}
+
+fn change(rest: &str) -> Directive<'_> {
+    let (step, rest) = split(rest);
+    let (file, names) = split(rest);
+    Directive::Change { step, file, names }
 }
 
 /// 図や表へのリンク。手の番号を添えると、図の 1 手へのリンクになる。

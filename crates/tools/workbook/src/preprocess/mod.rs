@@ -206,7 +206,9 @@ impl<'a> Expander<'a> {
         // 紙で読む予想の答えは、ページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
         out.insert_str(end, &pinned::footer(page, &all, &self.places, self.library)?);
-        Ok(code::render(&tables::render(&typography::soften_headings(&out))))
+        let out = typography::soften_headings(&out);
+        let out = tables::render(&out);
+        Ok(code::render(&out))
     }
 
     /// `name` の図か表の、`page` から見た場所。
@@ -228,15 +230,7 @@ impl<'a> Expander<'a> {
                 let place = self.place(page, "demo")?;
                 Ok(block(player::demo([off, on], place, caption, lessons)?))
             }
-            Directive::Table { name, caption } => {
-                let table = self.library.find(&page.key(name))?;
-                let place = self.place(page, name)?;
-                let address = |to: &str| match self.runs.address(to, page) {
-                    Some(address) => Ok(address),
-                    None => Ok(self.places.get(to, page, self.library)?.address_from(page)),
-                };
-                Ok(block(figures::table(table.table()?, place, caption, &address)?))
-            }
+            Directive::Table { name, caption } => Ok(block(self.table(page, name, caption)?)),
             Directive::Drawing { name, caption } | Directive::Diagram { name, caption } => {
                 let drawing = self.library.find(&page.key(name))?;
                 let place = self.place(page, name)?;
@@ -273,21 +267,39 @@ impl<'a> Expander<'a> {
                 let link = movable.link(found.range.start, &key, step, &words);
                 Ok(link.unwrap_or_else(|| place.link_from(page)))
             }
-            Directive::Value { name, place } => {
-                let key = page.key(name);
-                let value = values::look_up(self.library, &key, place)?;
-                let words =
-                    if found.in_code { format!("`{value}`") } else { values::escape(&value) };
-                if found.is_bare {
-                    return Ok(words);
-                }
-                // 筋書きの値なら、`place` は手の番号で始まる。
-                let step = place.split_whitespace().next().and_then(|step| step.parse().ok());
-                let link =
-                    step.and_then(|step| movable.link(found.range.start, &key, step, &words));
-                Ok(link.unwrap_or(words))
-            }
+            Directive::Value { name, place } => self.value(&page.key(name), place, found, movable),
         }
+    }
+
+    /// 表。セルの指す図は、実行だけを載せるページか、原稿に置いた場所にある。
+    fn table(&self, page: &Page, name: &str, caption: &str) -> Result<String> {
+        let table = self.library.find(&page.key(name))?;
+        let place = self.place(page, name)?;
+        let address = |to: &str| match self.runs.address(to, page) {
+            Some(address) => Ok(address),
+            None => Ok(self.places.get(to, page, self.library)?.address_from(page)),
+        };
+        figures::table(table.table()?, place, caption, &address)
+    }
+
+    /// 文の中の値。同じページに図があれば、図をその手へ動かすリンクにする。
+    fn value(
+        &self,
+        key: &str,
+        place: &str,
+        found: &Found<'_>,
+        movable: &Figures<'_>,
+    ) -> Result<String> {
+        let value = values::look_up(self.library, key, place)?;
+        let words = if found.in_code { format!("`{value}`") } else { values::escape(&value) };
+        if found.is_bare {
+            return Ok(words);
+        }
+        // 筋書きの値なら、`place` は手の番号で始まる。
+        let first = place.split_whitespace().next().unwrap_or_default();
+        let Ok(step) = first.parse() else { return Ok(words) };
+        let link = movable.link(found.range.start, key, step, &words);
+        Ok(link.unwrap_or(words))
     }
 }
 

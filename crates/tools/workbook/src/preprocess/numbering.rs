@@ -50,6 +50,12 @@ impl Page {
         })
     }
 
+    /// 番号のある章のページか。番号のない章の図には、「図 0-1」のように 0 を使う。
+    #[must_use]
+    pub fn is_numbered(&self) -> bool {
+        self.number != "0"
+    }
+
     /// 章を省いた名前を補う。
     #[must_use]
     pub fn key(&self, name: &str) -> String {
@@ -185,7 +191,7 @@ impl Places {
         if let Some((_, name)) = UNNUMBERED.iter().find(|(path, _)| page.path == Path::new(path)) {
             return format!("{name}の{kind}");
         }
-        let is_at_back = page.number == "0" && self.counts.keys().any(|(_, number)| number != "0");
+        let is_at_back = !page.is_numbered() && self.counts.keys().any(|(_, number)| number != "0");
         let number = if is_at_back { "A" } else { &page.number };
         let count = self.counts.entry((kind, number.to_owned())).or_default();
         *count += 1;

@@ -8,7 +8,7 @@ use super::directives::{Directive, Found};
 use super::numbering::{Page, Places};
 use crate::library::Library;
 
-/// `directives` を持つ `page` の結び。本文の章でなく、固定した図も表もなければ、空である。
+/// `directives` を持つ `page` の結び。表紙と、章の番号も固定した図や表もないページでは、空である。
 ///
 /// # Errors
 /// 本のどこにも置かれていない図や表があるとき。
@@ -20,7 +20,7 @@ pub(super) fn footer(
 ) -> Result<String> {
     let mut crates = BTreeSet::new();
     // 番号のある章には、同じ名前のクレートがある。ほかの章の図を借りていれば、そのクレートも挙げる。
-    if page.number != "0" {
+    if page.is_numbered() {
         crates.insert(page.stem.clone());
     }
     let mut figures = Vec::new();
@@ -42,11 +42,16 @@ pub(super) fn footer(
     if crates.is_empty() || page.stem == "index" {
         return Ok(String::new());
     }
+    Ok(html(crates, &figures))
+}
+
+/// `crates` のテストを動かすコマンドと、図と表の名前 `figures` を述べる段落。
+fn html(crates: BTreeSet<String>, figures: &[String]) -> String {
     let packages: Vec<String> = crates.into_iter().collect();
     let mut text =
         format!("このページのテストは、`cargo test -p {}` で動く。", packages.join(" -p "));
     if !figures.is_empty() {
         text += &format!("[図の出どころ](usage.md#snapshots): {}", figures.join("、"));
     }
-    Ok(format!("\n\n<div class=\"pinned\" data-unsearched>\n\n{text}\n\n</div>\n"))
+    format!("\n\n<div class=\"pinned\" data-unsearched>\n\n{text}\n\n</div>\n")
 }

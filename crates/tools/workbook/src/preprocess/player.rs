@@ -230,32 +230,40 @@ pub fn demo(
 
     let Place { id, label, .. } = place;
     let subject = escape(subject);
-    let radios = radios(id, names);
-    let action = fill(ACTION, &[("UNIT", &timelines[0].unit)]);
-    let panels = panels(timelines[0]);
-    let mut said = String::new();
-    let mut drawings = String::new();
-    let mut tables = String::new();
-    for (at, side) in zip(["0", "1"], &sides) {
-        said += &fill(SAID, &[("SIDE", at), ("NAME", side.name)]);
-        drawings += &side.drawing(at, &subject);
-        tables += &side.table(&subject);
-    }
+    let stepper = stepper(id, &subject, &sides);
+    let tables: String = sides.iter().map(|side| side.table(&subject)).collect();
     let script = script(&json!([sides[0].data()?, sides[1].data()?]));
     let takeaway = escape(&lessons.concat());
     let caption = figcaption(place, caption);
     Ok(format!(
         "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parts}\">\
-         <div class=\"pl\" hidden><fieldset class=\"pl-switch\">\
-         <legend>{subject}</legend>{radios}</fieldset>\
-         <div class=\"pl-told\" aria-live=\"polite\" aria-atomic=\"true\">{action}{said}</div>\
-         <div class=\"pl-runs\">{drawings}</div>{panels}</div>\
-         <div class=\"demo-steps\" data-unsearched>{tables}\
+         {stepper}<div class=\"demo-steps\" data-unsearched>{tables}\
          <p class=\"takeaway\">{takeaway}</p></div>{script}{caption}</figure>"
     ))
 }
 
+/// デモのうち、1 手ずつ見る部分。スクリプトが動くまでは隠しておく。`subject` は、エスケープしてある。
+fn stepper(id: &str, subject: &str, sides: &[Side<'_>; 2]) -> String {
+    let [off, on] = sides;
+    let radios = radios(id, [off.name, on.name]);
+    let action = fill(ACTION, &[("UNIT", &off.timeline.unit)]);
+    let panels = panels(off.timeline);
+    let mut said = String::new();
+    let mut drawings = String::new();
+    for (at, side) in zip(["0", "1"], sides) {
+        said += &fill(SAID, &[("SIDE", at), ("NAME", side.name)]);
+        drawings += &side.drawing(at, subject);
+    }
+    format!(
+        "<div class=\"pl\" hidden><fieldset class=\"pl-switch\">\
+         <legend>{subject}</legend>{radios}</fieldset>\
+         <div class=\"pl-told\" aria-live=\"polite\" aria-atomic=\"true\">{action}{said}</div>\
+         <div class=\"pl-runs\">{drawings}</div>{panels}</div>"
+    )
+}
+
 /// 2 つの筋書きが初めて食い違う手。判定の理由が違うだけの手は、数えない。
+/// 食い違いがなければ、どの手にも当たらないように、最後の手の次を返す。
 fn first_difference(timelines: [&Timeline; 2]) -> Result<usize> {
     let [off, on] = timelines.map(Timeline::frames);
     ensure!(off.len() == on.len(), "デモの 2 つの筋書きの、手の数が違う。");

@@ -4,8 +4,8 @@ use anyhow::Result;
 
 use crate::fixture::Fixture;
 
-#[test]
-fn every_directive_becomes_a_page() -> Result<()> {
+/// 主な書き方を並べて、ビルドした本。
+fn book_of_directives() -> Result<Fixture> {
     let book = Fixture::demo()?;
     book.write(
         "tests/tests/snapshots/commands__cargo-test-p-demo.snap",
@@ -24,8 +24,12 @@ fn every_directive_becomes_a_page() -> Result<()> {
     )?;
     book.write("book/other.md", "# 次\n\n{{#ref demo::again}}と{{#ref demo::ways}}を見る。\n")?;
     book.build()?;
+    Ok(book)
+}
 
-    let page = book.page("demo.html")?;
+#[test]
+fn every_directive_becomes_a_page() -> Result<()> {
+    let page = book_of_directives()?.page("demo.html")?;
     for expected in [
         r#"<figure class="timeline" id="fig-demo-gc_pause" aria-label="図 1-1">"#,
         r#"<div class="tl-scroll" tabindex="0" role="group" aria-label="#,
@@ -49,7 +53,12 @@ fn every_directive_becomes_a_page() -> Result<()> {
     ] {
         assert!(page.contains(expected), "{expected} がない:\n{page}");
     }
-    let other = book.page("other.html")?;
+    Ok(())
+}
+
+#[test]
+fn a_reference_links_to_the_page_of_its_figure() -> Result<()> {
+    let other = book_of_directives()?.page("other.html")?;
     let links = "<a href=\"demo.html#fig-demo-again\">図 1-2</a>と<a \
                  href=\"demo.html#tbl-demo-ways\">表 1-1</a>を見る。";
     assert!(other.contains(links), "{other}");

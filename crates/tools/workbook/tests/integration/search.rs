@@ -13,6 +13,8 @@ fn data(book: &Fixture) -> Result<Value> {
     Ok(serde_json::from_str(json.trim_end_matches(';'))?)
 }
 
+/// ページの並び。1 つのページは `[パス, 題, 節の並び, 用語の並び]` である。
+/// 1 つの節は `[id, 見出し, 文, 説明している言葉]` である。
 fn index(book: &Fixture) -> Result<Value> {
     Ok(data(book)?["pages"].take())
 }
@@ -30,7 +32,7 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
 
     let index = index(&book)?;
     let pages = index.as_array().context("並びでない")?;
-    assert_eq!(pages.len(), 3);
+    assert_eq!(pages.len(), 3, "demo、other、usage");
     let mut ids = Vec::new();
     for page in pages {
         let html = book.page(page[0].as_str().context("パスがない")?)?;
@@ -87,6 +89,7 @@ fn an_unchanged_index_is_not_rewritten() -> Result<()> {
     let book = Fixture::demo()?;
     book.build()?;
     let before = std::fs::metadata(book.path(FILE))?.modified()?;
+    // 書き直されれば更新時刻が変わるように、間を置く。
     std::thread::sleep(std::time::Duration::from_millis(20));
     book.build()?;
     assert_eq!(std::fs::metadata(book.path(FILE))?.modified()?, before);

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::{env, io, process};
 
 use track::process::{ask, redis};
-use track::{Name, Reply, Request};
+use track::{Name, Reply, Request, Token};
 
 use crate::project::Outcome;
 
@@ -19,32 +19,49 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
         None => ask(&address, request),
     };
     println!(r#"{{"ev":"ready","v":1,"kind":"lease","can":["renew"],"library":"my-lock"}}"#);
-    // 延長と解放には、最後に成功した取得の名前とトークンを使う。
-    let mut name = Name::new("-");
-    let mut token = 0;
+    // トークンの 0 は「まだない」を表すので、取得より前の延長と解放は、どの保持にも合わない。
+    let mut holding = Holding { name: Name::new("-"), token: 0 };
     for line in io::stdin().lines() {
         let line = line?;
         let id = field(&line, "id");
-        let fresh = Name::new(&format!("{}-{id}", process::id()));
-        let request = match field(&line, "op") {
-            "acquire" => Request::Acquire { name: fresh },
+        let request = holding.request(field(&line, "op"), id);
+        let reply = send(request).unwrap_or_else(|error| error.to_string());
+        let result = holding.hear(request, &reply);
+        println!(r#"{{"id":{id},"r":{result}}}"#);
+    }
+    Ok(true)
+}
+
+/// 最後に成功した取得。延長と解放には、この名前とトークンを使う。
+struct Holding {
+    name: Name,
+    token: Token,
+}
+
+impl Holding {
+    /// `id` 番の操作 `operation` のためのリクエスト。
+    fn request(&self, operation: &str, id: &str) -> Request {
+        let Holding { name, token } = *self;
+        match operation {
+            // 前の保持と取り違えないように、取得のたびに名前を変える。
+            "acquire" => Request::Acquire { name: Name::new(&format!("{}-{id}", process::id())) },
             "renew" => Request::Renew { name, token },
             _ => Request::Release { name, token },
-        };
-        let reply = send(request).unwrap_or_else(|error| error.to_string());
-        let result = match (request, reply.parse()) {
-            (Request::Acquire { .. }, Ok(Reply::Granted { token: granted, .. })) => {
-                name = fresh;
-                token = granted;
+        }
+    }
+
+    /// `reply` を、JSON の `"r":` に続く部分にする。取得に成功していれば、それを控える。
+    fn hear(&mut self, request: Request, reply: &str) -> String {
+        match (request, reply.parse()) {
+            (Request::Acquire { name }, Ok(Reply::Granted { token, .. })) => {
+                *self = Holding { name, token };
                 format!(r#""yes","token":"{token}""#)
             }
             (_, Ok(Reply::Granted { .. } | Reply::Ok)) => r#""yes""#.to_owned(),
             (_, Ok(Reply::Busy { .. } | Reply::Refused)) => r#""no""#.to_owned(),
             _ => format!(r#""unknown","msg":{:?}"#, reply.replace(char::is_control, " ")),
-        };
-        println!(r#"{{"id":{id},"r":{result}}}"#);
+        }
     }
-    Ok(true)
 }
 
 /// JSON の行から、数か英単語の値を取り出す。依存を持てないので、`key` の次の語を値とみなす。

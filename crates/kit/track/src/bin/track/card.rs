@@ -1,5 +1,6 @@
 //! ステップ 10 の判定。応答の中身を確かめてから、`lockcheck` にかける。
 
+use std::io::ErrorKind;
 use std::path::Path;
 use std::process::Command;
 
@@ -12,6 +13,8 @@ use crate::project::Project;
 const TTL: Ms = 600_000;
 const LOCK: &str = "{stock}:lock";
 const COUNTER: &str = "{stock}:tokens";
+/// 不合格があったときの、`lockcheck` の終了コード。実行できないときや判定できないときは、別の値になる。
+const FAILED: i32 = 1;
 
 /// エラーは、仕様とどう違うかを述べる文である。
 type Check<T = ()> = Result<T, String>;
@@ -23,10 +26,15 @@ pub fn check(project: &Project, script: &Path) -> Check<String> {
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
     let missing = "lockcheck がない。\
         本のフォルダーで cargo install --path crates/tools/lockcheck --locked を実行する。";
-    if lockcheck.status().map_err(|_| missing)?.success() {
-        return Ok("応答とキーの TTL、上の成績表の故障を試した。".to_owned());
+    let status = lockcheck.status().map_err(|error| match error.kind() {
+        ErrorKind::NotFound => missing.to_owned(),
+        _ => format!("lockcheck を起動できない({error})。"),
+    })?;
+    match status.code() {
+        Some(0) => Ok("応答とキーの TTL、上の成績表の故障を試した。".to_owned()),
+        Some(FAILED) => Err("上の成績表に、不合格がある。".to_owned()),
+        _ => Err("lockcheck が、合否を決められなかった。上の出力を確かめる。".to_owned()),
     }
-    Err("上の成績表に、不合格がある。".to_owned())
 }
 
 /// `lockcheck` には見えない、応答の中身とキーの TTL を確かめる。
@@ -51,8 +59,11 @@ fn check_replies(redis: &Redis) -> Check {
     acquire(redis, a, second)?;
     // 同じ状態から違うトークンが出るなら、Redis の中の記録でなく、時計から作っている。
     redis.command("FLUSHALL");
-    if acquire(redis, a, 0)? != first {
-        return Err("空の Redis で渡すトークンが毎回違うが、時計は戻ることがあるので、カウンターだけから作る。".into());
+    let again = acquire(redis, a, 0)?;
+    if again != first {
+        let sentence = "空の Redis で渡すトークンが毎回違うが、\
+            時計は戻ることがあるので、カウンターだけから作る。";
+        return Err(sentence.into());
     }
     Ok(())
 }
@@ -119,7 +130,7 @@ fn expect_full_lease(redis: &Redis) -> Check {
 
 /// スクリプトの応答。どのリクエストのあとでも、カウンターに TTL があってはならない。
 fn ask(redis: &Redis, request: Request) -> Check<String> {
-    let reply = redis.ask(request);
+    let reply = redis.ask(request)?;
     if let Some(message) = reply.strip_prefix('-') {
         return Err(format!("「{request}」で、Redis がエラーを返した: {message}"));
     }

@@ -39,6 +39,10 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
     install(project, step, &attic, &[])?;
     fs::remove_dir_all(attic)?;
     found?;
+    // 処理系がないか古ければ、どの組もビルドできない。読者の変更のせいではない。
+    if let Some(sentence) = project.language.toolchain_problem() {
+        return Err(sentence.into());
+    }
     Err("3 つとも解答にしても通らないので、元に戻した。main など、ほかのファイルの変更を戻す。"
         .into())
 }
@@ -51,7 +55,12 @@ fn find_choice(
 ) -> Outcome<Option<&'static [&'static str]>> {
     for replaced in CHOICES {
         install(project, step, attic, replaced)?;
-        if project.compile().is_ok() && project.judge(step, step, |_| {})?.is_none() {
+        // 読者のファイルと解答は、組み合わせるとビルドできないことがある。
+        if project.compile().is_err() {
+            continue;
+        }
+        let failure = project.judge(step, step, |_| {})?;
+        if failure.is_none() {
             return Ok(Some(replaced));
         }
     }

@@ -10,7 +10,7 @@ use track::judge::{LAST, STEPS};
 use track::process::Resident;
 
 use crate::language::RUST;
-use crate::project::{Failure, Outcome, Project, say};
+use crate::project::{Failure, Outcome, Project, read_text, say};
 
 /// `number` 番の課題を判定し、合格したかを返す。
 pub fn run(project: &Project, number: &str) -> Outcome<bool> {
@@ -33,8 +33,7 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     let source = "exam1".to_owned();
     let colleague = Project { binary: "exam1", source, custom: Vec::new(), ..project.clone() };
     colleague.build()?;
-    let script = fs::read_to_string("exam1/moves.txt");
-    let script = script.map_err(|_| "exam1/moves.txt を読めない。UTF-8 で保存する。")?;
+    let script = read_text("exam1/moves.txt")?;
     let verdict = review::play(&Resident::new(colleague.command()), &script)?;
     println!("{}", verdict.story.transcript(None));
     let Some(harm) = verdict.harm else {

@@ -147,7 +147,9 @@ fn accident(project: &Project, number: usize) -> Outcome<bool> {
     if let Some(book) = project.book() {
         let mut command = Command::new(book);
         command.args(["track", "draw", &number.to_string()]).arg(&project.source);
-        if let Ok(status) = command.arg("--").args(project.command()).status() {
+        command.arg("--").args(project.command());
+        // 本のフォルダーが移されていて起動できなければ、図なしで続ける。
+        if let Ok(status) = command.status() {
             return Ok(status.success());
         }
     }

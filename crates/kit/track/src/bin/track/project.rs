@@ -18,6 +18,8 @@ pub type Outcome<T> = Result<T, Box<dyn Error>>;
 pub const FILES: [&str; 3] = ["lock", "store", "worker"];
 /// いままでに通った、いちばん先のステップを控えるファイル。本の側の、進み具合の一覧も読む。
 const PASSED: &str = ".cargo/passed";
+/// ひな型のない言語で書いたプログラムの、起動するコマンドを読者が書くファイル。
+const COMMAND: &str = "command.txt";
 /// リンクした判定から、この時間より長く知らせがなければ、無限ループとみなす。
 const PATIENCE: Duration = Duration::from_secs(4);
 /// `--watch` が、保存を調べる間隔。
@@ -29,6 +31,14 @@ const GENERATED: [&str; 7] =
 /// 判定の途中の結果を見せる。
 pub fn say(line: &str) {
     println!("{line}");
+}
+
+/// 読者が手で書くファイル `path` の中身。
+pub fn read_text(path: &str) -> Result<String, String> {
+    fs::read_to_string(path).map_err(|error| match error.kind() {
+        io::ErrorKind::InvalidData => format!("{path} を読めない。UTF-8 で保存する。"),
+        _ => format!("{path} を読めない({error})。"),
+    })
 }
 
 /// 初めて外れたステップの番号と、読者に見せる報告。
@@ -52,7 +62,7 @@ pub struct Project {
 }
 
 impl Project {
-    /// いまのディレクトリを含むプロジェクトの、直下へ移る。`custom` が空なら、`command.txt` のコマンドを使う。
+    /// いまのディレクトリを含むプロジェクトの、直下へ移る。`custom` が空なら、[`COMMAND`] のコマンドを使う。
     pub fn enter(mut custom: Vec<String>) -> Outcome<Project> {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
@@ -60,8 +70,8 @@ impl Project {
         let root = root.ok_or(outside)?;
         let language = Language::of(root).ok_or(outside)?;
         env::set_current_dir(root)?;
-        if custom.is_empty() {
-            let saved = fs::read_to_string("command.txt").unwrap_or_default();
+        if custom.is_empty() && Path::new(COMMAND).exists() {
+            let saved = read_text(COMMAND)?;
             custom = saved.split_whitespace().map(str::to_owned).collect();
         }
         let track = env::current_exe()?.display().to_string();

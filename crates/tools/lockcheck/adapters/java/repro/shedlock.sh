@@ -6,14 +6,23 @@ PATH=$PATH$(printf ':%s' /usr/lib/postgresql/*/bin)
 # OS が割り当てる範囲より下から選ぶ。
 port=$((20000 + RANDOM % 10000))
 directory=$(mktemp -d)
-# PostgreSQL は、root では動かない。
-as=(env -C "$directory")
+
+# PostgreSQL は root では動かないので、root なら nobody(ID は 65534)として動かす。
+as_owner=(env -C "$directory")
 if test "$(id -u)" = 0; then
-  chown 65534 "$directory"
-  as+=(setpriv --reuid=65534 --regid=65534 --clear-groups)
+  nobody=65534
+  chown "$nobody" "$directory"
+  as_owner+=(setpriv --reuid="$nobody" --regid="$nobody" --clear-groups)
 fi
-trap '"${as[@]}" pg_ctl --silent -D data -m immediate stop; rm -rf "$directory"' EXIT
-"${as[@]}" initdb --no-sync --no-locale -A trust -U postgres data >/dev/null
-"${as[@]}" pg_ctl --silent -D data -l log -o "-h 127.0.0.1 -p $port -k $directory" start
+
+clean_up() {
+  # 起動できていなければ、止めるのに失敗する。それでも、ディレクトリは消す。
+  "${as_owner[@]}" pg_ctl --silent -D data -m immediate stop || true
+  rm -rf "$directory"
+}
+trap clean_up EXIT
+
+"${as_owner[@]}" initdb --no-sync --no-locale -A trust -U postgres data >/dev/null
+"${as_owner[@]}" pg_ctl --silent -D data -l log -o "-h 127.0.0.1 -p $port -k $directory" start
 timeout 120 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8 \
   -cp 'target/lockcheck/java/lib/*' "$(dirname "$0")/StalledCommit.java" 127.0.0.1:$port
