@@ -63,7 +63,7 @@ impl<S: Read + Write> Client<S> {
         // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、認証の方式が続く。
         hello.resize(32, 0);
         hello.extend(b"root\0\0test\0caching_sha2_password\0");
-        // サーバーの挨拶が 0 番なので、返事は 1 番である。
+        // サーバーの挨拶が 0 番なので、応答は 1 番である。
         client.send(1, &hello)?;
         match client.receive()?[0] {
             OK => Ok(client),

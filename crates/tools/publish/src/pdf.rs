@@ -52,7 +52,7 @@ pub struct Printer {
 }
 
 impl Printer {
-    /// ブラウザを探す。書体が足りなければ、本を組む前にエラーにする。
+    /// ブラウザを探す。書体が足りなければ、本をビルドする前にエラーにする。
     pub fn find() -> Result<Printer> {
         let browser = find_browser().context(
             "PDF を作るには Chromium が要るので、パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",

@@ -381,7 +381,7 @@ impl Monitor {
         self.promised = Some(lease);
     }
 
-    /// 成功した解放を控える。持ち主でないものの解放では、持ち主への約束は残る。
+    /// 成功した解放を控える。持ち主でないものの解放では、持ち主への保証は残る。
     fn release(&mut self, lane: Lane, token: Token) {
         self.recorded = None;
         self.is_vacated = true;
