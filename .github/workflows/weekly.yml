@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # .ci/weekly の all と同じ並びにする。
+        # .ci/weekly の all と同じ段を並べる。
         stage:
           - deny
           - advisories

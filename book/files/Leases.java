@@ -48,6 +48,8 @@ import javax.sql.DataSource;
  * <p>テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
  * 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
  * 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
+ * アプリケーションのトランザクションには、ロック待ちとアイドルのタイムアウトをつける。
+ * つけないと、COMMIT の前に止まった持ち主が、行をロックし続ける。
  */
 public final class Leases {
   /** データベースによって違う文。:名前 には値が、{名前} には検査した識別子が入る。 */

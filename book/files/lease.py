@@ -16,6 +16,8 @@ Python 3.10 以上。psycopg 3.3(PostgreSQL 15)と、PyMySQL 1.2(MySQL 8.4、Inn
 テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
+アプリケーションのトランザクションには、ロック待ちとアイドルのタイムアウトをつける。
+つけないと、COMMIT の前に止まった持ち主が、行をロックし続ける。
 """
 
 import collections
