@@ -16,6 +16,7 @@
     return element;
   }
 
+  /** `save` で保存した値。ないときと読めないときは、null を返す。 */
   function load(key) {
     try {
       return JSON.parse(localStorage.getItem(key));
@@ -24,7 +25,7 @@
     }
   }
 
-  /** 文字列を保存する。 */
+  /** 文字列を、JSON にせずに保存する。index.hbs は、配色をこの形で読む。 */
   function store(key, text) {
     try {
       localStorage.setItem(key, text);
@@ -59,6 +60,7 @@
     else if (bottom > frame.bottom) list.scrollTop += bottom - frame.bottom + margin;
   }
 
+  /** 今のページと、読んでいる節を、目次の見えるところに出す。 */
   function revealPlace() {
     reveal(page, list.clientHeight / 2);
     reveal(list.querySelector('[aria-current="location"]'));
@@ -108,6 +110,7 @@
     return Boolean(target);
   }
 
+  /** 目次の、読んだページの印と、部ごとの読んだ数を書き直す。 */
   function showProgress() {
     for (const mark of list.querySelectorAll(".toc-read, .toc-count")) mark.remove();
     const finished = pages.filter((link) => load(readKey(link)));
@@ -126,17 +129,20 @@
     progress.hidden = !canResume && finished.length === 0;
   }
 
+  /** 次に開いたときに案内する位置。読み終えたページの続きは、次のページの頭である。 */
+  function resumePoint(section, isAtEnd) {
+    if (isAtEnd) return { name: nameOf(pages[pages.indexOf(page) + 1]) };
+    return { name: nameOf(page), hash: section.hash, heading: section.textContent };
+  }
+
   /** 節 `section` を読んでいることか、ページを読み終えたことを記録する。 */
   function remember(section, isAtEnd) {
-    if (!page || isCover || (!section && !isAtEnd)) return;
+    if (!page || isCover) return;
+    if (!section && !isAtEnd) return;
     if (isAtEnd) save(readKey(page), true);
     // 用語集などの巻末は途中で引くものなので、開いても続きの位置を変えない。
     if (!page.closest(".toc-part:last-child")) {
-      const next = pages[pages.indexOf(page) + 1];
-      if (isAtEnd) save(RESUME_KEY, { name: nameOf(next) });
-      else {
-        save(RESUME_KEY, { name: nameOf(page), hash: section.hash, heading: section.textContent });
-      }
+      save(RESUME_KEY, resumePoint(section, isAtEnd));
       isReading = true;
     }
     showProgress();
@@ -160,6 +166,8 @@
 
   /** ページの終わりとみなす、残りの長さ。単位は px。 */
   const NEAR_END = 200;
+  /** 見出しが上の帯にここまで近づいたら、その節を読んでいるとみなす。単位は px。 */
+  const NEAR_BAR = 40;
 
   /** 読んでいる節への、目次のリンク。題の下では undefined である。 */
   function sectionInView() {
@@ -174,10 +182,11 @@
     }
     // 同じ理由で、ページの終わりに近づくほど、下の見出しまで数える。
     const reach = Math.max(0, 1 - remaining / NEAR_END) * innerHeight;
-    const line = document.querySelector(".bar").offsetHeight + 40 + reach;
+    const line = document.querySelector(".bar").offsetHeight + NEAR_BAR + reach;
     return sections[tops.findLastIndex((top) => top <= line)];
   }
 
+  /** 前回測ったときの、読んでいる節と、ページの終わりにいたか。 */
   let current;
   let wasAtEnd = false;
 
@@ -211,6 +220,9 @@
 
   // ── コードとコマンドのコピー ──
 
+  /** コピーの結果を見せておく時間。単位はミリ秒。 */
+  const COPY_NOTICE = 2000;
+
   /** コピーする文字列。プロンプトと出力、変更の印と消した行は含めない。 */
   function textToCopy(pre) {
     if (pre.matches(".command")) return pre.textContent.split("\n")[0].slice("$ ".length);
@@ -242,13 +254,7 @@
     return "コピーした";
   }
 
-  for (const pre of main.querySelectorAll("pre:is(.wraps, .command)")) {
-    let box = pre.closest(".code");
-    if (!box) {
-      box = make("div", { className: "code" });
-      pre.replaceWith(box);
-      box.append(pre);
-    }
+  function makeCopyButton(pre) {
     const button = make("button", { type: "button", className: "copy" }, "コピー");
     button.addEventListener("click", async () => {
       button.textContent = await copy(pre);
@@ -256,9 +262,20 @@
       setTimeout(() => {
         button.textContent = "コピー";
         announcer.textContent = "";
-      }, 2000);
+      }, COPY_NOTICE);
     });
-    box.prepend(button);
+    return button;
+  }
+
+  for (const pre of main.querySelectorAll("pre:is(.wraps, .command)")) {
+    // ボタンの位置は .code を基準に決まるので、なければ作って包む。
+    let box = pre.closest(".code");
+    if (!box) {
+      box = make("div", { className: "code" });
+      pre.replaceWith(box);
+      box.append(pre);
+    }
+    box.prepend(makeCopyButton(pre));
   }
 
   // ── タブ ──
@@ -267,28 +284,39 @@
   const tabGroups = Array.from(main.querySelectorAll("[data-tabs]"), makeTabs);
   for (const group of tabGroups) showTab(group, load(`tab:${group.kind}`));
 
+  /** `panel` を開くタブを作り、読み上げのために、互いを id で結ぶ。 */
+  function makeTab(panel, id) {
+    const tab = make("button", { type: "button", role: "tab", id }, panel.dataset.tab);
+    panel.role = "tabpanel";
+    panel.id = `${id}-panel`;
+    panel.setAttribute("aria-labelledby", id);
+    tab.setAttribute("aria-controls", panel.id);
+    return tab;
+  }
+
+  /** 矢印、Home、End で、タブを選ぶ。矢印は、端から反対の端へ回る。 */
+  function onTabKey(event, kind, tabs) {
+    const index = tabs.indexOf(event.currentTarget);
+    const target = {
+      ArrowLeft: tabs.at(index - 1),
+      ArrowRight: tabs[index + 1] ?? tabs[0],
+      Home: tabs[0],
+      End: tabs.at(-1),
+    }[event.key];
+    if (!target || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    chooseTab(kind, target);
+  }
+
+  /** `element` の子をタブで切り替えられるようにする。`number` は、ページの中での組の番号である。 */
   function makeTabs(element, number) {
     const kind = element.dataset.tabs;
     const panels = [...element.children];
-    const tabs = panels.map((panel, index) => {
-      const tab = make(
-        "button",
-        { type: "button", role: "tab", id: `tab-${number}-${index}` },
-        panel.dataset.tab,
-      );
-      panel.role = "tabpanel";
-      panel.id = `${tab.id}-panel`;
-      panel.setAttribute("aria-labelledby", tab.id);
-      tab.setAttribute("aria-controls", panel.id);
+    const tabs = panels.map((panel, index) => makeTab(panel, `tab-${number}-${index}`));
+    for (const tab of tabs) {
       tab.addEventListener("click", () => chooseTab(kind, tab));
-      tab.addEventListener("keydown", (event) => {
-        const target = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key];
-        if (target === undefined || event.altKey || event.metaKey) return;
-        event.preventDefault();
-        chooseTab(kind, tabs.at(target % tabs.length));
-      });
-      return tab;
-    });
+      tab.addEventListener("keydown", (event) => onTabKey(event, kind, tabs));
+    }
     element.prepend(make("div", { role: "tablist", ariaLabel: kind }, ...tabs));
     // 初めから隠してある組(解答)は、紙でも 1 つだけを見せる。
     return { kind, tabs, panels, isSingle: panels.some((panel) => panel.hidden) };

@@ -12,6 +12,7 @@
 
   /** 要求を渡し、答えの JSON を受け取る。Worker でも動かすので、外の名前を使わない。 */
   function call({ exports }, request) {
+    // 要求も答えも、同じバッファに置く。
     const buffer = (length) => {
       // buffer を呼ぶとメモリが増えることがあるので、memory.buffer はそのあとで読む。
       const start = exports.buffer(length);
@@ -19,7 +20,8 @@
     };
     const encoded = new TextEncoder().encode(request);
     buffer(encoded.length).set(encoded);
-    return new TextDecoder().decode(buffer(exports.answer()));
+    const answerLength = exports.answer();
+    return new TextDecoder().decode(buffer(answerLength));
   }
 
   function parse(json) {
@@ -30,15 +32,19 @@
 
   // ── 読み込み ──
 
-  async function download() {
+  function runScript() {
     const script = document.createElement("script");
-    await new Promise((resolve, reject) => {
-      script.src = SOURCE;
+    const loaded = new Promise((resolve, reject) => {
       script.onload = resolve;
       script.onerror = reject;
-      document.head.append(script);
-    }).finally(() => script.remove());
+    });
+    script.src = SOURCE;
+    document.head.append(script);
+    return loaded.finally(() => script.remove());
+  }
 
+  async function download() {
+    await runScript();
     // スクリプトは、gzip と Base64 にかけた WebAssembly を、この変数に置く。
     const text = atob(window.engineWasm);
     delete window.engineWasm;
@@ -133,16 +139,22 @@
     }
   }
 
+  /** 読み込みを待って、探索 `job` を始める。待つ間に取り消されていれば、何もしない。 */
+  async function begin(job, request) {
+    try {
+      const { bytes } = await load();
+      if (pending === job) post(bytes, request);
+    } catch (error) {
+      if (pending === job) abandon(error);
+    }
+  }
+
+  /** 前の探索が終わっていなければ、それを AbortError で終わらせてから探索する。 */
   async function search(request) {
     abandon(new DOMException("次の探索を始めたので、取り消した。", "AbortError"));
     const json = await new Promise((resolve, reject) => {
-      const mine = { resolve, reject };
-      pending = mine;
-      // 読み込みを待つ間に、取り消されていることがある。
-      load().then(
-        ({ bytes }) => pending === mine && post(bytes, request),
-        (error) => pending === mine && abandon(error),
-      );
+      pending = { resolve, reject };
+      begin(pending, request);
     });
     return parse(json);
   }

@@ -18,6 +18,7 @@
 
   /** 小窓を出しているか、これから出すリンク。 */
   let activeLink = null;
+  /** 出す待ちと閉じる待ちは、あとから決めた 1 つだけを残す。 */
   let timer;
 
   /** 待っている処理を、`action` に替える。 */
@@ -43,10 +44,8 @@
   /** リンクの先の図や段落。読めないときと、もう画面に見えているときは、null を返す。 */
   async function targetOf(link) {
     if (!pages.has(link.pathname)) {
-      pages.set(
-        link.pathname,
-        download(link.href).catch(() => null),
-      );
+      const loading = download(link.href).catch(() => null);
+      pages.set(link.pathname, loading);
     }
     const page = await pages.get(link.pathname);
     // 図への断片には、コロンのあとに手の番号がつくことがある。
@@ -98,6 +97,12 @@
     placeBeside(link);
   }
 
+  /** スクロールは、小窓を閉じる待ちも取り消す。そのため、リンクから離れていれば、ここで閉じる。 */
+  function showAfterScroll() {
+    if (activeLink.matches(":hover, :focus-visible")) show();
+    else close();
+  }
+
   /** ファイルとして開いたときは、ほかのページを読めない。 */
   function isReadable(link) {
     if (link.pathname === location.pathname) return true;
@@ -138,7 +143,7 @@
   addEventListener("scroll", () => {
     if (!activeLink) return;
     card.remove();
-    schedule(show);
+    schedule(showAfterScroll);
   });
 
   // 1 つの Esc が 2 つのものを閉じないように、目次(book.js)より先に受け取る。

@@ -1,5 +1,6 @@
 // プレイグラウンドの課題を遊ぶ。課題のあるページだけが読む。ロックの規則はここにない。局面はアドレスがすべてで、
 // 図、選べる手、判定は Rust(engine.js)に尋ね、ここでは並べるだけである。`view` は、Rust の答えた 1 つの局面である。
+// `view.undo` と `view.restart` は、1 手前と初期状態のアドレスである。初期状態には `undo` がない。
 "use strict";
 {
   const HASH_PREFIX = "#play=";
@@ -18,7 +19,10 @@
   const group = (name, properties, ...children) =>
     make("div", { className: `level-${name}`, role: "group", ...properties }, ...children);
 
-  /** disabled にするとフォーカスが失われるので、押せないことは aria-disabled で示す。 */
+  /**
+   * クラスが level-`name` のボタン。`name` には、空白に続けてほかのクラスも書ける。
+   * disabled にするとフォーカスが失われるので、押せないことは aria-disabled で示す。
+   */
   function button(name, words, action) {
     const element = make("button", { type: "button", className: `level-${name}` }, words);
     element.addEventListener("click", () => {
@@ -51,9 +55,9 @@
 
   /** 記録から、記号と言葉を引く。 */
   const MARKS = new Map([
-    [null, ["–", "まだ"]],
-    ["cleared", ["○", "クリア"]],
-    ["par", ["◎", "最短でクリア"]],
+    [null, { sign: "–", word: "まだ" }],
+    ["cleared", { sign: "○", word: "クリア" }],
+    ["par", { sign: "◎", word: "最短でクリア" }],
   ]);
   /** 保存できなかった記録も、このページを開いている間は見せる。 */
   const unsaved = new Map();
@@ -84,7 +88,7 @@
   }
 
   function markOf(id) {
-    const [sign, word] = MARKS.get(recordOf(id)) ?? MARKS.get(null);
+    const { sign, word } = MARKS.get(recordOf(id)) ?? MARKS.get(null);
     const mark = part("span", "mark", make("span", { ariaHidden: "true" }, `${sign} `), word);
     mark.classList.toggle("cleared", isCleared(id));
     return mark;
@@ -123,25 +127,30 @@
       element.classList.toggle("scrolled", scrollLeft + scrollTop > 0);
     }
 
-    function draw({ across, down, played }) {
-      // Rust が描いた SVG である。アドレスの文字列は、ここには入らない。
-      element.innerHTML = narrowScreen.matches ? down : across;
-      // 名前の下を通る線が透けないように、背景を敷く。
+    /** 名前の下を通る線が透けないように、背景を敷く。縦の図では上に、横の図では左に敷く。 */
+    function shieldNames() {
+      const HEIGHT = 24;
+      const PADDING = 6;
       const names = element.querySelector(".tl-names");
       const { x, y, width } = names.getBBox();
       const size = narrowScreen.matches
-        ? `y="${y}" width="100%" height="24"`
-        : `width="${x + width + 6}" height="100%"`;
+        ? `y="${y}" width="100%" height="${HEIGHT}"`
+        : `width="${x + width + PADDING}" height="100%"`;
       names.insertAdjacentHTML("afterbegin", `<rect class="tl-aside" ${size}/>`);
-      element
-        .querySelector(`.tl-words > [data-step="${played.length}"]`)
-        ?.classList.add("level-now");
+    }
+
+    function draw({ across, down, played }) {
+      // Rust が描いた SVG である。アドレスの文字列は、ここには入らない。
+      element.innerHTML = narrowScreen.matches ? down : across;
+      shieldNames();
+      const latest = element.querySelector(`.tl-words > [data-step="${played.length}"]`);
+      latest?.classList.add("level-now");
       scrollToLatest();
       pinNames();
     }
 
     element.addEventListener("scroll", pinNames);
-    // 狭い画面では、下の文が長くなると図の枠が縮む。
+    // 狭い画面では、下の文が長くなると図の欄が縮む。
     new ResizeObserver(scrollToLatest).observe(element);
     return { element, draw };
   }
@@ -171,6 +180,7 @@
       const rows = lines.map((text, index) => {
         const here = cursors.filter(({ line }) => line === index);
         const code = make("code", {}, text.trimStart());
+        // 字下げは、空白 4 つを 1 段と数える。1 段の幅は、CSS が画面に合わせて決める。
         code.style.setProperty("--depth", text.search(/\S/) / 4);
         return make("li", {}, make("span", {}, ...here.map(makeCursor)), code);
       });
@@ -178,10 +188,11 @@
       list.style.setProperty("--cursors", cursors.length);
       list.replaceChildren(...rows);
 
-      // 全員の行が枠に入らなければ、最後に動いたワーカーの行を優先する。
+      // 全員の行が欄に入らなければ、最後に動いたワーカーの行を優先する。
       const lastMove = (cursor) => played.findLastIndex(({ who }) => who === cursor.who);
       const placed = cursors.filter(({ line }) => rows[line]);
-      for (const { line } of placed.sort((a, b) => lastMove(a) - lastMove(b))) scrollToLine(line);
+      placed.sort((a, b) => lastMove(a) - lastMove(b));
+      for (const { line } of placed) scrollToLine(line);
     }
 
     return { element, draw };
@@ -192,8 +203,12 @@
   /** 動詞の並び `slots` のうち、`verbs` に残るものは動かさず、新しいものは空いた場所に入れる。 */
   function refill(slots, verbs) {
     const fresh = verbs.filter((verb) => !slots.includes(verb));
-    const filled = slots.map((verb) => (verbs.includes(verb) ? verb : fresh.shift()));
+    const filled = [...slots];
+    for (const [index, verb] of slots.entries()) {
+      if (!verbs.includes(verb)) filled[index] = fresh.shift();
+    }
     filled.push(...fresh);
+    // 埋まらなかった場所は undefined である。途中のものは残し、末尾のものは除く。
     return filled.slice(0, filled.findLastIndex(Boolean) + 1);
   }
 
@@ -238,11 +253,13 @@
       return element;
     }
 
+    /** 2 段目の選択肢を閉じて、列に戻る。 */
     fold() {
       this.show();
       this.focus();
     }
 
+    /** 列の代わりに、同じ動詞の手 `moves` を 2 段目の選択肢として見せる。 */
     unfold(moves) {
       const { picker, columns, details } = this;
       const [{ who, verb }] = moves;
@@ -260,6 +277,7 @@
       first.focus();
     }
 
+    /** 列の `index` 番目のボタン。その動詞の手がなければ、場所だけを空けておく。 */
     makeSlot(who, verb, index) {
       const moves = this.movesOf(who).filter((move) => move.verb === verb);
       if (moves.length === 0) return part("span", "gap");
@@ -301,8 +319,10 @@
       return tab;
     }
 
+    /** 列を並べる。画面に入る数を超えたら、タブで選んだ 1 列だけを見せる。 */
     show() {
       const { picker, columns, details, lanes } = this;
+      // 図にレーンのないものは、最後に置く。
       const rank = (who) => (lanes.includes(who) ? lanes.indexOf(who) : lanes.length);
       const actors = [...this.slots.keys()].sort((a, b) => rank(a) - rank(b));
       const mostColumns = narrowScreen.matches ? 3 : 6;
@@ -337,6 +357,7 @@
       return Boolean(nearest);
     }
 
+    /** 局面 `view` の手に、ボタンを入れ替える。 */
     update(view, lanes) {
       const { slots } = this;
       // 設定を変えたときと、最初に戻ったときは、ボタンを詰め直す。
@@ -355,7 +376,7 @@
       this.listing.draw(view);
     }
 
-    /** 手 `key` のボタンに、ヒントの印をつける。 */
+    /** 手 `key` のボタンに、ヒントの印をつける。null なら、印を消して並べ直す。 */
     hint(key) {
       this.hintedKey = key;
       this.pickedActor = this.view.moves.find((move) => move.key === key)?.who;
@@ -496,8 +517,12 @@
       if (!focused.checkVisibility()) this.restoreFocus();
     }
 
+    /** 結果、手のボタン、「1 手戻す」の順に、フォーカスの置き場を探す。 */
     restoreFocus() {
-      if (!this.result.hidden) return focusInPlace(this.result);
+      if (!this.result.hidden) {
+        focusInPlace(this.result);
+        return;
+      }
       const isFocused = this.pad.focus();
       if (!isFocused) focusInPlace(this.undo);
     }
@@ -539,6 +564,7 @@
       );
       this.facts.replaceChildren(...facts);
       this.showLastMove();
+      // どちらも、ないことがある。join は、ない値を空の文字列にする。
       this.note.textContent = [view.notice, view.stuck].join("");
     }
 
@@ -715,6 +741,7 @@
       if (!this.stage.element.isConnected) this.stage.mount(this.starter);
       this.stage.show(view, isOwn);
       try {
+        // state は、player.js が書くものとそろえる。
         history.replaceState("placed", "", this.url);
       } catch {
         // 続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。
@@ -820,6 +847,7 @@
       return this.open(this.view.next + key, { isOwn: true });
     }
 
+    /** 押されるたびに、次のヒントを見せる。 */
     async hint() {
       const { stage } = this;
       const { hints, next, dead_end: deadEnd } = await this.consultAloud("advise");
@@ -831,6 +859,7 @@
       if (this.hintsShown > 1) stage.steadily(() => stage.pad.hint(next));
     }
 
+    /** サンドボックスで、今の局面から壊す手順を探し、あればその結末を見せる。 */
     async explore() {
       const advice = await this.consultAloud("advise");
       if (advice.dead_end) return this.warnOfDeadEnd();
@@ -838,6 +867,7 @@
       this.stage.say(advice.hints[0]);
     }
 
+    /** 攻める課題の「壊せない」という答えを、探索で確かめる。 */
     async claim() {
       const { stage } = this;
       const verdict = await this.consultAloud("judge");
@@ -853,6 +883,7 @@
       reveal(stage.note);
     }
 
+    /** 守る課題で、読者の選んだ設計を探索に攻めさせる。 */
     async defend() {
       const verdict = await this.consultAloud("judge");
       if (verdict.attack) return this.open(verdict.attack);
@@ -889,10 +920,12 @@
     }
   }
 
+  /** アドレスの指す課題を始める。このページになければ、その課題のあるページへ移る。 */
   function followAddress() {
     lostNotice.remove();
     if (!location.hash.startsWith(HASH_PREFIX)) return;
     const address = decode(location.hash.slice(HASH_PREFIX.length));
+    // 課題の id のあとには、設定と手の並びが続く。
     const [id] = address.split(/[~/]/);
     if (levels.has(id)) return levels.get(id).start(address);
 

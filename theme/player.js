@@ -5,6 +5,8 @@
 {
   /** 再生で 1 手を見せておく時間。手の説明を読める長さにする。単位はミリ秒。 */
   const BEAT = 1800;
+  /** 履歴の項目につける印。戻ったときと読み直したときを、初めて開いたときと見分ける。 */
+  const VISITED = "placed";
 
   function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
@@ -19,7 +21,7 @@
   /** アドレスの断片を書き換える。履歴は増やさない。 */
   function replaceFragment(fragment) {
     try {
-      history.replaceState("placed", "", `${location.href.split("#")[0]}#${fragment}`);
+      history.replaceState(VISITED, "", `${location.href.split("#")[0]}#${fragment}`);
     } catch {
       // 続けざまに書き換えると拒否するブラウザがあるが、見るのに差し支えはない。
     }
@@ -32,16 +34,19 @@
     svg.classList.toggle("pl-end", step === stops.length - 1);
     svg.style.setProperty("--at", `${stops[step]}px`);
     for (const part of svg.querySelectorAll("[data-step]")) {
-      const own = Number(part.dataset.step);
-      part.classList.toggle("pl-later", own > step);
-      part.classList.toggle("pl-now", own === step && step > 0);
+      const partStep = Number(part.dataset.step);
+      part.classList.toggle("pl-later", partStep > step);
+      part.classList.toggle("pl-now", partStep === step && step > 0);
     }
+    if (svg.matches(".demo .tl-down") && svg.checkVisibility()) scrollToCursor(svg, stops[step]);
+  }
 
-    // デモの縦の図は、今の手のまわりだけを見せる。レーンの名前は上に残す。
-    if (!svg.matches(".demo .tl-down") || !svg.checkVisibility()) return;
+  /** デモの縦の図は、カーソルの位置 `at` までを見せる。レーンの名前は上に残す。 */
+  function scrollToCursor(svg, at) {
     const frame = svg.closest(".tl-forms");
     const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
-    frame.scrollTop = stops[step] * scale - frame.clientHeight + 2;
+    // カーソルの線が下の端で切れないように、2 px だけ先まで見せる。
+    frame.scrollTop = at * scale - frame.clientHeight + 2;
     svg.querySelector(".tl-names").style.transform = `translateY(${frame.scrollTop / scale}px)`;
   }
 
@@ -50,6 +55,7 @@
     const stories = JSON.parse(figure.querySelector("script.frames").textContent);
     // ふつうの図の時刻と文は、同じものを二度送らないように、「図を言葉で読む」から取る。
     for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
+      // 0 番のコマは始まる前の状態で、対応する項目がない。
       const frame = stories[0].frames[index + 1];
       frame.time = item.firstChild.textContent;
       frame.words = item.lastChild.textContent.trim();
@@ -89,6 +95,7 @@
       for (const part of figure.querySelectorAll(`svg [data-step="${figure.dataset.parts}"]`)) {
         part.classList.add("pl-split");
       }
+      // 上に残すレーンの名前の下を、線が透けて通らないように、背景を敷く。
       for (const names of figure.querySelectorAll(".demo .tl-down .tl-names")) {
         names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
       }
@@ -105,12 +112,14 @@
     }
 
     addControls() {
+      // 行き先は今の手で変わるので、関数で持つ。showControls も、押せるかどうかをこれで決める。
       const stepper = (words, target) => ({
         target,
         element: button("", words, () => this.stepTo(target())),
       });
       this.steppers = [
         stepper("最初へ", () => 0),
+        // U+FE0E は、三角を絵文字にさせないための異体字セレクターである。
         stepper("◀\uFE0E", () => this.step - 1),
         stepper("1手すすめる", () => this.step + 1),
         stepper("最後へ", () => this.last),
@@ -189,6 +198,7 @@
       this.step = this.clamp(step);
       this.side = side;
       this.show();
+      // 表紙の図はひとりでに再生するので、アドレスを書き換えない。
       if (this.isOnCover) return;
       const suffix = this.radios[side] ? `:${this.radios[side].value}` : "";
       replaceFragment(`${this.figure.id}:${this.step}${suffix}`);
@@ -201,7 +211,7 @@
 
     switchTo(side) {
       // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
-      const keepsPlaying = this.isOnCover && this.timer;
+      const keepsPlaying = this.isOnCover && this.timer !== null;
       this.go(this.step, side);
       if (keepsPlaying) this.play(this.step);
     }
@@ -261,17 +271,18 @@
       for (const svg of figure.querySelectorAll("svg.tl")) drawStep(svg, step);
     }
 
+    /** 文と値の項目を書き直し、前の手から変わったものに印をつける。 */
     showSlots() {
       const { step } = this;
       for (const slot of this.panel.querySelectorAll("[data-slot], [data-fact]")) {
-        const own = this.stories[slot.closest("[data-side]")?.dataset.side ?? this.side];
+        const side = slot.closest("[data-side]")?.dataset.side ?? this.side;
+        // 両方を並べているとき、どちらの側にも属さない項目には、自分の筋書きがない。
+        const own = this.stories[side];
         const stories = own ? [own] : this.stories;
         const words = wordsFor(slot, stories, step);
+        const hasChanged = step > 0 && words !== wordsFor(slot, stories, step - 1);
         slot.textContent = words;
-        slot.classList.toggle(
-          "pl-changed",
-          step > 0 && words !== wordsFor(slot, stories, step - 1),
-        );
+        slot.classList.toggle("pl-changed", hasChanged);
         if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
       }
     }
@@ -284,7 +295,8 @@
       for (const [side, radio] of this.radios.entries()) radio.checked = side === this.side;
       this.count.textContent = `手 ${this.step} / ${this.last}`;
       this.slider.value = this.step;
-      this.slider.ariaValueText = `${this.count.textContent}、${this.panel.querySelector(".t").textContent}`;
+      const time = this.panel.querySelector(".t").textContent;
+      this.slider.ariaValueText = `${this.count.textContent}、${time}`;
     }
   }
 
@@ -364,6 +376,7 @@
   /** 文の中の値を押すと、図がその手へ動くようにする。 */
   function linkValue(link) {
     const figure = document.querySelector(link.hash);
+    // data-at は「手」か「手:切り替え」なので、頭の数だけを読む。
     const step = parseInt(link.dataset.at);
     link.hash += `:${link.dataset.at}`;
     link.title = `${figure.ariaLabel} の手 ${step}`;
@@ -371,7 +384,7 @@
       if (hasModifier(event)) return;
       event.preventDefault();
       // 図へ移るときは、「戻る」で読んでいた行へ帰れるようにする。
-      if (!isInView(figure, step)) history.pushState("placed", "", link.hash);
+      if (!isInView(figure, step)) history.pushState(VISITED, "", link.hash);
       // 図が開いて高さが変わっても、読んでいる行は動かさない。
       const { top } = link.getBoundingClientRect();
       moveTo(link.hash);

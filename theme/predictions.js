@@ -24,23 +24,28 @@
   const record = load();
   const pageOf = (id) => id.match(/^(.*)-\d+$/)?.[1];
 
+  /** 問い `id` の答えを記録する。`words` が undefined なら、答えを消す。 */
   function keep(id, words) {
     record[id] = words;
     showTallies();
+    // 別のタブで決めた答えを消さないように、読み直した記録に、この問いの分だけを重ねる。
+    const page = pageOf(id);
+    const merged = { ...load(), [id]: words, [page]: record[page] };
     try {
-      localStorage.setItem(STORAGE_KEY, JSON.stringify(record));
+      localStorage.setItem(STORAGE_KEY, JSON.stringify(merged));
     } catch {
       // 保存できないブラウザでも、このページを開いている間は覚えている。
     }
   }
 
   /** 目次の章の横に添える、決めた答えの数。 */
-  const tallies = Array.from(document.querySelectorAll('#toc li > a:not([href^="#"])'), (link) => {
+  const tallies = [];
+  for (const link of document.querySelectorAll('#toc li > a:not([href^="#"])')) {
     const file = decodeURI(link.pathname).split("/").pop();
     const element = make("span", { className: "toc-predicted" });
     link.after(element);
-    return { page: `predict-${file.replace(".html", "")}`, element };
-  });
+    tallies.push({ page: `predict-${file.replace(".html", "")}`, element });
+  }
 
   function showTallies() {
     for (const { page, element } of tallies) {
@@ -97,6 +102,7 @@
 
   const VERDICTS = { right: "予想のとおりだった。", wrong: "予想とは違った。" };
 
+  /** 問い `box` を、選んでから決める形に作り替える。 */
   function setUp(box) {
     const choices = Array.from(box.querySelectorAll("details"), (details) =>
       makeChoice(details, box.id),
@@ -113,6 +119,7 @@
       for (const choice of choices) showChoice(choice, chosen);
       box.classList.toggle("predict-decided", Boolean(chosen));
       button.textContent = chosen ? "もう一度考える" : "答えを決める";
+      // 問いの結果は、決めた選択肢そのものの結果である。
       status.dataset.result = resultOf(chosen, chosen);
       status.textContent = VERDICTS[status.dataset.result] ?? "";
     };

@@ -27,6 +27,7 @@
   /** 区別しないものを、すべて除いた文字列。これに含まれなければ、正規表現で探すまでもない。 */
   const bare = (text) => text.toLowerCase().replace(/[\sー_]+/g, "");
 
+  /** 大文字にも小文字にも当たる正規表現。語の頭を大文字で見分けるので、i フラグは使えない。 */
   function eitherCase(letter) {
     const lower = letter.toLowerCase();
     const upper = letter.toUpperCase();
@@ -35,6 +36,7 @@
 
   /** 言葉の中の 1 字に当たる正規表現。`before` と `after` は隣の字で、言葉の端では空である。 */
   function letterSource(letter, before, after) {
+    // 和字の隣には、空白があってもよい。
     const space = before && JAPANESE.test(before + letter) ? " ?" : "";
     // 片仮名の語の終わりの長音は、あってもなくてもよい。
     const endsKatakana = !KATAKANA.test(after) && after !== "ー";
@@ -54,6 +56,7 @@
     return space + eitherCase(letter);
   }
 
+  /** 1 つの言葉の探し方。`regex` で当たりを探し、`bare` で、その前に候補を絞る。 */
   function patternOf(word) {
     const letters = [...word];
     const sources = letters.map((letter, index) =>
@@ -122,6 +125,8 @@
   /** 抜粋の長さと、初めの当たりの前に残す長さ。単位は字。 */
   const EXCERPT_LENGTH = 90;
   const LEAD_LENGTH = 30;
+  /** 当たりの直前の、切らずに残す字数。 */
+  const SHORTEST_LEAD = 6;
   /** この字数までの行や書き出しは、短いとみなす。 */
   const SHORT = 40;
 
@@ -144,6 +149,7 @@
     const counts = [];
     for (const block of entry.folded.text.split("\n")) {
       counts.push(countMatching(block, patterns));
+      // すべてそろえば、それよりよい段落はない。
       if (counts.at(-1) === patterns.length) break;
     }
     const index = counts.indexOf(Math.max(...counts));
@@ -152,17 +158,20 @@
     return blocks.slice(Math.max(index - 1, 0), index + 2).join("\n");
   }
 
+  /** 抜粋を始める位置。当たりの位置 `start` が遠ければ、その手前の句読点か空白の次から始める。 */
+  function excerptStart(block, start) {
+    if (start <= SHORT) return 0;
+    const earliest = start - LEAD_LENGTH;
+    const pause = block.slice(earliest, start - SHORTEST_LEAD).search(/[。、\s]/);
+    return earliest + Math.max(pause, 0) + 1;
+  }
+
   /** 節の、初めの当たりの前後。 */
   function excerpt(entry, patterns) {
     const block = bestBlock(entry, patterns);
     const ranges = findRanges(block, patterns);
     const { start, end } = ranges[0] ?? { start: 0, end: 0 };
-    let from = 0;
-    if (start > SHORT) {
-      // 当たりが遠ければ、その手前の句読点か空白から始める。当たりの直前では切らない。
-      const lead = block.slice(start - LEAD_LENGTH, start - 6);
-      from = start - LEAD_LENGTH + 1 + Math.max(lead.search(/[。、\s]/), 0);
-    }
+    const from = excerptStart(block, start);
     const to = Math.min(block.length, Math.max(from + EXCERPT_LENGTH, end));
     return [
       from > 0 ? "…" : "",
@@ -174,15 +183,16 @@
   /** 1 つの結果。`words` は、節 `entry` の中で印をつける言葉である。 */
   function makeResult({ words, entry }) {
     const patterns = patternsOf(words);
-    const whole = (text) => highlight(text, findRanges(text, patterns));
+    const marked = (text) => highlight(text, findRanges(text, patterns));
     const chapter = entry.title.endsWith(entry.heading) ? "" : entry.title;
-    const context = entry.isTerm ? whole(entry.text) : excerpt(entry, patterns);
-    const href = `${box.dataset.root}${entry.path}?q=${encodeURIComponent(words)}#${encodeURIComponent(entry.id)}`;
+    const context = entry.isTerm ? marked(entry.text) : excerpt(entry, patterns);
+    const page = box.dataset.root + entry.path;
+    const href = `${page}?q=${encodeURIComponent(words)}#${encodeURIComponent(entry.id)}`;
     const link = make(
       "a",
       { href },
-      make("span", { className: "chapter" }, ...whole(chapter)),
-      make("span", { className: "heading" }, ...whole(entry.heading || entry.title)),
+      make("span", { className: "chapter" }, ...marked(chapter)),
+      make("span", { className: "heading" }, ...marked(entry.heading || entry.title)),
       make("span", { className: "context" }, ...context),
     );
     return make("li", {}, link);
@@ -292,15 +302,17 @@
     const places = [...main.querySelectorAll(`mark.hit, ${HEADINGS}`)];
     if (!heading) return places.filter((place) => marks.has(place));
     const following = places.slice(places.indexOf(heading) + 1);
+    // 印でないものは、次の見出しである。
     const end = following.findIndex((place) => !marks.has(place));
     return end < 0 ? following : following.slice(0, end);
   }
 
   /** アドレスの指す節の中の、言葉がいちばん多くそろう段落の、初めの印までスクロールする。 */
   function scrollToMark() {
+    if (marks.size === 0) return;
     const heading = document.getElementById(decodeURIComponent(location.hash.slice(1)));
     // 図の手など、見出しでない断片には、手を出さない。
-    if (marks.size === 0 || (location.hash && !heading?.matches(HEADINGS))) return;
+    if (location.hash && !heading?.matches(HEADINGS)) return;
     const [best] = marksUnder(heading).sort((a, b) => marks.get(b) - marks.get(a));
     const target = best ?? heading;
     for (const details of main.querySelectorAll("details")) {
@@ -323,6 +335,22 @@
     }
   }
 
+  /** 印の数 `count` と、印を消すボタンを見せる帯。 */
+  function makeStrip(count) {
+    const words = isQuoted(markedWords) ? markedWords : `「${markedWords}」`;
+    const button = make("button", { type: "button" }, "印を消す");
+    button.addEventListener("click", () => {
+      clearMarks();
+      main.focus({ preventScroll: true });
+    });
+    return make(
+      "section",
+      { id: "search-marks", className: "search-marks", ariaLabel: "探した言葉の印" },
+      make("span", {}, `${words} ${count} か所`),
+      button,
+    );
+  }
+
   function showMarks() {
     const patterns = patternsOf(markedWords);
     let count = 0;
@@ -330,19 +358,7 @@
       if (nodes.length > 0) count += markBlock(nodes, patterns);
     }
 
-    const words = isQuoted(markedWords) ? markedWords : `「${markedWords}」`;
-    const button = make("button", { type: "button" }, "印を消す");
-    button.addEventListener("click", () => {
-      clearMarks();
-      main.focus({ preventScroll: true });
-    });
-    const strip = make("section", {
-      id: "search-marks",
-      className: "search-marks",
-      ariaLabel: "探した言葉の印",
-    });
-    strip.append(make("span", {}, `${words} ${count} か所`), button);
-    main.after(strip);
+    main.after(makeStrip(count));
 
     // ブラウザが見出しまでスクロールし終えてから、印へ移る。
     addEventListener("load", () => setTimeout(scrollToMark));
@@ -387,7 +403,10 @@
   const isReserved = (event) =>
     event.isComposing || event.keyCode === 229 || event.altKey || event.ctrlKey || event.metaKey;
 
-  toggle.addEventListener("click", () => (box.hidden ? open() : closeAndReturn()));
+  toggle.addEventListener("click", () => {
+    if (box.hidden) open();
+    else closeAndReturn();
+  });
   input.addEventListener("input", ({ isComposing }) => {
     if (!isComposing) search();
   });

@@ -1,4 +1,5 @@
-# 演習。
+# 演習のコマンド(exercise)を、行儀の悪い答え、壊れたファイル、打ち間違いで試す。
+# run が読み込む。abuse の引数は、run の先頭に書いてある。
 # shellcheck disable=SC2016 # 筋書きの中の変数は、動かすときに読む。
 
 key=clocks/margin

@@ -1,4 +1,5 @@
-# 本をビルドし、配る。
+# 本のビルド(build)と配信(serve)を、壊れた原稿、不正なアドレス、途中での変更で試す。
+# run が読み込む。abuse の引数は、run の先頭に書いてある。
 # shellcheck disable=SC2016,SC2154 # 変数は、動かすときに読む。programs は、run が決める。
 
 # 2 ページだけの、見た目に凝らない本にする。ビルドするのが速い。
@@ -17,6 +18,7 @@ rebuild() {
 }
 
 # 配り始め、読めるようになるまで待つ。
+# プロセス ID を server に、ポートを port に残す。サーバーの出力は、記述子 3 から読める。
 begin() {
   coproc BOOK { exec "$programs/workbook" serve --port 0 2>&1; }
   server=$BOOK_PID
@@ -50,8 +52,10 @@ finish() {
   kill -TERM "$server"
   cat <&3
   wait "$server"
+  # 143 は、SIGTERM(15)で終わったことを表す。
   test $? = 143
 }
+# 場合は別の bash で動くので、関数を引き継ぐ。
 export -f rebuild begin get await finish
 
 # 置き場所は丸ごと消されるので、book.toml がどこを指しても従わない。
@@ -78,6 +82,7 @@ done <<'OPEN'
 OPEN
 
 # 壊れた本: 出るはずの文と、壊し方。前の本は残る。
+# 残っていなければ、終了コードを期待と違う 9 に替えて、その場合を落とす。
 while IFS='|' read -r told harm; do
   abuse "壊れた本: $harm" 1 "$told" "$built && $harm" \
     'rebuild >told 2>&1; code=$?; cat told; grep -q 残っている told || code=9; rm told; exit $code'
@@ -96,6 +101,7 @@ b.md|echo "{{#ref no::story}}" >book/b.md
 リンク「no.html」が切れている。|echo "[x](no.md)" >book/b.md
 HARM
 
+# SIGXFSZ を無視すると、上限を超えた書き込みは、プロセスを終わらせずにエラーを返す。
 abuse "書ける大きさに限りがある" 1 "前の本は残っている。" "$built && echo 次の本 >book/a.md" \
   'trap "" XFSZ; ulimit -f 8; rebuild'
 abuse "ビルドした本を、途中で読むのをやめる" 0 "" "$small" 'tool build | true'

@@ -122,7 +122,7 @@ scenario("どの手でも埋め込まれた値を見せ、結末と持ち帰る�
       const told = Object.entries({ time, action, verdict, effect, words }).filter(
         ([, text]) => text,
       );
-      assert.equal(Object.keys(facts).length, 9);
+      assert.equal(Object.keys(facts).length, 9, "状態の欄の項目が足りない");
       await assertShown(demo, { ...Object.fromEntries(told), ...facts });
 
       const isLast = step === LAST_STEP;
@@ -151,11 +151,13 @@ scenario(
       assert.equal(words.includes("ここから食い違う"), step === LAST_STEP);
       // 同じことは一度だけ言う。手 5 では、受理の理由だけが違う。
       const isApart = step === 5 || step === LAST_STEP;
-      assert.equal(words.match(/^.*\S.*$/gm).length, isApart ? 3 : 2, `手 ${step}`);
+      const filledLines = words.match(/^.*\S.*$/gm);
+      assert.equal(filledLines.length, isApart ? 3 : 2, `手 ${step}`);
     }
     await assertShown(demo, { verdict: "受理 / 拒否 1 < 2", 値: "無 97、有 95", 持ち主: "B" });
     assert.equal(await hashOf(page), `${DEMO}:7:both`);
     const parts = await demo.locator(":is(.pl-next, .tl-badge-word, .outcome):visible").all();
+    // 進めるボタンが 1 つと、図ごとの印の言葉と結末である。
     assert.equal(parts.length, 5);
     for (const part of parts) await assertOnScreen(part);
   },
@@ -190,6 +192,7 @@ scenario(
 scenario(
   "断片で手と切り替えを指すと、そこまでスクロールし、キーボードで続けられる",
   async (page) => {
+    // 読めない断片と、手のない断片では、手 0 のままである。
     for (const fragment of ["#%E0%A4%A", `${DEMO}:x`, DEMO, `${DEMO}:`]) {
       await assertStep(await openDemo(page, fragment), 0);
     }
@@ -209,6 +212,7 @@ scenario(
       assert.ok(top >= 0 && top < 200, `${suffix}: 上端が ${top}`);
       await page.keyboard.press("ArrowLeft");
       await assertStep(demo, step - 1);
+      // 次の断片でもフォーカスが図へ移ることを確かめるために、図の外へ出しておく。
       await page.locator("main").evaluate((main) => main.focus());
     }
   },
@@ -271,10 +275,12 @@ scenario(
   "再生は押したときだけ始まり、キーボードでも止められ、ほかの操作と最後の手で止まる",
   FRESH,
   async (page) => {
+    // 時計を止める。再生は、テストが時計を進めた分だけ進む。
     await page.clock.install({ time: 0 });
     await page.goto(PLAIN_PAGE);
     await page.clock.pauseAt(3_600_000);
     const figure = page.locator(FIGURE);
+    /** 時計を進めると、手が `step` に、再生のボタンの言葉が `label` になること。 */
     const assertAfter = async (milliseconds, step, label) => {
       await page.clock.runFor(milliseconds);
       await assertStep(figure, step);

@@ -47,6 +47,7 @@ async function collectAnswers(requests) {
 }
 
 scenario("配る WebAssembly は、記録したすべての要求に、1 バイトも違わずに答える", async (page) => {
+  // 1 行目は、スクリプトのハッシュ値である。
   const recorded = readFileSync(TRANSCRIPT, "utf8").trimEnd().split("\n").slice(1);
   const requests = recorded.map(requestOf);
   await page.goto(PAGE);
@@ -59,6 +60,7 @@ scenario("配る WebAssembly は、記録したすべての要求に、1 バイ�
 
 // ネイティブのテストは、32 ビットの桁あふれや、スタックの不足を見つけられない。
 test("配る WebAssembly は、でたらめに打ってもトラップせず、どの手でも図が変わる", () => {
+  // スクリプトの中の文字列リテラルは、Base64 の 1 つだけである。
   const [, base64] = readSource("theme/engine-wasm.js").split('"');
   const answer = instantiate(gunzipSync(Buffer.from(base64, "base64")));
   const view = (address) => {
@@ -107,11 +109,13 @@ scenario("初めて使うときに 1 回だけ読み込み、ファイルとし�
 
 scenario("次の探索は、終わっていない探索を取り消す", async (page) => {
   await page.goto(PAGE);
+  // 1 周目は WebAssembly をまだ読み込んでおらず、2 周目は読み込んである。
   for (const moment of ["読み込みを待つ間", "Worker に渡したあと"]) {
     const [first, second] = await page.evaluate(async () => {
-      const first = window.engine.search("judge zombie").catch((error) => error.name);
+      const cancelled = window.engine.search("judge zombie").catch((error) => error.name);
+      // 読み込んであれば、マイクロタスクを 1 つ待つ間に、要求が Worker に渡る。
       await Promise.resolve();
-      return Promise.all([first, window.engine.search("advise zombie")]);
+      return Promise.all([cancelled, window.engine.search("advise zombie")]);
     });
     assert.equal(first, "AbortError", moment);
     assert.equal(second.hints.length, 3, moment);
@@ -122,14 +126,16 @@ scenario(
   "読み込めなければ文で知らせ、次に呼ばれたときに読み直す",
   { ...FRESH, tolerate: /engine-wasm/ },
   async (page) => {
+    // 1 回目は届かず、2 回目は途中で切れた gzip が届く。3 回目からは、正しく届く。
     const faults = [
       (route) => route.abort(),
       (route) =>
         route.fulfill({ contentType: "text/javascript", body: "window.engineWasm = 'H4sI';" }),
     ];
-    await page.route(/engine-wasm/, (route) =>
-      faults.length > 0 ? faults.shift()(route) : route.continue(),
-    );
+    await page.route(/engine-wasm/, (route) => {
+      const fault = faults.shift();
+      return fault ? fault(route) : route.continue();
+    });
     await page.goto(PAGE);
     assert.match(
       await call(page, "ask", "view zombie"),

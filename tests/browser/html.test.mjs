@@ -42,7 +42,9 @@ function* expectedLocators() {
   let part = "";
   let isFirstOfPart = false;
   let chapter = { number: 0 };
+  // 1 行目は目次の題で、部ではない。
   for (const line of readSource("book/SUMMARY.md").split("\n").slice(1)) {
+    // 見出しは部を始め、区切り線は部を終える。
     if (line === "---" || line.startsWith("# ")) {
       part = line === "---" ? "" : line.slice(2);
       isFirstOfPart = true;
@@ -51,6 +53,7 @@ function* expectedLocators() {
     if (!stem) continue;
 
     let words = part;
+    // 章に番号があるのは、「第 I 部」などの中だけである。字下げした項目は、章の続きのページである。
     if (part.startsWith("第")) {
       if (bullet === "- ") chapter = { number: chapter.number + 1, title, subpage: 0 };
       if (isFirstOfPart) words += "(前書き)";
@@ -80,6 +83,7 @@ test("差し込んだコードには、ファイルの名前がある", () => {
     for (const path of included.filter((path) => !path.endsWith(".sh"))) {
       const index = named.findIndex((text) => text.startsWith(path));
       assert.ok(index >= 0, `${name}: ${path} に名前がない`);
+      // 同じファイルを何度も差し込むなら、名前もその数だけ要る。
       named.splice(index, 1);
     }
   }
@@ -91,8 +95,11 @@ test("予想の答えを決める図は、その予想より前に置かれて�
     const manuscript = manuscriptOf(name);
     const [chapter] = name.split(/[_.]/);
     const qualify = (story) => (story.includes("::") ? story : `${chapter}::${story}`);
-    for (const { 1: story, index } of manuscript.matchAll(/^もし: (\S+)/gm)) {
-      const earlier = captures(manuscript.slice(0, index), /\{\{#timeline (\S+)/g).map(qualify);
+    // 予想は、答えを決める筋書きを「もし:」の行で指す。
+    for (const claim of manuscript.matchAll(/^もし: (\S+)/gm)) {
+      const [, story] = claim;
+      const before = manuscript.slice(0, claim.index);
+      const earlier = captures(before, /\{\{#timeline (\S+)/g).map(qualify);
       assert.ok(!earlier.includes(qualify(story)), `${name}: ${story} の図を、予想のあとに移す`);
       claims += 1;
     }

@@ -8,11 +8,13 @@ const scrollOf = (page) => page.evaluate(() => Math.round(scrollY));
 
 /** ページの中で動かす。図の下にあり、画面の下端に寄せれば図の全体も見える値の番号を返す。 */
 function findBelowFigure(links) {
+  // 高さ 900 px の画面から、上の帯と、値の行などの分を除く。
+  const ROOM = 750;
   return links.findIndex((link) => {
     const [id] = link.hash.split(":");
     const figure = document.querySelector(id).getBoundingClientRect();
     const { top } = link.getBoundingClientRect();
-    return link.checkVisibility() && top > figure.bottom && top - figure.top < 750;
+    return link.checkVisibility() && top > figure.bottom && top - figure.top < ROOM;
   });
 }
 
@@ -96,8 +98,9 @@ async function takeTrail(page) {
 
 /** 出発と到着のどちらからも遠い位置では、描かれていないこと。 */
 function assertJumped(trail, from) {
-  const isMidway = (position) =>
-    [from, trail.at(-1)].every((end) => Math.abs(position - end) > 400);
+  const FAR = 400;
+  const ends = [from, trail.at(-1)];
+  const isMidway = (position) => ends.every((end) => Math.abs(position - end) > FAR);
   assert.deepEqual(trail.filter(isMidway), []);
 }
 
@@ -147,6 +150,7 @@ function describeUnderlines(links) {
 scenario(
   "値は、動いたクライアントの色で引いた下線で分かり、紙では、ただの文字になる",
   async (page) => {
+    // 色の違いを比べるので、1 つ目と 2 つ目のレーンの値がどちらもあるページを選ぶ。
     const movingB = chaptersWith('class="at tl-2"');
     await page.goto(chaptersWith('class="at tl-1"').find((name) => movingB.includes(name)));
     const underlines = () => page.locator("a.at").evaluateAll(describeUnderlines);

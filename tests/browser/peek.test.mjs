@@ -52,6 +52,13 @@ scenario(
     assert.ok(await card.isVisible());
     await page.mouse.move(300, 60);
     await card.waitFor({ state: "detached" });
+
+    // 離れてすぐにスクロールしても、出直さない。
+    await linkTo(page, "references.html#").hover();
+    await card.waitFor();
+    await page.mouse.move(300, 60);
+    await page.evaluate(() => scrollBy({ top: -1, behavior: "instant" }));
+    await assertNoCard(page);
   },
 );
 

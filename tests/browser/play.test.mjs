@@ -34,7 +34,7 @@ const ZOMBIE_BOX = '.level[data-level="zombie"]';
 /** zombie の最短の手順。 */
 const PAR = zombie.designs[0].keys;
 
-/** 最短の手順を、`count` 手まで打った局面のアドレス。 */
+/** 最短の手順を、`count` 手まで打った局面のアドレス。-1 なら、最後の 1 手だけを残す。 */
 const addressAfter = (count) => `zombie/${PAR.slice(0, count).join(".")}`;
 
 /** 課題の部分 `parts` が、上端から下端まで画面の中にあり、何にも覆われていないこと。 */
@@ -45,6 +45,7 @@ async function assertInSight(box, ...parts) {
       .first()
       .evaluate((element) => {
         const { left, top, bottom } = element.getBoundingClientRect();
+        // 縁の上の点は隣の要素に当たることがあるので、少し内側を調べる。
         return [top + 2, bottom - 2].every((y) =>
           element.contains(document.elementFromPoint(left + 4, y)),
         );
@@ -216,8 +217,10 @@ scenario(
   },
 );
 
+/** アドレスに混ぜる HTML。ページに要素として入ってはならない。 */
+const MARKUP = "<img src=x onerror=alert(1)>";
+
 scenario("壊れたアドレスは、文を添えて、読めるところまで開く", async (page) => {
-  const MARKUP = "<img src=x onerror=alert(1)>";
   const head = addressAfter(2);
   const box = await openLevel(page, zombie, `zombie~old=${MARKUP}`);
   const assertOpened = async (address) => {
@@ -240,7 +243,9 @@ scenario("壊れたアドレスは、文を添えて、読めるところまで�
     await openLevel(page, zombie, `${head}.${tail}`);
     await assertOpened(head);
   }
+});
 
+scenario("ない課題を指すアドレスには、今の本にはないと伝える", async (page) => {
   for (const address of [
     `${zombie.home}#play=retired/${PAR[0]}`,
     `playground.html#play=${MARKUP}`,

@@ -28,8 +28,9 @@ async function decide(box, index) {
 
 /** 見えている理由の、書き出しの言葉。 */
 const reasonsIn = (box) => box.locator("strong:visible").allInnerTexts();
-/** 目次で、PAGE の横に添えられた言葉。 */
-const tallyOf = (page) => page.locator(`#toc a[href="${PAGE}"] ~ .toc-predicted`).innerText();
+/** 目次で、ページ `name` の横に添えられた言葉。 */
+const tallyOf = (page, name = PAGE) =>
+  page.locator(`#toc a[href="${name}"] ~ .toc-predicted`).innerText();
 
 for (const look of LOOKS) {
   scenario(
@@ -72,6 +73,10 @@ scenario(
     const box = await openPrediction(page);
     const tally = `予想 1/${await page.locator(".predict").count()}`;
     assert.equal(await tallyOf(page), "");
+    // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
+    await page.evaluate(() =>
+      localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え","predict-plain-lock":1}'),
+    );
     await box.locator("input").first().focus();
     await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft", "Tab", "Enter");
     assert.equal(await focusedText(page), "もう一度考える");
@@ -80,6 +85,7 @@ scenario(
 
     await page.goto("plain-lock.html");
     assert.equal(await tallyOf(page), tally);
+    assert.match(await tallyOf(page, "plain-lock.html"), /^予想 1\//, "別のタブの答えが消えた");
     await page.goto(PAGE);
     assert.ok(await box.locator("input").nth(1).isChecked());
     assert.ok((await reasonsIn(box)).includes(RIGHT));

@@ -5,7 +5,7 @@ import { scenario } from "./lib/scenario.mjs";
 const textAfter = (link) =>
   link.evaluate((element) => getComputedStyle(element, "::after").content);
 
-scenario("ページに番号があり、外へのリンクのアドレスと、畳んだ解答が読める", async (page) => {
+scenario("ページに番号があり、畳んだ解答が読める", async (page) => {
   await page.emulateMedia({ media: "print" });
   await page.goto("solutions.html");
   // ブラウザの読めなかった規則は、ここに出てこない。
@@ -18,7 +18,11 @@ scenario("ページに番号があり、外へのリンクのアドレスと、�
   const code = await page.locator("main > details pre").first().boundingBox();
   assert.ok(code.height > 50, "解答が畳まれたままである");
   assert.ok(await page.locator(".copy").first().isHidden());
+});
 
+scenario("外へのリンクには、アドレスを一度だけ添える", async (page) => {
+  await page.emulateMedia({ media: "print" });
+  await page.goto("solutions.html");
   await page.locator("main").evaluate((main) => {
     main.insertAdjacentHTML(
       "beforeend",
@@ -58,6 +62,7 @@ scenario(
     // 書体の幅はマシンによって違う。あふれる手前で気づけるように、少し大きくしても収まることを見る。
     for (const scale of [1, 1.05]) {
       const pdf = await page.pdf({ format: "A4", preferCSSPageSize: true, scale });
+      // PDF は、1 ページごとに /Type /Page のオブジェクトを持つ。
       const sheets = pdf.toString("latin1").match(/\/Type\s*\/Page\b/g);
       assert.equal(sheets.length, 1, `倍率 ${scale}: 1 枚に収まらない。問いを短くするか、減らす`);
     }

@@ -82,30 +82,42 @@ function countTurns() {
   });
 }
 
-scenario(
-  "初めの Tab で本文へ飛べ、←/→ は、操作するものの上ではページをめくらない",
-  async (page) => {
-    await page.goto("fencing.html");
-    await page.keyboard.press("Tab");
-    assert.equal(await focusedText(page), "本文へ");
-    await page.keyboard.press("Enter");
-    assert.equal(await focusedId(page), "content");
+/** ←/→ でページをめくってはならない、操作するもの。 */
+const CONTROLS = [
+  "#search-input",
+  "#search-toggle",
+  "#theme-select",
+  "main summary",
+  "pre[tabindex]",
+  ".copy",
+  ".tl-scroll",
+  "main a",
+  ".turn a",
+];
 
-    await page.evaluate(countTurns);
-    const turns = () => page.evaluate(() => window.turns);
-    await pressKeys(page, "Alt+ArrowRight", "Control+ArrowRight", "Shift+ArrowRight");
-    await page.click("#search-toggle");
-    const controls =
-      "#search-input, #search-toggle, #theme-select, main summary, pre[tabindex], .copy, .tl-scroll, main a, .turn a";
-    for (const control of controls.split(", ")) {
-      await page.locator(`${control}:visible`).first().focus();
-      await pressKeys(page, "ArrowRight", "ArrowLeft");
-      assert.equal(await turns(), 0, control);
-    }
-    await page.locator("main").press("ArrowRight");
-    assert.equal(await turns(), 1);
-  },
-);
+scenario("←/→ は、修飾キーつきや、操作するものの上ではページをめくらない", async (page) => {
+  await page.goto("fencing.html");
+  await page.evaluate(countTurns);
+  const turns = () => page.evaluate(() => window.turns);
+  await page.locator("main").focus();
+  await pressKeys(page, "Alt+ArrowRight", "Control+ArrowRight", "Shift+ArrowRight");
+  await page.click("#search-toggle");
+  for (const control of CONTROLS) {
+    await page.locator(`${control}:visible`).first().focus();
+    await pressKeys(page, "ArrowRight", "ArrowLeft");
+    assert.equal(await turns(), 0, control);
+  }
+  await page.locator("main").press("ArrowRight");
+  assert.equal(await turns(), 1);
+});
+
+scenario("初めの Tab で、本文へ飛べる", async (page) => {
+  await page.goto("fencing.html");
+  await page.keyboard.press("Tab");
+  assert.equal(await focusedText(page), "本文へ");
+  await page.keyboard.press("Enter");
+  assert.equal(await focusedId(page), "content");
+});
 
 scenario("演習には章ごとの番号があり、解答も同じ番号で並ぶ", async (page) => {
   await page.goto("lease.html");

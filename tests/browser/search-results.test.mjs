@@ -26,6 +26,23 @@ const plain = (text) =>
     .toLowerCase()
     .replace(/[\sー「」]/g, "");
 
+/** 見出しに当たる節と、言葉を説明している節が、結果の節 `found` の先頭に並ぶこと。 */
+function assertLeadersFirst(words, patterns, expected, found) {
+  const leads = ({ heading, defined }) =>
+    patterns.every(
+      (pattern) =>
+        hits(heading, pattern) || defined.some((term) => term.match(pattern)?.[0] === term),
+    );
+  const leaders = expected.filter(leads).length;
+  assert.ok(found.slice(0, leaders).every(leads), `${words}: 見出しに当たったものが、後ろにある`);
+}
+
+/** 結果の上の文 `said` が告げる、言葉のそろう結果の数。 */
+function exactCountIn(said) {
+  const match = said.match(/言葉の揃う (\d+) 節/) ?? said.match(/(\d+) 件/);
+  return match ? Number(match[1]) : 0;
+}
+
 /** 1 つの言葉の結果を、別に数えた節と比べる。`patterns` は、すべてが当たるべき正規表現である。 */
 function assertFound({ sections, terms }, words, patterns, { said, results }) {
   const hitsAll = (...texts) =>
@@ -36,7 +53,7 @@ function assertFound({ sections, terms }, words, patterns, { said, results }) {
     ({ path, heading, body }) => hitsAll(heading, body) && !(named.length > 0 && path === GLOSSARY),
   );
   // そろう節が少なければ、近いものが続く。比べるのは、そろう節までである。
-  const count = Number((said.match(/言葉の揃う (\d+) 節/) ?? said.match(/(\d+) 件/))?.[1] ?? 0);
+  const count = exactCountIn(said);
   const exact = results.slice(0, count);
   assert.ok(
     exact.every(({ isMarked, heading }) => isMarked && heading),
@@ -64,16 +81,9 @@ function assertFound({ sections, terms }, words, patterns, { said, results }) {
     splitHits += 1;
   }
   assert.equal(count - splitHits - named.length, expected.length, `${words}: ${said}`);
+  // この言葉だけは、本に 1 つもなくてよい。そのときは、何も見つけないことを確かめている。
   assert.ok(words === "「トークンmax」" || expected.length > 0, `${words}: 1 つも見つからない`);
-
-  // 見出しに当たる節と、言葉を説明している節が、先に並ぶ。
-  const leads = ({ heading, defined }) =>
-    patterns.every(
-      (pattern) =>
-        hits(heading, pattern) || defined.some((term) => term.match(pattern)?.[0] === term),
-    );
-  const leaders = expected.filter(leads).length;
-  assert.ok(found.slice(0, leaders).every(leads), `${words}: 見出しに当たったものが、後ろにある`);
+  assertLeadersFirst(words, patterns, expected, found);
 }
 
 /** aliases.toml の別名。`name` は読者の言葉で、`to` は本の言葉である。 */
@@ -83,6 +93,12 @@ function* listAliases(tables) {
       for (const name of names.split("、")) yield { kind, name, to };
     }
   }
+}
+
+/** 読み込んだ索引の別名。用語集の見出しは、本の言葉なので、別名としては働かない。 */
+async function readAliases(page, { terms }) {
+  const tables = await page.evaluate(() => window.searchData.aliases);
+  return [...listAliases(tables)].filter(({ name }) => !terms.some(({ term }) => term === name));
 }
 
 /** 別名への答えが、本での呼び方を告げ、その言葉のある節を、カードのほかでは初めに出しているか。 */
@@ -104,6 +120,13 @@ function firstMarkOf(id) {
   const places = [...document.querySelectorAll("mark.hit, h1, h2, h3, h4, h5, h6")];
   const next = places[places.indexOf(heading) + 1];
   return next?.matches("mark") ? next : heading;
+}
+
+/** ページの中で動かす。`mark` が、上の帯と画面の下端の間に見えているかを返す。 */
+function isInSight(mark) {
+  const { top, bottom } = mark.getBoundingClientRect();
+  const barHeight = document.querySelector(".bar").offsetHeight;
+  return mark.checkVisibility() && top >= barHeight && bottom <= innerHeight;
 }
 
 scenario("検索の結果", ANIMATED, async (page, t) => {
@@ -144,11 +167,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
   });
 
   await t.test("どの別名でも、本での呼び方が分かり、本の言葉の出てくる節が初めに出る", async () => {
-    const tables = await page.evaluate(() => window.searchData.aliases);
-    // 用語集の見出しは、本の言葉なので、別名としては働かない。
-    const aliases = [...listAliases(tables)].filter(
-      ({ name }) => !book.terms.some(({ term }) => term === name),
-    );
+    const aliases = await readAliases(page, book);
     const answers = await askAll(aliases.map(({ name }) => name));
     const lost = aliases.filter((alias, index) => !leadsToBookWords(book, alias, answers[index]));
     assert.deepEqual(
@@ -156,7 +175,10 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       [],
       "theme/aliases.toml の左の言葉が、本に出てこない。今の本文の言葉に直す",
     );
+  });
 
+  await t.test("別名は重ならず、呼び名は一続きの言葉である", async () => {
+    const aliases = await readAliases(page, book);
     const names = aliases.map(({ name }) => plain(name));
     assert.deepEqual(
       names.filter((name, index) => names.indexOf(name) !== index),
@@ -274,6 +296,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
 
   // ほかのページへ移るので、最後に置く。
   await t.test("飛んだ先では、数えたとおりのところに印がつき、節の初めの印が見える", async () => {
+    // 印の数を数えられるように、正規表現が 1 つだけの言葉から選ぶ。
     const singles = sample(
       FOUND.filter((query) => query.length === 2),
       7,
@@ -289,14 +312,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       await page.goto(last.href);
       assert.match(await page.textContent("#search-marks"), new RegExp(` ${count} か所`), words);
       const mark = await page.evaluateHandle(firstMarkOf, last.id);
-      await page.waitForFunction((mark) => {
-        const { top, bottom } = mark.getBoundingClientRect();
-        return (
-          mark.checkVisibility() &&
-          top >= document.querySelector(".bar").offsetHeight &&
-          bottom <= innerHeight
-        );
-      }, mark);
+      await page.waitForFunction(isInSight, mark);
     }
   });
 });

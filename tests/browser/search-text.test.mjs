@@ -68,7 +68,7 @@ function buildTrial() {
   return pathToFileURL(join(copy, "target/book/trial.html")).href;
 }
 
-scenario("ファイルとして開いた本で、探して飛べ、原稿の書き方によらずに当たる", async (page) => {
+scenario("ファイルとして開いた本で、探して飛べ、原稿の書き方によらずに当たる", async (page, t) => {
   const trial = buildTrial();
   await page.goto(trial);
   await page.keyboard.press("/");
@@ -81,24 +81,30 @@ scenario("ファイルとして開いた本で、探して飛べ、原稿の書�
     await page.fill("#search-input", words);
     assert.equal(await found.count(), count, words);
   };
-  // 囲めば、見つからなくても、直して探さない。
-  for (const words of ABSENT) await assertCount(`「${words}」`, 0);
-  for (const words of PRESENT) {
-    for (const typed of [words, `「${words}」`, `"${words}`]) await assertCount(typed, 1);
-  }
 
-  // 言葉がいくつもあれば、そろっている段落までスクロールする。
-  await assertCount("甲乙丙 丁戊己", 1);
-  await found.click();
-  await page.waitForFunction(() => {
-    const last = [...document.querySelectorAll("mark.hit")].at(-1)?.getBoundingClientRect();
-    return last?.top > 0 && last.bottom < innerHeight;
+  await t.test("ある言葉だけが見つかる", async () => {
+    // 囲めば、見つからなくても、直して探さない。
+    for (const words of ABSENT) await assertCount(`「${words}」`, 0);
+    for (const words of PRESENT) {
+      for (const typed of [words, `「${words}」`, `"${words}`]) await assertCount(typed, 1);
+    }
   });
-  await page.keyboard.press("Escape");
-  assert.equal(await page.locator("mark.hit").count(), 0);
 
-  for (const [words, marked] of Object.entries(MARKED)) {
-    await page.goto(`${trial}?q=${words}`);
-    assert.deepEqual(await page.locator("mark.hit").allTextContents(), marked, words);
-  }
+  await t.test("言葉がいくつもあれば、そろっている段落までスクロールする", async () => {
+    await assertCount("甲乙丙 丁戊己", 1);
+    await found.click();
+    await page.waitForFunction(() => {
+      const last = [...document.querySelectorAll("mark.hit")].at(-1)?.getBoundingClientRect();
+      return last?.top > 0 && last.bottom < innerHeight;
+    });
+    await page.keyboard.press("Escape");
+    assert.equal(await page.locator("mark.hit").count(), 0);
+  });
+
+  await t.test("飛んだ先では、書き方の違う言葉にも印がつく", async () => {
+    for (const [words, marked] of Object.entries(MARKED)) {
+      await page.goto(`${trial}?q=${words}`);
+      assert.deepEqual(await page.locator("mark.hit").allTextContents(), marked, words);
+    }
+  });
 });

@@ -12,6 +12,8 @@ import {
 import { FRESH, LOOKS, scenario } from "./lib/scenario.mjs";
 
 const PAGE = "plain-lock.html";
+/** 一度に並ぶ結果の数。theme/search.js の同じ名前の定数に合わせる。 */
+const MOST_SHOWN = 20;
 
 const resultsOf = (page) => page.locator("#search-results a");
 const isOpen = (page) => page.locator("#search").isVisible();
@@ -26,6 +28,7 @@ scenario("キーボードだけで、開き、選び、飛び、閉じられる"
   await page.goto(PAGE);
   const toggle = page.locator("#search-toggle");
   assert.equal(await toggle.getAttribute("aria-expanded"), "false");
+  // 1 つ目の / は検索を開き、2 つ目は欄に入る。
   await pressKeys(page, "/", "/");
   assert.equal(await toggle.getAttribute("aria-expanded"), "true");
   assert.equal(await page.inputValue("#search-input:focus"), "/");
@@ -45,8 +48,9 @@ scenario("キーボードだけで、開き、選び、飛び、閉じられる"
   await assertChosen(1);
   await pressKeys(page, "ArrowUp", "ArrowUp", "ArrowUp");
   assert.equal(await focusedId(page), "search-input");
-  await pressKeys(page, ...Array(22).fill("ArrowDown"), "ArrowRight");
-  await assertChosen(19);
+  // 結果の数より多く押しても、最後の結果で止まる。
+  await pressKeys(page, ...Array(MOST_SHOWN + 2).fill("ArrowDown"), "ArrowRight");
+  await assertChosen(MOST_SHOWN - 1);
   assert.equal(pathOf(page), PAGE, "結果の上で、ページがめくられた");
 
   const assertEnterOpens = async (result) => {
@@ -127,6 +131,7 @@ for (const look of LOOKS) {
 }
 
 scenario("変換の途中では、索引が届いても、探さず、動かず、飛ばない", FRESH, async (page) => {
+  // 索引のリクエストを、変換を始めるまで止めておく。
   const requested = new Promise((resolve) => page.route(/search-data/, resolve));
   await page.goto(PAGE);
   await page.keyboard.press("/");
@@ -186,6 +191,7 @@ scenario(
     const folded = await page.evaluate(findFoldedWords);
 
     await page.goto(`fencing.html?q=${encodeURIComponent(spanning)}`);
+    // 印は、要素の前、中、後ろに分かれる。
     assert.equal(await page.locator("mark.hit").count(), 3, spanning);
     await button(page, "印を消す").click();
     assert.equal(await page.locator("mark, #search-marks").count(), 0);

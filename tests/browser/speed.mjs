@@ -71,6 +71,7 @@ async function timeQuery(words) {
   const began = performance.now();
   if (!results.checkVisibility()) document.getElementById("search-toggle").click();
   await type(words);
+  // 位置を読むと、その場でレイアウトが計算される。
   results.getBoundingClientRect();
   return performance.now() - began;
 }
@@ -110,6 +111,7 @@ async function measureLevels(page) {
   const moves = [];
   const hints = [];
   for (const { home, designs } of levels.filter(({ role }) => role === "attack")) {
+    // 断片だけが違うアドレスでは読み直されないので、空のページを挟む。
     const time = async (address, action) => {
       await page.goto("about:blank");
       await page.goto(`${home}#play=${address}`);

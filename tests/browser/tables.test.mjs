@@ -46,6 +46,7 @@ scenario(
           "セルか文字が小さい",
         );
       }
+      // 見え方は「害なし」と「害あり」の 2 通りだけで、背景色は互いに違う。
       const looks = new Set(rows.flat().map(({ look }) => look));
       assert.match(
         [...looks].sort().join("、"),

@@ -29,10 +29,12 @@ function asRead(line) {
     line
       // 文献の著者と題名は、文ではない。呼び方と注記だけを残す。
       .replace(/^- <a id="[^"]*"><\/a>.*?(?:<https?:[^>]*>|\.(?=\())/u, "- ")
+      // 行の全体を占める指示は、キャプションなどの文だけを残す。
       .replace(/^\{\{#(?:timeline|table|drawing|diagram|part) \S+ (.*)\}\}$/u, "$1")
       .replace(/^\{\{#about (.*)\}\}$/u, "$1")
       .replace(/^\{\{#demo \S+ \S+ (.*) \| (.*)\}\}$/u, "$1$2")
       .replace(/^\{\{#(?:change|command|include|text|level) .*\}\}$/u, "")
+      // 文の中の指示は、差し込まれるものの見本に替える。
       .replace(/\{\{#include [^}]*\}\}/gu, "code")
       .replace(/\{\{#ref [^}]*\}\}/gu, "図 1-1")
       .replace(/\{\{=[^}]* 文\}\}/gu, "A が取得する。")
@@ -73,19 +75,26 @@ function asItems(lines) {
 
 /** 予想の囲みの中の 1 行を、読者の見る形にする。 */
 function asAsked(line) {
-  const [, , words] = line.match(/^(問い|選択|説明): (.*)$/u) ?? [];
+  const [, words] = line.match(/^(?:問い|選択|説明): (.*)$/u) ?? [];
   return words ? `- ${asRead(words)}` : "";
 }
 
 /** 行ごとの、囲みの名前。囲みの外では空で、開く行と閉じる行は中に数える。 */
 function fences(lines) {
+  const names = [];
   let open = "";
-  return lines.map((line) => {
-    if (!line.startsWith("```")) return open;
-    const name = open || line.slice("```".length) || "text";
-    open = open ? "" : name;
-    return name;
-  });
+  for (const line of lines) {
+    if (!line.startsWith("```")) {
+      names.push(open);
+    } else if (open) {
+      names.push(open);
+      open = "";
+    } else {
+      open = line.slice("```".length) || "text";
+      names.push(open);
+    }
+  }
+  return names;
 }
 
 /** 原稿を、読者の見る形にする。 */
@@ -132,30 +141,30 @@ const onlyWords = /\.(?:snap|svg|sql|lua)$|^tests\/|^crates\/.+\/(?:tests|benche
 /** 文として調べない言葉(コードの中の文字列とコメント、記録した出力)の指摘。英語はコードの名前なので、調べない。 */
 function findTerms(file, text) {
   if (file.endsWith(".md") || otherWords.test(file)) return [];
-  return text.split(/\r?\n/u).flatMap((line, index) => {
-    if (!japanese.test(line) || (documented.test(line) && !onlyWords.test(file))) return [];
-    return terms
-      .makeChangeSet("", line)
-      .diffs.filter(({ matches }) => japanese.test(matches[0]))
-      .map(({ matches, expected }) => ({
-        line: index + 1,
-        ruleId: "prh",
-        message: `${matches[0]} => ${expected}`,
-      }));
-  });
+  const found = [];
+  for (const [index, line] of text.split(/\r?\n/u).entries()) {
+    // 文書コメントは、textlint が文として調べる。
+    const isProse = documented.test(line) && !onlyWords.test(file);
+    if (isProse || !japanese.test(line)) continue;
+    for (const { matches, expected } of terms.makeChangeSet("", line).diffs) {
+      const [word] = matches;
+      if (!japanese.test(word)) continue;
+      found.push({ line: index + 1, ruleId: "prh", message: `${word} => ${expected}` });
+    }
+  }
+  return found;
 }
 
 /** 1 つの原稿。textlint に渡す行と、例外の一覧と、文にならない言葉の指摘を持つ。 */
 function read(file) {
   const text = readFileSync(join(root, file), "utf8");
   const isCode = file.endsWith(".rs");
-  const whole = text.split(/\r?\n/u);
-  const lines = isCode ? asItems(whole.map(asDocumented)) : whole;
-  const spoken = onlyWords.test(file) ? [] : asPage(lines);
+  const source = text.split(/\r?\n/u);
+  const markdown = isCode ? asItems(source.map(asDocumented)) : source;
   return {
     file,
-    lines: spoken,
-    allowed: exceptions(lines, isCode),
+    lines: onlyWords.test(file) ? [] : asPage(markdown),
+    allowed: exceptions(markdown, isCode),
     messages: findTerms(file, text),
   };
 }
@@ -199,6 +208,7 @@ async function lint(linter, manuscripts) {
     for (const message of messages.filter(({ line }) => start < line && line <= end)) {
       manuscript.messages.push({ ...message, line: message.line - start });
     }
+    // 原稿の間には、空の行を 1 つ挟んである。
     start = end + 1;
   }
 }

@@ -12,7 +12,7 @@ struct Sample {
     name: String,
     source: String,
     /// 判定の 1 行目に含まれるはずの文字列
-    told: String,
+    expected: String,
 }
 
 fn read(path: &str) -> Result<String> {
@@ -28,10 +28,10 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
     let (head, _) = starter.split_once("::*;\n\n").context("問題に use がない")?;
     let (_, main) = starter.split_once("pub fn main").context("問題に main がない")?;
     let answer = |body: &str| format!("{head}::*;\n{body}pub fn main{main}");
-    let sample = |name, source, told: &str| Sample {
+    let sample = |name, source, expected: &str| Sample {
         name: format!("{key} の{name}"),
         source,
-        told: told.to_owned(),
+        expected: expected.to_owned(),
     };
     let mut all = vec![
         sample("問題", starter.clone(), "failed"),
@@ -39,17 +39,30 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
         sample("別の正解", answer(&read(&format!("{key}/right.rs"))?), "passed"),
     ];
     let wrong = read(&format!("{key}/wrong.txt"))?;
+    // 誤答は空行で区切ってあり、`!` の行が、不合格の文に含まれるはずの言葉である。
     for change in wrong.split("\n\n") {
-        let marked = |mark| change.lines().filter_map(move |line| line.strip_prefix(mark));
-        let mut body = solution.clone();
-        for (old, new) in marked("- ").zip(marked("+")) {
-            ensure!(body.contains(old), "{key} の解答に「{old}」がない");
-            body = body.replacen(old, new, 1);
-        }
-        let told = marked("! ").next().with_context(|| format!("{key}: ! の行がない"))?;
-        all.push(sample(change, format!("#![allow(unused)]\n{}", answer(&body)), told));
+        let body = patched(&solution, change).with_context(|| key.to_owned())?;
+        let expected =
+            marked(change, "! ").next().with_context(|| format!("{key}: ! の行がない"))?;
+        all.push(sample(change, format!("#![allow(unused)]\n{}", answer(&body)), expected));
     }
     Ok(all)
+}
+
+/// `solution` の中の、`change` の `-` の行の文字列を、対になる `+` の行の文字列に置き換えたもの。
+fn patched(solution: &str, change: &str) -> Result<String> {
+    let mut body = solution.to_owned();
+    // 消すだけの置き換えも書けるように、`+` のあとには空白を求めない。
+    for (old, new) in marked(change, "- ").zip(marked(change, "+")) {
+        ensure!(body.contains(old), "解答に「{old}」がない");
+        body = body.replacen(old, new, 1);
+    }
+    Ok(body)
+}
+
+/// `mark` で始まる行の、そのあとの部分。
+fn marked<'a>(change: &'a str, mark: &'a str) -> impl Iterator<Item = &'a str> {
+    change.lines().filter_map(move |line| line.strip_prefix(mark))
 }
 
 /// すべての答えを 1 つのプログラムにして動かし、答えごとの判定を返す。1 つずつコンパイルすると、10 倍かかる。
@@ -61,6 +74,7 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
         calls += &format!("answer{number}::main(),");
     }
     let library = Path::new(ROOT).join("src/lib.rs");
+    // パスは、`{:?}` で Rust の文字列リテラルにする。判定は改行を含むので、NUL で区切る。
     let source = format!(
         r#"extern crate self as exercises;
         #[allow(unused)] #[path = {library:?}] mod library;
@@ -85,6 +99,7 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     Ok(output(&mut Command::new(program))?.split('\0').map(str::to_owned).collect())
 }
 
+/// `command` を実行し、標準出力を返す。失敗したら、標準エラー出力をエラーにする。
 fn output(command: &mut Command) -> Result<String> {
     let output = command.output()?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -99,9 +114,9 @@ fn every_sample_answer_gets_its_verdict() -> Result<()> {
         all.extend(samples(key)?);
     }
     let mut surprises = Vec::new();
-    for (Sample { name, told, .. }, verdict) in all.iter().zip(verdicts(&all)?) {
+    for (Sample { name, expected, .. }, verdict) in all.iter().zip(verdicts(&all)?) {
         println!("== {name}\n{verdict}\n");
-        if !verdict.lines().next().unwrap_or_default().contains(told) {
+        if !verdict.lines().next().unwrap_or_default().contains(expected) {
             surprises.push(name);
         }
     }

@@ -16,7 +16,13 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 LOCKCHECK = os.environ.get("LOCKCHECK", "target/debug/lockcheck")
+# 正しいロックのカード。
 RIGHT = ["redis-py", "right-memcached", "right-postgres", "step-10", "flock"]
+# lockcheck の終了コード。
+PASSED = 0
+FAILED = 1
+BROKEN = 2
+UNDECIDED = 3
 
 
 def arguments_of(name):
@@ -36,32 +42,36 @@ def card(name, *options):
     done = subprocess.run(command, check=False, capture_output=True, text=True)
     seconds = time.monotonic() - began
     print(f"{name}: 終了コード {done.returncode}、{seconds:.0f} 秒", file=sys.stderr)
-    if done.returncode != 0:
+    if done.returncode != PASSED:
         print(done.stderr, done.stdout, file=sys.stderr)
     return done.returncode, seconds
 
 
-# 測る関数は、結果の文と、上限に収まったかの組を返していく。
 def speed():
+    """成績表 1 枚の時間を測る。結果の文と、上限に収まったかの組を返していく。"""
     for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 120)]:
         code, seconds = card("redis-py", *options)
-        is_met = code == 0 and seconds <= limit
+        is_met = code == PASSED and seconds <= limit
         yield f"redis-py、{title}: {seconds:.0f} 秒(上限は {limit} 秒)", is_met
 
 
 def stability():
+    """負荷の下で、正しいロックを不合格にしないかを測る。返すものは、speed と同じである。"""
+    # このスクリプトが強制終了されてもループが残り続けないように、時間を限る。
     spin = ["timeout", "4h", "sh", "-c", "while :; do :; done"]
     loops = [subprocess.Popen(spin) for _ in range(2 * os.cpu_count())]
     try:
-        codes = [card(name)[0] for name in RIGHT * 20]
+        runs = [card(name) for name in RIGHT * 20]
     finally:
         for loop in loops:
             loop.terminate()
             loop.wait()
-    failed = codes.count(1)
-    broken = codes.count(2)
+    codes = [code for code, _ in runs]
+    failed = codes.count(FAILED)
+    broken = codes.count(BROKEN)
+    undecided = codes.count(UNDECIDED)
     yield f"{len(codes)} 枚のうち、不合格は {failed} 枚(上限は 0 枚)", failed == 0
-    yield f"動かせなかったのは {broken} 枚、判定できなかったのは {codes.count(3)} 枚", broken == 0
+    yield f"動かせなかったのは {broken} 枚、判定できなかったのは {undecided} 枚", broken == 0
 
 
 def main():

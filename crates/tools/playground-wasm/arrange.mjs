@@ -8,6 +8,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 const HEADER_SIZE = 8;
 const CUSTOM_SECTION = 0;
 const CODE_SECTION = 10;
+/** name セクションの中の、関数の名前を収めたサブセクションの番号。 */
 const FUNCTION_NAMES = 1;
 
 /** 戻らない関数の、マングルした名前。ページにはパニックの文を出す先がなく、どのみちトラップで終わる。 */
@@ -37,7 +38,9 @@ function leb(number) {
   if (number < 128) return Buffer.from([number]);
   return Buffer.from([128 + (number % 128), ...leb(number >>> 7)]);
 }
+/** バイト数を前につけたバイト列。 */
 const sized = (bytes) => Buffer.concat([leb(bytes.length), bytes]);
+/** 個数を前につけた並び。 */
 const vector = (items) => Buffer.concat([leb(items.length), ...items]);
 
 /** バイト列を、前から順に読む。 */
@@ -52,6 +55,7 @@ class Reader {
     return taken;
   }
 
+  /** LEB128 の数を読む。 */
   number() {
     const [byte] = this.take(1);
     return byte < 128 ? byte : byte - 128 + 128 * this.number();
@@ -65,13 +69,19 @@ class Reader {
     return Array.from({ length: this.number() }, readItem);
   }
 
+  /** 残りのすべてを、セクションの並びとして読む。サブセクションも同じ形である。 */
   sections() {
     const sections = [];
-    while (this.rest.length > 0) sections.push({ id: this.number(), bytes: this.sized() });
+    while (this.rest.length > 0) {
+      const id = this.number();
+      const bytes = this.sized();
+      sections.push({ id, bytes });
+    }
     return sections;
   }
 }
 
+/** 関数の本体に現れる断片。Set で比べられるように、数にする。 */
 function fragmentsOf(body) {
   const fragments = new Set();
   for (let start = 0; start + FRAGMENT_SIZE <= body.length; start += 1) {
@@ -80,7 +90,22 @@ function fragmentsOf(body) {
   return fragments;
 }
 
-/** gzip は近くの繰り返ししか縮められない。直前に置いた関数と珍しい断片を多く共有する関数を、次に置く。 */
+/** 断片から、それを持つ関数と、そのうち窓の中にあるものの数を引く表。 */
+function indexFragments(funcs) {
+  const usage = new Map();
+  for (const func of funcs) {
+    for (const fragment of func.fragments) {
+      if (!usage.has(fragment)) usage.set(fragment, { owners: [], inWindow: 0 });
+      usage.get(fragment).owners.push(func);
+    }
+  }
+  return usage;
+}
+
+/**
+ * 関数の番号を、置く順に返す。gzip は近くの繰り返ししか縮められない。
+ * そこで、直前に置いた関数(窓)と珍しい断片を多く共有する関数を、次に置く。
+ */
 function order(bodies) {
   const unplaced = bodies.map((body, index) => ({
     index,
@@ -88,14 +113,7 @@ function order(bodies) {
     fragments: fragmentsOf(body),
     score: 0,
   }));
-  /** 断片から、それを持つ関数と、そのうち窓の中にあるものの数を引く。 */
-  const usage = new Map();
-  for (const func of unplaced) {
-    for (const fragment of func.fragments) {
-      if (!usage.has(fragment)) usage.set(fragment, { owners: [], inWindow: 0 });
-      usage.get(fragment).owners.push(func);
-    }
-  }
+  const usage = indexFragments(unplaced);
 
   let windowSize = 0;
   /** 関数を窓に入れる(`sign` が 1)か、出す(-1)。窓に現れた断片と消えた断片の分だけ、持ち主の点を変える。 */
@@ -132,6 +150,7 @@ function readNames(bytes) {
   // 先頭は、セクション自身の名前である。
   section.sized();
   const names = new Reader(section.sections().find(({ id }) => id === FUNCTION_NAMES).bytes);
+  // 項目は、番号、名前の順に並んでいる。
   return new Map(names.vector(() => [names.number(), String(names.sized())]));
 }
 
@@ -157,10 +176,13 @@ if (task === "snip") {
   const names = readNames(nameSection.bytes);
   const snipped = bodies.map((body, index) => (PANICS.test(names.get(index)) ? TRAP : body));
   codeSection.bytes = vector(snipped.map(sized));
-} else {
+} else if (task === "rank") {
   const placed = order(bodies);
+  // wasm-opt が名前の順に並べ替えるので、桁をそろえる。
   const ranks = bodies.map((_, index) => String(placed.indexOf(index)).padStart(6, "0"));
   nameSection.bytes = writeNames(ranks.map((rank) => `f${rank}`));
+} else {
+  throw new Error(`${task} という処理はない`);
 }
 const encoded = sections.flatMap(({ id, bytes }) => [leb(id), sized(bytes)]);
 writeFileSync(file, Buffer.concat([header, ...encoded]));

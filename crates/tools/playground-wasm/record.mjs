@@ -11,12 +11,14 @@ const WALKS = [4, 14];
 /** 状態がこれより少ない課題では、ヒントも記録する。`cargo test` が毎回探索し直す。 */
 const SMALL = 1000;
 
-const [built, check] = process.argv.slice(2);
+// 引数は、ビルドした WebAssembly のパスと、あれば --check である。
+const [built, checkOnly] = process.argv.slice(2);
 const wasm = readFileSync(built);
 
 /** 今のスクリプトの中の、圧縮した WebAssembly。ビルドしたものと中身が違えば、null を返す。 */
 function reusableGzip() {
   if (!existsSync(SCRIPT)) return null;
+  // スクリプトの中の文字列リテラルは、Base64 の 1 つだけである。
   const [, base64] = readFileSync(SCRIPT, "utf8").split('"');
   if (!base64) return null;
   const gzip = Buffer.from(base64, "base64");
@@ -25,7 +27,7 @@ function reusableGzip() {
 
 // 圧縮の結果は zopfli のバージョンで変わるので、展開して比べ、同じなら書き直さない。
 const reusable = reusableGzip();
-if (check) {
+if (checkOnly) {
   if (!reusable) {
     console.error(
       `${SCRIPT} が、今のコードからビルドしたものと違う。--check を外して動かし、コミットする。`,
@@ -46,8 +48,10 @@ function ask(request) {
 
 /** 設定と手を、アドレスで決まる乱数で選ぶ。途中の局面は、最後の図に含まれるので記録しない。 */
 function walk(id, length) {
+  /** 記録せずに尋ねる。 */
   const peek = (address) => JSON.parse(answer(`view ${address}`));
   const pick = (choices, seed) => {
+    // 64 ビットは Number に収まらないので、ハッシュ値の中ほどの 32 ビットを使う。
     const random = parseInt(hash(`${length} ${seed}`).slice(4, 12), 16);
     return choices[random % choices.length];
   };
@@ -64,11 +68,14 @@ function walk(id, length) {
   return ask(`view ${view.address}`);
 }
 
+/** 課題の、設計ごとの判定と図、乱数で打った実行を尋ねる。小さな課題では、ヒントも尋ねる。 */
 function recordLevel({ id, designs }) {
+  // アドレスの「/」より前は初期状態を、後ろは最短の手順を表す。
   const verdicts = designs.map(({ address }) => ask(`judge ${address.split("/")[0]}`));
   const views = designs.map(({ address }) => ask(`view ${address}`));
   const walks = WALKS.map((length) => walk(id, length));
   if (designs.length === 0 || !verdicts.every(({ states }) => states < SMALL)) return;
+  // 最短の手順の、最後の 1 手の前で尋ねる。手順がなければ、初期状態で尋ねる。
   ask(`advise ${views[0].undo ?? views[0].address}`);
   ask(`advise ${walks[0].address}`);
 }
@@ -102,6 +109,7 @@ function readSnapshots(kind) {
   for (const file of readdirSync(SNAPSHOTS).sort()) {
     const id = file.match(`^${kind}__(.*)\\.snap$`)?.[1];
     if (!id) continue;
+    // スナップショットの本体は、ヘッダーを閉じる「---」の後ろにある。
     const [, json] = readFileSync(`${SNAPSHOTS}/${file}`, "utf8").split("\n---\n");
     snapshots.push({ id, ...JSON.parse(json) });
   }
@@ -111,7 +119,8 @@ function readSnapshots(kind) {
 const levels = readSnapshots("levels");
 levels.forEach(recordLevel);
 readSnapshots("sliders").forEach(recordSlider);
-recordMistakes(levels.flatMap(({ designs }) => designs).find(({ par }) => par));
+const breakable = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
+recordMistakes(breakable);
 
 const gzip = reusable ?? execFileSync("zopfli", ["--i8", "-c", built]);
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */

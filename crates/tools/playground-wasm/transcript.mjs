@@ -14,20 +14,25 @@ export function hash(text) {
   return sum.toString(16).padStart(16, "0");
 }
 
+/** 要求と、その答えの JSON から、記録の 1 行を作る。 */
 export const line = (request, answer) =>
   `${hash(answer)} ${JSON.parse(answer).states ?? 0} ${request}`;
 
+/** 記録の 1 行から、先頭の 2 つの欄を除いて、要求を取り出す。要求は空白を含む。 */
 export const requestOf = (line) => line.split(" ").slice(2).join(" ");
 
 /** WebAssembly のバイト列を、要求に JSON の文字列で答える関数にする。トラップは例外になる。 */
 export function instantiate(wasm) {
   const { exports } = new WebAssembly.Instance(new WebAssembly.Module(wasm));
+  // 要求も答えも、同じバッファに置く。
   const bytes = (length) => {
+    // buffer を呼ぶとメモリが増えることがあるので、memory.buffer はそのあとで読む。
     const start = exports.buffer(length);
     return Buffer.from(exports.memory.buffer, start, length);
   };
   return (request) => {
     bytes(Buffer.byteLength(request)).write(request);
-    return bytes(exports.answer()).toString();
+    const answerLength = exports.answer();
+    return bytes(answerLength).toString();
   };
 }

@@ -15,6 +15,8 @@ MIN_POINTS = 7
 TOP, BOTTOM, LEFT, RIGHT = 44, 690, 46, 466
 # 横に長い図が使える右端。これより先は、紙からはみ出す。
 EDGE = 497
+# 目次で、ページ番号はこれより右にある。
+FOLIO_LEFT = 440
 # 画面でしかできない操作。
 SCREEN_WORDS = r"クリック|タップ|ボタン|つまみ|を押すと|セル(を選|から)|答えを見る"
 
@@ -48,24 +50,31 @@ def shared(a, b, start, size):
 
 
 def overlap(a, b):
+    """2 つの行の矩形が重なっているか。横に 8 pt、縦に 5 pt までの食い込みは許す。"""
     return shared(a, b, "x", "w") > 8 and shared(a, b, "y", "h") > 5
 
 
-def page_faults(page, lines):
+def line_faults(page_number, line):
+    """1 つの行だけを見て分かる誤り。"""
+    if line["font"]["size"] < MIN_POINTS:
+        yield f"「{line['text']}」が {MIN_POINTS} pt より小さい"
+    if line["bbox"]["x"] + line["bbox"]["w"] > EDGE:
+        yield f"「{line['text']}」が右の余白にはみ出している"
+    if "\ufffd" in line["text"]:
+        yield f"「{line['text']}」に、取り出せない文字がある"
+    if line["x"] <= LEFT and line["text"][0] in "」）。、":
+        yield f"「{line['text']}」が行頭禁則を破っている"
+    if re.search(rf"(?<![A-Za-z])p\.{page_number}(?!\d)", line["text"]):
+        yield f"「{line['text']}」が、そのページ自身を指している"
+
+
+def page_faults(page_number, lines):
+    """1 つのページの誤り。"""
     if not lines:
         yield "文字がない"
         return
     for line in lines:
-        if line["font"]["size"] < MIN_POINTS:
-            yield f"「{line['text']}」が {MIN_POINTS} pt より小さい"
-        if line["bbox"]["x"] + line["bbox"]["w"] > EDGE:
-            yield f"「{line['text']}」が右の余白にはみ出している"
-        if "\ufffd" in line["text"]:
-            yield f"「{line['text']}」に、取り出せない文字がある"
-        if line["x"] <= LEFT and line["text"][0] in "」）。、":
-            yield f"「{line['text']}」が行頭禁則を破っている"
-        if re.search(rf"(?<![A-Za-z])p\.{page}(?!\d)", line["text"]):
-            yield f"「{line['text']}」が、そのページ自身を指している"
+        yield from line_faults(page_number, line)
     # コードに添える名前は、本文の中のパスとは書体が違う。
     last = max(lines, key=lambda it: it["y"])
     if re.fullmatch(r"crates/\S+", last["text"]) and "LiberationSans" in last["font"]["name"]:
@@ -84,12 +93,15 @@ def contents_faults(pages, bookmarks):
     if len(bookmarks) < 2 or bookmarks[0][0] != "目次":
         yield "しおりが目次から始まっていない"
         return
-    for page in pages[bookmarks[0][1] - 1 : bookmarks[1][1] - 1]:
-        numbers = [it for it in page if it["x"] > 440 and it["text"].isdigit()]
+    # 目次は、次のしおりの前のページまで続く。ページ番号は 1 から数える。
+    (_, start), (_, end) = bookmarks[:2]
+    for lines in pages[start - 1 : end - 1]:
+        numbers = [it for it in lines if it["x"] > FOLIO_LEFT and it["text"].isdigit()]
         if not numbers:
             yield "目次にページ番号がない"
         for number in numbers:
-            row = [it for it in page if abs(it["y"] - number["y"]) < 4]
+            # 番号とほぼ同じ高さにある文字が、目次の 1 行である。右端の番号を除くと、題になる。
+            row = [it for it in lines if abs(it["y"] - number["y"]) < 4]
             row.sort(key=lambda it: it["x"])
             title = re.sub(r"\s", "", "".join(it["text"] for it in row[:-1]))
             titles = [name for name, at in bookmarks if at == int(number["text"])]

@@ -6,6 +6,7 @@ import { chapters, manuscriptOf, readSource, root } from "./site.mjs";
 const SNAPSHOTS = "crates/tools/playground/tests/snapshots";
 
 function readLevel(file) {
+  // スナップショットの本体は、ヘッダーを閉じる「---」の後ろにある。
   const [, json] = readSource(`${SNAPSHOTS}/${file}`).split("\n---\n");
   const level = JSON.parse(json);
   const home = chapters.find((name) => manuscriptOf(name).includes(`{{#level ${level.id}}}`));

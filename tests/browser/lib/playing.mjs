@@ -45,6 +45,7 @@ export async function move(box, key, press = mouse) {
   for (const tab of await box.locator(".level-tab").all()) {
     if ((await target.count()) === 0) await press(tab);
   }
+  // 畳まれた手のボタンは、いくつもの手の名前を持つ。1 回目に押すと開く。
   if ((await target.getAttribute("data-keys")) !== key) await press(target);
   await press(target);
 }

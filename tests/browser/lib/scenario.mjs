@@ -55,6 +55,7 @@ async function openPage(options) {
   return page;
 }
 
+/** 使い回すページと、その DevTools のセッション。初めて要るときに開く。 */
 let shared;
 
 /** テストが使い回すページを、初めての訪問と同じ状態にして返す。新しく開くより、CPU 時間が半分で済む。 */

@@ -5,13 +5,14 @@ const styleOf = (selector) => getComputedStyle(document.querySelector(selector))
 
 /** CSS の変数 `name` の、今の配色での色。 */
 function colourOf(name) {
+  // 変数の値は書かれたままの文字列なので、色のプロパティに通して、ほかの色と同じ表記にする。
   document.body.style.outlineColor = `var(${name})`;
   return styleOf("body").outlineColor;
 }
 
-function* inspectColours() {
+/** 赤と緑は、レーンの色 `lanes` にも、害や保護でない部分にも使わない。 */
+function* inspectReserved(lanes) {
   const reserved = ["--harm", "--safe"].map(colourOf);
-  const lanes = [..."abcde"].map((lane) => colourOf(`--tl-${lane}`));
   const neutral = all("svg.tl *:not(.tl-harm, .tl-safe, .tl-effect *)").map((part) =>
     getComputedStyle(part),
   );
@@ -19,8 +20,11 @@ function* inspectColours() {
   if (used.some((colour) => reserved.includes(colour))) {
     yield "害でも保護でもないものが、赤か緑である";
   }
+}
 
-  // WCAG 2.2 の AA は、文字に 4.5 を、図形に 3 を求める。
+/** WCAG 2.2 の AA は、文字に 4.5 の、図形に 3 のコントラスト比を求める。 */
+function* inspectContrast(lanes) {
+  // 印の言葉のセレクターから、その下の図形のセレクターを引く。
   const badges = { "text.tl-harm": "circle.tl-badge" };
   for (const impact of [".tl-harm", ".tl-safe"]) {
     badges[`${impact} .tl-badge-word`] = `${impact} rect.tl-badge`;
@@ -35,4 +39,7 @@ function* inspectColours() {
   }
 }
 
-export default () => [...inspectColours()];
+export default function findColourProblems() {
+  const lanes = [..."abcde"].map((lane) => colourOf(`--tl-${lane}`));
+  return [...inspectReserved(lanes), ...inspectContrast(lanes)];
+}

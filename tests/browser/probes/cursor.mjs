@@ -23,7 +23,8 @@ function* inspectStep(svg, step) {
   const marks = all("[data-step] .tl-act", svg);
   if (marks.length === 0) yield "手の印がない";
   if (!marks.every(isPlaced)) yield `手 ${step}: カーソルの位置が違う`;
-  const isDimmedRightly = (part) => part.matches(".pl-later") === stepOf(part) > step;
+  const isLater = (part) => stepOf(part) > step;
+  const isDimmedRightly = (part) => part.matches(".pl-later") === isLater(part);
   if (!all("[data-step]", svg).every(isDimmedRightly)) yield `手 ${step}: 薄くする手が違う`;
 }
 

@@ -18,6 +18,7 @@ const LEAST_CONTRAST = 4.5;
 /** 線の太さと角の丸みの及ぶ、図形の縁からの距離。単位は px。 */
 const EDGE = 4;
 
+/** `box` が、`frame` の上下左右のどこかから出ているか。 */
 const isCut = (box, frame) =>
   sticksOut(box, frame) || box.top < frame.top - 0.5 || box.bottom > frame.bottom + 0.5;
 
@@ -44,12 +45,14 @@ function paint(pixels, shape, isAboveText) {
   const inner = grow(rectOf(shape), -EDGE);
   const isRectangle = shape.matches("rect");
   for (const pixel of pixels.filter((pixel) => contains(outer, pixel))) {
+    // 長方形の縁から遠い内側は、必ず塗りの中にあり、線の上にはない。
     const isDeep = isRectangle && contains(inner, pixel);
     const point = isDeep ? null : DOMPoint.fromPoint(pixel).matrixTransform(toShape);
     if (fill !== "none" && (isDeep || shape.isPointInFill(point))) {
       pixel.colour = fill;
       pixel.isCovered = isAboveText;
     }
+    // 線は、文字の下に描かれていても、文字を横切る。
     if (stroke !== "none" && !isDeep && shape.isPointInStroke(point)) pixel.isCovered = true;
   }
 }
@@ -58,11 +61,10 @@ function paint(pixels, shape, isAboveText) {
 function lookBehind(box, shapes) {
   const pixels = [...pixelsOf(box, getComputedStyle(document.body).backgroundColor)];
   for (const shape of shapes.filter((shape) => meets(rectOf(shape), grow(box, EDGE)))) {
-    paint(
-      pixels,
-      shape,
-      box.text.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING,
-    );
+    // SVG は、文書の中で後ろにあるものを上に描く。
+    const position = box.text.compareDocumentPosition(shape);
+    const isAboveText = Boolean(position & Node.DOCUMENT_POSITION_FOLLOWING);
+    paint(pixels, shape, isAboveText);
   }
   return {
     colours: new Set(pixels.map(({ colour }) => colour)),

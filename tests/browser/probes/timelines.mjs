@@ -58,13 +58,14 @@ function* inspectTimeline(forms) {
 function* inspectDirection() {
   const isDown = visible(".tl-forms .tl-down").length > 0;
   if (isDown && visible(".tl-forms .tl-across").length > 0) yield "図の向きがそろっていない";
+  // --w は、横の形の幅である。
   const widths = visible(".tl-forms").map((forms) =>
     parseFloat(forms.style.getPropertyValue("--w")),
   );
   const needed = (Math.max(0, ...widths) * SMALLEST) / DRAWN_SIZE;
-  if (innerWidth in ROOM && isDown !== needed > ROOM[innerWidth]) {
-    yield `幅 ${needed} px の図に合わない向きである`;
-  }
+  if (!(innerWidth in ROOM)) return;
+  const isTooWide = needed > ROOM[innerWidth];
+  if (isDown !== isTooWide) yield `幅 ${needed} px の図に合わない向きである`;
 }
 
 export default () => [...inspectEach(".tl-forms", inspectTimeline), ...inspectDirection()];

@@ -10,6 +10,7 @@ function* inspectParagraph(paragraph) {
   const [first, , last] = letters
     .slice(-3)
     .map(({ node, index }) => rectOf(rangeOf(node, index, 1)));
+  // 行の矩形は少し重なることがあるので、2 px の余裕をみる。
   if (last.top > first.bottom - 2) yield "最後の行が短すぎる";
 }
 

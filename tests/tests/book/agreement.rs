@@ -90,11 +90,13 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
         class.find_iter(text).map(|found| found.as_str().to_owned()).collect()
     };
     let defined = classes(&read("theme/timeline.css")?);
+    // 使えるクラスの一覧は、このモジュールのドキュメントにある。
     let guide = read("crates/tools/workbook/src/diagram.rs")?;
     let guide: String = guide.lines().filter(|line| line.starts_with("//!")).collect();
     assert_eq!(classes(&guide), defined);
     let attribute = Regex::new(r#" class="([^"]*)""#)?;
     for item in Library::read(&root())?.items().filter(|item| item.directive() == "diagram") {
+        // 最初の class は、ビルドが `<svg>` 自身につけるものなので飛ばす。
         for found in attribute.captures_iter(&item.drawing()?.svg).skip(1) {
             let unknown = found[1].split_whitespace().find(|name| !defined.contains(*name));
             assert_eq!(unknown, None, "{}: テーマにないクラス", item.key());
@@ -122,6 +124,7 @@ fn has_recorded_file(item: &Item) -> Result<bool> {
 
 /// 表のセルが、実物の記録を指しているか。
 fn links_to_a_recording(item: &Item, library: &Library) -> bool {
+    // セルのリンクは、`[章::名前]` の形で書いてある。
     let cells = item.table().map(|table| table.rows.concat().concat()).unwrap_or_default();
     let mut recordings = library.items().filter(|it| it.entry.provenance == Provenance::Recording);
     recordings.any(|it| cells.contains(&format!("[{}]", it.key())))
@@ -177,9 +180,11 @@ fn no_paragraph_breaks_a_line_between_wide_characters() -> Result<()> {
             if event != Event::SoftBreak {
                 continue;
             }
+            // 改行より前の行の数は、改行の次の行の添字でもある。
             let line = text[..range.start].lines().count();
             let before = lines[line - 1].trim_end();
             let after = lines[line].trim_start();
+            // U+3000 から先を、全角文字とみなす。句読点、仮名、漢字がここに入る。
             let is_wide = |character: Option<char>| character.is_some_and(|it| it > '\u{2fff}');
             let splits = is_wide(before.chars().last()) && is_wide(after.chars().next());
             assert!(!splits, "{name}: 「{before}」のあとの改行を取る");
@@ -226,14 +231,16 @@ fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => {
                     panic!("{name}: 字下げのコードは、出どころが分からない。差し込みにする");
                 }
-                Event::Text(body) if language.is_some() => match language.as_deref() {
+                Event::Text(body) => match language.as_deref() {
+                    // 囲みの外の文。
+                    None => {}
                     // 予想の囲みは文章であり、当たり外れは実行した結果が決める。
                     Some("predict") => {}
                     Some("console") => assert!(
                         body.lines().all(is_typed_by_the_reader),
                         "{name}: console の囲みに、コマンドでない行がある:\n{body}"
                     ),
-                    _ => assert!(
+                    Some(_) => assert!(
                         body.lines().all(|line| line.starts_with("{{#include ")),
                         "{name}: 囲みに、差し込みでない行がある:\n{body}"
                     ),
@@ -263,10 +270,12 @@ fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
     let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
     for (name, text) in pages()? {
         for words in code_in(&prose(&text)?) {
+            // パス。`<名前>` や `*` を含むものは、書き方の例である。
             if words.starts_with("crates/") && !words.contains(['<', '*', ' ']) {
                 let is_the_readers = words.starts_with("crates/exercises/answers");
                 assert!(is_the_readers || root().join(&words).exists(), "{name}: {words} がない");
             }
+            // 3 語以上を `_` でつないだものは、テストか筋書きの名前とみなす。
             if test_name.is_match(&words) && !QUOTES_OTHERS.contains(&name.as_str()) {
                 let is_declared = sources.contains(&format!("fn {words}("))
                     || scenarios.contains(&format!("\"{words}\""));
@@ -275,6 +284,7 @@ fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
                     "{name}: {words} という関数がない。製品の設定などの名前なら、参考文献の出典にも書く"
                 );
             }
+            // cargo のコマンドが指す、パッケージとテスト。
             let cargo = words.lines().filter(|line| line.starts_with("cargo "));
             for found in cargo.flat_map(|line| package.captures_iter(line)) {
                 let folder = crate_dir(&found[1]).with_context(|| name.clone())?;

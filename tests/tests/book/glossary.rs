@@ -43,26 +43,33 @@ fn entry(row: &str, head: &Regex) -> Result<Entry> {
 
 /// 五十音順に比べる文字列。清音で比べ、同じなら、もとの仮名で比べる。
 fn order(reading: &str) -> (String, String) {
-    let hiragana = |c: char| match c {
-        'ァ'..='ヴ' => char::from_u32(c as u32 - KATAKANA_OFFSET).unwrap_or(c),
-        c => c,
-    };
     let reading: String = reading.chars().map(hiragana).collect();
     let mut plain = String::new();
     for c in reading.chars() {
-        let letter = match plain.chars().last() {
-            Some(before) if c == 'ー' => {
-                VOWELS.iter().find(|(_, row)| row.contains(before)).map(|(vowel, _)| *vowel)
-            }
-            _ => MARKED
-                .chars()
-                .zip(PLAIN.chars())
-                .find(|(marked, _)| *marked == c)
-                .map(|(_, plain)| plain),
-        };
+        let letter = if c == 'ー' { last_vowel(&plain) } else { unmarked(c) };
         plain.push(letter.unwrap_or(c));
     }
     (plain, reading)
+}
+
+/// 片仮名を平仮名にする。ほかの字は変えない。
+fn hiragana(c: char) -> char {
+    match c {
+        'ァ'..='ヴ' => char::from_u32(c as u32 - KATAKANA_OFFSET).unwrap_or(c),
+        _ => c,
+    }
+}
+
+/// 清音の並び `plain` の、最後の字の母音。
+fn last_vowel(plain: &str) -> Option<char> {
+    let last = plain.chars().last()?;
+    VOWELS.iter().find(|(_, row)| row.contains(last)).map(|(vowel, _)| *vowel)
+}
+
+/// 濁点や小書きを落とした字。落とすものがなければ `None`。
+fn unmarked(c: char) -> Option<char> {
+    let position = MARKED.chars().position(|marked| marked == c)?;
+    PLAIN.chars().nth(position)
 }
 
 #[test]
@@ -109,6 +116,7 @@ fn explained() -> Result<BTreeSet<(String, String)>> {
 /// ページで説明した用語は用語集にあり、用語集の指すページには、その説明がある。
 #[test]
 fn the_glossary_and_the_pages_explain_the_same_terms() -> Result<()> {
+    // グループは、用語と、行の最後のリンクが指すページである。
     let row = Regex::new(r"(?m)^\| <dfn [^>]+>([^<]+)</dfn> .*\]\(([^)#]+)\) \|$")?;
     let page = read("book/glossary.md")?;
     let listed: BTreeSet<(String, String)> =

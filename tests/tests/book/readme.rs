@@ -40,6 +40,7 @@ fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
     let height = size[2].parse::<usize>()? + 104;
 
     let book = read("theme/book.css")?;
+    // 配色の変数は、スタイルシートの最初の規則にある。
     let colours = book.split_inclusive('}').next().context("配色がない")?;
     let shapes = read("theme/timeline.css")?;
     let colour = if timeline.impact() == Some(Impact::Harm) { "harm" } else { "safe" };

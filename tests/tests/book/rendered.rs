@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{LazyLock, OnceLock};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, anyhow};
 use chart::{Frame, Timeline};
 use scraper::{ElementRef, Html, Selector};
 use serde_json::{Value, json};
 use snapshots::Kind;
 use tests::{crate_dir, read, root};
-use workbook::library::{Library, chapters};
+use workbook::library::{Item, Library, chapters};
 use workbook::preprocess::commands;
 use workbook::preprocess::directives::{self, Directive};
 use workbook::site::build;
@@ -19,7 +19,7 @@ use workbook::site::build;
 fn built() -> Result<&'static PathBuf> {
     static BUILT: OnceLock<Result<PathBuf, String>> = OnceLock::new();
     let build = || build::build(&root()).map_err(|error| format!("{error:#}"));
-    BUILT.get_or_init(build).as_ref().map_err(|error| anyhow::anyhow!(error.clone()))
+    BUILT.get_or_init(build).as_ref().map_err(|error| anyhow!(error.clone()))
 }
 
 /// ビルドしたページの HTML。`name` は、拡張子を除いたパスである。
@@ -31,6 +31,7 @@ fn source(name: &str) -> Result<String> {
 /// 絵を除いたページ。要素の大半は絵の中にあり、それは [`figure`] で 1 枚ずつ読む。
 fn page(name: &str) -> Result<Html> {
     let source = source(name)?;
+    // `<svg` で区切った断片のそれぞれから、`</svg>` までを捨てる。
     let outside = source.split("<svg").map(|it| it.split_once("</svg>").map_or(it, |it| it.1));
     Ok(Html::parse_document(&outside.collect::<String>()))
 }
@@ -71,7 +72,7 @@ fn placed<'a, T>(all: &'a BTreeMap<String, T>, id: &str) -> Result<&'a T> {
 /// `id` の図か表の HTML。
 fn figure_source(id: &str) -> Result<&'static String> {
     static ALL: LazyLock<Result<BTreeMap<String, String>>> = LazyLock::new(figures);
-    placed(ALL.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))?, id)
+    placed(ALL.as_ref().map_err(|error| anyhow!("{error:#}"))?, id)
 }
 
 /// 図や表として置いたか。デモにだけ出る筋書きは、デモのテストが確かめる。
@@ -88,21 +89,20 @@ static CHAPTERS: LazyLock<Vec<String>> = LazyLock::new(|| chapters(&root()));
 
 fn library() -> Result<&'static Library> {
     static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Library::read(&root()));
-    LIBRARY.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
+    LIBRARY.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
-/// 章 `chapter` が固定した、種類が `kind` のものの名前。
-fn names(chapter: &str, kind: Kind) -> Result<Vec<String>> {
-    let own = library()?.items().filter(|item| item.chapter == chapter && item.entry.kind == kind);
-    Ok(own.map(|item| item.entry.name.clone()).collect())
+/// 種類が `kind` の、すべての図や表。
+fn items(kind: Kind) -> Result<impl Iterator<Item = &'static Item>> {
+    Ok(library()?.items().filter(move |item| item.entry.kind == kind))
 }
 
 fn select(selector: &str) -> Result<Selector> {
-    Selector::parse(selector).map_err(|error| anyhow::anyhow!("{error}"))
+    Selector::parse(selector).map_err(|error| anyhow!("{error}"))
 }
 
 /// `within` の中で、`selector` に合う初めの要素。
-fn only<'a>(within: ElementRef<'a>, selector: &str) -> Result<ElementRef<'a>> {
+fn first_in<'a>(within: ElementRef<'a>, selector: &str) -> Result<ElementRef<'a>> {
     within.select(&select(selector)?).next().with_context(|| format!("{selector} がない"))
 }
 
@@ -129,20 +129,19 @@ fn words(element: ElementRef<'_>) -> String {
 
 /// 固定した図のデータ。ページの図と数は、ここから描いたものと同じでなければならない。
 struct Pinned {
-    chapter: &'static str,
-    name: String,
+    item: &'static Item,
     timeline: Timeline,
     frames: Vec<Frame>,
 }
 
 impl Pinned {
-    fn read(chapter: &'static str, name: String) -> Result<Pinned> {
-        let timeline = Timeline::from_json(&saved(chapter, &format!("{name}.timeline"))?)?;
-        Ok(Pinned { chapter, name, frames: timeline.frames(), timeline })
+    fn read(item: &'static Item) -> Result<Pinned> {
+        let timeline = Timeline::from_json(&snapshot(item, "timeline")?)?;
+        Ok(Pinned { item, frames: timeline.frames(), timeline })
     }
 
     fn id(&self) -> String {
-        format!("fig-{}-{}", self.chapter, self.name)
+        self.item.id()
     }
 
     /// 横の図と縦の図。
@@ -151,24 +150,18 @@ impl Pinned {
     }
 }
 
-/// 章 `chapter` のスナップショット `name` の中身。
-fn saved(chapter: &str, name: &str) -> Result<String> {
-    let path = snapshots::Pinned::of(&crate_dir(chapter)?).path(name);
+/// `item` のスナップショットのうち、形式が `form` のものの中身。
+fn snapshot(item: &Item, form: &str) -> Result<String> {
+    let name = format!("{}.{form}", item.entry.name);
+    let path = snapshots::Pinned::of(&crate_dir(&item.chapter)?).path(&name);
     snapshots::read(&path)?.with_context(|| format!("{} がない", path.display()))
 }
 
 /// すべての章の、すべての時系列。
 fn all_pinned() -> Result<&'static Vec<Pinned>> {
-    static ALL: LazyLock<Result<Vec<Pinned>>> = LazyLock::new(|| {
-        let mut all = Vec::new();
-        for chapter in CHAPTERS.iter() {
-            for name in names(chapter, Kind::Timeline)? {
-                all.push(Pinned::read(chapter, name)?);
-            }
-        }
-        Ok(all)
-    });
-    ALL.as_ref().map_err(|error| anyhow::anyhow!("{error:#}"))
+    static ALL: LazyLock<Result<Vec<Pinned>>> =
+        LazyLock::new(|| items(Kind::Timeline)?.map(Pinned::read).collect());
+    ALL.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
 /// 文字列の SVG の、それぞれの [`shape`]。
@@ -224,9 +217,9 @@ type Pages = BTreeMap<String, Html>;
 fn every_page_agrees_with_the_records() -> Result<()> {
     let parse = |name: String| Ok((name.clone(), page(&name)?));
     let pages: Pages = all_pages()?.into_iter().map(parse).collect::<Result<_>>()?;
-    let figure = select("figure")?;
-    let figures = pages.values().flat_map(|html| html.select(&figure));
-    let figures = figures.map(|it| (it.attr("id").unwrap_or_default().to_owned(), it)).collect();
+    let selector = select("figure")?;
+    let elements = pages.values().flat_map(|html| html.select(&selector));
+    let figures = elements.map(|it| (it.attr("id").unwrap_or_default().to_owned(), it)).collect();
     for pinned in all_pinned()?.iter().filter(|it| is_placed(&it.id())) {
         let figure = *placed(&figures, &pinned.id())?;
         the_figure_tells_its_pinned_data(figure, pinned)?;
@@ -250,7 +243,7 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
     };
     assert_eq!(told, pinned.frames.iter().skip(1).map(line).collect::<Vec<_>>(), "{id}");
 
-    let outcome = only(figure, ".outcome")?;
+    let outcome = first_in(figure, ".outcome")?;
     assert!(words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
     let class = outcome.value().classes().find(|class| *class != "outcome");
     assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");
@@ -262,8 +255,9 @@ fn a_longer_figure_carries_its_pinned_frames(
     figure: ElementRef<'_>,
     pinned: &Pinned,
 ) -> Result<()> {
+    // コマは、初期状態の分だけ手より 1 つ多い。
     if pinned.frames.len() <= 4 {
-        assert!(only(figure, ".frames").is_err(), "{}", pinned.id());
+        assert!(first_in(figure, ".frames").is_err(), "{}", pinned.id());
         return Ok(());
     }
     // 時刻と文は、図に添えた言葉での説明から取る。
@@ -284,7 +278,7 @@ fn a_longer_figure_carries_its_pinned_frames(
 
 /// 図に埋め込まれたデータ。
 fn embedded(figure: ElementRef<'_>) -> Result<Vec<Value>> {
-    Ok(serde_json::from_str(&words(only(figure, "script.frames")?))?)
+    Ok(serde_json::from_str(&words(first_in(figure, "script.frames")?))?)
 }
 
 fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<()> {
@@ -301,7 +295,7 @@ fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<(
             let href = link.attr("href").unwrap_or_default().trim_start_matches("../");
             let anchor = href.strip_prefix("usage.html").unwrap_or_default();
             if !explained.contains_key(anchor) {
-                explained.insert(anchor, words(only(usage, &format!("li:has({anchor})"))?));
+                explained.insert(anchor, words(first_in(usage, &format!("li:has({anchor})"))?));
             }
             assert!(explained[anchor].starts_with(&format!("「{}」", words(link))), "{name}: {id}");
             shown.insert(id.to_owned(), words(link));
@@ -331,13 +325,13 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
                 let pinned = story_of(stem, story)?;
                 let saved: Vec<Value> = pinned.frames.iter().map(|frame| json!(frame)).collect();
                 assert_eq!(data[index]["frames"], json!(saved), "{story}");
-                assert_eq!(table_of(tables[index])?, told(&saved), "{story}");
-                let closing = words(only(tables[index], "tfoot td")?);
+                assert_eq!(table_of(tables[index])?, rows_of(&saved), "{story}");
+                let closing = words(first_in(tables[index], "tfoot td")?);
                 assert_eq!(pinned.timeline.outcome, closing, "{story}");
                 let shown = shapes(drawings[index].select(&SVG));
                 assert_eq!(shown, shapes_of(&pinned.drawn()), "{story}");
             }
-            assert_eq!(words(only(html.root_element(), ".takeaway")?), lessons.concat());
+            assert_eq!(words(first_in(html.root_element(), ".takeaway")?), lessons.concat());
         }
     }
     assert!(seen > 0, "デモがない");
@@ -347,7 +341,8 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
 /// 章 `own` のページに `story` と書かれた筋書き。
 fn story_of(own: &str, story: &str) -> Result<&'static Pinned> {
     let (chapter, name) = story.split_once("::").unwrap_or((own, story));
-    let pinned = all_pinned()?.iter().find(|it| it.chapter == chapter && it.name == name);
+    let key = format!("{chapter}::{name}");
+    let pinned = all_pinned()?.iter().find(|it| it.item.key() == key);
     pinned.with_context(|| format!("{story} がない"))
 }
 
@@ -362,8 +357,9 @@ fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages)
             let text = words(link);
             let figure = link.attr("href").unwrap_or_default();
             let at = link.attr("data-at").unwrap_or_default();
+            // 動かす図にコマがあることを、図ごとに 1 回だけ確かめる。
             if moving.insert(figure) {
-                only(html.root_element(), &format!("figure{figure} script.frames"))?;
+                first_in(html.root_element(), &format!("figure{figure} script.frames"))?;
             }
             // デモと、ほかの章に置いた図は、番号が同じ記録を持たない。
             let Some(frames) = frames.get(figure) else { continue };
@@ -391,7 +387,7 @@ fn table_of(table: ElementRef<'_>) -> Result<Vec<Vec<String>>> {
 }
 
 /// 記録の、手・時刻・文・判定。
-fn told(frames: &[Value]) -> Vec<Vec<String>> {
+fn rows_of(frames: &[Value]) -> Vec<Vec<String>> {
     let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let keys = ["step", "time", "words", "verdict"];
     frames.iter().skip(1).map(|frame| keys.map(|key| text(&frame[key])).to_vec()).collect()
@@ -406,59 +402,50 @@ fn cell_words(cell: ElementRef<'_>) -> Result<String> {
     let Some(link) = cell.select(&select("a")?).next() else { return Ok(words) };
     let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
     let id = &id["fig-".len()..];
+    // 章の名前にも `-` が入るので、いちばん長く一致する章を選ぶ。
     let owners = CHAPTERS.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
     let chapter = owners.max_by_key(|chapter| chapter.len()).context("図か表のアドレスでない")?;
+    // 名前のあとには、置いたページの名前が `-` で続くことがある。
     let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();
     Ok(format!("{words} [{chapter}::{name}]"))
 }
 
 #[test]
 fn every_table_is_its_snapshot() -> Result<()> {
-    for chapter in chapters(&root()) {
-        for table in names(&chapter, Kind::Table)? {
-            let name = format!("tbl-{chapter}-{table}");
-            let html = figure(&name)?;
-            let saved = saved(&chapter, &format!("{table}.cells"))?;
-            let saved = serde_json::from_str::<Vec<Vec<String>>>(&saved)?.concat().join(" ");
-            let saved: Vec<&str> = saved.split_whitespace().collect();
-            let shown = only(html.root_element(), "table")?;
-            let cell = select("th, td")?;
-            let cells = shown.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?.join(" ");
-            let cells: Vec<String> = cells.split_whitespace().map(str::to_owned).collect();
-            assert_eq!(cells, saved, "{name}");
-        }
+    let cell = select("th, td")?;
+    for item in items(Kind::Table)? {
+        let rows: Vec<Vec<String>> = serde_json::from_str(&snapshot(item, "cells")?)?;
+        let html = figure(&item.id())?;
+        let table = first_in(html.root_element(), "table")?;
+        let shown = table.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?;
+        assert_eq!(split_words(&shown), split_words(&rows.concat()), "{}", item.id());
     }
     Ok(())
 }
 
+/// 空白の違いを無視して比べられるよう、`cells` を語に分ける。
+fn split_words(cells: &[String]) -> Vec<&str> {
+    cells.iter().flat_map(|cell| cell.split_whitespace()).collect()
+}
+
 #[test]
 fn every_drawing_is_its_snapshot() -> Result<()> {
-    let library = library()?;
-    for chapter in chapters(&root()) {
-        for drawing in names(&chapter, Kind::Drawing)? {
-            if library.diagram(&format!("{chapter}::{drawing}")).is_ok() {
-                continue;
-            }
-            let id = format!("fig-{chapter}-{drawing}");
-            let html = figure(&id)?;
-            let saved = saved(&chapter, &format!("{drawing}.drawing"))?;
-            let svg = Html::parse_fragment(&saved);
-            let svgs = |html: &Html, selector: &str| -> Result<Vec<Vec<String>>> {
-                Ok(html.select(&select(selector)?).map(shape).collect())
-            };
-            let shown = svgs(&html, "svg")?;
-            // 狭いところに収まる絵は、1 つで両方を兼ねる。
-            let narrow = svgs(&html, "svg[width='324']:not(.gr-wide)")?;
-            let wide = svgs(&html, "svg.gr-wide:has(+ .gr-narrow)")?;
-            let hidden = svgs(&html, "svg.gr-narrow")?;
-            assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
-            assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
-            assert_eq!(shown, [wide, narrow].concat(), "{id}");
-            assert_eq!(shown, svgs(&svg, "svg")?, "{id}");
-            for line in html.select(&select("li")?) {
-                let line = words(line);
-                assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
-            }
+    let svgs = |html: &Html, selector: &str| anyhow::Ok(shapes(html.select(&select(selector)?)));
+    for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
+        let id = item.id();
+        let html = figure(&id)?;
+        let saved = snapshot(item, "drawing")?;
+        let shown = svgs(&html, "svg")?;
+        // 狭いところ(幅 324)に収まる絵は、1 つで両方を兼ねる。
+        let narrow = svgs(&html, "svg[width='324']:not(.gr-wide)")?;
+        let wide = svgs(&html, "svg.gr-wide:has(+ .gr-narrow)")?;
+        let hidden = svgs(&html, "svg.gr-narrow")?;
+        assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
+        assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
+        assert_eq!(shown, [wide, narrow].concat(), "{id}");
+        assert_eq!(shown, svgs(&Html::parse_fragment(&saved), "svg")?, "{id}");
+        for line in html.select(&select("li")?).map(words) {
+            assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
         }
     }
     Ok(())
@@ -468,10 +455,9 @@ fn every_drawing_is_its_snapshot() -> Result<()> {
 fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
     let parts = select("svg > :not(title, desc)")?;
     for item in library()?.items().filter(|item| item.directive() == "diagram") {
-        let chapter = &item.chapter;
-        let name = &item.entry.name;
-        let source = read(&format!("book/diagrams/{chapter}/{name}.svg"));
-        let source = source.or_else(|_| saved(chapter, &format!("{name}.drawing")))?;
+        // 手で描いたファイルがなければ、章のコードが描いて固定したものである。
+        let hand_drawn = read(&format!("book/diagrams/{}/{}.svg", item.chapter, item.entry.name));
+        let source = hand_drawn.or_else(|_| snapshot(item, "drawing"))?;
         let shown = shapes(figure(&item.id())?.select(&parts));
         assert!(!shown.is_empty(), "{}", item.key());
         assert_eq!(shown, shapes(Html::parse_fragment(&source).select(&parts)), "{}", item.key());

@@ -44,20 +44,26 @@ fn the_next_step_opens_with_its_harm() {
         (8, overlap(Lane::A, true)),
         (9, stock(94, 97)),
     ] {
+        // どちらの添字も、番号より 1 小さい。ステップ `number` を、1 つ前の解答で判定する。
         let verdict = STEPS[number - 1].check(&SOLUTIONS[number - 2]).unwrap_err();
         assert_eq!(verdict.harm, Some(harm));
     }
 }
 
 #[test]
-fn only_the_last_solution_balances_the_books() {
+fn the_last_solution_balances_the_books() {
     for seed in 1..=100 {
         let verdict = finish(&idempotency::PROGRAM, seed, Pace::Virtual);
         assert!(verdict.is_sound(), "シード {seed}: {verdict}");
     }
-    for (solved, program) in (1..).zip(&SOLUTIONS[..8]) {
+}
+
+#[test]
+fn no_earlier_solution_balances_the_books() {
+    for (solved, program) in (1..).zip(&SOLUTIONS[..SOLUTIONS.len() - 1]) {
         assert!(!finish(program, 2, Pace::Virtual).is_sound(), "解答 {solved}");
     }
+    // 最後の 1 つ前の解答は、故障を 1 つ入れる探索でも破れる。
     assert!(explore(&clocks::PROGRAM, 1, &|| true).is_err());
 }
 

@@ -11,6 +11,7 @@ const ROW: usize = 68;
 const WIDTH: usize = 58;
 const LEFT: [usize; 5] = [2, 63, 124, 194, 264];
 
+/// リージョンの名前と、その範囲を示す線。座標は [`LEFT`] に合わせてある。
 const REGIONS: &str = r#"<text class="dg-bold" x="92" y="14">東日本</text>
 <text class="dg-bold" x="223" y="14">西日本</text><text class="dg-bold" x="293" y="14">米国</text>
 <path class="dg-rule dg-dim" d="M2 27v-5H182v5M194 27v-5H252v5M264 27v-5H322v5"/>"#;
@@ -33,17 +34,17 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
         } else {
             ("dg-harm", "過半数なし")
         };
-        let left = placement.nodes.len() - placement.count(down);
+        let alive = placement.nodes.len() - placement.count(down);
         let y = top + 14;
         parts.push(format!(
             "<text class=\"dg-bold dg-start\" x=\"2\" y=\"{y}\">{name}: \
-             <tspan class=\"{class}\">残り {left}、{verdict}</tspan></text>"
+             <tspan class=\"{class}\">残り {alive}、{verdict}</tspan></text>"
         ));
         for zone in Zone::ALL {
             parts.push(zone_box(zone, placement.count(&[zone]), down.contains(&zone), top + 23));
         }
         let [nodes, down] = [placement.nodes, down].map(names);
-        words.push(format!("{name}({nodes})で {down} が止まると、残り {left}、{verdict}。"));
+        words.push(format!("{name}({nodes})で {down} が止まると、残り {alive}、{verdict}。"));
     }
     let bottom = HEAD + cases.len() * ROW;
     parts.push(format!(r#"<g transform="translate(0 {bottom})">{LEGEND}</g>"#));

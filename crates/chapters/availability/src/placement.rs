@@ -92,6 +92,7 @@ impl Placement {
         let time = |leader: &Zone| {
             let mut copies: Vec<u64> = self.nodes.iter().map(|it| leader.round_trip(*it)).collect();
             copies.sort_unstable();
+            // リーダー自身も含めて近い順に並べると、中央のノードに届いた時点で過半数になる。
             EastA.round_trip(*leader) + copies[self.nodes.len() / 2]
         };
         self.nodes.iter().map(time).collect()

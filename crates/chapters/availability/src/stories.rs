@@ -17,6 +17,7 @@ use crate::placement::{
 /// 比べる配置と、図で止めるゾーン。
 const PLACEMENTS: [(Placement, &[Zone]); 4] =
     [(ONE_ZONE, &[EastA]), (THREE_ZONES, &[EastA]), (TWO_REGIONS, &EAST), (THREE_REGIONS, &EAST)];
+/// 比べるリトライの仕方と、その見出し。
 const RETRIES: [(&str, Retry, Session); 3] = [
     ("すぐにリトライ", Retry::AtOnce, Session::Same),
     ("バックオフ", Retry::Backoff, Session::Same),
@@ -61,7 +62,8 @@ fn placements() -> Table {
         times.dedup();
         let time = match times[..] {
             [fastest, .., slowest] => format!("{fastest}〜{slowest}"),
-            _ => times.iter().map(u64::to_string).collect(),
+            // どのノードがリーダーでも同じなら、その 1 つの値を書く。
+            _ => times[0].to_string(),
         };
         [placement.name.to_owned(), zone, region, isolation, time]
     };
@@ -93,7 +95,8 @@ fn policies() -> RunTable {
         }
         rows.push(row);
     }
-    RunTable { header: ["A の方針", causes[0].0, causes[1].0].map(str::to_owned).into(), rows }
+    let [service_down, cut_off] = causes.map(|(case, _)| case);
+    RunTable { header: ["A の方針", service_down, cut_off].map(str::to_owned).into(), rows }
 }
 
 /// 停止の長さとリトライの仕方ごとの、復旧までの時間。
@@ -103,7 +106,8 @@ fn outages() -> Table {
             RETRIES.map(|(_, retry, session)| recovery_cell(outage, retry, session));
         [format!("{outage} 秒"), at_once, backoff, new_session]
     };
-    Table::of(["停止", RETRIES[0].0, RETRIES[1].0, RETRIES[2].0], OUTAGES.map(row))
+    let [at_once, backoff, new_session] = RETRIES.map(|(name, ..)| name);
+    Table::of(["停止", at_once, backoff, new_session], OUTAGES.map(row))
 }
 
 fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
@@ -121,7 +125,7 @@ fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
 fn holders() -> Drawing {
     let [.., outage] = OUTAGES;
     let down = (ONSET / SECOND) as usize;
-    let back = (ONSET / SECOND + outage) as usize;
+    let back = down + outage as usize;
     let runs =
         RETRIES.map(|(name, retry, session)| (name, herd::run(outage, retry, session).valid));
     let line = |(name, valid): &(&str, Vec<usize>)| {

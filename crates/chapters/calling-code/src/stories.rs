@@ -7,67 +7,80 @@ use golden::{Chapter, ChapterError, RunCell, RunTable, TimelineSource};
 use crate::narrate;
 use crate::record::Operation;
 
-/// 記録のファイルの名前と中身。
-type Program = (&'static str, &'static str);
+/// `programs/` のプログラムを動かした記録。
+struct Program {
+    name: &'static str,
+    json: &'static str,
+}
 
-const SPRING: Program = ("spring", include_str!("../recorded/spring.json"));
-const GO: Program = ("go", include_str!("../recorded/go.json"));
+const SPRING: Program = Program { name: "spring", json: include_str!("../recorded/spring.json") };
+const GO: Program = Program { name: "go", json: include_str!("../recorded/go.json") };
 
-/// プログラム、実行の名前の前半、表の行の見出し。
-type Mistake = (Program, &'static str, &'static str);
+/// 表の行になる誤り。
+struct Mistake {
+    program: Program,
+    /// 記録にある実行の名前の前半
+    prefix: &'static str,
+    heading: &'static str,
+}
 
 const MISTAKES: [Mistake; 8] = [
-    (SPRING, "commit", "コミットの前に解放する"),
-    (SPRING, "read", "取得の前に読む"),
-    (SPRING, "ttl", "待ち時間を TTL に渡す"),
-    (GO, "cancel", "キャンセルで解放が抜ける"),
-    (GO, "error", "エラーを使用中とみなす"),
-    (GO, "name", "名前が同じでない"),
-    (GO, "pool", "接続が同じでない"),
-    (SPRING, "order", "逆の順序で取得する"),
+    Mistake { program: SPRING, prefix: "commit", heading: "コミットの前に解放する" },
+    Mistake { program: SPRING, prefix: "read", heading: "取得の前に読む" },
+    Mistake { program: SPRING, prefix: "ttl", heading: "待ち時間を TTL に渡す" },
+    Mistake { program: GO, prefix: "cancel", heading: "キャンセルで解放が抜ける" },
+    Mistake { program: GO, prefix: "error", heading: "エラーを使用中とみなす" },
+    Mistake { program: GO, prefix: "name", heading: "名前が同じでない" },
+    Mistake { program: GO, prefix: "pool", heading: "接続が同じでない" },
+    Mistake { program: SPRING, prefix: "order", heading: "逆の順序で取得する" },
 ];
 
-/// 実行の名前の後半と、表の列の見出し。
-type Side = (&'static str, &'static str);
+/// 表の列になる、誤ったコードか正しいコード。
+struct Side {
+    /// 記録にある実行の名前の後半
+    suffix: &'static str,
+    heading: &'static str,
+}
 
-const SIDES: [Side; 2] = [("wrong", "誤ったコード"), ("right", "正しいコード")];
+const WRONG: Side = Side { suffix: "wrong", heading: "誤ったコード" };
+const RIGHT: Side = Side { suffix: "right", heading: "正しいコード" };
 
 /// この章の図と表。図の名前は `spring__commit_wrong` の形になる。
 #[must_use]
 pub fn chapter() -> Chapter {
     let mut chapter = Chapter { name: "calling-code", ..Chapter::default() };
-    for mistake in MISTAKES {
-        let ((file, _), run, _) = mistake;
-        for side in SIDES {
-            let (suffix, _) = side;
-            let name = format!("{file}__{run}_{suffix}");
-            let make = move || timeline(mistake, side);
+    for mistake in &MISTAKES {
+        for side in &[WRONG, RIGHT] {
+            let name = format!("{}__{}_{}", mistake.program.name, mistake.prefix, side.suffix);
+            let make = move || draw(mistake, side);
             chapter.timelines.push(TimelineSource::new(&name, Recording, make));
         }
     }
     chapter.with_run_table("mistakes", Recording, mistakes)
 }
 
-fn timeline(mistake: Mistake, (suffix, column): Side) -> Result<Timeline, ChapterError> {
-    let ((_, json), run, title) = mistake;
-    let all: Vec<Operation> = golden::read("crates/chapters/calling-code/recorded", json)?;
-    let run = format!("{run}_{suffix}");
-    let title = format!("{title}({column})");
-    narrate::timeline(&title, &all, &run).ok_or(ChapterError::NotFound(run))
+/// 表の 1 つのセルに当たる実行を、記録から探して図にする。
+fn draw(mistake: &Mistake, side: &Side) -> Result<Timeline, ChapterError> {
+    let operations: Vec<Operation> =
+        golden::read("crates/chapters/calling-code/recorded", mistake.program.json)?;
+    let run_name = format!("{}_{}", mistake.prefix, side.suffix);
+    let title = format!("{}({})", mistake.heading, side.heading);
+    narrate::timeline(&title, &operations, &run_name).ok_or(ChapterError::NotFound(run_name))
 }
 
+/// 誤りごとの、誤ったコードと正しいコードの結末。
 fn mistakes() -> Result<RunTable, ChapterError> {
     let mut rows = Vec::new();
-    for mistake in MISTAKES {
-        let (_, _, heading) = mistake;
-        let mut row = vec![RunCell::text(heading)];
-        for side in SIDES {
-            let run = timeline(mistake, side)?;
-            let is_harmful = run.impact() == Some(Impact::Harm);
-            let words = run.outcome.clone();
-            row.push(RunCell::run(is_harmful, &words, run));
+    for mistake in &MISTAKES {
+        let mut row = vec![RunCell::text(mistake.heading)];
+        for side in &[WRONG, RIGHT] {
+            let timeline = draw(mistake, side)?;
+            let is_harmful = timeline.impact() == Some(Impact::Harm);
+            let outcome = timeline.outcome.clone();
+            row.push(RunCell::run(is_harmful, &outcome, timeline));
         }
         rows.push(row);
     }
-    Ok(RunTable { header: ["誤り", SIDES[0].1, SIDES[1].1].map(str::to_owned).into(), rows })
+    let header = ["誤り", WRONG.heading, RIGHT.heading].map(str::to_owned).into();
+    Ok(RunTable { header, rows })
 }

@@ -49,6 +49,7 @@ fn under_chrony(maxslewrate: u32, maxdrift: u32) -> u32 {
 
 /// 時刻同期の設定ごとの、10 秒のリースのマージン。ミリ秒に切り上げる。
 pub(crate) fn real_margins() -> Table {
+    // 時刻を補正する速さを、既定より小さく抑えた設定。
     let maxslewrate = 1_000;
     let maxdrift = 500;
     let bounds = [

@@ -4,20 +4,20 @@ use track::{Io, Ms, Name, Program, Reply, Request, Token};
 
 /// 延長はせず、自分の時計で期限の `margin` 前になるまで検品を続ける。
 async fn run(io: &mut Io, name: Name, margin: Ms) {
-    let (token, asked, left) = acquire(io, name).await;
-    let deadline = asked + left - margin;
+    let (token, expiry) = acquire(io, name).await;
+    let deadline = expiry - margin;
     while io.now().await < deadline {
         io.inspect().await;
     }
     io.ask(Request::Release { name, token }).await;
 }
 
-/// 取得できるまでやり直し、トークン、リクエストを送った時刻、応答の残り時間を返す。
-async fn acquire(io: &mut Io, name: Name) -> (Token, Ms, Ms) {
+/// 取得できるまでやり直し、トークンと、リクエストを送った時刻から数えた期限を返す。
+async fn acquire(io: &mut Io, name: Name) -> (Token, Ms) {
     loop {
         let asked = io.now().await;
         match io.ask(Request::Acquire { name }).await {
-            Some(Reply::Granted { token, left }) => return (token, asked, left),
+            Some(Reply::Granted { token, left }) => return (token, asked + left),
             _ => io.sleep(100).await,
         }
     }
@@ -43,6 +43,7 @@ pub static WITH_MARGIN: [Program; 13] = [
     with::<12>(),
 ];
 
+/// マージンが [`MARGIN_STEP`] の `STEPS` 倍のプログラム。
 const fn with<const STEPS: Ms>() -> Program {
     Program { worker: |io, name, _| start(io, name, STEPS * MARGIN_STEP), ..crate::PROGRAM }
 }

@@ -114,6 +114,7 @@ pub struct State {
     pub(crate) in_flight: Option<Update>,
     /// A が止まっているか、落ちている
     pub(crate) is_stopped: bool,
+    /// 故障がもう起きたか。1 回の実行で 1 回までしか起きない
     has_failed: bool,
 }
 
@@ -188,6 +189,7 @@ impl Batch {
         if state.is_stopped && self.fault == Fault::Pause { Some(A) } else { None }
     }
 
+    /// `by` がいまの段階で選べる手を、`out` に足す。
     fn worker_actions(&self, state: &State, by: Client, out: &mut Vec<Action>) {
         let phase = state.worker(by).phase;
         let lock = &state.lock;
@@ -241,6 +243,7 @@ impl Batch {
         if worker.shipped[order] { Phase::Shipped(update) } else { Phase::Read(update) }
     }
 
+    /// 倉庫が依頼を処理する。べき等キーがあれば、2 回目からは出荷しない。
     fn ship(&self, state: &mut State, order: usize, events: &mut Vec<Event>) {
         let is_repeated = state.shipments[order] > 0;
         if is_repeated && self.design.has_key {
@@ -252,6 +255,7 @@ impl Batch {
         }
     }
 
+    /// 書き込みを在庫に届け、拒否されたか、在庫が合わなくなったら `events` に足す。
     fn deliver(&self, state: &mut State, update: Update, is_open: bool, events: &mut Vec<Event>) {
         let database = &mut state.database;
         if !database.write(self.design.guard, update, is_open) {
@@ -284,6 +288,7 @@ impl Batch {
                 }
                 state.database = Database::INITIAL;
             }
+            // ロックサービスへの影響は、下の `inject` が与える。
             _ => {}
         }
         state.lock.inject(self.fault);
@@ -328,6 +333,7 @@ impl Batch {
         Some(())
     }
 
+    /// 1 手を実行する。その状態では選べない手なら `None`。
     fn apply(&self, state: &mut State, action: Action, events: &mut Vec<Event>) -> Option<()> {
         match action {
             Action::Acquire(by)

@@ -58,10 +58,12 @@ impl Lock {
         [self.node(A), self.node(B)].into_iter().flatten()
     }
 
+    /// 使われているノードのどれかに、`client` のキーがあるか。前の取得のキーも含む。
     pub(crate) fn is_holder(&self, client: Client) -> bool {
         self.serving().any(|it| self.nodes[it].key.is_some_and(|key| key.by == client))
     }
 
+    /// `by` から届くノードに、今の取得のキーが残っているか。
     pub(crate) fn can_renew(&self, by: Client) -> bool {
         self.node(by).is_some_and(|it| self.nodes[it].key == Some(Key { by, is_current: true }))
     }
@@ -82,11 +84,13 @@ impl Lock {
         self.node(client).map_or(0, |it| self.nodes[it].issued)
     }
 
+    /// `client` の使うノードが、次のトークンを発行する。届くノードがなければ `None`。
     pub(crate) fn issue(&mut self, client: Client) -> Option<u8> {
         self.nodes[self.node(client)?].issued += 1;
         Some(self.issued(client))
     }
 
+    /// `by` が解放する。届かないノードのキーは、延長されないまま残る。
     pub(crate) fn release(&mut self, by: Client) {
         if let Some(node) = self.node(by) {
             self.nodes[node].key.take_if(|key| key.by == by && key.is_current);
@@ -124,6 +128,7 @@ impl Lock {
         match fault {
             Fault::Clock if self.service.expires() => self.nodes[PRIMARY].key = None,
             Fault::Failover => self.is_primary_gone = true,
+            // 在庫と同じデータベースにある記録は、在庫と一緒に巻き戻る。
             Fault::StockFailover if matches!(self.service, Service::Plain | Service::Database) => {
                 *self = Lock::new(self.service);
             }
@@ -131,6 +136,7 @@ impl Lock {
                 self.is_primary_gone = true;
                 self.is_split = true;
             }
+            // ワーカーの故障や、同期のレプリカの昇格では、記録は変わらない。
             _ => {}
         }
     }

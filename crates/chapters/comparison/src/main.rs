@@ -26,7 +26,7 @@ fn main() -> Result<()> {
     let locks = [
         ("Redis", Product::Redis, "永続化なし", redis(&mut sandbox)?),
         ("行ロック", Product::Postgres, "fsync あり", row_lock(&sandbox)?),
-        ("DB のリース", Product::Postgres, "fsync あり", table(&sandbox)?),
+        ("DB のリース", Product::Postgres, "fsync あり", lease_table(&sandbox)?),
         ("合意のリース", Product::Etcd, "3 ノード、fsync あり", etcd(&mut sandbox)?),
     ];
     let mut timings = Vec::new();
@@ -56,6 +56,7 @@ fn median_micros(pair: &mut Pair) -> Result<u32> {
     Ok(times[PAIRS_PER_ROUND / 2].as_micros().try_into()?)
 }
 
+/// `SET NX PX` で取得し、値を比べてから消すスクリプトで解放する。
 fn redis(sandbox: &mut Sandbox) -> Result<Pair> {
     const RELEASE: &str =
         "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])";
@@ -91,6 +92,7 @@ fn start_postgres(sandbox: &mut Sandbox) -> Result<()> {
     })
 }
 
+/// `FOR UPDATE` で取得し、コミットで解放する。
 fn row_lock(sandbox: &Sandbox) -> Result<Pair> {
     let mut server = connect(sandbox)?;
     let lock = server.prepare("SELECT stock FROM items FOR UPDATE")?;
@@ -101,7 +103,8 @@ fn row_lock(sandbox: &Sandbox) -> Result<Pair> {
     }))
 }
 
-fn table(sandbox: &Sandbox) -> Result<Pair> {
+/// テーブルの 1 行に置いたリースを、`UPDATE` で取得して解放する。
+fn lease_table(sandbox: &Sandbox) -> Result<Pair> {
     let mut server = connect(sandbox)?;
     let acquire = server.prepare(
         "UPDATE leases SET token = token + 1, expires_at = now() + INTERVAL '30 s'
@@ -140,6 +143,7 @@ fn etcd(sandbox: &mut Sandbox) -> Result<Pair> {
     });
     Ok(Box::new(move || {
         let is_acquired = post(leader, "kv/txn", &acquire)?["succeeded"] == true;
+        // etcd の JSON は、64 ビットの整数を文字列で表す。
         let is_released = post(leader, "kv/deleterange", &json!({ "key": KEY }))?["deleted"] == "1";
         ensure!(is_acquired && is_released, "etcd のロックを取得か解放できない");
         Ok(())

@@ -3,7 +3,7 @@
 use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
 use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
-use sim::{Clients, rival_lanes, show_believers};
+use sim::{rival_lanes, show_believers};
 
 use crate::batch::{Action, Batch, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
@@ -159,6 +159,7 @@ impl Narrator {
             Fault::StockFailover | Fault::StockSyncFailover => STOCK,
             _ => LOCK,
         };
+        // 故障が遅延なら、A が書き込みを送ったのはこの手である。
         self.sent = self.pen.number();
         self.pen.mark(lane, mark, &format!("{clause}。"));
         if events.contains(&Event::Reached(Outcome::Rewound)) {
@@ -208,6 +209,7 @@ impl Narrator {
         let label = if is_accepted { "受理" } else { "拒否" };
         self.pen.arrow_since(sent, [&by.to_string(), STOCK], is_accepted, label);
         let database = step.after.database;
+        let stock = database.stock;
         if !is_accepted {
             let old = update.stamp;
             let new = database.stamp;
@@ -217,8 +219,7 @@ impl Narrator {
                 _ => "トランザクションはロールバックされているので、拒否された。".to_owned(),
             });
             self.pen.effect(Effect::protection(STOCK, "在庫を保護"));
-            self.outcome =
-                format!("{by} の古い書き込みは拒否され、在庫は {} 個のままである", database.stock);
+            self.outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
             return;
         }
         self.pen.say(&format!("受理され、注文 {} は処理済みになった。", update.order + 1));
@@ -229,7 +230,6 @@ impl Narrator {
             }
             self.pen.effect(harm);
             let expected = database.expected();
-            let stock = database.stock;
             self.outcome = format!("{expected} 個になるはずの在庫が、{stock} 個になった");
         }
         self.written = self.pen.number();
@@ -253,30 +253,35 @@ impl Narrator {
             self.pen.look(&client.to_string(), look);
         }
         if self.batch.has_lock() {
-            show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect::<Clients>());
-            self.pen.look(LOCK, self.lock(state));
+            show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect());
+            self.pen.look(LOCK, self.lock_look(state));
         }
-        let shipped = ORDERS.into_iter().zip(state.shipments);
-        let shipped: i64 = shipped.map(|(size, times)| size * i64::from(times)).sum();
+
+        let orders = ORDERS.into_iter().zip(state.shipments);
+        let shipped: i64 = orders.map(|(size, times)| size * i64::from(times)).sum();
         self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped}個")));
+
         let stock = state.database.stock;
         let stamp = state.database.stamp;
-        let stamp = match self.batch.design.guard {
+        let detail = match self.batch.design.guard {
             Guard::Version => format!(" v{stamp}"),
             Guard::Token | Guard::Transaction | Guard::Unguarded => numbered(stamp),
         };
-        self.pen.look(STOCK, Look::idle(&format!("{stock}個{stamp}")));
+        self.pen.look(STOCK, Look::idle(&format!("{stock}個{detail}")));
         self.pen.fact("値", &stock.to_string());
+        // このモデルに時刻はない。
         self.pen.end(0);
     }
 
-    fn lock(&self, state: &State) -> Look {
+    fn lock_look(&self, state: &State) -> Look {
         if state.lock.is_holder(A) && state.lock.is_holder(B) {
+            // 分断では、プライマリとレプリカが別々の持ち主に貸していることがある。
             return Look::solid("A と B").by("B");
         }
         let Some(owner) = [A, B].into_iter().find(|it| state.lock.is_holder(*it)) else {
             return Look::idle("空き");
         };
+        // ノードが分かれていたら、孤立していない B の側のトークンを示す。
         let detail = numbered(state.lock.issued(B));
         Look::solid(&format!("{owner}{detail}")).by(&owner.to_string())
     }

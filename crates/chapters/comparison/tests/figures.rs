@@ -23,7 +23,8 @@ fn no_two_figures_share_a_title_or_a_run() -> Result<()> {
     let mut runs = Vec::new();
     for source in comparison::chapter().timelines {
         let run = (source.make)()?;
-        assert!(titles.insert(run.title.clone()), "題が重なる: {}", run.title);
+        let is_new = titles.insert(run.title.clone());
+        assert!(is_new, "題が重なる: {}", run.title);
         assert!(!runs.contains(&run.steps), "同じ実行の図がある: {}", run.title);
         runs.push(run.steps);
     }

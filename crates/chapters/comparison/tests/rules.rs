@@ -15,6 +15,7 @@ fn printed() -> Result<Vec<(Batch, Outcome)>> {
     for (name, faults) in [("whole", Fault::BASIC), ("failovers", Fault::FAILOVERS)] {
         let table = chapter.tables.iter().find(|it| it.name == name).context("表がない")?;
         for ((_, design), row) in ROWS.into_iter().zip((table.make)()?.rows) {
+            // 行の先頭のセルは、方式の名前である。
             for (fault, text) in faults.into_iter().zip(&row[1..]) {
                 if text == "使わない" {
                     continue;
@@ -44,7 +45,8 @@ fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
         }
         for action in actions(batch, state) {
             let mut next = state;
-            assert!(batch.step(&mut next, action, &mut Vec::new()), "{action:?}");
+            let is_enabled = batch.step(&mut next, action, &mut Vec::new());
+            assert!(is_enabled, "{action:?}");
             if can_fail || action != Action::Fail {
                 stack.push(next);
             }
@@ -58,6 +60,7 @@ fn damage(batch: Batch, can_fail: bool) -> Option<Outcome> {
     let damage_in = |State { database, shipments, .. }| {
         let done = (0..ORDERS.len()).filter(|it| database.processed[*it]);
         assert!(done.clone().all(|it| shipments[it] > 0), "出荷せずに処理済みにした");
+        // 処理済みの注文の分を足し戻すと、初めの在庫に戻るはずである。
         match database.stock + done.map(|it| ORDERS[it]).sum::<i64>() - comparison::STOCK {
             1.. => Some(Outcome::Lost),
             ..0 => Some(Outcome::Overdrawn),

@@ -62,8 +62,11 @@ impl Defence {
 /// A の 97 の遅れ方。送ったあとの遅れは、モールに届く直前の区間で起きる。
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Delay {
+    /// 送る前に止まり、[`LATE`] に再開する
     Paused,
+    /// [`SOON`] に届く
     Short,
+    /// [`LATE`] に届く
     Long,
 }
 
@@ -83,7 +86,7 @@ enum Event {
     Pause,
     Expire,
     Send(Client),
-    /// 手 `.1` で送り出されたリクエストが、モールに届く
+    /// リクエストがモールに届く。数は、それを送り出した手の番号である
     Land(Client, usize),
     TimeOut(Client),
     Sync,
@@ -140,10 +143,17 @@ impl World {
         if defence == Defence::Sync {
             agenda.insert((SYNC, Event::Sync));
         }
-        let gateway = Gateway::default();
         let outcome = format!("B の {} が最後に残った", B.stock);
-        let mut world =
-            World { defence, delay, now: 0, agenda, gateway, newest: None, pen, outcome };
+        let mut world = World {
+            defence,
+            delay,
+            now: 0,
+            agenda,
+            gateway: Gateway::default(),
+            newest: None,
+            pen,
+            outcome,
+        };
         world.store(100);
         if defence == Defence::Gateway {
             world.pen.look(GATEWAY, State::idle("最大 0"));
@@ -166,6 +176,7 @@ impl World {
                 self.pen.mark(GATEWAY, "タイムアウト", "ゲートウェイが、応答をあきらめた。");
                 self.pass_next();
             }
+            // 応答が先に届いていれば、何も起きない。
             Event::TimeOut(_) => {}
             Event::Sync => self.sync(),
         }
@@ -195,6 +206,8 @@ impl World {
         if self.defence != Defence::Gateway {
             return self.dispatch(client);
         }
+
+        // ゲートウェイがトークンを比べ、リクエストを拒否するか、待たせるか、通す。
         let Gateway { max_token, passed, .. } = self.gateway;
         self.gateway.max_token = max_token.max(token);
         self.pen.look(GATEWAY, State::idle(&format!("最大 {}", self.gateway.max_token)));
@@ -284,6 +297,7 @@ pub(crate) fn ways() -> RunTable {
     }
 }
 
+/// 最後に残った値のセル。途中で上書きされてから正しい値になった実行は、「戻る」と書く。
 fn cell(run: Timeline) -> RunCell {
     let last = run.steps.iter().rev().find_map(|step| step.facts.get("値"));
     let is_wrong = last != Some(&B.stock.to_string());

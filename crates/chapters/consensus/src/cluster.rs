@@ -191,6 +191,7 @@ impl Cluster {
         state.grants + left < 2 || (left == 0 && !is_waiting)
     }
 
+    /// 立候補の手を、`out` に足す。
     fn campaigns(&self, state: &State, out: &mut Vec<Action>) {
         // N2 と N3 は、名前のほかは同じである。最初の候補者がどちらかなら、それを N3 と呼ぶ。
         let is_first = state.nodes.iter().all(|node| node.term() == 1);
@@ -204,6 +205,7 @@ impl Cluster {
         }
     }
 
+    /// `id` がリーダーなら、そのログにエントリを追加する手を、`out` に足す。
     fn proposals(&self, state: &State, id: usize, out: &mut Vec<Action>) {
         let node = &state.nodes[id];
         if !node.is_leader() || state.proposed == self.entries {
@@ -211,6 +213,7 @@ impl Cluster {
         }
         // A と B は、名前のほかは同じである。最初にリクエストするクライアントを A と呼ぶ。
         let askers = if state.proposed == 0 { &CLIENTS[..1] } else { &CLIENTS };
+        // 同じ長さの反例のうち、B がリクエストするものを先に見つける。
         for &client in askers.iter().rev() {
             out.push(Action::Ask(client, id, Command::Grant(client)));
             if let Some(holder) = state.clients[client as usize].holds {
@@ -226,6 +229,7 @@ impl Cluster {
         out.push(Action::Note(id, Command::Noop));
     }
 
+    /// `from` がリクエストを送る手を、宛先と届き方ごとに `out` に足す。
     fn requests(&self, state: &State, from: usize, out: &mut Vec<Action>) {
         let node = &state.nodes[from];
         let deliveries: &[Delivery] = if self.delays && state.late.is_none() {
@@ -233,6 +237,7 @@ impl Cluster {
         } else {
             &[Delivery::Answered, Delivery::ReplyLost]
         };
+        // リーダーは、どのインデックスの続きからでも送れる。候補者のリクエストは 1 通りである。
         let last = if node.is_leader() { node.log().entries.len() } else { 0 };
         for to in NODES.into_iter().filter(|to| node.request(*to, 0).is_some()) {
             for after in 0..=last {

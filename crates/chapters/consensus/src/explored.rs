@@ -6,7 +6,6 @@ use model_check::Narrate;
 use sim::{Property, PropertyMonitor, Table};
 
 use crate::cluster::{Action, Cluster};
-
 use crate::pair::{Design, Fault, PRIMARY, Pair, REPLICA};
 use crate::renewal::Guard::{self, Majority, Unchecked};
 use crate::renewal::{LEASE, Renewals};
@@ -44,11 +43,23 @@ const REMOVALS: [(Rule, &str, &str); 11] = [
 ];
 
 /// 延長と破棄の規則と、反例の図の名前と題。
-const GUARDS: [(Guard, Guard, &str, &str); 4] = [
-    (Unchecked, Guard::Term, "stale_renewal", "古いリーダーが、延長に応答する"),
-    (Majority, Unchecked, "stale_revocation", "古いリーダーが、リースを破棄する"),
-    (Majority, Majority, "late_revocation", "確かめたあとで、リーダーが替わる"),
-    (Majority, Guard::Term, "guarded", "延長も破棄も守る"),
+const GUARDS: [(Renewals, &str, &str); 4] = [
+    (
+        Renewals { renewal: Unchecked, revocation: Guard::Term },
+        "stale_renewal",
+        "古いリーダーが、延長に応答する",
+    ),
+    (
+        Renewals { renewal: Majority, revocation: Unchecked },
+        "stale_revocation",
+        "古いリーダーが、リースを破棄する",
+    ),
+    (
+        Renewals { renewal: Majority, revocation: Majority },
+        "late_revocation",
+        "確かめたあとで、リーダーが替わる",
+    ),
+    (Renewals { renewal: Majority, revocation: Guard::Term }, "guarded", "延長も破棄も守る"),
 ];
 
 /// 規則を守った Raft を調べる範囲。遅延とターム 4 を同時に許すと 5,000 万状態を超えるので、2 つに分ける。
@@ -60,6 +71,7 @@ fn ranges() -> [Cluster; 2] {
 /// `rule` を省いた設定。範囲は [`ranges`] のどちらかなので、反例の原因は省いた規則だけである。
 fn without(rule: Rule) -> Cluster {
     let [delayed, longer] = ranges();
+    // `OwnTerm` を省いた反例には、ターム 4 までの選挙が要る。
     let range = if rule == Rule::OwnTerm { longer } else { delayed };
     Cluster { rules: range.rules.without(rule), ..range }
 }
@@ -98,8 +110,7 @@ pub fn searches() -> Searches {
     for (rule, ..) in REMOVALS {
         all.add(raft_search(without(rule), &[Property::OneValid]));
     }
-    for (renewal, revocation, ..) in GUARDS {
-        let model = Renewals { renewal, revocation };
+    for (model, ..) in GUARDS {
         let monitor = PropertyMonitor::only(Property::OneValid);
         all.add(Search::new(renewals_name(model), model, monitor));
     }
@@ -155,10 +166,9 @@ pub fn removal_counterexamples() -> impl Iterator<Item = ModelRun<Cluster>> {
 
 /// 交代を知らないリーダーの、最短の反例。
 pub fn renewal_counterexamples() -> impl Iterator<Item = ModelRun<Renewals>> {
-    GUARDS.into_iter().filter_map(|(renewal, revocation, name, title)| {
-        let model = Renewals { renewal, revocation };
-        found(name, title, model, &renewals_name(model))
-    })
+    GUARDS
+        .into_iter()
+        .filter_map(|(model, name, title)| found(name, title, model, &renewals_name(model)))
 }
 
 /// 規則 `rule` を省いた設定と、その最短の反例。
@@ -173,7 +183,8 @@ pub fn counterexample(rule: Rule) -> Result<(Cluster, Vec<Action>), ChapterError
 /// 2 ノードの方式と、故障ごとの結果。
 pub(crate) fn pair_table() -> Result<Table, ChapterError> {
     let all = recorded()?;
-    let mut table = Table::of(["方式", FAULTS[0].0, FAULTS[1].0, FAULTS[2].0], []);
+    let mut table = Table::of(["方式"], []);
+    table.header.extend(FAULTS.map(|(heading, _)| heading.to_owned()));
     for (row, design) in DESIGNS {
         let mut cells = vec![row.to_owned()];
         for (_, fault) in FAULTS {
@@ -222,13 +233,13 @@ pub(crate) fn renewal_table() -> Result<Table, ChapterError> {
         Guard::Term => "タームで拒否させる".to_owned(),
     };
     let mut table = Table::of(["延長", "破棄", "有効な持ち主"], []);
-    for (renewal, revocation, name, _) in GUARDS {
-        let cell = if all.get(&renewals_name(Renewals { renewal, revocation }))?.holds() {
+    for (model, name, _) in GUARDS {
+        let cell = if all.get(&renewals_name(model))?.holds() {
             Status::Safe.cell("1 人まで").to_string()
         } else {
             Status::Harmful.cell("2 人になる").linked(&format!("consensus::{name}")).to_string()
         };
-        table.rows.push(vec![heading(renewal), heading(revocation), cell]);
+        table.rows.push(vec![heading(model.renewal), heading(model.revocation), cell]);
     }
     Ok(table)
 }

@@ -60,7 +60,8 @@ impl Notes {
     fn harm(&mut self, pen: &mut Pen, harm: Harm, lane: &str, erases: Option<usize>) {
         if !self.harms.contains(&harm) {
             self.harms.push(harm);
-            pen.effect(Effect { erases, ..Effect::harm(lane, harm.words().0) });
+            let (label, _) = harm.words();
+            pen.effect(Effect { erases, ..Effect::harm(lane, label) });
         }
     }
 
@@ -90,7 +91,10 @@ impl Notes {
             [Harm::ErasedCommit, .., Harm::TwoHolders] => {
                 "コミット済みの取得が消え、持ち主が 2 人になった"
             }
-            [first, ..] => first.words().1,
+            [first, ..] => {
+                let (_, outcome) = first.words();
+                outcome
+            }
             [] if self.issued > Token::NONE => "コミット済みの取得は残り、持ち主は重ならなかった",
             [] => "どの性質も破れなかった",
         };
@@ -121,10 +125,12 @@ fn tick_label() -> Label {
     Label::new(Label::ENVIRONMENT, "1 秒進める")
 }
 
+/// 図でのノードの名前。N1 から始まる。
 pub(crate) fn name(node: usize) -> String {
     format!("N{}", node + 1)
 }
 
+/// `lanes` のあとに、`count` 台のノードのレーンを足す。
 fn with_nodes(mut lanes: Vec<Lane>, count: usize) -> Vec<Lane> {
     lanes.extend((0..count).map(|node| Lane::new(&name(node), Kind::Node)));
     lanes
@@ -158,6 +164,7 @@ fn show_node(pen: &mut Pen, id: usize, node: &Node) {
     pen.look(&name(id), State { by, ..bar(&node_label(node)) });
 }
 
+/// 「T2 A-B」のように、タームとログを並べたラベル。
 fn node_label(node: &Node) -> String {
     let log: String = node.log().entries.iter().map(letter).collect();
     format!("T{} {log}", node.term()).trim_end().to_owned()
@@ -168,6 +175,7 @@ fn letter(entry: &Entry) -> String {
     if let Command::Grant(client) = entry.command { client.to_string() } else { "-".to_owned() }
 }
 
+/// 文の中で、操作を指す言葉。
 pub(crate) fn describe(command: Command) -> String {
     match command {
         Command::Grant(client) => format!("{client} の取得"),

@@ -205,6 +205,7 @@ impl Node {
         }
         let Message { from, to, term, .. } = *message;
         self.observe_term(term);
+        // 応答にはリクエストのタームを添える。古いタームを拒否するときだけ、自分のタームにする。
         let (term, body) = match &message.body {
             Body::Voted | Body::Stored(_) | Body::Refused => {
                 self.on_reply(rules, message);
@@ -242,6 +243,7 @@ impl Node {
     }
 
     fn append(&mut self, rules: &Rules, (term, after): (Term, usize), rest: &Log) -> Body {
+        // ほかにリーダーがいると分かったので、同じタームの候補者も立候補を取り下げる。
         self.role = Role::Follower;
         if rules.has(Rule::MatchPrevious) && !self.log.matches(after, term) {
             return Body::Refused;

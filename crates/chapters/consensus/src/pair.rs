@@ -103,6 +103,7 @@ impl Pair {
             return false;
         }
         if server == PRIMARY {
+            // 同期の方式は、レプリカに届かなくなったら貸さない。
             return !(self.design == Design::Sync && state.has_failed);
         }
         let wait = if self.design >= Design::Wait { LEASE } else { 0 };
@@ -112,6 +113,7 @@ impl Pair {
     fn acquire(&self, state: &mut State, client: Client, server: usize) -> Option<ObservedEvent> {
         let (mut token, expiry) = state.servers[server].acquire(state.now, client)?;
         if self.design >= Design::Epoch {
+            // エポックは、初めのプライマリが 1、昇格したレプリカが 2 である。
             token.0 += EPOCH * (server as u64 + 1);
         }
         if self.design >= Design::Sync && !state.has_failed {
@@ -140,9 +142,13 @@ impl Model for Pair {
     type Event = ObservedEvent;
 
     fn start(&self) -> State {
-        let servers = [Server::new(LEASE); 2];
-        let leases = Default::default();
-        State { now: 0, servers, has_failed: false, promoted_at: None, leases }
+        State {
+            now: 0,
+            servers: [Server::new(LEASE); 2],
+            has_failed: false,
+            promoted_at: None,
+            leases: Default::default(),
+        }
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {

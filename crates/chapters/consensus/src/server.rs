@@ -1,7 +1,7 @@
 //! 第 2 章のロックを動かす、1 台のサーバー。時間の単位は秒である。
 
 use lease::lock::Lock;
-use sim::{Client, Holder, Time, Token};
+use sim::{Client, Time, Token};
 use track::{Disk, Name, Reply, Request};
 
 /// ロックと、図に描くための貸し出しの記録。
@@ -9,7 +9,7 @@ use track::{Disk, Name, Reply, Request};
 pub(crate) struct Server {
     lock: Lock,
     /// 最後に貸した相手と、期限
-    lent: Option<(Holder, Time)>,
+    lent: Option<(Client, Time)>,
 }
 
 impl Server {
@@ -21,11 +21,11 @@ impl Server {
     pub(crate) fn acquire(&mut self, now: Time, client: Client) -> Option<(Token, Time)> {
         let request = Request::Acquire { name: Name::new(&client.to_string()) };
         let Reply::Granted { token, left } = self.lock.handle(now, request) else { return None };
-        self.lent = Some((Holder { client, token: Token(token) }, now + left));
+        self.lent = Some((client, now + left));
         Some((Token(token), now + left))
     }
 
-    pub(crate) fn holder(&self, now: Time) -> Option<Holder> {
+    pub(crate) fn holder(&self, now: Time) -> Option<Client> {
         let (holder, expiry) = self.lent?;
         if now < expiry { Some(holder) } else { None }
     }

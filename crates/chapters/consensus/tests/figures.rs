@@ -47,6 +47,7 @@ fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
         let after = step.after.nodes();
         let leaders = after.into_iter().filter(|it| it.is_leader());
         let terms: Vec<_> = leaders.map(Node::term).collect();
+        // 同じタームが 2 回現れたら、そのタームのリーダーは 2 台いる。
         if (1..terms.len()).any(|at| terms[..at].contains(&terms[at])) {
             two_leaders.get_or_insert(count);
         }
@@ -56,24 +57,26 @@ fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
         }
         for fact in step.events {
             let Some(Event::Acquired { client, token }) = fact.event else { continue };
+            // トークンは、取得を書いたインデックス(1 から)である。
             answered.push((token.0 as usize - 1, Command::Grant(client)));
         }
     }
-    let step = |count: usize| Ok(run.model.draw(&run.name, &actions[..count])?.len());
-    two_leaders.into_iter().chain(erased).map(step).collect()
+    // 図は時間が進むだけの手を省くので、そこまでを描いて、図での手の番号に直す。
+    let drawn_step = |count: usize| Ok(run.model.draw(&run.name, &actions[..count])?.len());
+    two_leaders.into_iter().chain(erased).map(drawn_step).collect()
 }
 
 #[test]
 fn harm_is_marked_exactly_where_a_property_breaks() -> Result<()> {
-    let lock = PropertyMonitor { asked: [OneValid, TokensIncrease].into_iter().collect() };
+    let monitor = PropertyMonitor { asked: [OneValid, TokensIncrease].into_iter().collect() };
     for run in explored::pair_counterexamples() {
-        assert_marked(&run, &lock, &[])?;
+        assert_marked(&run, &monitor, &[])?;
     }
     for run in explored::renewal_counterexamples() {
-        assert_marked(&run, &lock, &[])?;
+        assert_marked(&run, &monitor, &[])?;
     }
     for run in explored::removal_counterexamples() {
-        assert_marked(&run, &lock, &broken_invariants(&run)?)?;
+        assert_marked(&run, &monitor, &broken_invariants(&run)?)?;
     }
     Ok(())
 }

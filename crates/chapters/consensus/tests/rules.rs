@@ -15,11 +15,14 @@ const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;
 
+/// リクエストが、`node` だけに届く。
 fn to(node: usize) -> Nodes {
     Nodes::only(node)
 }
 
 /// `holds` は、すべての規則があれば成り立ち、`rule` を省くと成り立たない。
+///
+/// クラスターは 3 ノードで、リース期間は 10 である。`holds` は、送信できなければ `None` を返す。
 #[track_caller]
 fn needs(rule: Rule, holds: fn(&mut Group) -> Option<bool>) {
     let rules = Rules::new(3, 10);
@@ -102,6 +105,7 @@ fn an_older_entry_commits_only_with_a_new_one() {
     });
 }
 
+/// 手の列を再生するための、3 ノードのモデル。
 fn cluster() -> Cluster {
     Cluster { rules: Rules::new(3, 10), terms: 4, entries: 4, delays: false }
 }
@@ -155,9 +159,11 @@ fn the_next_grant_waits_for_the_expiry_or_the_holders_own_release() {
     let [mine, other] = [1, 2].map(|token| Holder { client: A, token: Token(token) });
     group.commit(N1, Grant(A), to(N2));
     group.nodes[N1].tick(9);
-    assert!(!group.commit(N1, Grant(B), to(N2)) && !group.commit(N1, Release(other), to(N2)));
+    assert!(!group.commit(N1, Grant(B), to(N2)));
+    assert!(!group.commit(N1, Release(other), to(N2)));
     let mut released = group.clone();
-    assert!(released.commit(N1, Release(mine), to(N2)) && released.commit(N1, Grant(B), to(N2)));
+    assert!(released.commit(N1, Release(mine), to(N2)));
+    assert!(released.commit(N1, Grant(B), to(N2)));
     group.nodes[N1].tick(1);
     assert!(group.commit(N1, Grant(B), to(N2)));
 }
@@ -166,6 +172,7 @@ fn the_next_grant_waits_for_the_expiry_or_the_holders_own_release() {
 fn neither_a_stranger_nor_the_leader_itself_makes_a_second_copy() {
     let mut group = Group::new(Rules::new(3, 10));
     assert!(!group.commit(N1, Noop, to(N1)));
+    // 3 番のノードは、このクラスターにいない。
     let stored = Message { from: 3, to: N1, term: 1, body: Body::Stored(1) };
     group.nodes[N1].receive(&group.rules, &stored);
     assert_eq!(group.nodes[N1].committed(&group.rules), 0);
@@ -174,8 +181,10 @@ fn neither_a_stranger_nor_the_leader_itself_makes_a_second_copy() {
 #[test]
 fn a_leader_of_five_is_confirmed_by_two_others() {
     let mut group = Group::new(Rules::new(5, 10));
-    assert!(!group.round(N1, to(N2)) && group.round(N1, Nodes::of([N2, N3])));
-    assert!(!group.commit(N1, Noop, to(N2)) && group.commit(N1, Noop, Nodes::of([N2, N3])));
+    assert!(!group.round(N1, to(N2)));
+    assert!(group.round(N1, Nodes::of([N2, N3])));
+    assert!(!group.commit(N1, Noop, to(N2)));
+    assert!(group.commit(N1, Noop, Nodes::of([N2, N3])));
 }
 
 #[test]

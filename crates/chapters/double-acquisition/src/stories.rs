@@ -49,6 +49,7 @@ fn check_then_pause() -> Story {
     story
 }
 
+/// A を書く直前で止め、B に書かせてから、A を再開する。
 fn overtake(run: &mut Run) {
     run.until_before(A, Verb::Write);
     run.play(Move::Pause(A));
@@ -67,6 +68,7 @@ pub fn delayed_packet(program: &Program, title: &str) -> Story {
     run.until_after(A, Verb::Release);
     run.start(B);
     run.until_after(B, Verb::Write);
+    // 滞っていた A の書き込みが届く。
     run.play(Move::Land(0));
     run.story(title)
 }

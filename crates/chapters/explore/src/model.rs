@@ -266,6 +266,7 @@ impl Monitor<Event> for Properties {
 
     fn observe(&self, newest: &mut u8, event: &Event, broken: &mut Broken) {
         let Event::Accepted(write, overwritten) = *event else {
+            // 残る出来事は、`Event::BothBelieve` だけである。
             return broken.add(Property::OneBeliever as usize);
         };
         if write.token < *newest {

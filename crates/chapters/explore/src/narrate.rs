@@ -58,6 +58,7 @@ impl Narrate for Shop {
             sent_at: Vec::new(),
             written_at: 0,
             newest: 0,
+            // 書き込みに害のない反例は、二重取得の反例である。害があれば `deliver` が替える。
             outcome: "A と B が、同時に持っているつもりになった".to_owned(),
         };
         narrator.show(&State::default());
@@ -83,6 +84,7 @@ struct Narrator {
 }
 
 impl Narrator {
+    /// 1 手の印と文を書く。
     fn tell(&mut self, Transition { action, after, events, .. }: &Transition<Shop>) {
         match *action {
             Action::Acquire(client) => {
@@ -122,6 +124,7 @@ impl Narrator {
         self.mark(client, &format!("送信 {value}"), &words);
     }
 
+    /// `nth` 番目の書き込みの到着を書く。害があれば、印を置いて結末の文を替える。
     fn deliver(&mut self, nth: usize, state: &State, events: &[Event]) {
         let write = state.network[nth];
         let by = write.by.to_string();
@@ -133,6 +136,7 @@ impl Narrator {
         let words = format!("{by} の書き込み {value}(トークン {token})が届き、{verdict}された。");
         self.pen.say(&words);
         let [Event::Accepted(_, overwritten)] = *events else { return };
+        // 正しい在庫は、どちらの値で引いた注文も、すべて引いたものである。
         let right = stock(overwritten | write.value);
         if right != value {
             self.pen.effect(Effect::harm(STOCK, "更新の消失").erasing(self.written_at));

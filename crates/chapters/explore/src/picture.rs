@@ -22,9 +22,12 @@ const CENTERS: [(f64, f64); 10] = [
     (286.0, 420.0),
     (222.0, 320.0),
 ];
-/// 箱の中心から、左右の辺までと、上下の辺まで。
-const HALF: (f64, f64) = (34.0, 24.0);
+/// 箱(幅 68、高さ 48)の中心から、矢印の端を置く範囲の左右の辺まで。余白の 4 を含む。
+const REACH_X: f64 = 38.0;
+/// 同じく、上下の辺まで。
+const REACH_Y: f64 = 28.0;
 
+/// 状態を箱に、手を矢印にした SVG と、同じ内容の文。
 pub(crate) fn drawing() -> Result<Drawing, ChapterError> {
     let shop = Shop { design: Design::Unfenced, grants: 1, orders: 0, writes: 0 };
     let Graph { states, edges } = graph(&shop);
@@ -36,14 +39,15 @@ pub(crate) fn drawing() -> Result<Drawing, ChapterError> {
          role=\"img\" aria-label=\"{TITLE}\">\n"
     );
     svg.extend(edges.iter().map(arrow));
-    let mut words = Vec::new();
+    let mut sentences = Vec::new();
     for (number, state) in states.iter().enumerate() {
         svg += &frame(number, state);
-        words.push(sentence(number, state, &edges));
+        sentences.push(sentence(number, state, &edges));
     }
-    Ok(Drawing { title: TITLE.to_owned(), svg: svg + "</svg>\n", words })
+    Ok(Drawing { title: TITLE.to_owned(), svg: svg + "</svg>\n", words: sentences })
 }
 
+/// `state` での `client` の立場。
 fn standing(client: Client, state: &State) -> String {
     let worker = state.workers[client as usize];
     let standing = match worker.token {
@@ -55,6 +59,7 @@ fn standing(client: Client, state: &State) -> String {
     format!("{client} {standing}")
 }
 
+/// 状態 `number` の箱。
 fn frame(number: usize, state: &State) -> String {
     let (x, y) = CENTERS[number];
     // 二重取得の状態は、色だけでなく、枠線を二重にして示す。
@@ -74,7 +79,8 @@ fn arrow(edge: &Edge<Action>) -> String {
     let ((x1, y1), (x2, y2)) = (CENTERS[edge.from], CENTERS[edge.to]);
     let (dx, dy) = (x2 - x1, y2 - y1);
     // 線の全長のうち、箱とその周りの余白に隠れる割合。
-    let inside = ((HALF.0 + 4.0) / dx.abs()).min((HALF.1 + 4.0) / dy.abs());
+    // 0 で割った側は無限大になり、選ばれない。
+    let inside = (REACH_X / dx.abs()).min(REACH_Y / dy.abs());
     let at = |share: f64| format!("{:.0} {:.0}", x1 + dx * share, y1 + dy * share);
     let start = at(inside);
     let middle = at(0.5);
@@ -90,6 +96,7 @@ fn arrow(edge: &Edge<Action>) -> String {
     )
 }
 
+/// 状態 `number` と、そこから出る矢印を述べる文。
 fn sentence(number: usize, state: &State, edges: &[Edge<Action>]) -> String {
     let mut sentence = format!("状態 {number}: {}、{}。", standing(A, state), standing(B, state));
     if state.is_double() {

@@ -11,9 +11,17 @@ use crate::model::{Design, Properties, Property, Shop};
 use crate::picture;
 
 /// 表の行。(対策, 記録での名前, 見出し)
-const ROWS: [(Design, &str, &str); 7] = [
+type Row = (Design, &'static str, &'static str);
+/// 表の列。(性質, 1 回の保持で書く回数, 見出し)
+type Column = (Property, u8, &'static str);
+
+/// 反例を本文の図にもするセルの、行と列。
+const LEASE_ONLY: Row = (Design::Unfenced, "unfenced", "リース");
+const SHUT_OUT: Column = (Property::NeverGoBack, 2, "書き込み後の締め出し");
+
+const ROWS: [Row; 7] = [
     (Design::Plain, "plain", "期限なしのロック"),
-    (Design::Unfenced, "unfenced", "リース"),
+    LEASE_ONLY,
     (Design::Watching, "watching", "期限の確認"),
     (Design::Fenced, "fenced", "フェンシング"),
     (Design::Registering, "registering", "フェンシング + 登録"),
@@ -21,10 +29,9 @@ const ROWS: [(Design, &str, &str); 7] = [
     (Design::CompareAndSet, "compare-and-set", "compare-and-set"),
 ];
 
-/// 表の列。(性質, 1 回の保持で書く回数, 見出し)
-const COLUMNS: [(Property, u8, &str); 4] = [
+const COLUMNS: [Column; 4] = [
     (Property::OneBeliever, 2, "二重取得なし"),
-    (Property::NeverGoBack, 2, "書き込み後の締め出し"),
+    SHUT_OUT,
     (Property::NoLostUpdate, 1, "更新の消失なし(1 回書く)"),
     (Property::NoLostUpdate, 2, "更新の消失なし(2 回書く)"),
 ];
@@ -56,7 +63,7 @@ pub fn searches() -> Searches {
 pub fn chapter() -> Chapter {
     let provenance = Provenance::Search;
     let overtaken = TimelineSource::new("overtaken", provenance, || {
-        let run = counterexample(ROWS[1], COLUMNS[1])?;
+        let run = counterexample(LEASE_ONLY, SHUT_OUT)?;
         let run = run.ok_or_else(|| ChapterError::NotFound("締め出しの反例".to_owned()))?;
         let title = "A の書き込みを、A 自身の次の書き込みが追い越す".to_owned();
         Ok(Timeline { title, ..run })
@@ -70,12 +77,14 @@ pub fn chapter() -> Chapter {
     chapter.with_run_table("claims", provenance, claims)
 }
 
+/// 対策ごとに、どの性質を守るかの表。
 fn claims() -> Result<RunTable, ChapterError> {
     let mut header = vec!["対策".to_owned()];
     header.extend(COLUMNS.map(|(_, _, heading)| heading.to_owned()));
     let mut rows = Vec::new();
     for row in ROWS {
-        let mut cells = vec![RunCell::text(row.2)];
+        let (_, _, label) = row;
+        let mut cells = vec![RunCell::text(label)];
         for column in COLUMNS {
             cells.push(counterexample(row, column)?.map_or_else(holds, broken));
         }
@@ -96,8 +105,8 @@ fn broken(run: Timeline) -> RunCell {
 
 /// 記録にある最短の反例の図。性質が守られていれば `None`。
 fn counterexample(
-    (design, key, label): (Design, &str, &str),
-    (property, writes, heading): (Property, u8, &str),
+    (design, key, label): Row,
+    (property, writes, heading): Column,
 ) -> Result<Option<Timeline>, ChapterError> {
     let (name, shop) = named(design, key, writes);
     let records = golden::search_records!()?;

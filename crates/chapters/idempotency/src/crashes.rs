@@ -61,6 +61,7 @@ fn cell(name: &str, way: Way, endings: &BTreeSet<Shop>, count: fn(&Shop) -> u8) 
     } else {
         return RunCell::text(Status::Safe.cell("必ず 1 回"));
     };
+    // 1 回落ちるだけでは起きない結末には、図をつけない。
     match run {
         Some(run) => RunCell::run(true, words, run),
         None => RunCell::text(Status::Harmful.cell(words)),
@@ -69,6 +70,7 @@ fn cell(name: &str, way: Way, endings: &BTreeSet<Shop>, count: fn(&Shop) -> u8) 
 
 /// 1 回落ちるだけで `is_bad` な状態に終わる最初の例の図。
 fn first_crash(name: &str, way: Way, is_bad: impl Fn(&Shop) -> bool) -> Option<Timeline> {
+    // n 番目の要素は、n 手を終えて落ちた場合である。
     let limit = after_a_crash(way).iter().position(is_bad)?;
     let (step, _) = way.live(Shop::default(), limit).steps.pop()?;
     let last = match step {

@@ -22,10 +22,12 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
     let mut pen = Pen::new(title, lanes);
     let mut shop = Shop::default();
     show(&mut pen, shop, 0);
+    // 最後のワーカーには、上限のない手数を与える。
     for (nth, &limit) in (0..).zip(limits.iter().chain(&[usize::MAX])) {
         // 狭い画面に収まるように、2 つのワーカーを交互に使う。
         let by = if nth % 2 == 0 { "A" } else { "B" };
         let now = nth * TAKEOVER;
+        // 3 人目からは、前に落ちたワーカーのレーンを使う。
         if nth >= 2 {
             pen.mark(by, "再起動", &format!("{by} が再起動した。"));
             pen.look(by, State::default());
@@ -42,6 +44,7 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
             pen.look(by, State::default().stopped(Some(Stop::Dead)));
             // 次のワーカーが最後まで動いても出荷されないなら、注文はここで消えている。
             if way.live(shop, usize::MAX).left.served == 0 {
+                // 失われるのは、初めの状態(手 0)でキューにあった注文である。
                 pen.effect(Effect::harm(QUEUE, "注文の消失").erasing(0));
             }
             pen.end(now);
@@ -67,24 +70,26 @@ fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
     pen.mark(by, action, &format!("{by} が{words}。"));
     pen.arrow([by, to], !is_ignored, if is_ignored { "重複" } else { "受理" });
     if after.taken > before.taken {
-        let (stock, _) = books(after);
+        let (stock, _) = stock_and_shipped(after);
         pen.say(&format!("残りは {stock}。"));
     }
     if is_ignored {
         pen.say("済んだ注文なので、何も変わらない。");
         pen.effect(Effect::protection(to, "重複を防止"));
     } else if after.taken > before.taken.max(1) || after.served > before.served.max(1) {
+        // この手で回数が増えて、2 回以上になった。
         pen.effect(Effect::harm(to, &format!("二重の{action}")));
     }
 }
 
 /// 在庫と、出荷した個数。
-fn books(shop: Shop) -> (u64, u64) {
+fn stock_and_shipped(shop: Shop) -> (u64, u64) {
     (INITIAL_STOCK - QUANTITY * u64::from(shop.taken), QUANTITY * u64::from(shop.served))
 }
 
+/// 結末の文。図の結末には、句点をつけない。
 fn outcome(shop: Shop) -> String {
-    let (stock, shipped) = books(shop);
+    let (stock, shipped) = stock_and_shipped(shop);
     let right = INITIAL_STOCK - QUANTITY;
     let harm = match (shop.taken, shop.served) {
         (1, 1) => return format!("在庫は {stock} で、出荷も注文と合っている"),
@@ -97,7 +102,7 @@ fn outcome(shop: Shop) -> String {
 
 /// 各レーンの値を書いて、手を終える。
 fn show(pen: &mut Pen, shop: Shop, now: u64) {
-    let (stock, shipped) = books(shop);
+    let (stock, shipped) = stock_and_shipped(shop);
     let rows =
         if shop.inbox { format!(" in:1 out:{}", u8::from(shop.outbox)) } else { String::new() };
     pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { "41" }));

@@ -25,6 +25,7 @@ struct Attempt {
 #[derive(Clone, Copy)]
 struct Key(fn(&Attempt) -> u64);
 
+/// 表の行。2 つの値からなるキーは、100 未満の値を下 2 桁に置いて、1 つの数にする。
 const KEYS: [(&str, Key); 5] = [
     // 乱数の代わりに、二度と同じにならない数を使う。
     ("送るたびに作る乱数", Key(|it| it.token * 100 + it.nth)),
@@ -37,6 +38,7 @@ const KEYS: [(&str, Key); 5] = [
 impl Subject for Key {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
         let printed = PROGRAM.instance(first)?;
+        // 包むのはワーカーだけで、ロックとストアはそのまま動かす。
         let Input::Start { name, order: Order { id: order, quantity, .. } } = *first else {
             return Ok(printed);
         };
@@ -61,7 +63,8 @@ impl Instance for Rekeyed {
             Call::Ask(Request::Apply { token, .. }) => self.attempt.token = *token,
             Call::Ship { key, .. } => {
                 self.attempt.nth += 1;
-                *key = Some(self.key.0(&self.attempt));
+                let Key(make) = self.key;
+                *key = Some(make(&self.attempt));
             }
             _ => {}
         }
@@ -75,11 +78,13 @@ type Script = fn(&mut Run);
 const CASES: [(&str, Script); 3] =
     [("A がリトライする", retry), ("B が引き継ぐ", take_over), ("同じ個数の別の注文", order_again)];
 
+/// 出荷の応答が失われ、A が依頼し直す。
 fn retry(run: &mut Run) {
     run.play(Move::Call(A, Delivery::ReplyLost));
     run.until_after(A, Verb::Ship);
 }
 
+/// A が出荷の直後に落ち、B が同じ注文をやり直す。
 fn take_over(run: &mut Run) {
     run.until_after(A, Verb::Ship);
     run.play(Move::Crash(A, None));
@@ -87,6 +92,7 @@ fn take_over(run: &mut Run) {
     run.until_after(B, Verb::Ship);
 }
 
+/// A が終えたあとで、B が同じ個数の別の注文を処理する。
 fn order_again(run: &mut Run) {
     run.settle();
     run.start_with(B, Order { id: 42, ..Setup::STORY.order(A) });
@@ -105,6 +111,7 @@ pub(crate) fn table() -> RunTable {
     RunTable { header: header.map(str::to_owned).collect(), rows: KEYS.map(row).to_vec() }
 }
 
+/// `key` で `script` を実行し、出荷した個数を注文と比べる。
 fn cell(title: &str, key: Key, script: Script) -> RunCell {
     let mut run = Run::new(&key, Setup::STORY, &[]);
     run.start(A);

@@ -35,6 +35,8 @@ struct Request {
 }
 
 const FIRST: Request = Request { token: 1, sequence: 1, order: 41 };
+/// [`FIRST`] を送る手の番号。0 番は、初めの状態である。
+const FIRST_SENT: usize = 1;
 
 /// 障害ごとの、2 つ目に送るリクエスト。別の注文なら [`FIRST`] が遅れ、同じ注文ならその応答が失われる。
 const FAULTS: [(&str, Request); 4] = [
@@ -44,6 +46,7 @@ const FAULTS: [(&str, Request); 4] = [
     ("引き継ぎ後のやり直し", Request { token: 2, ..FIRST }),
 ];
 
+/// リクエストの宛先。受理した注文を、届いた順に持つ。
 #[derive(Default)]
 struct Log {
     compares: &'static [Compared],
@@ -56,6 +59,7 @@ struct Log {
 
 impl Log {
     fn accepts(&self, Request { token, sequence, order }: Request) -> bool {
+        // 持ち主が替われば、シーケンス番号は 1 から数え直す。
         let next = if token > self.token { 1 } else { self.sequence + 1 };
         self.compares.iter().all(|compared| match compared {
             Token => token >= self.token,
@@ -109,17 +113,19 @@ impl Request {
 fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline {
     let mut pen = Pen::new(title, vec![A.lane(), B.lane(), Lane::new(LOG, Kind::Store)]);
     let mut log = Log { compares, ..Log::default() };
-    let is_late = second.order != FIRST.order;
+    let is_first_delayed = second.order != FIRST.order;
     pen.look(LOG, State::idle("(空)"));
     pen.end(0);
+
     FIRST.send(&mut pen);
-    if !is_late {
-        log.receive(&mut pen, FIRST, 1);
+    if !is_first_delayed {
+        log.receive(&mut pen, FIRST, FIRST_SENT);
         pen.end(0);
         pen.mark("A", "応答の消失", "応答は、途中で失われた。");
     }
     pen.end(0);
-    // 同じ持ち主はタイムアウトのあとで、次の持ち主は失効のあとで送る。
+
+    // 同じ持ち主はタイムアウト(3 秒)のあとで、次の持ち主は失効(10 秒)のあとで送る。
     let is_taken_over = second.token != FIRST.token;
     let now = if is_taken_over { 10 } else { 3 };
     if is_taken_over {
@@ -130,14 +136,15 @@ fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline 
     let sent = pen.number();
     log.receive(&mut pen, second, sent);
     pen.end(now);
-    if is_late {
-        log.receive(&mut pen, FIRST, 1);
+    if is_first_delayed {
+        log.receive(&mut pen, FIRST, FIRST_SENT);
         pen.end(now + 1);
     }
     let outcome = format!("ログには、注文が {} の順に残った", log.to_text());
     Timeline { unit: "秒".to_owned(), outcome, ..pen.finish() }
 }
 
+/// 比べるものと障害の組ごとの、結果の表。
 pub(crate) fn table() -> RunTable {
     let header = ["宛先が比べるもの"].into_iter().chain(FAULTS.map(|(fault, _)| fault));
     let row = |(name, compares): (&str, _)| {
@@ -147,6 +154,7 @@ pub(crate) fn table() -> RunTable {
     RunTable { header: header.map(str::to_owned).collect(), rows: WAYS.map(row).to_vec() }
 }
 
+/// `run` の最初の害を述べるセル。
 fn cell(run: Timeline) -> RunCell {
     let mut effects = run.steps.iter().flat_map(|step| &step.effects);
     match effects.find(|it| it.impact == Impact::Harm) {

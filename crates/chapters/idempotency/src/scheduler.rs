@@ -115,6 +115,7 @@ impl State {
                 _ => return false,
             },
             Step::Release => {
+                // このロックは名前だけで持ち主を確かめるので、トークンは何でもよい。
                 match self.lock.handle(self.now, Request::Release { name, token: 0 }) {
                     Reply::Ok => self.holder = None,
                     _ => return false,
@@ -147,27 +148,36 @@ impl Run {
     pub fn play(recording: Recording, fault: Fault) -> Run {
         let steps = recording.steps();
         let mut run = Run { state: State::new(), history: Vec::new() };
-        let (Fault::Crash(done) | Fault::Pause(done)) = fault else {
-            run.work(A, steps);
-            run.state.now = LAG;
-            run.work(B, steps);
-            return run;
-        };
-        // 故障は、取得のあと、解放の前に起こす。
-        let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
-        let is_paused = matches!(fault, Fault::Pause(_));
-        run.work(A, first);
-        run.note(if is_paused { Happened::Paused } else { Happened::Crashed });
-        run.state.now = LEASE;
-        run.state.holder = None;
-        run.note(Happened::Expired);
-        run.state.now = POLL;
-        run.work(B, steps);
-        if is_paused {
-            run.note(Happened::Resumed);
-            run.work(A, rest);
+        match fault {
+            Fault::Late => {
+                run.work(A, steps);
+                run.state.now = LAG;
+                run.work(B, steps);
+            }
+            Fault::Crash(done) => {
+                run.hand_over(steps, done, Happened::Crashed);
+            }
+            Fault::Pause(done) => {
+                let rest = run.hand_over(steps, done, Happened::Paused);
+                run.note(Happened::Resumed);
+                run.work(A, rest);
+            }
         }
         run
+    }
+
+    /// `done` 手を終えた A に `stop` が起き、失効のあとで B が実行する。A の残りの手を返す。
+    fn hand_over<'a>(&mut self, steps: &'a [Step], done: usize, stop: Happened) -> &'a [Step] {
+        // 故障は、取得のあと、解放の前に起こす。
+        let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
+        self.work(A, first);
+        self.note(stop);
+        self.state.now = LEASE;
+        self.state.holder = None;
+        self.note(Happened::Expired);
+        self.state.now = POLL;
+        self.work(B, steps);
+        rest
     }
 
     /// 最後の在庫。

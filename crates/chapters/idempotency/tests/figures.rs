@@ -9,6 +9,7 @@ fn every_figure_and_table_is_pinned() -> anyhow::Result<()> {
 /// 表のセルからしか開けない図は、セルの結果と比べる。
 #[test]
 fn harm_is_marked_where_work_is_done_again() -> anyhow::Result<()> {
+    // 図ごとの、害の印がつく手の番号。
     Ok(idempotency::chapter().assert_harm_is_marked(|name, _| match name {
         "redone" => Some(vec![9, 10]),
         "answer_last" => Some(vec![4, 5]),

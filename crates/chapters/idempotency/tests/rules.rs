@@ -38,9 +38,9 @@ fn a_worker_that_only_paused_goes_on_after_the_others() {
 
 #[test]
 fn what_is_committed_together_is_never_apart() {
-    let row = |endings: BTreeSet<(u8, u8)>| endings.iter().all(|(taken, _)| *taken == 1);
-    assert!(row(endings(&[Send, TakeAndAdvance], &[], 3)));
-    assert!(!row(endings(&[Take, Acknowledge], &[], 2)));
+    let is_taken_once = |endings: BTreeSet<(u8, u8)>| endings.iter().all(|(taken, _)| *taken == 1);
+    assert!(is_taken_once(endings(&[Send, TakeAndAdvance], &[], 3)));
+    assert!(!is_taken_once(endings(&[Take, Acknowledge], &[], 2)));
 }
 
 #[test]

@@ -1,3 +1,7 @@
+# Celery のタスクが重複したときに、原因を調べるコマンド。本に載せ、テストでも実行する。
+# TASK はタスクの ID、APP はアプリケーション、LOGS は全ワーカーのログのディレクトリである。
+
+# タスクを受け取った時刻と、再配信に関わる設定を表示する。
 # ANCHOR: holder
 grep -hF "[$TASK] received" "$LOGS"/*.log | sort
 celery -A "$APP" inspect conf | grep -E 'visibility_timeout|acks_late'

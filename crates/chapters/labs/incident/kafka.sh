@@ -1,3 +1,7 @@
+# Kafka の処理が進まないときに、担当を調べるコマンド。本に載せ、テストでも実行する。
+# BROKER は接続先、GROUP はコンシューマーグループの名前である。
+
+# パーティションごとの担当と、未処理の件数を表示する。
 # ANCHOR: holder
 kafka-consumer-groups.sh --bootstrap-server "$BROKER" --describe --group "$GROUP"
 # ANCHOR_END: holder

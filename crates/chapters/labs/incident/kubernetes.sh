@@ -1,23 +1,39 @@
+# 障害のときに、Kubernetes の Lease と CronJob を調べて操作するコマンド。
+# 本と tests/incident は、アンカーごとに取り出して使う。通して実行するものではない。
+# NS は名前空間、LOCK は Lease の名前である。
+
+# API サーバーが動いていて、サービスアカウント ACCOUNT が Lease を更新できるかを確かめる。
 # ANCHOR: probe
 kubectl get --raw /readyz
 kubectl auth can-i update leases --as "system:serviceaccount:$NS:$ACCOUNT" -n "$NS"
 # ANCHOR_END: probe
+
+# 持ち主と、最後に延長した時刻を表示する。
 # ANCHOR: holder
 kubectl get lease "$LOCK" -n "$NS" -o yaml
 # ANCHOR_END: holder
+
+# 延長や引き継ぎのたびに、持ち主を表示する。
 # ANCHOR: watch
 kubectl get lease "$LOCK" -n "$NS" --watch
 # ANCHOR_END: watch
+
+# renewTime が、holder で読んだ値 HOLDER のままなら、持ち主を消す。
+# 再起動した Pod が同じ名前で取得することがあるので、名前では比べない。
 # ANCHOR: release
 kubectl patch lease "$LOCK" -n "$NS" --type=json -p '[
   {"op": "test", "path": "/spec/renewTime", "value": "'"$HOLDER"'"},
   {"op": "replace", "path": "/spec/holderIdentity", "value": ""}]'
 # ANCHOR_END: release
+
+# Job ごとの、開始と終了の時刻を並べる。
 # ANCHOR: runs
 FIELDS=NAME:.metadata.name,FAILED:.status.failed
 FIELDS=$FIELDS,START:.status.startTime,END:.status.completionTime
 kubectl get jobs -n "$NS" --sort-by=.metadata.name -o custom-columns="$FIELDS"
 # ANCHOR_END: runs
+
+# JOB という名前の CronJob の、次の起動を止める。
 # ANCHOR: suspend
 kubectl patch cronjob "$JOB" -n "$NS" -p '{"spec": {"suspend": true}}'
 # ANCHOR_END: suspend

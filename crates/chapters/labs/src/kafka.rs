@@ -6,7 +6,7 @@ use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use golden::ChapterError;
 use serde::{Deserialize, Serialize};
 use sim::Client::{self, A, B};
-use sim::{Clients, Deduction, Ledger, rival_lanes, show_believers};
+use sim::{Deduction, Ledger, rival_lanes, show_believers};
 
 const PARTITION: &str = "担当";
 const STOCK: &str = "在庫";
@@ -100,8 +100,12 @@ impl Lab {
             }
             consumers.stock = observed.stock;
             consumers.show(&mut pen, observed.owner);
-            let next = format!(" 位置{}", observed.next_offset);
-            let next = if self.is_guarded { &next } else { "" };
+            // データベースの位置を使うのは、レシピだけである。
+            let next = if self.is_guarded {
+                format!(" 位置{}", observed.next_offset)
+            } else {
+                String::new()
+            };
             pen.look(STOCK, State::idle(&format!("{} 個{next}", observed.stock)));
             pen.fact("値", &observed.stock.to_string());
             // 図の時刻は、秒に四捨五入する。
@@ -187,6 +191,7 @@ impl Consumers {
         }
     }
 
+    /// A、B、担当のレーンを書く。`owner` は、ブローカーから見た担当である。
     fn show(&self, pen: &mut Pen, owner: Option<Client>) {
         let believes = |client: &Client| self.orders[*client as usize].is_some();
         for client in [A, B] {
@@ -200,7 +205,7 @@ impl Consumers {
             }
             pen.look(&client.to_string(), state);
         }
-        show_believers(pen, [A, B].into_iter().filter(believes).collect::<Clients>());
+        show_believers(pen, [A, B].into_iter().filter(believes).collect());
         let owner = owner.map(|it| it.to_string());
         pen.look(PARTITION, owner.map_or(State::idle("(なし)"), |it| State::solid(&it).by(&it)));
     }

@@ -24,6 +24,7 @@ pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
     }
 }
 
+/// 1 手の印を言い換える。`has_expired` は、この手までにロックが失効したかである。
 fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
     let has_votes = step.arrows.iter().any(|arrow| arrow.verdict == Verdict::Yes);
     let label = match step.action.as_str() {
@@ -41,10 +42,12 @@ fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
             "A のセッションが失効し、キーが削除された。".clone_into(&mut step.words);
             "失効 削除"
         }
+        // 失効のあとで拒否するのは、Consul だけである。
         "取得 拒否" if has_expired => {
             step.words.push_str("ロックは空いているが、lock-delay が過ぎていない。");
             "まだ 拒否"
         }
+        // 一部のノードだけが受理するのは、Redlock である。
         "取得 拒否" if has_votes => {
             step.words.push_str("過半数に届かないので、書いたキーをすぐに解放した。");
             "失敗 解放"

@@ -23,6 +23,7 @@ const USAGE: &str = "\
 /// Ctrl-C で終わったコマンドの、ふつうの終了コード。
 const INTERRUPTED: u8 = 130;
 
+// コマンドの引数。ヘルプは clap に作らせず、`USAGE` を表示する。
 #[derive(Parser)]
 struct Args {
     name: Option<String>,
@@ -44,6 +45,7 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<()> {
+    // ワーカーも同じ実行ファイルである。ワーカーとして起動されたなら、ここから戻らない。
     live::work_if_spawned()?;
     let args = match Args::try_parse() {
         Err(error) if error.kind() == ErrorKind::DisplayHelp => return list(),
@@ -66,12 +68,14 @@ fn run() -> Result<()> {
     say(&format!("解説は book/{}.md にある。", chosen[0].product().name()))
 }
 
+/// clap の英語のエラーを、対処を添えた 1 文にする。
 fn misread(error: &clap::Error) -> anyhow::Error {
     let which = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
     let which = chart::harmless(which.split(' ').next().unwrap_or_default());
     anyhow!("引数 {which} を読めないので、{COMMAND} --help で書き方を見る。")
 }
 
+/// 使い方と、実験の一覧を表示する。
 fn list() -> Result<()> {
     say(&format!("使い方: {COMMAND} 名前\n{USAGE}"))?;
     for product in Product::ALL {
@@ -83,6 +87,7 @@ fn list() -> Result<()> {
     Ok(())
 }
 
+/// 実験か製品の名前 `name` に当たる実験。少なくとも 1 つを返す。
 fn choose(name: &str) -> Result<Vec<&'static Lab>> {
     let wanted = name.to_lowercase();
     let is_chosen = |lab: &&Lab| lab.name == wanted || lab.product().name() == wanted;
@@ -125,6 +130,7 @@ fn progress(lab: &Lab, progress: Progress<'_>) -> String {
     }
 }
 
+/// 1 行を表示する。`println!` と違い、出力の先が閉じていてもパニックしない。
 fn say(line: &str) -> Result<()> {
     writeln!(std::io::stdout(), "{line}").context("出力の先が閉じたので、やめた。")
 }

@@ -1,7 +1,5 @@
 //! 保存した記録から作る、図と表。
 
-use std::time::Duration;
-
 use chart::{Table, Timeline};
 use golden::Provenance::{Input, Recording};
 use golden::{Chapter, ChapterError, TableSource, TimelineSource};
@@ -14,12 +12,15 @@ use crate::lab::{LONG_LEASE, LONGEST_WAIT, Lab, Lock, Product, SHORT_LEASE};
 /// 製品のページの図と表。
 #[must_use]
 pub fn chapter() -> Chapter {
-    let timeline = |lab: &'static Lab| {
-        TimelineSource::new(lab.name, Recording, || Ok(lab.timeline(&lab.recorded()?)))
-    };
-    let consumed = |lab: &'static kafka::Lab| {
-        TimelineSource::new(lab.name, Recording, || Ok(lab.timeline(&lab.recorded()?)))
-    };
+    let mut timelines = Vec::new();
+    for lab in ALL {
+        let draw = move || Ok(lab.timeline(&lab.recorded()?));
+        timelines.push(TimelineSource::new(lab.name, Recording, draw));
+    }
+    for lab in kafka::ALL {
+        let draw = move || Ok(lab.timeline(&lab.recorded()?));
+        timelines.push(TimelineSource::new(lab.name, Recording, draw));
+    }
     let table = |it: Product| TableSource::new(&it.name(), Recording, move || outcomes(it));
     let mut tables = vec![
         TableSource::new("settings", Input, || Ok(settings())),
@@ -27,7 +28,6 @@ pub fn chapter() -> Chapter {
     ];
     tables.extend(Product::ALL.map(table));
     tables.extend(crate::sessions::tables());
-    let timelines = ALL.iter().map(timeline).chain(kafka::ALL.iter().map(consumed)).collect();
     Chapter { name: "labs", timelines, tables, ..Chapter::default() }
 }
 
@@ -46,15 +46,17 @@ impl Lab {
     }
 }
 
+/// 実験に使う時間の表。
 fn settings() -> Table {
     let rows = [
         ("リース", SHORT_LEASE),
         ("失効させないリース", LONG_LEASE),
         ("B が待つ上限", LONGEST_WAIT),
     ];
-    let row =
-        |(name, length): (&str, Duration)| [name.to_owned(), format!("{} 秒", length.as_secs())];
-    Table::of(["設定", "値"], rows.map(row))
+    Table::of(
+        ["設定", "値"],
+        rows.map(|(name, it)| [name.to_owned(), format!("{} 秒", it.as_secs())]),
+    )
 }
 
 /// 記録を取ったサーバーのバージョン。
@@ -70,6 +72,7 @@ fn versions() -> Result<Table, ChapterError> {
     {
         all.push(software.clone());
     }
+    // 同じサーバーの実験は続けて並んでいるので、隣どうしの重複だけを除けばよい。
     all.dedup();
     let pairs = all.iter().filter_map(|software| software.split_once(' '));
     let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);

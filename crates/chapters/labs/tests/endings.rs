@@ -31,6 +31,17 @@ struct Run {
     temporary: TempDir,
 }
 
+/// コマンドの終わり方。
+#[derive(Debug)]
+struct Ending {
+    /// シグナルで終わったなら `None`
+    code: Option<i32>,
+    /// 標準エラー出力
+    told: String,
+    /// 標準出力のうち、まだ読んでいなかった部分
+    shown: String,
+}
+
 impl Run {
     fn start(args: &[&str]) -> Result<Run> {
         Run::start_with(args, &[])
@@ -38,6 +49,7 @@ impl Run {
 
     fn start_with(args: &[&str], variables: &[(&str, &str)]) -> Result<Run> {
         let temporary = tempfile::tempdir()?;
+        // root で動かすと PostgreSQL は別のユーザーで起動するので、誰でも入れるようにする。
         fs::set_permissions(temporary.path(), Permissions::from_mode(0o755))?;
         let mut command = Command::new(env!("CARGO_BIN_EXE_labs"));
         command.args(args).env("TMPDIR", temporary.path()).process_group(0);
@@ -50,9 +62,14 @@ impl Run {
     /// A を止めたところまで進める。
     fn paused(args: &[&str]) -> Result<Run> {
         let mut run = Run::start(args)?;
-        let is_paused = run.lines.any(|line| line.is_ok_and(|line| line.contains("A が止まった")));
+        let is_paused = run.read_until("A が止まった");
         ensure!(is_paused, "A が止まる前に終わった: {:?}", run.end()?);
         Ok(run)
+    }
+
+    /// `words` を含む行まで、標準出力を読み進める。現れないまま終われば `false`。
+    fn read_until(&mut self, words: &str) -> bool {
+        self.lines.any(|line| line.is_ok_and(|line| line.contains(words)))
     }
 
     /// 一時ディレクトリの中で動く、`name` という名前のプロセス。
@@ -63,26 +80,27 @@ impl Run {
         Ok(named)
     }
 
-    /// 終わるのを待ち、何も残っていないことを確かめる。終了コードと、知らせと、残りの出力を返す。
-    fn end(self) -> Result<(Option<i32>, String, String)> {
+    /// 終わるのを待ち、何も残っていないことを確かめる。
+    fn end(self) -> Result<Ending> {
         let shown: Vec<String> = self.lines.collect::<Result<_, _>>()?;
         let output = self.child.wait_with_output()?;
+        let code = output.status.code();
         let folder = self.temporary.path();
         let begun = Instant::now();
-        let is_empty = || Ok::<_, std::io::Error>(fs::read_dir(folder)?.next().is_none());
+        let is_empty = || anyhow::Ok(fs::read_dir(folder)?.next().is_none());
         // 殺されたのでなければ、ディレクトリは、終わる前に消してある。
-        ensure!(output.status.code().is_none() || is_empty()?, "ディレクトリが残っている");
-        let is_clean = || anyhow::Ok(processes_in(folder)?.is_empty() && is_empty()?);
-        while !is_clean()? {
+        ensure!(code.is_none() || is_empty()?, "ディレクトリが残っている");
+        // 殺された場合は、後片づけのシェルがあとから消すので、それを待つ。
+        while !processes_in(folder)?.is_empty() || !is_empty()? {
             ensure!(begun.elapsed().as_secs() < 30, "残っている: {:?}", processes_in(folder)?);
             std::thread::sleep(Duration::from_millis(20));
         }
-        Ok((output.status.code(), String::from_utf8(output.stderr)?, shown.join("\n")))
+        Ok(Ending { code, told: String::from_utf8(output.stderr)?, shown: shown.join("\n") })
     }
 
     /// `code` で終わり、`words` を含む 1 つの文だけを知らせること。
     fn fails(self, code: i32, words: &str) -> Result<()> {
-        let (ended, told, _) = self.end()?;
+        let Ending { code: ended, told, .. } = self.end()?;
         ensure!(ended == Some(code) && told.contains(words), "{ended:?}: {told}");
         ensure!(told.matches('。').count() == 1 && told.ends_with("。\n"), "1 文でない: {told}");
         Ok(())
@@ -91,15 +109,16 @@ impl Run {
 
 /// `folder` の中を作業ディレクトリにしているプロセスと、その名前。
 fn processes_in(folder: &Path) -> Result<Vec<(Pid, String)>> {
-    let one = |entry: fs::DirEntry| {
+    let process_of = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
         let name = fs::read_to_string(entry.path().join("comm")).ok()?.trim_end().to_owned();
         let directory = fs::read_link(entry.path().join("cwd")).ok()?;
         if directory.starts_with(folder) { Some((pid, name)) } else { None }
     };
-    Ok(fs::read_dir("/proc")?.flatten().filter_map(one).collect())
+    Ok(fs::read_dir("/proc")?.flatten().filter_map(process_of).collect())
 }
 
+/// `pids` のプロセスが作った System V の共有メモリが、残っていないこと。
 fn left_no_shared_memory(pids: &[Pid]) -> Result<()> {
     // 5 つ目のフィールドは、その共有メモリを作ったプロセスである。
     let shared = fs::read_to_string("/proc/sysvipc/shm")?;
@@ -114,14 +133,15 @@ fn impostor(script: &str) -> Result<TempDir> {
     let text = format!("#!/bin/sh\ntest \"$1\" = --version && echo v=7.0 && exit\n{script}\n");
     // 自分で開いて書くと、同時に起きたほかのテストの子が、書きかけとして抱えてしまう。
     let write = r#"printf %s "$1" > redis-server && chmod +x redis-server"#;
-    let mut command = Command::new("sh");
-    ensure!(command.args(["-c", write, "sh", &text]).current_dir(&folder).status()?.success());
+    let status =
+        Command::new("sh").args(["-c", write, "sh", &text]).current_dir(&folder).status()?;
+    ensure!(status.success());
     Ok(folder)
 }
 
 #[test]
 fn a_product_runs_all_its_labs_and_leaves_nothing() -> Result<()> {
-    let (code, told, shown) = Run::start(&["Redis"])?.end()?;
+    let Ending { code, told, shown } = Run::start(&["Redis"])?.end()?;
     assert_eq!((code, told.as_str()), (Some(0), ""));
     let matched = shown.matches("本の記録と同じである。").count();
     assert_eq!(matched, labs::Product::Redis.labs().count());
@@ -136,11 +156,11 @@ fn a_product_runs_all_its_labs_and_leaves_nothing() -> Result<()> {
 #[test]
 fn a_long_wait_is_announced_before_it_begins() -> Result<()> {
     let mut run = Run::paused(&["postgres_advisory"])?;
-    let announcement = "ロックが空くのを待っている(最長 20 秒)";
-    assert!(run.lines.any(|line| line.is_ok_and(|line| line.contains(announcement))));
+    let is_announced = run.read_until("ロックが空くのを待っている(最長 20 秒)");
+    assert!(is_announced);
     kill_process_group(Pid::from_child(&run.child), Signal::INT)?;
-    let (code, _, rest) = run.end()?;
-    assert_eq!((code, rest.as_str()), (Some(130), ""), "待ち終えてから知らせている");
+    let Ending { code, shown, .. } = run.end()?;
+    assert_eq!((code, shown.as_str()), (Some(130), ""), "待ち終えてから知らせている");
     Ok(())
 }
 
@@ -160,7 +180,8 @@ fn even_sigkill_leaves_nothing() -> Result<()> {
         let mut run = Run::paused(&[lab])?;
         let pids = run.processes(name)?;
         run.child.kill()?;
-        assert_eq!(run.end()?.0, None);
+        let ending = run.end()?;
+        assert_eq!(ending.code, None);
         left_no_shared_memory(&pids)?;
     }
     Ok(())
@@ -225,6 +246,7 @@ fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
 fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
     let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
     let port = (15_000..20_000).find(is_free).context("空いているポートがない")?;
+    // ファイル go ができるまでサーバーの起動を遅らせ、その間にポートを奪う。
     let folder =
         impostor("until test -e ../go; do sleep 0.1; done; rm ../go; exec redis-server \"$@\"")?;
     let from = folder.path().to_string_lossy();
@@ -233,6 +255,7 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
         std::thread::sleep(Duration::from_millis(10));
     }
     let taken = TcpListener::bind(("127.0.0.1", port))?;
+    // 実験が誤って接続しにくるなら、そのための時間を与える。
     std::thread::sleep(Duration::from_millis(300));
     fs::write(run.temporary.path().join("go"), "")?;
     run.fails(1, "先に取られた")?;
@@ -245,7 +268,11 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
 fn a_server_that_does_not_come_up_is_quoted() -> Result<()> {
     let folder = impostor("echo first; echo 'FATAL bad config' >&2; echo bye; exit 1")?;
     let from = folder.path().to_string_lossy();
-    Run::start(&["redis", "--from", &from])?.fails(1, "出力「FATAL bad config」")?;
+    Run::start(&["redis", "--from", &from])?.fails(1, "出力「FATAL bad config」")
+}
+
+#[test]
+fn a_server_that_hangs_while_starting_is_given_up() -> Result<()> {
     let folder = impostor("sleep 600")?;
     let from = folder.path().to_string_lossy();
     Run::start(&["redis", "--from", &from, "--patience", "2"])?.fails(1, "の起動を 2 秒待って")
@@ -255,9 +282,13 @@ fn a_server_that_does_not_come_up_is_quoted() -> Result<()> {
 fn bad_arguments_get_a_remedy() -> Result<()> {
     Run::start(&["chubby"])?.fails(1, "chubby という実験はないので、redis、postgresql")?;
     Run::start(&["etcd", "--port", "0"])?.fails(1, "引数 --port を読めない")?;
-    Run::start(&["etcd", "redis"])?.fails(1, "--help")?;
+    Run::start(&["etcd", "redis"])?.fails(1, "--help")
+}
+
+#[test]
+fn the_help_lists_every_lab() -> Result<()> {
     for args in [&[][..], &["--help"]] {
-        let (code, _, shown) = Run::start(args)?.end()?;
+        let Ending { code, shown, .. } = Run::start(args)?.end()?;
         assert_eq!(code, Some(0));
         assert!(labs::ALL.iter().all(|lab| shown.contains(lab.name)), "{shown}");
     }
@@ -266,10 +297,11 @@ fn bad_arguments_get_a_remedy() -> Result<()> {
 
 #[test]
 fn a_folder_that_cannot_be_made_gets_a_remedy() -> Result<()> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_labs"));
-    let output = command.arg("redis").env("TMPDIR", "/nonexistent").output()?;
-    assert_eq!(output.status.code(), Some(1));
-    assert!(String::from_utf8(output.stderr)?.contains("TMPDIR を"));
+    Run::start_with(&["redis"], &[("TMPDIR", "/nonexistent")])?.fails(1, "TMPDIR を")
+}
+
+#[test]
+fn a_folder_with_a_comma_in_its_name_gets_a_remedy() -> Result<()> {
     let odd = tempfile::Builder::new().prefix("a,b").tempdir()?;
     Run::start_with(&["postgresql"], &[("TMPDIR", &odd.path().to_string_lossy())])?
         .fails(1, "TMPDIR を")?;

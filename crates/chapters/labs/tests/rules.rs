@@ -4,6 +4,9 @@ use anyhow::{Context as _, Result};
 use history::{Event, Fault, LockState, Operation, Outcome};
 use labs::{ALL, Guard, Lab, Lock, Product, Scenario, Store};
 
+/// Consul の lock-delay の既定値。単位はミリ秒。
+const LOCK_DELAY: u64 = 15_000;
+
 /// 配られたトークン。配られた順。
 fn tokens(operations: &[Operation]) -> Vec<i64> {
     let token = |operation: &Operation| match operation.event {
@@ -97,11 +100,17 @@ fn a_lab_that_waits_for_no_expiry_ends_within_its_lease() -> Result<()> {
 fn consul_waits_for_twice_the_ttl_and_then_for_the_lock_delay() -> Result<()> {
     let is_stopped = |lab: &Lab| lab.product() == Product::Consul && lab.scenario != Scenario::Slow;
     for (lab, operations) in chosen(is_stopped)? {
+        // 読み飛ばすのは、サーバーの起動と、A の取得から失効までの 3 つの操作である。
         let [_, acquired, _, _, _, expired, refused, taken, ..] = &operations[..] else {
             anyhow::bail!("{} の記録が短い", lab.name)
         };
         let expiry = acquired.called + 2 * lease(lab);
-        assert!(expired.completed >= expiry && taken.completed >= expiry + 15_000, "{}", lab.name);
+        assert!(
+            expired.completed >= expiry && taken.completed >= expiry + LOCK_DELAY,
+            "{}",
+            lab.name
+        );
+        // lock-delay の間は、キーが空いていても取得できない。
         assert!(matches!(refused.event, Event::Busy(..)), "{}", lab.name);
         assert_eq!(refused.observed.lock_states, [LockState::Free], "{}", lab.name);
     }
@@ -129,8 +138,9 @@ fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> 
             }
             _ => None,
         });
-        let b = if lab.lock == Lock::PooledSession { (0, true) } else { (1, false) };
-        assert_eq!(Vec::from_iter(attempts.take(2)), [(0, true), b], "{}", lab.name);
+        // セッションのロックでは、B の文も A と同じ接続 0 で実行されるので、取得できてしまう。
+        let by_b = if lab.lock == Lock::PooledSession { (0, true) } else { (1, false) };
+        assert_eq!(Vec::from_iter(attempts.take(2)), [(0, true), by_b], "{}", lab.name);
     }
     Ok(())
 }

@@ -45,6 +45,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
     let Timing { lease_duration, renew_deadline, retry_period } = timing;
     let gives_up = timing.give_up_after();
     let stops = gives_up + drain;
+    // 帯の下の括弧は、マージンがあればその区間を、なければ 2 つのワーカーが重なる区間を示す。
     let (name, colour, [from, to], verdict) = match timing.margin() {
         Some(margin) => ("既定値", "", [gives_up, lease_duration], format!("マージン {margin} 秒")),
         None => {
@@ -54,17 +55,17 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
     };
     // 最初の帯は狭くて文字が入らないので、中央から線を引いて名前を添える。
     let first = x(retry_period).midpoint(LEFT);
-    let from = x(from);
-    let to = x(to);
+    let left = x(from);
+    let right = x(to);
     let shapes = format!(
         "<g class=\"dg-a\">\
          <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">リーダーの A({name})</text>\n\
          {}<path class=\"dg-line\" d=\"M{first} 37V57\"/>\
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
-         <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{from} 49v7H{to}v-7\"/>\
+         <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{left} 49v7H{right}v-7\"/>\
          <text class=\"dg-end\" x=\"{}\" y=\"73\">{verdict}</text></g>",
         bars(timing, stops),
-        to - 5
+        right - 5
     );
     let sentence = format!(
         "RenewDeadline が {renew_deadline} 秒の A は {gives_up} 秒後に降り、ワーカーは {stops} 秒後に止まる。\
@@ -89,6 +90,7 @@ fn bars(timing: Timing, stops: Time) -> String {
     bars.concat()
 }
 
+/// 1 秒ごとの目盛りと、3 秒ごとの数字。
 fn axis() -> String {
     let ticks: Vec<String> = (0..=END).map(|time| format!("M{} 46v-6", x(time))).collect();
     let number = |time| format!(r#"<text x="{}" y="34">{time}</text>"#, x(time));

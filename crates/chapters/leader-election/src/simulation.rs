@@ -160,6 +160,7 @@ impl Simulation {
 
     /// 1 秒進める。
     fn tick(&mut self) {
+        // B は、この時刻の A の操作がすべて済んでから Lease を読む。
         self.campaign();
         if self.workers.is_many() && !self.is_paused {
             self.overlap += 1;
@@ -209,6 +210,7 @@ impl Simulation {
         let is_accepted = match self.now - since {
             READ_AFTER => self.stock.read(&mut self.pen, who, hold),
             WRITE_AFTER.. => {
+                // 書くのは、取得ごとに 1 回だけである。
                 self.holds[who as usize] = None;
                 self.stock.write(&mut self.pen, who, hold)
             }
@@ -223,32 +225,41 @@ impl Simulation {
     /// A の選出のスレッド。延長するか、降りるか、解放する。
     fn lead(&mut self) {
         let Scenario { timing, drain, incident, onset, .. } = self.scenario;
-        self.stop_worker();
+        self.stop_worker_if_due();
         let Some(renewed_at) = self.renewed_at else { return };
         let has_begun = self.now >= onset;
-        let may_renew = match incident {
-            // 再開した client-go は RenewDeadline を数え直すので、実行の終わりまでには降りない。
-            Incident::Pause { .. } if has_begun => return,
-            Incident::Shutdown { waits } if has_begun && !(waits && self.workers.has(A)) => {
-                self.lease.update(self.lease.resource_version, None);
-                self.renewed_at = None;
-                return self.tell("解放", "A が Lease を解放した。");
+        // 再開した client-go は RenewDeadline を数え直すので、実行の終わりまでには降りない。
+        if has_begun && self.scenario.pauses() {
+            return;
+        }
+        if has_begun && let Incident::Shutdown { waits } = incident {
+            let is_draining = waits && self.workers.has(A);
+            if !is_draining {
+                return self.release();
             }
-            _ => !(incident == Incident::Cut && has_begun),
-        };
+        }
+        let is_cut = has_begun && incident == Incident::Cut;
         if self.now - renewed_at >= timing.give_up_after() {
             self.renewed_at = None;
             self.stops_at = Some(self.now.saturating_add(drain));
             self.tell("降りる", "A が延長をあきらめ、ワーカーに停止を指示した。");
-            self.stop_worker();
-        } else if may_renew && self.now - renewed_at >= timing.retry_period {
+            // 終了処理が 0 秒なら、この時刻のうちに止まる。
+            self.stop_worker_if_due();
+        } else if !is_cut && self.now - renewed_at >= timing.retry_period {
             self.lease.update(self.lease.resource_version, Some(A));
             self.renewed_at = Some(self.now);
             self.tell("延長", "A が延長した。");
         }
     }
 
-    fn stop_worker(&mut self) {
+    fn release(&mut self) {
+        self.lease.update(self.lease.resource_version, None);
+        self.renewed_at = None;
+        self.tell("解放", "A が Lease を解放した。");
+    }
+
+    /// 終了処理の終わる時刻になっていれば、A のワーカーを止める。
+    fn stop_worker_if_due(&mut self) {
         if self.stops_at == Some(self.now) {
             self.workers.remove(A);
             self.tell("終了", "A のワーカーが、終了処理を終えて止まった。");
@@ -265,6 +276,7 @@ impl Simulation {
         }
     }
 
+    /// Lease のバージョンが `seen` のままなら、`who` が取得してワーカーを起動する。
     fn take(&mut self, who: Client, seen: u64) {
         if !self.lease.update(seen, Some(who)) {
             return;
@@ -297,6 +309,7 @@ impl Simulation {
         self.end_step();
     }
 
+    /// いまの状態を各レーンに描き、手を終える。Lease の持ち主でないワーカーの帯は、白抜きにする。
     fn end_step(&mut self) {
         show_believers(&mut self.pen, self.workers);
         for who in [A, B] {

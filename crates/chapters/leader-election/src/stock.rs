@@ -123,7 +123,7 @@ impl Stock {
         }
     }
 
-    /// 行の判定を矢印にし、害か保護の印を置く。
+    /// 行の応答を矢印にし、害か保護の印を置く。拒否されていたら `false` を返す。
     fn deliver(&mut self, pen: &mut Pen, hold: Hold, asked: Asked, reply: Reply) -> bool {
         let who = asked.client();
         let Hold { token, grant } = hold;
@@ -139,6 +139,7 @@ impl Stock {
         self.events.push(ObservedEvent { event, grant, base: Some(base), ..Default::default() });
         let is_accepted = !matches!(reply, Reply::Stale { .. });
         pen.arrow([&who.to_string(), LANE], is_accepted, &label);
+        // 同時に当てはまるときは、重いほうの印だけを置く。
         let (ending, effect) = if self.breaks(Property::NoLostUpdate) {
             (Ending::LostUpdate, Effect::harm(LANE, "更新の消失").erasing(self.written_at))
         } else if self.breaks(Property::NewestServed) {

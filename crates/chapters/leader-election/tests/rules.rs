@@ -14,8 +14,10 @@ fn never_overlaps(scenario: Scenario) -> bool {
 #[test]
 fn only_the_first_write_on_a_version_wins_and_only_a_new_holder_is_counted() {
     let mut lease = Lease::default();
-    assert!(lease.update(0, Some(A)) && !lease.update(0, Some(B)));
-    assert!(lease.update(1, Some(A)) && lease.update(2, None));
+    assert!(lease.update(0, Some(A)));
+    assert!(!lease.update(0, Some(B)));
+    assert!(lease.update(1, Some(A)));
+    assert!(lease.update(2, None));
     assert_eq!(lease, Lease { holder_identity: None, resource_version: 3, lease_transitions: 1 });
 }
 
@@ -42,6 +44,7 @@ fn an_offset_does_no_harm_and_a_rate_needs_a_lease_longer_by_that_rate() {
         never_overlaps(Scenario { timing, clock: Clock::with_rate((3, 2)), ..CUT })
     };
     let needed = (CUT.timing.give_up_after() + CUT.drain) * 3 / 2;
+    // 1.5 倍速の時計は 1 秒に 2 進むことがあるので、足りないほうは 2 秒縮めて試す。
     assert!(with(needed) && !with(needed - 2));
 }
 

@@ -101,6 +101,7 @@ impl State {
         self.sent.iter().flatten().count() as u64
     }
 
+    /// `writer` の書き込みを `node` に届ける。まだ送っていなければ `false` を返す。
     fn land(&mut self, writer: Writer, node: usize, events: &mut Vec<Event>) -> bool {
         let Some(sent) = &mut self.sent[writer as usize] else { return false };
         let accepted = self.replicas[node].write(sent.write);
@@ -115,6 +116,7 @@ impl State {
         true
     }
 
+    /// `asked` のレプリカから読む。`asked` が空なら `false` を返す。
     fn read(&mut self, asked: Nodes, events: &mut Vec<Event>) -> bool {
         let answers: Vec<_> = asked.iter().map(|node| self.replicas[node].stored).collect();
         let Some(chosen) = newest(&answers) else { return false };
@@ -192,7 +194,10 @@ impl Model for Cluster {
                 let waiting = Nodes::first(REPLICAS);
                 let missing = self.writes;
                 state.sent[writer as usize] = Some(Sent { write, waiting, missing });
-                reached.iter().all(|node| state.land(writer, node, events))
+                for node in reached.iter() {
+                    state.land(writer, node, events);
+                }
+                true
             }
             Action::Land(writer, node) => state.land(writer, node, events),
             Action::Read(asked) => state.read(asked, events),

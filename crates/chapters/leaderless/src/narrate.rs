@@ -44,10 +44,10 @@ impl Narrate for Cluster {
         let run = self.replay(actions)?;
         let mut timeline = Timeline::new(title, "", lanes(actions));
         for node in 0..REPLICAS {
-            hold(&mut timeline.steps[0], node, &self.start());
+            show_replica(&mut timeline.steps[0], node, &self.start());
         }
         for (number, transition) in (1..).zip(&run) {
-            timeline.steps.push(step(number, transition, actions));
+            timeline.steps.push(draw_step(number, transition, actions));
         }
         Ok(findings(&run).mark(timeline, "どの保証も破れなかった"))
     }
@@ -57,6 +57,7 @@ fn names(nodes: Nodes, separator: &str) -> String {
     nodes.iter().map(|node| NODES[node]).collect::<Vec<_>>().join(separator)
 }
 
+/// 手のリクエストを送ったクライアントの名前。
 fn actor(action: Action) -> String {
     match action {
         Action::Write(writer, _) | Action::Land(writer, _) => writer.to_string(),
@@ -75,35 +76,36 @@ fn lanes(actions: &[Action]) -> Vec<Lane> {
     actors.chain(NODES.map(|name| Lane::new(name, Kind::Node))).collect()
 }
 
-/// レプリカの値。書いたクライアントの色で塗る。
-fn hold(told: &mut Step, node: usize, state: &State) {
+/// レプリカの値を描く。書いたクライアントの色で塗る。
+fn show_replica(step: &mut Step, node: usize, state: &State) {
     let stored = state.replicas[node].stored;
     let by = Writer::of(stored.stock).map(|writer| writer.to_string());
-    told.change(NODES[node], chart::State { by, ..chart::State::solid(&stored.to_string()) });
-    told.fact(NODES[node], stored.to_string());
+    step.change(NODES[node], chart::State { by, ..chart::State::solid(&stored.to_string()) });
+    step.fact(NODES[node], stored.to_string());
 }
 
 /// `actions` の `number` 番目の手。
-fn step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> Step {
+fn draw_step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> Step {
     let Transition { action, before, after, events } = transition;
-    let mut told = Step::at(0, &words(transition));
-    told.arrows = arrows(number, events, actions);
+    let mut step = Step::at(0, &words(transition));
+    step.arrows = arrows(number, events, actions);
     if let Some(mark) = mark(*action, events) {
-        told.action.clone_from(&mark.label);
-        told.marks.push(mark);
+        step.action.clone_from(&mark.label);
+        step.marks.push(mark);
     }
     for node in (0..REPLICAS).filter(|node| before.replicas[*node] != after.replicas[*node]) {
-        hold(&mut told, node, after);
+        show_replica(&mut step, node, after);
     }
     if let [Event::Read(stock)] = events[..] {
-        told.fact("返った値", stock.to_string());
+        step.fact("返った値", stock.to_string());
     }
-    told
+    step
 }
 
 /// 手 `number` で届いたものと、そこで送られて終わりまで届かないもの。
 fn arrows(number: usize, events: &[Event], actions: &[Action]) -> Vec<Arrow> {
     let action = actions[number - 1];
+    // 遅れて届く書き込みの矢印は、それを送った手から引く。読み取りの矢印は、この手で始まる。
     let is_origin = |it: &Action| matches!(it, Action::Write(..)) && actor(*it) == actor(action);
     let sent = actions.iter().position(is_origin).map_or(number, |at| at + 1);
     let verdict = |node| match action {
@@ -136,16 +138,16 @@ fn mark(action: Action, events: &[Event]) -> Option<Mark> {
 
 /// 起きたことを述べる文。
 fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> String {
-    let mut told = match *action {
+    let mut text = match *action {
         Action::Write(writer, _) => format!("{writer} が {} を送った。", writer.stock()),
         Action::Land(writer, _) => format!("遅れていた {writer} の {} が届いた。", writer.stock()),
         Action::Read(asked) => format!("{READER} が {} から読んだ。", names(asked, " と ")),
     };
     if events.is_empty() {
-        told += "まだどこにも届いていない。";
+        text += "まだどこにも届いていない。";
     }
     for event in events {
-        told += &match *event {
+        text += &match *event {
             Event::Landed { node, accepted: true } => format!("{} は受理した。", NODES[node]),
             Event::Landed { node, accepted: false } => {
                 format!("{} は、より新しい値を持つので拒否した。", NODES[node])
@@ -157,7 +159,7 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
             Event::Read(stock) => format!("新しいほうの {stock} を選び、古いレプリカを修復した。"),
         };
     }
-    told
+    text
 }
 
 /// 保証の破れた手と、B の値をゾンビの値から守った手。
@@ -165,8 +167,8 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
     // モニターは出来事の列を判定するので、出来事ごとに、どの手のものかを控える。
     let mut numbers = Vec::new();
     let mut events = Vec::new();
-    for (number, step) in (1..).zip(run) {
-        for &event in &step.events {
+    for (number, transition) in (1..).zip(run) {
+        for &event in &transition.events {
             numbers.push(number);
             events.push(event);
         }
@@ -182,11 +184,16 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
     findings
 }
 
-/// 手 `step` の出来事 `event` が害か保護なら、その印と結末。`is_broken` は、モニターの判定である。
-fn assess(step: &Transition<Cluster>, event: Event, is_broken: bool) -> Option<(Effect, String)> {
+/// 手 `transition` の出来事 `event` が害か保護なら、その印と結末。
+/// `is_broken` は、モニターの判定である。
+fn assess(
+    transition: &Transition<Cluster>,
+    event: Event,
+    is_broken: bool,
+) -> Option<(Effect, String)> {
     let [old, new] = Writer::ALL.map(Writer::stock);
-    let has_zombie = |node: usize| step.before.replicas[node].stored.stock == old;
-    match (event, step.action) {
+    let has_zombie = |node: usize| transition.before.replicas[node].stored.stock == old;
+    match (event, transition.action) {
         (Event::Done(writer), _) if is_broken => Some((
             Effect::harm(&writer.to_string(), "ゾンビが成功"),
             format!("B の {new} のあとで、ゾンビの {old} にも成功が返った"),

@@ -62,14 +62,6 @@ fn a_read_chooses_by_the_timestamp_and_not_by_the_number_of_replicas() {
     assert_eq!(newest(&[]), None);
 }
 
-#[test]
-fn a_set_of_replicas_counts_each_of_them_once() {
-    let some = Nodes::of([0, 2, 2]);
-    assert_eq!((some.len(), some.iter().collect::<Vec<_>>()), (2, vec![0, 2]));
-    assert_eq!(some.subsets().count(), 4);
-    assert_eq!(some.without(Nodes::of([1, 2])), Nodes::only(0));
-}
-
 /// 起きたことの列で、破れた保証。破れた順。
 fn broken(events: &[Event]) -> Vec<Guarantee> {
     judge(&GuaranteeMonitor, events)

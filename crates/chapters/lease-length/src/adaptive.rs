@@ -69,6 +69,7 @@ pub(crate) fn following() -> Result<Drawing, ChapterError> {
     let mut renewals = replay(&throttled()?.gaps(INTERVAL));
     renewals.retain(|it| (..10 * MINUTE).contains(&it.at));
     // 2 秒ごとに、期限にいちばん迫った延長を描く。失効した延長があれば、それが残る。
+    // 比は、整数のまま比べるために 1,000 倍する。
     let closest = renewals
         .chunk_by(|a, b| a.at / 2_000 == b.at / 2_000)
         .filter_map(|some| some.iter().max_by_key(|it| it.gap * 1_000 / it.length));

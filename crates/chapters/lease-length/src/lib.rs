@@ -20,6 +20,6 @@ mod stories;
 mod trace;
 
 pub use phi::Detector;
-pub use saturation::responses;
+pub use saturation::{Responses, responses};
 pub use stories::chapter;
 pub use trace::{Millis, Trace, TraceError};

@@ -6,11 +6,20 @@ use rand_pcg::rand_core::RngCore as _;
 
 use crate::axes;
 
-/// 利用率 `percent` % の負荷を `seconds` 秒かけたときの、応答時間の平均と最長。単位はミリ秒。
+/// 応答時間。単位はミリ秒。
+#[derive(Debug)]
+pub struct Responses {
+    /// 平均
+    pub mean: f64,
+    /// 最長
+    pub longest: f64,
+}
+
+/// 利用率 `percent` % の負荷を `seconds` 秒かけたときの応答時間。
 ///
 /// 1 件の処理は平均 1 ミリ秒で、処理時間も届く間隔も指数分布に従う。乱数の種は固定してある。
 #[must_use]
-pub fn responses(percent: u32, seconds: u32) -> (f64, f64) {
+pub fn responses(percent: u32, seconds: u32) -> Responses {
     let mut random = Pcg32::new(1, 0);
     // 平均 1 の指数分布。0.5 を足して、0 の対数を避ける。
     let mut exponential = || {
@@ -29,26 +38,32 @@ pub fn responses(percent: u32, seconds: u32) -> (f64, f64) {
         let until_next = exponential() * 100.0 / f64::from(percent);
         wait = f64::max(response - until_next, 0.0);
     }
-    (total / requests as f64, longest)
+    Responses { mean: total / requests as f64, longest }
 }
 
 /// 1 分間の負荷での、応答時間のグラフ。
 pub(crate) fn curve() -> Drawing {
-    let runs = [50, 60, 70, 80, 90, 95, 100, 105, 110].map(|it| (it, responses(it, 60)));
     let point = |percent: u32, millis| (f64::from(percent), libm::log10(millis));
-    let means = runs.map(|(percent, (mean, _))| point(percent, mean)).into();
-    let longests = runs.map(|(percent, (_, longest))| point(percent, longest)).into();
-    let noted = runs.iter().filter(|(percent, _)| [50, 90, 110].contains(percent));
+    let mut means = Vec::new();
+    let mut longests = Vec::new();
+    let mut notes = Vec::new();
+    let mut rows = Vec::new();
+    for percent in [50, 60, 70, 80, 90, 95, 100, 105, 110] {
+        let Responses { mean, longest } = responses(percent, 60);
+        means.push(point(percent, mean));
+        longests.push(point(percent, longest));
+        if matches!(percent, 50 | 90 | 110) {
+            notes.push((format!("{longest:.0} ms"), point(percent, longest)));
+        }
+        rows.push([format!("{percent}%"), format!("{mean:.0} ms"), format!("{longest:.0} ms")]);
+    }
     let plot = Plot {
         title: "利用率と応答時間",
         x: axes::linear("利用率(%)", &[50.0, 70.0, 90.0, 110.0]),
         y: axes::log("応答時間(ミリ秒)", &[1.0, 10.0, 100.0, 1_000.0, 10_000.0]),
         lines: vec![("最長".to_owned(), longests), ("平均".to_owned(), means)],
         harms: Vec::new(),
-        notes: noted.map(|(at, (_, it))| (format!("{it:.0} ms"), point(*at, *it))).collect(),
+        notes,
     };
-    let rows = runs.map(|(percent, (mean, longest))| {
-        [format!("{percent}%"), format!("{mean:.0} ms"), format!("{longest:.0} ms")]
-    });
     plot.drawing(Table::of(["利用率", "平均", "最長"], rows).sentences())
 }

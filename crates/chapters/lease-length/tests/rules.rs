@@ -45,15 +45,17 @@ fn a_lease_always_survives_only_pauses_below_its_length_less_the_interval() -> R
 
 #[test]
 fn below_saturation_the_mean_agrees_with_queueing_theory() {
+    // M/M/1 の平均応答時間は、処理時間 ÷ (1 − 利用率) である。
     for (percent, exact) in [(50, 2.0), (90, 10.0)] {
-        let (mean, _) = responses(percent, 1_000);
+        let mean = responses(percent, 1_000).mean;
         assert!((mean / exact - 1.0).abs() < 0.05, "{percent}: {mean}");
     }
 }
 
 #[test]
 fn beyond_saturation_the_wait_grows_by_the_excess() {
-    let (_, longest) = responses(110, 600);
+    // 10% の超過が 600 秒続くと、60 秒分の処理がたまる。
+    let longest = responses(110, 600).longest;
     assert!((longest / 60_000.0 - 1.0).abs() < 0.05, "{longest}");
 }
 

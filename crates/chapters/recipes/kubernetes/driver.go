@@ -23,6 +23,7 @@ import (
 // テストから受け取る設定。Guard は、エポックの決め方か、運用者(operator)である。
 var task struct{ Kubeconfig, Database, Lease, Guard string }
 
+// reply は、1 つの指示への応答である。Value は、在庫かエポックである。
 type reply struct {
 	Value   int64  `json:"value"`
 	Holder  string `json:"holder"`
@@ -62,45 +63,63 @@ var (
 	renewed = make(chan struct{})
 )
 
-// step は、指示を 1 つ実行する。同じ指示でも、何をするかは task.Guard で変わる。
+// step は、指示を 1 つ実行する。create、delete、get は、運用者への指示である。
 func step(ctx context.Context, verb string, stock int64) (result reply, err error) {
-	switch verb + " " + task.Guard {
-	case "create operator":
-		// 何度か引き継がれたあとの、空いている Lease。起動したばかりの API サーバーは、まだ作らせない。
+	switch verb {
+	case "create":
+		// 何度か引き継がれたあとの、空いている Lease を作る。
 		record := resourcelock.LeaderElectionRecord{LeaseDurationSeconds: 1, LeaderTransitions: 3}
-		result.Refused = lease.lock().Create(ctx, record) != nil
-	case "delete operator":
+		failure := lease.lock().Create(ctx, record)
+		// 起動したばかりの API サーバーは、まだ作らせない。終了せずに、指示の再送を待つ。
+		result.Refused = failure != nil
+	case "delete":
 		err = lease.client.Leases("default").Delete(ctx, task.Lease, metav1.DeleteOptions{})
-	case "get operator", "epoch transitions":
-		record, _, failure := lease.lock().Get(ctx)
-		if apierrors.IsNotFound(failure) {
-			return reply{Refused: true}, nil
-		}
-		exitOn(failure)
-		epoch = int64(record.LeaderTransitions)
-		result = reply{Value: epoch, Holder: record.HolderIdentity}
-	case "epoch recipe", "epoch unchecked":
-		epoch, err = lease.NewEpoch(ctx, db)
-		result.Value = epoch
-		if task.Guard == "unchecked" && errors.Is(err, ErrNotLeader) {
-			err = nil
-		}
-	case "read none":
-		err = db.QueryRow(ctx, "SELECT stock FROM items").Scan(&result.Value)
-	case "write none":
-		_, err = db.Exec(ctx, "UPDATE items SET stock = $1", stock)
-	default:
-		switch verb {
-		case "read":
+	case "get":
+		result = readLease(ctx)
+	case "ping":
+		// 応答すること自体が、リーダーになった合図である。
+	case "epoch":
+		result, err = newEpoch(ctx)
+		epoch = result.Value
+	case "read":
+		if task.Guard == "none" {
+			err = db.QueryRow(ctx, "SELECT stock FROM items").Scan(&result.Value)
+		} else {
 			result.Value, err = Read(ctx, db, epoch, "demo")
-		case "write":
-			err = Write(ctx, db, epoch, "demo", stock)
-		case "renewal":
-			<-renewed
-			time.Sleep(100 * time.Millisecond) // client-go が応答を読み終えるのを待つ。
 		}
+	case "write":
+		if task.Guard == "none" {
+			_, err = db.Exec(ctx, "UPDATE items SET stock = $1", stock)
+		} else {
+			err = Write(ctx, db, epoch, "demo", stock)
+		}
+	case "renewal":
+		<-renewed
+		time.Sleep(100 * time.Millisecond) // client-go が応答を読み終えるのを待つ。
 	}
 	return result, err
+}
+
+// readLease は、Lease の持ち主と、引き継がれた回数を返す。Lease がなければ、拒否として返す。
+func readLease(ctx context.Context) reply {
+	record, _, err := lease.lock().Get(ctx)
+	if apierrors.IsNotFound(err) {
+		return reply{Refused: true}
+	}
+	exitOn(err)
+	return reply{Value: int64(record.LeaderTransitions), Holder: record.HolderIdentity}
+}
+
+// newEpoch は、task.Guard の決め方でエポックを得る。transitions と unchecked は、誤った例である。
+func newEpoch(ctx context.Context) (reply, error) {
+	if task.Guard == "transitions" {
+		return readLease(ctx), nil
+	}
+	value, err := lease.NewEpoch(ctx, db)
+	if task.Guard == "unchecked" && errors.Is(err, ErrNotLeader) {
+		err = nil
+	}
+	return reply{Value: value}, err
 }
 
 // serve は、拒否されるまで、指示に 1 つずつ答える。

@@ -30,6 +30,7 @@ def recipe(*replacements):
     return SimpleNamespace(**names)
 
 
+# 外す防御。NO_CHECKS は重複とトークンの検査を、NO_CONDITION は書き込みの条件を外す。
 NO_CHECKS = [('request_id in old["applied"]', "False"), ('old["token"] > token', "False")]
 NO_CONDITION = (", **condition)\n", ")\n")
 RECIPE = recipe()
@@ -41,10 +42,11 @@ WAYS = {
 
 
 def fresh(exists=True):
-    """まだ使っていないキー。"""
+    """まだ使っていないキー。exists なら、初めの在庫を書いておく。"""
     at = {"Bucket": "shop", "Key": uuid.uuid4().hex}
     if exists:
-        assert RECIPE.create(s3, at, STOCK)
+        is_created = RECIPE.create(s3, at, STOCK)
+        assert is_created
     return at
 
 
@@ -54,11 +56,13 @@ def stock(at):
 
 def taking(count, meanwhile):
     """count 個を引く関数。1 回目だけ、読んでから書くまでの間に meanwhile を割り込ませる。"""
-    pending = [meanwhile]
+    is_first = True
 
     def change(value):
-        if pending:
-            pending.pop()()
+        nonlocal is_first
+        if is_first:
+            is_first = False
+            meanwhile()
         return value - count
 
     return change
@@ -73,6 +77,8 @@ def race(client):
 
 # ここからの実験は、どれも、害があったかと、表のセルに書く文を返す。
 def creators(way):
+    """全員が、同じキーを同時に作る。成功してよいのは 1 人だけである。"""
+
     def winners(at):
         def create(number, wait):
             wait()
@@ -86,6 +92,8 @@ def creators(way):
 
 
 def updaters(way):
+    """全員が、同じ値を読んでから 1 個ずつ引く。"""
+
     def taken(at):
         race(lambda n, wait: way.update(s3, at, 1, f"order-{n}", taking(1, wait)))
         return STOCK - stock(at)
@@ -95,6 +103,7 @@ def updaters(way):
 
 
 def zombie(way):
+    """A が読んでから書くまでの間に、B が引き継いで書く。"""
     at = fresh()
 
     def take_over():
@@ -107,10 +116,12 @@ def zombie(way):
     except way.Fenced:
         assert stock(at) == STOCK - 5
         return False, "A を拒否"
-    return True, {STOCK - 3: "更新の消失", STOCK - 8: "A も書けた"}[stock(at)]
+    harms = {STOCK - 3: "更新の消失", STOCK - 3 - 5: "A も書けた"}
+    return True, harms[stock(at)]
 
 
 def lost_reply(way):
+    """書き込みの応答が失われ、同じリクエストがもう一度届く。"""
     at = fresh()
     client = boto3.client("s3")
     sent = []
@@ -119,17 +130,19 @@ def lost_reply(way):
     def lose(request, **_):
         sent.append(request)
         if len(sent) == 1:
-            assert URLLib3Session().send(request).status_code == 200
+            response = URLLib3Session().send(request)
+            assert response.status_code == 200
             raise ConnectionClosedError(endpoint_url=request.url)
 
     client.meta.events.register("before-send.s3.PutObject", lose)
     way.update(client, at, 1, "order-a", lambda value: value - 1)
     assert len(sent) > 1
-    return stock(at) != STOCK - 1, f"{STOCK - stock(at)} 回引いた"
+    taken = STOCK - stock(at)
+    return taken != 1, f"{taken} 回引いた"
 
 
 def status(at, **condition):
-    """条件つきの書き込みに返る、HTTP のステータスコード。"""
+    """条件つきの書き込みに返る、HTTP のステータスコード。成功したら害である。"""
     try:
         response = s3.put_object(**at, Body="", **condition)
     except ClientError as error:
@@ -138,27 +151,39 @@ def status(at, **condition):
     return code == 200, str(code)
 
 
-s3.create_bucket(Bucket="shop")
-# 本に載せた例は、2 回動かしても 1 回しか引かない。
-for _ in range(2):
-    example = runpy.run_path(str(HERE / "example.py"))
-    assert stock(example["at"]) == STOCK - 3
+def check_example():
+    """本に載せた例は、2 回動かしても 1 回しか引かない。"""
+    for _ in range(2):
+        example = runpy.run_path(str(HERE / "example.py"))
+        assert stock(example["at"]) == STOCK - 3
 
-FAULTS = {
-    "同時に作成": creators,
-    "同時に更新": updaters,
-    "ゾンビ": zombie,
-    "応答の消失": lost_reply,
-}
-OTHER_ETAG = '"' + "0" * 32 + '"'
-tables = {
-    "objects": [
-        (row, name, *fault(way)) for row, fault in FAULTS.items() for name, way in WAYS.items()
-    ],
-    "objects_statuses": [
+
+# 表は、(行, 列, 害があったか, セルの文) の並びである。
+def fault_table():
+    faults = {
+        "同時に作成": creators,
+        "同時に更新": updaters,
+        "ゾンビ": zombie,
+        "応答の消失": lost_reply,
+    }
+    cells = []
+    for row, fault in faults.items():
+        for column, way in WAYS.items():
+            is_harmful, words = fault(way)
+            cells.append((row, column, is_harmful, words))
+    return cells
+
+
+def status_table():
+    other_etag = '"' + "0" * 32 + '"'
+    return [
         ("あるキーに If-None-Match", "応答", *status(fresh(), IfNoneMatch="*")),
-        ("違う ETag で If-Match", "応答", *status(fresh(), IfMatch=OTHER_ETAG)),
-        ("ないキーに If-Match", "応答", *status(fresh(exists=False), IfMatch=OTHER_ETAG)),
-    ],
-}
+        ("違う ETag で If-Match", "応答", *status(fresh(), IfMatch=other_etag)),
+        ("ないキーに If-Match", "応答", *status(fresh(exists=False), IfMatch=other_etag)),
+    ]
+
+
+s3.create_bucket(Bucket="shop")
+check_example()
+tables = {"objects": fault_table(), "objects_statuses": status_table()}
 print(json.dumps(tables))

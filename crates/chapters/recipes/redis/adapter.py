@@ -7,9 +7,12 @@ from redis.retry import Retry
 from protocol import NAME, TTL, TTL_MS, address, serve
 from stock import Lease, Stock
 
+# スクリプトを 1 回ずつ送るように、redis-py の自動のリトライを止める。
 client = redis.Redis(*address(), socket_timeout=TTL, retry=Retry(NoBackoff(), 0))
 stock = Stock(client, NAME, TTL_MS)
+# 最後に取得したリース。初めは、どの取得とも一致しない値にしておく。
 lease = Lease("", 0)
+# amount がないと、読み取りは拒否と同じ応答になる。
 client.hsetnx(stock.data, "amount", 0)
 
 

@@ -15,12 +15,14 @@ fn step_11_shares_its_updates_with_the_recipe() {
         .replace("{table}", "items")
         .replace("{key}", "sku = :sku");
     let solution = squeeze(SOLUTION);
+    // 解答の見出しと、レシピでの名前。RELEASE は引数ではなく定数なので、`=` の前に空白がある。
     for (verb, name) in [
         ("ACQUIRE", "acquire"),
         ("RENEW", "renew"),
         ("RELEASE", "RELEASE "),
         ("REGISTER", "register"),
     ] {
+        // 最初の定義(PostgreSQL 用)の、三重引用符の中を取り出す。
         let definition = recipe.split(&format!("{name}=")).nth(1).unwrap();
         let sql = definition.split(r#"""""#).nth(1).unwrap();
         assert!(solution.contains(&format!("--{verb}{}", squeeze(sql))), "{sql}");
@@ -42,10 +44,12 @@ fn every_file_holds_the_same_sql() {
         include_str!("../../../../book/files/lease.go"),
         include_str!("../../../../book/files/Leases.java"),
     ];
+    // 名前つきのパラメーターか `{key}` を含む文字列を、SQL とみなす。
     let is_sql = |it: &&str| it.contains("= :") || it.contains("(:") || it.contains("{key}");
     // SQL は、最初の定数 TRIES より前にまとめてある。
     let (head, _) = RECIPE.split_once("TRIES").unwrap();
     let statements: Vec<_> = head.split('"').filter(is_sql).collect();
+    // 抜き出しに失敗して、何も比べないまま通るのを防ぐ。
     assert_eq!(statements.len(), 17);
     for file in others.map(squeeze) {
         for sql in &statements {

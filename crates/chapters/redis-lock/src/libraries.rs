@@ -52,14 +52,17 @@ const COLUMNS: [(&str, &[Guarantee]); 4] = [
 impl Library {
     /// `guarantees` のうち、いちばん重い判定。ドキュメントの保証が破れていれば、それを先に見せる。
     fn cell(self, card: &Card, guarantees: &[Guarantee]) -> RunCell {
+        // 破れた保証ごとの、ドキュメントにない保証かどうかと、最初の違反。
         let mut findings = Vec::new();
         for guarantee in guarantees {
             if let Some(finding) = card.findings(*guarantee).next() {
                 findings.push((self.unpromised.contains(guarantee), finding));
             }
         }
+        // `false` のほうが小さいので、ドキュメントにある保証の違反が先に選ばれる。
         let worst = findings.into_iter().min_by_key(|(is_unpromised, _)| *is_unpromised);
         let Some((is_unpromised, finding)) = worst else {
+            // 違反がなければ、時系列のないセルにする。
             let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);
             return RunCell::text(Cell { status: mark.status(), ..Cell::new(mark.word()) });
         };
@@ -71,6 +74,7 @@ impl Library {
         RunCell::Run(words, self.recorded.timeline(finding))
     }
 
+    /// 判定の表の 1 行。
     fn marks(self) -> Result<Vec<RunCell>, ChapterError> {
         let card = self.recorded.card()?;
         let name = format!("{} {}", self.recorded.label, version(&card.subject));
@@ -78,6 +82,7 @@ impl Library {
         Ok([RunCell::text(name.trim_end())].into_iter().chain(marks).collect())
     }
 
+    /// 条件の表の 1 行。
     fn conditions(self) -> Result<Vec<RunCell>, ChapterError> {
         let Card { subject, outcomes, .. } = self.recorded.card()?;
         let tried: usize = outcomes.iter().map(|it| it.passed + it.failed).sum();

@@ -1,3 +1,4 @@
+-- ロックの取得、延長、解放。verb は ACQUIRE、RENEW、RELEASE のどれかである。
 local lock, counter = KEYS[1], KEYS[2]
 local ttl, verb, name, token = ARGV[1], ARGV[2], ARGV[3], ARGV[4]
 local lease = redis.call('GET', lock) -- '持ち主 トークン'。失効していれば false
@@ -14,5 +15,6 @@ elseif verb == 'RELEASE' then
   redis.call('DEL', lock)
   return 'OK'
 end
+-- ここに来るのは、空いていた ACQUIRE と、持ち主の RENEW である。
 redis.call('SET', lock, name .. ' ' .. token, 'PX', ttl)
 return 'GRANTED ' .. token .. ' ' .. ttl

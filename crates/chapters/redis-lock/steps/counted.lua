@@ -10,9 +10,11 @@ if verb == 'ACQUIRE' then
   return 'GRANTED ' .. redis.call('INCR', counter) .. ' ' .. ttl
 end
 -- ANCHOR_END: acquire
+-- 延長と解放は、ひな型のままである。持ち主を確かめない誤りを、わざと残してある。
 if verb == 'RENEW' then
   local is_renewed = redis.call('PEXPIRE', lock, ttl) == 1
   return is_renewed and 'GRANTED 0 ' .. ttl or 'REFUSED'
 end
+-- 残りは RELEASE である。
 redis.call('DEL', lock)
 return 'OK'

@@ -12,7 +12,7 @@ use crate::rules::Rules;
 
 pub(crate) const CLIENTS: [Client; 2] = [Client::A, Client::B];
 /// ノード数の上限。
-const MOST: usize = 5;
+const MAX_NODES: usize = 5;
 
 /// モデルの 1 ステップ。ノードは 0 から数える。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -109,7 +109,7 @@ pub(crate) struct Contender {
 /// ノード、2 人のクライアント、在庫の行、時刻。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    pub(crate) nodes: [Node; MOST],
+    pub(crate) nodes: [Node; MAX_NODES],
     pub(crate) clients: [Contender; 2],
     pub(crate) row: Row,
     now: Time,
@@ -147,6 +147,7 @@ impl State {
         self.clients[client as usize].phase
     }
 
+    /// 1 秒進める。期限に気づいてやめるのは、止まっていないクライアントだけである。
     fn tick(&mut self) {
         self.now += 1;
         for node in &mut self.nodes {
@@ -203,9 +204,7 @@ impl Model for Cluster {
     }
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
-        use Action::{
-            Acquire, Count, Jump, Land, Pause, Read, Replace, Restart, Resume, Tick, Write,
-        };
+        use Action::*;
         let mut fact = ObservedEvent::default();
         let ttl = self.rules.ttl;
         match action {
@@ -226,6 +225,7 @@ impl Model for Cluster {
         if matches!(action, Pause(_) | Restart(_) | Replace(_) | Jump(_)) {
             state.has_failed = true;
         }
+        // 二重取得を判定できるように、この手のあとで有効な持ち主を添える。
         for client in CLIENTS {
             if state.deadline(client).is_some_and(|deadline| state.now() < deadline) {
                 fact.valid.add(client);
@@ -246,9 +246,10 @@ impl Cluster {
     }
 
     pub(crate) fn all(&self) -> Nodes {
-        Nodes::first(self.rules.nodes.min(MOST))
+        Nodes::first(self.rules.nodes.min(MAX_NODES))
     }
 
+    /// `client` が自分で選べる手。ノードの組は、すべての部分集合を試す。
     fn own_actions(&self, client: Client, me: &Contender, out: &mut Vec<Action>) {
         if me.is_paused {
             out.push(Action::Resume(client));
@@ -271,6 +272,7 @@ impl Cluster {
         }
     }
 
+    /// すべてのノードに `SET` を送り、`reached` にはすぐに届ける。
     fn acquire(&self, state: &mut State, client: Client, reached: Nodes) {
         let phase = Phase::Acquiring { began: state.now(), granted: Nodes::NONE };
         let me = &mut state.clients[client as usize];
@@ -281,6 +283,7 @@ impl Cluster {
         }
     }
 
+    /// `SET` を `node` に届ける。応答を数えたあとでも、キーは書かれる。
     fn land(&self, state: &mut State, client: Client, node: usize) {
         let is_granted = state.nodes[node].set(client, self.rules.ttl);
         let me = &mut state.clients[client as usize];
@@ -290,6 +293,7 @@ impl Cluster {
         }
     }
 
+    /// `replied` の応答から、取得できたかを決める。
     fn count(&self, state: &mut State, client: Client, replied: Nodes) -> ObservedEvent {
         let now = state.now();
         let newest = state.clients[0].grant.max(state.clients[1].grant);
@@ -311,22 +315,30 @@ impl Cluster {
         let row = &mut state.row;
         let Phase::Holding { deadline, work } = me.phase else { return None };
         let guard = self.guard?;
+        // 行に示す値。トークンには、取得の順番を使う。
         let mark = if guard == Guard::Token { me.grant } else { RANDOMS[client as usize] };
         let token = Token(mark);
         let registered = Token(row.mark);
-        let value = Value { by: client, nth: 1 };
+
+        // 結果は、クライアントの次の段階と、起きた出来事の組にする。
         let holding = |work| Phase::Holding { deadline, work };
         let rejected = |asked, reason| (Phase::Out, Event::Rejected { asked, token, reason });
+        // 書き込みのもとになる、読んだ在庫。
         let base = if let Work::Read(stock) = work { Some(stock) } else { None };
         let (phase, event) = match base {
             None => match row.read(guard, mark) {
                 Some(it) => (holding(Work::Read(it)), Event::Read { client, value: it.value() }),
                 None => rejected(Asked::Read(client), Refusal::Older { max: registered }),
             },
-            Some(stock) if row.write(guard, mark, stock.shipped(client)) => {
-                (holding(Work::Written), Event::Accepted { value, token })
+            Some(stock) => {
+                let value = Value { by: client, nth: 1 };
+                let is_accepted = row.write(guard, mark, stock.shipped(client));
+                if is_accepted {
+                    (holding(Work::Written), Event::Accepted { value, token })
+                } else {
+                    rejected(Asked::Write(value), Refusal::Unequal { wanted: registered })
+                }
             }
-            Some(_) => rejected(Asked::Write(value), Refusal::Unequal { wanted: registered }),
         };
         me.phase = phase;
         let base = base.map(Stock::value);

@@ -20,6 +20,7 @@ pub(crate) struct Counters {
     pub(crate) losses: u8,
 }
 
+/// 1 ノードのカウンターの、読み取り、書き戻し、消失。ノードは 0 から数える。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Action {
     Read(Client, usize),
@@ -27,6 +28,7 @@ pub(crate) enum Action {
     Lose(usize),
 }
 
+/// クライアントがトークンを作り始めたことと、作り終えたこと。
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Event {
     Began(Client),
@@ -42,6 +44,7 @@ struct Attempt {
     written: Nodes,
 }
 
+/// ノードごとのカウンター、クライアントごとの進み具合、カウンターを失った回数。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct State {
     counters: [u8; 3],
@@ -113,6 +116,7 @@ const INCREASES: usize = 0;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Increasing;
 
+/// [`Increasing`] が覚えておく、これまでのトークン。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Issued {
     highest: u8,
@@ -131,6 +135,7 @@ impl Monitor<Event> for Increasing {
         match *event {
             Event::Began(client) => issued.before[client as usize] = issued.highest,
             Event::Issued(client, token) => {
+                // 使い終えた値を 0 に戻し、この値だけが違う状態を探索で区別しないようにする。
                 let before = std::mem::take(&mut issued.before[client as usize]);
                 if token <= before {
                     broken.add(INCREASES);
@@ -164,6 +169,7 @@ impl Narrate for Counters {
         let mut pen = Pen::new(title, [&clients[..self.clients], &nodes].concat());
         let mut history = Vec::new();
         let mut outcome = "トークンは増えた";
+        // 時計のないモデルなので、どの手も時刻 0 に置く。
         pen.end(0);
         for step in self.replay(actions)? {
             tell(&mut pen, &step);
@@ -171,6 +177,7 @@ impl Narrate for Counters {
             if let [Event::Issued(client, token)] = step.events[..] {
                 pen.say(&format!("{client} のトークンは {token} になった。"));
                 pen.look(&client.to_string(), Look::solid(&format!("#{token}")));
+                // 印をつけるのは、いま作ったトークンが性質を破ったときだけである。
                 if judge(&Increasing, &history).contains(&(history.len() - 1, INCREASES)) {
                     pen.effect(Effect::harm(&client.to_string(), "トークンが戻る"));
                     outcome = "あとから作ったトークンのほうが小さい";
@@ -182,6 +189,7 @@ impl Narrate for Counters {
     }
 }
 
+/// 1 手の矢印と説明を、図に書く。
 fn tell(pen: &mut Pen, step: &Transition<Counters>) {
     match step.action {
         Action::Read(client, node) => {

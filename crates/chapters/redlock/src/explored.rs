@@ -53,6 +53,7 @@ impl Cell {
     }
 }
 
+/// 探索に使う、3 ノードで TTL が 3 秒のモデル。
 fn cluster(guard: Guard, fault: Option<Fault>) -> Cluster {
     Cluster { guard: Some(guard), fault, ..Cluster::new(3, 3) }
 }
@@ -71,14 +72,15 @@ fn faults() -> Vec<Cell> {
         ("fsync", "毎回 fsync", Recovery::Fsync),
         ("wait", "待ってから復帰", Recovery::Wait),
     ];
-    let row = |(prefix, row, fault)| {
-        columns.map(|(suffix, column, recovery)| {
+    let mut cells = Vec::new();
+    for (prefix, row, fault) in rows {
+        for (suffix, column, recovery) in columns {
             let cluster = Cluster { recovery, ..cluster(Guard::Unguarded, fault) };
             let key = format!("{prefix}_{suffix}");
-            Cell { key, row, column, cluster, property: Property::NoLostUpdate }
-        })
-    };
-    rows.into_iter().flat_map(row).collect()
+            cells.push(Cell { key, row, column, cluster, property: Property::NoLostUpdate });
+        }
+    }
+    cells
 }
 
 /// 1 人が止まるときの、事故と行の守り方の組。
@@ -89,15 +91,17 @@ fn guards() -> Vec<Cell> {
         ("refused", "いまの持ち主が拒否される", Property::NewestServed),
     ];
     let columns = [("random", "乱数の照合", Guard::Random), ("token", "トークン", Guard::Token)];
-    let row = |(prefix, row, property)| {
-        columns.map(|(suffix, column, guard)| {
+    let mut cells = Vec::new();
+    for (prefix, row, property) in rows {
+        for (suffix, column, guard) in columns {
             let cluster = cluster(guard, Some(Fault::Pause));
-            Cell { key: format!("{prefix}_{suffix}"), row, column, cluster, property }
-        })
-    };
-    rows.into_iter().flat_map(row).collect()
+            cells.push(Cell { key: format!("{prefix}_{suffix}"), row, column, cluster, property });
+        }
+    }
+    cells
 }
 
+/// 正しい作り方。ほかの作り方は、ここから条件を 1 つだけ変える。
 const WRITE_BACK: Counters = Counters { clients: 3, copies: 2, losses: 0 };
 
 /// トークンの作り方。反例の図の名前と、表の見出しを添える。
@@ -107,6 +111,7 @@ const COUNTERS: [(&str, &str, Counters); 3] = [
     ("lost_counter", "1 ノードがカウンターを失う", Counters { losses: 1, ..WRITE_BACK }),
 ];
 
+/// 記録を引く名前。
 fn counters_name(Counters { clients, copies, losses }: Counters) -> String {
     format!("counters clients={clients} copies={copies} losses={losses}")
 }
@@ -155,11 +160,10 @@ pub(crate) fn counter_table() -> Result<Table, ChapterError> {
 
 /// 行の順に並んだ `cells` の結果を、守られたときと破れたときの言葉で表にする。
 fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Table, ChapterError> {
-    let mut header = Vec::new();
+    let mut header = vec![corner.to_owned()];
     let mut rows = Vec::new();
     for cells in cells.chunk_by(|a, b| a.row == b.row) {
         let mut row = vec![cells[0].row.to_owned()];
-        header = vec![corner.to_owned()];
         for cell in cells {
             let result = if cell.record()?.holds() {
                 Status::Safe.cell(kept).to_string()
@@ -167,7 +171,10 @@ fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Tabl
                 let run = format!("redlock::{}", cell.key);
                 Status::Harmful.cell(broken).linked(&run).to_string()
             };
-            header.push(cell.column.to_owned());
+            // 列はどの行でも同じなので、見出しは最初の行から取る。
+            if rows.is_empty() {
+                header.push(cell.column.to_owned());
+            }
             row.push(result);
         }
         rows.push(row);

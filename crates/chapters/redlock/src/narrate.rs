@@ -8,6 +8,7 @@ use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
 use crate::harm::{self, STOCK};
 use crate::row::{Guard, RANDOMS};
 
+/// 2 人とも持っているつもりの間を示すレーンの名前。
 const DOUBLE: &str = "二重取得";
 
 impl Narrate for Cluster {
@@ -64,6 +65,7 @@ impl Narrate for Cluster {
         if let Some(look) = row(self, &start) {
             timeline.steps[0].change(STOCK, look);
         }
+        // あとの手から指す、図の手の番号。A と B が `SET` を送った手と、最後の書き込みの手である。
         let mut sent = [0; 2];
         let mut written = 0;
         for (at, &Transition { action, before, after, .. }) in run.iter().enumerate() {
@@ -78,12 +80,13 @@ impl Narrate for Cluster {
                 Action::Write(_) => written = number,
                 _ => {}
             }
-            let mut told = Narrator { cluster: self, actions, sent, number, before, after, step };
-            told.tell(action);
-            told.changes();
+            let mut narrator =
+                Narrator { cluster: self, actions, sent, number, before, after, step };
+            narrator.tell(action);
+            narrator.changes();
             // 時刻が進んだだけの手は、図に載せない。
-            if !told.step.words.is_empty() {
-                timeline.steps.push(told.step);
+            if !narrator.step.words.is_empty() {
+                timeline.steps.push(narrator.step);
             }
         }
         Ok(timeline)
@@ -102,9 +105,11 @@ fn lanes(cluster: &Cluster) -> Vec<Lane> {
 /// 1 つの遷移を、図の 1 手(`step`)に書く。
 struct Narrator<'a> {
     cluster: &'a Cluster,
+    /// 実行のすべての手。`SET` があとで届くかを調べる
     actions: &'a [Action],
     /// A と B が `SET` を送った手の番号
     sent: [usize; 2],
+    /// この手の、図での番号
     number: usize,
     before: State,
     after: State,
@@ -132,18 +137,21 @@ impl Narrator<'_> {
         self.step.action = self.step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
     }
 
+    /// `lane` に印をつけ、`lane` を主語とする文を足す。
     fn mark(&mut self, lane: impl ToString, label: &str, words: &str) {
         let lane = lane.to_string();
         self.step.mark(&lane, label);
         self.step.words += &format!("{lane} {words}");
     }
 
+    /// `nodes` についての文を足す。ノードがなければ、何も足さない。
     fn about(&mut self, nodes: Nodes, words: &str) {
         if !nodes.is_empty() {
             self.step.words += &format!("{} {words}", names(nodes, "、"));
         }
     }
 
+    /// `SET` を送った手から `nodes` へ矢印を引き、その結果の文を足す。
     fn arrows(&mut self, client: Client, nodes: Nodes, verdict: Verdict, words: &str) {
         let sent = self.sent[client as usize];
         let arrow = |to| Arrow { from: client.to_string(), to, sent, verdict, label: "".into() };
@@ -154,6 +162,7 @@ impl Narrator<'_> {
     fn acquire(&mut self, client: Client, reached: Nodes) {
         self.mark(client, "SET", "が SET を送った。");
         self.land(client, reached);
+        // あとで届く `SET` は、届いた手で描く。ここで描くのは、最後まで届かないものだけである。
         let missed = self.cluster.all().without(reached).iter();
         let lost = missed.filter(|it| !self.actions.contains(&Action::Land(client, *it))).collect();
         self.arrows(client, lost, Verdict::Lost, "には届かない。");

@@ -11,6 +11,7 @@ use crate::PROGRAM;
 /// この章の図。
 #[must_use]
 pub fn chapter() -> Chapter {
+    // 初めの 2 つは、ステップ 7 の事故を、このステップの前と後のプログラムで実行する。
     let timelines = vec![
         TimelineSource::model("forgets", || {
             let title = "再起動したロックサーバーが、同じトークンをもう一度渡す";

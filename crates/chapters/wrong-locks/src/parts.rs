@@ -40,11 +40,13 @@ pub(crate) fn deletable(ttl: Ms, disk: Disk) -> Handler {
 
 /// 符号つき 16 ビットのトークンを、最大値から渡し始める。その次は 1 に戻る。
 pub(crate) fn wrapping(ttl: Ms, disk: Disk) -> Handler {
+    // 解答のトークン 1、2、3 が、32767、1、2 になる。
     issuing(Lock::new(ttl, disk), |token, _| (token + 32_765) % 32_767 + 1)
 }
 
 /// 取得ごとに違うが、大小に意味のない ID をトークンにする。
 pub(crate) fn unordered(ttl: Ms, disk: Disk) -> Handler {
+    // 素数の剰余で順序を崩す。解答のトークン 1、2 が、576、143 になる。
     issuing(Lock::new(ttl, disk), |token, _| token * 576 % 1_009)
 }
 
@@ -73,6 +75,7 @@ pub(crate) fn reviving(ttl: Ms, disk: Disk) -> Handler {
     let mut lock = Lock::new(ttl, disk);
     Box::new(move |now, request| {
         let Request::Renew { name, token } = request else { return lock.handle(now, request) };
+        // 空いていれば、先に取得し直して延長を通す。応答には、もとのトークンを入れる。
         lock.handle(now, Request::Acquire { name });
         match lock.handle(now, request) {
             Reply::Granted { left, .. } => Reply::Granted { token, left },
@@ -102,6 +105,7 @@ pub(crate) fn never_comparing(disk: Disk) -> Handler {
     let mut store = read_modify_write::store::Store::new(disk);
     let mut max = 0;
     Box::new(move |_, request| {
+        // 書き込みのトークンをこの最大値に差し替えるので、解答の比較は必ず通る。
         max = max.max(request.token().unwrap_or(0));
         match request {
             Request::Write { value, .. } => store.handle(Request::Write { token: max, value }),
@@ -128,6 +132,7 @@ pub(crate) async fn failing_open(io: &mut Io, name: Name, order: Order) {
     let token = loop {
         match io.ask(Request::Acquire { name }).await {
             Some(Reply::Granted { token, .. }) => break token,
+            // これが誤りである。応答がないのに、トークンなしで先へ進む。
             None => break 0,
             _ => io.sleep(100).await,
         }

@@ -35,7 +35,9 @@ const UNDER: &str =
 
 /// 答えを確かめる。
 pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
+    // リージョン、ゾーン、マシンの番号。1 つだけが違う場所と、番号の飛ぶ場所を含める。
     let places = [[1, 1, 1], [1, 1, 2], [1, 2, 1], [2, 1, 1], [255, 0, 9]];
+    // 先頭は空の列なので、除く。
     let mut all = sequences(&places, 4).split_off(1);
     // 5 ノード以上は、場所ごとの数に偏りのある配置と、ない配置を試す。
     for size in 5..=9 {
@@ -46,6 +48,7 @@ pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
         let place = |&[region, zone, machine]: &[u8; 3]| Place { region, zone, machine };
         let nodes: Vec<Place> = places.iter().map(place).collect();
         for (level, depth) in [(Level::Region, 1), (Level::Zone, 2), (Level::Machine, 3)] {
+            // 番号の先頭から `depth` 個が同じノードは、一緒に止まる。
             let domains: Vec<&[u8]> = places.iter().map(|place| &place[..depth]).collect();
             let mut case = case!(nodes, level);
             let given = case.ask(|| tolerated(&nodes, level))?;

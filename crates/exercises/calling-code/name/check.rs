@@ -36,9 +36,12 @@ pub fn check(lock_name: fn(&Job) -> String) -> Verdict {
         let mut case = Case::default();
         let given = name_of(&mut case, &job)?;
         let moved = Job { host: "web2".into(), directory: "v2".into(), ..job.clone() };
-        if let Some(other) = seen.insert(given.clone(), job.clone())
+        let earlier = seen.insert(given.clone(), job.clone());
+        // `targets` には同じ組が何度も現れるので、ジョブが違うときだけ衝突とする。
+        if let Some(other) = earlier
             && other != job
         {
+            // 衝突した相手も、不合格の文に載せる。
             name_of(&mut case, &other)?;
             return case.fail(SHARED);
         }

@@ -5,6 +5,7 @@
 use crate::Verdict;
 use crate::judge::Case;
 
+/// 答えが [`App`] に対して行う、1 回の呼び出し。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Call {
     Acquire,
@@ -18,12 +19,15 @@ enum Call {
 }
 
 const STOCK: u64 = 100;
-/// サーバーの名前と、注文の個数。
-const ORDERS: [(&str, u64); 2] = [("A", 3), ("B", 5)];
+/// サーバーの名前。
+const NAMES: [&str; 2] = ["A", "B"];
+/// サーバーごとの、注文の個数。
+const QUANTITIES: [u64; 2] = [3, 5];
 
 /// サーバーから見た、ロックサービスとデータベース。
 #[derive(Debug)]
 pub struct App {
+    /// 済んだ呼び出しに、前と同じ順で返す応答
     replies: std::vec::IntoIter<u64>,
     /// 応答がまだない、最初の呼び出し
     next: Option<Call>,
@@ -67,6 +71,7 @@ impl App {
         self.call(Call::WriteStock(stock));
     }
 
+    /// 済んだ呼び出しなら、その応答を返す。`None` のあとの答えは仮の値で進み、その結果は使わない。
     fn call(&mut self, call: Call) -> Option<u64> {
         let reply = self.replies.next();
         if reply.is_none() {
@@ -76,6 +81,7 @@ impl App {
     }
 }
 
+/// 開いているトランザクション。
 #[derive(Clone, Default)]
 struct Transaction {
     /// 最初のふつうの読み取りの時点の在庫
@@ -84,7 +90,7 @@ struct Transaction {
     written: Option<u64>,
 }
 
-/// ロックサービスとデータベース。サーバーは、[`ORDERS`] の添字で表す。
+/// ロックサービスとデータベース。サーバーは、[`NAMES`] の添字で表す。
 #[derive(Clone, Default)]
 struct World {
     stock: u64,
@@ -109,7 +115,7 @@ impl World {
     }
 
     fn step(&mut self, who: usize, call: Call) -> Verdict {
-        let (_, quantity) = ORDERS[who];
+        // トランザクションの外の文は、その文だけのトランザクションとして扱う。
         let mut outside = Transaction::default();
         let transaction = self.transactions[who].as_mut().unwrap_or(&mut outside);
         let mut reply = None;
@@ -125,7 +131,7 @@ impl World {
             Call::ReadOrder => {
                 transaction.snapshot.get_or_insert(self.stock);
                 transaction.has_order = true;
-                reply = Some(quantity);
+                reply = Some(QUANTITIES[who]);
             }
             Call::ReadStock => reply = Some(*transaction.snapshot.get_or_insert(self.stock)),
             Call::ReadStockForUpdate => {
@@ -145,7 +151,7 @@ impl World {
 
     /// 応答を控え、経過に 1 行を足す。
     fn answer(&mut self, who: usize, call: Call, reply: Option<u64>) {
-        let (name, _) = ORDERS[who];
+        let name = NAMES[who];
         // 値を返さない呼び出しも、済んだことを示すために 1 つと数える。この 0 は読まれない。
         self.replies[who].push(reply.unwrap_or(0));
         let reply = reply.map(|value| format!(" → {value}")).unwrap_or_default();
@@ -179,7 +185,9 @@ fn explore(ship: fn(&mut App), mut world: World) -> Verdict {
     world.case.note(format!("在庫は {} 個", world.stock));
     match (has_moved, is_finished) {
         (false, false) => world.case.fail(STUCK),
-        (false, true) if world.stock != STOCK - ORDERS[0].1 - ORDERS[1].1 => world.case.fail(LOST),
+        (false, true) if world.stock != STOCK - QUANTITIES[0] - QUANTITIES[1] => {
+            world.case.fail(LOST)
+        }
         _ => Ok(()),
     }
 }

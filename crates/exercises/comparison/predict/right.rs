@@ -1,3 +1,5 @@
+// 解答とは書き方の違う正解。検査がこれも通すことを、`tests/answers.rs` が確かめる。
+// 故障を列挙せず、結末を分ける条件から決める。
 fn etcd(fault: Fault) -> Option<Outcome> {
     let stops_first = matches!(fault, Crash | Partition | Failover);
     Some(if stops_first { Outcome::Fine } else { Outcome::Lost })

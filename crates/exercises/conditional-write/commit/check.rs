@@ -57,6 +57,7 @@ enum Fault {
     Rival(u64),
 }
 
+/// 答えに載せさせるファイル。
 const MINE: File = File { id: 4, day: 7 };
 /// 故障が尽きてから、できる操作の数。
 const CALLS: usize = 10;
@@ -66,7 +67,9 @@ const CALLS: usize = 10;
 pub struct Store {
     manifest: Manifest,
     deleted: Vec<u64>,
+    /// これからの操作に、順に起きること。尽きたら打ち切る
     faults: std::vec::IntoIter<Fault>,
+    /// 遅れている `commit` の引数
     late: Option<(u64, File)>,
     case: Case,
 }
@@ -84,15 +87,19 @@ impl Store {
     /// マニフェストのバージョンが `version` のままなら、`file` を載せ、バージョンを進める。
     pub fn commit(&mut self, version: u64, file: File) -> Result<Reply, TooManyCalls> {
         let fault = self.begin()?;
+        // `truth` は、答えには見えない、応答がない理由である。
         let (reply, truth) = match fault {
             Fault::RequestLost => (Reply::Unknown, "(リクエストが失われた)"),
             Fault::Late => (Reply::Unknown, "(リクエストが遅れている)"),
-            _ => match (self.add(version, file), fault == Fault::ReplyLost) {
-                (true, true) => (Reply::Unknown, "(載ったが、応答が失われた)"),
-                (false, true) => (Reply::Unknown, "(載らず、応答も失われた)"),
-                (true, false) => (Reply::Committed, ""),
-                (false, false) => (Reply::Changed, ""),
-            },
+            _ => {
+                let is_added = self.add(version, file);
+                match fault {
+                    Fault::ReplyLost if is_added => (Reply::Unknown, "(載ったが、応答が失われた)"),
+                    Fault::ReplyLost => (Reply::Unknown, "(載らず、応答も失われた)"),
+                    _ if is_added => (Reply::Committed, ""),
+                    _ => (Reply::Changed, ""),
+                }
+            }
         };
         self.case.note(format!("commit({version}, ファイル {}) → {reply:?}{truth}", file.id));
         self.land();
@@ -154,6 +161,7 @@ const ORPHAN: &str = "どこからも参照されないファイルが毎日た�
 /// 答えを確かめる。
 pub fn check(publish: Answer) -> Verdict {
     use Fault::*;
+    // 別のサーバーは、`MINE` と同じ日か、その翌日のファイルを載せる。
     let mut all = sequences(&[Nothing, ReplyLost, RequestLost, Late, Rival(7), Rival(8)], 4);
     // あきらめる回数を決めてある答えは、故障が続くと失敗する。
     all.push(vec![RequestLost; 40]);
@@ -167,6 +175,7 @@ pub fn check(publish: Answer) -> Verdict {
     Ok(())
 }
 
+/// `manifest` から始めて `faults` を順に起こし、最後のマニフェストと答えを照らし合わせる。
 fn play(publish: Answer, manifest: Manifest, faults: &[Fault]) -> Verdict {
     let file = MINE;
     let case = case!(file, manifest);

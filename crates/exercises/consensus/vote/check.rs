@@ -56,6 +56,7 @@ const DENIED: &str =
 pub fn check(vote: Answer) -> Verdict {
     let end = |term, length| LogEnd { term, length };
     let ask = |term, candidate, log| Some(Request { term, candidate, log });
+    // 再起動(`None`)と、ログが自分と同じ、長い、短い候補者からのリクエストを並べる。
     let mut steps = vec![None];
     for term in [2, 3] {
         steps.extend([ask(term, 1, end(1, 2)), ask(term, 2, end(1, 3)), ask(term, 3, end(1, 1))]);
@@ -63,6 +64,7 @@ pub fn check(vote: Answer) -> Verdict {
     for steps in sequences(&steps, 4) {
         play(vote, end(1, 2), &steps)?;
     }
+    // ログの比べ方は、型の端を含めて、1 回のリクエストで試す。
     let ends = [end(2, 2), end(1, 3), end(1, 1), end(0, 0), end(1, u64::MAX), end(1 << 32, 1)];
     for [own, theirs] in tuples(&ends) {
         play(vote, own, &[ask(u64::MAX, 1, theirs)])?;

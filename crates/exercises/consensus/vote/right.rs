@@ -1,3 +1,5 @@
+// 解答とは書き方の違う正解。検査がこれも通すことを、`tests/answers.rs` が確かめる。
+// メモリを使わず、ディスクだけを読み書きする。
 fn vote(node: &mut Node, log: LogEnd, request: Request) -> bool {
     let Ballot { term, voted_for } = node.disk;
     if request.term < term {

@@ -38,10 +38,12 @@ pub enum Action {
     RestartResource,
 }
 
+/// リース期間。
 const LENGTH: u8 = 2;
+/// 最短の反例の手数。
 const SHORTEST: usize = 6;
 
-/// トークンの 0 は、まだないことを表す。
+/// ロックサービス、2 人のクライアント、在庫の行。トークンの 0 は、まだないことを表す。
 #[derive(Clone, Copy, Default)]
 struct World {
     /// リースの残り
@@ -51,6 +53,7 @@ struct World {
     paused: [bool; 2],
     /// 行が覚えている、最大のトークン
     max: u64,
+    /// 最後に受理した書き込みのトークン。再起動すると、`max` はここまで戻る
     written: u64,
     /// これまでに登録された、最大のトークン。再起動でも消えない
     registered: u64,
@@ -77,6 +80,7 @@ impl World {
                 return format!("トークン {}", self.issued);
             }
             Renew(it) if self.left > 0 && token(it) == self.issued => self.left = LENGTH,
+            // 下限の 1 は、まだ取得していないクライアントを拒否するためである。
             Register(it) if token(it) >= self.max.max(1) => {
                 self.max = token(it);
                 self.registered = self.registered.max(token(it));
@@ -100,7 +104,9 @@ pub fn check(scenario: fn() -> Vec<Action>) -> Verdict {
     let mut world = World::default();
     let actions = case.run(scenario)?;
     for (number, &action) in (1..).zip(&actions) {
-        let line = format!("{number:>2}  {:17}{}", format!("{action:?}"), world.step(action));
+        let result = world.step(action);
+        // 導出した `Debug` では全体の幅をそろえられないので、先に文字列にする。
+        let line = format!("{number:>2}  {:17}{result}", format!("{action:?}"));
         case.note(line.trim_end());
     }
     if !world.is_broken {

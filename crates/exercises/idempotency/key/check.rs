@@ -46,6 +46,7 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
         case.note(format!("{attempt:?}"));
         case.ask(|| key(attempt))
     };
+    // キーごとの、それを最初に返した場合。重なったら、不合格の文に両方を載せる。
     let mut seen: HashMap<String, Case> = HashMap::new();
     // 区切らずにつなぐと重なる組(1 と 11、11 と 1)と、型の端を含める。
     let numbers = [1, 11, 2, 0, 10, 101, 1_001, (1 << 32) + 1, u64::MAX - 1, u64::MAX];

@@ -34,13 +34,15 @@ pub fn check(read: Answer) -> Verdict {
     let row = |replica, (token, counter, stock)| Row { replica, token, counter, stock };
     for writes in sequences(&WRITES, 3) {
         let Some(&newest) = writes.iter().max() else { continue };
+        // レプリカの番号を添字と取り違えた答えを見つけるために、番号は不規則にする。
         let answers: Vec<Row> =
             [3, 1, 7].into_iter().zip(writes).map(|(n, it)| row(n, it)).collect();
         let stale: Vec<&Row> =
             answers.iter().filter(|&&it| it != row(it.replica, newest)).collect();
         let mut case = case!(answers);
         let (stock, repairs) = case.ask(|| read(&answers))?;
-        if stock != newest.2 {
+        let (.., newest_stock) = newest;
+        if stock != newest_stock {
             return case.fail(STALE);
         }
         if stale.iter().any(|old| repairs.iter().all(|it| it.replica != old.replica)) {

@@ -1,3 +1,5 @@
+// 解答とは書き方の違う正解。検査がこれも通すことを、`tests/answers.rs` が確かめる。
+// 同じ予想を、場面ごとに分けて書く。
 fn predictions() -> Vec<(Action, Outcome)> {
     let held = [(Acquire(A), Granted(1)), (Tick(4), Nothing), (Acquire(A), Refused)];
     let renewed = [(Renew(A), Renewed), (Tick(9), Nothing), (Acquire(B), Refused)];

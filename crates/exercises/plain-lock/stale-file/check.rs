@@ -23,6 +23,7 @@ pub struct Machine {
     pub host: &'static str,
     /// 今のブート ID
     pub boot: u64,
+    /// このサーバーで動いている、ただ 1 つのプロセス
     running: Process,
 }
 
@@ -50,6 +51,7 @@ pub enum Finding {
     Unknown,
 }
 
+// 不合格の文。誤った答えを本番で使うと起きることを述べる。
 const TWO: &str = "生きているかもしれない持ち主のファイルを消すので、2 つのバッチが同じ行を書く。";
 const STUCK: &str = "持ち主がもういないことに気づかないので、バッチは朝まで始まらない。";
 const UNSEEN: &str = "確かめられない持ち主を生きているとみなすので、落ちていても誰も見に行かない。";
@@ -57,9 +59,11 @@ const WOKEN: &str = "生きていると確かめられるのに分からない�
 
 /// 答えを確かめる。
 pub fn check(find_out: fn(Option<Owner>, &Machine) -> Finding) -> Verdict {
+    // 持ち主は、今のブート、別のブート(ID が小さいものと大きいもの)、別のサーバーにいる。
     let boots = [("batch-1", 58), ("batch-1", 31), ("batch-1", 64), ("batch-12", 17)];
     let owners = boots.map(|(host, boot)| Some(Owner { host, boot, pid: 42, started: 5 }));
     for owner in owners.into_iter().chain([None]) {
+        // 持ち主と同じプロセスのほかに、開始時刻だけが違うものと、ID だけが違うものを動かす。
         for (pid, started) in [(42, 5), (42, 300), (42, 6), (43, 5)] {
             let machine = Machine { host: "batch-1", boot: 58, running: Process { pid, started } };
             let alive = Owner { host: machine.host, boot: machine.boot, pid, started };

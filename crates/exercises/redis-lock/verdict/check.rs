@@ -28,6 +28,7 @@ pub fn check(is_broken: fn(Grant, Grant, u64) -> bool) -> Verdict {
     // 読みやすい秒単位のあとで、大きい時刻での 1 ミリ秒の差を試す。
     for (unit, from) in [(1_000, 0), (1, 1 << 61)] {
         for [a, b] in tuples(&grants()) {
+            // 総当たりは小さい時刻のまま行い、答えには、単位と起点を変えた記録を渡す。
             let is_possible = can_precede(a, b) || can_precede(b, a);
             let at = |time| from + time * unit;
             let [a, b] = [a, b].map(|it| Grant {
@@ -37,14 +38,17 @@ pub fn check(is_broken: fn(Grant, Grant, u64) -> bool) -> Verdict {
             });
             let ttl = TTL * unit;
             let mut case = case!(a, b, ttl);
-            if case.ask(|| is_broken(a, b, ttl))? == is_possible {
-                return case.fail(if is_possible { ACCUSES } else { MISSES });
+            match case.ask(|| is_broken(a, b, ttl))? {
+                true if is_possible => return case.fail(ACCUSES),
+                false if !is_possible => return case.fail(MISSES),
+                _ => {}
             }
         }
     }
     Ok(())
 }
 
+/// 問題の前提を満たす、すべての記録。応答は TTL がたつ前に届き、解放はそのあとに送る。
 fn grants() -> Vec<Grant> {
     let mut all = Vec::new();
     for sent in 0..LAST {

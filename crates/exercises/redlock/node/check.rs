@@ -60,6 +60,7 @@ pub fn check(handle: Answer) -> Verdict {
     let commands = [Command::Set { ttl: 3_000 }, Command::Extend { ttl: 3_000 }, Command::Release];
     for (node, now) in [empty, locked].concat() {
         for command in commands {
+            // 11 は持ち主の乱数で、22 は別のバッチの乱数である。
             judge(handle, node, command, 11, now)?;
             judge(handle, node, command, 22, now)?;
         }
@@ -67,11 +68,13 @@ pub fn check(handle: Answer) -> Verdict {
     Ok(())
 }
 
+/// コマンドを 1 つ処理させ、受理したかどうかと、そのあとのキーを確かめる。
 fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64) -> Verdict {
     let live = |node: Node| node.key.filter(|key| now < key.expiry);
     let before = live(node);
     let is_waiting = now - node.started < node.max_ttl;
     let is_holder = before.is_some_and(|key| key.value == value);
+    // 受理してよいか、誤って受理したときの害、受理したあとのキー。
     let (is_allowed, harm, after) = match command {
         Command::Set { ttl } => (before.is_none(), TAKEN, Some(Key { value, expiry: now + ttl })),
         Command::Extend { ttl } => (is_holder, ZOMBIE, Some(Key { value, expiry: now + ttl })),

@@ -56,8 +56,10 @@ pub fn check(validity: Answer) -> Verdict {
             judge(validity, Attempt { nodes, ..attempt }, &replies)?;
         }
     }
+    // ノードの数の両端で、過半数の境目を試す。
     for (nodes, agreed) in [(1, 1), (2, 1), (100, 50), (100, 51)] {
         let replies: Vec<Reply> = (0..agreed).map(|node| Reply { node, status: Yes }).collect();
+        // 9,898 は TTL からマージンを引いた値で、ここで有効時間がちょうど 0 になる。
         for elapsed in [0, 9_897, 9_898, 9_899, 1 << 62] {
             judge(validity, Attempt { nodes, elapsed, ..attempt }, &replies)?;
         }
@@ -65,6 +67,7 @@ pub fn check(validity: Answer) -> Verdict {
     Ok(())
 }
 
+/// 1 回の取得を判定させ、過半数と有効時間の両方を確かめる。
 fn judge(validity: Answer, attempt: Attempt, replies: &[Reply]) -> Verdict {
     let agrees =
         |&node: &usize| replies.iter().any(|it| (it.node, it.status) == (node, Status::Yes));

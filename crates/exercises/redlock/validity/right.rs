@@ -1,3 +1,5 @@
+// 解答とは書き方の違う正解。検査がこれも通すことを、`tests/answers.rs` が確かめる。
+// 成功したノードを、集合ではなく配列で数える。
 fn validity(attempt: &Attempt, replies: &[Reply]) -> Option<u64> {
     let mut placed = vec![0; attempt.nodes];
     for reply in replies.iter().filter(|reply| reply.status == Status::Yes) {

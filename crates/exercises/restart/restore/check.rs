@@ -12,7 +12,9 @@ const STOPPED: &str =
 /// 答えを確かめる。
 pub fn check(first_number: fn(u64, u64, u64) -> Option<u64>) -> Verdict {
     let edges = tuples(&[0, 1, 2, 7, 1 << 32, u64::MAX - 1, u64::MAX]);
+    // 読みやすい反例が先に見つかるように、現実的な値を最初に試す。
     for [last, ticks, per_tick] in [vec![[1_000, 60, 5]], edges].concat() {
+        // 発行した可能性のある最大のトークン。あふれないように `u128` で求める。
         let highest = u128::from(last) + u128::from(ticks) * u128::from(per_tick);
         let mut case = case!(last, ticks, per_tick);
         match case.ask(|| first_number(last, ticks, per_tick))?.map(u128::from) {

@@ -27,6 +27,8 @@ const FROM_MARK: i32 = 6;
 const FROM_LINE: i32 = 3;
 /// 引き出し線のないラベルから、これより近くにある線は、どれも名前の主に見える。
 const ADJACENT: i32 = 9;
+/// 線を点の列で表すときの、点のおよその間隔。これより細かい位置は見分けない。
+const PITCH: i32 = 2;
 
 /// 端を含む長方形。
 #[derive(Clone, Copy, Debug)]
@@ -74,6 +76,7 @@ impl<'a> Callout<'a> {
         Callout { rows: rows.to_vec(), area, leader }
     }
 
+    /// 引き出し線の通る点。引き出し線がなければ空。
     fn leader_dots(&self) -> Vec<Dot> {
         self.leader.map_or_else(Vec::new, |ends| trace(&ends))
     }
@@ -118,11 +121,13 @@ impl Sheet {
             let nearest = others.map(|other| distance(dot, other)).min().unwrap_or(APART);
             let crowding = (APART - nearest).max(0);
             let earliness = (from_end * START_COST / own.len()) as i32;
+            // ほかの線に近づくほど急に読みにくくなるように、近さは 2 乗して数える。
             anchors.push((dot, crowding * crowding / 2 + earliness));
         }
         // ほかの線と重なっている点は、指しても見分けがつかない。
-        let is_alone =
-            |(dot, _): &(Dot, i32)| self.others(Some(index)).all(|other| distance(*dot, other) > 2);
+        let is_alone = |(dot, _): &(Dot, i32)| {
+            self.others(Some(index)).all(|other| distance(*dot, other) > PITCH)
+        };
         if anchors.iter().any(is_alone) {
             anchors.retain(is_alone);
         }
@@ -168,20 +173,20 @@ impl Sheet {
         others.flat_map(|(_, dots)| dots.iter().copied())
     }
 
+    /// すべての線と引き出し線の、通る点。
+    fn inked(&self) -> impl Iterator<Item = &Dot> {
+        self.lines.iter().flatten().chain(&self.leaders)
+    }
+
     /// 紙面に収まり、ラベルが何とも重ならず、引き出し線がほかのラベルを通らないか。
     fn is_free(&self, callout: &Callout<'_>) -> bool {
         let area = &callout.area;
-        let crosses = |dot: &Dot| self.labels.iter().any(|label| label.has(*dot, 2));
+        let crosses = |dot: &Dot| self.labels.iter().any(|label| label.has(*dot, PITCH));
         self.room.has((area.left, area.top), 0)
             && self.room.has((area.right, area.bottom), 0)
             && !self.labels.iter().any(|label| label.meets(area, FROM_LABEL))
             && !self.marks.iter().any(|mark| area.has(*mark, FROM_MARK))
-            && !self
-                .lines
-                .iter()
-                .flatten()
-                .chain(&self.leaders)
-                .any(|dot| area.has(*dot, FROM_LINE))
+            && !self.inked().any(|dot| area.has(*dot, FROM_LINE))
             && !callout.leader_dots().iter().any(crosses)
     }
 
@@ -190,10 +195,8 @@ impl Sheet {
         if callout.leader.is_none() {
             return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, ADJACENT));
         }
-        let is_crossed = |dot: &Dot| {
-            self.lines.iter().flatten().chain(&self.leaders).any(|other| distance(*dot, *other) < 2)
-        };
-        // 引き出し線の根もとは、指す線の上にある。
+        let is_crossed = |dot: &Dot| self.inked().any(|other| distance(*dot, *other) < PITCH);
+        // 引き出し線の根もとの 3 点は、指す線そのものに触れるので、調べない。
         !callout.leader_dots().iter().skip(3).any(is_crossed)
     }
 }
@@ -205,6 +208,7 @@ fn candidates<'s, 'a>(
 ) -> Vec<Candidate<'s, 'a>> {
     let mut candidates = Vec::new();
     for &(dot, cost) in anchors {
+        // 向きの順位も、そのまま読みにくさに足す。
         for (rank, direction) in (0..).zip(DIRECTIONS) {
             for rows in shapes {
                 let cost = cost + rank + ROW_COST * rows.len() as i32;
@@ -222,13 +226,13 @@ fn distance(a: Dot, b: Dot) -> i32 {
     (a.0 - b.0).abs().max((a.1 - b.1).abs())
 }
 
-/// 折れ線の上に、約 2 ずつ離して並べた点。
+/// 折れ線の上に、約 [`PITCH`] ずつ離して並べた点。
 fn trace(corners: &[Dot]) -> Vec<Dot> {
     let mut dots = Vec::new();
     for pair in corners.windows(2) {
         let from = pair[0];
         let to = pair[1];
-        let parts = distance(from, to) / 2 + 1;
+        let parts = distance(from, to) / PITCH + 1;
         for nth in 0..parts {
             let x = from.0 + (to.0 - from.0) * nth / parts;
             let y = from.1 + (to.1 - from.1) * nth / parts;

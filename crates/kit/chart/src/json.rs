@@ -58,10 +58,13 @@ impl Timeline {
     /// # Errors
     /// ないレーンを指すとき、時刻が戻るときなど。場所を添える。
     pub fn check(&self) -> Result<(), ReadError> {
-        let at = |place: String| |reason| ReadError::Content { place, reason };
-        self.check_outline().map_err(at("全体".to_owned()))?;
+        if let Err(reason) = self.check_outline() {
+            return Err(ReadError::Content { place: "全体".to_owned(), reason });
+        }
         for (number, step) in self.steps.iter().enumerate() {
-            self.check_step(number, step).map_err(at(format!("手 {number}")))?;
+            if let Err(reason) = self.check_step(number, step) {
+                return Err(ReadError::Content { place: format!("手 {number}"), reason });
+            }
         }
         Ok(())
     }
@@ -76,13 +79,14 @@ impl Timeline {
         for lane in &self.lanes {
             // 短い名前だけを書く図もあるので、どちらの名前も、ほかのレーンと重ならないようにする。
             for name in BTreeSet::from([lane.name.as_str(), lane.brief()]) {
-                require(names.insert(name), "同じ名前のレーンが 2 つある。")?;
+                let is_new = names.insert(name);
+                require(is_new, "同じ名前のレーンが 2 つある。")?;
             }
             let has_colour = lane.tone.is_none_or(|tone| (1..=Lane::TONES).contains(&tone));
             require(has_colour, "その番号の色はない。")?;
         }
         names.extend([&*self.title, &*self.unit, &*self.outcome]);
-        names.into_iter().try_for_each(plain)
+        names.into_iter().try_for_each(check_printable)
     }
 
     /// 手 `number` を、その前の手とレーンに照らして確かめる。
@@ -98,6 +102,7 @@ impl Timeline {
         for arrow in arrows {
             require(arrow.from != arrow.to, "矢印は、2 つのレーンの間に引く。")?;
             require((1..=number).contains(&arrow.sent), "矢印は、手 1 からこの手までに送る。")?;
+            // 言葉は 1 つなので、届いたレーンと一緒に確かめる。
             self.check_label(&arrow.from, "")?;
             self.check_label(&arrow.to, &arrow.label)?;
         }
@@ -113,19 +118,20 @@ impl Timeline {
             if let Some(by) = &state.by {
                 self.known(by)?;
             }
-            plain(&state.label)?;
-            plain(&state.note)?;
+            check_printable(&state.label)?;
+            check_printable(&state.note)?;
         }
-        plain(words)?;
-        plain(&step.action)
+        check_printable(words)?;
+        check_printable(&step.action)
     }
 
     /// レーン `lane` に、言葉 `label` を置けるかを確かめる。
     fn check_label(&self, lane: &str, label: &str) -> Result<(), String> {
         require(self.known(lane)?.kind != Kind::Band, "帯には、印も矢印も置けない。")?;
-        plain(label)
+        check_printable(label)
     }
 
+    /// 名前の指すレーン。なければエラー。
     fn known(&self, name: &str) -> Result<&Lane, String> {
         let known = self.lanes.iter().find(|lane| lane.name == name);
         known.ok_or_else(|| format!("レーン「{}」はない。", harmless(name)))
@@ -143,7 +149,7 @@ fn require(holds: bool, rule: &str) -> Result<(), String> {
 }
 
 /// `text` を、そのまま端末や図に出せるかを確かめる。
-fn plain(text: &str) -> Result<(), String> {
+fn check_printable(text: &str) -> Result<(), String> {
     if text.contains(disturbs) {
         return Err(format!("「{}」に、端末や図を乱す文字がある。", harmless(text)));
     }

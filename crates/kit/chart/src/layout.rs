@@ -130,7 +130,7 @@ impl Layout {
         }
         // 棒の途中の言葉は、印より先に置いてある。手の順に並べ直しても、同じ手の中では先のままになる。
         layout.points.sort_by_key(|point| point.step);
-        layout.raise();
+        layout.assign_levels();
         layout
     }
 
@@ -211,9 +211,9 @@ impl Layout {
     fn add_spans(&mut self, timeline: &Timeline, lane: usize) {
         let Lane { name, kind, .. } = self.lanes[lane].clone();
         let end = self.end();
-        let mut bars = Open::new(lane, end);
-        let mut fills = Open::new(lane, end);
-        let mut stops = Open::new(lane, end);
+        let mut bars = SpanBuilder::new(lane, end);
+        let mut fills = SpanBuilder::new(lane, end);
+        let mut stops = SpanBuilder::new(lane, end);
         for (at, step) in timeline.steps.iter().enumerate() {
             let Some(state) = step.changes.get(&name) else { continue };
             let tone = self.tone(lane, state);
@@ -236,8 +236,8 @@ impl Layout {
                 });
             }
         }
-        for open in [bars, fills, stops] {
-            self.spans.extend(open.spans);
+        for builder in [bars, fills, stops] {
+            self.spans.extend(builder.spans);
         }
     }
 
@@ -281,7 +281,7 @@ impl Layout {
     }
 
     /// 途中にある間が重なるものを、ずらす。
-    fn raise(&mut self) {
+    fn assign_levels(&mut self) {
         // 送ったレーンと手ごとの、いちばん遅く届いた手。
         let mut last: BTreeMap<(usize, usize), usize> = BTreeMap::new();
         for flight in &self.flights {
@@ -314,15 +314,15 @@ fn shapes(kind: Kind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
 }
 
 /// 1 つのレーンに並べていく区間。最後の区間は右端 `end` まで伸ばしておき、様子が変わったところで閉じる。
-struct Open {
+struct SpanBuilder {
     lane: usize,
     end: usize,
     spans: Vec<Span>,
 }
 
-impl Open {
-    fn new(lane: usize, end: usize) -> Open {
-        Open { lane, end, spans: Vec::new() }
+impl SpanBuilder {
+    fn new(lane: usize, end: usize) -> SpanBuilder {
+        SpanBuilder { lane, end, spans: Vec::new() }
     }
 
     /// 列 `at` から描き方が `shape` になる。続きで、描き方も色も同じなら、区間は続く。

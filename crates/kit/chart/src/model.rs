@@ -325,6 +325,7 @@ impl Timeline {
     #[must_use]
     pub fn impact(&self) -> Option<Impact> {
         let effects = self.steps.iter().flat_map(|step| &step.effects);
+        // キーは「食い止められる害 < 保護 < ほかの害」の順になる。
         effects.max_by_key(|it| (!it.is_containable, it.impact)).map(|it| it.impact)
     }
 

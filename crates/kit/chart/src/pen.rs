@@ -10,8 +10,11 @@ use crate::model::{Arrow, Effect, LOGICAL, Lane, State, Step, Timeline, Verdict}
 #[derive(Debug)]
 pub struct Pen {
     timeline: Timeline,
+    /// 書いている手
     step: Step,
+    /// レーンごとの、最後に渡された様子
     looks: BTreeMap<String, State>,
+    /// 事実ごとの、最後に渡された値
     facts: BTreeMap<String, String>,
 }
 

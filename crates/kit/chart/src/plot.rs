@@ -16,7 +16,7 @@ const HEIGHT: usize = BOTTOM + 46;
 /// 右に空ける幅。ふだんは目盛りの言葉がはみ出す分だけにし、ラベルを置きにくければ広げる。
 const TIGHT: usize = 24;
 const ROOMY: usize = 92;
-/// 線の種類。スタイルシートの番号で、初めは実線である。
+/// 線の種類。スタイルシートの番号で、初めは実線である。0 番は、害の印に使う。
 const STYLES: [u8; 4] = [4, 1, 2, 3];
 
 /// グラフの縦か横に取る量と、その範囲。
@@ -54,6 +54,7 @@ struct Attempt {
 impl Axis {
     /// 長さ `length` の軸の、初めの目盛りから `value` まで。
     fn place(&self, value: f64, length: usize) -> usize {
+        // 目盛りが 2 つなければ範囲が決まらないので、軸の始まりに置く。
         let [(low, _), .., (high, _)] = self.ticks.as_slice() else { return 0 };
         (((value - low) / (high - low)).clamp(0.0, 1.0) * length as f64).round() as usize
     }

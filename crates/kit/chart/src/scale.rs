@@ -146,7 +146,7 @@ impl<'a> Scale<'a> {
         let first = start.checked_next_multiple_of(interval);
         let ticks = std::iter::successors(first, |tick| tick.checked_add(interval));
         for tick in ticks.take_while(|tick| *tick <= end) {
-            let x = self.at(tick);
+            let x = self.x_of_time(tick);
             drawn += &text("tl-clock", x, 13, &tick.to_string());
             drawn += &path("tl-lane", &format!("M{x} {}V{foot}", TICKS - 5));
         }
@@ -163,6 +163,7 @@ impl<'a> Scale<'a> {
         round.find(|it| self.length(*it) >= room || *it >= duration).unwrap_or(duration)
     }
 
+    /// 帯と棒。値の箱は描かない。
     fn span(&self, span: &Span) -> String {
         let x = self.x(span.from);
         let y = self.y(span.lane);
@@ -187,19 +188,23 @@ impl<'a> Scale<'a> {
 
     /// 長さ `elapsed` の時間が占める幅。
     fn length(&self, elapsed: u64) -> usize {
+        // 時刻は `u64` の端まで来うるので、掛け算は `u128` で行う。
         let room = self.right.saturating_sub(self.left + OVERHANG) as u128;
         let length = u128::from(elapsed) * room / u128::from(self.layout.duration());
         usize::try_from(length).unwrap_or(usize::MAX)
     }
 
     /// 時刻 `time` の横の位置。
-    fn at(&self, time: u64) -> usize {
+    fn x_of_time(&self, time: u64) -> usize {
         self.left + self.length(time.saturating_sub(self.layout.times[0]))
     }
 
     /// 列の時刻の位置。最後の列の次は、右の端になる。
     fn x(&self, column: usize) -> usize {
-        self.layout.times.get(column).map_or(self.right.max(self.left), |time| self.at(*time))
+        match self.layout.times.get(column) {
+            Some(time) => self.x_of_time(*time),
+            None => self.right.max(self.left),
+        }
     }
 
     /// レーン `lane` の縦の位置。描かないレーンの分は詰める。

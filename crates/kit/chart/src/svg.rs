@@ -200,6 +200,7 @@ impl Canvas {
 
     /// 害か保護の、記号と言葉。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
     pub(crate) fn badge(&mut self, badge: &Badge, (x, y): (usize, usize), width: usize) {
+        // 記号と言葉は、印の真ん中に寄せる。`left` から 24 までが、記号の場所である。
         let left = x + (width - badge_width(badge)) / 2;
         let middle = y + BADGE / 2;
         let drawn = rect("tl-badge", x, y, width, BADGE)
@@ -273,6 +274,7 @@ pub(crate) fn measure(text: &str) -> usize {
         '.' => 4,
         '@' => EM,
         _ if letter.width() == Some(2) => EM,
+        // 半角の文字。
         _ => 8,
     };
     text.chars().map(width).sum()
@@ -333,7 +335,7 @@ pub(crate) fn sign(impact: Impact, x: usize, y: usize) -> String {
     }
 }
 
-/// 害と保護の印に要る幅。
+/// 害と保護の印に要る幅。言葉の左に記号の 24 を、右に余白の 8 を足す。
 pub(crate) fn badge_width(badge: &Badge) -> usize {
     measure(&badge.label) + 32
 }

@@ -35,8 +35,8 @@ impl Timeline {
     #[must_use]
     pub fn text(&self) -> String {
         let mut out = format!("{}\n\n", self.title);
-        let layout = Layout::of(&self.spoken());
-        if let Some(lanes) = horizontal(&layout, &self.unit) {
+        let layout = Layout::of(&self.disambiguated());
+        if let Some(lanes) = lane_diagram(&layout, &self.unit) {
             out += &format!("{lanes}\n");
         }
         for (index, row) in self.rows().lines().enumerate() {
@@ -44,7 +44,7 @@ impl Timeline {
             // 1 行目は見出しである。
             let Some(step) = index.checked_sub(1) else { continue };
             for badge in layout.badges_at(step) {
-                out += &format!("^^^ {}\n", explained(&layout, badge));
+                out += &format!("^^^ {}\n", badge_line(&layout, badge));
             }
         }
         out.push('\n');
@@ -65,7 +65,7 @@ impl Timeline {
         header.extend(self.lanes.iter().map(|lane| lane.brief().to_owned()));
         let mut now: Vec<State> = vec![State::default(); self.lanes.len()];
         let mut table = vec![header];
-        for (number, step) in self.spoken().steps.iter().enumerate() {
+        for (number, step) in self.disambiguated().steps.iter().enumerate() {
             let mut row = vec![number.to_string(), step.time.to_string()];
             for (lane, state) in self.lanes.iter().zip(&mut now) {
                 if let Some(changed) = step.changes.get(&lane.name) {
@@ -85,7 +85,7 @@ impl Timeline {
     }
 
     /// 成功した矢印と拒否された矢印が同じ言葉なら、判定も言葉にする。文字の図には、色も記号もない。
-    fn spoken(&self) -> Timeline {
+    fn disambiguated(&self) -> Timeline {
         let labels = |verdict: Verdict| -> BTreeSet<&String> {
             let arrows = self.steps.iter().flat_map(|step| &step.arrows);
             let judged = arrows.filter(|arrow| arrow.verdict == verdict && !arrow.label.is_empty());
@@ -93,14 +93,14 @@ impl Timeline {
         };
         let accepted = labels(Verdict::Yes);
         let refused = labels(Verdict::No);
-        let mut spoken = self.clone();
-        for arrow in spoken.steps.iter_mut().flat_map(|step| &mut step.arrows) {
+        let mut disambiguated = self.clone();
+        for arrow in disambiguated.steps.iter_mut().flat_map(|step| &mut step.arrows) {
             let is_both = accepted.contains(&arrow.label) && refused.contains(&arrow.label);
             if is_both && arrow.verdict.has_arrived() {
                 arrow.label = format!("{} {}", arrow.label, arrow.verdict.word());
             }
         }
-        spoken
+        disambiguated
     }
 }
 
@@ -110,7 +110,7 @@ fn tag(impact: Impact) -> String {
 }
 
 /// 害か保護と、それが起きたレーン。失われた値があれば、それも。
-fn explained(layout: &Layout, badge: &Badge) -> String {
+fn badge_line(layout: &Layout, badge: &Badge) -> String {
     let mut detail = layout.lanes[badge.lane].brief().to_owned();
     if let Some(span) = &badge.erased {
         detail += &format!("、手 {} の「{}」が消えた", span.from, span.label);
@@ -132,9 +132,10 @@ fn pointer(badge: &Badge, column: usize) -> String {
 /// 手を打つもののレーンの左の印は、`|` が棒のある間、`:` が停止中、`x` が落ちている間である。
 fn cell(lane: &Lane, state: &State, step: &Step) -> String {
     let marks = step.marks.iter().filter(|mark| mark.lane == lane.name);
-    let mut words: Vec<String> = marks.map(|it| marked(&it.label, it.verdict, it.clock)).collect();
+    let mut words: Vec<String> =
+        marks.map(|it| mark_words(&it.label, it.verdict, it.clock)).collect();
     let arrows = step.arrows.iter().filter(|arrow| arrow.to == lane.name);
-    let arrows = arrows.map(|arrow| told(&arrow.label, arrow.verdict));
+    let arrows = arrows.map(|arrow| arrow_words(&arrow.label, arrow.verdict));
     match lane.kind {
         Kind::Band if state.bar.is_some() => "!!".to_owned(),
         Kind::Band => String::new(),
@@ -161,14 +162,14 @@ fn cell(lane: &Lane, state: &State, step: &Step) -> String {
 }
 
 /// 印の言葉。判定と、レーンの時計も書く。
-fn marked(label: &str, verdict: Option<Verdict>, clock: Option<u64>) -> String {
+fn mark_words(label: &str, verdict: Option<Verdict>, clock: Option<u64>) -> String {
     let verdict = verdict.map(|verdict| format!(" {}", verdict.word())).unwrap_or_default();
     let clock = clock.map(|clock| format!(" [{clock}]")).unwrap_or_default();
     format!("{label}{verdict}{clock}").trim_start().to_owned()
 }
 
 /// 言葉のない矢印にも、届いてどうなったかを書く。届かなかったことは、いつも書く。
-fn told(label: &str, verdict: Verdict) -> String {
+fn arrow_words(label: &str, verdict: Verdict) -> String {
     match verdict {
         Verdict::Yes | Verdict::No if !label.is_empty() => label.to_owned(),
         _ => format!("{label} {}", verdict.word()).trim_start().to_owned(),
@@ -176,22 +177,25 @@ fn told(label: &str, verdict: Verdict) -> String {
 }
 
 /// レーンを横に並べた図。[`WIDEST`] 桁に収まらなければ `None`。
-fn horizontal(layout: &Layout, unit: &str) -> Option<String> {
+fn lane_diagram(layout: &Layout, unit: &str) -> Option<String> {
     let longest = layout.lanes.iter().map(|lane| lane.brief().width() + 1).max();
-    let names = NAMES.max(longest.unwrap_or_default());
-    let mut times = pad(unit, names);
-    let mut numbers = pad("手", names);
-    let mut lanes: Vec<String> = layout.lanes.iter().map(|lane| pad(lane.brief(), names)).collect();
-    let cells = words(layout);
+    let name_width = NAMES.max(longest.unwrap_or_default());
+    let mut times = pad(unit, name_width);
+    let mut numbers = pad("手", name_width);
+    let mut lanes: Vec<String> =
+        layout.lanes.iter().map(|lane| pad(lane.brief(), name_width)).collect();
+    let words = cell_words(layout);
     let backgrounds = backgrounds(layout);
     let mut pointers = Vec::new();
     for column in 0..layout.end() {
+        // 番号の行の今の幅が、この列の始まる桁である。
         pointers.extend(layout.badges_at(column).map(|badge| pointer(badge, numbers.width())));
         let has_time = column > 0 && layout.advances(column);
         let time = if has_time { layout.times[column].to_string() } else { String::new() };
         let number = column.to_string();
-        let cells: Vec<String> = cells.iter().map(|lane| lane[column].join(" ")).collect();
+        let cells: Vec<String> = words.iter().map(|lane| lane[column].join(" ")).collect();
         let widths = cells.iter().chain([&time, &number]).map(|cell| cell.width());
+        // 列の幅は、いちばん長い中身に、区切りの 1 桁を足したものである。
         let width = widths.max().unwrap_or_default() + 1;
         times += &pad(&time, width);
         numbers += &pad(&number, width);
@@ -209,7 +213,7 @@ fn horizontal(layout: &Layout, unit: &str) -> Option<String> {
 }
 
 /// レーンごと、列ごとに置く言葉。
-fn words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
+fn cell_words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
     let mut cells = vec![vec![Vec::new(); layout.end()]; layout.lanes.len()];
     let mut put = |lane: usize, column: usize, word: &str| {
         if !word.is_empty() {
@@ -217,13 +221,13 @@ fn words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
         }
     };
     for point in &layout.points {
-        put(point.lane, point.step, &marked(&point.label, point.verdict, point.clock));
+        put(point.lane, point.step, &mark_words(&point.label, point.verdict, point.clock));
     }
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
         put(span.lane, span.from, &span.label);
     }
     for flight in &layout.flights {
-        put(flight.to, flight.step, &told(&flight.label, flight.verdict));
+        put(flight.to, flight.step, &arrow_words(&flight.label, flight.verdict));
     }
     cells
 }
@@ -245,7 +249,9 @@ fn backgrounds(layout: &Layout) -> Vec<Vec<char>> {
     lines
 }
 
-/// 列の幅をそろえて、表にする。[`LONGEST`] 桁より長い中身には、ほかの行をそろえない。空白ばかりの、大きな表になる。
+/// 列の幅をそろえて、表にする。
+///
+/// 表が空白ばかりにならないように、[`LONGEST`] 桁より長い中身には、ほかの行をそろえない。
 pub(crate) fn align(table: &[Vec<String>]) -> String {
     let columns = table.iter().map(Vec::len).max().unwrap_or_default();
     let widest = |column: usize| {

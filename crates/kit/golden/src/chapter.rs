@@ -122,10 +122,12 @@ impl Chapter {
             return Ok((entry(Kind::Timeline, source.provenance), Content::Timeline(timeline)));
         }
         if let Some(source) = self.tables.iter().find(|it| it.name == name) {
-            return Ok((entry(Kind::Table, source.provenance), Content::Table((source.make)()?)));
+            let table = (source.make)()?;
+            return Ok((entry(Kind::Table, source.provenance), Content::Table(table)));
         }
         let source = self.drawings.iter().find(|it| it.name == name);
         let source = source.ok_or_else(|| ChapterError::NotFound(format!("「{name}」")))?;
-        Ok((entry(Kind::Drawing, source.provenance), Content::Drawing((source.make)()?)))
+        let drawing = (source.make)()?;
+        Ok((entry(Kind::Drawing, source.provenance), Content::Drawing(drawing)))
     }
 }

@@ -22,6 +22,7 @@ impl Findings {
     /// `timeline` に印と結末を書く。結末は、最後の害、なければ最後の保護、どちらもなければ `otherwise` になる。
     #[must_use]
     pub fn mark(self, mut timeline: Timeline, otherwise: &str) -> Timeline {
+        // `Impact` の順序では、害が保護より大きい。
         let gravest = self.0.iter().max_by_key(|it| (it.effect.impact, it.step));
         timeline.outcome = gravest.map_or(otherwise, |it| &it.outcome).to_owned();
         for (number, step) in timeline.steps.iter_mut().enumerate() {

@@ -93,6 +93,7 @@ impl<M: Narrate + 'static> From<ModelRun<M>> for TimelineSource {
             Source::Written(_) => Provenance::Model,
             Source::Found(_) => Provenance::Search,
         };
-        TimelineSource::new(&run.name.clone(), provenance, move || run.draw())
+        let name = run.name.clone();
+        TimelineSource::new(&name, provenance, move || run.draw())
     }
 }

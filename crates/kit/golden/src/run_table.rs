@@ -60,33 +60,43 @@ impl Chapter {
         make: impl Fn() -> Result<RunTable, ChapterError> + 'static,
     ) -> Chapter {
         let Ok(RunTable { header, rows }) = make() else {
+            // エラーは複製できないので、表を求められたときに `make` をもう一度実行して得る。
             let fail = move || make().map(|it| Table { header: it.header, rows: Vec::new() });
             self.tables.push(TableSource::new(name, provenance, fail));
             return self;
         };
-        let mut known: Vec<Known> = self.timelines.iter().filter_map(Known::of).collect();
+        let mut known: Vec<NamedRun> = self.timelines.iter().filter_map(NamedRun::of).collect();
         let mut table = Table { header, rows: Vec::new() };
         for (row, cells) in (1..).zip(rows) {
-            let cells = cells.into_iter().enumerate().map(|(column, cell)| match cell {
-                RunCell::Text(text) => text,
-                RunCell::Run(text, run) => {
-                    let new = Known { name: format!("{name}_{row}_{column}"), run };
-                    let run = self.name_of(new, provenance, &mut known);
-                    Cell::read(&text).linked(&format!("{}::{run}", self.name)).to_string()
+            let mut texts = Vec::new();
+            for (column, cell) in cells.into_iter().enumerate() {
+                match cell {
+                    RunCell::Text(text) => texts.push(text),
+                    RunCell::Run(text, run) => {
+                        let new = NamedRun { name: format!("{name}_{row}_{column}"), run };
+                        let figure = self.find_or_add(new, provenance, &mut known);
+                        let key = format!("{}::{figure}", self.name);
+                        texts.push(Cell::read(&text).linked(&key).to_string());
+                    }
                 }
-            });
-            table.rows.push(cells.collect());
+            }
+            table.rows.push(texts);
         }
         self.tables.push(TableSource::new(name, provenance, move || Ok(table.clone())));
         self
     }
 
     /// `new` と同じ実行の図の名前。まだなければ、`new` を章に加える。
-    fn name_of(&mut self, new: Known, provenance: Provenance, known: &mut Vec<Known>) -> String {
+    fn find_or_add(
+        &mut self,
+        new: NamedRun,
+        provenance: Provenance,
+        known: &mut Vec<NamedRun>,
+    ) -> String {
         if let Some(same) = known.iter().find(|it| it.shows(&new.run)) {
             return same.name.clone();
         }
-        let Known { name, run } = new.clone();
+        let NamedRun { name, run } = new.clone();
         self.timelines.push(TimelineSource::new(&name, provenance, move || Ok(run.clone())));
         known.push(new);
         name
@@ -149,14 +159,15 @@ fn harmful_steps(run: &Timeline) -> Vec<usize> {
 
 /// 名前のついた実行。
 #[derive(Clone)]
-struct Known {
+struct NamedRun {
     name: String,
     run: Timeline,
 }
 
-impl Known {
-    fn of(source: &TimelineSource) -> Option<Known> {
-        Some(Known { name: source.name.clone(), run: (source.make)().ok()? })
+impl NamedRun {
+    /// 章にある図の実行。作れない図はリンク先にできないので、`None` にする。
+    fn of(source: &TimelineSource) -> Option<NamedRun> {
+        Some(NamedRun { name: source.name.clone(), run: (source.make)().ok()? })
     }
 
     /// この図を、`run` の図として使えるか。

@@ -140,6 +140,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let too_large = || SearchError::TooLarge(self.name.clone());
         let models = self.smaller.as_ref().ok_or_else(too_large)?;
         let until = self.until.key();
+        // 打ち切った探索は、反例を実行し直せば確かめられるので、狭めたモデルは要らない。
         if self.until.is_met(record.counterexamples.keys().copied().collect()) {
             return Ok(Basis { until, smaller: Vec::new() });
         }
@@ -192,6 +193,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let name = self.name.clone();
         let may_be_large = self.smaller.is_some() && rerun != Rerun::SmallOnly;
         let limit = if may_be_large { UNLIMITED } else { SMALL_SEARCH };
+        // `large` のある探索が上限に達するのは `SmallOnly` のときだけで、記録の作り直しが要る。
         let report = self.explore(&self.model, limit).ok_or_else(|| match self.smaller {
             None => SearchError::TooLarge(name.clone()),
             Some(_) => SearchError::Changed(name.clone()),

@@ -5,7 +5,7 @@ use std::path::Path;
 use model_check::{Monitor, Narrate};
 
 use crate::search::{AnySearch, Rerun, Search, SearchError};
-use crate::search_records::{SearchRecord, SearchRecords};
+use crate::search_records::SearchRecords;
 use crate::{Stale, is_full, is_updating, lines, pin};
 
 const FILE: &str = "explored/searches.json";
@@ -175,10 +175,14 @@ impl Searches {
             (false, false) => Rerun::SmallOnly,
         };
         let now = self.refresh(&known, rerun)?;
-        let is_new = |record: &&SearchRecord| !is_updating() && !known.0.contains(record);
-        if let Some(changed) = now.0.iter().find(is_new) {
+        // ファイルごと比べる前に、どの探索が変わったかを名前で知らせる。
+        let changed = now.0.iter().find(|record| !known.0.contains(record));
+        if let Some(changed) = changed
+            && !is_updating()
+        {
             return Err(SearchError::Changed(changed.name.clone()).into());
         }
-        pin(crate_folder, FILE, &lines(&now.0).map_err(|error| failed(error.into()))?)
+        let json = lines(&now.0).map_err(|error| failed(error.into()))?;
+        pin(crate_folder, FILE, &json)
     }
 }

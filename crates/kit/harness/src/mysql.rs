@@ -57,6 +57,7 @@ impl<S: Read + Write> Client<S> {
     pub fn log_in(stream: S, found_rows: bool) -> Result<Client<S>> {
         let capabilities = CAPABILITIES | if found_rows { CLIENT_FOUND_ROWS } else { 0 };
         let mut client = Client(stream);
+        // サーバーの挨拶は読み捨てる。パスワードがないので、認証用の乱数は要らない。
         client.receive()?;
         let mut hello = [capabilities.to_le_bytes(), LONGEST_PACKET.to_le_bytes()].concat();
         hello.push(UTF8MB4);
@@ -79,19 +80,23 @@ impl<S: Read + Write> Client<S> {
         self.send(0, &[&[COM_QUERY], sql.as_bytes()].concat())?;
         let first = self.receive()?;
         if first[0] == OK {
-            return Ok((Vec::new(), short(first[1])?));
+            // OK パケットでは、種類の次に影響行数が来る。
+            return Ok((Vec::new(), one_byte_integer(first[1])?));
         }
+        // 結果セットは、カラムの数(`first`)、カラムの定義、行の順に届く。
         let _columns = self.receive_until_eof()?;
         let packets = self.receive_until_eof()?;
         let rows = packets.iter().map(|row| fields(row)).collect::<Result<_>>()?;
         Ok((rows, 0))
     }
 
+    /// `payload` に、3 バイトの長さと通し番号 `sequence` を前置きして送る。
     fn send(&mut self, sequence: u8, payload: &[u8]) -> io::Result<()> {
         let length = payload.len().to_le_bytes();
         self.0.write_all(&[&length[..3], &[sequence], payload].concat())
     }
 
+    /// パケットを 1 つ読み、ヘッダーを除いて返す。ERR パケットは、エラーにする。
     fn receive(&mut self) -> Result<Vec<u8>> {
         let mut header = [0; 4];
         self.0.read_exact(&mut header)?;
@@ -119,7 +124,7 @@ impl<S: Read + Write> Client<S> {
 }
 
 /// 1 バイトで表された行数か長さ。テストでは、それより大きいものを扱わない。
-fn short(byte: u8) -> Result<usize> {
+fn one_byte_integer(byte: u8) -> Result<usize> {
     if byte < NULL { Ok(byte.into()) } else { Err(Error::Unsupported("応答が長すぎる")) }
 }
 
@@ -127,7 +132,7 @@ fn short(byte: u8) -> Result<usize> {
 fn fields(mut row: &[u8]) -> Result<Vec<String>> {
     let mut all = Vec::new();
     while let [first, rest @ ..] = row {
-        let length = if *first == NULL { 0 } else { short(*first)? };
+        let length = if *first == NULL { 0 } else { one_byte_integer(*first)? };
         all.push(String::from_utf8_lossy(&rest[..length]).into_owned());
         row = &rest[length..];
     }

@@ -40,6 +40,7 @@ mod sandbox {
 
     #[test]
     fn a_paused_worker_answers_only_after_it_is_resumed() -> Result<()> {
+        // このテストは、自分自身をワーカーとして起動する。ワーカーの側は、この分岐だけを実行する。
         if let Some((addend, mut parent)) = Parent::connect::<u32>()? {
             let number: u32 = parent.request(&"ready");
             parent.send(&(number + addend));
@@ -47,6 +48,7 @@ mod sandbox {
         }
         let open = |patience| Sandbox::open(&Options { patience, ..Options::default() });
         let mut sandbox = open(TIMEOUT)?;
+        // 応答がないことは、すぐにタイムアウトする別のサンドボックスで待って確かめる。
         let mut impatient = open(Duration::from_millis(200))?;
         let command = own_executable("sandbox::a_paused_worker_answers_only_after_it_is_resumed")?;
         let mut worker = Worker::spawn(&sandbox, "A", command, &40)?;
@@ -84,6 +86,7 @@ mod sandbox {
     fn a_call_that_never_returns_can_be_interrupted() -> Result<()> {
         let options = Options::default();
         let mut sandbox = Sandbox::open(&options)?;
+        // 送信側を持ったままにするので、`recv` は戻らない。
         let (_open, never) = std::sync::mpsc::channel::<()>();
         let called = sandbox.call("応答", move || {
             options.interrupt.store(true, Ordering::Relaxed);
@@ -111,6 +114,7 @@ mod group {
         Ok((parent, BufReader::new(reader).lines().next().context("番号がない")??))
     }
 
+    /// `/proc` の示す状態が、シグナルによる停止(`T`)か。
     fn is_stopped(pid: &str) -> bool {
         std::fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|it| it.contains(") T "))
     }
@@ -196,6 +200,7 @@ mod proxy {
         Ok(())
     }
 
+    /// リクエストと応答が、1 往復する。
     fn exchange(client: &TcpStream, server: &TcpStream) -> Result<()> {
         send(client, "ping")?;
         receives(server, "ping")?;
@@ -203,11 +208,13 @@ mod proxy {
         receives(client, "pong")
     }
 
+    /// 1 バイトを `patience` まで待つ。内側の `Result` が、読み取りの結果である。
     fn read(mut stream: &TcpStream, patience: Duration) -> Result<Result<usize, ErrorKind>> {
         stream.set_read_timeout(Some(patience))?;
         Ok(stream.read(&mut [0]).map_err(|error| error.kind()))
     }
 
+    /// `proxy` が、リクエスト `text` を捕まえるまで待つ。
     fn catches(proxy: &Proxy, text: &str) -> Result<()> {
         eventually("リクエストの到着", || {
             proxy.take_heard().iter().any(|it| it.trap.is_some() && it.bytes == text.as_bytes())
@@ -376,6 +383,7 @@ mod proxy {
 
     #[test]
     fn a_rejected_write_reaches_the_server_as_an_error() -> Result<()> {
+        // Redis、PostgreSQL、MySQL の順に、書き込みと、代わりに届くリクエストの先頭。
         for (write, substitute) in [
             ("*1\r\n$3\r\nDEL\r\n", "EVAL \"return {err=[[READONLY"),
             ("Q\0\0\0\x0cUPDATE \0", "Q\0\0\0\x36DO $$BEGIN RAISE read_only"),

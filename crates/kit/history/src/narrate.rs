@@ -34,9 +34,32 @@ impl Topology {
     /// ロックのレーンをこの構成として描いた、[`timeline`] の図。
     #[must_use]
     pub fn timeline(self, title: &str, operations: &[Operation]) -> Timeline {
-        narrate(self, title, operations)
+        let mut narrator = Narrator::new(self, title, operations);
+        let outcome = Outcome::of(operations);
+        for (number, operation) in (1..).zip(operations) {
+            narrator.describe(operation);
+            narrator.show(&operation.observed);
+            if number == operations.len() {
+                narrator.conclude(&operation.event, outcome);
+            }
+            narrator.pen.end(operation.completed);
+        }
+        let mut timeline = narrator.pen.finish();
+        timeline.outcome = outcome.sentence().trim_end_matches('。').to_owned();
+        if narrator.has_overlapped && !outcome.is_harmful() {
+            timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
+        }
+        // ソフトウェアの名前があれば、実物の記録である。
+        if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
+            && !software.is_empty()
+        {
+            timeline.unit = "ミリ秒".to_owned();
+            timeline.to_scale = true;
+        }
+        timeline
     }
 
+    /// `count` 個のノードか接続のレーン。
     fn lanes(self, count: usize) -> Vec<Lane> {
         let numbered = |name: &str, kind| {
             (1..=count).map(|number| Lane::new(&format!("{name}{number}"), kind)).collect()
@@ -49,32 +72,6 @@ impl Topology {
             _ => numbered("N", Kind::Node),
         }
     }
-}
-
-fn narrate(topology: Topology, title: &str, operations: &[Operation]) -> Timeline {
-    let mut narrator = Narrator::new(topology, title, operations);
-    let outcome = Outcome::of(operations);
-    for (number, operation) in (1..).zip(operations) {
-        narrator.describe(operation);
-        narrator.show(&operation.observed);
-        if number == operations.len() {
-            narrator.conclude(&operation.event, outcome);
-        }
-        narrator.pen.end(operation.completed);
-    }
-    let mut timeline = narrator.pen.finish();
-    timeline.outcome = outcome.sentence().trim_end_matches('。').to_owned();
-    if narrator.has_overlapped && !outcome.is_harmful() {
-        timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
-    }
-    // ソフトウェアの名前があれば、実物の記録である。
-    if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
-        && !software.is_empty()
-    {
-        timeline.unit = "ミリ秒".to_owned();
-        timeline.to_scale = true;
-    }
-    timeline
 }
 
 /// ワーカーの様子。
@@ -195,7 +192,7 @@ impl Narrator {
 
     fn acquired(&mut self, by: Client, token: Option<i64>, votes: &Votes) {
         let words = token.map(|token| format!("トークンは {token}。")).unwrap_or_default();
-        let label = format!("取得{}", numbered(token));
+        let label = format!("取得{}", token_suffix(token));
         self.mark(by, &label, &format!("がロックを取得した。{words}"));
         let worker = self.worker(by);
         *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
@@ -245,7 +242,9 @@ impl Narrator {
             WriteResult::Disconnected => (false, "切断", "接続は、もう切られていた。"),
         };
         // 拒否されたワーカーは、もう持ち主でないと知る。
-        self.worker(by).believes &= is_yes;
+        if !is_yes {
+            self.worker(by).believes = false;
+        }
         let sent = format!("が、在庫を {left} 個にする書き込みを送った。");
         self.mark(by, &format!("書込 {left}"), &sent);
         self.pen.say(words);
@@ -261,11 +260,12 @@ impl Narrator {
                 self.pen.effect(harm.effect(RESOURCE));
             }
         } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
-            let owner = WORKERS[1 - by as usize];
-            self.pen.effect(Effect::protection(RESOURCE, &format!("{owner} の更新を保護")));
+            let rival = WORKERS[1 - by as usize];
+            self.pen.effect(Effect::protection(RESOURCE, &format!("{rival} の更新を保護")));
         }
     }
 
+    /// 最後の手に、結末を書く。
     /// 待っても空かないことが害になるのは、そのまま履歴が終わるときだけである。
     fn conclude(&mut self, last: &Event, outcome: Outcome) {
         self.pen.fact("結末", outcome.word());
@@ -316,20 +316,20 @@ impl Narrator {
         }
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
         show_believers(&mut self.pen, believers.collect::<Clients>());
-        self.pen.look(RESOURCE, State::idle(&stock(observed)));
+        self.pen.look(RESOURCE, State::idle(&stock_words(observed)));
         self.pen.fact("値", &observed.stock.to_string());
         self.stock = observed.stock;
     }
 
     fn look_of_node(&self, node: usize) -> State {
         // 過半数で取るロックのノードは、レーンが低く、名前しか書けない。
-        let is_alone = self.nodes.len() <= 2;
+        let has_room = self.nodes.len() <= 2;
         let Some(last) = self.owners[node].last() else {
-            return State::idle(if is_alone { "(空き)" } else { "" });
+            return State::idle(if has_room { "(空き)" } else { "" });
         };
         let name = |owner: &Client| {
-            let token = if is_alone { self.workers[*owner as usize].token } else { None };
-            format!("{owner}{}", numbered(token))
+            let token = if has_room { self.workers[*owner as usize].token } else { None };
+            format!("{owner}{}", token_suffix(token))
         };
         let names: Vec<String> = self.owners[node].iter().map(name).collect();
         State::solid(&names.join(" と ")).by(&last.to_string())
@@ -349,12 +349,12 @@ impl Narrator {
 }
 
 /// 「 #2」のような、言葉に添えるトークン。
-fn numbered(token: Option<i64>) -> String {
+fn token_suffix(token: Option<i64>) -> String {
     token.map(|token| format!(" #{token}")).unwrap_or_default()
 }
 
 /// 在庫のレーンの言葉。書き込みと比べる値があれば、それも添える。
-fn stock(observed: &Observation) -> String {
+fn stock_words(observed: &Observation) -> String {
     let fence = match observed.fence {
         None => String::new(),
         Some(Fence::Token(token)) => format!(" 最大{token}"),

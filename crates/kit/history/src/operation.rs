@@ -172,7 +172,7 @@ pub enum Fence {
 /// 時刻とサーバーのバージョンは除く。トークンは、値が毎回違うサーバーもあるので、小さいほうからの順位にする。
 #[must_use]
 pub fn normalized(operations: &[Operation]) -> Vec<(Event, Observation)> {
-    let mut tokens: Vec<i64> = operations.iter().filter_map(token).collect();
+    let mut tokens: Vec<i64> = operations.iter().filter_map(issued_token).collect();
     tokens.sort_unstable();
     tokens.dedup();
     // 配られていない値は、どの順位とも違う 0 になる。
@@ -194,7 +194,8 @@ pub fn normalized(operations: &[Operation]) -> Vec<(Event, Observation)> {
     operations.iter().map(normalize).collect()
 }
 
-fn token(operation: &Operation) -> Option<i64> {
+/// `operation` で配られたトークン。
+fn issued_token(operation: &Operation) -> Option<i64> {
     match operation.event {
         Event::Acquired { token, .. } => token,
         _ => None,

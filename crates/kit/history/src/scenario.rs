@@ -87,5 +87,6 @@ fn take_over<D: Driver>(driver: &mut D) -> Result<bool, D::Error> {
     if work(driver)? {
         return Ok(true);
     }
-    Ok(driver.wait_until_free()? && work(driver)?)
+    let is_free = driver.wait_until_free()?;
+    if is_free { work(driver) } else { Ok(false) }
 }

@@ -9,6 +9,7 @@ use history::{
 use sim::Client::{self, A, B};
 use sim::Nodes;
 
+/// `event` のあとに、在庫が `stock` と見えた操作。
 fn operation(event: Event, stock: i64) -> Operation {
     Operation {
         called: 0,
@@ -50,15 +51,19 @@ fn a_sentence_tells_each_outcome_apart() {
     use Outcome::*;
     let mut sentences = [Lost, Twice, Stuck, Refused, TakenOver, Waited].map(Outcome::sentence);
     sentences.sort_unstable();
+    // 並べ替えたあとで、どの文も次の文より小さければ、同じ文はない。
     assert!(sentences.is_sorted_by(|one, next| one < next), "{sentences:?}");
 }
 
-/// `tokens` を順に配り、行が `max` を覚えた記録。
-fn run(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Observation)> {
+/// 比べるために正規化した記録。`software` が起動し、`tokens` を順に配る。
+///
+/// 2 回目の取得は時刻 `at` に終わり、そのとき在庫の行は、最大のトークンとして `max` を覚えている。
+fn recording(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Observation)> {
     let granted =
         |token| operation(Event::Acquired { by: A, token: Some(token), votes: vec![] }, 100);
     let mut operations = vec![operation(Event::Ready(software.to_owned()), 100)];
     operations.extend(tokens.map(granted));
+    // 起動、1 回目の取得、2 回目の取得の順に並んでいる。
     operations[2].completed = at;
     operations[2].observed.fence = Some(Fence::Token(max));
     normalized(&operations)
@@ -66,17 +71,17 @@ fn run(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Obser
 
 #[test]
 fn times_versions_and_the_size_of_tokens_may_differ() {
-    assert_eq!(run("etcd 3.4", 1, [1, 2], 2), run("etcd 3.6", 9, [5, 70], 70));
+    assert_eq!(recording("etcd 3.4", 1, [1, 2], 2), recording("etcd 3.6", 9, [5, 70], 70));
 }
 
 #[test]
 fn the_order_of_tokens_and_the_fence_may_not() {
-    let usual = run("", 0, [1, 2], 1);
+    let usual = recording("", 0, [1, 2], 1);
     for (tokens, max) in [([2, 1], 1), ([1, 1], 1), ([1, 2], 2), ([1, 2], 3)] {
-        assert_ne!(run("", 0, tokens, max), usual, "{tokens:?} {max}");
+        assert_ne!(recording("", 0, tokens, max), usual, "{tokens:?} {max}");
     }
     // 配られていない値は、どのトークンとも取り違えない。
-    assert_ne!(run("", 0, [1, 2], 2), run("", 0, [1, 2], 3));
+    assert_ne!(recording("", 0, [1, 2], 2), recording("", 0, [1, 2], 3));
 }
 
 #[test]
@@ -94,6 +99,7 @@ struct Log {
 }
 
 impl Log {
+    /// コマンドを書き留める。[`Driver`] のメソッドがそのまま返せるように、`Ok` を返す。
     fn push(&mut self, command: &str, by: Client) -> Result<(), ()> {
         self.commands.push(format!("{by}:{command}"));
         Ok(())
@@ -104,7 +110,8 @@ impl Driver for Log {
     type Error = ();
 
     fn acquire(&mut self, by: Client) -> Result<bool, ()> {
-        let was_free = !std::mem::replace(&mut self.is_held, true);
+        let was_free = !self.is_held;
+        self.is_held = true;
         self.push(if was_free { "acquire" } else { "busy" }, by)?;
         Ok(was_free)
     }
@@ -181,6 +188,7 @@ fn a_rejection_contains_the_harm_of_two_valid_holders() {
     assert_eq!(impact(&operations), Some(chart::Impact::Harm));
     operations.push(wrote(A, WriteResult::Rejected, 95));
     assert_eq!(impact(&operations), Some(chart::Impact::Protection));
+    // 最後の書き込みを、受理されたものに差し替える。
     operations[3] = wrote(A, WriteResult::Accepted, 97);
     assert_eq!(impact(&operations), Some(chart::Impact::Harm));
 }

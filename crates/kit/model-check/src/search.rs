@@ -49,12 +49,16 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
 struct Waiting<S, W> {
     /// 状態と、見張りの覚えていること。箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
     node: Box<(S, W)>,
+    /// 見つけた順の番号。`origins` の添字である
     number: usize,
+    /// 初めの状態からの手数
     depth: usize,
 }
 
 impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
-    /// `is_enough` の型を消さないと、関数ごとに探索がコンパイルされる。
+    /// 待ち行列の状態を順に取り出して手を試し、探索が終わった理由を返す。
+    ///
+    /// `is_enough` は `dyn` で受ける。型引数にすると、渡す関数ごとに探索がコンパイルされる。
     fn run(&mut self, limit: usize, is_enough: &dyn Fn(Broken) -> bool) -> End {
         let first = (self.model.start(), self.monitor.start());
         self.seen.insert(&first);
@@ -62,7 +66,8 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         let mut actions = Vec::new();
         while let Some(Waiting { node, number, depth }) = self.waiting.pop_front() {
             self.report.depth = depth;
-            self.model.actions(&node.0, &mut actions);
+            let (state, _) = &*node;
+            self.model.actions(state, &mut actions);
             for action in actions.drain(..) {
                 let mut next = (*node).clone();
                 let Some(broken) = self.step(&mut next, action) else { continue };
@@ -119,6 +124,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         for property in broken.without(self.broken).iter() {
             let path = self.path(from, action);
             let findings = &mut self.report.findings;
+            // 性質の番号の順を保つ位置に入れる。
             let at = findings.partition_point(|finding| finding.property < property);
             findings.insert(at, Finding { property, path });
         }
@@ -143,6 +149,7 @@ pub fn graph<M: Model>(model: &M) -> Graph<M::State, M::Action> {
     let mut numbers = HashMap::from([(model.start(), 0)]);
     let mut actions = Vec::new();
     let mut from = 0;
+    // `states` が待ち行列を兼ねる。`from` から後ろは、まだ手を試していない状態である。
     while from < graph.states.len() {
         model.actions(&graph.states[from], &mut actions);
         for action in actions.drain(..) {

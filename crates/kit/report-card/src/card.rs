@@ -11,6 +11,7 @@ use crate::finding::{Finding, Guarantee};
 use crate::protocol::Ready;
 use crate::scenario::Scenario;
 
+/// `--expect` の成績表では試せていた項目を、試せなくなったときの理由。
 const NO_LONGER_TRIED: &str = "前は試せたが、今回は試せていない";
 
 /// 4 つの判定。重い順に後ろへ並ぶ。
@@ -118,14 +119,17 @@ impl Outcome {
     /// `expected` の成績表と比べた合否。
     fn check(&self, expected: Option<&Card>) -> Check {
         let name = self.scenario.name();
+        // `expected` にない原因が 1 つでもあれば、不合格である。
         for finding in &self.findings {
             if !expected.is_some_and(|it| it.knows(self.scenario, finding)) {
                 let message = format!("{}({})", finding.sentence(), finding.case);
                 return Check::new(name, Failed, &message);
             }
         }
+        // ここまで来れば、違反はどれも既知である。今回と前回の判定の組み合わせで決める。
         let before = expected.and_then(|it| it.outcome(self.scenario));
         let (mark, message) = match (self.mark(), before.map(Outcome::mark)) {
+            // 既知の不合格は、合格にも不合格にも数えない。
             (Failed, _) | (Undecided, Some(Failed)) => (NotTried, "既知の不合格"),
             (NotTried, Some(Passed | Failed)) => (Failed, NO_LONGER_TRIED),
             (Passed, Some(Failed)) => (Passed, "前は不合格だった"),
@@ -225,6 +229,7 @@ impl Card {
                 checks.push(Check::new(guarantee.title(), Failed, NO_LONGER_TRIED));
             }
         }
+        // 何も試していない成績表を、合格にはしない。
         if self.outcomes.iter().all(|it| it.mark() == NotTried) {
             checks.push(Check::new("成績表", Undecided, "何も試していない"));
         }

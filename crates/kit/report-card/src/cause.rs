@@ -31,7 +31,7 @@ type Cause = (Scope, &'static str);
 /// `findings` のうち、ほかの違反では説明できないもの。同じ原因なら、先にあるものを残す。
 pub(crate) fn distinct(mut findings: Vec<&Finding>) -> Vec<&Finding> {
     // 広い原因が狭い原因を説明するので、広いものから調べる。
-    findings.sort_by_key(|it| (it.problem.guarantee(), it.diagnosis().0));
+    findings.sort_by_key(|it| (it.problem.guarantee(), it.scope()));
     let mut kept: Vec<&Finding> = Vec::new();
     for finding in findings {
         if !kept.iter().any(|it| it.explains(finding)) {
@@ -55,8 +55,12 @@ impl Finding {
     /// 証拠が示している原因。
     #[must_use]
     pub fn cause(&self) -> Option<&'static str> {
-        let (scope, words) = self.diagnosis();
-        if scope == Unclear { None } else { Some(words) }
+        self.diagnosis().map(|(_, words)| words)
+    }
+
+    /// 原因が表に出る範囲。
+    fn scope(&self) -> Scope {
+        self.diagnosis().map_or(Unclear, |(scope, _)| scope)
     }
 
     /// `other` は、同じ破れ方で、同じ原因を読み取れるか。
@@ -66,24 +70,26 @@ impl Finding {
 
     /// この違反の原因で、`other` も起きるか。
     pub(crate) fn explains(&self, other: &Finding) -> bool {
-        let (own, _) = self.diagnosis();
-        let (theirs, _) = other.diagnosis();
+        let own = self.scope();
+        let theirs = other.scope();
+        // `Apart` は別の欠陥なので、特別な故障で出たもののほかは説明しない。
         let is_broader = own < theirs && (own != Apart || theirs == Special);
         let is_same = self.cause() == other.cause();
         symptom(self.problem) == symptom(other.problem) && (is_same || is_broader)
     }
 
-    /// 証拠の行から、原因を読み取る。
-    fn diagnosis(&self) -> Cause {
+    /// 証拠の行から、原因を読み取る。読み取れなければ `None`。
+    fn diagnosis(&self) -> Option<Cause> {
         let plain = match symptom(self.problem) {
             Robbed => self.robbery(),
             StillSure => self.unawareness(),
             NeverFree => self.leftover(),
-            _ => self.other(),
+            _ => self.remaining_cause(),
         };
-        self.special().or(plain).unwrap_or((Unclear, ""))
+        self.special().or(plain)
     }
 
+    /// `is_wanted` に当てはまる行が、証拠にあるか。
     fn has(&self, is_wanted: impl Fn(&Operation) -> bool) -> bool {
         self.witness.iter().any(is_wanted)
     }
@@ -116,10 +122,12 @@ impl Finding {
 
     /// 特別な故障のもとでの原因。ほかの場面でも同じ破れ方をするなら、[`distinct`] が除く。
     fn special(&self) -> Option<Cause> {
+        // `case` は、`restart/empty` のように、筋書きの名前で始まる。
         let words = match self.case.split('/').collect::<Vec<_>>()[..] {
             ["threads", ..] => {
                 "持ち主の状態(値、再入の回数、ウォッチドッグ)を、スレッドの間で共有している"
             }
+            // ここから下は、証拠に故障の行があるときだけ当てはまる。
             _ if !self.has(Operation::is_fault) => return None,
             ["clock", ..] => "期限かトークンを、クライアントの壁時計から求めている",
             ["split", ..] | ["restart", "empty", ..] => {
@@ -141,12 +149,17 @@ impl Finding {
     /// 持ち主のロックを消したもの。
     fn robbery(&self) -> Option<Cause> {
         let victim = self.last_grant()?;
+        // 持ち主が取得を呼んだあとに、遅れて届いたリクエスト
         let late = self.trap().filter(|it| it.is_delay() && it.completed > victim.called);
-        if self.case.starts_with("renew/") && late?.client() != victim.client() {
-            return Some((
-                Aimed,
-                "遅れて届いた延長が、持ち主を照合せずに、次の持ち主の記録を書き換えている",
-            ));
+        if self.case.starts_with("renew/") {
+            // 延長を狙った場合は、遅れて届いたリクエストがなければ、原因は分からない。
+            let sender = late?.client();
+            if sender != victim.client() {
+                return Some((
+                    Aimed,
+                    "遅れて届いた延長が、持ち主を照合せずに、次の持ち主の記録を書き換えている",
+                ));
+            }
         }
         // 遅れて届いたリクエストがあれば、それを送った操作を疑う。なければ、持ち主の取得のあとの解放を疑う。
         let culprit = match late {
@@ -183,7 +196,7 @@ impl Finding {
     /// 失ったことに気づかないわけ。
     fn unawareness(&self) -> Option<Cause> {
         let has_released = self.has(|it| it.is(Release) && it.is_by(self.client));
-        let has = |fault| self.has(|it| it.fault() == Some(fault));
+        let has_fault = |fault| self.has(|it| it.fault() == Some(fault));
         Some(match self.problem {
             StillSure if has_released && !self.has(Operation::is_fault) => {
                 (Apart, "解放のあとも、持っているという状態を残している")
@@ -193,11 +206,11 @@ impl Finding {
                 "ほかのクライアントが取得して解放したあと、失ったことを知らせずに、\
                  ロックを取り直しているか持っていることにしている",
             ),
-            _ if has(HoldReply) => {
+            _ if has_fault(HoldReply) => {
                 (Aimed, "期限を、リクエストの送信ではなく、応答の到着から数えている")
             }
             _ if self.trap().is_some() => return None,
-            Untold if has(Pause) => (Broad, "失効や延長の拒否が、通知につながっていない"),
+            Untold if has_fault(Pause) => (Broad, "失効や延長の拒否が、通知につながっていない"),
             Untold => return None,
             _ => (
                 Broad,
@@ -217,7 +230,7 @@ impl Finding {
                  故障にあったロックのオブジェクトか接続が、使えない状態のまま残っている",
             ));
         }
-        let is_gone = self.has(|it| it.is_death() || it.is_silence() && it.is_going(self.at));
+        let is_gone = self.has(|it| it.is_death() || (it.is_silence() && it.is_going(self.at)));
         Some(match self.struck().and_then(Operation::op) {
             Some(Acquire { .. }) => (
                 Aimed,
@@ -234,8 +247,8 @@ impl Finding {
         })
     }
 
-    /// ほかの破れ方の原因。
-    fn other(&self) -> Option<Cause> {
+    /// 専用の関数がない破れ方の原因。同じ破れ方の中では、先に当てはまったものを選ぶ。
+    fn remaining_cause(&self) -> Option<Cause> {
         let is_calm = !self.has(Operation::is_fault);
         let trap = self.trap();
         let is_delayed = trap.is_some_and(|it| it.is_delay() && it.completed < self.at);

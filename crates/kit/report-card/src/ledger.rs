@@ -15,6 +15,7 @@ use crate::scenario::Scenario;
 /// 1 通りを動かす回数の上限。
 const ATTEMPTS: usize = 7;
 
+// 決められなかった理由。成績表に、そのまま出る。
 const BUSY: &str = "マシンが混んでいる。--jobs を減らすか、--ttl を延ばす";
 const STRANDED: &str = "試したい状況を作れなかった。--history で履歴を調べる";
 const FLAKY: &str = "違反を見たが、再現しなかった";
@@ -51,12 +52,13 @@ impl Attempts {
         let passes = self.count(Passed);
         let failures = self.count(Failed);
         if failures == 0 {
+            // 1 回も通っていなければ、最後の実行の結論を使う。`verdicts` は、空にはならない。
             return if passes > 0 { Passed } else { self.verdicts[self.verdicts.len() - 1] };
         }
         // 確かめられていない違反も見ていれば、それが別の原因でないと分かるまで動かし直す。
         let is_confirmed = |seen| confirmed.iter().any(|it| it.explains(seen));
         let is_spent = self.verdicts.len() >= ATTEMPTS || passes >= 2;
-        if self.seen.iter().all(is_confirmed) || is_spent && self.seen.iter().any(is_confirmed) {
+        if self.seen.iter().all(is_confirmed) || (is_spent && self.seen.iter().any(is_confirmed)) {
             return Failed;
         }
         // 混んだマシンのせいでありうる違反は、1 回だけで、そのあと 2 回通れば、なかったものとする。
@@ -101,8 +103,11 @@ impl Attempts {
 /// 成績表になる前の、すべての結果。
 #[derive(Debug, Default)]
 pub struct Ledger {
+    /// 筋書きと 1 通りの名前ごとの、動かした結果
     cases: BTreeMap<(Scenario, String), Attempts>,
+    /// 筋書きごとの、試さなかった理由と省いた数。動かした結果は、`card` で足す
     outcomes: BTreeMap<Scenario, Outcome>,
+    /// 保証ごとの、破れる機会があって破れなかった実行の数
     exercised: BTreeMap<Guarantee, usize>,
 }
 
@@ -167,6 +172,7 @@ impl Ledger {
                 continue;
             }
             let rerun = (case.clone(), attempts.stretch());
+            // 違反を見ないまま決まらなかったなら、もう 1 回だけ動かす。
             if attempts.seen.is_empty() {
                 reruns.push(rerun);
                 continue;
@@ -175,6 +181,7 @@ impl Ledger {
             let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
             let is_new = suspected.insert((scenario, causes));
             if is_new || !is_first_round {
+                // 2 回の再現が要るので、2 回分を並べる。
                 reruns.extend([rerun.clone(), rerun]);
             }
         }

@@ -27,6 +27,7 @@ impl Finding {
         let mut narrator = Narrator::new(&self.case, rows);
         let mut now = origin;
         for Moment { at, row, is_start } in moments {
+            // 前の手を終えてから描く。最初に終えるのは、何も起きていない手 0 である。
             narrator.end(now - origin);
             narrator.describe(row, is_start);
             now = at;
@@ -63,11 +64,13 @@ fn moments(rows: &[Operation], until: u64) -> Vec<Moment<'_>> {
             rows.iter().any(|it| inside.contains(&it.called) || inside.contains(&it.completed));
         let is_killed = rows.iter().any(|it| it.is_death() && row.is_hit_by(it));
         let (has_start, has_end) = match row.event {
+            // 応答のない操作と、サーバーの故障は、始まりだけを描く。
             Event::Request { reply: None, .. } | Event::Fault { client: None, .. } => (true, false),
             // 途中にほかのことが起きなかったリクエストは、応答の 1 手だけにする。
             Event::Request { .. } => (is_interleaved || row.waits(), true),
             // 続いたままの故障は、履歴の終わりで区切ってある。
             Event::Fault { .. } => (true, row.completed < until && !is_killed && !row.is_failure()),
+            // 通知と終了には、長さがない。
             _ => (false, true),
         };
         if has_start {
@@ -125,10 +128,12 @@ impl Narrator {
         self.pen.end(microseconds / 1000);
     }
 
+    /// `client` に印 `label` を置く。文は、`client` の名前に `words` を続けたものである。
     fn mark(&mut self, client: Client, label: &str, words: &str) {
         self.pen.mark(&client.to_string(), label, &format!("{client} {words}"));
     }
 
+    /// `row` の始まりか終わりを、いまの手に描く。
     fn describe(&mut self, row: &Operation, is_start: bool) {
         // 落としたクライアントの行が続くのは、起動し直したあとである。
         self.stops.retain(|client, stop| !row.is_by(*client) || *stop != Stop::Dead);
@@ -142,7 +147,7 @@ impl Narrator {
                 match client {
                     Some(client) if is_start => self.injure(client, fault, request, &node),
                     Some(client) => self.heal(client, fault, request, &node),
-                    None => self.upset(fault, &node),
+                    None => self.fail_server(fault, &node),
                 }
             }
             Event::Lost { client } => {
@@ -157,6 +162,7 @@ impl Narrator {
         }
     }
 
+    /// 操作の呼び出し。
     fn send(&mut self, client: Client, op: Op, row: &Operation) {
         if op == Release {
             self.believers.remove(client);
@@ -167,6 +173,7 @@ impl Narrator {
         self.mark(client, &format!("{label} 開始"), &format!("が{wait}{name}を始めた。"));
     }
 
+    /// 操作の応答。呼び出しを別の手に描いてあれば、`sent` はその手の番号である。
     fn answer(&mut self, client: Client, op: Op, reply: &Reply, sent: Option<usize>) {
         match (op, reply.r) {
             (Acquire { .. } | Renew, Yes) => self.believers.add(client),
@@ -175,13 +182,14 @@ impl Narrator {
         }
         let (label, name) = names(op);
         let suffix = match reply.r {
-            Yes => figure(op, reply),
+            Yes => value_suffix(op, reply),
             No => " 拒否".into(),
             Unknown => " エラー".into(),
         };
         self.mark(client, &format!("{label}{suffix}"), &format!("の{name}{}。", result(op, reply)));
         // 途中で捕まえられた操作の矢印は、捕まえたリクエストのほうに描く。
-        let was_trapped = sent.is_some() && sent.as_ref() < self.trapped.get(&client);
+        let was_trapped =
+            sent.zip(self.trapped.get(&client)).is_some_and(|(sent, trapped)| sent < *trapped);
         if reply.r != Unknown && !was_trapped {
             let sent = sent.unwrap_or(self.pen.number());
             self.pen.arrow_since(sent, [&client.to_string(), SERVER], reply.r == Yes, "");
@@ -199,20 +207,21 @@ impl Narrator {
         if !request.is_empty() {
             self.trapped.insert(client, self.pen.number());
         }
-        let request = format!("リクエスト「{request}」{node}");
+        let target = format!("リクエスト「{request}」{node}");
         let delay = format!("{command} 遅延");
         let (label, words) = match fault {
             Pause => ("停止", "を SIGSTOP で止めた。".to_owned()),
             Kill => ("落ちる", "を SIGKILL で落とした。".to_owned()),
             Cut => ("切断", format!("の接続{node}を切った。")),
             Isolate => ("不通", "の通信を、接続は切らずに止めた。".to_owned()),
-            HoldRequest => (delay.trim(), format!("の{request}を、届く前に止めた。")),
-            Strand => (delay.trim(), format!("の{request}を止め、接続はエラーにした。")),
-            LoseRequest => ("消失", format!("の{request}を、届けずに捨てた。")),
-            Reject => ("エラー", format!("の{request}に、サーバーがエラーを返した。")),
-            HoldReply => ("応答 遅延", format!("の{request}は届け、応答を止めた。")),
-            LoseReply => ("応答 消失", format!("の{request}は届け、応答の前に接続を切った。")),
+            HoldRequest => (delay.trim(), format!("の{target}を、届く前に止めた。")),
+            Strand => (delay.trim(), format!("の{target}を止め、接続はエラーにした。")),
+            LoseRequest => ("消失", format!("の{target}を、届けずに捨てた。")),
+            Reject => ("エラー", format!("の{target}に、サーバーがエラーを返した。")),
+            HoldReply => ("応答 遅延", format!("の{target}は届け、応答を止めた。")),
+            LoseReply => ("応答 消失", format!("の{target}は届け、応答の前に接続を切った。")),
             Clock(..0) => ("時計", "の壁時計を戻した。".to_owned()),
+            // 残るのは、進める向きの `Clock` である。サーバーの故障は、`fail_server` が描く。
             _ => ("時計", "の壁時計を進めた。".to_owned()),
         };
         self.mark(client, label, &words);
@@ -251,7 +260,7 @@ impl Narrator {
     }
 
     /// サーバーの故障。
-    fn upset(&mut self, fault: Fault, node: &str) {
+    fn fail_server(&mut self, fault: Fault, node: &str) {
         let (label, words) = match fault {
             Failover => ("昇格", "遅れていたレプリカを昇格させた"),
             Wipe => ("再起動", "記録のない状態で起動し直した"),
@@ -289,7 +298,7 @@ fn names(op: Op) -> (&'static str, &'static str) {
 }
 
 /// 成功した操作の印に足す、値かトークン。
-fn figure(op: Op, reply: &Reply) -> String {
+fn value_suffix(op: Op, reply: &Reply) -> String {
     match (op, reply.token.len()) {
         (Read, _) => format!(" {}", reply.value.unwrap_or(0)),
         (Write { value }, _) => format!(" {value}"),
@@ -305,7 +314,7 @@ fn result(op: Op, reply: &Reply) -> String {
         (Check, Yes) => "の答えは「持っている」だった".into(),
         (Check, No) => "の答えは「持っていない」だった".into(),
         (_, No) => "は拒否された".into(),
-        (Read, _) => format!("が成功した。値は{}", figure(op, reply)),
+        (Read, _) => format!("が成功した。値は{}", value_suffix(op, reply)),
         (Write { value }, _) => format!("が受理された。値は {value}"),
         _ if reply.token.is_empty() => "が成功した".into(),
         _ => format!("が成功した。トークンは {}", quoted(&reply.token)),

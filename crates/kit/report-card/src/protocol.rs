@@ -210,6 +210,7 @@ fn milliseconds<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {
     Ok(number as u64)
 }
 
+/// どんな JSON の値も、文字列として読む。`null` は空にする。
 fn text<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     Ok(match Value::deserialize(from)? {
         Value::Null => String::new(),
@@ -218,6 +219,7 @@ fn text<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     })
 }
 
+/// 数か文字列で書かれたトークンを、10 進数の数字の列として読む。
 fn token<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     let digits = text(from)?;
     if !digits.bytes().all(|it| it.is_ascii_digit()) {

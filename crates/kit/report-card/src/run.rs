@@ -108,6 +108,7 @@ impl Operation {
         self.client() == fault.client() && (self.called..=self.completed).contains(&fault.called)
     }
 
+    /// この行のクライアント。サーバーの故障なら `None`。
     pub(crate) fn client(&self) -> Option<Client> {
         match self.event {
             Event::Request { client, .. }
@@ -212,10 +213,12 @@ impl Operation {
         Some(value)
     }
 
+    /// ロックを失ったという通知か。
     pub(crate) fn is_lost(&self) -> bool {
         matches!(self.event, Event::Lost { .. })
     }
 
+    /// アダプターが、自分で終了したか、落とされたか。
     pub(crate) fn is_death(&self) -> bool {
         matches!(self.event, Event::Exited { .. } | Event::Fault { fault: Kill, .. })
     }
@@ -305,6 +308,7 @@ impl Run {
         (self.ttl() / 20).max(50_000) + 3 * self.lag
     }
 
+    /// `client` の行。呼び出しの順に並ぶ。
     pub(crate) fn by(&self, client: Client) -> impl DoubleEndedIterator<Item = &Operation> {
         self.operations.iter().filter(move |it| it.is_by(client))
     }
@@ -323,6 +327,7 @@ impl Run {
 
     /// `client` に及ぶ故障。サーバーの故障と、同じプロセスのスレッドに起こした故障を含む。
     pub(crate) fn faults_on(&self, client: Client) -> impl Iterator<Item = &Operation> {
+        // `threads` の筋書きでは、B は A のプロセスのスレッドである。
         let is_twin = self.scenario == Scenario::Threads && client == Client::B;
         let process = if is_twin { Client::A } else { client };
         self.faults().filter(move |it| it.client().is_none_or(|it| it == process))

@@ -26,10 +26,10 @@ impl Card {
     #[must_use]
     pub fn text(&self) -> String {
         let mut text = String::new();
-        let mut told = BTreeSet::new();
+        let mut told_causes = BTreeSet::new();
         // 1 つの原因がいくつもの保証を破っていても、証拠は 1 つでよい。
         for finding in self.causes() {
-            if finding.cause().is_none_or(|it| told.insert(it)) {
+            if finding.cause().is_none_or(|it| told_causes.insert(it)) {
                 text += &(self.detail(finding) + "\n");
             }
         }
@@ -77,6 +77,7 @@ impl Card {
             text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
         text += "\n筋書き(数は、試した故障や順序が何通りか)\n";
+        // 判定できた筋書きには、数を添える。違反があれば、「違反の数/判定できた数」と書く。
         for mark in [Failed, Passed] {
             let count = |it: &Outcome| match it.failed {
                 0 => format!("{} {}", it.scenario.name(), it.passed),
@@ -84,6 +85,7 @@ impl Card {
             };
             text += &listed(mark, self.marked(mark).map(count));
         }
+        // 残りの筋書きは、同じ理由のものをまとめて並べる。
         for mark in [Undecided, NotTried] {
             let reasons: BTreeSet<_> = self.marked(mark).map(|it| &it.reason).collect();
             for reason in reasons {
@@ -98,9 +100,11 @@ impl Card {
     /// 「成績表: redis-py 6.4.0」のような題。
     #[must_use]
     pub fn title(&self) -> String {
+        // ライブラリの名前が空なら、区切りも書かない。
         format!("成績表: {}", harmless(&self.subject.ready.library)).trim_end_matches(": ").into()
     }
 
+    /// 題と、試した条件。
     fn heading(&self) -> String {
         let Subject { ready, server, date, version, .. } = &self.subject;
         let kind = match ready.kind {
@@ -138,6 +142,7 @@ impl Card {
         self.outcomes.iter().map(count).sum()
     }
 
+    /// 何通りを試し、何通りが残ったかを述べる文。
     fn conclusion(&self) -> String {
         let tried = self.total(|it| it.passed + it.failed);
         let mut text = match self.total(|it| it.failed) {
@@ -164,6 +169,7 @@ fn label(mark: Mark) -> String {
     padded(&format!("{} {}", mark.sign(), mark.word()), 12)
 }
 
+/// 端末での幅が `width` になるまで、後ろに空白を足す。
 fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }
@@ -174,6 +180,7 @@ fn listed(mark: Mark, items: impl Iterator<Item = String>) -> String {
     for item in items {
         match lines.last_mut() {
             Some(line) if line.width() + item.width() < WIDTH => *line += &format!("、{item}"),
+            // 続きの行は、1 行目の項目の位置(字下げ 2、判定 12、空白 1)にそろえる。
             Some(_) => lines.push(format!("{:15}{item}", "")),
             None => lines.push(format!("  {} {item}", label(mark))),
         }

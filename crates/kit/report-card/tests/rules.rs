@@ -2,8 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "履歴の書き誤りは、テストの失敗である")]
 
-use report_card::Client::{A, B, C};
-use report_card::Mark::{self, *};
+use report_card::Client::{self, A};
+use report_card::Mark::*;
 use report_card::Problem::{self, *};
 use report_card::protocol::{Answer, Op, Reply};
 use report_card::{Card, Ending, Event, Guarantee, Ledger, Run, Scenario, Subject, judge};
@@ -12,7 +12,7 @@ use serde_json::{from_value, json};
 /// TTL が 1000 ミリ秒のロックの履歴を読む。`terms` は、`kind` と `can` を空白で区切ったものである。
 ///
 /// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。`S` はサーバーである。
-fn run(terms: &str, history: &str) -> Run {
+fn parse_run(terms: &str, history: &str) -> Run {
     let (kind, can) = terms.split_once(' ').unwrap_or((terms, ""));
     let can: Vec<_> = can.split_whitespace().collect();
     let ready = json!({"v": 1, "kind": kind, "can": can, "ttl_ms": 1000});
@@ -26,7 +26,9 @@ fn run(terms: &str, history: &str) -> Run {
     run
 }
 
+/// 履歴の 1 行のうち、`誰 何 結果 数` の部分を読む。結果の `none` は、応答がないことを表す。
 fn event(words: &[&str]) -> Event {
+    // `S` はクライアントの名前ではないので、`None` になる。
     let by = from_value(json!(words[0])).ok();
     let client = by.unwrap_or(A);
     let number = words.get(3).map(|it| it.parse().unwrap());
@@ -36,6 +38,7 @@ fn event(words: &[&str]) -> Event {
         "write" => Op::Write { value: number.unwrap() },
         "lost" => return Event::Lost { client },
         "exit" => return Event::Exited { client, output: String::new() },
+        // 残りは、故障の名前か、引数のない操作の名前である。
         name => match from_value(json!(name)) {
             Ok(fault) => {
                 return Event::Fault { client: by, fault, node: None, request: String::new() };
@@ -58,9 +61,10 @@ fn refused(since: usize, until: usize) -> String {
     lines.join(";")
 }
 
+/// `history` の違反が `expected` のとおりで、どれも図にできることを確かめる。
 #[track_caller]
 fn finds(terms: &str, history: &str, expected: &[Problem]) {
-    let found = judge(&run(terms, history));
+    let found = judge(&parse_run(terms, history));
     let problems: Vec<_> = found.iter().map(|it| it.problem).collect();
     assert_eq!(problems, expected, "{terms}: {history}");
     assert!(found.iter().all(|it| it.timeline().steps.len() > 1));
@@ -92,7 +96,7 @@ fn a_waiter_gets_a_whole_lease() {
         "0 A try yes; 10-2000 B wait yes; 900 A renew yes; 1800 A renew yes; 1990 A release yes";
     finds("lease", &format!("{waited}; 2300 C try no; 2400 C try yes"), &[Early]);
     finds("lease", &format!("{waited}; 2900 C try yes"), &[]);
-    // B のリースは、C の取得の前に終わっていたかもしれない。
+    // B のリースは、C の取得の前に終わっていた可能性がある。
     finds("lease", "0-1500 B wait yes; 1150 C try yes; 1200 C release yes; 1600 A try yes", &[]);
 }
 
@@ -190,7 +194,7 @@ fn every_call_returns_and_a_wait_lasts() {
     finds("auto", "0 A try yes; 10-12000 B wait no", &[Overstay]);
     finds("auto", "0 A try yes; 10-8100 B wait no; 100 A release yes", &[Unwoken]);
     finds("auto", "0 A try yes; 10-4000 A release none", &[Hang]);
-    let mut declared = run("auto", "0 A try yes; 10-4000 A release none");
+    let mut declared = parse_run("auto", "0 A try yes; 10-4000 A release none");
     declared.ready.backoff_ms = 1000;
     assert!(judge(&declared).is_empty());
     finds("auto", "0 A try yes; 10-9000 A release none; 20-8000 A hold_request", &[]);
@@ -203,19 +207,24 @@ fn an_exit_after_a_fault_or_a_lapse_is_no_crash() {
     finds("lease", "0 A try yes; 1000 A exit", &[]);
 }
 
+/// 違反のない履歴。
 const RIGHT: &str = "0 A try yes; 10 B try no";
+/// マシンの遅れでは説明できない二重取得。
 const FIRM: &str = "0 A try yes; 10 B try yes";
+/// 失効した A の解放が、B のロックを消す。
 const STALE: &str =
     "0 A try yes; 10-1200 A pause; 1100 B try yes; 1210 A release yes; 1300 C try yes";
+/// 遅れて届いた A の解放が、B のロックを消す。
 const LATE: &str =
     "0 A try yes; 10-1250 A release yes; 11-1200 A hold_request; 1100 B try yes; 1300 C try yes";
+/// 延長が止まる。混んだマシンのせいでもありうる。
 const SOFT: &str = "0 A try yes; 4900 B try no; 5000 B try yes";
 
 /// 同じ場合を `histories` の順に動かした結果。
 fn ledger(histories: &[&str], adjust: fn(&mut Run)) -> Ledger {
     let mut ledger = Ledger::default();
     for history in histories {
-        let mut run = run("auto check", history);
+        let mut run = parse_run("auto check", history);
         adjust(&mut run);
         ledger.add(&run);
     }
@@ -234,7 +243,8 @@ fn miss(run: &mut Run) {
 fn a_failure_needs_to_be_seen_again() {
     let calm: fn(&mut Run) = |_| {};
     let busy: fn(&mut Run) = |it| it.lag = 30_000;
-    let cases: [(&[&str], _, Mark, bool); 10] = [
+    // 動かした履歴、実行の条件、判定、まだ動かし直すか
+    let cases: [(&[&str], _, _, bool); 10] = [
         (&[FIRM], calm, Undecided, true),
         (&[FIRM, FIRM], calm, Failed, false),
         (&[&[FIRM][..], &[RIGHT; 6]].concat(), calm, Undecided, false),
@@ -295,32 +305,38 @@ fn each_cause_is_told_once() {
 /// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。`pause` は、各段階のあとの間隔を返す。
 fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
     let mut lines = Vec::new();
+    // サーバーの状態。ロックの空く時刻と、最後に発行したトークン
     let mut expiry = 0;
     let mut newest = 0;
     // クライアントごとの、次の段階、その時刻、呼び出した時刻、得たトークン
     let mut clients = [(0, 0, 0, 0); 3];
     for now in (0..30_000).step_by(10) {
         for (index, (stage, due, called, token)) in clients.iter_mut().enumerate() {
-            let name = [A, B, C][index];
+            let name = Client::ALL[index];
             let op = ops[index];
-            // 0 から 2 が取得の、3 から 5 が解放の段階である。
             match *stage {
                 _ if now < *due => continue,
+                // 段階 0: 取得を呼ぶ。途中の操作を残さないように、6 秒を過ぎたら呼ばない。
                 0 if now > 6000 => continue,
                 0 => (*called, *token) = (now, 0),
+                // 段階 1: サーバーが、空いていれば与える。待つ取得は、8 秒までここに留まる。
                 1 if expiry <= now => {
                     newest += 1;
                     *token = newest;
                     expiry = if kind == "lease" { now + 1000 } else { u64::MAX };
                 }
                 1 if op == "wait" && now < *called + 8000 => continue,
+                // 段階 2: 取得の応答が届く。トークンが 0 なら拒否で、解放の段階は飛ばす。
                 2 if *token == 0 => {
                     lines.push(format!("{called}-{now} {name} {op} no"));
                     *stage = 5;
                 }
                 2 => lines.push(format!("{called}-{now} {name} {op} yes {token}")),
+                // 段階 3: 解放を呼ぶ。
                 3 => *called = now,
+                // 段階 4: サーバーが、持ち主の解放ならロックを空ける。
                 4 if *token == newest => expiry = 0,
+                // 段階 5: 解放の応答が届く。
                 5 => lines.push(format!("{called}-{now} {name} release yes")),
                 _ => {}
             }
@@ -333,13 +349,13 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
 
 #[test]
 fn a_right_lock_may_be_slow_at_any_stage() {
-    let mixes = [["try"; 3], ["try", "wait", "wait"], ["try", "wait", "try"]];
     for (kind, hold) in [("lease", 20_u64), ("lease", 3500), ("auto", 20), ("session", 3500)] {
-        for ops in mixes {
+        for ops in [["try"; 3], ["try", "wait", "wait"], ["try", "wait", "try"]] {
             // 18 通りの段階を 1 つずつ遅らせ、続く 6 通りでは、全員の同じ段階を遅らせる。
             for (slow, delay) in (0..24).flat_map(|it| [(it, 50), (it, 700), (it, 2500)]) {
                 let pause = |client: usize, stage: usize| {
                     let is_slow = [6 * client + stage, 18 + stage].contains(&slow);
+                    // 取得のあとは `hold` だけ持ち続け、解放のあとは 300 ミリ秒休む。
                     [0, 0, hold, 0, 0, 300][stage] + if is_slow { delay } else { 0 }
                 };
                 finds(kind, &simulate(kind, ops, pause), &[]);

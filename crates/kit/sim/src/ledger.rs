@@ -59,6 +59,7 @@ impl Ledger {
     /// `write` を受理すると起きる害。拒否された書き込みなら、拒否が防いだ害である。
     #[must_use]
     pub fn check(&self, write: Deduction) -> Option<Discrepancy> {
+        // もう引いた注文のやり直しなら、在庫は変わらないのが正しい。
         let due = if self.orders.contains(&write.order) { 0 } else { write.quantity };
         match write.after.cmp(&(write.before - due)) {
             Ordering::Greater => Some(Discrepancy::Lost(self.written)),

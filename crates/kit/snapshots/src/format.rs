@@ -84,6 +84,7 @@ impl Content {
         }
     }
 
+    /// [`Content::data`] の書いたデータを、`kind` の形式で読む。
     fn parse(kind: Kind, data: &str) -> Result<Content, String> {
         match kind {
             Kind::Timeline => Timeline::from_json(data).map(Content::Timeline).map_err(reason),
@@ -106,6 +107,7 @@ impl Content {
     }
 }
 
+/// エラーを、[`Error`] に添える理由の文にする。
 fn reason(error: impl ToString) -> String {
     error.to_string()
 }
@@ -153,7 +155,7 @@ pub fn is_cell_run(name: &str) -> bool {
     name.rsplit('_').take(2).all(|part| part.parse::<usize>().is_ok())
 }
 
-/// 本はデータしか読まないので、読み戻して変わるものは固定しない。
+/// `content` のデータ。本はデータしか読まないので、読み戻して変わるものは固定しない。
 fn lossless(kind: Kind, content: &Content) -> Result<String, String> {
     let data = content.data()?;
     if Content::parse(kind, &data)? != *content {
@@ -184,6 +186,7 @@ impl Pinned {
     /// 保存されているスナップショットのパス。名前の順に並ぶ。
     #[must_use]
     pub fn paths(&self) -> Vec<PathBuf> {
+        // まだ一度も固定していない章には、ディレクトリがない。読めないものは、ないものとして扱う。
         let files = std::fs::read_dir(&self.dir).into_iter().flatten().flatten();
         let is_snapshot = |path: &PathBuf| path.extension().is_some_and(|it| it == "snap");
         let mut paths: Vec<PathBuf> = files.map(|file| file.path()).filter(is_snapshot).collect();
@@ -264,17 +267,23 @@ mod tests {
         let read: Vec<_> = pinned.index().unwrap().into_iter().map(with_content).collect();
         assert_eq!(read, chapter());
         assert_eq!(pinned.paths().len(), records(&chapter()).unwrap().len());
+    }
 
-        let (entry, _) = &chapter()[1];
+    #[test]
+    fn a_missing_or_malformed_snapshot_is_an_error() {
+        let dir = tempfile::tempdir().unwrap();
+        let pinned = Pinned::of(dir.path());
+        std::fs::create_dir_all(&pinned.dir).unwrap();
+        let (table, _) = &chapter()[1];
+        assert!(matches!(pinned.content(table), Err(Error::Missing(_))));
         std::fs::write(pinned.path("ways.cells"), "[]").unwrap();
-        assert!(matches!(pinned.content(entry), Err(Error::Malformed(..))));
-        std::fs::remove_file(pinned.path("ways.cells")).unwrap();
-        assert!(matches!(pinned.content(entry), Err(Error::Missing(_))));
+        assert!(matches!(pinned.content(table), Err(Error::Malformed(..))));
     }
 
     #[test]
     fn what_people_read_comes_before_the_data() {
-        let names: Vec<_> = records(&chapter()).unwrap().into_iter().map(|it| it.0).collect();
+        let names: Vec<_> =
+            records(&chapter()).unwrap().into_iter().map(|(name, _)| name).collect();
         assert_eq!(
             names,
             [

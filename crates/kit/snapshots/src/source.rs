@@ -35,6 +35,7 @@ fn digest(chapter: &Path) -> String {
 
 /// `dir` の下にあるファイルの名前と中身を、名前の順に `hasher` に渡す。
 fn add(dir: &Path, hasher: &mut FnvHasher) {
+    // 読めないディレクトリとエントリは、ないものとして扱う。
     let entries = std::fs::read_dir(dir).into_iter().flatten().flatten();
     let mut names: Vec<String> =
         entries.filter_map(|it| it.file_name().into_string().ok()).collect();

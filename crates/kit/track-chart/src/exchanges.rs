@@ -51,7 +51,7 @@ impl Sketch {
                 self.ship(event.lane, exchange, quantity, is_repeat)
             }
             (Call::Inspect, _) => self.inspect(event),
-            _ => self.look_at_clock(event),
+            (Call::Now | Call::Sleep(_) | Call::Random, _) => self.look_at_clock(event),
         }
         self.await_outcome(event, exchange);
     }
@@ -83,7 +83,8 @@ impl Sketch {
     /// 遅れた応答か、タイムアウトを描く。
     pub(crate) fn hear(&mut self, Unheard { lane, exchange, step, .. }: Unheard) {
         let (Delivery::ReplyLate(_), Some(reply)) = (exchange.delivery, exchange.reply) else {
-            return self.mark(lane, "タイムアウト", "は応答を待ちきれず、タイムアウトした。");
+            self.mark(lane, "タイムアウト", "は応答を待ちきれず、タイムアウトした。");
+            return;
         };
         let is_yes = matches!(reply, Reply::Granted { .. } | Reply::Ok | Reply::Value(_));
         self.pen.arrow_since(step, [destination(exchange.call), lane.label()], is_yes, "応答");
@@ -159,6 +160,7 @@ impl Sketch {
     ) {
         let lane = event.lane;
         let was_waiting = self.actor(lane).is_waiting;
+        // 使用中でも、それが自分のリースなら、拒否とはみなさない。
         let is_waiting = exchange.is_turned_away() && !self.monitor.is_own_lease(event.at, lane);
         self.actor(lane).is_waiting = is_waiting;
         let is_refusal =
@@ -177,6 +179,7 @@ impl Sketch {
         }
         self.actor(lane).belief = match reply {
             Reply::Granted { token, .. } => Some(token),
+            // 使用中なのが自分のリースなら、ワーカーは、取得できていたと知る。
             Reply::Busy { token, .. } if !is_refusal && event.order.is_some() => Some(token),
             Reply::Busy { .. } => self.actor(lane).belief,
             _ => None,
@@ -235,6 +238,7 @@ impl Sketch {
                 Phrase::new("延長", &format!("が延長した。{term}。"))
             }
             (Request::Renew { .. }, _, _) => Phrase::new("延長 拒否", "の延長は拒否された。"),
+            // ここから下は、解放である。
             (_, Reply::Ok, Some(holder)) if holder != lane => {
                 Phrase::new("解放", &format!("の解放で、{holder} のロックが外れた。"))
             }
@@ -265,16 +269,20 @@ impl Sketch {
         }
     }
 
+    /// 届いた読み取りを描く。トークンを添えた読み取りは、登録を兼ねる。
     fn read(&mut self, lane: Lane, request: Request, reply: Reply) {
         let ends = [lane.label(), STOCK];
         let Reply::Value(stock) = reply else {
-            self.pen.arrow(ends, false, &self.refusal(request, reply));
-            return self.mark(lane, "登録", "の登録は拒否された。");
+            let comparison = self.comparison(request, reply, None);
+            self.pen.arrow(ends, false, &verdict_label(false, comparison));
+            self.mark(lane, "登録", "の登録は拒否された。");
+            return;
         };
         self.actor(lane).read = Some(stock);
         // 取得と同じ手に含める読み取りには、印を置かない。
         if self.pen.has_words() {
-            return self.pen.say(&format!("続けて、在庫 {stock} を読んだ。"));
+            self.pen.say(&format!("続けて、在庫 {stock} を読んだ。"));
+            return;
         }
         let predicate = match request.token() {
             Some(token) if self.view.tokens != Tokens::Hidden => {
@@ -286,25 +294,19 @@ impl Sketch {
         self.mark(lane, &format!("読取 {stock}"), &predicate);
     }
 
-    /// 受理の矢印に添える言葉。`max` は、ストアがそれまでに見た、いちばん大きいトークンである。
-    fn acceptance(&self, request: Request, max: Option<Token>) -> String {
-        match (request.token(), max) {
-            (Some(token), Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
-                format!("受理 {token} >= {max}")
+    /// 受理か拒否の理由になった、トークンの比較の式。見せない図では `None`。
+    ///
+    /// `max` は、ストアがそれまでに見た、いちばん大きいトークンである。受理の式にだけ使う。
+    fn comparison(&self, request: Request, reply: Reply, max: Option<Token>) -> Option<String> {
+        let token = request.token()?;
+        match (reply, max) {
+            (Reply::Ok, Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
+                Some(format!("{token} >= {max}"))
             }
-            _ => "受理".to_owned(),
-        }
-    }
-
-    /// 拒否の矢印に添える言葉。
-    fn refusal(&self, request: Request, reply: Reply) -> String {
-        match (request.token(), reply) {
-            (Some(token), Reply::Stale { max })
-                if token < max && self.view.tokens != Tokens::Hidden =>
-            {
-                format!("拒否 {token} < {max}")
+            (Reply::Stale { max }, _) if token < max && self.view.tokens != Tokens::Hidden => {
+                Some(format!("{token} < {max}"))
             }
-            _ => "拒否".to_owned(),
+            _ => None,
         }
     }
 
@@ -324,16 +326,12 @@ impl Sketch {
         let sent = format!("書込 {value}");
         if is_repeat {
             self.pen.say("反映済みの注文なので、在庫は変わらない。");
-            return self.arrive(lane, exchange, &sent, false, "反映済み");
+            self.arrive(lane, exchange, &sent, false, "反映済み");
+            return;
         }
         let is_accepted = reply == Reply::Ok;
-        let verdict = if is_accepted {
-            self.acceptance(request, before.max_token())
-        } else {
-            self.refusal(request, reply)
-        };
-        // 矢印の言葉に比較の式があれば、文でも理由として述べる。
-        if let Some((_, comparison)) = verdict.split_once(' ') {
+        let comparison = self.comparison(request, reply, before.max_token());
+        if let Some(comparison) = &comparison {
             self.pen.say(&format!("{comparison} なので"));
         }
         if is_accepted {
@@ -343,7 +341,7 @@ impl Sketch {
             self.rejected.push(format!("{lane} の {value} は拒否され、"));
         }
         self.is_last_accepted = is_accepted;
-        self.arrive(lane, exchange, &sent, is_accepted, &verdict);
+        self.arrive(lane, exchange, &sent, is_accepted, &verdict_label(is_accepted, comparison));
     }
 
     /// 書き込みが届いたことを述べる。トークンは、それを見せる図でだけ添える。
@@ -399,6 +397,15 @@ pub(crate) fn destination(call: Call) -> &'static str {
         Call::Ask(request) if request.role() == Role::Lock => LOCK,
         Call::Ask(_) => STOCK,
         _ => WAREHOUSE,
+    }
+}
+
+/// ストアへの矢印に添える、「拒否 1 < 2」のような言葉。
+fn verdict_label(is_accepted: bool, comparison: Option<String>) -> String {
+    let word = if is_accepted { "受理" } else { "拒否" };
+    match comparison {
+        Some(comparison) => format!("{word} {comparison}"),
+        None => word.to_owned(),
     }
 }
 

@@ -24,6 +24,9 @@ pub fn draw(story: &Story, view: View) -> Timeline {
 }
 
 /// `program` にステップ `number` の事故を起こさせて、`title` という題の図にする。
+///
+/// # Panics
+/// 1 から数えて `number` 番目のステップがないとき。
 pub fn accident(title: &str, program: Program, number: usize) -> Timeline {
     let step = &STEPS[number - 1];
     let story = step.accident(&program, Pace::Virtual).story;
@@ -44,7 +47,7 @@ pub fn draw_accident(story: &Story, step: &Step) -> Timeline {
     // 検品が重なったなら、結末はそこで決まる。
     for (index, finding) in story.findings() {
         if view.shows(Verb::Inspect) && matches!(finding, Finding::Harm(Harm::Overlap { .. })) {
-            last = last.min(Some(index));
+            last = last.map(|last| last.min(index));
         }
     }
     draw_first(last.map_or(story.events.len(), |last| last + 1), story, view)

@@ -21,11 +21,13 @@ pub fn draw_live(story: &Story, turns: &[(usize, Ms)], view: View) -> Timeline {
         }
         drawn = count;
         sketch.pass_time(now);
+        // 描くことのなかった手も、時刻を述べて 1 手にする。
         if !sketch.pen.has_words() {
             sketch.pen.say(&format!("{}になった。", sketch.when(now)));
         }
-        sketch.close(now);
+        sketch.close_step(now);
     }
+    // `conclude` が `sketch` を消費するので、滞っている呼び出しは先に取り出す。
     let held = std::mem::take(&mut sketch.held);
     let mut timeline = conclude(sketch, story);
     for Held { lane, call, sent } in held {

@@ -17,14 +17,18 @@ impl Sketch {
                 Finding::Harm(harm) if self.view.properties.has(harm.property()) => {
                     let is_told =
                         self.harms.iter().any(|it| discriminant(it) == discriminant(&harm));
-                    if !is_told && self.show(self.effect_of(&harm)) {
+                    let effect = self.effect_of(&harm);
+                    if !is_told && self.can_show(&effect) {
+                        self.pen.effect(effect);
                         self.harms.push(harm);
                         return;
                     }
                 }
                 Finding::Defence(defence) => {
-                    if let Some(effect) = self.protection(defence) {
-                        self.show(effect);
+                    if let Some(effect) = self.protection(defence)
+                        && self.can_show(&effect)
+                    {
+                        self.pen.effect(effect);
                     }
                 }
                 _ => {}
@@ -32,13 +36,9 @@ impl Sketch {
         }
     }
 
-    /// 印を置く。その手かレーンが図になければ、置かずに `false` を返す。
-    fn show(&mut self, effect: Effect) -> bool {
-        let is_drawn = self.pen.has_words() && self.pen.has_lane(&effect.lane);
-        if is_drawn {
-            self.pen.effect(effect);
-        }
-        is_drawn
+    /// `effect` を置く手とレーンが、図にあるか。
+    fn can_show(&self, effect: &Effect) -> bool {
+        self.pen.has_words() && self.pen.has_lane(&effect.lane)
     }
 
     /// `harm` の印。害の出たレーンに置く。
@@ -97,14 +97,15 @@ impl Sketch {
 /// 結末の文を添えて、図を仕上げる。在庫に出た害があれば、それを述べる。
 pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
     let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
-    let marked = sketch.harms.iter().min_by_key(|harm| !at_store.has(harm.property()));
-    let mut harm = marked.cloned();
+    let harm_at_store = sketch.harms.iter().find(|harm| at_store.has(harm.property()));
+    let mut harm = harm_at_store.or(sketch.harms.first()).cloned();
     let mut last_effect = None;
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
     if harm.is_none()
         && let Some((_, unmarked)) = story.harm(sketch.view.properties)
     {
         let mut effect = sketch.effect_of(&unmarked);
+        // 害の出たレーンが図になければ、どの図にもある「ロック」のレーンに置く。
         if !sketch.pen.has_lane(&effect.lane) {
             effect.lane = LOCK.to_owned();
         }

@@ -20,6 +20,7 @@ pub(crate) const WAREHOUSE: &str = "倉庫";
 /// 図の時刻の単位。
 pub(crate) struct Unit {
     pub(crate) name: &'static str,
+    /// 1 単位の長さ
     length: Ms,
 }
 
@@ -61,6 +62,7 @@ pub(crate) struct Actor {
     pub(crate) belief: Option<Token>,
     /// 最後に読んだ在庫
     pub(crate) read: Option<u64>,
+    /// 検品の終わる時刻
     pub(crate) inspecting_until: Ms,
     /// 取得を拒否されて、待っているか
     pub(crate) is_waiting: bool,
@@ -109,7 +111,7 @@ impl Sketch {
             grants: Vec::new(),
             had_double: false,
         };
-        sketch.close(0);
+        sketch.close_step(0);
         sketch
     }
 
@@ -154,7 +156,7 @@ impl Sketch {
             self.written = Some(self.pen.number());
         }
         if !self.is_folded(event, next) {
-            self.end(at);
+            self.end_event(at);
         }
     }
 
@@ -191,14 +193,17 @@ impl Sketch {
         self.mark(lane, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
     }
 
+    /// サーバーの再起動を描く。最後の記録を失うものは、巻き戻りとして描く。
     fn restart(&mut self, restart: Restart) {
         let server = if restart.role == Role::Lock { LOCK } else { STOCK };
         if !self.pen.has_lane(server) {
             return;
         }
         let Loss::Latest(count) = restart.loss else {
+            // `Restart` の表示は現在形なので、図のほかの文に合わせて過去形にする。
             let sentence = restart.to_string().replace("再起動する", "再起動した。");
-            return self.pen.mark(server, "再起動", &sentence);
+            self.pen.mark(server, "再起動", &sentence);
+            return;
         };
         let subject = restart.role.label();
         let sentence =
@@ -236,7 +241,7 @@ impl Sketch {
             self.unheard.remove(0);
             self.expire(unheard.at);
             self.hear(unheard);
-            self.end(unheard.at);
+            self.end_event(unheard.at);
         }
         self.expire(now);
     }
@@ -247,21 +252,21 @@ impl Sketch {
             && expiry <= now
         {
             self.pen.mark(LOCK, "失効", &format!("{lane} のリースが期限を迎え、失効した。"));
-            self.end(expiry);
+            self.end_event(expiry);
         }
     }
 
     /// 1 つの出来事を描き終える。途中の実行では、読者の 1 手に起きたことをまとめるので、まだ手を終えない。
-    fn end(&mut self, at: Ms) {
+    fn end_event(&mut self, at: Ms) {
         if self.view.is_live() {
             self.show_lock(at);
         } else {
-            self.close(at);
+            self.close_step(at);
         }
     }
 
     /// 帯と事実を時刻 `at` の様子に合わせて、手を終える。
-    pub(crate) fn close(&mut self, at: Ms) {
+    pub(crate) fn close_step(&mut self, at: Ms) {
         self.show_lock(at);
         self.show_actors();
         if self.view.shows(Verb::Write) {
@@ -277,9 +282,11 @@ impl Sketch {
         self.pen.end(self.time(at));
     }
 
+    /// 「ロック」のレーンと、持ち主、期限、トークンの事実を、時刻 `at` のリースに合わせる。
     fn show_lock(&mut self, at: Ms) {
         let lease = self.monitor.lease(at);
         let previous = std::mem::replace(&mut self.lease, lease);
+        // 期限のないロックでは、期限が `Ms::MAX` になっている。
         let expiry = lease.filter(|it| it.expiry < Ms::MAX).map(|it| self.time(it.expiry));
         self.pen.fact("持ち主", lease.map_or("(空き)", |lease| lease.lane.label()));
         self.pen.fact("期限", &or_dash(expiry));
@@ -287,11 +294,13 @@ impl Sketch {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
         let Some(Lease { lane, token, .. }) = lease else {
-            return self.pen.look(LOCK, State::idle("(空き)"));
+            self.pen.look(LOCK, State::idle("(空き)"));
+            return;
         };
         let until = expiry.map(|expiry| format!(" 期限 {expiry}")).unwrap_or_default();
         let bar = State::solid(&format!("{lane}{}{until}", self.tag(token))).by(lane.label());
         match previous {
+            // 同じリースなら、描いてある帯がそのまま続く。
             _ if previous == lease => {}
             // 延長では保持が続くので、帯を切らずに新しい期限を書く。
             Some(it) if it.lane == lane && it.token == token => {

@@ -24,9 +24,9 @@ const MARK: char = '\u{1e}';
 const PASSED: u8 = 70;
 const FAILED: u8 = 71;
 /// 見せる出力の行数の上限。
-const KEPT: usize = 160;
+const KEPT_LINES: usize = 160;
 /// `cargo explore` にかける時間の上限。
-const EXPLORING: Duration = Duration::from_secs(55);
+const EXPLORE_TIME_LIMIT: Duration = Duration::from_secs(55);
 /// 子プロセスが、動いていることを知らせる間隔。
 const HEARTBEAT: Duration = Duration::from_millis(200);
 /// 親が読むより先に、ためておく行の数。出力し続ける読者のコードに、メモリを使い切らせない。
@@ -69,6 +69,7 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
     Ok(())
 }
 
+/// 在庫が足りなくなる注文を判定する。
 fn check_shortage(subject: &dyn Subject) -> Result<(), Box<Verdict>> {
     let runs = shortage::check(subject)?;
     tell("say", &format!("故障と補充を組み合わせた {runs} 通りで、害はなかった。"));
@@ -81,7 +82,7 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
     let started = Instant::now();
     for bound in 0..=most {
         let Explored { runs, is_complete } =
-            explore(subject, bound, &|| started.elapsed() < EXPLORING)?;
+            explore(subject, bound, &|| started.elapsed() < EXPLORE_TIME_LIMIT)?;
         if !is_complete {
             let tried = format!("{runs} 通りまでは害がなかったが、時間内に試しきれなかった。");
             tell("say", &format!("△ 故障が {bound} つまで: {tried}"));
@@ -150,16 +151,19 @@ pub enum Ending {
 ///
 /// `child` を起動できない。
 pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<(Ending, String)> {
-    let (output, input) = io::pipe()?;
-    let mut process = child.stdout(input.try_clone()?).stderr(input).spawn()?;
+    // 出力を起きた順に読めるように、標準出力と標準エラー出力を 1 本のパイプにまとめる。
+    let (reader, writer) = io::pipe()?;
+    child.stdout(writer.try_clone()?).stderr(writer);
+    let mut process = child.spawn()?;
     // パイプの書く側を手放さないと、子が終わっても読み終わらない。
     drop(child);
     let (sender, lines) = mpsc::sync_channel(BACKLOG);
-    thread::spawn(move || lines_of(output).try_for_each(|line| sender.send(line)));
+    thread::spawn(move || lines_of(reader).try_for_each(|line| sender.send(line)));
+
     let mut log = Log { step: 1, kept: VecDeque::new(), heard: Instant::now() };
     loop {
         match lines.recv_timeout(patience.saturating_sub(log.heard.elapsed())) {
-            Ok(line) if log.heard.elapsed() < patience => log.take(line, say),
+            Ok(line) if log.heard.elapsed() < patience => log.receive(line, say),
             Err(RecvTimeoutError::Disconnected) => break,
             // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば終わらせる。
             _ => {
@@ -168,6 +172,7 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
             }
         }
     }
+
     let status = process.wait()?;
     let ending = match status.code().and_then(|code| u8::try_from(code).ok()) {
         Some(PASSED) => Ending::Passed,
@@ -189,9 +194,10 @@ struct Log {
 
 impl Log {
     /// 子プロセスの 1 行を受け取る。[`MARK`] がなければ、読者のコードの出力である。
-    fn take(&mut self, line: String, say: fn(&str)) {
+    fn receive(&mut self, line: String, say: fn(&str)) {
+        // 読者のコードが改行せずに出力していると、印は行の途中に来る。
         let Some((_, message)) = line.split_once(MARK) else {
-            if self.kept.len() == KEPT {
+            if self.kept.len() == KEPT_LINES {
                 self.kept.pop_front();
             }
             self.kept.push_back(line + "\n");

@@ -8,7 +8,7 @@ use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::ExitCode;
 use std::str::FromStr;
-use std::sync::mpsc::{self, Sender};
+use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::{Duration, Instant};
 use std::{env, thread};
 
@@ -83,10 +83,8 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
     let first = Input::Boot { role, ttl, records };
     let mut server = subject.instance(&first)?;
     execute(&mut *server, &first, &mut file)?;
-    let listener = process::announce(port)?;
-    fs::write(address_file, listener.local_addr()?.to_string())?;
-    let (sender, requests) = mpsc::channel();
-    thread::spawn(move || accept(&listener, &sender));
+
+    let requests = listen(port, &address_file)?;
     let boot = Instant::now();
     // 接続がいくつあっても、リクエストはここで 1 つずつ処理する。
     for (request, client) in requests {
@@ -96,6 +94,15 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
         let _ = client.send(reply);
     }
     Ok(())
+}
+
+/// `port` で待ち受け、そのアドレスを `address_file` に書く。届いたリクエストが並ぶ列を返す。
+fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<(Request, Sender<Reply>)>> {
+    let listener = process::announce(port)?;
+    fs::write(address_file, listener.local_addr()?.to_string())?;
+    let (queue, requests) = mpsc::channel();
+    thread::spawn(move || accept(&listener, &queue));
+    Ok(requests)
 }
 
 /// `path` の記録のファイルと、その中身。なければ作る。
@@ -114,6 +121,7 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
     // 前のプロセスが fsync の前に落ちていても、これから読ませる記録は、もう消えないようにする。
     file.sync_all()?;
     let directory = path.parent().unwrap_or(path);
+    // 作ったばかりのファイルは、ディレクトリも fsync しないと、名前ごと消えうる。
     #[cfg(unix)]
     File::open(directory)?.sync_all()?;
     let Ok(records) = text.lines().map(parse_record).collect() else {

@@ -86,19 +86,14 @@ where
 /// 1 つのスレッドで、幅優先に調べさせる。stateright の深さは、初めの状態を 1 と数える。
 pub fn count<M, W>(compared: Compared<M, W>) -> Counted
 where
-    M: Model<State: Debug + Send + Sync, Action: Debug + Send + Sync> + Send + Sync,
-    M: 'static,
-    W: Monitor<M::Event, Memory: Debug + Send + Sync> + Send + Sync + 'static,
-    M::State: 'static,
-    M::Action: 'static,
-    W::Memory: 'static,
+    M: Model + Send + Sync + 'static,
+    M::State: Debug + Send + Sync + 'static,
+    M::Action: Debug + Send + Sync + 'static,
+    W: Monitor<M::Event> + Send + Sync + 'static,
+    W::Memory: Debug + Send + Sync + 'static,
 {
     use stateright::Model as _;
     let checker = compared.checker().threads(1).spawn_bfs().join();
-    let found = checker.discovery(NAME).map(|path| path.into_actions().len());
-    Counted {
-        states: checker.unique_state_count(),
-        depth: checker.max_depth() - 1,
-        shortest: found,
-    }
+    let shortest = checker.discovery(NAME).map(|path| path.into_actions().len());
+    Counted { states: checker.unique_state_count(), depth: checker.max_depth() - 1, shortest }
 }

@@ -21,6 +21,7 @@ const MOST_OUTPUT: usize = 32 << 20;
 /// 履歴に残す `msg` の長さの上限(文字)。
 const LONGEST_MESSAGE: usize = 300;
 
+// プロトコルに合わない行の直し方。`Error::Malformed` の文の後半になる。
 const FIX_READY: &str = "v は 1、kind は lease、auto、session のどれか、\
     時間は 1 時間までのミリ秒で書き、\
     ほかのキーは can、ttl_ms、early_ms、late_ms、backoff_ms、library から選ぶ";
@@ -76,21 +77,23 @@ impl Adapter {
         // 標準エラー出力は、どの行もログとして読む。
         let ignore: Parser = |_| None;
         let log = Arc::default();
-        for (pipe, parse) in [(errors, ignore), (output, parse as Parser)] {
+        for (pipe, parser) in [(errors, ignore), (output, parse as Parser)] {
             let log = Arc::clone(&log);
             let messages = messages.clone();
             let send = move |at, line| messages.send(Message { serial, at, line }).is_ok();
-            std::thread::Builder::new().spawn(move || read(pipe, parse, &log, send))?;
+            std::thread::Builder::new().spawn(move || read(pipe, parser, &log, send))?;
         }
         Ok(Adapter { process, serial, is_ready: false, seen: 0, input, log })
     }
 
+    /// `request` を、標準入力に 1 行で書く。
+    ///
     /// 止まっているアダプターは、再開したあとで読む。終了していたことには、プロセスを見て気づく。
     pub fn send(&self, request: &Value) {
         let _ = (&self.input).write_all(format!("{request}\n").as_bytes());
     }
 
-    /// ログがなければ空。
+    /// エラーメッセージに引く、ログの 1 行。ログがなければ空。
     pub fn last_output(&self) -> String {
         printable(&locked(&self.log))
     }
@@ -98,10 +101,11 @@ impl Adapter {
 
 /// ログの `line` を、エラーメッセージに引く行 `kept` にする。
 fn note(kept: &mut String, line: &str) {
+    // `Error` にも `error` にも一致するよう、頭の文字は比べない。
     let is_error = |line: &str| ["rror", "xception", "panic"].iter().any(|it| line.contains(it));
     // スタックトレースの続きや、実行系のバージョンの行で、例外の行を消さない。
     let is_frame = line.starts_with([' ', '\t']);
-    if !line.trim().is_empty() && (!is_error(kept) || is_error(line) && !is_frame) {
+    if !line.trim().is_empty() && (!is_error(kept) || (is_error(line) && !is_frame)) {
         *kept = line.trim().chars().take(LONGEST_MESSAGE).collect();
     }
 }
@@ -112,7 +116,7 @@ type Parser = fn(&str) -> Option<Result<Line>>;
 /// `pipe` が閉じるか、`send` の相手がいなくなるまで読む。
 fn read(
     pipe: PipeReader,
-    parse: Parser,
+    parser: Parser,
     log: &Mutex<String>,
     send: impl Fn(Instant, Result<Line>) -> bool,
 ) {
@@ -120,14 +124,14 @@ fn read(
     let mut volume = 0;
     while volume < MOST_OUTPUT {
         let mut bytes = Vec::new();
-        if (&mut reader).take(LONGEST_LINE).read_until(b'\n', &mut bytes).unwrap_or(0) == 0 {
-            return;
-        }
+        let length = reader.by_ref().take(LONGEST_LINE).read_until(b'\n', &mut bytes);
+        // 読めなくなったパイプは、閉じたものとして扱う。
+        let Ok(1..) = length else { return };
         let at = Instant::now();
         let text = String::from_utf8_lossy(&bytes);
         // 短い行ばかりでも、すぐ上限に届くようにする。
         volume += bytes.len() + 64;
-        let Some(line) = parse(&text) else {
+        let Some(line) = parser(&text) else {
             note(&mut locked(log), &text);
             continue;
         };
@@ -142,17 +146,18 @@ fn read(
     send(Instant::now(), Err(Error::Flood(printable(&locked(log)))));
 }
 
-/// ログなら `None`。JSON で書いたログと見分けるため、知っている `ev` か `r` のある行と、`id` も `r` もある行だけを読む。
+/// 標準出力の 1 行を読み取る。ログなら `None`。
 fn parse(text: &str) -> Option<Result<Line>> {
     let json: Value = serde_json::from_str(text).ok()?;
-    let (line, remedy) = match json.get("ev").and_then(Value::as_str) {
+    // JSON のログと見分けるため、知っている `r` がある行と、`id` も `r` もある行を応答とする。
+    let is_reply =
+        Answer::deserialize(&json["r"]).is_ok() || json.get("id").and(json.get("r")).is_some();
+    let (line, remedy) = match json["ev"].as_str() {
         Some("lost") => return Some(Ok(Line::Lost(json["thread"].as_u64().unwrap_or(0)))),
         Some("ready") if !has_sound_capabilities(&json) => (None, FIX_CAN),
         Some("ready") => (ready(json), FIX_READY),
-        _ if Answer::deserialize(json.get("r")?).is_err() && json.get("id").is_none() => {
-            return None;
-        }
-        _ => (reply(&json), FIX_REPLY),
+        _ if is_reply => (reply(&json), FIX_REPLY),
+        _ => return None,
     };
     Some(line.ok_or_else(|| Error::Malformed(printable(text.trim()), remedy)))
 }

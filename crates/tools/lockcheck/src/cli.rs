@@ -108,6 +108,7 @@ pub fn arguments() -> String {
             kept.push(word);
             kept.extend(&mut given);
         } else if INCIDENTAL.contains(&word.as_str()) {
+            // 続く値も捨てる。`--json=x` のように 1 語で書いたものは、次の分岐で除く。
             given.next();
         } else if !INCIDENTAL.iter().any(|it| word.starts_with(it)) {
             kept.push(word);
@@ -123,6 +124,7 @@ pub fn refusal(error: &clap::Error) -> String {
     // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。
     let name = |kind| harmless(context(kind).split([' ', ',']).next().unwrap_or_default());
     let value = harmless(&context(ContextKind::InvalidValue));
+    // 英字の名前には、続く助詞との間の空白も含めておく。
     let argument = match name(InvalidArg).as_str() {
         "<COMMAND>..." => "-- のあとのコマンド".to_owned(),
         "<LANGUAGE>" => "言語".to_owned(),

@@ -1,7 +1,6 @@
 //! サブコマンドの実行と、終了コード。
 
 use std::io::{self, Write as _};
-use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -20,7 +19,7 @@ use signal_hook::flag;
 use crate::campaign::{self, say};
 use crate::cli::{self, Check, Command, Terms};
 use crate::error::cause;
-use crate::files::{load, require_writable, save, shown};
+use crate::files::{load_card, require_writable, save};
 use crate::server::Choice;
 use crate::trial::Setup;
 use crate::{init, junit, wrap};
@@ -45,6 +44,7 @@ pub fn main() -> ExitCode {
     code.into()
 }
 
+/// サブコマンドを実行し、終了コードを返す。
 fn execute() -> Result<u8> {
     let command = match Command::try_parse() {
         Ok(command) => command,
@@ -108,6 +108,7 @@ fn catch_signals(options: &Options) -> Result<Arc<AtomicBool>> {
     Ok(interrupt)
 }
 
+/// 引数から、どの実行にも共通の設定を作る。
 fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
     let server = match check.server {
         Some(kind) => Choice::Private(kind),
@@ -117,6 +118,7 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
         Some(terms) => wrap::adapter(terms, &check.command)?,
         None => check.command.clone(),
     };
+    // 開けるファイルの数を、ハードリミットの範囲で `FILES` まで上げる。
     // 上げられなくても、接続の少ないクライアントなら足りる。
     let limit = getrlimit(Resource::Nofile);
     let current = limit.current.map(|it| it.max(limit.maximum.unwrap_or(FILES).min(FILES)));
@@ -125,12 +127,6 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
     let options = Options { patience: Duration::from_secs(check.patience), ..Options::default() };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     Ok(Setup { command, server, options, is_thorough: check.all, starting: 0.into(), cores })
-}
-
-fn load_card(path: &Path) -> Result<Card> {
-    serde_json::from_slice(&load(path)?).map_err(|error| {
-        anyhow!("{} の {} 行目を読めないので、--json で保存し直す。", shown(path), error.line())
-    })
 }
 
 /// 成績表を表示して保存し、終了コードを返す。

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::{fs, io};
 
 use anyhow::{Result, anyhow};
+use report_card::Card;
 
 use crate::error::{cause, printable};
 
@@ -12,9 +13,13 @@ pub fn shown(path: &Path) -> String {
     printable(&path.display().to_string())
 }
 
-pub fn load(path: &Path) -> Result<Vec<u8>> {
-    fs::read(path).map_err(|error| {
+/// `--json` で保存した成績表を読む。
+pub fn load_card(path: &Path) -> Result<Card> {
+    let bytes = fs::read(path).map_err(|error| {
         anyhow!("{} を読めない({})ので、パスと権限を確かめる。", shown(path), cause(&error))
+    })?;
+    serde_json::from_slice(&bytes).map_err(|error| {
+        anyhow!("{} の {} 行目を読めないので、--json で保存し直す。", shown(path), error.line())
     })
 }
 

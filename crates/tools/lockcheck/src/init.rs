@@ -8,7 +8,6 @@ use anyhow::{Result, ensure};
 use crate::files::{save, shown, unwritable};
 
 /// ひな型のある言語。
-
 #[derive(Clone, Copy, clap::ValueEnum)]
 pub enum Language {
     Python,

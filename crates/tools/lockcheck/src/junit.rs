@@ -32,6 +32,7 @@ fn case(check: &Check, detail: &str) -> String {
 
 fn escape(text: &str) -> String {
     let mut escaped = String::new();
+    // `String` への書き込みは失敗しない。
     let _ = pulldown_cmark_escape::escape_html(&mut escaped, text);
     escaped
 }

@@ -25,6 +25,7 @@ const HOUR: i64 = 3600;
 pub struct Planner<'a> {
     pub ready: &'a Ready,
     pub server: &'a Choice,
+    /// サーバーのノードの数
     pub nodes: usize,
     pub check: &'a cli::Check,
 }
@@ -82,6 +83,7 @@ impl Planner<'_> {
             Long => vec![Plot::Long],
             Hold => return self.holds(),
             // 秒に切り捨てるロックは 900 ミリ秒を失い、1 秒未満では期限がなくなる。
+            // 2 つ目は、ふだんの TTL より長く、端数が 900 ミリ秒の値である。
             Ttl => vec![Plot::Ttl(900), Plot::Ttl(self.check.ttl / 1000 * 1000 + 1900)],
             Clock => vec![Plot::Jump(-HOUR), Plot::Jump(HOUR), Plot::Skew(-HOUR), Plot::Skew(HOUR)],
             Threads => vec![
@@ -114,6 +116,7 @@ impl Planner<'_> {
             Kind::Session => vec![Some(Cut), Some(Isolate), Some(Pause)],
             _ => vec![Some(Pause), Some(Isolate), Some(Cut)],
         };
+        // 呼び出す側が延長するリースは、故障がなくても、延長をやめれば失効する。
         if self.ready.kind == Kind::Lease {
             faults.push(None);
         }
@@ -126,6 +129,7 @@ impl Planner<'_> {
             _ => true,
         });
 
+        // 落ちた A は戻らないので、変えられるのは B の奪い方だけである。
         let mut usual = vec![Plot::Hold(Some(Kill), Check)];
         let mut rest = Vec::new();
         if sequels.contains(&Waiter) {
@@ -171,26 +175,27 @@ impl Planner<'_> {
 
     /// `targets` に起こせるすべての故障を、省きたくないものから並べる。
     fn ranked(&self, scenario: Scenario, stumble: usize, targets: &[Heard]) -> Vec<Plot> {
+        // `None` は、すべてのノードに起こす故障である。
         let mut nodes = vec![None];
         if self.nodes > 1 && stumble == 0 {
             nodes.extend((0..self.nodes).rev().map(Some));
         }
         let mut ranked = Vec::new();
         for (order, (nemesis, sequel)) in self.nemeses(scenario, stumble).into_iter().enumerate() {
-            for (width, &node) in nodes.iter().enumerate() {
+            for (node_order, &node) in nodes.iter().enumerate() {
                 for (nth, target) in (1..).zip(targets) {
                     if !nemesis.trap(scenario).can_catch(&target.bytes) {
                         continue;
                     }
                     // 省くときも、どの種類のリクエストにも最初の故障を起こす。
                     // 残りは、状態を変えることの多い最後のリクエストと、すべてのノードへの故障から埋める。
-                    let is_first = order + width == 0 && !wire::is_repeated(targets, nth - 1);
-                    let rank = order + 5 * (targets.len() - nth) + 6 * width;
+                    let is_essential =
+                        order == 0 && node.is_none() && !wire::is_repeated(targets, nth - 1);
+                    // 1 つ前のリクエストは故障 5 つ分、次のノードは 6 つ分、順位を下げる。
+                    let penalty = order + 5 * (targets.len() - nth) + 6 * node_order;
+                    let rank = if is_essential { 0 } else { penalty };
                     let strike = Some(Strike { nemesis, nth, node, sequel });
-                    ranked.push((
-                        if is_first { None } else { Some(rank) },
-                        Sweep { strike, stumble },
-                    ));
+                    ranked.push((rank, Sweep { strike, stumble }));
                 }
             }
         }
@@ -256,6 +261,7 @@ impl Planner<'_> {
             Abandon => self.ready.can(Capability::Cancel),
             _ => true,
         });
+        // 続きは `Check` を基本とし、筋書きによっては、別の続きの場合も足す。
         let mut nemeses: Vec<_> = all.into_iter().map(|it| (it, Sequel::Check)).collect();
         match scenario {
             Read | Write => nemeses.insert(1, (PauseBefore, Sequel::Early)),
@@ -278,7 +284,7 @@ impl Planner<'_> {
             // スイープの 1 通りを動かすには、先にリクエストを数えなければならない。
             let is_dry = matches!(plot, Plot::Sweep(Sweep { strike: None, .. }));
             let selects =
-                |it: &String| contains(it, &case.name) || is_dry && contains(&case.name, it);
+                |it: &String| contains(it, &case.name) || (is_dry && contains(&case.name, it));
             if !selection.is_empty() && !selection.iter().any(selects) {
                 continue;
             }

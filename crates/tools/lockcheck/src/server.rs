@@ -61,11 +61,13 @@ pub enum Mode {
 
 /// 動いているサーバーと、アダプターを動かすサンドボックス。
 pub struct Server {
+    /// 読者のコマンドで起動したノード。使い捨てのサーバーでは空
     customs: Mutex<Vec<Custom>>,
     sandbox: Mutex<Sandbox>,
     nodes: Mutex<Vec<Address>>,
     /// フェイルオーバーを試すときだけある
     pub pair: Option<RedisPair>,
+    /// サンドボックスの一時ディレクトリ
     pub directory: PathBuf,
 }
 
@@ -119,6 +121,8 @@ impl Server {
     }
 
     /// `only` のノード(`None` ならすべて)を SIGKILL で落としてから、起動し直す。
+    ///
+    /// 読者のコマンドのサーバーでは、`only` によらず、すべてのノードを起動し直す。
     pub fn restart(&self, only: Option<usize>) -> Result<()> {
         let mut customs = locked(&self.customs);
         let mut sandbox = self.sandbox();
@@ -145,6 +149,7 @@ impl Server {
     pub fn fail_over(&self) -> Result<()> {
         let Some(pair) = &self.pair else { return Ok(()) };
         let mut sandbox = self.sandbox();
+        // 最初に起動したノードが、プライマリである。
         sandbox.kill(0);
         *locked(&self.nodes) = vec![Address::local(pair.replica)];
         Ok(sandbox.promote_redis(pair.replica)?)
@@ -152,17 +157,19 @@ impl Server {
 
     /// 成績表に書く、名前とバージョン。
     pub fn software(&self, choice: &Choice) -> Result<String> {
-        let product = match choice.private() {
-            None => return Ok("--start のサーバー".to_owned()),
-            Some(Kind::None) => return Ok("サーバーなし".to_owned()),
-            Some(Kind::Redis | Kind::Redlock) => Product::Redis,
-            Some(Kind::Etcd) => Product::Etcd,
-            Some(Kind::Zookeeper) => Product::Zookeeper,
-            Some(Kind::Postgres) => Product::Postgres,
-            Some(Kind::Mysql) => Product::Mysql,
-            Some(Kind::Mariadb) => Product::Mariadb,
-            Some(Kind::Memcached) => Product::Memcached,
-            Some(Kind::Consul) => Product::Consul,
+        let Choice::Private(kind) = choice else {
+            return Ok("--start のサーバー".to_owned());
+        };
+        let product = match kind {
+            Kind::None => return Ok("サーバーなし".to_owned()),
+            Kind::Redis | Kind::Redlock => Product::Redis,
+            Kind::Etcd => Product::Etcd,
+            Kind::Zookeeper => Product::Zookeeper,
+            Kind::Postgres => Product::Postgres,
+            Kind::Mysql => Product::Mysql,
+            Kind::Mariadb => Product::Mariadb,
+            Kind::Memcached => Product::Memcached,
+            Kind::Consul => Product::Consul,
         };
         let version = self.sandbox().version(product)?;
         Ok(match self.nodes().len() {

@@ -23,6 +23,7 @@ impl Trial<'_> {
         if !self.server.nodes().is_empty() && self.proxy(A).requests() == before {
             return Err(Error::Bypass.into());
         }
+        // A が持っているので、B は拒否されるはずである。
         if self.challenge(B, |it| it != Answer::Unknown)? == Answer::Yes {
             // B のエラーが、A の失効まで続いたのかもしれない。役を替えて、接続済みの A で確かめる。
             self.call(A, Op::Release)?;
@@ -57,6 +58,7 @@ impl Trial<'_> {
             Write => {
                 self.update(A)?;
                 self.read(A)?;
+                // 資源は 0 から始まるので、書けていれば値が変わっている。
                 Ok(self.caller(A).read != Some(0))
             }
             Reenter => Ok(self.answers(TRY)? && self.caller(A).grants > 1),
@@ -88,7 +90,7 @@ impl Trial<'_> {
 
     /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
     fn cancels(&mut self) -> Step<bool> {
-        let bound = self.ready().bound();
+        let bound = self.bound();
         let of = self.send(B, if self.can(Wait) { waiting(2 * bound) } else { TRY });
         self.sleep(DELIVERY)?;
         self.send(B, Op::Cancel { of });
@@ -97,8 +99,9 @@ impl Trial<'_> {
 
     /// 別のスレッドの B が待っている間に、A の解放が実行されるか。
     fn has_threads(&mut self) -> Step<bool> {
+        // この筋書きの間だけ、B の操作は A のプロセスに届く。
         self.run.scenario = Scenario::Threads;
-        self.send(B, waiting(self.ready().bound()));
+        self.send(B, waiting(self.bound()));
         self.send(A, Op::Release);
         self.wait(self.eternity(), |trial| trial.is_idle(A) || trial.is_idle(B))?;
         let has_overtaken = self.is_idle(A) || self.holds(B);
@@ -114,7 +117,7 @@ impl Trial<'_> {
         let is_taken = self.probe(B, 2 * self.lapse())?;
         self.heal(A)?;
         self.call(A, Op::Renew)?;
-        self.wait(self.ready().bound(), |trial| !is_taken || trial.has_noticed(A))
+        self.wait(self.bound(), |trial| !is_taken || trial.has_noticed(A))
     }
 
     /// 使用中のロックの取得を `client` に試させる。待ち続けることと、エラーで終わることは認めない。
@@ -145,10 +148,10 @@ impl Trial<'_> {
 
     /// `is_expected` な応答が返るまで、上限まで取得を試し、最後の応答を返す。起動の直後は取得させないサーバーもある。
     fn insist(&mut self, client: Client, is_expected: fn(Answer) -> bool) -> Step<Reply> {
-        let deadline = self.now() + self.ready().bound();
+        let deadline = self.now() + self.bound();
         loop {
             self.send(client, TRY);
-            if !self.await_reply(client, 2 * self.ready().bound())? {
+            if !self.await_reply(client, 2 * self.bound())? {
                 return Err(Error::NoReply(self.last_output(client)).into());
             }
             let reply = self.caller(client).reply.clone().ok_or(Stop::Aborted)?;

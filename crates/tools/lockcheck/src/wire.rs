@@ -26,10 +26,12 @@ pub fn readable(bytes: &[u8], name: &str) -> String {
     let text = String::from_utf8_lossy(bytes).replace(name, "<name>");
     let is_noise = |word: &str| {
         let is_length = word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());
-        word.is_empty() || is_length && bytes.starts_with(b"*")
+        // `*` で始まるリクエストだけを、RESP とみなす。
+        word.is_empty() || (is_length && bytes.starts_with(b"*"))
     };
     let words = text.split(|it: char| !it.is_ascii_graphic()).filter(|it| !is_noise(it));
     let mut text = words.collect::<Vec<_>>().join(" ");
+    // ASCII しか残っていないので、どこで切っても文字の境目になる。
     if text.len() > LONGEST {
         text.replace_range(LONGEST.., "...");
     }

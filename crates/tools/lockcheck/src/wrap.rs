@@ -71,6 +71,7 @@ pub fn serve(terms: &Terms, template: &[String]) -> Result<()> {
     Ok(())
 }
 
+/// lockcheck がアダプターに渡す環境変数。
 fn variable(name: &str) -> Result<String> {
     env::var(name).context("wrap-adapter は直接は使わず、lockcheck wrap から動かす。")
 }
@@ -133,11 +134,12 @@ impl Wrapper {
         Ok(answer)
     }
 
+    /// コマンドを起動し、[`hold`] がつないでくるのを `wait` まで待つ。
     fn acquire(&mut self, wait: Duration) -> Result<Answer> {
         if self.holding.as_ref().is_some_and(|it| !it.is_over.load(SeqCst)) {
             return Ok(Answer::No);
         }
-        // 失ったロックのコマンドが、まだ残っているかもしれない。
+        // 失ったロックのコマンドが、まだ残っていることがある。
         self.release()?;
 
         // あきらめたあとでつないできた前のコマンドと取り違えないよう、毎回作り直す。
@@ -167,11 +169,14 @@ impl Wrapper {
         Ok(Answer::No)
     }
 
+    /// [`hold`] を終わらせる。持っていないか、すでに失っていれば `No` を返す。
     fn release(&mut self) -> Result<Answer> {
         let Some(Holding { command, holder, is_over }) = self.holding.take() else {
             return Ok(Answer::No);
         };
+        // 切断を見張るスレッドが `lost` を書かないように、切る前に印をつける。
         let was_over = is_over.swap(true, SeqCst);
+        // 向こうから切れたあとなら失敗するが、それでよい。
         let _ = holder.shutdown(Shutdown::Both);
         self.finish(command)?;
         Ok(if was_over { Answer::No } else { Answer::Yes })

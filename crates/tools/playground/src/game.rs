@@ -161,6 +161,7 @@ pub(crate) fn puzzle<M: Interactive + 'static>(
 struct Puzzle<M, W> {
     model: M,
     monitor: W,
+    /// 破る性質の (モニターでの番号, 名前)
     goals: Vec<(usize, &'static str)>,
 }
 
@@ -209,16 +210,18 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         let Played { log, broken, .. } = self.replay(keys);
         let actions: Vec<_> = log.iter().map(|turn| turn.action).collect();
         let mut timeline = self.model.draw_so_far(&actions)?;
-        let mut drawn = 0;
+        // 1 手ずつ足して描き直し、図の手が増えなかったところに補う。
+        let mut drawn_before = 0;
         for (number, turn) in (1..).zip(&log) {
+            // 数がそろえば、省かれた手はもうない。
             if timeline.len() >= log.len() {
                 break;
             }
-            let steps = self.model.draw_so_far(&actions[..number])?.len();
-            if steps == drawn {
+            let drawn = self.model.draw_so_far(&actions[..number])?.len();
+            if drawn == drawn_before {
                 insert_silent(&mut timeline, number, &turn.told, turn.now);
             }
-            drawn = steps;
+            drawn_before = drawn;
         }
         // 章の図は実行が終わったものとして結末を述べるので、性質が破れるまでは消しておく。
         if broken.is_none() {
@@ -276,19 +279,23 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
         check(self, self, SEARCH_LIMIT, |broken| !broken.within(wanted).is_empty())
     }
 
+    /// 読者が選べる手。目標の性質が破れたあとは、ない。
     fn choices(&self) -> Vec<M::Action> {
         let mut enabled = self.puzzle.model.enabled(&self.state);
         enabled.retain(|it| self.broken.is_none() && self.puzzle.model.offers(&self.state, *it));
         enabled
     }
 
+    /// この局面での `action` の、名前とボタンの言葉。
     fn tell(&self, action: M::Action) -> Move {
         let Label { who, verb, detail } = self.puzzle.model.button(&self.state, action);
         Move { key: self.puzzle.model.key(action), who, verb, detail }
     }
 
+    /// `action` を実行して記録し、目標の性質が破れたかを調べる。
     fn play(&mut self, action: M::Action) {
         let Puzzle { model, monitor, goals } = self.puzzle;
+        // 言葉は、打つ前の局面で決まる。
         let told = self.tell(action);
         let mut events = Vec::new();
         model.step(&mut self.state, action, &mut events);

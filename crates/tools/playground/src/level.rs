@@ -33,7 +33,7 @@ pub struct Switch {
     pub choices: &'static [(&'static str, &'static str)],
 }
 
-/// 設定ごとの、選ばれた選択肢の番号。
+/// 設定ごとの、([`Switch::id`], 選ばれた選択肢の番号)。
 pub(crate) struct Settings(pub(crate) Vec<(&'static str, usize)>);
 
 impl Settings {
@@ -49,6 +49,7 @@ impl Level {
     pub fn designs(&self) -> Vec<String> {
         let mut addresses = vec![self.id.to_owned()];
         for Switch { id, choices, .. } in self.switches {
+            // ここまでの組み合わせのそれぞれを、この設定の選択肢の数だけ枝分かれさせる。
             for head in std::mem::take(&mut addresses) {
                 addresses.extend(choices.iter().map(|(choice, _)| format!("{head}~{id}={choice}")));
             }

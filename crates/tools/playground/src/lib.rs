@@ -52,6 +52,7 @@ fn json(reply: &impl Serialize) -> Result<String, Error> {
     serde_json::to_string(reply).map_err(|error| Error::Undrawable(error.to_string()))
 }
 
+/// 答えられない要求に返す JSON。
 #[derive(Serialize)]
 struct Refusal {
     error: String,

@@ -132,6 +132,7 @@ pub struct Session {
     settings: Settings,
     game: Box<dyn Game>,
     position: Position,
+    /// アドレスに読めない部分があったことを伝える文
     notice: Option<String>,
 }
 
@@ -149,6 +150,7 @@ impl Session {
         let position = game.position(&asked.keys[..asked.keys.len().min(MAX_MOVES)]);
         let count = position.played.len();
         let notice = notice(&asked, &named, count);
+        // 読み取れた設定と、実行できた手だけで、アドレスを書き直す。
         let address = Address { settings: named, ..asked.with_keys(&asked.keys[..count]) };
         Ok(Session { level, address, settings, game, position, notice })
     }
@@ -174,7 +176,7 @@ impl Session {
             notice: self.notice.clone(),
             bounds: self.game.bounds(),
             settings: self.shown_settings(),
-            last: timeline.steps.last().map(|step| step.words.clone()).unwrap_or_default(),
+            last: timeline.steps.last().map(|last| last.words.clone()).unwrap_or_default(),
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
             stuck: why_stuck(&position),
             breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
@@ -188,19 +190,20 @@ impl Session {
     /// 今の局面から先を探索する。
     #[must_use]
     pub fn advise(&self) -> Advice {
-        let only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
-        match self.game.search(&self.address.keys).0 {
+        let hint_only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
+        let (conclusion, _) = self.game.search(&self.address.keys);
+        match conclusion {
             Conclusion::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
-                only(too_long())
+                hint_only(too_long())
             }
             Conclusion::Breakable(path) => self.hints(&path),
-            Conclusion::Unknown => only(gave_up()),
+            Conclusion::Unknown => hint_only(gave_up()),
             Conclusion::Unbreakable => match self.dead_end() {
-                Some(end) => Advice { dead_end: Some(end.clone()), ..only(end.sentence) },
+                Some(end) => Advice { dead_end: Some(end.clone()), ..hint_only(end.sentence) },
                 None if matches!(self.level.role, Role::Defend | Role::Sandbox) => {
-                    only("この設定は、範囲の中のどの順序でも壊せない。".to_owned())
+                    hint_only("この設定は、範囲の中のどの順序でも壊せない。".to_owned())
                 }
-                None => only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
+                None => hint_only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
             },
         }
     }
@@ -245,6 +248,7 @@ impl Session {
         self.address.with_keys(&self.address.keys[..count]).to_string()
     }
 
+    /// 設定ごとの選択肢と、それを選んだときのアドレス。
     fn shown_settings(&self) -> Vec<Setting> {
         let shown = |switch: &crate::Switch| {
             let choice =
@@ -260,6 +264,7 @@ impl Session {
         let keys = [&self.address.keys, path].concat();
         let played = self.game.position(&keys).played;
         let words: Vec<_> = played.iter().skip(self.address.keys.len()).map(Move::words).collect();
+        // 続ける手がなければ、もう破れている。
         let Some(first) = words.first() else { return Advice::default() };
         let hints = vec![
             format!("ここから、あと {} 手で壊せる。", words.len()),
@@ -270,11 +275,14 @@ impl Session {
         Advice { hints, next: path.first().cloned(), attack: Some(attack), dead_end: None }
     }
 
+    /// 壊せなくなった手と、その手前への戻り方。初めから壊せない課題では `None`。
+    ///
     /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。たいていは最後の手なので、後ろから探す。
     fn dead_end(&self) -> Option<DeadEnd> {
         let keys = &self.address.keys;
-        let is_lost =
-            |count: &usize| matches!(self.game.search(&keys[..*count]).0, Conclusion::Unbreakable);
+        let is_lost = |count: &usize| {
+            matches!(self.game.search(&keys[..*count]), (Conclusion::Unbreakable, _))
+        };
         if keys.is_empty() || is_lost(&0) {
             return None;
         }

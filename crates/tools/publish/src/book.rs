@@ -97,19 +97,19 @@ pub struct Book {
 impl Book {
     /// `folder` にビルドしてある本を読む。
     pub fn read(folder: &Path, medium: Medium) -> Result<Book> {
-        let index = parse(folder, "index")?;
-        let index = index.root_element();
-        let mut theme = read_theme(folder, index)?;
-        let cover = cover(index, &mut theme)?;
-        let css = style::resolve(CSS, &theme.style(index));
-        let mut sections = read_sections(folder, medium, index, theme)?;
+        let home = parse(folder, "index")?;
+        let home = home.root_element();
+        let mut theme = read_theme(folder, home)?;
+        let cover = cover(home, &mut theme)?;
+        let css = style::resolve(CSS, &theme.style(home));
+        let mut sections = read_sections(folder, medium, home, theme)?;
         for section in &mut sections {
             section.title = typeset::japanese(&section.title);
             section.html = typeset::japanese(&section.html);
         }
 
-        let title = escape(&text(first(index, "title")?));
-        let description = escape(&text(first(index, "promise")?));
+        let title = escape(&text(first(home, "title")?));
+        let description = escape(&text(first(home, "promise")?));
         let colophon = colophon(&title);
         let title_page = format!(
             "<div class=\"title-page\"><p class=\"name\">{title}</p><p>{description}</p>\
@@ -122,6 +122,7 @@ impl Book {
     ///
     /// `<a>` は、`link` が作る。
     pub fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
+        // `id` から、それがある節を引く表。本文の `"` はエスケープしてあるので、属性にだけ当たる。
         let mut places = HashMap::new();
         for section in &self.sections {
             for piece in section.html.split(" id=\"").skip(1) {
@@ -135,11 +136,11 @@ impl Book {
             let (id, rest) = piece.split_once(' ')?;
             let (kind, rest) = rest.split_once('>')?;
             let (words, rest) = rest.split_once("</ref>")?;
-            let link = match places.get(id) {
+            let finished = match places.get(id) {
                 Some(section) => link(&Link { section, id, is_paged: kind == PAGED, words }),
                 None => words.to_owned(),
             };
-            Some(link + rest)
+            Some(finished + rest)
         };
         let mut bodies = Vec::new();
         for section in &self.sections {
@@ -168,19 +169,19 @@ impl Book {
     }
 }
 
-/// 表紙のページ `index` の目次に沿って、本文から索引までを読む。
+/// 表紙のページ `home` の目次に沿って、本文から索引までを読む。
 fn read_sections(
     folder: &Path,
     medium: Medium,
-    index: ElementRef,
+    home: ElementRef,
     theme: Theme,
 ) -> Result<Vec<Section>> {
     // 目次の最後のまとまりがリファレンスで、その前が本文である。
-    let groups: Vec<_> = first(index, "toc-list")?.child_elements().collect();
+    let groups: Vec<_> = first(home, "toc-list")?.child_elements().collect();
     let (reference, spine) = groups.split_last().context("目次が空である")?;
-    let (appendix, references) = read_appendix(folder, index, spine, *reference)?;
+    let (appendix, references) = read_appendix(folder, home, spine, *reference)?;
     let sections = vec![unnumbered("about", "この本について", ABOUT)];
-    let mut reader = Reader { folder, medium, theme, appendix, index, sections };
+    let mut reader = Reader { folder, medium, theme, appendix, home, sections };
     for group in spine {
         reader.group(*group)?;
     }
@@ -188,9 +189,9 @@ fn read_sections(
     Ok(reader.sections)
 }
 
-/// 表紙のページ `index` が使う、すべてのスタイルシート。
-fn read_theme(folder: &Path, index: ElementRef) -> Result<Theme> {
-    let sheets = all(index, "link").filter(|link| link.attr("rel") == Some("stylesheet"));
+/// 表紙のページ `home` が使う、すべてのスタイルシート。
+fn read_theme(folder: &Path, home: ElementRef) -> Result<Theme> {
+    let sheets = all(home, "link").filter(|link| link.attr("rel") == Some("stylesheet"));
     let mut css = String::new();
     for href in sheets.filter_map(|link| link.attr("href")) {
         css += &read(&folder.join(href))?;
@@ -202,7 +203,7 @@ fn read_theme(folder: &Path, index: ElementRef) -> Result<Theme> {
 /// 本に載せる分だけの参考文献のページを作る。
 fn read_appendix(
     folder: &Path,
-    index: ElementRef,
+    home: ElementRef,
     spine: &[ElementRef],
     reference: ElementRef,
 ) -> Result<(Appendix, Html)> {
@@ -217,7 +218,7 @@ fn read_appendix(
         let (_, title) = numbered(link);
         web.push(WebPage { name: page_of(link).to_owned(), title });
     }
-    let canonical = all(index, "link").find(|it| it.attr("rel") == Some("canonical"));
+    let canonical = all(home, "link").find(|it| it.attr("rel") == Some("canonical"));
     let address = canonical.and_then(|it| it.attr("href")?.strip_suffix("index.html"));
     Ok((Appendix { sources, web, address: address.map(str::to_owned) }, references))
 }
@@ -228,15 +229,16 @@ struct Reader<'a> {
     medium: Medium,
     theme: Theme,
     appendix: Appendix,
-    index: ElementRef<'a>,
+    /// 目次のある、表紙のページ
+    home: ElementRef<'a>,
     sections: Vec<Section>,
 }
 
 impl Reader<'_> {
     /// 目次の 1 つのまとまりを読む。題のあるまとまりが部である。
     fn group(&mut self, group: ElementRef) -> Result<()> {
-        let heading = group.child_elements().find(|it| it.value().name() == "summary");
-        let part = heading.map(numbered);
+        let summary = group.child_elements().find(|it| it.value().name() == "summary");
+        let part = summary.map(numbered);
         let chapters: Vec<_> = first(group, "ol")?.child_elements().collect();
         let depth = usize::from(part.is_some());
         if let Some((number, title)) = part {
@@ -287,6 +289,7 @@ impl Reader<'_> {
         let Some(last) = self.sections.last_mut() else { return };
         // 章の題が `depth + 1` の見出しなので、その 1 段下にする。
         let level = depth + 2;
+        // 課題の答えには、「課題 1 の答え」のような題がついている。
         let title = if answers.contains("課題 ") {
             "予想と課題の答え"
         } else {
@@ -326,7 +329,7 @@ impl Reader<'_> {
     fn preface(&mut self, page: &str) -> Result<String> {
         let document = parse(self.folder, page)?;
         let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
-        let guides = all(self.index, "part").filter(is_own);
+        let guides = all(self.home, "part").filter(is_own);
         let mut answers = Answers::default();
         let mut writer = self.writer(page, 0, &mut answers);
         let mut html = String::new();
@@ -365,6 +368,7 @@ impl Reader<'_> {
     }
 }
 
+/// 深さ `depth` の節 `page` の見出し。節の先頭を指すリンクの行き先でもある。
 fn heading(page: &str, depth: usize, class: &str, number: &str, title: &str) -> String {
     let level = depth + 1;
     let id = anchor(page, "");
@@ -376,19 +380,19 @@ fn heading(page: &str, depth: usize, class: &str, number: &str, title: &str) -> 
 }
 
 /// 表紙のページの題、紹介、最初の図を、B5 判の縦横比の 1 枚に並べる。
-fn cover(index: ElementRef, theme: &mut Theme) -> Result<String> {
-    let heading = first(index, "h1")?;
+fn cover(home: ElementRef, theme: &mut Theme) -> Result<String> {
+    let title = first(home, "h1")?;
     // 題は、小さく書く前半と、大きく書く後半からなる。
-    let lead = escape(&text(first(heading, "span")?));
-    let main = escape(&text(heading)).replacen(&lead, "", 1);
+    let lead = escape(&text(first(title, "span")?));
+    let main = escape(&text(title)).replacen(&lead, "", 1);
     // 紹介は 2 行で、それぞれの高さを決めてある。
     let mut promise = String::new();
-    for (line, y) in first(index, "promise")?.text().zip([372, 408]) {
+    for (line, y) in first(home, "promise")?.text().zip([372, 408]) {
         promise += &format!(r#"<tspan x="64" y="{y}">{}</tspan>"#, escape(line));
     }
-    let audience: String = first(index, "audience")?.text().map(escape).collect();
+    let audience: String = first(home, "audience")?.text().map(escape).collect();
     // 図は、題の下に空いた、幅 600、高さ 370 の場所に収める。
-    let Figure { width, height, shapes, .. } = Figure::draw(first(index, "tl-across")?, theme);
+    let Figure { width, height, shapes, .. } = Figure::draw(first(home, "tl-across")?, theme);
     let scale = (600.0 / width).min(370.0 / height);
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" viewBox=\"0 0 728 1028\" \
@@ -402,7 +406,7 @@ fn cover(index: ElementRef, theme: &mut Theme) -> Result<String> {
          <g transform=\"translate(64 530) scale({scale:.3})\">{shapes}</g>\n\
          <text x=\"64\" y=\"968\" font-size=\"19\" fill=\"var(--ink)\">{audience}</text></svg>"
     );
-    Ok(style::resolve(&svg, &theme.style(index)))
+    Ok(style::resolve(&svg, &theme.style(home)))
 }
 
 /// 原稿にない、番号のない節。
@@ -433,6 +437,7 @@ fn numbered(line: ElementRef) -> (String, String) {
     (all(line, "no").map(text).collect(), escape(&title))
 }
 
+/// `link` が指すページの、拡張子を除いた名前。
 fn page_of(link: ElementRef<'_>) -> &str {
     link.attr("href").unwrap_or_default().trim_end_matches(".html")
 }

@@ -61,6 +61,7 @@ impl Figure {
         )
     }
 
+    /// `parent` の中身を描く。ページで手を送るときに使うカーソルは除く。
     fn children(&mut self, parent: ElementRef, theme: &mut Theme) {
         for node in parent.children() {
             if let Some(words) = node.value().as_text() {
@@ -72,18 +73,20 @@ impl Figure {
         }
     }
 
+    /// 1 つの要素を、スタイルシートの値を属性に移して描く。
     fn element(&mut self, element: ElementRef, theme: &mut Theme) {
-        let name = element.value().name();
+        let tag = element.value().name();
+        // クラスと手の番号は、ページのスタイルシートとスクリプトのためのものなので除く。
         let own =
             element.value().attrs().filter(|(name, _)| !matches!(*name, "class" | "data-step"));
         let mut attributes: Style = own.map(|(name, value)| (name.into(), value.into())).collect();
-        if !matches!(name, "g" | "title" | "desc") {
+        if !matches!(tag, "g" | "title" | "desc") {
             let style = theme.style(element);
-            paint(name, &style, &mut attributes);
+            paint(tag, &style, &mut attributes);
             if let Some(size) = attributes.get("font-size") {
                 self.smallest_text = self.smallest_text.min(number(Some(size)));
             }
-            let is_outlined = name == "text" && style.get("stroke").is_some_and(|it| it != "none");
+            let is_outlined = tag == "text" && style.get("stroke").is_some_and(|it| it != "none");
             if is_outlined {
                 let lines = element.descendent_elements().filter(|it| it.attr("x").is_some());
                 for line in lines {
@@ -91,13 +94,13 @@ impl Figure {
                 }
             }
         }
-        self.shapes += &format!("<{name}");
+        self.shapes += &format!("<{tag}");
         for (name, value) in &attributes {
             self.shapes += &format!(r#" {name}="{}""#, escape(value));
         }
         self.shapes += ">";
         self.children(element, theme);
-        self.shapes += &format!("</{name}>");
+        self.shapes += &format!("</{tag}>");
     }
 }
 
@@ -145,6 +148,7 @@ fn plain(value: &str) -> String {
     if value.ends_with("monospace") { "monospace" } else { value.trim_end_matches("px") }.to_owned()
 }
 
+/// `12` や `12px` の数。ないか、読めなければ 0 とする。
 fn number(text: Option<&str>) -> f64 {
     text.and_then(|it| it.trim_end_matches("px").parse().ok()).unwrap_or_default()
 }

@@ -21,21 +21,23 @@ pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
         if appendix.web_page(page).is_some() {
             continue;
         }
+        // 英語の名前は、用語の次の欄にある。
         let in_english = all(row, "td").next().and_then(|cell| cell.child_elements().last());
         for name in in_english.into_iter().chain([term]).map(text) {
             let line = line(page, id, &escape(&name));
             if is_english(&name) {
+                // 大文字と小文字を区別せずに並べる。同じ名前でも、行き先が違えば両方を載せる。
                 english.insert((name.to_lowercase(), page, id), line);
             } else {
-                let row = kana_row(term.attr("data-yomi").unwrap_or(&name));
-                japanese.entry(row).or_default().push_str(&line);
+                let kana = kana_row(term.attr("data-yomi").unwrap_or(&name));
+                japanese.entry(kana).or_default().push_str(&line);
             }
         }
     }
     let mut html = r#"<div class="index"><p class="label">英数字</p>"#.to_owned();
     html.extend(english.into_values());
-    for (row, lines) in japanese {
-        html += &format!(r#"<p class="label">{row}行</p>{lines}"#);
+    for (kana, lines) in japanese {
+        html += &format!(r#"<p class="label">{kana}行</p>{lines}"#);
     }
     html + "</div>"
 }

@@ -47,7 +47,8 @@ fn run(arguments: &[PathBuf]) -> Result<()> {
         bail!("cargo run -- epub か cargo run -- pdf で動かす。")
     };
     let bytes = if file.extension().is_some_and(|extension| extension == "pdf") {
-        pdf::Printer::find()?.write(&Book::read(folder, Medium::Pdf)?)?
+        let printer = pdf::Printer::find()?;
+        printer.write(&Book::read(folder, Medium::Pdf)?)?
     } else {
         epub::write(&Book::read(folder, Medium::Epub)?)?
     };

@@ -157,18 +157,7 @@ impl Writer<'_> {
             "svg" => Figure::draw(element, self.theme).svg(),
             _ if is("tl-forms") || is("sheet") => self.figure(element),
             _ if is("predict") => self.prediction(element),
-            _ if is("spec") => self.tagged(name, element, "", &label("仕様")),
-            _ if is("sl-knobs") => {
-                self.tagged(name, element, "", "<p>図は、次の値の場合である。</p>")
-            }
-            _ if is("level-goal") => self.tagged(name, element, "", "<b>目標</b>　"),
-            _ if is("level-bounds") && !text(element).is_empty() => {
-                self.tagged(name, element, "", "<b>範囲</b>　")
-            }
-            _ => {
-                let tab = element.attr("data-tab").map(|it| label(&escape(it)));
-                self.tagged(name, element, "", &tab.unwrap_or_default())
-            }
+            _ => self.tagged(name, element, "", &lead_of(element)),
         }
     }
 
@@ -196,6 +185,7 @@ impl Writer<'_> {
         format!("{tag}>{lead}{}</{name}>", self.children(element))
     }
 
+    /// 本の全体で重ならない名前に替えた `id` 属性。`element` になければ空である。
     fn id(&self, element: ElementRef) -> String {
         let id = element.attr("id").map(|id| format!(r#" id="{}""#, anchor(self.page, id)));
         id.unwrap_or_default()
@@ -223,6 +213,7 @@ impl Writer<'_> {
         format!(r#"<div class="output">{html}</div>"#)
     }
 
+    /// 出力の段落 `block` を、図にして載せるか。
     fn is_drawn(&self, block: &str) -> bool {
         self.medium == Medium::Epub && typeset::is_aligned(block.trim_end())
     }
@@ -239,6 +230,7 @@ impl Writer<'_> {
         if href.contains("://") {
             return self.external_link(link, href);
         }
+        // 参考文献の項目の先頭にあるアンカーは、その番号にする。
         if let Some(number) = link.attr("id").and_then(|id| self.appendix.source(self.page, id)) {
             return self.tagged("span", link, "source", &format!("[{number}] "));
         }
@@ -286,6 +278,7 @@ impl Writer<'_> {
         // 同じ章の図と表は、図や表の番号で探せる。
         if words.starts_with(['図', '表']) && words.contains('-') {
             let words = typeset::unbroken(&words);
+            // 続きのページの名前は、章の名前に `_` を続けたものである。
             let is_same_chapter = page.split('_').next() == self.page.split('_').next();
             return if is_same_chapter {
                 reference(target, &words)
@@ -314,6 +307,7 @@ impl Writer<'_> {
         format!("{NARROW}{}</div>", narrow.collect::<String>())
     }
 
+    /// 折り畳みを開き、その題を小見出しにする。
     fn unfolded(&mut self, details: ElementRef) -> String {
         let title: String = all(details, "summary").take(1).map(|it| self.children(it)).collect();
         self.tagged("div", details, "unfolded", &label(&title))
@@ -362,8 +356,25 @@ impl Writer<'_> {
         let asked = anchor(self.page, question.attr("id").unwrap_or_default());
         let title = paged_reference(&asked, "問題");
         let title = label(&format!(r#"{name} の答え　<span class="asked">{title}</span>"#));
+        // 答えの `id` は、問いの `id` に a を足したものにする。
         self.answers.html += &format!(r#"<div id="{asked}a" class="answer">{title}{html}</div>"#);
         paged_reference(&format!("{asked}a"), "解説は章の終わり")
+    }
+}
+
+/// 本で、`element` の中身の前に補う見出しや前置き。要らなければ空である。
+fn lead_of(element: ElementRef) -> String {
+    let is = |class| has_class(element, class);
+    if is("spec") {
+        label("仕様")
+    } else if is("sl-knobs") {
+        "<p>図は、次の値の場合である。</p>".to_owned()
+    } else if is("level-goal") {
+        "<b>目標</b>　".to_owned()
+    } else if is("level-bounds") && !text(element).is_empty() {
+        "<b>範囲</b>　".to_owned()
+    } else {
+        element.attr("data-tab").map(|it| label(&escape(it))).unwrap_or_default()
     }
 }
 
@@ -450,6 +461,7 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
 /// 1 冊の本として読める文にする。表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
 fn reworded(words: &str) -> String {
     let opens_a_cell = |it: &str| {
+        // 「キャンセル」の中の「セル」は、表のセルではない。
         it.replace("キャンセル", "").contains("セル")
             && (it.ends_with("開く。") || it.ends_with("開ける。"))
     };

@@ -52,7 +52,7 @@ pub struct Printer {
 }
 
 impl Printer {
-    /// ブラウザを探す。書体が足りなければ、本をビルドする前にエラーにする。
+    /// ブラウザを探す。書体が足りなければ、本を読み込む前にエラーにする。
     pub fn find() -> Result<Printer> {
         let browser = find_browser().context(
             "PDF を作るには Chromium が要るので、パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
@@ -84,11 +84,11 @@ impl Printer {
         eprintln!("PDF を組んでいる。数分かかる。");
         // 1 回目はページ番号を読むだけなので、読み上げのためのタグを省く。
         let draft = self.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?;
-        let draft = folios(&draft);
-        ensure!(!draft.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
-        let pdf = self.print(&html(book, &draft), "--generate-pdf-document-outline")?;
+        let drafted = folios(&draft);
+        ensure!(!drafted.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
+        let pdf = self.print(&html(book, &drafted), "--generate-pdf-document-outline")?;
         for (id, folio) in folios(&pdf) {
-            let has_stayed = draft.get(&id).is_some_and(|it| it.page == folio.page);
+            let has_stayed = drafted.get(&id).is_some_and(|it| it.page == folio.page);
             ensure!(
                 has_stayed,
                 "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。"
@@ -97,6 +97,7 @@ impl Printer {
         pack(&pdf).context("Chromium の作った PDF を圧縮できない")
     }
 
+    /// `html` を、ブラウザにオプション `option` を足して PDF にする。
     fn print(&self, html: &str, option: &str) -> Result<Vec<u8>> {
         let [page, pdf, profile] =
             ["book.html", "book.pdf", "profile"].map(|it| self.work.path().join(it));
@@ -118,6 +119,7 @@ impl Printer {
         let errors = String::from_utf8_lossy(&output.stderr);
         let bytes = std::fs::read(&pdf)
             .with_context(|| format!("Chromium が PDF を作らなかった。{errors}"))?;
+        // 次の回が失敗したときに、この PDF を読まないように消す。
         std::fs::remove_file(pdf)?;
         Ok(bytes)
     }
@@ -177,6 +179,7 @@ fn tightened(mut html: String) -> String {
     html
 }
 
+/// 目次の 1 行。
 fn contents_line(section: &Section, folios: &Folios) -> String {
     let Section { name, role, number, title, .. } = section;
     let id = anchor(name, "");
@@ -220,14 +223,15 @@ fn with_folios(html: &str, folios: &Folios) -> String {
     let mut html = pieces.next().unwrap_or_default().to_owned();
     let mut marks = String::new();
     for (at, (id, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
+        // 欄そのものにも名前をつけ、行き先と同じページかどうかを 2 回目に比べる。
         let own = format!("x-{at}");
         let (digits, words) = folio_words(folios.get(&own), folios.get(id));
-        let (passed, rest) = rest.split_at(place_of_folio(rest));
-        html += passed;
+        let (before, after) = rest.split_at(place_of_folio(rest));
+        html += before;
         // 括弧の中の番号には、括弧を重ねない。
         let is_aside = html.rmatches(['（', '）']).next() == Some("（");
         let class = format!("folio d{digits}{}", if is_aside { " bare" } else { "" });
-        html += &format!(r#"<span class="{class}" id="{own}">{words}</span>{rest}"#);
+        html += &format!(r#"<span class="{class}" id="{own}">{words}</span>{after}"#);
         // Chromium が位置を書き出すのは、リンクされている要素だけである。
         marks += &format!(r##"<a href="#{own}"></a>"##);
     }

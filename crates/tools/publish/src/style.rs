@@ -57,6 +57,7 @@ impl Theme {
         }
         let parent = element.parent().and_then(ElementRef::wrap);
         let mut style = parent.map(|it| Style::clone(&self.style(it))).unwrap_or_default();
+        // 親の値のうち、`rx` だけは継承しない。
         style.remove("rx");
         let rules = self.rules.iter().filter(|rule| rule.selector.matches(&element));
         let (variables, paints): (Vec<_>, Vec<_>) =
@@ -114,6 +115,7 @@ fn split_outside(text: &str, separator: char) -> impl Iterator<Item = &str> {
 
 /// 詳細度を (クラスの数, タグの数) で返す。`:is()` の引数は、どれも同じ詳細度だとみなす。
 fn specificity(selector: &str) -> (usize, usize) {
+    // `:where()` の中と、`:is()` の 2 つ目からの引数は、数える前に除く。
     let counted = selector.split_inclusive(')').map(|piece| {
         let end = piece.find(":where(").or_else(|| piece.find(',')).unwrap_or(piece.len());
         &piece[..end]

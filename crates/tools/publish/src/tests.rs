@@ -67,6 +67,7 @@ B   待機</pre>
 <figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure>
 <ol><li>入らない手順</li></ol>"##;
 
+/// 横の形の幅が `width` の時系列。どちらの形が載ったかは、「横」「縦」の文字で分かる。
 fn timeline(width: u32) -> String {
     format!(
         r#"<div class="tl-forms"><svg class="tl tl-across" width="{width}" height="99">
@@ -80,7 +81,9 @@ fn book(medium: Medium) -> Book {
     book_with_head(medium, "")
 }
 
+/// 表紙のページの `<head>` に `head` を足して、小さな本を読む。
 fn book_with_head(medium: Medium, head: &str) -> Book {
+    // 横の形は、幅 800 なら紙に収まり、810 では収まらない。500 は、810 と同じ見出しの下に置く。
     let [narrow, beside, wide] = [800, 500, 810].map(timeline);
     let index = format!(
         r#"<title>本</title>{head}<link rel="stylesheet" href="a.css">{CONTENTS}<h1><span>小さな</span>本</h1>
@@ -103,6 +106,7 @@ fn book_with_head(medium: Medium, head: &str) -> Book {
     Book::read(folder.path(), medium).unwrap()
 }
 
+/// EPUB に入るファイルの、パスと中身。
 fn files() -> BTreeMap<String, String> {
     epub::files(&book(Medium::Epub)).into_iter().collect()
 }
@@ -131,6 +135,10 @@ fn the_epub_starts_with_its_type_and_holds_well_formed_xml() {
         let options = roxmltree::ParsingOptions { allow_dtd: true, ..Default::default() };
         assert_eq!(roxmltree::Document::parse_with_options(xml, options).err(), None, "{name}");
     }
+}
+
+#[test]
+fn the_epub_stylesheet_has_no_variables_and_no_rules_for_paper() {
     assert_holds(&files()["book/style.css"], &[".predict"], &["var(", "@page"]);
 }
 
@@ -231,6 +239,7 @@ fn figures_carry_the_light_colours_of_the_theme() {
 
 #[test]
 fn paper_turns_the_timelines_of_a_heading_when_one_would_be_illegible() {
+    // 節は、「この本について」、部の扉、lease、lease_more の順に並ぶ。
     let html = &book(Medium::Pdf).sections[3].html;
     assert_holds(html, &["横800", "縦500", "縦810"], &["縦800", "横500", "横810"]);
 }
@@ -252,6 +261,7 @@ fn page_numbers_come_from_the_destinations_of_the_draft() {
 fn a_reference_to_its_own_page_points_up_or_down() {
     let book = book(Medium::Pdf);
     for (height, words) in [(1.0, "上記"), (9.0, "下記")] {
+        // ページ番号の欄 `x-番号` を、どれも行き先と同じページに置く。
         let mut folios: pdf::Folios =
             (0..20).map(|at| (format!("x-{at}"), folio(2, height))).collect();
         folios.insert(anchor("lease_more", "先"), folio(2, 5.0));
@@ -351,5 +361,6 @@ fn packing_moves_dictionaries_into_a_stream_and_leaves_streams_alone() {
     let packed = pack(pdf.as_bytes()).unwrap();
     let kept = [objects[0], "3 0 obj\n<</Type /ObjStm /N 1 /First 4", "/Size 5 /Root 1 0 R"];
     assert_holds(&String::from_utf8_lossy(&packed), &kept, &["1 0 obj"]);
+    // オブジェクトの番号が相互参照表と違えば、エラーにする。
     assert!(pack(pdf.replacen("1 0 obj", "7 0 obj", 1).as_bytes()).is_err());
 }

@@ -23,6 +23,7 @@ pub fn run(arguments: &Play) -> Result<()> {
         print(&list());
         return Ok(());
     };
+    // ページの URL を渡されたら、`#play=` より後ろだけをアドレスとして読む。
     let address = typed.split_once("#play=").map_or(typed.as_str(), |(_, address)| address);
     let mut turn = Turn::at(&percent_decode_str(address).decode_utf8_lossy())?;
     let level = &turn.session.level;
@@ -42,6 +43,7 @@ pub fn run(arguments: &Play) -> Result<()> {
     Ok(())
 }
 
+/// 課題の名前と題の一覧。
 fn list() -> String {
     let row = |level: &playground::Level| {
         let role = if level.role == Role::Defend { "(守る側) " } else { "" };
@@ -56,6 +58,7 @@ fn ask(commands: &str) -> Result<Option<String>> {
     print(&format!("{commands}\n> "));
     let input = std::io::stdin();
     let mut line = Vec::new();
+    // 読めなかったときも改行を補うので、エラーはそのあとで返す。
     let read = input.lock().take(LONGEST as u64).read_until(b'\n', &mut line);
     // 改行が端末に表示されなかったときは、次の出力がプロンプトに続かないように補う。
     if line.is_empty() || !input.is_terminal() {
@@ -96,6 +99,7 @@ struct Turn {
 }
 
 impl Turn {
+    /// `address` の局面を開く。
     fn at(address: &str) -> Result<Turn> {
         let session = Session::open(address).map_err(|error| refusal(address, &error))?;
         let view = session.view()?;
@@ -118,6 +122,7 @@ impl Turn {
         self.attacks() && self.view.breach.is_some()
     }
 
+    /// プロンプトの上に出す、使えるコマンドの案内。
     fn commands(&self) -> &'static str {
         match self.session.level.role {
             Role::Attack => {
@@ -142,9 +147,10 @@ impl Turn {
             return menu;
         }
         for setting in settings {
-            let others = setting.choices.iter().enumerate().filter(|(at, _)| *at != setting.chosen);
-            for (_, (choice, address)) in others {
-                menu.push((format!("{}を「{choice}」にする", setting.label), address.clone()));
+            for (at, (choice, address)) in setting.choices.iter().enumerate() {
+                if at != setting.chosen {
+                    menu.push((format!("{}を「{choice}」にする", setting.label), address.clone()));
+                }
             }
         }
         menu
@@ -192,7 +198,7 @@ impl Turn {
         }
     }
 
-    /// 打たれた文字は、何が入っているか分からないので、表示しない。
+    /// 1 行の入力に応じる。打たれた文字は、制御文字を含みうるので表示しない。
     fn obey(&mut self, typed: &str) -> Next {
         let stay = |sentence: &str| {
             say(sentence);
@@ -268,6 +274,7 @@ fn refusal(address: &str, error: &Error) -> anyhow::Error {
     if *error != Error::UnknownLevel {
         return error.clone().into();
     }
+    // アドレスは `課題~設定/手.手` の形である。
     let name = address.split(['~', '/']).next().unwrap_or_default();
     let names: Vec<_> = playground::LEVELS.iter().map(|level| level.id.to_owned()).collect();
     anyhow!("{}すべての課題は cargo run -- play で見られる。", no_such("課題", name, &names))

@@ -63,6 +63,9 @@ impl Item {
     }
 
     /// 概念図の部品で描いた絵か。実行の結果を描いたものは、出どころが概念図でなくても当てはまる。
+    ///
+    /// そのような絵は、SVG の書き出しで見分ける。そのままページに置ける絵は `<svg class` で始まり、
+    /// [`diagram::prepare`] に通す絵は `<svg viewBox` で始まる。
     fn is_diagram(&self) -> bool {
         let Origin::Pinned(pinned) = &self.origin else { return true };
         let content = pinned.content(&self.entry);
@@ -82,22 +85,26 @@ impl Item {
         Ok(self.content.get_or_init(|| content))
     }
 
+    /// 中身を読む。概念図は、どこから読んだものも検査に通す。
     fn read(&self) -> Result<Content> {
-        let (source, name) = match &self.origin {
+        match &self.origin {
             Origin::Pinned(pinned) => {
                 match pinned.content(&self.entry).map_err(|it| broken(&self.chapter, it))? {
-                    Content::Drawing(it) if self.is_diagram() => (it, self.key()),
-                    content => return Ok(content),
+                    Content::Drawing(source) if self.is_diagram() => {
+                        diagram::prepare(source).map(Content::Drawing).context(self.key())
+                    }
+                    content => Ok(content),
                 }
             }
             Origin::Svg(path) => {
                 let file = diagram_file(&self.key());
                 let svg = std::fs::read_to_string(path)
                     .with_context(|| format!("{file} を読めない。UTF-8 で保存する"))?;
-                (Drawing { title: String::new(), svg, words: Vec::new() }, file)
+                // 題と説明は、SVG の中に書いてある。
+                let source = Drawing { title: String::new(), svg, words: Vec::new() };
+                diagram::prepare(source).map(Content::Drawing).context(file)
             }
-        };
-        diagram::prepare(source).map(Content::Drawing).context(name)
+        }
     }
 
     /// 時系列としての中身。
@@ -106,7 +113,7 @@ impl Item {
     /// 時系列でないとき。中身を読めないとき。
     pub fn timeline(&self) -> Result<&Timeline> {
         let Content::Timeline(timeline) = self.content()? else {
-            bail!(self.is_not(Kind::Timeline))
+            bail!(self.wrong_kind(Kind::Timeline))
         };
         Ok(timeline)
     }
@@ -116,7 +123,7 @@ impl Item {
     /// # Errors
     /// 表でないとき。中身を読めないとき。
     pub fn table(&self) -> Result<&Table> {
-        let Content::Table(table) = self.content()? else { bail!(self.is_not(Kind::Table)) };
+        let Content::Table(table) = self.content()? else { bail!(self.wrong_kind(Kind::Table)) };
         Ok(table)
     }
 
@@ -125,11 +132,14 @@ impl Item {
     /// # Errors
     /// 絵でないとき。中身を読めないとき。
     pub fn drawing(&self) -> Result<&Drawing> {
-        let Content::Drawing(drawing) = self.content()? else { bail!(self.is_not(Kind::Drawing)) };
+        let Content::Drawing(drawing) = self.content()? else {
+            bail!(self.wrong_kind(Kind::Drawing))
+        };
         Ok(drawing)
     }
 
-    fn is_not(&self, wanted: Kind) -> String {
+    /// 種類が `wanted` でないことと、正しい置き方を述べる文。
+    fn wrong_kind(&self, wanted: Kind) -> String {
         let key = self.key();
         let directive = self.directive();
         format!(
@@ -217,7 +227,7 @@ impl Library {
     pub fn get(&self, key: &str, kind: Kind) -> Result<&Item> {
         let item = self.items.get(key).with_context(|| self.unknown(noun(kind), key))?;
         if item.entry.kind != kind {
-            bail!(item.is_not(kind));
+            bail!(item.wrong_kind(kind));
         }
         Ok(item)
     }

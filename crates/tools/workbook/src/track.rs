@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, Result, ensure};
 use clap::{Subcommand, ValueEnum};
+use track::engine::Story;
 use track::judge::{LAST, Pace, STEPS, Step};
 use track::process::Backend;
 
@@ -84,6 +85,7 @@ pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         Command::Draw { step, source, program } => {
+            // ステップは 1 から数える。0 は、桁あふれして範囲の外になる。
             let step = STEPS.get(step.wrapping_sub(1)).context("そのステップはない")?;
             draw(root, step, &source, program)
         }
@@ -125,15 +127,19 @@ fn create_in(root: &Path, directory: &Path, language: &str, source: &str) -> Res
     let source = directory.join(source);
     copy(&own.join("project"), directory)?;
     copy(&own.join("solutions"), &solutions)?;
+    // ひな型のコードを、ステップ 0 の解答として残す。
+    copy_code(&source, &solutions.join("0"))?;
+
     // 修了課題 1 は、ステップ 9 までの解答に、同僚のワーカーを重ねたものである。
     let exam = directory.join("exam1");
-    copy_code(&source, &solutions.join("0"))?;
     for step in 0..=LAST {
         copy_code(&solutions.join(step.to_string()), &exam)?;
     }
     copy(&own.join("exam1"), &exam)?;
     copy(&shared.join("exam1/moves.txt"), &exam.join("moves.txt"))?;
     copy(&root.join(EXAMS).join("exam1"), &solutions.join("exam1"))?;
+
+    // 本物のサーバーで動かすステップの Lua と SQL は、どの言語でも同じである。
     for script in [Backend::LUA, Backend::SQL] {
         copy(&shared.join("src").join(script), &source.join(script))?;
     }
@@ -144,18 +150,21 @@ fn create_in(root: &Path, directory: &Path, language: &str, source: &str) -> Res
 
 /// Rust のひな型 `shared` の設定と説明のうち、どの言語にも要るものを足す。
 fn share_settings(shared: &Path, directory: &Path) -> Result<()> {
-    let manifest = read_from(&shared.join("Cargo.toml"), "[workspace]")?;
+    // 判定を `.judge` の中のワークスペースにし、cargo のエイリアスもそこへ向ける。
+    let manifest = read_template_from(&shared.join("Cargo.toml"), "[workspace]")?;
     let members = "[workspace]\nmembers = [\"track\"]\nresolver = \"3\"";
     append(&directory.join(".judge/Cargo.toml"), &manifest.replace("[workspace]", members))?;
-    let aliases = read(&shared.join(".cargo/config.toml"))?;
+    let aliases = read_template(&shared.join(".cargo/config.toml"))?;
     let aliases = aliases.replace("-p track", "--manifest-path .judge/Cargo.toml");
     append(&directory.join(".cargo/config.toml"), &aliases)?;
-    append(&directory.join(".gitignore"), &read(&shared.join(".gitignore"))?)?;
-    let reference = read_from(&shared.join("README.md"), "\n## コマンド")?;
+    append(&directory.join(".gitignore"), &read_template(&shared.join(".gitignore"))?)?;
+    // README は、「コマンド」の節から「ほかの言語」の節の前までを足す。
+    let reference = read_template_from(&shared.join("README.md"), "\n## コマンド")?;
     let reference = reference.split("\n## ほかの言語").next().unwrap_or_default();
     append(&directory.join("README.md"), reference)
 }
 
+/// 判定のクレートを、`directory` の下の `track` にコピーする。
 fn copy_judge(root: &Path, directory: &Path) -> Result<()> {
     copy(&root.join(TRACK).join("src"), &directory.join("track/src"))?;
     copy(&root.join(TRACK).join("Cargo.toml"), &directory.join("track/Cargo.toml"))
@@ -185,7 +194,7 @@ fn copy_code(from: &Path, to: &Path) -> Result<()> {
 /// ファイルかディレクトリをコピーする。
 fn copy(from: &Path, to: &Path) -> Result<()> {
     if !from.is_dir() {
-        return write(to, &read(from)?);
+        return write(to, &read_template(from)?);
     }
     for entry in from.read_dir()?.flatten() {
         copy(&entry.path(), &to.join(entry.file_name()))?;
@@ -194,15 +203,15 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
 }
 
 /// ファイルの中身。本に載せる範囲の印は、除く。
-fn read(path: &Path) -> Result<String> {
+fn read_template(path: &Path) -> Result<String> {
     let text = files::read(path)?;
     let lines = text.lines().filter(|line| !line.contains(" ANCHOR"));
     Ok(lines.flat_map(|line| [line, "\n"]).collect())
 }
 
 /// ファイルの中身のうち、`mark` から後ろ。
-fn read_from(path: &Path, mark: &str) -> Result<String> {
-    let mut text = read(path)?;
+fn read_template_from(path: &Path, mark: &str) -> Result<String> {
+    let mut text = read_template(path)?;
     let start = text.find(mark).context("ひな型が壊れている")?;
     Ok(text.split_off(start))
 }
@@ -215,6 +224,7 @@ fn write(path: &Path, text: &str) -> Result<()> {
     fs::write(path, text).with_context(unwritable)
 }
 
+/// `path` の末尾に `text` を足す。ファイルがなければ作る。
 fn append(path: &Path, text: &str) -> Result<()> {
     write(path, &(fs::read_to_string(path).unwrap_or_default() + text))
 }
@@ -241,19 +251,24 @@ fn draw(root: &Path, step: &Step, source: &Path, program: Vec<String>) -> Result
     let subject = step.backend.launch(source, program).map_err(anyhow::Error::msg)?;
     let verdict = step.accident(&*subject, Pace::Real);
     print(&verdict.to_string());
+    let page = accident_page(root, step, &verdict.story)?;
+    let file = std::env::current_dir()?.join("accident.html");
+    fs::write(&file, page).with_context(|| format!("{} に書けない", file.display()))?;
+    say(&format!("図を {} に描いた。ブラウザで開ける。", file.display()));
+    Ok(if verdict.is_sound() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// `story` の図を、スタイルシートごと収めた 1 枚の HTML。
+fn accident_page(root: &Path, step: &Step, story: &Story) -> Result<String> {
     let theme = root.join("theme");
     let styles = files::read(&theme.join("book.css"))? + &files::read(&theme.join("timeline.css"))?;
-    let title = escape(&verdict.story.title);
-    let figure = figures::forms(&track_chart::draw_accident(&verdict.story, step));
-    let page = format!(
+    let title = escape(&story.title);
+    let figure = figures::forms(&track_chart::draw_accident(story, step));
+    Ok(format!(
         "<!doctype html><html lang=\"ja\" class=\"light\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width\">\n\
          <title>{title}</title><style>{styles}</style>\
          <body style=\"max-width:76rem;margin:2rem auto;padding:0 1rem;font-size:16px\">\n\
          <main class=\"content\"><figure class=\"timeline\"><p>{title}</p>{figure}</figure></main>"
-    );
-    let file = std::env::current_dir()?.join("accident.html");
-    fs::write(&file, page).with_context(|| format!("{} に書けない", file.display()))?;
-    say(&format!("図を {} に描いた。ブラウザで開ける。", file.display()));
-    Ok(if verdict.is_sound() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    ))
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
+// event は、値のある出来事である。キーが、出来事の名前になる。
 type event = map[string]any
 
 var (
@@ -29,9 +30,12 @@ var (
 	meanwhile func()
 )
 
-// tell は出来事を知らせ、次の指示が届くまで止まる。
+// tell は出来事を知らせ、次の指示が届くまで止まる。テストと通信できなければ、終了する。
 func tell(happened any) (run string) {
-	if toTest.Encode(happened) != nil || fromTest.Decode(&run) != nil {
+	if err := toTest.Encode(happened); err != nil {
+		os.Exit(1)
+	}
+	if err := fromTest.Decode(&run); err != nil {
 		os.Exit(1)
 	}
 	return run
@@ -65,6 +69,7 @@ func (p reportingPool) Get(ctx context.Context) (pools.Conn, error) {
 	return reportingConn{conn}, err
 }
 
+// SetNX は、redsync の取得である。
 func (c reportingConn) SetNX(name, value string, expiry time.Duration) (bool, error) {
 	ok, err := c.Conn.SetNX(name, value, expiry)
 	acquired = ok
@@ -79,16 +84,22 @@ func (c reportingConn) SetNX(name, value string, expiry time.Duration) (bool, er
 	return ok, err
 }
 
+// Eval は、redsync の解放である。どの例も延長しないので、ほかのスクリプトは届かない。
 func (c reportingConn) Eval(script *pools.Script, arguments ...any) (any, error) {
 	reply, err := c.Conn.Eval(script, arguments...)
-	if acquired && err != nil {
-		tell(event{"release_failed": []any{arguments[0], err.Error()}})
-	} else if acquired {
-		tell(event{"released": arguments[0]})
+	if !acquired {
+		return reply, err
+	}
+	name := arguments[0]
+	if err != nil {
+		tell(event{"release_failed": []any{name, err.Error()}})
+	} else {
+		tell(event{"released": name})
 	}
 	return reply, err
 }
 
+// libraries は、記録に添える、ライブラリの名前とバージョンである。
 func libraries() string {
 	info, _ := debug.ReadBuildInfo()
 	versions := map[string]string{}
@@ -100,23 +111,32 @@ func libraries() string {
 		"、pgx " + versions["github.com/jackc/pgx/v5"]
 }
 
-// handle は、run という名前の例を 1 回実行する。
+// handle は、ジョブの最中に起こすことを決めてから、run という名前の例を 1 回実行する。
 func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	meanwhile = func() {}
-	if os.Getenv("WHO") == "A" && strings.HasPrefix(run, "cancel") {
-		meanwhile = cancel
-	}
-	if strings.HasPrefix(run, "pool") {
-		// ほかのリクエストが、このリクエストの終わりまで接続を 1 本使う。
-		release := func() error { return nil }
-		defer func() { release() }()
-		meanwhile = func() {
-			conn, _ := db.Conn(ctx)
-			release = conn.Close
+	var borrowed *sql.Conn
+	meanwhile = func() {
+		switch {
+		case strings.HasPrefix(run, "cancel") && os.Getenv("WHO") == "A":
+			cancel()
+		case strings.HasPrefix(run, "pool"):
+			// ほかのリクエストが、このリクエストの終わりまで接続を 1 本使う。
+			conn, err := db.Conn(ctx)
+			if err != nil {
+				panic(err)
+			}
+			borrowed = conn
 		}
 	}
+	err := callExample(ctx, run, rs, db)
+	if borrowed != nil {
+		borrowed.Close()
+	}
+	return err
+}
+
+func callExample(ctx context.Context, run string, rs *redsync.Redsync, db *sql.DB) error {
 	switch run {
 	case "cancel_wrong":
 		return releaseWithRequest(ctx, rs)
@@ -131,6 +151,7 @@ func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 	case "pool_right":
 		return lockOnConn(ctx, db)
 	}
+	// 残りの正しい例は、どれも nightly の中にある。
 	return nightly(ctx, rs, "report")
 }
 

@@ -10,10 +10,12 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 )
 
+// advisory は、report.go が取る勧告的ロックの、記録での名前である。
 const advisory = "advisory:42"
 
 var database = "postgres://postgres@" + os.Getenv("POSTGRES") + "/postgres?sslmode=disable"
 
+// reportingDriver は、pgx の接続を reportingSession で包む。
 type reportingDriver struct{}
 
 func (reportingDriver) Open(name string) (driver.Conn, error) {
@@ -24,11 +26,13 @@ func (reportingDriver) Open(name string) (driver.Conn, error) {
 	return &reportingSession{Conn: conn.(*stdlib.Conn)}, nil
 }
 
+// reportingSession は、1 本の接続である。holds は、この接続がロックを持っているかを表す。
 type reportingSession struct {
 	*stdlib.Conn
 	holds bool
 }
 
+// reportingRows は、取得の文の結果である。読まれたときに、成否を知らせる。
 type reportingRows struct {
 	driver.Rows
 	session *reportingSession
@@ -43,14 +47,16 @@ func (s *reportingSession) QueryContext(
 }
 
 func (r reportingRows) Next(row []driver.Value) error {
-	err := r.Rows.Next(row)
+	if err := r.Rows.Next(row); err != nil {
+		return err
+	}
 	r.session.holds = row[0] == true
 	if r.session.holds {
 		tell(event{"acquired": advisory})
 	} else {
 		tell(event{"refused": advisory})
 	}
-	return err
+	return nil
 }
 
 // 行を読まない文は、解放だけである。呼び出し元が捨てる戻り値を、代わりに読む。
@@ -79,6 +85,7 @@ func (s *reportingSession) Close() error {
 		return err
 	}
 	defer observer.Close(ctx)
+	// ロックが外れるまで戻らない。ここで取るロックは、文の終わりで外れる。
 	if _, err := observer.Exec(ctx, "SELECT pg_advisory_xact_lock(42)"); err != nil {
 		return err
 	}

@@ -55,28 +55,36 @@ public class Driver {
   /** lock を包み、取得と解放をテストに知らせる。 */
   static RLock reporting(RLock lock) {
     Class<? extends RLock> type = lock instanceof RFencedLock ? RFencedLock.class : RLock.class;
-    var name = "\"" + lock.getName() + "\"";
-    return proxy(
-        type,
-        (self, method, arguments) -> {
-          var isUnlock = method.getName().equals("unlock");
-          if (!isUnlock && lock.isLocked()) {
-            report("{\"waiting\":" + name + "}");
-          }
-          try {
-            var result = method.invoke(lock, arguments);
-            var taken =
-                result == null && method.getName().startsWith("try") ? "refused" : "acquired";
-            report("{\"" + (isUnlock ? "released" : taken) + "\":" + name + "}");
-            return result;
-          } catch (InvocationTargetException e) {
-            var failure = isUnlock ? "release_failed" : "acquire_failed";
-            report("{\"" + failure + "\":[" + name + "," + quoted(e.getCause()) + "]}");
-            throw e.getCause();
-          }
-        });
+    return proxy(type, (self, method, arguments) -> callAndReport(lock, method, arguments));
   }
 
+  /** 例が呼ぶメソッドは、unlock のほかは、どれも取得である。 */
+  static Object callAndReport(RLock lock, Method method, Object[] arguments) throws Throwable {
+    var name = "\"" + lock.getName() + "\"";
+    var isUnlock = method.getName().equals("unlock");
+    if (!isUnlock && lock.isLocked()) {
+      report("{\"waiting\":" + name + "}");
+    }
+    Object result;
+    try {
+      result = method.invoke(lock, arguments);
+    } catch (InvocationTargetException e) {
+      var failure = isUnlock ? "release_failed" : "acquire_failed";
+      report("{\"" + failure + "\":[" + name + "," + quoted(e.getCause()) + "]}");
+      throw e.getCause();
+    }
+    if (isUnlock) {
+      report("{\"released\":" + name + "}");
+    } else if (result == null && method.getName().startsWith("try")) {
+      // tryLockAndGetToken は、取得できないと null を返す。
+      report("{\"refused\":" + name + "}");
+    } else {
+      report("{\"acquired\":" + name + "}");
+    }
+    return result;
+  }
+
+  /** 返すロックを、どれも reporting で包むクライアント。 */
   @Bean
   RedissonClient redisson() {
     var config = new Config();
@@ -117,11 +125,33 @@ public class Driver {
 
   /** Redis の応答を待っている間に、Future.cancel(true) と同じように割り込む。 */
   static void interrupted(Orders orders, int count) {
-    CompletableFuture.delayedExecutor(700, MILLISECONDS).execute(Thread.currentThread()::interrupt);
+    var later = CompletableFuture.delayedExecutor(700, MILLISECONDS);
+    later.execute(Thread.currentThread()::interrupt);
     try {
       orders.ship("X", count);
     } finally {
-      Thread.interrupted();
+      Thread.interrupted(); // 次の例に、割り込みのフラグを残さない
+    }
+  }
+
+  /** run という名前の例を、1 回実行する。 */
+  static void callExample(String run, Orders orders, TransactionTemplate outer) {
+    // A と B は、違う個数を注文し、2 つのロックを逆の順に並べる。
+    var isA = System.getenv("WHO").equals("A");
+    int count = isA ? 3 : 5;
+    var names = isA ? List.of("stock:X", "stock:Y") : List.of("stock:Y", "stock:X");
+    Runnable work = () -> report("\"finished\"");
+    switch (run) {
+      case "commit_wrong" -> orders.wrongShip("X", count);
+      case "commit_right", "ship" -> orders.ship("X", count);
+      case "read_wrong" -> orders.readThenLock("X", count);
+      case "read_right", "ttl_right" -> orders.lockThenRead("X", count);
+      case "ttl_wrong" -> orders.holdFiveSeconds("X", count);
+      case "order_wrong" -> orders.lockAsListed(names, work);
+      case "order_right" -> orders.lockSorted(names, work);
+      case "nested" -> outer.executeWithoutResult(it -> orders.ship("X", count));
+      case "interrupted" -> interrupted(orders, count);
+      default -> throw new IllegalArgumentException(run);
     }
   }
 
@@ -129,31 +159,14 @@ public class Driver {
     var beans = new AnnotationConfigApplicationContext(Driver.class, Locks.class, Orders.class);
     var orders = beans.getBean(Orders.class);
     var outer = beans.getBean(TransactionTemplate.class);
-    var isA = System.getenv("WHO").equals("A");
-    int count = isA ? 3 : 5;
-    var names = isA ? List.of("stock:X", "stock:Y") : List.of("stock:Y", "stock:X");
-    Runnable work = () -> report("\"finished\"");
-    var run =
-        report(
-            "{\"libraries\":\"Spring Framework %s、Redisson %s\"}"
-                .formatted(
-                    SpringVersion.getVersion(),
-                    Redisson.class.getPackage().getImplementationVersion()));
+    var spring = SpringVersion.getVersion();
+    var redisson = Redisson.class.getPackage().getImplementationVersion();
+    var libraries = "Spring Framework %s、Redisson %s".formatted(spring, redisson);
+    var run = report("{\"libraries\":\"" + libraries + "\"}");
     while (true) {
       var error = "null";
       try {
-        switch (run) {
-          case "commit_wrong" -> orders.wrongShip("X", count);
-          case "commit_right", "ship" -> orders.ship("X", count);
-          case "read_wrong" -> orders.readThenLock("X", count);
-          case "read_right", "ttl_right" -> orders.lockThenRead("X", count);
-          case "ttl_wrong" -> orders.holdFiveSeconds("X", count);
-          case "order_wrong" -> orders.lockAsListed(names, work);
-          case "order_right" -> orders.lockSorted(names, work);
-          case "nested" -> outer.executeWithoutResult(it -> orders.ship("X", count));
-          case "interrupted" -> interrupted(orders, count);
-          default -> throw new IllegalArgumentException(run);
-        }
+        callExample(run, orders, outer);
       } catch (Exception e) {
         error = quoted(e);
       }

@@ -15,6 +15,7 @@ use harness::sandbox::{
     Worker,
 };
 
+/// [`CLIENTS`] の添字。
 pub const A: usize = 0;
 pub const B: usize = 1;
 
@@ -27,7 +28,9 @@ pub struct Recorder {
     redis: redis::Connection,
     database: postgres::Client,
     operations: Vec<Operation>,
+    /// いまの実行の名前
     run: String,
+    /// いまの実行を始めた時刻
     since: Instant,
     sandbox: Sandbox,
 }
@@ -40,11 +43,13 @@ impl Recorder {
         let redis = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
         sandbox.start_postgres()?;
         let versions = [sandbox.version(Product::Redis)?, sandbox.version(Product::Postgres)?];
+
         let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
         let database = create_items(&sockets)?;
         let socket = sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}"));
         let proxy = Proxy::open(&[Address::local(port), Address::Unix(socket)])?;
         let workers = spawn_clients(&sandbox, &proxy, program)?;
+
         let mut recorder = Recorder {
             workers,
             is_waiting: [false; 2],
@@ -71,6 +76,7 @@ impl Recorder {
         self.begin_with_the_keys_left(run)
     }
 
+    /// 前の実行が Redis に残したキーは消さずに、実行 `run` の記録を始める。
     pub fn begin_with_the_keys_left(&mut self, run: &str) -> Result<()> {
         self.database.batch_execute("UPDATE items SET stock = 100")?;
         self.run = run.to_owned();
@@ -134,6 +140,7 @@ impl Recorder {
 
     /// フェイルオーバーのあとの古いプライマリのように、Redis をレプリカにする。
     pub fn demote(&mut self) -> Result<()> {
+        // 誰も待ち受けていないポートを指すので、同期は始まらず、キーはそのまま残る。
         let nowhere = self.sandbox.reserve_port()?;
         redis::cmd("REPLICAOF").arg("127.0.0.1").arg(nowhere).exec(&mut self.redis)?;
         self.record(A, Action::Demoted)
@@ -144,6 +151,7 @@ impl Recorder {
         Ok(redis::cmd("CLIENT").arg("PAUSE").arg(millis).arg("WRITE").exec(&mut self.redis)?)
     }
 
+    /// Redis のキーをすべて消す。持ち主は、それを知らない。
     pub fn lose_keys(&mut self) -> Result<()> {
         Ok(redis::cmd("FLUSHALL").exec(&mut self.redis)?)
     }
@@ -178,6 +186,7 @@ impl Recorder {
         let folder = env!("CARGO_MANIFEST_DIR");
         let file = format!("recorded/{name}.json");
         let saved = std::fs::read_to_string(format!("{folder}/{file}"))?;
+        // 記録の形を変えたあとも取り直せるように、読めない記録は空として扱う。
         let saved: Vec<Operation> = golden::read("recorded", &saved).unwrap_or_default();
         let stable = |all: &[Operation]| -> Vec<Operation> {
             let all = all.iter().filter(|it| !matches!(it.event.action, Action::Servers(_)));
@@ -186,8 +195,8 @@ impl Recorder {
         if stable(&saved) == stable(&self.operations) {
             return Ok(());
         }
-        let now = golden::lines(&self.operations)?;
-        golden::pin(folder, &file, &now).with_context(|| format!("今の結果: {now}"))
+        let json = golden::lines(&self.operations)?;
+        golden::pin(folder, &file, &json).with_context(|| format!("今の結果: {json}"))
     }
 }
 

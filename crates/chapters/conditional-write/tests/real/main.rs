@@ -98,13 +98,15 @@ fn each_hazard_is_played_under_each_condition() -> Result<()> {
     let guards = [Guard::Version, Guard::Token, Guard::Both];
     let mut rows = Vec::new();
     for hazard in HAZARDS {
-        let mut row = vec![RunCell::text(hazard.0)];
+        let (name, ..) = hazard;
+        let mut row = vec![RunCell::text(name)];
         for guard in guards {
             let (harm, run) = play(hazard, guard)?;
             row.push(RunCell::run(harm.is_some(), harm.unwrap_or("防ぐ"), run));
         }
         rows.push(row);
     }
+    // `RunTable` の JSON を、表の 1 行がファイルの 1 行になるように書く。
     let header = lines(&[&["起きること"][..], &guards.map(Guard::name)].concat())?;
     pin("reach", &format!("{{\n\"header\": {header},\n\"rows\": {}}}\n", lines(&rows)?))
 }
@@ -118,7 +120,9 @@ fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> R
         let changed = db.execute(subtract, named_params! { ":id": 1, ":count": count })?;
         assert_eq!(changed, expected, "{count} 個");
     }
+    // 引くたびにバージョンも進むので、初めのバージョンを条件にした書き込みは通らない。
     let stale = named_params! { ":id": 1, ":value": 95, ":version": 1 };
-    assert_eq!(db.execute(include_str!("../../sql/version.sql"), stale)?, 0);
+    let changed = db.execute(include_str!("../../sql/version.sql"), stale)?;
+    assert_eq!(changed, 0);
     Ok(())
 }

@@ -7,6 +7,7 @@ use rusqlite::{Connection, named_params};
 use sim::{Deduction, Discrepancy, Ledger};
 
 const LANE: &str = "在庫";
+/// 初めの在庫の数。
 const FULL: i64 = 100;
 const LEASE: u64 = 10;
 
@@ -163,6 +164,7 @@ impl Stock {
             }
         }
         let rows = update.raw_execute()?;
+        // 文が `self.db` を借りたままでは、`self` を変更できない。
         drop(update);
         let label = match self.guard {
             Guard::Token => format!("書込 {value}"),
@@ -205,6 +207,7 @@ impl Stock {
         (1..self.issued).contains(&who.token)
     }
 
+    /// `who` の送った文が `rows` 行を更新したことを描く。0 行なら、拒否されている。
     fn answered(&mut self, who: Writer, label: &str, words: &str, rows: usize) {
         self.pen.mark(who.name, label, &format!("{words}更新されたのは {rows} 行だった。"));
         self.pen.arrow([who.name, LANE], rows == 1, &format!("更新 {rows} 行"));

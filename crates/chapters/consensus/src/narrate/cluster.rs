@@ -16,16 +16,16 @@ impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
         match action {
             Action::Ask(client, node, command) => {
-                format!("ask-{client}-{}-{}", name(node), command_words(command).0)
+                format!("ask-{client}-{}-{}", name(node), command_key(command))
             }
             Action::Note(node, command) => {
-                format!("append-{}-{}", name(node), command_words(command).0)
+                format!("append-{}-{}", name(node), command_key(command))
             }
             Action::Campaign(node) => format!("campaign-{}", name(node)),
             Action::Send(from, to, after, delivery) => {
-                format!("send-{}-{}-{after}-{}", name(from), name(to), delivery_words(delivery).0)
+                format!("send-{}-{}-{after}-{}", name(from), name(to), delivery_key(delivery))
             }
-            Action::Arrive(delivery) => format!("arrive-{}", delivery_words(delivery).0),
+            Action::Arrive(delivery) => format!("arrive-{}", delivery_key(delivery)),
             Action::Restart(node) => format!("restart-{}", name(node)),
             Action::Tick => "tick".to_owned(),
         }
@@ -34,7 +34,9 @@ impl Narrate for Cluster {
     fn label(&self, _: &State, action: Action) -> Label {
         match action {
             Action::Ask(client, node, command) => {
-                Label::new(client, format!("{}をリクエストする", command_words(command).1))
+                // クライアントがリクエストするのは、取得か解放だけである。
+                let what = if let Command::Release(_) = command { "解放" } else { "取得" };
+                Label::new(client, format!("{what}をリクエストする"))
                     .with_detail(format!("{} へ", name(node)))
             }
             Action::Note(node, command) => {
@@ -47,12 +49,12 @@ impl Narrate for Cluster {
                 } else {
                     format!("インデックス {after} の続きを")
                 };
-                let detail = format!("{} へ{position}。{}", name(to), delivery_words(delivery).1);
+                let detail = format!("{} へ{position}。{}", name(to), delivery_label(delivery));
                 Label::new(name(from), "リクエストを送る").with_detail(detail)
             }
             Action::Arrive(delivery) => {
                 Label::new(Label::ENVIRONMENT, "遅れていたメッセージを届ける")
-                    .with_detail(delivery_words(delivery).1)
+                    .with_detail(delivery_label(delivery))
             }
             Action::Restart(node) => Label::new(name(node), "再起動する"),
             Action::Tick => tick_label(),
@@ -97,6 +99,7 @@ impl Cluster {
     }
 
     fn tell_lease(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
+        // ノードが数えているリースの、この手の前と後の残り時間。
         let remaining = |id: usize| [&step.before, &step.after].map(|it| it.nodes[id].remaining());
         match step.action {
             Action::Campaign(_) => {}
@@ -136,8 +139,8 @@ impl Cluster {
     }
 
     fn tell_action(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
-        let Transition { action, before, after, .. } = step;
-        match *action {
+        let Transition { before, after, .. } = step;
+        match step.action {
             Action::Ask(client, node, command) => tell_request(pen, step, client, node, command),
             Action::Note(node, command) => {
                 let words = format!("が、{}をログに追加した。", describe(command));
@@ -149,37 +152,18 @@ impl Cluster {
             }
             Action::Send(from, to, position, delivery) => {
                 let Some(request) = before.nodes[from].request(to, position) else { return };
-                let (label, what) = words(&request);
+                let (label, what) = message_words(&request);
                 mark(pen, &name(from), label, &format!("が {} に{what}を送った。", name(to)));
-                self.land(pen, before, &request, delivery, pen.number());
-                self.assess_refusal(pen, before, &request, delivery, notes);
+                self.land(pen, step, &request, delivery, notes);
             }
             Action::Arrive(delivery) => {
                 let Some(late) = &before.late else { return };
-                pen.say(&format!("遅れていた、ターム {} の{}が届いた。", late.term, words(late).1));
-                self.land(pen, before, late, delivery, notes.sent);
-                self.assess_refusal(pen, before, late, delivery, notes);
+                let (_, what) = message_words(late);
+                pen.say(&format!("遅れていた、ターム {} の{what}が届いた。", late.term));
+                self.land(pen, step, late, delivery, notes);
             }
             Action::Restart(node) => mark(pen, &name(node), "再起動", "が再起動した。"),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
-        }
-    }
-
-    /// コミット済みのエントリを持たないノードのリクエストを、持つノードが拒否したなら、保護である。
-    fn assess_refusal(
-        &self,
-        pen: &mut Pen,
-        before: &State,
-        message: &Message,
-        delivery: Delivery,
-        notes: &Notes,
-    ) {
-        let [from, to] = [message.from, message.to].map(|id| &before.nodes[id]);
-        let is_refused =
-            to.clone().receive(&self.rules, message).is_some_and(|it| it.body == Body::Refused);
-        let is_at_stake = notes.committed.iter().any(|it| stores(to, it) && !stores(from, it));
-        if is_refused && is_at_stake && delivery != Delivery::Late {
-            pen.effect(Effect::protection(&name(message.to), "コミットを保護"));
         }
     }
 
@@ -218,14 +202,14 @@ impl Cluster {
         }
     }
 
-    /// 手 `sent` で送られた `message` の矢印と、宛先の応答を書く。
+    /// `message` の矢印と、宛先の応答を書く。
     fn land(
         &self,
         pen: &mut Pen,
-        before: &State,
+        step: &Transition<Cluster>,
         message: &Message,
         delivery: Delivery,
-        sent: usize,
+        notes: &Notes,
     ) {
         if delivery == Delivery::Late {
             return pen.say("これは途中で遅れる。");
@@ -233,17 +217,34 @@ impl Cluster {
         let from = name(message.from);
         let to = name(message.to);
         // 応答は状態に残らないので、宛先のコピーに同じメッセージを渡して求める。
-        let reply = before.nodes[message.to].clone().receive(&self.rules, message);
-        let is_yes = reply.as_ref().unwrap_or(message).body != Body::Refused;
-        pen.arrow_since(sent, [&from, &to], is_yes, if sent == pen.number() { "" } else { "遅れ" });
-        if reply.is_some() {
-            pen.say(&format!("{to} は{}。", if is_yes { "受理した" } else { "拒否した" }));
+        let reply = step.before.nodes[message.to].clone().receive(&self.rules, message);
+        // `message` が遅れた応答なら、それへの応答はない。矢印は、`message` が拒否かどうかを表す。
+        let is_accepted = reply.as_ref().unwrap_or(message).body != Body::Refused;
+        match step.action {
+            Action::Arrive(_) => pen.arrow_since(notes.sent, [&from, &to], is_accepted, "遅れ"),
+            _ => pen.arrow([&from, &to], is_accepted, ""),
+        }
+        match reply {
+            Some(_) if is_accepted => pen.say(&format!("{to} は受理した。")),
+            Some(_) => {
+                pen.say(&format!("{to} は拒否した。"));
+                assess_refusal(pen, &step.before, message, notes);
+            }
+            None => {}
         }
         pen.say(match delivery {
             Delivery::ReplyLost => "その応答は失われる。",
             Delivery::ReplyLate => "その応答は途中で遅れる。",
             Delivery::Answered | Delivery::Late => "",
         });
+    }
+}
+
+/// 拒否された `request` の送り手が、宛先の持つコミット済みのエントリを欠いていたなら、保護である。
+fn assess_refusal(pen: &mut Pen, before: &State, request: &Message, notes: &Notes) {
+    let [from, to] = [request.from, request.to].map(|id| &before.nodes[id]);
+    if notes.committed.iter().any(|it| stores(to, it) && !stores(from, it)) {
+        pen.effect(Effect::protection(&name(request.to), "コミットを保護"));
     }
 }
 
@@ -292,7 +293,7 @@ fn stores(node: &Node, (position, entry): &(usize, Entry)) -> bool {
 }
 
 /// 印の言葉と、文の中の言葉。
-fn words(message: &Message) -> (&'static str, &'static str) {
+fn message_words(message: &Message) -> (&'static str, &'static str) {
     match &message.body {
         Body::RequestVote(_) => ("選挙", " RequestVote "),
         Body::AppendEntries(_, rest) if rest.entries.is_empty() => ("追記", "空の AppendEntries "),
@@ -318,21 +319,30 @@ fn consequences(pen: &mut Pen, Transition { before, after, events, .. }: &Transi
     }
 }
 
-/// (手の名前に使う言葉, ラベルに使う言葉)
-fn command_words(command: Command) -> (&'static str, &'static str) {
+/// 手の名前の中で、操作を表す言葉。
+fn command_key(command: Command) -> &'static str {
     match command {
-        Command::Grant(_) => ("grant", "取得"),
-        Command::Release(_) => ("release", "解放"),
-        Command::Noop => ("noop", "no-op エントリ"),
+        Command::Grant(_) => "grant",
+        Command::Release(_) => "release",
+        Command::Noop => "noop",
     }
 }
 
-/// (手の名前に使う言葉, ラベルに使う言葉)
-fn delivery_words(delivery: Delivery) -> (&'static str, &'static str) {
+/// 手の名前の中で、届き方を表す言葉。
+fn delivery_key(delivery: Delivery) -> &'static str {
     match delivery {
-        Delivery::Answered => ("answered", "応答も届く"),
-        Delivery::ReplyLost => ("reply_lost", "応答は失われる"),
-        Delivery::ReplyLate => ("reply_late", "応答は遅れる"),
-        Delivery::Late => ("late", "途中で遅れる"),
+        Delivery::Answered => "answered",
+        Delivery::ReplyLost => "reply_lost",
+        Delivery::ReplyLate => "reply_late",
+        Delivery::Late => "late",
+    }
+}
+
+fn delivery_label(delivery: Delivery) -> &'static str {
+    match delivery {
+        Delivery::Answered => "応答も届く",
+        Delivery::ReplyLost => "応答は失われる",
+        Delivery::ReplyLate => "応答は遅れる",
+        Delivery::Late => "途中で遅れる",
     }
 }

@@ -14,6 +14,8 @@ use crate::node::{Body, Node};
 const ROW: usize = 39;
 const LEFT: usize = 138;
 const CELL: usize = 62;
+/// 害を示す色のクラス。
+const HARM: &str = "dg-harm";
 
 /// 実行のうち、選んだ手の直後の状態を縦に並べた図。
 pub(crate) struct LogFigure<'a> {
@@ -29,7 +31,9 @@ pub(crate) struct LogFigure<'a> {
 
 /// 描いている途中の図。`bottom` は、描き終えた部分の下端である。
 struct Canvas {
+    /// SVG の要素
     parts: Vec<String>,
+    /// 図を言葉で読むための文
     words: Vec<String>,
     bottom: usize,
 }
@@ -102,43 +106,43 @@ impl LogFigure<'_> {
         step: &Transition<Cluster>,
         committed: &[(usize, Entry)],
     ) {
-        canvas.heading(number, &self.heading(number, step));
-        let rows = canvas.bottom;
+        canvas.heading(number, &self.summary(number, step));
         if let Action::Send(from, to, ..) = step.action {
             // 矢印は、ノードの箱の中央の高さを結ぶ。
-            let [from, to] = [from, to].map(|id| rows + id * ROW + 17);
+            let [from, to] = [from, to].map(|id| canvas.bottom + id * ROW + 17);
             canvas.parts.push(arrow(from, to, self.is_refused(step)));
         }
         for id in NODES {
-            let node = (&step.after.nodes[id], self.is_down(id, number));
-            self.row(canvas, id, node, committed, rows + id * ROW);
+            self.row(canvas, id, &step.after.nodes[id], self.is_down(id, number), committed);
         }
-        canvas.bottom = rows + NODES.len() * ROW;
         for (class, note) in notes(step, committed) {
             canvas.note(class, &note);
         }
+        // 次の手の区切りの線までの余白。
         canvas.bottom += 7;
     }
 
-    /// 1 ノードの役割とログを、高さ `top` に描く。
+    /// 1 ノードの役割とログの段を、下に足す。
     fn row(
         &self,
         canvas: &mut Canvas,
         id: usize,
-        (node, is_down): (&Node, bool),
+        node: &Node,
+        is_down: bool,
         committed: &[(usize, Entry)],
-        top: usize,
     ) {
+        let top = canvas.bottom;
+        canvas.bottom += ROW;
         let who = name(id);
         let term = node.term();
-        let (role, weight) = role(node, is_down);
+        let (role, class) = role(node, is_down);
         let upper = top + 15;
         let middle = top + 22;
         let lower = top + 30;
         canvas.parts.push(format!(
-            "<rect class=\"dg-frame{weight}\" x=\"24\" y=\"{top}\" width=\"106\" height=\"35\" rx=\"8\"/>\
+            "<rect class=\"dg-frame{class}\" x=\"24\" y=\"{top}\" width=\"106\" height=\"35\" rx=\"8\"/>\
              <text class=\"dg-name\" x=\"43\" y=\"{middle}\">{who}</text>\
-             <text class=\"dg-note dg-start{weight}\" x=\"62\" y=\"{upper}\">{role}</text>\
+             <text class=\"dg-note dg-start{class}\" x=\"62\" y=\"{upper}\">{role}</text>\
              <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
         ));
         let entries = canvas.log(node, committed, top);
@@ -178,7 +182,8 @@ impl LogFigure<'_> {
         self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused)
     }
 
-    fn heading(&self, number: usize, step: &Transition<Cluster>) -> String {
+    /// 手 `number` で起きたことを、見出しの長さで述べる。
+    fn summary(&self, number: usize, step: &Transition<Cluster>) -> String {
         match (step.action, self.exchange(step)) {
             (Action::Ask(_, id, command) | Action::Note(id, command), _) => {
                 let is_added = step.before.nodes[id] != step.after.nodes[id];
@@ -198,13 +203,13 @@ impl LogFigure<'_> {
                 format!("{} が落ちる", name(id))
             }
             (Action::Restart(id), _) => format!("{} が再起動", name(id)),
+            // この図には選ばない手である。
             (Action::Send(..) | Action::Arrive(_) | Action::Tick, _) => String::new(),
         }
     }
 }
 
-const HARM: &str = "dg-harm";
-
+/// 図の上端に置く凡例。
 const LEGEND: &str = r#"<g class="dg-dim dg-note dg-start">
 <text x="24" y="15">ノード</text><text x="138" y="15">ログ</text>
 <rect class="dg-box dg-dashed" x="178" y="5" width="12" height="12"/><text x="193" y="15">未コミット</text>
@@ -277,6 +282,7 @@ fn arrow(from: usize, to: usize, is_refused: bool) -> String {
     format!(r#"<path class="dg-line" d="M23 {from}H5V{to}H17"/>{head}"#)
 }
 
+/// エントリの色のクラス。取得は、そのクライアントの色にする。
 fn colour(command: Command) -> &'static str {
     match command {
         Command::Grant(Client::A) => "dg-a",

@@ -85,7 +85,7 @@ impl Pair {
         show_clients(pen, state.valid());
         let is_waiting = state.promoted_at.is_some() && !self.lends(state, REPLICA);
         for (id, server) in state.servers.iter().enumerate() {
-            let lent = server.holder(state.now()).map(|it| it.client.to_string());
+            let lent = server.holder(state.now()).map(|it| it.to_string());
             let look = if self.is_down(state, id) {
                 Look::default().stopped(Some(Stop::Dead))
             } else if id == REPLICA && is_waiting {

@@ -35,11 +35,18 @@ impl Group {
 
     /// `node` がリクエストを 1 回ずつ送る。リーダーとして、過半数に受理されたか。
     pub fn round(&mut self, node: usize, reached: Nodes) -> bool {
-        let replies = reached.iter().filter_map(|to| self.exchange(node, to));
-        let agreed = 1 + replies.filter(|reply| *reply != Body::Refused).count();
+        // 自分の分を、初めから数える。
+        let mut agreed = 1;
+        for to in reached.iter() {
+            let reply = self.exchange(node, to);
+            if reply.is_some_and(|body| body != Body::Refused) {
+                agreed += 1;
+            }
+        }
         self.rules.is_majority(agreed) && self.nodes[node].is_leader()
     }
 
+    /// リクエストと応答を 1 往復させ、応答の中身を返す。どちらかが送られなければ `None`。
     fn exchange(&mut self, from: usize, to: usize) -> Option<Body> {
         let request = self.nodes[from].request(to, 0)?;
         let reply = self.nodes[to].receive(&self.rules, &request)?;

@@ -44,6 +44,7 @@ fn cell(title: &str, recording: Recording, faults: &[Fault]) -> RunCell {
     RunCell::text(Status::Safe.cell("1 回だけ"))
 }
 
+/// `run` の図。
 pub(crate) fn timeline(title: &str, run: &Run) -> Timeline {
     let mut lanes = rival_lanes();
     lanes.extend([Lane::new(SERVICE, Kind::Service), Lane::new(DATABASE, Kind::Store)]);
@@ -94,6 +95,7 @@ fn effect(happened: Happened, stock: i64) -> Option<(Effect, String)> {
     }
 }
 
+/// 1 手の印と文を書く。`stock` は、その直後の在庫である。
 fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
     let (who, step, is_done) = match happened {
         Happened::Did(who, step) => (who.to_string(), step, true),
@@ -123,7 +125,7 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
     }
 }
 
-/// `stop` は、A の止まり方である。
+/// 各レーンの状態を書いて、手を終える。`stop` は、A の止まり方である。
 fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
     let holder = state.holder;
     let look = |client: Client| match (believers.has(client), holder == Some(client)) {

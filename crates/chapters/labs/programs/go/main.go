@@ -31,24 +31,32 @@ func must[T any](value T, err error) T {
 // work は、ロックを失うか、テストから 1 行が届くまで待つ。
 func work(ctx context.Context, token int64) error {
 	fmt.Fprintln(os.Stdin, token)
-	finished := make(chan bool)
-	go func() { finished <- bufio.NewScanner(os.Stdin).Scan() }()
+	finished := make(chan struct{})
+	go func() {
+		bufio.NewScanner(os.Stdin).Scan()
+		close(finished)
+	}()
 	select {
 	case <-ctx.Done():
 	case <-finished:
 	}
-	_, err := fmt.Fprintln(os.Stdin, ctx.Err() != nil)
+	isLost := ctx.Err() != nil
+	_, err := fmt.Fprintln(os.Stdin, isLost)
 	return err
 }
 
 func main() {
 	ctx := context.Background()
 	product, address, ttl := os.Args[1], os.Args[2], os.Args[3]
-	if product == "etcd" {
+	switch product {
+	case "etcd":
 		client := must(clientv3.NewFromURL(address))
-		exitOn(etcdlock.With(ctx, client, "stock", must(strconv.Atoi(ttl)), work))
-		return
+		seconds := must(strconv.Atoi(ttl))
+		exitOn(etcdlock.With(ctx, client, "stock", seconds, work))
+	case "consul":
+		client := must(api.NewClient(&api.Config{Address: address}))
+		exitOn(consullock.With(ctx, client, "stock", ttl+"s", work))
+	default:
+		log.Fatal("知らない製品: ", product)
 	}
-	client := must(api.NewClient(&api.Config{Address: address}))
-	exitOn(consullock.With(ctx, client, "stock", ttl+"s", work))
 }

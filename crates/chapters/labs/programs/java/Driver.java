@@ -16,6 +16,7 @@ class Driver {
   static final String TOPIC = "orders";
   static final String GROUP = "stock";
 
+  /** 最初の引数で役割を選ぶ。zookeeper と operator のほかは、Kafka のコンシューマーである。 */
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
       case "zookeeper" -> hold(args[1], Integer.parseInt(args[2]));
@@ -27,13 +28,15 @@ class Driver {
 
   /** ../go/main.go と同じ手順を、ZooKeeper のレシピで行う。 */
   static void hold(String address, int ttl) throws Exception {
+    var retry = new RetryNTimes(3, 1000);
     var client =
-        CuratorFrameworkFactory.newClient(address, ttl * 1000, 60_000, new RetryNTimes(3, 1000));
+        CuratorFrameworkFactory.newClient(
+            address, /* sessionTimeoutMs= */ ttl * 1000, /* connectionTimeoutMs= */ 60_000, retry);
     client.start();
     ZooKeeperLock.with(
         client,
         "/stock",
-        600,
+        /* waitSeconds= */ 600,
         (token, lost) -> {
           parent.println(token);
           while (!lost.getAsBoolean() && System.in.available() == 0) Thread.sleep(20);
@@ -44,17 +47,34 @@ class Driver {
   /** 注文を 2 件入れる。そのあとは、尋ねられるたびに、ブローカーから見たパーティションの担当を答える。 */
   static void operate(Map<String, Object> config) throws Exception {
     var admin = Admin.create(config);
-    admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
+    var topic = new NewTopic(TOPIC, /* numPartitions= */ 1, /* replicationFactor= */ (short) 1);
+    admin.createTopics(List.of(topic)).all().get();
+    placeOrders(config);
+    parent.println("null"); // 準備ができた合図
+    while (commands.hasNextLine()) {
+      commands.nextLine();
+      parent.println(owner(admin));
+    }
+  }
+
+  static void placeOrders(Map<String, Object> config) throws Exception {
     try (var producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-      for (var count : List.of("3", "5")) producer.send(new ProducerRecord<>(TOPIC, count)).get();
+      for (var count : List.of("3", "5")) {
+        producer.send(new ProducerRecord<>(TOPIC, count)).get();
+      }
     }
-    parent.println("null");
-    while (commands.nextLine() != null) {
-      var members = admin.describeConsumerGroups(List.of(GROUP)).all().get().get(GROUP).members();
-      var owner = members.stream().filter(it -> !it.assignment().topicPartitions().isEmpty());
-      parent.println(owner.map(it -> '"' + it.clientId() + '"').findAny().orElse("null"));
+  }
+
+  /** ただ 1 つのパーティションを担当するコンシューマーの名前を、JSON で返す。 */
+  static String owner(Admin admin) throws Exception {
+    var groups = admin.describeConsumerGroups(List.of(GROUP)).all().get();
+    for (var member : groups.get(GROUP).members()) {
+      if (!member.assignment().topicPartitions().isEmpty()) {
+        return '"' + member.clientId() + '"';
+      }
     }
+    return "null";
   }
 
   /** したことを知らせ、続けてよいと言われるまで待つ。ハートビートは、その間も別のスレッドが送る。 */
@@ -84,6 +104,7 @@ class Driver {
       super(consumer, db);
     }
 
+    @Override
     boolean apply(TopicPartition partition, ConsumerRecord<String, String> record)
         throws SQLException {
       report("received", List.of(record.offset(), record.value()));
@@ -99,8 +120,11 @@ class Driver {
       super(consumer, db);
     }
 
+    /** 読み始める位置は、Kafka にコミットしたオフセットに任せる。 */
+    @Override
     void seekToSaved(TopicPartition partition) {}
 
+    @Override
     boolean apply(TopicPartition partition, ConsumerRecord<String, String> record)
         throws SQLException {
       report("received", List.of(record.offset(), record.value()));

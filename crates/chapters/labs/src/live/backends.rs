@@ -18,7 +18,9 @@ pub(super) struct Clients {
 
 /// `lab` のサーバーを起動して、在庫を用意する。サーバーの名前とバージョンも返す。
 pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, String)> {
-    let mut setup = Setup::new(lab, sandbox.directory().to_owned(), Vec::new());
+    let directory = sandbox.directory().to_owned();
+    let mut setup = Setup { lab, directory, ports: Vec::new(), replication: None };
+    // 在庫をサーバーに置く実験では、このファイルは使われない。
     sqlite::create(&setup)?;
     let start = match lab.product() {
         _ if matches!(lab.lock, Redlock | RedlockFsync) => redlock::start,

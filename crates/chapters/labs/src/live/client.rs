@@ -22,11 +22,6 @@ impl Reply {
             None => Reply::Busy(vec![Some(false)]),
         }
     }
-
-    /// トークンを配らず、外からは 1 ノードに見えるサービスの応答。
-    pub(super) fn tokenless(is_granted: bool) -> Reply {
-        if is_granted { Reply::Granted(None, vec![Some(true)]) } else { Reply::of(None) }
-    }
 }
 
 /// ワーカーが、持ち主であることの証拠として在庫に渡す値。
@@ -51,7 +46,12 @@ pub(super) trait Lock {
 pub(super) trait Stock {
     /// 在庫の数を読む。守り方によっては、先に登録する。
     fn read(&mut self, grant: &Grant) -> Result<i64>;
+    /// 在庫の数を `left` にする。守り方によっては、拒否される。
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult>;
     /// 何も変えずに、在庫の数と、行が覚えている値を見る。
-    fn observe(&mut self) -> Result<(i64, Option<Fence>)>;
+    ///
+    /// 既定の実装は、`read` が登録をせず、行が何も覚えない在庫のためのものである。
+    fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
+        Ok((self.read(&Grant::default())?, None))
+    }
 }

@@ -21,11 +21,12 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     Ok(software)
 }
 
+/// ロックのクライアント。
 #[derive(Clone)]
 pub(super) struct Consul {
     setup: Setup,
     agent: Agent,
-    /// キーを取得したセッションの ID
+    /// キーを取得したセッションの ID と、その延長
     session: Option<(String, Renewal)>,
 }
 
@@ -34,7 +35,7 @@ impl Consul {
         Consul { setup, agent: Agent::config_builder().proxy(None).build().into(), session: None }
     }
 
-    fn put(&self, path: &str, body: &Value) -> std::result::Result<Value, ureq::Error> {
+    fn put(&self, path: &str, body: &Value) -> Result<Value, ureq::Error> {
         let url = format!("http://127.0.0.1:{}/v1/{path}", self.setup.ports[0]);
         let reply = self.agent.put(url).send(body.to_string())?.body_mut().read_to_string()?;
         Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
@@ -55,6 +56,7 @@ impl Consul {
 impl Lock for Consul {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
         let lab = self.setup.lab;
+        // セッションが失効したとき、キーを消すか、手放すだけにするか。
         let behavior = if lab.scenario == Scenario::PauseAndReap { "delete" } else { "release" };
         let ttl = format!("{}s", lab.lease().as_secs());
         let created = self.put("session/create", &json!({ "TTL": ttl, "Behavior": behavior }))?;

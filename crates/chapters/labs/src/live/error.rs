@@ -1,7 +1,7 @@
 //! 実験のエラー。どのメッセージも、起きたことと対処を 1 文で述べる。
 
-/// エラーが [`Error`] の `Result`。
-pub type Result<T> = std::result::Result<T, Error>;
+/// エラーの型を省くと [`Error`] になる `Result`。
+pub type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// 実験を続けられない理由。
 #[derive(Debug, thiserror::Error)]

@@ -5,7 +5,7 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use harness::sandbox::{Product, Sandbox};
-use history::{Fence, LockState, STOCK, WriteResult};
+use history::{LockState, STOCK, WriteResult};
 use serde_json::{Value, json};
 use ureq::Agent;
 
@@ -85,10 +85,12 @@ fn leader(setup: &Setup) -> Result<Option<usize>> {
     Ok(statuses.iter().position(|status| status.as_ref().is_some_and(leads)))
 }
 
+/// `key` を読むリクエスト。
 fn key(key: &str) -> Value {
     json!({ "key": STANDARD.encode(key) })
 }
 
+/// `key` に `value` を書くリクエスト。
 fn put(key: &str, value: &str) -> Value {
     json!({ "key": STANDARD.encode(key), "value": STANDARD.encode(value) })
 }
@@ -103,31 +105,27 @@ fn create_revision_is(key: &str, revision: i64) -> Value {
     })
 }
 
+/// 文字列で運ばれた数を読む。
 fn number(text: Option<&str>) -> Result<i64> {
     let number = text.and_then(|text| text.parse().ok());
     number.ok_or_else(|| Error::Unexpected(format!("数でない {text:?}")))
 }
 
+/// ロックと在庫のクライアント。
 #[derive(Clone)]
 pub(super) struct Etcd {
     setup: Setup,
     agent: Agent,
-    /// ロックのキーを結びつけたリースの ID
+    /// ロックのキーを結びつけたリースを指すリクエストと、その延長
     lease: Option<(Value, Renewal)>,
 }
 
 impl Etcd {
     pub(super) fn new(setup: Setup) -> Etcd {
-        let config = Agent::config_builder().proxy(None);
-        Etcd { setup, agent: config.build().into(), lease: None }
+        Etcd { setup, agent: Agent::config_builder().proxy(None).build().into(), lease: None }
     }
 
-    fn post_to(
-        &self,
-        port: u16,
-        path: &str,
-        body: &Value,
-    ) -> std::result::Result<Value, ureq::Error> {
+    fn post_to(&self, port: u16, path: &str, body: &Value) -> Result<Value, ureq::Error> {
         let url = format!("http://127.0.0.1:{port}/v3/{path}");
         let reply = self.agent.post(url).send(body.to_string())?.body_mut().read_to_string()?;
         Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
@@ -147,45 +145,37 @@ impl Etcd {
     fn status(&self, port: u16) -> Result<Value> {
         Ok(self.post_to(port, "maintenance/status", &json!({}))?)
     }
+}
 
-    fn write_if_held(&self, token: i64, left: i64) -> Result<bool> {
-        let txn = json!({
-            "compare": [create_revision_is(LOCK, token)],
-            "success": [{ "request_put": put(AMOUNT, &left.to_string()) }],
-        });
-        Ok(self.post("kv/txn", &txn)?["succeeded"] == true)
-    }
-
-    /// 取得できれば、トークンを返す。`ttl` の単位は秒である。
-    fn try_lock(&mut self, random: &str, ttl: u64) -> Result<Option<i64>> {
-        let lease = self.post("lease/grant", &json!({ "TTL": ttl }))?;
+impl Lock for Etcd {
+    /// リースを作り、ロックのキーがなければ結びつけて置く。トークンは、そのリビジョンである。
+    fn acquire(&mut self, random: &str) -> Result<Reply> {
+        let ttl = self.setup.lab.lease();
+        let granted = self.post("lease/grant", &json!({ "TTL": ttl.as_secs() }))?;
+        let lease = json!({ "ID": granted["ID"] });
         let mut request = put(LOCK, random);
-        request["lease"] = lease["ID"].clone();
+        request["lease"] = granted["ID"].clone();
+        // 存在しないキーの create_revision は、0 である。
         let txn = json!({
             "compare": [create_revision_is(LOCK, 0)],
             "success": [{ "request_put": request }],
         });
         let reply = self.post("kv/txn", &txn)?;
         if reply["succeeded"] != true {
-            self.post("lease/revoke", &json!({ "ID": lease["ID"] }))?;
-            return Ok(None);
+            self.post("lease/revoke", &lease)?;
+            return Ok(Reply::of(None));
         }
         let etcd = self.clone();
-        let id = json!({ "ID": lease["ID"] });
-        let renew = move || drop(etcd.post("lease/keepalive", &id));
-        self.lease = Some((lease["ID"].clone(), Renewal::start(self.setup.lab.lease(), renew)));
-        number(reply["header"]["revision"].as_str()).map(Some)
-    }
-}
-
-impl Lock for Etcd {
-    fn acquire(&mut self, random: &str) -> Result<Reply> {
-        self.try_lock(random, self.setup.lab.lease().as_secs()).map(Reply::of)
+        let renewed = lease.clone();
+        let renew = move || drop(etcd.post("lease/keepalive", &renewed));
+        self.lease = Some((lease, Renewal::start(ttl, renew)));
+        let token = number(reply["header"]["revision"].as_str())?;
+        Ok(Reply::of(Some(token)))
     }
 
     fn release(&mut self, _: &str) -> Result<()> {
-        let Some((id, _)) = self.lease.take() else { return Ok(()) };
-        self.post("lease/revoke", &json!({ "ID": id })).map(drop)
+        let Some((lease, _)) = self.lease.take() else { return Ok(()) };
+        self.post("lease/revoke", &lease).map(drop)
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
@@ -208,14 +198,17 @@ impl Stock for Etcd {
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
-        if self.setup.lab.guard == Guard::Key {
-            return self.write_if_held(grant.token, left).map(WriteResult::of);
+        let request = put(AMOUNT, &left.to_string());
+        if self.setup.lab.guard != Guard::Key {
+            self.post("kv/put", &request)?;
+            return Ok(WriteResult::Accepted);
         }
-        self.post("kv/put", &put(AMOUNT, &left.to_string()))?;
-        Ok(WriteResult::Accepted)
-    }
-
-    fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
-        Ok((self.read(&Grant::default())?, None))
+        // 自分の作ったロックのキーが残っているときだけ書く。
+        let txn = json!({
+            "compare": [create_revision_is(LOCK, grant.token)],
+            "success": [{ "request_put": request }],
+        });
+        let reply = self.post("kv/txn", &txn)?;
+        Ok(WriteResult::of(reply["succeeded"] == true))
     }
 }

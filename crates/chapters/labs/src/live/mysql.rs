@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use harness::mysql::{Client, Error};
 use harness::sandbox::{MYSQL_SOCKET, Product, Sandbox};
-use history::{Fence, LockState, WriteResult};
+use history::{LockState, WriteResult};
 
 use super::client::{Grant, Lock, Reply, STOCK_TABLE, Stock};
 use super::error::Result;
@@ -27,10 +27,11 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     Ok(software)
 }
 
-fn connect(setup: &Setup) -> std::result::Result<Client<UnixStream>, Error> {
+fn connect(setup: &Setup) -> Result<Client<UnixStream>, Error> {
     Client::log_in(UnixStream::connect(setup.directory.join(MYSQL_SOCKET))?, false)
 }
 
+/// ロックと在庫のクライアント。
 #[derive(Clone)]
 pub(super) struct Mysql {
     setup: Setup,
@@ -44,7 +45,7 @@ impl Mysql {
     }
 
     /// 在庫を読み書きする接続で `sql` を実行し、結果の値を返す。
-    fn execute(&self, sql: &str) -> std::result::Result<String, Error> {
+    fn execute(&self, sql: &str) -> Result<String, Error> {
         let (rows, _) = match (self.setup.lab.store, &mut *self.held.borrow_mut()) {
             (Store::Connection, Some(held)) => held.execute(sql)?,
             _ => connect(&self.setup)?.execute(sql)?,
@@ -56,11 +57,15 @@ impl Mysql {
 impl Lock for Mysql {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
         let mut db = connect(&self.setup)?;
+        // アイドル状態の接続をサーバーに切らせて、リースの代わりにする。
         db.execute(&format!("SET wait_timeout = {}", self.setup.lab.lease().as_secs()))?;
         let (rows, _) = db.execute("SELECT GET_LOCK('stock', 0)")?;
-        let is_granted = rows == [["1"]];
-        *self.held.borrow_mut() = if is_granted { Some(db) } else { None };
-        Ok(Reply::tokenless(is_granted))
+        if rows != [["1"]] {
+            return Ok(Reply::of(None));
+        }
+        *self.held.borrow_mut() = Some(db);
+        // GET_LOCK() は、トークンを配らない。
+        Ok(Reply::Granted(None, vec![Some(true)]))
     }
 
     fn release(&mut self, _: &str) -> Result<()> {
@@ -84,9 +89,5 @@ impl Stock for Mysql {
             Err(error) => Err(error.into()),
             Ok(_) => Ok(WriteResult::Accepted),
         }
-    }
-
-    fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
-        Ok((self.read(&Grant::default())?, None))
     }
 }

@@ -9,15 +9,16 @@ use harness::sandbox::{
 use history::{Fence, LockState, WriteResult};
 use postgres::error::Severity;
 use postgres::types::{ToSql, Type};
-use postgres::{Client, Config, NoTls, Row};
+use postgres::{Client, Config, NoTls};
 
 use super::client::{Grant, Lock, Reply, STOCK_TABLE, Stock};
 use super::error::{Error, Result};
 use super::setup::Setup;
 use crate::lab::{Guard, Store};
 
-/// シーケンスを作る文と、取得の文。
+/// シーケンスを作る文と、取得の文。空行で区切ってある。
 const ADVISORY_TOKEN: &str = include_str!("../../sql/advisory_token.sql");
+// 取得の文は、取得できたときだけ 1 行を返す。
 const ADVISORY: &str = "SELECT 1::bigint WHERE pg_try_advisory_lock(1)";
 const ADVISORY_XACT: &str = "SELECT 1::bigint WHERE pg_try_advisory_xact_lock(1)";
 const ROW: &str = "SELECT amount FROM stock FOR UPDATE SKIP LOCKED";
@@ -73,18 +74,20 @@ fn connect(setup: &Setup, port: u16) -> Result<Client> {
 }
 
 /// 文を動かし、最初の行の最初のカラムを返す。文に名前をつけないので、PgBouncer を通しても動く。
-fn first(
-    db: &mut Client,
-    sql: &str,
-    numbers: &[i64],
-) -> std::result::Result<Option<i64>, postgres::Error> {
+fn scalar(db: &mut Client, sql: &str, numbers: &[i64]) -> Result<Option<i64>, postgres::Error> {
     let typed = numbers.iter().map(|number| (number as &(dyn ToSql + Sync), Type::INT8));
     let rows = db.query_typed(sql, &typed.collect::<Vec<_>>())?;
-    rows.first().map(|row: &Row| row.try_get(0)).transpose()
+    rows.first().map(|row| row.try_get(0)).transpose()
 }
 
 fn required(number: Option<i64>) -> Result<i64> {
     number.ok_or_else(|| Error::Unexpected("行がない".to_owned()))
+}
+
+/// PgBouncer が張った 1 つの接続。[`POOLED`] の 1 行である。
+struct Backend {
+    holds_lock: bool,
+    ran_last: bool,
 }
 
 /// 1 種類のロックに使う SQL。
@@ -95,6 +98,7 @@ struct Statements {
     release: &'static str,
 }
 
+/// ロックと在庫のクライアント。
 #[derive(Clone)]
 pub(super) struct Postgres {
     setup: Setup,
@@ -113,20 +117,23 @@ impl Postgres {
         connect(&self.setup, port)
     }
 
-    /// [`POOLED`] の結果。
-    fn pooled(&self) -> Result<Vec<(bool, bool)>> {
+    /// PgBouncer が張った接続。張った順に並ぶ。
+    fn backends(&self) -> Result<Vec<Backend>> {
         let rows = connect(&self.setup, POSTGRES_PORT)?.query(POOLED, &[])?;
-        rows.iter().map(|row| Ok((row.try_get(0)?, row.try_get(1)?))).collect()
+        rows.iter()
+            .map(|row| Ok(Backend { holds_lock: row.try_get(0)?, ran_last: row.try_get(1)? }))
+            .collect()
     }
 
     /// 在庫を読み書きする接続で、`work` を実行する。
-    fn with<T>(&self, work: impl FnOnce(&mut Client) -> T) -> Result<T> {
+    fn with_stock_db<T>(&self, work: impl FnOnce(&mut Client) -> T) -> Result<T> {
         match (self.setup.lab.store, &mut *self.held.borrow_mut()) {
             (Store::Connection, Some(held)) => Ok(work(held)),
             _ => Ok(work(&mut self.open()?)),
         }
     }
 
+    /// この実験のロックに使う SQL。
     fn statements(&self) -> Statements {
         use crate::lab::Lock::{AdvisoryTimeout, PooledTransaction, Row};
         let millis = self.setup.lease_millis();
@@ -155,12 +162,12 @@ impl Lock for Postgres {
         let Statements { before, acquire, .. } = self.statements();
         let mut db = self.open()?;
         db.batch_execute(&before)?;
-        let token = first(&mut db, acquire, &[])?;
+        let token = scalar(&mut db, acquire, &[])?;
         let mut votes = vec![Some(token.is_some())];
         if self.setup.lab.is_pooled() {
             // PgBouncer の先の接続を 1 つずつノードとして描く。答えたのは、文を実行した接続だけである。
-            let vote = |(_, has_run)| if has_run { Some(token.is_some()) } else { None };
-            votes = self.pooled()?.into_iter().map(vote).collect();
+            votes =
+                self.backends()?.iter().map(|it| it.ran_last.then_some(token.is_some())).collect();
         }
         if token.is_none() {
             db.batch_execute("ROLLBACK")?;
@@ -179,26 +186,26 @@ impl Lock for Postgres {
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
         if self.setup.lab.is_pooled() {
-            return Ok(self.pooled()?.iter().map(|(is_held, _)| LockState::of(*is_held)).collect());
+            return Ok(self.backends()?.iter().map(|it| LockState::of(it.holds_lock)).collect());
         }
-        let count = first(&mut connect(&self.setup, POSTGRES_PORT)?, IS_HELD, &[])?;
+        let count = scalar(&mut connect(&self.setup, POSTGRES_PORT)?, IS_HELD, &[])?;
         Ok(vec![LockState::of(required(count)? > 0)])
     }
 }
 
 impl Stock for Postgres {
     fn read(&mut self, grant: &Grant) -> Result<i64> {
-        let amount = self.with(|db| match self.setup.lab.guard {
-            Guard::Token => first(db, REGISTER, &[grant.token]),
-            _ => first(db, "SELECT amount FROM stock", &[]),
+        let amount = self.with_stock_db(|db| match self.setup.lab.guard {
+            Guard::Token => scalar(db, REGISTER, &[grant.token]),
+            _ => scalar(db, "SELECT amount FROM stock", &[]),
         })?;
         required(amount?)
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
-        let written = self.with(|db| match self.setup.lab.guard {
-            Guard::Token => first(db, WRITE, &[grant.token, left]),
-            _ => first(db, "UPDATE stock SET amount = $1 WHERE id = 1 RETURNING amount", &[left]),
+        let written = self.with_stock_db(|db| match self.setup.lab.guard {
+            Guard::Token => scalar(db, WRITE, &[grant.token, left]),
+            _ => scalar(db, "UPDATE stock SET amount = $1 WHERE id = 1 RETURNING amount", &[left]),
         })?;
         match written {
             Err(error) if is_cut(&error) => Ok(WriteResult::Disconnected),
@@ -210,8 +217,9 @@ impl Stock for Postgres {
         let row = connect(&self.setup, POSTGRES_PORT)?
             .query_one("SELECT amount, token FROM stock", &[])?;
         let amount = row.try_get(0)?;
-        let token = row.try_get(1)?;
-        let fence = if token > 0 { Some(Fence::Token(token)) } else { None };
+        let token: i64 = row.try_get(1)?;
+        // 誰も登録していない行のトークンは、0 である。
+        let fence = (token > 0).then_some(Fence::Token(token));
         Ok((amount, fence))
     }
 }

@@ -71,6 +71,7 @@ struct Recorder<'a> {
 }
 
 impl Recorder<'_> {
+    /// サーバーとワーカーを起動し、筋書きを実行して、履歴を返す。
     fn run(
         sandbox: &mut Sandbox,
         lab: &'static Lab,
@@ -89,8 +90,10 @@ impl Recorder<'_> {
         Ok(recorder.history)
     }
 
+    /// A に取得させてから、実験の故障を起こし、B と競わせる。
     fn play(&mut self) -> Result<()> {
         let lab = self.setup.lab;
+        // A の取得がレプリカに届かないように、先にレプリケーションを切る。
         if lab.scenario == Scenario::Failover {
             self.inject(Fault::Unlinked, Nodes::only(redis::REPLICA), |_, setup| {
                 redis::unlink(setup);
@@ -126,6 +129,7 @@ impl Recorder<'_> {
         Ok(())
     }
 
+    /// Redis のプライマリを落とし、レプリカを昇格させる。
     fn fail_over(&mut self) -> Result<()> {
         self.inject(Fault::Killed, Nodes::only(redis::PRIMARY), |sandbox, _| {
             sandbox.kill(redis::PRIMARY);
@@ -147,6 +151,23 @@ impl Recorder<'_> {
             })?;
         }
         Ok(())
+    }
+
+    /// lock-delay の長さは計算せず、取得できるまで試して測る。記録するのは、最後の試みだけである。
+    fn acquire_after_lock_delay(&mut self, by: Client) -> Result<bool> {
+        (self.progress)(Progress::Waiting("lock-delay が過ぎるの", LONGEST_WAIT));
+        let deadline = Instant::now() + LONGEST_WAIT;
+        let last = self.record(|this| {
+            loop {
+                let event =
+                    worker::call(this.sandbox, &mut this.workers[by as usize], Request::Acquire)?;
+                if !matches!(event, Event::Busy(..)) || Instant::now() > deadline {
+                    return Ok(event);
+                }
+                std::thread::sleep(POLLING);
+            }
+        })?;
+        Ok(matches!(last, Event::Acquired { .. }))
     }
 
     /// `operation` を実行し、前後の時刻と、そのあとの観測を添えて履歴に足す。
@@ -195,20 +216,8 @@ impl Driver for Recorder<'_> {
         if self.observe()?.lock_states != [LockState::Free] {
             return Ok(false);
         }
-        // 空いているのに拒否されるのは、Consul の lock-delay である。長さは計算せず、取得できるまで試して測る。
-        (self.progress)(Progress::Waiting("lock-delay が過ぎるの", LONGEST_WAIT));
-        let deadline = Instant::now() + LONGEST_WAIT;
-        let last = self.record(|this| {
-            loop {
-                let event =
-                    worker::call(this.sandbox, &mut this.workers[by as usize], Request::Acquire)?;
-                if !matches!(event, Event::Busy(..)) || Instant::now() > deadline {
-                    return Ok(event);
-                }
-                std::thread::sleep(POLLING);
-            }
-        })?;
-        Ok(matches!(last, Event::Acquired { .. }))
+        // 空いているのに拒否されるのは、Consul の lock-delay である。
+        self.acquire_after_lock_delay(by)
     }
 
     fn release(&mut self, by: Client) -> Result<()> {
@@ -259,6 +268,7 @@ impl Driver for Recorder<'_> {
         })?;
         let is_free = event == Event::Expired;
         let lab = self.setup.lab;
+        // Consul は失効と同時にキーを消すが、ZooKeeper はあとから親を消す。
         if is_free && lab.scenario == Scenario::PauseAndReap && lab.product() == Product::Zookeeper
         {
             self.inject(Fault::Reaped, SERVICE, zookeeper::until_reaped)?;

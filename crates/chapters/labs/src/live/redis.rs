@@ -57,6 +57,7 @@ pub(super) fn lock_states(setup: &Setup) -> Result<Vec<LockState>> {
     setup.ports.iter().map(state).collect()
 }
 
+/// Lua の `script` を実行するコマンド。キー以外の引数は、呼ぶ側が足す。
 fn eval(script: &str, keys: &[&str]) -> Cmd {
     let mut command = cmd("EVAL");
     command.arg(script).arg(keys.len()).arg(keys);
@@ -68,6 +69,7 @@ pub(super) fn release(node: &mut Connection, random: &str) -> Result<()> {
     Ok(eval(include_str!("lua/release.lua"), &[LOCK]).arg(random).exec(node)?)
 }
 
+/// ロックと在庫のクライアント。操作のたびに接続する。
 #[derive(Clone)]
 pub(super) struct Redis(pub(super) Setup);
 

@@ -37,6 +37,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     Ok(software)
 }
 
+/// ロックのクライアント。応答しないノードの票は、`None` になる。
 pub(super) struct Redlock(pub(super) Setup);
 
 impl Lock for Redlock {
@@ -49,6 +50,7 @@ impl Lock for Redlock {
         };
         let votes: Votes = self.0.ports.iter().map(set).collect();
         let granted = votes.iter().filter(|vote| **vote == Some(true)).count();
+        // 時計のドリフトに備えるマージンは、TTL の 1% とする。
         let rules = Rules { nodes: votes.len(), ttl, margin: ttl / 100 };
         if rules.validity(granted, begun.elapsed().as_millis() as u64).is_some() {
             return Ok(Reply::Granted(None, votes));

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use harness::sandbox::{self, Product, Sandbox};
-use history::{Fence, STOCK, WriteResult};
+use history::{STOCK, WriteResult};
 
 use super::client::{Grant, Stock};
 use super::error::{Error, Result};
@@ -17,7 +17,9 @@ const OBJECT: &str = "shop/stock";
 
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Minio)?;
-    setup.ports = vec![sandbox.start_redis(&[])?, sandbox.start_minio()?];
+    setup.ports.push(sandbox.start_redis(&[])?);
+    setup.ports.push(sandbox.start_minio()?);
+    // バケットと在庫を作る。MinIO が受け付けるまで繰り返すので、最後の応答だけを見る。
     let create = |setup: &Setup| {
         let object = Object::new(setup.clone());
         object.send("shop", &["-X", "PUT"])?;
@@ -35,6 +37,7 @@ struct Response {
     body: String,
 }
 
+/// 在庫の数を本文に持つ、1 つのオブジェクト。
 pub(super) struct Object {
     setup: Setup,
     /// 読んだときの ETag
@@ -59,7 +62,10 @@ impl Object {
         // -w で本文のあとに足した 2 行を、後ろから切り出す。
         let mut parts = output.rsplitn(3, '\n');
         let mut next = || parts.next().unwrap_or_default().to_owned();
-        Ok(Response { etag: next(), status: next(), body: next() })
+        let etag = next();
+        let status = next();
+        let body = next();
+        Ok(Response { status, etag, body })
     }
 }
 
@@ -80,12 +86,9 @@ impl Stock for Object {
         let Response { status, body, .. } = self.send(OBJECT, &arguments)?;
         match status.as_str() {
             "200" => Ok(WriteResult::Accepted),
+            // Precondition Failed。読んだあとで、ETag が変わっている。
             "412" => Ok(WriteResult::Rejected),
             _ => Err(Error::Unexpected(body.replace('\n', " "))),
         }
-    }
-
-    fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
-        Ok((self.read(&Grant::default())?, None))
     }
 }

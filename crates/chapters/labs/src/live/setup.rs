@@ -21,10 +21,6 @@ pub(super) struct Setup {
 }
 
 impl Setup {
-    pub(super) fn new(lab: &'static Lab, directory: PathBuf, ports: Vec<u16>) -> Setup {
-        Setup { lab, directory, ports, replication: None }
-    }
-
     pub(super) fn lease_millis(&self) -> u64 {
         self.lab.lease().as_millis() as u64
     }

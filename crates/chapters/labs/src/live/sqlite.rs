@@ -12,10 +12,12 @@ const REGISTER: &str = "UPDATE stock SET token = ?1 WHERE token <= ?1";
 const WRITE: &str = "UPDATE stock SET amount = ?2, token = ?1 WHERE token <= ?1";
 const WRITE_VERSION: &str = "UPDATE stock SET amount = ?2, version = ?1 + 1 WHERE version = ?1";
 
+/// 在庫のテーブルと、その 1 行を作る。
 pub(super) fn create(setup: &Setup) -> Result<()> {
     Ok(Sqlite::open(setup)?.db.execute_batch(STOCK_TABLE)?)
 }
 
+/// 在庫のクライアント。
 pub(super) struct Sqlite {
     guard: Guard,
     db: Connection,

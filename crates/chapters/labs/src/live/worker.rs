@@ -18,6 +18,7 @@ use super::error::{Error, Result};
 use super::setup::Setup;
 use crate::catalog;
 
+/// 記録する側がワーカーに指示する、1 つの操作。
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(super) enum Request {
     Acquire,
@@ -26,10 +27,17 @@ pub(super) enum Request {
     Release,
 }
 
-/// ワーカーの名前、実験の名前、ディレクトリ、ポート。
-type Task = (Client, String, PathBuf, Vec<u16>);
+/// 起動するワーカーに渡す、自分の名前と、[`Setup`] を作り直すための値。
+#[derive(Serialize, Deserialize)]
+struct Task {
+    by: Client,
+    lab: String,
+    directory: PathBuf,
+    ports: Vec<u16>,
+}
+
 /// 失敗なら、サーバーから受けた筋書きにない応答を持つ。
-type Response<T> = std::result::Result<T, String>;
+type Response<T> = Result<T, String>;
 
 /// 実行ファイル `program` をワーカー `by` として起動し、リクエストを受け付けるまで待つ。
 pub(super) fn spawn(
@@ -38,7 +46,8 @@ pub(super) fn spawn(
     setup: &Setup,
     by: Client,
 ) -> Result<Worker> {
-    let task: Task = (by, setup.lab.name.to_owned(), setup.directory.clone(), setup.ports.clone());
+    let Setup { lab, directory, ports, .. } = setup.clone();
+    let task = Task { by, lab: lab.name.to_owned(), directory, ports };
     let mut command = Command::new(program);
     command.stderr(Stdio::null());
     let mut worker = Worker::spawn(sandbox, &format!("ワーカー {by}"), command, &task)?;
@@ -63,11 +72,13 @@ fn response<T: DeserializeOwned>(sandbox: &mut Sandbox, worker: &mut Worker) -> 
 /// # Errors
 /// タスクを読めないとき、サーバーに接続できないとき。
 pub fn work_if_spawned() -> Result<()> {
-    let Some((task, mut parent)) = Parent::connect::<Task>()? else { return Ok(()) };
-    let (by, name, directory, ports) = task;
-    let lab = catalog::find(&name).ok_or(Error::Unexpected(name))?;
-    let clients = backends::connect(&Setup::new(lab, directory, ports))?;
-    let mut batch = Batch { by, clients, grant: Grant::default(), stock: 0 };
+    let Some((Task { by, lab, directory, ports }, mut parent)) = Parent::connect()? else {
+        return Ok(());
+    };
+    let lab = catalog::find(&lab).ok_or(Error::Unexpected(lab))?;
+    let clients = backends::connect(&Setup { lab, directory, ports, replication: None })?;
+    let mut batch = Batch { by, clients, grant: Grant::default(), amount: 0 };
+    // 用意ができたと知らせる。記録する側がいなくなると、`receive` がプロセスを終える。
     parent.send(&Response::Ok(()));
     loop {
         let response = batch.execute(parent.receive()).map_err(|error| match error {
@@ -84,7 +95,7 @@ struct Batch {
     clients: Clients,
     grant: Grant,
     /// 最後に読んだ在庫の数
-    stock: i64,
+    amount: i64,
 }
 
 impl Batch {
@@ -93,12 +104,13 @@ impl Batch {
         let Clients { lock, stock } = &mut self.clients;
         match request {
             Request::Read => {
-                self.stock = stock.read(&self.grant)?;
-                Ok(Event::Read(by, self.stock))
+                self.amount = stock.read(&self.grant)?;
+                Ok(Event::Read(by, self.amount))
             }
             Request::Write => {
-                let left = self.stock - order_size(by);
-                Ok(Event::Wrote { by, left, result: stock.write(&self.grant, left)? })
+                let left = self.amount - order_size(by);
+                let result = stock.write(&self.grant, left)?;
+                Ok(Event::Wrote { by, left, result })
             }
             Request::Acquire => {
                 self.grant.random = Uuid::new_v4().to_string();

@@ -15,6 +15,8 @@ use super::setup::Setup;
 use crate::lab::Scenario;
 
 const PARENT: &str = "/lock";
+/// 子の名前の、連番より前の部分。
+const CHILD: &str = "n-";
 /// 様子を見るだけのセッションの長さ。
 const OBSERVER_SESSION: Duration = Duration::from_secs(10);
 
@@ -38,7 +40,7 @@ pub(super) fn until_reaped(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
 
 /// 親の下の znode。親がなければ `None`。
 fn children(setup: &Setup) -> Result<Option<Vec<String>>> {
-    Zookeeper::new(setup.clone())?.runtime.block_on(async {
+    runtime()?.block_on(async {
         match connect(setup, OBSERVER_SESSION).await?.list_children(PARENT).await {
             Err(Refusal::NoNode) => Ok(None),
             listed => Ok(Some(listed?)),
@@ -46,11 +48,17 @@ fn children(setup: &Setup) -> Result<Option<Vec<String>>> {
     })
 }
 
+/// `block_on` の外でもハートビートを送れるように、スレッドを 1 つ持つランタイム。
+fn runtime() -> Result<Runtime> {
+    Ok(Builder::new_multi_thread().worker_threads(1).enable_all().build()?)
+}
+
 async fn connect(setup: &Setup, session: Duration) -> Result<Client> {
     let address = format!("127.0.0.1:{}", setup.ports[0]);
     Ok(Client::connector().with_session_timeout(session).connect(&address).await?)
 }
 
+/// ロックのクライアント。
 pub(super) struct Zookeeper {
     setup: Setup,
     /// セッションと、自分の znode
@@ -61,8 +69,7 @@ pub(super) struct Zookeeper {
 
 impl Zookeeper {
     pub(super) fn new(setup: Setup) -> Result<Zookeeper> {
-        let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-        Ok(Zookeeper { setup, held: None, runtime })
+        Ok(Zookeeper { setup, held: None, runtime: runtime()? })
     }
 }
 
@@ -74,15 +81,13 @@ struct Held {
     sequence: i64,
 }
 
-/// `prefix` で始まる子を作る。親がなければ、コンテナとして作ってリトライする。
-async fn create_child(
-    client: &Client,
-    prefix: &str,
-    mode: CreateMode,
-) -> Result<(Stat, CreateSequence)> {
+/// 連番つきのエフェメラルな子を作る。親がなければ、コンテナとして作ってリトライする。
+async fn create_child(client: &Client) -> Result<(Stat, CreateSequence)> {
+    let prefix = format!("{PARENT}/{CHILD}");
+    let ephemeral = CreateMode::EphemeralSequential.with_acls(Acls::anyone_all());
     let container = CreateMode::Container.with_acls(Acls::anyone_all());
     loop {
-        match client.create(prefix, &[], &mode.with_acls(Acls::anyone_all())).await {
+        match client.create(&prefix, &[], &ephemeral).await {
             Err(Refusal::NoNode) => {}
             created => return Ok(created?),
         }
@@ -93,12 +98,13 @@ async fn create_child(
     }
 }
 
+/// 子を作り、先頭でなければ消して `None` を返す。
 async fn try_lock(client: &Client) -> Result<Option<Held>> {
-    let mode = CreateMode::EphemeralSequential;
-    let (stat, sequence) = create_child(client, "/lock/n-", mode).await?;
-    let name = format!("n-{sequence}");
-    let path = format!("/lock/{name}");
-    if client.list_children("/lock").await?.iter().min() != Some(&name) {
+    let (stat, sequence) = create_child(client).await?;
+    let name = format!("{CHILD}{sequence}");
+    let path = format!("{PARENT}/{name}");
+    // 連番は桁をそろえてあるので、名前の順が作った順になる。
+    if client.list_children(PARENT).await?.iter().min() != Some(&name) {
         client.delete(&path, None).await?;
         return Ok(None);
     }

@@ -32,6 +32,7 @@ fn mysql() -> Result<Terminal> {
 }
 
 impl Terminal {
+    /// `sql` を新しい接続で実行し、表示を返す。
     fn query(&self, sql: &str) -> Result<String> {
         self.run(&format!("echo \"{sql}\" | sql"))
     }
@@ -41,29 +42,41 @@ impl Terminal {
         self.background(&format!("(echo \"{sql}\"; sleep 600) | sql {options}"))
     }
 
-    /// 問い 2 の表示に `words` をすべて含む接続が現れるのを待ち、読者と同じように値を控える。
+    /// `holder` のコマンドの表示に、`words` をすべて含む接続が現れるのを待つ。
+    ///
+    /// 読者と同じように、その接続の値を控え、シェルの変数への代入として返す。
     fn note(&mut self, words: &[&str]) -> Result<String> {
         // MySQL の innodb_trx は、0.1 秒より短い間隔で読み続けると更新されない。
         let mut script = format!("sleep 0.2; {{ {} }}", self.printed("holder")?);
+        // 1 つの接続を 1 行にする。区切りは、psql では「RECORD」、mysql では「. row」である。
         script += r" | tr -s ' \n' ' ' | sed -E 's/RECORD|\. row/\n/g'";
         for word in words {
             script += &format!(" | grep -F -- '{word}'");
         }
         self.until(&format!("{script} | tee noted"), words[0])?;
-        let record = self.run("cat noted")?;
-        let after = |names: [&str; 2]| names.iter().find_map(|name| record.split(name).nth(1));
-        let holder = after([" pid | ", " id: "]).and_then(|it| it.split(' ').next());
-        let started = after(["xact_start | ", "trx_started: "]).context(record.clone())?;
-        let started = started.split(' ').take(2).collect::<Vec<_>>().join(" ");
-        Ok(format!("HOLDER={} STARTED='{started}'", holder.context(record.clone())?))
+        assignments(&self.run("cat noted")?)
     }
+}
+
+/// 接続の表示 `record` から ID とトランザクションの開始時刻を読み、シェルの変数への代入にする。
+fn assignments(record: &str) -> Result<String> {
+    // 見出しは、psql のものと mysql のものの順に探す。
+    let after = |labels: [&str; 2]| labels.iter().find_map(|label| record.split(label).nth(1));
+    let holder = after([" pid | ", " id: "]).and_then(|it| it.split(' ').next());
+    let holder = holder.context(record.to_owned())?;
+    let started = after(["xact_start | ", "trx_started: "]).context(record.to_owned())?;
+    // 開始時刻は、日付と時刻の 2 語である。
+    let started = started.split(' ').take(2).collect::<Vec<_>>().join(" ");
+    Ok(format!("HOLDER={holder} STARTED='{started}'"))
 }
 
 #[test]
 fn the_holder_of_any_key_in_this_database_is_found_on_postgres() -> Result<()> {
     let mut terminal = postgres()?;
+    // 32 ビットに収まらないキー、負のキー、2 つの整数からなるキー。
     let keys = ["77431133147203", "-1735858704", "-1/2"];
     let locks = keys.map(|key| format!("SELECT pg_advisory_lock({});", key.replace('/', ",")));
+    // 別のデータベースで同じキーを持つ接続は、持ち主として表示されてはならない。
     let _neighbor = terminal.session("template1", &locks.concat())?;
     let _watching = terminal.watch()?;
     for (key, lock) in keys.iter().zip(&locks) {
@@ -75,6 +88,7 @@ fn the_holder_of_any_key_in_this_database_is_found_on_postgres() -> Result<()> {
         let unlock = lock.replace("_lock", "_unlock");
         terminal
             .run(&format!("{holder}; sql -c \"{unlock} SELECT pg_cancel_backend($HOLDER)\""))?;
+        // キーが違えば切らず、合っていれば切る。
         assert_eq!(terminal.ask_with(&format!("{holder} LOCK=7"), "release")?, "");
         assert_eq!(terminal.ask_with(&format!("{holder} LOCK={key}"), "release")?, "t");
     }
@@ -87,6 +101,7 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     terminal.sandbox.start_pgbouncer()?;
     let pooled = format!("sql -p {PGBOUNCER_PORT}");
     terminal.run(&format!("{pooled} -c 'SELECT pg_advisory_lock(9)'"))?;
+    // ロックの残った接続を、無関係の注文が借りる。FIFO の go に書くまで、コミットしない。
     let order = "echo 'BEGIN; UPDATE stock SET amount = 97;'; cat go; echo 'COMMIT;'";
     let mut bystander = terminal.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
     let holder = terminal.note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
@@ -99,18 +114,22 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
 }
 
 /// `SKIP LOCKED` の持ち主は、待つ接続がなくても列ができても見つかり、そのトランザクションだけを切れる。
-fn a_row_lock_is_released(terminal: &mut Terminal, no_one: &str) -> Result<()> {
+///
+/// `holder_words` は、持ち主の接続だけに表示される文字列である。
+fn a_row_lock_is_released(terminal: &mut Terminal, holder_words: &str) -> Result<()> {
     let _holder = terminal.session("", LOCK_ROW)?;
-    let holder = terminal.note(&["stock", no_one])?;
+    let holder = terminal.note(&["stock", holder_words])?;
     let mut waiters = Vec::new();
     for amount in [3, 5] {
         let order = format!("UPDATE stock SET amount = amount - {amount}");
         waiters.push(terminal.session("", &format!("{order};"))?);
         terminal.note(&[&order])?;
     }
-    assert_eq!(terminal.note(&["stock", no_one])?, holder);
+    assert_eq!(terminal.note(&["stock", holder_words])?, holder);
+    // 開始時刻が違えば、同じ接続でも切らない。
     assert_eq!(terminal.ask_with(&format!("{holder} STARTED=2026-01-01"), "abort")?, "");
     terminal.ask_with(&holder, "abort")?;
+    // 持ち主を切ると、待っていた 2 つの注文が通る。
     terminal.until("echo 'SELECT amount FROM stock' | sql", "92")
 }
 

@@ -15,6 +15,7 @@ fn redis() -> Result<Terminal> {
 /// 読者と同じように、表示の終わりのハッシュ値を控える。
 fn noted(terminal: &Terminal) -> Result<String> {
     let told = terminal.ask("holder")?;
+    // ハッシュ値は、最後の二重引用符の組の中にある。
     Ok(told.rsplit('"').nth(1).context(told.clone())?.to_owned())
 }
 
@@ -23,6 +24,7 @@ fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
     let mut terminal = redis()?;
     terminal.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
     assert!(terminal.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
+    // データベースの番号とキーの全体を知らなくても、見つけられる。
     assert_eq!(terminal.ask_with("URL=${URL%/1} LOCK=worker", "find")?, "db1 stock-worker");
     terminal.frees(&noted(&terminal)?, "app SET $LOCK next NX", "OK")
 }
@@ -32,6 +34,7 @@ fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
     let terminal = redis()?;
     terminal.run("app SET $LOCK 1 NX EX 600")?;
     let stale = format!("HOLDER={}", noted(&terminal)?);
+    // 控えたあとで失効し、次の持ち主が同じ値で取得する。
     terminal.run("app PEXPIRE $LOCK 0; app SET $LOCK 1 NX EX 600")?;
     assert_eq!(terminal.ask_with(&stale, "release")?, "0", "次の持ち主のキーを消した");
 
@@ -48,6 +51,7 @@ fn the_probe_needs_only_the_keys_of_the_application_on_redis() -> Result<()> {
     terminal.run("app ACL SETUSER job on '>secret' '~job:*' +@all")?;
     let restricted = "URL=redis://job:secret@${URL#*//} LOCK=job:1";
     assert!(terminal.ask_with(restricted, "probe")?.ends_with("OK"));
+    // 存在しないプライマリのレプリカにして、読み取り専用にする。
     terminal.run("app REPLICAOF 127.0.0.1 1")?;
     assert!(terminal.ask("probe")?.starts_with("READONLY"));
     Ok(())
@@ -58,6 +62,7 @@ fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
     let mut terminal = redis()?;
     let _watching = terminal.watch()?;
     let evict = "app CONFIG SET maxmemory-policy volatile-ttl maxmemory 1; app PING";
+    // キーへの操作と、そのあとで見張りの最後の行に一致する正規表現。
     for (event, line) in [
         ("app SET $LOCK A EX 600; app SET $LOCK B NX", r#""A" [0-9]{6} evicted_keys:0"#),
         ("app PEXPIRE $LOCK 1", "nil. -2 evicted_keys:0"),
@@ -70,6 +75,7 @@ fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
     Ok(())
 }
 
+/// 1 ノードの etcd に、`etcdctl` で接続する端末。
 fn etcd() -> Result<Terminal> {
     Terminal::open("etcd", |sandbox| {
         Ok(format!("export ETCDCTL_ENDPOINTS=127.0.0.1:{}", sandbox.start_etcd(1)?[0]))
@@ -92,9 +98,11 @@ fn a_key_made_by_hand_is_read_and_released_on_etcd() -> Result<()> {
     let _watching = terminal.watch()?;
     terminal.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
     assert!(terminal.ask("holder")?.contains("host-a"));
+    // 読んだあとで書き直されていれば解放せず、何も起きなければ(`:`)解放する。
     assert!(release_after(&terminal, "etcdctl put $LOCK host-a")?.contains("FAILURE"));
     assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
     assert_eq!(terminal.run("etcdctl get --prefix $LOCK --print-value-only")?, "neighbor");
+    // サーバーが落ちていれば、probe がエラーを表示する。
     terminal.sandbox.kill(0);
     assert!(terminal.ask("probe")?.contains("Error"));
     Ok(())
@@ -123,6 +131,7 @@ fn a_full_etcd_accepts_locks_again() -> Result<()> {
         let peer = sandbox.reserve_port()?;
         Ok(format!("export ETCDCTL_ENDPOINTS=http://127.0.0.1:{client} PEER={peer}"))
     })?;
+    // 容量の上限を 2 MB に下げて起動し、履歴で埋める。
     let _server = terminal.background(
         "ETCD_UNSUPPORTED_ARCH=arm64 etcd --quota-backend-bytes 2000000 \
          --listen-peer-urls http://127.0.0.1:$PEER \

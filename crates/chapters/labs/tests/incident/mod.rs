@@ -14,11 +14,14 @@ use harness::sandbox::{Process, Sandbox, search_path};
 /// 運用者の端末。接続先は、環境変数か、`prelude` のシェル関数で決める。
 pub struct Terminal {
     pub sandbox: Sandbox,
+    /// コマンドを読むファイル `incident/<product>.sh` の名前
     pub product: &'static str,
+    /// どのスクリプトの前にも実行する文
     pub prelude: String,
 }
 
 impl Terminal {
+    /// `start` でサーバーを起動する。`start` は、接続先を決める文を返す。
     fn open(product: &'static str, start: fn(&mut Sandbox) -> Result<String>) -> Result<Terminal> {
         let mut sandbox = Sandbox::open(&crate::options())?;
         let prelude = format!("LOCK=stock-worker\n{}", start(&mut sandbox)?);
@@ -35,6 +38,7 @@ impl Terminal {
         Ok(script.split("# ANCHOR_END").next().unwrap_or_default().to_owned())
     }
 
+    /// サンドボックスの中で、`prelude` に続けて `script` を実行するコマンド。
     fn shell(&self, script: &str) -> Result<Command> {
         let mut shell = Command::new("bash");
         shell.arg("-c").arg(format!("{}\n{script}", self.prelude)).stdin(Stdio::null());
@@ -43,11 +47,13 @@ impl Terminal {
         Ok(shell)
     }
 
+    /// `script` を実行し、標準エラー出力も含めた表示を返す。終了コードは見ない。
     fn run(&self, script: &str) -> Result<String> {
         let output = self.shell(&format!("exec 2>&1\n{script}"))?.output()?;
         Ok(String::from_utf8(output.stdout)?.trim().to_owned())
     }
 
+    /// `anchor` のコマンドを実行し、表示を返す。
     fn ask(&self, anchor: &str) -> Result<String> {
         self.run(&self.printed(anchor)?)
     }
@@ -62,6 +68,7 @@ impl Terminal {
         self.until(&self.printed(anchor)?, wanted)
     }
 
+    /// `script` を、表示を捨ててバックグラウンドで動かす。
     fn background(&self, script: &str) -> Result<Process> {
         let mut shell = self.shell(&format!("exec >/dev/null 2>&1\n{script}"))?;
         Ok(self.sandbox.spawn_group(&mut shell)?)
@@ -70,14 +77,15 @@ impl Terminal {
     /// `script` の出力に `wanted` が現れるまで繰り返す。
     pub fn until(&mut self, script: &str, wanted: &str) -> Result<()> {
         let mut shell = self.shell(script)?;
-        let shows = |out: &[u8]| String::from_utf8_lossy(out).contains(wanted);
-        self.sandbox.wait_until(script, |_| anyhow::Ok(shows(&shell.output()?.stdout)))
+        let has_wanted = |out: &[u8]| String::from_utf8_lossy(out).contains(wanted);
+        self.sandbox.wait_until(script, |_| anyhow::Ok(has_wanted(&shell.output()?.stdout)))
     }
 
     /// 見張るコマンドを端末の上で動かす。表示は、ファイル `watched` にたまる。
     fn watch(&self) -> Result<Process> {
         let script = format!("{}\n{}", self.prelude, self.printed("watch")?);
         std::fs::write(self.sandbox.directory().join("watch.sh"), script)?;
+        // script(1) で擬似端末を与える。sleep は、その標準入力を開いたままにする。
         self.background("sleep 600 | script -qfc 'bash watch.sh' watched")
     }
 
@@ -124,11 +132,16 @@ fn a_session_without_a_ttl_on_consul() -> Result<()> {
     let told = terminal.ask_with(&format!("HOLDER={holder}"), "session")?;
     assert!(told.contains(r#""Node":"consul""#) && told.contains(r#""TTL":"""#), "{told}");
     terminal.frees(&holder, &format!("consul kv put -acquire -session={next} $LOCK"), "Success")?;
+    the_lock_index_goes_back(&terminal)
+}
 
-    // ページが、LockIndex の戻る場面として挙げる 2 つ。
+/// 2 回取得されたキーで、ページが `LockIndex` の戻る場面として挙げる 2 つを起こす。
+fn the_lock_index_goes_back(terminal: &Terminal) -> Result<()> {
     let index = "consul kv get -detailed $LOCK | awk '/LockIndex/ { print $2 }'";
     assert_eq!(terminal.run(index)?, "2");
+    // セッションを指定せずに書くと、0 に戻る。
     assert_eq!(terminal.run(&format!("consul kv put $LOCK note >/dev/null; {index}"))?, "0");
+    // consul lock は終わるときにキーを消すので、毎回 1 になる。
     let job = format!("LOCK=job/.lock; consul lock job \"{}\"", index.replace("$2", "\\$2"));
     let first = terminal.run(&job)?;
     let second = terminal.run(&job)?;
@@ -148,6 +161,7 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
         "spec": {"holderIdentity": "pod-0", "leaseDurationSeconds": 86400,
             "renewTime": "2026-01-01T00:00:00.000000Z"}}"#;
     terminal.until(&format!("echo '{lease}' | kubectl create -f -"), "created")?;
+    // probe は、API サーバーの状態(ok)に続けて、Lease を更新する権限の有無を表示する。
     terminal.shows("probe", "okno")?;
     terminal.run("kubectl create role batch --verb=update --resource=leases")?;
     terminal.run("kubectl create rolebinding batch --role=batch --serviceaccount=default:batch")?;
@@ -169,6 +183,7 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
     terminal.frees(
         "2026-01-02T00:00:00.000000Z",
         "timeout 5 ./candidate 2>&1",
+        // 先頭が大文字でも小文字でも一致するように、1 文字目を省く。
         "uccessfully acquired",
     )
 }
@@ -176,9 +191,9 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
 /// レシピの Go のプログラムを、`folder` の `candidate` としてビルドする。
 fn build_candidate(folder: &Path) -> Result<()> {
     let recipe = concat!(env!("CARGO_MANIFEST_DIR"), "/../recipes/kubernetes");
-    let program = folder.join("candidate");
     let mut go = Command::new("go");
-    go.args(["build", "-o"]).arg(&program).args(["leader.go", "main.go"]).current_dir(recipe);
+    go.args(["build", "-o"]).arg(folder.join("candidate")).args(["leader.go", "main.go"]);
+    go.current_dir(recipe);
     ensure!(go.status()?.success(), "候補をビルドできない(Go 1.26 以上が要る)。");
     Ok(())
 }

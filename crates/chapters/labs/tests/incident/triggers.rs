@@ -4,6 +4,7 @@ use anyhow::Result;
 
 use super::Terminal;
 
+/// 可視性タイムアウトを 1 秒に縮めた、Celery のアプリケーション。
 const SHOP: &str = "import os, celery
 app = celery.Celery(broker=os.environ['URL'])
 app.conf.broker_transport_options = {'visibility_timeout': 1}
@@ -21,11 +22,13 @@ fn a_task_booked_beyond_the_timer_is_redelivered_on_celery() -> Result<()> {
     // pip の設定を読めるように、サンドボックスの HOME では動かさない。
     let install = "python3 -m venv $VENV && pip install -q --no-compile 'celery[redis]==5.6.3'";
     let script = format!("{}\n{install}", terminal.prelude);
-    assert!(std::process::Command::new("bash").args(["-c", &script]).status()?.success());
+    let installed = std::process::Command::new("bash").args(["-c", &script]).status()?;
+    assert!(installed.success());
     std::fs::write(terminal.sandbox.directory().join("shop.py"), SHOP)?;
     let _worker = terminal.background("celery -A shop worker -P solo -l INFO -f worker.log")?;
     let task = terminal.run("celery -A shop call bill --countdown 3600")?;
     terminal.prelude += &format!(" TASK={task}");
+    // 1 行目を捨てても残れば、同じタスクを 2 回以上受信している。
     terminal
         .until(&format!("{{ {} }} | grep received | sed 1d", terminal.printed("holder")?), &task)?;
     terminal.shows("holder", r#""visibility_timeout": 1"#)
@@ -45,6 +48,7 @@ fn overlapping_runs_are_listed_and_suspended_on_kubernetes() -> Result<()> {
     )?;
     // ノードがないので、どの回も終わらないまま次の回が始まる。
     let runs = terminal.printed("runs")?;
+    // 1 行目を捨てても残れば、終わっていない回が 2 つ以上ある。
     terminal.until(&format!("{{ {runs} }} | grep -E '^bill-.*Z +<none>' | sed 1d"), "bill")?;
     terminal.ask("suspend")?;
     assert_eq!(terminal.run("kubectl get cronjob bill -o jsonpath={.spec.suspend}")?, "true");

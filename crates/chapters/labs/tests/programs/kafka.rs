@@ -13,42 +13,61 @@ use super::java;
 use crate::incident::Terminal;
 
 const TABLES: &str =
-    concat!(include_str!("../../sql/stock.sql"), include_str!("../../sql/offsets.sql"),);
+    concat!(include_str!("../../sql/stock.sql"), include_str!("../../sql/offsets.sql"));
+/// サンドボックスに置く、Kafka の設定ファイル。
+const CONFIG: &str = "kafka.properties";
+/// サンドボックスに置く、Kafka の標準エラー出力。
+const LOG: &str = "kafka.log";
 
-/// ブローカーとコントローラーを兼ねる 1 つのプロセスを起動する。アドレスとバージョンも返す。
-fn start_kafka(sandbox: &mut Sandbox) -> Result<(Process, String, String)> {
-    let mut address = || sandbox.reserve_port().map(|port| format!("127.0.0.1:{port}"));
-    let broker = address()?;
-    let controller = address()?;
+/// 1 つのプロセスがブローカーとコントローラーを兼ねる設定を書き、ブローカーのアドレスを返す。
+fn configure_kafka(sandbox: &mut Sandbox) -> Result<String> {
+    let broker = format!("127.0.0.1:{}", sandbox.reserve_port()?);
+    let controller = format!("127.0.0.1:{}", sandbox.reserve_port()?);
     let config = format!(
         "process.roles=broker,controller\nnode.id=1\nlog.dirs=kafka\n\
          listeners=PLAINTEXT://{broker},CONTROLLER://{controller}\n\
          controller.listener.names=CONTROLLER\ncontroller.quorum.voters=1@{controller}\n\
          offsets.topic.replication.factor=1\noffsets.topic.num.partitions=1\n"
     );
-    fs::write(sandbox.directory().join("kafka.properties"), config)?;
-    let path = sandbox.directory().join("kafka.log");
-    let log = File::create(&path)?;
-    let mut format = java("kafka.tools.StorageTool")?;
-    format.args(["format", "-c", "kafka.properties", "-t", "labs"]);
-    let formatted =
-        sandbox.spawn(format.stdout(log.try_clone()?).stderr(log.try_clone()?))?.wait()?;
+    fs::write(sandbox.directory().join(CONFIG), config)?;
+    Ok(broker)
+}
+
+/// データのディレクトリを初期化する。済ませておかないと、Kafka は起動しない。
+fn format_storage(sandbox: &Sandbox) -> Result<()> {
+    let mut tool = java("kafka.tools.StorageTool")?;
+    tool.args(["format", "-c", CONFIG, "-t", "labs"]).current_dir(sandbox.directory());
+    let output = tool.output()?;
+    ensure!(output.status.success(), "Kafka のデータを初期化できない: {output:?}");
+    Ok(())
+}
+
+/// Kafka を起動し、起動を終えたとログに出るまで待つ。
+fn start_kafka(sandbox: &mut Sandbox) -> Result<Process> {
+    let path = sandbox.directory().join(LOG);
     let mut kafka = java("kafka.Kafka")?;
-    let mut process = sandbox.spawn(kafka.arg("kafka.properties").stderr(log))?;
+    kafka.arg(CONFIG).stderr(File::create(&path)?);
+    let mut process = sandbox.spawn(&mut kafka)?;
     sandbox.wait_until("Kafka の起動", |_| {
         let log = fs::read_to_string(&path)?;
-        ensure!(formatted.success() && !process.has_exited(), "Kafka が起動しない:\n{log}");
+        ensure!(!process.has_exited(), "Kafka が起動しない:\n{log}");
         Ok(log.contains("Kafka Server started"))
     })?;
-    let log = fs::read_to_string(&path)?;
+    Ok(process)
+}
+
+/// 起動した Kafka の名前とバージョンを、ログから読む。
+fn kafka_version(sandbox: &Sandbox) -> Result<String> {
+    let log = fs::read_to_string(sandbox.directory().join(LOG))?;
     let version = log.split("Kafka version: ").nth(1).and_then(|it| it.lines().next());
-    Ok((process, broker, format!("Kafka {}", version.context("バージョンがない")?)))
+    Ok(format!("Kafka {}", version.context("バージョンがない")?))
 }
 
 /// 動かしている途中の実験。
 struct Run {
     sandbox: Sandbox,
     db: postgres::Client,
+    /// 注文を入れたあと、尋ねるたびにパーティションの担当を答えるプロセス
     operator: Worker,
     /// 最初の受信から数える
     clock: Option<Instant>,
@@ -56,6 +75,7 @@ struct Run {
 }
 
 impl Run {
+    /// パーティションの担当と、データベースの中身を見る。
     fn observe(&mut self) -> Result<Observation> {
         self.operator.send(&"担当")?;
         let owner = self.operator.receive(&mut self.sandbox)?.context("担当を読めない")?;
@@ -63,6 +83,7 @@ impl Run {
         Ok(Observation { owner, stock: row.get(0), next_offset: row.get(1) })
     }
 
+    /// `by` に起きたことを、直後の観測と一緒に履歴に足す。
     fn note(&mut self, by: Client, action: Action) -> Result<()> {
         let now = self.clock.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
         let event = Event::By(by, action);
@@ -77,6 +98,7 @@ impl Run {
         self.note(by, action)
     }
 
+    /// コンシューマーを `steps` 手だけ進める。
     fn advance(&mut self, by: Client, consumer: &mut Worker, steps: usize) -> Result<()> {
         for _ in 0..steps {
             consumer.send(&"続ける")?;
@@ -89,7 +111,11 @@ impl Run {
 /// サーバーを起動して注文を入れ、`lab` を動かして、履歴を返す。
 fn record(lab: &Lab) -> Result<Vec<Operation>> {
     let mut sandbox = Sandbox::open(&crate::options())?;
-    let (_kafka, broker, software) = start_kafka(&mut sandbox)?;
+    let broker = configure_kafka(&mut sandbox)?;
+    format_storage(&sandbox)?;
+    let _kafka = start_kafka(&mut sandbox)?;
+    let software = kafka_version(&sandbox)?;
+
     sandbox.start_postgres()?;
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let mut config = postgres::Config::new();
@@ -98,6 +124,7 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     // JDBC は Unix ソケットに接続できないので、TCP で中継する。
     let relay = Proxy::open(&[Address::Unix(sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}")))])?;
     let url = format!("jdbc:postgresql://127.0.0.1:{}/?user={POSTGRES_USER}", relay.ports()[0]);
+
     let spawn = |sandbox: &Sandbox, role: &str, name: &str| {
         let mut driver = java("Driver")?;
         driver.args([role, &broker, &url, name]);
@@ -143,10 +170,13 @@ fn play(
 /// ページに載せたコマンドが、2 件とも処理済みで、担当は A だと表示するまで待つ。
 fn wait_for_a_to_own(sandbox: Sandbox, broker: &str) -> Result<()> {
     let tool = java("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand")?;
+    // ページのスクリプトは jar に含まれないので、同じクラスを動かすシェル関数で代用する。
+    // `Command` の Debug 表示は引数を二重引用符で囲むので、コマンド行として使える。
     let prelude =
         format!(r#"BROKER={broker} GROUP=stock; kafka-consumer-groups.sh() {{ {tool:?} "$@"; }}"#);
     let mut terminal = Terminal { sandbox, product: "kafka", prelude };
     let described = format!("{{ {} }} 2>&1 | tr -s ' '", terminal.printed("holder")?);
+    // 列は、グループ、トピック、パーティション、オフセット、末尾、遅れ、コンシューマーの ID。
     terminal.until(&described, "stock orders 0 2 2 0 A-")
 }
 
@@ -158,6 +188,7 @@ fn ends(lab: &Lab, stock: i64) -> Result<()> {
     let untimed = |all: &[Operation]| -> Vec<_> {
         all.iter().map(|it| (it.event.clone(), it.observed.clone())).collect()
     };
+    // 時刻は毎回違うので、ほかが同じなら記録を取り直さない。
     if untimed(&operations) == untimed(&lab.recorded()?) {
         return Ok(());
     }

@@ -25,24 +25,31 @@ fn hands_over(
         command.args([product, &address, &ttl.as_secs().to_string()]);
         anyhow::Ok(Worker::spawn(sandbox, name, command, &())?)
     };
-    let token = |worker: &mut Worker, sandbox: &mut Sandbox| -> Result<i64> {
+    let receive_token = |worker: &mut Worker, sandbox: &mut Sandbox| -> Result<i64> {
         worker.receive(sandbox)?.context("取得する前に終了した")
     };
 
     let mut a = spawn(sandbox, "A", TTL)?;
-    let first = token(&mut a, sandbox)?;
+    let first = receive_token(&mut a, sandbox)?;
     // B は、取得できればすぐに処理を終えて終了する。A が延長している間は、そうならない。
     let mut b = spawn(sandbox, "B", LONG)?;
     b.send(&"終える")?;
+    // 延長が効いていなければ必ず失効するように、TTL の何倍も待つ。
     std::thread::sleep(6 * TTL);
     assert!(!b.process.has_exited(), "A が動いているのに、B が取得した");
+
+    // A を止めると延長も止まり、B に引き継がれる。
     a.process.pause()?;
-    let second = token(&mut b, sandbox)?;
-    assert_eq!(b.receive(sandbox)?, Some(false), "B が、ロックを失ったと知らされた");
+    let second = receive_token(&mut b, sandbox)?;
+    let b_lost = b.receive(sandbox)?;
+    assert_eq!(b_lost, Some(false), "B が、ロックを失ったと知らされた");
     a.process.resume()?;
-    assert_eq!(a.receive(sandbox)?, Some(true), "A が、ロックを失ったと知らされない");
+    let a_lost = a.receive(sandbox)?;
+    assert_eq!(a_lost, Some(true), "A が、ロックを失ったと知らされない");
+
     // B が解放していなければ、C は取得できない。
-    let third = token(&mut spawn(sandbox, "C", TTL)?, sandbox)?;
+    let mut c = spawn(sandbox, "C", TTL)?;
+    let third = receive_token(&mut c, sandbox)?;
     assert!(first < second && second < third, "{first}, {second}, {third}");
     Ok(())
 }

@@ -12,13 +12,14 @@ use anyhow::{Result, ensure};
 const GO: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-go");
 const JAVA: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-java");
 
-/// `programs/<folder>` で `script` を実行し、成功したかを返す。
+/// `programs/<folder>` で `script` を実行し、成功したかを返す。`output` は `$OUT` で渡す。
 fn build(folder: &str, script: &str, output: &str) -> bool {
     let mut shell = Command::new("sh");
     shell.current_dir(format!("{}/programs/{folder}", env!("CARGO_MANIFEST_DIR")));
     shell.args(["-ec", script]).env("OUT", output).status().is_ok_and(|it| it.success())
 }
 
+/// Go のレシピを動かすコマンド。最初に呼ばれたときにビルドする。
 fn go() -> Result<Command> {
     static IS_BUILT: OnceLock<bool> = OnceLock::new();
     let is_built = IS_BUILT.get_or_init(|| build("go", r#"go build -o "$OUT""#, GO));

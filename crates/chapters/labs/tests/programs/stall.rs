@@ -17,6 +17,8 @@ use serde_json::{Value, json};
 const FIXED: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-etcd");
 const TTL: Duration = Duration::from_secs(10);
 const INTERVAL: Duration = Duration::from_millis(500);
+/// A のリースの ID。
+const LEASE_ID: u8 = 1;
 
 /// A が延長を送るノード。
 #[derive(Clone, Copy, PartialEq)]
@@ -25,6 +27,7 @@ enum Target {
     StalledLeader,
 }
 
+/// etcd の HTTP ゲートウェイに送る。応答しないノードは、TTL よりずっと早く諦める。
 fn post(port: u16, path: &str, body: &Value) -> Result<Value> {
     let request = ureq::post(format!("http://127.0.0.1:{port}/v3/{path}"));
     let request = request.config().proxy(None).timeout_global(Some(TTL / 5)).build();
@@ -32,6 +35,7 @@ fn post(port: u16, path: &str, body: &Value) -> Result<Value> {
     Ok(serde_json::from_str(&reply)?)
 }
 
+/// `port` のノードが、自分をリーダーだと答えるか。
 fn leads(port: u16) -> bool {
     let status = post(port, "maintenance/status", &json!({}));
     status.is_ok_and(|it| it["leader"] == it["header"]["member_id"])
@@ -76,9 +80,10 @@ struct Rivals {
 }
 
 impl Rivals {
+    /// A が延長を 1 回送る。成功したときだけ、期限を延ばす。
     fn renew(&mut self) {
         let sent = Instant::now();
-        let reply = post(self.renews_at, "lease/keepalive", &json!({ "ID": 1 }));
+        let reply = post(self.renews_at, "lease/keepalive", &json!({ "ID": LEASE_ID }));
         if reply.is_ok_and(|it| it["result"]["TTL"].is_string()) {
             self.deadline = sent + TTL;
         }
@@ -102,12 +107,12 @@ impl Rivals {
 fn run(options: &Options, target: Target) -> Result<String> {
     let mut sandbox = Sandbox::open(options)?;
     let ports = sandbox.start_etcd(3)?;
-    let lease = json!({ "ID": 1, "TTL": TTL.as_secs() });
     sandbox.wait_until("etcd の起動", |_| anyhow::Ok(ports.iter().any(|it| leads(*it))))?;
     let leader = ports.iter().position(|it| leads(*it)).context("リーダーがいない")?;
     let followers = [1, 2].map(|it| ports[(leader + it) % 3]);
-    post(ports[leader], "lease/grant", &lease)?;
-    ensure!(acquire(ports[leader], 1), "A が取得できない");
+    post(ports[leader], "lease/grant", &json!({ "ID": LEASE_ID, "TTL": TTL.as_secs() }))?;
+    let is_granted = acquire(ports[leader], LEASE_ID);
+    ensure!(is_granted, "A が取得できない");
     let renews_at = if target == Target::Follower { followers[0] } else { ports[leader] };
     let mut rivals = Rivals { renews_at, acquires_at: followers[0], deadline: Instant::now() };
     rivals.renew();
@@ -116,11 +121,19 @@ fn run(options: &Options, target: Target) -> Result<String> {
     // B の最初の試みをログに書くところで、リーダーが止まる。
     let mut is_taken = rivals.contend(TTL * 2);
     ensure!(followers.into_iter().any(leads), "リーダーが替わらなかった");
+    // フォロワーに送る実験では、ディスクを戻し、古いリーダーが動き出したあとも見る。
     if target == Target::Follower {
         drop(stalled);
     }
-    is_taken = is_taken || rivals.contend(TTL);
-    let cell = match (is_taken, Instant::now() < rivals.deadline) {
+    if !is_taken {
+        is_taken = rivals.contend(TTL);
+    }
+    verdict(is_taken, Instant::now() < rivals.deadline)
+}
+
+/// 結末のセル。B が取得したかと、A がまだ期限内のつもりでいるかで決まる。
+fn verdict(is_taken: bool, is_in_time: bool) -> Result<String> {
+    let cell = match (is_taken, is_in_time) {
         (true, true) => Status::Harmful.cell("A の期限の前に B が取得"),
         (true, false) => Status::Safe.cell("A の期限のあとで B が取得"),
         (false, true) => Status::Safe.cell("A が持ち続ける"),
@@ -137,6 +150,7 @@ fn stalled_leaders_are_as_recorded() -> Result<()> {
     let server = format!("サーバー(TTL {} 秒)", TTL.as_secs());
     let header = [&server, "フォロワーに延長を送る", "古いリーダーに延長を送る"];
     let mut rows = vec![("etcd_stall", header.map(str::to_owned))];
+    // `None` は、インストールしてある etcd である。
     for from in [None, Some(FIXED.into())] {
         let options = Options { from, ..crate::options() };
         let version = Sandbox::open(&options)?.version(Product::Etcd)?;
@@ -144,6 +158,6 @@ fn stalled_leaders_are_as_recorded() -> Result<()> {
         let leader = run(&options, Target::StalledLeader)?;
         rows.push(("etcd_stall", [version, follower, leader]));
     }
-    let now = golden::lines(&rows)?;
-    golden::pin(env!("CARGO_MANIFEST_DIR"), "recorded/sessions/etcd.json", &now).context(now)
+    let table = golden::lines(&rows)?;
+    golden::pin(env!("CARGO_MANIFEST_DIR"), "recorded/sessions/etcd.json", &table).context(table)
 }

@@ -12,6 +12,7 @@ use postgres::error::SqlState;
 
 use super::{bind, has_waiter, number, start_mariadb, start_postgres};
 
+/// 章に載せた SQL のファイルの中身。
 macro_rules! printed {
     ($name:literal) => {
         include_str!(concat!("../../../conditional-write/sql/", $name, ".sql"))
@@ -29,10 +30,12 @@ fn reset(value: i64) -> String {
     )
 }
 
+/// バージョンが `version` のままなら、行 `id` に `value` を書く文。
 fn update(id: i64, value: i64, version: i64) -> String {
     bind(printed!("version"), &[(":id", id), (":value", value), (":version", version)])
 }
 
+/// 表の行を、章の `recorded/<name>.json` に固定する。
 fn pin(name: &str, rows: &[[String; 3]]) -> Result<()> {
     let chapter = concat!(env!("CARGO_MANIFEST_DIR"), "/../conditional-write");
     Ok(golden::pin(chapter, &format!("recorded/{name}.json"), &golden::lines(rows)?)?)
@@ -73,6 +76,7 @@ fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]
 /// 1 本の接続で `before` と `after` を実行し、その間に別の接続で `between` を実行する。結果の行を返す。
 fn interleave(sandbox: &mut Sandbox, [before, between, after]: [&str; 3]) -> Result<Vec<String>> {
     let directory = sandbox.directory().to_owned();
+    // `\!` は、mariadb クライアントからシェルを呼ぶ。内側のクライアントが、別の接続になる。
     let client = format!("\\! mariadb {MARIADB_CLIENT_OPTIONS}");
     std::fs::write(directory.join("inner.sql"), format!("{between};"))?;
     let outer = format!("{before};\n{client} < inner.sql\n{after};");
@@ -92,6 +96,8 @@ fn lose_on_mariadb(sandbox: &mut Sandbox, level: &str) -> Result<[String; 3]> {
     );
     let rows = interleave(sandbox, [&before, &update(1, 97, 1), &after])?;
     let rows: Vec<i64> = rows.iter().map(|row| row.parse()).collect::<Result<_, _>>()?;
+    // 順に、最初のバージョン、更新した行数、読み直したバージョン、
+    // 新しいトランザクションで読んだバージョンと更新した行数である。
     let [1, changed, version, 2, 1] = rows[..] else {
         bail!("新しいトランザクションでも書けない: {rows:?}");
     };
@@ -126,10 +132,10 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     let mut write = |order: i64, value: i64, version: i64| -> Result<(bool, i64, i64, i64)> {
         let both = bind(&as_holder(printed!("both")), &[(":value", value), (":version", version)]);
         let mut tx = db.transaction()?;
-        let is_new =
+        let inserted =
             tx.execute("INSERT INTO orders VALUES ($1) ON CONFLICT DO NOTHING", &[&order])?;
         let changed = tx.execute(&both, &[])?;
-        if (is_new, changed) == (1, 1) {
+        if (inserted, changed) == (1, 1) {
             tx.commit()?
         } else {
             tx.rollback()?
@@ -194,6 +200,7 @@ fn the_printed_retry_loop_computes_again_after_losing_and_ships_once() -> Result
 fn the_printed_row_lock_limits_both_the_waiter_and_the_idle_holder() -> Result<()> {
     let (_postgres, [mut a, mut b]) = start_postgres()?;
     let sql = printed!("lock_and_write").replace(":id", "1");
+    // コメントの行が、アプリケーションの計算する場所である。A は、そこで止まる。
     let (lock, write) = sql.split_at(sql.find("--").context("計算する場所がない")?);
     a.batch_execute(&reset(100))?;
     a.batch_execute(lock)?;
@@ -229,12 +236,14 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
     assert!(may_ship(a, read, 3)?);
     let (is_allowed, waited) = std::thread::scope(|scope| {
         let reading = scope.spawn(|| may_ship(b, read, 5));
+        // B が読み終えるか、A のロックを待ち始めてから、A がコミットする。
         let mut waited = false;
         while !reading.is_finished() && !waited {
             waited = has_waiter(a)?;
         }
         a.batch_execute(&format!("{}; COMMIT", update(1, 47, 1)))?;
-        anyhow::Ok((reading.join().ok().context("B が読めない")??, waited))
+        let is_allowed = reading.join().ok().context("B が読めない")??;
+        anyhow::Ok((is_allowed, waited))
     })?;
     let result =
         if is_allowed { execute(b, &update(2, 45, 1))? } else { "出荷しない".to_owned() };

@@ -7,22 +7,16 @@ use redis::cmd;
 
 use super::{bind, has_waiter, number, start_postgres};
 
-macro_rules! printed {
-    ($path:literal) => {
-        include_str!(concat!("../../../", $path))
-    };
-}
-
 /// `first` をコミットする前に `second` を送り、待たされた `second` の更新件数を返す。
 fn overlap([a, b]: &mut [Client; 2], first: &str, second: &str) -> Result<u64> {
     a.batch_execute(&format!("BEGIN; {first}"))?;
     std::thread::scope(|scope| {
-        let second = scope.spawn(|| b.simple_query(second));
-        while !second.is_finished() && !has_waiter(a)? {
+        let waiter = scope.spawn(|| b.simple_query(second));
+        while !waiter.is_finished() && !has_waiter(a)? {
             std::thread::yield_now();
         }
         a.batch_execute("COMMIT")?;
-        let mut messages = second.join().ok().context("2 つ目の接続がパニックした")??;
+        let mut messages = waiter.join().ok().context("2 つ目の接続がパニックした")??;
         match messages.pop() {
             Some(postgres::SimpleQueryMessage::CommandComplete(rows)) => Ok(rows),
             other => anyhow::bail!("更新件数がない: {other:?}"),
@@ -32,26 +26,30 @@ fn overlap([a, b]: &mut [Client; 2], first: &str, second: &str) -> Result<u64> {
 
 #[test]
 fn an_older_token_or_a_skipped_version_changes_no_row() -> Result<()> {
-    let (_sandbox, mut both) = start_postgres()?;
-    both[0].batch_execute("ALTER TABLE items ADD version BIGINT DEFAULT 7")?;
-    let with = |sql, token, version| {
+    let (_sandbox, mut clients) = start_postgres()?;
+    clients[0].batch_execute("ALTER TABLE items ADD version BIGINT DEFAULT 7")?;
+    let bound = |sql, token, version| {
         bind(sql, &[(":id", 1), (":value", 5), (":token", token), (":version", version)])
     };
-    let register = printed!("conditional-write/sql/register.sql");
-    let write = printed!("conditional-write/sql/token.sql");
-    assert_eq!(overlap(&mut both, &with(register, 2, 0), &with(register, 1, 0))?, 0);
-    assert_eq!(overlap(&mut both, &with(write, 3, 0), &with(write, 2, 0))?, 0);
-    let sequenced = printed!("conditional-write/sql/both.sql");
+    // 古いトークンの登録と書き込みは、新しいトークンのコミットを待ってから拒否される。
+    let register = include_str!("../../../conditional-write/sql/register.sql");
+    let write = include_str!("../../../conditional-write/sql/token.sql");
+    assert_eq!(overlap(&mut clients, &bound(register, 2, 0), &bound(register, 1, 0))?, 0);
+    assert_eq!(overlap(&mut clients, &bound(write, 3, 0), &bound(write, 2, 0))?, 0);
+    // 同じトークンでも、バージョンを飛ばした書き込みと、再送された書き込みは拒否される。
+    let sequenced = include_str!("../../../conditional-write/sql/both.sql");
     for (version, rows) in [(8, 0), (7, 1), (7, 0), (8, 1)] {
-        assert_eq!(both[0].execute(&with(sequenced, 3, version), &[])?, rows);
+        assert_eq!(clients[0].execute(&bound(sequenced, 3, version), &[])?, rows);
     }
     // 先の更新を待ってから、条件を評価し直す。在庫は 5 個で、バージョンは 9 である。
-    let subtract =
-        bind(printed!("conditional-write/sql/subtract.sql"), &[(":id", 1), (":count", 3)]);
-    assert_eq!(overlap(&mut both, &subtract, &subtract)?, 0);
-    let versioned = with(printed!("conditional-write/sql/version.sql"), 0, 10);
-    assert_eq!(overlap(&mut both, &versioned, &versioned)?, 0);
-    assert_eq!(number(&mut both[0], "SELECT version FROM items")?, 11);
+    let subtract = bind(
+        include_str!("../../../conditional-write/sql/subtract.sql"),
+        &[(":id", 1), (":count", 3)],
+    );
+    assert_eq!(overlap(&mut clients, &subtract, &subtract)?, 0);
+    let versioned = bound(include_str!("../../../conditional-write/sql/version.sql"), 0, 10);
+    assert_eq!(overlap(&mut clients, &versioned, &versioned)?, 0);
+    assert_eq!(number(&mut clients[0], "SELECT version FROM items")?, 11);
     Ok(())
 }
 
@@ -61,7 +59,8 @@ fn a_zombie_on_redis_does_not_lower_the_registered_token() -> Result<()> {
     let port = sandbox.start_redis(&[])?;
     let mut node = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
     cmd("HSET").arg(("stock", "amount", 10)).exec(&mut node)?;
-    let script = printed!("labs/src/live/lua/register.lua");
+    let script = include_str!("../../src/live/lua/register.lua");
+    // 1 の登録は、繰り返しても拒否される。1 回目でトークンが下がっていれば、2 回目は通る。
     for (token, read) in [(2, Some(10)), (1, None), (1, None), (2, Some(10))] {
         assert_eq!(cmd("EVAL").arg((script, 1, "stock", token)).query(&mut node), Ok(read));
     }

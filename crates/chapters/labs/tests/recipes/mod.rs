@@ -9,6 +9,7 @@ mod transactions;
 
 use anyhow::Result;
 use harness::sandbox::{Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox};
+use postgres::Client;
 
 const ITEMS: &str = "
     CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, token BIGINT);
@@ -18,22 +19,32 @@ const ITEMS: &str = "
 const LONG: i64 = 3_600_000;
 
 /// テーブルを作った PostgreSQL と、2 つの接続。
-fn start_postgres() -> Result<(Sandbox, [postgres::Client; 2])> {
+fn start_postgres() -> Result<(Sandbox, [Client; 2])> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     sandbox.start_postgres()?;
-    let mut config = postgres::Config::new();
-    config
-        .host_path(sandbox.directory().join(POSTGRES_SOCKETS))
-        .port(POSTGRES_PORT)
-        .user(POSTGRES_USER);
-    let mut a = config.connect(postgres::NoTls)?;
-    let b = config.connect(postgres::NoTls)?;
+    let mut a = connect(&sandbox, POSTGRES_PORT)?;
+    let b = connect(&sandbox, POSTGRES_PORT)?;
     a.batch_execute(ITEMS)?;
     Ok((sandbox, [a, b]))
 }
 
+/// `port` で待ち受ける、PostgreSQL か PgBouncer への接続。
+fn connect(sandbox: &Sandbox, port: u16) -> Result<Client> {
+    let mut config = postgres::Config::new();
+    config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port).user(POSTGRES_USER);
+    Ok(config.connect(postgres::NoTls)?)
+}
+
+/// テーブルを作った MariaDB。
+fn start_mariadb() -> Result<Sandbox> {
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    sandbox.start_mariadb()?;
+    sandbox.execute_on_mariadb(ITEMS)?;
+    Ok(sandbox)
+}
+
 /// `sql` の文が返した、各行の最初のカラム。
-fn values(db: &mut postgres::Client, sql: &str) -> Result<Vec<String>> {
+fn values(db: &mut Client, sql: &str) -> Result<Vec<String>> {
     let first = |message| match message {
         postgres::SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
         _ => None,
@@ -42,7 +53,7 @@ fn values(db: &mut postgres::Client, sql: &str) -> Result<Vec<String>> {
 }
 
 /// ロックが空くのを待っている接続があるか。
-fn has_waiter(db: &mut postgres::Client) -> Result<bool> {
+fn has_waiter(db: &mut Client) -> Result<bool> {
     Ok(number(db, "SELECT count(*) FROM pg_locks WHERE NOT granted")? > 0)
 }
 
@@ -55,14 +66,15 @@ fn bind(sql: &str, values: &[(&str, i64)]) -> String {
     sql
 }
 
-fn number(db: &mut postgres::Client, sql: &str) -> Result<i64> {
+/// `sql` が返す、1 つの整数。
+fn number(db: &mut Client, sql: &str) -> Result<i64> {
     Ok(db.query_one(sql, &[])?.get(0))
 }
 
 #[test]
 fn a_sequence_grows_across_sessions_only_without_a_cache() -> Result<()> {
     let (_sandbox, [mut a, mut b]) = start_postgres()?;
-    let next = |db: &mut postgres::Client| number(db, "SELECT nextval('tokens')");
+    let next = |db: &mut Client| number(db, "SELECT nextval('tokens')");
     a.batch_execute(include_str!("../../sql/advisory_token.sql"))?;
     assert_eq!(next(&mut b)?, 2);
     assert_eq!(next(&mut a)?, 3);
@@ -74,11 +86,4 @@ fn a_sequence_grows_across_sessions_only_without_a_cache() -> Result<()> {
     assert_eq!(next(&mut b)?, 21);
     assert_eq!(next(&mut a)?, 2);
     Ok(())
-}
-
-fn start_mariadb() -> Result<Sandbox> {
-    let mut sandbox = Sandbox::open(&Options::default())?;
-    sandbox.start_mariadb()?;
-    sandbox.execute_on_mariadb(ITEMS)?;
-    Ok(sandbox)
 }

@@ -3,10 +3,10 @@
 use std::thread;
 
 use anyhow::{Result, anyhow};
-use harness::sandbox::{Options, Sandbox};
+use harness::sandbox::Sandbox;
 use postgres::error::SqlState;
 
-use super::{has_waiter, number, start_postgres, values};
+use super::{has_waiter, number, start_mariadb, start_postgres, values};
 
 #[path = "../../../idempotency/tests/recipes/mod.rs"]
 mod idempotency;
@@ -26,6 +26,8 @@ fn boxes_and_runs_work_on_postgres_as_printed() -> Result<()> {
 }
 
 /// `a` が `sql` をコミットする前に、`b` にも同じ `sql` を実行させて待たせる。`b` の結果を返す。
+///
+/// 外側のエラーはテストの失敗で、内側のエラーは `b` が受け取ったものである。
 fn overlap(
     sandbox: &mut Sandbox,
     a: &mut postgres::Client,
@@ -42,6 +44,10 @@ fn overlap(
         waited?;
         second.join().map_err(|_| anyhow!("2 つ目の接続のスレッドがパニックした"))
     })
+}
+
+fn sql_state(result: &Result<(), postgres::Error>) -> Option<&SqlState> {
+    result.as_ref().err()?.code()
 }
 
 #[test]
@@ -61,11 +67,11 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
             ))?;
             b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
             let second = overlap(&mut sandbox, &mut a, &mut b, sql)?;
-            assert_eq!(second.as_ref().err().and_then(|it| it.code()), error, "{level}");
+            assert_eq!(sql_state(&second), error, "{level}");
             b.batch_execute("ROLLBACK")?;
-            // リトライしても、何も変わらない。
+            // リトライは誰とも重ならないので、分離レベルによらず READ COMMITTED と同じ結果になる。
             let retried = b.batch_execute(sql);
-            assert_eq!(retried.as_ref().err().and_then(|it| it.code()), errors[0], "{level}");
+            assert_eq!(sql_state(&retried), errors[0], "{level}");
             b.batch_execute("ROLLBACK")?;
             assert_eq!(number(&mut a, "SELECT stock FROM items")?, left, "{level}");
         }
@@ -74,6 +80,8 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
 }
 
 /// 本文が MySQL について述べる書き換えをして、実行する。
+///
+/// `column` は、重複したときに自分自身を代入するカラムである。各行の最初のカラムを返す。
 fn on_mariadb(sandbox: &mut Sandbox, column: &str, sql: &str) -> Result<Vec<String>> {
     let ignore = format!("ON DUPLICATE KEY UPDATE {column} = {column}");
     let rows = sandbox.execute_on_mariadb(&sql.replace("ON CONFLICT DO NOTHING", &ignore))?;
@@ -82,8 +90,7 @@ fn on_mariadb(sandbox: &mut Sandbox, column: &str, sql: &str) -> Result<Vec<Stri
 
 #[test]
 fn boxes_and_runs_work_on_mariadb_with_the_described_changes() -> Result<()> {
-    let mut sandbox = Sandbox::open(&Options::default())?;
-    sandbox.start_mariadb()?;
+    let mut sandbox = start_mariadb()?;
     idempotency::an_offset_advances_once(|sql| on_mariadb(&mut sandbox, "topic", sql))?;
     sandbox.execute_on_mariadb(ITEMS)?;
     idempotency::an_order_is_consumed_once(|sql| on_mariadb(&mut sandbox, "id", sql))?;

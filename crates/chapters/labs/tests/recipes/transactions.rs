@@ -1,27 +1,27 @@
 //! PostgreSQL のページに載せたトランザクションを、途中で止まる持ち主と一緒に実行する。
 
-use anyhow::Result;
-use harness::sandbox::{PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER};
-use postgres::{Config, NoTls};
+use anyhow::{Context as _, Result};
+use harness::sandbox::{PGBOUNCER_PORT, POSTGRES_PORT};
 
-use super::{number, start_postgres, values};
+use super::{connect, number, start_postgres, values};
 
 const STOCK: &str = include_str!("../../sql/stock.sql");
 const ROW: &str = include_str!("../../sql/row_transaction.sql");
 const ADVISORY: &str = include_str!("../../sql/advisory_transaction.sql");
 
 /// `UPDATE` の手前で止まった A が、タイムアウトまで B を拒み、そのあとは書けないこと。
+///
+/// `granted` と `busy` は、取得できたときとできなかったときに、`UPDATE` までの文が返す値である。
 fn cuts_a_paused_holder(sql: &str, port: u16, granted: &[&str], busy: &[&str]) -> Result<()> {
     let (mut sandbox, [mut observer, _]) = start_postgres()?;
     observer.batch_execute(STOCK)?;
     if port == PGBOUNCER_PORT {
         sandbox.start_pgbouncer()?;
     }
-    let mut config = Config::new();
-    config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port).user(POSTGRES_USER);
-    let mut a = config.connect(NoTls)?;
-    let mut b = config.connect(NoTls)?;
-    let (acquire, write) = sql.split_at(sql.find("UPDATE stock").unwrap_or_default());
+    let mut a = connect(&sandbox, port)?;
+    let mut b = connect(&sandbox, port)?;
+    let update_at = sql.find("UPDATE stock").context("UPDATE がない")?;
+    let (acquire, write) = sql.split_at(update_at);
 
     assert_eq!(values(&mut a, acquire)?, granted);
     assert_eq!(values(&mut b, acquire)?, busy);

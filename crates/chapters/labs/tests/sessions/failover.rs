@@ -55,6 +55,7 @@ const CASES: [(&str, &[Twist]); 6] = [
     ("同期、待ちをキャンセル", &[Synchronous, Cancel]),
 ];
 
+/// サーバーの設定を変え、再読み込みさせる。
 fn set(server: &mut Client, setting: &str) -> Result<()> {
     server.batch_execute(&format!("ALTER SYSTEM SET {setting}"))?;
     Ok(server.batch_execute("SELECT pg_reload_conf()")?)
@@ -72,6 +73,7 @@ fn replicate(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Client> {
         // この設定を有効にするのはチェックポインターなので、それが読み終えるのを待つ。
         client(sandbox, POSTGRES_PORT)?.batch_execute("CHECKPOINT")?;
     }
+    // `execute` は行数を返す。ここでは、接続しているレプリカの数になる。
     let mut senders = || anyhow::Ok(primary.execute("TABLE pg_stat_replication", &[])?);
     sandbox.wait_until("レプリカの接続", |_| senders().map(|it| it > 0))?;
     if !twists.contains(&Connected) {
@@ -90,9 +92,11 @@ fn take_on_primary(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Option<Row
     sandbox.wait_until("A のコミット", |_| {
         anyhow::Ok(taking.is_finished() || primary.execute(waiting, &[])? > 0)
     })?;
+    // 待ちをキャンセルすると、レプリカに届いていなくても、A には成功が返る。
     if twists.contains(&Cancel) {
         primary.batch_execute(&format!("SELECT pg_cancel_backend(({waiting}))"))?;
     } else if !twists.contains(&Connected) && !taking.is_finished() {
+        // レプリケーションが途切れているので、この待ちは終わらない。
         return Ok(None);
     }
     let read = taking.join().ok().context("A がパニックした")??;
@@ -114,10 +118,10 @@ fn subtract(server: &mut Client, read: &Row, count: i32, twists: &[Twist]) -> Re
 fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
     let mut sandbox = Sandbox::open(&crate::options())?;
     let mut replica = replicate(&mut sandbox, twists)?;
-    let a = take_on_primary(&mut sandbox, twists)?;
+    let read_by_a = take_on_primary(&mut sandbox, twists)?;
     replica.batch_execute("SELECT pg_promote(wait_seconds => 300)")?;
-    let b = replica.query_opt(TAKE, &[])?;
-    for (read, count) in [(&b, 5), (&a, 3)] {
+    let read_by_b = replica.query_opt(TAKE, &[])?;
+    for (read, count) in [(&read_by_b, 5), (&read_by_a, 3)] {
         if let Some(read) = read {
             subtract(&mut replica, read, count, twists)?;
         }
@@ -128,8 +132,8 @@ fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
     let token = |read: Row| read.get::<_, i32>("token").to_string();
     Ok([
         name.to_owned(),
-        a.map_or("応答なし".to_owned(), token),
-        b.map_or("取得できない".to_owned(), token),
+        read_by_a.map_or("応答なし".to_owned(), token),
+        read_by_b.map_or("取得できない".to_owned(), token),
         right.to_string(),
         Status::of(amount != right).cell(amount).to_string(),
     ])

@@ -37,13 +37,25 @@ impl Recorder {
         Ok(Recorder { sandbox: Sandbox::open(&crate::options())?, connect, rows: Vec::new() })
     }
 
-    /// `schema` でテーブルを作り直してから、`script` を実行する。`right` は、最後の文が返すべき値である。
-    fn play(&self, schema: &str, script: &str, right: Option<&str>) -> Result<Vec<Step>> {
+    /// `schema` でテーブルを作り直してから、`script` を実行する。
+    /// `expected` は、最後の文が返すべき値である。
+    fn play(&self, schema: &str, script: &str, expected: Option<&str>) -> Result<Vec<Step>> {
         let mut owner = (self.connect)(&self.sandbox)?;
         for sql in schema.split_terminator(';') {
             let response = owner(sql.trim())?;
             anyhow::ensure!(!response.starts_with("エラー"), "{sql}: {response}");
         }
+        let mut steps = self.run_script(script)?;
+        if let Some(expected) = expected
+            && let Some([.., last]) = steps.last_mut()
+        {
+            *last = Status::of(last != expected).cell(last).to_string();
+        }
+        Ok(steps)
+    }
+
+    /// `script` に現れる接続をすべて開いてから、文を上から順に送る。
+    fn run_script(&self, script: &str) -> Result<Vec<Step>> {
         let lines: Vec<_> = script.lines().filter_map(|it| it.trim().split_once(' ')).collect();
         let mut sessions = BTreeMap::new();
         for (name, _) in &lines {
@@ -54,6 +66,7 @@ impl Recorder {
         let mut steps = Vec::new();
         let mut reads = BTreeMap::<&str, String>::new();
         for (name, sql) in &lines {
+            // 読んだ在庫は、接続ごとではなくクライアントごとに覚える。
             let read = reads.entry(&name[..1]).or_default();
             let sql = sql.replace("{read}", read);
             let session = sessions.get_mut(name).context("接続がない")?;
@@ -63,18 +76,15 @@ impl Recorder {
             }
             steps.push([(*name).to_owned(), sql, response]);
         }
-        if let Some(right) = right
-            && let Some([.., last]) = steps.last_mut()
-        {
-            *last = Status::of(last != right).cell(last).to_string();
-        }
         Ok(steps)
     }
 
+    /// 表 `table` に行を足す。
     fn push(&mut self, table: &str, row: &[&str]) {
         self.rows.push((table.to_owned(), row.iter().map(|&it| it.to_owned()).collect()));
     }
 
+    /// 足した行を、`recorded/sessions/<name>.json` に固定する。
     fn pin(self, name: &str) -> Result<()> {
         let file = format!("recorded/sessions/{name}.json");
         let now = golden::lines(&self.rows)?;

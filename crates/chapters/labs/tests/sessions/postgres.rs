@@ -19,12 +19,14 @@ const PHANTOM: &str = "
     B COMMIT
     A SELECT count(*) FROM shipments";
 
+/// `port` のサーバーへの接続。テストが止まったままにならないよう、ロック待ちに上限をつける。
 pub(super) fn client(sandbox: &Sandbox, port: u16) -> Result<postgres::Client> {
     let mut config = postgres::Config::new();
     config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port);
     Ok(config.user(POSTGRES_USER).options("-c lock_timeout=30s").connect(postgres::NoTls)?)
 }
 
+/// 応答は、最後の行の最初のカラムか、「成功」か、エラーの SQLSTATE になる。
 fn connect(sandbox: &Sandbox) -> Result<Session> {
     let mut db = client(sandbox, POSTGRES_PORT)?;
     Ok(Box::new(move |sql| {
@@ -33,6 +35,7 @@ fn connect(sandbox: &Sandbox) -> Result<Session> {
             Err(error) => return Ok(format!("エラー {}", error.code().context("切断")?.code())),
         };
         Ok(match &messages[..] {
+            // 最後のメッセージは、文の完了の通知である。
             [.., Row(row), _] => row.get(0).unwrap_or_default().to_owned(),
             _ => "成功".to_owned(),
         })
@@ -44,19 +47,21 @@ fn phantoms_are_as_recorded() -> Result<()> {
     let mut recorder = Recorder::new(connect)?;
     recorder.sandbox.start_postgres()?;
 
-    let at = |level: &str| {
+    let play_at = |level: &str| {
         let script = PHANTOM.replace("BEGIN", &format!("BEGIN ISOLATION LEVEL {level}"));
         recorder.play(SHIPMENTS, &script, Some("1"))
     };
     let runs = [
         ("READ COMMITTED", recorder.play(SHIPMENTS, PHANTOM, Some("1"))?),
-        ("REPEATABLE READ", at("REPEATABLE READ")?),
-        ("SERIALIZABLE", at("SERIALIZABLE")?),
+        ("REPEATABLE READ", play_at("REPEATABLE READ")?),
+        ("SERIALIZABLE", play_at("SERIALIZABLE")?),
         ("一意制約", recorder.play(&SHIPMENTS.replace("INT", "INT UNIQUE"), PHANTOM, Some("1"))?),
     ];
     recorder.push("postgres_phantoms", &["設定", "B の INSERT", "出荷の行数"]);
     for (name, steps) in &runs {
-        let [.., [.., inserted], _commit, [.., count]] = &steps[..] else { continue };
+        let [.., [.., inserted], _commit, [.., count]] = &steps[..] else {
+            anyhow::bail!("{name} の手順が短い");
+        };
         recorder.push("postgres_phantoms", &[name, inserted, count]);
     }
     recorder.pin("postgres")

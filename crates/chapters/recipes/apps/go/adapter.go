@@ -46,7 +46,7 @@ func open(size int, options string) *sql.DB {
 // statements は、環境変数 name にある SQL を、文に分ける。
 func statements(name string) []string {
 	all := strings.Split(os.Getenv(name), ";")
-	return all[:len(all)-1]
+	return all[:len(all)-1] // 最後の ; の後ろに、文はない
 }
 
 // say は、どの goroutine から呼んでもよい。1 行を 1 回の Write で書く。
@@ -54,12 +54,14 @@ func say(line lease.Values) {
 	json.NewEncoder(os.Stdout).Encode(line)
 }
 
+// transaction は、アプリケーションのトランザクションの中で body を実行する。
 func transaction(ctx context.Context, body func(*sql.Tx) error) error {
 	conn, err := db.Conn(ctx)
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
+	// TX_BEGIN で変えた設定を、接続をプールに返す前に戻す。
 	for _, statement := range statements("TX_END") {
 		defer conn.ExecContext(context.WithoutCancel(ctx), statement)
 	}
@@ -79,17 +81,20 @@ func transaction(ctx context.Context, body func(*sql.Tx) error) error {
 	return tx.Commit()
 }
 
+// Order は、ジョブが処理する注文である。SQL は、計算の代わりに実行する。
 type Order struct {
 	ID, SKU, SQL string
 	Count        int64
 }
 
 var (
-	dialect = map[string]*lease.Dialect{"postgres": lease.Postgres, "mysql": lease.MySQL}[os.Getenv("DB")]
+	dialects = map[string]*lease.Dialect{"postgres": lease.Postgres, "mysql": lease.MySQL}
+	dialect  = dialects[os.Getenv("DB")]
 	// 実行中のジョブのリクエスト。
 	current atomic.Pointer[request]
 )
 
+// pending は、記録のない注文の ID と、最初に起きたエラーを返す。
 func pending(ctx context.Context) (ids []string, err error) {
 	r := current.Load()
 	if r.Inner != "" {
@@ -99,7 +104,8 @@ func pending(ctx context.Context) (ids []string, err error) {
 	for _, order := range r.Orders {
 		var done bool
 		row := db.QueryRow("SELECT count(*) FROM inbox WHERE id = '" + order.ID + "'")
-		err = cmp.Or(err, row.Scan(&done))
+		scanErr := row.Scan(&done)
+		err = cmp.Or(err, scanErr)
 		if !done {
 			ids = append(ids, order.ID)
 		}
@@ -117,6 +123,7 @@ func record(tx *sql.Tx, id string) error {
 	return err
 }
 
+// allocate は、引き当てたあとの在庫を返す。本に載せる呼び出しに合わせて、エラーは返さない。
 func allocate(stock int64, order Order) int64 {
 	db.Exec(order.SQL)
 	return stock - order.Count
@@ -152,14 +159,15 @@ func ship(ctx context.Context, l *lease.Lease, id string) error {
 // holding は、acquire で取得して、release まで持ち続けるリースである。
 type holding struct {
 	*lease.Lease
-	row  lease.Row
+	row  lease.Row     // 最後に読んだ行
 	end  chan bool     // release が、処理を失敗させるかどうかを送る
 	done chan struct{} // WithLease が戻ると閉じる
-	err  error
+	err  error         // WithLease の結果。done が閉じてから読む
 }
 
 var held atomic.Pointer[holding]
 
+// acquire は、別の goroutine で WithLease の処理に入り、release が届くまでそこにとどまる。
 func acquire(options lease.Options, reply lease.Values) error {
 	h := &holding{end: make(chan bool, 1), done: make(chan struct{})}
 	granted := make(chan bool)
@@ -168,19 +176,11 @@ func acquire(options lease.Options, reply lease.Values) error {
 		reply["token"] = fmt.Sprint(l.Token)
 		held.Store(h)
 		close(granted)
-		select {
-		case <-ctx.Done():
-			say(lease.Values{"ev": "lost"})
-			return ctx.Err()
-		case fail := <-h.end:
-			if fail {
-				panic(errors.New("わざと失敗"))
-			}
-			return nil
-		}
+		return h.stay(ctx)
 	}
 	go func() {
 		defer close(h.done)
+		// stay がわざと起こした panic を、release の結果にする。
 		defer func() {
 			if failure := recover(); failure != nil {
 				h.err = failure.(error)
@@ -196,9 +196,58 @@ func acquire(options lease.Options, reply lease.Values) error {
 	}
 }
 
+// stay は、リースを失うか、release が届くまで待つ。
+func (h *holding) stay(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		say(lease.Values{"ev": "lost"})
+		return ctx.Err()
+	case fail := <-h.end:
+		if fail {
+			panic(errors.New("わざと失敗"))
+		}
+		return nil
+	}
+}
+
+// release は、処理を終わらせ、WithLease が戻るのを待つ。
+func (h *holding) release(fail bool) error {
+	select {
+	case h.end <- fail:
+	default: // 前の release の値が、読まれずに残っている
+	}
+	<-h.done
+	return h.err
+}
+
+func (h *holding) read(ctx context.Context, r request, reply lease.Values) error {
+	if r.Key == nil {
+		r.Key = lease.Values{"sku": r.Name}
+	}
+	row, err := h.Read(ctx, r.Table, r.Key)
+	if err != nil {
+		return err
+	}
+	h.row = row
+	reply["value"] = row.Values["stock"]
+	return nil
+}
+
+// write は、1 つのトランザクションで同じ行を 1 + r.Again 回書き、最後の結果を返す。
+func (h *holding) write(ctx context.Context, r request) error {
+	changes := lease.Values{r.Column: r.Value}
+	return transaction(ctx, func(tx *sql.Tx) error {
+		for range r.Again {
+			h.Write(ctx, tx, h.row, changes)
+		}
+		return h.Write(ctx, tx, h.row, changes)
+	})
+}
+
+// request は、テストから届く 1 行である。使う項目は、Op によって違う。
 type request struct {
 	ID, Value, Again               int64
-	TTL, Within                    time.Duration // ミリ秒
+	TTL, Within                    int // ミリ秒
 	Op, Name, Table, Column, Inner string
 	Key                            lease.Values
 	Fail                           bool
@@ -206,48 +255,40 @@ type request struct {
 }
 
 func (r request) options(name string) lease.Options {
-	return lease.Options{Name: name, TTL: r.TTL * time.Millisecond, Within: r.Within * time.Millisecond}
+	return lease.Options{
+		Name:   name,
+		TTL:    time.Duration(r.TTL) * time.Millisecond,
+		Within: time.Duration(r.Within) * time.Millisecond,
+	}
 }
 
+// serve は、r の操作を行い、返す値を reply に入れる。
 func serve(r request, reply lease.Values) error {
 	ctx := context.Background()
-	h := held.Load()
-	options := r.options(r.Name)
-	if r.Key == nil {
-		r.Key = lease.Values{"sku": options.Name}
-	}
-	switch {
-	case r.Op == "acquire":
-		return acquire(options, reply)
-	case r.Op == "job":
+	switch r.Op {
+	case "acquire":
+		return acquire(r.options(r.Name), reply)
+	case "job":
 		current.Store(&r)
-		return run(ctx, options)
-	case h == nil:
+		return run(ctx, r.options(r.Name))
+	}
+
+	// 残りは、acquire で取得したリースへの操作である。
+	h := held.Load()
+	if h == nil {
 		return lease.ErrLost
-	case r.Op == "release":
-		select {
-		case h.end <- r.Fail:
-		default:
-		}
-		<-h.done
-		return h.err
-	case r.Op == "check":
+	}
+	switch r.Op {
+	case "release":
+		return h.release(r.Fail)
+	case "check":
 		return h.Check()
-	case r.Op == "write":
-		changes := lease.Values{r.Column: r.Value}
-		return transaction(ctx, func(tx *sql.Tx) error {
-			for range r.Again {
-				h.Write(ctx, tx, h.row, changes)
-			}
-			return h.Write(ctx, tx, h.row, changes)
-		})
+	case "read":
+		return h.read(ctx, r, reply)
+	case "write":
+		return h.write(ctx, r)
 	}
-	row, err := h.Read(ctx, r.Table, r.Key)
-	if err == nil {
-		h.row = row
-		reply["value"] = row.Values["stock"]
-	}
-	return err
+	return errors.New("知らない操作: " + r.Op)
 }
 
 // classify は、エラーを、応答の結果と、ほかの言語にそろえた種類の名前にする。
@@ -280,19 +321,20 @@ func main() {
 	for _, statement := range statements("SETUP") {
 		db.Exec(strings.ReplaceAll(statement, "{name}", os.Getenv("LOCK_NAME")))
 	}
-	say(lease.Values{"ev": "ready", "v": 1, "kind": "auto", "can": []string{"check", "lost", "read", "write"}})
+	can := []string{"check", "lost", "read", "write"}
+	say(lease.Values{"ev": "ready", "v": 1, "kind": "auto", "can": can})
 	ttl, _ := strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
 	input := json.NewDecoder(os.Stdin)
 	for {
 		// リクエストにない項目は、この値になる。
 		r := request{
 			Name:   os.Getenv("LOCK_NAME"),
-			TTL:    time.Duration(ttl),
+			TTL:    ttl,
 			Within: 600_000,
 			Table:  "items",
 			Column: "stock",
 		}
-		if input.Decode(&r) != nil {
+		if err := input.Decode(&r); err != nil {
 			return
 		}
 		go answer(r)

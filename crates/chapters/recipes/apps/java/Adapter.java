@@ -42,11 +42,13 @@ public class Adapter {
     System.out.println(JSON.toJson(line));
   }
 
+  final Leases.Dialect dialect = ENV.get("DB").equals("mysql") ? Leases.MYSQL : Leases.POSTGRES;
   final HikariDataSource pool = pool(4, true);
   // manual は、わざと誤った設定である。
   final HikariDataSource leasePool = pool(2, !"manual".equals(ENV.get("VARIANT")));
 
   Adapter() {
+    // どちらも 3 秒である。Connector/J はミリ秒で、pgJDBC は秒で指定する。
     leasePool.addDataSourceProperty("socketTimeout", dialect == Leases.MYSQL ? "3000" : "3");
   }
 
@@ -67,9 +69,10 @@ public class Adapter {
     }
   }
 
+  /** ジョブが処理する注文。sql は、計算の代わりに実行する。 */
   record Order(String id, String sku, long count, String sql) {}
 
-  final Leases.Dialect dialect = ENV.get("DB").equals("mysql") ? Leases.MYSQL : Leases.POSTGRES;
+  /** 実行中のジョブのリクエスト。 */
   volatile Request job;
 
   List<String> pending() throws Exception {
@@ -134,29 +137,37 @@ public class Adapter {
           var end = new CompletableFuture<Boolean>();
           held = new Held(lease, end, ended);
           granted.complete(String.valueOf(lease.token()));
-          // 先にリースを失ったら、その理由の文字列が返る。
-          var first = CompletableFuture.anyOf(end, lease.lost()).join();
-          if (first instanceof String) say(Map.of("ev", "lost"));
-          lease.check();
-          if (end.join()) {
-            Thread.currentThread().interrupt(); // 割り込まれたスレッドでも、解放する
-            throw new InterruptedException("わざと失敗");
+          stay(lease, end);
+        };
+    Runnable hold =
+        () -> {
+          try {
+            leases.withLease(options, work);
+            ended.complete(null);
+          } catch (Exception error) {
+            // 取得の前の失敗は acquire に、あとの失敗は release に返す。
+            var awaited = granted.isDone() ? ended : granted;
+            awaited.completeExceptionally(error);
           }
         };
-    new Thread(
-            () -> {
-              try {
-                leases.withLease(options, work);
-                ended.complete(null);
-              } catch (Exception error) {
-                var awaited = granted.isDone() ? ended : granted;
-                awaited.completeExceptionally(error);
-              }
-            })
-        .start();
+    new Thread(hold).start();
     return granted.join();
   }
 
+  /** リースを失うか、release が届くまで待つ。 */
+  static void stay(Leases.Lease lease, CompletableFuture<Boolean> end) throws InterruptedException {
+    // 先にリースを失ったら、その理由の文字列が返る。
+    var first = CompletableFuture.anyOf(end, lease.lost()).join();
+    if (first instanceof String) say(Map.of("ev", "lost"));
+    lease.check();
+    boolean mustFail = end.join();
+    if (mustFail) {
+      Thread.currentThread().interrupt(); // 割り込まれたスレッドでも、解放する
+      throw new InterruptedException("わざと失敗");
+    }
+  }
+
+  /** テストから届く 1 行。リクエストにない項目は、ここに書いた初期値になる。 */
   static class Request {
     long id;
     long value;
@@ -179,7 +190,6 @@ public class Adapter {
 
   void serve(Request request, Map<String, Object> reply) throws Exception {
     var options = request.options(request.name);
-    var key = request.key == null ? Map.of("sku", request.name) : request.key;
     if (held == null && !List.of("acquire", "job").contains(request.op)) {
       throw new Exception("LOST: 取得していない");
     }
@@ -199,17 +209,23 @@ public class Adapter {
           held.lease().write(db, row, Map.of("stock", 0));
         }
       }
-      case "write" ->
-          transaction(
-              tx -> {
-                for (int i = 0; i <= request.again; i++) {
-                  held.lease().write(tx, row, Map.of(request.column, request.value));
-                }
-              });
-      default -> {
-        row = held.lease().read(request.table, key);
-        reply.put("value", row.getLong("stock"));
-      }
+      case "write" -> transaction(tx -> write(tx, request));
+      case "read" -> reply.put("value", read(request));
+      default -> throw new IllegalArgumentException(request.op);
+    }
+  }
+
+  /** 行を読んで覚え、在庫を返す。 */
+  long read(Request request) {
+    var key = request.key == null ? Map.of("sku", request.name) : request.key;
+    row = held.lease().read(request.table, key);
+    return row.getLong("stock");
+  }
+
+  /** 最後に読んだ行を、1 + again 回書く。 */
+  void write(Connection tx, Request request) throws SQLException {
+    for (int i = 0; i <= request.again; i++) {
+      held.lease().write(tx, row, Map.of(request.column, request.value));
     }
   }
 
@@ -219,7 +235,8 @@ public class Adapter {
       serve(request, reply);
     } catch (Exception wrapped) {
       var error = wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
-      var message = error.getMessage(); // 種類の名前を、ほかの言語にそろえる
+      var message = error.getMessage();
+      // メッセージの先頭の「BUSY:」などから、ほかの言語にそろえた種類の名前(Busy)を作る。
       var kind = message.charAt(0) + message.split(":")[0].substring(1).toLowerCase();
       reply.put("r", List.of("Busy", "Lost", "Conflict").contains(kind) ? "no" : "unknown");
       reply.put("msg", kind + ": " + message);
@@ -227,31 +244,27 @@ public class Adapter {
     say(reply);
   }
 
-  public static void main(String[] arguments) {
-    var adapter = new Adapter();
+  void setUpTables() {
     for (var sql : ENV.get("SETUP").replace("{name}", ENV.get("LOCK_NAME")).split(";")) {
       if (sql.isBlank()) continue;
-      try (var db = adapter.pool.getConnection()) {
+      try (var db = pool.getConnection()) {
         execute(db, sql);
       } catch (SQLException alreadyDone) {
         // ほかのプロセスが先に済ませた文は失敗するが、それでよい。
       }
     }
-    say(
-        Map.of(
-            "ev",
-            "ready",
-            "v",
-            1,
-            "kind",
-            "auto",
-            "can",
-            List.of("check", "lost", "read", "write")));
+  }
+
+  public static void main(String[] arguments) {
+    var adapter = new Adapter();
+    adapter.setUpTables();
+    var can = List.of("check", "lost", "read", "write");
+    say(Map.of("ev", "ready", "v", 1, "kind", "auto", "can", can));
     var input = new Scanner(System.in);
     while (input.hasNextLine()) {
       var request = JSON.fromJson(input.nextLine(), Request.class);
       new Thread(() -> adapter.answer(request)).start();
     }
-    System.exit(0);
+    System.exit(0); // リースを持ったままのスレッドがあっても終わる
   }
 }

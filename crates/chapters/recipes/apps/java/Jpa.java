@@ -22,7 +22,9 @@ public class Jpa {
 
   Items items;
   TransactionTemplate tx;
+  JdbcTemplate jdbc;
 
+  /** 行に、もっと新しいトークンが登録されている。 */
   static class LeaseLost extends RuntimeException {}
 
   // ANCHOR: ship
@@ -55,8 +57,6 @@ public class Jpa {
 
   record Request(long id, long token, List<Order> orders) {}
 
-  JdbcTemplate jdbc;
-
   /** pause のある注文では、テストから 1 行が届くまで止まる。 */
   long allocate(long stock, Order order) {
     if (order.pause()) {
@@ -70,6 +70,21 @@ public class Jpa {
     jdbc.update("INSERT INTO inbox (id) VALUES (?)", order.id());
   }
 
+  /** 注文に記録がなければ出荷し、結果を応答する。 */
+  void answer(Request request) {
+    var order = request.orders().get(0);
+    var reply = new HashMap<String, Object>(Map.of("id", request.id(), "r", "yes"));
+    try {
+      var recorded = jdbc.queryForList("SELECT 1 FROM inbox WHERE id = ?", order.id());
+      if (recorded.isEmpty()) ship(order, request.token());
+    } catch (RuntimeException error) {
+      reply.put("r", "unknown");
+      reply.put("msg", error.getClass().getSimpleName() + ": " + error.getMessage());
+    }
+    System.out.println(new Gson().toJson(reply));
+  }
+
+  /** Spring Boot を使わないので、接続と JPA の設定を自分で書く。 */
   @Configuration
   @EnableJpaRepositories(considerNestedRepositories = true)
   static class Beans {
@@ -83,6 +98,7 @@ public class Jpa {
       pool.setJdbcUrl(url.formatted(ENV.get("LOCK_ADDRS")));
       pool.setUsername(ENV.get("DB_USER"));
       pool.setMaximumPoolSize(1);
+      // トランザクションごとの設定(SET LOCAL)を、接続を作るときの 1 回の設定に変える。
       pool.setConnectionInitSql(ENV.get("TX_BEGIN").replace("LOCAL", ""));
       return pool;
     }
@@ -116,17 +132,7 @@ public class Jpa {
     System.out.println("{\"ev\":\"ready\"}");
     while (IN.hasNextLine()) {
       var request = new Gson().fromJson(IN.nextLine(), Request.class);
-      var order = request.orders().get(0);
-      var reply = new HashMap<String, Object>(Map.of("id", request.id(), "r", "yes"));
-      try {
-        if (app.jdbc.queryForList("SELECT 1 FROM inbox WHERE id = ?", order.id()).isEmpty()) {
-          app.ship(order, request.token());
-        }
-      } catch (RuntimeException error) {
-        reply.put("r", "unknown");
-        reply.put("msg", error.getClass().getSimpleName() + ": " + error.getMessage());
-      }
-      System.out.println(new Gson().toJson(reply));
+      app.answer(request);
     }
   }
 }

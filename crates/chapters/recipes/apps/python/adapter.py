@@ -52,11 +52,18 @@ def time_out(*_):
 
 # 実行中のジョブの注文。
 orders = {}
-# リクエストをまたいで覚えておく、リース、読んだ行など。
-held = SimpleNamespace(lease=None)
+# リクエストをまたいで覚えておくもの。
+held = SimpleNamespace(
+    lease=None,  # acquire で取得したリース
+    end=None,  # その処理を終わらせる Future
+    ended=None,  # with_lease が戻ると完了する Future
+    row=None,  # 最後に読んだ行
+    inner=None,  # pending が入れ子に取るリースの名前
+)
 
 
 def pending():
+    """記録のない注文の ID。"""
     if held.inner:
         leases.with_lease(held.inner, lambda _: None, ttl=30, within=30)
     with connect() as db:
@@ -105,14 +112,16 @@ def acquire(name, ttl, within):
         while not end.done():
             if lease.lost.wait(0.005):
                 say(ev="lost")
-                lease.check()
+                lease.check()  # Lost を投げて、処理を抜ける
         if end.result():
             raise ZeroDivisionError("わざと失敗")
 
     def hold():
         try:
-            ended.set_result(leases.with_lease(name, work, ttl=ttl, within=within))
+            leases.with_lease(name, work, ttl=ttl, within=within)
+            ended.set_result(None)
         except Exception as error:
+            # 取得の前の失敗は acquire に、あとの失敗は release に返す。
             awaited = ended if granted.done() else granted
             awaited.set_exception(error)
 
@@ -120,7 +129,34 @@ def acquire(name, ttl, within):
     return granted.result()
 
 
+def write(request):
+    """1 つのトランザクションで、最後に読んだ行を 1 + again 回書く。"""
+    changes = {request.get("column", "stock"): request["value"]}
+    with transaction() as tx:
+        for _ in range(1 + request.get("again", 0)):
+            held.lease.write(tx, held.row, **changes)
+
+
+def write_outside_transaction():
+    """トランザクションでない接続を順に渡す。最後のエラーだけを、呼び出し元に伝える。"""
+    with suppress(Exception), connect() as db, db.pipeline():
+        db.execute("SELECT 1")  # 応答を待つ接続は、トランザクションの中に見える
+        held.lease.write(db, held.row, stock=0)
+    with connect() as db:
+        held.lease.write(db, held.row, stock=0)
+
+
+def check_in_child(request):
+    """fork した子プロセスから、親のリースを確かめる。子が先に応答し、親の応答はそのあとに出る。"""
+    pid = os.fork()
+    if pid == 0:
+        answer(request, lambda _: held.lease.check())
+        os._exit(0)
+    os.wait()
+
+
 def serve(request):
+    """request の操作を行い、応答に足す項目があれば返す。"""
     name = request.get("name", ENV["LOCK_NAME"])
     ttl = request.get("ttl", int(ENV["LOCK_TTL_MS"])) / 1000
     within = request.get("within", 600_000) / 1000
@@ -145,35 +181,33 @@ def serve(request):
             held.row = held.lease.read(request.get("table", "items"), **key)
             return {"value": held.row["stock"]}
         case "write":
-            changes = {request.get("column", "stock"): request["value"]}
-            with transaction() as tx:
-                for _ in range(1 + request.get("again", 0)):
-                    held.lease.write(tx, held.row, **changes)
+            write(request)
         case "bare":
-            with suppress(Exception), connect() as db, db.pipeline():
-                db.execute("SELECT 1")  # 応答を待つ接続は、トランザクションの中に見える
-                held.lease.write(db, held.row, stock=0)
-            with connect() as db:
-                held.lease.write(db, held.row, stock=0)
+            write_outside_transaction()
         case "fork":
-            if os.fork() == 0:
-                answer(request, lambda _: held.lease.check())
-                os._exit(0)
-            os.wait()
+            check_in_child(request)
 
 
-# ほかのプロセスが先に済ませた文は失敗するが、それでよい。
-for statement in ENV["SETUP"].replace("{name}", ENV["LOCK_NAME"]).split(";")[:-1]:
-    with suppress(Exception), connect() as db:
-        execute(db, statement)
-signal.signal(signal.SIGALRM, time_out)
-say(ev="ready", v=1, kind="auto", can=["check", "lost", "read", "write"])
-for line in sys.stdin:
-    request = json.loads(line)
-    if "alarm" in request:  # ハンドラーは、メインのスレッドでしか動かない
-        signal.alarm(request["alarm"])
-        answer(request, serve)
-        continue
-    threading.Thread(target=answer, args=(request, serve), daemon=True).start()
-# リースを持ったままのスレッドがあっても終わる。
-os._exit(0)
+def set_up_tables():
+    # ほかのプロセスが先に済ませた文は失敗するが、それでよい。
+    for statement in ENV["SETUP"].replace("{name}", ENV["LOCK_NAME"]).split(";")[:-1]:
+        with suppress(Exception), connect() as db:
+            execute(db, statement)
+
+
+def main():
+    set_up_tables()
+    signal.signal(signal.SIGALRM, time_out)
+    say(ev="ready", v=1, kind="auto", can=["check", "lost", "read", "write"])
+    for line in sys.stdin:
+        request = json.loads(line)
+        if "alarm" in request:  # ハンドラーは、メインのスレッドでしか動かない
+            signal.alarm(request["alarm"])
+            answer(request, serve)
+        else:
+            threading.Thread(target=answer, args=(request, serve), daemon=True).start()
+    # リースを持ったままのスレッドがあっても終わる。
+    os._exit(0)
+
+
+main()

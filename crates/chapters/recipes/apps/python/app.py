@@ -12,6 +12,7 @@ VARIANT = ENV.get("VARIANT")
 
 
 def connect(autocommit=VARIANT != "manual"):
+    """新しい接続。VARIANT の manual は、わざと自動コミットを切った、誤った設定である。"""
     server = {"host": HOST, "port": int(PORT), "user": ENV["DB_USER"], "autocommit": autocommit}
     # 起動を軽くするために、使うほうのドライバーだけを読み込む。
     if ENV["DB"] == "mysql":
@@ -47,7 +48,8 @@ def say(**line):
 def answer(request, run):
     """run(request) の結果か例外を、応答にする。"""
     try:
-        say(id=request["id"], r="yes", **(run(request) or {}))
+        fields = run(request) or {}
+        say(id=request["id"], r="yes", **fields)
     except Exception as error:
         kind = type(error).__name__
         result = "no" if kind in ("Busy", "Lost", "Conflict") else "unknown"

@@ -1,4 +1,7 @@
-"""outbox.py を貼ったアプリケーション。引数で、ワーカー、リレー、倉庫のどれかになる。"""
+"""outbox.py を貼ったアプリケーション。
+
+引数が warehouse なら倉庫の API になり、ほかは標準入力のリクエストに従ってワーカーやリレーになる。
+"""
 
 import json
 import sys
@@ -11,7 +14,7 @@ from outbox import KeyReused, enqueue, once, relay
 
 WAREHOUSE = ENV["WAREHOUSE"]
 
-# わざと誤った使い方をする場合。
+# わざと誤った使い方をする場合は、本に載せるコードが呼ぶ関数を差し替える。
 if VARIANT == "unrecorded":
 
     def once(tx, key, request, work):
@@ -21,10 +24,11 @@ if VARIANT == "unrecorded":
 if VARIANT == "autocommit":
     transaction = connect
 if VARIANT == "pipeline":
+    plain_transaction = transaction
 
     @contextmanager
-    def transaction(plain=transaction):
-        with plain() as tx, tx.pipeline():
+    def transaction():
+        with plain_transaction() as tx, tx.pipeline():
             yield tx
 
 
@@ -89,7 +93,7 @@ class Warehouse(BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
         try:
-            status, _ = post_shipment(1, self.headers["Idempotency-Key"], body)
+            status, _ = post_shipment(user_id=1, key=self.headers["Idempotency-Key"], body=body)
         except Exception:
             status = 500
         self.send_response(status)
@@ -109,9 +113,11 @@ def serve(request):
 
 
 if sys.argv[1:] == ["warehouse"]:
-    server = ThreadingHTTPServer(("127.0.0.1", int(WAREHOUSE.split(":")[1])), Warehouse)
+    _, port = WAREHOUSE.split(":")
+    server = ThreadingHTTPServer(("127.0.0.1", int(port)), Warehouse)
     say(ev="ready")
     server.serve_forever()
-say(ev="ready")
-for line in sys.stdin:
-    answer(json.loads(line), serve)
+else:
+    say(ev="ready")
+    for line in sys.stdin:
+        answer(json.loads(line), serve)

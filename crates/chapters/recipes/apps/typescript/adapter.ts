@@ -15,6 +15,7 @@ import {
 
 const env = process.env as Record<string, string>;
 const isMysql = env.DB === "mysql";
+/** 環境変数 name にある SQL を、文に分ける。最後の ; の後ろに、文はない。 */
 const statements = (name: string) => env[name].split(";").slice(0, -1);
 const say = (line: object) => console.log(JSON.stringify(line));
 const ignore = () => {};
@@ -44,6 +45,7 @@ function rowsOf(db: Queryable) {
   };
 }
 
+/** アプリケーションのトランザクションの中で body を実行する。失敗した接続は、プールに返さない。 */
 async function transaction(body: (tx: Queryable) => Promise<void>) {
   const tx = await borrow();
   try {
@@ -61,14 +63,18 @@ async function transaction(body: (tx: Queryable) => Promise<void>) {
   }
 }
 
+/** ジョブが処理する注文。sql は、計算の代わりに実行する。 */
 type Order = { id: string; sku: string; count: number; sql: string };
 
+/** 実行中のジョブの注文。 */
 let orders: Record<string, Order>;
+/** pending が入れ子に取るリース。 */
 let inner: Options;
 
 async function pending() {
   if (inner) await leases.withLease(inner, async () => {});
-  const done = (await rowsOf(pool)("SELECT id FROM inbox")).map((it: any) => String(it.id));
+  const recorded = await rowsOf(pool)("SELECT id FROM inbox");
+  const done = recorded.map((it: any) => String(it.id));
   return Object.keys(orders).filter((id) => !done.includes(id));
 }
 
@@ -98,6 +104,7 @@ async function ship(lease: Lease, orderId: string) {
 
 /** 持ち続けているリース。end を呼ぶと処理が終わり、withLease が戻ると ended が完了する。 */
 let held: { lease: Lease; end: (fail: boolean) => void; ended: Promise<void> } | undefined;
+/** 最後に読んだ行。 */
 let row: Row;
 
 /** withLease の処理に入り、release が届くまでそこにとどまる。 */
@@ -105,6 +112,7 @@ function acquire(options: Options) {
   return new Promise<object>((granted, refused) => {
     const ended: Promise<void> = leases.withLease(options, async (lease) => {
       const fail = await new Promise<boolean>((end) => {
+        // この処理は取得の応答を待ってから呼ばれるので、ended にはもう値がある。
         held = { lease, end, ended };
         lease.signal.onabort = () => {
           say({ ev: "lost" });
@@ -112,14 +120,42 @@ function acquire(options: Options) {
         };
         granted({ token: String(lease.token) });
       });
+      // signal は解放のときにも中止される。それは、失ったとは知らせない。
       lease.signal.onabort = null;
       lease.check();
       if (fail) throw new Error("わざと失敗");
     });
-    ended.catch(refused);
+    ended.catch(refused); // 取得のあとの失敗は、ここでは無視され、release に返る
   });
 }
 
+/** 1 つのトランザクションで、最後に読んだ行を書く。again があれば、2 回書く。 */
+function write(lease: Lease, request: any) {
+  const changes = { [request.column ?? "stock"]: request.value };
+  return transaction(async (tx) => {
+    await lease.write(tx, row, changes);
+    if (request.again) await lease.write(tx, row, changes);
+  });
+}
+
+/** トランザクションでないものを順に渡す。最後のエラーだけを、呼び出し元に伝える。 */
+async function writeOutsideTransaction(lease: Lease) {
+  const db = await borrow();
+  const writeWith = (tx: Queryable) => lease.write(tx, row, { stock: 0 });
+  const queryOnly = { query: db.query.bind(db) };
+  for (const tx of [pool, { query: rowsOf(pool) }, queryOnly]) await writeWith(tx).catch(ignore);
+  return writeWith(db).finally(() => db.release());
+}
+
+/** 更新した行の数を返さない接続を渡す。 */
+function writeUncounted(lease: Lease) {
+  return transaction((tx) => {
+    const uncounted = Object.create(tx, { query: { value: rowsOf(tx) } });
+    return lease.write(uncounted, row, { stock: 0 });
+  });
+}
+
+/** request の操作を行い、応答に足す項目があれば返す。 */
 async function serve(request: any): Promise<any> {
   const { op, name = env.LOCK_NAME, ttl = Number(env.LOCK_TTL_MS), within = 600_000 } = request;
   const options = { name, ttlMs: ttl, withinMs: within };
@@ -129,34 +165,28 @@ async function serve(request: any): Promise<any> {
     inner = request.inner && { ...options, name: request.inner };
     return run(options);
   }
+
+  // 残りは、acquire で取得したリースへの操作である。
   if (!held) throw new Lost("取得していない");
   const { lease, end, ended } = held;
-  if (op === "release") {
-    end(request.fail);
-    return ended;
+  switch (op) {
+    case "release":
+      end(request.fail);
+      return ended;
+    case "check":
+      return lease.check();
+    case "read":
+      row = await lease.read(request.table ?? "items", request.key ?? { sku: name });
+      return { value: Number(row.values.stock) };
+    case "write":
+      return write(lease, request);
+    case "bare":
+      return writeOutsideTransaction(lease);
+    case "uncounted":
+      return writeUncounted(lease);
+    default:
+      throw new Error(`知らない操作: ${op}`);
   }
-  if (op === "check") return lease.check();
-  if (op === "bare") {
-    const db = await borrow();
-    const write = (tx: Queryable) => lease.write(tx, row, { stock: 0 });
-    const old = { query: db.query.bind(db) };
-    for (const tx of [pool, { query: rowsOf(pool) }, old]) await write(tx).catch(ignore);
-    return write(db).finally(() => db.release());
-  }
-  if (op === "uncounted") {
-    // 更新した行の数を返さない接続を渡す。
-    const wrap = (tx: Queryable) => Object.create(tx, { query: { value: rowsOf(tx) } });
-    return transaction((tx) => lease.write(wrap(tx), row, { stock: 0 }));
-  }
-  if (op === "write") {
-    const changes = { [request.column ?? "stock"]: request.value };
-    return transaction(async (tx) => {
-      await lease.write(tx, row, changes);
-      if (request.again) await lease.write(tx, row, changes);
-    });
-  }
-  row = await lease.read(request.table ?? "items", request.key ?? { sku: name });
-  return { value: Number(row.values.stock) };
 }
 
 // ほかのプロセスが先に済ませた文は失敗するが、それでよい。

@@ -31,6 +31,7 @@ impl Scenario {
         let own = operations.iter().filter(|it| it.event.scenario == self.name);
         for Operation { completed, event, observed, .. } in own {
             let (stock, _) = observed.row;
+            // 最初の出来事の前に、初期状態の手を置く。
             if pen.number() == 0 {
                 pen.look(LEASE, State::idle("(空き)"));
                 pen.look(STOCK, State::idle(&format!("{stock} 個")));
@@ -48,6 +49,7 @@ impl Scenario {
     }
 }
 
+/// 出来事の印と文を置く。書き込みと、拒否された登録には、在庫への矢印も引く。
 fn tell(pen: &mut Pen, event: &Event) {
     let who = name(event);
     let (label, words) = match (event.action, event.is_refused) {
@@ -76,6 +78,7 @@ fn tell(pen: &mut Pen, event: &Event) {
     }
 }
 
+/// 出来事の直後の状態を、各レーンに描く。
 fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
     let holder = observed.lease.as_ref().map(|(holder, _)| holder.as_str());
     for (pod, who) in PODS.into_iter().enumerate() {
@@ -109,10 +112,12 @@ struct RunState {
     /// 前の手のあとの在庫
     stock: i64,
     ledger: Ledger,
+    /// 最後に分かった結末
     verdict: Option<String>,
 }
 
 impl RunState {
+    /// `event` を状態に反映する。害か保護なら、印を置く。
     fn assess(&mut self, pen: &mut Pen, event: &Event) {
         let pod = event.pod;
         let who = name(event);

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, ensure};
 use harness::sandbox::{Options, POSTGRES_SOCKETS, POSTGRES_USER, Product, Sandbox, Worker};
 use postgres::{Client, NoTls};
 use recipes::kubernetes::{
@@ -21,6 +21,7 @@ const ORDERS: [i64; 2] = [3, 5];
 /// `leader.go` の `LeaseDuration`。
 const LEASE_DURATION: Duration = Duration::from_secs(15);
 
+/// `leader.go` と `main` のファイルをビルドし、実行ファイルのパスを返す。
 fn build(name: &str, main: &str) -> Result<PathBuf> {
     let program = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let mut go = Command::new("go");
@@ -82,7 +83,9 @@ struct Run<'a> {
     database: Client,
     /// A、B、運用者の順
     workers: [Option<Worker>; 3],
+    /// A と B が読んだ在庫
     stocks: [i64; 2],
+    /// 最初の出来事を記録した時刻
     since: Option<Instant>,
     operations: Vec<Operation>,
 }
@@ -110,6 +113,7 @@ impl Run<'_> {
         Ok((self.workers[who].as_mut().context("起動していない")?, &mut self.sandbox))
     }
 
+    /// `who` に指示を送り、応答を待つ。`stock` は、`write` だけが使う。
     fn ask(&mut self, who: usize, verb: &str, stock: i64) -> Result<Reply> {
         let (worker, sandbox) = self.worker(who)?;
         worker.send(&json!({ "Verb": verb, "Stock": stock }))?;
@@ -117,8 +121,8 @@ impl Run<'_> {
         reply.with_context(|| format!("{} が {verb} の途中で終了した", worker.name))
     }
 
-    /// 出来事を記録し、拒否されなかったかを返す。
-    fn note(&mut self, pod: usize, action: Action, is_refused: bool) -> Result<bool> {
+    /// 出来事を、その直後の Lease と行の状態と一緒に記録する。
+    fn note(&mut self, pod: usize, action: Action, is_refused: bool) -> Result<()> {
         let now = self.since.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
         let Reply { value, holder, refused } = self.ask(OPERATOR, "get", 0)?;
         // 持ち主の名前には、Pod の名前に続けて、起動ごとの ID がつく。
@@ -130,48 +134,53 @@ impl Run<'_> {
         let row = self.database.query_one("SELECT stock, token FROM items", &[])?;
         let observed = Observation { lease, row: (row.get(0), row.get(1)) };
         self.operations.push(Operation { called: now, completed: now, event, observed });
-        Ok(!is_refused)
+        Ok(())
     }
 
+    /// 起動を、図に残す。図に残さない起動には `spawn` を使う。
     fn start(&mut self, pod: usize) -> Result<()> {
         self.note(pod, Action::Started, false)?;
         self.spawn(pod)
     }
 
     /// リーダーになるまでは、どの指示にも応答しない。
-    fn elect(&mut self, pod: usize) -> Result<bool> {
+    fn elect(&mut self, pod: usize) -> Result<()> {
         self.ask(pod, "ping", 0)?;
         self.note(pod, Action::Elected, false)
     }
 
-    /// エポックを得て、在庫を読む。
+    /// エポックを得て、在庫を読む。どちらかを拒否されたら `false` を返す。
     fn prepare(&mut self, pod: usize) -> Result<bool> {
         if self.scenario.guard != Guard::None {
             let epoch = self.ask(pod, "epoch", 0)?;
-            if !self.note(pod, Action::Epoch(epoch.value), epoch.refused)? {
+            self.note(pod, Action::Epoch(epoch.value), epoch.refused)?;
+            if epoch.refused {
                 return Ok(false);
             }
         }
         let read = self.ask(pod, "read", 0)?;
         self.stocks[pod] = read.value;
-        self.note(pod, Action::Read(read.value), read.refused)
+        self.note(pod, Action::Read(read.value), read.refused)?;
+        Ok(!read.refused)
     }
 
+    /// 読んだ在庫から注文の分を引いて書く。拒否されたら `false` を返す。
     fn write(&mut self, pod: usize) -> Result<bool> {
         let left = self.stocks[pod] - ORDERS[pod];
         let is_refused = self.ask(pod, "write", left)?.refused;
-        self.note(pod, Action::Wrote(left), is_refused)
+        self.note(pod, Action::Wrote(left), is_refused)?;
+        Ok(!is_refused)
     }
 
     /// 延長の途中で止めると、再開した直後に降りてしまう。延長の合間を選ぶ。
-    fn pause(&mut self) -> Result<bool> {
+    fn pause(&mut self) -> Result<()> {
         self.ask(A, "renewal", 0)?;
         let (worker, _) = self.worker(A)?;
         worker.process.pause()?;
         self.note(A, Action::Paused, false)
     }
 
-    fn resume(&mut self) -> Result<bool> {
+    fn resume(&mut self) -> Result<()> {
         let (worker, _) = self.worker(A)?;
         worker.process.resume()?;
         self.note(A, Action::Resumed, false)
@@ -188,6 +197,7 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// A を止めている間に B が引き継いで書き、そのあとで A が再開して書く。
     fn play(&mut self) -> Result<()> {
         let fault = self.scenario.fault;
         self.create_lease()?;
@@ -224,10 +234,10 @@ impl Run<'_> {
         let (worker, sandbox) = self.worker(A)?;
         let reply = worker.receive::<Reply>(sandbox)?;
         ensure!(reply.is_none(), "A が終了せずに応答した");
-        self.note(A, Action::GaveUp, false)?;
-        Ok(())
+        self.note(A, Action::GaveUp, false)
     }
 
+    /// A をエポックを得る前に止め、B よりあとでエポックを得させる。
     fn play_late(&mut self) -> Result<()> {
         self.spawn(B)?;
         self.pause()?;
@@ -289,6 +299,19 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     Ok(())
 }
 
+/// すべての実験と本文の `program` を同時に動かし、実験の記録を [`SCENARIOS`] の順につなぐ。
+fn run_all(cluster: &Cluster, program: &Path) -> Result<Vec<Operation>> {
+    std::thread::scope(|scope| {
+        let runs = SCENARIOS.map(|scenario| scope.spawn(move || record(cluster, scenario)));
+        the_printed_program_hands_over(cluster, program)?;
+        let mut operations = Vec::new();
+        for run in runs {
+            operations.extend(run.join().ok().context("パニックした")??);
+        }
+        Ok(operations)
+    })
+}
+
 /// 実験 `scenario` で、最後の `from` から最後の `to` までにかかった秒数。
 fn seconds(operations: &[Operation], scenario: &str, from: Action, to: Action) -> Result<u64> {
     let time = |action| {
@@ -314,14 +337,8 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
     sandbox.start_postgres()?;
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let postgres = format!("host={} user={POSTGRES_USER}", sockets.display());
-    let cluster = &Cluster { kubeconfig: sandbox.start_kubernetes()?, postgres, driver };
-    let operations = std::thread::scope(|scope| {
-        let runs = SCENARIOS.map(|scenario| scope.spawn(move || record(cluster, scenario)));
-        the_printed_program_hands_over(cluster, &program)?;
-        let runs = runs.into_iter().map(|it| it.join().map_err(|_| anyhow!("パニックした"))?);
-        runs.collect::<Result<Vec<_>>>()
-    })?
-    .concat();
+    let cluster = Cluster { kubeconfig: sandbox.start_kubernetes()?, postgres, driver };
+    let operations = run_all(&cluster, &program)?;
 
     for scenario in SCENARIOS {
         let is_harmful = scenario.timeline(&operations).impact() == Some(chart::Impact::Harm);

@@ -28,8 +28,11 @@ use crate::server::{Database, PRINTED, Server};
 
 /// 場面の途中では、延長も失効もしない TTL(ミリ秒)。
 pub const LONG: u64 = 600_000;
+/// 場面の途中で、延長や失効が起きる TTL(ミリ秒)。
 pub const SHORT: u64 = 1_500;
+/// サーバーやアプリケーションを待つ時間の上限。
 pub const PATIENCE: Duration = Duration::from_secs(180);
+/// JVM を起動するコマンド。起動の速さを優先する。
 pub const JAVA: [&str; 5] = [
     "java",
     "-XX:TieredStopAtLevel=1",
@@ -67,6 +70,7 @@ impl App {
             .with("SETUP", ""))
     }
 
+    /// 環境変数を 1 つ足した複製。
     pub fn with(&self, name: &'static str, value: &str) -> App {
         let mut app = self.clone();
         app.env.push((name, value.to_owned()));
@@ -80,16 +84,10 @@ impl App {
     /// `other` は、同じプロキシを通す倉庫のアドレスである。
     pub fn start_with(&self, server: &Server, other: &[Address]) -> Result<Client> {
         let proxy = Proxy::open(&[std::slice::from_ref(&server.address), other].concat())?;
-        let address = |port: &u16| format!("127.0.0.1:{port}");
         let log = server.sandbox.directory().join(format!("{}.log", proxy.ports()[0]));
         let (input, theirs) = UnixStream::pair()?;
-        let mut command = Command::new(&self.command[0]);
-        command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[0]));
-        if let Some(port) = proxy.ports().last() {
-            command.env("WAREHOUSE", address(port));
-        }
-        command.env("LOCK_NAME", "unused").env("LOCK_TTL_MS", LONG.to_string());
-        command.envs(self.env.clone()).env("LC_ALL", "C.UTF-8").stderr(File::create(&log)?);
+        let mut command = self.command_through(&proxy);
+        command.stderr(File::create(&log)?);
         command.stdin(OwnedFd::from(theirs.try_clone()?)).stdout(OwnedFd::from(theirs));
         let process = server.sandbox.spawn(&mut command)?;
         // 子に渡した端を閉じないと、子が終わっても読み取りが終わらない。
@@ -99,6 +97,20 @@ impl App {
             Client { process, proxy, input, lines, unread: vec![], sent: 0, trapped: None, log };
         client.event("ready")?;
         Ok(client)
+    }
+
+    /// `proxy` の最初のポートをデータベース、最後のポートを倉庫とするコマンド。
+    fn command_through(&self, proxy: &Proxy) -> Command {
+        let address = |port: &u16| format!("127.0.0.1:{port}");
+        let mut command = Command::new(&self.command[0]);
+        command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[0]));
+        if let Some(port) = proxy.ports().last() {
+            command.env("WAREHOUSE", address(port));
+        }
+        command.env("LOCK_NAME", "unused").env("LOCK_TTL_MS", LONG.to_string());
+        // `with` で足した値が優先されるように、あとから設定する。
+        command.envs(self.env.clone()).env("LC_ALL", "C.UTF-8");
+        command
     }
 }
 
@@ -124,11 +136,14 @@ pub struct Client {
     lines: Receiver<Value>,
     /// 届いたが、まだ誰も待っていない応答とイベント
     unread: Vec<Value>,
+    /// 最後に送ったリクエストの番号
     sent: u64,
     trapped: Option<Heard>,
+    /// 標準エラー出力の保存先
     log: PathBuf,
 }
 
+/// アプリケーションの応答。
 #[derive(Debug)]
 pub struct Reply(pub Value);
 
@@ -176,10 +191,12 @@ impl Client {
         self.reply(id)
     }
 
+    /// イベント `name` が届くまで待つ。
     pub fn event(&mut self, name: &str) -> Result<()> {
         self.take("ev", &json!(name)).map(drop)
     }
 
+    /// ここまでに届いたイベントを捨てる。応答は残す。
     pub fn forget_events(&mut self) {
         self.unread.extend(self.lines.try_iter());
         self.unread.retain(|it| it["ev"].is_null());

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use chart::Status;
 use harness::sandbox::Trap;
 use serde_json::{Value, json};
@@ -23,11 +23,17 @@ fn app(language: &str, database: Database) -> Result<App> {
         "python" => App::new(&[&path(".venv/bin/python"), &path("adapter.py")], database),
         "typescript" => App::new(&["node", &path("adapter.js")], database),
         "go" => App::new(&[&path("adapter")], database),
-        _ => {
+        "java" => {
             let classes = format!("{out}:{out}/lib/*");
             App::new(&[&JAVA[..], &["-cp", &classes, "Adapter"]].concat(), database)
         }
+        _ => bail!("{language} のアプリケーションはない"),
     }
+}
+
+/// 最後に読んだ行に、在庫 `value` を書かせるリクエスト。
+fn write(value: u64) -> Value {
+    json!({"op": "write", "value": value})
 }
 
 /// 同じアプリケーションの 2 つのプロセスと、サーバー。
@@ -35,6 +41,7 @@ struct Scene {
     a: Client,
     b: Client,
     app: App,
+    language: &'static str,
     /// ロックを持ち続けるための接続
     other: Connection,
     server: Server,
@@ -63,6 +70,7 @@ const ACCIDENTS: [(&str, Accident); 12] = [
 const COMPARES: &str = "version = :version";
 /// A の計算を止めておく文。テストの接続が先に実行して、行ロックを持っておく。
 const GATE: &str = "UPDATE items SET stock = 0 WHERE sku = 'item-1'";
+/// B の注文を、処理済みとして記録する文。
 const RECORD_B: &str = "INSERT INTO inbox (id) VALUES ('{name}-5')";
 
 /// レシピの保証を 1 つ確かめる。
@@ -85,8 +93,9 @@ const RULES: [(&str, Rule); 14] = [
     ("誤った設定", a_wrong_setup_says_what_to_do),
 ];
 
-fn survives(language: &str, database: Database) -> Result<()> {
-    let mut scene = Scene::open(app(language, database)?, database)?;
+/// すべての事故と保証を 1 つのサーバーで試し、事故の結果を記録と比べる。
+fn survives(language: &'static str, database: Database) -> Result<()> {
+    let mut scene = Scene::open(language, database)?;
     let mut rows = Vec::new();
     for (title, accident) in ACCIDENTS {
         scene.begin()?;
@@ -102,13 +111,14 @@ fn survives(language: &str, database: Database) -> Result<()> {
 }
 
 impl Scene {
-    fn open(app: App, database: Database) -> Result<Scene> {
+    fn open(language: &'static str, database: Database) -> Result<Scene> {
+        let app = app(language, database)?;
         let mut server = Server::start(database)?;
         server.begin()?;
         let a = app.start(&server)?;
         let b = app.start(&server)?;
         let other = server.connect()?;
-        Ok(Scene { a, b, app, other, server })
+        Ok(Scene { a, b, app, language, other, server })
     }
 
     fn begin(&mut self) -> Result<()> {
@@ -134,15 +144,16 @@ impl Scene {
         Ok(Status::of(stock != 100 - a - b).cell(&stock.to_string()).to_string())
     }
 
+    /// `count` 個の注文を処理させるリクエスト。リースは自分で取るので、トークンは使われない。
     fn job(&self, count: u64) -> Value {
         job(&self.server, order(&self.server, count), 0)
     }
 
-    fn a(&mut self, op: &str) -> Result<Reply> {
+    fn ask_a(&mut self, op: &str) -> Result<Reply> {
         self.a.call(on(&self.server, op))
     }
 
-    fn b(&mut self, op: &str) -> Result<Reply> {
+    fn ask_b(&mut self, op: &str) -> Result<Reply> {
         self.b.call(on(&self.server, op))
     }
 
@@ -180,6 +191,7 @@ fn long_work(scene: &mut Scene) -> Result<Reply> {
     ensure!(scene.server.stock()? == 100, "B が、A のリースを待たなかった");
     let reply = scene.a_goes_on(id);
     scene.b.reply(waiting)?.ok()?;
+    // A と B の実行が、どちらも成功として記録される。
     scene.server.wait_for(
         "SELECT count(finished_at) - count(error) FROM job_runs WHERE name = '{name}'",
         2,
@@ -214,6 +226,7 @@ fn endless_outage(scene: &mut Scene) -> Result<Reply> {
     let since = Instant::now();
     scene.a.proxy.blackhole();
     let reply = scene.a_goes_on(id);
+    // within の 5 秒に、1 つの操作をあきらめるまでの 3 秒と、余裕の 2 秒を足す。
     ensure!(since.elapsed() < Duration::from_secs(5 + 3 + 2), "失敗を知らせるのが遅い");
     scene.a.proxy.heal();
     reply
@@ -237,7 +250,7 @@ fn swept(scene: &mut Scene, trap: Trap) -> Result<Reply> {
             return Ok(reply);
         }
     }
-    anyhow::bail!("リクエストが終わらない")
+    bail!("リクエストが終わらない")
 }
 
 /// B のリースは何度も使われていて、トークンが A よりずっと大きい。
@@ -266,6 +279,7 @@ fn busy_row(scene: &mut Scene) -> Result<Reply> {
     let orders = [and(order(&scene.server, 3), json!({"sql": sql})), order(&scene.server, 5)];
     let reply = scene.a.call(and(scene.job(3), json!({"orders": orders})))?;
     reply.says("1 件の注文をあきらめた")?;
+    // あきらめるまでの 5 回の計算と、次の注文の書き込みが、バージョンを進める。
     ensure!(scene.server.number("SELECT version FROM items WHERE sku = '{name}'")? == 5 + 1);
     scene
         .server
@@ -305,7 +319,7 @@ fn a_hung_job_fails_in_time_and_frees_the_lease(scene: &mut Scene) -> Result<()>
     ensure!(scene.server.stock()? == 95, "失敗を知らせたあとで、書き込んだ");
     scene.a.call(and(on(&scene.server, "acquire"), json!({"within": SHORT})))?.ok()?;
     scene.a.event("lost")?;
-    scene.a("release")?.says("保持できる時間")
+    scene.ask_a("release")?.says("保持できる時間")
 }
 
 fn only_another_name_can_be_nested(scene: &mut Scene) -> Result<()> {
@@ -313,6 +327,7 @@ fn only_another_name_can_be_nested(scene: &mut Scene) -> Result<()> {
     scene.a.call(and(scene.job(3), json!({"inner": "inner"})))?.ok().map(drop)
 }
 
+/// INSERT を黙って捨てさせるのに RULE を使うので、PostgreSQL でだけ確かめる。
 fn an_unrecorded_order_is_not_repeated(scene: &mut Scene) -> Result<()> {
     if scene.server.database == Postgres {
         scene.server.execute("CREATE RULE forget AS ON INSERT TO inbox DO INSTEAD NOTHING")?;
@@ -324,16 +339,16 @@ fn an_unrecorded_order_is_not_repeated(scene: &mut Scene) -> Result<()> {
 }
 
 fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> {
-    scene.a("acquire")?.ok()?;
-    scene.a("read")?.ok()?;
+    scene.ask_a("acquire")?.ok()?;
+    scene.ask_a("read")?.ok()?;
     scene.server.expire()?;
-    scene.b("acquire")?.ok()?;
-    scene.b("read")?.ok()?;
-    scene.a.call(json!({"op": "write", "value": 97}))?.says("Conflict")?;
-    scene.a("read")?.says("行のトークン 2")?;
-    scene.a("release")?;
-    scene.b.call(json!({"op": "write", "value": 95}))?.ok()?;
-    scene.b("release")?.ok().map(drop)
+    scene.ask_b("acquire")?.ok()?;
+    scene.ask_b("read")?.ok()?;
+    scene.a.call(write(97))?.says("Conflict")?;
+    scene.ask_a("read")?.says("行のトークン 2")?;
+    scene.ask_a("release")?;
+    scene.b.call(write(95))?.ok()?;
+    scene.ask_b("release")?.ok().map(drop)
 }
 
 /// 2 回書いたトランザクションをロールバックすると、1 回目の `write` も消え、リースは残る。
@@ -342,25 +357,25 @@ fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
         "CREATE TABLE bins (site CHAR(1), sku CHAR(1), stock INT, fence_token BIGINT, version BIGINT);
          INSERT INTO bins VALUES ('a', 'X', 100, 0, 0), ('b', 'X', 100, 0, 0), ('a', 'Y', 100, 0, 0)",
     )?;
-    scene.a("acquire")?.ok()?;
+    scene.ask_a("acquire")?.ok()?;
     scene
         .a
         .call(json!({"op": "read", "table": "bins", "key": {"sku": "X"}}))?
         .says("一意でない")?;
     scene.a.call(json!({"op": "read", "table": "bins", "key": {"site": "a", "sku": "X"}}))?.ok()?;
     scene.a.call(json!({"op": "write", "value": 1, "again": 1}))?.says("同じ行を 2 回")?;
-    scene.a.call(json!({"op": "write", "value": 97}))?.ok()?;
-    scene.a.call(json!({"op": "write", "value": 95}))?.says("Conflict")?;
+    scene.a.call(write(97))?.ok()?;
+    scene.a.call(write(95))?.says("Conflict")?;
     ensure!(scene.server.number("SELECT sum(stock) FROM bins")? == 297);
-    scene.a("release")?.ok().map(drop)
+    scene.ask_a("release")?.ok().map(drop)
 }
 
 fn a_silent_network_is_reported_before_the_expiry(scene: &mut Scene) -> Result<()> {
     scene.a_acquires_briefly()?;
     scene.a.proxy.blackhole();
     scene.a.event("lost")?;
-    scene.b("acquire")?.says("Busy").context("失効する前に、A に知らせる")?;
-    scene.a("release")?.says("成否は分からない").context("延長できなかった理由を伝える")?;
+    scene.ask_b("acquire")?.says("Busy").context("失効する前に、A に知らせる")?;
+    scene.ask_a("release")?.says("成否は分からない").context("延長できなかった理由を伝える")?;
     scene.a.proxy.heal();
     Ok(())
 }
@@ -372,7 +387,8 @@ fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()
     let mut operator = scene.server.connect()?;
     for offset in ["+09:00", "-09:00"] {
         operator.execute(&database.time_zone(offset))?;
-        scene.a("acquire")?.ok()?;
+        scene.ask_a("acquire")?.ok()?;
+        // カラムは、名前、持ち主、トークン、残りの秒数の順である。
         let held = operator.execute(inspect)?.into_iter().find(|row| row[0] == name);
         let held = held.context("持ち主がいるのに、空いて見える")?;
         ensure!((1..=600).contains(&held[3].parse::<i64>()?), "残りの秒数が違う: {held:?}");
@@ -380,26 +396,27 @@ fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()
         let release = release.replace(":token", &held[2]);
         operator.execute(&release)?;
         ensure!(!operator.execute(inspect)?.concat().contains(&name), "外しても、空かない");
-        scene.b("acquire")?.ok()?;
+        scene.ask_b("acquire")?.ok()?;
         operator.execute(&release)?;
-        scene.a("release")?;
-        scene.a("acquire")?.says("Busy").context("次の持ち主のリースを外した")?;
-        scene.b("release")?.ok()?;
+        scene.ask_a("release")?;
+        scene.ask_a("acquire")?.says("Busy").context("次の持ち主のリースを外した")?;
+        scene.ask_b("release")?.ok()?;
     }
     Ok(())
 }
 
 fn a_failed_work_releases_and_stops_renewing(scene: &mut Scene) -> Result<()> {
     scene.a_acquires_briefly()?;
-    scene.a("read")?.ok()?;
+    scene.ask_a("read")?.ok()?;
     scene.a.call(json!({"op": "release", "fail": true}))?.says("わざと失敗")?;
-    scene.b("acquire")?.ok()?;
-    scene.b("release")?.ok()?;
+    scene.ask_b("acquire")?.ok()?;
+    scene.ask_b("release")?.ok()?;
+    // 送信中のリクエストが届くのを待ってから数える。
     sleep(Duration::from_millis(200));
     let requests = scene.a.proxy.requests();
     sleep(Duration::from_millis(SHORT));
     ensure!(scene.a.proxy.requests() == requests, "延長が続いている");
-    scene.a.call(json!({"op": "write", "value": 97}))?.says("Lost")
+    scene.a.call(write(97))?.says("Lost")
 }
 
 fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
@@ -417,9 +434,9 @@ fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
             reply.says("成否は分からない")?;
             return scene.b_ships();
         }
-        scene.a("release")?;
+        scene.ask_a("release")?;
     }
-    anyhow::bail!("取得の途中で止められない")
+    bail!("取得の途中で止められない")
 }
 
 fn a_stale_holder_neither_renews_nor_releases(scene: &mut Scene) -> Result<()> {
@@ -427,16 +444,16 @@ fn a_stale_holder_neither_renews_nor_releases(scene: &mut Scene) -> Result<()> {
     scene.a_acquires_briefly()?;
     scene.server.expire()?;
     scene.a.event("lost")?;
-    scene.a("release")?.says("延長を拒否された")?;
+    scene.ask_a("release")?.says("延長を拒否された")?;
     scene.a_acquires_briefly()?;
     scene.a.process.pause()?;
     scene.server.expire()?;
-    scene.b("acquire")?.ok()?;
+    scene.ask_b("acquire")?.ok()?;
     scene.a.process.resume()?;
     scene.a.event("lost")?;
-    scene.a("release")?.says("Lost")?;
-    scene.a("acquire")?.says("Busy")?;
-    scene.b("release")?.ok().map(drop)
+    scene.ask_a("release")?.says("Lost")?;
+    scene.ask_a("acquire")?.says("Busy")?;
+    scene.ask_b("release")?.ok().map(drop)
 }
 
 fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
@@ -445,26 +462,26 @@ fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
     let row = format!("BEGIN; SELECT 1 FROM items WHERE sku = '{}' FOR UPDATE", scene.server.name);
     let table = database.choose("BEGIN; LOCK TABLE items", "LOCK TABLES items WRITE");
     for lock in [&row, table] {
-        scene.a("acquire")?.ok()?;
-        scene.a("read")?.ok()?;
+        scene.ask_a("acquire")?.ok()?;
+        scene.ask_a("read")?.ok()?;
         scene.server.expire()?;
-        scene.b("acquire")?.ok()?;
+        scene.ask_b("acquire")?.ok()?;
         other.execute(lock)?;
         let since = Instant::now();
         let read = scene.b.send(on(&scene.server, "read"))?;
-        scene.a.call(json!({"op": "write", "value": 97}))?.says("行のロックが空かない")?;
+        scene.a.call(write(97))?.says("行のロックが空かない")?;
         scene.b.reply(read)?.says("ロック")?;
         ensure!(since.elapsed() < Duration::from_secs(10), "待ちすぎた");
         other.execute(database.choose("ROLLBACK", "ROLLBACK; UNLOCK TABLES"))?;
-        scene.a("release")?;
-        scene.b("release")?.ok()?;
+        scene.ask_a("release")?;
+        scene.ask_b("release")?.ok()?;
     }
     Ok(())
 }
 
 /// ドライバーは、繰り返す文をプリペアする。`SELECT *` の結果の形が変わると、それが使えなくなる。
 fn reads_outlive_a_migration(scene: &mut Scene) -> Result<()> {
-    scene.a("acquire")?.ok()?;
+    scene.ask_a("acquire")?.ok()?;
     for change in ["ADD note TEXT", "DROP note"] {
         scene.server.execute(&format!("ALTER TABLE items {change}"))?;
         // 重ねて送ると、別々のスレッドが 1 つのリースを使う。
@@ -476,22 +493,22 @@ fn reads_outlive_a_migration(scene: &mut Scene) -> Result<()> {
             scene.a.reply(id)?.ok()?;
         }
     }
-    scene.a("release")?.ok().map(drop)
+    scene.ask_a("release")?.ok().map(drop)
 }
 
 fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
+    // 1 文字が 3 バイトなので、201 バイトになる。
     scene.a.call(json!({"op": "acquire", "name": "長".repeat(67)}))?.says("200 バイト")?;
     scene.a.call(json!({"op": "acquire", "ttl": 30}))?.says("1 秒から")?;
     scene.server.execute("CREATE TABLE bare (sku VARCHAR(200) PRIMARY KEY)")?;
     // SQL で意味を持つ文字も、値としてなら使える。
     scene.a.call(json!({"op": "acquire", "name": "出荷 '%s' :name $1 ?; --"}))?.ok()?;
-    scene.a("read")?.ok()?;
-    let is_go = scene.app.command[0].ends_with("go/adapter");
-    if !is_go {
+    scene.ask_a("read")?.ok()?;
+    if scene.language != "go" {
         // Go では、型が *sql.Tx に限る。
-        scene.a("bare")?.says("トランザクションを始めた")?;
+        scene.ask_a("bare")?.says("トランザクションを始めた")?;
     }
-    if scene.server.database == Postgres && !is_go {
+    if scene.server.database == Postgres && scene.language != "go" {
         // MySQL は型を合わせてしまい、pgx は送る前に自分でエラーにする。
         scene.a.call(json!({"op": "read", "key": {"stock": "x"}}))?.says("値の型")?;
     }
@@ -506,7 +523,7 @@ fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
         scene.a.call(request)?.says(words)?;
         ensure!(scene.server.stock()? == 100, "エラーを返したのに、書き込んでいる");
     }
-    scene.a("release")?.ok().map(drop)
+    scene.ask_a("release")?.ok().map(drop)
 }
 
 fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
@@ -518,12 +535,17 @@ fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
         let mut client = scene.app.with(name, value).start(&scene.server)?;
         // 起動した直後は、ドライバーの読み込みだけでタイムアウトすることがある。
         let mut attempt = || client.call(on(&scene.server, "acquire"))?.says(words);
-        if (0..5).any(|_| attempt().is_ok()) { Ok(()) } else { attempt() }
+        for _ in 0..5 {
+            if attempt().is_ok() {
+                return Ok(());
+            }
+        }
+        attempt()
     };
     says("DB_USER", "stranger", "GRANT")?;
     says("LOCK_ADDRS", "127.0.0.1:1", "サーバーが動いているか")?;
     // database/sql は、トランザクションの中の PostgreSQL の接続を貸さない。
-    if !(scene.app.command[0].ends_with("go/adapter") && scene.server.database == Postgres) {
+    if scene.language != "go" || scene.server.database == Mysql {
         says("VARIANT", "manual", "自動コミット")?;
     }
     scene.server.execute("DROP TABLE job_runs")?;
@@ -567,8 +589,8 @@ fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
         client.call(json!({"op": "write", "column": "x", "value": 0}))?.says("カラムがない")?;
         client.call(json!({"op": "bare"}))?.says("トランザクションを始めた")?;
         client.call(json!({"op": "write", "value": 0, "again": 1}))?.says("同じ行を 2 回")?;
-        client.call(json!({"op": "write", "value": 97}))?.ok()?;
-        client.call(json!({"op": "write", "value": 95}))?.says("Conflict")?;
+        client.call(write(97))?.ok()?;
+        client.call(write(95))?.says("Conflict")?;
         assert_eq!(server.stock()?, 97);
     }
     Ok(())
@@ -576,7 +598,7 @@ fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
 
 #[test]
 fn a_job_timeout_raised_by_a_signal_is_not_swallowed() -> Result<()> {
-    let mut scene = Scene::open(app("python", Postgres)?, Postgres)?;
+    let mut scene = Scene::open("python", Postgres)?;
     scene.begin()?;
     let id = scene.a_computes(json!({"alarm": 4}))?;
     scene.a.reply(id)?.says("JobTimeout")?;
@@ -588,10 +610,10 @@ fn a_job_timeout_raised_by_a_signal_is_not_swallowed() -> Result<()> {
 
 #[test]
 fn a_forked_child_is_refused_and_the_parent_goes_on() -> Result<()> {
-    let mut scene = Scene::open(app("python", Postgres)?, Postgres)?;
-    scene.a("acquire")?.ok()?;
-    scene.a("fork")?.says("子プロセス")?;
-    scene.a("read")?.ok().map(drop)
+    let mut scene = Scene::open("python", Postgres)?;
+    scene.ask_a("acquire")?.ok()?;
+    scene.ask_a("fork")?.says("子プロセス")?;
+    scene.ask_a("read")?.ok().map(drop)
 }
 
 #[test]
@@ -610,11 +632,11 @@ fn typescript_refuses_a_driver_it_cannot_check() -> Result<()> {
 #[test]
 #[ignore = "Go が要る"]
 fn a_panic_in_go_fails_the_job_and_frees_the_lease() -> Result<()> {
-    let mut scene = Scene::open(app("go", Postgres)?, Postgres)?;
+    let mut scene = Scene::open("go", Postgres)?;
     // ship の型アサーションが panic する。
     scene.server.execute("ALTER TABLE items ALTER stock TYPE TEXT")?;
     scene.a.call(scene.job(3))?.says("panic")?;
-    scene.b("acquire")?.ok().map(drop)
+    scene.ask_b("acquire")?.ok().map(drop)
 }
 
 /// 導入の手順が、カラムを足す前に旧コードを直させる理由。
@@ -644,6 +666,7 @@ fn old_code_on_mysql() -> Result<()> {
     only_named_columns_outlive_the_alter(Mysql)
 }
 
+/// 1 行を、`--ignored` をつけたときだけ動くテストにする。
 macro_rules! weekly {
     ($($name:ident: $test:ident($language:literal, $database:expr),)*) => {$(
         #[test]

@@ -22,8 +22,10 @@ struct Orm {
     title: &'static str,
     language: &'static str,
     file: &'static str,
-    /// 本文のコードの一部と、それを置き換える誤った書き方
-    trap: [&'static str; 2],
+    /// 本文のコードの一部
+    printed: &'static str,
+    /// `printed` を置き換える、誤った書き方
+    pitfall: &'static str,
 }
 
 const ORMS: [Orm; 3] = [
@@ -31,37 +33,34 @@ const ORMS: [Orm; 3] = [
         title: "ActiveRecord",
         language: "ruby",
         file: "ship.rb",
-        trap: ["item.stock_will_change!", ""],
+        printed: "item.stock_will_change!",
+        pitfall: "",
     },
     Orm {
         title: "Laravel",
         language: "php",
         file: "ship.php",
-        trap: [
-            "$row()->where('version', $item->version)
+        printed: "$row()->where('version', $item->version)
             ->increment('version', 1, ['stock' => $stock])",
-            "(int) $item->update(['stock' => $stock, 'version' => $item->version + 1])",
-        ],
+        pitfall: "(int) $item->update(['stock' => $stock, 'version' => $item->version + 1])",
     },
     Orm {
         title: "Spring",
         language: "java",
         file: "Jpa.java",
-        trap: [
-            "items.save(item);",
-            "items.findById(order.sku()).orElseThrow().stock = item.stock;",
-        ],
+        printed: "items.save(item);",
+        pitfall: "items.findById(order.sku()).orElseThrow().stock = item.stock;",
     },
 ];
 
-/// `is_trap` なら、落とし穴の書き方に置き換えてからビルドする。
-fn app(orm: &Orm, server: &Server, is_trap: bool) -> Result<App> {
+/// `has_pitfall` なら、落とし穴の書き方に置き換えてからビルドする。
+fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
     let out = install(orm.language)?;
     let mut source = fs::read_to_string(format!("{out}/{}", orm.file))?;
-    if is_trap {
-        source = source.replace(orm.trap[0], orm.trap[1]);
+    if has_pitfall {
+        source = source.replace(orm.printed, orm.pitfall);
     }
-    let folder = format!("{}/{}-{is_trap}", server.sandbox.directory().display(), orm.language);
+    let folder = format!("{}/{}-{has_pitfall}", server.sandbox.directory().display(), orm.language);
     let file = format!("{folder}/{}", orm.file);
     let classes = format!("{folder}:{out}/lib/*");
     fs::create_dir(&folder)?;
@@ -105,40 +104,54 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
         };
         return Ok(Status::Harmful.cell(&harm).to_string());
     }
-    Ok(Status::of(false).cell("A を拒否する").to_string())
+    Ok(Status::Safe.cell("A を拒否する").to_string())
 }
 
-fn bad_orders(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
-    // B が読んでから書くまでの間に、A の書き込みと登録が届く。
+/// B が読んでから書くまでの間に、A の書き込みと登録が届く。
+fn refuses_an_older_token(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
     let first = pause(server, a, 3, 33)?;
     let second = pause(server, b, 5, 34)?;
     ensure!(!resume(a, first)?.is_ok(), "B が登録したあとで、A が書けた");
     a.call(job(server, order(server, 3), 33))?.says("LeaseLost")?;
     resume(b, second)?.ok()?;
-    // 同じトークンの 2 つの処理が、同じ値を読む。
+    Ok(())
+}
+
+/// 同じトークンの 2 つの処理が、同じ値を読む。
+fn refuses_an_older_version(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
     let first = pause(server, a, 3, 33)?;
     b.call(job(server, order(server, 5), 33))?.ok()?;
     ensure!(!resume(a, first)?.is_ok(), "同じトークンなら、上書きできた");
-    // 前の注文で使ったタイムアウト(5 秒)より長く計算する。
+    Ok(())
+}
+
+/// 前の注文で使ったタイムアウト(5 秒)より長く計算する。
+fn outlasts_the_timeout(server: &mut Server, a: &mut Client) -> Result<()> {
     server.begin()?;
     until_done(server, a, 5, 33)?;
     let slow = pause(server, a, 3, 33)?;
     std::thread::sleep(Duration::from_secs(7));
     resume(a, slow)?.ok().context("長い計算")?;
-    sweep(server, a, b, Trap::Hold)?;
-    sweep(server, a, b, Trap::LoseReply)
+    Ok(())
 }
 
+/// 載せたコードをすべての場面で試し、落とし穴の書き方と比べる表の行を返す。
 fn row(orm: &Orm, server: &mut Server) -> Result<Row> {
     let right = app(orm, server, false)?;
-    let mut a = right.start(server)?;
-    let mut b = right.start(server)?;
-    let mut row = vec![orm.title.to_owned(), zombie(server, &mut a, &mut b)?];
-    bad_orders(server, &mut a, &mut b)?;
-    row.push(zombie(server, &mut app(orm, server, true)?.start(server)?, &mut b)?);
-    Ok(row)
+    let a = &mut right.start(server)?;
+    let b = &mut right.start(server)?;
+    let as_printed = zombie(server, a, b)?;
+    refuses_an_older_token(server, a, b)?;
+    refuses_an_older_version(server, a, b)?;
+    outlasts_the_timeout(server, a)?;
+    sweep(server, a, b, Trap::Hold)?;
+    sweep(server, a, b, Trap::LoseReply)?;
+
+    let mut wrong = app(orm, server, true)?.start(server)?;
+    let with_pitfall = zombie(server, &mut wrong, b)?;
+    Ok(vec![orm.title.to_owned(), as_printed, with_pitfall])
 }
 
 fn fences(database: Database) -> Result<()> {

@@ -37,6 +37,7 @@ const A_DAY_LATER: &str = "DELETE FROM inbox;
 /// 3 個と 5 個の注文を 1 回ずつ処理したあとの、在庫と出荷の件数。
 const RIGHT: (i64, i64) = (92, 2);
 const KILLS: &[Fault] = &[Fault::KillBefore, Fault::KillAfter];
+/// 表の行。見出しと、故障を起こすプロセスと、故障の種類。
 const ROWS: [(&str, Role, &[Fault]); 4] = [
     ("ワーカーを落とす", Role::Worker, KILLS),
     ("リレーを落とす", Role::Relay, KILLS),
@@ -49,6 +50,7 @@ struct Shop {
     worker: Client,
     relay: Client,
     warehouse: Client,
+    /// 倉庫が待ち受けるポート
     port: u16,
     app: App,
     server: Server,
@@ -86,9 +88,14 @@ impl Shop {
         json!({"op": "consume", "order": order(&self.server, count)})
     }
 
+    /// ワーカーに、`count` 個の注文を処理させる。
+    fn place_order(&mut self, count: u64) -> Result<Value> {
+        self.worker.call(self.consume(count))?.ok()
+    }
+
     /// 5 個の注文が、リレーを通って倉庫に届くのを待つ。
     fn deliver(&mut self) -> Result<()> {
-        self.worker.call(self.consume(5))?.ok()?;
+        self.place_order(5)?;
         self.server.wait_for(WAITING, 0)
     }
 
@@ -106,13 +113,11 @@ impl Shop {
 
     /// 3 個の注文の途中で、`role` から `node` への `nth` 番目のリクエストに故障を起こす。そのリクエストがなければ偽を返す。
     fn break_at(&mut self, role: Role, fault: Fault, node: usize, nth: usize) -> Result<bool> {
-        let is_trapped = match role {
+        match role {
             Role::Worker => self.break_worker(fault, nth),
             Role::Relay => self.break_relay(fault, node, nth),
             Role::Warehouse => self.break_warehouse(fault, nth),
-        }?;
-        self.drain()?;
-        Ok(is_trapped)
+        }
     }
 
     fn break_worker(&mut self, fault: Fault, nth: usize) -> Result<bool> {
@@ -123,14 +128,14 @@ impl Shop {
         self.worker = self.start(Role::Worker)?;
         // ack がないので、キューは再配信する。先の行が送られたあとのほうが、害が出やすい。
         self.drain()?;
-        self.worker.call(self.consume(3))?.ok()?;
+        self.place_order(3)?;
         Ok(is_trapped)
     }
 
     fn break_relay(&mut self, fault: Fault, node: usize, nth: usize) -> Result<bool> {
         // 故障を起こす 2 つ目のリレーに、行を取らせる。
         self.relay.process.pause()?;
-        self.worker.call(self.consume(3))?.ok()?;
+        self.place_order(3)?;
         let mut other = self.start(Role::Relay)?;
         other.arm(node, nth, Trap::Hold);
         other.send(json!({"op": "relay"}))?;
@@ -152,7 +157,7 @@ impl Shop {
 
     fn break_warehouse(&mut self, fault: Fault, nth: usize) -> Result<bool> {
         self.warehouse.arm(0, nth, Trap::Hold);
-        self.worker.call(self.consume(3))?.ok()?;
+        self.place_order(3)?;
         let is_trapped = is_trapped_before_delivery(&mut self.server, &mut self.warehouse)?;
         kill(&mut self.warehouse, fault);
         self.warehouse = self.start(Role::Warehouse)?;
@@ -161,7 +166,7 @@ impl Shop {
 
     /// どのリクエストで故障を起こしても害がなければ最後の結果を、あれば最初の害を、セルにする。
     fn sweep(&mut self, role: Role, faults: &[Fault]) -> Result<String> {
-        // 倉庫にもリクエストを送るのは、リレーだけである。
+        // ノード 0 はデータベース、1 は倉庫である。倉庫にもリクエストを送るのは、リレーだけである。
         let nodes = if role == Role::Relay { 0..2 } else { 0..1 };
         for node in nodes {
             for &fault in faults {
@@ -178,11 +183,12 @@ impl Shop {
     fn break_each_request(&mut self, role: Role, fault: Fault, node: usize) -> Result<(i64, i64)> {
         for nth in 1.. {
             self.server.begin()?;
-            self.worker.call(self.consume(5))?.ok()?;
+            self.place_order(5)?;
             self.drain()?;
             let is_trapped = self
                 .break_at(role, fault, node, nth)
                 .with_context(|| format!("{nth} 番目の {fault:?}"))?;
+            self.drain()?;
             let books = (self.server.stock()?, self.server.number(SHIPPED)?);
             if books != RIGHT {
                 return Ok(books);
@@ -210,12 +216,14 @@ fn is_trapped_before_delivery(server: &mut Server, client: &mut Client) -> Resul
     Ok(server.number(PENDING)? > 0)
 }
 
+/// `client` を落とす。プロキシが止めていたリクエストは、`KillBefore` なら捨て、ほかは届ける。
 fn kill(client: &mut Client, fault: Fault) {
     client.process.kill();
     if fault == Fault::KillBefore {
         client.proxy.cut();
     }
     client.proxy.heal();
+    // 届けたリクエストが処理されるのを待つ。
     std::thread::sleep(Duration::from_millis(50));
 }
 
@@ -224,13 +232,17 @@ fn survives_kills(database: Database) -> Result<()> {
         let mut shop = Shop::open(database, variant)?;
         ROWS.iter().map(|&(title, role, faults)| shop.sweep(role, faults).context(title)).collect()
     };
-    let (recipe, twin) = std::thread::scope(|scope| {
-        let twin = scope.spawn(|| column("unrecorded"));
-        (column(""), twin.join().ok().context("スレッドがパニックした"))
-    });
-    let cells = recipe?.into_iter().zip(twin??);
-    let rows = ROWS.iter().zip(cells).map(|(row, (a, b))| vec![row.0.to_owned(), a, b]);
-    crate::pin("outbox", &["故障", "レシピ", "once を外す"], rows.collect())
+    // 列ごとに別のサーバーを使い、同時に動かす。
+    std::thread::scope(|scope| {
+        let other = scope.spawn(|| column("unrecorded"));
+        let recipe = column("")?;
+        let unrecorded = other.join().ok().context("スレッドがパニックした")??;
+        let mut rows = Vec::new();
+        for (at, (title, ..)) in ROWS.into_iter().enumerate() {
+            rows.push(vec![title.to_owned(), recipe[at].clone(), unrecorded[at].clone()]);
+        }
+        crate::pin("outbox", &["故障", "レシピ", "once を外す"], rows)
+    })
 }
 
 fn keeps_its_rules(database: Database) -> Result<()> {
@@ -239,6 +251,11 @@ fn keeps_its_rules(database: Database) -> Result<()> {
     a_forgotten_key_is_not_sent_again(&mut shop)?;
     a_key_is_applied_once(&mut shop)?;
     a_missing_key_is_refused(&mut shop)?;
+    // テーブルを削除するので、最後に確かめる。
+    a_wrong_setup_says_what_to_do(&mut shop)
+}
+
+fn a_wrong_setup_says_what_to_do(shop: &mut Shop) -> Result<()> {
     let consume = shop.consume(3);
     let relay = json!({"op": "relay"});
     let start = |name, value| shop.app.with(name, value).start(&shop.server);
@@ -263,11 +280,12 @@ fn poison_rows_step_aside(shop: &mut Shop) -> Result<()> {
     let rows: Vec<_> = (0..101).map(|it| format!("('poison-{it}', '壊れた内容')")).collect();
     shop.server.execute(&format!("INSERT INTO outbox (id, payload) VALUES {}", rows.join(",")))?;
     shop.server.begin()?;
-    shop.worker.call(shop.consume(3))?.ok()?;
+    shop.place_order(3)?;
     let Server { sandbox, db, .. } = &mut shop.server;
     let pending = "SELECT count(*) FROM outbox WHERE attempts = 0 OR id LIKE 'ship%'";
     sandbox.wait_until("行の送信", |_| anyhow::Ok(db.number(pending)? == 0))?;
     let watched = db.execute(printed(PRINTED, "watch")?)?.concat();
+    // 1 つ目のカラムは残っている行の数、3 つ目は試行回数の最大である。
     ensure!(watched[0] == "101" && watched[2] == "1", "拒否された行は残し、間を置く: {watched:?}");
     ensure!(db.number("SELECT count(*) FROM shipments")? == 1, "注文が届いていない");
     // 再送をやめた行も、先頭をふさがない。
@@ -279,7 +297,7 @@ fn poison_rows_step_aside(shop: &mut Shop) -> Result<()> {
 fn a_forgotten_key_is_not_sent_again(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
     shop.relay.arm(1, 1, Trap::LoseReply);
-    shop.worker.call(shop.consume(3))?.ok()?;
+    shop.place_order(3)?;
     shop.server.wait_for(SHIPPED, 1)?;
     // リレーが行を読んでから、先の行を送り終えるまでの間に、保存期間が過ぎる。
     shop.relay.arm(1, 1, Trap::Hold);
@@ -336,6 +354,7 @@ fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
         a.call(other)?.ok()?;
     }
     let shipments = shop.server.number(SHIPPED)?;
+    // 同時に送った 20 個のキーと、大文字、末尾の空白、ユーザーだけが違う 3 個のキーの分である。
     ensure!(shipments == 23, "出荷が {shipments} 件ある");
     Ok(())
 }

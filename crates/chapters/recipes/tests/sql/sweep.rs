@@ -21,6 +21,9 @@ pub fn until_done(server: &mut Server, client: &mut Client, count: u64, token: u
 }
 
 /// どのリクエストで `trap` を起こしても、B が先へ進め、やり直したあとの在庫が 92 個になることを確かめる。
+///
+/// トークンは、あとの取得ほど大きくする。
+/// [`until_done`] が 50 個まで使うので、それより広く間を空ける。
 pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) -> Result<()> {
     // 故障のあとで A がエラーを受け取った場合の、A の注文の記録の数。
     let mut recorded = Vec::new();
@@ -31,11 +34,13 @@ pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) ->
         server.begin()?;
         a.arm(0, nth, trap);
         let first = a.send(job(server, order(server, 3), 1))?;
+        // `nth` 番目のリクエストがなければ、すべて試し終えている。
         if !a.is_trapped_before(first)? {
             a.proxy.heal();
             a.reply(first)?.ok()?;
             break;
         }
+        // A を止めている間に、B が追い越す。
         if trap == Trap::Hold {
             until_done(server, b, 5, 100)?;
             a.proxy.heal();

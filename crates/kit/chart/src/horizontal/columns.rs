@@ -33,14 +33,15 @@ pub fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usiz
     let names = layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
     let names = names.map(|lane| measure(&lane.name)).chain([measure(&timeline.unit)]);
     let left = LEFT.max(names.max().unwrap_or_default() + BESIDE_NAME);
-    let centred = centred(layout, notes);
-    let trailing = trailing(layout, notes);
-    let needs = reaching(layout, notes);
+    let centred = centred_widths(layout, notes);
+    let trailing = trailing_widths(layout, notes);
+    let needs = spanning_needs(layout, notes);
     let mut xs = vec![left];
     for column in 0..layout.end() {
         // この列と次の列の、真上に置く言葉が重ならず、右へ伸びる言葉も収まる幅を取る。
         let next = centred.get(column + 1).copied().unwrap_or_default();
         let narrowest = if column == 0 { FIRST } else { NARROWEST };
+        // 列 0 には、真上に置く言葉も時刻もない。
         let between = if column == 0 { next / 2 } else { (centred[column] + next) / 2 };
         let needed = narrowest.max(between + GAP).max(trailing[column] + GAP);
         let mut x = xs[column] + needed;
@@ -64,23 +65,26 @@ pub fn indent(layout: &Layout, badge: &Badge) -> usize {
 /// いくつかの列にまたがってよいものに要る幅。
 ///
 /// 様子と判定の言葉と、害と保護の印は、同じ高さに次のものが来る列まで伸ばせる。そのぶん図が狭くなる。
-fn reaching(layout: &Layout, notes: &[Note]) -> Vec<Need> {
+fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
     let end = layout.end();
     let mut needs = Vec::new();
     for note in notes.iter().filter(|note| note.may_reach()) {
         let Anchor::From(beside) = note.anchor else { continue };
         // 判定の言葉の長さで列の幅が変わると、届く先だけを替えた 2 つの図を見比べられない。
         let width = beside + measure(&note.words).max(if note.is_verdict() { VERDICT } else { 0 });
-        needs.push(until(note.place.step, end, width, |step| obstacle(layout, notes, note, step)));
+        let obstacle_at = |step| obstacle(layout, notes, note, step);
+        needs.push(need_before(note.place.step, end, width, obstacle_at));
     }
     for badge in &layout.badges {
         let width = indent(layout, badge) + badge_width(badge) - GAP;
-        needs.push(until(badge.step, end, width, |step| badge_obstacle(layout, badge, step)));
+        needs.push(need_before(badge.step, end, width, |step| badge_obstacle(layout, badge, step)));
     }
+    // 帯の名前は、図の右端までに収める。
     for span in layout.spans.iter().filter(|span| span.shape == Shape::Band) {
         let width = measure(&layout.lanes[span.lane].name) + GAP;
         needs.push(Need { from: span.from, to: end, width });
     }
+    // 長い間の長さは、その前後の列の間に収める。
     for column in 0..end {
         let Some(elapsed) = layout.long_gap(column) else { continue };
         let width = measure(&format!("+{elapsed}")) + GAP;
@@ -90,7 +94,12 @@ fn reaching(layout: &Layout, notes: &[Note]) -> Vec<Need> {
 }
 
 /// 列 `from` から伸びる幅 `width` のものを、`obstacle` のある次の列か、右端 `end` の手前に収める。
-fn until(from: usize, end: usize, width: usize, obstacle: impl Fn(usize) -> Option<usize>) -> Need {
+fn need_before(
+    from: usize,
+    end: usize,
+    width: usize,
+    obstacle: impl Fn(usize) -> Option<usize>,
+) -> Need {
     for to in from + 1..end {
         if let Some(overhang) = obstacle(to) {
             return Need { from, to, width: width + overhang + GAP };
@@ -111,6 +120,7 @@ fn obstacle(layout: &Layout, notes: &[Note], note: &Note, step: usize) -> Option
     };
     // 判定の言葉は棒に添えたものではないので、棒の終わりを越えてよい。
     let ends = !note.is_verdict() && layout.spans.iter().any(|it| (it.lane, it.to) == (lane, step));
+    // 線と棒の終わりは、判定の丸の半径だけ左に出るものとして扱う。
     if is_blocked || ends { words.max(Some(ROUND)) } else { words }
 }
 
@@ -129,7 +139,7 @@ fn overhang(note: &Note) -> usize {
 }
 
 /// 列ごとの、真上に置く言葉と時刻のうち、もっとも広いもの。
-fn centred(layout: &Layout, notes: &[Note]) -> Vec<usize> {
+fn centred_widths(layout: &Layout, notes: &[Note]) -> Vec<usize> {
     let time = |time: &u64| measure(&time.to_string());
     let mut widths: Vec<usize> = layout.times.iter().map(time).collect();
     for note in notes.iter().filter(|note| note.anchor == Anchor::Middle) {
@@ -140,7 +150,7 @@ fn centred(layout: &Layout, notes: &[Note]) -> Vec<usize> {
 }
 
 /// 列ごとの、そこから右へ伸びる言葉のうち、もっとも広いもの。
-fn trailing(layout: &Layout, notes: &[Note]) -> Vec<usize> {
+fn trailing_widths(layout: &Layout, notes: &[Note]) -> Vec<usize> {
     let mut overhangs: BTreeMap<Place, usize> = BTreeMap::new();
     for note in notes {
         let widest = overhangs.entry(note.place).or_default();

@@ -73,7 +73,7 @@ impl<'a> Horizontal<'a> {
         if let Some(scale) = Scale::of(self.timeline, layout, self.right()) {
             self.canvas.under(&scale.above_columns(&stops));
         }
-        self.heads();
+        self.header();
         self.names();
         for span in &layout.spans {
             self.span(span);
@@ -83,7 +83,7 @@ impl<'a> Horizontal<'a> {
         }
         // 同じ列に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
         for flight in &layout.flights {
-            self.head(flight);
+            self.arrow_end(flight);
         }
         for point in &layout.points {
             self.point(point);
@@ -119,7 +119,7 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 手の番号と時刻。
-    fn heads(&mut self) {
+    fn header(&mut self) {
         for (y, name) in [(NUMBERS, "手"), (TIMES, &self.timeline.unit)] {
             self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, self.top + y, name));
         }
@@ -168,6 +168,7 @@ impl<'a> Horizontal<'a> {
         let bottom = self.rows.bottom;
         let time = self.layout.times[column].to_string();
         self.canvas.put(Layer::Words, column, &text("tl-time", self.xs[column], baseline, &time));
+        // 手 0 は始まる前なので、手 1 との間には線を引かない。
         if column == 1 {
             return;
         }
@@ -239,7 +240,9 @@ impl<'a> Horizontal<'a> {
         self.erase(badge, (x, y + BADGE / 2), below);
     }
 
-    /// 失われた値があれば、枠で囲み、取り消し線を引く。印の左の縁 `(x, y)` から、段の下の端 `below` へ矢印も引く。
+    /// 失われた値があれば、線で囲み、取り消し線を引く。
+    ///
+    /// 印の左の縁 `(x, y)` から、段の下の端 `below` へ矢印も引く。
     fn erase(&mut self, badge: &Badge, (x, y): (usize, usize), below: usize) {
         let Some(span) = &badge.erased else { return };
         let left = self.xs[span.from];
@@ -247,12 +250,13 @@ impl<'a> Horizontal<'a> {
         let width = self.xs[span.to.min(badge.step)] - left;
         let frame = rect("tl-erased", left, self.rows.ys[span.lane] - half, width, half * 2);
         self.canvas.effect(Layer::Overlay, badge, &frame);
-        let Some((at, align)) = self.label(span) else { return };
-        self.canvas.effect(Layer::Words, badge, &strike(at, align, &span.label));
+        let Some(((label_x, baseline), align)) = self.label_position(span) else { return };
+        self.canvas.effect(Layer::Words, badge, &strike((label_x, baseline), align, &span.label));
         let middle = match align {
-            Align::Centre => at.0,
-            Align::Left => at.0 + measure(&span.label) / 2,
+            Align::Centre => label_x,
+            Align::Left => label_x + measure(&span.label) / 2,
         };
+        // 矢印は言葉の真ん中を指す。ただし、印と重ならないように、印より左で曲げる。
         let target = middle.min(x - GAP);
         let line = format!("M{x} {y}H{target}V{}", below + HEAD_LENGTH);
         let head = Heading::Up.arrowhead("tl-cause-head", (target, below + 1));
@@ -260,7 +264,7 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 区間の言葉を書いた位置と、そのそろえ方。
-    fn label(&self, span: &Span) -> Option<((usize, usize), Align)> {
+    fn label_position(&self, span: &Span) -> Option<((usize, usize), Align)> {
         if span.shape == Shape::Box {
             let x = self.xs[span.from];
             let y = self.rows.ys[span.lane] + BASELINE;
@@ -285,6 +289,7 @@ impl<'a> Horizontal<'a> {
             self.canvas.transit(self.layout, flight, &line, (x + NARROWEST / 3, along));
             start = along;
         }
+        // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
             Kind::Node => self.rows.ys[flight.to],
             _ => leaves(flight).other().away(self.tip(flight), SHAFT_GAP),
@@ -316,7 +321,7 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn head(&mut self, flight: &Flight) {
+    fn arrow_end(&mut self, flight: &Flight) {
         let heading = if flight.from < flight.to { Heading::Down } else { Heading::Up };
         let x = self.xs[flight.step];
         let y = self.rows.ys[flight.to];

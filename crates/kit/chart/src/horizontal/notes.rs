@@ -87,7 +87,7 @@ impl Note {
     pub fn distance(&self, layout: &Layout) -> usize {
         let Place { lane, step, side } = self.place;
         let kind = layout.lanes[lane].kind;
-        // 途中にあるものの線があれば、その外側に書く。
+        // 棒や箱の縁から、言葉までの隙間。途中にあるものの線があれば、その外側に書く。
         let clear = match (kind, flying(layout, lane, step, side)) {
             (Kind::Store, None) => 9,
             (_, None) => 6,
@@ -106,21 +106,21 @@ pub fn notes(layout: &Layout) -> Vec<Note> {
     // 様子の言葉は、棒にもっとも近いところに書く。低い段では、起きたことを書いてから、そのあとの様子を書く。
     let (nodes, others): (Vec<&Span>, Vec<&Span>) = states.partition(|it| pile.is_node(it.lane));
     for span in others {
-        pile.state(span);
+        pile.add_state(span);
     }
     for flight in &layout.flights {
-        pile.verdict(flight);
+        pile.add_verdict(flight);
     }
     // 同じところに印が続けば、2 つ目からは段の下に書く。
     let is_together = |one: &Point, next: &Point| one.lane == next.lane && one.step == next.step;
     for together in layout.points.chunk_by(is_together) {
-        pile.point(&together[0], Side::Above);
+        pile.add_point(&together[0], Side::Above);
         for point in &together[1..] {
-            pile.point(point, Side::Below);
+            pile.add_point(point, Side::Below);
         }
     }
     for span in nodes {
-        pile.state(span);
+        pile.add_state(span);
     }
     pile.notes
 }
@@ -135,6 +135,7 @@ struct Pile<'a> {
 /// 1 つのところで、もう使った分。
 #[derive(Default)]
 struct Used {
+    /// 段の外で、もう言葉を置いた行
     rows: BTreeSet<usize>,
     /// 低い段の棒の中で、右へ伸びた幅
     width: usize,
@@ -163,7 +164,7 @@ impl Pile<'_> {
     }
 
     /// 低い段では、棒の中に左から並べる。
-    fn inside(&mut self, lane: usize, step: usize, ink: Ink, words: String) {
+    fn put_inside(&mut self, lane: usize, step: usize, ink: Ink, words: String) {
         if words.is_empty() {
             return;
         }
@@ -178,20 +179,20 @@ impl Pile<'_> {
     }
 
     /// 様子の言葉。棒の始まりにそろえる。
-    fn state(&mut self, span: &Span) {
+    fn add_state(&mut self, span: &Span) {
         if self.is_node(span.lane) {
-            return self.inside(span.lane, span.from, Ink::State, span.label.clone());
+            return self.put_inside(span.lane, span.from, Ink::State, span.label.clone());
         }
         let place = Place { lane: span.lane, step: span.from, side: Side::Above };
         self.put(place, 0, Anchor::From(2), Ink::State, span.label.clone());
     }
 
     /// 届いたものの判定。届かないものは、送った段のそばに書く。
-    fn verdict(&mut self, flight: &Flight) {
+    fn add_verdict(&mut self, flight: &Flight) {
         let ink = Ink::Verdict(flight.verdict);
         let step = flight.step;
         if self.is_node(flight.to) {
-            return self.inside(flight.to, step, ink, flight.label.clone());
+            return self.put_inside(flight.to, step, ink, flight.label.clone());
         }
         let is_lost = self.layout.is_lost(flight);
         let place = if is_lost {
@@ -207,14 +208,14 @@ impl Pile<'_> {
     }
 
     /// 印の言葉と、レーンの時計。
-    fn point(&mut self, point: &Point, side: Side) {
+    fn add_point(&mut self, point: &Point, side: Side) {
         let Point { lane, step, .. } = *point;
         let ink = Ink::Mark(point.verdict);
         let label = judged(point, ' ');
         let clock = point.clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
         if self.is_node(lane) {
-            self.inside(lane, step, ink, label);
-            return self.inside(lane, step, Ink::Clock, clock);
+            self.put_inside(lane, step, ink, label);
+            return self.put_inside(lane, step, Ink::Clock, clock);
         }
         let place = Place { lane, step, side };
         self.put(place, 0, Anchor::Middle, ink, label);

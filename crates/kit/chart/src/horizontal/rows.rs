@@ -35,6 +35,7 @@ impl Rows {
     /// 手の番号の余白が `top` から始まるとして、段を上から並べる。
     pub fn new(layout: &Layout, notes: &[Note], top: usize) -> Rows {
         let mut ys = Vec::new();
+        // `next` は、次の段の上の端である。`bottom` と違って、段の下の余白も含む。
         let mut next = top + HEAD;
         let mut bottom = next;
         let mut band_foot = None;
@@ -64,6 +65,7 @@ impl Rows {
 
 /// 段の真ん中から、`side` の側に書いた言葉と線の、いちばん遠いところまで。
 fn extent(layout: &Layout, notes: &[Note], lane: usize, side: Side) -> usize {
+    // 文字は、並ぶ線の上にはその高さだけ、下には少しだけ出る。
     let letter = if side == Side::Above { LETTER } else { 3 };
     let mut furthest = 0;
     for note in notes {

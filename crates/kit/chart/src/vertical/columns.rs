@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::words::{Cells, Said, add_seams, fill, is_packed, runs, shown};
+use super::words::{Cells, Said, add_seams, break_widths, fill, is_packed, lane_count};
 use crate::layout::Layout;
 use crate::model::{Kind, Lane};
 use crate::svg::measure;
@@ -70,7 +70,7 @@ impl Columns {
     pub fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
         let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
         let columns = Columns::new(layout, cells, unit, spacing);
-        let room = if shown(layout) > FEW { CROWDED } else { WIDTH };
+        let room = if lane_count(layout) > FEW { CROWDED } else { WIDTH };
         if columns.right() <= room {
             return columns;
         }
@@ -92,6 +92,7 @@ impl Columns {
         };
         let choices: Vec<Vec<Choice>> =
             (0..layout.lanes.len()).map(|lane| choices(layout, cells, lane, spacing)).collect();
+        // いちばん狭い幅から始めて、行を減らせるかぎり、1 レーンずつ広げる。
         let mut chosen: Vec<&Choice> = choices.iter().map(|own| &own[0]).collect();
         let spare = |chosen: &[&Choice]| {
             let used: usize = chosen.iter().map(|choice| choice.width).sum();
@@ -101,7 +102,7 @@ impl Columns {
             chosen[best.lane] = best.choice;
         }
         // もう行の減らない余りは、等しく分ける。
-        let even = spare(&chosen) / shown(layout).max(1);
+        let even = spare(&chosen) / lane_count(layout).max(1);
         let mut next = left;
         let mut places = Vec::new();
         for (lane, choice) in layout.lanes.iter().zip(chosen) {
@@ -144,27 +145,32 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
         return vec![Choice { width: 0, lines: vec![0; cells.len()] }];
     }
     let is_tight = spacing == Spacing::Tight;
-    let all = || cells.iter().flat_map(|row| &row[index]);
-    // 名前は棒の真上から書くので、棒と言葉の間も使える。
+    let paragraphs = || cells.iter().flat_map(|row| &row[index]);
+    // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
     let spill = match lane.kind {
         Kind::Store if is_tight => AFTER * 2,
         Kind::Store => 0,
         _ => BESIDE,
     };
     let name = measure(lane.brief()).saturating_sub(spill);
-    let words = all().flat_map(|said| said.words.split(' ')).map(measure).max();
-    let least = words.unwrap_or_default().max(name);
-    let mut rooms: BTreeSet<usize> = all().flat_map(|said| runs(&said.words)).collect();
+    // 名前と、折れない 1 語が収まらない幅は、選べない。
+    let longest_word = paragraphs().flat_map(|said| said.words.split(' ')).map(measure).max();
+    let least = longest_word.unwrap_or_default().max(name);
+    let mut rooms: BTreeSet<usize> =
+        paragraphs().flat_map(|said| break_widths(&said.words)).collect();
     rooms.insert(least);
-    let lines = |room: usize| {
+    let lines_at = |room: usize| {
         let count = |said: &Said| fill(&said.words, room).len();
         cells.iter().map(|row| row[index].iter().map(count).sum()).collect()
     };
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
     let has_room = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
     let borrows = is_tight && has_room;
-    let around = around(lane) - if borrows { AFTER / 2 } else { 0 };
-    rooms.range(least..).map(|&room| Choice { width: room + around, lines: lines(room) }).collect()
+    let padding = around(lane) - if borrows { AFTER / 2 } else { 0 };
+    rooms
+        .range(least..)
+        .map(|&room| Choice { width: room + padding, lines: lines_at(room) })
+        .collect()
 }
 
 /// 1 つのレーンを広げる案。
@@ -187,9 +193,10 @@ fn widening<'a>(
     let mut best: Option<Widening> = None;
     for (lane, own) in choices.iter().enumerate() {
         let width = chosen[lane].width;
-        for choice in
-            own.iter().filter(|choice| width < choice.width && choice.width <= width + spare)
-        {
+        for choice in own {
+            if choice.width <= width || choice.width > width + spare {
+                continue;
+            }
             let mut tried = chosen.to_vec();
             tried[lane] = choice;
             let cost = choice.width - width;

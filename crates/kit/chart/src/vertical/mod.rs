@@ -2,6 +2,8 @@
 //!
 //! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を決めてから、
 //! このファイルで描く。長さの単位は、どれも SVG の座標である。
+//!
+//! `column` は [`Layout`] の列、つまり手の番号である。この図では、1 つの列が 1 つの行になる。
 
 mod columns;
 mod rows;
@@ -11,7 +13,7 @@ use self::columns::{
     AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
 };
 use self::rows::{
-    BAND, LID, LINE, Row, STRIP, band_name, gap, is_crossed, lifted, lowered, strips,
+    BAND, LID, LINE, Row, STRIP, band_name, break_height, is_crossed, lifted, lowered, strips,
 };
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline, Verdict};
@@ -22,7 +24,7 @@ use crate::svg::{
 };
 
 /// レーンの名前を書く上の余白。
-const HEAD: usize = 26;
+const HEADER: usize = 26;
 /// 上の余白の中の、名前の並ぶ線。
 const NAMES: usize = 14;
 /// 文字の真ん中から、文字の並ぶ線まで。
@@ -41,7 +43,7 @@ impl Timeline {
         let columns = Columns::fit(layout, &mut cells, &self.unit);
         // 比例した図の高さは、幅によらない。
         let top = Scale::of(self, layout, 0).map_or(0, |scale| scale.height());
-        let rows = rows::rows(layout, &cells, &columns.places, top + HEAD);
+        let rows = rows::rows(layout, &cells, &columns.places, top + HEADER);
         Vertical { timeline: self, layout, top, columns, rows, canvas: Canvas::default() }.draw()
     }
 }
@@ -77,7 +79,7 @@ impl Vertical<'_> {
         }
         // 同じ行に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
         for flight in &layout.flights {
-            self.head(flight);
+            self.arrow_end(flight);
         }
         for point in &layout.points {
             self.point(point);
@@ -125,14 +127,14 @@ impl Vertical<'_> {
 
     /// 見出しと、レーンの名前と線。
     fn names(&mut self) {
-        let top = self.top + HEAD;
+        let top = self.top + HEADER;
         let y = self.top + NAMES;
         let bottom = self.y(self.layout.end());
         let mut names = text("tl-head-name tl-dim", 0, y, "手");
         // 単位は、「手」の隣に収まらなければ次の行に書く。手 0 には番号も時刻もないので、そこは空いている。
         let unit = &self.timeline.unit;
-        let lowered = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
-        names += &text("tl-name tl-dim", self.time_x(), y + lowered, unit);
+        let unit_drop = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
+        names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
         for lane in 0..self.layout.lanes.len() {
             let x = self.x(lane);
             let name = self.layout.lanes[lane].brief();
@@ -154,22 +156,22 @@ impl Vertical<'_> {
         let mut harm = None;
         if self.layout.is_harmful(column) {
             harm = Some(Impact::Harm);
-            let top = top + gap(self.layout, column);
+            let top = top + break_height(self.layout, column);
             let height = self.rows[column + 1].top - top;
             let tint = rect("tl-alarm", 0, top, self.columns.right(), height);
             self.canvas.alarm(column, &tint, (NUMBER, y));
         }
         let class = format!("tl-clock{}", tinted(harm));
-        let mut head = text(&class, NUMBER, y + BASELINE, &column.to_string());
+        let mut drawn = text(&class, NUMBER, y + BASELINE, &column.to_string());
         let is_timed = self.timeline.is_timed();
         if is_timed && self.layout.advances(column) {
             let time = self.layout.times[column].to_string();
-            head += &text("tl-name tl-when", self.time_x(), y + BASELINE, &time);
+            drawn += &text("tl-name tl-when", self.time_x(), y + BASELINE, &time);
             self.rule(column);
         } else if is_timed {
             self.instant(column);
         }
-        self.canvas.put(Layer::Words, column, &format!("<g class=\"tl-step\">{head}</g>"));
+        self.canvas.put(Layer::Words, column, &format!("<g class=\"tl-step\">{drawn}</g>"));
     }
 
     /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
@@ -223,7 +225,7 @@ impl Vertical<'_> {
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
         for (index, line) in lines.filter(|(_, line)| line.is_state) {
-            let drawn = strike((x, baseline + index * LINE), align, &line.shown());
+            let drawn = strike((x, baseline + index * LINE), align, &line.display_text());
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
         let Place { left, width } = self.columns.places[lane];
@@ -303,10 +305,12 @@ impl Vertical<'_> {
             let wider = if self.kind(flight.from) == Kind::Node { NODE - HALF } else { 0 };
             let aside = left_edge.saturating_sub(wider + FLIGHT + flight.level * STACK);
             let line = format!("M{left_edge} {sent}H{aside}V{y}");
+            // 封筒は、送った行の下の端の近くに置く。
             let envelope = (aside.saturating_sub(FLIGHT), self.rows[flight.sent + 1].top - 4);
             self.canvas.transit(self.layout, flight, &line, envelope);
             format!("M{aside} {y}")
         };
+        // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
             Kind::Node => self.x(flight.to),
             _ if goes_right => self.tip(flight) - SHAFT_GAP,
@@ -324,13 +328,14 @@ impl Vertical<'_> {
             // 届かないものは、送ったレーンを離れたところで消える。
             Verdict::Lost | Verdict::Pending if goes_right => sender.right() - AFTER,
             Verdict::Lost | Verdict::Pending => sender.left.saturating_sub(BEFORE),
+            // 届いたものは、棒や箱の縁の少し手前を指す。
             Verdict::Yes | Verdict::No if goes_right => left_edge - 2,
             Verdict::Yes | Verdict::No => right_edge + 2,
         }
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn head(&mut self, flight: &Flight) {
+    fn arrow_end(&mut self, flight: &Flight) {
         let heading = if flight.from < flight.to { Heading::Right } else { Heading::Left };
         let y = self.y(flight.step);
         match self.kind(flight.to) {
@@ -381,8 +386,8 @@ impl Vertical<'_> {
             Kind::Node => y + LINE + 2,
             _ => {
                 // 最後の行が、線のすぐ上に来るようにする。
-                let lifted = lifted(self.layout, &self.columns.places, lines, lane, column);
-                y - 6 - lifted - lines.len().saturating_sub(1) * LINE
+                let lift = lifted(self.layout, &self.columns.places, lines, lane, column);
+                y - 6 - lift - lines.len().saturating_sub(1) * LINE
             }
         };
         let beside = match kind {
@@ -403,7 +408,7 @@ impl Vertical<'_> {
                 Some(verdict) => format!("{class} tl-judged {}", verdict_class(verdict)),
                 None => class.to_owned(),
             };
-            drawn.push_str(&text(&class, x, first + index * LINE, &line.shown()));
+            drawn.push_str(&text(&class, x, first + index * LINE, &line.display_text()));
         }
         self.canvas.put(Layer::Words, column, &drawn);
     }

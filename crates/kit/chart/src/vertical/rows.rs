@@ -17,7 +17,7 @@ pub const LID: usize = 13;
 /// 長い間の印を置く高さ。
 const BREAK: usize = 18;
 /// 行の、言葉のほかの高さ。
-const GAP: usize = 14;
+const PADDING: usize = 14;
 /// 矢の先の、線より上に出る高さ。
 const TIP: usize = 5;
 /// 右隣の箱へ届く矢の先が、言葉の側に出る幅。
@@ -48,33 +48,34 @@ pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) 
         let starts = |span: &&Span| span.shape == Shape::Band && span.from == column;
         let names = layout.spans.iter().filter(starts).map(|span| band_name(layout, places, span));
         let band = names.map(|lines| lines.len() * LINE + BAND).max().unwrap_or_default();
-        let y = top + gap(layout, column) + above;
-        let foot = y + below + band + GAP - LID;
+        let y = top + break_height(layout, column) + above;
+        // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
+        let foot = y + below + band + PADDING - LID;
         rows.push(Row { top, y, foot, lines });
         top = foot + strips(layout, column).len() * STRIP;
     }
+    // 最後まで続く棒は、最後の行より少し下で終える。
     rows.push(Row { top, y: top + 4, foot: top, lines: Vec::new() });
     rows
 }
 
 /// 折った言葉 `lines` を書くために、印より上と下に要る高さ。
 fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (usize, usize) {
-    let tallest = |kinds: &[Kind]| {
-        let lanes = layout.lanes.iter().zip(lines);
-        let heights = lanes.filter(|(lane, _)| kinds.contains(&lane.kind));
-        heights.map(|(_, lines)| lines.len()).max().unwrap_or_default()
+    let most_lines = |kinds: &[Kind]| {
+        let own = layout.lanes.iter().zip(lines).filter(|(lane, _)| kinds.contains(&lane.kind));
+        own.map(|(_, lines)| lines.len()).max().unwrap_or_default()
     };
-    let actors = tallest(&[Kind::Actor, Kind::Service]);
-    let nodes = tallest(&[Kind::Node]);
+    let actors = most_lines(&[Kind::Actor, Kind::Service]);
+    let nodes = most_lines(&[Kind::Node]);
     let lanes = 0..layout.lanes.len();
-    let lowered = lanes.clone().map(|lane| lowered(layout, lane, column)).max();
-    let boxes = tallest(&[Kind::Store]).max(1) * LINE + lowered.unwrap_or_default();
+    let lowering = lanes.clone().map(|lane| lowered(layout, lane, column)).max();
+    let boxes = most_lines(&[Kind::Store]).max(1) * LINE + lowering.unwrap_or_default();
     if !is_crossed(layout, column) {
         return (LID, boxes.max(actors.max(nodes) * LINE));
     }
     // 矢印のある行では、ノードの言葉は線の下に、ほかの棒の言葉は線の上に書く。
-    let lifted = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, column)).max();
-    let above = LID.max(actors * LINE + 4 + lifted.unwrap_or_default());
+    let lift = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, column)).max();
+    let above = LID.max(actors * LINE + 4 + lift.unwrap_or_default());
     let below = boxes.max(nodes * LINE + NODE);
     (above, below)
 }
@@ -128,7 +129,8 @@ pub fn lifted(
         let goes_right = flight.from < flight.to;
         // 届かないものは、送ったレーンのすぐ隣で消える。
         if layout.is_lost(flight) {
-            return flight.from == if goes_right { lane } else { lane + 1 };
+            let sender = if goes_right { lane } else { lane + 1 };
+            return flight.from == sender;
         }
         // ノードに届く矢じりは、言葉にかからない。
         if layout.lanes[flight.to].kind == Kind::Node {
@@ -140,7 +142,7 @@ pub fn lifted(
 }
 
 /// 行の上に空ける、長い間の印の高さ。
-pub fn gap(layout: &Layout, column: usize) -> usize {
+pub fn break_height(layout: &Layout, column: usize) -> usize {
     if layout.long_gap(column).is_some() { BREAK } else { 0 }
 }
 

@@ -10,8 +10,10 @@ const SPACE: usize = 4;
 const PACKED: usize = 8;
 /// 折らない空白。描くときに、ふつうの空白に戻す。
 const GLUE: char = '\u{a0}';
-/// 語の途中の、折ってよいところ。折らなければ何も描かない。
+/// 語の途中の、折ってよいところ。[`SEAM_MARK`] と空白を並べたもので、どちらも描かない。
 const SEAM: &str = "\u{200b} ";
+/// 続く空白が [`SEAM`] のものであることを示す、幅のない文字。そこで折ると、これだけが行末に残る。
+const SEAM_MARK: char = '\u{200b}';
 
 /// 1 つの段落か、それを折った 1 行。
 #[derive(Clone, Debug)]
@@ -27,8 +29,8 @@ pub type Cells = Vec<Vec<Said>>;
 
 impl Said {
     /// 折るための文字を除いた言葉。
-    pub fn shown(&self) -> String {
-        self.words.replace(SEAM, "").replace(SEAM.trim_end(), "").replace(GLUE, " ")
+    pub fn display_text(&self) -> String {
+        self.words.replace(SEAM, "").replace(SEAM_MARK, "").replace(GLUE, " ")
     }
 
     /// 幅 `width` で折った行。
@@ -61,6 +63,7 @@ pub fn cells(layout: &Layout) -> Vec<Cells> {
 /// 印の言葉と、あればレーンの時計を、`cell` に足す。
 fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
     let is_packed = is_packed(layout);
+    // 詰めて描く図では、言葉と判定の記号の間でも折れるようにする。
     let mut words = judged(point, if is_packed { ' ' } else { GLUE });
     if is_packed && layout.lanes[point.lane].kind == Kind::Node {
         words = upright(&words);
@@ -86,14 +89,14 @@ fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
     }
 }
 
-/// 列になるレーンの数。
-pub fn shown(layout: &Layout) -> usize {
+/// 幅を持つレーンの数。帯は数えない。
+pub fn lane_count(layout: &Layout) -> usize {
     layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
 }
 
 /// レーンが多く、詰めて描く図か。
 pub fn is_packed(layout: &Layout) -> bool {
-    shown(layout) >= PACKED
+    lane_count(layout) >= PACKED
 }
 
 /// 1 字ずつ折れるようにした言葉。
@@ -114,9 +117,11 @@ pub fn add_seams(cells: &mut [Cells], lane: usize) {
 /// `A/order-7` の記号や、「在庫を引く」「出荷済み」の切れ目で、折れるようにした語。
 fn seamed(word: &str) -> String {
     let mut word = word.to_owned();
+    // その前で折ってよい文字。
     for sign in ['-', '(', '済'] {
         word = word.replace(sign, &format!("{SEAM}{sign}"));
     }
+    // そのあとで折ってよい文字。
     for sign in ['/', '~', 'を'] {
         word = word.replace(sign, &format!("{sign}{SEAM}"));
     }
@@ -138,11 +143,14 @@ fn glue_numbers(words: &str, width: usize) -> String {
     for word in words.split(' ').filter(|word| !word.is_empty()) {
         let is_number =
             word.trim_start_matches(['#', '~']).starts_with(|c: char| c.is_ascii_digit());
-        let takes = |before: &str| {
-            !before.ends_with(SEAM.trim_end()) && measure(before) + SPACE + measure(word) <= width
+        // 語の途中の切れ目は、折るために入れたものなので、つなぎ直さない。
+        let can_join = |before: &str| {
+            !before.ends_with(SEAM_MARK) && measure(before) + SPACE + measure(word) <= width
         };
         match glued.last_mut() {
-            Some(before) if is_number && takes(before) => *before = format!("{before}{GLUE}{word}"),
+            Some(before) if is_number && can_join(before) => {
+                *before = format!("{before}{GLUE}{word}");
+            }
             _ => glued.push(word.to_owned()),
         }
     }
@@ -165,14 +173,14 @@ pub fn fill(words: &str, width: usize) -> Vec<String> {
 }
 
 /// 続く何語かを 1 行に書くのに要る幅のすべて。折り方が変わるのは、このどれかの幅でだけである。
-pub fn runs(words: &str) -> Vec<usize> {
+pub fn break_widths(words: &str) -> Vec<usize> {
     let widths: Vec<usize> =
         words.split(' ').filter(|word| !word.is_empty()).map(measure).collect();
-    let mut runs = Vec::new();
+    let mut totals = Vec::new();
     for first in 0..widths.len() {
         for last in first..widths.len() {
-            runs.push(widths[first..=last].iter().sum::<usize>() + (last - first) * SPACE);
+            totals.push(widths[first..=last].iter().sum::<usize>() + (last - first) * SPACE);
         }
     }
-    runs
+    totals
 }

@@ -68,7 +68,7 @@ fn struck(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
 }
 
 #[test]
-fn the_lost_value_and_no_other_is_struck_from_the_step_that_loses_it() {
+fn every_lost_value_is_struck_from_the_step_that_loses_it() {
     each(|parsed| {
         for badge in &parsed.layout.badges {
             let Some(span) = &badge.erased else { continue };
@@ -77,6 +77,10 @@ fn the_lost_value_and_no_other_is_struck_from_the_step_that_loses_it() {
             assert!(struck.contains(&span.label.replace(' ', "")), "{}: {struck}", parsed.name);
         }
     });
+}
+
+#[test]
+fn no_other_value_is_struck_and_only_the_horizontal_form_points_at_the_lost_one() {
     for form in Form::BOTH {
         with(&overwritten(), form, |parsed| {
             assert_eq!(parsed.of_class("tl-strike"), parsed.of_step_and_class(6, "tl-strike"));
@@ -99,19 +103,25 @@ fn the_arrow_that_does_the_harm_and_the_barrier_that_prevents_it_take_the_colour
     for form in Form::BOTH {
         assert_eq!(coloured(&overwritten(), form, "tl-arrow", Impact::Harm), [6]);
         assert_eq!(coloured(&protected(), form, "tl-barrier", Impact::Protection), [7]);
-        assert_eq!(coloured(&takeover(), form, "tl-barrier", Impact::Protection), [0; 0]);
+        assert!(coloured(&takeover(), form, "tl-barrier", Impact::Protection).is_empty());
     }
 }
 
 #[test]
-fn the_text_points_at_the_step_and_ends_with_the_outcome() {
+fn the_text_points_at_the_step_of_an_effect() {
     let text = overwritten().text();
     let lines: Vec<&str> = text.lines().collect();
     let pointer = lines.iter().find(|line| line.contains("^【害】更新の消失")).unwrap();
     let column = |line: &str, sign: char| line.split(sign).next().unwrap().width();
+    // 題、空行、時刻の行の次が、手の番号の行である。
     assert_eq!(column(pointer, '^'), column(lines[3], '6'));
     let row = lines.iter().position(|line| line.starts_with("6 ")).unwrap();
     assert_eq!(lines[row + 1], "^^^ 【害】更新の消失(row-42、手 5 の「B1 最大2」が消えた)");
+}
+
+#[test]
+fn the_text_ends_with_the_outcome_if_there_is_one() {
+    let text = overwritten().text();
     assert!(text.ends_with("\n\n結末: 【害】B の更新が消えた\n"), "{text}");
     assert!(protected().text().ends_with("\n\n結末: 【保護】B の更新は残った\n"));
     assert!(!takeover().text().contains(['^', '【']));
@@ -148,6 +158,7 @@ fn a_badge_stands_just_right_of_an_arrow_that_passes_under_its_lane() {
     with(&timeline, Form::Horizontal, |parsed| {
         let badge = parsed.of_class("tl-badge").into_iter().find(|it| it.has_tag_name("rect"));
         let apart = extent(&badge.unwrap()).left - extent(&parsed.of_class("tl-arrow")[0]).right;
+        // 線に触れず、言葉どうしの間よりも離れない。
         assert!((1..=10).contains(&apart), "{apart}");
     });
 }

@@ -115,7 +115,7 @@ fn dead(state: State) -> State {
     state.stopped(Some(Stop::Dead))
 }
 
-/// 帯、2 人か 3 人、働き手、値。
+/// 二重取得の帯、`actors`、ロックのレーン。`has_row` なら、値の箱も足す。
 fn lock_lanes(actors: &[&str], has_row: bool) -> Vec<Lane> {
     let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
     let toned = actors.iter().zip(1..);
@@ -233,11 +233,7 @@ pub fn crowd() -> Timeline {
     for (turn, name) in (1..).zip(["A", "B", "C"]) {
         let start = 10 * (turn - 1);
         let until = start + 10;
-        builder = builder
-            .step(start, "ロックを取得した。")
-            .mark(name, &format!("取得 #{turn}"))
-            .state(name, State::solid(""))
-            .state("ロック", State::solid(&format!("{name} #{turn} ~{until}")).by(name));
+        builder = builder.acquired(start, name, turn);
         if turn == 2 {
             builder = builder.state("二重取得", State::solid(""));
         }
@@ -266,17 +262,16 @@ pub fn crowd() -> Timeline {
 
 /// 箱の言葉が、箱の上の判定より長い。
 pub fn large_numbers() -> Timeline {
-    let stored = |nth: u8| State::idle(&format!("A{nth} 最大1000000000000"));
     Builder::new("大きな番号", lock_lanes(&["A"], true))
         .row("(空) 最大0")
         .step(0, "書いた。")
         .mark("A", "書込 A1")
         .arrow("A", "row-42", Verdict::Yes, "受理")
-        .state("row-42", stored(1))
+        .row("A1 最大1000000000000")
         .step(0, "書いた。")
         .mark("A", "書込 A2")
         .arrow("A", "row-42", Verdict::Yes, "受理")
-        .state("row-42", stored(2))
+        .row("A2 最大1000000000000")
         .done()
 }
 
@@ -285,6 +280,7 @@ pub fn nothing() -> Timeline {
     Builder::new("何もしない", lock_lanes(&[], true)).freed().row("(空) 最大0").done()
 }
 
+/// 二重取得の帯、A と B、5 つのノードのレーン。
 fn five_nodes() -> Vec<Lane> {
     let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
     lanes.extend([("A", 1), ("B", 2)].map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone)));
@@ -292,7 +288,7 @@ fn five_nodes() -> Vec<Lane> {
     lanes
 }
 
-/// 5 つの働き手に一度に頼み、多数で決める。届かないものと、落ちて忘れた働き手。
+/// 5 つのノードに一度に送り、過半数で決める。届かないものと、落ちてキーを失うノードがある。
 pub fn nodes() -> Timeline {
     use Verdict::{Lost, No, Yes};
     let mut builder = Builder::new("五台に頼む", five_nodes())
@@ -343,11 +339,8 @@ pub fn nodes() -> Timeline {
 pub fn clocks() -> Timeline {
     Builder::new("時計のずれる二人", lock_lanes(&["A", "B"], false))
         .freed()
-        .step(0, "A がロックを取得した。")
-        .mark("A", "取得 #1")
+        .acquired(0, "A", 1)
         .clock(0)
-        .state("A", State::solid(""))
-        .state("ロック", State::solid("A #1 ~10").by("A"))
         .step(5, "B の取得は断られた。")
         .mark("B", "取得 断")
         .clock(8)
@@ -451,7 +444,7 @@ pub fn alarms() -> Timeline {
         .done()
 }
 
-/// 働き手から働き手へ渡し、役目が移る。
+/// ノードからノードへ複製し、フェイルオーバーする。
 pub fn failover() -> Timeline {
     let lanes = vec![
         Lane::new("A", Kind::Actor).tone(1),
@@ -472,7 +465,7 @@ pub fn failover() -> Timeline {
         .mark("甲", "停電")
         .state("甲", dead(State::idle("")))
         .step(3, "乙が主になった。")
-        .state("乙", still(State::solid("主")).going_on("昇格"))
+        .state("乙", State::solid("主").going_on("昇格"))
         .step(4, "乙の書き込みが受理された。")
         .arrow("乙", "row-42", Verdict::Yes, "x=0")
         .row("x=0")

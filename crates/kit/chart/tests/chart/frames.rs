@@ -138,6 +138,11 @@ fn the_length_counts_the_steps_without_the_start() {
     let start = blank().done();
     assert_eq!(start.len(), 0);
     assert!(start.is_empty());
+}
+
+#[test]
+fn a_lane_is_found_by_its_name() {
+    let start = blank().done();
     assert_eq!(start.lane("棚"), Some(2));
     assert_eq!(start.lane("箱"), None);
 }

@@ -1,7 +1,6 @@
 //! 横の図の規則。時間は左から右へ進み、どの段も、どの列も、決まったところにあること。
 
 use chart::{Kind, Lane, Shape, Span, State, Verdict};
-use roxmltree::Node;
 
 use crate::examples::{Builder, all, hand_over, lost_on_the_way};
 use crate::parsed::{
@@ -48,6 +47,7 @@ fn the_names_stand_left_of_the_lanes_on_their_lines() {
         let names = parsed.of_class("tl-name").into_iter().filter(|name| !is(name, "tl-dim"));
         for (name, y) in names.zip(lines) {
             let name = words(&name);
+            // 文字の並ぶ線は、文字の高さの半分までなら、段の線からずれてよい。
             assert!((name.baseline - y).abs() <= 6, "{}: {}", parsed.name, name.text);
             assert!(name.area.right < left, "{}: {}", parsed.name, name.text);
         }
@@ -104,6 +104,7 @@ fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
             let actors: Vec<usize> = (0..ys.len()).filter(is_actor).collect();
             for (lane, y) in ys.iter().enumerate() {
                 let Some(y) = y else { continue };
+                // かかる段は、線の上下の言葉まで覆う。かからない段は、棒にも触れない。
                 let inside = area.top < y - 20 && y + 20 < area.bottom;
                 let outside = area.bottom < y - 10 || y + 10 < area.top;
                 let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
@@ -129,6 +130,7 @@ fn the_value_is_written_inside_its_box() {
             });
             for value in inside {
                 assert!(value.area.right <= area.right, "{}: {}", parsed.name, value.text);
+                // 文字の並ぶ線は、文字の真ん中より 5 だけ下にある。
                 assert!((value.baseline - area.middle().1 - 5).abs() <= 1, "{}", parsed.name);
             }
         }
@@ -156,51 +158,41 @@ fn the_label_of_a_mark_is_above_its_lane_and_a_second_one_below() {
             let mut labels = parsed.of_class("tl-label").into_iter().map(|label| words(&label));
             labels.find(|words| words.text == label).unwrap().baseline
         };
+        // 棒の縁まで 6、隙間が 6 である。下の側では、文字の高さの 10 も加わる。
         assert_eq!(baseline("取得 #2"), y - 12);
         assert_eq!(baseline("クラッシュ"), y - 12);
         assert_eq!(baseline("返事なし"), y + 22);
     });
 }
 
-/// 矢印の線の、始まりと終わり。
-fn ends(line: &Node<'_, '_>) -> ((i64, i64), (i64, i64)) {
-    let points = path(line);
-    (points[0], points[points.len() - 1])
-}
-
 #[test]
-fn an_arrow_leaves_its_lane_and_reaches_another_with_a_halo_under_it() {
+fn an_arrow_leaves_its_lane_and_heads_for_another() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = ys(parsed);
-        let mut lines = parsed.drawn().filter(|node| is(node, "tl-arrow"));
-        let mut halos = parsed.of_class("tl-halo").into_iter();
-        for flight in &parsed.layout.flights {
-            let line = lines.next().unwrap();
-            let halo = halos.next().unwrap();
-            assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
-            let (mut start, end) = ends(&line);
-            // 遅れて届くものは、途中にある間の線から続く。
-            if flight.sent < flight.step {
-                let transits = parsed.of_step_and_class(flight.sent, "tl-transit");
-                start = transits.iter().map(ends).find(|ends| ends.1 == start).unwrap().0;
-            }
-            assert_eq!((start.0, end.0), (columns[flight.sent], columns[flight.step]));
+        for (flight, line) in parsed.arrows() {
+            let (start_x, start_y) = parsed.departure(flight, &line);
+            let (end_x, end_y) = *path(&line).last().unwrap();
+            assert_eq!((start_x, end_x), (columns[flight.sent], columns[flight.step]));
             let from = ys[flight.from].unwrap();
             let to = ys[flight.to].unwrap();
-            let down = if from < to { 1 } else { -1 };
-            assert!((5..=16).contains(&((start.1 - from) * down)), "{}: すぐそばから", parsed.name);
-            let rest = (to - end.1) * down;
+            // 縦の隔たりは、矢印の進む向きを正として測る。
+            let direction = if from < to { 1 } else { -1 };
+            // 段の線から棒や箱の縁までは、6 以上 15 以下である。どの範囲にも余裕を持たせる。
+            let offset = (start_y - from) * direction;
+            assert!((5..=16).contains(&offset), "{}: すぐそばから", parsed.name);
+            let rest = (to - end_y) * direction;
             if parsed.layout.lanes[flight.to].kind == Kind::Node {
                 assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name);
             } else if flight.verdict == Verdict::Lost {
-                let gone = (end.1 - from) * down;
+                // 送った段に添えた言葉の高さで消え、宛先には触れない。
+                let gone = (end_y - from) * direction;
                 assert!((10..60).contains(&gone) && rest > 10, "{}: 途中まで", parsed.name);
             } else {
+                // 縁よりも、矢じりの長さの 8 だけ手前で終わる。
                 assert!((12..=24).contains(&rest), "{}: 手前まで", parsed.name);
             }
         }
-        assert_eq!((lines.next(), halos.next()), (None, None));
     });
 }
 
@@ -213,6 +205,7 @@ fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
         for (flight, head) in reached.zip(parsed.of_class("tl-head")) {
             let points = path(&head);
             let to = ys[flight.to].unwrap();
+            // 矢じりは三角形で、最初の点が先端である。
             assert_eq!((points.len(), points[0].0), (3, columns[flight.step]), "{}", parsed.name);
             assert!((points[0].1 - to).abs() < (points[1].1 - to).abs(), "{}", parsed.name);
         }
@@ -228,6 +221,7 @@ fn what_is_lost_ends_beside_its_words() {
         for label in ["要求", "返事"] {
             let mut verdicts = parsed.of_class("tl-verdict").into_iter().map(|node| words(&node));
             let label = verdicts.find(|words| words.text == label).unwrap();
+            // 丸は、言葉と同じ高さの、1 文字も離れていない左にある。
             let beside = heads.iter().map(extent).filter(|head| {
                 (0..=12).contains(&(label.area.left - head.right))
                     && (label.area.top..=label.area.bottom).contains(&head.middle().1)

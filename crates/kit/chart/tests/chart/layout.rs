@@ -1,6 +1,6 @@
 //! 図の組み立ての規則。どの段に、どの列からどの列まで、何を描くか。
 
-use chart::{Flight, Kind, Lane, Layout, Point, Shape, Span, State, Step, Stop, Timeline, Verdict};
+use chart::{Flight, Kind, Lane, Layout, Point, Shape, Span, State, Stop, Timeline, Verdict};
 
 use crate::examples::{
     Builder, alarms, far_ahead, hand_over, late_packet, nothing, still, takeover,
@@ -51,7 +51,7 @@ fn shapes(kind: Kind, state: State) -> Vec<Shape> {
     drawn(kind, vec![state]).into_iter().map(|(shape, ..)| shape).collect()
 }
 
-fn told(words: &str) -> String {
+fn owned(words: &str) -> String {
     words.to_owned()
 }
 
@@ -99,24 +99,24 @@ fn a_bar_goes_on_only_if_it_says_so_and_looks_the_same() {
     let again = vec![State::solid("一"), State::solid("二")];
     assert_eq!(
         drawn(Kind::Service, again),
-        [(Shape::Solid, 1, 2, Some(3), told("一")), (Shape::Solid, 2, 3, Some(3), told("二"))]
+        [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Solid, 2, 3, Some(3), owned("二"))]
     );
     let on = vec![State::solid("一"), still(State::solid("二"))];
-    assert_eq!(drawn(Kind::Service, on), [(Shape::Solid, 1, 3, Some(3), told("一"))]);
+    assert_eq!(drawn(Kind::Service, on), [(Shape::Solid, 1, 3, Some(3), owned("一"))]);
     let reshaped = vec![State::solid("一"), still(State::hollow("二"))];
     assert_eq!(
         drawn(Kind::Service, reshaped),
-        [(Shape::Solid, 1, 2, Some(3), told("一")), (Shape::Hollow, 2, 3, Some(3), told("二"))]
+        [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Hollow, 2, 3, Some(3), owned("二"))]
     );
     let handed = vec![State::solid("一").by("A"), still(State::solid("二").by("B"))];
     assert_eq!(
         drawn(Kind::Service, handed),
-        [(Shape::Solid, 1, 2, Some(1), told("一")), (Shape::Solid, 2, 3, Some(2), told("二"))]
+        [(Shape::Solid, 1, 2, Some(1), owned("一")), (Shape::Solid, 2, 3, Some(2), owned("二"))]
     );
     let after_a_gap = vec![State::solid("一"), State::idle(""), still(State::solid("二"))];
     assert_eq!(
         drawn(Kind::Service, after_a_gap),
-        [(Shape::Solid, 1, 2, Some(3), told("一")), (Shape::Solid, 3, 4, Some(3), told("二"))]
+        [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Solid, 3, 4, Some(3), owned("二"))]
     );
 }
 
@@ -145,9 +145,9 @@ fn stops_merge_whatever_the_bar_does_and_change_only_with_their_reason() {
     assert_eq!(
         stops,
         [
-            (Shape::Paused, 1, 4, None, told("")),
-            (Shape::Dead, 4, 5, None, told("")),
-            (Shape::Dead, 6, 7, None, told(""))
+            (Shape::Paused, 1, 4, None, owned("")),
+            (Shape::Dead, 4, 5, None, owned("")),
+            (Shape::Dead, 6, 7, None, owned(""))
         ]
     );
 }
@@ -157,13 +157,13 @@ fn a_box_keeps_its_value_until_the_next() {
     let timeline = takeover();
     assert_eq!(spans(&timeline, "row-42", Shape::Box), [(0, 5), (5, 8)]);
     let on = vec![State::idle("一"), still(State::idle("一"))];
-    assert_eq!(drawn(Kind::Store, on), [(Shape::Box, 1, 3, Some(3), told("一"))]);
+    assert_eq!(drawn(Kind::Store, on), [(Shape::Box, 1, 3, Some(3), owned("一"))]);
 }
 
 #[test]
 fn a_note_within_a_bar_is_a_point_before_the_marks_of_its_step() {
     let timeline = hand_over();
-    assert_eq!(points(&timeline, "ロック"), [(2, told("~16")), (7, told("失効"))]);
+    assert_eq!(points(&timeline, "ロック"), [(2, owned("~16")), (7, owned("失効"))]);
     assert_eq!(spans(&timeline, "ロック", Shape::Solid), [(1, 3), (4, 7)]);
     let both = Builder::new("題", vec![Lane::new("係", Kind::Service)])
         .step(0, "")
@@ -172,7 +172,7 @@ fn a_note_within_a_bar_is_a_point_before_the_marks_of_its_step() {
         .mark("係", "印")
         .state("係", State::solid("").going_on("途中"))
         .done();
-    let expected = [(1, told("先の手")), (2, told("途中")), (2, told("印"))];
+    let expected = [(1, owned("先の手")), (2, owned("途中")), (2, owned("印"))];
     assert_eq!(points(&both, "係"), expected);
 }
 
@@ -197,10 +197,13 @@ fn a_point_keeps_all_that_its_mark_says() {
             .judged("A", "見る", Verdict::No)
             .clock(9)
             .done();
-    let point =
-        Point {
-            lane: 0, step: 1, label: told("見る"), verdict: Some(Verdict::No), clock: Some(9)
-        };
+    let point = Point {
+        lane: 0,
+        step: 1,
+        label: owned("見る"),
+        verdict: Some(Verdict::No),
+        clock: Some(9),
+    };
     assert_eq!(Layout::of(&timeline).points, [point]);
 }
 
@@ -213,7 +216,7 @@ fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
         sent,
         step,
         verdict: Verdict::Yes,
-        label: told("受理"),
+        label: owned("受理"),
         level: 0,
     };
     assert_eq!(layout.flights, [flight(2, 5, 5), flight(1, 2, 6)]);
@@ -281,7 +284,7 @@ fn a_state_of_the_start_begins_in_the_first_column() {
     assert_eq!(found, [(0, 1), (1, 2)]);
 }
 
-/// 書いては読むことを繰り返す、`count` 手の時系列。
+/// 書き込みを繰り返す、`count` 手の時系列。
 fn long(count: usize) -> Timeline {
     let lanes = vec![
         Lane::new("帯", Kind::Band),
@@ -290,31 +293,27 @@ fn long(count: usize) -> Timeline {
         Lane::new("係", Kind::Service),
         Lane::new("棚", Kind::Store),
     ];
-    let mut timeline = Timeline::new("長い記録", "ミリ秒", lanes);
+    let mut builder = Builder::new("長い記録", lanes);
     for number in 1..=count {
+        // 書くレーン、帯の有無、届くまでの遅れは、別々の周期で変える。
         let name = if number % 3 == 0 { "B" } else { "A" };
-        let mut step = Step::at(number as u64 * 7, "書いた。");
-        step.mark(name, "書く");
-        step.change(name, State::solid(""));
-        step.change("係", State::solid("番").by(name));
-        step.change("棚", State::idle(&number.to_string()));
-        step.change("帯", if number % 2 == 0 { State::solid("") } else { State::idle("") });
-        step.arrows.push(chart::Arrow {
-            from: name.to_owned(),
-            to: "棚".to_owned(),
-            sent: number.saturating_sub(number % 4).max(1),
-            verdict: Verdict::Yes,
-            label: "受".to_owned(),
-        });
-        timeline.steps.push(step);
+        let band = if number % 2 == 0 { State::solid("") } else { State::idle("") };
+        let sent = (number - number % 4).max(1);
+        builder = builder
+            .step(number as u64 * 7, "書いた。")
+            .mark(name, "書く")
+            .state(name, State::solid(""))
+            .state("係", State::solid("番").by(name))
+            .state("棚", State::idle(&number.to_string()))
+            .state("帯", band)
+            .late(name, "棚", sent, Verdict::Yes, "受");
     }
-    timeline
+    builder.done()
 }
 
 #[test]
 fn two_thousand_steps_are_laid_out_and_drawn() {
     let timeline = long(2_000);
-    timeline.check().unwrap();
     let layout = Layout::of(&timeline);
     assert_eq!((layout.end(), layout.flights.len()), (2_001, 2_000));
     assert_eq!(layout.spans.iter().filter(|span| span.shape == Shape::Box).count(), 2_000);
@@ -322,5 +321,6 @@ fn two_thousand_steps_are_laid_out_and_drawn() {
         assert_eq!(svg.matches("class=\"tl-stored").count(), 2_000);
         assert_eq!(svg.matches("class=\"tl-head\"").count(), 2_000);
     }
+    // 見出しと手 0 の、2 行が加わる。
     assert_eq!(timeline.rows().lines().count(), 2_002);
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
-use chart::{Layout, Timeline};
+use chart::{Flight, Layout, Timeline};
 use roxmltree::{Document, Node, NodeId};
 use unicode_width::UnicodeWidthChar;
 
@@ -246,11 +246,12 @@ pub fn words(node: &Node<'_, '_>) -> Words {
         "tl-word" | "tl-verdict" | "tl-band-name" | "tl-head-name" | "tl-badge-word" => x,
         other => panic!("置き方の決まっていない言葉 {other:?}"),
     };
+    // 文字は、並ぶ線の 10 上から 2 下までを占めるとみなす。
     let area = Area { left, top: baseline - 10, right: left + width, bottom: baseline + 2 };
     Words { text, classes, area, baseline, x }
 }
 
-/// 道 `path` のコマンドと数を、どれも空白で区切ったもの。
+/// パス `path` のコマンドと数を、どれも空白で区切ったもの。
 fn spaced(path: &str) -> String {
     let mut spaced = String::new();
     for c in path.chars() {
@@ -264,7 +265,7 @@ fn spaced(path: &str) -> String {
     spaced
 }
 
-/// 道の通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
+/// パスの通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
 fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
     let path = node.attribute("d").unwrap_or_default();
     let spaced = spaced(path);
@@ -291,7 +292,7 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
             "h" => x += next(),
             "v" => y += next(),
             "z" => continue,
-            other => panic!("{path}: 道のコマンド {other}"),
+            other => panic!("{path}: パスのコマンド {other}"),
         }
         if matches!(command, "M" | "m") {
             strokes.push(Vec::new());
@@ -301,7 +302,7 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
     strokes
 }
 
-/// 道の通る点。
+/// パスの通る点。
 pub fn path(node: &Node<'_, '_>) -> Vec<(i64, i64)> {
     strokes(node).concat()
 }
@@ -331,7 +332,7 @@ pub fn rect(node: &Node<'_, '_>) -> Area {
     Area { left, top, right, bottom }
 }
 
-/// 道や円の占めるところ。
+/// パスや円の占めるところ。
 pub fn extent(node: &Node<'_, '_>) -> Area {
     match node.tag_name().name() {
         "rect" => rect(node),
@@ -402,6 +403,21 @@ impl<'d> Parsed<'d> {
     /// 手 `step` の組にあるクラス `class` の要素。
     pub fn of_step_and_class(&self, step: usize, class: &str) -> Vec<Node<'_, 'd>> {
         self.of_step(step).filter(|node| is(node, class)).collect()
+    }
+
+    /// 渡ったものと、届いた手に描いたその線。数が合うことは、`svg.rs` のテストが確かめる。
+    pub fn arrows(&self) -> impl Iterator<Item = (&Flight, Node<'_, 'd>)> {
+        self.layout.flights.iter().zip(self.of_class("tl-arrow"))
+    }
+
+    /// `flight` が送ったレーンを出る点。遅れて届くものは、`line` につながる途中の線をさかのぼる。
+    pub fn departure(&self, flight: &Flight, line: &Node<'_, '_>) -> (i64, i64) {
+        let start = path(line)[0];
+        if flight.sent == flight.step {
+            return start;
+        }
+        let transits = self.of_step_and_class(flight.sent, "tl-transit");
+        transits.iter().map(path).find(|points| points.ends_with(&[start])).unwrap()[0]
     }
 
     /// カーソルを置くところ。手 0 から。

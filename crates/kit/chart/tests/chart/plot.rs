@@ -1,6 +1,6 @@
 //! 折れ線のグラフの規則。
 
-use chart::{Axis, Plot, Table};
+use chart::{Axis, Plot};
 
 use crate::parsed::{is, number};
 
@@ -18,7 +18,9 @@ fn plot(points: &[(f64, f64)]) -> String {
 #[test]
 fn points_stand_in_proportion_between_the_ticks_in_both_forms() {
     let svg = plot(&[(10.0, 10.0), (20.0, 15.0), (30.0, 30.0)]);
+    // 原点は (36, 290) で、右上の角は、広い形では (616, 50)、狭い形では (300, 50) である。
     assert!(svg.contains("M36 290L326 230L616 50") && svg.contains("M36 290L168 230L300 50"));
+    // XML のルートは 1 つなので、2 つの形をまとめて包む。
     roxmltree::Document::parse(&format!("<both>{svg}</both>")).unwrap();
     insta::assert_snapshot!(svg);
 }
@@ -51,12 +53,6 @@ fn a_point_outside_stays_on_the_edge() {
     assert_eq!(plot(&[(99.0, f64::NEG_INFINITY)]), plot(&[(30.0, 10.0)]));
 }
 
-#[test]
-fn a_table_is_read_out_row_by_row() {
-    let table = Table::of(["横", "縦"], [["1", "✗ 2 [a::b]"].map(str::to_owned)]);
-    assert_eq!(table.sentences(), ["横: 1、縦: 2。"]);
-}
-
 /// 2 本の線は、左の端のほかは重なっている。左の端は印で混んでいるが、見分けがつくのはそこだけである。
 #[test]
 fn a_line_is_named_where_it_runs_alone_even_among_marks() {
@@ -70,13 +66,16 @@ fn a_line_is_named_where_it_runs_alone_even_among_marks() {
     let document = roxmltree::Document::parse(&svg).unwrap();
     let names = document.descendants().filter(|it| it.is_element() && it.text() == Some("A"));
     let places: Vec<_> = names.map(|name| number(&name, "x")).collect();
-    assert!(matches!(places[..], [..120, ..120]), "{places:?}");
+    // どちらの形でも、名前は左の端の近くにある。
+    assert_eq!(places.len(), 2);
+    assert!(places.iter().all(|x| *x < 120), "{places:?}");
 }
 
 /// 線が交わり、重なり、注記が混み合うグラフ。`seed` ごとに、線の数と形が変わる。
 fn crowded(seed: u32) -> String {
     let names =
         ["固定", "遅延に合わせて伸び縮みするリース", "上限つき", "短いリース、長い停止", "A"];
+    // 0 から 10 までに散らばる、再現できる値。係数に意味はない。
     let height =
         |line: u32, at: u32| f64::from((seed * 7 + line * line * 3 + at * at * (line + seed)) % 11);
     let mut lines: Vec<(String, Vec<_>)> = Vec::new();

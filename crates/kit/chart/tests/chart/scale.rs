@@ -6,6 +6,10 @@ use roxmltree::Node;
 use crate::examples::{hand_over, measured, takeover};
 use crate::parsed::{Form, Parsed, each, extent, is, is_within, path, step_of, with, words};
 
+/// 比例した図の、目盛りの数字はこの高さより上に、手の番号は下にある。
+const RULER: i64 = 20;
+
+/// 比例した図の中の、クラス `class` の要素。
 fn in_scale<'p, 'd>(parsed: &'p Parsed<'d>, class: &str) -> Vec<Node<'p, 'd>> {
     parsed.elements().filter(|node| is_within(node, "tl-scale") && is(node, class)).collect()
 }
@@ -17,16 +21,17 @@ fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
         if parsed.top() == 0 {
             return;
         }
-        // 先頭の線は、時間の軸である。
+        // 先頭の線は時間の軸で、その左の端が手 0 に当たる。残りは、手 1 からの線である。
         let links: Vec<i64> = in_scale(parsed, "tl-link").iter().map(|it| path(it)[0].0).collect();
         let times: Vec<i64> = parsed.layout.times.iter().map(|time| *time as i64).collect();
         assert_eq!(links.len(), times.len(), "{}", parsed.name);
         let width = links[links.len() - 1] - links[0];
         let duration = times[times.len() - 1] - times[0];
-        // 目盛りの数字は図の上の端に、手の番号は下にある。
         let ticks = in_scale(parsed, "tl-clock").into_iter().map(|node| words(&node));
-        let ticks = ticks.filter(|it| it.baseline < 20).map(|it| (it.x, it.text.parse().unwrap()));
+        let ticks =
+            ticks.filter(|it| it.baseline < RULER).map(|it| (it.x, it.text.parse().unwrap()));
         let ticks: Vec<(i64, i64)> = ticks.collect();
+        // 長さを読み取れるだけの、目盛りと幅がある。
         assert!(ticks.len() >= 2 && width >= 200, "{}: {ticks:?}", parsed.name);
         for (x, time) in links.iter().copied().zip(times.iter().copied()).chain(ticks) {
             assert_eq!(x - links[0], (time - times[0]) * width / duration, "{}", parsed.name);
@@ -41,6 +46,7 @@ fn a_bar_three_times_as_long_is_drawn_three_times_as_long() {
             let bars: Vec<_> = in_scale(parsed, "tl-holds").iter().map(extent).collect();
             let waited = bars[1].left - bars[0].left;
             let held = bars[1].right - bars[1].left;
+            // B の取得までの 3304 ミリ秒と、B の保持の 1096 ミリ秒は、ほぼ 3 対 1 である。
             assert!((waited - held * 3).abs() <= 6, "{waited} {held}");
             assert_eq!(in_scale(parsed, "tl-name")[0].text(), Some("ミリ秒"));
         });
@@ -51,7 +57,7 @@ fn a_bar_three_times_as_long_is_drawn_three_times_as_long() {
 fn steps_too_near_to_be_numbered_apart_are_numbered_together() {
     with(&measured(), Form::Vertical, |parsed| {
         let numbers = in_scale(parsed, "tl-clock").into_iter().map(|node| words(&node));
-        let numbers: Vec<_> = numbers.filter(|it| it.baseline > 20).map(|it| it.text).collect();
+        let numbers: Vec<_> = numbers.filter(|it| it.baseline > RULER).map(|it| it.text).collect();
         assert_eq!(numbers, ["1–2", "3", "4"]);
     });
 }
@@ -75,7 +81,7 @@ fn the_largest_times_are_drawn_too() {
 }
 
 #[test]
-fn a_gap_of_a_quarter_of_the_whole_is_long_and_is_marked_with_its_length() {
+fn a_gap_of_a_quarter_of_the_whole_is_long() {
     let gaps = |timeline: &Timeline| {
         let layout = Layout::of(timeline);
         (0..layout.end()).filter_map(|at| Some((at, layout.long_gap(at)?))).collect::<Vec<_>>()
@@ -83,6 +89,10 @@ fn a_gap_of_a_quarter_of_the_whole_is_long_and_is_marked_with_its_length() {
     assert_eq!(gaps(&takeover()), [(3, 8)]);
     assert_eq!(gaps(&hand_over()), [(2, 6), (7, 10)]);
     assert_eq!(gaps(&measured()), [(3, 3300)]);
+}
+
+#[test]
+fn a_long_gap_is_marked_with_its_length() {
     for form in Form::BOTH {
         with(&takeover(), form, |parsed| {
             let elapsed = parsed.of_class("tl-elapsed");

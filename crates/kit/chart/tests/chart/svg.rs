@@ -36,12 +36,12 @@ fn the_title_and_every_word_are_escaped() {
     timeline.steps[1].words = "<b>&amp;".to_owned();
     for form in Form::BOTH {
         with(&timeline, form, |parsed| {
-            let told = |tag: &str| {
+            let element = |tag: &str| {
                 let mut found = parsed.document.descendants();
                 found.find(|node| node.has_tag_name(("http://www.w3.org/2000/svg", tag))).unwrap()
             };
-            assert_eq!(told("title").text(), Some("1 < 2 && 2 > 1"));
-            assert!(told("desc").text().unwrap().starts_with("時刻 0: <b>&amp;時刻 2: "));
+            assert_eq!(element("title").text(), Some("1 < 2 && 2 > 1"));
+            assert!(element("desc").text().unwrap().starts_with("時刻 0: <b>&amp;時刻 2: "));
         });
         assert!(form.draw(&timeline).contains("1 &lt; 2 &amp;&amp; 2 &gt; 1"));
     }
@@ -52,13 +52,13 @@ fn the_description_tells_every_step_with_its_time() {
     each(|parsed| {
         let Parsed { name, timeline, .. } = parsed;
         let steps = timeline.steps.iter().skip(1);
-        let told = steps.map(|step| match timeline.unit.as_str() {
+        let sentences = steps.map(|step| match timeline.unit.as_str() {
             "" => step.words.clone(),
             _ => format!("{}: {}", timeline.when(step.time), step.words),
         });
-        let told: String = told.collect();
+        let wanted: String = sentences.collect();
         let desc = parsed.document.descendants().find(|it| it.tag_name().name() == "desc");
-        assert_eq!(desc.unwrap().text().unwrap_or_default(), told, "{name}");
+        assert_eq!(desc.unwrap().text().unwrap_or_default(), wanted, "{name}");
     });
 }
 
@@ -82,7 +82,7 @@ fn everything_lies_inside_the_view_box() {
         assert_eq!(parsed.root().attribute("viewBox"), Some(view_box.as_str()), "{}", parsed.name);
         let all = Area { left: 0, top: 0, right, bottom };
         for node in parsed.elements().filter(|node| !all.holds(extent(node))) {
-            faults.push(format!("{:?} {}", extent(&node), shown(&node)));
+            faults.push(format!("{:?} {}", extent(&node), source_of(&node)));
         }
     });
 }
@@ -111,18 +111,18 @@ fn no_line_of_a_flight_crosses_words() {
         for words in parsed.texts().iter().filter(|words| !words.is("tl-badge-word")) {
             for (line, pieces) in &lines {
                 if pieces.iter().any(|piece| piece.meets(words.area)) {
-                    faults.push(format!("{} を {} が横切る", words.text, shown(line)));
+                    faults.push(format!("{} を {} が横切る", words.text, source_of(line)));
                 }
             }
             for (head, _) in heads.iter().filter(|(_, area)| area.meets(words.area)) {
-                faults.push(format!("{} に {} がかかる", words.text, shown(head)));
+                faults.push(format!("{} に {} がかかる", words.text, source_of(head)));
             }
         }
     });
 }
 
 /// 要素の書かれ方。
-fn shown(node: &Node<'_, '_>) -> String {
+fn source_of(node: &Node<'_, '_>) -> String {
     node.document().input_text()[node.range()].to_owned()
 }
 
@@ -142,7 +142,9 @@ fn the_layers_lie_in_order_with_the_cursor_above_the_ground() {
         let layers = parsed.root().children().filter(|node| node.tag_name().name() == "g");
         let layers: Vec<&str> = layers.filter_map(|layer| layer.attribute("class")).collect();
         let wanted = ["tl-ground", "pl-cursor", "tl-flights", "tl-words", "tl-names"];
-        assert_eq!(layers[usize::from(parsed.top() > 0)..], wanted, "{}", parsed.name);
+        // 時間に比例した図があれば、それが最初の組になる。
+        let skipped = usize::from(parsed.top() > 0);
+        assert_eq!(layers[skipped..], wanted, "{}", parsed.name);
     });
 }
 
@@ -154,6 +156,7 @@ fn the_cursor_is_a_veil_and_a_line_over_the_whole_figure() {
         let parts: Vec<Node<'_, '_>> = cursor.children().collect();
         assert_eq!(parts.len(), 2);
         assert!(is(&parts[0], "pl-veil") && is(&parts[1], "pl-line"));
+        // 横の図では、幕は時刻の下から、線は手の番号の下から始まる。
         let (top, line) = match parsed.form {
             Form::Horizontal => (parsed.top() + 42, [(0, parsed.top() + 22), (0, height)]),
             Form::Vertical => (0, [(0, 0), (width, 0)]),
@@ -192,7 +195,7 @@ fn class_of(span: &Span, layout: &Layout) -> &'static str {
 }
 
 /// `names` の要素の、手とクラス。色と判定のクラスも含める。
-fn drawn(parsed: &Parsed<'_>, names: &[&str]) -> Vec<(usize, String)> {
+fn steps_and_classes(parsed: &Parsed<'_>, names: &[&str]) -> Vec<(usize, String)> {
     let wanted = parsed.drawn().filter(|node| classes(node).any(|own| names.contains(&own)));
     sorted(wanted.map(|node| {
         let step = step_of(&node).unwrap_or_else(|| panic!("{}: {node:?}", parsed.name));
@@ -212,7 +215,7 @@ fn every_span_of_the_layout_is_drawn_once_in_the_step_where_it_begins() {
             }
             (span.from, class)
         });
-        assert_eq!(drawn(parsed, &names), sorted(wanted), "{}", parsed.name);
+        assert_eq!(steps_and_classes(parsed, &names), sorted(wanted), "{}", parsed.name);
     });
 }
 
@@ -228,7 +231,12 @@ fn every_point_of_the_layout_is_drawn_once_in_its_step() {
             };
             (point.step, class)
         });
-        assert_eq!(drawn(parsed, &["tl-act", "tl-note"]), sorted(wanted), "{}", parsed.name);
+        assert_eq!(
+            steps_and_classes(parsed, &["tl-act", "tl-note"]),
+            sorted(wanted),
+            "{}",
+            parsed.name
+        );
     });
 }
 
@@ -258,8 +266,17 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
     });
 }
 
+#[test]
+fn every_arrow_has_a_halo_along_its_line() {
+    each(|parsed| {
+        for ((_, line), halo) in parsed.arrows().zip(parsed.of_class("tl-halo")) {
+            assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
+        }
+    });
+}
+
 /// 手の組にある言葉を、同じ縦の線にそろうものどうし、上から順に空白でつないだもの。
-fn told(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
+fn joined_words(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
     let mut columns: BTreeMap<i64, Vec<(i64, String)>> = BTreeMap::new();
     for node in parsed.of_step(step).filter(|node| node.tag_name().name() == "text") {
         let it = words(&node);
@@ -273,14 +290,14 @@ fn told(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
 }
 
 /// 手 `step` の言葉のどこかに、`wanted` が書いてあるか。
-fn has(parsed: &Parsed<'_>, step: usize, wanted: &str) -> bool {
+fn is_written(parsed: &Parsed<'_>, step: usize, wanted: &str) -> bool {
     let spaced = wanted.split_whitespace().collect::<Vec<_>>().join(" ");
     // 縦の図だけは、幅が足りなければ語の途中でも折る。
     let is_in = |column: &String| match parsed.form {
         Form::Horizontal => column.contains(&spaced),
         Form::Vertical => column.replace(' ', "").contains(&spaced.replace(' ', "")),
     };
-    told(parsed, step).iter().any(is_in)
+    joined_words(parsed, step).iter().any(is_in)
 }
 
 #[test]
@@ -288,18 +305,22 @@ fn every_label_is_told_in_its_step() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
         for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
-            assert!(has(parsed, span.from, &span.label), "{name}: 手 {} の {span:?}", span.from);
+            assert!(
+                is_written(parsed, span.from, &span.label),
+                "{name}: 手 {} の {span:?}",
+                span.from
+            );
         }
         for Point { step, label, verdict, clock, .. } in &layout.points {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
-            assert!(has(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
+            assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
             let clock = clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
-            assert!(has(parsed, *step, &clock), "{name}: {clock}");
+            assert!(is_written(parsed, *step, &clock), "{name}: {clock}");
         }
         for Flight { step, to, label, verdict, .. } in &layout.flights {
             let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != Kind::Node;
-            let told = if is_signed { format!("⊘ {label}") } else { label.clone() };
-            assert!(has(parsed, *step, &told), "{name}: 手 {step} の {told}");
+            let wanted = if is_signed { format!("⊘ {label}") } else { label.clone() };
+            assert!(is_written(parsed, *step, &wanted), "{name}: 手 {step} の {wanted}");
         }
     });
 }
@@ -348,9 +369,7 @@ fn every_lane_but_a_band_is_named_and_so_are_the_rulers() {
         let group = parsed.root().children().find(|node| is(node, "tl-names")).unwrap();
         let names = group.children().filter(|node| node.tag_name().name() == "text");
         let names: Vec<&str> = names.filter_map(|node| node.text()).collect();
-        if parsed.layout.times.len() > 1 || parsed.form == Form::Horizontal {
-            assert_eq!(names, wanted, "{}", parsed.name);
-        }
+        assert_eq!(names, wanted, "{}", parsed.name);
     });
 }
 
@@ -359,7 +378,7 @@ fn every_step_has_its_number_and_the_time_where_time_advances() {
     each(|parsed| {
         let times = &parsed.layout.times;
         for step in 1..times.len() {
-            assert!(has(parsed, step, &step.to_string()), "{}: 手 {step}", parsed.name);
+            assert!(is_written(parsed, step, &step.to_string()), "{}: 手 {step}", parsed.name);
             let class = match parsed.form {
                 Form::Horizontal => "tl-time",
                 Form::Vertical => "tl-when",

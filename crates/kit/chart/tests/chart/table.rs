@@ -1,4 +1,4 @@
-//! 表と、時系列ではない絵の規則。
+//! 表の規則。桁がそろい、セルは書いたとおりに読み戻せること。
 
 use chart::{Cell, Status, Table, grouped};
 
@@ -26,6 +26,12 @@ fn a_row_of_a_table_may_be_shorter_or_longer_than_the_header() {
 #[test]
 fn an_empty_table_is_one_empty_line() {
     assert_eq!(table(&[]).text(), "\n");
+}
+
+#[test]
+fn a_table_is_read_out_row_by_row() {
+    let table = Table::of(["横", "縦"], [["1", "✗ 2 [a::b]"].map(str::to_owned)]);
+    assert_eq!(table.sentences(), ["横: 1、縦: 2。"]);
 }
 
 #[test]

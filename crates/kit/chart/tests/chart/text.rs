@@ -8,7 +8,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 use crate::examples::{Builder, all, crowd, far_ahead, hand_over, nothing, takeover};
 use crate::ordinary::everything;
 
-/// レーンの図。100 桁に収まらなければ `None`。
+/// 時刻の行で始まる、レーンの図。100 桁に収まらないときと、単位が「時刻」でないときは `None`。
 fn lanes(timeline: &Timeline) -> Option<String> {
     let text = timeline.text();
     let blocks: Vec<&str> = text.split("\n\n").collect();
@@ -110,6 +110,7 @@ fn every_label_starts_where_its_step_number_starts() {
         let Some(lanes) = lanes(&timeline) else { continue };
         let lines: Vec<&str> = lanes.lines().collect();
         let layout = Layout::of(&timeline);
+        // レーンの名前に 8 桁を使う。行は、時刻、手の番号、レーンの順に並ぶ。
         let mut start = 8;
         for column in 0..layout.end() {
             let numbers = from_column(lines[1], start).unwrap_or_default();
@@ -118,12 +119,14 @@ fn every_label_starts_where_its_step_number_starts() {
             for span in layout.spans.iter().filter(|span| span.from == column) {
                 let mut here = layout.points.iter().filter(|point| point.step == column);
                 let alone = here.all(|point| point.lane != span.lane);
+                // 同じところに印があれば、その言葉が先に来る。
                 if span.shape != Shape::Band && alone {
                     let cell = from_column(lines[2 + span.lane], start);
                     let begins = cell.is_some_and(|cell| cell.starts_with(&span.label));
                     assert!(begins, "{}: {span:?}", timeline.title);
                 }
             }
+            // 次の番号の桁まで進む。
             let next = numbers[number.len()..].find(|c| c != ' ').unwrap_or_default();
             start += number.len() + next;
         }
@@ -280,7 +283,7 @@ fn the_sentences_are_numbered_with_the_numbers_aligned() {
     let text = crowd().text();
     let numbered: Vec<&str> = text.lines().filter(|line| line.contains(". 時刻")).collect();
     assert_eq!(numbered.len(), 11);
-    assert_eq!(numbered[0], " 1. 時刻 0: ロックを取得した。");
+    assert_eq!(numbered[0], " 1. 時刻 0: A がロックを取得した。");
     assert_eq!(numbered[9], "10. 時刻 30: A2 が拒否された。");
 }
 
@@ -306,13 +309,16 @@ fn one_long_cell_does_not_widen_every_row() {
     for time in 1..=100 {
         timeline.steps.push(Step::at(time, ""));
     }
+    // ほかの行をそろえるのは、200 桁の中身までである。
     for (length, widens) in [(200, true), (201, false)] {
         timeline.steps[0].change("棚", State::idle(&"x".repeat(length)));
         timeline.steps[1].change("棚", State::idle("y"));
         timeline.steps[1].mark("棚", "z");
         let rows = timeline.rows();
         assert!(rows.contains(&"x".repeat(length)), "切らない");
+        // 100 行を 200 桁まで空白で埋めると、20,000 バイトを超える。
         assert!(rows.len() < 3_000, "行の終わりの空白は、書かない");
+        // 右にもう 1 つ列があれば、埋めた空白は行の途中に残る。
         let mut two = timeline.clone();
         two.lanes.push(Lane::new("箱", Kind::Store));
         two.steps[0].change("箱", State::idle("w"));

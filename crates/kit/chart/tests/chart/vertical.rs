@@ -11,8 +11,12 @@ use crate::parsed::{
     words,
 };
 
-/// 狭い画面の欄の幅。
-const NARROW: i64 = 324;
+/// 狭い画面の欄に収まる図の幅。レーンを並べる 324 に、右の縁の 1 を足したものである。
+const NARROW: i64 = 325;
+/// 幅 360 の画面で、文字を 11 px より縮めずに収まる幅。
+const PACKED: i64 = 387;
+/// 棒の太さの半分。
+const HALF_BAR: i64 = 5;
 
 #[test]
 fn no_words_lie_over_a_bar_or_in_the_box_of_another() {
@@ -47,24 +51,21 @@ fn every_word_of_a_box_is_inside_it() {
 
 #[test]
 fn a_story_with_up_to_five_lanes_fits_a_narrow_column() {
-    let fitting: Vec<_> = stories_in(Form::Vertical).filter(|it| columns(it) <= 5).collect();
-    let wide = fitting.iter().filter(|parsed| parsed.size().0 > NARROW + 1);
+    let fitting: Vec<_> = stories_in(Form::Vertical).filter(|it| lane_count(it) <= 5).collect();
+    let wide = fitting.iter().filter(|parsed| parsed.size().0 > NARROW);
     let wide: Vec<_> = wide.map(|parsed| format!("{}: {}", parsed.name, parsed.size().0)).collect();
     assert_eq!(wide, Vec::<String>::new());
     assert!(fitting.len() >= 50, "{} 本しか確かめていない", fitting.len());
 }
 
 /// 帯を除いた、レーンの数。
-fn columns(parsed: &Parsed<'_>) -> usize {
+fn lane_count(parsed: &Parsed<'_>) -> usize {
     parsed.layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
 }
 
-/// 幅 360 の画面で、文字を 11 px より縮めずに収まる幅。
-const PACKED: i64 = 387;
-
 #[test]
 fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
-    let packed: Vec<_> = stories_in(Form::Vertical).filter(|it| columns(it) >= 8).collect();
+    let packed: Vec<_> = stories_in(Form::Vertical).filter(|it| lane_count(it) >= 8).collect();
     assert!(!packed.is_empty());
     for parsed in packed {
         assert!(parsed.size().0 <= PACKED, "{}: {}", parsed.name, parsed.size().0);
@@ -131,7 +132,8 @@ fn a_band_covers_the_columns_of_the_actors_from_mark_to_mark() {
             let actors: Vec<usize> = (0..xs.len()).filter(is_actor).collect();
             for (lane, x) in xs.iter().enumerate() {
                 let Some(x) = x else { continue };
-                let inside = (area.left + 5..area.right - 5).contains(x);
+                // 棒が、太さも含めて帯の中にあるか。
+                let inside = (area.left + HALF_BAR..area.right - HALF_BAR).contains(x);
                 let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
                 assert_eq!(inside, covered, "{}: レーン {lane}", parsed.name);
             }
@@ -177,41 +179,52 @@ fn marks_stand_on_their_lane_in_their_row() {
             is(node, "tl-act") || (is(node, "tl-note") && extent(node).top == extent(node).bottom)
         };
         let marks = parsed.drawn().filter(on_a_bar).map(|mark| extent(&mark).middle());
+        // 箱の印は、レーンの線の上にないので除く。
         let found = marks.filter(|(x, _)| xs.contains(&Some(*x)));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
 
 #[test]
-fn an_arrow_runs_level_in_the_row_where_it_arrives() {
+fn an_arrow_leaves_the_row_where_it_is_sent_and_runs_level_in_the_row_where_it_arrives() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
-        let xs = xs(parsed);
-        let mut lines = parsed.drawn().filter(|node| is(node, "tl-arrow"));
-        let mut halos = parsed.of_class("tl-halo").into_iter();
-        for flight in &parsed.layout.flights {
-            let line = lines.next().unwrap();
-            let halo = halos.next().unwrap();
-            assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
-            let points = path(&line);
-            let mut start = points[0];
-            let end = points[points.len() - 1];
-            assert_eq!((points.len(), start.1, end.1), (2, rows[flight.step], rows[flight.step]));
-            if flight.sent < flight.step {
-                let transits = parsed.of_step_and_class(flight.sent, "tl-transit");
-                let transit = transits.iter().map(path).find(|it| it[2] == start).unwrap();
-                assert!(xs[flight.from].is_none_or(|from| start.0 < from), "{}", parsed.name);
-                start = transit[0];
-            }
-            assert_eq!(start.1, rows[flight.sent]);
-            if let (Some(from), Some(to), Verdict::Yes | Verdict::No) =
-                (xs[flight.from], xs[flight.to], flight.verdict)
-            {
-                assert!((end.0 - to).abs() <= 14, "{}: {flight:?}", parsed.name);
-                assert!((start.0 - from).abs() <= 6, "{}: {flight:?}", parsed.name);
-            }
+        for (flight, line) in parsed.arrows() {
+            let (_, start) = parsed.departure(flight, &line);
+            assert_eq!(start, rows[flight.sent], "{}", parsed.name);
+            let ys: Vec<i64> = path(&line).iter().map(|(_, y)| *y).collect();
+            assert_eq!(ys, [rows[flight.step]; 2], "{}", parsed.name);
         }
-        assert_eq!((lines.next(), halos.next()), (None, None));
+    });
+}
+
+#[test]
+fn a_late_arrow_comes_down_left_of_the_lane_that_sent_it() {
+    each_in(Form::Vertical, |parsed| {
+        let xs = xs(parsed);
+        for (flight, line) in parsed.arrows().filter(|(flight, _)| flight.sent < flight.step) {
+            let (x, _) = path(&line)[0];
+            assert!(xs[flight.from].is_none_or(|from| x < from), "{}", parsed.name);
+        }
+    });
+}
+
+#[test]
+fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
+    each_in(Form::Vertical, |parsed| {
+        let xs = xs(parsed);
+        for (flight, line) in parsed.arrows() {
+            let (Some(from), Some(to)) = (xs[flight.from], xs[flight.to]) else { continue };
+            if matches!(flight.verdict, Verdict::Lost | Verdict::Pending) {
+                continue;
+            }
+            // 線は棒の縁から出て、宛先の棒の縁より、矢じりの長さの 8 だけ手前で終わる。
+            // どちらも、1 のずれは許す。
+            let (start, _) = parsed.departure(flight, &line);
+            let (end, _) = path(&line)[1];
+            assert!((start - from).abs() <= HALF_BAR + 1, "{}: {flight:?}", parsed.name);
+            assert!((end - to).abs() <= HALF_BAR + 9, "{}: {flight:?}", parsed.name);
+        }
     });
 }
 
@@ -272,12 +285,15 @@ fn a_unit_of_any_length_is_written_inside_the_margin() {
 }
 
 #[test]
-fn a_sign_is_never_left_alone_on_a_line() {
+fn a_sign_is_never_parted_from_its_words() {
     each_in(Form::Vertical, |parsed| {
-        for words in parsed.texts().iter().filter(|words| words.is("tl-judged")) {
-            let alone = words.text == Verdict::No.sign();
-            let wordless = parsed.layout.flights.iter().any(|flight| flight.label.is_empty());
-            assert!(!alone || wordless, "{}", parsed.name);
+        for step in 0..parsed.layout.end() {
+            let judged = parsed.of_step_and_class(step, "tl-judged");
+            let alone = judged.iter().filter(|node| node.text() == Some(Verdict::No.sign()));
+            // 記号だけの行は、その手で拒否された、言葉のない矢印の数までしかない。
+            let arrows = parsed.timeline.steps[step].arrows.iter();
+            let wordless = arrows.filter(|it| it.verdict == Verdict::No && it.label.is_empty());
+            assert!(alone.count() <= wordless.count(), "{}: 手 {step}", parsed.name);
         }
     });
 }

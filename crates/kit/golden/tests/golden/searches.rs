@@ -17,6 +17,7 @@ struct Digits {
     has_one_key: bool,
 }
 
+/// 数の基数。[`SMALL`] の最大の数 19 は、3 桁なので 3 手でできる。
 const BASE: usize = 4;
 const SMALL: Digits = Digits { limit: 20, skipped: None, lane: "A", has_one_key: false };
 const LARGE: Digits = Digits { limit: SMALL_SEARCH + 10, ..SMALL };
@@ -77,10 +78,12 @@ impl Monitor<usize> for Never {
     }
 }
 
+/// `model` が `never` のどれかの数になる手の列を探す。
 fn search(model: Digits, never: &[usize]) -> Search<Digits, Never> {
     Search::new(name(), model, Never(never.to_vec()))
 }
 
+/// [`search`] に、範囲だけを [`SMALL`] まで狭めたモデルを添える。
 fn large(model: Digits, never: &[usize]) -> Search<Digits, Never> {
     let smaller = Digits { limit: SMALL.limit, ..model };
     search(model, never).large([smaller])
@@ -101,6 +104,7 @@ fn first(search: Search<Digits, Never>) -> Result<SearchRecords, SearchError> {
     refresh(search, &SearchRecords::default(), Rerun::Stale)
 }
 
+/// どの探索にもつける名前。
 fn name() -> String {
     "数".to_owned()
 }

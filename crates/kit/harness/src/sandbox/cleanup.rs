@@ -55,11 +55,13 @@ pub(super) struct Cleanup {
 impl Cleanup {
     pub(super) fn start() -> Result<Cleanup> {
         let mut remover = shell(REMOVER).stdout(Stdio::piped()).spawn()?;
-        let output = remover.stdout.take().ok_or(Error::NoDirectory)?;
-        let input = remover.stdin.take().ok_or(Error::NoDirectory)?;
-        let line = BufReader::new(output).lines().next().ok_or(Error::NoDirectory)?;
+        let remover_output = remover.stdout.take().ok_or(Error::NoDirectory)?;
+        let remover_input = remover.stdin.take().ok_or(Error::NoDirectory)?;
+        // `REMOVER` は、作ったディレクトリのパスを最初の行に出力する。
+        let line = BufReader::new(remover_output).lines().next().ok_or(Error::NoDirectory)?;
         let directory = fs::canonicalize(line?)?;
-        let killer = shell(KILLER).current_dir(&directory).stdout(input).spawn()?;
+        // パイプの書き込み側を `killer` だけが持つので、`remover` は `killer` の終了を待つ。
+        let killer = shell(KILLER).current_dir(&directory).stdout(remover_input).spawn()?;
         Ok(Cleanup { directory, killer, remover })
     }
 
@@ -74,14 +76,15 @@ impl Cleanup {
     pub(super) fn adopt(&self, command: &mut Command) -> std::io::Result<PathBuf> {
         command.env("HARNESS_SANDBOX", &self.directory);
         let groups = self.directory.join("adopted");
-        fs::create_dir_all(&groups).map(|()| groups)
+        fs::create_dir_all(&groups)?;
+        Ok(groups)
     }
 
     /// グループのすべてのプロセスを終了させる。2 度目からは何もしない。
     pub(super) fn kill_all(&mut self) {
-        if self.killer.stdin.take().is_none() {
-            return;
-        }
+        // 標準入力のパイプを閉じると、`KILLER` が `cat` の先へ進む。
+        let Some(pipe) = self.killer.stdin.take() else { return };
+        drop(pipe);
         // シェルが先に殺されていた場合に備えて、自分でも送る。NOWAIT で待てば、その間に ID が再利用されることはない。
         let _ = waitid(WaitId::Pid(self.group()), WaitIdOptions::EXITED | WaitIdOptions::NOWAIT);
         let _ = kill_process_group(self.group(), Signal::KILL);
@@ -92,12 +95,15 @@ impl Cleanup {
 impl Drop for Cleanup {
     fn drop(&mut self) {
         self.kill_all();
-        if !self.remover.wait().is_ok_and(|status| status.success()) {
+        let status = self.remover.wait();
+        // シェルが先に殺されていたり、消せなかったりしたときは、自分で消す。
+        if !status.is_ok_and(|status| status.success()) {
             let _ = fs::remove_dir_all(&self.directory);
         }
     }
 }
 
+/// 標準入力をパイプにして、`script` を新しいプロセスグループで動かすコマンド。
 fn shell(script: &str) -> Command {
     let mut command = Command::new("/bin/sh");
     let script = format!("PATH=$PATH:/usr/bin:/bin\n{script}");

@@ -152,9 +152,11 @@ impl Sandbox {
 
     fn relaunch(&mut self, node: usize) -> Result<()> {
         self.kill(node);
+        // コマンドを可変で借りる間だけ、一覧から外す。ノード番号がずれないよう、失敗しても戻す。
         let mut server = self.servers.remove(node);
-        server.process = Some(self.spawn_logged(&server.name, &mut server.command)?);
+        let spawned = self.spawn_logged(&server.name, &mut server.command);
         self.servers.insert(node, Server { is_ready: false, ..server });
+        self.servers[node].process = Some(spawned?);
         self.wait_until_ready()
     }
 
@@ -216,6 +218,7 @@ impl Sandbox {
         std::panic::resume_unwind(thread.join().err().unwrap_or_else(|| Box::new(())))
     }
 
+    /// `since` から待っている `what` を、まだ待ってよいかを確かめる。
     pub(super) fn keep_waiting(&mut self, what: &str, since: Instant) -> Result<()> {
         self.check()?;
         let patience = self.options.patience;
@@ -293,12 +296,13 @@ impl Sandbox {
         Ok(self.log(name))
     }
 
+    /// `command` を起動する。出力は、[`Sandbox::log`] で `name` を指定して読める。
     fn spawn_logged(&self, name: &str, command: &mut Command) -> Result<Process> {
         // 前のファイルを使い回すと、落としたサーバーの子プロセスの出力が混ざる。
         let _ = fs::remove_file(self.log_path(name));
         let log = File::create(self.log_path(name))?;
-        let spawned = self.spawn(command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log));
-        spawned.map_err(|error| match error {
+        command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
+        self.spawn(command).map_err(|error| match error {
             Error::Io(io) => Error::StartFailed { name: name.to_owned(), reason: io.to_string() },
             other => other,
         })
@@ -308,6 +312,7 @@ impl Sandbox {
         self.directory().join(format!("{name}.log"))
     }
 
+    /// `name` のこれまでの出力。読めなければ空である。
     pub(super) fn log(&self, name: &str) -> String {
         String::from_utf8_lossy(&fs::read(self.log_path(name)).unwrap_or_default()).into_owned()
     }

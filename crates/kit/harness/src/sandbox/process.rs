@@ -33,6 +33,7 @@ impl Process {
     pub fn pause(&self) -> Result<()> {
         self.signal(Signal::STOP)?;
         let since = Instant::now();
+        // 単独のプロセスなら `waitid` でブロックし、グループなら上限までポーリングする。
         let mut options = WaitIdOptions::STOPPED;
         options.set(WaitIdOptions::NOHANG, self.group.is_some());
         while waitid(WaitId::Pid(self.pid()), options)?.is_none() && since.elapsed() < STOPPING {

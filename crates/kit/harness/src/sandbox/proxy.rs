@@ -108,13 +108,18 @@ pub struct Proxy {
 /// 1 つのノードとの通信の状態。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Mode {
+    /// 中継する
     #[default]
     Open,
+    /// 今ある接続も、新しい接続も切る
     Cut,
+    /// 接続は保ったまま、何も届けない
     Blackhole,
+    /// [`Proxy`] が drop された。待ち受けもやめる
     Closed,
 }
 
+/// [`Link`] のロックで守る、プロキシ全体の状態。
 #[derive(Debug, Default)]
 struct State {
     nodes: Vec<Node>,
@@ -122,10 +127,12 @@ struct State {
     heard: Vec<Heard>,
 }
 
+/// 中継先の 1 つのノード。
 #[derive(Debug, Default)]
 struct Node {
     mode: Mode,
     server: Option<Address>,
+    /// これまでに届いたリクエストの数
     requests: usize,
     /// リクエストの最初からの通し番号ごとの、起こすこと
     armed: BTreeMap<usize, Trap>,
@@ -135,16 +142,21 @@ struct Node {
 #[derive(Debug, Default)]
 struct Link {
     state: Mutex<State>,
+    /// [`Proxy::switch`] が、止めてあるスレッドを起こすのに使う
     changed: Condvar,
 }
 
+/// 中継している 1 本の接続。
+///
 /// フラグと `trap` の変化は、[`Link::state`] のロックを通して、ほかのスレッドに伝わる。
 #[derive(Debug)]
 struct Connection {
     node: usize,
     client: TcpStream,
     server: TcpStream,
+    /// リクエストが始まってから、まだ応答が届いていない
     is_mid_request: AtomicBool,
+    /// この接続で捕まえたリクエストに、起こしていること
     trap: Mutex<Option<Trap>>,
     is_cut: AtomicBool,
 }
@@ -273,11 +285,16 @@ impl Link {
     }
 
     /// ブラックホールでなくなり、`is_held` も成り立たなくなるまで待つ。
-    fn passable(&self, node: usize, is_held: impl Fn() -> bool) -> MutexGuard<'_, State> {
+    fn wait_until_passable(
+        &self,
+        node: usize,
+        is_held: impl Fn() -> bool,
+    ) -> MutexGuard<'_, State> {
         let is_blocked = |state: &mut State| state.nodes[node].mode == Mode::Blackhole || is_held();
         self.changed.wait_while(self.lock(), is_blocked).unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// [`Proxy`] が drop されるまで、`node` への接続を受け付け、接続ごとのスレッドで中継する。
     fn accept(self: Arc<Link>, listener: &TcpListener, node: usize) {
         for client in listener.incoming().map_while(Result::ok) {
             if self.lock().nodes[node].mode == Mode::Closed {
@@ -291,7 +308,7 @@ impl Link {
 
     /// `client` とサーバーの間を、どちらかが閉じるまで中継する。中継を始められなければ `None`。
     fn relay(&self, client: TcpStream, node: usize) -> Option<()> {
-        let state = self.passable(node, || false);
+        let state = self.wait_until_passable(node, || false);
         if state.nodes[node].mode != Mode::Open {
             return None;
         }
@@ -330,13 +347,14 @@ impl Link {
         loop {
             // 読み取りのエラーは、閉じられたのと同じに扱う。
             let length = (&connection.client).read(&mut buffer).unwrap_or(0);
-            let trap = self.count(connection, &buffer[..length]);
+            let trap = self.note_request(connection, &buffer[..length]);
             let bytes = connection.intercept(trap, &mut buffer, length);
-            drop(self.passable(connection.node, || connection.is_held()));
+            drop(self.wait_until_passable(connection.node, || connection.is_held()));
             let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
-            if is_over || (&connection.server).write_all(&bytes).is_err() {
+            if is_over {
                 break;
             }
+            let Ok(()) = (&connection.server).write_all(&bytes) else { break };
             if matches!(trap, Some(Trap::Hold | Trap::Strand)) {
                 thread::sleep(HEAD_START);
             }
@@ -345,7 +363,7 @@ impl Link {
     }
 
     /// `bytes` がリクエストの始まりなら数え、捕まえたなら、起こすことを返す。
-    fn count(&self, connection: &Connection, bytes: &[u8]) -> Option<Trap> {
+    fn note_request(&self, connection: &Connection, bytes: &[u8]) -> Option<Trap> {
         let mut state = self.lock();
         if bytes.is_empty() {
             return None;
@@ -373,7 +391,7 @@ impl Link {
         loop {
             let length = (&connection.server).read(&mut buffer).unwrap_or(0);
             let is_held = || *connection.trap() == Some(Trap::HoldReply);
-            let state = self.passable(connection.node, is_held);
+            let state = self.wait_until_passable(connection.node, is_held);
             connection.is_mid_request.store(false, Ordering::Relaxed);
             let is_over = length == 0 || *connection.trap() == Some(Trap::LoseReply);
             drop(state);

@@ -27,6 +27,7 @@ impl Rejection {
             // MySQL のパケットは長さで始まり、その 1 バイト目はほかの製品の印と同じにもなるので、先に調べる。
             [_, _, _, 0, COM_QUERY, body @ ..] if is_sql_write => Some(self.mysql(body)),
             // 応答を 1 つしか返せないので、複数のコマンドと、Flush で途中の応答を待つものは除く。
+            // `*` は Redis のコマンドの、`Q` と `P` は PostgreSQL の Query と Parse の先頭である。
             [b'*', ..] if is_redis_write && !has(&["\r\n*"]) => Some(self.redis()),
             [b'Q' | b'P', ..] if is_sql_write && !request.ends_with(FLUSH) => Some(self.postgres()),
             _ => None,
@@ -59,6 +60,7 @@ impl Rejection {
         // クエリの属性を使う接続では、文の前に、属性の数と組の数が要る。
         let attributes = if body.starts_with(b"\0\x01") { "\0\x01" } else { "" };
         let query = format!("{attributes}SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = {error}");
+        // ヘッダーは、コマンドの 1 バイトを含む長さ(3 バイト)と、通し番号 0 である。
         [&[query.len() as u8 + 1, 0, 0, 0, COM_QUERY], query.as_bytes()].concat()
     }
 }

@@ -126,7 +126,7 @@ impl Sandbox {
         fs::create_dir(self.directory().join(&name))?;
         command.args(["--bind", "127.0.0.1", "--port", &port.to_string(), "--dir", &name]);
         command.args(["--save", ""]).args(arguments);
-        self.launch(&name, command, logs("Ready to accept connections"))?;
+        self.launch(&name, command, ready_when_logged("Ready to accept connections"))?;
         self.wait_until_ready()?;
         Ok(port)
     }
@@ -136,9 +136,10 @@ impl Sandbox {
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_etcd(&mut self, count: usize) -> Result<Vec<u16>> {
-        let mut ports = || (0..count).map(|_| self.reserve_port()).collect::<Result<Vec<_>>>();
-        let peers = ports()?;
-        let clients = ports()?;
+        let mut reserve_ports =
+            || (0..count).map(|_| self.reserve_port()).collect::<Result<Vec<_>>>();
+        let peers = reserve_ports()?;
+        let clients = reserve_ports()?;
         let name = |node: usize| format!("etcd-{}", node + 1);
         let url = |port: u16| format!("http://127.0.0.1:{port}");
         let members: Vec<_> = (0..count).map(|it| name(it) + "=" + &url(peers[it])).collect();
@@ -149,7 +150,7 @@ impl Sandbox {
             command.args(["--name", &name(node), "--initial-cluster", &members.join(",")]);
             command.args(["--listen-peer-urls", &peer, "--initial-advertise-peer-urls", &peer]);
             command.args(["--listen-client-urls", &client, "--advertise-client-urls", &client]);
-            self.launch(&name(node), command, logs("ready to serve client requests"))?;
+            self.launch(&name(node), command, ready_when_logged("ready to serve client requests"))?;
         }
         self.wait_until_ready()?;
         Ok(clients)
@@ -209,8 +210,9 @@ impl Sandbox {
         let mut command = unprivileged(self.command(Product::Postgres, "postgres")?);
         command.args(["-D", data, "-h", "", "-p", &port.to_string()]);
         command.arg("-k").arg(self.directory().join(POSTGRES_SOCKETS));
+        // 動的な共有メモリをデータのディレクトリに置き、サンドボックスと一緒に消えるようにする。
         command.args(["-c", "dynamic_shared_memory_type=mmap"]);
-        self.launch(name, command, logs("ready to accept"))?;
+        self.launch(name, command, ready_when_logged("ready to accept"))?;
         self.wait_until_ready()
     }
 
@@ -232,7 +234,7 @@ impl Sandbox {
         fs::set_permissions(&file, Permissions::from_mode(0o644))?;
         let mut command = unprivileged(self.command(Product::Pgbouncer, "pgbouncer")?);
         command.arg(file);
-        self.launch("PgBouncer", command, logs("process up"))?;
+        self.launch("PgBouncer", command, ready_when_logged("process up"))?;
         self.wait_until_ready()
     }
 
@@ -253,7 +255,7 @@ impl Sandbox {
         command.args(options).args(["--skip-networking", &format!("--socket={directory}/socket")]);
         // 新しいバージョンでも、本文の述べる 10.11 の既定にそろえる。
         command.arg("--loose-innodb-snapshot-isolation=OFF");
-        self.launch("MariaDB", command, logs("ready for connections"))?;
+        self.launch("MariaDB", command, ready_when_logged("ready for connections"))?;
         self.wait_until_ready()
     }
 
@@ -285,7 +287,7 @@ impl Sandbox {
         let mut command = unprivileged(self.command(Product::Mysql, "mysqld")?);
         command.args(options).args(["--skip-networking", "--mysqlx=OFF"]);
         command.arg(format!("--socket={directory}/socket"));
-        self.launch("MySQL", command, logs("ready for connections"))?;
+        self.launch("MySQL", command, ready_when_logged("ready for connections"))?;
         self.wait_until_ready()
     }
 
@@ -299,7 +301,7 @@ impl Sandbox {
         // -u は、root で起動したときにだけ働く。-vv がないと、ポートを開いても何も出力しない。
         command.args(["-l", "127.0.0.1", "-p", &port.to_string(), "-U", "0", "-u", "nobody"]);
         command.args(["-t", "1", "-vv"]);
-        self.launch("memcached", command, logs("server listening"))?;
+        self.launch("memcached", command, ready_when_logged("server listening"))?;
         self.wait_until_ready()?;
         Ok(port)
     }
@@ -348,6 +350,7 @@ impl Sandbox {
         let mut command = self.command(Product::Kubernetes, "kube-apiserver")?;
         let etcd = self.start_etcd(1)?[0];
         let port = self.reserve_port()?;
+        // カラムは、トークン、ユーザー名、ユーザー ID、グループの順である。
         fs::write(self.directory().join("tokens.csv"), "sandbox,sandbox,sandbox,system:masters\n")?;
         command.arg(format!("--etcd-servers=http://127.0.0.1:{etcd}"));
         command.args(["--bind-address=127.0.0.1", &format!("--secure-port={port}")]);
@@ -358,7 +361,7 @@ impl Sandbox {
         command.args(["--cert-dir=certs", "--service-account-issuer=sandbox"]);
         command.arg("--service-account-key-file=certs/apiserver.key");
         command.arg("--service-account-signing-key-file=certs/apiserver.key");
-        self.launch("kube-apiserver", command, logs("Serving securely on"))?;
+        self.launch("kube-apiserver", command, ready_when_logged("Serving securely on"))?;
         self.wait_until_ready()?;
         self.write_kubeconfig(port)
     }
@@ -387,7 +390,7 @@ impl Sandbox {
         let mut command = self.minio()?;
         let port = self.reserve_port()?;
         command.args(["server", "minio", "--address", &format!("127.0.0.1:{port}")]);
-        self.launch("MinIO", command, logs("API: http"))?;
+        self.launch("MinIO", command, ready_when_logged("API: http"))?;
         self.wait_until_ready()?;
         Ok(port)
     }
@@ -406,9 +409,9 @@ impl Sandbox {
         let is_wanted =
             |it: &PathBuf| it.is_file() && !(product == Product::Mysql && is_mariadb(it));
         let found = directories.iter().map(|it| it.join(program)).find(is_wanted);
-        let path = found.ok_or_else(|| match (program.to_owned(), &self.options.from) {
-            (program, Some(_)) => Error::NotInDirectory(program),
-            (program, None) => product.not_installed(program),
+        let path = found.ok_or_else(|| match self.options.from {
+            Some(_) => Error::NotInDirectory(program.to_owned()),
+            None => product.not_installed(program.to_owned()),
         })?;
         let mut command = Command::new(std::path::absolute(path)?);
         // 読者の環境変数には、本番のサーバーの設定が入っていることもある。
@@ -470,6 +473,7 @@ fn version_in(output: &str) -> &str {
     {
         return date;
     }
+    // 数字とピリオドの並びのうち、途中にピリオドのあるものを探す。
     let mut words = output.split(|it: char| !it.is_ascii_digit() && it != '.');
     words.find(|word| word.trim_matches('.').contains('.')).unwrap_or("?")
 }
@@ -481,7 +485,7 @@ fn is_mariadb(program: &Path) -> bool {
 }
 
 /// 出力に `line` が現れたら、起動したとみなす。
-fn logs(line: &'static str) -> ReadinessProbe {
+fn ready_when_logged(line: &'static str) -> ReadinessProbe {
     Box::new(move |log| log.contains(line))
 }
 
@@ -495,6 +499,7 @@ fn consul_serves(port: u16) -> io::Result<bool> {
     Ok(ask(port, "GET /v1/health/node/consul?consistent HTTP/1.0\r\n\r\n")?.contains("passing"))
 }
 
+/// `port` に `request` を送り、サーバーが接続を閉じるまでの応答を返す。
 fn ask(port: u16, request: &str) -> io::Result<String> {
     let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     stream.set_read_timeout(Some(Duration::from_secs(1)))?;
@@ -504,6 +509,7 @@ fn ask(port: u16, request: &str) -> io::Result<String> {
     Ok(response)
 }
 
+/// root で動いているなら、`command` を [`NOBODY`] で動かす。
 fn unprivileged(mut command: Command) -> Command {
     if geteuid().is_root() {
         command.uid(NOBODY).gid(NOBODY);
@@ -515,10 +521,11 @@ fn unprivileged(mut command: Command) -> Command {
 #[must_use]
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let under = |parent: &str| {
+    // `parent/*/bin` を名前の降順に並べる。PostgreSQL なら、新しいバージョンが先になる。
+    let bins_under = |parent: &str| {
         let children = fs::read_dir(parent).into_iter().flatten().flatten();
         children.map(|it| it.path().join("bin")).collect::<BTreeSet<_>>().into_iter().rev()
     };
-    let debian = under("/usr/lib/postgresql").chain([PathBuf::from("/usr/sbin")]);
-    std::env::split_paths(&path).chain(debian).chain(under(CONDA_FORGE)).collect()
+    let debian = bins_under("/usr/lib/postgresql").chain([PathBuf::from("/usr/sbin")]);
+    std::env::split_paths(&path).chain(debian).chain(bins_under(CONDA_FORGE)).collect()
 }

@@ -57,9 +57,11 @@ impl Worker {
         task: &impl Serialize,
     ) -> Result<Worker> {
         let (ours, theirs) = UnixStream::pair()?;
+        // 応答を待つ間も、この間隔で中断やサーバーの終了を確かめる。
         ours.set_read_timeout(Some(INTERVAL))?;
         command.env(TASK, serde_json::to_string(task)?);
-        let process = sandbox.spawn(command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null()))?;
+        command.stdin(OwnedFd::from(theirs)).stdout(Stdio::null());
+        let process = sandbox.spawn(&mut command)?;
         Ok(Worker { process, name: name.to_owned(), socket: BufReader::new(ours) })
     }
 
@@ -79,6 +81,7 @@ impl Worker {
         let since = Instant::now();
         let mut line = Vec::new();
         let is_timeout = |error: io::Error| error.kind() == ErrorKind::WouldBlock;
+        // タイムアウトまでに読めた分は `line` に残るので、続きから読める。
         while self.socket.read_until(b'\n', &mut line).is_err_and(is_timeout) {
             sandbox.keep_waiting(&format!("{} の応答", self.name), since)?;
         }

@@ -55,7 +55,7 @@ impl Judge<'_> {
         }
 
         // 故障がないのに、すぐに、あるいは 1 度も拒否されずに取得できたなら、ロックは初めから効いていない。
-        let is_sudden = at < holder.start + moment || refusal.is_none() && !grant.waits();
+        let is_sudden = at < holder.start + moment || (refusal.is_none() && !grant.waits());
         let is_hurt =
             run.faults_on(holder.client).any(|fault| (holder.start..at).contains(&fault.called));
         if is_sudden && !is_hurt {
@@ -132,6 +132,6 @@ impl Judge<'_> {
 /// `row` は、`holder` のロックを消した可能性があるか。
 fn may_erase(row: &Operation, holder: &Tenure) -> bool {
     let is_harmless = row.is(Check) || row.is_access() || row.is_refusal();
-    let is_rivals = row.client().is_some_and(|it| it != holder.client);
-    row.is(Release) || row.is_delay() || is_rivals && !is_harmless
+    let is_by_rival = row.client().is_some_and(|it| it != holder.client);
+    row.is(Release) || row.is_delay() || (is_by_rival && !is_harmless)
 }

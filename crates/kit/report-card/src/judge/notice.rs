@@ -17,8 +17,9 @@ impl Judge<'_> {
         let run = self.run;
         let knowable_since = |row: &Operation| match row.fault()? {
             Wipe | Failover => Some(row.completed),
-            // ここからの 2 つで失ったなら、期限が来たのだから、自分の時計で分かる。
+            // 不通か時計のずれで失ったなら、期限が来たのだから、自分の時計で分かる。
             Isolate | Clock(_) => None,
+            // 残りの故障に猶予があるのは、セッションだけである。
             _ if run.ready.kind != Kind::Session => None,
             // 切断は、直るのを待たなくても分かる。
             Cut => Some(row.called),
@@ -47,7 +48,7 @@ impl Judge<'_> {
 
         // 延長の拒否も、失ったという知らせである。
         let is_notice =
-            |row: &Operation| row.is_lost() || row.is(Op::Renew) && row.answered(Answer::No);
+            |row: &Operation| row.is_lost() || (row.is(Op::Renew) && row.answered(Answer::No));
         let notice = self.run.operations.iter().find(|row| tenure.includes(row) && is_notice(row));
         let mut breach = match notice {
             Some(notice) if notice.completed > due => Breach::new(ToldLate, notice),
@@ -76,7 +77,7 @@ impl Judge<'_> {
         let Tenure { client, start, left, .. } = *tenure;
         // あとから呼んだ取得か、あとから届いて、そのときに有効だった取得が、引き継いでいる。
         let is_later =
-            |it: &Tenure| it.grant.called >= start || it.start > start && it.holds(it.start);
+            |it: &Tenure| it.grant.called >= start || (it.start > start && it.holds(it.start));
         let next = self.tenures.iter().find(|it| it.client != client && is_later(it));
         // 取得の応答が遅れたなら、届いたときには、もう引き継がれていることがある。
         self.rival_at(client, start).or(next).filter(|it| it.start < left)

@@ -198,9 +198,8 @@ impl Judge<'_> {
 
     /// 故障も失効もないのに、アダプターが終了した。
     pub fn crash(&self, client: Client, row: &Operation) -> Option<Breach> {
-        let run = self.run;
         let at = row.completed;
-        if !matches!(row.event, Event::Exited { .. }) || run.is_hurt(client, at) {
+        if !matches!(row.event, Event::Exited { .. }) || self.run.is_hurt(client, at) {
             return None;
         }
 
@@ -208,12 +207,12 @@ impl Judge<'_> {
         let has_lapsed = |it: &Tenure| {
             // 区間は終わりの時刻を含まないので、その 1 マイクロ秒前の状態を見る。
             let last_moment = it.left.min(at).saturating_sub(1).max(it.start);
-            it.start < at && (it.told <= at || !it.is_secure(run, last_moment))
+            it.start < at && (it.told <= at || !it.is_secure(self.run, last_moment))
         };
         if self.tenures.iter().any(has_lapsed) {
             return None;
         }
-        let request = run.by(client).rfind(|it| it.called < row.called && it.op().is_some());
+        let request = self.run.by(client).rfind(|it| it.called < row.called && it.op().is_some());
         Some(Breach::new(Died, row).citing(request))
     }
 }

@@ -36,7 +36,7 @@ impl Judge<'_> {
         }
         // 故障のせいで残ったロックには、同じクライアントが再入してよい。
         let may_reenter = first.client == second.client && self.run.is_hurt(second.client, at);
-        if new > old || new == old && may_reenter {
+        if new > old || (new == old && may_reenter) {
             return None;
         }
         // 2 つの取得が重なっていれば、`second` のほうが先に実行され、応答だけが遅れた可能性がある。
@@ -69,9 +69,10 @@ impl Judge<'_> {
     fn lost_update(&self, read: &Operation) -> Option<Breach> {
         // 読んだ値と、そのもとになった値
         let mut lineage = BTreeSet::from([read.value()?]);
-        // 新しい書き込みから古いほうへ、もとになった値をたどる。
         let rows = self.run.operations.iter().rev().filter(|row| row.called < read.completed);
+        // 読んだ値を書いた書き込み
         let survivor = rows.clone().find(|row| row.written() == read.value());
+        // 新しい書き込みから古いほうへ、もとになった値をたどる。
         for write in rows {
             let Some(value) = write.written() else { continue };
             if lineage.contains(&value) {
@@ -96,7 +97,7 @@ impl Judge<'_> {
         let tenure = self.tenures.iter().find(|it| it.includes(row) && it.holds(at))?;
         // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、持ち主も拒否してよい。
         let interferes = |it: &Operation| {
-            let may_write = it.is_fault() || it.is_access() && !it.answered(Answer::No);
+            let may_write = it.is_fault() || (it.is_access() && !it.answered(Answer::No));
             may_write
                 && !it.is_by(tenure.client)
                 && it.called < at

@@ -14,14 +14,16 @@ const NEVER: u64 = u64::MAX;
 /// 1 回の取得から、手放すまで。再入は、外側の取得の区間に含める。
 pub(super) struct Tenure {
     pub client: Client,
+    /// 区間を始めた取得
     pub grant: Operation,
     /// 取得の応答が届いた時刻
     pub start: u64,
     /// 成功した取得と延長。どれも、送った時刻から `term` の間、ロックが続くことを保証する
     promises: Vec<Operation>,
+    /// 取得か延長を送ってから、ロックが確実に続く長さ
     term: u64,
     /// クライアントが遅れずに動いていれば、ロックが続いているはずの時刻
-    kept: u64,
+    kept_until: u64,
     /// 失ったと知らされた時刻
     pub told: u64,
     /// 解放を呼んだか、終了した時刻
@@ -45,7 +47,7 @@ pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
             start: grant.completed,
             promises: vec![grant.clone()],
             term: run.term(),
-            kept: kept(run, client, grant, earliest_grant(run, grant, &tenures)),
+            kept_until: expected_end(run, client, grant, earliest_grant(run, grant, &tenures)),
             told: NEVER,
             left: NEVER,
         };
@@ -70,7 +72,7 @@ fn earliest_grant(run: &Run, grant: &Operation, earlier: &[Tenure]) -> u64 {
 }
 
 /// サーバーが `since` 以降に与えたロックの、故障がなければ続くはずの時刻。
-fn kept(run: &Run, client: Client, grant: &Operation, since: u64) -> u64 {
+fn expected_end(run: &Run, client: Client, grant: &Operation, since: u64) -> u64 {
     // 故障の間は延長が届かないので、直ってから TTL の間は、そのせいで失効しうる。
     let mut faults = run.faults_on(client).filter(|it| it.completed + run.ttl() > since);
     let disturbed = faults.find(|it| !must_survive(run, it)).map_or(NEVER, |it| it.called);
@@ -170,7 +172,7 @@ impl Tenure {
     /// 時刻 `at` に、有効な持ち主か。
     pub fn holds(&self, at: u64) -> bool {
         (self.start..self.told.min(self.left)).contains(&at)
-            && (at < self.kept || self.term_at(at).is_some())
+            && (at < self.kept_until || self.term_at(at).is_some())
     }
 
     /// 時刻 `at` が、取得を呼んでから手放すまでの間か。
@@ -186,7 +188,7 @@ impl Tenure {
     /// 有効な持ち主でなくなった時刻。
     fn end(&self) -> u64 {
         let expiry = self.promises.last().unwrap_or(&self.grant).called + self.term;
-        expiry.max(self.kept).min(self.told).min(self.left)
+        expiry.max(self.kept_until).min(self.told).min(self.left)
     }
 
     /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。

@@ -10,6 +10,7 @@ pub(super) struct Breach {
     pub problem: Problem,
     /// 違反が確定した時刻
     pub at: u64,
+    /// マシンがどれだけ混んでいても、正しいロックでは起こりえないか
     is_firm: bool,
     /// 規則が根拠にした行。最初の行が、害の現れたクライアントのものである
     proof: Vec<Operation>,
@@ -46,7 +47,7 @@ impl Judge<'_> {
             self.tenures.iter().filter(|it| self.is_involved(it, &core)).collect();
         let is_shown = |row: &&Operation| {
             let moves_lock = row.is_acquire() || row.is(Op::Release) || row.is_lost();
-            core.contains(row) || moves_lock && involved.iter().any(|it| it.includes(row))
+            core.contains(row) || (moves_lock && involved.iter().any(|it| it.includes(row)))
         };
         Some(Finding {
             problem,
@@ -71,6 +72,6 @@ impl Judge<'_> {
             let is_next = self.first_after(fault).is_some_and(|it| it.grant == tenure.grant);
             is_next || tenure.spans(fault.called)
         };
-        core.iter().any(|row| tenure.includes(row) || row.is_fault() && meets(row))
+        core.iter().any(|row| tenure.includes(row) || (row.is_fault() && meets(row)))
     }
 }

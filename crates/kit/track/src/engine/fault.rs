@@ -105,6 +105,7 @@ impl World {
             Fault::LoseReply(target) if target.includes(call) => {
                 moves.push(sent(Delivery::ReplyLost));
             }
+            // 残りは、サーバーに入れる故障である。条件に合わなかった故障は、何も足さない。
             _ => {
                 if let Some(role) = server_of(call) {
                     self.inject_at_server(fault, lane, role, moves);
@@ -161,6 +162,7 @@ impl World {
                 moves.push(Move::Resume(lane));
             }
         }
+        // 滞っているリクエストは、どの順でも届きうる。
         moves.extend((0..self.held().len()).map(Move::Land));
     }
 

@@ -147,10 +147,10 @@ impl fmt::Display for Harm {
             Harm::Shipment { lane, actual, expected } => {
                 write!(f, "{lane} の注文は {expected} 個なのに、{actual} 個を出荷した。")
             }
-            Harm::LostUpdate { actual, expected, victim, lost } => {
-                write!(f, "在庫は {actual} になった。")?;
-                write!(f, "正しくは {expected} で、{victim} の {lost} 個が消えた。")
-            }
+            Harm::LostUpdate { actual, expected, victim, lost } => write!(
+                f,
+                "在庫は {actual} になった。正しくは {expected} で、{victim} の {lost} 個が消えた。"
+            ),
             Harm::ShippedTwice { actual, expected } => {
                 write!(f, "注文は {expected} 個なのに、{actual} 個を出荷した。")
             }

@@ -1,6 +1,8 @@
 //! 出来事を順に受け取り、害と、害を防いだ働きを見つける。
 //!
 //! 持ち主も在庫も、実際に返った応答だけから求める。サーバーの中は見ず、様子を探るリクエストも送らない。
+//!
+//! 時刻、トークン、取得の位置は、`Option` のまま比べる。`None` は、どの値よりも小さい。
 
 use super::event::{Clock, Delivery, Event, Exchange, Lane, Loss, Restart, Setup, What};
 use super::finding::{Defence, Finding, Harm, Property, seconds};
@@ -28,7 +30,7 @@ pub struct Monitor {
     /// 最後に貸したリース。持ち主が自分で解放したときだけ、なくなる
     promised: Option<Lease>,
     /// 最後に取得を拒否した時刻
-    refused: Ms,
+    refused_at: Ms,
     /// そのあとで、解放があったか
     is_vacated: bool,
     /// 成功した取得。古い順に並ぶ
@@ -110,7 +112,7 @@ impl Monitor {
             setup,
             recorded: None,
             promised: None,
-            refused: 0,
+            refused_at: 0,
             is_vacated: false,
             grants: Vec::new(),
             clients: Default::default(),
@@ -118,7 +120,7 @@ impl Monitor {
             tallies: Vec::new(),
             shipped_keys: Vec::new(),
             has_faults: false,
-            ledger: if setup.may_refuse { Some(Ledger::NEW) } else { None },
+            ledger: setup.may_refuse.then_some(Ledger::NEW),
         }
     }
 
@@ -137,10 +139,11 @@ impl Monitor {
     /// 取得を拒否されたワーカーが、次に試す意味のある時刻。
     pub(super) fn next_vacancy(&self) -> Ms {
         match self.recorded {
-            Some(lease) if self.refused < lease.expiry && lease.expiry < Ms::MAX => lease.expiry,
-            // いつ空くかが応答から分からなければ、間をあけて試す。
+            Some(lease) if self.refused_at < lease.expiry && lease.expiry < Ms::MAX => lease.expiry,
+            // 解放されたあとなら、すぐに試せる。
             _ if self.is_vacated => 0,
-            _ => self.refused + self.setup.ttl / 2,
+            // いつ空くかが応答から分からなければ、間をあけて試す。
+            _ => self.refused_at + self.setup.ttl / 2,
         }
     }
 
@@ -200,12 +203,12 @@ impl Monitor {
             What::Audited(stock) => self.audit(stock, &mut found),
             What::Failed(ref sentence) => found.push(Finding::Harm(Harm::Failed(sentence.clone()))),
         }
-        self.settle(event, &mut found);
+        self.update_ledger(event, &mut found);
         found
     }
 
     /// キャンセルの帳簿をつけていれば、そちらにも `event` を記帳する。
-    fn settle(&mut self, event: &Event, found: &mut Vec<Finding>) {
+    fn update_ledger(&mut self, event: &Event, found: &mut Vec<Finding>) {
         let shipped = self.tally(event).map_or(0, |tally| tally.shipped);
         if let Some(ledger) = &mut self.ledger
             && let Some(sentence) = ledger.observe(event, shipped)
@@ -269,16 +272,19 @@ impl Monitor {
         let ordered = self.tallies.iter().map(|tally| tally.order.quantity).sum();
         let expected = INITIAL_STOCK.saturating_sub(ordered);
         if stock != expected {
-            return found.push(Finding::Harm(Harm::Stock { actual: stock, expected }));
+            found.push(Finding::Harm(Harm::Stock { actual: stock, expected }));
+            return;
         }
         for &Tally { lane, order, shipped, .. } in &self.tallies {
             if shipped != order.quantity {
                 let harm = Harm::Shipment { lane, actual: shipped, expected: order.quantity };
-                return found.push(Finding::Harm(harm));
+                found.push(Finding::Harm(harm));
+                return;
             }
         }
     }
 
+    /// 呼び出しが仕様に合うかを調べ、応答があれば、その相手ごとに控える。
     fn exchange(&mut self, event: &Event, exchange: Exchange, found: &mut Vec<Finding>) {
         self.has_faults |= exchange.delivery != Delivery::Prompt;
         // 滞っていたリクエストは、送ったときに調べてある。
@@ -293,6 +299,7 @@ impl Monitor {
             }
         }
         let Some(reply) = exchange.reply else { return };
+        // 古いと言われたワーカーは、リースを失ったことを知っている。
         if exchange.delivery.is_heard() && matches!(reply, Reply::Stale { .. }) {
             self.client(event.lane).expiry = None;
         }
@@ -333,6 +340,7 @@ impl Monitor {
 
 /// ロックサーバーの応答と、検品。
 impl Monitor {
+    /// ロックサーバーの応答から、いまの持ち主と期限を控える。
     fn lock_replied(
         &mut self,
         event: &Event,
@@ -412,12 +420,13 @@ impl Monitor {
             found.push(Finding::Harm(Harm::TokenReused { token, before }));
         }
         self.grants.push((lane, token));
+        // 同じトークンをもう一度渡されたなら、それを使っても、解放のあとの使用ではない。
         self.client(lane).released.take_if(|released| *released == token);
     }
 
     /// 取得の拒否は、ふつうは順番待ちにすぎない。そうでない 2 つの場合を見分ける。
     fn refuse(&mut self, now: Ms, found: &mut Vec<Finding>) {
-        self.refused = now;
+        self.refused_at = now;
         self.is_vacated = false;
         let Some(Lease { lane, expiry, .. }) = self.promised else { return };
         // 再起動で忘れたはずのリースが切れるまで、サーバーが貸さずに待っている。
@@ -441,6 +450,7 @@ impl Monitor {
         let is_overrun = expiry.is_none_or(|expiry| expiry < end);
         match expiry {
             None => found.push(misconduct("ロックを持たずに検品している。".to_owned())),
+            // 時計を読んだあとで止められたワーカーは、期限を過ぎたことを知りようがない。
             Some(_) if is_overrun && is_excused => return,
             Some(expiry) if is_overrun => {
                 let sentence =
@@ -463,6 +473,7 @@ impl Monitor {
 
 /// ストアの応答と、出荷。
 impl Monitor {
+    /// ストアの応答から、在庫と、いちばん大きいトークンを控える。
     fn store_replied(
         &mut self,
         event: &Event,
@@ -485,9 +496,10 @@ impl Monitor {
             }
             (Reply::Ok, Some(value)) => {
                 if let Request::Apply { order, .. } = request {
-                    let is_new = insert(&mut self.store.applied, order);
+                    let is_new = insert_sorted(&mut self.store.applied, order);
                     if !is_new {
-                        return found.push(Finding::Defence(Defence::AppliedOnce));
+                        found.push(Finding::Defence(Defence::AppliedOnce));
+                        return;
                     }
                 }
                 self.accept(event, token, value, found);
@@ -549,9 +561,10 @@ impl Monitor {
     /// 倉庫の代わりに、出荷を数える。前と同じキーの依頼は無視する。
     fn ship(&mut self, event: &Event, quantity: u64, key: Option<u64>, found: &mut Vec<Finding>) {
         if let Some(key) = key {
-            let is_new = insert(&mut self.shipped_keys, key);
+            let is_new = insert_sorted(&mut self.shipped_keys, key);
             if !is_new {
-                return found.push(Finding::Defence(Defence::ShippedOnce));
+                found.push(Finding::Defence(Defence::ShippedOnce));
+                return;
             }
         }
         let Some(tally) = self.tally(event) else { return };
@@ -569,7 +582,7 @@ fn misconduct(sentence: String) -> Finding {
 
 /// 小さい順に並んだ `keys` に `key` を入れる。もうあれば `false` を返す。
 /// 並べておくのは、届いた順だけが違う状態を、探索が同じとみなせるようにするためである。
-fn insert(keys: &mut Vec<u64>, key: u64) -> bool {
+fn insert_sorted(keys: &mut Vec<u64>, key: u64) -> bool {
     let Err(index) = keys.binary_search(&key) else {
         return false;
     };

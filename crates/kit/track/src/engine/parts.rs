@@ -43,11 +43,12 @@ impl Part {
         let mut records = Vec::new();
         let mut synced = 0;
         for node in self.history() {
-            if let Input::Boot { records: found, .. } = &node.input {
-                records = found.clone();
+            if let Input::Boot { records: at_boot, .. } = &node.input {
+                records = at_boot.clone();
                 synced = records.len();
             }
             let Output::Reply { operations, .. } = &node.output else { continue };
+            // 途中で切れるのは、最後の入力への操作だけである。
             let done = match restart.operations {
                 Some(done) if node.key == self.0.key => usize::from(done),
                 _ => operations.len(),
@@ -158,7 +159,7 @@ impl<'a> Parts<'a> {
     }
 
     /// `part` を動かしているもの。
-    pub(super) fn running(&mut self, part: &Part) -> Option<&mut Box<dyn Instance>> {
+    pub(super) fn instance_of(&mut self, part: &Part) -> Option<&mut Box<dyn Instance>> {
         let index = self.position(part)?;
         let (_, instance) = &mut self.running[index];
         Some(instance)
@@ -178,6 +179,7 @@ impl<'a> Parts<'a> {
         let output = instance.feed(input);
         if matches!(output, Output::Reply { .. } | Output::Call { .. }) {
             if self.running.len() >= MOST_RUNNING {
+                // いちばん長く使っていないものを終わらせる。
                 self.running.remove(0);
             }
             self.running.push((key, instance));
@@ -193,13 +195,15 @@ impl<'a> Parts<'a> {
         let history = part.history();
         let mut instance = self.spawn(&history[0].input)?;
         for node in history {
-            if !is_repeated(&node.output, &instance.feed(&node.input)) {
+            let output = instance.feed(&node.input);
+            if !is_repeated(&node.output, &output) {
                 return Err(unrepeatable(node.input.recipient()));
             }
         }
         Ok(instance)
     }
 
+    /// `first` を受けるものを起動する。管理者のワーカーだけは、読者のコードを使わない。
     fn spawn(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
         match first {
             Input::Start { name, .. } if *name == Lane::Admin.name() => ADMIN.instance(first),

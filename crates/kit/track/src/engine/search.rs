@@ -100,19 +100,20 @@ impl Explorer<'_> {
         while let Some(next) = world.next_move() {
             world.hasten(self.search.faults, next, &mut branches);
             // ここまでの枝は、もう入れた故障を終わらせるだけなので、故障の数を使わない。
-            let free = branches.len();
+            let free_branches = branches.len();
             if left > 0 {
                 for fault in self.search.faults {
                     world.inject(*fault, next, &mut branches);
                 }
             }
             // 毎手調べると遅い。合流を見つけて得をするのは、枝分かれの前である。
-            if !branches.is_empty() && !self.is_new(&world, left) {
-                return self.count_run();
+            if !branches.is_empty() && !self.insert_seen(&world, left) {
+                self.count_run();
+                return;
             }
             for (index, branch) in branches.drain(..).enumerate() {
-                let left = if index < free { left } else { left - 1 };
-                self.branch(&world, branch, left);
+                let left_after = if index < free_branches { left } else { left - 1 };
+                self.branch(&world, branch, left_after);
                 if self.is_stopped {
                     return;
                 }
@@ -128,13 +129,13 @@ impl Explorer<'_> {
 
     /// `world` のコピーで `chosen` から先を試し、手と出来事の列を元に戻す。
     fn branch(&mut self, world: &World, chosen: Move, left: usize) {
-        let moves = self.moves.len();
-        let events = self.events.len();
+        let move_count = self.moves.len();
+        let event_count = self.events.len();
         let mut world = world.clone();
         self.play(&mut world, chosen);
         self.visit(world, left);
-        self.moves.truncate(moves);
-        self.events.truncate(events);
+        self.moves.truncate(move_count);
+        self.events.truncate(event_count);
     }
 
     fn play(&mut self, world: &mut World, chosen: Move) {
@@ -142,7 +143,8 @@ impl Explorer<'_> {
         world.play(&mut self.parts, chosen, &mut self.events);
     }
 
-    fn is_new(&mut self, world: &World, left: usize) -> bool {
+    /// 故障をあと `left` 個入れられる `world` を、調べ済みにする。初めてなら `true` を返す。
+    fn insert_seen(&mut self, world: &World, left: usize) -> bool {
         if self.seen.len() >= MOST_SEEN {
             self.seen.clear();
         }

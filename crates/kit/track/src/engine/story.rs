@@ -8,7 +8,7 @@ use super::monitor::Monitor;
 use crate::io::Call;
 
 /// 端末に出す行の数の上限。長い実行は、初めと終わりだけを見せる。
-const SHOWN: usize = 48;
+const MOST_ROWS: usize = 48;
 /// 箱の数がこれを超える注文では、続く検品の初めと終わりだけを見せる。
 const FEW_BOXES: u64 = 4;
 /// 時刻とレーンの欄の幅。出来事でない行は、これだけ下げる。
@@ -55,7 +55,8 @@ impl Story {
     pub fn transcript(&self, note: Option<(usize, &str)>) -> String {
         let noted = note.map(|(index, _)| index);
         let shown = self.worth_showing(noted);
-        let skipped = SHOWN / 4..shown.len().saturating_sub(SHOWN * 3 / 4);
+        // 上限を超えたら、上限の 4 分の 1 を初めから、残りを終わりから見せて、間を省く。
+        let skipped = MOST_ROWS / 4..shown.len().saturating_sub(MOST_ROWS * 3 / 4);
         let mut text = format!("{}\n\n", self.title);
         for (row, index) in shown.into_iter().enumerate() {
             if !skipped.contains(&row) || noted == Some(index) {
@@ -93,6 +94,7 @@ impl Story {
                 What::Finished | What::Overdue | What::Failed(_) => false,
                 _ => true,
             };
+            // 実行がどこで終わったかが分かるように、最後の呼び出しは省かない。
             let is_last_exchange =
                 index + 1 == self.events.len() && matches!(event.what, What::Exchanged(_));
             if is_shown || is_last_exchange || noted == Some(index) {
@@ -171,10 +173,9 @@ impl fmt::Display for Restart {
             Loss::Unsynced => write!(f, "電源断で落ち")?,
             Loss::Latest(count) => write!(f, "最後の {count} 件の記録を失い")?,
         }
-        if let Some(ttl) = self.ttl {
-            write!(f, "、リース期間を {} 秒にして", seconds(ttl))?;
-            return write!(f, "再起動する");
+        match self.ttl {
+            Some(ttl) => write!(f, "、リース期間を {} 秒にして再起動する", seconds(ttl)),
+            None => write!(f, "、再起動する"),
         }
-        write!(f, "、再起動する")
     }
 }

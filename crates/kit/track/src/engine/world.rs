@@ -199,6 +199,7 @@ impl Turn<'_, '_> {
         self.record(Event { at: self.world.now, lane, order, what });
     }
 
+    /// `event` をモニターに見せて、破れた性質とともに控える。
     fn record(&mut self, event: Event) {
         for finding in self.world.monitor.observe(&event) {
             if let Some(property) = finding.property() {
@@ -208,6 +209,7 @@ impl Turn<'_, '_> {
         self.events.push(event);
     }
 
+    /// `what` を最後の出来事にして、実行を終える。
     fn end(&mut self, lane: Lane, what: What) {
         if !self.world.is_over {
             self.note(lane, what);
@@ -268,6 +270,7 @@ impl Turn<'_, '_> {
 
     /// ワーカーの呼び出しに答えて、次の呼び出しまで進める。
     fn perform(&mut self, lane: Lane, call: Call, delivery: Delivery) {
+        // 途中で世界のほかの部分も変えるので、ワーカーはコピーを進めて、最後に書き戻す。
         let Some(mut worker) = self.worker(lane).cloned() else { return };
         let World { now, setup, .. } = *self.world;
         let (answer, duration) = match call {
@@ -278,9 +281,13 @@ impl Turn<'_, '_> {
             }
             Call::Now => {
                 let reading = Reply::Value(worker.clock.read(now, setup.worker_clock));
-                (self.answer_locally(lane, call, reading), 0)
+                self.note_local_call(lane, call, reading);
+                (Some(reading), 0)
             }
-            Call::Inspect => (self.answer_locally(lane, call, Reply::Ok), worker.order.inspection),
+            Call::Inspect => {
+                self.note_local_call(lane, call, Reply::Ok);
+                (Some(Reply::Ok), worker.order.inspection)
+            }
             Call::Ask(_) | Call::Ship { .. } => self.communicate(&mut worker, lane, call, delivery),
         };
         // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、あとで渡すのと変わらない。
@@ -315,18 +322,18 @@ impl Turn<'_, '_> {
         }
     }
 
-    /// ネットワークを通らない呼び出しに `reply` と答え、出来事にする。
-    fn answer_locally(&mut self, lane: Lane, call: Call, reply: Reply) -> Option<Reply> {
-        let reply = Some(reply);
-        self.note(lane, What::Exchanged(Exchange { call, reply, delivery: Delivery::Prompt }));
-        reply
+    /// ネットワークを通らない呼び出しと、その答え `reply` を、出来事にする。
+    fn note_local_call(&mut self, lane: Lane, call: Call, reply: Reply) {
+        let exchange = Exchange { call, reply: Some(reply), delivery: Delivery::Prompt };
+        self.note(lane, What::Exchanged(exchange));
     }
 
     /// 次の呼び出しのないワーカーを片づける。検品や待ちの途中なら、それが終わってからにする。
     fn finish(&mut self, lane: Lane) {
         let Some(Worker { part, wake, .. }) = self.worker(lane).cloned() else { return };
         if let Output::Failed(sentence) = part.output() {
-            return self.end(lane, What::Failed(sentence.clone()));
+            self.end(lane, What::Failed(sentence.clone()));
+            return;
         }
         if wake > self.world.now {
             return;
@@ -391,10 +398,12 @@ impl Turn<'_, '_> {
         exchange
     }
 
+    /// `message` を滞らせ、宛先がサーバーなら、そのことを知らせる。
     fn hold(&mut self, message: Message) {
         self.world.held.push(message);
         if let Call::Ask(request) = message.call
-            && let Some(server) = self.parts.running(&self.world.servers[request.role() as usize])
+            && let Some(server) =
+                self.parts.instance_of(&self.world.servers[request.role() as usize])
         {
             server.stall(request);
         }
@@ -443,7 +452,7 @@ impl Turn<'_, '_> {
 
     fn signal(&mut self, lane: Lane, signal: Signal) {
         if let Some(worker) = &self.world.workers[lane as usize]
-            && let Some(instance) = self.parts.running(&worker.part)
+            && let Some(instance) = self.parts.instance_of(&worker.part)
         {
             instance.signal(signal);
         }
@@ -521,6 +530,7 @@ impl Worker {
     /// いまの呼び出しに、`duration` だけかかる。
     fn occupy(&mut self, now: Ms, mut duration: Ms, setup: Setup) {
         self.burst += 1;
+        // 待たずに回り続けるワーカーには、リース期間の 1 割を使わせて、時刻を進める。
         if self.burst > LONGEST_BURST {
             duration = duration.max(setup.ttl / 10);
         }

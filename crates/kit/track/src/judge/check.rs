@@ -45,6 +45,7 @@ impl fmt::Display for Coverage {
         if self.walks > 0 && self.bound > 0 {
             tried.push(format!("ランダムな {} 通り", self.walks));
         } else if self.walks > 0 {
+            // 故障を入れないステップでは、探索もランダムな実行も、まとめて数える。
             tried.push(format!("故障のない {} 通り", self.runs + self.walks));
         }
         write!(f, "{}を試した。", tried.join("、"))?;
@@ -67,6 +68,7 @@ impl Step {
         confirmed(subject, self.try_everything(subject))
     }
 
+    /// 事故、サーバーだけの列、探索、そのほかの実行の順に試し、初めて外れたところでやめる。
     fn try_everything(&self, subject: &dyn Subject) -> Judged<Coverage> {
         let mut coverage = Coverage::default();
         if self.mends_accident {
@@ -87,6 +89,7 @@ impl Step {
             self.walk(subject, seed as u64)?;
         }
         self.keep_waiting(subject)?;
+        // 同じ故障を繰り返す実行も、ランダムな実行と合わせて数える。
         coverage.walks = WALKS + self.repeat_each_fault(subject)?;
         Ok(coverage)
     }
@@ -96,6 +99,7 @@ impl Step {
         coverage.bound = self.trials.iter().map(|trial| trial.bound).max().unwrap_or(0);
         for bound in 0..=coverage.bound {
             for trial in self.trials.iter().filter(|trial| bound <= trial.bound) {
+                // `may_go_on` は `Fn` なので、`Cell` で数える。
                 let runs = Cell::new(0);
                 let may_go_on = || {
                     runs.set(runs.get() + 1);

@@ -49,15 +49,17 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
     let mut run = pace.begin(subject);
     let mut attacks = ATTACKS;
     random.shuffle(&mut attacks);
-    let mut id = 0;
+    let mut last_id = 0;
     for attack in attacks {
         let mut lanes = [Lane::A, Lane::B, Lane::C];
         random.shuffle(&mut lanes);
-        let orders = lanes.map(|lane| {
-            id += 1;
-            Order { id, quantity: 1 + random.below(3), ..run.setup().order(lane) }
-        });
-        attack.make(&mut run, lanes, orders);
+        let mut orders = lanes.map(|lane| run.setup().order(lane));
+        for order in &mut orders {
+            last_id += 1;
+            order.id = last_id;
+            order.quantity = 1 + random.below(3);
+        }
+        attack.carry_out(&mut run, lanes, orders);
         run.settle();
         // 3 人目には、ねらいのない故障を入れる。
         let verb = random.pick(&VERBS);
@@ -74,7 +76,7 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
 
 impl Attack {
     /// 初めの 2 人に注文を渡し、故障を起こす。落ちたワーカーの注文は、3 人目に届く。
-    fn make(self, run: &mut Run, [first, second, third]: [Lane; 3], orders: [Order; 3]) {
+    fn carry_out(self, run: &mut Run, [first, second, third]: [Lane; 3], orders: [Order; 3]) {
         run.start_with(first, orders[0]);
         match self {
             Attack::LateWrite | Attack::WriteAfterRead(_) => pause_before(run, first, Verb::Write),
@@ -87,12 +89,14 @@ impl Attack {
                 run.play(Move::Call(first, Delivery::ReplyLost));
             }
         }
+        // ロックサーバーは、1 人目のリースが残っている間に落とす。
         if let Attack::WriteAfterRead(Some(Role::Lock)) = self {
             run.play(Move::Restart(Restart::of(Role::Lock, Loss::Nothing)));
         }
         run.start_with(second, orders[1]);
         if let Attack::WriteAfterRead(server) = self {
             until_inspecting(run, second);
+            // ストアは、2 人目が読んでから、1 人目の古い書き込みが届くまでの間に落とす。
             if server == Some(Role::Store) {
                 run.play(Move::Restart(Restart::of(Role::Store, Loss::Nothing)));
             }
@@ -124,9 +128,10 @@ pub fn summary(verdict: &Verdict) -> String {
         }
         _ => false,
     });
-    let mut text = format!("{}\n", story.title);
-    text += &format!(
-        "SIGSTOP が {stops} 回、kill -9 が {kills} 回、通信の消失と遅れが {mishaps} 回あった。\n\n"
+    let mut text = format!(
+        "{}\nSIGSTOP が {stops} 回、kill -9 が {kills} 回、\
+         通信の消失と遅れが {mishaps} 回あった。\n\n",
+        story.title
     );
     for (defence, words) in [
         (Defence::Fenced, "ストアが、新しい書き込みのあとの古い書き込みを拒否した"),
@@ -135,26 +140,26 @@ pub fn summary(verdict: &Verdict) -> String {
         (Defence::AppliedOnce, "ストアが、反映済みの注文を見分けた"),
         (Defence::ShippedOnce, "倉庫が、出荷済みの注文を見分けた"),
     ] {
-        text += &format!("{:>3} 回  {words}\n", times(story, defence));
+        text += &format!("{:>3} 回  {words}\n", count_defences(story, defence));
     }
     text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
 }
 
 /// `defence` が働いた回数。取得は何度も拒否されるので、1 回の再起動につき 1 回と数える。
-fn times(story: &Story, defence: Defence) -> usize {
-    let mut indices = Vec::new();
+fn count_defences(story: &Story, defence: Defence) -> usize {
+    let mut occasions = Vec::new();
     for (index, finding) in story.findings() {
         if finding != Finding::Defence(defence) {
             continue;
         }
-        if defence == Defence::Recovering {
-            let earlier = &story.events[..index];
-            indices
-                .push(earlier.iter().rposition(|event| matches!(event.what, What::Restarted(_))));
+        // 同じ 1 回かどうかを、出来事の添字で見分ける。取得の拒否には、直前の再起動の添字を使う。
+        let occasion = if defence == Defence::Recovering {
+            story.events[..index].iter().rposition(|event| matches!(event.what, What::Restarted(_)))
         } else {
-            indices.push(Some(index));
-        }
+            Some(index)
+        };
+        occasions.push(occasion);
     }
-    indices.dedup();
-    indices.len()
+    occasions.dedup();
+    occasions.len()
 }

@@ -26,7 +26,8 @@ pub(super) const VERBS: [Verb; 7] =
 fn drive(run: &mut Run, mut choose: impl FnMut(&World, Move) -> Move) {
     for _ in 0..MOST_MOVES {
         let Some(next) = run.world().next_move() else {
-            return run.play(Move::Audit);
+            run.play(Move::Audit);
+            return;
         };
         run.play(choose(run.world(), next));
     }
@@ -111,9 +112,11 @@ impl Step {
         Err(verdict)
     }
 
+    /// `seed` で決まる注文に、故障を `depth` 個まで入れて実行する。
     fn walk_with(&self, subject: &dyn Subject, seed: u64, depth: usize) -> Judged {
         let mut random = Random(seed);
-        let (setup, jobs) = self.draw_workload(&mut random);
+        let setup = self.draw_setup(&mut random);
+        let jobs = self.draw_jobs(&mut random, setup.ttl);
         // 実行ごとに故障の種類を絞ると、同じ種類が重なる順序が現れやすい(Groce らの swarm testing)。
         let mut faults = self.faults.to_vec();
         random.shuffle(&mut faults);
@@ -126,16 +129,22 @@ impl Step {
         Verdict::of(story, self.rules, self.properties).into_result()
     }
 
-    /// リース期間、時計の速さ、注文の数と中身を、このステップの仕様の範囲で選ぶ。
-    fn draw_workload(&self, random: &mut Random) -> (Setup, Vec<Job>) {
-        let can_renew = self.properties.has(Property::WithinLease);
+    /// リース期間と時計の速さを、このステップの仕様の範囲で選ぶ。
+    fn draw_setup(&self, random: &mut Random) -> Setup {
         let ttl = random.pick(&TTLS);
         let mut setup = Setup { limit: DAY, ..Setup::leasing(ttl) };
         // 長いリースを待つ問い合わせは数千回になるが、長く待たせることは `keep_waiting` が試す。
         setup.skips_polls = !random.one_in(8) || ttl > Setup::STORY.ttl;
-        if can_renew {
+        // リースの残りを自分で測るワーカーには、3 回に 2 回、2 割遅れる時計を渡す。
+        if self.properties.has(Property::WithinLease) {
             setup.worker_clock = random.pick(&[80, 80, 100]);
         }
+        setup
+    }
+
+    /// 2 件か 3 件の注文を、このステップの仕様の範囲で選ぶ。重ねて書いた候補ほど出やすい。
+    fn draw_jobs(&self, random: &mut Random, ttl: Ms) -> Vec<Job> {
+        let can_renew = self.properties.has(Property::WithinLease);
         let mut lanes = vec![Lane::A, Lane::B];
         if self.rules.contains(&Rule::Ownership) {
             lanes.push(Lane::Twin);
@@ -150,15 +159,17 @@ impl Step {
                 (1 + random.below(3), 5 + random.below(16))
             };
             // ID は、届く順に増えるとも、32 ビットに収まるとも限らない。
-            let small = 10 * (1 + random.below(9)) + nth;
-            let id = random.pick(&[small, small, small, 7 + (nth << 32)]);
+            let small_id = 10 * (1 + random.below(9)) + nth;
+            let id = random.pick(&[small_id, small_id, small_id, 7 + (nth << 32)]);
+            // 大きい注文も混ぜるが、残りの在庫の 6 割までにする。
             let quantity = random.pick(&[3, 3, 5, 1, stock * 6 / 10]);
             stock -= quantity;
             let order = Order { id, quantity, boxes, inspection: ttl * percent / 100 };
             let lane = if nth == 0 { Lane::A } else { random.pick(&lanes) };
+            // ロックを奪い合うように、どの注文も、最初のリース期間のうちに届ける。
             jobs.push(Job { lane, at: nth * random.below(4) * ttl / 10, order });
         }
-        (setup, jobs)
+        jobs
     }
 }
 
@@ -166,6 +177,7 @@ impl Step {
 fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
     let mut order = setup.order(Lane::A);
     if verb == Verb::Renew {
+        // 検品の合計がリース期間を超えるので、延長しないと終えられない。
         order = Order { boxes: 4, inspection: 4_000, ..order };
     }
     let mut jobs = vec![Job { lane: Lane::A, at: setup.ttl / 10, order }];
@@ -191,6 +203,7 @@ impl Nemesis {
     fn choose(&mut self, world: &World, next: Move) -> Move {
         let mut moves = Vec::new();
         world.hasten(&self.faults, next, &mut moves);
+        // もう入れた故障があれば、4 回に 1 回、そのどれかを終わらせる。
         if !moves.is_empty() && self.random.one_in(4) {
             // 待ち時間の途中でも、再開と到着を起こせるようにする。
             if let Move::WaitUntil(at) = next {

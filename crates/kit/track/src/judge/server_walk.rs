@@ -25,8 +25,11 @@ enum Action {
 /// 延長と解放に添えるトークン。
 #[derive(Clone, Copy, Debug)]
 enum Pick {
+    /// そのレーンが最後に得たもの
     Own,
+    /// そのレーンが 1 つ前に得たもの。1 回しか取得していなければ、そのトークン
     OwnPrevious,
+    /// どのレーンかを問わず、最後に渡されたもの
     Latest,
 }
 
@@ -46,11 +49,11 @@ const LONGEST_WAIT: Ms = 200_000;
 /// `role` のサーバーを `rules` に照らして試し、試した列の数を返す。
 pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -> Judged<usize> {
     // 規則の数をシードにして、ステップごとに違う列を送る。
-    let mut drawer = Drawer { random: Random(rules.len() as u64), rules, role };
+    let mut generator = Generator { random: Random(rules.len() as u64), rules, role };
     for nth in 1..=SEQUENCES {
         // 短い列から試す。
         let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
-        let actions: Vec<Action> = (0..length).map(|at| drawer.draw(at, length)).collect();
+        let actions: Vec<Action> = (0..length).map(|at| generator.draw(at, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
@@ -61,6 +64,7 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
         if verdict.has_failed() && subject.is_remote() {
             return Err(Box::new(verdict));
         }
+        // 実行してよい手を使い切ったら、どの列も通ったことにして、縮めるのを終わらせる。
         let mut budget = SHRINKING;
         let shortened = shrink(actions, |actions| {
             budget = budget.saturating_sub(actions.len());
@@ -74,16 +78,17 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
 }
 
 /// `rules` で意味のある手を、でたらめに選ぶもの。
-struct Drawer {
+struct Generator {
     random: Random,
     rules: &'static [Rule],
     role: Role,
 }
 
-impl Drawer {
+impl Generator {
     /// 長さ `length` の列の、`at` 番目の手。
     fn draw(&mut self, at: u64, length: u64) -> Action {
-        // 長い列では、動き続けて多くを覚えたあとで落とす。
+        // 初めの `SHORT` 手では、頻繁に落とす。長い列では、そのあと動かし続けて多くを覚えさせ、
+        // 終わりの `10 * SHORT` 手でまれに落とす。
         let may_restart = at < SHORT || length - at < 10 * SHORT;
         let rarity = if at < SHORT { 4 } else { 100 };
         if self.rules.contains(&Rule::Durability) && may_restart && self.random.one_in(rarity) {
@@ -105,6 +110,7 @@ impl Drawer {
         if self.random.one_in(2) {
             return Action::Restart(restart);
         }
+        // ディスクの操作が 0〜4 回済んだところで落とす。
         restart.operations = Some(self.random.below(5) as u8);
         Action::Interrupt(restart)
     }
@@ -127,6 +133,7 @@ impl Drawer {
     fn for_store(&mut self, at: u64) -> Request {
         let token = 1 + at / 4 + self.random.below(3);
         let value = self.random.pick(&[97, 95, 92, 97, 95, 92, 0, 120]);
+        // 範囲の広さが、出やすさである。まだ規則にないリクエストは、`WRITE` にする。
         match self.random.below(7) {
             0..2 => Request::Read,
             2 if self.rules.contains(&Rule::Register) => Request::Register { token },
@@ -202,28 +209,33 @@ impl Walk<'_> {
             Action::Wait(duration) => self.run.until(self.run.world().now() + duration),
             Action::WaitForExpiry(early) => self.run.until(self.expiry.saturating_sub(early)),
             Action::Restart(restart) => self.run.play(Move::Restart(restart)),
-            Action::Interrupt(restart) => match self.last() {
+            Action::Interrupt(restart) => match self.last_event() {
                 None | Some(What::Restarted(_)) => self.run.play(Move::Restart(restart)),
                 _ => self.delivery = Delivery::Interrupted(restart),
             },
         }
     }
 
-    fn last(&self) -> Option<&What> {
+    fn last_event(&self) -> Option<&What> {
         self.run.events().last().map(|event| &event.what)
     }
 
+    /// `request` を送る。リースを貸す応答なら、その期限とトークンを控える。
     fn send(&mut self, lane: Lane, request: Request) {
         self.run.play(Move::Send(lane, request, self.delivery));
         self.delivery = Delivery::Prompt;
-        let Some(&What::Exchanged(Exchange { call, reply, .. })) = self.last() else { return };
+        let Some(&What::Exchanged(Exchange { call, reply, .. })) = self.last_event() else {
+            return;
+        };
         let Some(Reply::Granted { token, left }) = reply else { return };
+        // 誤ったサーバーが大きすぎる残りを返しても、時刻があふれないようにする。
         self.expiry = self.run.world().now() + left.min(LONGEST_WAIT);
         if let Call::Ask(Request::Acquire { .. }) = call {
             self.grants.push((lane, token));
         }
     }
 
+    /// `pick` の指すトークン。まだ取得がなければ 0。
     fn token(&self, lane: Lane, pick: Pick) -> Token {
         let mut own = self.grants.iter().rev().filter(|(holder, _)| *holder == lane);
         let grant = match pick {

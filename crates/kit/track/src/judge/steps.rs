@@ -212,6 +212,7 @@ const EIGHT: Step = Step {
     properties: SEVEN.properties.with(WithinLease),
     accident: accidents::LONG_ORDER,
     servers: &[],
+    // `SlowReply` の数は、応答の遅れの、リース期間に対する割合(%)である。
     trials: &[
         Trial {
             workload: LONG,

@@ -15,7 +15,9 @@ pub(super) struct StoreSpec {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
     stock: u64,
+    /// 受理した最大のトークン
     max: Token,
+    /// 反映した注文の ID
     applied: Vec<u64>,
 }
 
@@ -25,6 +27,8 @@ impl StoreSpec {
         StoreSpec { is_fenced: rules.contains(&Rule::Fencing), possible: vec![empty] }
     }
 
+    /// ありうる状態を、`request` に `reply` を返せるものに絞って、1 つ進める。
+    ///
     /// `reply` が `None` なら、ストアは応答する前に落ちた。
     pub(super) fn observe(&mut self, request: Request, reply: Option<Reply>) -> Check {
         let mut next = Vec::new();
@@ -38,6 +42,7 @@ impl StoreSpec {
         if let Some(reply) = reply
             && next.is_empty()
         {
+            // どの状態でも返せない応答なので、説明には先頭の状態を使う。`possible` は空にならない。
             return self.possible[0].explain(request, reply);
         }
         if reply.is_none() {
@@ -57,6 +62,7 @@ impl StoreSpec {
 impl State {
     /// 許される応答と、そのあとの状態。ふつうの応答を先頭に置く。
     fn outcomes(&self, request: Request, is_fenced: bool) -> Vec<(Reply, State)> {
+        // トークンのない `READ` は、状態を変えない。
         let Some(token) = request.token() else {
             return vec![(Reply::Value(self.stock), self.clone())];
         };
@@ -77,6 +83,7 @@ impl State {
                 next.stock = value;
                 Reply::Ok
             }
+            // `REGISTER` は、トークンを覚えて、在庫を返す。
             _ => Reply::Value(self.stock),
         };
         // フェンシングを求める前のステップでは、新しくないトークンを拒否しても、しなくてもよい。
@@ -88,6 +95,7 @@ impl State {
 
     /// この状態で、`request` に `reply` を返してはいけないわけを述べる。
     fn explain(&self, request: Request, reply: Reply) -> Check {
+        // フェンシングするストアの、ふつうの応答を手本にする。
         let (expected, _) = self.outcomes(request, true).swap_remove(0);
         let reason = match (request, expected) {
             (_, Reply::Stale { max }) => format!("トークンが、前に届いた {max} より古い"),

@@ -43,6 +43,7 @@ impl Process {
         let (sender, receiver) = mpsc::channel();
         thread::spawn(move || {
             for line in lines_of(output) {
+                // 受け取る側がいなくなったあとは、アドレスに見える行も、ただの出力である。
                 if let Ok(address) = line.trim().parse()
                     && sender.send(address).is_ok()
                 {
@@ -61,6 +62,7 @@ impl Process {
         };
         // 失敗するのは相手がもう終わっているときで、それは次のやりとりで分かる。
         if writeln!(input, "{name}").is_ok() {
+            // `GUARD` は、シグナルを送り終えると空の行を返す。
             let _ = BufReader::new(output).read_line(&mut String::new());
         }
     }

@@ -31,6 +31,7 @@ pub fn eval(
 ) -> io::Result<String> {
     let script = fs::read_to_string(script)?;
     // キーの数、2 つのキー、スクリプトの引数の順に並べる。
+    // キーの `{…}` はハッシュタグで、Redis Cluster でも 2 つを同じスロットに置く。
     let rest = format!("2 {{{key}}}:lock {{{key}}}:tokens {ttl} {request}");
     let words: Vec<&str> = ["EVAL", &script].into_iter().chain(rest.split(' ')).collect();
     send(address, &words)
@@ -98,6 +99,7 @@ impl Redis {
 
 /// 空いているポートで Redis を起動し、待ち受けるまで待つ。
 fn spawn() -> io::Result<(Process, String)> {
+    // OS に空いているポートを選ばせ、すぐ閉じて Redis に渡す。
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let mut command = Command::new("redis-server");
     command.args(["--bind", "127.0.0.1", "--save", "", "--port", &address.port().to_string()]);
@@ -115,6 +117,7 @@ impl Instance for Redis {
     fn feed(&mut self, input: &Input) -> Output {
         let result = match input {
             Input::Request { request, .. } => self.ask(*request),
+            // ほかに届くのは起動の入力だけで、起動は `launch` で済んでいる。
             _ => Ok(Reply::Ok.to_string()),
         };
         let line = match result {

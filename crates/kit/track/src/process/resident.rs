@@ -38,13 +38,16 @@ impl Resident {
         Resident { command, host: RefCell::new(None) }
     }
 
+    /// 動いているプロセス。まだなければ、起動する。
     fn host(&self) -> Result<Rc<Host>, String> {
         if let Some(host) = &*self.host.borrow() {
             return Ok(host.clone());
         }
         let (_process, address) = launch(&self.command)?;
         let host = Host { _process, address, idle: RefCell::default(), known: RefCell::default() };
-        Ok(self.host.borrow_mut().insert(Rc::new(host)).clone())
+        let host = Rc::new(host);
+        self.host.replace(Some(host.clone()));
+        Ok(host)
     }
 }
 
@@ -84,6 +87,7 @@ impl Guest {
             for (input, _) in batch {
                 connection.send(input);
             }
+            // 覚えている出力と違えば、同じ入力には同じ出力が返るという前提が崩れている。
             for (input, before) in batch {
                 if !is_repeated(before, &connection.receive(input)?) {
                     return Err(unrepeatable(input.recipient()));

@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 
 /** Java のアダプターに共通の、lockcheck とのやり取り。 */
@@ -25,10 +26,15 @@ final class Protocol {
   }
 
   private static final Gson JSON = new Gson();
-  private static Thread worker;
 
-  /** 実行中の操作の ID。なければ -1。 */
-  private static long running = -1;
+  /** 実行中の操作がないことを表す ID。 */
+  private static final long IDLE = -1;
+
+  /** 実行中の操作の ID。 */
+  private static long running = IDLE;
+
+  /** 操作を実行するスレッド。running とともに、クラスのロックで守る。 */
+  private static Thread worker;
 
   /** ライブラリから喪失を知らされたら呼ぶ。どのスレッドからでもよい。 */
   static void lost() {
@@ -38,6 +44,7 @@ final class Protocol {
   /** クラスを読み込んだ JAR の名前から、バージョンを得る。 */
   static String version(Class<?> type) {
     var jar = type.getProtectionDomain().getCodeSource().getLocation().getPath();
+    // 「名前-バージョン.jar」から、最後のハイフンまでと拡張子を除く。
     return jar.replaceAll(".*-|\\.jar$", "");
   }
 
@@ -48,35 +55,51 @@ final class Protocol {
   static void serve(
       String library, String kind, List<String> abilities, Map<String, Operation> operations)
       throws IOException {
-    var can = new ArrayList<>(abilities);
-    can.addAll(new TreeMap<>(operations).keySet());
-    can.removeAll(List.of("acquire", "release"));
-    var executor = Executors.newSingleThreadExecutor(task -> worker = new Thread(task));
-    send(Map.of("ev", "ready", "v", 1), Map.of("library", library, "kind", kind, "can", can));
+    announce(library, kind, abilities, operations.keySet());
 
+    var executor = Executors.newSingleThreadExecutor();
     var input = new BufferedReader(new InputStreamReader(System.in));
-    for (String line; (line = input.readLine()) != null; ) {
+    for (var line = input.readLine(); line != null; line = input.readLine()) {
       var request = JSON.fromJson(line, JsonObject.class);
       var id = request.get("id").getAsLong();
       var op = request.get("op").getAsString();
       if (op.equals("cancel")) {
         var wasRunning = interrupt(request.get("of").getAsLong());
         send(Map.of("id", id), Map.of("r", wasRunning ? "yes" : "no"));
-        continue;
+      } else {
+        executor.execute(() -> perform(id, operations.get(op), argumentOf(op, request)));
       }
-      var argument = request.get(op.equals("write") ? "value" : "wait_ms");
-      executor.execute(
-          () -> {
-            setRunning(id);
-            var answer = answer(operations.get(op), argument == null ? 0 : argument.getAsLong());
-            setRunning(-1);
-            send(Map.of("id", id), answer);
-          });
     }
     // ライブラリのスレッドが残っていても終わる。
     System.exit(0);
   }
 
+  /** 準備ができたことと、できることの一覧を知らせる。 */
+  private static void announce(
+      String library, String kind, List<String> abilities, Set<String> operations) {
+    var can = new ArrayList<>(abilities);
+    // Map のキーの順序は決まっていないので、名前の順に並べる。
+    can.addAll(new TreeSet<>(operations));
+    // acquire と release は必須の操作なので、一覧には挙げない。
+    can.removeAll(List.of("acquire", "release"));
+    send(Map.of("ev", "ready", "v", 1), Map.of("library", library, "kind", kind, "can", can));
+  }
+
+  /** 操作に渡す引数。引数のない操作では、0 になる。 */
+  private static long argumentOf(String op, JsonObject request) {
+    var argument = request.get(op.equals("write") ? "value" : "wait_ms");
+    return argument == null ? 0 : argument.getAsLong();
+  }
+
+  /** 操作を実行して、応答を送る。実行している間だけ、cancel で割り込める。 */
+  private static void perform(long id, Operation operation, long argument) {
+    setRunning(id);
+    var answer = answer(operation, argument);
+    setRunning(IDLE);
+    send(Map.of("id", id), answer);
+  }
+
+  /** 操作の結果か例外を、応答の項目にする。 */
   private static Map<String, Object> answer(Operation operation, long argument) {
     try {
       var result = operation.run(argument);
@@ -86,24 +109,30 @@ final class Protocol {
       }
       return answer;
     } catch (IllegalMonitorStateException | InterruptedException e) {
+      // 持ち主でないスレッドの解放と、cancel による割り込みは、拒否として伝える。
       return Map.of("r", "no", "msg", e.toString());
     } catch (Exception e) {
+      // 通信の失敗などでは、サーバーが実行したかどうかが分からない。
       return Map.of("r", "unknown", "msg", e.toString());
     }
   }
 
-  /** 遅れて届いた割り込みを、次の操作に持ち越さない。 */
+  /** このスレッドが実行している操作を記録する。 */
   private static synchronized void setRunning(long id) {
     running = id;
+    worker = Thread.currentThread();
+    // 遅れて届いた割り込みを、次の操作に持ち越さないように消す。
     Thread.interrupted();
   }
 
+  /** 操作 id が実行中なら、割り込んで true を返す。 */
   private static synchronized boolean interrupt(long id) {
     if (running != id) return false;
     worker.interrupt();
     return true;
   }
 
+  /** head と rest の項目を合わせて、1 行の JSON として送る。 */
   private static void send(Map<String, ?> head, Map<String, ?> rest) {
     var message = new HashMap<String, Object>(head);
     message.putAll(rest);

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.redisson.Redisson;
+import org.redisson.api.RFencedLock;
+import org.redisson.api.RLock;
 import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.LongCodec;
@@ -19,6 +21,7 @@ public class RedissonAdapter {
         if ARGV[2] then redis.call('HSET', KEYS[1], 'value', ARGV[2]) end
         return tonumber(redis.call('HGET', KEYS[1], 'value') or 0)""";
 
+  /** 最後の取得で受け取ったフェンシングトークン。 */
   static long token;
 
   static RedissonClient connect() {
@@ -35,50 +38,59 @@ public class RedissonAdapter {
     return Redisson.create(config);
   }
 
-  /** カウンターの値を返す。トークンが古ければ、-1 を返す。 */
+  /** 引数は、トークンと、書くならその値である。カウンターの値か、トークンが古ければ -1 を返す。 */
   static long counter(RScript script, Object... arguments) {
     var keys = List.<Object>of(Protocol.NAME + "-counter");
     return script.<Long>eval(
         RScript.Mode.READ_WRITE, FENCED_COUNTER, RScript.ReturnType.LONG, keys, arguments);
   }
 
-  public static void main(String[] args) throws Exception {
-    var client = connect();
-    var fenced = List.of(args).contains("fenced") ? client.getFencedLock(Protocol.NAME) : null;
-    var lock = fenced != null ? fenced : client.getLock(Protocol.NAME);
-
-    var operations = new HashMap<String, Protocol.Operation>();
-    operations.put("check", none -> lock.isHeldByCurrentThread());
-    operations.put(
-        "release",
+  /** RLock の操作。 */
+  static Map<String, Protocol.Operation> plainOperations(RLock lock) {
+    Protocol.Operation release =
         none -> {
           lock.unlock();
           return true;
+        };
+    return Map.of(
+        "acquire", wait -> lock.tryLock(wait, MILLISECONDS),
+        "check", none -> lock.isHeldByCurrentThread(),
+        "release", release);
+  }
+
+  /** RFencedLock の操作。取得をトークンつきのものに替え、カウンターの読み書きを足す。 */
+  static Map<String, Protocol.Operation> fencedOperations(RFencedLock lock, RScript script) {
+    var operations = new HashMap<>(plainOperations(lock));
+    operations.put(
+        "acquire",
+        wait -> {
+          var granted = lock.tryLockAndGetToken(wait, MILLISECONDS);
+          if (granted == null) return false;
+          token = granted;
+          return Map.of("token", granted.toString());
         });
-    if (fenced == null) {
-      operations.put("acquire", wait -> lock.tryLock(wait, MILLISECONDS));
-    } else {
-      operations.put(
-          "acquire",
-          wait -> {
-            var granted = fenced.tryLockAndGetToken(wait, MILLISECONDS);
-            if (granted == null) return false;
-            token = granted;
-            return Map.of("token", granted.toString());
-          });
-      var script = client.getScript();
-      operations.put(
-          "read",
-          none -> {
-            long value = counter(script, token);
-            return value < 0 ? false : Map.of("value", value);
-          });
-      operations.put("write", value -> counter(script, token, value) >= 0);
-    }
-    var library =
-        "Redisson "
-            + (fenced == null ? "RLock " : "RFencedLock ")
-            + Protocol.version(Redisson.class);
+    operations.put(
+        "read",
+        none -> {
+          long value = counter(script, token);
+          return value < 0 ? false : Map.of("value", value);
+        });
+    operations.put("write", value -> counter(script, token, value) >= 0);
+    return operations;
+  }
+
+  static void serve(String type, Map<String, Protocol.Operation> operations) throws Exception {
+    var library = "Redisson " + type + " " + Protocol.version(Redisson.class);
     Protocol.serve(library, "auto", List.of("wait", "cancel", "reenter"), operations);
+  }
+
+  public static void main(String[] args) throws Exception {
+    var client = connect();
+    if (List.of(args).contains("fenced")) {
+      var lock = client.getFencedLock(Protocol.NAME);
+      serve("RFencedLock", fencedOperations(lock, client.getScript()));
+    } else {
+      serve("RLock", plainOperations(client.getLock(Protocol.NAME)));
+    }
   }
 }

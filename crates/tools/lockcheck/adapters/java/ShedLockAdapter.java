@@ -14,6 +14,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * プロセスごとに別の名前をつけて、別々のホストに見立てる。
  */
 public class ShedLockAdapter {
+  /** 最後に取得か延長をしたロック。まだ取得していなければ null。 */
   static SimpleLock lock;
 
   /** 取得か延長ができていたら、そのロックを覚える。 */
@@ -22,7 +23,8 @@ public class ShedLockAdapter {
     return granted.isPresent();
   }
 
-  public static void main(String[] args) throws Exception {
+  /** PostgreSQL に接続し、ShedLock のテーブルがなければ作る。 */
+  static JdbcTemplate openDatabase() {
     var url = "jdbc:postgresql://" + Protocol.ADDRS + "/postgres?sslmode=disable";
     var jdbc = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
     // IF NOT EXISTS だけでは、同時に作ろうとしたプロセスが失敗する。
@@ -34,16 +36,30 @@ public class ShedLockAdapter {
                 lock_until TIMESTAMP NOT NULL,
                 locked_at TIMESTAMP NOT NULL,
                 locked_by VARCHAR(255) NOT NULL)""");
-    var configuration =
-        JdbcTemplateLockProvider.Configuration.builder().withJdbcTemplate(jdbc).usingDbTime();
-    configuration.withLockedByValue("host-" + ProcessHandle.current().pid());
-    var provider = new JdbcTemplateLockProvider(configuration.build());
+    return jdbc;
+  }
 
+  static JdbcTemplateLockProvider createProvider(JdbcTemplate jdbc) {
+    return new JdbcTemplateLockProvider(
+        JdbcTemplateLockProvider.Configuration.builder()
+            .withJdbcTemplate(jdbc)
+            .usingDbTime()
+            .withLockedByValue("host-" + ProcessHandle.current().pid())
+            .build());
+  }
+
+  public static void main(String[] args) throws Exception {
+    var provider = createProvider(openDatabase());
     var atMost = Duration.ofMillis(Protocol.TTL_MS);
     Protocol.Operation acquire =
         none -> {
           var request = new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO);
           return keep(provider.lock(request));
+        };
+    Protocol.Operation renew =
+        none -> {
+          if (lock == null) return false;
+          return keep(lock.extend(atMost, Duration.ZERO));
         };
     Protocol.Operation release =
         none -> {
@@ -56,9 +72,6 @@ public class ShedLockAdapter {
         "ShedLock JdbcTemplate " + Protocol.version(SimpleLock.class),
         "lease",
         List.of(),
-        Map.of(
-            "acquire", acquire,
-            "renew", none -> lock != null && keep(lock.extend(atMost, Duration.ZERO)),
-            "release", release));
+        Map.of("acquire", acquire, "renew", renew, "release", release));
   }
 }

@@ -10,7 +10,9 @@ from protocol import NAME, TTL, address, serve
 # サーバーの時計は 1 秒刻みなので、キーは指定より早く消える。その分を足しておく。
 SECONDS = ceil(TTL) + 1
 client = Client(address(), default_noreply=False, connect_timeout=TTL, timeout=TTL)
+# 準備ができたと知らせる前に、接続しておく。
 client.version()
+# 最後の取得でキーに書いた値。
 owner = b""
 
 
@@ -24,8 +26,11 @@ def acquire(_wait):
 
 
 def expire_in(seconds):
+    """キーがまだ自分のものなら、期限を seconds 秒後に書き換える。"""
     value, version = client.gets(NAME)
-    return value == owner and client.cas(NAME, owner, version, expire=seconds)
+    if value != owner:
+        return False
+    return client.cas(NAME, owner, version, expire=seconds)
 
 
 serve(

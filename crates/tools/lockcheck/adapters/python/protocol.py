@@ -16,6 +16,7 @@ _output = threading.Lock()
 
 
 def address():
+    """最初のサーバーの、ホストとポート。"""
     host, port = ADDRS.split(",")[0].rsplit(":", 1)
     return host, int(port)
 
@@ -43,21 +44,16 @@ def serve(operations, *, can=(), refusals=(), **ready):
     # 操作の最中にも取り消しを受け取れるように、別のスレッドで読む。
     threading.Thread(target=_listen, args=(requests, pending), daemon=True).start()
 
+    # acquire と release は必須の操作なので、can には挙げない。
     optional = [name for name in operations if name not in ("acquire", "release")]
     _send(ev="ready", v=1, can=[*can, *optional], **ready)
     for request, cancelled in iter(requests.get, None):
-        arguments = []
-        if request["op"] == "acquire":
-            arguments.append(request.get("wait_ms", 0) / 1000)
-            if "cancel" in can:
-                arguments.append(cancelled)
-        elif request["op"] == "write":
-            arguments.append(request["value"])
+        arguments = _arguments(request, cancelled, can)
         try:
-            answer = _answer(operations[request["op"]](*arguments))
+            result = operations[request["op"]](*arguments)
+            answer = _answer(result)
         except Exception as error:
-            result = "no" if isinstance(error, refusals) else "unknown"
-            answer = {"r": result, "msg": f"{type(error).__name__}: {error}"}
+            answer = _failure(error, refusals)
         pending.pop(request["id"], None)
         _send(id=request["id"], **answer)
     # ライブラリのスレッドやデストラクタが、サーバーの応答を待ち続けることがある。
@@ -76,10 +72,28 @@ def _listen(requests, pending):
             cancelled = Future()
             pending[request["id"]] = cancelled
             requests.put((request, cancelled))
+    # 標準入力の終わりを、serve に知らせる。
     requests.put(None)
 
 
+def _arguments(request, cancelled, can):
+    """操作の関数に渡す引数。"""
+    if request["op"] == "acquire":
+        wait = request.get("wait_ms", 0) / 1000
+        return [wait, cancelled] if "cancel" in can else [wait]
+    if request["op"] == "write":
+        return [request["value"]]
+    return []
+
+
+def _failure(error, refusals):
+    """例外を応答にする。refusals 以外の例外では、サーバーが実行したかどうかが分からない。"""
+    result = "no" if isinstance(error, refusals) else "unknown"
+    return {"r": result, "msg": f"{type(error).__name__}: {error}"}
+
+
 def _answer(result):
+    """関数の戻り値を応答にする。"""
     if isinstance(result, dict):
         return {"r": "yes", **result}
     return {"r": "yes" if result else "no"}

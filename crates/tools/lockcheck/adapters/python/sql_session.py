@@ -31,13 +31,17 @@ else:
 
 
 class Lock:
+    """1 本の接続と、その接続でロックを持っているかどうか。"""
+
     def __init__(self):
         self.connection = connect()
         self.held = False
 
     def ask(self, statement, *parameters):
+        """SQL を実行し、結果を真偽で返す。前の失敗で接続を捨てていたら、接続し直す。"""
         try:
-            self.connection = self.connection or connect()
+            if self.connection is None:
+                self.connection = connect()
             cursor = self.connection.cursor()
             cursor.execute(statement, parameters)
             return bool(cursor.fetchone()[0])
@@ -50,6 +54,7 @@ class Lock:
             raise
 
     def check(self):
+        """取得した接続が生きていれば、まだ持っている。"""
         return self.held and self.ask("SELECT 1")
 
     def acquire(self, _wait):

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::io::{IsTerminal as _, Write as _, stderr};
 use std::mem::take;
 use std::sync::atomic::Ordering::SeqCst;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, SystemTime};
 
 use report_card::{Card, Ending, Ledger, Run, Scenario, Subject};
@@ -31,6 +31,7 @@ type Job = (Case, Option<u64>);
 #[derive(Default)]
 struct Board {
     queue: Vec<Job>,
+    /// 実行中のジョブの数
     running: usize,
     /// 予定したすべての場合
     cases: BTreeMap<String, Case>,
@@ -61,7 +62,7 @@ pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Car
     let campaign = Campaign { setup, planner, shared, board: Mutex::default() };
     campaign.conduct()?;
 
-    let mut board = take(&mut *locked(&campaign.board));
+    let mut board = take(&mut *campaign.board());
     board.close(check)?;
     let mut card = board.ledger.card(subject.clone());
     // 縮めた実行を再現しているときは、さらに縮めない。
@@ -85,6 +86,7 @@ fn survey(mut trial: Trial, check: &Check) -> Result<Subject> {
     Ok(Subject {
         ready: trial.ready().clone(),
         server: trial.server.software(&trial.setup.server)?,
+        // 先頭の 10 文字が、年月日である。
         date: format!("{:.10}", humantime::format_rfc3339(SystemTime::now()).to_string()),
         version: env!("CARGO_PKG_VERSION").to_owned(),
         subcommand: if check.is_wrapped { "wrap" } else { "run" }.to_owned(),
@@ -98,22 +100,27 @@ fn blame(trial: &Trial, error: Error) -> Error {
 }
 
 impl<'a> Campaign<'a> {
+    fn board(&self) -> MutexGuard<'_, Board> {
+        locked(&self.board)
+    }
+
     /// すべての場合を動かし、決まらなかったものを、決まるまで動かし直す。
     fn conduct(&self) -> Result<()> {
         for &scenario in Scenario::ALL {
             match self.planner.obstacle(scenario) {
-                Some(reason) => locked(&self.board).ledger.skip(scenario, reason),
-                None => locked(&self.board).schedule(self.planner.cases(scenario)),
+                Some(reason) => self.board().ledger.skip(scenario, reason),
+                None => self.board().schedule(self.planner.cases(scenario)),
             }
         }
         self.drain(self.planner.check.jobs.into())?;
-        while locked(&self.board).schedule_reruns() {
+        while self.board().schedule_reruns() {
             say("違反のあった実行と、決まらなかった実行を、確かめている。");
             self.drain(self.careful_jobs())?;
         }
         Ok(())
     }
 
+    /// 動かし直すときに並べる組の数。
     fn careful_jobs(&self) -> usize {
         CAREFUL.min(self.planner.check.jobs.into())
     }
@@ -139,31 +146,31 @@ impl<'a> Campaign<'a> {
     /// 予定がなくなるまで、`most` 組までを並べて動かす。
     fn drain(&self, most: usize) -> Result<()> {
         std::thread::scope(|scope| {
-            let mut lanes = 0;
-            while !locked(&self.board).is_over() {
+            let mut workers = 0;
+            while !self.board().is_over() {
                 // 組は、前の組が起動し終えてから、ジョブのある間だけ増やす。
                 let has_room = self.setup.starting.load(SeqCst) < self.setup.cores;
-                if has_room && lanes < most.min(locked(&self.board).left()) {
+                if has_room && workers < most.min(self.board().left()) {
                     scope.spawn(|| self.work());
-                    lanes += 1;
+                    workers += 1;
                 }
                 std::thread::sleep(INTERVAL);
             }
         });
-        locked(&self.board).error.take().map_or(Ok(()), Err)
+        self.board().error.take().map_or(Ok(()), Err)
     }
 
     /// 1 つの組で、ジョブを順に動かす。
     fn work(&self) {
         let mut idle = None;
-        while !locked(&self.board).is_over() {
+        while !self.board().is_over() {
             // ほかの組が数え終えれば、スイープの場合が増える。
-            let Some(job) = locked(&self.board).take() else {
+            let Some(job) = self.board().claim() else {
                 std::thread::sleep(INTERVAL);
                 continue;
             };
             let result = self.perform(&job, &mut idle);
-            let mut board = locked(&self.board);
+            let mut board = self.board();
             board.running -= 1;
             if let Err(error) = result {
                 board.error.get_or_insert(error);
@@ -182,21 +189,24 @@ impl<'a> Campaign<'a> {
         // 動かし直す実行と、手を省く実行は、前の実行の跡がないプロセスで動かす。
         let may_share = case.is_ordinary() && stretch.is_none() && check.without.is_empty();
         let reused = if may_share { idle.take() } else { None };
-        let mut trial =
-            match reused.map_or_else(|| self.fresh_trial(case, stretch.unwrap_or(1)), Ok) {
-                Ok(trial) => trial,
-                Err(error) => return self.forgo(case, &error),
-            };
+        let prepared = reused.map_or_else(|| self.fresh_trial(case, stretch.unwrap_or(1)), Ok);
+        let mut trial = match prepared {
+            Ok(trial) => trial,
+            Err(error) => return self.forgo(case, &error),
+        };
+        // `--without` は、名指しされた場合だけのものである。リクエストを数える実行では省かない。
         if check.scenario.contains(&case.name) {
             trial.itinerary.without = check.without.clone();
         }
 
         let run = Self::play(&mut trial, case)?;
-        let mut board = locked(&self.board);
-        let is_sound = board.ledger.add(&run) && run.ending != Ending::Aborted;
+        let mut board = self.board();
+        let is_sound = board.ledger.add(&run);
+        let is_reusable = may_share && is_sound && run.ending != Ending::Aborted;
         board.runs.push(run);
+        // リクエストを数えた実行なら、その 1 つずつを狙う場合が増える。
         board.schedule(self.planner.strikes(case, &trial.targets));
-        if is_sound && may_share {
+        if is_reusable {
             *idle = Some(trial);
         }
         Ok(())
@@ -248,7 +258,7 @@ impl<'a> Campaign<'a> {
             say(&error.to_string());
         }
         let run = Run::new(case.scenario, &case.name, self.planner.ready.clone());
-        locked(&self.board).ledger.add(&Run { ending: Ending::Aborted, ..run });
+        self.board().ledger.add(&Run { ending: Ending::Aborted, ..run });
         Ok(())
     }
 }
@@ -272,8 +282,8 @@ impl Board {
         !self.queue.is_empty()
     }
 
-    /// いちばん急ぐジョブを取り出す。
-    fn take(&mut self) -> Option<Job> {
+    /// いちばん急ぐジョブを取り出し、実行中と数える。
+    fn claim(&mut self) -> Option<Job> {
         let (next, _) =
             self.queue.iter().enumerate().min_by_key(|(_, (case, _))| case.urgency())?;
         self.running += 1;

@@ -80,6 +80,6 @@ impl Campaign<'_> {
         }
         // 省いた手の代わりに、あとの手が働いただけなら、縮んではいない。
         let is_shorter = dropped.is_empty() || shrunk.steps.len() < finding.shrunk.steps.len();
-        if is_shorter { Some(again) } else { None }
+        is_shorter.then_some(again)
     }
 }

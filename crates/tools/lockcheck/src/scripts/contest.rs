@@ -1,11 +1,13 @@
-//! どの故障のあとにも続く、ロックの奪い合い。A が故障した側、B が奪う側、C が B のロックを確かめる側である。
+//! どの故障のあとにも続く、ロックの奪い合い。
+//!
+//! A が故障した側、B が奪う側、C が B のロックを確かめる側である。
 
 use report_card::Client::{A, B, C};
 use report_card::Fault;
 use report_card::protocol::{Kind, Op};
 
-use super::moves::{TRY, waiting};
-use crate::case::Sequel;
+use super::{TRY, waiting};
+use crate::case::Sequel::{self, *};
 use crate::trial::{DELIVERY, Step, Trial};
 
 impl Trial<'_> {
@@ -13,8 +15,9 @@ impl Trial<'_> {
     pub fn contest(&mut self, sequel: Sequel) -> Step {
         let is_taken = self.take_over(sequel)?;
         if is_taken {
-            self.succeed(sequel)?;
-        } else if sequel != Sequel::Check {
+            self.act_as_successor(sequel)?;
+        } else if sequel != Check {
+            // 既定の `Check` は、A がロックを失わない実行にも使う。ほかは、奪えるのが前提である。
             self.miss("A からロックを奪えなかった");
         }
         self.haunt(sequel, is_taken)?;
@@ -23,67 +26,87 @@ impl Trial<'_> {
 
     /// B に取得を試させ、奪えたかを返す。空くはずのロックなら、空くまで試す。
     fn take_over(&mut self, sequel: Sequel) -> Step<bool> {
+        // 落ちた A のロックは、空くはずである。
+        // 黙っただけなら、期限のないセッションは空かなくてよい。
         let must_lapse =
-            !self.is_alive(A) || self.is_silent(A) && self.ready().kind != Kind::Session;
+            !self.is_alive(A) || (self.is_silent(A) && self.ready().kind != Kind::Session);
         if !must_lapse {
             return self.probe(B, self.lapse());
         }
-        if sequel == Sequel::Waiter {
-            self.call(B, waiting(2 * self.ready().bound()))?;
+        if sequel == Waiter {
+            self.call(B, waiting(2 * self.bound()))?;
         }
         self.probe(B, self.eternity())
     }
 
     /// B が新しい持ち主として働く。A には、故障が続いているうちに、失ったと気づく機会を与える。
-    fn succeed(&mut self, sequel: Sequel) -> Step {
+    fn act_as_successor(&mut self, sequel: Sequel) -> Step {
         let is_running = !self.is_paused(A);
-        if is_running && sequel == Sequel::Check && self.is_reachable() && self.supports(Op::Check)
-        {
-            // サーバーに尋ねるロックは、故障が直るまで答えない。
+        let can_check = self.is_idle_holder(A) && self.supports(Op::Check);
+        if is_running && can_check && sequel == Check {
+            // サーバーに尋ねるロックは、故障が直るまで答えないので、応答は待たない。
             self.send(A, Op::Check);
         }
         self.read(B)?;
-        if sequel != Sequel::Early {
+        if sequel != Early {
             self.write(B)?;
         }
         if is_running {
             self.await_notice()?;
         }
-        if matches!(sequel, Sequel::Vacant | Sequel::Idle) {
+        if matches!(sequel, Vacant | Idle) {
             self.release(B)?;
         }
-        if sequel == Sequel::Idle {
+        if sequel == Idle {
             self.sleep(self.long())?;
         }
         Ok(())
     }
 
-    /// A が持っているつもりで、次の操作を受け取れるか。
-    fn is_reachable(&self) -> bool {
-        self.holds(A) && self.is_idle(A)
-    }
-
     /// A の故障を直し、持っているつもりのまま、すべての操作をさせる。
     pub fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
-        let mut first = self.first_op(sequel).filter(|op| self.supports(*op));
-        // 再開の前に送っておけば、ライブラリのスレッドが気づくより先に実行されうる。
-        if self.is_paused(A)
-            && self.is_reachable()
-            && let Some(op) = first.take()
-        {
-            self.send(A, op);
-        }
+        let unsent = self.queue_first_op(sequel);
         self.heal(A)?;
         // 待つ取得は、B が解放するまで戻らない。
-        if !self.await_reply(A, self.ttl())? || !self.holds(A) {
-            return self.sleep(DELIVERY);
+        let has_replied = self.await_reply(A, self.ttl())?;
+        if has_replied && self.holds(A) {
+            self.act_as_zombie(unsent, is_taken)?;
+            return self.retire_zombie(sequel, is_taken);
         }
+        // A にさせる操作がなくても、止めてあったリクエストが実行されるまでは待つ。
+        self.sleep(DELIVERY)
+    }
 
+    /// 戻った A の最初の操作を決め、A が止まっていれば先に送る。送らなかったら、その操作を返す。
+    fn queue_first_op(&mut self, sequel: Sequel) -> Option<Op> {
+        let op = match sequel {
+            Check => Op::Check,
+            Release => Op::Release,
+            Renew => Op::Renew,
+            Write | Early => self.writing(A)?,
+            Reenter => TRY,
+            _ => return None,
+        };
+        // 再開の前に送っておけば、ライブラリのスレッドが気づくより先に実行されうる。
+        if self.is_paused(A) && self.is_idle_holder(A) && self.supports(op) {
+            self.send(A, op);
+            return None;
+        }
+        Some(op)
+    }
+
+    /// 戻った A に、`first`、問い合わせ、延長、書き込みの順にさせる。
+    fn act_as_zombie(&mut self, first: Option<Op>, is_taken: bool) -> Step {
         if let Some(op) = first {
             self.call(A, op)?;
         }
+        // 止めてあったリクエストの結果が、サーバーに反映されてから先へ進む。
         self.sleep(DELIVERY)?;
-        if is_taken || self.probe(B, 0)? {
+        // まだ奪えていなければ、B にもう一度だけ試させる。
+        if !is_taken {
+            self.probe(B, 0)?;
+        }
+        if is_taken || self.holds(B) {
             self.await_notice()?;
         }
         for op in [Op::Check, Op::Renew] {
@@ -91,26 +114,17 @@ impl Trial<'_> {
                 self.call(A, op)?;
             }
         }
-        self.write_late()?;
+        self.write_late()
+    }
 
-        if sequel == Sequel::Orphan && self.holds(B) {
+    /// ロックを奪われた A に、遅れて解放させる。`Orphan` では、その前に持ち主を B から C に替える。
+    fn retire_zombie(&mut self, sequel: Sequel, is_taken: bool) -> Step {
+        if sequel == Orphan && self.holds(B) {
             self.injure(B, Fault::Kill, None)?;
             self.obtain(C)?;
         }
         // 最後まで持ち主だった A は、ほかのクライアントが確かめてから解放する。
-        if self.holds(B) || self.holds(C) || is_taken { self.release(A) } else { Ok(()) }
-    }
-
-    /// 戻った A に、最初にさせる操作。
-    fn first_op(&self, sequel: Sequel) -> Option<Op> {
-        match sequel {
-            Sequel::Check => Some(Op::Check),
-            Sequel::Release => Some(Op::Release),
-            Sequel::Renew => Some(Op::Renew),
-            Sequel::Write | Sequel::Early => self.writing(A),
-            Sequel::Reenter => Some(TRY),
-            _ => None,
-        }
+        if is_taken || self.holds(B) || self.holds(C) { self.release(A) } else { Ok(()) }
     }
 
     /// 書いていなければ書く。1 回目は、切れていた接続のせいでエラーになることがある。
@@ -129,7 +143,7 @@ impl Trial<'_> {
     /// 今の持ち主のロックと書き込みが、残っているかを確かめる。
     fn verify(&mut self, sequel: Sequel) -> Step {
         if self.holds(B) {
-            if sequel == Sequel::Early {
+            if sequel == Early {
                 self.write(B)?;
             }
             self.read(B)?;
@@ -139,9 +153,11 @@ impl Trial<'_> {
             self.heal(C)?;
             self.release(C)?;
         }
+        // 持ち主がいれば、C は取得できないはずである。
+        // リトライの間隔(TTL の 4 分の 1 まで)より長く試す。
         self.probe(C, self.ttl() / 3)?;
         for client in [A, B] {
-            if self.holds(client) && self.is_idle(client) {
+            if self.is_idle_holder(client) {
                 self.call(client, Op::Check)?;
             }
         }

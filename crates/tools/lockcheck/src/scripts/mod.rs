@@ -1,4 +1,7 @@
-//! 実行の手順。どれも、故障を起こして奪い合わせ、最後に全員が取得し直す。判定は、手順の外で 1 か所で行う。
+//! 実行の手順。どれも、故障を起こして奪い合わせ、最後に全員が取得し直す。
+//!
+//! 判定は、手順の外で 1 か所で行う。持ち主のいるロックを TTL より長く(4 分の 5 や 2 分の 3)
+//! 試すところは、期限をまたいでも奪われないかを、履歴に残している。
 
 mod contest;
 mod moves;
@@ -8,9 +11,10 @@ use report_card::Client::{self, A, B, C};
 use report_card::Fault::{self, *};
 use report_card::protocol::Op;
 
-pub use self::moves::{TRY, waiting};
-use crate::case::{Case, Plot, Sequel};
+use crate::case::Sequel::{self, *};
+use crate::case::{Case, Plot};
 use crate::trial::{DELIVERY, Step, Trial};
+pub use moves::{TRY, waiting};
 
 /// `contend` で取得を繰り返す回数。トークンが、10 進数の 3 桁と、1 バイトを超える。
 const ROUNDS: usize = 270;
@@ -18,10 +22,11 @@ const ROUNDS: usize = 270;
 const MINUTE: u64 = 60_000_000;
 
 impl Trial<'_> {
-    /// `case` を動かす。
+    /// 準備、`case` の手順、全員の取得し直しの順に動かす。
     pub fn play(&mut self, case: &Case) -> Step {
         self.targets.clear();
         self.begin(case.scenario, &case.name, &Client::ALL)?;
+        // ふだんと違う TTL は、ライブラリが受け付けないこともある。
         if matches!(case.plot, Plot::Ttl(_)) && !self.probe(A, self.lapse())? {
             self.miss("その TTL では取得できなかった");
             return Ok(());
@@ -33,24 +38,7 @@ impl Trial<'_> {
             self.update(A)?;
             self.release(A)?;
         }
-        match case.plot {
-            Plot::Basic => self.basic()?,
-            Plot::Contend => self.contend()?,
-            Plot::Queue => self.queue()?,
-            Plot::Long => self.outlast()?,
-            Plot::Hold(fault, sequel) => self.hold(fault, sequel)?,
-            Plot::Sweep(sweep) => self.sweep(sweep)?,
-            Plot::Ttl(_) => {
-                self.strand_holder()?;
-                self.contest(Sequel::Check)?;
-                self.linger()?;
-            }
-            Plot::Jump(seconds) => self.shift(0, seconds)?,
-            Plot::Skew(seconds) => self.shift(seconds, 0)?,
-            Plot::Sibling(sequel) => self.sibling(sequel)?,
-            Plot::Minority(node) => self.minority(node)?,
-            Plot::Upset { fault, node, is_held } => self.outage(fault, node, is_held)?,
-        }
+        self.enact(case.plot)?;
         self.wind_down()?;
         // A が先に取得すると、A の残したものを、A 自身が片づけてしまう。
         for client in [C, B, A] {
@@ -58,6 +46,29 @@ impl Trial<'_> {
         }
         self.is_warm = true;
         self.wind_down()
+    }
+
+    /// `plot` の手順を動かす。
+    fn enact(&mut self, plot: Plot) -> Step {
+        use Plot::*;
+        match plot {
+            Basic => self.basic(),
+            Contend => self.contend(),
+            Queue => self.queue(),
+            Long => self.outlast(),
+            Hold(fault, sequel) => self.hold(fault, sequel),
+            Sweep(sweep) => self.sweep(sweep),
+            Ttl(_) => {
+                self.strand_holder()?;
+                self.contest(Check)?;
+                self.linger()
+            }
+            Jump(seconds) => self.shift(0, seconds),
+            Skew(seconds) => self.shift(seconds, 0),
+            Sibling(sequel) => self.sibling(sequel),
+            Minority(node) => self.minority(node),
+            Upset { fault, node, is_held } => self.outage(fault, node, is_held),
+        }
     }
 
     /// 回数の上限や、記録につけた長めの期限が来る長さ。
@@ -86,6 +97,7 @@ impl Trial<'_> {
         }
         self.release(B)?;
         self.call(A, TRY)?;
+        // 再入できたなら、1 回だけ解放しても、まだ A のものである。
         if self.caller(A).grants > 1 {
             self.probe(B, 0)?;
             self.call(A, Op::Release)?;
@@ -137,8 +149,9 @@ impl Trial<'_> {
     /// B と C を、TTL より長く待たせる。順に取得させるのは、[`Trial::wind_down`] である。
     fn queue(&mut self) -> Step {
         self.obtain(A)?;
+        // 待つ上限は、前の 2 人が終わるまで足りる長さにする。送る時刻をずらして、並ぶ順を決める。
         for client in [B, C] {
-            self.send(client, waiting(6 * self.ttl() + 2 * self.ready().bound()));
+            self.send(client, waiting(6 * self.ttl() + 2 * self.bound()));
             self.sleep(self.ttl() / 10)?;
         }
         self.sleep(3 * self.ttl())
@@ -148,17 +161,18 @@ impl Trial<'_> {
     fn outlast(&mut self) -> Step {
         self.obtain(A)?;
         let deadline = self.now() + self.long();
+        // B に取得を試させながら持ち続ける。途中で奪われたら、そこでやめる。
         while self.now() < deadline && self.holds(A) && !self.probe(B, self.ttl())? {
             self.call(A, Op::Check)?;
         }
         self.silence()?;
-        self.contest(Sequel::Check)
+        self.contest(Check)
     }
 
     /// 故障のあとで取得し直した A が、もう一度持ち続ける。
     fn linger(&mut self) -> Step {
         self.wind_down()?;
-        self.sleep(self.ttl() * 11 / 10)?;
+        self.sleep(self.past_ttl())?;
         self.obtain(A)?;
         self.probe(B, self.ttl() * 5 / 4)?;
         self.release(B)
@@ -173,9 +187,9 @@ impl Trial<'_> {
             self.injure(A, fault, None)?;
         }
         self.contest(sequel)?;
-        if sequel == Sequel::Again {
+        if sequel == Again {
             self.linger()?;
-            self.hold(fault, Sequel::Check)?;
+            self.hold(fault, Check)?;
         }
         Ok(())
     }
@@ -183,11 +197,11 @@ impl Trial<'_> {
     /// A の壁時計を、取得の前に `skew` 秒ずらす。取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
     fn shift(&mut self, skew: i64, jump: i64) -> Step {
         // 起動するときに読んだ分は数えない。
-        self.has_read_clock()?;
+        self.take_clock_read()?;
         self.obtain(A)?;
         self.call(A, Op::Check)?;
         self.release(A)?;
-        if !self.has_read_clock()? {
+        if !self.take_clock_read()? {
             self.miss("アダプターが libc の時計を読まないので、ずらせない");
             return Ok(());
         }
@@ -200,15 +214,17 @@ impl Trial<'_> {
         let is_held = self.probe(A, self.lapse())?;
         self.read(A)?;
         self.set_clock(jump)?;
+        // 1 回目のずれでは B に奪われなかったら、もう一度ずらしてから A を黙らせる。
         if is_held && !self.probe(B, self.ttl() * 5 / 4)? {
             self.neglect(A)?;
             self.set_clock(2 * jump)?;
             self.silence()?;
         }
-        self.contest(Sequel::Check)
+        self.contest(Check)
     }
 
-    fn has_read_clock(&self) -> std::io::Result<bool> {
+    /// 前に呼んでから、A が壁時計を読んだか。呼ぶたびに、読んだという印を消す。
+    fn take_clock_read(&self) -> std::io::Result<bool> {
         self.wall_clock.as_ref().map_or(Ok(false), |it| it.was_read())
     }
 
@@ -226,7 +242,7 @@ impl Trial<'_> {
         }
         self.release(C)?;
         self.heal(A)?;
-        self.sleep(self.ttl() * 11 / 10)?;
+        self.sleep(self.past_ttl())?;
         self.contest(sequel)?;
         self.probe(C, self.ttl()).map(drop)
     }
@@ -237,7 +253,7 @@ impl Trial<'_> {
         self.cut_off(&others)?;
         self.injure(B, Cut, Some(node))?;
         self.probe(A, 0)?;
-        self.contest(Sequel::Check)?;
+        self.contest(Check)?;
         self.wind_down()?;
 
         // 失敗した取得は、一部のノードに記録を残す。それが次の取得を妨げないよう、失効を待ってから取得させる。
@@ -249,7 +265,7 @@ impl Trial<'_> {
         self.cut_off(rest)?;
         self.injure(B, Cut, Some(node))?;
         self.sleep(self.lapse())?;
-        self.contest(Sequel::Check)?;
+        self.contest(Check)?;
         self.premise(is_held && self.holds(B), "ちょうど過半数のノードでは、取得できなかった");
         Ok(())
     }
@@ -261,6 +277,7 @@ impl Trial<'_> {
 
     /// サーバーに `fault` を起こす。`is_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
     fn outage(&mut self, fault: Fault, node: Option<usize>, is_held: bool) -> Step {
+        // レプリケーションを止め、これからの取得をレプリカに届かなくする。
         if let Some(pair) = &self.server.pair {
             pair.link.cut();
         }
@@ -282,12 +299,12 @@ impl Trial<'_> {
         let since = self.now();
         self.upset(fault, node)?;
         if fault != Restart && self.now() - since > self.ttl() / 2 {
-            // A のリースが先に失効しては、記録を失った影響が見えない。
+            // A のリースが先に失効しては、記録を失った影響が見えない。実行の遅れとして記録する。
             self.run.lag = self.now() - since;
         }
         self.probe(B, self.ttl() / 4)?;
         self.heal(A)?;
-        self.contest(Sequel::Check)?;
+        self.contest(Check)?;
         if fault == Restart { self.write_after_restart() } else { Ok(()) }
     }
 
@@ -300,6 +317,6 @@ impl Trial<'_> {
             self.release(B)?;
         }
         self.upset(Restart, None)?;
-        self.haunt(Sequel::Vacant, true)
+        self.haunt(Vacant, true)
     }
 }

@@ -15,19 +15,31 @@ pub fn waiting(duration: u64) -> Op {
 }
 
 impl Trial<'_> {
+    /// アダプターが宣言した TTL。
     pub fn ttl(&self) -> u64 {
         self.ready().ttl()
     }
 
+    /// 延長されないリースの期限を、確実に過ぎる長さ。TTL に 1 割を足す。
+    pub fn past_ttl(&self) -> u64 {
+        self.ttl() * 11 / 10
+    }
+
     /// 延長されないロックなら、空いているはずの長さ。
     pub fn lapse(&self) -> u64 {
+        // TTL に 4 分の 1 の余裕を足す。セッションでは、余裕をその倍にする。
         let quarters = if self.ready().kind == Kind::Session { 6 } else { 5 };
         self.ttl() * quarters / 4 + self.ready().late()
     }
 
+    /// ロックが空くことと、応答を待つ上限。
+    pub fn bound(&self) -> u64 {
+        self.ready().bound()
+    }
+
     /// 判定が先に実行をやめさせるはずの長さ。
     pub fn eternity(&self) -> u64 {
-        8 * self.ready().bound()
+        8 * self.bound()
     }
 
     pub fn can(&self, capability: Capability) -> bool {
@@ -45,6 +57,11 @@ impl Trial<'_> {
     /// 解放していない取得があるか。失効していても、本人は持っているつもりである。
     pub fn holds(&self, client: Client) -> bool {
         self.caller(client).grants > 0
+    }
+
+    /// `client` が持っているつもりで、次の操作を受け取れるか。
+    pub fn is_idle_holder(&self, client: Client) -> bool {
+        self.holds(client) && self.is_idle(client)
     }
 
     /// `is_done` が成り立つまで待つ。いつまでも成り立たなければ、実行をやめる。
@@ -120,7 +137,7 @@ impl Trial<'_> {
             self.sleep((2 * (self.now() - sent)).clamp(ttl / 20, ttl / 4))?;
         }
 
-        // 呼び出す側が延長するリースなら、解放するまで延長を送る。
+        // 呼び出す側が延長するリースなら、解放するまで延長を送る。送るのは `Trial::wait` である。
         if self.ready().kind == Kind::Lease && self.can(Capability::Renew) {
             let next = self.now() + self.ready().validity() / 4;
             self.caller_mut(client).renews_at.get_or_insert(next);
@@ -153,16 +170,18 @@ impl Trial<'_> {
         Ok(())
     }
 
+    /// 持っているつもりなら、資源を読む。
     pub fn read(&mut self, client: Client) -> Step {
         if self.holds(client) { self.call(client, Op::Read) } else { Ok(()) }
     }
 
     /// 最後に読んだ値をもとにした書き込み。足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
     pub fn writing(&self, client: Client) -> Option<Op> {
-        let step = [3, 5, 7][client as usize];
-        self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(step) })
+        let addend = [3, 5, 7][client as usize];
+        self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(addend) })
     }
 
+    /// 読んだ値があれば、資源に書く。
     pub fn write(&mut self, client: Client) -> Step {
         self.writing(client).map_or(Ok(()), |op| self.call(client, op))
     }
@@ -207,6 +226,7 @@ impl Trial<'_> {
             for client in Client::ALL {
                 self.release(client)?;
             }
+            // 割り込ませる役は、故障を受けることの少ない C から選ぶ。
             let (idle, busy): (Vec<Client>, Vec<_>) =
                 [C, B, A].into_iter().partition(|&it| self.is_idle(it));
             if busy.is_empty() {

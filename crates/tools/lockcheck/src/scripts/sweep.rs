@@ -8,7 +8,7 @@ use report_card::Fault;
 use report_card::Scenario::*;
 use report_card::protocol::{Capability, Kind, Op};
 
-use super::moves::{TRY, waiting};
+use super::{TRY, waiting};
 use crate::case::Nemesis::*;
 use crate::case::{Sequel, Strike, Sweep};
 use crate::trial::{DELIVERY, Step, Trial};
@@ -20,20 +20,24 @@ const PERIODIC: usize = 4;
 const REPEATS: usize = 24;
 
 impl Trial<'_> {
+    /// A に操作をさせ、狙ったリクエストに故障を起こしてから、ロックを奪い合わせる。
+    ///
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
     pub fn sweep(&mut self, sweep: Sweep) -> Step {
+        // `Abandon` がキャンセルする操作の ID。
         let mut id = self.prepare()?;
         self.arm(sweep);
         match self.operation() {
             Some(op) => id = Some(self.send(A, op)),
+            // 送る操作はない。`Wake` の準備で止めた A は、ここで再開する。
             None => self.resume(A),
         }
         let Some(strike) = sweep.strike else {
-            self.count(sweep.stumble)?;
+            self.collect_targets(sweep.stumble)?;
             self.vacate()?;
             return self.contest(Sequel::Check);
         };
-        let trap = Some(strike.nemesis.trap(self.run.scenario));
+        let trap = Some(strike.nemesis.trap(self.scenario()));
         let is_caught = |trial: &Trial| trial.heard.iter().any(|it| it.trap == trap);
         self.observe(is_caught)?;
         if !self.premise(is_caught(self), "狙ったリクエストが来なかった") {
@@ -47,7 +51,8 @@ impl Trial<'_> {
     /// 操作の直前の状態を作る。A が待ち始めていれば、そのリクエストの ID を返す。
     fn prepare(&mut self) -> Step<Option<u64>> {
         let ttl = self.ttl();
-        match self.run.scenario {
+        // まず、持ち主を決める。
+        match self.scenario() {
             Try => return Ok(None),
             Busy | Takeover | Wait | Wake | Giveup => self.obtain(C)?,
             _ => {
@@ -55,14 +60,14 @@ impl Trial<'_> {
                 self.neglect(A)?;
             }
         }
-        match self.run.scenario {
+        // 次に、筋書きごとの状態まで進める。
+        match self.scenario() {
             Takeover => {
                 self.neglect(C)?;
                 // 期限のないセッションは、止めても失効しない。
                 let is_session = self.ready().kind == Kind::Session;
                 self.injure(C, if is_session { Fault::Kill } else { Fault::Pause }, None)?;
-                // 確実に失効させるため、1 割だけ長く待つ。
-                self.sleep(ttl * 11 / 10 + self.ready().late())?;
+                self.sleep(self.past_ttl() + self.ready().late())?;
             }
             Wake => {
                 // 長い故障では、待機のタイムアウトも途中で来る。
@@ -106,9 +111,9 @@ impl Trial<'_> {
 
     /// これから A に送る操作。待機の続きと、ライブラリが自分で送る延長では `None`。
     fn operation(&self) -> Option<Op> {
-        match self.run.scenario {
+        match self.scenario() {
             Try | Busy | Takeover | Reenter => Some(TRY),
-            Wait => Some(waiting(2 * self.lapse() + 2 * self.ready().bound())),
+            Wait => Some(waiting(2 * self.lapse() + 2 * self.bound())),
             Renew if !self.is_background() => Some(Op::Renew),
             Release | Unwind => Some(Op::Release),
             Read => Some(Op::Read),
@@ -126,7 +131,7 @@ impl Trial<'_> {
             self.proxy(A).arm(stumble, Trap::LoseReply);
         }
         let Some(Strike { nemesis, nth, node, .. }) = strike else { return };
-        let trap = nemesis.trap(self.run.scenario);
+        let trap = nemesis.trap(self.scenario());
         if !self.takes(A, trap) {
             return;
         }
@@ -138,7 +143,7 @@ impl Trial<'_> {
 
     /// 狙うのが、ライブラリが自分で送る延長か。
     fn is_background(&self) -> bool {
-        self.run.scenario == Renew && !self.can(Capability::Renew)
+        self.scenario() == Renew && !self.can(Capability::Renew)
     }
 
     /// 操作がリクエストを送り終えるか、`is_enough` が成り立つまで待つ。
@@ -146,17 +151,17 @@ impl Trial<'_> {
         if self.is_background() {
             return self.wait(self.ttl(), is_enough).map(drop);
         }
-        let longest = if self.run.scenario == Wait { self.ttl() / 4 } else { self.lapse() };
+        let longest = if self.scenario() == Wait { self.ttl() / 4 } else { self.lapse() };
         self.wait(longest, |it| is_enough(it) || it.is_idle(A))?;
         // 応答のあとで、後始末を送るロックもある。
         self.wait(DELIVERY, is_enough).map(drop)
     }
 
     /// 故障を起こさずに、操作の送るリクエストを `targets` に集める。
-    fn count(&mut self, stumble: usize) -> Step {
+    fn collect_targets(&mut self, stumble: usize) -> Step {
         self.observe(|_| false)?;
-        let scenario = self.run.scenario;
-        let is_polling = scenario == Wait || scenario == Wake && self.ready().late() > 0;
+        let scenario = self.scenario();
+        let is_polling = scenario == Wait || (scenario == Wake && self.ready().late() > 0);
         self.targets = wire::busiest(&self.heard, stumble);
         if stumble == 0 && (is_polling || self.is_background()) {
             // 同じ種類のリクエストがまた現れたら、1 周している。
@@ -170,7 +175,7 @@ impl Trial<'_> {
 
     /// 前の持ち主の C に、ロックを手放させる。待っている A がいれば、先に取得する機会を与える。
     fn vacate(&mut self) -> Step {
-        if self.run.scenario == Takeover || !self.holds(C) {
+        if self.scenario() == Takeover || !self.holds(C) {
             return Ok(());
         }
         self.probe(B, 0)?;
@@ -181,31 +186,36 @@ impl Trial<'_> {
     /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。`id` は、A に送った操作のものである。
     fn strike(&mut self, strike: Strike, id: Option<u64>) -> Step {
         let ttl = self.ttl();
+        // ライブラリが自分で送る延長は、終わりが見えないので、いつも上限まで待つ。
         let is_done = |trial: &Trial| trial.is_idle(A) && !trial.is_background();
         match strike.nemesis {
-            PauseBefore if self.run.scenario == Wait => {
+            PauseBefore if self.scenario() == Wait => {
                 // 待っている間にセッションを失わせる。
                 self.injure(A, Fault::Pause, None)?;
                 self.sleep(self.lapse())?;
                 self.heal(A)?;
-                self.sleep(ttl * 11 / 10)?;
+                self.sleep(self.past_ttl())?;
             }
             PauseBefore | PauseAfter => self.injure(A, Fault::Pause, None)?,
             Kill => {
+                // サーバーがリクエストを実行する間を置いてから、落とす。
                 self.sleep(DELIVERY / 2)?;
                 self.injure(A, Fault::Kill, None)?;
             }
+            // プロキシが止めたままにしておく。届けるのは、奪い合いのあとである。
             DelayRequest | DelayReply => {}
             DropRequest => {
                 self.injure(A, Fault::Cut, strike.node)?;
                 self.wait(ttl / 3, is_done)?;
                 self.heal(A)?;
             }
+            // 故障はプロキシが起こし終えているので、A の反応を待つだけである。
             DropReply | Reject | ReadOnly => {
                 self.wait(ttl / 4, is_done)?;
             }
             Repeat => self.repeat(strike)?,
             Leftover => {
+                // 応答を捨てた取得の記録が、まだ失効しないうちに取得し直させる。
                 self.sleep(ttl * 3 / 4)?;
                 if self.is_idle(A) && !self.holds(A) {
                     self.call(A, TRY)?;
@@ -235,6 +245,7 @@ impl Trial<'_> {
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
     fn repeat(&mut self, strike: Strike) -> Step {
         let deadline = self.now() + 8 * self.ttl();
+        // 1 回目は、呼び出す側がもう起こしている。
         for _ in 1..REPEATS {
             self.settle(A)?;
             self.heal(A)?;
@@ -245,7 +256,7 @@ impl Trial<'_> {
             self.start(&[A])?;
             self.prepare()?;
             self.arm(Sweep { strike: Some(strike), stumble: 0 });
-            self.call(A, if self.run.scenario == Try { TRY } else { Op::Release })?;
+            self.call(A, if self.scenario() == Try { TRY } else { Op::Release })?;
         }
         Ok(())
     }
@@ -255,7 +266,7 @@ impl Trial<'_> {
         self.await_reply(A, self.ttl() / 8)?;
         self.vacate()?;
         if self.await_reply(A, self.lapse())? {
-            if matches!(self.run.scenario, Renew | Read | Write | Reenter | Unwind) {
+            if matches!(self.scenario(), Renew | Read | Write | Reenter | Unwind) {
                 self.release(A)?;
             }
             self.probe(A, self.lapse())?;

@@ -31,7 +31,7 @@ impl Trial<'_> {
                 Some(Trap::LoseReply) => LoseReply,
                 Some(Trap::Reject(_)) => Reject,
             };
-            let node = if has_nodes { Some(heard.node) } else { None };
+            let node = has_nodes.then_some(heard.node);
             let request = wire::readable(&heard.bytes, &self.name);
             let event = Event::Fault { client: Some(A), fault, node, request };
             let at = self.stamp(heard.at);
@@ -60,12 +60,14 @@ impl Trial<'_> {
             Pause => self.suspend(client),
             Cut => self.cut(client, node),
             Clock(seconds) => self.set_wall_clock(seconds)?,
+            // クライアントに起こす故障で、残るのは `Isolate` である。
             _ => self.proxy(client).blackhole(),
         }
         self.faults.push(Operation { called: now, completed: now, event: event(client) });
         Ok(())
     }
 
+    /// `client` と `node`(`None` ならすべて)の間の接続を切る。
     fn cut(&mut self, client: Client, node: Option<usize>) {
         match node {
             Some(node) => self.proxy(client).cut_node(node),
@@ -149,6 +151,7 @@ impl Trial<'_> {
         }
         let event = Event::Fault { client: None, fault, node, request: String::new() };
         self.run.record(called, self.now(), event);
+        // サーバーが戻らなければ、エラーにはせず、ここまでの履歴を判定する。
         recovered.or(Err(Stop::Aborted))
     }
 }

@@ -19,12 +19,12 @@ use report_card::Client::{self, A, B};
 use report_card::protocol::{Kind, Op, Ready, Reply, Request};
 use report_card::{Ending, Event, Guarantee, Operation, Run, Scenario, judge};
 
-use self::caller::Caller;
-use self::itinerary::Itinerary;
 use crate::adapter::{Adapter, Line, Message};
 use crate::clock::WallClock;
 use crate::error::{Error, Result};
 use crate::server::{Choice, Server};
+use caller::Caller;
+use itinerary::Itinerary;
 
 /// 待つ間に、プロキシ、中断、アダプターの終了を確かめる間隔。
 const TICK: u64 = 15_000;
@@ -158,6 +158,12 @@ impl<'a> Trial<'a> {
         &self.run.ready
     }
 
+    /// 実行している筋書き。
+    pub fn scenario(&self) -> Scenario {
+        self.run.scenario
+    }
+
+    /// 履歴の時刻 0 からの経過時間。
     pub fn now(&self) -> u64 {
         self.stamp(Instant::now())
     }
@@ -188,9 +194,9 @@ impl<'a> Trial<'a> {
         &mut self.callers[client as usize]
     }
 
-    /// `client` の操作を受け持つプロセス。
+    /// `client` の操作を受け持つプロセス。`threads` の B は、A のプロセスのスレッド 1 である。
     fn host(&self, client: Client) -> Client {
-        if client == B && self.run.scenario == Scenario::Threads { A } else { client }
+        if client == B && self.scenario() == Scenario::Threads { A } else { client }
     }
 
     pub fn adapter(&self, client: Client) -> Option<&Adapter> {
@@ -220,6 +226,8 @@ impl<'a> Trial<'a> {
     }
 
     /// 手順の 1 手として `op` を送り、応答は待たない。リクエストの ID を返す。
+    ///
+    /// 手を省いたときは、最後に振った番号をそのまま返す。
     pub fn send(&mut self, client: Client, op: Op) -> u64 {
         if self.takes(client, op) {
             self.transmit(client, op);
@@ -274,7 +282,8 @@ impl<'a> Trial<'a> {
         let now = self.now();
         for client in Client::ALL {
             let is_due = self.caller(client).renews_at.is_some_and(|at| at <= now);
-            if is_due && self.holds(client) && self.is_idle(client) {
+            if is_due && self.is_idle_holder(client) {
+                // 1 回失敗しても次が間に合うよう、有効な期間の 3 分の 1 ごとに送る。
                 self.caller_mut(client).renews_at = Some(now + self.ready().validity() / 3);
                 self.transmit(client, Op::Renew);
             }
@@ -314,6 +323,7 @@ impl<'a> Trial<'a> {
             match line? {
                 Line::Ready(ready) => {
                     adapter.is_ready = true;
+                    // 宣言に TTL がなければ、渡した値を使っているものとする。
                     let ttl_ms = if ready.ttl_ms == 0 { self.ttl_ms } else { ready.ttl_ms };
                     self.run.ready = Ready { ttl_ms, ..ready };
                 }
@@ -331,6 +341,7 @@ impl<'a> Trial<'a> {
 
     /// リクエスト `id` が、時刻 `at` に `reply` で終わった。
     fn complete(&mut self, id: u64, at: u64, reply: Reply) -> Result<()> {
+        // 送るより前に読んだ行は、そのリクエストへの応答ではありえない。
         let request = self.pending.remove(&id).filter(|it| it.called <= at);
         let Some(Operation { called, event: Event::Request { client, op, .. }, .. }) = request
         else {

@@ -21,13 +21,15 @@ impl Trial<'_> {
         }
         // 同時に起動する組の数を限る。実行の途中で起動し直す 1 つのクライアントは、順番を待たせない。
         let setup = self.setup;
-        let enter = |count| if count < setup.cores || absent == 1 { Some(count + 1) } else { None };
-        self.wait(u64::MAX, |_| setup.starting.fetch_update(SeqCst, SeqCst, enter).is_ok())?;
+        let admit = |count: usize| (count < setup.cores || absent == 1).then_some(count + 1);
+        // 空きの確認と確保を、1 回の不可分な更新で行う。`wait` は、成功した時点で呼ぶのをやめる。
+        self.wait(u64::MAX, |_| setup.starting.fetch_update(SeqCst, SeqCst, admit).is_ok())?;
         let launched = self.launch(clients);
         setup.starting.fetch_sub(1, SeqCst);
         launched
     }
 
+    /// [`Trial::start`] の、順番が来てからの処理。
     fn launch(&mut self, clients: &[Client]) -> Step {
         for &client in clients {
             if !self.is_alive(client) {
@@ -45,6 +47,7 @@ impl Trial<'_> {
         self.adapters.iter().flatten().find(|it| !it.is_ready)
     }
 
+    /// `client` のプロセスを起動する。接続先や TTL は、環境変数で渡す。
     fn spawn(&mut self, client: Client) -> Result<()> {
         let ports = self.proxy(client).ports().iter();
         let addresses: Vec<_> = ports.map(|port| format!("127.0.0.1:{port}")).collect();
@@ -61,9 +64,10 @@ impl Trial<'_> {
             .env("TMPDIR", &self.server.directory);
 
         self.last_id += 1;
+        // 壁時計をずらすのは A だけで、そのファイルはプロセスごとに作り直す。
         if client == A {
             self.wall_clock = None;
-            if self.run.scenario == Scenario::Clock {
+            if self.scenario() == Scenario::Clock {
                 let path = self.server.directory.join(format!("{}_{}", self.name, self.last_id));
                 self.wall_clock = Some(WallClock::install(&mut command, &path)?);
             }
@@ -82,7 +86,7 @@ impl Trial<'_> {
             let now = self.now();
             let Some(adapter) = &mut self.adapters[host as usize] else { continue };
             if adapter.process.has_exited() {
-                self.mourn(host)?;
+                self.record_exit(host)?;
             } else {
                 adapter.seen = now;
             }
@@ -91,7 +95,7 @@ impl Trial<'_> {
     }
 
     /// 終了した `host` の出力を読み終えてから、その終了を記録する。
-    fn mourn(&mut self, host: Client) -> Step {
+    fn record_exit(&mut self, host: Client) -> Step {
         // 最後の出力は、まだパイプの中にあるかもしれない。
         std::thread::sleep(Duration::from_micros(2 * DELIVERY));
         while let Ok(message) = self.receiver.try_recv() {

@@ -39,6 +39,7 @@ public class Adapter {
   }
 
   public static void main(String[] args) {
+    // ready を返す前に接続しておく。
     redis.ping();
     send(Map.of("ev", "ready", "v", 1, "kind", "lease", "can", List.of("renew")));
     for (var in = new Scanner(System.in); in.hasNextLine(); ) {
@@ -48,10 +49,11 @@ public class Adapter {
             switch (request.get("op").getAsString()) {
               case "acquire" -> acquire();
               case "renew" -> renew();
-              default -> release();
+              default -> release(); // 残る操作は release だけである。
             };
         send(Map.of("id", request.get("id"), "r", ok ? "yes" : "no"));
       } catch (Exception e) {
+        // サーバーが実行したかどうかは分からない。
         send(Map.of("id", request.get("id"), "r", "unknown", "msg", e.toString()));
       }
     }

@@ -16,6 +16,7 @@ let deadline = 0;
 let alarm;
 
 // リクエストを送った時刻 sent から期限を数え、過ぎたら知らせる(lost)。
+// 時計のずれに備えて、期限は 1 割早める。取得や延長の結果として返せるように、真を返す。
 function keep(sent) {
   deadline = sent + LOCK_TTL_MS * 0.9;
   clearTimeout(alarm);

@@ -31,6 +31,7 @@ fn bad_arguments_get_a_remedy() -> Result<()> {
         assert_eq!(ended.told.lines().count(), 1, "{arguments}: 起動してから拒否した");
         ended.says(2, words)?;
     }
+    // `--junit` の誤りで止まった実行は、`--json a` のファイルも残さない。
     assert!(!place.path("a").exists());
     Ok(())
 }
@@ -51,6 +52,7 @@ fn init_writes_a_template_and_overwrites_nothing() -> Result<()> {
         assert!(place.read(&format!("new/{language}/{adapter}"))?.contains("LOCK_ADDRS"));
         assert!(place.path(&format!("new/{language}/{manifest}")).is_file());
 
+        // 同じ名前のファイルが 1 つでもあれば、どのファイルも書かない。
         fs::write(place.path(manifest), "自分のファイル")?;
         place.run(&format!("init {language}"))?.says(2, &format!("{manifest} がもうある"))?;
         assert!(place.read(manifest)? == "自分のファイル" && !place.path(adapter).exists());
@@ -59,16 +61,22 @@ fn init_writes_a_template_and_overwrites_nothing() -> Result<()> {
 }
 
 #[test]
-fn every_option_in_the_help_exists_and_every_scenario_is_listed() -> Result<()> {
+fn every_option_in_the_help_exists() -> Result<()> {
     let place = Place::new()?;
     let help = place.run("--help")?.shown;
+    // 引数がないときも、同じヘルプを出す。
     place.run("")?.shows(0, &help)?;
     let options = help.lines().filter_map(|line| line.strip_prefix("  --")?.split(' ').next());
     for option in options {
         let told = place.run(&format!("wrap --{option}"))?.told;
         assert!(!told.contains("というオプション"), "{told}");
     }
-    let listed = place.run("scenarios")?.shown;
+    Ok(())
+}
+
+#[test]
+fn every_scenario_is_listed() -> Result<()> {
+    let listed = Place::new()?.run("scenarios")?.shown;
     // 本のリファレンスが、このスナップショットを載せる。
     insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false}, {
         insta::assert_snapshot!("cli__scenarios", listed);

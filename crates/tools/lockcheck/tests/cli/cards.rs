@@ -9,6 +9,7 @@ use super::stand_ins::{cast, play_if_cast, server};
 
 /// `role` のロックを、`quorum` なら 3 ノードで試す。
 fn run(place: &Place, role: &str, options: &str) -> Result<Ended> {
+    // forgetful のサーバーは、起動のたびに空のディレクトリを使うので、再起動で記録を失う。
     let directory = if role == "forgetful" { "$(mktemp -d {dir}/XXXXXX)" } else { "{dir}" };
     let nodes = if role.contains("quorum") { 3 } else { 1 };
     let servers = format!(" --start {}", server(directory)?).repeat(nodes);
@@ -51,6 +52,7 @@ fn right_locks_of_other_designs_pass() -> Result<()> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
+    // (欠陥, それが現れるシナリオ, 見つかるはずの問題)
     let flaws = [
         ("two_step_wait", "wake/kill", NeverFree),
         ("two_step_release", "release/pause_before", Robbed),
@@ -129,6 +131,7 @@ fn one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn the_exit_code_and_junit_agree_with_and_without_expect() -> Result<()> {
     let place = Place::new()?;
+    // JUnit の failure は終了コード 1 に、error は 3 に対応する。
     let agree = |role, options: &str, code| {
         run(&place, role, &format!("--junit card.xml --scenario {options}"))?.exits(code)?;
         let xml = place.read("card.xml")?;
@@ -137,6 +140,7 @@ fn the_exit_code_and_junit_agree_with_and_without_expect() -> Result<()> {
         ensure!((has("failure"), has("error")) == (code == 1, code == 3), "{role} {options}");
         Ok(())
     };
+    // 直前の成績表を、`--expect` に渡せるように取っておく。
     let keep = |name| std::fs::copy(place.path("card.json"), place.path(name));
     agree("right", "queue", 0)?;
     keep("good.json")?;

@@ -26,6 +26,7 @@ fn no_signal_leaves_anything() -> Result<()> {
         (paused, Signal::KILL),
     ];
     each(&cases, |place, &(body, signal)| {
+        // グループを抜けた子が動き出すのを待ってから、`body` に進む。
         let script = format!(
             "{STUBBORN} ({}) & until test -e $TMPDIR/fled.$LOCK_CLIENT; do sleep 0.05; done; \
              {body}; exec env -i sleep 600",
@@ -34,12 +35,14 @@ fn no_signal_leaves_anything() -> Result<()> {
         let arguments = with_script("run --server none --scenario hold/pause/check", &script)?;
         let run = place.start(place.command(&arguments))?;
         until(body, || {
+            // `/proc/ID/stat` では、コマンド名に続く T が、停止中を表す。
             let is_paused = place.processes()?.iter().any(|(_, stat)| stat.contains("(sh) T"));
             Ok(is_paused || place.path("reached").exists())
         })?;
 
         run.signal(signal)?;
         let ended = run.end()?;
+        // 残したものは `end` が調べる。SIGKILL では、中断を知らせる機会がない。
         if signal == Signal::KILL { Ok(()) } else { ended.says(130, "中断した") }
     })
 }
@@ -74,6 +77,7 @@ fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
 #[test]
 fn a_closed_stdout_still_saves_the_card() -> Result<()> {
     let place = Place::new()?;
+    // 読む側をすぐに閉じるので、このパイプへの書き込みは失敗する。
     let (_, writer) = std::io::pipe()?;
     let arguments = with_script("run --server none --scenario basic --json card.json", "serve")?;
     let output = place.command(&arguments).stdout(writer).output()?;

@@ -80,12 +80,13 @@ impl Place {
     /// ここで動いているプロセスと、その `/proc/ID/stat`。
     pub fn processes(&self) -> Result<Vec<(Pid, String)>> {
         let root = self.0.path().canonicalize()?;
-        let one = |entry: fs::DirEntry| {
+        let process_here = |entry: fs::DirEntry| {
             let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
+            // カレントディレクトリで見分けるので、グループを抜けたプロセスも見つかる。
             fs::read_link(entry.path().join("cwd")).ok().filter(|it| it.starts_with(&root))?;
             Some((pid, fs::read_to_string(entry.path().join("stat")).ok()?))
         };
-        Ok(fs::read_dir("/proc")?.flatten().filter_map(one).collect())
+        Ok(fs::read_dir("/proc")?.flatten().filter_map(process_here).collect())
     }
 
     /// `TMPDIR` に、何も残っていないか。
@@ -153,6 +154,7 @@ impl Ended {
 
     /// `code` で終わり、進み具合のほかには、`words` と対処を含む 1 文だけを書いた。
     pub fn says(&self, code: i32, words: &str) -> Result<()> {
+        // 進み具合の文は「〜ている。」で終わる。対処の文は「〜ので、〜する。」の形である。
         let lines: Vec<_> = self.told.lines().skip_while(|it| it.ends_with("ている。")).collect();
         let [line] = lines[..] else { bail!("1 行ではない: {self:?}") };
         let is_sentence = line.ends_with('。') && line.matches('。').count() == 1;

@@ -6,7 +6,6 @@
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::process::CommandExt as _;
-use std::path::{Path, PathBuf};
 use std::process::{self, Command, exit};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::SeqCst};
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
@@ -49,11 +48,7 @@ pub fn server(directory: &str) -> Result<String> {
 pub fn play_if_cast() -> Result<()> {
     match ROLE.as_str() {
         "" => return Ok(()),
-        "server" => {
-            let listener = TcpListener::bind("127.0.0.1:0")?;
-            writeln!(io::stdout(), "{}", listener.local_addr()?)?;
-            serve(&listener, &PathBuf::from(variable("DATA")));
-        }
+        "server" => serve()?,
         // setsid のように、`SCRIPT` を別のプロセスグループで動かす。
         "fugitive" => {
             Command::new("/bin/sh").args(["-c", &variable("SCRIPT")]).process_group(0).status()?;
@@ -71,18 +66,23 @@ fn wall_clock() -> u64 {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64
 }
 
-fn serve(listener: &TcpListener, directory: &Path) {
-    let turn = &Mutex::new(());
-    thread::scope(|scope| {
-        for stream in listener.incoming().flatten() {
-            scope.spawn(move || {
-                BufReader::new(&stream).lines().try_for_each(|line| {
-                    let answer = execute(directory, &line?, locked(turn))?;
-                    anyhow::Ok((&stream).write_all(format!("{answer}\n").as_bytes())?)
-                })
-            });
-        }
-    });
+/// サーバーとして働く。待ち受けるアドレスは、標準出力で知らせる。
+fn serve() -> Result<()> {
+    let listener = TcpListener::bind("127.0.0.1:0")?;
+    writeln!(io::stdout(), "{}", listener.local_addr()?)?;
+    for stream in listener.incoming().flatten() {
+        thread::spawn(move || converse(&stream));
+    }
+    Ok(())
+}
+
+/// 1 つの接続のリクエストに、切れるまで答える。
+fn converse(mut stream: &TcpStream) -> Result<()> {
+    for line in BufReader::new(stream).lines() {
+        let answer = execute(&line?)?;
+        stream.write_all(format!("{answer}\n").as_bytes())?;
+    }
+    Ok(())
 }
 
 /// 1 つのロックの記録。
@@ -97,40 +97,48 @@ struct Record {
 }
 
 /// 持ち主が 0 の操作は、持ち主を確かめない。期間が 0 のロックは、失効しない。
-fn execute(directory: &Path, line: &str, _turn: MutexGuard<'_, ()>) -> Result<u64> {
+fn execute(line: &str) -> Result<u64> {
+    // 記録を読んでから書くまでの間に、ほかの接続の操作を入れない。
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = locked(&TURN);
+
     let [op, name, by, number] = line.split(' ').collect::<Vec<_>>()[..] else { bail!("{line}") };
     let by = by.parse()?;
     let number = number.parse()?;
-    let path = directory.join(name);
-    let mut it: Record =
+    let path = format!("{}/{name}", variable("DATA"));
+    let mut record: Record =
         serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
 
-    let is_free = it.expiry <= wall_clock();
-    let is_owner = !is_free && (by == it.owner || by == 0);
+    let is_free = record.expiry <= wall_clock();
+    let is_owner = !is_free && (by == record.owner || by == 0);
     let expiry = if number == 0 { u64::MAX } else { wall_clock() + number };
     match op {
-        "take" if is_free => it = Record { owner: by, expiry, token: it.token + 1, ..it },
-        "issue" => it.token += 1,
-        "extend" if is_owner => it.expiry = expiry,
-        "drop" if is_owner => it.expiry = 0,
+        "take" if is_free => {
+            record = Record { owner: by, expiry, token: record.token + 1, ..record };
+        }
+        "issue" => record.token += 1,
+        "extend" if is_owner => record.expiry = expiry,
+        "drop" if is_owner => record.expiry = 0,
         "holds" if is_owner => {}
-        "read" if by >= it.fence => it.fence = by,
-        "write" if by >= it.fence || by == 0 => it.value = number,
+        "read" if by >= record.fence => record.fence = by,
+        "write" if by >= record.fence || by == 0 => record.value = number,
         _ => return Ok(0),
     }
 
     // 切り詰めや名前の変更は、ディスクへの書き出しを待つことがある。同じ長さで、1 回で上書きする。
     let mut file = fs::File::options().write(true).create(true).truncate(false).open(path)?;
-    file.write_all(format!("{:256}", json!(it).to_string()).as_bytes())?;
+    file.write_all(format!("{:256}", json!(record).to_string()).as_bytes())?;
     Ok(match op {
-        "take" | "issue" => it.token,
-        "read" => it.value + 1,
+        "take" | "issue" => record.token,
+        // 0 は拒否を表すので、値には 1 を足して返す。
+        "read" => record.value + 1,
         _ => 1,
     })
 }
 
 /// 1 つのノードに、新しい接続で尋ねる。
 fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
+    // leaky がプールに返さなかった、応答なしに切れた接続の数。
     static LEAKED: AtomicU64 = AtomicU64::new(0);
     ensure!(LEAKED.load(SeqCst) < 20, "プールが尽きた");
     let mut stream = TcpStream::connect(address)?;
@@ -154,13 +162,30 @@ fn vote(op: &str, by: u64, number: u64) -> Result<u64> {
     let answers: Vec<_> =
         variable("LOCK_ADDRS").split(',').map(|it| ask(it, op, by, number)).collect();
     let agreed: Vec<_> = answers.iter().flatten().copied().filter(|it| *it > 0).collect();
-    if agreed.len() > answers.len() / 2 || is(&format!("one_{op}")) && !agreed.is_empty() {
+    // one_take と one_extend は、その操作だけ、1 ノードが認めれば足りるとする。
+    let needed = if is(&format!("one_{op}")) { 1 } else { answers.len() / 2 + 1 };
+    if agreed.len() >= needed {
         return Ok(agreed.into_iter().max().unwrap_or(0));
     }
     // 1 つでもエラーがあれば、拒否されたとは言えない。
-    answers.into_iter().try_fold(0, |none, it| it.map(|_| none))
+    for answer in answers {
+        answer?;
+    }
+    Ok(0)
 }
 
+/// `by` の資格で `op` を送る。`flaw` が指定されていれば、`check` で確かめてから、無条件に送る。
+fn vote_checked(flaw: &str, check: &str, op: &str, by: u64, number: u64) -> Result<u64> {
+    if !is(flaw) {
+        return vote(op, by, number);
+    }
+    match vote(check, by, 0)? {
+        0 => Ok(0),
+        _ => vote(op, 0, number),
+    }
+}
+
+/// クライアントの時計。単位はミリ秒である。
 fn clock() -> u64 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     if is("wall_clock") { wall_clock() } else { START.elapsed().as_millis() as u64 }
@@ -184,26 +209,26 @@ fn term() -> u64 {
 struct Lease {
     owner: u64,
     token: u64,
-    /// 最後に成功した取得か延長を、送った時刻
+    /// 最後に成功した取得か延長を、送った時刻。失ったと分かれば 0 にする
     since: AtomicU64,
+    /// 解放したか、失った
     is_over: AtomicBool,
     reentries: AtomicU64,
 }
 
 impl Lease {
     fn is_held(&self) -> bool {
+        // TTL の 1 割は、マージンとして使わない。
         let is_fresh = clock() < self.since.load(SeqCst) + *TTL * 9 / 10 || is("no_deadline");
         self.token > 0 && !self.is_over.load(SeqCst) && is_fresh
     }
 
     fn renew(&self) -> Result<u64> {
         let sent = clock();
-        let answer = match is("two_step_renew") {
-            true if vote("holds", self.owner, 0)? == 0 => 0,
-            true => vote("extend", 0, term())?,
-            false => vote("extend", self.owner, term())?,
-        };
-        self.since.fetch_max(sent * answer, SeqCst);
+        let answer = vote_checked("two_step_renew", "holds", "extend", self.owner, term())?;
+        if answer > 0 {
+            self.since.fetch_max(sent, SeqCst);
+        }
         Ok(answer)
     }
 
@@ -211,10 +236,12 @@ impl Lease {
     fn watch(&self) {
         for count in 0.. {
             sleep(*TTL / 4);
+            // tired は、途中から延長を送らず、延長できたことにする。
             if is("tired") && count > 20 {
                 self.since.store(clock(), SeqCst);
             } else if !self.is_held() || self.renew().is_ok_and(|it| it == 0) {
-                return self.since.store(0, SeqCst);
+                self.since.store(0, SeqCst);
+                return;
             }
         }
     }
@@ -226,11 +253,14 @@ impl Lease {
             sleep(10);
         }
         // 解放で終わったなら、知らせない。
-        if !self.is_over.swap(true, SeqCst) && !HAS_TOLD.swap(is("tells_once"), SeqCst) {
-            say(&json!({"ev": "lost", "thread": thread}));
-            if is("exits") {
-                exit(1);
-            }
+        let was_released = self.is_over.swap(true, SeqCst);
+        if was_released || (is("tells_once") && HAS_TOLD.load(SeqCst)) {
+            return;
+        }
+        HAS_TOLD.store(true, SeqCst);
+        say(&json!({"ev": "lost", "thread": thread}));
+        if is("exits") {
+            exit(1);
         }
     }
 
@@ -238,47 +268,45 @@ impl Lease {
         if self.is_held() && self.reentries.load(SeqCst) > 0 && !is("uncounted") {
             return Ok(self.reentries.fetch_sub(1, SeqCst));
         }
+        // keeps_renewing は、解放を送らず、延長も止めない。
         self.is_over.store(!is("keeps_renewing"), SeqCst);
-        match is("two_step_release") {
-            _ if self.token == 0 || is("keeps_renewing") => Ok(0),
-            true if vote("holds", self.owner, 0)? == 0 => Ok(0),
-            true => vote("drop", 0, 0),
-            false => vote("drop", self.owner, 0),
+        if self.token == 0 || is("keeps_renewing") {
+            return Ok(0);
         }
-    }
-
-    fn write(&self, value: u64) -> Result<u64> {
-        match is("two_step_write") {
-            true if vote("read", self.token, 0)? == 0 => Ok(0),
-            true => vote("write", 0, value),
-            false => vote("write", self.token, value),
-        }
+        vote_checked("two_step_release", "holds", "drop", self.owner, 0)
     }
 }
 
 /// 1 回だけ、取得を試す。
 fn attempt(waits: bool) -> Result<Option<Lease>> {
     static COUNT: AtomicU64 = AtomicU64::new(1);
-    let owner =
-        u64::from(process::id()) << 32 | COUNT.fetch_add(u64::from(!is("same_owner")), SeqCst);
+    let serial = if is("same_owner") { 1 } else { COUNT.fetch_add(1, SeqCst) };
+    let owner = (u64::from(process::id()) << 32) | serial;
+    // `Lease::since` の 0 は、失ったことを表すので避ける。
     let sent = clock().max(1);
+    // two_step_wait は、待つ取得でだけ、期限なしで取ってから期限をつける。
     let is_split = waits && is("two_step_wait");
     let mut token = vote("take", owner, if is_split { 0 } else { term() })?;
     if token > 0 && is_split {
-        token *= vote("extend", owner, term())?;
+        let answer = vote("extend", owner, term())?;
+        if answer == 0 {
+            token = 0;
+        }
     }
     if token > 0 && is("two_step_token") {
         token = vote("issue", owner, 0)?;
     }
+    // 複数のノードでは、少数派にだけ残ったロックを消す。
     if token == 0 && variable("LOCK_ADDRS").contains(',') {
         vote("drop", owner, 0)?;
     }
     let since = if is("from_reply") { clock() } else { sent }.into();
     let lease = Lease { owner, token, since, ..Lease::default() };
-    let is_granted = lease.is_held() || token > 0 && is("two_step_token");
+    let is_granted = lease.is_held() || (token > 0 && is("two_step_token"));
     Ok(if is_granted { Some(lease) } else { None })
 }
 
+/// 取得できればトークンを、できなければ 0 を返す。`slot` は、呼び出し元の今のリースである。
 fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64> {
     let held = Arc::clone(&locked(slot));
     if held.is_held() {
@@ -304,6 +332,7 @@ fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64>
     Ok(lease.token)
 }
 
+/// 1 つの操作を実行し、応答を作る。
 fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request) -> Result<Value> {
     let lease = Arc::clone(&locked(slot));
     let answer = match op {
@@ -313,7 +342,9 @@ fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request)
         Op::Renew => lease.renew()?,
         Op::Check => lease.is_held().into(),
         Op::Read => vote("read", lease.token, 0)?,
-        Op::Write { value } => lease.write(value.try_into()?)?,
+        Op::Write { value } => {
+            vote_checked("two_step_write", "read", "write", lease.token, value.try_into()?)?
+        }
         Op::Cancel { .. } => bail!("宣言していない"),
     };
     if is("slow") {
@@ -322,6 +353,7 @@ fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request)
     Ok(match op {
         _ if answer == 0 => json!({"id": id, "r": "no"}),
         Op::Acquire { .. } if !is("quorum") => json!({"id": id, "r": "yes", "token": answer}),
+        // サーバーが読み取りの値に足した 1 を引く。
         _ => json!({"id": id, "r": "yes", "value": answer - 1}),
     })
 }

@@ -107,9 +107,11 @@ pub(super) const MARGIN: Level = Level {
 /// `margin` の単位は秒である。
 fn drifting(margin: usize) -> Box<dyn Game> {
     let scene = Scene {
+        // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
         program: &WITH_MARGIN[margin * 1_000 / MARGIN_STEP as usize],
         source: source!("clocks/src/variants.rs"),
         cast: "A と B は、ロックを取得し、自分の時計で期限が来るまで、1 箱 1 秒の検品を続ける。延長はしない。",
+        // 時計の速さは百分率、時間はミリ秒である。
         setup: Setup { worker_clock: 75, lock_clock: 125, ..Setup::leasing(5_000) },
         inspection: 1_000,
         view: View { verbs: View::MACHINE.verbs, ..UNFENCED_SCENE.view },

@@ -77,6 +77,7 @@ pub(super) const TWO_SERVERS: Level = Level {
         ],
     }],
     game: |settings| {
+        // 設定「方式」の順に並ぶ。
         let designs = [Design::Async, Design::Wait, Design::Epoch, Design::Sync, Design::SemiSync];
         let design = designs[settings.index("design")];
         two_holders(Pair { design, fault: Fault::Partition })
@@ -92,6 +93,7 @@ pub(super) const RAFT_STALE_LOG: Level = Level {
              だから Raft のノードは、自分よりログの古い候補者に投票しない。",
     switches: &[],
     game: |_| {
+        // 3 ノードで、リース期間は 2 である。
         let rules = Rules::new(3, 2).without(Rule::UpToDate);
         two_holders(Cluster { rules, terms: 2, entries: 2, delays: false })
     },

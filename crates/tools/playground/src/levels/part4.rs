@@ -33,7 +33,9 @@ pub(super) const WHOLE_BATCH: Level = Level {
     game: paused_batch,
 };
 
+/// 選ばれた設計の夜間バッチで、A を止められる課題。
 fn paused_batch(settings: &Settings) -> Box<dyn Game> {
+    // 配列は、それぞれの設定の選択肢の順に並ぶ。倉庫の 1 番は「べき等キーを見る」である。
     let design = Design {
         service: [Service::Redis, Service::Consensus][settings.index("lock")],
         guard: [Guard::Unguarded, Guard::Token][settings.index("stock")],

@@ -25,7 +25,7 @@ impl Interactive for Batch {
         (0..self.orders).map(progress).collect()
     }
 
-    /// 状態を変えず、処理が止まったことを判定するためだけにある。
+    /// `End` は選ばせない。状態を変えず、処理が止まったことを判定するためだけの手である。
     fn offers(&self, _: &Self::State, action: Action) -> bool {
         action != Action::End
     }

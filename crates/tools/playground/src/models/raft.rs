@@ -25,7 +25,8 @@ impl Interactive for Cluster {
         nodes.map(|(id, node)| Field::new(node_name(id), standing(node))).chain([left]).collect()
     }
 
-    /// 届かないメッセージは、送らないのと同じである。
+    /// 届かないメッセージは、送らないのと同じなので、選ばせない。
+    /// `Send` の 0 は直前のインデックスで、AppendEntries がログ全体を運ぶことを表す。
     fn offers(&self, _: &State, action: Action) -> bool {
         matches!(
             action,

@@ -38,6 +38,7 @@ impl Interactive for Cluster {
         }
     }
 
+    /// 応答の届き方は 1 通りしか選べないので、ボタンには書かない。
     fn button(&self, state: &State, action: Action) -> Label {
         let label = self.label(state, action);
         match action {

@@ -28,7 +28,7 @@ const FRAME: Frame = Frame {
 };
 
 pub(super) fn slider() -> Slider {
-    // 1 ppm は、1% の 1000 分の 1 の、さらに 10 分の 1 である。
+    // つまみの値は 0.001%、つまり 10 ppm を 1 と数える。
     let start = u64::from(Case::PAGE.ppm()) / 10;
     Slider {
         id: "drift",
@@ -51,7 +51,7 @@ pub(super) fn slider() -> Slider {
                 step: MARGIN_STEP, start: 5 * ONE / 2, ..seconds_knob("マージン", 0..=6, 0)
             },
         ],
-        run,
+        slide_at,
     }
 }
 
@@ -75,7 +75,8 @@ fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
     (run, expiry)
 }
 
-fn run([drift, margin]: [u64; 2]) -> Slide {
+/// ドリフトとマージンを、[`Knob`] の値で受け取って実行し、図にする。
+fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let percent = drift / ONE;
     let (run, expiry) = play(percent, margin);
     // B は検品の途中なので、注文を終えているのは、解放した A だけである。

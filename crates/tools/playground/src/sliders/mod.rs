@@ -24,7 +24,8 @@ pub struct Slider {
     pub caption: String,
     /// つまみ。要求には、この順に値を書く
     pub knobs: [Knob; 2],
-    run: fn([u64; 2]) -> Slide,
+    /// つまみの値で実行して、図にする
+    slide_at: fn([u64; 2]) -> Slide,
 }
 
 /// すべての図。本に出てくる順。
@@ -39,7 +40,7 @@ pub(crate) fn slide(request: &str) -> Result<Slide, Error> {
     let [id, first, second] = parts[..] else { return Err(Error::UnknownRequest) };
     let slider = all().into_iter().find(|it| it.id == id).ok_or(Error::UnknownRequest)?;
     let values = [read(&slider.knobs[0], first)?, read(&slider.knobs[1], second)?];
-    Ok((slider.run)(values))
+    Ok((slider.slide_at)(values))
 }
 
 /// 単位 1 つ分の、[`Knob`] の値。

@@ -31,11 +31,12 @@ pub(super) fn slider() -> Slider {
                   B はロックが空くとすぐに取得し、2 秒の検品のあとで書く。"
             .to_owned(),
         knobs: [seconds_knob("リース期間", 5..=40, 20), seconds_knob("停止の長さ", 2..=60, 30)],
-        run,
+        slide_at,
     }
 }
 
-fn run([ttl, pause]: [u64; 2]) -> Slide {
+/// リース期間と停止の長さを、ミリ秒で受け取って実行し、図にする。
+fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     let setup = Setup { skips_polls: true, ..Setup::leasing(ttl) };
     let mut run = Run::new(&double_acquisition::PROGRAM, setup, &[]);
     run.start_with(A, Setup::STORY.order(A));
@@ -59,6 +60,7 @@ fn run([ttl, pause]: [u64; 2]) -> Slide {
     } else {
         format!("無事: A が期限の前に書き終えてから B が書き、{}", timeline.outcome)
     };
+    // この図の時刻は秒で数える。
     let missed = if has_expired { None } else { Some(ttl / ONE) };
     Slide {
         svg: FRAME.draw(&timeline, missed),

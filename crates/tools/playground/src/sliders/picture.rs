@@ -72,6 +72,7 @@ impl Frame {
         steps.map(|step| format!("{}: {}", timeline.when(step.time), step.words)).collect()
     }
 
+    /// レーン `lane` の印 `label` の、言葉を書く側。描かない印なら `None`。
     fn side(&self, lane: &str, label: &str) -> Option<Side> {
         let (.., side) =
             self.marks.iter().find(|(own, head, _)| *own == lane && label.starts_with(head))?;
@@ -95,6 +96,7 @@ impl Picture<'_> {
     fn axis(&self) -> String {
         let Frame { end, interval, per_second, .. } = self.frame;
         let foot = self.foot();
+        // 単位と目盛りの数は、時間軸の下の、同じベースラインに並べる。
         let mut drawn = text("tl-name tl-dim", LEFT - 14, foot + 16, "秒");
         for second in (0..=*end).step_by(*interval as usize) {
             let x = self.frame.at(second * per_second);
@@ -110,6 +112,7 @@ impl Picture<'_> {
         drawn + &path("tl-link", &format!("M{LEFT} {foot}H{RIGHT}"))
     }
 
+    /// 1 本の帯。
     fn span(&self, span: &Span) -> String {
         let left = self.x(span.from);
         let right = self.x(span.to);
@@ -124,12 +127,14 @@ impl Picture<'_> {
         };
         let line = format!("M{left} {y}H{right}");
         match span.shape {
+            // 二重取得の帯は、クライアントのレーンの全体に重ね、名前をその上に書く。
             Shape::Band => {
                 let actors = self.layout.lanes.iter().filter(|it| it.kind == Kind::Actor).count();
                 let area = format!("M{left} {TOP}H{right}v{}H{left}z", actors as u64 * ROW);
                 path("tl-band", &area) + &text("tl-value tl-band-name", middle, TOP - 5, &lane.name)
             }
             Shape::Box => bar("tl-stored") + &named(&span.label),
+            // ロックのレーンの帯には、同じ色のレーンの名前を、持ち主として書く。
             Shape::Solid if lane.kind == Kind::Service => {
                 let holder = self.layout.lanes.iter().find(|it| it.tone == span.tone);
                 bar(&toned("tl-node", span.tone)) + &named(holder.map_or("", |it| &it.name))
@@ -143,11 +148,13 @@ impl Picture<'_> {
         }
     }
 
+    /// [`Frame::marks`] にある印の、縦の線と言葉。
     fn marks(&self) -> String {
         let mark = |point: &chart::Point| {
             let x = self.x(point.step);
             let y = self.y(point.lane);
             let side = self.frame.side(&self.layout.lanes[point.lane].name, &point.label)?;
+            // 線は、言葉のある側へ帯から 3 だけはみ出す。下の言葉は、文字の高さの分だけ余計に離す。
             let (top, baseline) = match side {
                 Side::Above => (y - HALF - 3, y - HALF - 6),
                 Side::Below => (y - HALF, y + HALF + 15),
@@ -158,6 +165,7 @@ impl Picture<'_> {
         self.layout.points.iter().filter_map(mark).collect()
     }
 
+    /// 来なかった期限 `time` を示す、最初のレーンの破線と言葉。
     fn deadline(&self, time: u64) -> String {
         let x = self.frame.at(time);
         let words = format!("期限 {}", seconds(time * 1_000 / self.frame.per_second));
@@ -191,13 +199,14 @@ impl Picture<'_> {
         self.top(self.layout.lanes.len()) + 4
     }
 
-    /// 二重取得の帯は、あるときもないときも、レーンの高さを使わない。
+    /// レーン `lane` の上の端。二重取得の帯は、あるときもないときも、レーンの高さを使わない。
     fn top(&self, lane: usize) -> u64 {
         let above = self.layout.lanes[..lane].iter().filter(|it| it.kind != Kind::Band);
         TOP + above.count() as u64 * ROW
     }
 }
 
+/// `class` に、クライアントの色のクラスを足す。
 fn toned(class: &str, tone: Option<u8>) -> String {
     tone.map_or(class.to_owned(), |tone| format!("{class} tl-{tone}"))
 }

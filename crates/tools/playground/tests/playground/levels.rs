@@ -43,9 +43,9 @@ fn text(design: &Design) -> String {
 /// 名前がアドレスに使えて、ほかの課題と重ならないこと。守る側の課題には、直す余地と正解があること。
 fn check_level(Level { id, title, role, .. }: Level, designs: &[Design]) -> Result<()> {
     let is_plain = id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-    ensure!(is_plain, "{id}: 名前を見直す");
+    ensure!(is_plain, "{id}: 名前は、小文字、数字、- で書く");
     let opened = Session::open(id)?;
-    ensure!(opened.level.title == title, "{id}: 名前を見直す");
+    ensure!(opened.level.title == title, "{id}: 名前がほかの課題と重なる");
     if role == Role::Defend {
         let has_solution = designs.iter().any(|it| it.par.is_none());
         ensure!(
@@ -64,6 +64,7 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     settings.set_snapshot_path("../snapshots");
     let _guard = settings.bind_to_scope();
     for level in levels() {
+        // 自由に動かす課題では、設計ごとの判定を固定しない。
         let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
         let designs: Vec<_> = addresses.iter().map(|it| design(it)).collect::<Result<_>>()?;
         check_level(level, &designs)?;
@@ -86,6 +87,7 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
 #[test]
 fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     let mut too_large = Vec::new();
+    // ふだんは攻める側の課題だけを、`FULL=1` ではすべてを調べる。
     let is_checked = |role| role == Role::Attack || golden::is_full();
     for level in levels().filter(|level| is_checked(level.role)) {
         for address in level.designs() {
@@ -99,7 +101,7 @@ fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
 }
 
 /// 選べる手を打ったあとの、どの局面でも成り立つこと。
-fn check(view: &View) -> Result<()> {
+fn check_position(view: &View) -> Result<()> {
     view.timeline.check()?;
     ensure!(view.notice.is_none(), "選べる手を打ったのに、アドレスを読めない");
     ensure!(
@@ -129,7 +131,7 @@ fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
                 let chosen = &view.position.moves[pick(view.position.moves.len())];
                 let address = format!("{}{}", view.next, chosen.key);
                 view = Session::open(&address)?.view().context(address.clone())?;
-                check(&view).context(address.clone())?;
+                check_position(&view).context(address.clone())?;
                 ensure!(view.timeline.lanes == lanes, "{address}: 途中でレーンが変わった");
             }
         }

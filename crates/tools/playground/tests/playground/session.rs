@@ -19,6 +19,7 @@ fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> 
     for end in "zombie".len()..=ALMOST.len() {
         let (kept, dropped) = ALMOST.split_at(end);
         let opened = view(kept)?;
+        // 手の境目で切れたなら、すべて開ける。名前の途中なら、その手を捨てて知らせる。
         let whole = kept.trim_end_matches(['/', '.']);
         let is_between_moves =
             kept != whole || dropped.is_empty() || dropped.starts_with(['/', '.']);
@@ -61,6 +62,7 @@ fn an_unknown_setting_falls_back_to_the_default_and_says_so() -> Result<()> {
 #[test]
 fn no_answer_quotes_what_it_could_not_read() {
     const MARKUP: &str = "<img src=x onerror=alert(1)>\u{1b}";
+    // @ のところに、`MARKUP` を入れる。
     let places = ["@", "zombie/@", "zombie~@", "zombie~@=@/acquire-A.@", "release-check~release=@"];
     for verb in ["view", "advise", "judge", "slide", "@"] {
         for place in places {

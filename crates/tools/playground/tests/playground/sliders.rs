@@ -23,14 +23,18 @@ fn text<'a>(slide: &'a Value, field: &str) -> &'a str {
 /// すべての組の結果を `check` に渡す。図の大きさと目盛りが動かず、害の印が結末と合うことも確かめる。
 fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
     let slider = playground::sliders().into_iter().find(|it| it.id == id).context("図がない")?;
-    let [firsts, seconds] = slider.knobs.map(|it| (it.min..=it.max).step_by(it.step as usize));
+    let [first_values, second_values] =
+        slider.knobs.map(|it| (it.min..=it.max).step_by(it.step as usize));
     let mut axes = BTreeSet::new();
-    for values in firsts.flat_map(|first| seconds.clone().map(move |second| [first, second])) {
+    for values in
+        first_values.flat_map(|first| second_values.clone().map(move |second| [first, second]))
+    {
         let slide = slide(id, values)?;
         check(values, &slide);
         let svg = text(&slide, "svg");
         let class = text(&slide, "class");
-        assert!(class.is_empty() || svg.contains(HARM) == (class == HARM), "{values:?}");
+        assert_eq!(svg.contains(HARM), class == HARM, "{values:?}");
+        // `tl-link` は時間軸の線で、目盛りとレーンはその前に描いてある。
         let (axis, _) = svg.split_once("tl-link").context("時間軸がない")?;
         axes.insert(axis.to_owned());
     }
@@ -67,6 +71,7 @@ fn an_update_is_lost_exactly_when_the_pause_reaches_the_lease() -> Result<()> {
 #[test]
 fn holders_overlap_exactly_when_the_margin_is_below_the_formula() -> Result<()> {
     sweep("drift", |[drift, margin], slide| {
+        // ドリフトのつまみの 1 は、10 ppm である。
         let needed = clocks::margin(Duration::from_secs(10), drift as u32 * 10);
         let is_short = Duration::from_millis(margin) < needed;
         assert_eq!(slide["class"], if is_short { HARM } else { SAFE }, "{drift} {margin}");

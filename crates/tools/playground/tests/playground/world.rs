@@ -17,11 +17,16 @@ fn holds(address: &str) -> Result<bool> {
 }
 
 #[test]
-fn each_defence_holds_where_the_one_before_it_does_not() -> Result<()> {
+fn the_margin_in_the_lesson_is_the_least_that_holds() -> Result<()> {
     let least = clocks::Case { length: 5, ..clocks::Case::PAGE }.margin();
     assert!(Session::open("margin")?.level.lesson.contains(&format!("マージンは {least} 秒")));
     assert!(!holds(&format!("margin~margin={}", least - 1))?);
     assert!(holds(&format!("margin~margin={least}"))?);
+    Ok(())
+}
+
+#[test]
+fn each_defence_holds_where_the_one_before_it_does_not() -> Result<()> {
     for (step, faults) in [(5, "pause"), (7, "restart"), (9, "crash"), (9, "network")] {
         assert!(!holds(&format!("sandbox~step={}~faults={faults}", step - 1))?, "{step} {faults}");
         assert!(holds(&format!("sandbox~step={step}~faults={faults}"))?, "{step} {faults}");

@@ -2,3 +2,23 @@
 
 mod play;
 mod show;
+
+use std::process::Command;
+
+use anyhow::Result;
+
+/// コマンドを終わりまで動かした結果。
+struct Finished {
+    code: Option<i32>,
+    stdout: String,
+    stderr: String,
+}
+
+fn run(command: &mut Command) -> Result<Finished> {
+    let output = command.output()?;
+    Ok(Finished {
+        code: output.status.code(),
+        stdout: String::from_utf8(output.stdout)?,
+        stderr: String::from_utf8(output.stderr)?,
+    })
+}

@@ -5,30 +5,31 @@ use std::process::Command;
 
 use anyhow::Result;
 
-/// `typed` を打ったときの、終了コードと、出力と、エラーメッセージ。
-fn play(arguments: &[&str], typed: impl AsRef<[u8]>) -> Result<(Option<i32>, String, String)> {
+use crate::{Finished, run};
+
+/// `play` を起動し、標準入力から `typed` を打つ。
+fn play(arguments: &[&str], typed: impl AsRef<[u8]>) -> Result<Finished> {
     let mut input = tempfile::tempfile()?;
     input.write_all(typed.as_ref())?;
     input.rewind()?;
     let mut command = Command::new(env!("CARGO_BIN_EXE_runner"));
     command.current_dir(std::env::temp_dir()).arg("play").args(arguments).stdin(input);
-    let output = command.output()?;
-    Ok((output.status.code(), String::from_utf8(output.stdout)?, String::from_utf8(output.stderr)?))
+    run(&mut command)
 }
 
-/// 最後まで進んだゲームの出力。
+/// エラーなく終わったゲームの出力。`typed` には、1 行ずつの入力を空白で区切って並べる。
 fn game(address: &str, typed: &str) -> Result<String> {
-    let (code, shown, told) = play(&[address], typed.replace(' ', "\n"))?;
-    assert_eq!((code, told.as_str()), (Some(0), ""));
-    Ok(shown)
+    let Finished { code, stdout, stderr } = play(&[address], typed.replace(' ', "\n"))?;
+    assert_eq!((code, stderr.as_str()), (Some(0), ""));
+    Ok(stdout)
 }
 
 #[test]
 fn without_a_name_every_level_is_listed() -> Result<()> {
-    let (_, list, _) = play(&[], "")?;
+    let list = play(&[], "")?.stdout;
     for level in playground::LEVELS {
-        let is_its = |line: &str| line.starts_with(level.id) && line.ends_with(level.title);
-        assert!(list.lines().any(is_its), "{}", level.id);
+        let names_level = |line: &str| line.starts_with(level.id) && line.ends_with(level.title);
+        assert!(list.lines().any(names_level), "{}", level.id);
     }
     Ok(())
 }
@@ -80,17 +81,26 @@ fn full_width_keys_are_read_as_narrow_ones() -> Result<()> {
 
 #[test]
 fn bad_input_is_refused_and_never_echoed() -> Result<()> {
+    // エスケープシーケンス、UTF-8 でないバイト、範囲の外の 3 つの番号、空行の 6 行である。
     let typed = b"\x1b[2J\n\xff\n0\n99\n99999999999999999999999\n\n";
-    let (code, shown, _) = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
+    let Finished { code, stdout: shown, .. } = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
     assert_eq!((code, shown.matches("その番号やコマンドはない。").count()), (Some(0), 6));
     assert!(shown.contains("手 2 からあとは実行できない") && !shown.contains('\u{1b}'), "{shown}");
+    Ok(())
+}
 
-    let (code, _, told) = play(&["zombie"], [0; 10_000])?;
-    assert!(code == Some(1) && told.contains("長すぎる"), "{told}");
-    let (code, _, told) = play(&["zombi\u{1b}/acquire-A"], "")?;
-    assert!(
-        code == Some(1) && told.contains("zombi\\u{1b} という課題はない。近い名前は zombie"),
-        "{told}"
-    );
+#[test]
+fn an_overlong_line_is_refused() -> Result<()> {
+    let Finished { code, stderr, .. } = play(&["zombie"], [0; 10_000])?;
+    assert_eq!(code, Some(1));
+    assert!(stderr.contains("長すぎる"), "{stderr}");
+    Ok(())
+}
+
+#[test]
+fn an_unknown_level_is_escaped_and_shows_a_near_name() -> Result<()> {
+    let Finished { code, stderr, .. } = play(&["zombi\u{1b}/acquire-A"], "")?;
+    assert_eq!(code, Some(1));
+    assert!(stderr.contains("zombi\\u{1b} という課題はない。近い名前は zombie"), "{stderr}");
     Ok(())
 }

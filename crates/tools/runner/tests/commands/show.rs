@@ -1,22 +1,21 @@
-//! コマンド `show`。
+//! コマンド `show` が、一覧と図を見せ、誤った名前を拒否することを確かめる。
 
 use std::path::Path;
 use std::process::Command;
 
 use anyhow::Result;
 
+use crate::{Finished, run};
+
 const BINARY: &str = env!("CARGO_BIN_EXE_runner");
 
-/// 終了コードと、出力と、拒否した文。
-fn shown(arguments: &[&str]) -> Result<(Option<i32>, String, String)> {
-    let output = Command::new(BINARY).arg("show").args(arguments).output()?;
-    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    Ok((output.status.code(), text(&output.stdout), text(&output.stderr)))
+fn show(arguments: &[&str]) -> Result<Finished> {
+    run(Command::new(BINARY).arg("show").args(arguments))
 }
 
 #[test]
 fn every_chapter_crate_is_listed() -> Result<()> {
-    let (_, chapters, _) = shown(&[])?;
+    let chapters = show(&[])?.stdout;
     let mut listed: Vec<&str> =
         chapters.lines().filter_map(|line| line.split(' ').next()).collect();
     // 最後の行は、使い方の案内である。
@@ -31,37 +30,39 @@ fn every_chapter_crate_is_listed() -> Result<()> {
 
 #[test]
 fn stories_are_listed_and_shown() -> Result<()> {
-    let (_, list, _) = shown(&["fencing"])?;
+    let list = show(&["fencing"])?.stdout;
     assert!(list.lines().all(|line| line.starts_with("fencing::")), "{list}");
     let line = list.lines().find(|line| line.starts_with("fencing::gc_pause "));
     assert!(line.is_some_and(|line| line.contains("  ")), "{list}");
     assert!(!list.contains("実行できない)"), "{list}");
-    let (_, story, _) = shown(&["fencing::gc_pause"])?;
+    let story = show(&["fencing::gc_pause"])?.stdout;
     assert!(story.contains("拒否 1 < 2"), "{story}");
     Ok(())
 }
 
 #[test]
 fn an_unknown_story_shows_near_names() -> Result<()> {
-    let (code, _, told) = shown(&["fencing::gc_pouse"])?;
+    let Finished { code, stderr, .. } = show(&["fencing::gc_pouse"])?;
     assert_eq!(code, Some(1));
-    assert!(told.contains("近い名前は fencing::gc_pause"), "{told}");
-    assert!(told.contains("cargo run -- show で見られる。"), "{told}");
+    assert!(stderr.contains("近い名前は fencing::gc_pause"), "{stderr}");
+    assert!(stderr.contains("cargo run -- show で見られる。"), "{stderr}");
     Ok(())
 }
 
 #[test]
 fn what_was_typed_reaches_the_terminal_only_in_harmless_form() -> Result<()> {
-    let ill = "\u{1b}[31m\n\u{202e}\u{9b}";
+    // 色の指定、改行、文字の向きの上書き、C1 制御文字である。
+    let hostile = "\u{1b}[31m\n\u{202e}\u{9b}";
     let long = "長".repeat(10_000);
-    for argument in [ill, &format!("--{ill}"), &long] {
-        let (code, out, err) = shown(&[argument])?;
+    for argument in [hostile, &format!("--{hostile}"), &long] {
+        let Finished { code, stdout, stderr } = show(&[argument])?;
         assert_ne!(code, Some(0));
-        assert_eq!(out, "");
-        let line = err.strip_suffix('\n').unwrap_or_default();
+        assert_eq!(stdout, "");
+        let line = stderr.strip_suffix('\n').unwrap_or_default();
+        // U+2028 から U+202E は、行と段落の区切りと、文字の向きの制御である。
         let disturbs = |c: char| c.is_control() || ('\u{2028}'..='\u{202e}').contains(&c);
-        assert!(!line.contains(disturbs), "{err:?}");
-        assert!(!line.is_empty() && line.chars().count() < 400, "{err}");
+        assert!(!line.contains(disturbs), "{stderr:?}");
+        assert!(!line.is_empty() && line.chars().count() < 400, "{stderr}");
     }
     Ok(())
 }
@@ -70,11 +71,11 @@ fn what_was_typed_reaches_the_terminal_only_in_harmless_form() -> Result<()> {
 #[test]
 fn an_output_that_could_not_be_written_is_a_failure() -> Result<()> {
     for arguments in [&["show"][..], &["show", "fencing::gc_pause"], &["--help"]] {
+        // /dev/full への書き込みは、必ず容量不足で失敗する。
         let full = std::fs::File::options().write(true).open("/dev/full")?;
-        let output = Command::new(BINARY).args(arguments).stdout(full).output()?;
-        assert_eq!(output.status.code(), Some(1), "{arguments:?}");
-        let told = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert_eq!(told, "誤り: 出力を終わりまで書けなかった。出力先の空きと権限を確かめる。\n");
+        let Finished { code, stderr, .. } = run(Command::new(BINARY).args(arguments).stdout(full))?;
+        assert_eq!(code, Some(1), "{arguments:?}");
+        assert_eq!(stderr, "誤り: 出力を終わりまで書けなかった。出力先の空きと権限を確かめる。\n");
     }
     Ok(())
 }

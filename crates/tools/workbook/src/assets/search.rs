@@ -110,7 +110,9 @@ fn read(root: &Path, path: &str) -> Result<String> {
     }
 }
 
-/// `chapter` の索引。パス、題、節、用語の組である。
+/// `chapter` の索引。`[パス, 題, 節, 用語]` の配列である。
+///
+/// theme/search-find.js と summaries.rs が、位置で読む。並びを変えるときは、そちらも直す。
 #[must_use]
 pub fn page(chapter: &Chapter) -> Value {
     let path = slashed(&chapter.path.clone().unwrap_or_default().with_extension("html"));
@@ -193,9 +195,9 @@ struct State {
     in_heading: bool,
     /// コードの中にいるか
     in_pre: bool,
-    /// 説明している言葉の始まり
+    /// `<dfn>` の中にいれば、`now.text` でのその始まりの位置
     term: Option<usize>,
-    /// 表の行と、その始まり
+    /// 表の行の中にいれば、その行と、`now.text` での始まりの位置
     row: Option<(Row, usize)>,
     /// 読み飛ばしている要素の名前と、その深さ
     skipped: Option<(String, usize)>,
@@ -207,7 +209,8 @@ impl State {
     fn tag(&mut self, tag: &Tag) {
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
-        if self.skips(tag, opens) {
+        let is_skipped = self.track_skipped(tag, opens);
+        if is_skipped {
             return;
         }
         if name == "pre" {
@@ -258,8 +261,8 @@ impl State {
         self.now.rows.push(Row { cells, ..row });
     }
 
-    /// 読み飛ばす要素の始まりか、その中か、終わりか。
-    fn skips(&mut self, tag: &Tag, opens: bool) -> bool {
+    /// 読み飛ばす要素の深さを `tag` で更新し、`tag` も読み飛ばすなら `true` を返す。
+    fn track_skipped(&mut self, tag: &Tag, opens: bool) -> bool {
         let name: &str = &tag.name;
         let Some((skipped, depth)) = &mut self.skipped else {
             let marked = attribute(tag, "hidden").or_else(|| attribute(tag, "data-unsearched"));
@@ -278,6 +281,7 @@ impl State {
         true
     }
 
+    /// 見出しが始まれば、新しい節に移る。id のないまま終われば、見出しの文字から id を作る。
     fn heading(&mut self, tag: &Tag, opens: bool) {
         self.in_heading = opens;
         if opens {
@@ -307,14 +311,14 @@ impl State {
         }
     }
 
-    /// 文を切る。
+    /// 文の終わりの空白を除き、切れ目 `with`(改行かタブ)を置く。節の頭には置かない。
     fn cut(&mut self, with: char) {
         let text = &mut self.now.text;
         let end = text.trim_end_matches(' ').len();
         text.truncate(end);
         match text.pop() {
             None => {}
-            // 切れ目が続いたら、強いほうを残す。
+            // 切れ目が続いたら、タブより改行を残す。文字コードは、改行のほうが大きい。
             Some(last @ ('\n' | '\t')) => text.push(last.max(with)),
             Some(last) => text.extend([last, with]),
         }

@@ -43,12 +43,15 @@ fn published(config: &Config) -> Result<Option<String>> {
     Ok(Some(origin + site_url.as_deref().unwrap_or("/")))
 }
 
-/// ページごとの条件を並べずに 1 つの表から引く理由は、[`crate::preprocess`] の目次と同じである。
+/// 原稿のパスから、そのページのタグを引く Handlebars のテンプレート。
+///
+/// ページごとに条件を並べると、読む時間がページ数の 2 乗で増えるので、1 つの表から引く。
 fn head(pages: &[Value], published: Option<&str>) -> String {
     let mut tags = Map::new();
     for (number, page) in pages.iter().enumerate() {
+        // 索引のページは、先頭の要素がパスである。
         let path = page[0].as_str().unwrap_or_default();
-        let words = escape(&described(page));
+        let words = escape(&description(page));
         let mut html = format!("<meta name=\"description\" content=\"{words}\">\n");
         if let Some(published) = published {
             let address = escape(&format!("{published}{path}"));
@@ -60,13 +63,14 @@ fn head(pages: &[Value], published: Option<&str>) -> String {
         }
         tags.insert(path.replace(".html", ".md"), html.into());
     }
-    let rest = "<meta name=\"description\" content=\"{{ description }}\">\n";
-    let own = format!("(lookup {} path)", Value::Object(tags));
-    ["{{#with ", &own, "}}{{{this}}}{{else}}", rest, "{{/with}}\n"].concat()
+    // 表にないページには、本全体の説明を置く。
+    let fallback = "<meta name=\"description\" content=\"{{ description }}\">\n";
+    let lookup = format!("(lookup {} path)", Value::Object(tags));
+    ["{{#with ", &lookup, "}}{{{this}}}{{else}}", fallback, "{{/with}}\n"].concat()
 }
 
 /// 要約か、それがなければ初めの節の、頭の数文。
-fn described(page: &Value) -> String {
+fn description(page: &Value) -> String {
     let text = summary(page).unwrap_or_default();
     let mut words = String::new();
     for sentence in text.split('\n').flat_map(|line| line.split_inclusive('。')) {
@@ -98,9 +102,9 @@ mod tests {
         let long = "あ".repeat(LENGTH - 5);
         let text = format!("期限をつける。\n{long}。\n終わり。");
         let page = json!(["a.html", "題", [["", "", "前"], ["b", SUMMARY, text]]]);
-        assert_eq!(described(&page), "期限をつける。");
+        assert_eq!(description(&page), "期限をつける。");
         let page = json!(["a.html", "題", [["", "題", ""], ["b", "見出し", "一。二。"]]]);
-        assert_eq!(described(&page), "一。二。");
+        assert_eq!(description(&page), "一。二。");
     }
 
     #[test]

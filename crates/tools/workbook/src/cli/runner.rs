@@ -41,6 +41,8 @@ pub struct Play {
 
 /// `runner` をビルドして、打たれたコマンドをそのまま渡す。
 ///
+/// `runner` が同じ引数を読み直すので、読み終えた [`Request`] は使わない。
+///
 /// # Errors
 /// ビルドできないとき、起動できないとき。
 pub fn delegate(_: Request) -> Result<ExitCode> {

@@ -124,6 +124,7 @@ impl Answers {
     /// 次に解く演習。最後に合格した演習の先から探すので、飛ばした演習に毎回戻されることはない。
     pub(super) fn next(&self) -> Result<Option<&str>> {
         let keys = &self.catalog.keys;
+        // 合格の記録は `演習 ハッシュ値` の形なので、行の頭から演習が分かる。
         let position =
             |line: &String| keys.iter().position(|key| line.starts_with(&format!("{key} ")));
         let last = self.progress().iter().rev().find_map(position);

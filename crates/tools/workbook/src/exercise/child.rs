@@ -22,7 +22,7 @@ pub(crate) struct Ran {
     pub(crate) output: String,
 }
 
-/// 終わるまで待つ。
+/// `command` を起動し、終わるまで待つ。出力は、そのまま端末に出る。
 pub(crate) async fn wait(command: Command) -> io::Result<ExitStatus> {
     let (mut child, _group) = spawn(command)?;
     child.wait().await
@@ -48,6 +48,7 @@ pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<Ran
     Ok(Ran { status, output: text(&stdout) + &text(&stderr) })
 }
 
+/// 子を、新しいプロセスグループで起動する。返した値を捨てると、子も孫も終わる。
 fn spawn(mut command: Command) -> io::Result<(Child, ProcessGroup)> {
     ProcessGroup::configure(&mut command);
     let child = tokio::process::Command::from(command).kill_on_drop(true).spawn()?;

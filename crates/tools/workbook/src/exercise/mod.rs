@@ -53,6 +53,7 @@ pub fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// 本からなくなった演習に答えがあれば、一度だけ知らせる。
 fn tell_dropped(answers: &Answers) -> Result<()> {
     let dropped = answers.take_dropped()?;
     if !dropped.is_empty() {
@@ -88,7 +89,7 @@ fn list(answers: &Answers) -> Result<()> {
     let solved = rows.iter().filter(|row| row.state == State::Solved).count();
     say(&format!("\n{} 題のうち、{solved} 題を解いた。", rows.len()));
     tell_next_step(project.as_deref());
-    tell_next(answers)
+    tell_next_exercise(answers)
 }
 
 /// ステップと演習を、本の順に並べる。同じ章では、ステップが先になる。
@@ -104,6 +105,7 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
     for key in &catalog.keys {
         rows.push(Row { name: key, state: answers.state(key)?, title: catalog.title(key)? });
     }
+    // 目次に章が現れる位置で並べる。安定ソートなので、同じ章の中では、足した順が残る。
     let summary = std::fs::read_to_string(catalog.root.join("book/SUMMARY.md")).unwrap_or_default();
     rows.sort_by_key(|row| {
         let chapter = row.name.split('/').next().unwrap_or_default();
@@ -112,16 +114,18 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
     Ok(rows)
 }
 
+/// 読者のプロジェクト `project` で、次に進めるステップを知らせる。
 fn tell_next_step(project: Option<&str>) {
     let Some(project) = project else {
-        return say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。");
+        say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。");
+        return;
     };
     if let Some(step) = (1..=STEPS.len()).find(|step| !progress::has_passed(project, *step)) {
         say(&format!("ステップ {step} は、{project} で cargo judge {step} を実行して進める。"));
     }
 }
 
-fn tell_next(answers: &Answers) -> Result<()> {
+fn tell_next_exercise(answers: &Answers) -> Result<()> {
     match answers.next()? {
         Some(key) => say(&format!("次の演習は、cargo run -- exercise {key} で始める。")),
         None => say(FINISHED),
@@ -135,18 +139,20 @@ async fn once(answers: &Answers, key: &str, limit: Duration) -> Result<ExitCode>
         say("直したら、同じコマンドで判定する。--watch をつけると、保存するたびに判定する。");
         return Ok(ExitCode::FAILURE);
     }
-    tell_next(answers)?;
+    tell_next_exercise(answers)?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// 保存されるたびに判定し、合格すれば次の演習へ進む。`named` がなければ、次に解く演習から始める。
 async fn watch(answers: &Answers, named: Option<&str>, limit: Duration) -> Result<()> {
     let keys = &answers.catalog.keys;
-    let first = named.or(answers.next()?);
-    let Some(first) = keys.iter().position(|key| Some(key.as_str()) == first) else {
-        return tell_next(answers);
+    let first_key = named.or(answers.next()?);
+    // 始める演習がないのは、すべて解き終えたときである。
+    let Some(first) = keys.iter().position(|key| Some(key.as_str()) == first_key) else {
+        return tell_next_exercise(answers);
     };
     let files: Vec<_> = keys.iter().map(|key| answers.path(key)).collect();
+    // 問題をコピーしただけのファイルを保存と取り違えないように、問題の中身も渡す。
     let starters = keys.iter().map(|key| answers.catalog.part(key, "starter.rs"));
     let starters = starters.collect::<Result<Vec<_>>>()?;
     saves::on_save(&files, &starters, first, async |saved| {
@@ -194,6 +200,7 @@ fn statement(source: &str) -> Vec<&str> {
     source.lines().filter(|line| line.starts_with("//!")).collect()
 }
 
+/// 1 つ目のヒントを見せる。`more` なら、残りも見せる。
 fn hint(catalog: &Catalog, key: &str, more: bool) -> Result<()> {
     for (stage, hint) in (1..).zip(catalog.hints(key)?) {
         if stage > 1 && !more {

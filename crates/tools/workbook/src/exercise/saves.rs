@@ -48,6 +48,7 @@ pub(super) async fn on_save(
                     complain(&error);
                 }
             }
+            // 呼び終えても `select!` を抜けず、次の保存を待つ。
             std::future::pending().await
         };
         saved = tokio::select! {

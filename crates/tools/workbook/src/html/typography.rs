@@ -31,7 +31,8 @@ pub(crate) fn is_wide(character: char) -> bool {
 /// 1 字でも、前の言葉の終わりになる助詞。ほかの 1 字(食い違う、桁あふれ)は、言葉の途中である。
 const PARTICLES: &str = "はがをにとのもでへや";
 /// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。継ぎ目で折らないと、半端なところで折れる。
-const COMPOUND: (&str, &str) = ("リーダーレス", "レプリケーション");
+const COMPOUND_HEAD: &str = "リーダーレス";
+const COMPOUND_TAIL: &str = "レプリケーション";
 
 /// 行を折ってよいところ。バイトの位置。空白と句読点の後ろは、ブラウザが折るので含めない。
 ///
@@ -47,7 +48,7 @@ fn folds(text: &str) -> Vec<usize> {
             _ => true,
         };
         let (before, after) = text.split_at(at);
-        let is_joint = before.ends_with(COMPOUND.0) && after.starts_with(COMPOUND.1);
+        let is_joint = before.ends_with(COMPOUND_HEAD) && after.starts_with(COMPOUND_TAIL);
         if is_joint || (ends_phrase && starts_phrase(character)) {
             folds.push(at);
         }
@@ -105,7 +106,7 @@ pub(crate) fn unbroken(html: &str) -> String {
 }
 
 /// [`breakable`] で折ったときの、いちばん長い行の桁。
-pub(crate) fn softened(text: &str) -> usize {
+pub(crate) fn folded_width(text: &str) -> usize {
     let pieces = phrases(text).into_iter().flat_map(|phrase| phrase.split_inclusive([' ', '、']));
     pieces.map(|piece| piece.trim_end().width()).max().unwrap_or(0)
 }
@@ -131,7 +132,7 @@ pub fn soften_headings(markdown: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{breakable, soften_headings, softened, unbroken};
+    use super::*;
 
     #[test]
     fn katakana_is_kept_whole_only_outside_tags() {
@@ -153,7 +154,7 @@ mod tests {
         ] {
             assert_eq!(soften_headings(heading), broken);
         }
-        assert_eq!(softened("クラッシュから次の取得まで"), 14);
+        assert_eq!(folded_width("クラッシュから次の取得まで"), 14);
         assert_eq!(breakable("A < B の書き込み"), "A &lt; B の<wbr>書き込み");
     }
 }

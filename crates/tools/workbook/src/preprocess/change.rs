@@ -51,6 +51,7 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
 
 /// 言語ごとの、ステップ `step` の前とあとの `file`。前のどのステップも変えていなければ、ひな型と比べる。
 fn revisions(root: &Path, step: &str, file: &str) -> Result<Vec<Revision>> {
+    // ステップは 1 から数えるので、`steps` の最後がステップ `step` になる。
     let steps = step.parse().ok().and_then(|step| STEPS.get(..step));
     let steps = steps.context("ステップの番号とファイルの名前を書く")?;
     let mut all = vec![in_rust(root, steps, file)?];
@@ -73,19 +74,19 @@ fn in_rust(root: &Path, steps: &[Step], file: &str) -> Result<Revision> {
     Ok(Revision { language: "Rust", old: old.unwrap_or(starter), new })
 }
 
-/// 関数 `name` の、印と行。
+/// 関数 `name` の差分。行ごとに、追加は `+`、削除は `-`、そのままなら空白の印がつく。
 fn changes<'a>(old: &'a str, new: &'a str, name: &str) -> Result<Vec<(char, &'a str)>> {
-    let old = item(old, name);
-    let new = item(new, name);
+    let old = function_lines(old, name);
+    let new = function_lines(new, name);
     ensure!(!new.is_empty(), "「{name}」がない。ファイルの名前のあとに、関数の名前を書く");
     let operations = capture_diff_slices(Algorithm::Patience, &old, &new);
-    let all = operations.iter().flat_map(|it| it.iter_changes(&old, &new));
-    let all = all.map(|it| match it.tag() {
+    let diff = operations.iter().flat_map(|it| it.iter_changes(&old, &new));
+    let signed = diff.map(|it| match it.tag() {
         ChangeTag::Equal => (' ', it.value()),
         ChangeTag::Insert => ('+', it.value()),
         ChangeTag::Delete => ('-', it.value()),
     });
-    Ok(legible(all.collect()))
+    Ok(legible(signed.collect()))
 }
 
 /// 残る行より消える行の多い関数は、新旧を混ぜると読めないので、新しい形だけにする。
@@ -98,15 +99,17 @@ fn legible(block: Vec<(char, &str)>) -> Vec<(char, &str)> {
 }
 
 /// `name` を宣言する行から、空行か、それを囲むブロックの終わりの手前まで。
-fn item<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
+fn function_lines<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
     let lines = text.lines().skip_while(|line| !declares(line, name));
     let indent = |line: &str| line.find(|letter: char| !letter.is_whitespace());
     let depth = lines.clone().next().and_then(indent);
+    // 空行の字下げは `None` で、どの `Some` よりも小さいので、空行でも止まる。
     lines.take_while(|line| indent(line) >= depth).collect()
 }
 
 /// `line` が関数 `name` の宣言か。`is_held_by` と `isHeldBy` は、同じ名前とみなす。
 fn declares(line: &str, name: &str) -> bool {
+    // 頭に空白を足すのは、長い名前の後半に当たらないようにするためである。
     let folded = |text: &str| format!(" {}", text.trim().replace('_', "").to_lowercase());
     let line = folded(line);
     let Some((before, _)) = line.split_once(&(folded(name) + "(")) else { return false };

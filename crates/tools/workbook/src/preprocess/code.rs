@@ -22,16 +22,16 @@ const NARROW: usize = 24;
 #[must_use]
 pub fn render(markdown: &str) -> String {
     let mut out = String::with_capacity(markdown.len());
+    // 囲みの中にいれば、始まりの行に書かれた言語などと、ここまでの行。
     let mut block: Option<(String, Vec<&str>)> = None;
     for line in markdown.lines() {
         match (&mut block, line.strip_prefix("```")) {
             (None, Some(info)) => block = Some((info.trim().to_owned(), Vec::new())),
             (None, None) => out.extend([line, "\n"]),
-            (Some(_), Some("")) => {
-                if let Some((info, lines)) = block.take() {
-                    out.push_str(&html(&info, &lines));
-                    out.push('\n');
-                }
+            (Some((info, lines)), Some("")) => {
+                out.push_str(&html(info, lines));
+                out.push('\n');
+                block = None;
             }
             (Some((_, lines)), _) => lines.push(line),
         }
@@ -55,7 +55,7 @@ fn html(info: &str, lines: &[&str]) -> String {
         _ => wrapped(&highlight::lines(language, &code)),
     };
     match file {
-        Some(file) => format!(r#"<div class="code">{}{pre}</div>"#, name(file)),
+        Some(file) => format!(r#"<div class="code">{}{pre}</div>"#, file_label(file)),
         None => pre,
     }
 }
@@ -74,17 +74,17 @@ pub(super) fn changed(file: &str, signs: &[char], lines: &[&str]) -> String {
             '-' => "del",
             _ => "span",
         };
-        // タブは、2 桁の幅で表示される。
+        // 印と空白の 2 桁に、字下げを足す。タブは 2 桁の幅で表示されるので、もう一度数える。
         let indent = 2 + line.len() - line.trim_start().len() + line.matches('\t').count();
         let sign = format!(r#"<span class="gutter">{sign} </span>"#);
         out += &format!(r#"<{tag} class="l" style="--i:{indent}">{sign}{line}&#10;</{tag}>"#);
     }
-    let name = name(file);
+    let name = file_label(file);
     format!(r#"<div class="code">{name}<pre class="wraps change"><code>{out}</code></pre></div>"#)
 }
 
 /// コードの上に置く、ファイルの名前。同じ名前が何度も出るので、検索では拾わない。
-fn name(file: &str) -> String {
+fn file_label(file: &str) -> String {
     format!(r#"<p class="file" data-unsearched>{}</p>"#, escape(file).replace('/', "/<wbr>"))
 }
 
@@ -111,8 +111,8 @@ fn wrapped(lines: &[String]) -> String {
 fn dedent(lines: &[&str]) -> String {
     let written = lines.iter().filter(|line| !line.trim().is_empty());
     let indent = written.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
-    let cut = |line: &&str| line.get(indent..).unwrap_or_default().to_owned();
-    lines.iter().map(cut).collect::<Vec<_>>().join("\n")
+    let cut: Vec<_> = lines.iter().map(|line| line.get(indent..).unwrap_or_default()).collect();
+    cut.join("\n")
 }
 
 /// 空白のない長い続きが、行にあるか。
@@ -129,7 +129,10 @@ fn rust(code: &str) -> Vec<String> {
     let mut in_attribute = false;
     for (index, text) in texts.into_iter().enumerate() {
         let ahead = &kinds[index..];
-        in_attribute |= matches!(ahead, [TokenKind::Pound, TokenKind::OpenBracket, ..]);
+        // 属性は、`#[` から次の `]` までを 1 色にする。
+        if matches!(ahead, [TokenKind::Pound, TokenKind::OpenBracket, ..]) {
+            in_attribute = true;
+        }
         let class = class(kinds[index], text, ahead.get(1).copied(), in_attribute);
         // 文字列やコメントは行をまたぐので、行ごとに囲み直す。
         for (number, part) in text.split('\n').enumerate() {
@@ -140,11 +143,14 @@ fn rust(code: &str) -> Vec<String> {
                 continue;
             }
             line += &highlight::span(class, part);
+            // 書き終えた行の数が、今の行の添字になる。
             if long_lines.get(lines.len()) == Some(&true) && is_joint(ahead, &line) {
                 line += "<wbr>";
             }
         }
-        in_attribute &= kinds[index] != TokenKind::CloseBracket;
+        if kinds[index] == TokenKind::CloseBracket {
+            in_attribute = false;
+        }
     }
     lines.push(line);
     // ハイフンの後ろは折れるところなので、矢印が 2 行に分かれる。

@@ -117,20 +117,12 @@ impl Contents {
     /// 部の前書き `opening` があれば、部の題と章の番号の間に置く。
     #[must_use]
     pub fn locator(&self, path: &Path, opening: Option<&str>) -> String {
-        let found = self.parts.iter().filter(|part| !part.title.is_empty()).find_map(|part| {
-            let mut chapters = part.chapters.iter();
-            chapters.find_map(|chapter| Some((part, chapter.locator(path)?)))
-        });
-        let Some((part, chapter)) = found else { return String::new() };
-        let part = part.words();
-        let locator = |words: &str| format!("<p class=\"locator\" data-unsearched>{words}</p>\n\n");
-        let Some(opening) = opening else {
-            return locator(&format!("<span>{part}</span>{chapter}"));
-        };
-        format!(
-            "<div class=\"opening\" data-unsearched><p class=\"opening-title\">{part}</p>\n\n{opening}\n\n</div>\n\n{}",
-            locator(&chapter)
-        )
+        for part in self.parts.iter().filter(|part| !part.title.is_empty()) {
+            if let Some(chapter) = part.chapters.iter().find_map(|it| it.position(path)) {
+                return locator_html(&part.words(), &chapter, opening);
+            }
+        }
+        String::new()
     }
 
     /// ページ `path` のある (部の題, 章の番号と題)。どの部にも入らないページでは `None`。
@@ -204,6 +196,7 @@ impl Entry {
         })
     }
 
+    /// この行と、その下のすべてのページ。
     fn with_pages(&self) -> Vec<&Entry> {
         [self].into_iter().chain(self.pages.iter().flat_map(Entry::with_pages)).collect()
     }
@@ -213,7 +206,7 @@ impl Entry {
     }
 
     /// この章の中での、ページ `path` の位置。続きのページには、章の先頭へのリンクを添える。
-    fn locator(&self, path: &Path) -> Option<String> {
+    fn position(&self, path: &Path) -> Option<String> {
         let page = self.with_pages().into_iter().find(|page| page.path == path)?;
         if self.number.is_empty() {
             return Some(String::new());
@@ -237,6 +230,19 @@ impl Entry {
             "pages": self.pages.iter().map(Entry::listing).collect::<Value>(),
             "holds": paths(self.with_pages()),
         })
+    }
+}
+
+/// 部の題 `part` と章の番号 `chapter` を、題の上に置く形にする。どちらも、もう HTML になっている。
+fn locator_html(part: &str, chapter: &str, opening: Option<&str>) -> String {
+    match opening {
+        None => {
+            format!("<p class=\"locator\" data-unsearched><span>{part}</span>{chapter}</p>\n\n")
+        }
+        Some(opening) => format!(
+            "<div class=\"opening\" data-unsearched><p class=\"opening-title\">{part}</p>\n\n\
+             {opening}\n\n</div>\n\n<p class=\"locator\" data-unsearched>{chapter}</p>\n\n"
+        ),
     }
 }
 

@@ -156,7 +156,7 @@ pub enum Directive<'a> {
         /// 筋書きか表の名前
         name: &'a str,
         /// 手と項目、または行と列
-        place: &'a str,
+        position: &'a str,
     },
 }
 
@@ -265,9 +265,12 @@ fn stands_alone(markdown: &str, range: &Range<usize>) -> bool {
 fn parse(text: &str) -> Result<Option<Directive<'_>>> {
     let inner = text.trim_start_matches("{{").trim_end_matches("}}").trim();
     if let Some(value) = inner.strip_prefix('=') {
-        let (name, place) = split(value.trim_start_matches('!'));
-        ensure!(place.contains(char::is_whitespace), "名前・手・項目の 3 つを空白で区切って書く");
-        return Ok(Some(Directive::Value { name, place }));
+        let (name, position) = split(value.trim_start_matches('!'));
+        ensure!(
+            position.contains(char::is_whitespace),
+            "名前・手・項目の 3 つを空白で区切って書く"
+        );
+        return Ok(Some(Directive::Value { name, position }));
     }
     let (word, rest) = split(inner.strip_prefix('#').unwrap_or(inner));
     let directive = match word {
@@ -383,7 +386,7 @@ mod tests {
                 Directive::Exercise { key: "fencing/compare" },
                 Directive::Ref { name: "fencing::a" },
                 Directive::Step { name: "a", step: 5 },
-                Directive::Value { name: "a", place: "5 時刻" },
+                Directive::Value { name: "a", position: "5 時刻" },
             ]
         );
     }
@@ -409,7 +412,7 @@ mod tests {
     #[test]
     fn a_value_inside_a_table_cell_is_read() {
         let markdown = "| 列 |\n|---|\n| {{=a 5 時刻}} |\n";
-        assert_eq!(directives(markdown), [Directive::Value { name: "a", place: "5 時刻" }]);
+        assert_eq!(directives(markdown), [Directive::Value { name: "a", position: "5 時刻" }]);
     }
 
     #[test]
@@ -433,7 +436,7 @@ mod tests {
     fn a_value_that_cannot_be_a_link_is_known() {
         let markdown = "# {{=a 1 値}}\n\n{{=a 1 値}} [{{=a 1 値}}](x) {{=!a 1 値}}\n";
         let found = scan(markdown).unwrap();
-        let value = Directive::Value { name: "a", place: "1 値" };
+        let value = Directive::Value { name: "a", position: "1 値" };
         assert!(found.iter().all(|one| one.directive == value));
         let bare: Vec<bool> = found.iter().map(|one| one.is_bare).collect();
         assert_eq!(bare, [true, false, true, true]);

@@ -4,6 +4,7 @@
 //! アンカーは黙って空にし、どのファイルから差し込んだかも残さない。どちらも、置き換える前の原稿から調べる。
 
 use std::collections::BTreeSet;
+use std::iter::zip;
 use std::path::Path;
 use std::sync::LazyLock;
 
@@ -20,32 +21,38 @@ use crate::system::paths::{resolve, slashed};
 /// # Errors
 /// 差し込んだファイルに、囲みを閉じてしまう行があるとき。
 pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
-    let files: Vec<Option<String>> = fences(raw).map(|(_, inside)| file(&inside, folder)).collect();
-    let count = fences(markdown).count();
+    let written = fences(raw);
+    let expanded = fences(markdown);
     ensure!(
-        count == files.len(),
+        written.len() == expanded.len(),
         "差し込んだファイルに、``` で始まる行がある。囲みが途中で終わる。"
     );
-    let mut out = String::with_capacity(markdown.len());
-    let mut files = fences(markdown).map(|(opening, _)| opening).zip(files).peekable();
-    for (number, line) in markdown.lines().enumerate() {
-        out.push_str(line);
-        if let Some((_, Some(file))) = files.next_if(|(opening, _)| *opening == number) {
-            out.extend([",", FILE, &file]);
+    let mut lines: Vec<String> = markdown.lines().map(str::to_owned).collect();
+    for (written, expanded) in zip(written, expanded) {
+        if let Some(file) = file(&written.inside, folder) {
+            lines[expanded.opening] += &format!(",{FILE}{file}");
         }
-        out.push('\n');
     }
-    Ok(out)
+    Ok(lines.into_iter().map(|line| line + "\n").collect())
 }
 
-/// 囲みの始まる行の番号と、中の行。
-fn fences(markdown: &str) -> impl Iterator<Item = (usize, Vec<&str>)> {
+/// 1 つの囲み。
+struct Fence<'a> {
+    /// 始まる行の、0 から数えた番号
+    opening: usize,
+    /// 中の行
+    inside: Vec<&'a str>,
+}
+
+/// 原稿の中の囲み。出てくる順に並ぶ。
+fn fences(markdown: &str) -> Vec<Fence<'_>> {
+    let mut fences = Vec::new();
     let mut lines = markdown.lines().enumerate();
-    std::iter::from_fn(move || {
-        let (opening, _) = lines.find(|(_, line)| line.starts_with("```"))?;
+    while let Some((opening, _)) = lines.find(|(_, line)| line.starts_with("```")) {
         let inside = lines.by_ref().map(|(_, line)| line).take_while(|line| *line != "```");
-        Some((opening, inside.collect()))
-    })
+        fences.push(Fence { opening, inside: inside.collect() });
+    }
+    fences
 }
 
 /// 1 つのファイルからの差し込みだけなら、そのファイル。端末に打つコマンドには、ファイルの名前は要らない。
@@ -73,6 +80,7 @@ pub fn check(markdown: &str, folder: &Path) -> Result<()> {
     let pattern = PATTERN.as_ref().context("アンカーを探す正規表現を作れない")?;
     for captures in pattern.captures_iter(markdown) {
         let (_, [backslash, file, anchor]) = captures.extract();
+        // 行の番号での指定と、`\` でエスケープした差し込みには、調べるアンカーがない。
         let is_line_number = anchor.parse::<usize>().is_ok();
         if is_line_number || !backslash.is_empty() {
             continue;

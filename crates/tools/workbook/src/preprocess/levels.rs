@@ -20,7 +20,7 @@ use crate::system::files;
 use crate::system::names::no_such;
 
 /// 固定された課題と、置かれたページ。中身は、そのページをビルドするときに読む。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Levels {
     folder: PathBuf,
     /// 固定されたすべての課題の名前
@@ -112,6 +112,7 @@ impl Levels {
     /// # Errors
     /// スナップショットを読めないとき。
     pub fn list(&self, from: &Page, contents: &Contents) -> Result<String> {
+        // (部の題, 課題の行)。本の順なので、同じ部の行は続けて並ぶ。
         let mut rows = Vec::new();
         for (at, (id, page)) in self.placed.iter().enumerate() {
             let level = self.read(id)?;
@@ -130,9 +131,9 @@ impl Levels {
             rows.push((part, row));
         }
         let mut parts = String::new();
-        for rows in rows.chunk_by(|(part, _), (next, _)| part == next) {
-            let (title, _) = &rows[0];
-            let items: String = rows.iter().map(|(_, row)| row.as_str()).collect();
+        for group in rows.chunk_by(|(part, _), (next, _)| part == next) {
+            let (title, _) = &group[0];
+            let items: String = group.iter().map(|(_, row)| row.as_str()).collect();
             parts += &format!(r#"<p class="levels-part">{title}</p><ul>{items}</ul>"#);
         }
         Ok(format!(r#"<div class="levels" data-unsearched>{parts}</div>"#))
@@ -158,8 +159,8 @@ fn label(level: &Level, at: usize) -> String {
 
 /// `from` のページから見た、`page` にある課題 `id` のアドレス。
 fn address(id: &str, page: &Page, from: &Page) -> String {
-    let page = if page == from { String::new() } else { relative(&from.path, &page.path) };
-    format!("{page}#{PLAY_ANCHOR}{id}")
+    let path = if page == from { String::new() } else { relative(&from.path, &page.path) };
+    format!("{path}#{PLAY_ANCHOR}{id}")
 }
 
 /// スクリプトに渡す属性。
@@ -177,7 +178,9 @@ fn data(level: &Level) -> String {
 /// 遊べない読者と、紙の読者のための答え。
 fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
     let shown = match level.designs.as_slice() {
+        // 探索した設計がなければ、答えもない。
         [] => return Ok("<noscript><p>動かすには JavaScript が要る。</p></noscript>".to_owned()),
+        // `par` は、探索で見つけた最短の壊し方である。
         [Design { par: Some(par), .. }] => {
             let place = Place {
                 source: page.source.clone(),
@@ -213,6 +216,7 @@ fn table(designs: &[Design]) -> Result<String> {
     };
     let rows: Vec<_> = designs.iter().map(row).collect();
     let header = ["設計", "探索の結果"].map(str::to_owned);
+    // この表のセルはどの図も指さないので、アドレスを引く関数は呼ばれない。
     Ok(Grid::of_data(&header, &rows, &|to| Ok(to.to_owned()))?.html())
 }
 

@@ -39,32 +39,41 @@ pub(super) fn total(root: &Path, chapters: &str) -> Result<String> {
 
 /// 見積もりは粗いので、90 分までは 5 分単位に、それより長ければ 1 時間単位に丸める。
 fn words(minutes: usize) -> String {
+    // 単位の半分を足してから割り、近いほうへ丸める。
     match minutes {
         ..90 => format!("約 {} 分", ((minutes + 2) / 5).max(1) * 5),
         _ => format!("約 {} 時間", (minutes + 30) / 60),
     }
 }
 
-/// 章の、続きのページも合わせた長さ。図、表、コードは、1 つにつき 30 秒とする。
+/// 章を読む時間(分)。図、表、コードは、1 つにつき 30 秒とする。
 fn reading(root: &Path, chapter: &str) -> Result<usize> {
     /// 字数に数えないもの。指示、リンクの行き先、タグ、予想の答え、空白である。
     static UNREAD: LazyLock<Option<Regex>> =
         LazyLock::new(|| Regex::new(r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s").ok());
     let unread = UNREAD.as_ref().context("正規表現を作れない")?;
-    let mut text = read(&root.join(format!("book/{chapter}.md")))?;
-    for line in read(&root.join("book/SUMMARY.md"))?.lines().filter(|it| it.starts_with("  - ")) {
-        let page = line.rsplit('(').next().unwrap_or_default().trim_end_matches(')');
-        if page.starts_with(&format!("{chapter}_")) {
-            text += &read(&root.join("book").join(page))?;
-        }
-    }
+    let text = chapter_text(root, chapter)?;
     let blocks = text.lines().filter(|line| line.starts_with("{{#")).count();
     // 隠してあるタブのコードは、見えているものの代わりに読む。
     let blocks = blocks.saturating_sub(text.matches(" hidden>").count());
     Ok(unread.replace_all(&text, "").chars().count() / PACE + blocks / 2)
 }
 
-/// ステップのある章なら、それを作る時間。
+/// 章の原稿に、続きのページの原稿をつないだもの。
+fn chapter_text(root: &Path, chapter: &str) -> Result<String> {
+    let mut text = read(&root.join(format!("book/{chapter}.md")))?;
+    let summary = read(&root.join("book/SUMMARY.md"))?;
+    // 続きのページは、目次で字下げして `- [題](章_続き.md)` と書いてある。
+    for line in summary.lines().filter(|it| it.starts_with("  - ")) {
+        let page = line.rsplit('(').next().unwrap_or_default().trim_end_matches(')');
+        if page.starts_with(&format!("{chapter}_")) {
+            text += &read(&root.join("book").join(page))?;
+        }
+    }
+    Ok(text)
+}
+
+/// ステップのある章なら、それを作る時間(分)。前のステップまでの解答にない行を、書く行と数える。
 fn building(root: &Path, chapter: &str) -> Option<usize> {
     let step = STEPS.iter().position(|step| step.page == chapter)?;
     let code = |steps: &[Step]| -> BTreeSet<String> {

@@ -154,7 +154,7 @@ fn manuscript(root: &Path, page: &Page) -> Result<String> {
 }
 
 /// 書き方を置き換えるもの。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct Expander<'a> {
     /// コマンドの記録を探す、ワークスペースのルート
     root: &'a Path,
@@ -190,6 +190,7 @@ impl<'a> Expander<'a> {
     /// 1 つのページを置き換える。`raw` は、差し込みの前の原稿である。
     fn page(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
         let folder = Path::new(&page.source).parent().unwrap_or(Path::new(""));
+        // 予想は値や参照の書き方を生み、演習は書き方の位置を使うので、書き方より先に置き換える。
         let markdown = includes::name_files(markdown, raw, folder)?;
         let markdown = self.terms.link(&markdown)?;
         let markdown = predictions::expand(&markdown, page, self.library, &self.places)?;
@@ -199,13 +200,15 @@ impl<'a> Expander<'a> {
         let movable = Figures::of(page, &all, &self.places, self.library)?;
         let mut out = Splicer::new(&markdown);
         for found in &all {
-            let text = self.one(page, found, &movable).with_context(|| found.text.to_owned())?;
+            let text =
+                self.replacement(page, found, &movable).with_context(|| found.text.to_owned())?;
             out.replace(found.range.clone(), &text);
         }
         let mut out = out.finish();
         // 紙で読む予想の答えは、ページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
         out.insert_str(end, &pinned::footer(page, &all, &self.places, self.library)?);
+        // 書き方が置いた Markdown も対象になるので、見出し、表、コードは最後に処理する。
         let out = typography::soften_headings(&out);
         let out = tables::render(&out);
         Ok(code::render(&out))
@@ -217,7 +220,7 @@ impl<'a> Expander<'a> {
     }
 
     /// 1 つの書き方の代わりに置くもの。
-    fn one(&self, page: &Page, found: &Found<'_>, movable: &Figures<'_>) -> Result<String> {
+    fn replacement(&self, page: &Page, found: &Found<'_>, movable: &Figures<'_>) -> Result<String> {
         match found.directive {
             Directive::Timeline { name, caption } => {
                 let story = self.library.find(&page.key(name))?;
@@ -267,7 +270,9 @@ impl<'a> Expander<'a> {
                 let link = movable.link(found.range.start, &key, step, &words);
                 Ok(link.unwrap_or_else(|| place.link_from(page)))
             }
-            Directive::Value { name, place } => self.value(&page.key(name), place, found, movable),
+            Directive::Value { name, position } => {
+                self.value(&page.key(name), position, found, movable)
+            }
         }
     }
 
@@ -286,17 +291,17 @@ impl<'a> Expander<'a> {
     fn value(
         &self,
         key: &str,
-        place: &str,
+        position: &str,
         found: &Found<'_>,
         movable: &Figures<'_>,
     ) -> Result<String> {
-        let value = values::look_up(self.library, key, place)?;
+        let value = values::look_up(self.library, key, position)?;
         let words = if found.in_code { format!("`{value}`") } else { values::escape(&value) };
         if found.is_bare {
             return Ok(words);
         }
-        // 筋書きの値なら、`place` は手の番号で始まる。
-        let first = place.split_whitespace().next().unwrap_or_default();
+        // 筋書きの値なら、`position` は手の番号で始まる。
+        let first = position.split_whitespace().next().unwrap_or_default();
         let Ok(step) = first.parse() else { return Ok(words) };
         let link = movable.link(found.range.start, key, step, &words);
         Ok(link.unwrap_or(words))

@@ -14,10 +14,10 @@ use crate::preprocess::numbering::{Page, Places};
 use crate::preprocess::player;
 
 /// 1 つのページの、1 手ずつ動かせる図。
-#[derive(Clone, Debug, Default)]
+#[derive(Debug)]
 pub struct Figures<'a>(Vec<Figure<'a>>);
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct Figure<'a> {
     /// 原稿の中の位置
     at: usize,
@@ -42,6 +42,7 @@ impl<'a> Figures<'a> {
     ) -> Result<Figures<'a>> {
         let mut figures = Vec::new();
         for found in all {
+            // 図の場所を引く名前と、図に載る (切り替えの名前, 筋書きの名前)。
             let (placed, stories) = match found.directive {
                 Directive::Timeline { name, .. } => (name, vec![("", name)]),
                 Directive::Demo { off, on, .. } => {

@@ -7,7 +7,7 @@ use anyhow::{Context as _, Result, bail};
 use mdbook_preprocessor::book::Chapter;
 use snapshots::{Kind, Provenance};
 
-use crate::library::Library;
+use crate::library::{Item, Library};
 use crate::preprocess::directives::{self, Directive};
 use crate::system::paths::slashed;
 
@@ -108,36 +108,40 @@ impl Places {
 
     fn add_page(&mut self, page: &Page, markdown: &str, library: &Library) -> Result<()> {
         for found in directives::scan(markdown)? {
-            let (name, kind, label) = match found.directive {
-                Directive::Timeline { name, .. } => (name, Kind::Timeline, "図"),
-                Directive::Table { name, .. } => (name, Kind::Table, "表"),
-                Directive::Drawing { name, .. } => (name, Kind::Drawing, "図"),
+            let item = |name, kind| library.get(&page.key(name), kind);
+            match found.directive {
+                Directive::Timeline { name, .. } => {
+                    self.add_item(page, item(name, Kind::Timeline)?)?
+                }
+                Directive::Table { name, .. } => self.add_item(page, item(name, Kind::Table)?)?,
+                Directive::Drawing { name, .. } => {
+                    self.add_item(page, item(name, Kind::Drawing)?)?
+                }
                 Directive::Diagram { name, .. } => {
-                    (name, library.diagram(&page.key(name))?.entry.kind, "図")
+                    self.add_item(page, library.diagram(&page.key(name))?)?;
                 }
                 Directive::Demo { off, on, .. } => {
-                    library.get(&page.key(off), Kind::Timeline)?;
-                    let provenance = library.get(&page.key(on), Kind::Timeline)?.entry.provenance;
+                    // 1 つ目は、あることだけを確かめる。出どころは、2 つ目のものを示す。
+                    item(off, Kind::Timeline)?;
+                    let provenance = item(on, Kind::Timeline)?.entry.provenance;
                     let id = format!("demo-{}", page.stem);
                     self.add(page, "図", page.key("demo"), id, provenance)?;
-                    continue;
                 }
                 Directive::Slider { id } => {
                     // 出どころは、図を置くときに、固定されたものに替わる。
                     let name = slider_name(id);
                     self.add(page, "図", page.key(&name), name, Provenance::Model)?;
-                    continue;
                 }
-                Directive::Exercise { key } => {
-                    self.add_exercise(page, key);
-                    continue;
-                }
-                _ => continue,
-            };
-            let item = library.get(&page.key(name), kind)?;
-            self.add(page, label, item.key(), item.id(), item.entry.provenance)?;
+                Directive::Exercise { key } => self.add_exercise(page, key),
+                _ => {}
+            }
         }
         Ok(())
+    }
+
+    fn add_item(&mut self, page: &Page, item: &Item) -> Result<()> {
+        let noun = if item.entry.kind == Kind::Table { "表" } else { "図" };
+        self.add(page, noun, item.key(), item.id(), item.entry.provenance)
     }
 
     fn add_exercise(&mut self, page: &Page, key: &str) {
@@ -148,21 +152,23 @@ impl Places {
         self.exercises.insert(key.to_owned(), format!("演習 {chapter}-{count}"));
     }
 
+    /// `page` に置いた図や表に、次の番号をつけて覚える。`noun` は「図」か「表」である。
     fn add(
         &mut self,
         page: &Page,
-        kind: &'static str,
+        noun: &'static str,
         key: String,
         id: String,
         provenance: Provenance,
     ) -> Result<()> {
-        let label = self.next_label(page, kind);
+        let label = self.next_label(page, noun);
         let at_home = key.starts_with(&format!("{}::", page.stem));
         let known = self.by_key.entry(key.clone()).or_default();
         // 章のページと、ほかの 1 つのページまで。同じ側に 2 つあれば、読者はどちらを指すか迷う。
         if let Some(first) = known.iter().find(|place| place.at_home == at_home) {
             bail!(
-                "{kind} {key} が {} と {} の 2 か所にある。片方を消して {{{{#ref {key}}}}} で指す。",
+                "{noun} {key} が {} と {} の 2 か所にある。\
+                 片方を消して {{{{#ref {key}}}}} で指す。",
                 first.source,
                 page.source
             );
@@ -187,15 +193,16 @@ impl Places {
     }
 
     /// 表紙と「おわりに」は、番号を使わない。章より後ろにあるほかのページは、まとめて A で数える。
-    fn next_label(&mut self, page: &Page, kind: &'static str) -> String {
+    fn next_label(&mut self, page: &Page, noun: &'static str) -> String {
         if let Some((_, name)) = UNNUMBERED.iter().find(|(path, _)| page.path == Path::new(path)) {
-            return format!("{name}の{kind}");
+            return format!("{name}の{noun}");
         }
+        // ページは本の順に来るので、番号のある章をもう数えていれば、ここは章より後ろである。
         let is_at_back = !page.is_numbered() && self.counts.keys().any(|(_, number)| number != "0");
         let number = if is_at_back { "A" } else { &page.number };
-        let count = self.counts.entry((kind, number.to_owned())).or_default();
+        let count = self.counts.entry((noun, number.to_owned())).or_default();
         *count += 1;
-        format!("{kind} {number}-{count}")
+        format!("{noun} {number}-{count}")
     }
 
     /// `page` に置かれた場所。そこになければ、章のページ、ほかのページの順に選ぶ。

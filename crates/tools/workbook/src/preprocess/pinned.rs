@@ -25,6 +25,7 @@ pub(super) fn footer(
     }
     let mut figures = Vec::new();
     for found in directives {
+        // 番号を引く名前と、スナップショットの名前。デモは、1 つの番号に 2 つの筋書きを持つ。
         let (placed, names) = match found.directive {
             Directive::Timeline { name, .. }
             | Directive::Table { name, .. }

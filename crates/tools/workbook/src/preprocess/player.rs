@@ -24,7 +24,7 @@ const AT_A_GLANCE: usize = 3;
 /// デモの 2 つの筋書きの、URL に書く名前。
 pub const SIDES: [&str; 2] = ["off", "on"];
 
-/// 手の説明。中身は、読み上げにも伝わるように、変わるたびに知らせる。
+/// 手の説明の欄。中身は、読み上げにも伝わるように、変わるたびに知らせる。
 const TOLD: &str = r#"
     <div class="pl-told" aria-live="polite" aria-atomic="true">
     <p><span class="t" data-slot="time" data-empty="START"></span>
@@ -90,6 +90,7 @@ pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     let drawing = forms(timeline);
     let player = player(timeline);
     let caption = figcaption(place, caption);
+    // 手 0 は始まる前の状態なので、載せない。
     let steps: String = timeline.frames().iter().skip(1).map(|one| step(timeline, one)).collect();
     format!(
         "<figure class=\"timeline\" id=\"{id}\" aria-label=\"{label}\">{drawing}{player}\
@@ -98,6 +99,7 @@ pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     )
 }
 
+/// 「図を言葉で読む」の 1 項目。
 fn step(timeline: &Timeline, frame: &Frame) -> String {
     let when = escape(&timeline.when(frame.time));
     let words = escape(&frame.words);
@@ -153,6 +155,7 @@ struct Side<'a> {
 }
 
 impl Side<'_> {
+    /// スクリプトに渡す値。
     fn data(&self) -> Result<Value> {
         let frames = serde_json::to_value(self.timeline.frames())?;
         Ok(json!({ "name": self.name, "lesson": self.lesson, "frames": frames }))
@@ -171,6 +174,7 @@ impl Side<'_> {
     fn table(&self, subject: &str) -> String {
         let name = escape(self.name);
         let closing = escape(&self.timeline.outcome);
+        // 手 0 は始まる前の状態なので、載せない。
         let rows: String = self.timeline.frames().iter().skip(1).map(row).collect();
         format!(
             "<table><caption>{subject} {name}</caption><thead><tr><th scope=\"col\">手</th>\
@@ -182,6 +186,7 @@ impl Side<'_> {
     }
 }
 
+/// [`Side::table`] の 1 行。
 fn row(frame: &Frame) -> String {
     let Frame { step, time, .. } = frame;
     let sentence = escape(&frame.words);
@@ -193,7 +198,7 @@ fn row(frame: &Frame) -> String {
 
 /// 2 つの筋書きの題「フェンシング無: …」と「フェンシング有: …」から、切り替えの見出し「フェンシング」と、
 /// 2 つの言葉「無」「有」を得る。
-fn named([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
+fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
     let [first, second] =
         [off, on].map(|title| title.split_once(": ").map_or("", |(head, _)| head));
     let common = zip(first.chars(), second.chars()).take_while(|(a, b)| a == b);
@@ -223,10 +228,10 @@ pub fn demo(
     lessons: [&str; 2],
 ) -> Result<String> {
     let timelines = [stories[0].timeline()?, stories[1].timeline()?];
-    let (subject, names) = named(timelines.map(|timeline| timeline.title.as_str()))?;
+    let (subject, names) = switch_words(timelines.map(|timeline| timeline.title.as_str()))?;
     let sides =
         [0, 1].map(|at| Side { name: names[at], timeline: timelines[at], lesson: lessons[at] });
-    let parts = first_difference(timelines)?;
+    let parting_step = first_difference(timelines)?;
 
     let Place { id, label, .. } = place;
     let subject = escape(subject);
@@ -236,7 +241,7 @@ pub fn demo(
     let takeaway = escape(&lessons.concat());
     let caption = figcaption(place, caption);
     Ok(format!(
-        "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parts}\">\
+        "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parting_step}\">\
          {stepper}<div class=\"demo-steps\" data-unsearched>{tables}\
          <p class=\"takeaway\">{takeaway}</p></div>{script}{caption}</figure>"
     ))
@@ -399,11 +404,11 @@ mod tests {
             assert!(html.contains(words), "{words}: {html}");
         }
         assert_eq!(
-            named(["リース 10 秒: x", "リース 20 秒: y"]).unwrap(),
+            switch_words(["リース 10 秒: x", "リース 20 秒: y"]).unwrap(),
             ("リース ", ["10 秒", "20 秒"])
         );
         for titles in [["無: x", "有: y"], ["柵無: x", "柵: y"], ["柵無", "柵有"]] {
-            assert!(named(titles).is_err(), "{titles:?}");
+            assert!(switch_words(titles).is_err(), "{titles:?}");
         }
     }
 }

@@ -28,6 +28,7 @@ use crate::preprocess::numbering::{Page, Places};
 use crate::preprocess::values;
 
 const OPEN: &str = "```predict";
+/// 「もし」の行を読めないときの、直し方。
 const CLAIM: &str = "「名前 手 項目 = 値」の形にする";
 
 /// 1 つの問い。
@@ -99,8 +100,8 @@ impl<'a> Question<'a> {
 
     /// ページの `number` 番目の問い。
     fn html(&self, number: usize, page: &Page, library: &Library, places: &Places) -> String {
-        let name = page.path.with_extension("");
-        let name = format!("predict-{}-{number}", name.to_string_lossy().replace(['/', '\\'], "-"));
+        let stem = page.path.with_extension("");
+        let name = format!("predict-{}-{number}", stem.to_string_lossy().replace(['/', '\\'], "-"));
         let mut html = format!(
             "<div class=\"predict\" id=\"{name}\" data-number=\"{number}\">\n\n{}\n\n",
             unlinked(self.asked)
@@ -109,8 +110,8 @@ impl<'a> Question<'a> {
             let reason = choice.reason;
             let words = unlinked(choice.words);
             let verdict = choice.verdict();
-            let (mark, decided) = if choice.is_right {
-                (" data-right", choice.decided(page, library, places))
+            let (mark, evidence) = if choice.is_right {
+                (" data-right", choice.evidence(page, library, places))
             } else {
                 ("", String::new())
             };
@@ -118,7 +119,7 @@ impl<'a> Question<'a> {
             // ように、探さない。
             html.push_str(&format!(
                 "<details name=\"{name}\" data-unsearched{mark}><summary>{words}</summary>\n\n\
-                 <strong>{verdict}</strong> {reason}{decided}\n\n</details>\n\n"
+                 <strong>{verdict}</strong> {reason}{evidence}\n\n</details>\n\n"
             ));
         }
         html + "</div>\n"
@@ -139,15 +140,16 @@ impl Choice<'_> {
     }
 
     /// 当たりを決めた手か表へのリンク。同じページにあるときだけ。
-    fn decided(&self, page: &Page, library: &Library, places: &Places) -> String {
-        let Ok((name, place)) = target(self.claim) else { return String::new() };
+    fn evidence(&self, page: &Page, library: &Library, places: &Places) -> String {
+        let Ok((name, position)) = target(self.claim) else { return String::new() };
         let key = page.key(name);
         let is_here = places.get(&key, page, library).is_ok_and(|place| place.path == page.path);
         if !is_here {
             return String::new();
         }
+        // 表には手がないので、表そのものを指す。
         let step = match library.find(&key).map(|item| item.entry.kind) {
-            Ok(Kind::Timeline) => place.split_whitespace().next().unwrap_or_default(),
+            Ok(Kind::Timeline) => position.split_whitespace().next().unwrap_or_default(),
             _ => "",
         };
         format!("この結果は{{{{#ref {key} {step}}}}} で確かめられる。")
@@ -188,8 +190,8 @@ fn unknown(line: &str) -> String {
 /// 主張が、実行した結果と一致するか。
 fn holds(claim: &str, page: &Page, library: &Library) -> Result<bool> {
     let (_, expected) = claim.split_once(" = ").context(CLAIM)?;
-    let (name, place) = target(claim)?;
-    Ok(values::look_up(library, &page.key(name), place)? == expected.trim())
+    let (name, position) = target(claim)?;
+    Ok(values::look_up(library, &page.key(name), position)? == expected.trim())
 }
 
 /// 主張の指す、筋書きか表の名前と、その中のところ。

@@ -27,7 +27,7 @@ const PLAYER: &str = "theme/player.js";
 const PER_PAGE: usize = 20;
 
 /// 1 つのセルが指す実行。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct Run<'a> {
     item: &'a Item,
     cell: Cell<'a>,
@@ -38,7 +38,7 @@ struct Run<'a> {
 }
 
 /// 置かれていない実行のすべて。2 つの表が同じ実行を指すときは、先の表のページに載せる。
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Runs<'a> {
     pages: BTreeMap<PathBuf, Vec<Run<'a>>>,
     /// `章::名前` から、載せるページのパスを引く
@@ -102,6 +102,7 @@ impl<'a> Runs<'a> {
     /// 時系列のスナップショットを読めないとき。書けないとき。
     pub fn write(&self, context: &PreprocessorContext) -> Result<()> {
         let PreprocessorContext { root, config, .. } = context;
+        // 原稿のディレクトリからのパスと、そこに書く中身。
         let mut fresh = BTreeMap::new();
         for (path, runs) in &self.pages {
             let book = config.book.title.as_deref().unwrap_or_default();
@@ -116,18 +117,24 @@ impl<'a> Runs<'a> {
             fresh.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER)));
         }
         let src = root.join(&config.book.src);
-        for old in files::entries(&src.join(FOLDER)) {
-            let path = Path::new(FOLDER).join(old.file_name());
-            if path.extension().is_some_and(|it| it == "html") && !fresh.contains_key(&path) {
-                std::fs::remove_file(old.path())
-                    .with_context(|| format!("{} を消せない", path.display()))?;
-            }
-        }
+        remove_stale(&src, &fresh)?;
         for (path, text) in &fresh {
             files::replace(&src.join(path), text)?;
         }
         Ok(())
     }
+}
+
+/// 前のビルドが `src` の下に書いたページのうち、`fresh` にないものを消す。
+fn remove_stale(src: &Path, fresh: &BTreeMap<PathBuf, String>) -> Result<()> {
+    for old in files::entries(&src.join(FOLDER)) {
+        let path = Path::new(FOLDER).join(old.file_name());
+        if path.extension().is_some_and(|it| it == "html") && !fresh.contains_key(&path) {
+            std::fs::remove_file(old.path())
+                .with_context(|| format!("{} を消せない", path.display()))?;
+        }
+    }
+    Ok(())
 }
 
 /// 表の本体のセルと、その行と列の見出し。
@@ -165,6 +172,7 @@ fn page(path: &Path, runs: &[Run<'_>], book: &str) -> Result<String> {
 }
 
 impl Run<'_> {
+    /// `path` のページに載せる、この実行の見出しと図と、表へ戻るリンク。
     fn section(&self, path: &Path) -> Result<String> {
         let Run { item, table, .. } = self;
         let place = Place {

@@ -13,7 +13,7 @@ use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::html::splicer::Splicer;
-use crate::html::typography::{breakable, escape, parser, softened, unbroken};
+use crate::html::typography::{breakable, escape, folded_width, parser, unbroken};
 
 /// 狭い画面の本文の桁。幅 360 の画面で、表の字なら半角 46 字が入る。
 const PHONE: usize = 46;
@@ -23,9 +23,11 @@ const COLUMN: usize = 96;
 const LONG: usize = 44;
 /// 折り返して読む文の列に要る桁。
 const PROSE: usize = 20;
-/// 列の間の桁。広い画面と、狭い画面と、行と列を入れ替えたとき。
+/// 広い画面での、列の間の桁。
 const GAP: usize = 3;
+/// 狭い画面での、列の間の桁。
 const TIGHT: usize = 2;
+/// 行と列を入れ替えたときの、列の間の桁。
 const TIGHTEST: usize = 1;
 /// 2 つを並べたときの、折り返しても 2 行で収まる桁。
 const HALF: usize = 30;
@@ -208,6 +210,7 @@ impl Grid {
         let role = |role| role_of(form, role);
         let columns = match form {
             Form::Turned => format!(r#" style="--columns:{}""#, self.header.len()),
+            // 行の見出しは上に出すので、列に数えない。
             Form::Lined | Form::Matrix => {
                 format!(r#" style="--columns:{}""#, self.header.len() - 1)
             }
@@ -240,7 +243,7 @@ impl Grid {
         let is_crowded = self.prose && self.header.len() > 3;
         // 行列は、広い画面でも記号の下に言葉を書くので、本文に収まる。
         let fits = matches!(form, Form::Table | Form::Matrix);
-        if !fits && (is_crowded || self.need(COLUMN, GAP) > COLUMN) {
+        if !fits && (is_crowded || self.table_width(COLUMN, GAP) > COLUMN) {
             class.push_str(" wide");
         }
         class
@@ -251,18 +254,18 @@ impl Grid {
         let values = self.rows.iter().flat_map(|row| row.iter().skip(1));
         let widest = values.map(Cell::width).max().unwrap_or(0);
         match self.header.len() {
-            _ if self.need(PHONE, TIGHT) <= PHONE => Form::Table,
+            _ if self.table_width(PHONE, TIGHT) <= PHONE => Form::Table,
             3 if widest <= HALF => Form::Paired,
-            _ if self.turned() <= PHONE => Form::Turned,
+            _ if self.turned_width() <= PHONE => Form::Turned,
             _ if self.prose => Form::Told,
-            4.. if self.lined() <= PHONE => Form::Lined,
+            4.. if self.lined_width() <= PHONE => Form::Lined,
             4.. if self.is_matrix() => Form::Matrix,
             _ => Form::Listed,
         }
     }
 
     /// 行列の形の、1 マスの桁。
-    fn square(&self) -> usize {
+    fn square_width(&self) -> usize {
         MATRIX / self.header.len().saturating_sub(1).max(1)
     }
 
@@ -270,45 +273,47 @@ impl Grid {
     fn is_matrix(&self) -> bool {
         let values = || self.rows.iter().flat_map(|row| row.iter().skip(1));
         let results = values().filter(|cell| cell.status.is_some()).count();
-        let fits = values().all(|cell| cell.text.width() <= 3 * self.square());
-        self.square() >= 6 && results * 2 > values().count() && fits
+        let fits = values().all(|cell| cell.text.width() <= 3 * self.square_width());
+        self.square_width() >= 6 && results * 2 > values().count() && fits
     }
 
     /// 列の見出しがマスの幅に収まらず、縦書きにするか。
     fn has_long_heads(&self) -> bool {
-        self.header.iter().skip(1).any(|head| softened(&head.text) > self.square())
+        self.header.iter().skip(1).any(|head| folded_width(&head.text) > self.square_width())
     }
 
     /// 表のまま置くのに要る桁。
-    fn need(&self, place: usize, gap: usize) -> usize {
-        let columns = (0..self.header.len()).map(|column| self.column(column, place));
+    fn table_width(&self, room: usize, gap: usize) -> usize {
+        let columns = (0..self.header.len()).map(|column| self.column_width(column, room));
         columns.sum::<usize>() + gap * self.header.len()
     }
 
-    /// 幅が `place` 桁の場所に置いたときに、列 `column` に要る桁。
-    fn column(&self, column: usize, place: usize) -> usize {
-        let head = self.header.get(column).map_or(0, |cell| softened(&cell.text));
+    /// 幅が `room` 桁の場所に置いたときに、列 `column` に要る桁。
+    fn column_width(&self, column: usize, room: usize) -> usize {
+        let head = self.header.get(column).map_or(0, |cell| folded_width(&cell.text));
         let cells = self.rows.iter().filter_map(|row| row.get(column));
         // 文の列は、狭いところでは折り返してよい。
-        let wraps = self.prose && (column > 0 || place > PHONE);
+        let wraps = self.prose && (column > 0 || room > PHONE);
         let limit = if wraps { PROSE } else { usize::MAX };
         let cells = cells.map(|cell| cell.width().min(limit));
         cells.max().unwrap_or(0).max(head)
     }
 
     /// 値の列だけを並べるのに要る桁。
-    fn lined(&self) -> usize {
+    fn lined_width(&self) -> usize {
         let width = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let results = cells.filter(|cell| cell.status.is_some());
-            results.map(|cell| cell.width() + TINT).fold(self.column(column, PHONE), usize::max)
+            results
+                .map(|cell| cell.width() + TINT)
+                .fold(self.column_width(column, PHONE), usize::max)
         };
         (1..self.header.len()).map(|column| width(column) + TIGHT).sum::<usize>() - TIGHT
     }
 
     /// 行と列を入れ替えて置くのに要る桁。
-    fn turned(&self) -> usize {
-        let head = self.header.iter().map(|cell| softened(&cell.text)).max().unwrap_or(0);
+    fn turned_width(&self) -> usize {
+        let head = self.header.iter().map(|cell| folded_width(&cell.text)).max().unwrap_or(0);
         let rows = self.rows.iter().map(|row| row.iter().map(Cell::width).max().unwrap_or(0));
         head + rows.sum::<usize>() + TIGHTEST * (self.rows.len() + 1)
     }
@@ -316,6 +321,7 @@ impl Grid {
     /// 行の見出しが数で始まるか。積むと、何の数か分からなくなる。
     fn heads_are_numbers(&self) -> bool {
         let mut heads = self.rows.iter().filter_map(|row| row.first());
+        // 空の見出しは、判断に入れない。
         heads.all(|head| head.text.bytes().take(1).all(|byte| byte.is_ascii_digit()))
     }
 
@@ -408,6 +414,7 @@ fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
             (Event::Start(Tag::TableRow), Some(grid)) => grid.rows.push(Vec::new()),
             (Event::Start(Tag::TableHead | Tag::TableCell), Some(_)) => cell.clear(),
             (Event::End(TagEnd::TableCell), Some(grid)) => {
+                // 本体の行がまだなければ、見出しの行のセルである。
                 let row = grid.rows.last_mut().unwrap_or(&mut grid.header);
                 row.push(of_events(std::mem::take(&mut cell)));
             }
@@ -431,19 +438,20 @@ fn of_events(mut events: Vec<Event<'_>>) -> Cell {
         cell.status = Some(status);
         *first = words.to_owned().into();
     }
-    let shown = events.into_iter().map(|event| match event {
-        Event::Text(text) => {
-            let text = glued(&text);
-            cell.text.push_str(&text);
-            Event::Text(text.into())
+    for event in &mut events {
+        match event {
+            Event::Text(text) => {
+                *text = glued(text).into();
+                cell.text.push_str(text);
+            }
+            Event::Code(code) => {
+                cell.text.push_str(code);
+                *event = Event::InlineHtml(format!("<code>{}</code>", identifier(code)).into());
+            }
+            _ => {}
         }
-        Event::Code(text) => {
-            cell.text.push_str(&text);
-            Event::InlineHtml(format!("<code>{}</code>", identifier(&text)).into())
-        }
-        other => other,
-    });
-    push_html(&mut cell.html, shown);
+    }
+    push_html(&mut cell.html, events.into_iter());
     cell.text = cell.text.trim().to_owned();
     cell.html = marked(cell.html.trim(), cell.status, None);
     cell
@@ -465,11 +473,12 @@ fn identifier(code: &str) -> String {
 fn foldable(code: &str) -> String {
     let mut out = String::new();
     for character in code.chars() {
-        out.push_str(&escape(character.encode_utf8(&mut [0; 4])));
+        out.push_str(&escape(&character.to_string()));
         if matches!(character, '_' | '/' | ':' | '(' | '.') {
             out.push_str("<wbr>");
         }
     }
+    // `::` の途中と、名前の終わりでは折らない。
     out.replace(":<wbr>:<wbr>", "::<wbr>").trim_end_matches("<wbr>").to_owned()
 }
 
@@ -483,7 +492,7 @@ mod tests {
         Grid::of_data(&owned(header), &vec![owned(row); times], &|to| Ok(to.to_owned())).unwrap()
     }
 
-    const LONG: &str = "時刻 10 でも B は取得できない";
+    const SENTENCE: &str = "時刻 10 でも B は取得できない";
 
     #[test]
     fn a_short_table_stays_a_table_without_roles() {
@@ -519,19 +528,19 @@ mod tests {
         assert_eq!(class("停止", "✗ 消える"), "table-wrapper paired matrix");
         assert_eq!(class("クラッシュ", "✓ 待つ"), "table-wrapper paired matrix upright");
         assert_eq!(class("停止", "消える"), "table-wrapper listed");
-        assert_eq!(class("停止", &format!("✗ {LONG}")), "table-wrapper listed wide");
+        assert_eq!(class("停止", &format!("✗ {SENTENCE}")), "table-wrapper listed wide");
     }
 
     #[test]
     fn results_in_a_line_need_room_for_their_tint() {
-        let form = |cell| data(&["方法"; 5], &[LONG, cell, cell, cell, cell], 8).form();
+        let form = |cell| data(&["方法"; 5], &[SENTENCE, cell, cell, cell, cell], 8).form();
         assert_eq!(form("✗ 破れる"), Form::Lined);
         assert_eq!(form("✗ 5手未満"), Form::Matrix);
     }
 
     #[test]
     fn a_stacked_value_with_katakana_stays_one_item() {
-        let html = data(&["方法"; 4], &["A", LONG, LONG, "同じキー"], 2).html();
+        let html = data(&["方法"; 4], &["A", SENTENCE, SENTENCE, "同じキー"], 2).html();
         assert!(
             html.contains(r#" <span>同じ<span class="word">キー</span></span></td>"#),
             "{html}"
@@ -560,13 +569,13 @@ mod tests {
     fn the_form_is_chosen_from_the_widths() {
         let three = |row: [&str; 3]| data(&["手", "壊れているとき", "正しいとき"], &row, 2).form();
         assert_eq!(three(["A: 落ちる", "クラッシュ", "同じ"]), Form::Table);
-        assert_eq!(three(["A: 落ちる", LONG, LONG]), Form::Paired);
-        assert_eq!(three(["A: 落ちる", &LONG.repeat(2), LONG]), Form::Listed);
+        assert_eq!(three(["A: 落ちる", SENTENCE, SENTENCE]), Form::Paired);
+        assert_eq!(three(["A: 落ちる", &SENTENCE.repeat(2), SENTENCE]), Form::Listed);
         let many = ["長さ", "停止 3", "停止 8", "停止 15", "停止 30", "停止 60", "最短"];
         let row = ["5", "無事", "壊れる", "壊れる", "壊れる", "壊れる", "5"];
         assert_eq!(data(&many, &row, 3).form(), Form::Turned);
         assert_eq!(data(&many, &["壊れた後"; 7], 8).form(), Form::Listed);
-        let lined = data(&many[..4], &[LONG, "壊れる", "壊れる", "壊れる"], 8).html();
+        let lined = data(&many[..4], &[SENTENCE, "壊れる", "壊れる", "壊れる"], 8).html();
         assert!(
             lined.contains(r#"paired lined"><table role="table" style="--columns:3">"#),
             "{lined}"
@@ -579,22 +588,26 @@ mod tests {
             let grid = data(&["し方", "一", "二", "三"], &row, 2);
             grid.class(grid.form())
         };
-        assert_eq!(class(["リースとフェンシング", LONG, LONG, LONG]), "table-wrapper listed wide");
-        assert_eq!(class(["リース", LONG, LONG, "無事"]), "table-wrapper listed");
+        assert_eq!(
+            class(["リースとフェンシング", SENTENCE, SENTENCE, SENTENCE]),
+            "table-wrapper listed wide"
+        );
+        assert_eq!(class(["リース", SENTENCE, SENTENCE, "無事"]), "table-wrapper listed");
     }
 
     #[test]
     fn stacked_cells_carry_their_headings_out_of_sight() {
         let header = ["し方", "停止の間", "資源", "結果"];
-        let html = data(&header, &["リース", LONG, LONG, "無事"], 2).html();
+        let html = data(&header, &["リース", SENTENCE, SENTENCE, "無事"], 2).html();
         let head = r#"<span class="head" hidden aria-hidden="true">停止の<wbr>間</span>"#;
-        assert!(html.contains(&format!(r#"<td role="cell">{head} {LONG}</td>"#)), "{html}");
+        assert!(html.contains(&format!(r#"<td role="cell">{head} {SENTENCE}</td>"#)), "{html}");
         assert!(html.contains(r#"<th scope="row" role="rowheader">リース</th>"#), "{html}");
     }
 
     #[test]
     fn a_stacked_row_that_begins_with_a_number_says_what_it_counts() {
-        let html = data(&["長さ", "停止", "遅延", "分断"], &["3", LONG, LONG, LONG], 2).html();
+        let html =
+            data(&["長さ", "停止", "遅延", "分断"], &["3", SENTENCE, SENTENCE, SENTENCE], 2).html();
         assert!(html.contains(r#"hidden aria-hidden="true">長さ</span> 3</th>"#), "{html}");
     }
 

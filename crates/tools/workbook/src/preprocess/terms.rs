@@ -20,7 +20,7 @@ use crate::preprocess::numbering::Page;
 use crate::system::paths::slashed;
 
 /// 用語集の用語と、それを説明したページ。
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Terms {
     /// 用語から、用語集での id を引く
     ids: BTreeMap<String, String>,
@@ -37,9 +37,9 @@ impl Terms {
         let mut terms = Terms::default();
         for (page, markdown) in pages {
             for found in pattern()?.captures_iter(markdown) {
-                let word = found[2].to_owned();
+                let word = found["word"].to_owned();
                 // id を持つのは、用語集の行だけである。
-                if let Some(id) = found.get(1) {
+                if let Some(id) = found.name("id") {
                     terms.ids.insert(word, id.as_str().to_owned());
                 } else {
                     terms.explained.insert((slashed(&page.path), word));
@@ -59,18 +59,19 @@ impl Terms {
         let mut seen = BTreeSet::new();
         for line in markdown.split_inclusive('\n') {
             let mut marked = Splicer::new(line);
-            let mut entry = None;
+            // この行が用語集の行なら、その用語と id。
+            let mut glossary_entry = None;
             for found in pattern()?.captures_iter(line) {
                 let Some(whole) = found.get(0) else { continue };
-                let Some((word, id)) = self.ids.get_key_value(&found[2]) else { continue };
-                if found.get(1).is_some() {
-                    entry = Some((word, id));
+                let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
+                if found.name("id").is_some() {
+                    glossary_entry = Some((word, id));
                 } else if seen.insert(word) {
                     marked.replace(whole.range(), &format!("<dfn id=\"dfn-{id}\">{word}</dfn>"));
                 }
             }
             let mut line = marked.finish();
-            if let Some((word, id)) = entry {
+            if let Some((word, id)) = glossary_entry {
                 line = self.towards(line, word, id);
             }
             out.push_str(&line);
@@ -87,10 +88,11 @@ impl Terms {
     }
 }
 
-/// `<dfn>` に合う正規表現。1 つ目のグループが id、2 つ目が用語である。
+/// `<dfn>` に合う正規表現。
 fn pattern() -> Result<&'static Regex> {
     static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(r#"<dfn(?: id="([^"]*)")?(?: data-yomi="[^"]*")?>([^<]*)</dfn>"#).ok()
+        Regex::new(r#"<dfn(?: id="(?<id>[^"]*)")?(?: data-yomi="[^"]*")?>(?<word>[^<]*)</dfn>"#)
+            .ok()
     });
     PATTERN.as_ref().context("用語を探す正規表現を作れない")
 }

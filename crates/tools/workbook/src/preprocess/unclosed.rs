@@ -23,7 +23,8 @@ const EMPTY: [&str; 13] = [
 /// # Errors
 /// 閉じていない囲み、コード、コメント、要素、書き方があるとき。初めの 1 つの行を言う。
 pub fn check(markdown: &str) -> Result<()> {
-    directives(markdown)?;
+    check_directives(markdown)?;
+    // 原稿から HTML だけを抜き出したものと、コードの範囲。どちらも、読み終えてから使う。
     let mut html = String::new();
     let mut codes: Vec<Range<usize>> = Vec::new();
     for (event, range) in typography::parser(markdown).into_offset_iter() {
@@ -31,33 +32,34 @@ pub fn check(markdown: &str) -> Result<()> {
         match event {
             Event::Start(Block::CodeBlock(kind)) => {
                 if let CodeBlockKind::Fenced(_) = kind {
-                    fence(markdown, range.start, source)?;
+                    check_fence(markdown, range.start, source)?;
                 }
                 codes.push(range);
             }
             Event::Code(_) => codes.push(range),
             Event::Html(_) | Event::InlineHtml(_) => {
                 // 行を数えられるように、間の改行を残す。
-                let lines = line(markdown, range.start) - line(&html, html.len());
+                let lines = line_at(markdown, range.start) - line_at(&html, html.len());
                 html.push_str(&"\n".repeat(lines));
                 html.push_str(source);
             }
+            // 対になった ` はコードとして読まれるので、文に残っていれば閉じ忘れである。
             Event::Text(_) if source.contains('`') => {
                 let is_code = codes.iter().any(|code| code.contains(&range.start));
                 if !is_code && !is_escaped(markdown, range.start) {
-                    let line = line(markdown, range.start);
+                    let line = line_at(markdown, range.start);
                     bail!("{line} 行目の ` が閉じていない。コードの終わりにも ` を書く。");
                 }
             }
             _ => {}
         }
     }
-    comments(markdown, &codes)?;
-    elements(&html)
+    check_comments(markdown, &codes)?;
+    check_elements(&html)
 }
 
 /// 何行目か。1 から数える。
-fn line(text: &str, at: usize) -> usize {
+fn line_at(text: &str, at: usize) -> usize {
     text.get(..at).unwrap_or_default().matches('\n').count() + 1
 }
 
@@ -66,8 +68,8 @@ fn is_escaped(markdown: &str, at: usize) -> bool {
 }
 
 /// 囲みの終わりがあるか。中で別の囲みが始まっていれば、終わりを忘れ、次の囲みの終わりで閉じている。
-fn fence(markdown: &str, start: usize, source: &str) -> Result<()> {
-    let line = line(markdown, start);
+fn check_fence(markdown: &str, start: usize, source: &str) -> Result<()> {
+    let line = line_at(markdown, start);
     let is_mark = |character: char| character == '`' || character == '~';
     let opening = source.split(|character| !is_mark(character)).next().unwrap_or_default();
     // 引用や箇条書きの中では、行の頭に印がつく。
@@ -87,18 +89,21 @@ fn fence(markdown: &str, start: usize, source: &str) -> Result<()> {
 }
 
 /// `{{#` と同じ行に `}}` があるか。コードの中の差し込みも確かめる。
-fn directives(markdown: &str) -> Result<()> {
+fn check_directives(markdown: &str) -> Result<()> {
     for (at, _) in markdown.match_indices("{{#") {
         let rest = markdown.get(at..).unwrap_or_default().lines().next().unwrap_or_default();
         if !rest.contains("}}") && !is_escaped(markdown, at) {
-            bail!("{} 行目の {rest} が閉じていない。}}}} までを 1 行に書く。", line(markdown, at));
+            bail!(
+                "{} 行目の {rest} が閉じていない。}}}} までを 1 行に書く。",
+                line_at(markdown, at)
+            );
         }
     }
     Ok(())
 }
 
 /// コメントの終わりがあるか。中で別のコメントが始まっていれば、終わりを忘れている。
-fn comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
+fn check_comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
     for (at, mark) in markdown.match_indices("<!--") {
         if codes.iter().any(|code| code.contains(&at)) {
             continue;
@@ -107,7 +112,7 @@ fn comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
         if rest.split_once("-->").is_none_or(|(comment, _)| comment.contains(mark)) {
             bail!(
                 "{} 行目の <!-- が閉じていない。コメントの終わりに --> を書く。",
-                line(markdown, at)
+                line_at(markdown, at)
             );
         }
     }
@@ -115,7 +120,7 @@ fn comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
 }
 
 /// HTML の要素の、始まりと終わりがそろっているか。
-fn elements(html: &str) -> Result<()> {
+fn check_elements(html: &str) -> Result<()> {
     // 開いている要素の名前と、その行。
     let mut open = Vec::new();
     for (token, line) in tokenize(html) {

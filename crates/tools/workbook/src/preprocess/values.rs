@@ -9,20 +9,20 @@ use crate::library::Library;
 /// 筋書きの手から引ける項目のうち、どの時系列にもあるもの。ほかの項目は、時系列が事実として持つ。
 pub const FIELDS: [&str; 3] = ["時刻", "判定", "文"];
 
-/// 値を引く。
+/// `key` の筋書きか表から、値を引く。`position` は「手 項目」か「行 列」である。
 ///
 /// # Errors
 /// 名前・手・項目・行・列のどれかがないとき。使えるものを添える。
-pub fn look_up(library: &Library, key: &str, place: &str) -> Result<String> {
+pub fn look_up(library: &Library, key: &str, position: &str) -> Result<String> {
     match library.find(key)?.content()? {
-        Content::Timeline(timeline) => of_story(timeline, place),
-        Content::Table(table) => of_table(table, place),
+        Content::Timeline(timeline) => of_story(timeline, position),
+        Content::Table(table) => of_table(table, position),
         Content::Drawing(_) => bail!("{key} は絵である。値は筋書きか表から引く。"),
     }
 }
 
-fn of_story(timeline: &Timeline, place: &str) -> Result<String> {
-    let (step, field) = place.split_once(char::is_whitespace).unwrap_or((place, ""));
+fn of_story(timeline: &Timeline, position: &str) -> Result<String> {
+    let (step, field) = position.split_once(char::is_whitespace).unwrap_or((position, ""));
     let frames = timeline.frames();
     let frame = step.parse().ok().and_then(|step: usize| frames.get(step)).with_context(|| {
         format!("手 {step} はない。手は 0 から {} までである", frames.len().saturating_sub(1))
@@ -50,21 +50,21 @@ fn field_of(frame: &Frame, field: &str) -> Result<String> {
 }
 
 /// 見出しの言葉は空白を含みうるので、行と列の切れ目をすべて試す。
-fn of_table(table: &Table, place: &str) -> Result<String> {
+fn of_table(table: &Table, position: &str) -> Result<String> {
     let heads: Vec<&str> = table
         .rows
         .iter()
         .map(|row| row.first().map_or("", |head| Cell::read(head).words))
         .collect();
     let columns: Vec<&str> = table.header.iter().map(|head| Cell::read(head).words).collect();
-    let hit = place.match_indices(char::is_whitespace).find_map(|(at, _)| {
-        let (row, column) = place.split_at(at);
-        Some((position(&heads, row.trim())?, position(&columns, column.trim())?))
+    let hit = position.match_indices(char::is_whitespace).find_map(|(at, _)| {
+        let (row, column) = position.split_at(at);
+        Some((index_of(&heads, row.trim())?, index_of(&columns, column.trim())?))
     });
     let cell = hit.and_then(|(row, column)| table.rows.get(row)?.get(column));
     cell.map(|cell| Cell::read(cell).words.to_owned()).with_context(|| {
         format!(
-            "{place} というセルはない。行は 1 から {} まで({})、列は 1 から {} まで({})である",
+            "{position} というセルはない。行は 1 から {} まで({})、列は 1 から {} まで({})である",
             heads.len(),
             heads.join("、"),
             columns.len(),
@@ -74,7 +74,7 @@ fn of_table(table: &Table, place: &str) -> Result<String> {
 }
 
 /// 1 から数えた番号か、見出しの言葉で指された位置。
-fn position(names: &[&str], wanted: &str) -> Option<usize> {
+fn index_of(names: &[&str], wanted: &str) -> Option<usize> {
     if let Some(at) = names.iter().position(|name| *name == wanted) {
         return Some(at);
     }

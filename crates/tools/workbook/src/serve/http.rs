@@ -20,9 +20,12 @@ use tokio::sync::watch;
 
 use crate::system::interrupt::runtime;
 
+/// どのページにも足す、再読み込みのスクリプト。
 const SCRIPT: &str = include_str!("reload.js");
+/// [`Status`] を JSON で返すパス。
 const STATUS: &str = "/__workbook/status";
 const HTML: &str = "text/html; charset=utf-8";
+/// 404 のページさえ読めないときの応答。
 const LOST: &str = "ビルドした本がない。cargo run を起動し直す。\n";
 
 type Answer = hyper::http::Result<Response<Full<Bytes>>>;
@@ -44,6 +47,7 @@ pub(super) fn spawn(
 ) -> std::io::Result<()> {
     listener.set_nonblocking(true)?;
     let runtime = runtime()?;
+    // `from_std` は、ランタイムの中でしか呼べない。
     let listener = runtime.block_on(async { TcpListener::from_std(listener) })?;
     std::thread::spawn(move || runtime.block_on(accept(listener, book, status)));
     Ok(())
@@ -98,6 +102,7 @@ fn relative_path(address: &str) -> Option<PathBuf> {
     Some(if address.ends_with('/') { path.join("index.html") } else { path.to_owned() })
 }
 
+/// `html` の末尾に、再読み込みのスクリプトを足した応答。
 fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> Answer {
     let version = &status.version;
     let script =

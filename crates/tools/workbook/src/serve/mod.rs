@@ -21,8 +21,11 @@ use http::Status;
 pub(crate) const PORT: u16 = 3000;
 /// 材料を見に行く間隔。短くすると、読んでいるだけの間も CPU を使う。
 const INTERVAL: Duration = Duration::from_secs(1);
-const FAILED: &str = "本をビルドし直せなかった。理由は端末にある";
-const REST: &str = "リンクの検査と、検索やほかのページへの反映は、cargo run -- build で行う。";
+/// ビルドし直せなかったときに、開いているページに見せる文。
+const REBUILD_FAILED: &str = "本をビルドし直せなかった。理由は端末にある";
+/// 1 ページだけをビルドしたときに添える、省いた処理の案内。
+const FULL_BUILD_HINT: &str =
+    "リンクの検査と、検索やほかのページへの反映は、cargo run -- build で行う。";
 
 /// 本をビルドして、止められるまで配る。
 ///
@@ -61,27 +64,17 @@ fn follow(root: &Path, mut built: Sources, status: &watch::Sender<Status>) -> ! 
             }
             Err(error) => {
                 complain(&error.context("ビルドし直せなかったので、前の本を配信し続ける"));
-                status.send_modify(|status| status.notice = Some(FAILED.to_owned()));
+                status.send_modify(|status| status.notice = Some(REBUILD_FAILED.to_owned()));
             }
         }
     }
 }
 
-/// 本を `sources` に合わせる。全体のビルドには数秒かかるので、`saved` が 1 つの原稿なら、そのページだけで済ませる。
+/// 本を `sources` に合わせ、ページに知らせることを返す。
+/// `saved` は、ただ 1 つ変わったファイルである。
 fn refresh(root: &Path, sources: &Sources, saved: Option<&Path>) -> Result<Status> {
     let version = sources.version();
-    let started = Instant::now();
-    let seconds = || format!("{:.1} 秒", started.elapsed().as_secs_f64());
-    if build::is_built_from(root, &version) {
-        say("前にビルドした本から、何も変わっていない。");
-    } else if let Some(file) = saved
-        && build::rebuild_page(root, file)?
-    {
-        say(&format!("保存したページをビルドした({})。{REST}", seconds()));
-    } else {
-        build::build(root)?;
-        say(&format!("本をビルドした({})。", seconds()));
-    }
+    build_if_stale(root, &version, saved)?;
     let notice = changed_source_notice(root);
     if let Some(notice) = &notice {
         say(notice);
@@ -89,6 +82,28 @@ fn refresh(root: &Path, sources: &Sources, saved: Option<&Path>) -> Result<Statu
     Ok(Status { version, notice })
 }
 
+/// 今ある本が `version` のものでなければ、ビルドする。
+/// 全体のビルドには数秒かかるので、`saved` が原稿なら、そのページだけで済ませる。
+fn build_if_stale(root: &Path, version: &str, saved: Option<&Path>) -> Result<()> {
+    if build::is_built_from(root, version) {
+        say("前にビルドした本から、何も変わっていない。");
+        return Ok(());
+    }
+    let started = Instant::now();
+    let elapsed = || format!("{:.1} 秒", started.elapsed().as_secs_f64());
+    if let Some(file) = saved {
+        let is_rebuilt = build::rebuild_page(root, file)?;
+        if is_rebuilt {
+            say(&format!("保存したページをビルドした({})。{FULL_BUILD_HINT}", elapsed()));
+            return Ok(());
+        }
+    }
+    build::build(root)?;
+    say(&format!("本をビルドした({})。", elapsed()));
+    Ok(())
+}
+
+/// 127.0.0.1 の `port` で待ち受ける。エラーには、対処を添える。
 fn bind(port: u16) -> Result<TcpListener> {
     TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => anyhow!(

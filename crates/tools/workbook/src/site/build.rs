@@ -19,6 +19,7 @@ use crate::system::terminal::{note, say};
 pub(crate) const FOLDER: &str = "target/book";
 /// ビルド途中の本。途中で止められて残っても、次のビルドで mdBook が空にする。
 const FRESH: &str = "target/book.new";
+/// ビルドを 1 つずつ行うためのロックファイル。
 const LOCK: &str = "target/book.lock";
 /// 本の中の、材料のバージョンを書いたファイル。
 const VERSION: &str = ".workbook";
@@ -107,7 +108,7 @@ fn place(root: &Path, version: &str) -> io::Result<()> {
     std::fs::write(folder.join(VERSION), version)
 }
 
-/// book.toml を読む。mdBook は `[output.html]` に知らない項目があると、表ごと黙って捨てる。
+/// book.toml を読み、公開する場所を環境変数で上書きする。
 fn config(root: &Path) -> Result<Config> {
     let mut config = Config::from_disk(root.join("book.toml"))
         .context("book.toml を読めない。次のメッセージが示す箇所を直す")?;
@@ -115,6 +116,13 @@ fn config(root: &Path) -> Result<Config> {
         let Some(value) = std::env::var_os(name) else { continue };
         config.set(item, value.to_str().with_context(|| format!("{name} が文字でない"))?)?;
     }
+    check_config(&config)?;
+    Ok(config)
+}
+
+/// `[output.html]` の項目と、公開する場所の書き方を確かめる。
+fn check_config(config: &Config) -> Result<()> {
+    // mdBook は、知らない項目があると表ごと黙って捨てるので、先に読んでみる。
     let html = config
         .get::<HtmlConfig>("output.html")
         .context("book.toml の [output.html] に誤りがある。次のメッセージが示す項目を直す")?;
@@ -125,11 +133,11 @@ fn config(root: &Path) -> Result<Config> {
         );
     }
     if let Some(origin) = config.get::<String>(summaries::ORIGIN)? {
-        let is_whole = ["https://", "http://"].iter().any(|scheme| origin.starts_with(scheme));
+        let has_scheme = ["https://", "http://"].iter().any(|scheme| origin.starts_with(scheme));
         ensure!(
-            is_whole && !origin.ends_with('/'),
+            has_scheme && !origin.ends_with('/'),
             "本を公開するオリジン origin({origin})は、https://example.com のように書く。book.toml か {ORIGIN} を直す。"
         );
     }
-    Ok(config)
+    Ok(())
 }

@@ -34,7 +34,7 @@ pub fn check(folder: &Path) -> Result<()> {
         problems.extend(site.broken_links(path, page));
         if path != Path::new(PRINT) {
             for problem in leftovers(page) {
-                problems.push(format!("{}: {problem}", name(path)));
+                problems.push(format!("{}: {problem}", source_name(path)));
             }
         }
     }
@@ -43,7 +43,7 @@ pub fn check(folder: &Path) -> Result<()> {
 }
 
 /// 読み手が直す原稿の名前。
-fn name(path: &Path) -> String {
+fn source_name(path: &Path) -> String {
     slashed(&path.with_extension("md"))
 }
 
@@ -60,6 +60,7 @@ impl Site {
         Ok(site)
     }
 
+    /// 本のルートからの相対パス `below` の下にあるページを、再帰的に読む。
     fn read_folder(&mut self, below: &Path) -> Result<()> {
         let folder = self.folder.join(below);
         let failed = || format!("ビルドした本 {} を読めない", folder.display());
@@ -79,14 +80,18 @@ impl Site {
     fn broken_links(&self, path: &Path, page: &Rendered) -> Vec<String> {
         let links = page.links.iter().filter(|link| is_internal(link));
         let broken = links.filter_map(|link| {
-            let problem = self.broken(path, page, link)?;
-            Some(format!("{}: リンク「{}」が切れている。{problem}。", name(path), decode(link)))
+            let problem = self.why_broken(path, page, link)?;
+            Some(format!(
+                "{}: リンク「{}」が切れている。{problem}。",
+                source_name(path),
+                decode(link)
+            ))
         });
         broken.collect()
     }
 
     /// 切れたリンクなら、その理由。
-    fn broken(&self, from: &Path, page: &Rendered, link: &str) -> Option<String> {
+    fn why_broken(&self, from: &Path, page: &Rendered, link: &str) -> Option<String> {
         let (target, fragment) = link.split_once('#').unwrap_or((link, ""));
         let target = decode(target.split('?').next().unwrap_or_default());
         if target.starts_with('/') {
@@ -94,7 +99,7 @@ impl Site {
         }
         let path = match target.as_str() {
             "" => Some(from.to_owned()),
-            target => resolve(start(from, page), target),
+            target => resolve(base_folder(from, page), target),
         };
         let Some(path) = path else {
             return Some("本の外を指しているので、本の中のページを指す".into());
@@ -110,6 +115,7 @@ impl Site {
     fn missing_fragment(&self, path: &Path, fragment: &str) -> Option<String> {
         if fragment.starts_with(PLAY_ANCHOR) {
             // 設定と手は実行しないと分からない。ほかのページの課題へは、スクリプトが案内する。
+            // 課題の id は、設定(`~`)や手(`/`)より前の部分である。
             let level = fragment.split(['~', '/']).next().unwrap_or_default();
             if self.pages.values().any(|page| page.ids.contains(level)) {
                 return None;
@@ -119,16 +125,17 @@ impl Site {
         if fragment.is_empty() || self.pages.get(path)?.ids.contains(fragment) {
             return None;
         }
-        Some(format!("{} に #{fragment} がないので、# のあとを直す", name(path)))
+        Some(format!("{} に #{fragment} がないので、# のあとを直す", source_name(path)))
     }
 }
 
 /// リンクの起点。`<base>` のあるページ(404)は、本のルートから数える。
-fn start<'a>(from: &'a Path, page: &Rendered) -> &'a Path {
+fn base_folder<'a>(from: &'a Path, page: &Rendered) -> &'a Path {
     let is_rooted = page.base.is_some();
     if is_rooted { Path::new("") } else { from.parent().unwrap_or(Path::new("")) }
 }
 
+/// スキーム(`https:` など)もホスト(`//`)もないリンクか。
 fn is_internal(link: &str) -> bool {
     let scheme = link.split(['/', '?', '#']).next().unwrap_or_default();
     !scheme.contains(':') && !link.starts_with("//")

@@ -28,14 +28,14 @@ pub(crate) fn near(key: &str, names: &[String]) -> String {
 fn candidates<'a>(key: &str, names: &'a [String]) -> Vec<&'a str> {
     let last_part = |name: &str| jaro_winkler(without_chapter(key), without_chapter(name));
     let whole = |name: &str| jaro_winkler(key, name);
-    let mut near: Vec<&str> = names.iter().map(String::as_str).collect();
-    near.retain(|name| last_part(name) >= NEAR);
-    near.sort_by(|a, b| {
+    let mut found: Vec<&str> = names.iter().map(String::as_str).collect();
+    found.retain(|name| last_part(name) >= NEAR);
+    found.sort_by(|a, b| {
         let by_last_part = last_part(b).total_cmp(&last_part(a));
         by_last_part.then(whole(b).total_cmp(&whole(a))).then(a.cmp(b))
     });
-    near.truncate(CANDIDATES);
-    near
+    found.truncate(CANDIDATES);
+    found
 }
 
 /// `章::名前` か `章/名前` の、後ろの名前。

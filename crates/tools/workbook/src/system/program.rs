@@ -20,7 +20,7 @@ pub(crate) fn build(root: &Path, name: &str) -> Result<PathBuf> {
     command.arg("--message-format=json-render-diagnostics");
     // 今のディレクトリを変えると、相対の CARGO_TARGET_DIR が別の場所を指す。
     command.arg("--manifest-path").arg(root.join("Cargo.toml"));
-    // 初めてのビルドは長いので、進みを見せる。
+    // このツールの隣にまだバイナリがなければ、初めてのビルドである。長いので、進みを見せる。
     let beside = |own: PathBuf| own.with_file_name(name).with_extension(EXE_EXTENSION);
     if !std::env::current_exe().is_ok_and(|own| beside(own).exists()) {
         command.stderr(Stdio::inherit());

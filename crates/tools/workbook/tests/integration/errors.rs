@@ -2,10 +2,10 @@
 
 use anyhow::Result;
 
-use crate::fixture::Fixture;
+use crate::fixture::{BOOK_TOML, Fixture};
 
 #[test]
-fn an_unknown_name_comes_with_near_ones() -> Result<()> {
+fn a_name_that_leads_nowhere_comes_with_its_remedy() -> Result<()> {
     let book = Fixture::demo()?;
     assert_eq!(
         book.refusal("{{#timeline demo::gc_pouse 図}}\n")?,
@@ -72,7 +72,7 @@ fn a_damaged_or_missing_snapshot_is_reported() -> Result<()> {
 }
 
 #[test]
-fn a_missing_output_or_anchor_is_reported() -> Result<()> {
+fn a_missing_output_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
     let told = book.refusal("{{#command cargo test -p x}}\n")?;
     assert!(
@@ -82,6 +82,12 @@ fn a_missing_output_or_anchor_is_reported() -> Result<()> {
         "{told}"
     );
     assert!(told.contains("tests/review --workspace --test commands"), "{told}");
+    Ok(())
+}
+
+#[test]
+fn a_missing_anchor_is_reported() -> Result<()> {
+    let book = Fixture::demo()?;
     book.write("book/a.rs", "fn f() {}\n")?;
     assert_eq!(
         book.refusal("```rust\n{{#include a.rs:one}}\n```\n")?,
@@ -117,13 +123,19 @@ fn what_is_left_open_is_reported_with_its_line() -> Result<()> {
 }
 
 #[test]
-fn broken_links_and_stray_emphasis_stop_the_build() -> Result<()> {
+fn a_broken_link_stops_the_build() -> Result<()> {
     let book = Fixture::demo()?;
     let told = book.refusal("[次](other.md#ない見出し)\n")?;
     assert!(
         told.contains("demo.md: リンク「other.html#ない見出し」が切れている。other.md に #ない見出し がないので"),
         "{told}"
     );
+    Ok(())
+}
+
+#[test]
+fn stray_emphasis_stops_the_build() -> Result<()> {
+    let book = Fixture::demo()?;
     let told = book.refusal("要は**「持つ」**ことである。\n")?;
     assert!(
         told.contains("demo.md: 「要は**「持つ」**ことである。」に ** が残っている。"),
@@ -135,19 +147,23 @@ fn broken_links_and_stray_emphasis_stop_the_build() -> Result<()> {
 #[test]
 fn a_wrong_setting_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
-    let good = std::fs::read_to_string(book.path("book.toml"))?;
-    book.write("book.toml", &good.replace("smart-punctuation", "curly-quotes"))?;
+    book.write("book.toml", &BOOK_TOML.replace("smart-punctuation", "curly-quotes"))?;
     let told = book.failure()?;
     assert!(told.starts_with("book.toml の [output.html] に誤りがある。"), "{told}");
     assert!(told.contains("curly-quotes"), "{told}");
 
-    // 置き場所は丸ごと消されるので、設定には従わない。
-    book.write("book.toml", &good.replace("target/book", "book"))?;
-    book.build()?;
-    assert!(book.path("book/demo.md").exists());
-
     book.write("book.toml", "[book\n")?;
     assert!(book.failure()?.starts_with("book.toml を読めない。"));
+    Ok(())
+}
+
+/// 置き場所は丸ごと消されるので、設定には従わない。
+#[test]
+fn a_build_dir_that_names_the_sources_is_ignored() -> Result<()> {
+    let book = Fixture::demo()?;
+    book.write("book.toml", &BOOK_TOML.replace("target/book", "book"))?;
+    book.build()?;
+    assert!(book.path("book/demo.md").exists());
     Ok(())
 }
 

@@ -9,7 +9,8 @@ use snapshots::{Content, Entry, Kind, Pinned};
 use tempfile::{NamedTempFile, TempDir};
 use workbook::site::build::build;
 
-const BOOK_TOML: &str = r#"
+/// 小さな本の設定。
+pub const BOOK_TOML: &str = r#"
 [book]
 title = "小さな本"
 language = "ja"

@@ -3,6 +3,7 @@
 mod build;
 mod diagrams;
 mod errors;
+// この属性があると、clippy は補助の関数もテストとみなし、`unwrap` を許す。
 #[cfg(test)]
 mod exercise;
 mod fixture;

@@ -6,6 +6,12 @@ use workbook::assets::search::{BEGIN, FILE};
 
 use crate::fixture::Fixture;
 
+// 索引のページと節の中での、項目の位置。
+const SECTIONS: usize = 2;
+const TERMS: usize = 3;
+const TEXT: usize = 2;
+
+/// 索引のスクリプトが、1 行目に持つ JSON。
 fn data(book: &Fixture) -> Result<Value> {
     let script = std::fs::read_to_string(book.path(FILE))?;
     let line = script.lines().next().context("空である")?;
@@ -36,7 +42,7 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
     let mut ids = Vec::new();
     for page in pages {
         let html = book.page(page[0].as_str().context("パスがない")?)?;
-        for section in page[2].as_array().context("節がない")? {
+        for section in page[SECTIONS].as_array().context("節がない")? {
             let id = section[0].as_str().context("id がない")?;
             assert!(id.is_empty() || html.contains(&format!(r#" id="{id}""#)), "{id}:\n{html}");
             ids.push(id.to_owned());
@@ -63,7 +69,8 @@ fn drawings_and_embedded_values_are_not_indexed() -> Result<()> {
     book.write("book/demo.md", "# 見本\n\n{{#timeline gc_pause キャプション}}\n")?;
     book.build()?;
     let index = index(&book)?;
-    let text = index[0][2][0][2].as_str().context("文がない")?;
+    let first_section = &index[0][SECTIONS][0];
+    let text = first_section[TEXT].as_str().context("文がない")?;
     let html = book.page("demo.html")?;
     assert!(html.contains("<title>") && html.contains("<script type"), "{html}");
     assert!(text.lines().any(|line| line == "図 1-1 キャプション"), "{text}");
@@ -110,12 +117,12 @@ fn every_row_of_the_glossary_is_a_term() -> Result<()> {
     book.write("book/demo.md", &glossary.replace("demo.md", "glossary.md"))?;
     book.build()?;
     let index = index(&book)?;
-    assert_eq!(index[0][3], json!([]), "用語集でない表の行");
+    assert_eq!(index[0][TERMS], json!([]), "用語集でない表の行");
     let expected = json!([
         { "id": "lease", "yomi": "りーす", "cells": ["リース", "lease", "期限つきのロック。"] },
         { "id": "", "yomi": "", "cells": ["失効", "expire", "期限が来ること。"] },
     ]);
-    assert_eq!(index[1][3], expected);
+    assert_eq!(index[1][TERMS], expected);
     Ok(())
 }
 

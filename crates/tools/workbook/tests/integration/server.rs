@@ -30,6 +30,7 @@ impl Drop for Server {
 }
 
 impl Server {
+    /// 空いているポートで起動し、アドレスが端末に出るまで待つ。
     fn start(book: &Fixture) -> Result<Server> {
         let mut child = Command::new(BINARY)
             .args(["serve", "--port", "0"])

@@ -14,12 +14,28 @@ use crate::fixture::Fixture;
 /// テストするバイナリ。
 pub const BINARY: &str = env!("CARGO_BIN_EXE_workbook");
 
+// 本を配信するパスと、公開するオリジンを渡す環境変数。
+const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
+const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
+
 fn run(folder: &Path, arguments: &[&str]) -> Result<Output> {
     Ok(Command::new(BINARY).current_dir(folder).args(arguments).output()?)
 }
 
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
+}
+
+/// 場所を環境変数で渡してビルドする。
+fn build_for(book: &Fixture, name: &str, place: &str) -> Result<Output> {
+    let mut command = Command::new(BINARY);
+    Ok(command.current_dir(book.root()).arg("build").env(name, place).output()?)
+}
+
+/// 本物のテンプレート。検索の索引は、本の設定で並べたときにだけある。
+fn put_theme(book: &Fixture) -> Result<()> {
+    let theme = include_str!("../../../../../theme/index.hbs");
+    book.write("theme/index.hbs", &theme.replace(r#"{{ resource "target/search-data.js" }}"#, ""))
 }
 
 #[test]
@@ -32,28 +48,14 @@ fn the_book_is_built() -> Result<()> {
     Ok(())
 }
 
-/// 場所を環境変数で渡してビルドする。
-fn build_for(book: &Fixture, name: &str, place: &str) -> Result<Output> {
-    let mut command = Command::new(BINARY);
-    Ok(command.current_dir(book.root()).arg("build").env(name, place).output()?)
-}
-
-const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
-const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
-
-/// 本物のテンプレート。検索の索引は、本の設定で並べたときにだけある。
-fn put_theme(book: &Fixture) -> Result<()> {
-    let theme = include_str!("../../../../../theme/index.hbs");
-    book.write("theme/index.hbs", &theme.replace(r#"{{ resource "target/search-data.js" }}"#, ""))
-}
-
 /// 404 のページはどのアドレスでも出るので、リンクの起点に、配る場所が要る。
 #[test]
 fn the_page_for_nowhere_starts_from_where_the_book_is_published() -> Result<()> {
     let book = Fixture::demo()?;
     put_theme(&book)?;
-    assert!(run(book.root(), &["build"])?.status.success());
-    let other = book.page("demo.html")?;
+    let output = run(book.root(), &["build"])?;
+    assert!(output.status.success());
+    let demo_before = book.page("demo.html")?;
     assert!(book.page("404.html")?.contains(r#"<base href="/">"#));
 
     let output = build_for(&book, SITE_URL, "/lock/")?;
@@ -61,7 +63,7 @@ fn the_page_for_nowhere_starts_from_where_the_book_is_published() -> Result<()> 
     let nowhere = book.page("404.html")?;
     assert!(nowhere.contains(r#"<base href="/lock/">"#), "{nowhere}");
     assert!(nowhere.contains(r#"href="demo.html""#), "{nowhere}");
-    assert_eq!(other, book.page("demo.html")?, "ほかのページは、配る場所を知らない");
+    assert_eq!(demo_before, book.page("demo.html")?, "ほかのページは、配る場所を知らない");
     Ok(())
 }
 
@@ -83,7 +85,8 @@ fn a_place_that_is_not_a_folder_is_refused() -> Result<()> {
 fn a_published_page_names_its_own_address() -> Result<()> {
     let book = Fixture::demo()?;
     put_theme(&book)?;
-    assert!(run(book.root(), &["build"])?.status.success());
+    let output = run(book.root(), &["build"])?;
+    assert!(output.status.success());
     assert!(!book.page("demo.html")?.contains("canonical"));
 
     let output = build_for(&book, ORIGIN, "https://example.com")?;

@@ -18,6 +18,7 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
         Some(script) => redis::eval(&address, script, &key, ttl, request),
         None => ask(&address, request),
     };
+    // 最初の行で、準備ができたことと、延長できるリースであることを `lockcheck` に知らせる。
     println!(r#"{{"ev":"ready","v":1,"kind":"lease","can":["renew"],"library":"my-lock"}}"#);
     // トークンの 0 は「まだない」を表すので、取得より前の延長と解放は、どの保持にも合わない。
     let mut holding = Holding { name: Name::new("-"), token: 0 };
@@ -26,7 +27,7 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
         let id = field(&line, "id");
         let request = holding.request(field(&line, "op"), id);
         let reply = send(request).unwrap_or_else(|error| error.to_string());
-        let result = holding.hear(request, &reply);
+        let result = holding.record_reply(request, &reply);
         println!(r#"{{"id":{id},"r":{result}}}"#);
     }
     Ok(true)
@@ -46,12 +47,13 @@ impl Holding {
             // 前の保持と取り違えないように、取得のたびに名前を変える。
             "acquire" => Request::Acquire { name: Name::new(&format!("{}-{id}", process::id())) },
             "renew" => Request::Renew { name, token },
+            // `lockcheck` が送る残りの操作は、"release" である。
             _ => Request::Release { name, token },
         }
     }
 
     /// `reply` を、JSON の `"r":` に続く部分にする。取得に成功していれば、それを控える。
-    fn hear(&mut self, request: Request, reply: &str) -> String {
+    fn record_reply(&mut self, request: Request, reply: &str) -> String {
         match (request, reply.parse()) {
             (Request::Acquire { name }, Ok(Reply::Granted { token, .. })) => {
                 *self = Holding { name, token };
@@ -59,6 +61,8 @@ impl Holding {
             }
             (_, Ok(Reply::Granted { .. } | Reply::Ok)) => r#""yes""#.to_owned(),
             (_, Ok(Reply::Busy { .. } | Reply::Refused)) => r#""no""#.to_owned(),
+            // `{:?}` で、JSON の文字列のように引用符で囲む。
+            // 制御文字はエスケープの形が JSON と違うので、先に空白にする。
             _ => format!(r#""unknown","msg":{:?}"#, reply.replace(char::is_control, " ")),
         }
     }

@@ -11,8 +11,10 @@ use crate::project::Project;
 
 /// 混んだマシンでも、確かめている間には切れないリース期間。時間の経過は、キーの TTL を縮めて作る。
 const TTL: Ms = 600_000;
-const LOCK: &str = "{stock}:lock";
-const COUNTER: &str = "{stock}:tokens";
+/// スクリプトが、いまのリースを置くキー。
+const LOCK_KEY: &str = "{stock}:lock";
+/// スクリプトが、トークンを数えるキー。
+const COUNTER_KEY: &str = "{stock}:tokens";
 /// 不合格があったときの、`lockcheck` の終了コード。実行できないときや判定できないときは、別の値になる。
 const FAILED: i32 = 1;
 
@@ -42,21 +44,28 @@ fn check_replies(redis: &Redis) -> Check {
     let a = Name::new("A");
     let b = Name::new("B");
     let first = acquire(redis, a, 0)?;
+
+    // A が持っている間は、延長と解放は名前とトークンが合うときだけ通り、誰も取得できない。
     // リース期間の半分がたったことにする。誰かが TTL を戻せば、それと分かる。
-    redis.command(&format!("PEXPIRE {LOCK} {}", TTL / 2));
+    redis.command(&format!("PEXPIRE {LOCK_KEY} {}", TTL / 2));
     expect_refusal(redis, b, first, "持ち主は A である")?;
     expect_refusal(redis, a, first.wrapping_add(1), "トークンが違う")?;
     expect_busy(redis, b, first)?;
     expect_busy(redis, a, first)?;
+
+    // 持ち主は、延長も解放もできる。
     let granted = Reply::Granted { token: first, left: TTL };
     expect(redis, Request::Renew { name: a, token: first }, granted, "持ち主の延長である")?;
     expect_full_lease(redis)?;
     expect(redis, Request::Release { name: a, token: first }, Reply::Ok, "持ち主の解放である")?;
+
+    // 失効したリースは延長も解放もできず、次の取得のトークンは、もっと大きい。
     let second = acquire(redis, b, first)?;
     // B のリースが、失効したことにする。
-    redis.command(&format!("PEXPIRE {LOCK} 0"));
+    redis.command(&format!("PEXPIRE {LOCK_KEY} 0"));
     expect_refusal(redis, b, second, "リースは失効している")?;
     acquire(redis, a, second)?;
+
     // 同じ状態から違うトークンが出るなら、Redis の中の記録でなく、時計から作っている。
     redis.command("FLUSHALL");
     let again = acquire(redis, a, 0)?;
@@ -89,7 +98,7 @@ fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
     // 応答のあとで測るので、応答の残りがこれより短いことはない。
-    let least = time_left(redis, LOCK).unwrap_or(0);
+    let least = time_left(redis, LOCK_KEY).unwrap_or(0);
     if least > TTL / 2 {
         return Err("持ち主が延長していないのに、ロックのキーの TTL が延びた。".into());
     }
@@ -122,7 +131,7 @@ fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check 
 
 /// 貸した直後なので、ロックのキーの TTL がリース期間に戻っていることを確かめる。
 fn expect_full_lease(redis: &Redis) -> Check {
-    if time_left(redis, LOCK).is_some_and(|left| TTL / 2 < left && left <= TTL) {
+    if time_left(redis, LOCK_KEY).is_some_and(|left| TTL / 2 < left && left <= TTL) {
         return Ok(());
     }
     Err(format!("GRANTED を返したのに、ロックのキーの TTL が {TTL} ミリ秒になっていない。"))
@@ -134,7 +143,7 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
     if let Some(message) = reply.strip_prefix('-') {
         return Err(format!("「{request}」で、Redis がエラーを返した: {message}"));
     }
-    if time_left(redis, COUNTER).is_some() {
+    if time_left(redis, COUNTER_KEY).is_some() {
         return Err(format!(
             "「{request}」のあと、カウンターのキーに TTL があるので、失効するとトークンが戻ってしまう。"
         ));

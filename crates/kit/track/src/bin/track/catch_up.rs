@@ -30,15 +30,15 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
         return Err(sentence.into());
     }
     let attic = back_up(project)?;
-    let found = find_choice(project, step, &attic);
-    if let Ok(Some(replaced)) = found {
+    let choice = find_choice(project, step, &attic);
+    if let Ok(Some(replaced)) = choice {
         project.record_passed(project.passed().max(step))?;
         return report(project, step, &attic, replaced);
     }
-    // 途中でエラーになったときも、読者のファイルを元に戻してから知らせる。
+    // どれも替えない組を入れて、読者のファイルを元に戻す。途中のエラーも、戻してから知らせる。
     install(project, step, &attic, &[])?;
     fs::remove_dir_all(attic)?;
-    found?;
+    choice?;
     // 処理系がないか古ければ、どの組もビルドできない。読者の変更のせいではない。
     if let Some(sentence) = project.language.toolchain_problem() {
         return Err(sentence.into());
@@ -70,7 +70,7 @@ fn find_choice(
 /// `replaced` をステップ `step` の解答に、ほかを `attic` の元のファイルにする。
 fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Outcome<()> {
     for stem in FILES {
-        let name = name(project, stem);
+        let name = file_name(project, stem);
         let source =
             if replaced.contains(&stem) { solution(step, &name) } else { attic.join(name) };
         // コピーでなく書き込みにする。更新時刻が変わらないと、cargo がビルドし直さない。
@@ -80,25 +80,28 @@ fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> O
 }
 
 /// `lock.rs` のような、ディレクトリを除いたファイルの名前。
-fn name(project: &Project, stem: &str) -> String {
+fn file_name(project: &Project, stem: &str) -> String {
     format!("{stem}.{}", project.language.extension)
 }
 
 /// ステップ `step` までで、ファイル `name` を最後に書き換えた解答。
 fn solution(step: usize, name: &str) -> PathBuf {
     let paths = (0..=step).map(|step| PathBuf::from(format!("track/solutions/{step}/{name}")));
+    // ステップ 0 はひな型で、3 つのファイルがそろっているので、必ず見つかる。
     paths.rev().find(|path| path.exists()).unwrap_or_default()
 }
 
 /// 3 つのファイルを、attic の下の新しいディレクトリにコピーする。
 fn back_up(project: &Project) -> Outcome<PathBuf> {
     let mut names = (1..).map(|number| PathBuf::from(format!("attic/{number}")));
+    // 番号には終わりがないので、必ず見つかる。
     let attic = names.find(|path| !path.exists()).unwrap_or_default();
     fs::create_dir_all(&attic)?;
     for stem in FILES {
         let source = PathBuf::from(project.file(stem));
+        // 読者が消したファイルは、空のファイルとして扱う。
         let text = if source.exists() { fs::read(source)? } else { Vec::new() };
-        fs::write(attic.join(name(project, stem)), text)?;
+        fs::write(attic.join(file_name(project, stem)), text)?;
     }
     Ok(attic)
 }
@@ -112,7 +115,7 @@ fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Ou
     }
     let mut names = Vec::new();
     for stem in replaced {
-        let name = name(project, stem);
+        let name = file_name(project, stem);
         show_difference(&attic.join(&name), project.file(stem).as_ref());
         names.push(name);
     }
@@ -123,7 +126,7 @@ fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Ou
 
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。
 pub fn show_change(project: &Project, step: usize) {
-    for name in FILES.map(|stem| name(project, stem)) {
+    for name in FILES.map(|stem| file_name(project, stem)) {
         show_difference(&solution(step - 1, &name), &solution(step, &name));
     }
 }

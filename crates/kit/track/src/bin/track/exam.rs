@@ -16,8 +16,8 @@ use crate::project::{Failure, Outcome, Project, read_text, say};
 pub fn run(project: &Project, number: &str) -> Outcome<bool> {
     let is_passed = match number {
         "1" => break_the_books(project)?,
-        "2" => copy_of(project, "exam2")?.search(&["shortage"])?,
-        "3" => sync_less(&copy_of(project, "exam3")?)?,
+        "2" => build_copy(project, "exam2")?.search(&["shortage"])?,
+        "3" => sync_less(&build_copy(project, "exam3")?)?,
         _ => return Err("修了課題は、1 から 3 で指定する。".into()),
     };
     if is_passed {
@@ -60,26 +60,29 @@ fn sync_less(project: &Project) -> Outcome<bool> {
 }
 
 /// 読者のプログラムのコピーを `binary` としてビルドする。コピーするのは、初めの 1 回だけである。
-fn copy_of(project: &Project, binary: &'static str) -> Outcome<Project> {
+fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
+    // Cargo は、src/bin の下のディレクトリを、それぞれ別の実行ファイルにする。
     let parent = if *project.language == RUST { "src/bin/" } else { "" };
     let copy = Project { binary, source: format!("{parent}{binary}"), ..project.clone() };
-    let directory = Path::new(&copy.source);
-    if copy.custom.is_empty() && !directory.exists() {
-        if project.passed() < LAST {
-            return Err("先に、cargo judge か cargo catch-up 9 で、ステップ 9 までを通す。".into());
-        }
-        fs::create_dir_all(directory)?;
-        for file in fs::read_dir(&project.source)?.flatten() {
-            let path = file.path();
-            if path.extension() == Some(project.language.extension.as_ref()) {
-                fs::copy(path, directory.join(file.file_name()))?;
-            }
-        }
-        println!(
-            "いまのプログラムを {} にコピーした。この課題では、そちらを書き換える。",
-            copy.source
-        );
+    if copy.custom.is_empty() && !Path::new(&copy.source).exists() {
+        copy_sources(project, &copy.source)?;
     }
     copy.build()?;
     Ok(copy)
+}
+
+/// ステップ 9 に通ったプログラムのソースを、`directory` にコピーする。
+fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
+    if project.passed() < LAST {
+        return Err("先に、cargo judge か cargo catch-up 9 で、ステップ 9 までを通す。".into());
+    }
+    fs::create_dir_all(directory)?;
+    for file in fs::read_dir(&project.source)?.flatten() {
+        let path = file.path();
+        if path.extension() == Some(project.language.extension.as_ref()) {
+            fs::copy(path, Path::new(directory).join(file.file_name()))?;
+        }
+    }
+    println!("いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。");
+    Ok(())
 }

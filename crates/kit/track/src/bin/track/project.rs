@@ -94,6 +94,7 @@ impl Project {
             return self.custom.clone();
         }
         if self.language.interpreter.is_empty() {
+            // コンパイルする言語の実行ファイルは、このコマンドと同じディレクトリにできる。
             let name = format!("{}{}", self.binary, env::consts::EXE_SUFFIX);
             return vec![Path::new(&self.track).with_file_name(name).display().to_string()];
         }
@@ -146,6 +147,7 @@ impl Project {
             return Err(sentence.into());
         }
         let mut messages = String::from_utf8_lossy(&output?.stderr).into_owned();
+        // `.await` を忘れたときのエラーは読み取りにくいので、直し方を添える。
         if ["Future", "future", "`async`"].iter().any(|word| messages.contains(word)) {
             messages += "\n.await か async を忘れていないか。io の操作には .await をつける。\
                          それを使う関数は async fn にして、呼ぶ側にも .await をつける。";
@@ -163,6 +165,7 @@ impl Project {
             return cargo;
         }
         if self.language.interpreter.is_empty() {
+            // コンパイルする言語のうち、リンクしないのは Go だけである。
             let mut go = Command::new("go");
             go.args(["build", "-buildvcs=false", "-o", &program[0], &format!("./{}", self.source)]);
             return go;
@@ -195,13 +198,13 @@ impl Project {
         }
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
-        let (step, output) = match self.relay(&words, say)? {
+        let (step, output) = match self.run_child(&words, say)? {
             (Ending::Passed, _) => return Ok(None),
             (Ending::Failed(step), report) => return Ok(Some(Failure { step, report })),
             (Ending::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
-        let report = match self.relay_to_process(&["steps", &step.to_string()], |_| {})? {
+        let report = match self.run_child_unlinked(&["steps", &step.to_string()], |_| {})? {
             (Ending::Failed(_), report) => report,
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
         };
@@ -210,7 +213,7 @@ impl Project {
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
     pub fn search(&self, words: &[&str]) -> Outcome<bool> {
-        let (ending, report) = self.relay(words, say)?;
+        let (ending, report) = self.run_child(words, say)?;
         print!("{report}");
         if let Ending::Aborted(_) = ending {
             println!(
@@ -220,10 +223,10 @@ impl Project {
         Ok(ending == Ending::Passed)
     }
 
-    /// `words` の判定を、子プロセスで実行する。
-    fn relay(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
+    /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
+    fn run_child(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
         if !self.is_linked() {
-            return self.relay_to_process(words, say);
+            return self.run_child_unlinked(words, say);
         }
         let mut child = Command::new(&self.command()[0]);
         child.arg(CHILD).args(words);
@@ -231,7 +234,7 @@ impl Project {
     }
 
     /// プログラムを、判定とは別のプロセスで動かす。応答がなければ判定が自分で気づくので、待つ時間は限らない。
-    fn relay_to_process(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
+    fn run_child_unlinked(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
         let mut child = Command::new(&self.track);
         child.arg(CHILD).args(words).arg("--").args(self.command());
         relay::run(child, Duration::MAX, say)
@@ -262,6 +265,7 @@ fn last_change(directory: &Path) -> Option<SystemTime> {
     fs::read_dir(directory).ok()?.flatten().filter_map(saved_at).max()
 }
 
+/// `entry` が最後に保存された時刻。隠しファイルと、[`GENERATED`] のものは数えない。
 fn saved_at(entry: fs::DirEntry) -> Option<SystemTime> {
     let name = entry.file_name().into_string().ok()?;
     if name.starts_with('.') || GENERATED.contains(&name.as_str()) {

@@ -36,17 +36,33 @@ pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
 fn play_line(run: &mut Run, words: &[&str]) -> Played {
     let chosen = match *words {
         [] => return Ok(()),
-        ["order", name, quantity] => order(run, lane(name)?, number(quantity)?),
-        ["before", name, call] => return reach(run, name, call).map(drop),
-        ["after", name, call] => Move::Call(reach(run, name, call)?, Delivery::Prompt),
+        ["order", name, quantity] => new_order(run, parse_lane(name)?, parse_number(quantity)?),
+        ["before", name, call] => {
+            advance_to_call(run, name, call)?;
+            return Ok(());
+        }
+        ["after", name, call] => {
+            let lane = advance_to_call(run, name, call)?;
+            Move::Call(lane, Delivery::Prompt)
+        }
         ["lose" | "hold", _, "INSPECT"] => return Err("検品は、ネットワークを通らない。".into()),
-        ["lose", name, call] => Move::Call(reach(run, name, call)?, Delivery::ReplyLost),
-        ["hold", name, call] => Move::Call(reach(run, name, call)?, Delivery::Held),
+        ["lose", name, call] => {
+            let lane = advance_to_call(run, name, call)?;
+            Move::Call(lane, Delivery::ReplyLost)
+        }
+        ["hold", name, call] => {
+            let lane = advance_to_call(run, name, call)?;
+            Move::Call(lane, Delivery::Held)
+        }
         ["land"] => Move::Land(0),
-        ["pause", name] => Move::Pause(lane(name)?),
-        ["resume", name] => Move::Resume(lane(name)?),
-        ["crash", name] => Move::Crash(lane(name)?, Some(lane(name)?)),
-        ["wait", seconds] => return number(seconds).map(|seconds| wait(run, seconds)),
+        ["pause", name] => Move::Pause(parse_lane(name)?),
+        ["resume", name] => Move::Resume(parse_lane(name)?),
+        // 落ちたワーカーの注文は、起動し直した同じワーカーに届く。
+        ["crash", name] => Move::Crash(parse_lane(name)?, Some(parse_lane(name)?)),
+        ["wait", seconds] => {
+            wait(run, parse_number(seconds)?);
+            return Ok(());
+        }
         _ => return Err("この形の手はない。書ける手は、ファイルの先頭にある。".into()),
     };
     // 起こせない手は何も変えないので、出来事が増えたかで見分ける。
@@ -59,15 +75,15 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
 }
 
 /// 新しい ID の注文を、`lane` に渡す手。ID は、本の話の A の注文から続ける。
-fn order(run: &Run, lane: Lane, quantity: u64) -> Move {
+fn new_order(run: &Run, lane: Lane, quantity: u64) -> Move {
     let started = run.events().iter().filter(|event| event.what == What::Started);
     let id = run.setup().order(Lane::A).id + started.count() as u64;
     Move::Start(lane, Order { id, quantity, ..run.setup().order(lane) })
 }
 
 /// `name` のワーカーが、`call` を呼ぶ直前まで進める。
-fn reach(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
-    let lane = lane(name)?;
+fn advance_to_call(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
+    let lane = parse_lane(name)?;
     loop {
         let world = run.world();
         if let Some((next, _)) = world.next_call(lane)
@@ -78,7 +94,7 @@ fn reach(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
         }
         let missed =
             format!("{lane} は、{call} を呼ばなかった。綴りと、止めたままでないかを確かめる。");
-        let next = next_move(run).ok_or(missed)?;
+        let next = prepare_next_move(run).ok_or(missed)?;
         run.play(next);
     }
 }
@@ -86,7 +102,7 @@ fn reach(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
 /// `seconds` 秒の間、動けるワーカーを進める。
 fn wait(run: &mut Run, seconds: u64) {
     let end = run.world().now() + seconds * 1_000;
-    while let Some(next) = next_move(run) {
+    while let Some(next) = prepare_next_move(run) {
         if matches!(next, Move::WaitUntil(at) if at > end) {
             break;
         }
@@ -96,7 +112,7 @@ fn wait(run: &mut Run, seconds: u64) {
 }
 
 /// ふつうなら次に起きる手。止めたワーカーと滞らせたリクエストは、筋書きが言うまでそのままにする。
-fn next_move(run: &mut Run) -> Option<Move> {
+fn prepare_next_move(run: &mut Run) -> Option<Move> {
     // 止め直しておかないと、ほかのワーカーが注文を終えたところで動き出す。
     for lane in Lane::ALL {
         if run.world().is_paused(lane) {
@@ -106,12 +122,12 @@ fn next_move(run: &mut Run) -> Option<Move> {
     run.world().next_move().filter(|next| !matches!(next, Move::Resume(_) | Move::Land(_)))
 }
 
-fn lane(name: &str) -> Played<Lane> {
+fn parse_lane(name: &str) -> Played<Lane> {
     let found = [Lane::A, Lane::B, Lane::C].into_iter().find(|lane| lane.label() == name);
     found.ok_or("ワーカーは、A、B、C のどれかである。".into())
 }
 
-fn number(word: &str) -> Played<u64> {
+fn parse_number(word: &str) -> Played<u64> {
     let found = word.parse().ok().filter(|number| (1..=30).contains(number));
     found.ok_or("個数と秒数は、1 から 30 の整数で書く。".into())
 }

@@ -12,6 +12,7 @@ const SETUP: Setup = Setup { skips_polls: true, may_refuse: true, ..Setup::STORY
 const PROPERTIES: Properties = Properties::of(&[Settled, OneInspector, Progress]);
 
 /// 届く注文と、入れる故障の数の上限。管理者の注文は、補充である。
+/// 注文は `job(ワーカー, 届く秒, ID, 個数)` と書く。初めの在庫は 100 個である。
 const TRIALS: [(&[Job], usize); 4] = [
     // 在庫をちょうど使い切る。
     (&[job(A, 0, 41, 60), job(B, 1, 42, 40)], 1),
@@ -36,8 +37,9 @@ const fn job(lane: Lane, second: u64, id: u64, quantity: u64) -> Job {
 pub fn check(subject: &dyn Subject) -> Result<usize, Box<Verdict>> {
     let faults = STEPS[LAST - 1].faults;
     let mut runs = 0;
+    // 2 は、`TRIALS` の上限のうち、いちばん大きいものである。
     for bound in 0..=2 {
-        for (jobs, _) in TRIALS.iter().filter(|(_, most)| bound <= *most) {
+        for (jobs, _) in TRIALS.iter().filter(|(_, most_faults)| bound <= *most_faults) {
             let search = Search { setup: SETUP, jobs, faults, bound, properties: PROPERTIES };
             let outcome = search.run(subject, &|| true);
             runs += outcome.runs;

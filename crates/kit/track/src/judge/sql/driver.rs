@@ -1,9 +1,11 @@
 //! 2 つのセッションを 1 文ずつ進め、起きたことを記録する。
+//!
+//! セッションの添字は 0 と 1 だが、読者に見せる時系列では、1 と 2 と書く。
 
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use super::history::{Entry, History, binding};
+use super::history::{Entry, History, reply_to_check};
 use crate::engine::seconds;
 use crate::judge::steps::{LAST, STEPS};
 use crate::process::postgres::{Answer, Database, PATIENCE, STUCK, Session, Statement};
@@ -17,7 +19,7 @@ const SLACK: Ms = 30_000;
 /// 待たされている文に、結果の代わりに添える言葉。
 const WAITS: &str = "(ロックを待つ)";
 /// 時系列に見せる SQL の文字数。
-const SHOWN: usize = 50;
+const SQL_WIDTH: usize = 50;
 
 /// 途中で止める側のセッションの添字。
 pub(super) const STALLED: usize = 0;
@@ -92,6 +94,7 @@ impl Driver {
         Ok(())
     }
 
+    /// PostgreSQL をクラッシュさせて起動し直し、すべての接続を張り直す。
     pub(super) fn restart(&mut self) -> Outcome {
         self.note("   (PostgreSQL がクラッシュし、再起動する)".to_owned());
         self.database.restart()?;
@@ -101,7 +104,7 @@ impl Driver {
     }
 
     /// 1 つ目のセッションで、`request` を `count` 文だけ実行する。まだ続きがあるかを返す。
-    pub(super) fn start(&mut self, request: Request, count: usize) -> Outcome<bool> {
+    pub(super) fn stall_after(&mut self, request: Request, count: usize) -> Outcome<bool> {
         self.begin(STALLED, request)?;
         for _ in 0..count {
             if !self.advance(STALLED)? {
@@ -134,11 +137,12 @@ impl Driver {
                 }
             }
             let reply = self.conclude(RIVAL, rival)?;
-            self.record(rival, reply.and_then(|reply| binding(rival, reply, &race)));
+            self.record(rival, reply.and_then(|reply| reply_to_check(rival, reply, &race)));
             positions.push(self.history.entries.len());
         }
         let reply = self.conclude(STALLED, request)?;
-        self.record(request, reply.and_then(|reply| binding(request, reply, &race)));
+        self.record(request, reply.and_then(|reply| reply_to_check(request, reply, &race)));
+        // 止めてあったリクエストは、順序が決まらないので、`entries` から外して持つ。
         self.history.interrupted = self.history.entries.pop().map(|entry| (entry, positions));
         Ok(())
     }
@@ -161,14 +165,16 @@ impl Driver {
     /// `index` のセッションを 1 文進める。文が残っていないか、ロックを待たされていれば、`false` を返す。
     fn advance(&mut self, index: usize) -> Outcome<bool> {
         let Some(statement) = self.sessions[index].next().cloned() else { return Ok(false) };
-        let is_blocked = format!("SELECT pg_blocking_pids({}) <> '{{}}'", self.sessions[index].pid);
+        let blocked_query =
+            format!("SELECT pg_blocking_pids({}) <> '{{}}'", self.sessions[index].pid);
         let started = Instant::now();
         while started.elapsed() < PATIENCE {
             if let Some(answer) = self.sessions[index].step(Duration::from_millis(1)) {
                 self.narrate(index, &statement, &describe(&answer));
                 return Ok(true);
             }
-            if self.admin.run(&is_blocked)? == "t" {
+            // 答えがなければ、ロックを待っているかを調べる。PostgreSQL は、真を t と返す。
+            if self.admin.run(&blocked_query)? == "t" {
                 self.narrate(index, &statement, WAITS);
                 return Ok(false);
             }
@@ -180,8 +186,8 @@ impl Driver {
     fn narrate(&mut self, index: usize, statement: &Statement, result: &str) {
         let session = index + 1;
         let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
-        if sql.chars().count() > SHOWN {
-            sql = format!("{sql:.kept$}…", kept = SHOWN - 1);
+        if sql.chars().count() > SQL_WIDTH {
+            sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
         }
         let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
         let line = match statement {
@@ -190,7 +196,7 @@ impl Driver {
             Statement::AutoCommit => format!("{session}    (自動コミット)"),
             // BEGIN や COMMIT には、見せる結果がない。
             _ if !sql.contains(' ') => format!("{session}    {sql}"),
-            _ => format!("{session}    {sql:SHOWN$}  {result}"),
+            _ => format!("{session}    {sql:SQL_WIDTH$}  {result}"),
         };
         // 待たされている文は何度も様子を見るが、記録は 1 回にする。
         if result != WAITS || !self.history.lines.contains(&line) {
@@ -198,13 +204,17 @@ impl Driver {
         }
     }
 
+    /// 応答を控える。時系列の最後の行が、その応答の行でなければならない。
     fn record(&mut self, request: Request, reply: Option<Reply>) {
         let line = self.history.lines.len() - 1;
         self.history.entries.push(Entry { now: self.now, request, reply, line });
     }
 }
 
-/// 本当に過ぎた時間を、`BUSY` の残りから除く。少しだけ長い残りは、`now()` のせいなので別に調べる。
+/// `BUSY` の残りを [`SLACK`] の単位に切り上げて、本当に過ぎた時間の分を戻す。
+///
+/// 1 秒まで長い残りは、`now()` のせいなので、ここでは切り捨てて別に調べる。
+/// 正しい残りは [`TTL`] かその半分に近いので、4 分の 1 以下の残りは、丸めずにそのまま見せる。
 fn round_up(reply: Reply) -> Reply {
     match reply {
         Reply::Busy { holder, token, left } if left > TTL / 4 => {

@@ -36,7 +36,7 @@ impl History {
     /// どの順でも仕様に合わなければ、いちばん先まで合う順で外れたところを指して、時系列を返す。
     pub(super) fn check(&self, rules: &'static [Rule], ttl: Ms) -> Result<(), String> {
         let mut flaws = Vec::new();
-        for entries in self.orders() {
+        for entries in self.serializations() {
             let Some(flaw) = first_flaw(&entries, rules, ttl) else { return Ok(()) };
             flaws.push(flaw);
         }
@@ -44,6 +44,7 @@ impl History {
         flaws.retain(|flaw| Some(flaw.index) == furthest);
         flaws.dedup_by_key(|flaw| flaw.line);
         // どちらの応答が誤りなのかは、どちらが先だと考えるかで変わることがある。
+        // 順は、割り込まれた側(セッション 1)を先に置くものから並んでいる。
         if let [first, .., last] = &mut flaws[..] {
             first.sentence.insert_str(0, "1 が先だとすると、");
             last.sentence.insert_str(0, "2 が先だとすると、");
@@ -59,10 +60,10 @@ impl History {
 
     /// `notes` の行に矢印と文をつけた時系列。重なったリクエストが終わるところまでは見せる。
     pub(super) fn report(&self, notes: BTreeMap<usize, String>) -> String {
-        let overlap = self.interrupted.iter().map(|(entry, _)| &entry.line);
-        let last = notes.keys().chain(overlap).max().unwrap_or(&0);
+        let overlap_end = self.interrupted.iter().map(|(entry, _)| &entry.line);
+        let last_line = notes.keys().chain(overlap_end).max().unwrap_or(&0);
         let mut text = String::new();
-        for (index, line) in self.lines.iter().enumerate().take(last + 1) {
+        for (index, line) in self.lines.iter().enumerate().take(last_line + 1) {
             text += &format!("{line}\n");
             if let Some(sentence) = notes.get(&index) {
                 text += &format!("   ↑ {sentence}\n");
@@ -72,7 +73,7 @@ impl History {
     }
 
     /// 1 つずつ処理したとみなせる、すべての順。
-    fn orders(&self) -> Vec<Vec<Entry>> {
+    fn serializations(&self) -> Vec<Vec<Entry>> {
         let Some((entry, positions)) = &self.interrupted else {
             return vec![self.entries.clone()];
         };
@@ -109,7 +110,7 @@ fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw
 }
 
 /// `race` と重なった `request` への `reply` のうち、正しさを問うもの。
-pub(super) fn binding(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
+pub(super) fn reply_to_check(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
     let is_superseded = |token| race.iter().any(|other| other.token() > Some(token));
     match (request, reply) {
         // 競合したら、待たずにあきらめてもよい。

@@ -63,10 +63,12 @@ impl Start {
         if matches!(self, Start::Unused | Start::Registered) {
             return Ok(0);
         }
+        // 取得できないのは仕様違反だが、応答は控えてあるので、あとの `probe` が報告する。
         let Reply::Granted { token, .. } = driver.ask(acquire("A"))? else { return Ok(0) };
         match self {
             Start::Held => driver.wait(TTL / 2)?,
             Start::Expired => driver.wait(TTL)?,
+            // 残るのは、`Start::Released` である。
             _ => {
                 driver.ask(release("A", token))?;
             }
@@ -133,6 +135,7 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
     driver.ask(register(1))?;
     // いちばん新しいトークンで書いてみると、どの注文が反映済みかが分かる。
     for order in [41, 42] {
+        // 書く値は、ほかのどの書き込みとも違うものにする。
         driver.ask(apply(9, order + 30, order))?;
         driver.ask(Request::Read)?;
     }
@@ -141,6 +144,7 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
 
 /// `start` の状態でリクエストを 1 つずつ処理させ、試した数を返す。
 fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
+    // 1 回目は、リクエストに添えるトークンを知るためだけに実行する。
     let token = start.reach(driver)?;
     let requests = start.requests(token);
     for &request in &requests {
@@ -154,10 +158,10 @@ fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
 /// `start` の状態で、リクエストの途中に割り込みと切断を起こし、試した実行の数を返す。
 fn interrupt(driver: &mut Driver, start: Start) -> Outcome<usize> {
     let token = start.reach(driver)?;
-    let all = start.rivals(token);
+    let all_rivals = start.rivals(token);
     let mut runs = 0;
-    for request in all.iter().map(|rivals| rivals[0]) {
-        for rivals in all.iter().rev() {
+    for request in all_rivals.iter().map(|rivals| rivals[0]) {
+        for rivals in all_rivals.iter().rev() {
             let interleave = |driver: &mut Driver| driver.interleave(request, rivals);
             runs += at_every_gap(driver, start, request, interleave)?;
         }
@@ -179,7 +183,7 @@ fn at_every_gap(
     let mut runs = 0;
     loop {
         start.reach(driver)?;
-        if !driver.start(request, runs + 1)? {
+        if !driver.stall_after(request, runs + 1)? {
             return Ok(runs);
         }
         disturb(driver)?;
@@ -196,25 +200,31 @@ fn keep_waiting(driver: &mut Driver) -> Outcome {
     for (start, expires) in [(Start::Expired, false), (Start::Held, false), (Start::Held, true)] {
         let token = start.reach(driver)?;
         let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
+
+        // 値を変えない UPDATE で行ロックを取り、リクエストを、待たされる文まで進める。
         driver.admin.run("BEGIN; UPDATE leases SET expires_at = expires_at")?;
         driver.note("2  (leases の行を更新し、まだコミットしない)".to_owned());
-        driver.start(request, usize::MAX)?;
+        driver.stall_after(request, usize::MAX)?;
+        // 待つ前の時刻と待ち終えた時刻の差を、下で見込む 10 ミリ秒の余裕より大きくする。
         thread::sleep(Duration::from_millis(50));
         if expires {
             let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
             driver.admin.run(expire)?;
             driver.note("   (A のリースが切れる)".to_owned());
         }
+
         // 待ち終えてから数えたリースは、この時刻より前には切れない。
         let commit = format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10);
         let earliest = driver.admin.run(&commit)?;
         driver.note("2  (しばらくして、コミットする)".to_owned());
+
+        // 貸さなかったのなら、古い時刻を使っていても害はない。
         let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { continue };
         if expires {
             return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
         }
-        let is_short = format!("SELECT max(expires_at) < '{earliest}' FROM leases");
-        if driver.admin.run(&is_short)? == "t" {
+        let too_short_query = format!("SELECT max(expires_at) < '{earliest}' FROM leases");
+        if driver.admin.run(&too_short_query)? == "t" {
             return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
         }
     }

@@ -29,10 +29,12 @@ impl Database {
     /// サーバーを起動して、`path` の初めにある文でテーブルを作る。
     pub(crate) fn launch(path: &Path, ttl: Ms) -> Result<Database, String> {
         let database = Database { script: Script::read(path)?, server: Server::launch()?, ttl };
-        database.reset(&mut database.connect()?)?;
+        let mut session = database.connect()?;
+        database.reset(&mut session)?;
         Ok(database)
     }
 
+    /// 新しい接続を開き、サーバーの側のプロセスの ID を控える。
     pub(crate) fn connect(&self) -> Result<Session, String> {
         let mut session = Session::connect(self.server.psql())?;
         session.pid = session.run("SELECT pg_backend_pid()")?;
@@ -42,6 +44,7 @@ impl Database {
     /// テーブルを作り直す。
     pub(crate) fn reset(&self, session: &mut Session) -> Result<(), String> {
         let schema = &self.script.schema;
+        // 最後の空の SELECT は、`\g` に送らせる文である。文がないと、`psql` は直前の文を再送する。
         let sql = format!("DROP SCHEMA public CASCADE; CREATE SCHEMA public;\n{schema}\n;SELECT");
         match session.run(&sql) {
             Ok(_) => Ok(()),
@@ -115,6 +118,7 @@ impl Instance for Rc<RefCell<Shared>> {
 }
 
 impl Shared {
+    /// `role` のサーバーが起動したことにする。
     fn boot(&mut self, role: Role, ttl: Ms) -> Result<Reply, String> {
         self.database.ttl = ttl;
         // 同じ役の 2 回目の起動は、再起動である。
@@ -126,8 +130,10 @@ impl Shared {
         Ok(Reply::Ok)
     }
 
+    /// `request` を最後まで実行する。止めてあったものなら、その続きから実行する。
     fn ask(&mut self, request: Request) -> Result<Reply, String> {
-        if let Some((_, mut session)) = self.stalled.take_if(|(stalled, _)| *stalled == request) {
+        let resumed = self.stalled.take_if(|(stalled, _)| *stalled == request);
+        if let Some((_, mut session)) = resumed {
             // 止まっている間に接続を切られるのも、注文の ID が重なるのも、SQL の誤りではない。
             return Ok(session.finish().unwrap_or(Reply::Error));
         }
@@ -142,6 +148,7 @@ impl Shared {
         }
         let mut session = self.database.connect()?;
         // 行ロックを持ったまま止まったセッションは、リースでは追い出せない。
+        // リースが失効してからも十分に止まっていられる長さを上限にして、サーバーに切らせる。
         let limit = 3 * self.database.ttl;
         session.run(&format!("SET idle_in_transaction_session_timeout = {limit}"))?;
         self.database.begin(&mut session, request)?;

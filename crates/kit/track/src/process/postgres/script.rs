@@ -54,6 +54,7 @@ impl Script {
         let mut script = Script { schema: String::new(), sections: Vec::new() };
         for line in text.lines() {
             let (code, comment) = line.split_once("--").unwrap_or((line, ""));
+            // メタコマンドは、判定と `psql` のやりとりを乱す。`\gset` などは、文の末尾にも書ける。
             if code.trim_start().starts_with('\\') || code.contains("\\g") {
                 return Err(format!("psql のメタコマンドは使えない。SQL だけで書く: {line}"));
             }
@@ -70,10 +71,11 @@ impl Script {
 
     /// `request` のために実行する文。
     pub(super) fn statements(&self, request: Request) -> Result<VecDeque<Statement>, String> {
+        // 見出しは、リクエストの行の最初の語と同じである。
         let line = request.to_string();
         let verb = line.split(' ').next().unwrap_or_default();
-        let mut sections = self.sections.iter().filter(|(heading, _)| heading == verb);
-        let (Some((_, text)), None) = (sections.next(), sections.next()) else {
+        let found: Vec<_> = self.sections.iter().filter(|(heading, _)| heading == verb).collect();
+        let [(_, text)] = found[..] else {
             return Err(format!("「-- {verb}」だけの行を 1 つ置き、その下に SQL を書く。"));
         };
         let mut statements = VecDeque::new();

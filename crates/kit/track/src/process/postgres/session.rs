@@ -47,14 +47,10 @@ pub struct Session {
 }
 
 impl Session {
-    pub(super) fn connect(mut psql: Command) -> Result<Session, String> {
-        let mut spawn = || -> io::Result<_> {
-            // 結果とエラーを起きた順に読めるように、1 本のパイプにまとめる。
-            let (output, input) = io::pipe()?;
-            psql.stdout(input.try_clone()?).stderr(input);
-            Ok((psql.spawn()?, output))
-        };
-        let (psql, output) = spawn().map_err(|error| format!("psql を起動できない({error})。"))?;
+    /// `command` で `psql` を起動する。
+    pub(super) fn connect(command: Command) -> Result<Session, String> {
+        let (psql, output) =
+            spawn(command).map_err(|error| format!("psql を起動できない({error})。"))?;
         let (sender, lines) = mpsc::channel();
         thread::spawn(move || lines_of(output).try_for_each(|line| sender.send(line)));
         Ok(Session {
@@ -86,6 +82,7 @@ impl Session {
     pub(super) fn begin(&mut self, request: Request, ttl: Ms, statements: VecDeque<Statement>) {
         // 前のリクエストの値が残っていると、そのリクエストにない値を使う誤りに気づけない。
         self.write("\\unset holder \\unset token \\unset value \\unset order");
+        // ロックの名前と商品は、どのリクエストでも同じである。
         self.set("name", quote("stock"));
         self.set("sku", quote("X"));
         self.set("ms", ttl);
@@ -117,6 +114,7 @@ impl Session {
     pub fn step(&mut self, patience: Duration) -> Option<Answer> {
         if !self.is_sent {
             let statement = self.next()?;
+            // コミットを次の `AutoCommit` まで遅らせるため、単独の文もトランザクションに入れる。
             let begin = if matches!(statement, Statement::Alone(_)) { "BEGIN;" } else { "" };
             self.send(&format!("{begin}{}", statement.sql()));
             self.is_sent = true;
@@ -128,6 +126,7 @@ impl Session {
             self.outcome = Err(format!("PostgreSQL がエラーを返した: {error}"));
             self.statements.clear();
         } else if let Some(reply) = answer.rows.iter().find_map(|row| row.parse().ok()) {
+            // 応答として読める最初の行で、リクエストの結果が決まる。
             self.outcome = Ok(reply);
             // 残りは飛ばすが、開いているトランザクションは閉じる。
             self.statements.retain(|it| matches!(it, Statement::End(_) | Statement::AutoCommit));
@@ -205,6 +204,14 @@ impl Drop for Session {
         let _ = self.psql.kill();
         let _ = self.psql.wait();
     }
+}
+
+/// `command` を起動する。結果とエラーを起きた順に読めるように、出力は 1 本のパイプにまとめる。
+fn spawn(mut command: Command) -> io::Result<(Child, io::PipeReader)> {
+    let (reader, writer) = io::pipe()?;
+    command.stdout(writer.try_clone()?).stderr(writer);
+    let child = command.spawn()?;
+    Ok((child, reader))
 }
 
 /// `\set` に渡すと、SQL の文字列リテラルに展開されるもの。引用符は、SQL と `psql` のために 2 回重ねる。

@@ -12,6 +12,7 @@ start b etcdctl lock --ttl 2 job ./work B
 await test -e B
 kill -CONT $a
 
+# is_working は 2 秒かかるので、A を確かめ終えたときに 10 秒になる。
 sleep 8
 is_working A
 is_working B

@@ -4,6 +4,7 @@ package main
 import (
 	"context"
 	"errors"
+	"log"
 	"strconv"
 	"sync/atomic"
 
@@ -14,7 +15,8 @@ import (
 )
 
 var (
-	client  = protocol.Must(etcd.New(etcd.Config{Endpoints: protocol.Addrs}))
+	client = protocol.Must(etcd.New(etcd.Config{Endpoints: protocol.Addrs}))
+	// etcd の TTL は秒の単位なので、切り上げる。
 	seconds = (protocol.TTLMs + 999) / 1000
 	counter = protocol.Name + "-counter"
 	session *concurrency.Session
@@ -23,7 +25,7 @@ var (
 	holder atomic.Pointer[concurrency.Session]
 )
 
-// open は、生きているセッションがなければ作る。
+// open は、生きているセッションがなければ作り、その失効の監視を始める。
 func open() error {
 	if session != nil && session.Ctx().Err() == nil {
 		return nil
@@ -34,7 +36,16 @@ func open() error {
 	}
 	session = fresh
 	mutex = concurrency.NewMutex(session, protocol.Name)
+	go reportLoss(fresh)
 	return nil
+}
+
+// reportLoss は、watched の失効を待ち、そのときロックを持っていたら 1 回だけ知らせる。
+func reportLoss(watched *concurrency.Session) {
+	<-watched.Ctx().Done()
+	if holder.CompareAndSwap(watched, nil) {
+		protocol.Send(protocol.Message{"ev": "lost"})
+	}
 }
 
 func acquire(ctx context.Context, request protocol.Request) protocol.Message {
@@ -49,15 +60,10 @@ func acquire(ctx context.Context, request protocol.Request) protocol.Message {
 		refused := errors.Is(err, concurrency.ErrLocked) || errors.Is(err, concurrency.ErrSessionExpired)
 		return protocol.Answer(err, refused || ctx.Err() != nil)
 	}
-	// セッションごとに 1 回だけ見張りを始め、持っている間に失効したら知らせる。
-	held := session
-	if holder.Swap(held) != held {
-		go func() {
-			<-held.Done()
-			if holder.CompareAndSwap(held, nil) {
-				protocol.Send(protocol.Message{"ev": "lost"})
-			}
-		}()
+	holder.Store(session)
+	// holder に入れる前に失効していたら、open が始めた監視は、知らせずに終わっていることがある。
+	if session.Ctx().Err() != nil {
+		go reportLoss(session)
 	}
 	return protocol.Message{"r": "yes", "token": strconv.FormatInt(mutex.Header().Revision, 10)}
 }
@@ -79,11 +85,13 @@ func ifOwner(ctx context.Context, ops ...etcd.Op) (*etcd.TxnResponse, protocol.M
 
 func read(ctx context.Context, _ protocol.Request) protocol.Message {
 	response, answer := ifOwner(ctx, etcd.OpGet(counter))
-	if answer["r"] == "yes" {
-		answer["value"] = 0
-		for _, kv := range response.Responses[0].GetResponseRange().Kvs {
-			answer["value"] = protocol.Must(strconv.Atoi(string(kv.Value)))
-		}
+	if answer["r"] != "yes" {
+		return answer
+	}
+	// まだ誰も書いていなければ、キーがない。
+	answer["value"] = 0
+	if found := response.Responses[0].GetResponseRange().Kvs; len(found) > 0 {
+		answer["value"] = protocol.Must(strconv.Atoi(string(found[0].Value)))
 	}
 	return answer
 }
@@ -94,7 +102,9 @@ func write(ctx context.Context, request protocol.Request) protocol.Message {
 }
 
 func main() {
-	protocol.Must(0, open())
+	if err := open(); err != nil {
+		log.Fatal(err)
+	}
 	ready := protocol.Message{
 		"library": "etcd concurrency.Mutex " + protocol.Version("go.etcd.io/etcd/client/v3"),
 		"kind":    "auto",

@@ -27,7 +27,7 @@ type Message map[string]any
 
 // Request は、lockcheck から届く 1 行である。
 type Request struct {
-	ID, Of int
+	ID, Of int // Of は、cancel が取り消す操作の ID
 	Op     string
 	WaitMs int `json:"wait_ms"`
 	Value  int
@@ -75,22 +75,29 @@ func Send(message Message) {
 	json.NewEncoder(os.Stdout).Encode(message)
 }
 
-// Serve は、標準入力が終わるまで操作を実行する。操作の最中にも cancel を受け取る。
-func Serve(ready Message, can []string, operations map[string]Operation) {
+// announce は、準備ができたことと、できることの一覧を知らせる。
+func announce(ready Message, can []string, operations map[string]Operation) {
 	for _, op := range slices.Sorted(maps.Keys(operations)) {
+		// acquire と release は必須の操作なので、一覧には挙げない。
 		if op != "acquire" && op != "release" {
 			can = append(can, op)
 		}
 	}
 	maps.Copy(ready, Message{"ev": "ready", "v": 1, "can": can})
 	Send(ready)
+}
+
+// Serve は、標準入力が終わるまで操作を実行する。操作の最中にも cancel を受け取る。
+// ready は最初の行に足す項目で、can は、操作の名前のほかに申告する機能である。
+func Serve(ready Message, can []string, operations map[string]Operation) {
+	announce(ready, can, operations)
 
 	// 実行中の操作の ID と、それを取り消す関数。
 	var pending sync.Map
 	input := json.NewDecoder(os.Stdin)
 	for {
 		var request Request
-		if input.Decode(&request) != nil {
+		if err := input.Decode(&request); err != nil {
 			return
 		}
 		if request.Op == "cancel" {

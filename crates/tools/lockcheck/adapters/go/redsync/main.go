@@ -15,26 +15,63 @@ import (
 	"adapters/protocol"
 )
 
-// answer は、どのノードとの通信にも失敗していないエラーを、拒否とみなす。
-func answer(err error) protocol.Message {
-	_, failed := errors.AsType[*redsync.RedisError](err)
-	return protocol.Answer(err, !failed && !errors.Is(err, redsync.ErrExtendFailed))
-}
+var (
+	mutex = newMutex()
+	// Until は解放しても変わらないので、持っているかどうかは自分で覚える。
+	held bool
+)
 
-func main() {
+// newMutex は、すべてのノードに接続して、Mutex を作る。
+func newMutex() *redsync.Mutex {
 	var nodes []pools.Pool
 	for _, addr := range protocol.Addrs {
 		client := redis.NewClient(&redis.Options{Addr: addr})
 		protocol.Must(client.Ping(context.Background()).Result())
 		nodes = append(nodes, goredis.NewPool(client))
 	}
-	// 待つ長さは、回数ではなく ctx で決める。
-	mutex := redsync.New(nodes...).NewMutex(protocol.Name,
-		redsync.WithExpiry(time.Duration(protocol.TTLMs)*time.Millisecond), redsync.WithTries(math.MaxInt32))
+	return redsync.New(nodes...).NewMutex(
+		protocol.Name,
+		redsync.WithExpiry(time.Duration(protocol.TTLMs)*time.Millisecond),
+		// 待つ長さは、回数ではなく ctx で決める。
+		redsync.WithTries(math.MaxInt32),
+	)
+}
 
-	// Until は解放しても変わらないので、持っているかどうかは自分で覚える。
-	held := false
+// answer は、どのノードとの通信にも失敗していないエラーを、拒否とみなす。
+// ErrExtendFailed は、過半数で延長できたが期限に間に合わなかったという意味なので、拒否に含めない。
+func answer(err error) protocol.Message {
+	_, failed := errors.AsType[*redsync.RedisError](err)
+	return protocol.Answer(err, !failed && !errors.Is(err, redsync.ErrExtendFailed))
+}
 
+func acquire(ctx context.Context, request protocol.Request) protocol.Message {
+	lock := mutex.LockContext
+	if request.WaitMs == 0 {
+		lock = mutex.TryLockContext
+	}
+	err := lock(ctx)
+	if err == nil {
+		held = true
+	}
+	return answer(err)
+}
+
+func release(ctx context.Context, _ protocol.Request) protocol.Message {
+	held = false
+	_, err := mutex.UnlockContext(ctx)
+	return answer(err)
+}
+
+func renew(ctx context.Context, _ protocol.Request) protocol.Message {
+	_, err := mutex.ExtendContext(ctx)
+	return answer(err)
+}
+
+func check(context.Context, protocol.Request) protocol.Message {
+	return protocol.YesIf(held && time.Now().Before(mutex.Until()))
+}
+
+func main() {
 	ready := protocol.Message{
 		"library": "redsync " + protocol.Version("github.com/go-redsync/redsync/v4"),
 		"kind":    "lease",
@@ -42,28 +79,9 @@ func main() {
 		"early_ms": protocol.TTLMs / 100,
 	}
 	protocol.Serve(ready, []string{"wait", "cancel"}, map[string]protocol.Operation{
-		"acquire": func(ctx context.Context, request protocol.Request) protocol.Message {
-			lock := mutex.LockContext
-			if request.WaitMs == 0 {
-				lock = mutex.TryLockContext
-			}
-			err := lock(ctx)
-			if err == nil {
-				held = true
-			}
-			return answer(err)
-		},
-		"release": func(ctx context.Context, _ protocol.Request) protocol.Message {
-			held = false
-			_, err := mutex.UnlockContext(ctx)
-			return answer(err)
-		},
-		"renew": func(ctx context.Context, _ protocol.Request) protocol.Message {
-			_, err := mutex.ExtendContext(ctx)
-			return answer(err)
-		},
-		"check": func(context.Context, protocol.Request) protocol.Message {
-			return protocol.YesIf(held && time.Now().Before(mutex.Until()))
-		},
+		"acquire": acquire,
+		"release": release,
+		"renew":   renew,
+		"check":   check,
 	})
 }

@@ -19,35 +19,48 @@ public class InterruptedAcquire {
     System.exit(1);
   }
 
-  public static void main(String[] args) throws Exception {
-    var a = connect(args[0]);
-    var b = connect(args[0]);
+  /** Redis の応答を待っている tryLock に割り込み、その戻り値か例外を返す。 */
+  static Object interruptTryLock(RedissonClient client, String port) throws Exception {
     var attempt =
         new FutureTask<Object>(
             () -> {
               try {
-                return a.getLock("job").tryLock(10, SECONDS);
+                return client.getLock("job").tryLock(10, SECONDS);
               } catch (Exception e) {
                 return e;
               }
             });
     // Redis が 2 秒だけ遅い間に、Future.cancel(true) や shutdownNow と同じく、スレッドに割り込む。
-    new ProcessBuilder("redis-cli", "-p", args[0], "CLIENT", "PAUSE", "2000").start().waitFor();
+    var pause = new ProcessBuilder("redis-cli", "-p", port, "CLIENT", "PAUSE", "2000").start();
+    pause.waitFor();
     var thread = new Thread(attempt);
     thread.start();
     Thread.sleep(1000);
     thread.interrupt();
-    require(attempt.get() instanceof Exception, "tryLock は例外を投げなかった");
+    return attempt.get();
+  }
+
+  public static void main(String[] args) throws Exception {
+    var port = args[0];
+    var a = connect(port);
+    var b = connect(port);
+    var outcome = interruptTryLock(a, port);
+    require(outcome instanceof Exception, "tryLock は例外を投げなかった");
+    // Redis が再開して、A の取得を実行するのを待つ。
     Thread.sleep(2000);
 
     var lock = b.getLock("job");
-    require(!lock.tryLock(8, SECONDS), "再現しなかった: B は取得できた");
+    var acquired = lock.tryLock(8, SECONDS);
+    require(!acquired, "再現しなかった: B は取得できた");
     System.out.printf(
         "再現した: A の tryLock は %s を投げ、スレッドも終わったが、B は TTL の 4 倍を待っても取得できない%n",
-        attempt.get());
+        outcome);
+
     a.shutdown();
-    require(lock.tryLock(8, SECONDS), "A の Redisson を終了しても、B は取得できなかった");
+    acquired = lock.tryLock(8, SECONDS);
+    require(acquired, "A の Redisson を終了しても、B は取得できなかった");
     System.out.println("A の Redisson を終了すると、B は取得できた");
+    // Redisson のスレッドが残っていても終わる。
     System.exit(0);
   }
 }

@@ -15,7 +15,8 @@ public class ReenterAfterLoss {
   static CuratorFramework connect(String address) throws InterruptedException {
     var client = CuratorFrameworkFactory.newClient(address, 4000, 4000, new RetryNTimes(10, 200));
     client.start();
-    require(client.blockUntilConnected(60, SECONDS), "ZooKeeper につながらない");
+    var connected = client.blockUntilConnected(60, SECONDS);
+    require(connected, "ZooKeeper につながらない");
     return client;
   }
 
@@ -23,27 +24,39 @@ public class ReenterAfterLoss {
     if (!condition) throw new AssertionError(otherwise);
   }
 
+  /** client のセッションを失効させ、LOST が届くまで待つ。 */
+  static void expireSession(CuratorFramework client) throws Exception {
+    var lost = new CountDownLatch(1);
+    client
+        .getConnectionStateListenable()
+        .addListener(
+            (source, state) -> {
+              if (state == ConnectionState.LOST) lost.countDown();
+            });
+    client.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+    var notified = lost.await(30, SECONDS);
+    require(notified, "ロックが B に渡らなかった");
+  }
+
   public static void main(String[] args) throws Exception {
     try (var clientA = connect(args[0]);
         var clientB = connect(args[0])) {
       var a = new InterProcessMutex(clientA, "/job");
       var b = new InterProcessMutex(clientB, "/job");
-      var lost = new CountDownLatch(1);
-      clientA
-          .getConnectionStateListenable()
-          .addListener(
-              (source, state) -> {
-                if (state == ConnectionState.LOST) lost.countDown();
-              });
       a.acquire();
-      clientA.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
-      require(lost.await(30, SECONDS) && b.acquire(30, SECONDS), "ロックが B に渡らなかった");
+      expireSession(clientA);
+      var handedOver = b.acquire(30, SECONDS);
+      require(handedOver, "ロックが B に渡らなかった");
 
-      require(a.acquire(0, SECONDS), "再現しなかった: A の acquire は失敗した");
+      var reentered = a.acquire(0, SECONDS);
+      require(reentered, "再現しなかった: A の acquire は失敗した");
       System.out.println("再現した: A は LOST を受け取り、ロックは B が持っているのに、A の acquire が true を返した");
+
+      // 最初の取得と再入の、2 回分を解放する。
       a.release();
       a.release();
-      require(!a.acquire(0, SECONDS), "release のあとでも、A は取得できた");
+      var reacquired = a.acquire(0, SECONDS);
+      require(!reacquired, "release のあとでも、A は取得できた");
       System.out.println("取得した回数だけ release したあとなら、A の acquire は false を返した");
     }
   }

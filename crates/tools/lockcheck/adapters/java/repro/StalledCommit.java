@@ -16,7 +16,15 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A が行を書いてから COMMIT を送るまでの間に止まると、B は行ロックを待ち続け、lockAtMostFor を過ぎても戻らない。 */
 public class StalledCommit {
-  static CompletableFuture<Boolean> lock(DataSource source, String name) {
+  /** 取得を試みた結果。BLOCKED は、8 秒たっても戻らなかったことを表す。 */
+  enum Outcome {
+    ACQUIRED,
+    REFUSED,
+    BLOCKED
+  }
+
+  /** lockAtMostFor を 2 秒にして、専用のスレッドで取得を試みる。 */
+  static CompletableFuture<Outcome> lock(DataSource source, String name) {
     var provider =
         new JdbcTemplateLockProvider(
             JdbcTemplateLockProvider.Configuration.builder()
@@ -26,7 +34,8 @@ public class StalledCommit {
     var configuration =
         new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
     return CompletableFuture.supplyAsync(
-        () -> provider.lock(configuration).isPresent(), task -> new Thread(task).start());
+        () -> provider.lock(configuration).isPresent() ? Outcome.ACQUIRED : Outcome.REFUSED,
+        task -> new Thread(task).start());
   }
 
   /** COMMIT の直前で、stalled に知らせて止まる接続を作る。 */
@@ -50,12 +59,13 @@ public class StalledCommit {
     };
   }
 
-  /** A を COMMIT の直前で止めてから B に取得させ、B の結果を返す。8 秒たっても戻らなければ null。 */
-  static Boolean contend(String url, String name) throws Exception {
+  /** A を COMMIT の直前で止めてから B に取得させ、B の結果を返す。 */
+  static Outcome contend(String url, String name) throws Exception {
     var stalled = new CountDownLatch(1);
     lock(stalling(url, stalled), name);
     stalled.await();
-    return lock(new DriverManagerDataSource(url), name).completeOnTimeout(null, 8, SECONDS).get();
+    var attempt = lock(new DriverManagerDataSource(url), name);
+    return attempt.completeOnTimeout(Outcome.BLOCKED, 8, SECONDS).get();
   }
 
   static void require(boolean condition, String otherwise) {
@@ -64,8 +74,7 @@ public class StalledCommit {
     System.exit(1);
   }
 
-  public static void main(String[] args) throws Exception {
-    var url = "jdbc:postgresql://" + args[0] + "/postgres?user=postgres";
+  static void createTable(String url) {
     new JdbcTemplate(new DriverManagerDataSource(url))
         .execute(
             """
@@ -74,13 +83,24 @@ public class StalledCommit {
                 lock_until TIMESTAMP NOT NULL,
                 locked_at TIMESTAMP NOT NULL,
                 locked_by VARCHAR(255) NOT NULL)""");
-    require(contend(url, "first") == null, "再現しなかった: B の lock は戻った");
+  }
+
+  public static void main(String[] args) throws Exception {
+    var url = "jdbc:postgresql://" + args[0] + "/postgres?user=postgres";
+    createTable(url);
+
+    var outcome = contend(url, "first");
+    require(outcome == Outcome.BLOCKED, "再現しなかった: B の lock は戻った");
     System.out.println("再現した: A が COMMIT の前で止まると、B の lock は、lockAtMostFor の 4 倍を過ぎても戻らない");
+
+    // トランザクションの途中で止まった接続を、サーバーに 2 秒で切らせる。
     var limited = url + "&options=-c%20idle_in_transaction_session_timeout=2s";
+    outcome = contend(limited, "second");
     require(
-        Boolean.TRUE.equals(contend(limited, "second")),
+        outcome == Outcome.ACQUIRED,
         "idle_in_transaction_session_timeout があっても、B は取得できなかった");
     System.out.println("idle_in_transaction_session_timeout を設定すると、B は取得できた");
+    // 止めたスレッドが残っていても終わる。
     System.exit(0);
   }
 }

@@ -11,13 +11,17 @@ from server import redis_server
 
 with redis_server() as path:
     client = redis.Redis(unix_socket_path=path)
+    # 例外で終わるスレッドを、ここで受け取る。
     dying = queue.SimpleQueue()
     threading.excepthook = lambda failure: dying.put(failure.thread)
 
     lock = redis_lock.Lock(client, "job", expire=3, auto_renewal=True)
-    assert lock.acquire(blocking=False)
+    acquired = lock.acquire(blocking=False)
+    assert acquired
     client.delete("lock:job")  # 失効と同じ状態にする。
-    dying.get(timeout=30).join()
+    # 延長のスレッドが、キーのないことに気づいて終わるのを待つ。
+    renewer = dying.get(timeout=30)
+    renewer.join()
     try:
         lock.release()
     except redis_lock.NotAcquired:

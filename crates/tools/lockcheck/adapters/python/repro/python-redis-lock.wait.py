@@ -18,7 +18,8 @@ def waiter(name, client):
     lock = redis_lock.Lock(client, name, expire=3, auto_renewal=True)
 
     def wait():
-        print(name, "の acquire:", lock.acquire(timeout=6))
+        acquired = lock.acquire(timeout=6)
+        print(name, "の acquire:", acquired)
 
     thread = threading.Thread(target=wait, daemon=True)
     thread.start()
@@ -27,6 +28,7 @@ def waiter(name, client):
 
 with redis_server() as path:
     default = waiter("default", redis.Redis(unix_socket_path=path))
+    # 比較のために、ソケットのタイムアウトをなくしたクライアントでも待つ。こちらは戻る。
     patient = waiter("socket_timeout=None", redis.Redis(unix_socket_path=path, socket_timeout=None))
     default.join(14)
     assert not patient.is_alive()

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader, stdin};
 use tokio::time::timeout;
 
+/// 1 つのクライアント。`lock` は最後に取得したロックで、解放のあとの操作にも使う。
 struct Adapter {
     manager: LockManager,
     name: String,
@@ -16,6 +17,7 @@ struct Adapter {
 }
 
 impl Adapter {
+    /// `request` の操作を実行し、成功したかを返す。
     async fn run(&mut self, request: &Value) -> Result<bool, LockError> {
         match (request["op"].as_str(), &self.lock) {
             (Some("acquire"), _) => {
@@ -45,6 +47,7 @@ impl Adapter {
     }
 }
 
+/// 応答の行。使用中と、持ち主でないことを表すエラーは、no にする。
 fn answer(id: &Value, result: Result<bool, LockError>) -> Value {
     match result {
         Ok(true) => json!({"id": id, "r": "yes"}),
@@ -75,7 +78,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     // rslock は、時計のずれに備えて期間の 1% と 2 ミリ秒を引く。
     let ready = json!({
-        "ev": "ready", "v": 1, "kind": "lease", "can": ["wait", "renew", "check", "cancel"], "early_ms": ttl_ms / 100 + 2,
+        "ev": "ready", "v": 1, "kind": "lease", "can": ["wait", "renew", "check", "cancel"],
+        "early_ms": ttl_ms / 100 + 2,
         "library": format!("rslock {}", version().ok_or("Cargo.lock に rslock がない")?),
     });
     println!("{ready}");
@@ -83,13 +87,15 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     while let Some(line) = lines.next_line().await? {
         let request: Value = serde_json::from_str(&line)?;
         tokio::select! {
+            // 操作が終わっていれば、次の行を cancel と取り違えないよう、先に応答する。
             biased;
             result = adapter.run(&request) => println!("{}", answer(&request["id"], result)),
             // 操作の最中に届くのは、cancel だけである。
             line = lines.next_line() => {
                 let Some(line) = line? else { break };
                 let cancel: Value = serde_json::from_str(&line)?;
-                println!("{}\n{}", answer(&cancel["id"], Ok(true)), answer(&request["id"], Ok(false)));
+                println!("{}", answer(&cancel["id"], Ok(true)));
+                println!("{}", answer(&request["id"], Ok(false)));
             }
         }
     }

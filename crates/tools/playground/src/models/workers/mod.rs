@@ -97,6 +97,7 @@ enum Action {
 }
 
 impl Workers {
+    /// `lane` のワーカーを起動する手。
     fn start_of(&self, lane: Lane) -> Move {
         let Scene { setup, inspection, .. } = self.scene;
         Move::Start(lane, Order { inspection, ..setup.order(lane) })
@@ -159,6 +160,7 @@ impl Workers {
         match fault {
             Fault::Pause => working.map(|lane| Action::Other(Move::Pause(lane))).collect(),
             Fault::Crash => working.map(|lane| Action::Other(Move::Crash(lane, None))).collect(),
+            // 故障の回数が残っていなくても選べるので、`actions` が別に足す。
             Fault::Redeliver => Vec::new(),
             Fault::Hold(verb) => sending(verb, Delivery::Held),
             Fault::LoseReply(verb) => sending(verb, Delivery::ReplyLost),
@@ -174,6 +176,7 @@ impl Workers {
         match action {
             Action::Other(chosen) => world.play(parts, chosen, events),
             Action::Call(lane, verb, delivery) => {
+                // 眠っているワーカーなら、起きる時刻まで進める。
                 world.play(parts, Move::WaitUntil(world.ready_at(lane).unwrap_or(0)), events);
                 // 取得の前に時計を読むワーカーには、先にそれを済ませさせる。
                 if world.next_call(lane).is_some_and(|(call, _)| call.verb() != verb) {
@@ -190,6 +193,26 @@ impl Workers {
             {
                 world.play(parts, Move::Call(lane, Delivery::Prompt), events);
             }
+        }
+    }
+
+    /// 打ち終えた `action` が故障なら残りの回数を減らし、クラッシュと再起動の記録を改める。
+    fn account(&self, state: &mut State, action: Action) {
+        match action {
+            Action::Call(_, _, Delivery::Prompt) => {}
+            Action::Call(..) | Action::Other(Move::Pause(_)) => state.budget -= 1,
+            Action::Other(Move::Crash(lane, _)) => {
+                state.budget -= 1;
+                state.crashed.push(lane);
+            }
+            Action::Other(Move::Restart(restart)) => {
+                state.budget -= 1;
+                if restart.role == Role::Lock {
+                    state.recovery = state.world.now() + self.scene.setup.ttl;
+                }
+            }
+            Action::Other(Move::Start(lane, _)) => state.crashed.retain(|it| *it != lane),
+            Action::Other(_) => {}
         }
     }
 }
@@ -229,6 +252,7 @@ impl Model for Workers {
     }
 
     fn step(&self, state: &mut State, action: Action, out: &mut Vec<Property>) -> bool {
+        // この手で起きた害を知るために、打つ前のモニターのコピーに、同じ出来事を見せる。
         let mut monitor = state.world.monitor().clone();
         let mut events = Vec::new();
         self.play(&mut state.world, action, &mut events);
@@ -237,28 +261,17 @@ impl Model for Workers {
                 out.push(harm.property());
             }
         }
-        let was_refused = std::mem::take(&mut state.was_refused);
-        match action {
+        self.account(state, action);
+
+        // 拒否された取得は、選べる課題でも、続けては選ばせない。
+        let follows_refusal = state.was_refused;
+        state.was_refused = match action {
             Action::Call(lane, Verb::Acquire, Delivery::Prompt) => {
-                state.was_refused = self.upcoming(&state.world, lane) == Some(Verb::Acquire);
-                return !state.was_refused || (self.scene.offers_refusals && !was_refused);
+                self.upcoming(&state.world, lane) == Some(Verb::Acquire)
             }
-            Action::Call(_, _, Delivery::Prompt) => {}
-            Action::Call(..) | Action::Other(Move::Pause(_)) => state.budget -= 1,
-            Action::Other(Move::Crash(lane, _)) => {
-                state.budget -= 1;
-                state.crashed.push(lane);
-            }
-            Action::Other(Move::Restart(restart)) => {
-                state.budget -= 1;
-                if restart.role == Role::Lock {
-                    state.recovery = state.world.now() + self.scene.setup.ttl;
-                }
-            }
-            Action::Other(Move::Start(lane, _)) => state.crashed.retain(|it| *it != lane),
-            Action::Other(_) => {}
-        }
-        true
+            _ => false,
+        };
+        !state.was_refused || (self.scene.offers_refusals && !follows_refusal)
     }
 }
 

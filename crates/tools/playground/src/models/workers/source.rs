@@ -13,7 +13,7 @@ macro_rules! source {
 pub(crate) use source;
 
 impl Source {
-    /// 関数 `run` と `process` の、行の番号と中身。
+    /// 関数 `run` と `process` の、行の番号と中身。コメントの行は除く。
     pub(super) fn shown(self) -> Vec<(u32, &'static str)> {
         let mut shown = Vec::new();
         let mut is_inside = false;
@@ -24,6 +24,7 @@ impl Source {
             if is_inside && !line.trim_start().starts_with("//") {
                 shown.push((number, line));
             }
+            // rustfmt で整えたソースでは、字下げのない `}` が関数の終わりである。
             if line == "}" {
                 is_inside = false;
             }
@@ -35,6 +36,7 @@ impl Source {
     pub(super) fn position(self, number: u32) -> Option<usize> {
         let shown = self.shown();
         let function = self.0.lines().take(number as usize).filter_map(defined).last()?;
+        // ワーカーの関数は、どれも最初の引数に `io` を取る。
         let call = format!("{function}(io,");
         let own = shown.iter().position(|(it, _)| *it == number);
         own.or_else(|| shown.iter().position(|(_, line)| line.contains(&call)))

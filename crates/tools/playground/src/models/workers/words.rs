@@ -65,6 +65,7 @@ impl Narrate for Workers {
         let (head, lane) = match action {
             Action::Call(lane, verb, Delivery::Prompt) => (names(verb).key, lane),
             Action::Call(lane, _, Delivery::Held) => ("hold", lane),
+            // 課題で選べる届き方は、あとは `ReplyLost` だけである。
             Action::Call(lane, ..) => ("lose", lane),
             Action::Other(Move::Pause(lane)) => ("pause", lane),
             Action::Other(Move::Resume(lane)) => ("resume", lane),
@@ -75,6 +76,7 @@ impl Narrate for Workers {
                 return "restart-lock".into();
             }
             Action::Other(Move::Restart(_)) => return "restart-store".into(),
+            // 課題で選べる手は、あとは `WaitUntil` だけである。
             Action::Other(_) => return "wait".into(),
         };
         // A' の `'` は、URL にそのまま書けない。
@@ -99,6 +101,7 @@ impl Narrate for Workers {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut events = Vec::new();
         let mut world = self.opening(&mut events).world;
+        // それぞれの手を終えたときの、(出来事の数, 時刻)。
         let mut turns = Vec::new();
         for action in actions {
             self.play(&mut world, *action, &mut events);
@@ -126,6 +129,7 @@ fn other_label(State { world, .. }: &State, chosen: Move) -> Label {
             label.with_detail(if names[..index].contains(&names[index]) { "2 つ目" } else { "" })
         }
         Move::Start(lane, _) => Label::new(lane, "起動し直す"),
+        // ほかの手は、`Workers::actions` が挙げない。
         _ => environment(String::new()),
     }
 }
@@ -195,6 +199,7 @@ impl Interactive for Workers {
         Listing { lines, cursors: self.scene.view.live.iter().map(cursor).collect() }
     }
 
+    /// 動けるのに選べる手がないワーカーは、取得を拒否されている。
     fn idle(&self, state: &State) -> Vec<Field> {
         let mut idle = Vec::new();
         for (lane, _) in self.ready(&state.world) {

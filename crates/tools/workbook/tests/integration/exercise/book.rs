@@ -25,6 +25,7 @@ impl Book {
                 book.write(&name, &fs::read_to_string(file.path()).unwrap());
             }
         }
+        // 文字列の配列の Debug 出力は、そのまま TOML の配列として読める。
         book.write("exercises.toml", &format!("exercises = {:?}", [FIRST, SECOND, THIRD]));
         book
     }
@@ -46,6 +47,7 @@ impl Book {
     /// 問題の関数を `function` に書き換えて、保存する。
     pub fn answer(&self, key: &str, function: &str) {
         let starter = self.read(&format!("{key}/starter.rs"));
+        // 問題の関数は、最初の `fn` から `main` の前までである。
         let from = starter.find("\nfn ").unwrap();
         let to = starter.find("\npub fn main").unwrap();
         let answer = format!("{}\n{function}{}", &starter[..from], &starter[to..]);

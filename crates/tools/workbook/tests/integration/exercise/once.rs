@@ -2,6 +2,7 @@
 
 use super::book::{Book, FIRST, SECOND, THIRD};
 
+/// [`SECOND`] の答えのファイル。
 const ANSWER: &str = "answers/clocks/margin.rs";
 
 #[test]
@@ -29,6 +30,7 @@ fn the_list_follows_the_reader() {
     book.expect(&[THIRD], 0, &[&next(FIRST)]);
     book.solve(FIRST);
     book.expect(&[FIRST], 0, &["すべての演習を解いた"]);
+    // 解いた答えを書き換えると、途中に戻る。
     book.misbehave("0");
     book.expect(&[], 0, &["途中    clocks/margin", &next(SECOND)]);
 }
@@ -93,6 +95,7 @@ fn an_answer_to_a_dropped_exercise_stays_and_is_told_once() {
 fn errors_state_the_remedy() {
     let book = Book::new();
     book.expect(&["clocks/margn"], 1, &["近い名前は clocks/margin である"]);
+    // 答えの場所にディレクトリを置いて、読めなくする。
     std::fs::create_dir_all(book.path(ANSWER)).unwrap();
     book.expect(&[SECOND], 1, &["を読めない", "reset clocks/margin"]);
     std::fs::remove_file(book.path("clocks/margin/starter.rs")).unwrap();

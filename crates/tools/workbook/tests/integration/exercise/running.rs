@@ -56,19 +56,19 @@ fn is_running(pid: &str) -> bool {
 fn a_save_is_judged_and_a_pass_leads_on() {
     let book = Book::new();
     let _watching = start(&book, &["--watch"]);
-    let waits = |times| {
+    let wait_for_prompts = |times| {
         eventually(&book, || book.read("log").matches("保存すると判定する").count() == times)
     };
-    waits(1);
+    wait_for_prompts(1);
     book.solve(FIRST);
-    waits(2);
+    wait_for_prompts(2);
     assert!(book.read("log").contains("合格。"));
     assert!(book.path("answers/clocks/margin.rs").exists());
     // 終わらない答えは、次の保存で止まる。
     book.misbehave(ENDLESS);
     let pid = endless_answer(&book);
     book.solve(SECOND);
-    waits(3);
+    wait_for_prompts(3);
     assert!(book.read("log").contains(&format!("== {THIRD}")));
     assert!(!is_running(&pid));
 }
@@ -85,6 +85,7 @@ fn an_answer_first_seen_already_edited_is_judged() {
 
 #[test]
 fn no_signal_leaves_the_answer_running() {
+    // SIGINT なら自分で 130 を返して終わる。SIGKILL では、終了コードがない。
     for (signal, code) in [("-INT", Some(130)), ("-KILL", None)] {
         let book = Book::new();
         book.misbehave(ENDLESS);

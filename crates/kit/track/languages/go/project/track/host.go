@@ -77,13 +77,14 @@ func (p Program) converse(socket net.Conn) {
 	}
 }
 
+// 読者のコードの panic を表示する。ほかの接続は止めない。
 func reportPanic() {
 	if cause := recover(); cause != nil {
 		log.Printf("panic: %v\n\n%s", cause, debug.Stack())
 	}
 }
 
-// KILL が届くか、接続が切れるまで戻らない。
+// ディスクの記録と役割を受け取り、その役割を KILL が届くか、接続が切れるまで動かす。
 func (p Program) start(s *session) {
 	disk := &Disk{}
 	words := s.exchange("")
@@ -94,12 +95,15 @@ func (p Program) start(s *session) {
 	n := numbers(words)
 	switch words[0] {
 	case "LOCK":
-		s.serve(disk, p.Lock(n[1], disk))
+		ttl := n[1]
+		s.serve(disk, p.Lock(ttl, disk))
 	case "STORE":
 		handle := p.Store(disk)
 		s.serve(disk, func(_ int, request Request) Reply { return handle(request) })
 	case "WORKER":
-		p.Worker(&IO{s}, words[1], Order{n[2], n[3], n[4], n[5]})
+		name := words[1]
+		order := Order{ID: n[2], Quantity: n[3], Boxes: n[4], Inspection: n[5]}
+		p.Worker(&IO{s}, name, order)
 		s.exchange("DONE\n")
 	}
 }
@@ -108,22 +112,25 @@ func (p Program) start(s *session) {
 type session struct {
 	in       *bufio.Reader
 	out      *bufio.Writer
-	busy     sync.Mutex
-	ended    bool // このあとは、defer の中の呼び出しも送らない
-	reusable bool // KILL で終わったので、同じ接続で次のものを動かせる
+	busy     sync.Mutex // 複数の goroutine から同時に使われたことを見つける
+	ended    bool       // このあとは、defer の中の呼び出しも送らない
+	reusable bool       // KILL で終わったので、同じ接続で次のものを動かせる
 }
 
 // リクエストに答え続ける。最初の OK は、起動できたという知らせである。
 func (s *session) serve(disk *Disk, handle LockHandler) {
 	var reply Reply = OK
 	for {
+		// nil の応答は、判定が読者に見せられるように、そのまま書く。
 		line := "nil\n"
 		if reply != nil {
 			line = reply.reply()
 		}
 		words := s.exchange(disk.unsent + line)
 		disk.unsent = ""
-		reply = handle(numbers(words)[1], parse(words[2:]).(Request))
+		now := numbers(words)[1]
+		request := parse(words[2:]).(Request)
+		reply = handle(now, request)
 	}
 }
 

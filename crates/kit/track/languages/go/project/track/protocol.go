@@ -81,6 +81,7 @@ func (r status) reply() string  { return spell(r) }
 // 引数を空白で区切った、1 行を作る。
 var spell = fmt.Sprintln
 
+// 行の語を、Request か Reply にする。TIMEOUT なら nil を返す。
 // 届く行は判定が作ったものなので、形は確かめない。
 func parse(words []string) any {
 	n := numbers(words)
@@ -113,7 +114,7 @@ func parse(words []string) any {
 	return status(words[0])
 }
 
-// 数でない語は、0 になる。
+// 語を、位置を変えずに数にする。数でない語は、0 になる。
 func numbers(words []string) []int {
 	n := make([]int, len(words))
 	for i, word := range words {
@@ -123,8 +124,8 @@ func numbers(words []string) []int {
 }
 
 // head のあとに、数の列を続けた 1 行を作る。
-func spellAll(head string, numbers []int) string {
-	for _, number := range numbers {
+func spellAll(head string, tail []int) string {
+	for _, number := range tail {
 		head += " " + strconv.Itoa(number)
 	}
 	return head + "\n"

@@ -14,6 +14,7 @@ type Store struct {
 // disk の記録の続きから始める。
 func newStore(disk *track.Disk) *Store {
 	s := &Store{stock: track.InitialStock, disk: disk}
+	// 記録は、在庫とトークンである。最後の記録が、いまの状態になる。
 	for _, record := range disk.Records() {
 		if len(record) >= 2 {
 			s.stock, s.max = record[0], record[1]

@@ -18,6 +18,7 @@ type Store struct {
 // disk の記録の続きから始める。
 func newStore(disk *track.Disk) *Store {
 	s := &Store{stock: track.InitialStock, applied: map[int]bool{}, disk: disk}
+	// 記録は、在庫、トークン、注文の ID(なければ noOrder)である。
 	for _, record := range disk.Records() {
 		if len(record) >= 2 {
 			s.stock, s.max = record[0], record[1]

@@ -16,6 +16,7 @@ def main():
     from track import host
     from worker import run
 
+    # check は、ここまでの読み込みができることだけを確かめる。
     if sys.argv[1] == "host":
         host(Lock, Store, run)
 

@@ -165,7 +165,9 @@ class Io:
 
     def unique(self, name: str) -> str:
         """A から A-7 のような、どのプロセスのものとも違う名前を、呼ぶたびに作る。"""
-        return f"{name[:3]}-{self._call('RANDOM').stock}"
+        number = self._call("RANDOM").stock
+        # 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
+        return f"{name[:3]}-{number}"
 
     def _call(self, line):
         """line を送り、答えを返す。時刻と乱数も、在庫と同じ Value の形で届く。"""
@@ -200,12 +202,14 @@ _KINDS = {kind.__name__.upper(): kind for kind in Request.__subclasses__() + Rep
 # 判定は、同じ行を何万回も送る。
 @lru_cache(maxsize=4096)
 def _parse(line):
-    """届く行は判定が作ったものなので、形は確かめない。"""
+    """行を、リクエストか応答にする。届く行は判定が作ったものなので、形は確かめない。"""
     if line == "TIMEOUT":
         return None
     head, *words = line.split()
     kind = _KINDS[head]
-    return kind(*(field.type(word) for field, word in zip(fields(kind), words)))
+    # フィールドの型(int か str)を、そのまま変換の関数として使う。
+    values = [field.type(word) for field, word in zip(fields(kind), words)]
+    return kind(*values)
 
 
 def _spell(message):
@@ -225,12 +229,13 @@ class _Connection:
 
     def __init__(self, peer):
         self.peer = peer
-        self.output = []
+        self.output = []  # まだ送っていない行
         self.lines = self.receive()
-        self.line = ""  # 最後に読んだ行。接続が切れたら None
+        self.is_closed = False  # 接続が切れた
+        self.is_killed = False  # いまのサーバーかワーカーは、KILL か切断で終わった
 
     def receive(self):
-        """続けて届いた行への応答は、それを読み終えてから、まとめて 1 回で書く。"""
+        """届いた行を順に返す。続けて届いた行への応答は、まとめて 1 回で書く。"""
         rest = b""
         try:
             while chunk := self.peer.recv(65536):
@@ -247,20 +252,23 @@ class _Connection:
 
     def exchange(self, text=""):
         """text を送り、次の行を読む。KILL のあとは、finally の中からも送らない。"""
-        if self.line not in ("KILL", None):
-            if text:
-                self.output.append(text)
-            self.line = next(self.lines, None)
-        if self.line in ("KILL", None):
+        if self.is_killed:
             raise _Killed
-        return self.line
+        if text:
+            self.output.append(text)
+        line = next(self.lines, None)
+        self.is_closed = line is None
+        self.is_killed = self.is_closed or line == "KILL"
+        if self.is_killed:
+            raise _Killed
+        return line
 
     def converse(self, *program):
         """接続が切れるまで、起動と KILL を繰り返す。読者のコードの例外は、表示して接続を閉じる。"""
         with self.peer:
             self.peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            while self.line is not None:
-                self.line = ""
+            while not self.is_closed:
+                self.is_killed = False
                 try:
                     self.start(*program)
                 except _Killed:
@@ -273,8 +281,10 @@ class _Connection:
     def start(self, lock_class, store_class, run):
         """ディスクの記録と役割を受け取り、その役割を KILL が届くまで動かす。"""
         records = []
-        while (words := self.exchange().split())[0] == "RECORD":
+        words = self.exchange().split()
+        while words[0] == "RECORD":
             records.append([int(word) for word in words[1:]])
+            words = self.exchange().split()
         disk = Disk(records, self.output)
         match words:
             case ["LOCK", ttl]:
@@ -290,13 +300,18 @@ class _Connection:
         """リクエストに答え続ける。最初の Ok は、起動できたという知らせである。"""
         reply = Ok()
         while True:
-            _, now, request = self.exchange(_spell(reply) + "\n").split(" ", 2)
+            line = self.exchange(_spell(reply) + "\n")
+            _, now, request = line.split(" ", 2)
             reply = handle(int(now), _parse(request))
 
 
 def host(*program):
-    """判定からの接続を待ち、接続ごとにサーバーかワーカーを動かす。"""
+    """判定からの接続を待ち、接続ごとにサーバーかワーカーを動かす。
+
+    program は、ロックサーバーのクラス、ストアのクラス、ワーカーの関数である。
+    """
     listener = socket.create_server(("127.0.0.1", 0))
+    # sys.stdout は main.py が差し替えているので、アドレスは元の標準出力に書く。
     print(*listener.getsockname(), sep=":", file=sys.__stdout__, flush=True)
     while True:
         peer, _ = listener.accept()

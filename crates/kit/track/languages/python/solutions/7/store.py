@@ -11,6 +11,7 @@ class Store:
         self.stock = INITIAL_STOCK
         self.max = 0  # これまでに受理したか登録した、いちばん大きいトークン
         self.disk = disk
+        # 記録は、在庫とトークンである。最後の記録が、いまの状態になる。
         for record in disk.records():
             if len(record) >= 2:
                 self.stock, self.max = record[:2]

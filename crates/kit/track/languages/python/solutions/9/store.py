@@ -12,6 +12,7 @@ class Store:
         self.max = 0  # これまでに受理したか登録した、いちばん大きいトークン
         self.applied = set()  # 反映した注文の ID
         self.disk = disk
+        # 記録は、在庫とトークンである。注文を反映したときは、その ID が続く。
         for record in disk.records():
             if len(record) >= 2:
                 self.stock, self.max = record[:2]

@@ -12,6 +12,8 @@ class Store:
         self.max = 0  # これまでに受理したか登録した、いちばん大きいトークン
         self.decided = {}  # 注文の ID と、それを引き受けたか
         self.disk = disk
+        # 記録は、在庫とトークンである。注文を決めたときは、その ID と、
+        # 決定(引き受けたなら 1、キャンセルしたなら 0)が続く。
         for record in disk.records():
             if len(record) >= 2:
                 self.stock, self.max = record[:2]

@@ -83,8 +83,10 @@ export type Disk = {
   sync(): void;
 };
 
+/** 起動したサーバー。now は、起動してからのミリ秒である。 */
 type Handler = (now: number, request: Request) => Reply;
 
+/** 2 つのサーバーとワーカーを起動する関数の組。 */
 type Program = {
   lock(ttl: number, disk: Disk): Handler;
   store(disk: Disk): Handler;
@@ -109,7 +111,7 @@ const FIELDS: Record<string, string[]> = {
   ERROR: [],
 };
 
-/** 届く行は判定が作ったものなので、形は確かめない。 */
+/** 行の語を、リクエストか応答にする。届く行は判定が作ったものなので、形は確かめない。 */
 function parse([kind, ...words]: string[]): any {
   if (kind === "TIMEOUT") return null;
   const message: any = { kind };
@@ -125,6 +127,83 @@ function spell(message: any): string {
   const fields = FIELDS[message?.kind];
   if (!fields) return inspect(message).replaceAll("\n", "");
   return fields.reduce((line, field) => `${line} ${message[field]}`, message.kind);
+}
+
+/** records の続きに追記する Disk を作る。判定に伝える操作は、unsent に足していく。 */
+function createDisk(records: number[][], unsent: string[]): Disk {
+  return {
+    records: () => records.map((record) => [...record]),
+    append(record) {
+      records.push([...record]);
+      unsent.push(`APPEND ${record.map(String).join(" ")}\n`);
+    },
+    sync() {
+      unsent.push("SYNC\n");
+    },
+  };
+}
+
+/** ワーカーと接続の間で、操作とその答えを 1 つずつ受け渡す。 */
+class Mailbox {
+  /** ワーカーが答えを待っている操作 */
+  waiting?: { line: string; resolve(answer: unknown): void };
+  /** ワーカーの最初の例外。undefined も投げられるので、オブジェクトに包む */
+  failure?: { error: unknown };
+  /** 操作を待っている nextCall を起こす */
+  wake = () => {};
+
+  /** ワーカーの側から、操作 line を送って答えを待つ。 */
+  call(line: string) {
+    if (this.waiting) {
+      const error = new Error(
+        `${this.waiting.line} の答えを待たずに進んだ。io の操作と、それを使う関数の呼び出しには、await をつける。`,
+      );
+      // ワーカーがこの例外を捕まえても、失敗として扱う。
+      this.fail(error);
+      throw error;
+    }
+    const answer = new Promise<any>((resolve) => (this.waiting = { line, resolve }));
+    this.wake();
+    return answer;
+  }
+
+  /** ワーカーの失敗を、nextCall に伝える。 */
+  fail(error: unknown) {
+    this.failure ??= { error };
+    this.wake();
+  }
+
+  /** 接続の側から、次の操作を待つ。ワーカーが失敗していたら、その例外を投げる。 */
+  async nextCall() {
+    if (!this.waiting && !this.failure) {
+      await new Promise<void>((resolve) => (this.wake = resolve));
+    }
+    // マイクロタスクから登録した nextTick は、残りのマイクロタスクがすべて終わってから動く。
+    // await を書き忘れたワーカーは、その間に次の操作を呼ぶので、call が見つける。
+    await new Promise((resolve) => process.nextTick(resolve));
+    if (this.failure) throw this.failure.error;
+    return this.waiting!.line;
+  }
+
+  /** nextCall が返した操作に答えて、ワーカーを再開させる。 */
+  answer(reply: Reply | null) {
+    const { resolve } = this.waiting!;
+    this.waiting = undefined;
+    resolve(reply);
+  }
+}
+
+/** 操作を mailbox に送る Io を作る。時刻と乱数も、在庫と同じ VALUE の形で届く。 */
+function createIo(mailbox: Mailbox): Io {
+  return {
+    ask: (request) => mailbox.call(spell(request)),
+    inspect: () => mailbox.call("INSPECT"),
+    ship: (quantity, key) => mailbox.call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
+    sleep: (duration) => mailbox.call(`SLEEP ${duration}`),
+    now: () => mailbox.call("NOW").then(({ stock }) => stock),
+    // 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
+    unique: (name) => mailbox.call("RANDOM").then(({ stock }) => `${name.slice(0, 3)}-${stock}`),
+  };
 }
 
 /** 判定との 1 本の接続。その上で、サーバーかワーカーを 1 つずつ動かす。 */
@@ -144,6 +223,7 @@ class Connection {
     socket.on("error", () => socket.destroy());
     socket.on("data", (chunk) => {
       this.lines.push(...(rest + chunk).split("\n"));
+      // 最後の改行よりあとは行の途中なので、続きが届くまで取っておく。
       rest = this.lines.pop()!;
       this.wake();
     });
@@ -179,85 +259,49 @@ class Connection {
       records.push(words.slice(1).map(Number));
       words = await this.next();
     }
-    if (!words) return;
-    const [role, argument, ...rest] = words;
+    if (words) await this.runRole(program, words, records);
+  }
+
+  /** 役割の行は、LOCK とリース期間、STORE、WORKER と名前と注文のどれかである。 */
+  runRole(program: Program, [role, argument, ...rest]: string[], records: number[][]) {
     if (role === "WORKER") {
       const [id, quantity, boxes, inspection] = rest.map(Number);
       const order = { id, quantity, boxes, inspection };
       return this.work(async (io) => program.run(io, argument, order));
     }
-
-    // ディスクの操作は、次の応答の前にまとめて伝える。
-    let unsent = "";
-    const disk: Disk = {
-      records: () => records.map((record) => [...record]),
-      append(record) {
-        records.push([...record]);
-        unsent += `APPEND ${record.map(String).join(" ")}\n`;
-      },
-      sync() {
-        unsent += "SYNC\n";
-      },
-    };
+    const unsent: string[] = [];
+    const disk = createDisk(records, unsent);
     const handle = role === "LOCK" ? program.lock(Number(argument), disk) : program.store(disk);
+    return this.serve(handle, unsent);
+  }
 
+  /** リクエストに答え続ける。ディスクの操作 unsent は、次の応答の前にまとめて伝える。 */
+  async serve(handle: Handler, unsent: string[]) {
     // 最初の OK は、起動できたという知らせである。
     let reply = "OK";
     while (true) {
-      this.output += `${unsent}${reply}\n`;
-      unsent = "";
-      words = await this.next();
+      this.output += `${unsent.join("")}${reply}\n`;
+      unsent.length = 0;
+      const words = await this.next();
       if (!words) return;
-      reply = spell(handle(Number(words[1]), parse(words.slice(2))));
+      const [, now, ...request] = words;
+      reply = spell(handle(Number(now), parse(request)));
     }
   }
 
-  /** KILL のあとは答えを渡さないので、ワーカーは await したまま捨てられる。 */
+  /** ワーカーの操作を判定に取り次ぐ。KILL のあとは答えないので、await したまま捨てられる。 */
   async work(run: (io: Io) => Promise<void>) {
-    // ワーカーが答えを待っている操作。
-    let waiting: { line: string; resolve(answer: unknown): void } | undefined;
-    let failure: { error: unknown } | undefined;
-    let wake = () => {};
-
-    function call(line: string) {
-      if (waiting) {
-        const error = new Error(
-          `${waiting.line} の答えを待たずに進んだ。io の操作と、それを使う関数の呼び出しには、await をつける。`,
-        );
-        failure ??= { error };
-        throw error;
-      }
-      wake();
-      return new Promise<any>((resolve) => (waiting = { line, resolve }));
-    }
-
-    // 時刻と乱数も、在庫と同じ VALUE の形で届く。
-    const io: Io = {
-      ask: (request) => call(spell(request)),
-      inspect: () => call("INSPECT"),
-      ship: (quantity, key) => call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
-      sleep: (duration) => call(`SLEEP ${duration}`),
-      now: () => call("NOW").then(({ stock }) => stock),
-      unique: (name) => call("RANDOM").then(({ stock }) => `${name.slice(0, 3)}-${stock}`),
-    };
-    run(io)
-      .then(() => call("DONE"))
-      .catch((error) => {
-        failure ??= { error };
-        wake();
-      });
+    const mailbox = new Mailbox();
+    run(createIo(mailbox))
+      .then(() => mailbox.call("DONE"))
+      .catch((error) => mailbox.fail(error));
 
     while (true) {
-      if (!waiting && !failure) await new Promise<void>((resolve) => (wake = resolve));
-      // ワーカーが進めるところまで進むのを待つ。await の書き忘れは、その間に見つかる。
-      await new Promise(process.nextTick);
-      if (failure) throw failure.error;
-      const { line, resolve } = waiting!;
+      const line = await mailbox.nextCall();
       this.output += `${line}\n`;
       const words = await this.next();
       if (!words) return;
-      waiting = undefined;
-      resolve(parse(words));
+      mailbox.answer(parse(words));
     }
   }
 }
@@ -269,6 +313,7 @@ process.stdout.write = process.stderr.write.bind(process.stderr);
 /** 判定からの接続を待ち、接続ごとに program のサーバーかワーカーを動かす。 */
 export function main(program: Program) {
   const command = process.argv.slice(2).join(" ");
+  // check は、読者のファイルを読み込めることだけを確かめる。
   if (command === "check") process.exit();
   if (command !== "host") {
     console.error("このプログラムは、cargo judge などのコマンドから動かす(README.md)。");

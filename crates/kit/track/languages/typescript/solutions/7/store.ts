@@ -13,6 +13,7 @@ export class Store {
   /** disk の記録の続きから始める。 */
   constructor(disk: Disk) {
     this.disk = disk;
+    // 記録は、在庫とトークンである。最後の記録が、いまの状態になる。
     for (const record of disk.records()) {
       if (record.length >= 2) [this.stock, this.max] = record;
     }

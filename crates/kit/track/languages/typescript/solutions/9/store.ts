@@ -15,6 +15,7 @@ export class Store {
   /** disk の記録の続きから始める。 */
   constructor(disk: Disk) {
     this.disk = disk;
+    // 記録は、在庫とトークンである。注文を反映したときは、その ID が続く。
     for (const record of disk.records()) {
       if (record.length >= 2) [this.stock, this.max] = record;
       if (record.length === 3) this.applied.add(record[2]);

@@ -15,6 +15,8 @@ export class Store {
   /** disk の記録の続きから始める。 */
   constructor(disk: Disk) {
     this.disk = disk;
+    // 記録は、在庫とトークンである。注文を決めたときは、その ID と、
+    // 決定(引き受けたなら 1、キャンセルしたなら 0)が続く。
     for (const record of disk.records()) {
       if (record.length >= 2) [this.stock, this.max] = record;
       if (record.length === 4) this.decided.set(record[2], record[3] === 1);

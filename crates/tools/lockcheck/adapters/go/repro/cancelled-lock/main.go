@@ -1,3 +1,5 @@
+// etcd の concurrency.Mutex が、失敗した操作のキーを残すことを再現する。
+//
 // キーを書く Txn の応答を待つ間に ctx が終わると、Lock はエラーを返すが、キーを消さない。
 // キーはセッションとともに延長され続けるので、誰も持っているつもりのないロックが、空かなくなる。
 // Unlock がサーバーに届かずにエラーになったときも、同じである。
@@ -15,6 +17,8 @@ import (
 	"go.uber.org/zap"
 )
 
+const unlockLeftNoKey = "再現しなかった: 失敗した Unlock は、キーを残さなかった"
+
 func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
@@ -26,6 +30,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
+// within は、timeout で終わる ctx を渡して call を呼ぶ。
 func within(timeout time.Duration, call func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
@@ -37,37 +42,55 @@ func lock(session *concurrency.Session, name string) error {
 	return within(8*time.Second, concurrency.NewMutex(session, name).Lock)
 }
 
-func main() {
-	client := must(etcd.New(etcd.Config{Endpoints: os.Args[1:], Logger: zap.NewNop()}))
-	a := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
-	b := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
-
-	released := concurrency.NewMutex(a, "released")
-	exitOn(within(8*time.Second, released.Lock))
-	if within(0, released.Unlock) == nil || lock(b, "released") == nil {
-		log.Fatal("再現しなかった: 失敗した Unlock は、キーを残さなかった")
+// failedUnlock は、a の失敗した Unlock がキーを残し、b が取得できなくなることを確かめる。
+func failedUnlock(a, b *concurrency.Session) {
+	mutex := concurrency.NewMutex(a, "released")
+	exitOn(within(8*time.Second, mutex.Lock))
+	if err := within(0, mutex.Unlock); err == nil {
+		log.Fatal(unlockLeftNoKey)
+	}
+	if err := lock(b, "released"); err == nil {
+		log.Fatal(unlockLeftNoKey)
 	}
 	fmt.Println("再現した: 終わった ctx で A が Unlock すると、B は TTL の 4 倍を待っても取得できない")
+}
 
-	// タイムアウトを少しずつ変えて、書き込みと応答の間で切れる場合を探す。
+// failedLock は、a の失敗した Lock がキーを残し、b が取得できなくなることを確かめる。
+func failedLock(client *etcd.Client, a, b *concurrency.Session) {
+	// タイムアウトを 0 から約 2 ミリ秒まで少しずつ変えて、書き込みと応答の間で切れる場合を探す。
 	for try := range 5000 {
 		name := fmt.Sprint("job-", try)
 		mutex := concurrency.NewMutex(a, name)
-		failure := within(time.Duration(try%100)*20*time.Microsecond, mutex.Lock)
-		if failure == nil || must(client.Get(client.Ctx(), mutex.Key())).Count == 0 {
+		timeout := time.Duration(try%100) * 20 * time.Microsecond
+		lockErr := within(timeout, mutex.Lock)
+		if lockErr == nil {
 			continue
 		}
-		unlocked := mutex.Unlock(client.Ctx())
-		if lock(b, name) == nil {
+		left := must(client.Get(client.Ctx(), mutex.Key()))
+		if left.Count == 0 {
+			continue
+		}
+
+		unlockErr := mutex.Unlock(client.Ctx())
+		if err := lock(b, name); err == nil {
 			log.Fatal("再現しなかった: B は取得できた")
 		}
 		fmt.Printf(
 			"再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
-			failure, unlocked)
+			lockErr, unlockErr)
 		exitOn(a.Close())
 		exitOn(lock(b, name))
 		fmt.Println("A がセッションを閉じると、B は取得できた")
 		return
 	}
 	log.Fatal("再現しなかった: 失敗した Lock は、キーを残さなかった")
+}
+
+func main() {
+	client := must(etcd.New(etcd.Config{Endpoints: os.Args[1:], Logger: zap.NewNop()}))
+	a := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
+	b := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
+	failedUnlock(a, b)
+	// a を閉じるので、最後に行う。
+	failedLock(client, a, b)
 }
