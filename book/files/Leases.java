@@ -5,13 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -109,6 +112,8 @@ public final class Leases {
   private static final int LIMIT = 3000; // リース用の接続での 1 つの操作を、あきらめるまでのミリ秒
   private static final int PAUSE = 100; // その操作をリトライする間隔
   private static final int BACKOFF = 1000; // 取得や注文をやり直すまでに待つ時間の目安
+  private static final int RENEWALS_PER_TTL = 3; // TTL の間に延長する回数
+  private static final int STOP_PERCENT = 80; // 延長できないまま、中止を知らせる時点(TTL の %)
   private static final String NO_RENEWAL = "応答がないか、プロセスが止まっていた";
   private static final String ADD_COLUMNS =
       "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す";
@@ -195,8 +200,10 @@ public final class Leases {
     }
   }
 
+  /** ドライバーに渡す SQL と、プレースホルダーの値。 */
   private record Bound(String sql, List<Object> params) {}
 
+  /** 文の結果。rows は SELECT が読んだ行、count はほかの文が更新した行の数である。 */
   private record Result(List<Map<String, Object>> rows, int count) {}
 
   private final Dialect sql;
@@ -241,10 +248,14 @@ public final class Leases {
     final Callable<List<String>> pending;
     final Handle handle;
     final long deadline;
+    // 文の :名前 に入る値。複数の文にまとめて渡すので Map にし、文は必要な名前だけを使う。
+    // holder は直前の試行のリースを指し、attempt が書き換える。空のうちは、何も解放されない。
     final Map<String, Object> args = new HashMap<>();
-    final Map<String, Long> outers = Map.copyOf(HELD.get());
-    final Map<String, Integer> tries = new HashMap<>();
-    final Map<String, String> reasons = new HashMap<>();
+    final Map<String, Long> outers = Map.copyOf(HELD.get()); // 処理のスレッドに引き継ぐ HELD
+    final Map<String, Integer> failures = new HashMap<>(); // 注文ごとの、失敗した回数
+    final Set<String> settled = new HashSet<>(); // 成功か拒否で結果が決まり、もう試さない注文
+    final Map<String, String> reasons = new HashMap<>(); // 注文ごとの、pending に残っている理由
+    // 次の 2 つは、期限を過ぎたときに FAILED のメッセージに入れる。
     volatile String step = "リースの取得";
     volatile String lastError = "なし";
 
@@ -283,7 +294,7 @@ public final class Leases {
           }
           note(cause.toString());
         }
-        waitFor(new CompletableFuture<>(), Math.min(BACKOFF, deadline - now()));
+        sleep(Math.min(BACKOFF, deadline - now()));
       }
       return Kind.FAILED.error(
           "ジョブ " + options.name + " が時間内に終わらない。最後に始めた処理: " + step
@@ -324,12 +335,13 @@ public final class Leases {
     }
 
     List<String> listOrders() throws Exception {
-      if (now() < deadline) step = "pending"; // 時間切れで中断した注文を、FAILED に残す
+      // このスレッドは期限のあとも動く。FAILED で知らせる、中断した注文の step を上書きしない。
+      if (now() < deadline) step = "pending";
       return pending.call();
     }
 
     boolean isOpen(String id) {
-      return tries.getOrDefault(id, 0) < TRIES;
+      return !settled.contains(id) && failures.getOrDefault(id, 0) < TRIES;
     }
 
     void tryOrder(Lease lease, String id) {
@@ -339,12 +351,13 @@ public final class Leases {
       try {
         handle.run(lease, id);
         // 記録を忘れた handle や、古い値を返す pending に、同じ注文を繰り返させない。
-        tries.put(id, TRIES);
+        settled.add(id);
         reasons.put(id, "処理したのに pending に残っている。注文の記録を確かめる");
       } catch (Exception error) {
         reasons.put(id, error.toString());
         note("注文 " + id + ": " + error);
-        waitFor(lease.lost, countFailure(id, error, now() - started));
+        long delay = countFailure(id, error, now() - started);
+        waitFor(lease.lost, delay);
       }
     }
 
@@ -352,17 +365,18 @@ public final class Leases {
     long countFailure(String id, Exception error, long elapsed) {
       return switch (error instanceof LeaseException it ? it.kind : Kind.FAILED) {
         case REFUSED, MISSING -> {
-          tries.put(id, TRIES);
+          settled.add(id);
           yield 0;
         }
         case BUSY, LOST, UNAVAILABLE -> BACKOFF; // 注文のせいではないので、数えない
         case CONFLICT, FAILED -> {
-          tries.merge(id, 1, Integer::sum);
+          failures.merge(id, 1, Integer::sum);
           yield (long) (Math.random() * (BACKOFF + 2 * elapsed)); // 競合した相手が、計算を終えられる長さ
         }
       };
     }
 
+    /** 最後のエラーを覚えて、ログに出す。期限の間際からのエラーと、直前と同じエラーは無視する。 */
     void note(String message) {
       if (now() + PAUSE >= deadline || message.equals(lastError)) return;
       lastError = message;
@@ -375,6 +389,7 @@ public final class Leases {
     private final String name;
     private final long ttl;
     private final long deadline;
+    // 文の :名前 に入る値。holder はこの取得に固有の ID で、token は hold が、seen は read が足す。
     private final Map<String, Object> args = new ConcurrentHashMap<>();
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile long renewed = now(); // 期限は、リクエストを送る前から数える
@@ -441,14 +456,19 @@ public final class Leases {
         throw Kind.REFUSED.error("write には、同じリースで read した行を渡し、version と fence_token は指定しない");
       }
       if (tx.getAutoCommit()) throw Kind.REFUSED.error("write には、トランザクションを始めた接続を渡す");
-      if (execute(tx, bind(WRITE, args, row, changes)).count == 1) return;
+      var result = execute(tx, bind(WRITE, args, row, changes));
+      if (result.count != 1) throw whyUnwritten(row);
+    }
+
+    private LeaseException whyUnwritten(Row row) {
       var committed = select(List.of(READ), row);
       if (committed.getLong("fence_token") != token()
           || committed.getLong("version") != row.getLong("version")) {
-        throw Kind.CONFLICT.error(row.table + " の行 " + row.key + " が、読んだあとで変わった");
+        return Kind.CONFLICT.error(row.table + " の行 " + row.key + " が、読んだあとで変わった");
       }
       // ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある。
-      throw Kind.REFUSED.error("同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する");
+      return Kind.REFUSED.error(
+          "同じ行を 2 回書いたか、read より先にトランザクションを始めた。明細は行ごとに合計する");
     }
 
     private Row select(List<String> statements, Row row) {
@@ -468,7 +488,7 @@ public final class Leases {
         // 応答を失ってリトライしても、holder で自分の取得だと分かる。
         var rows = send(List.of(sql.create, sql.acquire, TOKEN), args, null, LIMIT).rows;
         if (rows.isEmpty()) throw Kind.BUSY.error("リース " + name + " には、ほかに持ち主がいる");
-        args.putAll(rows.get(0));
+        args.putAll(rows.get(0)); // 行のカラムは token だけである
         THREADS.execute(this::keepRenewing);
         check();
         work.run(this);
@@ -480,7 +500,8 @@ public final class Leases {
 
     private void keepRenewing() {
       while (!lost.isDone()) {
-        waitFor(lost, Math.max(Math.min(renewed + ttl / 3, deadline) - now(), PAUSE));
+        long next = Math.min(renewed + ttl / RENEWALS_PER_TTL, deadline);
+        waitFor(lost, Math.max(next - now(), PAUSE));
         try {
           check();
           renew();
@@ -492,7 +513,8 @@ public final class Leases {
 
     private void renew() {
       long sent = now();
-      if (send(List.of(sql.renew), args, null, Math.min(LIMIT, stopAt() - sent)).count != 1) {
+      var result = send(List.of(sql.renew), args, null, Math.min(LIMIT, stopAt() - sent));
+      if (result.count != 1) {
         lost.complete("延長を拒否された。失効したか、手で解放された");
         return;
       }
@@ -512,11 +534,15 @@ public final class Leases {
 
     /** 延長できないまま、処理に中止を知らせる時刻。 */
     private long stopAt() {
-      return renewed + ttl * 4 / 5;
+      return renewed + ttl * STOP_PERCENT / 100;
     }
   }
 
-  /** 1 文ずつコミットし、最後の結果を返す。2 回届いても、遅れて届いても害のない文だけを渡す。 */
+  /**
+   * 1 文ずつコミットし、最後の結果を返す。2 回届いても、遅れて届いても害のない文だけを渡す。
+   *
+   * <p>row は {table} と {key} に埋める行で、それらを含まない文には null を渡す。
+   */
   private Result send(List<String> statements, Map<String, Object> args, Row row, long millis) {
     var bound = statements.stream().map(it -> bind(it, args, row, Map.of())).toList();
     long deadline = now() + millis;
@@ -529,6 +555,7 @@ public final class Leases {
       } catch (CompletionException wrapped) {
         var error = wrapped.getCause();
         if (Kind.REFUSED.matches(error)) throw (LeaseException) error;
+        // リトライには、待つための PAUSE と、応答を受け取るための PAUSE を見込む。
         if (now() + 2 * PAUSE >= deadline) {
           throw Kind.UNAVAILABLE.error(
               "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。"
@@ -536,7 +563,7 @@ public final class Leases {
               error);
         }
       }
-      waitFor(new CompletableFuture<>(), PAUSE);
+      sleep(PAUSE);
     }
   }
 
@@ -576,6 +603,7 @@ public final class Leases {
     return new Bound(names.replaceAll("?"), params);
   }
 
+  /** 「カラム = :名前」の項を返し、その名前で value を values に足す。 */
   private String term(String column, Object value, Map<String, Object> values) {
     var name = "v" + values.size();
     values.put(name, value);
@@ -590,38 +618,59 @@ public final class Leases {
   private static Result execute(Connection db, Bound bound) throws SQLException {
     try (var prepared = db.prepareStatement(bound.sql)) {
       for (int i = 0; i < bound.params.size(); i++) prepared.setObject(i + 1, bound.params.get(i));
-      if (!prepared.execute()) return new Result(List.of(), prepared.getUpdateCount());
-      var found = prepared.getResultSet();
-      var rows = new ArrayList<Map<String, Object>>();
-      while (found.next()) {
-        var values = new HashMap<String, Object>();
-        for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
-          values.put(found.getMetaData().getColumnLabel(i), found.getObject(i));
-        }
-        rows.add(values);
-      }
-      return new Result(rows, 0);
+      boolean hasRows = prepared.execute();
+      if (!hasRows) return new Result(List.of(), prepared.getUpdateCount());
+      return new Result(readRows(prepared.getResultSet()), 0);
     } catch (SQLException error) {
-      // PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、種類と直し方。
-      var code = error.getErrorCode() == 0 ? error.getSQLState() : error.getErrorCode();
-      throw switch (String.valueOf(code)) {
-        case "42P01", "1146" ->
-            Kind.REFUSED.error("テーブルがない。leases と job_runs は、レシピの SQL で作る", error);
-        case "42703", "1054" -> Kind.REFUSED.error("カラムがない。名前を確かめる。" + ADD_COLUMNS, error);
-        case "42501", "1142", "1143" ->
-            Kind.REFUSED.error("権限がない。SELECT、INSERT、UPDATE を GRANT する", error);
-        case "22P02", "42804", "42883", "1292" -> Kind.REFUSED.error("値の型が、カラムと合わない", error);
-        case "42601", "1064" -> Kind.REFUSED.error("Dialect が、データベースと合わない", error);
-        case "55P03", "1205" ->
-            Kind.UNAVAILABLE.error("行のロックが空かない。開いたままのトランザクションを調べる", error);
-        case "40001", "40P01", "1213" -> Kind.CONFLICT.error("ほかのトランザクションと競合した", error);
-        default -> throw error;
-      };
+      var known = explain(error);
+      if (known != null) throw known;
+      throw error;
     }
   }
 
+  private static List<Map<String, Object>> readRows(ResultSet found) throws SQLException {
+    var rows = new ArrayList<Map<String, Object>>();
+    while (found.next()) {
+      var values = new HashMap<String, Object>();
+      for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+        values.put(found.getMetaData().getColumnLabel(i), found.getObject(i));
+      }
+      rows.add(values);
+    }
+    return rows;
+  }
+
+  /** ドライバーのエラーを、このファイルのエラーにする。知らないものには null を返す。 */
+  private static LeaseException explain(SQLException error) {
+    // PostgreSQL は SQLSTATE で、MySQL はエラー番号で見分ける。pgJDBC のエラー番号は 0 である。
+    var code = error.getErrorCode() == 0 ? error.getSQLState() : error.getErrorCode();
+    return switch (String.valueOf(code)) {
+      case "42P01", "1146" ->
+          Kind.REFUSED.error("テーブルがない。leases と job_runs は、レシピの SQL で作る", error);
+      case "42703", "1054" ->
+          Kind.REFUSED.error("カラムがない。名前を確かめる。" + ADD_COLUMNS, error);
+      case "42501", "1142", "1143" ->
+          Kind.REFUSED.error("権限がない。SELECT、INSERT、UPDATE を GRANT する", error);
+      case "22P02", "42804", "42883", "1292" ->
+          Kind.REFUSED.error("値の型が、カラムと合わない", error);
+      case "42601", "1064" -> Kind.REFUSED.error("Dialect が、データベースと合わない", error);
+      case "55P03", "1205" ->
+          Kind.UNAVAILABLE.error(
+              "行のロックが空かない。開いたままのトランザクションを調べる", error);
+      case "40001", "40P01", "1213" ->
+          Kind.CONFLICT.error("ほかのトランザクションと競合した", error);
+      default -> null;
+    };
+  }
+
+  /** 単調に増える時刻(ミリ秒)。 */
   private static long now() {
     return System.nanoTime() / 1_000_000;
+  }
+
+  /** 完了しないイベントを待つことで、Thread.sleep と違い、割り込まれても millis だけ待つ。 */
+  private static void sleep(long millis) {
+    waitFor(new CompletableFuture<>(), millis);
   }
 
   /** 割り込まれたスレッドでも解放できるよう、割り込みでは戻らない待ち方をする。 */

@@ -83,6 +83,9 @@ const (
 	pause    = 100 * time.Millisecond // その操作をリトライする間隔
 	backoff  = time.Second            // 取得や注文をやり直すまでに待つ時間の目安
 
+	renewalsPerTTL = 3  // TTL の間に延長する回数
+	stopPercent    = 80 // 延長できないまま、中止を知らせる時点(TTL の %)
+
 	addColumns = "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す"
 )
 
@@ -153,14 +156,18 @@ func (s Leases) RunJob(ctx context.Context, o Options, pending Pending, handle H
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Within, lost("保持できる時間(Within)を過ぎた"))
 	defer cancel()
 	j := &job{Leases: s, Options: o, pending: pending, handle: handle,
-		tries: map[string]int{}, reasons: map[string]error{}}
+		failures: map[string]int{}, settled: map[string]bool{}, reasons: map[string]error{}}
+	// 文の :名前 に入る値。複数の文にまとめて渡すのでマップにし、文は必要な名前だけを使う。
+	// holder は直前の試行のリースを指し、attempt が書き換える。空のうちは、何も解放されない。
+	// error は失敗したときにだけ足す。マップにない名前は NULL になる。
 	args := Values{"name": o.Name, "run": newID(), "holder": ""}
 	err := j.keepTrying(ctx, args)
 	if err != nil {
 		err = fmt.Errorf("%w: %s: %w", ErrFailed, o.Name, err)
 		args["error"] = err.Error()
 	}
-	_, cause := s.run(context.WithoutCancel(ctx), args, Row{}, releaseSQL, s.Dialect.start, s.Dialect.finish)
+	detached := context.WithoutCancel(ctx) // 期限を過ぎていても、結果は記録する
+	_, cause := s.run(detached, args, nil, releaseSQL, s.Dialect.start, s.Dialect.finish)
 	if cause != nil {
 		slog.Warn("ジョブの結果を記録できない", "name", o.Name, "error", cause)
 	}
@@ -196,10 +203,13 @@ func (s Leases) validate(ctx context.Context, o Options) error {
 type job struct {
 	Leases
 	Options
-	pending   Pending
-	handle    Handle
-	tries     map[string]int
-	reasons   map[string]error
+	pending  Pending
+	handle   Handle
+	failures map[string]int   // 注文ごとの、失敗した回数
+	settled  map[string]bool  // 成功か ErrRefused で結果が決まり、もう試さない注文
+	reasons  map[string]error // 注文ごとの、pending に残っている理由
+
+	// 期限を過ぎたときに ErrFailed のメッセージに入れる文字列。drain の goroutine も書く。
 	step      atomic.Value
 	lastError atomic.Value
 }
@@ -219,7 +229,7 @@ func (j *job) keepTrying(ctx context.Context, args Values) error {
 
 func (j *job) attempt(ctx context.Context, args Values) error {
 	// 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む。
-	if _, err := j.run(ctx, args, Row{}, releaseSQL, j.Dialect.start); err != nil {
+	if _, err := j.run(ctx, args, nil, releaseSQL, j.Dialect.start); err != nil {
 		return err
 	}
 	holder := newID()
@@ -240,9 +250,10 @@ func (j *job) drain(ctx context.Context, l *Lease) (err error) {
 			err = refuse("panic: %v\n%s", cause, debug.Stack())
 		}
 	}()
-	isOpen := func(id string) bool { return j.tries[id] < maxTries }
+	isOpen := func(id string) bool { return !j.settled[id] && j.failures[id] < maxTries }
 	for {
-		if ctx.Err() == nil { // 時間切れで中断した注文を、ErrFailed に残す
+		// このループは期限のあとも動く。ErrFailed で知らせる、中断した注文の step を上書きしない。
+		if ctx.Err() == nil {
 			j.step.Store("pending")
 		}
 		orders, err := j.pending(ctx)
@@ -269,26 +280,33 @@ func (j *job) tryOrder(ctx context.Context, l *Lease, id string) {
 	err := j.handle(ctx, l, id)
 	if err == nil {
 		// 記録を忘れた handle や、古い値を返す pending に、同じ注文を繰り返させない。
-		j.tries[id] = maxTries
+		j.settled[id] = true
 		j.reasons[id] = errors.New("処理したのに pending に残っている。注文の記録を確かめる")
 		return
 	}
-	err = cmp.Or(l.Check(), err) // context.Canceled だけでは、理由が分からない
+	if reason := l.Check(); reason != nil {
+		err = reason // context.Canceled だけでは、理由が分からない
+	}
 	j.reasons[id] = err
 	j.note(ctx, fmt.Errorf("注文 %s: %w", id, err))
 	switch {
 	case errors.Is(err, ErrRefused):
-		j.tries[id] = maxTries
+		j.settled[id] = true
 	case errors.Is(err, ErrBusy), errors.Is(err, ErrLost), errors.Is(err, ErrUnavailable):
 		sleep(ctx, backoff) // 注文のせいではないので、数えない
 	default:
-		j.tries[id]++
+		j.failures[id]++
 		sleep(ctx, rand.N(backoff+2*time.Since(started))) // 競合した相手が、計算を終えられる長さ
 	}
 }
 
+// note は、最後のエラーを覚えて、ログに出す。ctx の終了後のエラーと、直前と同じエラーは無視する。
 func (j *job) note(ctx context.Context, err error) {
-	if ctx.Err() == nil && j.lastError.Swap(err.Error()) != err.Error() {
+	if ctx.Err() != nil {
+		return
+	}
+	previous := j.lastError.Swap(err.Error())
+	if previous != err.Error() {
 		slog.Warn("ジョブでエラーが起きた", "name", j.Name, "error", err)
 	}
 }
@@ -298,7 +316,7 @@ type Lease struct {
 	Token int64 // フェンシングトークン
 
 	leases  Leases
-	args    Values
+	args    Values // 文の :名前 に入る値。holder はこの取得に固有の ID で、token は acquire が足す
 	ttl     time.Duration
 	renewal atomic.Pointer[renewal]
 	held    context.Context
@@ -330,8 +348,9 @@ func (s Leases) hold(
 }
 
 func (l *Lease) acquire() error {
+	dialect := l.leases.Dialect
 	// 応答を失ってリトライしても、holder で自分の取得だと分かる。
-	got, err := l.leases.run(l.held, l.args, Row{}, l.leases.Dialect.create, l.leases.Dialect.acquire, tokenSQL)
+	got, err := l.leases.run(l.held, l.args, nil, dialect.create, dialect.acquire, tokenSQL)
 	if err != nil {
 		return err
 	}
@@ -340,7 +359,11 @@ func (l *Lease) acquire() error {
 	}
 	l.Token, err = integer(got.rows[0]["token"])
 	l.args["token"] = l.Token
-	return cmp.Or(err, l.Check())
+	reason := l.Check() // 取得に時間がかかると、もう期限が近いことがある
+	if err != nil {
+		return err
+	}
+	return reason
 }
 
 // Check は、続けてはいけなければ、その理由を返す。長い計算の区切りで呼ぶ。
@@ -362,10 +385,13 @@ func (l *Lease) Read(ctx context.Context, table string, key Values) (Row, error)
 	seen, err := l.load(ctx, &row, l.leases.Dialect.register, readSQL)
 	if seen > l.Token {
 		// まだ持ち主なら、登録したのは別の名前のリースである。次の取得で、そのトークンを追い越す。
-		_, err = l.leases.run(ctx, with(l.args, "seen", seen), Row{}, catchUpSQL)
+		_, err = l.leases.run(ctx, with(l.args, "seen", seen), nil, catchUpSQL)
 		l.lose(lost("行のトークン %d が、自分の %d より新しい", seen, l.Token))
 	}
-	return row, cmp.Or(l.Check(), err)
+	if reason := l.Check(); reason != nil {
+		return row, reason
+	}
+	return row, err
 }
 
 // Write は、Read した行が読んだときのままなら、呼び出し元のトランザクション tx の中で書き換える。
@@ -376,18 +402,32 @@ func (l *Lease) Write(ctx context.Context, tx *sql.Tx, row Row, changes Values) 
 	if row.lease != l || hasVersion || hasToken {
 		return refuse("Write には、同じリースで Read した行を渡し、version と fence_token は指定しない")
 	}
-	text, params, err := l.leases.Dialect.bind(writeSQL, with(l.args, "version", row.version), row, changes)
-	if err = cmp.Or(l.Check(), err); err != nil {
+	if err := l.Check(); err != nil {
+		return err
+	}
+	args := with(l.args, "version", row.version)
+	text, params, err := l.leases.Dialect.bind(writeSQL, args, &row, changes)
+	if err != nil {
 		return err
 	}
 	count, err := affected(tx.ExecContext(ctx, text, params...))
-	if err != nil || count == 1 {
+	if err != nil {
 		return explain(err)
 	}
+	if count != 1 {
+		return l.whyUnwritten(ctx, row)
+	}
+	return nil
+}
+
+func (l *Lease) whyUnwritten(ctx context.Context, row Row) error {
 	committed := row
 	token, err := l.load(ctx, &committed, readSQL)
-	if err != nil || token != l.Token || committed.version != row.version {
-		return cmp.Or(err, fmt.Errorf("%w: %s の %v", ErrConflict, row.table, row.key))
+	if err != nil {
+		return err
+	}
+	if token != l.Token || committed.version != row.version {
+		return fmt.Errorf("%w: %s の %v", ErrConflict, row.table, row.key)
 	}
 	// ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある。
 	return refuse("同じ行を 2 回書いたか、Read より先にトランザクションを始めた。明細は行ごとに合計する")
@@ -395,7 +435,7 @@ func (l *Lease) Write(ctx context.Context, tx *sql.Tx, row Row, changes Values) 
 
 // load は、row に値を読み込んで、行のトークンを返す。
 func (l *Lease) load(ctx context.Context, row *Row, statements ...string) (int64, error) {
-	got, err := l.leases.run(ctx, l.args, *row, statements...)
+	got, err := l.leases.run(ctx, l.args, row, statements...)
 	switch {
 	case err != nil:
 		return 0, err
@@ -412,18 +452,18 @@ func (l *Lease) load(ctx context.Context, row *Row, statements ...string) (int64
 }
 
 // stopAt は、延長できないまま、処理に中止を知らせる時刻である。
-func (l *Lease) stopAt() time.Time { return l.renewal.Load().sent.Add(l.ttl * 4 / 5) }
+func (l *Lease) stopAt() time.Time { return l.renewal.Load().sent.Add(l.ttl * stopPercent / 100) }
 
 func (l *Lease) keepRenewing() {
 	for {
 		last := l.renewal.Load().sent
-		sleep(l.held, max(l.ttl/3-time.Since(last), pause))
+		sleep(l.held, max(l.ttl/renewalsPerTTL-time.Since(last), pause))
 		if l.Check() != nil {
 			return
 		}
 		sent := time.Now()
 		ctx, cancel := context.WithDeadline(l.held, l.stopAt())
-		got, err := l.leases.run(ctx, l.args, Row{}, l.leases.Dialect.renew)
+		got, err := l.leases.run(ctx, l.args, nil, l.leases.Dialect.renew)
 		cancel()
 		switch {
 		case err != nil:
@@ -439,31 +479,39 @@ func (l *Lease) keepRenewing() {
 func (l *Lease) release() {
 	reason := context.Cause(l.held)
 	l.lose(lost("処理は、もう終わっている"))
-	_, err := l.leases.run(context.WithoutCancel(l.held), l.args, Row{}, releaseSQL)
+	_, err := l.leases.run(context.WithoutCancel(l.held), l.args, nil, releaseSQL)
 	if err := errors.Join(reason, err); err != nil {
 		slog.Warn("リースを途中で失ったか、解放できない", "name", l.args["name"], "error", err)
 	}
 }
 
+// result の rows は SELECT が読んだ行、count はほかの文が更新した行の数である。
 type result struct {
 	rows  []Values
 	count int64
 }
 
 // run は、1 文ずつコミットし、最後の結果を返す。2 回届いても、遅れて届いても害のない文だけを渡す。
-func (s Leases) run(ctx context.Context, args Values, row Row, statements ...string) (got result, err error) {
+// row は {table} と {key} に埋める行で、それらを含まない文には nil を渡す。
+func (s Leases) run(
+	ctx context.Context, args Values, row *Row, statements ...string,
+) (got result, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	deadline, _ := ctx.Deadline()
 	for len(statements) > 0 {
 		got, err = s.send(ctx, statements[0], args, row)
 		// キャンセルされたコミットは、同期レプリカに届いていなくても成功を返すことがある。
-		err = explain(cmp.Or(err, ctx.Err()))
+		if err == nil {
+			err = ctx.Err()
+		}
+		err = explain(err)
 		switch {
 		case err == nil:
 			statements = statements[1:]
 		case errors.Is(err, ErrRefused):
 			return got, err
+		// リトライには、待つための pause と、応答を受け取るための pause を見込む。
 		case ctx.Err() != nil || time.Until(deadline) <= 2*pause:
 			return got, fmt.Errorf(
 				"%w: 成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。"+
@@ -476,16 +524,18 @@ func (s Leases) run(ctx context.Context, args Values, row Row, statements ...str
 	return got, nil
 }
 
-func (s Leases) send(ctx context.Context, statement string, args Values, row Row) (got result, err error) {
+func (s Leases) send(
+	ctx context.Context, statement string, args Values, row *Row,
+) (got result, err error) {
 	text, params, err := s.Dialect.bind(statement, args, row, nil)
 	if err != nil {
 		return got, err
 	}
-	if s.Dialect == MySQL && statement == MySQL.create {
-		var isOn bool
-		err = s.DB.QueryRowContext(ctx, "SELECT @@autocommit").Scan(&isOn)
-		if !isOn {
-			return got, cmp.Or(err, refuse("リース用には、自動コミットの接続を渡す"))
+	// MySQL は、設定で自動コミットを切れる。取得の最初の文である create の前に確かめる。
+	startsAcquiring := statement == s.Dialect.create
+	if s.Dialect == MySQL && startsAcquiring {
+		if err := s.requireAutocommit(ctx); err != nil {
+			return got, err
 		}
 	}
 	if strings.HasPrefix(text, "SELECT") {
@@ -494,6 +544,18 @@ func (s Leases) send(ctx context.Context, statement string, args Values, row Row
 		got.count, err = affected(s.DB.ExecContext(ctx, text, params...))
 	}
 	return got, err
+}
+
+func (s Leases) requireAutocommit(ctx context.Context) error {
+	var isOn bool
+	err := s.DB.QueryRowContext(ctx, "SELECT @@autocommit").Scan(&isOn)
+	switch {
+	case isOn:
+		return nil
+	case err != nil:
+		return err
+	}
+	return refuse("リース用には、自動コミットの接続を渡す")
 }
 
 func affected(done sql.Result, err error) (int64, error) {
@@ -532,31 +594,21 @@ var (
 )
 
 // bind は、文に識別子を埋め、:名前 をプレースホルダーと値の並びにする。
-func (d *Dialect) bind(text string, args Values, row Row, changes Values) (_ string, params []any, err error) {
-	quote := func(name string) string {
-		if !identifier.MatchString(name) {
-			err = refuse("%q は、テーブルやカラムの名前に使えない", name)
+func (d *Dialect) bind(text string, args Values, row *Row, changes Values) (string, []any, error) {
+	if row != nil {
+		if err := checkTarget(row, changes); err != nil {
+			return "", nil, err
 		}
-		return d.quote + strings.ReplaceAll(name, ".", d.quote+"."+d.quote) + d.quote
-	}
-	equals := func(values Values) (terms []string) {
-		for _, column := range slices.Sorted(maps.Keys(values)) {
-			name := fmt.Sprint("v", len(args))
-			args = with(args, name, values[column])
-			terms = append(terms, quote(column)+" = :"+name)
+		args = maps.Clone(args) // terms が値を足すので、呼び出し元とは共有しない
+		key := strings.Join(d.terms(row.key, args), " AND ")
+		set := "" // 文では version の代入が続くので、最後の項にもコンマをつける
+		for _, term := range d.terms(changes, args) {
+			set += term + ", "
 		}
-		return terms
+		table := d.quoted(row.table)
+		text = strings.NewReplacer("{table}", table, "{key}", key, "{changes}", set).Replace(text)
 	}
-	if row.lease != nil {
-		if len(row.key) == 0 {
-			return "", nil, refuse("Read には、主キーのカラムと値を渡す")
-		}
-		text = strings.NewReplacer(
-			"{table}", quote(row.table),
-			"{key}", strings.Join(equals(row.key), " AND "),
-			"{changes}", strings.Join(append(equals(changes), ""), ", "),
-		).Replace(text)
-	}
+	var params []any
 	text = placeholder.ReplaceAllStringFunc(text, func(name string) string {
 		params = append(params, args[name[1:]])
 		if d == MySQL {
@@ -564,8 +616,39 @@ func (d *Dialect) bind(text string, args Values, row Row, changes Values) (_ str
 		}
 		return fmt.Sprint("$", len(params))
 	})
-	return text, params, err
+	return text, params, nil
 }
+
+// checkTarget は、主キーがあることと、テーブルとカラムの名前を文に埋めてよいことを確かめる。
+func checkTarget(row *Row, changes Values) (err error) {
+	if len(row.key) == 0 {
+		return refuse("Read には、主キーのカラムと値を渡す")
+	}
+	names := slices.Concat([]string{row.table}, columnsOf(row.key), columnsOf(changes))
+	for _, name := range names {
+		if !identifier.MatchString(name) {
+			err = refuse("%q は、テーブルやカラムの名前に使えない", name)
+		}
+	}
+	return err
+}
+
+// terms は、カラムごとに「カラム = :名前」の項を返し、その名前で値を args に足す。
+func (d *Dialect) terms(values, args Values) (terms []string) {
+	for _, column := range columnsOf(values) {
+		name := fmt.Sprint("v", len(args))
+		args[name] = values[column]
+		terms = append(terms, d.quoted(column)+" = :"+name)
+	}
+	return terms
+}
+
+func (d *Dialect) quoted(name string) string {
+	return d.quote + strings.ReplaceAll(name, ".", d.quote+"."+d.quote) + d.quote
+}
+
+// columnsOf は、同じカラムからいつも同じ文ができるよう、名前の順に並べて返す。
+func columnsOf(values Values) []string { return slices.Sorted(maps.Keys(values)) }
 
 // explain は、ドライバーのエラーに種類と直し方を添える。
 // ドライバーを import しないので、コードはメッセージから読む。

@@ -95,6 +95,7 @@ PAUSE = 0.1  # その操作をリトライする間隔
 BACKOFF = 1.0  # 取得や注文をやり直すまでに待つ秒数の目安
 RENEW_AT = 1 / 3  # 延長する時点(TTL に対する割合)
 STOP_AT = 0.8  # 延長できないまま、処理に中止を知らせる時点
+MYSQL_IN_TRANSACTION = 1  # server_status のうち、トランザクションの中で立つビット
 
 log = logging.getLogger(__name__)
 # 外側のリースの名前と、保持できる期限。
@@ -200,9 +201,13 @@ class _Job:
         self.pending = pending
         self.handle = handle
         self.deadline = _deadline_after(within)
+        # 文の :名前 に入る値。複数の文にまとめて渡すので辞書にし、文は必要な名前だけを使う。
+        # holder は直前の試行のリースを指し、attempt が書き換える。空のうちは、何も解放されない
         self.args = {"name": name, "run": str(uuid.uuid4()), "holder": ""}
-        self.tries = collections.Counter()
-        self.reasons = {}
+        self.failures = collections.Counter()  # 注文ごとの、失敗した回数
+        self.settled = set()  # 成功か Refused で結果が決まり、もう試さない注文
+        self.reasons = {}  # 注文ごとの、pending に残っている理由
+        # 次の 2 つは、期限を過ぎたときに Failed のメッセージに入れる
         self.step = "リースの取得"
         self.last_error = "なし"
 
@@ -242,17 +247,21 @@ class _Job:
         while orders := self.list_orders():
             if not all(isinstance(order, (str, int)) for order in orders):
                 raise Refused("pending は、注文の ID を文字列か整数で返すようにする")
-            if all(self.tries[order] >= TRIES for order in orders):
+            if not any(self.is_open(order) for order in orders):
                 examples = "、".join(f"{order}({self.reasons[order]})" for order in orders[:5])
                 raise Refused(f"{len(orders)} 件の注文をあきらめた: {examples}")
             for order in orders:
-                if self.tries[order] < TRIES:
+                if self.is_open(order):
                     self.try_order(lease, order)
 
     def list_orders(self):
-        if self.remaining():  # 時間切れで中断した注文を、Failed に残す
+        # このスレッドは期限のあとも動く。Failed で知らせる、中断した注文の step を上書きしない
+        if self.remaining() > 0:
             self.step = "pending"
         return list(self.pending())
+
+    def is_open(self, order):
+        return order not in self.settled and self.failures[order] < TRIES
 
     def try_order(self, lease, order):
         lease.check()
@@ -263,23 +272,25 @@ class _Job:
         except Exception as error:
             self.reasons[order] = _describe(error)
             self.note(f"注文 {order}: {_describe(error)}")
-            lease.lost.wait(self.count_failure(order, error, time.monotonic() - started))
+            delay = self.count_failure(order, error, time.monotonic() - started)
+            lease.lost.wait(delay)
             return
         # 記録を忘れた handle や、古い値を返す pending に、同じ注文を繰り返させない
-        self.tries[order] = TRIES
+        self.settled.add(order)
         self.reasons[order] = "処理したのに pending に残っている。注文の記録を確かめる"
 
     def count_failure(self, order, error, elapsed):
         """失敗を数えて、次の注文までに待つ秒数を返す。"""
         if isinstance(error, Refused):
-            self.tries[order] = TRIES
+            self.settled.add(order)
             return 0
         if isinstance(error, (Busy, Lost, Unavailable)):  # 注文のせいではないので、数えない
             return BACKOFF
-        self.tries[order] += 1
+        self.failures[order] += 1
         return random.random() * (BACKOFF + 2 * elapsed)  # 競合した相手が、計算を終えられる長さ
 
     def note(self, message):
+        """最後のエラーを覚えて、ログに出す。期限のあとのエラーと、直前と同じエラーは無視する。"""
         if self.remaining() > 0 and message != self.last_error:
             self.last_error = message
             log.warning("ジョブ %s: %s", self.name, message)
@@ -319,6 +330,7 @@ class Lease:
         self._db = db
         self._ttl = ttl
         self._deadline = deadline
+        # 文の :名前 に入る値。holder はこの取得に固有の ID で、token は _acquire が足す
         self._args = {"name": name, "holder": str(uuid.uuid4()), "ms": round(ttl * 1000)}
         self._renewed = None
         self._reason = None
@@ -366,12 +378,12 @@ class Lease:
         args = {**self._args, "version": row._version}
         statement = self._db.bind(WRITE, args, row._table, row._key, changes)
         try:
-            count = self._db.execute(tx, *statement)
+            result = self._db.execute(tx, *statement)
         except self._db.driver.Error as error:
             if known := _explain(error):
                 raise known from error
             raise
-        if count != 1:
+        if result.count != 1:
             raise self._why_unwritten(row)
 
     def _why_unwritten(self, row):
@@ -384,7 +396,7 @@ class Lease:
         )
 
     def _select(self, statements, table, key):
-        rows = self._db.run(statements, self._args, table, key)
+        rows = self._db.run(statements, self._args, table, key).rows
         if not rows:
             raise Missing(f"{table} に、{key} の行がない")
         if len(rows) > 1:
@@ -410,13 +422,13 @@ class Lease:
     def _acquire(self):
         self._renewed = time.monotonic()  # 期限は、リクエストを送る前から数える
         # 応答を失ってリトライしても、holder で自分の取得だと分かる
-        rows = self._db.run([self._db.sql.create, self._db.sql.acquire, TOKEN], self._args)
+        rows = self._db.run([self._db.sql.create, self._db.sql.acquire, TOKEN], self._args).rows
         if not rows:
             raise Busy(f"リース {self.name} には、ほかに持ち主がいる")
         self.token = self._args["token"] = rows[0]["token"]
 
     def _keep_renewing(self):
-        with contextlib.suppress(Lost):
+        with contextlib.suppress(Lost):  # リースを失うか解放すると、check が投げる
             while True:
                 wait = min(self._until(RENEW_AT), self._deadline - time.monotonic())
                 self.lost.wait(max(wait, PAUSE))
@@ -427,11 +439,11 @@ class Lease:
         sent = time.monotonic()
         limit = min(LIMIT, self._until(STOP_AT))
         try:
-            count = self._db.run([self._db.sql.renew], self._args, limit=limit)
+            result = self._db.run([self._db.sql.renew], self._args, limit=limit)
         except LeaseError as error:
             self._renew_error = error
             return
-        if count == 1:
+        if result.count == 1:
             self._renewed = sent
             self._renew_error = None
         else:
@@ -457,6 +469,14 @@ class Lease:
         self.lost.set()
 
 
+@dataclasses.dataclass(frozen=True)
+class _Result:
+    """文の結果。rows は SELECT が読んだ行、count はほかの文が更新した行の数である。"""
+
+    rows: list
+    count: int
+
+
 class _Database:
     """リース用の接続。1 回の run_job か with_lease の間だけ、使い回す。"""
 
@@ -478,6 +498,7 @@ class _Database:
             known = _explain(error)
             if isinstance(known, Refused):
                 raise known
+            # リトライには、待つための PAUSE と、応答を受け取るための PAUSE を見込む
             if time.monotonic() + 2 * PAUSE >= deadline:
                 raise Unavailable(
                     "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。"
@@ -499,17 +520,26 @@ class _Database:
         return result
 
     def borrow(self):
-        with contextlib.suppress(queue.Empty):
-            return self.idle.get_nowait()
+        if (db := self.take_idle()) is not None:
+            return db
         db = self.connect()
         if not (isinstance(db, self.driver.Connection) and self.autocommits(db)):
             raise Refused(f"リース用には、{self.sql.driver} の自動コミットの接続を、毎回新しく作る")
         return db
 
+    def take_idle(self):
+        """空いている接続を取り出す。なければ None を返す。"""
+        try:
+            return self.idle.get_nowait()
+        except queue.Empty:
+            return None
+
     def close(self):
-        with contextlib.suppress(queue.Empty, self.driver.Error):
-            while os.getpid() == self.pid:
-                self.idle.get_nowait().close()
+        if os.getpid() != self.pid:  # fork した子プロセスが閉じると、親の接続も切れる
+            return
+        with contextlib.suppress(self.driver.Error):
+            while (db := self.take_idle()) is not None:
+                db.close()
 
     def require_transaction(self, tx):
         if not isinstance(tx, self.driver.Connection) or self.autocommits(tx):
@@ -521,7 +551,7 @@ class _Database:
         """次に送る文が、それだけでコミットされるか。"""
         if self.sql is POSTGRES:
             return db.autocommit and not db.info.transaction_status
-        return db.get_autocommit() and not db.server_status & 1  # 1 は、トランザクションの中
+        return db.get_autocommit() and not db.server_status & MYSQL_IN_TRANSACTION
 
     def bind(self, statement, args, table=None, key=None, changes=None):
         """文に識別子を埋め、ドライバーに渡す SQL と値を返す。"""
@@ -548,16 +578,16 @@ class _Database:
         return ".".join(self.sql.quote + part + self.sql.quote for part in name.split("."))
 
     def execute(self, db, sql, args):
-        """SELECT なら行の並びを、ほかの文なら更新した行の数を返す。"""
         # プリペアした SELECT * は、テーブルにカラムを足すとエラーになる
         options = {"prepare": False} if self.sql is POSTGRES else {}
         with db.cursor() as cursor:
             cursor.execute(sql, args, **options)
             if not cursor.description:
-                return cursor.rowcount
+                return _Result(rows=[], count=cursor.rowcount)
             names = [column[0] for column in cursor.description]
-            rows = cursor.fetchall()
-            return [row if isinstance(row, dict) else dict(zip(names, row)) for row in rows]
+            fetched = cursor.fetchall()  # 接続の設定によって、行は辞書かタプルになる
+            rows = [row if isinstance(row, dict) else dict(zip(names, row)) for row in fetched]
+            return _Result(rows=rows, count=0)
 
 
 def _explain(error):

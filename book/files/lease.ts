@@ -67,6 +67,13 @@ const BACKOFF = 1000; // 取得や注文をやり直すまでに待つ時間の�
 const RENEW_AT = 1 / 3; // 延長する時点(TTL に対する割合)
 const STOP_AT = 0.8; // 延長できないまま、処理に中止を知らせる時点
 
+// pg の getTransactionStatus が返す値。
+const PG_IN_TRANSACTION = "T";
+const PG_IN_FAILED_TRANSACTION = "E";
+// MySQL の応答にある serverStatus のビット。
+const MYSQL_IN_TRANSACTION = 1;
+const MYSQL_AUTOCOMMIT = 2;
+
 export class LeaseError extends Error {
   override name = this.constructor.name;
 }
@@ -173,9 +180,18 @@ class Job<Id> {
   #pending;
   #handle;
   #deadline;
+  /**
+   * 文の :名前 に入る値。複数の文にまとめて渡し、文は必要な名前だけを使う。
+   * holder は直前の試行のリースを指し、#attempt が書き換える。空のうちは、何も解放されない。
+   */
   #args;
-  #tries = new Map<Id, number>();
+  /** 注文ごとの、失敗した回数 */
+  #failures = new Map<Id, number>();
+  /** 成功か Refused で結果が決まり、もう試さない注文 */
+  #settled = new Set<Id>();
+  /** 注文ごとの、pending に残っている理由 */
   #reasons = new Map<Id, string>();
+  // 次の 2 つは、期限を過ぎたときに Failed のメッセージに入れる。
   #step = "リースの取得";
   #lastError = "なし";
 
@@ -224,9 +240,10 @@ class Job<Id> {
   }
 
   async #drain(lease: Lease): Promise<void> {
-    const isOpen = (id: Id) => (this.#tries.get(id) ?? 0) < TRIES;
+    const isOpen = (id: Id) => !this.#settled.has(id) && (this.#failures.get(id) ?? 0) < TRIES;
     for (;;) {
-      if (until(this.#deadline)) this.#step = "pending"; // 時間切れで中断した注文を、Failed に残す
+      // このループは期限のあとも動く。Failed で知らせる、中断した注文の #step を上書きしない。
+      if (until(this.#deadline) > 0) this.#step = "pending";
       const orders = await this.#pending();
       if (
         !Array.isArray(orders) ||
@@ -252,28 +269,30 @@ class Job<Id> {
     try {
       await this.#handle(lease, id);
       // 記録を忘れた handle や、古い値を返す pending に、同じ注文を繰り返させない。
-      this.#tries.set(id, TRIES);
+      this.#settled.add(id);
       this.#reasons.set(id, "処理したのに pending に残っている。注文の記録を確かめる");
     } catch (caught) {
       const error = lease.signal.reason ?? caught;
       this.#reasons.set(id, String(error));
       this.#note(`注文 ${id}: ${error}`);
-      await pause(this.#countFailure(id, error, performance.now() - started), lease.signal);
+      const delay = this.#countFailure(id, error, performance.now() - started);
+      await pause(delay, lease.signal);
     }
   }
 
   /** 失敗を数えて、次の注文までに待つミリ秒を返す。 */
   #countFailure(id: Id, error: unknown, elapsed: number): number {
     if (error instanceof Refused) {
-      this.#tries.set(id, TRIES);
+      this.#settled.add(id);
       return 0;
     }
     // この 3 つは注文のせいではないので、数えない。
     if ([Busy, Lost, Unavailable].some((kind) => error instanceof kind)) return BACKOFF;
-    this.#tries.set(id, (this.#tries.get(id) ?? 0) + 1);
+    this.#failures.set(id, (this.#failures.get(id) ?? 0) + 1);
     return Math.random() * (BACKOFF + 2 * elapsed); // 競合した相手が、計算を終えられる長さ
   }
 
+  /** 最後のエラーを覚えて、ログに出す。期限の間際からのエラーと、直前と同じエラーは無視する。 */
   #note(message: string): void {
     if (until(this.#deadline) < PAUSE || message === this.#lastError) return;
     this.#lastError = message;
@@ -378,6 +397,7 @@ class Lease {
     }
   }
 
+  /** 文の :名前 に入る値。holder は、この取得に固有の ID である。 */
   get #args(): Values {
     return { name: this.name, holder: this.holder, ms: this.#ttlMs, token: this.token };
   }
@@ -447,10 +467,10 @@ class Database {
 
   constructor(pool: any) {
     this.#pool = pool;
-    this.sql = "totalCount" in pool ? POSTGRES : MYSQL;
+    this.sql = isPgPool(pool) ? POSTGRES : MYSQL;
     if (this.sql === POSTGRES) {
       pool.on("error", ignore); // pg は、使っていない接続の切断を誰も受けないと、プロセスを落とす
-    } else if (!("getConnection" in pool) || "promise" in pool) {
+    } else if (!isMysqlPool(pool) || isMysqlCallbackApi(pool)) {
       throw new Refused(`Leases には、接続ではなく、${DRIVERS} のプールを渡す`);
     }
   }
@@ -465,6 +485,7 @@ class Database {
       } catch (cause: any) {
         const known = explain(cause);
         if (known instanceof Refused) throw known;
+        // リトライには、待つための PAUSE と、応答を受け取るための PAUSE を見込む。
         if (until(deadline) <= 2 * PAUSE) {
           const advice =
             "成否は分からない。サーバーが動いているか、接続の設定とロックを調べる。" +
@@ -503,19 +524,26 @@ class Database {
   async execute(db: any, bound: Bound): Promise<Result> {
     if (this.sql === MYSQL) {
       const [rows] = await db.execute(...bound);
-      return { rows, count: rows.affectedRows, inTransaction: (rows.serverStatus & 1) === 1 };
+      const inTransaction = (rows.serverStatus & MYSQL_IN_TRANSACTION) !== 0;
+      return { rows, count: rows.affectedRows, inTransaction };
     }
     if (!db.getTransactionStatus) throw new Refused(`ドライバーは、${DRIVERS} にする`);
     const { rows, rowCount } = await db.query(...bound);
-    return { rows, count: rowCount, inTransaction: db.getTransactionStatus() === "T" };
+    const inTransaction = db.getTransactionStatus() === PG_IN_TRANSACTION;
+    return { rows, count: rowCount, inTransaction };
   }
 
   /** トランザクションの外では write だけがコミットされるので、確かめられない相手も拒否する。 */
   async isTransaction(tx: any): Promise<boolean> {
-    if (this.sql === POSTGRES) return ["T", "E"].includes(tx?.getTransactionStatus?.());
-    if (!tx?.beginTransaction || "promise" in tx || "getConnection" in tx) return false;
+    if (this.sql === POSTGRES) {
+      return [PG_IN_TRANSACTION, PG_IN_FAILED_TRANSACTION].includes(tx?.getTransactionStatus?.());
+    }
+    if (!tx?.beginTransaction || isMysqlCallbackApi(tx) || isMysqlPool(tx)) return false;
+    // 状態は応答に載って届くので、何もしない文を送る。
     const status = (await tx.query("DO 0"))?.[0]?.serverStatus;
-    return Number.isInteger(status) && (status & 3) !== 2; // 1 はトランザクションの中、2 は自動コミット
+    if (!Number.isInteger(status)) return false;
+    // 自動コミットでなければ、次の文がトランザクションを始める。
+    return (status & MYSQL_IN_TRANSACTION) !== 0 || (status & MYSQL_AUTOCOMMIT) === 0;
   }
 
   /** 文に識別子を埋め、:名前 をプレースホルダーと値の並びにする。 */
@@ -550,6 +578,21 @@ class Database {
     }
     return name.replace(/\w+/g, (part) => this.sql.quote + part + this.sql.quote);
   }
+}
+
+// ドライバーを import しないので、渡されたものの種類は、特有のプロパティで見分ける。
+
+function isPgPool(db: object): boolean {
+  return "totalCount" in db;
+}
+
+function isMysqlPool(db: object): boolean {
+  return "getConnection" in db;
+}
+
+/** mysql2 のコールバック形式のプールと接続には、mysql2/promise に変換する promise() がある。 */
+function isMysqlCallbackApi(db: object): boolean {
+  return "promise" in db;
 }
 
 /** ドライバーのエラーを、このファイルのエラーにする。知らないものには undefined を返す。 */

@@ -13,6 +13,7 @@ tx には、ドライバーの接続を渡す。Django の atomic() の中なら
 SQLAlchemy なら session.connection().connection.driver_connection である。
 """
 
+import dataclasses
 import hashlib
 import logging
 import re
@@ -92,6 +93,11 @@ ADVICE = {
     "42501 1142 1143": "権限がない。inbox と outbox に SELECT、INSERT、UPDATE、DELETE を GRANT する",
 }
 
+MAX_INTERVAL = 3600  # 再送の間隔の上限(秒)
+MAX_DOUBLINGS = 12  # retry が 1 秒でも、この回数だけ倍にすれば MAX_INTERVAL を超える
+PAUSE = 1  # 送る行がないときと、データベースを使えないときに待つ秒数
+MYSQL_IN_TRANSACTION = 1  # server_status のうち、トランザクションの中で立つビット
+
 log = logging.getLogger(__name__)
 
 
@@ -111,11 +117,12 @@ def once(tx, key, request, work):
     """
     _require(tx, key)
     digest = hashlib.sha256(request.encode() if isinstance(request, str) else request).hexdigest()
-    while not _execute(tx, "begin", id=key, request=digest):
-        for recorded, response in _execute(tx, "replay", id=key):  # 削除の直後なら、行がない
-            if recorded not in (None, digest):
-                raise KeyReused(f"キー {key} は、内容の違うリクエストに使われている")
-            return response
+    earlier = _begin(tx, key, digest)
+    if earlier is not None:
+        earlier_digest, response = earlier
+        if earlier_digest not in (None, digest):
+            raise KeyReused(f"キー {key} は、内容の違うリクエストに使われている")
+        return response
     response = work()
     if not isinstance(response, str | None):
         raise OutboxError("work はふつうの関数にし、文字列か None を返す")
@@ -143,38 +150,60 @@ def relay(connect, send, *, retry_for, retry=30, stop=None):
     while not stop.is_set():
         try:
             with connect() as db:
-                if _in_transaction(db):
-                    raise OutboxError("リレーには、autocommit=True の接続を渡す")
-                if _is_mysql(db):
-                    db.cursor().execute("SET time_zone = '+00:00'")  # due_at は UTC である
-                while not stop.is_set():
-                    if not _send_due(db, send, retry, retry_for, stop):
-                        stop.wait(1)
+                _keep_sending(db, send, retry, retry_for, stop)
         except OutboxError:
             raise
         except Exception as error:
             log.warning("データベースを使えない。続くなら、サーバーと接続先を調べる: %r", error)
-            stop.wait(1)
+            stop.wait(PAUSE)
 
 
-def _send_due(db, send, retry, retry_for, stop):
-    rows = _execute(db, "due")
-    for key, payload, attempts in rows:
-        key = key.decode() if isinstance(key, bytes) else key
-        seconds = min(retry * 2 ** min(attempts, 12), 3600)
-        times = {"seconds": int(seconds), "retry_for": int(retry_for)}
-        # 送る前に予定を延ばすので、リレーごと落とす行があっても、ほかの行は先へ進む。
-        if stop.is_set() or not _execute(db, "claim", times, id=key, attempts=attempts):
-            continue
-        try:
-            result = send(key, payload)
-        except Exception as error:
-            log.warning("%s を送れない(%d 回目): %r", key, attempts + 1, error)
-            continue
-        if result is not None:  # False、エラーのレスポンス、コルーチンを、成功と取り違えない
-            raise OutboxError("send は、成功したら何も返さず、失敗したら例外を投げるようにする")
-        _execute(db, "delete", id=key)
-    return rows
+def _begin(tx, key, digest):
+    """key が初めてなら登録して None を、2 回目からは記録した request と response の組を返す。"""
+    while True:
+        inserted = _execute(tx, "begin", id=key, request=digest).count
+        if inserted:
+            return None
+        rows = _execute(tx, "replay", id=key).rows
+        if rows:
+            return rows[0]
+        # 2 つの文の間に行が削除されたので、登録からやり直す。
+
+
+def _keep_sending(db, send, retry, retry_for, stop):
+    """stop が立つまで、1 つの接続で送り続ける。"""
+    if _in_transaction(db):
+        raise OutboxError("リレーには、autocommit=True の接続を渡す")
+    if _is_mysql(db):
+        db.cursor().execute("SET time_zone = '+00:00'")  # due_at は UTC である
+    while not stop.is_set():
+        rows = _execute(db, "due").rows
+        if not rows:
+            stop.wait(PAUSE)
+        for row in rows:
+            if stop.is_set():
+                break
+            _send_row(db, row, send, retry, retry_for)
+
+
+def _send_row(db, row, send, retry, retry_for):
+    """行を 1 回だけ送り、受理されたら削除する。"""
+    key, payload, attempts = row
+    key = key.decode() if isinstance(key, bytes) else key  # MySQL の id は VARBINARY である
+    seconds = min(retry * 2 ** min(attempts, MAX_DOUBLINGS), MAX_INTERVAL)
+    times = {"seconds": int(seconds), "retry_for": int(retry_for)}
+    # 送る前に予定を延ばすので、リレーごと落とす行があっても、ほかの行は先へ進む。
+    claimed = _execute(db, "claim", times, id=key, attempts=attempts).count
+    if not claimed:  # ほかのリレーが先に取ったか、再送の期限を過ぎた
+        return
+    try:
+        result = send(key, payload)
+    except Exception as error:
+        log.warning("%s を送れない(%d 回目): %r", key, attempts + 1, error)
+        return
+    if result is not None:  # False、エラーのレスポンス、コルーチンを、成功と取り違えない
+        raise OutboxError("send は、成功したら何も返さず、失敗したら例外を投げるようにする")
+    _execute(db, "delete", id=key)
 
 
 def _require(tx, key):
@@ -187,6 +216,7 @@ def _require(tx, key):
 
 
 def _is_mysql(db):
+    """ドライバーを import せず、PyMySQL の server_status と psycopg の pgconn で見分ける。"""
     if not (hasattr(db, "server_status") or hasattr(db, "pgconn")) or hasattr(db, "__aenter__"):
         raise OutboxError("psycopg 3 か PyMySQL の、同期の接続を渡す")
     return hasattr(db, "server_status")
@@ -194,25 +224,52 @@ def _is_mysql(db):
 
 def _in_transaction(db):
     if _is_mysql(db):
-        return not db.get_autocommit() or db.server_status & 1
+        return not db.get_autocommit() or db.server_status & MYSQL_IN_TRANSACTION
     return not db.autocommit or db.info.transaction_status
 
 
+@dataclasses.dataclass(frozen=True)
+class _Result:
+    """文の結果。rows は SELECT が読んだ行、count はほかの文が更新した行の数である。"""
+
+    rows: list
+    count: int
+
+
 def _execute(db, statement, times=None, **args):
-    """SELECT なら行の並びを、ほかの文なら更新した行の数を返す。"""
-    sql = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1].format_map(times or {})
-    if _is_mysql(db):
-        sql = re.sub(r"INSERT (.+)\nON CONFLICT DO NOTHING", r"INSERT IGNORE \1", sql)
+    """statement という見出しの文を実行する。{名前} には times の秒数が、:名前 には args が入る。"""
+    sql = _sql_for(db, statement, times or {})
     try:
         with db.cursor() as cursor:
-            cursor.execute(re.sub(r":(\w+)", r"%(\1)s", sql), args)
-            if not cursor.description:
-                return cursor.rowcount
-            return [tuple(it.values()) if isinstance(it, dict) else it for it in cursor.fetchall()]
+            cursor.execute(sql, args)
+            return _read_result(cursor)
     except Exception as error:
-        code = error.args[0] if _is_mysql(db) and error.args else getattr(error, "sqlstate", None)
-        for codes, advice in ADVICE.items():
-            if str(code) in codes.split():
-                schema = re.sub(r"--.*\n", "", MYSQL if _is_mysql(db) else POSTGRES)
-                raise OutboxError(f"{advice.format(schema=schema)}({error})") from error
+        if known := _explain(db, error):
+            raise known from error
         raise
+
+
+def _sql_for(db, statement, times):
+    """SQL から文を切り出し、db のドライバーに渡せる形にする。"""
+    sql = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1].format_map(times)
+    if _is_mysql(db):
+        sql = re.sub(r"INSERT (.+)\nON CONFLICT DO NOTHING", r"INSERT IGNORE \1", sql)
+    return re.sub(r":(\w+)", r"%(\1)s", sql)
+
+
+def _read_result(cursor):
+    if not cursor.description:
+        return _Result(rows=[], count=cursor.rowcount)
+    # 接続の設定によって、行は辞書かタプルになる。
+    rows = [tuple(it.values()) if isinstance(it, dict) else it for it in cursor.fetchall()]
+    return _Result(rows=rows, count=0)
+
+
+def _explain(db, error):
+    """ドライバーのエラーを、直し方を添えた OutboxError にする。知らないものには None を返す。"""
+    code = error.args[0] if _is_mysql(db) and error.args else getattr(error, "sqlstate", None)
+    for codes, advice in ADVICE.items():
+        if str(code) in codes.split():
+            schema = re.sub(r"--.*\n", "", MYSQL if _is_mysql(db) else POSTGRES)
+            return OutboxError(f"{advice.format(schema=schema)}({error})")
+    return None
