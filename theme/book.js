@@ -5,7 +5,9 @@
   const main = document.getElementById("content");
   const toc = document.getElementById("toc");
   const list = toc.querySelector(".toc-list");
-  /** 目次の、すべてのページへのリンクと、今のページへのリンク。目次にないページでは null である。 */
+  /**
+   * 目次の、すべてのページへのリンクと、今のページへのリンク。目次にないページでは null である。
+   */
   const pages = [...list.querySelectorAll("a")];
   const page = list.querySelector('[aria-current="page"]');
   const isCover = Boolean(page && main.querySelector(".cover"));
@@ -51,7 +53,9 @@
     page.after(make("ol", { className: "sections" }, ...items));
   }
 
-  /** `link` が見えるところまで、目次だけをスクロールする。scrollIntoView では、本文も動いてしまう。 */
+  /**
+   * `link` が見えるところまで、目次だけをスクロールする。scrollIntoView では、本文も動いてしまう。
+   */
   function reveal(link, margin = 40) {
     if (!link?.checkVisibility()) return;
     const { top, bottom } = link.getBoundingClientRect();
@@ -175,7 +179,8 @@
     const tops = headings.map((heading) =>
       heading.checkVisibility() ? heading.getBoundingClientRect().top : Infinity,
     );
-    // 終わりに近い節は、画面の上端までスクロールできない。アドレスの指す節が見えていれば、それを選ぶ。
+    // 終わりに近い節は、画面の上端までスクロールできない。
+    // アドレスの指す節が見えていれば、それを選ぶ。
     const addressed = sections.findIndex((link) => link.hash === location.hash);
     if (remaining < NEAR_END && tops[addressed] > 0 && tops[addressed] < innerHeight) {
       return sections[addressed];
@@ -231,7 +236,9 @@
     return kept.textContent;
   }
 
-  /** ファイルとして開いたときなど、クリップボードの API を使えないところでのコピー。できたかを返す。 */
+  /**
+   * ファイルとして開いたときなど、クリップボードの API を使えないところでのコピー。できたかを返す。
+   */
   function copyBySelection(pre) {
     const field = make("textarea", { className: "visually-hidden", value: textToCopy(pre) });
     pre.after(field);

@@ -1,5 +1,7 @@
-// プレイグラウンドの Rust(crates/tools/playground の answer)を、WebAssembly で呼ぶ。初めて使うときに読み込む。
-// engine.ask はその場で答え、engine.search は Worker で探索する。答えられなければ、読者に見せる文の Error で失敗する。
+// プレイグラウンドの Rust(crates/tools/playground の answer)を、WebAssembly で呼ぶ。
+// 初めて使うときに読み込む。
+// engine.ask はその場で答え、engine.search は Worker で探索する。
+// 答えられなければ、読者に見せる文の Error で失敗する。
 "use strict";
 {
   /** file:// では fetch を使えないので、スクリプトとして読む。名前は mdBook が埋める。 */

@@ -1,5 +1,6 @@
-// プレイグラウンドの課題を遊ぶ。課題のあるページだけが読む。ロックの規則はここにない。局面はアドレスがすべてで、
-// 図、選べる手、判定は Rust(engine.js)に尋ね、ここでは並べるだけである。`view` は、Rust の答えた 1 つの局面である。
+// プレイグラウンドの課題を遊ぶ。課題のあるページだけが読む。ロックの規則はここにない。
+// 局面はアドレスがすべてで、図、選べる手、判定は Rust(engine.js)に尋ね、ここでは並べるだけである。
+// `view` は、Rust の答えた 1 つの局面である。
 // `view.undo` と `view.restart` は、1 手前と初期状態のアドレスである。初期状態には `undo` がない。
 "use strict";
 {
@@ -491,7 +492,9 @@
       return part("div", "foot", claim, copy);
     }
 
-    /** 題と目標は、遊んでいる間、画面の上に残す。その下へスクロールするために、高さを CSS に渡す。 */
+    /**
+     * 題と目標は、遊んでいる間、画面の上に残す。その下へスクロールするために、高さを CSS に渡す。
+     */
     mount(starter) {
       const { box } = this;
       const brief = part("div", "brief", ...box.querySelectorAll(".level-head, .level-goal"));
@@ -757,7 +760,10 @@
 
     // ── 探索と判定 ──
 
-    /** 今の局面について探索する。`verb` が judge なら設計の全体を判定し、advise ならこの先の手を探す。 */
+    /**
+     * 今の局面について探索する。
+     * `verb` が judge なら設計の全体を判定し、advise ならこの先の手を探す。
+     */
     async consult(verb) {
       const { view: asked, answers } = this;
       const request = `${verb} ${verb === "judge" ? asked.restart : asked.address}`;

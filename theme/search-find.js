@@ -1,4 +1,5 @@
-// 打った言葉や文に当たる節を見つける。索引と 1 つのファイルにまとめ、検索を初めて開いたときにだけ読む。
+// 打った言葉や文に当たる節を見つける。
+// 索引と 1 つのファイルにまとめ、検索を初めて開いたときにだけ読む。
 // make で始まる 5 つの関数が部品を作り、末尾の searchFind がそれらをつなぐ。
 // 当たり(hit)は、節 `entry` と、その中で印をつける言葉 `words` の組である。
 "use strict";
@@ -198,7 +199,10 @@
       return completed ? [completed] : applyAliases(words);
     }
 
-    /** 違う 2 つの語が、最初の字のほかの 1 字だけ、違うか、多いか、足りないか、隣と入れ替わっているか。 */
+    /**
+     * 違う 2 つの語が、最初の字のほかの 1 字だけ、違うか、多いか、足りないか、
+     * 隣と入れ替わっているか。
+     */
     function isTypo(a, b) {
       if (Math.abs(a.length - b.length) > 1 || a[0] !== b[0]) return false;
       // 前と後ろから、同じところを除く。
@@ -222,7 +226,9 @@
       return entry?.folded.text.match(loose)[0];
     }
 
-    /** 打ち間違えた語の、本での綴り。短い語は、別の語と 1 字しか違わないことが多いので、直さない。 */
+    /**
+     * 打ち間違えた語の、本での綴り。短い語は、別の語と 1 字しか違わないことが多いので、直さない。
+     */
     function withoutTypo(word) {
       const key = keyOf(word);
       if (key.length < SHORTEST_TYPO) return undefined;
@@ -290,7 +296,10 @@
       return new RegExp(`${EDGE}(?:${source})${ENDING}${EDGE}`, "iu");
     }
 
-    /** カードに載せたメッセージ。行の頭から出どころの括弧までにあり、省略(...)で分けた長い部分だけを使う。 */
+    /**
+     * カードに載せたメッセージ。
+     * 行の頭から出どころの括弧までにあり、省略(...)で分けた長い部分だけを使う。
+     */
     function messagesOn(card) {
       const messages = card.folded.text.match(/^[ -~]{12,}(?=\()/gm) ?? [];
       const pieces = messages.flatMap((message) => message.split("..."));
@@ -304,7 +313,10 @@
         return { entry, signs: sources.map(asWholeWord) };
       });
 
-    /** 当たった語句の点。長いほど確かだが、1 つで決めるのは英語のメッセージだけにする。和字は、2 字に数える。 */
+    /**
+     * 当たった語句の点。長いほど確かだが、1 つで決めるのは英語のメッセージだけにする。
+     * 和字は、2 字に数える。
+     */
     function pointsFor(phrase) {
       const width = sum(Array.from(phrase, (letter) => (JAPANESE.test(letter) ? 2 : 1)));
       return Math.min(width, JAPANESE.test(phrase) ? MOST_JAPANESE_POINTS : MOST_ENGLISH_POINTS);
@@ -327,7 +339,10 @@
       return hits.slice(0, MOST_CARDS);
     }
 
-    /** 1 つの短い言い方(「同時に」、lost)だけで選んだカードは、ロックやジョブの話のときにだけ確かとみなす。 */
+    /**
+     * 1 つの短い言い方(「同時に」、lost)だけで選んだカードは、
+     * ロックやジョブの話のときにだけ確かとみなす。
+     */
     const isSure = (card, text) =>
       card.points >= SURE_POINTS ||
       /lock|job|leader|message|ロック|ジョブ|リーダー|メッセージ/i.test(text);
@@ -441,7 +456,10 @@
       return `${words.map(quote).join("")}はこの本に出てこないので、除いて探した。`;
     }
 
-    /** 文には、近い順で答える。言葉がすべてそろうだけの節は、長いコードのことが多いので、あとに回す。 */
+    /**
+     * 文には、近い順で答える。
+     * 言葉がすべてそろうだけの節は、長いコードのことが多いので、あとに回す。
+     */
     function answerSentence(text) {
       const words = termsOf(text);
       const near = nearest(words);

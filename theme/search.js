@@ -1,4 +1,5 @@
-// 本の中を探す画面と、飛んだ先の印。どの節が当たるかは search-find.js が決め、初めて開いたときに索引と一緒に読む。
+// 本の中を探す画面と、飛んだ先の印。
+// どの節が当たるかは search-find.js が決め、初めて開いたときに索引と一緒に読む。
 "use strict";
 {
   const MOST_SHOWN = 20;
@@ -16,8 +17,8 @@
     return element;
   }
 
-  // ── 比べ方 ──
-  // 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、max_token と maxToken を区別しない。
+  // ── 比べ方 ── 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、
+  // max_token と maxToken を区別しない。
 
   const JAPANESE = /[\p{scx=Han}\p{scx=Hira}\p{scx=Kana}]/u;
   const KATAKANA = /[ァ-ヺ]/;
@@ -86,7 +87,10 @@
   const has = (text, pattern) => text.search(pattern.regex) >= 0;
   const countMatching = (text, patterns) => patterns.filter((pattern) => has(text, pattern)).length;
 
-  /** 字の幅と空白をそろえた文字列と、その各字の、元の文字列での範囲。そろえても変わらなければ、範囲は返さない。 */
+  /**
+   * 字の幅と空白をそろえた文字列と、その各字の、元の文字列での範囲。
+   * そろえても変わらなければ、範囲は返さない。
+   */
   function foldWithOrigins(text, keepsLines) {
     if (fold(text) === text && !/\s\s|[\r\n]/.test(text)) return { folded: text };
     let folded = "";
@@ -102,7 +106,10 @@
     return { folded, origins };
   }
 
-  /** `text` の中の当たりの範囲。重なりと隣り合わせは、1 つにまとめる。`keepsLines` なら、行をまたがせない。 */
+  /**
+   * `text` の中の当たりの範囲。重なりと隣り合わせは、1 つにまとめる。
+   * `keepsLines` なら、行をまたがせない。
+   */
   function findRanges(text, patterns, keepsLines = true) {
     const { folded, origins } = foldWithOrigins(text, keepsLines);
     const matches = patterns.flatMap(({ regex }) => [...folded.matchAll(regex)]);
@@ -217,7 +224,10 @@
 
   let finderLoading;
 
-  /** 索引を一度だけ読み、言葉から結果を求める関数を返す。file:// でも読めるように、スクリプトとして読む。 */
+  /**
+   * 索引を一度だけ読み、言葉から結果を求める関数を返す。
+   * file:// でも読めるように、スクリプトとして読む。
+   */
   function loadFinder() {
     finderLoading ??= new Promise((resolve, reject) => {
       const script = make("script", { src: box.dataset.index });
@@ -271,7 +281,10 @@
     return blocks;
   }
 
-  /** 1 つの段落の当たりに印をつけ、当たりの数を返す。要素をまたぐ当たりは、テキストノードごとに分けて囲む。 */
+  /**
+   * 1 つの段落の当たりに印をつけ、当たりの数を返す。
+   * 要素をまたぐ当たりは、テキストノードごとに分けて囲む。
+   */
   function markBlock(nodes, patterns) {
     const text = nodes.map((node) => node.data).join("");
     const isCode = Boolean(nodes[0].parentElement.closest("pre"));

@@ -1,4 +1,5 @@
-// 図のプレイヤーとデモ。キーボードだけで両方の結末まで行け、アドレスで手を指せ、スクリプトがなくても表が残る。
+// 図のプレイヤーとデモ。キーボードだけで両方の結末まで行け、アドレスで手を指せ、
+// スクリプトがなくても表が残る。
 import assert from "node:assert/strict";
 import {
   assertAccessible,
@@ -30,7 +31,9 @@ async function openDemo(page, fragment = "") {
   return page.locator(DEMO);
 }
 
-/** 見せている項目の言葉を、項目の名前で引けるようにする。両方を並べていれば、2 つを「 / 」でつなぐ。 */
+/**
+ * 見せている項目の言葉を、項目の名前で引けるようにする。両方を並べていれば、2 つを「 / 」でつなぐ。
+ */
 function shownIn(figure) {
   return figure.locator("[data-slot], [data-fact]").evaluateAll((slots) => {
     const shown = {};

@@ -149,7 +149,10 @@ scenario(
   },
 );
 
-/** ページの中で動かす。要求 trap を、メモリに収まらない長さに見せて、ページでも Worker でもトラップさせる。 */
+/**
+ * ページの中で動かす。要求 trap を、メモリに収まらない長さに見せて、
+ * ページでも Worker でもトラップさせる。
+ */
 function plantTrap() {
   const sabotage = () => {
     const { encode } = TextEncoder.prototype;

@@ -1,4 +1,5 @@
-// 時系列の図の、横と縦の形の選ばれ方と、色。重なりやはみ出しは、pages.test.mjs がすべてのページで調べる。
+// 時系列の図の、横と縦の形の選ばれ方と、色。
+// 重なりやはみ出しは、pages.test.mjs がすべてのページで調べる。
 import assert from "node:assert/strict";
 import { attributes, probe } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";

@@ -1,4 +1,5 @@
-// 課題は、固定した最短の手順でクリアできる。どの課題の答えも engine.test.mjs が毎回調べるので、ふだんは見本だけを打つ。
+// 課題は、固定した最短の手順でクリアできる。
+// どの課題の答えも engine.test.mjs が毎回調べるので、ふだんは見本だけを打つ。
 import assert from "node:assert/strict";
 import { levels } from "./lib/levels.mjs";
 import { attack, defend, keyboard, mouse, openLevel, waitForText } from "./lib/playing.mjs";
@@ -16,7 +17,10 @@ async function assertCleared(box, level) {
   await waitForText(box, "mark", "クリア");
 }
 
-/** ページの中で動かす。目標から手のボタンまでが画面に収まっているかと、「1 手戻す」などの行の位置を返す。 */
+/**
+ * ページの中で動かす。目標から手のボタンまでが画面に収まっているかと、
+ * 「1 手戻す」などの行の位置を返す。
+ */
 function measureBoard(box) {
   const rectOf = (element) => element.getBoundingClientRect();
   const isAimShown =

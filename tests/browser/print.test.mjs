@@ -59,7 +59,8 @@ scenario(
     assert.deepEqual(await blanks(), new Set([true]), "欄のない行がある");
     assert.ok(await page.locator(".screen-only").isHidden(), "画面のための文が刷られる");
 
-    // 書体の幅はマシンによって違う。あふれる手前で気づけるように、少し大きくしても収まることを見る。
+    // 書体の幅はマシンによって違う。
+    // あふれる手前で気づけるように、少し大きくしても収まることを見る。
     for (const scale of [1, 1.05]) {
       const pdf = await page.pdf({ format: "A4", preferCSSPageSize: true, scale });
       // PDF は、1 ページごとに /Type /Page のオブジェクトを持つ。

@@ -29,7 +29,10 @@ scenario("配色は、マシンの設定に従い、選べば変わり、次の�
   await assertScheme(page, "light");
 });
 
-/** `selector` の中のコピーのボタンを押し、コピーされた文字列を返す。クリップボードを読めなくても、貼れば分かる。 */
+/**
+ * `selector` の中のコピーのボタンを押し、コピーされた文字列を返す。
+ * クリップボードを読めなくても、貼れば分かる。
+ */
 async function copyFrom(page, selector) {
   await page.locator(`${selector} .copy`).first().click();
   await page.locator('[role="status"]', { hasText: "コピーした" }).waitFor();

@@ -1,4 +1,5 @@
-// 検索が、原稿の改行、字の幅、要素の切れ目、絵、埋め込んだ値をどう扱うか。lib/trial.md を足した本で試す。
+// 検索が、原稿の改行、字の幅、要素の切れ目、絵、埋め込んだ値をどう扱うか。
+// lib/trial.md を足した本で試す。
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
-// 検索の画面。開け閉め、キーボード、かな漢字変換と、飛んだ先の印。何が見つかるかは、search-results.test.mjs が調べる。
+// 検索の画面。開け閉め、キーボード、かな漢字変換と、飛んだ先の印。
+// 何が見つかるかは、search-results.test.mjs が調べる。
 import assert from "node:assert/strict";
 import {
   assertAccessible,

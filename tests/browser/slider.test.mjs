@@ -1,4 +1,5 @@
-// つまみで動かす図。境目の位置は Rust のテストが調べるので、ここでは操作が図と文に届くことを確かめる。
+// つまみで動かす図。境目の位置は Rust のテストが調べるので、
+// ここでは操作が図と文に届くことを確かめる。
 import assert from "node:assert/strict";
 import { assertAccessible, countRequests, probe, settle } from "./lib/page.mjs";
 import { FRESH, NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";

@@ -93,7 +93,10 @@ async function measureSearch(page) {
   report("検索の 1 語", times, 20);
 }
 
-/** ページの中で動かす。課題のボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。 */
+/**
+ * ページの中で動かす。
+ * 課題のボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。
+ */
 function timePress(box, { press, watch, words }) {
   const target = box.querySelector(`.level-${watch}`);
   const began = performance.now();
@@ -106,7 +109,10 @@ function timePress(box, { press, watch, words }) {
   });
 }
 
-/** 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。ヒントは、探索のいちばん広い初期状態で測る。 */
+/**
+ * 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。
+ * ヒントは、探索のいちばん広い初期状態で測る。
+ */
 async function measureLevels(page) {
   const moves = [];
   const hints = [];

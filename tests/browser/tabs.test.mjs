@@ -1,4 +1,5 @@
-// 言語とデータベースのタブ。同じ種類はそろって切り替わって選択を覚え、スクリプトがないときと紙では縦に並ぶ。
+// 言語とデータベースのタブ。
+// 同じ種類はそろって切り替わって選択を覚え、スクリプトがないときと紙では縦に並ぶ。
 import assert from "node:assert/strict";
 import { assertAccessible, attributes, rectOf } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";

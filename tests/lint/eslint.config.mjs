@@ -1,7 +1,8 @@
 // ESLint の設定。JavaScript も CSS も、ESLint の推奨する規則を土台にする。
 import { createRequire } from "node:module";
 
-// ツールは tests/lint/web が target の下に入れる。ここに node_modules があると、Rust のテストがたどってしまう。
+// ツールは tests/lint/web が target の下に入れる。
+// ここに node_modules があると、Rust のテストがたどってしまう。
 const tool = createRequire(new URL("../../target/lint/package.json", import.meta.url));
 const { defineConfig } = tool("eslint/config");
 const css = tool("@eslint/css").default;

@@ -1,10 +1,12 @@
-// 読者の読む文章(本文、演習の問題とヒント、ルートの Markdown、クレートの文書コメント)を textlint にかける。
+// 読者の読む文章(本文、演習の問題とヒント、ルートの Markdown、
+// クレートの文書コメント)を textlint にかける。
 // 文にならない言葉(コードの中の文字列とコメント、記録した出力)は、用語だけを調べる。
 //
-// 原稿をそのまま渡すと、差し込みの指示と HTML のタグが、文の長さや文末の検査を乱す。そこで、読者の見る形に近い
-// 文字列を渡す。行は増やしも減らしもしないので、指摘の行番号は原稿の行番号である。
+// 原稿をそのまま渡すと、差し込みの指示と HTML のタグが、文の長さや文末の検査を乱す。そこで、読者の
+// 見る形に近い文字列を渡す。行は増やしも減らしもしないので、指摘の行番号は原稿の行番号である。
 //
-// 例外は、その行のすぐ上に、検査の名前と理由を書く。理由のない例外と、要らなくなった例外は、それ自体を指摘する。
+// 例外は、その行のすぐ上に、検査の名前と理由を書く。
+// 理由のない例外と、要らなくなった例外は、それ自体を指摘する。
 //
 //     <!-- 例外 ja-no-weak-phrase: 分からないことそのものを述べている -->
 //
@@ -17,7 +19,8 @@ import { fileURLToPath } from "node:url";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const root = join(here, "../..");
-// ツールは run が target の下に入れる。ここに node_modules があると、Rust のテストがたどってしまう。
+// ツールは run が target の下に入れる。
+// ここに node_modules があると、Rust のテストがたどってしまう。
 const tools = join(root, "target/textlint");
 const tool = createRequire(join(tools, "package.json"));
 const { createLinter, loadTextlintrc } = tool("textlint");
@@ -60,7 +63,9 @@ function asDocumented(line) {
   return text.replace(/^演習: /u, "# ").replace(/\[(`[^`]*`)\](?:\([^)]*\))?/gu, "$1");
 }
 
-/** 文書コメントの並び。欄や種類の説明は、文ではなく句で終わるので、その段落は箇条書きとして読む。 */
+/**
+ * 文書コメントの並び。欄や種類の説明は、文ではなく句で終わるので、その段落は箇条書きとして読む。
+ */
 function asItems(lines) {
   const fence = fences(lines);
   const isBreak = (index) => !lines[index] || fence[index] || lines[index].startsWith("<!--");
@@ -107,8 +112,8 @@ function asPage(lines) {
 }
 
 /**
- * 例外の一覧。`from` から `to` の行で働く。予想の囲みの上に書けば、囲みの中のどの行でも働く。コードでは、段落の
- * 終わりまで働く。
+ * 例外の一覧。`from` から `to` の行で働く。予想の囲みの上に書けば、囲みの中のどの行でも働く。
+ * コードでは、段落の終わりまで働く。
  */
 function exceptions(lines, isCode) {
   const fence = fences(lines);
@@ -138,7 +143,10 @@ const otherWords = /^crates\/(?:kit\/chart\/tests|tools\/workbook\/src\/assets\/
 /** 用語だけを調べるもの。記録した出力、概念図、SQL と Lua、テストのコード。 */
 const onlyWords = /\.(?:snap|svg|sql|lua)$|^tests\/|^crates\/.+\/(?:tests|benches)\//u;
 
-/** 文として調べない言葉(コードの中の文字列とコメント、記録した出力)の指摘。英語はコードの名前なので、調べない。 */
+/**
+ * 文として調べない言葉(コードの中の文字列とコメント、記録した出力)の指摘。
+ * 英語はコードの名前なので、調べない。
+ */
 function findTerms(file, text) {
   if (file.endsWith(".md") || otherWords.test(file)) return [];
   const found = [];
@@ -231,8 +239,8 @@ function files() {
 }
 
 /**
- * 一度に渡す文字の数の目安。textlint は呼ぶたびに規則を用意し直すので、少なすぎると遅い。文を切り出す処理は、
- * 段落ごとに文書の先頭から数え直すので、多すぎても遅い。
+ * 一度に渡す文字の数の目安。textlint は呼ぶたびに規則を用意し直すので、少なすぎると遅い。
+ * 文を切り出す処理は、段落ごとに文書の先頭から数え直すので、多すぎても遅い。
  */
 const BATCH_SIZE = 5000;
 
@@ -253,7 +261,8 @@ function batches(manuscripts) {
 }
 
 /**
- * 6 つの規則が、同じ段落を別々に文へ切る。検査の時間の 4 分の 1 を占めるので、切った結果を使い回させる。
+ * 6 つの規則が、同じ段落を別々に文へ切る。
+ * 検査の時間の 4 分の 1 を占めるので、切った結果を使い回させる。
  * 規則によって句点とみなす文字が違うことがあるので、それも同じときだけにする。
  */
 function shareSentences() {

@@ -57,7 +57,8 @@ impl Case {
     }
 }
 
-/// `items` を重複を許して `longest` 個まで並べた、すべての列。読みやすい反例が先に見つかるように、短い順に返す。
+/// `items` を重複を許して `longest` 個まで並べた、すべての列。
+/// 読みやすい反例が先に見つかるように、短い順に返す。
 pub(crate) fn sequences<T: Copy>(items: &[T], longest: usize) -> Vec<Vec<T>> {
     let mut all = vec![Vec::new()];
     // いちばん長い列のそれぞれに、1 つずつ足していく。

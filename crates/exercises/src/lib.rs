@@ -1,7 +1,7 @@
 //! 各章の演習。1 題が 1 つのディレクトリ `<章>/<名前>/` で、解く順は `exercises.toml` が決める。
 //!
-//! 標準ライブラリだけを使う。`cargo run -- exercise` は、`judge.rs`、1 つの `check.rs`、読者の答えを
-//! rustc で直接コンパイルするので、章のコードを壊していても判定できる。
+//! 標準ライブラリだけを使う。`cargo run -- exercise` は、`judge.rs`、1 つの `check.rs`、
+//! 読者の答えを rustc で直接コンパイルするので、章のコードを壊していても判定できる。
 
 pub(crate) mod judge;
 

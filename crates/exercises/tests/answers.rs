@@ -65,7 +65,8 @@ fn marked<'a>(change: &'a str, mark: &'a str) -> impl Iterator<Item = &'a str> {
     change.lines().filter_map(move |line| line.strip_prefix(mark))
 }
 
-/// すべての答えを 1 つのプログラムにして動かし、答えごとの判定を返す。1 つずつコンパイルすると、10 倍かかる。
+/// すべての答えを 1 つのプログラムにして動かし、答えごとの判定を返す。
+/// 1 つずつコンパイルすると、10 倍かかる。
 fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     let mut modules = String::new();
     let mut calls = String::new();

@@ -1,4 +1,5 @@
-// rebuild の途中で、WebAssembly の関数を書き換える。どちらの処理も、関数の名前が残っているファイルを受け取る。
+// rebuild の途中で、WebAssembly の関数を書き換える。
+// どちらの処理も、関数の名前が残っているファイルを受け取る。
 //
 //   node arrange.mjs snip ファイル     パニックの文を作る関数を、すぐにトラップする関数にする
 //   node arrange.mjs rank ファイル     似た関数が隣り合う順の番号を、関数の名前にする
@@ -11,7 +12,10 @@ const CODE_SECTION = 10;
 /** name セクションの中の、関数の名前を収めたサブセクションの番号。 */
 const FUNCTION_NAMES = 1;
 
-/** 戻らない関数の、マングルした名前。ページにはパニックの文を出す先がなく、どのみちトラップで終わる。 */
+/**
+ * 戻らない関数の、マングルした名前。
+ * ページにはパニックの文を出す先がなく、どのみちトラップで終わる。
+ */
 const PANIC_PATHS = [
   "4core9panicking",
   "4core6option13\\w+_failed",
@@ -116,7 +120,10 @@ function order(bodies) {
   const usage = indexFragments(unplaced);
 
   let windowSize = 0;
-  /** 関数を窓に入れる(`sign` が 1)か、出す(-1)。窓に現れた断片と消えた断片の分だけ、持ち主の点を変える。 */
+  /**
+   * 関数を窓に入れる(`sign` が 1)か、出す(-1)。
+   * 窓に現れた断片と消えた断片の分だけ、持ち主の点を変える。
+   */
   function slide(func, sign) {
     windowSize += sign * func.size;
     for (const fragment of func.fragments) {

@@ -1,4 +1,5 @@
-// rebuild の後半。ビルドした WebAssembly をページの読めるスクリプトにし、決まった要求への答えを記録する。
+// rebuild の後半。ビルドした WebAssembly をページの読めるスクリプトにし、
+// 決まった要求への答えを記録する。
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";

@@ -1,4 +1,5 @@
-// WebAssembly の答えの記録(transcript.txt)の形式。書くのは record.mjs で、読むのはブラウザと Rust のテストである。
+// WebAssembly の答えの記録(transcript.txt)の形式。
+// 書くのは record.mjs で、読むのはブラウザと Rust のテストである。
 //
 // 1 行目は、記録を取った theme/engine-wasm.js のハッシュ値である。残りは 1 行が 1 つの要求で、
 // 答えのハッシュ値、答えに書かれた探索の状態数(なければ 0)、要求の順に、空白で区切る。

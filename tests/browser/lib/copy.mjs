@@ -11,7 +11,9 @@ const target = process.env.CARGO_TARGET_DIR ?? join(root, "target");
 /** 本をビルドするツール。 */
 export const workbook = join(target, "debug/workbook");
 
-/** 本のビルドに要るものを、一時ディレクトリにコピーする。コピーは、このプロセスの終わりに消える。 */
+/**
+ * 本のビルドに要るものを、一時ディレクトリにコピーする。コピーは、このプロセスの終わりに消える。
+ */
 export function copyTree() {
   const copy = mkdtempSync(join(tmpdir(), "workbook-"));
   process.on("exit", () => rmSync(copy, { recursive: true, force: true }));
@@ -21,7 +23,10 @@ export function copyTree() {
   return copy;
 }
 
-/** `copy` の中の `path` を、アトミックに書き換える。書いている途中が見えると、空のページで一度ビルドされてしまう。 */
+/**
+ * `copy` の中の `path` を、アトミックに書き換える。
+ * 書いている途中が見えると、空のページで一度ビルドされてしまう。
+ */
 export function save(copy, path, text) {
   const temporary = `${copy}.saving`;
   writeFileSync(temporary, text);

@@ -17,7 +17,10 @@ function readLevel(file) {
   return { ...level, home: home ?? "playground.html", designs };
 }
 
-/** すべての課題。`home` は置かれたページで、設計の `start` は初期状態のアドレス、`keys` は最短の手順である。 */
+/**
+ * すべての課題。`home` は置かれたページで、設計の `start` は初期状態のアドレス、
+ * `keys` は最短の手順である。
+ */
 export const levels = readdirSync(join(root, SNAPSHOTS))
   .filter((file) => /^levels__.*\.snap$/.test(file))
   .map(readLevel);

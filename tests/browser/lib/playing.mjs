@@ -72,7 +72,10 @@ export async function attack(box, level, press = mouse) {
   await waitForText(box, "mark", "最短でクリア");
 }
 
-/** `number` 番目の設計を、矢印キーで選ぶ。設計は、最後の設定を下の桁とする、組み合わせの順に並んでいる。 */
+/**
+ * `number` 番目の設計を、矢印キーで選ぶ。
+ * 設計は、最後の設定を下の桁とする、組み合わせの順に並んでいる。
+ */
 async function chooseDesign(box, number) {
   let rest = number;
   for (const group of (await box.getByRole("radiogroup").all()).reverse()) {

@@ -103,7 +103,10 @@ export const REPORTS = {
   "Oban の cron が毎回2件ずつ登録される": "repeated",
 };
 
-/** カードの言い方を語の一部に含む問いと、初めに出るべきカード。空なら、どのカードも初めには出さない。 */
+/**
+ * カードの言い方を語の一部に含む問いと、初めに出るべきカード。
+ * 空なら、どのカードも初めには出さない。
+ */
 export const LOOKALIKES = {
   "Laravel ShouldBeUnique ロック 残る": "stuck",
   "error retrieving resource lock: client rate limiter Wait returned an error": "lost",

@@ -26,7 +26,10 @@ export const NO_SCRIPT = { javaScriptEnabled: false };
 /** 滑らかなスクロールは終わるまで待たされるので、それが関わるテストでだけ使う。 */
 export const ANIMATED = { reducedMotion: "no-preference" };
 
-/** キャッシュのない新しいページを使う。addInitScript、route、clock は取り消せないので、使うならこれを指定する。 */
+/**
+ * キャッシュのない新しいページを使う。
+ * addInitScript、route、clock は取り消せないので、使うならこれを指定する。
+ */
 export const FRESH = { storageState: { cookies: [], origins: [] } };
 
 /** 狭く暗い画面と、広く明るい画面。広く明るい画面はほかのテストが使うので、ふだんは試さない。 */
@@ -58,7 +61,10 @@ async function openPage(options) {
 /** 使い回すページと、その DevTools のセッション。初めて要るときに開く。 */
 let shared;
 
-/** テストが使い回すページを、初めての訪問と同じ状態にして返す。新しく開くより、CPU 時間が半分で済む。 */
+/**
+ * テストが使い回すページを、初めての訪問と同じ状態にして返す。
+ * 新しく開くより、CPU 時間が半分で済む。
+ */
 async function reusePage({ viewport, ...media }) {
   if (!shared) {
     const page = await openPage();
@@ -84,7 +90,8 @@ const DEFAULTS = { ...screenOf(1280, 900), colorScheme: "light", reducedMotion: 
 
 /**
  * 初めて本を訪れた読者のページを、`act` に渡すテスト。その間、ページは誤りを出してはならない。
- * 名前と `act` の間には、Playwright の newPage に渡す設定を置ける。わざと起こす誤りは、その `tolerate` に書く。
+ * 名前と `act` の間には、Playwright の newPage に渡す設定を置ける。
+ * わざと起こす誤りは、その `tolerate` に書く。
  */
 export function scenario(name, ...rest) {
   const act = rest.pop();

@@ -19,7 +19,10 @@ const hasWords = (element) =>
     (node) => node instanceof Text && /[\p{L}\p{N}]{2}/u.test(node.data),
   );
 
-/** axe の時間の半分は、コントラストの検査である。見え方の同じ文字は結果も同じなので、2 つ目からは飛ばす。 */
+/**
+ * axe の時間の半分は、コントラストの検査である。
+ * 見え方の同じ文字は結果も同じなので、2 つ目からは飛ばす。
+ */
 function markRepeatedLooks(within) {
   const seen = new Set();
   for (const element of visible(`:is(${within}) *`).filter(hasWords)) {

@@ -1,4 +1,5 @@
-// 概念図。座標を人が決めるので、文字の大きさ、はみ出し、重なり、コントラストを、描かれたとおりに測る。
+// 概念図。座標を人が決めるので、文字の大きさ、はみ出し、重なり、コントラストを、
+// 描かれたとおりに測る。
 import {
   all,
   contrast,
@@ -37,7 +38,10 @@ const grow = ({ left, right, top, bottom }, by) => ({
 });
 const contains = (box, { x, y }) => box.left < x && x < box.right && box.top < y && y < box.bottom;
 
-/** `pixels` に `shape` を塗る。ブラウザに 1 画素ずつ尋ねるのは遅いので、縁から遠い画素は尋ねずに決める。 */
+/**
+ * `pixels` に `shape` を塗る。
+ * ブラウザに 1 画素ずつ尋ねるのは遅いので、縁から遠い画素は尋ねずに決める。
+ */
 function paint(pixels, shape, isAboveText) {
   const { fill, stroke } = getComputedStyle(shape);
   const toShape = shape.getScreenCTM().inverse();

@@ -1,4 +1,5 @@
-// 共通の測り方。このディレクトリのモジュールはページの中で動き、多くは、見つけた誤りを文の一覧で返す。
+// 共通の測り方。このディレクトリのモジュールはページの中で動き、多くは、
+// 見つけた誤りを文の一覧で返す。
 
 export const all = (selector, parent = document) => [...parent.querySelectorAll(selector)];
 export const visible = (selector, parent) =>

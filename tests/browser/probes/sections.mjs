@@ -1,4 +1,5 @@
-// ビルドした HTML から、見出しごとの文を取り出す。検索の答え合わせに使うので、索引を作るコードとは別の方法で書く。
+// ビルドした HTML から、見出しごとの文を取り出す。
+// 検索の答え合わせに使うので、索引を作るコードとは別の方法で書く。
 import { all } from "./dom.mjs";
 
 const SKIPPED = "svg, script, style, template, button, [hidden], [data-unsearched]";

@@ -42,7 +42,8 @@ fn every_story_and_table_stands_in_a_page() -> Result<()> {
     Ok(())
 }
 
-/// 紙の図は次のページへ送られることがあるので、「次の図」では指せない。畳んだものには、畳みの題がある。
+/// 紙の図は次のページへ送られることがあるので、「次の図」では指せない。
+/// 畳んだものには、畳みの題がある。
 #[test]
 fn every_unfolded_figure_and_table_is_cited_by_its_number() -> Result<()> {
     let folds = Regex::new(r"(?s)<details.*?</details>")?;
@@ -109,7 +110,8 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
 const ENUMERATED: [&str; 1] = ["idempotency::crashes"];
 
 /// 実物を動かした記録のファイルがあるか。時系列は、自分と同じ名前のファイルから描く。
-/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。図の名前に `-` は使えないので、`_` にする。
+/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。
+/// 図の名前に `-` は使えないので、`_` にする。
 fn has_recorded_file(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
     let file = item.entry.name.split_once("__");
@@ -207,7 +209,8 @@ fn every_quoted_output_belongs_to_a_command_in_a_page() -> Result<()> {
     Ok(())
 }
 
-/// 行番号で差し込むと、ファイルを直したときに、気づかないまま別の行が載る。頭書きを飛ばす `:5:` はよい。
+/// 行番号で差し込むと、ファイルを直したときに、気づかないまま別の行が載る。
+/// 頭書きを飛ばす `:5:` はよい。
 #[test]
 fn nothing_is_included_by_line_number() -> Result<()> {
     let pattern = Regex::new(r"\{\{#include [^:}]+:(\d*:)?\d+\}\}")?;

@@ -62,7 +62,8 @@ fn figures() -> Result<BTreeMap<String, String>> {
     Ok(figures)
 }
 
-/// `all` のうち、`id` の図か表。ほかのページにだけ置いたものは、id のあとにそのページの名前がついている。
+/// `all` のうち、`id` の図か表。
+/// ほかのページにだけ置いたものは、id のあとにそのページの名前がついている。
 fn placed<'a, T>(all: &'a BTreeMap<String, T>, id: &str) -> Result<&'a T> {
     let prefix = format!("{id}-");
     let visiting = || all.iter().find(|(own, _)| own.starts_with(&prefix)).map(|(_, it)| it);
@@ -212,7 +213,8 @@ fn respelled(svg: &str) -> String {
 /// 拡張子を除いたパスと、絵を除いたページ。
 type Pages = BTreeMap<String, Html>;
 
-/// ページの解析は重く、その結果はスレッドの間で渡せない。そこで、すべてのページを読む検査は、1 つのテストで続けて行う。
+/// ページの解析は重く、その結果はスレッドの間で渡せない。
+/// そこで、すべてのページを読む検査は、1 つのテストで続けて行う。
 #[test]
 fn every_page_agrees_with_the_records() -> Result<()> {
     let parse = |name: String| Ok((name.clone(), page(&name)?));

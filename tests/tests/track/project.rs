@@ -34,7 +34,8 @@ impl Project {
         Ok(project)
     }
 
-    /// 判定のビルドには 30 秒ほどかかるので、Rust のプロジェクトは 1 回だけ作り、テストごとにコピーする。
+    /// 判定のビルドには 30 秒ほどかかるので、Rust のプロジェクトは 1 回だけ作り、
+    /// テストごとにコピーする。
     fn beside_the_book() -> Result<Project> {
         static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| {
             let project = Project::create("rust")?;
@@ -116,7 +117,8 @@ impl Project {
         Ok(fs::read_to_string(self.path(path))?)
     }
 
-    /// `file` の中の、初めの `before` を `after` に替える。`lock` のような名前は、`src/lock.rs` を指す。
+    /// `file` の中の、初めの `before` を `after` に替える。
+    /// `lock` のような名前は、`src/lock.rs` を指す。
     fn edit(&self, file: &str, before: &str, after: &str) -> Result<()> {
         let path = if file.contains('/') { file.to_owned() } else { format!("src/{file}.rs") };
         let text = self.read(&path)?;
@@ -399,7 +401,8 @@ fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
 }
 
 /// 判定は、まだ通っていないステップから始めて、落ちたところでやめる。
-/// 解答を次のステップの判定にかければ、通ることと落ちることの両方を、前のステップを繰り返さずに確かめられる。
+/// 解答を次のステップの判定にかければ、通ることと落ちることの両方を、
+/// 前のステップを繰り返さずに確かめられる。
 #[test]
 #[ignore = "Go、Python、Node.js で、すべてのステップを判定する。.ci/weekly が動かす"]
 fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() -> Result<()> {
@@ -457,7 +460,8 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     ] {
         project.solve(3)?;
         project.edit("src/store.py", before, after)?;
-        // 最後の場合には、書き込む先もクラスの変数にする。ほかの場合には、この行はもうないので、失敗してよい。
+        // 最後の場合には、書き込む先もクラスの変数にする。
+        // ほかの場合には、この行はもうないので、失敗してよい。
         let _ = project.edit("src/store.py", write, "Store.stock = value");
         let printed = project.cargo("judge 3", false)?;
         assert!(printed.contains(sentence), "{printed}");

@@ -1,7 +1,9 @@
-//! リトライストーム。別々のロックを持つ多数のクライアントが、ロックサービスの停止と復旧を一緒に迎える。
+//! リトライストーム。別々のロックを持つ多数のクライアントが、
+//! ロックサービスの停止と復旧を一緒に迎える。
 //!
 //! 時間は 0.1 秒ずつ進める。延長と、失効したあとの取得は、どちらも 1 件のリクエストとして扱う。
-//! サービスは、etcd や ZooKeeper と同じく、停止の前のセッションを覚えていて、復旧したときに数え直す。
+//! サービスは、etcd や ZooKeeper と同じく、停止の前のセッションを覚えていて、
+//! 復旧したときに数え直す。
 
 use std::collections::VecDeque;
 
@@ -87,7 +89,8 @@ impl Member {
         (self.turn..self.deadline).contains(&now)
     }
 
-    /// いま送ったリクエストが失敗した場合の予定を入れておく。応答が間に合えば、`succeed` が延長の予定に替える。
+    /// いま送ったリクエストが失敗した場合の予定を入れておく。
+    /// 応答が間に合えば、`succeed` が延長の予定に替える。
     fn plan_retry(&mut self, retry: Retry, now: Time, random: u64) {
         self.attempts += 1;
         self.next = now + TIMEOUT;
@@ -108,7 +111,8 @@ impl Member {
     }
 }
 
-/// サービスを `outage` 秒止める。延長の時刻は初めは均等に散らばっていて、停止中に届いたリクエストは失われる。
+/// サービスを `outage` 秒止める。
+/// 延長の時刻は初めは均等に散らばっていて、停止中に届いたリクエストは失われる。
 #[must_use]
 pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
     let member = |next| Member { next, deadline: LEASE, kept_until: LEASE, ..Member::default() };

@@ -26,7 +26,8 @@ async fn acquire(io: &mut Io, name: Name) -> (Token, Ms) {
 /// [`WITH_MARGIN`] で選べるマージンの間隔。
 pub const MARGIN_STEP: Ms = 500;
 
-/// マージンを 0 から [`MARGIN_STEP`] ずつ増やしたプログラム。[`Program`] は値を持てないので、並べておく。
+/// マージンを 0 から [`MARGIN_STEP`] ずつ増やしたプログラム。
+/// [`Program`] は値を持てないので、並べておく。
 pub static WITH_MARGIN: [Program; 13] = [
     with::<0>(),
     with::<1>(),

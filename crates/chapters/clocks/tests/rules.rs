@@ -12,7 +12,8 @@ fn the_printed_code_passes_every_step_up_to_8() {
     track::judge::assert_passes(&clocks::PROGRAM, 8);
 }
 
-/// ワーカーの時計は 25% 遅く、サーバーの時計は 25% 速い。A は 0.1 秒の箱を期限まで検品し続け、B は空くのを待つ。
+/// ワーカーの時計は 25% 遅く、サーバーの時計は 25% 速い。
+/// A は 0.1 秒の箱を期限まで検品し続け、B は空くのを待つ。
 fn harm_at_worst_drift(margin: Ms) -> Option<Harm> {
     let setup = Setup { worker_clock: 75, lock_clock: 125, ..Setup::STORY };
     let mut run = Run::new(&WITH_MARGIN[(margin / MARGIN_STEP) as usize], setup, &[]);

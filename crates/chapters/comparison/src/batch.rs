@@ -74,7 +74,8 @@ pub struct Database {
 impl Database {
     const INITIAL: Database = Database { stock: STOCK, processed: [false; ORDERS.len()], stamp: 0 };
 
-    /// 書き込みを受理したかを返す。`is_open` は、その書き込みのために取ったロックが、まだ残っているか。
+    /// 書き込みを受理したかを返す。
+    /// `is_open` は、その書き込みのために取ったロックが、まだ残っているか。
     fn write(&mut self, guard: Guard, update: Update, is_open: bool) -> bool {
         self.stamp = match guard {
             Guard::Unguarded => 0,
@@ -166,7 +167,8 @@ impl Batch {
         Batch { design, fault, orders: 2 }
     }
 
-    /// 1 ノードが発行するトークンの上限。プライマリが 2 つになると、互いの登録を拒否させ合って終わらなくなる。
+    /// 1 ノードが発行するトークンの上限。
+    /// プライマリが 2 つになると、互いの登録を拒否させ合って終わらなくなる。
     pub(crate) fn last_token(&self) -> usize {
         self.orders + 3
     }
@@ -276,7 +278,8 @@ impl Batch {
                 state.is_stopped = true;
             }
             Fault::Pause => state.is_stopped = true,
-            // 結果の分からない書き込みを残して解放すると、どのロックでも次の持ち主の更新が消えうる。
+            // 結果の分からない書き込みを残して解放すると、
+            // どのロックでも次の持ち主の更新が消えうる。
             Fault::Delay => {
                 let Phase::Shipped(update) = state.worker(A).phase else { return };
                 state.in_flight = Some(update);
@@ -292,7 +295,8 @@ impl Batch {
             _ => {}
         }
         state.lock.inject(self.fault);
-        // 接続が切れると、行ロックはトランザクションごと消える。ほかの方式のワーカーは、接続し直して続ける。
+        // 接続が切れると、行ロックはトランザクションごと消える。
+        // ほかの方式のワーカーは、接続し直して続ける。
         if self.design.guard == Guard::Transaction && Fault::FAILOVERS.contains(&self.fault) {
             state.start_over(A);
             state.start_over(B);

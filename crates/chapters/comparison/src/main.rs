@@ -4,7 +4,8 @@
 //! cargo run --release -p comparison --features servers > costs.json
 //! ```
 //!
-//! 出力で `measured/costs.json` を置き換えたら、`tests/review` を動かし、本文の結論が成り立つかも読み直す。
+//! 出力で `measured/costs.json` を置き換えたら、`tests/review` を動かし、
+//! 本文の結論が成り立つかも読み直す。
 
 use std::time::Instant;
 

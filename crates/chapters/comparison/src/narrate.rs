@@ -1,4 +1,5 @@
-//! 実行を図にする。ロックサービスは 1 本のレーンに描くので、外から見て同じ実行は、方式が違っても同じ図になる。
+//! 実行を図にする。ロックサービスは 1 本のレーンに描くので、外から見て同じ実行は、
+//! 方式が違っても同じ図になる。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
 use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};

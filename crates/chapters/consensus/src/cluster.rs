@@ -1,7 +1,8 @@
-//! 3 つのノード、2 人のクライアント、遅れているメッセージからなるモデル。筋書きも探索も、これを動かす。
+//! 3 つのノード、2 人のクライアント、遅れているメッセージからなるモデル。
+//! 筋書きも探索も、これを動かす。
 //!
-//! 落ちたままのノードと届かないリクエストは、その手を選ばないことで表す。時間は残りの秒数で持つので、
-//! 時刻に上限は要らない。
+//! 落ちたままのノードと届かないリクエストは、その手を選ばないことで表す。
+//! 時間は残りの秒数で持つので、時刻に上限は要らない。
 
 use model_check::Model;
 use sim::{Client, Clients, Event, Holder, ObservedEvent, Time, Token};
@@ -146,7 +147,8 @@ impl Model for Cluster {
             out.extend(deliveries.map(Action::Arrive));
         }
         out.extend(NODES.map(Action::Restart));
-        // 時間は、リーダーの次の判断を変えうるときだけ進める。ほかのときは、有効な持ち主を減らすだけである。
+        // 時間は、リーダーの次の判断を変えうるときだけ進める。
+        // ほかのときは、有効な持ち主を減らすだけである。
         let is_counting = state.nodes.iter().any(|node| node.remaining() > 0);
         if is_counting && state.proposed < self.entries {
             out.push(Action::Tick);
@@ -184,7 +186,8 @@ impl Model for Cluster {
 }
 
 impl Cluster {
-    /// この先では、どちらの性質も破れないか。破るには、2 つの取得と、クライアントへの次の応答が要る。
+    /// この先では、どちらの性質も破れないか。
+    /// 破るには、2 つの取得と、クライアントへの次の応答が要る。
     fn is_settled(&self, state: &State) -> bool {
         let left = self.entries - state.proposed;
         let is_waiting = state.clients.iter().any(|it| it.waits.is_some());

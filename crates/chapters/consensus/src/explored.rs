@@ -62,7 +62,8 @@ const GUARDS: [(Renewals, &str, &str); 4] = [
     (Renewals { renewal: Majority, revocation: Guard::Term }, "guarded", "延長も破棄も守る"),
 ];
 
-/// 規則を守った Raft を調べる範囲。遅延とターム 4 を同時に許すと 5,000 万状態を超えるので、2 つに分ける。
+/// 規則を守った Raft を調べる範囲。
+/// 遅延とターム 4 を同時に許すと 5,000 万状態を超えるので、2 つに分ける。
 fn ranges() -> [Cluster; 2] {
     let delayed = Cluster { rules: Rules::new(3, 2), terms: 3, entries: 2, delays: true };
     [delayed, Cluster { terms: 4, delays: false, ..delayed }]

@@ -141,7 +141,8 @@ fn mark(pen: &mut Pen, lane: &str, label: &str, words: &str) {
     pen.mark(lane, label, &format!("{lane} {words}"));
 }
 
-/// 1 秒進め、期限の来たクライアントに印をつける。`before` と `after` は、その前後の有効な持ち主である。
+/// 1 秒進め、期限の来たクライアントに印をつける。
+/// `before` と `after` は、その前後の有効な持ち主である。
 fn tick(pen: &mut Pen, notes: &mut Notes, before: Clients, after: Clients) {
     notes.now += 1;
     for client in CLIENTS.into_iter().filter(|it| before.has(*it) && !after.has(*it)) {
@@ -157,7 +158,8 @@ fn show_clients(pen: &mut Pen, valid: Clients) {
     }
 }
 
-/// 自分をリーダーだと思っているノードは塗り、タームとログを添える。色は、そのログでの持ち主に合わせる。
+/// 自分をリーダーだと思っているノードは塗り、タームとログを添える。
+/// 色は、そのログでの持ち主に合わせる。
 fn show_node(pen: &mut Pen, id: usize, node: &Node) {
     let bar = if node.is_leader() { State::solid } else { State::hollow };
     let by = node.log().holder().map(|holder| holder.client.to_string());

@@ -181,7 +181,8 @@ impl Node {
         self.role = Role::Leader { match_index: [0; MAX_NODES], remaining };
     }
 
-    /// `to` へのリクエスト。候補者は票を求め、リーダーはインデックス `after` の続きを送る。送れなければ `None`。
+    /// `to` へのリクエスト。候補者は票を求め、リーダーはインデックス `after` の続きを送る。
+    /// 送れなければ `None`。
     #[must_use]
     pub fn request(&self, to: usize, after: usize) -> Option<Message> {
         if to == self.id {
@@ -270,7 +271,8 @@ impl Node {
         0
     }
 
-    /// リーダーとして受理できる操作なら、ログに追加する。クライアントに応答するのは、コミットのあとである。
+    /// リーダーとして受理できる操作なら、ログに追加する。
+    /// クライアントに応答するのは、コミットのあとである。
     pub fn propose(&mut self, rules: &Rules, command: Command) -> bool {
         let Role::Leader { remaining, .. } = &mut self.role else { return false };
         match command {

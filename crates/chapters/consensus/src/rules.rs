@@ -41,7 +41,8 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// `nodes` 台で、リース期間が `lease` のロックを提供する。台数は 1 から 5 に、期間は 1 以上に丸める。
+    /// `nodes` 台で、リース期間が `lease` のロックを提供する。
+    /// 台数は 1 から 5 に、期間は 1 以上に丸める。
     #[must_use]
     pub fn new(nodes: usize, lease: Time) -> Rules {
         Rules { nodes: nodes.clamp(1, MAX_NODES), lease: lease.max(1), removed: None }

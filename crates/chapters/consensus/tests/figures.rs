@@ -36,7 +36,8 @@ fn copies(nodes: [&Node; 3], (offset, command): (usize, Command)) -> usize {
     entries.filter(|entry| entry.command == command).count()
 }
 
-/// 同じタームのリーダーが初めて 2 台になる手と、クライアントに応答済みの取得が初めてログから消える手。
+/// 同じタームのリーダーが初めて 2 台になる手と、
+/// クライアントに応答済みの取得が初めてログから消える手。
 fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
     let actions = run.actions()?;
     let mut answered = Vec::new();

@@ -113,7 +113,8 @@ impl Narrator {
     }
 
     fn send(&mut self, client: Client, state: &State) {
-        // 書き込みは送った順に並ぶので、まだ手の番号を控えていない最初のものが、この手の書き込みである。
+        // 書き込みは送った順に並ぶので、まだ手の番号を控えていない最初のものが、
+        // この手の書き込みである。
         let write = state.network[self.sent_at.len()];
         let base = stock(write.base);
         let value = stock(write.value);

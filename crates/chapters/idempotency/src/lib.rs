@@ -3,8 +3,9 @@
 //! フェンシングが「古い」を見分けるのと同じように、宛先は「もう済んだ」も見分けられる。
 //! [`store`] と [`worker`] は、ステップ 9 の解答である。
 //!
-//! 出典: Stripe の API と IETF の Idempotency-Key の草案(キーと、保存された結果)。Apache Kafka のブローカーが確かめる
-//! エポックとシーケンス番号、出力と同じ場所に置くオフセット。NServiceBus のアウトボックス。
+//! 出典: Stripe の API と IETF の Idempotency-Key の草案(キーと、保存された結果)。
+//! Apache Kafka のブローカーが確かめるエポックとシーケンス番号、出力と同じ場所に置くオフセット。
+//! NServiceBus のアウトボックス。
 
 mod consumer;
 mod crashes;

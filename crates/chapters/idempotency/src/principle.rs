@@ -38,7 +38,8 @@ const FIRST: Request = Request { token: 1, sequence: 1, order: 41 };
 /// [`FIRST`] を送る手の番号。0 番は、初めの状態である。
 const FIRST_SENT: usize = 1;
 
-/// 障害ごとの、2 つ目に送るリクエスト。別の注文なら [`FIRST`] が遅れ、同じ注文ならその応答が失われる。
+/// 障害ごとの、2 つ目に送るリクエスト。
+/// 別の注文なら [`FIRST`] が遅れ、同じ注文ならその応答が失われる。
 const FAULTS: [(&str, Request); 4] = [
     ("同じリクエストの再送", FIRST),
     ("2 つの更新の追い越し", Request { sequence: 2, order: 42, ..FIRST }),

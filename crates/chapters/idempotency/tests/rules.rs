@@ -12,7 +12,8 @@ fn the_printed_code_passes_every_step_up_to_9() {
     track::judge::assert_passes(&idempotency::PROGRAM, 9);
 }
 
-/// `workers` 人までが順に、または並んで処理したあとの、在庫から引いた回数と、外部の宛先が処理した回数。
+/// `workers` 人までが順に、または並んで処理したあとの、在庫から引いた回数と、
+/// 外部の宛先が処理した回数。
 fn endings(consume: &'static [Step], relay: &'static [Step], workers: usize) -> BTreeSet<(u8, u8)> {
     let endings = Way { consume, relay }.endings(workers);
     endings.iter().map(|shop| (shop.taken, shop.served)).collect()

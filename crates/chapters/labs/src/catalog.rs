@@ -6,7 +6,8 @@
 //! 2. `tests/servers.rs` に、期待する結末を足す。
 //! 3. `tests/review -p labs` で記録を取り、図をページに置く。
 //!
-//! プロセスを止めずに SQL を 1 文ずつ送る実験は `tests/sessions` に、Kafka と、etcd のディスクを止める実験は `tests/programs` にある。
+//! プロセスを止めずに SQL を 1 文ずつ送る実験は `tests/sessions` に、Kafka と、
+//! etcd のディスクを止める実験は `tests/programs` にある。
 //! 新しい製品の起動方法は、`crates/kit/harness/src/sandbox/servers.rs` に書く。
 
 use crate::lab::{Guard, Lab, Lock, Product, Scenario, Store};

@@ -1,6 +1,7 @@
 //! Kafka の実験の記録と、その図。記録は、`tests/programs/kafka.rs` が取る。
 //!
-//! ロックを取得する代わりにパーティションを割り当てられ、同じ注文を 2 人が受け取るので、ほかの実験とは出来事が違う。
+//! ロックを取得する代わりにパーティションを割り当てられ、同じ注文を 2 人が受け取るので、
+//! ほかの実験とは出来事が違う。
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use golden::ChapterError;

@@ -42,7 +42,8 @@ impl Lab {
         golden::read(path, json).map_err(|_| ChapterError::Record { path, remedy })
     }
 
-    /// リース期間。ZooKeeper と Consul ではセッションの、データベースではアイドル状態のタイムアウトになる。
+    /// リース期間。ZooKeeper と Consul ではセッションの、
+    /// データベースではアイドル状態のタイムアウトになる。
     #[must_use]
     pub fn lease(&self) -> Duration {
         match self.scenario {

@@ -1,4 +1,5 @@
-//! ワーカーのプロセスを使わない実験の表。記録は、`tests/sessions` と `tests/programs/stall.rs` が取る。
+//! ワーカーのプロセスを使わない実験の表。
+//! 記録は、`tests/sessions` と `tests/programs/stall.rs` が取る。
 
 use chart::Table;
 use golden::{ChapterError, Provenance, TableSource};

@@ -127,7 +127,8 @@ fn left_no_shared_memory(pids: &[Pid]) -> Result<()> {
     Ok(())
 }
 
-/// `script` を `redis-server` の代わりに置いたディレクトリ。バージョンを聞かれたときだけは、正しく答える。
+/// `script` を `redis-server` の代わりに置いたディレクトリ。
+/// バージョンを聞かれたときだけは、正しく答える。
 fn impostor(script: &str) -> Result<TempDir> {
     let folder = tempfile::tempdir()?;
     let text = format!("#!/bin/sh\ntest \"$1\" = --version && echo v=7.0 && exit\n{script}\n");

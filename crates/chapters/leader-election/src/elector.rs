@@ -43,7 +43,8 @@ pub struct Lease {
 }
 
 impl Lease {
-    /// バージョンが `seen` のままなら、リーダーを `holder` にして `true` を返す。取得、延長、解放のどれにも使う。
+    /// バージョンが `seen` のままなら、リーダーを `holder` にして `true` を返す。
+    /// 取得、延長、解放のどれにも使う。
     pub fn update(&mut self, seen: u64, holder: Option<Client>) -> bool {
         if self.resource_version != seen {
             return false;

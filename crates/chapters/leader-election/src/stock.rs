@@ -26,7 +26,8 @@ pub enum Ending {
     LostUpdate,
 }
 
-/// トークンを登録してから読み、書くときにも比べる行。全員が [`Token::NONE`] を添えれば、何も拒否しない。
+/// トークンを登録してから読み、書くときにも比べる行。
+/// 全員が [`Token::NONE`] を添えれば、何も拒否しない。
 #[derive(Debug)]
 pub struct Stock {
     row: Store,

@@ -13,7 +13,8 @@ const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;
 
-/// B の書き込みが届かなかった N3 に、A の書き込みが遅れて届く。C は、その N3 を含む 2 ノードから読む。
+/// B の書き込みが届かなかった N3 に、A の書き込みが遅れて届く。
+/// C は、その N3 を含む 2 ノードから読む。
 const LATE_ZOMBIE: [Action; 5] = [
     Action::Write(A, Nodes::NONE),
     Action::Write(B, Nodes::of([N1, N2])),

@@ -1,4 +1,5 @@
-//! このプロセスの停止を測り、`measured/` の記録と同じ形の CSV を標準出力に書く。引数は、測る秒数である。
+//! このプロセスの停止を測り、`measured/` の記録と同じ形の CSV を標準出力に書く。
+//! 引数は、測る秒数である。
 
 use std::io::{self, Write as _};
 use std::process::ExitCode;

@@ -44,7 +44,8 @@ impl Trace {
         self.duration
     }
 
-    /// 短い順に並べたとき、`percent` % の位置に来る停止の長さ。100 なら最長で、停止がなければ 0 である。
+    /// 短い順に並べたとき、`percent` % の位置に来る停止の長さ。
+    /// 100 なら最長で、停止がなければ 0 である。
     #[must_use]
     pub fn percentile(&self, percent: usize) -> Millis {
         let mut lengths: Vec<Millis> = self.pauses.iter().map(|(start, end)| end - start).collect();
@@ -71,7 +72,8 @@ impl Trace {
         gaps
     }
 
-    /// 長さ `length` のリースを `interval` ごとに延長したときの、誤失効の回数。失効したら、すぐに取得し直すものとする。
+    /// 長さ `length` のリースを `interval` ごとに延長したときの、誤失効の回数。
+    /// 失効したら、すぐに取得し直すものとする。
     #[must_use]
     pub fn false_expiries(&self, length: Millis, interval: Millis) -> usize {
         self.gaps(interval).into_iter().filter(|gap| *gap >= length).count()

@@ -1,7 +1,8 @@
 //! 持ち主を見分ける。持ち主はプロセスの名前ではなく、1 回の取得である。
 //!
 //! [`lock`] と [`worker`] は、ステップ 6 の解答である。
-//! 出典: Redis の "Distributed Locks"(取得ごとの乱数)、ZooKeeper の Recipes(応答を失った取得を GUID で探す)。
+//! 出典: Redis の "Distributed Locks"(取得ごとの乱数)、
+//! ZooKeeper の Recipes(応答を失った取得を GUID で探す)。
 
 pub mod lock;
 mod stories;

@@ -1,7 +1,9 @@
 //! レシピを本物のサーバーで試した記録から、表を作る。サーバーは動かさない。
 //!
-//! 本文に載せた SQL やスクリプトは `src/` の隣のディレクトリにあり、`tests/servers/` がそれをそのまま実行する。
-//! 結果は `recorded/` にあり、`tests/review -p recipes` で取り直す。モジュールは、本のページごとに分けてある。
+//! 本文に載せた SQL やスクリプトは `src/` の隣のディレクトリにあり、
+//! `tests/servers/` がそれをそのまま実行する。
+//! 結果は `recorded/` にあり、`tests/review -p recipes` で取り直す。
+//! モジュールは、本のページごとに分けてある。
 
 pub mod kubernetes;
 mod objects;

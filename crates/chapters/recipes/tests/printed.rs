@@ -29,7 +29,8 @@ fn step_11_shares_its_updates_with_the_recipe() {
     }
 }
 
-/// レシピの書き込みはバージョンも比べるので、`APPLY` と同じ文にはならない。トークンの条件があることを、直接確かめる。
+/// レシピの書き込みはバージョンも比べるので、`APPLY` と同じ文にはならない。
+/// トークンの条件があることを、直接確かめる。
 #[test]
 fn step_11_writes_the_stock_only_under_the_token() {
     let (_, write) = SOLUTION.split_once("UPDATE items SET stock").unwrap();

@@ -1,6 +1,7 @@
 //! 本物の Redis でロックを試した成績表から、図と表を作る。サーバーも Python も動かさない。
 //!
-//! ステップ 10 の解答は `src/redis.lua` に、途中のロックは `steps/` に、それらを `lockcheck` にかけた成績表は `recorded/` にある。
+//! ステップ 10 の解答は `src/redis.lua` に、途中のロックは `steps/` に、
+//! それらを `lockcheck` にかけた成績表は `recorded/` にある。
 //! 成績表は `.ci/cards --record step-10` のように取り直す。
 
 pub mod libraries;

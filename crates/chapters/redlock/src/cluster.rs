@@ -1,7 +1,7 @@
 //! A と B が 1 回ずつ取得を試み、在庫を読んで書き戻すモデル。筋書きも探索も、これを動かす。
 //!
-//! `SET` は、どのノードにいつ届いてもよく、届かなくてもよい。応答の遅れと消失は、クライアントがいつ数えるかと、
-//! そのときにどの応答が届いているかで表す。
+//! `SET` は、どのノードにいつ届いてもよく、届かなくてもよい。
+//! 応答の遅れと消失は、クライアントがいつ数えるかと、そのときにどの応答が届いているかで表す。
 
 use model_check::Model;
 use sim::{Asked, Client, Event, Nodes, ObservedEvent, Refusal, Time, Token, Value};
@@ -180,7 +180,8 @@ impl Model for Cluster {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        // 1 人がもう持ち主になれないなら、この先に二重取得はない。在庫がなければ、調べることもない。
+        // 1 人がもう持ち主になれないなら、この先に二重取得はない。
+        // 在庫がなければ、調べることもない。
         if self.guard.is_none() && CLIENTS.iter().any(|it| state.phase(*it) == Phase::Out) {
             return;
         }

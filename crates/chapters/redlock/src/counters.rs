@@ -1,6 +1,8 @@
-//! 合意を使わずに、増え続けるトークンを作る。過半数のカウンターを読み、最大値に 1 を足して書き戻す。
+//! 合意を使わずに、増え続けるトークンを作る。
+//! 過半数のカウンターを読み、最大値に 1 を足して書き戻す。
 //!
-//! 時計もロックも使わない。リクエストの遅れと消失、クライアントの停止は、その手を選ばないことで表す。
+//! 時計もロックも使わない。リクエストの遅れと消失、クライアントの停止は、
+//! その手を選ばないことで表す。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
 use model_check::{Broken, Label, Model, Monitor, Narrate, NotEnabled, Transition, judge};

@@ -43,7 +43,8 @@ impl Cell {
         ModelRun::found(&self.key, &title, self.cluster, &self.record().ok()?)
     }
 
-    /// 狭めたモデルは 2 つある。1 ノードのもので時間と故障の規則を、時間の進まないもので過半数の規則を通す。
+    /// 狭めたモデルは 2 つある。
+    /// 1 ノードのもので時間と故障の規則を、時間の進まないもので過半数の規則を通す。
     fn search(&self) -> Search<Cluster, PropertyMonitor> {
         let Cell { cluster, property, .. } = *self;
         let one_node = Cluster { rules: Rules { nodes: 1, ..cluster.rules }, ..cluster };

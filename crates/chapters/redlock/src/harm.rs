@@ -15,7 +15,8 @@ pub(crate) const STOCK: &str = "在庫";
 /// 1 つの手で 2 つが破れたら、先にあるほうの印をつける。
 const HARMS: [Property; 4] = [OneValid, NoLostUpdate, AcceptedNeverGoBack, NewestServed];
 
-/// `run` の最後の手につける印と、そこで終わったときの結末。`written` は、前の書き込みがあった図の手である。
+/// `run` の最後の手につける印と、そこで終わったときの結末。
+/// `written` は、前の書き込みがあった図の手である。
 pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Effect, String)> {
     let last = run.last()?;
     let (Action::Count(client, _) | Action::Read(client) | Action::Write(client)) = last.action

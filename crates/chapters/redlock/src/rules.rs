@@ -12,7 +12,8 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// 送信から `elapsed` が経過し、`granted` ノードで成功したときの有効時間。取得に失敗したなら `None`。
+    /// 送信から `elapsed` が経過し、`granted` ノードで成功したときの有効時間。
+    /// 取得に失敗したなら `None`。
     #[must_use]
     // ANCHOR: validity
     pub fn validity(&self, granted: usize, elapsed: u64) -> Option<u64> {

@@ -84,7 +84,8 @@ pub(crate) fn reviving(ttl: Ms, disk: Disk) -> Handler {
     })
 }
 
-/// 取得からリース期間の 2 倍が過ぎたら、延長を拒否する。これは不具合ではなく、ハングしたジョブへの対策である。
+/// 取得からリース期間の 2 倍が過ぎたら、延長を拒否する。
+/// これは不具合ではなく、ハングしたジョブへの対策である。
 pub(crate) fn capped(ttl: Ms, disk: Disk) -> Handler {
     let mut lock = Lock::new(ttl, disk);
     let mut limit = 0;

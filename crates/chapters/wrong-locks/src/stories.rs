@@ -76,7 +76,8 @@ pub(crate) fn lost_acquire(program: &Program, title: &str) -> Story {
     run.story(title)
 }
 
-/// A は取得したきり何も進めず、延長だけを 8 秒ごとに送る。B の注文は、40 秒までに終わらなければならない。
+/// A は取得したきり何も進めず、延長だけを 8 秒ごとに送る。
+/// B の注文は、40 秒までに終わらなければならない。
 pub(crate) fn watchdog(program: &Program, title: &str) -> Story {
     let mut run = Run::new(program, Setup { limit: 40_000, ..Setup::STORY }, &[]);
     run.send(A, Acquire { name: A.name() });

@@ -99,7 +99,8 @@ fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
     Ok(())
 }
 
-/// `request` に投票すると起きる害。`newest` は見た中で最大のターム、`votes` は投票したリクエストである。
+/// `request` に投票すると起きる害。
+/// `newest` は見た中で最大のターム、`votes` は投票したリクエストである。
 fn objection(
     request: Request,
     newest: u64,

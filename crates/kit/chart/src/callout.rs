@@ -1,6 +1,7 @@
 //! グラフのラベルを、線にもほかのラベルにも重ならないところに置く。
 //!
-//! 指す点、向き、離す長さの組をよい順に試し、空いている最初のところを選ぶ。座標は SVG の整数である。
+//! 指す点、向き、離す長さの組をよい順に試し、空いている最初のところを選ぶ。
+//! 座標は SVG の整数である。
 
 use crate::svg::measure;
 
@@ -112,7 +113,8 @@ impl Sheet {
         Sheet { room, lines, leaders: Vec::new(), labels: Vec::new(), marks, compromises: 0 }
     }
 
-    /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。点のない線では `None`。
+    /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。
+    /// 点のない線では `None`。
     pub(crate) fn name_line<'a>(&mut self, index: usize, name: &'a str) -> Option<Callout<'a>> {
         let own = self.lines.get(index)?;
         let mut anchors = Vec::new();
@@ -139,7 +141,8 @@ impl Sheet {
         self.place(words, &[(dot, 0)], None)
     }
 
-    /// `anchors` は、指してよい点と、その読みにくさである。空きがなければ、重なっても最もよい候補を返す。
+    /// `anchors` は、指してよい点と、その読みにくさである。
+    /// 空きがなければ、重なっても最もよい候補を返す。
     fn place<'a>(
         &mut self,
         words: &'a str,
@@ -190,7 +193,8 @@ impl Sheet {
             && !callout.leader_dots().iter().any(crosses)
     }
 
-    /// 何を指すかを、取り違えようがないか。隣に置くならほかの線が近くになく、引き出すなら線をまたがない。
+    /// 何を指すかを、取り違えようがないか。
+    /// 隣に置くならほかの線が近くになく、引き出すなら線をまたがない。
     fn is_unambiguous(&self, callout: &Callout<'_>, line: Option<usize>) -> bool {
         if callout.leader.is_none() {
             return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, ADJACENT));

@@ -128,7 +128,8 @@ impl Layout {
         for (number, step) in timeline.steps.iter().enumerate() {
             layout.add_step(number, step);
         }
-        // 棒の途中の言葉は、印より先に置いてある。手の順に並べ直しても、同じ手の中では先のままになる。
+        // 棒の途中の言葉は、印より先に置いてある。
+        // 手の順に並べ直しても、同じ手の中では先のままになる。
         layout.points.sort_by_key(|point| point.step);
         layout.assign_levels();
         layout
@@ -313,7 +314,8 @@ fn shapes(kind: Kind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
     }
 }
 
-/// 1 つのレーンに並べていく区間。最後の区間は右端 `end` まで伸ばしておき、様子が変わったところで閉じる。
+/// 1 つのレーンに並べていく区間。
+/// 最後の区間は右端 `end` まで伸ばしておき、様子が変わったところで閉じる。
 struct SpanBuilder {
     lane: usize,
     end: usize,

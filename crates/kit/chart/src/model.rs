@@ -265,7 +265,8 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// 図で言葉に添える記号。受理はふつうのことなので記号がなく、拒否は害ではないので ✗ を使わない。
+    /// 図で言葉に添える記号。
+    /// 受理はふつうのことなので記号がなく、拒否は害ではないので ✗ を使わない。
     #[must_use]
     pub fn sign(self) -> &'static str {
         match self {
@@ -320,7 +321,8 @@ impl Timeline {
         self.len() == 0
     }
 
-    /// 結末の向き。害があれば害だが、[食い止められる害](Effect::containable)と保護だけなら保護になる。
+    /// 結末の向き。
+    /// 害があれば害だが、[食い止められる害](Effect::containable)と保護だけなら保護になる。
     /// どちらもなければ `None`。
     #[must_use]
     pub fn impact(&self) -> Option<Impact> {

@@ -55,7 +55,8 @@ impl Pen {
         self.say(words);
     }
 
-    /// この手で送られ、この手で届いたもの。`ends` は送ったレーンと届いたレーンで、`is_yes` は受理されたかである。
+    /// この手で送られ、この手で届いたもの。
+    /// `ends` は送ったレーンと届いたレーンで、`is_yes` は受理されたかである。
     pub fn arrow(&mut self, ends: [&str; 2], is_yes: bool, label: &str) {
         self.arrow_since(self.number(), ends, is_yes, label);
     }

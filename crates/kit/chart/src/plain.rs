@@ -5,8 +5,8 @@ const QUOTED: usize = 60;
 
 /// 端末や SVG を乱すか。
 ///
-/// 制御文字のほかに、行と並びの向きを変える文字、目に見えない文字、XML に書けない文字も乱す。絵文字をつなぐ
-/// U+200D と、字の形を選ぶ文字は、乱さない。
+/// 制御文字のほかに、行と並びの向きを変える文字、目に見えない文字、XML に書けない文字も乱す。
+/// 絵文字をつなぐ U+200D と、字の形を選ぶ文字は、乱さない。
 pub(crate) fn disturbs(character: char) -> bool {
     let is_unseen = matches!(
         character,
@@ -33,7 +33,8 @@ pub(crate) fn disturbs(character: char) -> bool {
     character.is_control() || is_unseen
 }
 
-/// 人の書いた文字を、エラーメッセージに引ける形にする。乱す文字は `\u{1b}` のように書き、長ければ途中で切る。
+/// 人の書いた文字を、エラーメッセージに引ける形にする。
+/// 乱す文字は `\u{1b}` のように書き、長ければ途中で切る。
 #[must_use]
 pub fn harmless(text: &str) -> String {
     let mut quoted = String::new();

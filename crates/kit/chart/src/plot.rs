@@ -1,4 +1,5 @@
-//! 折れ線のグラフ。広いところと狭いところの 2 つの形で描く。凡例は置かず、線の名前は線のそばに書く。
+//! 折れ線のグラフ。広いところと狭いところの 2 つの形で描く。
+//! 凡例は置かず、線の名前は線のそばに書く。
 
 use crate::callout::{Area, Callout, Dot, LINE, Sheet};
 use crate::drawing::Drawing;
@@ -114,7 +115,8 @@ impl Plot {
         Attempt { svg, compromises }
     }
 
-    /// 線と印とラベルを `parts` に足し、紛らわしいところに置いたラベルの数を返す。`dot` は、値を SVG の座標にする。
+    /// 線と印とラベルを `parts` に足し、紛らわしいところに置いたラベルの数を返す。
+    /// `dot` は、値を SVG の座標にする。
     fn draw_data(
         &self,
         room: Area,

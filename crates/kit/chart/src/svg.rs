@@ -4,8 +4,8 @@
 //! クラスで示し、ページのスタイルシートが明暗の配色ごとに決める。印刷用ページで重複しないように、
 //! id は使わない。
 //!
-//! 描いたものは、起きた手の番号 `data-step` の付いた組に分ける。1 手ずつ見せる側は、その番号だけを見て、
-//! 座標を読まない。カーソルを置く座標は、`data-stops` に手 0 から並べて渡す。
+//! 描いたものは、起きた手の番号 `data-step` の付いた組に分ける。1 手ずつ見せる側は、
+//! その番号だけを見て、座標を読まない。カーソルを置く座標は、`data-stops` に手 0 から並べて渡す。
 
 use std::collections::BTreeMap;
 
@@ -168,7 +168,8 @@ impl Canvas {
         self.put(Layer::Words, flight.step, &drawn);
     }
 
-    /// ノードに届いたものの、矢じりと判定の丸。受理は塗った丸、拒否は斜線の入った丸、不着は点線の丸になる。
+    /// ノードに届いたものの、矢じりと判定の丸。
+    /// 受理は塗った丸、拒否は斜線の入った丸、不着は点線の丸になる。
     pub(crate) fn round(
         &mut self,
         layout: &Layout,
@@ -258,7 +259,8 @@ fn envelope(layout: &Layout, flight: &Flight, (x, y): (usize, usize)) -> String 
     path(&class, &format!("M{} {}h12v8h-12v-8l6 5l6 -5", x.saturating_sub(6), y - 4))
 }
 
-/// 今の手を指す線と、まだ起きていないことにかける幕。置くところは、1 手ずつ見せる側が `data-stops` から選ぶ。
+/// 今の手を指す線と、まだ起きていないことにかける幕。
+/// 置くところは、1 手ずつ見せる側が `data-stops` から選ぶ。
 ///
 /// 幕は、上の端 `top` から図の全体を覆う。
 pub(crate) fn cursor(line: &str, top: usize, (width, height): (usize, usize)) -> String {

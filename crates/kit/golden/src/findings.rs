@@ -19,7 +19,8 @@ impl Findings {
         self.0.push(Finding { step, effect, outcome: outcome.into() });
     }
 
-    /// `timeline` に印と結末を書く。結末は、最後の害、なければ最後の保護、どちらもなければ `otherwise` になる。
+    /// `timeline` に印と結末を書く。
+    /// 結末は、最後の害、なければ最後の保護、どちらもなければ `otherwise` になる。
     #[must_use]
     pub fn mark(self, mut timeline: Timeline, otherwise: &str) -> Timeline {
         // `Impact` の順序では、害が保護より大きい。

@@ -95,9 +95,10 @@ pub struct Search<M, W> {
 impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// `monitor` の性質がどれか 1 つ破れるまで、`model` を調べる。
     ///
-    /// `name` は記録を引くときの名前で、規則と範囲と性質を `nodes=3 ttl=3 property=one-valid` のように書く。
-    /// モデルの値から組み立てれば、設定を変えたときに、前の記録が誤って引かれることがない。表の見出しは、
-    /// 言い回しを直すたびに探索し直すことになるので使わない。
+    /// `name` は記録を引くときの名前で、
+    /// 規則と範囲と性質を `nodes=3 ttl=3 property=one-valid` のように書く。
+    /// モデルの値から組み立てれば、設定を変えたときに、前の記録が誤って引かれることがない。
+    /// 表の見出しは、言い回しを直すたびに探索し直すことになるので使わない。
     pub fn new(name: impl Into<String>, model: M, monitor: W) -> Search<M, W> {
         Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
     }
@@ -183,7 +184,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
                 return false;
             }
         }
-        // 探索が小さくなって `large` を外したときも、前提は求まらない。今も大きいかどうかは `run` が調べる。
+        // 探索が小さくなって `large` を外したときも、前提は求まらない。
+        // 今も大きいかどうかは `run` が調べる。
         let Ok(basis) = self.basis(known) else { return false };
         known.basis == Some(basis)
     }

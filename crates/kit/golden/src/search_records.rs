@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::chapter::ChapterError;
 
-/// 1 つの章の、すべての探索の記録。章のコードからは [`search_records!`](crate::search_records) で読む。
+/// 1 つの章の、すべての探索の記録。
+/// 章のコードからは [`search_records!`](crate::search_records) で読む。
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct SearchRecords(pub(crate) Vec<SearchRecord>);
 
@@ -81,7 +82,8 @@ impl SearchRecord {
         self.first().map_or("守る".to_owned(), |keys| format!("{} 手で破れる", keys.len()))
     }
 
-    /// [`SearchRecord::verdict`] に結果の種類をつけたセル。破れたなら、反例の図 `run`(`章::名前`)へリンクする。
+    /// [`SearchRecord::verdict`] に結果の種類をつけたセル。
+    /// 破れたなら、反例の図 `run`(`章::名前`)へリンクする。
     #[must_use]
     pub fn cell(&self, run: &str) -> String {
         let words = self.verdict();
@@ -118,7 +120,8 @@ impl SearchRecord {
     }
 }
 
-/// このマクロを呼んだ章の `explored/searches.json` を読む。値は `Result<SearchRecords, ChapterError>` である。
+/// このマクロを呼んだ章の `explored/searches.json` を読む。
+/// 値は `Result<SearchRecords, ChapterError>` である。
 ///
 /// ファイルはビルドのときに埋め込むので、新しい章では、中身が `[]` のファイルを先に作っておく。
 #[macro_export]

@@ -159,7 +159,8 @@ impl Searches {
 
     /// `crate_folder` の `explored/searches.json` が、今の結果と同じことを確かめる。
     ///
-    /// どこまでやり直すかは、環境変数で決まる([`Rerun`])。`INSTA_UPDATE=always` なら、記録を書き換える。
+    /// どこまでやり直すかは、環境変数で決まる([`Rerun`])。
+    /// `INSTA_UPDATE=always` なら、記録を書き換える。
     ///
     /// # Errors
     /// 記録が古いとき、探索できないとき、ファイルを読み書きできないとき。

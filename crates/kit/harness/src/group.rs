@@ -22,7 +22,8 @@ impl ProcessGroup {
         std::os::unix::process::CommandExt::process_group(command, 0);
     }
 
-    /// [`ProcessGroup::configure`] して起動した子のグループ。`leader` は子のプロセス ID で、終了済みなら `None`。
+    /// [`ProcessGroup::configure`] して起動した子のグループ。
+    /// `leader` は子のプロセス ID で、終了済みなら `None`。
     #[must_use]
     pub fn of(leader: Option<u32>) -> ProcessGroup {
         ProcessGroup { leader }

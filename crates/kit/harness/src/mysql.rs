@@ -61,7 +61,8 @@ impl<S: Read + Write> Client<S> {
         client.receive()?;
         let mut hello = [capabilities.to_le_bytes(), LONGEST_PACKET.to_le_bytes()].concat();
         hello.push(UTF8MB4);
-        // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、認証の方式が続く。
+        // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、
+        // 認証の方式が続く。
         hello.resize(32, 0);
         hello.extend(b"root\0\0test\0caching_sha2_password\0");
         // サーバーの挨拶が 0 番なので、応答は 1 番である。

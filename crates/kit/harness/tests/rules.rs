@@ -231,7 +231,8 @@ mod proxy {
         Ok(())
     }
 
-    /// しばらく待っても、バイト列も切断も届かない。混んだマシンでは見逃すことがあるが、誤って落ちることはない。
+    /// しばらく待っても、バイト列も切断も届かない。
+    /// 混んだマシンでは見逃すことがあるが、誤って落ちることはない。
     fn stays_quiet(stream: &TcpStream) -> Result<()> {
         let got = read(stream, Duration::from_millis(100))?;
         ensure!(got == Err(ErrorKind::WouldBlock), "{got:?} が届いた");

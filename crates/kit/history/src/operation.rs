@@ -6,7 +6,8 @@ use sim::{Client, Nodes};
 /// 初めの在庫(個)。
 pub const STOCK: i64 = 100;
 
-/// `client` が在庫から引く数(個)。A と B で変えてあるので、残りの数から、どちらの更新が消えたかが分かる。
+/// `client` が在庫から引く数(個)。
+/// A と B で変えてあるので、残りの数から、どちらの更新が消えたかが分かる。
 #[must_use]
 pub fn order_size(client: Client) -> i64 {
     if client == Client::A { 3 } else { 5 }
@@ -20,7 +21,8 @@ pub fn deduction(client: Client, before: i64, after: i64) -> sim::Deduction {
 
 /// 1 つの操作。時刻は記録する側の時計で読み、単位は、実物ならミリ秒、モデルなら論理時刻である。
 ///
-/// 型の既定は、在庫を引く 2 つのワーカーのものである。lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。
+/// 型の既定は、在庫を引く 2 つのワーカーのものである。
+/// lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Operation<E = Event, O = Observation> {
     /// リクエストを送る直前の時刻
@@ -167,9 +169,11 @@ pub enum Fence {
     Version(i64),
 }
 
-/// 履歴のうち、何度動かしても変わらないはずの部分。動かし直した結果を、保存した記録と比べるのに使う。
+/// 履歴のうち、何度動かしても変わらないはずの部分。
+/// 動かし直した結果を、保存した記録と比べるのに使う。
 ///
-/// 時刻とサーバーのバージョンは除く。トークンは、値が毎回違うサーバーもあるので、小さいほうからの順位にする。
+/// 時刻とサーバーのバージョンは除く。
+/// トークンは、値が毎回違うサーバーもあるので、小さいほうからの順位にする。
 #[must_use]
 pub fn normalized(operations: &[Operation]) -> Vec<(Event, Observation)> {
     let mut tokens: Vec<i64> = operations.iter().filter_map(issued_token).collect();

@@ -11,7 +11,8 @@ pub const UNLIMITED: usize = usize::MAX;
 
 /// `model` を、`monitor` に見張らせて、`limit` 個の状態まで調べる。
 ///
-/// 1 つの状態の手を試し終えるたびに、それまでに破られた性質を `is_enough` に渡し、`true` なら止める。
+/// 1 つの状態の手を試し終えるたびに、それまでに破られた性質を `is_enough` に渡し、
+/// `true` なら止める。
 pub fn check<M: Model, W: Monitor<M::Event>>(
     model: &M,
     monitor: &W,
@@ -47,7 +48,8 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
 
 /// 手を試す順番を待っている状態。
 struct Waiting<S, W> {
-    /// 状態と、見張りの覚えていること。箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
+    /// 状態と、見張りの覚えていること。
+    /// 箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
     node: Box<(S, W)>,
     /// 見つけた順の番号。`origins` の添字である
     number: usize,
@@ -118,7 +120,8 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         Some(broken)
     }
 
-    /// 状態 `from` で試した手を数える。近い順に調べるので、性質を初めて破った手の列が、いちばん短い。
+    /// 状態 `from` で試した手を数える。
+    /// 近い順に調べるので、性質を初めて破った手の列が、いちばん短い。
     fn record(&mut self, broken: Broken, from: usize, action: M::Action) {
         self.report.steps += 1;
         for property in broken.without(self.broken).iter() {

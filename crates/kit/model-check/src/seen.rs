@@ -1,7 +1,8 @@
 //! 見た状態の集まり。
 //!
-//! 状態の型は、1 つで 1 KB 近くになることがある。何百万個もそのまま置くとメモリに収まらないので、`Hash` が
-//! 書き出す値の列を覚える。ハッシュ値に縮めるのではないから、違う状態を同じと見誤ることはない。
+//! 状態の型は、1 つで 1 KB 近くになることがある。
+//! 何百万個もそのまま置くとメモリに収まらないので、`Hash` が書き出す値の列を覚える。
+//! ハッシュ値に縮めるのではないから、違う状態を同じと見誤ることはない。
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher as _, Hash, Hasher};
@@ -44,7 +45,8 @@ impl Hasher for Written {
         self.0.extend_from_slice(bytes);
     }
 
-    /// 状態の中の数は、ほとんどが小さい。255 未満は 1 バイトで、それ以上は 255 に続く 8 バイトで書く。
+    /// 状態の中の数は、ほとんどが小さい。
+    /// 255 未満は 1 バイトで、それ以上は 255 に続く 8 バイトで書く。
     fn write_u64(&mut self, number: u64) {
         let first = u8::try_from(number).unwrap_or(u8::MAX);
         self.0.push(first);

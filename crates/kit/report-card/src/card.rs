@@ -194,8 +194,10 @@ impl Card {
 
     /// `scenario` で見つけた `finding` の原因は、この成績表にもあるか。
     ///
-    /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、同じ原因を読み取れていれば、筋書きは問わない。
-    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥でありうるので、同じ筋書きに限る。
+    /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、同じ原因を読み取れていれば、
+    /// 筋書きは問わない。
+    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥でありうるので、
+    /// 同じ筋書きに限る。
     #[must_use]
     pub fn knows(&self, scenario: Scenario, finding: &Finding) -> bool {
         if self.all_findings().any(|it| it.shares_cause(finding)) {
@@ -219,7 +221,8 @@ impl Card {
         }
     }
 
-    /// 合否の一覧。`expected` があれば、そこにある不合格は許し、そこでは試せていたものを試せなくなったら不合格にする。
+    /// 合否の一覧。`expected` があれば、そこにある不合格は許し、
+    /// そこでは試せていたものを試せなくなったら不合格にする。
     #[must_use]
     pub fn checks(&self, expected: Option<&Card>) -> Vec<Check> {
         let mut checks: Vec<_> = self.outcomes.iter().map(|it| it.check(expected)).collect();

@@ -161,7 +161,8 @@ impl Finding {
                 ));
             }
         }
-        // 遅れて届いたリクエストがあれば、それを送った操作を疑う。なければ、持ち主の取得のあとの解放を疑う。
+        // 遅れて届いたリクエストがあれば、それを送った操作を疑う。
+        // なければ、持ち主の取得のあとの解放を疑う。
         let culprit = match late {
             Some(_) => self.struck()?,
             None => self.witness.iter().rfind(|it| it.is(Release) && it.called > victim.called)?,

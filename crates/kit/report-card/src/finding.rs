@@ -63,7 +63,8 @@ impl Guarantee {
     }
 }
 
-/// 1 行に 1 つずつ並べた「名前、保証、短い言葉、起きたことを述べる文」から、[`Problem`] を定義する。
+/// 1 行に 1 つずつ並べた「名前、保証、短い言葉、起きたことを述べる文」から、
+/// [`Problem`] を定義する。
 macro_rules! problems {
     ($($variant:ident $guarantee:ident $label:literal $sentence:literal,)*) => {
         /// 保証の破れ方。
@@ -141,7 +142,8 @@ pub struct Finding {
     pub shrunk: Shrunk,
 }
 
-/// 違反の起きた実行から、なくても同じ違反が起きる手(操作と故障)を省いた結果。縮めていなければ、どれも空である。
+/// 違反の起きた実行から、なくても同じ違反が起きる手(操作と故障)を省いた結果。
+/// 縮めていなければ、どれも空である。
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Shrunk {
     /// 省いた手の名前。`--without` に書ける

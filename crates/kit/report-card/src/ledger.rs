@@ -1,6 +1,7 @@
 //! 実行の結果を集め、どれを動かし直すかと、何を失敗と呼ぶかを決める。
 //!
-//! 1 回見ただけの違反は、失敗と呼ばない。混んだマシンのせいでありうる違反は、新しいプロセスで 2 回再現させる。
+//! 1 回見ただけの違反は、失敗と呼ばない。
+//! 混んだマシンのせいでありうる違反は、新しいプロセスで 2 回再現させる。
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -94,7 +95,8 @@ impl Attempts {
 
     /// 次の実行で、TTL に掛ける数。混んでいた実行 1 回につき倍にし、4 倍でやめる。
     fn stretch(&self) -> u64 {
-        // 1 回目は、多くの実行を並べたせいで混む。TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
+        // 1 回目は、多くの実行を並べたせいで混む。
+        // TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
         let busy = self.verdicts[1..].iter().filter(|it| **it == Open(BUSY)).count();
         1 << busy.min(2)
     }
@@ -134,7 +136,8 @@ impl Ledger {
 
         let attempts = self.cases.entry((run.scenario, run.case.clone())).or_default();
         attempts.seen.extend(findings.clone());
-        // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、遅れでは起きない違反しか数えない。
+        // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、
+        // 遅れでは起きない違反しか数えない。
         findings.retain(|it| it.is_firm || !attempts.verdicts.is_empty());
         attempts.trusted.extend(findings);
         attempts.verdicts.push(verdict);
@@ -177,7 +180,8 @@ impl Ledger {
                 reruns.push(rerun);
                 continue;
             }
-            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りる。しなかったときは、残りをまとめて動かす。
+            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りる。
+            // しなかったときは、残りをまとめて動かす。
             let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
             let is_new = suspected.insert((scenario, causes));
             if is_new || !is_first_round {
@@ -212,7 +216,8 @@ impl Ledger {
 
 /// lockcheck の遅れが、TTL をこの数で割った長さに届いたら、`problem` の証拠にしない。
 ///
-/// クライアントは lockcheck より多くの CPU を使うので、何倍も遅れる。何秒も待ってから決める違反だけは、それに耐える。
+/// クライアントは lockcheck より多くの CPU を使うので、何倍も遅れる。
+/// 何秒も待ってから決める違反だけは、それに耐える。
 fn sensitivity(problem: Problem) -> u64 {
     use Problem::*;
     if matches!(problem, NeverFree | Hang | Unwoken | Overstay | Untold) { 10 } else { 40 }

@@ -1,4 +1,5 @@
-//! 証拠の操作を、本の時系列にする。lockcheck はサーバーの中を見ないので、棒で描くのは持っているつもりだけである。
+//! 証拠の操作を、本の時系列にする。
+//! lockcheck はサーバーの中を見ないので、棒で描くのは持っているつもりだけである。
 
 use std::collections::BTreeMap;
 
@@ -270,7 +271,8 @@ impl Narrator {
     }
 }
 
-/// `DEL` や `COMMIT` のような、リクエストの最初の語。そう見えないか、狭い画面の図に収まらない長さなら空。
+/// `DEL` や `COMMIT` のような、リクエストの最初の語。
+/// そう見えないか、狭い画面の図に収まらない長さなら空。
 fn command(request: &str) -> &str {
     let first = request.split(' ').next().unwrap_or_default();
     match first.len() {

@@ -59,7 +59,8 @@ pub struct Ready {
     /// できること
     #[serde(default)]
     pub can: Vec<Capability>,
-    /// 実際の TTL かセッションのタイムアウト(ミリ秒)。省かれていれば 0 で、lockcheck が渡した値で埋める
+    /// 実際の TTL かセッションのタイムアウト(ミリ秒)。
+    /// 省かれていれば 0 で、lockcheck が渡した値で埋める
     #[serde(default, deserialize_with = "milliseconds")]
     pub ttl_ms: u64,
     /// TTL より早く失効してよい長さ(ミリ秒)
@@ -120,7 +121,8 @@ impl Ready {
         self.ttl().saturating_sub(self.early_ms * 1000 + self.ttl() / 100 + 2000)
     }
 
-    /// ロックが空くことと、応答を待つ上限(マイクロ秒)。落ちた持ち主のあとに、落ちた待機者がいても足りる。
+    /// ロックが空くことと、応答を待つ上限(マイクロ秒)。
+    /// 落ちた持ち主のあとに、落ちた待機者がいても足りる。
     #[must_use]
     pub fn bound(&self) -> u64 {
         // 2 つの失効を続けて待ち、マシンの遅れのために 1 秒を足す。

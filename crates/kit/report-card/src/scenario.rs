@@ -2,7 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-/// 1 行に 1 つずつ並べた「型の中の名前、`--scenario` に書く名前、説明」から、[`Scenario`] を定義する。
+/// 1 行に 1 つずつ並べた「型の中の名前、`--scenario` に書く名前、説明」から、
+/// [`Scenario`] を定義する。
 macro_rules! scenarios {
     ($($(#[$default:meta])? $variant:ident $name:literal $title:literal,)*) => {
         /// 故障を起こす場面。単純なものから順に並ぶ。

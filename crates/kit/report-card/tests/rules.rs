@@ -11,7 +11,8 @@ use serde_json::{from_value, json};
 
 /// TTL が 1000 ミリ秒のロックの履歴を読む。`terms` は、`kind` と `can` を空白で区切ったものである。
 ///
-/// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。`S` はサーバーである。
+/// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。
+/// `S` はサーバーである。
 fn parse_run(terms: &str, history: &str) -> Run {
     let (kind, can) = terms.split_once(' ').unwrap_or((terms, ""));
     let can: Vec<_> = can.split_whitespace().collect();
@@ -302,7 +303,8 @@ fn each_cause_is_told_once() {
 
 /// 正しいロックを、3 つのクライアントが `ops` で取得しては解放する履歴。
 ///
-/// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。`pause` は、各段階のあとの間隔を返す。
+/// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。
+/// `pause` は、各段階のあとの間隔を返す。
 fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
     let mut lines = Vec::new();
     // サーバーの状態。ロックの空く時刻と、最後に発行したトークン

@@ -12,7 +12,8 @@
 //! | `stories__名前.text.snap` | 時系列を文字にしたもの。表のセルごとの実行にはない | 差分を見る人 |
 //! | `source.txt` | 固定したときの、章の `src` のハッシュ値([`source`]) | 本 |
 //!
-//! プレイグラウンド([`PLAYGROUND`])は、同じ場所の `levels__名前.snap` に、課題を 1 つずつ固定する([`Level`])。
+//! プレイグラウンド([`PLAYGROUND`])は、同じ場所の `levels__名前.snap` に、
+//! 課題を 1 つずつ固定する([`Level`])。
 //! つまみで動かす図は、`sliders__名前.snap` に固定する([`Slider`])。
 
 mod error;

@@ -1,7 +1,8 @@
 //! 章のコードが、図と表を固定したときのままかを調べる。
 //!
-//! 本は章のコードを動かさないので、読者が規則を書き換えても図は変わらない。そのことを知らせるために、
-//! 固定するときに `src` のハッシュ値を記録する。更新時刻は、clone やコピーで変わるので使えない。
+//! 本は章のコードを動かさないので、読者が規則を書き換えても図は変わらない。
+//! そのことを知らせるために、固定するときに `src` のハッシュ値を記録する。
+//! 更新時刻は、clone やコピーで変わるので使えない。
 
 use std::hash::Hasher as _;
 use std::path::Path;
@@ -21,7 +22,8 @@ pub fn record(chapter: &Path) -> Result<(), Error> {
     std::fs::write(&path, digest(chapter)).map_err(|error| Error::Io(path, error))
 }
 
-/// ディレクトリ `chapter` にある章のコードが、[`record`] したときと違うか。記録がなければ、違うとみなす。
+/// ディレクトリ `chapter` にある章のコードが、[`record`] したときと違うか。
+/// 記録がなければ、違うとみなす。
 #[must_use]
 pub fn has_changed(chapter: &Path) -> bool {
     !std::fs::read_to_string(chapter.join(FILE)).is_ok_and(|saved| saved == digest(chapter))

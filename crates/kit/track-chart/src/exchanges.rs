@@ -56,7 +56,8 @@ impl Sketch {
         self.await_outcome(event, exchange);
     }
 
-    /// 解放を送るか、トークンが古いと聞いたら、もう持っているつもりではない。図に描かない呼び出しでも同じである。
+    /// 解放を送るか、トークンが古いと聞いたら、もう持っているつもりではない。
+    /// 図に描かない呼び出しでも同じである。
     fn drop_belief(&mut self, lane: Lane, Exchange { call, reply, delivery }: Exchange) {
         let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
         let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
@@ -134,7 +135,8 @@ impl Sketch {
         format!("書き込み({value})")
     }
 
-    /// 届いた呼び出しの矢印を引く。滞っていたものなら送った手から引き、そうでなければ、送った側に印 `sent` も置く。
+    /// 届いた呼び出しの矢印を引く。
+    /// 滞っていたものなら送った手から引き、そうでなければ、送った側に印 `sent` も置く。
     fn arrive(&mut self, lane: Lane, exchange: Exchange, sent: &str, is_yes: bool, verdict: &str) {
         let ends = [lane.label(), destination(exchange.call)];
         let is_origin = |held: &Held| held.lane == lane && held.call == exchange.call;
@@ -149,7 +151,8 @@ impl Sketch {
         }
     }
 
-    /// ロックサーバーとのやりとりを描く。`previous` は、このリクエストの前に貸していたリースである。
+    /// ロックサーバーとのやりとりを描く。
+    /// `previous` は、このリクエストの前に貸していたリースである。
     fn lock(
         &mut self,
         event: &Event,

@@ -1,4 +1,5 @@
-//! サーバーが再起動をまたいで残す、追記だけの記録。データベースの先行書き込みログ(WAL)を小さくしたものである。
+//! サーバーが再起動をまたいで残す、追記だけの記録。
+//! データベースの先行書き込みログ(WAL)を小さくしたものである。
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -36,7 +37,8 @@ impl Disk {
         self.log().records.clone()
     }
 
-    /// `record` を追記する。OS のキャッシュに入るだけなので、[`Disk::sync`] の前に電源が落ちると消えうる。
+    /// `record` を追記する。
+    /// OS のキャッシュに入るだけなので、[`Disk::sync`] の前に電源が落ちると消えうる。
     pub fn append(&self, record: &[u64]) {
         let mut log = self.log();
         log.records.push(record.to_vec());

@@ -1,7 +1,7 @@
 //! ワーカーにできることのすべて。
 //!
-//! どの操作にも `.await` をつける。ワーカーは `.await` のたびに判定へ制御を返すので、判定は、どの 2 つの操作の
-//! 間にも故障を入れられる。非同期のランタイムもスレッドも使わない。
+//! どの操作にも `.await` をつける。ワーカーは `.await` のたびに判定へ制御を返すので、判定は、
+//! どの 2 つの操作の間にも故障を入れられる。非同期のランタイムもスレッドも使わない。
 
 use std::cell::Cell;
 use std::fmt;
@@ -38,9 +38,11 @@ pub(crate) struct Mailbox {
     pub(crate) answer: Cell<Option<Option<Reply>>>,
 }
 
-// `async fn` と書かないのは、呼び出した行を `#[track_caller]` で知るためである。使い方は変わらない。
+// `async fn` と書かないのは、呼び出した行を `#[track_caller]` で知るためである。
+// 使い方は変わらない。
 impl Io {
-    /// サーバーにリクエストを送り、応答を待つ。`None` はタイムアウトで、サーバーが実行したかどうかは分からない。
+    /// サーバーにリクエストを送り、応答を待つ。
+    /// `None` はタイムアウトで、サーバーが実行したかどうかは分からない。
     #[track_caller]
     pub fn ask(&mut self, request: Request) -> impl Future<Output = Option<Reply>> {
         self.call(Call::Ask(request), |answer| answer)
@@ -52,7 +54,8 @@ impl Io {
         self.call(Call::Inspect, drop)
     }
 
-    /// 倉庫に `quantity` 個の出荷を依頼する。`false` はタイムアウトで、出荷されたかどうかは分からない。
+    /// 倉庫に `quantity` 個の出荷を依頼する。
+    /// `false` はタイムアウトで、出荷されたかどうかは分からない。
     ///
     /// `key` を添えると、倉庫は同じキーの 2 回目からの依頼を無視する。
     #[track_caller]
@@ -115,7 +118,8 @@ pub enum Call {
     Random,
 }
 
-/// 呼び出しの種類。ステップが進んでも同じ場所を指せるように、`REGISTER` は読み取り、`APPLY` は書き込みとする。
+/// 呼び出しの種類。ステップが進んでも同じ場所を指せるように、`REGISTER` は読み取り、
+/// `APPLY` は書き込みとする。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
 pub enum Verb {

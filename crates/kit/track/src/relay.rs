@@ -1,6 +1,7 @@
 //! 判定を子プロセスで動かし、その出力を中継する。
 //!
-//! 判定は読者のコードを何万回も実行するので、読者が足した `dbg!` の出力は、不合格になった実行のものだけを見せる。
+//! 判定は読者のコードを何万回も実行するので、読者が足した `dbg!` の出力は、
+//! 不合格になった実行のものだけを見せる。
 //! 読者のコードが無限ループに入っても、外から気づける。
 
 use std::cell::Cell;
@@ -42,7 +43,8 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
-    // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。応答しないプロセスは、待たされるだけなので除く。
+    // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。
+    // 応答しないプロセスは、待たされるだけなので除く。
     let may_hang = verdict.has_failed() && subject.is_remote();
     if !may_hang {
         tell("forget", "");

@@ -239,7 +239,8 @@ enum Progress {
 }
 
 impl Console {
-    /// 待たされたワーカーはリクエストを繰り返すので、同じわけで待つ間は、最初の 1 回だけを表示する。
+    /// 待たされたワーカーはリクエストを繰り返すので、同じわけで待つ間は、
+    /// 最初の 1 回だけを表示する。
     fn show(&mut self, call: Call, reply: Option<Reply>) {
         let progress = match reply {
             Some(Reply::Busy { .. }) => Progress::Busy,

@@ -1,10 +1,11 @@
 //! 依存クレートの機能(features)をそろえるためだけのクレート。中身は `Cargo.toml` にある。
 //!
-//! cargo は、選んだパッケージが求める機能だけを有効にして依存クレートをビルドする。たとえば `syn` の機能は
-//! `cargo test --workspace` と `cargo test -p lease` で違う。そのままでは `syn` と、その上の `serde`、`sim`、
-//! `lease` までが 2 回ビルドされる。このクレートは、ワークスペース全体で有効になる機能を初めから求めておく。
+//! cargo は、選んだパッケージが求める機能だけを有効にして依存クレートをビルドする。
+//! たとえば `syn` の機能は `cargo test --workspace` と `cargo test -p lease` で違う。
+//! そのままでは `syn` と、その上の `serde`、`sim`、`lease` までが 2 回ビルドされる。
+//! このクレートは、ワークスペース全体で有効になる機能を初めから求めておく。
 //! どの章も `golden` を通してここに依存するので、どれを選んでも同じビルドの結果を使える。
 //!
-//! 足りない機能があれば、`.ci/run test` が「ビルドし直した」と知らせる。どの機能かは、`cargo tree -e features` を
-//! `--workspace` と `-p lease` で比べれば分かる。cargo の設定 `resolver.feature-unification` が安定版に入れば、
-//! このクレートは要らなくなる。
+//! 足りない機能があれば、`.ci/run test` が「ビルドし直した」と知らせる。
+//! どの機能かは、`cargo tree -e features` を `--workspace` と `-p lease` で比べれば分かる。
+//! cargo の設定 `resolver.feature-unification` が安定版に入れば、このクレートは要らなくなる。

@@ -34,7 +34,8 @@ impl WallClock {
         self.0.write_all_at(&seconds.to_ne_bytes(), 0)
     }
 
-    /// 前に呼んでから、アダプターが libc の時計を読んだか。Go の実行ファイルは読まないので、ずらせない。
+    /// 前に呼んでから、アダプターが libc の時計を読んだか。
+    /// Go の実行ファイルは読まないので、ずらせない。
     pub fn was_read(&self) -> io::Result<bool> {
         let mut flag = [0; 8];
         self.0.read_exact_at(&mut flag, 8)?;

@@ -97,7 +97,8 @@ fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
     conclude(&card, check, expected.as_ref())
 }
 
-/// 中断されたら立つフラグを返す。2 回目の Ctrl-C ではすぐに終了し、片づけはサンドボックスのシェルに任せる。
+/// 中断されたら立つフラグを返す。
+/// 2 回目の Ctrl-C ではすぐに終了し、片づけはサンドボックスのシェルに任せる。
 fn catch_signals(options: &Options) -> Result<Arc<AtomicBool>> {
     let interrupt = Arc::<AtomicBool>::default();
     flag::register_conditional_shutdown(SIGINT, INTERRUPTED.into(), Arc::clone(&interrupt))?;

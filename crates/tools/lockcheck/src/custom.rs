@@ -48,7 +48,8 @@ impl Custom {
 
     /// SIGKILL で落とし、ポートやファイルのロックを手放すまで待つ。
     pub fn kill(&mut self) {
-        // シェルの子は、シェルより遅れて終わる。終わったことは、先に開いておいた接続が切れたことで知る。
+        // シェルの子は、シェルより遅れて終わる。
+        // 終わったことは、先に開いておいた接続が切れたことで知る。
         let connection = self.address().connect();
         self.process = None;
         if let Ok(mut connection) = connection {

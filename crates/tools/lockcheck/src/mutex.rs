@@ -2,7 +2,8 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// ほかのスレッドがパニックしていても、ロックする。プロセスの後始末は、それでも続けなければならない。
+/// ほかのスレッドがパニックしていても、ロックする。
+/// プロセスの後始末は、それでも続けなければならない。
 pub fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

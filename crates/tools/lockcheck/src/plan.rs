@@ -1,6 +1,8 @@
-//! 何を試すか。宣言とサーバーから筋書きごとの場合を並べ、スイープは、数えたリクエストの数だけ広げる。
+//! 何を試すか。宣言とサーバーから筋書きごとの場合を並べ、スイープは、
+//! 数えたリクエストの数だけ広げる。
 //!
-//! 筋書きを足すには、`report-card` の `Scenario` に名前を、`case` の `Plot` に手順の種類を、`scripts` に手順を足す。
+//! 筋書きを足すには、`report-card` の `Scenario` に名前を、`case` の `Plot` に手順の種類を、
+//! `scripts` に手順を足す。
 //! それを [`Planner::cases`] に並べる。
 
 use harness::sandbox::Heard;
@@ -137,7 +139,8 @@ impl Planner<'_> {
         }
         for &fault in &faults {
             for &sequel in &sequels {
-                // ふだんは、いちばん奪いやすい故障ですべての続きを試し、ほかの故障では主なものだけを試す。
+                // ふだんは、いちばん奪いやすい故障ですべての続きを試し、
+                // ほかの故障では主なものだけを試す。
                 let is_usual = fault == faults[0]
                     || matches!((fault, sequel), (_, Check | Vacant | Again) | (None, Release));
                 let plots = if is_usual { &mut usual } else { &mut rest };
@@ -188,7 +191,8 @@ impl Planner<'_> {
                         continue;
                     }
                     // 省くときも、どの種類のリクエストにも最初の故障を起こす。
-                    // 残りは、状態を変えることの多い最後のリクエストと、すべてのノードへの故障から埋める。
+                    // 残りは、状態を変えることの多い最後のリクエストと、
+                    // すべてのノードへの故障から埋める。
                     let is_essential =
                         order == 0 && node.is_none() && !wire::is_repeated(targets, nth - 1);
                     // 1 つ前のリクエストは故障 5 つ分、次のノードは 6 つ分、順位を下げる。
@@ -268,7 +272,8 @@ impl Planner<'_> {
             Try | Renew if stumble == 0 => nemeses.push((PauseBefore, Sequel::Vacant)),
             _ => {}
         }
-        // クライアントは、エラーの種類で扱いを変える。読み取り専用なら、つなぎ直すものも、あきらめるものもある。
+        // クライアントは、エラーの種類で扱いを変える。
+        // 読み取り専用なら、つなぎ直すものも、あきらめるものもある。
         if stumble == 0 {
             nemeses.push((ReadOnly, Sequel::Check));
         }

@@ -39,7 +39,8 @@ impl Trial<'_> {
             if !self.can(capability) || self.performs(capability)? {
                 continue;
             }
-            // 混んだマシンでは、タイムアウトや失効も起きる。応答が途絶えたのでなければ、もう一度試す。
+            // 混んだマシンでは、タイムアウトや失効も起きる。
+            // 応答が途絶えたのでなければ、もう一度試す。
             if !self.is_idle(B) || !self.performs(capability)? {
                 return Err(Error::Undone(word(capability)).into());
             }
@@ -47,7 +48,8 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// A に取得し直させてから、`capability` を試す。ロックの正しさではなく、実行した形跡だけを見る。
+    /// A に取得し直させてから、`capability` を試す。
+    /// ロックの正しさではなく、実行した形跡だけを見る。
     fn performs(&mut self, capability: Capability) -> Step<bool> {
         self.wind_down()?;
         self.obtain(A)?;
@@ -81,7 +83,8 @@ impl Trial<'_> {
         let soon = self.now() + self.ttl() / 10;
         self.send(B, waiting(self.ttl()));
         self.await_reply(B, self.ttl() / 10)?;
-        // 応答があったかではなく、時刻で決める。マシンが止まっていれば、タイムアウトした応答が、もう届いている。
+        // 応答があったかではなく、時刻で決める。
+        // マシンが止まっていれば、タイムアウトした応答が、もう届いている。
         let has_waited = self.now() >= soon || self.holds(B);
         self.release(A)?;
         self.settle(B)?;
@@ -131,10 +134,12 @@ impl Trial<'_> {
         }
     }
 
-    /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、正しいロックも空かないように見える。
+    /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、
+    /// 正しいロックも空かないように見える。
     fn require_stoppable(&mut self) -> Step {
         self.injure(A, Fault::Pause, None)?;
-        // 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、間を置いてもう一度確かめる。
+        // 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、
+        // 間を置いてもう一度確かめる。
         for op in [Op::Release, TRY] {
             self.caller_mut(A).reply = None;
             self.send(A, op);
@@ -146,7 +151,8 @@ impl Trial<'_> {
         Err(Error::Escaped.into())
     }
 
-    /// `is_expected` な応答が返るまで、上限まで取得を試し、最後の応答を返す。起動の直後は取得させないサーバーもある。
+    /// `is_expected` な応答が返るまで、上限まで取得を試し、最後の応答を返す。
+    /// 起動の直後は取得させないサーバーもある。
     fn insist(&mut self, client: Client, is_expected: fn(Answer) -> bool) -> Step<Reply> {
         let deadline = self.now() + self.bound();
         loop {

@@ -1,7 +1,9 @@
-//! `flock ファイル コマンド` のような、ロックを取って別のコマンドを動かすコマンドを、アダプターにする。
+//! `flock ファイル コマンド` のような、ロックを取って別のコマンドを動かすコマンドを、
+//! アダプターにする。
 //!
-//! 動かすコマンドには、lockcheck 自身([`hold`])を渡す。それがソケットにつないできたら取得できており、こちらから
-//! 切れば終了するので解放になり、向こうから切れたらロックを失っている。
+//! 動かすコマンドには、lockcheck 自身([`hold`])を渡す。
+//! それがソケットにつないできたら取得できており、こちらから切れば終了するので解放になり、
+//! 向こうから切れたらロックを失っている。
 
 use std::io::{self, Read as _};
 use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream};
@@ -91,7 +93,8 @@ fn fill(word: &str, ttl_seconds: u64) -> Result<String> {
         .replace("{ttl_ms}", &(ttl_seconds * 1000).to_string()))
 }
 
-/// `{command}` を `holder` にする。ほかの文字と同じ引数の中にあれば、シェルに渡る文字列として埋める。
+/// `{command}` を `holder` にする。
+/// ほかの文字と同じ引数の中にあれば、シェルに渡る文字列として埋める。
 fn with_holder(mut words: Vec<String>, holder: [String; 3]) -> Vec<String> {
     if !words.iter().any(|word| word.contains("{command}")) {
         words.push("{command}".to_owned());
@@ -126,8 +129,8 @@ impl Wrapper {
     /// 宣言していない操作は届かないので、取得でなければ解放である。
     fn execute(&mut self, op: Op) -> Result<Answer> {
         let Op::Acquire { wait_ms } = op else { return self.release() };
-        // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。あきらめたコマンドの
-        // 跡が失効するまで待てるよう、あきらめるたびに延ばす。
+        // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。
+        // あきらめたコマンドの跡が失効するまで待てるよう、あきらめるたびに延ばす。
         let shortest = self.ttl / 4 * [1, 2, 6][self.refusals.min(2)];
         let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
         self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };

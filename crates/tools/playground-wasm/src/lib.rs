@@ -1,7 +1,8 @@
-//! [`playground::answer`] を JavaScript に公開する。ワークスペースの `unsafe` は、ここの 2 つの属性だけである。
+//! [`playground::answer`] を JavaScript に公開する。
+//! ワークスペースの `unsafe` は、ここの 2 つの属性だけである。
 //!
-//! 要求も答えも、UTF-8 で 1 つのバッファに置く。呼ぶ側(`theme/engine.js`)は、[`buffer`] の指す場所に要求を書き、
-//! [`answer`] を呼び、返った長さをもう一度 [`buffer`] に渡して答えを読む。
+//! 要求も答えも、UTF-8 で 1 つのバッファに置く。呼ぶ側(`theme/engine.js`)は、[`buffer`] の
+//! 指す場所に要求を書き、[`answer`] を呼び、返った長さをもう一度 [`buffer`] に渡して答えを読む。
 
 use std::cell::RefCell;
 
@@ -9,7 +10,8 @@ thread_local! {
     static BUFFER: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
-/// バッファを `length` バイトにして、その先頭を返す。場所は、次にどちらかの関数を呼ぶまで変わらない。
+/// バッファを `length` バイトにして、その先頭を返す。
+/// 場所は、次にどちらかの関数を呼ぶまで変わらない。
 #[expect(unsafe_code, reason = "同じ名前のシンボルは、ほかにない")]
 #[unsafe(no_mangle)]
 pub extern "C" fn buffer(length: usize) -> *mut u8 {

@@ -30,14 +30,16 @@ pub(crate) trait Interactive: Narrate {
         Vec::new()
     }
 
-    /// 途中までの実行の図。レーンは初めからそろえ、これから届きうるものは `Verdict::Pending` で描く。
+    /// 途中までの実行の図。
+    /// レーンは初めからそろえ、これから届きうるものは `Verdict::Pending` で描く。
     ///
     /// 1 手で足す図の手は 1 つまでにする。
     fn draw_so_far(&self, actions: &[Self::Action]) -> Result<Timeline, NotEnabled> {
         self.draw("", actions)
     }
 
-    /// `action` を読者に選ばせるか。どの課題でも要らない手をここで除き、[`Interactive::bounds`] で述べる。
+    /// `action` を読者に選ばせるか。
+    /// どの課題でも要らない手をここで除き、[`Interactive::bounds`] で述べる。
     fn offers(&self, _state: &Self::State, _action: Self::Action) -> bool {
         true
     }
@@ -205,7 +207,8 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         }
     }
 
-    /// 本の図は、時刻が進むだけのような手を省く。ここでは、押した手が消えたように見えないように補う。
+    /// 本の図は、時刻が進むだけのような手を省く。
+    /// ここでは、押した手が消えたように見えないように補う。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled> {
         let Played { log, broken, .. } = self.replay(keys);
         let actions: Vec<_> = log.iter().map(|turn| turn.action).collect();

@@ -7,7 +7,8 @@ use crate::game::Game;
 /// 1 つの課題。最短の手数や正しい設計は書かず、探索で求める。
 #[derive(Clone, Copy)]
 pub struct Level {
-    /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。変えると、送られたリンクが切れる
+    /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。
+    /// 変えると、送られたリンクが切れる
     pub id: &'static str,
     /// 題
     pub title: &'static str,

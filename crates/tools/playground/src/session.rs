@@ -96,7 +96,8 @@ pub struct Advice {
     pub next: Option<String>,
     /// 最短の手順を打ち終えた局面のアドレス
     pub attack: Option<String>,
-    /// 途中で壊せなくなったときの案内。初めから壊せない課題では、答えを明かさないように `None` になる
+    /// 途中で壊せなくなったときの案内。
+    /// 初めから壊せない課題では、答えを明かさないように `None` になる
     pub dead_end: Option<DeadEnd>,
 }
 
@@ -277,7 +278,8 @@ impl Session {
 
     /// 壊せなくなった手と、その手前への戻り方。初めから壊せない課題では `None`。
     ///
-    /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。たいていは最後の手なので、後ろから探す。
+    /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。
+    /// たいていは最後の手なので、後ろから探す。
     fn dead_end(&self) -> Option<DeadEnd> {
         let keys = &self.address.keys;
         let is_lost = |count: &usize| {

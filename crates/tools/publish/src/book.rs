@@ -265,7 +265,8 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// 巻末の、Web 版のページの一覧、用語集、参考文献 `references`、索引。`group` は、目次のリファレンスである。
+    /// 巻末の、Web 版のページの一覧、用語集、参考文献 `references`、索引。
+    /// `group` は、目次のリファレンスである。
     fn back_matter(&mut self, group: ElementRef, references: &Html) -> Result<()> {
         self.sections.push(unnumbered(WEB, "Web 版のリファレンス", &self.appendix.web_list()));
         let glossary = parse(self.folder, "glossary")?;
@@ -451,7 +452,8 @@ fn read(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
 }
 
-/// パーサーは `<noscript>` の中を文字として読むので、本では使っていない `<aside>` に替えてから読む。
+/// パーサーは `<noscript>` の中を文字として読むので、
+/// 本では使っていない `<aside>` に替えてから読む。
 fn parse(folder: &Path, page: &str) -> Result<Html> {
     let html = read(&folder.join(format!("{page}.html")))?;
     Ok(Html::parse_document(&html.replace("<noscript", "<aside").replace("</noscript", "</aside")))

@@ -122,8 +122,8 @@ fn paint(tag: &str, style: &Style, attributes: &mut Style) {
 
 /// 文字の後ろを通る線を隠す、白い下地。
 ///
-/// ページでは文字を縁取っているが、`paint-order` を知らないリーダーでは縁が文字を塗りつぶす。PDF でも、縁は
-/// 1 文字ずつの図形になって重い。
+/// ページでは文字を縁取っているが、`paint-order` を知らないリーダーでは縁が文字を塗りつぶす。
+/// PDF でも、縁は 1 文字ずつの図形になって重い。
 fn backdrop(line: ElementRef, style: &Style) -> String {
     let size = number(style.get("font-size").map(String::as_str));
     // 書体はリーダーが決めるので、半角を 0.5 em、全角を 1 em と見積もる。

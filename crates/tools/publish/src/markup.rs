@@ -7,7 +7,8 @@ use scraper::ElementRef;
 /// 仕上げる前のリンクにつける、紙ではページ番号を添えるという印。
 pub const PAGED: &str = "paged";
 
-/// 名前 `anchor` へのリンク。行き先が本に載るかはまだ分からないので、`Book::linked` があとで `<a>` に仕上げる。
+/// 名前 `anchor` へのリンク。
+/// 行き先が本に載るかはまだ分からないので、`Book::linked` があとで `<a>` に仕上げる。
 pub fn reference(anchor: &str, words: &str) -> String {
     format!("<ref {anchor} plain>{words}</ref>")
 }
@@ -39,7 +40,8 @@ pub fn all<'a>(element: ElementRef<'a>, name: &str) -> impl Iterator<Item = Elem
         .filter(move |it| it.value().name() == name || has_class(*it, name))
 }
 
-/// ページ `page` の `id` に、本の全体で重ならない ASCII の名前をつける。`id` が空なら、ページの先頭を指す。
+/// ページ `page` の `id` に、本の全体で重ならない ASCII の名前をつける。
+/// `id` が空なら、ページの先頭を指す。
 pub fn anchor(page: &str, id: &str) -> String {
     let mut hasher = DefaultHasher::new();
     (page, id).hash(&mut hasher);

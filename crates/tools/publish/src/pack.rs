@@ -1,7 +1,7 @@
 //! Chromium の書いた PDF の、辞書を圧縮する。
 //!
-//! 読み上げのためのタグは 10 万個ほどの小さな辞書で、そのままではファイルの半分を占める。これを、PDF 1.5 の
-//! オブジェクトストリーム(ISO 32000-1 の 7.5.7)にまとめる。番号も中身も変えない。
+//! 読み上げのためのタグは 10 万個ほどの小さな辞書で、そのままではファイルの半分を占める。
+//! これを、PDF 1.5 のオブジェクトストリーム(ISO 32000-1 の 7.5.7)にまとめる。番号も中身も変えない。
 
 use std::io::Write as _;
 
@@ -93,7 +93,8 @@ fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
     // 空行、「xref」、範囲、0 番の行を飛ばす。
     let starts = table.lines().skip(4).map(|it| it.strip_suffix(" 00000 n ")?.parse().ok());
     let starts: Vec<usize> = starts.collect::<Option<_>>()?;
-    // オブジェクトは、番号の順には並んでいない。ファイルの中で次にあるものの手前までが、1 つである。
+    // オブジェクトは、番号の順には並んでいない。
+    // ファイルの中で次にあるものの手前までが、1 つである。
     let mut ends = [&starts[..], &[end]].concat();
     ends.sort_unstable();
     let mut objects = Vec::new();

@@ -83,7 +83,8 @@ pub struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// ページの題より後ろの本文。見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
+    /// ページの題より後ろの本文。
+    /// 見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
     pub fn body(&mut self, main: ElementRef) -> String {
         let blocks: Vec<_> = main.child_elements().collect();
         let is_pdf = self.medium == Medium::Pdf;
@@ -98,7 +99,8 @@ impl Writer<'_> {
         html
     }
 
-    /// 1 つの要素か、図とその手をたどる箇条書き。紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
+    /// 1 つの要素か、図とその手をたどる箇条書き。
+    /// 紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
     fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
         let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
         if let [figure, list] = blocks
@@ -161,7 +163,8 @@ impl Writer<'_> {
         }
     }
 
-    /// ページでの深さが `level` の見出しを、本での深さに下げる。HTML の見出しは、`<h6>` までである。
+    /// ページでの深さが `level` の見出しを、本での深さに下げる。
+    /// HTML の見出しは、`<h6>` までである。
     fn heading(&mut self, heading: ElementRef, level: usize) -> String {
         let tag = format!("h{}", (level + self.depth).min(6));
         // 見た目は元の深さで決めるので、元のタグをクラスに残す。
@@ -224,7 +227,8 @@ impl Writer<'_> {
         self.tagged(cell.value().name(), cell, &class.replace("result", "cell"), "")
     }
 
-    /// 本の中へのリンクは、行き先を名前で指しておく。行き先が載るかどうかは、本の全体がそろってから分かる。
+    /// 本の中へのリンクは、行き先を名前で指しておく。
+    /// 行き先が載るかどうかは、本の全体がそろってから分かる。
     fn link(&mut self, link: ElementRef) -> String {
         let href = link.attr("href").unwrap_or_default();
         if href.contains("://") {
@@ -246,7 +250,8 @@ impl Writer<'_> {
         if !words.contains("://") {
             return format!(r#"<a class="out" href="{href}">{}</a>"#, self.children(link));
         }
-        // URL をそのまま見せるリンクは、スキームのあとの `//` を除き、`/` の後ろで折れるようにする。
+        // URL をそのまま見せるリンクは、スキームのあとの `//` を除き、
+        // `/` の後ろで折れるようにする。
         let words = escape(&words).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2);
         format!(r#"<a href="{href}">{words}</a>"#)
     }
@@ -273,7 +278,8 @@ impl Writer<'_> {
         self.link_in_text(page, &target, words)
     }
 
-    /// 本文のページ `page` にある `target` へのリンク。すぐに探せる行き先には、ページ番号を添えない。
+    /// 本文のページ `page` にある `target` へのリンク。
+    /// すぐに探せる行き先には、ページ番号を添えない。
     fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
         // 同じ章の図と表は、図や表の番号で探せる。
         if words.starts_with(['図', '表']) && words.contains('-') {
@@ -396,7 +402,8 @@ fn is_inside(element: ElementRef, tag: &str) -> bool {
 /// コードの行の `style`(`--i:字下げの桁`)を、変数を使わない属性にする。
 fn hanging_indent(style: &str) -> Option<String> {
     let indent: f64 = style.strip_prefix("--i:")?.parse().ok()?;
-    // 折り返した続きは、その行の字下げより 2 桁下げる。等幅の書体の 1 桁は、広いもので 0.6 em である。
+    // 折り返した続きは、その行の字下げより 2 桁下げる。
+    // 等幅の書体の 1 桁は、広いもので 0.6 em である。
     let em = (indent + 2.0) * 6.0 / 10.0;
     Some(format!(r#" style="padding-left:{em}em;text-indent:-{em}em""#))
 }
@@ -443,7 +450,8 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     lines <= LINES
 }
 
-/// 課題 `level` で選べる設計。ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
+/// 課題 `level` で選べる設計。
+/// ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
 fn designs(level: ElementRef, answer: ElementRef) -> String {
     let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
     let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
@@ -458,7 +466,8 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
     format!("<p><b>設計</b>　{task}</p><ul>{items}</ul>")
 }
 
-/// 1 冊の本として読める文にする。表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
+/// 1 冊の本として読める文にする。
+/// 表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
 fn reworded(words: &str) -> String {
     let opens_a_cell = |it: &str| {
         // 「キャンセル」の中の「セル」は、表のセルではない。

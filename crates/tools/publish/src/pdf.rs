@@ -1,7 +1,7 @@
 //! 本を、Chromium で B5 判の PDF にする。
 //!
-//! Chromium には、リンクの行き先のページ番号を書く機能がない。そこで 2 回組み、1 回目の PDF から読んだ番号を
-//! 2 回目に書く。番号の欄は幅を決めてあるので、書いてもページは動かない。
+//! Chromium には、リンクの行き先のページ番号を書く機能がない。そこで 2 回組み、1 回目の
+//! PDF から読んだ番号を 2 回目に書く。番号の欄は幅を決めてあるので、書いてもページは動かない。
 
 use std::collections::HashMap;
 use std::ffi::OsString;
@@ -24,8 +24,8 @@ const BROWSERS: [&str; 6] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     r"C:\Program Files\Google\Chrome\Application\chrome.exe",
 ];
-/// 要る書体と、その Debian のパッケージ。どれも TrueType である。Noto CJK のような CFF の書体は、Chromium が
-/// 数千の小さな書体に分けて埋め込むので、PDF が何倍にもなる。
+/// 要る書体と、その Debian のパッケージ。どれも TrueType である。Noto CJK のような CFF の書体は、
+/// Chromium が数千の小さな書体に分けて埋め込むので、PDF が何倍にもなる。
 const FONTS: [(&str, &str); 4] = [
     ("BIZ UDMincho", "fonts-morisawa-bizud-mincho"),
     ("BIZ UDGothic", "fonts-morisawa-bizud-gothic"),
@@ -62,7 +62,8 @@ impl Printer {
         Ok(printer)
     }
 
-    /// 書体がそろっていることを、試しに 1 枚組んで確かめる。使われた書体の名前は、空白を除いて PDF に残る。
+    /// 書体がそろっていることを、試しに 1 枚組んで確かめる。
+    /// 使われた書体の名前は、空白を除いて PDF に残る。
     fn check_fonts(&self) -> Result<()> {
         let sample =
             FONTS.map(|(font, _)| format!(r#"<p style="font-family:'{font}',monospace">A"#));
@@ -102,7 +103,8 @@ impl Printer {
         let [page, pdf, profile] =
             ["book.html", "book.pdf", "profile"].map(|it| self.work.path().join(it));
         std::fs::write(&page, html)?;
-        // コンテナーの中や root では、サンドボックスを使えない。読ませるのは、スクリプトのない自分のページだけである。
+        // コンテナーの中や root では、サンドボックスを使えない。
+        // 読ませるのは、スクリプトのない自分のページだけである。
         let output = Command::new(&self.browser)
             .args([
                 "--headless",
@@ -250,7 +252,8 @@ fn folio_words(from: Option<&Folio>, to: Option<&Folio>) -> (usize, String) {
     (number.len(), format!("<i>{number}</i>"))
 }
 
-/// リンクに続く `rest` の中の、番号を置く位置。題を囲むかぎ括弧の外か、すぐあとの補足の括弧の中に置く。
+/// リンクに続く `rest` の中の、番号を置く位置。
+/// 題を囲むかぎ括弧の外か、すぐあとの補足の括弧の中に置く。
 fn place_of_folio(rest: &str) -> usize {
     let plain = rest.split('<').next().unwrap_or_default();
     if plain.starts_with('（')
@@ -263,8 +266,8 @@ fn place_of_folio(rest: &str) -> usize {
 
 /// Chromium の書いた PDF から、行き先のページ番号を読む。
 ///
-/// Chromium は、辞書を圧縮せずに書く。ページは `7 0 obj` と `<</Type /Page` で始まってページの順に並び、行き先は
-/// `/名前 [7 0 R /XYZ 横 縦 0]` の形をしている。
+/// Chromium は、辞書を圧縮せずに書く。ページは `7 0 obj` と `<</Type /Page` で始まってページの順に
+/// 並び、行き先は `/名前 [7 0 R /XYZ 横 縦 0]` の形をしている。
 pub fn folios(pdf: &[u8]) -> Folios {
     let pdf = String::from_utf8_lossy(pdf);
     let mut pages = HashMap::new();

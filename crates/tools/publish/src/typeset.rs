@@ -11,7 +11,8 @@ const INLINE: [&str; 11] =
 const VERBATIM: [&str; 4] = ["code", "kbd", "pre", "svg"];
 /// [`escape`] の書く文字参照と、それが表す文字。
 const ENTITIES: [(&str, char); 4] = [("&amp;", '&'), ("&lt;", '<'), ("&gt;", '>'), ("&quot;", '"')];
-/// 文中のコードのうち、これより長い語は途中で行を変えてよい。丸ごと次の行へ送ると、前の行の字間が空く。
+/// 文中のコードのうち、これより長い語は途中で行を変えてよい。
+/// 丸ごと次の行へ送ると、前の行の字間が空く。
 const LONG_WORD: usize = 12;
 /// 切れ目のないままこれより長い名前があれば、その段落は行末をそろえない。
 const RAGGED: usize = 20;
@@ -233,7 +234,8 @@ pub fn prose(words: &str) -> String {
     html
 }
 
-/// `words` のうち、`--test` のようなオプションは途中で行が変わらないようにし、ほかの語は `write` で書く。
+/// `words` のうち、`--test` のようなオプションは途中で行が変わらないようにし、
+/// ほかの語は `write` で書く。
 fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
     let mut html = String::new();
     for piece in words.split_inclusive([' ', '\n']) {
@@ -276,7 +278,8 @@ pub fn drawn(block: &str) -> String {
         let mut x = COLUMN;
         y += LINE;
         for word in letters.chunk_by(is_same_word) {
-            // 等幅の書体の 1 桁は、文字の大きさの 0.6 倍である。全角の文字は、大きくして 2 桁に合わせる。
+            // 等幅の書体の 1 桁は、文字の大きさの 0.6 倍である。
+            // 全角の文字は、大きくして 2 桁に合わせる。
             let (advance, size) = if is_wide(word[0]) { (2 * COLUMN, 12) } else { (COLUMN, 10) };
             if word[0] != ' ' {
                 let word = escape(&String::from_iter(word));

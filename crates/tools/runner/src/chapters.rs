@@ -29,7 +29,8 @@ const MAKERS: &[fn() -> Result<Chapter, ChapterError>] = &[
     || Ok(calling_code::chapter()),
 ];
 
-/// 章を、要るところまで順に作る。並びは `show` の一覧の並びで、本の並びは `book/SUMMARY.md` が決める。
+/// 章を、要るところまで順に作る。
+/// 並びは `show` の一覧の並びで、本の並びは `book/SUMMARY.md` が決める。
 pub fn each() -> impl Iterator<Item = Result<Chapter, ChapterError>> {
     MAKERS.iter().map(|make| make())
 }

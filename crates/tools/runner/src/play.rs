@@ -53,7 +53,8 @@ fn list() -> String {
     format!("{}\n課題は、cargo run -- play zombie のように始める。\n", aligned(&rows))
 }
 
-/// 1 行を読む。入力が終わっていれば `None`。日本語入力のままでも打てるように、全角の英数字は半角にする。
+/// 1 行を読む。入力が終わっていれば `None`。
+/// 日本語入力のままでも打てるように、全角の英数字は半角にする。
 fn ask(commands: &str) -> Result<Option<String>> {
     print(&format!("{commands}\n> "));
     let input = std::io::stdin();
@@ -133,7 +134,8 @@ impl Turn {
         }
     }
 
-    /// 番号で選べるものの (言葉, 選んだあとのアドレス)。設定を変えると最初に戻るので、実行の途中では設定を出さない。
+    /// 番号で選べるものの (言葉, 選んだあとのアドレス)。
+    /// 設定を変えると最初に戻るので、実行の途中では設定を出さない。
     fn menu(&self) -> Vec<(String, String)> {
         let View { position: Position { moves, played, .. }, next, settings, .. } = &self.view;
         let mut menu = Vec::new();

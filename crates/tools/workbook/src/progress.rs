@@ -1,6 +1,7 @@
 //! 読者の進み具合のうち、演習とステップの両方に関わるもの。
 //!
-//! 読者のプロジェクトはリポジトリの外にある。`track new` がその場所を記録し、`exercise` の一覧がそれを読む。
+//! 読者のプロジェクトはリポジトリの外にある。
+//! `track new` がその場所を記録し、`exercise` の一覧がそれを読む。
 
 use std::fs;
 use std::io;
@@ -26,7 +27,8 @@ pub(crate) fn last_project(root: &Path) -> Option<String> {
 
 /// `project` が、ステップ `step` の判定に通ったことがあるか。
 pub(crate) fn has_passed(project: &str, step: usize) -> bool {
-    // 判定は、順に通したところまでを `passed` に、本物のサーバーで通したステップを `passed-番号` に記録する。
+    // 判定は、順に通したところまでを `passed` に、
+    // 本物のサーバーで通したステップを `passed-番号` に記録する。
     let record = format!("{project}/.cargo/passed");
     let furthest = fs::read_to_string(&record).unwrap_or_default();
     furthest.parse().is_ok_and(|furthest| step <= furthest)

@@ -19,7 +19,9 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Orders.java を、テストの指示で 1 手ずつ動かす。やりとりの形は、tests/servers/recorder.rs にある。 */
+/**
+ * Orders.java を、テストの指示で 1 手ずつ動かす。やりとりの形は、tests/servers/recorder.rs にある。
+ */
 @EnableTransactionManagement
 public class Driver {
   static final BufferedReader FROM_TEST = new BufferedReader(new InputStreamReader(System.in));

@@ -1,7 +1,8 @@
 //! プログラムを A と B の 2 つのプロセスで起動し、1 手ずつ進めて記録する。
 //!
-//! プログラムは、何かが起きるたびに [`Action`] を 1 行の JSON で知らせ、次の指示まで止まる。指示は実行の名前で、
-//! 止まっていた処理があれば続け、なければその名前の処理を始める。ロックを待つ間のほかは 1 つしか動かないので、順序は負荷によらない。
+//! プログラムは、何かが起きるたびに [`Action`] を 1 行の JSON で知らせ、次の指示まで止まる。
+//! 指示は実行の名前で、止まっていた処理があれば続け、なければその名前の処理を始める。
+//! ロックを待つ間のほかは 1 つしか動かないので、順序は負荷によらない。
 
 use std::path::Path;
 use std::process::Command;
@@ -181,7 +182,8 @@ impl Recorder {
         self.operations.retain(|it| it.event.run.is_empty());
     }
 
-    /// 記録が `recorded/<name>.json` と同じであることを確かめる。時刻とサーバーのバージョンは比べない。
+    /// 記録が `recorded/<name>.json` と同じであることを確かめる。
+    /// 時刻とサーバーのバージョンは比べない。
     pub fn pin(&self, name: &str) -> Result<()> {
         let folder = env!("CARGO_MANIFEST_DIR");
         let file = format!("recorded/{name}.json");

@@ -167,7 +167,8 @@ impl Cluster {
         }
     }
 
-    /// Raft の 2 つの不変条件。1 つのタームのリーダーは 1 台までで、コミット済みのエントリはログから消えない。
+    /// Raft の 2 つの不変条件。
+    /// 1 つのタームのリーダーは 1 台までで、コミット済みのエントリはログから消えない。
     fn assess_nodes(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         for id in NODES {
             let was = &step.before.nodes[id];

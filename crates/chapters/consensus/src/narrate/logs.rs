@@ -158,7 +158,8 @@ impl LogFigure<'_> {
         canvas.words.push(words);
     }
 
-    /// 手 `number` の直後に、落ちたままか。モデルはそれを、再起動したノードを二度と動かさないことで表す。
+    /// 手 `number` の直後に、落ちたままか。
+    /// モデルはそれを、再起動したノードを二度と動かさないことで表す。
     fn is_down(&self, id: usize, number: usize) -> bool {
         let involves = |action: &Action| match *action {
             Action::Send(from, to, ..) => from == id || to == id,

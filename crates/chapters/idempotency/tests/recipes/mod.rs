@@ -1,4 +1,5 @@
-//! 本文に載せた SQL の検査。この章は SQLite で、`labs` は PostgreSQL と MariaDB で、同じものを実行する。
+//! 本文に載せた SQL の検査。この章は SQLite で、`labs` は PostgreSQL と MariaDB で、
+//! 同じものを実行する。
 //!
 //! どの関数の `run` も、SQL を実行して、結果の各行の最初のカラムを返す。
 

@@ -9,7 +9,10 @@ import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.*;
 
-/** レシピを、tests/programs に操作させる。標準入力につながったソケットで、JSON を 1 行ずつやりとりする。 */
+/**
+ * レシピを、tests/programs に操作させる。
+ * 標準入力につながったソケットで、JSON を 1 行ずつやりとりする。
+ */
 class Driver {
   static final PrintStream parent = new PrintStream(new FileOutputStream(FileDescriptor.in), true);
   static final Scanner commands = new Scanner(System.in);
@@ -44,7 +47,10 @@ class Driver {
         });
   }
 
-  /** 注文を 2 件入れる。そのあとは、尋ねられるたびに、ブローカーから見たパーティションの担当を答える。 */
+  /**
+   * 注文を 2 件入れる。
+   * そのあとは、尋ねられるたびに、ブローカーから見たパーティションの担当を答える。
+   */
   static void operate(Map<String, Object> config) throws Exception {
     var admin = Admin.create(config);
     var topic = new NewTopic(TOPIC, /* numPartitions= */ 1, /* replicationFactor= */ (short) 1);
@@ -77,7 +83,9 @@ class Driver {
     return "null";
   }
 
-  /** したことを知らせ、続けてよいと言われるまで待つ。ハートビートは、その間も別のスレッドが送る。 */
+  /**
+   * したことを知らせ、続けてよいと言われるまで待つ。ハートビートは、その間も別のスレッドが送る。
+   */
   static void report(String action, Object value) {
     parent.println("{\"" + action + "\": " + value + "}");
     commands.nextLine();

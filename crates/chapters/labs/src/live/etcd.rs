@@ -34,7 +34,8 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     Ok(software)
 }
 
-/// 在庫を置き、すべてのノードが応答するかを返す。起動した直後は、ゲートウェイがエラーを返すことがある。
+/// 在庫を置き、すべてのノードが応答するかを返す。
+/// 起動した直後は、ゲートウェイがエラーを返すことがある。
 fn put_the_stock(setup: &Setup) -> Result<bool> {
     let etcd = Etcd::new(setup.clone());
     let is_stocked = etcd.post("kv/put", &put(AMOUNT, &STOCK.to_string())).is_ok();
@@ -64,7 +65,8 @@ pub(super) fn kill_the_leader(sandbox: &mut Sandbox, setup: &Setup) -> Result<()
     Ok(())
 }
 
-/// 新しいリーダーが決まるまで待つ。どちらが勝つかは毎回違うので、勝ったほうを [`NEXT_LEADER`] に並べ替える。
+/// 新しいリーダーが決まるまで待つ。
+/// どちらが勝つかは毎回違うので、勝ったほうを [`NEXT_LEADER`] に並べ替える。
 pub(super) fn until_elected(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<()> {
     let mut winner = None;
     sandbox.wait_until("etcd の選挙", |sandbox| {
@@ -131,7 +133,8 @@ impl Etcd {
         Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
     }
 
-    /// 落ちているノードは飛ばして送る。ノードを落とすのはリクエストの合間なので、二重に実行されることはない。
+    /// 落ちているノードは飛ばして送る。
+    /// ノードを落とすのはリクエストの合間なので、二重に実行されることはない。
     fn post(&self, path: &str, body: &Value) -> Result<Value> {
         for &port in &self.setup.ports {
             match self.post_to(port, path, body) {
@@ -179,7 +182,8 @@ impl Lock for Etcd {
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
-        // 既定の読み取りは、ノードが最新のコミットに追いつくのを待つ。リーダーがいない間は、手元の状態だけを読ませる。
+        // 既定の読み取りは、ノードが最新のコミットに追いつくのを待つ。
+        // リーダーがいない間は、手元の状態だけを読ませる。
         let mut range = key(LOCK);
         range["serializable"] = leader(&self.setup)?.is_none().into();
         let state = |port: &u16| match self.post_to(*port, "kv/range", &range) {

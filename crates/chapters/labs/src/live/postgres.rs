@@ -26,12 +26,14 @@ const REGISTER: &str = "UPDATE stock SET token = $1 WHERE id = 1 AND token <= $1
 const WRITE: &str =
     "UPDATE stock SET amount = $2, token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
 
-/// `FOR UPDATE` は、行のほかに、テーブルにも弱いロックをかける。行のロックは `pg_locks` に出ないので、そちらを見る。
+/// `FOR UPDATE` は、行のほかに、テーブルにも弱いロックをかける。
+/// 行のロックは `pg_locks` に出ないので、そちらを見る。
 const IS_HELD: &str = "
     SELECT count(*) FROM pg_locks
     WHERE locktype = 'advisory' OR (relation = 'stock'::regclass AND mode = 'RowShareLock')";
 
-/// PgBouncer が張った接続を、張った順に並べる。勧告的ロックを持っているかと、最後に文を実行した接続かを返す。
+/// PgBouncer が張った接続を、張った順に並べる。
+/// 勧告的ロックを持っているかと、最後に文を実行した接続かを返す。
 const POOLED: &str = "
     SELECT pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory'),
            query_start IS NOT DISTINCT FROM max(query_start) OVER ()
@@ -165,7 +167,8 @@ impl Lock for Postgres {
         let token = scalar(&mut db, acquire, &[])?;
         let mut votes = vec![Some(token.is_some())];
         if self.setup.lab.is_pooled() {
-            // PgBouncer の先の接続を 1 つずつノードとして描く。答えたのは、文を実行した接続だけである。
+            // PgBouncer の先の接続を 1 つずつノードとして描く。
+            // 答えたのは、文を実行した接続だけである。
             votes =
                 self.backends()?.iter().map(|it| it.ran_last.then_some(token.is_some())).collect();
         }
@@ -224,7 +227,8 @@ impl Stock for Postgres {
     }
 }
 
-/// サーバーが、接続を切っていたか。切る前の通知を読むか、閉じたソケットに当たるかは、順序しだいである。
+/// サーバーが、接続を切っていたか。
+/// 切る前の通知を読むか、閉じたソケットに当たるかは、順序しだいである。
 fn is_cut(error: &postgres::Error) -> bool {
     let is_fatal =
         |told: &postgres::error::DbError| told.parsed_severity() == Some(Severity::Fatal);

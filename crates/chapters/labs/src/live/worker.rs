@@ -67,7 +67,8 @@ fn response<T: DeserializeOwned>(sandbox: &mut Sandbox, worker: &mut Worker) -> 
     response.map_err(Error::Unexpected)
 }
 
-/// ワーカーとして起動されたプロセスなら、記録する側がいなくなるまでリクエストを実行して終了する。そうでなければ、すぐに戻る。
+/// ワーカーとして起動されたプロセスなら、記録する側がいなくなるまでリクエストを実行して終了する。
+/// そうでなければ、すぐに戻る。
 ///
 /// # Errors
 /// タスクを読めないとき、サーバーに接続できないとき。

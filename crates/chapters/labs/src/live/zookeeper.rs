@@ -1,6 +1,7 @@
 //! ZooKeeper。親の下に、連番つきのエフェメラル znode を作り、先頭になれたら持ち主とする。
 //!
-//! 出典: ZooKeeper Recipes and Solutions の Locks。前の znode が消えるのを待つところは省き、先頭でなければ引き返す。
+//! 出典: ZooKeeper Recipes and Solutions の Locks。
+//! 前の znode が消えるのを待つところは省き、先頭でなければ引き返す。
 
 use std::time::Duration;
 

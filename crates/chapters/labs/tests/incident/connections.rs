@@ -113,7 +113,8 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     terminal.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
 }
 
-/// `SKIP LOCKED` の持ち主は、待つ接続がなくても列ができても見つかり、そのトランザクションだけを切れる。
+/// `SKIP LOCKED` の持ち主は、待つ接続がなくても列ができても見つかり、
+/// そのトランザクションだけを切れる。
 ///
 /// `holder_words` は、持ち主の接続だけに表示される文字列である。
 fn a_row_lock_is_released(terminal: &mut Terminal, holder_words: &str) -> Result<()> {

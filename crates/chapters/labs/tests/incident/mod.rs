@@ -89,7 +89,8 @@ impl Terminal {
         self.background("sleep 600 | script -qfc 'bash watch.sh' watched")
     }
 
-    /// 違う持ち主を指した解放では空かず、`holder` を指すと `acquire` が `granted` を返すようになる。
+    /// 違う持ち主を指した解放では空かず、
+    /// `holder` を指すと `acquire` が `granted` を返すようになる。
     fn frees(&mut self, holder: &str, acquire: &str, granted: &str) -> Result<()> {
         let shown = self.ask("holder")?;
         ensure!(shown.contains(holder), "{shown}");

@@ -1,4 +1,5 @@
-//! etcd、Consul、ZooKeeper のレシピ。どのプログラムも、取得したらトークンを、終えたらロックを失っていたかを送る。
+//! etcd、Consul、ZooKeeper のレシピ。
+//! どのプログラムも、取得したらトークンを、終えたらロックを失っていたかを送る。
 
 use std::process::Command;
 use std::time::Duration;

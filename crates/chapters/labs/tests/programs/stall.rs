@@ -1,4 +1,5 @@
-//! 3 ノードの etcd で、リーダーのディスクだけを止める(etcd #15247)。A は延長を、B は取得を試し続ける。
+//! 3 ノードの etcd で、リーダーのディスクだけを止める(etcd #15247)。
+//! A は延長を、B は取得を試し続ける。
 //!
 //! Debian 12 の etcd と、`programs/etcd` からビルドした修正済みの etcd を比べる。
 
@@ -51,7 +52,8 @@ fn acquire(port: u16, lease: u8) -> bool {
     post(port, "kv/txn", &txn).is_ok_and(|it| it["succeeded"] == true)
 }
 
-/// Raft のログの fsync を、戻り値を drop するまで止める。SIGSTOP と違い、リースを数えるスレッドは動き続ける。
+/// Raft のログの fsync を、戻り値を drop するまで止める。
+/// SIGSTOP と違い、リースを数えるスレッドは動き続ける。
 fn stall(sandbox: &mut Sandbox, node: usize) -> Result<Process> {
     let pid = sandbox.process(node).context("ノードがない")?.pid().as_raw_nonzero();
     let log = sandbox.directory().join("strace.log");

@@ -1,4 +1,5 @@
-//! 「楽観ロックと条件つきの書き込み」の章の SQL を、本物の PostgreSQL と MariaDB で分離レベルごとに実行する。
+//! 「楽観ロックと条件つきの書き込み」の章の SQL を、
+//! 本物の PostgreSQL と MariaDB で分離レベルごとに実行する。
 //! 結果はその章の `recorded/` に固定し、章の表はそこから作る。
 
 use std::thread::sleep;
@@ -73,7 +74,8 @@ fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]
     Ok([format!("PostgreSQL、{level}"), updated, seen])
 }
 
-/// 1 本の接続で `before` と `after` を実行し、その間に別の接続で `between` を実行する。結果の行を返す。
+/// 1 本の接続で `before` と `after` を実行し、その間に別の接続で `between` を実行する。
+/// 結果の行を返す。
 fn interleave(sandbox: &mut Sandbox, [before, between, after]: [&str; 3]) -> Result<Vec<String>> {
     let directory = sandbox.directory().to_owned();
     // `\!` は、mariadb クライアントからシェルを呼ぶ。内側のクライアントが、別の接続になる。
@@ -117,7 +119,8 @@ fn the_loser_of_a_conditional_update_succeeds_in_a_new_transaction() -> Result<(
     pin("isolation", &rows)
 }
 
-/// カウンターが巻き戻り、A と B が同じトークンを持つ。行のトークンとバージョンからは、誰が書いたかが分からない。
+/// カウンターが巻き戻り、A と B が同じトークンを持つ。
+/// 行のトークンとバージョンからは、誰が書いたかが分からない。
 #[test]
 fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     let (_postgres, [mut db, _]) = start_postgres()?;

@@ -86,7 +86,8 @@ fn only_the_last_reader_of_the_row_can_write() -> Result<()> {
     assert_eq!(b.execute(write, &[&"B", &(by_b - 2)])?, 1);
     assert_eq!(number(&mut a, "SELECT amount FROM stock")?, 8);
 
-    // 本文が禁じる再送。遅れていた A の 1 回目の登録が B のあとに届くと、古い値からの書き込みが通る。
+    // 本文が禁じる再送。遅れていた A の 1 回目の登録が B のあとに届くと、
+    // 古い値からの書き込みが通る。
     a.execute(read, &[&"A"])?;
     assert_eq!(b.execute(write, &[&"B", &0_i64])?, 0, "あとから登録された B は、拒否される");
     assert_eq!(a.execute(write, &[&"A", &(by_a - 1)])?, 1);

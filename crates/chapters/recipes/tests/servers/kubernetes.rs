@@ -1,6 +1,7 @@
 //! `kubernetes/` の Go のプログラムを、本物の API サーバーと PostgreSQL につないで故障させる。
 //!
-//! リースの長さは本文のままなので、どの実験も数十秒待つ。Lease とデータベースを実験ごとに分けて、同時に動かす。
+//! リースの長さは本文のままなので、どの実験も数十秒待つ。
+//! Lease とデータベースを実験ごとに分けて、同時に動かす。
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};

@@ -1,4 +1,5 @@
-//! `objects/` の Python のコードを、本物の MinIO につないで故障させる。手順は `objects/driver.py` にある。
+//! `objects/` の Python のコードを、本物の MinIO につないで故障させる。
+//! 手順は `objects/driver.py` にある。
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,4 +1,5 @@
-//! `book/redis.md` のスクリプトが、Redis Cluster でも動くこと。スロットの検査は、1 ノードのクラスターでも働く。
+//! `book/redis.md` のスクリプトが、Redis Cluster でも動くこと。
+//! スロットの検査は、1 ノードのクラスターでも働く。
 
 use anyhow::Result;
 use harness::sandbox::{Options, Sandbox};

@@ -1,7 +1,9 @@
 //! `apps/` のアプリケーションを起動し、専用のプロキシを通してサーバーにつなぐ。
 //!
-//! プロトコルは lockcheck のアダプターのもので、`acquire` は `with_lease` の処理に入り、`release` はそこから戻る。
-//! リクエストには `name`、`ttl`、`within` も書ける。エラーは、`msg` に「種類: メッセージ」の形で返る。次の操作を足してある。
+//! プロトコルは lockcheck のアダプターのもので、`acquire` は `with_lease` の処理に入り、
+//! `release` はそこから戻る。
+//! リクエストには `name`、`ttl`、`within` も書ける。
+//! エラーは、`msg` に「種類: メッセージ」の形で返る。次の操作を足してある。
 //!
 //! | `op` | アプリケーションがすること |
 //! |---|---|
@@ -114,7 +116,8 @@ impl App {
     }
 }
 
-/// `stream` に届く JSON の行を、別のスレッドで読み続ける。ライブラリのログのような、ほかの行は捨てる。
+/// `stream` に届く JSON の行を、別のスレッドで読み続ける。
+/// ライブラリのログのような、ほかの行は捨てる。
 fn json_lines(stream: UnixStream) -> Receiver<Value> {
     let (sender, receiver) = channel();
     std::thread::spawn(move || {
@@ -248,7 +251,8 @@ pub fn order(server: &Server, count: u64) -> Value {
     json!({"id": id, "sku": server.name, "count": count, "sql": "SELECT 1"})
 }
 
-/// `order` を処理させるリクエスト。`token` は、自分ではリースを取らない ORM のアプリケーションが使う。
+/// `order` を処理させるリクエスト。
+/// `token` は、自分ではリースを取らない ORM のアプリケーションが使う。
 pub fn job(server: &Server, order: Value, token: u64) -> Value {
     json!({"op": "job", "name": server.name, "orders": [order], "token": token, "within": 90_000})
 }

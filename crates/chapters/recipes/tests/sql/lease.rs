@@ -130,7 +130,8 @@ impl Scene {
         self.server.begin()
     }
 
-    /// A のジョブが黙って注文を残していないことを確かめ、在庫のセルを返す。注文の記録と合わない在庫は害である。
+    /// A のジョブが黙って注文を残していないことを確かめ、在庫のセルを返す。
+    /// 注文の記録と合わない在庫は害である。
     fn audit(&mut self, reply: &Reply) -> Result<String> {
         let mut shipped = |count| {
             self.server.number(&format!(
@@ -420,7 +421,8 @@ fn a_failed_work_releases_and_stops_renewing(scene: &mut Scene) -> Result<()> {
 }
 
 fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
-    // 取得の UPDATE に続くリクエストを探して、止める。前の接続を閉じる通知で番号がずれるので、何周か試す。
+    // 取得の UPDATE に続くリクエストを探して、止める。
+    // 前の接続を閉じる通知で番号がずれるので、何周か試す。
     for nth in (1..10).cycle().take(90) {
         scene.a.arm(0, nth, Trap::Hold);
         let id = scene.a.send(on(&scene.server, "acquire"))?;
@@ -552,9 +554,11 @@ fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
     scene.a.call(scene.job(3))?.says("レシピの SQL で作る")
 }
 
-/// lockcheck の筋書きのどれでも、保証が破れないこと。SQL はどのファイルも同じなので、データベースは言語ごとに片方にする。
+/// lockcheck の筋書きのどれでも、保証が破れないこと。
+/// SQL はどのファイルも同じなので、データベースは言語ごとに片方にする。
 fn passes_lockcheck(language: &str, database: Database) -> Result<()> {
-    // アダプターは起動のたびにこれを送る。ALTER TABLE を含めると、そのロック待ちが、並べて動くほかの実行を止める。
+    // アダプターは起動のたびにこれを送る。
+    // ALTER TABLE を含めると、そのロック待ちが、並べて動くほかの実行を止める。
     let setup = format!(
         "{}CREATE TABLE items (sku VARCHAR(200) PRIMARY KEY, stock BIGINT,
            fence_token BIGINT, version BIGINT);

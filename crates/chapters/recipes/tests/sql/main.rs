@@ -1,6 +1,8 @@
-//! `book/files` のファイルを貼ったアプリケーション(`apps/`)を、本物の PostgreSQL と MySQL で故障させる。
+//! `book/files` のファイルを貼ったアプリケーション(`apps/`)を、
+//! 本物の PostgreSQL と MySQL で故障させる。
 //!
-//! 手順は言語によらず 1 つで、どの言語とデータベースでも、結果は `recorded/` の同じ表にならなければならない。
+//! 手順は言語によらず 1 つで、どの言語とデータベースでも、
+//! 結果は `recorded/` の同じ表にならなければならない。
 //! `--ignored` をつけないと、Python と PostgreSQL の速いテストだけが動く。
 
 mod client;

@@ -111,7 +111,8 @@ impl Shop {
         anyhow::bail!("アウトボックスが空にならない")
     }
 
-    /// 3 個の注文の途中で、`role` から `node` への `nth` 番目のリクエストに故障を起こす。そのリクエストがなければ偽を返す。
+    /// 3 個の注文の途中で、`role` から `node` への `nth` 番目のリクエストに故障を起こす。
+    /// そのリクエストがなければ偽を返す。
     fn break_at(&mut self, role: Role, fault: Fault, node: usize, nth: usize) -> Result<bool> {
         match role {
             Role::Worker => self.break_worker(fault, nth),
@@ -179,7 +180,8 @@ impl Shop {
         Ok(cell(RIGHT))
     }
 
-    /// `node` へのリクエストに、1 番目から順に故障を起こす。合わなかった最初の在庫と出荷の件数か、[`RIGHT`] を返す。
+    /// `node` へのリクエストに、1 番目から順に故障を起こす。
+    /// 合わなかった最初の在庫と出荷の件数か、[`RIGHT`] を返す。
     fn break_each_request(&mut self, role: Role, fault: Fault, node: usize) -> Result<(i64, i64)> {
         for nth in 1.. {
             self.server.begin()?;

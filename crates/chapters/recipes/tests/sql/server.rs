@@ -148,7 +148,8 @@ impl Server {
         self.number("SELECT stock FROM items WHERE sku = '{name}'")
     }
 
-    /// 持ち主に知らせずに、リースを失効させる。クライアントの時計の検査を抜けて、SQL の条件を試せる。
+    /// 持ち主に知らせずに、リースを失効させる。
+    /// クライアントの時計の検査を抜けて、SQL の条件を試せる。
     pub fn expire(&mut self) -> Result<()> {
         self.execute("UPDATE leases SET expires_at = DEFAULT WHERE name = '{name}'")
     }

@@ -6,7 +6,8 @@ use harness::sandbox::Trap;
 use crate::client::{Client, job, order};
 use crate::server::Server;
 
-/// 自分ではやり直さない ORM のアプリケーションに、成功するまで、新しいトークンで注文をやり直させる。
+/// 自分ではやり直さない ORM のアプリケーションに、成功するまで、
+/// 新しいトークンで注文をやり直させる。
 pub fn until_done(server: &mut Server, client: &mut Client, count: u64, token: u64) -> Result<()> {
     let mut last = String::new();
     for token in token..token + 50 {
@@ -20,7 +21,8 @@ pub fn until_done(server: &mut Server, client: &mut Client, count: u64, token: u
     bail!("やり直しても進まない: {last}")
 }
 
-/// どのリクエストで `trap` を起こしても、B が先へ進め、やり直したあとの在庫が 92 個になることを確かめる。
+/// どのリクエストで `trap` を起こしても、B が先へ進め、
+/// やり直したあとの在庫が 92 個になることを確かめる。
 ///
 /// トークンは、あとの取得ほど大きくする。
 /// [`until_done`] が 50 個まで使うので、それより広く間を空ける。

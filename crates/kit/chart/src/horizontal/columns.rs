@@ -64,7 +64,8 @@ pub fn indent(layout: &Layout, badge: &Badge) -> usize {
 
 /// いくつかの列にまたがってよいものに要る幅。
 ///
-/// 様子と判定の言葉と、害と保護の印は、同じ高さに次のものが来る列まで伸ばせる。そのぶん図が狭くなる。
+/// 様子と判定の言葉と、害と保護の印は、同じ高さに次のものが来る列まで伸ばせる。
+/// そのぶん図が狭くなる。
 fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
     let end = layout.end();
     let mut needs = Vec::new();

@@ -103,7 +103,8 @@ impl Note {
 pub fn notes(layout: &Layout) -> Vec<Note> {
     let mut pile = Pile { layout, notes: Vec::new(), used: BTreeMap::new() };
     let states = layout.spans.iter().filter(|it| !matches!(it.shape, Shape::Band | Shape::Box));
-    // 様子の言葉は、棒にもっとも近いところに書く。低い段では、起きたことを書いてから、そのあとの様子を書く。
+    // 様子の言葉は、棒にもっとも近いところに書く。
+    // 低い段では、起きたことを書いてから、そのあとの様子を書く。
     let (nodes, others): (Vec<&Span>, Vec<&Span>) = states.partition(|it| pile.is_node(it.lane));
     for span in others {
         pile.add_state(span);

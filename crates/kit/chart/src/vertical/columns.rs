@@ -1,4 +1,5 @@
-//! レーンの横の位置。どのレーンもいちばん狭い幅から始め、図がいちばん低くなるように、余った幅を分ける。
+//! レーンの横の位置。どのレーンもいちばん狭い幅から始め、図がいちばん低くなるように、
+//! 余った幅を分ける。
 
 use std::collections::BTreeSet;
 
@@ -66,7 +67,8 @@ struct Choice {
 }
 
 impl Columns {
-    /// `cells` の言葉が収まる位置。狭い画面からはみ出すなら、`cells` の長い語を折れるようにして、余白も詰める。
+    /// `cells` の言葉が収まる位置。
+    /// 狭い画面からはみ出すなら、`cells` の長い語を折れるようにして、余白も詰める。
     pub fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
         let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
         let columns = Columns::new(layout, cells, unit, spacing);

@@ -1,7 +1,8 @@
-//! 縦の図。時間は上から下へ進み、レーンは左から右へ並ぶ。狭い欄のための図で、横の図と同じ [`Layout`] から描く。
+//! 縦の図。時間は上から下へ進み、レーンは左から右へ並ぶ。
+//! 狭い欄のための図で、横の図と同じ [`Layout`] から描く。
 //!
-//! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を決めてから、
-//! このファイルで描く。長さの単位は、どれも SVG の座標である。
+//! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を
+//! 決めてから、このファイルで描く。長さの単位は、どれも SVG の座標である。
 //!
 //! `column` は [`Layout`] の列、つまり手の番号である。この図では、1 つの列が 1 つの行になる。
 
@@ -131,7 +132,8 @@ impl Vertical<'_> {
         let y = self.top + NAMES;
         let bottom = self.y(self.layout.end());
         let mut names = text("tl-head-name tl-dim", 0, y, "手");
-        // 単位は、「手」の隣に収まらなければ次の行に書く。手 0 には番号も時刻もないので、そこは空いている。
+        // 単位は、「手」の隣に収まらなければ次の行に書く。
+        // 手 0 には番号も時刻もないので、そこは空いている。
         let unit = &self.timeline.unit;
         let unit_drop = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
         names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
@@ -216,7 +218,8 @@ impl Vertical<'_> {
         }
     }
 
-    /// 失われた値に取り消し線を引き、枠で囲む。印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
+    /// 失われた値に取り消し線を引き、枠で囲む。
+    /// 印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
     fn erase(&mut self, badge: &Badge) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
@@ -270,7 +273,8 @@ impl Vertical<'_> {
         self.canvas.put(Layer::Ground, span.from, &ground);
     }
 
-    /// 帯。手を打つものの列すべてに、棒と同じく、印から印まで敷く。名前は、始まる手の言葉の下に書く。
+    /// 帯。手を打つものの列すべてに、棒と同じく、印から印まで敷く。
+    /// 名前は、始まる手の言葉の下に書く。
     fn band(&mut self, span: &Span) {
         let actors = (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == Kind::Actor);
         let places: Vec<Place> = actors.map(|lane| self.columns.places[lane]).collect();

@@ -80,7 +80,8 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (
     (above, below)
 }
 
-/// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。それでも長ければ、短い名前だけにする。
+/// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。
+/// それでも長ければ、短い名前だけにする。
 pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
     let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == Kind::Actor);
     let room = first.map_or(0, |(_, place)| place.width.saturating_sub(BESIDE + HALF));
@@ -146,7 +147,8 @@ pub fn break_height(layout: &Layout, column: usize) -> usize {
     if layout.long_gap(column).is_some() { BREAK } else { 0 }
 }
 
-/// その行の害と保護を、1 行に置くものごとに分けたもの。同じ言葉は、レーンをまたいで 1 つにまとめる。
+/// その行の害と保護を、1 行に置くものごとに分けたもの。
+/// 同じ言葉は、レーンをまたいで 1 つにまとめる。
 pub fn strips(layout: &Layout, column: usize) -> Vec<Vec<Badge>> {
     let badges: Vec<Badge> = layout.badges_at(column).cloned().collect();
     let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));

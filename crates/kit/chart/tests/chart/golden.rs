@@ -18,7 +18,8 @@ fn each_small_shape_is_pinned() {
     pin("kitchen", &crate::invented::kitchen());
 }
 
-/// 章の筋書きにはない組み合わせ。でたらめに作った二万の図から、描くところを 1 か所変えると絵の変わるものを選んだ。
+/// 章の筋書きにはない組み合わせ。
+/// でたらめに作った二万の図から、描くところを 1 か所変えると絵の変わるものを選んだ。
 #[test]
 fn odd_combinations_are_pinned() {
     for (name, json) in [

@@ -100,7 +100,8 @@ pub fn with<T>(timeline: &Timeline, form: Form, check: impl FnOnce(&Parsed<'_>) 
     check(&Parsed::new(name, form, timeline, &svg))
 }
 
-/// すべての時系列を、両方の形で描いたもの。描いて読み取るのが時間のほとんどなので、テストの間で共有する。
+/// すべての時系列を、両方の形で描いたもの。
+/// 描いて読み取るのが時間のほとんどなので、テストの間で共有する。
 static DRAWN: LazyLock<Vec<(String, Form, &Timeline, String)>> = LazyLock::new(|| {
     let in_both = |(name, timeline): (&str, &'static Timeline)| {
         Form::BOTH.map(|form| (format!("{name}({form:?})"), form, timeline, form.draw(timeline)))

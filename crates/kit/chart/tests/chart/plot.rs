@@ -53,7 +53,8 @@ fn a_point_outside_stays_on_the_edge() {
     assert_eq!(plot(&[(99.0, f64::NEG_INFINITY)]), plot(&[(30.0, 10.0)]));
 }
 
-/// 2 本の線は、左の端のほかは重なっている。左の端は印で混んでいるが、見分けがつくのはそこだけである。
+/// 2 本の線は、左の端のほかは重なっている。
+/// 左の端は印で混んでいるが、見分けがつくのはそこだけである。
 #[test]
 fn a_line_is_named_where_it_runs_alone_even_among_marks() {
     let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (240.0, "240".into())] };
@@ -90,7 +91,8 @@ fn crowded(seed: u32) -> String {
     Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes }.drawing(Vec::new()).svg
 }
 
-/// ラベルの場所は、読みやすさの順位で決まる。規則では 1 つに決まらないので、場所と引き出し線を固定する。
+/// ラベルの場所は、読みやすさの順位で決まる。
+/// 規則では 1 つに決まらないので、場所と引き出し線を固定する。
 #[test]
 fn labels_of_crowded_plots_are_pinned() {
     let places = |seed| {

@@ -1,7 +1,8 @@
 //! 親が SIGKILL で死んでも働く後片づけ。
 //!
-//! SIGKILL では `Drop` が動かないので、片づけは 2 つのシェルに任せる。どちらも標準入力のパイプが閉じるのを待っており、
-//! パイプは親がどう終わっても OS が閉じる。親、プロセスを終了させるシェル、ディレクトリを消すシェルの順につないであるので、
+//! SIGKILL では `Drop` が動かないので、片づけは 2 つのシェルに任せる。
+//! どちらも標準入力のパイプが閉じるのを待っており、パイプは親がどう終わっても OS が閉じる。
+//! 親、プロセスを終了させるシェル、ディレクトリを消すシェルの順につないであるので、
 //! ディレクトリが消えるのは、そこに書くプロセスがいなくなったあとである。
 
 use std::fs;
@@ -27,8 +28,10 @@ done"#;
 
 /// PostgreSQL は SIGKILL を受けると共有メモリを残すので、先に SIGINT を送って終了を待つ。
 /// もう殺されていたなら、`postmaster.pid` の 7 行目にある ID で、代わりに共有メモリを消す。
-/// 別のグループにいるプロセスは、[`Cleanup::adopt`] のつけた環境変数で見つけ、いなくなるまで繰り返す。
-/// 環境変数は `env -i` やプロセス名の書き換えで消えるので、`adopted` に ID のあるグループも終了させる。
+/// 別のグループにいるプロセスは、[`Cleanup::adopt`] のつけた環境変数で見つけ、
+/// いなくなるまで繰り返す。
+/// 環境変数は `env -i` やプロセス名の書き換えで消えるので、
+/// `adopted` に ID のあるグループも終了させる。
 const KILLER: &str = r#"trap '' INT TERM HUP
 cat
 for id in $(ls adopted); do kill -s KILL -- "-$id"; done
@@ -85,7 +88,8 @@ impl Cleanup {
         // 標準入力のパイプを閉じると、`KILLER` が `cat` の先へ進む。
         let Some(pipe) = self.killer.stdin.take() else { return };
         drop(pipe);
-        // シェルが先に殺されていた場合に備えて、自分でも送る。NOWAIT で待てば、その間に ID が再利用されることはない。
+        // シェルが先に殺されていた場合に備えて、自分でも送る。
+        // NOWAIT で待てば、その間に ID が再利用されることはない。
         let _ = waitid(WaitId::Pid(self.group()), WaitIdOptions::EXITED | WaitIdOptions::NOWAIT);
         let _ = kill_process_group(self.group(), Signal::KILL);
         let _ = self.killer.wait();

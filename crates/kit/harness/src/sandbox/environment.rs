@@ -26,7 +26,8 @@ const POSTGRES_LINGERS: &str = "pre-existing shared memory block";
 /// サンドボックスの設定。
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// サーバーの実行ファイルを、このディレクトリだけから探す。`None` なら、PATH と Debian の置き場所から探す。
+    /// サーバーの実行ファイルを、このディレクトリだけから探す。
+    /// `None` なら、PATH と Debian の置き場所から探す。
     pub from: Option<PathBuf>,
     /// 127.0.0.1 の、この番号から順にポートを使う。`None` なら、空いているものを選ぶ。
     pub port: Option<u16>,
@@ -56,15 +57,18 @@ struct Server {
     is_ready: bool,
 }
 
-/// 一時ディレクトリと、その中で動くプロセス。drop しても、このプロセスが SIGKILL で死んでも、何も残さない。
+/// 一時ディレクトリと、その中で動くプロセス。
+/// drop しても、このプロセスが SIGKILL で死んでも、何も残さない。
 ///
 /// サーバーは、起動した順に 0 から数えたノード番号で指す。
 pub struct Sandbox {
     pub(super) options: Options,
-    /// `servers` より先に drop する。逆にすると、PostgreSQL が共有メモリを片づける前に SIGKILL を受ける
+    /// `servers` より先に drop する。
+    /// 逆にすると、PostgreSQL が共有メモリを片づける前に SIGKILL を受ける
     cleanup: Cleanup,
     servers: Vec<Server>,
-    /// 使うポートと同じ番号の UDP ソケット。ノードを落としている間も、ほかのサンドボックスに番号を取らせない
+    /// 使うポートと同じ番号の UDP ソケット。
+    /// ノードを落としている間も、ほかのサンドボックスに番号を取らせない
     ports: Vec<Option<UdpSocket>>,
 }
 
@@ -102,8 +106,8 @@ impl Sandbox {
 
     /// `command` を、カレントディレクトリは変えずに、新しいプロセスグループで起動する。
     ///
-    /// 止めるときも落とすときも、それが起動したプロセスを含める。グループを抜けたプロセスも、Linux なら
-    /// サンドボックスと一緒に終了する。
+    /// 止めるときも落とすときも、それが起動したプロセスを含める。
+    /// グループを抜けたプロセスも、Linux ならサンドボックスと一緒に終了する。
     ///
     /// # Errors
     /// 起動できないとき。
@@ -140,7 +144,8 @@ impl Sandbox {
     pub fn restart(&mut self, node: usize) -> Result<()> {
         self.wait_until("残った子プロセスの終了", |sandbox| {
             match sandbox.relaunch(node) {
-                // PostgreSQL の子プロセスは、親の死に気づいてから終了する。それまでは、次の親が起動を拒む。
+                // PostgreSQL の子プロセスは、親の死に気づいてから終了する。
+                // それまでは、次の親が起動を拒む。
                 Err(Error::StartFailed { reason, .. }) if reason.contains(POSTGRES_LINGERS) => {
                     sandbox.kill(node);
                     Ok(false)
@@ -194,7 +199,8 @@ impl Sandbox {
         Ok(())
     }
 
-    /// `request` を別のスレッドで実行する。サーバーが応答しなくなっても、中断やタイムアウトで戻れる。
+    /// `request` を別のスレッドで実行する。
+    /// サーバーが応答しなくなっても、中断やタイムアウトで戻れる。
     ///
     /// # Errors
     /// [`Sandbox::wait_until`] と同じ。
@@ -244,7 +250,8 @@ impl Sandbox {
         Ok(port)
     }
 
-    /// UDP も使うサーバーのためのポート。予約のソケットは閉じ、サーバー自身のソケットに代わりをさせる。
+    /// UDP も使うサーバーのためのポート。
+    /// 予約のソケットは閉じ、サーバー自身のソケットに代わりをさせる。
     pub(super) fn reserve_port_for_udp(&mut self) -> Result<u16> {
         let port = self.reserve_port()?;
         drop(self.ports.last_mut().and_then(Option::take));
@@ -286,7 +293,8 @@ impl Sandbox {
         let mut process = self.spawn_logged(name, command)?;
         let exited = self.wait_until(&format!("{name} の用意"), |_| Ok(process.has_exited()));
         if let Err::<_, Error>(error) = exited {
-            // initdb は子に共有メモリを作らせるので、`process` を drop する前に、片づける時間を与える。
+            // initdb は子に共有メモリを作らせるので、`process` を drop する前に、
+            // 片づける時間を与える。
             self.cleanup.kill_all();
             return Err(error);
         }
@@ -335,7 +343,8 @@ impl Sandbox {
 /// [`PORTS`] のうち、空いているものを予約する。
 fn reserve_any() -> Option<(u16, UdpSocket)> {
     static NEXT: AtomicU32 = AtomicU32::new(0);
-    // 同時に動くほかのプロセスと重なりにくいよう、範囲を 100 個ずつの 100 組に分け、プロセス ID で始める組を選ぶ。
+    // 同時に動くほかのプロセスと重なりにくいよう、範囲を 100 個ずつの 100 組に分け、
+    // プロセス ID で始める組を選ぶ。
     let offset = std::process::id() % 100 * 100;
     for _ in PORTS {
         let nth = offset + NEXT.fetch_add(1, Ordering::Relaxed);

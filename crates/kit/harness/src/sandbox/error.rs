@@ -3,7 +3,8 @@
 /// エラーが [`Error`] の `Result`。
 pub type Result<T> = std::result::Result<T, Error>;
 
-/// 実験を続けられない理由。`--from`、`--port`、`--patience` は、`Options` の同じ名前のフィールドを指す。
+/// 実験を続けられない理由。
+/// `--from`、`--port`、`--patience` は、`Options` の同じ名前のフィールドを指す。
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// サーバーがインストールされていない

@@ -17,7 +17,8 @@ const STOPPING: Duration = Duration::from_secs(1);
 #[derive(Debug)]
 pub struct Process {
     pub(super) child: Child,
-    /// 自分のプロセスグループを持つなら、その ID を片づけのシェルに知らせるファイル。シグナルはグループの全員に送る。
+    /// 自分のプロセスグループを持つなら、その ID を片づけのシェルに知らせるファイル。
+    /// シグナルはグループの全員に送る。
     /// 終了を待ったあとは `None`
     pub(super) group: Option<PathBuf>,
 }
@@ -25,8 +26,8 @@ pub struct Process {
 impl Process {
     /// SIGSTOP を送り、実際に止まったと OS が知らせるまで待つ。
     ///
-    /// グループごと止めるときは、1 秒までしか待たない。vfork した子が exec の前に止まると、親は動かないが、止まったとも
-    /// 知らされないからである。
+    /// グループごと止めるときは、1 秒までしか待たない。
+    /// vfork した子が exec の前に止まると、親は動かないが、止まったとも知らされないからである。
     ///
     /// # Errors
     /// 止まる前に終了していたとき。
@@ -71,7 +72,8 @@ impl Process {
         Ok(self.child.wait()?)
     }
 
-    /// ほかのシグナルを送るときに使うプロセス ID。終了を待ったあとは、別のプロセスを指すことがある。
+    /// ほかのシグナルを送るときに使うプロセス ID。
+    /// 終了を待ったあとは、別のプロセスを指すことがある。
     #[must_use]
     pub fn pid(&self) -> Pid {
         Pid::from_child(&self.child)

@@ -1,7 +1,8 @@
-//! クライアントとサーバーの間に入り、通信を切ったり遅らせたりする TCP のプロキシ。着想は Toxiproxy による。
+//! クライアントとサーバーの間に入り、通信を切ったり遅らせたりする TCP のプロキシ。
+//! 着想は Toxiproxy による。
 //!
-//! 中継するプロトコルは知らない。接続の最初と、サーバーから何かが届いたあとにクライアントが送るバイト列を、
-//! 1 つのリクエストの始まりとみなす。中身を見るのは、[`Rejection`] だけである。
+//! 中継するプロトコルは知らない。接続の最初と、サーバーから何かが届いたあとにクライアントが
+//! 送るバイト列を、1 つのリクエストの始まりとみなす。中身を見るのは、[`Rejection`] だけである。
 
 use std::collections::BTreeMap;
 use std::io::{self, Read as _, Write as _};
@@ -192,7 +193,8 @@ impl Proxy {
         }
     }
 
-    /// すべての接続を切り、[`Proxy::heal`] までは新しい接続もすぐに切る。止めてあったバイト列は捨てる。
+    /// すべての接続を切り、[`Proxy::heal`] までは新しい接続もすぐに切る。
+    /// 止めてあったバイト列は捨てる。
     pub fn cut(&self) {
         self.switch(None, Mode::Cut);
     }
@@ -333,7 +335,8 @@ impl Link {
         })
     }
 
-    /// `connection` を、故障を起こす相手に加える。サーバーに接続している間に切られていたら `false`。
+    /// `connection` を、故障を起こす相手に加える。
+    /// サーバーに接続している間に切られていたら `false`。
     fn register(&self, connection: &Arc<Connection>) -> bool {
         let mut state = self.lock();
         state.connections.retain(|it| it.strong_count() > 0);
@@ -417,7 +420,8 @@ impl Connection {
         matches!(*self.trap(), Some(Trap::Hold | Trap::Strand))
     }
 
-    /// `buffer` に `length` バイトまで読んだリクエストに `trap` を起こし、サーバーに届けるバイト列を返す。
+    /// `buffer` に `length` バイトまで読んだリクエストに `trap` を起こし、
+    /// サーバーに届けるバイト列を返す。
     fn intercept(&self, trap: Option<Trap>, buffer: &mut [u8], mut length: usize) -> Vec<u8> {
         if matches!(trap, Some(Trap::Hold | Trap::Strand | Trap::Reject(_))) {
             length += self.read_remainder(&mut buffer[length..]).unwrap_or(0);

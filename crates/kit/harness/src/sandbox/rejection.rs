@@ -1,6 +1,7 @@
 //! 書き込みのリクエストを、サーバーがエラーを返すリクエストに置き換える。
 //!
-//! 応答を偽造しないので、トランザクションの状態も、パイプラインの応答の順も、本物のエラーと同じになる。
+//! 応答を偽造しないので、トランザクションの状態も、パイプラインの応答の順も、
+//! 本物のエラーと同じになる。
 
 /// PostgreSQL の Flush のメッセージ。
 const FLUSH: &[u8] = b"H\0\0\0\x04";
@@ -24,7 +25,8 @@ impl Rejection {
         let is_sql_write = has(&["INSERT ", "UPDATE ", "DELETE "]);
         let is_redis_write = has(&["\nSET\r", "\nSETNX", "\nDEL", "EXPIRE", "\nEVAL"]);
         match request {
-            // MySQL のパケットは長さで始まり、その 1 バイト目はほかの製品の印と同じにもなるので、先に調べる。
+            // MySQL のパケットは長さで始まり、
+            // その 1 バイト目はほかの製品の印と同じにもなるので、先に調べる。
             [_, _, _, 0, COM_QUERY, body @ ..] if is_sql_write => Some(self.mysql(body)),
             // 応答を 1 つしか返せないので、複数のコマンドと、Flush で途中の応答を待つものは除く。
             // `*` は Redis のコマンドの、`Q` と `P` は PostgreSQL の Query と Parse の先頭である。
@@ -51,7 +53,8 @@ impl Rejection {
         [b"Q\0\0\0", &[query.len() as u8 + 4][..], query.as_bytes()].concat()
     }
 
-    /// デッドロック(1213)にはしない。本物はトランザクションを巻き戻すが、`SIGNAL` は文を失敗させるだけだからである。
+    /// デッドロック(1213)にはしない。
+    /// 本物はトランザクションを巻き戻すが、`SIGNAL` は文を失敗させるだけだからである。
     fn mysql(self, body: &[u8]) -> Vec<u8> {
         let error = match self {
             Rejection::Transient => "1205, MESSAGE_TEXT = 'Lock wait timeout exceeded'",

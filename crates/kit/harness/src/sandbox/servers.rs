@@ -1,7 +1,8 @@
-//! 製品ごとの起動のし方。どのサーバーも、127.0.0.1 か、サンドボックスの中の Unix ソケットだけで待ち受ける。
+//! 製品ごとの起動のし方。
+//! どのサーバーも、127.0.0.1 か、サンドボックスの中の Unix ソケットだけで待ち受ける。
 //!
-//! 起動したかどうかは、サーバー自身の出力かファイルで判断する。先に接続して確かめると、同じポートを取った
-//! 無関係のサーバーに書き込むおそれがある。
+//! 起動したかどうかは、サーバー自身の出力かファイルで判断する。
+//! 先に接続して確かめると、同じポートを取った無関係のサーバーに書き込むおそれがある。
 
 use std::collections::BTreeSet;
 use std::fs::{self, Permissions};
@@ -18,7 +19,8 @@ use rustix::process::geteuid;
 use super::environment::{ReadinessProbe, Sandbox};
 use super::error::{Error, Result};
 
-/// PostgreSQL と PgBouncer がソケットを置くディレクトリ。[`Sandbox::directory`] からの相対パスである。
+/// PostgreSQL と PgBouncer がソケットを置くディレクトリ。
+/// [`Sandbox::directory`] からの相対パスである。
 pub const POSTGRES_SOCKETS: &str = "postgres";
 /// パスワードなしで接続できるユーザー。データベースの名前も同じである。
 pub const POSTGRES_USER: &str = "postgres";
@@ -34,7 +36,8 @@ pub const MYSQL_SOCKET: &str = "mysql/socket";
 
 /// データベースと PgBouncer は root では起動しないので、このユーザー ID で動かす。
 const NOBODY: u32 = 65534;
-/// サンドボックスのパスの長さの上限(バイト)。Unix ソケットのパスは、全体で 100 バイトほどまでである。
+/// サンドボックスのパスの長さの上限(バイト)。
+/// Unix ソケットのパスは、全体で 100 バイトほどまでである。
 const LONGEST_PATH: usize = 78;
 /// Debian の置き場所。ほかの場所にあれば、環境変数 `ZOOKEEPER_CLASSPATH` で指定する。
 const ZOOKEEPER_JAR: &str = "/usr/share/java/zookeeper.jar";
@@ -115,7 +118,8 @@ impl Sandbox {
         Ok(format!("{name} {}", version_in(&output)))
     }
 
-    /// Redis を 1 ノード起動し、ポートを返す。`arguments` で指定しない限り、ディスクには何も書かない。
+    /// Redis を 1 ノード起動し、ポートを返す。
+    /// `arguments` で指定しない限り、ディスクには何も書かない。
     ///
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
@@ -156,7 +160,8 @@ impl Sandbox {
         Ok(clients)
     }
 
-    /// ZooKeeper を 1 ノード起動し、ポートを返す。セッションの長さは、0.4 秒から `longest_session` までを受け付ける。
+    /// ZooKeeper を 1 ノード起動し、ポートを返す。
+    /// セッションの長さは、0.4 秒から `longest_session` までを受け付ける。
     ///
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
@@ -170,7 +175,8 @@ impl Sandbox {
         );
         fs::write(self.directory().join("zoo.cfg"), config)?;
         command.args(jvm).args(["org.apache.zookeeper.server.ZooKeeperServerMain", "./zoo.cfg"]);
-        // Debian の ZooKeeper はログを出さないが、最初のスナップショットは、ポートを開いたあとで書く。
+        // Debian の ZooKeeper はログを出さないが、最初のスナップショットは、
+        // ポートを開いたあとで書く。
         let snapshot = self.directory().join("zookeeper/version-2/snapshot.0");
         let probe = move |_: &str| snapshot.exists() && zookeeper_serves(port).unwrap_or(false);
         self.launch("ZooKeeper", command, Box::new(probe))?;
@@ -193,7 +199,8 @@ impl Sandbox {
         self.launch_postgres("PostgreSQL", data, POSTGRES_PORT)
     }
 
-    /// 起動済みの PostgreSQL をコピーし、非同期のレプリカとして起動する。接続先は、[`POSTGRES_SOCKETS`] の `port` である。
+    /// 起動済みの PostgreSQL をコピーし、非同期のレプリカとして起動する。
+    /// 接続先は、[`POSTGRES_SOCKETS`] の `port` である。
     ///
     /// # Errors
     /// コピーできないとき、起動しないとき。
@@ -259,7 +266,8 @@ impl Sandbox {
         self.wait_until_ready()
     }
 
-    /// MariaDB に付属するクライアントから、新しい接続で `sql` を実行し、結果の行を返す。カラムはタブで区切られる。
+    /// MariaDB に付属するクライアントから、新しい接続で `sql` を実行し、結果の行を返す。
+    /// カラムはタブで区切られる。
     ///
     /// # Errors
     /// どれかの文が失敗したとき。
@@ -269,7 +277,8 @@ impl Sandbox {
         Ok(self.output("mariadb-client", &mut client)?.lines().map(str::to_owned).collect())
     }
 
-    /// 空のデータベース `test` を持つ MySQL を起動する。接続先は [`MYSQL_SOCKET`] で、`root` にパスワードはない。
+    /// 空のデータベース `test` を持つ MySQL を起動する。
+    /// 接続先は [`MYSQL_SOCKET`] で、`root` にパスワードはない。
     ///
     /// # Errors
     /// インストールされていないとき、`TMPDIR` にソケットを置けないとき、起動しないとき。
@@ -306,7 +315,8 @@ impl Sandbox {
         Ok(port)
     }
 
-    /// Consul のサーバーを 1 ノード起動し、HTTP のポートを返す。セッションの TTL は、1 秒から受け付ける。
+    /// Consul のサーバーを 1 ノード起動し、HTTP のポートを返す。
+    /// セッションの TTL は、1 秒から受け付ける。
     ///
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
@@ -340,7 +350,8 @@ impl Sandbox {
         Ok(http)
     }
 
-    /// etcd と Kubernetes の API サーバーを起動し、kubeconfig のパスを返す。ノードやコントローラーはない。
+    /// etcd と Kubernetes の API サーバーを起動し、kubeconfig のパスを返す。
+    /// ノードやコントローラーはない。
     ///
     /// 名前空間 `default` ができるのは、戻った少しあとである。
     ///
@@ -357,7 +368,8 @@ impl Sandbox {
         command.args(["--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none"]);
         command.args(["--token-auth-file=tokens.csv", "--service-cluster-ip-range=10.0.0.0/24"]);
         command.arg("--authorization-mode=RBAC");
-        // サービスアカウントは使わないが、署名する鍵の指定は省けない。サーバーが自分で作る TLS の鍵で代用する。
+        // サービスアカウントは使わないが、署名する鍵の指定は省けない。
+        // サーバーが自分で作る TLS の鍵で代用する。
         command.args(["--cert-dir=certs", "--service-account-issuer=sandbox"]);
         command.arg("--service-account-key-file=certs/apiserver.key");
         command.arg("--service-account-signing-key-file=certs/apiserver.key");
@@ -382,7 +394,8 @@ impl Sandbox {
         Ok(path)
     }
 
-    /// MinIO を 1 ノード起動し、ポートを返す。アクセスキーもシークレットキーも、既定の `minioadmin` である。
+    /// MinIO を 1 ノード起動し、ポートを返す。
+    /// アクセスキーもシークレットキーも、既定の `minioadmin` である。
     ///
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
@@ -397,7 +410,8 @@ impl Sandbox {
 
     fn minio(&self) -> Result<Command> {
         let mut command = self.command(Product::Minio, "minio")?;
-        // 既定では、ホームディレクトリに書き込み、新しいバージョンを外へ問い合わせ、管理画面のポートを開く。
+        // 既定では、ホームディレクトリに書き込み、新しいバージョンを外へ問い合わせ、
+        // 管理画面のポートを開く。
         command.env("HOME", self.directory()).env("MINIO_UPDATE", "off");
         command.env("MINIO_BROWSER", "off");
         Ok(command)
@@ -444,7 +458,8 @@ impl Sandbox {
 
     /// データベースのユーザーだけが使えるディレクトリを作る。
     fn create_socket_directory(&self, name: &str) -> Result<PathBuf> {
-        // root なら、データベースは別のユーザーで動くので、親のディレクトリを誰でも通れなければならない。
+        // root なら、データベースは別のユーザーで動くので、
+        // 親のディレクトリを誰でも通れなければならない。
         // モードの最下位のビットが、その他のユーザーの通る権限である。
         let is_open = |it: &Path| it.metadata().is_ok_and(|it| it.permissions().mode() & 1 == 1);
         let is_root = geteuid().is_root();
@@ -489,7 +504,8 @@ fn ready_when_logged(line: &'static str) -> ReadinessProbe {
     Box::new(move |log| log.contains(line))
 }
 
-/// 管理コマンド `srvr` で尋ねる。起動の途中で受け付けた接続には応答しないことがあるので、短い時間で見切る。
+/// 管理コマンド `srvr` で尋ねる。
+/// 起動の途中で受け付けた接続には応答しないことがあるので、短い時間で見切る。
 fn zookeeper_serves(port: u16) -> io::Result<bool> {
     Ok(ask(port, "srvr")?.contains("Mode: "))
 }
@@ -517,7 +533,8 @@ fn unprivileged(mut command: Command) -> Command {
     command
 }
 
-/// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。最後に conda-forge の置き場所を探す。
+/// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。
+/// 最後に conda-forge の置き場所を探す。
 #[must_use]
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();

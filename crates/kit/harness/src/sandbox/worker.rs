@@ -1,6 +1,7 @@
 //! 親と、JSON を 1 行ずつやりとりする子プロセス。
 //!
-//! 子の標準出力にはテストのフレームワークや読者のコードも書くので、やりとりには、標準入力につないだ双方向のソケットを使う。
+//! 子の標準出力にはテストのフレームワークや読者のコードも書くので、やりとりには、
+//! 標準入力につないだ双方向のソケットを使う。
 
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Write as _};
 use std::os::fd::{AsFd as _, OwnedFd};
@@ -21,8 +22,9 @@ const TASK: &str = "HARNESS_WORKER_TASK";
 
 /// 今動いている実行ファイルを、もう一度起動するコマンド。
 ///
-/// テストの実行ファイルなら、`entry_test` という名前のテストだけが動く。そのテストは最初に
-/// [`Parent::connect`] を呼び、親がいればワーカーとして働く。ほかの実行ファイルは、引数を無視すればよい。
+/// テストの実行ファイルなら、`entry_test` という名前のテストだけが動く。
+/// そのテストは最初に [`Parent::connect`] を呼び、親がいればワーカーとして働く。
+/// ほかの実行ファイルは、引数を無視すればよい。
 ///
 /// # Errors
 /// 自分の実行ファイルが分からないとき。
@@ -98,7 +100,8 @@ impl Worker {
 pub struct Parent(BufReader<UnixStream>);
 
 impl Parent {
-    /// [`Worker::spawn`] で起動されたプロセスなら、渡されたタスクと親を返す。そうでなければ `None`。
+    /// [`Worker::spawn`] で起動されたプロセスなら、渡されたタスクと親を返す。
+    /// そうでなければ `None`。
     ///
     /// # Errors
     /// タスクが `T` の形でないとき。
@@ -123,7 +126,8 @@ impl Parent {
         serde_json::from_str(&line).unwrap_or_else(|_| std::process::exit(1))
     }
 
-    /// メッセージを送り、親の応答を待つ。親は、応答を遅らせることで、ワーカーをこの位置に止めておける。
+    /// メッセージを送り、親の応答を待つ。
+    /// 親は、応答を遅らせることで、ワーカーをこの位置に止めておける。
     pub fn request<T: DeserializeOwned>(&mut self, message: &impl Serialize) -> T {
         self.send(message);
         self.receive()

@@ -14,7 +14,8 @@ impl Judge<'_> {
         let Operation { called, completed, .. } = *grant;
         let holder = self.rival_at(client, completed)?;
 
-        // 持ち主の取得が、この取得の期限よりあとなら、失効したあとで応答が届いただけの可能性がある。
+        // 持ち主の取得が、この取得の期限よりあとなら、
+        // 失効したあとで応答が届いただけの可能性がある。
         let is_in_term = holder.start < called + self.run.term();
         let is_valid = self.tenures.iter().any(|it| it.client == client && it.holds(completed));
         if !is_in_term && !is_valid {
@@ -46,7 +47,8 @@ impl Judge<'_> {
         let between = holder.start..grant.called;
         let mut rows = run.operations.iter().filter(|row| between.contains(&row.completed));
 
-        // 最後に取得が拒否されたときには、ロックはまだあった。消した操作は、そのあとか、`grant` の直前にある。
+        // 最後に取得が拒否されたときには、ロックはまだあった。
+        // 消した操作は、そのあとか、`grant` の直前にある。
         let refusal = rows.clone().rfind(|row| row.is_refusal());
         let just_before = grant.called.saturating_sub(moment);
         let since = refusal.map_or(holder.start, |row| row.called).min(just_before);
@@ -54,7 +56,8 @@ impl Judge<'_> {
             return Breach::new(Robbed, grant).citing([culprit]);
         }
 
-        // 故障がないのに、すぐに、あるいは 1 度も拒否されずに取得できたなら、ロックは初めから効いていない。
+        // 故障がないのに、すぐに、あるいは 1 度も拒否されずに取得できたなら、
+        // ロックは初めから効いていない。
         let is_sudden = at < holder.start + moment || (refusal.is_none() && !grant.waits());
         let is_hurt =
             run.faults_on(holder.client).any(|fault| (holder.start..at).contains(&fault.called));
@@ -70,7 +73,8 @@ impl Judge<'_> {
 
     /// ロックがほかに渡ったのに、延長が成功した。
     ///
-    /// 延長の成功は、送った時刻から TTL の間、ロックが途切れないことを意味する。応答が遅れても、これは変わらない。
+    /// 延長の成功は、送った時刻から TTL の間、ロックが途切れないことを意味する。
+    /// 応答が遅れても、これは変わらない。
     pub fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
         let deadline = renewal.completed.min(renewal.called + self.run.term());
         self.false_claim(Revived, client, renewal, deadline)
@@ -105,7 +109,8 @@ impl Judge<'_> {
         let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);
         let notice = own.find(|row| !row.is_acquire() && tenure.warning(run, row).is_some())?;
 
-        // 持ち続ける長さに上限を置くロックもあるので、TTL の 3 倍を過ぎてからは、知らせれば手放してよい。
+        // 持ち続ける長さに上限を置くロックもあるので、TTL の 3 倍を過ぎてからは、
+        // 知らせれば手放してよい。
         // 3 倍まで続けば、延長が繰り返し効くことは確かめられている。
         let at = notice.completed;
         if at >= tenure.start + 3 * run.ttl() || !tenure.is_secure(run, at) {

@@ -1,7 +1,8 @@
 //! 誰も持っていないロックは決めた時間のうちに取得でき、どの操作も戻ってくる。
 //!
-//! 遅いことと壊れていることは、時間でしか分けられない。しきい値は理論から導いた値ではなく、正しいロックと
-//! 壊れたロックの間に引いた線である。`--ttl` を延ばせば余裕も広がるように、TTL に対する割合で決める。
+//! 遅いことと壊れていることは、時間でしか分けられない。
+//! しきい値は理論から導いた値ではなく、正しいロックと壊れたロックの間に引いた線である。
+//! `--ttl` を延ばせば余裕も広がるように、TTL に対する割合で決める。
 
 use sim::Client;
 
@@ -46,7 +47,8 @@ impl Judge<'_> {
             self.run.by(client).filter(|row| row.is_acquire() && row.called < last.called);
         for row in earlier.rev() {
             // lockcheck が取得を繰り返す間隔は、長くても TTL の 4 分の 1 である。
-            // その倍を超えて空いていれば、求め続けたとは言えない。その間にロックが空いた可能性がある。
+            // その倍を超えて空いていれば、求め続けたとは言えない。
+            // その間にロックが空いた可能性がある。
             if row.is_grant() || row.completed + self.run.ttl() / 2 < since {
                 break;
             }
@@ -64,7 +66,8 @@ impl Judge<'_> {
         ready.ttl() / 2 + ready.late() + ready.backoff()
     }
 
-    /// `client` の取得と応答を待つ上限。故障が及んでいれば、接続し直すために、同じ長さをもう一度与える。
+    /// `client` の取得と応答を待つ上限。
+    /// 故障が及んでいれば、接続し直すために、同じ長さをもう一度与える。
     fn patience(&self, client: Client, at: u64) -> u64 {
         let bound = self.run.ready.bound();
         if self.run.is_hurt(client, at) { 2 * bound } else { bound }
@@ -84,13 +87,15 @@ impl Judge<'_> {
             || Client::ALL.into_iter().any(|holder| self.may_keep(holder, at))
     }
 
-    /// 時刻 `at` に、`holder` は黙っていて、そのロックには期限があるか。そうなら、ロックは空かなければならない。
+    /// 時刻 `at` に、`holder` は黙っていて、そのロックには期限があるか。
+    /// そうなら、ロックは空かなければならない。
     fn must_lapse(&self, holder: Client, at: u64) -> bool {
         self.run.ready.kind != Kind::Session
             && self.run.faults_on(holder).any(|it| it.is_silence() && it.is_going(at))
     }
 
-    /// 時刻 `at` に、`holder` のロックが、ウォッチドッグかセッションのおかげで続いている可能性があるか。
+    /// 時刻 `at` に、`holder` のロックが、
+    /// ウォッチドッグかセッションのおかげで続いている可能性があるか。
     fn may_keep(&self, holder: Client, at: u64) -> bool {
         let Some(grant) = self.unreleased(holder, at) else { return false };
         // 呼び出す側が延長するリースは、延長の行のほうを、取得できない理由に数える。
@@ -102,11 +107,13 @@ impl Judge<'_> {
         !rivals.any(|it| it.called > grant.completed && it.completed < at)
     }
 
-    /// `client` が取得できない理由になる行のうち、`until` までの最後のものと、理由でなくなった時刻。
+    /// `client` が取得できない理由になる行のうち、`until` までの最後のものと、
+    /// 理由でなくなった時刻。
     fn last_excuse(&self, client: Client, until: u64) -> Option<(&Operation, u64)> {
         let mut excuses = Vec::new();
         for row in &self.run.operations {
-            // 本人の失敗した取得と、問い合わせのほかは、どの操作もロックを取ったか延ばした可能性がある。
+            // 本人の失敗した取得と、問い合わせのほかは、
+            // どの操作もロックを取ったか延ばした可能性がある。
             let is_own_failure = row.is_by(client) && row.is_acquire() && !row.is_grant();
             let is_harmless = is_own_failure || row.is(Check);
             if self.has_timed_out(client, row) {
@@ -126,7 +133,8 @@ impl Judge<'_> {
         // 故障の影響は、回復を待つ上限の間は残りうる。その間のエラーは、故障のせいとする。
         let since = row.called.saturating_sub(self.run.ready.bound());
         // エラーの種類は分からないので、長さで見分ける。同じマシンのサーバーは、数ミリ秒で答える。
-        // TTL の 10 分の 1 は、それより十分に長い。すぐに返るエラーまで許すと、エラーを返し続けるロックを見逃す。
+        // TTL の 10 分の 1 は、それより十分に長い。
+        // すぐに返るエラーまで許すと、エラーを返し続けるロックを見逃す。
         row.is(Acquire { wait_ms: 0 })
             && row.answered(Answer::Unknown)
             && row.duration() > self.run.ttl() / 10
@@ -139,8 +147,10 @@ impl Judge<'_> {
             if row.is_grant() {
                 return row.is_going(at);
             }
-            // 拒否された取得は、待ち行列に跡を残してよい。待たない取得も、時間がかかっていれば並んでいる。
-            // 往復だけなら、TTL の 5 分の 1 もかからない。並んだと見誤っても、上限が長くなるだけで済む。
+            // 拒否された取得は、待ち行列に跡を残してよい。
+            // 待たない取得も、時間がかかっていれば並んでいる。
+            // 往復だけなら、TTL の 5 分の 1 もかからない。
+            // 並んだと見誤っても、上限が長くなるだけで済む。
             let may_queue =
                 !row.is_by(client) || row.waits() || row.duration() > self.run.ttl() / 5;
             row.is_acquire() && may_queue

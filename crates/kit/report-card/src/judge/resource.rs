@@ -8,7 +8,8 @@ use crate::protocol::Answer;
 use crate::run::{Event, Fault, Operation};
 
 impl Judge<'_> {
-    /// 1 つのノードだけが記録を失ったか。資源やカウンターがそのノードにあっても、ロックの誤りではない。
+    /// 1 つのノードだけが記録を失ったか。
+    /// 資源やカウンターがそのノードにあっても、ロックの誤りではない。
     fn has_lost_node(&self) -> bool {
         let mut faults = self.run.faults();
         faults.any(|it| matches!(it.event, Event::Fault { fault: Fault::Wipe, node: Some(_), .. }))
@@ -30,7 +31,8 @@ impl Judge<'_> {
         let at = second.start;
         let breach = |problem| Breach::new(problem, &second.grant).citing([&first.grant]);
 
-        // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。トークンも小さいはずだ。
+        // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。
+        // トークンも小さいはずだ。
         if new > old && first.holds(at) {
             return Some(breach(LateToken).firm_if(first.term_at(at).is_some()));
         }
@@ -65,7 +67,8 @@ impl Judge<'_> {
         rows.rfind(|it| it.client() == write.client() && it.value().is_some())
     }
 
-    /// `read` の値のもとになった書き込みをさかのぼっても、その前に受理された書き込みに行き当たらない。
+    /// `read` の値のもとになった書き込みをさかのぼっても、
+    /// その前に受理された書き込みに行き当たらない。
     fn lost_update(&self, read: &Operation) -> Option<Breach> {
         // 読んだ値と、そのもとになった値
         let mut lineage = BTreeSet::from([read.value()?]);
@@ -95,7 +98,8 @@ impl Judge<'_> {
     fn refusal(&self, row: &Operation) -> Option<Breach> {
         let at = row.completed;
         let tenure = self.tenures.iter().find(|it| it.includes(row) && it.holds(at))?;
-        // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、持ち主も拒否してよい。
+        // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、
+        // 持ち主も拒否してよい。
         let interferes = |it: &Operation| {
             let may_write = it.is_fault() || (it.is_access() && !it.answered(Answer::No));
             may_write

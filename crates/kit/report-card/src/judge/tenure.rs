@@ -59,7 +59,8 @@ pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
 
 /// サーバーが `grant` のロックを与えた可能性のある、最初の時刻。
 ///
-/// 待った取得は、前の持ち主たちのあとである。ただし、その合間にリースが収まるなら、応答が遅れただけの可能性がある。
+/// 待った取得は、前の持ち主たちのあとである。
+/// ただし、その合間にリースが収まるなら、応答が遅れただけの可能性がある。
 fn earliest_grant(run: &Run, grant: &Operation, earlier: &[Tenure]) -> u64 {
     let mut since = grant.called;
     for tenure in earlier {
@@ -78,9 +79,11 @@ fn expected_end(run: &Run, client: Client, grant: &Operation, since: u64) -> u64
     let disturbed = faults.find(|it| !must_survive(run, it)).map_or(NEVER, |it| it.called);
     match run.ready.kind {
         Kind::Auto | Kind::Session => disturbed,
-        // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。送った時刻より先は、見込まない。
+        // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。
+        // 送った時刻より先は、見込まない。
         Kind::Lease if disturbed < grant.completed => grant.called,
-        // `since` は見積もりなので、TTL の 5 分の 1 の余裕を取る。区間が縮むだけなので、誤って責めることはない。
+        // `since` は見積もりなので、TTL の 5 分の 1 の余裕を取る。
+        // 区間が縮むだけなので、誤って責めることはない。
         Kind::Lease => (since + run.term()).saturating_sub(run.ttl() / 5),
     }
 }
@@ -157,7 +160,8 @@ impl Tenure {
             return Some(earliest_writing(run, self.client, row));
         }
         match (row.op()?, row.reply()?.r) {
-            // 延長の結果は、応答で初めて知る。ほかの 2 つは、呼んだときにもう知っていた可能性がある。
+            // 延長の結果は、応答で初めて知る。
+            // ほかの 2 つは、呼んだときにもう知っていた可能性がある。
             (Renew, No | Unknown) => Some(row.completed),
             (Check, No) | (Acquire { .. }, Unknown) => Some(row.called),
             _ => None,

@@ -42,7 +42,8 @@ impl Judge<'_> {
         // 証拠の中心は、規則の根拠と、故障である。
         let core: Vec<_> =
             rows.clone().filter(|row| proof.contains(row) || self.is_disturbed(row)).collect();
-        // それだけでは誰がいつ持っていたかが分からないので、関わった持ち主の、取得から解放までを足す。
+        // それだけでは誰がいつ持っていたかが分からないので、関わった持ち主の、
+        // 取得から解放までを足す。
         let involved: Vec<_> =
             self.tenures.iter().filter(|it| self.is_involved(it, &core)).collect();
         let is_shown = |row: &&Operation| {

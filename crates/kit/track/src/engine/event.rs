@@ -16,7 +16,8 @@ pub struct Setup {
     pub lock_clock: u64,
     /// この時刻までに、すべての注文が終わらなければならない
     pub limit: Ms,
-    /// 取得を拒否されたワーカーを、ロックが空くまで待たせるか。結果の同じ問い合わせを省いて、探索を速くする
+    /// 取得を拒否されたワーカーを、ロックが空くまで待たせるか。
+    /// 結果の同じ問い合わせを省いて、探索を速くする
     pub skips_polls: bool,
     /// 在庫の足りない注文を、キャンセルしてよいか。そうなら、モニターは `ledger.rs` の帳簿もつける
     pub may_refuse: bool,
@@ -43,7 +44,8 @@ impl Setup {
         self.ttl * 3 / 10
     }
 
-    /// 本の話の、`lane` が受け持つ 1 箱の注文。A は 3 個、B は 5 個で、検品にはリース期間の 2 割かかる。
+    /// 本の話の、`lane` が受け持つ 1 箱の注文。
+    /// A は 3 個、B は 5 個で、検品にはリース期間の 2 割かかる。
     pub const fn order(self, lane: Lane) -> Order {
         let (id, quantity) = match lane {
             Lane::A => (41, 3),

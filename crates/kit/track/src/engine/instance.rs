@@ -38,7 +38,8 @@ impl Input {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Output {
-    /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。起動への応答は `OK` である
+    /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。
+    /// 起動への応答は `OK` である
     Reply { reply: Reply, operations: Vec<Operation> },
     /// ワーカーが、ソースの `line` 行目で呼び出しの答えを待っている。行が分からなければ 0
     Call { call: Call, line: u32 },
@@ -48,7 +49,8 @@ pub enum Output {
     Failed(String),
 }
 
-/// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、エンジンからは同じに見える。
+/// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、
+/// エンジンからは同じに見える。
 pub trait Subject {
     /// `first` を最初の入力として受けるものを、1 つ用意する。
     ///
@@ -57,12 +59,14 @@ pub trait Subject {
     /// 起動できない。エラーは、読者に見せる文である。
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String>;
 
-    /// 別のプロセスで動くか。そうなら、応答しなくなった実行は、繰り返すたびにタイムアウトを待つことになる。
+    /// 別のプロセスで動くか。
+    /// そうなら、応答しなくなった実行は、繰り返すたびにタイムアウトを待つことになる。
     fn is_remote(&self) -> bool {
         false
     }
 
-    /// これまでの実行が残したものを、できるだけ捨てる。別のプロセスなら、グローバル変数も初めに戻る。
+    /// これまでの実行が残したものを、できるだけ捨てる。
+    /// 別のプロセスなら、グローバル変数も初めに戻る。
     fn restart(&self) {}
 }
 
@@ -74,7 +78,8 @@ pub trait Instance {
     /// 専用のプロセスで動いていれば、シグナルを送る。
     fn signal(&mut self, _: Signal) {}
 
-    /// このサーバーへのリクエストが滞った。何文かに分けて処理するサーバーは、途中まで実行しておいてよい。
+    /// このサーバーへのリクエストが滞った。
+    /// 何文かに分けて処理するサーバーは、途中まで実行しておいてよい。
     fn stall(&mut self, _: Request) {}
 }
 

@@ -1,4 +1,5 @@
-//! 注文をキャンセルしてよい実行の帳簿。ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
+//! 注文をキャンセルしてよい実行の帳簿。
+//! ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
 
 use super::event::{Event, Exchange, Lane, What};
 use crate::io::{Order, Verb};
@@ -27,7 +28,8 @@ struct Entry {
 impl Ledger {
     pub(super) const NEW: Ledger = Ledger { supply: INITIAL_STOCK, entries: Vec::new() };
 
-    /// `shipped` は、`event` の注文をここまでに出荷した個数である。帳簿が壊れたら、どう壊れたかを述べる。
+    /// `shipped` は、`event` の注文をここまでに出荷した個数である。
+    /// 帳簿が壊れたら、どう壊れたかを述べる。
     pub(super) fn observe(&mut self, event: &Event, shipped: u64) -> Option<String> {
         if let What::Audited(stock) = event.what {
             return self.audit(stock);
@@ -95,7 +97,8 @@ impl Ledger {
         if stock != expected {
             return Some(format!("出荷は {total} 個なので、在庫は {expected} のはずである。"));
         }
-        // ほかの注文がいつ在庫を引いたかは分からないので、届いてすぐに引いたものとして、いちばん少ない在庫を求める。
+        // ほかの注文がいつ在庫を引いたかは分からないので、届いてすぐに引いたものとして、
+        // いちばん少ない在庫を求める。
         for entry in &self.entries {
             let Some(arrived) = entry.refusal else { continue };
             let least = entry.supply.saturating_sub(total_shipped(&self.entries[..arrived]));

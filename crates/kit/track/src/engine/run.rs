@@ -36,7 +36,8 @@ pub struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// `subject` のサーバーを起動する。`jobs` は、決まった時刻に届く注文である。時間は、待たずに飛ぶ。
+    /// `subject` のサーバーを起動する。`jobs` は、決まった時刻に届く注文である。
+    /// 時間は、待たずに飛ぶ。
     pub fn new(subject: &'a dyn Subject, setup: Setup, jobs: &[Job]) -> Run<'a> {
         let mut parts = Parts::new(subject);
         let world = World::new(&mut parts, setup, jobs);
@@ -71,7 +72,8 @@ impl<'a> Run<'a> {
         self.follow_real_clock(started, chosen);
         let before = Instant::now();
         self.record(chosen);
-        // プロセスの起動を待った時間は数えない。起動の遅い言語では、それだけでリースが切れ、筋書きが崩れる。
+        // プロセスの起動を待った時間は数えない。
+        // 起動の遅い言語では、それだけでリースが切れ、筋書きが崩れる。
         if let Move::Start(..) = chosen {
             self.started = Some(started + before.elapsed());
         }
@@ -92,7 +94,8 @@ impl<'a> Run<'a> {
         self.play(Move::Send(lane, request, Delivery::Prompt));
     }
 
-    /// `lane` が `verb` の呼び出しをする直前まで進める。そこへ来ないまま注文を終えたら、そこまでにする。
+    /// `lane` が `verb` の呼び出しをする直前まで進める。
+    /// そこへ来ないまま注文を終えたら、そこまでにする。
     pub fn until_before(&mut self, lane: Lane, verb: Verb) {
         while self.world.next_call(lane).is_some() && !self.is_before(lane, verb) {
             let Some(next) = self.world.next_move() else { return };
@@ -154,7 +157,8 @@ impl<'a> Run<'a> {
             Move::WaitUntil(at) if !self.world.is_over => {
                 thread::sleep(Duration::from_millis(at).saturating_sub(started.elapsed()));
             }
-            // 時計を読んでから検品を始めるまでに時刻を進めると、判定の側の遅れをワーカーのせいにしてしまう。
+            // 時計を読んでから検品を始めるまでに時刻を進めると、
+            // 判定の側の遅れをワーカーのせいにしてしまう。
             Move::Call(lane, _) if !self.is_before(lane, Verb::Inspect) => {
                 // 時間が過ぎると手番は消えるが、ここでは同じワーカーに続けさせる。
                 let turn = self.world.turn;

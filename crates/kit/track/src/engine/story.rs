@@ -42,7 +42,8 @@ impl Story {
         all
     }
 
-    /// `properties` のどれかを破った害と、それが起きた出来事の添字。帳簿の誤りがあれば、それを選ぶ。
+    /// `properties` のどれかを破った害と、それが起きた出来事の添字。
+    /// 帳簿の誤りがあれば、それを選ぶ。
     pub fn harm(&self, properties: Properties) -> Option<(usize, Harm)> {
         let harms = self.findings().into_iter().filter_map(|(index, finding)| match finding {
             Finding::Harm(harm) if properties.has(harm.property()) => Some((index, harm)),
@@ -51,7 +52,8 @@ impl Story {
         harms.min_by_key(|(_, harm)| harm.property() != Property::Books)
     }
 
-    /// 時系列を、1 つの出来事につき 1 行で書く。`note` は、矢印で指す出来事の添字と、添える文である。
+    /// 時系列を、1 つの出来事につき 1 行で書く。
+    /// `note` は、矢印で指す出来事の添字と、添える文である。
     pub fn transcript(&self, note: Option<(usize, &str)>) -> String {
         let noted = note.map(|(index, _)| index);
         let shown = self.worth_showing(noted);

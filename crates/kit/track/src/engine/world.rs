@@ -290,7 +290,8 @@ impl Turn<'_, '_> {
             }
             Call::Ask(_) | Call::Ship { .. } => self.communicate(&mut worker, lane, call, delivery),
         };
-        // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、あとで渡すのと変わらない。
+        // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、
+        // あとで渡すのと変わらない。
         if !self.world.is_over {
             worker.part = self.parts.feed(Some(&worker.part), Input::Answer(answer));
         }

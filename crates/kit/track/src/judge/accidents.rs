@@ -1,4 +1,5 @@
-//! 各ステップの事故の筋書き。どこで止めるかを呼び出しの種類で指すので、どんな作りのワーカーにも使える。
+//! 各ステップの事故の筋書き。
+//! どこで止めるかを呼び出しの種類で指すので、どんな作りのワーカーにも使える。
 
 use crate::engine::Lane::{A, B, Twin};
 use crate::engine::{Delivery, Lane, Loss, Move, Restart, Run};
@@ -95,7 +96,8 @@ pub(super) const STALLED_WRITE: Accident = Accident {
         run.until_before(A, Verb::Write);
         run.play(Move::Call(A, Delivery::Held));
         run.play(Move::Pause(A));
-        // PostgreSQL の時計は止められない。先に B を起動すると、それを待つ間に A のリースが切れうる。
+        // PostgreSQL の時計は止められない。
+        // 先に B を起動すると、それを待つ間に A のリースが切れうる。
         run.start(B);
         run.until_after(B, Verb::Release);
         run.play(Move::Land(0));

@@ -1,4 +1,5 @@
-//! ロックサーバーの応答が、そのステップの仕様に合っているかを見張る。正しい応答が何通りもあれば、どれでも通す。
+//! ロックサーバーの応答が、そのステップの仕様に合っているかを見張る。
+//! 正しい応答が何通りもあれば、どれでも通す。
 
 use super::rule::{Check, Rule, expect};
 use crate::protocol::{Ms, Name, Reply, Request, Token};
@@ -156,7 +157,8 @@ impl LockSpec {
         Ok(())
     }
 
-    /// 持ち主だけができる操作の応答を調べる。持ち主には `success` を、ほかには `REFUSED` を返すはずである。
+    /// 持ち主だけができる操作の応答を調べる。
+    /// 持ち主には `success` を、ほかには `REFUSED` を返すはずである。
     fn by_holder(&self, now: Ms, name: Name, token: Token, reply: Reply, success: Reply) -> Check {
         let is_either = reply == success || reply == Reply::Refused;
         let is_last = self.last.is_some_and(|lease| lease.is_of(name, token));

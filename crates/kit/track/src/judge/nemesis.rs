@@ -1,4 +1,5 @@
-//! 探索の上限より多くの故障を入れる。すべては試せないので、同じ故障を繰り返す実行と、ランダムな実行を試す。
+//! 探索の上限より多くの故障を入れる。
+//! すべては試せないので、同じ故障を繰り返す実行と、ランダムな実行を試す。
 
 use super::random::Random;
 use super::rule::Rule;
@@ -10,7 +11,8 @@ use crate::engine::{Fault, Job, Lane, Move, Property, Run, Setup, Subject, World
 use crate::io::{Order, Verb};
 use crate::protocol::{INITIAL_STOCK, Ms, Request};
 
-/// 同じ故障を繰り返す回数。やり直しの回数に上限のあるワーカーを見つける。B の注文の数でもあるので、在庫より少なくする。
+/// 同じ故障を繰り返す回数。やり直しの回数に上限のあるワーカーを見つける。
+/// B の注文の数でもあるので、在庫より少なくする。
 const REPEATS: u64 = 90;
 /// 故障を繰り返す実行の期限。間隔を延ばしながらやり直すワーカーも、間に合う。
 const DAY: Ms = 24 * 60 * 60 * 1_000;
@@ -22,7 +24,8 @@ const RENEWALS: u64 = 40;
 pub(super) const VERBS: [Verb; 7] =
     [Verb::Acquire, Verb::Renew, Verb::Read, Verb::Inspect, Verb::Write, Verb::Ship, Verb::Release];
 
-/// `choose` の選ぶ手を挟みながら、最後まで実行する。`choose` は、世界と、ふつうなら次に起きる手を受け取る。
+/// `choose` の選ぶ手を挟みながら、最後まで実行する。
+/// `choose` は、世界と、ふつうなら次に起きる手を受け取る。
 fn drive(run: &mut Run, mut choose: impl FnMut(&World, Move) -> Move) {
     for _ in 0..MOST_MOVES {
         let Some(next) = run.world().next_move() else {
@@ -117,7 +120,8 @@ impl Step {
         let mut random = Random(seed);
         let setup = self.draw_setup(&mut random);
         let jobs = self.draw_jobs(&mut random, setup.ttl);
-        // 実行ごとに故障の種類を絞ると、同じ種類が重なる順序が現れやすい(Groce らの swarm testing)。
+        // 実行ごとに故障の種類を絞ると、
+        // 同じ種類が重なる順序が現れやすい(Groce らの swarm testing)。
         let mut faults = self.faults.to_vec();
         random.shuffle(&mut faults);
         faults.truncate(1 + random.below(4) as usize);

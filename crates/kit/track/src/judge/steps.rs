@@ -1,6 +1,7 @@
 //! 各ステップで、何を試すか。書いていない項目は、前のステップと同じである。
 //!
-//! 判定が誤りを見逃したら、その誤りだけをねらう筋書きは足さず、ここの故障の種類か上限か注文を広げる。
+//! 判定が誤りを見逃したら、その誤りだけをねらう筋書きは足さず、
+//! ここの故障の種類か上限か注文を広げる。
 
 use super::accidents;
 use super::rule::Rule::{Apply, Durability, Fencing, Lease, Ownership, Register};
@@ -321,7 +322,8 @@ const ELEVEN: Step = Step {
     ..TEN
 };
 
-/// 探索で組み合わせる故障。ディスクの操作の途中の故障は、サーバーだけの判定とランダムな実行が受け持つ。
+/// 探索で組み合わせる故障。
+/// ディスクの操作の途中の故障は、サーバーだけの判定とランダムな実行が受け持つ。
 const EVERY_FAULT: &[Fault] =
     &[Pause, Crash, Redeliver, LoseReply(Any), Hold(Any), SlowReply(70), Cut, PowerCut];
 

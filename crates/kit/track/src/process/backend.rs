@@ -24,7 +24,8 @@ impl Backend {
     /// PostgreSQL で実行する SQL の、ファイルの名前。
     pub const SQL: &str = "postgres.sql";
 
-    /// `command` で起動するプログラムを、本物のプロセスで動かす。`source` は、読者のファイルのあるディレクトリである。
+    /// `command` で起動するプログラムを、本物のプロセスで動かす。
+    /// `source` は、読者のファイルのあるディレクトリである。
     ///
     /// # Errors
     ///

@@ -7,7 +7,8 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-/// 読んだ名前のシグナルをプロセスグループ `$1` に送る。入力が閉じたら判定が死んだので、後始末をする。
+/// 読んだ名前のシグナルをプロセスグループ `$1` に送る。
+/// 入力が閉じたら判定が死んだので、後始末をする。
 ///
 /// 標準ライブラリだけでは、シグナルを送ることも受けることもできないので、`sh` に任せる。
 const GUARD: &str =
@@ -85,7 +86,8 @@ pub(crate) fn lines_of(output: impl io::Read) -> impl Iterator<Item = String> {
     lines.map(|line| String::from_utf8_lossy(&line).into_owned())
 }
 
-/// 端末の Ctrl-C が届かず、`go run` のように子を作るコマンドにもまとめてシグナルを送れるようにする。
+/// 端末の Ctrl-C が届かず、
+/// `go run` のように子を作るコマンドにもまとめてシグナルを送れるようにする。
 pub(super) fn in_own_group(command: &mut Command) -> &mut Command {
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(command, 0);

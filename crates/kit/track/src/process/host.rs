@@ -8,7 +8,8 @@ use super::wire::{KILL, parse_input, read_line, spell_output};
 use crate::engine::Subject as _;
 use crate::program::Program;
 
-/// 127.0.0.1 の `port` で待ち受け、そのアドレスを表示する。`port` が 0 か使用中なら、OS に選ばせる。
+/// 127.0.0.1 の `port` で待ち受け、そのアドレスを表示する。
+/// `port` が 0 か使用中なら、OS に選ばせる。
 pub(crate) fn announce(port: u16) -> io::Result<TcpListener> {
     let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     let listener = bind(port).or_else(|_| bind(0))?;

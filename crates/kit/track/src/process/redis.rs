@@ -17,7 +17,8 @@ use crate::protocol::{Ms, Reply, Request, Role};
 const ATTEMPTS: usize = 500;
 const INTERVAL: Duration = Duration::from_millis(10);
 
-/// ロック `key` への `request` を、`address` の Redis で `script` に処理させる。エラーの応答も、そのまま返す。
+/// ロック `key` への `request` を、`address` の Redis で `script` に処理させる。
+/// エラーの応答も、そのまま返す。
 ///
 /// # Errors
 ///

@@ -8,7 +8,8 @@ use super::child::Process;
 use super::wire::{KILL, TIMEOUT, parse_output, read_line, spell_input};
 use crate::engine::{Input, Instance, Output, Signal, Subject};
 
-/// サーバーとワーカーの 1 つごとに、このコマンドでプロセスを起動する。本物のシグナルで止め、落とせる。
+/// サーバーとワーカーの 1 つごとに、このコマンドでプロセスを起動する。
+/// 本物のシグナルで止め、落とせる。
 pub(super) struct Processes(pub(super) Vec<String>);
 
 impl Subject for Processes {

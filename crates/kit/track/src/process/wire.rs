@@ -16,7 +16,8 @@ pub(super) const KILL: &str = "KILL";
 /// 1 行の長さの上限(バイト)。
 const LONGEST_LINE: u64 = 65_536;
 
-/// 1 行を読む。長すぎる行は空の行にする。途中で切れた行は別の意味になりうるので、捨てて `None` を返す。
+/// 1 行を読む。長すぎる行は空の行にする。
+/// 途中で切れた行は別の意味になりうるので、捨てて `None` を返す。
 pub(crate) fn read_line(reader: &mut BufReader<impl io::Read>) -> io::Result<Option<String>> {
     let mut line = Vec::new();
     reader.take(LONGEST_LINE).read_until(b'\n', &mut line)?;

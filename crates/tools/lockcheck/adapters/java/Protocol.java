@@ -50,7 +50,8 @@ final class Protocol {
 
   /**
    * 標準入力が終わるまで操作を実行する。
-   * 持ち主をスレッドで区別するロックのために、いつも同じスレッドを使う。cancel は、そこへの割り込みである。
+   * 持ち主をスレッドで区別するロックのために、いつも同じスレッドを使う。
+   * cancel は、そこへの割り込みである。
    */
   static void serve(
       String library, String kind, List<String> abilities, Map<String, Operation> operations)

@@ -11,9 +11,15 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.LongCodec;
 import org.redisson.config.Config;
 
-/** Redisson の RLock。引数が fenced なら RFencedLock。どちらも期間を指定せず、ウォッチドッグに延長させる。 */
+/**
+ * Redisson の RLock。引数が fenced なら RFencedLock。
+ * どちらも期間を指定せず、ウォッチドッグに延長させる。
+ */
 public class RedissonAdapter {
-  /** トークンを比べるのは資源の役目である。読むときも書くときも、これまでの最大より小さければ拒否する。 */
+  /**
+   * トークンを比べるのは資源の役目である。
+   * 読むときも書くときも、これまでの最大より小さければ拒否する。
+   */
   static final String FENCED_COUNTER =
       """
         if tonumber(ARGV[1]) < tonumber(redis.call('HGET', KEYS[1], 'token') or 0) then return -1 end
@@ -25,7 +31,8 @@ public class RedissonAdapter {
   static long token;
 
   static RedissonClient connect() {
-    // 何十ものプロセスを並べるので、スレッドと、前もって開く接続を減らす。タイムアウトとリトライは既定のままにする。
+    // 何十ものプロセスを並べるので、スレッドと、前もって開く接続を減らす。
+    // タイムアウトとリトライは既定のままにする。
     var config =
         new Config()
             .setLockWatchdogTimeout(Protocol.TTL_MS)

@@ -226,7 +226,8 @@ impl<'a> Campaign<'a> {
         let Setup { server, options, .. } = self.setup;
         let server = match (case.own_server(), server) {
             (Some(mode), _) => Arc::new(Server::start(server, options, mode, ttl_ms)?),
-            // 自作のサーバーは、起動するときに TTL を受け取り、ロックを 1 つしか持たないこともある。
+            // 自作のサーバーは、起動するときに TTL を受け取り、
+            // ロックを 1 つしか持たないこともある。
             (_, Choice::Commands(_)) => {
                 Arc::new(Server::start(server, options, Mode::Volatile, ttl_ms)?)
             }
@@ -242,7 +243,8 @@ impl<'a> Campaign<'a> {
             Err(Stop::Failed(Error::ExitedEarly(_))) if matches!(case.plot, Plot::Ttl(_)) => {
                 trial.miss("その TTL では起動しなかった");
             }
-            // 下調べでは起動できたので、早く終了したのは、混んだマシンで接続がタイムアウトしたからだろう。
+            // 下調べでは起動できたので、早く終了したのは、
+            // 混んだマシンで接続がタイムアウトしたからだろう。
             Err(Stop::Failed(Error::ExitedEarly(_))) if trial.server.glance().is_ok() => {
                 trial.run.ending = Ending::Aborted;
             }
@@ -299,7 +301,8 @@ impl Board {
         self.error.is_some() || self.left() == 0
     }
 
-    /// 名指しされた場合があったことを確かめ、最後まで省いた場合を数える。どちらも、リクエストを数えるまでは分からない。
+    /// 名指しされた場合があったことを確かめ、最後まで省いた場合を数える。
+    /// どちらも、リクエストを数えるまでは分からない。
     fn close(&mut self, check: &Check) -> Result<()> {
         for name in &check.scenario {
             if name.contains('/') && !self.cases.keys().any(|case| contains(name, case)) {

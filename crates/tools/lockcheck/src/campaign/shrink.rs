@@ -1,6 +1,7 @@
 //! 違反の起きた実行を、どの手も要るところまで縮める。
 //!
-//! 手を 1 つずつ省いて新しいプロセスで動かし直し、同じ原因の違反が、より少ない手で起きれば、その手を捨てる。
+//! 手を 1 つずつ省いて新しいプロセスで動かし直し、同じ原因の違反が、より少ない手で起きれば、
+//! その手を捨てる。
 //! 判定は手順を知らないので、どの手を省いた履歴にも、そのまま当てられる。
 
 use std::sync::Mutex;
@@ -16,14 +17,16 @@ use crate::mutex::locked;
 const TIME_LIMIT: Duration = Duration::from_secs(60);
 
 impl Campaign<'_> {
-    /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。動かし直しても起きなければ、何もしない。
+    /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。
+    /// 動かし直しても起きなければ、何もしない。
     pub fn shrink(&self, case: &Case, finding: &mut Finding) {
         let began = Instant::now();
         // 使い回したプロセスの実行では、手の並びが違う。何も省かずに、1 度動かす。
         let Some(whole) = self.replay(case, finding, &[]) else { return };
         *finding = whole;
 
-        // ある手を捨てると、前には要った手も要らなくなることがあるので、何も捨てられなくなるまで繰り返す。
+        // ある手を捨てると、前には要った手も要らなくなることがあるので、
+        // 何も捨てられなくなるまで繰り返す。
         while !finding.shrunk.is_minimal {
             let steps = finding.shrunk.steps.clone();
             for batch in steps.chunks(self.careful_jobs()) {
@@ -62,7 +65,8 @@ impl Campaign<'_> {
         }
     }
 
-    /// `finding` の実行から、さらに `dropped` を省いて動かす。手が減り、同じ違反が起きたら、それを返す。
+    /// `finding` の実行から、さらに `dropped` を省いて動かす。
+    /// 手が減り、同じ違反が起きたら、それを返す。
     fn replay(&self, case: &Case, finding: &Finding, dropped: &[String]) -> Option<Finding> {
         let mut trial = self.fresh_trial(case, 1).ok()?;
         trial.itinerary.without = [&finding.shrunk.without, dropped].concat();

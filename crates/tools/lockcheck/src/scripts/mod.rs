@@ -194,7 +194,8 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// A の壁時計を、取得の前に `skew` 秒ずらす。取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
+    /// A の壁時計を、取得の前に `skew` 秒ずらす。
+    /// 取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
     fn shift(&mut self, skew: i64, jump: i64) -> Step {
         // 起動するときに読んだ分は数えない。
         self.take_clock_read()?;
@@ -256,7 +257,8 @@ impl Trial<'_> {
         self.contest(Check)?;
         self.wind_down()?;
 
-        // 失敗した取得は、一部のノードに記録を残す。それが次の取得を妨げないよう、失効を待ってから取得させる。
+        // 失敗した取得は、一部のノードに記録を残す。
+        // それが次の取得を妨げないよう、失効を待ってから取得させる。
         self.sleep(self.lapse())?;
         // ちょうど過半数にしか届かないまま取得できれば、`node` も A のものである。
         let (spare, rest) = others.split_at(others.len() / 2);
@@ -275,7 +277,8 @@ impl Trial<'_> {
         nodes.iter().try_for_each(|&node| self.injure(A, Cut, Some(node)))
     }
 
-    /// サーバーに `fault` を起こす。`is_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
+    /// サーバーに `fault` を起こす。
+    /// `is_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
     fn outage(&mut self, fault: Fault, node: Option<usize>, is_held: bool) -> Step {
         // レプリケーションを止め、これからの取得をレプリカに届かなくする。
         if let Some(pair) = &self.server.pair {

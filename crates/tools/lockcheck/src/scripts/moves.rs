@@ -175,7 +175,8 @@ impl Trial<'_> {
         if self.holds(client) { self.call(client, Op::Read) } else { Ok(()) }
     }
 
-    /// 最後に読んだ値をもとにした書き込み。足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
+    /// 最後に読んだ値をもとにした書き込み。
+    /// 足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
     pub fn writing(&self, client: Client) -> Option<Op> {
         let addend = [3, 5, 7][client as usize];
         self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(addend) })
@@ -217,10 +218,12 @@ impl Trial<'_> {
         self.caller(client).reply.as_ref().is_some_and(|it| it.r == Answer::Unknown)
     }
 
-    /// 故障を直し、全員に解放させる。待っていたクライアントが取得したら、ほかが割り込めないことも試す。
+    /// 故障を直し、全員に解放させる。
+    /// 待っていたクライアントが取得したら、ほかが割り込めないことも試す。
     pub fn wind_down(&mut self) -> Step {
         self.heal_all()?;
-        // 割り込みを試したクライアントも、待って取得することがある。数を限らないと、ロックが回り続ける。
+        // 割り込みを試したクライアントも、待って取得することがある。
+        // 数を限らないと、ロックが回り続ける。
         let mut challenges_left = Client::ALL.len();
         while Client::ALL.iter().any(|&it| self.holds(it) || !self.is_idle(it)) {
             for client in Client::ALL {

@@ -43,7 +43,8 @@ impl Trial<'_> {
         }
     }
 
-    /// `client` に故障を起こす。落とすほかは、[`Trial::heal`] まで続く。`node` を選べるのは、切断だけである。
+    /// `client` に故障を起こす。落とすほかは、[`Trial::heal`] まで続く。
+    /// `node` を選べるのは、切断だけである。
     pub fn injure(&mut self, client: Client, fault: Fault, node: Option<usize>) -> Step {
         if !self.takes(client, fault) {
             return Ok(());
@@ -85,7 +86,8 @@ impl Trial<'_> {
         self.wall_clock.as_ref().map_or(Ok(()), |it| it.set(seconds))
     }
 
-    /// 履歴には残さずに、`client` を止める。失敗するのは終了していたときで、それには次に待つときに気づく。
+    /// 履歴には残さずに、`client` を止める。
+    /// 失敗するのは終了していたときで、それには次に待つときに気づく。
     pub fn suspend(&self, client: Client) {
         if let Some(adapter) = self.adapter(client) {
             let _ = adapter.process.pause();
@@ -132,7 +134,8 @@ impl Trial<'_> {
         }
     }
 
-    /// サーバーに故障を起こし、接続を受け付けるまで待つ。`node` が `None` なら、すべてのノードに起こす。
+    /// サーバーに故障を起こし、接続を受け付けるまで待つ。
+    /// `node` が `None` なら、すべてのノードに起こす。
     pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step {
         if !self.takes(A, fault) {
             return Ok(());

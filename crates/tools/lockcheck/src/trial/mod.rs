@@ -1,6 +1,8 @@
-//! 1 つのロックを争う、3 つのクライアント。操作を送り、故障を起こし、すべてを 1 つの時計で履歴に記録する。
+//! 1 つのロックを争う、3 つのクライアント。
+//! 操作を送り、故障を起こし、すべてを 1 つの時計で履歴に記録する。
 //!
-//! プロセスの起動は重いので、何も起きなかった実行のあとは、同じ組を次の実行に使う。時間は、どれもマイクロ秒である。
+//! プロセスの起動は重いので、何も起きなかった実行のあとは、同じ組を次の実行に使う。
+//! 時間は、どれもマイクロ秒である。
 
 mod caller;
 mod faults;
@@ -250,7 +252,8 @@ impl<'a> Trial<'a> {
         self.caller_mut(client).sent(op);
     }
 
-    /// `is_done` が成り立つまで、`longest` を上限に待ち、成り立ったかを返す。その間に起きたことを記録する。
+    /// `is_done` が成り立つまで、`longest` を上限に待ち、成り立ったかを返す。
+    /// その間に起きたことを記録する。
     pub fn wait(&mut self, longest: u64, is_done: impl Fn(&Trial) -> bool) -> Step<bool> {
         let deadline = self.now().saturating_add(longest);
         while !is_done(self) {

@@ -19,7 +19,8 @@ impl Trial<'_> {
         if absent == 0 {
             return Ok(());
         }
-        // 同時に起動する組の数を限る。実行の途中で起動し直す 1 つのクライアントは、順番を待たせない。
+        // 同時に起動する組の数を限る。
+        // 実行の途中で起動し直す 1 つのクライアントは、順番を待たせない。
         let setup = self.setup;
         let admit = |count: usize| (count < setup.cores || absent == 1).then_some(count + 1);
         // 空きの確認と確保を、1 回の不可分な更新で行う。`wait` は、成功した時点で呼ぶのをやめる。
@@ -110,7 +111,8 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// `host` のプロセスをなくし、そこで動いていたクライアントが、`since` から今までの間に終わったと記録する。
+    /// `host` のプロセスをなくし、そこで動いていたクライアントが、
+    /// `since` から今までの間に終わったと記録する。
     pub fn bury(&mut self, host: Client, since: u64, death: impl Fn(Client) -> Event) {
         self.adapters[host as usize] = None;
         let now = self.now();

@@ -6,7 +6,8 @@ use rustix::process::Signal;
 use super::run::{Place, each, until, with_script};
 use super::stand_ins::{cast, server};
 
-/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作る、アダプターの前置き。
+/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作る、
+/// アダプターの前置き。
 const STUBBORN: &str = "trap '' INT TERM HUP PIPE; \
     mkdir -p $TMPDIR/$$/file; chmod 500 $TMPDIR/$$; \
     export SCRIPT='touch $TMPDIR/fled.$LOCK_CLIENT; exec sleep 600'; \
@@ -14,7 +15,8 @@ const STUBBORN: &str = "trap '' INT TERM HUP PIPE; \
 
 #[test]
 fn no_signal_leaves_anything() -> Result<()> {
-    // アダプターの起動を待っている間と、持ち主を止めている間に送る。TTL が長いので、どちらも自分では終わらない。
+    // アダプターの起動を待っている間と、持ち主を止めている間に送る。
+    // TTL が長いので、どちらも自分では終わらない。
     let starting = "touch reached";
     let paused = "serve ',\"ttl_ms\":30000'";
     let cases = [

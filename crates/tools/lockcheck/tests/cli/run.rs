@@ -13,7 +13,8 @@ use tempfile::TempDir;
 /// 混んだマシンでも、これより長くはかからない。
 const PATIENCE: Duration = Duration::from_secs(600);
 
-/// lockcheck のカレントディレクトリ。`TMPDIR` はその中の `tmp` で、`lockcheck.sh` は [`SHELL_ADAPTER`] である。
+/// lockcheck のカレントディレクトリ。
+/// `TMPDIR` はその中の `tmp` で、`lockcheck.sh` は [`SHELL_ADAPTER`] である。
 pub struct Place(TempDir);
 
 /// ファイルをロックにするアダプターの部品。使う側は、関数を上書きしてから `serve` を呼ぶ。

@@ -11,8 +11,10 @@
 //!    最短の手順が章の主題を通らなければ、起こせる故障を減らして抜け道をふさぐ。
 //! 5. ページに `{{#level 名前}}` と書く。
 //!
-//! ページが読む WebAssembly はコミットしてあり、`crates/tools/playground-wasm/rebuild` でビルドし直す。
-//! 要るのは、決まったバージョンの Rust と Binaryen、zopfli、Node.js で、足りないものはスクリプトが知らせる。
+//! ページが読む WebAssembly はコミットしてあり、
+//! `crates/tools/playground-wasm/rebuild` でビルドし直す。
+//! 要るのは、決まったバージョンの Rust と Binaryen、zopfli、Node.js で、
+//! 足りないものはスクリプトが知らせる。
 //! 記録した答えが今のコードと違うときは、`tests/review` がこのスクリプトを呼ぶ。
 //!
 //! 答えが同じでも、`playground` とその依存クレートのコードを変えると、バイト列は変わりうる。

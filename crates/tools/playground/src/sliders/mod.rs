@@ -1,6 +1,7 @@
 //! 2 つのつまみを動かすと、その値で章のプログラムを実行し直す図。
 //!
-//! 1 回の答えは 1 本の筋書きの実行で、探索はしない。害があるかどうかは、式ではなく実行の記録から決める。
+//! 1 回の答えは 1 本の筋書きの実行で、探索はしない。
+//! 害があるかどうかは、式ではなく実行の記録から決める。
 
 mod drift;
 mod pause;
@@ -58,7 +59,8 @@ fn seconds_knob(name: &str, range: RangeInclusive<u64>, start: u64) -> Knob {
     }
 }
 
-/// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、モデルには届かない。
+/// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、
+/// モデルには届かない。
 fn read(knob: &Knob, text: &str) -> Result<u64, Error> {
     let mut values = (knob.min..=knob.max).step_by(knob.step as usize);
     values.find(|it| seconds(*it) == text).ok_or_else(|| Error::OutOfRange(knob.name.clone()))

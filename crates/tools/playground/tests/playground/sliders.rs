@@ -20,7 +20,8 @@ fn text<'a>(slide: &'a Value, field: &str) -> &'a str {
     slide[field].as_str().unwrap_or_default()
 }
 
-/// すべての組の結果を `check` に渡す。図の大きさと目盛りが動かず、害の印が結末と合うことも確かめる。
+/// すべての組の結果を `check` に渡す。
+/// 図の大きさと目盛りが動かず、害の印が結末と合うことも確かめる。
 fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
     let slider = playground::sliders().into_iter().find(|it| it.id == id).context("図がない")?;
     let [first_values, second_values] =

@@ -1,7 +1,8 @@
 //! ページが読む WebAssembly が、今のコードと同じ答えを返すこと。
 //!
-//! ここでは WebAssembly を動かさず、ビルドしたときに記録した答えと比べる。記録の形式は
-//! `playground-wasm/transcript.mjs` にあり、記録がそのファイルの答えであることはブラウザのテストが確かめる。
+//! ここでは WebAssembly を動かさず、ビルドしたときに記録した答えと比べる。
+//! 記録の形式は `playground-wasm/transcript.mjs` にあり、
+//! 記録がそのファイルの答えであることはブラウザのテストが確かめる。
 
 use std::hash::Hasher as _;
 use std::path::Path;
@@ -13,7 +14,8 @@ const REBUILD: &str = "crates/tools/playground-wasm/rebuild";
 const TRANSCRIPT: &str = "crates/tools/playground-wasm/transcript.txt";
 /// 圧縮した WebAssembly の、バイト数の上限。
 const LARGEST: usize = 300_000;
-/// 状態がこれより多い探索は、`FULL=1` でだけやり直す。ふだんは、課題のスナップショットと状態の数を比べる。
+/// 状態がこれより多い探索は、`FULL=1` でだけやり直す。
+/// ふだんは、課題のスナップショットと状態の数を比べる。
 const SMALL: usize = 1_000;
 
 fn read(path: &str) -> Result<String> {

@@ -1,11 +1,12 @@
 //! 検索の索引。読者の見る文字だけを、見出しごとに集める。
 //!
-//! mdBook の索引は、日本語の語を見つけられない。図の SVG の文字も拾い、要素の切れ目と語の切れ目を
-//! 区別しない。そこで前処理が自分で作り、[`FILE`] に置く。book.toml の `additional-js` がそれを指すので、
-//! `mdbook build` が本にコピーする。`file://` でも読めるように、JSON ではなくスクリプトにする。
+//! mdBook の索引は、日本語の語を見つけられない。図の SVG の文字も拾い、
+//! 要素の切れ目と語の切れ目を区別しない。そこで前処理が自分で作り、[`FILE`] に置く。
+//! book.toml の `additional-js` がそれを指すので、`mdbook build` が本にコピーする。
+//! `file://` でも読めるように、JSON ではなくスクリプトにする。
 //!
-//! 索引には、本にない言葉で探すための別名の表と、見つけるしくみも入れる。どれも、検索を初めて開くまでは
-//! 要らない。開く側は theme/search.js にある。どこで文が切れるかは、2 つの間でそろえる。
+//! 索引には、本にない言葉で探すための別名の表と、見つけるしくみも入れる。どれも、検索を初めて
+//! 開くまでは要らない。開く側は theme/search.js にある。どこで文が切れるかは、2 つの間でそろえる。
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
@@ -171,7 +172,8 @@ pub fn sections(markdown: &str) -> Vec<Section> {
     state.finish()
 }
 
-/// SVG を除く。どのみち読み飛ばすが、ページのタグの大半を占めるので、1 つずつ読むと遅い。入れ子の外側は残る。
+/// SVG を除く。どのみち読み飛ばすが、ページのタグの大半を占めるので、1 つずつ読むと遅い。
+/// 入れ子の外側は残る。
 fn without_drawings(html: &str) -> String {
     let mut parts = html.split("<svg ");
     let mut rest = parts.next().unwrap_or_default().to_owned();

@@ -1,9 +1,10 @@
 //! ページごとの、短い説明と正式なアドレス。検索サイトの結果に出る。
 //!
-//! mdBook のテンプレートには、ページごとに替わる説明の置き場所がない。そこで前処理が、すべてのページの分を
-//! [`FILE`] に置く。テンプレートは、その中から自分のページの分を選ぶ。
+//! mdBook のテンプレートには、ページごとに替わる説明の置き場所がない。そこで前処理が、
+//! すべてのページの分を [`FILE`] に置く。テンプレートは、その中から自分のページの分を選ぶ。
 //!
-//! 正式なアドレスは、`https://` から書かないと働かない。公開するときだけ、公開するところ([`ORIGIN`])を渡して書く。
+//! 正式なアドレスは、`https://` から書かないと働かない。
+//! 公開するときだけ、公開するところ([`ORIGIN`])を渡して書く。
 
 use std::path::Path;
 
@@ -14,7 +15,8 @@ use serde_json::{Map, Value};
 use crate::html::typography::escape;
 use crate::system::files;
 
-/// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。ビルドするたびに作るので、Git の管理の外に置く。
+/// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。
+/// ビルドするたびに作るので、Git の管理の外に置く。
 pub const FILE: &str = "theme/head.hbs";
 /// 公開するところの、book.toml の項目(例: `https://example.com`)。この下の `site-url` に本がある。
 pub const ORIGIN: &str = "preprocessor.workbook.origin";

@@ -8,7 +8,8 @@ use harness::ProcessGroup;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 use tokio::process::Child;
 
-/// 出力の終わりを覚えておく量(バイト)。検査は答えを何千回も呼ぶが、読みたいのは最後の 1 回の出力である。
+/// 出力の終わりを覚えておく量(バイト)。
+/// 検査は答えを何千回も呼ぶが、読みたいのは最後の 1 回の出力である。
 const KEPT: usize = 8 * 1024;
 /// 読者のコードが使ってよいメモリ(バイト)。
 const MEMORY: u64 = 1 << 30;

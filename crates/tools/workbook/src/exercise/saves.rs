@@ -1,7 +1,7 @@
 //! ファイルの保存を監視する。
 //!
-//! OS の通知は使わず、時刻と中身を見に行く。エディターには、別のファイルに書いてから名前を変えるものも、
-//! 一度の保存で何度も書くものもある。
+//! OS の通知は使わず、時刻と中身を見に行く。
+//! エディターには、別のファイルに書いてから名前を変えるものも、一度の保存で何度も書くものもある。
 
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
@@ -31,7 +31,8 @@ impl Stamp {
 
 /// `files[first]` で一度、それからは `files` のどれかが保存されるたびに、その番号で `act` を呼ぶ。
 ///
-/// 終わることはない。`act` の途中で保存されたら、それをやめて新しく呼ぶ。エラーは見せるだけにして、次の保存を待つ。
+/// 終わることはない。`act` の途中で保存されたら、それをやめて新しく呼ぶ。
+/// エラーは見せるだけにして、次の保存を待つ。
 /// なかったファイルが現れたときは、中身が `originals` の同じ番号のものと違えば、保存に数える。
 pub(super) async fn on_save(
     files: &[PathBuf],
@@ -67,7 +68,8 @@ async fn next_saves(
     let mut saved = Vec::new();
     while saved.is_empty() {
         for (number, now) in settled(files).await.into_iter().enumerate() {
-            // 名前を変えて保存する途中のファイルは、見えないことがある。前の様子を覚えたままにする。
+            // 名前を変えて保存する途中のファイルは、見えないことがある。
+            // 前の様子を覚えたままにする。
             let Some(now) = now else { continue };
             let is_saved = match &seen[number] {
                 Some(before) => *before != now,

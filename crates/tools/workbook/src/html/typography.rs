@@ -30,7 +30,8 @@ pub(crate) fn is_wide(character: char) -> bool {
 
 /// 1 字でも、前の言葉の終わりになる助詞。ほかの 1 字(食い違う、桁あふれ)は、言葉の途中である。
 const PARTICLES: &str = "はがをにとのもでへや";
-/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。継ぎ目で折らないと、半端なところで折れる。
+/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。
+/// 継ぎ目で折らないと、半端なところで折れる。
 const COMPOUND_HEAD: &str = "リーダーレス";
 const COMPOUND_TAIL: &str = "レプリケーション";
 
@@ -83,7 +84,8 @@ pub(crate) fn breakable(text: &str) -> String {
     phrases.join("<wbr>")
 }
 
-/// HTML の中の片仮名の語を、途中で折れないようにする。ブラウザは、文節で折るときも「バー/ジョン」と折る。
+/// HTML の中の片仮名の語を、途中で折れないようにする。
+/// ブラウザは、文節で折るときも「バー/ジョン」と折る。
 pub(crate) fn unbroken(html: &str) -> String {
     let is_katakana = |character: &char| matches!(character, 'ァ'..='ヶ' | 'ー');
     let characters: Vec<char> = html.chars().collect();

@@ -49,7 +49,8 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
     Ok(format!(r#"<div data-tabs="言語">{panels}</div>"#))
 }
 
-/// 言語ごとの、ステップ `step` の前とあとの `file`。前のどのステップも変えていなければ、ひな型と比べる。
+/// 言語ごとの、ステップ `step` の前とあとの `file`。
+/// 前のどのステップも変えていなければ、ひな型と比べる。
 fn revisions(root: &Path, step: &str, file: &str) -> Result<Vec<Revision>> {
     // ステップは 1 から数えるので、`steps` の最後がステップ `step` になる。
     let steps = step.parse().ok().and_then(|step| STEPS.get(..step));

@@ -13,7 +13,8 @@ use crate::html::typography::escape;
 use crate::preprocess::figures::widen;
 use crate::preprocess::highlight;
 
-/// 囲みの言語に続けて書く、ファイルの名前の印。書くのは人ではなく、[`crate::preprocess::includes`] である。
+/// 囲みの言語に続けて書く、ファイルの名前の印。
+/// 書くのは人ではなく、[`crate::preprocess::includes`] である。
 pub(crate) const FILE: &str = "file=";
 /// スマートフォンの画面でも、字下げの後ろに、折らずに入る桁。
 const NARROW: usize = 24;

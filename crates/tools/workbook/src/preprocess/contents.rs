@@ -1,10 +1,12 @@
-//! `SUMMARY.md` から作る道案内。目次、題の上に出す部と章の番号、部の前書き、表紙に並べる部の案内がある。
+//! `SUMMARY.md` から作る道案内。
+//! 目次、題の上に出す部と章の番号、部の前書き、表紙に並べる部の案内がある。
 //!
-//! mdBook の目次は部ごとに入れ子になっておらず、スクリプトなしでは折り畳めない。そこで前処理が目次を作り、
-//! [`FILE`] に置く。どこを開いておくかは、テンプレートがページごとに決める。
+//! mdBook の目次は部ごとに入れ子になっておらず、スクリプトなしでは折り畳めない。そこで前処理が
+//! 目次を作り、[`FILE`] に置く。どこを開いておくかは、テンプレートがページごとに決める。
 //!
-//! Handlebars は `{{…}}` のたびに先頭から行を数えるので、ページごとに条件を並べると、読む時間がページ数の 2 乗で
-//! 増える。そのため、短いテンプレートの後ろに、目次の中身を 1 つの JSON として置く。
+//! Handlebars は `{{…}}` のたびに先頭から行を数えるので、
+//! ページごとに条件を並べると、読む時間がページ数の 2 乗で増える。
+//! そのため、短いテンプレートの後ろに、目次の中身を 1 つの JSON として置く。
 
 use std::path::{Path, PathBuf};
 
@@ -17,7 +19,8 @@ use crate::preprocess::numbering::relative;
 use crate::system::files;
 use crate::system::paths::slashed;
 
-/// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。ビルドのたびに作るので、Git では管理しない。
+/// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。
+/// ビルドのたびに作るので、Git では管理しない。
 pub const FILE: &str = "theme/header.hbs";
 const TEMPLATE: &str = include_str!("contents.hbs");
 
@@ -30,7 +33,8 @@ pub fn opening(src: &Path, path: &Path) -> Option<String> {
     std::fs::read_to_string(src.join(OPENINGS).join(path)).ok()
 }
 
-/// 「第 n 部」の外にあるページから、番号を外す。mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
+/// 「第 n 部」の外にあるページから、番号を外す。
+/// mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
 pub fn unnumber(book: &mut Book) {
     let mut is_numbered = true;
     for item in &mut book.items {
@@ -139,7 +143,8 @@ impl Contents {
         })
     }
 
-    /// 章 `first` から始まる部の案内。部の題、その部が答える問い、章へのリンクを、ページ `from` に置く。
+    /// 章 `first` から始まる部の案内。
+    /// 部の題、その部が答える問い、章へのリンクを、ページ `from` に置く。
     ///
     /// # Errors
     /// その章から始まる部がないとき。

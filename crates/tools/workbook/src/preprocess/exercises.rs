@@ -25,7 +25,8 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     Ok(out + &format!("[解答を見る](solutions.md#{})\n", key.replace('/', "-")))
 }
 
-/// `### 題` から `{{#exercise …}}` までを枠で囲み、題の上に番号を置く。見出しには手を入れないので、id は変わらない。
+/// `### 題` から `{{#exercise …}}` までを枠で囲み、題の上に番号を置く。
+/// 見出しには手を入れないので、id は変わらない。
 ///
 /// # Errors
 /// 演習の前に、その演習だけの `### 題` がないとき。

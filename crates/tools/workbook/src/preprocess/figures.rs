@@ -66,7 +66,8 @@ fn outcome(timeline: &Timeline) -> String {
 
 /// 絵。番号・キャプション・言葉での説明が付く。
 ///
-/// SVG は、広いところと狭いところのものが並ぶ。スタイルシートが、置かれた場所の幅で 1 つだけを見せる。
+/// SVG は、広いところと狭いところのものが並ぶ。
+/// スタイルシートが、置かれた場所の幅で 1 つだけを見せる。
 #[must_use]
 pub fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;

@@ -1,6 +1,7 @@
 //! Rust 以外の言語のコードに、Rust と同じ色のクラスをつける。字句の切り分けには synoptic を使う。
 //!
-//! syntect と tree-sitter は初回のビルドが重い。synoptic が使う regex は、mdBook がすでにビルドしている。
+//! syntect と tree-sitter は初回のビルドが重い。
+//! synoptic が使う regex は、mdBook がすでにビルドしている。
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -17,7 +18,8 @@ struct Language {
     extension: Option<&'static str>,
     /// 文法に足す、行をまたげる字句の種類と、始まりと終わりの正規表現
     blocks: &'static [(&'static str, &'static str, &'static str)],
-    /// synoptic の文法に足す、字句の種類と正規表現。同じ位置から始まる字句は、もとの文法が優先される
+    /// synoptic の文法に足す、字句の種類と正規表現。
+    /// 同じ位置から始まる字句は、もとの文法が優先される
     additions: &'static [(&'static str, &'static str)],
 }
 
@@ -106,7 +108,8 @@ const LANGUAGES: [Language; 9] = [
     },
 ];
 
-/// 色のクラスをつけた HTML の行。`language` を知らないときと、文字列やコメントの終わりを見失ったときは、色をつけない。
+/// 色のクラスをつけた HTML の行。
+/// `language` を知らないときと、文字列やコメントの終わりを見失ったときは、色をつけない。
 pub(super) fn lines(language: &str, code: &str) -> Vec<String> {
     let language = LANGUAGES.iter().find(|known| known.names.contains(&language));
     let colored = language.and_then(|language| colored(language, code));
@@ -114,7 +117,8 @@ pub(super) fn lines(language: &str, code: &str) -> Vec<String> {
 }
 
 fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
-    // デバッグビルドでは正規表現のコンパイルが遅いので、ページに出てきた言語の分だけを作り、使い回す。
+    // デバッグビルドでは正規表現のコンパイルが遅いので、
+    // ページに出てきた言語の分だけを作り、使い回す。
     static BUILT: Mutex<BTreeMap<&[&str], Option<Highlighter>>> = Mutex::new(BTreeMap::new());
     /// 最後に足す行。これに色がつけば、文字列かコメントが閉じていない。
     const PROBE: &str = ";";

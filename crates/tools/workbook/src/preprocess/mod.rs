@@ -42,7 +42,8 @@ use numbering::{Page, Place, Places, slider_name};
 use runs::Runs;
 use terms::Terms;
 
-/// book.toml の `[preprocessor.workbook]` と同じ名前。同じなら、中で動くほうが外のコマンドに代わる。
+/// book.toml の `[preprocessor.workbook]` と同じ名前。
+/// 同じなら、中で動くほうが外のコマンドに代わる。
 pub const NAME: &str = "workbook";
 
 /// 原稿の `git clone` の行で、公開するときにだけ分かるアドレスの代わりに書く言葉。

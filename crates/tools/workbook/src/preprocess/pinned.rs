@@ -19,7 +19,8 @@ pub(super) fn footer(
     library: &Library,
 ) -> Result<String> {
     let mut crates = BTreeSet::new();
-    // 番号のある章には、同じ名前のクレートがある。ほかの章の図を借りていれば、そのクレートも挙げる。
+    // 番号のある章には、同じ名前のクレートがある。
+    // ほかの章の図を借りていれば、そのクレートも挙げる。
     if page.is_numbered() {
         crates.insert(page.stem.clone());
     }

@@ -1,4 +1,5 @@
-//! ページを配る。開いているページは [`STATUS`] を見に来て、本のバージョンが変わっていれば読み込み直す。
+//! ページを配る。開いているページは [`STATUS`] を見に来て、
+//! 本のバージョンが変わっていれば読み込み直す。
 //!
 //! そのスクリプトは、配るときに足す。`build` の作る本は、サーバーのあるなしで変わらない。
 
@@ -92,7 +93,8 @@ fn respond(book: &Path, status: &Status, address: &str) -> Answer {
     }
 }
 
-/// URL のパスを、本の中のファイルのパスにする。`..` やドライブ名で本の外を指せるものは `None` にする。
+/// URL のパスを、本の中のファイルのパスにする。
+/// `..` やドライブ名で本の外を指せるものは `None` にする。
 fn relative_path(address: &str) -> Option<PathBuf> {
     let decoded = percent_decode_str(address.strip_prefix('/')?).decode_utf8().ok()?;
     let path = Path::new(decoded.as_ref());

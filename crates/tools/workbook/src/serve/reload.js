@@ -5,7 +5,10 @@
   const { status: statusUrl, version } = document.currentScript.dataset;
   /** サーバーに尋ねる間隔。単位はミリ秒。 */
   const INTERVAL = 300;
-  /** 読者が閉じた通知を覚えるキー。規則を壊したまま読み進める人の本文を、ページを移るたびに隠さないようにする。 */
+  /**
+   * 読者が閉じた通知を覚えるキー。
+   * 規則を壊したまま読み進める人の本文を、ページを移るたびに隠さないようにする。
+   */
   const CLOSED_KEY = "closed-notice";
 
   const message = document.createElement("span");

@@ -15,7 +15,8 @@ use crate::site::sources::{ORIGIN, SITE_URL, Sources};
 use crate::site::{links, warnings};
 use crate::system::terminal::{note, say};
 
-/// ビルドした本の置き場所。丸ごと消して置き直すので、book.toml の `build-dir` では変えられないようにしてある。
+/// ビルドした本の置き場所。
+/// 丸ごと消して置き直すので、book.toml の `build-dir` では変えられないようにしてある。
 pub(crate) const FOLDER: &str = "target/book";
 /// ビルド途中の本。途中で止められて残っても、次のビルドで mdBook が空にする。
 const FRESH: &str = "target/book.new";
@@ -52,7 +53,8 @@ pub fn build(root: &Path) -> Result<PathBuf> {
     Ok(root.join(FOLDER))
 }
 
-/// `file` が今ある本のページの原稿なら、そのページだけをビルドし直して `true` を返す。リンクは確かめない。
+/// `file` が今ある本のページの原稿なら、そのページだけをビルドし直して `true` を返す。
+/// リンクは確かめない。
 pub(crate) fn rebuild_page(root: &Path, file: &Path) -> Result<bool> {
     let Ok(source) = file.strip_prefix(root.join("book")) else { return Ok(false) };
     let page = source.with_extension("html");

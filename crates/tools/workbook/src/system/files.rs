@@ -16,7 +16,8 @@ pub(crate) fn entries(folder: &Path) -> impl Iterator<Item = DirEntry> + use<> {
     fs::read_dir(folder).into_iter().flatten().flatten()
 }
 
-/// 中身が違うときだけ、`path` を書き換える。同じ中身でも書けば、変更を監視しているツールがビルドし直す。
+/// 中身が違うときだけ、`path` を書き換える。
+/// 同じ中身でも書けば、変更を監視しているツールがビルドし直す。
 pub(crate) fn replace(path: &Path, text: &str) -> Result<()> {
     if fs::read_to_string(path).is_ok_and(|old| old == text) {
         return Ok(());

@@ -24,7 +24,8 @@ pub(crate) fn near(key: &str, names: &[String]) -> String {
     format!("近い名前は {} である。", candidates.join("、"))
 }
 
-/// 近い順に並べた候補。章の名前は長く、どれも似て見えるので、後ろの名前の近さで選び、全体の近さで並べる。
+/// 近い順に並べた候補。章の名前は長く、どれも似て見えるので、後ろの名前の近さで選び、
+/// 全体の近さで並べる。
 fn candidates<'a>(key: &str, names: &'a [String]) -> Vec<&'a str> {
     let last_part = |name: &str| jaro_winkler(without_chapter(key), without_chapter(name));
     let whole = |name: &str| jaro_winkler(key, name);

@@ -4,7 +4,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
 
-/// ルートを見つける。今のディレクトリに book.toml があればそこ、なければビルドしたときのワークスペース。
+/// ルートを見つける。今のディレクトリに book.toml があればそこ、
+/// なければビルドしたときのワークスペース。
 ///
 /// # Errors
 /// どちらにも book.toml がないとき。

@@ -33,7 +33,8 @@ pub struct Fixture {
 }
 
 impl Fixture {
-    /// 章 `demo` だけを持つ本。ページは `book/demo.md`、`book/other.md` と、図の出どころが指す `book/usage.md`。
+    /// 章 `demo` だけを持つ本。
+    /// ページは `book/demo.md`、`book/other.md` と、図の出どころが指す `book/usage.md`。
     pub fn demo() -> Result<Fixture> {
         let fixture = Fixture { folder: tempfile::tempdir()? };
         fixture.write("book.toml", BOOK_TOML)?;
@@ -64,7 +65,8 @@ impl Fixture {
 
     /// ファイルを書く。
     ///
-    /// よそに書いてから、一度に置く。書いている途中が見えると、見張りは、空のファイルで一度ビルドし直す。
+    /// よそに書いてから、一度に置く。
+    /// 書いている途中が見えると、見張りは、空のファイルで一度ビルドし直す。
     pub fn write(&self, path: &str, text: &str) -> Result<()> {
         let path = self.path(path);
         std::fs::create_dir_all(path.parent().context("親がない")?)?;

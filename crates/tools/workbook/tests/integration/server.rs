@@ -153,7 +153,8 @@ fn changed_code_keeps_the_book_and_names_the_test_of_its_chapter() -> Result<()>
     server.wait_for(STATUS, r#""notice":null"#)
 }
 
-/// ビルドが書くファイルを材料と取り違えると、いつまでもビルドし直す。そのファイルをすべて書く本で試す。
+/// ビルドが書くファイルを材料と取り違えると、いつまでもビルドし直す。
+/// そのファイルをすべて書く本で試す。
 #[test]
 fn the_book_is_built_again_only_when_something_has_changed() -> Result<()> {
     let book = Fixture::demo()?;

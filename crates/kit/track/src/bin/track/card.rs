@@ -15,7 +15,8 @@ const TTL: Ms = 600_000;
 const LOCK_KEY: &str = "{stock}:lock";
 /// スクリプトが、トークンを数えるキー。
 const COUNTER_KEY: &str = "{stock}:tokens";
-/// 不合格があったときの、`lockcheck` の終了コード。実行できないときや判定できないときは、別の値になる。
+/// 不合格があったときの、`lockcheck` の終了コード。
+/// 実行できないときや判定できないときは、別の値になる。
 const FAILED: i32 = 1;
 
 /// エラーは、仕様とどう違うかを述べる文である。

@@ -62,7 +62,8 @@ pub struct Project {
 }
 
 impl Project {
-    /// いまのディレクトリを含むプロジェクトの、直下へ移る。`custom` が空なら、[`COMMAND`] のコマンドを使う。
+    /// いまのディレクトリを含むプロジェクトの、直下へ移る。
+    /// `custom` が空なら、[`COMMAND`] のコマンドを使う。
     pub fn enter(mut custom: Vec<String>) -> Outcome<Project> {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
@@ -190,7 +191,8 @@ impl Project {
 
     /// ステップ `last` までを判定する。すべて通れば `None`。通ったステップは `say` に知らせる。
     ///
-    /// リンクしないプログラムの判定には時間がかかるので、いま書いているステップ `current` から先を、初めに判定する。
+    /// リンクしないプログラムの判定には時間がかかるので、
+    /// いま書いているステップ `current` から先を、初めに判定する。
     pub fn judge(&self, current: usize, last: usize, say: fn(&str)) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
         if !self.is_linked() {
@@ -233,7 +235,8 @@ impl Project {
         relay::run(child, PATIENCE, say)
     }
 
-    /// プログラムを、判定とは別のプロセスで動かす。応答がなければ判定が自分で気づくので、待つ時間は限らない。
+    /// プログラムを、判定とは別のプロセスで動かす。
+    /// 応答がなければ判定が自分で気づくので、待つ時間は限らない。
     fn run_child_unlinked(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
         let mut child = Command::new(&self.track);
         child.arg(CHILD).args(words).arg("--").args(self.command());

@@ -11,7 +11,8 @@ use crate::judge::steps::{LAST, STEPS};
 use crate::process::postgres::{Answer, Database, PATIENCE, STUCK, Session, Statement};
 use crate::protocol::{Ms, Reply, Request};
 
-/// 混んだマシンでも、確かめている間には切れないリース期間。時間の経過は、`expires_at` を縮めて作る。
+/// 混んだマシンでも、確かめている間には切れないリース期間。
+/// 時間の経過は、`expires_at` を縮めて作る。
 pub(super) const TTL: Ms = 600_000;
 /// 1 回の実行のうちに、本当に過ぎてよい時間。`BUSY` の残りは、これを単位に切り上げて記録する。
 const SLACK: Ms = 30_000;
@@ -131,7 +132,8 @@ impl Driver {
             self.begin(RIVAL, rival)?;
             while self.sessions[RIVAL].next().is_some() {
                 // 割り込んだ側がロックを待たされている間だけ、止めてある側を進める。
-                // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、片方をエラーにする。
+                // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、
+                // 片方をエラーにする。
                 if !self.advance(RIVAL)? {
                     self.advance(STALLED)?;
                 }
@@ -147,7 +149,8 @@ impl Driver {
         Ok(())
     }
 
-    /// `index` のセッションのリクエストを最後まで進める。競合によるエラーは、応答がないのと同じに扱う。
+    /// `index` のセッションのリクエストを最後まで進める。
+    /// 競合によるエラーは、応答がないのと同じに扱う。
     pub(super) fn conclude(&mut self, index: usize, request: Request) -> Outcome<Option<Reply>> {
         while self.sessions[index].next().is_some() {
             self.advance(index)?;
@@ -162,7 +165,8 @@ impl Driver {
         self.database.begin(&mut self.sessions[index], request)
     }
 
-    /// `index` のセッションを 1 文進める。文が残っていないか、ロックを待たされていれば、`false` を返す。
+    /// `index` のセッションを 1 文進める。
+    /// 文が残っていないか、ロックを待たされていれば、`false` を返す。
     fn advance(&mut self, index: usize) -> Outcome<bool> {
         let Some(statement) = self.sessions[index].next().cloned() else { return Ok(false) };
         let blocked_query =

@@ -64,7 +64,8 @@ impl Database {
     }
 }
 
-/// 読者のワーカーを、PostgreSQL の上で動かす。ロックサーバーとストアの再起動は、どちらも PostgreSQL の再起動になる。
+/// 読者のワーカーを、PostgreSQL の上で動かす。
+/// ロックサーバーとストアの再起動は、どちらも PostgreSQL の再起動になる。
 pub(super) struct OnPostgres {
     shared: Rc<RefCell<Shared>>,
     workers: Processes,
@@ -141,7 +142,8 @@ impl Shared {
         self.session.finish()
     }
 
-    /// 在庫を書くリクエストを、書き込む文の手前まで実行する。文と文の間で止まったアプリケーションに当たる。
+    /// 在庫を書くリクエストを、書き込む文の手前まで実行する。
+    /// 文と文の間で止まったアプリケーションに当たる。
     fn stall(&mut self, request: Request) -> Result<(), String> {
         if request.value().is_none() {
             return Ok(());

@@ -1,4 +1,5 @@
-//! 使い捨ての PostgreSQL。自分だけが入れるディレクトリの UNIX ソケットで待ち受け、ポートは開かない。
+//! 使い捨ての PostgreSQL。自分だけが入れるディレクトリの UNIX ソケットで待ち受け、
+//! ポートは開かない。
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
@@ -9,8 +10,10 @@ use crate::process::child::in_own_group;
 
 /// 1 行を読むたびに、サーバーを落として起動し直す。入力が閉じたら判定が終わったので、後始末をする。
 ///
-/// `-m immediate` はクラッシュと同じで、共有メモリにしかないものを失う。OS のキャッシュは残るので、`fsync` は省ける。
-/// `wal_writer_delay` を延ばすのは、非同期のコミットが、たまたま書き出されて残るのを防ぐためである。
+/// `-m immediate` はクラッシュと同じで、共有メモリにしかないものを失う。
+/// OS のキャッシュは残るので、`fsync` は省ける。
+/// `wal_writer_delay` を延ばすのは、非同期のコミットが、
+/// たまたま書き出されて残るのを防ぐためである。
 const KEEPER: &str = r#"
 trap '' PIPE
 export PGDATA="$(mktemp -d /tmp/my-lock.XXXXXX)"

@@ -110,7 +110,8 @@ impl Session {
         self.statements.front()
     }
 
-    /// 次の文を進め、`patience` のうちに終われば、その結果を返す。終わらなければ、あとでまた呼べる。
+    /// 次の文を進め、`patience` のうちに終われば、その結果を返す。
+    /// 終わらなければ、あとでまた呼べる。
     pub fn step(&mut self, patience: Duration) -> Option<Answer> {
         if !self.is_sent {
             let statement = self.next()?;
@@ -214,7 +215,8 @@ fn spawn(mut command: Command) -> io::Result<(Child, io::PipeReader)> {
     Ok((child, reader))
 }
 
-/// `\set` に渡すと、SQL の文字列リテラルに展開されるもの。引用符は、SQL と `psql` のために 2 回重ねる。
+/// `\set` に渡すと、SQL の文字列リテラルに展開されるもの。
+/// 引用符は、SQL と `psql` のために 2 回重ねる。
 fn quote(text: &str) -> String {
     format!("'''{}'''", text.replace('\\', "\\\\").replace('\'', "''''"))
 }

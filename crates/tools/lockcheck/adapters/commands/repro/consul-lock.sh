@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# consul lock は、接続先のエージェントが応答しなくなると、ロックがほかへ渡っても、起動したコマンドを止めない。
+# consul lock は、接続先のエージェントが応答しなくなると、ロックがほかへ渡っても、
+# 起動したコマンドを止めない。
 PATH=$PATH:$PWD/target/lockcheck/commands/bin
 source "$(dirname "$0")/common.bash"
 # 続いた 4 つのポートを使う。ほかの実行と重なりにくいように、プロセス ID から選ぶ。

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# 3.4 の etcdctl lock は、順番を待つ間にリースが失効しても、前の持ち主が解放するとコマンドを起動する。
+# 3.4 の etcdctl lock は、順番を待つ間にリースが失効しても、
+# 前の持ち主が解放するとコマンドを起動する。
 source "$(dirname "$0")/common.bash"
 start_etcd
 

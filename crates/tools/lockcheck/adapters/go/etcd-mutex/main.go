@@ -1,4 +1,5 @@
-// etcd の concurrency.Mutex。セッションは失効するまで使い回し、カウンターの読み書きは IsOwner を条件にする。
+// etcd の concurrency.Mutex。
+// セッションは失効するまで使い回し、カウンターの読み書きは IsOwner を条件にする。
 package main
 
 import (

@@ -5,7 +5,10 @@ import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/** Redis の応答を待つ tryLock に割り込むと、例外になるのに取得は続き、ウォッチドッグがそのキーを延長し続ける。 */
+/**
+ * Redis の応答を待つ tryLock に割り込むと、例外になるのに取得は続き、
+ * ウォッチドッグがそのキーを延長し続ける。
+ */
 public class InterruptedAcquire {
   static RedissonClient connect(String port) {
     var config = new Config().setLockWatchdogTimeout(2000);

@@ -14,7 +14,10 @@ import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A が行を書いてから COMMIT を送るまでの間に止まると、B は行ロックを待ち続け、lockAtMostFor を過ぎても戻らない。 */
+/**
+ * A が行を書いてから COMMIT を送るまでの間に止まると、B は行ロックを待ち続け、
+ * lockAtMostFor を過ぎても戻らない。
+ */
 public class StalledCommit {
   /** 取得を試みた結果。BLOCKED は、8 秒たっても戻らなかったことを表す。 */
   enum Outcome {

@@ -1,4 +1,5 @@
-//! rslock の `LockManager`。`LOCK_ADDRS` のすべての Redis で Redlock を行う。取り消しは、Future を捨てることである。
+//! rslock の `LockManager`。`LOCK_ADDRS` のすべての Redis で Redlock を行う。
+//! 取り消しは、Future を捨てることである。
 
 use std::env::var;
 use std::time::Duration;
@@ -25,7 +26,8 @@ impl Adapter {
                 let lock = match request["wait_ms"].as_u64().unwrap_or(0) {
                     0 => self.manager.lock(name, self.ttl).await,
                     wait => {
-                        // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、判定が実行ごとに変わる。
+                        // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、
+                        // 判定が実行ごとに変わる。
                         let mut patient = self.manager.clone();
                         patient.set_retry(u32::MAX, Duration::from_millis(200));
                         let lock = patient.acquire_no_guard(name, self.ttl);

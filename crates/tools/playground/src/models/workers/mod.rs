@@ -1,7 +1,8 @@
 //! 章に載せたロックサーバー、ストア、ワーカーを、エンジンで動かす。
 //! 読者が選ぶのは、誰を進めるかと、いつ故障を起こすかである。
 //!
-//! ここには選べる手を、`words.rs` にはその言葉と図を、`source.rs` にはワーカーのコードの見せ方を置く。
+//! ここには選べる手を、`words.rs` にはその言葉と図を、
+//! `source.rs` にはワーカーのコードの見せ方を置く。
 
 mod source;
 mod words;
@@ -70,7 +71,8 @@ impl Scene {
 /// [`Scene`] を、探索できるモデルにしたもの。
 struct Workers {
     scene: Scene,
-    /// プログラムの部品。エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない
+    /// プログラムの部品。
+    /// エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない
     parts: RefCell<Parts<'static>>,
 }
 
@@ -119,7 +121,8 @@ impl Workers {
         // ロックを持っていないか、拒否されて眠っているなら、次に送るのは取得である。
         let is_outside = world.monitor().expiry(lane).is_none() || !world.can_call(lane);
         match world.next_call(lane)?.0.verb() {
-            // 取得の前に時計を読むことは、取得の手に含める。先に済ませると、待った分だけ期限が縮む。
+            // 取得の前に時計を読むことは、取得の手に含める。
+            // 先に済ませると、待った分だけ期限が縮む。
             Verb::Now if is_outside => Some(Verb::Acquire),
             verb @ (Verb::Acquire | Verb::Renew | Verb::Release) => Some(verb),
             verb if self.scene.view.verbs.contains(&verb) => Some(verb),

@@ -32,7 +32,8 @@ impl Source {
         shown
     }
 
-    /// ファイルの `number` 行目の、[`Source::shown`] の中での位置。見せない関数の中なら、それを呼ぶ行を指す。
+    /// ファイルの `number` 行目の、[`Source::shown`] の中での位置。
+    /// 見せない関数の中なら、それを呼ぶ行を指す。
     pub(super) fn position(self, number: u32) -> Option<usize> {
         let shown = self.shown();
         let function = self.0.lines().take(number as usize).filter_map(defined).last()?;

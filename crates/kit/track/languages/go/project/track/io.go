@@ -60,7 +60,8 @@ func (io *IO) call(line string) Reply {
 	return reply
 }
 
-// Disk は、サーバーが再起動をまたいで残す、追記だけの記録である。1 件は、丸ごと残るか、丸ごと消える。
+// Disk は、サーバーが再起動をまたいで残す、追記だけの記録である。
+// 1 件は、丸ごと残るか、丸ごと消える。
 type Disk struct {
 	records [][]int
 	unsent  string // 次の応答の前に、判定へ伝える操作
@@ -71,7 +72,8 @@ func (d *Disk) Records() [][]int {
 	return slices.Clone(d.records)
 }
 
-// Append は、1 件の記録を追記する。OS のキャッシュに入るだけなので、Sync の前に電源が落ちると消えうる。
+// Append は、1 件の記録を追記する。
+// OS のキャッシュに入るだけなので、Sync の前に電源が落ちると消えうる。
 func (d *Disk) Append(record ...int) {
 	d.records = append(d.records, slices.Clone(record))
 	d.unsent += spellAll("APPEND", record)

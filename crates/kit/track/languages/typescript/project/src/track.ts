@@ -56,7 +56,9 @@ export type Order = {
 
 /** ワーカーにできることのすべて。 */
 export type Io = {
-  /** リクエストを送り、応答を待つ。null はタイムアウトで、サーバーが実行したかどうかは分からない。 */
+  /**
+   * リクエストを送り、応答を待つ。null はタイムアウトで、サーバーが実行したかどうかは分からない。
+   */
   ask(request: Request): Promise<Reply | null>;
   /** 1 箱を検品する。検品機は 1 台しかないので、ロックを持っている間に使う。 */
   inspect(): Promise<unknown>;
