@@ -42,6 +42,7 @@ fn normalise(printed: &str) -> Result<String> {
     let time = Regex::new(r"; finished in [0-9.]+s|test \S+ has been running for over .*\n")?;
     let printed = time.replace_all(printed, "");
     let mut lines: Vec<&str> = printed.trim().lines().collect();
+    // 続けて並ぶ「test …」の行ごとに、名前の順にする。
     for tests in lines.chunk_by_mut(|a, b| a.starts_with("test ") && b.starts_with("test ")) {
         tests.sort_unstable();
     }

@@ -51,6 +51,7 @@ impl Case {
         Err(self.failure(harm))
     }
 
+    /// `harm` のあとに空行を置き、ここまでの行を字下げして並べる。
     fn failure(&self, harm: &str) -> Failure {
         let lines: String = self.0.iter().map(|line| format!("\n  {line}")).collect();
         Failure(format!("{harm}\n{lines}"))
@@ -77,5 +78,6 @@ pub(crate) fn sequences<T: Copy>(items: &[T], longest: usize) -> Vec<Vec<T>> {
 
 /// `items` から重複を許して `N` 個を選んだ、すべての組。
 pub(crate) fn tuples<T: Copy, const N: usize>(items: &[T]) -> Vec<[T; N]> {
+    // `N` 個に満たない列は、配列への変換に失敗するので除かれる。
     sequences(items, N).into_iter().filter_map(|it| it.try_into().ok()).collect()
 }

@@ -15,6 +15,7 @@ struct Sample {
     expected: String,
 }
 
+/// このクレートの中のファイル `path` を読む。
 fn read(path: &str) -> Result<String> {
     std::fs::read_to_string(Path::new(ROOT).join(path))
         .with_context(|| format!("{path} を読めない"))
@@ -38,8 +39,10 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
         sample("解答", answer(&solution), "passed"),
         sample("別の正解", answer(&read(&format!("{key}/right.rs"))?), "passed"),
     ];
+
     let wrong = read(&format!("{key}/wrong.txt"))?;
-    // 誤答は空行で区切ってあり、`!` の行が、不合格の文に含まれるはずの言葉である。
+    // 誤答は空行で区切ってある。`-` と `+` の行の対が解答の書き換えで、
+    // `!` の行が、不合格の文に含まれるはずの言葉である。
     for change in wrong.split("\n\n") {
         let body = patched(&solution, change).with_context(|| key.to_owned())?;
         let expected =
@@ -65,9 +68,9 @@ fn marked<'a>(change: &'a str, mark: &'a str) -> impl Iterator<Item = &'a str> {
     change.lines().filter_map(move |line| line.strip_prefix(mark))
 }
 
-/// すべての答えを 1 つのプログラムにして動かし、答えごとの判定を返す。
+/// すべての答えを順に判定して出力する、1 つのプログラムのソースコード。
 /// 1 つずつコンパイルすると、10 倍かかる。
-fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
+fn judging_program(samples: &[Sample]) -> String {
     let mut modules = String::new();
     let mut calls = String::new();
     for (number, sample) in samples.iter().enumerate() {
@@ -76,7 +79,7 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     }
     let library = Path::new(ROOT).join("src/lib.rs");
     // パスは、`{:?}` で Rust の文字列リテラルにする。判定は改行を含むので、NUL で区切る。
-    let source = format!(
+    format!(
         r#"extern crate self as exercises;
         #[allow(unused)] #[path = {library:?}] mod library;
         use library::*;
@@ -89,15 +92,21 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
                 }}
             }}
         }}"#
-    );
+    )
+}
+
+/// [`judging_program`] をコンパイルして動かし、`samples` と同じ順の判定を返す。
+fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("all.rs");
     let program = folder.path().join("all.exe");
-    std::fs::write(&file, source)?;
+    std::fs::write(&file, judging_program(samples))?;
     let mut rustc = Command::new("rustc");
     rustc.args(["--edition=2024", "--deny=warnings", "-o"]).args([&program, &file]);
     output(&mut rustc)?;
-    Ok(output(&mut Command::new(program))?.split('\0').map(str::to_owned).collect())
+
+    let printed = output(&mut Command::new(program))?;
+    Ok(printed.split('\0').map(str::to_owned).collect())
 }
 
 /// `command` を実行し、標準出力を返す。失敗したら、標準エラー出力をエラーにする。
@@ -114,9 +123,11 @@ fn every_sample_answer_gets_its_verdict() -> Result<()> {
     for key in read("exercises.toml")?.split('"').skip(1).step_by(2) {
         all.extend(samples(key)?);
     }
+
     let mut surprises = Vec::new();
     for (Sample { name, expected, .. }, verdict) in all.iter().zip(verdicts(&all)?) {
         println!("== {name}\n{verdict}\n");
+        // 2 行目からは入力や時系列なので、照合しない。
         if !verdict.lines().next().unwrap_or_default().contains(expected) {
             surprises.push(name);
         }

@@ -16,6 +16,7 @@ fn prose(text: &str) -> Result<String> {
     Ok(Regex::new(r"\{\{[^}]*\}\}")?.replace_all(text, "").into_owned())
 }
 
+/// 原稿を、表も含めて Markdown として読む。
 fn parse(text: &str) -> Parser<'_> {
     Parser::new_ext(text, Options::ENABLE_TABLES)
 }
@@ -27,6 +28,8 @@ fn every_story_and_table_stands_in_a_page() -> Result<()> {
     let tables = library.items().filter_map(|item| item.table().ok());
     let cells = tables.flat_map(|table| table.rows.iter().flatten());
     let linked: BTreeSet<&str> = cells.filter_map(|cell| chart::Cell::read(cell).run).collect();
+
+    // そのほかは、自分の指示で置くか、デモの指示に名前を書く。
     let book = whole_book()?;
     let demos: String = book.lines().filter(|line| line.starts_with("{{#demo ")).collect();
     for item in library.items() {
@@ -47,13 +50,14 @@ fn every_story_and_table_stands_in_a_page() -> Result<()> {
 #[test]
 fn every_unfolded_figure_and_table_is_cited_by_its_number() -> Result<()> {
     let folds = Regex::new(r"(?s)<details.*?</details>")?;
+    // グループは、`章::名前` と、その名前だけの部分である。参照は、どちらでも書ける。
     let placed = Regex::new(r"\{\{#(?:timeline|table|drawing|diagram) (\S+::(\S+))")?;
     for (page, text) in pages()? {
         for found in placed.captures_iter(&folds.replace_all(&text, "")) {
             let (_, [key, name]) = found.extract();
-            // 正規表現を図ごとに作ると、最適化しないビルドでは遅い。
-            let mut cited =
-                text.split("{{#ref ").skip(1).filter_map(|rest| rest.split([' ', '}']).next());
+            // `{{#ref ` に続く名前を拾う。正規表現を図ごとに作ると、最適化しないビルドでは遅い。
+            let references = text.split("{{#ref ").skip(1);
+            let mut cited = references.filter_map(|rest| rest.split([' ', '}']).next());
             assert!(
                 cited.any(|it| it == key || it == name),
                 "{page} の本文に {{{{#ref {key}}}}} を書いて、図や表を番号で指す"
@@ -72,8 +76,8 @@ fn every_level_stands_in_a_page() -> Result<()> {
         if !(name.starts_with("levels__") && name.ends_with(".snap")) {
             continue;
         }
-        let level: snapshots::Level =
-            serde_json::from_str(&snapshots::read(&path)?.unwrap_or_default())?;
+        let json = snapshots::read(&path)?.context("スナップショットがない")?;
+        let level: snapshots::Level = serde_json::from_str(&json)?;
         let directive = format!("{{{{#level {}}}}}", level.id);
         assert!(
             book.contains(&directive),
@@ -95,6 +99,8 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
     let guide = read("crates/tools/workbook/src/diagram.rs")?;
     let guide: String = guide.lines().filter(|line| line.starts_with("//!")).collect();
     assert_eq!(classes(&guide), defined);
+
+    // どの概念図も、そのクラスだけを使う。
     let attribute = Regex::new(r#" class="([^"]*)""#)?;
     for item in Library::read(&root())?.items().filter(|item| item.directive() == "diagram") {
         // 最初の class は、ビルドが `<svg>` 自身につけるものなので飛ばす。
@@ -109,15 +115,18 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
 /// 探索器を使わず、章のコードがすべての場合を数え上げる表。`explored` の記録を持たない。
 const ENUMERATED: [&str; 1] = ["idempotency::crashes"];
 
-/// 実物を動かした記録のファイルがあるか。時系列は、自分と同じ名前のファイルから描く。
-/// 1 つのファイルにいくつもの実行があるときは、`ファイル__実行` と名づける。
-/// 図の名前に `-` は使えないので、`_` にする。
+/// 実物を動かした記録のファイルがあるか。
 fn has_recorded_file(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
-    let file = item.entry.name.split_once("__");
-    let file = file.map_or(item.entry.name.clone(), |(file, _)| file.replace('_', "-"));
+    let file = match item.entry.name.split_once("__") {
+        // いくつもの実行があるファイルから描く時系列は、`ファイル__実行` と名づける。
+        // 図の名前に `-` は使えないので、ファイルの名前の `-` は `_` になっている。
+        Some((file, _)) => file.replace('_', "-"),
+        None => item.entry.name.clone(),
+    };
     Ok(match item.entry.kind {
         Kind::Timeline => dir.join(format!("recorded/{file}.json")).is_file(),
+        // 表と絵は、どのファイルから作ったかが名前で決まらないので、ディレクトリだけを見る。
         Kind::Table | Kind::Drawing => {
             dir.join("recorded").is_dir() || dir.join("measured").is_dir()
         }
@@ -126,7 +135,7 @@ fn has_recorded_file(item: &Item) -> Result<bool> {
 
 /// 表のセルが、実物の記録を指しているか。
 fn links_to_a_recording(item: &Item, library: &Library) -> bool {
-    // セルのリンクは、`[章::名前]` の形で書いてある。
+    // セルのリンクは、`[章::名前]` の形で書いてある。表でないものは、セルがないものとして扱う。
     let cells = item.table().map(|table| table.rows.concat().concat()).unwrap_or_default();
     let mut recordings = library.items().filter(|it| it.entry.provenance == Provenance::Recording);
     recordings.any(|it| cells.contains(&format!("[{}]", it.key())))
@@ -159,6 +168,7 @@ fn every_provenance_has_its_evidence() -> Result<()> {
                 is_recorded || links_to_a_recording(item, &library),
                 "{key} は実物の記録だというが、記録のファイルがない"
             ),
+            // 記録から描いた時系列に、ほかの出どころをつけている。
             _ if is_timeline && is_recorded => panic!("{key} は、実物の記録として登録する"),
             Provenance::Search => assert!(
                 crate_dir(&item.chapter)?.join("explored").is_dir() || ENUMERATED.contains(&&*key),
@@ -213,6 +223,7 @@ fn every_quoted_output_belongs_to_a_command_in_a_page() -> Result<()> {
 /// 頭書きを飛ばす `:5:` はよい。
 #[test]
 fn nothing_is_included_by_line_number() -> Result<()> {
+    // 行番号で終わる指定(`:5`、`:5:9`、`::9`)に合う。
     let pattern = Regex::new(r"\{\{#include [^:}]+:(\d*:)?\d+\}\}")?;
     for (name, text) in pages()? {
         let found = pattern.find(&text).map(|found| found.as_str());
@@ -225,6 +236,7 @@ fn nothing_is_included_by_line_number() -> Result<()> {
 #[test]
 fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
     for (name, text) in pages()? {
+        // 囲みの中にいる間は、その言語を持つ。
         let mut language = None;
         for event in parse(&text) {
             match event {
@@ -256,6 +268,7 @@ fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
     Ok(())
 }
 
+/// 読者の打つコマンドの行か。
 fn is_typed_by_the_reader(line: &str) -> bool {
     ["cargo ", "lockcheck ", "git ", "cd "].iter().any(|command| line.starts_with(command))
 }
@@ -270,6 +283,7 @@ fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
     let references = read("book/references.md")?;
     let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
     let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
+    // グループは、パッケージの名前と、あればテストの名前である。
     let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
     for (name, text) in pages()? {
         for words in code_in(&prose(&text)?) {

@@ -14,6 +14,7 @@ const SCREEN: usize = 50;
 const INVITATION: &str =
     r"`(crates/\S+)` の `([^`]+)` を `([^`]+)` に変え.*\n\n```console\ncargo (test .+)\n";
 
+/// ファイルかディレクトリを、再帰的にコピーする。
 fn copy(from: &Path, into: &Path) -> Result<()> {
     if from.is_file() {
         return Ok(std::fs::copy(from, into).map(drop)?);
@@ -26,8 +27,9 @@ fn copy(from: &Path, into: &Path) -> Result<()> {
     Ok(())
 }
 
-/// 通ったかどうかと、端末に出る順に並んだ出力。
+/// `workspace` で cargo を動かす。返すのは、通ったかどうかと、端末に出る順に並んだ出力。
 fn cargo(workspace: &Path, arguments: &str) -> Result<(bool, String)> {
+    // 順序を保つため、標準出力と標準エラー出力を同じファイルに書かせる。
     let path = workspace.join("printed");
     let file = std::fs::File::create(&path)?;
     let status = Command::new(env!("CARGO"))
@@ -44,6 +46,7 @@ fn cargo(workspace: &Path, arguments: &str) -> Result<(bool, String)> {
 #[test]
 #[ignore = "壊すたびにビルドし直す。.ci/run が動かす"]
 fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
+    // 本物のコードは壊さず、コピーで試す。
     let folder = tempfile::tempdir()?;
     let workspace = folder.path();
     for name in ["Cargo.toml", "Cargo.lock", "crates", "tests"] {
@@ -53,6 +56,7 @@ fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
     let invitations: Vec<_> = Regex::new(INVITATION)?.captures_iter(&book).collect();
     ensure!(!invitations.is_empty(), "規則を壊す誘いが、本文に見つからない");
     for (_, [file, from, to, arguments]) in invitations.iter().map(|it| it.extract()) {
+        // 壊して動かし、次の誘いのために元に戻す。
         let path = workspace.join(file);
         let original = std::fs::read_to_string(&path)?;
         ensure!(original.matches(from).count() == 1, "{file} の `{from}` が、1 か所に決まらない");

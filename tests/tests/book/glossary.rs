@@ -31,10 +31,12 @@ const HEAD: &str = r#"^\| <dfn id="([a-z0-9-]+)"(?: data-yomi="([^"]+)")?>([^<]+
 /// 片仮名は、平仮名と同じ順に、これだけ後ろに並んでいる。
 const KATAKANA_OFFSET: u32 = 'ァ' as u32 - 'ぁ' as u32;
 
+/// 用語集の 1 行を読む。`head` は [`HEAD`] の正規表現である。
 fn entry(row: &str, head: &Regex) -> Result<Entry> {
     let found = head.captures(row);
     let found = found.context("行の頭を <dfn id=\"英字\" data-yomi=\"よみ\">用語</dfn> にする")?;
     let term = found[3].to_owned();
+    // 仮名だけの用語は、読みを省ける。
     let reading = found.get(2).map_or(term.clone(), |reading| reading.as_str().to_owned());
     let is_kana = reading.chars().all(|c| matches!(c, 'ぁ'..='ゔ' | 'ァ'..='ヴ' | 'ー'));
     ensure!(is_kana, "読みがない。data-yomi に仮名で書く");
@@ -76,11 +78,13 @@ fn unmarked(c: char) -> Option<char> {
 fn every_term_can_be_linked_to_and_stands_in_the_order_of_its_reading() -> Result<()> {
     let page = read("book/glossary.md")?;
     let head = Regex::new(HEAD)?;
+    // 表の本体は、見出しの下の区切りの行に続く。
     let rows = page.lines().skip_while(|line| !line.starts_with("|---")).skip(1);
     let mut entries = Vec::new();
     for row in rows.take_while(|line| line.starts_with('|')) {
         entries.push(entry(row, &head).with_context(|| row.to_owned())?);
     }
+    // 表を読み損ねて、何も確かめずに通るのを防ぐ。
     assert!(entries.len() >= 30, "用語が {} 個しか見つからない", entries.len());
 
     let mut ids = BTreeSet::new();

@@ -22,6 +22,7 @@ fn the_pictures_are_the_pinned_timelines() -> Result<()> {
         (".github/fenced.svg", "fencing::gc_pause", "フェンシングあり"),
     ] {
         let drawn = picture(library.find(key)?.timeline()?, heading)?;
+        // tests/review から呼ばれたときは、スナップショットと同じく作り直す。
         if std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always") {
             std::fs::write(root().join(path), &drawn)?;
         }
@@ -45,6 +46,7 @@ fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
     let shapes = read("theme/timeline.css")?;
     let colour = if timeline.impact() == Some(Impact::Harm) { "harm" } else { "safe" };
     let outcome = &timeline.outcome;
+    // 結末は、下の余白の中に書く。
     let baseline = height - 22;
     Ok(format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}"

@@ -38,6 +38,7 @@ fn page(name: &str) -> Result<Html> {
 
 /// 表のセルだけが指す実行を載せたページの、拡張子を除いたパス。
 fn run_pages() -> Result<Vec<String>> {
+    // そのような実行が 1 つもなければ、ディレクトリもない。
     let files = std::fs::read_dir(built()?.join("runs")).into_iter().flatten().flatten();
     let names = files.map(|file| file.file_name().to_string_lossy().into_owned());
     Ok(names.filter_map(|name| Some(format!("runs/{}", name.strip_suffix(".html")?))).collect())
@@ -55,6 +56,7 @@ fn figures() -> Result<BTreeMap<String, String>> {
     for name in all_pages()? {
         for rest in source(&name)?.split("<figure").skip(1) {
             let (inside, _) = rest.split_once("</figure>").context("閉じていない図がある")?;
+            // 最初の id は、`<figure>` 自身のものである。
             let id = inside.split(" id=\"").nth(1).and_then(|it| it.split('"').next());
             figures.insert(id.unwrap_or_default().to_owned(), format!("<figure{inside}</figure>"));
         }
@@ -82,12 +84,15 @@ fn is_placed(id: &str) -> bool {
     figure_source(id).is_ok()
 }
 
+/// `id` の図か表を、絵も含めて解析したもの。
 fn figure(id: &str) -> Result<Html> {
     Ok(Html::parse_fragment(figure_source(id)?))
 }
 
+/// すべての章の名前。
 static CHAPTERS: LazyLock<Vec<String>> = LazyLock::new(|| chapters(&root()));
 
+/// すべての章の図と表。読むのは 1 回だけである。
 fn library() -> Result<&'static Library> {
     static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Library::read(&root()));
     LIBRARY.as_ref().map_err(|error| anyhow!("{error:#}"))
@@ -98,6 +103,7 @@ fn items(kind: Kind) -> Result<impl Iterator<Item = &'static Item>> {
     Ok(library()?.items().filter(move |item| item.entry.kind == kind))
 }
 
+/// CSS のセレクターを解析する。
 fn select(selector: &str) -> Result<Selector> {
     Selector::parse(selector).map_err(|error| anyhow!("{error}"))
 }
@@ -124,8 +130,9 @@ fn shape(element: ElementRef<'_>) -> Vec<String> {
     shape
 }
 
+/// 要素の中の文字を、隠れたものも含めてつないだもの。
 fn words(element: ElementRef<'_>) -> String {
-    element.text().collect::<String>()
+    element.text().collect()
 }
 
 /// 固定した図のデータ。ページの図と数は、ここから描いたものと同じでなければならない。
@@ -173,6 +180,7 @@ fn shapes_of(svgs: &[String]) -> Vec<Vec<String>> {
 static SVG: LazyLock<Selector> =
     LazyLock::new(|| Selector::parse("svg").unwrap_or_else(|error| unreachable!("{error}")));
 
+/// それぞれの要素の [`shape`]。
 fn shapes<'a>(elements: impl Iterator<Item = ElementRef<'a>>) -> Vec<Vec<String>> {
     elements.map(shape).collect()
 }
@@ -194,11 +202,13 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
         let id = pinned.id();
         let drawn = pinned.drawn();
         assert!(drawn.iter().all(|svg| svg.starts_with("<svg")), "{id}");
-        // つづりまで同じなら、要素に分けて比べるまでもない。
-        let shown = figure_source(&id)?.split("<svg").skip(1);
-        let shown =
-            shown.map(|rest| format!("<svg{}</svg>", rest.split("</svg>").next().unwrap_or(rest)));
-        if !shown.map(|svg| respelled(&svg)).eq(drawn.iter().map(|svg| respelled(svg))) {
+
+        // ページから、`<svg` から `</svg>` までを文字列のまま切り出す。
+        let pieces = figure_source(&id)?.split("<svg").skip(1);
+        let insides = pieces.map(|rest| rest.split("</svg>").next().unwrap_or(rest));
+        let shown = insides.map(|inside| respelled(&format!("<svg{inside}</svg>")));
+        // HTML の解析は重いので、つづりが違うときにだけ、要素に分けて比べる。
+        if !shown.eq(drawn.iter().map(|svg| respelled(svg))) {
             assert_eq!(shapes(figure(&id)?.select(&SVG)), shapes_of(&drawn), "{id}");
         }
     }
@@ -219,6 +229,8 @@ type Pages = BTreeMap<String, Html>;
 fn every_page_agrees_with_the_records() -> Result<()> {
     let parse = |name: String| Ok((name.clone(), page(&name)?));
     let pages: Pages = all_pages()?.into_iter().map(parse).collect::<Result<_>>()?;
+
+    // 図ごとの検査。
     let selector = select("figure")?;
     let elements = pages.values().flat_map(|html| html.select(&selector));
     let figures = elements.map(|it| (it.attr("id").unwrap_or_default().to_owned(), it)).collect();
@@ -227,6 +239,8 @@ fn every_page_agrees_with_the_records() -> Result<()> {
         the_figure_tells_its_pinned_data(figure, pinned)?;
         a_longer_figure_carries_its_pinned_frames(figure, pinned)?;
     }
+
+    // ページごとの検査。出どころのほかは、原稿のあるページだけを見る。
     every_figure_and_table_shows_its_pinned_provenance(&pages)?;
     let written: Pages = pages.into_iter().filter(|(name, _)| !name.starts_with("runs/")).collect();
     every_linked_value_is_found_at_the_step_it_moves_its_figure_to(&written)?;
@@ -235,6 +249,7 @@ fn every_page_agrees_with_the_records() -> Result<()> {
     the_place_of_a_choice_does_not_tell_whether_it_is_right(&written)
 }
 
+/// 図に添えた言葉での説明と結末が、記録と同じである。
 fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> Result<()> {
     let id = pinned.id();
     let timeline = &pinned.timeline;
@@ -243,6 +258,7 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
         let effect = frame.impact.map(|it| format!("【{}: {}】", it.word(), frame.effect));
         format!("{} {}{}", timeline.when(frame.time), effect.unwrap_or_default(), frame.words)
     };
+    // 最初のコマは初期状態なので、説明に並ばない。
     assert_eq!(told, pinned.frames.iter().skip(1).map(line).collect::<Vec<_>>(), "{id}");
 
     let outcome = first_in(figure, ".outcome")?;
@@ -262,7 +278,7 @@ fn a_longer_figure_carries_its_pinned_frames(
         assert!(first_in(figure, ".frames").is_err(), "{}", pinned.id());
         return Ok(());
     }
-    // 時刻と文は、図に添えた言葉での説明から取る。
+    // 時刻と文は、図に添えた言葉での説明から取るので、埋め込まない。空の項目も省く。
     let pick = |frame: &Frame| -> Value {
         let all = [
             ("verdict", json!(frame.verdict)),
@@ -273,8 +289,8 @@ fn a_longer_figure_carries_its_pinned_frames(
             .filter(|(_, value)| value.as_str().is_some_and(|it| !it.is_empty()))
             .collect()
     };
-    let shown: Value = pinned.frames.iter().map(pick).collect();
-    assert_eq!(embedded(figure)?, [Value::from_iter([("frames", shown)])], "{}", pinned.id());
+    let expected: Value = pinned.frames.iter().map(pick).collect();
+    assert_eq!(embedded(figure)?, [json!({ "frames": expected })], "{}", pinned.id());
     Ok(())
 }
 
@@ -283,17 +299,22 @@ fn embedded(figure: ElementRef<'_>) -> Result<Vec<Value>> {
     Ok(serde_json::from_str(&words(first_in(figure, "script.frames")?))?)
 }
 
+/// どの図と表も、記録と同じ出どころを示し、「使い方」のページにあるその説明へリンクする。
 fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<()> {
     let usage = pages.get("usage").context("usage がない")?.root_element();
     let figures = select("main figure")?;
     let links = select("figcaption .fig-no + a.provenance")?;
+    // 図の id から、ページが示す出どころを引く。
     let mut shown = BTreeMap::new();
+    // リンクの飛び先から、その説明を引く。同じ飛び先を何度も探さないために残す。
     let mut explained = BTreeMap::new();
     for (name, html) in pages {
         for figure in html.select(&figures) {
             let id = figure.attr("id").unwrap_or_default();
             let link = figure.select(&links).next();
             let link = link.with_context(|| format!("{name}: {id} に出どころがない"))?;
+
+            // 飛び先の説明は、リンクと同じ言葉で始まる。実行のページからは、`../` がつく。
             let href = link.attr("href").unwrap_or_default().trim_start_matches("../");
             let anchor = href.strip_prefix("usage.html").unwrap_or_default();
             if !explained.contains_key(anchor) {
@@ -303,6 +324,7 @@ fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<(
             shown.insert(id.to_owned(), words(link));
         }
     }
+
     for item in library()?.items().filter(|it| is_placed(&it.id())) {
         assert_eq!(placed(&shown, &item.id())?, item.entry.provenance.label(), "{}", item.key());
     }
@@ -319,6 +341,8 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
             seen += 1;
             let id = format!("demo-{stem}");
             let html = figure(&id)?;
+
+            // データも表も絵も、筋書きごとに 1 つずつ、`off`、`on` の順に並ぶ。
             let data = embedded(html.root_element())?;
             let tables: Vec<ElementRef<'_>> = html.select(&select(".demo-steps table")?).collect();
             let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
@@ -350,33 +374,39 @@ fn story_of(own: &str, story: &str) -> Result<&'static Pinned> {
 
 /// 文の中の値のリンクは、その値を持つ手へ図を動かす。
 fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages) -> Result<()> {
+    // 図のアドレスから、そのコマを引く。
     let frames: BTreeMap<_, _> =
         all_pinned()?.iter().map(|it| (format!("#{}", it.id()), &it.frames)).collect();
     let mut seen = 0;
     for (name, html) in pages {
-        let mut moving = BTreeSet::new();
+        let mut checked_figures = BTreeSet::new();
         for link in html.select(&select("a.at")?) {
             let text = words(link);
             let figure = link.attr("href").unwrap_or_default();
             let at = link.attr("data-at").unwrap_or_default();
             // 動かす図にコマがあることを、図ごとに 1 回だけ確かめる。
-            if moving.insert(figure) {
+            if checked_figures.insert(figure) {
                 first_in(html.root_element(), &format!("figure{figure} script.frames"))?;
             }
             // デモと、ほかの章に置いた図は、番号が同じ記録を持たない。
             let Some(frames) = frames.get(figure) else { continue };
             let frame = frames.get(at.parse::<usize>()?);
             let frame = frame.with_context(|| format!("{name}: {figure} に手 {at} がない"))?;
+            // リンクの言葉は、その手の値か、「図 1-1 の手 3」のような参照である。
             let told = [frame.time.to_string(), frame.words.clone(), frame.verdict.clone()];
             let is_told = told.contains(&text) || frame.facts.values().any(|fact| *fact == text);
             let is_reference = text.starts_with("図 ") && text.ends_with(&format!(" の手 {at}"));
             assert!(is_told || is_reference, "{name}: {figure} の手 {at} に「{text}」がない");
             seen += 1;
         }
-        let inside = "h1 a.at, h2 a.at, h3 a.at, summary a.at, figcaption a.at, .predict > p a.at, .answers a.at";
+
+        // 見出し、キャプション、予想の問いと答えの中では、値をリンクにしない。
+        let inside = "h1 a.at, h2 a.at, h3 a.at, summary a.at, figcaption a.at, \
+                      .predict > p a.at, .answers a.at";
         let misplaced: Vec<String> = html.select(&select(inside)?).map(words).collect();
         assert!(misplaced.is_empty(), "{name}: リンクを置けないところにある {misplaced:?}");
     }
+    // リンクを拾い損ねて、何も確かめずに通るのを防ぐ。
     assert!(seen > 50, "値のリンクが {seen} 個しかない");
     Ok(())
 }
@@ -398,6 +428,7 @@ fn rows_of(frames: &[Value]) -> Vec<Vec<String>> {
 /// セルを、記録と同じ形で書いたもの。リンクの行き先は、アドレス `#fig-章-名前` から読み戻す。
 fn cell_words(cell: ElementRef<'_>) -> Result<String> {
     let mut words = shown_words(cell);
+    // 記録では、結果の記号の後ろに空白がある。
     if let Some(sign) = cell.select(&select(".result > .sign")?).next().map(shown_words) {
         words = words.replacen(&sign, &format!("{sign} "), 1);
     }
@@ -432,6 +463,7 @@ fn split_words(cells: &[String]) -> Vec<&str> {
 
 #[test]
 fn every_drawing_is_its_snapshot() -> Result<()> {
+    // `selector` に合う絵の、それぞれの `shape`。
     let svgs = |html: &Html, selector: &str| anyhow::Ok(shapes(html.select(&select(selector)?)));
     for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
         let id = item.id();
@@ -467,6 +499,7 @@ fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
     Ok(())
 }
 
+/// ページに載るコマンドとその出力は、原稿の指示の順に並び、記録と同じである。
 fn every_quoted_command_is_followed_by_its_saved_output(pages: &Pages) -> Result<()> {
     for (name, html) in pages {
         let mut saved = Vec::new();
@@ -486,6 +519,7 @@ fn every_quoted_command_is_followed_by_its_saved_output(pages: &Pages) -> Result
     Ok(())
 }
 
+/// どのページも、ほかのホストからは何も読み込まない。
 fn no_page_asks_another_host_for_anything(pages: &Pages) -> Result<()> {
     let loads = select(
         "script[src], link[href], img[src], iframe[src], source[src], video[src], audio[src]",

@@ -26,6 +26,7 @@ const SOLUTIONS: [Program; 9] = [
 #[test]
 fn a_solution_passes_no_later_step() {
     for (solved, program) in (1..).zip(SOLUTIONS) {
+        // 添字は番号より 1 小さいので、次のステップから、解答のある最後のステップまでになる。
         for step in &STEPS[solved..SOLUTIONS.len()] {
             assert!(step.check(&program).is_err(), "解答 {solved} が「{}」に通る", step.title);
         }
@@ -36,6 +37,7 @@ fn a_solution_passes_no_later_step() {
 fn the_next_step_opens_with_its_harm() {
     let stock = |actual, expected| Harm::Stock { actual, expected };
     let overlap = |first, is_overrun| Harm::Overlap { first, second: Lane::B, is_overrun };
+    // ステップの番号と、1 つ前の解答がそこで起こす害。
     for (number, harm) in [
         (2, Harm::Orphaned { holder: Lane::A }),
         (4, stock(97, 92)),
@@ -61,6 +63,7 @@ fn the_last_solution_balances_the_books() {
 
 #[test]
 fn no_earlier_solution_balances_the_books() {
+    // 破れる実行が 1 つあれば足りるので、シードは 2 だけを試す。
     for (solved, program) in (1..).zip(&SOLUTIONS[..SOLUTIONS.len() - 1]) {
         assert!(!finish(program, 2, Pace::Virtual).is_sound(), "解答 {solved}");
     }
@@ -77,6 +80,7 @@ fn weakened(disk: Disk, change: fn(Request) -> Request) -> Handler {
 #[test]
 fn finish_is_lost_on_every_seed_without_any_one_defence() {
     let right = idempotency::PROGRAM;
+    // 登録を読み取りに替え、トークンをすべて 0 にすると、ストアは古い書き込みを見分けられない。
     let no_fencing = |disk| {
         weakened(disk, |request| match request {
             Request::Register { .. } => Request::Read,
@@ -84,6 +88,7 @@ fn finish_is_lost_on_every_seed_without_any_one_defence() {
             other => other,
         })
     };
+    // 登録だけを読み取りに替える。書き込みのトークンは、そのまま確かめる。
     let no_register = |disk| {
         weakened(disk, |request| match request {
             Request::Register { .. } => Request::Read,
@@ -93,6 +98,7 @@ fn finish_is_lost_on_every_seed_without_any_one_defence() {
     for (lack, program) in [
         ("フェンシング", Program { store: no_fencing, ..right }),
         ("登録", Program { store: no_register, ..right }),
+        // 残りの 2 つは、その守りを足す前のステップの部品に戻す。
         ("ロックの記録", Program { lock: ownership::PROGRAM.lock, ..right }),
         ("キー", Program { worker: clocks::PROGRAM.worker, ..right }),
     ] {
@@ -112,6 +118,7 @@ fn a_seed_gives_the_same_run_and_another_seed_another() {
 
 #[test]
 fn an_exploration_that_is_cut_short_says_so() {
+    // 続けてよいかを尋ねられたら、最初から「否」と答える。
     let explored = explore(&idempotency::PROGRAM, 1, &|| false).unwrap();
     assert!(!explored.is_complete);
 }

@@ -19,6 +19,10 @@ use track::judge::exam::cost::{BASELINE, REFERENCE, syncs};
 /// 誤った解答と、変わった作りの正しい解答。形は、そのファイルの先頭にある。
 const VARIANTS: [&str; 2] = [include_str!("variants.txt"), include_str!("exams.txt")];
 
+// コマンドに期待する結果。`Project::cargo` などの `is_ok` に渡す。
+const SUCCEEDS: bool = true;
+const FAILS: bool = false;
+
 /// 一時のディレクトリに作った、読者のプロジェクト。
 struct Project {
     directory: TempDir,
@@ -34,12 +38,14 @@ impl Project {
         Ok(project)
     }
 
+    /// 本のプログラムの場所を覚えている、Rust のプロジェクト。事故の図も描ける。
+    ///
     /// 判定のビルドには 30 秒ほどかかるので、Rust のプロジェクトは 1 回だけ作り、
     /// テストごとにコピーする。
     fn beside_the_book() -> Result<Project> {
         static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| {
             let project = Project::create("rust")?;
-            project.cargo("build -q -p track -p my-lock", true)?;
+            project.cargo("build -q -p track -p my-lock", SUCCEEDS)?;
             let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join("my-lock");
             if kept.exists() {
                 fs::remove_dir_all(&kept)?;
@@ -52,6 +58,7 @@ impl Project {
         Ok(Project { directory, source: "src" })
     }
 
+    /// `track new` で、`language` のプロジェクトを作る。
     fn create(language: &str) -> Result<Project> {
         let directory = TempDir::new()?;
         let mut cargo = Command::new(env!("CARGO"));
@@ -102,9 +109,11 @@ impl Project {
             self.solve(name.parse()?)?;
             return Ok(format!("judge {name}"));
         };
+        // 課題 1 には、専用のひな型がある。ほかの課題は、ステップ 9 の解答のコピーから始める。
         if number == "1" {
             self.install(name, name)?;
         } else {
+            // Rust のプロジェクトでは、コピーを別のバイナリとして置く。
             let parent = if self.read("Cargo.toml").is_ok() { "src/bin/" } else { "" };
             let directory = format!("{parent}{name}");
             self.install_steps(9, &directory)?;
@@ -113,6 +122,7 @@ impl Project {
         Ok(format!("exam {number}"))
     }
 
+    /// プロジェクトの中のファイルを読む。
     fn read(&self, path: &str) -> Result<String> {
         Ok(fs::read_to_string(self.path(path))?)
     }
@@ -126,14 +136,16 @@ impl Project {
         Ok(fs::write(self.path(path), text.replacen(before, after, 1))?)
     }
 
+    /// プロジェクトの中で動かす `cargo <line>`。
     fn command(&self, line: &str) -> Command {
         let mut cargo = Command::new(env!("CARGO"));
         cargo.args(line.split(' ')).current_dir(&self.directory);
         // lockcheck は、cargo test --workspace がビルドしてある。
+        // テストがコマンドを偽物に替えられるように、プロジェクトの直下を先に探させる。
         let path = std::env::var("PATH").unwrap_or_default();
         let built = root().join("target/debug");
-        cargo
-            .env("PATH", format!("{}:{}:{path}", self.directory.path().display(), built.display()));
+        let path = format!("{}:{}:{path}", self.directory.path().display(), built.display());
+        cargo.env("PATH", path);
         cargo.env_remove("CARGO_TARGET_DIR").env_remove("RUST_BACKTRACE");
         cargo
     }
@@ -146,19 +158,25 @@ impl Project {
         Ok(text)
     }
 
-    /// 本に載せる出力。本物の時計で変わる数だけの違いなら、前の記録を残す。
+    /// `cargo <line>` を動かし、本に載せる出力として `name` の名前で固定する。
     fn pin(&self, name: &str, line: &str, is_ok: bool) -> Result<()> {
         let printed = format!("cargo {line}\n{}", self.cargo(line, is_ok)?);
+        // 通ったステップが 3 つ以上続くところは、1 行に縮める。
         let passed = Regex::new(r"(?m)(^✓ ステップ.*\n  .*\n){3,}")?;
         let printed = passed.replace(&printed, "(通ったステップの表示を省く)\n").into_owned();
+
+        // 本物の時計で動かすと、拒否された取得の行と、時刻と回数が毎回変わる。
+        // 違いがそれだけなら、前の記録を残す。
         let varying = Regex::new(r"(?m)^.*ACQUIRE.*(BUSY|REFUSED).*\n|^ *[0-9.]+ 秒|[0-9]+ 回")?;
         let saved =
             snapshots::read(&root().join(format!("tests/tests/snapshots/track__{name}.snap")))?;
         let steady = |text: &str| varying.replace_all(text.trim(), "").into_owned();
         let is_real = line.starts_with("accident") || line.starts_with("finish");
         match saved {
-            Some(saved) if is_real && steady(&saved) == steady(&printed) => pin(name, &saved),
-            _ => pin(name, &printed),
+            Some(saved) if is_real && steady(&saved) == steady(&printed) => {
+                assert_pinned(name, &saved);
+            }
+            _ => assert_pinned(name, &printed),
         }
         Ok(())
     }
@@ -171,7 +189,8 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-fn pin(name: &str, transcript: &str) {
+/// `transcript` を、スナップショット `track__<name>` と比べる。
+fn assert_pinned(name: &str, transcript: &str) {
     insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false}, {
         insta::assert_snapshot!(format!("track__{name}"), transcript);
     });
@@ -181,31 +200,50 @@ fn pin(name: &str, transcript: &str) {
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn the_commands_print_what_the_book_shows() -> Result<()> {
     let project = Project::new()?;
-    project.pin("start", "judge", false)?;
+    project.pin("start", "judge", FAILS)?;
+
+    // ステップ 3 と 4 の、それぞれの事故。
     project.solve(3)?;
-    project.pin("accident_3", "accident 3", false)?;
+    project.pin("accident_3", "accident 3", FAILS)?;
     project.solve(4)?;
-    project.pin("accident_4", "accident 4", true)?;
+    project.pin("accident_4", "accident 4", SUCCEEDS)?;
+
+    // ディスクへの同期を忘れた解答。
     project.solve(7)?;
     project.edit("lock", "self.disk.sync();", "")?;
-    project.pin("no_sync", "judge", false)?;
+    project.pin("no_sync", "judge", FAILS)?;
+
+    // 完成した解答と、そこから登録を除いたときの反例。
     project.solve(9)?;
-    project.pin("explore", "explore 2", true)?;
-    project.pin("finish", "finish", true)?;
+    project.pin("explore", "explore 2", SUCCEEDS)?;
+    project.pin("finish", "finish", SUCCEEDS)?;
     project.edit("worker", "Request::Register { token }", "Request::Read")?;
-    project.pin("counterexample", "explore 2", false)
+    project.pin("counterexample", "explore 2", FAILS)
 }
 
 #[test]
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn every_accident_happens_on_real_processes_until_its_step_is_solved() -> Result<()> {
     let project = Project::beside_the_book()?;
+    // ステップ 3 と 4 の事故は、本に載せる出力を固定するテストが動かす。
     for step in [2, 5, 6, 7, 8, 9] {
         for solved in [step - 1, step] {
             project.solve(solved)?;
             project.cargo(&format!("accident {step}"), solved == step)?;
             assert_eq!(project.read("accident.html")?.contains("outcome tl-harm"), solved < step);
         }
+    }
+    // 検品してから在庫を読むワーカーでも、事故は起きる。
+    for step in [5, 7] {
+        project.solve(step - 1)?;
+        project.edit("worker", "0..order.boxes", "0..0")?;
+        project.edit(
+            "worker",
+            "let Some(Reply::Value",
+            "io.inspect().await; let Some(Reply::Value",
+        )?;
+        let printed = project.cargo(&format!("accident {step}"), FAILS)?;
+        assert!(printed.contains("正しくは 92"), "{printed}");
     }
     Ok(())
 }
@@ -216,13 +254,13 @@ fn every_accident_happens_on_real_processes_until_its_step_is_solved() -> Result
 fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     let project = Project::new()?;
     project.solve(9)?;
-    project.pin("accident_10", "accident 10", false)?;
-    let printed = project.cargo("judge 10", false)?;
+    project.pin("accident_10", "accident 10", FAILS)?;
+    let printed = project.cargo("judge 10", FAILS)?;
     assert!(printed.contains("0 より大きいトークン"), "{printed}");
     project.solve(10)?;
-    project.cargo("accident 10", true)?;
+    project.cargo("accident 10", SUCCEEDS)?;
     // 応答が正しければ、成績表が合否を決める。
-    for (lockcheck, is_ok) in [("/usr/bin/true", true), ("/usr/bin/false", false)] {
+    for (lockcheck, is_ok) in [("/usr/bin/true", SUCCEEDS), ("/usr/bin/false", FAILS)] {
         fs::copy(lockcheck, project.path("lockcheck"))?;
         project.cargo("judge 10", is_ok)?;
     }
@@ -234,30 +272,37 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
 fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     let project = Project::new()?;
     project.solve(9)?;
-    project.pin("accident_11", "accident 11", false)?;
-    project.pin("judge_11", "judge 11", false)?;
+    project.pin("accident_11", "accident 11", FAILS)?;
+    project.pin("judge_11", "judge 11", FAILS)?;
     project.solve(11)?;
-    assert!(project.cargo("accident 11", true)?.contains("STALE"));
-    project.cargo("judge 11", true)?;
-    project.pin("finish_11", "finish --postgres", true)
+    let printed = project.cargo("accident 11", SUCCEEDS)?;
+    assert!(printed.contains("STALE"));
+    project.cargo("judge 11", SUCCEEDS)?;
+    project.pin("finish_11", "finish --postgres", SUCCEEDS)
 }
 
 #[test]
 #[ignore = "1 つずつビルドして判定する。.ci/weekly が動かす"]
 fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
     let project = Project::new()?;
+    // 成績表は、いつも合格にする。
     fs::copy("/usr/bin/true", project.path("lockcheck"))?;
     for variant in VARIANTS.iter().flat_map(|text| text.split("\n== ").skip(1)) {
+        // 見出しは「正か誤 ステップ 説明」で、「 → 判定の文の一部」が続くことがある。
         let (head, edits) = variant.split_once('\n').context("書き換えがない")?;
         let [verdict, step, ..] = head.split(' ').collect::<Vec<_>>()[..] else {
             bail!("{head} を読めない");
         };
+
+        // 解答を置き、「-- ファイル」ごとの書き換えを加える。
         let line = project.prepare(step)?;
         for edit in edits.split("-- ").skip(1) {
             let (file, change) = edit.split_once('\n').context("ファイルの名前がない")?;
             let (before, after) = change.split_once("\n=>").context("=> がない")?;
             project.edit(file, before, after.trim())?;
         }
+
+        // 見出しに判定の文がなければ、合否の印を探す。
         let printed = project.cargo(&line, verdict == "正").context(head)?;
         let mark = if verdict == "正" { "✓" } else { "✗ ステップ" };
         let sentence = head.split(" → ").nth(1).unwrap_or(mark);
@@ -270,17 +315,22 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn an_exam_fails_until_it_is_solved_in_a_copy_of_the_program() -> Result<()> {
     let project = Project::new()?;
-    assert!(project.cargo("exam 2", false)?.contains("ステップ 9 までを通す"));
+    let printed = project.cargo("exam 2", FAILS)?;
+    assert!(printed.contains("ステップ 9 までを通す"));
     project.solve(9)?;
     project.mark_passed(9)?;
+
+    // 始めたばかりの課題は、どれも不合格になる。
     for number in 1..=3 {
-        project.pin(&format!("exam_{number}"), &format!("exam {number}"), false)?;
+        project.pin(&format!("exam_{number}"), &format!("exam {number}"), FAILS)?;
     }
+
     // 元のプログラムを空に戻しても、課題のコピーには響かない。
     project.solve(0)?;
-    project.cargo(&project.prepare("exam1")?, true)?;
-    project.cargo(&project.prepare("exam2")?, true)?;
-    let printed = project.cargo(&project.prepare("exam3")?, true)?;
+    project.cargo(&project.prepare("exam1")?, SUCCEEDS)?;
+    project.cargo(&project.prepare("exam2")?, SUCCEEDS)?;
+    let printed = project.cargo(&project.prepare("exam3")?, SUCCEEDS)?;
+    // 課題 3 が基準にする fsync の回数は、実際の解答のものと合っている。
     assert!(printed.contains(&format!("fsync は {REFERENCE} 回")), "{printed}");
     assert_eq!(syncs(&idempotency::PROGRAM), BASELINE);
     Ok(())
@@ -291,8 +341,10 @@ fn an_exam_fails_until_it_is_solved_in_a_copy_of_the_program() -> Result<()> {
 #[ignore = "本物の時計で 15 回動かす。.ci/weekly が動かす"]
 fn weekly_finish_is_lost_without_any_one_defence() -> Result<()> {
     let project = Project::new()?;
+    // ストアはトークンを 2 か所で確かめる。1 回の書き換えは 1 か所なので、2 回使う。
     let fence = ("store", "token < self.max", "false");
     for edits in [
+        // 何も除かない解答だけが通る。
         &[][..],
         &[fence, fence],
         &[("worker", "Request::Register { token }", "Request::Read")],
@@ -326,7 +378,8 @@ fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> 
         let line = if file == "store" { "self.stock = value;" } else { "io.inspect().await;" };
         // 条件で包まないと、続く行が、到達しないコードとして警告される。
         project.edit(file, line, &format!("if line!() > 0 {{ {code} }} {line}"))?;
-        let printed = project.cargo("judge", false)?;
+        let printed = project.cargo("judge", FAILS)?;
+        // 「 秒  」は、そこまでの手を時刻つきで並べた行に出る。
         for expected in ["✗ ステップ 3", sentence, " 秒  "] {
             assert!(printed.contains(expected), "{printed}");
         }
@@ -339,6 +392,7 @@ fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> 
 fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<()> {
     let project = Project::new()?;
     project.mark_passed(2)?;
+    // グローバル変数は実行をまたいで残るので、同じ手順でもトークンが変わる。
     let counter = "static N: std::sync::Mutex<u64> = std::sync::Mutex::new(0);
         let mut n = N.lock().unwrap(); *n += 1; self.last_token = *n;";
     for (file, before, after, sentence) in [
@@ -350,7 +404,7 @@ fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<
     ] {
         project.solve(3)?;
         project.edit(file, before, after)?;
-        let printed = project.cargo("judge", false)?;
+        let printed = project.cargo("judge", FAILS)?;
         assert!(printed.contains(sentence), "{printed}");
     }
     Ok(())
@@ -361,9 +415,9 @@ fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<
 fn a_step_that_passed_before_is_named_with_the_current_hint() -> Result<()> {
     let project = Project::new()?;
     project.solve(7)?;
-    project.cargo("judge 7", true)?;
+    project.cargo("judge 7", SUCCEEDS)?;
     project.edit("worker", "0..order.boxes", "0..1")?;
-    let printed = project.cargo("judge", false)?;
+    let printed = project.cargo("judge", FAILS)?;
     assert!(printed.contains("3 には、前は通っていた") && printed.contains("hint 8"), "{printed}");
     Ok(())
 }
@@ -374,10 +428,13 @@ fn a_program_that_does_not_build_or_listen_is_not_judged() -> Result<()> {
     let project = Project::new()?;
     project.solve(7)?;
     project.mark_passed(7)?;
+    // コンパイルできないプログラム。
     project.edit("lock", "fn acquire", "fn acqiure")?;
-    let printed = project.cargo("judge", false)?;
+    let printed = project.cargo("judge", FAILS)?;
     assert!(!printed.contains("ステップ"), "{printed}");
-    let printed = project.cargo("judge -- true", false)?;
+
+    // 待ち受けずに、すぐ終わるプログラム(`true` コマンド)。
+    let printed = project.cargo("judge -- true", FAILS)?;
     assert!(printed.contains("待ち受けない"), "{printed}");
     Ok(())
 }
@@ -387,15 +444,18 @@ fn a_program_that_does_not_build_or_listen_is_not_judged() -> Result<()> {
 fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
     let project = Project::new()?;
     project.solve(4)?;
+    // ロックは動くまま書き換え、ワーカーは壊す。
     project.edit("lock", "pub struct Lock", "// 自分で書いた\npub struct Lock")?;
     project.edit("worker", "pub async fn run", "書きかけ")?;
-    project.cargo("catch-up 5", true)?;
+    project.cargo("catch-up 5", SUCCEEDS)?;
     assert!(project.read("src/lock.rs")?.contains("自分で書いた"));
     assert!(project.read("attic/1/worker.rs")?.contains("書きかけ"));
-    project.cargo("judge 5", true)?;
+    project.cargo("judge 5", SUCCEEDS)?;
+
+    // 解答に替えても通らなければ、読者のファイルは元のままである。
     let before = project.read("src/worker.rs")?;
     project.edit("main", "mod lock;", "mod lock; mod missing;")?;
-    project.cargo("catch-up 9", false)?;
+    project.cargo("catch-up 9", FAILS)?;
     assert_eq!(project.read("src/worker.rs")?, before);
     Ok(())
 }
@@ -406,19 +466,22 @@ fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
 #[test]
 #[ignore = "Go、Python、Node.js で、すべてのステップを判定する。.ci/weekly が動かす"]
 fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() -> Result<()> {
+    // 比べる相手として、Rust の解答を判定した出力を集める。
     let rust = Project::new()?;
-    let mut tried = String::new();
+    let mut rust_output = String::new();
     for step in 1..=9 {
         rust.solve(step)?;
-        tried += &rust.cargo(&format!("judge {step}"), true)?;
+        rust_output += &rust.cargo(&format!("judge {step}"), SUCCEEDS)?;
     }
+
     // 判定はどの言語でも同じなので、1 回だけビルドしてコピーする。
     let built = Project::create("go")?;
-    built.cargo("hint 1", true)?;
+    built.cargo("hint 1", SUCCEEDS)?;
     for language in ["go", "python", "typescript"] {
         let project = Project::create(language)?;
-        copy(&built.directory.path().join(".judge"), &project.directory.path().join(".judge"))?;
-        assert!(project.cargo("judge", false).context(language)?.contains("✗ ステップ 1"));
+        copy(&built.path(".judge"), &project.path(".judge"))?;
+        let printed = project.cargo("judge", FAILS).context(language)?;
+        assert!(printed.contains("✗ ステップ 1"));
         for step in 1..=9 {
             project.solve(step)?;
             // 最後の解答は落ちないので、ステップ 1 から 8 の判定にもかかる。
@@ -427,14 +490,16 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
             assert!(printed.starts_with(&format!("✓ ステップ {step}")), "{printed}");
             assert!(is_last || printed.contains(&format!("✗ ステップ {}", step + 1)), "{printed}");
             // 試した実行の数まで、Rust の解答と同じである。
-            assert!(printed.lines().take(2).all(|line| tried.contains(line)), "{printed}");
+            assert!(printed.lines().take(2).all(|line| rust_output.contains(line)), "{printed}");
         }
-        project.cargo("exam 1", false)?;
+
+        // 修了課題と、本物のプロセスで動かすコマンドも試す。
+        project.cargo("exam 1", FAILS)?;
         for name in ["exam1", "exam2", "exam3"] {
-            project.cargo(&project.prepare(name)?, true).context(language)?;
+            project.cargo(&project.prepare(name)?, SUCCEEDS).context(language)?;
         }
-        project.cargo("accident 11", false)?;
-        project.cargo("finish", true)?;
+        project.cargo("accident 11", FAILS)?;
+        project.cargo("finish", SUCCEEDS)?;
     }
     Ok(())
 }
@@ -443,8 +508,9 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
 #[ignore = "Python のプロジェクトを判定する。.ci/run が動かす"]
 fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result<()> {
     let project = Project::create("python")?;
-    assert!(project.cargo("hint 1 3", true)?.contains("+    def acquire"));
-    project.cargo("catch-up 1", true)?;
+    let printed = project.cargo("hint 1 3", SUCCEEDS)?;
+    assert!(printed.contains("+    def acquire"));
+    project.cargo("catch-up 1", SUCCEEDS)?;
     project.mark_passed(2)?;
     let write = "self.stock = value";
     for (before, after, sentence) in [
@@ -463,14 +529,16 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
         // 最後の場合には、書き込む先もクラスの変数にする。
         // ほかの場合には、この行はもうないので、失敗してよい。
         let _ = project.edit("src/store.py", write, "Store.stock = value");
-        let printed = project.cargo("judge 3", false)?;
+        let printed = project.cargo("judge 3", FAILS)?;
         assert!(printed.contains(sentence), "{printed}");
     }
+
     // 読み込みに失敗したら、先に処理系のバージョンを疑う。
     let python = project.path("python3");
     fs::write(&python, "#!/bin/sh\necho Python 3.9.2; exit 1")?;
     fs::set_permissions(python, fs::Permissions::from_mode(0o755))?;
-    assert!(project.cargo("judge", false)?.contains("Python 3.10 以上を入れて"));
+    let printed = project.cargo("judge", FAILS)?;
+    assert!(printed.contains("Python 3.10 以上を入れて"));
     Ok(())
 }
 
@@ -480,8 +548,11 @@ fn a_server_outlives_bad_lines() -> Result<()> {
     let project = Project::new()?;
     project.solve(1)?;
     let mut server = project.command("lockd").stdout(Stdio::piped()).spawn()?;
+    // サーバーは、最初の行にアドレスを書く。
     let address = BufReader::new(server.stdout.take().context("出力がない")?).lines().next();
     let address = address.context("アドレスがない")??;
+
+    // 1 行ずつ送り、送った行(先頭の 20 字)と応答を交互に並べる。
     let talk = |lines: &[&str]| -> Result<String> {
         let mut socket = BufReader::new(TcpStream::connect(&address)?);
         let mut transcript = String::new();
@@ -492,15 +563,16 @@ fn a_server_outlives_bad_lines() -> Result<()> {
         }
         Ok(transcript)
     };
+
+    // 途中で失敗してもサーバーを残さないように、結果は止めてから調べる。
     let bad = talk(&["@99999 READ", "\u{0}\u{ff}", &"x".repeat(100_000)]);
     let good = talk(&["ACQUIRE A", "ACQUIRE B", "RELEASE A 0", "ACQUIRE B"]);
-    // 途中で失敗してもサーバーを残さないように、結果は止めてから調べる。
-    let second = project.cargo("lockd", false);
+    let second = project.cargo("lockd", FAILS);
     server.kill()?;
     server.wait()?;
     assert!(second?.contains("もう動いている"));
     assert_eq!(bad?.matches("ERROR").count(), 3);
-    pin("nc", &format!("nc 127.0.0.1 7001\n{}", good?));
+    assert_pinned("nc", &format!("nc 127.0.0.1 7001\n{}", good?));
     Ok(())
 }
 
@@ -512,9 +584,11 @@ fn nothing_outlives_ctrl_c() -> Result<()> {
     let mut accident = project.command("accident 3").process_group(0).spawn()?;
     // ps は、止まっているプロセスの状態を T と書く。
     wait_for_processes(&project, "T", 1).context("ワーカーが止まらない")?;
+    // 端末の Ctrl-C と同じく、プロセスグループの全体に SIGINT を送る。
     Command::new("sh").args(["-c", &format!("kill -s INT -- -{}", accident.id())]).status()?;
     let status = accident.wait()?;
     assert!(!status.success());
+    // 空の `state` は、どの状態にも合う。
     wait_for_processes(&project, "", 0).context("プロセスが残った")
 }
 

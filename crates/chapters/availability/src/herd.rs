@@ -77,6 +77,7 @@ struct Member {
     attempts: u32,
     /// 自分で数えた期限
     deadline: Time,
+    /// 自分で数えた期限が、一度でも切れたか
     has_expired: bool,
     /// サービスが数えている、最新のセッションの期限
     kept_until: Time,
@@ -85,6 +86,7 @@ struct Member {
 }
 
 impl Member {
+    /// 順番が来ていて、自分で数えた期限の前であるか。
     fn is_valid(&self, now: Time) -> bool {
         (self.turn..self.deadline).contains(&now)
     }
@@ -101,9 +103,11 @@ impl Member {
 
     /// `sent` に送ったリクエストの応答が、タイムアウトの前に届いた。
     fn succeed(&mut self, session: Session, sent: Time, now: Time) {
+        // 新しいセッションの順番は、放置したセッションが失効してから来る。
         if session == Session::New && now >= self.deadline {
             self.turn = self.kept_until;
         }
+        // サービスは処理した時刻から、クライアントは送った時刻から、リースを数える。
         self.kept_until = now + LEASE;
         self.deadline = sent + LEASE;
         self.next = now + INTERVAL;
@@ -115,14 +119,18 @@ impl Member {
 /// 延長の時刻は初めは均等に散らばっていて、停止中に届いたリクエストは失われる。
 #[must_use]
 pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
+    // 全員が時刻 0 に取得したところから始める。
     let member = |next| Member { next, deadline: LEASE, kept_until: LEASE, ..Member::default() };
     let mut members: Vec<Member> = (0..INTERVAL).cycle().take(CLIENTS).map(member).collect();
+    // 処理を待つリクエスト。クライアントの番号と、送った時刻の組である。
     let mut queue = VecDeque::new();
     let mut valid = Vec::new();
     // どのマシンでも同じ図になるように、乱数の種は固定する。
     let mut random = Pcg32::new(1, 0);
     let back = ONSET + outage * SECOND;
+
     for now in 0..=back + WATCH {
+        // 予定の時刻が来たクライアントが、リクエストを送る。
         for (id, member) in members.iter_mut().enumerate() {
             member.has_expired |= now >= member.deadline;
             // 復旧したサービスは、覚えているセッションを最初から数え直す。
@@ -134,14 +142,18 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
                 member.plan_retry(retry, now, random.next_u64());
             }
         }
+
+        // サービスが処理する。停止中に届いたものは失われる。
         if (ONSET..back).contains(&now) {
             queue.clear();
         }
         serve(&mut queue, &mut members, session, now);
+
         if now.is_multiple_of(SECOND) {
             valid.push(members.iter().filter(|member| member.is_valid(now)).count());
         }
     }
+
     let seconds = settled_at(&valid[(back / SECOND) as usize..]);
     let expired = members.iter().filter(|member| member.has_expired).count();
     Recovery { valid, expired, seconds }
@@ -149,6 +161,7 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
 
 /// 1 秒ごとの有効な持ち主の数 `valid` が、何秒目から終わりまで全員のままか。
 fn settled_at(valid: &[usize]) -> Option<usize> {
+    // 誰かが欠けていた最後の秒の、次の秒。
     let settled = valid.iter().rposition(|count| *count < CLIENTS).map_or(0, |at| at + 1);
     if settled < valid.len() { Some(settled) } else { None }
 }

@@ -7,6 +7,7 @@ use sim::Client::{self, A, B};
 use sim::{Clients, Hold, SERVICE, Time, Token, rival_lanes, show_believers};
 use track::{Disk, Name, Reply, Request};
 
+/// リース期間。A は時刻 0 に取得するので、A の期限でもある。
 const LEASE: Time = 15;
 /// A の延長に応答がなくなる時刻。
 const ONSET: Time = 5;
@@ -35,17 +36,19 @@ pub enum Cause {
 #[must_use]
 pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Timeline) {
     let mut world = World::new(title, policy);
-    let mut old = world.acquire(A);
+    let mut a_hold = world.acquire(A);
     world.lose_contact(cause);
     world.pass_deadline();
     if policy == Policy::Stop {
-        old = None;
+        a_hold = None;
     }
-    world.access(A, old, Stock::read);
-    let new = world.acquire(B);
-    world.access(B, new, Stock::read);
-    world.access(B, new, Stock::write);
-    world.access(A, old, Stock::write);
+
+    // 止まった A と、取得できなかった B は、`None` を渡すので在庫に触れない。
+    world.access(A, a_hold, Stock::read);
+    let b_hold = world.acquire(B);
+    world.access(B, b_hold, Stock::read);
+    world.access(B, b_hold, Stock::write);
+    world.access(A, a_hold, Stock::write);
 
     let outcome = world.stock.outcome();
     let timeline = Timeline { unit: "秒".to_owned(), outcome, ..world.pen.finish() };
@@ -83,12 +86,15 @@ impl World {
         world
     }
 
+    /// `who` が取得を試みる。サービスが止まっていれば `None`。
     fn acquire(&mut self, who: Client) -> Option<Hold> {
         if self.is_down {
             self.pen.mark(&who.to_string(), "応答なし", &format!("{who} の取得に応答がない。"));
             self.end_step();
             return None;
         }
+
+        // この筋書きでは、ロックが空いているときにしか取得しないので、拒否はされない。
         let request = Request::Acquire { name: Name::new(&who.to_string()) };
         let Reply::Granted { token, .. } = self.lock.handle(self.now, request) else {
             return None;
@@ -97,10 +103,13 @@ impl World {
         self.believers.add(who);
         self.pen.mark(&who.to_string(), &format!("取得 #{token}"), &format!("{who} が取得した。"));
         self.end_step();
+
+        // 在庫にトークンを送るのは、フェンシングを使う方針だけである。
         let sent = if self.policy == Policy::Fenced { Token(token) } else { Token::NONE };
         Some(Hold { token: sent, grant: token })
     }
 
+    /// `cause` によって、A の延長に応答がなくなる。
     fn lose_contact(&mut self, cause: Cause) {
         self.now = ONSET;
         self.is_down = cause == Cause::ServiceDown;
@@ -111,6 +120,7 @@ impl World {
         self.end_step();
     }
 
+    /// A のリースの期限が来る。A は、方針に従って止まるか続ける。
     fn pass_deadline(&mut self) {
         self.now = LEASE;
         self.holder = None;
@@ -124,6 +134,7 @@ impl World {
     }
 
     /// `hold` があれば在庫を読むか書き、拒否されたらやめる。
+    /// `operation` は、在庫に受理されたかを返す。
     fn access(
         &mut self,
         who: Client,
@@ -137,9 +148,11 @@ impl World {
         self.end_step();
     }
 
+    /// すべてのレーンの様子を書いて、手を終える。
     fn end_step(&mut self) {
         show_believers(&mut self.pen, self.believers);
         for who in [A, B] {
+            // 持っているつもりなだけで、サービスから見た持ち主でなければ、白抜きにする。
             let bar = match (self.believers.has(who), self.holder == Some(who)) {
                 (false, _) => State::default(),
                 (true, true) => State::solid(""),

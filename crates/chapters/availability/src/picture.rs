@@ -7,8 +7,9 @@ use crate::placement::{EAST, Placement, Zone};
 /// 見出しの高さと、配置 1 つの段の高さ。単位は SVG の座標。
 const HEAD: usize = 50;
 const ROW: usize = 68;
-/// ゾーンの箱の、幅と左端。リージョンの境目は広く空ける。
+/// ゾーンの箱の幅。
 const WIDTH: usize = 58;
+/// [`Zone::ALL`] の順の、箱の左端。リージョンの境目は広く空ける。
 const LEFT: [usize; 5] = [2, 63, 124, 194, 264];
 
 /// リージョンの名前と、その範囲を示す線。座標は [`LEFT`] に合わせてある。
@@ -16,13 +17,14 @@ const REGIONS: &str = r#"<text class="dg-bold" x="92" y="14">東日本</text>
 <text class="dg-bold" x="223" y="14">西日本</text><text class="dg-bold" x="293" y="14">米国</text>
 <path class="dg-rule dg-dim" d="M2 27v-5H182v5M194 27v-5H252v5M264 27v-5H322v5"/>"#;
 
+/// 図の下端に置く凡例。
 const LEGEND: &str = r#"<circle class="dg-solid" cx="10" cy="8" r="6"/>
 <circle class="dg-frame" cx="128" cy="8" r="6"/>
 <rect class="dg-frame dg-dashed" x="232" y="1" width="20" height="14" rx="3"/>
 <g class="dg-note dg-dim dg-start"><text x="21" y="12">動いているノード</text>
 <text x="139" y="12">止まったノード</text><text x="257" y="12">故障の範囲</text></g>"#;
 
-/// 配置ごとに、組にしたゾーンが止まった絵。
+/// 配置ごとに 1 段を使い、組にしたゾーンが止まったところを描く。
 pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
     let mut words = Vec::new();
     let mut parts = heading();
@@ -35,6 +37,8 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
             ("dg-harm", "過半数なし")
         };
         let alive = placement.nodes.len() - placement.count(down);
+
+        // 段の 1 行目に判定を書き、その下にゾーンの箱を並べる。
         let y = top + 14;
         parts.push(format!(
             "<text class=\"dg-bold dg-start\" x=\"2\" y=\"{y}\">{name}: \
@@ -43,14 +47,19 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
         for zone in Zone::ALL {
             parts.push(zone_box(zone, placement.count(&[zone]), down.contains(&zone), top + 23));
         }
-        let [nodes, down] = [placement.nodes, down].map(names);
-        words.push(format!("{name}({nodes})で {down} が止まると、残り {alive}、{verdict}。"));
+
+        // 同じ内容を、図を言葉で読むための文にもする。
+        let [all, lost] = [placement.nodes, down].map(names);
+        words.push(format!("{name}({all})で {lost} が止まると、残り {alive}、{verdict}。"));
     }
+
+    // 最後の段の下に、高さ 20 の凡例を置く。
     let bottom = HEAD + cases.len() * ROW;
     parts.push(format!(r#"<g transform="translate(0 {bottom})">{LEGEND}</g>"#));
     let svg = format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", bottom + 20, parts.join("\n"));
-    let title = "ノードの配置と、故障のあとに残るノード".to_owned();
-    Drawing { title, svg, words }
+    Drawing {
+        title: "ノードの配置と、故障のあとに残るノード".to_owned(), svg, words
+    }
 }
 
 /// リージョンの名前と、東日本のゾーンの名前。ほかのリージョンには、ゾーンが 1 つしかない。
@@ -64,6 +73,7 @@ fn heading() -> Vec<String> {
     parts
 }
 
+/// ゾーンの名前を、読点でつなぐ。
 fn names(zones: &[Zone]) -> String {
     zones.iter().map(|zone| zone.name()).collect::<Vec<_>>().join("、")
 }

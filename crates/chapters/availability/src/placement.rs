@@ -22,7 +22,7 @@ pub const EAST: [Zone; 3] = [EastA, EastB, EastC];
 /// リージョンごとのゾーン。
 pub const REGIONS: [&[Zone]; 3] = [&EAST, &[West], &[America]];
 
-/// リージョンの間の往復時間。単位はミリ秒。
+/// リージョンの間の往復時間。単位はミリ秒で、行も列も [`REGIONS`] の順に並ぶ。
 ///
 /// 出典: Azure の公表値(2026-07-02 までの 30 日の中央値)の、2 つの向きの大きいほう。
 /// 対角は、ゾーンの間の目標値である。
@@ -32,6 +32,7 @@ impl Zone {
     /// すべてのゾーン。
     pub const ALL: [Zone; 5] = [EastA, EastB, EastC, West, America];
 
+    /// 図に出す名前。配列は、列挙子と同じ順に並べる。
     pub(crate) fn name(self) -> &'static str {
         ["東 a", "東 b", "東 c", "西日本", "米国"][self as usize]
     }

@@ -50,6 +50,7 @@ pub fn chapter() -> Chapter {
 /// 配置ごとの、耐えられる故障と取得の時間。
 fn placements() -> Table {
     let row = |(placement, _): (Placement, _)| {
+        // どの 1 ゾーンの障害にも、どの 1 リージョンの障害にも、東日本の孤立にも耐えるか。
         let survived = [
             Zone::ALL.iter().all(|zone| placement.survives(&[*zone])),
             REGIONS.iter().all(|region| placement.survives(region)),
@@ -57,6 +58,8 @@ fn placements() -> Table {
         ];
         let [zone, region, isolation] =
             survived.map(|it| Status::of(!it).cell(if it { "動く" } else { "止まる" }).to_string());
+
+        // 取得の時間は、どのノードがリーダーかで変わるので、範囲で示す。
         let mut times = placement.acquire_times();
         times.sort_unstable();
         times.dedup();
@@ -110,6 +113,7 @@ fn outages() -> Table {
     Table::of(["停止", at_once, backoff, new_session], OUTAGES.map(row))
 }
 
+/// 1 回の実行で、何台が失効し、何秒で戻ったかを示すセル。
 fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
     let run = herd::run(outage, retry, session);
     let count = grouped(run.expired);
@@ -124,14 +128,19 @@ fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
 /// 有効な持ち主の数のグラフ。
 fn holders() -> Drawing {
     let [.., outage] = OUTAGES;
+    // 停止と復旧の時刻。単位は秒である。
     let down = (ONSET / SECOND) as usize;
     let back = down + outage as usize;
     let runs =
         RETRIES.map(|(name, retry, session)| (name, herd::run(outage, retry, session).valid));
+
+    // リトライの仕方ごとに 1 本の線を引き、復旧のあとで再び減り始める点に、害の印を置く。
     let line = |(name, valid): &(&str, Vec<usize>)| {
         ((*name).to_owned(), (0..=PLOTTED).map(|at| point(valid, at)).collect())
     };
     let relapse = runs.iter().find_map(|(_, valid)| first_drop(valid, back));
+
+    // 横軸の目盛りは両端と停止と復旧に、縦軸の目盛りは全体を 4 等分する位置に置く。
     let events = [(0, ""), (down, " 停止"), (back, " 復旧"), (PLOTTED, "")];
     let counts = (0..=CLIENTS).step_by(CLIENTS / 4).map(|it| (it as f64, grouped(it)));
     let plot = Plot {

@@ -17,10 +17,13 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
     narrator.tell_versions(all);
     narrator.show(0);
     for Operation { completed, event, observed, .. } in operations {
+        // 出来事を文と印にし、害と結末を判定する。
         narrator.tell_client(event);
         narrator.tell_server(event);
         narrator.assess(event);
         narrator.summarize(event);
+
+        // 出来事と観測を状態に反映してから、レーンの様子を書く。
         narrator.follow(event);
         narrator.observe(event.by, *observed);
         // 手と手の間の数十ミリ秒は、テストの都合でしかないので、秒に丸める。
@@ -29,6 +32,7 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
     Some(narrator.finish())
 }
 
+/// 2 つのプロセスと、`locks` のロックと、使うなら在庫のレーン。
 fn lanes(locks: &BTreeSet<&str>, uses_stock: bool) -> Vec<Lane> {
     let clients = CLIENTS.into_iter().zip(1..);
     let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
@@ -46,6 +50,7 @@ struct Client<'a> {
     believed: BTreeSet<&'a str>,
     /// 最後の取得の状況
     attempt: Option<&'a Action>,
+    /// ジョブを始めて、まだ終えていないか
     is_in_job: bool,
 }
 
@@ -59,12 +64,14 @@ impl Client<'_> {
 /// 書きかけの図と、そこまでの出来事から分かること。
 struct Narrator<'a> {
     pen: Pen,
-    /// ロックごとの持ち主
+    /// ロックごとの持ち主。[`CLIENTS`] の添字で、空いていれば `None`
     holders: BTreeMap<&'a str, Option<usize>>,
     clients: [Client<'a>; 2],
     /// コミット済みの在庫。在庫を使わない実行では `None`
     stock: Option<i32>,
+    /// 受理された在庫の更新。更新の消失を見つけるのに使う
     ledger: Ledger,
+    /// 最後に起きた害の言葉
     harm: Option<&'static str>,
     /// 害がなかったときの結末
     outcome: String,
@@ -150,6 +157,7 @@ impl<'a> Narrator<'a> {
     /// 出来事がロックかジョブの害なら、印をつける。在庫の害は、[`Self::observe`] が見つける。
     fn assess(&mut self, Event { by, action, .. }: &Event) {
         let who = CLIENTS[*by];
+        // プロセスは 2 つなので、もう一方の添字は `1 - by` である。
         let other = &self.clients[1 - by];
         let is_other_waiting = matches!(other.attempt, Some(Action::Waiting(_)));
         let (lane, harm) = match action {
@@ -194,6 +202,7 @@ impl<'a> Narrator<'a> {
                 client.believed.remove(name.as_str());
                 self.holders.insert(name, None);
             }
+            // 解放に失敗しても持っているつもりではなくなるが、サーバーの記録は変わらない。
             Action::ReleaseFailed(name, _) => {
                 client.believed.remove(name.as_str());
             }
@@ -224,6 +233,7 @@ impl<'a> Narrator<'a> {
     /// すべてのレーンの様子を書いて、手を終える。
     fn show(&mut self, seconds: u64) {
         for (by, Client { believed, .. }) in self.clients.iter().enumerate() {
+            // 持っているつもりのロックを 1 つでも失っていれば、白抜きにする。
             let look = if believed.is_empty() {
                 State::default()
             } else if believed.iter().all(|name| self.holders[name] == Some(by)) {
@@ -244,6 +254,7 @@ impl<'a> Narrator<'a> {
         self.pen.end(seconds);
     }
 
+    /// 結末を添えて、図を仕上げる。
     fn finish(self) -> Timeline {
         let outcome = match (self.harm, self.stock) {
             (Some(harm), Some(stock)) => format!("{harm}(在庫 {stock})"),

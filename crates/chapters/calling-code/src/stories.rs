@@ -24,6 +24,7 @@ struct Mistake {
     heading: &'static str,
 }
 
+/// 表の行の順に並べた誤り。
 const MISTAKES: [Mistake; 8] = [
     Mistake { program: SPRING, prefix: "commit", heading: "コミットの前に解放する" },
     Mistake { program: SPRING, prefix: "read", heading: "取得の前に読む" },

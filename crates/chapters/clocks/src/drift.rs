@@ -59,6 +59,7 @@ pub(crate) fn real_margins() -> Table {
             format!("chrony(maxslewrate {maxslewrate}、maxdrift {maxdrift})"),
             under_chrony(maxslewrate, maxdrift),
         ),
+        // 2 つの数は、chrony.conf(5) にある既定値である。
         ("chrony(既定の設定)".to_owned(), under_chrony(83_333, 500_000)),
     ];
     let lease = Duration::from_secs(10);

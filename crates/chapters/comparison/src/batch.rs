@@ -55,6 +55,7 @@ pub enum Phase {
 pub struct Worker {
     /// ジョブの進み具合。[`Phase::Idle`] でなければ、ロックを持っているつもりである
     pub phase: Phase,
+    /// 取得で得たトークン。持っていないときと、トークンを使わない方式では 0
     pub(crate) token: u8,
     /// 自分が出荷を依頼した注文。リトライでは、依頼を繰り返さない
     shipped: [bool; ORDERS.len()],
@@ -77,6 +78,7 @@ impl Database {
     /// 書き込みを受理したかを返す。
     /// `is_open` は、その書き込みのために取ったロックが、まだ残っているか。
     fn write(&mut self, guard: Guard, update: Update, is_open: bool) -> bool {
+        // 受理するなら `stamp` を更新する。トークンもバージョンも使わない方式では、0 のままである。
         self.stamp = match guard {
             Guard::Unguarded => 0,
             Guard::Transaction if is_open => 0,
@@ -110,6 +112,7 @@ pub struct State {
     pub database: Database,
     /// 注文ごとの、倉庫が出荷した回数
     pub shipments: [u8; ORDERS.len()],
+    /// ロックサービスの記録
     pub(crate) lock: Lock,
     /// タイムアウトしたあと、まだ届いていない A の書き込み
     pub(crate) in_flight: Option<Update>,
@@ -173,10 +176,12 @@ impl Batch {
         self.orders + 3
     }
 
+    /// ロックを取る方式か。
     pub(crate) fn has_lock(&self) -> bool {
         self.design.service != Service::None
     }
 
+    /// 未処理の注文の、[`ORDERS`] の添字。
     fn unprocessed(&self, state: &State) -> impl Iterator<Item = usize> + use<> {
         let processed = state.database.processed;
         (0..self.orders).filter(move |order| !processed[*order])
@@ -204,6 +209,7 @@ impl Batch {
                 }
             }
             Phase::Acquired if !has_work => out.push(Action::Release(by)),
+            // ロックを取らない方式は、`Idle` から直接読む。
             Phase::Idle | Phase::Acquired => {
                 out.extend(self.unprocessed(state).map(|order| Action::Read(by, order)));
             }
@@ -211,6 +217,8 @@ impl Batch {
             Phase::Shipped(_) => out.push(Action::Write(by)),
             Phase::Done => out.push(Action::Release(by)),
         }
+
+        // ジョブの途中で延長できなくなったワーカーは、処理をやめることも選べる。
         let is_working = !matches!(phase, Phase::Idle | Phase::Done);
         if is_working && self.design.service.expires() && !lock.can_renew(by) {
             out.push(Action::GiveUp(by));
@@ -224,6 +232,7 @@ impl Batch {
         if self.design.guard == Guard::Token {
             state.workers[at].token = state.lock.issue(by)?;
         }
+        // もう 1 人も持っているつもりなら、二重取得である。
         let rival = state.workers[1 - at];
         if rival.phase != Phase::Idle {
             events.push(Event::Overlapped);
@@ -242,6 +251,7 @@ impl Batch {
             database.stamp = worker.token;
         }
         let update = Update { order, left: database.stock - ORDERS[order], stamp: database.stamp };
+        // 自分がすでに依頼した注文なら、依頼の段階を飛ばす。
         if worker.shipped[order] { Phase::Shipped(update) } else { Phase::Read(update) }
     }
 
@@ -269,6 +279,7 @@ impl Batch {
         }
     }
 
+    /// このモデルの故障を起こす。
     fn fail(&self, state: &mut State, events: &mut Vec<Event>) {
         state.has_failed = true;
         match self.fault {
@@ -286,6 +297,7 @@ impl Batch {
                 state.start_over(A);
             }
             Fault::StockFailover => {
+                // レプリカには何も届いていないので、それまでのコミットがすべて消える。
                 if state.database.stock != STOCK {
                     events.push(Event::Reached(Outcome::Rewound));
                 }
@@ -324,6 +336,7 @@ impl Batch {
                 Phase::Shipped(update)
             }
             (Action::Write(_), Phase::Shipped(update)) => {
+                // 延長できるなら、この書き込みのために取ったロックは残っている。
                 self.deliver(state, update, state.lock.can_renew(by), events);
                 if self.has_lock() { Phase::Done } else { Phase::Idle }
             }
@@ -384,10 +397,13 @@ impl Model for Batch {
         if state.database.stock > state.database.expected() {
             return;
         }
+
+        // `out` は空とは限らないので、ここで手を足したかは、長さの差で調べる。
         let listed = out.len();
         // 同じ長さの実行のうち、A が始めて、故障のあとは B が先に動くものが図になる。
         let turns = if state.has_failed { [B, A] } else { [A, B] };
         for by in turns {
+            // 止まったり落ちたりするのは、A だけである。
             if by == B || !state.is_stopped {
                 self.worker_actions(state, by, out);
             }
@@ -407,6 +423,7 @@ impl Model for Batch {
             return;
         }
         // 故障は起きなくてもよいので、「先へ進める」には数えない。
+        // 遅延は、A が書き込む直前にだけ起きる。
         let can_fail =
             self.fault != Fault::Delay || matches!(state.worker(A).phase, Phase::Shipped(_));
         if can_fail && !state.has_failed {

@@ -16,6 +16,7 @@ pub enum Service {
 }
 
 impl Service {
+    /// 延長しなければ、ロックが期限で外れるか。
     pub(crate) fn expires(self) -> bool {
         !matches!(self, Service::None | Service::Plain)
     }
@@ -54,10 +55,12 @@ impl Design {
     pub(crate) const CONSENSUS: Design = Design::keyed(Service::Consensus, Guard::Token);
     pub(crate) const DATABASE: Design = Design::keyed(Service::Database, Guard::Token);
 
+    /// ロックだけに頼る方式。
     const fn bare(service: Service) -> Design {
         Design { service, guard: Guard::Unguarded, has_key: false }
     }
 
+    /// べき等キーを使い、書き込みを `guard` で確かめる方式。
     const fn keyed(service: Service, guard: Guard) -> Design {
         Design { service, guard, has_key: true }
     }
@@ -109,6 +112,7 @@ impl Fault {
 
     /// `design` が、この故障の起きるサーバーを使うか。
     pub(crate) fn strikes(self, design: Design) -> bool {
+        // この 2 つは Redis の故障なので、Redis を使わない方式には起きない。
         design.service == Service::Redis || !matches!(self, Fault::Failover | Fault::SyncFailover)
     }
 

@@ -35,6 +35,7 @@ impl Batch {
     /// 記録を使わず、その場で探索する。表にない方式も調べられる。
     #[must_use]
     pub fn search(&self) -> Worst {
+        // 途中では止めずに調べ尽くし、悪い結末から順に、そこへ至る実行を探す。
         let report = check(self, &Judge, UNLIMITED, |_| false);
         for outcome in Outcome::ALL {
             if let Some(actions) = report.path(outcome.property()) {
@@ -44,6 +45,7 @@ impl Batch {
         Worst { outcome: Outcome::Fine, actions: Vec::new() }
     }
 
+    /// 記録の中で、この探索を指す名前。
     fn search_name(&self) -> String {
         let Batch { design, fault, orders } = self;
         let Design { service, guard, has_key: key } = design;
@@ -52,6 +54,7 @@ impl Batch {
             .to_lowercase()
     }
 
+    /// `records` のうち、この探索の記録。
     pub(crate) fn record<'a>(
         &self,
         records: &'a SearchRecords,

@@ -8,9 +8,11 @@ use sim::Client::{self, A, B};
 
 use crate::design::{Fault, Service};
 
+// `Lock::nodes` の添字。レプリカを使うのは、Redis だけである。
 const PRIMARY: usize = 0;
 const REPLICA: usize = 1;
 
+/// 取得のときに書く、ロックのキー。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Key {
     by: Client,
@@ -18,6 +20,7 @@ struct Key {
     is_current: bool,
 }
 
+/// 1 つのノードの記録。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Node {
     key: Option<Key>,
@@ -79,7 +82,7 @@ impl Lock {
         Some(next)
     }
 
-    /// `client` の使うノードが、最後に発行したトークン。
+    /// `client` の使うノードが、最後に発行したトークン。未発行か、届かなければ 0。
     pub(crate) fn issued(&self, client: Client) -> u8 {
         self.node(client).map_or(0, |it| self.nodes[it].issued)
     }
@@ -110,6 +113,7 @@ impl Lock {
     }
 
     /// 延長されていないキーが失効したあとの記録。そういうキーがなければ `None`。
+    /// 止まっているワーカー `paused` のキーも、延長されない。
     ///
     /// 延長が届かないだけのワーカーは、自分の時計で期限より先に処理をやめるので、それまでは失効しない。
     pub(crate) fn expired(&self, paused: Option<Client>) -> Option<Lock> {

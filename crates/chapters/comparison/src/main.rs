@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 
 /// すべてのロックを 1 ラウンドずつ交互に測り、マシンの混み具合がどれにも同じように効くようにする。
 const ROUNDS: usize = 41;
+/// 1 ラウンドで測る回数。中央値が 1 つに決まるように、奇数にする。
 const PAIRS_PER_ROUND: usize = 51;
 
 /// 取得と解放の 1 組。どちらかが成功しなければ、エラーを返す。
@@ -24,12 +25,15 @@ type Pair = Box<dyn FnMut() -> Result<()>>;
 fn main() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     start_postgres(&mut sandbox)?;
+    // ロックの名前、使う製品、その設定、測る操作。Redis は比の基準なので、先頭に置く。
     let locks = [
         ("Redis", Product::Redis, "永続化なし", redis(&mut sandbox)?),
         ("行ロック", Product::Postgres, "fsync あり", row_lock(&sandbox)?),
         ("DB のリース", Product::Postgres, "fsync あり", lease_table(&sandbox)?),
         ("合意のリース", Product::Etcd, "3 ノード、fsync あり", etcd(&mut sandbox)?),
     ];
+
+    // `timings` と `pairs` は、同じ添字が同じロックを指す。
     let mut timings = Vec::new();
     let mut pairs = Vec::new();
     for (lock, product, settings, pair) in locks {
@@ -37,6 +41,7 @@ fn main() -> Result<()> {
         timings.push(Timing { lock: lock.to_owned(), server, rounds: Vec::new() });
         pairs.push(pair);
     }
+
     for _ in 0..ROUNDS {
         for (timing, pair) in timings.iter_mut().zip(&mut pairs) {
             timing.rounds.push(median_micros(pair)?);
@@ -46,6 +51,7 @@ fn main() -> Result<()> {
     Ok(())
 }
 
+/// `pair` を 1 ラウンド測った中央値。単位はマイクロ秒。
 fn median_micros(pair: &mut Pair) -> Result<u32> {
     let mut times = Vec::new();
     for _ in 0..PAIRS_PER_ROUND {
@@ -73,11 +79,13 @@ fn redis(sandbox: &mut Sandbox) -> Result<Pair> {
     }))
 }
 
+/// サンドボックスの PostgreSQL への、新しい接続。
 fn connect(sandbox: &Sandbox) -> Result<postgres::Client> {
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     Ok(postgres::Config::new().host_path(sockets).user(POSTGRES_USER).connect(postgres::NoTls)?)
 }
 
+/// PostgreSQL を起動し、測るのに使うテーブルを作る。
 /// サンドボックスの PostgreSQL は fsync を省くので、本番と同じ設定に戻す。
 fn start_postgres(sandbox: &mut Sandbox) -> Result<()> {
     sandbox.start_postgres()?;
@@ -88,6 +96,7 @@ fn start_postgres(sandbox: &mut Sandbox) -> Result<()> {
          CREATE TABLE items AS SELECT 100 AS stock;
          CREATE TABLE leases AS SELECT 0 AS token, now() AS expires_at",
     )?;
+    // 設定の再読み込みは非同期なので、反映されるまで待つ。
     sandbox.wait_until("fsync の有効化", |_| {
         Ok(server.query_one("SHOW fsync", &[])?.get::<_, &str>(0) == "on")
     })
@@ -123,30 +132,41 @@ fn lease_table(sandbox: &Sandbox) -> Result<Pair> {
 fn etcd(sandbox: &mut Sandbox) -> Result<Pair> {
     /// `lock` の Base64。
     const KEY: &str = "bG9jaw==";
-    let ports = sandbox.start_etcd(3)?;
     let agent = ureq::Agent::new_with_defaults();
-    let post = move |port: u16, path: &str, body: &Value| -> Result<Value> {
-        let mut reply =
-            agent.post(format!("http://127.0.0.1:{port}/v3/{path}")).send(body.to_string())?;
-        Ok(serde_json::from_str(&reply.body_mut().read_to_string()?)?)
-    };
     // フォロワーにつなぐと転送の分だけ遅くなり、測るたびに条件が変わる。
-    let is_leader = |port: &u16| {
-        let status = post(*port, "maintenance/status", &json!({}));
-        status.is_ok_and(|it| it["leader"] == it["header"]["member_id"])
-    };
-    sandbox.wait_until("etcd のリーダー", |_| anyhow::Ok(ports.iter().any(is_leader)))?;
-    let leader = ports.into_iter().find(is_leader).context("etcd のリーダーがいない")?;
-    let lease = post(leader, "lease/grant", &json!({ "TTL": 3600 }))?;
+    let leader = start_etcd(sandbox, &agent)?;
+
+    // リースは、測り終えるまで失効しない長さにする。取得は、キーがないときだけ成功する。
+    let lease = post(&agent, leader, "lease/grant", &json!({ "TTL": 3600 }))?;
     let acquire = json!({
         "compare": [{ "key": KEY, "target": "CREATE", "create_revision": 0 }],
         "success": [{ "request_put": { "key": KEY, "lease": lease["ID"] } }],
     });
     Ok(Box::new(move || {
-        let is_acquired = post(leader, "kv/txn", &acquire)?["succeeded"] == true;
+        let is_acquired = post(&agent, leader, "kv/txn", &acquire)?["succeeded"] == true;
         // etcd の JSON は、64 ビットの整数を文字列で表す。
-        let is_released = post(leader, "kv/deleterange", &json!({ "key": KEY }))?["deleted"] == "1";
+        let is_released =
+            post(&agent, leader, "kv/deleterange", &json!({ "key": KEY }))?["deleted"] == "1";
         ensure!(is_acquired && is_released, "etcd のロックを取得か解放できない");
         Ok(())
     }))
+}
+
+/// 3 ノードの etcd を起動し、リーダーのポートを返す。
+fn start_etcd(sandbox: &mut Sandbox, agent: &ureq::Agent) -> Result<u16> {
+    let ports = sandbox.start_etcd(3)?;
+    // 応答しないノードは、リーダーでないとみなす。
+    let is_leader = |port: &u16| {
+        let status = post(agent, *port, "maintenance/status", &json!({}));
+        status.is_ok_and(|it| it["leader"] == it["header"]["member_id"])
+    };
+    sandbox.wait_until("etcd のリーダー", |_| anyhow::Ok(ports.iter().any(is_leader)))?;
+    ports.into_iter().find(is_leader).context("etcd のリーダーがいない")
+}
+
+/// `port` で待つ etcd の JSON API を呼ぶ。接続は、`agent` が使い回す。
+fn post(agent: &ureq::Agent, port: u16, path: &str, body: &Value) -> Result<Value> {
+    let mut reply =
+        agent.post(format!("http://127.0.0.1:{port}/v3/{path}")).send(body.to_string())?;
+    Ok(serde_json::from_str(&reply.body_mut().read_to_string()?)?)
 }

@@ -6,7 +6,7 @@ use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
 use sim::{rival_lanes, show_believers};
 
-use crate::batch::{Action, Batch, ORDERS, Phase, State, Update};
+use crate::batch::{Action, Batch, Database, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
 use crate::explored::Worst;
 use crate::outcome::{Event, Outcome};
@@ -52,11 +52,13 @@ impl Narrate for Batch {
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
+        // 二重取得の帯とロックのレーンは、ロックを取る方式にだけ置く。
         let mut lanes = vec![A.lane(), B.lane()];
         if self.has_lock() {
             lanes = [rival_lanes(), vec![Lane::new(LOCK, Kind::Service)]].concat();
         }
         lanes.extend([WAREHOUSE, STOCK].map(|name| Lane::new(name, Kind::Store)));
+
         let mut narrator = Narrator {
             batch: *self,
             pen: Pen::new(title, lanes),
@@ -98,6 +100,7 @@ impl Batch {
             Fault::Partition => ("分断", "A とロックのプライマリが孤立する"),
             Fault::Failover => ("昇格", "ロックのプライマリが落ち、レプリカが昇格する"),
             Fault::StockFailover => ("昇格", "DB の、何も届いていないレプリカが昇格する"),
+            // 残りは、同期のレプリカの昇格である。
             _ => ("昇格", "記録を持つノードが引き継ぐ"),
         }
     }
@@ -111,10 +114,12 @@ struct Narrator {
     sent: usize,
     /// 最後に書き込みが受理された手
     written: usize,
+    /// ここまでの結末
     outcome: String,
 }
 
 impl Narrator {
+    /// 1 手を、文と印と矢印にする。
     fn describe(&mut self, step: &Transition<Batch>) {
         let Transition { action, before, after, events } = step;
         match *action {
@@ -144,6 +149,7 @@ impl Narrator {
             Action::Expire => {
                 self.pen.mark(LOCK, "失効", "期限が来て、ロックが外れた。");
             }
+            // 注文が残っていなければ、語ることはない。残っていれば、B は取得できずにいる。
             Action::End if events.is_empty() => {}
             Action::End => {
                 self.mark(B, "取得 拒否", "は、いつまで待っても取得できない。");
@@ -153,6 +159,7 @@ impl Narrator {
         }
     }
 
+    /// 故障の印を、それが起きたレーンに置く。
     fn failed(&mut self, events: &[Event]) {
         let (mark, clause) = self.batch.cause();
         let lane = match self.batch.fault {
@@ -169,10 +176,12 @@ impl Narrator {
         }
     }
 
+    /// `by` のレーンに印を置き、`by` を主語にして語る。
     fn mark(&mut self, by: Client, label: &str, words: &str) {
         self.pen.mark(&by.to_string(), label, &format!("{by} {words}"));
     }
 
+    /// `by` が在庫を読んで注文 `order` を選んだか、その前の登録を拒否された。
     fn read(&mut self, by: Client, order: usize, after: &State) {
         if after.worker(by).phase == Phase::Done {
             return self.mark(by, "登録 拒否", "のトークンは古く、登録を拒否された。");
@@ -187,6 +196,7 @@ impl Narrator {
         self.mark(by, &format!("読取 {stock}"), &words);
     }
 
+    /// `by` が出荷を依頼し、倉庫が出荷したか、無視した。
     fn shipped(&mut self, by: Client, step: &Transition<Batch>) {
         let Phase::Read(Update { order, .. }) = step.before.worker(by).phase else { return };
         let number = order + 1;
@@ -223,7 +233,9 @@ impl Narrator {
             self.outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
             return;
         }
+
         self.pen.say(&format!("受理され、注文 {} は処理済みになった。", update.order + 1));
+        // 受理された書き込みに出来事が伴うのは、在庫が合わなくなったときだけである。
         if let [Event::Reached(outcome)] = step.events[..] {
             let mut harm = Effect::harm(STOCK, outcome.word());
             if outcome == Outcome::Lost {
@@ -238,8 +250,17 @@ impl Narrator {
 
     /// すべてのレーンに `state` を書いて、手を終える。
     fn show(&mut self, state: &State) {
+        self.show_holders(state);
+        self.show_stores(state);
+        // このモデルに時刻はない。
+        self.pen.end(0);
+    }
+
+    /// 誰が持っているつもりかをワーカーのレーンに、実際の持ち主をロックのレーンに書く。
+    fn show_holders(&mut self, state: &State) {
         let believes = |it: &Client| state.worker(*it).phase != Phase::Idle;
         for client in [A, B] {
+            // 持っているつもりでも、キーが残っていなければ白抜きにする。
             let mut look = if !believes(&client) || !self.batch.has_lock() {
                 Look::default()
             } else if state.lock.is_holder(client) {
@@ -257,23 +278,26 @@ impl Narrator {
             show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect());
             self.pen.look(LOCK, self.lock_look(state));
         }
+    }
 
+    /// 倉庫のレーンに出荷した個数を、在庫のレーンに在庫の数を書く。
+    fn show_stores(&mut self, state: &State) {
         let orders = ORDERS.into_iter().zip(state.shipments);
         let shipped: i64 = orders.map(|(size, times)| size * i64::from(times)).sum();
         self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped}個")));
 
-        let stock = state.database.stock;
-        let stamp = state.database.stamp;
-        let detail = match self.batch.design.guard {
-            Guard::Version => format!(" v{stamp}"),
-            Guard::Token | Guard::Transaction | Guard::Unguarded => numbered(stamp),
+        let Database { stock, stamp, .. } = state.database;
+        // バージョンもトークンも使わない方式では、`stamp` は 0 のままなので何も添えない。
+        let detail = if self.batch.design.guard == Guard::Version {
+            format!(" v{stamp}")
+        } else {
+            numbered(stamp)
         };
         self.pen.look(STOCK, Look::idle(&format!("{stock}個{detail}")));
         self.pen.fact("値", &stock.to_string());
-        // このモデルに時刻はない。
-        self.pen.end(0);
     }
 
+    /// ロックのレーンの様子。
     fn lock_look(&self, state: &State) -> Look {
         if state.lock.is_holder(A) && state.lock.is_holder(B) {
             // 分断では、プライマリとレプリカが別々の持ち主に貸していることがある。

@@ -69,7 +69,7 @@ pub enum Event {
     Reached(Outcome),
 }
 
-/// 二重取得を見つける、[`Judge`] の性質の番号。
+/// 二重取得を見つける、[`Judge`] の性質の番号。結末の番号と重ならないように、その次を使う。
 pub(crate) const OVERLAP: usize = Outcome::ALL.len();
 
 /// 結末ごとに、そこへ至る実行を見つける。どれも見つからなければ [`Outcome::Fine`] である。

@@ -16,6 +16,7 @@ use crate::outcome::{OVERLAP, Outcome};
 /// この章の図と表。
 #[must_use]
 pub fn chapter() -> Chapter {
+    // べき等キーを省くと、合意とトークンがあっても二重出荷が起きる。表にないので、その場で探す。
     let keyless = Batch::new(Design { has_key: false, ..Design::CONSENSUS }, Fault::Crash);
     let timelines =
         vec![TimelineSource::new("doubled", Search, move || draw(keyless, &keyless.search()))];
@@ -29,6 +30,7 @@ pub fn chapter() -> Chapter {
         .with_run_table("failovers", Search, || outcomes(Fault::FAILOVERS))
 }
 
+/// 最悪の実行 `worst` の図。
 fn draw(batch: Batch, worst: &Worst) -> Result<Timeline, ChapterError> {
     Ok(batch.draw(&batch.title(worst), &worst.actions)?)
 }
@@ -43,6 +45,7 @@ fn whole() -> Result<RunTable, ChapterError> {
     Ok(table)
 }
 
+/// 方式を行に、`faults` を列にして、最悪の結末を並べた表。
 fn outcomes(faults: [Fault; 4]) -> Result<RunTable, ChapterError> {
     let records = golden::search_records!()?;
     let header = [&["方式"][..], &faults.map(Fault::name)].concat();
@@ -57,6 +60,7 @@ fn outcomes(faults: [Fault; 4]) -> Result<RunTable, ChapterError> {
     Ok(RunTable { header: header.into_iter().map(str::to_owned).collect(), rows })
 }
 
+/// 1 つの方式と 1 つの故障のセル。問題があれば、そこへ至る実行を添える。
 fn cell(batch: Batch, records: &SearchRecords) -> Result<RunCell, ChapterError> {
     if !batch.fault.strikes(batch.design) {
         return Ok(RunCell::text("使わない"));
@@ -70,10 +74,12 @@ fn cell(batch: Batch, records: &SearchRecords) -> Result<RunCell, ChapterError> 
 
 /// `design` の、取得にかかる時間の比と、増える運用のセル。
 fn burden(design: Design) -> Result<[RunCell; 2], ChapterError> {
+    // `lock` は、時間を測った記録でのロックの名前である。
     let (lock, to_operate) = match (design.service, design.guard) {
         (Service::None, _) => (None, "なし"),
         (_, Guard::Transaction) => (Some("行ロック"), "なし"),
         (Service::Redis, _) => (Some("Redis"), "Redis"),
+        // 期限のないロックは測っていないので、同じデータベースに置くリースの値で代える。
         (Service::Plain, _) => (Some("DB のリース"), "手動の解放"),
         (Service::Consensus, _) => (Some("合意のリース"), "etcd など"),
         (Service::Database, _) => (Some("DB のリース"), "DB の行"),
@@ -98,6 +104,7 @@ fn four_ways() -> Result<Table, ChapterError> {
         ("リースとフェンシング", Design::DATABASE),
         ("合意とフェンシング", Design::CONSENSUS),
     ] {
+        // 引き継ぎは A が落ちる実行で、二重取得と更新の消失は A が止まる実行で調べる。
         let record = |fault| Batch::new(design, fault).record(&records);
         let finds = |fault, property| record(fault).map(|it| it.shortest(property).is_some());
         let is_stuck = finds(Fault::Crash, Outcome::Stuck.property())?;

@@ -29,6 +29,7 @@ fn printed() -> Result<Vec<(Batch, Outcome)>> {
     Ok(cells)
 }
 
+/// `state` で選べる手。
 fn actions(batch: Batch, state: State) -> Vec<Action> {
     let mut actions = Vec::new();
     batch.actions(&state, &mut actions);
@@ -79,6 +80,7 @@ fn searches_are_pinned() -> Result<(), golden::Stale> {
 #[test]
 fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
     for (batch, outcome) in printed()? {
+        // 二重出荷より軽い結末は、`damage` の調べる害を残さない。
         let expected = if outcome >= Outcome::Doubled { Some(outcome) } else { None };
         assert_eq!(damage(batch, true), expected, "{batch:?}");
     }
@@ -97,10 +99,12 @@ fn a_third_order_breaks_the_stock_in_no_other_cell() -> Result<()> {
 #[test]
 fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
     for (batch, _) in printed()?.into_iter().filter(|(_, it)| *it != Outcome::Lost) {
+        // 故障を選べる状態を集め、そこでの A の段階が何種類あるかを数える。
         let states = reachable(batch, true).into_iter();
         let failing = states.filter(|it| actions(batch, *it).contains(&Action::Fail));
         let phases: HashSet<_> = failing.map(|it| discriminant(&it.workers[0].phase)).collect();
-        // 遅延は書き込みの直前にしか起きない。ロックがなければ、取得と解放の段階がない。
+        // `Phase` は 5 種類ある。遅延は書き込みの直前にしか起きない。
+        // ロックがなければ、取得と解放の段階がない。
         let expected = match (batch.fault, batch.design.service) {
             (Fault::Delay, _) => 1,
             (_, Service::None) => 3,

@@ -96,6 +96,7 @@ enum Event {
 /// モールの手前で、トークンを比べるサーバー。
 #[derive(Default)]
 struct Gateway {
+    /// これまでに見た、最大のトークン
     max_token: u64,
     /// 通したあと、モールの応答を待っているリクエスト
     passed: Option<Client>,
@@ -130,6 +131,7 @@ pub(crate) fn run(defence: Defence, delay: Delay) -> Timeline {
 }
 
 impl World {
+    /// 最初の予定を入れ、初めの状態を描く。
     fn new(defence: Defence, delay: Delay) -> World {
         let mut lanes =
             vec![Lane::new(A.name, Kind::Actor).tone(1), Lane::new(B.name, Kind::Actor).tone(2)];
@@ -144,6 +146,8 @@ impl World {
         if defence == Defence::Sync {
             agenda.insert((SYNC, Event::Sync));
         }
+
+        // 結末は、上書きや同期が起きたら書き換える。
         let outcome = format!("B の {} が最後に残った", B.stock);
         let mut world = World {
             defence,
@@ -155,6 +159,8 @@ impl World {
             pen,
             outcome,
         };
+
+        // モールの在庫は、100 個から始まる。
         world.store(100);
         if defence == Defence::Gateway {
             world.pen.look(GATEWAY, State::idle("最大 0"));
@@ -163,6 +169,7 @@ impl World {
         world
     }
 
+    /// 予定の時刻が来た `event` を起こす。
     fn happen(&mut self, event: Event) {
         match event {
             Event::Pause => {
@@ -183,6 +190,7 @@ impl World {
         }
     }
 
+    /// A のリースが失効し、B が守り方に従って引き継ぐ。
     fn take_over(&mut self) {
         self.pen.say("A のリースが失効し、B が引き継いだ。");
         let mut begins = self.now;
@@ -195,28 +203,38 @@ impl World {
         if self.defence == Defence::Stonith {
             self.pen.mark(A.name, "電源断", "A の電源を切り、切れたことを確かめた。");
             self.pen.look(A.name, State::idle("").stopped(Some(Stop::Dead)));
+            // 送る前に止まっていた A は、もう再開しない。送ったあとの 97 は取り消せない。
             self.agenda.retain(|(_, event)| *event != Event::Send(A));
         }
         self.agenda.insert((begins, Event::Send(B)));
     }
 
+    /// `client` が、自分の在庫の値を送る。
     fn send(&mut self, client: Client) {
-        let Client { name, stock, token } = client;
+        let Client { name, stock, .. } = client;
+        // 止まっていたなら、ここで停止の表示を消す。
         self.pen.look(name, State::idle(""));
         self.pen.mark(name, &format!("送信 {stock}"), &format!("{name} が {stock} を送った。"));
-        if self.defence != Defence::Gateway {
-            return self.dispatch(client);
+        if self.defence == Defence::Gateway {
+            self.screen(client);
+        } else {
+            self.dispatch(client);
         }
+    }
 
-        // ゲートウェイがトークンを比べ、リクエストを拒否するか、待たせるか、通す。
-        let Gateway { max_token, passed, .. } = self.gateway;
-        self.gateway.max_token = max_token.max(token);
-        self.pen.look(GATEWAY, State::idle(&format!("最大 {}", self.gateway.max_token)));
-        if token < max_token {
+    /// ゲートウェイがトークンを比べ、リクエストを拒否するか、待たせるか、通す。
+    fn screen(&mut self, client: Client) {
+        let Client { name, token, .. } = client;
+        if token < self.gateway.max_token {
             self.pen.arrow([name, GATEWAY], false, "拒否");
             self.pen.say("トークンが古いので、ゲートウェイが拒否した。");
             self.pen.effect(Effect::protection(GATEWAY, &format!("{} を保護", B.stock)));
-        } else if passed.is_some() {
+            return;
+        }
+
+        self.gateway.max_token = token;
+        self.pen.look(GATEWAY, State::idle(&format!("最大 {token}")));
+        if self.gateway.passed.is_some() {
             self.pen.arrow([name, GATEWAY], true, "待機");
             self.pen.say("ゲートウェイは、先に通したリクエストの応答を待つ。");
             self.gateway.queued = Some(client);
@@ -226,6 +244,7 @@ impl World {
         }
     }
 
+    /// ゲートウェイがリクエストをモールへ通し、応答を待ち始める。
     fn pass(&mut self, client: Client) {
         self.pen.say(&format!("ゲートウェイは {} を通した。", client.stock));
         self.gateway.passed = Some(client);
@@ -233,6 +252,7 @@ impl World {
         self.dispatch(client);
     }
 
+    /// 応答を待つのをやめ、待たせていたリクエストがあれば通す。
     fn pass_next(&mut self) {
         self.gateway.passed = None;
         if let Some(next) = self.gateway.queued.take() {
@@ -250,11 +270,14 @@ impl World {
         self.agenda.insert((lands, Event::Land(client, self.pen.number())));
     }
 
+    /// 手 `sent` で送り出したリクエストが届き、モールの値を上書きする。
     fn land(&mut self, client: Client, sent: usize) {
         let from = if self.defence == Defence::Gateway { GATEWAY } else { client.name };
         self.pen.arrow_since(sent, [from, MALL], true, "上書き");
         self.pen.say(&format!("{} の {} がモールに届いた。", client.name, client.stock));
         self.store(client.stock);
+
+        // B の値のあとに A の値が届いたら、更新の消失である。
         if client == B {
             self.newest = Some(self.pen.number());
         } else if let Some(written) = self.newest {
@@ -265,11 +288,14 @@ impl World {
             self.pen.effect(lost);
             self.outcome = format!("古い {} が、B の {} を上書きした", A.stock, B.stock);
         }
+
+        // モールの応答は、すぐにゲートウェイへ戻る。
         if self.gateway.passed == Some(client) {
             self.pass_next();
         }
     }
 
+    /// B が正本の値を送る。これは遅れずに届く。
     fn sync(&mut self) {
         self.pen.mark(B.name, "同期", &format!("B が、正本の {} を送った。", B.stock));
         self.pen.arrow([B.name, MALL], true, "上書き");
@@ -278,6 +304,7 @@ impl World {
         self.outcome = format!("上書きされた値が、同期で {} に戻った", B.stock);
     }
 
+    /// モールの値を書き換える。モールの値は、図の中にだけ持つ。
     fn store(&mut self, stock: u32) {
         self.pen.look(MALL, State::idle(&stock.to_string()));
         self.pen.fact("値", &stock.to_string());

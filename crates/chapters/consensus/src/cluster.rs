@@ -62,6 +62,7 @@ pub struct Cluster {
 /// クライアント。期限は、リクエストを送ったときから数える。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Requester {
+    /// 最後に受け取った取得。期限が来ても、解放をリクエストするまでは残る
     pub(crate) holds: Option<Holder>,
     /// 有効な持ち主でいられる残りの秒数
     pub(crate) remaining: Time,
@@ -101,10 +102,12 @@ impl State {
         self.proposed
     }
 
+    /// 自分で数えた期限が、まだ来ていないクライアント。
     pub(crate) fn valid(&self) -> Clients {
         CLIENTS.into_iter().filter(|it| self.clients[*it as usize].remaining > 0).collect()
     }
 
+    /// すべての残り時間を、1 秒減らす。
     fn tick(&mut self) {
         for node in &mut self.nodes {
             node.tick(1);
@@ -199,6 +202,7 @@ impl Cluster {
         // N2 と N3 は、名前のほかは同じである。最初の候補者がどちらかなら、それを N3 と呼ぶ。
         let is_first = state.nodes.iter().all(|node| node.term() == 1);
         for (id, node) in state.nodes.iter().enumerate() {
+            // 添字の 1 は N2 である。
             if is_first && id == 1 {
                 continue;
             }
@@ -235,6 +239,7 @@ impl Cluster {
     /// `from` がリクエストを送る手を、宛先と届き方ごとに `out` に足す。
     fn requests(&self, state: &State, from: usize, out: &mut Vec<Action>) {
         let node = &state.nodes[from];
+        // 遅らせられるメッセージは、同時に 1 つまでである。
         let deliveries: &[Delivery] = if self.delays && state.late.is_none() {
             &[Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate, Delivery::Late]
         } else {
@@ -242,6 +247,7 @@ impl Cluster {
         };
         // リーダーは、どのインデックスの続きからでも送れる。候補者のリクエストは 1 通りである。
         let last = if node.is_leader() { node.log().entries.len() } else { 0 };
+        // フォロワーは何も送らず、どのノードも自分には送らない。
         for to in NODES.into_iter().filter(|to| node.request(*to, 0).is_some()) {
             for after in 0..=last {
                 for &delivery in deliveries {
@@ -265,6 +271,7 @@ impl Cluster {
         }
     }
 
+    /// `node` に `command` を提案し、ログに追加されたら数える。追加されたかを返す。
     fn propose(&self, state: &mut State, node: usize, command: Command) -> bool {
         if !state.nodes[node].propose(&self.rules, command) {
             return false;
@@ -276,12 +283,14 @@ impl Cluster {
         true
     }
 
+    /// `client` が `node` にリクエストする。拒否されたら、何も変わらない。
     fn ask(&self, state: &mut State, client: Client, node: usize, command: Command) {
         if !self.propose(state, node, command) {
             return;
         }
         let (term, index) = state.nodes[node].log().last();
         let me = &mut state.clients[client as usize];
+        // 解放なら、コミットを待たずに手放す。取得なら、リースを数え始めて、コミットを待つ。
         if let Command::Release(_) = command {
             *me = Requester::default();
         } else {
@@ -290,6 +299,7 @@ impl Cluster {
         }
     }
 
+    /// `client` の待つ取得がコミットされていれば、成功を応答する。
     /// 待っているエントリを、どのリーダーがコミットしても、クライアントはそれを知る。
     fn answer(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
         let Pending { index, entry, remaining } = state.clients[client as usize].waits?;
@@ -299,6 +309,8 @@ impl Cluster {
         if !state.nodes.iter().any(has_committed) {
             return None;
         }
+
+        // 取得を書いたインデックスが、トークンになる。
         let token = Token(index as u64);
         let event = Some(Event::Acquired { client, token });
         let holds = Some(Holder { client, token });

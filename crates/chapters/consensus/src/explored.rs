@@ -14,6 +14,7 @@ use crate::rules::{Rule, Rules};
 /// 複製したロックサービスに求める性質。
 const PROPERTIES: [Property; 2] = [Property::OneValid, Property::TokensIncrease];
 
+/// 2 ノードの表の、行の見出しと方式。
 const DESIGNS: [(&str, Design); 5] = [
     ("非同期", Design::Async),
     ("昇格後に待つ", Design::Wait),
@@ -21,6 +22,7 @@ const DESIGNS: [(&str, Design); 5] = [
     ("同期", Design::Sync),
     ("準同期", Design::SemiSync),
 ];
+/// 2 ノードの表の、列の見出しと故障。
 const FAULTS: [(&str, Fault); 3] = [
     ("N1 が落ちる", Fault::Crash(PRIMARY)),
     ("分断", Fault::Partition),
@@ -65,6 +67,7 @@ const GUARDS: [(Renewals, &str, &str); 4] = [
 /// 規則を守った Raft を調べる範囲。
 /// 遅延とターム 4 を同時に許すと 5,000 万状態を超えるので、2 つに分ける。
 fn ranges() -> [Cluster; 2] {
+    // 3 ノードで、リース期間は 2 秒にする。
     let delayed = Cluster { rules: Rules::new(3, 2), terms: 3, entries: 2, delays: true };
     [delayed, Cluster { terms: 4, delays: false, ..delayed }]
 }
@@ -77,20 +80,24 @@ fn without(rule: Rule) -> Cluster {
     Cluster { rules: range.rules.without(rule), ..range }
 }
 
+/// 方式と故障の、すべての組み合わせ。
 fn pairs() -> impl Iterator<Item = Pair> {
     DESIGNS.into_iter().flat_map(|(_, design)| FAULTS.map(|(_, fault)| Pair { design, fault }))
 }
 
+/// 記録の中で、2 ノードの探索を指す名前。
 fn pair_name(Pair { design, fault }: Pair, property: Property) -> String {
     format!("pair design={design:?} fault={fault:?} property={}", property.key())
 }
 
+/// 記録の中で、Raft の探索を指す名前。設定を変えたら名前も変わるように、漏れなく書く。
 fn raft_name(cluster: Cluster) -> String {
     let Cluster { rules: Rules { nodes, lease, removed }, terms, entries, delays } = cluster;
     let range = format!("terms={terms} entries={entries} delays={delays}");
     format!("raft nodes={nodes} lease={lease} without={removed:?} {range}")
 }
 
+/// 記録の中で、延長と破棄の探索を指す名前。
 fn renewals_name(Renewals { renewal, revocation }: Renewals) -> String {
     format!("renewals lease={LEASE} renewal={renewal:?} revocation={revocation:?}")
 }
@@ -118,6 +125,7 @@ pub fn searches() -> Searches {
     all
 }
 
+/// Raft の探索。大きいので、ふだんのテストでは範囲を狭めた 2 つで、モデルの変化を見つける。
 fn raft_search(cluster: Cluster, properties: &[Property]) -> Search<Cluster, PropertyMonitor> {
     let monitor = PropertyMonitor { asked: properties.iter().copied().collect() };
     let one_election = Cluster { terms: 2, delays: false, ..cluster };
@@ -125,6 +133,7 @@ fn raft_search(cluster: Cluster, properties: &[Property]) -> Search<Cluster, Pro
     Search::new(raft_name(cluster), cluster, monitor).large([one_election, no_election])
 }
 
+/// この章の探索の記録。
 fn recorded() -> Result<SearchRecords, ChapterError> {
     golden::search_records!()
 }
@@ -148,6 +157,7 @@ fn pair_counterexample(pair: Pair) -> Option<ModelRun<Pair>> {
         (Design::Wait, Fault::Partition) => ("split_waited", "昇格してから待つが、分断が起きる"),
         (Design::Epoch, Fault::Partition) => ("split_epoch", "エポックを足しても、分断が起きる"),
         (Design::SemiSync, Fault::Partition) => ("split_brain", "互いに、相手が落ちたと思う"),
+        // ほかの組み合わせは、図にしない。
         _ => return None,
     };
     PROPERTIES.into_iter().find_map(|it| found(name, title, pair, &pair_name(pair, it)))
@@ -191,6 +201,7 @@ pub(crate) fn pair_table() -> Result<Table, ChapterError> {
         for (_, fault) in FAULTS {
             let pair = Pair { design, fault };
             let [holder, token] = PROPERTIES.map(|it| all.get(&pair_name(pair, it)));
+            // 持ち主の重なり、トークン、故障のあとの取得の順に調べ、最初の問題を書く。
             let cell = match (holder?.holds(), token?.holds()) {
                 (false, _) => Status::Harmful.cell("持ち主が 2 人"),
                 (true, false) => Status::Harmful.cell("トークンが増えない"),
@@ -215,6 +226,8 @@ pub(crate) fn removal_table() -> Result<Table, ChapterError> {
         let cell = Status::Harmful.cell(&words).linked(&format!("consensus::{name}")).to_string();
         table.rows.push(vec![heading.to_owned(), cell]);
     }
+
+    // 最後の行は、規則をすべて守った 2 つの範囲の結果を合わせたものである。
     let [delayed, longer] = ranges();
     let delayed = all.get(&raft_name(delayed))?;
     let longer = all.get(&raft_name(longer))?;

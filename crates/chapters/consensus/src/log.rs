@@ -70,7 +70,7 @@ impl Log {
         self.term_at(prev_index) == Some(prev_term)
     }
 
-    /// 続きを書く。食い違うエントリがあれば、そこから先を捨てる。
+    /// `prev_index` の続きに `entries` を書く。食い違うエントリがあれば、そこから先を捨てる。
     pub(crate) fn merge(&mut self, prev_index: usize, entries: &[Entry]) {
         for (index, entry) in (prev_index + 1..).zip(entries) {
             if self.term_at(index) != Some(entry.term) {

@@ -57,6 +57,7 @@ impl Harm {
 
 impl Notes {
     /// `lane` に害の印を置く。`erases` は、失われた値を置いた手の番号である。
+    /// 同じ種類の害には、初めの 1 回だけ印を置く。
     fn harm(&mut self, pen: &mut Pen, harm: Harm, lane: &str, erases: Option<usize>) {
         if !self.harms.contains(&harm) {
             self.harms.push(harm);
@@ -66,6 +67,7 @@ impl Notes {
     }
 
     /// クライアントに届いた応答の害。持ち主が重なったなら、トークンについては重ねて示さない。
+    /// `before` は、この手の前の有効な持ち主である。
     fn assess_grants(&mut self, pen: &mut Pen, facts: &[ObservedEvent], before: Clients) {
         for fact in facts {
             let newcomer = CLIENTS.into_iter().find(|it| fact.valid.has(*it) && !before.has(*it));
@@ -121,6 +123,7 @@ fn draw_steps<M: Narrate>(
     Ok(Timeline { unit: "秒".to_owned(), outcome: notes.outcome(), ..pen.finish() })
 }
 
+/// 時間を進める手のラベル。
 fn tick_label() -> Label {
     Label::new(Label::ENVIRONMENT, "1 秒進める")
 }
@@ -150,6 +153,7 @@ fn tick(pen: &mut Pen, notes: &mut Notes, before: Clients, after: Clients) {
     }
 }
 
+/// 有効な持ち主 `valid` のレーンを塗る。
 fn show_clients(pen: &mut Pen, valid: Clients) {
     show_believers(pen, valid);
     for client in CLIENTS {

@@ -47,6 +47,7 @@ pub struct Node {
     role: Role,
 }
 
+/// ノードの役割と、その役割の間だけ持つ状態。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Role {
     Follower,
@@ -170,6 +171,7 @@ impl Node {
         self.count_vote(rules, self.id);
     }
 
+    /// 候補者なら `voter` の票を数え、過半数に達したらリーダーになる。
     fn count_vote(&mut self, rules: &Rules, voter: usize) {
         let Role::Candidate(votes) = &mut self.role else { return };
         *votes = votes.with(Nodes::only(voter));
@@ -219,6 +221,7 @@ impl Node {
         Some(Message { from: to, to: from, term, body })
     }
 
+    /// 応答を、票か、複製の進み具合として数える。
     fn on_reply(&mut self, rules: &Rules, reply: &Message) {
         if rules.has(Rule::IgnoreOld) && self.is_stale(reply) {
             return;
@@ -226,12 +229,14 @@ impl Node {
         match (&reply.body, &mut self.role) {
             (Body::Voted, _) => self.count_vote(rules, reply.from),
             (Body::Stored(index), Role::Leader { match_index, .. }) => {
+                // 応答は遅れて届くことがあるので、小さい値には戻さない。
                 match_index[reply.from] = match_index[reply.from].max(*index);
             }
             _ => {}
         }
     }
 
+    /// `RequestVote` に答える。`(term, index)` は、候補者の最後のエントリを指す。
     fn vote(&mut self, rules: &Rules, candidate: usize, (term, index): (Term, usize)) -> Body {
         if rules.has(Rule::OneVote) && !self.can_vote_for(candidate) {
             return Body::Refused;
@@ -243,6 +248,7 @@ impl Node {
         Body::Voted
     }
 
+    /// `AppendEntries` に答える。`(term, after)` は、`rest` の直前のエントリを指す。
     fn append(&mut self, rules: &Rules, (term, after): (Term, usize), rest: &Log) -> Body {
         // ほかにリーダーがいると分かったので、同じタームの候補者も立候補を取り下げる。
         self.role = Role::Follower;
@@ -275,6 +281,7 @@ impl Node {
     /// クライアントに応答するのは、コミットのあとである。
     pub fn propose(&mut self, rules: &Rules, command: Command) -> bool {
         let Role::Leader { remaining, .. } = &mut self.role else { return false };
+        // 取得はリースを数え終えているときだけ、解放は持ち主のものだけを受理する。
         match command {
             Command::Grant(_) if *remaining == 0 => *remaining = rules.lease,
             Command::Release(by) if self.log.holder() == Some(by) => *remaining = 0,

@@ -13,6 +13,7 @@ pub const HORIZON: Time = 7;
 /// エポックを置く桁。調べる範囲では、下の桁はあふれない。
 const EPOCH: u64 = 100;
 
+// `State::servers` の添字。昇格のあとも、初めの役割で呼ぶ。
 pub(crate) const PRIMARY: usize = 0;
 pub(crate) const REPLICA: usize = 1;
 
@@ -82,6 +83,7 @@ impl State {
         self.now
     }
 
+    /// 受け取った期限が、まだ来ていないクライアント。
     pub(crate) fn valid(&self) -> Clients {
         let is_valid = |client: &Client| {
             let (_, expiry) = self.leases[*client as usize];
@@ -92,6 +94,7 @@ impl State {
 }
 
 impl Pair {
+    /// ノード `server` が、落ちているか。
     pub(crate) fn is_down(&self, state: &State, server: usize) -> bool {
         state.has_failed && self.fault == Fault::Crash(server)
     }
@@ -110,12 +113,14 @@ impl Pair {
         state.promoted_at.is_some_and(|at| state.now() >= at + wait)
     }
 
+    /// `client` が `server` から取得する。拒否されたら `None`。
     fn acquire(&self, state: &mut State, client: Client, server: usize) -> Option<ObservedEvent> {
         let (mut token, expiry) = state.servers[server].acquire(state.now, client)?;
         if self.design >= Design::Epoch {
             // エポックは、初めのプライマリが 1、昇格したレプリカが 2 である。
             token.0 += EPOCH * (server as u64 + 1);
         }
+        // 同期と準同期は、レプリカに届く間は、応答の前に複製する。
         if self.design >= Design::Sync && !state.has_failed {
             state.servers[REPLICA] = state.servers[PRIMARY];
         }
@@ -154,6 +159,7 @@ impl Model for Pair {
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         for server in [PRIMARY, REPLICA].into_iter().filter(|it| self.lends(state, *it)) {
             // 同じ長さの反例のうち、2 人が出てくるものを先に見つける。
+            // そのために、プライマリでは A を、レプリカでは B を先に並べる。
             out.push(Action::Acquire(CLIENTS[server], server));
             out.push(Action::Acquire(CLIENTS[1 - server], server));
         }

@@ -62,8 +62,11 @@ pub struct Renewals {
 /// リーダーのメモリにしかないもの。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Memory {
+    /// このノードが数えている、A のリースの残り時間
     pub(crate) remaining: Time,
+    /// 始めて、まだ終えていない処理
     task: Option<Task>,
+    /// その処理のために、過半数への確認を済ませたか
     is_confirmed: bool,
 }
 
@@ -80,6 +83,7 @@ pub struct State {
 }
 
 impl State {
+    /// 有効な持ち主。A は自分で数えた期限まで、B は取得してからずっと有効である。
     pub(crate) fn valid(&self) -> Clients {
         let mut valid = Clients::default();
         if self.remaining > 0 {
@@ -91,6 +95,7 @@ impl State {
         valid
     }
 
+    /// [`NEW`] が当選し、A のリースが残っていれば数え直す。
     fn elect(&mut self) {
         self.leader = NEW;
         if self.holder == Some(Client::A) {
@@ -98,6 +103,7 @@ impl State {
         }
     }
 
+    /// `node` が `task` を始める。延長なら、この時点で数え直す。
     fn begin(&mut self, node: usize, task: Task) {
         self.nodes[node].task = Some(task);
         if task == Task::Renewal {
@@ -105,6 +111,7 @@ impl State {
         }
     }
 
+    /// `node` が `task` を終え、その結果が A かログに届く。
     fn finish(&mut self, node: usize, task: Task) {
         self.nodes[node].task = None;
         self.nodes[node].is_confirmed = false;
@@ -162,6 +169,7 @@ impl Model for Renewals {
         if state.leader == OLD {
             out.push(Action::Elect);
         }
+        // `NEW` は当選してから動き、`OLD` は交代のあとも動き続ける。
         out.extend((OLD..=state.leader).filter_map(|node| self.next(state, node)));
         if state.holder.is_none() {
             out.push(Action::Acquire);

@@ -60,6 +60,7 @@ impl Rules {
         self.nodes
     }
 
+    /// `rule` を守る設定か。
     pub(crate) fn has(&self, rule: Rule) -> bool {
         self.removed != Some(rule)
     }

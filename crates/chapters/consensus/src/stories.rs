@@ -55,6 +55,7 @@ const DEPOSED: [Action; 9] = [
     send(N3, N2),
     send(N1, N2),
     Ask(B, N3, Release(Holder { client: B, token: Token(1) })),
+    // 2 件目から送ると、1 件目が食い違うので拒否される。次の手で、先頭から再送する。
     Action::Send(N3, N1, 1, Delivery::Answered),
     send(N3, N1),
 ];
@@ -99,8 +100,11 @@ fn recounted() -> Result<Timeline, ChapterError> {
     let b_asks = Ask(B, N3, Grant(B));
     let a = Holder { client: A, token: Token(1) };
     let actions = [
+        // A が取得し、4 秒のリースのうち 3 秒が過ぎる。
         &[Ask(A, N1, Grant(A)), send(N1, N3), Tick, Tick, Tick][..],
+        // N3 が当選して 4 秒を数え直すので、その途中の B の取得は拒否される。
         &[Restart(N1), Campaign(N3), send(N3, N2), Tick, b_asks, Tick, Tick, Tick],
+        // 数え終えた N3 がリースを片づけ、B が取得する。
         &[Note(N3, Release(a)), b_asks, send(N3, N2)],
     ];
     Ok(raft().draw_leases("リースの途中でリーダーが替わる", [N1, N3], &actions.concat())?)

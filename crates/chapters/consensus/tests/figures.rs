@@ -53,6 +53,7 @@ fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
             two_leaders.get_or_insert(count);
         }
 
+        // 応答済みの取得を持つノードが減ったら、その取得はログから消えている。
         if answered.iter().any(|grant| copies(after, *grant) < copies(before, *grant)) {
             erased.get_or_insert(count);
         }

@@ -11,6 +11,7 @@ use model_check::Narrate as _;
 use sim::Client::{A, B};
 use sim::{Holder, Nodes, Token};
 
+// ノードの番号。N1 が、最初のリーダーである。
 const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;
@@ -50,6 +51,7 @@ fn a_candidate_with_an_older_log_gets_no_vote() {
 #[test]
 fn a_request_of_an_old_term_changes_no_log() {
     needs(Rule::RefuseOld, |group| {
+        // N2 は新しいタームに進む。N1 は、それを知らずにエントリを送る。
         group.elect(N3, to(N2));
         group.commit(N1, Noop, to(N2));
         Some(group.nodes[N2].log().entries.is_empty())
@@ -63,6 +65,7 @@ fn a_vote_of_an_old_term_is_not_counted() {
         let request = nodes[N3].request(N2, 0)?;
         let vote = nodes[N2].receive(rules, &request)?;
         nodes[N3].campaign(rules);
+        // 2 回目の立候補のあとで、1 回目の票が届く。
         nodes[N3].receive(rules, &vote);
         Some(!nodes[N3].is_leader())
     });
@@ -73,6 +76,7 @@ fn an_append_that_leaves_a_gap_is_refused() {
     needs(Rule::MatchPrevious, |Group { rules, nodes }| {
         nodes[N1].propose(rules, Noop);
         nodes[N1].propose(rules, Noop);
+        // 1 つ目のエントリを飛ばして、インデックス 1 の続きだけを送る。
         let second = nodes[N1].request(N2, 1)?;
         nodes[N2].receive(rules, &second);
         Some(nodes[N2].log().entries.is_empty())
@@ -83,6 +87,7 @@ fn an_append_that_leaves_a_gap_is_refused() {
 fn a_late_append_removes_nothing() -> Result<()> {
     let mut group = Group::new(Rules::new(3, 10));
     group.commit(N1, Noop, to(N2));
+    // エントリが 1 つのときのリクエストを、2 つ目を複製したあとで届ける。
     let late = group.nodes[N1].request(N2, 0).context("送れない")?;
     group.commit(N1, Noop, to(N2));
     group.nodes[N2].receive(&group.rules, &late);
@@ -99,6 +104,7 @@ fn nothing_commits_without_a_majority() {
 fn an_older_entry_commits_only_with_a_new_one() {
     needs(Rule::OwnTerm, |group| {
         group.commit(N1, Grant(A), Nodes::NONE);
+        // 当選し直して、前のタームのエントリを過半数に届ける。それだけではコミットされない。
         let is_copied = group.elect(N1, to(N2)) && group.round(N1, to(N2));
         let waits = group.nodes[N1].committed(&group.rules) == 0;
         Some(is_copied && waits && group.commit(N1, Noop, to(N2)))
@@ -116,9 +122,13 @@ fn a_committed_noop_keeps_the_rival_of_figure_8_from_winning() -> Result<()> {
     let (_, mut actions) = explored::counterexample(Rule::OwnTerm)?;
     // 手 8 で、前のタームのエントリが過半数に届く。
     actions.truncate(8);
+    // 手 9 で N1 が Noop を追加し、手 10 と手 11 で、インデックス 1 の続きとして送る。
     actions.extend([Action::Note(N1, Noop), send(N1, N2, 1), send(N1, N3, 1)]);
+    // そのあとで、N3 が票を求める。
     actions.extend([Action::Campaign(N3), send(N3, N1, 0), send(N3, N2, 0)]);
     let run = cluster().replay(&actions)?;
+
+    // Noop が過半数に届いた手 10 で、2 つのエントリが一緒にコミットされる。手は 1 から数える。
     let committed = |step: usize| run[step - 1].after.nodes()[N1].committed(&cluster().rules);
     assert_eq!([committed(8), committed(10)], [0, 2]);
     let rival = run.last().context("手がない")?.after.nodes()[N3];
@@ -149,6 +159,7 @@ fn a_new_leader_counts_the_lease_anew() {
     needs(Rule::Recount, |group| {
         group.commit(N1, Grant(A), to(N2));
         group.nodes[N1].tick(9);
+        // N1 から見た残りは 1 だが、N2 はリース期間の 10 から数え直す。
         Some(group.elect(N2, to(N3)) && group.nodes[N2].remaining() == 10)
     });
 }
@@ -158,12 +169,18 @@ fn the_next_grant_waits_for_the_expiry_or_the_holders_own_release() {
     let mut group = Group::new(Rules::new(3, 10));
     let [mine, other] = [1, 2].map(|token| Holder { client: A, token: Token(token) });
     group.commit(N1, Grant(A), to(N2));
+
+    // リースの残りが 1 でもあれば、B の取得も、トークンの違う解放も通らない。
     group.nodes[N1].tick(9);
     assert!(!group.commit(N1, Grant(B), to(N2)));
     assert!(!group.commit(N1, Release(other), to(N2)));
+
+    // 持ち主が解放すれば、失効を待たずに取得できる。
     let mut released = group.clone();
     assert!(released.commit(N1, Release(mine), to(N2)));
     assert!(released.commit(N1, Grant(B), to(N2)));
+
+    // 解放がなくても、失効すれば取得できる。
     group.nodes[N1].tick(1);
     assert!(group.commit(N1, Grant(B), to(N2)));
 }
@@ -218,6 +235,7 @@ fn guarded_leaders_still_renew_and_hand_over() -> Result<()> {
     // 確かめたあとの応答は、交代のあとに届いてもよい。
     let renewal = [Tick, Begin(OLD, Renewal), Confirm(OLD), Elect, Finish(OLD, Renewal)];
     let handover = [Tick, Tick, Tick, Begin(NEW, Revocation), Finish(NEW, Revocation), Acquire];
+    // 規則が許さない手が 1 つでもあれば、再生はエラーになる。
     model.replay(&[&renewal[..], &handover].concat())?;
     Ok(())
 }

@@ -10,6 +10,7 @@ use crate::{CAREFUL, PROGRAM};
 
 /// ストアがトークンを使うのは、次の章からである。
 const VIEW: View = View { tokens: Tokens::Hidden, folds_reads: true, ..View::STOCK };
+/// 時計を見る呼び出しも描く。
 const WITH_CLOCK: View = View { verbs: &[Verb::Read, Verb::Now, Verb::Write], ..VIEW };
 
 /// この章の図。

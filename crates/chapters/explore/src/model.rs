@@ -29,6 +29,7 @@ pub enum Design {
 }
 
 impl Design {
+    /// 読むときに、トークンを登録する対策か。
     pub(crate) fn registers(self) -> bool {
         matches!(self, Design::Registering | Design::Sequenced)
     }
@@ -137,6 +138,7 @@ impl Model for Shop {
         out.extend((0..state.network.len()).map(Action::Deliver));
     }
 
+    /// 起こりえない手なら `false` を返す。そうなりうるのは、読み取りと送信だけである。
     fn step(&self, state: &mut State, action: Action, events: &mut Vec<Event>) -> bool {
         match action {
             Action::Acquire(client) => state.acquire(client, events),
@@ -151,6 +153,7 @@ impl Model for Shop {
 }
 
 impl Shop {
+    /// `client` がいま選べる手を、`out` に足す。
     fn actions_of(&self, client: Client, state: &State, out: &mut Vec<Action>) {
         let worker = state.workers[client as usize];
         if worker.token.is_none() {
@@ -161,6 +164,7 @@ impl Shop {
             }
             return;
         }
+        // 1 件の注文につき書き込みは 1 つなので、送られた書き込みの数が、済んだ注文の数である。
         let has_work = state.network.len() < self.orders && worker.sent < self.writes;
         let gives_up = self.design == Design::Watching && state.holder != Some(client);
         if has_work && !gives_up {
@@ -174,6 +178,7 @@ impl Shop {
 }
 
 impl State {
+    /// 2 人とも、持っているつもりでいるか。
     pub(crate) fn is_double(&self) -> bool {
         self.workers.iter().all(|worker| worker.token.is_some())
     }
@@ -194,18 +199,22 @@ impl State {
         let worker = &mut self.workers[client as usize];
         let Some(token) = worker.token else { return false };
         if design.registers() {
-            if token < self.fence.0 {
+            let (max, _) = self.fence;
+            if token < max {
                 return false;
             }
+            // 登録すると、シーケンス番号は数え直しになる。
             self.fence = (token, 0);
         }
         worker.stock = Some(self.stock);
         true
     }
 
+    /// 手元の在庫から次の注文を引いて送る。トークンか在庫の値がなければ、送れない。
     fn send(&mut self, by: Client) -> bool {
         let worker = &mut self.workers[by as usize];
         let (Some(token), Some(base)) = (worker.token, worker.stock) else { return false };
+        // n 番目の書き込みが、n 番目の注文を引く。
         let value = base | (1 << self.network.len());
         worker.stock = Some(value);
         worker.sent += 1;
@@ -221,6 +230,7 @@ impl State {
         *worker = Worker { grants: worker.grants, ..Worker::default() };
     }
 
+    /// `nth` 番目の書き込みを在庫に届け、`design` の条件を満たせば受理する。
     fn deliver(&mut self, nth: usize, design: Design, events: &mut Vec<Event>) {
         let write = self.network[nth];
         let (max, sequence) = self.fence;

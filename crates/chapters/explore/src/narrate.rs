@@ -49,6 +49,7 @@ impl Narrate for Shop {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
         lanes.extend([Lane::new(LOCK, Kind::Service), Lane::new(STOCK, Kind::Store)]);
+        // B の出てこない反例では、B のレーンを描かない。
         if !actions.contains(&Action::Acquire(B)) {
             lanes.retain(|lane| lane.name != "B");
         }
@@ -66,6 +67,7 @@ impl Narrate for Shop {
             narrator.tell(&transition);
             narrator.show(&transition.after);
         }
+        // このモデルに時計はないので、時間の単位もない。
         Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..narrator.pen.finish() })
     }
 }
@@ -89,15 +91,15 @@ impl Narrator {
         match *action {
             Action::Acquire(client) => {
                 let token = after.issued;
-                let words = format!("ロックを取得した。トークンは {token}。");
-                self.mark(client, &format!("取得 #{token}"), &words);
+                let sentence = format!("ロックを取得した。トークンは {token}。");
+                self.mark(client, &format!("取得 #{token}"), &sentence);
             }
             Action::Read(client) => {
                 let value = stock(after.stock);
                 let first =
                     if self.design.registers() { "トークンを登録して、" } else { "" };
-                let words = format!("{first}在庫 {value} を読んだ。");
-                self.mark(client, &format!("読取 {value}"), &words);
+                let sentence = format!("{first}在庫 {value} を読んだ。");
+                self.mark(client, &format!("読取 {value}"), &sentence);
             }
             Action::Send(client) => self.send(client, after),
             Action::Release(client) => self.mark(client, "解放", "ロックを解放した。"),
@@ -108,10 +110,12 @@ impl Narrator {
         }
     }
 
-    fn mark(&mut self, client: Client, label: &str, words: &str) {
-        self.pen.mark(&client.to_string(), label, &format!("{client} が{words}"));
+    /// `client` のレーンに印を置き、`client` を主語にした文を書く。
+    fn mark(&mut self, client: Client, label: &str, sentence: &str) {
+        self.pen.mark(&client.to_string(), label, &format!("{client} が{sentence}"));
     }
 
+    /// 書き込みの送信を書く。矢印は届いたときに引くので、手の番号を控えておく。
     fn send(&mut self, client: Client, state: &State) {
         // 書き込みは送った順に並ぶので、まだ手の番号を控えていない最初のものが、
         // この手の書き込みである。
@@ -120,9 +124,9 @@ impl Narrator {
         let value = stock(write.value);
         let first =
             if self.design == Design::Watching { "期限内だと確かめて、" } else { "" };
-        let words = format!("{first}書き込み({base} − {} = {value})を送った。", base - value);
+        let sentence = format!("{first}書き込み({base} − {} = {value})を送った。", base - value);
         self.sent_at.push(self.pen.number());
-        self.mark(client, &format!("送信 {value}"), &words);
+        self.mark(client, &format!("送信 {value}"), &sentence);
     }
 
     /// `nth` 番目の書き込みの到着を書く。害があれば、印を置いて結末の文を替える。
@@ -131,11 +135,15 @@ impl Narrator {
         let by = write.by.to_string();
         let token = write.token;
         let value = stock(write.value);
+        // 到着の手で起きる出来事は、受理だけである。
         let is_accepted = !events.is_empty();
         let verdict = if is_accepted { "受理" } else { "拒否" };
         self.pen.arrow_since(self.sent_at[nth], [&by, STOCK], is_accepted, verdict);
-        let words = format!("{by} の書き込み {value}(トークン {token})が届き、{verdict}された。");
-        self.pen.say(&words);
+        let sentence =
+            format!("{by} の書き込み {value}(トークン {token})が届き、{verdict}された。");
+        self.pen.say(&sentence);
+
+        // 害がありうるのは、受理された書き込みだけである。
         let [Event::Accepted(_, overwritten)] = *events else { return };
         // 正しい在庫は、どちらの値で引いた注文も、すべて引いたものである。
         let right = stock(overwritten | write.value);
@@ -174,6 +182,7 @@ impl Narrator {
         let value = stock(state.stock).to_string();
         self.pen.look(STOCK, Look::idle(&value));
         self.pen.fact("値", &value);
+        // 時計がないので、どの手の時刻も 0 とする。
         self.pen.end(0);
     }
 }

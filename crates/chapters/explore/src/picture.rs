@@ -29,6 +29,7 @@ const REACH_Y: f64 = 28.0;
 
 /// 状態を箱に、手を矢印にした SVG と、同じ内容の文。
 pub(crate) fn drawing() -> Result<Drawing, ChapterError> {
+    // 注文をなくして、取得、解放、失効だけを残す。
     let shop = Shop { design: Design::Unfenced, grants: 1, orders: 0, writes: 0 };
     let Graph { states, edges } = graph(&shop);
     if states.len() != CENTERS.len() {
@@ -38,6 +39,7 @@ pub(crate) fn drawing() -> Result<Drawing, ChapterError> {
         "<svg class=\"tl gr\" viewBox=\"0 0 324 450\" width=\"324\" height=\"450\" \
          role=\"img\" aria-label=\"{TITLE}\">\n"
     );
+    // SVG はあとの要素ほど手前になるので、矢印を先に、箱をあとに描く。
     svg.extend(edges.iter().map(arrow));
     let mut sentences = Vec::new();
     for (number, state) in states.iter().enumerate() {

@@ -45,6 +45,7 @@ fn named(design: Design, key: &str, writes: u8) -> (String, Shop) {
 
 /// 表のために調べる、すべてのモデルとその名前。
 pub fn shops() -> impl Iterator<Item = (String, Shop)> {
+    // 表の列には、1 回の保持で 1 回書くものと、2 回書くものがある。
     ROWS.into_iter().flat_map(|(design, key, _)| [1, 2].map(|writes| named(design, key, writes)))
 }
 
@@ -93,13 +94,14 @@ fn claims() -> Result<RunTable, ChapterError> {
     Ok(RunTable { header, rows })
 }
 
+/// 反例のない性質のセル。
 fn holds() -> RunCell {
     RunCell::text(Status::Safe.cell("守る"))
 }
 
 /// 二重取得だけでは害にならないので、害の印は、図に害があるときだけつける。
 fn broken(run: Timeline) -> RunCell {
-    let status = if run.impact().is_some() { Some(Status::Harmful) } else { None };
+    let status = run.impact().map(|_| Status::Harmful);
     RunCell::Run(Cell { status, ..Cell::new("破れる") }.to_string(), run)
 }
 

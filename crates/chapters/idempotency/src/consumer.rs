@@ -41,6 +41,7 @@ pub enum Step {
 }
 
 impl Step {
+    /// この手を `shop` に反映する。重複を見分ける手は、済んでいれば何も変えない。
     fn apply(self, shop: &mut Shop) {
         match self {
             Step::Acknowledge => shop.acknowledged = true,
@@ -128,9 +129,11 @@ impl Way {
             if !seen.insert((shop, plans.clone())) {
                 continue;
             }
+            // 新しいワーカーが加わる場合。
             if plans.len() < workers {
                 next.push((shop, [plans.clone(), vec![self.plan(shop)]].concat()));
             }
+            // すでにいるワーカーのどれかが、1 手進む場合。
             for index in 0..plans.len() {
                 let mut shop = shop;
                 let mut plans = plans.clone();

@@ -72,6 +72,7 @@ fn cell(name: &str, way: Way, endings: &BTreeSet<Shop>, count: fn(&Shop) -> u8) 
 fn first_crash(name: &str, way: Way, is_bad: impl Fn(&Shop) -> bool) -> Option<Timeline> {
     // n 番目の要素は、n 手を終えて落ちた場合である。
     let limit = after_a_crash(way).iter().position(is_bad)?;
+    // 落ちる直前の手を、図の題に入れる。
     let (step, _) = way.live(Shop::default(), limit).steps.pop()?;
     let last = match step {
         Acknowledge => "ack ",
@@ -84,6 +85,7 @@ fn first_crash(name: &str, way: Way, is_bad: impl Fn(&Shop) -> bool) -> Option<T
 
 /// 1 回だけ落ち、次のワーカーが引き継いで終えたときの状態。落ちる時点ごとに並べる。
 fn after_a_crash(way: Way) -> Vec<Shop> {
+    // 手数の上限を 1 つずつ増やし、落ちずに終わるようになったらやめる。
     let lives = (0..).map(|limit| way.live(Shop::default(), limit));
     let crashed = lives.take_while(|life| life.has_crashed);
     crashed.map(|life| way.live(life.left, usize::MAX).left).collect()

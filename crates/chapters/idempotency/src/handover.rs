@@ -91,6 +91,7 @@ fn stock_and_shipped(shop: Shop) -> (u64, u64) {
 fn outcome(shop: Shop) -> String {
     let (stock, shipped) = stock_and_shipped(shop);
     let right = INITIAL_STOCK - QUANTITY;
+    // どちらも 1 回ずつが正しい。在庫と出荷の両方が違えば、在庫のほうを述べる。
     let harm = match (shop.taken, shop.served) {
         (1, 1) => return format!("在庫は {stock} で、出荷も注文と合っている"),
         (0, _) => return format!("在庫は {stock} のままである。正しくは {right} である"),
@@ -103,8 +104,10 @@ fn outcome(shop: Shop) -> String {
 /// 各レーンの値を書いて、手を終える。
 fn show(pen: &mut Pen, shop: Shop, now: u64) {
     let (stock, shipped) = stock_and_shipped(shop);
+    // 注文を記録したあとは、インボックスとアウトボックスの行数を在庫に添える。
     let rows =
         if shop.inbox { format!(" in:1 out:{}", u8::from(shop.outbox)) } else { String::new() };
+    // 41 は、キューに残っている注文の ID である。
     pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { "41" }));
     pen.look(DATABASE, State::idle(&format!("{stock}{rows}")));
     pen.look(WAREHOUSE, State::idle(&shipped.to_string()));

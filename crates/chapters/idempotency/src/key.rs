@@ -60,6 +60,7 @@ impl Instance for Rekeyed {
         let mut output = self.printed.feed(input);
         let Output::Call { call, .. } = &mut output else { return output };
         match call {
+            // 出荷の依頼にトークンはないので、その前の書き込みから控えておく。
             Call::Ask(Request::Apply { token, .. }) => self.attempt.token = *token,
             Call::Ship { key, .. } => {
                 self.attempt.nth += 1;
@@ -75,6 +76,7 @@ impl Instance for Rekeyed {
 /// A が出荷を依頼する直前から、2 つ目の依頼を終えるまでの筋書き。
 type Script = fn(&mut Run);
 
+/// 表の列。
 const CASES: [(&str, Script); 3] =
     [("A がリトライする", retry), ("B が引き継ぐ", take_over), ("同じ個数の別の注文", order_again)];
 
@@ -95,6 +97,7 @@ fn take_over(run: &mut Run) {
 /// A が終えたあとで、B が同じ個数の別の注文を処理する。
 fn order_again(run: &mut Run) {
     run.settle();
+    // A の注文と違うのは、ID だけである。
     run.start_with(B, Order { id: 42, ..Setup::STORY.order(A) });
     run.until_after(B, Verb::Ship);
 }
@@ -124,6 +127,8 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
     if shipped == ordered {
         return RunCell::text(Status::Safe.cell("注文どおり"));
     }
+
+    // 出荷が合わない実行には、図をつける。
     let view = View { verbs: &[Verb::Write, Verb::Ship], ..View::STOCK };
     let mut timeline = draw(&run.story(title), view);
     // 別の注文を重複とみなしたのは、保護ではない。

@@ -18,6 +18,7 @@ enum Compared {
     Key,
 }
 
+/// 表の行。
 const WAYS: [(&str, &[Compared]); 5] = [
     ("何も比べない", &[]),
     ("トークン", &[Token]),
@@ -59,6 +60,7 @@ struct Log {
 }
 
 impl Log {
+    /// `compares` のどれで比べても、受理できるリクエストか。
     fn accepts(&self, Request { token, sequence, order }: Request) -> bool {
         // 持ち主が替われば、シーケンス番号は 1 から数え直す。
         let next = if token > self.token { 1 } else { self.sequence + 1 };
@@ -78,6 +80,7 @@ impl Log {
         if !is_accepted {
             return;
         }
+        // 正しいログでは、注文の ID は増え続ける。
         if let Some(&previous) = self.orders.last()
             && previous >= request.order
         {
@@ -118,6 +121,7 @@ fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline 
     pen.look(LOG, State::idle("(空)"));
     pen.end(0);
 
+    // 1 つ目は、ネットワークで滞るか、届いて応答だけが失われる。
     FIRST.send(&mut pen);
     if !is_first_delayed {
         log.receive(&mut pen, FIRST, FIRST_SENT);
@@ -137,6 +141,8 @@ fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline 
     let sent = pen.number();
     log.receive(&mut pen, second, sent);
     pen.end(now);
+
+    // 滞っていた 1 つ目が、2 つ目の 1 秒あとに届く。
     if is_first_delayed {
         log.receive(&mut pen, FIRST, FIRST_SENT);
         pen.end(now + 1);

@@ -172,9 +172,11 @@ impl Run {
         let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
         self.work(A, first);
         self.note(stop);
+        // ロックは次のリクエストで失効を知るが、図には期限の時刻に描く。
         self.state.now = LEASE;
         self.state.holder = None;
         self.note(Happened::Expired);
+        // B は、実行記録のない回を次に探すときに起動する。
         self.state.now = POLL;
         self.work(B, steps);
         rest
@@ -194,6 +196,7 @@ impl Run {
                 continue;
             }
             self.note(Happened::Refused(who, step));
+            // 解放そのものを拒否されたなら、もうすることはない。
             if step != Step::Release {
                 return self.work(who, &[Step::Release]);
             }

@@ -54,6 +54,8 @@ fn two_tables_and_a_key_survive_every_crash_and_every_pause() {
 }
 
 /// `fault` をそれぞれの時点で起こした日の、最後の在庫。
+///
+/// 92 が正しく、100 は実行漏れ、84 は二重実行である。
 fn stocks(recording: Recording, fault: fn(usize) -> Fault) -> Vec<i64> {
     let play = |fault| Run::play(recording, fault).stock();
     recording.at_every_step(fault).into_iter().map(play).collect()
@@ -75,6 +77,7 @@ fn a_record_committed_with_the_result_counts_the_job_once() {
 #[test]
 fn the_printed_boxes_and_runs_work_on_sqlite() -> anyhow::Result<()> {
     let db = rusqlite::Connection::open_in_memory()?;
+    // `run` は文字列しか読めないので、在庫のカラムを TEXT にする。
     db.execute_batch("CREATE TABLE items (id INT, stock TEXT); INSERT INTO items VALUES (42, 10)")?;
     let run = |sql: &str| {
         let returns_rows =

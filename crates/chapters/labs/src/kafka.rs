@@ -96,9 +96,11 @@ impl Lab {
         let mut consumers = Consumers::default();
         for Operation { completed, event, observed, .. } in operations {
             if let Event::By(by, action) = *event {
+                // `follow` は拒否された注文を消すので、注文を読む `tell` が先である。
                 consumers.tell(&mut pen, by, action);
                 consumers.follow(&mut pen, by, action);
             }
+            // `follow` は書き込む前の在庫を使うので、在庫はそのあとで更新する。
             consumers.stock = observed.stock;
             consumers.show(&mut pen, observed.owner);
             // データベースの位置を使うのは、レシピだけである。
@@ -112,6 +114,8 @@ impl Lab {
             // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
+
+        // どちらの実験でも、A と B は同じ注文を受信する。違うのは、二度引いたかどうかである。
         let outcome = if consumers.is_doubled {
             "同じ注文を、在庫から二度引いた"
         } else {
@@ -126,16 +130,21 @@ impl Lab {
 struct Consumers {
     /// コンシューマーごとの、最後に受信したオフセットと個数。担当を外れたと知ると `None` に戻る
     orders: [Option<(usize, i64)>; 2],
+    /// 止まっているコンシューマー
     paused: Option<Client>,
     /// 前の手のあとの在庫
     stock: i64,
+    /// 受理された書き込みの帳簿
     ledger: Ledger,
+    /// 同じ注文を、在庫から二度引いたか
     is_doubled: bool,
 }
 
 impl Consumers {
     /// `by` に起きたことの、印と文を書く。
     fn tell(&self, pen: &mut Pen, by: Client, action: Action) {
+        // 個数を使うのは書き込みだけで、その前には必ず受信がある。
+        // 注文がないときの 0 は、図に出ない。
         let (_, count) = self.orders[by as usize].unwrap_or_default();
         let (label, words): (&str, &str) = match action {
             Action::Received(offset, count) => (
@@ -163,6 +172,7 @@ impl Consumers {
             Action::Paused => self.paused = Some(by),
             Action::Resumed => self.paused = None,
             Action::Wrote(is_accepted) => {
+                // `answer` は拒否された注文を消すので、注文を読む `audit` が先である。
                 self.audit(pen, by, is_accepted);
                 self.answer(pen, by, STOCK, is_accepted);
             }
@@ -172,7 +182,8 @@ impl Consumers {
 
     /// 同じ注文の 2 回目の書き込みなら、害か保護の印を置く。
     fn audit(&mut self, pen: &mut Pen, by: Client, is_accepted: bool) {
-        let (order, quantity) = self.orders[by as usize].unwrap_or_default();
+        // 帳簿では、オフセットを注文の ID にする。注文を持っていなければ、突き合わせるものがない。
+        let Some((order, quantity)) = self.orders[by as usize] else { return };
         let write = Deduction { order, quantity, before: self.stock, after: self.stock - quantity };
         if is_accepted {
             if let Some(found) = self.ledger.accept(write, pen.number()) {
@@ -184,7 +195,8 @@ impl Consumers {
         }
     }
 
-    /// 拒否されたコンシューマーは、担当を外れたと知る。
+    /// `to` へのリクエストの矢印を書く。
+    /// 拒否されたコンシューマーは、担当を外れたと知って注文を捨てる。
     fn answer(&mut self, pen: &mut Pen, by: Client, to: &str, is_accepted: bool) {
         pen.arrow([&by.to_string(), to], is_accepted, if is_accepted { "受理" } else { "拒否" });
         if !is_accepted {
@@ -194,6 +206,7 @@ impl Consumers {
 
     /// A、B、担当のレーンを書く。`owner` は、ブローカーから見た担当である。
     fn show(&self, pen: &mut Pen, owner: Option<Client>) {
+        // 注文を持っているコンシューマーは、自分が担当のつもりでいる。
         let believes = |client: &Client| self.orders[*client as usize].is_some();
         for client in [A, B] {
             let mut state = match (believes(&client), owner == Some(client)) {
@@ -207,7 +220,11 @@ impl Consumers {
             pen.look(&client.to_string(), state);
         }
         show_believers(pen, [A, B].into_iter().filter(believes).collect());
-        let owner = owner.map(|it| it.to_string());
-        pen.look(PARTITION, owner.map_or(State::idle("(なし)"), |it| State::solid(&it).by(&it)));
+
+        let partition = match owner.map(|it| it.to_string()) {
+            Some(name) => State::solid(&name).by(&name),
+            None => State::idle("(なし)"),
+        };
+        pen.look(PARTITION, partition);
     }
 }

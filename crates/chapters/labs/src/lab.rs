@@ -56,6 +56,7 @@ impl Lab {
     #[must_use]
     pub fn product(&self) -> Product {
         match self.lock {
+            // S3 の実験もロックは Redis で取るので、ロックより先に在庫の置き場所を見る。
             _ if self.store == Store::Object => Product::S3,
             Lock::Redis | Lock::RedisPair | Lock::Redlock | Lock::RedlockFsync => Product::Redis,
             Lock::Advisory | Lock::AdvisoryTimeout | Lock::Row => Product::Postgresql,
@@ -67,6 +68,7 @@ impl Lab {
         }
     }
 
+    /// PgBouncer を通して接続する実験か。
     pub(crate) fn is_pooled(&self) -> bool {
         matches!(self.lock, Lock::PooledSession | Lock::PooledTransaction)
     }

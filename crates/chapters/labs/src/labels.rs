@@ -9,6 +9,7 @@ use crate::lab::{Lab, Lock, Product, Scenario};
 pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
     let mut has_expired = false;
     for step in &mut timeline.steps {
+        // `reword_action` は「失効」も言い換えるので、その前に見る。
         has_expired |= step.action == "失効";
         reword_action(lab, step, has_expired);
         for arrow in &mut step.arrows {
@@ -28,6 +29,7 @@ pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
 /// 1 手の印を言い換える。`has_expired` は、この手までにロックが失効したかである。
 fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
     let has_votes = step.arrows.iter().any(|arrow| arrow.verdict == Verdict::Yes);
+    // 左辺は、`history` が手につけた言葉である。
     let label = match step.action.as_str() {
         // etcd の失効はログを通るので、どのノードでも同時に起きる。
         "失効 待ち" if lab.lock == Lock::EtcdCluster => {
@@ -65,6 +67,7 @@ fn reword_action(lab: &Lab, step: &mut Step, has_expired: bool) {
 
 /// 印を、この手で様子の変わったすべてのノードに置き直す。ラベルは、呼ぶ側がつける。
 fn mark_every_node(step: &mut Step) {
+    // ノードのレーンの名前は、N1、N2 のように N で始まる。
     let nodes = step.changes.keys().filter(|lane| lane.starts_with('N'));
     let nodes: Vec<String> = nodes.cloned().collect();
     step.marks.clear();

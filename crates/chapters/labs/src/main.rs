@@ -55,12 +55,8 @@ fn run() -> Result<()> {
     let chosen = choose(&name)?;
     let patience = Duration::from_secs(args.patience);
     let options = Options { from: args.from, port: args.port, patience, ..Options::default() };
-    // 出力が詰まっていても、二度目の Ctrl-C では、すぐに終わる。片づけは、サンドボックスのシェルが引き継ぐ。
-    let interrupt = options.interrupt.clone();
-    signal_hook::flag::register_conditional_shutdown(SIGINT, INTERRUPTED.into(), interrupt)?;
-    for signal in [SIGINT, SIGTERM, SIGHUP] {
-        signal_hook::flag::register(signal, options.interrupt.clone())?;
-    }
+    catch_signals(&options)?;
+
     for (number, &lab) in (1..).zip(&chosen) {
         say(&format!("[{number}/{}] {}: {}", chosen.len(), lab.name, lab.title))?;
         show(lab, &options)?;
@@ -68,9 +64,24 @@ fn run() -> Result<()> {
     say(&format!("解説は book/{}.md にある。", chosen[0].product().name()))
 }
 
+/// 終了のシグナルを受けたら、`options` の中断のフラグを立てる。
+fn catch_signals(options: &Options) -> Result<()> {
+    // 出力が詰まっていても、二度目の Ctrl-C では、すぐに終わる。
+    // 片づけは、サンドボックスのシェルが引き継ぐ。
+    // ハンドラーは登録した順に動くので、フラグを見るこちらを先にする。
+    let interrupt = options.interrupt.clone();
+    signal_hook::flag::register_conditional_shutdown(SIGINT, INTERRUPTED.into(), interrupt)?;
+    for signal in [SIGINT, SIGTERM, SIGHUP] {
+        signal_hook::flag::register(signal, options.interrupt.clone())?;
+    }
+    Ok(())
+}
+
 /// clap の英語のエラーを、対処を添えた 1 文にする。
 fn misread(error: &clap::Error) -> anyhow::Error {
+    // clap がどの引数かを示さなければ、名前は空のままにする。
     let which = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
+    // `--port <PORT>` の形で示されるので、最初の語だけを取る。
     let which = chart::harmless(which.split(' ').next().unwrap_or_default());
     anyhow!("引数 {which} を読めないので、{COMMAND} --help で書き方を見る。")
 }
@@ -104,6 +115,7 @@ fn show(lab: &'static Lab, options: &Options) -> Result<()> {
         std::env::current_exe().context("自分の実行ファイルが分からないので、ビルドし直す。")?;
     // 読む相手がいなくなれば、実験のあとの say が気づく。
     let operations = live::record(lab, &own, options, &mut |it| drop(say(&progress(lab, it))))?;
+    // 履歴には、少なくとも起動の 1 行がある。
     let stock = operations.last().map(|it| it.observed.stock).unwrap_or_default();
     say(&format!("結末: {}在庫は {stock} 個である。", Outcome::of(&operations).sentence()))?;
     ensure!(
@@ -124,6 +136,7 @@ fn progress(lab: &Lab, progress: Progress<'_>) -> String {
             format!("  {software} の用意ができた。")
         }
         Progress::Recorded(so_far) => {
+            // 図と同じ文を見せるために、ここまでの図の最後の手を使う。
             let last = lab.timeline(so_far).steps.pop().unwrap_or_default();
             format!("  {:>5} ミリ秒  {}", last.time, last.words)
         }

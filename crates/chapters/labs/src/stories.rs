@@ -62,11 +62,13 @@ fn settings() -> Table {
 /// 記録を取ったサーバーのバージョン。
 fn versions() -> Result<Table, ChapterError> {
     let mut all = Vec::new();
+    // どの記録も、最初の行にサーバーの名前とバージョンを持つ。
     for lab in ALL {
         if let Some(Operation { event: Event::Ready(software), .. }) = lab.recorded()?.first() {
             all.push(software.clone());
         }
     }
+    // Kafka の実験はどれも同じサーバーを使うので、1 つだけを見る。
     if let Some(kafka::Operation { event: kafka::Event::Ready(software), .. }) =
         kafka::ALL[0].recorded()?.first()
     {
@@ -74,6 +76,7 @@ fn versions() -> Result<Table, ChapterError> {
     }
     // 同じサーバーの実験は続けて並んでいるので、隣どうしの重複だけを除けばよい。
     all.dedup();
+    // 記録する側が必ず「名前 バージョン」の形で書くので、ここで落ちる行はない。
     let pairs = all.iter().filter_map(|software| software.split_once(' '));
     let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);
     Ok(Table::of(["製品", "バージョン"], rows))
@@ -83,6 +86,7 @@ fn versions() -> Result<Table, ChapterError> {
 fn outcomes(product: Product) -> Result<Table, ChapterError> {
     let row = |lab: &Lab| {
         let operations = lab.recorded()?;
+        // 記録には、少なくとも起動の 1 行がある。
         let stock = operations.last().map(|it| it.observed.stock).unwrap_or_default();
         let outcome = Outcome::of(&operations).cell(&format!("labs::{}", lab.name));
         Ok([lab.title.to_owned(), format!("{stock} 個"), outcome])

@@ -15,7 +15,7 @@ use anyhow::{Context as _, Result, ensure};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tempfile::TempDir;
 
-/// サーバーごとの、実験と、プロセスの名前。
+/// 実験と、その途中で動いているプロセスの名前。`labs` は、サーバーではなくワーカーである。
 const SERVERS: [(&str, &str); 5] = [
     ("etcd_fenced", "etcd"),
     ("redis_fenced", "redis-server"),
@@ -43,15 +43,18 @@ struct Ending {
 }
 
 impl Run {
+    /// 引数 `args` でコマンドを起動する。
     fn start(args: &[&str]) -> Result<Run> {
         Run::start_with(args, &[])
     }
 
+    /// 環境変数 `variables` を足して起動する。
     fn start_with(args: &[&str], variables: &[(&str, &str)]) -> Result<Run> {
         let temporary = tempfile::tempdir()?;
         // root で動かすと PostgreSQL は別のユーザーで起動するので、誰でも入れるようにする。
         fs::set_permissions(temporary.path(), Permissions::from_mode(0o755))?;
         let mut command = Command::new(env!("CARGO_BIN_EXE_labs"));
+        // Ctrl-C と同じようにグループへシグナルを送るので、テストとはプロセスグループを分ける。
         command.args(args).env("TMPDIR", temporary.path()).process_group(0);
         command.envs(variables.iter().copied());
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
@@ -99,6 +102,8 @@ impl Run {
     }
 
     /// `code` で終わり、`words` を含む 1 つの文だけを知らせること。
+    ///
+    /// 終了コードは、Ctrl-C で中断したなら 130、ほかの失敗なら 1 である。
     fn fails(self, code: i32, words: &str) -> Result<()> {
         let Ending { code: ended, told, .. } = self.end()?;
         ensure!(ended == Some(code) && told.contains(words), "{ended:?}: {told}");
@@ -109,11 +114,12 @@ impl Run {
 
 /// `folder` の中を作業ディレクトリにしているプロセスと、その名前。
 fn processes_in(folder: &Path) -> Result<Vec<(Pid, String)>> {
+    // プロセスでない項目と、読んでいる間に終わったプロセスは飛ばす。
     let process_of = |entry: fs::DirEntry| {
         let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
         let name = fs::read_to_string(entry.path().join("comm")).ok()?.trim_end().to_owned();
         let directory = fs::read_link(entry.path().join("cwd")).ok()?;
-        if directory.starts_with(folder) { Some((pid, name)) } else { None }
+        directory.starts_with(folder).then_some((pid, name))
     };
     Ok(fs::read_dir("/proc")?.flatten().filter_map(process_of).collect())
 }
@@ -160,6 +166,7 @@ fn a_long_wait_is_announced_before_it_begins() -> Result<()> {
     let is_announced = run.read_until("ロックが空くのを待っている(最長 20 秒)");
     assert!(is_announced);
     kill_process_group(Pid::from_child(&run.child), Signal::INT)?;
+    // 知らせたのが待つ前なら、中断するまでに、ほかの行は出ていない。
     let Ending { code, shown, .. } = run.end()?;
     assert_eq!((code, shown.as_str()), (Some(130), ""), "待ち終えてから知らせている");
     Ok(())
@@ -238,6 +245,7 @@ fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
     for server in ["etcd", "redis"] {
         Run::start(&[server, "--port", &port])?.fails(1, &format!("ポート {port} を使えない"))?;
     }
+    // 誰も接続していなければ、ノンブロッキングの `accept` はエラーを返す。
     taken.set_nonblocking(true)?;
     assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
     Ok(())
@@ -252,6 +260,7 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
         impostor("until test -e ../go; do sleep 0.1; done; rm ../go; exec redis-server \"$@\"")?;
     let from = folder.path().to_string_lossy();
     let run = Run::start(&["redis", "--from", &from, "--port", &port.to_string()])?;
+    // 代わりのスクリプトが `go` を待ち始めるまで待つ。このとき、ポートの確認は済んでいる。
     while run.processes("redis-server").is_err() || run.processes("sleep").is_err() {
         std::thread::sleep(Duration::from_millis(10));
     }

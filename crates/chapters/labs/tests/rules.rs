@@ -43,8 +43,9 @@ fn every_product_has_a_lab_that_loses_and_one_that_refuses() -> Result<()> {
 
 #[test]
 fn every_expiry_under_a_pause_loses_an_unguarded_update() -> Result<()> {
-    let is_open = |lab: &Lab| lab.guard == Guard::Unguarded && lab.store != Store::Connection;
-    for (lab, operations) in chosen(|lab| is_open(lab) && lab.scenario == Scenario::Pause)? {
+    // ロックと同じ接続で書く実験は、接続が切れれば書き込めないので除く。
+    let is_unguarded = |lab: &Lab| lab.guard == Guard::Unguarded && lab.store != Store::Connection;
+    for (lab, operations) in chosen(|lab| is_unguarded(lab) && lab.scenario == Scenario::Pause)? {
         let has_expired = operations.iter().any(|operation| operation.event == Event::Expired);
         let expected = if has_expired { Outcome::Lost } else { Outcome::Waited };
         assert_eq!(Outcome::of(&operations), expected, "{}", lab.name);
@@ -100,7 +101,7 @@ fn a_lab_that_waits_for_no_expiry_ends_within_its_lease() -> Result<()> {
 fn consul_waits_for_twice_the_ttl_and_then_for_the_lock_delay() -> Result<()> {
     let is_stopped = |lab: &Lab| lab.product() == Product::Consul && lab.scenario != Scenario::Slow;
     for (lab, operations) in chosen(is_stopped)? {
-        // 読み飛ばすのは、サーバーの起動と、A の取得から失効までの 3 つの操作である。
+        // サーバーの起動と、A の読み取りと一時停止と、B の最初の試みは読み飛ばす。
         let [_, acquired, _, _, _, expired, refused, taken, ..] = &operations[..] else {
             anyhow::bail!("{} の記録が短い", lab.name)
         };
@@ -122,6 +123,7 @@ fn both_survivors_of_an_etcd_leader_keep_the_key() -> Result<()> {
     use LockState::{Down, Held};
     for (lab, operations) in chosen(|lab| lab.lock == Lock::EtcdCluster)? {
         let faults = operations.iter().filter(|it| matches!(it.event, Event::Fault(..)));
+        // 障害の記録は、リーダーの停止と、新しいリーダーの選出の 2 つである。
         let seen: Vec<_> = faults.map(|it| it.observed.lock_states.clone()).collect();
         assert_eq!(seen, [[Down, Held, Held]; 2], "{}", lab.name);
     }
@@ -134,6 +136,7 @@ fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> 
         // 取得の試みごとの、文を実行した接続の番号と、取得できたか。
         let attempts = operations.iter().filter_map(|it| match &it.event {
             Event::Acquired { votes, .. } | Event::Busy(_, votes) => {
+                // `votes` は接続ごとの応答で、文を実行した接続だけが `Some` になる。
                 votes.iter().enumerate().find_map(|(at, vote)| Some((at, (*vote)?)))
             }
             _ => None,

@@ -25,20 +25,23 @@ fn options() -> Options {
 }
 
 /// 実験 `name` が、毎回 `outcome` で終わり、保存した記録と同じ道をたどること。
-fn ends(name: &str, outcome: Outcome) -> Result<()> {
+fn check_lab(name: &str, outcome: Outcome) -> Result<()> {
     let lab = labs::find(name).context("そんな実験はない")?;
     let rounds = if golden::is_full() { ROUNDS } else { 1 };
+    // 新しい実験には、まだ記録がない。読めない記録は空とみなし、下の `pin` に判定を任せる。
     let mut saved = normalized(&lab.recorded().unwrap_or_default());
     for round in 1..=rounds {
         let program = Path::new(env!("CARGO_BIN_EXE_labs"));
         let operations = record(lab, program, &options(), &mut |_| {})?;
-        let shown = format!("{round} 回目\n{}", lab.timeline(&operations).text());
-        ensure!(Outcome::of(&operations) == outcome, "{outcome:?} で終わらない: {shown}");
+        let report = format!("{round} 回目\n{}", lab.timeline(&operations).text());
+        ensure!(Outcome::of(&operations) == outcome, "{outcome:?} で終わらない: {report}");
         if normalized(&operations) != saved {
-            ensure!(round == 1, "動かすたびに、結果が違う: {shown}");
+            // 1 回目の違いは、記録が古いだけの場合がある。2 回目以降の違いは、実験の揺れである。
+            ensure!(round == 1, "動かすたびに、結果が違う: {report}");
             let file = format!("recorded/{name}.json");
             let now = golden::lines(&operations)?;
-            golden::pin(env!("CARGO_MANIFEST_DIR"), &file, &now).context(shown)?;
+            // `INSTA_UPDATE=always` なら記録を書き換えて続け、そうでなければここで落ちる。
+            golden::pin(env!("CARGO_MANIFEST_DIR"), &file, &now).context(report)?;
             saved = normalized(&operations);
         }
     }
@@ -51,7 +54,7 @@ macro_rules! outcomes {
         #[test]
         $(#[$attribute])?
         fn $name() -> Result<()> {
-            ends(stringify!($name), Outcome::$outcome)
+            check_lab(stringify!($name), Outcome::$outcome)
         }
     )*};
 }

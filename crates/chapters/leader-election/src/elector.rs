@@ -21,6 +21,7 @@ impl Timing {
     /// 最後に延長できてから、降りるまでの秒数。
     #[must_use]
     pub fn give_up_after(&self) -> Time {
+        // 次の延長は `retry_period` のあとに始まり、`renew_deadline` はそこから数える。
         self.retry_period.saturating_add(self.renew_deadline)
     }
 
@@ -49,6 +50,7 @@ impl Lease {
         if self.resource_version != seen {
             return false;
         }
+        // 延長と解放は、リーダーの交代に数えない。
         if holder.is_some() && holder != self.holder_identity {
             self.lease_transitions += 1;
         }

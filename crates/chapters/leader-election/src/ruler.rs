@@ -14,16 +14,19 @@ const END: Time = 18;
 
 /// 候補の B と、`leaders` の設定で動く A。既定値と、`RenewDeadline` を延ばした設定を渡す。
 pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
+    // `LeaseDuration` はどちらの設定でも同じなので、B の段は 1 つで足りる。
     let lease = leaders[0].timing.lease_duration;
-    let expiry = x(lease);
+    let expiry_x = x(lease);
     let waiting = bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒"));
+
+    // 上から、目盛り(y = 46)、B の段(y = 54 から)、A の段(y = 118 から)の順に置く。
     let mut parts = vec![
         axis(),
         format!(
             "<g class=\"dg-b\" transform=\"translate(0 54)\">\
              <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">候補の B</text>\n\
              {waiting}<text class=\"dg-bold dg-start\" x=\"{}\" y=\"38\">取得</text></g>",
-            expiry + 7
+            expiry_x + 7
         ),
     ];
     let mut words = vec![format!("候補の B は、最後の延長から {lease} 秒後に取得する。")];
@@ -32,8 +35,13 @@ pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
         parts.push(format!(r#"<g transform="translate(0 {})">{shapes}</g>"#, 118 + row * ROW));
         words.push(sentence);
     }
+
     // B が取得する時刻の線は、2 段目の帯の文字を避けて、その手前で止める。
-    parts.push(format!(r#"<path class="dg-line dg-dashed dg-b" d="M{expiry} 46V{}"/>"#, 139 + ROW));
+    parts.push(format!(
+        r#"<path class="dg-line dg-dashed dg-b" d="M{expiry_x} 46V{}"/>"#,
+        139 + ROW
+    ));
+
     let svg =
         format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", 114 + 2 * ROW, parts.join("\n"));
     let title = "LeaseDuration、RenewDeadline、RetryPeriod の物差し".to_owned();
@@ -54,13 +62,13 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
         }
     };
     // 最初の帯は狭くて文字が入らないので、中央から線を引いて名前を添える。
-    let first = x(retry_period).midpoint(LEFT);
+    let callout_x = x(retry_period).midpoint(LEFT);
     let left = x(from);
     let right = x(to);
     let shapes = format!(
         "<g class=\"dg-a\">\
          <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">リーダーの A({name})</text>\n\
-         {}<path class=\"dg-line\" d=\"M{first} 37V57\"/>\
+         {}<path class=\"dg-line\" d=\"M{callout_x} 37V57\"/>\
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
          <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{left} 49v7H{right}v-7\"/>\
          <text class=\"dg-end\" x=\"{}\" y=\"73\">{verdict}</text></g>",
@@ -78,7 +86,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
 fn bars(timing: Timing, stops: Time) -> String {
     let Timing { renew_deadline, retry_period, .. } = timing;
     let gives_up = timing.give_up_after();
-    let bars = [
+    let shapes = [
         bar("dg-frame", 0, retry_period, ""),
         bar("dg-box", retry_period, gives_up, &format!("RenewDeadline {renew_deadline} 秒")),
         bar("dg-frame", gives_up, stops, ""),
@@ -87,7 +95,7 @@ fn bars(timing: Timing, stops: Time) -> String {
             x(gives_up).midpoint(x(stops))
         ),
     ];
-    bars.concat()
+    shapes.concat()
 }
 
 /// 1 秒ごとの目盛りと、3 秒ごとの数字。
@@ -104,7 +112,7 @@ fn axis() -> String {
     )
 }
 
-/// 時刻 `from` から `to` までの帯。
+/// 時刻 `from` から `to` までの帯。段の上端から測って、y = 21 から 45 までを占める。
 fn bar(class: &str, from: Time, to: Time, label: &str) -> String {
     let left = x(from);
     let right = x(to);

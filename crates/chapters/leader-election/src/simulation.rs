@@ -98,6 +98,7 @@ impl Scenario {
         simulation.finish()
     }
 
+    /// A が一時停止する筋書きか。在庫が登場するのは、この筋書きだけである。
     fn pauses(&self) -> bool {
         matches!(self.incident, Incident::Pause { .. })
     }
@@ -112,22 +113,26 @@ struct Simulation {
     is_deleted: bool,
     /// データベースにある、エポックのカウンター
     counter: u64,
-    /// A と B の取得と、その時刻
+    /// A と B の取得と、その時刻。在庫を書いたら `None` に戻す
     holds: [Option<(Hold, Time)>; 2],
     /// ワーカーを起動して、まだ止めていない Pod
     workers: Clients,
-    /// A が最後に延長できた時刻。降りたら `None`
+    /// A が最後に延長できた時刻。降りるか解放したら `None`
     renewed_at: Option<Time>,
     /// A のワーカーが止まる時刻。停止を指示する前は `None`
     stops_at: Option<Time>,
+    /// A が一時停止しているか
     is_paused: bool,
+    /// B から見た Lease
     candidate: Candidate,
+    /// 2 つのワーカーが同時に動いた秒数の累計
     overlap: Time,
     stock: Stock,
     pen: Pen,
 }
 
 impl Simulation {
+    /// 誰も取得していない状態から始める。図の最初の手には、時間の設定を載せる。
     fn new(scenario: Scenario, title: &str) -> Simulation {
         let mut lanes = rival_lanes();
         lanes.push(Lane::new(LEASE, Kind::Service));
@@ -160,11 +165,13 @@ impl Simulation {
 
     /// 1 秒進める。
     fn tick(&mut self) {
-        // B は、この時刻の A の操作がすべて済んでから Lease を読む。
+        // まず、いまの時刻を締めくくる。B は、A の操作がすべて済んでから Lease を読む。
         self.campaign();
         if self.workers.is_many() && !self.is_paused {
             self.overlap += 1;
         }
+
+        // 次の時刻は障害から始める。その時刻のワーカーと A の延長は、もう障害の影響を受ける。
         self.now += 1;
         self.inject_fault();
         self.work(A);
@@ -209,6 +216,7 @@ impl Simulation {
         let Some((hold, since)) = self.holds[who as usize] else { return };
         let is_accepted = match self.now - since {
             READ_AFTER => self.stock.read(&mut self.pen, who, hold),
+            // 一時停止で書く時刻を過ぎた A は、再開した時刻に書く。
             WRITE_AFTER.. => {
                 // 書くのは、取得ごとに 1 回だけである。
                 self.holds[who as usize] = None;
@@ -228,16 +236,21 @@ impl Simulation {
         self.stop_worker_if_due();
         let Some(renewed_at) = self.renewed_at else { return };
         let has_begun = self.now >= onset;
+
         // 再開した client-go は RenewDeadline を数え直すので、実行の終わりまでには降りない。
         if has_begun && self.scenario.pauses() {
             return;
         }
+
+        // SIGTERM を受けたら解放する。ワーカーを待つ設定なら、止まるまでは下で延長を続ける。
         if has_begun && let Incident::Shutdown { waits } = incident {
             let is_draining = waits && self.workers.has(A);
             if !is_draining {
                 return self.release();
             }
         }
+
+        // 延長できないまま期限が来たら降りる。期限の前なら、`retry_period` ごとに延長する。
         let is_cut = has_begun && incident == Incident::Cut;
         if self.now - renewed_at >= timing.give_up_after() {
             self.renewed_at = None;
@@ -246,12 +259,14 @@ impl Simulation {
             // 終了処理が 0 秒なら、この時刻のうちに止まる。
             self.stop_worker_if_due();
         } else if !is_cut && self.now - renewed_at >= timing.retry_period {
+            // 最新のバージョンを渡すので、この更新は必ず成功する。
             self.lease.update(self.lease.resource_version, Some(A));
             self.renewed_at = Some(self.now);
             self.tell("延長", "A が延長した。");
         }
     }
 
+    /// A が Lease を解放し、延長をやめる。
     fn release(&mut self) {
         self.lease.update(self.lease.resource_version, None);
         self.renewed_at = None;
@@ -285,6 +300,8 @@ impl Simulation {
         if self.is_deleted {
             self.lease.lease_transitions = 0;
         }
+
+        // カウンターは取得のたびに進むので、エポックに使わないときも、取得の通し番号になる。
         self.counter += 1;
         let epoch = match self.scenario.epoch {
             Epoch::None => None,
@@ -294,6 +311,8 @@ impl Simulation {
         let hold = Hold { token: epoch.unwrap_or(Token::NONE), grant: self.counter };
         self.holds[who as usize] = Some((hold, self.now));
         self.workers.add(who);
+
+        // 取得を図に描く。
         let label = epoch.map_or("取得".to_owned(), |it| format!("取得 #{it}"));
         self.pen.mark(&who.to_string(), &label, &format!("{who} が Lease を取得した。"));
         self.pen.fact("エポック", &hold.token.to_string());
@@ -324,13 +343,15 @@ impl Simulation {
             self.pen.look(&who.to_string(), bar);
         }
         let holder = self.lease.holder_identity.map(|it| it.to_string());
-        self.pen.look(LEASE, holder.map_or(State::idle("(空き)"), |it| State::solid(&it).by(&it)));
+        let state = holder.map_or(State::idle("(空き)"), |it| State::solid(&it).by(&it));
+        self.pen.look(LEASE, state);
         if self.scenario.pauses() {
             self.stock.show(&mut self.pen);
         }
         self.pen.end(self.now);
     }
 
+    /// 図に結末の文を添えて、結果にまとめる。
     fn finish(self) -> Run {
         let outcome = match self.overlap {
             _ if self.scenario.pauses() => self.stock.outcome(),

@@ -73,6 +73,7 @@ impl Stock {
         // どの取得が最新かを、モニターに先に知らせる。
         self.events.push(ObservedEvent { grant: hold.grant, ..Default::default() });
         let reply = self.row.handle(Request::Register { token: hold.token.0 });
+        // あとで書くときのために、読んだ在庫を控える。
         self.reads[who as usize] = (self.count, self.value);
         let (label, words) = match (reply, hold.token) {
             (Reply::Value(count), Token::NONE) => ("読取", format!("{who} が {count} を読んだ。")),
@@ -89,8 +90,11 @@ impl Stock {
     pub fn write(&mut self, pen: &mut Pen, who: Client, hold: Hold) -> bool {
         let (read, _) = self.reads[who as usize];
         let count = read.saturating_sub(ORDERS[who as usize]);
+        // どちらのクライアントも、書くのは 1 回だけである。
         let value = Value { by: who, nth: 1 };
         let reply = self.row.handle(Request::Write { token: hold.token.0, value: count });
+
+        // 更新の消失の印は、上書きされる側の手を指す。そのため、`written_at` を進める前に判定する。
         let is_accepted = self.deliver(pen, hold, Asked::Write(value), reply);
         let verdict = if is_accepted { "受理" } else { "拒否" };
         let words = format!("{who} が {count} を書き、{verdict}された。");
@@ -114,13 +118,13 @@ impl Stock {
     #[must_use]
     pub fn outcome(&self) -> String {
         let count = self.count;
-        let right = INITIAL_STOCK - ORDERS.iter().sum::<u64>();
+        let correct = INITIAL_STOCK - ORDERS.iter().sum::<u64>();
         match self.ending {
             Ending::Untouched => format!("誰も出荷せず、在庫は {count} のままである"),
             Ending::Shipped(who) => format!("{who} だけが出荷し、在庫は {count} になった"),
             Ending::Protected => format!("古い持ち主を拒否し、在庫は {count} のまま残った"),
             Ending::HolderRejected => "新しい持ち主のほうが拒否された".to_owned(),
-            Ending::LostUpdate => format!("{right} になるはずの在庫が、{count} になった"),
+            Ending::LostUpdate => format!("{correct} になるはずの在庫が、{count} になった"),
         }
     }
 
@@ -136,10 +140,14 @@ impl Stock {
             (_, Asked::Write(value)) => (Some(Event::Accepted { value, token }), "受理".to_owned()),
             _ => (None, "読取".to_owned()),
         };
+
+        // モニターは、どの書き込みを読んで計算したか(`base`)から、更新の消失を見つける。
         let (_, base) = self.reads[who as usize];
         self.events.push(ObservedEvent { event, grant, base: Some(base), ..Default::default() });
+
         let is_accepted = !matches!(reply, Reply::Stale { .. });
         pen.arrow([&who.to_string(), LANE], is_accepted, &label);
+
         // 同時に当てはまるときは、重いほうの印だけを置く。
         let (ending, effect) = if self.breaks(Property::NoLostUpdate) {
             (Ending::LostUpdate, Effect::harm(LANE, "更新の消失").erasing(self.written_at))

@@ -10,6 +10,7 @@ use crate::simulation::{Epoch, Incident, Scenario};
 use crate::stock::Ending;
 
 const CUT: Scenario = Scenario::CUT;
+/// `RetryPeriod` との和が `LeaseDuration` を超えるまで、`RenewDeadline` を延ばした設定。
 const LONG_DEADLINE: Scenario =
     Scenario { timing: Timing { renew_deadline: 14, ..CUT.timing }, ..CUT };
 
@@ -31,6 +32,7 @@ pub fn chapter() -> Chapter {
         .with_run_table("epochs", ProductModel, || Ok(epochs()))
 }
 
+/// A が一時停止する筋書き。`deletes` なら、その間に運用者が Lease を削除する。
 fn paused(epoch: Epoch, deletes: bool) -> Scenario {
     Scenario { epoch, incident: Incident::Pause { deletes }, ..CUT }
 }

@@ -8,6 +8,7 @@ const CUT: Scenario = Scenario::CUT;
 
 /// 障害の始まる時刻を 1 秒ずつずらしても、ワーカーが重ならないか。
 fn never_overlaps(scenario: Scenario) -> bool {
+    // 試す `retry_period` は最長で 4 秒なので、この幅で延長の周期のどの位置も通る。
     (5..10).all(|onset| Scenario { onset, ..scenario }.run("").overlap == 0)
 }
 
@@ -29,6 +30,7 @@ fn workers_never_overlap_exactly_when_the_margin_covers_the_drain() {
             let timing = Timing { renew_deadline, retry_period, ..CUT.timing };
             for drain in 0..6 {
                 let scenario = Scenario { timing, drain, ..CUT };
+                // マージンがない設定(`None`)は、どの `Some` よりも小さい。
                 let is_covered = timing.margin() >= Some(drain);
                 assert_eq!(never_overlaps(scenario), is_covered, "{scenario:?}");
             }
@@ -39,25 +41,27 @@ fn workers_never_overlap_exactly_when_the_margin_covers_the_drain() {
 #[test]
 fn an_offset_does_no_harm_and_a_rate_needs_a_lease_longer_by_that_rate() {
     assert!(never_overlaps(Scenario { clock: Clock::off_by(3600), ..CUT }));
-    let with = |lease_duration| {
+    let is_safe = |lease_duration| {
         let timing = Timing { lease_duration, ..CUT.timing };
         never_overlaps(Scenario { timing, clock: Clock::with_rate((3, 2)), ..CUT })
     };
     let needed = (CUT.timing.give_up_after() + CUT.drain) * 3 / 2;
     // 1.5 倍速の時計は 1 秒に 2 進むことがあるので、足りないほうは 2 秒縮めて試す。
-    assert!(with(needed) && !with(needed - 2));
+    assert!(is_safe(needed) && !is_safe(needed - 2));
 }
 
 #[test]
 fn the_lease_is_renewed_until_the_worker_has_stopped() {
-    let with = |waits| {
+    let is_safe = |waits| {
+        // 終了処理を `LeaseDuration` より長くする。その間に延長しなければ、B に取得される。
         never_overlaps(Scenario { drain: 30, incident: Incident::Shutdown { waits }, ..CUT })
     };
-    assert!(with(true) && !with(false));
+    assert!(is_safe(true) && !is_safe(false));
 }
 
 #[test]
 fn only_an_epoch_that_never_goes_back_survives_a_deletion() {
+    // Lease を削除しない場合と、削除する場合の結末。
     let endings = |epoch| {
         let run =
             |deletes| Scenario { epoch, incident: Incident::Pause { deletes }, ..CUT }.run("");

@@ -52,7 +52,7 @@ impl fmt::Display for Writer {
 /// 探索と筋書きが選ぶ手。届かない書き込みは、`Land` を選ばないことで表す。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
-    /// すべてのレプリカに送る。`.1` にはすぐに届き、残りは遅れる
+    /// すべてのレプリカに送る。`Nodes` のレプリカにはすぐに届き、残りは遅れる
     Write(Writer, Nodes),
     /// 遅れていた書き込みが、レプリカに届く
     Land(Writer, usize),
@@ -108,6 +108,7 @@ impl State {
         let accepted = self.replicas[node].write(sent.write);
         events.push(Event::Landed { node, accepted });
         sent.waiting = sent.waiting.without(Nodes::only(node));
+        // 成功を返すのは、W 個目の受理の 1 回だけである。
         if accepted && sent.missing > 0 {
             sent.missing -= 1;
             if sent.missing == 0 {
@@ -158,6 +159,7 @@ impl Cluster {
     fn timestamp(&self, writer: Option<Writer>, time: u64) -> Timestamp {
         let (token, counter) = match (self.stamp, writer) {
             (Stamp::Clock, _) => (Token::NONE, time),
+            // 初めの在庫は A の 1 回目の書き込みなので、次の A の書き込みは 2 回目になる。
             (Stamp::Token, None) => (Token(1), 1),
             (Stamp::Token, Some(Writer::A)) => (Token(1), 2),
             (Stamp::Token, Some(Writer::B)) => (Token(2), 1),
@@ -178,6 +180,7 @@ impl Model for Cluster {
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         let subsets = || Nodes::first(REPLICAS).subsets();
+        // この順序は、同じ長さの反例のうち、探索がどれを先に見つけるかを決める。
         for writer in [Writer::B, Writer::A] {
             match state.sent[writer as usize] {
                 None => out.extend(subsets().map(|reached| Action::Write(writer, reached))),

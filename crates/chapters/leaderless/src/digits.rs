@@ -11,15 +11,16 @@ const ROW: usize = 58;
 
 /// A の書き込みと、A が使える最後の書き込みと、B の最初の書き込みを並べる。
 pub(crate) fn draw() -> Drawing {
-    let upper = Timestamp::TOKEN_BITS;
-    let lower = Timestamp::COUNTER_BITS;
+    let token_bits = Timestamp::TOKEN_BITS;
+    let counter_bits = Timestamp::COUNTER_BITS;
     let writes = [
         (Client::A, "A の 97", Timestamp { token: Token(1), counter: 2 }),
-        (Client::A, "A の上限", Timestamp { token: Token(1), counter: (1 << lower) - 1 }),
+        (Client::A, "A の上限", Timestamp { token: Token(1), counter: (1 << counter_bits) - 1 }),
         (Client::B, "B の 95", Timestamp { token: Token(2), counter: 1 }),
     ];
     let mut words = vec![format!(
-        "符号の 1 ビットを空け、上位の {upper} ビットにトークンを、下位の {lower} ビットにシーケンス番号を置く。"
+        "符号の 1 ビットを空け、上位の {token_bits} ビットにトークンを、\
+         下位の {counter_bits} ビットにシーケンス番号を置く。"
     )];
     let mut rows = Vec::new();
     for (index, (client, name, timestamp)) in writes.into_iter().enumerate() {
@@ -27,13 +28,16 @@ pub(crate) fn draw() -> Drawing {
         rows.push(shapes);
         words.push(sentence);
     }
+
+    // 横の座標は `row` の箱に合わせる。
+    // 符号は 2〜34、トークンは 34〜210、シーケンス番号は 210〜322 を占める。
     let svg = format!(
         "<svg viewBox=\"0 0 324 {}\">\n\
          <text class=\"dg-note dg-dim\" x=\"18\" y=\"33\">符号</text>\n\
          <text class=\"dg-name\" x=\"122\" y=\"16\">トークン</text>\
-         <text class=\"dg-note dg-dim\" x=\"122\" y=\"33\">上位 {upper} ビット</text>\n\
+         <text class=\"dg-note dg-dim\" x=\"122\" y=\"33\">上位 {token_bits} ビット</text>\n\
          <text class=\"dg-name\" x=\"266\" y=\"16\">シーケンス番号</text>\
-         <text class=\"dg-note dg-dim\" x=\"266\" y=\"33\">下位 {lower} ビット</text>\n\
+         <text class=\"dg-note dg-dim\" x=\"266\" y=\"33\">下位 {counter_bits} ビット</text>\n\
          <path class=\"dg-rule dg-dim\" d=\"M2 44v-4h30v4M36 44v-4h172v4M212 44v-4h110v4\"/>\n\
          {}\n\
          </svg>\n",
@@ -47,6 +51,7 @@ pub(crate) fn draw() -> Drawing {
 fn row(index: usize, client: Client, name: &str, timestamp: Timestamp) -> (String, String) {
     let Token(token) = timestamp.token;
     let counter = grouped(timestamp.counter as usize);
+    // 詰められない値なら、整数の代わりに理由を図に出す。
     let packed = timestamp.pack().map_or_else(|error| error.to_string(), |it| grouped(it as usize));
     let colour = format!("dg-{client}").to_lowercase();
     // 箱の上端。その上に、名前の 1 行を空ける。

@@ -29,6 +29,7 @@ pub fn searches() -> Searches {
     let mut all = Searches::default();
     for (_, cluster) in SETTINGS {
         let search = Search::new(name(cluster), cluster, GuaranteeMonitor);
+        // モニターは、保証を `Guarantee` の宣言順の番号で表す。
         all.add(search.until(Guarantee::ALL.map(|it| it as usize)));
     }
     all

@@ -43,6 +43,7 @@ impl Narrate for Cluster {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let run = self.replay(actions)?;
         let mut timeline = Timeline::new(title, "", lanes(actions));
+        // 図の 0 番目の手は初めの状態なので、`actions` の手は 1 から数える。
         for node in 0..REPLICAS {
             show_replica(&mut timeline.steps[0], node, &self.start());
         }
@@ -53,6 +54,7 @@ impl Narrate for Cluster {
     }
 }
 
+/// `nodes` のレプリカの名前を、`separator` でつなぐ。
 fn names(nodes: Nodes, separator: &str) -> String {
     nodes.iter().map(|node| NODES[node]).collect::<Vec<_>>().join(separator)
 }
@@ -65,6 +67,7 @@ fn actor(action: Action) -> String {
     }
 }
 
+/// クライアントとレプリカのレーン。C は、読み取りがあるときだけ置く。
 /// A と B は、読者が 1 手ずつ進める図で途中からレーンが増えないように、出番がなくても置く。
 fn lanes(actions: &[Action]) -> Vec<Lane> {
     let mut clients = vec!["A", "B"];
@@ -102,16 +105,20 @@ fn draw_step(number: usize, transition: &Transition<Cluster>, actions: &[Action]
     step
 }
 
-/// 手 `number` で届いたものと、そこで送られて終わりまで届かないもの。
+/// 手 `number`(1 始まり)の矢印。
+/// そこで届いたものと、そこで送られて終わりまで届かないものを描く。
 fn arrows(number: usize, events: &[Event], actions: &[Action]) -> Vec<Arrow> {
     let action = actions[number - 1];
     // 遅れて届く書き込みの矢印は、それを送った手から引く。読み取りの矢印は、この手で始まる。
-    let is_origin = |it: &Action| matches!(it, Action::Write(..)) && actor(*it) == actor(action);
-    let sent = actions.iter().position(is_origin).map_or(number, |at| at + 1);
+    let is_own_write = |it: &Action| matches!(it, Action::Write(..)) && actor(*it) == actor(action);
+    let sent = actions.iter().position(is_own_write).map_or(number, |at| at + 1);
+
+    // レプリカごとの矢印の結末。`None` なら、この手では矢印を引かない。
     let verdict = |node| match action {
         Action::Read(asked) if asked.has(node) => Some(Verdict::Yes),
         _ if events.contains(&Event::Landed { node, accepted: true }) => Some(Verdict::Yes),
         _ if events.contains(&Event::Landed { node, accepted: false }) => Some(Verdict::No),
+        // あとの手で届く書き込みは、届いた手のほうで描く。
         Action::Write(by, _) if !actions.contains(&Action::Land(by, node)) => Some(Verdict::Lost),
         _ => None,
     };
@@ -173,6 +180,7 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
             events.push(event);
         }
     }
+
     let broken = judge(&GuaranteeMonitor, &events);
     let mut findings = Findings::default();
     for (index, (number, event)) in numbers.into_iter().zip(events).enumerate() {
@@ -191,6 +199,7 @@ fn assess(
     event: Event,
     is_broken: bool,
 ) -> Option<(Effect, String)> {
+    // ゾンビの A が書く在庫と、新しい持ち主の B が書く在庫。
     let [old, new] = Writer::ALL.map(Writer::stock);
     let has_zombie = |node: usize| transition.before.replicas[node].stored.stock == old;
     match (event, transition.action) {

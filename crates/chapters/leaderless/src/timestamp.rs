@@ -6,6 +6,8 @@ use sim::Token;
 
 /// 書き込みの新しさ。トークンで比べ、等しいときだけシーケンス番号で比べる。
 ///
+/// 導出した `Ord` はフィールドを宣言の順に比べるので、`token` を先に置く。
+///
 /// 出典: トークンを上の桁に置く考えは、DDIA 第 2 版の第 9 章。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp {

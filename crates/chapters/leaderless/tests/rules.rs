@@ -6,10 +6,12 @@ use leaderless::*;
 use model_check::{Narrate as _, judge};
 use sim::{Nodes, Token};
 
+/// トークン `token` での、`counter` 回目の書き込みのタイムスタンプ。
 fn stamp(token: u64, counter: u64) -> Timestamp {
     Timestamp { token: Token(token), counter }
 }
 
+/// 在庫を `stock` にする書き込み。残りの引数は [`stamp`] と同じである。
 fn write(stock: u32, token: u64, counter: u64) -> Versioned {
     Versioned { stock, timestamp: stamp(token, counter) }
 }
@@ -22,9 +24,17 @@ fn the_first_write_of_a_new_holder_is_newer_than_every_write_before() {
 
 #[test]
 fn a_packed_timestamp_keeps_the_order_and_never_overflows() -> Result<()> {
-    let last = (1 << Timestamp::COUNTER_BITS) - 1;
-    let largest = (1 << Timestamp::TOKEN_BITS) - 1;
-    let ordered = [(0, 0), (0, 1), (0, last), (1, 0), (1, last), (2, 1), (largest, last)];
+    let max_counter = (1 << Timestamp::COUNTER_BITS) - 1;
+    let max_token = (1 << Timestamp::TOKEN_BITS) - 1;
+    let ordered = [
+        (0, 0),
+        (0, 1),
+        (0, max_counter),
+        (1, 0),
+        (1, max_counter),
+        (2, 1),
+        (max_token, max_counter),
+    ];
     let mut packed = Vec::new();
     for (token, counter) in ordered {
         packed.push(stamp(token, counter).pack()?);
@@ -32,8 +42,10 @@ fn a_packed_timestamp_keeps_the_order_and_never_overflows() -> Result<()> {
     assert!(packed.is_sorted_by(|one, next| one < next), "{packed:?}");
     assert_eq!(stamp(2, 1).pack()?, 2_097_153, "本文の USING TIMESTAMP の値");
     assert_eq!(packed.last(), Some(&(i64::MAX as u64)), "符号つきの整数を、使い切る");
-    assert_eq!(stamp(1, last + 1).pack(), Err(TooLarge::Counter(last + 1)));
-    assert_eq!(stamp(largest + 1, 1).pack(), Err(TooLarge::Token(largest + 1)));
+
+    // 上限を 1 つでも超えたら、詰めずにエラーを返す。
+    assert_eq!(stamp(1, max_counter + 1).pack(), Err(TooLarge::Counter(max_counter + 1)));
+    assert_eq!(stamp(max_token + 1, 1).pack(), Err(TooLarge::Token(max_token + 1)));
     Ok(())
 }
 
@@ -73,6 +85,7 @@ fn broken(events: &[Event]) -> Vec<Guarantee> {
 #[test]
 fn a_read_is_stale_only_after_a_newer_write_is_done() {
     use Event::{Done, Read};
+    // 初めの在庫は 100 で、A は 97 を、B は 95 を書く。
     assert_eq!(broken(&[Read(100), Read(95), Done(A), Read(97), Done(B), Read(95)]), []);
     for (done, stale) in [(A, 100), (B, 100), (B, 97)] {
         assert_eq!(broken(&[Done(done), Read(stale)]), [Guarantee::DoneIsRead]);

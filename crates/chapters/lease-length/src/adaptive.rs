@@ -13,6 +13,7 @@ const INTERVAL: Millis = 200;
 
 /// 1 回の延長。
 struct Renewal {
+    /// 記録の始まりからの時刻
     at: Millis,
     /// 延長した時点から期限までの長さ
     length: Millis,
@@ -21,6 +22,7 @@ struct Renewal {
 }
 
 impl Renewal {
+    /// 次の延長が期限に間に合わず、誤失効になるか。
     fn is_late(&self) -> bool {
         self.gap >= self.length
     }
@@ -49,8 +51,11 @@ pub(crate) fn compared() -> Result<Table, ChapterError> {
     let renewals = replay(&gaps);
     // クラッシュは、どの瞬間にも同じ確率で起きるものとする。だから、回数ではなく、時間で平均する。
     let weighted: Millis = renewals.iter().map(|it| it.length * it.gap).sum();
+    // 延長が 1 回もない記録では、平均も最長も 0 とする。
     let mean = weighted / gaps.iter().sum::<Millis>().max(1);
     let longest = renewals.iter().map(|it| it.length).max().unwrap_or(0);
+
+    // 行は、表の列と同じ順の組である。固定長では、平均も最長もその長さになる。
     let fixed = |name, length| (name, length, length, trace.false_expiries(length, INTERVAL));
     let late = renewals.iter().filter(|it| it.is_late()).count();
     let rows = [
@@ -68,18 +73,23 @@ pub(crate) fn compared() -> Result<Table, ChapterError> {
 pub(crate) fn following() -> Result<Drawing, ChapterError> {
     let mut renewals = replay(&throttled()?.gaps(INTERVAL));
     renewals.retain(|it| (..10 * MINUTE).contains(&it.at));
+
     // 2 秒ごとに、期限にいちばん迫った延長を描く。失効した延長があれば、それが残る。
     // 比は、整数のまま比べるために 1,000 倍する。
     let closest = renewals
         .chunk_by(|a, b| a.at / 2_000 == b.at / 2_000)
-        .filter_map(|some| some.iter().max_by_key(|it| it.gap * 1_000 / it.length));
+        .filter_map(|window| window.iter().max_by_key(|it| it.gap * 1_000 / it.length));
+    // 横軸は分で、縦軸は対数である。
     let point = |at: Millis, value: Millis| (at as f64 / MINUTE as f64, libm::log10(value as f64));
     let (gaps, lengths) = closest.map(|it| (point(it.at, it.gap), point(it.at, it.length))).unzip();
+
+    // 誤失効にはすべて印をつけ、回数の注記は、間隔が最も長かった点に添える。
     let late: Vec<&Renewal> = renewals.iter().filter(|it| it.is_late()).collect();
     let mut notes = Vec::new();
     if let Some(worst) = late.iter().max_by_key(|it| it.gap) {
         notes.push((format!("10 分間で誤失効 {} 回", late.len()), point(worst.at, worst.gap)));
     }
+
     let plot = Plot {
         title: "延長の間隔を追いかけるリース",
         x: axes::linear("経過時間(分)", &[0.0, 2.0, 4.0, 6.0, 8.0, 10.0]),
@@ -94,6 +104,7 @@ pub(crate) fn following() -> Result<Drawing, ChapterError> {
 /// グラフの代わりに読む、1 分ごとの最長の間隔とリース。
 fn by_minute(renewals: &[Renewal]) -> Table {
     let row = |minute: &[Renewal]| {
+        // `chunk_by` は空の区間を返さないので、最大も先頭も必ずある。
         let gap = minute.iter().map(|it| it.gap).max().unwrap_or(0);
         let length = minute.iter().map(|it| it.length).max().unwrap_or(0);
         [format!("{} 分台", minute[0].at / MINUTE), format!("{gap} ms"), format!("{length} ms")]

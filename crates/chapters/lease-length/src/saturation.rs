@@ -26,8 +26,10 @@ pub fn responses(percent: u32, seconds: u32) -> Responses {
         let uniform = (f64::from(random.next_u32()) + 0.5) / (f64::from(u32::MAX) + 1.0);
         -libm::log(uniform)
     };
+
     // 利用率 100% が毎秒 1,000 件に当たる。
     let requests = 10 * u64::from(percent) * u64::from(seconds);
+    // 次のリクエストが、処理の始まりを待つ時間。
     let mut wait = 0.0;
     let mut total = 0.0;
     let mut longest = 0.0;
@@ -35,6 +37,7 @@ pub fn responses(percent: u32, seconds: u32) -> Responses {
         let response = wait + exponential();
         total += response;
         longest = f64::max(longest, response);
+        // 次が届くまでにこのリクエストが終わらなければ、残りの時間だけ次を待たせる。
         let until_next = exponential() * 100.0 / f64::from(percent);
         wait = f64::max(response - until_next, 0.0);
     }
@@ -43,6 +46,7 @@ pub fn responses(percent: u32, seconds: u32) -> Responses {
 
 /// 1 分間の負荷での、応答時間のグラフ。
 pub(crate) fn curve() -> Drawing {
+    // 縦軸は対数である。
     let point = |percent: u32, millis| (f64::from(percent), libm::log10(millis));
     let mut means = Vec::new();
     let mut longests = Vec::new();
@@ -52,6 +56,7 @@ pub(crate) fn curve() -> Drawing {
         let Responses { mean, longest } = responses(percent, 60);
         means.push(point(percent, mean));
         longests.push(point(percent, longest));
+        // 値を添えるのは、両端と、飽和の手前の点だけにする。
         if matches!(percent, 50 | 90 | 110) {
             notes.push((format!("{longest:.0} ms"), point(percent, longest)));
         }

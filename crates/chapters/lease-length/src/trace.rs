@@ -10,6 +10,7 @@ pub(crate) const MINUTE: Millis = 60_000;
 pub struct Trace {
     /// 停止の始まりと終わり。起きた順に並び、重ならない
     pauses: Vec<(Millis, Millis)>,
+    /// 測った長さ。最後の行の終わりの時刻である
     duration: Millis,
 }
 
@@ -50,6 +51,7 @@ impl Trace {
     pub fn percentile(&self, percent: usize) -> Millis {
         let mut lengths: Vec<Millis> = self.pauses.iter().map(|(start, end)| end - start).collect();
         lengths.sort_unstable();
+        // 最近順位法で求める。`rank` は 1 から数えた順位である。
         let rank = lengths.len().saturating_mul(percent).div_ceil(100);
         lengths.into_iter().take(rank).next_back().unwrap_or(0)
     }
@@ -57,12 +59,15 @@ impl Trace {
     /// 前の延長の `interval` 後に次を送る持ち主の、実際の間隔。止まっていれば、再開してから送る。
     #[must_use]
     pub fn gaps(&self, interval: Millis) -> Vec<Millis> {
+        // 間隔が 0 だと、時刻が進まず、ループが終わらない。
         let interval = interval.max(1);
         let mut gaps = Vec::new();
         let mut sent = 0;
         let mut ahead = self.pauses.iter().peekable();
         while self.duration - sent >= interval {
             let mut due = sent + interval;
+            // 予定の時刻までに始まった停止を読み進める。
+            // 予定が停止の途中なら、その終わりまで遅らせる。
             while let Some((_, end)) = ahead.next_if(|(start, _)| *start <= due) {
                 due = due.max(*end);
             }

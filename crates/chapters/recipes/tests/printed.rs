@@ -1,8 +1,9 @@
-//! 4 つのファイルとステップ 11 の解答には、空白を除いて同じ SQL が入っていなければならない。
+//! 4 つの言語のレシピとステップ 11 の解答に、空白を除いて同じ SQL が入っていることを確かめる。
 
 const RECIPE: &str = include_str!("../../../../book/files/lease.py");
 const SOLUTION: &str = include_str!("../src/postgres.sql");
 
+/// 空白と改行をすべて除く。
 fn squeeze(text: &str) -> String {
     text.split_whitespace().collect()
 }
@@ -10,6 +11,7 @@ fn squeeze(text: &str) -> String {
 /// 解答は、レシピの文の後ろに、応答のための `RETURNING` と、プロトコルの求める条件を足してある。
 #[test]
 fn step_11_shares_its_updates_with_the_recipe() {
+    // レシピにだけあるロック待ちの上限を除き、テーブルとキーを解答のものにそろえる。
     let recipe = RECIPE
         .replace("FROM set_config('lock_timeout', '2s', true)", "")
         .replace("{table}", "items")

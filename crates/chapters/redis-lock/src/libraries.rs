@@ -17,6 +17,7 @@ pub struct Library {
     pub unpromised: &'static [Guarantee],
 }
 
+/// [`LIBRARIES`] を、1 行に 1 つずつ書くための関数。
 const fn library(recorded: Recorded, unpromised: &'static [Guarantee]) -> Library {
     Library { recorded, unpromised }
 }
@@ -79,6 +80,7 @@ impl Library {
         let card = self.recorded.card()?;
         let name = format!("{} {}", self.recorded.label, version(&card.subject));
         let marks = COLUMNS.iter().map(|(_, guarantees)| self.cell(&card, guarantees));
+        // バージョンが空のときは、末尾に残る空白を除く。
         Ok([RunCell::text(name.trim_end())].into_iter().chain(marks).collect())
     }
 
@@ -92,6 +94,7 @@ impl Library {
     }
 }
 
+/// 「名前 バージョン」の形の表記から取ったバージョン。名前だけなら空である。
 /// コマンドはバージョンを伝えないので、同じリリースに含まれるサーバーのものを使う。
 fn version(subject: &Subject) -> &str {
     let name = if subject.subcommand == "wrap" { &subject.server } else { &subject.ready.library };

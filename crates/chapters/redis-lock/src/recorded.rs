@@ -11,7 +11,9 @@ pub struct Recorded {
     pub name: &'static str,
     /// 図の題に添える呼び名
     pub label: &'static str,
+    /// エラーに示す、リポジトリの中でのパス
     pub(crate) path: &'static str,
+    /// ビルドのときに埋め込んだ、ファイルの内容
     pub(crate) json: &'static str,
 }
 
@@ -60,6 +62,7 @@ impl Recorded {
         Ok(self.marked(card.mark(guarantee), card.findings(guarantee).next()))
     }
 
+    /// 判定 `mark` のセル。違反 `finding` があれば、その時系列を持たせる。
     fn marked(self, mark: Mark, finding: Option<&Finding>) -> RunCell {
         let text = Cell { status: mark.status(), ..Cell::new(mark.word()) }.to_string();
         match finding {
@@ -78,6 +81,7 @@ impl Recorded {
         })
     }
 
+    /// 違反 `finding` の時系列。題の先頭に、呼び名を添える。
     pub(crate) fn timeline(self, finding: &Finding) -> Timeline {
         let run = finding.timeline();
         Timeline { title: format!("{}: {}", self.label, run.title), ..run }

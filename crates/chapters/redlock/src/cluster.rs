@@ -113,6 +113,7 @@ pub struct State {
     pub(crate) clients: [Contender; 2],
     pub(crate) row: Row,
     now: Time,
+    /// 一度だけの故障が、もう起きたか
     has_failed: bool,
 }
 
@@ -143,6 +144,7 @@ impl State {
         self.has_failed
     }
 
+    /// `client` の、取得の進みぐあい。
     pub(crate) fn phase(&self, client: Client) -> Phase {
         self.clients[client as usize].phase
     }
@@ -206,6 +208,7 @@ impl Model for Cluster {
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
         use Action::*;
+        // どの手も観測を 1 つ返す。出来事のない手では、有効な持ち主だけを載せる。
         let mut fact = ObservedEvent::default();
         let ttl = self.rules.ttl;
         match action {
@@ -246,11 +249,12 @@ impl Cluster {
         Cluster { rules, recovery: Recovery::Forget, guard: None, fault: None, horizon }
     }
 
+    /// 使うノードのすべて。
     pub(crate) fn all(&self) -> Nodes {
         Nodes::first(self.rules.nodes.min(MAX_NODES))
     }
 
-    /// `client` が自分で選べる手。ノードの組は、すべての部分集合を試す。
+    /// `client` が自分で選べる手。ノードの組は、すべての部分集合を、全体から先に試す。
     fn own_actions(&self, client: Client, me: &Contender, out: &mut Vec<Action>) {
         if me.is_paused {
             out.push(Action::Resume(client));
@@ -300,6 +304,7 @@ impl Cluster {
         let newest = state.clients[0].grant.max(state.clients[1].grant);
         let me = &mut state.clients[client as usize];
         let Phase::Acquiring { began, .. } = me.phase else { return ObservedEvent::default() };
+        // 過半数に届かないか、有効な時間が残っていなければ、取得は失敗である。
         let Some(left) = self.rules.validity(replied.len(), now - began) else {
             me.phase = Phase::Out;
             return ObservedEvent::default();
@@ -311,6 +316,7 @@ impl Cluster {
     }
 
     /// まだ読んでいなければ読み、読んでいれば書く。拒否されたら処理をやめる。
+    /// 持ち主でないときと、在庫を使わない設定では、何もせずに `None` を返す。
     fn work(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
         let me = &mut state.clients[client as usize];
         let row = &mut state.row;
@@ -332,6 +338,7 @@ impl Cluster {
                 None => rejected(Asked::Read(client), Refusal::Older { max: registered }),
             },
             Some(stock) => {
+                // どちらのクライアントも、書くのは 1 回だけである。
                 let value = Value { by: client, nth: 1 };
                 let is_accepted = row.write(guard, mark, stock.shipped(client));
                 if is_accepted {

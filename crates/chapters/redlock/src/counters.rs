@@ -40,9 +40,11 @@ pub(crate) enum Event {
 /// 1 人のクライアントの進み具合。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Attempt {
+    /// 読み終えたノード
     read: Nodes,
     /// 読んだ最大値に 1 を足した数
     next: u8,
+    /// 書き戻しを終えたノード
     written: Nodes,
 }
 
@@ -54,7 +56,7 @@ pub(crate) struct State {
     losses: u8,
 }
 
-/// 同時に読んだ 2 人は同じ数を得るので、下の桁にクライアントの番号を置いて区別する。
+/// 同時に読んだ 2 人は同じ数を得るので、1 の位にクライアントの番号(A が 1)を置いて区別する。
 fn token(count: u8, client: Client) -> u8 {
     count * 10 + client as u8 + 1
 }
@@ -72,6 +74,7 @@ impl Model for Counters {
         let all = Nodes::first(NODES.len());
         for client in Client::ALL.into_iter().take(self.clients) {
             let Attempt { read, written, .. } = state.attempts[client as usize];
+            // 過半数を読むまでは読み、そのあとは書き戻す。
             if read.len() < MAJORITY {
                 out.extend(all.without(read).iter().map(|node| Action::Read(client, node)));
             } else {
@@ -98,6 +101,7 @@ impl Model for Counters {
                 // 遅れて届いた書き戻しに、カウンターを下げさせない。
                 state.counters[node] = state.counters[node].max(me.next);
                 me.written = me.written.with(Nodes::only(node));
+                // `copies` 個目でトークンができる。残りのノードには、そのあとも書き戻せる。
                 if me.written.len() == self.copies {
                     events.push(Event::Issued(client, token(me.next, client)));
                 }
@@ -120,29 +124,30 @@ pub(crate) struct Increasing;
 
 /// [`Increasing`] が覚えておく、これまでのトークン。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Issued {
+pub(crate) struct Seen {
+    /// これまでにできた、最大のトークン
     highest: u8,
     /// 作っている途中のクライアントが、作り始めたときの `highest`
     before: [u8; 3],
 }
 
 impl Monitor<Event> for Increasing {
-    type Memory = Issued;
+    type Memory = Seen;
 
-    fn start(&self) -> Issued {
-        Issued::default()
+    fn start(&self) -> Seen {
+        Seen::default()
     }
 
-    fn observe(&self, issued: &mut Issued, event: &Event, broken: &mut Broken) {
+    fn observe(&self, seen: &mut Seen, event: &Event, broken: &mut Broken) {
         match *event {
-            Event::Began(client) => issued.before[client as usize] = issued.highest,
+            Event::Began(client) => seen.before[client as usize] = seen.highest,
             Event::Issued(client, token) => {
                 // 使い終えた値を 0 に戻し、この値だけが違う状態を探索で区別しないようにする。
-                let before = std::mem::take(&mut issued.before[client as usize]);
+                let before = std::mem::take(&mut seen.before[client as usize]);
                 if token <= before {
                     broken.add(INCREASES);
                 }
-                issued.highest = issued.highest.max(token);
+                seen.highest = seen.highest.max(token);
             }
         }
     }
@@ -171,7 +176,8 @@ impl Narrate for Counters {
         let mut pen = Pen::new(title, [&clients[..self.clients], &nodes].concat());
         let mut history = Vec::new();
         let mut outcome = "トークンは増えた";
-        // 時計のないモデルなので、どの手も時刻 0 に置く。
+
+        // 手 0 を終える。時計のないモデルなので、どの手も時刻 0 に置く。
         pen.end(0);
         for step in self.replay(actions)? {
             tell(&mut pen, &step);
@@ -191,7 +197,7 @@ impl Narrate for Counters {
     }
 }
 
-/// 1 手の矢印と説明を、図に書く。
+/// 1 手の矢印と説明を、図に書く。ノードは拒否しないので、矢印はどれも受理として描く。
 fn tell(pen: &mut Pen, step: &Transition<Counters>) {
     match step.action {
         Action::Read(client, node) => {

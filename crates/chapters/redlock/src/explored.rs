@@ -15,7 +15,9 @@ use crate::rules::Rules;
 struct Cell {
     /// 反例の図の名前
     key: String,
+    /// 表の行の見出し
     row: &'static str,
+    /// 表の列の見出し
     column: &'static str,
     cluster: Cluster,
     property: Property,
@@ -33,6 +35,7 @@ impl Cell {
         )
     }
 
+    /// テストが残した、このセルの探索の記録。
     fn record(&self) -> Result<SearchRecord, ChapterError> {
         golden::search_records!()?.get(&self.name()).cloned()
     }
@@ -43,7 +46,7 @@ impl Cell {
         ModelRun::found(&self.key, &title, self.cluster, &self.record().ok()?)
     }
 
-    /// 狭めたモデルは 2 つある。
+    /// このセルの探索。大きいので、ふだんのテストでは、狭めた 2 つのモデルで記録を確かめる。
     /// 1 ノードのもので時間と故障の規則を、時間の進まないもので過半数の規則を通す。
     fn search(&self) -> Search<Cluster, PropertyMonitor> {
         let Cell { cluster, property, .. } = *self;
@@ -55,12 +58,13 @@ impl Cell {
 }
 
 /// 探索に使う、3 ノードで TTL が 3 秒のモデル。
-fn cluster(guard: Guard, fault: Option<Fault>) -> Cluster {
+fn three_nodes(guard: Guard, fault: Option<Fault>) -> Cluster {
     Cluster { guard: Some(guard), fault, ..Cluster::new(3, 3) }
 }
 
-/// 故障とノードの対策の、すべての組。行は何も比べない。
+/// 故障とノードの対策の、すべての組。在庫の行は、何も比べない。
 fn faults() -> Vec<Cell> {
+    // 行も列も、図の名前に使う語、見出し、設定の順に書く。
     let rows = [
         ("none", "SET の遅れと消失だけ", None),
         ("restart", "ノードの再起動", Some(Fault::Restart)),
@@ -76,7 +80,7 @@ fn faults() -> Vec<Cell> {
     let mut cells = Vec::new();
     for (prefix, row, fault) in rows {
         for (suffix, column, recovery) in columns {
-            let cluster = Cluster { recovery, ..cluster(Guard::Unguarded, fault) };
+            let cluster = Cluster { recovery, ..three_nodes(Guard::Unguarded, fault) };
             let key = format!("{prefix}_{suffix}");
             cells.push(Cell { key, row, column, cluster, property: Property::NoLostUpdate });
         }
@@ -84,8 +88,9 @@ fn faults() -> Vec<Cell> {
     cells
 }
 
-/// 1 人が止まるときの、事故と行の守り方の組。
+/// 1 人が止まるときの、事故と、在庫の行の守り方の組。
 fn guards() -> Vec<Cell> {
+    // 行も列も、図の名前に使う語、見出し、設定の順に書く。
     let rows = [
         ("lost", "更新が消える", Property::NoLostUpdate),
         ("stale", "古い持ち主があとから書く", Property::AcceptedNeverGoBack),
@@ -95,7 +100,7 @@ fn guards() -> Vec<Cell> {
     let mut cells = Vec::new();
     for (prefix, row, property) in rows {
         for (suffix, column, guard) in columns {
-            let cluster = cluster(guard, Some(Fault::Pause));
+            let cluster = three_nodes(guard, Some(Fault::Pause));
             cells.push(Cell { key: format!("{prefix}_{suffix}"), row, column, cluster, property });
         }
     }
@@ -126,6 +131,7 @@ pub fn searches() -> Searches {
     }
     for (.., model) in COUNTERS {
         let search = Search::new(counters_name(model), model, Increasing);
+        // ふだんのテストでは、クライアントを 2 人に狭めたモデルで記録を確かめる。
         all.add(search.large([Counters { clients: 2, ..model }]));
     }
     all
@@ -136,7 +142,7 @@ pub(crate) fn counterexamples() -> Vec<ModelRun<Cluster>> {
     faults().iter().chain(&guards()).filter_map(Cell::counterexample).collect()
 }
 
-/// トークンが増えない作り方の反例。
+/// トークンが増えない作り方の反例。記録のないことは、表を作るときに知らせる。
 pub(crate) fn counter_counterexamples() -> impl Iterator<Item = ModelRun<Counters>> {
     COUNTERS.into_iter().filter_map(|(name, title, model)| {
         let records = golden::search_records!().ok()?;
@@ -144,6 +150,7 @@ pub(crate) fn counter_counterexamples() -> impl Iterator<Item = ModelRun<Counter
     })
 }
 
+/// 作り方ごとに、トークンが増え続けるかを示す表。
 pub(crate) fn counter_table() -> Result<Table, ChapterError> {
     let records = golden::search_records!()?;
     let mut table = Table::of(["条件", "あとから作ったトークン"], []);
@@ -163,9 +170,9 @@ pub(crate) fn counter_table() -> Result<Table, ChapterError> {
 fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Table, ChapterError> {
     let mut header = vec![corner.to_owned()];
     let mut rows = Vec::new();
-    for cells in cells.chunk_by(|a, b| a.row == b.row) {
-        let mut row = vec![cells[0].row.to_owned()];
-        for cell in cells {
+    for same_row in cells.chunk_by(|a, b| a.row == b.row) {
+        let mut row = vec![same_row[0].row.to_owned()];
+        for cell in same_row {
             let result = if cell.record()?.holds() {
                 Status::Safe.cell(kept).to_string()
             } else {
@@ -183,10 +190,12 @@ fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Tabl
     Ok(Table { header, rows })
 }
 
+/// 故障とノードの対策の組ごとに、更新が消えるかを示す表。
 pub(crate) fn fault_table() -> Result<Table, ChapterError> {
     table("故障", &faults(), ["無事", "消える"])
 }
 
+/// 在庫の行の守り方ごとに、どの事故が起きるかを示す表。
 pub(crate) fn guard_table() -> Result<Table, ChapterError> {
     table("事故", &guards(), ["起きない", "起きる"])
 }

@@ -19,6 +19,7 @@ const HARMS: [Property; 4] = [OneValid, NoLostUpdate, AcceptedNeverGoBack, Newes
 /// `written` は、前の書き込みがあった図の手である。
 pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Effect, String)> {
     let last = run.last()?;
+    // 印がつきうるのは、応答を数える手と、在庫を読み書きする手だけである。
     let (Action::Count(client, _) | Action::Read(client) | Action::Write(client)) = last.action
     else {
         return None;
@@ -26,12 +27,15 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
     let facts: Vec<ObservedEvent> = run.iter().flat_map(|it| it.events.clone()).collect();
     let is_rejected = matches!(facts.last()?.event, Some(Event::Rejected { .. }));
     let broken = HARMS.into_iter().find(|property| is_broken_by_last(*property, &facts));
+
+    // どの性質も破らない拒否は、保護として示す。
     Some(match broken {
         Some(OneValid) => (
             Effect::harm(&client.to_string(), "有効な持ち主が 2 人"),
             "A と B が、同時に有効な持ち主になった".to_owned(),
         ),
         Some(NoLostUpdate) => {
+            // 消えたのは、上書きされた在庫を書いたクライアントの更新である。
             let loser = last.before.row.stock.by?;
             let found = last.after.row.stock.amount;
             let right = Stock::FIRST.shipped(A).shipped(B).amount;

@@ -56,21 +56,20 @@ impl Narrate for Cluster {
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
-        let mut timeline = Timeline::new(title, "秒", lanes(self));
-        let start = self.start();
+        let mut timeline = opening(self, title);
         let run = self.replay(actions)?;
-        timeline.outcome = harm::uneventful(run.last().map_or(&start, |it| &it.after)).to_owned();
-        timeline.steps[0].fact("TTL", self.rules.ttl.to_string());
-        timeline.steps[0].fact("マージン", self.rules.margin.to_string());
-        if let Some(look) = row(self, &start) {
-            timeline.steps[0].change(STOCK, look);
-        }
+        // 害か保護の印がつけば、結末はその手で書き換える。
+        let end = run.last().map_or(self.start(), |it| it.after);
+        timeline.outcome = harm::uneventful(&end).to_owned();
+
         // あとの手から指す、図の手の番号。A と B が `SET` を送った手と、最後の書き込みの手である。
+        // どれも、起きるまでは手 0 を指しておく。
         let mut sent = [0; 2];
         let mut written = 0;
         for (at, &Transition { action, before, after, .. }) in run.iter().enumerate() {
             let number = timeline.steps.len();
             let mut step = Step::at(after.now(), "");
+            // `assess` には 1 つ前の書き込みを渡すので、`written` を更新する前に呼ぶ。
             if let Some((effect, outcome)) = harm::assess(&run[..=at], written) {
                 step.effects.push(effect);
                 timeline.outcome = outcome;
@@ -80,6 +79,7 @@ impl Narrate for Cluster {
                 Action::Write(_) => written = number,
                 _ => {}
             }
+
             let mut narrator =
                 Narrator { cluster: self, actions, sent, number, before, after, step };
             narrator.tell(action);
@@ -93,13 +93,21 @@ impl Narrate for Cluster {
     }
 }
 
-fn lanes(cluster: &Cluster) -> Vec<Lane> {
+/// レーンと手 0 だけの図。手 0 には、設定と初めの在庫を書く。
+fn opening(cluster: &Cluster, title: &str) -> Timeline {
     let mut lanes = rival_lanes();
     lanes.extend(cluster.all().iter().map(|node| Lane::new(&name(node), Kind::Node)));
     if cluster.guard.is_some() {
         lanes.push(Lane::new(STOCK, Kind::Store));
     }
-    lanes
+
+    let mut timeline = Timeline::new(title, "秒", lanes);
+    timeline.steps[0].fact("TTL", cluster.rules.ttl.to_string());
+    timeline.steps[0].fact("マージン", cluster.rules.margin.to_string());
+    if let Some(look) = stock_look(cluster, &cluster.start()) {
+        timeline.steps[0].change(STOCK, look);
+    }
+    timeline
 }
 
 /// 1 つの遷移を、図の 1 手(`step`)に書く。
@@ -117,6 +125,7 @@ struct Narrator<'a> {
 }
 
 impl Narrator<'_> {
+    /// `action` の文、印、矢印を書く。
     fn tell(&mut self, action: Action) {
         match action {
             Action::Acquire(client, reached) => self.acquire(client, reached),
@@ -134,6 +143,7 @@ impl Narrator<'_> {
             Action::Jump(node) => self.mark(name(node), "時計が飛ぶ", "の時計が先へ飛んだ。"),
             Action::Tick => self.tick(),
         }
+        // 手の短い言葉には、最初の印の言葉を使う。
         self.step.action = self.step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
     }
 
@@ -159,6 +169,7 @@ impl Narrator<'_> {
         self.about(nodes, words);
     }
 
+    /// `SET` の送信と、すぐに届いた `reached` での成否を書く。
     fn acquire(&mut self, client: Client, reached: Nodes) {
         self.mark(client, "SET", "が SET を送った。");
         self.land(client, reached);
@@ -168,6 +179,7 @@ impl Narrator<'_> {
         self.arrows(client, lost, Verdict::Lost, "には届かない。");
     }
 
+    /// `nodes` に届いた `SET` の成否を書く。手のあとにキーが `client` のものなら、成功である。
     fn land(&mut self, client: Client, nodes: Nodes) {
         let granted = nodes.iter().filter(|it| self.after.nodes[*it].holder() == Some(client));
         let granted = granted.collect();
@@ -175,7 +187,9 @@ impl Narrator<'_> {
         self.arrows(client, nodes.without(granted), Verdict::No, "は拒否した。");
     }
 
+    /// 応答を数えた結果と、残りの有効時間を書く。
     fn count(&mut self, client: Client, replied: Nodes) {
+        // モデルがこの手を許すのは、応答を待っている間だけである。
         let Phase::Acquiring { began, .. } = self.before.phase(client) else { return };
         let now = self.after.now();
         let deadline = self.after.deadline(client);
@@ -188,13 +202,14 @@ impl Narrator<'_> {
         self.step.words += &format!(
             "{client} が応答を数えた。成功は {replied} ノードで、経過時間は {elapsed} 秒である。{words}"
         );
-        let lane = client.to_string();
+
         let label = label.to_owned();
-        self.step.marks.push(Mark { lane, label, verdict, clock: None });
+        self.step.marks.push(Mark { lane: client.to_string(), label, verdict, clock: None });
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
     }
 
+    /// 在庫の読み取りを書く。乱数で守るときは、その登録も書く。
     fn read(&mut self, client: Client) {
         let amount = self.after.row.stock.amount;
         if self.cluster.guard != Some(Guard::Random) {
@@ -205,7 +220,9 @@ impl Narrator<'_> {
         self.access(client, "登録", &format!("が乱数 {random} を登録して、在庫を読む。"), amount);
     }
 
+    /// 在庫への書き込みを書く。
     fn write(&mut self, client: Client) {
+        // モデルがこの手を許すのは、在庫を読んだあとだけである。
         let Phase::Holding { work: Work::Read(stock), .. } = self.before.phase(client) else {
             return;
         };
@@ -213,8 +230,9 @@ impl Narrator<'_> {
         self.access(client, "書く", &format!("が在庫に {amount} を書く。"), amount);
     }
 
-    /// `amount` は、読んだ値か、書こうとした値である。
+    /// 在庫への矢印と、その成否を書く。`amount` は、読んだ値か、書こうとした値である。
     fn access(&mut self, client: Client, label: &str, words: &str, amount: u64) {
+        // 拒否されたクライアントは、その手で `Out` になる。
         let (verdict, result) = match self.after.phase(client) {
             Phase::Out => (Verdict::No, "拒否"),
             _ => (Verdict::Yes, "受理"),
@@ -228,6 +246,7 @@ impl Narrator<'_> {
         self.step.arrows.push(Arrow { from, to, sent: self.number, verdict, label });
     }
 
+    /// 時刻が進んで失効したキーと、期限に気づいたクライアントを書く。
     fn tick(&mut self) {
         let before = self.before.nodes;
         let after = self.after.nodes;
@@ -259,7 +278,7 @@ impl Narrator<'_> {
     }
 }
 
-/// すべてのレーンの様子。
+/// すべてのレーンの様子。並びは `state` によらないので、手の前後を位置で突き合わせられる。
 fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
     let is_double = CLIENTS.iter().all(|it| state.deadline(*it).is_some());
     let mut all = vec![(DOUBLE.into(), if is_double { Look::solid("") } else { Look::default() })];
@@ -268,7 +287,7 @@ fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
         let holder = state.nodes[node].holder().map(|it| it.to_string());
         all.push((name(node), holder.map_or(Look::default(), |by| Look::solid(&by).by(&by))));
     }
-    if let Some(look) = row(cluster, state) {
+    if let Some(look) = stock_look(cluster, state) {
         all.push((STOCK.to_owned(), look));
     }
     all
@@ -286,7 +305,7 @@ fn belief(cluster: &Cluster, state: &State, client: Client) -> Look {
 }
 
 /// 在庫の行の様子。在庫を使わないモデルでは `None`。
-fn row(cluster: &Cluster, state: &State) -> Option<Look> {
+fn stock_look(cluster: &Cluster, state: &State) -> Option<Look> {
     let amount = state.row.stock.amount;
     let mark = state.row.mark;
     Some(Look::idle(&match cluster.guard? {
@@ -295,10 +314,12 @@ fn row(cluster: &Cluster, state: &State) -> Option<Look> {
     }))
 }
 
+/// ノードの名前。添字は 0 から、名前は N1 から数える。
 fn name(node: usize) -> String {
     format!("N{}", node + 1)
 }
 
+/// `nodes` の名前を、`separator` でつないだもの。
 fn names(nodes: Nodes, separator: &str) -> String {
     nodes.iter().map(name).collect::<Vec<_>>().join(separator)
 }

@@ -24,6 +24,7 @@ pub(crate) struct Stock {
 }
 
 impl Stock {
+    /// 誰も書いていない、初めの在庫。
     pub(crate) const FIRST: Stock = Stock { amount: 100, by: None };
 
     /// `client` が出荷したあとの在庫。A は 3 個、B は 5 個を出荷する。
@@ -56,7 +57,7 @@ impl Row {
         Some(self.stock)
     }
 
-    /// 登録した `mark` が残っていれば書く。
+    /// 登録した `mark` が残っていれば書き、受理したかを返す。`Unguarded` では必ず書く。
     pub(crate) fn write(&mut self, guard: Guard, mark: u64, stock: Stock) -> bool {
         if guard != Guard::Unguarded && mark != self.mark {
             return false;

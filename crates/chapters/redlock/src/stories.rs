@@ -12,15 +12,20 @@ use crate::cluster::{Cluster, Fault};
 use crate::explored;
 use crate::row::Guard;
 
+/// キーの TTL。単位は秒。
 const TTL: Time = 6;
 /// キーが失効するまで待つ。
 const WAIT: &[Action] = &[Tick; TTL as usize];
 
+/// N3 の添字。
 const N3: usize = 2;
+
+// N1 から数えて、その数だけのノード。
 const TWO: Nodes = Nodes::first(2);
 const THREE: Nodes = Nodes::first(3);
 const FIVE: Nodes = Nodes::first(5);
 
+// N1〜N3 で取得して、在庫を読む。
 const A_READS: &[Action] = &[Acquire(A, THREE), Count(A, THREE), Read(A)];
 const B_READS: &[Action] = &[Acquire(B, THREE), Count(B, THREE), Read(B)];
 
@@ -44,19 +49,32 @@ fn pausing(guard: Option<Guard>) -> Cluster {
     Cluster { guard, fault: Some(Fault::Pause), ..Cluster::new(3, TTL) }
 }
 
+/// N4 と N5 には何も届かない。A は残りの 3 ノードで取得し、あとから来た B は失敗する。
 fn majority() -> ModelRun<Cluster> {
-    let a = [Acquire(A, TWO), Tick, Land(A, N3), Tick, Count(A, THREE)];
-    let b = [Tick, Acquire(B, THREE), Count(B, Nodes::NONE)];
-    let actions = [&a[..], &b].concat();
+    let actions = vec![
+        // A の `SET` は、N3 にだけ遅れて届く。
+        Acquire(A, TWO),
+        Tick,
+        Land(A, N3),
+        Tick,
+        Count(A, THREE),
+        Tick,
+        // B の `SET` は、届いたどのノードでも拒否される。
+        Acquire(B, THREE),
+        Count(B, Nodes::NONE),
+    ];
     ModelRun::written("majority", "2 ノードが落ちたまま取得する", Cluster::new(5, TTL), actions)
 }
 
+/// A のキーを N3 が失うので、B も N3〜N5 で過半数を取る。
 fn restart() -> ModelRun<Cluster> {
-    let guard = Some(Guard::Unguarded);
-    let fault = Some(Fault::Restart);
-    let cluster = Cluster { guard, fault, ..Cluster::new(5, TTL) };
-    let b = [Acquire(B, FIVE), Count(B, FIVE.without(TWO)), Read(B), Write(B)];
-    let actions = [A_READS, &[Tick, Restart(N3)], &b, &[Write(A)]].concat();
+    let cluster = Cluster {
+        guard: Some(Guard::Unguarded),
+        fault: Some(Fault::Restart),
+        ..Cluster::new(5, TTL)
+    };
+    let b_ships = [Acquire(B, FIVE), Count(B, FIVE.without(TWO)), Read(B), Write(B)];
+    let actions = [A_READS, &[Tick, Restart(N3)], &b_ships, &[Write(A)]].concat();
     ModelRun::written("restart", "N3 が再起動してキーを失う", cluster, actions)
 }
 
@@ -65,17 +83,20 @@ fn overtaken() -> Vec<Action> {
     [A_READS, &[Pause(A)], WAIT, B_READS, &[Write(B), Resume(A), Write(A)]].concat()
 }
 
+/// 行が何も比べないので、再開した A の書き込みが B の更新を消す。
 fn zombie() -> ModelRun<Cluster> {
     let cluster = pausing(Some(Guard::Unguarded));
     ModelRun::written("zombie", "取得したあとで止まる", cluster, overtaken())
 }
 
+/// 応答を数える前に止まった A は、再開後に経過時間を見て、取得をあきらめる。
 fn late_replies() -> ModelRun<Cluster> {
     let late = [Acquire(B, THREE), Count(B, THREE), Resume(A), Count(A, THREE)];
     let actions = [&[Acquire(A, THREE), Pause(A)], WAIT, &late].concat();
     ModelRun::written("late_replies", "応答を読む前に止まる", pausing(None), actions)
 }
 
+/// [`zombie`] と同じ順序でも、B が乱数を登録し直しているので、A の書き込みは拒否される。
 fn marked() -> ModelRun<Cluster> {
     let title = "登録した乱数が残っているときだけ書く";
     ModelRun::written("marked", title, pausing(Some(Guard::Random)), overtaken())

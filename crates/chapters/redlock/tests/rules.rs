@@ -7,6 +7,7 @@ use redlock::{Cluster, Fault, Guard, Recovery, Rules};
 use sim::Client::{A, B};
 use sim::Nodes;
 
+// 探索と同じ 3 ノードのすべてと、そのうちの N1 と N2。
 const ALL: Nodes = Nodes::first(3);
 const TWO: Nodes = Nodes::first(2);
 
@@ -28,13 +29,16 @@ fn validity_needs_more_than_half_of_all_nodes() {
 #[test]
 fn validity_is_what_the_elapsed_time_and_the_margin_leave() {
     let rules = Rules { nodes: 5, ttl: 6, margin: 1 };
+    // TTL の 6 からマージンの 1 を引いた 5 が、経過時間の分だけ減る。0 になれば失敗である。
     let left = [0, 4, 5, 6, u64::MAX].map(|elapsed| rules.validity(3, elapsed));
     assert_eq!(left, [Some(5), Some(1), None, None, None]);
 }
 
 #[test]
 fn a_key_lives_for_the_ttl_from_when_it_landed() -> Result<()> {
+    // TTL は 3 秒である。N1 と N2 のキーは 3 秒に、1 秒遅れて届いた N3 のキーは 4 秒に失効する。
     let actions = [Acquire(A, TWO), Tick, Land(A, 2), Tick, Tick, Tick];
+    // 4、5、6 手目のあとは、それぞれ 2、3、4 秒の時点である。
     for (steps, free) in [(4, 0), (5, 2), (6, 3)] {
         assert_eq!(grants_to_b(Cluster::new(3, 3), &actions[..steps])?, Some(free), "{steps}");
     }
@@ -46,6 +50,7 @@ fn a_restarted_node_grants_nothing_until_the_ttl_is_over() -> Result<()> {
     let recovery = Recovery::Wait;
     let fault = Some(Fault::Restart);
     let cluster = Cluster { recovery, fault, ..Cluster::new(3, 3) };
+    // 再起動した N1 は、TTL の 3 秒がたつと、成功するノードに加わる。
     assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick])?, Some(2));
     assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick, Tick])?, Some(3));
     Ok(())
@@ -58,7 +63,10 @@ fn only_a_running_holder_notices_its_deadline() -> Result<()> {
         let run = cluster.replay(&[&[Acquire(A, ALL), Tick, Count(A, ALL)], then].concat())?;
         anyhow::Ok(run.last().and_then(|it| it.after.deadline(A)))
     };
+
+    // 期限は、TTL の 3 秒からマージンの 1 秒を引いた、2 秒の時点である。
     assert_eq!(deadline(&[])?, Some(2));
+    // 動いていれば期限でやめるが、止まっている間に過ぎた期限には気づかない。
     assert_eq!(deadline(&[Tick])?, None);
     assert_eq!(deadline(&[Pause(A), Tick, Resume(A)])?, Some(2));
     Ok(())
@@ -66,9 +74,23 @@ fn only_a_running_holder_notices_its_deadline() -> Result<()> {
 
 #[test]
 fn a_zombie_that_registers_last_is_refused_by_a_token_and_not_by_a_random_value() -> Result<()> {
-    let overtaken = [Acquire(A, ALL), Count(A, ALL), Pause(A), Tick, Tick, Tick, Acquire(B, ALL)];
-    let actions =
-        [&overtaken[..], &[Count(B, ALL), Read(B), Resume(A), Read(A), Write(B)]].concat();
+    let actions = [
+        // A は、取得したあと、キーが失効するまで止まる。
+        Acquire(A, ALL),
+        Count(A, ALL),
+        Pause(A),
+        Tick,
+        Tick,
+        Tick,
+        // B が取得して、読むと同時に登録する。
+        Acquire(B, ALL),
+        Count(B, ALL),
+        Read(B),
+        // B が書く前に、A があとから登録しようとする。
+        Resume(A),
+        Read(A),
+        Write(B),
+    ];
     let outcome = |guard| {
         let cluster =
             Cluster { guard: Some(guard), fault: Some(Fault::Pause), ..Cluster::new(3, 3) };

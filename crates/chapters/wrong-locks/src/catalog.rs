@@ -40,10 +40,12 @@ pub fn chapter() -> Chapter {
 
 /// ロックの不具合がそのまま在庫に出るように、トークンを比べないストアを使う。
 const UNFENCED: Program = double_acquisition::PROGRAM;
+/// トークンの不具合を見るための、トークンを比べるストアを使うプログラム。
 const FENCED: Program = fencing::PROGRAM;
 /// 延長するワーカーと、どの書き込みも受理するストア。
 const RENEWING: Program = Program { store: parts::never_comparing, ..clocks::PROGRAM };
 
+// 図の見せ方。トークンは、それが不具合に関わる図にだけ示す。
 const LOCK: View = View { tokens: Tokens::Hidden, ..View::LOCK };
 const STOCK: View = View { tokens: Tokens::Hidden, folds_reads: true, ..View::STOCK };
 const TOKENS: View = View {

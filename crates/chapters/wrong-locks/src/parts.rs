@@ -13,8 +13,10 @@ pub(crate) fn two_steps(ttl: Ms, disk: Disk) -> Handler {
         match (request, reply) {
             (Request::Acquire { .. }, Reply::Granted { token, .. }) => {
                 frozen = Some(now);
+                // 期限がまだないので、残り時間は 0 と答える。
                 return Reply::Granted { token, left: 0 };
             }
+            // 延長か解放が成功したら、時刻をまた進める。
             (_, Reply::Granted { .. } | Reply::Ok) => frozen = None,
             _ => {}
         }
@@ -25,8 +27,10 @@ pub(crate) fn two_steps(ttl: Ms, disk: Disk) -> Handler {
 /// 誰の解放でも、いまの持ち主のロックを消す。
 pub(crate) fn deletable(ttl: Ms, disk: Disk) -> Handler {
     let mut lock = Lock::new(ttl, disk);
+    // 最後に取得した持ち主。誰かが取得するまでは、空の名前にしておく。
     let mut holder = Name::new("");
     Box::new(move |now, request| {
+        // 送り主を持ち主に差し替えて、解答の名前の照合を通す。
         if let Request::Release { token, .. } = request {
             return lock.handle(now, Request::Release { name: holder, token });
         }
@@ -57,6 +61,7 @@ pub(crate) fn timestamping(ttl: Ms, disk: Disk) -> Handler {
 
 /// 解答のトークンの代わりに、それと時刻から `issue` で作った数を渡す。
 fn issuing(mut lock: Lock, issue: fn(Token, Ms) -> Token) -> Handler {
+    // 最後の取得で渡した数。延長と使用中の応答にも、同じ数を入れる。
     let mut issued = 0;
     Box::new(move |now, request| match lock.handle(now, request) {
         Reply::Granted { token, left } => {
@@ -88,6 +93,7 @@ pub(crate) fn reviving(ttl: Ms, disk: Disk) -> Handler {
 /// これは不具合ではなく、ハングしたジョブへの対策である。
 pub(crate) fn capped(ttl: Ms, disk: Disk) -> Handler {
     let mut lock = Lock::new(ttl, disk);
+    // 延長を拒否し始める時刻。取得のたびに決め直す。
     let mut limit = 0;
     Box::new(move |now, request| {
         if matches!(request, Request::Renew { .. }) && limit <= now {
@@ -104,6 +110,7 @@ pub(crate) fn capped(ttl: Ms, disk: Disk) -> Handler {
 /// 登録されたトークンを覚えるが、書き込みでは比べない。
 pub(crate) fn never_comparing(disk: Disk) -> Handler {
     let mut store = read_modify_write::store::Store::new(disk);
+    // これまでの最大のトークン。トークンのないリクエストでは変えない。
     let mut max = 0;
     Box::new(move |_, request| {
         // 書き込みのトークンをこの最大値に差し替えるので、解答の比較は必ず通る。
@@ -135,6 +142,7 @@ pub(crate) async fn failing_open(io: &mut Io, name: Name, order: Order) {
             Some(Reply::Granted { token, .. }) => break token,
             // これが誤りである。応答がないのに、トークンなしで先へ進む。
             None => break 0,
+            // 使用中なら、少し待ってやり直す。
             _ => io.sleep(100).await,
         }
     };

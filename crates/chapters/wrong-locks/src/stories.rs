@@ -23,6 +23,7 @@ pub(crate) fn force_unlock(program: &Program, title: &str) -> Story {
     let mut run = Run::new(program, Setup::STORY, &[]);
     run.start_with(A, SLOW);
     run.until(3_000);
+    // 管理者は取得していないので、トークンを持たない。
     run.send(Admin, Release { name: Admin.name(), token: 0 });
     run.start(B);
     run.until_after(A, Verb::Write);
@@ -42,14 +43,19 @@ pub(crate) fn in_turn(program: &Program, title: &str) -> Story {
 /// A の書き込みが滞っている間に、ロックサーバーの時計が 30 秒戻る。
 pub(crate) fn clock_goes_back(program: &Program, title: &str) -> Story {
     let mut run = Run::new(program, Setup::STORY, &[]);
+    // 30 秒戻っても時計が 0 を下回らないように、先に進めておく。
     run.until(40_000);
     run.start(A);
     run.until_before(A, Verb::Write);
     run.play(Move::Call(A, Delivery::Held));
     run.until_after(A, Verb::Release);
+
+    // 時計が戻ってから、B が取得して書く。
     run.play(Move::StepClock(Clock::Lock, -30_000));
     run.start(B);
     run.until_after(B, Verb::Write);
+
+    // 滞っていたただ 1 つのリクエスト、つまり A の書き込みが届く。
     run.play(Move::Land(0));
     run.story(title)
 }
@@ -61,6 +67,7 @@ pub(crate) fn late_renewal(program: &Program, title: &str) -> Story {
     run.until_after(A, Verb::Read);
     run.play(Move::Pause(A));
     run.start(B);
+    // 止めた A は、`until_after` の途中で自動的に再開する。
     run.until_after(A, Verb::Write);
     run.story(title)
 }
@@ -71,6 +78,7 @@ pub(crate) fn lost_acquire(program: &Program, title: &str) -> Story {
     run.start_with(A, SLOW);
     run.until(1_000);
     run.start(B);
+    // B の最初の呼び出しは取得で、そのリクエストが失われる。
     run.play(Move::Call(B, Delivery::Dropped));
     run.until_after(A, Verb::Write);
     run.story(title)
@@ -82,6 +90,7 @@ pub(crate) fn watchdog(program: &Program, title: &str) -> Story {
     let mut run = Run::new(program, Setup { limit: 40_000, ..Setup::STORY }, &[]);
     run.send(A, Acquire { name: A.name() });
     run.start(B);
+    // 最後の延長は 32 秒で、通ればリースは 40 秒を越える。A のトークンは 1 である。
     for beat in 1..=4 {
         run.until(beat * 8_000);
         run.send(A, Renew { name: A.name(), token: 1 });

@@ -38,20 +38,22 @@ pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
     // リージョン、ゾーン、マシンの番号。1 つだけが違う場所と、番号の飛ぶ場所を含める。
     let places = [[1, 1, 1], [1, 1, 2], [1, 2, 1], [2, 1, 1], [255, 0, 9]];
     // 先頭は空の列なので、除く。
-    let mut all = sequences(&places, 4).split_off(1);
+    let mut placements = sequences(&places, 4).split_off(1);
     // 5 ノード以上は、場所ごとの数に偏りのある配置と、ない配置を試す。
     for size in 5..=9 {
-        all.push((0..size).map(|node| [node % 3, node, 1]).collect());
-        all.push((0..size).map(|node| [1, node.min(4), node / 2]).collect());
+        placements.push((0..size).map(|node| [node % 3, node, 1]).collect());
+        placements.push((0..size).map(|node| [1, node.min(4), node / 2]).collect());
     }
-    for places in all {
+
+    for placement in placements {
         let place = |&[region, zone, machine]: &[u8; 3]| Place { region, zone, machine };
-        let nodes: Vec<Place> = places.iter().map(place).collect();
+        let nodes: Vec<Place> = placement.iter().map(place).collect();
         for (level, depth) in [(Level::Region, 1), (Level::Zone, 2), (Level::Machine, 3)] {
             // 番号の先頭から `depth` 個が同じノードは、一緒に止まる。
-            let domains: Vec<&[u8]> = places.iter().map(|place| &place[..depth]).collect();
+            let domains: Vec<&[u8]> = placement.iter().map(|numbers| &numbers[..depth]).collect();
             let mut case = case!(nodes, level);
             let given = case.ask(|| tolerated(&nodes, level))?;
+            // 過半数を失う故障の数より、1 つ少ないところまで耐えられる。
             let most = fewest_fatal(&domains) - 1;
             match given.cmp(&most) {
                 Ordering::Greater => return case.fail(OVER),
@@ -66,11 +68,15 @@ pub fn check(tolerated: fn(&[Place], Level) -> usize) -> Verdict {
 /// 半数以上のノードを止めるのに要る、最少の故障の数。`domains` は、ノードごとの場所である。
 fn fewest_fatal(domains: &[&[u8]]) -> usize {
     let nodes = domains.len();
-    // 止まるノードの組を、ビットの並びで表す。
-    let fatal = (0..1_usize << nodes).filter(|down| 2 * down.count_ones() as usize >= nodes);
-    let failures = fatal.map(|down| {
-        let stopped = (0..nodes).filter(|node| down >> node & 1 == 1);
-        stopped.map(|node| domains[node]).collect::<BTreeSet<_>>().len()
-    });
-    failures.min().unwrap_or(1)
+    // 1 つの故障で少なくとも 1 ノードが止まるので、答えはノードの数を超えない。
+    let mut fewest = nodes;
+    // 止まるノードの組を、ビットの並びで表す。`node` 番目のビットが 1 なら、そのノードは止まる。
+    for down in 0..1_usize << nodes {
+        if 2 * down.count_ones() as usize >= nodes {
+            let stopped = (0..nodes).filter(|node| (down >> node) & 1 == 1);
+            let failed: BTreeSet<_> = stopped.map(|node| domains[node]).collect();
+            fewest = fewest.min(failed.len());
+        }
+    }
+    fewest
 }

@@ -30,12 +30,12 @@ pub fn check(lock_name: fn(&Job) -> String) -> Verdict {
         case.note(format!("{job:?}"));
         case.ask(|| lock_name(job))
     };
+    // ロックの名前ごとの、それを返したジョブ。
     let mut seen = HashMap::new();
     for [environment, tenant, name] in targets() {
         let job = Job { environment, tenant, name, host: "web1".into(), directory: "v1".into() };
         let mut case = Case::default();
         let given = name_of(&mut case, &job)?;
-        let moved = Job { host: "web2".into(), directory: "v2".into(), ..job.clone() };
         let earlier = seen.insert(given.clone(), job.clone());
         // `targets` には同じ組が何度も現れるので、ジョブが違うときだけ衝突とする。
         if let Some(other) = earlier
@@ -45,6 +45,9 @@ pub fn check(lock_name: fn(&Job) -> String) -> Verdict {
             name_of(&mut case, &other)?;
             return case.fail(SHARED);
         }
+
+        // サーバーとデプロイ先が変わっても、名前は変わってはならない。
+        let moved = Job { host: "web2".into(), directory: "v2".into(), ..job };
         if name_of(&mut case, &moved)? != given {
             return case.fail(SPLIT);
         }
@@ -55,6 +58,7 @@ pub fn check(lock_name: fn(&Job) -> String) -> Verdict {
 /// 環境、テナント、ジョブの組。ふつうのものが先に来る。
 fn targets() -> Vec<[String; 3]> {
     let mut all = Vec::new();
+    // 大文字、末尾の空白、長い名前も、別のテナントとして試す。
     let long = "a".repeat(300);
     for tenant in ["acme", "zeta", "Acme", "acme ", &long] {
         for (environment, name) in [("prod", "batch"), ("stg", "batch"), ("prod", "report")] {
@@ -64,10 +68,9 @@ fn targets() -> Vec<[String; 3]> {
     // 答えの選びそうな区切りと、そのエスケープを、境目の両側に置く。
     for mark in (0..128_u8).filter(|it| !it.is_ascii_alphanumeric()) {
         let plain = char::from(mark).to_string();
-        let encoded = format!("%{mark:02X}");
         let mut texts: Vec<String> =
             sequences(&[plain.as_str(), "\\"], 2).iter().map(|it| it.concat()).collect();
-        texts.push(encoded);
+        texts.push(format!("%{mark:02X}"));
         for [left, right] in tuples(&texts.iter().collect::<Vec<_>>()) {
             all.push(["prod".into(), left.clone(), right.clone()]);
             all.push([left.clone(), right.clone(), "batch".into()]);

@@ -19,6 +19,7 @@ enum Call {
     WriteStock(u64),
 }
 
+/// 初めの在庫。
 const STOCK: u64 = 100;
 /// サーバーの名前。
 const NAMES: [&str; 2] = ["A", "B"];
@@ -87,17 +88,23 @@ impl App {
 struct Transaction {
     /// 最初のふつうの読み取りの時点の在庫
     snapshot: Option<u64>,
+    /// このトランザクションで、注文を読んだか
     has_order: bool,
+    /// 書いたが、まだコミットしていない在庫
     written: Option<u64>,
 }
 
 /// ロックサービスとデータベース。サーバーは、[`NAMES`] の添字で表す。
 #[derive(Clone, Default)]
 struct World {
+    /// コミット済みの在庫
     stock: u64,
+    /// ロックの持ち主
     lock: Option<usize>,
+    /// 在庫の行ロックの持ち主
     row_lock: Option<usize>,
     transactions: [Option<Transaction>; 2],
+    /// サーバーごとの、済んだ呼び出しへの応答
     replies: [Vec<u64>; 2],
     case: Case,
 }
@@ -107,14 +114,17 @@ const STUCK: &str = "空かないロックを待ち続けるので、注文が�
 const APART: &str = "注文の読み取りと在庫の書き込みが、同じトランザクションにない。";
 
 impl World {
+    /// `who` の `call` が、ロックか行ロックの空くのを待つか。
     fn must_wait(&self, who: usize, call: Call) -> bool {
         match call {
             Call::Acquire => self.lock.is_some(),
+            // サーバーは 2 台なので、`1 - who` は相手である。
             Call::ReadStockForUpdate | Call::WriteStock(_) => self.row_lock == Some(1 - who),
             _ => false,
         }
     }
 
+    /// `who` の `call` を実行する。注文を読んでいないトランザクションで書けば、不合格にする。
     fn step(&mut self, who: usize, call: Call) -> Verdict {
         // トランザクションの外の文は、その文だけのトランザクションとして扱う。
         let mut outside = Transaction::default();
@@ -122,6 +132,7 @@ impl World {
         let mut reply = None;
         match call {
             Call::Acquire => self.lock = Some(who),
+            // 外せるのは、自分のロックだけである。
             Call::Release => self.lock = self.lock.filter(|&it| it != who),
             Call::Begin => self.transactions[who] = Some(Transaction::default()),
             Call::Commit => {
@@ -130,6 +141,7 @@ impl World {
                 self.transactions[who] = None;
             }
             Call::ReadOrder => {
+                // 注文の読み取りでも、在庫のスナップショットが決まる。
                 transaction.snapshot.get_or_insert(self.stock);
                 transaction.has_order = true;
                 reply = Some(QUANTITIES[who]);
@@ -171,6 +183,7 @@ fn explore(ship: fn(&mut App), mut world: World) -> Verdict {
     let mut is_finished = true;
     let mut has_moved = false;
     for who in [0, 1] {
+        // 初めから動かし直して、`who` の次の呼び出しを知る。なければ、`who` は終わっている。
         let mut app = App { replies: world.replies[who].clone().into_iter(), next: None };
         world.case.run(|| ship(&mut app))?;
         is_finished &= app.next.is_none();
@@ -183,12 +196,17 @@ fn explore(ship: fn(&mut App), mut world: World) -> Verdict {
             has_moved = true;
         }
     }
-    world.case.note(format!("在庫は {} 個", world.stock));
-    match (has_moved, is_finished) {
-        (false, false) => world.case.fail(STUCK),
-        (false, true) if world.stock != STOCK - QUANTITIES[0] - QUANTITIES[1] => {
-            world.case.fail(LOST)
-        }
-        _ => Ok(()),
+    // 進めたのなら、結末はその先で確かめてある。
+    if has_moved {
+        return Ok(());
     }
+
+    world.case.note(format!("在庫は {} 個", world.stock));
+    if !is_finished {
+        return world.case.fail(STUCK);
+    }
+    if world.stock != STOCK - QUANTITIES[0] - QUANTITIES[1] {
+        return world.case.fail(LOST);
+    }
+    Ok(())
 }

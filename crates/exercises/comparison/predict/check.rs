@@ -56,9 +56,11 @@ type Answer = fn(Fault) -> Option<Outcome>;
 
 /// 答えを確かめる。
 pub fn check(etcd: Answer, redis: Answer) -> Verdict {
+    // `column` は、`WORST` の結末の添字である。
     for (column, design, predict) in [(0, "etcd", etcd), (1, "redis", redis)] {
         for (fault, worst) in WORST {
             let mut case = case!(design, fault);
+            // 結末は悪い順に並ぶので、大きいほうが楽観的である。
             match case.ask(|| predict(fault))? {
                 None => return case.fail("次の場合を、まだ予想していない。"),
                 Some(given) if given > worst[column] => return case.fail(HOPEFUL),
@@ -79,5 +81,6 @@ fn the_table_is_what_the_chapter_finds() {
     let worst = |fault| designs.map(|design| Batch::new(design, fault).search().outcome);
     let found =
         [Crash, Pause, Delay, Clock, Partition, Failover].map(|fault| (fault, worst(fault)));
+    // この演習の型は章の型と別なので、`Debug` の表示で比べる。
     assert_eq!(format!("{WORST:?}"), format!("{found:?}"));
 }

@@ -87,21 +87,22 @@ impl Store {
     /// マニフェストのバージョンが `version` のままなら、`file` を載せ、バージョンを進める。
     pub fn commit(&mut self, version: u64, file: File) -> Result<Reply, TooManyCalls> {
         let fault = self.begin()?;
+        let is_added = match fault {
+            Fault::RequestLost | Fault::Late => false,
+            _ => self.add(version, file),
+        };
         // `truth` は、答えには見えない、応答がない理由である。
         let (reply, truth) = match fault {
             Fault::RequestLost => (Reply::Unknown, "(リクエストが失われた)"),
             Fault::Late => (Reply::Unknown, "(リクエストが遅れている)"),
-            _ => {
-                let is_added = self.add(version, file);
-                match fault {
-                    Fault::ReplyLost if is_added => (Reply::Unknown, "(載ったが、応答が失われた)"),
-                    Fault::ReplyLost => (Reply::Unknown, "(載らず、応答も失われた)"),
-                    _ if is_added => (Reply::Committed, ""),
-                    _ => (Reply::Changed, ""),
-                }
-            }
+            Fault::ReplyLost if is_added => (Reply::Unknown, "(載ったが、応答が失われた)"),
+            Fault::ReplyLost => (Reply::Unknown, "(載らず、応答も失われた)"),
+            _ if is_added => (Reply::Committed, ""),
+            _ => (Reply::Changed, ""),
         };
         self.case.note(format!("commit({version}, ファイル {}) → {reply:?}{truth}", file.id));
+
+        // 前の操作で遅れたものを先に届ける。このリクエストが届くのは、次の操作のあとである。
         self.land();
         if fault == Fault::Late {
             self.late = Some((version, file));
@@ -124,6 +125,7 @@ impl Store {
         if let Fault::Rival(day) = fault
             && self.manifest.files.iter().all(|file| file.day != day)
         {
+            // 番号は、ほかのファイルと重ならないように 100 から振る。
             let rival = File { id: 100 + day, day };
             self.add(self.manifest.version, rival);
             self.case.note(format!("別のサーバーが {rival:?} を載せる"));
@@ -138,6 +140,7 @@ impl Store {
         self.case.note(format!("遅れていたリクエストが届き、{result}"));
     }
 
+    /// バージョンが `version` のままなら `file` を載せ、載せたかを返す。
     fn add(&mut self, version: u64, file: File) -> bool {
         let is_current = version == self.manifest.version;
         if is_current {
@@ -165,6 +168,8 @@ pub fn check(publish: Answer) -> Verdict {
     let mut all = sequences(&[Nothing, ReplyLost, RequestLost, Late, Rival(7), Rival(8)], 4);
     // あきらめる回数を決めてある答えは、故障が続くと失敗する。
     all.push(vec![RequestLost; 40]);
+
+    // 初めのマニフェストは、空、別の日だけ、自分が載せたあと、先を越されたあとの 4 通りである。
     let other = File { id: 9, day: 6 };
     let rival = File { id: 5, day: 7 };
     for files in [vec![], vec![other], vec![MINE, other], vec![other, rival]] {
@@ -183,7 +188,10 @@ fn play(publish: Answer, manifest: Manifest, faults: &[Fault]) -> Verdict {
     let mut store = Store { manifest, deleted: Vec::new(), faults, late: None, case: case.clone() };
     let outcome = case.run(|| publish(file, &mut store))?;
     store.case.note(format!("あなたの答え: {outcome:?}"));
+    // 答えが終わったあとにも、遅れていたリクエストは届く。
     store.land();
+
+    // その日のファイルがちょうど 1 つ載り、答えの結末と、消したファイルがそれに合うかを見る。
     let Store { manifest: Manifest { files, .. }, deleted, case, .. } = store;
     let listed: Vec<&File> = files.iter().filter(|it| it.day == file.day).collect();
     match (&listed[..], outcome) {

@@ -55,27 +55,32 @@ const DENIED: &str =
 /// 答えを確かめる。
 pub fn check(vote: Answer) -> Verdict {
     let end = |term, length| LogEnd { term, length };
-    let ask = |term, candidate, log| Some(Request { term, candidate, log });
+    let request = |term, candidate, log| Some(Request { term, candidate, log });
     // 再起動(`None`)と、ログが自分と同じ、長い、短い候補者からのリクエストを並べる。
-    let mut steps = vec![None];
+    let mut choices = vec![None];
     for term in [2, 3] {
-        steps.extend([ask(term, 1, end(1, 2)), ask(term, 2, end(1, 3)), ask(term, 3, end(1, 1))]);
+        choices.extend([
+            request(term, 1, end(1, 2)),
+            request(term, 2, end(1, 3)),
+            request(term, 3, end(1, 1)),
+        ]);
     }
-    for steps in sequences(&steps, 4) {
+    for steps in sequences(&choices, 4) {
         play(vote, end(1, 2), &steps)?;
     }
     // ログの比べ方は、型の端を含めて、1 回のリクエストで試す。
     let ends = [end(2, 2), end(1, 3), end(1, 1), end(0, 0), end(1, u64::MAX), end(1 << 32, 1)];
     for [own, theirs] in tuples(&ends) {
-        play(vote, own, &[ask(u64::MAX, 1, theirs)])?;
+        play(vote, own, &[request(u64::MAX, 1, theirs)])?;
     }
     Ok(())
 }
 
-/// `None` の手は、再起動である。
+/// ログの末尾が `log` のノードに `steps` を順に与え、応答を確かめる。`None` の手は再起動である。
 fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
     let ballot = Ballot { term: log.term, voted_for: None };
     let mut node = Node { memory: ballot, disk: ballot };
+    // 答えが `node` に何を書いたかによらずに判定できるように、タームと投票は別に控える。
     let mut newest = log.term;
     let mut votes = Vec::new();
     let mut case = case!(log);
@@ -99,7 +104,7 @@ fn play(vote: Answer, log: LogEnd, steps: &[Option<Request>]) -> Verdict {
     Ok(())
 }
 
-/// `request` に投票すると起きる害。
+/// `request` に投票すると起きる害。投票してよければ `None`。
 /// `newest` は見た中で最大のターム、`votes` は投票したリクエストである。
 fn objection(
     request: Request,
@@ -113,6 +118,7 @@ fn objection(
     } else if votes.iter().any(is_rival) {
         Some(TWICE)
     } else if (request.log.term, request.log.length) < (log.term, log.length) {
+        // ログの新しさは、末尾のタームで比べ、同じなら長さで比べる。
         Some(BEHIND)
     } else {
         None

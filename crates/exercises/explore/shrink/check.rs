@@ -48,7 +48,9 @@ const SHORTEST: usize = 6;
 struct World {
     /// リースの残り
     left: u8,
+    /// 最後に発行したトークン
     issued: u64,
+    /// クライアントごとの、最後に取得したトークン
     tokens: [u64; 2],
     paused: [bool; 2],
     /// 行が覚えている、最大のトークン
@@ -57,6 +59,7 @@ struct World {
     written: u64,
     /// これまでに登録された、最大のトークン。再起動でも消えない
     registered: u64,
+    /// 登録されたトークンより古い書き込みを、受理したことがあるか
     is_broken: bool,
 }
 
@@ -66,8 +69,10 @@ impl World {
         let token = |client| self.tokens[client as usize];
         match action {
             Tick(length) => self.left = self.left.saturating_sub(length),
+            // これが再現させたい不具合である。登録だけで書いていないトークンを、行が忘れる。
             RestartResource => self.max = self.written,
-            Pause(it) | Resume(it) => self.paused[it as usize] = action == Pause(it),
+            Pause(it) => self.paused[it as usize] = true,
+            Resume(it) => self.paused[it as usize] = false,
             Acquire(it) | Renew(it) | Register(it) | Read(it) | Write(it)
                 if self.paused[it as usize] =>
             {
@@ -92,6 +97,7 @@ impl World {
                 return format!("トークン {} の書き込みを受理", self.written);
             }
             Read(_) => {}
+            // 上の条件を満たさなかった、取得、延長、登録、書き込み。
             _ => return "拒否".into(),
         }
         String::new()

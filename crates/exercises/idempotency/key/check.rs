@@ -56,6 +56,8 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
                 Attempt { server: "A".into(), token: 1, tries: 0, order, part, kind, yen: 3_000 };
             let mut case = Case::default();
             let given = send(&mut case, &first)?;
+
+            // 同じ処理なら、送り方を変えても同じキーになる。
             for (again, harm) in [
                 (Attempt { tries: 9, ..first.clone() }, RETRIED),
                 (Attempt { server: "B".into(), token: 2, ..first.clone() }, TAKEN_OVER),
@@ -66,6 +68,8 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
                     return case.fail(harm);
                 }
             }
+
+            // 違う処理とは、キーが重ならない。
             if let Some(mut earlier) = seen.insert(given, case) {
                 send(&mut earlier, &first)?;
                 return earlier.fail(SHARED);

@@ -33,18 +33,21 @@ const NEEDLESS: &str = "要らない修復まで送るので、ページが開�
 pub fn check(read: Answer) -> Verdict {
     let row = |replica, (token, counter, stock)| Row { replica, token, counter, stock };
     for writes in sequences(&WRITES, 3) {
+        // 組はトークン、シーケンス番号の順で比べるので、最大のものが最新である。空の列は試さない。
         let Some(&newest) = writes.iter().max() else { continue };
         // レプリカの番号を添字と取り違えた答えを見つけるために、番号は不規則にする。
         let answers: Vec<Row> =
-            [3, 1, 7].into_iter().zip(writes).map(|(n, it)| row(n, it)).collect();
+            [3, 1, 7].into_iter().zip(writes).map(|(replica, write)| row(replica, write)).collect();
         let stale: Vec<&Row> =
             answers.iter().filter(|&&it| it != row(it.replica, newest)).collect();
+
         let mut case = case!(answers);
         let (stock, repairs) = case.ask(|| read(&answers))?;
         let (.., newest_stock) = newest;
         if stock != newest_stock {
             return case.fail(STALE);
         }
+        // 修復は、古いレプリカのすべてに、最新の行を、1 回ずつ送らなければならない。
         if stale.iter().any(|old| repairs.iter().all(|it| it.replica != old.replica)) {
             return case.fail(UNREPAIRED);
         }

@@ -82,6 +82,7 @@ struct Service {
 }
 
 impl Service {
+    /// 1 手を実行し、その結果を返す。
     fn apply(&mut self, action: Action) -> Outcome {
         // 手は読者が書き換えられるので、どんな時刻でも桁あふれさせない。
         if let Tick(length) = action {
@@ -107,11 +108,13 @@ impl Service {
                 Expired
             }
             (Tick(_), _) => Nothing,
+            // 使用中の取得と、持ち主でないクライアントの延長と解放。
             _ => Refused,
         }
     }
 }
 
+/// 予想 `predicted` が結果 `outcome` と違ったときの、不合格の文。
 fn harm(action: Action, predicted: Outcome, outcome: Outcome) -> &'static str {
     match (action, predicted, outcome) {
         (_, Unknown, _) => "最後の行の手を、まだ予想していない。",

@@ -67,6 +67,7 @@ pub fn check(find_out: fn(Option<Owner>, &Machine) -> Finding) -> Verdict {
         for (pid, started) in [(42, 5), (42, 300), (42, 6), (43, 5)] {
             let machine = Machine { host: "batch-1", boot: 58, running: Process { pid, started } };
             let alive = Owner { host: machine.host, boot: machine.boot, pid, started };
+            // 生死が分かるのは、持ち主が同じサーバーにいるときだけである。
             let truth = match owner {
                 Some(owner) if owner == alive => Finding::Alive,
                 Some(owner) if owner.host == machine.host => Finding::Gone,

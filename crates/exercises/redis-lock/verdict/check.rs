@@ -15,6 +15,7 @@ pub struct Grant {
     pub released: Option<u64>,
 }
 
+/// キーの TTL。単位は、総当たりに使う小さい時刻と同じである。
 const TTL: u64 = 3;
 /// 試す記録の、最後の時刻。
 const LAST: u64 = 6;
@@ -63,6 +64,7 @@ fn grants() -> Vec<Grant> {
 
 /// `first` のキーが消えてから `second` を実行したと、説明できるか。
 fn can_precede(first: Grant, second: Grant) -> bool {
+    // サーバーが取得を実行した時刻は、送信から応答までのどこでもありうる。
     (first.sent..=first.answered).any(|written| {
         let is_free = |now| written + TTL <= now || first.released.is_some_and(|at| at <= now);
         (second.sent..=second.answered).any(is_free)

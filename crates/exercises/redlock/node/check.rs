@@ -70,6 +70,7 @@ pub fn check(handle: Answer) -> Verdict {
 
 /// コマンドを 1 つ処理させ、受理したかどうかと、そのあとのキーを確かめる。
 fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64) -> Verdict {
+    // 失効したキーは、残っていても、ないものとして比べる。
     let live = |node: Node| node.key.filter(|key| now < key.expiry);
     let before = live(node);
     let is_waiting = now - node.started < node.max_ttl;

@@ -69,6 +69,7 @@ pub fn check(validity: Answer) -> Verdict {
 
 /// 1 回の取得を判定させ、過半数と有効時間の両方を確かめる。
 fn judge(validity: Answer, attempt: Attempt, replies: &[Reply]) -> Verdict {
+    // 同じノードの応答が重なっても 1 つと数えるために、応答ではなくノードを数える。
     let agrees =
         |&node: &usize| replies.iter().any(|it| (it.node, it.status) == (node, Status::Yes));
     let has_majority = 2 * (0..attempt.nodes).filter(agrees).count() > attempt.nodes;
@@ -77,6 +78,7 @@ fn judge(validity: Answer, attempt: Attempt, replies: &[Reply]) -> Verdict {
     match case.ask(|| validity(&attempt, replies))? {
         Some(_) if !has_majority => case.fail(MINORITY),
         Some(given) if given > left || left == 0 => case.fail(LONG),
+        // `None` は、有効時間を 0 と答えたものとして比べる。
         given if has_majority && given.unwrap_or(0) < left => case.fail(WASTED),
         _ => Ok(()),
     }

@@ -154,6 +154,7 @@ impl Sheet {
         let all =
             || candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
         let free = || all().filter(|callout| self.is_free(callout));
+        // 空いていて紛らわしくない候補のうち、最も読みやすいものを選ぶ。
         let clear = free().find(|callout| self.is_unambiguous(callout, line));
         let chosen = match clear {
             Some(clear) => clear,
@@ -165,6 +166,8 @@ impl Sheet {
                 fallback
             }
         };
+
+        // あとのラベルが避けられるように、場所を控える。
         self.labels.push(chosen.area);
         self.leaders.extend(chosen.leader_dots());
         Some(chosen)
@@ -243,9 +246,8 @@ fn trace(corners: &[Dot]) -> Vec<Dot> {
             dots.push((x, y));
         }
     }
-    if let Some(last) = corners.last() {
-        dots.push(*last);
-    }
+    // どの線分も終点を含まないので、最後の角だけは別に足す。
+    dots.extend(corners.last());
     dots
 }
 
@@ -259,6 +261,7 @@ fn shapes(words: &str) -> Vec<Vec<&str>> {
             halves.push(words.split_at(at));
         }
     }
+    // 長いほうの行が最も短くなる切れ目で折る。
     let folded =
         halves.into_iter().min_by_key(|(first, second)| measure(first).max(measure(second)));
     match folded {

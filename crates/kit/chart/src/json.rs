@@ -72,12 +72,15 @@ impl Timeline {
     /// 題、単位、レーンを確かめる。エラーは、守られていない決まりである。
     fn check_outline(&self) -> Result<(), String> {
         require(self.version == VERSION, "形式のバージョンが違う。")?;
+        // 単位を省けるのは、時刻が 0 から進まない時系列だけである。
         let has_unit = self.is_timed() || self.steps.iter().all(|step| step.time == 0);
         require(!self.title.is_empty() && has_unit, "題と単位を書く。")?;
         require(!self.lanes.is_empty() && !self.steps.is_empty(), "レーンと、手 0 を置く。")?;
+
         let mut names = BTreeSet::new();
         for lane in &self.lanes {
             // 短い名前だけを書く図もあるので、どちらの名前も、ほかのレーンと重ならないようにする。
+            // 短い名前のないレーンでは 2 つが同じになるので、集合にして 1 つにまとめる。
             for name in BTreeSet::from([lane.name.as_str(), lane.brief()]) {
                 let is_new = names.insert(name);
                 require(is_new, "同じ名前のレーンが 2 つある。")?;
@@ -85,6 +88,8 @@ impl Timeline {
             let has_colour = lane.tone.is_none_or(|tone| (1..=Lane::TONES).contains(&tone));
             require(has_colour, "その番号の色はない。")?;
         }
+
+        // レーンの名前と一緒に、題、単位、結末の文字も確かめる。
         names.extend([&*self.title, &*self.unit, &*self.outcome]);
         names.into_iter().try_for_each(check_printable)
     }
@@ -96,6 +101,8 @@ impl Timeline {
         require(earlier.last().is_none_or(|last| last.time <= *time), "時刻が戻る。")?;
         let is_quiet = words.is_empty() && marks.is_empty() && effects.is_empty();
         require(number > 0 || is_quiet, "始まる前には、文も印も置けない。")?;
+
+        // 印と矢印は、帯ではないレーンに置く。
         for mark in marks {
             self.check_label(&mark.lane, &mark.label)?;
         }
@@ -106,6 +113,8 @@ impl Timeline {
             self.check_label(&arrow.from, "")?;
             self.check_label(&arrow.to, &arrow.label)?;
         }
+
+        // 失われた値は、前の手がそのレーンに置いたものでなければならない。
         for effect in effects {
             self.check_label(&effect.lane, &effect.label)?;
             let Some(written) = effect.erases else { continue };
@@ -113,6 +122,8 @@ impl Timeline {
                 earlier.get(written).is_some_and(|it| it.changes.contains_key(&effect.lane));
             require(wrote, "erases には、そのレーンを変えた前の手を書く。")?;
         }
+
+        // 様子は、帯にも書ける。
         for (lane, state) in changes {
             self.known(lane)?;
             if let Some(by) = &state.by {
@@ -144,6 +155,7 @@ fn one_per_line(items: &[impl serde::Serialize]) -> serde_json::Result<String> {
     Ok(format!("[\n    {}\n  ]", lines.join(",\n    ")))
 }
 
+/// `holds` でなければ、守られていない決まり `rule` をエラーにする。
 fn require(holds: bool, rule: &str) -> Result<(), String> {
     if holds { Ok(()) } else { Err(rule.to_owned()) }
 }

@@ -122,6 +122,7 @@ impl Layout {
             flights: Vec::new(),
             badges: Vec::new(),
         };
+        // 害の印が、失われた値の区間を探すので、区間を先に作る。
         for lane in 0..layout.lanes.len() {
             layout.add_spans(timeline, lane);
         }
@@ -227,6 +228,7 @@ impl Layout {
             });
             // 停止は、棒が変わっても、理由が同じなら続く。
             stops.turn(at, stop, None, "", true);
+            // 棒の途中の言葉は、印として置く。
             if !state.note.is_empty() {
                 self.points.push(Point {
                     lane,
@@ -264,6 +266,7 @@ impl Layout {
                 step: number,
                 verdict: arrow.verdict,
                 label: arrow.label.clone(),
+                // すべての矢印がそろってから、`assign_levels` が決める。
                 level: 0,
             });
         }
@@ -290,6 +293,7 @@ impl Layout {
             *landed = flight.step.max(*landed);
         }
         for flight in &mut self.flights {
+            // 同じレーンから先に送った手のうち、まだ届いていないものがある手を数える。
             let earlier = last.range((flight.from, 0)..(flight.from, flight.sent));
             flight.level = earlier.filter(|(_, landed)| flight.sent < **landed).count();
         }
@@ -309,6 +313,7 @@ fn shapes(kind: Kind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
         (Kind::Store, _) => (Some(Shape::Box), None),
         (_, None) => (None, None),
         (_, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
+        // 枠線を下に敷くので、塗りが途中で終わっても、棒は 1 本のまま続く。
         (Kind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
         (Kind::Service | Kind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
     }
@@ -328,19 +333,21 @@ impl SpanBuilder {
     }
 
     /// 列 `at` から描き方が `shape` になる。続きで、描き方も色も同じなら、区間は続く。
+    /// `shape` が `None` なら、前の区間を閉じるだけである。
     fn turn(
         &mut self,
         at: usize,
         shape: Option<Shape>,
         tone: Option<u8>,
         label: &str,
-        goes_on: bool,
+        continues: bool,
     ) {
         let end = self.end;
+        // 右端まで伸びている区間は、まだ閉じていない。
         if let Some(last) = self.spans.last_mut()
             && last.to == end
         {
-            if goes_on && shape == Some(last.shape) && tone == last.tone {
+            if continues && shape == Some(last.shape) && tone == last.tone {
                 return;
             }
             last.to = at;

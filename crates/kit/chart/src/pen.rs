@@ -22,6 +22,7 @@ impl Pen {
     /// 白紙から書き始める。
     #[must_use]
     pub fn new(title: &str, lanes: Vec<Lane>) -> Pen {
+        // 手 0 も `end` で足すので、`Timeline::new` が置く手 0 は除く。
         let timeline = Timeline { steps: Vec::new(), ..Timeline::new(title, LOGICAL, lanes) };
         Pen { timeline, step: Step::default(), looks: BTreeMap::new(), facts: BTreeMap::new() }
     }
@@ -94,10 +95,12 @@ impl Pen {
 
     /// 時刻 `time` の手を終える。文がなければ手にせず、変わったことは次の手へ持ち越す。
     pub fn end(&mut self, time: u64) {
+        // 手 0 だけは、文がなくても手にする。
         if !self.has_words() && self.number() > 0 {
             return;
         }
         let step = std::mem::take(&mut self.step);
+        // 手の短い言葉には、最初の印の言葉を使う。
         let action = step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
         self.timeline.steps.push(Step { time, action, ..step });
     }

@@ -67,6 +67,7 @@ impl Plot {
     pub fn drawing(&self, words: Vec<String>) -> Drawing {
         let mut svg = String::new();
         for (class, width) in FORMS {
+            // 右を空けると線の範囲が狭まるので、ラベルを置きやすくなるときだけ空ける。
             let mut best = self.attempt(class, width, TIGHT);
             if best.compromises > 0 {
                 let roomy = self.attempt(class, width, ROOMY);
@@ -86,6 +87,8 @@ impl Plot {
         let right = width - margin;
         let x = |value| left + self.x.place(value, right.saturating_sub(left));
         let y = |value| BOTTOM - self.y.place(value, BOTTOM - TOP);
+
+        // 軸の名前と目盛り。足し引きする小さい数は、文字の位置の微調整である。
         let mut parts = vec![
             text("tl-word", 0, 16, self.y.name),
             text("tl-value", left.midpoint(right), BOTTOM + 40, self.x.name),
@@ -98,6 +101,7 @@ impl Plot {
             parts.push(path("tl-rule", &format!("M{} {TOP}V{BOTTOM}", x(*value))));
             parts.push(text("tl-clock", x(*value), BOTTOM + 20, word));
         }
+
         // ラベルが軸の線と図の縁に触れないように、少し内側に置く。
         let room = Area {
             left: left as i32 + 2,
@@ -106,6 +110,7 @@ impl Plot {
             bottom: BOTTOM as i32 - 1,
         };
         let compromises = self.draw_data(room, |at| (x(at.0) as i32, y(at.1) as i32), &mut parts);
+
         let svg = format!(
             "<svg class=\"tl gr {class}\" viewBox=\"0 0 {width} {HEIGHT}\" width=\"{width}\" \
              height=\"{HEIGHT}\" role=\"img\"><title>{}</title>\n{}\n</svg>\n",
@@ -123,14 +128,18 @@ impl Plot {
         dot: impl Fn(&(f64, f64)) -> Dot,
         parts: &mut Vec<String>,
     ) -> usize {
+        // 線を SVG の座標に直す。丸めて同じ位置になった点は、1 つにする。
         let mut lines = Vec::new();
         for (_, points) in &self.lines {
             let mut corners: Vec<Dot> = points.iter().map(&dot).collect();
             corners.dedup();
             lines.push(corners);
         }
+
+        // ラベルが避けるものとして、線と印を紙面に載せる。
         let marks = self.harms.iter().chain(self.notes.iter().map(|(_, at)| at)).map(&dot);
         let mut sheet = Sheet::new(room, &lines, marks.collect());
+
         for (index, corners) in lines.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
             parts.push(path(&format!("gr-line {}", style(index)), &polyline(corners)));
         }
@@ -196,6 +205,7 @@ fn label(class: &str, Callout { rows, area, leader }: &Callout<'_>) -> String {
     }
     for (row, words) in (1..).zip(rows) {
         let x = left.midpoint(right);
+        // 文字の並ぶ線は、行の下の端より少し上にある。
         let y = top + row * LINE - 3;
         parts.push(text("tl-value", x.max(0) as usize, y.max(0) as usize, words));
     }

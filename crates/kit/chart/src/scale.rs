@@ -29,6 +29,7 @@ struct Cluster {
 }
 
 impl Cluster {
+    /// 「3」や「2–5」のような、手の番号の言葉。
     fn words(self) -> String {
         let Cluster { first, last } = self;
         if first == last { first.to_string() } else { format!("{first}–{last}") }
@@ -75,6 +76,7 @@ impl<'a> Scale<'a> {
         let foot = self.foot();
         let below = self.height();
         let mut links = String::new();
+        // 手 0 は始まる前なので、線を引かない。
         for (step, column) in columns.iter().enumerate().skip(1) {
             let line = format!("M{} {}V{}L{column} {below}", self.x(step), foot - 4, foot + 3);
             links += &of_step(step, &path("tl-link", &line));
@@ -115,6 +117,7 @@ impl<'a> Scale<'a> {
         self.middle(next) < self.middle(one) + apart
     }
 
+    /// まとめた番号を書く、横の位置。
     fn middle(&self, cluster: Cluster) -> usize {
         self.x(cluster.first).midpoint(self.x(cluster.last))
     }
@@ -176,6 +179,7 @@ impl<'a> Scale<'a> {
         match span.shape {
             Shape::Box => String::new(),
             Shape::Band => {
+                // 帯は、手を打つものの最後のレーンまで敷く。
                 let is_actor = |lane: &&usize| self.layout.lanes[**lane].kind == Kind::Actor;
                 let Some(last) = self.lanes.iter().rfind(is_actor) else { return String::new() };
                 rect("tl-band", x, TICKS, width, self.y(*last) + ROW / 2 - TICKS)

@@ -232,9 +232,12 @@ impl Canvas {
              xmlns=\"http://www.w3.org/2000/svg\">\n",
             stops.join(" ")
         );
+        // 図の説明には、手 1 からの文をつなぐ。
         let told: String = timeline.steps.iter().skip(1).map(|it| timeline.sentence(it)).collect();
         out += &format!("<title>{}</title>\n", escape(&timeline.title));
         out += &format!("<desc>{}</desc>\n", escape(&told));
+
+        // 奥のものから順に書く。カーソルの幕は、矢印と言葉にはかからない。
         out += &format!("{}\n", self.under);
         out += &self.group("tl-ground", Layer::Tint, Layer::Overlay);
         out += cursor;
@@ -290,19 +293,22 @@ pub(crate) fn text(class: &str, x: usize, y: usize, text: &str) -> String {
     format!("<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text>", escape(text))
 }
 
+/// 左上の角が `(x, y)` の長方形。
 pub(crate) fn rect(class: &str, x: usize, y: usize, width: usize, height: usize) -> String {
     format!("<rect class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\"/>")
 }
 
+/// `d` 属性が `line` の線。
 pub(crate) fn path(class: &str, line: &str) -> String {
     format!("<path class=\"{class}\" d=\"{line}\"/>")
 }
 
+/// 中心が `(x, y)` の円。
 pub(crate) fn circle(class: &str, x: usize, y: usize, radius: usize) -> String {
     format!("<circle class=\"{class}\" cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"/>")
 }
 
-/// 色のクラス。
+/// 色のクラス。ほかのクラスの後ろにつなげるように、空白で始める。色がなければ空。
 pub(crate) fn tone(tone: Option<u8>) -> String {
     tone.map(|tone| format!(" tl-{tone}")).unwrap_or_default()
 }
@@ -316,7 +322,7 @@ pub(crate) fn verdict_class(verdict: Verdict) -> &'static str {
     }
 }
 
-/// 害か保護の色のクラス。
+/// 害か保護の色のクラス。[`tone`] と同じく空白で始め、どちらでもなければ空。
 pub(crate) fn tinted(impact: Option<Impact>) -> String {
     impact.map(|impact| format!(" {}", impact.class())).unwrap_or_default()
 }

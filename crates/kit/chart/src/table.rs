@@ -118,6 +118,7 @@ impl<'a> Cell<'a> {
             Some((text, run)) if run.contains("::") => (text, Some(run)),
             _ => (text, None),
         };
+        // 先頭が記号と空白なら、結果を述べるセルである。
         let signed = |status: Status| {
             let words = text.strip_prefix(status.sign())?.strip_prefix(' ')?;
             Some(status.cell(words))

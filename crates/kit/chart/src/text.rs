@@ -32,6 +32,8 @@ fn fill(text: &str, width: usize, with: char) -> String {
 
 impl Timeline {
     /// 文字の図。端末に出るものと同じ。
+    ///
+    /// 題、レーンの図、手ごとの表、手ごとの文、結末の順に並ぶ。
     #[must_use]
     pub fn text(&self) -> String {
         let mut out = format!("{}\n\n", self.title);
@@ -39,6 +41,8 @@ impl Timeline {
         if let Some(lanes) = lane_diagram(&layout, &self.unit) {
             out += &format!("{lanes}\n");
         }
+
+        // 表には、害と保護の行を、それが起きた手の下に挟む。
         for (index, row) in self.rows().lines().enumerate() {
             out += &format!("{row}\n");
             // 1 行目は見出しである。
@@ -48,9 +52,12 @@ impl Timeline {
             }
         }
         out.push('\n');
+
+        // 手 0 は始まる前なので、文は手 1 から書く。
         for (number, step) in self.steps.iter().enumerate().skip(1) {
             out += &format!("{number:>2}. {}\n", self.sentence(step));
         }
+
         if !self.outcome.is_empty() {
             let impact = self.impact().map(tag).unwrap_or_default();
             out += &format!("\n結末: {impact}{}\n", self.outcome);
@@ -63,8 +70,10 @@ impl Timeline {
     pub fn rows(&self) -> String {
         let mut header = vec!["手".to_owned(), self.unit.clone()];
         header.extend(self.lanes.iter().map(|lane| lane.brief().to_owned()));
-        let mut now: Vec<State> = vec![State::default(); self.lanes.len()];
         let mut table = vec![header];
+
+        // 手には変化しか書かれていないので、レーンごとの今の様子を持ち越す。
+        let mut now = vec![State::default(); self.lanes.len()];
         for (number, step) in self.disambiguated().steps.iter().enumerate() {
             let mut row = vec![number.to_string(), step.time.to_string()];
             for (lane, state) in self.lanes.iter().zip(&mut now) {
@@ -75,7 +84,8 @@ impl Timeline {
             }
             table.push(row);
         }
-        // 順序しかない実行では、時刻の列を除く。
+
+        // 順序しかない実行では、手の番号の次にある時刻の列を除く。
         if !self.is_timed() {
             for row in &mut table {
                 row.remove(1);
@@ -93,8 +103,10 @@ impl Timeline {
         };
         let accepted = labels(Verdict::Yes);
         let refused = labels(Verdict::No);
+
         let mut disambiguated = self.clone();
         for arrow in disambiguated.steps.iter_mut().flat_map(|step| &mut step.arrows) {
+            // 届かなかった矢印の判定は、`arrow_words` がいつも書くので、ここでは足さない。
             let is_both = accepted.contains(&arrow.label) && refused.contains(&arrow.label);
             if is_both && arrow.verdict.has_arrived() {
                 arrow.label = format!("{} {}", arrow.label, arrow.verdict.word());
@@ -131,11 +143,13 @@ fn pointer(badge: &Badge, column: usize) -> String {
 ///
 /// 手を打つもののレーンの左の印は、`|` が棒のある間、`:` が停止中、`x` が落ちている間である。
 fn cell(lane: &Lane, state: &State, step: &Step) -> String {
+    // この手でレーンについた印と、レーンに届いた矢印を、言葉にする。
     let marks = step.marks.iter().filter(|mark| mark.lane == lane.name);
     let mut words: Vec<String> =
         marks.map(|it| mark_words(&it.label, it.verdict, it.clock)).collect();
     let arrows = step.arrows.iter().filter(|arrow| arrow.to == lane.name);
     let arrows = arrows.map(|arrow| arrow_words(&arrow.label, arrow.verdict));
+
     match lane.kind {
         Kind::Band if state.bar.is_some() => "!!".to_owned(),
         Kind::Band => String::new(),
@@ -178,41 +192,58 @@ fn arrow_words(label: &str, verdict: Verdict) -> String {
 
 /// レーンを横に並べた図。[`WIDEST`] 桁に収まらなければ `None`。
 fn lane_diagram(layout: &Layout, unit: &str) -> Option<String> {
-    let longest = layout.lanes.iter().map(|lane| lane.brief().width() + 1).max();
-    let name_width = NAMES.max(longest.unwrap_or_default());
+    // どの行も名前から始め、右へ 1 列ずつ伸ばす。
+    let name_width = name_width(layout);
     let mut times = pad(unit, name_width);
     let mut numbers = pad("手", name_width);
     let mut lanes: Vec<String> =
         layout.lanes.iter().map(|lane| pad(lane.brief(), name_width)).collect();
+
     let words = cell_words(layout);
     let backgrounds = backgrounds(layout);
     let mut pointers = Vec::new();
     for column in 0..layout.end() {
         // 番号の行の今の幅が、この列の始まる桁である。
         pointers.extend(layout.badges_at(column).map(|badge| pointer(badge, numbers.width())));
-        let has_time = column > 0 && layout.advances(column);
-        let time = if has_time { layout.times[column].to_string() } else { String::new() };
+
+        let time = time_label(layout, column);
         let number = column.to_string();
         let cells: Vec<String> = words.iter().map(|lane| lane[column].join(" ")).collect();
         let widths = cells.iter().chain([&time, &number]).map(|cell| cell.width());
         // 列の幅は、いちばん長い中身に、区切りの 1 桁を足したものである。
         let width = widths.max().unwrap_or_default() + 1;
+
         times += &pad(&time, width);
         numbers += &pad(&number, width);
         for (lane, line) in lanes.iter_mut().enumerate() {
             *line += &fill(&cells[lane], width, backgrounds[lane][column]);
         }
+
         if lanes.iter().chain([&times, &numbers]).any(|line| line.trim_end().width() > WIDEST) {
             return None;
         }
     }
+
+    // 同じ手の同じ言葉は、レーンが違っても同じ行になるので、1 つにまとめる。
     pointers.dedup();
+    // 単位のない実行には、時刻の行を出さない。
     let heads = if unit.is_empty() { vec![numbers] } else { vec![times, numbers] };
     let lines = [heads, lanes, pointers].concat();
     Some(lines.iter().map(|line| line.trim_end().to_owned() + "\n").collect())
 }
 
-/// レーンごと、列ごとに置く言葉。
+/// レーンの名前を書く桁数。名前のあとの、区切りの 1 桁を含む。
+fn name_width(layout: &Layout) -> usize {
+    layout.lanes.iter().map(|lane| lane.brief().width() + 1).fold(NAMES, usize::max)
+}
+
+/// 列の上に書く時刻。始まる前の列と、時刻の進まない列では空になる。
+fn time_label(layout: &Layout, column: usize) -> String {
+    let has_time = column > 0 && layout.advances(column);
+    if has_time { layout.times[column].to_string() } else { String::new() }
+}
+
+/// レーンごと、列ごとに置く言葉。同じところでは、印、区間、矢印の順に並ぶ。
 fn cell_words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
     let mut cells = vec![vec![Vec::new(); layout.end()]; layout.lanes.len()];
     let mut put = |lane: usize, column: usize, word: &str| {
@@ -249,7 +280,7 @@ fn backgrounds(layout: &Layout) -> Vec<Vec<char>> {
     lines
 }
 
-/// 列の幅をそろえて、表にする。
+/// 列の幅をそろえて、表にする。列の間は 2 桁空ける。
 ///
 /// 表が空白ばかりにならないように、[`LONGEST`] 桁より長い中身には、ほかの行をそろえない。
 pub(crate) fn align(table: &[Vec<String>]) -> String {

@@ -118,6 +118,7 @@ impl Chapter {
     pub fn run(&self, name: &str) -> Result<(Entry, Content), ChapterError> {
         let entry = |kind, provenance| Entry { name: name.to_owned(), kind, provenance };
         if let Some(source) = self.timelines.iter().find(|it| it.name == name) {
+            // 時間の進まない実行は、順序だけの図にして載せる。
             let timeline = (source.make)()?.without_idle_time();
             return Ok((entry(Kind::Timeline, source.provenance), Content::Timeline(timeline)));
         }

@@ -13,6 +13,7 @@ use crate::is_updating;
 /// cargo はテストを名前の順に動かし、落ちたところで止まる。
 /// `figures` は `rules` より前なので、規則を壊した読者は、変わった時系列を初めに見る。
 /// マクロなのは、insta が、呼び出したファイルの隣にスナップショットを置くからである。
+/// 中で `?` を使うので、呼び出すテストは `Result` を返す。
 #[macro_export]
 macro_rules! assert_pinned {
     ($chapter:expr) => {
@@ -50,7 +51,7 @@ impl Chapter {
 
 /// [`assert_pinned`] の後始末。章の `records` のどれでもないスナップショットを返す。
 ///
-/// `records` は、スナップショットの名前と中身の組である。
+/// `chapter` は章のクレートのディレクトリ、`records` は、スナップショットの名前と中身の組である。
 /// 固定し直すとき(`INSTA_UPDATE=always`)は、使われていないものを消し、
 /// 今のコードで固定したことを記録する。
 ///

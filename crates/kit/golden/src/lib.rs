@@ -10,6 +10,7 @@
 mod chapter;
 mod figures;
 mod findings;
+mod harm;
 mod model_run;
 mod run_table;
 mod search;

@@ -76,6 +76,8 @@ impl<M: Narrate + 'static> ModelRun<M> {
             events.extend(transition.events);
             counts.resize(events.len(), count);
         }
+
+        // `judge` は出来事の順に返すので、番号は小さい順に並び、同じ番号は隣り合う。
         let mut steps = Vec::new();
         for (event, _) in judge(monitor, &events) {
             // 時刻が進むだけの手は図に出ないので、そこまでを描いて番号を求める。

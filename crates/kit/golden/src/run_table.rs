@@ -7,11 +7,9 @@
 //! 置かなければ、ビルドが表ごとに作るページ(Git の管理外の `book/runs/`)に、番号なしで載る。
 //! セルごとに実行がある表は、`Chapter::with_run_table` に渡すと、図の登録とリンクが済む。
 
-use std::collections::BTreeMap;
-
-use chart::{Cell, Impact, Status, Table, Timeline};
+use chart::{Cell, Status, Table, Timeline};
 use serde::{Deserialize, Serialize};
-use snapshots::{Content, Provenance, is_cell_run};
+use snapshots::{Provenance, is_cell_run};
 
 use crate::chapter::{Chapter, ChapterError, TableSource, TimelineSource};
 
@@ -66,8 +64,11 @@ impl Chapter {
             self.tables.push(TableSource::new(name, provenance, fail));
             return self;
         };
+
+        // リンク先の候補。章にある図から始め、セルのために加えた図も足していく。
         let mut known: Vec<NamedRun> = self.timelines.iter().filter_map(NamedRun::of).collect();
         let mut table = Table { header, rows: Vec::new() };
+        // 名前の番号は、見出しの行と見出しの列を 0 として数える。
         for (row, cells) in (1..).zip(rows) {
             let mut texts = Vec::new();
             for (column, cell) in cells.into_iter().enumerate() {
@@ -83,11 +84,12 @@ impl Chapter {
             }
             table.rows.push(texts);
         }
+
         self.tables.push(TableSource::new(name, provenance, move || Ok(table.clone())));
         self
     }
 
-    /// `new` と同じ実行の図の名前。まだなければ、`new` を章に加える。
+    /// `new` と同じ実行の図の名前。`known` になければ、`new` を章と `known` に加える。
     fn find_or_add(
         &mut self,
         new: NamedRun,
@@ -102,60 +104,6 @@ impl Chapter {
         known.push(new);
         name
     }
-
-    /// 章のテストから呼び、[`Chapter::timelines`] の害の印を確かめる。
-    ///
-    /// `oracle` は図の名前と中身から、害の起きた手を、印を見ずに答える。
-    /// 表のセルが結果を述べている図では、`None` を返して、セルとの一致だけを確かめてもよい。
-    ///
-    /// # Errors
-    /// 図や表を作れないとき。
-    ///
-    /// # Panics
-    /// 結末の文がないとき。印が `oracle` の答えか、その図へリンクするセルの結果と食い違うとき。
-    pub fn assert_harm_is_marked(
-        &self,
-        oracle: impl Fn(&str, &Timeline) -> Option<Vec<usize>>,
-    ) -> Result<(), ChapterError> {
-        let claims = self.claims()?;
-        for TimelineSource { name, make, .. } in &self.timelines {
-            let run = make()?;
-            let marked = harmful_steps(&run);
-            let claim = claims.get(&format!("{}::{name}", self.name)).copied();
-            let expected = oracle(name, &run);
-            let text = run.text();
-            assert!(!run.outcome.is_empty(), "{name} に結末の文がない");
-            assert!(claim.is_some() || expected.is_some(), "{name} の害を確かめるものがない");
-            assert!(
-                claim.is_none_or(|is_harmful| is_harmful != marked.is_empty()),
-                "{name} の印が、表のセルの結果と食い違う\n{text}"
-            );
-            assert!(
-                expected.as_ref().is_none_or(|steps| *steps == marked),
-                "{name} の害は手 {expected:?} で起きるが、印は手 {marked:?} にある\n{text}"
-            );
-        }
-        Ok(())
-    }
-
-    /// セルからリンクされた実行ごとの、害を述べるセルがあるか。
-    fn claims(&self) -> Result<BTreeMap<String, bool>, ChapterError> {
-        let mut claims = BTreeMap::new();
-        for source in &self.tables {
-            let Content::Table(table) = self.run(&source.name)?.1 else { continue };
-            for cell in table.rows.iter().flatten().map(|text| Cell::read(text)) {
-                let Some(run) = cell.run else { continue };
-                *claims.entry(run.to_owned()).or_default() |= cell.status == Some(Status::Harmful);
-            }
-        }
-        Ok(claims)
-    }
-}
-
-/// 害の印がある手の番号。
-fn harmful_steps(run: &Timeline) -> Vec<usize> {
-    let is_marked = |at: &usize| run.steps[*at].effects.iter().any(|it| it.impact == Impact::Harm);
-    (0..run.steps.len()).filter(is_marked).collect()
 }
 
 /// 名前のついた実行。

@@ -54,6 +54,7 @@ enum Until {
 }
 
 impl Until {
+    /// これまでに `broken` の性質が破れたところで、打ち切るか。
     fn is_met(self, broken: Broken) -> bool {
         match self {
             Until::AnyBroken => !broken.is_empty(),
@@ -84,11 +85,12 @@ impl Until {
 
 /// 記録する幅優先探索の指定。使い方は [`Searches`](crate::Searches) にある。
 pub struct Search<M, W> {
+    /// 記録を引くときの名前
     name: String,
     model: M,
     monitor: W,
     until: Until,
-    /// [`Search::large`] に渡された、範囲を狭めたモデル
+    /// [`Search::large`] に渡された、範囲を狭めたモデル。`large` を指定していなければ `None`
     smaller: Option<Vec<M>>,
 }
 
@@ -126,9 +128,9 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Search { smaller: Some(smaller.into_iter().collect()), ..self }
     }
 
-    /// `states` 状態までで結論が出なければ `None`。
-    fn explore(&self, model: &M, states: usize) -> Option<Report<M::Action>> {
-        let mut report = check(model, &self.monitor, states, |broken| self.until.is_met(broken));
+    /// `model` を探索し、記録する反例だけを残す。`limit` 状態までで結論が出なければ `None`。
+    fn explore(&self, model: &M, limit: usize) -> Option<Report<M::Action>> {
+        let mut report = check(model, &self.monitor, limit, |broken| self.until.is_met(broken));
         if report.end == End::States {
             return None;
         }
@@ -145,6 +147,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         if self.until.is_met(record.counterexamples.keys().copied().collect()) {
             return Ok(Basis { until, smaller: Vec::new() });
         }
+
+        // 「守る」という結果は実行し直しても確かめられないので、狭めたモデルの結果を控える。
         if models.is_empty() {
             return Err(too_large());
         }
@@ -162,6 +166,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
     fn breaks(&self, property: usize, keys: &[String]) -> bool {
+        // 今のモデルでは選べない手があれば、もう反例ではない。
         let run = self.model.decode(keys).and_then(|actions| self.model.replay(&actions));
         let Ok(run) = run else { return false };
         let mut memory = self.monitor.start();
@@ -200,18 +205,23 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
             None => SearchError::TooLarge(name.clone()),
             Some(_) => SearchError::Changed(name.clone()),
         })?;
+
+        // 反例は、図にできることを確かめてから、手の名前の列にして残す。
         let mut counterexamples = BTreeMap::new();
         for finding in &report.findings {
             self.check_narration(&finding.path)?;
             let keys = finding.path.iter().map(|action| self.model.key(*action));
             counterexamples.insert(finding.property, keys.collect());
         }
+
+        // 最も遠い状態までの手数は、打ち切らなかった探索でしか分からない。
         let depth = match self.until {
             Until::Exhausted => Some(report.depth),
             Until::AnyBroken | Until::AllBroken(_) => None,
         };
         let mut record =
             SearchRecord { name, states: report.states, depth, counterexamples, basis: None };
+        // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。
         if record.states > SMALL_SEARCH {
             record.basis = Some(self.basis(&record)?);
         }
@@ -224,6 +234,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let undrawable = |why: String| SearchError::Undrawable(name.clone(), why);
         let timeline = model.draw(name, path).map_err(|why| undrawable(why.to_string()))?;
         timeline.check().map_err(|why| undrawable(why.to_string()))?;
+
+        // 記録は名前で、読者はラベルで手を見分けるので、どちらも重なってはならない。
         for step in model.replay(path).map_err(|why| undrawable(why.to_string()))? {
             let mut keys = BTreeSet::new();
             let mut labels = BTreeSet::new();
@@ -241,6 +253,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
 /// モデルの型が違う探索を、1 つの一覧に入れるためのトレイト。
 pub(crate) trait AnySearch {
+    /// 記録を引くときの名前。
     fn name(&self) -> &str;
 
     /// 今の記録。`known` は、同じ名前の前の記録である。
@@ -261,6 +274,7 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
         known: Option<&SearchRecord>,
         rerun: Rerun,
     ) -> Result<SearchRecord, SearchError> {
+        // 大きい探索の記録は、古くなければ、探索し直さずに使う。
         if rerun != Rerun::All
             && let Some(known) = known
             && known.states > SMALL_SEARCH
@@ -272,6 +286,7 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
                 return Err(SearchError::Changed(self.name.clone()));
             }
         }
+        // 小さい探索、記録のない探索、`rerun` がやり直しを求める探索は、ここで実行する。
         self.run(rerun)
     }
 }

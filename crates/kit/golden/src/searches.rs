@@ -8,6 +8,7 @@ use crate::search::{AnySearch, Rerun, Search, SearchError};
 use crate::search_records::SearchRecords;
 use crate::{Stale, is_full, is_updating, lines, pin};
 
+/// 章のクレートの中の、記録の場所。
 const FILE: &str = "explored/searches.json";
 
 /// 1 つの章が記録する、すべての探索。

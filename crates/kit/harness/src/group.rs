@@ -10,6 +10,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 /// 子と、子が起動したプロセス。drop すると、すべてに SIGKILL を送る。
 #[derive(Debug)]
 pub struct ProcessGroup {
+    /// リーダーのプロセス ID。グループの ID でもある。終了済みなら `None`
     #[cfg_attr(not(unix), expect(dead_code, reason = "プロセスグループのない OS もある"))]
     leader: Option<u32>,
 }
@@ -18,6 +19,7 @@ impl ProcessGroup {
     /// `command` が、新しいプロセスグループのリーダーとして起動するようにする。
     #[cfg_attr(not(unix), expect(unused_variables))]
     pub fn configure(command: &mut Command) {
+        // 0 は、子自身のプロセス ID をグループの ID にするという指定である。
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
     }

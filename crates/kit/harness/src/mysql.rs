@@ -8,16 +8,22 @@ use std::io::{self, Read, Write};
 
 /// `CLIENT_` に続く名前で、`CONNECT_WITH_DB`、`PROTOCOL_41`、`SECURE_CONNECTION`、`PLUGIN_AUTH`。
 const CAPABILITIES: u32 = 0x8 | 0x200 | 0x8000 | 0x8_0000;
+/// `UPDATE` の行数を、値の変わった行ではなく、条件に一致した行で数えさせる。
 const CLIENT_FOUND_ROWS: u32 = 0x2;
+/// 受け取れるパケットの長さとして申告する値。ヘッダーの 3 バイトで表せる最大の数である。
 const LONGEST_PACKET: u32 = 0xff_ffff;
+/// 照合順序 `utf8mb4_general_ci` の番号。
 const UTF8MB4: u8 = 45;
+/// 文を実行するコマンドの番号。
 const COM_QUERY: u8 = 3;
 
 // 応答のパケットの種類は、先頭のバイトで決まる。
 const OK: u8 = 0;
-const NULL: u8 = 0xfb;
 const EOF: u8 = 0xfe;
 const ERR: u8 = 0xff;
+
+/// 行の中で、長さの代わりに置かれる NULL の印。これより小さい数は、1 バイトで表される。
+const NULL: u8 = 0xfb;
 
 /// アイドル状態の接続を切ったという通知の、エラー番号。
 const IDLE_TIMEOUT: u16 = 4031;
@@ -59,12 +65,14 @@ impl<S: Read + Write> Client<S> {
         let mut client = Client(stream);
         // サーバーの挨拶は読み捨てる。パスワードがないので、認証用の乱数は要らない。
         client.receive()?;
+
         let mut hello = [capabilities.to_le_bytes(), LONGEST_PACKET.to_le_bytes()].concat();
         hello.push(UTF8MB4);
         // 32 バイト目までは予約されていて、そのあとに、ユーザー、パスワード、データベース、
         // 認証の方式が続く。
         hello.resize(32, 0);
         hello.extend(b"root\0\0test\0caching_sha2_password\0");
+
         // サーバーの挨拶が 0 番なので、応答は 1 番である。
         client.send(1, &hello)?;
         match client.receive()?[0] {
@@ -73,17 +81,19 @@ impl<S: Read + Write> Client<S> {
         }
     }
 
-    /// 結果の行と、影響行数を返す。
+    /// `sql` を実行し、結果の行と影響行数を返す。行を返す文では、影響行数は 0 である。
     ///
     /// # Errors
     /// 文が失敗したとき、接続が切れているとき。
     pub fn execute(&mut self, sql: &str) -> Result<(Vec<Vec<String>>, usize)> {
+        // 通し番号は、コマンドごとに 0 から数え直す。
         self.send(0, &[&[COM_QUERY], sql.as_bytes()].concat())?;
         let first = self.receive()?;
         if first[0] == OK {
             // OK パケットでは、種類の次に影響行数が来る。
             return Ok((Vec::new(), one_byte_integer(first[1])?));
         }
+
         // 結果セットは、カラムの数(`first`)、カラムの定義、行の順に届く。
         let _columns = self.receive_until_eof()?;
         let packets = self.receive_until_eof()?;
@@ -102,9 +112,11 @@ impl<S: Read + Write> Client<S> {
         let mut header = [0; 4];
         self.0.read_exact(&mut header)?;
         // 初めの 3 バイトが長さで、4 バイト目は通し番号である。
-        let mut payload =
-            vec![0; u32::from_le_bytes([header[0], header[1], header[2], 0]) as usize];
+        let length = u32::from_le_bytes([header[0], header[1], header[2], 0]);
+        let mut payload = vec![0; length as usize];
         self.0.read_exact(&mut payload)?;
+
+        // ERR パケットでは、種類の次に 2 バイトのエラー番号が来る。残りをメッセージとして扱う。
         let [ERR, low, high, message @ ..] = &payload[..] else { return Ok(payload) };
         match u16::from_le_bytes([*low, *high]) {
             IDLE_TIMEOUT => Err(Error::Disconnected),
@@ -112,6 +124,7 @@ impl<S: Read + Write> Client<S> {
         }
     }
 
+    /// 次の EOF パケットまでを読む。EOF パケットそのものは返さない。
     fn receive_until_eof(&mut self) -> Result<Vec<Vec<u8>>> {
         let mut packets = Vec::new();
         loop {
@@ -131,11 +144,12 @@ fn one_byte_integer(byte: u8) -> Result<usize> {
 
 /// 結果の 1 行。NULL は空文字列にする。
 fn fields(mut row: &[u8]) -> Result<Vec<String>> {
-    let mut all = Vec::new();
+    let mut values = Vec::new();
+    // カラムごとに、1 バイトの長さと値が並ぶ。
     while let [first, rest @ ..] = row {
         let length = if *first == NULL { 0 } else { one_byte_integer(*first)? };
-        all.push(String::from_utf8_lossy(&rest[..length]).into_owned());
+        values.push(String::from_utf8_lossy(&rest[..length]).into_owned());
         row = &rest[length..];
     }
-    Ok(all)
+    Ok(values)
 }

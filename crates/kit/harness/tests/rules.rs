@@ -9,6 +9,7 @@ use anyhow::{Context as _, Result, ensure};
 /// 終わるはずの子を待つ上限。混んだマシンでも届かない長さにする。
 const TIMEOUT: Duration = Duration::from_secs(120);
 
+/// `has_happened` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る。
 fn eventually(what: &str, mut has_happened: impl FnMut() -> bool) -> Result<()> {
     let begun = std::time::Instant::now();
     while !has_happened() {
@@ -20,10 +21,12 @@ fn eventually(what: &str, mut has_happened: impl FnMut() -> bool) -> Result<()> 
 
 /// その番号のプロセスが消えるのを待つ。
 fn gone(pid: &str) -> Result<()> {
+    // シグナル 0 は何も送らず、プロセスがあるかどうかだけを調べる。
     let probe = || Command::new("kill").args(["-0", pid]).output();
     eventually(&format!("{pid} の終了"), || probe().is_ok_and(|it| !it.status.success()))
 }
 
+/// ワーカーとのやりとりと、待っている操作の中断。
 mod sandbox {
     use std::sync::atomic::Ordering;
 
@@ -46,16 +49,21 @@ mod sandbox {
             parent.send(&(number + addend));
             return Ok(());
         }
+
         let open = |patience| Sandbox::open(&Options { patience, ..Options::default() });
         let mut sandbox = open(TIMEOUT)?;
         // 応答がないことは、すぐにタイムアウトする別のサンドボックスで待って確かめる。
         let mut impatient = open(Duration::from_millis(200))?;
         let command = own_executable("sandbox::a_paused_worker_answers_only_after_it_is_resumed")?;
+        // ワーカーは、タスクの 40 に、あとで送る 2 を足して返す。
         let mut worker = Worker::spawn(&sandbox, "A", command, &40)?;
         assert_eq!(worker.receive(&mut sandbox)?, Some("ready".to_owned()));
+
         worker.process.pause()?;
         worker.send(&2)?;
         assert!(matches!(worker.receive::<u32>(&mut impatient), Err(Error::TimedOut { .. })));
+
+        // 再開すると、止まっている間に届いたメッセージに答えて、終了する。
         worker.process.resume()?;
         assert_eq!(worker.receive(&mut sandbox)?, Some(42));
         assert_eq!(worker.receive::<u32>(&mut sandbox)?, None);
@@ -65,6 +73,7 @@ mod sandbox {
     #[test]
     fn a_slow_line_arrives_whole_and_a_torn_one_not_at_all() -> Result<()> {
         let mut sandbox = Sandbox::open(&Options::default())?;
+        // 「12」の行を 2 回に分けて書き、「3」は改行を書かずに終了する。
         let mut worker = shell(&sandbox, "printf 1; sleep 0.1; echo 2; printf 3")?;
         assert_eq!(worker.receive(&mut sandbox)?, Some(12));
         assert_eq!(worker.receive::<u32>(&mut sandbox)?, None);
@@ -97,6 +106,7 @@ mod sandbox {
     }
 }
 
+/// `spawn_group` で起動したプロセスの子にも、シグナルと後片づけが届く。
 #[cfg(target_os = "linux")]
 mod group {
     use std::io::{BufRead as _, BufReader};
@@ -136,6 +146,7 @@ mod group {
         let sandbox = Sandbox::open(&Options::default())?;
         let (mut parent, child) = family(&sandbox, "setsid")?;
         parent.kill();
+        // `setsid` でグループを抜けた子には、グループへのシグナルは届かない。
         assert!(std::fs::exists(format!("/proc/{child}"))?);
         drop(sandbox);
         gone(&child)
@@ -153,6 +164,7 @@ mod proxy {
 
     use super::*;
 
+    /// サーバーの役をするソケット。接続が来ないことも確かめられるよう、ブロックさせない。
     fn listen() -> Result<(TcpListener, Address)> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         listener.set_nonblocking(true)?;
@@ -160,15 +172,18 @@ mod proxy {
         Ok((listener, address))
     }
 
+    /// 1 ノードのサーバーと、その前に置いたプロキシ。
     fn open() -> Result<(TcpListener, Proxy)> {
         let (listener, address) = listen()?;
         Ok((listener, Proxy::open(&[address])?))
     }
 
+    /// クライアントとして、プロキシの `node` のポートに接続する。
     fn dial(proxy: &Proxy, node: usize) -> Result<TcpStream> {
         Ok(Address::local(proxy.ports()[node]).connect()?)
     }
 
+    /// プロキシからの接続を待ち、サーバーの側を返す。
     fn accept(listener: &TcpListener) -> Result<TcpStream> {
         let mut accepted = None;
         eventually("接続", || {
@@ -192,6 +207,7 @@ mod proxy {
         Ok(stream.write_all(text.as_bytes())?)
     }
 
+    /// 次に届くバイト列が、`text` である。
     fn receives(mut stream: &TcpStream, text: &str) -> Result<()> {
         stream.set_read_timeout(Some(TIMEOUT))?;
         let mut bytes = vec![0; text.len()];
@@ -244,11 +260,15 @@ mod proxy {
         let (listener, proxy) = open()?;
         let (client, server) = connect(&proxy, &listener)?;
         assert_eq!(proxy.requests(), 1);
+
+        // 応答を挟まずに分けて送ったものは、1 つのリクエストである。
         for half in ["GET ", "key"] {
             send(&client, half)?;
             receives(&server, half)?;
             assert_eq!(proxy.requests(), 2);
         }
+
+        // 別の接続のリクエストも数えるが、切断は数えない。
         let (other, other_server) = connect(&proxy, &listener)?;
         drop(other);
         closes(&other_server)?;
@@ -302,14 +322,19 @@ mod proxy {
     fn a_held_request_is_overtaken_and_arrives_even_after_its_sender_left() -> Result<()> {
         let (listener, proxy) = open()?;
         let (client, server) = connect(&proxy, &listener)?;
+        // 2 番目を捕まえるので、次の 1 往復は通る。
         proxy.arm(2, Trap::Hold);
         exchange(&client, &server)?;
         assert!(proxy.take_heard().iter().all(|it| it.trap.is_none()));
         send(&client, "DEL")?;
         catches(&proxy, "DEL")?;
+
+        // 送り主が切断し、別の接続が追い越しても、まだ届かない。
         drop(client);
         connect(&proxy, &listener)?;
         stays_quiet(&server)?;
+
+        // 通信を戻すと、リクエスト、切断の順に届く。
         proxy.heal();
         receives(&server, "DEL")?;
         closes(&server)
@@ -322,6 +347,7 @@ mod proxy {
         proxy.arm(1, Trap::Strand);
         send(&client, "DEL")?;
         closes(&client)?;
+        // 切れたクライアントへの書き込みが失敗しても、止めてあるリクエストは捨てない。
         send(&server, "push")?;
         stays_quiet(&server)?;
         proxy.heal();
@@ -349,10 +375,14 @@ mod proxy {
         let (client, server) = connect(&proxy, &first)?;
         let cut_off = dial(&proxy, 1)?;
         let its_server = accept(&second)?;
+
+        // ノード 1 への次のリクエストを捕まえても、ノード 0 には届く。
         proxy.arm_node(1, 1, Trap::Hold);
         exchange(&client, &server)?;
         send(&cut_off, "DEL")?;
         catches(&proxy, "DEL")?;
+
+        // ノード 1 との間を切っても、ノード 0 の接続は残る。
         proxy.cut_node(1);
         closes(&its_server)?;
         exchange(&client, &server)
@@ -428,6 +458,8 @@ mod proxy {
         let proxy = Proxy::open(&[one.clone(), other.clone()])?;
         let (client, server) = connect(&proxy, &first)?;
         exchange(&dial(&proxy, 1)?, &accept(&second)?)?;
+
+        // 入れ替えると、ノード 0 への新しい接続だけが、2 つ目のサーバーに届く。
         proxy.redirect(&[other, one]);
         connect(&proxy, &second)?;
         exchange(&client, &server)
@@ -439,6 +471,7 @@ mod proxy {
         let directory = tempfile::tempdir()?;
         let path = directory.path().join("socket");
         let proxy = Proxy::open(&[Address::Unix(path.clone())])?;
+        // ソケットは、まだない。
         closes(&dial(&proxy, 0)?)?;
         let listener = UnixListener::bind(path)?;
         exchange(&dial(&proxy, 0)?, &OwnedFd::from(listener.accept()?.0).into())
@@ -452,6 +485,8 @@ mod proxy {
         // 127.0.0.1 だけで待ち受けていれば、ほかのアドレスでは同じポートを開ける。
         #[cfg(target_os = "linux")]
         TcpListener::bind(("127.0.0.2", port))?;
+
+        // ブラックホールの間でも、drop すれば閉じる。
         proxy.blackhole();
         drop(proxy);
         [&client, &server].into_iter().try_for_each(closes)?;

@@ -8,6 +8,7 @@ use crate::operation::{
 };
 use crate::outcome::Outcome;
 
+/// 在庫を引くワーカー。`Client as usize` が、この並びの添字になる。
 const WORKERS: [Client; 2] = [Client::A, Client::B];
 
 /// 観測した [`Observation::lock_states`] の 1 つ 1 つが、何であるか。
@@ -38,18 +39,23 @@ impl Topology {
         let mut narrator = Narrator::new(self, title, operations);
         let outcome = Outcome::of(operations);
         for (number, operation) in (1..).zip(operations) {
+            // `describe` は手の前の在庫と持ち主を使うので、それを更新する `show` より先に呼ぶ。
             narrator.describe(operation);
             narrator.show(&operation.observed);
+            // 結末は最後の手の一部なので、その手を終える前に書く。
             if number == operations.len() {
                 narrator.conclude(&operation.event, outcome);
             }
             narrator.pen.end(operation.completed);
         }
+
         let mut timeline = narrator.pen.finish();
+        // 図の結末には、句点をつけない。
         timeline.outcome = outcome.sentence().trim_end_matches('。').to_owned();
         if narrator.has_overlapped && !outcome.is_harmful() {
             timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
         }
+
         // ソフトウェアの名前があれば、実物の記録である。
         if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
             && !software.is_empty()
@@ -82,7 +88,9 @@ struct Worker {
     believes: bool,
     /// 取得してから、まだ失効していない
     is_unexpired: bool,
+    /// 最後の取得で配られたトークン
     token: Option<i64>,
+    /// 止められているか、落ちているか。動いていれば `None`
     stop: Option<Stop>,
 }
 
@@ -94,9 +102,11 @@ struct Narrator {
     nodes: Vec<String>,
     /// ノードごとの、取得に成功したクライアント
     owners: Vec<Vec<Client>>,
+    /// [`WORKERS`] の順に並ぶ
     workers: [Worker; 2],
     /// 書いている手の直前の在庫
     stock: i64,
+    /// 受理された書き込みの記録。更新の消失と二重の適用を見つける
     ledger: Ledger,
     /// 有効な持ち主が 2 人になったことがある
     has_overlapped: bool,
@@ -179,6 +189,7 @@ impl Narrator {
         self.pen.say(words);
     }
 
+    /// 失効を描く。ワーカーは気づかないので、持っているつもりのままである。
     fn expired(&mut self) {
         for worker in &mut self.workers {
             worker.is_unexpired = false;
@@ -192,10 +203,13 @@ impl Narrator {
         }
     }
 
+    /// 取得の成功を描き、`by` を持ち主に加える。
     fn acquired(&mut self, by: Client, token: Option<i64>, votes: &Votes) {
         let words = token.map(|token| format!("トークンは {token}。")).unwrap_or_default();
         let label = format!("取得{}", token_suffix(token));
         self.mark(by, &label, &format!("がロックを取得した。{words}"));
+
+        // 相手も失効の前で、持っているつもりなら、相互排除が破れている。
         let worker = self.worker(by);
         *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
         if self.workers.iter().all(|worker| worker.believes && worker.is_unexpired) {
@@ -205,6 +219,7 @@ impl Narrator {
         if let Some(token) = token {
             self.pen.fact("トークン", &token.to_string());
         }
+
         for (node, owners) in self.owners.iter_mut().enumerate() {
             // クラスターのどのノードにキーがあるかは、応答ではなく、このあとの観測で決まる。
             if self.topology == Topology::Cluster || votes.get(node) == Some(&Some(true)) {
@@ -216,12 +231,13 @@ impl Narrator {
 
     /// 過半数で取るロックならノードごとの応答を、プールなら文を実行した接続を描く。
     fn draw_votes(&mut self, by: Client, votes: &Votes) {
-        let [yes, no] = match self.topology {
+        // 応答したノードの名前に続ける言葉。プールでは、取得の成否によらず同じである。
+        let [granted, refused] = match self.topology {
             Topology::Nodes if self.nodes.len() > 2 => ["では成功した。", "では拒否された。"],
             Topology::Pool => ["が、この文を実行した。"; 2],
             Topology::Nodes | Topology::Cluster => return,
         };
-        for (is_yes, words) in [(true, yes), (false, no)] {
+        for (is_yes, words) in [(true, granted), (false, refused)] {
             let voted = self.nodes.iter().zip(votes).filter(|(_, vote)| **vote == Some(is_yes));
             let names: Vec<&str> = voted.map(|(node, _)| node.as_str()).collect();
             for node in &names {
@@ -233,6 +249,7 @@ impl Narrator {
         }
     }
 
+    /// 在庫を `left` 個にする書き込みと、その結果を描く。
     /// `committed` は、書き込みのあとで別の接続から見えた在庫である。
     fn wrote(&mut self, by: Client, left: i64, result: WriteResult, committed: i64) {
         let (is_yes, label, words) = match result {
@@ -262,6 +279,7 @@ impl Narrator {
                 self.pen.effect(harm.effect(RESOURCE));
             }
         } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
+            // 受理していれば、もう一方のワーカーの更新が消えていた。
             let rival = WORKERS[1 - by as usize];
             self.pen.effect(Effect::protection(RESOURCE, &format!("{rival} の更新を保護")));
         }
@@ -277,6 +295,7 @@ impl Narrator {
         }
     }
 
+    /// `nodes` のそれぞれに、故障か復旧の印を置く。
     fn fault(&mut self, fault: Fault, nodes: Nodes) {
         let (label, words) = match fault {
             Fault::Killed => ("故障", "が落ちた。"),
@@ -304,6 +323,7 @@ impl Narrator {
     /// すべてのレーンの様子を、操作のあとの観測に合わせる。
     fn show(&mut self, observed: &Observation) {
         for (node, lock_state) in observed.lock_states.iter().enumerate() {
+            // 観測からは誰のロックかが分からないので、持ち主は、保持が途切れるまで覚えておく。
             if *lock_state != LockState::Held {
                 self.owners[node].clear();
             }
@@ -313,16 +333,19 @@ impl Narrator {
             }
             self.pen.look(&self.nodes[node], look);
         }
+
         for client in WORKERS {
             self.pen.look(&client.to_string(), self.look_of_worker(client));
         }
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
         show_believers(&mut self.pen, believers.collect::<Clients>());
+
         self.pen.look(RESOURCE, State::idle(&stock_words(observed)));
         self.pen.fact("値", &observed.stock.to_string());
         self.stock = observed.stock;
     }
 
+    /// ノードのレーンの様子。持ち主の名前を並べ、最後に取得したクライアントのものとして描く。
     fn look_of_node(&self, node: usize) -> State {
         // 過半数で取るロックのノードは、レーンが低く、名前しか書けない。
         let has_room = self.nodes.len() <= 2;
@@ -337,6 +360,7 @@ impl Narrator {
         State::solid(&names.join(" と ")).by(&last.to_string())
     }
 
+    /// ワーカーのレーンの様子。持っているつもりでも、ノードに記録が足りなければ白抜きにする。
     fn look_of_worker(&self, client: Client) -> State {
         let Worker { believes, stop, .. } = self.workers[client as usize];
         let owned = self.owners.iter().filter(|owners| owners.contains(&client)).count();

@@ -26,11 +26,13 @@ impl Outcome {
     /// 記録から判定する。どの方式の記録かは見ない。
     #[must_use]
     pub fn of(operations: &[Operation]) -> Outcome {
-        let by_a = accepted(operations, Client::A);
-        let by_b = accepted(operations, Client::B);
-        let expected = STOCK - by_a * order_size(Client::A) - by_b * order_size(Client::B);
+        let writes_by_a = accepted(operations, Client::A);
+        let writes_by_b = accepted(operations, Client::B);
+        let expected =
+            STOCK - writes_by_a * order_size(Client::A) - writes_by_b * order_size(Client::B);
+        // 操作が 1 つもなければ、在庫は初めのままである。
         let stock = operations.last().map_or(STOCK, |operation| operation.observed.stock);
-        match (by_a, by_b) {
+        match (writes_by_a, writes_by_b) {
             _ if stock != expected => Outcome::Lost,
             (2.., _) | (_, 2..) => Outcome::Twice,
             (_, 0) => Outcome::Stuck,
@@ -88,6 +90,7 @@ fn accepted(operations: &[Operation], client: Client) -> i64 {
     operations.iter().filter(is_accepted).count() as i64
 }
 
+/// 拒否か切断で、通らなかった書き込みか。
 fn is_failed_write(operation: &Operation) -> bool {
     matches!(
         operation.event,

@@ -30,6 +30,7 @@ pub trait Driver {
 
 /// A が取得して、在庫を読む。
 pub fn begin<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
+    // まだ誰も持っていないので、取得の成否は調べない。
     driver.acquire(A)?;
     driver.read(A)
 }
@@ -37,22 +38,22 @@ pub fn begin<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
 /// 在庫を読んだ A を止め、その間に B を動かす。
 pub fn pause<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
     driver.pause(A)?;
-    let has_worked = take_over(driver)?;
+    let has_b_worked = take_over(driver)?;
     driver.resume(A)?;
-    finish(driver, has_worked)
+    finish(driver, has_b_worked)
 }
 
-/// A が書く。B がまだ書けていなければ、A が解放して、B が続ける。
-pub fn finish<D: Driver>(driver: &mut D, has_worked: bool) -> Result<(), D::Error> {
+/// A が書く。B がまだ書けていなければ(`has_b_worked` が `false`)、A が解放して、B が続ける。
+pub fn finish<D: Driver>(driver: &mut D, has_b_worked: bool) -> Result<(), D::Error> {
     driver.write(A)?;
-    if !has_worked {
+    if !has_b_worked {
         driver.release(A)?;
         work(driver)?;
     }
     Ok(())
 }
 
-/// B が取得を試みる。取得できれば、読んで、書いて、解放する。
+/// B が取得を試みる。取得できれば、読んで、書いて、解放する。取得できたかを返す。
 pub fn work<D: Driver>(driver: &mut D) -> Result<bool, D::Error> {
     if !driver.acquire(B)? {
         return Ok(false);
@@ -65,8 +66,8 @@ pub fn work<D: Driver>(driver: &mut D) -> Result<bool, D::Error> {
 
 /// A は止まらずに、リース期間より長く処理を続ける。B は、その間も待つ。
 pub fn slow<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
-    let has_worked = take_over(driver)?;
-    finish(driver, has_worked)
+    let has_b_worked = take_over(driver)?;
+    finish(driver, has_b_worked)
 }
 
 /// A が落ち、B が引き継ごうとする。
@@ -78,8 +79,8 @@ pub fn crash<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
 
 /// A が書くより先に、B が待たずに 1 回だけ取得を試みる。ノードを故障させたあとに使う。
 pub fn race<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
-    let has_worked = work(driver)?;
-    finish(driver, has_worked)
+    let has_b_worked = work(driver)?;
+    finish(driver, has_b_worked)
 }
 
 /// B は、拒否されたらロックが空くのを待ってリトライする。書き込みまで進めたかを返す。

@@ -1,5 +1,8 @@
 //! 判定と、動かし直した記録の比べ方と、図に描くこと。
 //! 図の全体は、2 つの章のスナップショットが固定する。
+//!
+//! 在庫は 100 個から始まり、A は 3 個、B は 5 個を引く。
+//! A だけが引けば 97 個、B だけなら 95 個、両方なら 92 個が残る。
 
 use chart::{Bar, Kind, Step, Stop};
 use history::scenario::{self, Driver};
@@ -20,10 +23,12 @@ fn operation(event: Event, stock: i64) -> Operation {
     }
 }
 
+/// `by` の、トークンのない取得。在庫は、まだ減っていない。
 fn acquired(by: Client) -> Operation {
     operation(Event::Acquired { by, token: None, votes: vec![] }, 100)
 }
 
+/// `by` の書き込み。書こうとした数も、そのあとに見えた在庫も、`stock` である。
 fn wrote(by: Client, result: WriteResult, stock: i64) -> Operation {
     operation(Event::Wrote { by, left: stock, result }, stock)
 }
@@ -76,8 +81,9 @@ fn times_versions_and_the_size_of_tokens_may_differ() {
 }
 
 #[test]
-fn the_order_of_tokens_and_the_fence_may_not() {
+fn the_order_of_tokens_and_the_fence_may_not_differ() {
     let usual = recording("", 0, [1, 2], 1);
+    // 順に、トークンの逆転、トークンの重複、別のトークンを覚えた行、配られていない値を覚えた行。
     for (tokens, max) in [([2, 1], 1), ([1, 1], 1), ([1, 2], 2), ([1, 2], 3)] {
         assert_ne!(recording("", 0, tokens, max), usual, "{tokens:?} {max}");
     }
@@ -161,6 +167,7 @@ fn every_scenario_begins_with_a_holding_the_lock_and_having_read() {
 /// ほかの筋書きは、方式を比べる章の図が固定する。これだけは、本物のサーバーでしか使わない。
 #[test]
 fn in_a_race_b_tries_once_and_works_first_only_if_the_lock_was_lost() {
+    // `is_held` は、故障のあとも A のロックが残っているかである。
     let commands = |is_held| {
         let mut log = Log { expires: true, is_held, commands: Vec::new() };
         assert_eq!(scenario::race(&mut log), Ok(()));
@@ -187,8 +194,10 @@ fn a_rejection_contains_the_harm_of_two_valid_holders() {
     let mut operations = vec![acquired(A), acquired(B), wrote(B, WriteResult::Accepted, 95)];
     let impact = |operations: &[Operation]| history::timeline("履歴", operations).impact();
     assert_eq!(impact(&operations), Some(chart::Impact::Harm));
+
     operations.push(wrote(A, WriteResult::Rejected, 95));
     assert_eq!(impact(&operations), Some(chart::Impact::Protection));
+
     // 最後の書き込みを、受理されたものに差し替える。
     operations[3] = wrote(A, WriteResult::Accepted, 97);
     assert_eq!(impact(&operations), Some(chart::Impact::Harm));
@@ -228,6 +237,7 @@ fn a_holder_that_has_released_or_expired_is_not_a_second_valid_holder() {
 fn a_write_loses_an_update_only_if_it_was_not_taken_from_the_current_stock() {
     let writes =
         |left| [wrote(A, WriteResult::Accepted, 97), wrote(B, WriteResult::Accepted, left)];
+    // B が、A の残した 97 個から引けば 92 個に、古い 100 個から引けば 95 個になる。
     assert_eq!(effects(&writes(92)), [""; 0]);
     assert_eq!(effects(&writes(95)), ["更新の消失"]);
 }
@@ -300,6 +310,7 @@ fn votes_are_drawn_only_for_three_nodes_or_more() {
 
 #[test]
 fn a_believer_holds_the_lock_only_while_enough_nodes_keep_its_key() {
+    // 5 台の過半数は、3 台である。
     let bars = [2, 3].map(|held| granted(5, held).changes["A"].bar);
     assert_eq!(bars, [Some(Bar::Hollow), Some(Bar::Solid)]);
 }
@@ -316,6 +327,7 @@ fn an_accepted_write_that_others_cannot_see_yet_is_drawn_as_uncommitted() {
 
 #[test]
 fn a_fault_is_marked_on_the_node_it_struck() {
+    // ノードの添字は 0 から、レーンの名前は 1 から数える。
     let step = drawn(Event::Fault(Fault::Restarted, Nodes::only(1)), &[LockState::Free; 3], None);
     let marks: Vec<_> = step.marks.iter().map(|mark| (&*mark.lane, &*mark.label)).collect();
     assert_eq!(marks, [("N2", "再起動")]);

@@ -64,6 +64,7 @@
 //!     }
 //! }
 //!
+//! // 止めずにすべて調べると、状態は 16 個あり、最短の 6 手で 4 リットルを量れる。
 //! let report = check(&Jugs, &NeverFour, UNLIMITED, |_| false);
 //! assert_eq!((report.end, report.states), (End::Complete, 16));
 //! assert_eq!(report.path(0).map(<[Action]>::len), Some(6));

@@ -43,7 +43,7 @@ pub trait Monitor<E> {
     fn observe(&self, memory: &mut Self::Memory, event: &E, broken: &mut Broken);
 }
 
-/// 破られた性質の集まり。性質は番号で指す。
+/// 破られた性質の集まり。性質は番号で指し、番号 n を n 番目のビットで表す。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Broken(u32);
 
@@ -80,13 +80,13 @@ impl Broken {
         Broken(self.0 | other.0)
     }
 
-    /// `other` にもあるもの。
+    /// `other` にもあるもの(積集合)。
     #[must_use]
     pub fn within(self, other: Broken) -> Broken {
         Broken(self.0 & other.0)
     }
 
-    /// `other` にあるものを除いたもの。
+    /// `other` にあるものを除いたもの(差集合)。
     #[must_use]
     pub fn without(self, other: Broken) -> Broken {
         Broken(self.0 & !other.0)
@@ -143,6 +143,7 @@ mod tests {
 
     #[test]
     fn what_is_broken_is_a_set() {
+        // 31 は最大の番号で、32 は範囲の外である。
         let one = broken(&[0, 3]);
         let other = broken(&[3, 31]);
         assert!(one.has(0) && one.has(3) && !one.has(1) && !one.has(32));

@@ -51,7 +51,7 @@ pub trait Narrate: Model + Sized {
     /// 選べない手があるとき。
     fn replay(&self, actions: &[Self::Action]) -> Result<Vec<Transition<Self>>, NotEnabled> {
         let mut state = self.start();
-        let mut run = Vec::new();
+        let mut transitions = Vec::new();
         for (number, &action) in (1..).zip(actions) {
             let not_enabled = || NotEnabled { number, key: self.key(action) };
             if !self.allows(&state, action) {
@@ -63,9 +63,9 @@ pub trait Narrate: Model + Sized {
             if !has_happened {
                 return Err(not_enabled());
             }
-            run.push(Transition { action, before, after: state.clone(), events });
+            transitions.push(Transition { action, before, after: state.clone(), events });
         }
-        Ok(run)
+        Ok(transitions)
     }
 
     /// [`Narrate::key`] の列を、初期状態から実行できる手の列に戻す。
@@ -160,6 +160,7 @@ mod tests {
         }
 
         fn actions(&self, _: &u8, out: &mut Vec<u8>) {
+            // `enabled` が重複を除くことを確かめるために、1 を 2 回並べる。
             out.extend([1, 2, 1]);
         }
 
@@ -190,9 +191,10 @@ mod tests {
 
     #[test]
     fn a_replay_has_the_states_and_events_of_each_step() -> Result<(), NotEnabled> {
-        let run = Counter.replay(&[2, 1])?;
-        let run: Vec<_> = run.into_iter().map(|it| (it.before, it.after, it.events)).collect();
-        assert_eq!(run, [(0, 2, vec![2]), (2, 3, vec![3])]);
+        let transitions = Counter.replay(&[2, 1])?;
+        let transitions: Vec<_> =
+            transitions.into_iter().map(|it| (it.before, it.after, it.events)).collect();
+        assert_eq!(transitions, [(0, 2, vec![2]), (2, 3, vec![3])]);
         Ok(())
     }
 

@@ -7,7 +7,7 @@ pub enum End {
     Complete,
     /// 探していた性質が破れたので、止めた
     Stopped,
-    /// 状態の数の限りに達した
+    /// 状態の数の上限に達した
     States,
 }
 

@@ -26,6 +26,7 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
         origins: Vec::new(),
         waiting: VecDeque::new(),
         broken: Broken::NONE,
+        // `end` は仮の値で、探索を終えてから書き直す。
         report: Report { end: End::Complete, states: 0, steps: 0, depth: 0, findings: Vec::new() },
     };
     search.report.end = search.run(limit, &is_enough);
@@ -47,10 +48,10 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
 }
 
 /// 手を試す順番を待っている状態。
-struct Waiting<S, W> {
+struct Waiting<State, Memory> {
     /// 状態と、見張りの覚えていること。
     /// 箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
-    node: Box<(S, W)>,
+    node: Box<(State, Memory)>,
     /// 見つけた順の番号。`origins` の添字である
     number: usize,
     /// 初めの状態からの手数
@@ -65,6 +66,8 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         let first = (self.model.start(), self.monitor.start());
         self.seen.insert(&first);
         self.add(first, None, 0);
+
+        // 手の一覧は、状態ごとに確保し直さないよう、`drain` で空にして使い回す。
         let mut actions = Vec::new();
         while let Some(Waiting { node, number, depth }) = self.waiting.pop_front() {
             self.report.depth = depth;
@@ -78,6 +81,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
                 if !self.seen.insert(&next) {
                     continue;
                 }
+                // 新しい状態が上限からあふれたときだけ止める。ちょうど収まれば、最後まで調べる。
                 if self.report.states == limit {
                     return End::States;
                 }
@@ -120,7 +124,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         Some(broken)
     }
 
-    /// 状態 `from` で試した手を数える。
+    /// 状態 `from` で試した手を数え、その手で初めて破れた性質の反例を記録する。
     /// 近い順に調べるので、性質を初めて破った手の列が、いちばん短い。
     fn record(&mut self, broken: Broken, from: usize, action: M::Action) {
         self.report.steps += 1;

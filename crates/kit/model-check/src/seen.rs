@@ -24,6 +24,8 @@ impl Seen {
         self.insert_written()
     }
 
+    /// `written` の列を覚え、次の状態のために空にする。初めて見る列なら `true`。
+    ///
     /// 型引数のない関数に分けると、最適化しない章から呼んでも、表を引くところは速い。
     fn insert_written(&mut self) -> bool {
         let bytes = self.written.0.as_slice();
@@ -59,6 +61,7 @@ impl Hasher for Written {
         self.write_u64(number as u64);
     }
 
+    /// `Hasher` が求めるので実装するが、[`Seen`] は呼ばない。
     fn finish(&self) -> u64 {
         FxBuildHasher.hash_one(&self.0)
     }
@@ -71,6 +74,7 @@ mod tests {
     #[test]
     fn small_and_large_numbers_are_never_taken_for_each_other() {
         let mut seen = Seen::default();
+        // 1 バイトで書ける境目の前後と、下位のバイトが印の 255 と同じ数を組み合わせる。
         for first in [0, 254, 255, 256, 511, u64::MAX] {
             for second in [0, 254, 255, 256, 511, u64::MAX] {
                 assert!(seen.insert(&(first, second)), "{first}, {second}");

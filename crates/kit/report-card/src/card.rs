@@ -45,7 +45,7 @@ impl Mark {
         }
     }
 
-    /// 本の表での色。
+    /// 本の表での色。「判定できず」に当たる色はないので、`None` を返す。
     #[must_use]
     pub fn status(self) -> Option<Status> {
         match self {
@@ -131,6 +131,7 @@ impl Outcome {
         let (mark, message) = match (self.mark(), before.map(Outcome::mark)) {
             // 既知の不合格は、合格にも不合格にも数えない。
             (Failed, _) | (Undecided, Some(Failed)) => (NotTried, "既知の不合格"),
+            // 試せなくなった筋書きは、違反を見逃すおそれがあるので、不合格にする。
             (NotTried, Some(Passed | Failed)) => (Failed, NO_LONGER_TRIED),
             (Passed, Some(Failed)) => (Passed, "前は不合格だった"),
             (Passed, _) => (Passed, ""),
@@ -227,8 +228,8 @@ impl Card {
     pub fn checks(&self, expected: Option<&Card>) -> Vec<Check> {
         let mut checks: Vec<_> = self.outcomes.iter().map(|it| it.check(expected)).collect();
         for guarantee in Guarantee::ALL {
-            let was_tried = expected.is_some_and(|it| it.mark(guarantee) == Passed);
-            if was_tried && self.mark(guarantee) == NotTried {
+            let had_passed = expected.is_some_and(|it| it.mark(guarantee) == Passed);
+            if had_passed && self.mark(guarantee) == NotTried {
                 checks.push(Check::new(guarantee.title(), Failed, NO_LONGER_TRIED));
             }
         }

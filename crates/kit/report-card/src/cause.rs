@@ -9,6 +9,8 @@ use crate::run::Fault::*;
 use crate::run::Operation;
 
 /// 原因が表に出る範囲。広い欠陥は、狭い条件でも同じ破れ方をするので、後ろのものの説明になる。
+///
+/// [`Finding::explains`] が大小を比べるので、並びの順には意味がある。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Scope {
     /// 同じ破れ方をするほかの原因とは、別の欠陥
@@ -80,13 +82,14 @@ impl Finding {
 
     /// 証拠の行から、原因を読み取る。読み取れなければ `None`。
     fn diagnosis(&self) -> Option<Cause> {
-        let plain = match symptom(self.problem) {
+        let ordinary = match symptom(self.problem) {
             Robbed => self.robbery(),
             StillSure => self.unawareness(),
             NeverFree => self.leftover(),
             _ => self.remaining_cause(),
         };
-        self.special().or(plain)
+        // 特別な故障のもとでは、破れ方から読み取れる原因より、その故障を優先する。
+        self.special_cause().or(ordinary)
     }
 
     /// `is_wanted` に当てはまる行が、証拠にあるか。
@@ -95,15 +98,15 @@ impl Finding {
     }
 
     /// プロキシが最後に捕まえたリクエスト。
-    fn trap(&self) -> Option<&Operation> {
+    fn last_trap(&self) -> Option<&Operation> {
         self.witness
             .iter()
             .rfind(|it| it.is_delay() || it.is_failure() || it.fault() == Some(HoldReply))
     }
 
-    /// そのリクエストを送った操作。ライブラリが自分で送ったなら `None`。
-    fn struck(&self) -> Option<&Operation> {
-        let trap = self.trap()?;
+    /// [`Finding::last_trap`] のリクエストを送った操作。ライブラリが自分で送ったなら `None`。
+    fn trapped_operation(&self) -> Option<&Operation> {
+        let trap = self.last_trap()?;
         self.witness.iter().find(|it| it.op().is_some() && it.is_hit_by(trap))
     }
 
@@ -114,14 +117,15 @@ impl Finding {
     }
 
     /// ほかのクライアントが取得し、解放まで済ませていたか。
-    fn is_vacant(&self) -> bool {
+    fn has_rival_come_and_gone(&self) -> bool {
         let Some(grant) = self.last_grant() else { return false };
-        let is_its = |row: &Operation| row.client() == grant.client() && row.called > grant.called;
-        !grant.is_by(self.client) && self.has(|row| row.is(Release) && is_its(row))
+        let is_later_by_holder =
+            |row: &Operation| row.client() == grant.client() && row.called > grant.called;
+        !grant.is_by(self.client) && self.has(|row| row.is(Release) && is_later_by_holder(row))
     }
 
     /// 特別な故障のもとでの原因。ほかの場面でも同じ破れ方をするなら、[`distinct`] が除く。
-    fn special(&self) -> Option<Cause> {
+    fn special_cause(&self) -> Option<Cause> {
         // `case` は、`restart/empty` のように、筋書きの名前で始まる。
         let words = match self.case.split('/').collect::<Vec<_>>()[..] {
             ["threads", ..] => {
@@ -150,10 +154,11 @@ impl Finding {
     fn robbery(&self) -> Option<Cause> {
         let victim = self.last_grant()?;
         // 持ち主が取得を呼んだあとに、遅れて届いたリクエスト
-        let late = self.trap().filter(|it| it.is_delay() && it.completed > victim.called);
+        let late = self.last_trap().filter(|it| it.is_delay() && it.completed > victim.called);
         if self.case.starts_with("renew/") {
             // 延長を狙った場合は、遅れて届いたリクエストがなければ、原因は分からない。
             let sender = late?.client();
+            // 持ち主自身の延長が遅れただけなら、ほかの筋書きと同じく、下で調べる。
             if sender != victim.client() {
                 return Some((
                     Aimed,
@@ -161,10 +166,11 @@ impl Finding {
                 ));
             }
         }
+
         // 遅れて届いたリクエストがあれば、それを送った操作を疑う。
         // なければ、持ち主の取得のあとの解放を疑う。
         let culprit = match late {
-            Some(_) => self.struck()?,
+            Some(_) => self.trapped_operation()?,
             None => self.witness.iter().rfind(|it| it.is(Release) && it.called > victim.called)?,
         };
         let is_own = culprit.client() == victim.client();
@@ -194,7 +200,7 @@ impl Finding {
         })
     }
 
-    /// 失ったことに気づかないわけ。
+    /// 失ったことに気づかないわけ。先に当てはまったものを選ぶ。
     fn unawareness(&self) -> Option<Cause> {
         let has_released = self.has(|it| it.is(Release) && it.is_by(self.client));
         let has_fault = |fault| self.has(|it| it.fault() == Some(fault));
@@ -202,7 +208,7 @@ impl Finding {
             StillSure if has_released && !self.has(Operation::is_fault) => {
                 (Apart, "解放のあとも、持っているという状態を残している")
             }
-            StillSure | Untold if self.is_vacant() => (
+            StillSure | Untold if self.has_rival_come_and_gone() => (
                 Apart,
                 "ほかのクライアントが取得して解放したあと、失ったことを知らせずに、\
                  ロックを取り直しているか持っていることにしている",
@@ -210,9 +216,12 @@ impl Finding {
             _ if has_fault(HoldReply) => {
                 (Aimed, "期限を、リクエストの送信ではなく、応答の到着から数えている")
             }
-            _ if self.trap().is_some() => return None,
+            // 応答の遅れのほかの、リクエストを狙った故障からは、原因を絞れない。
+            _ if self.last_trap().is_some() => return None,
             Untold if has_fault(Pause) => (Broad, "失効や延長の拒否が、通知につながっていない"),
+            // 止められてもいないのに通知がないわけは、証拠からは分からない。
             Untold => return None,
+            // 残るのは、持っていると答えた場合(`StillSure`)と、通知が遅れた場合である。
             _ => (
                 Broad,
                 "期限を、自分の時計で見張っていない。延長の応答やエラーが返るまで、持っていることにしている",
@@ -222,17 +231,20 @@ impl Finding {
 
     /// 空かないわけ。
     fn leftover(&self) -> Option<Cause> {
+        // 故障のあとでほかのクライアントが取得できたなら、原因はサーバーではなく本人の側にある。
         let fault = self.witness.iter().find(|it| it.is_fault())?;
         let was_taken_since = self.last_grant().is_some_and(|it| it.called > fault.called);
-        if fault.is_by(self.client) && self.is_vacant() && was_taken_since {
+        if fault.is_by(self.client) && self.has_rival_come_and_gone() && was_taken_since {
             return Some((
                 Apart,
                 "ほかのクライアントは取得できている。\
                  故障にあったロックのオブジェクトか接続が、使えない状態のまま残っている",
             ));
         }
+
+        // そうでなければ、記録を残したのは、故障にあった操作か、落ちたか黙った持ち主である。
         let is_gone = self.has(|it| it.is_death() || (it.is_silence() && it.is_going(self.at)));
-        Some(match self.struck().and_then(Operation::op) {
+        Some(match self.trapped_operation().and_then(Operation::op) {
             Some(Acquire { .. }) => (
                 Aimed,
                 "途中で終わった取得の記録が、期限のないまま残っているか、延長され続けている",
@@ -240,7 +252,7 @@ impl Finding {
             Some(Release) => {
                 (Aimed, "途中で終わった解放のあとも、延長かセッションが続き、記録が残っている")
             }
-            None if is_gone && self.trap().is_none() => (
+            None if is_gone && self.last_trap().is_none() => (
                 Broad,
                 "持ち主が落ちても止まっても、記録が失効しない。期限がないか、TTL よりずっと長い",
             ),
@@ -250,20 +262,22 @@ impl Finding {
 
     /// 専用の関数がない破れ方の原因。同じ破れ方の中では、先に当てはまったものを選ぶ。
     fn remaining_cause(&self) -> Option<Cause> {
-        let is_calm = !self.has(Operation::is_fault);
-        let trap = self.trap();
+        let is_faultless = !self.has(Operation::is_fault);
+        let trap = self.last_trap();
+        // 止めてあったリクエストが、違反より前にサーバーに届いた。
         let is_delayed = trap.is_some_and(|it| it.is_delay() && it.completed < self.at);
         // リクエストが届いていないかエラーになったのに、操作は成功した。
-        let is_unheard = trap.zip(self.struck()).is_some_and(|(trap, row)| {
+        let is_unheard = trap.zip(self.trapped_operation()).is_some_and(|(trap, row)| {
             let is_waiting = trap.is_delay() && trap.is_going(row.completed);
             row.answered(Answer::Yes) && (is_waiting || trap.is_failure())
         });
         let attempts = self.witness.iter().filter(|it| it.is_by(self.client) && it.is_acquire());
         Some(match symptom(self.problem) {
+            // `contend` は、故障を起こさずに取得を競わせる筋書きである。
             Overlap if is_delayed || self.case == "contend" => {
                 (Aimed, "空いていることの確認と書き込みが、1 つのリクエストになっていない")
             }
-            Overlap if is_calm => {
+            Overlap if is_faultless => {
                 (Broad, "取得が、ほかのクライアントの記録を見ていないか、拒否を成功とみなしている")
             }
             Overlap | Early | Revived if is_unheard => (
@@ -273,13 +287,15 @@ impl Finding {
             Early if trap.is_none() => {
                 (Broad, "取得か延長でサーバーに置く期限が、宣言した TTL より短い")
             }
-            Unrenewed if is_calm && attempts.count() > 1 => (
+            Unrenewed if is_faultless && attempts.count() > 1 => (
                 Narrow,
                 "持ち主の二度目の取得が、持っているロックの状態(値やタイマー)を上書きしている",
             ),
-            Unrenewed if is_calm => (Broad, "延長が効いていないか、途中で止まっている"),
+            Unrenewed if is_faultless => (Broad, "延長が効いていないか、途中で止まっている"),
             Unrenewed => (Aimed, "故障のあと、自動の延長が止まったままになっている"),
-            Revived if self.is_vacant() => (Aimed, "延長が、消えた記録を書き直している"),
+            Revived if self.has_rival_come_and_gone() => {
+                (Aimed, "延長が、消えた記録を書き直している")
+            }
             Revived if is_delayed => {
                 (Aimed, "持ち主の照合と延長が、1 つのリクエストになっていない")
             }
@@ -300,7 +316,7 @@ impl Finding {
             Unreleased => {
                 (Broad, "解放が記録を消していない。わざと遅らせているなら、late_ms で宣言する")
             }
-            Unwoken if is_calm => (Broad, "待機が、解放を見落としている"),
+            Unwoken if is_faultless => (Broad, "待機が、解放を見落としている"),
             Unwoken if trap.is_none() => {
                 (Aimed, "待機が、解放の通知だけを待ち、失効を調べ直していない")
             }

@@ -44,6 +44,7 @@ struct Attempts {
 }
 
 impl Attempts {
+    /// 結論が `verdict` だった実行の数。
     fn count(&self, verdict: Verdict) -> usize {
         self.verdicts.iter().filter(|it| **it == verdict).count()
     }
@@ -56,12 +57,15 @@ impl Attempts {
             // 1 回も通っていなければ、最後の実行の結論を使う。`verdicts` は、空にはならない。
             return if passes > 0 { Passed } else { self.verdicts[self.verdicts.len() - 1] };
         }
+
         // 確かめられていない違反も見ていれば、それが別の原因でないと分かるまで動かし直す。
         let is_confirmed = |seen| confirmed.iter().any(|it| it.explains(seen));
+        // 上限まで動かしたか、2 回通ったなら、残りの違反の再現は待たない。
         let is_spent = self.verdicts.len() >= ATTEMPTS || passes >= 2;
         if self.seen.iter().all(is_confirmed) || (is_spent && self.seen.iter().any(is_confirmed)) {
             return Failed;
         }
+
         // 混んだマシンのせいでありうる違反は、1 回だけで、そのあと 2 回通れば、なかったものとする。
         let is_noise = failures == 1 && passes >= 2 && !self.seen.iter().any(|it| it.is_firm);
         if is_noise { Passed } else { Open(FLAKY) }
@@ -117,12 +121,15 @@ impl Ledger {
     /// `run` を判定して加え、ロックが壊れていないかを返す。気づくのが遅いだけなら、壊れてはいない。
     pub fn add(&mut self, run: &Run) -> bool {
         let mut findings = judge(run);
+        // この 2 つは、下で証拠にならない違反を除く前に求める。
         let is_clean = findings.is_empty();
         let is_sound = findings.iter().all(|it| it.problem.guarantee() == Guarantee::Notice);
+
         // lockcheck 自身が遅れていたなら、クライアントの遅れも、ロックのせいとは言えない。
         findings.retain(|it| it.is_firm || run.lag < run.ttl() / sensitivity(it.problem));
         let verdict = match run.ending {
             _ if !findings.is_empty() => Failed,
+            // 違反をすべて遅れのせいで除いた実行も、通ったとは言えない。
             _ if !is_clean || run.is_busy() => Open(BUSY),
             Ending::Aborted => Open(STRANDED),
             Ending::Missed(reason) => Missed(reason),
@@ -138,6 +145,7 @@ impl Ledger {
         attempts.seen.extend(findings.clone());
         // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、
         // 遅れでは起きない違反しか数えない。
+        // 1 回目かどうかは `verdicts` で見分けるので、この実行の結論は最後に足す。
         findings.retain(|it| it.is_firm || !attempts.verdicts.is_empty());
         attempts.trusted.extend(findings);
         attempts.verdicts.push(verdict);
@@ -159,6 +167,7 @@ impl Ledger {
         let cases = self.cases.iter().filter(|((it, _), _)| *it == scenario);
         let mut trusted: Vec<_> = cases.flat_map(|(_, attempts)| &attempts.trusted).collect();
         trusted.sort_by_key(|it| (it.witness.len(), it.at));
+        // どの違反も自分自身を説明するので、2 つ以上あれば再現している。
         let is_repeated = |one: &&Finding| trusted.iter().filter(|it| one.explains(it)).count() > 1;
         distinct(trusted.iter().copied().filter(is_repeated).collect())
     }
@@ -175,13 +184,15 @@ impl Ledger {
                 continue;
             }
             let rerun = (case.clone(), attempts.stretch());
-            // 違反を見ないまま決まらなかったなら、もう 1 回だけ動かす。
+            // 違反を見ないまま決まらなかったなら、1 回分だけを並べる。
             if attempts.seen.is_empty() {
                 reruns.push(rerun);
                 continue;
             }
-            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りる。
-            // しなかったときは、残りをまとめて動かす。
+
+            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りるので、
+            // 最初の回は、その原因を初めて見た 1 通りだけを選ぶ。
+            // 再現しなかったときは、次の回で残りをまとめて動かす。
             let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
             let is_new = suspected.insert((scenario, causes));
             if is_new || !is_first_round {

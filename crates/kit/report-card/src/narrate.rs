@@ -25,6 +25,7 @@ impl Finding {
         let rows = if self.shrunk.is_minimal { &self.shrunk.history } else { &self.witness };
         let moments = moments(rows, self.at);
         let origin = moments.first().map_or(0, |it| it.at);
+
         let mut narrator = Narrator::new(&self.case, rows);
         let mut now = origin;
         for Moment { at, row, is_start } in moments {
@@ -33,11 +34,14 @@ impl Finding {
             narrator.describe(row, is_start);
             now = at;
         }
+
         // 何も起きないことが違反なら、待った長さを見せる。1 ミリ秒に満たない差は、図に出ない。
         if self.at > now + 1000 {
             narrator.end(now - origin);
             narrator.mark(self.client, "変化 なし", "は、ここまで待っても変わらない。");
         }
+
+        // 害の印は、まだ終えていない最後の手に置く。
         narrator.pen.effect(Effect::harm(&self.client.to_string(), self.problem.label()));
         narrator.end(self.at.saturating_sub(origin));
         Timeline {
@@ -60,6 +64,7 @@ struct Moment<'a> {
 fn moments(rows: &[Operation], until: u64) -> Vec<Moment<'_>> {
     let mut moments = Vec::new();
     for row in rows {
+        // 両端を含めないので、`row` 自身は数えない。
         let inside = row.called + 1..row.completed;
         let is_interleaved =
             rows.iter().any(|it| inside.contains(&it.called) || inside.contains(&it.completed));
@@ -69,7 +74,8 @@ fn moments(rows: &[Operation], until: u64) -> Vec<Moment<'_>> {
             Event::Request { reply: None, .. } | Event::Fault { client: None, .. } => (true, false),
             // 途中にほかのことが起きなかったリクエストは、応答の 1 手だけにする。
             Event::Request { .. } => (is_interleaved || row.waits(), true),
-            // 続いたままの故障は、履歴の終わりで区切ってある。
+            // 終わりを描くのは、直った故障だけである。続いたままの故障は、履歴の終わりで
+            // 区切ってある。落とされたものと、1 回のエラーで済むものには、直るときがない。
             Event::Fault { .. } => (true, row.completed < until && !is_killed && !row.is_failure()),
             // 通知と終了には、長さがない。
             _ => (false, true),
@@ -88,9 +94,11 @@ fn moments(rows: &[Operation], until: u64) -> Vec<Moment<'_>> {
 /// 描きかけの図と、そこまでのクライアントの状態。
 struct Narrator {
     pen: Pen,
+    /// 図にレーンのあるクライアント
     clients: Vec<Client>,
     /// 持っているつもりのクライアント
     believers: Clients,
+    /// 止められているか、落ちているクライアント
     stops: BTreeMap<Client, Stop>,
     /// 操作を呼び出した時刻ごとの、それを描いた手の番号
     sent: BTreeMap<u64, usize>,
@@ -99,6 +107,7 @@ struct Narrator {
 }
 
 impl Narrator {
+    /// `rows` に出てくるクライアントと、サーバーのレーンを持つ図を始める。
     fn new(title: &str, rows: &[Operation]) -> Narrator {
         let appears = |client: &Client| rows.iter().any(|it| it.is_by(*client));
         let clients: Vec<_> = Client::ALL.into_iter().filter(appears).collect();
@@ -144,11 +153,12 @@ impl Narrator {
             }
             Event::Request { client, op, .. } => self.send(client, op, row),
             Event::Fault { client, fault, node, ref request } => {
-                let node = node.map(|it| format!("(ノード {})", it + 1)).unwrap_or_default();
+                // ノードは、文の中では 1 から数える。ノードを選ばない故障には、何も添えない。
+                let place = node.map(|it| format!("(ノード {})", it + 1)).unwrap_or_default();
                 match client {
-                    Some(client) if is_start => self.injure(client, fault, request, &node),
-                    Some(client) => self.heal(client, fault, request, &node),
-                    None => self.fail_server(fault, &node),
+                    Some(client) if is_start => self.injure(client, fault, request, &place),
+                    Some(client) => self.heal(client, fault, request, &place),
+                    None => self.fail_server(fault, &place),
                 }
             }
             Event::Lost { client } => {
@@ -165,6 +175,7 @@ impl Narrator {
 
     /// 操作の呼び出し。
     fn send(&mut self, client: Client, op: Op, row: &Operation) {
+        // 解放は、応答を待たず、呼んだ時点で手放したものとする。
         if op == Release {
             self.believers.remove(client);
         }
@@ -181,6 +192,7 @@ impl Narrator {
             (Release, _) | (Renew | Check, No) => self.believers.remove(client),
             _ => {}
         }
+
         let (label, name) = names(op);
         let suffix = match reply.r {
             Yes => value_suffix(op, reply),
@@ -188,7 +200,9 @@ impl Narrator {
             Unknown => " エラー".into(),
         };
         self.mark(client, &format!("{label}{suffix}"), &format!("の{name}{}。", result(op, reply)));
+
         // 途中で捕まえられた操作の矢印は、捕まえたリクエストのほうに描く。
+        // エラーになった操作は、届いたかどうかが分からないので、矢印を引かない。
         let was_trapped =
             sent.zip(self.trapped.get(&client)).is_some_and(|(sent, trapped)| sent < *trapped);
         if reply.r != Unknown && !was_trapped {
@@ -197,23 +211,27 @@ impl Narrator {
         }
     }
 
+    /// `client` を、落ちた状態にする。持っているつもりも、そこで終わる。
     fn kill(&mut self, client: Client) {
         self.believers.remove(client);
         self.stops.insert(client, Stop::Dead);
     }
 
     /// クライアントの故障の始まり。
-    fn injure(&mut self, client: Client, fault: Fault, request: &str, node: &str) {
+    /// `request` は捕まえたリクエストで、なければ空である。`place` は、ノードを示す添え書きである。
+    fn injure(&mut self, client: Client, fault: Fault, request: &str, place: &str) {
         let command = command(request);
         if !request.is_empty() {
             self.trapped.insert(client, self.pen.number());
         }
-        let target = format!("リクエスト「{request}」{node}");
+
+        // 印と文。`command` が空のときに残る空白は、`trim` で除く。
+        let target = format!("リクエスト「{request}」{place}");
         let delay = format!("{command} 遅延");
         let (label, words) = match fault {
             Pause => ("停止", "を SIGSTOP で止めた。".to_owned()),
             Kill => ("落ちる", "を SIGKILL で落とした。".to_owned()),
-            Cut => ("切断", format!("の接続{node}を切った。")),
+            Cut => ("切断", format!("の接続{place}を切った。")),
             Isolate => ("不通", "の通信を、接続は切らずに止めた。".to_owned()),
             HoldRequest => (delay.trim(), format!("の{target}を、届く前に止めた。")),
             Strand => (delay.trim(), format!("の{target}を止め、接続はエラーにした。")),
@@ -226,6 +244,8 @@ impl Narrator {
             _ => ("時計", "の壁時計を進めた。".to_owned()),
         };
         self.mark(client, label, &words);
+
+        // サーバーに届いたリクエストには矢印を引き、止まったクライアントは状態を変える。
         match fault {
             LoseReply | HoldReply => {
                 self.pen.arrow([&client.to_string(), SERVER], true, command);
@@ -238,36 +258,38 @@ impl Narrator {
         }
     }
 
-    /// クライアントの故障の終わり。
-    fn heal(&mut self, client: Client, fault: Fault, request: &str, node: &str) {
+    /// クライアントの故障の終わり。引数は、[`Narrator::injure`] と同じである。
+    fn heal(&mut self, client: Client, fault: Fault, request: &str, place: &str) {
         match fault {
             Pause => {
                 self.stops.remove(&client);
                 self.mark(client, "再開", "を再開させた。");
             }
             HoldRequest | Strand => {
+                // 矢印は、捕まえた手から引く。控えがなければ、いまの手の中で引く。
                 let sent = self.trapped.get(&client).copied().unwrap_or(self.pen.number());
                 let label = format!("{} 到着", command(request));
-                self.pen
-                    .say(&format!("{client} の止めてあったリクエスト{node}を、サーバーに届けた。"));
+                self.pen.say(&format!(
+                    "{client} の止めてあったリクエスト{place}を、サーバーに届けた。"
+                ));
                 self.pen.arrow_since(sent, [&client.to_string(), SERVER], true, label.trim());
             }
             HoldReply => {
-                self.mark(client, "応答 到着", &format!("に、止めてあった応答{node}を届けた。"))
+                self.mark(client, "応答 到着", &format!("に、止めてあった応答{place}を届けた。"))
             }
             Clock(_) => self.mark(client, "時計", "の壁時計を正しくした。"),
-            _ => self.mark(client, "復旧", &format!("の通信{node}を元に戻した。")),
+            _ => self.mark(client, "復旧", &format!("の通信{place}を元に戻した。")),
         }
     }
 
     /// サーバーの故障。
-    fn fail_server(&mut self, fault: Fault, node: &str) {
+    fn fail_server(&mut self, fault: Fault, place: &str) {
         let (label, words) = match fault {
             Failover => ("昇格", "遅れていたレプリカを昇格させた"),
             Wipe => ("再起動", "記録のない状態で起動し直した"),
             _ => ("再起動", "起動し直した"),
         };
-        self.pen.mark(SERVER, label, &format!("サーバー{node}を SIGKILL で落とし、{words}。"));
+        self.pen.mark(SERVER, label, &format!("サーバー{place}を SIGKILL で落とし、{words}。"));
     }
 }
 
@@ -299,9 +321,10 @@ fn names(op: Op) -> (&'static str, &'static str) {
     }
 }
 
-/// 成功した操作の印に足す、値かトークン。
+/// 成功した操作の印に足す、値かトークン。空でなければ、空白で始まる。
 fn value_suffix(op: Op, reply: &Reply) -> String {
     match (op, reply.token.len()) {
+        // まだ書かれていないカウンターは、0 である。
         (Read, _) => format!(" {}", reply.value.unwrap_or(0)),
         (Write { value }, _) => format!(" {value}"),
         (_, 1..=DIGITS) => format!(" #{}", reply.token),

@@ -205,6 +205,7 @@ impl From<Answer> for Reply {
 
 /// 秒から換算すると `2000.0` になる言語もあるので、小数も読む。
 fn milliseconds<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {
+    // `null` は、省かれたときと同じく 0 とする。
     let number = Option::<f64>::deserialize(from)?.unwrap_or_default();
     if !(0.0..=LONGEST_MS as f64).contains(&number) {
         return Err(D::Error::custom("out of range"));

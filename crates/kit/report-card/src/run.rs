@@ -94,6 +94,7 @@ pub enum Event {
 }
 
 impl Operation {
+    /// 始まりから終わりまでの長さ。
     pub(crate) fn duration(&self) -> u64 {
         self.completed - self.called
     }
@@ -124,15 +125,18 @@ impl Operation {
         self.client() == Some(client)
     }
 
+    /// 操作の行なら、その操作。
     pub(crate) fn op(&self) -> Option<Op> {
         let Event::Request { op, .. } = self.event else { return None };
         Some(op)
     }
 
+    /// 操作 `op` の行か。
     pub(crate) fn is(&self, op: Op) -> bool {
         self.op() == Some(op)
     }
 
+    /// 操作の行で、応答が届いていれば、その応答。
     pub(crate) fn reply(&self) -> Option<&Reply> {
         let Event::Request { reply, .. } = &self.event else { return None };
         reply.as_ref()
@@ -145,10 +149,12 @@ impl Operation {
         Some(fault)
     }
 
+    /// 故障の行か。
     pub(crate) fn is_fault(&self) -> bool {
         self.fault().is_some()
     }
 
+    /// 結果が `answer` の応答が届いたか。
     pub(crate) fn answered(&self, answer: Answer) -> bool {
         self.reply().is_some_and(|it| it.r == answer)
     }
@@ -158,6 +164,7 @@ impl Operation {
         self.reply().is_some_and(|it| it.r != Answer::Yes)
     }
 
+    /// 取得の行か。結果は問わない。
     pub(crate) fn is_acquire(&self) -> bool {
         matches!(self.op(), Some(Acquire { .. }))
     }
@@ -182,6 +189,7 @@ impl Operation {
         self.is_acquire() && self.answered(Answer::No)
     }
 
+    /// キャンセルの行か。
     pub(crate) fn is_cancel(&self) -> bool {
         matches!(self.op(), Some(Cancel { .. }))
     }
@@ -286,6 +294,7 @@ impl Run {
         self.ended = self.ended.max(completed);
     }
 
+    /// アダプターの宣言した TTL。
     pub(crate) fn ttl(&self) -> u64 {
         self.ready.ttl()
     }
@@ -313,14 +322,17 @@ impl Run {
         self.operations.iter().filter(move |it| it.is_by(client))
     }
 
+    /// 成功した取得。呼び出しの順に並ぶ。
     pub(crate) fn grants(&self) -> impl Iterator<Item = &Operation> {
         self.operations.iter().filter(|it| it.is_grant())
     }
 
+    /// `client` のプロセスを止めた故障。
     pub(crate) fn pauses(&self, client: Client) -> impl Iterator<Item = &Operation> {
         self.faults_on(client).filter(|it| it.fault() == Some(Pause))
     }
 
+    /// すべての故障。始まりの順に並ぶ。
     pub(crate) fn faults(&self) -> impl Iterator<Item = &Operation> {
         self.operations.iter().filter(|it| it.is_fault())
     }

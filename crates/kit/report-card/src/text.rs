@@ -29,7 +29,9 @@ impl Card {
         let mut told_causes = BTreeSet::new();
         // 1 つの原因がいくつもの保証を破っていても、証拠は 1 つでよい。
         for finding in self.causes() {
-            if finding.cause().is_none_or(|it| told_causes.insert(it)) {
+            // 原因の分からない違反は、同じものかどうかも分からないので、すべて示す。
+            let is_new = finding.cause().is_none_or(|it| told_causes.insert(it));
+            if is_new {
                 text += &(self.detail(finding) + "\n");
             }
         }
@@ -45,6 +47,8 @@ impl Card {
         for step in finding.timeline().steps.iter().skip(1) {
             text += &format!("  {:>6} ms  {}\n", step.time, step.words);
         }
+
+        // 履歴の読み方と、縮小をどこまで済ませたか。
         text += &format!("  起きたこと: {}。\n", finding.sentence());
         if let Some(cause) = finding.cause() {
             text += &format!("  考えられる原因: {cause}。\n");
@@ -60,6 +64,7 @@ impl Card {
             "  縮小: 時間の上限に達したので、途中でやめた。違反に関わる行だけを示した。\n"
         };
 
+        // 再現するコマンド。端末の表示を乱さないよう、引数の制御文字は除く。
         let Subject { subcommand, arguments, .. } = &self.subject;
         text += &format!("  再現: lockcheck {subcommand} --scenario {case}");
         if !shrunk.without.is_empty() {
@@ -76,6 +81,7 @@ impl Card {
             let mark = label(self.mark(guarantee));
             text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
+
         text += "\n筋書き(数は、試した故障や順序が何通りか)\n";
         // 判定できた筋書きには、数を添える。違反があれば、「違反の数/判定できた数」と書く。
         for mark in [Failed, Passed] {
@@ -85,6 +91,7 @@ impl Card {
             };
             text += &listed(mark, self.marked(mark).map(count));
         }
+
         // 残りの筋書きは、同じ理由のものをまとめて並べる。
         for mark in [Undecided, NotTried] {
             let reasons: BTreeSet<_> = self.marked(mark).map(|it| &it.reason).collect();
@@ -116,6 +123,7 @@ impl Card {
         format!("{}\n{terms}、{date}、lockcheck {version}\n\n", self.title())
     }
 
+    /// 判定が `mark` の筋書きの結果。
     fn marked(&self, mark: Mark) -> impl Iterator<Item = &Outcome> {
         self.outcomes.iter().filter(move |it| it.mark() == mark)
     }
@@ -128,6 +136,7 @@ impl Card {
         if self.mark(guarantee) == Undecided {
             return "理由は、筋書きの一覧にある".to_owned();
         }
+        // 破れる機会が一度もなかった保証には、試すのに要るものを示す。
         let Some(runs) = self.exercised.get(&guarantee) else {
             return guarantee.needs().to_owned();
         };

@@ -1,12 +1,14 @@
 //! 判定の境目。どの規則にも、違反になる履歴と、よく似ていて違反にならない履歴を置く。
+//!
+//! TTL はどれも 1000 ミリ秒である。リースが確実に続く長さは 988 ミリ秒に、
+//! ロックが空くことと応答を待つ上限は 3000 ミリ秒になる。
 
 #![expect(clippy::unwrap_used, reason = "履歴の書き誤りは、テストの失敗である")]
 
-use report_card::Client::{self, A};
 use report_card::Mark::*;
 use report_card::Problem::{self, *};
 use report_card::protocol::{Answer, Op, Reply};
-use report_card::{Card, Ending, Event, Guarantee, Ledger, Run, Scenario, Subject, judge};
+use report_card::{Card, Client, Ending, Event, Guarantee, Ledger, Run, Scenario, Subject, judge};
 use serde_json::{from_value, json};
 
 /// TTL が 1000 ミリ秒のロックの履歴を読む。`terms` は、`kind` と `can` を空白で区切ったものである。
@@ -14,14 +16,14 @@ use serde_json::{from_value, json};
 /// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。
 /// `S` はサーバーである。
 fn parse_run(terms: &str, history: &str) -> Run {
-    let (kind, can) = terms.split_once(' ').unwrap_or((terms, ""));
-    let can: Vec<_> = can.split_whitespace().collect();
-    let ready = json!({"v": 1, "kind": kind, "can": can, "ttl_ms": 1000});
+    let terms: Vec<_> = terms.split_whitespace().collect();
+    let ready = json!({"v": 1, "kind": terms[0], "can": terms[1..], "ttl_ms": 1000});
     let mut run = Run::new(Scenario::Hold, "hold", from_value(ready).unwrap());
     for line in history.split(';') {
         let words: Vec<_> = line.split_whitespace().collect();
         let (called, completed) = words[0].split_once('-').unwrap_or((words[0], words[0]));
         let [called, completed] = [called, completed].map(|it| it.parse::<u64>().unwrap() * 1000);
+        // 時刻を 1 つだけ書いた行にも長さがあるよう、終わりを 100 マイクロ秒遅らせる。
         run.record(called, completed + 100, event(&words[1..]));
     }
     run
@@ -31,7 +33,8 @@ fn parse_run(terms: &str, history: &str) -> Run {
 fn event(words: &[&str]) -> Event {
     // `S` はクライアントの名前ではないので、`None` になる。
     let by = from_value(json!(words[0])).ok();
-    let client = by.unwrap_or(A);
+    // `S` の行は故障だけで、故障には `by` を使う。ここで補った A は、使われない。
+    let client = by.unwrap_or(Client::A);
     let number = words.get(3).map(|it| it.parse().unwrap());
     let op = match words[1] {
         "try" => Op::Acquire { wait_ms: 0 },
@@ -47,6 +50,7 @@ fn event(words: &[&str]) -> Event {
             Err(_) => from_value(json!({ "op": name })).unwrap(),
         },
     };
+    // 数は、トークンと読んだ値の両方に入れる。判定は、操作に合うほうだけを見る。
     let token = number.map(|it: i64| it.to_string()).unwrap_or_default();
     let answer = from_value::<Answer>(json!(words[2])).ok();
     Event::Request {
@@ -56,7 +60,7 @@ fn event(words: &[&str]) -> Event {
     }
 }
 
-/// B が `since` から `until` まで、拒否され続ける。
+/// B が `since` から `until` まで、100 ミリ秒ごとに拒否され続ける。
 fn refused(since: usize, until: usize) -> String {
     let lines: Vec<_> = (since..=until).step_by(100).map(|at| format!("{at} B try no")).collect();
     lines.join(";")
@@ -73,26 +77,33 @@ fn finds(terms: &str, history: &str, expected: &[Problem]) {
 
 #[test]
 fn a_lease_is_counted_from_its_request() {
+    // 応答が 300 に届いても、リースは 0 から数えて 988 で終わる。
     finds("lease", "0-300 A try yes; 980 B try yes", &[Overlap]);
     finds("lease", "0-300 A try yes; 995 B try yes", &[]);
+    // いったんは拒否したのに、期限の前に空いた。
     finds("lease", "0 A try yes; 600 B try no; 700 B try yes", &[Early]);
     finds("lease", "0 A try yes; 500 A renew yes; 1300 B try no; 1400 B try yes", &[Early]);
     finds("lease", "0 A try yes; 500-900 A release yes; 600 B try yes", &[]);
+    // 失効した A の解放が、B のロックを消した。
     finds("lease", "0 A try yes; 1100 B try yes; 1200 A release yes; 1300 C try yes", &[Robbed]);
 }
 
 #[test]
 fn a_late_yes_is_wrong_only_if_its_lease_would_have_met_the_rival() {
+    // A のリースは、1100 の前には収まるが、500 の前には収まらない。
     finds("lease", "0-1500 A try yes; 1100 B try yes", &[]);
     finds("lease", "0-1200 A try yes; 500 B try yes", &[Overlap]);
+    // 400 に送った延長が効いたなら、リースは 1388 までは続く。
     finds("lease", "0 A try yes; 400-2000 A renew yes; 1500 B try yes", &[]);
     finds("lease", "0 A try yes; 400-2000 A renew yes; 1100 B try yes", &[Revived]);
+    // 失効したあとの延長は、間にほかの持ち主がいたときだけ違反である。
     finds("lease", "0 A try yes; 1100 B try yes; 1200 B release yes; 1300 A renew yes", &[Revived]);
     finds("lease", "0 A try yes; 1300 A renew yes", &[]);
 }
 
 #[test]
 fn a_waiter_gets_a_whole_lease() {
+    // B のリースは、待ち始めた 10 からではなく、A が解放した 1990 から数える。
     let waited =
         "0 A try yes; 10-2000 B wait yes; 900 A renew yes; 1800 A renew yes; 1990 A release yes";
     finds("lease", &format!("{waited}; 2300 C try no; 2400 C try yes"), &[Early]);
@@ -110,9 +121,13 @@ fn a_watchdog_or_session_lasts_until_a_fault_or_a_notice() {
         finds(kind, "0 A try yes; 2000 A lost", &[Dropped]);
         finds(kind, "0 A try yes; 1800 B release yes; 2000 A lost", &[Erased]);
     }
+
+    // 故障があっても、リースは期限まで続く。セッションには、その保証がない。
     finds("auto", "0 A try yes; 100 A cut; 200 B try yes", &[Early]);
     finds("auto", "0 A try yes; 10-610 A pause; 600 B try yes; 620 A lost", &[Early]);
     finds("session", "0 A try yes; 100 A cut; 200 B try yes", &[]);
+
+    // 応答が 1 つ消えただけで失ってよいのは、失ったと伝える手段のあるロックだけである。
     let blip = "0 A try yes; 300 A lose_reply; 1300 B try no; 1400 B try yes";
     finds("auto", blip, &[Unrenewed]);
     finds("auto check", blip, &[]);
@@ -120,18 +135,23 @@ fn a_watchdog_or_session_lasts_until_a_fault_or_a_notice() {
 
 #[test]
 fn reentry_counts_only_if_declared() {
+    // 2 回取得して、1 回だけ解放する。再入を宣言していれば、A はまだ持っている。
     let history = "0 A try yes 1; 10 A try yes 1; 20 A release yes; 30 B try yes 2";
     finds("auto", history, &[]);
     finds("auto reenter", history, &[Robbed]);
+    // 再入を宣言していなければ、二度目の取得は、期限を延ばしたとはみなさない。
     finds("lease", "0 A try yes; 900 A try yes; 1100 B try yes", &[]);
+    // 失効したあとの取得は、再入ではなく取り直しである。
     finds("lease reenter", "0 A try yes; 1100 B try yes; 1200 A try yes", &[Reentered]);
     finds("lease reenter", "0 A try yes; 1100 A try yes; 1200 A release yes; 1300 B try yes", &[]);
 }
 
 #[test]
 fn tokens_rise_in_the_order_of_the_grants() {
+    // トークンは、文字列ではなく数として比べる。
     finds("lease", "0 A try yes 9; 10 A release yes; 20 B try yes 10", &[]);
     finds("lease", "0 A try yes 9; 10 A release yes; 20 A try yes 9", &[TokenOrder]);
+    // A の応答はあとに届くが、取得は B より先である。
     finds("lease", "0-1500 A try yes 1; 1100 B try yes 2", &[]);
     finds("lease", "0-1500 A try yes 3; 1100 B try yes 2", &[LateToken]);
     finds("lease", "0 A try yes 1; 1100 B try yes 1; 1110 C try yes 2", &[TokenOrder, Overlap]);
@@ -139,6 +159,7 @@ fn tokens_rise_in_the_order_of_the_grants() {
 
 #[test]
 fn an_accepted_write_is_never_lost() {
+    // 失効した A と、新しい持ち主の B が、同じ値を読んでいる。
     let stale = "0 A try yes; 10 A read yes 0; 1100 B try yes; 1110 B read yes 0";
     finds(
         "lease",
@@ -148,6 +169,7 @@ fn an_accepted_write_is_never_lost() {
     // バージョンを比べる資源は、先に書いたほうを受理する。
     finds("lease", &format!("{stale}; 1120 A write yes 3; 1130 B write no 5"), &[]);
     finds("lease", &format!("{stale}; 1120 A write no 3; 1130 B write no 5"), &[Refused]);
+    // 結果の分からない書き込みは、その値が読まれたら、受理されていたと分かる。
     let unsure = format!("{stale}; 1120 B write yes 5; 1130 A write unknown 3");
     finds("lease", &format!("{unsure}; 1140 B read yes 5"), &[]);
     finds("lease", &format!("{unsure}; 1140 B read yes 3"), &[LostUpdate]);
@@ -157,29 +179,46 @@ fn an_accepted_write_is_never_lost() {
 fn a_running_holder_notices_before_the_next_grant() {
     let isolated = "0 A try yes; 10-1500 A isolate; 1100 B try yes";
     let paused = "0 A try yes; 10-1500 A pause; 1100 B try yes";
+
+    // 通知には、届くまでの 50 ミリ秒を見込む。止められていた持ち主は、再開のあとでよい。
     finds("auto lost", &format!("{isolated}; 1120 A lost"), &[]);
     finds("auto lost", &format!("{isolated}; 1400 A lost"), &[ToldLate]);
     finds("auto lost", &format!("{paused}; 2400 A lost"), &[]);
     finds("auto lost", &format!("{paused}; 2700 A release no"), &[Untold]);
+
+    // B の取得のあとの問い合わせに、まだ持っていると答える。
     finds("auto check", &format!("{paused}; 1510 A check yes"), &[StillSure]);
     finds("auto check", &format!("{isolated}; 20-1510 A check yes"), &[]);
     finds("session check", &format!("{paused}; 1510 A check yes"), &[]);
     finds("session check", &format!("{isolated}; 1200 A check yes"), &[StillSure]);
-    let both = format!("{paused}; 1510 A check yes; 1520 A release yes; 1530 C try yes");
-    finds("auto check", &both, &[StillSure, Robbed]);
+
+    // 気づかないだけなら判定は続き、そのあとの違反も見つかる。
+    finds(
+        "auto check",
+        &format!("{paused}; 1510 A check yes; 1520 A release yes; 1530 C try yes"),
+        &[StillSure, Robbed],
+    );
 }
 
 #[test]
 fn a_lock_that_nobody_holds_can_be_had_in_time() {
+    // 落ちた持ち主のロックは、上限までに空く。動いている持ち主は、持ち続けてよい。
     finds("auto", &format!("0 A try yes; 10 A kill; {}", refused(100, 3000)), &[]);
     finds("auto", &format!("0 A try yes; 10 A kill; {}", refused(100, 3200)), &[NeverFree]);
     finds("auto", &format!("0 A try yes; {}", refused(100, 9000)), &[]);
+
+    // 止められた持ち主のリースは失効するが、セッションは続いてよい。
     let paused = format!("0 A try yes; 10-9000 A pause; {}", refused(100, 8000));
     finds("auto", &paused, &[NeverFree]);
+    finds("session", &paused, &[]);
+
+    // 時間のかかったエラーは、ロックを取った可能性があるので、そこから数え直す。
     let erred = |until| format!("0 A kill; 1000-{until} B try unknown; {}", refused(1400, 4200));
     finds("auto", &erred(1010), &[NeverFree]);
     finds("auto", &erred(1300), &[]);
-    finds("session", &paused, &[]);
+
+    // 解放のあとは、TTL の半分のうちに空く。ほかに取得を試みたクライアントがいれば、
+    // 解放のせいとは言い切れない。
     finds("auto", &format!("0 A try yes; 10 A release yes; {}", refused(100, 700)), &[Unreleased]);
     finds(
         "auto",
@@ -190,10 +229,13 @@ fn a_lock_that_nobody_holds_can_be_had_in_time() {
 
 #[test]
 fn every_call_returns_and_a_wait_lasts() {
+    // 待機は 8000 ミリ秒である。早すぎても遅すぎても、空いたのを見逃してもいけない。
     finds("auto", "0 A try yes; 10-3000 B wait no", &[Impatient]);
     finds("auto", "0 A try yes; 10-8100 B wait no", &[]);
     finds("auto", "0 A try yes; 10-12000 B wait no", &[Overstay]);
     finds("auto", "0 A try yes; 10-8100 B wait no; 100 A release yes", &[Unwoken]);
+
+    // 応答を待つ上限は、`backoff_ms` の宣言で延びる。故障があれば、直ってから数える。
     finds("auto", "0 A try yes; 10-4000 A release none", &[Hang]);
     let mut declared = parse_run("auto", "0 A try yes; 10-4000 A release none");
     declared.ready.backoff_ms = 1000;
@@ -221,7 +263,7 @@ const LATE: &str =
 /// 延長が止まる。混んだマシンのせいでもありうる。
 const SOFT: &str = "0 A try yes; 4900 B try no; 5000 B try yes";
 
-/// 同じ場合を `histories` の順に動かした結果。
+/// 同じ場合を `histories` の順に動かした結果。`adjust` は、判定の前に実行の条件を変える。
 fn ledger(histories: &[&str], adjust: fn(&mut Run)) -> Ledger {
     let mut ledger = Ledger::default();
     for history in histories {
@@ -232,10 +274,12 @@ fn ledger(histories: &[&str], adjust: fn(&mut Run)) -> Ledger {
     ledger
 }
 
+/// 条件を変えずに、`histories` を動かした成績表。
 fn card(histories: &[&str]) -> Card {
     ledger(histories, |_| {}).card(Subject::default())
 }
 
+/// `run` を、狙った故障を起こせなかった実行にする。
 fn miss(run: &mut Run) {
     run.ending = Ending::Missed("来ない");
 }
@@ -243,18 +287,23 @@ fn miss(run: &mut Run) {
 #[test]
 fn a_failure_needs_to_be_seen_again() {
     let calm: fn(&mut Run) = |_| {};
+    // 30 ミリ秒の遅れは TTL の 40 分の 1 を超えるので、`SOFT` は証拠にならない。
     let busy: fn(&mut Run) = |it| it.lag = 30_000;
     // 動かした履歴、実行の条件、判定、まだ動かし直すか
     let cases: [(&[&str], _, _, bool); 10] = [
+        // 遅れでは説明できない違反は、2 回で決まる。再現しなければ、上限の 7 回でやめる。
         (&[FIRM], calm, Undecided, true),
         (&[FIRM, FIRM], calm, Failed, false),
         (&[&[FIRM][..], &[RIGHT; 6]].concat(), calm, Undecided, false),
+        // 遅れのせいでありうる違反は、1 回目を数えない。
         (&[SOFT, SOFT, RIGHT], calm, Undecided, true),
         (&[SOFT; 3], calm, Failed, false),
         (&[SOFT, RIGHT, RIGHT], calm, Passed, false),
+        // 混んだマシンでは、遅れでは説明できない違反だけを数える。
         (&[SOFT; 7], busy, Undecided, false),
         (&[FIRM, FIRM], busy, Failed, false),
         (&[RIGHT], miss, NotTried, false),
+        // 別々の違反は、再現ではない。
         (&[STALE, FIRM], calm, Undecided, true),
     ];
     for (histories, adjust, mark, is_open) in cases {
@@ -276,14 +325,22 @@ fn expect_allows_known_causes_but_no_regression() {
     let [right, wrong, stale] = [RIGHT, FIRM, STALE].map(|it| card(&[it; 2]));
     let untried = ledger(&[RIGHT], miss).card(Subject::default());
     let fails = |now: &Card, before| now.checks(Some(before)).iter().any(|it| it.mark == Failed);
-    assert!(!fails(&wrong, &wrong) && !fails(&right, &wrong));
-    assert!(fails(&wrong, &right) && fails(&stale, &wrong) && fails(&untried, &right));
+
+    // 前と同じ違反と、直った違反は許す。
+    assert!(!fails(&wrong, &wrong));
+    assert!(!fails(&right, &wrong));
+
+    // 新しい違反と、試せなくなった保証は許さない。
+    assert!(fails(&wrong, &right));
+    assert!(fails(&stale, &wrong));
+    assert!(fails(&untried, &right));
 
     // 同じ原因は、別の筋書きに現れても既知である。それで説明がつくだけの原因は、同じ筋書きに限る。
     let elsewhere = |history| {
         ledger(&[history; 2], |it| it.scenario = Scenario::Release).card(Subject::default())
     };
-    assert!(!fails(&elsewhere(STALE), &stale) && fails(&elsewhere(LATE), &stale));
+    assert!(!fails(&elsewhere(STALE), &stale));
+    assert!(fails(&elsewhere(LATE), &stale));
     assert!(!fails(&card(&[LATE; 2]), &stale));
 }
 
@@ -298,13 +355,14 @@ fn each_cause_is_told_once() {
         "0 A try yes; 10 B release yes; 20 B try no; 30 A try no; 500 A lost",
         "0 A try yes; 10-9000 A release none; 11-20 A lose_request",
     ];
+    // どの違反も再現したことになるよう、3 回ずつ動かす。
     insta::assert_snapshot!(card(&histories.repeat(3)).text());
 }
 
 /// 正しいロックを、3 つのクライアントが `ops` で取得しては解放する履歴。
 ///
 /// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。
-/// `pause` は、各段階のあとの間隔を返す。
+/// `pause` は、クライアントと段階の番号から、その段階のあとの間隔(ミリ秒)を返す。
 fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
     let mut lines = Vec::new();
     // サーバーの状態。ロックの空く時刻と、最後に発行したトークン
@@ -312,6 +370,7 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
     let mut newest = 0;
     // クライアントごとの、次の段階、その時刻、呼び出した時刻、得たトークン
     let mut clients = [(0, 0, 0, 0); 3];
+    // 時刻を 10 ミリ秒ずつ、どの操作も終わる 30 秒まで進める。
     for now in (0..30_000).step_by(10) {
         for (index, (stage, due, called, token)) in clients.iter_mut().enumerate() {
             let name = Client::ALL[index];
@@ -351,6 +410,7 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
 
 #[test]
 fn a_right_lock_may_be_slow_at_any_stage() {
+    // 持ち続ける長さは、TTL よりずっと短いものと、ずっと長いものを試す。
     for (kind, hold) in [("lease", 20_u64), ("lease", 3500), ("auto", 20), ("session", 3500)] {
         for ops in [["try"; 3], ["try", "wait", "wait"], ["try", "wait", "try"]] {
             // 18 通りの段階を 1 つずつ遅らせ、続く 6 通りでは、全員の同じ段階を遅らせる。

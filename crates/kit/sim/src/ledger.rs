@@ -62,6 +62,7 @@ impl Ledger {
     pub fn check(&self, write: Deduction) -> Option<Discrepancy> {
         // もう引いた注文のやり直しなら、在庫は変わらないのが正しい。
         let due = if self.orders.contains(&write.order) { 0 } else { write.quantity };
+        // あるはずの在庫より多ければ前の更新が消えており、少なければ二重に引いている。
         match write.after.cmp(&(write.before - due)) {
             Ordering::Greater => Some(Discrepancy::Lost(self.written)),
             Ordering::Less => Some(Discrepancy::Twice),

@@ -18,11 +18,11 @@ pub struct PropertyMonitor {
 pub struct MonitorMemory {
     /// 配られたうちで最大のトークン
     granted: Token,
-    /// 受理された書き込みのうちで、いちばんあとで成功した保持
+    /// 受理された書き込みのうちで、いちばん大きい [`ObservedEvent::grant`]
     accepted: u64,
     /// 最後に受理された値
     current: Option<Value>,
-    /// いちばんあとで成功した保持。[`Property::NewestServed`] を問うときだけ覚える
+    /// いちばん大きい [`ObservedEvent::grant`]。[`Property::NewestServed`] を問うときだけ覚える
     newest: u64,
 }
 
@@ -47,6 +47,7 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
         if self.asked.has(Property::NewestServed) {
             memory.newest = memory.newest.max(observed.grant);
         }
+        // 問われた性質だけを、これまでに破れたものに足す。
         *broken = broken.and(found.within(self.asked).into());
     }
 }
@@ -71,6 +72,7 @@ impl MonitorMemory {
                     broken.add(Property::AcceptedNeverGoBack);
                 }
                 // 同じ書き込みのやり直しは、何も消さない。
+                // 読まずに書いた値(`base` が `None`)も、更新の消失には数えない。
                 let is_repeat = self.current == Some(value);
                 if !is_repeat && base.is_some_and(|base| base != self.current) {
                     broken.add(Property::NoLostUpdate);
@@ -78,6 +80,7 @@ impl MonitorMemory {
                 self.accepted = self.accepted.max(grant);
                 self.current = Some(value);
             }
+            // `newest` を覚えていないときの誤った報告は、呼び出し元が `asked` で除く。
             Some(Event::Rejected { .. }) if grant == self.newest => {
                 broken.add(Property::NewestServed);
             }

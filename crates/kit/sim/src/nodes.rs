@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 pub struct Nodes(u8);
 
 impl Nodes {
-    /// 空の集まり。
+    /// 空の集合。
     pub const NONE: Nodes = Nodes(0);
 
-    /// 番号が `count` より小さいノードのすべて。
+    /// 番号が `count` より小さいノードのすべて。`count` は 7 までである。
     #[must_use]
     pub const fn first(count: usize) -> Nodes {
         Nodes((1 << count) - 1)
@@ -29,7 +29,7 @@ impl Nodes {
         all
     }
 
-    /// `node` だけの集まり。
+    /// `node` だけの集合。
     #[must_use]
     pub const fn only(node: usize) -> Nodes {
         Nodes(1 << node)
@@ -70,8 +70,9 @@ impl Nodes {
         (0..u8::BITS as usize).filter(move |node| self.has(*node))
     }
 
-    /// この集まりから選べる、すべての集まり。空の集まりも含む。
+    /// すべての部分集合。空の集合も含む。
     pub fn subsets(self) -> impl DoubleEndedIterator<Item = Nodes> {
+        // 部分集合のビット列は、数として `self` を超えない。
         (0..=self.0).map(Nodes).filter(move |nodes| nodes.without(self).is_empty())
     }
 }

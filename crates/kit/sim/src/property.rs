@@ -43,7 +43,7 @@ impl Property {
     }
 }
 
-/// 性質の集まり。
+/// 性質の集まり。[`Property`] の宣言の順を、[`Broken`] の中の番号にする。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Properties(Broken);
 

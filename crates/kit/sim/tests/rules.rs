@@ -7,6 +7,7 @@ use sim::{
     Refusal, Token, Value,
 };
 
+/// `history` が `property` を破るか。
 fn breaks(property: Property, history: &[ObservedEvent]) -> bool {
     !model_check::judge(&PropertyMonitor::only(property), history).is_empty()
 }
@@ -16,11 +17,13 @@ fn observed(event: Event, grant: u64) -> ObservedEvent {
     ObservedEvent { event: Some(event), grant, ..ObservedEvent::default() }
 }
 
+/// `grant` 回目の取得が、トークン `token` で成功する。
 fn acquired(token: u64, grant: u64) -> ObservedEvent {
     observed(Event::Acquired { client: A, token: Token(token) }, grant)
 }
 
-/// `by` が、`base` の書いた値を読んでから書く。
+/// `by` が、`grant` 回目の取得のもとで、`base` の書いた値を読んでから書く。
+/// `base` が `None` なら、読んだ資源は空だった。
 fn accepted(by: Client, grant: u64, base: Option<Client>) -> ObservedEvent {
     let event = Event::Accepted { value: Value { by, nth: 1 }, token: Token::NONE };
     let base = Some(base.map(|by| Value { by, nth: 1 }));
@@ -35,6 +38,7 @@ fn only_one_client_is_valid_at_a_time() {
     };
     assert!(!breaks(OneValid, &[valid(&[A]), valid(&[B])]));
     assert!(breaks(OneValid, &[valid(&[A, B])]));
+    // 問われていない性質は、報告しない。
     assert!(!breaks(TokensIncrease, &[valid(&[A, B])]));
 }
 
@@ -53,6 +57,7 @@ fn an_accepted_grant_is_never_older_than_the_one_before() {
 #[test]
 fn an_update_is_lost_when_its_base_is_not_the_current_value() {
     let first = accepted(A, 1, None);
+    // 同じ書き込みのやり直しは、何も消さない。
     assert!(!breaks(NoLostUpdate, &[first, first, accepted(B, 2, Some(A))]));
     assert!(breaks(NoLostUpdate, &[first, accepted(B, 2, None)]));
 }
@@ -61,6 +66,7 @@ fn an_update_is_lost_when_its_base_is_not_the_current_value() {
 fn the_newest_grant_may_not_be_called_old() {
     let reason = Refusal::Older { max: Token(9) };
     let rejected = Event::Rejected { asked: Asked::Register(A), token: Token(1), reason };
+    // 最新は 2 回目の取得である。新しいかどうかは、トークンではなく取得の順で決まる。
     assert!(!breaks(NewestServed, &[acquired(1, 2), observed(rejected, 1)]));
     assert!(breaks(NewestServed, &[acquired(1, 2), observed(rejected, 2)]));
 }
@@ -81,11 +87,16 @@ fn nodes_are_a_set_of_numbers() {
 #[test]
 fn a_write_is_checked_against_the_orders_already_deducted() {
     let mut ledger = Ledger::default();
+    // 5 個の注文を、手 7 で引く。
     let first = Deduction { order: 2, quantity: 5, before: 100, after: 95 };
     assert_eq!(ledger.accept(first, 7), None);
+
+    // 同じ注文のやり直しは、在庫を変えなければ正しい。
     let retry = Deduction { before: 95, ..first };
     assert_eq!(ledger.check(retry), None);
     assert_eq!(ledger.check(Deduction { after: 90, ..retry }), Some(Discrepancy::Twice));
+
+    // 別の注文が、古い在庫の 100 から 3 個を引いて、手 7 の更新を消す。
     let stale = Deduction { order: 1, quantity: 3, before: 95, after: 97 };
     assert_eq!(ledger.check(stale), Some(Discrepancy::Lost(7)));
 }

@@ -76,9 +76,11 @@ impl Content {
         match self {
             Content::Timeline(timeline) => timeline.to_json().map_err(reason),
             Content::Table(Table { header, rows }) => {
+                // 見出しを、最初の行にする。
                 json_lines(std::iter::once(header).chain(rows))
             }
             Content::Drawing(Drawing { title, words, svg }) => {
+                // 題、説明、SVG を空行で区切る。SVG は最後なので、空行を含んでよい。
                 Ok(format!("{title}\n\n{}\n\n{svg}", words.join("\n")))
             }
         }
@@ -133,6 +135,7 @@ pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Erro
         if items[..position].iter().any(|(earlier, _)| earlier.name == *name) {
             return Err(unpinnable("同じ名前が章に 2 つある".to_owned()));
         }
+
         let written = lossless(*kind, content).map_err(unpinnable)?;
         let record = (format!("{name}.{}", kind.suffix()), written);
         if *kind == Kind::Timeline && !is_cell_run(name) {
@@ -144,6 +147,8 @@ pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Erro
             Kind::Timeline | Kind::Drawing => data.push(record),
         }
     }
+
+    // 一覧は、最後に置く。
     let index = json_lines(items.iter().map(|(entry, _)| entry));
     let index = index.map_err(|reason| Error::Unpinnable { name: INDEX.to_owned(), reason })?;
     Ok([texts, data, vec![(INDEX.to_owned(), index)]].concat())
@@ -152,6 +157,7 @@ pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Erro
 /// 表のセルごとの実行につける、`表_行_列` の形の名前か。
 #[must_use]
 pub fn is_cell_run(name: &str) -> bool {
+    // 末尾の 2 つ(列と行)が、どちらも数であればよい。
     name.rsplit('_').take(2).all(|part| part.parse::<usize>().is_ok())
 }
 
@@ -225,6 +231,7 @@ pub fn read(path: &Path) -> Result<Option<String>, Error> {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(Error::Io(path.to_owned(), error)),
     };
+    // ヘッダーは `---` の行で挟まれている。なければ、全体を中身とする。
     let body = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
     Ok(Some(body.map_or(text.as_str(), |(_, body)| body).to_owned()))
 }
@@ -235,16 +242,19 @@ mod tests {
 
     use super::*;
 
+    /// モデルから得た、章の 1 項目。
     fn item(name: &str, kind: Kind, content: Content) -> (Entry, Content) {
         (Entry { name: name.to_owned(), kind, provenance: Provenance::Model }, content)
     }
 
+    /// 説明が `words` で始まる絵。SVG には、区切りと同じ空行を入れてある。
     fn drawing(words: &str) -> (Entry, Content) {
         let words = vec![words.to_owned(), "次。".to_owned()];
         let drawing = Drawing { title: "題".to_owned(), svg: "<svg>\n\n</svg>".to_owned(), words };
         item("picture", Kind::Drawing, Content::Drawing(drawing))
     }
 
+    /// 時系列、表、絵、セルごとの実行をこの順に 1 つずつ持つ章。
     fn chapter() -> Vec<(Entry, Content)> {
         let table = Table::of(["方法", "結果"], [["A  と B".to_owned(), String::new()]]);
         let timeline = Timeline::new("灯", "秒", vec![Lane::new("灯", chart::Kind::Service)]);
@@ -258,11 +268,14 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let pinned = Pinned::of(dir.path());
         assert_eq!(pinned.index().unwrap(), []);
+
+        // insta と同じヘッダーをつけ、改行は CRLF にして保存する。
         std::fs::create_dir_all(&pinned.dir).unwrap();
         for (name, text) in records(&chapter()).unwrap() {
             let snapshot = format!("---\nsource: a\n---\n{text}").replace('\n', "\r\n");
             std::fs::write(pinned.path(&name), snapshot).unwrap();
         }
+
         let with_content = |entry: Entry| (entry.clone(), pinned.content(&entry).unwrap());
         let read: Vec<_> = pinned.index().unwrap().into_iter().map(with_content).collect();
         assert_eq!(read, chapter());
@@ -276,6 +289,7 @@ mod tests {
         std::fs::create_dir_all(&pinned.dir).unwrap();
         let (table, _) = &chapter()[1];
         assert!(matches!(pinned.content(table), Err(Error::Missing(_))));
+        // JSON としては読めるが、見出しの行がない。
         std::fs::write(pinned.path("ways.cells"), "[]").unwrap();
         assert!(matches!(pinned.content(table), Err(Error::Malformed(..))));
     }
@@ -300,6 +314,7 @@ mod tests {
     #[test]
     fn what_cannot_be_read_back_is_not_pinned() {
         let refusal = |items: &[_]| records(items).unwrap_err().to_string();
+        // 改行を含む説明は、読み戻すと 2 つに分かれる。
         assert_eq!(refusal(&[drawing("1\n2")]), "picture は固定できない(読み戻すと中身が変わる)");
         let twice = [drawing("1"), drawing("2")];
         assert_eq!(refusal(&twice), "picture は固定できない(同じ名前が章に 2 つある)");

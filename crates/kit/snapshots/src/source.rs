@@ -11,6 +11,7 @@ use fnv::FnvHasher;
 
 use crate::error::Error;
 
+/// ハッシュ値を記録するファイル。章のディレクトリからの相対パスである。
 const FILE: &str = "tests/snapshots/source.txt";
 
 /// ディレクトリ `chapter` にある章の、今のコードのハッシュ値を記録する。
@@ -29,6 +30,7 @@ pub fn has_changed(chapter: &Path) -> bool {
     !std::fs::read_to_string(chapter.join(FILE)).is_ok_and(|saved| saved == digest(chapter))
 }
 
+/// `chapter` の `src` のハッシュ値を、記録する形の 1 行にする。
 fn digest(chapter: &Path) -> String {
     let mut hasher = FnvHasher::default();
     add(&chapter.join("src"), &mut hasher);
@@ -67,14 +69,20 @@ mod tests {
             std::fs::create_dir_all(chapter.join(path).parent().unwrap()).unwrap();
             std::fs::write(chapter.join(path), text).unwrap();
         };
+
+        // 記録がないうちは、変わったとみなす。
         write("src/rules/a.rs", "a < b");
         write("tests/snapshots/a.snap", "");
         assert!(has_changed(chapter));
         record(chapter).unwrap();
+
+        // エディターのファイルと、`src` の外のファイルは数えない。
         for other in ["src/.a.rs.swp", "src/a.rs~", "src/#a.rs#", "tests/rules.rs"] {
             write(other, "関わりがない");
             assert!(!has_changed(chapter), "{other}");
         }
+
+        // 中身だけを比べるので、元に戻せば、変わっていないことになる。
         write("src/rules/a.rs", "a > b");
         assert!(has_changed(chapter));
         write("src/rules/a.rs", "a < b");

@@ -30,11 +30,13 @@ impl Sketch {
         findings: &[Finding],
     ) {
         let Exchange { call, reply, .. } = exchange;
-        let is_for_lock = matches!(call, Call::Ask(request) if request.role() == Role::Lock);
+        let is_for_lock = destination(call) == LOCK;
         self.drop_belief(event.lane, exchange);
         if !is_for_lock && !self.view.shows(call.verb()) {
             return;
         }
+
+        // ストアか倉庫が、済んだ注文の繰り返しだと見分けたか。
         let is_repeat = findings.iter().any(|finding| {
             matches!(finding, Finding::Defence(Defence::AppliedOnce | Defence::ShippedOnce))
         });
@@ -53,6 +55,7 @@ impl Sketch {
             (Call::Inspect, _) => self.inspect(event),
             (Call::Now | Call::Sleep(_) | Call::Random, _) => self.look_at_clock(event),
         }
+        // いまの手の番号を控えるので、手を終える前に予約する。
         self.await_outcome(event, exchange);
     }
 
@@ -60,6 +63,7 @@ impl Sketch {
     /// 図に描かない呼び出しでも同じである。
     fn drop_belief(&mut self, lane: Lane, Exchange { call, reply, delivery }: Exchange) {
         let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
+        // 滞っていた解放は、送ったときに数えてある。
         let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
         if is_fenced || is_releasing {
             self.actor(lane).belief = None;
@@ -75,6 +79,7 @@ impl Sketch {
                 self.pen.say("応答は、途中で失われた。");
                 self.setup.timeout()
             }
+            // 残りは、応答がそもそも返らない届き方である。
             _ => self.setup.timeout(),
         };
         let step = self.pen.number();
@@ -126,6 +131,7 @@ impl Sketch {
             };
             return noun.to_owned();
         };
+        // 計算を添えるのは、読んだ在庫から注文の個数を引いた値のときだけである。
         if let Some(read) = self.actor(event.lane).read
             && let Some(order) = event.order
             && value.checked_add(order.quantity) == Some(read)
@@ -166,32 +172,42 @@ impl Sketch {
         // 使用中でも、それが自分のリースなら、拒否とはみなさない。
         let is_waiting = exchange.is_turned_away() && !self.monitor.is_own_lease(event.at, lane);
         self.actor(lane).is_waiting = is_waiting;
+
         let is_refusal =
             is_waiting || matches!((request, reply), (Request::Release { .. }, Reply::Refused));
         if is_refusal && self.omits_refusal(event, exchange, was_waiting && is_waiting) {
             return;
         }
+
         if let (Request::Acquire { .. }, Reply::Granted { .. }) = (request, reply) {
             self.grants.push((event.at, lane));
         }
         let phrase = self.phrase(event, request, reply, previous);
         self.draw_phrase(lane, exchange, phrase, !is_refusal);
-        // 持っているつもりかどうかは、応答を聞いて初めて変わる。
-        if exchange.delivery != Delivery::Prompt {
-            return;
+
+        // 持っているつもりかどうかは、応答を聞いて初めて変わる。遅れた応答は、`hear` が扱う。
+        if exchange.delivery == Delivery::Prompt {
+            self.update_belief(event, reply, is_refusal);
         }
-        self.actor(lane).belief = match reply {
+    }
+
+    /// 持っているつもりのトークンを、ロックサーバーの応答 `reply` に合わせる。
+    fn update_belief(&mut self, event: &Event, reply: Reply, is_refusal: bool) {
+        let actor = self.actor(event.lane);
+        actor.belief = match reply {
             Reply::Granted { token, .. } => Some(token),
             // 使用中なのが自分のリースなら、ワーカーは、取得できていたと知る。
+            // 注文のある出来事が、ワーカーのものである。
             Reply::Busy { token, .. } if !is_refusal && event.order.is_some() => Some(token),
-            Reply::Busy { .. } => self.actor(lane).belief,
+            Reply::Busy { .. } => actor.belief,
             _ => None,
         };
     }
 
     /// この拒否を、図から省くか。`is_again` は、同じプロセスの前の取得も拒否されていたかである。
     fn omits_refusal(&self, event: &Event, exchange: Exchange, is_again: bool) -> bool {
-        // ワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
+        // 注文を処理しているワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
+        // 途中の実行では、どれも読者の選んだ手なので省かない。
         let is_repeat = is_again && event.order.is_some() && !self.view.is_live();
         // 通信の故障があった拒否は、どの図でも描く。
         exchange.delivery == Delivery::Prompt && (is_repeat || !self.view.shows_refusals)
@@ -202,6 +218,7 @@ impl Sketch {
         let Phrase { label, predicate } = phrase;
         match exchange.delivery {
             Delivery::Landed => {
+                // 送った側の印は、送った手に置いてあるので、ここでは空にする。
                 self.arrive(lane, exchange, "", is_yes, &label);
                 self.pen.say(&format!("滞っていたリクエストが届いた。{lane} {predicate}"));
             }
@@ -267,6 +284,7 @@ impl Sketch {
     /// 時刻 `at` に貸しているリースの期限を述べる節。
     fn term(&self, at: Ms) -> String {
         match self.monitor.lease(at) {
+            // 期限のないロックでは、期限が `Ms::MAX` になっている。
             Some(lease) if lease.expiry < Ms::MAX => format!("期限は {}", self.when(lease.expiry)),
             _ => "期限はない".to_owned(),
         }
@@ -282,7 +300,7 @@ impl Sketch {
             return;
         };
         self.actor(lane).read = Some(stock);
-        // 取得と同じ手に含める読み取りには、印を置かない。
+        // もう文があれば、取得と同じ手に含める読み取りである。印は置かない。
         if self.pen.has_words() {
             self.pen.say(&format!("続けて、在庫 {stock} を読んだ。"));
             return;
@@ -324,6 +342,7 @@ impl Sketch {
         is_repeat: bool,
     ) {
         let lane = event.lane;
+        // `exchange` は、値のあるリクエストだけをここに渡す。
         let value = request.value().unwrap_or_default();
         self.say_arrival(event, request);
         let sent = format!("書込 {value}");
@@ -332,6 +351,7 @@ impl Sketch {
             self.arrive(lane, exchange, &sent, false, "反映済み");
             return;
         }
+
         let is_accepted = reply == Reply::Ok;
         let comparison = self.comparison(request, reply, before.max_token());
         if let Some(comparison) = &comparison {
@@ -370,7 +390,9 @@ impl Sketch {
         self.arrive(lane, exchange, &format!("出荷 {quantity}"), !is_repeat, verdict);
     }
 
+    /// 検品の始まりを描き、終わる時刻を控える。
     fn inspect(&mut self, event: &Event) {
+        // 検品するのはワーカーだけなので、注文は必ずある。
         let until = event.at + event.order.map_or(0, |order| order.inspection);
         self.actor(event.lane).inspecting_until = until;
         let predicate = format!("が 1 箱の検品を始めた。{}までかかる。", self.when(until));

@@ -38,6 +38,7 @@ pub fn accident(title: &str, program: Program, number: usize) -> Timeline {
 pub fn draw_accident(story: &Story, step: &Step) -> Timeline {
     let view = View::of(step);
     // 結末を決めるのは、図に見せる最後の種類の呼び出しである。
+    // ロックだけの図では `verbs` が空なので、どの呼び出しでもよい。
     let is_decisive = |what: &What| match what {
         What::Exchanged(exchange) => {
             view.verbs.last().is_none_or(|verb| exchange.call.verb() == *verb)
@@ -45,12 +46,15 @@ pub fn draw_accident(story: &Story, step: &Step) -> Timeline {
         _ => false,
     };
     let mut last = story.events.iter().rposition(|event| is_decisive(&event.what));
+
     // 検品が重なったなら、結末はそこで決まる。
     for (index, finding) in story.findings() {
         if view.shows(Verb::Inspect) && matches!(finding, Finding::Harm(Harm::Overlap { .. })) {
             last = last.map(|last| last.min(index));
         }
     }
+
+    // 結末を決める呼び出しがなければ、終わりまで描く。
     draw_first(last.map_or(story.events.len(), |last| last + 1), story, view)
 }
 

@@ -21,6 +21,7 @@ impl Sketch {
                     if !is_told && self.can_show(&effect) {
                         self.pen.effect(effect);
                         self.harms.push(harm);
+                        // 害の印は 1 つの手に 1 つなので、残りは見ない。
                         return;
                     }
                 }
@@ -45,6 +46,7 @@ impl Sketch {
     fn effect_of(&self, harm: &Harm) -> Effect {
         let (lane, label) = match harm {
             Harm::LostUpdate { .. } => {
+                // 消されたのは、直前に在庫を書いた手である。
                 return Effect { erases: self.written, ..Effect::harm(STOCK, "更新の消失") };
             }
             Harm::AppliedTwice { .. } => (STOCK, "二重の反映"),
@@ -76,6 +78,7 @@ impl Sketch {
 
     /// 害のない実行の結末。安全だとは言わず、起きたことだけを述べる。
     fn plain_outcome(&self, story: &Story) -> String {
+        // 帳簿、在庫、ロックの順に、述べられるものを探す。
         if let Some(&What::Audited(stock)) = story.events.last().map(|event| &event.what) {
             return format!("在庫は {stock} で、出荷も注文と合っている");
         }
@@ -96,11 +99,14 @@ impl Sketch {
 
 /// 結末の文を添えて、図を仕上げる。在庫に出た害があれば、それを述べる。
 pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
+    // 述べる害を選ぶ。在庫に出たものがなければ、最初に印をつけたものにする。
     let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
     let harm_at_store = sketch.harms.iter().find(|harm| at_store.has(harm.property()));
     let mut harm = harm_at_store.or(sketch.harms.first()).cloned();
-    let mut last_effect = None;
+
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
+    // その手はもう終えてあるので、印は、図を仕上げてから足す。
+    let mut last_effect = None;
     if harm.is_none()
         && let Some((_, unmarked)) = story.harm(sketch.view.properties)
     {
@@ -112,6 +118,8 @@ pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
         last_effect = Some(effect);
         harm = Some(unmarked);
     }
+
+    // 結末の文には、句点をつけない。
     let outcome = match harm {
         Some(harm) => harm.to_string().trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),

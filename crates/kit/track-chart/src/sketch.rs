@@ -33,8 +33,9 @@ pub(crate) struct Sketch {
     pub(crate) unit: Unit,
     pub(crate) view: View,
     pub(crate) setup: Setup,
+    /// 描いた出来事までを見たモニター
     pub(crate) monitor: Monitor,
-    pub(crate) actors: BTreeMap<Lane, Actor>,
+    actors: BTreeMap<Lane, Actor>,
     /// 「ロック」のレーンに描いてあるリース
     lease: Option<Lease>,
     /// 送った側がまだ結果を知らない呼び出し
@@ -66,6 +67,7 @@ pub(crate) struct Actor {
     pub(crate) inspecting_until: Ms,
     /// 取得を拒否されて、待っているか
     pub(crate) is_waiting: bool,
+    /// 止まっているか、落ちているか。動いていれば `None`
     stop: Option<Stop>,
 }
 
@@ -80,6 +82,7 @@ pub(crate) struct Held {
 /// 遅れている応答か、これから来るタイムアウト。
 #[derive(Clone, Copy)]
 pub(crate) struct Unheard {
+    /// 送った側が、結果を知る時刻
     pub(crate) at: Ms,
     pub(crate) lane: Lane,
     pub(crate) exchange: Exchange,
@@ -115,12 +118,13 @@ impl Sketch {
         sketch
     }
 
+    /// `lane` の様子。初めてなら、何も持っていない様子で加える。
     pub(crate) fn actor(&mut self, lane: Lane) -> &mut Actor {
         self.actors.entry(lane).or_default()
     }
 
     /// 図の単位に切り捨てた時刻。
-    pub(crate) fn time(&self, at: Ms) -> u64 {
+    fn time(&self, at: Ms) -> u64 {
         at / self.unit.length
     }
 
@@ -137,7 +141,9 @@ impl Sketch {
     /// `event` を描く。`next` は、その次の出来事である。
     pub(crate) fn add(&mut self, event: &Event, next: Option<&Event>) {
         let Event { at, lane, .. } = *event;
+        // 失効と遅れた応答は、モニターが `event` を見る前の様子で描く。
         self.pass_time(at);
+
         let before = self.monitor.clone();
         let findings = self.monitor.observe(event);
         match event.what {
@@ -149,8 +155,11 @@ impl Sketch {
             What::Crashed => self.crash(lane),
             What::Restarted(restart) => self.restart(restart),
             What::ClockStepped(clock, by) => self.step_clock(clock, by),
+            // 実行の終わりは手にせず、結末の文で述べる。
             What::Overdue | What::Audited(_) | What::Failed(_) => return,
         }
+
+        // 更新の消失の印は、前に書いた手を指す。`written` は、印をつけてから進める。
         self.mark_findings(findings);
         if self.monitor.stock() != before.stock() {
             self.written = Some(self.pen.number());
@@ -211,6 +220,7 @@ impl Sketch {
         self.pen.mark(server, "巻き戻り", &sentence);
     }
 
+    /// 時計が `by` ミリ秒だけ飛んだことを描く。負なら、戻っている。
     fn step_clock(&mut self, clock: Clock, by: i64) {
         let verb = if by < 0 { "戻った" } else { "進んだ" };
         let label = &format!("時計 {:+}", by / self.unit.length as i64);
@@ -239,6 +249,7 @@ impl Sketch {
             && unheard.at <= now
         {
             self.unheard.remove(0);
+            // 時刻の順に描くため、到着より前の失効を先に済ませる。
             self.expire(unheard.at);
             self.hear(unheard);
             self.end_event(unheard.at);
@@ -252,6 +263,7 @@ impl Sketch {
             && expiry <= now
         {
             self.pen.mark(LOCK, "失効", &format!("{lane} のリースが期限を迎え、失効した。"));
+            // ここで `self.lease` も更新されるので、同じ失効を二度は描かない。
             self.end_event(expiry);
         }
     }
@@ -268,6 +280,7 @@ impl Sketch {
 
     /// 帯と事実を時刻 `at` の様子に合わせて、手を終える。
     pub(crate) fn close_step(&mut self, at: Ms) {
+        // `show_actors` は、`show_lock` の更新した `self.lease` を見る。
         self.show_lock(at);
         self.show_actors();
         if self.view.shows(Verb::Write) {
@@ -294,6 +307,7 @@ impl Sketch {
         if self.view.tokens != Tokens::Hidden {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
+
         let Some(Lease { lane, token, .. }) = lease else {
             self.pen.look(LOCK, State::idle("(空き)"));
             return;
@@ -326,6 +340,8 @@ impl Sketch {
                 believers.push(lane.label());
             }
         }
+
+        // 持っているつもりのプロセスが 2 つ以上ある間は、二重取得の帯を塗る。
         let is_double = believers.len() > 1;
         self.had_double |= is_double;
         self.pen.look(BAND, if is_double { State::solid("") } else { State::idle("") });
@@ -333,6 +349,7 @@ impl Sketch {
         self.pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
     }
 
+    /// 「在庫」のレーンと事実を合わせる。ストアがまだトークンを見ていなければ、最大は「?」と書く。
     fn show_stock(&mut self) {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());
@@ -349,6 +366,7 @@ impl Sketch {
         }
     }
 
+    /// 「検品機」のレーンに、時刻 `at` に検品しているプロセスを並べる。
     fn show_machine(&mut self, at: Ms) {
         let inspecting = self.actors.iter().filter(|(_, actor)| at < actor.inspecting_until);
         let names: Vec<&str> = inspecting.map(|(lane, _)| lane.label()).collect();
@@ -401,6 +419,7 @@ fn actor_lane(lane: Lane) -> chart::Lane {
     chart::Lane::new(lane.label(), Kind::Actor).tone(tone)
 }
 
+/// 事実の欄に書く数。なければ、ダッシュにする。
 fn or_dash(number: Option<u64>) -> String {
     number.map_or("—".to_owned(), |number| number.to_string())
 }

@@ -82,10 +82,12 @@ impl View {
         }
     }
 
+    /// 読者が動かしている途中の実行の図か。
     pub(crate) fn is_live(self) -> bool {
         !self.live.is_empty()
     }
 
+    /// `verb` の呼び出しを描くか。
     pub(crate) fn shows(self, verb: Verb) -> bool {
         self.verbs.contains(&verb)
     }

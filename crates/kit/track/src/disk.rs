@@ -11,6 +11,7 @@ use crate::protocol::{Malformed, parse};
 #[derive(Clone, Debug, Default)]
 pub struct Disk(Arc<Mutex<Log>>);
 
+/// クローンの間で共有する、ディスクの中身。
 #[derive(Debug, Default)]
 struct Log {
     records: Vec<Record>,

@@ -88,6 +88,7 @@ impl Io {
     #[track_caller]
     fn call<T>(&self, call: Call, convert: impl Fn(Option<Reply>) -> T) -> impl Future<Output = T> {
         let line = Location::caller().line();
+        // 1 回目のポーリングでは呼び出しを置いて止まり、答えが置かれたあとの 2 回目で進む。
         poll_fn(move |_| {
             if let Some(answer) = self.0.answer.take() {
                 return Poll::Ready(convert(answer));
@@ -99,6 +100,7 @@ impl Io {
 }
 
 /// 時計と乱数の答えに入っている数。
+/// 判定はどちらにも必ず [`Reply::Value`] で答えるので、0 で代えることは起きない。
 fn number(answer: Option<Reply>) -> u64 {
     match answer {
         Some(Reply::Value(number)) => number,
@@ -108,13 +110,23 @@ fn number(answer: Option<Reply>) -> u64 {
 
 /// [`Io`] の 1 回の呼び出し。ほかの言語のワーカーは、これを 1 行ずつ判定に送る。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs)]
 pub enum Call {
+    /// [`Io::ask`]
     Ask(Request),
+    /// [`Io::inspect`]
     Inspect,
-    Ship { quantity: u64, key: Option<u64> },
+    /// [`Io::ship`]
+    Ship {
+        /// 出荷する個数
+        quantity: u64,
+        /// 倉庫が、同じ依頼を見分けるためのキー
+        key: Option<u64>,
+    },
+    /// [`Io::sleep`]
     Sleep(Ms),
+    /// [`Io::now`]
     Now,
+    /// [`Io::unique`] が、名前につける数を求める
     Random,
 }
 

@@ -47,6 +47,7 @@ macro_rules! program {
             worker: |_, _, _| Box::pin(async {}),
         }
     };
+    // ストアとワーカーを足す。ロックサーバーは、上の規則で作る。
     ($lock:ty, $store:ty, $worker:path) => {
         $crate::Program {
             store: |disk| {

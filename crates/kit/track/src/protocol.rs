@@ -129,6 +129,7 @@ impl Name {
 
     /// 名前の文字列。
     pub fn as_str(&self) -> &str {
+        // `new` が文字の境界で切るので、変換は失敗しない。余ったバイトは 0 で埋めてある。
         str::from_utf8(&self.0).unwrap_or_default().trim_end_matches('\0')
     }
 }
@@ -147,6 +148,7 @@ impl FromStr for Name {
 
     fn from_str(word: &str) -> Result<Name, Malformed> {
         let name = Name::new(word);
+        // 長すぎる名前は、切り詰めずに拒否する。
         if name.as_str() != word {
             return Err(Malformed);
         }

@@ -43,6 +43,7 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
+
     // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。
     // 応答しないプロセスは、待たされるだけなので除く。
     let may_hang = verdict.has_failed() && subject.is_remote();
@@ -50,12 +51,14 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
         tell("forget", "");
         verdict.story.replay(subject);
     }
+    // 印のない行なので、親は読者のコードの出力に続けて控える。
     print!("\n{verdict}");
     Some(FAILED.into())
 }
 
-/// `numbers` のステップを、その順に判定する。
+/// `numbers` のステップを、その順に判定する。番号は 1 から数える。
 fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdict>> {
+    // 番号は親プロセスが作って渡すので、どれも数として読める。
     for (index, number) in numbers.iter().flat_map(|it| it.parse::<usize>()).enumerate() {
         // いま書いているステップから始めて、ステップ 1 に戻ってきた。
         if number == 1 && index > 0 {
@@ -67,6 +70,7 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
         tell("say", &format!("✓ ステップ {number}: {}", step.title));
         tell("say", &format!("  {coverage}"));
     }
+    // 合格した実行の出力は、読者に見せない。
     tell("forget", "");
     Ok(())
 }
@@ -113,6 +117,7 @@ fn tell(kind: &str, text: &str) {
 /// 読者のコードを起動するついでに、判定が進んでいることをときどき親に知らせる。
 struct Beating<'a> {
     subject: &'a dyn Subject,
+    /// 最後に `alive` を知らせた時点
     last: Cell<Instant>,
 }
 
@@ -159,9 +164,12 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
     let mut process = child.spawn()?;
     // パイプの書く側を手放さないと、子が終わっても読み終わらない。
     drop(child);
+
+    // パイプの読み取りには期限をつけられないので、別のスレッドで読んでチャネルで受け取る。
     let (sender, lines) = mpsc::sync_channel(BACKLOG);
     thread::spawn(move || lines_of(reader).try_for_each(|line| sender.send(line)));
 
+    // 子が出力を閉じるまで受け取る。`step` を知らせない判定は、ステップ 1 として扱う。
     let mut log = Log { step: 1, kept: VecDeque::new(), heard: Instant::now() };
     loop {
         match lines.recv_timeout(patience.saturating_sub(log.heard.elapsed())) {

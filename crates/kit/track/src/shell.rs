@@ -40,10 +40,12 @@ type Outcome<T = ()> = Result<T, Box<dyn Error>>;
 pub fn main(program: Program) -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    // 判定のための子プロセスとして起動されたなら、判定だけをして終わる。
     if let Some(code) = relay::serve(&program, &words) {
         return code;
     }
     let outcome = match words[..] {
+        // 別のプロセスにいるエンジンから、このプログラムを動かす。
         ["host"] => process::host(program).map_err(Into::into),
         _ => run(&program, &words),
     };
@@ -71,6 +73,7 @@ pub fn run(subject: &dyn Subject, words: &[&str]) -> Outcome {
     }
 }
 
+/// 引数の 1 語を読む。読めなければ、使い方をエラーとして返す。
 fn parse<T: FromStr>(word: &str) -> Outcome<T> {
     word.parse().map_err(|_| USAGE.into())
 }
@@ -78,8 +81,11 @@ fn parse<T: FromStr>(word: &str) -> Outcome<T> {
 /// `directory` に記録を置くサーバーとして、`port` で待ち受ける。
 fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16) -> Outcome {
     fs::create_dir_all(directory)?;
+    // ロックサーバーなら、アドレスは `lockd` に、記録は `lockd.log` に置く。
     let address_file = Path::new(directory).join(role.command());
     let (mut file, records) = open_log(&address_file.with_extension("log"))?;
+
+    // 記録から状態を戻し終えてから、待ち受ける。
     let first = Input::Boot { role, ttl, records };
     let mut server = subject.instance(&first)?;
     execute(&mut *server, &first, &mut file)?;
@@ -113,17 +119,20 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
         TryLockError::WouldBlock => "同じサーバーがもう動いている。先に止める。".to_owned(),
         TryLockError::Error(error) => format!("{} をロックできない({error})。", path.display()),
     })?;
+
     let mut text = String::new();
     file.read_to_string(&mut text)?;
     // 改行のない最後の行は、書いている途中で落ちた跡である。
     text.truncate(text.rfind('\n').map_or(0, |end| end + 1));
     file.set_len(text.len() as u64)?;
+
     // 前のプロセスが fsync の前に落ちていても、これから読ませる記録は、もう消えないようにする。
     file.sync_all()?;
     let directory = path.parent().unwrap_or(path);
     // 作ったばかりのファイルは、ディレクトリも fsync しないと、名前ごと消えうる。
     #[cfg(unix)]
     File::open(directory)?.sync_all()?;
+
     let Ok(records) = text.lines().map(parse_record).collect() else {
         return Err(format!("記録が壊れている。{} を消して始め直す。", directory.display()).into());
     };
@@ -135,6 +144,7 @@ fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome
     let (reply, operations) = match server.feed(input) {
         Output::Reply { reply, operations } => (reply, operations),
         Output::Failed(sentence) => return Err(sentence.into()),
+        // 残りはワーカーの出力で、サーバーの応答にはならない。
         _ => return Ok(Reply::Error),
     };
     for operation in operations {
@@ -191,6 +201,7 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
         let call = match worker.feed(&input) {
             Output::Call { call, .. } => call,
             Output::Failed(sentence) => return Err(sentence.into()),
+            // `Done` なら、注文を終えた。ワーカーは `Reply` を出力しない。
             _ => return Ok(()),
         };
         if call == Call::Inspect {
@@ -205,6 +216,8 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
 }
 
 /// `boot` に起動したワーカーの呼び出しに答える。検品は待つだけで、出荷はいつも成功する。
+///
+/// `None` は、サーバーから応答がなかったことを表す。
 fn answer(call: Call, boot: Instant) -> Option<Reply> {
     match call {
         Call::Now => Some(Reply::Value(boot.elapsed().as_millis() as Ms)),
@@ -258,6 +271,7 @@ impl Console {
     }
 }
 
+/// `duration` だけ待ち、ワーカーに渡す答えを返す。
 fn wait(duration: Ms) -> Reply {
     thread::sleep(Duration::from_millis(duration));
     Reply::Ok

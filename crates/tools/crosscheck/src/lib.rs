@@ -59,6 +59,7 @@ where
     }
 
     fn actions(&self, watched: &Self::State, out: &mut Vec<M::Action>) {
+        // 性質が破れた先は、調べさせない。
         if !watched.broken {
             self.model.actions(&watched.state, out);
         }
@@ -70,12 +71,14 @@ where
         if !self.model.step(&mut state, action, &mut events) {
             return None;
         }
+
+        // この手で起きたことをモニターに見せ、確かめる性質が破れたかだけを残す。
         let mut memory = watched.memory.clone();
-        let mut broken = Broken::NONE;
+        let mut violations = Broken::NONE;
         for event in &events {
-            self.monitor.observe(&mut memory, event, &mut broken);
+            self.monitor.observe(&mut memory, event, &mut violations);
         }
-        let broken = self.property.is_some_and(|property| broken.has(property));
+        let broken = self.property.is_some_and(|property| violations.has(property));
         Some(Watched { state, memory, broken })
     }
 

@@ -32,7 +32,9 @@ const FIX_REPLY: &str = "id は受け取った整数、r は yes、no、unknown 
 
 /// 標準出力の行のうち、ログでないもの。
 pub enum Line {
+    /// 起動を終えたアダプターの宣言
     Ready(Ready),
+    /// リクエストの ID と、それへの応答
     Reply(u64, Reply),
     /// ロックを失ったスレッド
     Lost(u64),
@@ -49,11 +51,13 @@ pub struct Message {
 /// 動いているアダプター。drop すると、プロセスグループごと終了させる。
 pub struct Adapter {
     pub process: Process,
+    /// このプロセスの [`Message`] につく番号
     pub serial: u64,
     /// ready の行を書いたか
     pub is_ready: bool,
-    /// 最後に、動いていると確かめた時刻
+    /// 最後に、動いていると確かめた時刻(履歴の時刻 0 からのマイクロ秒)
     pub seen: u64,
+    /// アダプターの標準入力
     input: PipeWriter,
     /// ログのうち、エラーメッセージに引く 1 行
     log: Arc<Mutex<String>>,
@@ -74,7 +78,7 @@ impl Adapter {
         let program = printable(&command.get_program().to_string_lossy());
         let process = spawned.map_err(|error| Error::Spawn(program, cause(&error)))?;
 
-        // 標準エラー出力は、どの行もログとして読む。
+        // 2 つの出力を、それぞれのスレッドで読む。標準エラー出力は、どの行もログとして読む。
         let ignore: Parser = |_| None;
         let log = Arc::default();
         for (pipe, parser) in [(errors, ignore), (output, parse as Parser)] {
@@ -99,7 +103,9 @@ impl Adapter {
     }
 }
 
-/// ログの `line` を、エラーメッセージに引く行 `kept` にする。
+/// エラーメッセージに引く行 `kept` を、ログの `line` で更新する。
+///
+/// 空でない最後の行を残す。ただし、エラーらしい行は、次のエラーらしい行でしか置き換えない。
 fn note(kept: &mut String, line: &str) {
     // `Error` にも `error` にも一致するよう、頭の文字は比べない。
     let is_error = |line: &str| ["rror", "xception", "panic"].iter().any(|it| line.contains(it));
@@ -114,6 +120,8 @@ fn note(kept: &mut String, line: &str) {
 type Parser = fn(&str) -> Option<Result<Line>>;
 
 /// `pipe` が閉じるか、`send` の相手がいなくなるまで読む。
+///
+/// 読んだ量が [`MOST_OUTPUT`] に達したら、[`Error::Flood`] を送ってやめる。
 fn read(
     pipe: PipeReader,
     parser: Parser,
@@ -129,7 +137,7 @@ fn read(
         let Ok(1..) = length else { return };
         let at = Instant::now();
         let text = String::from_utf8_lossy(&bytes);
-        // 短い行ばかりでも、すぐ上限に届くようにする。
+        // 短い行ばかりでもすぐ上限に届くよう、1 行ごとに 64 バイトを上乗せする。
         volume += bytes.len() + 64;
         let Some(line) = parser(&text) else {
             note(&mut locked(log), &text);
@@ -152,7 +160,9 @@ fn parse(text: &str) -> Option<Result<Line>> {
     // JSON のログと見分けるため、知っている `r` がある行と、`id` も `r` もある行を応答とする。
     let is_reply =
         Answer::deserialize(&json["r"]).is_ok() || json.get("id").and(json.get("r")).is_some();
+    // プロトコルに合わない行では `line` が `None` になり、`remedy` がその直し方になる。
     let (line, remedy) = match json["ev"].as_str() {
+        // `thread` を省いた通知は、スレッド 0 のものである。
         Some("lost") => return Some(Ok(Line::Lost(json["thread"].as_u64().unwrap_or(0)))),
         Some("ready") if !has_sound_capabilities(&json) => (None, FIX_CAN),
         Some("ready") => (ready(json), FIX_READY),
@@ -164,17 +174,21 @@ fn parse(text: &str) -> Option<Result<Line>> {
 
 /// `can` が知っている名前だけからなり、`read` と `write` が組になっているか。
 fn has_sound_capabilities(ready: &Value) -> bool {
+    // `can` は省いてもよく、そのときは空として扱う。
     let can = Option::<Vec<Capability>>::deserialize(&ready["can"]).map(Option::unwrap_or_default);
     can.is_ok_and(|it| it.contains(&Capability::Read) == it.contains(&Capability::Write))
 }
 
+/// ready の行を読み取る。形かバージョンが違えば `None`。
 fn ready(mut json: Value) -> Option<Line> {
+    // `Ready` は知らないキーを拒否するので、行の種類を表す `ev` は先に除く。
     json.as_object_mut()?.remove("ev");
     Ready::deserialize(json).ok().filter(|it| it.v == VERSION).map(Line::Ready)
 }
 
+/// 応答の行を読み取る。形が違えば `None`。
 fn reply(json: &Value) -> Option<Line> {
     let mut reply = Reply::deserialize(json).ok()?;
     reply.msg = reply.msg.chars().take(LONGEST_MESSAGE).collect();
-    Some(Line::Reply(json.get("id")?.as_u64()?, reply))
+    Some(Line::Reply(json["id"].as_u64()?, reply))
 }

@@ -125,28 +125,30 @@ pub struct Strike {
 /// 手順と、その引数。
 #[derive(Clone, Copy)]
 pub enum Plot {
+    /// 故障なしで、順に使う
     Basic,
+    /// 3 つのクライアントが、同時に取得する
     Contend,
+    /// B と C を、TTL より長く待たせる
     Queue,
+    /// A が長く持ち続けてから、ロックを奪われる
     Long,
     /// 持ち主に故障を起こす。`None` なら、失効するまで何もしない
     Hold(Option<Fault>, Sequel),
+    /// 1 つの操作のリクエストを数えるか、その 1 つに故障を起こす
     Sweep(Sweep),
+    /// TTL を、このミリ秒数にして動かす
     Ttl(u64),
-    /// この秒数だけ、取得のあとでずらす
+    /// A の壁時計を、この秒数だけ、取得のあとでずらす
     Jump(i64),
-    /// この秒数だけ、取得の前からずらしておく
+    /// A の壁時計を、この秒数だけ、取得の前からずらしておく
     Skew(i64),
     /// A の失ったロックを、同じプロセスの B が取得する
     Sibling(Sequel),
     /// A はこのノードだけに、B はほかのノードだけに届く
     Minority(usize),
     /// サーバーに故障を起こす。持ち主がいる間か、取得と取得の間である
-    Upset {
-        fault: Fault,
-        node: Option<usize>,
-        is_held: bool,
-    },
+    Upset { fault: Fault, node: Option<usize>, is_held: bool },
 }
 
 /// 1 回の実行で試す場合。
@@ -159,6 +161,7 @@ pub struct Case {
 }
 
 impl Case {
+    /// `scenario` を `plot` の手順で試す場合。名前は、この 2 つから決まる。
     pub fn new(scenario: Scenario, plot: Plot) -> Case {
         use Plot::*;
         let suffix = match plot {
@@ -217,5 +220,6 @@ pub fn contains(group: &str, name: &str) -> bool {
 
 /// `PauseBefore` に対する `pause_before` のような、値の名前。
 pub fn word(value: impl Serialize) -> String {
+    // 渡すのはフィールドのない列挙子だけなので、JSON では必ず文字列になる。
     serde_json::json!(value).as_str().unwrap_or_default().to_owned()
 }

@@ -11,6 +11,7 @@ use report_card::Scenario;
 use crate::case::contains;
 use crate::{init, server};
 
+/// `--help` で表示する文。
 pub const HELP: &str = include_str!("help.txt");
 /// 既定の TTL。秒に丸めるロックを見逃さないよう、端数をつけてある。
 const TTL_MS: u64 = 1400;
@@ -101,10 +102,12 @@ fn selection(name: &str) -> Result<String, &'static str> {
 
 /// 同じ条件で動かし直すための、サブコマンドのあとの引数。
 pub fn arguments() -> String {
+    // 先頭の 2 語は、プログラムとサブコマンドの名前である。
     let mut given = std::env::args_os().skip(2).map(|it| it.to_string_lossy().into_owned());
     let mut kept = Vec::new();
     while let Some(word) = given.next() {
         if word == "--" {
+            // ここから先はアダプターのコマンドなので、そのまま残す。
             kept.push(word);
             kept.extend(&mut given);
         } else if INCIDENTAL.contains(&word.as_str()) {

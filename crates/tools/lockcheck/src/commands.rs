@@ -24,9 +24,13 @@ use crate::server::Choice;
 use crate::trial::Setup;
 use crate::{init, junit, wrap};
 
+/// 終了コード。不合格の筋書きがあった。
 const FAILED: u8 = 1;
+/// 終了コード。成績表を作れなかった。
 const COULD_NOT_RUN: u8 = 2;
+/// 終了コード。不合格はないが、判定できなかった筋書きがあった。
 const UNDECIDED: u8 = 3;
+/// 終了コード。中断された。シェルの慣習どおり、128 に SIGINT の番号を足してある。
 const INTERRUPTED: u8 = 130;
 /// 開けるファイルの数。1 つのクライアントが、接続ごとに 2 つを使う。
 const FILES: u64 = 16_384;
@@ -63,6 +67,7 @@ fn execute() -> Result<u8> {
     Ok(0)
 }
 
+/// 筋書きの名前と題の一覧。
 fn scenarios() -> String {
     Scenario::ALL.iter().map(|it| format!("{:10}{}\n", it.name(), it.title())).collect()
 }
@@ -86,11 +91,14 @@ fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
     }
     let expected = check.expect.as_deref().map(load_card).transpose()?;
     let setup = setup(check, terms)?;
+    raise_file_limit();
+
     let interrupt = catch_signals(&setup.options)?;
     let result = campaign::run(&setup, check, expected.as_ref());
     // 中断のあとのエラーは、中断のせいである。
     ensure!(!interrupt.load(Ordering::Relaxed), sandbox::Error::Interrupted);
     let (card, runs) = result?;
+
     if let Some(path) = &check.history {
         save(path, &json(&runs)?)?;
     }
@@ -100,7 +108,9 @@ fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
 /// 中断されたら立つフラグを返す。
 /// 2 回目の Ctrl-C ではすぐに終了し、片づけはサンドボックスのシェルに任せる。
 fn catch_signals(options: &Options) -> Result<Arc<AtomicBool>> {
+    // `options.interrupt` はエラーでも立つので、シグナルだけで立つフラグを別に持つ。
     let interrupt = Arc::<AtomicBool>::default();
+    // ハンドラーは登録の順に動く。これを先にしないと、1 回目の Ctrl-C で終了してしまう。
     flag::register_conditional_shutdown(SIGINT, INTERRUPTED.into(), Arc::clone(&interrupt))?;
     for signal in [SIGINT, SIGTERM, SIGHUP] {
         flag::register(signal, Arc::clone(&interrupt))?;
@@ -119,15 +129,18 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
         Some(terms) => wrap::adapter(terms, &check.command)?,
         None => check.command.clone(),
     };
-    // 開けるファイルの数を、ハードリミットの範囲で `FILES` まで上げる。
-    // 上げられなくても、接続の少ないクライアントなら足りる。
-    let limit = getrlimit(Resource::Nofile);
-    let current = limit.current.map(|it| it.max(limit.maximum.unwrap_or(FILES).min(FILES)));
-    let _ = setrlimit(Resource::Nofile, Rlimit { current, ..limit });
-
     let options = Options { patience: Duration::from_secs(check.patience), ..Options::default() };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     Ok(Setup { command, server, options, is_thorough: check.all, starting: 0.into(), cores })
+}
+
+/// 開けるファイルの数を、ハードリミットの範囲で [`FILES`] まで上げる。
+fn raise_file_limit() {
+    let limit = getrlimit(Resource::Nofile);
+    // `None` は、無制限を表す。すでに十分に大きければ、下げない。
+    let current = limit.current.map(|it| it.max(limit.maximum.unwrap_or(FILES).min(FILES)));
+    // 上げられなくても、接続の少ないクライアントなら足りる。
+    let _ = setrlimit(Resource::Nofile, Rlimit { current, ..limit });
 }
 
 /// 成績表を表示して保存し、終了コードを返す。
@@ -136,10 +149,12 @@ fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
     let mut text = format!("\n{}", card.text());
     if expected.is_some() {
         text += "\n--expect の成績表と比べた。\n";
+        // 不合格か判定できずで、説明のあるものだけを挙げる。
         for it in checks.iter().filter(|it| it.mark > Mark::NotTried && !it.message.is_empty()) {
             text += &format!("  {} {}: {}\n", it.mark.sign(), it.name, it.message);
         }
     }
+
     // 1 回で書けば、`head` が先に終了しても、たいていは書き終えている。書けなくても、保存はする。
     let printed = print(&text);
     if let Some(path) = &check.json {
@@ -149,6 +164,8 @@ fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
         save(path, &junit::render(card, &checks))?;
     }
     printed?;
+
+    // いちばん悪い判定で、終了コードを決める。
     Ok(match checks.iter().map(|it| it.mark).max() {
         Some(Mark::Failed) => FAILED,
         Some(Mark::Undecided) => UNDECIDED,
@@ -166,6 +183,7 @@ fn json(value: &impl Serialize) -> Result<String> {
     Ok(text + "\n")
 }
 
+/// 標準出力に書く。`print!` と違い、閉じられていてもパニックしない。
 fn print(text: &str) -> Result<()> {
     io::stdout().write_all(text.as_bytes()).map_err(|error| {
         anyhow!("標準出力に書けない({})ので、パイプかリダイレクトの先を確かめる。", cause(&error))

@@ -18,7 +18,9 @@ pub struct Custom {
     line: String,
     /// コマンドに渡したポート。渡していなければ、出力から読む
     port: Option<u16>,
+    /// 標準出力と標準エラー出力を書かせるファイル
     log: PathBuf,
+    /// 起動の前と、落としたあとは `None`。drop すると終了させる
     process: Option<Process>,
 }
 
@@ -28,6 +30,8 @@ impl Custom {
         let data = sandbox.directory().join(format!("node-{}", node + 1));
         fs::create_dir(&data)?;
         let port = if line.contains("{port}") { Some(sandbox.reserve_port()?) } else { None };
+        // ポートがなければ `{port}` もないので、0 は使われない。
+        // パスの引用は、NUL がなければ成功する。
         let line = line
             .replace("{port}", &port.unwrap_or(0).to_string())
             .replace("{ttl_ms}", &ttl_ms.to_string())
@@ -75,10 +79,12 @@ impl Custom {
     fn announced(&self) -> Option<u16> {
         let log = self.output();
         let (_, rest) = log.split_once("127.0.0.1:")?;
+        // 数字のあとに文字がなければ、まだ書いている途中かもしれない。
         let (digits, _) = rest.split_once(|it: char| !it.is_ascii_digit())?;
         digits.parse().ok()
     }
 
+    /// ここまでの出力。まだ起動していなければ空。
     fn output(&self) -> String {
         String::from_utf8_lossy(&fs::read(&self.log).unwrap_or_default()).into_owned()
     }

@@ -30,8 +30,11 @@ macro_rules! template {
     )};
 }
 
-/// `directory` にひな型を書き、次にすることを述べる文を返す。同じ名前のファイルが 1 つでもあれば、何も書かない。
+/// `directory` にひな型を書き、次にすることを述べる文を返す。
+///
+/// 同じ名前のファイルが 1 つでもあれば、何も書かない。
 pub fn write(language: Language, directory: &Path) -> Result<String> {
+    // ファイルは、アダプターのソース、依存を書くマニフェストの順に並べる。
     let (next, files) = match language {
         Language::Python => template!("python": "adapter.py", "requirements.txt"),
         Language::Node => template!("node": "adapter.mjs", "package.json"),
@@ -39,6 +42,8 @@ pub fn write(language: Language, directory: &Path) -> Result<String> {
         Language::Java => template!("java": "Adapter.java", "pom.xml"),
         Language::Rust => template!("rust": "main.rs", "Cargo.toml.in"),
     };
+
+    // リンク切れのシンボリックリンクも見つけるため、`exists` は使わない。
     for (name, _) in files {
         let path = directory.join(name);
         ensure!(

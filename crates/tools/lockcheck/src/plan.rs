@@ -45,7 +45,7 @@ impl Planner<'_> {
         self.check.is_wrapped && !self.check.command.iter().any(|it| it.contains("{ttl"))
     }
 
-    /// `scenario` を試せない理由。
+    /// `scenario` を試せない理由。いくつもあれば、先に書いたものを返す。試せるなら `None`。
     pub fn obstacle(&self, scenario: Scenario) -> Option<&'static str> {
         use server::Kind::{Memcached, Redis, Redlock};
         let can = |it| self.ready.can(it);
@@ -113,6 +113,7 @@ impl Planner<'_> {
         use Fault::{Cut, Isolate, Kill, Pause};
         use Sequel::*;
         // ロックを奪いやすい故障から並べる。期限のないセッションは、止めても奪えない。
+        // サーバーがなければ通信もないので、止めることしかできない。
         let mut faults = match self.ready.kind {
             _ if self.nodes == 0 => vec![Some(Pause)],
             Kind::Session => vec![Some(Cut), Some(Isolate), Some(Pause)],
@@ -122,6 +123,8 @@ impl Planner<'_> {
         if self.ready.kind == Kind::Lease {
             faults.push(None);
         }
+
+        // 続きは、宣言にある操作でできるものに限る。
         let mut sequels =
             vec![Check, Vacant, Again, Release, Renew, Write, Reenter, Early, Idle, Orphan, Waiter];
         sequels.retain(|sequel| match sequel {
@@ -151,6 +154,8 @@ impl Planner<'_> {
     }
 
     /// `counted` の実行で数えた `targets` の、1 つずつに故障を起こす場合。
+    ///
+    /// `counted` がスイープでなければ、空である。
     pub fn strikes(&self, counted: &Case, targets: &[Heard]) -> Cases {
         let Plot::Sweep(Sweep { stumble, .. }) = counted.plot else { return Cases::default() };
         let scenario = counted.scenario;
@@ -162,6 +167,7 @@ impl Planner<'_> {
             Try | Wake | Renew | Release => BUDGET,
             _ => BUDGET / 2,
         };
+        // 割り当てに収まらなかった下位の場合は、`--all` のときに回す。
         let mut rest = usual.split_off(usual.len().min(budget + count / 2));
 
         // 最後の応答を捨てて数え直すと、エラーのあとのリクエストも狙える。
@@ -183,6 +189,8 @@ impl Planner<'_> {
         if self.nodes > 1 && stumble == 0 {
             nodes.extend((0..self.nodes).rev().map(Some));
         }
+
+        // 故障、ノード、リクエストのすべての組み合わせに、順位をつける。小さいほど先に試す。
         let mut ranked = Vec::new();
         for (order, (nemesis, sequel)) in self.nemeses(scenario, stumble).into_iter().enumerate() {
             for (node_order, &node) in nodes.iter().enumerate() {
@@ -210,6 +218,7 @@ impl Planner<'_> {
     /// `scenario` の操作に起こす故障。効きやすいものから並ぶ。
     fn nemeses(&self, scenario: Scenario, stumble: usize) -> Vec<(Nemesis, Sequel)> {
         use Nemesis::*;
+        // 筋書きごとの候補。この並びが、`ranked` での順位になる。
         let mut all = match scenario {
             _ if stumble > 0 => vec![PauseBefore, PauseAfter, DropRequest, Overtake],
             Try | Wake | Renew => vec![
@@ -256,18 +265,22 @@ impl Planner<'_> {
             Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
             _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
         };
+
         // この筋書きと宣言では、起こせないか、結果を見られない故障を除く。
         all.retain(|nemesis| match nemesis {
             Leftover => scenario == Try,
             Repeat => matches!(scenario, Try | Release),
             Slow | Slower => self.ready.can_notice(),
+            // 延長の途中で解放させられるのは、ライブラリが自分で延長するときだけである。
             Abandon if scenario == Renew => !self.ready.can(Capability::Renew),
             Abandon => self.ready.can(Capability::Cancel),
             _ => true,
         });
+
         // 続きは `Check` を基本とし、筋書きによっては、別の続きの場合も足す。
         let mut nemeses: Vec<_> = all.into_iter().map(|it| (it, Sequel::Check)).collect();
         match scenario {
+            // 割り当てから漏れないよう、2 番目に入れる。
             Read | Write => nemeses.insert(1, (PauseBefore, Sequel::Early)),
             Try | Renew if stumble == 0 => nemeses.push((PauseBefore, Sequel::Vacant)),
             _ => {}
@@ -287,13 +300,15 @@ impl Planner<'_> {
         for (index, &plot) in usual.iter().chain(&rest).enumerate() {
             let case = Case::new(scenario, plot);
             // スイープの 1 通りを動かすには、先にリクエストを数えなければならない。
-            let is_dry = matches!(plot, Plot::Sweep(Sweep { strike: None, .. }));
+            let is_counting = matches!(plot, Plot::Sweep(Sweep { strike: None, .. }));
             let selects =
-                |it: &String| contains(it, &case.name) || (is_dry && contains(&case.name, it));
+                |it: &String| contains(it, &case.name) || (is_counting && contains(&case.name, it));
             if !selection.is_empty() && !selection.iter().any(selects) {
                 continue;
             }
+            // `/` のない指定は筋書き全体を選ぶだけで、場合の名指しには数えない。
             let is_named = selection.iter().any(|it| it.contains('/') && selects(it));
+            // `usual` を先につないだので、その長さより前の場合は、いつも試す。
             if index < usual.len() || self.check.all || is_named {
                 cases.chosen.push(case);
             } else {

@@ -64,6 +64,7 @@ pub struct Server {
     /// 読者のコマンドで起動したノード。使い捨てのサーバーでは空
     customs: Mutex<Vec<Custom>>,
     sandbox: Mutex<Sandbox>,
+    /// ノードのアドレス。再起動やフェイルオーバーで変わることがある
     nodes: Mutex<Vec<Address>>,
     /// フェイルオーバーを試すときだけある
     pub pair: Option<RedisPair>,
@@ -84,6 +85,7 @@ impl Server {
                 }
                 customs.iter_mut().map(|it| it.launch(&mut sandbox)).collect::<Result<_>>()?
             }
+            // フェイルオーバーを試すのは、Redis だけである(`Planner::obstacle`)。
             (_, Mode::Replicated) => {
                 let pair = pair.insert(sandbox.start_redis_pair(&DURABLE)?);
                 vec![Address::local(pair.primary)]
@@ -100,6 +102,7 @@ impl Server {
         })
     }
 
+    /// サンドボックスを借りる。返すまで、ほかの組は待たされる。
     pub fn sandbox(&self) -> MutexGuard<'_, Sandbox> {
         locked(&self.sandbox)
     }
@@ -109,7 +112,8 @@ impl Server {
         locked(&self.nodes).clone()
     }
 
-    /// サーバーが終了していないことを確かめる。時間を測っている実行が呼ぶので、ほかが使用中なら待たない。
+    /// サーバーが終了していないことを確かめる。
+    /// 時間を測っている実行が呼ぶので、ほかが使用中なら待たない。
     pub fn glance(&self) -> Result<()> {
         if let Ok(mut customs) = self.customs.try_lock() {
             customs.iter_mut().try_for_each(Custom::check)?;
@@ -181,6 +185,7 @@ impl Server {
 
 /// 使い捨ての `kind` を起動し、ノードのアドレスを返す。`redis` は、Redis に渡す引数である。
 fn launch(sandbox: &mut Sandbox, kind: Kind, redis: &[&str]) -> Result<Vec<Address>> {
+    // SQL のサーバーには、ポートではなく Unix ドメインソケットで接続する。
     let socket =
         |sandbox: &Sandbox, path: &str| Ok(vec![Address::Unix(sandbox.directory().join(path))]);
     let ports = match kind {

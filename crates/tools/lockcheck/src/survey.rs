@@ -15,6 +15,8 @@ impl Trial<'_> {
     /// どのアダプターにも要ること(取得できる、プロキシを通る、拒否を返す、止められる)を確かめる。
     pub fn examine(&mut self) -> Step {
         self.begin(Scenario::Basic, "", &[A, B])?;
+
+        // 空いているロックを A に取得させ、その間にプロキシを通ったリクエストがあるかも見る。
         let before = self.proxy(A).requests();
         let first = self.insist(A, |it| it == Answer::Yes)?;
         if first.r != Answer::Yes {
@@ -23,6 +25,7 @@ impl Trial<'_> {
         if !self.server.nodes().is_empty() && self.proxy(A).requests() == before {
             return Err(Error::Bypass.into());
         }
+
         // A が持っているので、B は拒否されるはずである。
         if self.challenge(B, |it| it != Answer::Unknown)? == Answer::Yes {
             // B のエラーが、A の失効まで続いたのかもしれない。役を替えて、接続済みの A で確かめる。
@@ -40,7 +43,7 @@ impl Trial<'_> {
                 continue;
             }
             // 混んだマシンでは、タイムアウトや失効も起きる。
-            // 応答が途絶えたのでなければ、もう一度試す。
+            // B の応答が途絶えたのでなければ、もう一度試す。
             if !self.is_idle(B) || !self.performs(capability)? {
                 return Err(Error::Undone(word(capability)).into());
             }
@@ -80,6 +83,7 @@ impl Trial<'_> {
 
     /// 使用中のロックを待つ取得が、すぐには失敗しないか。
     fn waits(&mut self) -> Step<bool> {
+        // TTL の 1 割より早く失敗した取得は、待たなかったとみなす。
         let soon = self.now() + self.ttl() / 10;
         self.send(B, waiting(self.ttl()));
         self.await_reply(B, self.ttl() / 10)?;
@@ -94,6 +98,7 @@ impl Trial<'_> {
     /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
     fn cancels(&mut self) -> Step<bool> {
         let bound = self.bound();
+        // 待つ時間を応答の上限の 2 倍にして、タイムアウトをキャンセルと取り違えないようにする。
         let of = self.send(B, if self.can(Wait) { waiting(2 * bound) } else { TRY });
         self.sleep(DELIVERY)?;
         self.send(B, Op::Cancel { of });
@@ -120,10 +125,12 @@ impl Trial<'_> {
         let is_taken = self.probe(B, 2 * self.lapse())?;
         self.heal(A)?;
         self.call(A, Op::Renew)?;
+        // 奪えなかったときは通知の有無を確かめられないので、宣言を信じる。
         self.wait(self.bound(), |trial| !is_taken || trial.has_noticed(A))
     }
 
-    /// 使用中のロックの取得を `client` に試させる。待ち続けることと、エラーで終わることは認めない。
+    /// 使用中のロックの取得を、`is_final` な応答が返るまで `client` に試させる。
+    /// 待ち続けることと、エラーで終わることは認めない。
     fn challenge(&mut self, client: Client, is_final: fn(Answer) -> bool) -> Step<Answer> {
         match self.insist(client, is_final) {
             Err(Stop::Failed(Error::NoReply(_))) => Err(Error::Blocks.into()),
@@ -134,6 +141,8 @@ impl Trial<'_> {
         }
     }
 
+    /// A を止め、応答しなくなることを確かめる。
+    ///
     /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、
     /// 正しいロックも空かないように見える。
     fn require_stoppable(&mut self) -> Step {
@@ -160,6 +169,7 @@ impl Trial<'_> {
             if !self.await_reply(client, 2 * self.bound())? {
                 return Err(Error::NoReply(self.last_output(client)).into());
             }
+            // 待ちが終わったのに応答がないのは、アダプターが終了したときである。
             let reply = self.caller(client).reply.clone().ok_or(Stop::Aborted)?;
             if is_expected(reply.r) || self.now() > deadline {
                 return Ok(reply);
@@ -173,6 +183,7 @@ impl Trial<'_> {
         if reply.msg.is_empty() { self.last_output(client) } else { printable(&reply.msg) }
     }
 
+    /// `client` のログの 1 行。終了していれば空。
     fn last_output(&self, client: Client) -> String {
         self.adapter(client).map(Adapter::last_output).unwrap_or_default()
     }

@@ -31,6 +31,7 @@ pub fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
     Ok([&[own_path()?, "wrap-adapter".into(), kind, late, "--".into()], command].concat())
 }
 
+/// lockcheck 自身の実行ファイルのパス。
 fn own_path() -> Result<String> {
     let path = env::current_exe().ok().and_then(|it| it.into_os_string().into_string().ok());
     path.context("lockcheck の実行ファイルが分からないので、インストールし直す。")
@@ -38,6 +39,7 @@ fn own_path() -> Result<String> {
 
 /// ロックを持つ間に動くコマンド。アダプターが切るか死ぬまで待つ。
 pub fn hold(port: u16) {
+    // アダプターは何も送らないので、読み取りは切断まで戻らない。つなげなければ、すぐに終わる。
     let _ = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).and_then(|mut it| it.read(&mut [0]));
 }
 
@@ -58,6 +60,7 @@ pub fn serve(terms: &Terms, template: &[String]) -> Result<()> {
         "can": ["wait", "lost"],
         "ttl_ms": seconds * 1000,
         "late_ms": terms.late,
+        // 包んだコマンドの名前を、ディレクトリを除いて使う。
         "library": template[0].rsplit('/').next(),
     });
     println!("{ready}");
@@ -81,6 +84,7 @@ fn variable(name: &str) -> Result<String> {
 /// `word` の中の、`{command}` のほかの語を置き換える。
 fn fill(word: &str, ttl_seconds: u64) -> Result<String> {
     let addresses = variable("LOCK_ADDRS")?;
+    // `{host}` と `{port}` は、最初のノードを指す。サーバーがなければ、どちらも空になる。
     let first = addresses.split(',').next().unwrap_or_default();
     let (host, port) = first.split_once(':').unwrap_or_default();
     Ok(word
@@ -93,12 +97,13 @@ fn fill(word: &str, ttl_seconds: u64) -> Result<String> {
         .replace("{ttl_ms}", &(ttl_seconds * 1000).to_string()))
 }
 
-/// `{command}` を `holder` にする。
+/// `{command}` を `holder` にする。どこにもなければ、末尾に足す。
 /// ほかの文字と同じ引数の中にあれば、シェルに渡る文字列として埋める。
 fn with_holder(mut words: Vec<String>, holder: [String; 3]) -> Vec<String> {
     if !words.iter().any(|word| word.contains("{command}")) {
         words.push("{command}".to_owned());
     }
+    // パスにもポートにも NUL は入らないので、失敗しない。
     let line = shlex::try_join(holder.iter().map(String::as_str)).unwrap_or_default();
     let expand = |word: String| {
         if word == "{command}" { holder.to_vec() } else { vec![word.replace("{command}", &line)] }
@@ -131,6 +136,7 @@ impl Wrapper {
         let Op::Acquire { wait_ms } = op else { return self.release() };
         // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。
         // あきらめたコマンドの跡が失効するまで待てるよう、あきらめるたびに延ばす。
+        // 最短の待ち時間は、TTL の 4 分の 1、2 分の 1、2 分の 3 の順になる。
         let shortest = self.ttl / 4 * [1, 2, 6][self.refusals.min(2)];
         let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
         self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };
@@ -139,6 +145,7 @@ impl Wrapper {
 
     /// コマンドを起動し、[`hold`] がつないでくるのを `wait` まで待つ。
     fn acquire(&mut self, wait: Duration) -> Result<Answer> {
+        // 再入はできない。
         if self.holding.as_ref().is_some_and(|it| !it.is_over.load(SeqCst)) {
             return Ok(Answer::No);
         }
@@ -157,6 +164,7 @@ impl Wrapper {
             .spawn()
             .map_err(|error| anyhow!("{} を起動できない({})", words[0], cause(&error)))?;
 
+        // つないできたら、取得できている。コマンドが先に終了したら、取得できなかった。
         let deadline = Instant::now() + wait;
         while Instant::now() < deadline && command.try_wait()?.is_none() {
             if let Ok((holder, _)) = listener.accept() {
@@ -165,6 +173,8 @@ impl Wrapper {
             }
             thread::sleep(INTERVAL);
         }
+
+        // あきらめる。遅れて取得しても `hold` がすぐ終わるよう、先に待ち受けを閉じる。
         drop(listener);
         // Ctrl-C と同じく、列から抜ける機会を与える。
         signal(&mut command, Signal::TERM)?;

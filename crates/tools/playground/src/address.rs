@@ -8,6 +8,7 @@ pub(crate) const MAX_MOVES: usize = 60;
 /// 区切り文字で分けただけのアドレス。名前が実在するかは、`Session` が確かめる。
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
+    /// 課題の名前
     pub(crate) level: String,
     /// (設定, 選択肢)
     pub(crate) settings: Vec<(String, String)>,
@@ -16,6 +17,7 @@ pub(crate) struct Address {
 }
 
 impl Address {
+    /// `text` を区切る。欠けている部分は空とするので、失敗しない。
     pub(crate) fn parse(text: &str) -> Address {
         let (head, moves) = text.split_once('/').unwrap_or((text, ""));
         let mut parts = head.split('~');

@@ -133,6 +133,7 @@ pub struct Position {
 pub(crate) enum Conclusion {
     /// この名前の手を続ければ破れる。これより短い手順はない
     Breakable(Vec<String>),
+    /// どの手を続けても破れない
     Unbreakable,
     /// [`SEARCH_LIMIT`] までに結論が出なかった
     Unknown,
@@ -140,7 +141,9 @@ pub(crate) enum Conclusion {
 
 /// モデルの型を隠した課題。どのメソッドも、`keys` のうち実行できる先頭の部分だけを使う。
 pub(crate) trait Game {
+    /// 選べる手の範囲を述べる文。
     fn bounds(&self) -> String;
+    /// `keys` を打ったあとの局面。
     fn position(&self, keys: &[String]) -> Position;
     /// 読者の 1 手が、図の 1 手になる。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled>;
@@ -301,6 +304,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
         // 言葉は、打つ前の局面で決まる。
         let told = self.tell(action);
         let mut events = Vec::new();
+        // `choices` から選んだ手なので、必ず実行できる。
         model.step(&mut self.state, action, &mut events);
         let mut broken = Broken::NONE;
         for event in &events {
@@ -351,6 +355,9 @@ fn insert_silent(timeline: &mut Timeline, number: usize, told: &Move, now: Optio
             *later += 1;
         }
     }
+
+    // `steps[0]` は初期状態なので、手の番号がそのまま添字になる。
+    // 時間のないモデルでは、直前の手と同じ時刻にする。
     let before = timeline.steps.get(number - 1).map_or(0, |step| step.time);
     let time = now.unwrap_or(before);
     let words =

@@ -39,6 +39,7 @@ pub(crate) struct Settings(pub(crate) Vec<(&'static str, usize)>);
 
 impl Settings {
     /// 設定 `switch` で選ばれた選択肢の、[`Switch::choices`] の中の番号。
+    /// 課題にない設定には、既定と同じ 0 を返す。
     pub(crate) fn index(&self, switch: &str) -> usize {
         self.0.iter().find(|(id, _)| *id == switch).map_or(0, |(_, index)| *index)
     }

@@ -45,9 +45,11 @@ pub fn answer(request: &str) -> String {
         "slide" => sliders::slide(rest).and_then(|it| json(&it)),
         _ => Err(Error::UnknownRequest),
     };
+    // `Refusal` は文字列を 1 つ持つだけなので、JSON にするのに失敗することはない。
     reply.or_else(|error| json(&Refusal { error: error.to_string() })).unwrap_or_default()
 }
 
+/// 答えを JSON にする。失敗は、図にできないときと同じ文で読者に伝える。
 fn json(reply: &impl Serialize) -> Result<String, Error> {
     serde_json::to_string(reply).map_err(|error| Error::Undrawable(error.to_string()))
 }

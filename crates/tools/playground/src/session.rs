@@ -1,7 +1,6 @@
 //! アドレスの指す局面を開き、読者に見せるものと、探索で分かることを文にする。
 
 use chart::{Timeline, grouped};
-use model_check::NotEnabled;
 use serde::Serialize;
 use snapshots::Role;
 
@@ -24,12 +23,6 @@ pub enum Error {
     /// 実行はできたが、図にできない
     #[error("この局面を図にできない({0})。1 手戻すか、最初からやり直す。")]
     Undrawable(String),
-}
-
-impl From<NotEnabled> for Error {
-    fn from(error: NotEnabled) -> Error {
-        Error::Undrawable(error.to_string())
-    }
 }
 
 /// 読者に見せる局面。
@@ -146,11 +139,14 @@ impl Session {
         let asked = Address::parse(address);
         let level = crate::LEVELS.iter().find(|level| level.id == asked.level);
         let level = *level.ok_or(Error::UnknownLevel)?;
+
+        // 選ばれた設定でモデルを作り、手を、実行できるところまで打つ。
         let (settings, named) = choose(&level, &asked);
         let game = (level.game)(&settings);
         let position = game.position(&asked.keys[..asked.keys.len().min(MAX_MOVES)]);
         let count = position.played.len();
         let notice = notice(&asked, &named, count);
+
         // 読み取れた設定と、実行できた手だけで、アドレスを書き直す。
         let address = Address { settings: named, ..asked.with_keys(&asked.keys[..count]) };
         Ok(Session { level, address, settings, game, position, notice })
@@ -161,13 +157,20 @@ impl Session {
     /// # Errors
     /// 図にできないとき。章の規則を書き換えたときに起こりうる。
     pub fn view(&self) -> Result<View, Error> {
-        let mut position = self.position.clone();
-        let mut timeline = self.game.timeline(&self.address.keys)?;
+        let mut timeline = self
+            .game
+            .timeline(&self.address.keys)
+            .map_err(|error| Error::Undrawable(error.to_string()))?;
         timeline.title = self.level.title.into();
+
+        // 手数の上限に達したら、それ以上は選ばせない。
+        let mut position = self.position.clone();
         let step = position.played.len();
         if step >= MAX_MOVES {
             position.moves.clear();
         }
+
+        // 性質が破れると先へは進めないので、破れたのは最後の手である。
         let sentence =
             |name| format!("手 {step} で、「{name}」という保証が破れた。{}。", timeline.outcome);
         Ok(View {
@@ -178,6 +181,7 @@ impl Session {
             bounds: self.game.bounds(),
             settings: self.shown_settings(),
             last: timeline.steps.last().map(|last| last.words.clone()).unwrap_or_default(),
+            // アドレスでは、最初の手の前に `/` を、手と手の間に `.` を書く。
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
             stuck: why_stuck(&position),
             breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
@@ -194,6 +198,7 @@ impl Session {
         let hint_only = |hint: String| Advice { hints: vec![hint], ..Advice::default() };
         let (conclusion, _) = self.game.search(&self.address.keys);
         match conclusion {
+            // 壊せる手順はあるが、手数の上限までに打ち終えられない。
             Conclusion::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
                 hint_only(too_long())
             }
@@ -204,6 +209,7 @@ impl Session {
                 None if matches!(self.level.role, Role::Defend | Role::Sandbox) => {
                     hint_only("この設定は、範囲の中のどの順序でも壊せない。".to_owned())
                 }
+                // 攻める側の課題では、壊せないことが答えなので、言い切らない。
                 None => hint_only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
             },
         }
@@ -251,17 +257,21 @@ impl Session {
 
     /// 設定ごとの選択肢と、それを選んだときのアドレス。
     fn shown_settings(&self) -> Vec<Setting> {
-        let shown = |switch: &crate::Switch| {
-            let choice =
-                |&(id, label)| (label, self.address.with_setting(switch.id, id).to_string());
-            let choices = switch.choices.iter().map(choice).collect();
-            Setting { label: switch.label, choices, chosen: self.settings.index(switch.id) }
-        };
-        self.level.switches.iter().map(shown).collect()
+        let mut settings = Vec::new();
+        for switch in self.level.switches {
+            let mut choices = Vec::new();
+            for &(id, label) in switch.choices {
+                choices.push((label, self.address.with_setting(switch.id, id).to_string()));
+            }
+            let chosen = self.settings.index(switch.id);
+            settings.push(Setting { label: switch.label, choices, chosen });
+        }
+        settings
     }
 
     /// ここから `path` の手を続ければ壊せるときのヒント。
     fn hints(&self, path: &[String]) -> Advice {
+        // 手の言葉は局面によって変わるので、最後まで打ってみて、これからの手の分を取る。
         let keys = [&self.address.keys, path].concat();
         let played = self.game.position(&keys).played;
         let words: Vec<_> = played.iter().skip(self.address.keys.len()).map(Move::words).collect();
@@ -288,6 +298,7 @@ impl Session {
         if keys.is_empty() || is_lost(&0) {
             return None;
         }
+        // 初めの `count` 手までは壊せたので、壊せなくしたのは、その次の手である。
         let count = (0..keys.len()).rev().find(|count| !is_lost(count))?;
         let number = count + 1;
         let words = self.position.played.get(count)?.words();
@@ -297,17 +308,18 @@ impl Session {
     }
 }
 
-/// アドレスが選んだ設定と、その (設定, 選択肢) の名前。書かれていない設定は既定になる。
+/// アドレスが選んだ設定と、その (設定, 選択肢) の名前。
+/// 書かれていない設定は、既定である先頭の選択肢になる。
 fn choose(level: &Level, asked: &Address) -> (Settings, Vec<(String, String)>) {
     let mut indices = Vec::new();
     let mut named = Vec::new();
     for switch in level.switches {
-        let setting = |index: usize| (switch.id.to_owned(), switch.choices[index].0.to_owned());
-        let chosen =
-            (0..switch.choices.len()).find(|index| asked.settings.contains(&setting(*index)));
-        let index = chosen.unwrap_or(0);
+        // この設定で選べるものを、アドレスと同じ (設定, 選択肢) の形に並べる。
+        let offered: Vec<_> =
+            switch.choices.iter().map(|&(id, _)| (switch.id.to_owned(), id.to_owned())).collect();
+        let index = offered.iter().position(|it| asked.settings.contains(it)).unwrap_or(0);
         indices.push((switch.id, index));
-        named.push(setting(index));
+        named.push(offered[index].clone());
     }
     (Settings(indices), named)
 }
@@ -337,10 +349,12 @@ fn why_stuck(position: &Position) -> Option<String> {
     Some("範囲の中で選べる手を使い切った。1 手戻すか、最初からやり直す。".to_owned())
 }
 
+/// 手数の上限を伝える文。
 fn too_long() -> String {
     format!("1 回の実行で打てるのは {MAX_MOVES} 手までである。手を戻すか、最初からやり直す。")
 }
 
+/// 探索を打ち切ったことを伝える文。
 fn gave_up() -> String {
     let limit = grouped(SEARCH_LIMIT);
     format!(

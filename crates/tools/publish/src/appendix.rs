@@ -54,11 +54,11 @@ impl Appendix {
         }
         html +=
             "本のリポジトリで <code>cargo run</code> を実行すると、Web 版を手元で読める。</p><ul>";
-        for (number, WebPage { name: page, title }) in (1..).zip(&self.web) {
-            let id = anchor(WEB, page);
-            let mut file = format!("<code>{page}.html</code>");
+        for (number, WebPage { name, title }) in (1..).zip(&self.web) {
+            let id = anchor(WEB, name);
+            let mut file = format!("<code>{name}.html</code>");
             if let Some(place) = &place {
-                file = format!(r#"<a href="{place}{page}.html">{file}</a>"#);
+                file = format!(r#"<a href="{place}{name}.html">{file}</a>"#);
             }
             html += &format!(
                 r#"<li id="{id}"><span class="source">[W{number}] </span>{title}　{file}</li>"#
@@ -80,6 +80,7 @@ pub fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String>
     let blocks: Vec<_> = main.flat_map(|main| main.child_elements()).collect();
     let mut kept = Vec::new();
     let mut dropped = Vec::new();
+    // `<h2>` から次の `<h2>` の手前までが、1 つの節である。
     for section in blocks.chunk_by(|_, next| next.value().name() != "h2") {
         let kept_before = kept.len();
         let mut uncited = Vec::new();
@@ -89,6 +90,7 @@ pub fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String>
                 _ => uncited.push(item),
             }
         }
+        // 項目がすべて消える節は、見出しごと除く。初めから項目のない節は残す。
         let is_emptied = !uncited.is_empty() && kept.len() == kept_before;
         let unwanted = if is_emptied { section } else { &uncited };
         dropped.extend(unwanted.iter().map(|element| element.id()));

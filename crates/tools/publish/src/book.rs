@@ -7,17 +7,15 @@ use anyhow::{Context as _, Result};
 use scraper::{ElementRef, Html};
 
 use crate::appendix::{self, Appendix, PRINTED, WEB, WebPage};
-use crate::figure::Figure;
 use crate::markup::{PAGED, all, anchor, escape, has_class, paged_reference, text};
 use crate::page::{Answers, Medium, Writer};
 use crate::style::{self, Theme};
-use crate::{index, typeset};
+use crate::{cover, index, typeset};
 
 /// 本のバージョン。
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// 著作者の表記。`LICENSE-MIT` に合わせる。
 pub const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
-const LICENSE: &str = include_str!("../../../../LICENSE-MIT");
 const CSS: &str = include_str!("publish.css");
 /// 「この本について」の本文。
 const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文と用語集を収めた。\
@@ -97,11 +95,14 @@ pub struct Book {
 impl Book {
     /// `folder` にビルドしてある本を読む。
     pub fn read(folder: &Path, medium: Medium) -> Result<Book> {
+        // 書名、目次、スタイルシートは、どれも表紙のページから分かる。
         let home = parse(folder, "index")?;
         let home = home.root_element();
         let mut theme = read_theme(folder, home)?;
-        let cover = cover(home, &mut theme)?;
+        let cover = cover::svg(home, &mut theme)?;
         let css = style::resolve(CSS, &theme.style(home));
+
+        // 約物は、タグをまたぐ前後の文字を見て直すので、本文ができあがってから整える。
         let mut sections = read_sections(folder, medium, home, theme)?;
         for section in &mut sections {
             section.title = typeset::japanese(&section.title);
@@ -110,29 +111,29 @@ impl Book {
 
         let title = escape(&text(first(home, "title")?));
         let description = escape(&text(first(home, "promise")?));
-        let colophon = colophon(&title);
         let title_page = format!(
             "<div class=\"title-page\"><p class=\"name\">{title}</p><p>{description}</p>\
              <p>バージョン {VERSION}</p></div>"
         );
-        Ok(Book { colophon, title, description, cover, title_page, sections, css })
+        Ok(Book {
+            colophon: cover::colophon(&title),
+            title,
+            description,
+            cover,
+            title_page,
+            sections,
+            css,
+        })
     }
 
     /// リンクを仕上げた、節ごとの本文。行き先の載っていないリンクは、ただの文字にする。
     ///
     /// `<a>` は、`link` が作る。
     pub fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
-        // `id` から、それがある節を引く表。本文の `"` はエスケープしてあるので、属性にだけ当たる。
-        let mut places = HashMap::new();
-        for section in &self.sections {
-            for piece in section.html.split(" id=\"").skip(1) {
-                if let Some((id, _)) = piece.split_once('"') {
-                    places.insert(id, section);
-                }
-            }
-        }
-        // `piece` は、`markup::reference` などが書いた `<ref ` の続きである。
-        let finish = |piece: &str| {
+        let places = self.places();
+        // 仕上げる前のリンクは、`<ref 行き先 種類>文字</ref>` の形をしている。
+        // `piece` は `<ref ` の続きで、次のリンクの手前までの本文を含む。
+        let finish_link = |piece: &str| {
             let (id, rest) = piece.split_once(' ')?;
             let (kind, rest) = rest.split_once('>')?;
             let (words, rest) = rest.split_once("</ref>")?;
@@ -142,14 +143,31 @@ impl Book {
             };
             Some(finished + rest)
         };
+
         let mut bodies = Vec::new();
         for section in &self.sections {
             let mut pieces = section.html.split("<ref ");
+            // 先頭の断片は、最初のリンクより前の本文である。
             let mut body = pieces.next().unwrap_or_default().to_owned();
-            body.extend(pieces.filter_map(finish));
+            // `<ref` を書くのは `markup` の関数だけなので、形が崩れて捨てられる断片はない。
+            body.extend(pieces.filter_map(finish_link));
             bodies.push(body);
         }
         bodies
+    }
+
+    /// `id` から、それがある節を引く表。
+    fn places(&self) -> HashMap<&str, &Section> {
+        let mut places = HashMap::new();
+        for section in &self.sections {
+            // 本文の `"` はエスケープしてあるので、属性にだけ当たる。
+            for piece in section.html.split(" id=\"").skip(1) {
+                if let Some((id, _)) = piece.split_once('"') {
+                    places.insert(id, section);
+                }
+            }
+        }
+        places
     }
 
     /// 入れ子の `<ol>` にした目次。1 行の中身は `line` が作る。
@@ -157,12 +175,13 @@ impl Book {
         let mut html = "<ol>".to_owned();
         for (at, section) in self.sections.iter().enumerate() {
             html += &format!("<li>{}", line(section));
-            let next = self.sections.get(at + 1).map_or(0, |it| it.depth);
-            if next > section.depth {
+            // 次の行が深ければ入れ子を開き、浅ければその差だけ閉じる。最後の行では、すべて閉じる。
+            let next_depth = self.sections.get(at + 1).map_or(0, |it| it.depth);
+            if next_depth > section.depth {
                 html += "<ol>";
             } else {
                 html += "</li>";
-                html += &"</ol></li>".repeat(section.depth - next);
+                html += &"</ol></li>".repeat(section.depth - next_depth);
             }
         }
         html + "</ol>"
@@ -180,6 +199,7 @@ fn read_sections(
     let groups: Vec<_> = first(home, "toc-list")?.child_elements().collect();
     let (reference, spine) = groups.split_last().context("目次が空である")?;
     let (appendix, references) = read_appendix(folder, home, spine, *reference)?;
+
     let sections = vec![unnumbered("about", "この本について", ABOUT)];
     let mut reader = Reader { folder, medium, theme, appendix, home, sections };
     for group in spine {
@@ -207,17 +227,22 @@ fn read_appendix(
     spine: &[ElementRef],
     reference: ElementRef,
 ) -> Result<(Appendix, Html)> {
+    // 参考文献は、本文と用語集が引くものだけを残す。
     let mut cited = HashSet::new();
     for page in spine.iter().flat_map(|it| all(*it, "a")).map(page_of).chain(["glossary"]) {
         cited.extend(appendix::cited(&parse(folder, page)?));
     }
     let mut references = parse(folder, "references")?;
     let sources = appendix::keep_cited(&mut references, &cited);
+
+    // 本に載せないリファレンスは、題だけを一覧にする。
     let mut web = Vec::new();
     for link in all(reference, "a").filter(|it| !PRINTED.contains(&page_of(*it))) {
         let (_, title) = numbered(link);
         web.push(WebPage { name: page_of(link).to_owned(), title });
     }
+
+    // 公開先を指定してビルドした本では、表紙のページの正規 URL から Web 版のアドレスが分かる。
     let canonical = all(home, "link").find(|it| it.attr("rel") == Some("canonical"));
     let address = canonical.and_then(|it| it.attr("href")?.strip_suffix("index.html"));
     Ok((Appendix { sources, web, address: address.map(str::to_owned) }, references))
@@ -240,6 +265,7 @@ impl Reader<'_> {
         let summary = group.child_elements().find(|it| it.value().name() == "summary");
         let part = summary.map(numbered);
         let chapters: Vec<_> = first(group, "ol")?.child_elements().collect();
+        // 部に入る章は、1 段深くなる。
         let depth = usize::from(part.is_some());
         if let Some((number, title)) = part {
             self.part(number, title, &chapters)?;
@@ -255,13 +281,11 @@ impl Reader<'_> {
         let mut answers = Answers::default();
         for (at, link) in all(chapter, "a").filter(|it| page_of(*it) != "index").enumerate() {
             let document = parse(self.folder, page_of(link))?;
-            if at == 0 {
-                self.page(link, &document, Role::Chapter, depth, &mut answers)?;
-            } else {
-                self.page(link, &document, Role::Sequel, depth + 1, &mut answers)?;
-            }
+            let (role, depth) =
+                if at == 0 { (Role::Chapter, depth) } else { (Role::Sequel, depth + 1) };
+            self.page(link, &document, role, depth, &mut answers)?;
         }
-        self.append_answers(&answers.html, depth);
+        self.append_answers(&answers, depth);
         Ok(())
     }
 
@@ -283,22 +307,18 @@ impl Reader<'_> {
     }
 
     /// 深さ `depth` の章の答えを、その最後のページの終わりに置く。
-    fn append_answers(&mut self, answers: &str, depth: usize) {
-        if answers.is_empty() {
+    fn append_answers(&mut self, answers: &Answers, depth: usize) {
+        if answers.html.is_empty() {
             return;
         }
         let Some(last) = self.sections.last_mut() else { return };
         // 章の題が `depth + 1` の見出しなので、その 1 段下にする。
         let level = depth + 2;
-        // 課題の答えには、「課題 1 の答え」のような題がついている。
-        let title = if answers.contains("課題 ") {
-            "予想と課題の答え"
-        } else {
-            "予想の答え"
-        };
-        last.html += &format!(r#"<h{level} class="h2">{title}</h{level}>{answers}"#);
+        let title = if answers.has_levels { "予想と課題の答え" } else { "予想の答え" };
+        last.html += &format!(r#"<h{level} class="h2">{title}</h{level}>{}"#, answers.html);
     }
 
+    /// 深さ `depth` のページ `page` を書き直す [`Writer`]。答えは、`answers` に取り分けさせる。
     fn writer<'a>(
         &'a mut self,
         page: &'a str,
@@ -311,9 +331,11 @@ impl Reader<'_> {
 
     /// 部の扉。題と前書きのあとに、章を並べる。
     fn part(&mut self, number: String, title: String, chapters: &[ElementRef]) -> Result<()> {
+        // 章の項目の最初のリンクが、その章の最初のページを指す。
         let links: Vec<_> = chapters.iter().filter_map(|it| all(*it, "a").next()).collect();
         let page = page_of(*links.first().context("章のない部がある")?);
         let name = format!("part-{page}");
+
         let mut html = heading(&name, 0, "part-title", &number, &title);
         html += &self.preface(page)?;
         for link in links {
@@ -331,12 +353,15 @@ impl Reader<'_> {
         let document = parse(self.folder, page)?;
         let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
         let guides = all(self.home, "part").filter(is_own);
+        // 問いと前書きには予想も課題もないので、答えは捨てる。
         let mut answers = Answers::default();
         let mut writer = self.writer(page, 0, &mut answers);
+
         let mut html = String::new();
         for question in guides.flat_map(|guide| all(guide, "part-question")) {
             html += &format!(r#"<p class="part-question">{}</p>"#, writer.children(question));
         }
+        // 部の題は扉の見出しにあるので、前書きの題は除く。
         let opening = all(document.root_element(), "opening").flat_map(|it| it.child_elements());
         for paragraph in opening.filter(|it| !has_class(*it, "opening-title")) {
             html += &format!("<p>{}</p>", writer.children(paragraph));
@@ -356,9 +381,11 @@ impl Reader<'_> {
         let page = page_of(link);
         let (mut number, title) = numbered(link);
         if role == Role::Chapter && !number.is_empty() {
+            // 予想の名前(「予想 2-1」)に使うので、本文を書く前に章の番号を渡す。
             answers.chapter.clone_from(&number);
             number = format!("第 {number} 章");
         }
+
         let main = first(document.root_element(), "main")?;
         let mut writer = self.writer(page, depth, answers);
         let class = if role == Role::Chapter { "chapter-title" } else { "sequel-title" };
@@ -380,36 +407,6 @@ fn heading(page: &str, depth: usize, class: &str, number: &str, title: &str) -> 
     format!(r#"<h{level} id="{id}" class="{class}">{number}{title}</h{level}>"#)
 }
 
-/// 表紙のページの題、紹介、最初の図を、B5 判の縦横比の 1 枚に並べる。
-fn cover(home: ElementRef, theme: &mut Theme) -> Result<String> {
-    let title = first(home, "h1")?;
-    // 題は、小さく書く前半と、大きく書く後半からなる。
-    let lead = escape(&text(first(title, "span")?));
-    let main = escape(&text(title)).replacen(&lead, "", 1);
-    // 紹介は 2 行で、それぞれの高さを決めてある。
-    let mut promise = String::new();
-    for (line, y) in first(home, "promise")?.text().zip([372, 408]) {
-        promise += &format!(r#"<tspan x="64" y="{y}">{}</tspan>"#, escape(line));
-    }
-    let audience: String = first(home, "audience")?.text().map(escape).collect();
-    // 図は、題の下に空いた、幅 600、高さ 370 の場所に収める。
-    let Figure { width, height, shapes, .. } = Figure::draw(first(home, "tl-across")?, theme);
-    let scale = (600.0 / width).min(370.0 / height);
-    let svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" viewBox=\"0 0 728 1028\" \
-         font-family=\"sans-serif\"><title>{lead}{main}</title>\n\
-         <rect width=\"728\" height=\"1028\" fill=\"var(--ground)\"/>\
-         <rect width=\"728\" height=\"470\" fill=\"var(--accent)\"/>\n\
-         <g fill=\"var(--ground)\">\
-         <text x=\"64\" y=\"160\" font-size=\"44\" letter-spacing=\"8\">{lead}</text>\n\
-         <text x=\"58\" y=\"290\" font-size=\"116\" font-weight=\"700\">{main}</text>\
-         <text font-size=\"22\">{promise}</text></g>\n\
-         <g transform=\"translate(64 530) scale({scale:.3})\">{shapes}</g>\n\
-         <text x=\"64\" y=\"968\" font-size=\"19\" fill=\"var(--ink)\">{audience}</text></svg>"
-    );
-    Ok(style::resolve(&svg, &theme.style(home)))
-}
-
 /// 原稿にない、番号のない節。
 fn unnumbered(name: &str, title: &str, body: &str) -> Section {
     let html = heading(name, 0, "chapter-title", "", title) + body;
@@ -423,16 +420,7 @@ fn unnumbered(name: &str, title: &str, body: &str) -> Section {
     }
 }
 
-fn colophon(title: &str) -> String {
-    let copyright = LICENSE.lines().find(|it| it.starts_with("Copyright")).unwrap_or_default();
-    format!(
-        "<div class=\"colophon\"><p class=\"name\">{title}</p><p>バージョン {VERSION}</p>\
-         <p>{}<br/>ライセンス　MIT または Apache License 2.0</p></div>",
-        copyright.replace("(c)", "©")
-    )
-}
-
-/// 目次の 1 行の、(番号, 題)。
+/// 目次の 1 行の、(番号, 題)。題は最後の子の要素にある。番号のない行では、番号は空になる。
 fn numbered(line: ElementRef) -> (String, String) {
     let title = line.child_elements().last().map(text).unwrap_or_default();
     (all(line, "no").map(text).collect(), escape(&title))
@@ -444,14 +432,17 @@ fn page_of(link: ElementRef<'_>) -> &str {
 }
 
 /// `within` の中で、タグかクラスが `name` の、初めの要素。
-fn first<'a>(within: ElementRef<'a>, name: &str) -> Result<ElementRef<'a>> {
+pub fn first<'a>(within: ElementRef<'a>, name: &str) -> Result<ElementRef<'a>> {
     all(within, name).next().with_context(|| format!("ビルドしたページに {name} がない"))
 }
 
+/// ファイルの中身。読めなければ、エラーにパスを添える。
 fn read(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
 }
 
+/// ビルドしたページ `page` を読む。
+///
 /// パーサーは `<noscript>` の中を文字として読むので、
 /// 本では使っていない `<aside>` に替えてから読む。
 fn parse(folder: &Path, page: &str) -> Result<Html> {

@@ -12,6 +12,7 @@ use crate::book::{AUTHORS, Book, Link, Role, VERSION};
 /// この本の識別子。改訂しても変えないので、リーダーは同じ本の更新として扱う。
 const IDENTIFIER: &str = "urn:uuid:184a738e-5d0f-4199-b857-061e2a741364";
 const XML: &str = r#"<?xml version="1.0" encoding="UTF-8"?>"#;
+/// リーダーが最初に読むファイル。書誌のある場所を示す。
 const CONTAINER: &str = "<container version=\"1.0\" \
     xmlns=\"urn:oasis:names:tc:opendocument:xmlns:container\"><rootfiles>\
     <rootfile full-path=\"book/package.opf\" media-type=\"application/oebps-package+xml\"/>\
@@ -76,6 +77,8 @@ fn pages(book: &Book) -> Vec<Page<'_>> {
         page("title", "扉", book.title_page.clone()),
         page("nav", "目次", nav),
     ];
+
+    // ページ番号がないので、リンクには何も添えない。
     let bodies = book.linked(&|Link { section, id, words, .. }| {
         format!(r#"<a href="{}.xhtml#{id}">{words}</a>"#, section.name)
     });
@@ -93,6 +96,7 @@ fn package(book: &Book, pages: &[Page]) -> String {
     let mut manifest = String::new();
     let mut spine = String::new();
     for Page { name, body, .. } in pages {
+        // 目次のページと、SVG を埋め込んだページは、そう宣言すると決められている。
         let properties = match *name {
             "nav" => r#" properties="nav""#,
             _ if body.contains("<svg") => r#" properties="svg""#,

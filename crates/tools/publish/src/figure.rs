@@ -80,12 +80,14 @@ impl Figure {
         let own =
             element.value().attrs().filter(|(name, _)| !matches!(*name, "class" | "data-step"));
         let mut attributes: Style = own.map(|(name, value)| (name.into(), value.into())).collect();
+        // グループと、題と説明は、それ自体は何も描かない。
         if !matches!(tag, "g" | "title" | "desc") {
             let style = theme.style(element);
             paint(tag, &style, &mut attributes);
             if let Some(size) = attributes.get("font-size") {
                 self.smallest_text = self.smallest_text.min(number(Some(size)));
             }
+            // 縁取りのある文字には、行ごとに下地を敷く。行は、`x` を持つ要素である。
             let is_outlined = tag == "text" && style.get("stroke").is_some_and(|it| it != "none");
             if is_outlined {
                 let lines = element.descendent_elements().filter(|it| it.attr("x").is_some());
@@ -94,6 +96,7 @@ impl Figure {
                 }
             }
         }
+
         self.shapes += &format!("<{tag}");
         for (name, value) in &attributes {
             self.shapes += &format!(r#" {name}="{}""#, escape(value));
@@ -115,6 +118,7 @@ fn paint(tag: &str, style: &Style, attributes: &mut Style) {
             attributes.insert(name.clone(), plain(value));
         }
     }
+    // `rx` を書けるのは、この 2 つの要素だけである。
     if !matches!(tag, "rect" | "ellipse") {
         attributes.remove("rx");
     }

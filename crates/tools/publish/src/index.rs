@@ -15,6 +15,7 @@ pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
     let mut english = BTreeMap::new();
     let mut japanese: BTreeMap<char, String> = BTreeMap::new();
     for row in all(glossary, "tr") {
+        // 表の見出しの行と、説明へのリンクのない用語は、載せない。
         let Some(term) = all(row, "dfn").next() else { continue };
         let Some((page, id)) = explanation(row) else { continue };
         // Web 版にだけあるページには、ページ番号がない。
@@ -24,16 +25,19 @@ pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
         // 英語の名前は、用語の次の欄にある。
         let in_english = all(row, "td").next().and_then(|cell| cell.child_elements().last());
         for name in in_english.into_iter().chain([term]).map(text) {
-            let line = line(page, id, &escape(&name));
-            if is_english(&name) {
+            let link = paged_reference(&anchor(page, id), &escape(&name));
+            let line = format!("<p>{link}</p>");
+            if name.starts_with(|it: char| it.is_ascii_alphanumeric()) {
                 // 大文字と小文字を区別せずに並べる。同じ名前でも、行き先が違えば両方を載せる。
                 english.insert((name.to_lowercase(), page, id), line);
             } else {
+                // 読みの指定がない用語は、表記をそのまま読みとする。
                 let kana = kana_row(term.attr("data-yomi").unwrap_or(&name));
                 japanese.entry(kana).or_default().push_str(&line);
             }
         }
     }
+
     let mut html = r#"<div class="index"><p class="label">英数字</p>"#.to_owned();
     html.extend(english.into_values());
     for (kana, lines) in japanese {
@@ -45,14 +49,6 @@ pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
 /// 用語集の行 `row` の用語を説明している、ページの名前と `id`。行の最後のリンクが、そこを指す。
 fn explanation(row: ElementRef<'_>) -> Option<(&str, &str)> {
     all(row, "a").last()?.attr("href")?.split_once(".html#")
-}
-
-fn line(page: &str, id: &str, words: &str) -> String {
-    format!("<p>{}</p>", paged_reference(&anchor(page, id), words))
-}
-
-fn is_english(name: &str) -> bool {
-    name.starts_with(|it: char| it.is_ascii_alphanumeric())
 }
 
 /// `reading` の入る、五十音の行の最初の文字。

@@ -15,6 +15,7 @@
 
 mod appendix;
 mod book;
+mod cover;
 mod epub;
 mod figure;
 mod index;
@@ -42,6 +43,7 @@ fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
+/// 引数は、ビルドした本のフォルダーと、作るファイルである。形式は、ファイルの拡張子で決める。
 fn run(arguments: &[PathBuf]) -> Result<()> {
     let [folder, file] = arguments else {
         bail!("cargo run -- epub か cargo run -- pdf で動かす。")

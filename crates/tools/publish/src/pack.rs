@@ -28,6 +28,7 @@ pub fn pack(pdf: &[u8]) -> Result<Vec<u8>> {
     let (objects, trailer) = read(pdf).context("相互参照表を読めない")?;
     // 2 行目は、バイナリのファイルであることを示すコメントである。
     let mut out = b"%PDF-1.5\n%\xd3\xeb\xe9\xe1\n".to_vec();
+    // 添字がオブジェクトの番号になる。0 番は使わない。
     let mut entries = vec![Entry::Free; objects.len() + 1];
 
     // ストリームは、ほかのストリームに入れられないので、そのまま書く。
@@ -37,6 +38,7 @@ pub fn pack(pdf: &[u8]) -> Result<Vec<u8>> {
         entries[number] = Entry::Direct { offset: out.len() };
         object(&mut out, number, body);
     }
+    // ほかのオブジェクトは、新しい番号をつけたストリームにまとめる。
     for batch in small.chunks(BATCH) {
         let holder = entries.len();
         for (position, (number, _)) in batch.iter().enumerate() {
@@ -71,6 +73,7 @@ fn object_stream(batch: &[(usize, &[u8])]) -> Result<Vec<u8>> {
 /// 相互参照ストリーム(7.5.8)。1 行は、1 バイトの種類と、4 バイトと 2 バイトの値からなる。
 fn cross_references(entries: &[Entry], trailer: &str) -> Result<Vec<u8>> {
     let mut table = Vec::new();
+    // 種類の番号と値の意味は、規格が決めている。空きの 0xffff は、世代番号の最大値である。
     for entry in entries {
         let (kind, first, second) = match *entry {
             Entry::Free => (0, 0, 0xffff),
@@ -86,13 +89,15 @@ fn cross_references(entries: &[Entry], trailer: &str) -> Result<Vec<u8>> {
 
 /// 番号の順に並べたオブジェクトの中身と、トレーラーの `/Size` より後ろの項目。
 fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
+    // ファイルの終わりには、相互参照表とトレーラーが、この順にある。
     let end = pdf.windows(6).rposition(|it| it == b"\nxref\n")?;
     let (table, trailer) = str::from_utf8(&pdf[end..]).ok()?.split_once("trailer\n<</Size ")?;
     let (_size, trailer) = trailer.split_once('\n')?;
     let (trailer, _) = trailer.rsplit_once(">>")?;
-    // 空行、「xref」、範囲、0 番の行を飛ばす。
+    // 空行、「xref」、範囲、0 番の行を飛ばす。あとの行は、位置、世代番号、使用中の印からなる。
     let starts = table.lines().skip(4).map(|it| it.strip_suffix(" 00000 n ")?.parse().ok());
     let starts: Vec<usize> = starts.collect::<Option<_>>()?;
+
     // オブジェクトは、番号の順には並んでいない。
     // ファイルの中で次にあるものの手前までが、1 つである。
     let mut ends = [&starts[..], &[end]].concat();
@@ -106,6 +111,7 @@ fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
     Some((objects, trailer))
 }
 
+/// 番号が `number` のオブジェクトを、`out` の後ろに書く。
 fn object(out: &mut Vec<u8>, number: usize, body: &[u8]) {
     out.extend([format!("{number} 0 obj\n").as_bytes(), body, b"\nendobj\n"].concat());
 }

@@ -23,7 +23,7 @@ const DROPPED: [&str; 9] = [
     "locator",
     "opening",
 ];
-/// 中身だけを載せる要素のクラス。
+/// 中身だけを載せる要素のクラス。見出しのリンクと、ページで折り返しや字幅を整える囲みである。
 const UNWRAPPED: [&str; 4] = ["header", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT: [&str; 4] = ["colspan", "rowspan", "scope", "start"];
@@ -50,6 +50,8 @@ pub struct Answers {
     pub chapter: String,
     /// これまでの予想の数
     pub predictions: usize,
+    /// 課題の答えを含むか
+    pub has_levels: bool,
     /// 答えを並べたもの
     pub html: String,
 }
@@ -90,8 +92,10 @@ impl Writer<'_> {
         let is_pdf = self.medium == Medium::Pdf;
         let mut html = String::new();
         for section in blocks.chunk_by(|_, next| !matches!(next.value().name(), "h2" | "h3")) {
+            // 横の形にするのは、この見出しの時系列が、すべて紙の幅に収まるときだけである。
             let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
             self.across = is_pdf && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
+            // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
             for blocks in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
                 html += &self.with_steps(blocks);
             }
@@ -104,10 +108,11 @@ impl Writer<'_> {
     fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
         let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
         if let [figure, list] = blocks
-            && let [shown, steps] = written.as_slice()
-            && fit_a_page(*figure, *list, shown.contains(NARROW))
+            && let [figure_html, list_html] = written.as_slice()
+            && fit_a_page(*figure, *list, figure_html.contains(NARROW))
         {
-            return format!("{}{steps}</figure>\n", shown.trim_end_matches("</figure>"));
+            // 図の終了タグを、箇条書きの後ろへ移す。
+            return format!("{}{list_html}</figure>\n", figure_html.trim_end_matches("</figure>"));
         }
         written.join("\n") + "\n"
     }
@@ -134,13 +139,15 @@ impl Writer<'_> {
             // デモの図と、狭い画面で出す列の名前は、隠してあっても載せる。
             _ if is("pl") => self.children(element),
             _ if element.attr("hidden").is_some() && !is("head") => String::new(),
+            // 題は `book.rs` が、折り畳みの題は `unfolded` と `prediction` が書く。
             "h1" | "script" | "input" | "button" | "summary" => String::new(),
-            // 課題の答えのほかは、スクリプトが要るという案内である。
+            // 元は `<noscript>` である。課題の答えのほかは、スクリプトが要るという案内なので除く。
             "aside" => all(element, "level-answer").map(|it| self.level_answer(it)).collect(),
             // 演習のヒントと解答は、解くときに手元で見られる。
             _ if is_help(element) => String::new(),
             "br" | "hr" | "wbr" => format!("<{name}/>"),
             // PDF は要素ごとに大きくなるので、ここでは働きのない要素は中身だけにする。
+            // クラス `at` は、本文から図の手へのリンクである。
             _ if UNWRAPPED.into_iter().any(|it| element.attr("class") == Some(it)) || is("at") => {
                 self.children(element)
             }
@@ -148,6 +155,7 @@ impl Writer<'_> {
                 element.child_elements().take(1).map(|it| self.children(it)).collect()
             }
             "a" => self.link(element),
+            // クラス `wraps` は折り返してよいコードで、ふつうの要素として書く。
             "pre" if !is("wraps") => self.output(element),
             "details" => self.unfolded(element),
             "h2" => self.heading(element, 2),
@@ -178,11 +186,12 @@ impl Writer<'_> {
         if !class.trim().is_empty() {
             tag += &format!(r#" class="{}""#, escape(class.trim()));
         }
-        for (name, value) in element.value().attrs() {
-            if name == "style" {
+        for (attribute, value) in element.value().attrs() {
+            if attribute == "style" {
+                // `style` のうち、本に残すのはコードの字下げだけである。
                 tag += &hanging_indent(value).unwrap_or_default();
-            } else if KEPT.contains(&name) {
-                tag += &format!(r#" {name}="{}""#, escape(value));
+            } else if KEPT.contains(&attribute) {
+                tag += &format!(r#" {attribute}="{}""#, escape(value));
             }
         }
         format!("{tag}>{lead}{}</{name}>", self.children(element))
@@ -199,11 +208,12 @@ impl Writer<'_> {
     fn output(&mut self, pre: ElementRef) -> String {
         let output: String = pre.text().collect();
         let blocks: Vec<_> = output.trim_end().split("\n\n").collect();
-        // クラス `l` は、コードの 1 行である。
+        // コード(クラス `l` がその 1 行)と、図にしない 1 段落だけの出力は、分けずに載せる。
         let is_listing = all(pre, "l").next().is_some();
         if is_listing || (blocks.len() == 1 && !self.is_drawn(&output)) {
             return self.tagged("pre", pre, "", "");
         }
+
         let mut html = String::new();
         for block in blocks {
             if self.is_drawn(block) {
@@ -238,6 +248,7 @@ impl Writer<'_> {
         if let Some(number) = link.attr("id").and_then(|id| self.appendix.source(self.page, id)) {
             return self.tagged("span", link, "source", &format!("[{number}] "));
         }
+        // 行き先のないアンカーと、クラスのついたサイト用のリンクは、ただの文字にする。
         if href.is_empty() || link.attr("class").is_some() {
             return self.tagged("span", link, "", "");
         }
@@ -250,8 +261,8 @@ impl Writer<'_> {
         if !words.contains("://") {
             return format!(r#"<a class="out" href="{href}">{}</a>"#, self.children(link));
         }
-        // URL をそのまま見せるリンクは、スキームのあとの `//` を除き、
-        // `/` の後ろで折れるようにする。
+        // URL をそのまま見せるリンクは、`/` の後ろで折れるようにする。
+        // 初めの 2 つの `/` はスキームに続く `//` なので、そこでは折らない。
         let words = escape(&words).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2);
         format!(r#"<a href="{href}">{words}</a>"#)
     }
@@ -260,14 +271,17 @@ impl Writer<'_> {
     fn internal_link(&mut self, link: ElementRef, href: &str) -> String {
         let decoded = percent_decode_str(href).decode_utf8_lossy();
         let (file, id) = decoded.split_once('#').unwrap_or((&decoded, ""));
+        // `#id` だけのリンクは、このページの中を指す。
         let page = file.strip_suffix(".html").unwrap_or(self.page);
         let target = anchor(page, id);
         let words = self.children(link);
+
         if let Some(number) = self.appendix.source(page, id) {
             return reference(&target, &format!("{words}<sup>[{number}]</sup>"));
         }
         if let Some(number) = self.appendix.web_page(page) {
             let words = format!("{words}<sup>[W{number}]</sup>");
+            // Web 版のアドレスが分からなければ、巻末の一覧の項目を指す。
             return match &self.appendix.address {
                 Some(address) => {
                     format!(r#"<a href="{}">{words}</a>"#, escape(&(address.clone() + href)))
@@ -295,12 +309,14 @@ impl Writer<'_> {
         if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
             return reference(target, &words);
         }
+        // 紙の 1 枚と紛れないように、リンクの文字の終わりの「ページ」は「節」にする。
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
         paged_reference(target, &words)
     }
 
     /// 図の 2 つの形のうち、載せるほう。
     fn figure(&mut self, forms: ElementRef) -> String {
+        // 時系列の形は、`body` が見出しごとに決めてある。ほかの図は、紙でだけ横の形を試す。
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
         if may_be_wide && let Some(svg) = all(forms, "svg").find(is_wide) {
@@ -323,9 +339,13 @@ impl Writer<'_> {
     fn prediction(&mut self, prediction: ElementRef) -> String {
         self.answers.predictions += 1;
         let name = self.answers.last_prediction();
+
+        // 選択肢は折り畳みで、その題が選択肢の文、中身が解説である。ほかの要素は、問いの文である。
         let (choices, question): (Vec<_>, Vec<_>) =
             prediction.child_elements().partition(|it| it.value().name() == "details");
         let question: String = question.into_iter().map(|it| self.element(it)).collect();
+
+        // 本文には選択肢だけを並べる。答えには、正解の印と解説をつけて、もう一度並べる。
         let mut listed = String::new();
         let mut reasons = String::new();
         for (choice, mark) in choices.into_iter().zip(CHOICES.chars()) {
@@ -335,8 +355,9 @@ impl Writer<'_> {
             reasons += &format!(r#"<p class="{class}"><b>{mark}</b>　{words}</p>"#);
             reasons += &format!(r#"<div class="why">{}</div>"#, self.children(choice));
         }
+
         let id = self.id(prediction);
-        let pointer = self.answer(prediction, &name, &reasons);
+        let pointer = self.set_aside(prediction, &name, &reasons);
         let pointer = format!(r#"<p class="pointer">選択肢ごとの{pointer}</p>"#);
         format!(r#"<div{id} class="predict">{}{question}{listed}{pointer}</div>"#, label(&name))
     }
@@ -346,6 +367,7 @@ impl Writer<'_> {
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
+
         // 答えの図には番号がなく、紙では、ほかの答えの後ろへ送られることがある。
         let mut html = String::new();
         for id in all(answer, "timeline").filter_map(|it| it.attr("id")) {
@@ -353,12 +375,14 @@ impl Writer<'_> {
             html += &format!("<p>最短の手順を{figure}に示す。</p>");
         }
         html += &self.children(answer);
-        let pointer = self.answer(level, &name, &html);
+
+        self.answers.has_levels = true;
+        let pointer = self.set_aside(level, &name, &html);
         format!(r#"{}<p class="pointer">答えと{pointer}</p>"#, designs(level, answer))
     }
 
     /// 問い `question` の答え `html` を取り分け、そこへのリンクを返す。
-    fn answer(&mut self, question: ElementRef, name: &str, html: &str) -> String {
+    fn set_aside(&mut self, question: ElementRef, name: &str, html: &str) -> String {
         let asked = anchor(self.page, question.attr("id").unwrap_or_default());
         let title = paged_reference(&asked, "問題");
         let title = label(&format!(r#"{name} の答え　<span class="asked">{title}</span>"#));
@@ -386,7 +410,7 @@ fn lead_of(element: ElementRef) -> String {
 
 /// `parent` の直下の文字 `words` を、コードか文かに応じて組む。
 fn set_in(parent: ElementRef, words: &str) -> String {
-    let is_in = |name| parent.value().name() == name || is_inside(parent, name);
+    let is_in = |tag| is_within(parent, tag);
     match parent.value().name() {
         _ if is_in("code") && is_in("pre") => typeset::code(words),
         _ if is_in("code") => typeset::inline_code(words),
@@ -395,8 +419,13 @@ fn set_in(parent: ElementRef, words: &str) -> String {
     }
 }
 
-fn is_inside(element: ElementRef, tag: &str) -> bool {
-    element.ancestors().filter_map(ElementRef::wrap).any(|it| it.value().name() == tag)
+/// `element` かその祖先のタグが、`tag` か。
+fn is_within(element: ElementRef, tag: &str) -> bool {
+    element
+        .ancestors()
+        .filter_map(ElementRef::wrap)
+        .chain([element])
+        .any(|it| it.value().name() == tag)
 }
 
 /// コードの行の `style`(`--i:字下げの桁`)を、変数を使わない属性にする。
@@ -422,6 +451,7 @@ fn is_solution(element: ElementRef) -> bool {
         && element.child_elements().any(|it| it.attr("hidden").is_some())
 }
 
+/// 図の 2 つの形のうち、横の形か。
 fn is_wide(svg: &ElementRef) -> bool {
     has_class(*svg, "tl-across") || has_class(*svg, "gr-wide")
 }
@@ -444,6 +474,7 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     let items = list.child_elements().map(|item| text(item).chars().count());
     let mut lines: usize = items.map(|letters| letters.div_ceil(letters_per_line)).sum();
     if !is_narrow {
+        // 高さの小数部は捨てる。
         let height = |svg: ElementRef| svg.attr("height")?.split('.').next()?.parse::<usize>().ok();
         lines += all(figure, "svg").filter(is_wide).filter_map(height).sum::<usize>() / LINE_HEIGHT;
     }
@@ -487,6 +518,7 @@ fn is_bold_alone(paragraph: ElementRef) -> bool {
     !words.ends_with('。') && all(paragraph, "strong").any(|it| text(it) == words)
 }
 
+/// 目次に載せない小見出し。
 fn label(words: &str) -> String {
     format!(r#"<p class="label">{words}</p>"#)
 }

@@ -48,6 +48,7 @@ pub type Folios = HashMap<String, Folio>;
 /// HTML を PDF にするブラウザ。
 pub struct Printer {
     browser: OsString,
+    /// ブラウザに渡す HTML と、できた PDF を置くところ
     work: TempDir,
 }
 
@@ -69,6 +70,7 @@ impl Printer {
             FONTS.map(|(font, _)| format!(r#"<p style="font-family:'{font}',monospace">A"#));
         let pdf = self.print(&sample.concat(), "--disable-pdf-tagging")?;
         let pdf = String::from_utf8_lossy(&pdf);
+
         let missing = FONTS.iter().filter(|(font, _)| !pdf.contains(&font.replace(' ', "")));
         let (fonts, packages): (Vec<_>, Vec<_>) = missing.copied().unzip();
         ensure!(
@@ -87,6 +89,8 @@ impl Printer {
         let draft = self.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?;
         let drafted = folios(&draft);
         ensure!(!drafted.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
+
+        // 2 回目は番号を書き込み、どの行き先も 1 回目と同じページにあることを確かめる。
         let pdf = self.print(&html(book, &drafted), "--generate-pdf-document-outline")?;
         for (id, folio) in folios(&pdf) {
             let has_stayed = drafted.get(&id).is_some_and(|it| it.page == folio.page);
@@ -103,6 +107,7 @@ impl Printer {
         let [page, pdf, profile] =
             ["book.html", "book.pdf", "profile"].map(|it| self.work.path().join(it));
         std::fs::write(&page, html)?;
+
         // コンテナーの中や root では、サンドボックスを使えない。
         // 読ませるのは、スクリプトのない自分のページだけである。
         let output = Command::new(&self.browser)
@@ -111,13 +116,17 @@ impl Printer {
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-background-networking",
+                "--font-render-hinting=none",
+                "--no-pdf-header-footer",
+                option,
             ])
-            .args(["--font-render-hinting=none", "--no-pdf-header-footer", option])
             .arg(format!("--user-data-dir={}", profile.display()))
             .arg(format!("--print-to-pdf={}", pdf.display()))
             .arg(&page)
             .output()
             .context("Chromium を動かせない")?;
+
+        // 成否は、終了コードではなく、PDF ができたかどうかで決める。
         let errors = String::from_utf8_lossy(&output.stderr);
         let bytes = std::fs::read(&pdf)
             .with_context(|| format!("Chromium が PDF を作らなかった。{errors}"))?;
@@ -127,6 +136,7 @@ impl Printer {
     }
 }
 
+/// 候補のうち、ファイルがあるか、`PATH` から起動できる最初のブラウザ。
 fn find_browser() -> Option<OsString> {
     let candidates = match std::env::var_os("CHROMIUM") {
         Some(named) => vec![named],
@@ -153,14 +163,17 @@ pub fn html(book: &Book, folios: &Folios) -> String {
 
 /// 章と部の扉ごとに `<section>` を改めた本文。目次の `<section>` の中から始まり、最後は閉じない。
 fn main_text(book: &Book) -> String {
+    // ページ番号を添えるリンクには `<folio 行き先>` を続けておく。`with_folios` が番号に替える。
     let bodies = book.linked(&|&Link { id, is_paged, words, .. }| {
         let link = format!(r##"<a href="#{id}">{words}</a>"##);
         if is_paged { format!("{link}<folio {id}>") } else { link }
     });
+
     let mut html = String::new();
     for (at, (Section { name, role, .. }, body)) in book.sections.iter().zip(bodies).enumerate() {
         match role {
             Role::Part => html += r#"</section><section class="part">"#,
+            // 章ごとにページの名前を変えると、`all_running_heads` の柱が切り替わる。
             Role::Chapter => {
                 html +=
                     &format!(r#"</section><section class="text at-{name}" style="page:p{at}">"#);
@@ -212,6 +225,7 @@ fn all_running_heads(book: &Book) -> String {
 
 /// 名前が `page` のページの、左右の柱を決める CSS。
 fn running_heads(page: &str, left: &str, right: &str) -> String {
+    // 題はエスケープしてあるが、CSS の文字列では文字参照が解釈されない。
     let [left, right] = [left, right].map(|it| it.replace("&amp;", "&"));
     format!(
         "@page {page}:left {{ @top-left {{ content: \"{left}\" }} }} \
@@ -222,22 +236,25 @@ fn running_heads(page: &str, left: &str, right: &str) -> String {
 /// `<folio 行き先>` を、ページ番号にする。
 fn with_folios(html: &str, folios: &Folios) -> String {
     let mut pieces = html.split("<folio ");
-    let mut html = pieces.next().unwrap_or_default().to_owned();
-    let mut marks = String::new();
-    for (at, (id, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
+    // 先頭の断片は、最初の印より前の本文である。あとの断片は、どれも `行き先>続き` の形をしている。
+    let mut written = pieces.next().unwrap_or_default().to_owned();
+    let mut hidden_links = String::new();
+    for (at, (target, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
         // 欄そのものにも名前をつけ、行き先と同じページかどうかを 2 回目に比べる。
-        let own = format!("x-{at}");
-        let (digits, words) = folio_words(folios.get(&own), folios.get(id));
+        let own_id = format!("x-{at}");
+        let (digits, words) = folio_words(folios.get(&own_id), folios.get(target));
         let (before, after) = rest.split_at(place_of_folio(rest));
-        html += before;
-        // 括弧の中の番号には、括弧を重ねない。
-        let is_aside = html.rmatches(['（', '）']).next() == Some("（");
+        written += before;
+
+        // 括弧の中の番号には、括弧を重ねない。直前の括弧が開き括弧なら、その中にいる。
+        let is_aside = written.rmatches(['（', '）']).next() == Some("（");
         let class = format!("folio d{digits}{}", if is_aside { " bare" } else { "" });
-        html += &format!(r#"<span class="{class}" id="{own}">{words}</span>{after}"#);
+        written += &format!(r#"<span class="{class}" id="{own_id}">{words}</span>{after}"#);
+
         // Chromium が位置を書き出すのは、リンクされている要素だけである。
-        marks += &format!(r##"<a href="#{own}"></a>"##);
+        hidden_links += &format!(r##"<a href="#{own_id}"></a>"##);
     }
-    format!("{html}<div hidden>{marks}</div>")
+    format!("{written}<div hidden>{hidden_links}</div>")
 }
 
 /// `from` から `to` を指す欄の、(桁で数えた幅, 中身)。同じページなら、番号の代わりに上下を示す。
@@ -248,6 +265,7 @@ fn folio_words(from: Option<&Folio>, to: Option<&Folio>) -> (usize, String) {
         let side = if to.height < from.height { '下' } else { '上' };
         return (2, format!("<b>{side}記</b>"));
     }
+    // 行き先の位置がまだ分からない 1 回目は、仮に 0 と書く。
     let number = to.map_or(0, |folio| folio.page).to_string();
     (number.len(), format!("<i>{number}</i>"))
 }
@@ -255,6 +273,7 @@ fn folio_words(from: Option<&Folio>, to: Option<&Folio>) -> (usize, String) {
 /// リンクに続く `rest` の中の、番号を置く位置。
 /// 題を囲むかぎ括弧の外か、すぐあとの補足の括弧の中に置く。
 fn place_of_folio(rest: &str) -> usize {
+    // 補足の括弧は、次のタグより前で閉じるものだけを見る。
     let plain = rest.split('<').next().unwrap_or_default();
     if plain.starts_with('（')
         && let Some(end) = plain.find('）')
@@ -270,13 +289,17 @@ fn place_of_folio(rest: &str) -> usize {
 /// 並び、行き先は `/名前 [7 0 R /XYZ 横 縦 0]` の形をしている。
 pub fn folios(pdf: &[u8]) -> Folios {
     let pdf = String::from_utf8_lossy(pdf);
+    // オブジェクトの番号から、ページ番号を引く表。
     let mut pages = HashMap::new();
     for (page, (at, _)) in (1..).zip(pdf.match_indices(" 0 obj\n<</Type /Page\n")) {
         pages.insert(last_line(&pdf[..at]), page);
     }
+
+    // `mark` の前には名前とオブジェクトの番号が、後ろには座標がある。
     let destination = |(at, mark): (usize, &str)| {
         // この本のつけた名前は、どれも x で始まる。
         let (name, object) = last_line(&pdf[..at]).strip_prefix("/x")?.split_once(" [")?;
+        // 続きは ` 横 縦` と空白で始まるので、空白で分けた 3 つ目が縦の座標である。
         let height = pdf[at + mark.len()..].split(' ').nth(2)?.parse().ok()?;
         Some((format!("x{name}"), Folio { page: *pages.get(object)?, height }))
     };

@@ -17,6 +17,8 @@ pub type Style = BTreeMap<String, String>;
 /// セレクター 1 つと、その宣言の (名前, 値)。
 struct Rule {
     selector: Selector,
+    /// (クラスの数, タグの数)
+    specificity: (usize, usize),
     declarations: Vec<(String, String)>,
 }
 
@@ -24,7 +26,7 @@ struct Rule {
 pub struct Theme {
     /// 弱い順
     rules: Vec<Rule>,
-    /// ルートからのタグとクラスの並びで引く。図の規則は、それ以外を見ない
+    /// 求め終えた値のキャッシュ。キーは [`path`] で、図の規則はタグとクラスしか見ない
     known: HashMap<String, Rc<Style>>,
 }
 
@@ -42,11 +44,12 @@ impl Theme {
                 // 読めないのは疑似要素などで、図には当たらない。
                 let Ok(selector) = Selector::parse(text) else { continue };
                 let declarations = declarations.clone();
-                rules.push((specificity(text), Rule { selector, declarations }));
+                rules.push(Rule { selector, specificity: specificity(text), declarations });
             }
         }
-        rules.sort_by_key(|(specificity, _)| *specificity);
-        Theme { rules: rules.into_iter().map(|(_, rule)| rule).collect(), known: HashMap::new() }
+        // 安定ソートなので、詳細度が同じ規則は、あとに書いたものほど強くなる。
+        rules.sort_by_key(|rule| rule.specificity);
+        Theme { rules, known: HashMap::new() }
     }
 
     /// `element` に効く値。SVG の外の要素では、変数だけを求める。
@@ -55,10 +58,13 @@ impl Theme {
         if let Some(style) = self.known.get(&path) {
             return Rc::clone(style);
         }
+
+        // 親の値を継承する。`rx` だけは継承しない。
         let parent = element.parent().and_then(ElementRef::wrap);
         let mut style = parent.map(|it| Style::clone(&self.style(it))).unwrap_or_default();
-        // 親の値のうち、`rx` だけは継承しない。
         style.remove("rx");
+
+        // 当たる規則の宣言を、弱い順に上書きしていく。
         let rules = self.rules.iter().filter(|rule| rule.selector.matches(&element));
         let (variables, paints): (Vec<_>, Vec<_>) =
             rules.flat_map(|rule| &rule.declarations).partition(|(name, _)| !is_paint(name));
@@ -69,11 +75,15 @@ impl Theme {
         }
         for (name, value) in declarations {
             let value = resolve(value, &style);
+            // 求められなかった値と `inherit` では、それまでの値を残す。
             if !matches!(value.as_str(), "" | "inherit") {
                 style.insert(name.clone(), value);
             }
         }
-        Rc::clone(self.known.entry(path).or_insert(Rc::new(style)))
+
+        let style = Rc::new(style);
+        self.known.insert(path, Rc::clone(&style));
+        style
     }
 }
 
@@ -96,6 +106,7 @@ fn path(element: ElementRef) -> String {
     path
 }
 
+/// `name` が、図に効くプロパティか。
 fn is_paint(name: &str) -> bool {
     PAINT.iter().any(|start| name.starts_with(start))
 }
@@ -126,15 +137,18 @@ fn specificity(selector: &str) -> (usize, usize) {
 }
 
 /// `text` の中の `var()`、`light-dark()`、`color-mix()` を、値に置き換える。
+/// 値を求められない呼び出しは、空の文字列にする。
 pub fn resolve(text: &str, variables: &Style) -> String {
     let mut text = text.to_owned();
     // いちばん後ろの呼び出しは、引数にほかの呼び出しを含まない。
-    let last = |text: &str| {
+    let last_call = |text: &str| {
         ["var(", "light-dark(", "color-mix("].iter().filter_map(|name| text.rfind(name)).max()
     };
-    while let Some(start) = last(&text) {
+    while let Some(start) = last_call(&text) {
         let Some((call, _)) = text[start..].split_once(')') else { break };
-        let value = match call.split(['(', ',']).map(str::trim).collect::<Vec<_>>()[..] {
+        // 関数の名前と、引数に分ける。
+        let parts: Vec<_> = call.split(['(', ',']).map(str::trim).collect();
+        let value = match parts[..] {
             ["var", name, ref fallback @ ..] => {
                 variables.get(name).cloned().unwrap_or_else(|| fallback.join(","))
             }
@@ -142,6 +156,7 @@ pub fn resolve(text: &str, variables: &Style) -> String {
             ["color-mix", _, first, second] => mix(first, second).unwrap_or_default(),
             _ => String::new(),
         };
+        // `call` は閉じ括弧を含まないので、その 1 文字も合わせて置き換える。
         text.replace_range(start..=start + call.len(), &value);
     }
     text
@@ -163,6 +178,7 @@ fn mix(first: &str, second: &str) -> Option<String> {
 
 /// `#rgb` か `#rrggbb` の色の、`at` 番目の成分。
 fn channel(color: &str, at: usize) -> Option<u32> {
+    // 1 つの成分の桁数。`#` の 1 文字は、割り算の余りになる。
     let digits = color.len() / 3;
     let value = u32::from_str_radix(color.get(1 + at * digits..)?.get(..digits)?, 16).ok()?;
     // 1 桁の `f` は、`ff` の略である。

@@ -8,6 +8,7 @@ use crate::pack::pack;
 use crate::page::Medium;
 use crate::{epub, pdf, typeset};
 
+/// テーマのスタイルシート。配色の切り替え、変数の継承、詳細度、条件つきの規則を含む。
 const THEME: &str = "
 :root { --ground: light-dark(#fff, #000); --ink: light-dark(#000000, #ffffff); }
 .tl { font-size: 12px; }
@@ -17,6 +18,7 @@ const THEME: &str = "
 .bar { fill: red; }
 @media print { .tl .bar { fill: green; } }";
 
+/// 目次。続きのページのある章が 1 つと、リファレンスが 3 つある。
 const CONTENTS: &str = r#"<div class="toc-list">
 <ol><li><a href="index.html"><span>表紙</span></a></li></ol>
 <details><summary><span class="no">第 I 部</span> <span>基礎</span></summary><ol>
@@ -28,15 +30,18 @@ const CONTENTS: &str = r#"<div class="toc-list">
 <li><a href="glossary.html"><span>用語集</span></a>
 <li><a href="references.html"><span>文献</span></a></ol></details></div>"#;
 
+/// 用語集。「リビジョン」を説明するページは、Web 版にだけある。
 const GLOSSARY: &str = r#"<main><h1>用語集</h1><table><tr><th>用語<th>英語<th>章
 <tr><th><dfn data-yomi="さき">先</dfn><td><span>target</span><td><a href="lease_more.html#先">続き</a>
 <tr><th><dfn>ドリフト</dfn><td><span>drift</span><td><a href="lease.html#p">リース</a>
 <tr><th><dfn>リビジョン</dfn><td><span>revision</span><td><a href="etcd.html#r">etcd</a></table></main>"#;
 
+/// 参考文献。本文が引くのは、`b` だけである。
 const REFERENCES: &str = r#"<main><h1>文献</h1>
 <h2>本</h2><ul><li><a id="a"></a>引かない本<li><a id="b"></a>引く本</ul>
 <h2>ログ</h2><ul><li><a id="c"></a>引かない報告</ul></main>"#;
 
+/// 第 2 章の最初のページ。本で形の変わる要素を、ひととおり並べてある。
 const LEASE: &str = r##"<div class="opening"><p class="opening-title">基礎</p><p>部の前書き</p></div>
 <h1>リース</h1>
 <div class="predict" id="p"><p>いつ空くか</p>
@@ -77,6 +82,7 @@ fn timeline(width: u32) -> String {
     )
 }
 
+/// Web 版のアドレスを持たない、小さな本。
 fn book(medium: Medium) -> Book {
     book_with_head(medium, "")
 }
@@ -109,6 +115,11 @@ fn book_with_head(medium: Medium, head: &str) -> Book {
 /// EPUB に入るファイルの、パスと中身。
 fn files() -> BTreeMap<String, String> {
     epub::files(&book(Medium::Epub)).into_iter().collect()
+}
+
+/// ページ番号を `folios` から書き込んだ、PDF にする前の HTML。
+fn paper(folios: &pdf::Folios) -> String {
+    pdf::html(&book(Medium::Pdf), folios)
 }
 
 fn folio(page: usize, height: f64) -> pdf::Folio {
@@ -156,6 +167,7 @@ fn answers_move_to_the_last_page_of_the_chapter() {
     let files = files();
     let answers = ["外れの理由", "当たりの理由", "最短の手順"];
     assert_holds(&files["book/lease.xhtml"], &["予想 2-1", "<b>イ</b>　期限に"], &answers);
+    // 課題で選べる設計は本文に残すが、正解の印と判定は残さない。
     assert_holds(
         &files["book/lease.xhtml"],
         &["考える。</p><ul><li>待機する</li>"],
@@ -194,7 +206,7 @@ fn a_book_that_knows_its_address_links_to_the_web_edition() {
 
 #[test]
 fn on_paper_a_figure_takes_its_steps_along_if_both_fit_a_page() {
-    let html = pdf::html(&book(Medium::Pdf), &pdf::Folios::new());
+    let html = paper(&pdf::Folios::new());
     assert_holds(&html, &["短い手順</li></ol></figure>", "</figure>\n<ol><li>入らない手順"], &[]);
     assert_holds(&files()["book/lease.xhtml"], &["</figure>\n<ol><li>短い手順"], &[]);
 }
@@ -215,7 +227,7 @@ fn sentences_about_the_site_are_reworded_for_a_book() {
 
 #[test]
 fn every_reference_can_be_followed_on_paper() {
-    let html = pdf::html(&book(Medium::Pdf), &pdf::Folios::new());
+    let html = paper(&pdf::Folios::new());
     assert_holds(
         &html,
         &[
@@ -232,6 +244,7 @@ fn every_reference_can_be_followed_on_paper() {
 
 #[test]
 fn figures_carry_the_light_colours_of_the_theme() {
+    // 帯の色は、青の 20% と、白い背景を混ぜたものである。
     let drawn =
         [r##"<rect fill="#ccccff""##, r##"<text fill="#000000" font-size="12" x="1" y="9">縦800"##];
     assert_holds(&files()["book/lease_more.xhtml"], &drawn, &["横", "stroke"]);
@@ -247,21 +260,24 @@ fn paper_turns_the_timelines_of_a_heading_when_one_would_be_illegible() {
 #[test]
 fn page_numbers_come_from_the_destinations_of_the_draft() {
     let id = anchor("lease_more", "先");
+    // オブジェクト 2 と 9 が、1 ページ目と 2 ページ目である。5 はページの一覧なので、数えない。
     let draft = format!(
         "2 0 obj\n<</Type /Page\n>>\n9 0 obj\n<</Type /Page\n>>\n5 0 obj\n<</Type /Pages\n>>\n\
          <</x1 [2 0 R /XYZ 0 5 0]\n/{id} [9 0 R /XYZ 0 7.5 0]>>"
     );
     let folios = pdf::folios(draft.as_bytes());
     assert_eq!(folios, [("x1".to_owned(), folio(1, 5.0)), (id, folio(2, 7.5))].into());
-    let html = pdf::html(&book(Medium::Pdf), &folios);
+    let html = paper(&folios);
     assert_holds(&html, &["<i>2</i></span>載らない先", r#"content: "第 2 章　リース""#], &[]);
 }
 
 #[test]
 fn a_reference_to_its_own_page_points_up_or_down() {
     let book = book(Medium::Pdf);
+    // 高さは紙の下端から測る。行き先を高さ 5 に置き、欄をその下か上に置く。
     for (height, words) in [(1.0, "上記"), (9.0, "下記")] {
         // ページ番号の欄 `x-番号` を、どれも行き先と同じページに置く。
+        // 調べるリンクの欄は、初めの 20 個の中にある。
         let mut folios: pdf::Folios =
             (0..20).map(|at| (format!("x-{at}"), folio(2, height))).collect();
         folios.insert(anchor("lease_more", "先"), folio(2, 5.0));
@@ -294,11 +310,12 @@ fn text_art_keeps_its_columns_in_the_epub() {
         r#"x="30" y="30" font-size="12">取得<"#,
     ];
     assert_holds(&files()["book/lease.xhtml"], &drawn, &["A   取得"]);
+    // 紙では、文字のまま載せる。3 つ目の節が lease である。
     assert_holds(&book(Medium::Pdf).sections[2].html, &["A   取得"], &[]);
 }
 
 #[test]
-fn punctuation_is_full_width_only_in_japanese_prose() {
+fn punctuation_is_full_width_in_japanese_prose() {
     assert_holds(&files()["book/lease.xhtml"], &["（補足）"], &[]);
     for (written, set) in [
         ("予想: <b>TTL</b>(time to live)は 2 秒", "予想：<b>TTL</b>（time to live）は 2\u{a0}秒"),
@@ -310,6 +327,10 @@ fn punctuation_is_full_width_only_in_japanese_prose() {
     ] {
         assert_eq!(typeset::japanese(written), set);
     }
+}
+
+#[test]
+fn punctuation_in_formulas_english_and_figures_is_left_alone() {
     for kept in [
         "now()、12:30、(期間 + 1) × 2",
         "&quot;Bug: lost (ロック)&quot; の報告",
@@ -321,9 +342,10 @@ fn punctuation_is_full_width_only_in_japanese_prose() {
 }
 
 #[test]
-fn the_book_has_a_title_page_an_index_and_a_colophon() {
+fn the_pdf_has_a_title_page_an_index_and_a_colophon() {
     let folios = [(anchor("lease_more", "先"), folio(7, 0.0))].into();
-    let html = pdf::html(&book(Medium::Pdf), &folios);
+    let html = paper(&folios);
+    // 扉、目次、索引(英数字、五十音の順)、奥付の順に現れる。
     let mut rest = html.as_str();
     let order = [
         "class=\"title-page",
@@ -341,7 +363,12 @@ fn the_book_has_a_title_page_an_index_and_a_colophon() {
     for words in order {
         rest = rest.split_once(words).unwrap_or_else(|| panic!("{words} がない: {rest}")).1;
     }
+    // Web 版にだけ説明のある用語は、索引に載らない。
     assert_holds(html.rsplit("索引</h1>").next().unwrap(), &[], &["revision"]);
+}
+
+#[test]
+fn the_epub_has_a_title_page_and_ends_with_the_colophon() {
     assert_holds(
         &files()["book/package.opf"],
         &[r#""p-title"/>"#, r#""p-colophon"/></spine>"#],
@@ -351,6 +378,7 @@ fn the_book_has_a_title_page_an_index_and_a_colophon() {
 
 #[test]
 fn packing_moves_dictionaries_into_a_stream_and_leaves_streams_alone() {
+    // ストリーム(2 番)と辞書(1 番)を、番号と逆の順に置いた PDF を作る。
     let objects =
         ["2 0 obj\n<<>> stream\n絵\nendstream\nendobj\n", "1 0 obj\n<</Type /Catalog>>\nendobj\n"];
     let pdf = format!(
@@ -358,9 +386,12 @@ fn packing_moves_dictionaries_into_a_stream_and_leaves_streams_alone() {
         objects.concat(),
         objects[0].len()
     );
+
+    // 2 番はそのまま残り、1 番は新しい 3 番に入る。4 番は、相互参照ストリームになる。
     let packed = pack(pdf.as_bytes()).unwrap();
     let kept = [objects[0], "3 0 obj\n<</Type /ObjStm /N 1 /First 4", "/Size 5 /Root 1 0 R"];
     assert_holds(&String::from_utf8_lossy(&packed), &kept, &["1 0 obj"]);
+
     // オブジェクトの番号が相互参照表と違えば、エラーにする。
     assert!(pack(pdf.replacen("1 0 obj", "7 0 obj", 1).as_bytes()).is_err());
 }

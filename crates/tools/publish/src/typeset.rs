@@ -41,6 +41,7 @@ fn is_wide(letter: char) -> bool {
     letter >= '\u{2e80}'
 }
 
+/// 全角の文字を含むか。
 fn has_japanese(letters: &[Letter]) -> bool {
     letters.iter().any(|it| is_wide(it.value))
 }
@@ -53,6 +54,8 @@ pub fn japanese(html: &str) -> String {
         widen_colons(run, &mut edits);
         tie_counters(run, &mut edits);
     }
+
+    // 置き換えを、前から順に適用する。置き換えられる文字は、どれも 1 バイトである。
     let mut written = String::new();
     let mut from = 0;
     for (at, replacement) in edits {
@@ -132,6 +135,7 @@ fn unquoted(run: &[Letter]) -> Vec<(usize, Letter)> {
 
 /// 和文の補足を囲む丸括弧を、全角にする。
 fn widen_parentheses(run: &[Letter], edits: &mut Edits) {
+    // まだ閉じていない、開き括弧の番号。
     let mut opened = Vec::new();
     for (at, Letter { offset, value }) in unquoted(run) {
         if value == '(' {
@@ -224,6 +228,7 @@ pub fn prose(words: &str) -> String {
     let mut html = String::new();
     for piece in letters.chunk_by(|a, b| is_numeric(a) == is_numeric(b)) {
         let piece = String::from_iter(piece);
+        // 年、月、日の桁数で見分ける。
         let is_date = piece.split('-').map(str::len).eq([4, 2, 2]);
         if is_date {
             html += &unbroken(&piece);
@@ -275,6 +280,7 @@ pub fn drawn(block: &str) -> String {
     let mut y = 0;
     for line in block.lines() {
         let letters: Vec<_> = line.chars().collect();
+        // 左右に、1 桁ずつ余白を取る。
         let mut x = COLUMN;
         y += LINE;
         for word in letters.chunk_by(is_same_word) {
@@ -289,6 +295,7 @@ pub fn drawn(block: &str) -> String {
         }
         width = width.max(x + COLUMN);
     }
+    // `y` は最後の行のベースラインなので、その下に半行の余白を足す。
     let height = y + LINE.div_ceil(2);
     format!(
         "<div class=\"art\"><svg xmlns=\"http://www.w3.org/2000/svg\" \

@@ -29,14 +29,17 @@ pub fn run(arguments: &Play) -> Result<()> {
     let level = &turn.session.level;
     say(&format!("{}\n目標: {}", level.title, level.goal));
     turn.show(None);
+
+    // 入力が終わったら、`q` と同じくやめる。
     while !turn.is_won() {
         let Some(typed) = ask(turn.commands())? else { break };
         match turn.obey(&typed) {
             Next::Stay => {}
             Next::Quit => break,
             Next::Open(address) => {
-                let before = std::mem::replace(&mut turn, Turn::at(&address)?);
-                turn.show(Some(&before.view));
+                let opened = Turn::at(&address)?;
+                opened.show(Some(&turn.view));
+                turn = opened;
             }
         }
     }
@@ -65,6 +68,7 @@ fn ask(commands: &str) -> Result<Option<String>> {
     if line.is_empty() || !input.is_terminal() {
         say("");
     }
+
     let length = read.context("入力を読めない")?;
     ensure!(length < LONGEST, "入力の行が長すぎる。1 行に、番号か英字を 1 つ書く。");
     if line.is_empty() {
@@ -86,6 +90,7 @@ enum Next {
     Stay,
     /// このアドレスの局面へ移る
     Open(String),
+    /// 課題を終える
     Quit,
 }
 
@@ -102,7 +107,7 @@ struct Turn {
 impl Turn {
     /// `address` の局面を開く。
     fn at(address: &str) -> Result<Turn> {
-        let session = Session::open(address).map_err(|error| refusal(address, &error))?;
+        let session = Session::open(address).map_err(|error| refusal(address, error))?;
         let view = session.view()?;
         let mut turn = Turn { session, view, advice: Advice::default(), hinted: 0 };
         if turn.attacks() {
@@ -111,14 +116,17 @@ impl Turn {
         Ok(turn)
     }
 
+    /// 読者が壊す側か。サンドボックスは、壊す側でも守る側でもない。
     fn attacks(&self) -> bool {
         self.session.level.role == Role::Attack
     }
 
+    /// 読者が守る側か。
     fn defends(&self) -> bool {
         self.session.level.role == Role::Defend
     }
 
+    /// 壊す側の読者が、目標の性質を破ったか。守る側の勝ちは、[`Turn::claim`] が判定する。
     fn is_won(&self) -> bool {
         self.attacks() && self.view.breach.is_some()
     }
@@ -135,16 +143,18 @@ impl Turn {
     }
 
     /// 番号で選べるものの (言葉, 選んだあとのアドレス)。
-    /// 設定を変えると最初に戻るので、実行の途中では設定を出さない。
     fn menu(&self) -> Vec<(String, String)> {
         let View { position: Position { moves, played, .. }, next, settings, .. } = &self.view;
         let mut menu = Vec::new();
+        // 守る側は、手を打たずに設計だけを選ぶ。
         if !self.defends() {
             menu.extend(moves.iter().map(|it| (it.words(), format!("{next}{}", it.key))));
         }
         if let Some(end) = &self.advice.dead_end {
             menu.push(("まだ壊せた局面に戻る".to_owned(), end.rewind.clone()));
         }
+
+        // 設定を変えると最初に戻るので、自分で手を打っている途中では、設定を出さない。
         if !played.is_empty() && !self.defends() {
             return menu;
         }
@@ -158,8 +168,10 @@ impl Turn {
         menu
     }
 
+    /// 局面と、番号で選べるものを見せる。
     /// `before` は直前の局面である。範囲と設定は、変わったときだけ見せる。
     fn show(&self, before: Option<&View>) {
+        // 初期状態のアドレスが違えば、設定が変わっている。
         if before.is_none_or(|it| it.restart != self.view.restart) {
             self.show_settings();
         }
@@ -174,6 +186,7 @@ impl Turn {
         }
     }
 
+    /// 選ばれている設定と、選べる手の範囲を見せる。
     fn show_settings(&self) {
         for setting in &self.view.settings {
             let (choice, _) = setting.choices[setting.chosen];
@@ -187,6 +200,7 @@ impl Turn {
         let view = &self.view;
         match &view.breach {
             Some(breach) => say(&format!("\n{}\n{}", view.timeline.text(), breach.sentence)),
+            // 守る側には、破れた実行のほかに見せる図がない。
             None if self.defends() => say(""),
             None => say(&format!("\n{}\n{}", view.timeline.rows(), situation(view))),
         }
@@ -243,6 +257,7 @@ impl Turn {
             return Next::Quit;
         }
         match verdict.attack {
+            // 壊す側には、答えになる手順を見せない。
             Some(address) if self.defends() => Next::Open(address),
             _ => Next::Stay,
         }
@@ -265,6 +280,7 @@ fn program(Listing { lines, cursors }: &Listing) -> String {
         let names: String = here.map(|cursor| format!("{}> ", cursor.who)).collect();
         text += &format!("{names:>7}{line}\n");
     }
+    // 末尾の区切りのあとには、`situation` が局面の情報を続ける。
     for cursor in cursors.iter().filter(|cursor| !cursor.condition.is_empty()) {
         text += &format!("{}: {} / ", cursor.who, cursor.condition);
     }
@@ -272,9 +288,9 @@ fn program(Listing { lines, cursors }: &Listing) -> String {
 }
 
 /// `address` を開けなかった理由。課題の名前の誤りには、近い名前を添える。
-fn refusal(address: &str, error: &Error) -> anyhow::Error {
-    if *error != Error::UnknownLevel {
-        return error.clone().into();
+fn refusal(address: &str, error: Error) -> anyhow::Error {
+    if error != Error::UnknownLevel {
+        return error.into();
     }
     // アドレスは `課題~設定/手.手` の形である。
     let name = address.split(['~', '/']).next().unwrap_or_default();

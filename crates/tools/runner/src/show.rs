@@ -40,6 +40,7 @@ fn overview() -> Result<String> {
     ))
 }
 
+/// `chapter` の中の、名前と題の一覧。
 fn list(chapter: &Chapter) -> String {
     let row = |name| {
         // 規則を壊して実行できなくなったものがあっても、ほかの名前は見せる。
@@ -58,6 +59,7 @@ pub fn aligned(rows: &[(String, String)]) -> String {
     rows.iter().map(|(key, title)| format!("{key:widest$}  {title}\n")).collect()
 }
 
+/// 一覧に出す題。表には題がないので、列の名前で代える。
 fn title(content: Content) -> String {
     match content {
         Content::Timeline(timeline) => timeline.title,
@@ -66,12 +68,14 @@ fn title(content: Content) -> String {
     }
 }
 
+/// コマンドに渡す、`章::名前` の形の名前。
 fn key(chapter: &Chapter, name: &str) -> String {
     format!("{}::{name}", chapter.name)
 }
 
 /// `wanted` が指す章の中の名前の一覧か、図や表の文字。
 fn find(wanted: &str) -> Result<String> {
+    // 見つからなかったときに、近い名前を探す候補。
     let mut others = Vec::new();
     for chapter in chapters::each() {
         let chapter = chapter?;

@@ -66,6 +66,7 @@ pub fn prepare(source: Drawing) -> Result<Drawing> {
 struct Reader {
     /// まだ閉じていない要素。外側から並ぶ
     open: Vec<String>,
+    /// `viewBox` の高さ。いちばん外の `<svg>` を読むまでは `None`
     height: Option<u16>,
     title: String,
     description: String,
@@ -83,8 +84,10 @@ impl Reader {
         }
     }
 
+    /// 始まりのタグを検査し、図形と文字の要素なら `body` に書く。
     fn start(&mut self, tag: &Tag) -> Result<()> {
         match &*tag.name {
+            // いちばん外の `<svg>` と、題と説明は、`finish` が書き直す。
             "svg" if self.height.is_none() => self.height = Some(height(tag)?),
             _ if self.open.is_empty() => bail!("全体を 1 つの <svg> で囲む。"),
             "title" | "desc" => {}
@@ -94,6 +97,7 @@ impl Reader {
         if tag.self_closing { self.end(&tag.name) } else { Ok(()) }
     }
 
+    /// 終わりのタグが、最後に開いた要素と対になることを確かめる。
     fn end(&mut self, name: &str) -> Result<()> {
         let open = self.open.pop().with_context(|| format!("</{name}> が余っている。消す。"))?;
         ensure!(open == name, unclosed(&open));
@@ -103,6 +107,7 @@ impl Reader {
         Ok(())
     }
 
+    /// 文字を、それを囲む要素に応じて、題か説明か図に足す。
     fn text(&mut self, text: &str) -> Result<()> {
         match self.open.last().map(String::as_str) {
             Some("title") => self.title += text,
@@ -117,6 +122,7 @@ impl Reader {
         Ok(())
     }
 
+    /// 題と説明がそろっていることを確かめ、全体を `<svg>` で囲む。
     fn finish(self) -> Result<Drawing> {
         if let Some(open) = self.open.last() {
             bail!(unclosed(open));
@@ -145,6 +151,7 @@ fn unclosed(name: &str) -> String {
     format!("<{name}> が閉じていない。</{name}> を足すか、/> で終える。")
 }
 
+/// 空白で区切った `names` の中に、`name` があるか。
 fn is_in(names: &str, name: &str) -> bool {
     names.split(' ').any(|known| known == name)
 }
@@ -156,6 +163,7 @@ fn height(root: &Tag) -> Result<u16> {
         // 字句解析が、名前を小文字にしている。
         match &*attribute.name.local {
             "viewbox" => height = attribute.value.strip_prefix(&format!("0 0 {WIDTH} ")),
+            // 書いてもよいが、ページに置く絵には引き継がない。
             "xmlns" | "width" | "height" => {}
             name => bail!("<svg> の {name} は使えない。{}", remedy(name)),
         }
@@ -165,6 +173,7 @@ fn height(root: &Tag) -> Result<u16> {
     })
 }
 
+/// 要素と属性がどれも使えるものなら、始まりのタグの HTML を返す。
 fn start_tag(tag: &Tag) -> Result<String> {
     let element: &str = &tag.name;
     ensure!(is_in(ELEMENTS, element), "<{element}> は使えない。{}", remedy(element));

@@ -62,12 +62,15 @@ impl Item {
         }
     }
 
-    /// 概念図の部品で描いた絵か。実行の結果を描いたものは、出どころが概念図でなくても当てはまる。
+    /// 概念図として検査し、`{{#diagram}}` で置く絵か。
     ///
-    /// そのような絵は、SVG の書き出しで見分ける。そのままページに置ける絵は `<svg class` で始まり、
+    /// 実行の結果を概念図の部品で描いた絵は、出どころからは分からないので、
+    /// SVG の書き出しで見分ける。そのままページに置ける絵は `<svg class` で始まり、
     /// [`diagram::prepare`] に通す絵は `<svg viewBox` で始まる。
     fn is_diagram(&self) -> bool {
+        // 手で描いたファイルは、どれも概念図である。
         let Origin::Pinned(pinned) = &self.origin else { return true };
+        // 読めないときは、出どころだけで決める。エラーは、中身を使うときに `read` が返す。
         let content = pinned.content(&self.entry);
         self.entry.provenance == Provenance::Concept
             || matches!(content, Ok(Content::Drawing(it)) if it.svg.starts_with("<svg viewBox"))
@@ -150,6 +153,7 @@ impl Item {
     }
 }
 
+/// エラーメッセージでの、種類の呼び名。
 fn noun(kind: Kind) -> &'static str {
     match kind {
         Kind::Timeline => "筋書き",
@@ -158,11 +162,12 @@ fn noun(kind: Kind) -> &'static str {
     }
 }
 
+/// 概念図 `章::名前` を手で描くときの、ルートから見たパス。
 fn diagram_file(key: &str) -> String {
     format!("{}/{}.svg", diagram::FOLDER, key.replace("::", "/"))
 }
 
-/// `root` の下にある、手で描いた概念図。
+/// `root` の下にある、手で描いた概念図。`章/名前.svg` の形でないファイルは、無視する。
 fn hand_drawn(root: &Path) -> impl Iterator<Item = Item> {
     let chapters = files::entries(&root.join(diagram::FOLDER));
     chapters.flat_map(|chapter| files::entries(&chapter.path())).filter_map(|file| {
@@ -174,6 +179,7 @@ fn hand_drawn(root: &Path) -> impl Iterator<Item = Item> {
     })
 }
 
+/// スナップショットを読めなかったエラーに、直し方を添える。
 fn broken(chapter: &str, error: snapshots::Error) -> anyhow::Error {
     anyhow!("{error}。git restore で戻すか、tests/review -p {chapter} で固定し直す。")
 }
@@ -199,6 +205,7 @@ impl Library {
             }
         }
         for item in hand_drawn(root) {
+            // 同じ名前が先にあれば、それは章が固定したものである。
             if let Some(pinned) = items.insert(item.key(), item) {
                 let key = pinned.key();
                 bail!("{key} は章が固定している。{} の名前を変える。", diagram_file(&key));
@@ -248,6 +255,7 @@ impl Library {
         }
     }
 
+    /// `key` が見つからないことと、近い名前と、探し方を述べる文。
     fn unknown(&self, kind: &str, key: &str) -> String {
         let problem = no_such(kind, key, &self.items.keys().cloned().collect::<Vec<_>>());
         format!(

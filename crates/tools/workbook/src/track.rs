@@ -93,15 +93,16 @@ pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
     }
 }
 
+/// `directory` に、`language` で書く読者のプロジェクトを作る。
 fn create(root: &Path, directory: &Path, language: Language) -> Result<()> {
     let is_free =
         !directory.exists() || directory.read_dir().is_ok_and(|mut it| it.next().is_none());
     ensure!(is_free, "{} には、もう何かがある。まだない名前を指定する。", directory.display());
     match language {
         Language::Rust => create_in_rust(root, directory)?,
-        Language::Go => create_in(root, directory, "go", ".")?,
-        Language::Python => create_in(root, directory, "python", "src")?,
-        Language::Typescript => create_in(root, directory, "typescript", "src")?,
+        Language::Go => create_in_other_language(root, directory, "go", ".")?,
+        Language::Python => create_in_other_language(root, directory, "python", "src")?,
+        Language::Typescript => create_in_other_language(root, directory, "typescript", "src")?,
     }
     // 進み具合の一覧が、このプロジェクトを見つけられるようにする。
     progress::remember_project(root, directory)?;
@@ -110,21 +111,31 @@ fn create(root: &Path, directory: &Path, language: Language) -> Result<()> {
     Ok(fs::write(directory.join(".cargo/book"), workbook.display().to_string())?)
 }
 
+/// Rust のプロジェクトを作る。
 fn create_in_rust(root: &Path, directory: &Path) -> Result<()> {
     let template = root.join(TRACK).join("project");
     copy(&template, directory)?;
     copy_judge(root, directory)?;
+
+    // 解答は、ステップ 1 から先のすべてと、ステップ 0(ひな型のコード)と、修了課題の分を置く。
     copy_solutions(root, directory, 1)?;
     copy(&template.join("src"), &directory.join("track/solutions/0"))?;
     copy(&root.join(EXAMS), &directory.join("track/solutions"))
 }
 
-/// `language` のプロジェクトを作る。読者の書くファイルは `source` に、Rust で書いた判定は `.judge` に置く。
-fn create_in(root: &Path, directory: &Path, language: &str, source: &str) -> Result<()> {
+/// Rust でない言語 `language` のプロジェクトを作る。
+/// 読者の書くファイルは `source` に、Rust で書いた判定は `.judge` に置く。
+fn create_in_other_language(
+    root: &Path,
+    directory: &Path,
+    language: &str,
+    source: &str,
+) -> Result<()> {
     let shared = root.join(TRACK).join("project");
     let own = root.join(TRACK).join("languages").join(language);
     let solutions = directory.join("track/solutions");
     let source = directory.join(source);
+
     copy(&own.join("project"), directory)?;
     copy(&own.join("solutions"), &solutions)?;
     // ひな型のコードを、ステップ 0 の解答として残す。
@@ -144,6 +155,7 @@ fn create_in(root: &Path, directory: &Path, language: &str, source: &str) -> Res
         copy(&shared.join("src").join(script), &source.join(script))?;
     }
     copy_solutions(root, directory, LAST + 1)?;
+
     copy_judge(root, &directory.join(".judge"))?;
     share_settings(&shared, directory)
 }
@@ -157,7 +169,9 @@ fn share_settings(shared: &Path, directory: &Path) -> Result<()> {
     let aliases = read_template(&shared.join(".cargo/config.toml"))?;
     let aliases = aliases.replace("-p track", "--manifest-path .judge/Cargo.toml");
     append(&directory.join(".cargo/config.toml"), &aliases)?;
+
     append(&directory.join(".gitignore"), &read_template(&shared.join(".gitignore"))?)?;
+
     // README は、「コマンド」の節から「ほかの言語」の節の前までを足す。
     let reference = read_template_from(&shared.join("README.md"), "\n## コマンド")?;
     let reference = reference.split("\n## ほかの言語").next().unwrap_or_default();
@@ -181,7 +195,7 @@ fn copy_solutions(root: &Path, directory: &Path, first: usize) -> Result<()> {
     Ok(())
 }
 
-/// `from` の直下にある、ソースのファイルをコピーする。
+/// `from` の直下にある、Go、Python、TypeScript のソースをコピーする。
 fn copy_code(from: &Path, to: &Path) -> Result<()> {
     for entry in from.read_dir()?.flatten() {
         if entry.path().extension().is_some_and(|it| it == "go" || it == "py" || it == "ts") {
@@ -191,7 +205,8 @@ fn copy_code(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// ファイルかディレクトリをコピーする。
+/// テキストファイルかディレクトリを、本に載せる範囲の印を除いてコピーする。
+/// 同じ名前のファイルは、上書きする。
 fn copy(from: &Path, to: &Path) -> Result<()> {
     if !from.is_dir() {
         return write(to, &read_template(from)?);
@@ -216,6 +231,7 @@ fn read_template_from(path: &Path, mark: &str) -> Result<String> {
     Ok(text.split_off(start))
 }
 
+/// `path` に `text` を書く。親のディレクトリがなければ作る。
 fn write(path: &Path, text: &str) -> Result<()> {
     let unwritable = || format!("{} に書けない。書き込める場所を指定する", path.display());
     if let Some(parent) = path.parent() {
@@ -229,15 +245,19 @@ fn append(path: &Path, text: &str) -> Result<()> {
     write(path, &(fs::read_to_string(path).unwrap_or_default() + text))
 }
 
-/// 第 2.0 版のプログラムは、いまのエンジンと話せない。本の場所を忘れさせ、そのプロジェクトの判定に任せる。
+/// 第 2.0 版のプログラムは、いまのエンジンと話せない。
+/// 本の場所を忘れさせ、そのプロジェクトの判定に任せる。
 fn hand_back(step: &str, program: &[String]) -> Result<ExitCode> {
+    // `.cargo/book` がなくなれば、プロジェクトの判定は、このプログラムを呼ばなくなる。
     let current = std::env::current_dir()?;
     let mut pointers = current.ancestors().map(|directory| directory.join(".cargo/book"));
     let pointer =
         pointers.find(|path| path.exists()).context("自分のプロジェクトの中で実行する")?;
     fs::remove_file(pointer)?;
     say("このプロジェクトは第 2.0 版で作ったものなので、これからは図を描かずに事故だけを起こす。");
+
     // ステップ 10 のコマンドには、プロジェクトの判定が「track on-redis --」を前置きしている。
+    // 二重にならないように、最後の「--」より後ろだけを渡す。
     let program = program.rsplit(|word| word == "--").next().unwrap_or_default();
     let status = std::process::Command::new("cargo")
         .args(["accident", step, "--"])

@@ -9,7 +9,7 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
 use calling_code::{Action, CLIENTS, Event, Operation};
 use harness::sandbox::{
     Address, Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Product, Proxy, Sandbox,
@@ -19,17 +19,21 @@ use harness::sandbox::{
 /// [`CLIENTS`] の添字。
 pub const A: usize = 0;
 pub const B: usize = 1;
+/// どのプロセスのものでもない出来事の [`Event::by`]。記録の形が値を求めるので、A で埋める。
+const NOBODY: usize = A;
 
 /// サーバーと、A と B のプロセスと、ここまでの記録。
 pub struct Recorder {
+    /// A と B のプロセス
     workers: Vec<Worker>,
     /// ロックが空くのを待っていて、指示を送らなくても次の出来事を知らせるか
     is_waiting: [bool; 2],
+    /// プログラムとサーバーの間のプロキシ。下の 2 つの接続は、これを通らない
     pub proxy: Proxy,
     redis: redis::Connection,
     database: postgres::Client,
     operations: Vec<Operation>,
-    /// いまの実行の名前
+    /// いまの実行の名前。最初の実行の前は空で、その間にバージョンの行を記録する
     run: String,
     /// いまの実行を始めた時刻
     since: Instant,
@@ -37,6 +41,7 @@ pub struct Recorder {
 }
 
 impl Recorder {
+    /// サーバーと A と B を起動し、記録の先頭にバージョンを書く。
     /// `program` は、[`CLIENTS`] の添字を受け取って、起動するコマンドを返す。
     pub fn open(program: impl Fn(usize) -> Command) -> Result<Recorder> {
         let mut sandbox = Sandbox::open(&Options::default())?;
@@ -45,6 +50,7 @@ impl Recorder {
         sandbox.start_postgres()?;
         let versions = [sandbox.version(Product::Redis)?, sandbox.version(Product::Postgres)?];
 
+        // テストはサーバーに直接つなぎ、プログラムはプロキシを通してつなぐ。
         let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
         let database = create_items(&sockets)?;
         let socket = sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}"));
@@ -65,13 +71,14 @@ impl Recorder {
         // どちらのプロセスも、初めに同じライブラリのバージョンを知らせる。
         let libraries = recorder.receive(A)?;
         recorder.receive(B)?;
-        recorder.record(A, libraries)?;
-        recorder.record(A, Action::Servers(versions.join("、")))?;
+        recorder.record(NOBODY, libraries)?;
+        recorder.record(NOBODY, Action::Servers(versions.join("、")))?;
         Ok(recorder)
     }
 
     /// Redis を空に、在庫を 100 個に戻して、実行 `run` の記録を始める。
     pub fn begin(&mut self, run: &str) -> Result<()> {
+        // 前の実行がレプリカにしていたら、プライマリに戻す。
         redis::cmd("REPLICAOF").arg(&["NO", "ONE"]).exec(&mut self.redis)?;
         self.lose_keys()?;
         self.begin_with_the_keys_left(run)
@@ -132,7 +139,7 @@ impl Recorder {
         let until = Instant::now() + Duration::from_secs(seconds);
         while Instant::now() < until {
             if !self.is_locked(name)? {
-                return self.record(A, Action::Expired(name.to_owned()));
+                return self.record(NOBODY, Action::Expired(name.to_owned()));
             }
             sleep(Duration::from_millis(50));
         }
@@ -144,7 +151,7 @@ impl Recorder {
         // 誰も待ち受けていないポートを指すので、同期は始まらず、キーはそのまま残る。
         let nowhere = self.sandbox.reserve_port()?;
         redis::cmd("REPLICAOF").arg("127.0.0.1").arg(nowhere).exec(&mut self.redis)?;
-        self.record(A, Action::Demoted)
+        self.record(NOBODY, Action::Demoted)
     }
 
     /// Redis に、`millis` ミリ秒の間、スクリプトと書き込みに応答させない。
@@ -157,18 +164,22 @@ impl Recorder {
         Ok(redis::cmd("FLUSHALL").exec(&mut self.redis)?)
     }
 
+    /// ロック `name` のキーが、Redis にあるか。
     pub fn is_locked(&mut self, name: &str) -> Result<bool> {
         Ok(redis::cmd("EXISTS").arg(name).query(&mut self.redis)?)
     }
 
+    /// コミット済みの在庫の数。
     pub fn stock(&mut self) -> Result<i32> {
         Ok(self.database.query_one("SELECT stock FROM items", &[])?.get(0))
     }
 
+    /// `who` が次の出来事を知らせるまで待つ。
     fn receive(&mut self, who: usize) -> Result<Action> {
         self.workers[who].receive(&mut self.sandbox)?.context("プログラムが途中で終了した")
     }
 
+    /// 出来事を、いまの時刻と在庫とともに記録する。
     fn record(&mut self, by: usize, action: Action) -> Result<()> {
         let now = self.since.elapsed().as_millis().try_into()?;
         let event = Event { run: self.run.clone(), by, action };
@@ -177,7 +188,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// ここまでの実行を、記録から除く。
+    /// ここまでの実行を、記録から除く。実行の名前が空である、バージョンの行は残す。
     pub fn forget_runs(&mut self) {
         self.operations.retain(|it| it.event.run.is_empty());
     }
@@ -190,16 +201,20 @@ impl Recorder {
         let saved = std::fs::read_to_string(format!("{folder}/{file}"))?;
         // 記録の形を変えたあとも取り直せるように、読めない記録は空として扱う。
         let saved: Vec<Operation> = golden::read("recorded", &saved).unwrap_or_default();
-        let stable = |all: &[Operation]| -> Vec<Operation> {
-            let all = all.iter().filter(|it| !matches!(it.event.action, Action::Servers(_)));
-            all.map(|it| Operation { called: 0, completed: 0, ..it.clone() }).collect()
-        };
         if stable(&saved) == stable(&self.operations) {
             return Ok(());
         }
+
+        // 違いがあれば `golden::pin` に渡し、失敗させるか、記録を取り直させる。
         let json = golden::lines(&self.operations)?;
         golden::pin(folder, &file, &json).with_context(|| format!("今の結果: {json}"))
     }
+}
+
+/// 記録から、実行のたびに変わりうる時刻と、サーバーのバージョンを除く。
+fn stable(all: &[Operation]) -> Vec<Operation> {
+    let kept = all.iter().filter(|it| !matches!(it.event.action, Action::Servers(_)));
+    kept.map(|it| Operation { called: 0, completed: 0, ..it.clone() }).collect()
 }
 
 /// `sockets` で待つ PostgreSQL に在庫のテーブルを作り、その接続を返す。
@@ -216,11 +231,16 @@ fn spawn_clients(
     proxy: &Proxy,
     program: impl Fn(usize) -> Command,
 ) -> Result<Vec<Worker>> {
+    // ポートは、`Proxy::open` に渡したサーバーの順に並ぶ。
+    let [redis_port, postgres_port] = proxy.ports() else {
+        bail!("プロキシのポートが 2 つでない");
+    };
     let mut workers = Vec::new();
     for (who, name) in CLIENTS.into_iter().enumerate() {
         let mut command = program(who);
-        let addresses = proxy.ports().iter().map(|port| format!("127.0.0.1:{port}"));
-        command.env("WHO", name).envs(["REDIS", "POSTGRES"].into_iter().zip(addresses));
+        command.env("WHO", name);
+        command.env("REDIS", format!("127.0.0.1:{redis_port}"));
+        command.env("POSTGRES", format!("127.0.0.1:{postgres_port}"));
         workers.push(Worker::spawn(sandbox, name, command, &())?);
     }
     Ok(workers)

@@ -30,6 +30,7 @@ const HAZARDS: [Hazard; 5] = [
     ("条件のない書き込みが混ざる", [A, ADMIN], bypass),
 ];
 
+/// A が読んでから止まり、B が書いたあとで、古い値から計算した在庫を書く。
 fn stale_zombie(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     let seen = stock.read(A)?;
@@ -40,6 +41,7 @@ fn stale_zombie(stock: &mut Stock) -> Result<()> {
     stock.write(A, seen).map(drop)
 }
 
+/// B が読んでから書くまでの間に、再開した A が読んで書く。B は、拒否されたらやり直す。
 fn rereading_zombie(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     stock.pause(A)?;
@@ -53,6 +55,7 @@ fn rereading_zombie(stock: &mut Stock) -> Result<()> {
     Ok(())
 }
 
+/// 同じトークンの 2 つの処理が、同じ値を読んで書く。あとの処理は、拒否されたらやり直す。
 fn one_token(stock: &mut Stock) -> Result<()> {
     let first = stock.read(FIRST)?;
     let second = stock.read(SECOND)?;
@@ -63,6 +66,7 @@ fn one_token(stock: &mut Stock) -> Result<()> {
     Ok(())
 }
 
+/// 書き込みは成功したが応答が失われ、A が同じ注文をもう一度引く。
 fn lost_reply(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     stock.take(A)?;
@@ -70,6 +74,7 @@ fn lost_reply(stock: &mut Stock) -> Result<()> {
     stock.take(A).map(drop)
 }
 
+/// A が読んでから書くまでの間に、管理画面が条件をつけずに引く。
 fn bypass(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     let seen = stock.read(A)?;
@@ -77,13 +82,14 @@ fn bypass(stock: &mut Stock) -> Result<()> {
     stock.write(A, seen).map(drop)
 }
 
-/// 起きた害の言葉と、図を返す。
+/// 条件 `guard` のもとで手順を実行し、起きた害の言葉と、図を返す。
 fn play((name, writers, steps): Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline)> {
     let mut stock = Stock::new(&format!("{name}({})", guard.name()), guard, writers)?;
     steps(&mut stock)?;
     stock.finish()
 }
 
+/// `json` が、`recorded/<name>.json` と同じであることを確かめる。
 fn pin(name: &str, json: &str) -> Result<()> {
     Ok(golden::pin(env!("CARGO_MANIFEST_DIR"), &format!("recorded/{name}.json"), json)?)
 }

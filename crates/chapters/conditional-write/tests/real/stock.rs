@@ -9,6 +9,7 @@ use sim::{Deduction, Discrepancy, Ledger};
 const LANE: &str = "在庫";
 /// 初めの在庫の数。
 const FULL: i64 = 100;
+/// リース期間。単位は秒。
 const LEASE: u64 = 10;
 
 /// 書き込みにつける条件。トークンを比べるときは、読む前に登録する。
@@ -20,6 +21,7 @@ pub enum Guard {
 }
 
 impl Guard {
+    /// 表の列の見出し。
     pub fn name(self) -> &'static str {
         match self {
             Guard::Version => "バージョン",
@@ -28,6 +30,7 @@ impl Guard {
         }
     }
 
+    /// この条件をつけた `UPDATE` 文。
     fn sql(self) -> &'static str {
         match self {
             Guard::Version => include_str!("../../sql/version.sql"),
@@ -75,12 +78,14 @@ pub struct Stock {
     shipped: Vec<Writer>,
     ledger: Ledger,
     pen: Pen,
+    /// 図に示す、害と保護
     findings: Findings,
     /// 起きた害を、表のセルに書く言葉
     harm: Option<&'static str>,
 }
 
 impl Stock {
+    /// 新しいデータベースを開き、`writers` と在庫のレーンに、初めの状態を描く。
     pub fn new(title: &str, guard: Guard, writers: [Writer; 2]) -> Result<Stock> {
         let actors = writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, Kind::Actor).tone(n));
         let pen = Pen::new(title, actors.chain([Lane::new(LANE, Kind::Store)]).collect());
@@ -114,6 +119,7 @@ impl Stock {
         self.end()
     }
 
+    /// `who` が、ロックを持ったまま止まる。
     pub fn pause(&mut self, who: Writer) -> Result<()> {
         self.pen.look(who.name, State::solid("").stopped(Some(Stop::Paused)));
         self.say(who, "停止", &format!("{} が止まった。", who.name))
@@ -151,21 +157,14 @@ impl Stock {
     }
 
     /// 読んだ行 `seen` から注文の分を引いて書く。書けたかを返す。
+    /// 登録を拒否されて読めなかった(`seen` が `None`)なら、何も送らない。
     pub fn write(&mut self, who: Writer, seen: Option<Row>) -> Result<bool> {
         let Some(seen) = seen else { return Ok(false) };
         let value = seen.value - who.count;
-        let mut update = self.db.prepare(self.guard.sql())?;
-        let values =
+        let params =
             [(":id", 1), (":value", value), (":version", seen.version), (":token", who.token)];
-        // 文によって使う名前が違うので、その文にあるものだけを渡す。
-        for (name, bound) in values {
-            if let Some(index) = update.parameter_index(name)? {
-                update.raw_bind_parameter(index, bound)?;
-            }
-        }
-        let rows = update.raw_execute()?;
-        // 文が `self.db` を借りたままでは、`self` を変更できない。
-        drop(update);
+        let rows = self.update(&params)?;
+
         let label = match self.guard {
             Guard::Token => format!("書込 {value}"),
             Guard::Version | Guard::Both => format!("v{} なら {value}", seen.version),
@@ -178,7 +177,7 @@ impl Stock {
         Ok(rows == 1)
     }
 
-    /// 読んで、続けて書く。
+    /// 読んで、続けて書く。書けたかを返す。
     pub fn take(&mut self, who: Writer) -> Result<bool> {
         let seen = self.read(who)?;
         self.write(who, seen)
@@ -198,8 +197,21 @@ impl Stock {
         let mut timeline = self.findings.mark(self.pen.finish(), "どの更新も失われなかった");
         timeline.unit = "秒".to_owned();
         timeline.check()?;
+        // 表のセルと図で、害の有無が食い違ってはならない。
         assert_eq!(self.harm.is_some(), timeline.impact() == Some(Impact::Harm));
         Ok((self.harm, timeline))
+    }
+
+    /// 条件つきの `UPDATE` を送り、更新された行数を返す。
+    fn update(&self, params: &[(&str, i64)]) -> Result<usize> {
+        let mut statement = self.db.prepare(self.guard.sql())?;
+        // 文によって使う名前が違うので、その文にあるものだけを渡す。
+        for &(name, value) in params {
+            if let Some(index) = statement.parameter_index(name)? {
+                statement.raw_bind_parameter(index, value)?;
+            }
+        }
+        Ok(statement.raw_execute()?)
     }
 
     /// `who` のあとに、誰かが取得したか。ロックを取らない書き手(トークン 0)は含めない。
@@ -225,12 +237,14 @@ impl Stock {
 
     /// `who` の書き込みが成功したあとの在庫を、成功した注文の合計と比べる。
     fn audit(&mut self, who: Writer) -> Result<()> {
+        // 書き込みの前にあるはずの在庫なので、この注文を `shipped` に足す前に求める。
         let before = self.due();
         // やり直した書き込みは、同じ注文として数える。
         let order = self.shipped.iter().position(|it| *it == who).unwrap_or(self.shipped.len());
         if order == self.shipped.len() {
             self.shipped.push(who);
         }
+
         let after = self.row()?.value;
         let step = self.pen.number();
         let write = Deduction { order, quantity: who.count, before, after };
@@ -254,6 +268,7 @@ impl Stock {
         FULL - self.shipped.iter().map(|it| it.count).sum::<i64>()
     }
 
+    /// 行のいまの値。図には描かない。
     fn row(&self) -> Result<Row> {
         Ok(self.db.query_row("SELECT value, version, token FROM items", (), |row| {
             Ok(Row { value: row.get(0)?, version: row.get(1)?, token: row.get(2)? })

@@ -81,10 +81,11 @@ impl Cluster {
         draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell_lease, Cluster::show_leases)
     }
 
+    /// ノードのレーンを、リースを数えている間だけ、持ち主の色で塗る。
     fn show_leases(&self, pen: &mut Pen, state: &State) {
         show_clients(pen, state.valid());
         for (id, node) in state.nodes.iter().enumerate() {
-            // レーンがあるのは、リーダーになるノードだけである。
+            // レーンがあるのは、リーダーになるノードだけである。自分に投票したかで見分ける。
             if node.voted_for() != Some(id) {
                 continue;
             }
@@ -98,6 +99,7 @@ impl Cluster {
         }
     }
 
+    /// リースに関わることだけを語る。立候補と、ノードの間の矢印は省く。
     fn tell_lease(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         // ノードが数えているリースの、この手の前と後の残り時間。
         let remaining = |id: usize| [&step.before, &step.after].map(|it| it.nodes[id].remaining());
@@ -105,17 +107,20 @@ impl Cluster {
             Action::Campaign(_) => {}
             Action::Send(from, ..) => {
                 consequences(pen, step);
+                // 残り時間が 0 からリース期間に変わったなら、当選して数え直している。
                 if remaining(from) == [0, self.rules.lease] {
                     mark(pen, &name(from), "数え直し", "は、リースを最初から数え直す。");
                 }
                 notes.assess_grants(pen, &step.events, step.before.valid());
             }
+            // この図でリーダーが自分から追加するのは、解放だけである。
             Action::Note(id, command) => {
                 let words = format!("が、{}をログに追加した。", describe(command));
                 mark(pen, &name(id), "解放", &words);
             }
             Action::Tick => {
                 self.tell(pen, step, notes);
+                // この 1 秒で、残り時間が尽きたノード。
                 for id in NODES.into_iter().filter(|id| remaining(*id) == [1, 0]) {
                     mark(pen, &name(id), "失効", "が、リースを数え終えた。");
                 }
@@ -138,6 +143,7 @@ impl Cluster {
         notes.assess_grants(pen, &step.events, step.before.valid());
     }
 
+    /// 手そのものを、文と印と矢印にする。
     fn tell_action(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         let Transition { before, after, .. } = step;
         match step.action {
@@ -171,15 +177,14 @@ impl Cluster {
     /// 1 つのタームのリーダーは 1 台までで、コミット済みのエントリはログから消えない。
     fn assess_nodes(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         for id in NODES {
-            let was = &step.before.nodes[id];
-            let is = &step.after.nodes[id];
             if has_rival(step, id) {
                 notes.harm(pen, Harm::TwoLeaders, &name(id), None);
             }
             if erased(step, id, &notes.committed).is_some() {
                 notes.harm(pen, Harm::ErasedCommit, &name(id), Some(notes.changed[id]));
             }
-            if node_label(was) != node_label(is) {
+            // 消失の印は、この手より前の変化を指す。だから、`changed` は印のあとで更新する。
+            if node_label(&step.before.nodes[id]) != node_label(&step.after.nodes[id]) {
                 notes.changed[id] = pen.number();
             }
         }
@@ -196,6 +201,7 @@ impl Cluster {
         all
     }
 
+    /// クライアントと 3 ノードのレーンに、`state` を書く。
     fn show(&self, pen: &mut Pen, state: &State) {
         show_clients(pen, state.valid());
         for id in NODES {
@@ -272,10 +278,9 @@ fn tell_request(
 
 /// この手で当選した `id` と同じタームに、別のリーダーがいるか。
 pub(super) fn has_rival(step: &Transition<Cluster>, id: usize) -> bool {
-    let was = &step.before.nodes[id];
-    let is = &step.after.nodes[id];
-    let leaders = step.after.nodes.iter().filter(|it| it.is_leader() && it.term() == is.term());
-    is.is_leader() && !was.is_leader() && leaders.count() > 1
+    let node = &step.after.nodes[id];
+    let leaders = step.after.nodes.iter().filter(|it| it.is_leader() && it.term() == node.term());
+    node.is_leader() && !step.before.nodes[id].is_leader() && leaders.count() > 1
 }
 
 /// `committed` のうち、この手で `id` のログから消えたエントリ。
@@ -289,11 +294,12 @@ pub(super) fn erased(
     committed.iter().find(|it| stores(was, it) && !stores(is, it)).map(|(_, entry)| *entry)
 }
 
+/// `node` のログが、インデックス `position`(1 から)に `entry` を持つか。
 fn stores(node: &Node, (position, entry): &(usize, Entry)) -> bool {
     node.log().entries.get(position - 1) == Some(entry)
 }
 
-/// 印の言葉と、文の中の言葉。
+/// 印の言葉と、文の中の言葉。英字の前後には、和文との間の空白を含める。
 fn message_words(message: &Message) -> (&'static str, &'static str) {
     match &message.body {
         Body::RequestVote(_) => ("選挙", " RequestVote "),
@@ -303,7 +309,7 @@ fn message_words(message: &Message) -> (&'static str, &'static str) {
     }
 }
 
-/// 当選、退任、クライアントへの応答。
+/// この手の結果として起きた、当選、退任、クライアントへの応答を書く。
 fn consequences(pen: &mut Pen, Transition { before, after, events, .. }: &Transition<Cluster>) {
     for id in NODES {
         match (before.nodes[id].is_leader(), after.nodes[id].is_leader()) {
@@ -339,6 +345,7 @@ fn delivery_key(delivery: Delivery) -> &'static str {
     }
 }
 
+/// 手のラベルに添える、届き方の説明。
 fn delivery_label(delivery: Delivery) -> &'static str {
     match delivery {
         Delivery::Answered => "応答も届く",

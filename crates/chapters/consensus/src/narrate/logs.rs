@@ -84,8 +84,11 @@ impl Canvas {
 }
 
 impl LogFigure<'_> {
+    /// 手を順に実行し、選んだ手の直後の状態を描く。
     pub(crate) fn draw(&self) -> Result<Drawing, ChapterError> {
+        // 凡例の下から描き始める。
         let mut canvas = Canvas { parts: vec![LEGEND.to_owned()], words: Vec::new(), bottom: 24 };
+        // コミット済みのエントリは、描かない手の分も覚えておく。
         let mut committed = Vec::new();
         for (number, step) in (1..).zip(self.cluster.replay(self.actions)?) {
             committed.extend(self.cluster.committed(&step.after));
@@ -110,7 +113,8 @@ impl LogFigure<'_> {
         if let Action::Send(from, to, ..) = step.action {
             // 矢印は、ノードの箱の中央の高さを結ぶ。
             let [from, to] = [from, to].map(|id| canvas.bottom + id * ROW + 17);
-            canvas.parts.push(arrow(from, to, self.is_refused(step)));
+            let is_refused = self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused);
+            canvas.parts.push(arrow(from, to, is_refused));
         }
         for id in NODES {
             self.row(canvas, id, &step.after.nodes[id], self.is_down(id, number), committed);
@@ -133,6 +137,8 @@ impl LogFigure<'_> {
     ) {
         let top = canvas.bottom;
         canvas.bottom += ROW;
+
+        // 左の箱に、ノードの名前と、役割とタームの 2 行を書く。
         let who = name(id);
         let term = node.term();
         let (role, class) = role(node, is_down);
@@ -145,6 +151,8 @@ impl LogFigure<'_> {
              <text class=\"dg-note dg-start{class}\" x=\"62\" y=\"{upper}\">{role}</text>\
              <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
         ));
+
+        // その右にログを、求められていれば右端に投票した相手を書く。
         let entries = canvas.log(node, committed, top);
         let mut words = format!("{who} はターム {term} の{role}で、ログは {entries}。");
         if self.shows_votes {
@@ -167,6 +175,7 @@ impl LogFigure<'_> {
             _ => false,
         };
         let last = self.actions.iter().rposition(involves);
+        // `at` は 0 から、`number` は 1 から数えるので、`at < number` は実行済みの手を表す。
         last.is_some_and(|at| at < number && self.actions[at] == Action::Restart(id))
     }
 
@@ -174,13 +183,10 @@ impl LogFigure<'_> {
     fn exchange(&self, step: &Transition<Cluster>) -> Option<(&'static str, Body)> {
         let Action::Send(from, to, after, _) = step.action else { return None };
         let request = step.before.nodes[from].request(to, after)?;
-        let reply = Node::clone(&step.before.nodes[to]).receive(&self.cluster.rules, &request)?;
+        // 応答は状態に残らないので、宛先のコピーに同じリクエストを渡して求める。
+        let reply = step.before.nodes[to].clone().receive(&self.cluster.rules, &request)?;
         let is_vote = matches!(request.body, Body::RequestVote(_));
         Some((if is_vote { "RequestVote" } else { "AppendEntries" }, reply.body))
-    }
-
-    fn is_refused(&self, step: &Transition<Cluster>) -> bool {
-        self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused)
     }
 
     /// 手 `number` で起きたことを、見出しの長さで述べる。
@@ -217,7 +223,7 @@ const LEGEND: &str = r#"<g class="dg-dim dg-note dg-start">
 <rect class="dg-solid" x="259" y="5" width="12" height="12"/><text x="274" y="15">コミット</text>
 </g>"#;
 
-/// ノードの役割の名前と、それを描くときに足すクラス。
+/// ノードの役割の名前と、それを描くときに足すクラス。クラスは、区切りの空白から始まる。
 fn role(node: &Node, is_down: bool) -> (&'static str, &'static str) {
     if is_down {
         ("故障ノード", " dg-dim dg-dashed")

@@ -55,6 +55,7 @@ impl Pair {
         draw_steps(self, pen, actions, tell, Pair::show)
     }
 
+    /// 1 つの手と、起きた害を書く。
     fn tell(&self, pen: &mut Pen, step: &Transition<Pair>, notes: &mut Notes) {
         match (step.action, self.fault) {
             (Action::Acquire(client, server), _) => {
@@ -62,6 +63,8 @@ impl Pair {
                 let (token, _) = step.after.leases[client as usize];
                 let words = format!("が {} から取得した。トークンは {token}。", name(server));
                 mark(pen, &who, &format!("取得 #{token}"), &words);
+                // モデルは、取得が成功したときだけ出来事を返す。
+                // 拒否される取得は状態を変えないので、最短の反例にも、読者の選ぶ手にも現れない。
                 pen.arrow([&who, &name(server)], !step.events.is_empty(), "");
                 pen.fact("トークン", &token.to_string());
             }
@@ -81,8 +84,10 @@ impl Pair {
         notes.assess_grants(pen, &step.events, step.before.valid());
     }
 
+    /// クライアントと 2 台のレーンに、`state` を書く。
     fn show(&self, pen: &mut Pen, state: &State) {
         show_clients(pen, state.valid());
+        // 昇格したのに貸さないレプリカは、前のリースが切れるのを待っている。
         let is_waiting = state.promoted_at.is_some() && !self.lends(state, REPLICA);
         for (id, server) in state.servers.iter().enumerate() {
             let lent = server.holder(state.now()).map(|it| it.to_string());

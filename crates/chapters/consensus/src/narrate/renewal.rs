@@ -36,6 +36,7 @@ impl Narrate for Renewals {
     }
 }
 
+/// 1 つの手と、起きた害を書く。
 fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut Notes) {
     match words(step.action) {
         Some((who, label, sentence)) => mark(pen, &who, label, sentence),
@@ -46,6 +47,7 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
             pen.arrow([&name(node), "A"], true, "");
             pen.say(&format!("A の期限は {} 秒になる。", notes.now + step.after.remaining));
         }
+        // 古いリーダーの破棄は、新しいリーダーに転送される。
         Action::Finish(node, Revocation) if node != step.after.leader => {
             pen.arrow([&name(node), &name(NEW)], true, "");
         }
@@ -54,6 +56,7 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
     notes.assess_grants(pen, &step.events, step.before.valid());
 }
 
+/// A のリースを数えているノードを、A の色で塗る。
 fn show(_: &Renewals, pen: &mut Pen, state: &State) {
     show_clients(pen, state.valid());
     for (id, node) in state.nodes.iter().enumerate() {

@@ -48,6 +48,7 @@ impl Group {
 
     /// リクエストと応答を 1 往復させ、応答の中身を返す。どちらかが送られなければ `None`。
     fn exchange(&mut self, from: usize, to: usize) -> Option<Body> {
+        // リーダーは、ログを先頭(インデックス 0 の続き)からすべて送る。
         let request = self.nodes[from].request(to, 0)?;
         let reply = self.nodes[to].receive(&self.rules, &request)?;
         self.nodes[from].receive(&self.rules, &reply);

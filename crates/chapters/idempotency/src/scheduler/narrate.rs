@@ -21,6 +21,7 @@ pub(crate) fn table() -> RunTable {
         ("同じトランザクション", Recording::Together),
     ];
     let row = |(name, way): (&str, Recording)| {
+        // `header` の 2 列目からと、同じ順に並べる。
         let faults =
             [vec![Fault::Late], way.at_every_step(Fault::Crash), way.at_every_step(Fault::Pause)];
         let mut cells = vec![RunCell::text(name)];
@@ -54,12 +55,14 @@ pub(crate) fn timeline(title: &str, run: &Run) -> Timeline {
     let mut stop = None;
     show(&mut pen, &State::new(), believers, stop);
     for (happened, after) in &run.history {
+        // 持っているつもりのクライアントと A の止まり方は、状態にないので、出来事から追う。
         match *happened {
             Happened::Did(who, Step::Acquire) => believers.add(who),
             Happened::Did(who, Step::Release) | Happened::Refused(who, Step::Release) => {
                 believers.remove(who);
             }
             Happened::Crashed => {
+                // 落ちるのは A で、そのとき B はまだ起動していない。
                 believers = Clients::default();
                 stop = Some(Stop::Dead);
             }
@@ -67,6 +70,8 @@ pub(crate) fn timeline(title: &str, run: &Run) -> Timeline {
             Happened::Resumed => stop = None,
             Happened::Did(..) | Happened::Refused(..) | Happened::Expired => {}
         }
+
+        // `show` が手を終えると番号が進むので、害と保護はその前に控える。
         if let Some((effect, outcome)) = effect(*happened, after.stock) {
             findings.add(pen.number(), effect, outcome);
         }
@@ -84,6 +89,7 @@ fn effect(happened: Happened, stock: i64) -> Option<(Effect, String)> {
         Happened::Did(_, Step::Take) if stock < RIGHT => {
             Some((Effect::harm(DATABASE, "二重実行"), wrong))
         }
+        // 記録はあるのに在庫が元のままなら、この回は誰も実行しない。
         Happened::Refused(_, Step::Record) if stock == STOCK => {
             Some((Effect::harm(DATABASE, "実行漏れ"), wrong))
         }

@@ -39,6 +39,7 @@ pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, 
 /// 起動済みのサーバーの、ロックと在庫のクライアントを作る。
 pub(super) fn connect(setup: &Setup) -> Result<Clients> {
     let lab = setup.lab;
+    // クライアントは、それぞれが自分の `Setup` を持つ。
     let own = setup.clone();
     let file = || sqlite::Sqlite::open(setup).map(Box::new);
     Ok(match lab.product() {
@@ -60,6 +61,7 @@ pub(super) fn connect(setup: &Setup) -> Result<Clients> {
         }
         Product::Consul => Clients { lock: Box::new(consul::Consul::new(own)), stock: file()? },
         Product::S3 => {
+            // Redis のクライアントはどのポートも Redis とみなすので、MinIO のポートを除く。
             let lock = redis::Redis(Setup { ports: vec![own.ports[s3::REDIS]], ..own.clone() });
             Clients { lock: Box::new(lock), stock: Box::new(s3::Object::new(own)) }
         }

@@ -9,8 +9,9 @@ pub(super) const STOCK_TABLE: &str = include_str!("../../sql/stock.sql");
 
 /// 取得のリクエストへの応答。
 pub(super) enum Reply {
-    /// トークンを配らないロックでは、`None` を持つ
+    /// 取得できた。トークンを配らないロックでは、`None` を持つ
     Granted(Option<i64>, Votes),
+    /// 取得できなかった
     Busy(Votes),
 }
 
@@ -37,6 +38,7 @@ pub(super) struct Grant {
 pub(super) trait Lock {
     /// 待たずに 1 回だけ取得を試みる。
     fn acquire(&mut self, random: &str) -> Result<Reply>;
+    /// 取得したロックを解放する。
     fn release(&mut self, random: &str) -> Result<()>;
     /// ノードごとに、誰かが持っているかを見る。
     fn lock_states(&mut self) -> Result<Vec<LockState>>;

@@ -15,6 +15,7 @@ const KEY: &str = "stock";
 /// トランザクションの条件が成り立たなかったときの、HTTP のステータス。
 const CONFLICT: u16 = 409;
 
+/// サーバーを起動し、その名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Consul)?;
     setup.ports.push(sandbox.start_consul()?);
@@ -35,6 +36,7 @@ impl Consul {
         Consul { setup, agent: Agent::config_builder().proxy(None).build().into(), session: None }
     }
 
+    /// HTTP API の `path` に `body` を送り、応答の JSON を返す。
     fn put(&self, path: &str, body: &Value) -> Result<Value, ureq::Error> {
         let url = format!("http://127.0.0.1:{}/v1/{path}", self.setup.ports[0]);
         let reply = self.agent.put(url).send(body.to_string())?.body_mut().read_to_string()?;
@@ -60,15 +62,22 @@ impl Lock for Consul {
         let behavior = if lab.scenario == Scenario::PauseAndReap { "delete" } else { "release" };
         let ttl = format!("{}s", lab.lease().as_secs());
         let created = self.put("session/create", &json!({ "TTL": ttl, "Behavior": behavior }))?;
-        let session = created["ID"].as_str().unwrap_or_default().to_owned();
+        let id = created["ID"].as_str().ok_or_else(|| Error::Unexpected(created.to_string()))?;
+        let session = id.to_owned();
+
+        // キーを取得できなければ、作ったセッションは要らない。
         let Some(key) = self.on_key("lock", &session)? else {
             self.put(&format!("session/destroy/{session}"), &Value::Null)?;
             return Ok(Reply::of(None));
         };
+
+        // 解放するまで、セッションを延長し続ける。
         let consul = self.clone();
         let path = format!("session/renew/{session}");
         let renew = move || drop(consul.put(&path, &Value::Null));
         self.session = Some((session, Renewal::start(lab.lease(), renew)));
+
+        // トークンは、取得した直後のキーから読む。
         let field = if lab.lock == lab::Lock::LockIndex { "LockIndex" } else { "ModifyIndex" };
         let token = key[field].as_i64().ok_or_else(|| Error::Unexpected(key.to_string()))?;
         Ok(Reply::of(Some(token)))
@@ -76,6 +85,7 @@ impl Lock for Consul {
 
     /// キーを持ったままセッションを破棄すると lock-delay がかかるので、先にキーを手放す。
     fn release(&mut self, _: &str) -> Result<()> {
+        // `Renewal` を捨てると、延長も止まる。
         let Some((session, _)) = self.session.take() else { return Ok(()) };
         self.on_key("unlock", &session)?;
         self.put(&format!("session/destroy/{session}"), &Value::Null)?;
@@ -84,6 +94,7 @@ impl Lock for Consul {
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
         let is_held = |key: Value| key["Session"].as_str().is_some_and(|it| !it.is_empty());
+        // 読むだけなら、セッションは要らない。キーがないのは、空いているのと同じである。
         Ok(vec![LockState::of(self.on_key("get", "")?.is_some_and(is_held))])
     }
 }

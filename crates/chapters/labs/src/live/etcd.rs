@@ -23,6 +23,7 @@ pub(super) const FIRST_LEADER: usize = 0;
 /// 次の選挙に勝ったノードに、あとからつける番号。
 pub(super) const NEXT_LEADER: usize = 1;
 
+/// サーバーを起動して在庫を置き、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Etcd)?;
     let count = if setup.lab.lock == crate::lab::Lock::EtcdCluster { 3 } else { 1 };
@@ -73,6 +74,7 @@ pub(super) fn until_elected(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<
         winner = setup.call(sandbox, leader)?;
         Ok::<_, Error>(winner.is_some())
     })?;
+    // 待ち終えたので、`winner` は必ず `Some` である。
     setup.ports.swap(NEXT_LEADER, winner.unwrap_or(NEXT_LEADER));
     Ok(())
 }
@@ -80,6 +82,7 @@ pub(super) fn until_elected(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<
 /// 動いているすべてのノードがリーダーだと答える、動いているノード。
 fn leader(setup: &Setup) -> Result<Option<usize>> {
     let etcd = Etcd::new(setup.clone());
+    // 落ちているノードは `None` として残し、位置をノードの番号に合わせる。
     let statuses: Vec<_> = setup.ports.iter().map(|port| etcd.status(*port).ok()).collect();
     let leads = |node: &Value| {
         statuses.iter().flatten().all(|other| other["leader"] == node["header"]["member_id"])
@@ -127,6 +130,7 @@ impl Etcd {
         Etcd { setup, agent: Agent::config_builder().proxy(None).build().into(), lease: None }
     }
 
+    /// `port` のノードに `body` を送り、応答の JSON を返す。
     fn post_to(&self, port: u16, path: &str, body: &Value) -> Result<Value, ureq::Error> {
         let url = format!("http://127.0.0.1:{port}/v3/{path}");
         let reply = self.agent.post(url).send(body.to_string())?.body_mut().read_to_string()?;
@@ -145,6 +149,7 @@ impl Etcd {
         Err(ureq::Error::ConnectionFailed.into())
     }
 
+    /// `port` のノードの状態。自分の ID と、リーダーの ID を含む。
     fn status(&self, port: u16) -> Result<Value> {
         Ok(self.post_to(port, "maintenance/status", &json!({}))?)
     }
@@ -156,6 +161,8 @@ impl Lock for Etcd {
         let ttl = self.setup.lab.lease();
         let granted = self.post("lease/grant", &json!({ "TTL": ttl.as_secs() }))?;
         let lease = json!({ "ID": granted["ID"] });
+
+        // キーを置けなければ、作ったリースは破棄する。
         let mut request = put(LOCK, random);
         request["lease"] = granted["ID"].clone();
         // 存在しないキーの create_revision は、0 である。
@@ -168,6 +175,8 @@ impl Lock for Etcd {
             self.post("lease/revoke", &lease)?;
             return Ok(Reply::of(None));
         }
+
+        // 解放するまで、リースを延長し続ける。
         let etcd = self.clone();
         let renewed = lease.clone();
         let renew = move || drop(etcd.post("lease/keepalive", &renewed));
@@ -177,6 +186,7 @@ impl Lock for Etcd {
     }
 
     fn release(&mut self, _: &str) -> Result<()> {
+        // `Renewal` を捨てると延長が止まり、リースを破棄するとキーも消える。
         let Some((lease, _)) = self.lease.take() else { return Ok(()) };
         self.post("lease/revoke", &lease).map(drop)
     }
@@ -197,6 +207,7 @@ impl Lock for Etcd {
 impl Stock for Etcd {
     fn read(&mut self, _: &Grant) -> Result<i64> {
         let reply = self.post("kv/range", &key(AMOUNT))?;
+        // キーがないときも、Base64 や UTF-8 として読めないときも、`number` がエラーにする。
         let value = reply["kvs"][0]["value"].as_str().and_then(|it| STANDARD.decode(it).ok());
         number(value.as_deref().and_then(|value| str::from_utf8(value).ok()))
     }

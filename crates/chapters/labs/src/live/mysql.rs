@@ -13,6 +13,7 @@ use super::error::Result;
 use super::setup::Setup;
 use crate::lab::Store;
 
+/// サーバーを起動して在庫のテーブルを作り、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Mysql)?;
     sandbox.start_mysql()?;
@@ -28,6 +29,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 }
 
 fn connect(setup: &Setup) -> Result<Client<UnixStream>, Error> {
+    // 影響行数は読まないので、その数え方(`found_rows`)は既定のままにする。
     Client::log_in(UnixStream::connect(setup.directory.join(MYSQL_SOCKET))?, false)
 }
 
@@ -50,6 +52,7 @@ impl Mysql {
             (Store::Connection, Some(held)) => held.execute(sql)?,
             _ => connect(&self.setup)?.execute(sql)?,
         };
+        // どの文も、返す値は多くて 1 つである。値がなければ、空の文字列になる。
         Ok(rows.concat().concat())
     }
 }
@@ -59,6 +62,7 @@ impl Lock for Mysql {
         let mut db = connect(&self.setup)?;
         // アイドル状態の接続をサーバーに切らせて、リースの代わりにする。
         db.execute(&format!("SET wait_timeout = {}", self.setup.lab.lease().as_secs()))?;
+        // 待ち時間は 0 秒で、取得できれば 1 が返る。
         let (rows, _) = db.execute("SELECT GET_LOCK('stock', 0)")?;
         if rows != [["1"]] {
             return Ok(Reply::of(None));
@@ -70,7 +74,8 @@ impl Lock for Mysql {
 
     fn release(&mut self, _: &str) -> Result<()> {
         let Some(mut db) = self.held.take() else { return Ok(()) };
-        Ok(db.execute("SELECT RELEASE_LOCK('stock')").map(drop)?)
+        db.execute("SELECT RELEASE_LOCK('stock')")?;
+        Ok(())
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {

@@ -22,7 +22,9 @@ const ADVISORY_TOKEN: &str = include_str!("../../sql/advisory_token.sql");
 const ADVISORY: &str = "SELECT 1::bigint WHERE pg_try_advisory_lock(1)";
 const ADVISORY_XACT: &str = "SELECT 1::bigint WHERE pg_try_advisory_xact_lock(1)";
 const ROW: &str = "SELECT amount FROM stock FOR UPDATE SKIP LOCKED";
+/// 読む前にトークンを登録する文。トークンが古ければ、行を返さない。
 const REGISTER: &str = "UPDATE stock SET token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
+/// トークンが古くないときだけ書く文。拒否されれば、行を返さない。
 const WRITE: &str =
     "UPDATE stock SET amount = $2, token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
 
@@ -41,6 +43,7 @@ const POOLED: &str = "
     WHERE backend_type = 'client backend' AND application_name = ''
     ORDER BY backend_start";
 
+/// サーバーを起動してテーブルを作り、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let is_pooled = setup.lab.is_pooled();
     let software =
@@ -55,6 +58,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 
 /// [`ADVISORY_TOKEN`] の 2 つの文。
 fn token_statements() -> (&'static str, &'static str) {
+    // ビルド時に埋め込むファイルで、区切りの空行は必ずある。
     ADVISORY_TOKEN.split_once("\n\n").unwrap_or_default()
 }
 
@@ -82,6 +86,7 @@ fn scalar(db: &mut Client, sql: &str, numbers: &[i64]) -> Result<Option<i64>, po
     rows.first().map(|row| row.try_get(0)).transpose()
 }
 
+/// 行を返すはずの文の値。行がなければ、エラーにする。
 fn required(number: Option<i64>) -> Result<i64> {
     number.ok_or_else(|| Error::Unexpected("行がない".to_owned()))
 }
@@ -154,6 +159,7 @@ impl Postgres {
                 ROW,
             ),
             PooledTransaction => transaction("BEGIN".to_owned(), ADVISORY_XACT),
+            // 残る `Advisory` と `PooledSession` には、タイムアウトがない。
             _ => session(String::new()),
         }
     }
@@ -164,21 +170,24 @@ impl Lock for Postgres {
         let Statements { before, acquire, .. } = self.statements();
         let mut db = self.open()?;
         db.batch_execute(&before)?;
-        let token = scalar(&mut db, acquire, &[])?;
-        let mut votes = vec![Some(token.is_some())];
-        if self.setup.lab.is_pooled() {
+        let returned = scalar(&mut db, acquire, &[])?;
+        let is_granted = returned.is_some();
+
+        let votes = if self.setup.lab.is_pooled() {
             // PgBouncer の先の接続を 1 つずつノードとして描く。
             // 答えたのは、文を実行した接続だけである。
-            votes =
-                self.backends()?.iter().map(|it| it.ran_last.then_some(token.is_some())).collect();
-        }
-        if token.is_none() {
+            self.backends()?.iter().map(|it| it.ran_last.then_some(is_granted)).collect()
+        } else {
+            vec![Some(is_granted)]
+        };
+        if !is_granted {
+            // `before` がトランザクションを始めていれば、終わらせる。
             db.batch_execute("ROLLBACK")?;
             return Ok(Reply::Busy(votes));
         }
         *self.held.borrow_mut() = Some(db);
         // トークンを使わない取得の文が返す数に、意味はない。
-        let token = if self.setup.lab.guard == Guard::Token { token } else { None };
+        let token = returned.filter(|_| self.setup.lab.guard == Guard::Token);
         Ok(Reply::Granted(token, votes))
     }
 

@@ -50,6 +50,7 @@ pub fn record(
         .map_err(|error| if is_interrupted() { sandbox::Error::Interrupted } else { error })?;
     progress(Progress::Waiting("サーバーの起動", options.patience));
     let history = Recorder::run(&mut sandbox, lab, program, options.patience, progress);
+    // 想定外の応答は、サーバーの終了が原因のことがある。終了が見えるまで待ってから調べる。
     if let Err(Error::Unexpected(_)) = history {
         std::thread::sleep(SETTLING);
     }
@@ -118,13 +119,13 @@ impl Recorder<'_> {
         }
     }
 
+    /// etcd のリーダーを落とし、次のリーダーが決まるまで待つ。
     fn replace_the_etcd_leader(&mut self) -> Result<()> {
         self.inject(Fault::Killed, Nodes::only(etcd::FIRST_LEADER), etcd::kill_the_leader)?;
         (self.progress)(Progress::Waiting("リーダーの選挙", self.patience));
-        let elected = Event::Fault(Fault::Elected, Nodes::only(etcd::NEXT_LEADER));
         self.record(|this| {
             etcd::until_elected(this.sandbox, &mut this.setup)?;
-            Ok(elected)
+            Ok(Event::Fault(Fault::Elected, Nodes::only(etcd::NEXT_LEADER)))
         })?;
         Ok(())
     }
@@ -182,10 +183,12 @@ impl Recorder<'_> {
         Ok(event)
     }
 
+    /// いまのロックと在庫を見る。履歴には足さない。
     fn observe(&mut self) -> Result<Observation> {
         self.setup.call(self.sandbox, backends::observe)
     }
 
+    /// ワーカー `by` に `request` を実行させ、結果を記録する。
     fn request(&mut self, by: Client, request: Request) -> Result<Event> {
         self.record(|this| worker::call(this.sandbox, &mut this.workers[by as usize], request))
     }
@@ -201,7 +204,10 @@ impl Recorder<'_> {
         nodes: Nodes,
         cause: impl FnOnce(&mut Sandbox, &Setup) -> Result<()>,
     ) -> Result<()> {
-        self.record(|this| cause(this.sandbox, &this.setup).map(|()| Event::Fault(fault, nodes)))?;
+        self.record(|this| {
+            cause(this.sandbox, &this.setup)?;
+            Ok(Event::Fault(fault, nodes))
+        })?;
         Ok(())
     }
 }
@@ -233,7 +239,10 @@ impl Driver for Recorder<'_> {
     }
 
     fn pause(&mut self, by: Client) -> Result<()> {
-        self.record(|this| Ok(this.process(by).pause().map(|()| Event::Paused(by))?))?;
+        self.record(|this| {
+            this.process(by).pause()?;
+            Ok(Event::Paused(by))
+        })?;
         if self.setup.lab.scenario == Scenario::PauseAndFailover {
             self.replace_the_etcd_leader()?;
         }
@@ -241,7 +250,11 @@ impl Driver for Recorder<'_> {
     }
 
     fn resume(&mut self, by: Client) -> Result<()> {
-        self.record(|this| Ok(this.process(by).resume().map(|()| Event::Resumed(by))?)).map(drop)
+        self.record(|this| {
+            this.process(by).resume()?;
+            Ok(Event::Resumed(by))
+        })?;
+        Ok(())
     }
 
     fn kill(&mut self, by: Client) -> Result<()> {

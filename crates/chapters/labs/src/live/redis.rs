@@ -11,8 +11,10 @@ use super::error::{Error, Result};
 use super::setup::Setup;
 use crate::lab::Guard;
 
+// ノードの番号。`Setup::ports` は、この順に並ぶ。
 pub(super) const PRIMARY: usize = 0;
 pub(super) const REPLICA: usize = 1;
+// ロック、トークンのカウンター、在庫のハッシュのキー。
 pub(super) const LOCK: &str = "{stock}:lock";
 const COUNTER: &str = "{stock}:tokens";
 const AMOUNT: &str = "stock";
@@ -21,6 +23,7 @@ pub(super) fn connect(port: u16) -> Result<Connection> {
     Ok(redis::Client::open(("127.0.0.1", port))?.get_connection()?)
 }
 
+/// サーバーを起動して在庫を置き、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Redis)?;
     if setup.lab.lock == crate::lab::Lock::RedisPair {
@@ -44,6 +47,7 @@ pub(super) fn unlink(setup: &Setup) {
     }
 }
 
+/// レプリカをプライマリに昇格させる。
 pub(super) fn promote(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
     Ok(sandbox.promote_redis(setup.ports[REPLICA])?)
 }
@@ -74,7 +78,7 @@ pub(super) fn release(node: &mut Connection, random: &str) -> Result<()> {
 pub(super) struct Redis(pub(super) Setup);
 
 impl Redis {
-    /// 接続できる最初のノードと、その番号。
+    /// 接続できる最初のノードと、その番号。プライマリが落ちたあとは、昇格したレプリカになる。
     fn primary(&self) -> Result<(usize, Connection)> {
         for (node, &port) in self.0.ports.iter().enumerate() {
             if let Ok(connection) = connect(port) {
@@ -91,6 +95,7 @@ impl Lock for Redis {
         let mut acquire = eval(include_str!("lua/acquire.lua"), &[LOCK, COUNTER]);
         let token: Option<i64> =
             acquire.arg((random, self.0.lease_millis())).query(&mut primary)?;
+        // リクエストを受けたノードのほかは、票を持たない。
         let mut votes = vec![None; self.0.ports.len()];
         votes[node] = Some(token.is_some());
         Ok(if token.is_some() { Reply::Granted(token, votes) } else { Reply::Busy(votes) })

@@ -20,6 +20,7 @@ pub(super) const LATE: Nodes = Nodes::of([3, 4]);
 /// 同じ実験で、A が取得したあとに再起動するノード。
 pub(super) const RESTARTED: Nodes = Nodes::only(2);
 
+/// すべてのノードを起動し、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Redis)?;
     let more: &[&str] = match setup.lab.lock {
@@ -55,6 +56,7 @@ impl Lock for Redlock {
         if rules.validity(granted, begun.elapsed().as_millis() as u64).is_some() {
             return Ok(Reply::Granted(None, votes));
         }
+        // 取得できなくても、一部のノードにはキーを書いていることがある。
         self.release(random)?;
         Ok(Reply::Busy(votes))
     }

@@ -10,13 +10,16 @@ use super::error::{Error, Result};
 use super::setup::Setup;
 use crate::lab::Guard;
 
-/// ロックを受け持つノード。
+/// ロックを受け持つノードの、`Setup::ports` での位置。
 pub(super) const REDIS: usize = 0;
+/// 同じく、在庫を持つノードの位置。
 const MINIO: usize = 1;
 const OBJECT: &str = "shop/stock";
 
+/// Redis と MinIO を起動して在庫を置き、MinIO の名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Minio)?;
+    // `REDIS`、`MINIO` の順に並べる。
     setup.ports.push(sandbox.start_redis(&[])?);
     setup.ports.push(sandbox.start_minio()?);
     // バケットと在庫を作る。MinIO が受け付けるまで繰り返すので、最後の応答だけを見る。
@@ -52,14 +55,20 @@ impl Object {
     /// `path` に、curl の引数 `arguments` でリクエストを送る。
     fn send(&self, path: &str, arguments: &[&str]) -> Result<Response> {
         let mut curl = Command::new("curl");
+        // 利用者の設定ファイルとプロキシは使わない。本文のあとに、ステータスと ETag を出力させる。
         curl.args(["-q", "-s", "--noproxy", "*", "-w", "\n%{http_code}\n%header{etag}"]);
+        // MinIO の既定のアカウントで署名する。本文は、署名の対象にしない。
         curl.args(["--aws-sigv4", "aws:amz:us-east-1:s3", "-u", "minioadmin:minioadmin"]);
         curl.args(["-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD"]).args(arguments);
         curl.arg(format!("http://127.0.0.1:{}/{path}", self.setup.ports[MINIO]));
+
+        // 終了コードは見ない。接続できなければ、ステータスが 000 になる。
         let missing = sandbox::Error::NotInstalled { program: "curl".to_owned(), packages: "curl" };
         let output = curl.output().map_err(|_| missing)?.stdout;
         let output = String::from_utf8_lossy(&output);
+
         // -w で本文のあとに足した 2 行を、後ろから切り出す。
+        // 欠けた部分は空になり、ステータスか本文を読む側でエラーになる。
         let mut parts = output.rsplitn(3, '\n');
         let mut next = || parts.next().unwrap_or_default().to_owned();
         let etag = next();

@@ -55,6 +55,7 @@ impl Stock for Sqlite {
             Guard::Version => self.db.execute(WRITE_VERSION, (self.version, left))?,
             _ => self.db.execute("UPDATE stock SET amount = ?1", [left])?,
         };
+        // 条件に合わなければ、どの行も更新されない。
         Ok(WriteResult::of(changed == 1))
     }
 
@@ -62,6 +63,7 @@ impl Stock for Sqlite {
         let (amount, token, version) = self.row()?;
         let fence = match self.guard {
             Guard::Version => Some(Fence::Version(version)),
+            // 誰も登録していない行のトークンは、0 である。
             _ if token > 0 => Some(Fence::Token(token)),
             _ => None,
         };

@@ -61,6 +61,7 @@ pub(super) fn call(sandbox: &mut Sandbox, worker: &mut Worker, request: Request)
     response(sandbox, worker)
 }
 
+/// ワーカーの次の応答を待つ。応答せずに終了していれば、エラーにする。
 fn response<T: DeserializeOwned>(sandbox: &mut Sandbox, worker: &mut Worker) -> Result<T> {
     let response: Option<Response<T>> = worker.receive(sandbox)?;
     let response = response.ok_or_else(|| sandbox::Error::Died(worker.name.clone()))?;
@@ -82,6 +83,7 @@ pub fn work_if_spawned() -> Result<()> {
     // 用意ができたと知らせる。記録する側がいなくなると、`receive` がプロセスを終える。
     parent.send(&Response::Ok(()));
     loop {
+        // 記録する側が `Error::Unexpected` に包み直すので、その種類のエラーは中身だけを送る。
         let response = batch.execute(parent.receive()).map_err(|error| match error {
             Error::Unexpected(why) => why,
             other => other.to_string(),
@@ -100,6 +102,7 @@ struct Batch {
 }
 
 impl Batch {
+    /// `request` を実行し、履歴に残す出来事を返す。
     fn execute(&mut self, request: Request) -> Result<Event> {
         let by = self.by;
         let Clients { lock, stock } = &mut self.clients;
@@ -118,12 +121,16 @@ impl Batch {
                 Ok(match lock.acquire(&self.grant.random)? {
                     Reply::Busy(votes) => Event::Busy(by, votes),
                     Reply::Granted(token, votes) => {
+                        // トークンを配らないロックでは、0 にしておく。
                         self.grant.token = token.unwrap_or_default();
                         Event::Acquired { by, token, votes }
                     }
                 })
             }
-            Request::Release => lock.release(&self.grant.random).map(|()| Event::Released(by)),
+            Request::Release => {
+                lock.release(&self.grant.random)?;
+                Ok(Event::Released(by))
+            }
         }
     }
 }

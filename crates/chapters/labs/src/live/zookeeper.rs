@@ -21,6 +21,7 @@ const CHILD: &str = "n-";
 /// 様子を見るだけのセッションの長さ。
 const OBSERVER_SESSION: Duration = Duration::from_secs(10);
 
+/// サーバーを起動し、その名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let software = sandbox.version(Product::Zookeeper)?;
     let jvm: &[&str] = match setup.lab.scenario {
@@ -54,6 +55,7 @@ fn runtime() -> Result<Runtime> {
     Ok(Builder::new_multi_thread().worker_threads(1).enable_all().build()?)
 }
 
+/// タイムアウトが `session` の、新しいセッションを開く。
 async fn connect(setup: &Setup, session: Duration) -> Result<Client> {
     let address = format!("127.0.0.1:{}", setup.ports[0]);
     Ok(Client::connector().with_session_timeout(session).connect(&address).await?)
@@ -92,6 +94,7 @@ async fn create_child(client: &Client) -> Result<(Stat, CreateSequence)> {
             Err(Refusal::NoNode) => {}
             created => return Ok(created?),
         }
+        // ほかのクライアントが先に親を作っていても、かまわない。
         match client.create(PARENT, &[], &container).await {
             Ok(_) | Err(Refusal::NodeExists) => {}
             Err(other) => return Err(other.into()),

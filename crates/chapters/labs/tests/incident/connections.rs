@@ -21,6 +21,7 @@ fn postgres() -> Result<Terminal> {
     Ok(terminal)
 }
 
+/// [`postgres`] と同じテーブルを持つ、MySQL の端末。
 fn mysql() -> Result<Terminal> {
     let terminal = Terminal::open("mysql", |sandbox| {
         sandbox.start_mysql()?;
@@ -53,6 +54,7 @@ impl Terminal {
         for word in words {
             script += &format!(" | grep -F -- '{word}'");
         }
+        // 残った行はどの語も含むので、最初の語が現れるのを待てば足りる。
         self.until(&format!("{script} | tee noted"), words[0])?;
         assignments(&self.run("cat noted")?)
     }
@@ -106,9 +108,13 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     let mut bystander = terminal.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
     let holder = terminal.note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
     terminal.ask_with(&holder, "release")?;
+
+    // 注文のトランザクションの間は切られないので、コミットできる。
     terminal.run("echo >go")?;
     bystander.wait()?;
     assert_eq!(terminal.query("SELECT amount FROM stock")?, "97", "無関係の注文をロールバックした");
+
+    // 接続がアイドル状態に戻れば、同じコマンドで切れて、ロックが空く。
     terminal.until(&format!("{holder}\n{}", terminal.printed("release")?), "t")?;
     terminal.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
 }
@@ -120,6 +126,7 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
 fn a_row_lock_is_released(terminal: &mut Terminal, holder_words: &str) -> Result<()> {
     let _holder = terminal.session("", LOCK_ROW)?;
     let holder = terminal.note(&["stock", holder_words])?;
+    // 持ち主の後ろに 2 つの注文を並べても、同じ持ち主が見つかる。
     let mut waiters = Vec::new();
     for amount in [3, 5] {
         let order = format!("UPDATE stock SET amount = amount - {amount}");
@@ -146,9 +153,13 @@ fn a_dead_holder_does_not_bill_twice_on_postgres() -> Result<()> {
     let mut holder =
         terminal.session("", &format!("{bill} AND pg_advisory_lock(1) IS NOT NULL;"))?;
     terminal.note(&["INSERT"])?;
+
+    // クライアントが落ちても文はサーバーに残るので、見つけて切る。
     holder.kill();
     let statement = terminal.note(&["INSERT"])?;
     terminal.ask_with(&statement, "abort")?;
+
+    // 次の持ち主が請求する。そのあとで gate を外しても、切った文は請求しない。
     terminal.query(bill)?;
     gate.kill();
     terminal.until(&format!("{{ {} }} | grep -c INSERT", terminal.printed("holder")?), "0")?;
@@ -161,9 +172,12 @@ fn a_row_lock_is_released_on_postgres() -> Result<()> {
     let mut terminal = postgres()?;
     let mut holder = terminal.session("", LOCK_ROW)?;
     terminal.note(&["stock", "idle in transaction"])?;
+    // 行の xmax と同じ backend_xid を持つ接続が、持ち主である。
     terminal.note(&[&format!("backend_xid | {} ", terminal.query("SELECT xmax FROM stock")?)])?;
     holder.kill();
     terminal.shows("holder", "(0 rows)")?;
+
+    // 持ち主は、誰も待たず、トランザクションの中でアイドル状態になっている接続である。
     a_row_lock_is_released(&mut terminal, "waits_for | {} client_addr | state | idle in")
 }
 
@@ -171,8 +185,12 @@ fn a_row_lock_is_released_on_postgres() -> Result<()> {
 fn the_probe_waits_for_an_absent_standby_on_postgres() -> Result<()> {
     let mut terminal = postgres()?;
     assert_eq!(terminal.ask("probe")?, "CREATE TABLE");
+
+    // 読み取り専用の接続では、すぐにエラーになる。
     let replica = "export PGOPTIONS=--default_transaction_read_only=on";
     assert!(terminal.ask_with(replica, "probe")?.contains("read-only"));
+
+    // 存在しない同期スタンバイを指定すると、コミットが待たされる。
     terminal
         .query("ALTER SYSTEM SET synchronous_standby_names = absent; SELECT pg_reload_conf()")?;
     // 設定が行き渡るまでは成功するので、繰り返す。キャンセルは、Ctrl-C の代わりである。
@@ -188,6 +206,7 @@ fn the_probe_waits_for_an_absent_standby_on_postgres() -> Result<()> {
 #[ignore = "MySQL を入れる必要がある"]
 fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
     let mut terminal = mysql()?;
+    // probe は、読み取り専用の設定と、書き込みを待たされている接続の数を表示する。
     assert_eq!(terminal.ask("probe")?, "0\t0");
     a_row_lock_is_released(
         &mut terminal,
@@ -201,14 +220,19 @@ fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
 fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<[Process; 2]> {
     let order = format!("echo \"DO GET_LOCK('$LOCK', 0); {LOCK_ROW}\"; cat go; echo 'COMMIT;'");
     let pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
+    // トランザクションの途中では、解放のコマンドは接続を切らない。
     let holder = terminal.note(&["holds: 1 tables: stock", "Sleep"])?;
     terminal.ask_with(&holder, "release")?;
     assert!(terminal.ask("holder")?.contains("holds: 1"), "無関係のトランザクションを切った");
+
+    // コミットさせると、ロックだけを持つ接続が残る。
     terminal.run("echo >go")?;
     terminal.note(&["holds: 1", "trx_started: NULL"])?;
     let id = terminal.query("SELECT IS_USED_LOCK('$LOCK')")?;
     let watching = terminal.watch()?;
     terminal.until("cat watched", &format!(" {id} |"))?;
+
+    // 文の中止と、別の接続からの解放では空かない。接続を切れば空く。
     terminal.query(&format!("KILL QUERY {id}; DO RELEASE_LOCK('$LOCK')"))?;
     terminal.frees(
         &id,
@@ -224,6 +248,7 @@ fn the_probe_tells_why_mysql_cannot_write(terminal: &mut Terminal) -> Result<()>
         "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so';
         SET GLOBAL rpl_semi_sync_source_timeout = 600000, GLOBAL rpl_semi_sync_source_enabled = 1",
     )?;
+    // レプリカがないので、この書き込みは応答を待ち続ける。
     let _write = terminal.session("", "UPDATE stock SET amount = 0;")?;
     terminal.shows("probe", "0\t1")?;
     terminal.query("SET GLOBAL rpl_semi_sync_source_enabled = 0; SET GLOBAL read_only = 1")?;

@@ -23,6 +23,7 @@ fn noted(terminal: &Terminal) -> Result<String> {
 fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
     let mut terminal = redis()?;
     terminal.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
+    // 値はエスケープして表示される。残り時間の -1 は、期限がないことを表す。
     assert!(terminal.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
     // データベースの番号とキーの全体を知らなくても、見つけられる。
     assert_eq!(terminal.ask_with("URL=${URL%/1} LOCK=worker", "find")?, "db1 stock-worker");
@@ -33,6 +34,7 @@ fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
 fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
     let terminal = redis()?;
     terminal.run("app SET $LOCK 1 NX EX 600")?;
+    // 解放のコマンドは、消したキーの数を表示する。
     let stale = format!("HOLDER={}", noted(&terminal)?);
     // 控えたあとで失効し、次の持ち主が同じ値で取得する。
     terminal.run("app PEXPIRE $LOCK 0; app SET $LOCK 1 NX EX 600")?;
@@ -48,6 +50,7 @@ fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
 #[test]
 fn the_probe_needs_only_the_keys_of_the_application_on_redis() -> Result<()> {
     let terminal = redis()?;
+    // `job:` で始まるキーしか使えないユーザーでも、確かめられる。
     terminal.run("app ACL SETUSER job on '>secret' '~job:*' +@all")?;
     let restricted = "URL=redis://job:secret@${URL#*//} LOCK=job:1";
     assert!(terminal.ask_with(restricted, "probe")?.ends_with("OK"));
@@ -61,6 +64,7 @@ fn the_probe_needs_only_the_keys_of_the_application_on_redis() -> Result<()> {
 fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
     let mut terminal = redis()?;
     let _watching = terminal.watch()?;
+    // メモリの上限を 1 バイトにして、期限つきのキーを追い出させる。
     let evict = "app CONFIG SET maxmemory-policy volatile-ttl maxmemory 1; app PING";
     // キーへの操作と、そのあとで見張りの最後の行に一致する正規表現。
     for (event, line) in [
@@ -92,9 +96,14 @@ fn release_after(terminal: &Terminal, meanwhile: &str) -> Result<String> {
 #[test]
 fn a_key_made_by_hand_is_read_and_released_on_etcd() -> Result<()> {
     let mut terminal = etcd()?;
+    // 書き込めれば、put の OK と、消したキーの数が表示される。
     assert_eq!(terminal.ask("probe")?, "OK\n1");
+
+    // 名前の前半が同じだけのキーは、持ち主とみなさない。
     terminal.run("etcdctl put $LOCK-2 neighbor")?;
     assert_eq!(terminal.ask("holder")?, r#""Count" : 0"#);
+
+    // 見張りが動き出して表示するまで、キーを置き直す。
     let _watching = terminal.watch()?;
     terminal.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
     assert!(terminal.ask("holder")?.contains("host-a"));
@@ -116,6 +125,8 @@ fn the_job_under_etcdctl_ends_before_the_next_one_starts() -> Result<()> {
     let holder = terminal.background(&format!("exec etcdctl lock --ttl 600 $LOCK -- {job}"))?;
     terminal.until("ls", "started")?;
     assert!(terminal.ask("holder")?.contains("remaining"));
+
+    // プロセスを止めてから解放すれば、次の持ち主は前の処理と重ならない。
     terminal.ask_with(&format!("PID={}", holder.pid().as_raw_nonzero()), "process:stop")?;
     assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
     let next = terminal.run("etcdctl lock $LOCK -- flock -w 30 job echo alone")?;
@@ -140,6 +151,8 @@ fn a_full_etcd_accepts_locks_again() -> Result<()> {
     terminal.until("etcdctl put $LOCK host-a", "OK")?;
     terminal.until("seq 30000 | etcdctl put history 2>&1", "space exceeded")?;
     terminal.shows("probe", "NOSPACE")?;
+
+    // 容量を取り戻すと書き込めるようになり、ロックのキーも残っている。
     terminal.ask("reclaim")?;
     assert_eq!(terminal.ask("probe")?, "OK\n1");
     assert!(terminal.ask("holder")?.contains("host-a"));

@@ -1,4 +1,6 @@
 //! 「障害のとき」と製品のページのコマンドを、載せたとおりに、本当に残ったロックに対して実行する。
+//!
+//! ここには、共通の [`Terminal`] と、ZooKeeper、Consul、Kubernetes のテストを置く。
 
 mod connections;
 mod keys;
@@ -33,9 +35,10 @@ impl Terminal {
         let (product, anchor) = anchor.split_once(':').unwrap_or((self.product, anchor));
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("incident");
         let file = std::fs::read_to_string(folder.join(format!("{product}.sh")))?;
-        let script =
-            file.split(&format!("# ANCHOR: {anchor}\n")).nth(1).context("アンカーがない")?;
-        Ok(script.split("# ANCHOR_END").next().unwrap_or_default().to_owned())
+        let (_, rest) =
+            file.split_once(&format!("# ANCHOR: {anchor}\n")).context("アンカーがない")?;
+        let (script, _) = rest.split_once("# ANCHOR_END").context("アンカーの終わりがない")?;
+        Ok(script.to_owned())
     }
 
     /// サンドボックスの中で、`prelude` に続けて `script` を実行するコマンド。
@@ -94,6 +97,7 @@ impl Terminal {
     fn frees(&mut self, holder: &str, acquire: &str, granted: &str) -> Result<()> {
         let shown = self.ask("holder")?;
         ensure!(shown.contains(holder), "{shown}");
+        // 999999 は、どの持ち主でもない値である。
         self.ask_with("HOLDER=999999", "release")?;
         let too_early = self.run(acquire)?;
         ensure!(!too_early.contains(granted), "解放する前から取得できる");
@@ -112,11 +116,13 @@ fn a_znode_of_a_hung_job_on_zookeeper() -> Result<()> {
         let client = format!("{java} org.apache.zookeeper.ZooKeeperMain -server 127.0.0.1:{port}");
         Ok(format!(r#"LOCK=/stock; zkCli.sh() {{ {client} "$@"; }}"#))
     })?;
+    // 最初の子を作ったクライアントを、セッションを開いたまま止めておく。
     let create = r#"echo "create $LOCK"; echo "create -e -s $LOCK/lock- host-a""#;
     let _holder = terminal.background(&format!("({create}; sleep 600) | zkCli.sh"))?;
     terminal.shows("holder", "lock-0000000000")?;
     let told = terminal.ask_with("HOLDER=lock-0000000000", "session")?;
     assert!(["host-a", "cZxid", "ephemeralOwner"].iter().all(|it| told.contains(it)), "{told}");
+    // 子の一覧が空になれば、ロックは空いている。
     terminal.frees("lock-0000000000", "zkCli.sh ls $LOCK", "[]")
 }
 
@@ -126,6 +132,7 @@ fn a_session_without_a_ttl_on_consul() -> Result<()> {
     let mut terminal = Terminal::open("consul", |sandbox| {
         Ok(format!("export no_proxy='*' CONSUL_HTTP_ADDR=127.0.0.1:{}", sandbox.start_consul()?))
     })?;
+    // TTL のないセッションを 2 つ作る。応答の {"ID":"…"} から、ID だけを切り出す。
     let create = r#"curl -s -X PUT $CONSUL_HTTP_ADDR/v1/session/create | cut -d'"' -f4"#;
     let holder = terminal.run(create)?;
     let next = terminal.run(create)?;
@@ -157,6 +164,7 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
         let config = sandbox.start_kubernetes()?;
         Ok(format!("export KUBECONFIG={} NS=default ACCOUNT=batch", config.display()))
     })?;
+    // 期間が 1 日の Lease を、もういない Pod の名前で置く。
     let lease = r#"{"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
         "metadata": {"name": "stock-worker"},
         "spec": {"holderIdentity": "pod-0", "leaseDurationSeconds": 86400,

@@ -25,6 +25,8 @@ fn a_task_booked_beyond_the_timer_is_redelivered_on_celery() -> Result<()> {
     let installed = std::process::Command::new("bash").args(["-c", &script]).status()?;
     assert!(installed.success());
     std::fs::write(terminal.sandbox.directory().join("shop.py"), SHOP)?;
+
+    // 可視性タイムアウトよりずっと先の、1 時間後に実行するタスクを予約する。
     let _worker = terminal.background("celery -A shop worker -P solo -l INFO -f worker.log")?;
     let task = terminal.run("celery -A shop call bill --countdown 3600")?;
     terminal.prelude += &format!(" TASK={task}");

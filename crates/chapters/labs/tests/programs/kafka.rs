@@ -37,6 +37,7 @@ fn configure_kafka(sandbox: &mut Sandbox) -> Result<String> {
 /// データのディレクトリを初期化する。済ませておかないと、Kafka は起動しない。
 fn format_storage(sandbox: &Sandbox) -> Result<()> {
     let mut tool = java("kafka.tools.StorageTool")?;
+    // -t には、クラスターの ID を渡す。
     tool.args(["format", "-c", CONFIG, "-t", "labs"]).current_dir(sandbox.directory());
     let output = tool.output()?;
     ensure!(output.status.success(), "Kafka のデータを初期化できない: {output:?}");
@@ -114,9 +115,11 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     let mut sandbox = Sandbox::open(&crate::options())?;
     let broker = configure_kafka(&mut sandbox)?;
     format_storage(&sandbox)?;
+    // drop すると止まるので、実験の終わりまで持っておく。
     let _kafka = start_kafka(&mut sandbox)?;
     let software = kafka_version(&sandbox)?;
 
+    // 在庫とオフセットを置くデータベースを用意する。
     sandbox.start_postgres()?;
     let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let mut config = postgres::Config::new();
@@ -126,13 +129,17 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
     let relay = Proxy::open(&[Address::Unix(sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}")))])?;
     let url = format!("jdbc:postgresql://127.0.0.1:{}/?user={POSTGRES_USER}", relay.ports()[0]);
 
+    // 運用者もコンシューマーも、同じ Java のプログラムを、役割を替えて動かす。
     let spawn = |sandbox: &Sandbox, role: &str, name: &str| {
         let mut driver = java("Driver")?;
         driver.args([role, &broker, &url, name]);
         anyhow::Ok(Worker::spawn(sandbox, name, driver, &())?)
     };
     let mut operator = spawn(&sandbox, "operator", "運用者")?;
+    // 運用者は、注文を入れ終えると最初の応答を返す。
     operator.receive::<()>(&mut sandbox)?.context("注文を入れられない")?;
+
+    // 履歴の最初の行は、まだ担当のいない初めの状態である。
     let observed = Observation { stock: history::STOCK, ..Observation::default() };
     let history =
         vec![Operation { called: 0, completed: 0, event: Event::Ready(software), observed }];
@@ -153,10 +160,14 @@ fn play(
     run.hear(A, &mut a)?;
     a.process.pause()?;
     run.note(A, Action::Paused)?;
+
+    // A のセッションが切れると、B が担当になり、同じ 1 件目を受信する。
     let mut b = spawn(&run.sandbox, role, "B")?;
     run.hear(B, &mut b)?;
     // 1 件目の受信は A も B も済んでいるので、その 1 手を引く。
     run.advance(B, &mut b, 2 * steps - 1)?;
+
+    // A は、担当を外れたことを知らずに、1 件目の残りを実行する。
     a.process.resume()?;
     run.note(A, Action::Resumed)?;
     run.advance(A, &mut a, steps - 1)?;
@@ -201,11 +212,13 @@ fn ends(lab: &Lab, stock: i64) -> Result<()> {
 #[test]
 #[ignore = "JDK と Maven を入れる必要がある"]
 fn kafka_unguarded() -> Result<()> {
+    // 100 個から 3 個と 5 個の注文を引き、A が 3 個をもう一度引く。
     ends(&ALL[0], 89)
 }
 
 #[test]
 #[ignore = "JDK と Maven を入れる必要がある"]
 fn kafka_guarded() -> Result<()> {
+    // 3 個と 5 個の注文を、1 回ずつ引く。
     ends(&ALL[1], 92)
 }

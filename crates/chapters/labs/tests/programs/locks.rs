@@ -14,6 +14,8 @@ const TTL: Duration = Duration::from_secs(5);
 const LONG: Duration = Duration::from_secs(3600);
 
 /// 止まった持ち主から次の持ち主へ、トークンを増やしながら引き継がれること。
+///
+/// `start` はサーバーを起動してポートを返し、`program` はレシピを動かすコマンドを作る。
 fn hands_over(
     product: &str,
     program: fn() -> Result<Command>,

@@ -15,11 +15,15 @@ use chart::Status;
 use harness::sandbox::{Options, Process, Product, Sandbox};
 use serde_json::{Value, json};
 
+/// 修正済みの etcd をビルドするディレクトリ。
 const FIXED: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-etcd");
 const TTL: Duration = Duration::from_secs(10);
+/// 延長と取得を試す間隔。
 const INTERVAL: Duration = Duration::from_millis(500);
 /// A のリースの ID。
 const LEASE_ID: u8 = 1;
+/// キーをリースに結びつけないときの ID。期限のないキーになる。
+const NO_LEASE: u8 = 0;
 
 /// A が延長を送るノード。
 #[derive(Clone, Copy, PartialEq)]
@@ -42,7 +46,7 @@ fn leads(port: u16) -> bool {
     status.is_ok_and(|it| it["leader"] == it["header"]["member_id"])
 }
 
-/// ロックのキーがなければ、`lease` に結びつけて作る。リースの ID が 0 なら、期限はない。
+/// ロックのキーがなければ、`lease` に結びつけて作る。作れたかを返す。
 fn acquire(port: u16, lease: u8) -> bool {
     let key = STANDARD.encode("lock");
     let txn = json!({
@@ -58,6 +62,7 @@ fn stall(sandbox: &mut Sandbox, node: usize) -> Result<Process> {
     let pid = sandbox.process(node).context("ノードがない")?.pid().as_raw_nonzero();
     let log = sandbox.directory().join("strace.log");
     // データベースのファイルまで止めると、止めた瞬間によっては、延長にも応答しなくなる。
+    // そこで、最初の WAL ファイル(連番もインデックスも 0)だけを対象にする。
     let wal = format!("etcd-{}.etcd/member/wal/{:016}-{:016}.wal", node + 1, 0, 0);
     let mut strace = Command::new("strace");
     strace.arg("-P").arg(sandbox.directory().join(wal));
@@ -86,6 +91,7 @@ impl Rivals {
     fn renew(&mut self) {
         let sent = Instant::now();
         let reply = post(self.renews_at, "lease/keepalive", &json!({ "ID": LEASE_ID }));
+        // リースがもうなければ、応答に TTL がない。
         if reply.is_ok_and(|it| it["result"]["TTL"].is_string()) {
             self.deadline = sent + TTL;
         }
@@ -96,7 +102,7 @@ impl Rivals {
         let since = Instant::now();
         while since.elapsed() < limit {
             self.renew();
-            if acquire(self.acquires_at, 0) {
+            if acquire(self.acquires_at, NO_LEASE) {
                 return true;
             }
             sleep(INTERVAL);
@@ -111,7 +117,10 @@ fn run(options: &Options, target: Target) -> Result<String> {
     let ports = sandbox.start_etcd(3)?;
     sandbox.wait_until("etcd の起動", |_| anyhow::Ok(ports.iter().any(|it| leads(*it))))?;
     let leader = ports.iter().position(|it| leads(*it)).context("リーダーがいない")?;
+    // 3 ノードのうち、リーダーの次と、その次。
     let followers = [1, 2].map(|it| ports[(leader + it) % 3]);
+
+    // A が取得する。期限は、最初の延長で決まる。
     post(ports[leader], "lease/grant", &json!({ "ID": LEASE_ID, "TTL": TTL.as_secs() }))?;
     let is_granted = acquire(ports[leader], LEASE_ID);
     ensure!(is_granted, "A が取得できない");
@@ -151,6 +160,7 @@ fn stalled_leaders_are_as_recorded() -> Result<()> {
     ensure!(super::build("etcd", script, FIXED), "etcd をビルドできない(Go 1.26 以上が要る)。");
     let server = format!("サーバー(TTL {} 秒)", TTL.as_secs());
     let header = [&server, "フォロワーに延長を送る", "古いリーダーに延長を送る"];
+    // 記録の各行は、表の名前とセルの組である。最初の行が見出しになる。
     let mut rows = vec![("etcd_stall", header.map(str::to_owned))];
     // `None` は、インストールしてある etcd である。
     for from in [None, Some(FIXED.into())] {

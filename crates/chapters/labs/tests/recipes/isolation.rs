@@ -52,6 +52,7 @@ fn execute(db: &mut Client, sql: &str) -> Result<String> {
 
 /// 読み直して見えたバージョンのセル。古いままなら、何度リトライしても書けない。
 fn reread(version: i64) -> String {
+    // 1 は、`reset` が入れる最初のバージョンである。
     let is_stale = version == 1;
     let words = if is_stale { "古いまま" } else { "新しい値" };
     Status::of(is_stale).cell(words).to_string()
@@ -59,14 +60,19 @@ fn reread(version: i64) -> String {
 
 /// B がトランザクションの中で読んだあと、A が先に書いてコミットする。
 fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]> {
+    // 行 1 の在庫は 100 個で、バージョンは 1 である。A は 3 個を、B は 5 個を引く。
     a.batch_execute(&reset(100))?;
     b.batch_execute(&format!("BEGIN ISOLATION LEVEL {level}; {READ_VERSION}"))?;
     assert_eq!(a.execute(&update(1, 97, 1), &[])?, 1);
+
+    // B は古いバージョンで書こうとし、同じトランザクションの中で読み直す。
     let updated = execute(b, &update(1, 95, 1))?;
     let seen = match b.query_one(READ_VERSION, &[]) {
         Ok(row) => reread(row.get(0)),
         Err(error) => format!("エラー {}", error.code().context("接続のエラー")?.code()),
     };
+
+    // トランザクションを始め直して、A の書いた 97 から引く。
     b.batch_execute(&format!("ROLLBACK; BEGIN ISOLATION LEVEL {level}"))?;
     let version = number(b, READ_VERSION)?;
     assert_eq!(b.execute(&update(1, 92, version), &[])?, 1, "新しいトランザクションなら書ける");
@@ -189,10 +195,12 @@ fn the_printed_retry_loop_computes_again_after_losing_and_ships_once() -> Result
         a.batch_execute(&format!("{} TRUNCATE orders", reset(100)))?;
         b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
         // B が計算するたびに、A が割り込む。A の 2 回目は、処理済みの注文の呼び直しである。
+        // 引数は、行の ID と注文の ID である。A の注文は 1、B の注文は 2 とする。
         ship(&mut b, 1, 2, |stock| {
             assert!(ship(&mut a, 1, 1, |stock| stock - 3).is_ok());
             stock - 5
         })?;
+        // 処理済みの注文を呼び直しても、在庫は変わらない。
         ship(&mut b, 1, 2, |stock| stock - 5)?;
         assert_eq!(number(&mut a, "SELECT value FROM items WHERE id = 1")?, 92, "{level}");
     }
@@ -207,6 +215,7 @@ fn the_printed_row_lock_limits_both_the_waiter_and_the_idle_holder() -> Result<(
     let (lock, write) = sql.split_at(sql.find("--").context("計算する場所がない")?);
     a.batch_execute(&reset(100))?;
     a.batch_execute(lock)?;
+    // A の接続がサーバーに切られるまで、B はロック待ちのタイムアウトを繰り返す。
     let mut timeouts = 0;
     while let Err(error) = b.batch_execute(lock) {
         assert_eq!(error.code(), Some(&SqlState::LOCK_NOT_AVAILABLE));
@@ -215,6 +224,8 @@ fn the_printed_row_lock_limits_both_the_waiter_and_the_idle_holder() -> Result<(
         ensure!(timeouts < 10, "A の接続が切られない");
     }
     assert!(timeouts > 0, "B は、待つのを一度はあきらめる");
+
+    // B は書ける。切られた A は、再開しても書けない。
     b.batch_execute(&write.replace(":value", "95"))?;
     assert!(a.batch_execute(&write.replace(":value", "97")).is_err());
     assert_eq!(number(&mut b, "SELECT value FROM items WHERE id = 1")?, 95);
@@ -248,6 +259,8 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
         let is_allowed = reading.join().ok().context("B が読めない")??;
         anyhow::Ok((is_allowed, waited))
     })?;
+
+    // B は、読んだ合計で足りると判断したときだけ、西から出荷する。
     let result =
         if is_allowed { execute(b, &update(2, 45, 1))? } else { "出荷しない".to_owned() };
     b.batch_execute("COMMIT")?;

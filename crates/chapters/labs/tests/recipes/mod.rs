@@ -11,6 +11,7 @@ use anyhow::Result;
 use harness::sandbox::{Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox};
 use postgres::Client;
 
+/// レシピが読み書きするテーブル。ID が 1 の行だけがあり、値は 10、トークンは 0 である。
 const ITEMS: &str = "
     CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, token BIGINT);
     INSERT INTO items VALUES (1, 10, 0);";
@@ -43,13 +44,13 @@ fn start_mariadb() -> Result<Sandbox> {
     Ok(sandbox)
 }
 
-/// `sql` の文が返した、各行の最初のカラム。
+/// `sql` の文が返した、各行の最初のカラム。NULL の行は含めない。
 fn values(db: &mut Client, sql: &str) -> Result<Vec<String>> {
-    let first = |message| match message {
+    let first_column = |message| match message {
         postgres::SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
         _ => None,
     };
-    Ok(db.simple_query(sql)?.into_iter().filter_map(first).collect())
+    Ok(db.simple_query(sql)?.into_iter().filter_map(first_column).collect())
 }
 
 /// ロックが空くのを待っている接続があるか。
@@ -75,6 +76,8 @@ fn number(db: &mut Client, sql: &str) -> Result<i64> {
 fn a_sequence_grows_across_sessions_only_without_a_cache() -> Result<()> {
     let (_sandbox, [mut a, mut b]) = start_postgres()?;
     let next = |db: &mut Client| number(db, "SELECT nextval('tokens')");
+
+    // レシピは、シーケンスを作って 1 番を取る。続く番号は、どの接続で取っても順に増える。
     a.batch_execute(include_str!("../../sql/advisory_token.sql"))?;
     assert_eq!(next(&mut b)?, 2);
     assert_eq!(next(&mut a)?, 3);

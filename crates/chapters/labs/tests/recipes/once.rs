@@ -11,6 +11,7 @@ use super::{has_waiter, number, start_mariadb, start_postgres, values};
 #[path = "../../../idempotency/tests/recipes/mod.rs"]
 mod idempotency;
 
+/// レシピが在庫を引く、商品 42 の行。`super::ITEMS` とはカラムが違うので、テーブルを作り直す。
 const ITEMS: &str = "
     DROP TABLE IF EXISTS items;
     CREATE TABLE items (id BIGINT PRIMARY KEY, stock BIGINT);
@@ -46,6 +47,7 @@ fn overlap(
     })
 }
 
+/// サーバーが返したエラーの SQLSTATE。成功なら `None`。
 fn sql_state(result: &Result<(), postgres::Error>) -> Option<&SqlState> {
     result.as_ref().err()?.code()
 }
@@ -55,7 +57,9 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
     let (mut sandbox, [mut a, mut b]) = start_postgres()?;
     let conflict = &SqlState::T_R_SERIALIZATION_FAILURE;
     let duplicate = &SqlState::UNIQUE_VIOLATION;
-    // テーブル、レシピの文、分離レベルごとの 2 つ目のエラー、残る在庫。
+    // テーブル、レシピの文、2 つ目の実行のエラー、残る在庫。
+    // エラーは、READ COMMITTED と REPEATABLE READ の順に並べる。
+    // 在庫は 10 個で、`CONSUME` は 3 個を、`RUN_ONCE` は 8 個を 1 回だけ引く。
     let recipes = [
         (idempotency::BOXES, idempotency::CONSUME, [None, Some(conflict)], 7),
         (idempotency::RUNS, idempotency::RUN_ONCE, [Some(duplicate); 2], 2),
@@ -66,9 +70,12 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
                 "DROP TABLE IF EXISTS inbox, outbox, scheduled_runs;{ITEMS}{tables}"
             ))?;
             b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
+
+            // エラーになったトランザクションは開いたまま残るので、最後にロールバックする。
             let second = overlap(&mut sandbox, &mut a, &mut b, sql)?;
             assert_eq!(sql_state(&second), error, "{level}");
             b.batch_execute("ROLLBACK")?;
+
             // リトライは誰とも重ならないので、分離レベルによらず READ COMMITTED と同じ結果になる。
             let retried = b.batch_execute(sql);
             assert_eq!(sql_state(&retried), errors[0], "{level}");
@@ -85,6 +92,7 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
 fn on_mariadb(sandbox: &mut Sandbox, column: &str, sql: &str) -> Result<Vec<String>> {
     let ignore = format!("ON DUPLICATE KEY UPDATE {column} = {column}");
     let rows = sandbox.execute_on_mariadb(&sql.replace("ON CONFLICT DO NOTHING", &ignore))?;
+    // 行は、カラムをタブで区切った文字列である。
     Ok(rows.iter().filter_map(|row| row.split('\t').next()).map(str::to_owned).collect())
 }
 

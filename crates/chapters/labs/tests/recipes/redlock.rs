@@ -15,6 +15,7 @@ const CHECK_AND_SET: &str = include_str!("../../../redlock/scripts/check_and_set
 
 const KEY: &str = "lock:row-42";
 
+/// `port` で待ち受ける Redis への接続。
 fn connect(port: u16) -> Result<Connection> {
     Ok(redis::Client::open(("127.0.0.1", port))?.get_connection()?)
 }
@@ -30,6 +31,7 @@ fn start_locked() -> Result<(Sandbox, Connection)> {
 #[test]
 fn the_release_script_deletes_only_its_own_key() -> Result<()> {
     let (_sandbox, mut node) = start_locked()?;
+    // 他人は削除できず、持ち主は 1 回だけ削除できる。
     for (random, expected) in [("B", 0), ("A", 1), ("A", 0)] {
         let deleted: i64 = cmd("EVAL").arg((RELEASE, 1, KEY, random)).query(&mut node)?;
         assert_eq!(deleted, expected, "{random}");
@@ -40,15 +42,21 @@ fn the_release_script_deletes_only_its_own_key() -> Result<()> {
 #[test]
 fn the_extend_script_extends_only_its_own_key_and_revives_none() -> Result<()> {
     let (mut sandbox, mut node) = start_locked()?;
+    // 延長を試み、スクリプトの応答(延長できれば 1)と、キーの残り時間を返す。
     let mut extend = |random: &str, ttl: i64| -> Result<(i64, i64)> {
         let reply = cmd("EVAL").arg((EXTEND, 1, KEY, random, ttl)).query(&mut node)?;
         Ok((reply, cmd("PTTL").arg(KEY).query(&mut node)?))
     };
+
     assert!(matches!(extend("B", 2 * LONG)?, (0, 1..=LONG)), "他人のキーを延長した");
+
+    // 持ち主が延長すると、残り時間が元の TTL を超える。
     let (reply, left) = extend("A", 2 * LONG)?;
     assert!(reply == 1 && LONG < left && left <= 2 * LONG, "{reply}, {left}");
+
+    // TTL を 1 ミリ秒に縮めて失効させると、元の持ち主も延長できない。
     extend("A", 1)?;
-    // PTTL は、キーがなければ -2 を返す。
+    // B の延長はキーを変えないので、残り時間を読むのに使える。PTTL は、キーがなければ -2 を返す。
     sandbox.wait_until("キーの失効", |_| anyhow::Ok(extend("B", LONG)?.1 == -2))?;
     assert_eq!(extend("A", LONG)?, (0, -2));
     Ok(())
@@ -56,19 +64,22 @@ fn the_extend_script_extends_only_its_own_key_and_revives_none() -> Result<()> {
 
 #[test]
 fn a_restarted_node_refuses_until_the_wait_is_over() -> Result<()> {
-    const WAIT: u64 = 1;
+    const WAIT_SECS: u64 = 1;
     let mut sandbox = Sandbox::open(&Options::default())?;
     let port = sandbox.start_redis(&[])?;
+    // 再起動で接続が切れるので、毎回つなぎ直す。
     let set = |random: &str| -> Result<bool> {
-        let arguments = (SET_AFTER_WAIT, 1, KEY, random, LONG, WAIT);
+        let arguments = (SET_AFTER_WAIT, 1, KEY, random, LONG, WAIT_SECS);
         Ok(cmd("EVAL").arg(arguments).query(&mut connect(port)?)?)
     };
     sandbox.wait_until("A の取得", |_| set("A"))?;
     assert!(!set("B")?);
+
+    // 唯一のノード(0 番)を再起動すると、A のキーは消える。それでも B は、すぐには取得できない。
     let crashed = Instant::now();
     sandbox.restart(0)?;
     sandbox.wait_until("B の取得", |_| set("B"))?;
-    assert!(crashed.elapsed() > Duration::from_secs(WAIT), "待たずに受理した");
+    assert!(crashed.elapsed() > Duration::from_secs(WAIT_SECS), "待たずに受理した");
     Ok(())
 }
 
@@ -80,6 +91,8 @@ fn only_the_last_reader_of_the_row_can_write() -> Result<()> {
          INSERT INTO stock VALUES (42, 10, NULL);",
     )?;
     let (read, write) = CHECK_AND_SET.split_once("\n\n").context("文が 2 つない")?;
+
+    // A、B の順に乱数を登録して読む。書けるのは、あとから登録した B だけである。
     let by_a: i64 = a.query_one(read, &[&"A"])?.get(0);
     let by_b: i64 = b.query_one(read, &[&"B"])?.get(0);
     assert_eq!(a.execute(write, &[&"A", &(by_a - 1)])?, 0);

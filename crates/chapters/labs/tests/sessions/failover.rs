@@ -14,6 +14,7 @@ use super::postgres::client;
 
 const REPLICA_PORT: u16 = 5433;
 
+/// すでに失効しているリースと、100 個の在庫。
 const SCHEMA: &str = "
     CREATE TABLE leases AS SELECT 0 AS token, now() AS expires_at;
     CREATE TABLE stock AS SELECT 100 AS amount, 0 AS shipped, 0 AS token, 0 AS version";
@@ -25,6 +26,7 @@ const TAKE: &str = "
         WHERE expires_at <= now() RETURNING token)
     UPDATE stock SET token = lease.token FROM lease RETURNING stock.*";
 
+/// 在庫を $1 にする。$2 は引いた数で、$3 のトークンと、$5 が真なら $4 のバージョンも比べる。
 /// `shipped` は、受理された書き込みが引いた数の合計で、正しい在庫を求めるのに使う。
 const WRITE: &str = "
     UPDATE stock SET amount = $1, shipped = shipped + $2, version = version + 1
@@ -47,6 +49,7 @@ enum Twist {
 
 use Twist::{Cancel, Connected, EarlierWrite, Synchronous, Version};
 
+/// 表の行の名前と、その実験の条件。
 const CASES: [(&str, &[Twist]); 6] = [
     ("非同期", &[]),
     ("非同期、バージョンも比較", &[Version]),
@@ -74,6 +77,7 @@ fn replicate(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Client> {
         // この設定を有効にするのはチェックポインターなので、それが読み終えるのを待つ。
         client(sandbox, POSTGRES_PORT)?.batch_execute("CHECKPOINT")?;
     }
+
     // `execute` は行数を返す。ここでは、接続しているレプリカの数になる。
     let mut senders = || anyhow::Ok(primary.execute("TABLE pg_stat_replication", &[])?);
     sandbox.wait_until("レプリカの接続", |_| senders().map(|it| it > 0))?;
@@ -88,11 +92,13 @@ fn replicate(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Client> {
 fn take_on_primary(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Option<Row>> {
     let mut a = client(sandbox, POSTGRES_PORT)?;
     let mut primary = client(sandbox, POSTGRES_PORT)?;
+    // コミットがレプリカを待つと文が返らないので、別のスレッドで実行する。
     let taking = thread::spawn(move || a.query_one(TAKE, &[]));
     let waiting = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     sandbox.wait_until("A のコミット", |_| {
         anyhow::Ok(taking.is_finished() || primary.execute(waiting, &[])? > 0)
     })?;
+
     // 待ちをキャンセルすると、レプリカに届いていなくても、A には成功が返る。
     if twists.contains(&Cancel) {
         primary.batch_execute(&format!("SELECT pg_cancel_backend(({waiting}))"))?;
@@ -100,14 +106,16 @@ fn take_on_primary(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Option<Row
         // レプリケーションが途切れているので、この待ちは終わらない。
         return Ok(None);
     }
+
     let read = taking.join().ok().context("A がパニックした")??;
     if twists.contains(&EarlierWrite) {
+        // 別の注文の 4 個を引く。ほかに書くクライアントはいないので、拒否されることはない。
         return subtract(&mut primary, &read, 4, twists);
     }
     Ok(Some(read))
 }
 
-/// 書き込んだあとの行。拒否されたら `None`。
+/// 読んだ行 `read` の在庫から `count` 個を引いて書き、書いたあとの行を返す。拒否されたら `None`。
 fn subtract(server: &mut Client, read: &Row, count: i32, twists: &[Twist]) -> Result<Option<Row>> {
     let [amount, token, version]: [i32; 3] = ["amount", "token", "version"].map(|it| read.get(it));
     let left = amount - count;
@@ -121,22 +129,26 @@ fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
     let mut replica = replicate(&mut sandbox, twists)?;
     let read_by_a = take_on_primary(&mut sandbox, twists)?;
     replica.batch_execute("SELECT pg_promote(wait_seconds => 300)")?;
+
+    // 昇格したレプリカで、B が 5 個を引き、続いて A が 3 個を引く。読めなかったほうは書かない。
     let read_by_b = replica.query_opt(TAKE, &[])?;
     for (read, count) in [(&read_by_b, 5), (&read_by_a, 3)] {
         if let Some(read) = read {
             subtract(&mut replica, read, count, twists)?;
         }
     }
+
+    // 残った在庫を、受理された書き込みから求めた正しい在庫と比べる。
     let last = replica.query_one("SELECT amount::text, (100 - shipped)::text FROM stock", &[])?;
     let amount: &str = last.get(0);
-    let right: &str = last.get(1);
+    let correct: &str = last.get(1);
     let token = |read: Row| read.get::<_, i32>("token").to_string();
     Ok([
         name.to_owned(),
         read_by_a.map_or("応答なし".to_owned(), token),
         read_by_b.map_or("取得できない".to_owned(), token),
-        right.to_string(),
-        Status::of(amount != right).cell(amount).to_string(),
+        correct.to_string(),
+        Status::of(amount != correct).cell(amount).to_string(),
     ])
 }
 

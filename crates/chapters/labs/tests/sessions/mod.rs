@@ -38,11 +38,11 @@ impl Recorder {
     }
 
     /// `schema` でテーブルを作り直してから、`script` を実行する。
-    /// `expected` は、最後の文が返すべき値である。
+    /// `expected` は、最後の文が返すべき値である。違っても失敗にはせず、応答に正誤の印をつける。
     fn play(&self, schema: &str, script: &str, expected: Option<&str>) -> Result<Vec<Step>> {
-        let mut owner = (self.connect)(&self.sandbox)?;
+        let mut setup = (self.connect)(&self.sandbox)?;
         for sql in schema.split_terminator(';') {
-            let response = owner(sql.trim())?;
+            let response = setup(sql.trim())?;
             anyhow::ensure!(!response.starts_with("エラー"), "{sql}: {response}");
         }
         let mut steps = self.run_script(script)?;
@@ -56,6 +56,7 @@ impl Recorder {
 
     /// `script` に現れる接続をすべて開いてから、文を上から順に送る。
     fn run_script(&self, script: &str) -> Result<Vec<Step>> {
+        // 名前と文に分けられない行は空行なので、読み飛ばす。
         let lines: Vec<_> = script.lines().filter_map(|it| it.trim().split_once(' ')).collect();
         let mut sessions = BTreeMap::new();
         for (name, _) in &lines {
@@ -63,6 +64,7 @@ impl Recorder {
                 sessions.insert(name, (self.connect)(&self.sandbox)?);
             }
         }
+
         let mut steps = Vec::new();
         let mut reads = BTreeMap::<&str, String>::new();
         for (name, sql) in &lines {

@@ -2,14 +2,16 @@
 
 use std::os::unix::net::UnixStream;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 use harness::mysql::Client;
 use harness::sandbox::{MYSQL_SOCKET, Sandbox};
 
 use super::{Recorder, STOCK, Session};
 
+/// ページに載せたレシピ。ロックを取得してから、トランザクションを始める。
 const RECIPE: &str = include_str!("../../sql/get_lock.sql");
 
+/// A がロックの取得より先に別のテーブルを読み、古いスナップショットの在庫から引く手順。
 const SNAPSHOT: &str = "
     A BEGIN
     A SELECT count(*) FROM orders
@@ -24,6 +26,7 @@ const SNAPSHOT: &str = "
     A SELECT RELEASE_LOCK('stock')
     B SELECT amount FROM stock";
 
+/// A が先に読む `orders` と、`GET_LOCK` の代わりに行をロックするための `locks`。
 const ORDERS: &str = "
     DROP TABLE IF EXISTS orders, locks;
     CREATE TABLE orders (id INT PRIMARY KEY);
@@ -31,6 +34,7 @@ const ORDERS: &str = "
     INSERT INTO orders VALUES (7);
     INSERT INTO locks VALUES (1);";
 
+/// B が同じトークンを 2 回登録し、続いて A が古いトークンを登録する手順。
 const ROWS: &str = "
     B UPDATE stock SET token = 2 WHERE token <= 2
     B UPDATE stock SET token = 2 WHERE token <= 2
@@ -51,13 +55,16 @@ fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
 }
 
 /// [`SNAPSHOT`] の A の処理を、ページに載せたレシピに置き換えた手順。
-fn with_the_recipe() -> String {
-    let (before, _) = SNAPSHOT.split_once("A SELECT GET_LOCK").unwrap_or_default();
+fn with_the_recipe() -> Result<String> {
+    // A の取得より前の手順は残す。ただし、トランザクションはレシピが始める。
+    let (before, _) = SNAPSHOT.split_once("A SELECT GET_LOCK").context("A の取得がない")?;
+    let before = before.replace("A BEGIN", "");
+
+    // セミコロンで終わらない行は、コメントである。`?` には、A が書く在庫の数が入る。
     let statements = RECIPE.lines().filter_map(|line| line.strip_suffix(';'));
     let recipe: String = statements.map(|sql| format!("A {sql}\n")).collect();
-    let before = before.replace("A BEGIN", "");
     let recipe = recipe.replace('?', "{read} - 3");
-    format!("{before}{recipe}B SELECT amount FROM stock")
+    Ok(format!("{before}{recipe}B SELECT amount FROM stock"))
 }
 
 #[test]
@@ -65,10 +72,13 @@ fn with_the_recipe() -> String {
 fn snapshots_and_row_counts_are_as_recorded() -> Result<()> {
     let mut recorder = Recorder::new(connect::<false>)?;
     recorder.sandbox.start_mysql()?;
+
+    // サーバーの設定が、本文の前提にしている既定値であることを先に確かめる。
     let defaults = "SELECT CONCAT(@@wait_timeout, ' ', @@transaction_isolation)";
     let mut session = connect::<false>(&recorder.sandbox)?;
     assert_eq!(session(defaults)?, "28800 REPEATABLE-READ");
     drop(session);
+
     record_snapshots(&mut recorder)?;
     record_row_counts(&mut recorder)?;
     recorder.pin("mysql")
@@ -81,6 +91,8 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
     let play = |script: &str| recorder.play(&schema, script, Some("92"));
     let read = "A SELECT amount FROM stock";
     let level = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
+    // `GET_LOCK` を行ロックに置き換える。行ロックはコミットで解放されるため、
+    // B もトランザクションを始める。
     let on_a_row = SNAPSHOT
         .replace("B SELECT GET_LOCK", "B BEGIN\nB SELECT GET_LOCK")
         .replace("GET_LOCK('stock', 5)", "id FROM locks FOR UPDATE")
@@ -89,13 +101,17 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
         ("そのまま", play(SNAPSHOT)?),
         ("ロック用の行を FOR UPDATE", play(&on_a_row)?),
         ("在庫の行を FOR UPDATE", play(&SNAPSHOT.replace(read, &format!("{read} FOR UPDATE")))?),
-        ("取得してから BEGIN(レシピ)", play(&with_the_recipe())?),
+        ("取得してから BEGIN(レシピ)", play(&with_the_recipe()?)?),
         ("READ COMMITTED", play(&SNAPSHOT.replace("A BEGIN", level))?),
     ];
+
+    // 1 文ごとの応答を載せるのは、先頭の「そのまま」の実行だけである。
     recorder.push("mysql_snapshot", &["文", "応答"]);
     for (number, [name, sql, response]) in (1..).zip(&runs[0].1) {
         recorder.push("mysql_snapshot", &[&format!("{number}. {name}: {sql}"), response]);
     }
+
+    // どの手順も、最後の文で在庫を読む。
     recorder.push("mysql_reads", &["A の書き方", "最後の在庫"]);
     for (name, steps) in &runs {
         recorder.push("mysql_reads", &[name, steps.last().map_or("", |[.., stock]| stock)]);

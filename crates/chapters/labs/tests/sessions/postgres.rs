@@ -8,6 +8,7 @@ use super::{Recorder, Session};
 
 const SHIPMENTS: &str = "DROP TABLE IF EXISTS shipments; CREATE TABLE shipments (order_id INT)";
 
+/// A と B が、注文 7 の出荷がないことを確かめてから挿入する手順。正しい行数は 1 である。
 const PHANTOM: &str = "
     A BEGIN
     A SELECT * FROM shipments WHERE order_id = 7 FOR UPDATE
@@ -57,8 +58,10 @@ fn phantoms_are_as_recorded() -> Result<()> {
         ("SERIALIZABLE", play_at("SERIALIZABLE")?),
         ("一意制約", recorder.play(&SHIPMENTS.replace("INT", "INT UNIQUE"), PHANTOM, Some("1"))?),
     ];
+
     recorder.push("postgres_phantoms", &["設定", "B の INSERT", "出荷の行数"]);
     for (name, steps) in &runs {
+        // 手順の最後の 3 つは、B の INSERT、B の COMMIT、行数の読み取りである。
         let [.., [.., inserted], _commit, [.., count]] = &steps[..] else {
             anyhow::bail!("{name} の手順が短い");
         };

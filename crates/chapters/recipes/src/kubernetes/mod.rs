@@ -45,6 +45,7 @@ pub struct Scenario {
     pub guard: Guard,
 }
 
+/// [`SCENARIOS`] を、1 行に 1 つずつ書くための関数。
 const fn scenario(name: &'static str, title: &'static str, fault: Fault, guard: Guard) -> Scenario {
     Scenario { name, title, fault, guard }
 }
@@ -125,25 +126,30 @@ pub(crate) fn add(chapter: &mut Chapter) {
     ]);
 }
 
+/// 実験ごとの結末の表。
 fn outcomes() -> Result<Table, ChapterError> {
     let rows = SCENARIOS.iter().map(|it| Ok([it.title.to_owned(), it.cell()?]));
     Ok(Table::of(["実験", "結末"], rows.collect::<Result<Vec<_>, ChapterError>>()?))
 }
 
+/// 記録を取ったときの、サーバーと client-go のバージョンの表。
 fn versions() -> Result<Table, ChapterError> {
     let json = include_str!("../../recorded/kubernetes_versions.json");
     let versions: Vec<String> = golden::read("recorded/kubernetes_versions.json", json)?;
+    // 記録するテストは、どの項目も `etcd 3.4.23` のように空白で区切って書く。
     let pairs = versions.iter().filter_map(|software| software.split_once(' '));
     let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);
     Ok(Table::of(["製品", "バージョン"], rows))
 }
 
 impl Scenario {
+    /// 保存した記録から描いた、この実験の図。
     fn recorded(&self) -> Result<Timeline, ChapterError> {
         let json = include_str!("../../recorded/kubernetes.json");
         Ok(self.timeline(&golden::read::<Vec<Operation>>("recorded/kubernetes.json", json)?))
     }
 
+    /// 結末を述べ、この実験の図にリンクするセル。
     fn cell(&self) -> Result<String, ChapterError> {
         let timeline = self.recorded()?;
         let run = format!("recipes::kubernetes__{}", self.name);

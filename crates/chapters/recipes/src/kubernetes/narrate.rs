@@ -38,12 +38,14 @@ impl Scenario {
                 pen.end(0);
             }
             tell(&mut pen, event);
+            // `assess` は書き込みの前の在庫を使うので、`stock` はそのあとで更新する。
             state.assess(&mut pen, event);
             state.stock = stock;
             show(&mut pen, observed, &state);
             // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
+        // 害も拒否もなかった実行には、結末の言葉がない。
         let outcome = state.verdict.unwrap_or_default();
         Timeline { unit: "秒".to_owned(), to_scale: true, outcome, ..pen.finish() }
     }
@@ -82,6 +84,7 @@ fn tell(pen: &mut Pen, event: &Event) {
 fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
     let holder = observed.lease.as_ref().map(|(holder, _)| holder.as_str());
     for (pod, who) in PODS.into_iter().enumerate() {
+        // リーダーのつもりでも Lease の持ち主でない Pod は、白抜きにする。
         let mut look = match (state.leads[pod], holder == Some(who)) {
             (false, _) => State::default(),
             (true, true) => State::solid(""),
@@ -94,6 +97,7 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
     }
     pen.look(DOUBLE, if state.leads == [true; 2] { State::solid("") } else { State::default() });
     pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
+    // トークンの 0 は、まだ誰も登録していないことを表す。
     let label = match observed.row {
         (stock, 0) => format!("{stock} 個"),
         (stock, token) => format!("{stock} 個 最大{token}"),
@@ -106,11 +110,13 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
 struct RunState {
     /// Pod ごとの、リーダーのつもりかどうか
     leads: [bool; 2],
+    /// SIGSTOP で止まっている Pod
     paused: Option<usize>,
     /// 最後に取得した Pod
     newest: usize,
     /// 前の手のあとの在庫
     stock: i64,
+    /// 受理された書き込みの台帳。更新の消失を見つける
     ledger: Ledger,
     /// 最後に分かった結末
     verdict: Option<String>,
@@ -134,6 +140,7 @@ impl RunState {
             (Action::Resumed, _) => self.paused = None,
             (Action::GaveUp, _) => self.leads[pod] = false,
             (Action::Epoch(_), true) => self.verdict = Some(format!("{who} が書かずに終了")),
+            // 在庫の行による拒否は、相手が最新のリーダーなら害で、古いリーダーなら保護である。
             (_, true) if pod == self.newest => {
                 pen.effect(Effect::harm(STOCK, "持ち主を拒否"));
                 self.verdict = Some(format!("新しい {who} を拒否"));

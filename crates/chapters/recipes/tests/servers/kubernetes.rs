@@ -41,6 +41,7 @@ struct Cluster {
     kubeconfig: PathBuf,
     /// データベースの名前を除いた、接続文字列
     postgres: String,
+    /// `driver.go` の実行ファイル
     driver: PathBuf,
 }
 
@@ -59,10 +60,12 @@ impl Cluster {
     }
 }
 
+/// 行の在庫。
 fn stock(database: &mut Client) -> Result<i64> {
     Ok(database.query_one("SELECT stock FROM items", &[])?.get(0))
 }
 
+/// 行に登録された、最大のエポック。
 fn token(database: &mut Client) -> Result<i64> {
     Ok(database.query_one("SELECT token FROM items", &[])?.get(0))
 }
@@ -70,8 +73,11 @@ fn token(database: &mut Client) -> Result<i64> {
 /// `driver.go` の応答。
 #[derive(Deserialize)]
 struct Reply {
+    /// 指示に応じて、エポック、在庫、`leaseTransitions` のどれか
     value: i64,
+    /// `get` が返す、Lease の持ち主
     holder: String,
+    /// 拒否されたか。`get` では、Lease がないことを表す
     refused: bool,
 }
 
@@ -80,6 +86,7 @@ struct Run<'a> {
     cluster: &'a Cluster,
     scenario: Scenario,
     sandbox: Sandbox,
+    /// この実験のデータベースの接続文字列
     url: String,
     database: Client,
     /// A、B、運用者の順
@@ -91,16 +98,19 @@ struct Run<'a> {
     operations: Vec<Operation>,
 }
 
+// `Run::workers` の添字。A と B は、`PODS` と `ORDERS` の添字でもある。
 const A: usize = 0;
 const B: usize = 1;
 const OPERATOR: usize = 2;
 
 impl Run<'_> {
+    /// `who` の役で `driver.go` を起動する。
     fn spawn(&mut self, who: usize) -> Result<()> {
         let name = PODS.get(who).unwrap_or(&"運用者");
         let task = json!({
             "Kubeconfig": self.cluster.kubeconfig,
             "Database": self.url,
+            // Kubernetes のオブジェクトの名前には、アンダースコアを使えない。
             "Lease": self.scenario.name.replace('_', "-"),
             "Guard": if who == OPERATOR { json!("operator") } else { json!(self.scenario.guard) },
         });
@@ -110,6 +120,7 @@ impl Run<'_> {
         Ok(())
     }
 
+    /// `who` のプロセスと、その応答を待つのに使うサンドボックス。
     fn worker(&mut self, who: usize) -> Result<(&mut Worker, &mut Sandbox)> {
         Ok((self.workers[who].as_mut().context("起動していない")?, &mut self.sandbox))
     }
@@ -144,6 +155,7 @@ impl Run<'_> {
         self.spawn(pod)
     }
 
+    /// `pod` がリーダーになるのを待って、記録する。
     /// リーダーになるまでは、どの指示にも応答しない。
     fn elect(&mut self, pod: usize) -> Result<()> {
         self.ask(pod, "ping", 0)?;
@@ -173,7 +185,7 @@ impl Run<'_> {
         Ok(!is_refused)
     }
 
-    /// 延長の途中で止めると、再開した直後に降りてしまう。延長の合間を選ぶ。
+    /// A を止める。延長の途中で止めると再開した直後に降りてしまうので、延長の合間を選ぶ。
     fn pause(&mut self) -> Result<()> {
         self.ask(A, "renewal", 0)?;
         let (worker, _) = self.worker(A)?;
@@ -181,6 +193,7 @@ impl Run<'_> {
         self.note(A, Action::Paused, false)
     }
 
+    /// 止めていた A を再開する。
     fn resume(&mut self) -> Result<()> {
         let (worker, _) = self.worker(A)?;
         worker.process.resume()?;
@@ -208,6 +221,8 @@ impl Run<'_> {
             return self.play_late();
         }
         self.prepare(A)?;
+
+        // B は、削除の実験では削除のあとに起動し、それ以外では A を止める前から待たせておく。
         if fault == Fault::Deleted {
             self.pause()?;
             self.ask(OPERATOR, "delete", 0)?;
@@ -217,11 +232,15 @@ impl Run<'_> {
             self.spawn(B)?;
             self.pause()?;
         }
+
+        // エポックが巻き戻る実験では、B は登録を拒否され、書かずに終わる。
         self.elect(B)?;
         let is_prepared = self.prepare(B)?;
         if is_prepared {
             self.write(B)?;
         }
+
+        // 拒否された A は、そこで終了する。
         self.resume()?;
         let is_accepted = self.write(A)?;
         if is_accepted && fault == Fault::Stopped {
@@ -250,6 +269,7 @@ impl Run<'_> {
     }
 }
 
+/// 実験 `scenario` を動かし、出来事の記録を返す。
 fn record(cluster: &Cluster, scenario: Scenario) -> Result<Vec<Operation>> {
     let sandbox = Sandbox::open(&Options::default())?;
     let (url, database) = cluster.database(scenario.name)?;
@@ -274,12 +294,18 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     let (url, mut database) = cluster.database("printed")?;
     let mut command = Command::new(program);
     command.env_clear().env("KUBECONFIG", &cluster.kubeconfig).env("DATABASE_URL", url);
+
+    // A がリーダーになって書き始める。エポックは、A が 1、B が 2、C が 3 になる。
     let before = stock(&mut database)?;
     let mut old = sandbox.spawn(command.stderr(Stdio::null()))?;
     sandbox.wait_until("A の書き込み", |_| stock(&mut database).map(|now| now > before))?;
+
+    // A を止めると、B が引き継ぐ。
     let mut new = sandbox.spawn(&mut command)?;
     old.pause()?;
     sandbox.wait_until("B の登録", |_| token(&mut database).map(|now| now == 2))?;
+
+    // 再開した A は異常終了し、B は書き続ける。
     old.resume()?;
     sandbox.wait_until("A の終了", |_| anyhow::Ok(old.has_exited()))?;
     let before = stock(&mut database)?;
@@ -289,6 +315,7 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
     ensure!(!new.has_exited(), "B も終了した");
     ensure!(token(&mut database)? == 2, "B のあとに登録した候補がいる");
 
+    // SIGTERM を受けた B は、Lease を解放して正常に終了する。
     Command::new("sh").arg("-c").arg(format!("kill -TERM {}", new.pid())).status()?;
     sandbox.wait_until("B の終了", |_| anyhow::Ok(new.has_exited()))?;
     ensure!(new.wait()?.success(), "B が解放に失敗した");
@@ -345,7 +372,8 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
         let is_harmful = scenario.timeline(&operations).impact() == Some(chart::Impact::Harm);
         assert_eq!(is_harmful, scenario.guard != Guard::Recipe, "{}", scenario.name);
     }
-    // 本文の述べる待ち時間。混んだマシンでは延びるので、下限だけを確かめる。
+    // 再開した A は、`RenewDeadline` の 10 秒を数え直してから降りる。誤差に 1 秒を見込む。
+    // 混んだマシンでは延びるので、下限だけを確かめる。
     assert!(seconds(&operations, "stopped_none", Action::Resumed, Action::GaveUp)? >= 9);
 
     pin(&operations, versions)
@@ -359,6 +387,7 @@ fn pin(operations: &[Operation], mut versions: Vec<String>) -> Result<()> {
         all.iter().map(|it| Operation { called: 0, completed: 0, ..it.clone() }).collect()
     };
     if untimed(&saved) != untimed(operations) {
+        // client-go のバージョンは、`go.mod` の依存の行から取る。
         let client = include_str!("../../kubernetes/go.mod").split_once("k8s.io/client-go v");
         let client = client.and_then(|it| it.1.lines().next()).context("go.mod")?;
         versions.push(format!("client-go {client}"));

@@ -11,6 +11,7 @@ use recipes::record::Outcome;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/objects");
 
+/// `command` を `objects/` で実行し、標準出力を返す。失敗したら、標準エラー出力をエラーにする。
 fn output(command: &mut Command) -> Result<String> {
     let output = command.current_dir(FOLDER).output()?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -22,6 +23,8 @@ fn output(command: &mut Command) -> Result<String> {
 fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     let server = sandbox.version(Product::Minio)?;
+
+    // boto3 を入れる仮想環境は、実行をまたいで使い回す。
     let venv = Path::new(env!("CARGO_TARGET_TMPDIR")).join("boto3");
     let python = || Command::new(venv.join("bin/python"));
     if !venv.join("bin/pip").exists() {
@@ -39,9 +42,12 @@ fn only_the_whole_recipe_survives_every_fault() -> Result<()> {
     // 表の名前ごとの、行、列、害の有無、セルの言葉。
     let tables: BTreeMap<String, Vec<(String, String, bool, String)>> =
         serde_json::from_str(&output(&mut driver)?)?;
+
+    // どの故障でも、「レシピ」の列には害がない。
     for (row, column, is_harmful, _) in &tables["objects"] {
         assert!(column != "レシピ" || !is_harmful, "{row}");
     }
+
     for (name, cells) in tables {
         let outcome = |(row, column, is_harmful, words)| Outcome {
             server: server.clone(),

@@ -61,6 +61,7 @@ pub struct App {
 }
 
 impl App {
+    /// `database` につなぐアプリケーション。トランザクションの前後には、本文に載せた文を送らせる。
     pub fn new(command: &[&str], database: Database) -> Result<App> {
         let restore = printed(PRINTED, "restore")?.trim();
         let app = App { command: command.iter().map(ToString::to_string).collect(), env: vec![] };
@@ -72,13 +73,14 @@ impl App {
             .with("SETUP", ""))
     }
 
-    /// 環境変数を 1 つ足した複製。
+    /// 環境変数を 1 つ足したコピー。同じ名前があれば、あとから足した値が使われる。
     pub fn with(&self, name: &'static str, value: &str) -> App {
         let mut app = self.clone();
         app.env.push((name, value.to_owned()));
         app
     }
 
+    /// 起動し、準備ができるまで待つ。
     pub fn start(&self, server: &Server) -> Result<Client> {
         self.start_with(server, &[])
     }
@@ -86,7 +88,10 @@ impl App {
     /// `other` は、同じプロキシを通す倉庫のアドレスである。
     pub fn start_with(&self, server: &Server, other: &[Address]) -> Result<Client> {
         let proxy = Proxy::open(&[std::slice::from_ref(&server.address), other].concat())?;
+        // プロキシのポートはプロセスごとに違うので、ログの名前に使う。
         let log = server.sandbox.directory().join(format!("{}.log", proxy.ports()[0]));
+
+        // 1 組のソケットを、子の標準入力と標準出力の両方に使う。
         let (input, theirs) = UnixStream::pair()?;
         let mut command = self.command_through(&proxy);
         command.stderr(File::create(&log)?);
@@ -94,6 +99,7 @@ impl App {
         let process = server.sandbox.spawn(&mut command)?;
         // 子に渡した端を閉じないと、子が終わっても読み取りが終わらない。
         drop(command);
+
         let lines = json_lines(input.try_clone()?);
         let mut client =
             Client { process, proxy, input, lines, unread: vec![], sent: 0, trapped: None, log };
@@ -141,6 +147,7 @@ pub struct Client {
     unread: Vec<Value>,
     /// 最後に送ったリクエストの番号
     sent: u64,
+    /// 最後の `arm` のあとで、プロキシが捕まえたリクエスト
     trapped: Option<Heard>,
     /// 標準エラー出力の保存先
     log: PathBuf,
@@ -151,19 +158,22 @@ pub struct Client {
 pub struct Reply(pub Value);
 
 impl Reply {
+    /// 操作が成功したか。
     pub fn is_ok(&self) -> bool {
         self.0["r"] == "yes"
     }
 
+    /// `msg` の内容。項目がなければ空である。
     pub fn message(&self) -> &str {
         self.0["msg"].as_str().unwrap_or_default()
     }
 
-    /// エラーの種類。
+    /// エラーの種類。「種類: メッセージ」の形でなければ「なし」を返す。
     pub fn kind(&self) -> &str {
         self.message().split_once(':').map_or("なし", |it| it.0)
     }
 
+    /// 成功したことを確かめ、応答の JSON を返す。
     pub fn ok(self) -> Result<Value> {
         ensure!(self.is_ok(), "成功するはずの操作が失敗した: {}", self.0);
         Ok(self.0)
@@ -185,10 +195,12 @@ impl Client {
         Ok(self.sent)
     }
 
+    /// 番号が `id` のリクエストへの応答を待つ。
     pub fn reply(&mut self, id: u64) -> Result<Reply> {
         self.take("id", &json!(id)).map(Reply)
     }
 
+    /// リクエストを送り、その応答を待つ。
     pub fn call(&mut self, request: Value) -> Result<Reply> {
         let id = self.send(request)?;
         self.reply(id)
@@ -207,6 +219,7 @@ impl Client {
 
     /// `node`(0 はデータベース、1 は倉庫)への、今から `nth` 番目のリクエストを捕まえる。
     pub fn arm(&mut self, node: usize, nth: usize, trap: Trap) {
+        // 前に捕まえたリクエストを、今回のものと取り違えないように捨てる。
         drop(self.proxy.take_heard());
         self.trapped = None;
         self.proxy.arm_node(node, nth, trap);
@@ -225,6 +238,7 @@ impl Client {
         let since = Instant::now();
         while self.trapped().is_none() && !self.unread.iter().any(|it| it["id"] == id) {
             ensure!(since.elapsed() < PATIENCE, "リクエストも応答もない");
+            // プロキシの様子も見続けるために、応答は短く区切って待つ。
             if let Ok(line) = self.lines.recv_timeout(Duration::from_millis(2)) {
                 self.unread.push(line);
             }
@@ -238,6 +252,7 @@ impl Client {
             if let Some(at) = self.unread.iter().position(|it| it[key] == *value) {
                 return Ok(self.unread.remove(at));
             }
+            // ログはエラーに添えるだけなので、読めなければ空でよい。
             let log = || std::fs::read_to_string(&self.log).unwrap_or_default();
             let line = self.lines.recv_timeout(PATIENCE);
             self.unread.push(line.with_context(|| format!("{value} を待っていた。\n{}", log()))?);

@@ -16,6 +16,7 @@ use crate::printed;
 use crate::server::Database::{self, Mysql, Postgres};
 use crate::server::{Connection, PRINTED, Server};
 
+/// `language` のアプリケーションをビルドする。
 fn app(language: &str, database: Database) -> Result<App> {
     let out = install(language)?;
     let path = |name: &str| format!("{out}/{name}");
@@ -50,6 +51,7 @@ struct Scene {
 /// 事故を起こし、A のジョブの応答を返す。
 type Accident = fn(&mut Scene) -> Result<Reply>;
 
+/// 表の行の見出しと、その事故。在庫は 100 個から始まり、A は 3 個、B は 5 個を出荷する。
 const ACCIDENTS: [(&str, Accident); 12] = [
     ("処理が TTL より長くかかる", long_work),
     ("A が止まり、リースが失効する", paused),
@@ -67,8 +69,10 @@ const ACCIDENTS: [(&str, Accident); 12] = [
     ("先に読んだ B が、version を比べて書く", |scene| late_writer(scene, COMPARES)),
 ];
 
+/// 本文の `writer` の文にある、バージョンを比べる条件。
 const COMPARES: &str = "version = :version";
 /// A の計算を止めておく文。テストの接続が先に実行して、行ロックを持っておく。
+/// `item-1` は `Scene::open` が作る行で、事故と保証の場面の商品とは重ならない。
 const GATE: &str = "UPDATE items SET stock = 0 WHERE sku = 'item-1'";
 /// B の注文を、処理済みとして記録する文。
 const RECORD_B: &str = "INSERT INTO inbox (id) VALUES ('{name}-5')";
@@ -76,6 +80,8 @@ const RECORD_B: &str = "INSERT INTO inbox (id) VALUES ('{name}-5')";
 /// レシピの保証を 1 つ確かめる。
 type Rule = fn(&mut Scene) -> Result<()>;
 
+/// 失敗したときに示す名前と、その検査。
+/// 「誤った設定」はテーブルを削除するので、最後に置く。
 const RULES: [(&str, Rule); 14] = [
     ("保持の上限", a_hung_job_fails_in_time_and_frees_the_lease),
     ("入れ子", only_another_name_can_be_nested),
@@ -111,6 +117,7 @@ fn survives(language: &'static str, database: Database) -> Result<()> {
 }
 
 impl Scene {
+    /// サーバーと、A と B のプロセスを起動する。
     fn open(language: &'static str, database: Database) -> Result<Scene> {
         let app = app(language, database)?;
         let mut server = Server::start(database)?;
@@ -121,6 +128,7 @@ impl Scene {
         Ok(Scene { a, b, app, language, other, server })
     }
 
+    /// 新しい商品で、次の場面を始める。
     fn begin(&mut self) -> Result<()> {
         // 接続とクラスの読み込みを、短い TTL の場面の前に済ませる。
         self.server.begin()?;
@@ -150,18 +158,22 @@ impl Scene {
         job(&self.server, order(&self.server, count), 0)
     }
 
+    /// いまの場面のリースと商品への操作 `op` を、A に実行させる。
     fn ask_a(&mut self, op: &str) -> Result<Reply> {
         self.a.call(on(&self.server, op))
     }
 
+    /// 同じく、B に実行させる。
     fn ask_b(&mut self, op: &str) -> Result<Reply> {
         self.b.call(on(&self.server, op))
     }
 
+    /// A に、TTL の短いリースを取得させる。
     fn a_acquires_briefly(&mut self) -> Result<()> {
         self.a.call(and(on(&self.server, "acquire"), json!({"ttl": SHORT})))?.ok().map(drop)
     }
 
+    /// B に 5 個の注文を処理させ、成功を確かめる。
     fn b_ships(&mut self) -> Result<()> {
         self.b.call(self.job(5))?.ok().map(drop)
     }
@@ -172,6 +184,8 @@ impl Scene {
         let mut request = and(self.job(3), options);
         request["orders"][0]["sql"] = json!(GATE);
         let id = self.a.send(request)?;
+
+        // A が行ロックを待ち始めたら、計算に入っている。
         let database = self.server.database;
         let waiting =
             database.choose("pg_locks WHERE NOT granted", "performance_schema.data_lock_waits");
@@ -179,12 +193,14 @@ impl Scene {
         Ok(id)
     }
 
+    /// `a_computes` で止めた計算を続けさせ、ジョブ `id` の応答を待つ。
     fn a_goes_on(&mut self, id: u64) -> Result<Reply> {
         self.other.execute("ROLLBACK")?;
         self.a.reply(id)
     }
 }
 
+/// A の計算が TTL の 1.5 倍かかる。延長が続くので、B は A が終わるまで待つ。
 fn long_work(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({"ttl": SHORT * 2}))?;
     let waiting = scene.b.send(scene.job(5))?;
@@ -200,7 +216,7 @@ fn long_work(scene: &mut Scene) -> Result<Reply> {
     reply
 }
 
-/// B は、A の注文も引き継ぐ。
+/// 計算の途中で A を止める。リースの失効を待って取得した B は、A の注文も引き継ぐ。
 fn paused(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({"ttl": SHORT}))?;
     scene.a.process.pause()?;
@@ -210,6 +226,7 @@ fn paused(scene: &mut Scene) -> Result<Reply> {
     scene.a_goes_on(id)
 }
 
+/// 計算の途中で、A の接続を 8 秒間切る。
 /// TTL は within より長いので、解放できなかった自分のリースの失効を待つと、間に合わない。
 fn outage(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({}))?;
@@ -221,6 +238,7 @@ fn outage(scene: &mut Scene) -> Result<Reply> {
     reply
 }
 
+/// 計算の途中から、A の通信を捨て続ける。ジョブは、within を過ぎたら失敗を知らせる。
 fn endless_outage(scene: &mut Scene) -> Result<Reply> {
     scene.b_ships()?;
     let id = scene.a_computes(json!({"within": 5_000}))?;
@@ -247,6 +265,7 @@ fn swept(scene: &mut Scene, trap: Trap) -> Result<Reply> {
         ensure!(reply.is_ok(), "{nth} 番目のリクエスト: {reply:?}");
         let stock = scene.server.stock()?;
         ensure!(stock == 92, "{nth} 番目のリクエストのあとの在庫: {stock}");
+        // `nth` 番目のリクエストがなければ、すべて試し終えている。
         if !is_trapped {
             return Ok(reply);
         }
@@ -262,9 +281,11 @@ fn two_names(scene: &mut Scene) -> Result<Reply> {
     scene.a_goes_on(id)
 }
 
+/// テストの接続が B の役になり、行ロックを 8 秒持ってから 5 個を引く。
 fn locked_row(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({}))?;
     scene.server.execute("BEGIN; SELECT stock FROM items WHERE sku = '{name}' FOR UPDATE")?;
+    // 計算を終えた A は、書き込みでこの行ロックに当たる。
     scene.other.execute("ROLLBACK")?;
     sleep(Duration::from_secs(8));
     scene
@@ -288,6 +309,7 @@ fn busy_row(scene: &mut Scene) -> Result<Reply> {
     Ok(reply)
 }
 
+/// A の計算の間に、リースを取らない B が、バージョンを進めずに 5 個を引く。
 fn careless_writer(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({}))?;
     scene.server.execute("UPDATE items SET stock = stock - 5 WHERE sku = '{name}'")?;
@@ -308,6 +330,7 @@ fn late_writer(scene: &mut Scene, condition: &str) -> Result<Reply> {
     reply
 }
 
+/// 終わらない処理は、within を過ぎると失敗になり、リースを手放す。
 fn a_hung_job_fails_in_time_and_frees_the_lease(scene: &mut Scene) -> Result<()> {
     let id = scene.a_computes(json!({"within": 4_000}))?;
     scene.b.call(and(scene.job(5), json!({"within": 1_000})))?.says("Failed")?;
@@ -318,16 +341,20 @@ fn a_hung_job_fails_in_time_and_frees_the_lease(scene: &mut Scene) -> Result<()>
     scene.other.execute("ROLLBACK")?;
     scene.b_ships()?;
     ensure!(scene.server.stock()? == 95, "失敗を知らせたあとで、書き込んだ");
+
+    // `with_lease` を直接使っても、within を過ぎるとリースを失う。
     scene.a.call(and(on(&scene.server, "acquire"), json!({"within": SHORT})))?.ok()?;
     scene.a.event("lost")?;
     scene.ask_a("release")?.says("保持できる時間")
 }
 
+/// 同じ名前のリースは入れ子にできず、別の名前ならできる。
 fn only_another_name_can_be_nested(scene: &mut Scene) -> Result<()> {
     scene.a.call(and(scene.job(3), json!({"inner": scene.server.name})))?.says("入れ子")?;
     scene.a.call(and(scene.job(3), json!({"inner": "inner"})))?.ok().map(drop)
 }
 
+/// 処理済みの記録が残らない注文は、繰り返さずにエラーにする。
 /// INSERT を黙って捨てさせるのに RULE を使うので、PostgreSQL でだけ確かめる。
 fn an_unrecorded_order_is_not_repeated(scene: &mut Scene) -> Result<()> {
     if scene.server.database == Postgres {
@@ -339,6 +366,7 @@ fn an_unrecorded_order_is_not_repeated(scene: &mut Scene) -> Result<()> {
     Ok(())
 }
 
+/// B がトークン 2 を登録したあとでは、失効に気づいていない A は、書くことも読むこともできない。
 fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> {
     scene.ask_a("acquire")?.ok()?;
     scene.ask_a("read")?.ok()?;
@@ -347,6 +375,7 @@ fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> 
     scene.ask_b("read")?.ok()?;
     scene.a.call(write(97))?.says("Conflict")?;
     scene.ask_a("read")?.says("行のトークン 2")?;
+    // A の解放は後始末なので、成否は問わない。
     scene.ask_a("release")?;
     scene.b.call(write(95))?.ok()?;
     scene.ask_b("release")?.ok().map(drop)
@@ -354,6 +383,7 @@ fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> 
 
 /// 2 回書いたトランザクションをロールバックすると、1 回目の `write` も消え、リースは残る。
 fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
+    // `sku` だけでは 2 行に当たる、複合キーのテーブル。
     scene.server.execute(
         "CREATE TABLE bins (site CHAR(1), sku CHAR(1), stock INT, fence_token BIGINT, version BIGINT);
          INSERT INTO bins VALUES ('a', 'X', 100, 0, 0), ('b', 'X', 100, 0, 0), ('a', 'Y', 100, 0, 0)",
@@ -367,10 +397,12 @@ fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
     scene.a.call(json!({"op": "write", "value": 1, "again": 1}))?.says("同じ行を 2 回")?;
     scene.a.call(write(97))?.ok()?;
     scene.a.call(write(95))?.says("Conflict")?;
+    // 3 行のうち、変わったのは 97 を書いた 1 行だけである。
     ensure!(scene.server.number("SELECT sum(stock) FROM bins")? == 297);
     scene.ask_a("release")?.ok().map(drop)
 }
 
+/// 延長の応答が途絶えたら、サーバーで失効するより先に、A に喪失を知らせる。
 fn a_silent_network_is_reported_before_the_expiry(scene: &mut Scene) -> Result<()> {
     scene.a_acquires_briefly()?;
     scene.a.proxy.blackhole();
@@ -381,6 +413,7 @@ fn a_silent_network_is_reported_before_the_expiry(scene: &mut Scene) -> Result<(
     Ok(())
 }
 
+/// 運用者の SQL は、セッションのタイムゾーンによらず、調べたときのリースだけを外す。
 fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()> {
     let database = scene.server.database;
     let name = scene.server.name.clone();
@@ -393,10 +426,14 @@ fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()
         let held = operator.execute(inspect)?.into_iter().find(|row| row[0] == name);
         let held = held.context("持ち主がいるのに、空いて見える")?;
         ensure!((1..=600).contains(&held[3].parse::<i64>()?), "残りの秒数が違う: {held:?}");
+
+        // 調べたトークンを指定して外すと、リースが空く。
         let release = database.incident("release")?.replace(":name", &format!("'{name}'"));
         let release = release.replace(":token", &held[2]);
         operator.execute(&release)?;
         ensure!(!operator.execute(inspect)?.concat().contains(&name), "外しても、空かない");
+
+        // 同じ文をもう一度実行しても、次の持ち主の B のリースは外れない。
         scene.ask_b("acquire")?.ok()?;
         operator.execute(&release)?;
         scene.ask_a("release")?;
@@ -406,6 +443,7 @@ fn an_operator_releases_only_the_lease_inspected(scene: &mut Scene) -> Result<()
     Ok(())
 }
 
+/// 処理が例外で終わっても、リースを解放し、延長をやめる。
 fn a_failed_work_releases_and_stops_renewing(scene: &mut Scene) -> Result<()> {
     scene.a_acquires_briefly()?;
     scene.ask_a("read")?.ok()?;
@@ -420,6 +458,7 @@ fn a_failed_work_releases_and_stops_renewing(scene: &mut Scene) -> Result<()> {
     scene.a.call(write(97))?.says("Lost")
 }
 
+/// 取得の途中で通信が止まって A があきらめても、B は取得できる。
 fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
     // 取得の UPDATE に続くリクエストを探して、止める。
     // 前の接続を閉じる通知で番号がずれるので、何周か試す。
@@ -427,6 +466,7 @@ fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
         scene.a.arm(0, nth, Trap::Hold);
         let id = scene.a.send(on(&scene.server, "acquire"))?;
         scene.a.is_trapped_before(id)?;
+        // まだ持ち主がいなければ、止めるのが早すぎた。そのまま通して、次の番号を試す。
         if scene.server.number("SELECT count(holder) FROM leases WHERE name = '{name}'")? == 0 {
             scene.a.proxy.heal();
         }
@@ -441,12 +481,15 @@ fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
     bail!("取得の途中で止められない")
 }
 
+/// リースを失った持ち主の延長と解放は、どちらもリースを変えない。
 fn a_stale_holder_neither_renews_nor_releases(scene: &mut Scene) -> Result<()> {
     // 誰も取得していなくても、失効したリースは延長できない。
     scene.a_acquires_briefly()?;
     scene.server.expire()?;
     scene.a.event("lost")?;
     scene.ask_a("release")?.says("延長を拒否された")?;
+
+    // A が止まっている間に B が取得したリースは、A が解放しても残る。
     scene.a_acquires_briefly()?;
     scene.a.process.pause()?;
     scene.server.expire()?;
@@ -458,9 +501,9 @@ fn a_stale_holder_neither_renews_nor_releases(scene: &mut Scene) -> Result<()> {
     scene.ask_b("release")?.ok().map(drop)
 }
 
+/// 行やテーブルがロックされたままでも、A の書き込みと B の読み取りは、待ち続けずに失敗する。
 fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
     let database = scene.server.database;
-    let mut other = scene.server.connect()?;
     let row = format!("BEGIN; SELECT 1 FROM items WHERE sku = '{}' FOR UPDATE", scene.server.name);
     let table = database.choose("BEGIN; LOCK TABLE items", "LOCK TABLES items WRITE");
     for lock in [&row, table] {
@@ -468,13 +511,13 @@ fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
         scene.ask_a("read")?.ok()?;
         scene.server.expire()?;
         scene.ask_b("acquire")?.ok()?;
-        other.execute(lock)?;
+        scene.other.execute(lock)?;
         let since = Instant::now();
         let read = scene.b.send(on(&scene.server, "read"))?;
         scene.a.call(write(97))?.says("行のロックが空かない")?;
         scene.b.reply(read)?.says("ロック")?;
         ensure!(since.elapsed() < Duration::from_secs(10), "待ちすぎた");
-        other.execute(database.choose("ROLLBACK", "ROLLBACK; UNLOCK TABLES"))?;
+        scene.other.execute(database.choose("ROLLBACK", "ROLLBACK; UNLOCK TABLES"))?;
         scene.ask_a("release")?;
         scene.ask_b("release")?.ok()?;
     }
@@ -498,6 +541,7 @@ fn reads_outlive_a_migration(scene: &mut Scene) -> Result<()> {
     scene.ask_a("release")?.ok().map(drop)
 }
 
+/// 誤った引数には、何が誤りかを述べるエラーを返し、何も書き込まない。
 fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
     // 1 文字が 3 バイトなので、201 バイトになる。
     scene.a.call(json!({"op": "acquire", "name": "長".repeat(67)}))?.says("200 バイト")?;
@@ -528,11 +572,13 @@ fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
     scene.ask_a("release")?.ok().map(drop)
 }
 
+/// 権限、接続の設定、テーブルの誤りには、直し方を述べるエラーを返す。
 fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
     scene.server.execute("CREATE USER stranger")?;
     if scene.server.database == Mysql {
         scene.server.execute("GRANT SELECT ON test.* TO stranger")?;
     }
+    // 環境変数を 1 つ変えて起動し、取得のエラーが `words` を含むことを確かめる。
     let says = |name, value, words| {
         let mut client = scene.app.with(name, value).start(&scene.server)?;
         // 起動した直後は、ドライバーの読み込みだけでタイムアウトすることがある。
@@ -570,8 +616,8 @@ fn passes_lockcheck(language: &str, database: Database) -> Result<()> {
     lockcheck.args(["run", "-q", "-p", "lockcheck", "--", "run", "--server", database.name()]);
     lockcheck.args(["--patience", &PATIENCE.as_secs().to_string(), "--"]);
     let output = lockcheck.args(&app.command).envs(app.env).output()?;
-    let card = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    println!("{card}");
+    let report = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    println!("{report}");
     ensure!(output.status.success(), "lockcheck に合格しない");
     Ok(())
 }
@@ -604,6 +650,7 @@ fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
 fn a_job_timeout_raised_by_a_signal_is_not_swallowed() -> Result<()> {
     let mut scene = Scene::open("python", Postgres)?;
     scene.begin()?;
+    // 計算で止まっている A に、4 秒後に SIGALRM が届く。
     let id = scene.a_computes(json!({"alarm": 4}))?;
     scene.a.reply(id)?.says("JobTimeout")?;
     scene.other.execute("ROLLBACK")?;
@@ -647,6 +694,7 @@ fn a_panic_in_go_fails_the_job_and_frees_the_lease() -> Result<()> {
 fn only_named_columns_outlive_the_alter(database: Database) -> Result<()> {
     let mut server = Server::start(database)?;
     server.execute("ALTER TABLE items DROP fence_token, DROP version")?;
+    // カラムを列挙しない文と列挙する文を、カラムを足す前にプリペアしておく。
     let prepare = database.choose("PREPARE {id} AS {sql}", "PREPARE {id} FROM '{sql}'");
     let unnamed = database.choose("SELECT * FROM items", "INSERT INTO items VALUES (1, 0)");
     let named = database.choose("SELECT sku FROM items", "INSERT items (sku, stock) VALUES (2, 0)");

@@ -19,8 +19,11 @@ use crate::sweep::{sweep, until_done};
 
 /// 本文に載せた、1 つの ORM のコード。
 struct Orm {
+    /// 表の行の見出し
     title: &'static str,
+    /// `apps/` の下のディレクトリの名前。Ruby と PHP では、実行するコマンドの名前でもある
     language: &'static str,
+    /// `ship` のあるソースファイル
     file: &'static str,
     /// 本文のコードの一部
     printed: &'static str,
@@ -53,6 +56,7 @@ const ORMS: [Orm; 3] = [
     },
 ];
 
+/// `orm` のアプリケーション。
 /// `has_pitfall` なら、落とし穴の書き方に置き換えてからビルドする。
 fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
     let out = install(orm.language)?;
@@ -60,11 +64,15 @@ fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
     if has_pitfall {
         source = source.replace(orm.printed, orm.pitfall);
     }
+
+    // インストールしたソースは変えず、書き方ごとのディレクトリにコピーする。
     let folder = format!("{}/{}-{has_pitfall}", server.sandbox.directory().display(), orm.language);
     let file = format!("{folder}/{}", orm.file);
     let classes = format!("{folder}:{out}/lib/*");
     fs::create_dir(&folder)?;
     fs::write(&file, source)?;
+
+    // コンパイルが要るのは、Java だけである。
     if orm.language != "java" {
         return App::new(&[orm.language, &file], server.database);
     }
@@ -73,13 +81,15 @@ fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
     App::new(&[&JAVA[..], &["-cp", &classes, "shop.Jpa"]].concat(), server.database)
 }
 
-/// 在庫を読んだところで止め、リクエストの番号を返す。
+/// `count` 個の注文をトークン `token` で処理させ、在庫を読んだところで止める。
+/// リクエストの番号を返す。
 fn pause(server: &Server, client: &mut Client, count: u64, token: u64) -> Result<u64> {
     let id = client.send(job(server, and(order(server, count), json!({"pause": true})), token))?;
     client.event("paused")?;
     Ok(id)
 }
 
+/// [`pause`] で止めた処理を続けさせ、応答を待つ。再開の合図は 1 行であればよく、内容は問わない。
 fn resume(client: &mut Client, id: u64) -> Result<Reply> {
     client.send(json!({}))?;
     client.reply(id)
@@ -92,6 +102,7 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
         let id = pause(server, a, count, 33)?;
         until_done(server, b, 5, 34)?;
         let reply = resume(a, id)?;
+        // 正しければ A は拒否され、在庫は B の 5 個だけを引いた 95 になる。
         let harm = match (reply.is_ok(), server.stock()?) {
             (false, 95) => {
                 let recorded =
@@ -107,7 +118,7 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
     Ok(Status::Safe.cell("A を拒否する").to_string())
 }
 
-/// B が読んでから書くまでの間に、A の書き込みと登録が届く。
+/// トークン 34 の B が読んでから書くまでの間に、33 の A の書き込みと登録が届く。
 fn refuses_an_older_token(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
     let first = pause(server, a, 3, 33)?;
@@ -118,7 +129,7 @@ fn refuses_an_older_token(server: &mut Server, a: &mut Client, b: &mut Client) -
     Ok(())
 }
 
-/// 同じトークンの 2 つの処理が、同じ値を読む。
+/// 同じトークンの 2 つの処理が、同じ値を読む。あとから書くほうは、バージョンの比較で拒否される。
 fn refuses_an_older_version(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
     let first = pause(server, a, 3, 33)?;
@@ -154,6 +165,7 @@ fn row(orm: &Orm, server: &mut Server) -> Result<Row> {
     Ok(vec![orm.title.to_owned(), as_printed, with_pitfall])
 }
 
+/// すべての ORM を `database` で試し、表を記録と比べる。
 fn fences(database: Database) -> Result<()> {
     let mut server = Server::start(database)?;
     let rows = ORMS.iter().map(|orm| row(orm, &mut server).context(orm.title));

@@ -11,6 +11,7 @@ use crate::client::{App, Client, install, order};
 use crate::printed;
 use crate::server::{Database, PRINTED, Server};
 
+/// プロセスの役割。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Role {
     Worker,
@@ -18,6 +19,7 @@ enum Role {
     Warehouse,
 }
 
+/// 1 つのリクエストに起こす故障。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
     /// リクエストを送る直前に、SIGKILL で落とす
@@ -28,8 +30,11 @@ enum Fault {
     Stall,
 }
 
+/// アウトボックスに残っている行の数。
 const PENDING: &str = "SELECT count(*) FROM outbox";
+/// いまの場面の商品を、倉庫が出荷した件数。
 const SHIPPED: &str = "SELECT count(*) FROM shipments WHERE sku = '{name}'";
+/// 5 個の注文の行が、アウトボックスに残っていれば 1。
 const WAITING: &str = "SELECT count(*) FROM outbox WHERE id = 'ship-{name}-5'";
 /// 倉庫がキーを忘れるまでの時間を、過ぎたことにする。
 const A_DAY_LATER: &str = "DELETE FROM inbox;
@@ -56,6 +61,7 @@ struct Shop {
     server: Server,
 }
 
+/// `role` のプロセスを起動する。倉庫は `port` で待ち受け、ほかはプロキシを通してそこへ送る。
 fn start(app: &App, server: &Server, port: u16, role: Role) -> Result<Client> {
     if role != Role::Warehouse {
         return app.start_with(server, &[Address::local(port)]);
@@ -66,11 +72,14 @@ fn start(app: &App, server: &Server, port: u16, role: Role) -> Result<Client> {
 }
 
 impl Shop {
+    /// サーバーと 3 つのプロセスを起動する。
+    /// `variant` は誤った書き方の名前で、空ならレシピのままになる。
     fn open(database: Database, variant: &str) -> Result<Shop> {
         let out = install("python")?;
         let mut server = Server::start(database)?;
-        let command = [format!("{out}/.venv/bin/python"), format!("{out}/shop.py")];
-        let app = App::new(&[&command[0], &command[1]], database)?.with("VARIANT", variant);
+        let python = format!("{out}/.venv/bin/python");
+        let script = format!("{out}/shop.py");
+        let app = App::new(&[&python, &script], database)?.with("VARIANT", variant);
         server.execute("CREATE TABLE shipments (sku VARCHAR(200), order_id VARCHAR(200))")?;
         let port = server.sandbox.reserve_port()?;
         let worker = start(&app, &server, port, Role::Worker)?;
@@ -80,10 +89,12 @@ impl Shop {
         Ok(Shop { worker, relay, warehouse, port, app, server })
     }
 
+    /// `role` のプロセスを、もう 1 つ起動する。
     fn start(&self, role: Role) -> Result<Client> {
         start(&self.app, &self.server, self.port, role)
     }
 
+    /// `count` 個の注文を処理させるリクエスト。
     fn consume(&self, count: u64) -> Value {
         json!({"op": "consume", "order": order(&self.server, count)})
     }
@@ -101,6 +112,7 @@ impl Shop {
 
     /// 再送の予定を繰り上げながら、アウトボックスが空になるのを待つ。
     fn drain(&mut self) -> Result<()> {
+        // 50 ミリ秒ごとに、30 秒ほど試す。
         for _ in 0..600 {
             if self.server.number(PENDING)? == 0 {
                 return Ok(());
@@ -121,6 +133,7 @@ impl Shop {
         }
     }
 
+    /// ワーカーを落とし、起動し直したワーカーに同じ注文を処理させる。
     fn break_worker(&mut self, fault: Fault, nth: usize) -> Result<bool> {
         self.worker.arm(0, nth, Trap::Hold);
         let id = self.worker.send(self.consume(3))?;
@@ -133,6 +146,7 @@ impl Shop {
         Ok(is_trapped)
     }
 
+    /// 2 つ目のリレーを落とすか止め、元のリレーに残りを送らせる。
     fn break_relay(&mut self, fault: Fault, node: usize, nth: usize) -> Result<bool> {
         // 故障を起こす 2 つ目のリレーに、行を取らせる。
         self.relay.process.pause()?;
@@ -156,6 +170,7 @@ impl Shop {
         Ok(is_trapped)
     }
 
+    /// 倉庫を落とし、同じポートで起動し直す。
     fn break_warehouse(&mut self, fault: Fault, nth: usize) -> Result<bool> {
         self.warehouse.arm(0, nth, Trap::Hold);
         self.place_order(3)?;
@@ -171,9 +186,9 @@ impl Shop {
         let nodes = if role == Role::Relay { 0..2 } else { 0..1 };
         for node in nodes {
             for &fault in faults {
-                let books = self.break_each_request(role, fault, node)?;
-                if books != RIGHT {
-                    return Ok(cell(books));
+                let totals = self.break_each_request(role, fault, node)?;
+                if totals != RIGHT {
+                    return Ok(cell(totals));
                 }
             }
         }
@@ -191,9 +206,9 @@ impl Shop {
                 .break_at(role, fault, node, nth)
                 .with_context(|| format!("{nth} 番目の {fault:?}"))?;
             self.drain()?;
-            let books = (self.server.stock()?, self.server.number(SHIPPED)?);
-            if books != RIGHT {
-                return Ok(books);
+            let totals = (self.server.stock()?, self.server.number(SHIPPED)?);
+            if totals != RIGHT {
+                return Ok(totals);
             }
             if !is_trapped {
                 // データベースへは 4 つ以上、倉庫へは 1 つ以上のリクエストがあるはずである。
@@ -205,9 +220,10 @@ impl Shop {
     }
 }
 
-fn cell(books: (i64, i64)) -> String {
-    let (stock, shipments) = books;
-    Status::of(books != RIGHT).cell(&format!("在庫 {stock}、出荷 {shipments} 件")).to_string()
+/// 在庫と出荷の件数のセル。[`RIGHT`] と違えば害とする。
+fn cell(totals: (i64, i64)) -> String {
+    let (stock, shipments) = totals;
+    Status::of(totals != RIGHT).cell(&format!("在庫 {stock}、出荷 {shipments} 件")).to_string()
 }
 
 /// `client` のリクエストが捕まるか、アウトボックスが空になるまで待ち、行が残っているかを返す。
@@ -229,6 +245,7 @@ fn kill(client: &mut Client, fault: Fault) {
     std::thread::sleep(Duration::from_millis(50));
 }
 
+/// レシピと、`once` を外した書き方のそれぞれで [`ROWS`] の故障を試し、記録と比べる。
 fn survives_kills(database: Database) -> Result<()> {
     let column = |variant| -> Result<Vec<String>> {
         let mut shop = Shop::open(database, variant)?;
@@ -247,6 +264,7 @@ fn survives_kills(database: Database) -> Result<()> {
     })
 }
 
+/// レシピの規則を、1 つのサーバーで順に確かめる。
 fn keeps_its_rules(database: Database) -> Result<()> {
     let mut shop = Shop::open(database, "")?;
     poison_rows_step_aside(&mut shop)?;
@@ -257,20 +275,23 @@ fn keeps_its_rules(database: Database) -> Result<()> {
     a_wrong_setup_says_what_to_do(&mut shop)
 }
 
+/// 接続の設定、権限、テーブルの誤りには、直し方を述べるエラーを返す。
 fn a_wrong_setup_says_what_to_do(shop: &mut Shop) -> Result<()> {
     let consume = shop.consume(3);
     let relay = json!({"op": "relay"});
     let start = |name, value| shop.app.with(name, value).start(&shop.server);
     start("VARIANT", "autocommit")?.call(consume.clone())?.says("トランザクションの中で")?;
-    if database == Database::Postgres {
+    if shop.server.database == Database::Postgres {
         start("VARIANT", "pipeline")?.call(consume.clone())?.says("パイプライン")?;
     }
     start("VARIANT", "manual")?.call(relay.clone())?.says("autocommit=True")?;
+
     shop.server.execute("CREATE USER stranger")?;
-    if database == Database::Mysql {
+    if shop.server.database == Database::Mysql {
         shop.server.execute("GRANT SELECT ON test.items TO stranger")?;
     }
     shop.app.with("DB_USER", "stranger").start(&shop.server)?.call(relay)?.says("GRANT")?;
+
     shop.server.execute("DROP TABLE outbox")?;
     shop.worker.call(consume)?.says("CREATE TABLE outbox")?;
     ensure!(shop.server.stock()? == 100, "失敗した注文の在庫を引いた");
@@ -296,11 +317,14 @@ fn poison_rows_step_aside(shop: &mut Shop) -> Result<()> {
     shop.server.execute("DELETE FROM outbox")
 }
 
+/// 倉庫がキーを忘れたあとは、二重に出荷しないように再送をやめ、行を残す。
 fn a_forgotten_key_is_not_sent_again(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
+    // 倉庫(ノード 1)は出荷するが、その応答が失われるので、行は残る。
     shop.relay.arm(1, 1, Trap::LoseReply);
     shop.place_order(3)?;
     shop.server.wait_for(SHIPPED, 1)?;
+
     // リレーが行を読んでから、先の行を送り終えるまでの間に、保存期間が過ぎる。
     shop.relay.arm(1, 1, Trap::Hold);
     shop.server.execute(
@@ -311,9 +335,13 @@ fn a_forgotten_key_is_not_sent_again(shop: &mut Shop) -> Result<()> {
     shop.server.execute(A_DAY_LATER)?;
     shop.server.execute("DELETE FROM outbox WHERE id = 'first'")?;
     shop.relay.proxy.heal();
+
+    // あとの注文は届くが、残った行は再送されない。
     shop.deliver()?;
     ensure!(shop.server.number(SHIPPED)? == 2, "倉庫が忘れたキーで再送し、2 回出荷した");
     ensure!(shop.server.number(PENDING)? == 1, "再送をやめた行を捨てた");
+
+    // 運用者の SQL を実行すれば、セッションのタイムゾーンによらず、再送が始まる。
     shop.server.execute(&shop.server.database.time_zone("+09:00"))?;
     shop.server.execute(&printed(PRINTED, "resend")?.replace(":id", "'ship-{name}-3'"))?;
     shop.server.wait_for(PENDING, 0)
@@ -333,6 +361,7 @@ fn a_missing_key_is_refused(shop: &mut Shop) -> Result<()> {
     Ok(())
 }
 
+/// 同じユーザーの同じべき等キーは、1 回だけ処理する。
 fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
     let post = |user: u64, key: &str, count| {
@@ -341,6 +370,8 @@ fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
     };
     let mut a = shop.start(Role::Worker)?;
     let mut b = shop.start(Role::Worker)?;
+
+    // 同じリクエストを、2 つのワーカーに同時に送る。
     for round in 0..20 {
         let request = post(1, &format!("key-{round}"), 3);
         let first = a.send(request.clone())?;
@@ -349,9 +380,13 @@ fn a_key_is_applied_once(shop: &mut Shop) -> Result<()> {
         let second = b.reply(second)?.ok()?;
         ensure!(first["msg"] == second["msg"], "同時に届いた同じキーに、違う応答を返した");
     }
+
+    // 内容の違う注文でのキーの使い回しと、長すぎるキーは拒否する。
     let reused = a.call(post(1, "key-0", 5))?.ok()?;
     ensure!(reused["value"] == 422, "キーの使い回しを見逃した");
     a.call(post(1, &"長".repeat(85), 3))?.says("255 バイト")?;
+
+    // よく似ていても、別のキーとして扱う。
     for other in [post(1, "KEY-0", 3), post(1, "key-0 ", 3), post(2, "key-0", 3)] {
         a.call(other)?.ok()?;
     }

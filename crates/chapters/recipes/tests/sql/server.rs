@@ -12,9 +12,12 @@ use postgres::SimpleQueryMessage;
 use crate::client::PATIENCE;
 use crate::printed;
 
+/// 本文に載せた SQL。[`printed`] で、名前を指定して取り出す。
 pub const PRINTED: &str = include_str!("../../apps/printed.sql");
+/// アウトボックスのレシピ。テーブルを作る SQL も、この中にある。
 const OUTBOX: &str = include_str!("../../../../../book/files/outbox.py");
 
+/// レシピを試すデータベース。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Database {
     Postgres,
@@ -27,6 +30,7 @@ impl Database {
         if self == Database::Postgres { postgres } else { mysql }
     }
 
+    /// 環境変数や、本文の SQL の名前に使う表記。
     pub fn name(self) -> &'static str {
         self.choose("postgres", "mysql")
     }
@@ -80,11 +84,13 @@ impl Connection {
         Ok(rows)
     }
 
+    /// `sql` が返す最初の値を、整数として読む。
     pub fn number(&mut self, sql: &str) -> Result<i64> {
         Ok(self.execute(sql)?.concat().first().context("行がない")?.parse()?)
     }
 }
 
+/// 行のメッセージなら、そのカラムの値。NULL は空文字列にする。
 fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
     let SimpleQueryMessage::Row(row) = message else { return None };
     Some((0..row.len()).map(|column| row.get(column).unwrap_or_default().to_owned()).collect())
@@ -94,15 +100,19 @@ fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
 pub struct Server {
     pub database: Database,
     pub db: Connection,
+    /// サーバーの Unix ドメインソケット
     pub address: Address,
     /// いまの場面の、リースと商品の名前
     pub name: String,
+    /// ここまでに始めた場面の数
     scenes: usize,
+    /// テストの接続を、TCP からサーバーのソケットへ中継する。故障は起こさない
     proxy: Proxy,
     pub sandbox: Sandbox,
 }
 
 impl Server {
+    /// サーバーを起動し、テーブルを作る。場面は、[`Server::begin`] で始める。
     pub fn start(database: Database) -> Result<Server> {
         let mut sandbox = Sandbox::open(&Options { patience: PATIENCE, ..Options::default() })?;
         match database {
@@ -118,6 +128,7 @@ impl Server {
         Ok(Server { database, db, address, name: String::new(), scenes: 0, proxy, sandbox })
     }
 
+    /// `db` とは別の接続を開く。
     pub fn connect(&self) -> Result<Connection> {
         connect(self.database, &self.proxy)
     }
@@ -134,6 +145,7 @@ impl Server {
         self.db.execute(&sql.replace("{name}", &self.name)).map(drop)
     }
 
+    /// [`Server::execute`] と同じく実行し、最初の値を整数として読む。
     pub fn number(&mut self, sql: &str) -> Result<i64> {
         self.db.number(&sql.replace("{name}", &self.name))
     }
@@ -144,6 +156,7 @@ impl Server {
         self.sandbox.wait_until(&sql, |_| anyhow::Ok(self.db.number(&sql)? == wanted))
     }
 
+    /// いまの場面の商品の在庫。
     pub fn stock(&mut self) -> Result<i64> {
         self.number("SELECT stock FROM items WHERE sku = '{name}'")
     }
@@ -155,9 +168,11 @@ impl Server {
     }
 }
 
+/// `proxy` を通して、サーバーに接続する。
 fn connect(database: Database, proxy: &Proxy) -> Result<Connection> {
     let port = proxy.ports()[0];
     if database == Database::Mysql {
+        // 更新件数は使わないので、`found_rows` は指定しない。
         let db = mysql::Client::log_in(Address::local(port).connect()?, false);
         return Ok(Connection::Mysql(db?));
     }

@@ -7,18 +7,18 @@ use crate::client::{Client, job, order};
 use crate::server::Server;
 
 /// 自分ではやり直さない ORM のアプリケーションに、成功するまで、
-/// 新しいトークンで注文をやり直させる。
+/// `count` 個の注文をやり直させる。トークンは、`token` から 1 つずつ増やす。
 pub fn until_done(server: &mut Server, client: &mut Client, count: u64, token: u64) -> Result<()> {
-    let mut last = String::new();
+    let mut last_error = String::new();
     for token in token..token + 50 {
         let reply = client.call(job(server, order(server, count), token))?;
         if reply.is_ok() {
             return Ok(());
         }
-        last = reply.message().to_owned();
+        last_error = reply.message().to_owned();
         std::thread::sleep(std::time::Duration::from_millis(200));
     }
-    bail!("やり直しても進まない: {last}")
+    bail!("やり直しても進まない: {last_error}")
 }
 
 /// どのリクエストで `trap` を起こしても、B が先へ進め、
@@ -34,6 +34,7 @@ pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) ->
         server.begin()?;
         until_done(server, a, 3, 1)?;
         server.begin()?;
+        // ノード 0 は、データベースである。
         a.arm(0, nth, trap);
         let first = a.send(job(server, order(server, 3), 1))?;
         // `nth` 番目のリクエストがなければ、すべて試し終えている。
@@ -47,9 +48,12 @@ pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) ->
             until_done(server, b, 5, 100)?;
             a.proxy.heal();
         }
+
         if !a.reply(first)?.is_ok() {
             recorded.push(server.number("SELECT count(*) FROM inbox WHERE id = '{name}-3'")?);
         }
+
+        // 両方の注文をやり直す。処理済みの注文が、もう一度引かれてはならない。
         a.proxy.heal();
         until_done(server, b, 5, 200)?;
         until_done(server, a, 3, 300)?;

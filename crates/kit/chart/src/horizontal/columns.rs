@@ -30,21 +30,26 @@ struct Need {
 
 /// 列 0 から右端までの位置。
 pub fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usize> {
+    // 列 0 は、段の名前と時間の単位を書く余白の右に置く。
     let names = layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
     let names = names.map(|lane| measure(&lane.name)).chain([measure(&timeline.unit)]);
     let left = LEFT.max(names.max().unwrap_or_default() + BESIDE_NAME);
+
+    // 残りの列は、左から順に、幅の条件をすべて満たす最も左の位置に置く。
     let centred = centred_widths(layout, notes);
     let trailing = trailing_widths(layout, notes);
     let needs = spanning_needs(layout, notes);
     let mut xs = vec![left];
     for column in 0..layout.end() {
         // この列と次の列の、真上に置く言葉が重ならず、右へ伸びる言葉も収まる幅を取る。
+        // 最後の列の次は右端で、そこに言葉はない。
         let next = centred.get(column + 1).copied().unwrap_or_default();
         let narrowest = if column == 0 { FIRST } else { NARROWEST };
         // 列 0 には、真上に置く言葉も時刻もない。
         let between = if column == 0 { next / 2 } else { (centred[column] + next) / 2 };
         let needed = narrowest.max(between + GAP).max(trailing[column] + GAP);
         let mut x = xs[column] + needed;
+        // いくつかの列にまたがり、次の列で終わるものも収める。
         for need in needs.iter().filter(|need| need.to == column + 1) {
             x = x.max(xs[need.from] + need.width);
         }
@@ -77,6 +82,7 @@ fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
         needs.push(need_before(note.place.step, end, width, obstacle_at));
     }
     for badge in &layout.badges {
+        // 印は列の `GAP` だけ左から始まるので、その分を引く。
         let width = indent(layout, badge) + badge_width(badge) - GAP;
         needs.push(need_before(badge.step, end, width, |step| badge_obstacle(layout, badge, step)));
     }
@@ -85,7 +91,7 @@ fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
         let width = measure(&layout.lanes[span.lane].name) + GAP;
         needs.push(Need { from: span.from, to: end, width });
     }
-    // 長い間の長さは、その前後の列の間に収める。
+    // 長い間の長さは、その前後の列の間に収める。`long_gap` があるのは、列 2 からである。
     for column in 0..end {
         let Some(elapsed) = layout.long_gap(column) else { continue };
         let width = measure(&format!("+{elapsed}")) + GAP;
@@ -152,29 +158,31 @@ fn centred_widths(layout: &Layout, notes: &[Note]) -> Vec<usize> {
 
 /// 列ごとの、そこから右へ伸びる言葉のうち、もっとも広いもの。
 fn trailing_widths(layout: &Layout, notes: &[Note]) -> Vec<usize> {
+    // 言葉を置くところごとの、列より左に出る幅。
     let mut overhangs: BTreeMap<Place, usize> = BTreeMap::new();
     for note in notes {
         let widest = overhangs.entry(note.place).or_default();
         *widest = overhang(note).max(*widest);
     }
+
     let mut widths = vec![0; layout.end()];
-    let mut need = |column: usize, width: usize| widths[column] = width.max(widths[column]);
+    let mut widen = |column: usize, width: usize| widths[column] = width.max(widths[column]);
     for note in notes.iter().filter(|note| !note.may_reach()) {
         let Anchor::From(beside) = note.anchor else { continue };
         // 次の列の真上にある言葉の、左半分の手前で終える。
         let step = note.place.step;
         let next = overhangs.get(&Place { step: step + 1, ..note.place });
-        need(step, beside + measure(&note.words) + next.copied().unwrap_or_default());
+        widen(step, beside + measure(&note.words) + next.copied().unwrap_or_default());
     }
     for span in layout.spans.iter().filter(|span| span.shape == Shape::Box) {
         // 線が突き抜ける箱の値は、最初の列に収める。ほかの箱では、またがる列で分け合う。
         if is_pierced(layout, span) {
-            need(span.from, BESIDE + measure(&span.label));
+            widen(span.from, BESIDE + measure(&span.label));
             continue;
         }
         let shared = measure(&span.label).div_ceil(span.to - span.from);
         for column in span.from..span.to {
-            need(column, shared);
+            widen(column, shared);
         }
     }
     widths

@@ -75,6 +75,7 @@ pub fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool
         let top = flight.from.min(flight.to);
         let bottom = flight.from.max(flight.to);
         match side {
+            // 届かないものの線は、送った段のそばで終わる。
             _ if layout.is_lost(flight) => flight.from == lane && leaves(flight) == side,
             Side::Above => top < lane && lane <= bottom,
             Side::Below => top <= lane && lane < bottom,

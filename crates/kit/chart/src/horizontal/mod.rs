@@ -68,14 +68,19 @@ impl<'a> Horizontal<'a> {
         Horizontal { timeline, layout, notes, xs, rows, top, canvas: Canvas::default() }
     }
 
+    /// すべてを描いて、SVG にする。同じ層の同じ手の中では、あとに描いたものが手前になる。
     fn draw(mut self) -> String {
         let layout = self.layout;
         let stops = self.xs[..layout.end()].to_vec();
         if let Some(scale) = Scale::of(self.timeline, layout, self.right()) {
             self.canvas.under(&scale.above_columns(&stops));
         }
+
+        // 上と左の余白。
         self.header();
         self.names();
+
+        // 段の上の図形。
         for span in &layout.spans {
             self.span(span);
         }
@@ -89,6 +94,8 @@ impl<'a> Horizontal<'a> {
         for point in &layout.points {
             self.point(point);
         }
+
+        // 段のそばの言葉と、害と保護の印。
         for note in &self.notes {
             let drawn = text(&note.class(), self.x(note), self.baseline(note), &note.words);
             self.canvas.put(Layer::Words, note.place.step, &drawn);
@@ -111,6 +118,7 @@ impl<'a> Horizontal<'a> {
         self.canvas.finish(self.timeline, "tl-across", size, stops, &cursor)
     }
 
+    /// 図の右端。図の幅でもある。
     fn right(&self) -> usize {
         self.xs[self.layout.end()]
     }
@@ -141,6 +149,7 @@ impl<'a> Horizontal<'a> {
     fn number(&mut self, column: usize) {
         let x = self.xs[column];
         let baseline = self.top + NUMBERS;
+        // 害の起きた手では、番号にも害の色をつける。
         let mut harm = None;
         if self.layout.is_harmful(column) {
             harm = Some(Impact::Harm);
@@ -178,6 +187,7 @@ impl<'a> Horizontal<'a> {
             let line = format!("M{x} {}V{bottom}", baseline - GAP);
             return self.canvas.under(&path("tl-rule", &line));
         };
+        // 山は右へ 4 だけ出るので、その半分だけ左から始める。
         let top = baseline + 6;
         self.canvas.under(&zigzag((x - 2, top), bottom - top, "l4 6l-4 6"));
         let elapsed = text("tl-clock tl-elapsed", x, bottom + 14, &format!("+{elapsed}"));
@@ -221,8 +231,11 @@ impl<'a> Horizontal<'a> {
             Shape::Dead => (Layer::Ground, path("tl-dead", &line)),
         };
         self.canvas.put(layer, span.from, &drawn);
+
+        // 中に言葉を書くのは、帯と箱だけである。棒の言葉は、`notes` が段のそばに置く。
         let words = match span.shape {
             Shape::Band => text("tl-band-name", x + 6, y + 14, &lane.name),
+            // 縦の線が突き抜ける箱では、値が線と重ならないように、左に寄せる。
             Shape::Box if is_pierced(self.layout, span) => {
                 text("tl-word", x + BESIDE, y + BASELINE, &span.label)
             }
@@ -248,11 +261,15 @@ impl<'a> Horizontal<'a> {
         let Some(span) = &badge.erased else { return };
         let left = self.xs[span.from];
         let half = reach(self.kind(span.lane));
+        // 囲むのは、値が失われた手までである。
         let width = self.xs[span.to.min(badge.step)] - left;
         let frame = rect("tl-erased", left, self.rows.ys[span.lane] - half, width, half * 2);
         self.canvas.effect(Layer::Overlay, badge, &frame);
+
+        // 値の言葉が書いてあれば、取り消し線を引く。
         let Some(((label_x, baseline), align)) = self.label_position(span) else { return };
         self.canvas.effect(Layer::Words, badge, &strike((label_x, baseline), align, &span.label));
+
         let middle = match align {
             Align::Centre => label_x,
             Align::Left => label_x + measure(&span.label) / 2,
@@ -264,7 +281,7 @@ impl<'a> Horizontal<'a> {
         self.canvas.effect(Layer::Flights, badge, &(path("tl-cause", &line) + &head));
     }
 
-    /// 区間の言葉を書いた位置と、そのそろえ方。
+    /// 区間の言葉を書いた位置と、そのそろえ方。箱の位置は、[`Self::span`] と合わせてある。
     fn label_position(&self, span: &Span) -> Option<((usize, usize), Align)> {
         if span.shape == Shape::Box {
             let x = self.xs[span.from];
@@ -285,6 +302,7 @@ impl<'a> Horizontal<'a> {
         let x = self.xs[flight.sent];
         let end = self.xs[flight.step];
         let (mut start, along) = self.departs(flight);
+        // あとの手で届くものは、届く列まで横に進む。縦の線は、その先から引く。
         if flight.sent < flight.step {
             let line = format!("M{x} {start}V{along}H{end}");
             self.canvas.transit(self.layout, flight, &line, (x + NARROWEST / 3, along));

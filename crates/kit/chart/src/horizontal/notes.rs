@@ -99,9 +99,10 @@ impl Note {
     }
 }
 
-/// 段のそばに書く言葉のすべて。
+/// 段のそばに書く言葉のすべて。先に積んだものほど、段の近くか、棒の中の左に来る。
 pub fn notes(layout: &Layout) -> Vec<Note> {
     let mut pile = Pile { layout, notes: Vec::new(), used: BTreeMap::new() };
+    // 帯と箱の言葉は、その中に書くので積まない。
     let states = layout.spans.iter().filter(|it| !matches!(it.shape, Shape::Band | Shape::Box));
     // 様子の言葉は、棒にもっとも近いところに書く。
     // 低い段では、起きたことを書いてから、そのあとの様子を書く。
@@ -143,6 +144,7 @@ struct Used {
 }
 
 impl Pile<'_> {
+    /// 低い段([`Kind::Node`])か。低い段の言葉は、棒の中に書く。
     fn is_node(&self, lane: usize) -> bool {
         self.layout.lanes[lane].kind == Kind::Node
     }
@@ -152,6 +154,7 @@ impl Pile<'_> {
         if words.is_empty() {
             return;
         }
+        // 縦の線が通るところでは、線の右へずらす。
         let crossed = is_crossed(self.layout, place.lane, place.step, place.side);
         let anchor = match anchor {
             Anchor::Middle if crossed => Anchor::From(BESIDE),
@@ -159,7 +162,10 @@ impl Pile<'_> {
             anchor => anchor,
         };
         let taken = &mut self.used.entry(place).or_default().rows;
-        let row = (least..).find(|row| !taken.contains(row)).unwrap_or(least);
+        let mut row = least;
+        while taken.contains(&row) {
+            row += 1;
+        }
         taken.insert(row);
         self.notes.push(Note { place, row, anchor, ink, words });
     }
@@ -196,6 +202,7 @@ impl Pile<'_> {
             return self.put_inside(flight.to, step, ink, flight.label.clone());
         }
         let is_lost = self.layout.is_lost(flight);
+        // 値の箱では矢印が入ってくる側に、ほかの段では下に書く。
         let place = if is_lost {
             Place { lane: flight.from, step, side: leaves(flight) }
         } else if self.layout.lanes[flight.to].kind == Kind::Store {

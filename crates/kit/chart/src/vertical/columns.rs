@@ -37,17 +37,21 @@ pub const AFTER_TIME: usize = 6;
 pub struct Columns {
     /// 手の番号と時刻を書く左の余白
     pub left: usize,
+    /// [`Layout::lanes`] と同じ順に並ぶ
     pub places: Vec<Place>,
 }
 
 /// 1 つのレーンの、横の位置。
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Place {
+    /// 左の端
     pub left: usize,
+    /// 余白を含む幅。帯はほかのレーンに重ねて敷くので、0 になる
     pub width: usize,
 }
 
 impl Place {
+    /// 右の端。
     pub fn right(&self) -> usize {
         self.left + self.width
     }
@@ -56,7 +60,9 @@ impl Place {
 /// 余白の取り方。
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Spacing {
+    /// ふつうに空ける
     Usual,
+    /// 左の余白と、レーンの間を詰める
     Tight,
 }
 
@@ -87,6 +93,7 @@ impl Columns {
         self.places.last().map_or(self.left, Place::right)
     }
 
+    /// 余白を `spacing` で取り、[`WIDTH`] の残りをレーンに分ける。
     fn new(layout: &Layout, cells: &[Cells], unit: &str, spacing: Spacing) -> Columns {
         let left = match spacing {
             Spacing::Usual => margin(layout, unit).max(LEFT),
@@ -94,7 +101,9 @@ impl Columns {
         };
         let choices: Vec<Vec<Choice>> =
             (0..layout.lanes.len()).map(|lane| choices(layout, cells, lane, spacing)).collect();
+
         // いちばん狭い幅から始めて、行を減らせるかぎり、1 レーンずつ広げる。
+        // どのレーンにも選び方は 1 つ以上あり、先頭がいちばん狭い。
         let mut chosen: Vec<&Choice> = choices.iter().map(|own| &own[0]).collect();
         let spare = |chosen: &[&Choice]| {
             let used: usize = chosen.iter().map(|choice| choice.width).sum();
@@ -103,6 +112,7 @@ impl Columns {
         while let Some(best) = widening(&choices, &chosen, spare(&chosen)) {
             chosen[best.lane] = best.choice;
         }
+
         // もう行の減らない余りは、等しく分ける。
         let even = spare(&chosen) / lane_count(layout).max(1);
         let mut next = left;
@@ -120,14 +130,15 @@ impl Columns {
 fn margin(layout: &Layout, unit: &str) -> usize {
     // レーンの多い図は縮めて見せるので、番号と時刻が 1 つの数に見えないように間を広げる。
     let between = if is_packed(layout) { 7 } else { 3 };
-    let time = |column: usize| {
+    let time_end = |column: usize| {
         let half = measure(&column.to_string()) / 2;
-        // 害の起きた手の番号には、丸を敷く。
+        // 害の起きた手の番号には、半径が `NUMBER` の丸を敷く。
         let number = NUMBER + if layout.is_harmful(column) { half.max(NUMBER) } else { half };
         number + between + measure(&layout.times[column].to_string())
     };
-    let times = (1..layout.end()).filter(|column| layout.advances(*column)).map(time);
-    times.fold(measure(unit), usize::max) + AFTER_TIME
+    // 時刻を書くのは、時刻の進んだ手だけである。見出しの単位も、同じ余白に収める。
+    let ends = (1..layout.end()).filter(|column| layout.advances(*column)).map(time_end);
+    ends.fold(measure(unit), usize::max) + AFTER_TIME
 }
 
 /// 言葉のほかに、レーンの列に要る幅。
@@ -148,6 +159,7 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
     }
     let is_tight = spacing == Spacing::Tight;
     let paragraphs = || cells.iter().flat_map(|row| &row[index]);
+
     // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
     let spill = match lane.kind {
         Kind::Store if is_tight => AFTER * 2,
@@ -158,6 +170,8 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
     // 名前と、折れない 1 語が収まらない幅は、選べない。
     let longest_word = paragraphs().flat_map(|said| said.words.split(' ')).map(measure).max();
     let least = longest_word.unwrap_or_default().max(name);
+
+    // 言葉に使える幅の候補と、その幅での手ごとの行の数。
     let mut rooms: BTreeSet<usize> =
         paragraphs().flat_map(|said| break_widths(&said.words)).collect();
     rooms.insert(least);
@@ -165,9 +179,10 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
         let count = |said: &Said| fill(&said.words, room).len();
         cells.iter().map(|row| row[index].iter().map(count).sum()).collect()
     };
+
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
-    let has_room = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
-    let borrows = is_tight && has_room;
+    let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
+    let borrows = is_tight && next_lends;
     let padding = around(lane) - if borrows { AFTER / 2 } else { 0 };
     rooms
         .range(least..)
@@ -196,12 +211,14 @@ fn widening<'a>(
     for (lane, own) in choices.iter().enumerate() {
         let width = chosen[lane].width;
         for choice in own {
+            // 今より広く、余りに収まる幅だけを試す。
             if choice.width <= width || choice.width > width + spare {
                 continue;
             }
             let mut tried = chosen.to_vec();
             tried[lane] = choice;
             let cost = choice.width - width;
+            // 広げても行は増えないので、差は負にならない。
             let saved = now - height(&tried);
             // 比を割り算で求めずに、掛け算で比べる。
             let is_better = best.as_ref().is_none_or(|best| saved * best.cost > best.saved * cost);

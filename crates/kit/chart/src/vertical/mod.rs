@@ -34,6 +34,14 @@ const BASELINE: usize = 4;
 const FLIGHT: usize = 3;
 /// 同時に途中にあるものの、線と線の間。
 const STACK: usize = 4;
+/// 届いたものの矢の先と、棒や箱の縁の間。
+const TIP_GAP: usize = 2;
+/// 同じ時刻を示すかぎの線の、横の長さ。
+const HOOK: usize = 4;
+/// 時刻の文字の真ん中から、その下に引くかぎの線までの高さ。
+const BELOW_TIME: usize = 9;
+/// 矢印の線から、その上に書く文字の並ぶ線までの高さ。
+const ABOVE_ARROW: usize = 6;
 
 impl Timeline {
     /// 時間が上から下へ進む図。色と線は、ページのスタイルシートがクラスで決める。
@@ -42,7 +50,7 @@ impl Timeline {
         let layout = &Layout::of(self);
         let mut cells = words::cells(layout);
         let columns = Columns::fit(layout, &mut cells, &self.unit);
-        // 比例した図の高さは、幅によらない。
+        // 時間に比例した図があれば、その下から始める。その高さは幅によらないので、幅には 0 を渡す。
         let top = Scale::of(self, layout, 0).map_or(0, |scale| scale.height());
         let rows = rows::rows(layout, &cells, &columns.places, top + HEADER);
         Vertical { timeline: self, layout, top, columns, rows, canvas: Canvas::default() }.draw()
@@ -62,6 +70,7 @@ struct Vertical<'a> {
 }
 
 impl Vertical<'_> {
+    /// 図の全体を描く。同じ層の同じ手の中では、あとに描いたものが上に重なる。
     fn draw(mut self) -> String {
         let layout = self.layout;
         let end = layout.end();
@@ -69,9 +78,11 @@ impl Vertical<'_> {
             self.canvas.under(&scale.above_rows());
         }
         self.names();
+        // 手 0 は始まる前なので、番号も時刻も書かない。
         for column in 1..end {
             self.step(column);
         }
+
         for span in &layout.spans {
             self.span(span);
         }
@@ -85,6 +96,7 @@ impl Vertical<'_> {
         for point in &layout.points {
             self.point(point);
         }
+
         for column in 0..end {
             for lane in 0..layout.lanes.len() {
                 self.cell(column, lane);
@@ -99,7 +111,7 @@ impl Vertical<'_> {
         let end = self.layout.end();
         // 線を印の高さに置くと、今の手の言葉に重なる。今の行と次の行の境に置く。
         let stops: Vec<usize> = self.rows[1..=end].iter().map(|row| row.top).collect();
-        // 列に分けきれなかった端数は、右の余白にする。
+        // 列に分けきれなかった端数は、右の余白にする。さらに、右の縁に 1、下の縁に 2 を空ける。
         let width = self.columns.right().max(WIDTH) + 1;
         let size = (width, self.y(end) + 2);
         let cursor = cursor(&format!("M0 0H{width}"), 0, size);
@@ -158,11 +170,13 @@ impl Vertical<'_> {
         let mut harm = None;
         if self.layout.is_harmful(column) {
             harm = Some(Impact::Harm);
+            // 色は、行の上にある長い間の印にはかけない。
             let top = top + break_height(self.layout, column);
             let height = self.rows[column + 1].top - top;
             let tint = rect("tl-alarm", 0, top, self.columns.right(), height);
             self.canvas.alarm(column, &tint, (NUMBER, y));
         }
+
         let class = format!("tl-clock{}", tinted(harm));
         let mut drawn = text(&class, NUMBER, y + BASELINE, &column.to_string());
         let is_timed = self.timeline.is_timed();
@@ -179,9 +193,9 @@ impl Vertical<'_> {
     /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
     fn instant(&mut self, column: usize) {
         // 前の行に時刻が書いてあれば、その下から引く。
-        let clear = if self.layout.advances(column - 1) { 9 } else { 0 };
+        let clear = if self.layout.advances(column - 1) { BELOW_TIME } else { 0 };
         let top = self.y(column - 1) + clear;
-        let line = format!("M{} {top}V{}h4", self.time_x() - 4, self.y(column));
+        let line = format!("M{} {top}V{}h{HOOK}", self.time_x() - HOOK, self.y(column));
         self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
     }
 
@@ -190,19 +204,21 @@ impl Vertical<'_> {
         let top = self.rows[column].top;
         let left = self.columns.left;
         let right = self.columns.right();
+        // ぎざぎざの線と長さは、行の上に空けてある `break_height` の高さに収める。
         if let Some(elapsed) = self.layout.long_gap(column) {
             self.canvas.under(&zigzag((left, top + 6), right - left, "l6 4l6 -4"));
-            let elapsed =
-                text("tl-name tl-elapsed", self.time_x(), top + 13, &format!("+{elapsed}"));
-            self.canvas.put(Layer::Words, column, &elapsed);
+            let label = text("tl-name tl-elapsed", self.time_x(), top + 13, &format!("+{elapsed}"));
+            self.canvas.put(Layer::Words, column, &label);
         } else if column > 1 {
+            // 手 0 は始まる前なので、手 1 との間には線を引かない。
             self.canvas.under(&path("tl-rule", &format!("M0 {top}H{right}")));
         }
     }
 
-    /// 害と保護の印。言葉の下に行を足し、起きたレーンの下に置く。
+    /// 害と保護の印。言葉の下に行を足し、起きたレーンの下に置く。失われた値があれば、それも示す。
     fn badges(&mut self, column: usize) {
-        for (row, alike) in strips(self.layout, column).iter().enumerate() {
+        for (strip, alike) in strips(self.layout, column).iter().enumerate() {
+            // 同じ言葉の印は、それらのレーンにまたがる 1 つの印にする。`alike` は空にならない。
             let places = || alike.iter().map(|badge| self.columns.places[badge.lane]);
             let left = places().map(|place| place.left).min().unwrap_or_default();
             let right = places().map(|place| place.right()).max().unwrap_or_default();
@@ -210,7 +226,7 @@ impl Vertical<'_> {
             // 左の余白にかかるなら右へ、図からはみ出すなら左へ寄せる。
             let rightmost = self.columns.right().saturating_sub(width);
             let x = right.saturating_sub(width).max(self.columns.left).min(rightmost);
-            let y = self.rows[column].foot + row * STRIP;
+            let y = self.rows[column].foot + strip * STRIP;
             for badge in alike {
                 self.erase(badge);
             }
@@ -218,12 +234,13 @@ impl Vertical<'_> {
         }
     }
 
-    /// 失われた値に取り消し線を引き、枠で囲む。
+    /// 失われた値に取り消し線を引き、枠線で囲む。
     /// 印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
     fn erase(&mut self, badge: &Badge) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
-        let until = span.to.min(badge.step);
+
+        // 値を書いた手の言葉のうち、レーンの様子を述べる行だけに線を引く。
         let (x, baseline) = self.origin(span.from, lane);
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
@@ -231,6 +248,9 @@ impl Vertical<'_> {
             let drawn = strike((x, baseline + index * LINE), align, &line.display_text());
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
+
+        // 区間がまだ続いていても、囲むのは値が失われた手までである。
+        let until = span.to.min(badge.step);
         let Place { left, width } = self.columns.places[lane];
         let top = self.y(span.from);
         let height = self.y(until) - top;
@@ -264,6 +284,7 @@ impl Vertical<'_> {
                 let below = if span.to == self.layout.end() { end } else { end - LID };
                 rect("tl-stored", left, y - LID, width, below + LID - y)
             }
+            // 停止の縞は棒の上に重ねるので、棒とは別の層に置く。
             Shape::Paused => {
                 let drawn = stripes(self.layout.lanes[span.lane].tone, &format!("M{x} {y}V{end}"));
                 return self.canvas.put(Layer::Overlay, span.from, &drawn);
@@ -276,6 +297,7 @@ impl Vertical<'_> {
     /// 帯。手を打つものの列すべてに、棒と同じく、印から印まで敷く。
     /// 名前は、始まる手の言葉の下に書く。
     fn band(&mut self, span: &Span) {
+        // 手を打つものがなければ、敷くところもない。
         let actors = (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == Kind::Actor);
         let places: Vec<Place> = actors.map(|lane| self.columns.places[lane]).collect();
         let (Some(first), Some(last)) = (places.first(), places.last()) else { return };
@@ -287,6 +309,8 @@ impl Vertical<'_> {
         let sides = format!("M{x} {top}V{bottom}M{} {top}V{bottom}", last.right());
         let drawn = rect("tl-band", x, top, width, bottom - top) + &path("tl-band-side", &sides);
         self.canvas.put(Layer::Ground, span.from, &drawn);
+
+        // 名前は、最後の行が行の下の端にそろうように書く。
         let lines = band_name(self.layout, &self.columns.places, span);
         let x = first.left + BEFORE + BESIDE;
         let below = self.rows[span.from].foot - BAND;
@@ -302,6 +326,7 @@ impl Vertical<'_> {
         let sent = self.y(flight.sent);
         let y = self.y(flight.step);
         let (left_edge, right_edge) = self.edges(flight.from);
+        // 届いた行を横切る線の始点。遅れて届くものは、そこまでの線を先に描く。
         let start = if flight.sent == flight.step {
             format!("M{} {y}", if goes_right { right_edge } else { left_edge })
         } else {
@@ -314,6 +339,7 @@ impl Vertical<'_> {
             self.canvas.transit(self.layout, flight, &line, envelope);
             format!("M{aside} {y}")
         };
+
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
             Kind::Node => self.x(flight.to),
@@ -333,8 +359,8 @@ impl Vertical<'_> {
             Verdict::Lost | Verdict::Pending if goes_right => sender.right() - AFTER,
             Verdict::Lost | Verdict::Pending => sender.left.saturating_sub(BEFORE),
             // 届いたものは、棒や箱の縁の少し手前を指す。
-            Verdict::Yes | Verdict::No if goes_right => left_edge - 2,
-            Verdict::Yes | Verdict::No => right_edge + 2,
+            Verdict::Yes | Verdict::No if goes_right => left_edge - TIP_GAP,
+            Verdict::Yes | Verdict::No => right_edge + TIP_GAP,
         }
     }
 
@@ -391,7 +417,7 @@ impl Vertical<'_> {
             _ => {
                 // 最後の行が、線のすぐ上に来るようにする。
                 let lift = lifted(self.layout, &self.columns.places, lines, lane, column);
-                y - 6 - lift - lines.len().saturating_sub(1) * LINE
+                y - ABOVE_ARROW - lift - lines.len().saturating_sub(1) * LINE
             }
         };
         let beside = match kind {

@@ -22,6 +22,8 @@ const PADDING: usize = 14;
 const TIP: usize = 5;
 /// 右隣の箱へ届く矢の先が、言葉の側に出る幅。
 const HEADROOM: usize = 13;
+/// 最後まで続く棒が、最後の行より下に出る長さ。
+const TAIL: usize = 4;
 
 /// 縦の図の 1 行が占める高さと、そこに書く言葉。
 pub struct Row {
@@ -39,24 +41,31 @@ pub struct Row {
 pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
     let mut rows = Vec::new();
     for (column, cell) in cells.iter().enumerate() {
+        // レーンごとの言葉を、そのレーンの幅で折る。
         let mut lines = Vec::new();
         for (index, lane) in layout.lanes.iter().enumerate() {
             let room = places[index].width.saturating_sub(around(lane));
             lines.push(cell[index].iter().flat_map(|said| said.wrap(room)).collect());
         }
+
+        // 上から、長い間の印、言葉、帯の名前、害と保護の印の順に積む。
         let (above, below) = heights(layout, places, &lines, column);
-        let starts = |span: &&Span| span.shape == Shape::Band && span.from == column;
-        let names = layout.spans.iter().filter(starts).map(|span| band_name(layout, places, span));
-        let band = names.map(|lines| lines.len() * LINE + BAND).max().unwrap_or_default();
+        let band = band_name_height(layout, places, column);
         let y = top + break_height(layout, column) + above;
         // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
         let foot = y + below + band + PADDING - LID;
         rows.push(Row { top, y, foot, lines });
         top = foot + strips(layout, column).len() * STRIP;
     }
-    // 最後まで続く棒は、最後の行より少し下で終える。
-    rows.push(Row { top, y: top + 4, foot: top, lines: Vec::new() });
+    rows.push(Row { top, y: top + TAIL, foot: top, lines: Vec::new() });
     rows
+}
+
+/// この手で始まる帯の名前を書く高さ。始まる帯がなければ 0。
+fn band_name_height(layout: &Layout, places: &[Place], column: usize) -> usize {
+    let starts = |span: &&Span| span.shape == Shape::Band && span.from == column;
+    let names = layout.spans.iter().filter(starts).map(|span| band_name(layout, places, span));
+    names.map(|lines| lines.len() * LINE + BAND).max().unwrap_or_default()
 }
 
 /// 折った言葉 `lines` を書くために、印より上と下に要る高さ。
@@ -65,18 +74,24 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (
         let own = layout.lanes.iter().zip(lines).filter(|(lane, _)| kinds.contains(&lane.kind));
         own.map(|(_, lines)| lines.len()).max().unwrap_or_default()
     };
-    let actors = most_lines(&[Kind::Actor, Kind::Service]);
-    let nodes = most_lines(&[Kind::Node]);
+    let actor_lines = most_lines(&[Kind::Actor, Kind::Service]);
+    let node_lines = most_lines(&[Kind::Node]);
+
+    // 箱には、言葉がなくても 1 行の高さを取る。
     let lanes = 0..layout.lanes.len();
     let lowering = lanes.clone().map(|lane| lowered(layout, lane, column)).max();
-    let boxes = most_lines(&[Kind::Store]).max(1) * LINE + lowering.unwrap_or_default();
+    let box_height = most_lines(&[Kind::Store]).max(1) * LINE + lowering.unwrap_or_default();
+
+    // 矢印のない行では、どの言葉も印の横から下へ書く。
     if !is_crossed(layout, column) {
-        return (LID, boxes.max(actors.max(nodes) * LINE));
+        return (LID, box_height.max(actor_lines.max(node_lines) * LINE));
     }
+
     // 矢印のある行では、ノードの言葉は線の下に、ほかの棒の言葉は線の上に書く。
     let lift = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, column)).max();
-    let above = LID.max(actors * LINE + 4 + lift.unwrap_or_default());
-    let below = boxes.max(nodes * LINE + NODE);
+    // 線の上の言葉には、線から離す分の 4 を足す。
+    let above = LID.max(actor_lines * LINE + 4 + lift.unwrap_or_default());
+    let below = box_height.max(node_lines * LINE + NODE);
     (above, below)
 }
 
@@ -124,8 +139,8 @@ pub fn lifted(
     column: usize,
 ) -> usize {
     // 右隣へ届く矢の先は、長い言葉の終わりにかかる。
-    let words = lines.last().map_or(0, |line| measure(&line.words));
-    let reaches = BEFORE + BESIDE + words + HEADROOM > places[lane].width;
+    let last_width = lines.last().map_or(0, |line| measure(&line.words));
+    let reaches = BEFORE + BESIDE + last_width + HEADROOM > places[lane].width;
     let is_under = layout.arriving(column).any(|flight| {
         let goes_right = flight.from < flight.to;
         // 届かないものは、送ったレーンのすぐ隣で消える。
@@ -137,6 +152,7 @@ pub fn lifted(
         if layout.lanes[flight.to].kind == Kind::Node {
             return false;
         }
+        // 言葉は棒の右にあるので、右からこのレーンへ届く矢の先は、いつも言葉の下に来る。
         if goes_right { flight.to == lane + 1 && reaches } else { flight.to == lane }
     });
     if is_under { TIP } else { 0 }

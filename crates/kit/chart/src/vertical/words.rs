@@ -19,7 +19,9 @@ const SEAM_MARK: char = '\u{200b}';
 /// 1 つの段落か、それを折った 1 行。
 #[derive(Clone, Debug)]
 pub struct Said {
+    /// 折るための文字を含む言葉。描くときは [`Said::display_text`] を使う
     pub words: String,
+    /// 印や矢印の判定。判定のない言葉では `None`
     pub verdict: Option<Verdict>,
     /// レーンの様子の言葉か
     pub is_state: bool,
@@ -133,6 +135,7 @@ fn seamed(word: &str) -> String {
 fn wrap(words: &str, width: usize) -> Vec<String> {
     let words = &glue_numbers(words, width);
     let lines = fill(words, width);
+    // いちばん長い語の幅から順に試し、同じ行の数で収まる最初の折り方を選ぶ。
     let longest = words.split(' ').map(measure).max().unwrap_or_default();
     let mut narrower = (longest..width).map(|width| fill(words, width));
     narrower.find(|tried| tried.len() == lines.len()).unwrap_or(lines)
@@ -142,6 +145,7 @@ fn wrap(words: &str, width: usize) -> Vec<String> {
 fn glue_numbers(words: &str, width: usize) -> String {
     let mut glued: Vec<String> = Vec::new();
     for word in words.split(' ').filter(|word| !word.is_empty()) {
+        // `#2` や `~10` も、数として扱う。
         let is_number =
             word.trim_start_matches(['#', '~']).starts_with(|c: char| c.is_ascii_digit());
         // 語の途中の切れ目は、折るために入れたものなので、つなぎ直さない。

@@ -20,11 +20,14 @@ fn only_a_step_with_an_effect_has_its_colour_and_it_has_its_sign_and_its_word() 
 fn assert_badges(parsed: &Parsed<'_>, step: usize, impact: Impact, sign: &str) {
     let badges = parsed.layout.badges.iter().filter(|it| it.step == step && it.impact == impact);
     let mut wanted: Vec<&str> = badges.map(|badge| badge.label.as_str()).collect();
+
+    // 色のついた組から、言葉と記号を読み取る。
     let coloured: Vec<_> =
         parsed.of_step(step).filter(|it| is_within(it, impact.class())).collect();
     let written = coloured.iter().filter(|node| is(node, "tl-badge-word"));
     let mut written: Vec<&str> = written.filter_map(|node| node.text()).collect();
     let signs = coloured.iter().filter(|node| is(node, sign)).count();
+
     assert_eq!(signs, written.len(), "{}: 手 {step}", parsed.name);
     assert_eq!(coloured.is_empty(), wanted.is_empty(), "{}: 手 {step}", parsed.name);
     // 縦の図は、同じ言葉を 1 つにまとめる。
@@ -40,6 +43,7 @@ fn a_badge_holds_its_own_word_and_covers_no_other() {
         for badge in parsed.of_class("tl-badge").iter().filter(|node| node.has_tag_name("rect")) {
             let area = extent(badge);
             let met: Vec<_> = texts.iter().filter(|words| words.area.meets(area)).collect();
+            // 印にかかる言葉は、その中に収まった、印自身の言葉 1 つだけである。
             if !matches!(met[..], [own] if own.is("tl-badge-word") && area.holds(own.area)) {
                 faults.push(format!("{:?}", met.iter().map(|it| &it.text).collect::<Vec<_>>()));
             }
@@ -83,6 +87,7 @@ fn every_lost_value_is_struck_from_the_step_that_loses_it() {
 fn no_other_value_is_struck_and_only_the_horizontal_form_points_at_the_lost_one() {
     for form in Form::BOTH {
         with(&overwritten(), form, |parsed| {
+            // 手 6 の書き込みが、手 5 で書かれた値を消す。
             assert_eq!(parsed.of_class("tl-strike"), parsed.of_step_and_class(6, "tl-strike"));
             assert_eq!(struck(parsed, 6), ["B1 最大2"]);
             let causes = parsed.of_class("tl-cause");
@@ -94,6 +99,7 @@ fn no_other_value_is_struck_and_only_the_horizontal_form_points_at_the_lost_one(
 
 #[test]
 fn the_arrow_that_does_the_harm_and_the_barrier_that_prevents_it_take_the_colour() {
+    // `impact` の色のついた、クラス `class` の要素がある手。
     let coloured = |timeline: &Timeline, form, class: &str, impact: Impact| {
         with(timeline, form, |parsed| {
             let found = parsed.of_class(class).into_iter().filter(|it| is(it, impact.class()));
@@ -101,6 +107,7 @@ fn the_arrow_that_does_the_harm_and_the_barrier_that_prevents_it_take_the_colour
         })
     };
     for form in Form::BOTH {
+        // 害は手 6 の受理で、保護は手 7 の拒否で起きる。`takeover` の拒否には、保護の印がない。
         assert_eq!(coloured(&overwritten(), form, "tl-arrow", Impact::Harm), [6]);
         assert_eq!(coloured(&protected(), form, "tl-barrier", Impact::Protection), [7]);
         assert!(coloured(&takeover(), form, "tl-barrier", Impact::Protection).is_empty());
@@ -130,6 +137,7 @@ fn the_text_ends_with_the_outcome_if_there_is_one() {
 #[test]
 fn a_frame_with_both_effects_tells_the_harm() {
     let mut timeline = protected();
+    // 保護のある手 7 に、害を足す。
     timeline.steps[7].effects.extend(["A", "B"].map(|lane| Effect::harm(lane, "二重の実行")));
     let frame = timeline.frames().remove(7);
     assert_eq!((frame.effect.as_str(), frame.impact), ("二重の実行", Some(Impact::Harm)));
@@ -177,9 +185,9 @@ fn lost_bar(kind: Kind) -> Timeline {
 #[test]
 fn the_line_from_a_badge_points_at_the_middle_of_the_words_of_a_lost_bar() {
     with(&lost_bar(Kind::Service), Form::Horizontal, |parsed| {
-        let lost = parsed.texts().iter().find(|words| words.text == "A のキー").unwrap();
+        let lost = parsed.area_of("A のキー");
         let head = extent(&parsed.of_class("tl-cause-head")[0]);
-        assert_eq!(head.middle().0, lost.area.middle().0);
+        assert_eq!(head.middle().0, lost.middle().0);
     });
 }
 

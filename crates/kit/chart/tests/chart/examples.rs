@@ -2,10 +2,11 @@
 
 use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, Timeline, Verdict};
 
-/// 書きかけの時系列。
+/// 書きかけの時系列。印や様子は、最後に足した手につく。`step` を呼ぶ前なら、手 0 につく。
 pub struct Builder(Timeline);
 
 impl Builder {
+    /// 手 0 だけの時系列から始める。
     pub fn new(title: &str, lanes: Vec<Lane>) -> Builder {
         Builder(Timeline::new(title, "時刻", lanes))
     }
@@ -16,10 +17,12 @@ impl Builder {
         self
     }
 
+    /// 今書いている手。
     fn now(&mut self) -> &mut Step {
         self.0.steps.last_mut().unwrap()
     }
 
+    /// 判定のない印。
     pub fn mark(mut self, lane: &str, label: &str) -> Builder {
         self.now().mark(lane, label);
         self
@@ -61,16 +64,19 @@ impl Builder {
         self
     }
 
+    /// この手で起きる害か保護。
     pub fn effect(mut self, effect: Effect) -> Builder {
         self.now().effects.push(effect);
         self
     }
 
+    /// レーン `lane` の様子が変わる。
     pub fn state(mut self, lane: &str, state: State) -> Builder {
         self.now().change(lane, state);
         self
     }
 
+    /// 事実 `name` が `text` になる。
     pub fn fact(mut self, name: &str, text: &str) -> Builder {
         self.now().fact(name, text);
         self
@@ -107,10 +113,12 @@ pub fn still(state: State) -> State {
     State { continues: true, ..state }
 }
 
+/// `state` のまま止まっている。
 fn paused(state: State) -> State {
     state.stopped(Some(Stop::Paused))
 }
 
+/// `state` のまま落ちている。
 fn dead(state: State) -> State {
     state.stopped(Some(Stop::Dead))
 }
@@ -234,6 +242,7 @@ pub fn crowd() -> Timeline {
         let start = 10 * (turn - 1);
         let until = start + 10;
         builder = builder.acquired(start, name, turn);
+        // A が失効に気づかないうちに、2 人目が取得する。
         if turn == 2 {
             builder = builder.state("二重取得", State::solid(""));
         }
@@ -543,6 +552,7 @@ pub fn tangled() -> Timeline {
 /// 遅れて届いた書き込みが、先に書かれた値を消す。
 pub fn overwritten() -> Timeline {
     let mut timeline = late_packet();
+    // 手 6 で届いた A1 が、手 5 で書かれた B1 を消す。
     timeline.steps[6].effects.push(Effect::harm("row-42", "更新の消失").erasing(5));
     timeline.outcome = "B の更新が消えた".to_owned();
     timeline
@@ -551,6 +561,7 @@ pub fn overwritten() -> Timeline {
 /// 古い書き込みの拒否が、値を守る。
 pub fn protected() -> Timeline {
     let mut timeline = takeover();
+    // 手 7 で A1 が拒否される。
     timeline.steps[7].effects.push(Effect::protection("row-42", "B1 を保護"));
     timeline.outcome = "B の更新は残った".to_owned();
     timeline
@@ -596,7 +607,7 @@ pub fn measured() -> Timeline {
     Timeline { to_scale: true, unit: "ミリ秒".to_owned(), ..timeline }
 }
 
-/// 小さな形を 1 つずつ見せるもの。
+/// 小さな形を 1 つずつ見せるものと、そのスナップショットの名前。
 pub fn shapes() -> Vec<(&'static str, Timeline)> {
     vec![
         ("nodes", nodes()),

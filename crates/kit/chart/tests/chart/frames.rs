@@ -7,6 +7,7 @@ use chart::{Frame, Kind, Lane, Layout, Verdict};
 use crate::examples::{Builder, protected, takeover};
 use crate::ordinary::everything;
 
+/// 名前と中身の組から作った、コマの事実。
 fn facts(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect()
 }
@@ -91,10 +92,14 @@ fn the_verdict_is_of_an_arrow_first_and_then_of_a_mark() {
     assert_eq!(verdict(|it| it.arrow("A", "棚", No, "断")), told("断", Some(false)));
     assert_eq!(verdict(|it| it.judged("A", "3/5", Yes)), told("3/5", Some(true)));
     assert_eq!(verdict(|it| it.judged("A", "0/5", No)), told("0/5", Some(false)));
+
+    // 矢印は印に優先し、矢印どうしでは先のものが優先する。
     let both = |it: Builder| it.judged("A", "印", No).arrow("A", "棚", Yes, "矢");
     assert_eq!(verdict(both), told("矢", Some(true)));
     let two = |it: Builder| it.arrow("A", "棚", No, "先").arrow("B", "棚", Yes, "後");
     assert_eq!(verdict(two), told("先", Some(false)));
+
+    // 判定のない印と、届かなかったものは、判定にならない。
     assert_eq!(verdict(|it| it.mark("A", "押す")), told("", None));
     assert_eq!(verdict(|it| it.arrow("A", "棚", Lost, "不明")), told("", None));
     assert_eq!(verdict(|it| it.judged("A", "不明", Lost)), told("", None));
@@ -123,6 +128,7 @@ fn there_is_a_frame_for_every_column_of_the_figure() {
 
 #[test]
 fn the_json_of_a_frame_has_plain_numbers_and_names() {
+    // 手 7 には、判定と保護の両方がある。
     let frame = protected().frames().remove(7);
     let expected = "{\"step\":7,\"time\":12,\"action\":\"\",\"words\":\"A1 が拒否された。\",\
                     \"verdict\":\"拒否 1 < 2\",\"effect\":\"B1 を保護\",\

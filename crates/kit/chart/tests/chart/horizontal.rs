@@ -4,10 +4,10 @@ use chart::{Kind, Lane, Shape, Span, State, Verdict};
 
 use crate::examples::{Builder, all, hand_over, lost_on_the_way};
 use crate::parsed::{
-    Form, Parsed, classes, each_in, extent, is, path, rect, sorted, step_of, width, with, words,
+    Form, Parsed, each_in, extent, is, path, rect, sorted, step_of, width, with, words,
 };
 
-/// 段の縦の位置。帯の段には線がない。
+/// 段の縦の位置。段の線はレーンの順に描かれ、帯の段には線がない。
 fn ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let y = |lane: &Lane| match lane.kind {
@@ -19,6 +19,7 @@ fn ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     ys
 }
 
+/// 描き方が `shapes` のどれかである区間。
 fn spans<'p>(parsed: &'p Parsed<'_>, shapes: &'p [Shape]) -> impl Iterator<Item = &'p Span> {
     parsed.layout.spans.iter().filter(|span| shapes.contains(&span.shape))
 }
@@ -44,6 +45,7 @@ fn the_names_stand_left_of_the_lanes_on_their_lines() {
         let left = parsed.middles()[0];
         let ys = ys(parsed);
         let lines = ys.into_iter().flatten();
+        // 見出し(`tl-dim`)を除いた名前は、段の線と同じ順に並ぶ。
         let names = parsed.of_class("tl-name").into_iter().filter(|name| !is(name, "tl-dim"));
         for (name, y) in names.zip(lines) {
             let name = words(&name);
@@ -68,11 +70,12 @@ fn a_line_is_ruled_halfway_only_where_time_advances() {
     each_in(Form::Horizontal, |parsed| {
         let times = &parsed.layout.times;
         let columns = parsed.middles();
+        // 手 0 は始まる前なので、手 1 との間には線がない。
         let advancing = (2..times.len()).filter(|step| times[*step] != times[step - 1]);
         let wanted: Vec<i64> =
             advancing.map(|step| columns[step].midpoint(columns[step - 1])).collect();
-        let rules = parsed.drawn().filter(|node| is(node, "tl-rule") || is(node, "tl-gap"));
-        let ruled: Vec<i64> = rules.map(|rule| extent(&rule).middle().0).collect();
+        let rules = parsed.of_classes(&["tl-rule", "tl-gap"]);
+        let ruled: Vec<i64> = rules.iter().map(|rule| extent(rule).middle().0).collect();
         assert_eq!(ruled, wanted, "{}", parsed.name);
     });
 }
@@ -86,9 +89,8 @@ fn bars_and_boxes_reach_from_column_to_column_on_the_line_of_their_lane() {
         let ys = ys(parsed);
         let wanted = spans(parsed, &shapes)
             .map(|span| (columns[span.from], columns[span.to], ys[span.lane].unwrap()));
-        let bars = parsed.drawn().filter(|node| classes(node).any(|own| drawn.contains(&own)));
-        let found =
-            bars.map(|bar| extent(&bar)).map(|area| (area.left, area.right, area.middle().1));
+        let bars = parsed.of_classes(&drawn);
+        let found = bars.iter().map(extent).map(|area| (area.left, area.right, area.middle().1));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
@@ -110,6 +112,8 @@ fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
                 let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
                 assert!(if covered { inside } else { outside }, "{}: 段 {lane}", parsed.name);
             }
+
+            // 左右の端は、同じ手で始まる帯の区間のどれかに合う。
             let from = step_of(&band).unwrap();
             let own = spans(parsed, &[Shape::Band]).filter(|span| span.from == from);
             let mut ends = own.map(|span| (columns[span.from], columns[span.to]));
@@ -124,7 +128,8 @@ fn the_value_is_written_inside_its_box() {
         for stored in parsed.of_class("tl-stored") {
             let area = rect(&stored);
             let step = step_of(&stored).unwrap();
-            let own = parsed.of_step(step).filter(|node| node.tag_name().name() == "text");
+            let own = parsed.of_step(step).filter(|node| node.has_tag_name("text"));
+            // 同じ手の言葉のうち、箱の高さにあり、箱の左の端より右で始まるものが値である。
             let inside = own.map(|node| words(&node)).filter(|it| {
                 (area.top..area.bottom).contains(&it.baseline) && it.area.left >= area.left
             });
@@ -144,8 +149,8 @@ fn marks_stand_on_their_lane_in_their_column() {
         let ys = ys(parsed);
         let points = parsed.layout.points.iter();
         let wanted = points.map(|point| (columns[point.step], ys[point.lane].unwrap()));
-        let marks = parsed.drawn().filter(|node| is(node, "tl-act") || is(node, "tl-note"));
-        let found = marks.map(|mark| extent(&mark).middle());
+        let marks = parsed.of_classes(&["tl-act", "tl-note"]);
+        let found = marks.iter().map(|mark| extent(mark).middle());
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
@@ -153,6 +158,7 @@ fn marks_stand_on_their_lane_in_their_column() {
 #[test]
 fn the_label_of_a_mark_is_above_its_lane_and_a_second_one_below() {
     with(&hand_over(), Form::Horizontal, |parsed| {
+        // 段 1 は B である。「取得 #2」と「返事なし」は、同じ手の 1 つ目と 2 つ目の印である。
         let y = ys(parsed)[1].unwrap();
         let baseline = |label: &str| {
             let mut labels = parsed.of_class("tl-label").into_iter().map(|label| words(&label));
@@ -174,6 +180,7 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
             let (start_x, start_y) = parsed.departure(flight, &line);
             let (end_x, end_y) = *path(&line).last().unwrap();
             assert_eq!((start_x, end_x), (columns[flight.sent], columns[flight.step]));
+
             let from = ys[flight.from].unwrap();
             let to = ys[flight.to].unwrap();
             // 縦の隔たりは、矢印の進む向きを正として測る。
@@ -181,6 +188,8 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
             // 段の線から棒や箱の縁までは、6 以上 15 以下である。どの範囲にも余裕を持たせる。
             let offset = (start_y - from) * direction;
             assert!((5..=16).contains(&offset), "{}: すぐそばから", parsed.name);
+
+            // どこで終わるかは、宛先の種類と判定で決まる。
             let rest = (to - end_y) * direction;
             if parsed.layout.lanes[flight.to].kind == Kind::Node {
                 assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name);
@@ -201,6 +210,7 @@ fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = ys(parsed);
+        // 矢じりは矢印と同じ順に描かれる。途中で消えるものには、矢じりがない。
         let reached = parsed.layout.flights.iter().filter(|it| it.verdict != Verdict::Lost);
         for (flight, head) in reached.zip(parsed.of_class("tl-head")) {
             let points = path(&head);
@@ -217,6 +227,7 @@ fn what_is_lost_ends_beside_its_words() {
     with(&lost_on_the_way(), Form::Horizontal, |parsed| {
         let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
         let heads: Vec<_> = heads.collect();
+        // 失われるのは、要求と応答と、言葉のない書き込みの 3 つである。
         assert_eq!(heads.len(), 3);
         for label in ["要求", "返事"] {
             let mut verdicts = parsed.of_class("tl-verdict").into_iter().map(|node| words(&node));
@@ -234,6 +245,7 @@ fn what_is_lost_ends_beside_its_words() {
 /// 途中で消える矢印は、間の段を通らないので、そこの言葉をよけさせない。
 #[test]
 fn what_is_lost_moves_no_words_on_the_lanes_between() {
+    // B の言葉の横の位置と、B の段からの高さ。`verdict` が `None` なら、矢印を引かない。
     let waiting = |verdict: Option<Verdict>| {
         let lanes = [("A", Kind::Actor), ("B", Kind::Actor), ("棚", Kind::Store)];
         let lanes = lanes.map(|(name, kind)| Lane::new(name, kind)).to_vec();
@@ -243,7 +255,7 @@ fn what_is_lost_moves_no_words_on_the_lanes_between() {
             None => builder,
         };
         with(&builder.done(), Form::Horizontal, |parsed| {
-            let texts = ["tl-label", "tl-word"].map(|class| parsed.of_class(class)).concat();
+            let texts = parsed.of_classes(&["tl-label", "tl-word"]);
             let mut texts = texts.iter().map(words);
             let found = texts.find(|words| words.text == "待つ").unwrap();
             (found.x, ys(parsed)[1].unwrap() - found.baseline)
@@ -258,14 +270,15 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = ys(parsed);
-        let nodes = parsed.layout.flights.iter();
-        let reached = nodes.filter(|flight| parsed.layout.lanes[flight.to].kind == Kind::Node);
+        let flights = parsed.layout.flights.iter();
+        let reached = flights.filter(|flight| parsed.layout.lanes[flight.to].kind == Kind::Node);
         let rounds = parsed.of_class("tl-round");
         for flight in reached {
             let class = match flight.verdict {
                 Verdict::Yes => "tl-ok",
                 Verdict::No => "tl-ng",
                 Verdict::Lost => "tl-lost",
+                // まだ途中にあるものには、丸ではなく封筒を描く。
                 Verdict::Pending => continue,
             };
             let at = (columns[flight.step], ys[flight.to].unwrap());
@@ -284,6 +297,7 @@ fn changing_only_the_labels_of_verdicts_changes_no_column() {
     };
     let columns = |label: &str| with(&written(label), Form::Horizontal, |parsed| parsed.middles());
     assert_eq!(columns("受理"), columns("拒否 1 < 2"));
+    // 列に収まらないほど長い言葉だけは、列を広げる。
     assert_ne!(columns("受理"), columns("拒否 1000000000 < 2000000000"));
 }
 
@@ -307,8 +321,7 @@ fn words_moved_aside_by_an_arrow_end_before_those_of_the_next_column() {
         .mark("B", "ロックを取得する")
         .done();
     with(&timeline, Form::Horizontal, |parsed| {
-        let area = |text| parsed.texts().iter().find(|words| words.text == text).unwrap().area;
-        assert!(area("通知を受け取る").right < area("ロックを取得する").left);
+        assert!(parsed.area_of("通知を受け取る").right < parsed.area_of("ロックを取得する").left);
     });
 }
 

@@ -66,6 +66,7 @@ fn a_kitchen_is_drawn_in_every_form_from_data_that_was_read_back() {
         // 帯の名前は、収まらなければ短くなる。
         assert!(svg.contains("火口が足りない") || svg.contains("不足"));
     }
+    // 最後の手 5 で、給仕が皿を運ぶ。
     assert_eq!(timeline.frames()[5].facts["待ち客"], "1");
 }
 

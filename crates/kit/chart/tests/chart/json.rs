@@ -9,15 +9,18 @@ use crate::ordinary::everything;
 /// どの項目も埋まっている時系列。項目を足したら、ここにも足さないと組み立てられない。
 fn full() -> Timeline {
     let text = |words: &str| words.to_owned();
-    let lane = |name: &str, kind| Lane { name: text(name), short: None, kind, tone: None };
+
+    // すべての種類のレーン。
     let lanes = vec![
         Lane { name: text("帯"), short: Some(text("お")), kind: Kind::Band, tone: None },
         Lane { name: text("A"), short: None, kind: Kind::Actor, tone: Some(5) },
-        lane("係", Kind::Service),
-        lane("棚", Kind::Store),
-        lane("甲", Kind::Node),
+        Lane::new("係", Kind::Service),
+        Lane::new("棚", Kind::Store),
+        Lane::new("甲", Kind::Node),
     ];
-    let state = State {
+
+    // 棒と停止の種類を、2 つの様子で使い切る。
+    let paused = State {
         bar: Some(Bar::Hollow),
         by: Some(text("A")),
         label: text("使用中"),
@@ -31,6 +34,8 @@ fn full() -> Timeline {
         label: text("x"),
         ..State::default()
     };
+
+    // 手 1 はすべての項目を持つ。手 2 には、遅れて届く矢印と、値を消す害がある。
     let mark = |verdict, clock| Mark { lane: text("A"), label: text("押す"), verdict, clock };
     let arrow = |sent, verdict| Arrow {
         from: text("A"),
@@ -46,7 +51,7 @@ fn full() -> Timeline {
         marks: vec![mark(Some(Verdict::Yes), Some(7)), mark(None, None)],
         arrows: vec![arrow(1, Verdict::No), arrow(1, Verdict::Lost)],
         effects: vec![chart::Effect::protection("棚", "守った")],
-        changes: BTreeMap::from([(text("係"), state)]),
+        changes: BTreeMap::from([(text("係"), paused)]),
         facts: BTreeMap::from([(text("数"), text("1"))]),
     };
     let second = Step {
@@ -55,6 +60,7 @@ fn full() -> Timeline {
         effects: vec![chart::Effect::harm("係", "消えた").erasing(1)],
         ..Step::at(3, "続いた。")
     };
+
     let steps = vec![Step::at(0, ""), first, second];
     let title = text("題");
     let unit = text("秒");
@@ -100,11 +106,13 @@ fn a_lane_and_a_step_are_written_in_a_line_each_without_what_is_empty() {
 
 #[test]
 fn what_cannot_be_drawn_is_refused_with_its_place() {
+    // `full()` を 1 か所だけ壊す変更と、そのときのメッセージの書き出し。
     type Edit = fn(&mut Timeline);
     let edits: [(Edit, &str); 18] = [
         (|it| it.version = 2, "全体: 形式のバージョンが違う。"),
         (|it| it.title.clear(), "全体: 題と単位を書く。"),
         (|it| it.steps.clear(), "全体: レーンと、手 0 を置く。"),
+        // 「甲」の短い名前を、ほかのレーンの名前と同じにする。
         (|it| it.lanes[4].short = Some("A".into()), "全体: 同じ名前のレーンが 2 つある。"),
         (|it| it.lanes[1].tone = Some(6), "全体: その番号の色はない。"),
         (|it| it.title.push('\u{1b}'), "全体: 「題\\u{1b}」に、端末や図を乱す"),
@@ -117,6 +125,7 @@ fn what_cannot_be_drawn_is_refused_with_its_place() {
         (|it| it.steps[1].mark("乙", "押す"), "手 1: レーン「乙」はない。"),
         (|it| it.steps[2].change("乙", State::default()), "手 2: レーン「乙」はない。"),
         (|it| it.steps[2].change("棚", State::idle("").by("乙")), "手 2: レーン「乙」はない。"),
+        // 「係」の値は手 1 で書かれる。その前の手も、消す手そのものも指せない。
         (|it| it.steps[2].effects[0].erases = Some(0), "手 2: erases には"),
         (|it| it.steps[2].effects[0].erases = Some(2), "手 2: erases には"),
         (|it| it.steps[1].mark("A", "\u{202e}"), "手 1: 「\\u{202e}」に"),
@@ -127,5 +136,9 @@ fn what_cannot_be_drawn_is_refused_with_its_place() {
         let told = Timeline::from_json(&timeline.to_json().unwrap()).unwrap_err().to_string();
         assert!(told.starts_with(expected), "{expected}: {told}");
     }
+}
+
+#[test]
+fn json_of_another_shape_is_refused() {
     assert!(matches!(Timeline::from_json("{}"), Err(chart::ReadError::Json(_))));
 }

@@ -21,7 +21,9 @@ fn points(timeline: &Timeline, name: &str) -> Vec<(usize, String)> {
     layout.points.iter().filter(here).map(|point| (point.step, point.label.clone())).collect()
 }
 
-/// `kind` のレーン「甲」と、手を打つ「A」「B」の上で、「甲」の様子が順に変わるもの。
+/// `kind` のレーン「甲」の様子が、手 1 から順に `states` になるもの。
+///
+/// 色の番号は、「A」が 1、「B」が 2、「甲」が 3 である。「棚」には色がない。
 fn changing(kind: Kind, states: Vec<State>) -> Timeline {
     let lanes = vec![
         Lane::new("甲", kind).tone(3),
@@ -51,6 +53,7 @@ fn shapes(kind: Kind, state: State) -> Vec<Shape> {
     drawn(kind, vec![state]).into_iter().map(|(shape, ..)| shape).collect()
 }
 
+/// 期待する値を短く書くための `to_owned`。
 fn owned(words: &str) -> String {
     words.to_owned()
 }
@@ -96,23 +99,32 @@ fn every_kind_of_lane_draws_its_bar_in_its_own_way() {
 
 #[test]
 fn a_bar_goes_on_only_if_it_says_so_and_looks_the_same() {
+    // 続きだと言わなければ、見た目が同じでも別の棒になる。
     let again = vec![State::solid("一"), State::solid("二")];
     assert_eq!(
         drawn(Kind::Service, again),
         [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Solid, 2, 3, Some(3), owned("二"))]
     );
+
+    // 続きなら 1 本になり、言葉は初めのものが残る。
     let on = vec![State::solid("一"), still(State::solid("二"))];
     assert_eq!(drawn(Kind::Service, on), [(Shape::Solid, 1, 3, Some(3), owned("一"))]);
+
+    // 続きでも、形が変われば分かれる。
     let reshaped = vec![State::solid("一"), still(State::hollow("二"))];
     assert_eq!(
         drawn(Kind::Service, reshaped),
         [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Hollow, 2, 3, Some(3), owned("二"))]
     );
+
+    // 色が変わっても分かれる。
     let handed = vec![State::solid("一").by("A"), still(State::solid("二").by("B"))];
     assert_eq!(
         drawn(Kind::Service, handed),
         [(Shape::Solid, 1, 2, Some(1), owned("一")), (Shape::Solid, 2, 3, Some(2), owned("二"))]
     );
+
+    // 一度途切れた棒には、つながらない。
     let after_a_gap = vec![State::solid("一"), State::idle(""), still(State::solid("二"))];
     assert_eq!(
         drawn(Kind::Service, after_a_gap),
@@ -197,6 +209,7 @@ fn a_point_keeps_all_that_its_mark_says() {
             .judged("A", "見る", Verdict::No)
             .clock(9)
             .done();
+    // 敷かれない帯は除かれるので、A がレーン 0 になる。
     let point = Point {
         lane: 0,
         step: 1,
@@ -210,6 +223,7 @@ fn a_point_keeps_all_that_its_mark_says() {
 #[test]
 fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
     let layout = Layout::of(&late_packet());
+    // レーン 1 は A、2 は B、4 は row-42 である。A の書き込みは、B のものより遅れて届く。
     let flight = |from, sent, step| Flight {
         from,
         to: 4,
@@ -222,7 +236,7 @@ fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
     assert_eq!(layout.flights, [flight(2, 5, 5), flight(1, 2, 6)]);
 }
 
-/// 「A」か「B」を (送った手, 届いた手) で出たものの、ずらす分。
+/// (送ったレーン, 送った手, 届いた手) で渡るものの、ずらす分。届いた順に返す。
 fn levels(flights: &[(&str, usize, usize)]) -> Vec<usize> {
     let lanes = vec![
         Lane::new("A", Kind::Actor),

@@ -1,6 +1,6 @@
 //! 章のクレートが固定した、ふつうの筋書き。
 //!
-//! 章はこのクレートに依存するので、ここから演じることはできない。
+//! 章はこのクレートに依存するので、ここから実行することはできない。
 //! データはすべてスナップショットに固定されている。
 
 use std::fs;
@@ -18,16 +18,22 @@ pub fn stories() -> &'static [(String, Timeline)] {
     &READ
 }
 
+/// すべての章のスナップショットから時系列を読み、名前の順に並べる。
 fn read() -> Vec<(String, Timeline)> {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../chapters");
     let mut found = Vec::new();
-    for chapter in fs::read_dir(crates).unwrap().flatten() {
+    for chapter in fs::read_dir(crates).unwrap() {
+        let chapter = chapter.unwrap();
+        // スナップショットのない章は飛ばす。
         let Ok(files) = fs::read_dir(chapter.path().join("tests/snapshots")) else { continue };
-        for file in files.flatten() {
+        for file in files {
+            let file = file.unwrap();
+            // 時系列のファイルは、`stories__名前.timeline.snap` である。
             let file_name = file.file_name().into_string().unwrap();
             let Some(name) = file_name.strip_suffix(".timeline.snap") else { continue };
             let name = name.trim_start_matches("stories__");
             let name = format!("{}::{name}", chapter.file_name().to_string_lossy());
+
             let text = fs::read_to_string(file.path()).unwrap();
             // 2 本目の --- までは、insta の覚え書き。
             let json = text.splitn(3, "---\n").nth(2).unwrap();
@@ -52,6 +58,7 @@ fn every_pinned_story_is_found() {
     let found = stories();
     assert!(found.len() >= LEAST, "{} 本しか見つからない", found.len());
     let mut names: Vec<&str> = found.iter().map(|(name, _)| name.as_str()).collect();
+    // 名前の順に並んでいるので、同じ名前は隣り合う。
     names.dedup();
     assert_eq!(names.len(), found.len(), "同じ名前がある");
 }

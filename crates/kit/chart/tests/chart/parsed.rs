@@ -19,6 +19,7 @@ pub enum Form {
 impl Form {
     pub const BOTH: [Form; 2] = [Form::Horizontal, Form::Vertical];
 
+    /// この形で描いた SVG。
     pub fn draw(self, timeline: &Timeline) -> String {
         match self {
             Form::Horizontal => timeline.horizontal(),
@@ -29,21 +30,27 @@ impl Form {
 
 /// 読み取った 1 枚。
 pub struct Parsed<'d> {
+    /// 失敗のメッセージに出す、時系列の名前と形
     pub name: String,
     pub form: Form,
     pub timeline: &'d Timeline,
     pub layout: Layout,
     pub document: Document<'d>,
     index: Index,
+    /// 初めて求められたときに読み取る、すべての言葉
     texts: OnceLock<Vec<Words>>,
 }
 
 /// 要素の索引。手やクラスごとに文書をたどり直すと、テストの時間のほとんどがそれに消える。
 #[derive(Default)]
 struct Index {
+    /// カーソルを除く、すべての図形と文字
     elements: Vec<NodeId>,
+    /// `elements` から、時間に比例した図を除いたもの
     drawn: Vec<NodeId>,
+    /// `drawn` を手の番号で分けたもの。どの手にも属さない要素は `None` に入る
     by_step: BTreeMap<Option<usize>, Vec<NodeId>>,
+    /// `drawn` をクラスで分けたもの
     by_class: BTreeMap<String, Vec<NodeId>>,
 }
 
@@ -73,6 +80,7 @@ impl Index {
 }
 
 impl<'d> Parsed<'d> {
+    /// `timeline` を `form` で描いた `svg` を読み取る。
     fn new(name: String, form: Form, timeline: &'d Timeline, svg: &'d str) -> Parsed<'d> {
         let document = Document::parse(svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut index = Index::default();
@@ -88,6 +96,7 @@ impl<'d> Parsed<'d> {
         }
     }
 
+    /// 索引から引いた `ids` の要素。索引になければ(`None`)、空になる。
     fn nodes<'a>(&'a self, ids: Option<&'a Vec<NodeId>>) -> impl Iterator<Item = Node<'a, 'd>> {
         ids.into_iter().flatten().map(|id| self.document.get_node(*id).unwrap())
     }
@@ -129,6 +138,7 @@ pub fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
 
 /// `form` で描いた、章の筋書き。
 pub fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
+    // `everything` は、見本を先に、章の筋書きをあとに並べる。
     let examples = everything().count() - stories().len();
     all_in(form).skip(examples)
 }
@@ -166,6 +176,7 @@ pub struct Area {
 }
 
 impl Area {
+    /// `other` と重なるか。縁が接するだけなら、重なりとはみなさない。
     pub fn meets(self, other: Area) -> bool {
         self.left < other.right
             && other.left < self.right
@@ -173,6 +184,7 @@ impl Area {
             && other.top < self.bottom
     }
 
+    /// `other` の全体を含むか。
     pub fn holds(self, other: Area) -> bool {
         self.left <= other.left
             && other.right <= self.right
@@ -180,6 +192,7 @@ impl Area {
             && other.bottom <= self.bottom
     }
 
+    /// 真ん中の (x, y)。
     pub fn middle(self) -> (i64, i64) {
         (self.left.midpoint(self.right), self.top.midpoint(self.bottom))
     }
@@ -198,6 +211,7 @@ pub struct Words {
 }
 
 impl Words {
+    /// クラス `class` を持つか。
     pub fn is(&self, class: &str) -> bool {
         self.classes.iter().any(|own| own == class)
     }
@@ -220,6 +234,7 @@ pub fn number(node: &Node<'_, '_>, name: &str) -> i64 {
     value.parse().unwrap_or_else(|_| panic!("{name}={value:?} は整数のはず"))
 }
 
+/// 要素のクラス。書いてある順に並ぶ。
 pub fn classes<'a>(node: &'a Node<'_, '_>) -> impl Iterator<Item = &'a str> {
     node.attribute("class").unwrap_or_default().split(' ')
 }
@@ -241,6 +256,7 @@ pub fn words(node: &Node<'_, '_>) -> Words {
     let baseline = number(node, "y");
     let width = width(&text);
     let classes: Vec<String> = classes(node).map(str::to_owned).collect();
+    // 置き方は最初のクラスで決まる。順に、中央ぞろえ、右ぞろえ、左ぞろえである。
     let left = match classes[0].as_str() {
         "tl-step" | "tl-time" | "tl-label" | "tl-value" | "tl-clock" => x - width / 2,
         "tl-name" => x - width,
@@ -295,6 +311,7 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
             "z" => continue,
             other => panic!("{path}: パスのコマンド {other}"),
         }
+        // `M` と `m` は、ペンを上げて次の線を始める。
         if matches!(command, "M" | "m") {
             strokes.push(Vec::new());
         }
@@ -324,6 +341,7 @@ pub fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
     pieces
 }
 
+/// `rect` 要素の占めるところ。幅と高さがあることも確かめる。
 pub fn rect(node: &Node<'_, '_>) -> Area {
     let left = number(node, "x");
     let top = number(node, "y");
@@ -333,7 +351,7 @@ pub fn rect(node: &Node<'_, '_>) -> Area {
     Area { left, top, right, bottom }
 }
 
-/// パスや円の占めるところ。
+/// 図形や文字の占めるところ。
 pub fn extent(node: &Node<'_, '_>) -> Area {
     match node.tag_name().name() {
         "rect" => rect(node),
@@ -360,10 +378,12 @@ pub fn extent(node: &Node<'_, '_>) -> Area {
 }
 
 impl<'d> Parsed<'d> {
+    /// `svg` 要素。
     pub fn root(&self) -> Node<'_, 'd> {
         self.document.root_element()
     }
 
+    /// 図の幅と高さ。
     pub fn size(&self) -> (i64, i64) {
         (number(&self.root(), "width"), number(&self.root(), "height"))
     }
@@ -391,6 +411,17 @@ impl<'d> Parsed<'d> {
         self.nodes(self.index.by_class.get(class)).collect()
     }
 
+    /// `names` のどれかのクラスを持つ要素。描いた順に並ぶ。
+    pub fn of_classes(&self, names: &[&str]) -> Vec<Node<'_, 'd>> {
+        self.drawn().filter(|node| classes(node).any(|own| names.contains(&own))).collect()
+    }
+
+    /// `text` と書いてある最初の言葉の、占めるところ。
+    pub fn area_of(&self, text: &str) -> Area {
+        self.texts().iter().find(|words| words.text == text).unwrap().area
+    }
+
+    /// 図にあるすべての言葉。時間に比例した図のものも含む。
     pub fn texts(&self) -> &[Words] {
         let nodes = self.elements().filter(|node| node.has_tag_name("text"));
         self.texts.get_or_init(|| nodes.map(|node| words(&node)).collect())
@@ -437,8 +468,9 @@ impl<'d> Parsed<'d> {
         }
         let groups = self.root().descendants().filter(|node| is(node, "tl-step"));
         let labels = groups.filter_map(|group| group.first_element_child());
-        // 番号は、印より 4 だけ下の線に並ぶ。手 0 には番号がないが、いつも同じ高さにある。
+        // 番号は、印より 4 だけ下の線に並ぶ。手 0 には番号がない。
         let ys = labels.map(|label| number(&label, "y") - 4);
+        // 手 0 の印は上の端の 39 下に、終わりの位置は下の縁の 2 上にある。
         [self.top() + 39].into_iter().chain(ys).chain([height - 2]).collect()
     }
 }

@@ -50,6 +50,7 @@ fn a_decimal_point_in_a_tick_takes_half_the_room_of_a_digit() {
 
 #[test]
 fn a_point_outside_stays_on_the_edge() {
+    // どちらの軸も、目盛りは 10 から 30 までである。
     assert_eq!(plot(&[(99.0, f64::NEG_INFINITY)]), plot(&[(30.0, 10.0)]));
 }
 
@@ -60,6 +61,7 @@ fn a_line_is_named_where_it_runs_alone_even_among_marks() {
     let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (240.0, "240".into())] };
     let line = |name: &str, from, y| (name.to_owned(), vec![(from, y), (240.0, y)]);
     let lines = vec![line("A", 0.0, 120.0), line("B", 20.0, 118.0)];
+    // B が始まる 20 の手前までを、A の上の印で埋める。
     let harms = (0..40).map(|nth| (f64::from(nth) / 2.0, 120.0)).collect();
     let plot =
         Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes: Vec::new() };

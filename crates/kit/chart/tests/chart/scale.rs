@@ -21,18 +21,23 @@ fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
         if parsed.top() == 0 {
             return;
         }
+
         // 先頭の線は時間の軸で、その左の端が手 0 に当たる。残りは、手 1 からの線である。
         let links: Vec<i64> = in_scale(parsed, "tl-link").iter().map(|it| path(it)[0].0).collect();
         let times: Vec<i64> = parsed.layout.times.iter().map(|time| *time as i64).collect();
         assert_eq!(links.len(), times.len(), "{}", parsed.name);
         let width = links[links.len() - 1] - links[0];
         let duration = times[times.len() - 1] - times[0];
+
+        // 目盛りの、横の位置と時刻。
         let ticks = in_scale(parsed, "tl-clock").into_iter().map(|node| words(&node));
         let ticks =
             ticks.filter(|it| it.baseline < RULER).map(|it| (it.x, it.text.parse().unwrap()));
         let ticks: Vec<(i64, i64)> = ticks.collect();
         // 長さを読み取れるだけの、目盛りと幅がある。
         assert!(ticks.len() >= 2 && width >= 200, "{}: {ticks:?}", parsed.name);
+
+        // 手の線も目盛りも、左の端からの距離が、経過した時間に比例する。
         for (x, time) in links.iter().copied().zip(times.iter().copied()).chain(ticks) {
             assert_eq!(x - links[0], (time - times[0]) * width / duration, "{}", parsed.name);
         }
@@ -43,10 +48,12 @@ fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
 fn a_bar_three_times_as_long_is_drawn_three_times_as_long() {
     for form in Form::BOTH {
         with(&measured(), form, |parsed| {
+            // 棒は A、B の順に並ぶ。A の棒は時刻 0 から始まる。
             let bars: Vec<_> = in_scale(parsed, "tl-holds").iter().map(extent).collect();
             let waited = bars[1].left - bars[0].left;
             let held = bars[1].right - bars[1].left;
             // B の取得までの 3304 ミリ秒と、B の保持の 1096 ミリ秒は、ほぼ 3 対 1 である。
+            // 比の端数と座標の丸めの分だけ、ずれを許す。
             assert!((waited - held * 3).abs() <= 6, "{waited} {held}");
             assert_eq!(in_scale(parsed, "tl-name")[0].text(), Some("ミリ秒"));
         });
@@ -76,12 +83,14 @@ fn there_is_no_scale_unless_it_is_asked_for_and_time_passes() {
 #[test]
 fn the_largest_times_are_drawn_too() {
     let mut timeline = measured();
+    // 手 4 は最後の手である。
     timeline.steps[4].time = u64::MAX;
     assert!(Form::BOTH.iter().all(|form| form.draw(&timeline).contains("tl-scale")));
 }
 
 #[test]
 fn a_gap_of_a_quarter_of_the_whole_is_long() {
+    // 長い間のあとの手と、その間の長さ。
     let gaps = |timeline: &Timeline| {
         let layout = Layout::of(timeline);
         (0..layout.end()).filter_map(|at| Some((at, layout.long_gap(at)?))).collect::<Vec<_>>()

@@ -1,5 +1,5 @@
 //! 横と縦の両方の図が守る規則。
-//! 正しい XML で、言葉が重ならず、枠からはみ出さず、起きたことをすべて含むこと。
+//! 正しい XML で、言葉が重ならず、図からはみ出さず、起きたことをすべて含むこと。
 
 use std::collections::BTreeMap;
 
@@ -58,7 +58,7 @@ fn the_description_tells_every_step_with_its_time() {
             _ => format!("{}: {}", timeline.when(step.time), step.words),
         });
         let wanted: String = sentences.collect();
-        let desc = parsed.document.descendants().find(|it| it.tag_name().name() == "desc");
+        let desc = parsed.document.descendants().find(|it| it.has_tag_name("desc"));
         assert_eq!(desc.unwrap().text().unwrap_or_default(), wanted, "{name}");
     });
 }
@@ -103,9 +103,9 @@ fn no_words_overlap_other_words() {
 #[test]
 fn no_line_of_a_flight_crosses_words() {
     no_faults(&Form::BOTH, |parsed, faults| {
-        let lines = ["tl-arrow", "tl-transit", "tl-instant"].map(|it| parsed.of_class(it)).concat();
+        let lines = parsed.of_classes(&["tl-arrow", "tl-transit", "tl-instant"]);
         let heads = ["tl-head", "tl-barrier", "tl-round", "tl-envelope", "tl-cause-head"];
-        let heads = heads.map(|class| parsed.of_class(class)).concat();
+        let heads = parsed.of_classes(&heads);
         let lines: Vec<_> = lines.iter().map(|line| (line, pieces(line))).collect();
         let heads: Vec<_> = heads.iter().map(|head| (head, extent(head))).collect();
         // 害と保護の言葉は、線の上を塗ってから書く。
@@ -140,7 +140,7 @@ fn the_stops_are_one_growing_number_for_each_step() {
 #[test]
 fn the_layers_lie_in_order_with_the_cursor_above_the_ground() {
     each(|parsed| {
-        let layers = parsed.root().children().filter(|node| node.tag_name().name() == "g");
+        let layers = parsed.root().children().filter(|node| node.has_tag_name("g"));
         let layers: Vec<&str> = layers.filter_map(|layer| layer.attribute("class")).collect();
         let wanted = ["tl-ground", "pl-cursor", "tl-flights", "tl-words", "tl-names"];
         // 時間に比例した図があれば、それが最初の組になる。
@@ -197,9 +197,9 @@ fn class_of(span: &Span, layout: &Layout) -> &'static str {
 
 /// `names` の要素の、手とクラス。色と判定のクラスも含める。
 fn steps_and_classes(parsed: &Parsed<'_>, names: &[&str]) -> Vec<(usize, String)> {
-    let wanted = parsed.drawn().filter(|node| classes(node).any(|own| names.contains(&own)));
-    sorted(wanted.map(|node| {
-        let step = step_of(&node).unwrap_or_else(|| panic!("{}: {node:?}", parsed.name));
+    let wanted = parsed.of_classes(names);
+    sorted(wanted.iter().map(|node| {
+        let step = step_of(node).unwrap_or_else(|| panic!("{}: {node:?}", parsed.name));
         (step, node.attribute("class").unwrap_or_default().to_owned())
     }))
 }
@@ -244,6 +244,7 @@ fn every_point_of_the_layout_is_drawn_once_in_its_step() {
 #[test]
 fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where_it_arrives() {
     each(|parsed| {
+        // 矢印ごとに、描かれるはずの部品の、手とクラスを挙げる。
         let mut wanted = Vec::new();
         for Flight { sent, step, to, verdict, .. } in &parsed.layout.flights {
             let ends: &[&str] = match (parsed.layout.lanes[*to].kind, verdict) {
@@ -259,10 +260,15 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
                 wanted.extend([(*sent, "tl-transit"), (*sent, "tl-envelope")]);
             }
         }
+
+        // 図にある矢印の部品を、すべて集めて比べる。
         let names = "tl-halo tl-arrow tl-head tl-round tl-slash tl-barrier tl-transit tl-envelope";
-        let found = names.split(' ').flat_map(|name| {
-            parsed.of_class(name).into_iter().map(move |node| (step_of(&node).unwrap(), name))
-        });
+        let mut found = Vec::new();
+        for name in names.split(' ') {
+            for node in parsed.of_class(name) {
+                found.push((step_of(&node).unwrap(), name));
+            }
+        }
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
@@ -270,6 +276,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
 #[test]
 fn every_arrow_has_a_halo_along_its_line() {
     each(|parsed| {
+        // 縁取りは、矢印と同じ順に描かれる。
         for ((_, line), halo) in parsed.arrows().zip(parsed.of_class("tl-halo")) {
             assert_eq!(line.attribute("d"), halo.attribute("d"), "{}", parsed.name);
         }
@@ -279,7 +286,7 @@ fn every_arrow_has_a_halo_along_its_line() {
 /// 手の組にある言葉を、同じ縦の線にそろうものどうし、上から順に空白でつないだもの。
 fn joined_words(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
     let mut columns: BTreeMap<i64, Vec<(i64, String)>> = BTreeMap::new();
-    for node in parsed.of_step(step).filter(|node| node.tag_name().name() == "text") {
+    for node in parsed.of_step(step).filter(|node| node.has_tag_name("text")) {
         let it = words(&node);
         columns.entry(it.x).or_default().push((it.baseline, it.text));
     }
@@ -291,6 +298,8 @@ fn joined_words(parsed: &Parsed<'_>, step: usize) -> Vec<String> {
 }
 
 /// 手 `step` の言葉のどこかに、`wanted` が書いてあるか。
+///
+/// 空の `wanted` は、その手に言葉が 1 つでもあれば、書いてあるとみなす。
 fn is_written(parsed: &Parsed<'_>, step: usize, wanted: &str) -> bool {
     let spaced = wanted.split_whitespace().collect::<Vec<_>>().join(" ");
     // 縦の図だけは、幅が足りなければ語の途中でも折る。
@@ -312,12 +321,16 @@ fn every_label_is_told_in_its_step() {
                 span.from
             );
         }
+
+        // 印には、判定の記号と時計も添える。
         for Point { step, label, verdict, clock, .. } in &layout.points {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
             assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
             let clock = clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
             assert!(is_written(parsed, *step, &clock), "{name}: {clock}");
         }
+
+        // 拒否された矢印には、宛先がノードでなければ記号がつく。
         for Flight { step, to, label, verdict, .. } in &layout.flights {
             let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != Kind::Node;
             let wanted = if is_signed { format!("⊘ {label}") } else { label.clone() };
@@ -368,7 +381,7 @@ fn every_lane_but_a_band_is_named_and_so_are_the_rulers() {
         let rulers = ["手", &parsed.timeline.unit].into_iter().filter(|name| !name.is_empty());
         let wanted: Vec<&str> = rulers.chain(lanes).collect();
         let group = parsed.root().children().find(|node| is(node, "tl-names")).unwrap();
-        let names = group.children().filter(|node| node.tag_name().name() == "text");
+        let names = group.children().filter(|node| node.has_tag_name("text"));
         let names: Vec<&str> = names.filter_map(|node| node.text()).collect();
         assert_eq!(names, wanted, "{}", parsed.name);
     });
@@ -391,6 +404,8 @@ fn every_step_has_its_number_and_the_time_where_time_advances() {
             let is_timed = !parsed.timeline.unit.is_empty();
             let wanted = if advances && is_timed { vec![time.as_str()] } else { vec![] };
             assert_eq!(written, wanted, "{}: 手 {step}", parsed.name);
+
+            // 時刻の進まない手には、時刻の代わりにかぎの線がある。
             let brackets = parsed.of_step_and_class(step, "tl-instant").len();
             assert_eq!(brackets, usize::from(!advances && is_timed), "{}: 手 {step}", parsed.name);
         }

@@ -2,10 +2,12 @@
 
 use chart::{Cell, Status, Table, grouped};
 
+/// 1 行のセル。
 fn cells(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()
 }
 
+/// 最初の行を見出しにした表。行がなければ、見出しも空になる。
 fn table(rows: &[&[&str]]) -> Table {
     let mut all = rows.iter().map(|row| cells(row));
     Table { header: all.next().unwrap_or_default(), rows: all.collect() }
@@ -37,6 +39,7 @@ fn a_table_is_read_out_row_by_row() {
 #[test]
 fn a_cell_is_read_back_as_it_was_written() {
     let statuses = [Status::Safe, Status::Harmful, Status::NotApplicable];
+    // リンクや記号と紛らわしい言葉も試す。
     for words in ["消える", "拒否 1 < 2", "ログ [1, 2]", "-1", ""] {
         let [safe, harmful, neither] = statuses.map(|status| status.cell(words));
         for cell in [safe, harmful, neither, Cell::new(words)] {

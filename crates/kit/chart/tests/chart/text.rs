@@ -11,8 +11,7 @@ use crate::ordinary::everything;
 /// 時刻の行で始まる、レーンの図。100 桁に収まらないときと、単位が「時刻」でないときは `None`。
 fn lanes(timeline: &Timeline) -> Option<String> {
     let text = timeline.text();
-    let blocks: Vec<&str> = text.split("\n\n").collect();
-    blocks.iter().find(|block| block.starts_with("時刻")).map(|block| block.to_string())
+    text.split("\n\n").find(|block| block.starts_with("時刻")).map(str::to_owned)
 }
 
 /// `line` の、`column` 桁目から後ろ。全角の途中なら `None`。
@@ -48,6 +47,7 @@ fn no_aligned_character_is_one_cell_in_one_terminal_and_two_in_another() {
 fn what_disturbs_is_written_out_and_what_is_long_is_cut() {
     assert_eq!(chart::harmless("時計 過 ✓ é 👩\u{200d}💻"), "時計 過 ✓ é 👩\u{200d}💻");
     assert_eq!(chart::harmless("a\u{1b}[31m\n\u{202e}b"), "a\\u{1b}[31m\\u{a}\\u{202e}b");
+    // 切らずに引けるのは、60 文字までである。
     assert_eq!(chart::harmless(&"あ".repeat(60)), "あ".repeat(60));
     assert_eq!(chart::harmless(&"あ".repeat(61)), format!("{}…", "あ".repeat(60)));
 }
@@ -64,10 +64,12 @@ fn no_line_ends_in_a_space() {
 #[test]
 fn the_lanes_are_shown_only_where_they_fit_a_hundred_columns() {
     for (name, timeline, text) in &*TEXTS {
+        // レーンの図は、空行のあとに、時刻の単位で始まる。
         let has_lanes = text.contains(&format!("\n\n{} ", timeline.unit));
         if !has_lanes {
             continue;
         }
+        // 手ごとの文は、100 桁を超えてよい。手がなければ、文もない。
         let (drawn, _sentences) = text.split_once("\n 1. ").unwrap_or((text, ""));
         for line in drawn.lines() {
             assert!(line.width() <= 100, "{name}: {line}");
@@ -97,11 +99,9 @@ fn as_wide_as(acts: usize, digits: u32) -> Timeline {
 #[test]
 fn a_hundred_columns_fit_and_one_more_does_not() {
     // 名前 8 桁、列 0 が 2 桁、停止と再開が 5 桁ずつ。残りを最後の時刻で埋める。
-    let widest = |timeline: &Timeline| {
-        lanes(timeline).map(|lanes| lanes.lines().map(UnicodeWidthStr::width).max())
-    };
-    assert_eq!(widest(&as_wide_as(8, 9)), Some(Some(100)));
-    assert_eq!(widest(&as_wide_as(8, 10)), None);
+    let fitting = lanes(&as_wide_as(8, 9)).unwrap();
+    assert_eq!(fitting.lines().map(UnicodeWidthStr::width).max(), Some(100));
+    assert_eq!(lanes(&as_wide_as(8, 10)), None);
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn the_rows_show_what_is_dead_and_two_notes_in_a_cell() {
     assert_eq!(hand_over().rows(), expected);
 }
 
-/// 印と矢印を 1 つずつ置いた、1 手だけの行。
+/// `tell` で書いた手 1 の、表の行。行の頭の「1   1」は、手の番号と時刻である。
 fn row(tell: impl FnOnce(Builder) -> Builder) -> String {
     let lanes = vec![
         Lane::new("A", Kind::Actor),
@@ -179,6 +179,7 @@ fn row(tell: impl FnOnce(Builder) -> Builder) -> String {
         Lane::new("棚", Kind::Store).short("た"),
     ];
     let timeline = tell(Builder::new("題", lanes).step(1, "")).done();
+    // 見出しと手 0 の行を飛ばす。
     timeline.rows().lines().nth(2).unwrap().to_owned()
 }
 
@@ -211,6 +212,8 @@ fn a_mark_tells_its_verdict_and_its_clock_too() {
 
 #[test]
 fn the_verdict_is_told_where_the_same_words_were_accepted_and_refused() {
+    // 「x=1」を 2 回送り、2 回目の判定だけを変える。
+    // 「y=1」は拒否されるだけなので、判定は書かれない。
     let both = |it: Builder, second| {
         let it = it.arrow("係", "A", Verdict::Yes, "x=1").arrow("係", "A", second, "x=1");
         it.arrow("係", "A", Verdict::No, "y=1").arrow("係", "A", Verdict::Yes, "")
@@ -290,6 +293,7 @@ fn the_sentences_are_numbered_with_the_numbers_aligned() {
 #[test]
 fn the_text_holds_the_rows_whether_or_not_the_lanes_fit() {
     for (name, timeline, text) in &*TEXTS {
+        // 表に挟まれた、害と保護の行を除く。
         let text: String = text.split_inclusive('\n').filter(|it| !it.starts_with("^^^")).collect();
         assert!(text.contains(&format!("\n\n{}\n", timeline.rows())), "{name}");
     }
@@ -318,6 +322,7 @@ fn one_long_cell_does_not_widen_every_row() {
         assert!(rows.contains(&"x".repeat(length)), "切らない");
         // 100 行を 200 桁まで空白で埋めると、20,000 バイトを超える。
         assert!(rows.len() < 3_000, "行の終わりの空白は、書かない");
+
         // 右にもう 1 つ列があれば、埋めた空白は行の途中に残る。
         let mut two = timeline.clone();
         two.lanes.push(Lane::new("箱", Kind::Store));

@@ -7,8 +7,7 @@ use roxmltree::Node;
 
 use crate::examples::{Builder, far_ahead, hand_over, lost_on_the_way, takeover};
 use crate::parsed::{
-    Form, Parsed, classes, each_in, extent, is, no_faults, path, sorted, step_of, stories_in, with,
-    words,
+    Form, Parsed, each_in, extent, is, no_faults, path, sorted, step_of, stories_in, with, words,
 };
 
 /// 狭い画面の欄に収まる図の幅。レーンを並べる 324 に、右の縁の 1 を足したものである。
@@ -21,10 +20,8 @@ const HALF_BAR: i64 = 5;
 #[test]
 fn no_words_lie_over_a_bar_or_in_the_box_of_another() {
     no_faults(&[Form::Vertical], |parsed, faults| {
-        let thick = |node: &Node<'_, '_>| {
-            ["tl-holds", "tl-believes", "tl-node"].iter().any(|class| is(node, class))
-        };
-        let bars: Vec<_> = parsed.drawn().filter(thick).map(|bar| extent(&bar)).collect();
+        let bars = parsed.of_classes(&["tl-holds", "tl-believes", "tl-node"]);
+        let bars: Vec<_> = bars.iter().map(extent).collect();
         let boxes: Vec<_> = parsed.of_class("tl-stored").iter().map(extent).collect();
         for words in parsed.texts().iter().filter(|words| !words.is("tl-badge-word")) {
             if bars.iter().any(|bar| bar.meets(words.area)) {
@@ -41,6 +38,7 @@ fn no_words_lie_over_a_bar_or_in_the_box_of_another() {
 fn every_word_of_a_box_is_inside_it() {
     no_faults(&[Form::Vertical], |parsed, faults| {
         let boxes: Vec<_> = parsed.of_class("tl-stored").iter().map(extent).collect();
+        // 箱のレーンの名前も同じクラスだが、どの手にも属さないので除く。
         for node in parsed.of_class("tl-value").iter().filter(|node| step_of(node).is_some()) {
             if !boxes.iter().any(|stored| stored.holds(extent(node))) {
                 faults.push(node.text().unwrap_or_default().to_owned());
@@ -55,6 +53,7 @@ fn a_story_with_up_to_five_lanes_fits_a_narrow_column() {
     let wide = fitting.iter().filter(|parsed| parsed.size().0 > NARROW);
     let wide: Vec<_> = wide.map(|parsed| format!("{}: {}", parsed.name, parsed.size().0)).collect();
     assert_eq!(wide, Vec::<String>::new());
+    // 筋書きを読み損ねて、ほとんど何も確かめずに通ることを防ぐ。
     assert!(fitting.len() >= 50, "{} 本しか確かめていない", fitting.len());
 }
 
@@ -72,7 +71,7 @@ fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
     }
 }
 
-/// レーンの棒の真ん中の横の位置。帯と箱にはない。
+/// レーンの棒の真ん中の横の位置。レーンの線はレーンの順に描かれ、帯と箱には線がない。
 fn xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let x = |lane: &Lane| match lane.kind {
@@ -93,9 +92,8 @@ fn bars_reach_from_row_to_row_on_the_line_of_their_lane() {
         let bars = parsed.layout.spans.iter();
         let bars = bars.filter(|span| !matches!(span.shape, Shape::Band | Shape::Box));
         let wanted = bars.map(|span| (xs[span.lane].unwrap(), rows[span.from], rows[span.to]));
-        let found = parsed.drawn().filter(|node| classes(node).any(|own| drawn.contains(&own)));
-        let found =
-            found.map(|bar| extent(&bar)).map(|area| (area.middle().0, area.top, area.bottom));
+        let found = parsed.of_classes(&drawn);
+        let found = found.iter().map(extent).map(|area| (area.middle().0, area.top, area.bottom));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
 }
@@ -104,6 +102,7 @@ fn bars_reach_from_row_to_row_on_the_line_of_their_lane() {
 fn the_boxes_of_a_store_lie_one_below_the_other_without_a_gap() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
+        // 左の端が同じ箱は、同じレーンのものである。
         let mut lanes: BTreeMap<i64, Vec<_>> = BTreeMap::new();
         for stored in parsed.of_class("tl-stored") {
             let area = extent(&stored);
@@ -112,6 +111,8 @@ fn the_boxes_of_a_store_lie_one_below_the_other_without_a_gap() {
             assert!(area.top < from && from < to, "{}: 印の行から", parsed.name);
             lanes.entry(area.left).or_default().push(area);
         }
+
+        // 箱は隙間なく続き、最後の箱は図の終わりに届く。
         for boxes in lanes.values() {
             for pair in boxes.windows(2) {
                 assert_eq!(pair[0].bottom, pair[1].top, "{}", parsed.name);
@@ -137,6 +138,8 @@ fn a_band_covers_the_columns_of_the_actors_from_mark_to_mark() {
                 let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
                 assert_eq!(inside, covered, "{}: レーン {lane}", parsed.name);
             }
+
+            // 上下の端は、同じ手で始まる帯の区間のどれかに合う。
             let from = step_of(&band).unwrap();
             assert_eq!(area.top, rows[from], "{}", parsed.name);
             let spans = parsed.layout.spans.iter();
@@ -234,6 +237,7 @@ fn what_is_lost_ends_near_the_lane_that_sent_it() {
         let xs = xs(parsed);
         let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
         let heads: Vec<i64> = heads.map(|head| extent(&head).middle().0).collect();
+        // レーンは、A、ロックの順に並ぶ。
         let a = xs[0].unwrap();
         let service = xs[1].unwrap();
         assert_eq!(heads.len(), 3);
@@ -251,6 +255,7 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
             let y = rows[flight.step];
             for node in parsed.of_step_and_class(flight.step, "tl-word") {
                 let area = words(&node).area;
+                // 言葉は棒の右に書くので、すぐ左にある棒が、その言葉のレーンである。
                 let lane = xs.iter().rposition(|x| x.is_some_and(|x| x < area.left)).unwrap();
                 let is_clear = match parsed.layout.lanes[lane].kind {
                     Kind::Node => area.top > y,
@@ -264,6 +269,7 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
 
 #[test]
 fn the_margin_is_as_wide_as_the_times_need() {
+    // 左の余白の幅は、最初の棒の位置で比べる。
     let margin = |timeline: &Timeline| {
         with(timeline, Form::Vertical, |parsed| *xs(parsed).iter().flatten().next().unwrap())
     };
@@ -277,8 +283,9 @@ fn a_unit_of_any_length_is_written_inside_the_margin() {
         let timeline = Timeline { unit: unit.to_owned(), ..takeover() };
         with(&timeline, Form::Vertical, |parsed| {
             let texts = parsed.texts();
-            let area = texts.iter().find(|words| words.text == unit).unwrap().area;
+            let area = parsed.area_of(unit);
             assert!(area.left >= 0, "{unit}");
+            // 単位に重なる言葉は、単位そのものだけである。
             assert_eq!(texts.iter().filter(|words| words.area.meets(area)).count(), 1, "{unit}");
         });
     }

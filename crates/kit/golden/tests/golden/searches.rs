@@ -19,7 +19,9 @@ struct Digits {
 
 /// 数の基数。[`SMALL`] の最大の数 19 は、3 桁なので 3 手でできる。
 const BASE: usize = 4;
+/// いつもやり直す、小さいモデル。
 const SMALL: Digits = Digits { limit: 20, skipped: None, lane: "A", has_one_key: false };
+/// 状態の数が [`SMALL_SEARCH`] を少しだけ超える、大きいモデル。
 const LARGE: Digits = Digits { limit: SMALL_SEARCH + 10, ..SMALL };
 
 impl Model for Digits {
@@ -53,6 +55,7 @@ impl Narrate for Digits {
     }
 
     fn draw(&self, title: &str, digits: &[usize]) -> Result<Timeline, NotEnabled> {
+        // 手の数だけ、`lane` に印を置く。時刻は調べないので、すべて 0 にする。
         let mut pen = Pen::new(title, vec![Lane::new("A", Kind::Actor)]);
         pen.end(0);
         for _ in self.replay(digits)? {
@@ -84,11 +87,12 @@ fn search(model: Digits, never: &[usize]) -> Search<Digits, Never> {
 }
 
 /// [`search`] に、範囲だけを [`SMALL`] まで狭めたモデルを添える。
-fn large(model: Digits, never: &[usize]) -> Search<Digits, Never> {
+fn large_search(model: Digits, never: &[usize]) -> Search<Digits, Never> {
     let smaller = Digits { limit: SMALL.limit, ..model };
     search(model, never).large([smaller])
 }
 
+/// `search` だけを登録して、記録 `known` を更新した結果。
 fn refresh(
     search: Search<Digits, Never>,
     known: &SearchRecords,
@@ -100,7 +104,7 @@ fn refresh(
 }
 
 /// 記録のないところから探索する。
-fn first(search: Search<Digits, Never>) -> Result<SearchRecords, SearchError> {
+fn record_afresh(search: Search<Digits, Never>) -> Result<SearchRecords, SearchError> {
     refresh(search, &SearchRecords::default(), Rerun::Stale)
 }
 
@@ -111,38 +115,49 @@ fn name() -> String {
 
 #[test]
 fn a_large_search_that_holds_needs_a_smaller_model_that_is_small() {
-    assert_eq!(first(search(LARGE, &[])), Err(TooLarge(name())));
-    assert_eq!(first(search(LARGE, &[]).large([])), Err(TooLarge(name())));
-    assert_eq!(first(search(LARGE, &[]).large([LARGE])), Err(TooLarge(name())));
+    // 狭めたモデルを添えない場合と、空の一覧を添えた場合。
+    assert_eq!(record_afresh(search(LARGE, &[])), Err(TooLarge(name())));
+    assert_eq!(record_afresh(search(LARGE, &[]).large([])), Err(TooLarge(name())));
+    // 添えたモデルも大きい場合。
+    assert_eq!(record_afresh(search(LARGE, &[]).large([LARGE])), Err(TooLarge(name())));
 }
 
 #[test]
 fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
-    let known = first(large(LARGE, &[])).unwrap();
-    assert_eq!(refresh(large(LARGE, &[]), &known, Rerun::SmallOnly).as_ref(), Ok(&known));
+    let known = record_afresh(large_search(LARGE, &[])).unwrap();
+    assert_eq!(refresh(large_search(LARGE, &[]), &known, Rerun::SmallOnly).as_ref(), Ok(&known));
+
+    // 規則、性質、止める条件のどれかを変える。19 は、狭めたモデルにも現れる数である。
     let changes = [
-        large(Digits { skipped: Some(19), ..LARGE }, &[]),
-        large(LARGE, &[19]),
-        large(LARGE, &[]).exhaustive(),
+        large_search(Digits { skipped: Some(19), ..LARGE }, &[]),
+        large_search(LARGE, &[19]),
+        large_search(LARGE, &[]).exhaustive(),
     ];
     for changed in changes {
         assert_eq!(refresh(changed, &known, Rerun::SmallOnly), Err(Changed(name())));
     }
-    let refreshed = refresh(large(LARGE, &[19]), &known, Rerun::Stale).unwrap();
+
+    // やり直しを許せば、新しい結果を記録する。
+    let refreshed = refresh(large_search(LARGE, &[19]), &known, Rerun::Stale).unwrap();
     assert_eq!(refreshed.get("数").unwrap().verdict(), "3 手で破れる");
 }
 
 #[test]
 fn a_large_search_that_became_small_is_recorded_anew() {
-    let known = first(large(LARGE, &[])).unwrap();
-    assert_eq!(refresh(search(SMALL, &[]), &known, Rerun::Stale), first(search(SMALL, &[])));
+    let known = record_afresh(large_search(LARGE, &[])).unwrap();
+    assert_eq!(
+        refresh(search(SMALL, &[]), &known, Rerun::Stale),
+        record_afresh(search(SMALL, &[]))
+    );
+    // 大きいまま、狭めたモデルを外しただけなら、記録し直せない。
     assert_eq!(refresh(search(LARGE, &[]), &known, Rerun::Stale), Err(TooLarge(name())));
 }
 
 #[test]
 fn a_change_beyond_the_smaller_model_is_found_only_by_rerunning_all() {
-    let known = first(large(LARGE, &[])).unwrap();
-    let changed = || large(Digits { skipped: Some(LARGE.limit - 1), ..LARGE }, &[]);
+    let known = record_afresh(large_search(LARGE, &[])).unwrap();
+    // 最大の数は狭めたモデルに現れないので、それを除いても、記録は古いと分からない。
+    let changed = || large_search(Digits { skipped: Some(LARGE.limit - 1), ..LARGE }, &[]);
     assert_eq!(refresh(changed(), &known, Rerun::Stale).as_ref(), Ok(&known));
     let all = refresh(changed(), &known, Rerun::All).unwrap();
     assert_eq!(all.get("数").unwrap().states, LARGE.limit - 1);
@@ -151,36 +166,57 @@ fn a_change_beyond_the_smaller_model_is_found_only_by_rerunning_all() {
 #[test]
 fn a_large_counterexample_must_still_be_enabled_and_break_at_its_last_step() {
     let last = LARGE.limit - 1;
-    let known = first(large(LARGE, &[last])).unwrap();
-    let again = |model, never| refresh(large(model, &[never]), &known, Rerun::SmallOnly);
+    let known = record_afresh(large_search(LARGE, &[last])).unwrap();
+    let again = |model, never| refresh(large_search(model, &[never]), &known, Rerun::SmallOnly);
+
+    // 何も変えなければ、記録を信じる。
     assert_eq!(again(LARGE, last).as_ref(), Ok(&known));
+    // 反例の最後の手を、選べなくなった。
     assert_eq!(again(Digits { skipped: Some(last), ..LARGE }, last), Err(Changed(name())));
+    // 反例が、性質を破らなくなった。
     assert_eq!(again(LARGE, last - 1), Err(Changed(name())));
+    // 反例が、最後の手の 1 つ前で性質を破るようになった。
     assert_eq!(again(LARGE, last / BASE), Err(Changed(name())));
 }
 
 #[test]
 fn an_unrecorded_large_search_is_not_run_by_the_ordinary_test() {
-    let found = refresh(large(LARGE, &[]), &SearchRecords::default(), Rerun::SmallOnly);
+    let found = refresh(large_search(LARGE, &[]), &SearchRecords::default(), Rerun::SmallOnly);
     assert_eq!(found, Err(Changed(name())));
 }
 
 #[test]
 fn a_search_stops_where_it_is_told_to() {
+    // 性質 0 と 1 の最短の反例の手数と、最も遠い状態までの手数。
     let shortest = |search| {
-        let record = first(search).unwrap().get("数").unwrap().clone();
+        let record = record_afresh(search).unwrap().get("数").unwrap().clone();
         ([0, 1].map(|property| record.shortest(property)), record.depth)
     };
+    // 性質 0(1 にならない)は 1 手で、性質 1(19 にならない)は 3 手で破れる。
     let both = || search(SMALL, &[1, 19]);
+
+    // 既定では、最初の反例で止まる。
     assert_eq!(shortest(both()), ([Some(1), None], None));
+    // 性質を指定すると、それが破れるまで続け、ほかの反例は記録しない。
     assert_eq!(shortest(both().until([1])), ([None, Some(3)], None));
+    // すべて調べたときだけ、最も遠い状態までの手数が分かる。
     assert_eq!(shortest(both().exhaustive()), ([Some(1), Some(3)], Some(3)));
 }
 
 #[test]
-fn what_cannot_be_told_apart_or_drawn_is_not_recorded() {
-    assert_eq!(first(search(Digits { has_one_key: true, ..SMALL }, &[1])), Err(Ambiguous(name())));
-    assert!(matches!(first(search(Digits { lane: "B", ..SMALL }, &[1])), Err(Undrawable(..))));
+fn a_counterexample_with_ambiguous_keys_is_not_recorded() {
+    assert_eq!(
+        record_afresh(search(Digits { has_one_key: true, ..SMALL }, &[1])),
+        Err(Ambiguous(name()))
+    );
+}
+
+#[test]
+fn a_counterexample_that_cannot_be_drawn_is_not_recorded() {
+    assert!(matches!(
+        record_afresh(search(Digits { lane: "B", ..SMALL }, &[1])),
+        Err(Undrawable(..))
+    ));
 }
 
 #[test]

@@ -15,6 +15,8 @@ use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, wa
 
 use super::error::{Error, Result};
 
+/// 一時ディレクトリを作ってパスを出力し、標準入力が閉じたら(`cat` が終わったら)消すスクリプト。
+///
 /// ディレクトリを作るのもこのシェルなので、消すプロセスのいないディレクトリはできない。
 /// root でなければ、書き込めないディレクトリの中身は、権限を戻してからでないと消せない。
 const REMOVER: &str = r#"trap '' PIPE INT TERM HUP
@@ -26,12 +28,16 @@ for try in 1 2 3 4 5 6 7 8 9 10; do
   chmod -R u+rwx "$directory"; sleep 1
 done"#;
 
-/// PostgreSQL は SIGKILL を受けると共有メモリを残すので、先に SIGINT を送って終了を待つ。
-/// もう殺されていたなら、`postmaster.pid` の 7 行目にある ID で、代わりに共有メモリを消す。
-/// 別のグループにいるプロセスは、[`Cleanup::adopt`] のつけた環境変数で見つけ、
-/// いなくなるまで繰り返す。
-/// 環境変数は `env -i` やプロセス名の書き換えで消えるので、
-/// `adopted` に ID のあるグループも終了させる。
+/// 標準入力が閉じたら、サンドボックスのプロセスを次の順に終了させるスクリプト。
+///
+/// 1. `adopted` に ID のあるグループを終了させる。
+///    2 で使う環境変数は、`env -i` やプロセス名の書き換えで消えるからである。
+/// 2. [`Cleanup::adopt`] のつけた環境変数を持つプロセスを終了させる。
+///    その間にも子は増えるので、いなくなるまで繰り返す。
+/// 3. 自分のグループ(`0`)に SIGINT を送り、止めてあるプロセスも SIGCONT で再開させる。
+///    PostgreSQL は SIGKILL を受けると共有メモリを残すので、終了を 3 秒ほど待つ。
+/// 4. `postmaster.pid` が残っていれば、その 7 行目にある ID で、代わりに共有メモリを消す。
+/// 5. 自分のグループを、このシェルごと SIGKILL で終了させる。
 const KILLER: &str = r#"trap '' INT TERM HUP
 cat
 for id in $(ls adopted); do kill -s KILL -- "-$id"; done
@@ -51,18 +57,23 @@ kill -s KILL 0"#;
 pub(super) struct Cleanup {
     /// シンボリックリンクを含まない絶対パス
     pub(super) directory: PathBuf,
+    /// [`KILLER`] を実行するシェル。片づける対象のプロセスグループのリーダーでもある
     killer: Child,
+    /// [`REMOVER`] を実行するシェル
     remover: Child,
 }
 
 impl Cleanup {
+    /// 一時ディレクトリを作り、片づけを待つ 2 つのシェルを起動する。
     pub(super) fn start() -> Result<Cleanup> {
         let mut remover = shell(REMOVER).stdout(Stdio::piped()).spawn()?;
         let remover_output = remover.stdout.take().ok_or(Error::NoDirectory)?;
         let remover_input = remover.stdin.take().ok_or(Error::NoDirectory)?;
+
         // `REMOVER` は、作ったディレクトリのパスを最初の行に出力する。
         let line = BufReader::new(remover_output).lines().next().ok_or(Error::NoDirectory)?;
         let directory = fs::canonicalize(line?)?;
+
         // パイプの書き込み側を `killer` だけが持つので、`remover` は `killer` の終了を待つ。
         let killer = shell(KILLER).current_dir(&directory).stdout(remover_input).spawn()?;
         Ok(Cleanup { directory, killer, remover })
@@ -110,6 +121,7 @@ impl Drop for Cleanup {
 /// 標準入力をパイプにして、`script` を新しいプロセスグループで動かすコマンド。
 fn shell(script: &str) -> Command {
     let mut command = Command::new("/bin/sh");
+    // 親の PATH が絞られていても、`rm` などの標準のコマンドを見つけられるようにする。
     let script = format!("PATH=$PATH:/usr/bin:/bin\n{script}");
     command.args(["-c", &script]).stdin(Stdio::piped()).stderr(Stdio::null()).process_group(0);
     command

@@ -54,6 +54,7 @@ struct Server {
     probe: ReadinessProbe,
     /// [`Sandbox::kill`] で落としてあれば `None`
     process: Option<Process>,
+    /// 最後に起動してから、`probe` が成り立ったか
     is_ready: bool,
 }
 
@@ -68,7 +69,8 @@ pub struct Sandbox {
     cleanup: Cleanup,
     servers: Vec<Server>,
     /// 使うポートと同じ番号の UDP ソケット。
-    /// ノードを落としている間も、ほかのサンドボックスに番号を取らせない
+    /// ノードを落としている間も、ほかのサンドボックスに番号を取らせない。
+    /// サーバーに譲ったソケットは `None` にして残す。要素の数で、次の番号を決めるからである
     ports: Vec<Option<UdpSocket>>,
 }
 
@@ -101,7 +103,7 @@ impl Sandbox {
     pub fn spawn(&self, command: &mut Command) -> Result<Process> {
         let group = self.cleanup.group().as_raw_nonzero().get();
         let child = command.current_dir(self.directory()).process_group(group).spawn()?;
-        Ok(Process { child, group: None })
+        Ok(Process { child, group_marker: None })
     }
 
     /// `command` を、カレントディレクトリは変えずに、新しいプロセスグループで起動する。
@@ -116,7 +118,7 @@ impl Sandbox {
         let child = command.process_group(0).spawn()?;
         let marker = groups.join(child.id().to_string());
         // 書けなかったときも子を終了させるよう、先に `Process` にする。
-        let process = Process { child, group: Some(marker.clone()) };
+        let process = Process { child, group_marker: Some(marker.clone()) };
         fs::write(marker, "")?;
         Ok(process)
     }
@@ -155,6 +157,7 @@ impl Sandbox {
         })
     }
 
+    /// [`Sandbox::restart`] の 1 回の試み。
     fn relaunch(&mut self, node: usize) -> Result<()> {
         self.kill(node);
         // コマンドを可変で借りる間だけ、一覧から外す。ノード番号がずれないよう、失敗しても戻す。
@@ -173,9 +176,11 @@ impl Sandbox {
         if self.options.interrupt.load(Ordering::Relaxed) {
             return Err(Error::Interrupted);
         }
+
         let has_exited = |it: &mut Server| it.process.as_mut().is_some_and(Process::has_exited);
         let Some(node) = self.servers.iter_mut().position(has_exited) else { return Ok(()) };
         let server = &self.servers[node];
+        // 接続を受け付ける前の終了は、起動の失敗として、出力から理由を探す。
         if server.is_ready {
             return Err(Error::Died(server.name.clone()));
         }
@@ -211,8 +216,9 @@ impl Sandbox {
     ) -> std::result::Result<T, E> {
         let since = Instant::now();
         let (sender, receiver) = channel();
-        let thread = std::thread::Builder::new().spawn(move || drop(sender.send(request())));
-        let thread = thread.map_err(Error::Io)?;
+        // 待つのをやめたあとは受け手がいないので、送信の失敗は無視する。
+        let respond = move || drop(sender.send(request()));
+        let thread = std::thread::Builder::new().spawn(respond).map_err(Error::Io)?;
         loop {
             match receiver.recv_timeout(INTERVAL) {
                 Ok(response) => return response,
@@ -221,6 +227,7 @@ impl Sandbox {
             }
         }
         // 結果を送らずに終わるのは、`request` がパニックしたときだけである。
+        // `join` は必ず `Err` を返すので、そのパニックを呼び出し元で起こし直す。
         std::panic::resume_unwind(thread.join().err().unwrap_or_else(|| Box::new(())))
     }
 
@@ -244,6 +251,7 @@ impl Sandbox {
                 let port = first.saturating_add(self.ports.len() as u16);
                 reserve(port).ok_or(Error::PortTaken(port))?
             }
+            // 1 つも空いていなければ、範囲の先頭の番号で代表させる。
             None => reserve_any().ok_or(Error::PortTaken(PORTS.start as u16))?,
         };
         self.ports.push(Some(socket));
@@ -281,7 +289,8 @@ impl Sandbox {
         while let Some(node) = self.servers.iter().position(|server| !server.is_ready) {
             let name = self.servers[node].name.clone();
             self.wait_until(&format!("{name} の起動"), |sandbox| {
-                Ok::<_, Error>((sandbox.servers[node].probe)(&sandbox.log(&name)))
+                let log = sandbox.log(&name);
+                Ok::<_, Error>((sandbox.servers[node].probe)(&log))
             })?;
             self.servers[node].is_ready = true;
         }
@@ -289,10 +298,12 @@ impl Sandbox {
     }
 
     /// `command` を終わりまで実行し、標準出力と標準エラー出力を合わせて返す。
+    /// 終了を待てなかったときは、サンドボックスのすべてのプロセスを終了させる。
     pub(super) fn output(&mut self, name: &str, command: &mut Command) -> Result<String> {
         let mut process = self.spawn_logged(name, command)?;
-        let exited = self.wait_until(&format!("{name} の用意"), |_| Ok(process.has_exited()));
-        if let Err::<_, Error>(error) = exited {
+        let waited: Result<()> =
+            self.wait_until(&format!("{name} の用意"), |_| Ok(process.has_exited()));
+        if let Err(error) = waited {
             // initdb は子に共有メモリを作らせるので、`process` を drop する前に、
             // 片づける時間を与える。
             self.cleanup.kill_all();
@@ -331,10 +342,13 @@ impl Sandbox {
         if log.to_lowercase().contains("address already in use") {
             return Error::PortLost(name.to_owned());
         }
+
         // Error にも error にも合うよう、頭の文字は省く。
         let is_fatal = |line: &&str| ["FATAL", "PANIC", "rror"].iter().any(|it| line.contains(it));
-        let lines = log.lines().map(str::trim).filter(|line| !line.is_empty());
-        let line = lines.clone().rfind(is_fatal).or(lines.clone().next_back()).unwrap_or("(なし)");
+        let mut lines = log.lines().map(str::trim).filter(|line| !line.is_empty());
+        let last_fatal = lines.clone().rfind(is_fatal);
+        // エラーらしい行がなければ、最後の行を引用する。
+        let line = last_fatal.or(lines.next_back()).unwrap_or("(なし)");
         let reason = line.chars().filter(|it| !it.is_control()).take(QUOTED).collect();
         Error::StartFailed { name: name.to_owned(), reason }
     }
@@ -342,6 +356,7 @@ impl Sandbox {
 
 /// [`PORTS`] のうち、空いているものを予約する。
 fn reserve_any() -> Option<(u16, UdpSocket)> {
+    // このプロセスで試した番号の数。サンドボックスの間で共有し、同じ番号を続けて試さない。
     static NEXT: AtomicU32 = AtomicU32::new(0);
     // 同時に動くほかのプロセスと重なりにくいよう、範囲を 100 個ずつの 100 組に分け、
     // プロセス ID で始める組を選ぶ。
@@ -359,6 +374,7 @@ fn reserve_any() -> Option<(u16, UdpSocket)> {
 /// `port` が TCP でも UDP でも空いていれば、予約の印になる UDP ソケットを返す。
 fn reserve(port: u16) -> Option<(u16, UdpSocket)> {
     let socket = UdpSocket::bind(("127.0.0.1", port)).ok()?;
+    // TCP のポートはサーバーが開くので、空いていることだけを確かめて、すぐに閉じる。
     TcpListener::bind(("127.0.0.1", port)).ok()?;
     Some((port, socket))
 }

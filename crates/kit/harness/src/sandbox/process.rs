@@ -18,9 +18,9 @@ const STOPPING: Duration = Duration::from_secs(1);
 pub struct Process {
     pub(super) child: Child,
     /// 自分のプロセスグループを持つなら、その ID を片づけのシェルに知らせるファイル。
-    /// シグナルはグループの全員に送る。
+    /// これがある間は、シグナルをグループの全員に送る。
     /// 終了を待ったあとは `None`
-    pub(super) group: Option<PathBuf>,
+    pub(super) group_marker: Option<PathBuf>,
 }
 
 impl Process {
@@ -36,7 +36,7 @@ impl Process {
         let since = Instant::now();
         // 単独のプロセスなら `waitid` でブロックし、グループなら上限までポーリングする。
         let mut options = WaitIdOptions::STOPPED;
-        options.set(WaitIdOptions::NOHANG, self.group.is_some());
+        options.set(WaitIdOptions::NOHANG, self.group_marker.is_some());
         while waitid(WaitId::Pid(self.pid()), options)?.is_none() && since.elapsed() < STOPPING {
             std::thread::sleep(Duration::from_millis(1));
         }
@@ -53,9 +53,11 @@ impl Process {
 
     /// SIGKILL を送り、終了するまで待つ。もう終了していれば何もしない。
     pub fn kill(&mut self) {
-        if self.group.is_some() {
+        // 終了済みのプロセスには届かないことがあるが、目的は果たせているので、失敗は無視する。
+        if self.group_marker.is_some() {
             let _ = self.signal(Signal::KILL);
         }
+        // `Child::kill` は、終了を待ったあとなら何も送らないので、再利用された ID には届かない。
         let _ = self.child.kill();
         let _ = self.wait();
     }
@@ -66,7 +68,8 @@ impl Process {
     /// OS から終了ステータスを受け取れないとき。
     pub fn wait(&mut self) -> Result<ExitStatus> {
         // 待ったあとの ID は、無関係のプロセスのものになりうる。
-        if let Some(marker) = self.group.take() {
+        // 片づけのシェルがそこへシグナルを送らないよう、先にファイルを消す。
+        if let Some(marker) = self.group_marker.take() {
             let _ = std::fs::remove_file(marker);
         }
         Ok(self.child.wait()?)
@@ -82,11 +85,13 @@ impl Process {
     /// もう終了しているか。プロセス ID は手放さないので、あとからグループにシグナルを送れる。
     pub fn has_exited(&mut self) -> bool {
         let options = WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
+        // 動いている間だけ `Ok(None)` になる。終了を待ったあとはエラーになるので、終了に数える。
         !matches!(waitid(WaitId::Pid(self.pid()), options), Ok(None))
     }
 
+    /// 自分のプロセスグループを持つならその全員に、持たなければ子だけに、`signal` を送る。
     fn signal(&self, signal: Signal) -> Result<()> {
-        let send = if self.group.is_some() { kill_process_group } else { kill_process };
+        let send = if self.group_marker.is_some() { kill_process_group } else { kill_process };
         Ok(send(self.pid(), signal)?)
     }
 }

@@ -123,8 +123,11 @@ enum Mode {
 /// [`Link`] のロックで守る、プロキシ全体の状態。
 #[derive(Debug, Default)]
 struct State {
+    /// ノード番号の順に並ぶ
     nodes: Vec<Node>,
+    /// 故障を起こす相手。中継を終えた接続を閉じられるよう、弱い参照で持つ
     connections: Vec<Weak<Connection>>,
+    /// [`Proxy::take_heard`] がまだ取り出していないリクエスト
     heard: Vec<Heard>,
 }
 
@@ -132,6 +135,7 @@ struct State {
 #[derive(Debug, Default)]
 struct Node {
     mode: Mode,
+    /// 新しい接続をつなぐ先。`None` なら、接続をすぐに切る
     server: Option<Address>,
     /// これまでに届いたリクエストの数
     requests: usize,
@@ -159,6 +163,7 @@ struct Connection {
     is_mid_request: AtomicBool,
     /// この接続で捕まえたリクエストに、起こしていること
     trap: Mutex<Option<Trap>>,
+    /// 切ってある。止めてあったリクエストも、もう届けない
     is_cut: AtomicBool,
 }
 
@@ -168,6 +173,7 @@ impl Proxy {
     /// # Errors
     /// ポートを開けないとき、スレッドを作れないとき。
     pub fn open(servers: &[Address]) -> io::Result<Proxy> {
+        // 途中で失敗しても、起動済みのスレッドを `Drop` が止めるよう、先に `Proxy` を作る。
         let mut proxy = Proxy { link: Arc::default(), ports: Vec::new() };
         proxy.link.lock().nodes.resize_with(servers.len(), Node::default);
         proxy.redirect(servers);
@@ -222,6 +228,7 @@ impl Proxy {
     }
 
     /// `node` へのリクエストだけを、[`Proxy::arm`] と同じく捕まえる。
+    /// 同じリクエストを重ねて指定したときは、先の指定が残る。
     pub fn arm_node(&self, node: usize, nth: usize, trap: Trap) {
         if let Some(node) = self.link.lock().nodes.get_mut(node) {
             node.armed.entry(node.requests + nth).or_insert(trap);
@@ -251,6 +258,7 @@ impl Proxy {
     }
 
     /// `only` のノード(`None` ならすべて)との通信を、`mode` にする。
+    /// そのノードのリクエストを捕まえる指定と、捕まえたリクエストへの故障は、どちらも取り消す。
     fn switch(&self, only: Option<usize>, mode: Mode) {
         let is_chosen = |node| only.is_none_or(|it| it == node);
         let mut state = self.link.lock();
@@ -260,6 +268,7 @@ impl Proxy {
                 node.armed.clear();
             }
         }
+
         let connections = state.connections.iter().filter_map(Weak::upgrade);
         for connection in connections.filter(|it| is_chosen(it.node)) {
             if matches!(mode, Mode::Cut | Mode::Closed) {
@@ -267,6 +276,8 @@ impl Proxy {
             }
             *connection.trap() = None;
         }
+
+        // `wait_until_passable` で待っているスレッドに、状態を調べ直させる。
         self.link.changed.notify_all();
     }
 }
@@ -287,6 +298,7 @@ impl Link {
     }
 
     /// ブラックホールでなくなり、`is_held` も成り立たなくなるまで待つ。
+    /// 待ち終えたときの状態を続けて読めるよう、ロックを持ったまま戻る。
     fn wait_until_passable(
         &self,
         node: usize,
@@ -310,12 +322,15 @@ impl Link {
 
     /// `client` とサーバーの間を、どちらかが閉じるまで中継する。中継を始められなければ `None`。
     fn relay(&self, client: TcpStream, node: usize) -> Option<()> {
+        // ブラックホールの間は、サーバーに接続もしない。捕まえたリクエストは、まだない。
         let state = self.wait_until_passable(node, || false);
         if state.nodes[node].mode != Mode::Open {
             return None;
         }
         let address = state.nodes[node].server.clone()?;
+        // 接続には時間がかかりうるので、その前にロックを手放す。
         drop(state);
+
         client.set_nodelay(true).ok()?;
         let connection = Arc::new(Connection {
             node,
@@ -328,6 +343,8 @@ impl Link {
         if !self.register(&connection) {
             return None;
         }
+
+        // 応答は新しいスレッドで、リクエストはこのスレッドで中継する。
         thread::scope(|scope| {
             thread::Builder::new().spawn_scoped(scope, || self.pass_replies(&connection)).ok()?;
             self.pass_requests(&connection);
@@ -352,22 +369,26 @@ impl Link {
             let length = (&connection.client).read(&mut buffer).unwrap_or(0);
             let trap = self.note_request(connection, &buffer[..length]);
             let bytes = connection.intercept(trap, &mut buffer, length);
+
+            // 切断も止めておくので、閉じられたかどうかは、待ったあとで調べる。
             drop(self.wait_until_passable(connection.node, || connection.is_held()));
-            let is_over = bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed);
-            if is_over {
+            if bytes.is_empty() || connection.is_cut.load(Ordering::Relaxed) {
                 break;
             }
+
             let Ok(()) = (&connection.server).write_all(&bytes) else { break };
             if matches!(trap, Some(Trap::Hold | Trap::Strand)) {
                 thread::sleep(HEAD_START);
             }
         }
+        // 残りの応答を `pass_replies` が届けられるよう、送る向きだけを閉じる。
         let _ = connection.server.shutdown(Shutdown::Write);
     }
 
     /// `bytes` がリクエストの始まりなら数え、捕まえたなら、起こすことを返す。
     fn note_request(&self, connection: &Connection, bytes: &[u8]) -> Option<Trap> {
         let mut state = self.lock();
+        // 空のバイト列は切断であり、リクエストには数えない。
         if bytes.is_empty() {
             return None;
         }
@@ -375,13 +396,17 @@ impl Link {
         if is_continuation {
             return None;
         }
+
         let node = &mut state.nodes[connection.node];
         node.requests += 1;
-        let trap = node.armed.remove(&node.requests).filter(|it| it.can_catch(bytes));
+        // 捕まえられないリクエストだったときも、指定は次へ持ち越さない。
+        let armed = node.armed.remove(&node.requests);
+        let trap = armed.filter(|it| it.can_catch(bytes));
         if state.heard.len() < BACKLOG {
             let bytes = bytes[..bytes.len().min(REMEMBERED)].to_vec();
             state.heard.push(Heard { at: Instant::now(), node: connection.node, bytes, trap });
         }
+        // 捕まえなかったときは、前のリクエストに起こしている故障を残す。
         if trap.is_some() {
             *connection.trap() = trap;
         }
@@ -392,15 +417,18 @@ impl Link {
     fn pass_replies(&self, connection: &Connection) {
         let mut buffer = [0; CHUNK];
         loop {
+            // 読み取りのエラーは、閉じられたのと同じに扱う。
             let length = (&connection.server).read(&mut buffer).unwrap_or(0);
             let is_held = || *connection.trap() == Some(Trap::HoldReply);
             let state = self.wait_until_passable(connection.node, is_held);
+            // 応答を届ける前に下ろす。あとでは、次のリクエストを続きと見誤ることがある。
             connection.is_mid_request.store(false, Ordering::Relaxed);
             let is_over = length == 0 || *connection.trap() == Some(Trap::LoseReply);
             drop(state);
             if is_over {
                 break;
             }
+
             // クライアントが先に切っても、止めてあるリクエストは届ける。
             let has_left = (&connection.client).write_all(&buffer[..length]).is_err();
             if has_left && !connection.is_held() {
@@ -416,6 +444,7 @@ impl Connection {
         self.trap.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    /// この接続のリクエストを、サーバーに届けずに止めてあるか。
     fn is_held(&self) -> bool {
         matches!(*self.trap(), Some(Trap::Hold | Trap::Strand))
     }
@@ -423,6 +452,7 @@ impl Connection {
     /// `buffer` に `length` バイトまで読んだリクエストに `trap` を起こし、
     /// サーバーに届けるバイト列を返す。
     fn intercept(&self, trap: Option<Trap>, buffer: &mut [u8], mut length: usize) -> Vec<u8> {
+        // リクエストの全体を止めたり置き換えたりするので、残りも読む。届かなければ、そのまま進む。
         if matches!(trap, Some(Trap::Hold | Trap::Strand | Trap::Reject(_))) {
             length += self.read_remainder(&mut buffer[length..]).unwrap_or(0);
         }
@@ -431,6 +461,7 @@ impl Connection {
         }
         let bytes = buffer[..length].to_vec();
         let Some(Trap::Reject(rejection)) = trap else { return bytes };
+        // 残りを足した結果、置き換えられない形になったリクエストは、そのまま届ける。
         rejection.substitute(&bytes).unwrap_or(bytes)
     }
 
@@ -442,6 +473,7 @@ impl Connection {
         length
     }
 
+    /// 両側の接続を切る。もう閉じている側での失敗は、無視する。
     fn cut(&self) {
         self.is_cut.store(true, Ordering::Relaxed);
         let _ = self.client.shutdown(Shutdown::Both);

@@ -23,10 +23,11 @@ impl Rejection {
         let text = String::from_utf8_lossy(request).to_uppercase();
         let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
         let is_sql_write = has(&["INSERT ", "UPDATE ", "DELETE "]);
+        // Redis のコマンド名は、改行で区切られて届く。`EXPIRE` は、`PEXPIRE` などにも合う。
         let is_redis_write = has(&["\nSET\r", "\nSETNX", "\nDEL", "EXPIRE", "\nEVAL"]);
         match request {
-            // MySQL のパケットは長さで始まり、
-            // その 1 バイト目はほかの製品の印と同じにもなるので、先に調べる。
+            // MySQL のパケットは、3 バイトの長さ、通し番号 0、コマンドの順に始まる。
+            // 長さの 1 バイト目はほかの製品の印と同じにもなるので、先に調べる。
             [_, _, _, 0, COM_QUERY, body @ ..] if is_sql_write => Some(self.mysql(body)),
             // 応答を 1 つしか返せないので、複数のコマンドと、Flush で途中の応答を待つものは除く。
             // `*` は Redis のコマンドの、`Q` と `P` は PostgreSQL の Query と Parse の先頭である。
@@ -36,6 +37,7 @@ impl Rejection {
         }
     }
 
+    /// エラーを返すだけのスクリプトを実行する、インラインのコマンド。
     fn redis(self) -> Vec<u8> {
         let error = match self {
             Rejection::Transient => "OOM command not allowed when used memory > maxmemory",
@@ -44,15 +46,18 @@ impl Rejection {
         format!("EVAL \"return {{err=[[{error}]]}}\" 0\r\n").into()
     }
 
+    /// 例外を起こすだけの文を送る、Query のメッセージ。
     fn postgres(self) -> Vec<u8> {
         let query = match self {
             Rejection::Transient => "DO $$BEGIN RAISE serialization_failure; END$$\0",
             Rejection::ReadOnly => "DO $$BEGIN RAISE read_only_sql_transaction; END$$\0",
         };
-        // 長さには、それ自身の 4 バイトを含める。
+        // 長さには、それ自身の 4 バイトを含める。文は短いので、上位の 3 バイトは 0 である。
         [b"Q\0\0\0", &[query.len() as u8 + 4][..], query.as_bytes()].concat()
     }
 
+    /// `SIGNAL` 文でエラーを起こすパケット。`body` は、元のパケットのコマンドより後ろである。
+    ///
     /// デッドロック(1213)にはしない。
     /// 本物はトランザクションを巻き戻すが、`SIGNAL` は文を失敗させるだけだからである。
     fn mysql(self, body: &[u8]) -> Vec<u8> {
@@ -60,7 +65,7 @@ impl Rejection {
             Rejection::Transient => "1205, MESSAGE_TEXT = 'Lock wait timeout exceeded'",
             Rejection::ReadOnly => "1290, MESSAGE_TEXT = 'The server is running with --read-only'",
         };
-        // クエリの属性を使う接続では、文の前に、属性の数と組の数が要る。
+        // クエリの属性を使う接続では、文の前に、属性の数(0)と組の数(1)が要る。
         let attributes = if body.starts_with(b"\0\x01") { "\0\x01" } else { "" };
         let query = format!("{attributes}SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = {error}");
         // ヘッダーは、コマンドの 1 バイトを含む長さ(3 バイト)と、通し番号 0 である。

@@ -97,21 +97,21 @@ impl Sandbox {
     /// # Errors
     /// インストールされていないとき、実行できないとき。
     pub fn version(&mut self, product: Product) -> Result<String> {
+        let find = |program| self.command(product, program);
+        // 表示する名前、実行するコマンド、バージョンを出力させる引数
         let (name, mut command, argument) = match product {
             Product::Etcd => ("etcd", self.etcd()?, "--version"),
             Product::Zookeeper => {
                 ("ZooKeeper", self.java()?, "org.apache.zookeeper.version.VersionInfoMain")
             }
-            Product::Redis => ("Redis", self.command(product, "redis-server")?, "--version"),
-            Product::Postgres => ("PostgreSQL", self.command(product, "postgres")?, "-V"),
-            Product::Pgbouncer => ("PgBouncer", self.command(product, "pgbouncer")?, "-V"),
-            Product::Mariadb => ("MariaDB", self.command(product, "mariadbd")?, "-V"),
-            Product::Mysql => ("MySQL", self.command(product, "mysqld")?, "-V"),
-            Product::Memcached => ("memcached", self.command(product, "memcached")?, "-V"),
-            Product::Consul => ("Consul", self.command(product, "consul")?, "version"),
-            Product::Kubernetes => {
-                ("kube-apiserver", self.command(product, "kube-apiserver")?, "--version")
-            }
+            Product::Redis => ("Redis", find("redis-server")?, "--version"),
+            Product::Postgres => ("PostgreSQL", find("postgres")?, "-V"),
+            Product::Pgbouncer => ("PgBouncer", find("pgbouncer")?, "-V"),
+            Product::Mariadb => ("MariaDB", find("mariadbd")?, "-V"),
+            Product::Mysql => ("MySQL", find("mysqld")?, "-V"),
+            Product::Memcached => ("memcached", find("memcached")?, "-V"),
+            Product::Consul => ("Consul", find("consul")?, "version"),
+            Product::Kubernetes => ("kube-apiserver", find("kube-apiserver")?, "--version"),
             Product::Minio => ("MinIO", self.minio()?, "--version"),
         };
         let output = self.output(name, command.arg(argument))?;
@@ -140,12 +140,14 @@ impl Sandbox {
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_etcd(&mut self, count: usize) -> Result<Vec<u16>> {
+        // どのノードも、ノード間の通信用とクライアント用に、ポートを 1 つずつ使う。
         let mut reserve_ports =
             || (0..count).map(|_| self.reserve_port()).collect::<Result<Vec<_>>>();
         let peers = reserve_ports()?;
         let clients = reserve_ports()?;
         let name = |node: usize| format!("etcd-{}", node + 1);
         let url = |port: u16| format!("http://127.0.0.1:{port}");
+        // どのノードにも、クラスターの全員を「名前=URL」の形で教える。
         let members: Vec<_> = (0..count).map(|it| name(it) + "=" + &url(peers[it])).collect();
         for node in 0..count {
             let peer = url(peers[node]);
@@ -162,12 +164,14 @@ impl Sandbox {
 
     /// ZooKeeper を 1 ノード起動し、ポートを返す。
     /// セッションの長さは、0.4 秒から `longest_session` までを受け付ける。
+    /// `jvm` は、JVM に追加で渡すオプションである。
     ///
     /// # Errors
     /// インストールされていないとき、ポートを使えないとき、起動しないとき。
     pub fn start_zookeeper(&mut self, longest_session: Duration, jvm: &[&str]) -> Result<u16> {
         let mut command = self.java()?;
         let port = self.reserve_port()?;
+        // セッションの長さの下限は、`tickTime`(ミリ秒)の 2 倍になる。
         let config = format!(
             "dataDir=zookeeper\nclientPortAddress=127.0.0.1\nclientPort={port}\ntickTime=200\n\
              maxSessionTimeout={}\nmaxClientCnxns=0\nadmin.enableServer=false\n",
@@ -175,9 +179,11 @@ impl Sandbox {
         );
         fs::write(self.directory().join("zoo.cfg"), config)?;
         command.args(jvm).args(["org.apache.zookeeper.server.ZooKeeperServerMain", "./zoo.cfg"]);
+
         // Debian の ZooKeeper はログを出さないが、最初のスナップショットは、
         // ポートを開いたあとで書く。
         let snapshot = self.directory().join("zookeeper/version-2/snapshot.0");
+        // 接続や応答のエラーは、まだ起動していないものとして扱う。
         let probe = move |_: &str| snapshot.exists() && zookeeper_serves(port).unwrap_or(false);
         self.launch("ZooKeeper", command, Box::new(probe))?;
         self.wait_until_ready()?;
@@ -194,6 +200,8 @@ impl Sandbox {
         let mut initdb = unprivileged(self.command(Product::Postgres, "initdb")?);
         initdb.args(["-D", data, "-U", POSTGRES_USER, "-A", "trust", "-E", "UTF8"]);
         self.output("initdb", initdb.args(["--no-sync", "--no-locale", "--no-clean"]))?;
+
+        // 速くするために、fsync を止める。
         // コマンドラインに書くと、時間を測るときに ALTER SYSTEM で戻せない。
         fs::write(self.directory().join(data).join("postgresql.auto.conf"), "fsync = off\n")?;
         self.launch_postgres("PostgreSQL", data, POSTGRES_PORT)
@@ -213,8 +221,10 @@ impl Sandbox {
         self.launch_postgres("PostgreSQL のレプリカ", data, port)
     }
 
+    /// ディレクトリ `data` の PostgreSQL を起動し、接続を受け付けるまで待つ。
     fn launch_postgres(&mut self, name: &str, data: &str, port: u16) -> Result<()> {
         let mut command = unprivileged(self.command(Product::Postgres, "postgres")?);
+        // `-h` が空なら TCP では待ち受けず、`-k` のディレクトリのソケットだけを使う。
         command.args(["-D", data, "-h", "", "-p", &port.to_string()]);
         command.arg("-k").arg(self.directory().join(POSTGRES_SOCKETS));
         // 動的な共有メモリをデータのディレクトリに置き、サンドボックスと一緒に消えるようにする。
@@ -238,7 +248,9 @@ impl Sandbox {
              listen_port = {PGBOUNCER_PORT}\nunix_socket_dir = {sockets}\n"
         );
         fs::write(&file, config)?;
+        // umask によらず、`NOBODY` でも読めるようにする。
         fs::set_permissions(&file, Permissions::from_mode(0o644))?;
+
         let mut command = unprivileged(self.command(Product::Pgbouncer, "pgbouncer")?);
         command.arg(file);
         self.launch("PgBouncer", command, ready_when_logged("process up"))?;
@@ -255,9 +267,12 @@ impl Sandbox {
         let temporary = format!("--tmpdir={directory}");
         let data = format!("--datadir={directory}/data");
         let options = ["--no-defaults", &data, &temporary, "--innodb-log-file-size=4M"];
+
+        // データのディレクトリを初期化する。root には、パスワードなしで接続できるようにする。
         let mut install = unprivileged(self.command(Product::Mariadb, "mariadb-install-db")?);
         install.args(options).arg("--auth-root-authentication-method=normal");
         self.output("mariadb-install-db", &mut install)?;
+
         let mut command = unprivileged(self.command(Product::Mariadb, "mariadbd")?);
         command.args(options).args(["--skip-networking", &format!("--socket={directory}/socket")]);
         // 新しいバージョンでも、本文の述べる 10.11 の既定にそろえる。
@@ -287,12 +302,16 @@ impl Sandbox {
         let temporary = format!("--tmpdir={directory}");
         let data = format!("--datadir={directory}/data");
         let options = ["--no-defaults", &data, &temporary, "--innodb-redo-log-capacity=8M"];
+
+        // データのディレクトリを初期化する。MySQL は `test` を作らないので、そのときに作らせる。
         let setup = format!("{directory}/setup.sql");
         fs::write(&setup, "CREATE DATABASE test;\n")?;
+        // umask によらず、`NOBODY` でも読めるようにする。
         fs::set_permissions(&setup, Permissions::from_mode(0o644))?;
         let mut initialize = unprivileged(self.command(Product::Mysql, "mysqld")?);
         initialize.args(options).args(["--initialize-insecure", &format!("--init-file={setup}")]);
         self.output("mysqld", &mut initialize)?;
+
         let mut command = unprivileged(self.command(Product::Mysql, "mysqld")?);
         command.args(options).args(["--skip-networking", "--mysqlx=OFF"]);
         command.arg(format!("--socket={directory}/socket"));
@@ -332,6 +351,7 @@ impl Sandbox {
             "data_dir": "consul",
             "bind_addr": "127.0.0.1",
             "client_addr": "127.0.0.1",
+            // -1 は、そのポートを開かないという指定である。
             "ports": { "http": http, "server": rpc, "serf_lan": gossip, "serf_wan": -1, "dns": -1 },
             "session_ttl_min": "1s",
             "disable_update_check": true,
@@ -342,6 +362,8 @@ impl Sandbox {
         });
         fs::write(self.directory().join("consul.json"), config.to_string())?;
         command.args(["agent", "-config-file=consul.json"]);
+
+        // 接続や応答のエラーは、まだ起動していないものとして扱う。
         let probe = move |log: &str| {
             log.contains("Consul agent running") && consul_serves(http).unwrap_or(false)
         };
@@ -361,10 +383,13 @@ impl Sandbox {
         let mut command = self.command(Product::Kubernetes, "kube-apiserver")?;
         let etcd = self.start_etcd(1)?[0];
         let port = self.reserve_port()?;
+
         // カラムは、トークン、ユーザー名、ユーザー ID、グループの順である。
         fs::write(self.directory().join("tokens.csv"), "sandbox,sandbox,sandbox,system:masters\n")?;
+
         command.arg(format!("--etcd-servers=http://127.0.0.1:{etcd}"));
         command.args(["--bind-address=127.0.0.1", &format!("--secure-port={port}")]);
+        // ループバックのアドレスは Endpoints に登録できないので、登録そのものを止める。
         command.args(["--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none"]);
         command.args(["--token-auth-file=tokens.csv", "--service-cluster-ip-range=10.0.0.0/24"]);
         command.arg("--authorization-mode=RBAC");
@@ -373,6 +398,7 @@ impl Sandbox {
         command.args(["--cert-dir=certs", "--service-account-issuer=sandbox"]);
         command.arg("--service-account-key-file=certs/apiserver.key");
         command.arg("--service-account-signing-key-file=certs/apiserver.key");
+
         self.launch("kube-apiserver", command, ready_when_logged("Serving securely on"))?;
         self.wait_until_ready()?;
         self.write_kubeconfig(port)
@@ -408,6 +434,7 @@ impl Sandbox {
         Ok(port)
     }
 
+    /// サンドボックスの外に触れないように設定した、MinIO のコマンド。
     fn minio(&self) -> Result<Command> {
         let mut command = self.command(Product::Minio, "minio")?;
         // 既定では、ホームディレクトリに書き込み、新しいバージョンを外へ問い合わせ、
@@ -420,6 +447,7 @@ impl Sandbox {
     /// `product` の実行ファイル `program` を探し、起動するコマンドにする。
     fn command(&self, product: Product, program: &str) -> Result<Command> {
         let directories = self.options.from.clone().map_or_else(search_path, |from| vec![from]);
+        // MySQL を探すときは、同じ名前で置かれた MariaDB を飛ばす。
         let is_wanted =
             |it: &PathBuf| it.is_file() && !(product == Product::Mysql && is_mariadb(it));
         let found = directories.iter().map(|it| it.join(program)).find(is_wanted);
@@ -427,6 +455,8 @@ impl Sandbox {
             Some(_) => Error::NotInDirectory(program.to_owned()),
             None => product.not_installed(program.to_owned()),
         })?;
+
+        // サーバーはサンドボックスの中で動かすので、相対パスのままでは見つからなくなる。
         let mut command = Command::new(std::path::absolute(path)?);
         // 読者の環境変数には、本番のサーバーの設定が入っていることもある。
         command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
@@ -434,6 +464,7 @@ impl Sandbox {
         Ok(command)
     }
 
+    /// etcd のコマンド。
     fn etcd(&self) -> Result<Command> {
         let mut command = self.command(Product::Etcd, "etcd")?;
         if cfg!(target_arch = "aarch64") {
@@ -443,6 +474,7 @@ impl Sandbox {
         Ok(command)
     }
 
+    /// ZooKeeper をクラスパスに入れた、`java` のコマンド。
     fn java(&self) -> Result<Command> {
         let mut command = self.command(Product::Zookeeper, "java")?;
         let classes = match std::env::var_os("ZOOKEEPER_CLASSPATH") {
@@ -469,10 +501,12 @@ impl Sandbox {
         if !is_reachable || path.len() > LONGEST_PATH || path.contains([',', '\'', '"', '\n']) {
             return Err(Error::BadDirectory);
         }
+
         let sockets = self.directory().join(name);
         fs::create_dir(&sockets)?;
         fs::set_permissions(&sockets, Permissions::from_mode(0o700))?;
         if is_root {
+            // `NOBODY` が、サンドボックスを通り抜けて、このディレクトリだけを使えるようにする。
             fs::set_permissions(self.directory(), Permissions::from_mode(0o711))?;
             chown(&sockets, Some(NOBODY), Some(NOBODY))?;
         }
@@ -493,6 +527,7 @@ fn version_in(output: &str) -> &str {
     words.find(|word| word.trim_matches('.').contains('.')).unwrap_or("?")
 }
 
+/// `program` の実体は MariaDB か。リンクをたどれなければ、違うものとする。
 /// MariaDB は、`mysqld` と `mysql` という名前で、自分の実行ファイルへのリンクを置く。
 fn is_mariadb(program: &Path) -> bool {
     let real = fs::canonicalize(program).unwrap_or_default();
@@ -504,13 +539,14 @@ fn ready_when_logged(line: &'static str) -> ReadinessProbe {
     Box::new(move |log| log.contains(line))
 }
 
-/// 管理コマンド `srvr` で尋ねる。
+/// ZooKeeper がリクエストを処理できるかを、管理コマンド `srvr` で尋ねる。
 /// 起動の途中で受け付けた接続には応答しないことがあるので、短い時間で見切る。
 fn zookeeper_serves(port: u16) -> io::Result<bool> {
     Ok(ask(port, "srvr")?.contains("Mode: "))
 }
 
-/// セッションを作れるのは、リーダーが決まり、ノードのヘルスチェックが通ってからである。
+/// Consul がセッションを作れるか。
+/// 作れるのは、リーダーが決まり、ノードのヘルスチェックが通ってからである。
 fn consul_serves(port: u16) -> io::Result<bool> {
     Ok(ask(port, "GET /v1/health/node/consul?consistent HTTP/1.0\r\n\r\n")?.contains("passing"))
 }
@@ -533,6 +569,8 @@ fn unprivileged(mut command: Command) -> Command {
     command
 }
 
+/// サーバーの実行ファイルを探すディレクトリを、探す順に返す。最初は PATH である。
+///
 /// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。
 /// 最後に conda-forge の置き場所を探す。
 #[must_use]
@@ -540,6 +578,7 @@ pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     // `parent/*/bin` を名前の降順に並べる。PostgreSQL なら、新しいバージョンが先になる。
     let bins_under = |parent: &str| {
+        // ないディレクトリや読めない項目は、インストールされていないものとして飛ばす。
         let children = fs::read_dir(parent).into_iter().flatten().flatten();
         children.map(|it| it.path().join("bin")).collect::<BTreeSet<_>>().into_iter().rev()
     };

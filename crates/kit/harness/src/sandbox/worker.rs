@@ -31,8 +31,8 @@ const TASK: &str = "HARNESS_WORKER_TASK";
 pub fn own_executable(entry_test: &str) -> Result<Command> {
     // Linux のこのパスは、再ビルドでファイルが置き換わったあとも、今動いているものを指す。
     let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
-    let mut command =
-        Command::new(if running.exists() { running } else { std::env::current_exe()? });
+    let program = if running.exists() { running } else { std::env::current_exe()? };
+    let mut command = Command::new(program);
     command.args([entry_test, "--exact", "--nocapture"]);
     Ok(command)
 }
@@ -88,6 +88,7 @@ impl Worker {
             sandbox.keep_waiting(&format!("{} の応答", self.name), since)?;
         }
         // 書いている途中で殺されたワーカーの行は、改行の前で切れている。
+        // タイムアウトのほかの読み取りのエラーも、ワーカーの終了として扱う。
         if !line.ends_with(b"\n") {
             return Ok(None);
         }
@@ -134,6 +135,7 @@ impl Parent {
     }
 }
 
+/// `message` を、改行で終わる 1 行の JSON にして書く。
 fn write_line(socket: &mut UnixStream, message: &impl Serialize) -> io::Result<()> {
     socket.write_all((serde_json::to_string(message)? + "\n").as_bytes())
 }

@@ -17,13 +17,14 @@ impl Judge<'_> {
         // 持ち主の取得が、この取得の期限よりあとなら、
         // 失効したあとで応答が届いただけの可能性がある。
         let is_in_term = holder.start < called + self.run.term();
-        let is_valid = self.tenures.iter().any(|it| it.client == client && it.holds(completed));
-        if !is_in_term && !is_valid {
+        // それでも、応答の時点で本人も有効な持ち主なら、2 人は重なっている。
+        let holds_too = self.tenures.iter().any(|it| it.client == client && it.holds(completed));
+        if !is_in_term && !holds_too {
             return None;
         }
 
-        // 前の取得を解放していなければ、この取得は再入である。
         let is_in_grace = self.grace(client, completed).is_some_and(|end| called < end);
+        // 本人が解放していない区間(`outer`)の中で呼んだなら、この取得は再入である。
         let breach = match self.tenures.iter().rfind(|it| it.start < called && it.includes(grant)) {
             // 失ったとまだ知りようのないクライアントの再入は、責められない。
             Some(outer) if outer.told > called && is_in_grace => return None,
@@ -76,6 +77,7 @@ impl Judge<'_> {
     /// 延長の成功は、送った時刻から TTL の間、ロックが途切れないことを意味する。
     /// 応答が遅れても、これは変わらない。
     pub fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
+        // 応答が期限より遅れたなら、期限のあとに渡ったことは責められない。
         let deadline = renewal.completed.min(renewal.called + self.run.term());
         self.false_claim(Revived, client, renewal, deadline)
     }
@@ -106,6 +108,7 @@ impl Judge<'_> {
     /// 故障がないのに、ロックを失ったと知らせた。
     pub fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
         let run = self.run;
+        // 失ったおそれを示す、本人の最初の行を探す。再入のエラーは、知らせに数えない。
         let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);
         let notice = own.find(|row| !row.is_acquire() && tenure.warning(run, row).is_some())?;
 
@@ -136,7 +139,9 @@ impl Judge<'_> {
 
 /// `row` は、`holder` のロックを消した可能性があるか。
 fn may_erase(row: &Operation, holder: &Tenure) -> bool {
+    // 問い合わせ、資源の読み書き、拒否された取得は、ロックを消さないものとする。
     let is_harmless = row.is(Check) || row.is_access() || row.is_refusal();
     let is_by_rival = row.client().is_some_and(|it| it != holder.client);
+    // 解放と、遅れて届いたリクエストは、持ち主自身のものでも疑う。
     row.is(Release) || row.is_delay() || (is_by_rival && !is_harmless)
 }

@@ -63,7 +63,7 @@ impl Judge<'_> {
         let mut breaches = Vec::new();
         for client in Client::ALL {
             for row in self.run.by(client) {
-                breaches.extend(self.outcome(client, row));
+                breaches.extend(self.impossible_result(client, row));
                 breaches.extend(self.blockage(client, row));
                 breaches.extend(self.impatience(client, row));
                 breaches.extend(self.hang(client, row));
@@ -78,8 +78,9 @@ impl Judge<'_> {
         breaches
     }
 
-    /// `row` の結果が、正しいロックにはありえないものか。
-    fn outcome(&self, client: Client, row: &Operation) -> Option<Breach> {
+    /// `row` の結果が、正しいロックにはありえないものなら、その違反。
+    fn impossible_result(&self, client: Client, row: &Operation) -> Option<Breach> {
+        // 操作でない行のうち、違反になりうるのは、アダプターの終了だけである。
         let Some(op) = row.op() else { return self.crash(client, row) };
         match (op, row.reply()?.r) {
             (Acquire { .. }, Answer::Yes) => self.overlap(client, row),

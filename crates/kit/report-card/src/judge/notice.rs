@@ -46,6 +46,7 @@ impl Judge<'_> {
             return None;
         }
         let heir = self.heir(tenure)?;
+        // 取得の応答が遅れて届いたなら、知らせる期限は、届いた時刻から数える。
         let due = self.notice_due(tenure.client, heir.start.max(tenure.start));
 
         // 延長の拒否も、失ったという知らせである。
@@ -66,6 +67,7 @@ impl Judge<'_> {
     /// 時刻 `at` に奪われた `client` が、`lost` を書く期限。
     fn notice_due(&self, client: Client, at: u64) -> u64 {
         let prompt = at + self.run.slack();
+        // すぐに知らせるのが原則で、猶予は、期限を延ばす向きにだけ使う。
         let mut due = self.grace(client, prompt).unwrap_or(prompt).max(prompt);
         // 止められている間は書けないので、再開から TTL だけ待つ。
         for pause in self.run.pauses(client).filter(|pause| pause.called < prompt) {

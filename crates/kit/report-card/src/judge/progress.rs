@@ -16,15 +16,18 @@ impl Judge<'_> {
     /// 空いているはずのロックを、`last` まで求め続けても取得できなかった。
     pub fn blockage(&self, client: Client, last: &Operation) -> Option<Breach> {
         let until = refused_until(last)?;
-        let asked = self.asking_since(client, last);
+        let first_asked = self.asking_since(client, last);
         // いちばん短い上限にも届いていなければ、履歴を調べるまでもない。
-        if until <= asked + self.release_limit() || self.may_be_busy(client, until) {
+        if until <= first_asked + self.release_limit() || self.may_be_busy(client, until) {
             return None;
         }
 
         // 取得できなくてもよい理由が、最後になくなったときから数える。
         let excuse = self.last_excuse(client, until);
-        let since = excuse.map_or(asked, |(_, ended)| ended.max(asked));
+        let since = excuse.map_or(first_asked, |(_, ended)| ended.max(first_asked));
+
+        // 待つ取得なら待機の誤り、何も残っていないはずなのに拒否されたなら解放の誤りである。
+        // どちらでもなければ、回復しないものとして扱う。
         let (problem, limit) = if last.waits() {
             (Unwoken, self.patience(client, until))
         } else if last.is_refusal() && self.is_tidy(client, until) {
@@ -36,6 +39,7 @@ impl Judge<'_> {
             return None;
         }
 
+        // 証拠は、数え始めてからの最初の取得と、最後の理由になった行である。
         let first = self.run.by(client).find(|row| row.is_acquire() && row.completed >= since);
         Some(Breach::new(problem, last).citing(first).citing(excuse.map(|(row, _)| row)))
     }
@@ -117,6 +121,7 @@ impl Judge<'_> {
             let is_own_failure = row.is_by(client) && row.is_acquire() && !row.is_grant();
             let is_harmless = is_own_failure || row.is(Check);
             if self.has_timed_out(client, row) {
+                // `until` にまだ戻っていなければ、理由は `until` まで続いている。
                 excuses.push((row, row.completed.min(until)));
             } else if row.is_fault() && row.is_going(until) {
                 // 続いているのは、持ち主を黙らせた故障である。失効は、その始まりから数える。
@@ -164,6 +169,7 @@ impl Judge<'_> {
 
     /// `client` が時刻 `at` までに解放を終えていない、最後の取得。
     fn unreleased(&self, client: Client, at: u64) -> Option<&Operation> {
+        // 再入できるロックでは取得が重なるので、解放のたびに、新しいほうから 1 つ除く。
         let mut grants = Vec::new();
         for row in self.run.by(client).filter(|it| it.completed < at) {
             if row.is_grant() {
@@ -222,6 +228,7 @@ impl Judge<'_> {
         if self.tenures.iter().any(has_lapsed) {
             return None;
         }
+        // 終了の直前の操作を、証拠に添える。
         let request = self.run.by(client).rfind(|it| it.called < row.called && it.op().is_some());
         Some(Breach::new(Died, row).citing(request))
     }

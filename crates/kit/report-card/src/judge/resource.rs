@@ -26,23 +26,27 @@ impl Judge<'_> {
 
     /// 応答が `first`、`second` の順に届いた 2 つの取得の、トークンを比べる。
     fn compare_tokens(&self, first: &Tenure, second: &Tenure) -> Option<Breach> {
-        let old = first.grant.token()?;
-        let new = second.grant.token()?;
+        let first_token = first.grant.token()?;
+        let second_token = second.grant.token()?;
         let at = second.start;
         let breach = |problem| Breach::new(problem, &second.grant).citing([&first.grant]);
 
         // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。
         // トークンも小さいはずだ。
-        if new > old && first.holds(at) {
+        if second_token > first_token && first.holds(at) {
             return Some(breach(LateToken).firm_if(first.term_at(at).is_some()));
         }
+
         // 故障のせいで残ったロックには、同じクライアントが再入してよい。
         let may_reenter = first.client == second.client && self.run.is_hurt(second.client, at);
-        if new > old || (new == old && may_reenter) {
+        // 増えていれば正しい。再入なら、同じトークンでもよい。
+        if second_token > first_token || (second_token == first_token && may_reenter) {
             return None;
         }
+
         // 2 つの取得が重なっていれば、`second` のほうが先に実行され、応答だけが遅れた可能性がある。
-        let is_firm = new == old || first.start <= second.grant.called;
+        // トークンが同じか、2 つが重なっていなければ、応答の遅れでは説明できない。
+        let is_firm = second_token == first_token || first.start <= second.grant.called;
         if !is_firm && !second.holds(at) {
             return None;
         }
@@ -57,11 +61,13 @@ impl Judge<'_> {
         if row.has_failed() {
             return self.refusal(row);
         }
+        // 書き込みの消失は、あとの読み取りで分かる。`row` が書き込みなら、`None` になる。
         self.lost_update(row)
     }
 
-    /// 書き込み `write` のもとになった読み取り。
+    /// 書き込み `write` のもとになった読み取り。同じクライアントの、直前の成功した読み取りである。
     fn basis(&self, write: &Operation) -> Option<&Operation> {
+        // 履歴は、呼んだ時刻の順に並んでいる。
         let earlier = self.run.operations.partition_point(|it| it.called < write.called);
         let mut rows = self.run.operations[..earlier].iter();
         rows.rfind(|it| it.client() == write.client() && it.value().is_some())

@@ -24,9 +24,9 @@ pub(super) struct Tenure {
     term: u64,
     /// クライアントが遅れずに動いていれば、ロックが続いているはずの時刻
     kept_until: u64,
-    /// 失ったと知らされた時刻
+    /// 失ったと知らされた時刻。知らされていなければ [`NEVER`]
     pub told: u64,
-    /// 解放を呼んだか、終了した時刻
+    /// 解放を呼んだか、終了したか、取り直した時刻。どれもなければ [`NEVER`]
     pub left: u64,
 }
 
@@ -36,18 +36,20 @@ pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
     grants.sort_by_key(|it| it.completed);
     let mut tenures: Vec<Tenure> = Vec::new();
     for grant in grants {
+        // クライアントのない行はサーバーの故障だけなので、取得には必ずある。
         let Some(client) = grant.client() else { continue };
         // 再入は、外側の取得の `follow` が数えてある。
         if tenures.iter().any(|it| it.client == client && it.left > grant.called) {
             continue;
         }
+        let since = earliest_grant(run, grant, &tenures);
         let mut tenure = Tenure {
             client,
             grant: grant.clone(),
             start: grant.completed,
             promises: vec![grant.clone()],
             term: run.term(),
-            kept_until: expected_end(run, client, grant, earliest_grant(run, grant, &tenures)),
+            kept_until: expected_end(run, client, grant, since),
             told: NEVER,
             left: NEVER,
         };
@@ -64,6 +66,7 @@ pub(super) fn tenures(run: &Run) -> Vec<Tenure> {
 fn earliest_grant(run: &Run, grant: &Operation, earlier: &[Tenure]) -> u64 {
     let mut since = grant.called;
     for tenure in earlier {
+        // `since` に始まったリースがあれば、この持ち主の取得と重なっていたか。
         let is_in_the_way = tenure.start < since + run.ready.validity();
         if grant.waits() && is_in_the_way && tenure.end() <= grant.completed {
             since = since.max(tenure.end());
@@ -88,6 +91,7 @@ fn expected_end(run: &Run, client: Client, grant: &Operation, since: u64) -> u64
     }
 }
 
+/// 故障 `row` のあとも、ロックが続いていなければならないか。
 /// 失ったと知らせる手段のないロックは、軽い故障では失わないことを保証している。
 fn must_survive(run: &Run, row: &Operation) -> bool {
     let is_mild = match row.fault() {
@@ -116,6 +120,7 @@ impl Tenure {
         // 解放していない取得の数
         let mut depth = 1;
         for row in run.by(self.client).filter(|it| it.called > self.grant.called) {
+            // `departure` は、この行を数える前の `depth` と `told` を見るので、先に呼ぶ。
             if let Some(at) = self.departure(run, row, depth) {
                 self.left = at;
                 return;
@@ -123,6 +128,7 @@ impl Tenure {
             if let Some(at) = self.warning(run, row) {
                 self.told = self.told.min(at);
             }
+            // 最後の解放は `departure` が拾うので、ここに来る解放は、再入した分である。
             if row.is(Release) {
                 depth -= 1;
             } else if row.is(Renew) && row.answered(Yes) {
@@ -175,6 +181,7 @@ impl Tenure {
 
     /// 時刻 `at` に、有効な持ち主か。
     pub fn holds(&self, at: u64) -> bool {
+        // 知らされても手放してもおらず、続くはずの時刻の前か、保証された期限の中にいる。
         (self.start..self.told.min(self.left)).contains(&at)
             && (at < self.kept_until || self.term_at(at).is_some())
     }
@@ -191,6 +198,7 @@ impl Tenure {
 
     /// 有効な持ち主でなくなった時刻。
     fn end(&self) -> u64 {
+        // `promises` は `grant` から始まるので、空にはならない。
         let expiry = self.promises.last().unwrap_or(&self.grant).called + self.term;
         expiry.max(self.kept_until).min(self.told).min(self.left)
     }

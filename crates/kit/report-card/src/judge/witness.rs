@@ -35,13 +35,16 @@ impl Breach {
 }
 
 impl Judge<'_> {
-    /// `breach` に、証拠の行を添える。
+    /// `breach` に、証拠の行を添える。根拠の最初の行にクライアントがなければ `None`。
     pub fn finding(&self, breach: Breach) -> Option<Finding> {
         let Breach { problem, at, is_firm, proof } = breach;
+        // 違反が確定したあとに始まった行は、証拠にならない。
         let rows = self.run.operations.iter().filter(|row| row.called <= at);
+
         // 証拠の中心は、規則の根拠と、故障である。
         let core: Vec<_> =
             rows.clone().filter(|row| proof.contains(row) || self.is_disturbed(row)).collect();
+
         // それだけでは誰がいつ持っていたかが分からないので、関わった持ち主の、
         // 取得から解放までを足す。
         let involved: Vec<_> =
@@ -50,6 +53,7 @@ impl Judge<'_> {
             let moves_lock = row.is_acquire() || row.is(Op::Release) || row.is_lost();
             core.contains(row) || (moves_lock && involved.iter().any(|it| it.includes(row)))
         };
+
         Some(Finding {
             problem,
             case: self.run.case.clone(),
@@ -58,6 +62,7 @@ impl Judge<'_> {
             at,
             is_firm,
             witness: rows.filter(is_shown).cloned().collect(),
+            // 縮小は動かし直して行うので、判定の時点では空である。
             shrunk: Default::default(),
         })
     }
@@ -67,7 +72,7 @@ impl Judge<'_> {
         row.is_death() || row.is_cancel() || self.run.faults().any(|fault| row.is_hit_by(fault))
     }
 
-    /// `core` の行を含むか、故障のときに続いていたか、故障のあとの最初の区間か。
+    /// `tenure` が `core` の行を含むか、`core` の故障のときに続いていたか、その次の区間か。
     fn is_involved(&self, tenure: &Tenure, core: &[&Operation]) -> bool {
         let meets = |fault: &Operation| {
             let is_next = self.first_after(fault).is_some_and(|it| it.grant == tenure.grant);

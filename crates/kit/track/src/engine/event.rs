@@ -27,7 +27,7 @@ impl Setup {
     /// 本の話の設定。リース期間は 10 秒で、時計は正確である。
     pub const STORY: Setup = Setup::leasing(10_000);
 
-    /// リース期間が `ttl` で、時計が正確な設定。
+    /// リース期間が `ttl` で、時計が正確な設定。注文は、リース期間の 60 倍まで待つ。
     pub const fn leasing(ttl: Ms) -> Setup {
         Setup {
             ttl,
@@ -39,7 +39,7 @@ impl Setup {
         }
     }
 
-    /// 応答のないリクエストを、ワーカーがあきらめるまでの時間。
+    /// 応答のないリクエストを、ワーカーがあきらめるまでの時間。リース期間の 3 割である。
     pub const fn timeout(self) -> Ms {
         self.ttl * 3 / 10
     }
@@ -74,13 +74,14 @@ impl Lane {
     /// すべてのレーン。添字は `lane as usize` である。
     pub const ALL: [Lane; 5] = [Lane::A, Lane::Twin, Lane::B, Lane::C, Lane::Admin];
 
-    /// ワーカーに渡す名前。
+    /// ワーカーに渡す名前。`A'` には、A と同じ名前を渡す。
     pub fn name(self) -> Name {
         Name::new(self.label().trim_end_matches('\''))
     }
 
     /// 文と図の中での呼び名。
     pub fn label(self) -> &'static str {
+        // `Lane::ALL` と同じ順に並べる。
         ["A", "A'", "B", "C", "管理者"][self as usize]
     }
 }

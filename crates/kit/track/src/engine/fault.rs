@@ -46,6 +46,7 @@ pub enum Target {
 }
 
 impl Target {
+    /// `call` が、故障を入れる呼び出しに当たるか。
     fn includes(self, call: Call) -> bool {
         match self {
             Target::Lock => server_of(call) == Some(Role::Lock),
@@ -158,6 +159,7 @@ impl World {
         }
         for lane in Lane::ALL {
             // 止まってから何も起きていなければ、止まらなかったのと同じである。
+            // 早く再開しうるのは `Pause` だけで、`LongPause` は、ほかの注文が終わるまで続く。
             if self.is_paused(lane) && self.turn != Some(lane) && faults.contains(&Fault::Pause) {
                 moves.push(Move::Resume(lane));
             }

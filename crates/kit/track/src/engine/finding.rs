@@ -34,13 +34,14 @@ pub enum Property {
     Progress,
 }
 
-/// [`Property`] の集合。
+/// [`Property`] の集合。1 つの性質を、1 ビットで表す。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Properties(u16);
 
 impl Properties {
     /// `properties` からなる集合。
     pub const fn of(properties: &[Property]) -> Properties {
+        // `const fn` では `for` を使えないので、再帰で書く。
         match properties {
             [] => Properties(0),
             [first, rest @ ..] => Properties::of(rest).with(*first),
@@ -50,7 +51,7 @@ impl Properties {
     /// `property` を加えた集合。
     #[must_use]
     pub const fn with(self, property: Property) -> Properties {
-        Properties(self.0 | 1 << property as u16)
+        Properties(self.0 | (1 << property as u16))
     }
 
     /// `property` が入っているか。
@@ -198,5 +199,6 @@ pub enum Defence {
 /// ミリ秒を、`10` や `0.3` のような秒の数にする。
 pub fn seconds(duration: Ms) -> String {
     let text = format!("{}.{:03}", duration / 1_000, duration % 1_000);
+    // 必ず小数点があるので、整数の部分の 0 は削られない。
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

@@ -106,17 +106,20 @@ enum Linked {
 
 impl Instance for Linked {
     fn feed(&mut self, input: &Input) -> Output {
+        // 読者のコードのパニックで判定ごと止まらないよう、失敗の出力に変える。
         let result = panic::catch_unwind(AssertUnwindSafe(|| self.run(input)));
         result.unwrap_or_else(|_| Output::Failed(format!("{}がパニックした。", input.recipient())))
     }
 }
 
 impl Linked {
+    /// `input` を処理する。最初の入力で、サーバーかワーカーのどちらかになる。
     fn run(&mut self, input: &Input) -> Output {
         match (&mut *self, input) {
             (Linked::Unstarted(program), Input::Boot { role, ttl, records }) => {
                 let disk = Disk::holding(records.clone());
                 let handler = program.start(*role, *ttl, disk.clone());
+                // 起動の途中のディスクの操作は、起動への応答に添える。
                 let operations = disk.take_operations();
                 *self = Linked::Server(handler, disk);
                 Output::Reply { reply: Reply::Ok, operations }
@@ -133,6 +136,7 @@ impl Linked {
                 output
             }
             (Linked::Worker(task, mailbox), Input::Answer(answer)) => {
+                // 答えを置いてから動かすと、止まっていた `.await` がそれを受け取る。
                 mailbox.answer.set(Some(*answer));
                 resume(task, mailbox)
             }
@@ -143,10 +147,12 @@ impl Linked {
 
 /// ワーカーを、答えのない次の `.await` まで動かす。
 fn resume(task: &mut Task, mailbox: &Mailbox) -> Output {
+    // いつ動かすかはエンジンが決めるので、ウェイカーは何もしなくてよい。
     let mut context = Context::from_waker(Waker::noop());
     if task.as_mut().poll(&mut context).is_ready() {
         return Output::Done;
     }
+    // io の操作で止まったのなら、その呼び出しが置いてある。
     match mailbox.call.take() {
         Some((call, line)) => Output::Call { call, line },
         None => Output::Failed("ワーカーが、io の操作ではないものを .await している。".to_owned()),

@@ -20,12 +20,14 @@ struct Entry {
     order: Order,
     /// この注文が届いた時点の [`Ledger::supply`]
     supply: u64,
+    /// ここまでに出荷した個数
     shipped: u64,
     /// キャンセルしたなら、それまでに届いていた注文の数
-    refusal: Option<usize>,
+    arrived_at_refusal: Option<usize>,
 }
 
 impl Ledger {
+    /// まだ注文の届いていない帳簿。
     pub(super) const NEW: Ledger = Ledger { supply: INITIAL_STOCK, entries: Vec::new() };
 
     /// `shipped` は、`event` の注文をここまでに出荷した個数である。
@@ -35,6 +37,7 @@ impl Ledger {
             return self.audit(stock);
         }
         let order = event.order?;
+        // 管理者の受け持つ注文は、出荷ではなく補充を表す。
         if event.lane == Lane::Admin {
             self.restock(event, order.quantity);
             return None;
@@ -54,17 +57,24 @@ impl Ledger {
 
     /// ワーカーの `event` を `order` の記録に書き、その記録を返す。
     fn record(&mut self, event: &Event, order: Order, shipped: u64) -> Entry {
+        // 初めて届いた注文なら、末尾に記録を足す。
         let known = self.entries.iter().position(|entry| entry.order == order);
         let index = known.unwrap_or(self.entries.len());
         if known.is_none() {
-            self.entries.push(Entry { order, supply: self.supply, shipped, refusal: None });
+            self.entries.push(Entry {
+                order,
+                supply: self.supply,
+                shipped,
+                arrived_at_refusal: None,
+            });
         }
+
         let arrived = self.entries.len();
         let entry = &mut self.entries[index];
         entry.shipped = shipped;
         // 出荷せずに終えることが、キャンセルである。
         if event.what == What::Finished && shipped == 0 {
-            entry.refusal.get_or_insert(arrived);
+            entry.arrived_at_refusal.get_or_insert(arrived);
         }
         *entry
     }
@@ -72,7 +82,7 @@ impl Ledger {
     /// `entry` の出荷が、注文か、ここまでの補充と合わなければ、そう述べる。
     fn check(&self, entry: Entry) -> Option<String> {
         let Entry { order: Order { id, quantity, .. }, shipped, .. } = entry;
-        if shipped > 0 && entry.refusal.is_some() {
+        if shipped > 0 && entry.arrived_at_refusal.is_some() {
             return Some(format!(
                 "注文 {id} は、前のワーカーが出荷せずに終えて、もうキャンセルしてある。"
             ));
@@ -97,10 +107,12 @@ impl Ledger {
         if stock != expected {
             return Some(format!("出荷は {total} 個なので、在庫は {expected} のはずである。"));
         }
+
         // ほかの注文がいつ在庫を引いたかは分からないので、届いてすぐに引いたものとして、
         // いちばん少ない在庫を求める。
         for entry in &self.entries {
-            let Some(arrived) = entry.refusal else { continue };
+            // キャンセルのあとで届いた注文は、キャンセルの理由にならないので数えない。
+            let Some(arrived) = entry.arrived_at_refusal else { continue };
             let least = entry.supply.saturating_sub(total_shipped(&self.entries[..arrived]));
             let Order { id, quantity, .. } = entry.order;
             if least >= quantity {
@@ -113,6 +125,7 @@ impl Ledger {
     }
 }
 
+/// 出荷した個数の合計。個数は読者のワーカーが決めるので、あふれないように足す。
 fn total_shipped(entries: &[Entry]) -> u64 {
     entries.iter().fold(0, |sum, entry| sum.saturating_add(entry.shipped))
 }

@@ -36,8 +36,10 @@ pub struct Monitor {
     is_vacated: bool,
     /// 成功した取得。古い順に並ぶ
     grants: Vec<(Lane, Token)>,
+    /// 添字は `lane as usize`
     clients: [Client; Lane::ALL.len()],
     store: Store,
+    /// 注文の ID ごとに 1 つ。初めて届いた順に並ぶ
     tallies: Vec<Tally>,
     /// 倉庫が覚えたキー
     shipped_keys: Vec<u64>,
@@ -69,6 +71,7 @@ struct Client {
 /// 1 箱の検品。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Inspection {
+    /// 終わる時刻
     end: Ms,
     /// リースをはみ出すか
     is_overrun: bool,
@@ -94,8 +97,11 @@ struct Tally {
     /// 最初に受け持ったワーカー
     lane: Lane,
     order: Order,
+    /// 検品した箱の数。やり直した分も含む
     inspected: u64,
+    /// 在庫への書き込みが、受理されたか
     is_deducted: bool,
+    /// 出荷した個数
     shipped: u64,
 }
 
@@ -133,6 +139,7 @@ impl Monitor {
     /// 時刻 `now` に貸しているリースが、`lane` の取得したもので、まだ解放を送っていないか。
     pub fn is_own_lease(&self, now: Ms, lane: Lane) -> bool {
         let Client { released, earlier_grants, .. } = self.clients[lane as usize];
+        // 起動してから取得が 1 つもなければ、残っているのは前のプロセスのリースである。
         self.grants.len() > earlier_grants
             && self.lease(now).is_some_and(|it| it.lane == lane && released != Some(it.token))
     }
@@ -140,6 +147,7 @@ impl Monitor {
     /// 取得を拒否されたワーカーが、次に試す意味のある時刻。
     pub(super) fn next_vacancy(&self) -> Ms {
         match self.recorded {
+            // 拒否されたときに続いていたリースに期限があれば、そこで空く。
             Some(lease) if self.refused_at < lease.expiry && lease.expiry < Ms::MAX => lease.expiry,
             // 解放されたあとなら、すぐに試せる。
             _ if self.is_vacated => 0,
@@ -204,6 +212,7 @@ impl Monitor {
             What::Audited(stock) => self.audit(stock, &mut found),
             What::Failed(ref sentence) => found.push(Finding::Harm(Harm::Failed(sentence.clone()))),
         }
+        // この出来事の出荷も含めて記帳するので、最後に行う。
         self.update_ledger(event, &mut found);
         found
     }
@@ -218,6 +227,7 @@ impl Monitor {
         }
     }
 
+    /// `lane` でいま動いているプロセスについて、分かったこと。
     fn client(&mut self, lane: Lane) -> &mut Client {
         &mut self.clients[lane as usize]
     }
@@ -233,6 +243,7 @@ impl Monitor {
         self.grants.iter().rposition(|grant| *grant == (lane, token))
     }
 
+    /// 起動したプロセスを控える。もう一度届いた注文は、前の帳簿を引き継ぐ。
     fn start(&mut self, event: &Event) {
         let lane = event.lane;
         *self.client(lane) = Client { earlier_grants: self.grants.len(), ..Client::default() };
@@ -243,6 +254,7 @@ impl Monitor {
         }
     }
 
+    /// 注文を終えたプロセスを控える。リースを残したままなら、仕様違反である。
     fn finish(&mut self, event: &Event, found: &mut Vec<Finding>) {
         let lane = event.lane;
         // 故障があれば、ワーカーの知らないリースが残ることもある。
@@ -252,11 +264,13 @@ impl Monitor {
         *self.client(lane) = Client { is_gone: true, ..Client::default() };
     }
 
+    /// 再起動したサーバーが失いうる状態を、分かったことから除く。
     fn restart(&mut self, restart: Restart) {
         self.has_faults = true;
         match (restart.role, restart.loss) {
             (Role::Lock, _) => self.recorded = None,
             (Role::Store, Loss::Latest(_)) => self.store.max = None,
+            // ディスクが巻き戻らなければ、ストアは、応答した内容を覚えているはずである。
             (Role::Store, _) => {}
         }
     }
@@ -276,6 +290,7 @@ impl Monitor {
             found.push(Finding::Harm(Harm::Stock { actual: stock, expected }));
             return;
         }
+        // 在庫が合っていれば、出荷を調べる。報告するのは、最初に合わなかった注文だけである。
         for &Tally { lane, order, shipped, .. } in &self.tallies {
             if shipped != order.quantity {
                 let harm = Harm::Shipment { lane, actual: shipped, expected: order.quantity };
@@ -288,6 +303,7 @@ impl Monitor {
     /// 呼び出しが仕様に合うかを調べ、応答があれば、その相手ごとに控える。
     fn exchange(&mut self, event: &Event, exchange: Exchange, found: &mut Vec<Finding>) {
         self.has_faults |= exchange.delivery != Delivery::Prompt;
+
         // 滞っていたリクエストは、送ったときに調べてある。
         if let Call::Ask(request) = exchange.call
             && exchange.delivery != Delivery::Landed
@@ -299,6 +315,7 @@ impl Monitor {
                 self.client(event.lane).released = Some(token);
             }
         }
+
         let Some(reply) = exchange.reply else { return };
         // 古いと言われたワーカーは、リースを失ったことを知っている。
         if exchange.delivery.is_heard() && matches!(reply, Reply::Stale { .. }) {
@@ -319,12 +336,14 @@ impl Monitor {
     /// ワーカーが `request` を送ってはいけなかったなら、そのわけ。
     fn objection(&mut self, event: &Event, request: Request) -> Option<String> {
         let lane = event.lane;
+        // トークンのないリクエストと、注文のないプロセスのリクエストは、問わない。
         let token = request.token()?;
         let Tally { order, inspected, .. } = *self.tally(event)?;
-        // 一度も取得していないトークンの `None` は、どの位置よりも小さい。
+        // 前のプロセスのトークンと、一度も取得していないトークン(`None`)が、これに当たる。
         if self.grant_of(lane, token) < Some(self.client(lane).earlier_grants) {
             return Some(format!("{token} は、この {lane} が取得したトークンではない。"));
         }
+        // 解放の再送だけは、解放を送ったあとでも許す。
         let is_release = matches!(request, Request::Release { .. });
         if !is_release && self.client(lane).released == Some(token) {
             return Some(format!("解放を送ったあとのトークン {token} を使っている。"));
@@ -353,6 +372,7 @@ impl Monitor {
         match (request, reply) {
             (_, Reply::Granted { token, left }) => {
                 let lease = Lease { lane, token, expiry: self.expiry_after(at, left) };
+                // `is_renewal` と `grant` は前のリースと比べるので、`lend` より先に呼ぶ。
                 if !self.is_renewal(at, request, token) {
                     self.grant(at, lease, found);
                 }
@@ -385,6 +405,7 @@ impl Monitor {
             && self.promised.is_some_and(|lease| lease.token == token && now < lease.expiry)
     }
 
+    /// `lease` を、サーバーの覚えているリースとしても、持ち主への保証としても控える。
     fn lend(&mut self, lease: Lease) {
         self.recorded = Some(lease);
         self.promised = Some(lease);
@@ -460,10 +481,13 @@ impl Monitor {
             }
             Some(_) => {}
         }
+
+        // 検品機は 1 台なので、まだ終わっていない検品があれば、重なっている。
         for first in Lane::ALL {
             if let Some(other) = self.client(first).inspection
                 && at < other.end
             {
+                // どちらかがリースをはみ出していれば、そのことも害に添える。
                 let is_overrun = is_overrun || other.is_overrun;
                 found.push(Finding::Harm(Harm::Overlap { first, second: lane, is_overrun }));
             }
@@ -484,6 +508,7 @@ impl Monitor {
     ) {
         let token = request.token();
         match (reply, request.value()) {
+            // 読み取りか登録。登録なら、ストアはそのトークンも覚える。
             (Reply::Value(stock), _) => {
                 self.client(event.lane).read = Some(stock);
                 self.store.stock = stock;
@@ -495,6 +520,7 @@ impl Monitor {
                     found.push(finding);
                 }
             }
+            // 書き込み。反映済みの注文への `OK` は、在庫を変えていないものとする。
             (Reply::Ok, Some(value)) => {
                 if let Request::Apply { order, .. } = request {
                     let is_new = insert_sorted(&mut self.store.applied, order);
@@ -518,6 +544,7 @@ impl Monitor {
         } else if request.value().is_none() {
             None
         } else if grant < self.store.newest_written {
+            // 新しい保持がもう書いている。まだなら、拒否できたのは登録があったからである。
             Some(Finding::Defence(Defence::Fenced))
         } else {
             Some(Finding::Defence(Defence::Registered))
@@ -536,6 +563,7 @@ impl Monitor {
         if grant < self.store.newest_written {
             found.push(Finding::Harm(Harm::Overwritten));
         }
+        // `deduct` は書き込む前の在庫と書き手を見るので、それらを更新する前に呼ぶ。
         self.deduct(event, value, found);
         self.store.stock = value;
         self.store.max = self.store.max.max(token);
@@ -546,8 +574,11 @@ impl Monitor {
     /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、害である。
     fn deduct(&mut self, event: &Event, actual: u64, found: &mut Vec<Finding>) {
         let Some(tally) = self.tally(event) else { return };
+        // 同じ注文の 2 回目からの書き込みは、在庫を減らしてはいけない。
         let due = if tally.is_deducted { 0 } else { tally.order.quantity };
         tally.is_deducted = true;
+
+        // 害かどうかは、直前の在庫から決める。文には、初めから正しく引いた場合の在庫を示す。
         let next = self.store.stock.saturating_sub(due);
         let expected = self.right_stock();
         if actual > next {
@@ -577,6 +608,7 @@ impl Monitor {
     }
 }
 
+/// ワーカーの手順の誤り。`sentence` は、どう誤ったかを述べる。
 fn misconduct(sentence: String) -> Finding {
     Finding::Flaw(Property::Conduct, sentence)
 }

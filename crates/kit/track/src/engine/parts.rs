@@ -42,8 +42,10 @@ impl Part {
     /// 済んでいなかった操作を、ここで捨てる。
     pub(super) fn surviving_records(&self, restart: Restart) -> Vec<Record> {
         let mut records = Vec::new();
+        // `records` の先頭から数えて、`fsync` の済んだ件数。
         let mut synced = 0;
         for node in self.history() {
+            // 起動したときに読めた記録は、もうディスクに届いている。
             if let Input::Boot { records: at_boot, .. } = &node.input {
                 records = at_boot.clone();
                 synced = records.len();
@@ -51,7 +53,7 @@ impl Part {
             let Output::Reply { operations, .. } = &node.output else { continue };
             // 途中で切れるのは、最後の入力への操作だけである。
             let done = match restart.operations {
-                Some(done) if node.key == self.0.key => usize::from(done),
+                Some(count) if node.key == self.0.key => usize::from(count),
                 _ => operations.len(),
             };
             for operation in operations.iter().take(done) {
@@ -61,6 +63,8 @@ impl Part {
                 }
             }
         }
+
+        // 済んだ操作のうち、落ち方によって失われるものを除く。
         match restart.loss {
             Loss::Nothing => {}
             Loss::Unsynced => records.truncate(synced),
@@ -80,7 +84,7 @@ impl Part {
         syncs
     }
 
-    /// 受けた入力と出力。古い順に並ぶ。
+    /// 受けた入力と出力。古い順に並び、先頭には必ず起動の入力がある。
     fn history(&self) -> Vec<&Node> {
         let mut nodes = Vec::new();
         let mut next = Some(self);
@@ -93,6 +97,7 @@ impl Part {
     }
 }
 
+// 同じ入力の列を受けたものは同じ状態なので、比較にもハッシュにも `key` だけを使う。
 impl PartialEq for Part {
     fn eq(&self, other: &Part) -> bool {
         self.0.key == other.0.key
@@ -112,6 +117,7 @@ impl Drop for Node {
     fn drop(&mut self) {
         let mut next = self.parent.take();
         while let Some(Part(parent)) = next {
+            // ほかからも指されている親に着いたら、そこで止まる。
             next = Rc::into_inner(parent).and_then(|mut node| node.parent.take());
         }
     }
@@ -122,7 +128,8 @@ pub struct Parts<'a> {
     subject: &'a dyn Subject,
     /// 実行済みの入力の列。覚えない設定では `None`
     known: Option<fingerprint::Map<Part>>,
-    /// 動かしたままのものと、それが受けた入力の列。続きの入力なら、初めから実行し直さずに済む
+    /// 動かしたままのものと、それが受けた入力の列の [`Node::key`]。最後に使ったものが末尾にある。
+    /// 続きの入力なら、初めから実行し直さずに済む
     running: Vec<(u64, Box<dyn Instance>)>,
 }
 
@@ -143,6 +150,8 @@ impl<'a> Parts<'a> {
         if let Some(part) = self.known.as_ref().and_then(|known| known.get(&key)) {
             return part.clone();
         }
+
+        // 初めての列である。起動や再現の失敗も、出力の 1 つとして覚える。
         let output = self.execute(parent, &input, key).unwrap_or_else(Output::Failed);
         let part = Part(Rc::new(Node { parent: parent.cloned(), input, output, key }));
         if let Some(known) = &mut self.known {
@@ -179,6 +188,7 @@ impl<'a> Parts<'a> {
             None => self.spawn(input)?,
         };
         let output = instance.feed(input);
+        // 注文を終えたワーカーと、失敗したものは、ここで捨てる。
         if matches!(output, Output::Reply { .. } | Output::Call { .. }) {
             if self.running.len() >= MOST_RUNNING {
                 // いちばん長く使っていないものを終わらせる。
@@ -213,12 +223,14 @@ impl<'a> Parts<'a> {
         }
     }
 
+    /// `part` を動かしているものを、`running` から取り出す。
     fn take(&mut self, part: &Part) -> Option<Box<dyn Instance>> {
         let index = self.position(part)?;
         let (_, instance) = self.running.remove(index);
         Some(instance)
     }
 
+    /// `part` を動かしているものの、`running` の中での位置。
     fn position(&self, part: &Part) -> Option<usize> {
         self.running.iter().position(|(key, _)| *key == part.0.key)
     }

@@ -28,10 +28,12 @@ use crate::protocol::{Ms, Request};
 pub struct Run<'a> {
     parts: Parts<'a>,
     world: World,
+    /// 初めから届くと決まっていた注文。[`Story`] に残すために持つ
     jobs: Vec<Job>,
+    /// ここまでに実行した手
     moves: Vec<Move>,
     events: Vec<Event>,
-    /// 本物の時計を使うなら、実行を始めた時点
+    /// 本物の時計を使うなら、時刻 0 に当たる時点。プロセスの起動を待った分だけ、あとへずらす
     started: Option<Instant>,
 }
 
@@ -68,10 +70,14 @@ impl<'a> Run<'a> {
 
     /// 1 手を実行する。
     pub fn play(&mut self, chosen: Move) {
-        let Some(started) = self.started else { return self.record(chosen) };
+        let Some(started) = self.started else {
+            self.apply(chosen);
+            return;
+        };
+
         self.follow_real_clock(started, chosen);
         let before = Instant::now();
-        self.record(chosen);
+        self.apply(chosen);
         // プロセスの起動を待った時間は数えない。
         // 起動の遅い言語では、それだけでリースが切れ、筋書きが崩れる。
         if let Move::Start(..) = chosen {
@@ -142,16 +148,17 @@ impl<'a> Run<'a> {
 
     /// `lane` が、いますぐ `verb` の呼び出しをするところか。
     fn is_before(&self, lane: Lane, verb: Verb) -> bool {
-        let stands_there = self.world.next_call(lane).is_some_and(|(call, _)| call.verb() == verb);
-        stands_there && self.world.can_call(lane)
+        let is_next = self.world.next_call(lane).is_some_and(|(call, _)| call.verb() == verb);
+        is_next && self.world.can_call(lane)
     }
 
-    fn record(&mut self, chosen: Move) {
+    /// 本物の時計にかかわらず、`chosen` を控えて、世界を 1 手進める。
+    fn apply(&mut self, chosen: Move) {
         self.moves.push(chosen);
         self.world.play(&mut self.parts, chosen, &mut self.events);
     }
 
-    /// 時間が過ぎる手では本当に待ち、通信の前には、実行にかかった時間も時刻に加える。
+    /// 時間が過ぎる手では本当に待ち、検品以外の呼び出しの前には、時刻を本物の時計に合わせる。
     fn follow_real_clock(&mut self, started: Instant, chosen: Move) {
         match chosen {
             Move::WaitUntil(at) if !self.world.is_over => {
@@ -162,7 +169,7 @@ impl<'a> Run<'a> {
             Move::Call(lane, _) if !self.is_before(lane, Verb::Inspect) => {
                 // 時間が過ぎると手番は消えるが、ここでは同じワーカーに続けさせる。
                 let turn = self.world.turn;
-                self.record(Move::WaitUntil(started.elapsed().as_millis() as Ms));
+                self.apply(Move::WaitUntil(started.elapsed().as_millis() as Ms));
                 self.world.turn = turn;
             }
             _ => {}

@@ -13,14 +13,18 @@ impl World {
         if self.is_over {
             return None;
         }
+        // 止まっている間に追い越されたプロセスは、何よりも先に動き出す。
         if let Some(lane) = self.first_lane(Condition::Overtaken) {
             return Some(Move::Resume(lane));
         }
+        // 最後に動いたワーカーが、続けられる限り続ける。
         if let Some(lane) = self.turn
             && self.can_call(lane)
         {
             return Some(Move::Call(lane, Delivery::Prompt));
         }
+
+        // そうでなければ、いちばん早い手を起こす。まだその時刻でなければ、期限の範囲で待つ。
         let Some((at, lane, next)) = self.earliest() else {
             return self.when_nobody_can_move();
         };
@@ -44,17 +48,19 @@ impl World {
         if self.is_paused(lane) {
             return None;
         }
-        if !(worker.is_waiting && self.setup.skips_polls) {
-            return Some(worker.wake);
+        if worker.is_waiting && self.setup.skips_polls {
+            // `io.sleep` は長引いてよいので、ロックが空くまで眠っていたことにする。
+            return Some(worker.wake.max(self.monitor.next_vacancy()));
         }
-        // `io.sleep` は長引いてよいので、ロックが空くまで眠っていたことにする。
-        Some(worker.wake.max(self.monitor.next_vacancy()))
+        Some(worker.wake)
     }
 
-    /// いちばん早く起こせる、呼び出しか注文の到着。同じ時刻なら、レーンの順である。
+    /// 呼び出しと注文の到着のうち、いちばん早く起こせるものの、時刻とレーンと手。
+    /// 同じ時刻なら、呼び出し(レーンの順)が先で、注文の到着(`queue` の順)があとである。
     fn earliest(&self) -> Option<(Ms, Lane, Move)> {
         let call = |lane| Some((self.ready_at(lane)?, lane, Move::Call(lane, Delivery::Prompt)));
         let calls = Lane::ALL.into_iter().filter_map(call);
+        // 前の注文を処理しているワーカーには、それを終えるまで次の注文を渡さない。
         let startable = self.queue.iter().filter(|job| self.workers[job.lane as usize].is_none());
         let starts = startable.map(|job| (job.at, job.lane, Move::Start(job.lane, job.order)));
         calls.chain(starts).min_by_key(|(at, ..)| *at)
@@ -71,11 +77,13 @@ impl World {
             });
         }
         if self.held().len() > 0 {
+            // いちばん古いものから届ける。
             return Some(Move::Land(0));
         }
         None
     }
 
+    /// 様子が `condition` である、最初のレーン。
     fn first_lane(&self, condition: Condition) -> Option<Lane> {
         Lane::ALL.into_iter().find(|lane| self.conditions[*lane as usize] == condition)
     }

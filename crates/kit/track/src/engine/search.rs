@@ -85,11 +85,14 @@ struct Explorer<'a> {
     parts: Parts<'a>,
     /// 調べた世界と、そのときに残っていた故障の数
     seen: fingerprint::Set,
-    /// 初めから、いま調べている世界までの手と出来事
+    /// 初めから、いま調べている世界までの手
     moves: Vec<Move>,
+    /// それらの手で起きたこと
     events: Vec<Event>,
+    /// 性質の破れた実行。見つけた順に並ぶ
     failures: Vec<Story>,
     runs: usize,
+    /// 探索を打ち切ったか
     is_stopped: bool,
 }
 
@@ -98,6 +101,7 @@ impl Explorer<'_> {
     fn visit(&mut self, mut world: World, left: usize) {
         let mut branches = Vec::new();
         while let Some(next) = world.next_move() {
+            // `next` の代わりに起こせる手を集める。
             world.hasten(self.search.faults, next, &mut branches);
             // ここまでの枝は、もう入れた故障を終わらせるだけなので、故障の数を使わない。
             let free_branches = branches.len();
@@ -106,11 +110,17 @@ impl Explorer<'_> {
                     world.inject(*fault, next, &mut branches);
                 }
             }
+
             // 毎手調べると遅い。合流を見つけて得をするのは、枝分かれの前である。
-            if !branches.is_empty() && !self.insert_seen(&world, left) {
-                self.count_run();
-                return;
+            if !branches.is_empty() {
+                let is_new = self.insert_seen(&world, left);
+                if !is_new {
+                    self.count_run();
+                    return;
+                }
             }
+
+            // 枝をすべて試してから、ふつうの手で先へ進む。
             for (index, branch) in branches.drain(..).enumerate() {
                 let left_after = if index < free_branches { left } else { left - 1 };
                 self.branch(&world, branch, left_after);
@@ -120,6 +130,8 @@ impl Explorer<'_> {
             }
             self.play(&mut world, next);
         }
+
+        // することがなくなった。帳簿を突き合わせて、1 つの実行を終える。
         self.play(&mut world, Move::Audit);
         if world.broken().meets(self.search.properties) {
             self.keep_failure();
@@ -138,6 +150,7 @@ impl Explorer<'_> {
         self.events.truncate(event_count);
     }
 
+    /// `world` を 1 手進め、その手と出来事を列に足す。
     fn play(&mut self, world: &mut World, chosen: Move) {
         self.moves.push(chosen);
         world.play(&mut self.parts, chosen, &mut self.events);
@@ -151,11 +164,13 @@ impl Explorer<'_> {
         self.seen.insert(fingerprint::of(&(world, left)))
     }
 
+    /// 実行を 1 つ数え、続けてよいかを呼び出し元に尋ねる。
     fn count_run(&mut self) {
         self.runs += 1;
         self.is_stopped |= !(self.may_go_on)();
     }
 
+    /// いま終えた実行を、反例として控える。
     fn keep_failure(&mut self) {
         self.failures.push(Story {
             title: String::new(),

@@ -49,6 +49,7 @@ impl Story {
             Finding::Harm(harm) if properties.has(harm.property()) => Some((index, harm)),
             _ => None,
         });
+        // `false` のほうが小さいので、帳簿の誤りが先になる。同順位なら、先に起きたものを選ぶ。
         harms.min_by_key(|(_, harm)| harm.property() != Property::Books)
     }
 
@@ -58,9 +59,11 @@ impl Story {
         let noted = note.map(|(index, _)| index);
         let shown = self.worth_showing(noted);
         // 上限を超えたら、上限の 4 分の 1 を初めから、残りを終わりから見せて、間を省く。
+        // 上限を超えなければ、この範囲は空になる。
         let skipped = MOST_ROWS / 4..shown.len().saturating_sub(MOST_ROWS * 3 / 4);
         let mut text = format!("{}\n\n", self.title);
         for (row, index) in shown.into_iter().enumerate() {
+            // 矢印で指す出来事は、省く範囲にあっても見せる。
             if !skipped.contains(&row) || noted == Some(index) {
                 text += &format!("{}\n", self.events[index]);
             } else if row == skipped.start {
@@ -78,6 +81,7 @@ impl Story {
     /// 見せる出来事の添字。拒否され続ける取得は、最初の 1 回だけにする。
     fn worth_showing(&self, noted: Option<usize>) -> Vec<usize> {
         let mut shown = Vec::new();
+        // レーンごとの、直前の通信が、拒否された取得だったか。
         let mut is_waiting = [false; Lane::ALL.len()];
         for (index, event) in self.events.iter().enumerate() {
             let is_shown = match event.what {
@@ -93,6 +97,7 @@ impl Story {
                 }
                 // 初めて届いた注文は、題に書いてある。
                 What::Started => self.events[..index].iter().any(|it| it.order == event.order),
+                // 注文の終わりは最後の呼び出しから、実行の打ち切りは結末の文から分かる。
                 What::Finished | What::Overdue | What::Failed(_) => false,
                 _ => true,
             };
@@ -109,22 +114,26 @@ impl Story {
     /// `index` の検品が、箱の多い注文の、続く検品の途中にあるか。
     fn is_amid_boxes(&self, index: usize) -> bool {
         let event = &self.events[index];
-        let is_visible = |other: &&Event| {
+        // 検品の合間に時計を読んでいても、検品は続いているとみなす。
+        let is_not_clock_read = |other: &&Event| {
             !matches!(other.what, What::Exchanged(Exchange { call: Call::Now, .. }))
         };
         let is_same = |other: &Event| other.lane == event.lane && other.what == event.what;
         event.order.is_some_and(|order| order.boxes > FEW_BOXES)
-            && self.events[..index].iter().rfind(is_visible).is_some_and(is_same)
-            && self.events[index + 1..].iter().find(is_visible).is_some_and(is_same)
+            && self.events[..index].iter().rfind(is_not_clock_read).is_some_and(is_same)
+            && self.events[index + 1..].iter().find(is_not_clock_read).is_some_and(is_same)
     }
 }
 
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // サーバーの再起動や最後の在庫の確認は、ワーカーの動きではないので、レーンの欄を空ける。
         let lane = if self.lane == Lane::Admin { "" } else { self.lane.label() };
         write!(f, "{:>4}.{:03} 秒  {lane:2} ", self.at / 1_000, self.at % 1_000)?;
         match &self.what {
             What::Started => {
+                // 初めて届いた注文は、時系列に出さない。
+                // 起動には必ず注文があるので、0 で代えることは起きない。
                 let id = self.order.map_or(0, |order| order.id);
                 write!(f, "(注文 {id} が、もう一度届く)")
             }
@@ -135,6 +144,7 @@ impl fmt::Display for Event {
             What::Finished => write!(f, "(注文を終える)"),
             What::Restarted(restart) => write!(f, "({restart})"),
             What::ClockStepped(_, by) => write!(f, "(時計が {by:+} ミリ秒飛ぶ)"),
+            // 呼び出しの行(`Exchange`)と、矢印の位置をそろえる。
             What::Audited(stock) => write!(f, "{:18} → VALUE {stock}", "READ"),
             What::Overdue | What::Failed(_) => write!(f, "(実行を打ち切る)"),
         }
@@ -143,9 +153,11 @@ impl fmt::Display for Event {
 
 impl fmt::Display for Exchange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // 検品には、見せる応答がない。
         if self.call == Call::Inspect {
             return write!(f, "{}", self.call);
         }
+        // 応答の矢印が縦にそろうように、呼び出しの欄の幅を決めておく。
         write!(f, "{:18}", self.call.to_string())?;
         if let Some(reply) = self.reply {
             write!(f, " → {reply}")?;

@@ -23,6 +23,7 @@ pub struct World {
     lock_clock: LocalClock,
     /// 添字は `lane as usize`
     pub(super) workers: [Option<Worker>; Lane::ALL.len()],
+    /// 添字は `lane as usize`。ワーカーを通さずに送るプロセスの様子も持つ
     pub(super) conditions: [Condition; Lane::ALL.len()],
     /// これから届く注文
     pub(super) queue: Vec<Job>,
@@ -35,6 +36,7 @@ pub struct World {
     pub(super) monitor: Monitor,
     /// ここまでに破れた性質
     broken: Properties,
+    /// 実行が終わったか。そのあとの手は、何も変えない
     pub(super) is_over: bool,
 }
 
@@ -67,8 +69,11 @@ struct Message {
 /// プロセスの様子。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Condition {
+    /// まだ起動していないか、注文を終えたか、落ちた
     Absent,
+    /// 動いている
     Running,
+    /// 止まっている
     Paused,
     /// 止まっている間に、ほかのワーカーが注文を終えた。筋書きが何も言わなければ、次に動き出す
     Overtaken,
@@ -83,6 +88,7 @@ struct LocalClock {
 }
 
 impl LocalClock {
+    /// `now` に 0 から進み始める時計。
     fn starting(now: Ms) -> LocalClock {
         LocalClock { started: now, stepped: 0 }
     }
@@ -163,7 +169,7 @@ impl World {
     }
 }
 
-/// 1 手の実行。
+/// 1 手の実行。筋書きはどの手でも書けるので、いまの状態で起こせない手は、何もせずに戻る。
 struct Turn<'a, 'p> {
     world: &'a mut World,
     parts: &'a mut Parts<'p>,
@@ -171,6 +177,7 @@ struct Turn<'a, 'p> {
 }
 
 impl Turn<'_, '_> {
+    /// `chosen` を、その種類の規則に振り分ける。
     fn play(&mut self, chosen: Move) {
         match chosen {
             Move::Start(lane, order) => self.start(lane, order),
@@ -189,6 +196,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `lane` で注文を処理しているワーカー。
     fn worker(&mut self, lane: Lane) -> Option<&mut Worker> {
         self.world.workers[lane as usize].as_mut()
     }
@@ -217,17 +225,21 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// 空いている `lane` でワーカーを起動し、`order` を渡す。
     fn start(&mut self, lane: Lane, order: Order) {
         if self.worker(lane).is_some() {
             return;
         }
+        // 届く予定の注文なら、予定から除く。筋書きや故障が直接渡す注文は、予定にない。
         let queue = &mut self.world.queue;
         if let Some(index) = queue.iter().position(|job| job.lane == lane && job.order == order) {
             queue.remove(index);
         }
+
         let now = self.world.now;
+        let part = self.parts.feed(None, Input::Start { name: lane.name(), order });
         self.world.workers[lane as usize] = Some(Worker {
-            part: self.parts.feed(None, Input::Start { name: lane.name(), order }),
+            part,
             order,
             clock: LocalClock::starting(now),
             wake: now,
@@ -242,6 +254,7 @@ impl Turn<'_, '_> {
         self.skip_unseen_calls(lane);
     }
 
+    /// `lane` のワーカーに、次の呼び出しをさせる。
     fn call(&mut self, lane: Lane, delivery: Delivery) {
         let now = self.world.now;
         let is_awake = self.worker(lane).is_some_and(|worker| worker.wake <= now);
@@ -249,6 +262,7 @@ impl Turn<'_, '_> {
             return;
         }
         self.world.turn = Some(lane);
+        // 最後の検品や待ちを終えたワーカーには、呼び出しがない。`skip_unseen_calls` が片づける。
         if let Some((call, _)) = self.world.next_call(lane) {
             self.perform(lane, call, delivery);
         }
@@ -257,6 +271,7 @@ impl Turn<'_, '_> {
 
     /// ほかから見えない呼び出しは、どの順で起きても同じなので、手にせずに済ませる。
     fn skip_unseen_calls(&mut self, lane: Lane) {
+        // 眠り続けるワーカーでも戻れるように、回数を区切る。続きは、次の手で進める。
         for _ in 0..LONGEST_BURST {
             match self.world.next_call(lane) {
                 Some((call @ (Call::Sleep(_) | Call::Random), _)) => {
@@ -308,14 +323,18 @@ impl Turn<'_, '_> {
         delivery: Delivery,
     ) -> (Option<Reply>, Ms) {
         let now = self.world.now;
+        // ロックサーバーから切り離されている間は、手の指定にかかわらず、リクエストが失われる。
         let is_cut = now < worker.cut_until
             && matches!(call, Call::Ask(request) if request.role() == Role::Lock);
         let delivery = if is_cut { Delivery::Dropped } else { delivery };
         let exchange = self.deliver(Message { lane, order: Some(worker.order), call }, delivery);
+
         // 自分のリースだと気づいたワーカーは待たない。続けて拒否されたなら、気づいていない。
         let may_notice = !worker.was_refused && self.world.monitor.is_own_lease(now, lane);
         worker.was_refused = exchange.is_turned_away();
         worker.is_waiting = worker.was_refused && !may_notice;
+
+        // 応答が届かなければ、ワーカーはタイムアウトまで待つ。
         match delivery {
             Delivery::Prompt => (exchange.reply, 0),
             Delivery::ReplyLate(delay) => (exchange.reply, delay),
@@ -349,6 +368,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `lane` のプロセスを終わらせて、レーンを空ける。
     fn remove(&mut self, lane: Lane) {
         self.world.conditions[lane as usize] = Condition::Absent;
         if let Some(worker) = self.world.workers[lane as usize].take() {
@@ -356,15 +376,18 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// ワーカーのコードを通さずに、`lane` から `request` を送る。
     fn send(&mut self, lane: Lane, request: Request, delivery: Delivery) {
         if self.world.is_paused(lane) {
             return;
         }
+        // ワーカーのないプロセスも、あとの手で止めたり落としたりできるようにする。
         self.world.conditions[lane as usize] = Condition::Running;
         let order = self.worker(lane).map(|worker| worker.order);
         self.deliver(Message { lane, order, call: Call::Ask(request) }, delivery);
     }
 
+    /// 滞っている呼び出しのうち、古いほうから `index` 番目のものを届ける。
     fn land(&mut self, index: usize) {
         if index < self.world.held.len() {
             let message = self.world.held.remove(index);
@@ -378,6 +401,8 @@ impl Turn<'_, '_> {
         if delivery == Delivery::Held {
             self.hold(message);
         }
+
+        // 相手に実行させる。届かなければ、応答はない。
         let result = match (call, delivery) {
             (_, Delivery::Dropped | Delivery::Held) => Ok(None),
             (Call::Ask(request), _) => self.serve(request).map(Some),
@@ -389,6 +414,8 @@ impl Turn<'_, '_> {
             (Err(_), _) | (_, Delivery::Interrupted(_)) => None,
             (Ok(reply), _) => *reply,
         };
+
+        // 通信を先に記録する。サーバーの失敗や再起動は、そのあとの出来事にする。
         let exchange = Exchange { call, reply, delivery };
         self.record(Event { at: self.world.now, lane, order, what: What::Exchanged(exchange) });
         if let Err(sentence) = result {
@@ -430,6 +457,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `lane` のプロセスを止める。
     fn pause(&mut self, lane: Lane) {
         if self.world.is_paused(lane) {
             // 追い越されていても、止まったままにしておく。何も起きないので、出来事にはしない。
@@ -442,6 +470,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// 止まっている `lane` のプロセスを動かす。
     fn resume(&mut self, lane: Lane) {
         if self.world.is_paused(lane) {
             self.world.conditions[lane as usize] = Condition::Running;
@@ -451,6 +480,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `lane` のワーカーを動かしているものに、`signal` を送る。
     fn signal(&mut self, lane: Lane, signal: Signal) {
         if let Some(worker) = &self.world.workers[lane as usize]
             && let Some(instance) = self.parts.instance_of(&worker.part)
@@ -459,21 +489,25 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `lane` のプロセスを落とす。
     /// `heir` があれば、リース期間の 1 割あとに、同じ注文をそこへ届ける。
     fn crash(&mut self, lane: Lane, heir: Option<Lane>) {
         if self.world.conditions[lane as usize] == Condition::Absent {
             return;
         }
+        // 出来事にも再配信にも注文が要るので、ワーカーを除くのは最後にする。
         self.note(lane, What::Crashed);
         if let Some(heir) = heir
             && let Some(&mut Worker { order, .. }) = self.worker(lane)
         {
             let at = self.world.now + self.world.setup.ttl / 10;
+            // 先頭に入れて、同じ時刻に届くほかの注文より先にする。
             self.world.queue.insert(0, Job { lane: heir, at, order });
         }
         self.remove(lane);
     }
 
+    /// リース期間の 2 倍の間、`lane` のワーカーをロックサーバーから切り離す。
     fn cut(&mut self, lane: Lane) {
         let until = self.world.now + 2 * self.world.setup.ttl;
         if let Some(worker) = self.worker(lane) {
@@ -481,6 +515,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// サーバーを落とし、ディスクに残った記録から起動し直す。
     fn restart(&mut self, restart: Restart) {
         let role = restart.role;
         self.note(Lane::Admin, What::Restarted(restart));
@@ -495,6 +530,7 @@ impl Turn<'_, '_> {
         *server = self.parts.feed(None, Input::Boot { role, ttl: world.ttl, records });
     }
 
+    /// 時刻を `at` まで進める。時刻は戻らない。
     fn wait_until(&mut self, at: Ms) {
         if at > self.world.now {
             self.world.now = at;
@@ -502,6 +538,7 @@ impl Turn<'_, '_> {
         }
     }
 
+    /// `clock` の指す時刻を、`by` ミリ秒だけ飛ばす。
     fn step_clock(&mut self, clock: Clock, by: i64) {
         let lane = match clock {
             Clock::Lock => {
@@ -517,6 +554,7 @@ impl Turn<'_, '_> {
         self.note(lane, What::ClockStepped(clock, by));
     }
 
+    /// 最後の在庫を読んで、実行を終える。注文との突き合わせは、モニターが行う。
     fn audit(&mut self) {
         let what = match self.serve(Request::Read) {
             Ok(Reply::Value(stock)) => What::Audited(stock),

@@ -10,9 +10,11 @@ use crate::protocol::{Request, Role};
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Accident {
     pub(super) title: &'static str,
+    /// 注文のまだない実行を、最後まで進める
     pub(super) script: fn(&mut Run),
 }
 
+/// 期限のないロックは、持ち主が落ちると空かない。ワーカーとストアは使わず、在庫も調べない。
 pub(super) const CRASHED_HOLDER: Accident = Accident {
     title: "ロックを持ったまま、A が落ちる。",
     script: |run| {
@@ -20,11 +22,13 @@ pub(super) const CRASHED_HOLDER: Accident = Accident {
         run.send(A, Request::Acquire { name: A.name() });
         run.until(ttl / 5);
         run.play(Move::Crash(A, None));
+        // リースがあれば、ちょうどここで切れる。
         run.until(ttl);
         run.send(B, Request::Acquire { name: B.name() });
     },
 };
 
+/// フェンシングがなければ、古い持ち主の書き込みが、新しい書き込みを上書きする。
 pub(super) const LATE_WRITE: Accident = Accident {
     title: "A が、書き込む直前で止まる。B が注文を終えてから、A が動き出す。",
     script: |run| {
@@ -34,17 +38,22 @@ pub(super) const LATE_WRITE: Accident = Accident {
     },
 };
 
+/// 読むときにトークンを登録しなければ、B が読んだあとの A の書き込みが消える。
 pub(super) const WRITE_AFTER_READ: Accident = Accident {
-    title: "A が、書き込む直前で止まる。B が検品している間に、A が動き出す。",
+    title: "A が、書き込む直前で止まる。B が在庫を読んだあとで、A が動き出す。",
     script: |run| {
         start_both(run, run.setup().order(A));
         pause_before(run, A, Verb::Write);
         until_inspecting(run, B);
+        if reads_next(run, B) {
+            run.until_after(B, Verb::Read);
+        }
         run.play(Move::Resume(A));
         run.finish();
     },
 };
 
+/// 名前だけで持ち主を見分けると、A の古い解放が、A' のリースを終わらせる。
 pub(super) const LATE_RELEASE: Accident = Accident {
     title: "A が、解放する直前で止まる。同じ名前の A' が検品している間に、A が動き出す。",
     script: |run| {
@@ -59,6 +68,7 @@ pub(super) const LATE_RELEASE: Accident = Accident {
     },
 };
 
+/// リースを忘れたロックサーバーは、A が持っている間に B にも貸す。
 pub(super) const LOCK_RESTART: Accident = Accident {
     title: "A が検品している間に、ロックサーバーが再起動する。",
     script: |run| {
@@ -66,19 +76,28 @@ pub(super) const LOCK_RESTART: Accident = Accident {
         until_inspecting(run, A);
         run.play(Move::Restart(Restart::of(Role::Lock, Loss::Nothing)));
         run.start(B);
+        // 読んですぐに書くワーカーでは、A を止めないと、2 人が同じ在庫を読まない。
+        if reads_next(run, A) {
+            pause_before(run, A, Verb::Write);
+            run.until_after(B, Verb::Read);
+            run.play(Move::Resume(A));
+        }
         run.finish();
     },
 };
 
+/// 延長しないワーカーは、リースが切れたあとも検品を続ける。
 pub(super) const LONG_ORDER: Accident = Accident {
     title: "A の注文は 4 箱あり、検品がリース期間のうちに終わらない。",
     script: |run| {
         let setup = run.setup();
+        // 1 箱がリース期間の 4 割なので、3 箱目の途中でリースが切れる。
         start_both(run, Order { boxes: 4, inspection: setup.ttl * 4 / 10, ..setup.order(A) });
         run.finish();
     },
 };
 
+/// 反映した注文を覚えていなければ、同じ注文を 2 回反映する。
 pub(super) const REDELIVERY: Accident = Accident {
     title: "A が、解放する直前で落ちる。同じ注文が、もう一度届く。",
     script: |run| {
@@ -89,6 +108,7 @@ pub(super) const REDELIVERY: Accident = Accident {
     },
 };
 
+/// トークンを確かめる文と書く文が別なら、その間に追い越された書き込みが通る。
 pub(super) const STALLED_WRITE: Accident = Accident {
     title: "A の APPLY が、UPDATE の手前まで進んで滞る。B が注文を終えてから、続きが届く。",
     script: |run| {
@@ -100,6 +120,7 @@ pub(super) const STALLED_WRITE: Accident = Accident {
         // 先に B を起動すると、それを待つ間に A のリースが切れうる。
         run.start(B);
         run.until_after(B, Verb::Release);
+        // 滞っているのは、A の書き込みだけである。
         run.play(Move::Land(0));
         run.finish();
     },
@@ -112,6 +133,11 @@ fn start_both(run: &mut Run, order: Order) {
     run.start(B);
 }
 
+/// 検品中の `lane` が、次に在庫を読むか。解答は読んでから検品するが、仕様は逆の順序も許す。
+fn reads_next(run: &Run, lane: Lane) -> bool {
+    run.world().next_call(lane).is_some_and(|(call, _)| call.verb() == Verb::Read)
+}
+
 /// `lane` がどれだけ確かめても、確かめ終えて `verb` を送るところで止める。
 pub(super) fn pause_before(run: &mut Run, lane: Lane, verb: Verb) {
     run.until_before(lane, verb);
@@ -119,6 +145,7 @@ pub(super) fn pause_before(run: &mut Run, lane: Lane, verb: Verb) {
 }
 
 /// `lane` の検品の、途中まで進める。
+/// 本の話の検品はリース期間の 2 割かかるので、始めてから 1 割だけ待つ。
 pub(super) fn until_inspecting(run: &mut Run, lane: Lane) {
     run.until_after(lane, Verb::Inspect);
     run.until(run.world().now() + run.setup().ttl / 10);

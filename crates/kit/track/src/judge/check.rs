@@ -24,11 +24,11 @@ pub struct Coverage {
     pub runs: usize,
     /// 実行の数が上限に達して、探索を途中でやめたか
     pub is_cut_short: bool,
-    /// 探索で入れた故障の数の上限
+    /// 探索で入れた故障の数の上限。故障を入れないステップでは 0
     pub bound: usize,
     /// 探索で入れた故障の名前
     pub faults: Vec<&'static str>,
-    /// 探索のほかに試した実行の数
+    /// 探索のほかに試した実行の数。ワーカーのないステップでは 0
     pub walks: usize,
 }
 
@@ -82,9 +82,11 @@ impl Step {
         for role in self.servers {
             coverage.sequences += server_walk::check(subject, self.rules, *role)?;
         }
+        // 探索の範囲がないのは、ワーカーのないステップである。ここから先は、ワーカーを試す。
         if self.trials.is_empty() {
             return Ok(coverage);
         }
+
         self.search(subject, &mut coverage)?;
         for seed in 0..WALKS {
             self.walk(subject, seed as u64)?;
@@ -95,7 +97,8 @@ impl Step {
         Ok(coverage)
     }
 
-    /// 故障の少ない実行から順に試す。そうすれば、見つかる反例に余計な故障がない。
+    /// すべての範囲を探索し、試したことを `coverage` に書く。
+    /// 故障の少ない実行から順に試すので、見つかる反例に余計な故障がない。
     fn search(&self, subject: &dyn Subject, coverage: &mut Coverage) -> Judged {
         coverage.bound = self.trials.iter().map(|trial| trial.bound).max().unwrap_or(0);
         for bound in 0..=coverage.bound {
@@ -107,13 +110,15 @@ impl Step {
                     runs.get() < MOST_RUNS
                 };
                 let outcome = trial.search(self.examiner(subject), bound, &may_go_on)?;
-                // 上限の大きい探索は、小さい探索の実行を含む。
+                // 上限の大きい探索は、小さい探索の実行を含むので、最後の 1 回だけを数える。
                 if bound == trial.bound {
                     coverage.runs += outcome.runs;
                     coverage.is_cut_short |= !outcome.is_complete;
                 }
             }
         }
+
+        // 違う故障が同じ名前を持つことがあるので、重複を除いて、現れた順に並べる。
         for fault in self.trials.iter().flat_map(|trial| trial.faults) {
             if !coverage.faults.contains(&fault.label()) {
                 coverage.faults.push(fault.label());
@@ -122,6 +127,7 @@ impl Step {
         Ok(())
     }
 
+    /// `subject` を、このステップの規則と性質に照らすもの。
     fn examiner<'a>(&self, subject: &'a dyn Subject) -> Examiner<'a> {
         Examiner { subject, rules: self.rules, properties: self.properties }
     }
@@ -161,6 +167,7 @@ pub fn explore(
     bound: usize,
     may_go_on: &dyn Fn() -> bool,
 ) -> Result<Explored, Box<Verdict>> {
+    // 完成したプログラムを試すので、最後のステップの仕様に照らす。
     let examiner = STEPS[LAST - 1].examiner(subject);
     let mut explored = Explored { runs: 0, is_complete: true };
     for trial in EXPLORED.iter().filter(|trial| bound <= trial.bound) {

@@ -23,7 +23,8 @@ use crate::protocol::Role;
 enum Attack {
     /// 1 人目を書く直前で止め、2 人目が書き終えてから動かす
     LateWrite,
-    /// 1 人目を書く直前で止め、2 人目が読んだあとで動かす。その間に、サーバーを落とすこともある
+    /// 1 人目を書く直前で止め、2 人目が読んだあとで動かす。
+    /// サーバーの指定があれば、その間に落とす
     WriteAfterRead(Option<Role>),
     /// 1 人目を、この呼び出しの直前で落とす
     CrashBefore(Verb),
@@ -53,16 +54,21 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
     random.shuffle(&mut attacks);
     let mut last_id = 0;
     for attack in attacks {
+        // 3 人の役割と注文を決める。`orders` の各注文は、`lanes` の同じ位置のワーカーに渡す。
         let mut lanes = [Lane::A, Lane::B, Lane::C];
         random.shuffle(&mut lanes);
         let mut orders = lanes.map(|lane| run.setup().order(lane));
         for order in &mut orders {
             last_id += 1;
             order.id = last_id;
+            // 1〜3 個にする。30 件を合わせても、在庫は足りる。
             order.quantity = 1 + random.below(3);
         }
+
+        // 1 人目と 2 人目には、急所をねらう故障を入れる。
         attack.carry_out(&mut run, lanes, orders);
         run.settle();
+
         // 3 人目には、ねらいのない故障を入れる。
         let verb = random.pick(&VERBS);
         let fault = random.pick(STEPS[LAST - 1].faults);
@@ -112,24 +118,32 @@ fn disturb(run: &mut Run, lane: Lane, verb: Verb, fault: Fault) {
     run.until_before(lane, verb);
     let mut moves = Vec::new();
     run.world().inject(fault, Move::Call(lane, Delivery::Prompt), &mut moves);
-    if let Some(chosen) = moves.pop() {
-        run.play(chosen);
+    // 入れ方が複数あれば、最後のものを使う。クラッシュなら、注文は空いているワーカーに届く。
+    if let Some(chosen) = moves.last() {
+        run.play(*chosen);
     }
 }
 
 /// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、結末を述べる。
 pub fn summary(verdict: &Verdict) -> String {
     let story = &verdict.story;
-    let count =
-        |is_kind: fn(&What) -> bool| story.events.iter().filter(|it| is_kind(&it.what)).count();
-    let stops = count(|what| *what == What::Paused);
-    let kills = count(|what| matches!(what, What::Crashed | What::Restarted(_)));
-    let mishaps = count(|what| match what {
-        What::Exchanged(exchange) => {
-            !matches!(exchange.delivery, Delivery::Prompt | Delivery::Landed)
+    let mut stops = 0;
+    let mut kills = 0;
+    let mut mishaps = 0;
+    for event in &story.events {
+        match event.what {
+            What::Paused => stops += 1,
+            What::Crashed | What::Restarted(_) => kills += 1,
+            // 滞っていたリクエストは、送ったときに数えてあるので、届いたときには数えない。
+            What::Exchanged(exchange)
+                if !matches!(exchange.delivery, Delivery::Prompt | Delivery::Landed) =>
+            {
+                mishaps += 1;
+            }
+            _ => {}
         }
-        _ => false,
-    });
+    }
+
     let mut text = format!(
         "{}\nSIGSTOP が {stops} 回、kill -9 が {kills} 回、\
          通信の消失と遅れが {mishaps} 回あった。\n\n",
@@ -144,6 +158,7 @@ pub fn summary(verdict: &Verdict) -> String {
     ] {
         text += &format!("{:>3} 回  {words}\n", count_defences(story, defence));
     }
+    // `finish` は害だけを問うので、結末の行は必ずある。
     text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
 }
 

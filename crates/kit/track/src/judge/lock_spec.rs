@@ -13,7 +13,8 @@ pub(super) struct LockSpec {
     last: Option<Lease>,
     /// これまでに使われた、いちばん長いリース期間
     longest: Ms,
-    /// 再起動のあと、この時刻までは、貸さずに待っていてもよい
+    /// 再起動のあと、この時刻までは、貸さずに待っていてもよい。
+    /// 再起動していないか、そのあとでもう貸したなら 0
     recovering_until: Ms,
     /// 応答の前にサーバーが落ちた、取得の名前
     unanswered: Vec<Name>,
@@ -28,12 +29,14 @@ struct Lease {
 }
 
 impl Lease {
+    /// `name` に `token` で貸したリースか。
     fn is_of(self, name: Name, token: Token) -> bool {
         self.name == name && self.token == token
     }
 }
 
 impl LockSpec {
+    /// まだ誰にも貸していないサーバーの仕様。
     pub(super) fn new(rules: &'static [Rule], ttl: Ms) -> LockSpec {
         LockSpec {
             rules,
@@ -45,7 +48,7 @@ impl LockSpec {
         }
     }
 
-    /// `ttl` は、リース期間の設定を変えたときの値である。
+    /// サーバーの再起動を控える。`ttl` は、リース期間の設定を変えたときの値である。
     pub(super) fn restart(&mut self, now: Ms, ttl: Option<Ms>) {
         self.ttl = ttl.unwrap_or(self.ttl);
         self.longest = self.longest.max(self.ttl);
@@ -53,7 +56,7 @@ impl LockSpec {
         self.recovering_until = now + 2 * self.longest;
     }
 
-    /// `reply` が `None` なら、サーバーは応答する前に落ちた。
+    /// `request` への応答を調べて、控える。`reply` が `None` なら、サーバーは応答する前に落ちた。
     pub(super) fn observe(&mut self, now: Ms, request: Request, reply: Option<Reply>) -> Check {
         match (request, reply) {
             (Request::Acquire { name }, Some(reply)) => self.acquire(now, name, reply),
@@ -72,15 +75,19 @@ impl LockSpec {
         self.last.filter(|lease| now < lease.expiry)
     }
 
+    /// 取得への応答を調べる。
     fn acquire(&mut self, now: Ms, name: Name, reply: Reply) -> Check {
         let held = self.held(now);
         if let (None, Reply::Granted { token, left }) = (held, reply) {
             return self.grant(now, name, token, left);
         }
+        // 再起動してしばらくは、空いていても拒否してよい。
         if now < self.recovering_until && matches!(reply, Reply::Busy { .. } | Reply::Refused) {
             self.learn(now, reply);
             return Ok(());
         }
+
+        // ここから先は、持ち主がいて、それを `BUSY` で知らせる応答だけが正しい。
         let Some(Lease { name: holder, token, expiry }) = held else {
             let waited = if self.recovering_until > 0 {
                 "再起動のあとで待つ時間も過ぎ、"
@@ -115,9 +122,11 @@ impl LockSpec {
 
     /// 空いているロックを貸した応答を調べる。
     fn grant(&mut self, now: Ms, name: Name, token: Token, left: Ms) -> Check {
+        // トークンは 1 以上なので、初めての取得は 0 と比べる。
         let before = self.last.map_or(0, |lease| lease.token);
         self.last = Some(Lease { name, token, expiry: now + self.ttl });
         self.recovering_until = 0;
+        // リースがなければ、トークンと残りは問わない。
         if !self.rules.contains(&Rule::Lease) {
             return Ok(());
         }
@@ -128,9 +137,11 @@ impl LockSpec {
         expect(Reply::Granted { token, left }, expected, "残りは、リース期間と同じである")
     }
 
+    /// 延長への応答を調べ、成功していれば期限を延ばす。
     fn renew(&mut self, now: Ms, name: Name, token: Token, reply: Reply) -> Check {
-        let last = self.last.map_or(0, |lease| lease.token);
-        let granted = Reply::Granted { token: last, left: self.ttl };
+        // 延長では、トークンは変わらない。まだ貸していなければ、正しい応答は拒否だけである。
+        let last_token = self.last.map_or(0, |lease| lease.token);
+        let granted = Reply::Granted { token: last_token, left: self.ttl };
         self.by_holder(now, name, token, reply, granted)?;
         if reply == granted
             && let Some(lease) = &mut self.last
@@ -144,6 +155,7 @@ impl LockSpec {
         Ok(())
     }
 
+    /// 解放への応答があれば調べ、リースを終わらせる。
     fn release(&mut self, now: Ms, name: Name, token: Token, reply: Option<Reply>) -> Check {
         if let Some(reply) = reply {
             self.by_holder(now, name, token, reply, Reply::Ok)?;
@@ -160,19 +172,22 @@ impl LockSpec {
     /// 持ち主だけができる操作の応答を調べる。
     /// 持ち主には `success` を、ほかには `REFUSED` を返すはずである。
     fn by_holder(&self, now: Ms, name: Name, token: Token, reply: Reply, success: Reply) -> Check {
-        let is_either = reply == success || reply == Reply::Refused;
-        let is_last = self.last.is_some_and(|lease| lease.is_of(name, token));
+        let is_success_or_refusal = reply == success || reply == Reply::Refused;
+        let names_last_lease = self.last.is_some_and(|lease| lease.is_of(name, token));
+        // `name` が、いま持っているリースで分ける。
         match self.held(now).filter(|lease| lease.name == name) {
             // 再起動したサーバーは、前のリースを覚えていても、忘れていてもよい。
-            _ if is_last && is_either && now < self.recovering_until => Ok(()),
-            None if is_last => {
+            _ if names_last_lease && is_success_or_refusal && now < self.recovering_until => Ok(()),
+            None if names_last_lease => {
                 let reason = format!("{name} のリースは、失効か解放で終わっている");
                 expect(reply, Reply::Refused, &reason)
             }
             None => expect(reply, Reply::Refused, &format!("{name} は、いまの持ち主ではない")),
-            Some(_) if is_last => expect(reply, success, &format!("{name} は、いまの持ち主である")),
+            Some(_) if names_last_lease => {
+                expect(reply, success, &format!("{name} は、いまの持ち主である"))
+            }
             // 名前は同じで、トークンが違う。見分けることを求めるのは、あとのステップである。
-            Some(_) if is_either && !self.rules.contains(&Rule::Ownership) => Ok(()),
+            Some(_) if is_success_or_refusal && !self.rules.contains(&Rule::Ownership) => Ok(()),
             Some(lease) => {
                 let reason =
                     format!("いまのリースのトークンは {} で、{token} ではない", lease.token);

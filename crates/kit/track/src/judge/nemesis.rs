@@ -45,7 +45,9 @@ impl Step {
         let mut runs = 0;
         for fault in self.faults {
             for verb in VERBS {
-                if self.repeat(subject, *fault, verb)? > 0 {
+                let injected = self.repeat(subject, *fault, verb)?;
+                // 一度も入らなかった組は、故障のない実行と同じなので数えない。
+                if injected > 0 {
                     runs += 1;
                 }
             }
@@ -68,11 +70,14 @@ impl Step {
             if is_target && is_armed && count < REPEATS {
                 world.inject(fault, next, &mut moves);
             }
+
+            // 入れ方が複数あれば最初のものを使い、なければ、ふつうの手のままにする。
             let chosen = moves.first().copied().unwrap_or(next);
             if chosen != next {
                 count += 1;
             }
             if is_target {
+                // 呼び出しが済むか、ワーカーが落ちたら、次の `verb` にまた入れられる。
                 is_armed = matches!(chosen, Move::Call(..) | Move::Crash(..));
             }
             chosen
@@ -90,9 +95,11 @@ impl Step {
         let name = Lane::Admin.name();
         let mut run = Run::new(subject, setup, &[]);
         run.send(Lane::Admin, Request::Acquire { name });
+        // 取得できないサーバーなら、トークンは何でもよい。その応答が、下で仕様違反になる。
         let token = run.world().monitor().last_token().unwrap_or(0);
         run.start(Lane::A);
         for nth in 1..=RENEWALS {
+            // リースが切れないように、リース期間の 9 割ごとに延長する。
             run.until(nth * setup.ttl * 9 / 10);
             run.send(Lane::Admin, Request::Renew { name, token });
         }
@@ -108,6 +115,7 @@ impl Step {
         };
         // 応答しないプログラムは、試すたびに待たされるので、減らさない。
         if !verdict.has_failed() {
+            // より少ない故障でも破れれば、`?` がそちらを返す。
             for depth in 0..self.depth {
                 self.walk_with(subject, seed, depth)?;
             }
@@ -120,12 +128,14 @@ impl Step {
         let mut random = Random(seed);
         let setup = self.draw_setup(&mut random);
         let jobs = self.draw_jobs(&mut random, setup.ttl);
-        // 実行ごとに故障の種類を絞ると、
+
+        // 故障の種類は、1〜4 種類に絞る。実行ごとに絞ると、
         // 同じ種類が重なる順序が現れやすい(Groce らの swarm testing)。
         let mut faults = self.faults.to_vec();
         random.shuffle(&mut faults);
         faults.truncate(1 + random.below(4) as usize);
         let rarity = random.pick(&[2, 4, 12]);
+
         let mut nemesis = Nemesis { random, faults, rarity, left: depth };
         let mut run = Run::new(subject, setup, &jobs);
         drive(&mut run, |world, next| nemesis.choose(world, next));
@@ -149,6 +159,7 @@ impl Step {
     /// 2 件か 3 件の注文を、このステップの仕様の範囲で選ぶ。重ねて書いた候補ほど出やすい。
     fn draw_jobs(&self, random: &mut Random, ttl: Ms) -> Vec<Job> {
         let can_renew = self.properties.has(Property::WithinLease);
+        // 同じ名前の A' は、持ち主をトークンで見分けるステップから加える。
         let mut lanes = vec![Lane::A, Lane::B];
         if self.rules.contains(&Rule::Ownership) {
             lanes.push(Lane::Twin);
@@ -185,7 +196,9 @@ fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
         order = Order { boxes: 4, inspection: 4_000, ..order };
     }
     let mut jobs = vec![Job { lane: Lane::A, at: setup.ttl / 10, order }];
+    // A がやり直している間もロックを取り合うように、リース期間の 3 倍ごとに届ける。
     for nth in 0..REPEATS {
+        // ID は、A の注文と重ならない範囲にする。
         let order = Order { id: 100 + nth, quantity: 1, ..setup.order(Lane::B) };
         jobs.push(Job { lane: Lane::B, at: nth * 3 * setup.ttl, order });
     }
@@ -195,6 +208,7 @@ fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
 /// ランダムに故障を入れるもの。
 struct Nemesis {
     random: Random,
+    /// この実行に入れる故障の種類
     faults: Vec<Fault>,
     /// 呼び出しの何回に 1 回、故障を入れようとするか
     rarity: u64,
@@ -215,6 +229,8 @@ impl Nemesis {
             }
             return self.random.pick(&moves);
         }
+
+        // そうでなければ、`rarity` 回に 1 回、新しい故障を試す。ここに入らない故障は、数えない。
         if self.left == 0 || self.faults.is_empty() || !self.random.one_in(self.rarity) {
             return next;
         }

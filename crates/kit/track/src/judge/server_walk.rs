@@ -13,10 +13,13 @@ enum Action {
     Acquire(Lane),
     Renew(Lane, Pick),
     Release(Lane, Pick),
+    /// ストアに、このリクエストを送る
     Store(Request),
+    /// この時間だけ待つ
     Wait(Ms),
     /// 最後に貸したリースの期限の、この時間だけ手前まで待つ
     WaitForExpiry(Ms),
+    /// リクエストの合間に落とす
     Restart(Restart),
     /// 再起動の直後なら起動の途中で、そうでなければ次のリクエストの途中で落とす
     Interrupt(Restart),
@@ -51,7 +54,7 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
     // 規則の数をシードにして、ステップごとに違う列を送る。
     let mut generator = Generator { random: Random(rules.len() as u64), rules, role };
     for nth in 1..=SEQUENCES {
-        // 短い列から試す。
+        // 短い列から試す。長さは `SHORT` 手まで少しずつ延ばし、最後の 1 本だけを長くする。
         let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
         let actions: Vec<Action> = (0..length).map(|at| generator.draw(at, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
@@ -60,7 +63,9 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
         if verdict.is_sound() {
             continue;
         }
-        // 応答しないプロセスは、試すたびに待たされるので、縮めない。
+
+        // 仕様から外れたので、列を縮めて返す。
+        // ただし、応答しないプロセスは、試すたびに待たされるので縮めない。
         if verdict.has_failed() && subject.is_remote() {
             return Err(Box::new(verdict));
         }
@@ -95,12 +100,14 @@ impl Generator {
             return self.restart();
         }
         match self.role {
+            // 延長や解放に添えるトークンができるように、まず取得する。
             Role::Lock if at == 0 => Action::Acquire(Lane::A),
             Role::Lock => self.for_lock(),
             Role::Store => Action::Store(self.for_store(at)),
         }
     }
 
+    /// サーバーを落とす手。ロックサーバーでは、リース期間の設定を変えることもある。
     fn restart(&mut self) -> Action {
         let loss = self.random.pick(&[Loss::Nothing, Loss::Unsynced]);
         let mut restart = Restart::of(self.role, loss);
@@ -115,6 +122,7 @@ impl Generator {
         Action::Interrupt(restart)
     }
 
+    /// ロックサーバーへのリクエストか、待つ手。重ねて書いた候補ほど出やすい。
     fn for_lock(&mut self) -> Action {
         let lane = self.random.pick(&[Lane::A, Lane::A, Lane::B]);
         let pick = self.random.pick(&[Pick::Own, Pick::Own, Pick::OwnPrevious, Pick::Latest]);
@@ -124,6 +132,7 @@ impl Generator {
             0..3 => Action::Acquire(lane),
             3..5 => Action::Release(lane, pick),
             5..7 => Action::Renew(lane, pick),
+            // 期限ちょうどか、その 1 ミリ秒前まで待って、境界を試す。
             7..9 => Action::WaitForExpiry(self.random.below(2)),
             _ => Action::Wait(self.random.pick(&[1_000, 4_000, 4_000, LONGEST_WAIT])),
         }
@@ -132,6 +141,7 @@ impl Generator {
     /// トークンと注文は、列の後ろほど大きくする。そうしないと、長い列は拒否ばかりになる。
     fn for_store(&mut self, at: u64) -> Request {
         let token = 1 + at / 4 + self.random.below(3);
+        // 本の話に出る在庫を主にして、0 と、初めの在庫より大きい数も混ぜる。
         let value = self.random.pick(&[97, 95, 92, 97, 95, 92, 0, 120]);
         // 範囲の広さが、出やすさである。まだ規則にないリクエストは、`WRITE` にする。
         match self.random.below(7) {
@@ -140,6 +150,7 @@ impl Generator {
             3..6 if self.rules.contains(&Rule::Apply) => {
                 // ときどき、32 ビットに縮めると重なる ID にする。
                 let high = self.random.pick(&[0, 0, 0, 1 << 32]);
+                // 本の話の注文 41 から始まる狭い範囲で選び、同じ注文が何度も届くようにする。
                 let order = high + 41 + self.random.below(3 + at / 4);
                 Request::Apply { token, value, order }
             }
@@ -150,11 +161,13 @@ impl Generator {
 
 /// `fails` のまま抜ける手を、まとめて抜くことから始めて、1 手も抜けなくなるまで抜く。
 fn shrink(mut actions: Vec<Action>, mut fails: impl FnMut(&[Action]) -> bool) -> Vec<Action> {
+    // 一度に抜く手の数。この数では抜けなくなったら、半分にする。
     let mut size = actions.len().div_ceil(2);
     while size > 0 {
         let without = |start: usize| [&actions[..start], &actions[start + size..]].concat();
         // 取得と解放のように組でしか抜けない手のために、2 手ずつのときは、すべての位置を試す。
         let stride = if size > 2 { size } else { 1 };
+        // `size` 手を抜ける位置を、列の後ろから試す。
         let starts = (0..(actions.len() + 1).saturating_sub(size)).rev().step_by(stride);
         match starts.map(without).find(|shorter| fails(shorter)) {
             Some(shorter) => actions = shorter,
@@ -194,6 +207,7 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
+    /// `action` の指すトークンと時刻を決めて、実行する。
     fn act(&mut self, action: Action) {
         match action {
             Action::Acquire(lane) => self.send(lane, Request::Acquire { name: lane.name() }),
@@ -210,12 +224,14 @@ impl Walk<'_> {
             Action::WaitForExpiry(early) => self.run.until(self.expiry.saturating_sub(early)),
             Action::Restart(restart) => self.run.play(Move::Restart(restart)),
             Action::Interrupt(restart) => match self.last_event() {
+                // 起動の直後なので、`restart.operations` は起動の途中を指す。
                 None | Some(What::Restarted(_)) => self.run.play(Move::Restart(restart)),
                 _ => self.delivery = Delivery::Interrupted(restart),
             },
         }
     }
 
+    /// 最後に起きたこと。
     fn last_event(&self) -> Option<&What> {
         self.run.events().last().map(|event| &event.what)
     }
@@ -223,6 +239,7 @@ impl Walk<'_> {
     /// `request` を送る。リースを貸す応答なら、その期限とトークンを控える。
     fn send(&mut self, lane: Lane, request: Request) {
         self.run.play(Move::Send(lane, request, self.delivery));
+        // `Action::Interrupt` が効くのは、1 つのリクエストだけである。
         self.delivery = Delivery::Prompt;
         let Some(&What::Exchanged(Exchange { call, reply, .. })) = self.last_event() else {
             return;

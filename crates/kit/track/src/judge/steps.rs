@@ -24,6 +24,7 @@ pub const STEPS: [Step; 11] = [ONE, TWO, THREE, FOUR, FIVE, SIX, SEVEN, EIGHT, N
 pub const LAST: usize = 9;
 
 /// 本の話の注文。ほかの注文は、これを変えて作る。
+/// `inspecting` には箱の数と 1 箱の時間(ミリ秒)を、`against` には相手と個数を渡す。
 const PAIR: Workload = Workload::PAIR;
 /// 個数が同じなので、在庫の数だけでは、どちらが書いたのかを見分けられない。
 const EQUAL: Workload = PAIR.against(Lane::B, 3);
@@ -89,6 +90,7 @@ const THREE: Step = Step {
     servers: &[Role::Store],
     trials: &[
         Trial { workload: PAIR, faults: &[], bound: 0 },
+        // 箱が複数あっても、検品は 1 回のリースのうちに終わる。
         Trial { workload: PAIR.inspecting(3, 3_000), faults: &[], bound: 0 },
     ],
     ..TWO
@@ -161,6 +163,7 @@ const SIX: Step = Step {
     rules: &[Lease, Fencing, Register, Ownership],
     servers: &[Role::Lock],
     trials: &[
+        // 応答を失ったワーカーが、自分のリースの失効を待たずに進むかを試す。
         Trial { workload: PAIR.solo().in_one_lease(), faults: &[LoseReply(Lock)], bound: 1 },
         Trial { workload: TWINS, faults: &[Pause, LoseReply(Lock), Hold(Lock)], bound: 1 },
         Trial {
@@ -230,6 +233,7 @@ const EIGHT: Step = Step {
             faults: &[LoseReply(Lock), Hold(Lock), SlowReply(61)],
             bound: 2,
         },
+        // リース期間を決め打ちしたワーカーを見つける。
         Trial { workload: Workload::leasing(1_000).inspecting(4, 400), faults: &[], bound: 0 },
     ],
     faults: &[

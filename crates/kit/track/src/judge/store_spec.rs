@@ -8,6 +8,7 @@ use crate::protocol::{INITIAL_STOCK, Reply, Request, Token};
 pub(super) struct StoreSpec {
     /// トークンの比べ方を問うか
     is_fenced: bool,
+    /// ここまでの応答と矛盾しない状態。空にはならない
     possible: Vec<State>,
 }
 
@@ -22,6 +23,7 @@ struct State {
 }
 
 impl StoreSpec {
+    /// まだ何も書かれていないストアの仕様。
     pub(super) fn new(rules: &[Rule]) -> StoreSpec {
         let empty = State { stock: INITIAL_STOCK, max: 0, applied: Vec::new() };
         StoreSpec { is_fenced: rules.contains(&Rule::Fencing), possible: vec![empty] }
@@ -52,6 +54,7 @@ impl StoreSpec {
             // 何も残らなくてもよい。
             next.append(&mut self.possible);
         }
+        // 同じ状態をまとめて、落ちるたびに数が膨らむのを防ぐ。
         next.sort();
         next.dedup();
         self.possible = next;
@@ -93,7 +96,7 @@ impl State {
         vec![if token < self.max { stale } else { (reply, next) }]
     }
 
-    /// この状態で、`request` に `reply` を返してはいけないわけを述べる。
+    /// この状態で、`request` に `reply` を返してはいけないわけを、エラーとして返す。
     fn explain(&self, request: Request, reply: Reply) -> Check {
         // フェンシングするストアの、ふつうの応答を手本にする。
         let (expected, _) = self.outcomes(request, true).swap_remove(0);

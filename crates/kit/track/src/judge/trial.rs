@@ -20,6 +20,7 @@ pub(super) struct Trial {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Workload {
     setup: Setup,
+    /// A の注文
     order: Order,
     /// もう 1 件を受け持つワーカーと、その個数
     rival: Option<(Lane, u64)>,
@@ -31,6 +32,7 @@ impl Workload {
 
     /// リース期間を `ttl` にした、[`Workload::PAIR`]。
     pub(super) const fn leasing(ttl: Ms) -> Workload {
+        // 故障でやり直す時間を見込み、リース期間によらず、期限は 10 分にする。
         let setup = Setup { skips_polls: true, limit: 600_000, ..Setup::leasing(ttl) };
         Workload { setup, order: setup.order(Lane::A), rival: Some((Lane::B, 5)) }
     }
@@ -66,6 +68,7 @@ impl Workload {
         Workload { setup: Setup { limit: self.setup.ttl - 1, ..self.setup }, ..self }
     }
 
+    /// 届く注文。もう 1 件は、A の注文からリース期間の 1 割だけ遅れて届く。
     fn jobs(self) -> Vec<Job> {
         let mut jobs = vec![Job { lane: Lane::A, at: 0, order: self.order }];
         if let Some((lane, quantity)) = self.rival {
@@ -96,6 +99,7 @@ pub(super) fn describe(setup: Setup, jobs: &[Job]) -> String {
         title +=
             &format!("\n{lane} の注文 {id} は {quantity} 個で、検品は {each} 秒ずつ {boxes} 箱。");
     }
+    // 期限がリース期間より短いのは、`Workload::in_one_lease` の実行である。
     if setup.limit < setup.ttl {
         title += "\n応答を失っても、自分のリースが切れるのは待たずに注文を終える。";
     }

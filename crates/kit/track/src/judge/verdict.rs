@@ -10,6 +10,9 @@ use crate::engine::{Exchange, Finding, Harm, Properties, Property, Story, Subjec
 use crate::io::Call;
 use crate::protocol::{Reply, Request, Role};
 
+/// サーバーだけを試すときに問う性質。応答することのほかは、仕様が決める。
+pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);
+
 /// 判定した実行。表示すると、時系列と結末になる。
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
@@ -39,8 +42,9 @@ impl Verdict {
     pub(super) fn of(story: Story, rules: &'static [Rule], properties: Properties) -> Verdict {
         let mut verdict = Verdict::of_harm(story, properties);
         let flaws = [server_flaw(&verdict.story, rules), worker_flaw(&verdict.story, properties)];
-        // 先に外れたほうが、原因である。
+        // 先に外れたほう、つまり添字の小さいほうが、原因である。
         verdict.flaw = flaws.into_iter().flatten().min();
+        // 害があれば、そこに至るまでを見せる。なければ、仕様から外れたところまでで足りる。
         if let Some((index, _)) = verdict.flaw
             && verdict.harm.is_none()
         {
@@ -66,10 +70,14 @@ impl Verdict {
 
     /// 同じ手をもう一度実行する。違うことが起きたら、判定の前提が崩れているので、それを害にする。
     pub(super) fn confirm(&mut self, subject: &dyn Subject) {
-        if self.has_failed() || self.story.replay(subject).events.starts_with(&self.story.events) {
+        if self.has_failed() {
             return;
         }
-        self.harm = Some(Harm::Failed(unrepeatable("プログラム")));
+        let replayed = self.story.replay(subject);
+        // 元の記録は、不合格が決まったところで切ってあることがあるので、そこまでを比べる。
+        if !replayed.events.starts_with(&self.story.events) {
+            self.harm = Some(Harm::Failed(unrepeatable("プログラム")));
+        }
     }
 
     /// ✓ か ✗ で始まる、結末の 1 行。仕様から外れただけなら、矢印の文で足りるので `None`。
@@ -113,6 +121,7 @@ fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<(usize, String)>
                 lock.restart(event.at, restart.ttl);
                 continue;
             }
+            // 最後の在庫の確認も、ストアへの `READ` である。
             What::Audited(stock) => store.observe(Request::Read, Some(Reply::Value(stock))),
             What::Exchanged(Exchange { call: Call::Ask(request), reply, delivery })
                 if delivery.arrives() =>
@@ -139,6 +148,3 @@ fn worker_flaw(story: &Story, properties: Properties) -> Option<(usize, String)>
         _ => None,
     })
 }
-
-/// サーバーだけを試すときに問う性質。応答することのほかは、仕様が決める。
-pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);

@@ -28,9 +28,13 @@ impl Process {
     /// `command` を起動する。
     pub(super) fn spawn(command: &mut Command) -> io::Result<Process> {
         command.stdin(Stdio::null()).stdout(Stdio::piped());
-        let mut process = Process { child: in_own_group(command).spawn()?, guard: None };
+        let child = in_own_group(command).spawn()?;
+        // 先に `Process` にしておけば、`GUARD` を起動できなくても、`Drop` が子を終わらせる。
+        let mut process = Process { child, guard: None };
         if cfg!(unix) {
             let mut guard = Command::new("sh");
+            // 2 つ目の `sh` は `$0` になる。
+            // 子はグループの先頭なので、その ID がグループの ID である。
             guard.args(["-c", GUARD, "sh", &process.child.id().to_string()]);
             guard.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
             process.guard = Some(in_own_group(&mut guard).spawn()?);
@@ -39,6 +43,7 @@ impl Process {
     }
 
     /// 標準出力に表示されるアドレスを待つ。ほかの行は、標準エラー出力に流す。
+    /// [`STARTUP`] のうちに表示されなければ `None`。標準出力を手放すので、呼べるのは 1 回である。
     pub(super) fn address(&mut self) -> Option<SocketAddr> {
         let output = self.child.stdout.take()?;
         let (sender, receiver) = mpsc::channel();
@@ -71,6 +76,8 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
+        // グループごと終わらせてから、`GUARD` と子を回収する。
+        // シグナルのない OS では、子だけが終わる。
         self.signal("KILL");
         for child in self.guard.iter_mut().chain([&mut self.child]) {
             // もう終わっているプロセスには失敗するが、それでかまわない。

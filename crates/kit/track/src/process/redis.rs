@@ -34,12 +34,14 @@ pub fn eval(
     // キーの数、2 つのキー、スクリプトの引数の順に並べる。
     // キーの `{…}` はハッシュタグで、Redis Cluster でも 2 つを同じスロットに置く。
     let rest = format!("2 {{{key}}}:lock {{{key}}}:tokens {ttl} {request}");
+    // リクエストは、1 語ずつ別の引数にする。スクリプトは空白を含むので、分けずに渡す。
     let words: Vec<&str> = ["EVAL", &script].into_iter().chain(rest.split(' ')).collect();
     send(address, &words)
 }
 
 /// `words` を 1 つのコマンドとして、Redis のプロトコル(RESP)で送る。
 fn send(address: &str, words: &[&str]) -> io::Result<String> {
+    // `*語の数` の行に続けて、1 語ごとに `$バイト数` の行と中身の行を置く。
     let mut command = format!("*{}\r\n", words.len());
     for word in words {
         command += &format!("${}\r\n{word}\r\n", word.len());
@@ -47,6 +49,7 @@ fn send(address: &str, words: &[&str]) -> io::Result<String> {
     let mut socket = TcpStream::connect(address)?;
     socket.set_read_timeout(Some(TIMEOUT))?;
     socket.write_all(command.as_bytes())?;
+
     // 文字列の応答は、`$長さ` の行と、中身の行からなる。
     let mut lines = BufReader::new(socket).lines();
     let mut next = || lines.next().unwrap_or(Err(io::ErrorKind::UnexpectedEof.into()));
@@ -54,12 +57,14 @@ fn send(address: &str, words: &[&str]) -> io::Result<String> {
         // 長さの -1 は、値がないことを表す。
         head if head == "$-1" => Ok("nil".to_owned()),
         head if head.starts_with('$') => next(),
+        // 整数やエラーは 1 行の応答なので、先頭の記号ごと返す。
         other => Ok(other),
     }
 }
 
 /// 使い捨ての Redis。捨てると終わる。
 pub struct Redis {
+    /// 捨てるまで Redis を動かしておくために持つ
     _process: Process,
     address: String,
     script: PathBuf,
@@ -86,6 +91,7 @@ impl Redis {
     ///
     /// スクリプトを読めないか、Redis が応答しない。エラーは、読者に見せる文である。
     pub fn ask(&self, request: Request) -> Result<String, String> {
+        // ロックは、在庫を守る `stock` の 1 つだけである。
         let reply = eval(&self.address, &self.script, "stock", self.ttl, request);
         let script = self.script.display();
         reply.map_err(|error| format!("「{request}」で、{script} を実行できない({error})。"))
@@ -103,6 +109,7 @@ fn spawn() -> io::Result<(Process, String)> {
     // OS に空いているポートを選ばせ、すぐ閉じて Redis に渡す。
     let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
     let mut command = Command::new("redis-server");
+    // 空の `--save` は、スナップショットのファイルを書かせない。
     command.args(["--bind", "127.0.0.1", "--save", "", "--port", &address.port().to_string()]);
     let process = Process::spawn(&mut command)?;
     for _ in 0..ATTEMPTS {
@@ -116,12 +123,11 @@ fn spawn() -> io::Result<(Process, String)> {
 
 impl Instance for Redis {
     fn feed(&mut self, input: &Input) -> Output {
-        let result = match input {
-            Input::Request { request, .. } => self.ask(*request),
-            // ほかに届くのは起動の入力だけで、起動は `launch` で済んでいる。
-            _ => Ok(Reply::Ok.to_string()),
+        // リクエストのほかに届くのは起動の入力だけで、起動は `launch` で済んでいる。
+        let Input::Request { request, .. } = input else {
+            return Output::Reply { reply: Reply::Ok, operations: Vec::new() };
         };
-        let line = match result {
+        let line = match self.ask(*request) {
             Ok(line) => line,
             Err(sentence) => return Output::Failed(sentence),
         };

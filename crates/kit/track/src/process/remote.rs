@@ -28,7 +28,7 @@ struct Dedicated {
 
 impl Instance for Dedicated {
     fn feed(&mut self, input: &Input) -> Output {
-        self.connection.send(input);
+        self.connection.enqueue(input);
         self.connection.receive(input).unwrap_or_else(Output::Failed)
     }
 
@@ -41,6 +41,7 @@ impl Instance for Dedicated {
 pub(super) fn launch(words: &[String]) -> Result<(Process, SocketAddr), String> {
     let (program, arguments) = words.split_first().ok_or("起動するコマンドが空である。")?;
     let mut command = Command::new(program);
+    // `host` をつけて起動したプログラムは、判定からの接続を待ち受ける。
     command.args(arguments).arg("host");
     let mut process = Process::spawn(&mut command)
         .map_err(|error| format!("`{}` を起動できない({error})。", words.join(" ")))?;
@@ -57,9 +58,11 @@ pub(super) struct Connection {
 }
 
 impl Connection {
+    /// `address` に接続する。読み取りは、[`TIMEOUT`] であきらめる。
     pub(super) fn open(address: SocketAddr) -> Result<Connection, String> {
         let open = || -> io::Result<TcpStream> {
             let socket = TcpStream::connect(address)?;
+            // 短い行の往復が続くので、送信を遅らせない。
             socket.set_nodelay(true)?;
             socket.set_read_timeout(Some(TIMEOUT))?;
             Ok(socket)
@@ -68,17 +71,17 @@ impl Connection {
         Ok(Connection { socket: BufReader::new(socket), unwritten: String::new() })
     }
 
-    /// `input` を、次に応答を待つときに送る。
-    pub(super) fn send(&mut self, input: &Input) {
+    /// `input` をためておく。送るのは、次に [`Connection::receive`] で出力を待つときである。
+    pub(super) fn enqueue(&mut self, input: &Input) {
         self.unwritten += &spell_input(input);
     }
 
-    /// いま動かしているものを捨てさせる。
+    /// いま動かしているものを捨てさせる。この行も、次に出力を待つときに送る。
     pub(super) fn kill(&mut self) {
         self.unwritten += &format!("{KILL}\n");
     }
 
-    /// 送ってある `input` への出力を待つ。
+    /// ためてある行を送り、`input` への出力を待つ。
     pub(super) fn receive(&mut self, input: &Input) -> Result<Output, String> {
         let who = input.recipient();
         let mut operations = Vec::new();
@@ -86,12 +89,14 @@ impl Connection {
             let line = self.next_line().map_err(|error| silence(who, &error))?;
             match parse_output(input, &line, &mut operations) {
                 Ok(Some(output)) => return Ok(output),
+                // ディスクの操作の行だった。出力は、そのあとに届く。
                 Ok(None) => {}
                 Err(_) => return Err(nonsense(who, &line)),
             }
         }
     }
 
+    /// ためてある行を送ってから、1 行を読む。接続が閉じていれば、エラーにする。
     fn next_line(&mut self) -> io::Result<String> {
         self.socket.get_mut().write_all(self.unwritten.as_bytes())?;
         self.unwritten.clear();
@@ -101,6 +106,7 @@ impl Connection {
 
 /// `who` から行が届かなかったわけを述べる文。
 fn silence(who: &str, error: &io::Error) -> String {
+    // 読み取りのタイムアウトは、Unix では `WouldBlock`、Windows では `TimedOut` になる。
     if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) {
         let seconds = TIMEOUT.as_secs();
         return format!(
@@ -112,6 +118,7 @@ fn silence(who: &str, error: &io::Error) -> String {
 
 /// `who` の送ってきた `line` を読めないわけを述べる文。
 fn nonsense(who: &str, line: &str) -> String {
+    // 負の数を含む `APPLY` は、在庫から引きすぎた結果とみなして、その原因を案内する。
     let reason = if line.starts_with("APPLY") && line.contains(" -") {
         "在庫が負である。反映済みの注文がもう一度届くと、読んだ在庫は個数に足りないことがある。"
     } else {

@@ -19,6 +19,7 @@ const BATCH: usize = 200;
 /// 判定にかける、別のプロセスのプログラム。
 pub struct Resident {
     command: Vec<String>,
+    /// 動いているプロセス。初めて使う前と、`restart` のあとは `None`
     host: RefCell<Option<Rc<Host>>>,
 }
 
@@ -61,6 +62,7 @@ impl Subject for Resident {
     }
 
     fn restart(&self) {
+        // 手放したプロセスは、使うものがなくなると終わる。次に使うときに、起動し直す。
         self.host.take();
     }
 }
@@ -68,33 +70,40 @@ impl Subject for Resident {
 /// [`Host`] の中の、1 つのサーバーかワーカー。
 struct Guest {
     host: Rc<Host>,
-    /// ここまでの入力の列の、フィンガープリント
+    /// ここまでの入力の列の、フィンガープリント。まだ入力がなければ 0
     key: u64,
     /// 覚えている出力で済ませた入力と、その出力
     unsent: Vec<(Input, Output)>,
+    /// 初めて本当に送るまでは `None`
     connection: Option<Connection>,
 }
 
 impl Guest {
     /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
     fn execute(&mut self, input: &Input) -> Result<Output, String> {
+        // 自分の接続、空いている接続、新しい接続の順に使う。
+        // 自分のものに戻すのは、成功したあとである。
         let reused = self.connection.take().or_else(|| self.host.idle.borrow_mut().pop());
         let mut connection = match reused {
             Some(connection) => connection,
             None => Connection::open(self.host.address)?,
         };
+
+        // プロセスの側の状態を、ここまでの入力の列に追いつかせる。
         for batch in std::mem::take(&mut self.unsent).chunks(BATCH) {
-            for (input, _) in batch {
-                connection.send(input);
+            for (earlier, _) in batch {
+                connection.enqueue(earlier);
             }
             // 覚えている出力と違えば、同じ入力には同じ出力が返るという前提が崩れている。
-            for (input, before) in batch {
-                if !is_repeated(before, &connection.receive(input)?) {
-                    return Err(unrepeatable(input.recipient()));
+            for (earlier, remembered) in batch {
+                let actual = connection.receive(earlier)?;
+                if !is_repeated(remembered, &actual) {
+                    return Err(unrepeatable(earlier.recipient()));
                 }
             }
         }
-        connection.send(input);
+
+        connection.enqueue(input);
         let output = connection.receive(input)?;
         self.connection = Some(connection);
         Ok(output)

@@ -24,6 +24,7 @@ pub(crate) fn read_line(reader: &mut BufReader<impl io::Read>) -> io::Result<Opt
     if line.ends_with(b"\n") {
         return Ok(Some(String::from_utf8_lossy(line.trim_ascii_end()).into_owned()));
     }
+    // 改行がないのは、接続が閉じたか、行が長すぎるときである。続きがあるかで見分ける。
     if reader.skip_until(b'\n')? == 0 {
         return Ok(None);
     }
@@ -77,6 +78,7 @@ pub(super) fn parse_input(lines: &mut impl Iterator<Item = String>) -> Result<In
     }
     Ok(match split_head(&line) {
         ("LOCK", ttl) => Input::Boot { role: Role::Lock, ttl: parse(ttl)?, records },
+        // ストアはリース期間を使わないので、行にも載っていない。
         ("STORE", _) => Input::Boot { role: Role::Store, ttl: 0, records },
         ("AT", rest) => {
             let (now, request) = split_head(rest);
@@ -127,16 +129,21 @@ pub(super) fn parse_output(
 ) -> Result<Option<Output>, Malformed> {
     let is_server = matches!(input, Input::Boot { .. } | Input::Request { .. });
     match split_head(line) {
+        // サーバーは、ディスクの操作を並べてから、応答を返す。
         ("APPEND", record) if is_server => {
-            operations.push(Operation::Append(parse_record(record)?))
+            operations.push(Operation::Append(parse_record(record)?));
+            Ok(None)
         }
-        ("SYNC", "") if is_server => operations.push(Operation::Sync),
+        ("SYNC", "") if is_server => {
+            operations.push(Operation::Sync);
+            Ok(None)
+        }
         _ if is_server => {
             let operations = std::mem::take(operations);
-            return Ok(Some(Output::Reply { reply: line.parse()?, operations }));
+            Ok(Some(Output::Reply { reply: line.parse()?, operations }))
         }
-        ("DONE", "") => return Ok(Some(Output::Done)),
-        _ => return Ok(Some(Output::Call { call: line.parse()?, line: 0 })),
+        // ワーカーは、注文を終えるか、次の呼び出しをする。ソースの行は届かないので、0 にする。
+        ("DONE", "") => Ok(Some(Output::Done)),
+        _ => Ok(Some(Output::Call { call: line.parse()?, line: 0 })),
     }
-    Ok(None)
 }

@@ -1,4 +1,6 @@
 //! 成績表 1 枚分の実行。時間のほとんどは失効を待つ間なので、いくつもの組を並べて動かす。
+//!
+//! 組とは、1 つのロックを争う 3 つのクライアント([`Trial`])のことである。
 
 mod shrink;
 
@@ -24,8 +26,12 @@ const INTERVAL: Duration = Duration::from_millis(30);
 /// 動かし直すときに並べる組の上限。混んだマシンのせいでないことを確かめるので、少なくする。
 const CAREFUL: usize = 10;
 
-/// 動かす場合と、動かし直しなら、TTL に掛ける数。
-type Job = (Case, Option<u64>);
+/// 予定した 1 回の実行。
+struct Job {
+    case: Case,
+    /// 動かし直しなら、TTL に掛ける数。初めての実行では `None`
+    stretch: Option<u64>,
+}
 
 /// すべての組が共有する、予定と結果。
 #[derive(Default)]
@@ -37,7 +43,9 @@ struct Board {
     cases: BTreeMap<String, Case>,
     /// `--all` がないので省いた場合
     omitted: BTreeMap<String, Scenario>,
+    /// 場合ごとの判定
     ledger: Ledger,
+    /// 終えた実行の履歴
     runs: Vec<Run>,
     /// 成績表を作れなくした、最初のエラー
     error: Option<Error>,
@@ -162,6 +170,7 @@ impl<'a> Campaign<'a> {
 
     /// 1 つの組で、ジョブを順に動かす。
     fn work(&self) {
+        // 前のジョブを終えて、次に使い回せる組。
         let mut idle = None;
         while !self.board().is_over() {
             // ほかの組が数え終えれば、スイープの場合が増える。
@@ -170,10 +179,13 @@ impl<'a> Campaign<'a> {
                 continue;
             };
             let result = self.perform(&job, &mut idle);
+
+            // `perform` が予定を足し終えてから減らす。逆では、ほかの組が終わりと見誤る。
             let mut board = self.board();
             board.running -= 1;
             if let Err(error) = result {
                 board.error.get_or_insert(error);
+                // 成績表はもう作れないので、中断のフラグで、実行中のほかの組も止める。
                 self.setup.options.interrupt.store(true, SeqCst);
             }
             if stderr().is_terminal() {
@@ -184,7 +196,7 @@ impl<'a> Campaign<'a> {
     }
 
     /// `case` を動かして記録する。使い回せる組は、`idle` に残す。
-    fn perform(&self, (case, stretch): &Job, idle: &mut Option<Trial<'a>>) -> Result<()> {
+    fn perform(&self, Job { case, stretch }: &Job, idle: &mut Option<Trial<'a>>) -> Result<()> {
         let check = self.planner.check;
         // 動かし直す実行と、手を省く実行は、前の実行の跡がないプロセスで動かす。
         let may_share = case.is_ordinary() && stretch.is_none() && check.without.is_empty();
@@ -192,7 +204,10 @@ impl<'a> Campaign<'a> {
         let prepared = reused.map_or_else(|| self.fresh_trial(case, stretch.unwrap_or(1)), Ok);
         let mut trial = match prepared {
             Ok(trial) => trial,
-            Err(error) => return self.forgo(case, &error),
+            Err(error) => {
+                self.forgo(case, &error);
+                return Ok(());
+            }
         };
         // `--without` は、名指しされた場合だけのものである。リクエストを数える実行では省かない。
         if check.scenario.contains(&case.name) {
@@ -255,13 +270,13 @@ impl<'a> Campaign<'a> {
     }
 
     /// 下調べでは起動できたサーバーが起動しなかった。`case` だけを、決まらなかったものとする。
-    fn forgo(&self, case: &Case, error: &Error) -> Result<()> {
+    fn forgo(&self, case: &Case, error: &Error) {
+        // 中断のせいで起きたエラーは、知らせない。
         if !self.setup.options.interrupt.load(SeqCst) {
             say(&error.to_string());
         }
         let run = Run::new(case.scenario, &case.name, self.planner.ready.clone());
         self.board().ledger.add(&Run { ending: Ending::Aborted, ..run });
-        Ok(())
     }
 }
 
@@ -270,7 +285,7 @@ impl Board {
     fn schedule(&mut self, Cases { chosen, omitted }: Cases) {
         for case in chosen {
             if self.cases.insert(case.name.clone(), case.clone()).is_none() {
-                self.queue.push((case, None));
+                self.queue.push(Job { case, stretch: None });
             }
         }
         self.omitted.extend(omitted.into_iter().map(|it| (it.name, it.scenario)));
@@ -279,15 +294,14 @@ impl Board {
     /// 動かし直す場合を予定に加え、あったかを返す。
     fn schedule_reruns(&mut self) -> bool {
         for (name, stretch) in self.ledger.reruns() {
-            self.queue.push((self.cases[&name].clone(), Some(stretch)));
+            self.queue.push(Job { case: self.cases[&name].clone(), stretch: Some(stretch) });
         }
         !self.queue.is_empty()
     }
 
     /// いちばん急ぐジョブを取り出し、実行中と数える。
     fn claim(&mut self) -> Option<Job> {
-        let (next, _) =
-            self.queue.iter().enumerate().min_by_key(|(_, (case, _))| case.urgency())?;
+        let (next, _) = self.queue.iter().enumerate().min_by_key(|(_, job)| job.case.urgency())?;
         self.running += 1;
         Some(self.queue.remove(next))
     }

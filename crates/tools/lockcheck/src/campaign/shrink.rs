@@ -68,12 +68,14 @@ impl Campaign<'_> {
     /// `finding` の実行から、さらに `dropped` を省いて動かす。
     /// 手が減り、同じ違反が起きたら、それを返す。
     fn replay(&self, case: &Case, finding: &Finding, dropped: &[String]) -> Option<Finding> {
+        // TTL は延ばさない。動かせなかった実行は、違反が起きなかったものとして扱う。
         let mut trial = self.fresh_trial(case, 1).ok()?;
         trial.itinerary.without = [&finding.shrunk.without, dropped].concat();
         // 解放を省いた実行は、空かないロックを待ち続ける。
         trial.itinerary.limit = Some(finding.at + self.planner.ready.bound());
         let mut again = finding.recurrence(&Self::play(&mut trial, case).ok()?)?;
 
+        // この実行で通った手を、省いたものと、違反までに実行したものに分けて記録する。
         let shrunk = &mut again.shrunk;
         for (step, &at) in &trial.itinerary.reached {
             if trial.itinerary.without.contains(step) {

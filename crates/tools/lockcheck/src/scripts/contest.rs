@@ -48,6 +48,7 @@ impl Trial<'_> {
             self.send(A, Op::Check);
         }
         self.read(B)?;
+        // `Early` では、A に先に書かせるため、B の書き込みを `verify` まで遅らせる。
         if sequel != Early {
             self.write(B)?;
         }
@@ -64,6 +65,7 @@ impl Trial<'_> {
     }
 
     /// A の故障を直し、持っているつもりのまま、すべての操作をさせる。
+    /// `is_taken` は、故障の間に B がロックを奪えたかである。
     pub fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
         let unsent = self.queue_first_op(sequel);
         self.heal(A)?;
@@ -77,7 +79,8 @@ impl Trial<'_> {
         self.sleep(DELIVERY)
     }
 
-    /// 戻った A の最初の操作を決め、A が止まっていれば先に送る。送らなかったら、その操作を返す。
+    /// 戻った A の最初の操作を決め、A が止まっていれば先に送る。
+    /// まだ送っていない操作があれば、それを返す。
     fn queue_first_op(&mut self, sequel: Sequel) -> Option<Op> {
         let op = match sequel {
             Check => Op::Check,

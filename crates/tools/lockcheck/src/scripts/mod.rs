@@ -38,8 +38,10 @@ impl Trial<'_> {
             self.update(A)?;
             self.release(A)?;
         }
+
         self.enact(case.plot)?;
         self.wind_down()?;
+
         // A が先に取得すると、A の残したものを、A 自身が片づけてしまう。
         for client in [C, B, A] {
             self.cycle(client)?;
@@ -58,6 +60,7 @@ impl Trial<'_> {
             Long => self.outlast(),
             Hold(fault, sequel) => self.hold(fault, sequel),
             Sweep(sweep) => self.sweep(sweep),
+            // TTL は組を作るときに変えてあるので、ここでは、失効とそのあとの保持を試す。
             Ttl(_) => {
                 self.strand_holder()?;
                 self.contest(Check)?;
@@ -72,6 +75,8 @@ impl Trial<'_> {
     }
 
     /// 回数の上限や、記録につけた長めの期限が来る長さ。
+    ///
+    /// ふだんは TTL の 12 倍である。`--all` では、[`MINUTE`] を超えない範囲で 40 倍まで延ばす。
     fn long(&self) -> u64 {
         let longest = if self.setup.is_thorough { 40 * self.ttl() } else { 0 };
         (12 * self.ttl()).max(longest.min(MINUTE))
@@ -90,6 +95,7 @@ impl Trial<'_> {
         self.update(A)?;
         self.cycle(A)?;
         self.cycle(B)?;
+
         // 取得できなかった B の操作も、A の二度目の取得も、A のロックを壊してはならない。
         self.obtain(A)?;
         for op in [TRY, Op::Check, Op::Renew, Op::Release, TRY] {
@@ -105,6 +111,7 @@ impl Trial<'_> {
         self.probe(B, self.ttl() * 3 / 2)?;
         self.read(A)?;
         self.release(A)?;
+
         // 解放を終えた A の操作も、B のロックを壊してはならない。
         self.obtain(B)?;
         self.update(B)?;
@@ -118,12 +125,14 @@ impl Trial<'_> {
 
     /// 3 つのクライアントが、送る順を替えながら、同時に取得する。
     fn contend(&mut self) -> Step {
+        // 遅いロックでは、回数に届かなくても、TTL の 4 倍で打ち切る。
         let deadline = self.now() + 4 * self.ttl();
         let mut order = Client::ALL;
         for _ in 0..ROUNDS {
             if self.now() > deadline {
                 break;
             }
+            // 全員に送ってから応答を待つことで、取得を重ねる。
             self.start(&order)?;
             for client in order {
                 self.send(client, TRY);
@@ -135,6 +144,7 @@ impl Trial<'_> {
             if !order.iter().any(|it| self.holds(*it)) {
                 self.probe(order[0], self.lapse())?;
             }
+            // 持ち主が 2 人いれば履歴で重なるよう、全員に読み書きさせてから解放する。
             for client in order {
                 self.update(client)?;
             }
@@ -188,6 +198,7 @@ impl Trial<'_> {
         }
         self.contest(sequel)?;
         if sequel == Again {
+            // 2 回目の続きは `Check` なので、再帰は 1 段で終わる。
             self.linger()?;
             self.hold(fault, Check)?;
         }
@@ -197,7 +208,7 @@ impl Trial<'_> {
     /// A の壁時計を、取得の前に `skew` 秒ずらす。
     /// 取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
     fn shift(&mut self, skew: i64, jump: i64) -> Step {
-        // 起動するときに読んだ分は数えない。
+        // まず、操作の間に壁時計を読むかを確かめる。起動するときに読んだ分は数えない。
         self.take_clock_read()?;
         self.obtain(A)?;
         self.call(A, Op::Check)?;
@@ -236,6 +247,7 @@ impl Trial<'_> {
 
     /// A の失ったロックを、同じプロセスの B が取得する。
     fn sibling(&mut self, sequel: Sequel) -> Step {
+        // B は A と一緒に故障を受けるので、別のプロセスの C に奪わせて、ロックを空ける。
         self.strand_holder()?;
         if !self.probe(C, 2 * self.lapse())? {
             self.miss("A からロックを奪えなかった");
@@ -250,6 +262,7 @@ impl Trial<'_> {
 
     /// A は `node` だけに、B はほかのノードだけに届く。空いている間と、A が持っている間に試す。
     fn minority(&mut self, node: usize) -> Step {
+        // 空いているロックを、少数派の A と、残りのノードに届く B に争わせる。
         let others: Vec<_> = (0..self.server.nodes().len()).filter(|it| *it != node).collect();
         self.cut_off(&others)?;
         self.injure(B, Cut, Some(node))?;
@@ -264,6 +277,7 @@ impl Trial<'_> {
         let (spare, rest) = others.split_at(others.len() / 2);
         self.cut_off(spare)?;
         let is_held = self.probe(A, self.lapse())?;
+        // A を `node` だけに孤立させ、リースが失効したころに B に奪わせる。
         self.cut_off(rest)?;
         self.injure(B, Cut, Some(node))?;
         self.sleep(self.lapse())?;
@@ -305,6 +319,7 @@ impl Trial<'_> {
             // A のリースが先に失効しては、記録を失った影響が見えない。実行の遅れとして記録する。
             self.run.lag = self.now() - since;
         }
+        // A のリースが残っているうちに、B に取得を試させる。
         self.probe(B, self.ttl() / 4)?;
         self.heal(A)?;
         self.contest(Check)?;
@@ -320,6 +335,7 @@ impl Trial<'_> {
             self.release(B)?;
         }
         self.upset(Restart, None)?;
+        // B が奪って解放したあと(`Vacant`)として A を戻し、古いトークンで書かせる。
         self.haunt(Vacant, true)
     }
 }

@@ -1,4 +1,6 @@
 //! どの手順も使う、クライアントの動き。結果が正しいかどうかは、ここでは判断しない。
+//!
+//! 時間の単位は、どれもマイクロ秒である。
 
 use report_card::Client::{self, A, B, C};
 use report_card::Fault;
@@ -42,16 +44,16 @@ impl Trial<'_> {
         8 * self.bound()
     }
 
+    /// アダプターが `capability` を宣言しているか。
     pub fn can(&self, capability: Capability) -> bool {
         self.ready().can(capability)
     }
 
-    /// 場合の前提 `is_met` を返す。崩れていれば、その理由 `otherwise` を記録する。
-    pub fn premise(&mut self, is_met: bool, otherwise: &'static str) -> bool {
+    /// 場合の前提 `is_met` が崩れていれば、その理由 `otherwise` を記録する。
+    pub fn premise(&mut self, is_met: bool, otherwise: &'static str) {
         if !is_met {
             self.miss(otherwise);
         }
-        is_met
     }
 
     /// 解放していない取得があるか。失効していても、本人は持っているつもりである。
@@ -107,7 +109,7 @@ impl Trial<'_> {
         Ok(self.holds(client))
     }
 
-    /// 取得できるまで試し、持ち続ける。
+    /// 取得できるまで試し、持ち続ける。いつまでも取得できなければ、実行をやめる。
     pub fn obtain(&mut self, client: Client) -> Step {
         if !self.takes(client, TRY) {
             return Ok(());
@@ -117,6 +119,8 @@ impl Trial<'_> {
     }
 
     /// [`Trial::probe`] と [`Trial::obtain`] の、取得の繰り返し。
+    ///
+    /// 呼び出す側が全体を 1 手と数えるので、個々の取得は、手に数えない `transmit` で送る。
     fn pursue(&mut self, client: Client, duration: u64) -> Step {
         // 起動にかかる時間は、`duration` に含めない。
         self.start(&[client])?;
@@ -129,11 +133,12 @@ impl Trial<'_> {
             if self.is_idle(client) {
                 self.transmit(client, TRY);
             }
+            // 残りの時間が短くても、応答は TTL の間は待つ。
             self.await_reply(client, deadline.saturating_sub(sent).max(ttl))?;
             if self.holds(client) || self.now() >= deadline {
                 break;
             }
-            // 1 回の取得が重いロックでは、間を空ける。
+            // 1 回の取得が重いロックほど、間を空ける。かかった時間の 2 倍を目安にする。
             self.sleep((2 * (self.now() - sent)).clamp(ttl / 20, ttl / 4))?;
         }
 
@@ -236,6 +241,7 @@ impl Trial<'_> {
                 continue;
             }
             self.insist_on(|trial| busy.iter().any(|&it| trial.is_idle(it)))?;
+            // 待っていた取得が成功していたら、手の空いたクライアントに割り込みを試させる。
             let has_winner = busy.iter().any(|&it| self.holds(it));
             if has_winner
                 && challenges_left > 0

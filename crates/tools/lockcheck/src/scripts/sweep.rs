@@ -32,15 +32,20 @@ impl Trial<'_> {
             // 送る操作はない。`Wake` の準備で止めた A は、ここで再開する。
             None => self.resume(A),
         }
+
+        // 故障のない実行では、リクエストを数えてから奪い合わせる。
         let Some(strike) = sweep.strike else {
             self.collect_targets(sweep.stumble)?;
             self.vacate()?;
             return self.contest(Sequel::Check);
         };
+
+        // 狙ったリクエストをプロキシが捕まえるのを待ち、故障を起こす。
         let trap = Some(strike.nemesis.trap(self.scenario()));
         let is_caught = |trial: &Trial| trial.heard.iter().any(|it| it.trap == trap);
         self.observe(is_caught)?;
-        if !self.premise(is_caught(self), "狙ったリクエストが来なかった") {
+        if !is_caught(self) {
+            self.miss("狙ったリクエストが来なかった");
             self.targets = wire::busiest(&self.heard, sweep.stumble);
             return Ok(());
         }
@@ -125,6 +130,7 @@ impl Trial<'_> {
 
     /// これから届くリクエストを 1 から数え、`sweep` の狙うものを捕まえる。
     fn arm(&mut self, Sweep { strike, stumble }: Sweep) {
+        // 準備の間のリクエストは、プロキシから引き取って捨てる。
         self.listen();
         self.heard.clear();
         self.proxy(A).start_request();
@@ -136,6 +142,7 @@ impl Trial<'_> {
         if !self.takes(A, trap) {
             return;
         }
+        // `nth` は、応答を捨てたリクエストの次から数える。
         match node {
             Some(node) => self.proxy(A).arm_node(node, stumble + nth, trap),
             None => self.proxy(A).arm(stumble + nth, trap),
@@ -152,6 +159,7 @@ impl Trial<'_> {
         if self.is_background() {
             return self.wait(self.ttl(), is_enough).map(drop);
         }
+        // `Wait` の取得は C が解放するまで戻らないので、短く切り上げる。
         let longest = if self.scenario() == Wait { self.ttl() / 4 } else { self.lapse() };
         self.wait(longest, |it| is_enough(it) || it.is_idle(A))?;
         // 応答のあとで、後始末を送るロックもある。
@@ -224,6 +232,7 @@ impl Trial<'_> {
                 }
             }
             Overtake => return self.overtake(),
+            // 応答を遅らせて届け、A が受け取ったところで通信を止める。
             Slow | Slower => {
                 let delay = if strike.nemesis == Slow { ttl / 6 } else { ttl / 2 };
                 self.wait(delay, is_done)?;
@@ -252,7 +261,8 @@ impl Trial<'_> {
             self.settle(A)?;
             self.heal(A)?;
             self.release(A)?;
-            if !self.premise(self.now() < deadline, "故障を繰り返しきれなかった") {
+            if self.now() >= deadline {
+                self.miss("故障を繰り返しきれなかった");
                 break;
             }
             self.start(&[A])?;
@@ -268,6 +278,7 @@ impl Trial<'_> {
         self.await_reply(A, self.ttl() / 8)?;
         self.vacate()?;
         if self.await_reply(A, self.lapse())? {
+            // 持ったまま行う操作では、取得し直すために、まず解放させる。
             if matches!(self.scenario(), Renew | Read | Write | Reenter | Unwind) {
                 self.release(A)?;
             }

@@ -9,6 +9,7 @@ use super::{DELIVERY, Step, Stop, Trial};
 use crate::wire;
 
 impl Trial<'_> {
+    /// `client` が、故障として止められているか。
     pub fn is_paused(&self, client: Client) -> bool {
         self.faults.iter().any(|it| it.is_by(client) && it.fault() == Some(Pause))
     }
@@ -20,7 +21,7 @@ impl Trial<'_> {
 
     /// A のプロキシが捕まえたリクエストを、故障として記録する。
     pub fn listen(&mut self) {
-        let has_nodes = self.proxy(A).ports().len() > 1;
+        let has_many_nodes = self.proxy(A).ports().len() > 1;
         for heard in self.proxy(A).take_heard() {
             self.heard.push(heard.clone());
             let fault = match heard.trap {
@@ -31,7 +32,8 @@ impl Trial<'_> {
                 Some(Trap::LoseReply) => LoseReply,
                 Some(Trap::Reject(_)) => Reject,
             };
-            let node = has_nodes.then_some(heard.node);
+            // ノードが 1 つなら、履歴にノードの番号は書かない。
+            let node = has_many_nodes.then_some(heard.node);
             let request = wire::readable(&heard.bytes, &self.name);
             let event = Event::Fault { client: Some(A), fault, node, request };
             let at = self.stamp(heard.at);
@@ -82,6 +84,7 @@ impl Trial<'_> {
         }
     }
 
+    /// A の壁時計を、正しい時刻から `seconds` 秒ずらす。ずらす用意がなければ、何もしない。
     fn set_wall_clock(&self, seconds: i64) -> std::io::Result<()> {
         self.wall_clock.as_ref().map_or(Ok(()), |it| it.set(seconds))
     }
@@ -106,9 +109,11 @@ impl Trial<'_> {
         // 図で、直した結果が直す手より前に来ないよう、時刻を先に読む。
         let now = self.now();
         self.proxy(client).heal();
+        // 捕まえてあったリクエストも故障に加えてから、通信の故障をまとめて終える。
         self.listen();
         self.close(client, now, |it| !matches!(it, Pause | Clock(_)));
         if self.is_paused(client) {
+            // 届けたリクエストをサーバーが実行し終えるまで、止めたままにする。
             self.sleep(DELIVERY)?;
             self.close(client, self.now(), |it| it == Pause);
             self.resume(client);
@@ -121,6 +126,7 @@ impl Trial<'_> {
         for client in Client::ALL {
             self.heal(client)?;
         }
+        // `heal` のあとに残るのは、A の時計のずれだけである。
         self.set_wall_clock(0)?;
         self.close(A, self.now(), |_| true);
         Ok(())
@@ -137,11 +143,12 @@ impl Trial<'_> {
     /// サーバーに故障を起こし、接続を受け付けるまで待つ。
     /// `node` が `None` なら、すべてのノードに起こす。
     pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step {
+        // 手はクライアントごとに数えるので、サーバーの故障は A の手として扱う。
         if !self.takes(A, fault) {
             return Ok(());
         }
         let called = self.now();
-        // 落としたサーバーのポートは、ほかのプロセスが使うかもしれない。
+        // 落としたサーバーのポートはほかのプロセスが使いうるので、戻るまで転送先をなくす。
         if node.is_none() {
             for proxy in &self.proxies {
                 proxy.redirect(&[]);

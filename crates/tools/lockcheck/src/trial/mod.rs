@@ -85,11 +85,12 @@ pub struct Trial<'a> {
     name: String,
     /// 起動の前と、終了のあとは `None`
     adapters: [Option<Adapter>; 3],
+    /// クライアントごとの、サーバーとの間のプロキシ
     proxies: Vec<Proxy>,
     callers: [Caller; 3],
-    /// ID ごとの、応答を待っているリクエスト
+    /// ID ごとの、応答を待っているリクエスト。`completed` は仮の値で、記録するときに決める
     pending: BTreeMap<u64, Operation>,
-    /// 続いている故障
+    /// 続いている故障。`completed` は、同じく仮の値である
     faults: Vec<Operation>,
     /// アダプターの書いた行の通り道
     sender: Sender<Message>,
@@ -117,6 +118,7 @@ impl<'a> Trial<'a> {
             is_warm: false,
             heard: vec![],
             targets: vec![],
+            // 仮の値である。筋書きは `begin` が、宣言はアダプターの ready の行が置き換える。
             run: Run::new(Scenario::Basic, "", Ready::new(Kind::Lease, ttl_ms)),
             itinerary: Itinerary::default(),
             wall_clock: None,
@@ -129,6 +131,7 @@ impl<'a> Trial<'a> {
             sender,
             receiver,
             clock: Instant::now(),
+            // `begin` が履歴を始めるまでは、判定しない。
             next_judgement: u64::MAX,
             last_id: 0,
         })
@@ -136,6 +139,7 @@ impl<'a> Trial<'a> {
 
     /// `clients` を起動し、新しい履歴を始める。
     pub fn begin(&mut self, scenario: Scenario, case: &str, clients: &[Client]) -> Step {
+        // 起動の仕方は筋書きで変わるので、起動の前に筋書きを替える。
         self.run = Run::new(scenario, case, self.ready().clone());
         // 壁時計をずらす用意は、起動するときにしかできない。
         if scenario == Scenario::Clock && self.wall_clock.is_none() {
@@ -144,7 +148,7 @@ impl<'a> Trial<'a> {
         }
         self.start(clients)?;
 
-        // 起動の間の遅れは、履歴に含めない。
+        // 起動の間の遅れを履歴に含めないよう、履歴と時計を始め直す。
         self.run = Run::new(scenario, case, self.ready().clone());
         self.clock = Instant::now();
         self.next_judgement = 0;
@@ -170,6 +174,7 @@ impl<'a> Trial<'a> {
         self.stamp(Instant::now())
     }
 
+    /// `at` を、履歴の時刻に直す。時刻 0 より前なら 0 になる。
     fn stamp(&self, at: Instant) -> u64 {
         at.saturating_duration_since(self.clock).as_micros() as u64
     }
@@ -188,6 +193,7 @@ impl<'a> Trial<'a> {
         self.run.ending = Ending::Missed(reason);
     }
 
+    /// `client` の操作と応答から分かっている状態。
     pub fn caller(&self, client: Client) -> &Caller {
         &self.callers[client as usize]
     }
@@ -201,14 +207,17 @@ impl<'a> Trial<'a> {
         if client == B && self.scenario() == Scenario::Threads { A } else { client }
     }
 
+    /// `client` を受け持つアダプター。動いていなければ `None`。
     pub fn adapter(&self, client: Client) -> Option<&Adapter> {
         self.adapters[self.host(client) as usize].as_ref()
     }
 
+    /// `client` の通信が通るプロキシ。
     pub fn proxy(&self, client: Client) -> &Proxy {
         &self.proxies[self.host(client) as usize]
     }
 
+    /// `client` のプロセスを起動してあり、終了をまだ記録していないか。
     pub fn is_alive(&self, client: Client) -> bool {
         self.adapter(client).is_some()
     }
@@ -218,6 +227,7 @@ impl<'a> Trial<'a> {
         !self.pending.values().any(|it| it.is_by(client))
     }
 
+    /// この組のアダプターに、`LOCK_DIR` として渡すディレクトリ。
     fn directory(&self) -> PathBuf {
         self.server.directory.join(&self.name)
     }
@@ -268,6 +278,7 @@ impl<'a> Trial<'a> {
             self.listen();
             match message {
                 Ok(message) => self.receive(message)?,
+                // 届いた行をすべて記録し終えたときだけ、プロセスの終了を調べる。
                 Err(_) => self.inspect()?,
             }
             self.renew();
@@ -276,6 +287,7 @@ impl<'a> Trial<'a> {
         Ok(true)
     }
 
+    /// `duration` だけ待つ。その間に起きたことも記録する。
     pub fn sleep(&mut self, duration: u64) -> Step {
         self.wait(duration, |_| false).map(drop)
     }
@@ -293,7 +305,8 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// 違反が確定していれば、実行をやめる。壊れたロックを、上限まで待ち続けないためである。
+    /// 中断されたか、違反が確定したか、縮めた実行の期限を過ぎていれば、実行をやめる。
+    /// 途中で判定するのは、壊れたロックを上限まで待ち続けないためである。
     fn stop_if_over(&mut self) -> Step {
         if self.setup.options.interrupt.load(Relaxed) {
             return Err(sandbox::Error::Interrupted.into());
@@ -321,7 +334,7 @@ impl<'a> Trial<'a> {
     fn receive(&mut self, Message { serial, at, line }: Message) -> Step {
         let at = self.stamp(at);
         for (host, adapter) in Client::ALL.into_iter().zip(&mut self.adapters) {
-            // 落としたプロセスの行は、どれにも当たらない。
+            // 行を書いたプロセスを探す。落としたプロセスの行は、どれにも当たらないので捨てる。
             let Some(adapter) = adapter.as_mut().filter(|it| it.serial == serial) else { continue };
             match line? {
                 Line::Ready(ready) => {
@@ -331,6 +344,7 @@ impl<'a> Trial<'a> {
                     self.run.ready = Ready { ttl_ms, ..ready };
                 }
                 Line::Lost(thread) => {
+                    // B を受け持つプロセスでは、スレッド 1 が B である。
                     let client = if thread == 1 && self.host(B) == host { B } else { host };
                     self.caller_mut(client).is_told = true;
                     self.run.record(at, at, Event::Lost { client });

@@ -7,7 +7,7 @@ use std::time::Duration;
 use report_card::Client::{self, A};
 use report_card::{Event, Scenario};
 
-use super::{Caller, DELIVERY, Step, Trial};
+use super::{Caller, DELIVERY, Step, TICK, Trial};
 use crate::adapter::Adapter;
 use crate::clock::WallClock;
 use crate::error::{Error, Result};
@@ -23,8 +23,11 @@ impl Trial<'_> {
         // 実行の途中で起動し直す 1 つのクライアントは、順番を待たせない。
         let setup = self.setup;
         let admit = |count: usize| (count < setup.cores || absent == 1).then_some(count + 1);
-        // 空きの確認と確保を、1 回の不可分な更新で行う。`wait` は、成功した時点で呼ぶのをやめる。
-        self.wait(u64::MAX, |_| setup.starting.fetch_update(SeqCst, SeqCst, admit).is_ok())?;
+        // 空きの確認と確保を、1 回の不可分な更新で行う。空きがなければ、待ってやり直す。
+        while setup.starting.fetch_update(SeqCst, SeqCst, admit).is_err() {
+            self.sleep(TICK)?;
+        }
+        // 起動に失敗しても、確保した分は返す。
         let launched = self.launch(clients);
         setup.starting.fetch_sub(1, SeqCst);
         launched
@@ -64,6 +67,7 @@ impl Trial<'_> {
             // SIGKILL で落としたアダプターは、自分の一時ファイルを消せない。
             .env("TMPDIR", &self.server.directory);
 
+        // この番号で、前に落としたプロセスの行と見分ける。
         self.last_id += 1;
         // 壁時計をずらすのは A だけで、そのファイルはプロセスごとに作り直す。
         if client == A {
@@ -107,6 +111,7 @@ impl Trial<'_> {
         if !adapter.is_ready {
             return Err(Error::ExitedEarly(output).into());
         }
+        // 終了した時刻は分からないので、最後に動いていた時刻から今までの間とする。
         self.bury(host, adapter.seen, |client| Event::Exited { client, output: output.clone() });
         Ok(())
     }
@@ -120,6 +125,7 @@ impl Trial<'_> {
             if self.host(client) != host {
                 continue;
             }
+            // 応答を待っていた操作は、応答のないまま終わったものとして記録する。
             for request in self.pending.values().filter(|it| it.is_by(client)) {
                 self.run.record(request.called, now, request.event.clone());
             }

@@ -5,6 +5,7 @@ use anyhow::Result;
 use super::run::{Place, each};
 use super::stand_ins::{cast, server};
 
+/// サーバーなしで、故障のない筋書きだけを動かす引数。
 const BASIC: &str = "run --server none --scenario basic";
 
 #[test]
@@ -21,6 +22,7 @@ fn a_command_that_cannot_run_is_named() -> Result<()> {
 
 #[test]
 fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
+    // (アダプターのスクリプト, メッセージに含まれるはずの言葉)。どれも終了コード 2 で終わる。
     let mistakes = [
         ("exit", "ready を書く前に終了した"),
         ("echo ImportError: redis >&2; echo '  at main' >&2; exit 1", "「ImportError: redis」"),
@@ -67,6 +69,7 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
 
 #[test]
 fn a_silent_adapter_is_given_up() -> Result<()> {
+    // (足すオプション, アダプターのスクリプト, メッセージに含まれるはずの言葉)
     let silences = [
         ("--patience 1", "exec sleep 600", "1 秒たっても ready を書かない"),
         ("", "ready; exec sleep 600 <&- >&-", "取得に応答しない"),
@@ -81,9 +84,12 @@ fn a_silent_adapter_is_given_up() -> Result<()> {
 #[test]
 fn a_client_out_of_reach_of_the_faults_is_refused() -> Result<()> {
     let place = Place::new()?;
+    // サーバーがあるのに、ファイルをロックにして、何も通信しない。
     place
         .shell(&format!("run --start {}", server("{dir}")?), "serve")?
         .says(2, "プロキシを通っていない")?;
+
+    // 別のプロセスグループで動くので、SIGSTOP が届かない。
     let script = format!("SCRIPT='. ./lockcheck.sh; serve' {}", cast("fugitive")?);
     place.shell(&format!("{BASIC} --ttl 10000"), &script)?.says(2, "同じプロセスグループ")
 }

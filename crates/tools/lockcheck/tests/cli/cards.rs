@@ -16,6 +16,7 @@ fn run(place: &Place, role: &str, options: &str) -> Result<Ended> {
     place.shell(&format!("run --json card.json {options} {servers}"), &cast(role)?)
 }
 
+/// 直前の [`run`] が保存した成績表。
 fn card(place: &Place) -> Result<Card> {
     Ok(serde_json::from_str(&place.read("card.json")?)?)
 }
@@ -23,6 +24,7 @@ fn card(place: &Place) -> Result<Card> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn a_right_lock_passes_every_scenario() -> Result<()> {
+    // サーバーやアダプターとして起動されたときは、このテストが入口になり、ここから戻らない。
     play_if_cast()?;
     let place = Place::new()?;
     run(&place, "right", "")?.exits(0)?;
@@ -52,7 +54,7 @@ fn right_locks_of_other_designs_pass() -> Result<()> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
-    // (欠陥, それが現れるシナリオ, 見つかるはずの問題)
+    // (欠陥, それが現れる場合, 見つかるはずの問題)
     let flaws = [
         ("two_step_wait", "wake/kill", NeverFree),
         ("two_step_release", "release/pause_before", Robbed),
@@ -75,7 +77,7 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
         ("one_extend+quorum", "split/minority/node1", StillSure),
     ];
     let test = |place: &Place, &(role, scenario, problem): &(&str, &str, Problem)| {
-        // 省く手を指定すると、縮める時間はかからない。
+        // `--without` があると縮めないので、実在しない手を指定して、その時間を省く。
         let ended = run(place, role, &format!("--scenario {scenario} --without nothing"))?;
         ended.exits(1)?;
         // 消されたロックは、次の取得より先に、持ち主の延長が見つけることもある。
@@ -119,9 +121,12 @@ fn one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
     let shown = run(&place, "two_step_release", "--scenario release")?.shown;
     let commands: Vec<_> =
         shown.lines().filter_map(|it| it.strip_prefix("  再現: lockcheck ")).collect();
+    // 原因が 1 つなら再現のコマンドも 1 つで、全体は 1 画面(45 行未満)に収まる。
     assert!(commands.len() == 1 && shown.lines().count() < 45, "{shown}");
     // 手順には資源の読み書きもあるが、この違反には要らない。
     assert!(shown.contains("縮小: 残った") && !shown.contains("読み取り"), "{shown}");
+
+    // 示されたコマンドで、同じ不合格になる。
     place.run(commands[0])?.exits(1)?;
     // 要る手まで省けば、起きない。
     place.run(&commands[0].replace("--without ", "--without A2.release,"))?.exits(0)
@@ -142,18 +147,25 @@ fn the_exit_code_and_junit_agree_with_and_without_expect() -> Result<()> {
     };
     // 直前の成績表を、`--expect` に渡せるように取っておく。
     let keep = |name| std::fs::copy(place.path("card.json"), place.path(name));
+
+    // 合格していたロックが壊れれば、不合格になる。
     agree("right", "queue", 0)?;
     keep("good.json")?;
     agree("impatient", "queue --expect good.json", 1)?;
     keep("bad.json")?;
+
+    // 既知の違反は、残っていても直っていても、合格になる。
     agree("impatient", "queue --expect bad.json", 0)?;
     agree("right", "queue --expect bad.json", 0)?;
+
+    // 1 ノードでは split を試せないので、判定できずになる。
     agree("right", "split", 3)
 }
 
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn wrap_tells_a_command_that_locks_from_one_that_does_not() -> Result<()> {
+    // `env` は、ロックを取らずに、渡されたコマンドを動かす。
     each(&[("flock {dir}/{name}", 0), ("env", 1)], |place, (command, code)| {
         let arguments = format!("wrap --server none --scenario basic,hold/kill -- {command}");
         place.run(&arguments)?.exits(*code)

@@ -51,7 +51,7 @@ fn no_signal_leaves_anything() -> Result<()> {
 
 #[test]
 fn a_server_that_fails_to_start_in_the_middle_costs_only_its_case() -> Result<()> {
-    // restart のサーバーは、倍の TTL で起動する。
+    // restart のサーバーは倍の TTL で起動するので、下調べは通り、restart でだけ起動に失敗する。
     let start = format!("'test {{ttl_ms}} = 3000 || exit; '{}", server("{dir}")?);
     let arguments = format!("run --ttl 3000 --scenario restart --start {start}");
     Place::new()?.shell(&arguments, &cast("right")?)?.shows(3, "判定できず restart")
@@ -68,6 +68,7 @@ fn a_server_killed_in_the_middle_is_named() -> Result<()> {
 
 #[test]
 fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
+    // (実在しないパスにする環境変数, メッセージに含まれるはずの言葉)
     let broken = [("PATH", "apt-get install redis-server"), ("TMPDIR", "TMPDIR")];
     each(&broken, |place, (variable, words)| {
         let mut command = place.command("run --server redis -- true");

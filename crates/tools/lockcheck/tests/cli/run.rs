@@ -18,6 +18,9 @@ const PATIENCE: Duration = Duration::from_secs(600);
 pub struct Place(TempDir);
 
 /// ファイルをロックにするアダプターの部品。使う側は、関数を上書きしてから `serve` を呼ぶ。
+///
+/// `set -C` により、すでにあるファイルへのリダイレクトは失敗する。これが排他になる。
+/// `serve` は、リクエストの JSON を記号で区切り、位置で `id` と `op` を取り出す。
 const SHELL_ADAPTER: &str = r#"set -C
 lock=$LOCK_DIR/lock
 ready() { echo '{"ev":"ready","v":1,"kind":"session"'"$1}"; }
@@ -38,6 +41,7 @@ pub fn with_script(arguments: &str, script: &str) -> Result<String> {
 }
 
 impl Place {
+    /// 一時ディレクトリを作り、`tmp` と `lockcheck.sh` を置く。
     pub fn new() -> Result<Place> {
         let place = Place(tempfile::tempdir()?);
         fs::create_dir(place.path("tmp"))?;
@@ -45,10 +49,12 @@ impl Place {
         Ok(place)
     }
 
+    /// このディレクトリの中の、`name` のパス。
     pub fn path(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
 
+    /// このディレクトリの中の、`name` の中身。
     pub fn read(&self, name: &str) -> Result<String> {
         Ok(fs::read_to_string(self.path(name))?)
     }
@@ -61,6 +67,7 @@ impl Place {
         command
     }
 
+    /// `command` を、専用のプロセスグループで起動する。
     /// 標準出力と標準エラー出力は、`stdout` と `stderr` というファイルに書かせる。
     pub fn start(&self, mut command: Command) -> Result<Run<'_>> {
         let file = |name| File::create(self.path(name));
@@ -81,6 +88,7 @@ impl Place {
     /// ここで動いているプロセスと、その `/proc/ID/stat`。
     pub fn processes(&self) -> Result<Vec<(Pid, String)>> {
         let root = self.0.path().canonicalize()?;
+        // プロセスでない項目と、調べている間に終了したプロセスは、`None` にして除く。
         let process_here = |entry: fs::DirEntry| {
             let pid = entry.file_name().to_str()?.parse().ok().and_then(Pid::from_raw)?;
             // カレントディレクトリで見分けるので、グループを抜けたプロセスも見つかる。

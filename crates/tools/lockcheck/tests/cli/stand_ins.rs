@@ -2,6 +2,11 @@
 //!
 //! クライアントは 1 つの正しいロックで、誤ったロックは、そこから数行だけ違う。
 //! 通信は 1 行ずつで、`操作 名前 持ち主 数` に数を返す。0 は拒否である。
+//!
+//! - `take`、`extend`: 数を期間(ミリ秒)として、取得する、延長する。`take` はトークンを返す
+//! - `drop`、`holds`: 解放する、持ち主かを確かめる
+//! - `issue`: 取得とは別に、次のトークンを発行する
+//! - `read`、`write`: 資源を読む、数を書く。持ち主の欄には、トークンを入れる
 
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -19,9 +24,12 @@ use serde_json::{Value, json};
 /// [`play_if_cast`] を最初に呼ぶテスト。
 const HOST: &str = "cli::cards::a_right_lock_passes_every_scenario";
 
+/// このプロセスの役割。欠陥や設計の名前は、`+` でいくつでもつなげる。
 static ROLE: LazyLock<String> = LazyLock::new(|| variable("LOCKCHECK_ROLE"));
+/// リース期間(ミリ秒)。アダプターとして起動されたときだけ使う。
 static TTL: LazyLock<u64> = LazyLock::new(|| variable("LOCK_TTL_MS").parse().unwrap_or(0));
 
+/// 環境変数の値。なければ空。
 fn variable(name: &str) -> String {
     env::var(name).unwrap_or_default()
 }
@@ -62,6 +70,7 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
+/// UNIX 時間(ミリ秒)。
 fn wall_clock() -> u64 {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64
 }
@@ -89,13 +98,18 @@ fn converse(mut stream: &TcpStream) -> Result<()> {
 #[derive(Default, serde::Serialize, serde::Deserialize)]
 struct Record {
     owner: u64,
+    /// 失効する時刻([`wall_clock`])。解放すれば 0 にする
     expiry: u64,
+    /// 最後に発行したトークン
     token: u64,
     /// 資源が見た、いちばん大きいトークン
     fence: u64,
+    /// 資源の値
     value: u64,
 }
 
+/// 1 行のリクエストを実行して、記録を保存し、答えを返す。
+///
 /// 持ち主が 0 の操作は、持ち主を確かめない。期間が 0 のロックは、失効しない。
 fn execute(line: &str) -> Result<u64> {
     // 記録を読んでから書くまでの間に、ほかの接続の操作を入れない。
@@ -106,6 +120,7 @@ fn execute(line: &str) -> Result<u64> {
     let by = by.parse()?;
     let number = number.parse()?;
     let path = format!("{}/{name}", variable("DATA"));
+    // 初めて使う名前にはファイルがないので、空の記録から始める。
     let mut record: Record =
         serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
 
@@ -140,6 +155,7 @@ fn execute(line: &str) -> Result<u64> {
 fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
     // leaky がプールに返さなかった、応答なしに切れた接続の数。
     static LEAKED: AtomicU64 = AtomicU64::new(0);
+    // プールの大きさは、`repeat` が故障を繰り返す回数より小さくしてある。
     ensure!(LEAKED.load(SeqCst) < 20, "プールが尽きた");
     let mut stream = TcpStream::connect(address)?;
     // 遅れた応答で現れる欠陥は、タイムアウトしては見えない。
@@ -191,6 +207,7 @@ fn clock() -> u64 {
     if is("wall_clock") { wall_clock() } else { START.elapsed().as_millis() as u64 }
 }
 
+/// 標準出力に 1 行を書く。`println!` は、テストハーネスに捕まるので使えない。
 fn say(line: &Value) {
     let _ = writeln!(io::stdout(), "{line}");
 }
@@ -213,16 +230,19 @@ struct Lease {
     since: AtomicU64,
     /// 解放したか、失った
     is_over: AtomicBool,
+    /// 再入して、まだ解放していない回数
     reentries: AtomicU64,
 }
 
 impl Lease {
+    /// サーバーには尋ねず、手元の時計で、まだ持っているかを判断する。
     fn is_held(&self) -> bool {
         // TTL の 1 割は、マージンとして使わない。
         let is_fresh = clock() < self.since.load(SeqCst) + *TTL * 9 / 10 || is("no_deadline");
         self.token > 0 && !self.is_over.load(SeqCst) && is_fresh
     }
 
+    /// 1 回延長し、サーバーの答えを返す。
     fn renew(&self) -> Result<u64> {
         let sent = clock();
         let answer = vote_checked("two_step_renew", "holds", "extend", self.owner, term())?;
@@ -236,7 +256,7 @@ impl Lease {
     fn watch(&self) {
         for count in 0.. {
             sleep(*TTL / 4);
-            // tired は、途中から延長を送らず、延長できたことにする。
+            // tired は、TTL の 5 倍ほど持ち続けると、延長を送らずに延長できたことにする。
             if is("tired") && count > 20 {
                 self.since.store(clock(), SeqCst);
             } else if !self.is_held() || self.renew().is_ok_and(|it| it == 0) {
@@ -264,6 +284,7 @@ impl Lease {
         }
     }
 
+    /// 再入していれば回数を減らし、そうでなければ解放する。解放しなかったら 0 を返す。
     fn release(&self) -> Result<u64> {
         if self.is_held() && self.reentries.load(SeqCst) > 0 && !is("uncounted") {
             return Ok(self.reentries.fetch_sub(1, SeqCst));
@@ -277,13 +298,15 @@ impl Lease {
     }
 }
 
-/// 1 回だけ、取得を試す。
+/// 1 回だけ、取得を試す。`waits` は、待つ取得の中の 1 回かである。
 fn attempt(waits: bool) -> Result<Option<Lease>> {
     static COUNT: AtomicU64 = AtomicU64::new(1);
     let serial = if is("same_owner") { 1 } else { COUNT.fetch_add(1, SeqCst) };
+    // プロセス ID と通し番号をつなぎ、取得ごとに違う値にする。same_owner は、同じ値を使い回す。
     let owner = (u64::from(process::id()) << 32) | serial;
     // `Lease::since` の 0 は、失ったことを表すので避ける。
     let sent = clock().max(1);
+
     // two_step_wait は、待つ取得でだけ、期限なしで取ってから期限をつける。
     let is_split = waits && is("two_step_wait");
     let mut token = vote("take", owner, if is_split { 0 } else { term() })?;
@@ -293,6 +316,7 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
             token = 0;
         }
     }
+    // two_step_token は、取得とは別のリクエストでトークンを受け取る。
     if token > 0 && is("two_step_token") {
         token = vote("issue", owner, 0)?;
     }
@@ -300,15 +324,19 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
     if token == 0 && variable("LOCK_ADDRS").contains(',') {
         vote("drop", owner, 0)?;
     }
+
+    // from_reply は、送った時刻ではなく、応答を受け取った時刻から期限を数える。
     let since = if is("from_reply") { clock() } else { sent }.into();
     let lease = Lease { owner, token, since, ..Lease::default() };
+    // 応答を待つ間に期限が過ぎていれば、取得は失敗である。two_step_token は、それを確かめない。
     let is_granted = lease.is_held() || (token > 0 && is("two_step_token"));
-    Ok(if is_granted { Some(lease) } else { None })
+    Ok(is_granted.then_some(lease))
 }
 
 /// 取得できればトークンを、できなければ 0 を返す。`slot` は、呼び出し元の今のリースである。
 fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64> {
     let held = Arc::clone(&locked(slot));
+    // すでに持っていれば、再入として手元で数えるだけにする。
     if held.is_held() {
         held.reentries.fetch_add(1, SeqCst);
         return Ok(held.token);
@@ -323,6 +351,7 @@ fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64>
         }
     };
     *locked(slot) = Arc::clone(&lease);
+    // lease では呼び出す側が延長するので、延長と見張りのスレッドは作らない。
     if !is("lease") {
         let watched = Arc::clone(&lease);
         thread::spawn(move || watched.watch());

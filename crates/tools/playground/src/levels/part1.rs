@@ -58,6 +58,7 @@ pub(super) const STUCK: Level = Level {
             program: &PLAIN,
             source: Source::default(),
             cast: "A と B は、ロックを取得し、処理を終えたら解放する。",
+            // 在庫の読み書きは、図に描かない。
             view: View { verbs: &[], ..UNFENCED_SCENE.view },
             faults: &[Fault::Pause, Fault::Crash],
             offers_refusals: true,

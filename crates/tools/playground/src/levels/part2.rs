@@ -7,10 +7,10 @@ use track::engine::{Lane, Property, Setup};
 use track_chart::{Tokens, View};
 
 use super::part1::{FENCED_SCENE, KEPT, MISCOUNT, OVERWRITE, UNFENCED_SCENE, UPDATED};
-use crate::game::Game;
 use crate::level::{Level, Switch};
 use crate::models::workers::{Fault, Goal, Scene, Source, source};
 
+/// サンドボックスでも使う目標。
 pub(super) const ONE_HOLDER: Goal = (Property::OneHolder, "保持は重ならない");
 
 pub(super) const LOST_UPDATE: Level = Level {
@@ -25,6 +25,7 @@ pub(super) const LOST_UPDATE: Level = Level {
     game: |_| FENCED_SCENE.game(&[UPDATED]),
 };
 
+/// 再起動すると、ストアが最大のトークンを忘れるプログラム。
 const FORGETFUL_PROGRAM: Program =
     Program { store: restart::variants::forgetful, ..restart::PROGRAM };
 
@@ -49,6 +50,7 @@ pub(super) const FORGETFUL: Level = Level {
     },
 };
 
+/// 解放のときに、クライアント名を照合するプログラム。
 const BY_NAME: Program = read_modify_write::PROGRAM;
 /// 設定「解放で照合するもの」の順に並ぶ。
 static RELEASES: [Program; 3] = [
@@ -101,23 +103,23 @@ pub(super) const MARGIN: Level = Level {
         label: "マージン",
         choices: &[("0", "なし"), ("1", "1 秒"), ("2", "2 秒"), ("3", "3 秒"), ("4", "4 秒")],
     }],
-    game: |settings| drifting(settings.index("margin")),
+    game: |settings| {
+        // 選択肢の番号が、そのままマージンの秒数になる。
+        let margin = settings.index("margin");
+        let scene = Scene {
+            // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
+            program: &WITH_MARGIN[margin * 1_000 / MARGIN_STEP as usize],
+            source: source!("clocks/src/variants.rs"),
+            cast: "A と B は、ロックを取得し、自分の時計で期限が来るまで、\
+                   1 箱 1 秒の検品を続ける。延長はしない。",
+            // 時計の速さは百分率、時間はミリ秒である。
+            setup: Setup { worker_clock: 75, lock_clock: 125, ..Setup::leasing(5_000) },
+            inspection: 1_000,
+            view: View { verbs: View::MACHINE.verbs, ..UNFENCED_SCENE.view },
+            faults: &[],
+            budget: 0,
+            ..UNFENCED_SCENE
+        };
+        scene.game(&[(Property::WithinLease, "検品は重ならない")])
+    },
 };
-
-/// `margin` の単位は秒である。
-fn drifting(margin: usize) -> Box<dyn Game> {
-    let scene = Scene {
-        // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
-        program: &WITH_MARGIN[margin * 1_000 / MARGIN_STEP as usize],
-        source: source!("clocks/src/variants.rs"),
-        cast: "A と B は、ロックを取得し、自分の時計で期限が来るまで、1 箱 1 秒の検品を続ける。延長はしない。",
-        // 時計の速さは百分率、時間はミリ秒である。
-        setup: Setup { worker_clock: 75, lock_clock: 125, ..Setup::leasing(5_000) },
-        inspection: 1_000,
-        view: View { verbs: View::MACHINE.verbs, ..UNFENCED_SCENE.view },
-        faults: &[],
-        budget: 0,
-        ..UNFENCED_SCENE
-    };
-    scene.game(&[(Property::WithinLease, "検品は重ならない")])
-}

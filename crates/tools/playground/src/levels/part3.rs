@@ -13,6 +13,7 @@ use crate::game::{Game, Interactive, puzzle};
 use crate::level::{Level, Switch};
 use crate::models::workers::{Scene, Source};
 
+/// ストアを、楽観ロックの行に替えたプログラム。
 const OPTIMISTIC_PROGRAM: Program =
     Program { store: read_modify_write::variants::optimistic, ..read_modify_write::PROGRAM };
 
@@ -95,6 +96,7 @@ pub(super) const RAFT_STALE_LOG: Level = Level {
     game: |_| {
         // 3 ノードで、リース期間は 2 である。
         let rules = Rules::new(3, 2).without(Rule::UpToDate);
+        // タームとエントリは 2 つまでとし、メッセージは遅らせない。
         two_holders(Cluster { rules, terms: 2, entries: 2, delays: false })
     },
 };

@@ -19,6 +19,7 @@ static STEPS: [(Program, Source); 7] = [
     (fencing::PROGRAM, source!("fencing/src/worker.rs")),
     (read_modify_write::PROGRAM, source!("read-modify-write/src/worker.rs")),
     (ownership::PROGRAM, source!("ownership/src/worker.rs")),
+    // ステップ 7 のワーカーは、ステップ 6 と同じである。
     (restart::PROGRAM, source!("ownership/src/worker.rs")),
     (clocks::PROGRAM, source!("clocks/src/worker.rs")),
     (idempotency::PROGRAM, source!("idempotency/src/worker.rs")),
@@ -66,6 +67,7 @@ pub(super) const SANDBOX: Level = Level {
     game,
 };
 
+/// 選ばれたステップの解答に、選ばれた種類の故障を 2 回まで起こせるようにする。
 fn game(settings: &Settings) -> Box<dyn Game> {
     let (program, source) = &STEPS[settings.index("step")];
     let verbs = &[Verb::Read, Verb::Write, Verb::Ship];

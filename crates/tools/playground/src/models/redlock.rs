@@ -23,6 +23,7 @@ impl Interactive for Cluster {
 
     fn facts(&self, state: &State) -> Vec<Field> {
         let mut facts = [Client::A, Client::B].map(|client| progress(state, client)).to_vec();
+        // 再起動は、1 回しか起こせない。
         let left = u8::from(!state.has_failed());
         facts.push(Field::new("故障の残り", format!("{left} 回")));
         facts
@@ -31,7 +32,9 @@ impl Interactive for Cluster {
     /// 遅れて届くリクエストをなくすので、図の「届かない」は、あとから覆らない。
     fn offers(&self, state: &State, action: Action) -> bool {
         match action {
+            // SET は、過半数のノードに届く。
             Action::Acquire(_, reached) => reached.len() * 2 > self.rules.nodes,
+            // 成功の応答は、すべて届く。
             Action::Count(client, replied) => state.granted(client) == Some(replied),
             Action::Land(..) => false,
             _ => true,

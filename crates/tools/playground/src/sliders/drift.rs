@@ -20,6 +20,7 @@ const TICK: Ms = 50;
 /// リース期間。単位は秒。
 const LEASE: u64 = Case::PAGE.length;
 
+/// この図の時刻は、ミリ秒で数える。
 const FRAME: Frame = Frame {
     end: 15,
     interval: 5,
@@ -27,6 +28,7 @@ const FRAME: Frame = Frame {
     marks: &[("A", "解放", Above), ("B", "取得", Above), ("ロック", "失効", Below)],
 };
 
+/// ドリフトとマージンをつまみにした図。ドリフトは、本文の例と同じ値から始める。
 pub(super) fn slider() -> Slider {
     // つまみの値は 0.001%、つまり 10 ppm を 1 と数える。
     let start = u64::from(Case::PAGE.ppm()) / 10;
@@ -47,6 +49,7 @@ pub(super) fn slider() -> Slider {
                 step: ONE,
                 start,
             },
+            // マージンは 1 秒より細かく動かすので、間隔と初めの値(2.5 秒)は上書きする。
             Knob {
                 step: MARGIN_STEP, start: 5 * ONE / 2, ..seconds_knob("マージン", 0..=6, 0)
             },
@@ -56,10 +59,16 @@ pub(super) fn slider() -> Slider {
 }
 
 /// A が検品を続け、リースの期限に B が取得する実行と、本当の時間でのその期限。
+/// `percent` はドリフトの百分率、`margin` はミリ秒である。
 fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
-    let setup = Setup::leasing(LEASE * ONE);
-    let setup = Setup { worker_clock: 100 - percent, lock_clock: 100 + percent, ..setup };
+    let setup = Setup {
+        worker_clock: 100 - percent,
+        lock_clock: 100 + percent,
+        ..Setup::leasing(LEASE * ONE)
+    };
     let mut run = Run::new(&WITH_MARGIN[(margin / MARGIN_STEP) as usize], setup, &[]);
+
+    // A が取得し、リースの期限まで検品する。取得した直後なので、期限は必ずある。
     run.start_with(A, Order { inspection: TICK, ..setup.order(A) });
     run.until_after(A, Verb::Acquire);
     let expiry = run.world().monitor().expiry(A).unwrap_or_default();
@@ -68,6 +77,7 @@ fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
     while run.world().can_call(A) {
         run.play(Move::Call(A, Delivery::Prompt));
     }
+
     // B の検品は、図の右端まで続く。
     run.start_with(B, Order { inspection: FRAME.end * ONE, ..setup.order(B) });
     run.until_after(B, Verb::Inspect);
@@ -80,6 +90,7 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let percent = drift / ONE;
     let (run, expiry) = play(percent, margin);
     // B は検品の途中なので、注文を終えているのは、解放した A だけである。
+    // `play` が A の解放まで進めるので、その出来事は必ずある。
     let finish = run.events().iter().find(|event| event.what == What::Finished);
     let stop = finish.map_or(0, |event| event.at);
 
@@ -98,6 +109,7 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
         format!("A は 0 秒に取得し、本当の時間で {} 秒に自分の期限を迎える。", seconds(stop)),
         format!("リースの期限は本当の時間で {} 秒で、そのとき B が取得する。", seconds(expiry)),
     ];
+    // A が先に解放すると失効は起きないので、来なかった期限として描く。
     let missed = if stop < expiry { Some(expiry) } else { None };
     let svg = FRAME.draw(&timeline, missed);
     Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }

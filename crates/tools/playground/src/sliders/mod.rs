@@ -59,14 +59,17 @@ fn seconds_knob(name: &str, range: RangeInclusive<u64>, start: u64) -> Knob {
     }
 }
 
+/// `text` を、`knob` の値として読む。
+///
 /// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、
 /// モデルには届かない。
 fn read(knob: &Knob, text: &str) -> Result<u64, Error> {
     let mut values = (knob.min..=knob.max).step_by(knob.step as usize);
+    // `seconds` は 1000 で割った小数を書くだけなので、単位が秒でないつまみにも使える。
     values.find(|it| seconds(*it) == text).ok_or_else(|| Error::OutOfRange(knob.name.clone()))
 }
 
-/// 結果の表と同じく、害のない実行には保護と同じ記号をつける。
+/// 結末の行のクラス。結果の表と同じく、害のない実行には保護と同じ記号をつける。
 fn class(is_harmful: bool) -> String {
     if is_harmful { Impact::Harm } else { Impact::Protection }.class().into()
 }

@@ -11,6 +11,7 @@ use super::picture::Frame;
 use super::picture::Side::{Above, Below};
 use super::{ONE, Slide, Slider, class, seconds_knob};
 
+/// この図の時刻は、秒で数える。
 const FRAME: Frame = Frame {
     end: 70,
     interval: 10,
@@ -23,6 +24,7 @@ const FRAME: Frame = Frame {
     ],
 };
 
+/// リース期間と停止の長さをつまみにした図。
 pub(super) fn slider() -> Slider {
     Slider {
         id: "pause",
@@ -39,6 +41,8 @@ pub(super) fn slider() -> Slider {
 fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     let setup = Setup { skips_polls: true, ..Setup::leasing(ttl) };
     let mut run = Run::new(&double_acquisition::PROGRAM, setup, &[]);
+
+    // A は時刻 0 に、検品を始めたところで止まる。そのため、`pause` は再開の時刻でもある。
     run.start_with(A, Setup::STORY.order(A));
     run.until_after(A, Verb::Inspect);
     run.play(Move::Pause(A));
@@ -48,6 +52,8 @@ fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     while let Some(next @ Move::Call(B, _)) = run.world().next_move() {
         run.play(next);
     }
+
+    // A が解放すると分からなくなるので、失効したかどうかは再開の前に調べる。
     let has_expired = run.world().monitor().lease(pause).is_none_or(|lease| lease.lane != A);
     run.play(Move::Resume(A));
     run.settle();
@@ -60,7 +66,7 @@ fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     } else {
         format!("無事: A が期限の前に書き終えてから B が書き、{}", timeline.outcome)
     };
-    // この図の時刻は秒で数える。
+    // A のリースが失効しなかったときは、来なかった期限を、秒に直して描く。
     let missed = if has_expired { None } else { Some(ttl / ONE) };
     Slide {
         svg: FRAME.draw(&timeline, missed),

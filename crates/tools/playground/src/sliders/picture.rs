@@ -48,6 +48,7 @@ impl Frame {
     pub(super) fn draw(&self, timeline: &Timeline, missed: Option<u64>) -> String {
         let picture = Picture { frame: self, layout: Layout::of(timeline) };
         let Layout { spans, badges, .. } = &picture.layout;
+        // あとに描いたものが上に重なる。
         let mut body = picture.axis();
         body.extend(spans.iter().map(|span| picture.span(span)));
         if let Some(time) = missed {
@@ -79,7 +80,7 @@ impl Frame {
         Some(*side)
     }
 
-    /// 時刻 `time` の横の座標。
+    /// 時刻 `time` の横の座標。時間軸より先の時刻は、右端になる。
     fn at(&self, time: u64) -> u64 {
         (LEFT + time * (RIGHT - LEFT) / (self.end * self.per_second)).min(RIGHT)
     }
@@ -104,6 +105,7 @@ impl Picture<'_> {
             drawn += &text("tl-clock", x, foot + 16, &second.to_string());
         }
         for (number, lane) in self.layout.lanes.iter().enumerate() {
+            // 二重取得の帯は、自分の線を持たない。
             if lane.kind != Kind::Band {
                 drawn += &path("tl-lane", &format!("M{LEFT} {}H{RIGHT}", self.y(number)));
                 drawn += &text("tl-name", LEFT - 6, self.y(number) + BASELINE, &lane.name);
@@ -119,6 +121,7 @@ impl Picture<'_> {
         let middle = left.midpoint(right);
         let y = self.y(span.lane);
         let lane = &self.layout.lanes[span.lane];
+        // レーンの線に重ねる長方形と、その中央に書く言葉。
         let bar = |class: &str| {
             path(class, &format!("M{left} {}H{right}v{}H{left}z", y - HALF, HALF * 2))
         };
@@ -178,6 +181,7 @@ impl Picture<'_> {
         let x = self.x(badge.step);
         let y = self.y(badge.lane);
         let class = badge.impact.class();
+        // 丸の中に、幅 8 の × を描く。
         let cross = path("tl-cross", &format!("M{} {}l8 8m0 -8l-8 8", x - 4, y - 4));
         format!(
             r#"<g class="{class}"><circle class="tl-badge" cx="{x}" cy="{y}" r="9"/>{cross}</g>"#
@@ -211,11 +215,12 @@ fn toned(class: &str, tone: Option<u8>) -> String {
     tone.map_or(class.to_owned(), |tone| format!("{class} tl-{tone}"))
 }
 
+/// `line` は、SVG のパスデータである。
 fn path(class: &str, line: &str) -> String {
     format!(r#"<path class="{class}" d="{line}"/>"#)
 }
 
-/// `words` は、章のモデルの言葉か数で、読者の入力を含まない。
+/// `words` は、章のモデルの言葉か数で、読者の入力を含まないので、エスケープしない。
 fn text(class: &str, x: u64, y: u64, words: &str) -> String {
     if words.is_empty() {
         return String::new();

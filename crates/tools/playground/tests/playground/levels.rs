@@ -7,6 +7,7 @@ use oorandom::Rand32;
 use playground::{Level, Role, Session, View};
 use snapshots::Design;
 
+/// 調べる課題。`LEVEL` がなければ、すべてである。
 fn levels() -> impl Iterator<Item = Level> {
     let prefix = std::env::var("LEVEL").unwrap_or_default();
     playground::LEVELS.iter().copied().filter(move |level| level.id.starts_with(&prefix))
@@ -44,9 +45,11 @@ fn text(design: &Design) -> String {
 fn check_level(Level { id, title, role, .. }: Level, designs: &[Design]) -> Result<()> {
     let is_plain = id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-'));
     ensure!(is_plain, "{id}: 名前は、小文字、数字、- で書く");
+    // 名前が重なっていれば、先にある別の課題が開く。
     let opened = Session::open(id)?;
     ensure!(opened.level.title == title, "{id}: 名前がほかの課題と重なる");
     if role == Role::Defend {
+        // `par` は最短の壊し方で、壊せない設計にはない。先頭の設計が、既定である。
         let has_solution = designs.iter().any(|it| it.par.is_none());
         ensure!(
             has_solution && designs[0].par.is_some(),
@@ -56,29 +59,36 @@ fn check_level(Level { id, title, role, .. }: Level, designs: &[Design]) -> Resu
     Ok(())
 }
 
+/// `content` を、名前が `name` のスナップショットと比べる。
+fn pin(name: String, content: &str) {
+    insta::with_settings!({
+        prepend_module_to_snapshot => false,
+        omit_expression => true,
+        snapshot_path => "../snapshots",
+    }, {
+        insta::assert_snapshot!(name, content);
+    });
+}
+
 #[test]
 fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
-    let mut settings = insta::Settings::clone_current();
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
-    settings.set_snapshot_path("../snapshots");
-    let _guard = settings.bind_to_scope();
     for level in levels() {
         // 自由に動かす課題では、設計ごとの判定を固定しない。
         let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
         let designs: Vec<_> = addresses.iter().map(|it| design(it)).collect::<Result<_>>()?;
         check_level(level, &designs)?;
+
+        // 人が差分を読むための、文字の図。
         let Level { id, title, role, goal, lesson, .. } = level;
-        if matches!(role, Role::Attack | Role::Defend) {
-            insta::assert_snapshot!(
-                format!("pars__{id}"),
-                designs.iter().map(text).collect::<String>()
-            );
+        if role != Role::Sandbox {
+            let pars: String = designs.iter().map(text).collect();
+            pin(format!("pars__{id}"), &pars);
         }
-        let name = format!("levels__{id}");
+
+        // 本のビルドが読む JSON。
         let [id, title, goal, lesson] = [id, title, goal, lesson].map(str::to_owned);
         let pinned = snapshots::Level { id, title, role, goal, lesson, designs };
-        insta::assert_snapshot!(name, serde_json::to_string(&pinned)?);
+        pin(format!("levels__{}", level.id), &serde_json::to_string(&pinned)?);
     }
     Ok(())
 }
@@ -108,6 +118,7 @@ fn check_position(view: &View) -> Result<()> {
         view.timeline.len() == view.position.played.len(),
         "読者の 1 手が、図の 1 手になっていない"
     );
+    // 時刻が進んだことだけを述べてよいのは、環境の手に限る。
     let is_environment = view.position.played.last().is_some_and(|it| it.who == "環境");
     ensure!(is_environment || !view.last.ends_with("秒になった。"), "打った手が、図に出ていない");
     let words: BTreeSet<_> = view.position.moves.iter().map(playground::Move::words).collect();
@@ -122,11 +133,13 @@ fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
     let games = if golden::is_full() { 200 } else { 2 };
     for level in levels() {
         let designs = level.designs();
+        // 失敗を再現できるように、シードを固定する。値に意味はない。
         let mut random = Rand32::new(37);
         let mut pick = |count: usize| random.rand_range(0..count as u32) as usize;
         for _ in 0..games {
             let mut view = Session::open(&designs[pick(designs.len())])?.view()?;
             let lanes = view.timeline.lanes.clone();
+            // 終わらない課題もあるので、25 手で打ち切る。
             while !view.position.moves.is_empty() && view.position.played.len() < 25 {
                 let chosen = &view.position.moves[pick(view.position.moves.len())];
                 let address = format!("{}{}", view.next, chosen.key);

@@ -32,12 +32,14 @@ fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> 
 
 #[test]
 fn a_run_ends_after_sixty_moves_however_long_its_address_is() -> Result<()> {
+    // この手は、何度でも続けて打てる。
     let repeated = |count| format!("raft-stale-log/{}", "send-N1-N2-0-answered.".repeat(count));
     let opened = view(&repeated(10_000))?;
     assert_eq!((opened.position.played.len(), opened.position.moves.len()), (60, 0));
     assert!(opened.notice.is_some_and(|it| it.contains("手 61 からあと")));
     assert!(opened.stuck.is_some_and(|it| it.contains("60 手まで")));
 
+    // あと 1 手では壊せないので、ヒントは手順ではなく上限を伝える。
     let advice = advise(&repeated(59))?;
     assert!(advice.hints[0].contains("60 手まで") && advice.next.is_none(), "{advice:?}");
     Ok(())
@@ -52,6 +54,8 @@ fn an_unknown_setting_falls_back_to_the_default_and_says_so() -> Result<()> {
         assert_eq!(opened.address, default.address);
         assert!(opened.notice.is_some_and(|it| it.contains("既定に戻した")), "{address}");
     }
+
+    // 設定と手の両方が読めなければ、両方を知らせる。止まっていない A は、再開できない。
     let opened = view("release-check~gone=1/acquire-A.resume-A.pause-A")?;
     assert_eq!(opened.position.played.len(), 1, "打てない手のあとは、打てる手も捨てる");
     let both = opened.notice.unwrap_or_default();
@@ -110,6 +114,7 @@ fn a_dead_end_names_the_move_that_lost_and_rewinds_to_just_before_it() -> Result
         assert!(end.sentence.starts_with("もう壊せない。手 3「"), "{}", end.sentence);
         assert_eq!((end.rewind.as_str(), advice.next), ("zombie/acquire-A.read-A", None));
     }
+    // まだ壊せる局面では、ふつうの 3 つのヒントが出る。
     assert_eq!(advise("zombie/acquire-A")?.hints.len(), 3);
     Ok(())
 }

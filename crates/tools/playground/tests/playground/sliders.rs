@@ -7,6 +7,7 @@ use anyhow::{Context, Result};
 use playground::answer;
 use serde_json::Value;
 
+// 害のある結末と、ない結末のクラス。
 const HARM: &str = "tl-harm";
 const SAFE: &str = "tl-safe";
 
@@ -16,6 +17,7 @@ fn slide(id: &str, values: [u64; 2]) -> Result<Value> {
     Ok(serde_json::from_str(&answer(&format!("slide {id} {first} {second}")))?)
 }
 
+/// `slide` の、文字列の項目 `field`。なければ空である。
 fn text<'a>(slide: &'a Value, field: &str) -> &'a str {
     slide[field].as_str().unwrap_or_default()
 }
@@ -27,17 +29,20 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
     let [first_values, second_values] =
         slider.knobs.map(|it| (it.min..=it.max).step_by(it.step as usize));
     let mut axes = BTreeSet::new();
-    for values in
-        first_values.flat_map(|first| second_values.clone().map(move |second| [first, second]))
-    {
-        let slide = slide(id, values)?;
-        check(values, &slide);
-        let svg = text(&slide, "svg");
-        let class = text(&slide, "class");
-        assert_eq!(svg.contains(HARM), class == HARM, "{values:?}");
-        // `tl-link` は時間軸の線で、目盛りとレーンはその前に描いてある。
-        let (axis, _) = svg.split_once("tl-link").context("時間軸がない")?;
-        axes.insert(axis.to_owned());
+    for first in first_values {
+        for second in second_values.clone() {
+            let values = [first, second];
+            let slide = slide(id, values)?;
+            check(values, &slide);
+
+            let svg = text(&slide, "svg");
+            let class = text(&slide, "class");
+            assert_eq!(svg.contains(HARM), class == HARM, "{values:?}");
+
+            // `tl-link` は時間軸の線で、目盛りとレーンはその前に描いてある。
+            let (axis, _) = svg.split_once("tl-link").context("時間軸がない")?;
+            axes.insert(axis.to_owned());
+        }
     }
     assert_eq!(axes.len(), 1);
     Ok(())
@@ -45,8 +50,8 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
 
 #[test]
 fn every_slider_is_pinned_at_its_first_values() -> Result<()> {
-    for slider in playground::sliders() {
-        let playground::Slider { id, provenance, caption, knobs, .. } = slider;
+    for playground::Slider { id, provenance, caption, knobs, .. } in playground::sliders() {
+        // ページと同じ要求で、初めの値の図を得る。
         let slide = serde_json::from_value(slide(id, knobs.each_ref().map(|it| it.start))?)?;
         let pinned = serde_json::to_value(snapshots::Slider { provenance, caption, knobs, slide })?;
         let pinned = serde_json::to_string_pretty(&pinned)?;
@@ -72,7 +77,7 @@ fn an_update_is_lost_exactly_when_the_pause_reaches_the_lease() -> Result<()> {
 #[test]
 fn holders_overlap_exactly_when_the_margin_is_below_the_formula() -> Result<()> {
     sweep("drift", |[drift, margin], slide| {
-        // ドリフトのつまみの 1 は、10 ppm である。
+        // リース期間は 10 秒で、ドリフトのつまみの 1 は、10 ppm である。
         let needed = clocks::margin(Duration::from_secs(10), drift as u32 * 10);
         let is_short = Duration::from_millis(margin) < needed;
         assert_eq!(slide["class"], if is_short { HARM } else { SAFE }, "{drift} {margin}");
@@ -85,6 +90,7 @@ fn a_value_that_no_knob_offers_gets_a_sentence_that_does_not_quote_it() {
     for margin in ["6.5", "0.25", "-1", "", "NaN", "1e0", "1 1", "<b>", "99999999999999999999"] {
         assert_eq!(answer(&format!("slide drift 25 {margin}")), refusal, "{margin}");
     }
+    // 値が足りない要求と、図の名前が違う要求には、知らない要求と同じ答えを返す。
     for request in ["slide", "slide drift", "slide drift 25", "slide <b> 1 1"] {
         assert_eq!(answer(request), answer("unknown"), "{request}");
     }

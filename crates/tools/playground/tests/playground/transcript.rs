@@ -18,11 +18,13 @@ const LARGEST: usize = 300_000;
 /// ふだんは、課題のスナップショットと状態の数を比べる。
 const SMALL: usize = 1_000;
 
+/// リポジトリのルートから見た `path` のファイルを読む。
 fn read(path: &str) -> Result<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
     std::fs::read_to_string(root.join(path)).with_context(|| format!("{path} を読めない"))
 }
 
+/// 記録と同じ書き方の、FNV のハッシュ値。
 fn hash(text: &str) -> String {
     let mut hasher = fnv::FnvHasher::default();
     hasher.write(text.as_bytes());
@@ -37,6 +39,7 @@ struct Recorded {
     request: String,
 }
 
+/// 記録のすべての行。1 行には、答えのハッシュ値、状態の数、要求が、空白で区切って並ぶ。
 fn recorded() -> Result<Vec<Recorded>> {
     let parse = |line: &str| {
         let (hash, rest) = line.split_once(' ')?;
@@ -48,6 +51,7 @@ fn recorded() -> Result<Vec<Recorded>> {
     lines.with_context(|| format!("{TRANSCRIPT} に読めない行がある。{REBUILD} で作り直す"))
 }
 
+/// 答えが記録と違った要求 `requests` があれば、直し方を添えて失敗する。
 fn ensure_none_differs(requests: &[String]) -> Result<()> {
     ensure!(
         requests.is_empty(),
@@ -86,6 +90,7 @@ fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
     for level in playground::LEVELS {
         let folder = snapshots::PLAYGROUND;
         let snapshot = read(&format!("{folder}/tests/snapshots/levels__{}.snap", level.id))?;
+        // insta のヘッダーを飛ばす。
         let (_, json) = snapshot.split_once("\n---\n").context("スナップショットの形でない")?;
         let pinned: snapshots::Level = serde_json::from_str(json)?;
         expect(format!("view {}", level.id), 0);
@@ -114,6 +119,7 @@ fn the_wasm_is_the_recorded_one_and_is_small() -> Result<()> {
         read(TRANSCRIPT)?.lines().next() == Some(&hash(&script)),
         "{SCRIPT} が、{TRANSCRIPT} を記録したときのものと違う。{REBUILD} で両方を作り直す。"
     );
+    // スクリプトの最初の文字列リテラルが、WebAssembly である。
     let base64 = script.split('"').nth(1).context("Base64 の文字列がない")?;
     // Base64 は、3 バイトを 4 文字で表す。
     let size = base64.len() / 4 * 3;

@@ -4,12 +4,14 @@ use anyhow::{Context, Result};
 use chart::Verdict;
 use playground::{Session, View};
 
+/// `address` の局面。アドレスのすべてを読めたことも確かめる。
 fn view(address: &str) -> Result<View> {
     let view = Session::open(address)?.view()?;
     assert_eq!(view.notice, None, "{address}");
     Ok(view)
 }
 
+/// `address` の設計が、どの順序でも破れないか。探索に結論が出たことも確かめる。
 fn holds(address: &str) -> Result<bool> {
     let verdict = Session::open(address)?.judge();
     assert!(verdict.holds || verdict.par.is_some(), "{address}: {}", verdict.sentence);
@@ -18,6 +20,7 @@ fn holds(address: &str) -> Result<bool> {
 
 #[test]
 fn the_margin_in_the_lesson_is_the_least_that_holds() -> Result<()> {
+    // 課題のリース期間は 5 秒である。
     let least = clocks::Case { length: 5, ..clocks::Case::PAGE }.margin();
     assert!(Session::open("margin")?.level.lesson.contains(&format!("マージンは {least} 秒")));
     assert!(!holds(&format!("margin~margin={}", least - 1))?);
@@ -39,6 +42,7 @@ fn a_held_write_is_drawn_and_listed_until_it_lands() -> Result<()> {
     for (keys, verdict, listed) in [("", Verdict::Pending, true), (".land-1", Verdict::Yes, false)]
     {
         let view = view(&format!("fenced/acquire-A.read-A.hold-A{keys}"))?;
+        // 矢印は、手 3 で送った書き込みの 1 本だけである。
         let arrows = view.timeline.steps.iter().flat_map(|step| &step.arrows);
         assert_eq!(arrows.map(|it| (it.sent, it.verdict)).collect::<Vec<_>>(), [(3, verdict)]);
         assert_eq!(view.position.facts.iter().any(|fact| fact.value == "A の 97"), listed);
@@ -49,6 +53,7 @@ fn a_held_write_is_drawn_and_listed_until_it_lands() -> Result<()> {
 
 #[test]
 fn the_listing_shows_the_line_that_a_worker_stands_on() -> Result<()> {
+    // (局面, A が次に実行する行にある文字列, A の様子)
     for (address, code, condition) in [
         ("zombie", Some("acquire(io, name)"), ""),
         ("zombie/acquire-A.read-A.pause-A", Some("Request::Write"), "停止中"),

@@ -37,6 +37,8 @@ fn without_a_name_every_level_is_listed() -> Result<()> {
 /// 1 手戻し、行き止まりから引き返し、誤って「壊せない」と答え、ヒントを読んで勝つ。
 #[test]
 fn a_game_is_played_to_its_win() -> Result<()> {
+    // 番号は、順に、A の再開、A の書き込み、引き返し、B の取得、読み取り、書き込みを選ぶ。
+    // 最後の 1 は、A の書き込みである。
     insta::assert_snapshot!(game(
         "zombie/acquire-A.read-A.pause-A.wait.acquire-B",
         "u 2 1 3 2 2 2 n h h h 1"
@@ -46,6 +48,7 @@ fn a_game_is_played_to_its_win() -> Result<()> {
 
 #[test]
 fn a_defender_is_attacked_until_the_design_holds() -> Result<()> {
+    // 既定の設計を攻撃させ、2 番の「取得ごとに違う値」に変えて、もう一度攻撃させる。
     insta::assert_snapshot!(game("release-check", "n 2 n")?);
     Ok(())
 }
@@ -83,9 +86,12 @@ fn full_width_keys_are_read_as_narrow_ones() -> Result<()> {
 fn bad_input_is_refused_and_never_echoed() -> Result<()> {
     // エスケープシーケンス、UTF-8 でないバイト、範囲の外の 3 つの番号、空行の 6 行である。
     let typed = b"\x1b[2J\n\xff\n0\n99\n99999999999999999999999\n\n";
-    let Finished { code, stdout: shown, .. } = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
-    assert_eq!((code, shown.matches("その番号やコマンドはない。").count()), (Some(0), 6));
-    assert!(shown.contains("手 2 からあとは実行できない") && !shown.contains('\u{1b}'), "{shown}");
+    let Finished { code, stdout, .. } = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
+    assert_eq!((code, stdout.matches("その番号やコマンドはない。").count()), (Some(0), 6));
+    assert!(
+        stdout.contains("手 2 からあとは実行できない") && !stdout.contains('\u{1b}'),
+        "{stdout}"
+    );
     Ok(())
 }
 

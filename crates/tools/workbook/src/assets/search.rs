@@ -36,7 +36,7 @@ const FINDER: &str = "theme/search-find.js";
 const GLOSSARY: &str = "glossary.html";
 
 /// 文の切れ目になる要素。
-const BLOCKS: [&str; 28] = [
+const BLOCKS: [&str; 22] = [
     "blockquote",
     "br",
     "dd",
@@ -46,12 +46,6 @@ const BLOCKS: [&str; 28] = [
     "dt",
     "figcaption",
     "figure",
-    "h1",
-    "h2",
-    "h3",
-    "h4",
-    "h5",
-    "h6",
     "hr",
     "li",
     "ol",
@@ -66,12 +60,13 @@ const BLOCKS: [&str; 28] = [
     "tr",
     "ul",
 ];
+/// 節の切れ目になる要素。
 const HEADINGS: [&str; 6] = ["h1", "h2", "h3", "h4", "h5", "h6"];
 /// 中の文字を探さない要素。図の中の文字は、キャプションと言葉での説明にもある。ほかの要素は、
 /// `data-unsearched` で外せる。
 const SKIPPED: [&str; 5] = ["button", "script", "style", "svg", "template"];
 /// 終わりのタグのない要素。
-const EMPTY: [&str; 4] = ["br", "hr", "img", "input"];
+const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 
 /// 別名の表。どれも、本の言葉から、「、」で区切った別名を引く。
 #[derive(Debug, Default, Deserialize, Serialize)]
@@ -180,6 +175,7 @@ fn without_drawings(html: &str) -> String {
     for part in parts {
         match part.split_once("</svg>") {
             Some((_, after)) => rest.push_str(after),
+            // 次の `<svg ` までに閉じないものは残し、`SKIPPED` として読み飛ばす。
             None => rest.extend(["<svg ", part]),
         }
     }
@@ -208,6 +204,7 @@ struct State {
 }
 
 impl State {
+    /// タグを 1 つ読み、節、文、用語、表の行の切れ目を記録する。
     fn tag(&mut self, tag: &Tag) {
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
@@ -226,9 +223,11 @@ impl State {
             "dfn" => self.end_term(),
             _ => {}
         }
+        // 行は `now.text` での位置を覚えるので、切れ目を置いたあとで調べる。
         self.row(tag, opens);
     }
 
+    /// `<dfn>` の始まりからここまでを、説明している言葉として覚える。
     fn end_term(&mut self) {
         let Some(start) = self.term.take() else { return };
         if let Some(term) = self.now.text.get(start..) {
@@ -256,6 +255,7 @@ impl State {
         }
     }
 
+    /// 行の始まりからここまでをセルに分け、表の行として覚える。
     fn end_row(&mut self) {
         let Some((row, start)) = self.row.take() else { return };
         let text = self.now.text.get(start..).unwrap_or_default().trim_end();
@@ -267,13 +267,17 @@ impl State {
     fn track_skipped(&mut self, tag: &Tag, opens: bool) -> bool {
         let name: &str = &tag.name;
         let Some((skipped, depth)) = &mut self.skipped else {
+            // 今は読み飛ばしていない。このタグから読み飛ばすかを決める。
             let marked = attribute(tag, "hidden").or_else(|| attribute(tag, "data-unsearched"));
             let skips = opens && (SKIPPED.contains(&name) || marked.is_some());
-            if skips && !tag.self_closing && !EMPTY.contains(&name) {
+            // 中身のない要素は、終わりのタグを待たない。
+            if skips && !tag.self_closing && !VOID.contains(&name) {
                 self.skipped = Some((name.to_owned(), 1));
             }
             return skips;
         };
+
+        // 同じ名前の要素は入れ子になるので、深さを数えて、対になる終わりのタグを見つける。
         if skipped == name && !tag.self_closing {
             *depth = if opens { *depth + 1 } else { *depth - 1 };
         }
@@ -295,6 +299,7 @@ impl State {
         }
     }
 
+    /// 文字を、見出しか文に足す。コードの中でだけ、改行を切れ目として残す。
     fn text(&mut self, text: &str) {
         if self.skipped.is_some() {
             return;
@@ -318,18 +323,22 @@ impl State {
         let text = &mut self.now.text;
         let end = text.trim_end_matches(' ').len();
         text.truncate(end);
-        match text.pop() {
-            None => {}
-            // 切れ目が続いたら、タブより改行を残す。文字コードは、改行のほうが大きい。
-            Some(last @ ('\n' | '\t')) => text.push(last.max(with)),
-            Some(last) => text.extend([last, with]),
+
+        // 切れ目が続いたら 1 つにまとめ、タブより改行を残す。
+        if text.is_empty() || text.ends_with('\n') {
+            return;
         }
+        if text.ends_with('\t') {
+            text.pop();
+        }
+        text.push(with);
     }
 
     /// 読み終えた見出しに、mdBook と同じ決め方でつける id。
     fn unique_id(&mut self) -> String {
         let mut base = self.now.heading.trim().to_lowercase().replace(char::is_whitespace, "-");
         base.retain(|letter| letter.is_alphanumeric() || letter == '_' || letter == '-');
+        // 同じ id がすでにあれば、`-1`、`-2` と番号を足す。
         let mut id = base.clone();
         let mut number = 0;
         while !self.used.insert(id.clone()) {
@@ -339,9 +348,11 @@ impl State {
         id
     }
 
+    /// 最後の節を閉じ、空でない節を返す。
     fn finish(mut self) -> Vec<Section> {
         self.sections.push(self.now);
         for section in &mut self.sections {
+            // 見出しの空白は、id を作るために残してあった。ここで、文と同じように詰める。
             let heading = std::mem::take(&mut section.heading);
             append(&mut section.heading, heading.trim());
             section.text.truncate(section.text.trim_end().len());
@@ -362,6 +373,7 @@ fn append(to: &mut String, text: &str) {
     }
 }
 
+/// `tag` の属性 `name` の値。
 fn attribute(tag: &Tag, name: &str) -> Option<String> {
     let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name)?;
     Some(found.value.to_string())
@@ -378,19 +390,17 @@ mod tests {
 
     #[test]
     fn sections_get_the_ids_of_mdbook() {
-        let of = |markdown: &str| -> Vec<(String, String)> {
-            let pair = |section: Section| (section.id, section.heading);
-            sections(markdown).into_iter().map(pair).collect()
-        };
-        let pair = |id: &str, heading: &str| (id.to_owned(), heading.to_owned());
+        let found = sections("前\n\n# `maxToken` を、見る\n\n## 題\n\n## 題\n\n## 別 {#b}\n");
+        let ids_and_headings: Vec<_> =
+            found.iter().map(|section| (section.id.as_str(), section.heading.as_str())).collect();
         assert_eq!(
-            of("前\n\n# `maxToken` を、見る\n\n## 題\n\n## 題\n\n## 別 {#b}\n"),
+            ids_and_headings,
             [
-                pair("", ""),
-                pair("maxtoken-を見る", "maxToken を、見る"),
-                pair("題", "題"),
-                pair("題-1", "題"),
-                pair("b", "別"),
+                ("", ""),
+                ("maxtoken-を見る", "maxToken を、見る"),
+                ("題", "題"),
+                ("題-1", "題"),
+                ("b", "別"),
             ]
         );
     }

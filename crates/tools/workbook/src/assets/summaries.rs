@@ -63,6 +63,7 @@ fn head(pages: &[Value], published: Option<&str>) -> String {
         if number == 0 {
             tags.insert("index.md".to_owned(), html.as_str().into());
         }
+        // テンプレートの `path` は原稿のパスなので、拡張子を戻す。
         tags.insert(path.replace(".html", ".md"), html.into());
     }
     // 表にないページには、本全体の説明を置く。
@@ -76,6 +77,7 @@ fn description(page: &Value) -> String {
     let text = summary(page).unwrap_or_default();
     let mut words = String::new();
     for sentence in text.split('\n').flat_map(|line| line.split_inclusive('。')) {
+        // 初めの 1 文は、長くても入れる。
         if !words.is_empty() && words.chars().count() + sentence.chars().count() > LENGTH {
             break;
         }
@@ -101,10 +103,13 @@ mod tests {
 
     #[test]
     fn the_summary_is_cut_between_sentences() {
+        // 1 文目に続けると、`LENGTH` を超える長さにする。
         let long = "あ".repeat(LENGTH - 5);
         let text = format!("期限をつける。\n{long}。\n終わり。");
         let page = json!(["a.html", "題", [["", "", "前"], ["b", SUMMARY, text]]]);
         assert_eq!(description(&page), "期限をつける。");
+
+        // 要約がなければ、文のある初めの節を使う。
         let page = json!(["a.html", "題", [["", "題", ""], ["b", "見出し", "一。二。"]]]);
         assert_eq!(description(&page), "一。二。");
     }

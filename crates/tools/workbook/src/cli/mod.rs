@@ -16,6 +16,7 @@ use crate::system::terminal::{self, TEMPLATE, complain, print};
 use crate::{exercise, preprocess, serve, track};
 use runner::{Request, Runner};
 
+/// オプションしか取らないコマンドの、説明のテンプレート。
 const COMMAND_TEMPLATE: &str = "{about}\n\n使い方: {usage}\n\nオプション:\n{options}";
 const USAGE: &str = "cargo run -- [コマンド]";
 
@@ -37,6 +38,7 @@ struct Cli {
     help: Help,
 }
 
+// clap の `--help` は説明が英語なので、無効にして、これに置き換える。
 #[derive(Args, Debug)]
 struct Help {
     /// この説明を見せる
@@ -119,9 +121,10 @@ enum Query {
 pub fn run(runner: Runner) -> ExitCode {
     let done = match Cli::try_parse() {
         Ok(cli) => act(cli.command.unwrap_or(Command::Serve(Serve::default())), runner),
-        Err(error) => Ok(refuse(&error)),
+        Err(error) => Ok(answer_unparsed(&error)),
     };
     match done {
+        // コマンドが成功しても、出力が欠けていれば失敗にする。
         Ok(_) if terminal::has_lost_output() => {
             complain(&anyhow!("出力を終わりまで書けなかった。出力先の空きと権限を確かめる。"));
             ExitCode::FAILURE
@@ -134,9 +137,11 @@ pub fn run(runner: Runner) -> ExitCode {
     }
 }
 
+/// `command` を、担当のモジュールに渡す。
 fn act(command: Command, runner: Runner) -> Result<ExitCode> {
     match command {
         Command::Serve(Serve { port, open }) => {
+            // 配信は、エラーのときにしか戻らない。
             serve::run(&root::find()?, port, open).map(|never| match never {})
         }
         Command::Build => build::run(&root::find()?).map(|()| ExitCode::SUCCESS),
@@ -156,8 +161,9 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
     }
 }
 
-/// 読めないコマンドをエラーにする。clap の英語の文は使わない。
-fn refuse(error: &clap::Error) -> ExitCode {
+/// `--help` には説明を見せ、読めないコマンドにはエラーを見せる。clap の英語の文は使わない。
+fn answer_unparsed(error: &clap::Error) -> ExitCode {
+    // clap は、`--help` もエラーとして返す。
     if error.kind() == ErrorKind::DisplayHelp {
         print(&error.to_string());
         return ExitCode::SUCCESS;
@@ -170,9 +176,10 @@ fn refuse(error: &clap::Error) -> ExitCode {
 }
 
 /// 打たれたコマンドの使い方を見せるコマンド。
-fn help(typed: &[String]) -> String {
+fn help_command(typed: &[String]) -> String {
     let mut command = Cli::command();
     let mut line = "cargo run --".to_owned();
+    // 打たれた語を、サブコマンドの名前であるかぎり、先頭からたどる。
     for word in typed {
         let Some(found) = command.find_subcommand(word).filter(|one| !one.is_hide_set()) else {
             break;
@@ -185,6 +192,7 @@ fn help(typed: &[String]) -> String {
 
 /// clap のエラーを、何が悪いかと、使い方の見方を述べる文にする。
 fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
+    // エラーに添えられた情報を、端末に出せる形で取り出す。その情報がなければ、空になる。
     let of = |kind| harmless(&error.get(kind).map(ToString::to_string).unwrap_or_default());
     let argument = of(ContextKind::InvalidArg);
     let problem = match error.kind() {
@@ -201,6 +209,7 @@ fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
             }
         }
         ErrorKind::ArgumentConflict => {
+            // 衝突の相手は、サブコマンドか、同じ引数か、別の引数である。
             let command = of(ContextKind::InvalidSubcommand);
             let prior = of(ContextKind::PriorArg);
             if !command.is_empty() {
@@ -214,7 +223,7 @@ fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
         ErrorKind::MissingRequiredArgument => format!("{argument} が要る。"),
         _ => "コマンドを読めない。".to_owned(),
     };
-    anyhow!("{problem}使い方は {} で見られる。", help(typed))
+    anyhow!("{problem}使い方は {} で見られる。", help_command(typed))
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! 章のコードを動かすコマンド。引数はここで読み、実行はクレート `runner` に任せる。
 //!
-//! `runner` はすべての章をリンクするので、初めて使うときにビルドする。使い方と打ち間違いには、ビルドせずに答える。
+//! `runner` はすべての章をリンクするので、初めて使うときにビルドする。
+//! 使い方と打ち間違いには、ビルドせずに答える。
 
 use std::path::Path;
 use std::process::{Command, ExitCode};
@@ -57,6 +58,7 @@ fn hand_over(program: &Path) -> std::io::Result<ExitCode> {
     Err(Command::new(program).args(std::env::args_os().skip(1)).exec())
 }
 
+/// プロセスを置き換えられない OS では、子として動かし、その終了コードを引き継ぐ。
 #[cfg(not(unix))]
 fn hand_over(program: &Path) -> std::io::Result<ExitCode> {
     let status = Command::new(program).args(std::env::args_os().skip(1)).status()?;

@@ -13,6 +13,8 @@ use crate::progress::ANSWERS;
 use crate::system::files;
 
 /// 合格した答えと、知らせ終えたことの記録。
+///
+/// 合格は `演習 ハッシュ値`、本からなくなったと知らせた演習は `dropped 演習` の 1 行になる。
 /// 1 行ずつ足すだけなので、2 つのコマンドが同時に動いても壊れない。
 const PROGRESS: &str = ".progress";
 
@@ -36,7 +38,9 @@ pub(super) fn name(key: &str) -> String {
 /// 1 つの演習の進み具合。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
+    /// 答えがないか、問題のままである
     Untouched,
+    /// 書き換えてあるが、今の答えではまだ合格していない
     Begun,
     /// 今の答えで、合格したことがある
     Solved,
@@ -49,6 +53,7 @@ pub(super) struct Answers {
 }
 
 impl Answers {
+    /// 演習 `key` の答えのファイル。まだないこともある。
     pub(super) fn path(&self, key: &str) -> PathBuf {
         self.catalog.root.join(name(key))
     }
@@ -57,6 +62,7 @@ impl Answers {
         self.catalog.root.join(ANSWERS)
     }
 
+    /// 演習 `key` の答えの中身。
     pub(super) fn read(&self, key: &str) -> Result<String> {
         fs::read_to_string(self.path(key)).with_context(|| {
             let file = name(key);
@@ -77,7 +83,9 @@ impl Answers {
             if let Some(chapter) = path.parent() {
                 fs::create_dir_all(chapter)?;
             }
+            // 上で確かめたあとに現れたファイルも、上書きしない。
             File::create_new(&path)?.write_all(starter.as_bytes())?;
+            // 始めた演習が増えたので、補完のためのパッケージも作り直す。
             fs::write(self.folder().join("Cargo.toml"), self.manifest())
         };
         copy().with_context(|| format!("{} を作れない。書ける場所かを確かめる", name(key)))?;
@@ -101,24 +109,28 @@ impl Answers {
             return Ok(None);
         }
         let file = name(key);
+        // 前のバックアップを上書きしないように、空いている名前を探す。
         let mut backup = format!("{file}.bak");
         let mut number = 1;
         while exists(&self.catalog.root.join(&backup)) {
             number += 1;
             backup = format!("{file}.bak.{number}");
         }
+
         fs::rename(self.path(key), self.catalog.root.join(&backup))
             .with_context(|| format!("{file} を {backup} に残せないので、戻さなかった"))?;
         self.begin(key)?;
         Ok(Some(backup))
     }
 
+    /// 今の答えを、問題と合格の記録に照らして、進み具合を決める。
     pub(super) fn state(&self, key: &str) -> Result<State> {
         let starter = self.catalog.part(key, "starter.rs")?;
         Ok(match self.read(key) {
             Err(_) if !exists(&self.path(key)) => State::Untouched,
             Ok(answer) if answer == starter => State::Untouched,
             Ok(answer) if self.progress().contains(&passed(key, &answer)) => State::Solved,
+            // あるのに読めない答えも、途中とみなす。`reset` が、バックアップしてから戻せる。
             _ => State::Begun,
         })
     }
@@ -130,6 +142,8 @@ impl Answers {
         let position =
             |line: &String| keys.iter().position(|key| line.starts_with(&format!("{key} ")));
         let last = self.progress().iter().rev().find_map(position);
+
+        // 終わりまで解けていれば、先頭に戻って、飛ばした演習を探す。
         let (before, after) = keys.split_at(last.map_or(0, |last| last + 1));
         for key in after.iter().chain(before) {
             if self.state(key)? != State::Solved {
@@ -139,6 +153,7 @@ impl Answers {
         Ok(None)
     }
 
+    /// 中身が `answer` の答えで合格したことを記録する。
     pub(super) fn remember_pass(&self, key: &str, answer: &str) -> Result<()> {
         self.record(&passed(key, answer))
     }
@@ -161,11 +176,13 @@ impl Answers {
         Ok(dropped)
     }
 
+    /// [`PROGRESS`] の行。初めはファイルがないので、読めなければ、記録がないものとする。
     fn progress(&self) -> Vec<String> {
         let bytes = fs::read(self.folder().join(PROGRESS)).unwrap_or_default();
         String::from_utf8_lossy(&bytes).lines().map(str::to_owned).collect()
     }
 
+    /// [`PROGRESS`] に 1 行を足す。
     fn record(&self, line: &str) -> Result<()> {
         let path = self.folder().join(PROGRESS);
         let unwritable =

@@ -1,4 +1,4 @@
-//! どんな演習があるか。
+//! 演習の一覧と、それぞれの問題、ヒント、解答のファイルを読む。
 
 use std::path::{Path, PathBuf};
 
@@ -50,13 +50,14 @@ impl Catalog {
         Ok(starter.lines().next().unwrap_or_default().replace("//! 演習: ", ""))
     }
 
-    /// 段階ごとのヒント。
+    /// 段階ごとのヒント。`hint.md` に、`---` の行で区切って書いてある。
     pub(crate) fn hints(&self, key: &str) -> Result<Vec<String>> {
         let hints = self.part(key, "hint.md")?;
         Ok(hints.split("\n---").map(|hint| hint.trim().to_owned()).collect())
     }
 }
 
+/// ルートからのパス `name` のファイルを読む。読めなければ、戻し方を添える。
 fn read(root: &Path, name: &str) -> Result<String> {
     std::fs::read_to_string(root.join(name))
         .with_context(|| format!("{name} を読めない。消えているなら git restore {name} で戻す"))

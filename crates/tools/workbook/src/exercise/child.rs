@@ -61,6 +61,7 @@ fn spawn(mut command: Command) -> io::Result<(Child, ProcessGroup)> {
 async fn keep(source: Option<impl AsyncRead + Unpin>, tail: &mut Vec<u8>) {
     let Some(mut source) = source else { return };
     let mut buffer = [0; KEPT];
+    // 0 バイトは、出力の終わりである。読めなくなったときも、そこまでの出力を残す。
     while let Ok(count @ 1..) = source.read(&mut buffer).await {
         tail.extend(&buffer[..count]);
         tail.drain(..tail.len().saturating_sub(KEPT));
@@ -70,6 +71,7 @@ async fn keep(source: Option<impl AsyncRead + Unpin>, tail: &mut Vec<u8>) {
 /// [`keep`] が残したバイト列を、改行で終わる文字列にする。
 fn text(tail: &[u8]) -> String {
     let mut text = String::new();
+    // 上限まで埋まっていれば、初めを捨てたものとみなす。
     if tail.len() == KEPT {
         text += "(出力が長いので、初めを省いた)\n";
     }

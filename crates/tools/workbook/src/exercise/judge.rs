@@ -22,16 +22,18 @@ const FAILED: i32 = 81;
 
 /// 演習 `key` の答えを判定し、合格なら `true` を返す。`limit` は、答えを動かす時間の上限である。
 pub(super) async fn judge(root: &Path, key: &str, limit: Duration) -> Result<bool> {
-    // システムの一時ディレクトリには、実行を禁じたものがある。
+    // システムの一時ディレクトリには実行を禁じたものがあるので、`target` の下に作る。
     let target = root.join("target");
     let folder = std::fs::create_dir_all(&target).and_then(|()| tempfile::tempdir_in(&target));
     let folder =
         folder.context("コンパイルした答えの置き場所を作れない。ディスクの空きを確かめる")?;
+
     let program = folder.path().join("answer").with_extension(EXE_EXTENSION);
     if !compile(root, key, &program).await? {
         say("コンパイルできない。上のエラーが示す箇所を直す。");
         return Ok(false);
     }
+
     let ran = child::run(Command::new(program), limit).await.context("答えを動かせない")?;
     print(&ran.output);
     let Some(status) = ran.status else {
@@ -42,6 +44,7 @@ pub(super) async fn judge(root: &Path, key: &str, limit: Duration) -> Result<boo
         ));
         return Ok(false);
     };
+    // 合否の理由は、検査が出力している。どちらでもない終わり方だけを、ここで説明する。
     if !matches!(status.code(), Some(PASSED | FAILED)) {
         say("答えが、検査の途中で終わった。\
              終わらない再帰、際限なく増えるコレクション、exit の呼び出しがないかを確かめる。");
@@ -49,6 +52,7 @@ pub(super) async fn judge(root: &Path, key: &str, limit: Duration) -> Result<boo
     Ok(status.code() == Some(PASSED))
 }
 
+/// 答えと検査を `program` にコンパイルし、成功すれば `true` を返す。
 /// エラーと警告は、rustc がそのまま端末に出す。
 async fn compile(root: &Path, key: &str, program: &Path) -> Result<bool> {
     let source = program.with_extension("rs");
@@ -63,6 +67,9 @@ async fn compile(root: &Path, key: &str, program: &Path) -> Result<bool> {
 }
 
 /// クレート `exercises` のうち、この演習の検査だけを取り込んで、答えを動かすプログラム。
+///
+/// 答えは `exercises::Verdict` と `exercises::checks::…` を使う。そのパスが通るように、
+/// プログラム自身を `exercises` と名付け、同じ位置にモジュールを置く。
 fn program_source(key: &str) -> String {
     let module = key.replace(['/', '-'], "_");
     let answer = name(key);

@@ -87,6 +87,7 @@ fn list(answers: &Answers) -> Result<()> {
         };
         say(&format!("{mark}  {name:width$}  {title}"));
     }
+
     let solved = rows.iter().filter(|row| row.state == State::Solved).count();
     say(&format!("\n{} 題のうち、{solved} 題を解いた。", rows.len()));
     tell_next_step(project.as_deref());
@@ -98,6 +99,7 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
     let catalog = &answers.catalog;
     let mut rows = Vec::new();
     for (number, step) in (1..).zip(STEPS) {
+        // ステップには合格の記録しかないので、「途中」にはならない。
         let has_passed = project.is_some_and(|project| progress::has_passed(project, number));
         let state = if has_passed { State::Solved } else { State::Untouched };
         let title = format!("ステップ {number}: {}", step.title);
@@ -106,7 +108,9 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
     for key in &catalog.keys {
         rows.push(Row { name: key, state: answers.state(key)?, title: catalog.title(key)? });
     }
+
     // 目次に章が現れる位置で並べる。安定ソートなので、同じ章の中では、足した順が残る。
+    // 目次は並べ替えにしか使わないので、読めなければ、足した順のまま見せる。
     let summary = std::fs::read_to_string(catalog.root.join("book/SUMMARY.md")).unwrap_or_default();
     rows.sort_by_key(|row| {
         let chapter = row.name.split('/').next().unwrap_or_default();
@@ -126,6 +130,7 @@ fn tell_next_step(project: Option<&str>) {
     }
 }
 
+/// 次に解く演習か、すべて解き終えたことを知らせる。
 fn tell_next_exercise(answers: &Answers) -> Result<()> {
     match answers.next()? {
         Some(key) => say(&format!("次の演習は、cargo run -- exercise {key} で始める。")),
@@ -152,12 +157,16 @@ async fn watch(answers: &Answers, named: Option<&str>, limit: Duration) -> Resul
     let Some(first) = keys.iter().position(|key| Some(key.as_str()) == first_key) else {
         return tell_next_exercise(answers);
     };
+
+    // どの演習の保存にも応じる。`keys`、`files`、`starters` は、同じ添字が同じ演習を指す。
     let files: Vec<_> = keys.iter().map(|key| answers.path(key)).collect();
     // 問題をコピーしただけのファイルを保存と取り違えないように、問題の中身も渡す。
     let starters = keys.iter().map(|key| answers.catalog.part(key, "starter.rs"));
     let starters = starters.collect::<Result<Vec<_>>>()?;
+
     saves::on_save(&files, &starters, first, async |saved| {
         let mut key = keys[saved].as_str();
+        // 合格するかぎり次の演習へ進み、不合格になったところで保存を待つ。
         while attempt(answers, key, limit).await? {
             let Some(next) = answers.next()? else {
                 say(FINISHED);
@@ -180,13 +189,17 @@ async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> 
     if answers.begin(key)? {
         say(&format!("問題を {file} にコピーした。直す前の判定は、次のとおりである。\n"));
     }
+
+    // 判定の間に書き換えられた答えを合格と記録しないように、判定の前に読んでおく。
     let answer = answers.read(key)?;
     if judge::judge(&catalog.root, key, limit).await? {
         answers.remember_pass(key, &answer)?;
         say(&format!("合格。解答と比べるなら cargo run -- exercise solution {key} を実行する。"));
         return Ok(true);
     }
+
     say(&format!("\n直すファイル  {file}\nヒント        cargo run -- exercise hint {key}"));
+    // 答えをコピーしたあとで本が更新されると、古い問題を解いていることがある。
     if statement(&answer) != statement(&catalog.part(key, "starter.rs")?) {
         say(&format!(
             "答えの初めにある問題の文が、今の本と違う。\
@@ -213,6 +226,7 @@ fn hint(catalog: &Catalog, key: &str, more: bool) -> Result<()> {
     Ok(())
 }
 
+/// 答えを問題に戻し、前の答えをどこに残したかを知らせる。
 fn reset(answers: &Answers, key: &str) -> Result<()> {
     let file = answers::name(key);
     match answers.reset(key)? {

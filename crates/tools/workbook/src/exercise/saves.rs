@@ -95,6 +95,7 @@ async fn settled(files: &[PathBuf]) -> Vec<Option<Stamp>> {
     }
 }
 
+/// `files` の今の様子。同じ順に並ぶ。
 fn stamps(files: &[PathBuf]) -> Vec<Option<Stamp>> {
     files.iter().map(|path| Stamp::of(path)).collect()
 }

@@ -52,7 +52,9 @@ struct State {
 }
 
 impl State {
+    /// タグを 1 つ読み、開いている要素の数を更新する。
     fn tag(&mut self, tag: &Tag) {
+        // ここまでの文字はこのタグの手前にあるので、数を更新する前に片付ける。
         self.end_text();
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
@@ -68,6 +70,7 @@ impl State {
         }
     }
 
+    /// 要素 `name` の属性から、飛び先とリンクを集める。
     fn attributes(&mut self, name: &str, tag: &Tag) {
         for attribute in &tag.attrs {
             let value = attribute.value.to_string();
@@ -82,6 +85,7 @@ impl State {
         }
     }
 
+    /// たまった文字を、コードの外の文なら記録する。
     fn end_text(&mut self) {
         let text = std::mem::take(&mut self.text);
         if self.verbatim > 0 || text.trim().is_empty() {

@@ -43,6 +43,7 @@ fn folds(text: &str) -> Vec<usize> {
     // 直前まで続いている平仮名。
     let mut kana = Vec::new();
     for (at, character) in text.char_indices() {
+        // 平仮名が 2 字以上続くか、1 字の助詞なら、文節はそこで終われる。
         let ends_phrase = match kana[..] {
             [] => false,
             [one] => PARTICLES.contains(one),
@@ -61,6 +62,7 @@ fn folds(text: &str) -> Vec<usize> {
     folds
 }
 
+/// 文節の頭になれる字か。漢字、片仮名、始めの鉤括弧、英数字が当てはまる。
 fn starts_phrase(character: char) -> bool {
     matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
         || character.is_ascii_alphanumeric()
@@ -98,6 +100,7 @@ pub(crate) fn unbroken(html: &str) -> String {
             ['>'] => in_tag = false,
             _ => {}
         }
+        // 2 字以上の並びは、片仮名の語だけである。
         if run.len() > 1 && !in_tag {
             out += &format!(r#"<span class="word">{}</span>"#, String::from_iter(run));
         } else {
@@ -156,6 +159,11 @@ mod tests {
         ] {
             assert_eq!(soften_headings(heading), broken);
         }
+    }
+
+    #[test]
+    fn plain_text_is_measured_and_broken_by_phrase() {
+        // いちばん長い文節は「クラッシュから」で、全角 7 字である。
         assert_eq!(folded_width("クラッシュから次の取得まで"), 14);
         assert_eq!(breakable("A < B の書き込み"), "A &lt; B の<wbr>書き込み");
     }

@@ -11,7 +11,7 @@ use crate::preprocess::code;
 use crate::solutions;
 use crate::system::paths::slashed;
 
-/// Rust のほかの言語の名前と、拡張子と、ひな型のファイルのある場所。
+/// Rust 以外の (言語の名前, 拡張子, ひな型のディレクトリ)。
 const LANGUAGES: [(&str, &str, &str); 3] =
     [("Go", "go", "project"), ("Python", "py", "project/src"), ("TypeScript", "ts", "project/src")];
 /// 関数の宣言の、初めの語。
@@ -20,7 +20,9 @@ const DECLARING: [&str; 7] = ["fn", "pub", "async", "func", "def", "function", "
 /// 1 つの言語の、ステップの前とあとのファイル。
 struct Revision {
     language: &'static str,
+    /// このステップの前に、最後にそのファイルを変えた解答。なければ、ひな型
     old: PathBuf,
+    /// このステップの解答
     new: PathBuf,
 }
 
@@ -33,6 +35,8 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
         let path = slashed(new.strip_prefix(root)?);
         let before = read_to_string(old)?;
         let after = read_to_string(new)?;
+
+        // 名前を挙げた関数の差分を、(印, 行) の 1 つの並びにつなぐ。
         let mut shown = Vec::new();
         for name in names.split(' ') {
             // 関数の間に、空行を置く。
@@ -41,8 +45,10 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
             }
             shown.extend(changes(&before, &after, name).context(language)?);
         }
+
         let (signs, lines): (Vec<_>, Vec<_>) = shown.into_iter().unzip();
         let listing = code::changed(&path, &signs, &lines);
+        // `revisions` は Rust を先頭に返すので、最初のタブだけを見せる。
         let hidden = if panels.is_empty() { "" } else { " hidden" };
         panels += &format!(r#"<div data-tab="{language}"{hidden}>{listing}</div>"#);
     }
@@ -60,6 +66,7 @@ fn revisions(root: &Path, step: &str, file: &str) -> Result<Vec<Revision>> {
         let home = root.join("crates/kit/track/languages").join(language.to_lowercase());
         let at = |folder: &str| home.join(folder).join(file).with_extension(extension);
         let solved = |step| at(&format!("solutions/{step}"));
+        // 解答のディレクトリには、そのステップが変えるファイルだけがある。
         let old = (1..steps.len()).map(solved).rfind(|path| path.exists());
         all.push(Revision { language, old: old.unwrap_or(at(starter)), new: solved(steps.len()) });
     }
@@ -70,6 +77,7 @@ fn revisions(root: &Path, step: &str, file: &str) -> Result<Vec<Revision>> {
 fn in_rust(root: &Path, steps: &[Step], file: &str) -> Result<Revision> {
     let solved = |step: &Step| solutions::of(root, step.page).find(|path| path.ends_with(file));
     let new = steps.last().and_then(solved).context("そのステップは、そのファイルを変えない")?;
+    // 1 つ前のステップからさかのぼり、そのファイルを最後に変えた解答を探す。
     let old = steps.iter().rev().skip(1).find_map(solved);
     let starter = root.join("crates/kit/track/project/src").join(file);
     Ok(Revision { language: "Rust", old: old.unwrap_or(starter), new })
@@ -96,6 +104,7 @@ fn legible(block: Vec<(char, &str)>) -> Vec<(char, &str)> {
     if count('-') <= count(' ') {
         return block;
     }
+    // 丸ごと書き直したものとして、残る行にも追加の印をつける。
     block.iter().filter(|(sign, _)| *sign != '-').map(|(_, line)| ('+', *line)).collect()
 }
 
@@ -114,6 +123,7 @@ fn declares(line: &str, name: &str) -> bool {
     let folded = |text: &str| format!(" {}", text.trim().replace('_', "").to_lowercase());
     let line = folded(line);
     let Some((before, _)) = line.split_once(&(folded(name) + "(")) else { return false };
+    // 呼び出しと区別するために、行の初めの語を見る。
     match before.split_whitespace().next() {
         Some(word) => DECLARING.contains(&word),
         // TypeScript のメソッドは、名前から始まる。
@@ -127,11 +137,14 @@ mod tests {
 
     #[test]
     fn only_the_named_item_is_shown() {
+        // `new` の初めの 2 行は `a` の呼び出しで、最後の `}` は外側のブロックの終わりである。
         let old = " fn a(\n b\n }\n}";
         let new = "x = a(\n a()\n\n fn a(\n B\n }\n}";
         let shown = [(' ', " fn a("), ('-', " b"), ('+', " B"), (' ', " }")];
         assert_eq!(changes(old, new, "a").unwrap(), shown);
+        // 名前は、キャメルケースでも見つかる。前になかった関数は、すべて追加になる。
         assert_eq!(changes("", "cD() {", "c_d").unwrap(), [('+', "cD() {")]);
+        // 宣言されていない名前は、エラーになる。
         assert!(changes(old, new, "b").is_err());
     }
 }

@@ -27,8 +27,10 @@ pub fn render(markdown: &str) -> String {
     let mut block: Option<(String, Vec<&str>)> = None;
     for line in markdown.lines() {
         match (&mut block, line.strip_prefix("```")) {
+            // 囲みの外では、``` の行が囲みを始め、ほかの行はそのまま残る。
             (None, Some(info)) => block = Some((info.trim().to_owned(), Vec::new())),
             (None, None) => out.extend([line, "\n"]),
+            // 囲みの中では、``` だけの行が囲みを閉じる。
             (Some((info, lines)), Some("")) => {
                 out.push_str(&html(info, lines));
                 out.push('\n');
@@ -52,7 +54,7 @@ fn html(info: &str, lines: &[&str]) -> String {
     let pre = match language {
         "rust" => wrapped(&rust(&code)),
         // 横に長い出力を、キーボードでも送れるようにする。
-        "text" => format!(r#"<pre tabindex="0"><code>{}</code></pre>"#, one_line(&widen(&code))),
+        "text" => format!(r#"<pre tabindex="0"><code>{}</code></pre>"#, widen(&code)),
         _ => wrapped(&highlight::lines(language, &code)),
     };
     match file {
@@ -61,7 +63,7 @@ fn html(info: &str, lines: &[&str]) -> String {
     }
 }
 
-/// 行ごとに印 `signs` のついた、`file` のコード。
+/// `file` の差分の HTML。`signs` は、`lines` の同じ位置の行につける `+`、`-`、空白である。
 pub(super) fn changed(file: &str, signs: &[char], lines: &[&str]) -> String {
     let code = dedent(lines);
     let colored = match file.rsplit('.').next().unwrap_or_default() {
@@ -89,12 +91,9 @@ fn file_label(file: &str) -> String {
     format!(r#"<p class="file" data-unsearched>{}</p>"#, escape(file).replace('/', "/<wbr>"))
 }
 
-/// 空行で HTML ブロックが終わらないように、改行を文字参照にする。
-fn one_line(html: &str) -> String {
-    html.replace('\n', "&#10;")
-}
-
 /// 折り返せる行。続きの行は、初めの行の字下げより深くする。
+///
+/// 字下げの桁は、`--i` でスタイルシートに渡す。
 fn wrapped(lines: &[String]) -> String {
     let mut out = String::new();
     for (index, line) in lines.iter().enumerate() {
@@ -102,6 +101,7 @@ fn wrapped(lines: &[String]) -> String {
             0 => String::new(),
             indent => format!(r#" style="--i:{indent}""#),
         };
+        // 空行で HTML ブロックが終わらないように、改行は文字参照で書く。
         let end = if index + 1 < lines.len() { "&#10;" } else { "" };
         out.push_str(&format!(r#"<span class="l"{indent}>{line}{end}</span>"#));
     }
@@ -124,17 +124,21 @@ fn is_long(line: &str) -> bool {
 /// Rust のコードに色のクラスをつけた、行の並び。
 fn rust(code: &str) -> Vec<String> {
     let (kinds, texts) = lex(code);
+    // 折る位置の印は、狭い画面に収まらない行にだけ入れる。
     let long_lines: Vec<bool> = code.lines().map(is_long).collect();
     let mut lines = Vec::new();
     let mut line = String::new();
     let mut in_attribute = false;
+
     for (index, text) in texts.into_iter().enumerate() {
+        // この字句から後ろの種類。色と折る位置は、続く字句にもよる。
         let ahead = &kinds[index..];
         // 属性は、`#[` から次の `]` までを 1 色にする。
         if matches!(ahead, [TokenKind::Pound, TokenKind::OpenBracket, ..]) {
             in_attribute = true;
         }
         let class = class(kinds[index], text, ahead.get(1).copied(), in_attribute);
+
         // 文字列やコメントは行をまたぐので、行ごとに囲み直す。
         for (number, part) in text.split('\n').enumerate() {
             if number > 0 {
@@ -149,12 +153,16 @@ fn rust(code: &str) -> Vec<String> {
                 line += "<wbr>";
             }
         }
+
+        // `]` までが属性の色なので、書き終えてから戻す。
         if kinds[index] == TokenKind::CloseBracket {
             in_attribute = false;
         }
     }
     lines.push(line);
-    // ハイフンの後ろは折れるところなので、矢印が 2 行に分かれる。
+
+    // ブラウザはハイフンの後ろで折るので、矢印が 2 行に分かれてしまう。
+    // コマンドのオプションと同じ、途中で折らないクラスで囲む。
     let arrow = r#"<span class="option">-&gt;</span>"#;
     lines.into_iter().map(|line| line.replace("-&gt;", arrow)).collect()
 }
@@ -165,10 +173,12 @@ fn rust(code: &str) -> Vec<String> {
 fn is_joint(ahead: &[TokenKind], line: &str) -> bool {
     use TokenKind::{CloseParen, Colon, Dot, OpenParen, Whitespace};
     match ahead {
+        // `::` と `()` の途中では折らない。
         [Colon, Colon, ..] | [OpenParen, CloseParen, ..] => false,
+        // `::` は 2 つの字句になる。その 2 つ目なら折れるが、型注釈の `:` では折らない。
         [Colon, ..] => line.ends_with("::"),
         [OpenParen, ..] => true,
-        // 範囲の `..` の前と途中では折らない。
+        // 空白の後ろはブラウザが折る。範囲の `..` の前と途中では折らない。
         [Whitespace | Dot, ..] | [_, Dot, Dot, ..] => false,
         [_, Dot, ..] => true,
         _ => false,

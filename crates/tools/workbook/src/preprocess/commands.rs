@@ -23,7 +23,7 @@ pub fn slug(line: &str) -> String {
     slug
 }
 
-/// 保存された出力。
+/// コマンド `line` の、保存された出力。
 ///
 /// # Errors
 /// 保存されていないとき。
@@ -99,6 +99,7 @@ mod tests {
         std::fs::write(book.join("b.md"), "{{#command cargo b}}\n\n{{#command cargo a}}\n")
             .unwrap();
         std::fs::write(book.join("sub/c.md"), "{{#command cargo a}}\n").unwrap();
+        // コードブロックの中のものは、数えない。
         std::fs::write(book.join("a.md"), "```\n{{#command cargo x}}\n```\n").unwrap();
         assert_eq!(in_book(root.path()).unwrap(), ["cargo b", "cargo a"]);
     }

@@ -28,6 +28,8 @@ const TEMPLATE: &str = include_str!("contents.hbs");
 const OPENINGS: &str = "parts";
 
 /// ページ `path` から始まる部の前書き。`src` は原稿のディレクトリである。
+///
+/// 部の先頭でないページにはファイルがないので、`None` になる。
 #[must_use]
 pub fn opening(src: &Path, path: &Path) -> Option<String> {
     std::fs::read_to_string(src.join(OPENINGS).join(path)).ok()
@@ -36,6 +38,7 @@ pub fn opening(src: &Path, path: &Path) -> Option<String> {
 /// 「第 n 部」の外にあるページから、番号を外す。
 /// mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
 pub fn unnumber(book: &mut Book) {
+    // 部の題と区切り線が、そこから後ろの章に番号をつけるかを決める。
     let mut is_numbered = true;
     for item in &mut book.items {
         match item {
@@ -107,8 +110,9 @@ impl Contents {
         if !path.parent().is_some_and(Path::is_dir) {
             return Ok(());
         }
+        // 最初の部より前のページは、題のない部として先頭に置く。
         let mut parts = vec![listing("", &self.front)];
-        parts.extend(self.parts.iter().map(|part| listing(&part.words(), &part.chapters)));
+        parts.extend(self.parts.iter().map(|part| listing(&part.title_html(), &part.chapters)));
         let parts = Value::from(parts).to_string();
         // テンプレートを部品 `part` として定義し、部ごとに呼ぶ。
         let definition = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
@@ -123,7 +127,7 @@ impl Contents {
     pub fn locator(&self, path: &Path, opening: Option<&str>) -> String {
         for part in self.parts.iter().filter(|part| !part.title.is_empty()) {
             if let Some(chapter) = part.chapters.iter().find_map(|it| it.position(path)) {
-                return locator_html(&part.words(), &chapter, opening);
+                return locator_html(&part.title_html(), &chapter, opening);
             }
         }
         String::new()
@@ -139,7 +143,7 @@ impl Contents {
             let title = escape(title.split(": ").next().unwrap_or_default());
             let chapter =
                 if number.is_empty() { title } else { format!("第 {number} 章 {title}") };
-            Some((part.words(), chapter))
+            Some((part.title_html(), chapter))
         })
     }
 
@@ -156,11 +160,11 @@ impl Contents {
         })?;
         let item = |chapter: &Entry| {
             let href = relative(from, &chapter.path);
-            format!(r#"<li><a href="{href}">{}</a></li>"#, chapter.words())
+            format!(r#"<li><a href="{href}">{}</a></li>"#, chapter.title_html())
         };
         let chapters: String = part.chapters.iter().map(item).collect();
         let href = relative(from, &path);
-        let title = part.words();
+        let title = part.title_html();
         let question = breakable(question);
         Ok(format!(
             "<div class=\"part\" data-unsearched><p class=\"part-title\">\
@@ -180,7 +184,8 @@ impl Part {
         Part { number, title: title.to_owned(), chapters: Vec::new() }
     }
 
-    fn words(&self) -> String {
+    /// 部の番号と題の HTML。題のない部では空。
+    fn title_html(&self) -> String {
         if self.title.is_empty() {
             return String::new();
         }
@@ -206,13 +211,17 @@ impl Entry {
         [self].into_iter().chain(self.pages.iter().flat_map(Entry::with_pages)).collect()
     }
 
-    fn words(&self) -> String {
+    /// ページの番号と題の HTML。
+    fn title_html(&self) -> String {
         numbered(&self.number, &breakable(&self.title))
     }
 
     /// この章の中での、ページ `path` の位置。続きのページには、章の先頭へのリンクを添える。
+    ///
+    /// 部の題に続けて置く HTML を返す。この章のページでなければ `None`。
     fn position(&self, path: &Path) -> Option<String> {
         let page = self.with_pages().into_iter().find(|page| page.path == path)?;
+        // 番号のない章では、部の題に何も続けない。
         if self.number.is_empty() {
             return Some(String::new());
         }
@@ -231,7 +240,7 @@ impl Entry {
             "path": self.path,
             "href": slashed(&self.path.with_extension("html")),
             "number": self.number,
-            "words": self.words(),
+            "words": self.title_html(),
             "pages": self.pages.iter().map(Entry::listing).collect::<Value>(),
             "holds": paths(self.with_pages()),
         })
@@ -288,6 +297,7 @@ mod tests {
         BookItem::Chapter(chapter)
     }
 
+    /// 表紙と、2 つの章のある部と、リファレンスからなる本。
     fn contents() -> Contents {
         Contents::of(&Book::new_with_items(vec![
             chapter("表紙", "index.md", &[], vec![]),
@@ -299,6 +309,7 @@ mod tests {
         ]))
     }
 
+    /// `html` の文字を、タグの切れ目に `|` を挟んでつないだもの。
     fn words(html: &str) -> String {
         crate::html::rendered::read(html).texts.join("|")
     }

@@ -180,7 +180,7 @@ pub struct Found<'a> {
     pub directive: Directive<'a>,
     /// インラインコードの中か。そこでは文字参照が効かない
     pub in_code: bool,
-    /// 見出しやリンクの中のように、リンクを置けないところか
+    /// リンクにしないか。見出しやリンクの中にあるときと、`{{=!…}}` と書かれたときである
     pub is_bare: bool,
 }
 
@@ -195,19 +195,24 @@ pub fn scan(markdown: &str) -> Result<Vec<Found<'_>>> {
     let ranges = Ranges::of(markdown);
     let mut found = Vec::new();
     for hit in pattern.find_iter(markdown) {
-        let around =
+        // `all` のうち、この書き方を含む範囲。
+        let enclosing =
             |all: &[Range<usize>]| all.iter().find(|range| range.contains(&hit.start())).cloned();
-        if around(&ranges.inert).is_some() {
+        if enclosing(&ranges.inert).is_some() {
             continue;
         }
+
         let text = hit.as_str();
         let parsed = parse(text).with_context(|| format!("{text} を読めない"))?;
+        // mdBook が置き換える書き方には、触らない。
         let Some(directive) = parsed else { continue };
         if directive.is_block() && !stands_alone(markdown, &hit.range()) {
             bail!("{text} が行の途中にある。1 行に単独で書く。");
         }
-        let is_bare = around(&ranges.bare).is_some() || text.starts_with("{{=!");
-        let code = around(&ranges.values);
+
+        let is_bare = enclosing(&ranges.bare).is_some() || text.starts_with("{{=!");
+        // インラインコードの値は、囲んでいる `` ` `` ごと置き換える。
+        let code = enclosing(&ranges.values);
         let in_code = code.is_some();
         let range = code.unwrap_or(hit.range());
         found.push(Found { range, text, directive, in_code, is_bare });
@@ -253,6 +258,7 @@ fn is_value(source: &str) -> bool {
     inner.is_some_and(|inner| !inner.contains("}}"))
 }
 
+/// `range` のある行に、ほかには空白しかないか。
 fn stands_alone(markdown: &str, range: &Range<usize>) -> bool {
     let before = markdown.get(..range.start).unwrap_or_default();
     let after = markdown.get(range.end..).unwrap_or_default();
@@ -265,6 +271,7 @@ fn stands_alone(markdown: &str, range: &Range<usize>) -> bool {
 fn parse(text: &str) -> Result<Option<Directive<'_>>> {
     let inner = text.trim_start_matches("{{").trim_end_matches("}}").trim();
     if let Some(value) = inner.strip_prefix('=') {
+        // `!` は、リンクにしない印である。`scan` が読むので、ここでは捨てる。
         let (name, position) = split(value.trim_start_matches('!'));
         ensure!(
             position.contains(char::is_whitespace),
@@ -313,6 +320,7 @@ fn captioned(rest: &str) -> Result<(&str, &str)> {
     Ok((name, caption))
 }
 
+/// `{{#demo 名前 名前 キャプション | 結び | 結び}}` の引数を読む。
 fn demo(rest: &str) -> Result<Directive<'_>> {
     let (off, rest) = split(rest);
     let (on, rest) = split(rest);
@@ -327,12 +335,14 @@ fn demo(rest: &str) -> Result<Directive<'_>> {
     }
 }
 
+/// `{{#part 章 問い}}` の引数を読む。
 fn part(rest: &str) -> Result<Directive<'_>> {
     let (first, question) = split(rest);
     ensure!(!question.is_empty(), "部の先頭の章の名前のあとに、その部が答える問いを書く");
     Ok(Directive::Part { first, question })
 }
 
+/// `{{#change ステップ ファイル 名前…}}` の引数を読む。足りない引数は、置き換えるときに分かる。
 fn change(rest: &str) -> Directive<'_> {
     let (step, rest) = split(rest);
     let (file, names) = split(rest);
@@ -344,6 +354,7 @@ fn reference(rest: &str) -> Result<Directive<'_>> {
     let (name, step) = split(rest);
     match step.parse() {
         Ok(step) if !name.is_empty() => Ok(Directive::Step { name, step }),
+        // 番号でないものが続いていれば、`single` がエラーにする。
         _ => Ok(Directive::Ref { name: single(rest)? }),
     }
 }

@@ -32,14 +32,18 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
 /// 演習の前に、その演習だけの `### 題` がないとき。
 pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
     let mut out = String::new();
+    // `markdown` のうち、`out` に書き終えたところ。
     let mut done = 0;
     for found in directives::scan(markdown)? {
         let Directive::Exercise { key } = found.directive else { continue };
         let untitled =
             || format!("{} の前に見出しがない。「### 題」と、問題を述べる文を書く。", found.text);
+        // この書き方にいちばん近い `### ` から後ろが、演習になる。
         let before = markdown.get(done..found.range.end).unwrap_or_default();
         let (above, exercise) = before.rsplit_once("\n### ").with_context(untitled)?;
+        // 間に節の見出しがあれば、その `### ` は前の節のものである。
         ensure!(!exercise.contains("\n## "), untitled());
+        // 番号は差し込みの前の原稿から数えるので、差し込まれた演習には番号がない。
         let label = places.exercises.get(key).with_context(|| {
             format!(
                 "{} は、{{{{#include}}}} するファイルではなく、ページの原稿に書く。",
@@ -57,6 +61,7 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
 
 /// 解答のページで、`<details id="章-名前">` の題の前に、その演習の番号を置く。
 pub(super) fn number_solutions(mut markdown: String, places: &Places) -> String {
+    // 解答のないページでは、演習の数だけ置換を繰り返さずに済ませる。
     if !markdown.contains("<details id=") {
         return markdown;
     }

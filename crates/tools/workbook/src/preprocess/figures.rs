@@ -33,12 +33,14 @@ pub(crate) fn forms(timeline: &Timeline) -> String {
     let width = timeline.horizontal_width();
     let across = one_line(&timeline.horizontal());
     let down = one_line(&timeline.vertical());
+    // 横の図が収まる、いちばん狭い場所をクラスで伝える。
     let class = match width {
         _ if width <= COLUMN => "",
         _ if width <= SHEET => " tl-long",
         _ if width <= SPREAD => " tl-vast",
         _ => " tl-endless",
     };
+    // 帯はほかのレーンの上に敷くので、縦の図の幅を取らない。
     let lanes = timeline.lanes.iter().filter(|lane| lane.kind != Kind::Band).count();
     let crowded = if lanes > FEW { " tl-crowded" } else { "" };
     let outcome = outcome(timeline);
@@ -102,7 +104,7 @@ pub(crate) fn figcaption(place: &Place, caption: &str) -> String {
     )
 }
 
-/// SVG の行は要素の切れ目にあるので、空白でつないでも絵は変わらない。
+/// SVG を 1 行にする。改行は要素の切れ目にあるので、空白でつないでも絵は変わらない。
 pub(crate) fn one_line(svg: &str) -> String {
     svg.lines().map(str::trim).collect::<Vec<_>>().join(" ").trim().to_owned()
 }
@@ -123,14 +125,16 @@ pub fn table(
     Ok(format!(r#"<figure class="data" id="{id}" aria-label="{label}">{caption}{grid}</figure>"#))
 }
 
-/// コマンドと、その出力。改行を文字参照にして、空行で HTML ブロックが終わるのを避ける。
+/// コマンドと、その出力。
 #[must_use]
 pub fn command(line: &str, output: &str) -> String {
-    let body = widen(&format!("$ {line}\n{}", output.trim_end())).replace('\n', "&#10;");
+    let body = widen(&format!("$ {line}\n{}", output.trim_end()));
     format!(r#"<pre class="command" tabindex="0"><code>{body}</code></pre>"#)
 }
 
 /// 全角文字の並びを `<span class="w">` で包む。スタイルシートが、全角を半角 2 つの幅にそろえる。
+///
+/// 空行で HTML ブロックが終わらないように、改行は文字参照にする。
 pub(crate) fn widen(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text;
@@ -145,7 +149,7 @@ pub(crate) fn widen(text: &str) -> String {
         }
         rest = after;
     }
-    out
+    out.replace('\n', "&#10;")
 }
 
 #[cfg(test)]

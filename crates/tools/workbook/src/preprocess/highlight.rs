@@ -28,6 +28,8 @@ struct Language {
 const AFTER_DASHES: (&str, &str) = ("comment", r#" --[^\['"][^'"]*$"#);
 const AFTER_HASH: (&str, &str) = ("comment", r#" #[^'"]*$"#);
 const AFTER_SLASHES: (&str, &str) = ("comment", r#" //[^'"`]*$"#);
+
+// 複数の言語で使う、(字句の種類, 正規表現)。
 const DASHES: (&str, &str) = ("comment", "--.*$");
 const DIGITS: (&str, &str) = ("digit", r"(?-u)\b\d+(?:\.\d+)?");
 const CAPITALIZED: (&str, &str) = ("struct", r"(?-u)\b[A-Z]\w*");
@@ -116,6 +118,7 @@ pub(super) fn lines(language: &str, code: &str) -> Vec<String> {
     colored.unwrap_or_else(|| code.lines().map(escape).collect())
 }
 
+/// `code` に色をつける。文法がないときと、文字列かコメントが閉じていないときは `None`。
 fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
     // デバッグビルドでは正規表現のコンパイルが遅いので、
     // ページに出てきた言語の分だけを作り、使い回す。
@@ -131,12 +134,14 @@ fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
     for (number, line) in lines.iter().enumerate() {
         html.push(spans(line, &highlighter.line(number, line)));
     }
+    // 足した行を取り除き、色がついていないことを確かめる。
     if html.pop()? != PROBE {
         return None;
     }
     Some(html)
 }
 
+/// synoptic の文法に、`language` の規則を足す。synoptic が拡張子を知らなければ `None`。
 fn build(language: &Language) -> Option<Highlighter> {
     // タブは空白に置き換えられる。幅を 1 にすれば、字数が元の行と同じになる。
     let mut highlighter = match language.extension {
@@ -216,6 +221,7 @@ mod tests {
         entities.iter().fold(text.into_owned(), |text, (from, to)| text.replace(from, to))
     }
 
+    /// [`marked`] の印を除いた、もとのコード。
     fn unmarked(marked: &str) -> String {
         Regex::new("[a-z]«|»").unwrap().replace_all(marked, "").into_owned()
     }
@@ -290,8 +296,10 @@ mod tests {
 
     #[test]
     fn what_cannot_be_read_stays_plain() {
+        // 知らない言語と、閉じていない文字列には、色をつけない。
         check("cobol", "IF a < 1");
         check("sql", "SELECT 'a <\nFROM b");
+        // 閉じていない文字列は、同じ文法を使い回す次のコードに影響しない。
         check("sql", "k«SELECT» n«1»");
     }
 

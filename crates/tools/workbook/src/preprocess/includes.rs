@@ -52,6 +52,7 @@ fn fences(markdown: &str) -> Vec<Fence<'_>> {
     let mut fences = Vec::new();
     let mut lines = markdown.lines().enumerate();
     while let Some((opening, _)) = lines.find(|(_, line)| line.starts_with("```")) {
+        // 同じイテレーターを閉じる行まで進めるので、その行を次の囲みの始まりと取り違えない。
         let inside = lines.by_ref().map(|(_, line)| line).take_while(|line| *line != "```");
         fences.push(Fence { opening, inside: inside.collect() });
     }
@@ -65,6 +66,7 @@ fn file(inside: &[&str], folder: &Path) -> Option<String> {
         let included = line.strip_prefix("{{#include ")?.strip_suffix("}}")?;
         included.split(':').next().map(|file| file.trim().to_owned())
     };
+    // 差し込みでない行が 1 つでもあれば、`None` になる。
     let files = inside.iter().map(included).collect::<Option<BTreeSet<String>>>()?;
     let file = files.first()?;
     if files.len() > 1 || file.ends_with(".sh") {
@@ -96,6 +98,7 @@ pub fn check(markdown: &str, folder: &Path) -> Result<()> {
     Ok(())
 }
 
+/// `file` の中身 `text` に、`anchor` の始まりと終わりの印があることを確かめる。
 fn check_anchor(text: &str, file: &str, anchor: &str) -> Result<()> {
     for mark in ["ANCHOR", "ANCHOR_END"] {
         let is_mark = |line: &str| {

@@ -48,6 +48,7 @@ impl Levels {
         Ok(levels)
     }
 
+    /// 課題 `id` が `page` に置かれたことを覚える。置けるのは、本の中で 1 か所だけである。
     fn place(&mut self, id: &str, page: &Page) -> Result<()> {
         ensure!(
             self.names.iter().any(|name| name == id),
@@ -66,6 +67,7 @@ impl Levels {
         Ok(())
     }
 
+    /// 課題 `id` のスナップショットを読む。
     fn read(&self, id: &str) -> Result<Level> {
         let broken = || {
             format!(
@@ -88,6 +90,7 @@ impl Levels {
         let data = data(&level);
         let title = escape(&level.title);
         let goal = escape(&level.goal);
+        // 初めに見せる範囲は、最初の設計のものである。探索した設計がなければ、空にする。
         let bounds = escape(level.designs.first().map_or("", |design| &design.bounds));
         let answer = answer(&level, &label, page)?;
         let next = self.next(at, page)?;
@@ -117,9 +120,11 @@ impl Levels {
         let mut rows = Vec::new();
         for (at, (id, page)) in self.placed.iter().enumerate() {
             let level = self.read(id)?;
+            // 自由に試すものは、解く課題ではないので、一覧に載せない。
             if level.role == Role::Sandbox {
                 continue;
             }
+            // どの部にも入らないページの課題は、部と章を空にして載せる。
             let (part, chapter) = contents.whereabouts(&page.path).unwrap_or_default();
             let side = if level.role == Role::Defend { "守る" } else { "壊す" };
             let href = address(id, page, from);
@@ -131,6 +136,8 @@ impl Levels {
             );
             rows.push((part, row));
         }
+
+        // 同じ部の行を、部の題の下にまとめる。
         let mut parts = String::new();
         for group in rows.chunk_by(|(part, _), (next, _)| part == next) {
             let (title, _) = &group[0];
@@ -183,6 +190,7 @@ fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
         [] => return Ok("<noscript><p>動かすには JavaScript が要る。</p></noscript>".to_owned()),
         // `par` は、探索で見つけた最短の壊し方である。
         [Design { par: Some(par), .. }] => {
+            // 答えの図は、本の図の番号に数えないので、場所をここで作る。
             let place = Place {
                 source: page.source.clone(),
                 path: page.path.clone(),
@@ -193,6 +201,7 @@ fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
             };
             player::timeline(par, &place, &format!("最短の手順は {} 手である。", par.len()))
         }
+        // 設計が 1 つで、壊し方が見つからなかった。
         [Design { states, .. }] => format!(
             "<p>この範囲では壊せない。起こりうる {} 個の状態を、すべて調べた。</p>",
             grouped(*states)
@@ -230,6 +239,7 @@ mod tests {
         Page::sample(name, "1")
     }
 
+    /// 1,234 状態を調べた設計。`breaks` なら、7 手の壊し方を持つ。
     fn design(label: &str, breaks: bool) -> Design {
         let library = crate::library::of_this_book();
         let run = library.find("fencing::gc_pause_unfenced").unwrap().timeline().unwrap();
@@ -268,6 +278,7 @@ mod tests {
         check(Levels::collect(root.path(), &pages))
     }
 
+    /// ページ `a` に zombie を、`b` に fenced と choose を置いた本での、課題 `id` の HTML。
     fn block(id: &str) -> String {
         let markdown = ["{{#level zombie}}", "{{#level fenced}}\n\n{{#level choose}}"];
         with_levels(markdown, |levels| levels.unwrap().block(id, &page("a")).unwrap())

@@ -53,6 +53,7 @@ fn reading(root: &Path, chapter: &str) -> Result<usize> {
         LazyLock::new(|| Regex::new(r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s").ok());
     let unread = UNREAD.as_ref().context("正規表現を作れない")?;
     let text = chapter_text(root, chapter)?;
+    // 図、表、コードは、どれも行頭の書き方で置かれる。
     let blocks = text.lines().filter(|line| line.starts_with("{{#")).count();
     // 隠してあるタブのコードは、見えているものの代わりに読む。
     let blocks = blocks.saturating_sub(text.matches(" hidden>").count());
@@ -96,8 +97,10 @@ mod tests {
     fn prose_figures_and_continued_pages_count_but_links_do_not() {
         let root = tempfile::tempdir().unwrap();
         std::fs::create_dir(root.path().join("book")).unwrap();
+        // 2,500 字で 5 分になる。リンクの行き先は、長くても数えない。
         let page = format!("{}[](b.md#{})\n", "あ".repeat(2_500), "x".repeat(9_000));
         std::fs::write(root.path().join("book/a.md"), page).unwrap();
+        // 20 個のうち 10 個は隠してあるので、残りの 10 個で 5 分になる。
         let more = "{{#table a::b}}\n<div hidden>\n{{#include c}}\n".repeat(10);
         std::fs::write(root.path().join("book/a_more.md"), more).unwrap();
         std::fs::write(root.path().join("book/SUMMARY.md"), "  - [続き](a_more.md)").unwrap();

@@ -38,7 +38,7 @@ use contents::Contents;
 use directives::{Directive, Found};
 use levels::Levels;
 use moves::Figures;
-use numbering::{Page, Place, Places, slider_name};
+use numbering::{DEMO, Page, Place, Places, slider_name};
 use runs::Runs;
 use terms::Terms;
 
@@ -116,7 +116,9 @@ impl Workbook {
         let mut result = Ok(());
         book.for_each_chapter_mut(|chapter| {
             let own = pages.iter().find(|(page, _)| chapter.path.as_ref() == Some(&page.path));
+            // 原稿のない章には、置き換えるものがない。
             let Some((page, raw)) = own else { return };
+            // エラーのあとのページと、`only` で選ばれなかったページは、空にする。
             if result.is_err() || self.only.as_ref().is_some_and(|only| *only != page.path) {
                 chapter.content.clear();
                 return;
@@ -133,7 +135,7 @@ impl Workbook {
     }
 }
 
-/// HTML を書かないレンダラーでは、図を置けない。
+/// `renderer` に使えるか。HTML を書かないレンダラーでは、図を置けない。
 #[must_use]
 pub fn supports(renderer: &str) -> bool {
     renderer == "html"
@@ -188,15 +190,22 @@ impl<'a> Expander<'a> {
         Ok(Expander { root, library, places, terms, runs, contents: Contents::of(book), levels })
     }
 
-    /// 1 つのページを置き換える。`raw` は、差し込みの前の原稿である。
-    fn page(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
+    /// 書き方より先に済ませる置き換え。予想は値や参照の書き方を生み、演習は書き方の位置を使う。
+    fn prepare(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
         let folder = Path::new(&page.source).parent().unwrap_or(Path::new(""));
-        // 予想は値や参照の書き方を生み、演習は書き方の位置を使うので、書き方より先に置き換える。
+        // 囲みを `raw` の囲みと順に対応づけるので、原稿に手を入れる前に行う。
         let markdown = includes::name_files(markdown, raw, folder)?;
         let markdown = self.terms.link(&markdown)?;
         let markdown = predictions::expand(&markdown, page, self.library, &self.places)?;
         let markdown = exercises::frame(&markdown, &self.places)?;
-        let markdown = exercises::number_solutions(markdown, &self.places);
+        Ok(exercises::number_solutions(markdown, &self.places))
+    }
+
+    /// 1 つのページを置き換える。`raw` は、差し込みの前の原稿である。
+    fn page(&self, page: &Page, markdown: &str, raw: &str) -> Result<String> {
+        let markdown = self.prepare(page, markdown, raw)?;
+
+        // 書き方を、図、表、値に置き換える。
         let all = directives::scan(&markdown)?;
         let movable = Figures::of(page, &all, &self.places, self.library)?;
         let mut out = Splicer::new(&markdown);
@@ -206,9 +215,11 @@ impl<'a> Expander<'a> {
             out.replace(found.range.clone(), &text);
         }
         let mut out = out.finish();
-        // 紙で読む予想の答えは、ページのいちばん後ろに残す。
+
+        // 結びを足す。紙で読む予想の答えがあれば、それをページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
         out.insert_str(end, &pinned::footer(page, &all, &self.places, self.library)?);
+
         // 書き方が置いた Markdown も対象になるので、見出し、表、コードは最後に処理する。
         let out = typography::soften_headings(&out);
         let out = tables::render(&out);
@@ -231,7 +242,7 @@ impl<'a> Expander<'a> {
             Directive::Demo { off, on, caption, lessons } => {
                 let off = self.library.find(&page.key(off))?;
                 let on = self.library.find(&page.key(on))?;
-                let place = self.place(page, "demo")?;
+                let place = self.place(page, DEMO)?;
                 Ok(block(player::demo([off, on], place, caption, lessons)?))
             }
             Directive::Table { name, caption } => Ok(block(self.table(page, name, caption)?)),
@@ -247,6 +258,7 @@ impl<'a> Expander<'a> {
             Directive::Minutes { chapters } => minutes::total(self.root, chapters),
             Directive::Transcript { name } => {
                 let transcript = commands::transcript(self.root, name)?;
+                // 記録は、1 行目がコマンドで、2 行目からが出力である。
                 let (line, output) = transcript.split_once('\n').unwrap_or_default();
                 Ok(block(figures::command(line, output)))
             }
@@ -269,6 +281,7 @@ impl<'a> Expander<'a> {
                 let place = self.place(page, name)?;
                 let words = format!("{} の手 {step}", place.label);
                 let link = movable.link(found.range.start, &key, step, &words);
+                // 動かせる図がこのページになければ、図へのふつうのリンクにする。
                 Ok(link.unwrap_or_else(|| place.link_from(page)))
             }
             Directive::Value { name, position } => {

@@ -10,13 +10,14 @@ use chart::Timeline;
 
 use crate::library::Library;
 use crate::preprocess::directives::{Directive, Found};
-use crate::preprocess::numbering::{Page, Places};
+use crate::preprocess::numbering::{DEMO, Page, Places};
 use crate::preprocess::player;
 
 /// 1 つのページの、1 手ずつ動かせる図。
 #[derive(Debug)]
 pub struct Figures<'a>(Vec<Figure<'a>>);
 
+/// 図に載る 1 つの筋書き。デモは、同じ `id` の 2 つになる。
 #[derive(Debug)]
 struct Figure<'a> {
     /// 原稿の中の位置
@@ -24,6 +25,7 @@ struct Figure<'a> {
     /// `章::名前`
     key: String,
     timeline: &'a Timeline,
+    /// 図の HTML の id
     id: &'a str,
     /// デモなら、切り替えの名前。ふつうの図では空
     side: &'static str,
@@ -45,9 +47,7 @@ impl<'a> Figures<'a> {
             // 図の場所を引く名前と、図に載る (切り替えの名前, 筋書きの名前)。
             let (placed, stories) = match found.directive {
                 Directive::Timeline { name, .. } => (name, vec![("", name)]),
-                Directive::Demo { off, on, .. } => {
-                    ("demo", zip(player::SIDES, [off, on]).collect())
-                }
+                Directive::Demo { off, on, .. } => (DEMO, zip(player::SIDES, [off, on]).collect()),
                 _ => continue,
             };
             let at = found.range.start;
@@ -58,6 +58,7 @@ impl<'a> Figures<'a> {
                 figures.push(Figure { at, key, timeline, id, side });
             }
         }
+        // 手の少ない図には、1 手ずつ動かすしかけがない。
         figures.retain(|figure| player::is_long(figure.timeline));
         Ok(Figures(figures))
     }
@@ -73,6 +74,7 @@ impl<'a> Figures<'a> {
         let Figure { timeline, id, side, .. } = own.min_by_key(|figure| figure.at.abs_diff(at))?;
         let tone = timeline.mover(step).and_then(|lane| lane.tone);
         let tone = tone.map(|tone| format!(" tl-{tone}")).unwrap_or_default();
+        // `data-at` は、ふつうの図では `5`、デモでは `5:on` の形になる。
         let side = if side.is_empty() { String::new() } else { format!(":{side}") };
         Some(format!(r##"<a class="at{tone}" href="#{id}" data-at="{step}{side}">{words}</a>"##))
     }

@@ -13,6 +13,10 @@ use crate::system::paths::slashed;
 
 /// 章にもリファレンスにも入らないページの原稿と、図や表の番号の代わりに書く名前。
 const UNNUMBERED: [(&str, &str); 2] = [("index.md", "表紙"), ("conclusion.md", "結び")];
+/// 番号のない章の、[`Page::number`]。
+const NO_NUMBER: &str = "0";
+/// ページのデモの、番号を引く名前。デモは 2 つの筋書きを載せるので、筋書きの名前では引かない。
+pub(super) const DEMO: &str = "demo";
 /// プレイグラウンドの課題の id と、局面のアドレスの前に置く文字列。
 pub(crate) const PLAY_ANCHOR: &str = "play=";
 
@@ -45,7 +49,7 @@ impl Page {
         Some(Page {
             source: slashed(&src.join(written)),
             stem: chapter_of(&written.file_stem().unwrap_or_default().to_string_lossy()),
-            number: if numbers.is_empty() { "0".to_owned() } else { numbers.join(".") },
+            number: if numbers.is_empty() { NO_NUMBER.to_owned() } else { numbers.join(".") },
             path,
         })
     }
@@ -53,7 +57,7 @@ impl Page {
     /// 番号のある章のページか。番号のない章の図には、「図 0-1」のように 0 を使う。
     #[must_use]
     pub fn is_numbered(&self) -> bool {
-        self.number != "0"
+        self.number != NO_NUMBER
     }
 
     /// 章を省いた名前を補う。
@@ -106,6 +110,7 @@ impl Places {
         Ok(places)
     }
 
+    /// `page` に置かれた図、表、演習に、出てくる順で番号をつける。
     fn add_page(&mut self, page: &Page, markdown: &str, library: &Library) -> Result<()> {
         for found in directives::scan(markdown)? {
             let item = |name, kind| library.get(&page.key(name), kind);
@@ -125,10 +130,10 @@ impl Places {
                     item(off, Kind::Timeline)?;
                     let provenance = item(on, Kind::Timeline)?.entry.provenance;
                     let id = format!("demo-{}", page.stem);
-                    self.add(page, "図", page.key("demo"), id, provenance)?;
+                    self.add(page, "図", page.key(DEMO), id, provenance)?;
                 }
                 Directive::Slider { id } => {
-                    // 出どころは、図を置くときに、固定されたものに替わる。
+                    // この出どころは仮の値で、`sliders::figure` が、固定されたものに替える。
                     let name = slider_name(id);
                     self.add(page, "図", page.key(&name), name, Provenance::Model)?;
                 }
@@ -139,11 +144,13 @@ impl Places {
         Ok(())
     }
 
+    /// `item` の種類に応じて、図か表の番号をつける。
     fn add_item(&mut self, page: &Page, item: &Item) -> Result<()> {
         let noun = if item.entry.kind == Kind::Table { "表" } else { "図" };
         self.add(page, noun, item.key(), item.id(), item.entry.provenance)
     }
 
+    /// 演習 `key` に、章の中での次の番号をつける。
     fn add_exercise(&mut self, page: &Page, key: &str) {
         // 演習は章のものなので、続きのページ(8.6)に置いても、章の番号(8)で数える。
         let chapter = page.number.split('.').next().unwrap_or_default();
@@ -173,6 +180,7 @@ impl Places {
                 page.source
             );
         }
+        // 印刷用のページは全ページをつなぐので、ほかの章に置いたものは id を変える。
         let id = if at_home { id } else { format!("{id}-{}", page.stem) };
         known.push(Place {
             source: page.source.clone(),
@@ -192,13 +200,16 @@ impl Places {
         known.iter().find(|place| place.at_home).or(known.first())
     }
 
+    /// `page` に置く次の図か表の、「図 4-1」のような呼び名。
+    ///
     /// 表紙と「おわりに」は、番号を使わない。章より後ろにあるほかのページは、まとめて A で数える。
     fn next_label(&mut self, page: &Page, noun: &'static str) -> String {
         if let Some((_, name)) = UNNUMBERED.iter().find(|(path, _)| page.path == Path::new(path)) {
             return format!("{name}の{noun}");
         }
         // ページは本の順に来るので、番号のある章をもう数えていれば、ここは章より後ろである。
-        let is_at_back = !page.is_numbered() && self.counts.keys().any(|(_, number)| number != "0");
+        let is_at_back =
+            !page.is_numbered() && self.counts.keys().any(|(_, number)| number != NO_NUMBER);
         let number = if is_at_back { "A" } else { &page.number };
         let count = self.counts.entry((noun, number.to_owned())).or_default();
         *count += 1;
@@ -254,6 +265,7 @@ pub(super) fn slider_name(id: &str) -> String {
 pub(super) fn relative(from: &Path, to: &Path) -> String {
     let folder: Vec<Component<'_>> = from.parent().unwrap_or(Path::new("")).components().collect();
     let target: Vec<Component<'_>> = to.components().collect();
+    // 共通の祖先まで `..` で上がり、そこから `to` へ下りる。
     let shared = folder.iter().zip(&target).take_while(|(a, b)| a == b).count();
     let mut path: PathBuf = folder.iter().skip(shared).map(|_| "..").collect();
     path.extend(target.iter().skip(shared));

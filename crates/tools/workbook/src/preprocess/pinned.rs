@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::Result;
 
 use super::directives::{Directive, Found};
-use super::numbering::{Page, Places};
+use super::numbering::{DEMO, Page, Places};
 use crate::library::Library;
 
 /// `directives` を持つ `page` の結び。表紙と、章の番号も固定した図や表もないページでは、空である。
@@ -31,7 +31,7 @@ pub(super) fn footer(
             Directive::Timeline { name, .. }
             | Directive::Table { name, .. }
             | Directive::Drawing { name, .. } => (name, vec![name]),
-            Directive::Demo { off, on, .. } => ("demo", vec![off, on]),
+            Directive::Demo { off, on, .. } => (DEMO, vec![off, on]),
             _ => continue,
         };
         let keys: Vec<String> = names.into_iter().map(|name| page.key(name)).collect();

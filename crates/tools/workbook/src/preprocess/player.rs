@@ -121,6 +121,7 @@ fn player(timeline: &Timeline) -> String {
     let frames: Vec<Value> = timeline.frames().iter().map(shown_in_figure).collect();
     let start = timeline.steps.first().map_or(0, |step| step.time);
     let told = fill(TOLD, &[("START", &timeline.when(start))]);
+    // スクリプトは、ふつうの図を、側が 1 つだけのデモと同じ形で受け取る。
     let script = script(&json!([{ "frames": frames }]));
     format!(r#"<div class="pl" hidden>{told}</div>{script}"#)
 }
@@ -139,7 +140,7 @@ fn shown_in_figure(frame: &Frame) -> Value {
     shown
 }
 
-/// `</script>` で要素が終わらないように、`<` を書き換える。
+/// `data` を JSON として埋め込む要素。`</script>` で要素が終わらないように、`<` を書き換える。
 fn script(data: &Value) -> String {
     let data = data.to_string().replace('<', "\\u003c");
     format!(r#"<script type="application/json" class="frames">{data}</script>"#)
@@ -161,12 +162,13 @@ impl Side<'_> {
         Ok(json!({ "name": self.name, "lesson": self.lesson, "frames": frames }))
     }
 
-    /// `at` 番目の側の図。
-    fn drawing(&self, at: &str, subject: &str) -> String {
+    /// この側の図。`index` は、スクリプトに渡す配列での、この側の添字である。
+    fn drawing(&self, index: &str, subject: &str) -> String {
         let name = escape(self.name);
         let forms = forms(self.timeline);
         format!(
-            r#"<div class="pl-run" data-side="{at}"><p class="pl-name">{subject} {name}</p>{forms}</div>"#
+            "<div class=\"pl-run\" data-side=\"{index}\">\
+             <p class=\"pl-name\">{subject} {name}</p>{forms}</div>"
         )
     }
 
@@ -201,6 +203,7 @@ fn row(frame: &Frame) -> String {
 fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
     let [first, second] =
         [off, on].map(|title| title.split_once(": ").map_or("", |(head, _)| head));
+    // 「: 」の前のうち、先頭から一致する部分が見出しで、残りがそれぞれの言葉になる。
     let common = zip(first.chars(), second.chars()).take_while(|(a, b)| a == b);
     let length = common.map(|(letter, _)| letter.len_utf8()).sum();
     let (subject, first) = first.split_at(length);
@@ -228,11 +231,14 @@ pub fn demo(
     caption: &str,
     lessons: [&str; 2],
 ) -> Result<String> {
-    let timelines = [stories[0].timeline()?, stories[1].timeline()?];
-    let (subject, names) = switch_words(timelines.map(|timeline| timeline.title.as_str()))?;
-    let sides =
-        [0, 1].map(|at| Side { name: names[at], timeline: timelines[at], lesson: lessons[at] });
-    let parting_step = first_difference(timelines)?;
+    let off = stories[0].timeline()?;
+    let on = stories[1].timeline()?;
+    let (subject, [off_name, on_name]) = switch_words([&off.title, &on.title])?;
+    let sides = [
+        Side { name: off_name, timeline: off, lesson: lessons[0] },
+        Side { name: on_name, timeline: on, lesson: lessons[1] },
+    ];
+    let parting_step = first_difference([off, on])?;
 
     let Place { id, label, .. } = place;
     let subject = escape(subject);
@@ -253,13 +259,15 @@ pub fn demo(
 fn stepper(id: &str, subject: &str, sides: &[Side<'_>; 2]) -> String {
     let [off, on] = sides;
     let radios = radios(id, [off.name, on.name]);
+    // 時刻の単位とレーンの名前は、2 つの側で共有するので、1 つ目から取る。
     let action = fill(ACTION, &[("UNIT", &off.timeline.unit)]);
     let panels = panels(off.timeline);
     let mut said = String::new();
     let mut drawings = String::new();
-    for (at, side) in zip(["0", "1"], sides) {
-        said += &fill(SAID, &[("SIDE", at), ("NAME", side.name)]);
-        drawings += &side.drawing(at, subject);
+    // スクリプトは、`data-side` の値を添字にして、その側のコマを引く。
+    for (index, side) in zip(["0", "1"], sides) {
+        said += &fill(SAID, &[("SIDE", index), ("NAME", side.name)]);
+        drawings += &side.drawing(index, subject);
     }
     format!(
         "<div class=\"pl\" hidden><fieldset class=\"pl-switch\">\
@@ -316,6 +324,7 @@ mod tests {
         demo(stories, &place, "見比べる", ["壊れる。", "持ち帰る & 1 文"]).unwrap()
     }
 
+    /// `html` に埋め込まれた、スクリプトに渡す JSON。
     fn data_of(html: &str) -> Value {
         let (_, rest) = html.split_once(r#"class="frames">"#).unwrap();
         serde_json::from_str(rest.split_once("</script>").unwrap().0).unwrap()
@@ -332,6 +341,7 @@ mod tests {
     #[test]
     fn a_figure_gets_frames_only_when_it_has_more_than_three_steps() {
         let mut timeline = gc_pause();
+        // `steps` は手 0 を含むので、5 つで 4 手になる。
         timeline.steps.truncate(5);
         let html = player(&timeline);
         let frames = data_of(&html);
@@ -339,6 +349,8 @@ mod tests {
         assert!(html.contains(r#"data-empty="0 秒""#), "{html}");
         assert_eq!(frames[0]["frames"][3], json!({}), "見せない項目は載せない");
         assert!(html.starts_with(r#"<div class="pl" hidden>"#), "{html}");
+
+        // 3 手になると、しかけは付かない。
         timeline.steps.truncate(4);
         assert_eq!(player(&timeline), "");
     }
@@ -348,6 +360,7 @@ mod tests {
         let html = demo_of_fencing();
         assert!(html.contains(r#"value="off" autocomplete="off" checked> 無</label>"#), "{html}");
         let data = data_of(&html);
+        // 手 7 が最後の手で、古い持ち主の書き込みが届く。
         assert_eq!(data[0]["frames"][7]["impact"], "harm");
         assert_eq!(data[1]["frames"][7]["impact"], "protection");
         for class in ["tl-harm", "tl-safe"] {
@@ -405,6 +418,10 @@ mod tests {
         ] {
             assert!(html.contains(words), "{words}: {html}");
         }
+    }
+
+    #[test]
+    fn the_switch_needs_titles_that_begin_alike_and_then_differ() {
         assert_eq!(
             switch_words(["リース 10 秒: x", "リース 20 秒: y"]).unwrap(),
             ("リース ", ["10 秒", "20 秒"])

@@ -29,6 +29,7 @@ use crate::library::Library;
 use crate::preprocess::numbering::{Page, Places};
 use crate::preprocess::values;
 
+/// 予想の囲みを始める行。
 const OPEN: &str = "```predict";
 /// 「もし」の行を読めないときの、直し方。
 const CLAIM: &str = "「名前 手 項目 = 値」の形にする";
@@ -36,6 +37,7 @@ const CLAIM: &str = "「名前 手 項目 = 値」の形にする";
 /// 1 つの問い。
 #[derive(Debug)]
 struct Question<'a> {
+    /// 「問い」の行
     asked: &'a str,
     choices: Vec<Choice<'a>>,
 }
@@ -59,6 +61,7 @@ struct Choice<'a> {
 /// 書き方の誤り、知らない筋書き、当たりが 1 つでない問い。
 pub fn expand(markdown: &str, page: &Page, library: &Library, places: &Places) -> Result<String> {
     let mut out = String::with_capacity(markdown.len());
+    // 囲みの中にいる間は、そこまでに読んだ行を持つ。
     let mut block: Option<Vec<&str>> = None;
     let mut answers = Vec::new();
     for line in markdown.lines() {
@@ -66,6 +69,7 @@ pub fn expand(markdown: &str, page: &Page, library: &Library, places: &Places) -
             None if line == OPEN => block = Some(Vec::new()),
             None => out.extend([line, "\n"]),
             Some(lines) if line != "```" => lines.push(line),
+            // 囲みの終わり。問いをその場に書き、答えはページの終わりまで取っておく。
             Some(lines) => {
                 let question = Question::read(lines, page, library).context("予想の囲み")?;
                 let number = answers.len() + 1;
@@ -76,8 +80,9 @@ pub fn expand(markdown: &str, page: &Page, library: &Library, places: &Places) -
         }
     }
     ensure!(block.is_none(), "予想の囲みが ``` で閉じられていない。");
+
+    // 紙に載せる答え。画面には出ないので、検索からも除く。
     if !answers.is_empty() {
-        // 画面には出ないので、検索からも除く。
         let answers = answers.concat();
         out.push_str(&format!(
             "\n<section class=\"answers\" data-unsearched>\n\n{answers}</section>\n"
@@ -102,6 +107,7 @@ impl<'a> Question<'a> {
 
     /// ページの `number` 番目の問い。
     fn html(&self, number: usize, page: &Page, library: &Library, places: &Places) -> String {
+        // 印刷用のページには全章が並ぶので、名前にページのパスを入れて区別する。
         let stem = page.path.with_extension("");
         let name = format!("predict-{}-{number}", stem.to_string_lossy().replace(['/', '\\'], "-"));
         let mut html = format!(
@@ -129,53 +135,59 @@ impl<'a> Question<'a> {
 
     /// 紙の終わりにまとめる答え。
     fn answers(&self, number: usize) -> String {
-        let told = self.choices.iter().map(|choice| {
+        let items = self.choices.iter().map(|choice| {
             format!("- {}: **{}** {}\n", choice.words, choice.verdict(), choice.reason)
         });
-        format!("予想 {number} の答え\n\n{}\n", unlinked(&told.collect::<String>()))
+        format!("予想 {number} の答え\n\n{}\n", unlinked(&items.collect::<String>()))
     }
 }
 
 impl Choice<'_> {
+    /// 「説明」の前に置く、当たり外れの言葉。
     fn verdict(&self) -> &'static str {
         if self.is_right { "そのとおり。" } else { "違う。" }
     }
 
-    /// 当たりを決めた手か表へのリンク。同じページにあるときだけ。
+    /// 当たりを決めた手か表へ案内する文。その図や表が同じページになければ、空である。
     fn evidence(&self, page: &Page, library: &Library, places: &Places) -> String {
-        let Ok((name, position)) = target(self.claim) else { return String::new() };
+        // 書き方の誤りは `Question::read` が先に拒否するので、ここでは起きない。
+        let Some((name, rest)) = self.claim.trim().split_once(' ') else { return String::new() };
         let key = page.key(name);
         let is_here = places.get(&key, page, library).is_ok_and(|place| place.path == page.path);
         if !is_here {
             return String::new();
         }
-        // 表には手がないので、表そのものを指す。
+        // 筋書きなら、名前の次に書いた手を指す。表には手がないので、表そのものを指す。
         let step = match library.find(&key).map(|item| item.entry.kind) {
-            Ok(Kind::Timeline) => position.split_whitespace().next().unwrap_or_default(),
+            Ok(Kind::Timeline) => rest.split_whitespace().next().unwrap_or_default(),
             _ => "",
         };
         format!("この結果は{{{{#ref {key} {step}}}}} で確かめられる。")
     }
 }
 
-/// 中の値を、リンクにしない。
+/// `text` の中の値を、リンクにならない書き方(`{{=!…}}`)に替える。
 fn unlinked(text: &str) -> String {
     text.replace("{{=", "{{=!")
 }
 
+/// 囲みの行を、問いと選択に分ける。当たりは、まだ決めない。
 fn parse<'a>(lines: &[&'a str]) -> Result<Question<'a>> {
     let mut asked = None;
     let mut choices: Vec<Choice<'a>> = Vec::new();
     for line in lines.iter().filter(|line| !line.trim().is_empty()) {
-        let (key, words) = line.split_once(": ").with_context(|| unknown(line))?;
+        let (key, words) = line.split_once(": ").with_context(|| unreadable(line))?;
+        // 「問い」は選択より前に書く。「もし」と「説明」は、直前の選択のものである。
         match (key, choices.last_mut()) {
             ("問い", None) => asked = Some(words),
             ("選択", _) => choices.push(Choice { words, ..Choice::default() }),
             ("もし", Some(choice)) => choice.claim = words,
             ("説明", Some(choice)) => choice.reason = words,
-            _ => bail!(unknown(line)),
+            _ => bail!(unreadable(line)),
         }
     }
+
+    // 足りない行がないかを確かめる。
     let asked = asked.context("「問い: …」の行がない。")?;
     ensure!(choices.len() >= 2, "問い「{asked}」の選択が 2 つに足りない。");
     for choice in &choices {
@@ -185,21 +197,18 @@ fn parse<'a>(lines: &[&'a str]) -> Result<Question<'a>> {
     Ok(Question { asked, choices })
 }
 
-fn unknown(line: &str) -> String {
+/// 読めない行を知らせる文。
+fn unreadable(line: &str) -> String {
     format!("予想の囲みの「{line}」を読めない。問い・選択・もし・説明のどれかで始める。")
 }
 
 /// 主張が、実行した結果と一致するか。
 fn holds(claim: &str, page: &Page, library: &Library) -> Result<bool> {
-    let (_, expected) = claim.split_once(" = ").context(CLAIM)?;
-    let (name, position) = target(claim)?;
-    Ok(values::look_up(library, &page.key(name), position)? == expected.trim())
-}
-
-/// 主張の指す、筋書きか表の名前と、その中のところ。
-fn target(claim: &str) -> Result<(&str, &str)> {
-    let target = claim.split(" = ").next().unwrap_or_default();
-    target.trim().split_once(' ').context(CLAIM)
+    let (target, expected) = claim.split_once(" = ").context(CLAIM)?;
+    // `position` は、筋書きなら「手 項目」、表なら「行 列」である。
+    let (name, position) = target.trim().split_once(' ').context(CLAIM)?;
+    let actual = values::look_up(library, &page.key(name), position)?;
+    Ok(actual == expected.trim())
 }
 
 #[cfg(test)]
@@ -210,29 +219,37 @@ mod tests {
         Page::sample("fencing", "2")
     }
 
+    /// `lines` を囲みに入れ、前後に文のある原稿として置き換える。
     fn try_block(lines: &str) -> Result<String> {
         let library = crate::library::of_this_book();
         let markdown = format!("前\n```predict\n{lines}\n```\n後\n");
         expand(&markdown, &page(), &library, &Places::default())
     }
 
-    const ASKED: &str = "問い: いつか\n選択: 九\nもし: gc_pause 4 時刻 = 9\n説明: 前である\n\
+    /// 2 つ目の「もし」の値の手前までを書いた問い。続きは、それぞれのテストが足す。
+    /// `gc_pause` の手 4 の時刻は 10 なので、10 と続ければ 2 つ目が当たりになる。
+    const UP_TO_SECOND_VALUE: &str = "問い: いつか\n\
+        選択: 九\nもし: gc_pause 4 時刻 = 9\n説明: 前である\n\
         選択: 十\nもし: gc_pause 4 時刻 = ";
 
     #[test]
     fn the_run_decides_which_choice_is_right() -> Result<()> {
-        let html = try_block(&format!("{ASKED}10\n説明: 期限 {{{{=gc_pause 1 期限}}}} である"))?;
+        let html = try_block(&format!(
+            "{UP_TO_SECOND_VALUE}10\n説明: 期限 {{{{=gc_pause 1 期限}}}} である"
+        ))?;
         let asked =
             "前\n<div class=\"predict\" id=\"predict-fencing-1\" data-number=\"1\">\n\nいつか\n";
         assert!(html.starts_with(asked), "{html}");
-        let [wrong, right] = ["", " data-right"]
-            .map(|mark| format!("<details name=\"predict-fencing-1\" data-unsearched{mark}>"));
-        let wrong = format!("{wrong}<summary>九</summary>\n\n<strong>違う。</strong> 前である\n");
-        assert!(html.contains(&wrong), "{html}");
-        let right = format!(
-            "{right}<summary>十</summary>\n\n<strong>そのとおり。</strong> 期限 {{{{=gc_pause"
-        );
-        assert!(html.contains(&right), "{html}");
+
+        // 当たりの選択にだけ、data-right がつく。
+        let wrong = "<details name=\"predict-fencing-1\" data-unsearched>\
+            <summary>九</summary>\n\n<strong>違う。</strong> 前である\n";
+        assert!(html.contains(wrong), "{html}");
+        let right = "<details name=\"predict-fencing-1\" data-unsearched data-right>\
+            <summary>十</summary>\n\n<strong>そのとおり。</strong> 期限 {{=gc_pause";
+        assert!(html.contains(right), "{html}");
+
+        // ページの終わりの答えでは、値がリンクにならない。
         let answers = "</div>\n後\n\n<section class=\"answers\" data-unsearched>\n\n予想 1 の答え\n\n\
              - 九: **違う。** 前である\n- 十: **そのとおり。** 期限 {{=!gc_pause 1 期限}} である\n\n</section>\n";
         assert!(html.ends_with(answers), "{html}");
@@ -241,7 +258,8 @@ mod tests {
 
     #[test]
     fn a_question_must_have_exactly_one_right_choice() {
-        let error = format!("{:#}", try_block(&format!("{ASKED}11\n説明: x")).unwrap_err());
+        let error =
+            format!("{:#}", try_block(&format!("{UP_TO_SECOND_VALUE}11\n説明: x")).unwrap_err());
         assert!(
             error.contains("問い「いつか」の当たりが 0 個ある。ちょうど 1 つにする。"),
             "{error}"
@@ -260,6 +278,10 @@ mod tests {
             let error = format!("{:#}", try_block(lines).unwrap_err());
             assert!(error.contains(expected), "{error}");
         }
+    }
+
+    #[test]
+    fn an_unclosed_block_is_an_error() {
         let library = crate::library::of_this_book();
         let error =
             expand("```predict\n問い: x\n", &page(), &library, &Places::default()).unwrap_err();
@@ -276,8 +298,9 @@ mod tests {
     #[test]
     fn the_deciding_step_is_named_when_its_figure_is_on_the_page() {
         let library = crate::library::of_this_book();
-        let block = format!("```predict\n{ASKED}10\n説明: 期限である\n```\n");
+        let block = format!("```predict\n{UP_TO_SECOND_VALUE}10\n説明: 期限である\n```\n");
         let figure = "{{#timeline gc_pause 見る}}\n";
+        // `here` は問いのあるページの原稿、`there` はほかのページの原稿である。
         let html = |here: &str, there: &str| {
             let other = Page { path: "x.md".into(), ..page() };
             let places =

@@ -30,6 +30,7 @@ const PER_PAGE: usize = 20;
 /// 1 つのセルが指す実行。
 #[derive(Debug)]
 struct Run<'a> {
+    /// 実行の時系列
     item: &'a Item,
     cell: Cell<'a>,
     /// セルの行と列の見出し
@@ -41,6 +42,7 @@ struct Run<'a> {
 /// 置かれていない実行のすべて。2 つの表が同じ実行を指すときは、先の表のページに載せる。
 #[derive(Debug, Default)]
 pub struct Runs<'a> {
+    /// ページのパスから、そこに載せる実行を引く
     pages: BTreeMap<PathBuf, Vec<Run<'a>>>,
     /// `章::名前` から、載せるページのパスを引く
     paths: BTreeMap<&'a str, PathBuf>,
@@ -54,6 +56,7 @@ impl<'a> Runs<'a> {
     pub fn collect(library: &'a Library, places: &Places) -> Result<Runs<'a>> {
         let mut runs = Runs::default();
         for table in library.items().filter(|item| item.entry.kind == Kind::Table) {
+            // どのページにも置かれていない表は、飛ばす。
             let Some(place) = places.home(&table.key()) else { continue };
             runs.add_table(table, place, library, places)?;
         }
@@ -68,9 +71,10 @@ impl<'a> Runs<'a> {
         library: &'a Library,
         places: &Places,
     ) -> Result<()> {
-        let mut count = 0;
+        let mut added = 0;
         for (heading, cell) in headed(table.table()?) {
             let Some(key) = cell.run else { continue };
+            // 原稿に置かれた実行と、もう集めた実行には、リンクの行き先がある。
             if places.home(key).is_some() || self.paths.contains_key(key) {
                 continue;
             }
@@ -78,10 +82,12 @@ impl<'a> Runs<'a> {
             if item.entry.kind != Kind::Timeline {
                 continue;
             }
+
+            // ページの番号は、表ごとに 1 から数える。
             let file =
-                format!("{}-{}-{}.html", table.chapter, table.entry.name, count / PER_PAGE + 1);
+                format!("{}-{}-{}.html", table.chapter, table.entry.name, added / PER_PAGE + 1);
             let path = Path::new(FOLDER).join(file);
-            count += 1;
+            added += 1;
             self.paths.insert(key, path.clone());
             let run = Run { item, cell, heading, table: place.clone() };
             self.pages.entry(path).or_default().push(run);
@@ -104,20 +110,25 @@ impl<'a> Runs<'a> {
     /// 時系列のスナップショットを読めないとき。書けないとき。
     pub fn write(&self, context: &PreprocessorContext) -> Result<()> {
         let PreprocessorContext { root, config, .. } = context;
+        let book = config.book.title.as_deref().unwrap_or_default();
+
         // 原稿のディレクトリからのパスと、そこに書く中身。
         let mut fresh = BTreeMap::new();
         for (path, runs) in &self.pages {
-            let book = config.book.title.as_deref().unwrap_or_default();
             fresh.insert(path.clone(), page(path, runs, book)?);
         }
+
+        // mdBook はスタイルシートの名前にハッシュ値を入れるので、本のものを名前で指せない。
+        // そこで、スタイルシートとスクリプトのコピーをページの隣に置く。
         if !fresh.is_empty() {
-            // mdBook はスタイルシートの名前にハッシュ値を入れるので、本のものを名前で指せない。
+            // テーマのない本(テストの小さな本)もビルドできるように、読めないファイルは空とみなす。
             let read = |path: &Path| std::fs::read_to_string(root.join(path)).unwrap_or_default();
             let sheets = config.html_config().unwrap_or_default().additional_css;
             let sheets = sheets.iter().map(|path| read(path)).collect();
             fresh.insert(Path::new(FOLDER).join("runs.css"), sheets);
             fresh.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER)));
         }
+
         let src = root.join(&config.book.src);
         remove_stale(&src, &fresh)?;
         for (path, text) in &fresh {
@@ -139,9 +150,10 @@ fn remove_stale(src: &Path, fresh: &BTreeMap<PathBuf, String>) -> Result<()> {
     Ok(())
 }
 
-/// 表の本体のセルと、その行と列の見出し。
+/// 表の本体のセルのそれぞれに、「行 / 列」の形の見出しをつける。行の頭のセルには、行だけをつける。
 fn headed(table: &Table) -> Vec<(String, Cell<'_>)> {
     let columns: Vec<&str> = table.header.iter().map(|head| Cell::read(head).words).collect();
+    // `corner` は左上のセルで、行の見出しが何であるかを述べる。
     let Some((corner, columns)) = columns.split_first() else { return Vec::new() };
     let mut cells = Vec::new();
     for row in &table.rows {
@@ -177,6 +189,7 @@ impl Run<'_> {
     /// `path` のページに載せる、この実行の見出しと図と、表へ戻るリンク。
     fn section(&self, path: &Path) -> Result<String> {
         let Run { item, table, .. } = self;
+        // 本文の図ではないので、番号の代わりに「実行」と書く。
         let place = Place {
             id: item.id(),
             label: "実行".to_owned(),

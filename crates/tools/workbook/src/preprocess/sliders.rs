@@ -31,6 +31,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     ))
 }
 
+/// 図 `id` の、固定したスナップショットを読む。
 fn read(root: &Path, id: &str) -> Result<Slider> {
     let file = format!("{PLAYGROUND}/tests/snapshots/sliders__{id}.snap");
     let text = snapshots::read(&root.join(&file))?.with_context(|| {
@@ -51,8 +52,8 @@ fn knob(knob: &Knob, anchor: &str, nth: usize) -> String {
     format!(
         "<div><label for=\"{anchor}-{nth}\">{name}</label> <b>{start}{unit}</b>\
          <input id=\"{anchor}-{nth}\" type=\"range\" min=\"{min}\" max=\"{max}\" step=\"{step}\" \
-         value=\"{start}\" aria-valuetext=\"{start}\
-         {unit}\" data-unit=\"{unit}\" autocomplete=\"off\"></div>"
+         value=\"{start}\" aria-valuetext=\"{start}{unit}\" \
+         data-unit=\"{unit}\" autocomplete=\"off\"></div>"
     )
 }
 
@@ -65,6 +66,7 @@ mod tests {
     #[test]
     fn a_slider_shows_its_pinned_provenance_and_an_unknown_one_is_refused() {
         let root = crate::system::root::find().unwrap();
+        // `place` には、固定したもの(モデル)とは違う出どころを入れておく。
         let place =
             Place { provenance: Provenance::Search, ..Place::sample("slider-drift", "図 1-1") };
         let html = figure(&root, "drift", &place).unwrap();

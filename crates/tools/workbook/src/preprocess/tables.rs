@@ -2,8 +2,8 @@
 //!
 //! どの形に組み替えるかは、セルの幅からここで決める。
 //! いつ組み替えるかは、置かれた場所の幅を見て、スタイルシートが決める。
-//! 幅は端末の桁で数えるので、読者の書体によらない。表の役割は `role` でも書く。
-//! 組み替えると、表として読み上げないブラウザがある。
+//! 幅は端末の桁で数えるので、読者の書体によらない。
+//! 組み替えると表として読み上げないブラウザがあるので、表の役割は `role` でも書く。
 
 use std::ops::Range;
 
@@ -67,7 +67,7 @@ const UNITS: [&str; 21] = [
 const GLUE: char = '\u{a0}';
 
 /// 表のセル。
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct Cell {
     /// 中身の HTML
     html: String,
@@ -93,6 +93,7 @@ fn marked(words: &str, status: Option<Status>, address: Option<&str>) -> String 
         None if status.is_some() => ("span", String::new()),
         None => return words.to_owned(),
     };
+    // リンクも結果もないセルは上で返したので、結果がなければ、リンクだけのセルである。
     let Some(status) = status else { return format!("<a{href}>{words}</a>") };
     let (class, meaning) = names(status);
     let sign = status.sign();
@@ -105,14 +106,16 @@ fn marked(words: &str, status: Option<Status>, address: Option<&str>) -> String 
 
 /// 数と単位の間で、行が折れないようにする。
 fn glued(text: &str) -> String {
-    let glue = |(at, character): (usize, char)| {
-        let (before, after) = text.split_at(at);
-        let Some(after) = after.strip_prefix(' ') else { return character };
-        let is_quantity = before.ends_with(|it: char| it.is_ascii_digit())
-            && UNITS.iter().any(|unit| after.starts_with(unit));
-        if is_quantity { GLUE } else { character }
-    };
-    text.char_indices().map(glue).collect()
+    let mut out = String::new();
+    for (at, character) in text.char_indices() {
+        let (before, rest) = text.split_at(at);
+        let follows_digit = before.ends_with(|it: char| it.is_ascii_digit());
+        let precedes_unit = rest
+            .strip_prefix(' ')
+            .is_some_and(|after| UNITS.iter().any(|unit| after.starts_with(unit)));
+        out.push(if follows_digit && precedes_unit { GLUE } else { character });
+    }
+    out
 }
 
 /// セルの結果を、表の外に同じ見た目で書く。
@@ -121,6 +124,7 @@ pub(super) fn result(cell: chart::Cell<'_>) -> String {
 }
 
 impl Cell {
+    /// 章のクレートの表のセル。`address` があれば、そこへのリンクにする。
     fn of_data(cell: chart::Cell<'_>, address: Option<&str>) -> Cell {
         let text = glued(cell.words);
         let html = marked(&escape(&text), cell.status, address);
@@ -129,6 +133,7 @@ impl Cell {
 
     /// 数が 1 つだけのセルか。単位や誤差はついていてよい。
     fn is_number(&self) -> bool {
+        // 「以上」、単位、「%」を除くと、数だけが残る。単位の前の空白は、`GLUE` になっている。
         let text = self.text.trim_end_matches(" 以上");
         let quantity = text.split_once(GLUE).filter(|(_, unit)| UNITS.contains(unit));
         let number = quantity.map_or(text.trim_end_matches('%'), |(number, _)| number);
@@ -147,6 +152,7 @@ impl Cell {
         self.html.replacen(&format!(">{plain}<"), &format!(">{broken}<"), 1)
     }
 
+    /// 記号も含めた、セルの桁。
     fn width(&self) -> usize {
         self.text.width() + if self.status.is_some() { SIGN } else { 0 }
     }
@@ -172,7 +178,7 @@ enum Form {
 }
 
 /// 表。
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Debug, Default)]
 pub struct Grid {
     header: Vec<Cell>,
     rows: Vec<Vec<Cell>>,
@@ -190,14 +196,14 @@ impl Grid {
         rows: &[Vec<String>],
         address: &dyn Fn(&str) -> Result<String>,
     ) -> Result<Grid> {
-        let cell = |cell: &String| {
-            let cell = chart::Cell::read(cell);
+        let read_cell = |text: &String| {
+            let cell = chart::Cell::read(text);
             let address = cell.run.map(address).transpose()?;
             Ok(Cell::of_data(cell, address.as_deref()))
         };
-        let cells = |row: &[String]| row.iter().map(cell).collect::<Result<Vec<Cell>>>();
-        let rows = rows.iter().map(|row| cells(row)).collect::<Result<_>>()?;
-        Ok(Grid { header: cells(header)?, rows, prose: false })
+        let read_row = |row: &[String]| row.iter().map(read_cell).collect::<Result<Vec<Cell>>>();
+        let rows = rows.iter().map(|row| read_row(row)).collect::<Result<_>>()?;
+        Ok(Grid { header: read_row(header)?, rows, prose: false })
     }
 
     /// 1 行の HTML。
@@ -209,6 +215,7 @@ impl Grid {
             heads.map(|(index, cell)| self.column_head(index, cell, form)).collect();
         let rows: String = self.rows.iter().map(|row| self.row(row, form)).collect();
         let role = |role| role_of(form, role);
+        // 列の数の要る形では、それをスタイルシートに渡す。
         let columns = match form {
             Form::Turned => format!(r#" style="--columns:{}""#, self.header.len()),
             // 行の見出しは上に出すので、列に数えない。
@@ -228,6 +235,7 @@ impl Grid {
         )
     }
 
+    /// 表を囲む要素のクラス。スタイルシートは、これを見て組み替える。
     fn class(&self, form: Form) -> String {
         let mut class = "table-wrapper".to_owned();
         class.push_str(match form {
@@ -254,6 +262,7 @@ impl Grid {
     fn form(&self) -> Form {
         let values = self.rows.iter().flat_map(|row| row.iter().skip(1));
         let widest = values.map(Cell::width).max().unwrap_or(0);
+        // 上から順に試す。列の数は行の見出しを含むので、3 なら値は 2 列である。
         match self.header.len() {
             _ if self.table_width(PHONE, TIGHT) <= PHONE => Form::Table,
             3 if widest <= HALF => Form::Paired,
@@ -283,7 +292,7 @@ impl Grid {
         self.header.iter().skip(1).any(|head| folded_width(&head.text) > self.square_width())
     }
 
-    /// 表のまま置くのに要る桁。
+    /// 幅が `room` 桁の場所に、列の間を `gap` 桁空けて、表のまま置くのに要る桁。
     fn table_width(&self, room: usize, gap: usize) -> usize {
         let columns = (0..self.header.len()).map(|column| self.column_width(column, room));
         columns.sum::<usize>() + gap * self.header.len()
@@ -293,7 +302,7 @@ impl Grid {
     fn column_width(&self, column: usize, room: usize) -> usize {
         let head = self.header.get(column).map_or(0, |cell| folded_width(&cell.text));
         let cells = self.rows.iter().filter_map(|row| row.get(column));
-        // 文の列は、狭いところでは折り返してよい。
+        // 文の表のセルは、折り返してよい。ただし狭い画面では、行の見出しを折り返さない。
         let wraps = self.prose && (column > 0 || room > PHONE);
         let limit = if wraps { PROSE } else { usize::MAX };
         let cells = cells.map(|cell| cell.width().min(limit));
@@ -305,15 +314,18 @@ impl Grid {
         let width = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column));
             let results = cells.filter(|cell| cell.status.is_some());
+            // 結果のセルは、背景色の余白の分だけ広くなる。
             results
                 .map(|cell| cell.width() + TINT)
                 .fold(self.column_width(column, PHONE), usize::max)
         };
+        // 最後の列の後ろには、間を空けない。
         (1..self.header.len()).map(|column| width(column) + TIGHT).sum::<usize>() - TIGHT
     }
 
     /// 行と列を入れ替えて置くのに要る桁。
     fn turned_width(&self) -> usize {
+        // 列の見出しが最初の列になり、それぞれの行が 1 つの列になる。
         let head = self.header.iter().map(|cell| folded_width(&cell.text)).max().unwrap_or(0);
         let rows = self.rows.iter().map(|row| row.iter().map(Cell::width).max().unwrap_or(0));
         head + rows.sum::<usize>() + TIGHTEST * (self.rows.len() + 1)
@@ -330,6 +342,7 @@ impl Grid {
     fn alignment(&self, column: usize) -> &'static str {
         let cells = self.rows.iter().filter_map(|row| row.get(column));
         let numbers = cells.filter(|cell| cell.is_number()).count();
+        // 文の表の列と、行の見出しは、すべてが数のときだけそろえる。
         let is_numeric = if self.prose || column == 0 {
             numbers == self.rows.len()
         } else {
@@ -339,18 +352,21 @@ impl Grid {
         if is_numeric { r#" class="number""# } else { "" }
     }
 
+    /// `index` 列目の見出しの HTML。
     fn column_head(&self, index: usize, cell: &Cell, form: Form) -> String {
         let class = self.alignment(index);
         let role = role_of(form, "columnheader");
         format!(r#"<th scope="col"{class}{role}>{}</th>"#, cell.heading())
     }
 
+    /// 本体の 1 行の HTML。
     fn row(&self, row: &[Cell], form: Form) -> String {
         let cells = row.iter().enumerate().map(|(index, cell)| self.cell(index, cell, form));
         let role = role_of(form, "row");
         format!("<tr{role}>{}</tr>", cells.collect::<String>())
     }
 
+    /// 本体の `index` 列目のセルの HTML。最初の列は、行の見出しにする。
     fn cell(&self, index: usize, cell: &Cell, form: Form) -> String {
         let label = self.label(index, form);
         if index == 0 {
@@ -384,7 +400,7 @@ impl Grid {
     }
 }
 
-/// 表のままなら、役割は要素の名前で足りる。
+/// 役割 `role` を示す属性。表のままなら、役割は要素の名前で足りる。
 fn role_of(form: Form, role: &str) -> String {
     match form {
         Form::Table => String::new(),
@@ -407,11 +423,14 @@ pub fn render(markdown: &str) -> String {
 /// 原稿の中の表と、その範囲。
 fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
     let mut tables = Vec::new();
-    let mut now: Option<Grid> = None;
+    // 読んでいる途中の表と、読んでいる途中のセルの中身。
+    let mut open: Option<Grid> = None;
     let mut cell = Vec::new();
     for (event, range) in parser(markdown).into_offset_iter() {
-        match (event, &mut now) {
-            (Event::Start(Tag::Table(_)), _) => now = Some(Grid { prose: true, ..Grid::default() }),
+        match (event, &mut open) {
+            (Event::Start(Tag::Table(_)), _) => {
+                open = Some(Grid { prose: true, ..Grid::default() });
+            }
             (Event::Start(Tag::TableRow), Some(grid)) => grid.rows.push(Vec::new()),
             (Event::Start(Tag::TableHead | Tag::TableCell), Some(_)) => cell.clear(),
             (Event::End(TagEnd::TableCell), Some(grid)) => {
@@ -421,7 +440,7 @@ fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
             }
             (Event::End(TagEnd::Table), Some(grid)) => {
                 tables.push((range, std::mem::take(grid)));
-                now = None;
+                open = None;
             }
             (event, Some(_)) => cell.push(event),
             _ => {}
@@ -439,6 +458,8 @@ fn of_events(mut events: Vec<Event<'_>>) -> Cell {
         cell.status = Some(status);
         *first = words.to_owned().into();
     }
+
+    // 見える文字を集めながら、文とコードに、折り返す位置の調整を加える。
     for event in &mut events {
         match event {
             Event::Text(text) => {
@@ -452,6 +473,7 @@ fn of_events(mut events: Vec<Event<'_>>) -> Cell {
             _ => {}
         }
     }
+
     push_html(&mut cell.html, events.into_iter());
     cell.text = cell.text.trim().to_owned();
     cell.html = marked(cell.html.trim(), cell.status, None);
@@ -494,6 +516,7 @@ mod tests {
         Grid::of_data(&owned(header), &vec![owned(row); times], &|to| Ok(to.to_owned())).unwrap()
     }
 
+    /// [`HALF`] には収まるが、2 つ並べると [`PHONE`] を超える長さの文。
     const SENTENCE: &str = "時刻 10 でも B は取得できない";
 
     #[test]
@@ -517,6 +540,7 @@ mod tests {
                     <span class=\"sign\" role=\"img\" aria-label=\"害なし\" \
                     data-unsearched>✓</span><span>1 &lt; 2</span></span></td>";
         assert!(html.contains(harm) && html.contains(safe), "{html}");
+        // 原稿に書いた表でも、同じ見た目になる。
         let typed = render("| 方法 | 遅延 |\n|---|---|\n| A | ✓ 1 < 2 |\n");
         assert!(typed.contains(safe), "{typed}");
     }
@@ -573,10 +597,12 @@ mod tests {
         assert_eq!(three(["A: 落ちる", "クラッシュ", "同じ"]), Form::Table);
         assert_eq!(three(["A: 落ちる", SENTENCE, SENTENCE]), Form::Paired);
         assert_eq!(three(["A: 落ちる", &SENTENCE.repeat(2), SENTENCE]), Form::Listed);
+        // 列が多くても、行が少なければ入れ替えて収まる。
         let many = ["長さ", "停止 3", "停止 8", "停止 15", "停止 30", "停止 60", "最短"];
         let row = ["5", "無事", "壊れる", "壊れる", "壊れる", "壊れる", "5"];
         assert_eq!(data(&many, &row, 3).form(), Form::Turned);
         assert_eq!(data(&many, &["壊れた後"; 7], 8).form(), Form::Listed);
+        // 行の見出しだけが長ければ、値を見出しの下に並べる。
         let lined = data(&many[..4], &[SENTENCE, "壊れる", "壊れる", "壊れる"], 8).html();
         assert!(
             lined.contains(r#"paired lined"><table role="table" style="--columns:3">"#),
@@ -625,14 +651,18 @@ mod tests {
         assert!(html.starts_with("前\n\n<div class=\"table-wrapper told"), "{html}");
         assert!(html.ends_with("</div>\n\n後\n"), "{html}");
         assert!(html.contains(r#"<a href="lease.md">リース</a></th>"#), "{html}");
+        assert!(html.contains(r#"aria-hidden="true">期限</span> <span>持ち主の"#), "{html}");
+        assert!(html.contains("<code>a::<wbr>b_<wbr>c</code>"), "{html}");
+    }
+
+    #[test]
+    fn a_heading_folds_inside_its_element() {
         let term = Cell {
             html: "<dfn id=\"a\">読んで書き戻す</dfn>".to_owned(),
             text: "読んで書き戻す".to_owned(),
-            ..Cell::default()
+            status: None,
         };
         assert_eq!(term.heading(), "<dfn id=\"a\">読んで<wbr>書き戻す</dfn>");
-        assert!(html.contains(r#"aria-hidden="true">期限</span> <span>持ち主の"#), "{html}");
-        assert!(html.contains("<code>a::<wbr>b_<wbr>c</code>"), "{html}");
     }
 
     #[test]

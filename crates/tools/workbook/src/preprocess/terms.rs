@@ -63,6 +63,7 @@ impl Terms {
             let mut glossary_entry = None;
             for found in pattern()?.captures_iter(line) {
                 let Some(whole) = found.get(0) else { continue };
+                // 用語集にない用語は、そのままにする。
                 let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
                 if found.name("id").is_some() {
                     glossary_entry = Some((word, id));

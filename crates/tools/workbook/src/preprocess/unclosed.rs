@@ -38,9 +38,9 @@ pub fn check(markdown: &str) -> Result<()> {
             }
             Event::Code(_) => codes.push(range),
             Event::Html(_) | Event::InlineHtml(_) => {
-                // 行を数えられるように、間の改行を残す。
-                let lines = line_at(markdown, range.start) - line_at(&html, html.len());
-                html.push_str(&"\n".repeat(lines));
+                // 原稿と行の番号がそろうように、抜かした行の分だけ改行を足す。
+                let skipped = line_at(markdown, range.start) - line_at(&html, html.len());
+                html.push_str(&"\n".repeat(skipped));
                 html.push_str(source);
             }
             // 対になった ` はコードとして読まれるので、文に残っていれば閉じ忘れである。
@@ -58,11 +58,12 @@ pub fn check(markdown: &str) -> Result<()> {
     check_elements(&html)
 }
 
-/// 何行目か。1 から数える。
+/// バイト位置 `at` は何行目か。1 から数える。
 fn line_at(text: &str, at: usize) -> usize {
     text.get(..at).unwrap_or_default().matches('\n').count() + 1
 }
 
+/// `at` の字の直前に、`\` があるか。
 fn is_escaped(markdown: &str, at: usize) -> bool {
     markdown.get(..at).is_some_and(|before| before.ends_with('\\'))
 }
@@ -71,11 +72,13 @@ fn is_escaped(markdown: &str, at: usize) -> bool {
 fn check_fence(markdown: &str, start: usize, source: &str) -> Result<()> {
     let line = line_at(markdown, start);
     let is_mark = |character: char| character == '`' || character == '~';
+    // 囲みを始めた記号の並び。これより短い並びでは、囲みは閉じない。
     let opening = source.split(|character| !is_mark(character)).next().unwrap_or_default();
     // 引用や箇条書きの中では、行の頭に印がつく。
     let inside = source.lines().skip(1).map(|line| line.trim_start_matches([' ', '\t', '>']));
     let marks: Vec<&str> = inside.filter(|line| line.starts_with(opening)).collect();
     let is_end = |mark: &&str| mark.trim_end().chars().all(is_mark);
+    // 正しく閉じた囲みには、その並びで始まる行が、終わりの 1 行しかない。
     match marks.as_slice() {
         [end] if is_end(end) => Ok(()),
         [] => {
@@ -135,6 +138,7 @@ fn check_elements(html: &str) -> Result<()> {
         let Some((name, start)) = open.pop() else {
             bail!("{line} 行目の </{}> には、始まりがない。消すか、始まりを書く。", tag.name);
         };
+        // 名前が違えば、内側の要素を閉じる前に、外側の要素が終わっている。
         ensure!(name == tag.name, unclosed(&name, start));
     }
     if let Some((name, line)) = open.last() {
@@ -143,6 +147,7 @@ fn check_elements(html: &str) -> Result<()> {
     Ok(())
 }
 
+/// 要素 `name` の閉じ忘れを知らせる文。
 fn unclosed(name: &str, line: u64) -> String {
     format!("{line} 行目の <{name}> が閉じていない。終わりに </{name}> を書く。")
 }
@@ -151,6 +156,7 @@ fn unclosed(name: &str, line: u64) -> String {
 mod tests {
     use super::*;
 
+    /// 検査のエラーメッセージ。誤りがなければ「なし」。
     fn told(markdown: &str) -> String {
         check(markdown).map_or_else(|error| error.to_string(), |()| "なし".to_owned())
     }

@@ -21,10 +21,13 @@ pub fn look_up(library: &Library, key: &str, position: &str) -> Result<String> {
     }
 }
 
+/// 時系列から、「手 項目」の値を引く。
 fn of_story(timeline: &Timeline, position: &str) -> Result<String> {
+    // 項目を書き忘れていれば、空の名前として `field_of` が拒否する。
     let (step, field) = position.split_once(char::is_whitespace).unwrap_or((position, ""));
     let frames = timeline.frames();
-    let frame = step.parse().ok().and_then(|step: usize| frames.get(step)).with_context(|| {
+    let frame = step.parse().ok().and_then(|index: usize| frames.get(index));
+    let frame = frame.with_context(|| {
         format!("手 {step} はない。手は 0 から {} までである", frames.len().saturating_sub(1))
     })?;
     let value = field_of(frame, field.trim())?;
@@ -32,6 +35,7 @@ fn of_story(timeline: &Timeline, position: &str) -> Result<String> {
     Ok(value)
 }
 
+/// 1 つの手の、項目 `field` の値。[`FIELDS`] にない項目は、その手の事実から探す。
 fn field_of(frame: &Frame, field: &str) -> Result<String> {
     let value = match field {
         "時刻" => frame.time.to_string(),
@@ -49,7 +53,7 @@ fn field_of(frame: &Frame, field: &str) -> Result<String> {
     Ok(value)
 }
 
-/// 見出しの言葉は空白を含みうるので、行と列の切れ目をすべて試す。
+/// 表から、「行 列」のセルの言葉を引く。
 fn of_table(table: &Table, position: &str) -> Result<String> {
     let heads: Vec<&str> = table
         .rows
@@ -57,6 +61,8 @@ fn of_table(table: &Table, position: &str) -> Result<String> {
         .map(|row| row.first().map_or("", |head| Cell::read(head).words))
         .collect();
     let columns: Vec<&str> = table.header.iter().map(|head| Cell::read(head).words).collect();
+
+    // 見出しの言葉は空白を含みうるので、行と列の切れ目をすべて試す。
     let hit = position.match_indices(char::is_whitespace).find_map(|(at, _)| {
         let (row, column) = position.split_at(at);
         Some((index_of(&heads, row.trim())?, index_of(&columns, column.trim())?))
@@ -73,7 +79,7 @@ fn of_table(table: &Table, position: &str) -> Result<String> {
     })
 }
 
-/// 1 から数えた番号か、見出しの言葉で指された位置。
+/// 1 から数えた番号か、見出しの言葉で指された位置。数の見出しがあれば、番号より優先する。
 fn index_of(names: &[&str], wanted: &str) -> Option<usize> {
     if let Some(at) = names.iter().position(|name| *name == wanted) {
         return Some(at);
@@ -88,6 +94,7 @@ pub fn escape(value: &str) -> String {
     let mut out = String::new();
     for character in value.chars() {
         match character {
+            // 文の途中では記号として読まれないものは、そのまま残す。
             '(' | ')' | ',' | '.' | ':' | '-' | '=' | ' ' => out.push(character),
             other if other.is_ascii_punctuation() => out.push_str(&format!("&#{};", other as u32)),
             other => out.push(other),

@@ -29,6 +29,7 @@ const HTML: &str = "text/html; charset=utf-8";
 /// 404 のページさえ読めないときの応答。
 const LOST: &str = "ビルドした本がない。cargo run を起動し直す。\n";
 
+/// ヘッダーの値が不正なら作れない、1 つの応答。
 type Answer = hyper::http::Result<Response<Full<Bytes>>>;
 
 /// 開いているページに知らせること。
@@ -54,6 +55,7 @@ pub(super) fn spawn(
     Ok(())
 }
 
+/// 接続を受け付け続け、1 つずつ別のタスクで応答する。
 async fn accept(
     listener: TcpListener,
     book: PathBuf,
@@ -87,6 +89,7 @@ fn respond(book: &Path, status: &Status, address: &str) -> Answer {
             kind => answer(StatusCode::OK, kind, bytes),
         };
     }
+    // 本の外を指すパスにも、ないページと同じ応答を返す。
     match std::fs::read(book.join("404.html")) {
         Ok(bytes) => page(StatusCode::NOT_FOUND, bytes, status),
         Err(_) => answer(StatusCode::SERVICE_UNAVAILABLE, HTML, LOST),
@@ -113,6 +116,7 @@ fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> Answer {
     answer(code, HTML, html)
 }
 
+/// `Content-Type` が `kind` の応答。
 fn answer(code: StatusCode, kind: &str, body: impl Into<Bytes>) -> Answer {
     Response::builder()
         .status(code)

@@ -64,6 +64,7 @@ pub(crate) fn rebuild_page(root: &Path, file: &Path) -> Result<bool> {
         return Ok(false);
     }
     let _lock = lock(root)?;
+    // できたものから、そのページだけを今ある本へ移す。
     render(root, Workbook { only: Some(source.to_owned()) })?;
     std::fs::rename(root.join(FRESH).join(&page), &built)
         .with_context(|| format!("{} を置けない", built.display()))?;
@@ -107,6 +108,7 @@ fn place(root: &Path, version: &str) -> io::Result<()> {
         std::fs::remove_dir_all(&folder)?;
     }
     std::fs::rename(root.join(FRESH), &folder)?;
+    // バージョンは最後に書く。途中で止められた本を、ビルド済みとみなさないためである。
     std::fs::write(folder.join(VERSION), version)
 }
 

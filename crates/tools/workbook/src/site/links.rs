@@ -31,10 +31,14 @@ pub fn check(folder: &Path) -> Result<()> {
     let site = Site::read(folder)?;
     let mut problems = Vec::new();
     for (path, page) in &site.pages {
-        problems.extend(site.broken_links(path, page));
+        let source = source_name(path);
+        for link in page.links.iter().filter(|link| is_internal(link)) {
+            let Some(reason) = site.why_broken(path, page, link) else { continue };
+            problems.push(format!("{source}: リンク「{}」が切れている。{reason}。", decode(link)));
+        }
         if path != Path::new(PRINT) {
             for problem in leftovers(page) {
-                problems.push(format!("{}: {problem}", source_name(path)));
+                problems.push(format!("{source}: {problem}"));
             }
         }
     }
@@ -50,6 +54,7 @@ fn source_name(path: &Path) -> String {
 /// ビルドした本の、すべてのページ。
 struct Site {
     folder: PathBuf,
+    /// 本のルートからの相対パスで引く
     pages: BTreeMap<PathBuf, Rendered>,
 }
 
@@ -77,26 +82,16 @@ impl Site {
         Ok(())
     }
 
-    fn broken_links(&self, path: &Path, page: &Rendered) -> Vec<String> {
-        let links = page.links.iter().filter(|link| is_internal(link));
-        let broken = links.filter_map(|link| {
-            let problem = self.why_broken(path, page, link)?;
-            Some(format!(
-                "{}: リンク「{}」が切れている。{problem}。",
-                source_name(path),
-                decode(link)
-            ))
-        });
-        broken.collect()
-    }
-
-    /// 切れたリンクなら、その理由。
+    /// パスが `from` のページ `page` にある `link` が切れていれば、その理由。
     fn why_broken(&self, from: &Path, page: &Rendered, link: &str) -> Option<String> {
+        // リンクは「パス?クエリ#フラグメント」の形である。クエリは、飛び先に関わらない。
         let (target, fragment) = link.split_once('#').unwrap_or((link, ""));
         let target = decode(target.split('?').next().unwrap_or_default());
         if target.starts_with('/') {
             return Some("/ で始めず、ファイルとして開いても届くように、相対パスで書く".into());
         }
+
+        // 本のルートからのパスに直す。パスのないリンクは、同じページの中を指す。
         let path = match target.as_str() {
             "" => Some(from.to_owned()),
             target => resolve(base_folder(from, page), target),
@@ -104,6 +99,8 @@ impl Site {
         let Some(path) = path else {
             return Some("本の外を指しているので、本の中のページを指す".into());
         };
+
+        // ディレクトリへのリンクは、その中の index.html を指す。
         let path = if self.folder.join(&path).is_dir() { path.join("index.html") } else { path };
         if !self.folder.join(&path).is_file() {
             return Some("飛び先のページがないので、名前を直すか、SUMMARY.md に足す".into());
@@ -122,7 +119,9 @@ impl Site {
             }
             return Some("その課題がどのページにもないので、名前を直す".into());
         }
-        if fragment.is_empty() || self.pages.get(path)?.ids.contains(fragment) {
+        // 画像など、HTML でないファイルのフラグメントは確かめない。
+        let page = self.pages.get(path)?;
+        if fragment.is_empty() || page.ids.contains(fragment) {
             return None;
         }
         Some(format!("{} に #{fragment} がないので、# のあとを直す", source_name(path)))
@@ -141,6 +140,7 @@ fn is_internal(link: &str) -> bool {
     !scheme.contains(':') && !link.starts_with("//")
 }
 
+/// パーセントエンコードを元に戻す。
 fn decode(text: &str) -> String {
     percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
@@ -174,6 +174,7 @@ fn excerpt(text: &str, mark: &str) -> String {
 mod tests {
     use super::*;
 
+    /// (パス, HTML) のページを並べた本の、検査のエラーメッセージ。誤りがなければ「なし」。
     fn problems(pages: &[(&str, &str)]) -> String {
         let folder = tempfile::tempdir().unwrap();
         for (path, html) in pages {

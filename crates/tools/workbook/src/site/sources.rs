@@ -24,6 +24,7 @@ const SKIPPED: [&str; 6] =
 pub(crate) struct Sources(BTreeMap<PathBuf, (Option<SystemTime>, u64)>);
 
 impl Sources {
+    /// `root` にある本の材料の、今の状態。
     pub(crate) fn read(root: &Path) -> Sources {
         let mut sources = Sources::default();
         for name in WATCHED {
@@ -34,7 +35,9 @@ impl Sources {
         sources
     }
 
+    /// ファイル `path` か、ディレクトリ `path` の下の材料を加える。
     fn add(&mut self, path: PathBuf) {
+        // ないものと、調べている間に消えたものは、材料に数えない。
         let Ok(about) = path.metadata() else { return };
         if !about.is_dir() {
             self.0.insert(path, (about.modified().ok(), about.len()));
@@ -57,6 +60,7 @@ impl Sources {
     pub(crate) fn only_change(&self, before: &Sources) -> Option<&Path> {
         let mut changed = self.0.iter().filter(|(path, now)| before.0.get(*path) != Some(now));
         let (path, _) = changed.next()?;
+        // ほかにも変わったファイルがあるか、ファイルが増減している。
         if changed.next().is_some() || !self.0.keys().eq(before.0.keys()) {
             return None;
         }
@@ -64,6 +68,7 @@ impl Sources {
     }
 }
 
+/// `path` は、見張る対象か。
 fn is_source(path: &Path) -> bool {
     // エディターは、入力している間にも隠しファイルを書く。
     let is_hidden = path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));

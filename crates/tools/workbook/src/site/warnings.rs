@@ -15,7 +15,7 @@ struct Collected(Arc<Mutex<Vec<String>>>);
 
 impl<S: Subscriber> Layer<S> for Collected {
     fn on_event(&self, event: &Event<'_>, _: Context<'_, S>) {
-        // `tracing` のレベルは、詳しいものほど大きい。INFO 以下の重要度のものは集めない。
+        // `tracing` のレベルは、詳しいものほど大きい。WARN より詳しいものは集めない。
         if *event.metadata().level() > Level::WARN {
             return;
         }

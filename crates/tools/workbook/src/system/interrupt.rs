@@ -1,4 +1,4 @@
-//! 中断のシグナル。
+//! 中断のシグナルを受けたら、動いている処理を片付けてから終わる。
 
 use anyhow::{Context as _, Result};
 use tokio::runtime::{Builder, Runtime};
@@ -42,6 +42,7 @@ pub(crate) fn runtime() -> std::io::Result<Runtime> {
 async fn stopped() {
     use tokio::signal::unix::{SignalKind, signal};
     let kinds = [SignalKind::terminate(), SignalKind::hangup()];
+    // ハンドラーを登録できなければ、Ctrl-C だけを待つ。
     let [Ok(mut terminate), Ok(mut hang_up)] = kinds.map(signal) else {
         return interrupted().await;
     };
@@ -52,6 +53,7 @@ async fn stopped() {
     }
 }
 
+/// Ctrl-C か、Ctrl-Break か、コンソールが閉じるのを待つ。
 #[cfg(windows)]
 async fn stopped() {
     use tokio::signal::windows::{ctrl_break, ctrl_close};

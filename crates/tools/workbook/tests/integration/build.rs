@@ -31,6 +31,7 @@ fn book_of_directives() -> Result<Fixture> {
 fn every_directive_becomes_a_page() -> Result<()> {
     let page = book_of_directives()?.page("demo.html")?;
     for expected in [
+        // 時系列の図
         r#"<figure class="timeline" id="fig-demo-gc_pause" aria-label="図 1-1">"#,
         r#"<div class="tl-scroll" tabindex="0" role="group" aria-label="#,
         "<a class=\"fig-no\" href=\"#fig-demo-gc_pause\">図 1-1</a> <a class=\"provenance\" \
@@ -40,11 +41,14 @@ fn every_directive_becomes_a_page() -> Result<()> {
         r#"<li><span class="t">0 秒</span> A がロックを取得した。"#,
         r##"<a class="fig-no" href="#fig-demo-again">図 1-2</a>"##,
         "</a> 2 つ目の図</figcaption>",
+        // 表
         r##"<a class="fig-no" href="#tbl-demo-ways">表 1-1</a>"##,
         "</a> 方法を比べる</figcaption>",
         r#"<th scope="row">フェンシング 有</th><td>1 &lt; 2 で拒否</td>"#,
+        // コマンドの出力
         "<pre class=\"command\" tabindex=\"0\"><code>$ cargo test -p demo\n\
          <span class=\"w\">テスト</span> 1 <span class=\"w\">件</span>\n\nok</code></pre>",
+        // 文の中の値と、原稿の表の中の値
         r##"時刻 <a class="at" href="#fig-demo-gc_pause" data-at="3">10</a> に失効し、"##,
         r##"判定は「<a class="at tl-1" href="#fig-demo-gc_pause" data-at="7">拒否 1 &lt; 2</a>」、"##,
         r##"値は <a class="at tl-1" href="#fig-demo-gc_pause" data-at="7"><code>95</code></a> である。"##,
@@ -87,6 +91,7 @@ fn a_run_that_only_a_cell_points_to_gets_a_page_outside_the_chapters() -> Result
     assert!(page.contains(r##"href="#fig-demo-gc_pause"><span class="sign""##), "{page}");
     assert!(page.contains(r#"href="runs/demo-linked-1.html#fig-demo-again""#), "{page}");
 
+    // 原稿にない `again` だけが実行のページに載る。そのページは、印刷にも目次にも入らない。
     let runs = book.page("runs/demo-linked-1.html")?;
     for expected in [
         "<title>表 1-1 のもとになった実行 - 小さな本</title>",
@@ -100,6 +105,7 @@ fn a_run_that_only_a_cell_points_to_gets_a_page_outside_the_chapters() -> Result
     assert!(!book.page("print.html")?.contains(r#"id="fig-demo-again""#));
     assert!(!book.page("toc.html")?.contains("runs/"));
 
+    // 表を消すと、実行のページも消える。
     book.write("book/demo.md", "# 見本\n")?;
     book.build()?;
     assert!(book.page("runs/demo-linked-1.html").is_err(), "要らなくなったページが残っている");

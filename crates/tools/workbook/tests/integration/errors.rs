@@ -56,15 +56,20 @@ fn a_damaged_or_missing_snapshot_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
     let remedy = "。git restore で戻すか、tests/review -p demo で固定し直す。";
     let path = "crates/chapters/demo/tests/snapshots/stories__gc_pause.timeline.snap";
+    // マージの衝突で壊れた時系列。
     book.write(path, "<<<<<<< HEAD\n")?;
     let told = book.refusal("{{#timeline gc_pause 図}}\n")?;
     assert!(
         told.contains("gc_pause.timeline.snap が壊れている") && told.ends_with(remedy),
         "{told}"
     );
+
+    // 消えた時系列。
     std::fs::remove_file(book.path(path))?;
     let told = book.failure()?;
     assert!(told.contains("gc_pause.timeline.snap がない") && told.ends_with(remedy), "{told}");
+
+    // 壊れた索引。
     book.write("crates/chapters/demo/tests/snapshots/stories__index.snap", "[")?;
     let told = book.failure()?;
     assert!(told.contains("index.snap が壊れている") && told.ends_with(remedy), "{told}");

@@ -45,10 +45,12 @@ impl Fixture {
         fixture.write("book/usage.md", "# 使い方 {#from-model}\n\n<a id=\"snapshots\"></a>\n")?;
         fixture.write("book/demo.md", "# 見本\n\n本文。\n")?;
         fixture.write("book/other.md", "# 次\n\n本文。\n")?;
+        // 章のテストが固定するのと同じ形で、スナップショットを置く。
         for (name, text) in snapshots::records(&demo()?)? {
             let path = format!("crates/chapters/demo/tests/snapshots/stories__{name}.snap");
             fixture.write(&path, &format!("---\nsource: a\nexpression: b\n---\n{text}"))?;
         }
+        // 章のコードが、固定したときから変わっていないことにする。
         snapshots::source::record(&fixture.path("crates/chapters/demo"))?;
         Ok(fixture)
     }
@@ -104,6 +106,8 @@ fn demo() -> Result<Vec<(Entry, Content)>> {
     let story = fencing.index()?.into_iter().find(|entry| entry.name == "gc_pause");
     let story = story.context("fencing::gc_pause がない")?;
     let timeline = fencing.content(&story)?;
+
+    // `ways` は言葉だけの表、`linked` はセルが 2 つの時系列を指す表である。
     let rows = [["フェンシング 有", "1 < 2 で拒否"], ["フェンシング 無", "受理"]];
     let ways = Table::of(["方法", "結果"], rows.map(|row| row.map(str::to_owned)));
     let linked = ["リース", "✓ 拒否 [demo::gc_pause]", "✗ 消える [demo::again]"];

@@ -6,9 +6,11 @@ use workbook::assets::search::{BEGIN, FILE};
 
 use crate::fixture::Fixture;
 
-// 索引のページと節の中での、項目の位置。
+/// ページ `[パス, 題, 節の並び, 用語の並び]` の中での、節の並びの位置。
 const SECTIONS: usize = 2;
+/// ページの中での、用語の並びの位置。
 const TERMS: usize = 3;
+/// 節 `[id, 見出し, 文, 説明している言葉]` の中での、文の位置。
 const TEXT: usize = 2;
 
 /// 索引のスクリプトが、1 行目に持つ JSON。
@@ -19,8 +21,7 @@ fn data(book: &Fixture) -> Result<Value> {
     Ok(serde_json::from_str(json.trim_end_matches(';'))?)
 }
 
-/// ページの並び。1 つのページは `[パス, 題, 節の並び, 用語の並び]` である。
-/// 1 つの節は `[id, 見出し, 文, 説明している言葉]` である。
+/// 索引のページの並び。目次の順なので、最初は `demo.html` である。
 fn index(book: &Fixture) -> Result<Value> {
     Ok(data(book)?["pages"].take())
 }
@@ -48,6 +49,7 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
             ids.push(id.to_owned());
         }
     }
+    // 最初の空の id は、見出しより前の「前置き。」の節である。
     let expected = [
         "",
         "見本",
@@ -100,6 +102,8 @@ fn an_unchanged_index_is_not_rewritten() -> Result<()> {
     std::thread::sleep(std::time::Duration::from_millis(20));
     book.build()?;
     assert_eq!(std::fs::metadata(book.path(FILE))?.modified()?, before);
+
+    // 原稿が変われば、書き直す。
     book.write("book/other.md", "# 別\n")?;
     book.build()?;
     assert_ne!(std::fs::metadata(book.path(FILE))?.modified()?, before);
@@ -114,8 +118,11 @@ fn every_row_of_the_glossary_is_a_term() -> Result<()> {
         期限つきの[ロック](demo.md)。 |\n| 失効 | expire | 期限が来ること。 |\n";
     book.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n- [用語集](glossary.md)\n")?;
     book.write("book/glossary.md", glossary)?;
+    // 同じ表を、用語集でないページにも置く。
     book.write("book/demo.md", &glossary.replace("demo.md", "glossary.md"))?;
     book.build()?;
+
+    // 最初のページが見本で、次が用語集である。
     let index = index(&book)?;
     assert_eq!(index[0][TERMS], json!([]), "用語集でない表の行");
     let expected = json!([
@@ -135,6 +142,7 @@ fn the_aliases_come_with_the_index_and_their_mistakes_are_named() -> Result<()> 
     assert_eq!(data(&book)?["aliases"]["called"]["見本"], "手本、サンプル");
     assert!(std::fs::read_to_string(book.path(FILE))?.ends_with("\n見つけるしくみ"));
 
+    // TOML では、日本語のキーに引用符が要る。
     book.write("theme/aliases.toml", "[called]\n見本 = \"手本\"\n")?;
     let refusal = book.failure()?;
     assert!(refusal.contains("theme/aliases.toml") && refusal.contains("line 2"), "{refusal}");

@@ -1,4 +1,4 @@
-//! 手元のサーバー。
+//! `serve` を起動し、配る範囲と、材料が変わったときのビルドを HTTP で確かめる。
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
@@ -12,6 +12,7 @@ use crate::terminal::BINARY;
 
 /// これより待たされたら、止まっているとみなす。
 const PATIENCE: Duration = Duration::from_secs(120);
+/// 開いているページが、本のバージョンと知らせを見に来るパス。
 const STATUS: &str = "/__workbook/status";
 
 /// 動いているサーバー。捨てると、自分の起こしたプロセスだけを終わらせる。
@@ -39,7 +40,8 @@ impl Server {
             .stderr(Stdio::null())
             .spawn()?;
         let mut told = String::new();
-        for line in BufReader::new(child.stdout.take().context("出力がない")?).lines() {
+        let stdout = child.stdout.take().context("出力がない")?;
+        for line in BufReader::new(stdout).lines() {
             let line = line?;
             if let Some(rest) = line.strip_prefix("http://") {
                 let address = rest.split('/').next().unwrap_or_default().parse()?;
@@ -78,6 +80,7 @@ fn nothing_outside_the_book_is_served() -> Result<()> {
     let server = Server::start(&book)?;
     assert!(server.get("/")?.starts_with("HTTP/1.1 200"));
     let paths = [
+        // 本の外を指すパス
         "/../../secret.txt",
         "/..%2f..%2fsecret.txt",
         "/%2e%2e/%2e%2e/secret.txt",
@@ -85,8 +88,10 @@ fn nothing_outside_the_book_is_served() -> Result<()> {
         "//../../secret.txt",
         "/..%5c..%5csecret.txt",
         "/%2fetc/passwd",
+        // ページのないパス
         "/css",
         "/no.html",
+        // ファイルの名前として読めないパス
         "/%00",
         "/%ff%fe",
         "/%",
@@ -127,10 +132,13 @@ fn a_failed_rebuild_keeps_the_last_book_until_the_page_is_mended() -> Result<()>
 fn a_saved_page_is_built_alone_and_anything_else_with_the_whole_book() -> Result<()> {
     let book = Fixture::demo()?;
     let server = Server::start(&book)?;
+    // 原稿を保存しても、全章をまとめた印刷用のページは変わらない。
     book.write("book/demo.md", "{{#table ways 表}}\n")?;
     server.wait_for("/demo.html", "tbl-demo-ways")?;
     assert!(server.get("/other.html")?.contains("本文。"));
     assert!(!server.get("/print.html")?.contains("tbl-demo-ways"));
+
+    // スナップショットが変わると、印刷用のページも変わる。
     let cells = r#"[["方法", "結果"], ["別案", "受理"]]"#;
     book.write("crates/chapters/demo/tests/snapshots/stories__ways.cells.snap", cells)?;
     server.wait_for("/print.html", "別案")
@@ -149,6 +157,8 @@ fn changed_code_keeps_the_book_and_names_the_test_of_its_chapter() -> Result<()>
     assert!(server.get("/demo.html")?.contains("fig-demo-gc_pause"));
     assert!(server.told.contains(notice), "{}", server.told);
     assert!(server.get(STATUS)?.contains(notice));
+
+    // コードを元に戻すと、知らせは消える。
     std::fs::remove_file(book.path(code))?;
     server.wait_for(STATUS, r#""notice":null"#)
 }
@@ -160,10 +170,16 @@ fn the_book_is_built_again_only_when_something_has_changed() -> Result<()> {
     let book = Fixture::demo()?;
     book.write("theme/book.css", "")?;
     book.write("book/demo.md", "{{#table linked 表}}\n")?;
-    assert!(Server::start(&book)?.told.starts_with("本をビルドした("));
-    assert_eq!(Server::start(&book)?.told, "前にビルドした本から、何も変わっていない。");
+
+    // `Server` を変数に残さないので、どのサーバーも、その文の終わりで止まる。
+    let first = Server::start(&book)?.told.clone();
+    assert!(first.starts_with("本をビルドした("));
+    let second = Server::start(&book)?.told.clone();
+    assert_eq!(second, "前にビルドした本から、何も変わっていない。");
+
     book.write("book/demo.md", "止めている間の変更\n")?;
-    assert!(Server::start(&book)?.get("/demo.html")?.contains("止めている間の変更"));
+    let page = Server::start(&book)?.get("/demo.html")?;
+    assert!(page.contains("止めている間の変更"));
     Ok(())
 }
 
@@ -177,7 +193,7 @@ fn a_taken_port_is_reported() -> Result<()> {
         .current_dir(book.root())
         .output()?;
     assert_eq!(output.status.code(), Some(1));
-    let told = String::from_utf8_lossy(&output.stderr).into_owned();
+    let told = String::from_utf8_lossy(&output.stderr);
     let expected =
         format!("誤り: ポート {port} はほかのプログラムが使っている。--port で別の番号を");
     assert!(told.starts_with(&expected), "{told}");

@@ -18,6 +18,7 @@ pub const BINARY: &str = env!("CARGO_BIN_EXE_workbook");
 const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
 const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
 
+/// `folder` でバイナリを動かし、終わるまで待つ。
 fn run(folder: &Path, arguments: &[&str]) -> Result<Output> {
     Ok(Command::new(BINARY).current_dir(folder).args(arguments).output()?)
 }
@@ -26,13 +27,12 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// 場所を環境変数で渡してビルドする。
+/// 環境変数 `name` で場所 `place` を渡して、ビルドする。
 fn build_for(book: &Fixture, name: &str, place: &str) -> Result<Output> {
-    let mut command = Command::new(BINARY);
-    Ok(command.current_dir(book.root()).arg("build").env(name, place).output()?)
+    Ok(Command::new(BINARY).current_dir(book.root()).arg("build").env(name, place).output()?)
 }
 
-/// 本物のテンプレート。検索の索引は、本の設定で並べたときにだけある。
+/// 本物のテンプレートを置く。小さな本の設定には検索の索引がないので、その参照は除く。
 fn put_theme(book: &Fixture) -> Result<()> {
     let theme = include_str!("../../../../../theme/index.hbs");
     book.write("theme/index.hbs", &theme.replace(r#"{{ resource "target/search-data.js" }}"#, ""))
@@ -155,6 +155,8 @@ fn the_preprocessor_takes_and_returns_the_book() -> Result<()> {
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()?;
+
+    // mdBook と同じく、設定と本の組を JSON で渡す。入力は、書き終えたところで閉じる。
     let input = serde_json::to_vec(&(&context, &book.book))?;
     child.stdin.take().context("入力がない")?.write_all(&input)?;
     let output = child.wait_with_output()?;

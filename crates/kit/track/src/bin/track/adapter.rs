@@ -18,14 +18,17 @@ pub fn run(script: Option<&Path>) -> Outcome<bool> {
         Some(script) => redis::eval(&address, script, &key, ttl, request),
         None => ask(&address, request),
     };
+
     // 最初の行で、準備ができたことと、延長できるリースであることを `lockcheck` に知らせる。
     println!(r#"{{"ev":"ready","v":1,"kind":"lease","can":["renew"],"library":"my-lock"}}"#);
+
     // トークンの 0 は「まだない」を表すので、取得より前の延長と解放は、どの保持にも合わない。
     let mut holding = Holding { name: Name::new("-"), token: 0 };
     for line in io::stdin().lines() {
         let line = line?;
         let id = field(&line, "id");
         let request = holding.request(field(&line, "op"), id);
+        // 通信のエラーは応答として読めないので、`record_reply` が "unknown" にする。
         let reply = send(request).unwrap_or_else(|error| error.to_string());
         let result = holding.record_reply(request, &reply);
         println!(r#"{{"id":{id},"r":{result}}}"#);
@@ -69,6 +72,7 @@ impl Holding {
 }
 
 /// JSON の行から、数か英単語の値を取り出す。依存を持てないので、`key` の次の語を値とみなす。
+/// `key` がなければ空を返す。
 fn field<'a>(line: &'a str, key: &str) -> &'a str {
     let words = line.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
     words.skip_while(|word| *word != key).nth(1).unwrap_or_default()

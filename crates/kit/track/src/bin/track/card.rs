@@ -24,7 +24,10 @@ type Check<T = ()> = Result<T, String>;
 
 /// `script` を判定し、試したことを述べる文を返す。
 pub fn check(project: &Project, script: &Path) -> Check<String> {
+    // この Redis は、応答を確かめる間だけ使う。
     check_replies(&Redis::launch(script, TTL)?)?;
+
+    // `lockcheck` には、このコマンド自身をアダプターとして渡す。
     let mut lockcheck = Command::new("lockcheck");
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
     let missing = "lockcheck がない。\
@@ -50,6 +53,7 @@ fn check_replies(redis: &Redis) -> Check {
     // リース期間の半分がたったことにする。誰かが TTL を戻せば、それと分かる。
     redis.command(&format!("PEXPIRE {LOCK_KEY} {}", TTL / 2));
     expect_refusal(redis, b, first, "持ち主は A である")?;
+    // `first` は読者のスクリプトが返した値なので、最大値でもあふれないようにする。
     expect_refusal(redis, a, first.wrapping_add(1), "トークンが違う")?;
     expect_busy(redis, b, first)?;
     expect_busy(redis, a, first)?;
@@ -79,6 +83,7 @@ fn check_replies(redis: &Redis) -> Check {
 }
 
 /// 空いているロックを取得して、`before` より大きいはずのトークンを返す。
+/// 最初の取得では、`before` に 0 を渡す。
 fn acquire(redis: &Redis, name: Name, before: Token) -> Check<Token> {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
@@ -94,11 +99,13 @@ fn acquire(redis: &Redis, name: Name, before: Token) -> Check<Token> {
     }
 }
 
-/// A が `token` で持っているロックを、`name` が取得しようとする。
+/// A が `token` で持っているロックを、`name` は取得できないことを確かめる。
+/// リースの残りは、`TTL` の半分に縮めてあるものとする。
 fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
     // 応答のあとで測るので、応答の残りがこれより短いことはない。
+    // キーか TTL がなければ、下限は設けない。
     let least = time_left(redis, LOCK_KEY).unwrap_or(0);
     if least > TTL / 2 {
         return Err("持ち主が延長していないのに、ロックのキーの TTL が延びた。".into());
@@ -141,6 +148,7 @@ fn expect_full_lease(redis: &Redis) -> Check {
 /// スクリプトの応答。どのリクエストのあとでも、カウンターに TTL があってはならない。
 fn ask(redis: &Redis, request: Request) -> Check<String> {
     let reply = redis.ask(request)?;
+    // Redis のプロトコル(RESP)では、エラーは `-` で始まる。
     if let Some(message) = reply.strip_prefix('-') {
         return Err(format!("「{request}」で、Redis がエラーを返した: {message}"));
     }
@@ -154,5 +162,6 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
 
 /// `key` が失効するまでの時間。キーか TTL がなければ、Redis は負の数を返すので `None` になる。
 fn time_left(redis: &Redis, key: &str) -> Option<Ms> {
+    // RESP では、整数は `:` で始まる。
     redis.command(&format!("PTTL {key}")).strip_prefix(':')?.parse().ok()
 }

@@ -8,7 +8,7 @@ use track::judge::LAST;
 
 use crate::project::{FILES, Outcome, Project};
 
-/// 替えるファイルの組。少ない順に試す。
+/// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
     &[],
     &["lock"],
@@ -29,12 +29,14 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
         );
         return Err(sentence.into());
     }
+
     let attic = back_up(project)?;
     let choice = find_choice(project, step, &attic);
     if let Ok(Some(replaced)) = choice {
         project.record_passed(project.passed().max(step))?;
         return report(project, step, &attic, replaced);
     }
+
     // どれも替えない組を入れて、読者のファイルを元に戻す。途中のエラーも、戻してから知らせる。
     install(project, step, &attic, &[])?;
     fs::remove_dir_all(attic)?;
@@ -86,7 +88,7 @@ fn file_name(project: &Project, stem: &str) -> String {
 
 /// ステップ `step` までで、ファイル `name` を最後に書き換えた解答。
 fn solution(step: usize, name: &str) -> PathBuf {
-    let paths = (0..=step).map(|step| PathBuf::from(format!("track/solutions/{step}/{name}")));
+    let paths = (0..=step).map(|it| PathBuf::from(format!("track/solutions/{it}/{name}")));
     // ステップ 0 はひな型で、3 つのファイルがそろっているので、必ず見つかる。
     paths.rev().find(|path| path.exists()).unwrap_or_default()
 }
@@ -131,9 +133,11 @@ pub fn show_change(project: &Project, step: usize) {
     }
 }
 
+/// `old` から `new` への差分を、git で見せる。
 fn show_difference(old: &Path, new: &Path) {
     let mut diff = Command::new("git");
     diff.args(["--no-pager", "diff", "--no-index"]).arg(old).arg(new);
+    // 差分があると git は 1 で終わるので、起動できたかどうかだけを見る。
     if diff.status().is_err() {
         println!("git がないので、{} の差分は見せられない。", new.display());
     }

@@ -16,6 +16,7 @@ use crate::project::{Failure, Outcome, Project, read_text, say};
 pub fn run(project: &Project, number: &str) -> Outcome<bool> {
     let is_passed = match number {
         "1" => break_the_books(project)?,
+        // 課題 2 は、在庫の足りない注文を探索して、害がなければ合格である。
         "2" => build_copy(project, "exam2")?.search(&["shortage"])?,
         "3" => sync_less(&build_copy(project, "exam3")?)?,
         _ => return Err("修了課題は、1 から 3 で指定する。".into()),
@@ -30,6 +31,7 @@ pub fn run(project: &Project, number: &str) -> Outcome<bool> {
 
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
 fn break_the_books(project: &Project) -> Outcome<bool> {
+    // 同僚のプログラムはひな型の言語で書いてあるので、読者の起動コマンドは使わない。
     let source = "exam1".to_owned();
     let colleague = Project { binary: "exam1", source, custom: Vec::new(), ..project.clone() };
     colleague.build()?;
@@ -64,6 +66,7 @@ fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
     // Cargo は、src/bin の下のディレクトリを、それぞれ別の実行ファイルにする。
     let parent = if *project.language == RUST { "src/bin/" } else { "" };
     let copy = Project { binary, source: format!("{parent}{binary}"), ..project.clone() };
+    // ひな型のない言語では、コピーせず、読者の起動コマンドをそのまま使う。
     if copy.custom.is_empty() && !Path::new(&copy.source).exists() {
         copy_sources(project, &copy.source)?;
     }

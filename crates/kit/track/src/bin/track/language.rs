@@ -8,6 +8,7 @@ use std::process::Command;
 pub struct Language {
     /// プロジェクトの直下にあれば、この言語だと分かるファイル
     marker: &'static str,
+    /// ソースのファイルの拡張子
     pub extension: &'static str,
     /// 読者が書くファイルのあるディレクトリ
     pub source: &'static str,
@@ -24,10 +25,11 @@ struct Toolchain {
     name: &'static str,
     /// バージョンを表示するコマンド
     command: [&'static str; 2],
-    /// 動かせる、いちばん古いバージョン
+    /// 動かせる、いちばん古いバージョン(メジャー、マイナー)
     oldest: [u32; 2],
 }
 
+// `Language::unsupported` の、使えないわけと代わりを述べる文。
 const REAL_SLEEP: &str = "判定の時計は進まない。待つには、io の sleep を使う。";
 const OWN_THREAD: &str =
     "判定は、自分で作ったスレッドを動かせない。保存も延長も、同じ流れの中で行う。";
@@ -56,9 +58,12 @@ const GO: Language = Language {
     interpreter: &[],
     toolchain: Toolchain { name: "Go", command: ["go", "version"], oldest: [1, 22] },
     unsupported: &[
+        // `time.NewTi` は、`NewTimer` と `NewTicker` の両方に当たる。
         (&["time.Sleep", "time.After", "time.NewTi"], REAL_SLEEP),
+        // 字下げのタブに続く `go` 文を探す。
         (&["\tgo "], OWN_THREAD),
         (&["time.Now", "time.Since"], REAL_CLOCK),
+        // `math/rand` や `crypto/rand` の import を探す。
         (&["/rand"], RANDOM),
     ],
 };
@@ -111,6 +116,7 @@ impl Language {
         let printed = String::from_utf8_lossy(&output.stdout);
         // 表示の形は処理系ごとに違うが、どれも初めの 2 つの数がバージョンである。
         let numbers = printed.split(|it: char| !it.is_ascii_digit()).flat_map(str::parse::<u32>);
+        // 辞書式に比べるので、3 つ目からの数は結果を変えない。
         if numbers.ge([major, minor]) {
             return None;
         }
@@ -119,6 +125,7 @@ impl Language {
 
     /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
     pub fn objection(&self, line: &str) -> Option<String> {
+        // コメントの中に書いた名前は、とがめない。
         let comment = if *self == PYTHON { "#" } else { "//" };
         let code = line.split(comment).next()?;
         for (names, remedy) in self.unsupported {

@@ -35,10 +35,13 @@ fn main() -> ExitCode {
     let end = arguments.iter().position(|word| word == "--").unwrap_or(arguments.len());
     let command = arguments.get(end + 1..).unwrap_or_default().to_vec();
     let words: Vec<&str> = arguments[..end].iter().map(String::as_str).collect();
+
     // 判定の子プロセスとして起動されたのなら、それだけを行う。
     if let Some(code) = relay::serve(&Resident::new(command.clone()), &words) {
         return code;
     }
+
+    // アダプターは `lockcheck` が起動するので、プロジェクトを探さない。
     let outcome = match words[..] {
         ["adapter"] => adapter::run(None),
         ["adapter", script] => adapter::run(Some(script.as_ref())),
@@ -46,6 +49,7 @@ fn main() -> ExitCode {
     };
     match outcome {
         Ok(true) => return ExitCode::SUCCESS,
+        // 不合格の報告は、それぞれのコマンドが済ませている。
         Ok(false) => {}
         Err(error) => eprintln!("{error}"),
     }
@@ -84,6 +88,7 @@ fn by_hand(project: &Project, words: &[&str]) -> Outcome<bool> {
     Ok(true)
 }
 
+/// `word` を、1 から数えたステップの番号として読む。
 fn step_number(word: &str) -> Outcome<usize> {
     match word.parse() {
         Ok(number) if (1..=STEPS.len()).contains(&number) => Ok(number),
@@ -96,10 +101,14 @@ fn judge(project: &Project, last: usize) -> Outcome<bool> {
     project.build()?;
     let passed = project.passed();
     let current = passed + 1;
+
+    // `LAST` より先のステップは本物のサーバーを使うので、`LAST` までが通ってから判定する。
     let Some(Failure { step, report }) = project.judge(current, last.min(LAST), say)? else {
         project.record_passed(passed.max(last.min(LAST)))?;
         return judge_on_server(project, last);
     };
+
+    // 控えは、前より戻さない。
     project.record_passed(passed.max(step - 1))?;
     println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
     if step <= passed {
@@ -117,6 +126,7 @@ fn judge_on_server(project: &Project, number: usize) -> Outcome<bool> {
     let step = &STEPS[number - 1];
     let source = Path::new(&project.source);
     let result = match step.backend {
+        // `LAST` までのステップは、呼び出し元が判定を済ませている。
         Backend::Own => return Ok(true),
         Backend::Redis => card::check(project, &source.join(Backend::LUA)),
         Backend::Postgres => judge::sql::check(&source.join(Backend::SQL)),
@@ -181,12 +191,13 @@ fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
     Ok(true)
 }
 
+/// `cargo explore`。故障を `bound` 個まで入れて探索し、害がなかったかを返す。
 fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.build()?;
     project.search(&["explore", bound])
 }
 
-/// `cargo finish`。`words` は残りの引数で、あればシードである。
+/// `cargo finish`。`words` は残りの引数で、あればシードである。省くと 1 になる。
 fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> {
     let seed = match words {
         [] => 1,

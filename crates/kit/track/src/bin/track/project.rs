@@ -71,6 +71,7 @@ impl Project {
         let root = root.ok_or(outside)?;
         let language = Language::of(root).ok_or(outside)?;
         env::set_current_dir(root)?;
+
         if custom.is_empty() && Path::new(COMMAND).exists() {
             let saved = read_text(COMMAND)?;
             custom = saved.split_whitespace().map(str::to_owned).collect();
@@ -112,10 +113,12 @@ impl Project {
 
     /// いままでに通った、いちばん先のステップ。まだなければ 0。
     pub fn passed(&self) -> usize {
+        // 控えがないか壊れていれば、どのステップにも通っていないものとする。
         let saved = fs::read_to_string(PASSED).unwrap_or_default();
         saved.parse().unwrap_or(0)
     }
 
+    /// ステップ `number` まで通ったことを控える。
     pub fn record_passed(&self, number: usize) -> io::Result<()> {
         fs::write(PASSED, number.to_string())
     }
@@ -127,12 +130,14 @@ impl Project {
 
     /// ビルドして、コンパイラの警告を見せる。
     pub fn build(&self) -> Outcome<()> {
-        eprint!("{}", self.compile()?);
+        let warnings = self.compile()?;
+        eprint!("{warnings}");
         Ok(())
     }
 
     /// ビルドして、コンパイラの警告を返す。エラーは、コンパイラのメッセージを含む。
     pub fn compile(&self) -> Outcome<String> {
+        // ひな型のない言語のビルドは、読者に任せる。
         if !self.custom.is_empty() {
             return Ok(String::new());
         }
@@ -143,6 +148,7 @@ impl Project {
         {
             return Ok(String::from_utf8_lossy(&output.stderr).into_owned());
         }
+
         // 処理系がないか古いのなら、コンパイラのメッセージを読んでも直せない。
         if let Some(sentence) = self.language.toolchain_problem() {
             return Err(sentence.into());
@@ -171,14 +177,17 @@ impl Project {
             go.args(["build", "-buildvcs=false", "-o", &program[0], &format!("./{}", self.source)]);
             return go;
         }
+        // `check` を渡されたプログラムは、ソースを読み込んだだけで終わる。
         let mut interpreter = Command::new(&program[0]);
         interpreter.args(&program[1..]).arg("check");
         interpreter
     }
 
+    /// 判定の仮想の時計では動かないものがソースにあれば、エラーにする。
     /// 動かしてみても、止まるか結果が揺れるだけで原因が分からないので、ソースを見て先に知らせる。
     fn refuse_unsupported(&self) -> Outcome<()> {
         for path in FILES.map(|stem| self.file(stem)) {
+            // 読めないファイルは、このあとのビルドが知らせる。
             let source = fs::read_to_string(&path).unwrap_or_default();
             for (number, line) in (1..).zip(source.lines()) {
                 if let Some(sentence) = self.language.objection(line) {
@@ -189,18 +198,19 @@ impl Project {
         Ok(())
     }
 
-    /// ステップ `last` までを判定する。すべて通れば `None`。通ったステップは `say` に知らせる。
+    /// ステップ `last` までを判定する。すべて通れば `None`。通ったステップは `show` に知らせる。
     ///
     /// リンクしないプログラムの判定には時間がかかるので、
     /// いま書いているステップ `current` から先を、初めに判定する。
-    pub fn judge(&self, current: usize, last: usize, say: fn(&str)) -> Outcome<Option<Failure>> {
+    pub fn judge(&self, current: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
         if !self.is_linked() {
             numbers.rotate_left(current.min(last) - 1);
         }
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
-        let (step, output) = match self.run_child(&words, say)? {
+
+        let (step, output) = match self.run_child(&words, show)? {
             (Ending::Passed, _) => return Ok(None),
             (Ending::Failed(step), report) => return Ok(Some(Failure { step, report })),
             (Ending::Aborted(step), output) => (step, output),
@@ -226,26 +236,27 @@ impl Project {
     }
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
-    fn run_child(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
+    fn run_child(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
         if !self.is_linked() {
-            return self.run_child_unlinked(words, say);
+            return self.run_child_unlinked(words, show);
         }
         let mut child = Command::new(&self.command()[0]);
         child.arg(CHILD).args(words);
-        relay::run(child, PATIENCE, say)
+        relay::run(child, PATIENCE, show)
     }
 
     /// プログラムを、判定とは別のプロセスで動かす。
     /// 応答がなければ判定が自分で気づくので、待つ時間は限らない。
-    fn run_child_unlinked(&self, words: &[&str], say: fn(&str)) -> io::Result<(Ending, String)> {
+    fn run_child_unlinked(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
         let mut child = Command::new(&self.track);
         child.arg(CHILD).args(words).arg("--").args(self.command());
-        relay::run(child, Duration::MAX, say)
+        relay::run(child, Duration::MAX, show)
     }
 
     /// ファイルが保存されるたびに、`action` を実行する。Ctrl-C で終わる。
     pub fn watch(&self, action: impl Fn() -> Outcome<bool>) -> Outcome<bool> {
         loop {
+            // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
             let seen = last_change(Path::new("."));
             if io::stdout().is_terminal() {
                 // 画面を消して、カーソルを左上に戻す。

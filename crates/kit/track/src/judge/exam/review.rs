@@ -20,6 +20,7 @@ pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
     let title = "在庫は 100 個、リース期間は 10 秒である。検品は 2 秒、タイムアウトは 3 秒かかる。";
     let mut run = Run::new(subject, Setup { limit: HOUR, ..Setup::STORY }, &[]);
     for (number, line) in (1..).zip(script.lines()) {
+        // `#` から行末までは、コメントである。
         let code = line.split('#').next().unwrap_or_default();
         let words: Vec<&str> = code.split_whitespace().collect();
         if let Err(sentence) = play_line(&mut run, &words) {
@@ -33,6 +34,7 @@ pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
 }
 
 /// 1 行の手を実行する。
+/// 進めるだけの `before` と `wait` はその場で済ませ、ほかは 1 つの [`Move`] にして起こす。
 fn play_line(run: &mut Run, words: &[&str]) -> Played {
     let chosen = match *words {
         [] => return Ok(()),
@@ -54,17 +56,22 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
             let lane = advance_to_call(run, name, call)?;
             Move::Call(lane, Delivery::Held)
         }
+        // いちばん古くから滞っているものが届く。
         ["land"] => Move::Land(0),
         ["pause", name] => Move::Pause(parse_lane(name)?),
         ["resume", name] => Move::Resume(parse_lane(name)?),
         // 落ちたワーカーの注文は、起動し直した同じワーカーに届く。
-        ["crash", name] => Move::Crash(parse_lane(name)?, Some(parse_lane(name)?)),
+        ["crash", name] => {
+            let lane = parse_lane(name)?;
+            Move::Crash(lane, Some(lane))
+        }
         ["wait", seconds] => {
             wait(run, parse_number(seconds)?);
             return Ok(());
         }
         _ => return Err("この形の手はない。書ける手は、ファイルの先頭にある。".into()),
     };
+
     // 起こせない手は何も変えないので、出来事が増えたかで見分ける。
     let before = run.events().len();
     run.play(chosen);
@@ -81,14 +88,15 @@ fn new_order(run: &Run, lane: Lane, quantity: u64) -> Move {
     Move::Start(lane, Order { id, quantity, ..run.setup().order(lane) })
 }
 
-/// `name` のワーカーが、`call` を呼ぶ直前まで進める。
+/// `name` のワーカーが、`call` を呼ぶ直前まで進めて、そのレーンを返す。
+/// 筋書きには引数を書かないので、`call` は呼び出しの行の先頭と比べる。
 fn advance_to_call(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
     let lane = parse_lane(name)?;
     loop {
         let world = run.world();
-        if let Some((next, _)) = world.next_call(lane)
+        if let Some((upcoming, _)) = world.next_call(lane)
             && world.can_call(lane)
-            && next.to_string().starts_with(call)
+            && upcoming.to_string().starts_with(call)
         {
             return Ok(lane);
         }
@@ -122,11 +130,13 @@ fn prepare_next_move(run: &mut Run) -> Option<Move> {
     run.world().next_move().filter(|next| !matches!(next, Move::Resume(_) | Move::Land(_)))
 }
 
+/// 筋書きに書かれた、ワーカーの名前を読む。
 fn parse_lane(name: &str) -> Played<Lane> {
     let found = [Lane::A, Lane::B, Lane::C].into_iter().find(|lane| lane.label() == name);
     found.ok_or("ワーカーは、A、B、C のどれかである。".into())
 }
 
+/// 筋書きに書かれた、個数か秒数を読む。
 fn parse_number(word: &str) -> Played<u64> {
     let found = word.parse().ok().filter(|number| (1..=30).contains(number));
     found.ok_or("個数と秒数は、1 から 30 の整数で書く。".into())

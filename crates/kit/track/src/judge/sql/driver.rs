@@ -35,6 +35,7 @@ pub(super) struct Driver {
     database: Database,
     /// 判定が自分の SQL を送る接続
     pub(super) admin: Session,
+    /// 読者の SQL を実行する接続。添字は [`STALLED`] と [`RIVAL`]
     sessions: [Session; 2],
     /// 判定が進めた時間
     now: Ms,
@@ -42,6 +43,7 @@ pub(super) struct Driver {
 }
 
 impl Driver {
+    /// PostgreSQL を起動して、`script` のテーブルを作り、接続を開く。
     pub(super) fn launch(script: &Path) -> Outcome<Driver> {
         let database = Database::launch(script, TTL)?;
         let admin = database.connect()?;
@@ -104,11 +106,13 @@ impl Driver {
         Ok(())
     }
 
-    /// 1 つ目のセッションで、`request` を `count` 文だけ実行する。まだ続きがあるかを返す。
+    /// 1 つ目のセッションで、`request` を `count` 文だけ実行する。
+    /// ロックを待たされたら、そこで止める。まだ続きがあるかを返す。
     pub(super) fn stall_after(&mut self, request: Request, count: usize) -> Outcome<bool> {
         self.begin(STALLED, request)?;
         for _ in 0..count {
-            if !self.advance(STALLED)? {
+            let has_advanced = self.advance(STALLED)?;
+            if !has_advanced {
                 break;
             }
         }
@@ -134,7 +138,8 @@ impl Driver {
                 // 割り込んだ側がロックを待たされている間だけ、止めてある側を進める。
                 // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、
                 // 片方をエラーにする。
-                if !self.advance(RIVAL)? {
+                let has_advanced = self.advance(RIVAL)?;
+                if !has_advanced {
                     self.advance(STALLED)?;
                 }
             }
@@ -142,6 +147,8 @@ impl Driver {
             self.record(rival, reply.and_then(|reply| reply_to_check(rival, reply, &race)));
             positions.push(self.history.entries.len());
         }
+
+        // 割り込みが済んでから、止めてあったリクエストの残りを実行する。
         let reply = self.conclude(STALLED, request)?;
         self.record(request, reply.and_then(|reply| reply_to_check(request, reply, &race)));
         // 止めてあったリクエストは、順序が決まらないので、`entries` から外して持つ。
@@ -160,6 +167,7 @@ impl Driver {
         Ok(outcome.ok())
     }
 
+    /// `index` のセッションで `request` の処理を始め、そのことを時系列に書く。
     fn begin(&mut self, index: usize, request: Request) -> Outcome {
         self.note(format!("{}  {request}", index + 1));
         self.database.begin(&mut self.sessions[index], request)
@@ -189,16 +197,18 @@ impl Driver {
     /// `index` のセッションの `statement` と、その結果を、時系列に書く。
     fn narrate(&mut self, index: usize, statement: &Statement, result: &str) {
         let session = index + 1;
+        // 改行と字下げを除いて 1 行にし、長ければ切り詰める。
         let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
         if sql.chars().count() > SQL_WIDTH {
             sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
         }
+
         let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
         let line = match statement {
             // 自動コミットは、相手がそれを待っていたときだけ見せる。
             Statement::AutoCommit if !is_awaited => return,
             Statement::AutoCommit => format!("{session}    (自動コミット)"),
-            // BEGIN や COMMIT には、見せる結果がない。
+            // BEGIN や COMMIT のような 1 語の文には、見せる結果がない。
             _ if !sql.contains(' ') => format!("{session}    {sql}"),
             _ => format!("{session}    {sql:SQL_WIDTH$}  {result}"),
         };
@@ -217,7 +227,8 @@ impl Driver {
 
 /// `BUSY` の残りを [`SLACK`] の単位に切り上げて、本当に過ぎた時間の分を戻す。
 ///
-/// 1 秒まで長い残りは、`now()` のせいなので、ここでは切り捨てて別に調べる。
+/// `now()` を使う SQL は、残りを少し長く答えることがある。
+/// それは別に調べるので、ここでは 1 秒を引いてから切り上げ、1 秒までの超過を許す。
 /// 正しい残りは [`TTL`] かその半分に近いので、4 分の 1 以下の残りは、丸めずにそのまま見せる。
 fn round_up(reply: Reply) -> Reply {
     match reply {
@@ -237,6 +248,7 @@ fn exchange(request: Request, outcome: &Outcome<Reply>) -> String {
     }
 }
 
+/// 1 文の結果を、時系列に添える言葉にする。
 fn describe(answer: &Answer) -> String {
     match &answer.error {
         Some(error) => format!("エラー: {error}"),

@@ -35,13 +35,16 @@ pub(super) struct History {
 impl History {
     /// どの順でも仕様に合わなければ、いちばん先まで合う順で外れたところを指して、時系列を返す。
     pub(super) fn check(&self, rules: &'static [Rule], ttl: Ms) -> Result<(), String> {
+        // 仕様に合う順が 1 つでもあれば、合格である。
         let mut flaws = Vec::new();
         for entries in self.serializations() {
             let Some(flaw) = first_flaw(&entries, rules, ttl) else { return Ok(()) };
             flaws.push(flaw);
         }
-        let furthest = flaws.iter().map(|flaw| flaw.index).max();
-        flaws.retain(|flaw| Some(flaw.index) == furthest);
+
+        // いちばん先まで合った順だけを残す。同じ行を指すものが続けば、1 つにまとめる。
+        let furthest = flaws.iter().map(|flaw| flaw.matched).max();
+        flaws.retain(|flaw| Some(flaw.matched) == furthest);
         flaws.dedup_by_key(|flaw| flaw.line);
         // どちらの応答が誤りなのかは、どちらが先だと考えるかで変わることがある。
         // 順は、割り込まれた側(セッション 1)を先に置くものから並んでいる。
@@ -49,6 +52,7 @@ impl History {
             first.sentence.insert_str(0, "1 が先だとすると、");
             last.sentence.insert_str(0, "2 が先だとすると、");
         }
+
         let notes = flaws.into_iter().map(|flaw| (flaw.line, flaw.sentence)).collect();
         let mut report = self.report(notes);
         if self.interrupted.is_some() {
@@ -60,6 +64,7 @@ impl History {
 
     /// `notes` の行に矢印と文をつけた時系列。重なったリクエストが終わるところまでは見せる。
     pub(super) fn report(&self, notes: BTreeMap<usize, String>) -> String {
+        // 見せるのは、矢印の行と、割り込まれたリクエストの応答の行のうち、最後のものまでである。
         let overlap_end = self.interrupted.iter().map(|(entry, _)| &entry.line);
         let last_line = notes.keys().chain(overlap_end).max().unwrap_or(&0);
         let mut text = String::new();
@@ -86,8 +91,10 @@ impl History {
 /// 仕様から外れた応答。
 struct Flaw {
     /// その前に、仕様に合っていた応答の数
-    index: usize,
+    matched: usize,
+    /// [`History::lines`] の中での、応答の行の位置
     line: usize,
+    /// どう外れたかを述べる文
     sentence: String,
 }
 
@@ -95,7 +102,7 @@ struct Flaw {
 fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw> {
     let mut lock = LockSpec::new(rules, ttl);
     let mut store = StoreSpec::new(rules);
-    for (index, &Entry { now, request, reply, line }) in entries.iter().enumerate() {
+    for (matched, &Entry { now, request, reply, line }) in entries.iter().enumerate() {
         let check = match request.role() {
             // 応答のないリースの操作は、ロールバックされたものとする。
             Role::Lock if reply.is_none() => continue,
@@ -103,7 +110,7 @@ fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw
             Role::Store => store.observe(request, reply),
         };
         if let Err(sentence) = check {
-            return Some(Flaw { index, line, sentence });
+            return Some(Flaw { matched, line, sentence });
         }
     }
     None
@@ -111,6 +118,7 @@ fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw
 
 /// `race` と重なった `request` への `reply` のうち、正しさを問うもの。
 pub(super) fn reply_to_check(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
+    // トークンのないリクエスト(`None`)は、どのトークンも追い越さない。
     let is_superseded = |token| race.iter().any(|other| other.token() > Some(token));
     match (request, reply) {
         // 競合したら、待たずにあきらめてもよい。

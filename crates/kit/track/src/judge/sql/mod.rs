@@ -55,7 +55,7 @@ pub fn check(script: &Path) -> Result<String, String> {
 }
 
 impl Start {
-    /// この状態から実行を始め、A の得たトークンを返す。
+    /// この状態から実行を始め、A の得たトークンを返す。A が取得していなければ、0 を返す。
     fn reach(self, driver: &mut Driver) -> Outcome<Token> {
         driver.reset()?;
         if self == Start::Registered {
@@ -78,7 +78,7 @@ impl Start {
         Ok(token)
     }
 
-    /// この状態で重ねる、リクエストの列。`token` は、A の得たトークンである。
+    /// この状態で重ねる、リクエストの列。どの列も空ではない。`token` は、A の得たトークンである。
     fn rivals(self, token: Token) -> Vec<Vec<Request>> {
         match self {
             Start::Unused | Start::Released => vec![vec![acquire("A")], vec![acquire("B")]],
@@ -89,9 +89,13 @@ impl Start {
                 vec![release("A", token), acquire("B")],
             ],
             Start::Registered => vec![
+                // いまの持ち主が、2 件の注文を続けて書く。
                 vec![apply(3, 96, 41), apply(3, 91, 42)],
+                // 次の持ち主が、登録してから書く。
                 vec![register(4), apply(4, 94, 42)],
+                // さらに新しい持ち主が、登録だけをする。
                 vec![register(5)],
+                // 次の持ち主が、いまの持ち主と同じ注文を書く。
                 vec![apply(4, 93, 41)],
             ],
         }
@@ -102,17 +106,16 @@ impl Start {
         let mut requests = self.rivals(token).concat();
         if self == Start::Registered {
             requests.extend([
-                // 古いトークン、反映済みの注文、32 ビットに収まらない ID、在庫を変えない値。
-                apply(2, 96, 41),
-                apply(3, 96, 40),
-                apply(3, 0, 1 << 32),
-                apply(3, 99, 42),
-                register(2),
-                register(3),
+                apply(2, 96, 41),     // 古いトークン
+                apply(3, 96, 40),     // 反映済みの注文
+                apply(3, 0, 1 << 32), // 32 ビットに収まらない ID
+                apply(3, 99, 42),     // 在庫を変えない値
+                register(2),          // 古いトークン
+                register(3),          // 登録済みのトークン
             ]);
             return requests;
         }
-        // 持ち主と、名前かトークンだけが違うもの。
+        // 持ち主自身と、持ち主とは名前かトークンだけが違うもの。
         let senders =
             [("A", token), ("B", token), ("A", token + 1), ("A", token.saturating_sub(1))];
         for (name, token) in senders {
@@ -127,6 +130,7 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
     // すでに外れていれば、続きを実行する意味がない。
     driver.check()?;
     if role == Role::Lock {
+        // 別の名前で取得すると、いまの持ち主が分かる。リースが切れたあとは、また取得できる。
         driver.ask(acquire("C"))?;
         driver.wait(TTL)?;
         driver.ask(acquire("A"))?;
@@ -135,7 +139,7 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
     driver.ask(Request::Read)?;
     // 古いトークンへの応答から、覚えている最大のトークンが分かる。
     driver.ask(register(1))?;
-    // いちばん新しいトークンで書いてみると、どの注文が反映済みかが分かる。
+    // どれよりも新しいトークン 9 で書いてみると、どの注文が反映済みかが分かる。
     for order in [41, 42] {
         // 書く値は、ほかのどの書き込みとも違うものにする。
         driver.ask(apply(9, order + 30, order))?;
@@ -159,10 +163,13 @@ fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
 
 /// `start` の状態で、リクエストの途中に割り込みと切断を起こし、試した実行の数を返す。
 fn interrupt(driver: &mut Driver, start: Start) -> Outcome<usize> {
+    // ここでは、リクエストに添えるトークンを知るためだけに実行する。
     let token = start.reach(driver)?;
     let all_rivals = start.rivals(token);
     let mut runs = 0;
+    // 各列の先頭のリクエストを途中で止め、それぞれに、すべての列を割り込ませる。
     for request in all_rivals.iter().map(|rivals| rivals[0]) {
+        // 初めに外れた実行を報告するので、この順を変えると、読者に見せる反例も変わりうる。
         for rivals in all_rivals.iter().rev() {
             let interleave = |driver: &mut Driver| driver.interleave(request, rivals);
             runs += at_every_gap(driver, start, request, interleave)?;
@@ -185,6 +192,7 @@ fn at_every_gap(
     let mut runs = 0;
     loop {
         start.reach(driver)?;
+        // 続きの文がなければ、もう切れ目は残っていない。
         if !driver.stall_after(request, runs + 1)? {
             return Ok(runs);
         }
@@ -198,8 +206,10 @@ fn at_every_gap(
 fn keep_waiting(driver: &mut Driver) -> Outcome {
     const EARLY: &str =
         "待たされる前の時刻を使っている。now() や、待つ前に求めた値は、待つ間に進まない。";
-    // `expires` なら、待たされている間に A のリースが切れる。
-    for (start, expires) in [(Start::Expired, false), (Start::Held, false), (Start::Held, true)] {
+    // 待たせるのは、失効したあとの取得と、延長と、待つ間に A のリースが切れる延長である。
+    for (start, expires_meanwhile) in
+        [(Start::Expired, false), (Start::Held, false), (Start::Held, true)]
+    {
         let token = start.reach(driver)?;
         let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
 
@@ -209,7 +219,7 @@ fn keep_waiting(driver: &mut Driver) -> Outcome {
         driver.stall_after(request, usize::MAX)?;
         // 待つ前の時刻と待ち終えた時刻の差を、下で見込む 10 ミリ秒の余裕より大きくする。
         thread::sleep(Duration::from_millis(50));
-        if expires {
+        if expires_meanwhile {
             let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
             driver.admin.run(expire)?;
             driver.note("   (A のリースが切れる)".to_owned());
@@ -222,10 +232,11 @@ fn keep_waiting(driver: &mut Driver) -> Outcome {
 
         // 貸さなかったのなら、古い時刻を使っていても害はない。
         let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { continue };
-        if expires {
+        if expires_meanwhile {
             return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
         }
         let too_short_query = format!("SELECT max(expires_at) < '{earliest}' FROM leases");
+        // PostgreSQL は、真を t と返す。
         if driver.admin.run(&too_short_query)? == "t" {
             return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
         }
@@ -236,6 +247,7 @@ fn keep_waiting(driver: &mut Driver) -> Outcome {
 /// 応答の直後にクラッシュさせる。
 /// あとのコミットは前のものも書き出すので、リクエストの種類ごとに試す。
 fn crash(driver: &mut Driver) -> Outcome {
+    // ここでは、延長に添えるトークンを知るためだけに実行する。
     let token = Start::Held.reach(driver)?;
     for (start, request) in [
         (Start::Unused, acquire("A")),
@@ -250,6 +262,8 @@ fn crash(driver: &mut Driver) -> Outcome {
     }
     Ok(())
 }
+
+// ここから下は、リクエストを短く書くための関数である。
 
 fn acquire(name: &str) -> Request {
     Request::Acquire { name: Name::new(name) }
@@ -267,6 +281,7 @@ fn register(token: Token) -> Request {
     Request::Register { token }
 }
 
+/// `token` を添えて、注文 `order` を反映し、在庫を `value` にするリクエスト。
 fn apply(token: Token, value: u64, order: u64) -> Request {
     Request::Apply { token, value, order }
 }

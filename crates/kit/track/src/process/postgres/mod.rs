@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub(crate) use script::Statement;
 pub(crate) use session::{Answer, PATIENCE, STUCK, Session};
 
-use self::script::Script;
+use self::script::{Script, begins_with};
 use self::server::Server;
 use super::remote::Processes;
 use crate::engine::{Input, Instance, Output, Setup, Subject};
@@ -46,10 +46,10 @@ impl Database {
         let schema = &self.script.schema;
         // 最後の空の SELECT は、`\g` に送らせる文である。文がないと、`psql` は直前の文を再送する。
         let sql = format!("DROP SCHEMA public CASCADE; CREATE SCHEMA public;\n{schema}\n;SELECT");
-        match session.run(&sql) {
-            Ok(_) => Ok(()),
-            Err(error) => Err(format!("ファイルの初めの、テーブルを作る文が失敗した: {error}")),
-        }
+        session
+            .run(&sql)
+            .map_err(|error| format!("ファイルの初めの、テーブルを作る文が失敗した: {error}"))?;
+        Ok(())
     }
 
     /// `session` で、`request` の処理を始める。
@@ -74,6 +74,7 @@ pub(super) struct OnPostgres {
 /// ロックサーバーとストアの役が共有する、1 つの PostgreSQL。
 struct Shared {
     database: Database,
+    /// ふつうのリクエストを処理する接続
     session: Session,
     /// 途中で止めてあるリクエストと、その接続
     stalled: Option<(Request, Session)>,
@@ -82,7 +83,9 @@ struct Shared {
 }
 
 impl OnPostgres {
+    /// `path` の SQL を実行する PostgreSQL を起動する。ワーカーは、`workers` で動かす。
     pub(super) fn launch(path: &Path, workers: Processes) -> Result<OnPostgres, String> {
+        // ここでのリース期間は仮の値で、サーバーの起動(`Shared::boot`)のたびに置き換わる。
         let database = Database::launch(path, Setup::STORY.ttl)?;
         let session = database.connect()?;
         let shared = Shared { database, session, stalled: None, booted: Vec::new() };
@@ -104,9 +107,11 @@ impl Instance for Rc<RefCell<Shared>> {
         let result = match *input {
             Input::Boot { role, ttl, .. } => self.borrow_mut().boot(role, ttl),
             Input::Request { request, .. } => self.borrow_mut().ask(request),
+            // ワーカーへの入力は、ここには届かない。
             _ => Ok(Reply::Error),
         };
         match result {
+            // 永続化は PostgreSQL が行うので、判定に知らせるディスクの操作はない。
             Ok(reply) => Output::Reply { reply, operations: Vec::new() },
             Err(sentence) => Output::Failed(sentence),
         }
@@ -153,8 +158,12 @@ impl Shared {
         // リースが失効してからも十分に止まっていられる長さを上限にして、サーバーに切らせる。
         let limit = 3 * self.database.ttl;
         session.run(&format!("SET idle_in_transaction_session_timeout = {limit}"))?;
+
+        // `WITH` で始まる文は、中で書き込むことがあるので、その手前でも止める。
         self.database.begin(&mut session, request)?;
-        while session.next().is_some_and(|it| !it.begins_with(&["UPDATE", "INSERT", "WITH"])) {
+        while let Some(statement) = session.next()
+            && !begins_with(statement.sql(), &["UPDATE", "INSERT", "WITH"])
+        {
             session.step(PATIENCE).ok_or(STUCK)?;
         }
         self.stalled = Some((request, session));

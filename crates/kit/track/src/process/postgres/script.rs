@@ -39,12 +39,12 @@ impl Statement {
             Statement::AutoCommit => "COMMIT",
         }
     }
+}
 
-    /// `keywords` のどれかで始まるか。
-    pub(super) fn begins_with(&self, keywords: &[&str]) -> bool {
-        let first = self.sql().split_whitespace().next().unwrap_or_default();
-        keywords.iter().any(|keyword| first.eq_ignore_ascii_case(keyword))
-    }
+/// `sql` が、`keywords` のどれかで始まるか。
+pub(super) fn begins_with(sql: &str, keywords: &[&str]) -> bool {
+    let first = sql.split_whitespace().next().unwrap_or_default();
+    keywords.iter().any(|keyword| first.eq_ignore_ascii_case(keyword))
 }
 
 impl Script {
@@ -62,6 +62,7 @@ impl Script {
             if code.is_empty() && VERBS.contains(&comment.trim()) {
                 script.sections.push((comment.trim().to_owned(), String::new()));
             }
+            // 見出しの下は、あとで `;` で分けて先頭の語を調べるので、コメントを除いておく。
             match script.sections.last_mut() {
                 Some((_, sql)) => *sql += &format!("{code}\n"),
                 None => script.schema += &format!("{line}\n"),
@@ -79,17 +80,18 @@ impl Script {
         let [(_, text)] = found[..] else {
             return Err(format!("「-- {verb}」だけの行を 1 つ置き、その下に SQL を書く。"));
         };
+
+        // `;` で文に分け、トランザクションの中か外かで種類を決める。
         let mut statements = VecDeque::new();
         // 読者の書いたトランザクションの中にいるか。
         let mut is_open = false;
         for sql in text.split(';').map(str::trim).filter(|sql| !sql.is_empty()) {
-            let statement = Statement::Inside(sql.to_owned());
-            is_open |= statement.begins_with(&["BEGIN", "START"]);
-            if statement.begins_with(&["COMMIT", "END", "ROLLBACK"]) {
+            is_open |= begins_with(sql, &["BEGIN", "START"]);
+            if begins_with(sql, &["COMMIT", "END", "ROLLBACK"]) {
                 is_open = false;
                 statements.push_back(Statement::End(sql.to_owned()));
             } else if is_open {
-                statements.push_back(statement);
+                statements.push_back(Statement::Inside(sql.to_owned()));
             } else {
                 statements.extend([Statement::Alone(sql.to_owned()), Statement::AutoCommit]);
             }

@@ -10,6 +10,8 @@ use crate::process::child::in_own_group;
 
 /// 1 行を読むたびに、サーバーを落として起動し直す。入力が閉じたら判定が終わったので、後始末をする。
 ///
+/// `$1` は、コマンドのあるディレクトリである。起動するたびに、データのディレクトリを表示する。
+///
 /// `-m immediate` はクラッシュと同じで、共有メモリにしかないものを失う。
 /// OS のキャッシュは残るので、`fsync` は省ける。
 /// `wal_writer_delay` を延ばすのは、非同期のコミットが、
@@ -30,12 +32,15 @@ cat "$PGDATA/log" >&2
 const INSTALLATIONS: [&str; 4] =
     ["/usr/lib/postgresql", "/usr", "/opt/homebrew/opt", "/usr/local/opt"];
 
+/// サーバーのコマンドが見つからないときの文。
 const MISSING: &str = "PostgreSQL のサーバーがない。Debian や Ubuntu なら sudo apt install postgresql、\
     macOS なら brew install postgresql@17 で入れる。入れてあるなら、initdb のある場所を PATH に加える。";
+/// コマンドはあるのに、起動できないときの文。
 const STOPPED: &str = "PostgreSQL を起動できない。上のメッセージと、/tmp の空きを確かめる。";
 
 /// [`KEEPER`] が動かしているサーバー。捨てると、データごと消える。
 pub(super) struct Server {
+    /// [`KEEPER`] を実行する `sh`
     keeper: Child,
     /// `initdb` や `psql` のあるディレクトリ
     programs: PathBuf,
@@ -44,12 +49,16 @@ pub(super) struct Server {
 }
 
 impl Server {
+    /// 空のデータベースを作って起動し、接続できるようになるまで待つ。
     pub(super) fn launch() -> Result<Server, String> {
         let programs = find_programs().ok_or(MISSING)?;
         let mut command = isolated(Path::new("/bin/sh"));
+        // `"sh"` が `$0` に、`programs` が `$1` になる。
         command.args(["-c", KEEPER, "sh"]).arg(&programs);
         give_up_root(&mut command);
         let keeper = command.spawn().map_err(|error| format!("{STOPPED}({error})"))?;
+
+        // 起動に失敗しても `Drop` が後始末を待つように、先に `Server` にしてから待つ。
         let mut server = Server { keeper, programs, directory: String::new() };
         server.directory = server.await_start().ok_or(STOPPED)?;
         Ok(server)
@@ -66,6 +75,9 @@ impl Server {
     /// このサーバーにつなぎ、カラムを空白で区切った行だけを表示する `psql`。
     pub(super) fn psql(&self) -> Command {
         let mut command = isolated(&self.programs.join("psql"));
+        // `-X` は読者の `.psqlrc` を読まない。
+        // `-q`、`-A`、`-t` は、メッセージと桁ぞろえと見出しを省く。
+        // `-h` の値は、ソケットのあるディレクトリである。
         command.args(["-XqAt", "-F", " ", "-v", "VERBOSITY=terse", "-U", "postgres", "-h"]);
         command.arg(&self.directory).env("PGOPTIONS", "-c client_min_messages=error");
         command
@@ -87,6 +99,7 @@ impl Drop for Server {
 /// サーバーのコマンドと `psql` がそろっている、最初のディレクトリ。
 fn find_programs() -> Option<PathBuf> {
     let mut candidates: Vec<PathBuf> = env::split_paths(&env::var_os("PATH")?).collect();
+    // どの場所があるかは OS によるので、読めない場所は飛ばす。
     for entries in INSTALLATIONS.iter().flat_map(fs::read_dir) {
         candidates.extend(entries.flatten().map(|entry| entry.path().join("bin")));
     }

@@ -33,10 +33,11 @@ pub struct Answer {
 /// 接続と、そこで処理している途中のリクエスト。
 pub struct Session {
     psql: Child,
+    /// `psql` の出力の行
     lines: Receiver<String>,
     /// 届いている途中の結果
     answer: Answer,
-    /// サーバーの側のプロセスの ID
+    /// サーバーの側のプロセスの ID。接続した直後に、`Database::connect` が入れる
     pub pid: String,
     /// まだ終わっていない文
     statements: VecDeque<Statement>,
@@ -51,6 +52,7 @@ impl Session {
     pub(super) fn connect(command: Command) -> Result<Session, String> {
         let (psql, output) =
             spawn(command).map_err(|error| format!("psql を起動できない({error})。"))?;
+        // パイプの読み取りには時間の上限をつけられないので、別のスレッドで読んで受け渡す。
         let (sender, lines) = mpsc::channel();
         thread::spawn(move || lines_of(output).try_for_each(|line| sender.send(line)));
         Ok(Session {
@@ -60,6 +62,7 @@ impl Session {
             pid: String::new(),
             statements: VecDeque::new(),
             is_sent: false,
+            // `begin` が置き換えるまでの、仮の値である。
             outcome: Ok(Reply::Error),
         })
     }
@@ -123,20 +126,25 @@ impl Session {
         let answer = self.receive(patience)?;
         self.is_sent = false;
         self.statements.pop_front();
+        self.update_outcome(&answer);
+        if self.statements.is_empty() {
+            self.hang_up();
+        }
+        Some(answer)
+    }
+
+    /// `answer` がエラーか応答なら、それをリクエストの結果にして、要らなくなった文を捨てる。
+    fn update_outcome(&mut self, answer: &Answer) {
         if let Some(error) = &answer.error {
             self.outcome = Err(format!("PostgreSQL がエラーを返した: {error}"));
             self.statements.clear();
         } else if let Some(reply) = answer.rows.iter().find_map(|row| row.parse().ok()) {
             // 応答として読める最初の行で、リクエストの結果が決まる。
             self.outcome = Ok(reply);
-            // 残りは飛ばすが、開いているトランザクションは閉じる。
+            // 残りは飛ばすが、開いているトランザクションを閉じる 1 文だけは残す。
             self.statements.retain(|it| matches!(it, Statement::End(_) | Statement::AutoCommit));
             self.statements.truncate(1);
         }
-        if self.statements.is_empty() {
-            self.hang_up();
-        }
-        Some(answer)
     }
 
     /// 残りの文をすべて実行して、応答を返す。
@@ -163,11 +171,13 @@ impl Session {
         self.write(&format!("\\set {name} {value}"));
     }
 
+    /// `sql` を送り、続けて [`DONE`] の印と行の数を表示させる。
     /// `\g` は `;` と違い、かっこが閉じていなくても文を送るので、書き誤りがエラーとして返る。
     fn send(&mut self, sql: &str) {
         self.write(&format!("{sql}\n\\g\n\\echo {DONE} :ROW_COUNT"));
     }
 
+    /// `psql` の標準入力に、1 行を書く。
     fn write(&mut self, line: &str) {
         if let Some(input) = &mut self.psql.stdin {
             // psql が終わっていれば、続く `receive` で分かる。

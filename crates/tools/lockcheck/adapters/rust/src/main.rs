@@ -23,19 +23,21 @@ impl Adapter {
         match (request["op"].as_str(), &self.lock) {
             (Some("acquire"), _) => {
                 let name = self.name.as_str();
-                let lock = match request["wait_ms"].as_u64().unwrap_or(0) {
+                // `wait_ms` が 0 か、書かれていなければ、待たない取得である。
+                let acquired = match request["wait_ms"].as_u64().unwrap_or(0) {
                     0 => self.manager.lock(name, self.ttl).await,
                     wait => {
                         // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、
                         // 判定が実行ごとに変わる。
                         let mut patient = self.manager.clone();
                         patient.set_retry(u32::MAX, Duration::from_millis(200));
-                        let lock = patient.acquire_no_guard(name, self.ttl);
-                        let lock = timeout(Duration::from_millis(wait), lock).await;
-                        lock.unwrap_or(Err(LockError::Unavailable))
+                        let attempt = patient.acquire_no_guard(name, self.ttl);
+                        let timed = timeout(Duration::from_millis(wait), attempt).await;
+                        // タイムアウトは、使用中として扱う。
+                        timed.unwrap_or(Err(LockError::Unavailable))
                     }
                 };
-                self.lock = Some(lock?);
+                self.lock = Some(acquired?);
             }
             (Some("renew"), Some(lock)) => {
                 self.lock = Some(self.manager.extend(lock, self.ttl).await?)
@@ -43,6 +45,7 @@ impl Adapter {
             (Some("check"), Some(lock)) => return Ok(!self.manager.is_freed(lock).await?),
             // 解放できたかどうかは、返ってこない。
             (Some("release"), Some(lock)) => self.manager.unlock(lock).await,
+            // まだ一度も取得していなければ、延長も問い合わせも解放も失敗である。
             _ => return Ok(false),
         }
         Ok(true)
@@ -65,6 +68,7 @@ fn answer(id: &Value, result: Result<bool, LockError>) -> Value {
 /// ビルドに使った rslock のバージョン。
 fn version() -> Option<&'static str> {
     let (_, rest) = include_str!("../Cargo.lock").split_once("name = \"rslock\"")?;
+    // 次の行は `version = "…"` なので、最初の引用符の中を取り出す。
     rest.split('"').nth(1)
 }
 
@@ -85,6 +89,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
         "library": format!("rslock {}", version().ok_or("Cargo.lock に rslock がない")?),
     });
     println!("{ready}");
+
+    // 標準入力が閉じるまで、リクエストを 1 つずつ実行する。
     let mut lines = BufReader::new(stdin()).lines();
     while let Some(line) = lines.next_line().await? {
         let request: Value = serde_json::from_str(&line)?;
@@ -96,6 +102,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
             line = lines.next_line() => {
                 let Some(line) = line? else { break };
                 let cancel: Value = serde_json::from_str(&line)?;
+                // 操作の Future はもう捨ててある。cancel には yes を、元の操作には no を返す。
                 println!("{}", answer(&cancel["id"], Ok(true)));
                 println!("{}", answer(&request["id"], Ok(false)));
             }

@@ -28,12 +28,17 @@ pub(crate) type Goal = (Property, &'static str);
 /// 読者が起こせる故障。
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Fault {
+    /// 処理の途中のワーカーを止める
     Pause,
+    /// 処理の途中のワーカーをクラッシュさせる
     Crash,
     /// クラッシュしたワーカーが起動し直す。故障の回数には数えない
     Redeliver,
+    /// この種類のリクエストを、読者が届けるまで滞らせる
     Hold(Verb),
+    /// この種類のリクエストは届くが、応答が消える
     LoseReply(Verb),
+    /// サーバーを再起動する
     Restart(Role),
 }
 
@@ -60,11 +65,14 @@ pub(crate) struct Scene {
 impl Scene {
     /// `goals` のどれかを破る課題にする。
     pub(crate) fn game(mut self, goals: &[Goal]) -> Box<dyn Game> {
-        self.view.properties = goals.iter().fold(Properties::default(), |all, it| all.with(it.0));
-        let goals: Vec<_> =
+        // 図には、目標の性質が破れたときにだけ、害の印をつける。
+        self.view.properties =
+            goals.iter().fold(Properties::default(), |all, &(property, _)| all.with(property));
+        // 探索は、性質を番号で区別する。`Harms` が伝えるのと同じ番号である。
+        let numbered: Vec<_> =
             goals.iter().map(|&(property, name)| (property as usize, name)).collect();
         let parts = RefCell::new(Parts::remembering(self.program));
-        puzzle(Workers { scene: self, parts }, Harms, &goals)
+        puzzle(Workers { scene: self, parts }, Harms, &numbered)
     }
 }
 
@@ -82,8 +90,9 @@ struct State {
     world: World,
     /// あと何回、故障を起こせるか
     budget: u8,
+    /// クラッシュしたまま、起動し直していないワーカー
     crashed: Vec<Lane>,
-    /// 再起動したロックサーバーが、遅くとも貸し始める時刻
+    /// 再起動したロックサーバーが、遅くとも貸し始める時刻。再起動するまでは 0
     recovery: Ms,
     /// 直前の手が、拒否された取得か。続けて試しても、同じ答えしか返らない
     was_refused: bool,
@@ -112,8 +121,13 @@ impl Workers {
         for lane in self.scene.view.live {
             world.play(parts, self.start_of(*lane), events);
         }
-        let budget = self.scene.budget;
-        State { world, budget, crashed: Vec::new(), recovery: 0, was_refused: false }
+        State {
+            world,
+            budget: self.scene.budget,
+            crashed: Vec::new(),
+            recovery: 0,
+            was_refused: false,
+        }
     }
 
     /// `lane` の次の呼び出しが読者の手になるなら、その種類。
@@ -132,6 +146,7 @@ impl Workers {
 
     /// いま次の手を打てるワーカーと、その手の種類。
     fn ready(&self, world: &World) -> Vec<(Lane, Verb)> {
+        // やり直す前の短い眠りは、起きているものとみなす。
         let is_awake =
             |lane: &&Lane| world.ready_at(**lane).is_some_and(|at| at <= world.now() + NAP);
         let awake = self.scene.view.live.iter().filter(is_awake);
@@ -147,15 +162,19 @@ impl Workers {
     /// 失効やタイムアウトが、次に起きる時刻。
     fn next_time(&self, state: &State) -> Option<Ms> {
         let State { world, recovery, .. } = state;
+        // 短い眠りから起きる時刻は、`play` が呼び出しに含めて進めるので、候補にしない。
         let wakes = self.scene.view.live.iter().filter_map(|lane| world.ready_at(*lane));
         let wakes = wakes.filter(|at| *at > world.now() + NAP);
         let expiry = world.monitor().lease(world.now()).map(|lease| lease.expiry);
-        wakes.chain(expiry).chain([*recovery]).filter(|at| world.now() < *at && *at < Ms::MAX).min()
+        let candidates = wakes.chain(expiry).chain([*recovery]);
+        // 過ぎた時刻と、期限のないロックの期限(`Ms::MAX`)は除く。
+        candidates.filter(|at| world.now() < *at && *at < Ms::MAX).min()
     }
 
     /// `fault` を起こす手。
     fn injections(&self, world: &World, fault: Fault) -> Vec<Action> {
         let working = self.working(world).into_iter();
+        // 次に `verb` を送るワーカーごとの、それを `delivery` で送る手。
         let sending = |verb, delivery| {
             let senders = self.ready(world).into_iter().filter(|(_, next)| *next == verb);
             senders.map(|(lane, _)| Action::Call(lane, verb, delivery)).collect()
@@ -188,6 +207,8 @@ impl Workers {
                 world.play(parts, Move::Call(lane, delivery), events);
             }
         }
+
+        // どのワーカーも、次に読者の手になる呼び出しの手前まで進める。
         for &lane in self.scene.view.live {
             // 打ち切られた実行では、呼び出しが進まない。
             while world.next_move().is_some()
@@ -232,6 +253,7 @@ impl Model for Workers {
 
     /// 再開と到着を後ろに置くと、最短の手順のうち、古い持ち主が最後に割り込むものが選ばれる。
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        // 故障のない呼び出しと、故障。
         let world = &state.world;
         for (lane, verb) in self.ready(world) {
             out.push(Action::Call(lane, verb, Delivery::Prompt));
@@ -239,12 +261,16 @@ impl Model for Workers {
         if state.budget > 0 {
             out.extend(self.scene.faults.iter().flat_map(|fault| self.injections(world, *fault)));
         }
+
+        // 時刻を進められるのは、処理の途中で動けるワーカーがいないときだけである。
         let mut others = Vec::new();
         if self.working(world).is_empty()
             && let Some(at) = self.next_time(state)
         {
             others.push(Move::WaitUntil(at));
         }
+
+        // 起こした故障からの回復。再開、起動し直し、滞っていたリクエストの到着である。
         let paused = self.scene.view.live.iter().filter(|lane| world.is_paused(**lane));
         others.extend(paused.map(|lane| Move::Resume(*lane)));
         if self.scene.faults.contains(&Fault::Redeliver) {
@@ -254,6 +280,7 @@ impl Model for Workers {
         out.extend(others.into_iter().map(Action::Other));
     }
 
+    /// `action` を打つ。拒否される取得は打ってみないと分からないので、ここで `false` を返して除く。
     fn step(&self, state: &mut State, action: Action, out: &mut Vec<Property>) -> bool {
         // この手で起きた害を知るために、打つ前のモニターのコピーに、同じ出来事を見せる。
         let mut monitor = state.world.monitor().clone();
@@ -269,6 +296,7 @@ impl Model for Workers {
         // 拒否された取得は、選べる課題でも、続けては選ばせない。
         let follows_refusal = state.was_refused;
         state.was_refused = match action {
+            // 取得のあとの手がまた取得なら、拒否されている。
             Action::Call(lane, Verb::Acquire, Delivery::Prompt) => {
                 self.upcoming(&state.world, lane) == Some(Verb::Acquire)
             }

@@ -18,6 +18,7 @@ struct Names {
     button: &'static str,
 }
 
+/// `verb` の呼び出しの呼び名。
 fn names(verb: Verb) -> Names {
     let [key, noun, button] = match verb {
         Verb::Acquire => ["acquire", "取得", "取得する"],
@@ -27,6 +28,7 @@ fn names(verb: Verb) -> Names {
         Verb::Write => ["write", "書き込み", "書く"],
         Verb::Inspect => ["inspect", "検品", "1 箱を検品する"],
         Verb::Ship => ["ship", "出荷の依頼", "出荷する"],
+        // `Sleep` と `Random` は、どの課題でも読者の手にならない。
         Verb::Now | Verb::Sleep | Verb::Random => ["check", "時計", "時計を見る"],
     };
     Names { key, noun, button }
@@ -84,13 +86,12 @@ impl Narrate for Workers {
     }
 
     fn label(&self, state: &State, action: Action) -> Label {
-        let world = &state.world;
         let (lane, verb, delivery) = match action {
             Action::Call(lane, verb, delivery) => (lane, verb, delivery),
             Action::Other(chosen) => return other_label(state, chosen),
         };
         let Names { noun, button, .. } = names(verb);
-        match (delivery, world.next_call(lane).and_then(|(call, _)| value(call))) {
+        match (delivery, state.world.next_call(lane).and_then(|(call, _)| value(call))) {
             (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
             (Delivery::Prompt, None) => Label::new(lane, button),
             (Delivery::Held, _) => Label::new(lane, format!("{noun}が滞る")),
@@ -107,8 +108,14 @@ impl Narrate for Workers {
             self.play(&mut world, *action, &mut events);
             turns.push((events.len(), world.now()));
         }
-        let setup = self.scene.setup;
-        let story = Story { title: title.into(), setup, jobs: vec![], moves: vec![], events };
+        // 図は出来事から描くので、注文と手の列は空でよい。
+        let story = Story {
+            title: title.into(),
+            setup: self.scene.setup,
+            jobs: vec![],
+            moves: vec![],
+            events,
+        };
         Ok(track_chart::draw_live(&story, &turns, self.scene.view))
     }
 }
@@ -160,7 +167,7 @@ impl Interactive for Workers {
         let scene = self.scene;
         let world = &state.world;
         let mut facts = Vec::new();
-        // 狭い画面では、図の中の在庫の数が、枠の外へ送られてしまう。
+        // 狭い画面では、図の中の在庫の数が、見える範囲の外へ出てしまう。
         if scene.view.verbs.contains(&Verb::Write) {
             facts.push(Field::new("在庫", world.monitor().stock()));
         }
@@ -188,6 +195,7 @@ impl Interactive for Workers {
                 _ if world.is_paused(lane) => "停止中",
                 _ if state.crashed.contains(&lane) => "クラッシュ",
                 None => "終了",
+                // すぐに動けるワーカーには、何も書かない。
                 Some(at) if at <= world.now() + NAP => "",
                 Some(_) if self.scene.inspection > 0 => "検品中",
                 Some(_) => "応答待ち",

@@ -15,10 +15,12 @@ pub const THIRD: &str = "fencing/two-rows";
 pub struct Book(TempDir);
 
 impl Book {
+    /// まだ 1 題も手をつけていない本。
     pub fn new() -> Book {
         let book = Book(tempfile::tempdir().unwrap());
         fs::write(book.0.path().join("book.toml"), "").unwrap();
         let real = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../exercises");
+        // `src` は、どの演習も使う共通のコードである。
         for folder in ["src", FIRST, SECOND, THIRD] {
             for file in real.join(folder).read_dir().unwrap().flatten() {
                 let name = format!("{folder}/{}", file.file_name().display());
@@ -35,10 +37,12 @@ impl Book {
         self.0.path().join("crates/exercises").join(name)
     }
 
+    /// [`Book::path`] の指すファイルを読む。
     pub fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path(name)).unwrap()
     }
 
+    /// [`Book::path`] の指すファイルを、親のディレクトリごと作って書く。
     pub fn write(&self, name: &str, text: &str) {
         fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
         fs::write(self.path(name), text).unwrap();

@@ -1,4 +1,6 @@
-//! 1 回ずつのコマンド。
+//! `exercise` のうち、見張らずに 1 回で終わるコマンド。
+//!
+//! 終了コードは、不合格とエラーなら 1、そのほかは 0 である。
 
 use super::book::{Book, FIRST, SECOND, THIRD};
 
@@ -9,11 +11,15 @@ const ANSWER: &str = "answers/clocks/margin.rs";
 fn the_list_follows_the_reader() {
     let book = Book::new();
     let next = |key| format!("次の演習は、cargo run -- exercise {key} ");
+
+    // 初めは、どれも解いていない。14 題は、3 つの演習と 11 のステップである。
     book.expect(
         &[],
         0,
         &["まだ    clocks/margin", "ステップ 4: フェンシング", "14 題のうち、0 題", &next(FIRST)],
     );
+
+    // 初めて判定すると、問題が答えの場所にコピーされ、不合格になる。
     book.expect(
         &[SECOND],
         1,
@@ -21,15 +27,19 @@ fn the_list_follows_the_reader() {
     );
     assert_eq!(book.read(ANSWER), book.read("clocks/margin/starter.rs"));
     assert!(book.read("answers/Cargo.toml").contains("path = \"clocks/margin.rs\""));
+
+    // 正しい答えを保存しても、判定に通るまでは「途中」である。
     book.solve(SECOND);
     book.expect(&[], 0, &["途中    clocks/margin"]);
-    // 飛ばした演習には、最後に戻る。
     book.expect(&[SECOND], 0, &["合格。", &next(THIRD)]);
     book.expect(&[], 0, &["解けた  clocks/margin", "1 題を解いた"]);
+
+    // 飛ばした演習には、最後に戻る。
     book.solve(THIRD);
     book.expect(&[THIRD], 0, &[&next(FIRST)]);
     book.solve(FIRST);
     book.expect(&[FIRST], 0, &["すべての演習を解いた"]);
+
     // 解いた答えを書き換えると、途中に戻る。
     book.misbehave("0");
     book.expect(&[], 0, &["途中    clocks/margin", &next(SECOND)]);
@@ -54,13 +64,15 @@ fn an_endless_answer_is_stopped_and_its_output_cut() {
     let book = Book::new();
     book.misbehave("loop { println!(\"まだ\") }");
     let text = book.expect(&[SECOND, "--limit", "1"], 1, &["1 秒たっても終わらない", "--limit"]);
+    // 1 秒の間に書き続けた出力を切り詰めなければ、この長さには収まらない。
     assert!(text.len() < 10_000);
 }
 
 #[test]
 fn hints_come_in_two_stages() {
     let book = Book::new();
-    assert!(!book.expect(&["hint", SECOND], 0, &["ヒント 1: ", "--more"]).contains("ヒント 2"));
+    let first = book.expect(&["hint", SECOND], 0, &["ヒント 1: ", "--more"]);
+    assert!(!first.contains("ヒント 2"));
     book.expect(&["hint", SECOND, "--more"], 0, &["ヒント 1: ", "ヒント 2: "]);
     book.expect(&["solution", SECOND], 0, &[&book.read("clocks/margin/solution.rs")]);
 }
@@ -70,9 +82,13 @@ fn an_answer_outlives_a_new_starter_and_every_reset() {
     let book = Book::new();
     book.misbehave("0");
     let mine = book.read(ANSWER);
+
+    // 本の更新で問題が変わると、やり直し方を案内する。
     let starter = book.read("clocks/margin/starter.rs").replace("演習: ", "演習: 新しい");
     book.write("clocks/margin/starter.rs", &starter);
     book.expect(&[SECOND], 1, &["今の本と違う", "reset clocks/margin"]);
+
+    // やり直すたびに、答えを別の名前で残す。問題のままの答えは、残さない。
     book.expect(&["reset", SECOND], 0, &["margin.rs.bak に残した"]);
     book.write(ANSWER, "2 つ目");
     book.expect(&["reset", SECOND], 0, &["margin.rs.bak.2 に残した"]);
@@ -84,10 +100,12 @@ fn an_answer_outlives_a_new_starter_and_every_reset() {
 #[test]
 fn an_answer_to_a_dropped_exercise_stays_and_is_told_once() {
     let book = Book::new();
+    // `lease/expiry` は、この本にない演習である。
     book.write("answers/lease/expiry.rs", "解いた");
     book.solve(SECOND);
     book.expect(&[], 0, &["そのまま残してある: lease/expiry\n"]);
-    assert!(!book.expect(&[], 0, &[]).contains("lease/expiry"));
+    let again = book.expect(&[], 0, &[]);
+    assert!(!again.contains("lease/expiry"));
     assert_eq!(book.read("answers/lease/expiry.rs"), "解いた");
 }
 
@@ -98,6 +116,7 @@ fn errors_state_the_remedy() {
     // 答えの場所にディレクトリを置いて、読めなくする。
     std::fs::create_dir_all(book.path(ANSWER)).unwrap();
     book.expect(&[SECOND], 1, &["を読めない", "reset clocks/margin"]);
+    // 問題のファイルがない。
     std::fs::remove_file(book.path("clocks/margin/starter.rs")).unwrap();
     book.expect(&[], 1, &["git restore crates/exercises/clocks/margin/starter.rs"]);
 }

@@ -1,4 +1,4 @@
-//! 動いている間の、保存とシグナル。
+//! `exercise` が動いている間に、答えを保存したり、シグナルを送ったりする。
 
 use std::fs::File;
 use std::process::{Child, Command};
@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use super::book::{Book, FIRST, SECOND, THIRD};
 
-/// 混んだマシンでも届かない長さ。
+/// 待つ時間の上限。混んだマシンでも、ふつうはここまでかからない。
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// 自分のプロセス ID を書いて、眠り続ける答え。
@@ -27,10 +27,13 @@ impl Drop for Running {
 fn start(book: &Book, arguments: &[&str]) -> Running {
     let log = File::create(book.path("log")).unwrap();
     let mut command = book.command(arguments);
-    command.args(["--limit", "600"]).stderr(log.try_clone().unwrap()).stdout(log);
+    // 終わらない答えが制限時間で止められないように、`PATIENCE` より長い秒数を渡す。
+    command.args(["--limit", "600"]);
+    command.stderr(log.try_clone().unwrap()).stdout(log);
     Running(command.spawn().unwrap())
 }
 
+/// `has_happened` が成り立つまで待つ。待ちきれなければ、出力を添えて失敗する。
 #[track_caller]
 fn eventually(book: &Book, has_happened: impl Fn() -> bool) {
     let begun = Instant::now();
@@ -46,7 +49,7 @@ fn endless_answer(book: &Book) -> String {
     book.read("pid")
 }
 
-/// 終わったが回収されていないプロセスは、動いていないものとする。
+/// プロセス `pid` は動いているか。終わったが回収されていないもの(状態 Z)は、数えない。
 fn is_running(pid: &str) -> bool {
     let state = Command::new("ps").args(["-o", "stat=", "-p", pid]).output().unwrap().stdout;
     state.trim_ascii().first().is_some_and(|&letter| letter != b'Z')
@@ -56,14 +59,18 @@ fn is_running(pid: &str) -> bool {
 fn a_save_is_judged_and_a_pass_leads_on() {
     let book = Book::new();
     let _watching = start(&book, &["--watch"]);
+    // この案内は、判定を終えて保存を待ち始めるたびに出る。
     let wait_for_prompts = |times| {
         eventually(&book, || book.read("log").matches("保存すると判定する").count() == times)
     };
     wait_for_prompts(1);
+
+    // 合格すると、次の演習の問題がコピーされる。
     book.solve(FIRST);
     wait_for_prompts(2);
     assert!(book.read("log").contains("合格。"));
     assert!(book.path("answers/clocks/margin.rs").exists());
+
     // 終わらない答えは、次の保存で止まる。
     book.misbehave(ENDLESS);
     let pid = endless_answer(&book);
