@@ -7,7 +7,8 @@ use chart::Table;
 /// 期間 `lease` のリースから引くマージン。`ppm` はドリフトの上限で、1% なら 10,000。
 #[must_use]
 pub fn margin(lease: Duration, ppm: u32) -> Duration {
-    // サービスの時計が速く、自分の時計が遅い場合の差。期間 × (1 − (1 − ρ) / (1 + ρ)) を整理した式である。
+    // サービスの時計が速く、自分の時計が遅い場合の差。
+    // 期間 × (1 − (1 − ρ) / (1 + ρ)) を整理した式である。
     lease * 2 * ppm / (1_000_000 + ppm)
 }
 
@@ -58,6 +59,7 @@ pub(crate) fn real_margins() -> Table {
             format!("chrony(maxslewrate {maxslewrate}、maxdrift {maxdrift})"),
             under_chrony(maxslewrate, maxdrift),
         ),
+        // 2 つの数は、chrony.conf(5) にある既定値である。
         ("chrony(既定の設定)".to_owned(), under_chrony(83_333, 500_000)),
     ];
     let lease = Duration::from_secs(10);

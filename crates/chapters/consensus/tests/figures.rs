@@ -36,7 +36,8 @@ fn copies(nodes: [&Node; 3], (offset, command): (usize, Command)) -> usize {
     entries.filter(|entry| entry.command == command).count()
 }
 
-/// 同じタームのリーダーが初めて 2 台になる手と、クライアントに応答済みの取得が初めてログから消える手。
+/// 同じタームのリーダーが初めて 2 台になる手と、
+/// クライアントに応答済みの取得が初めてログから消える手。
 fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
     let actions = run.actions()?;
     let mut answered = Vec::new();
@@ -52,6 +53,7 @@ fn broken_invariants(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
             two_leaders.get_or_insert(count);
         }
 
+        // 応答済みの取得を持つノードが減ったら、その取得はログから消えている。
         if answered.iter().any(|grant| copies(after, *grant) < copies(before, *grant)) {
             erased.get_or_insert(count);
         }

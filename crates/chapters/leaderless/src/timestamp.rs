@@ -6,6 +6,8 @@ use sim::Token;
 
 /// 書き込みの新しさ。トークンで比べ、等しいときだけシーケンス番号で比べる。
 ///
+/// 導出した `Ord` はフィールドを宣言の順に比べるので、`token` を先に置く。
+///
 /// 出典: トークンを上の桁に置く考えは、DDIA 第 2 版の第 9 章。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp {
@@ -24,8 +26,8 @@ impl Timestamp {
     /// 1 つの整数に詰める。整数の大小は、タイムスタンプの新旧と同じになる。
     ///
     /// # Errors
-    /// どちらかが、決めたビットに収まらないとき。そのまま詰めると、シーケンス番号のあふれた分がトークンに足され、
-    /// 次の持ち主の書き込みと見分けられなくなる。
+    /// どちらかが、決めたビットに収まらないとき。そのまま詰めると、
+    /// シーケンス番号のあふれた分がトークンに足され、次の持ち主の書き込みと見分けられなくなる。
     // ANCHOR: pack
     pub fn pack(self) -> Result<u64, TooLarge> {
         let Timestamp { token: Token(token), counter } = self;

@@ -1,6 +1,7 @@
 //! グラフのラベルを、線にもほかのラベルにも重ならないところに置く。
 //!
-//! 指す点、向き、離す長さの組をよい順に試し、空いている最初のところを選ぶ。座標は SVG の整数である。
+//! 指す点、向き、離す長さの組をよい順に試し、空いている最初のところを選ぶ。
+//! 座標は SVG の整数である。
 
 use crate::svg::measure;
 
@@ -112,7 +113,8 @@ impl Sheet {
         Sheet { room, lines, leaders: Vec::new(), labels: Vec::new(), marks, compromises: 0 }
     }
 
-    /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。点のない線では `None`。
+    /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。
+    /// 点のない線では `None`。
     pub(crate) fn name_line<'a>(&mut self, index: usize, name: &'a str) -> Option<Callout<'a>> {
         let own = self.lines.get(index)?;
         let mut anchors = Vec::new();
@@ -139,7 +141,8 @@ impl Sheet {
         self.place(words, &[(dot, 0)], None)
     }
 
-    /// `anchors` は、指してよい点と、その読みにくさである。空きがなければ、重なっても最もよい候補を返す。
+    /// `anchors` は、指してよい点と、その読みにくさである。
+    /// 空きがなければ、重なっても最もよい候補を返す。
     fn place<'a>(
         &mut self,
         words: &'a str,
@@ -151,6 +154,7 @@ impl Sheet {
         let all =
             || candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
         let free = || all().filter(|callout| self.is_free(callout));
+        // 空いていて紛らわしくない候補のうち、最も読みやすいものを選ぶ。
         let clear = free().find(|callout| self.is_unambiguous(callout, line));
         let chosen = match clear {
             Some(clear) => clear,
@@ -162,6 +166,8 @@ impl Sheet {
                 fallback
             }
         };
+
+        // あとのラベルが避けられるように、場所を控える。
         self.labels.push(chosen.area);
         self.leaders.extend(chosen.leader_dots());
         Some(chosen)
@@ -190,7 +196,8 @@ impl Sheet {
             && !callout.leader_dots().iter().any(crosses)
     }
 
-    /// 何を指すかを、取り違えようがないか。隣に置くならほかの線が近くになく、引き出すなら線をまたがない。
+    /// 何を指すかを、取り違えようがないか。
+    /// 隣に置くならほかの線が近くになく、引き出すなら線をまたがない。
     fn is_unambiguous(&self, callout: &Callout<'_>, line: Option<usize>) -> bool {
         if callout.leader.is_none() {
             return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, ADJACENT));
@@ -239,9 +246,8 @@ fn trace(corners: &[Dot]) -> Vec<Dot> {
             dots.push((x, y));
         }
     }
-    if let Some(last) = corners.last() {
-        dots.push(*last);
-    }
+    // どの線分も終点を含まないので、最後の角だけは別に足す。
+    dots.extend(corners.last());
     dots
 }
 
@@ -255,6 +261,7 @@ fn shapes(words: &str) -> Vec<Vec<&str>> {
             halves.push(words.split_at(at));
         }
     }
+    // 長いほうの行が最も短くなる切れ目で折る。
     let folded =
         halves.into_iter().min_by_key(|(first, second)| measure(first).max(measure(second)));
     match folded {

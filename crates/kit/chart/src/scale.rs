@@ -1,6 +1,7 @@
 //! 時間の長さに比例した図。[`Timeline::to_scale`] の図の上に置く。
 //!
-//! 4 ミリ秒と 3 秒が隣り合う記録では、長さを正しく描くと言葉が重なり、言葉を読めるように描くと長さが狂う。
+//! 4 ミリ秒と 3 秒が隣り合う記録では、長さを正しく描くと言葉が重なり、
+//! 言葉を読めるように描くと長さが狂う。
 //! そこで、長さは棒だけのこの図で示し、言葉は下の図に書く。2 つの図は、手の番号で対応する。
 
 use crate::layout::{Layout, Shape, Span};
@@ -28,6 +29,7 @@ struct Cluster {
 }
 
 impl Cluster {
+    /// 「3」や「2–5」のような、手の番号の言葉。
     fn words(self) -> String {
         let Cluster { first, last } = self;
         if first == last { first.to_string() } else { format!("{first}–{last}") }
@@ -74,6 +76,7 @@ impl<'a> Scale<'a> {
         let foot = self.foot();
         let below = self.height();
         let mut links = String::new();
+        // 手 0 は始まる前なので、線を引かない。
         for (step, column) in columns.iter().enumerate().skip(1) {
             let line = format!("M{} {}V{}L{column} {below}", self.x(step), foot - 4, foot + 3);
             links += &of_step(step, &path("tl-link", &line));
@@ -114,6 +117,7 @@ impl<'a> Scale<'a> {
         self.middle(next) < self.middle(one) + apart
     }
 
+    /// まとめた番号を書く、横の位置。
     fn middle(&self, cluster: Cluster) -> usize {
         self.x(cluster.first).midpoint(self.x(cluster.last))
     }
@@ -175,6 +179,7 @@ impl<'a> Scale<'a> {
         match span.shape {
             Shape::Box => String::new(),
             Shape::Band => {
+                // 帯は、手を打つものの最後のレーンまで敷く。
                 let is_actor = |lane: &&usize| self.layout.lanes[**lane].kind == Kind::Actor;
                 let Some(last) = self.lanes.iter().rfind(is_actor) else { return String::new() };
                 rect("tl-band", x, TICKS, width, self.y(*last) + ROW / 2 - TICKS)

@@ -8,6 +8,7 @@ use crate::search::{AnySearch, Rerun, Search, SearchError};
 use crate::search_records::SearchRecords;
 use crate::{Stale, is_full, is_updating, lines, pin};
 
+/// 章のクレートの中の、記録の場所。
 const FILE: &str = "explored/searches.json";
 
 /// 1 つの章が記録する、すべての探索。
@@ -159,7 +160,8 @@ impl Searches {
 
     /// `crate_folder` の `explored/searches.json` が、今の結果と同じことを確かめる。
     ///
-    /// どこまでやり直すかは、環境変数で決まる([`Rerun`])。`INSTA_UPDATE=always` なら、記録を書き換える。
+    /// どこまでやり直すかは、環境変数で決まる([`Rerun`])。
+    /// `INSTA_UPDATE=always` なら、記録を書き換える。
     ///
     /// # Errors
     /// 記録が古いとき、探索できないとき、ファイルを読み書きできないとき。

@@ -10,6 +10,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 /// 子と、子が起動したプロセス。drop すると、すべてに SIGKILL を送る。
 #[derive(Debug)]
 pub struct ProcessGroup {
+    /// リーダーのプロセス ID。グループの ID でもある。終了済みなら `None`
     #[cfg_attr(not(unix), expect(dead_code, reason = "プロセスグループのない OS もある"))]
     leader: Option<u32>,
 }
@@ -18,11 +19,13 @@ impl ProcessGroup {
     /// `command` が、新しいプロセスグループのリーダーとして起動するようにする。
     #[cfg_attr(not(unix), expect(unused_variables))]
     pub fn configure(command: &mut Command) {
+        // 0 は、子自身のプロセス ID をグループの ID にするという指定である。
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(command, 0);
     }
 
-    /// [`ProcessGroup::configure`] して起動した子のグループ。`leader` は子のプロセス ID で、終了済みなら `None`。
+    /// [`ProcessGroup::configure`] して起動した子のグループ。
+    /// `leader` は子のプロセス ID で、終了済みなら `None`。
     #[must_use]
     pub fn of(leader: Option<u32>) -> ProcessGroup {
         ProcessGroup { leader }

@@ -1,7 +1,8 @@
 //! どんなモデルでも、起こりうる順序を近いほうからすべて調べ、性質を破るいちばん短い
 //! 手の列を見つける。
 //!
-//! モデルが何を表すかは知らない。見つけた手の列を記録したり図にしたりするモデルは、[`Narrate`] も実装する。
+//! モデルが何を表すかは知らない。
+//! 見つけた手の列を記録したり図にしたりするモデルは、[`Narrate`] も実装する。
 //!
 //! ```
 //! use model_check::{Broken, End, Model, Monitor, UNLIMITED, check};
@@ -63,6 +64,7 @@
 //!     }
 //! }
 //!
+//! // 止めずにすべて調べると、状態は 16 個あり、最短の 6 手で 4 リットルを量れる。
 //! let report = check(&Jugs, &NeverFour, UNLIMITED, |_| false);
 //! assert_eq!((report.end, report.states), (End::Complete, 16));
 //! assert_eq!(report.path(0).map(<[Action]>::len), Some(6));

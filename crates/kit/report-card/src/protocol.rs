@@ -59,7 +59,8 @@ pub struct Ready {
     /// できること
     #[serde(default)]
     pub can: Vec<Capability>,
-    /// 実際の TTL かセッションのタイムアウト(ミリ秒)。省かれていれば 0 で、lockcheck が渡した値で埋める
+    /// 実際の TTL かセッションのタイムアウト(ミリ秒)。
+    /// 省かれていれば 0 で、lockcheck が渡した値で埋める
     #[serde(default, deserialize_with = "milliseconds")]
     pub ttl_ms: u64,
     /// TTL より早く失効してよい長さ(ミリ秒)
@@ -120,7 +121,8 @@ impl Ready {
         self.ttl().saturating_sub(self.early_ms * 1000 + self.ttl() / 100 + 2000)
     }
 
-    /// ロックが空くことと、応答を待つ上限(マイクロ秒)。落ちた持ち主のあとに、落ちた待機者がいても足りる。
+    /// ロックが空くことと、応答を待つ上限(マイクロ秒)。
+    /// 落ちた持ち主のあとに、落ちた待機者がいても足りる。
     #[must_use]
     pub fn bound(&self) -> u64 {
         // 2 つの失効を続けて待ち、マシンの遅れのために 1 秒を足す。
@@ -203,6 +205,7 @@ impl From<Answer> for Reply {
 
 /// 秒から換算すると `2000.0` になる言語もあるので、小数も読む。
 fn milliseconds<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {
+    // `null` は、省かれたときと同じく 0 とする。
     let number = Option::<f64>::deserialize(from)?.unwrap_or_default();
     if !(0.0..=LONGEST_MS as f64).contains(&number) {
         return Err(D::Error::custom("out of range"));

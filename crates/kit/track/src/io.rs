@@ -1,7 +1,7 @@
 //! ワーカーにできることのすべて。
 //!
-//! どの操作にも `.await` をつける。ワーカーは `.await` のたびに判定へ制御を返すので、判定は、どの 2 つの操作の
-//! 間にも故障を入れられる。非同期のランタイムもスレッドも使わない。
+//! どの操作にも `.await` をつける。ワーカーは `.await` のたびに判定へ制御を返すので、判定は、
+//! どの 2 つの操作の間にも故障を入れられる。非同期のランタイムもスレッドも使わない。
 
 use std::cell::Cell;
 use std::fmt;
@@ -38,9 +38,11 @@ pub(crate) struct Mailbox {
     pub(crate) answer: Cell<Option<Option<Reply>>>,
 }
 
-// `async fn` と書かないのは、呼び出した行を `#[track_caller]` で知るためである。使い方は変わらない。
+// `async fn` と書かないのは、呼び出した行を `#[track_caller]` で知るためである。
+// 使い方は変わらない。
 impl Io {
-    /// サーバーにリクエストを送り、応答を待つ。`None` はタイムアウトで、サーバーが実行したかどうかは分からない。
+    /// サーバーにリクエストを送り、応答を待つ。
+    /// `None` はタイムアウトで、サーバーが実行したかどうかは分からない。
     #[track_caller]
     pub fn ask(&mut self, request: Request) -> impl Future<Output = Option<Reply>> {
         self.call(Call::Ask(request), |answer| answer)
@@ -52,7 +54,8 @@ impl Io {
         self.call(Call::Inspect, drop)
     }
 
-    /// 倉庫に `quantity` 個の出荷を依頼する。`false` はタイムアウトで、出荷されたかどうかは分からない。
+    /// 倉庫に `quantity` 個の出荷を依頼する。
+    /// `false` はタイムアウトで、出荷されたかどうかは分からない。
     ///
     /// `key` を添えると、倉庫は同じキーの 2 回目からの依頼を無視する。
     #[track_caller]
@@ -85,6 +88,7 @@ impl Io {
     #[track_caller]
     fn call<T>(&self, call: Call, convert: impl Fn(Option<Reply>) -> T) -> impl Future<Output = T> {
         let line = Location::caller().line();
+        // 1 回目のポーリングでは呼び出しを置いて止まり、答えが置かれたあとの 2 回目で進む。
         poll_fn(move |_| {
             if let Some(answer) = self.0.answer.take() {
                 return Poll::Ready(convert(answer));
@@ -96,6 +100,7 @@ impl Io {
 }
 
 /// 時計と乱数の答えに入っている数。
+/// 判定はどちらにも必ず [`Reply::Value`] で答えるので、0 で代えることは起きない。
 fn number(answer: Option<Reply>) -> u64 {
     match answer {
         Some(Reply::Value(number)) => number,
@@ -105,17 +110,28 @@ fn number(answer: Option<Reply>) -> u64 {
 
 /// [`Io`] の 1 回の呼び出し。ほかの言語のワーカーは、これを 1 行ずつ判定に送る。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs)]
 pub enum Call {
+    /// [`Io::ask`]
     Ask(Request),
+    /// [`Io::inspect`]
     Inspect,
-    Ship { quantity: u64, key: Option<u64> },
+    /// [`Io::ship`]
+    Ship {
+        /// 出荷する個数
+        quantity: u64,
+        /// 倉庫が、同じ依頼を見分けるためのキー
+        key: Option<u64>,
+    },
+    /// [`Io::sleep`]
     Sleep(Ms),
+    /// [`Io::now`]
     Now,
+    /// [`Io::unique`] が、名前につける数を求める
     Random,
 }
 
-/// 呼び出しの種類。ステップが進んでも同じ場所を指せるように、`REGISTER` は読み取り、`APPLY` は書き込みとする。
+/// 呼び出しの種類。ステップが進んでも同じ場所を指せるように、`REGISTER` は読み取り、
+/// `APPLY` は書き込みとする。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
 pub enum Verb {

@@ -1,6 +1,7 @@
 //! 探索と同じモデルを、検査器 stateright にも調べさせる。本の章ではない。
 //!
-//! stateright は、いくつもの性質を一度に渡すと、前に見つけた反例を上書きする(0.31)ので、1 つずつ渡す。
+//! stateright は、いくつもの性質を一度に渡すと、
+//! 前に見つけた反例を上書きする(0.31)ので、1 つずつ渡す。
 
 #![cfg(feature = "stateright")]
 
@@ -58,6 +59,7 @@ where
     }
 
     fn actions(&self, watched: &Self::State, out: &mut Vec<M::Action>) {
+        // 性質が破れた先は、調べさせない。
         if !watched.broken {
             self.model.actions(&watched.state, out);
         }
@@ -69,12 +71,14 @@ where
         if !self.model.step(&mut state, action, &mut events) {
             return None;
         }
+
+        // この手で起きたことをモニターに見せ、確かめる性質が破れたかだけを残す。
         let mut memory = watched.memory.clone();
-        let mut broken = Broken::NONE;
+        let mut violations = Broken::NONE;
         for event in &events {
-            self.monitor.observe(&mut memory, event, &mut broken);
+            self.monitor.observe(&mut memory, event, &mut violations);
         }
-        let broken = self.property.is_some_and(|property| broken.has(property));
+        let broken = self.property.is_some_and(|property| violations.has(property));
         Some(Watched { state, memory, broken })
     }
 

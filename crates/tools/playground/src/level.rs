@@ -7,7 +7,8 @@ use crate::game::Game;
 /// 1 つの課題。最短の手数や正しい設計は書かず、探索で求める。
 #[derive(Clone, Copy)]
 pub struct Level {
-    /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。変えると、送られたリンクが切れる
+    /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。
+    /// 変えると、送られたリンクが切れる
     pub id: &'static str,
     /// 題
     pub title: &'static str,
@@ -38,6 +39,7 @@ pub(crate) struct Settings(pub(crate) Vec<(&'static str, usize)>);
 
 impl Settings {
     /// 設定 `switch` で選ばれた選択肢の、[`Switch::choices`] の中の番号。
+    /// 課題にない設定には、既定と同じ 0 を返す。
     pub(crate) fn index(&self, switch: &str) -> usize {
         self.0.iter().find(|(id, _)| *id == switch).map_or(0, |(_, index)| *index)
     }

@@ -1,7 +1,7 @@
 //! `cargo run -- epub` と `cargo run -- pdf` の中身。`workbook` が、本をビルドしてから呼ぶ。
 //!
-//! 原稿は読まず、ビルドしたページを読む。[`book`] がそれをスクリプトの要らない 1 つの形に直し、[`epub`] と [`pdf`] が
-//! その形からファイルを作る。見た目は、どちらも `publish.css` で決まる。
+//! 原稿は読まず、ビルドしたページを読む。[`book`] がそれをスクリプトの要らない 1 つの形に直し、
+//! [`epub`] と [`pdf`] がその形からファイルを作る。見た目は、どちらも `publish.css` で決まる。
 //! 載せるのは、「おわりに」までの本文と、用語集と、それらが引く参考文献である。
 //! ほかのリファレンスは、番号で Web 版を指す。
 //!
@@ -15,6 +15,7 @@
 
 mod appendix;
 mod book;
+mod cover;
 mod epub;
 mod figure;
 mod index;
@@ -42,6 +43,7 @@ fn main() -> ExitCode {
     ExitCode::FAILURE
 }
 
+/// 引数は、ビルドした本のフォルダーと、作るファイルである。形式は、ファイルの拡張子で決める。
 fn run(arguments: &[PathBuf]) -> Result<()> {
     let [folder, file] = arguments else {
         bail!("cargo run -- epub か cargo run -- pdf で動かす。")

@@ -23,7 +23,7 @@ const DROPPED: [&str; 9] = [
     "locator",
     "opening",
 ];
-/// 中身だけを載せる要素のクラス。
+/// 中身だけを載せる要素のクラス。見出しのリンクと、ページで折り返しや字幅を整える囲みである。
 const UNWRAPPED: [&str; 4] = ["header", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT: [&str; 4] = ["colspan", "rowspan", "scope", "start"];
@@ -50,6 +50,8 @@ pub struct Answers {
     pub chapter: String,
     /// これまでの予想の数
     pub predictions: usize,
+    /// 課題の答えを含むか
+    pub has_levels: bool,
     /// 答えを並べたもの
     pub html: String,
 }
@@ -83,14 +85,17 @@ pub struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// ページの題より後ろの本文。見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
+    /// ページの題より後ろの本文。
+    /// 見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
     pub fn body(&mut self, main: ElementRef) -> String {
         let blocks: Vec<_> = main.child_elements().collect();
         let is_pdf = self.medium == Medium::Pdf;
         let mut html = String::new();
         for section in blocks.chunk_by(|_, next| !matches!(next.value().name(), "h2" | "h3")) {
+            // 横の形にするのは、この見出しの時系列が、すべて紙の幅に収まるときだけである。
             let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
             self.across = is_pdf && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
+            // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
             for blocks in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
                 html += &self.with_steps(blocks);
             }
@@ -98,14 +103,16 @@ impl Writer<'_> {
         html
     }
 
-    /// 1 つの要素か、図とその手をたどる箇条書き。紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
+    /// 1 つの要素か、図とその手をたどる箇条書き。
+    /// 紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
     fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
         let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
         if let [figure, list] = blocks
-            && let [shown, steps] = written.as_slice()
-            && fit_a_page(*figure, *list, shown.contains(NARROW))
+            && let [figure_html, list_html] = written.as_slice()
+            && fit_a_page(*figure, *list, figure_html.contains(NARROW))
         {
-            return format!("{}{steps}</figure>\n", shown.trim_end_matches("</figure>"));
+            // 図の終了タグを、箇条書きの後ろへ移す。
+            return format!("{}{list_html}</figure>\n", figure_html.trim_end_matches("</figure>"));
         }
         written.join("\n") + "\n"
     }
@@ -132,13 +139,15 @@ impl Writer<'_> {
             // デモの図と、狭い画面で出す列の名前は、隠してあっても載せる。
             _ if is("pl") => self.children(element),
             _ if element.attr("hidden").is_some() && !is("head") => String::new(),
+            // 題は `book.rs` が、折り畳みの題は `unfolded` と `prediction` が書く。
             "h1" | "script" | "input" | "button" | "summary" => String::new(),
-            // 課題の答えのほかは、スクリプトが要るという案内である。
+            // 元は `<noscript>` である。課題の答えのほかは、スクリプトが要るという案内なので除く。
             "aside" => all(element, "level-answer").map(|it| self.level_answer(it)).collect(),
             // 演習のヒントと解答は、解くときに手元で見られる。
             _ if is_help(element) => String::new(),
             "br" | "hr" | "wbr" => format!("<{name}/>"),
             // PDF は要素ごとに大きくなるので、ここでは働きのない要素は中身だけにする。
+            // クラス `at` は、本文から図の手へのリンクである。
             _ if UNWRAPPED.into_iter().any(|it| element.attr("class") == Some(it)) || is("at") => {
                 self.children(element)
             }
@@ -146,6 +155,7 @@ impl Writer<'_> {
                 element.child_elements().take(1).map(|it| self.children(it)).collect()
             }
             "a" => self.link(element),
+            // クラス `wraps` は折り返してよいコードで、ふつうの要素として書く。
             "pre" if !is("wraps") => self.output(element),
             "details" => self.unfolded(element),
             "h2" => self.heading(element, 2),
@@ -161,7 +171,8 @@ impl Writer<'_> {
         }
     }
 
-    /// ページでの深さが `level` の見出しを、本での深さに下げる。HTML の見出しは、`<h6>` までである。
+    /// ページでの深さが `level` の見出しを、本での深さに下げる。
+    /// HTML の見出しは、`<h6>` までである。
     fn heading(&mut self, heading: ElementRef, level: usize) -> String {
         let tag = format!("h{}", (level + self.depth).min(6));
         // 見た目は元の深さで決めるので、元のタグをクラスに残す。
@@ -175,11 +186,12 @@ impl Writer<'_> {
         if !class.trim().is_empty() {
             tag += &format!(r#" class="{}""#, escape(class.trim()));
         }
-        for (name, value) in element.value().attrs() {
-            if name == "style" {
+        for (attribute, value) in element.value().attrs() {
+            if attribute == "style" {
+                // `style` のうち、本に残すのはコードの字下げだけである。
                 tag += &hanging_indent(value).unwrap_or_default();
-            } else if KEPT.contains(&name) {
-                tag += &format!(r#" {name}="{}""#, escape(value));
+            } else if KEPT.contains(&attribute) {
+                tag += &format!(r#" {attribute}="{}""#, escape(value));
             }
         }
         format!("{tag}>{lead}{}</{name}>", self.children(element))
@@ -196,11 +208,12 @@ impl Writer<'_> {
     fn output(&mut self, pre: ElementRef) -> String {
         let output: String = pre.text().collect();
         let blocks: Vec<_> = output.trim_end().split("\n\n").collect();
-        // クラス `l` は、コードの 1 行である。
+        // コード(クラス `l` がその 1 行)と、図にしない 1 段落だけの出力は、分けずに載せる。
         let is_listing = all(pre, "l").next().is_some();
         if is_listing || (blocks.len() == 1 && !self.is_drawn(&output)) {
             return self.tagged("pre", pre, "", "");
         }
+
         let mut html = String::new();
         for block in blocks {
             if self.is_drawn(block) {
@@ -224,7 +237,8 @@ impl Writer<'_> {
         self.tagged(cell.value().name(), cell, &class.replace("result", "cell"), "")
     }
 
-    /// 本の中へのリンクは、行き先を名前で指しておく。行き先が載るかどうかは、本の全体がそろってから分かる。
+    /// 本の中へのリンクは、行き先を名前で指しておく。
+    /// 行き先が載るかどうかは、本の全体がそろってから分かる。
     fn link(&mut self, link: ElementRef) -> String {
         let href = link.attr("href").unwrap_or_default();
         if href.contains("://") {
@@ -234,6 +248,7 @@ impl Writer<'_> {
         if let Some(number) = link.attr("id").and_then(|id| self.appendix.source(self.page, id)) {
             return self.tagged("span", link, "source", &format!("[{number}] "));
         }
+        // 行き先のないアンカーと、クラスのついたサイト用のリンクは、ただの文字にする。
         if href.is_empty() || link.attr("class").is_some() {
             return self.tagged("span", link, "", "");
         }
@@ -246,7 +261,8 @@ impl Writer<'_> {
         if !words.contains("://") {
             return format!(r#"<a class="out" href="{href}">{}</a>"#, self.children(link));
         }
-        // URL をそのまま見せるリンクは、スキームのあとの `//` を除き、`/` の後ろで折れるようにする。
+        // URL をそのまま見せるリンクは、`/` の後ろで折れるようにする。
+        // 初めの 2 つの `/` はスキームに続く `//` なので、そこでは折らない。
         let words = escape(&words).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2);
         format!(r#"<a href="{href}">{words}</a>"#)
     }
@@ -255,14 +271,17 @@ impl Writer<'_> {
     fn internal_link(&mut self, link: ElementRef, href: &str) -> String {
         let decoded = percent_decode_str(href).decode_utf8_lossy();
         let (file, id) = decoded.split_once('#').unwrap_or((&decoded, ""));
+        // `#id` だけのリンクは、このページの中を指す。
         let page = file.strip_suffix(".html").unwrap_or(self.page);
         let target = anchor(page, id);
         let words = self.children(link);
+
         if let Some(number) = self.appendix.source(page, id) {
             return reference(&target, &format!("{words}<sup>[{number}]</sup>"));
         }
         if let Some(number) = self.appendix.web_page(page) {
             let words = format!("{words}<sup>[W{number}]</sup>");
+            // Web 版のアドレスが分からなければ、巻末の一覧の項目を指す。
             return match &self.appendix.address {
                 Some(address) => {
                     format!(r#"<a href="{}">{words}</a>"#, escape(&(address.clone() + href)))
@@ -273,7 +292,8 @@ impl Writer<'_> {
         self.link_in_text(page, &target, words)
     }
 
-    /// 本文のページ `page` にある `target` へのリンク。すぐに探せる行き先には、ページ番号を添えない。
+    /// 本文のページ `page` にある `target` へのリンク。
+    /// すぐに探せる行き先には、ページ番号を添えない。
     fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
         // 同じ章の図と表は、図や表の番号で探せる。
         if words.starts_with(['図', '表']) && words.contains('-') {
@@ -289,12 +309,14 @@ impl Writer<'_> {
         if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
             return reference(target, &words);
         }
+        // 紙の 1 枚と紛れないように、リンクの文字の終わりの「ページ」は「節」にする。
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
         paged_reference(target, &words)
     }
 
     /// 図の 2 つの形のうち、載せるほう。
     fn figure(&mut self, forms: ElementRef) -> String {
+        // 時系列の形は、`body` が見出しごとに決めてある。ほかの図は、紙でだけ横の形を試す。
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
         if may_be_wide && let Some(svg) = all(forms, "svg").find(is_wide) {
@@ -317,9 +339,13 @@ impl Writer<'_> {
     fn prediction(&mut self, prediction: ElementRef) -> String {
         self.answers.predictions += 1;
         let name = self.answers.last_prediction();
+
+        // 選択肢は折り畳みで、その題が選択肢の文、中身が解説である。ほかの要素は、問いの文である。
         let (choices, question): (Vec<_>, Vec<_>) =
             prediction.child_elements().partition(|it| it.value().name() == "details");
         let question: String = question.into_iter().map(|it| self.element(it)).collect();
+
+        // 本文には選択肢だけを並べる。答えには、正解の印と解説をつけて、もう一度並べる。
         let mut listed = String::new();
         let mut reasons = String::new();
         for (choice, mark) in choices.into_iter().zip(CHOICES.chars()) {
@@ -329,8 +355,9 @@ impl Writer<'_> {
             reasons += &format!(r#"<p class="{class}"><b>{mark}</b>　{words}</p>"#);
             reasons += &format!(r#"<div class="why">{}</div>"#, self.children(choice));
         }
+
         let id = self.id(prediction);
-        let pointer = self.answer(prediction, &name, &reasons);
+        let pointer = self.set_aside(prediction, &name, &reasons);
         let pointer = format!(r#"<p class="pointer">選択肢ごとの{pointer}</p>"#);
         format!(r#"<div{id} class="predict">{}{question}{listed}{pointer}</div>"#, label(&name))
     }
@@ -340,6 +367,7 @@ impl Writer<'_> {
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
+
         // 答えの図には番号がなく、紙では、ほかの答えの後ろへ送られることがある。
         let mut html = String::new();
         for id in all(answer, "timeline").filter_map(|it| it.attr("id")) {
@@ -347,12 +375,14 @@ impl Writer<'_> {
             html += &format!("<p>最短の手順を{figure}に示す。</p>");
         }
         html += &self.children(answer);
-        let pointer = self.answer(level, &name, &html);
+
+        self.answers.has_levels = true;
+        let pointer = self.set_aside(level, &name, &html);
         format!(r#"{}<p class="pointer">答えと{pointer}</p>"#, designs(level, answer))
     }
 
     /// 問い `question` の答え `html` を取り分け、そこへのリンクを返す。
-    fn answer(&mut self, question: ElementRef, name: &str, html: &str) -> String {
+    fn set_aside(&mut self, question: ElementRef, name: &str, html: &str) -> String {
         let asked = anchor(self.page, question.attr("id").unwrap_or_default());
         let title = paged_reference(&asked, "問題");
         let title = label(&format!(r#"{name} の答え　<span class="asked">{title}</span>"#));
@@ -380,7 +410,7 @@ fn lead_of(element: ElementRef) -> String {
 
 /// `parent` の直下の文字 `words` を、コードか文かに応じて組む。
 fn set_in(parent: ElementRef, words: &str) -> String {
-    let is_in = |name| parent.value().name() == name || is_inside(parent, name);
+    let is_in = |tag| is_within(parent, tag);
     match parent.value().name() {
         _ if is_in("code") && is_in("pre") => typeset::code(words),
         _ if is_in("code") => typeset::inline_code(words),
@@ -389,14 +419,20 @@ fn set_in(parent: ElementRef, words: &str) -> String {
     }
 }
 
-fn is_inside(element: ElementRef, tag: &str) -> bool {
-    element.ancestors().filter_map(ElementRef::wrap).any(|it| it.value().name() == tag)
+/// `element` かその祖先のタグが、`tag` か。
+fn is_within(element: ElementRef, tag: &str) -> bool {
+    element
+        .ancestors()
+        .filter_map(ElementRef::wrap)
+        .chain([element])
+        .any(|it| it.value().name() == tag)
 }
 
 /// コードの行の `style`(`--i:字下げの桁`)を、変数を使わない属性にする。
 fn hanging_indent(style: &str) -> Option<String> {
     let indent: f64 = style.strip_prefix("--i:")?.parse().ok()?;
-    // 折り返した続きは、その行の字下げより 2 桁下げる。等幅の書体の 1 桁は、広いもので 0.6 em である。
+    // 折り返した続きは、その行の字下げより 2 桁下げる。
+    // 等幅の書体の 1 桁は、広いもので 0.6 em である。
     let em = (indent + 2.0) * 6.0 / 10.0;
     Some(format!(r#" style="padding-left:{em}em;text-indent:-{em}em""#))
 }
@@ -415,6 +451,7 @@ fn is_solution(element: ElementRef) -> bool {
         && element.child_elements().any(|it| it.attr("hidden").is_some())
 }
 
+/// 図の 2 つの形のうち、横の形か。
 fn is_wide(svg: &ElementRef) -> bool {
     has_class(*svg, "tl-across") || has_class(*svg, "gr-wide")
 }
@@ -437,13 +474,15 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     let items = list.child_elements().map(|item| text(item).chars().count());
     let mut lines: usize = items.map(|letters| letters.div_ceil(letters_per_line)).sum();
     if !is_narrow {
+        // 高さの小数部は捨てる。
         let height = |svg: ElementRef| svg.attr("height")?.split('.').next()?.parse::<usize>().ok();
         lines += all(figure, "svg").filter(is_wide).filter_map(height).sum::<usize>() / LINE_HEIGHT;
     }
     lines <= LINES
 }
 
-/// 課題 `level` で選べる設計。ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
+/// 課題 `level` で選べる設計。
+/// ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
 fn designs(level: ElementRef, answer: ElementRef) -> String {
     let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
     let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
@@ -458,7 +497,8 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
     format!("<p><b>設計</b>　{task}</p><ul>{items}</ul>")
 }
 
-/// 1 冊の本として読める文にする。表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
+/// 1 冊の本として読める文にする。
+/// 表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
 fn reworded(words: &str) -> String {
     let opens_a_cell = |it: &str| {
         // 「キャンセル」の中の「セル」は、表のセルではない。
@@ -478,6 +518,7 @@ fn is_bold_alone(paragraph: ElementRef) -> bool {
     !words.ends_with('。') && all(paragraph, "strong").any(|it| text(it) == words)
 }
 
+/// 目次に載せない小見出し。
 fn label(words: &str) -> String {
     format!(r#"<p class="label">{words}</p>"#)
 }

@@ -11,7 +11,8 @@ const INLINE: [&str; 11] =
 const VERBATIM: [&str; 4] = ["code", "kbd", "pre", "svg"];
 /// [`escape`] の書く文字参照と、それが表す文字。
 const ENTITIES: [(&str, char); 4] = [("&amp;", '&'), ("&lt;", '<'), ("&gt;", '>'), ("&quot;", '"')];
-/// 文中のコードのうち、これより長い語は途中で行を変えてよい。丸ごと次の行へ送ると、前の行の字間が空く。
+/// 文中のコードのうち、これより長い語は途中で行を変えてよい。
+/// 丸ごと次の行へ送ると、前の行の字間が空く。
 const LONG_WORD: usize = 12;
 /// 切れ目のないままこれより長い名前があれば、その段落は行末をそろえない。
 const RAGGED: usize = 20;
@@ -40,6 +41,7 @@ fn is_wide(letter: char) -> bool {
     letter >= '\u{2e80}'
 }
 
+/// 全角の文字を含むか。
 fn has_japanese(letters: &[Letter]) -> bool {
     letters.iter().any(|it| is_wide(it.value))
 }
@@ -52,6 +54,8 @@ pub fn japanese(html: &str) -> String {
         widen_colons(run, &mut edits);
         tie_counters(run, &mut edits);
     }
+
+    // 置き換えを、前から順に適用する。置き換えられる文字は、どれも 1 バイトである。
     let mut written = String::new();
     let mut from = 0;
     for (at, replacement) in edits {
@@ -131,6 +135,7 @@ fn unquoted(run: &[Letter]) -> Vec<(usize, Letter)> {
 
 /// 和文の補足を囲む丸括弧を、全角にする。
 fn widen_parentheses(run: &[Letter], edits: &mut Edits) {
+    // まだ閉じていない、開き括弧の番号。
     let mut opened = Vec::new();
     for (at, Letter { offset, value }) in unquoted(run) {
         if value == '(' {
@@ -223,6 +228,7 @@ pub fn prose(words: &str) -> String {
     let mut html = String::new();
     for piece in letters.chunk_by(|a, b| is_numeric(a) == is_numeric(b)) {
         let piece = String::from_iter(piece);
+        // 年、月、日の桁数で見分ける。
         let is_date = piece.split('-').map(str::len).eq([4, 2, 2]);
         if is_date {
             html += &unbroken(&piece);
@@ -233,7 +239,8 @@ pub fn prose(words: &str) -> String {
     html
 }
 
-/// `words` のうち、`--test` のようなオプションは途中で行が変わらないようにし、ほかの語は `write` で書く。
+/// `words` のうち、`--test` のようなオプションは途中で行が変わらないようにし、
+/// ほかの語は `write` で書く。
 fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
     let mut html = String::new();
     for piece in words.split_inclusive([' ', '\n']) {
@@ -273,10 +280,12 @@ pub fn drawn(block: &str) -> String {
     let mut y = 0;
     for line in block.lines() {
         let letters: Vec<_> = line.chars().collect();
+        // 左右に、1 桁ずつ余白を取る。
         let mut x = COLUMN;
         y += LINE;
         for word in letters.chunk_by(is_same_word) {
-            // 等幅の書体の 1 桁は、文字の大きさの 0.6 倍である。全角の文字は、大きくして 2 桁に合わせる。
+            // 等幅の書体の 1 桁は、文字の大きさの 0.6 倍である。
+            // 全角の文字は、大きくして 2 桁に合わせる。
             let (advance, size) = if is_wide(word[0]) { (2 * COLUMN, 12) } else { (COLUMN, 10) };
             if word[0] != ' ' {
                 let word = escape(&String::from_iter(word));
@@ -286,6 +295,7 @@ pub fn drawn(block: &str) -> String {
         }
         width = width.max(x + COLUMN);
     }
+    // `y` は最後の行のベースラインなので、その下に半行の余白を足す。
     let height = y + LINE.div_ceil(2);
     format!(
         "<div class=\"art\"><svg xmlns=\"http://www.w3.org/2000/svg\" \

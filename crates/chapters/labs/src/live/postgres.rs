@@ -22,16 +22,20 @@ const ADVISORY_TOKEN: &str = include_str!("../../sql/advisory_token.sql");
 const ADVISORY: &str = "SELECT 1::bigint WHERE pg_try_advisory_lock(1)";
 const ADVISORY_XACT: &str = "SELECT 1::bigint WHERE pg_try_advisory_xact_lock(1)";
 const ROW: &str = "SELECT amount FROM stock FOR UPDATE SKIP LOCKED";
+/// 読む前にトークンを登録する文。トークンが古ければ、行を返さない。
 const REGISTER: &str = "UPDATE stock SET token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
+/// トークンが古くないときだけ書く文。拒否されれば、行を返さない。
 const WRITE: &str =
     "UPDATE stock SET amount = $2, token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
 
-/// `FOR UPDATE` は、行のほかに、テーブルにも弱いロックをかける。行のロックは `pg_locks` に出ないので、そちらを見る。
+/// `FOR UPDATE` は、行のほかに、テーブルにも弱いロックをかける。
+/// 行のロックは `pg_locks` に出ないので、そちらを見る。
 const IS_HELD: &str = "
     SELECT count(*) FROM pg_locks
     WHERE locktype = 'advisory' OR (relation = 'stock'::regclass AND mode = 'RowShareLock')";
 
-/// PgBouncer が張った接続を、張った順に並べる。勧告的ロックを持っているかと、最後に文を実行した接続かを返す。
+/// PgBouncer が張った接続を、張った順に並べる。
+/// 勧告的ロックを持っているかと、最後に文を実行した接続かを返す。
 const POOLED: &str = "
     SELECT pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory'),
            query_start IS NOT DISTINCT FROM max(query_start) OVER ()
@@ -39,6 +43,7 @@ const POOLED: &str = "
     WHERE backend_type = 'client backend' AND application_name = ''
     ORDER BY backend_start";
 
+/// サーバーを起動してテーブルを作り、サーバーの名前とバージョンを返す。
 pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> {
     let is_pooled = setup.lab.is_pooled();
     let software =
@@ -53,6 +58,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 
 /// [`ADVISORY_TOKEN`] の 2 つの文。
 fn token_statements() -> (&'static str, &'static str) {
+    // ビルド時に埋め込むファイルで、区切りの空行は必ずある。
     ADVISORY_TOKEN.split_once("\n\n").unwrap_or_default()
 }
 
@@ -80,6 +86,7 @@ fn scalar(db: &mut Client, sql: &str, numbers: &[i64]) -> Result<Option<i64>, po
     rows.first().map(|row| row.try_get(0)).transpose()
 }
 
+/// 行を返すはずの文の値。行がなければ、エラーにする。
 fn required(number: Option<i64>) -> Result<i64> {
     number.ok_or_else(|| Error::Unexpected("行がない".to_owned()))
 }
@@ -152,6 +159,7 @@ impl Postgres {
                 ROW,
             ),
             PooledTransaction => transaction("BEGIN".to_owned(), ADVISORY_XACT),
+            // 残る `Advisory` と `PooledSession` には、タイムアウトがない。
             _ => session(String::new()),
         }
     }
@@ -162,20 +170,24 @@ impl Lock for Postgres {
         let Statements { before, acquire, .. } = self.statements();
         let mut db = self.open()?;
         db.batch_execute(&before)?;
-        let token = scalar(&mut db, acquire, &[])?;
-        let mut votes = vec![Some(token.is_some())];
-        if self.setup.lab.is_pooled() {
-            // PgBouncer の先の接続を 1 つずつノードとして描く。答えたのは、文を実行した接続だけである。
-            votes =
-                self.backends()?.iter().map(|it| it.ran_last.then_some(token.is_some())).collect();
-        }
-        if token.is_none() {
+        let returned = scalar(&mut db, acquire, &[])?;
+        let is_granted = returned.is_some();
+
+        let votes = if self.setup.lab.is_pooled() {
+            // PgBouncer の先の接続を 1 つずつノードとして描く。
+            // 答えたのは、文を実行した接続だけである。
+            self.backends()?.iter().map(|it| it.ran_last.then_some(is_granted)).collect()
+        } else {
+            vec![Some(is_granted)]
+        };
+        if !is_granted {
+            // `before` がトランザクションを始めていれば、終わらせる。
             db.batch_execute("ROLLBACK")?;
             return Ok(Reply::Busy(votes));
         }
         *self.held.borrow_mut() = Some(db);
         // トークンを使わない取得の文が返す数に、意味はない。
-        let token = if self.setup.lab.guard == Guard::Token { token } else { None };
+        let token = returned.filter(|_| self.setup.lab.guard == Guard::Token);
         Ok(Reply::Granted(token, votes))
     }
 
@@ -224,7 +236,8 @@ impl Stock for Postgres {
     }
 }
 
-/// サーバーが、接続を切っていたか。切る前の通知を読むか、閉じたソケットに当たるかは、順序しだいである。
+/// サーバーが、接続を切っていたか。
+/// 切る前の通知を読むか、閉じたソケットに当たるかは、順序しだいである。
 fn is_cut(error: &postgres::Error) -> bool {
     let is_fatal =
         |told: &postgres::error::DbError| told.parsed_severity() == Some(Severity::Fatal);

@@ -1,4 +1,5 @@
-//! etcd、Consul、ZooKeeper のレシピ。どのプログラムも、取得したらトークンを、終えたらロックを失っていたかを送る。
+//! etcd、Consul、ZooKeeper のレシピ。
+//! どのプログラムも、取得したらトークンを、終えたらロックを失っていたかを送る。
 
 use std::process::Command;
 use std::time::Duration;
@@ -13,6 +14,8 @@ const TTL: Duration = Duration::from_secs(5);
 const LONG: Duration = Duration::from_secs(3600);
 
 /// 止まった持ち主から次の持ち主へ、トークンを増やしながら引き継がれること。
+///
+/// `start` はサーバーを起動してポートを返し、`program` はレシピを動かすコマンドを作る。
 fn hands_over(
     product: &str,
     program: fn() -> Result<Command>,

@@ -50,15 +50,18 @@ fn a_decimal_point_in_a_tick_takes_half_the_room_of_a_digit() {
 
 #[test]
 fn a_point_outside_stays_on_the_edge() {
+    // どちらの軸も、目盛りは 10 から 30 までである。
     assert_eq!(plot(&[(99.0, f64::NEG_INFINITY)]), plot(&[(30.0, 10.0)]));
 }
 
-/// 2 本の線は、左の端のほかは重なっている。左の端は印で混んでいるが、見分けがつくのはそこだけである。
+/// 2 本の線は、左の端のほかは重なっている。
+/// 左の端は印で混んでいるが、見分けがつくのはそこだけである。
 #[test]
 fn a_line_is_named_where_it_runs_alone_even_among_marks() {
     let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (240.0, "240".into())] };
     let line = |name: &str, from, y| (name.to_owned(), vec![(from, y), (240.0, y)]);
     let lines = vec![line("A", 0.0, 120.0), line("B", 20.0, 118.0)];
+    // B が始まる 20 の手前までを、A の上の印で埋める。
     let harms = (0..40).map(|nth| (f64::from(nth) / 2.0, 120.0)).collect();
     let plot =
         Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes: Vec::new() };
@@ -90,7 +93,8 @@ fn crowded(seed: u32) -> String {
     Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes }.drawing(Vec::new()).svg
 }
 
-/// ラベルの場所は、読みやすさの順位で決まる。規則では 1 つに決まらないので、場所と引き出し線を固定する。
+/// ラベルの場所は、読みやすさの順位で決まる。
+/// 規則では 1 つに決まらないので、場所と引き出し線を固定する。
 #[test]
 fn labels_of_crowded_plots_are_pinned() {
     let places = |seed| {

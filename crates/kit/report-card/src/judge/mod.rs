@@ -1,7 +1,7 @@
 //! どの実行のあとにも行う、1 つの判定。規則は履歴とアダプターの宣言だけを見て、手順は知らない。
 //!
-//! まず、クライアントが有効な持ち主だと言い切れる区間(`tenure`)を求める。次に、履歴の 1 行ごと、区間の 1 つごとに
-//! 規則を当てる。規則はどれも、違反でないと分かったところで `None` を返す。
+//! まず、クライアントが有効な持ち主だと言い切れる区間(`tenure`)を求める。次に、履歴の 1 行ごと、
+//! 区間の 1 つごとに規則を当てる。規則はどれも、違反でないと分かったところで `None` を返す。
 
 mod exclusion;
 mod notice;
@@ -63,7 +63,7 @@ impl Judge<'_> {
         let mut breaches = Vec::new();
         for client in Client::ALL {
             for row in self.run.by(client) {
-                breaches.extend(self.outcome(client, row));
+                breaches.extend(self.impossible_result(client, row));
                 breaches.extend(self.blockage(client, row));
                 breaches.extend(self.impatience(client, row));
                 breaches.extend(self.hang(client, row));
@@ -78,8 +78,9 @@ impl Judge<'_> {
         breaches
     }
 
-    /// `row` の結果が、正しいロックにはありえないものか。
-    fn outcome(&self, client: Client, row: &Operation) -> Option<Breach> {
+    /// `row` の結果が、正しいロックにはありえないものなら、その違反。
+    fn impossible_result(&self, client: Client, row: &Operation) -> Option<Breach> {
+        // 操作でない行のうち、違反になりうるのは、アダプターの終了だけである。
         let Some(op) = row.op() else { return self.crash(client, row) };
         match (op, row.reply()?.r) {
             (Acquire { .. }, Answer::Yes) => self.overlap(client, row),

@@ -8,7 +8,8 @@ use crate::protocol::Answer;
 use crate::run::{Event, Fault, Operation};
 
 impl Judge<'_> {
-    /// 1 つのノードだけが記録を失ったか。資源やカウンターがそのノードにあっても、ロックの誤りではない。
+    /// 1 つのノードだけが記録を失ったか。
+    /// 資源やカウンターがそのノードにあっても、ロックの誤りではない。
     fn has_lost_node(&self) -> bool {
         let mut faults = self.run.faults();
         faults.any(|it| matches!(it.event, Event::Fault { fault: Fault::Wipe, node: Some(_), .. }))
@@ -25,22 +26,27 @@ impl Judge<'_> {
 
     /// 応答が `first`、`second` の順に届いた 2 つの取得の、トークンを比べる。
     fn compare_tokens(&self, first: &Tenure, second: &Tenure) -> Option<Breach> {
-        let old = first.grant.token()?;
-        let new = second.grant.token()?;
+        let first_token = first.grant.token()?;
+        let second_token = second.grant.token()?;
         let at = second.start;
         let breach = |problem| Breach::new(problem, &second.grant).citing([&first.grant]);
 
-        // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。トークンも小さいはずだ。
-        if new > old && first.holds(at) {
+        // 有効な持ち主がいる間に届いた成功の応答は、その持ち主より前の取得のものである。
+        // トークンも小さいはずだ。
+        if second_token > first_token && first.holds(at) {
             return Some(breach(LateToken).firm_if(first.term_at(at).is_some()));
         }
+
         // 故障のせいで残ったロックには、同じクライアントが再入してよい。
         let may_reenter = first.client == second.client && self.run.is_hurt(second.client, at);
-        if new > old || (new == old && may_reenter) {
+        // 増えていれば正しい。再入なら、同じトークンでもよい。
+        if second_token > first_token || (second_token == first_token && may_reenter) {
             return None;
         }
+
         // 2 つの取得が重なっていれば、`second` のほうが先に実行され、応答だけが遅れた可能性がある。
-        let is_firm = new == old || first.start <= second.grant.called;
+        // トークンが同じか、2 つが重なっていなければ、応答の遅れでは説明できない。
+        let is_firm = second_token == first_token || first.start <= second.grant.called;
         if !is_firm && !second.holds(at) {
             return None;
         }
@@ -55,17 +61,20 @@ impl Judge<'_> {
         if row.has_failed() {
             return self.refusal(row);
         }
+        // 書き込みの消失は、あとの読み取りで分かる。`row` が書き込みなら、`None` になる。
         self.lost_update(row)
     }
 
-    /// 書き込み `write` のもとになった読み取り。
+    /// 書き込み `write` のもとになった読み取り。同じクライアントの、直前の成功した読み取りである。
     fn basis(&self, write: &Operation) -> Option<&Operation> {
+        // 履歴は、呼んだ時刻の順に並んでいる。
         let earlier = self.run.operations.partition_point(|it| it.called < write.called);
         let mut rows = self.run.operations[..earlier].iter();
         rows.rfind(|it| it.client() == write.client() && it.value().is_some())
     }
 
-    /// `read` の値のもとになった書き込みをさかのぼっても、その前に受理された書き込みに行き当たらない。
+    /// `read` の値のもとになった書き込みをさかのぼっても、
+    /// その前に受理された書き込みに行き当たらない。
     fn lost_update(&self, read: &Operation) -> Option<Breach> {
         // 読んだ値と、そのもとになった値
         let mut lineage = BTreeSet::from([read.value()?]);
@@ -95,7 +104,8 @@ impl Judge<'_> {
     fn refusal(&self, row: &Operation) -> Option<Breach> {
         let at = row.completed;
         let tenure = self.tenures.iter().find(|it| it.includes(row) && it.holds(at))?;
-        // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、持ち主も拒否してよい。
+        // バージョンやトークンを比べる資源は、ほかのクライアントが触れたあとなら、
+        // 持ち主も拒否してよい。
         let interferes = |it: &Operation| {
             let may_write = it.is_fault() || (it.is_access() && !it.answered(Answer::No));
             may_write

@@ -16,7 +16,8 @@ pub struct Setup {
     pub lock_clock: u64,
     /// この時刻までに、すべての注文が終わらなければならない
     pub limit: Ms,
-    /// 取得を拒否されたワーカーを、ロックが空くまで待たせるか。結果の同じ問い合わせを省いて、探索を速くする
+    /// 取得を拒否されたワーカーを、ロックが空くまで待たせるか。
+    /// 結果の同じ問い合わせを省いて、探索を速くする
     pub skips_polls: bool,
     /// 在庫の足りない注文を、キャンセルしてよいか。そうなら、モニターは `ledger.rs` の帳簿もつける
     pub may_refuse: bool,
@@ -26,7 +27,7 @@ impl Setup {
     /// 本の話の設定。リース期間は 10 秒で、時計は正確である。
     pub const STORY: Setup = Setup::leasing(10_000);
 
-    /// リース期間が `ttl` で、時計が正確な設定。
+    /// リース期間が `ttl` で、時計が正確な設定。注文は、リース期間の 60 倍まで待つ。
     pub const fn leasing(ttl: Ms) -> Setup {
         Setup {
             ttl,
@@ -38,12 +39,13 @@ impl Setup {
         }
     }
 
-    /// 応答のないリクエストを、ワーカーがあきらめるまでの時間。
+    /// 応答のないリクエストを、ワーカーがあきらめるまでの時間。リース期間の 3 割である。
     pub const fn timeout(self) -> Ms {
         self.ttl * 3 / 10
     }
 
-    /// 本の話の、`lane` が受け持つ 1 箱の注文。A は 3 個、B は 5 個で、検品にはリース期間の 2 割かかる。
+    /// 本の話の、`lane` が受け持つ 1 箱の注文。
+    /// A は 3 個、B は 5 個で、検品にはリース期間の 2 割かかる。
     pub const fn order(self, lane: Lane) -> Order {
         let (id, quantity) = match lane {
             Lane::A => (41, 3),
@@ -72,13 +74,14 @@ impl Lane {
     /// すべてのレーン。添字は `lane as usize` である。
     pub const ALL: [Lane; 5] = [Lane::A, Lane::Twin, Lane::B, Lane::C, Lane::Admin];
 
-    /// ワーカーに渡す名前。
+    /// ワーカーに渡す名前。`A'` には、A と同じ名前を渡す。
     pub fn name(self) -> Name {
         Name::new(self.label().trim_end_matches('\''))
     }
 
     /// 文と図の中での呼び名。
     pub fn label(self) -> &'static str {
+        // `Lane::ALL` と同じ順に並べる。
         ["A", "A'", "B", "C", "管理者"][self as usize]
     }
 }

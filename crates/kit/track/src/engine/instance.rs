@@ -38,7 +38,8 @@ impl Input {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
 pub enum Output {
-    /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。起動への応答は `OK` である
+    /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。
+    /// 起動への応答は `OK` である
     Reply { reply: Reply, operations: Vec<Operation> },
     /// ワーカーが、ソースの `line` 行目で呼び出しの答えを待っている。行が分からなければ 0
     Call { call: Call, line: u32 },
@@ -48,7 +49,8 @@ pub enum Output {
     Failed(String),
 }
 
-/// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、エンジンからは同じに見える。
+/// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、
+/// エンジンからは同じに見える。
 pub trait Subject {
     /// `first` を最初の入力として受けるものを、1 つ用意する。
     ///
@@ -57,12 +59,14 @@ pub trait Subject {
     /// 起動できない。エラーは、読者に見せる文である。
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String>;
 
-    /// 別のプロセスで動くか。そうなら、応答しなくなった実行は、繰り返すたびにタイムアウトを待つことになる。
+    /// 別のプロセスで動くか。
+    /// そうなら、応答しなくなった実行は、繰り返すたびにタイムアウトを待つことになる。
     fn is_remote(&self) -> bool {
         false
     }
 
-    /// これまでの実行が残したものを、できるだけ捨てる。別のプロセスなら、グローバル変数も初めに戻る。
+    /// これまでの実行が残したものを、できるだけ捨てる。
+    /// 別のプロセスなら、グローバル変数も初めに戻る。
     fn restart(&self) {}
 }
 
@@ -74,7 +78,8 @@ pub trait Instance {
     /// 専用のプロセスで動いていれば、シグナルを送る。
     fn signal(&mut self, _: Signal) {}
 
-    /// このサーバーへのリクエストが滞った。何文かに分けて処理するサーバーは、途中まで実行しておいてよい。
+    /// このサーバーへのリクエストが滞った。
+    /// 何文かに分けて処理するサーバーは、途中まで実行しておいてよい。
     fn stall(&mut self, _: Request) {}
 }
 
@@ -101,17 +106,20 @@ enum Linked {
 
 impl Instance for Linked {
     fn feed(&mut self, input: &Input) -> Output {
+        // 読者のコードのパニックで判定ごと止まらないよう、失敗の出力に変える。
         let result = panic::catch_unwind(AssertUnwindSafe(|| self.run(input)));
         result.unwrap_or_else(|_| Output::Failed(format!("{}がパニックした。", input.recipient())))
     }
 }
 
 impl Linked {
+    /// `input` を処理する。最初の入力で、サーバーかワーカーのどちらかになる。
     fn run(&mut self, input: &Input) -> Output {
         match (&mut *self, input) {
             (Linked::Unstarted(program), Input::Boot { role, ttl, records }) => {
                 let disk = Disk::holding(records.clone());
                 let handler = program.start(*role, *ttl, disk.clone());
+                // 起動の途中のディスクの操作は、起動への応答に添える。
                 let operations = disk.take_operations();
                 *self = Linked::Server(handler, disk);
                 Output::Reply { reply: Reply::Ok, operations }
@@ -128,6 +136,7 @@ impl Linked {
                 output
             }
             (Linked::Worker(task, mailbox), Input::Answer(answer)) => {
+                // 答えを置いてから動かすと、止まっていた `.await` がそれを受け取る。
                 mailbox.answer.set(Some(*answer));
                 resume(task, mailbox)
             }
@@ -138,10 +147,12 @@ impl Linked {
 
 /// ワーカーを、答えのない次の `.await` まで動かす。
 fn resume(task: &mut Task, mailbox: &Mailbox) -> Output {
+    // いつ動かすかはエンジンが決めるので、ウェイカーは何もしなくてよい。
     let mut context = Context::from_waker(Waker::noop());
     if task.as_mut().poll(&mut context).is_ready() {
         return Output::Done;
     }
+    // io の操作で止まったのなら、その呼び出しが置いてある。
     match mailbox.call.take() {
         Some((call, line)) => Output::Call { call, line },
         None => Output::Failed("ワーカーが、io の操作ではないものを .await している。".to_owned()),

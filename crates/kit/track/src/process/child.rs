@@ -7,7 +7,8 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-/// 読んだ名前のシグナルをプロセスグループ `$1` に送る。入力が閉じたら判定が死んだので、後始末をする。
+/// 読んだ名前のシグナルをプロセスグループ `$1` に送る。
+/// 入力が閉じたら判定が死んだので、後始末をする。
 ///
 /// 標準ライブラリだけでは、シグナルを送ることも受けることもできないので、`sh` に任せる。
 const GUARD: &str =
@@ -27,9 +28,13 @@ impl Process {
     /// `command` を起動する。
     pub(super) fn spawn(command: &mut Command) -> io::Result<Process> {
         command.stdin(Stdio::null()).stdout(Stdio::piped());
-        let mut process = Process { child: in_own_group(command).spawn()?, guard: None };
+        let child = in_own_group(command).spawn()?;
+        // 先に `Process` にしておけば、`GUARD` を起動できなくても、`Drop` が子を終わらせる。
+        let mut process = Process { child, guard: None };
         if cfg!(unix) {
             let mut guard = Command::new("sh");
+            // 2 つ目の `sh` は `$0` になる。
+            // 子はグループの先頭なので、その ID がグループの ID である。
             guard.args(["-c", GUARD, "sh", &process.child.id().to_string()]);
             guard.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
             process.guard = Some(in_own_group(&mut guard).spawn()?);
@@ -38,6 +43,7 @@ impl Process {
     }
 
     /// 標準出力に表示されるアドレスを待つ。ほかの行は、標準エラー出力に流す。
+    /// [`STARTUP`] のうちに表示されなければ `None`。標準出力を手放すので、呼べるのは 1 回である。
     pub(super) fn address(&mut self) -> Option<SocketAddr> {
         let output = self.child.stdout.take()?;
         let (sender, receiver) = mpsc::channel();
@@ -70,6 +76,8 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
+        // グループごと終わらせてから、`GUARD` と子を回収する。
+        // シグナルのない OS では、子だけが終わる。
         self.signal("KILL");
         for child in self.guard.iter_mut().chain([&mut self.child]) {
             // もう終わっているプロセスには失敗するが、それでかまわない。
@@ -85,7 +93,8 @@ pub(crate) fn lines_of(output: impl io::Read) -> impl Iterator<Item = String> {
     lines.map(|line| String::from_utf8_lossy(&line).into_owned())
 }
 
-/// 端末の Ctrl-C が届かず、`go run` のように子を作るコマンドにもまとめてシグナルを送れるようにする。
+/// 端末の Ctrl-C が届かず、
+/// `go run` のように子を作るコマンドにもまとめてシグナルを送れるようにする。
 pub(super) fn in_own_group(command: &mut Command) -> &mut Command {
     #[cfg(unix)]
     std::os::unix::process::CommandExt::process_group(command, 0);

@@ -6,7 +6,8 @@ use rustix::process::Signal;
 use super::run::{Place, each, until, with_script};
 use super::stand_ins::{cast, server};
 
-/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作る、アダプターの前置き。
+/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作る、
+/// アダプターの前置き。
 const STUBBORN: &str = "trap '' INT TERM HUP PIPE; \
     mkdir -p $TMPDIR/$$/file; chmod 500 $TMPDIR/$$; \
     export SCRIPT='touch $TMPDIR/fled.$LOCK_CLIENT; exec sleep 600'; \
@@ -14,7 +15,8 @@ const STUBBORN: &str = "trap '' INT TERM HUP PIPE; \
 
 #[test]
 fn no_signal_leaves_anything() -> Result<()> {
-    // アダプターの起動を待っている間と、持ち主を止めている間に送る。TTL が長いので、どちらも自分では終わらない。
+    // アダプターの起動を待っている間と、持ち主を止めている間に送る。
+    // TTL が長いので、どちらも自分では終わらない。
     let starting = "touch reached";
     let paused = "serve ',\"ttl_ms\":30000'";
     let cases = [
@@ -49,7 +51,7 @@ fn no_signal_leaves_anything() -> Result<()> {
 
 #[test]
 fn a_server_that_fails_to_start_in_the_middle_costs_only_its_case() -> Result<()> {
-    // restart のサーバーは、倍の TTL で起動する。
+    // restart のサーバーは倍の TTL で起動するので、下調べは通り、restart でだけ起動に失敗する。
     let start = format!("'test {{ttl_ms}} = 3000 || exit; '{}", server("{dir}")?);
     let arguments = format!("run --ttl 3000 --scenario restart --start {start}");
     Place::new()?.shell(&arguments, &cast("right")?)?.shows(3, "判定できず restart")
@@ -66,6 +68,7 @@ fn a_server_killed_in_the_middle_is_named() -> Result<()> {
 
 #[test]
 fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
+    // (実在しないパスにする環境変数, メッセージに含まれるはずの言葉)
     let broken = [("PATH", "apt-get install redis-server"), ("TMPDIR", "TMPDIR")];
     each(&broken, |place, (variable, words)| {
         let mut command = place.command("run --server redis -- true");

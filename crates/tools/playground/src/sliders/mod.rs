@@ -1,6 +1,7 @@
 //! 2 つのつまみを動かすと、その値で章のプログラムを実行し直す図。
 //!
-//! 1 回の答えは 1 本の筋書きの実行で、探索はしない。害があるかどうかは、式ではなく実行の記録から決める。
+//! 1 回の答えは 1 本の筋書きの実行で、探索はしない。
+//! 害があるかどうかは、式ではなく実行の記録から決める。
 
 mod drift;
 mod pause;
@@ -58,13 +59,17 @@ fn seconds_knob(name: &str, range: RangeInclusive<u64>, start: u64) -> Knob {
     }
 }
 
-/// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、モデルには届かない。
+/// `text` を、`knob` の値として読む。
+///
+/// 選べる値と同じ書き方のものだけを受け取るので、範囲の外の数も、数でないものも、
+/// モデルには届かない。
 fn read(knob: &Knob, text: &str) -> Result<u64, Error> {
     let mut values = (knob.min..=knob.max).step_by(knob.step as usize);
+    // `seconds` は 1000 で割った小数を書くだけなので、単位が秒でないつまみにも使える。
     values.find(|it| seconds(*it) == text).ok_or_else(|| Error::OutOfRange(knob.name.clone()))
 }
 
-/// 結果の表と同じく、害のない実行には保護と同じ記号をつける。
+/// 結末の行のクラス。結果の表と同じく、害のない実行には保護と同じ記号をつける。
 fn class(is_harmful: bool) -> String {
     if is_harmful { Impact::Harm } else { Impact::Protection }.class().into()
 }

@@ -1,9 +1,10 @@
 //! ページごとの、短い説明と正式なアドレス。検索サイトの結果に出る。
 //!
-//! mdBook のテンプレートには、ページごとに替わる説明の置き場所がない。そこで前処理が、すべてのページの分を
-//! [`FILE`] に置く。テンプレートは、その中から自分のページの分を選ぶ。
+//! mdBook のテンプレートには、ページごとに替わる説明の置き場所がない。そこで前処理が、
+//! すべてのページの分を [`FILE`] に置く。テンプレートは、その中から自分のページの分を選ぶ。
 //!
-//! 正式なアドレスは、`https://` から書かないと働かない。公開するときだけ、公開するところ([`ORIGIN`])を渡して書く。
+//! 正式なアドレスは、`https://` から書かないと働かない。
+//! 公開するときだけ、公開するところ([`ORIGIN`])を渡して書く。
 
 use std::path::Path;
 
@@ -14,7 +15,8 @@ use serde_json::{Map, Value};
 use crate::html::typography::escape;
 use crate::system::files;
 
-/// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。ビルドするたびに作るので、Git の管理の外に置く。
+/// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。
+/// ビルドするたびに作るので、Git の管理の外に置く。
 pub const FILE: &str = "theme/head.hbs";
 /// 公開するところの、book.toml の項目(例: `https://example.com`)。この下の `site-url` に本がある。
 pub const ORIGIN: &str = "preprocessor.workbook.origin";
@@ -61,6 +63,7 @@ fn head(pages: &[Value], published: Option<&str>) -> String {
         if number == 0 {
             tags.insert("index.md".to_owned(), html.as_str().into());
         }
+        // テンプレートの `path` は原稿のパスなので、拡張子を戻す。
         tags.insert(path.replace(".html", ".md"), html.into());
     }
     // 表にないページには、本全体の説明を置く。
@@ -74,6 +77,7 @@ fn description(page: &Value) -> String {
     let text = summary(page).unwrap_or_default();
     let mut words = String::new();
     for sentence in text.split('\n').flat_map(|line| line.split_inclusive('。')) {
+        // 初めの 1 文は、長くても入れる。
         if !words.is_empty() && words.chars().count() + sentence.chars().count() > LENGTH {
             break;
         }
@@ -99,10 +103,13 @@ mod tests {
 
     #[test]
     fn the_summary_is_cut_between_sentences() {
+        // 1 文目に続けると、`LENGTH` を超える長さにする。
         let long = "あ".repeat(LENGTH - 5);
         let text = format!("期限をつける。\n{long}。\n終わり。");
         let page = json!(["a.html", "題", [["", "", "前"], ["b", SUMMARY, text]]]);
         assert_eq!(description(&page), "期限をつける。");
+
+        // 要約がなければ、文のある初めの節を使う。
         let page = json!(["a.html", "題", [["", "題", ""], ["b", "見出し", "一。二。"]]]);
         assert_eq!(description(&page), "一。二。");
     }

@@ -30,7 +30,8 @@ pub(crate) fn is_wide(character: char) -> bool {
 
 /// 1 字でも、前の言葉の終わりになる助詞。ほかの 1 字(食い違う、桁あふれ)は、言葉の途中である。
 const PARTICLES: &str = "はがをにとのもでへや";
-/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。継ぎ目で折らないと、半端なところで折れる。
+/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。
+/// 継ぎ目で折らないと、半端なところで折れる。
 const COMPOUND_HEAD: &str = "リーダーレス";
 const COMPOUND_TAIL: &str = "レプリケーション";
 
@@ -42,6 +43,7 @@ fn folds(text: &str) -> Vec<usize> {
     // 直前まで続いている平仮名。
     let mut kana = Vec::new();
     for (at, character) in text.char_indices() {
+        // 平仮名が 2 字以上続くか、1 字の助詞なら、文節はそこで終われる。
         let ends_phrase = match kana[..] {
             [] => false,
             [one] => PARTICLES.contains(one),
@@ -60,6 +62,7 @@ fn folds(text: &str) -> Vec<usize> {
     folds
 }
 
+/// 文節の頭になれる字か。漢字、片仮名、始めの鉤括弧、英数字が当てはまる。
 fn starts_phrase(character: char) -> bool {
     matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
         || character.is_ascii_alphanumeric()
@@ -83,7 +86,8 @@ pub(crate) fn breakable(text: &str) -> String {
     phrases.join("<wbr>")
 }
 
-/// HTML の中の片仮名の語を、途中で折れないようにする。ブラウザは、文節で折るときも「バー/ジョン」と折る。
+/// HTML の中の片仮名の語を、途中で折れないようにする。
+/// ブラウザは、文節で折るときも「バー/ジョン」と折る。
 pub(crate) fn unbroken(html: &str) -> String {
     let is_katakana = |character: &char| matches!(character, 'ァ'..='ヶ' | 'ー');
     let characters: Vec<char> = html.chars().collect();
@@ -96,6 +100,7 @@ pub(crate) fn unbroken(html: &str) -> String {
             ['>'] => in_tag = false,
             _ => {}
         }
+        // 2 字以上の並びは、片仮名の語だけである。
         if run.len() > 1 && !in_tag {
             out += &format!(r#"<span class="word">{}</span>"#, String::from_iter(run));
         } else {
@@ -154,6 +159,11 @@ mod tests {
         ] {
             assert_eq!(soften_headings(heading), broken);
         }
+    }
+
+    #[test]
+    fn plain_text_is_measured_and_broken_by_phrase() {
+        // いちばん長い文節は「クラッシュから」で、全角 7 字である。
         assert_eq!(folded_width("クラッシュから次の取得まで"), 14);
         assert_eq!(breakable("A < B の書き込み"), "A &lt; B の<wbr>書き込み");
     }

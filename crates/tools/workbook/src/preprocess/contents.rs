@@ -1,10 +1,12 @@
-//! `SUMMARY.md` から作る道案内。目次、題の上に出す部と章の番号、部の前書き、表紙に並べる部の案内がある。
+//! `SUMMARY.md` から作る道案内。
+//! 目次、題の上に出す部と章の番号、部の前書き、表紙に並べる部の案内がある。
 //!
-//! mdBook の目次は部ごとに入れ子になっておらず、スクリプトなしでは折り畳めない。そこで前処理が目次を作り、
-//! [`FILE`] に置く。どこを開いておくかは、テンプレートがページごとに決める。
+//! mdBook の目次は部ごとに入れ子になっておらず、スクリプトなしでは折り畳めない。そこで前処理が
+//! 目次を作り、[`FILE`] に置く。どこを開いておくかは、テンプレートがページごとに決める。
 //!
-//! Handlebars は `{{…}}` のたびに先頭から行を数えるので、ページごとに条件を並べると、読む時間がページ数の 2 乗で
-//! 増える。そのため、短いテンプレートの後ろに、目次の中身を 1 つの JSON として置く。
+//! Handlebars は `{{…}}` のたびに先頭から行を数えるので、
+//! ページごとに条件を並べると、読む時間がページ数の 2 乗で増える。
+//! そのため、短いテンプレートの後ろに、目次の中身を 1 つの JSON として置く。
 
 use std::path::{Path, PathBuf};
 
@@ -17,7 +19,8 @@ use crate::preprocess::numbering::relative;
 use crate::system::files;
 use crate::system::paths::slashed;
 
-/// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。ビルドのたびに作るので、Git では管理しない。
+/// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。
+/// ビルドのたびに作るので、Git では管理しない。
 pub const FILE: &str = "theme/header.hbs";
 const TEMPLATE: &str = include_str!("contents.hbs");
 
@@ -25,13 +28,17 @@ const TEMPLATE: &str = include_str!("contents.hbs");
 const OPENINGS: &str = "parts";
 
 /// ページ `path` から始まる部の前書き。`src` は原稿のディレクトリである。
+///
+/// 部の先頭でないページにはファイルがないので、`None` になる。
 #[must_use]
 pub fn opening(src: &Path, path: &Path) -> Option<String> {
     std::fs::read_to_string(src.join(OPENINGS).join(path)).ok()
 }
 
-/// 「第 n 部」の外にあるページから、番号を外す。mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
+/// 「第 n 部」の外にあるページから、番号を外す。
+/// mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
 pub fn unnumber(book: &mut Book) {
+    // 部の題と区切り線が、そこから後ろの章に番号をつけるかを決める。
     let mut is_numbered = true;
     for item in &mut book.items {
         match item {
@@ -103,8 +110,9 @@ impl Contents {
         if !path.parent().is_some_and(Path::is_dir) {
             return Ok(());
         }
+        // 最初の部より前のページは、題のない部として先頭に置く。
         let mut parts = vec![listing("", &self.front)];
-        parts.extend(self.parts.iter().map(|part| listing(&part.words(), &part.chapters)));
+        parts.extend(self.parts.iter().map(|part| listing(&part.title_html(), &part.chapters)));
         let parts = Value::from(parts).to_string();
         // テンプレートを部品 `part` として定義し、部ごとに呼ぶ。
         let definition = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
@@ -119,7 +127,7 @@ impl Contents {
     pub fn locator(&self, path: &Path, opening: Option<&str>) -> String {
         for part in self.parts.iter().filter(|part| !part.title.is_empty()) {
             if let Some(chapter) = part.chapters.iter().find_map(|it| it.position(path)) {
-                return locator_html(&part.words(), &chapter, opening);
+                return locator_html(&part.title_html(), &chapter, opening);
             }
         }
         String::new()
@@ -135,11 +143,12 @@ impl Contents {
             let title = escape(title.split(": ").next().unwrap_or_default());
             let chapter =
                 if number.is_empty() { title } else { format!("第 {number} 章 {title}") };
-            Some((part.words(), chapter))
+            Some((part.title_html(), chapter))
         })
     }
 
-    /// 章 `first` から始まる部の案内。部の題、その部が答える問い、章へのリンクを、ページ `from` に置く。
+    /// 章 `first` から始まる部の案内。
+    /// 部の題、その部が答える問い、章へのリンクを、ページ `from` に置く。
     ///
     /// # Errors
     /// その章から始まる部がないとき。
@@ -151,11 +160,11 @@ impl Contents {
         })?;
         let item = |chapter: &Entry| {
             let href = relative(from, &chapter.path);
-            format!(r#"<li><a href="{href}">{}</a></li>"#, chapter.words())
+            format!(r#"<li><a href="{href}">{}</a></li>"#, chapter.title_html())
         };
         let chapters: String = part.chapters.iter().map(item).collect();
         let href = relative(from, &path);
-        let title = part.words();
+        let title = part.title_html();
         let question = breakable(question);
         Ok(format!(
             "<div class=\"part\" data-unsearched><p class=\"part-title\">\
@@ -175,7 +184,8 @@ impl Part {
         Part { number, title: title.to_owned(), chapters: Vec::new() }
     }
 
-    fn words(&self) -> String {
+    /// 部の番号と題の HTML。題のない部では空。
+    fn title_html(&self) -> String {
         if self.title.is_empty() {
             return String::new();
         }
@@ -201,13 +211,17 @@ impl Entry {
         [self].into_iter().chain(self.pages.iter().flat_map(Entry::with_pages)).collect()
     }
 
-    fn words(&self) -> String {
+    /// ページの番号と題の HTML。
+    fn title_html(&self) -> String {
         numbered(&self.number, &breakable(&self.title))
     }
 
     /// この章の中での、ページ `path` の位置。続きのページには、章の先頭へのリンクを添える。
+    ///
+    /// 部の題に続けて置く HTML を返す。この章のページでなければ `None`。
     fn position(&self, path: &Path) -> Option<String> {
         let page = self.with_pages().into_iter().find(|page| page.path == path)?;
+        // 番号のない章では、部の題に何も続けない。
         if self.number.is_empty() {
             return Some(String::new());
         }
@@ -226,7 +240,7 @@ impl Entry {
             "path": self.path,
             "href": slashed(&self.path.with_extension("html")),
             "number": self.number,
-            "words": self.words(),
+            "words": self.title_html(),
             "pages": self.pages.iter().map(Entry::listing).collect::<Value>(),
             "holds": paths(self.with_pages()),
         })
@@ -283,6 +297,7 @@ mod tests {
         BookItem::Chapter(chapter)
     }
 
+    /// 表紙と、2 つの章のある部と、リファレンスからなる本。
     fn contents() -> Contents {
         Contents::of(&Book::new_with_items(vec![
             chapter("表紙", "index.md", &[], vec![]),
@@ -294,6 +309,7 @@ mod tests {
         ]))
     }
 
+    /// `html` の文字を、タグの切れ目に `|` を挟んでつないだもの。
     fn words(html: &str) -> String {
         crate::html::rendered::read(html).texts.join("|")
     }

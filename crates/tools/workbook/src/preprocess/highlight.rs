@@ -1,6 +1,7 @@
 //! Rust 以外の言語のコードに、Rust と同じ色のクラスをつける。字句の切り分けには synoptic を使う。
 //!
-//! syntect と tree-sitter は初回のビルドが重い。synoptic が使う regex は、mdBook がすでにビルドしている。
+//! syntect と tree-sitter は初回のビルドが重い。
+//! synoptic が使う regex は、mdBook がすでにビルドしている。
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
@@ -17,7 +18,8 @@ struct Language {
     extension: Option<&'static str>,
     /// 文法に足す、行をまたげる字句の種類と、始まりと終わりの正規表現
     blocks: &'static [(&'static str, &'static str, &'static str)],
-    /// synoptic の文法に足す、字句の種類と正規表現。同じ位置から始まる字句は、もとの文法が優先される
+    /// synoptic の文法に足す、字句の種類と正規表現。
+    /// 同じ位置から始まる字句は、もとの文法が優先される
     additions: &'static [(&'static str, &'static str)],
 }
 
@@ -26,6 +28,8 @@ struct Language {
 const AFTER_DASHES: (&str, &str) = ("comment", r#" --[^\['"][^'"]*$"#);
 const AFTER_HASH: (&str, &str) = ("comment", r#" #[^'"]*$"#);
 const AFTER_SLASHES: (&str, &str) = ("comment", r#" //[^'"`]*$"#);
+
+// 複数の言語で使う、(字句の種類, 正規表現)。
 const DASHES: (&str, &str) = ("comment", "--.*$");
 const DIGITS: (&str, &str) = ("digit", r"(?-u)\b\d+(?:\.\d+)?");
 const CAPITALIZED: (&str, &str) = ("struct", r"(?-u)\b[A-Z]\w*");
@@ -106,15 +110,18 @@ const LANGUAGES: [Language; 9] = [
     },
 ];
 
-/// 色のクラスをつけた HTML の行。`language` を知らないときと、文字列やコメントの終わりを見失ったときは、色をつけない。
+/// 色のクラスをつけた HTML の行。
+/// `language` を知らないときと、文字列やコメントの終わりを見失ったときは、色をつけない。
 pub(super) fn lines(language: &str, code: &str) -> Vec<String> {
     let language = LANGUAGES.iter().find(|known| known.names.contains(&language));
     let colored = language.and_then(|language| colored(language, code));
     colored.unwrap_or_else(|| code.lines().map(escape).collect())
 }
 
+/// `code` に色をつける。文法がないときと、文字列かコメントが閉じていないときは `None`。
 fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
-    // デバッグビルドでは正規表現のコンパイルが遅いので、ページに出てきた言語の分だけを作り、使い回す。
+    // デバッグビルドでは正規表現のコンパイルが遅いので、
+    // ページに出てきた言語の分だけを作り、使い回す。
     static BUILT: Mutex<BTreeMap<&[&str], Option<Highlighter>>> = Mutex::new(BTreeMap::new());
     /// 最後に足す行。これに色がつけば、文字列かコメントが閉じていない。
     const PROBE: &str = ";";
@@ -127,12 +134,14 @@ fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
     for (number, line) in lines.iter().enumerate() {
         html.push(spans(line, &highlighter.line(number, line)));
     }
+    // 足した行を取り除き、色がついていないことを確かめる。
     if html.pop()? != PROBE {
         return None;
     }
     Some(html)
 }
 
+/// synoptic の文法に、`language` の規則を足す。synoptic が拡張子を知らなければ `None`。
 fn build(language: &Language) -> Option<Highlighter> {
     // タブは空白に置き換えられる。幅を 1 にすれば、字数が元の行と同じになる。
     let mut highlighter = match language.extension {
@@ -212,6 +221,7 @@ mod tests {
         entities.iter().fold(text.into_owned(), |text, (from, to)| text.replace(from, to))
     }
 
+    /// [`marked`] の印を除いた、もとのコード。
     fn unmarked(marked: &str) -> String {
         Regex::new("[a-z]«|»").unwrap().replace_all(marked, "").into_owned()
     }
@@ -286,8 +296,10 @@ mod tests {
 
     #[test]
     fn what_cannot_be_read_stays_plain() {
+        // 知らない言語と、閉じていない文字列には、色をつけない。
         check("cobol", "IF a < 1");
         check("sql", "SELECT 'a <\nFROM b");
+        // 閉じていない文字列は、同じ文法を使い回す次のコードに影響しない。
         check("sql", "k«SELECT» n«1»");
     }
 

@@ -1,7 +1,8 @@
 //! 差し込んだコードの、アンカーの検査とファイルの名前。
 //!
-//! `{{#include ファイル:アンカー}}` は、mdBook が前処理より先に置き換える。ないファイルには警告を出すが、ない
-//! アンカーは黙って空にし、どのファイルから差し込んだかも残さない。どちらも、置き換える前の原稿から調べる。
+//! `{{#include ファイル:アンカー}}` は、mdBook が前処理より先に置き換える。
+//! ないファイルには警告を出すが、ないアンカーは黙って空にし、
+//! どのファイルから差し込んだかも残さない。どちらも、置き換える前の原稿から調べる。
 
 use std::collections::BTreeSet;
 use std::iter::zip;
@@ -14,9 +15,11 @@ use regex::Regex;
 use crate::preprocess::code::FILE;
 use crate::system::paths::{resolve, slashed};
 
-/// 1 つのファイルからの差し込みだけの囲みに、ルートから数えたファイルの名前を書き足す。コードの上に見せるためである。
+/// 1 つのファイルからの差し込みだけの囲みに、ルートから数えたファイルの名前を書き足す。
+/// コードの上に見せるためである。
 ///
-/// `raw` は置き換える前の原稿、`folder` はその置き場所である。囲みは、2 つの原稿に同じ順に並んでいる。
+/// `raw` は置き換える前の原稿、`folder` はその置き場所である。
+/// 囲みは、2 つの原稿に同じ順に並んでいる。
 ///
 /// # Errors
 /// 差し込んだファイルに、囲みを閉じてしまう行があるとき。
@@ -49,18 +52,21 @@ fn fences(markdown: &str) -> Vec<Fence<'_>> {
     let mut fences = Vec::new();
     let mut lines = markdown.lines().enumerate();
     while let Some((opening, _)) = lines.find(|(_, line)| line.starts_with("```")) {
+        // 同じイテレーターを閉じる行まで進めるので、その行を次の囲みの始まりと取り違えない。
         let inside = lines.by_ref().map(|(_, line)| line).take_while(|line| *line != "```");
         fences.push(Fence { opening, inside: inside.collect() });
     }
     fences
 }
 
-/// 1 つのファイルからの差し込みだけなら、そのファイル。端末に打つコマンドには、ファイルの名前は要らない。
+/// 1 つのファイルからの差し込みだけなら、そのファイル。
+/// 端末に打つコマンドには、ファイルの名前は要らない。
 fn file(inside: &[&str], folder: &Path) -> Option<String> {
     let included = |line: &&str| {
         let included = line.strip_prefix("{{#include ")?.strip_suffix("}}")?;
         included.split(':').next().map(|file| file.trim().to_owned())
     };
+    // 差し込みでない行が 1 つでもあれば、`None` になる。
     let files = inside.iter().map(included).collect::<Option<BTreeSet<String>>>()?;
     let file = files.first()?;
     if files.len() > 1 || file.ends_with(".sh") {
@@ -92,6 +98,7 @@ pub fn check(markdown: &str, folder: &Path) -> Result<()> {
     Ok(())
 }
 
+/// `file` の中身 `text` に、`anchor` の始まりと終わりの印があることを確かめる。
 fn check_anchor(text: &str, file: &str, anchor: &str) -> Result<()> {
     for mark in ["ANCHOR", "ANCHOR_END"] {
         let is_mark = |line: &str| {

@@ -1,11 +1,11 @@
 //! 図を 1 手ずつ見せるしかけ。コマを JSON にして図に添え、デモをビルドする。
 //!
-//! スクリプト(`theme/player.js`)は、コマから、`data-slot` の項目と `data-fact` の事実をコピーする。見せる言葉も値も
-//! 知らない。だから、言葉を変えても、スクリプトは直さずに済む。図のどこまでが起きたかは
-//! `data-step` の番号で、カーソルの位置は `data-stops` で知る。
+//! スクリプト(`theme/player.js`)は、コマから、`data-slot` の項目と `data-fact` の事実をコピーする。
+//! 見せる言葉も値も知らない。だから、言葉を変えても、スクリプトは直さずに済む。
+//! 図のどこまでが起きたかは `data-step` の番号で、カーソルの位置は `data-stops` で知る。
 //!
-//! スクリプトが動かない読者には、ここで作る手の表が残る。HTML を 1 行に書くのは、[`crate::preprocess::figures`] と同じ
-//! 理由による。
+//! スクリプトが動かない読者には、ここで作る手の表が残る。
+//! HTML を 1 行に書くのは、[`crate::preprocess::figures`] と同じ理由による。
 
 use std::iter::zip;
 
@@ -121,12 +121,13 @@ fn player(timeline: &Timeline) -> String {
     let frames: Vec<Value> = timeline.frames().iter().map(shown_in_figure).collect();
     let start = timeline.steps.first().map_or(0, |step| step.time);
     let told = fill(TOLD, &[("START", &timeline.when(start))]);
+    // スクリプトは、ふつうの図を、側が 1 つだけのデモと同じ形で受け取る。
     let script = script(&json!([{ "frames": frames }]));
     format!(r#"<div class="pl" hidden>{told}</div>{script}"#)
 }
 
-/// ふつうの図に添える項目。時刻と文は、スクリプトが「図を言葉で読む」から取る。図は本に何十もあり、同じ文を二度
-/// 持つと、ページが重くなる。
+/// ふつうの図に添える項目。時刻と文は、スクリプトが「図を言葉で読む」から取る。
+/// 図は本に何十もあり、同じ文を二度持つと、ページが重くなる。
 fn shown_in_figure(frame: &Frame) -> Value {
     let mut shown = json!({});
     if !frame.verdict.is_empty() {
@@ -139,7 +140,7 @@ fn shown_in_figure(frame: &Frame) -> Value {
     shown
 }
 
-/// `</script>` で要素が終わらないように、`<` を書き換える。
+/// `data` を JSON として埋め込む要素。`</script>` で要素が終わらないように、`<` を書き換える。
 fn script(data: &Value) -> String {
     let data = data.to_string().replace('<', "\\u003c");
     format!(r#"<script type="application/json" class="frames">{data}</script>"#)
@@ -161,12 +162,13 @@ impl Side<'_> {
         Ok(json!({ "name": self.name, "lesson": self.lesson, "frames": frames }))
     }
 
-    /// `at` 番目の側の図。
-    fn drawing(&self, at: &str, subject: &str) -> String {
+    /// この側の図。`index` は、スクリプトに渡す配列での、この側の添字である。
+    fn drawing(&self, index: &str, subject: &str) -> String {
         let name = escape(self.name);
         let forms = forms(self.timeline);
         format!(
-            r#"<div class="pl-run" data-side="{at}"><p class="pl-name">{subject} {name}</p>{forms}</div>"#
+            "<div class=\"pl-run\" data-side=\"{index}\">\
+             <p class=\"pl-name\">{subject} {name}</p>{forms}</div>"
         )
     }
 
@@ -196,11 +198,12 @@ fn row(frame: &Frame) -> String {
     )
 }
 
-/// 2 つの筋書きの題「フェンシング無: …」と「フェンシング有: …」から、切り替えの見出し「フェンシング」と、
-/// 2 つの言葉「無」「有」を得る。
+/// 2 つの筋書きの題「フェンシング無: …」と「フェンシング有: …」から、
+/// 切り替えの見出し「フェンシング」と、2 つの言葉「無」「有」を得る。
 fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
     let [first, second] =
         [off, on].map(|title| title.split_once(": ").map_or("", |(head, _)| head));
+    // 「: 」の前のうち、先頭から一致する部分が見出しで、残りがそれぞれの言葉になる。
     let common = zip(first.chars(), second.chars()).take_while(|(a, b)| a == b);
     let length = common.map(|(letter, _)| letter.len_utf8()).sum();
     let (subject, first) = first.split_at(length);
@@ -216,22 +219,26 @@ fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
 
 /// 同じ手の並びの 2 つの筋書きを、切り替えながら、または並べて、1 手ずつ見るデモ。
 ///
-/// 1 つ目から始める。何が起きると困るのかを先に見て、同じ手のまま 2 つ目に切り替えると、何が変わるかが
-/// 分かるからである。並びも、本文の 2 つの図と同じ順にする。
+/// 1 つ目から始める。何が起きると困るのかを先に見て、同じ手のまま 2 つ目に切り替えると、
+/// 何が変わるかが分かるからである。並びも、本文の 2 つの図と同じ順にする。
 ///
 /// # Errors
-/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき、手の数が違うとき、コマを JSON にできないとき。
+/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき、手の数が違うとき、
+/// コマを JSON にできないとき。
 pub fn demo(
     stories: [&Item; 2],
     place: &Place,
     caption: &str,
     lessons: [&str; 2],
 ) -> Result<String> {
-    let timelines = [stories[0].timeline()?, stories[1].timeline()?];
-    let (subject, names) = switch_words(timelines.map(|timeline| timeline.title.as_str()))?;
-    let sides =
-        [0, 1].map(|at| Side { name: names[at], timeline: timelines[at], lesson: lessons[at] });
-    let parting_step = first_difference(timelines)?;
+    let off = stories[0].timeline()?;
+    let on = stories[1].timeline()?;
+    let (subject, [off_name, on_name]) = switch_words([&off.title, &on.title])?;
+    let sides = [
+        Side { name: off_name, timeline: off, lesson: lessons[0] },
+        Side { name: on_name, timeline: on, lesson: lessons[1] },
+    ];
+    let parting_step = first_difference([off, on])?;
 
     let Place { id, label, .. } = place;
     let subject = escape(subject);
@@ -247,17 +254,20 @@ pub fn demo(
     ))
 }
 
-/// デモのうち、1 手ずつ見る部分。スクリプトが動くまでは隠しておく。`subject` は、エスケープしてある。
+/// デモのうち、1 手ずつ見る部分。スクリプトが動くまでは隠しておく。
+/// `subject` は、エスケープしてある。
 fn stepper(id: &str, subject: &str, sides: &[Side<'_>; 2]) -> String {
     let [off, on] = sides;
     let radios = radios(id, [off.name, on.name]);
+    // 時刻の単位とレーンの名前は、2 つの側で共有するので、1 つ目から取る。
     let action = fill(ACTION, &[("UNIT", &off.timeline.unit)]);
     let panels = panels(off.timeline);
     let mut said = String::new();
     let mut drawings = String::new();
-    for (at, side) in zip(["0", "1"], sides) {
-        said += &fill(SAID, &[("SIDE", at), ("NAME", side.name)]);
-        drawings += &side.drawing(at, subject);
+    // スクリプトは、`data-side` の値を添字にして、その側のコマを引く。
+    for (index, side) in zip(["0", "1"], sides) {
+        said += &fill(SAID, &[("SIDE", index), ("NAME", side.name)]);
+        drawings += &side.drawing(index, subject);
     }
     format!(
         "<div class=\"pl\" hidden><fieldset class=\"pl-switch\">\
@@ -314,6 +324,7 @@ mod tests {
         demo(stories, &place, "見比べる", ["壊れる。", "持ち帰る & 1 文"]).unwrap()
     }
 
+    /// `html` に埋め込まれた、スクリプトに渡す JSON。
     fn data_of(html: &str) -> Value {
         let (_, rest) = html.split_once(r#"class="frames">"#).unwrap();
         serde_json::from_str(rest.split_once("</script>").unwrap().0).unwrap()
@@ -330,6 +341,7 @@ mod tests {
     #[test]
     fn a_figure_gets_frames_only_when_it_has_more_than_three_steps() {
         let mut timeline = gc_pause();
+        // `steps` は手 0 を含むので、5 つで 4 手になる。
         timeline.steps.truncate(5);
         let html = player(&timeline);
         let frames = data_of(&html);
@@ -337,6 +349,8 @@ mod tests {
         assert!(html.contains(r#"data-empty="0 秒""#), "{html}");
         assert_eq!(frames[0]["frames"][3], json!({}), "見せない項目は載せない");
         assert!(html.starts_with(r#"<div class="pl" hidden>"#), "{html}");
+
+        // 3 手になると、しかけは付かない。
         timeline.steps.truncate(4);
         assert_eq!(player(&timeline), "");
     }
@@ -346,6 +360,7 @@ mod tests {
         let html = demo_of_fencing();
         assert!(html.contains(r#"value="off" autocomplete="off" checked> 無</label>"#), "{html}");
         let data = data_of(&html);
+        // 手 7 が最後の手で、古い持ち主の書き込みが届く。
         assert_eq!(data[0]["frames"][7]["impact"], "harm");
         assert_eq!(data[1]["frames"][7]["impact"], "protection");
         for class in ["tl-harm", "tl-safe"] {
@@ -403,6 +418,10 @@ mod tests {
         ] {
             assert!(html.contains(words), "{words}: {html}");
         }
+    }
+
+    #[test]
+    fn the_switch_needs_titles_that_begin_alike_and_then_differ() {
         assert_eq!(
             switch_words(["リース 10 秒: x", "リース 20 秒: y"]).unwrap(),
             ("リース ", ["10 秒", "20 秒"])

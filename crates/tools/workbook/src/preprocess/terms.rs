@@ -1,7 +1,7 @@
 //! 用語集から、用語を説明したところへのリンク。
 //!
-//! 章は、用語を初めて説明するところを `<dfn>リース</dfn>` と書く。用語集の行は、次のように書く。漢字の用語には、
-//! `data-yomi="…"` で読みを添える。
+//! 章は、用語を初めて説明するところを `<dfn>リース</dfn>` と書く。用語集の行は、次のように書く。
+//! 漢字の用語には、`data-yomi="…"` で読みを添える。
 //!
 //! ```text
 //! | <dfn id="lease">リース</dfn> | … | [リース](lease.md) |
@@ -63,6 +63,7 @@ impl Terms {
             let mut glossary_entry = None;
             for found in pattern()?.captures_iter(line) {
                 let Some(whole) = found.get(0) else { continue };
+                // 用語集にない用語は、そのままにする。
                 let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
                 if found.name("id").is_some() {
                     glossary_entry = Some((word, id));

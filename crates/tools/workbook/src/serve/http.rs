@@ -1,4 +1,5 @@
-//! ページを配る。開いているページは [`STATUS`] を見に来て、本のバージョンが変わっていれば読み込み直す。
+//! ページを配る。開いているページは [`STATUS`] を見に来て、
+//! 本のバージョンが変わっていれば読み込み直す。
 //!
 //! そのスクリプトは、配るときに足す。`build` の作る本は、サーバーのあるなしで変わらない。
 
@@ -28,6 +29,7 @@ const HTML: &str = "text/html; charset=utf-8";
 /// 404 のページさえ読めないときの応答。
 const LOST: &str = "ビルドした本がない。cargo run を起動し直す。\n";
 
+/// ヘッダーの値が不正なら作れない、1 つの応答。
 type Answer = hyper::http::Result<Response<Full<Bytes>>>;
 
 /// 開いているページに知らせること。
@@ -53,6 +55,7 @@ pub(super) fn spawn(
     Ok(())
 }
 
+/// 接続を受け付け続け、1 つずつ別のタスクで応答する。
 async fn accept(
     listener: TcpListener,
     book: PathBuf,
@@ -86,13 +89,15 @@ fn respond(book: &Path, status: &Status, address: &str) -> Answer {
             kind => answer(StatusCode::OK, kind, bytes),
         };
     }
+    // 本の外を指すパスにも、ないページと同じ応答を返す。
     match std::fs::read(book.join("404.html")) {
         Ok(bytes) => page(StatusCode::NOT_FOUND, bytes, status),
         Err(_) => answer(StatusCode::SERVICE_UNAVAILABLE, HTML, LOST),
     }
 }
 
-/// URL のパスを、本の中のファイルのパスにする。`..` やドライブ名で本の外を指せるものは `None` にする。
+/// URL のパスを、本の中のファイルのパスにする。
+/// `..` やドライブ名で本の外を指せるものは `None` にする。
 fn relative_path(address: &str) -> Option<PathBuf> {
     let decoded = percent_decode_str(address.strip_prefix('/')?).decode_utf8().ok()?;
     let path = Path::new(decoded.as_ref());
@@ -111,6 +116,7 @@ fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> Answer {
     answer(code, HTML, html)
 }
 
+/// `Content-Type` が `kind` の応答。
 fn answer(code: StatusCode, kind: &str, body: impl Into<Bytes>) -> Answer {
     Response::builder()
         .status(code)

@@ -15,7 +15,8 @@ use crate::site::sources::{ORIGIN, SITE_URL, Sources};
 use crate::site::{links, warnings};
 use crate::system::terminal::{note, say};
 
-/// ビルドした本の置き場所。丸ごと消して置き直すので、book.toml の `build-dir` では変えられないようにしてある。
+/// ビルドした本の置き場所。
+/// 丸ごと消して置き直すので、book.toml の `build-dir` では変えられないようにしてある。
 pub(crate) const FOLDER: &str = "target/book";
 /// ビルド途中の本。途中で止められて残っても、次のビルドで mdBook が空にする。
 const FRESH: &str = "target/book.new";
@@ -52,7 +53,8 @@ pub fn build(root: &Path) -> Result<PathBuf> {
     Ok(root.join(FOLDER))
 }
 
-/// `file` が今ある本のページの原稿なら、そのページだけをビルドし直して `true` を返す。リンクは確かめない。
+/// `file` が今ある本のページの原稿なら、そのページだけをビルドし直して `true` を返す。
+/// リンクは確かめない。
 pub(crate) fn rebuild_page(root: &Path, file: &Path) -> Result<bool> {
     let Ok(source) = file.strip_prefix(root.join("book")) else { return Ok(false) };
     let page = source.with_extension("html");
@@ -62,6 +64,7 @@ pub(crate) fn rebuild_page(root: &Path, file: &Path) -> Result<bool> {
         return Ok(false);
     }
     let _lock = lock(root)?;
+    // できたものから、そのページだけを今ある本へ移す。
     render(root, Workbook { only: Some(source.to_owned()) })?;
     std::fs::rename(root.join(FRESH).join(&page), &built)
         .with_context(|| format!("{} を置けない", built.display()))?;
@@ -105,6 +108,7 @@ fn place(root: &Path, version: &str) -> io::Result<()> {
         std::fs::remove_dir_all(&folder)?;
     }
     std::fs::rename(root.join(FRESH), &folder)?;
+    // バージョンは最後に書く。途中で止められた本を、ビルド済みとみなさないためである。
     std::fs::write(folder.join(VERSION), version)
 }
 
