@@ -5,13 +5,13 @@
   const main = document.getElementById("content");
   const toc = document.getElementById("toc");
   const list = toc.querySelector(".toc-list");
-  /**
-   * 目次の、すべてのページへのリンクと、今のページへのリンク。目次にないページでは null である。
-   */
+  /** 目次の、すべてのページへのリンク。節へのリンクを足す前に集める。 */
   const pages = [...list.querySelectorAll("a")];
+  /** そのうち、今のページへのリンク。目次にないページでは null である。 */
   const page = list.querySelector('[aria-current="page"]');
   const isCover = Boolean(page && main.querySelector(".cover"));
 
+  /** プロパティと子を持つ要素を作る。 */
   function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);
@@ -45,9 +45,11 @@
 
   const toggle = document.getElementById("toc-toggle");
   const headings = page && !isCover ? [...main.querySelectorAll("h2[id]")] : [];
+  /** 節へのリンク。`headings` と同じ順に並ぶ。 */
   const sections = headings.map(({ id, textContent }) =>
     make("a", { href: `#${encodeURIComponent(id)}`, textContent }),
   );
+  // 節が 2 つ以上あれば、目次の今のページの下に並べる。
   if (sections.length > 1) {
     const items = sections.map((link) => make("li", {}, link));
     page.after(make("ol", { className: "sections" }, ...items));
@@ -55,6 +57,7 @@
 
   /**
    * `link` が見えるところまで、目次だけをスクロールする。scrollIntoView では、本文も動いてしまう。
+   * スクロールするときは、目次の端から `margin` px だけ離す。
    */
   function reveal(link, margin = 40) {
     if (!link?.checkVisibility()) return;
@@ -70,6 +73,7 @@
     reveal(list.querySelector('[aria-current="location"]'));
   }
 
+  /** 狭い画面で畳んである目次を、開くか閉じる。 */
   function setOpen(isOpen) {
     toc.classList.toggle("open", isOpen);
     toggle.ariaExpanded = isOpen;
@@ -106,6 +110,7 @@
     const { name, hash = "", heading = "" } = load(RESUME_KEY) ?? {};
     const target = pages.find((link) => nameOf(link) === name);
     for (const link of document.querySelectorAll(".resume")) {
+      // 続きが今のページの頭なら、案内するまでもない。
       link.hidden = !target || isReading || (target === page && !hash);
       if (link.hidden) continue;
       link.href = target.href + hash;
@@ -125,6 +130,7 @@
       const read = part.querySelectorAll(".toc-read").length;
       const total = part.querySelectorAll("ol:not(.sections) > li").length;
       const ariaLabel = `${total} ページのうち ${read} ページを読んだ`;
+      // 部の最初の子は、その題(summary)である。
       part.firstChild.append(
         make("span", { className: "toc-count", role: "img", ariaLabel }, `${read}/${total}`),
       );
@@ -133,7 +139,10 @@
     progress.hidden = !canResume && finished.length === 0;
   }
 
-  /** 次に開いたときに案内する位置。読み終えたページの続きは、次のページの頭である。 */
+  /**
+   * 次に開いたときに案内する位置。読み終えたページの続きは、次のページの頭である。
+   * 巻末のページでは呼ばないので、次のページは必ずある。
+   */
   function resumePoint(section, isAtEnd) {
     if (isAtEnd) return { name: nameOf(pages[pages.indexOf(page) + 1]) };
     return { name: nameOf(page), hash: section.hash, heading: section.textContent };
@@ -152,6 +161,7 @@
     showProgress();
   }
 
+  // 「読んだ記録を消す」。記録があるときにだけ見えるので、localStorage は使える。
   progress.querySelector("button").addEventListener("click", () => {
     for (const key of [RESUME_KEY, ...pages.map(readKey)]) localStorage.removeItem(key);
     // 押したボタンは消えるので、フォーカスを目次に残す。
@@ -160,6 +170,7 @@
     showProgress();
     announcer.textContent = "読んだ記録を消した。";
   });
+  // 別のタブで読み進めたときと、「戻る」でページが復元されたときにも、書き直す。
   addEventListener("storage", showProgress);
   addEventListener("pageshow", ({ persisted }) => {
     if (persisted) showProgress();
@@ -176,18 +187,21 @@
   /** 読んでいる節への、目次のリンク。題の下では undefined である。 */
   function sectionInView() {
     const remaining = root.scrollHeight - innerHeight - scrollY;
+    // 隠れている見出しは、いつまでも届かない位置にあるとみなす。
     const tops = headings.map((heading) =>
       heading.checkVisibility() ? heading.getBoundingClientRect().top : Infinity,
     );
+
     // 終わりに近い節は、画面の上端までスクロールできない。
     // アドレスの指す節が見えていれば、それを選ぶ。
     const addressed = sections.findIndex((link) => link.hash === location.hash);
-    if (remaining < NEAR_END && tops[addressed] > 0 && tops[addressed] < innerHeight) {
-      return sections[addressed];
-    }
+    const isInView = addressed >= 0 && tops[addressed] > 0 && tops[addressed] < innerHeight;
+    if (remaining < NEAR_END && isInView) return sections[addressed];
+
     // 同じ理由で、ページの終わりに近づくほど、下の見出しまで数える。
     const reach = Math.max(0, 1 - remaining / NEAR_END) * innerHeight;
     const line = document.querySelector(".bar").offsetHeight + NEAR_BAR + reach;
+    // `line` を越えた最後の見出しの節を、読んでいるとみなす。
     return sections[tops.findLastIndex((top) => top <= line)];
   }
 
@@ -195,7 +209,7 @@
   let current;
   let wasAtEnd = false;
 
-  /** 読んでいる節に、目次で印をつける。狭い画面では、上の帯にも書く。 */
+  /** 読んでいる節に、目次で印をつける。狭い画面では上の帯にも書き、読んだ記録も更新する。 */
   function follow() {
     const section = sectionInView();
     const isAtEnd = main.getBoundingClientRect().bottom <= innerHeight;
@@ -261,6 +275,7 @@
     return "コピーした";
   }
 
+  /** `pre` をコピーするボタン。押すと、しばらくの間、結果を自分の文字で伝える。 */
   function makeCopyButton(pre) {
     const button = make("button", { type: "button", className: "copy" }, "コピー");
     button.addEventListener("click", async () => {
@@ -336,11 +351,13 @@
       const isChosen = tab === chosen;
       tab.ariaSelected = isChosen;
       tab.tabIndex = isChosen ? 0 : -1;
+      // unchosen は画面でだけ隠し、hidden は紙でも隠す。
       panels[index].classList.toggle("unchosen", !isChosen);
       panels[index].hidden = isSingle && !isChosen;
     }
   }
 
+  /** 種類が `kind` のすべての組を、`tab` と同じ名前のタブに切り替え、その名前を覚える。 */
   function chooseTab(kind, tab) {
     const { top } = tab.getBoundingClientRect();
     save(`tab:${kind}`, tab.textContent);
@@ -364,10 +381,12 @@
 
   // 滑らかなスクロール(book.css)は、開いたときの移動が済んでから有効にする。
   addEventListener("load", async () => {
+    // requestAnimationFrame は描画の直前に呼ばれるので、setTimeout で描画のあとまで待つ。
     await new Promise(requestAnimationFrame);
     setTimeout(() => root.toggleAttribute("data-loaded", true));
   });
 
+  // ←/→ で、前後のページへ移る。
   document.addEventListener("keydown", (event) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing) {
       return;

@@ -8,24 +8,28 @@
   const SOURCE = new URL('{{ resource "theme/engine-wasm.js" }}', document.currentScript.src);
   /** WebAssembly のメモリは縮まない。このバイト数より増えた Worker は、終わらせてメモリを返す。 */
   const MEMORY_LIMIT = 16 * 2 ** 20;
+  /** 読者に見せる、失敗の理由。 */
   const UNSUPPORTED = "このブラウザでは WebAssembly を使えないので、ここでは動かせない。";
   const UNLOADED = "プレイグラウンドを読み込めなかった。接続を確かめて、もう一度試す。";
   const TRAPPED = "計算が途中で止まった。もう一度試すか、最初からやり直す。";
 
   /** 要求を渡し、答えの JSON を受け取る。Worker でも動かすので、外の名前を使わない。 */
   function call({ exports }, request) {
-    // 要求も答えも、同じバッファに置く。
+    // 要求も答えも、WebAssembly のメモリにある同じバッファに置く。
     const buffer = (length) => {
       // buffer を呼ぶとメモリが増えることがあるので、memory.buffer はそのあとで読む。
       const start = exports.buffer(length);
       return new Uint8Array(exports.memory.buffer, start, length);
     };
+
+    // 要求を書いて answer を呼ぶと、バッファは答えで上書きされ、その長さが返る。
     const encoded = new TextEncoder().encode(request);
     buffer(encoded.length).set(encoded);
     const answerLength = exports.answer();
     return new TextDecoder().decode(buffer(answerLength));
   }
 
+  /** 答えの JSON を読む。Rust が誤りを返していれば、その文で失敗する。 */
   function parse(json) {
     const answer = JSON.parse(json);
     if (answer.error) throw new Error(answer.error);
@@ -34,6 +38,7 @@
 
   // ── 読み込み ──
 
+  /** `SOURCE` のスクリプトを読み込み、実行が終わるまで待つ。 */
   function runScript() {
     const script = document.createElement("script");
     const loaded = new Promise((resolve, reject) => {
@@ -45,6 +50,7 @@
     return loaded.finally(() => script.remove());
   }
 
+  /** WebAssembly の、Worker に送るバイト列と、このページで使うモジュールを返す。 */
   async function download() {
     await runScript();
     // スクリプトは、gzip と Base64 にかけた WebAssembly を、この変数に置く。
@@ -56,32 +62,37 @@
     return { bytes, module: await WebAssembly.compile(bytes) };
   }
 
+  /** 読み込みの Promise。始める前と、失敗したあとは undefined である。 */
   let loading;
 
   /** 一度だけ読み込む。失敗したら、次に呼ばれたときに読み直す。 */
   function load() {
     loading ??= download().catch(() => {
       loading = undefined;
-      throw new Error(window.WebAssembly && window.DecompressionStream ? UNLOADED : UNSUPPORTED);
+      const isSupported = window.WebAssembly && window.DecompressionStream;
+      throw new Error(isSupported ? UNLOADED : UNSUPPORTED);
     });
     return loading;
   }
 
   // ── その場で答える ──
 
-  let instance;
+  /** インスタンスの Promise。続けて呼ばれても 1 つだけ作るように、待たずに持つ。 */
+  let instantiating;
 
+  /** すぐに終わる要求に、ページのスレッドで答える。 */
   async function ask(request) {
     const { module } = await load();
     let json;
     try {
-      instance ??= WebAssembly.instantiate(module);
-      json = call(await instance, request);
+      instantiating ??= WebAssembly.instantiate(module);
+      json = call(await instantiating, request);
     } catch {
       // 途中で止まったインスタンスのメモリは、当てにできない。
-      instance = undefined;
+      instantiating = undefined;
       throw new Error(TRAPPED);
     }
+    // Rust の返した誤りではインスタンスを捨てないので、try の外で読む。
     return parse(json);
   }
 
@@ -94,11 +105,13 @@
       const json = (${call})(instance, request);
       postMessage({ json, memory: instance.exports.memory.buffer.byteLength });
     };`;
+  /** `WORKER_SCRIPT` の URL。Worker を作り直すときにも使い回す。 */
   let workerUrl;
   let worker;
   /** 答えを待っている探索の、resolve と reject。同時に動かす探索は 1 つである。 */
   let pending;
 
+  /** Worker を終わらせる。次の探索は、新しい Worker で動く。 */
   function dismissWorker() {
     if (!worker) return;
     // 送られたあとの答えが、次の探索の答えとして届かないようにする。
@@ -108,7 +121,7 @@
     worker = undefined;
   }
 
-  /** 答えを待っている探索があれば、`error` で終わらせる。 */
+  /** 答えを待っている探索があれば、`error` で終わらせる。計算は、Worker ごと止める。 */
   function abandon(error) {
     if (!pending) return;
     pending.reject(error);
@@ -116,6 +129,7 @@
     dismissWorker();
   }
 
+  /** Worker を作り、その答えと失敗を `pending` に届ける。 */
   function startWorker() {
     workerUrl ??= URL.createObjectURL(new Blob([WORKER_SCRIPT], { type: "text/javascript" }));
     worker = new Worker(workerUrl);
@@ -125,11 +139,13 @@
       if (data.memory > MEMORY_LIMIT) dismissWorker();
     };
     worker.onerror = (event) => {
+      // 失敗は呼び出し元に伝えるので、ページの誤りとしては報告させない。
       event.preventDefault();
       abandon(new Error(TRAPPED));
     };
   }
 
+  /** 要求を Worker に送る。Worker がなければ作る。 */
   function post(bytes, request) {
     // WebAssembly のバイト列は大きいので、新しい Worker にだけ送る。
     const message = worker ? { request } : { bytes, request };

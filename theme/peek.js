@@ -11,6 +11,7 @@
     details, button, fieldset, label, script`;
 
   const main = document.getElementById("content");
+  /** 小窓。出している間だけ、ページに入れる。 */
   const card = document.createElement("div");
   card.className = "peek";
   // 読み上げでは、リンクの言葉で足りる。飛んだ先にも、同じものがある。
@@ -27,13 +28,14 @@
     timer = setTimeout(action, DELAY);
   }
 
+  /** 小窓を消し、出す予定も取り消す。 */
   function close() {
     clearTimeout(timer);
     card.remove();
     activeLink = null;
   }
 
-  /** 読んだページ。同じページは、一度だけ読む。 */
+  /** パスから、ページか、それを読んでいる Promise を引く。読めなかったページも、読み直さない。 */
   const pages = new Map([[location.pathname, document]]);
 
   async function download(url) {
@@ -48,11 +50,14 @@
       pages.set(link.pathname, loading);
     }
     const page = await pages.get(link.pathname);
+
     // 図への断片には、コロンのあとに手の番号がつくことがある。
     const [id] = decodeURIComponent(link.hash.slice(1)).split(":");
     const anchor = page?.getElementById(id);
+    // 図の中の段落や行を指していても、図の全体を見せる。
     const target = anchor?.closest("figure") ?? anchor?.closest("p, li, tr");
     if (!target) return null;
+
     const { top, bottom } = target.getBoundingClientRect();
     const isOnScreen = page === document && bottom > 0 && top < innerHeight;
     return isOnScreen ? null : target;
@@ -79,14 +84,17 @@
     const { left, top, bottom } = [...link.getClientRects()].at(-1);
     const above = top - document.querySelector(".bar").offsetHeight;
     const below = innerHeight - bottom;
+    // 高さの上限を先に決める。このあとで測る小窓の大きさが、それで変わる。
     card.style.maxHeight = `${Math.floor(Math.max(above, below))}px`;
 
+    // 左の端はリンクにそろえ、画面から出るなら内側へ寄せる。
     const rightmost = document.documentElement.clientWidth - card.offsetWidth - MARGIN;
     card.style.left = `${Math.max(MARGIN, Math.min(left, rightmost))}px`;
-    const goesBelow = below >= Math.min(card.offsetHeight, above);
+    const goesBelow = below >= card.offsetHeight || below >= above;
     card.style.top = `${goesBelow ? bottom : top - card.offsetHeight}px`;
   }
 
+  /** `activeLink` の先にあるものを、小窓に見せる。 */
   async function show() {
     const link = activeLink;
     const target = await targetOf(link);
@@ -94,6 +102,7 @@
     if (!target || link !== activeLink) return;
     card.replaceChildren(copyOf(target));
     document.body.append(card);
+    // ページに入れてからでないと、小窓の大きさを測れない。
     placeBeside(link);
   }
 
@@ -109,9 +118,12 @@
     return link.host === location.host && location.protocol !== "file:";
   }
 
+  /** マウスかフォーカスがリンクに入ったら、小窓を出す予定を立てる。 */
   function enter({ target }) {
+    // 図の番号と見出しは自分自身を指し、文の中の値は図を動かすので、除く。
     const link = target.closest('a[href*="#"]:not(.fig-no, .at, .header)');
     if (!link || !isReadable(link)) return;
+    // 出ている小窓のリンクに戻ったのなら、閉じる予定を取り消すだけでよい。
     if (link === activeLink && card.isConnected) {
       clearTimeout(timer);
       return;
@@ -127,12 +139,15 @@
     else schedule(close);
   }
 
+  // マウスの操作。指で触れたときは、そのままリンクの先へ移るので出さない。
   main.addEventListener("pointerover", (event) => {
     if (event.pointerType === "mouse") enter(event);
   });
   main.addEventListener("pointerout", leave);
   card.addEventListener("pointerover", () => clearTimeout(timer));
   card.addEventListener("pointerout", leave);
+
+  // キーボードの操作。クリックで移ったフォーカスは、:focus-visible にならない。
   main.addEventListener("focusin", (event) => {
     if (event.target.matches(":focus-visible")) enter(event);
   });

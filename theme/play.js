@@ -17,6 +17,7 @@
 
   /** クラスが level-`name` の要素。 */
   const part = (tag, name, ...children) => make(tag, { className: `level-${name}` }, ...children);
+  /** クラスが level-`name` で、読み上げではひとまとまりになる要素。 */
   const group = (name, properties, ...children) =>
     make("div", { className: `level-${name}`, role: "group", ...properties }, ...children);
 
@@ -54,7 +55,7 @@
 
   // ── クリアの記録 ──
 
-  /** 記録から、記号と言葉を引く。 */
+  /** 記録から、記号と言葉を引く。null は記録のない課題で、par は最短の手数でのクリアである。 */
   const MARKS = new Map([
     [null, { sign: "–", word: "まだ" }],
     ["cleared", { sign: "○", word: "クリア" }],
@@ -88,6 +89,7 @@
     return !unsaved.has(id);
   }
 
+  /** 課題の記録を示す印。読めない記録と、知らない値の記録は、「まだ」と見せる。 */
   function markOf(id) {
     const { sign, word } = MARKS.get(recordOf(id)) ?? MARKS.get(null);
     const mark = part("span", "mark", make("span", { ariaHidden: "true" }, `${sign} `), word);
@@ -95,22 +97,27 @@
     return mark;
   }
 
+  /** 課題の一覧 `list` の、行ごとの印と、クリアした数を書く。 */
+  function showListProgress(list) {
+    const rows = [...list.querySelectorAll("li")];
+    for (const row of rows) row.append(markOf(row.dataset.level));
+
+    const ids = rows.map((row) => row.dataset.level);
+    let words = `${ids.length} 題のうち ${ids.filter(isCleared).length} 題をクリアした。`;
+    if (ids.some((id) => !MARKS.has(recordOf(id)))) {
+      words += "ブラウザに保存した記録を読めない課題は、「まだ」と表示している。";
+    }
+    list.prepend(make("p", { className: "levels-count" }, words));
+  }
+
+  /** ページにある課題と一覧の、クリアの印を書き直す。 */
   function showProgress() {
     for (const old of document.querySelectorAll(".level-mark, .levels-count")) old.remove();
     for (const box of document.querySelectorAll(".level")) {
       const id = box.dataset.level;
       if (isCleared(id)) box.querySelector(".level-head").append(markOf(id));
     }
-    for (const list of document.querySelectorAll(".levels")) {
-      const rows = [...list.querySelectorAll("li")];
-      for (const row of rows) row.append(markOf(row.dataset.level));
-      const ids = rows.map((row) => row.dataset.level);
-      let words = `${ids.length} 題のうち ${ids.filter(isCleared).length} 題をクリアした。`;
-      if (ids.some((id) => !MARKS.has(recordOf(id)))) {
-        words += "ブラウザに保存した記録を読めない課題は、「まだ」と表示している。";
-      }
-      list.prepend(make("p", { className: "levels-count" }, words));
-    }
+    for (const list of document.querySelectorAll(".levels")) showListProgress(list);
   }
 
   // ── 図 ──
@@ -120,6 +127,7 @@
     const element = group("figure", { tabIndex: 0, ariaLabel: "ここまでの図" });
     const scrollToLatest = () => element.scrollTo(element.scrollWidth, element.scrollHeight);
 
+    /** スクロールした分だけ、レーンの名前をずらす。ずらす量は、SVG の座標に直す。 */
     function pinNames() {
       const { firstChild: svg, scrollLeft, scrollTop } = element;
       const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
@@ -140,6 +148,7 @@
       names.insertAdjacentHTML("afterbegin", `<rect class="tl-aside" ${size}/>`);
     }
 
+    /** 画面の幅に合う向きの図に差し替え、最新の手に印をつける。 */
     function draw({ across, down, played }) {
       // Rust が描いた SVG である。アドレスの文字列は、ここには入らない。
       element.innerHTML = narrowScreen.matches ? down : across;
@@ -158,6 +167,7 @@
 
   // ── ワーカーのコード ──
 
+  /** ワーカーの名前の印。読み上げのための言葉を添える。 */
   function makeCursor({ who, is_paused: isPaused }) {
     const spoken = isPaused ? " がこの行の前で停止中: " : " が次に実行する行: ";
     const cursor = part("b", "cursor", who, part("span", "here", spoken));
@@ -170,13 +180,16 @@
     const list = make("ol", { ariaLabel: "ワーカーのコード" });
     const element = group("code", { tabIndex: 0, ariaLabel: "ワーカーのいる行" }, list);
 
+    /** `line` 番目の行が見えるところまで、コードの欄だけを最小限スクロールする。 */
     function scrollToLine(line) {
       const MARGIN = 8;
       const { offsetTop, offsetHeight } = list.children[line];
       const least = offsetTop + offsetHeight + MARGIN - element.clientHeight;
-      element.scrollTop = Math.min(Math.max(element.scrollTop, least), offsetTop - MARGIN);
+      const most = offsetTop - MARGIN;
+      element.scrollTop = Math.min(Math.max(element.scrollTop, least), most);
     }
 
+    /** コードと名前の印を描き直す。コードのない課題では、欄ごと隠す。 */
     function draw({ listing: { lines, cursors }, played }) {
       const rows = lines.map((text, index) => {
         const here = cursors.filter(({ line }) => line === index);
@@ -190,6 +203,7 @@
       list.replaceChildren(...rows);
 
       // 全員の行が欄に入らなければ、最後に動いたワーカーの行を優先する。
+      // そのために、動いた順にスクロールする。どの行にもいないワーカーは除く。
       const lastMove = (cursor) => played.findLastIndex(({ who }) => who === cursor.who);
       const placed = cursors.filter(({ line }) => rows[line]);
       placed.sort((a, b) => lastMove(a) - lastMove(b));
@@ -213,6 +227,11 @@
     return filled.slice(0, filled.findLastIndex(Boolean) + 1);
   }
 
+  /** 一度に並べる列の数の上限。 */
+  const MOST_COLUMNS = { narrow: 3, wide: 6 };
+  /** 列がこれより少なくても、この数の列があるときの幅にして、ボタンを広げすぎない。 */
+  const LEAST_COLUMNS = 3;
+
   /** 動くものごとに 1 列の、手のボタン。押したあとも選べる手は、同じ場所に残す。 */
   class Pad {
     listing = makeListing();
@@ -228,7 +247,9 @@
     view;
     /** 図のレーンの名前。列は、この順に並べる。 */
     lanes;
+    /** タブで選んである、動くものの名前。 */
     pickedActor;
+    /** ヒントの印をつける手。なければ null である。 */
     hintedKey;
     /** 最後に押したボタンの、列と位置。 */
     pressed = {};
@@ -246,6 +267,7 @@
       return this.view.moves.filter(({ who }) => who === actor);
     }
 
+    /** 手 `moves` を受け持つボタン。ヒントの手を含んでいれば、印をつける。 */
     moveButton(moves, words, action) {
       const keys = moves.map(({ key }) => key);
       const element = button("move", words, action);
@@ -292,6 +314,7 @@
       return slot;
     }
 
+    /** `who` の列。名前と状態の下に、手のボタンか、動けない理由を並べる。 */
     makeColumn(who) {
       const { view } = this;
       const name = part("p", "who", make("span", { ariaHidden: "true" }, who));
@@ -309,10 +332,12 @@
       return column;
     }
 
+    /** `who` の列を見せるタブ。 */
     makeTab(who) {
       const tab = button("tab", who, () => {
         this.pickedActor = who;
         this.show();
+        // show はタブも作り直すので、新しいタブにフォーカスを移す。
         focusInPlace(this.picker.querySelector('[aria-pressed="true"]'));
       });
       tab.classList.toggle("level-idle", this.movesOf(who).length === 0);
@@ -326,18 +351,20 @@
       // 図にレーンのないものは、最後に置く。
       const rank = (who) => (lanes.includes(who) ? lanes.indexOf(who) : lanes.length);
       const actors = [...this.slots.keys()].sort((a, b) => rank(a) - rank(b));
-      const mostColumns = narrowScreen.matches ? 3 : 6;
+      const mostColumns = narrowScreen.matches ? MOST_COLUMNS.narrow : MOST_COLUMNS.wide;
       const isPicking = actors.length > mostColumns;
+
+      // 選んであるものに打てる手がなければ、手のある最初のものを選ぶ。
       if (this.movesOf(this.pickedActor).length === 0) {
         this.pickedActor = actors.find((who) => this.movesOf(who).length > 0);
       }
       const tabs = isPicking ? actors.map((who) => this.makeTab(who)) : [];
-      const shown = actors.filter((who) => !isPicking || who === this.pickedActor);
+      const visibleActors = actors.filter((who) => !isPicking || who === this.pickedActor);
 
       picker.replaceChildren(...tabs);
-      columns.replaceChildren(...shown.map((who) => this.makeColumn(who)));
-      // 列が少なくても、ボタンを横に広げすぎない。
-      columns.style.setProperty("--columns", isPicking ? 1 : Math.max(actors.length, 3));
+      columns.replaceChildren(...visibleActors.map((who) => this.makeColumn(who)));
+      const columnCount = isPicking ? 1 : Math.max(actors.length, LEAST_COLUMNS);
+      columns.style.setProperty("--columns", columnCount);
       picker.hidden = !isPicking;
       columns.hidden = false;
       details.hidden = true;
@@ -367,6 +394,7 @@
       this.lanes = lanes;
       this.hintedKey = null;
 
+      // 一度出た列は、手がなくなっても残す。
       const active = [...view.listing.cursors, ...view.played, ...view.moves].map(({ who }) => who);
       const idle = view.idle.map(({ name }) => name);
       for (const who of new Set([...slots.keys(), ...active, ...idle])) {
@@ -392,6 +420,7 @@
     const element = part("div", "settings");
     let settings;
 
+    /** `row` 番目の設定。選択肢は、言葉と行き先のアドレスの組である。 */
     function makeGroup({ label, choices }, row) {
       const labels = choices.map(([words], index) => {
         const radio = make("input", { type: "radio", name: `${id}-${row}`, autocomplete: "off" });
@@ -411,6 +440,7 @@
       );
     }
 
+    /** 局面 `view` の設定に、ラジオボタンを合わせる。 */
     function update(view) {
       settings = view.settings;
       // 矢印キーで続けて選べるように、ラジオボタンは作り直さない。
@@ -429,7 +459,7 @@
   class Stage {
     /** 見せている局面。始める前は null である。 */
     view = null;
-    /** 読者に明かした、最短の手数。 */
+    /** 読者に明かした、最短の手数。明かす前は null である。 */
     par = null;
 
     drawing = makeDrawing();
@@ -446,6 +476,7 @@
       this.role = box.dataset.role;
       this.isSandbox = this.role === "sandbox";
 
+      // 盤面。図、操作のボタン、手のボタン、結果の順に並べる。
       this.undo = button("undo", "1 手戻す", () => actions.go(this.view.undo));
       this.restart = button("restart", "最初から", () => actions.go(this.view.restart));
       this.help = this.isSandbox
@@ -456,6 +487,7 @@
       this.scene = this.makeScene();
       this.board = part("div", "board", this.scene, this.tools, this.pad.element, this.result);
 
+      // 盤面の上には設定を置き、守る課題では攻撃のボタンも置く。
       this.settings = makeSettings(box.dataset.level, actions.go);
       this.setup = this.makeSetup();
       const attack = this.role === "defend" && button("attack", "攻撃させる", actions.defend);
@@ -464,6 +496,7 @@
       narrowScreen.addEventListener("change", () => this.fitScreen());
     }
 
+    /** 図と、今の局面の値と、直前の手の説明。 */
     makeScene() {
       const told = make("div", { className: "level-told", ariaLive: "polite" });
       told.append(this.lastMove, this.note);
@@ -485,6 +518,7 @@
       return part("details", "fold", summary, this.settings.element);
     }
 
+    /** 盤面の下のボタン。「壊せない」と答えられるのは、攻める課題だけである。 */
     makeFoot(actions) {
       const claim =
         this.role === "attack" && button("claim", "「壊せない」と答える", actions.claim);
@@ -493,6 +527,7 @@
     }
 
     /**
+     * 開始のボタン `starter` を、この画面に置き換える。
      * 題と目標は、遊んでいる間、画面の上に残す。その下へスクロールするために、高さを CSS に渡す。
      */
     mount(starter) {
@@ -512,11 +547,13 @@
     steadily(change) {
       const focused = document.activeElement;
       const isPlaying = this.element.contains(focused);
+      // 手のボタンは作り直されるので、そのすぐ上の行を位置の基準にする。
       const anchor = this.settings.element.contains(focused) ? focused : this.tools;
       const { top } = anchor.getBoundingClientRect();
       change();
       if (!isPlaying) return;
       scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
+      // 押したボタンが消えていれば、フォーカスを置き直す。
       if (!focused.checkVisibility()) this.restoreFocus();
     }
 
@@ -530,6 +567,7 @@
       if (!isFocused) focusInPlace(this.undo);
     }
 
+    /** 図の下の案内を、`words` に書き換える。 */
     say(...words) {
       this.steadily(() => this.note.replaceChildren(...words.filter(Boolean)));
     }
@@ -548,6 +586,7 @@
       });
     }
 
+    /** 選んである設定と、その設定で探索する範囲を見せる。 */
     showSettings() {
       const { view } = this;
       this.box.querySelector(".level-bounds").textContent = view.bounds;
@@ -558,6 +597,7 @@
       }
     }
 
+    /** 図と、その下の値と文を描き直す。 */
     showScene() {
       const { view } = this;
       this.scene.hidden = false;
@@ -571,6 +611,7 @@
       this.note.textContent = [view.notice, view.stuck].join("");
     }
 
+    /** 直前の手の説明を見せる。初期状態では、始め方を案内する。 */
     showLastMove() {
       const { view, lastMove } = this;
       if (view.undo) {
@@ -628,7 +669,10 @@
       reveal(this.box, "start");
       // 設定のある課題は、設定を選ぶところから始める。
       const chosen = this.checkedRadio();
-      if (chosen && !this.view.undo && !isSandbox) return focusInPlace(chosen);
+      if (chosen && !this.view.undo && !isSandbox) {
+        focusInPlace(chosen);
+        return;
+      }
       if (board.getBoundingClientRect().bottom > innerHeight) {
         if (narrowScreen.matches) reveal(isSandbox ? this.setup : board, "start");
         else reveal(board);
@@ -646,11 +690,13 @@
 
   // ── 1 つの課題 ──
 
+  /** 読者の役割から、開始のボタンの言葉を引く。 */
   const START_LABELS = { attack: "挑戦する", defend: "設計を選ぶ", sandbox: "動かす" };
 
   /** 遊べない読者と紙のための答えを、<noscript> から出す。 */
   function uncoverAnswer(box) {
     const source = box.querySelector("noscript[data-unsearched]");
+    // スクリプトが動くブラウザでは、<noscript> の中身は HTML のままの文字列である。
     if (source) source.outerHTML = source.textContent;
   }
 
@@ -686,6 +732,7 @@
       return this.stage.view;
     }
 
+    /** 今の局面を開くアドレス。 */
     get url() {
       return `${location.href.split("#")[0]}${HASH_PREFIX}${this.view.address}`;
     }
@@ -749,11 +796,13 @@
       } catch {
         // 続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。
       }
+
       // 探索の答えは待たない。その間も、次の手を打てる。
       if (view.breach) this.guard(() => this.showBreach(isOwn));
       else if (view.undo && this.role !== "sandbox") this.guard(() => this.warnOfDeadEnd());
     }
 
+    /** 戻る、設定を変えるなど、手を打たずに局面を移る。 */
     go(address) {
       this.guard(() => this.open(address));
     }
@@ -768,6 +817,7 @@
       const { view: asked, answers } = this;
       const request = `${verb} ${verb === "judge" ? asked.restart : asked.address}`;
       if (!answers.has(request)) answers.set(request, window.engine.search(request));
+      // 失敗した探索と取り消された探索は、やり直せるように忘れる。
       const answer = await answers.get(request).catch((error) => {
         answers.delete(request);
         throw error;
@@ -777,11 +827,13 @@
       return answer;
     }
 
+    /** 読者が求めた探索では、待っていることを伝える。 */
     consultAloud(verb) {
       this.stage.say("調べている。");
       return this.consult(verb);
     }
 
+    /** クリアを記録する。保存できなければ、そう伝える。 */
     record(mark) {
       const isSaved = saveRecord(this.id, mark);
       if (!isSaved) {
@@ -794,12 +846,14 @@
       return part("p", "lesson", this.box.dataset.lesson);
     }
 
+    /** 結果の下の、次の課題へのリンクを置く行。次の課題がなければ、空の行を返す。 */
     makeOnward() {
       const next = this.box.querySelector(".level-next");
       const link = next && make("a", { href: next.href }, `次へ: ${next.textContent}`);
       return part("p", "onward", link);
     }
 
+    /** 最短の手順を打ち終えた局面 `attack` を開くボタン。 */
     shortestButton({ attack }) {
       return button("link level-par", "最短の手順を見る", () => this.go(attack));
     }
@@ -816,6 +870,7 @@
       const harm = part("p", "breach", this.view.breach.sentence);
       if (this.role === "sandbox") return stage.conclude("性質が破れた", harm);
       if (this.role === "attack") return this.showWin(harm, isOwn);
+      // 残る役割は、守る側(defend)である。
       const again = button("link", "設計を選び直す", () => stage.checkedRadio().focus());
       stage.conclude("この設計は壊された", harm, part("p", "onward", again));
     }
@@ -829,6 +884,7 @@
       this.stage.conclude(heading, score, harm, this.makeLesson(), onward);
       if (isOwn) this.record("cleared");
 
+      // クリアは先に見せ、最短かどうかは、探索が終わってから書き足す。
       const verdict = await this.consult("judge");
       this.stage.par = verdict.par;
       const remark = step === verdict.par ? "これより短い手順はない。" : verdict.sentence;
@@ -840,6 +896,7 @@
     /** もう壊せない局面なら、そう知らせる。 */
     async warnOfDeadEnd() {
       const { dead_end: deadEnd } = await this.consult("advise");
+      // 探索の間に結果が出ていれば、知らせない。
       if (!deadEnd || !this.stage.result.hidden) return;
       const rewind = button("link level-rewind", "壊せる局面まで戻す", () =>
         this.go(deadEnd.rewind),
@@ -849,6 +906,7 @@
 
     // ── 読者の操作 ──
 
+    /** 読者の選んだ手を打つ。`view.next` に手の名前をつなぐと、次の局面のアドレスになる。 */
     play({ key }) {
       return this.open(this.view.next + key, { isOwn: true });
     }
@@ -859,6 +917,7 @@
       const { hints, next, dead_end: deadEnd } = await this.consultAloud("advise");
       if (deadEnd) return this.warnOfDeadEnd();
       this.hintsShown = Math.min(this.hintsShown + 1, hints.length);
+      // 壊す手順が見つからなければ、次の手 `next` はなく、番号も添えない。
       const label = next && make("b", {}, `ヒント ${this.hintsShown}/${hints.length} `);
       stage.say(label, hints[this.hintsShown - 1]);
       // 最初のヒントでは、押すボタンまでは明かさない。
@@ -870,6 +929,7 @@
       const advice = await this.consultAloud("advise");
       if (advice.dead_end) return this.warnOfDeadEnd();
       if (advice.attack) return this.open(advice.attack);
+      // 手順が見つからなかったことは、最初のヒントが述べている。
       this.stage.say(advice.hints[0]);
     }
 
@@ -880,6 +940,7 @@
       if (verdict.holds) return this.showProof(verdict);
       stage.par = verdict.par;
       stage.showCount();
+      // 探索を打ち切ったときは、壊す手順も見つかっていない。
       if (verdict.par) {
         const words = make("span", {}, make("b", {}, "壊す手順がある。"), verdict.sentence);
         stage.say(words, this.shortestButton(verdict));
@@ -894,9 +955,11 @@
       const verdict = await this.consultAloud("judge");
       if (verdict.attack) return this.open(verdict.attack);
       if (verdict.holds) return this.showProof(verdict);
+      // 探索を打ち切ったので、どちらとも言えない。
       this.stage.say(verdict.sentence);
     }
 
+    /** 今の局面のリンクをコピーする。できなければ、手でコピーできるように見せる。 */
     async copyLink() {
       try {
         await navigator.clipboard.writeText(this.url);
@@ -936,10 +999,13 @@
     if (levels.has(id)) return levels.get(id).start(address);
 
     // ほかのページの課題である。どのページにあるかは、一覧が知っている。
+    // このページに一覧がなければ、一覧のあるページに任せる。
     const list = document.querySelector(".levels");
     if (!list) return location.replace(`playground.html${location.hash}`);
     const link = document.querySelector(`.levels li[data-level="${CSS.escape(id)}"] a`);
     if (link) return location.replace(link.href.split("#")[0] + location.hash);
+
+    // 一覧にもない課題である。
     list.before(lostNotice);
     lostNotice.focus();
   }

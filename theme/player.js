@@ -33,6 +33,7 @@
    * ビルドのときに決めた位置へ動かす。
    */
   function drawStep(svg, step) {
+    // data-stops は、手ごとのカーソルの位置である。
     const stops = svg.dataset.stops.split(" ").map(Number);
     svg.classList.add("pl-on");
     svg.classList.toggle("pl-end", step === stops.length - 1);
@@ -52,6 +53,18 @@
     // カーソルの線が下の端で切れないように、2 px だけ先まで見せる。
     frame.scrollTop = at * scale - frame.clientHeight + 2;
     svg.querySelector(".tl-names").style.transform = `translateY(${frame.scrollTop / scale}px)`;
+  }
+
+  /** デモの図に、食い違う手の印と、レーンの名前の背景を足す。ふつうの図には何もしない。 */
+  function prepareDemo(figure) {
+    // data-parts は、2 つの筋書きが初めて食い違う手である。
+    for (const part of figure.querySelectorAll(`svg [data-step="${figure.dataset.parts}"]`)) {
+      part.classList.add("pl-split");
+    }
+    // 上に残すレーンの名前の下を、線が透けて通らないように、背景を敷く。
+    for (const names of figure.querySelectorAll(".demo .tl-down .tl-names")) {
+      names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
+    }
   }
 
   /** 図に埋め込まれた筋書き。ふつうの図には 1 つ、デモには切り替える 2 つがある。 */
@@ -83,6 +96,7 @@
    * 1 つの図の操作。印刷用のページには本のすべての図があるので、重なるおそれのある id は作らない。
    */
   class Player {
+    /** 見せている手。0 は、始まる前である。 */
     step = 0;
     /** 見せている筋書きの番号。筋書きの数と同じなら、両方を並べる。 */
     side = 0;
@@ -97,14 +111,7 @@
       this.last = this.stories[0].frames.length - 1;
       this.isOnCover = figure.matches(".at-cover figure");
 
-      // data-parts は、2 つの筋書きが初めて食い違う手である。
-      for (const part of figure.querySelectorAll(`svg [data-step="${figure.dataset.parts}"]`)) {
-        part.classList.add("pl-split");
-      }
-      // 上に残すレーンの名前の下を、線が透けて通らないように、背景を敷く。
-      for (const names of figure.querySelectorAll(".demo .tl-down .tl-names")) {
-        names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
-      }
+      prepareDemo(figure);
       for (const [side, radio] of this.radios.entries()) {
         radio.addEventListener("change", () => this.switchTo(side));
       }
@@ -117,6 +124,7 @@
       else this.open();
     }
 
+    /** 手を動かすボタンと、スライダーを置く。 */
     addControls() {
       // 行き先は今の手で変わるので、関数で持つ。showControls も、押せるかどうかをこれで決める。
       const stepper = (words, target) => ({
@@ -177,6 +185,7 @@
       }
     }
 
+    /** 1 手ずつ見せる状態にする。 */
     open() {
       this.setOpen(true);
       this.figure.classList.add("pl-live");
@@ -185,6 +194,7 @@
       this.show();
     }
 
+    /** 図の全体を見せる状態に戻す。 */
     close() {
       this.pause();
       this.setOpen(false);
@@ -222,6 +232,7 @@
       if (keepsPlaying) this.play(this.step);
     }
 
+    /** 手 `from` から、最後の手まで再生する。 */
     play(from) {
       this.go(from);
       if (this.step === this.last) return;
@@ -237,9 +248,11 @@
 
     togglePlaying() {
       if (this.timer) this.pause();
+      // 最後の手まで来ていれば、初めから再生する。
       else this.play(this.step < this.last ? this.step + 1 : 0);
     }
 
+    /** スペースで再生と停止を切り替え、矢印、Home、End で手を動かす。 */
     onKey(event) {
       if (this.panel.hidden || hasModifier(event)) return;
       if (event.key === " " && [this.figure, this.slider].includes(event.target)) {
@@ -259,6 +272,7 @@
       this.stepTo(target);
     }
 
+    /** 今の手と筋書きで、図と文を描き直す。 */
     show() {
       const { figure, stories, step, side } = this;
       const showsBoth = side === stories.length;
@@ -289,10 +303,12 @@
         const hasChanged = step > 0 && words !== wordsFor(slot, stories, step - 1);
         slot.textContent = words;
         slot.classList.toggle("pl-changed", hasChanged);
+        // effect の項目は、必ずどちらかの筋書きに属する。
         if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
       }
     }
 
+    /** 時刻は文の項目から読むので、`showSlots` のあとで呼ぶ。 */
     showControls() {
       // disabled にするとフォーカスが失われ、キーボードで続けられない。
       for (const { element, target } of this.steppers) {
@@ -358,6 +374,7 @@
     if (!player || !/^\d+$/.test(step)) return null;
     const side = player.radios.findIndex((radio) => radio.value === sideName);
     player.open();
+    // 切り替えの指定がなければ、最初の筋書きを見せる。
     player.go(Number(step), Math.max(side, 0));
     return player.figure;
   }

@@ -13,6 +13,7 @@
 
   const STORAGE_KEY = "predictions";
 
+  /** 保存してある記録。ないときと読めないときは、空の記録を返す。 */
   function load() {
     try {
       return JSON.parse(localStorage.getItem(STORAGE_KEY)) ?? {};
@@ -24,15 +25,19 @@
   /**
    * 問いの id(predict-lease-1)からは決めた選択肢の言葉を、
    * ページの名前(predict-lease)からは問いの数を引く。
+   * 問いの数も保存するのは、ほかのページの目次に「予想 1/3」と書くためである。
    */
   const record = load();
+  /** 問いの id から、ページの名前を取る。問いの id でなければ、undefined を返す。 */
   const pageOf = (id) => id.match(/^(.*)-\d+$/)?.[1];
 
   /** 問い `id` の答えを記録する。`words` が undefined なら、答えを消す。 */
   function keep(id, words) {
     record[id] = words;
     showTallies();
+
     // 別のタブで決めた答えを消さないように、読み直した記録に、この問いの分だけを重ねる。
+    // 値が undefined のキーは、JSON にするときに消える。
     const page = pageOf(id);
     const merged = { ...load(), [id]: words, [page]: record[page] };
     try {
@@ -42,7 +47,7 @@
     }
   }
 
-  /** 目次の章の横に添える、決めた答えの数。 */
+  /** 目次の章の横に添える、決めた答えの数の欄。節へのリンク(#)には添えない。 */
   const tallies = [];
   for (const link of document.querySelectorAll('#toc li > a:not([href^="#"])')) {
     const file = decodeURI(link.pathname).split("/").pop();
@@ -51,6 +56,7 @@
     tallies.push({ page: `predict-${file.replace(".html", "")}`, element });
   }
 
+  /** 目次の数を書き直す。1 つも決めていない章には、何も書かない。 */
   function showTallies() {
     for (const { page, element } of tallies) {
       const decided = Object.keys(record).filter((id) => pageOf(id) === page && record[id]);
@@ -92,6 +98,7 @@
     return choice === chosen ? "wrong" : "other";
   }
 
+  /** 1 つの選択肢を描く。決めたあとは、理由を開き、ほかの選択肢を選べなくする。 */
   function showChoice(choice, chosen) {
     const isChosen = choice === chosen;
     const notes = [];
@@ -106,8 +113,8 @@
 
   const VERDICTS = { right: "予想のとおりだった。", wrong: "予想とは違った。" };
 
-  /** 問い `box` を、選んでから決める形に作り替える。 */
-  function setUp(box) {
+  /** 問い `box` を、選んでから決める形に作り替え、その部品を返す。 */
+  function makeQuestion(box) {
     const choices = Array.from(box.querySelectorAll("details"), (details) =>
       makeChoice(details, box.id),
     );
@@ -116,35 +123,43 @@
     box.append(make("p", { className: "predict-decide" }, button, status));
     box.role = "group";
     box.ariaLabel = box.querySelector("p").textContent;
+    return { box, choices, status, button };
+  }
 
-    const decided = () => choices.find(({ words }) => words === record[box.id]);
-    const show = () => {
-      const chosen = decided();
-      for (const choice of choices) showChoice(choice, chosen);
-      box.classList.toggle("predict-decided", Boolean(chosen));
-      button.textContent = chosen ? "もう一度考える" : "答えを決める";
-      // 問いの結果は、決めた選択肢そのものの結果である。
-      status.dataset.result = resultOf(chosen, chosen);
-      status.textContent = VERDICTS[status.dataset.result] ?? "";
-    };
+  /** 読者の決めた選択肢。決める前と、その言葉の選択肢が本からなくなったあとは undefined である。 */
+  const chosenIn = ({ box, choices }) => choices.find(({ words }) => words === record[box.id]);
 
-    button.addEventListener("click", () => {
-      const checked = choices.find(({ radio }) => radio.checked);
-      if (!checked) {
-        status.textContent = "1 つ選んでから決める。";
-        return;
-      }
-      // 決めたあとでは、同じボタンが答えを消す。
-      keep(box.id, decided() ? undefined : checked.words);
-      show();
-    });
-    show();
+  /** 問いを、記録に合わせて描く。 */
+  function showQuestion(question) {
+    const { box, choices, status, button } = question;
+    const chosen = chosenIn(question);
+    for (const choice of choices) showChoice(choice, chosen);
+    box.classList.toggle("predict-decided", Boolean(chosen));
+    button.textContent = chosen ? "もう一度考える" : "答えを決める";
+    // 問いの結果は、決めた選択肢そのものの結果である。決める前は、空になる。
+    status.dataset.result = resultOf(chosen, chosen);
+    status.textContent = VERDICTS[status.dataset.result] ?? "";
+  }
+
+  /** 選んである答えに決める。決めたあとでは、同じボタンが答えを消す。 */
+  function toggleDecision(question) {
+    const { box, choices, status } = question;
+    const checked = choices.find(({ radio }) => radio.checked);
+    if (!checked) {
+      status.textContent = "1 つ選んでから決める。";
+      return;
+    }
+    keep(box.id, chosenIn(question) ? undefined : checked.words);
+    showQuestion(question);
   }
 
   const boxes = [...document.querySelectorAll(".predict")];
   for (const box of boxes) {
-    setUp(box);
-    // 印刷用のページには、すべてのページの問いがある。
+    const question = makeQuestion(box);
+    question.button.addEventListener("click", () => toggleDecision(question));
+    showQuestion(question);
+
+    // 印刷用のページには、すべてのページの問いがあるので、ページの名前ごとに数える。
     const page = pageOf(box.id);
     record[page] = boxes.filter(({ id }) => pageOf(id) === page).length;
   }

@@ -6,7 +6,7 @@
 {
   const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 
-  /** 文献の題や解答のコードは、言葉がそろっても、問いには答えない。 */
+  /** 文献の題、解答のコード、用語集は、言葉がそろっても、問いには答えない。 */
   const isWeak = ({ path }) => /^(?:references|solutions|glossary)\./.test(path);
 
   // ── 節 ──
@@ -17,11 +17,15 @@
     const DENSITY_SPAN = 500;
     const EXPLAINING_BONUS = 2;
 
+    /** 当たり方の順位。小さい方が先に並ぶ。 */
+    const RANK = { term: 0, heading: 1, titleAndHeading: 2, text: 3 };
+
     /** 探す単位。`defined` は、その節が説明している言葉である。 */
     const entries = [];
     /** 用語集の行。 */
     const glossary = [];
 
+    /** 節を、比べるための形(`folded`、`whole`、`bare`)と一緒に登録する。 */
     function addEntry(entry, defined) {
       const folded = {
         title: fold(entry.title),
@@ -56,36 +60,42 @@
         const density = times / (times + 1 + entry.bare.length / DENSITY_SPAN);
         return density + (explains(entry, pattern) ? EXPLAINING_BONUS : 0);
       });
-      // 文献の一覧と、用語集の見出しは、終わりに置く。
+      // 文献の一覧と、用語集の見出しは、終わりに置く。1 語につき 1 を引けば、密度の分は消える。
       const isList = ["references.html", "glossary.html"].includes(entry.path);
       return sum(weights) - (isList ? patterns.length : 0);
     }
 
-    /** 当たり方の順位。小さいほうが先に並ぶ。当たらなければ null である。 */
-    function rank(entry, patterns) {
+    /** 節の当たり方(`RANK`)。当たらなければ null である。 */
+    function rankOf(entry, patterns) {
       const { title, heading, text } = entry.folded;
+      // 見出しにない言葉が、ほかのどこにあるかで決める。
       const rest = patterns.filter((pattern) => !has(heading, pattern));
-      // 用語集の項目
-      if (entry.isTerm) return rest.length === 0 ? 0 : null;
-      // 言葉を説明しているか、見出しに持つ節
-      if (rest.every((pattern) => explains(entry, pattern))) return 1;
-      // 章の題と見出しに分けて持つ節
-      if (rest.length < patterns.length && rest.every((pattern) => has(title, pattern))) return 2;
-      // 本文に持つ節
-      return rest.every((pattern) => has(text, pattern)) ? 3 : null;
+      // 用語集の項目は、見出しだけで当てる。
+      if (entry.isTerm) return rest.length === 0 ? RANK.term : null;
+      // 節が説明している言葉は、見出しにある言葉と同じに扱う。
+      if (rest.every((pattern) => explains(entry, pattern))) return RANK.heading;
+      const isPartlyInHeading = rest.length < patterns.length;
+      if (isPartlyInHeading && rest.every((pattern) => has(title, pattern))) {
+        return RANK.titleAndHeading;
+      }
+      return rest.every((pattern) => has(text, pattern)) ? RANK.text : null;
     }
 
     /** `find` の本体。順位で並べ、同じ順位なら、話の濃い節を先にする。 */
     function sift(words) {
       const patterns = patternsOf(words);
       if (patterns.length === 0) return [];
-      const found = entries
-        .filter((entry) => patterns.every((pattern) => entry.bare.includes(pattern.bare)))
-        .map((entry) => ({ entry, rank: rank(entry, patterns) }))
-        .filter(({ rank }) => rank !== null)
-        .map(({ entry, rank }) => ({ entry, rank, weight: weigh(entry, patterns) }))
-        .sort((a, b) => a.rank - b.rank || b.weight - a.weight)
-        .map(({ entry }) => entry);
+
+      const ranked = [];
+      for (const entry of entries) {
+        // 正規表現は遅いので、まず文字列の比較で候補を絞る。
+        if (!patterns.every((pattern) => entry.bare.includes(pattern.bare))) continue;
+        const rank = rankOf(entry, patterns);
+        if (rank !== null) ranked.push({ entry, rank, weight: weigh(entry, patterns) });
+      }
+      ranked.sort((a, b) => a.rank - b.rank || b.weight - a.weight);
+
+      const found = ranked.map(({ entry }) => entry);
       if (!found[0]?.isTerm) return found;
       // 用語集の項目があれば、用語集のページそのものは要らない。
       return found.filter(({ path, isTerm }) => isTerm || path !== found[0].path);
@@ -120,11 +130,16 @@
     /** 平仮名と片仮名、大文字と小文字、空白と記号、英語の複数形を区別しないキー。 */
     function keyOf(text) {
       const KATAKANA_OFFSET = 0x60;
-      return fold(text)
-        .toLowerCase()
-        .replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt() - KATAKANA_OFFSET))
-        .replace(/[^\p{L}\p{N}]|ー$/gu, "")
-        .replace(/(?<=[a-z]{3})s$/, "");
+      return (
+        fold(text)
+          .toLowerCase()
+          // 片仮名を平仮名にする。
+          .replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt() - KATAKANA_OFFSET))
+          // 空白と記号、末尾の長音を除く。
+          .replace(/[^\p{L}\p{N}]|ー$/gu, "")
+          // 複数形の s を除く。tls のような 3 字までの語には触れない。
+          .replace(/(?<=[a-z]{3})s$/, "")
+      );
     }
 
     /** キーから別名を引く。`name` は読者の言葉で、`to` は本の言葉である。 */
@@ -135,6 +150,7 @@
       for (const name of english.split(" / ").filter(Boolean)) addAlias("called", name, term);
       if (yomi) addAlias("written", yomi, term);
     }
+    // 同じキーでは、あとから入れる aliases.toml の別名が残る。`kind` は、表の名前である。
     for (const [kind, table] of Object.entries(aliasTables)) {
       for (const [to, names] of Object.entries(table)) {
         for (const name of names.split("、")) addAlias(kind, name, to);
@@ -145,7 +161,7 @@
 
     const aliasOf = (word) => aliasByKey.get(keyOf(word));
 
-    /** 節に出てくる用語と、片仮名と英字の語。 */
+    /** 節に出てくる用語と、3 字以上の片仮名の語と、4 字以上の英字の語。 */
     function spellingsIn({ whole, heading, isTerm }) {
       if (isTerm) return heading.split(/[()]/);
       return whole.match(/[ァ-ヺー]{3,}|[A-Za-z][A-Za-z0-9]{3,}/g) ?? [];
@@ -165,6 +181,7 @@
     // 作るのに時間がかかるので、読者が打っている間に済ませる。
     window.requestIdleCallback?.(vocabulary);
 
+    /** 別名か語彙から引いた、本での綴り。どちらにもなければ undefined である。 */
     const bookSpelling = (word) => aliasOf(word)?.to ?? vocabulary().get(keyOf(word));
 
     /** `text` で始まる別名。1 字だけのときと、それだけで本の語になるときは、補わない。 */
@@ -213,6 +230,7 @@
       while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
       const restOfA = a.slice(head, a.length - tail);
       const restOfB = b.slice(head, b.length - tail);
+      // 残りがどちらも 1 字以下なら、違うか、多いか、足りない。2 字ずつなら、入れ替わりを調べる。
       if (restOfA.length < 2 && restOfB.length < 2) return true;
       return restOfA.length === 2 && restOfA === restOfB[1] + restOfB[0];
     }
@@ -221,6 +239,7 @@
     function withOtherKana(word) {
       const hasKanji = /^[\p{L}\p{N}]*\p{sc=Han}[\p{L}\p{N}]*$/u.test(word);
       if (!hasKanji || word.length > LONGEST_WITH_KANA) return undefined;
+      // 字と字の間に、平仮名を 2 字まで許す。
       const loose = new RegExp([...word].join("[ぁ-ん]{0,2}"), "u");
       const entry = entries.find(({ folded }) => loose.test(folded.text));
       return entry?.folded.text.match(loose)[0];
@@ -291,6 +310,7 @@
 
     /** 英字の言い方は、語の全体にだけ当てる。語尾は変わってよい(retr は retrying に当たる)。 */
     function asWholeWord(source) {
+      // EDGE は、英数字の並びの途中でない位置に当たる。
       const EDGE = String.raw`(?!(?<=\w)\w)`;
       const ENDING = "(?:e?[sd]?|y|ie[sd]|y?ing|(?:at)?ions?|al|ly|cy)";
       return new RegExp(`${EDGE}(?:${source})${ENDING}${EDGE}`, "iu");
@@ -306,6 +326,7 @@
       return pieces.filter((piece) => piece.length > SHORT_PIECE).map((piece) => piece.trim());
     }
 
+    /** カードの節と、問いに当てる正規表現 `signs`。 */
     const cards = entries
       .filter(({ path, id }) => path === "incident_cards.html" && cardSigns[id])
       .map((entry) => {
@@ -333,6 +354,7 @@
         const matches = signs.map((sign) => text.match(sign) ?? spelledOut.match(sign));
         const phrases = matches.filter(Boolean).map(([phrase]) => phrase);
         const points = sum(phrases.map(pointsFor));
+        // 印は、最初に当たった語句につける。一続きに探させるために、引用符で囲む。
         if (points > 0) hits.push({ entry, words: `"${phrases[0]}"`, points });
       }
       hits.sort((a, b) => b.points - a.points);
@@ -366,6 +388,7 @@
     /** 文の中の言葉。送りがなと助詞は捨てるので、「消える」と「消えた」の違いは効かない。 */
     function wordsOf(text) {
       const runs = text.match(/べき等|\p{sc=Han}{2,}|[ァ-ヺ][ァ-ヺー]+|[A-Za-z][\w-]+/gu) ?? [];
+      // 本にない和字の並びは、続けて打った語とみて切る。
       const words = runs.flatMap((run) => (/^\w/.test(run) || isInBook(run) ? run : cut(run)));
       return words.filter((word) => word.length > 1 && !commonWords.has(word.toLowerCase()));
     }
@@ -389,6 +412,7 @@
 
     /** 言葉 `words` に近い節の当たりを、近い順に返す。 */
     function nearest(words) {
+      // 節ごとに、言葉の珍しさと近さの積を足していく。
       const scores = new Map();
       for (const word of words) {
         const patterns = patternsOf(word);
@@ -398,6 +422,7 @@
           const isTitled = patterns.every((pattern) =>
             has(entry.folded.title + entry.folded.heading, pattern),
           );
+          // 話の濃さは、1 を上限として足す。
           const closeness = (isTitled ? IN_TITLE : IN_TEXT) + Math.min(weigh(entry, patterns), 1);
           score.points += rarity(found.length) * closeness;
           score.matched.push(word);
@@ -444,6 +469,7 @@
     const quote = (text) => (isQuoted(text) ? text : `「${text}」`);
     const quoteEach = (text) => split(text).map(quote).join("");
 
+    /** 別名の種類(aliases.toml の表の名前)ごとの、読者への案内。 */
     const ALIAS_NOTES = {
       called: ({ name, to }) => `「${name}」は、この本では${quoteEach(to)}と呼ぶ。`,
       treated: ({ name, to }) =>
@@ -451,6 +477,7 @@
       written: ({ name, to }) => `「${name}」を、${quoteEach(to)}で探した。`,
     };
 
+    /** 本にない言葉 `words` を除いたことの案内。なければ、空の文字列を返す。 */
     function noteMissing(words) {
       if (words.length === 0) return "";
       return `${words.map(quote).join("")}はこの本に出てこないので、除いて探した。`;
@@ -464,6 +491,7 @@
       const words = termsOf(text);
       const near = nearest(words);
       const literal = hitsFor(text);
+      // ただし、問いをそのまま見出しに持つ節は、先頭に置く。
       const titled = literal.filter(({ entry }) => bare(entry.folded.heading).includes(bare(text)));
       const missing = words.filter((word) => !isInBook(word));
       const notes = near.length > 0 ? [`${noteMissing(missing)}言葉の近い順に並べた。`] : [];
@@ -475,6 +503,8 @@
       if (isLiteral(text)) return false;
       const strong = hits.filter(({ entry }) => !isWeak(entry));
       if (split(text).length > 1) return strong.length < FEW_HITS;
+
+      // ここからは、1 語の問いである。当たらず、平仮名か例外の名前を含むなら、文とみて探す。
       if (hits.length > 0) return false;
       if (/[ぁ-ん]|Exception|Error/.test(text)) return true;
       // 1 語の半分だけが本にあるときは、別の話である(機械学習)。
@@ -491,10 +521,12 @@
       const mended = isInBook(text) ? words : words.map(mend);
       const missing = mended.filter((word) => !isInBook(word));
       const kept = mended.filter(isInBook).join(" ");
+      // 漢字の続く言葉は、除いて探さずに、文としての検索に任せる。
       const found = missing.some(isCompound) ? [] : hitsFor(kept);
       const more = needsMore(text, found) ? answerSentence(text) : NOTHING;
       if (found.length === 0) return more;
 
+      // 案内は、言葉を除いた、綴りを直した、近いものを足した、のうち最初の 1 つだけを出す。
       const hits = [...found, ...more.hits];
       if (missing.length > 0) return { notes: [noteMissing(missing)], hits, isExact: false };
       const notes = [];
@@ -512,6 +544,7 @@
     /** 問いの全体が別名のときと、当たりの少ない言葉の並びに別名があるときは、言い換えても探す。 */
     function answerAliases(text) {
       const parts = rephrase(text);
+      // `name` を持つのは、別名で置き換えた言葉だけである。
       const used = parts.filter(({ name }) => name);
       if (used.length === 0) return NOTHING;
       const isScarce = !isQuestion(text) && find(text).length <= FEW_HITS;
@@ -534,6 +567,7 @@
     /** 上位とみなす当たりの数。 */
     const TOP = 3;
 
+    // aliases.toml の common は捨てる言葉で、kinds はカードの言い方である。残りが別名の表である。
     const { common, kinds, ...aliasTables } = aliases;
     const index = makeIndex(pages, matching);
     const speller = makeSpeller(aliasTables, index, matching);
@@ -541,6 +575,7 @@
     const sentences = makeSentences(common, index, speller, matching);
     const searches = makeSearches(index, speller, sentences, matching);
 
+    /** 問いを障害の様子として読んだときの、カードの当たり。 */
     function incidentsFor(text) {
       // 用語を引いた読者は、障害の最中とは限らない。
       if (searches.isLiteral(text) || index.find(text)[0]?.isTerm) return [];
@@ -556,6 +591,7 @@
         woven.push(hit, ...pair);
       }
       woven.push(...waiting);
+      // 言い換えた当たりの残りは、読者の言葉が本にないときにだけ足す。
       if (!index.isInBook(text)) woven.push(...aliasedHits.slice(TOP));
       return woven;
     }
@@ -575,6 +611,7 @@
       const text = matching.fold(query).slice(0, LONGEST_QUERY);
       if (!text) return { notes: [], hits: [], isPoor: false };
 
+      // 3 通りに探し、カードを先頭にして 1 列に並べる。
       const typed = searches.answerAsTyped(text);
       const aliased = searches.answerAliases(text);
       const incidents = incidentsFor(text);
@@ -584,8 +621,11 @@
         const note = `${searches.quote(query)}は、この本に出てこない。${advice}`;
         return { notes: [note], hits, isPoor: true };
       }
+
+      // 別名で当たったなら、よく合っているとみなし、言い換えたことだけを案内する。
       if (aliased.hits.length > 0) return { notes: aliased.notes, hits, isPoor: false };
 
+      // 言葉がそろったか、確かなカードがあるか、上位の節が問いの半分以上を含めば、よく合っている。
       const isGood =
         typed.isExact ||
         incidents.some((card) => cards.isSure(card, text)) ||

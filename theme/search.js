@@ -2,6 +2,7 @@
 // どの節が当たるかは search-find.js が決め、初めて開いたときに索引と一緒に読む。
 "use strict";
 {
+  /** 一度に並べる結果の数。 */
   const MOST_SHOWN = 20;
 
   const main = document.getElementById("content");
@@ -17,13 +18,16 @@
     return element;
   }
 
-  // ── 比べ方 ── 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、
+  // ── 比べ方 ──
+  // 全角と半角、大文字と小文字、語の終わりの長音、和字の隣の空白、
   // max_token と maxToken を区別しない。
 
   const JAPANESE = /[\p{scx=Han}\p{scx=Hira}\p{scx=Kana}]/u;
   const KATAKANA = /[ァ-ヺ]/;
 
+  /** 全角と半角をそろえる。 */
   const fold = (text) => text.normalize("NFKC");
+  /** `text` そのものに当たる、正規表現のソース。 */
   const escape = (text) => text.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
   /** 区別しないものを、すべて除いた文字列。これに含まれなければ、正規表現で探すまでもない。 */
   const bare = (text) => text.toLowerCase().replace(/[\sー_]+/g, "");
@@ -32,6 +36,7 @@
   function eitherCase(letter) {
     const lower = letter.toLowerCase();
     const upper = letter.toUpperCase();
+    // ß と SS のように字数の変わる字は、文字クラスに書けない。
     return lower !== upper && lower.length === upper.length ? `[${lower}${upper}]` : escape(letter);
   }
 
@@ -39,21 +44,28 @@
   function letterSource(letter, before, after) {
     // 和字の隣には、空白があってもよい。
     const space = before && JAPANESE.test(before + letter) ? " ?" : "";
+
     // 片仮名の語の終わりの長音は、あってもなくてもよい。
     const endsKatakana = !KATAKANA.test(after) && after !== "ー";
     if (letter === "ー" && KATAKANA.test(before) && endsKatakana) {
+      // 言葉の末尾では、長音を省いた形が、もっと長い片仮名の語の頭に当たらないようにする。
       return after ? "ー?" : "(?:ー|(?![ァ-ヺー]))";
     }
     if (KATAKANA.test(letter) && endsKatakana) return `${space}${letter}ー?`;
+
+    // 打った空白は、和字の隣なら、なくてもよい。
     if (letter === " ") return JAPANESE.test(before + after) ? " ?" : " ";
+
     // max_token と maxToken は、互いに当たる。
     if (letter === "_" && before && after) return "_?";
     if (/[a-z]/.test(before) && /[A-Z]/.test(letter)) return `_?${eitherCase(letter)}`;
+
     // 英数字は、語か、識別子の中の語の頭からだけ当てる。lock で block を拾わない。
     if (!before && /[a-z]/i.test(letter)) {
       return `(?:(?<![A-Za-z0-9])${eitherCase(letter)}|(?<=[a-z0-9])${letter.toUpperCase()})`;
     }
     if (!before && /\d/.test(letter)) return `(?<!\\d)${letter}`;
+
     return space + eitherCase(letter);
   }
 
@@ -71,6 +83,7 @@
   const split = (query) => fold(query).match(/["「『“][^"」』”]*["」』”]?|\S+/gu) ?? [];
   const isQuoted = (word) => /^["「『“]/.test(word);
 
+  /** 囲みの記号を除き、中の空白を 1 つずつにそろえる。 */
   function unquote(word) {
     if (!isQuoted(word)) return word;
     return word
@@ -79,6 +92,7 @@
       .replace(/\s+/g, " ");
   }
 
+  /** 問いの言葉ごとの探し方。重複と、空の囲みは除く。 */
   function patternsOf(query) {
     const words = new Set(split(query).map(unquote));
     return [...words].filter(Boolean).map(patternOf);
@@ -99,6 +113,7 @@
     for (const { 0: piece, index } of text.matchAll(/\s+|\S[\p{M}ﾞﾟ]*/gu)) {
       const blank = keepsLines && piece.includes("\n") ? "\n" : " ";
       folded += piece.trim() ? fold(piece) : blank;
+      // そろえると字数が増えることがある。増えた字は、どれも同じ範囲を指す。
       while (origins.length < folded.length) {
         origins.push({ start: index, end: index + piece.length });
       }
@@ -120,6 +135,8 @@
       if (previous && index <= previous.end) previous.end = Math.max(previous.end, end);
       else ranges.push({ start: index, end });
     }
+
+    // そろえた文字列での位置を、元の文字列での位置に戻す。
     if (!origins) return ranges;
     return ranges.map(({ start, end }) => ({
       start: origins[start].start,
@@ -134,8 +151,10 @@
   const LEAD_LENGTH = 30;
   /** 当たりの直前の、切らずに残す字数。 */
   const SHORTEST_LEAD = 6;
-  /** この字数までの行や書き出しは、短いとみなす。 */
-  const SHORT = 40;
+  /** これより短い行には、隣の行を添える。単位は字。 */
+  const SHORT_LINE = 40;
+  /** 当たりが段落の頭からこの字数までにあれば、頭から見せる。 */
+  const NEAR_START = 40;
 
   /** `text` の `from` から `to` までの、範囲 `ranges` を <mark> で囲んだノードの列。 */
   function highlight(text, ranges, from = 0, to = text.length) {
@@ -160,16 +179,18 @@
       if (counts.at(-1) === patterns.length) break;
     }
     const index = counts.indexOf(Math.max(...counts));
+    // 字の幅をそろえても行の数は変わらないので、同じ番号で元の文を引ける。
     const blocks = entry.text.split("\n");
-    if (blocks[index].length >= SHORT) return blocks[index];
+    if (blocks[index].length >= SHORT_LINE) return blocks[index];
     return blocks.slice(Math.max(index - 1, 0), index + 2).join("\n");
   }
 
   /** 抜粋を始める位置。当たりの位置 `start` が遠ければ、その手前の句読点か空白の次から始める。 */
   function excerptStart(block, start) {
-    if (start <= SHORT) return 0;
+    if (start <= NEAR_START) return 0;
     const earliest = start - LEAD_LENGTH;
     const pause = block.slice(earliest, start - SHORTEST_LEAD).search(/[。、\s]/);
+    // 句読点も空白もなければ、`earliest` の次の字から始める。
     return earliest + Math.max(pause, 0) + 1;
   }
 
@@ -177,6 +198,7 @@
   function excerpt(entry, patterns) {
     const block = bestBlock(entry, patterns);
     const ranges = findRanges(block, patterns);
+    // 見出しだけに当たった節は、段落の頭から見せる。
     const { start, end } = ranges[0] ?? { start: 0, end: 0 };
     const from = excerptStart(block, start);
     const to = Math.min(block.length, Math.max(from + EXCERPT_LENGTH, end));
@@ -191,6 +213,7 @@
   function makeResult({ words, entry }) {
     const patterns = patternsOf(words);
     const marked = (text) => highlight(text, findRanges(text, patterns));
+    // 章の最初の節は見出しが章の題と同じなので、題を繰り返さない。
     const chapter = entry.title.endsWith(entry.heading) ? "" : entry.title;
     const context = entry.isTerm ? marked(entry.text) : excerpt(entry, patterns);
     const page = box.dataset.root + entry.path;
@@ -205,6 +228,7 @@
     return make("li", {}, link);
   }
 
+  /** search-find.js の答えを、結果の一覧と、その上の文にする。 */
   function showResults({ notes, hits, isPoor }) {
     list.replaceChildren(...hits.slice(0, MOST_SHOWN).map(makeResult));
     status.replaceChildren(...notes.map((note) => make("span", {}, note)));
@@ -231,11 +255,13 @@
   function loadFinder() {
     finderLoading ??= new Promise((resolve, reject) => {
       const script = make("script", { src: box.dataset.index });
+      // 読んだスクリプトは、索引を searchData に、探すしくみを searchFind に置く。
       script.onload = () => {
         const matching = { JAPANESE, fold, escape, bare, split, isQuoted, patternsOf, has };
         resolve(window.searchFind(window.searchData, matching));
       };
       script.onerror = () => {
+        // 次に探すときに、読み直す。
         finderLoading = undefined;
         script.remove();
         reject();
@@ -248,6 +274,7 @@
   /** 最後に確定した言葉。変換の途中に索引が届いても、途中の字では探さない。 */
   let query = "";
 
+  /** 欄の言葉で探す。索引を待つ間に打ち直されたら、最後の言葉で探す。 */
   async function search() {
     query = input.value.trim();
     const find = await loadFinder().catch(() => null);
@@ -288,6 +315,7 @@
   function markBlock(nodes, patterns) {
     const text = nodes.map((node) => node.data).join("");
     const isCode = Boolean(nodes[0].parentElement.closest("pre"));
+    // 原稿の改行は空白と同じに扱うが、コードの行はまたがせない。
     const ranges = findRanges(text, patterns, isCode);
     if (ranges.length === 0) return 0;
 
@@ -327,6 +355,7 @@
     // 図の手など、見出しでない断片には、手を出さない。
     if (location.hash && !heading?.matches(HEADINGS)) return;
     const [best] = marksUnder(heading).sort((a, b) => marks.get(b) - marks.get(a));
+    // 節に印がなければ、見出しを見せる。畳まれていれば、開く。
     const target = best ?? heading;
     for (const details of main.querySelectorAll("details")) {
       if (details.contains(target)) details.open = true;
@@ -334,6 +363,7 @@
     target.scrollIntoView({ block: best ? "center" : "start", behavior: "instant" });
   }
 
+  /** 印と帯を消し、本文を元のテキストノードに戻す。 */
   function clearMarks() {
     markedWords = "";
     document.getElementById("search-marks").remove();
@@ -364,6 +394,7 @@
     );
   }
 
+  /** 本文の `markedWords` に印をつけ、帯を出す。 */
   function showMarks() {
     const patterns = patternsOf(markedWords);
     let count = 0;
@@ -386,13 +417,16 @@
   let opener;
   const isContentsOpen = () => document.getElementById("toc").matches(".open");
 
+  /** 検索を開き、欄の言葉を選択する。 */
   function open() {
     if (box.hidden) {
       opener = document.activeElement === document.body ? toggle : document.activeElement;
+      // 目次と重ならないように、目次のボタン(book.js)に閉じさせる。
       if (isContentsOpen()) document.getElementById("toc-toggle").click();
       box.hidden = false;
       toggle.ariaExpanded = true;
       input.value ||= markedWords;
+      // 言葉が空でも呼び、索引を読み始めておく。
       search();
     }
     input.focus();
@@ -404,6 +438,7 @@
     toggle.ariaExpanded = false;
   }
 
+  /** 閉じて、フォーカスを開く前の場所に戻す。そこがもうなければ、検索のボタンに置く。 */
   function closeAndReturn() {
     close();
     const target = opener.isConnected ? opener : toggle;
@@ -434,6 +469,7 @@
     if (isOutside(target)) close();
   });
 
+  // ↓ と ↑ で結果を選ぶ。入力の欄での Enter は、最初の結果を開く。
   box.addEventListener("keydown", (event) => {
     const links = [...list.querySelectorAll("a")];
     if (isReserved(event) || links.length === 0) return;
@@ -450,6 +486,7 @@
     }
   });
 
+  /** / で検索を開く。Esc は、検索、目次、印のうち、出ている最初の 1 つだけを閉じる。 */
   function onPageKey(event) {
     if (isReserved(event)) return;
     if (event.key === "/" && !event.target.closest("input, textarea, select, [contenteditable]")) {

@@ -14,6 +14,7 @@ for (const figure of document.querySelectorAll("figure[data-slider]")) {
     if (element.textContent !== text) element.textContent = text;
   }
 
+  /** つまみの今の値を、読み上げと、つまみの直前にある値の欄に書く。 */
   function showValues() {
     for (const input of inputs) {
       input.ariaValueText = input.value + input.dataset.unit;
@@ -21,10 +22,12 @@ for (const figure of document.querySelectorAll("figure[data-slider]")) {
     }
   }
 
+  /** Rust の答え `slide` で、図、結末、補足、図を言葉で読む欄を差し替える。 */
   function showSlide(slide) {
     figure.querySelector(".sheet").innerHTML = slide.svg;
     outcome.className = `outcome ${slide.class}`;
     say(outcome, slide.outcome);
+    note.classList.remove("sl-failed");
     say(note, slide.note);
     const items = slide.words.map((textContent) =>
       Object.assign(document.createElement("li"), { textContent }),
@@ -36,9 +39,11 @@ for (const figure of document.querySelectorAll("figure[data-slider]")) {
   function showFailure(error) {
     for (const [index, input] of inputs.entries()) input.value = drawnValues[index];
     showValues();
+    note.classList.add("sl-failed");
     say(note, error.message);
   }
 
+  /** つまみの今の値で、図を描き直す。 */
   async function update() {
     latestTurn += 1;
     const turn = latestTurn;
@@ -46,11 +51,10 @@ for (const figure of document.querySelectorAll("figure[data-slider]")) {
     showValues();
 
     const request = `slide ${figure.dataset.slider} ${values.join(" ")}`;
+    // 古い要求は成功でも失敗でも捨てるので、失敗もいったん値として受け取る。
     const answer = await window.engine.ask(request).catch((error) => error);
     if (turn !== latestTurn) return;
-    const hasFailed = answer instanceof Error;
-    note.classList.toggle("sl-failed", hasFailed);
-    if (hasFailed) {
+    if (answer instanceof Error) {
       showFailure(answer);
       return;
     }

@@ -3,7 +3,8 @@
 # shellcheck disable=SC2016,SC2154 # 変数は、動かすときに読む。programs は、run が決める。
 
 # 2 ページだけの、見た目に凝らない本にする。ビルドするのが速い。
-small='rm -r book theme && sed -i "/^additional/d; /\.html. = /d" book.toml && mkdir book &&
+# book.toml からは、追加の CSS とスクリプト(additional-*)の行を除く。
+small='rm -r book theme && sed -i "/^additional/d" book.toml && mkdir book &&
   printf "# 目次\n\n- [甲](a.md)\n- [乙](b.md)\n" >book/SUMMARY.md &&
   printf "# 甲\n\n前の本。\n" >book/a.md && printf "# 乙\n" >book/b.md'
 # 一度ビルドしておく。
@@ -17,12 +18,25 @@ rebuild() {
   return "$code"
 }
 
+# rebuild と同じだが、前の本が残っていなければ、どの場合も期待しない終了コード 9 を返す。
+# 「出るはずの文」をエラーの文に使う場合でも、前の本を確かめられる。
+rebuild_strictly() {
+  local output code=0
+  output=$(rebuild 2>&1) || code=$?
+  echo "$output"
+  [[ $output == *残っている* ]] || return 9
+  return "$code"
+}
+
 # 配り始め、読めるようになるまで待つ。
 # プロセス ID を server に、ポートを port に残す。サーバーの出力は、記述子 3 から読める。
 begin() {
   coproc BOOK { exec "$programs/workbook" serve --port 0 2>&1; }
   server=$BOOK_PID
+  # coproc の記述子はサーバーが終わると閉じられるので、finish で読めるようにコピーしておく。
   exec 3<&"${BOOK[0]}"
+
+  # サーバーは、読めるようになるとアドレスを表示する。
   local line
   while read -r line <&3; do
     echo "$line"
@@ -34,20 +48,21 @@ begin() {
   return 1
 }
 
-# アドレスをそのまま送り、応答を見せる。
+# アドレスを正規化せずにそのまま送り、応答を見せる。
+# run は制御文字の出力を誤りとみなすので、HTTP の改行の CR などは除く。
 get() {
   exec 4<>"/dev/tcp/127.0.0.1/$port"
   printf 'GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$1" >&4
   tr -d '\0\r' <&4
 }
 
-# ページにその言葉が出るまで待つ。
+# アドレス $1 のページに、言葉 $2 が出るまで待つ。出なければ、run がタイムアウトさせる。
 await() {
   until get "$1" | grep -qF -- "$2"; do sleep 0.1; done
   echo "$1 に「$2」が出た。"
 }
 
-# 終わらせて、言われたことを見せる。それより前に終わっていたら、失敗する。
+# サーバーを終わらせて、残りの出力を見せる。それより前に終わっていたら、失敗する。
 finish() {
   kill -TERM "$server"
   cat <&3
@@ -56,7 +71,7 @@ finish() {
   test $? = 143
 }
 # 場合は別の bash で動くので、関数を引き継ぐ。
-export -f rebuild begin get await finish
+export -f rebuild rebuild_strictly begin get await finish
 
 # 置き場所は丸ごと消されるので、book.toml がどこを指しても従わない。
 for place in . book crates; do
@@ -82,10 +97,8 @@ done <<'OPEN'
 OPEN
 
 # 壊れた本: 出るはずの文と、壊し方。前の本は残る。
-# 残っていなければ、終了コードを期待と違う 9 に替えて、その場合を落とす。
 while IFS='|' read -r told harm; do
-  abuse "壊れた本: $harm" 1 "$told" "$built && $harm" \
-    'rebuild >told 2>&1; code=$?; cat told; grep -q 残っている told || code=9; rm told; exit $code'
+  abuse "壊れた本: $harm" 1 "$told" "$built && $harm" rebuild_strictly
 done <<'HARM'
 book.toml を読めない。|echo "[book" >book.toml
 book.toml を読めない。|printf "\377" >book.toml
@@ -101,6 +114,7 @@ b.md|echo "{{#ref no::story}}" >book/b.md
 リンク「no.html」が切れている。|echo "[x](no.md)" >book/b.md
 HARM
 
+# ビルドの途中の障害。ulimit -f 8 は、書けるファイルを 8 KiB までにする。
 # SIGXFSZ を無視すると、上限を超えた書き込みは、プロセスを終わらせずにエラーを返す。
 abuse "書ける大きさに限りがある" 1 "前の本は残っている。" "$built && echo 次の本 >book/a.md" \
   'trap "" XFSZ; ulimit -f 8; rebuild'
@@ -113,11 +127,13 @@ abuse "4 つ同時にビルドする" 0 "前の本は残っている。" "$built
 abuse "ビルドしている途中で殺す" 0 "前の本は残っている。" "$built" \
   '"$programs/workbook" build & sleep 0.3; kill -KILL $!; wait $!; rebuild'
 
+# 配り始められない。1 つ目は、begin のサーバーと同じポートを指定する。
 abuse "ポートがふさがっている" 1 "はほかのプログラムが使っている。" "$small" \
   'begin; tool serve --port "$port"; code=$?; finish; exit $code'
 abuse "番号でないポート" 2 "は指定できない。" "" 'tool serve --port 99999'
 
-# アドレス: 応答の初めと、アドレス。
+# アドレス: 応答のステータスコードと、アドレス。
+# printf は、ファイル名の上限を超える 300 文字と、URI の上限を超える 70,000 文字の a を作る。
 while IFS='|' read -r status address; do
   abuse "アドレス ${address:0:30}" 0 "HTTP/1.1 $status" "$small" "begin; get '$address'; finish"
 done <<ADDRESSES
@@ -133,10 +149,14 @@ done <<ADDRESSES
 400|/ い
 414|/$(printf 'a%.0s' {1..70000})
 ADDRESSES
+
+# 何も送らない接続を 50 本開いたままでも、次のリクエストに答える。
 abuse "黙ったままの相手がいる" 0 "前の本" "$small" \
   'begin; for one in {1..50}; do exec {quiet}<>"/dev/tcp/127.0.0.1/$port"; done; get /a.html; finish'
 
-# 配っている間に変わる: 説明、出るはずの文、すること。変えたものは、終わりに戻す。
+# 配っている間に変わる: 説明、出るはずの文、すること。
+# run に原稿を失ったとみなされないように、book と book.toml は退避しておき、終わりに戻す。
+# 「すること」の sleep 1 は、壊れた状態にサーバーが気づくのを待つ。
 follow() {
   abuse "$1" 0 "$2" "$small" "begin; cp -a book book.toml \"\$TMPDIR\"; $3; finish; code=\$?
     rm -r book; mv \"\$TMPDIR\"/* .; exit \$code"

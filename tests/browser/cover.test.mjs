@@ -12,13 +12,19 @@ import {
 } from "./lib/page.mjs";
 import { ANIMATED, FRESH, NO_SCRIPT, PHONE, sample, scenario, screenOf } from "./lib/scenario.mjs";
 
+/** 表紙のデモの、最後の手の番号。 */
 const LAST_STEP = 7;
+/** 結末の欄のクラス。フェンシング無では害が起き、有では守られる。 */
 const HARM = "outcome tl-harm";
 const SAFE = "outcome tl-safe";
+/** 再生が 2 手進む時間と、最後まで進むのに十分な時間。1 手は theme/player.js の BEAT である。 */
+const TWO_STEPS_MS = 4000;
+const WHOLE_PLAY_MS = 60_000;
 
 const stepOf = async (page) => Number(await page.locator(".demo .pl-slider input").inputValue());
 const outcomesOf = (page) => attributes(page.locator(".demo .outcome:visible"), "class");
 
+/** デモが最後の手にあり、結末 `outcome` だけを見せていること。 */
 async function assertEnded(page, outcome) {
   assert.equal(await stepOf(page), LAST_STEP);
   assert.deepEqual(await outcomesOf(page), [outcome]);
@@ -27,10 +33,12 @@ async function assertEnded(page, outcome) {
 /** 時計を止めて開く。再生は、テストが時計を進めた分だけ進む。 */
 async function openPaused(page, address) {
   await page.clock.install({ time: 0 });
+  // 時計は install の直後から進み、過去では止められないので、十分に先の時刻で止める。
   await page.clock.pauseAt(3_600_000);
   await page.goto(address);
 }
 
+/** 画面の幅、高さ、配色。 */
 const PHONES = [
   [360, 640, "light"],
   [390, 780, "dark"],
@@ -44,16 +52,20 @@ for (const [width, height, colorScheme] of sample(PHONES, 1)) {
       await page.goto("index.html");
       const entrance = page.locator(".ways li > a").first();
       const drawing = page.locator(".tl-forms:visible");
+
+      // 題、紹介、対象の読者、切り替え、再生のボタン、キャプションの 6 つ。
       const parts = await page
         .locator("h1, .promise, .audience, .pl-switch, .pl-play, figcaption")
         .all();
       assert.equal(parts.length, 6);
       for (const part of [...parts, drawing, entrance]) await assertOnScreen(part);
 
+      // フェンシングの有無と手を変えても、入り口は動かない。
       const place = await rectOf(entrance);
       for (const side of ["off", "on"]) {
         for (let step = 1; step <= LAST_STEP; step += 1) {
           await page.goto(`index.html#demo-index:${step}:${side}`);
+          // 断片を指すと図までスクロールするので、先頭に戻して測る。
           await page.evaluate(() => scrollTo(0, 0));
           assert.equal(await stepOf(page), step);
           assert.deepEqual(
@@ -62,6 +74,8 @@ for (const [width, height, colorScheme] of sample(PHONES, 1)) {
             `${side} の手 ${step} で、入り口が動いた`,
           );
         }
+
+        // 縦の図は一部だけが見える。最後の手では、結末の印がその中に入る。
         const mark = await rectOf(page.locator(".tl-down:visible .tl-effect").last());
         const frame = await rectOf(drawing);
         assert.ok(
@@ -80,21 +94,24 @@ scenario(
   async (page) => {
     await openPaused(page, "index.html");
     const told = page.locator(".pl-told");
+
+    // 開くと、手 1 から再生が始まる。
     await button(page, "止める").waitFor();
     assert.equal(await stepOf(page), 1);
     assert.deepEqual(await outcomesOf(page), []);
     assert.equal(await told.getAttribute("aria-live"), "off", "自動の再生は、読み上げない");
 
-    await page.clock.runFor(4000);
+    // 2 手進んだところで止めると、時間がたっても手 3 のままである。
+    await page.clock.runFor(TWO_STEPS_MS);
     await button(page, "止める").press("Enter");
-    await page.clock.runFor(60_000);
+    await page.clock.runFor(WHOLE_PLAY_MS);
     assert.equal(await stepOf(page), 3);
     assert.equal(await told.getAttribute("aria-live"), "polite");
 
     // 切り替えても、再生は続く。
     await button(page, "再生").press("Enter");
     await radio(page, "有").check();
-    await page.clock.runFor(60_000);
+    await page.clock.runFor(WHOLE_PLAY_MS);
     await assertEnded(page, SAFE);
     await radio(page, "無").check();
     await assertEnded(page, HARM);
@@ -112,21 +129,26 @@ scenario(
         element.scrollIntoView({ behavior: "instant" });
         await new Promise((resolve) => new IntersectionObserver(resolve).observe(element));
       });
-    await openPaused(page, "index.html#どこから読むか");
+    // ページの終わり(.turn)で読み直し、図が画面の外にある状態で始める。まだ再生されない。
+    await openPaused(page, "index.html");
     await show(".turn");
     await page.reload();
     await show(".turn");
     await assertEnded(page, HARM);
 
+    // 図が見えると、再生が始まる。
     await show(".demo");
     await button(page, "止める").waitFor();
-    await page.clock.runFor(60_000);
+    await page.clock.runFor(WHOLE_PLAY_MS);
+
+    // いったん離れてから戻っても、結末のままである。
     await show(".turn");
     await show(".demo");
     await assertEnded(page, HARM);
   },
 );
 
+/** フェンシング無と有の図と結末が並び、操作の部品と手の表は見えないこと。 */
 async function assertBothShown(page) {
   assert.deepEqual(await outcomesOf(page), [HARM, SAFE]);
   assert.equal(await page.locator(".demo svg:visible").count(), 2);
@@ -137,6 +159,8 @@ scenario("動きを減らす設定では再生せずに結末を見せ、紙で�
   await page.goto("index.html");
   await assertAccessible(page);
   await assertEnded(page, HARM);
+
+  // 再生しなくても、キーボードで手 0 に戻り、1 手ずつ進められる。
   await button(page, "再生").press("Home");
   await page.keyboard.press("ArrowRight");
   assert.equal(await stepOf(page), 1);
@@ -169,10 +193,13 @@ scenario(
       "double-acquisition.html#play=zombie",
       "incident.html",
     ]);
+
+    // 部の案内は、目次のうち、番号のある部と同じである。
     assert.deepEqual(
       await page.locator("main .part").evaluateAll(outline),
       await page.locator(".toc-part:has(> summary .no)").evaluateAll(outline),
     );
+
     await page.goto("introduction.html");
     assert.equal(
       await page.locator(".fig-no").first().innerText(),

@@ -17,8 +17,11 @@ import {
 } from "./lib/page.mjs";
 import { FRESH, NO_SCRIPT, PHONE, scenario, screenOf } from "./lib/scenario.mjs";
 
+/** フェンシングの無(off)、有(on)、両方(both)を切り替えられる図。 */
 const DEMO = "#demo-fencing";
+/** `DEMO` と `FIGURE` の、最後の手の番号。 */
 const LAST_STEP = 7;
+/** 結末の欄のクラス。フェンシング無では害が起き、有では守られる。 */
 const HARM = "outcome tl-harm";
 const SAFE = "outcome tl-safe";
 /** ふつうの図の並ぶページと、その 2 つの図。 */
@@ -26,6 +29,7 @@ const PLAIN_PAGE = "double-acquisition.html";
 const FIGURE = "#fig-double-acquisition-gc_pause";
 const OTHER_FIGURE = "#fig-double-acquisition-check_then_pause";
 
+/** デモのあるページを開き、デモを返す。断片は `#図の id:手:切り替え` の形である。 */
 async function openDemo(page, fragment = "") {
   await page.goto(`fencing.html${fragment}`);
   return page.locator(DEMO);
@@ -49,10 +53,12 @@ function shownIn(figure) {
 async function assertShown(figure, expected) {
   const shown = await shownIn(figure);
   for (const [name, words] of Object.entries(expected)) {
+    // 見えていない項目は、空の項目と同じに扱う。
     assert.equal(shown[name] ?? "", String(words), name);
   }
 }
 
+/** `figure` が、手 `step` を見せていること。 */
 async function assertStep(figure, step) {
   assert.equal(await figure.locator(".pl-count").innerText(), `手 ${step} / ${LAST_STEP}`);
 }
@@ -65,6 +71,8 @@ scenario(
   async (page) => {
     const demo = await openDemo(page);
     const length = await historyLength(page);
+
+    // 初めは手 0 で、ロックは空いており、前へは戻れない。
     await assertStep(demo, 0);
     await assertShown(demo, {
       持ち主: "(空き)",
@@ -77,6 +85,7 @@ scenario(
     assert.equal(await button(demo, "1手もどす").getAttribute("aria-disabled"), "true");
     assert.ok(await demo.locator(".demo-steps").isHidden());
 
+    // → で害の結末まで進む。1 回多く押しても、最後の手を越えない。
     await button(demo, "最初へ").focus();
     for (let press = 1; press <= LAST_STEP + 1; press += 1) {
       await page.keyboard.press("ArrowRight");
@@ -88,7 +97,7 @@ scenario(
     });
     assert.equal(await hashOf(page), `${DEMO}:7:off`);
 
-    // 切り替えの上では、矢印は切り替えを選ぶ。手は保たれる。
+    // Shift+Tab で切り替えへ移り、→ で「有」を選ぶ。手は保たれる。
     await pressKeys(page, "Shift+Tab", "ArrowRight");
     await assertShown(demo, {
       値: 95,
@@ -101,14 +110,21 @@ scenario(
       await demo.locator(".tl-scroll:visible").getAttribute("aria-label"),
       /^フェンシング有/,
     );
+
+    // もう一度 → を押すと、「両方」になる。
     await page.keyboard.press("ArrowRight");
     assert.deepEqual(await outcomesOf(demo), [HARM, SAFE]);
 
+    // Tab で「最初へ」のボタンに戻り、Home で手 0 へ動く。
     await pressKeys(page, "Tab", "Home");
     await assertStep(demo, 0);
-    // フォーカスは「最初へ」にある。
-    await pressKeys(page, "ArrowLeft", "End", "Enter", "ArrowRight");
+    // 手 0 での ← は、ページをめくらない。End で最後へ動く。
+    await pressKeys(page, "ArrowLeft", "End");
+    // Enter で「最初へ」を押し、→ で 1 手進む。
+    await pressKeys(page, "Enter", "ArrowRight");
     await assertStep(demo, 1);
+
+    // ここまでの操作で、ページは移らず、履歴も増えていない。
     assert.equal(pathOf(page), "fencing.html");
     assert.equal(await historyLength(page), length);
   },
@@ -116,12 +132,14 @@ scenario(
 
 scenario("どの手でも埋め込まれた値を見せ、結末と持ち帰る文は最後の手でだけ出す", async (page) => {
   const demo = await openDemo(page);
+  // 埋め込まれた筋書きは、フェンシング無、有の順である。
   const sides = JSON.parse(await demo.locator(".frames").textContent());
   for (const [index, outcome] of [HARM, SAFE].entries()) {
     const { name, frames, lesson } = sides[index];
     await radio(demo, name).check();
     for (const { step, time, action, verdict, effect, words, facts } of frames) {
       await stepTo(demo, step);
+      // 説明の項目のうち、この手にあるものと、状態の欄の 9 項目を、すべて比べる。
       const told = Object.entries({ time, action, verdict, effect, words }).filter(
         ([, text]) => text,
       );
@@ -146,17 +164,20 @@ scenario(
     const told = demo.locator(".pl-told");
     for (let step = 0; step <= LAST_STEP; step += 1) {
       await stepTo(demo, step);
+      // まだ起きていない手(.pl-later)は、2 つの図に同じ数だけある。
       assert.equal(
         await demo.locator("svg:visible .tl-words > .pl-later").count(),
         2 * (LAST_STEP - step),
       );
       const words = await told.innerText();
       assert.equal(words.includes("ここから食い違う"), step === LAST_STEP);
-      // 同じことは一度だけ言う。手 5 では、受理の理由だけが違う。
+      // 説明はふつう 2 行で、無と有で違う手だけ 3 行になる。手 5 では、受理の理由だけが違う。
       const isApart = step === 5 || step === LAST_STEP;
       const filledLines = words.match(/^.*\S.*$/gm);
       assert.equal(filledLines.length, isApart ? 3 : 2, `手 ${step}`);
     }
+
+    // 最後の手では、違う値を並べ、同じ値は 1 つだけ見せる。
     await assertShown(demo, { verdict: "受理 / 拒否 1 < 2", 値: "無 97、有 95", 持ち主: "B" });
     assert.equal(await hashOf(page), `${DEMO}:7:both`);
     const parts = await demo.locator(":is(.pl-next, .tl-badge-word, .outcome):visible").all();
@@ -170,10 +191,13 @@ scenario(
   "余白、スライダー、押せなくなったボタンのどこからでも、キーボードで続けられる",
   async (page) => {
     const demo = await openDemo(page);
+
+    // 余白として、状態の欄の、操作できない文字をクリックする。
     await demo.locator(".pl-panel dt").first().click();
     await page.keyboard.press("ArrowRight");
     await assertStep(demo, 1);
 
+    // スライダーで、手 1 から 2 手進む。次に、最後へ動いて 1 手戻る。
     const slider = demo.getByRole("slider", { name: "手", exact: true });
     await slider.focus();
     await pressKeys(page, "ArrowRight", "ArrowRight");
@@ -181,6 +205,7 @@ scenario(
     await pressKeys(page, "End", "ArrowLeft");
     await assertStep(demo, 6);
 
+    // 1 回目の Enter で最後の手に着く。押せなくなったボタンも、フォーカスは保つ。
     const next = button(demo, "1手すすめる");
     await next.focus();
     await pressKeys(page, "Enter", "Enter");
@@ -199,8 +224,10 @@ scenario(
     for (const fragment of ["#%E0%A4%A", `${DEMO}:x`, DEMO, `${DEMO}:`]) {
       await assertStep(await openDemo(page, fragment), 0);
     }
+
     // 最初の 1 つはページを読み込むときに、残りは読み込んだページの中で指す。
     await page.goto("about:blank");
+    // 断片の後半と、見せるべき手と切り替え。切り替えの既定は「無」で、大きすぎる手は最後になる。
     for (const [suffix, step, side] of [
       [":5:on", 5, "有"],
       ["%3A6%3Aon", 6, "有"],
@@ -211,6 +238,8 @@ scenario(
       const demo = await openDemo(page, DEMO + suffix);
       await assertStep(demo, step);
       assert.ok(await radio(demo, side).isChecked(), suffix);
+
+      // 図は画面の上のほうに来て、フォーカスを受け取る。
       const { top } = await rectOf(demo);
       assert.ok(top >= 0 && top < 200, `${suffix}: 上端が ${top}`);
       await page.keyboard.press("ArrowLeft");
@@ -225,12 +254,16 @@ scenario("ふつうの図は押すまで全体のままで、開いても戻し�
   await page.goto(PLAIN_PAGE + FIGURE);
   const figure = page.locator(FIGURE);
   assert.equal(await figure.locator(".pl:visible, .pl-later").count(), 0);
+
+  // 開くとフォーカスが「1手すすめる」に移るので、Enter だけで進める。ほかの図は開かない。
   await button(figure, "1 手ずつ見る").press("Enter");
   assert.equal(await focusedText(page), "1手すすめる");
   await pressKeys(page, "Enter", "Enter");
   await assertStep(figure, 2);
   assert.equal(await hashOf(page), `${FIGURE}:2`);
   assert.ok(await page.locator(`${OTHER_FIGURE} .pl`).isHidden());
+
+  // 閉じると、フォーカスは開くボタンに戻る。
   await button(figure, "全体を見る").press("Enter");
   assert.equal(await focusedText(page), "1 手ずつ見る");
   assert.equal(await figure.locator(".pl-cursor:visible").count(), 0);
@@ -256,12 +289,15 @@ scenario("害の印と結末は、その手まで伏せ、全体に戻したと�
   await page.goto(`${PLAIN_PAGE}${FIGURE}:6`);
   const figure = page.locator(FIGURE);
   const revealed = { marks: 2, colours: 2, outcomes: [HARM] };
+
+  // 害は、最後の手 7 で起きる。手 6 では、印も、害の色の矢印もない。
   assert.deepEqual(await harmIn(figure), { marks: 0, colours: 1, outcomes: [] });
   await page.keyboard.press("ArrowRight");
   assert.deepEqual(await harmIn(figure), revealed);
   await assertShown(figure, { effect: "更新の消失" });
-  await page.keyboard.press("Home");
 
+  // 手 0 に戻しても、紙では操作の部品が消え、先の手も薄くならない。
+  await page.keyboard.press("Home");
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator(":is(.pl, .pl-cursor, .pl-open):visible").count(), 0);
   const opacities = await figure
@@ -269,6 +305,7 @@ scenario("害の印と結末は、その手まで伏せ、全体に戻したと�
     .evaluateAll((parts) => parts.map((part) => getComputedStyle(part).opacity));
   assert.deepEqual(new Set(opacities), new Set(["1"]));
 
+  // 画面でも、全体に戻せば見える。
   await page.emulateMedia({ media: "screen" });
   await button(figure, "全体を見る").click();
   assert.deepEqual(await harmIn(figure), revealed);
@@ -281,6 +318,7 @@ scenario(
     // 時計を止める。再生は、テストが時計を進めた分だけ進む。
     await page.clock.install({ time: 0 });
     await page.goto(PLAIN_PAGE);
+    // 過去の時刻では止められないので、読み込みにかかる時間より十分に先で止める。
     await page.clock.pauseAt(3_600_000);
     const figure = page.locator(FIGURE);
     /** 時計を進めると、手が `step` に、再生のボタンの言葉が `label` になること。 */
@@ -289,14 +327,22 @@ scenario(
       await assertStep(figure, step);
       assert.equal(await figure.locator(".pl-play").textContent(), label);
     };
+
+    // 手 1 から始まる。1 手は 1.8 秒(theme/player.js の BEAT)なので、4 秒で 2 手進む。
     await button(figure, "再生する").press("Enter");
     await assertAfter(0, 1, "止める");
     await assertAfter(4000, 3, "止める");
+
+    // フォーカスは「止める」にあり、Space で止まる。
     await page.keyboard.press("Space");
     await assertAfter(9000, 3, "再生");
+
+    // 図の上の Space で手 4 から再開し、← を押すと、1 手戻って止まる。
     await figure.press("Space");
     await page.keyboard.press("ArrowLeft");
     await assertAfter(9000, 3, "再生");
+
+    // 最後の手で止まり、もう一度押すと、手 0 からやり直す。
     await button(figure, "再生").press("Enter");
     await assertAfter(60_000, LAST_STEP, "再生");
     await page.keyboard.press("Enter");
@@ -314,6 +360,8 @@ for (const [width, colorScheme] of [
     async (page) => {
       await openDemo(page);
       assert.deepEqual(await probe(page, "cursor", DEMO), []);
+
+      // デモの途中、結末、両方を並べた場面と、ふつうの図の途中を調べる。
       for (const fragment of [
         `${DEMO}:3:off`,
         `${DEMO}:7:on`,
@@ -321,7 +369,8 @@ for (const [width, colorScheme] of [
         "#fig-fencing-delayed_packet:3",
       ]) {
         await openDemo(page, fragment);
-        await assertAccessible(page, fragment.split(":")[0]);
+        const [figureSelector] = fragment.split(":");
+        await assertAccessible(page, figureSelector);
       }
       assert.deepEqual(await probe(page, "player"), []);
     },
@@ -336,14 +385,18 @@ scenario(
     await demo.locator(".pl-next").tap();
     await radio(demo, "有").tap();
     assert.equal(await hashOf(page), `${DEMO}:1:on`);
+
     for (const side of ["off", "on", "both"]) {
       await openDemo(page, `${DEMO}:7:${side}`);
       const parts = await demo
         .locator('.pl-next, .pl-told, svg:visible .tl-words > [data-step="7"]')
         .all();
+      // 進めるボタン、手の説明、図ごとの最後の手である。両方を並べると、図は 2 つになる。
       assert.equal(parts.length, side === "both" ? 4 : 3);
       for (const part of parts) await assertOnScreen(part);
     }
+
+    // 紙では、操作の部品の代わりに、手の表を出す。
     await page.emulateMedia({ media: "print" });
     assert.ok(await demo.locator(".demo-steps").isVisible(), "紙に、手の表が出ない");
     assert.ok(await demo.locator(".pl").isHidden());
@@ -352,6 +405,7 @@ scenario(
 
 scenario("スクリプトがなければ、手の表と結びの文が残る", NO_SCRIPT, async (page) => {
   const demo = await openDemo(page, `${DEMO}:5:on`);
+  // 表は無と有の 2 つで、それぞれの最後に、図と同じ結末の文がある。
   assert.equal(await demo.locator(".demo-steps tbody tr:visible").count(), 2 * LAST_STEP);
   const endings = await demo
     .locator(".outcome")

@@ -36,7 +36,9 @@ async function collectAnswers(requests) {
   };
   const answers = [];
   for (const request of requests) {
+    // 答えが届かなかったときに、前の要求の答えを記録しないようにする。
     latest = "{}";
+    // 探索を伴う要求は、Worker で答える search に渡す。
     const name = /^(advise|judge) /.test(request) ? "search" : "ask";
     // 誤りを知らせる答えも、記録にある。
     await window.engine[name](request).catch(() => {});
@@ -58,35 +60,48 @@ scenario("配る WebAssembly は、記録したすべての要求に、1 バイ�
   );
 });
 
-// ネイティブのテストは、32 ビットの桁あふれや、スタックの不足を見つけられない。
-test("配る WebAssembly は、でたらめに打ってもトラップせず、どの手でも図が変わる", () => {
+/** 配る WebAssembly を、ブラウザを使わずに読み込み、アドレスから局面を求める関数を返す。 */
+function loadViewer() {
   // スクリプトの中の文字列リテラルは、Base64 の 1 つだけである。
   const [, base64] = readSource("theme/engine-wasm.js").split('"');
   const answer = instantiate(gunzipSync(Buffer.from(base64, "base64")));
-  const view = (address) => {
+  return (address) => {
     let reply;
     // トラップしたときに、その局面のアドレスを知らせる。
     assert.doesNotThrow(() => {
       reply = JSON.parse(answer(`view ${address}`));
     }, address);
+    // 正しいアドレスには、誤りも注意書きも返らない。
     assert.equal(reply.error ?? reply.notice, null, address);
     return reply;
   };
-  // 毎回同じ手を打つように、種を決めた乱数(MINSTD)で選ぶ。
-  let seed = 37;
-  const pick = (choices) => {
+}
+
+/** 選択肢から 1 つを選ぶ関数を返す。毎回同じ順に選ぶように、種を決めた乱数(MINSTD)を使う。 */
+function seededPicker(seed) {
+  return (choices) => {
     seed = (seed * 48271) % 0x7fffffff;
     return choices[seed % choices.length];
   };
+}
+
+// ネイティブのテストは、32 ビットの桁あふれや、スタックの不足を見つけられない。
+test("配る WebAssembly は、でたらめに打ってもトラップせず、どの手でも図が変わる", () => {
+  const MOST_MOVES = 25;
+  const view = loadViewer();
+  const pick = seededPicker(37);
 
   const games = FULL ? 10_000 : levels.length;
   for (let game = 0; game < games; game += 1) {
+    // 課題を順に開き、設定を選ぶ。選択肢は、表示する言葉と、選んだあとのアドレスの組である。
     let now = view(levels[game % levels.length].id);
     for (const index of now.settings.keys()) {
       const [, address] = pick(now.settings[index].choices);
       now = view(address);
     }
-    while (now.moves.length > 0 && now.played.length < 25) {
+
+    // 1 手ごとに、横の図(across)と縦の図(down)の両方が変わる。
+    while (now.moves.length > 0 && now.played.length < MOST_MOVES) {
       const next = view(now.next + pick(now.moves).key);
       assert.ok(next.across !== now.across && next.down !== now.down, next.address);
       now = next;
@@ -98,12 +113,16 @@ scenario("初めて使うときに 1 回だけ読み込み、ファイルとし�
   const loads = countRequests(page, "engine-wasm");
   await page.goto(fileUrl(PAGE));
   assert.equal(loads.count, 0);
+
+  // 同時に呼んでも、読み込みは 1 回である。par は、壊すのに要る最短の手数である。
   const [view, verdict] = await Promise.all([
     call(page, "ask", "view zombie"),
     call(page, "search", "judge zombie"),
   ]);
   assert.ok(view.moves.length > 0 && verdict.par > 0);
   assert.equal(loads.count, 1);
+
+  // 誤りを知らせる答えは、Error になる。
   assert.match(await call(page, "ask", "view <b>"), /^Error: このアドレスの課題は/);
 });
 
@@ -118,6 +137,7 @@ scenario("次の探索は、終わっていない探索を取り消す", async (
       return Promise.all([cancelled, window.engine.search("advise zombie")]);
     });
     assert.equal(first, "AbortError", moment);
+    // あとの探索は最後まで動き、3 段階のヒントを返す。
     assert.equal(second.hints.length, 3, moment);
   }
 });
@@ -174,6 +194,7 @@ scenario("計算が途中で止まれば文で知らせ、次は新しいイン�
   await page.goto(PAGE);
   await page.evaluate(plantTrap);
   for (const [name, request] of Object.entries({ ask: "view zombie", search: "judge zombie" })) {
+    // トラップの前と後で、同じ要求に同じ答えを返す。
     const answer = await call(page, name, request);
     assert.match(await call(page, name, "trap"), /^Error: 計算が途中で止まった。/);
     assert.deepEqual(await call(page, name, request), answer);
@@ -190,7 +211,10 @@ scenario("小さな探索では Worker を使い回し、大きな探索のあ�
 
   const closed = workers[0].waitForEvent("close");
   // 長い要求でも、大きな探索と同じようにメモリが増える。
+  // 20 MiB は、theme/engine.js の MEMORY_LIMIT を超える。
   await page.evaluate(() => window.engine.search(`judge zombie/${"x".repeat(20 * 2 ** 20)}`));
   await closed;
+
+  // 次の探索には、新しい Worker が答える。
   assert.ok((await call(page, "search", "judge zombie")).par > 0);
 });

@@ -7,7 +7,7 @@ import { chaptersWith } from "./lib/site.mjs";
 
 const FIGURE = "#fig-fencing-delayed_packet";
 
-/** `figure` の中で見えている形が、`form` だけであること。 */
+/** `figure` の中で見えている形が、`form` だけであること。across は横、down は縦である。 */
 async function assertForm(figure, form) {
   const shown = await attributes(figure.locator("svg.tl:visible"), "class");
   assert.deepEqual(
@@ -27,6 +27,7 @@ scenario("幅を変えると形が替わり、手は保たれ、見えている�
     await assertForm(figure, form);
     const image = figure.getByRole("img", { name: /\S/ });
     assert.ok(await image.locator("desc").textContent());
+    // 手 6 のままなら、まだ起きていない手(.pl-later)は、最後の手 7 だけである。
     assert.deepEqual(await attributes(image.locator(".tl-words > .pl-later"), "data-step"), ["7"]);
   }
 });
@@ -40,6 +41,7 @@ scenario(
     await page.emulateMedia({ media: "print" });
     await assertForm(page.locator(FIGURE), "across");
 
+    // 紙の幅に収まらない図(.tl-long)を探す。折り畳みの中にあれば、開く。
     await page.goto(chaptersWith("tl-forms tl-long")[0]);
     const long = page.locator(".tl-long").first();
     await long.evaluate((forms) => forms.closest("details")?.setAttribute("open", ""));

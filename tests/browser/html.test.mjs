@@ -22,6 +22,7 @@ test("ページごとに、ほかと違う説明がある", () => {
   const seen = new Set();
   for (const name of chapters) {
     const [description] = captures(readBuilt(name), /<meta name="description" content="([^"]*)">/g);
+    // 短すぎず、検索結果の抜粋に収まる長さである。
     assert.ok(description.length >= 10 && description.length <= 160, `${name}: ${description}`);
     assert.ok(!seen.has(description), `${name}: ほかのページと同じ説明である`);
     seen.add(description);
@@ -30,18 +31,19 @@ test("ページごとに、ほかと違う説明がある", () => {
 
 /** 題の上に書かれた、部と章の番号。部の前書きがあれば、その題を先に置く。 */
 function locatorsIn(name) {
-  const pattern =
-    /(?:<p class="opening-title">(.*?)<\/p>[^]*?<\/div>\s*)?<p class="locator"[^>]*>(.*?)<\/p>\s*<h1/g;
-  return Array.from(readBuilt(name).matchAll(pattern), ([, opening, words]) =>
-    withoutTags(opening ? `${opening}(前書き)${words}` : words),
+  // 前書きは、題から、囲みの終わりまでである。部の最初の章にだけある。
+  const opening = /<p class="opening-title">(.*?)<\/p>[^]*?<\/div>\s*/;
+  const locator = /<p class="locator"[^>]*>(.*?)<\/p>\s*<h1/;
+  const pattern = new RegExp(`(?:${opening.source})?${locator.source}`, "g");
+  return Array.from(readBuilt(name).matchAll(pattern), ([, openingTitle, words]) =>
+    withoutTags(openingTitle ? `${openingTitle}(前書き)${words}` : words),
   );
 }
 
-/** SUMMARY.md から求めた、ページの名前と、題の上にあるべき言葉。 */
-function* expectedLocators() {
+/** SUMMARY.md のページを、属する部の題とともに並べる。部の外のページでは、`part` は空である。 */
+function* summaryEntries() {
   let part = "";
   let isFirstOfPart = false;
-  let chapter = { number: 0 };
   // 1 行目は目次の題で、部ではない。
   for (const line of readSource("book/SUMMARY.md").split("\n").slice(1)) {
     // 見出しは部を始め、区切り線は部を終える。
@@ -49,20 +51,34 @@ function* expectedLocators() {
       part = line === "---" ? "" : line.slice(2);
       isFirstOfPart = true;
     }
-    const [, bullet, title, stem] = line.match(/^( *- )?\[(.*)\]\((.*)\.md\)/) ?? [];
-    if (!stem) continue;
+
+    // ページは「- [題](名前.md)」の形で並ぶ。字下げした項目は、章の続きのページである。
+    const link = line.match(/^( *- )?\[(.*)\]\((.*)\.md\)/);
+    if (!link) continue;
+    const [, bullet, title, stem] = link;
+    yield { name: `${stem}.html`, title, part, isFirstOfPart, isChapter: bullet === "- " };
+    isFirstOfPart = false;
+  }
+}
+
+/** SUMMARY.md から求めた、ページの名前と、題の上にあるべき言葉。 */
+function* expectedLocators() {
+  let chapter = { number: 0 };
+  for (const { name, title, part, isFirstOfPart, isChapter } of summaryEntries()) {
+    // 章に番号があるのは、「第 I 部」などの中だけである。
+    if (!part.startsWith("第")) {
+      yield { name, locators: part ? [part] : [] };
+      continue;
+    }
+
+    if (isChapter) chapter = { number: chapter.number + 1, title, subpages: 0 };
+    else chapter.subpages += 1;
 
     let words = part;
-    // 章に番号があるのは、「第 I 部」などの中だけである。字下げした項目は、章の続きのページである。
-    if (part.startsWith("第")) {
-      if (bullet === "- ") chapter = { number: chapter.number + 1, title, subpage: 0 };
-      if (isFirstOfPart) words += "(前書き)";
-      words += ` 第 ${chapter.number} 章`;
-      if (chapter.subpage > 0) words += ` ${chapter.title} ${chapter.number}.${chapter.subpage}`;
-      chapter.subpage += 1;
-    }
-    isFirstOfPart = false;
-    yield { name: `${stem}.html`, locators: words ? [words] : [] };
+    if (isFirstOfPart) words += "(前書き)";
+    words += ` 第 ${chapter.number} 章`;
+    if (!isChapter) words += ` ${chapter.title} ${chapter.number}.${chapter.subpages}`;
+    yield { name, locators: [words] };
   }
 }
 
@@ -78,6 +94,7 @@ test("題の上の部と章の番号は、印刷用のページでも SUMMARY.md
 test("差し込んだコードには、ファイルの名前がある", () => {
   for (const name of chaptersWith('class="file"')) {
     const named = captures(readBuilt(name), /class="file"[^>]*>(.*?)<\/p>/g).map(withoutTags);
+    // 言語が text でないコードブロックの、先頭の {{#include}} が指すパス。
     const included = captures(manuscriptOf(name), /^```(?!text)\S+\n\{\{#include \.\.\/([^:}]+)/gm);
     // 端末に打つコマンドには、名前をつけない。
     for (const path of included.filter((path) => !path.endsWith(".sh"))) {
@@ -93,6 +110,7 @@ test("予想の答えを決める図は、その予想より前に置かれて�
   let claims = 0;
   for (const name of chapters) {
     const manuscript = manuscriptOf(name);
+    // 筋書きの正式な名前は「章::名前」である。章は、ページの名前の「_」か「.」より前である。
     const [chapter] = name.split(/[_.]/);
     const qualify = (story) => (story.includes("::") ? story : `${chapter}::${story}`);
     // 予想は、答えを決める筋書きを「もし:」の行で指す。
@@ -104,5 +122,6 @@ test("予想の答えを決める図は、その予想より前に置かれて�
       claims += 1;
     }
   }
+  // 原稿の書き方が変わって、何も調べずに通るのを防ぐ。
   assert.ok(claims > 0);
 });

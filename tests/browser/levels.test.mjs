@@ -7,10 +7,11 @@ import { sample, scenario, screenOf } from "./lib/scenario.mjs";
 
 const SMALL_PHONE = { ...screenOf(390, 664), hasTouch: true };
 
-/** 手のボタンが多く、スマートフォンの画面に収まりにくい課題。 */
+/** 手のボタンが多く、スマートフォンの画面に収まりにくい課題。壊せる(par がある)ものに限る。 */
 const isCrowded = ({ id, role, designs }) =>
   role === "attack" && designs[0].par && /^(zombie|check|raft|redlock)/.test(id);
 
+/** クリアの判定、学んだこと、クリアの印が出ること。 */
 async function assertCleared(box, level) {
   await waitForText(box, "verdict", "クリア");
   await waitForText(box, "lesson", level.lesson);
@@ -45,6 +46,7 @@ for (const level of sample(levels.filter(isCrowded), 2)) {
         await box.locator(".level-board").evaluate((board) => board.scrollIntoView());
       }
       const first = await box.evaluate(measureBoard);
+      // 押すたびに、その直前の配置を調べる。2 px までのずれは許す。
       await attack(box, level, async (target) => {
         const { fits, toolsTop } = await box.evaluate(measureBoard);
         assert.ok(fits, `${target} を押す前に、画面に収まっていない`);

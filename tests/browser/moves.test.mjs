@@ -11,6 +11,7 @@ function findBelowFigure(links) {
   // 高さ 900 px の画面から、上の帯と、値の行などの分を除く。
   const ROOM = 750;
   return links.findIndex((link) => {
+    // 値のリンクの断片は、`#図の id:手` の形である。
     const [id] = link.hash.split(":");
     const figure = document.querySelector(id).getBoundingClientRect();
     const { top } = link.getBoundingClientRect();
@@ -18,7 +19,7 @@ function findBelowFigure(links) {
   });
 }
 
-/** 図のすぐ下にある値を、章の中から 1 つ選ぶ。 */
+/** 図のすぐ下に値のあるページを探して開く。ページの名前、値のリンク、図とその断片を返す。 */
 async function openValue(page) {
   for (const name of chaptersWith('class="at ')) {
     await page.goto(name);
@@ -32,6 +33,7 @@ async function openValue(page) {
   throw new Error("試せる値がない");
 }
 
+/** 図が、値の指す手を見せていること。 */
 async function assertMoved({ link, figure }) {
   const step = await link.getAttribute("data-at");
   assert.match(await figure.locator(".pl-count").innerText(), new RegExp(`^手 ${step} /`));
@@ -46,11 +48,14 @@ scenario(
     await link.evaluate((element) => element.scrollIntoView({ block: "end", behavior: "instant" }));
     const before = await rectOf(link);
     const length = await historyLength(page);
+
     await link.press("Enter");
     await assertMoved(value);
     const after = await rectOf(link);
     assert.ok(Math.abs(after.top - before.top) <= 1, `${before.top} から ${after.top} へ動いた`);
     assert.equal(await historyLength(page), length);
+
+    // フォーカスは値に残る。続けて → を押しても、次のページへは移らない。
     assert.ok(await link.evaluate((element) => element === document.activeElement));
     await page.keyboard.press("ArrowRight");
     assert.equal(pathOf(page), name, "ページがめくられた");
@@ -66,10 +71,12 @@ scenario("図が画面の外なら、図へ移り、「戻る」で読んでい�
     element.scrollIntoView({ block: "center", behavior: "instant" }),
   );
   const before = await scrollOf(page);
+
   await link.click();
   await assertOnScreen(figure.locator("svg:visible"));
   await assertMoved(value);
 
+  // 図で手を動かしたあとでも、「戻る」1 回で帰れる。開いた図は高さが変わるので、ずれは許す。
   await page.keyboard.press("ArrowLeft");
   await page.goBack();
   await page.waitForFunction((before) => Math.abs(scrollY - before) < 200, before);
@@ -98,6 +105,7 @@ async function takeTrail(page) {
 
 /** 出発と到着のどちらからも遠い位置では、描かれていないこと。 */
 function assertJumped(trail, from) {
+  // 単位は px。出発や到着の近くでの、小さな位置の調整は許す。
   const FAR = 400;
   const ends = [from, trail.at(-1)];
   const isMidway = (position) => ends.every((end) => Math.abs(position - end) > FAR);
@@ -110,6 +118,8 @@ scenario(
   async (page) => {
     await page.addInitScript(recordTrail);
     await page.goto("fencing.html");
+
+    // デモを 1 手進めて URL に断片をつけてから、読み直す。先頭から元の位置へ、一度に移る。
     await page.locator("#demo-fencing").scrollIntoViewIfNeeded();
     await page.locator("#demo-fencing .pl-next").click();
     const reading = await scrollOf(page);
@@ -117,9 +127,10 @@ scenario(
     assertJumped(await takeTrail(page), 0);
     assert.ok(Math.abs((await scrollOf(page)) - reading) < 50, "読み直すと、位置が変わる");
 
+    // 十分に遠い図へのリンクをたどってから、戻る。このときも、途中の位置は描かれない。
     await page.locator('a[href^="#fig-"]').last().click();
     const away = (await takeTrail(page)).at(-1);
-    assert.ok(Math.abs(away - reading) > 1000);
+    assert.ok(Math.abs(away - reading) > 1000, "図が近すぎて、途中の位置を調べられない");
     await page.goBack();
     await page.waitForFunction((away) => scrollY !== away, away);
     assertJumped(await takeTrail(page), away);
@@ -141,6 +152,7 @@ function describeUnderlines(links) {
       textDecorationColor: colour,
       textDecorationStyle: style,
     } = getComputedStyle(link);
+    // クライアントの動いた手を指す値には、tl-1 のようなレーンのクラスがある。ほかの値には、ない。
     const lane = [...link.classList].find((name) => name.startsWith("tl-"));
     const laneColour = lane && getComputedStyle(document.querySelector(`.tl-holds.${lane}`)).fill;
     return { line, colour, style, laneColour };
@@ -157,6 +169,7 @@ scenario(
     const onScreen = await underlines();
     assert.ok(onScreen.every(({ line }) => line === "underline"));
 
+    // 下線はレーンと同じ色である。色を見分けられなくても分かるように、線の形も色ごとに違う。
     const moved = onScreen.filter(({ laneColour }) => laneColour);
     for (const { colour, laneColour } of moved) assert.equal(colour, laneColour);
     const colours = new Set(moved.map(({ colour }) => colour));

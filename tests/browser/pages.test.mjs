@@ -25,12 +25,16 @@ const PAPER = 658;
 
 const resize = (page, width) => page.setViewportSize({ width, height: 800 });
 
+/** 画面を幅 `width` に変え、レイアウトに誤りがないこと。幅は、変えたままにする。 */
 async function assertLaidOut(page, width) {
   await resize(page, width);
   assert.deepEqual(await probe(page, "layout"), [], `幅 ${width}`);
 }
 
-/** 圧縮した大きさを数える。前のページのキャッシュから読んだものも含む。 */
+/**
+ * 圧縮した大きさとリクエストの数が、上限に収まること。
+ * 前のページのキャッシュから読んだものも数える。
+ */
 async function assertLight(page, t) {
   await settle(page);
   const sizes = await page.evaluate(async () => {
@@ -48,6 +52,7 @@ async function assertLight(page, t) {
   assert.ok(bytes <= MOST_BYTES && sizes.length <= MOST_REQUESTS, weight);
 }
 
+/** 見本のページだけで行う検査。断片の飛び先、ほかの幅、暗い配色、強制カラー、紙を調べる。 */
 async function inspectOtherScreens(page) {
   assert.deepEqual(await probe(page, "anchors"), []);
   for (const width of OTHER_WIDTHS) await assertLaidOut(page, width);
@@ -60,8 +65,10 @@ async function inspectOtherScreens(page) {
   await page.emulateMedia({ colorScheme: "dark" });
   await assertAccessible(page);
   assert.deepEqual(await probe(page, "diagrams"), [], "暗い配色");
+
   await page.emulateMedia({ forcedColors: "active" });
   assert.deepEqual(await probe(page, "diagrams"), [], "強制カラー");
+
   await page.emulateMedia({ forcedColors: "none", media: "print" });
   await assertLaidOut(page, PAPER);
   assert.deepEqual(await probe(page, "diagrams"), [], "紙");
@@ -70,15 +77,18 @@ async function inspectOtherScreens(page) {
 scenario("どのページも、軽く、画面に収まり、axe の誤りがない", async (page, t) => {
   for (const name of PAGES) {
     await t.test(name, async (t) => {
+      // 前のページの検査が変えた、幅とメディアの設定を戻す。
       await resize(page, NARROW);
       await page.emulateMedia({ colorScheme: "light", forcedColors: "none", media: "screen" });
       await page.goto(name);
       await assertLight(page, t);
+
       const hidden = page
         .locator("main > :is(figure, h2, h3, pre):not(.print-only)")
         .filter({ visible: false });
       assert.equal(await hidden.count(), 0, "初めて開いた読者に見えない図、見出し、コードがある");
       await assertAccessible(page);
+
       await assertLaidOut(page, NARROW);
       assert.deepEqual(await probe(page, "diagrams"), []);
       await assertLaidOut(page, WIDE);
@@ -91,6 +101,7 @@ scenario(
   "実行のページは、軽く、狭い画面に収まり、axe の誤りがない",
   screenOf(NARROW),
   async (page) => {
+    // ページの数が多いので、重さは開かずにファイルから求め、開くのは見本だけにする。
     const weigh = (name) => gzipSync(readBuilt(name)).length;
     const shared = weigh("runs/runs.css") + weigh("runs/runs.js");
     for (const name of runPages) assert.ok(shared + weigh(name) <= MOST_BYTES, name);
@@ -104,10 +115,13 @@ scenario(
 );
 
 scenario("指で押すものは、44 px より小さくない", PHONE, async (page) => {
+  // 最後のアドレスは、図の操作のボタンを出した状態で開く。
   for (const name of [...SAMPLES, "fencing.html#fig-fencing-delayed_packet:1"]) {
     await page.goto(name);
     assert.deepEqual(await probe(page, "touch"), [], name);
   }
+
+  // 目次の中のリンクは、開いてから測る。
   await page.locator("#toc-toggle").tap();
   assert.deepEqual(await probe(page, "touch"), [], "目次");
 });
@@ -128,7 +142,9 @@ function findIncomplete(figures) {
     part.checkVisibility({ visibilityProperty: true }) && part.clientHeight > 0;
   const isComplete = (figure) => {
     const hasPicture = [...figure.querySelectorAll("svg, table")].some(isDrawn);
+    // 10 字以下のキャプションは、図の番号しかないとみなす。
     const hasCaption = figure.querySelector("figcaption").innerText.length > 10;
+    // 時系列の図には、手を 1 つずつ言葉で述べた箇条書きも要る。
     const hasWords =
       !figure.matches(".timeline") || figure.querySelectorAll("details li").length >= 2;
     return hasPicture && hasCaption && hasWords;
@@ -149,6 +165,7 @@ scenario(
         0,
         `${name}: 働かないボタンが見える`,
       );
+      // 閉じた折り畳みの中の図は、見えないので除く。
       assert.deepEqual(
         await page.locator("main figure:not(details:not([open]) *)").evaluateAll(findIncomplete),
         [],
@@ -164,6 +181,8 @@ scenario("本文に要素が増えても、スタイルを計算し直すのは�
   const total = await page
     .locator("main *")
     .evaluateAll((all) => all.filter((element) => element.checkVisibility()).length);
+
+  // 表を 1 つ足す間のトレースを取る。
   const browser = page.context().browser();
   await browser.startTracing(page, { categories: ["devtools.timeline"] });
   await page.locator("main").evaluate((main) => {
@@ -171,6 +190,8 @@ scenario("本文に要素が増えても、スタイルを計算し直すのは�
     // 高さを読むと、その場でスタイルが計算される。
     return main.offsetHeight;
   });
+
+  // elementCount は計算し直した要素の数で、それを持たないイベントは 0 として扱う。
   const { traceEvents } = JSON.parse(await browser.stopTracing());
   const restyled = Math.max(...traceEvents.map(({ args }) => args?.elementCount ?? 0));
   assert.ok(restyled > 0 && restyled < total / 2, `${total} 個のうち ${restyled} 個`);

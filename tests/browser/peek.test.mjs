@@ -10,18 +10,39 @@ const CITING = "consensus_leases.html";
 const PAST_DELAY = 600;
 
 const cardOf = (page) => page.locator(".peek");
+/** `address` を含む、本文の最後のリンク。図の番号と文の中の値には小窓が出ないので、除く。 */
 const linkTo = (page, address) =>
   page.locator(`main a[href*="${address}"]:not(.fig-no, .at):visible`).last();
 
+/** リンクからも小窓からも離れた、画面の上のほうへマウスを動かす。 */
+const moveAway = (page) => page.mouse.move(300, 60);
+
+/** 待っても、小窓が出ていないこと。 */
 async function assertNoCard(page) {
   await page.waitForTimeout(PAST_DELAY);
   assert.equal(await cardOf(page).count(), 0);
+}
+
+/** 小窓が、`link` を隠さず、横にも切れずに、画面に収まること。 */
+async function assertBeside(card, link) {
+  await assertOnScreen(card);
+
+  // 端数の 1 px までは、重なってよい。
+  const cardRect = await rectOf(card);
+  const linkRect = await rectOf(link);
+  const isBelow = cardRect.top >= linkRect.bottom - 1;
+  const isAbove = cardRect.bottom <= linkRect.top + 1;
+  assert.ok(isBelow || isAbove, `${link} を隠す`);
+
+  const fitsAcross = await card.evaluate((element) => element.scrollWidth <= element.clientWidth);
+  assert.ok(fitsAcross, `${link} の小窓が、横に切れる`);
 }
 
 scenario(
   "図、表、説明、文献が、マウスを重ねると出て、リンクを隠さずに画面に収まる",
   async (page) => {
     const card = cardOf(page);
+    // 開くページ、リンクのアドレスの一部、小窓に出るべき要素。
     for (const [name, address, content] of [
       [CITING, ".html#fig-", "svg"],
       ["comparison.html", "#tbl-comparison-whole", "table"],
@@ -32,31 +53,21 @@ scenario(
       const link = linkTo(page, address);
       await link.hover();
       await card.locator(`${content}:visible`).first().waitFor();
-      await assertOnScreen(card);
-      const shown = await rectOf(card);
-      const anchor = await rectOf(link);
-      assert.ok(
-        shown.top >= anchor.bottom - 1 || shown.bottom <= anchor.top + 1,
-        `${name}: リンクを隠す`,
-      );
-      assert.ok(
-        await card.evaluate((element) => element.scrollWidth <= element.clientWidth),
-        `${name}: 横に切れる`,
-      );
+      await assertBeside(card, link);
       await assertAccessible(page, ".peek");
     }
 
-    // 小窓の上に移っても消えず、離れれば消える。
+    // 最後に出した文献の小窓で続ける。小窓の上に移っても消えず、離れれば消える。
     await card.hover();
     await page.waitForTimeout(PAST_DELAY);
     assert.ok(await card.isVisible());
-    await page.mouse.move(300, 60);
+    await moveAway(page);
     await card.waitFor({ state: "detached" });
 
     // 離れてすぐにスクロールしても、出直さない。
     await linkTo(page, "references.html#").hover();
     await card.waitFor();
-    await page.mouse.move(300, 60);
+    await moveAway(page);
     await page.evaluate(() => scrollBy({ top: -1, behavior: "instant" }));
     await assertNoCard(page);
   },
@@ -68,10 +79,13 @@ scenario(
   async (page) => {
     await page.goto(CITING);
     await linkTo(page, ".html#fig-").focus();
+    // キーボードで移したフォーカスにするために、1 つ前へ出てから戻る。
     await pressKeys(page, "Shift+Tab", "Tab");
     await cardOf(page).waitFor();
     await page.keyboard.press("Escape");
     assert.equal(await cardOf(page).count(), 0);
+
+    // フォーカスがリンクに残っていれば、Enter で図へ飛べる。
     await page.keyboard.press("Enter");
     await page.waitForURL(/#fig-/);
   },

@@ -29,6 +29,7 @@ const SCREENS = {
 };
 
 const levelNamed = (name) => levels.find(({ id }) => id === name);
+/** ほとんどのテストで使う、攻める課題。 */
 const zombie = levelNamed("zombie");
 const ZOMBIE_BOX = '.level[data-level="zombie"]';
 /** zombie の最短の手順。 */
@@ -58,22 +59,26 @@ scenario(
   "始めるまでは WebAssembly も答えも出さず、クリアしても題と図は画面に残り、記録は一覧に残る",
   SCREENS.広い画面,
   async (page) => {
+    // 始める前は、WebAssembly を読まない。
     const loads = countRequests(page, "wasm");
     await page.goto(zombie.home);
     const box = page.locator(ZOMBIE_BOX);
     await button(box, "挑戦する").waitFor();
     await settle(page);
     assert.equal(loads.count, 0);
+
+    // 始めると読むが、最短の手数と教訓はまだ伏せてある。
     await button(box, "挑戦する").click();
     await waitForStep(box, 0);
     assert.equal(loads.count, 1);
     const shown = await box.innerText();
     assert.ok(!shown.includes("最短") && !shown.includes(zombie.lesson));
 
+    // クリアしたあとも、スクロールせずに結果を読める。
     await attack(box, zombie);
     await assertInSight(box, "title", "goal", "figure", "verdict");
 
-    // 読めない記録は、「まだ」として扱う。
+    // 一覧には、クリアした課題だけに印がつく。壊れた記録は、「まだ」として扱う。
     await page.evaluate(() => localStorage.setItem("level:stuck", "<img src=x>"));
     await page.goto("playground.html");
     assert.match(await page.locator('li[data-level="stuck"] .level-mark').innerText(), /まだ/);
@@ -87,18 +92,23 @@ scenario(
   SCREENS.狭い画面,
   async (page) => {
     const box = await openLevel(page, zombie);
+    // A は書き込みの手前で止め、B は動かさずにおく。
     await play(box, ["acquire-A", "read-A", "pause-A"], keyboard);
     const lines = box.getByRole("list", { name: "ワーカーのコード" }).getByRole("listitem");
     assert.deepEqual(await lines.filter({ hasText: /^[AB] が/ }).allTextContents(), [
       "B が次に実行する行: let token = acquire(io, name).await;",
       "A がこの行の前で停止中: io.ask(Request::Write { token, value }).await;",
     ]);
+
+    // 停止していることは、A の列にも出る。
     assert.ok(
       await box
         .getByRole("group", { name: "A", exact: true })
         .getByText("停止中", { exact: true })
         .isVisible(),
     );
+
+    // 狭い画面でも A のいる行が見え、コードは横にスクロールしない。
     await assertInSight(box, "cursor.paused");
     assert.ok(
       await box.locator(".level-code").evaluate((code) => code.scrollWidth <= code.clientWidth),
@@ -110,7 +120,8 @@ scenario(
   "ヒントは 3 段で出る。「壊せない」と答えると最短の手数が分かり、手順を見てもクリアにはならない",
   async (page) => {
     const box = await openLevel(page, zombie);
-    for (const [index, words] of [`あと ${PAR.length} 手`, "次の手は", "残りの手順は"].entries()) {
+    const hints = [`あと ${PAR.length} 手`, "次の手は", "残りの手順は"];
+    for (const [index, words] of hints.entries()) {
       await button(box, "ヒント").click();
       await waitForText(box, "note", words);
       // 2 段目からは、次の手のボタンに印がつく。
@@ -119,8 +130,12 @@ scenario(
         index > 0 ? [PAR[0]] : [],
       );
     }
+
+    // この課題は壊せるので、答えは外れになる。
     await button(box, "「壊せない」と答える").click();
     await waitForText(box, "note", `最短 ${PAR.length} 手`);
+
+    // 自分で打った手順ではないので、クリアの印はつかない。
     await button(box, "最短の手順を見る").click();
     await waitForText(box, "score", "これより短い手順はない");
     assert.equal(await box.locator(".level-mark").count(), 0);
@@ -131,6 +146,7 @@ scenario(
 async function findDeadEnd(keys) {
   for (const count of keys.keys()) {
     const played = keys.slice(0, count);
+    // `next` に手の名前をつなぐと、その手を打った局面のアドレスになる。
     const { next, moves } = await window.engine.ask(`view zombie/${played.join(".")}`);
     for (const { key } of moves) {
       const advice = await window.engine.ask(`advise ${next}${key}`);
@@ -145,11 +161,13 @@ for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
     screen,
     async (page) => {
       const box = await openLevel(page, zombie);
+      // 壊せなくなる手を打つ。
       const astray = await page.evaluate(findDeadEnd, PAR);
       await play(box, astray);
       await waitForText(box, "note", "もう壊せない");
       await assertAccessible(page, ZOMBIE_BOX);
 
+      // 外れたのは最後の 1 手だけなので、その手前に戻る。2 段目のヒントは、ボタンに印をつける。
       await button(box, "壊せる局面まで戻す").click();
       await waitForStep(box, astray.length - 1);
       for (const number of [1, 2]) {
@@ -158,6 +176,7 @@ for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
       }
       await assertAccessible(page, ZOMBIE_BOX);
 
+      // attack は初期状態から打つ。最初の手で外れた場合は、もう初期状態に戻っている。
       if (astray.length > 1) await button(box, "最初から").click();
       await attack(box, zombie);
       await assertAccessible(page, ZOMBIE_BOX);
@@ -172,12 +191,15 @@ for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
       await box.locator(".level-move").first().click();
       await waitForStep(box, 1);
       const played = await addressOf(page);
+
+      // 探索は、読者の打った手の続きを探す。
       await button(box, "探索させる").click();
       await waitForText(box, "verdict", "性質が破れた");
       assert.ok((await addressOf(page)).startsWith(`${played}.`));
       await assertInSight(box, "figure", "verdict");
       await assertAccessible(page, '.level[data-level="sandbox"]');
 
+      // 設定を変えると、初期状態に戻る。
       await box.getByText("設定を変える").click();
       await box.getByRole("radio", { checked: false }).first().click();
       await waitForStep(box, 0);
@@ -191,16 +213,19 @@ scenario(
   async (page) => {
     const box = await openLevel(page, zombie);
     const length = await historyLength(page);
+    // 進めても戻しても、今の履歴の項目を書き換えるだけである。
     await play(box, PAR.slice(0, 4));
     await button(box, "1 手戻す").click();
     await waitForStep(box, 3);
     assert.equal(await addressOf(page), addressAfter(3));
     assert.equal(await historyLength(page), length);
 
+    // 図が同じかは、図の説明(desc)で比べる。
     const drawn = await box.locator("desc").textContent();
     await button(box, "この局面のリンクをコピー").click();
     await waitForText(box, "status", "コピーした");
     const link = await page.evaluate(() => navigator.clipboard.readText());
+    // 同じアドレスへ移っても読み直されないので、空のページを挟む。
     await page.goto("about:blank");
     await page.goto(link);
     assert.equal(await box.locator("desc").textContent(), drawn);
@@ -222,6 +247,7 @@ const MARKUP = "<img src=x onerror=alert(1)>";
 
 scenario("壊れたアドレスは、文を添えて、読めるところまで開く", async (page) => {
   const head = addressAfter(2);
+  // 「~」に続く設定が読めなければ、初期状態を開く。
   const box = await openLevel(page, zombie, `zombie~old=${MARKUP}`);
   const assertOpened = async (address) => {
     await waitForText(box, "note", "アドレス");
@@ -230,7 +256,9 @@ scenario("壊れたアドレスは、文を添えて、読めるところまで�
   };
   await assertOpened("zombie");
 
-  // 最後のものは、古い本にだけあった手である。そのあとの手は、今も打てるものでも捨てる。
+  // 手の並びが読めなければ、その手前の `head` までを開く。
+  // 試すのは順に、途中で切れたもの、長すぎるもの、HTML、古い本にだけあった手である。
+  // 読めない手のあとは、今も打てる手でも捨てる。
   for (const tail of [
     `${PAR[2][0]}%E3%8`,
     "x.".repeat(20_000),
@@ -257,13 +285,16 @@ scenario("ない課題を指すアドレスには、今の本にはないと伝�
 });
 
 scenario("打てる手ばかりでも、長すぎるアドレスは、文を添えて上限の手数まで開く", async (page) => {
+  // この手は、何度でも続けて打てる。
   const keys = "send-N1-N2-0-answered.".repeat(2000);
   const box = await openLevel(page, levelNamed("raft-stale-log"), `raft-stale-log/${keys}`);
   await waitForText(box, "note", /アドレス.*\d+ 手まで/);
+  // 開いた手の並びは、渡した並びの先頭部分である。数手で打ち切られてはいないことも確かめる。
   const [, opened] = (await addressOf(page)).split("/");
   assert.ok(keys.startsWith(`${opened}.`) && opened.split(".").length > 20, opened);
 });
 
+/** addInitScript に渡すと、localStorage の容量を使い切ったブラウザになる。 */
 function fillStorage() {
   Storage.prototype.setItem = () => {
     throw new DOMException("", "QuotaExceededError");
@@ -280,6 +311,7 @@ for (const [state, spoil] of Object.entries({ いっぱい: fillStorage, 無効:
   });
 }
 
+/** 畳んだ答えを開くと、図と目標と教訓が見えること。 */
 async function assertAnswerUnfolds(box) {
   await box.locator(".level-answer > summary").click();
   assert.ok(await box.locator("figure svg:visible").isVisible());
@@ -287,6 +319,7 @@ async function assertAnswerUnfolds(box) {
   assert.ok(shown.includes(zombie.goal) && shown.includes(zombie.lesson));
 }
 
+// キーは、その失敗を読者に伝える文に含まれる言葉である。
 for (const [words, spoil] of Object.entries({
   読み込めなかった: (page) =>
     page.route(/wasm/, (route) => route.fulfill({ contentType: "text/javascript", body: "" })),
@@ -308,6 +341,7 @@ scenario("スクリプトがなければ、目標と、畳んだ答えを見せ�
 
 scenario("紙には、ボタンの代わりに答えを出す", async (page) => {
   const box = await openLevel(page, zombie);
+  // emulateMedia は beforeprint を起こさないので、自分で送る。送っても、画面には答えが出ない。
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   assert.ok(await box.locator(".level-answer").isHidden());
   await page.emulateMedia({ media: "print" });

@@ -14,6 +14,7 @@ import { FRESH, LOOKS, NO_SCRIPT, sample, scenario } from "./lib/scenario.mjs";
 import { chaptersWith } from "./lib/site.mjs";
 
 const PAGE = "lease.html";
+/** 当たりの選択肢の、理由の書き出し。 */
 const RIGHT = "そのとおり。";
 
 /** ページを開き、最初の予想を返す。 */
@@ -22,8 +23,9 @@ async function openPrediction(page, name = PAGE) {
   return page.locator(".predict").first();
 }
 
-async function decide(box, index) {
-  await box.locator("input").nth(index).check();
+/** 最初の選択肢に決める。`PAGE` の最初の予想では、これは外れである。 */
+async function decideOnFirst(box) {
+  await box.locator("input").first().check();
   await button(box, "答えを決める").click();
 }
 
@@ -40,13 +42,16 @@ for (const look of LOOKS) {
     async (page) => {
       const box = await openPrediction(page);
       const radios = box.getByRole("radio");
+
+      // 選ばずに押しても、選んだだけでも、理由は開かない。
       await button(box, "答えを決める").click();
       assert.equal(await box.getByRole("status").innerText(), "1 つ選んでから決める。");
       await radios.first().check();
       assert.deepEqual(await reasonsIn(box), []);
       await assertAccessible(page, ".predict");
 
-      await decide(box, 0);
+      // 決めると、すべての理由が開き、選び直せなくなる。
+      await decideOnFirst(box);
       assert.equal(await box.getByRole("status").innerText(), "予想とは違った。");
       const reasons = await reasonsIn(box);
       assert.equal(reasons.length, await radios.count());
@@ -74,23 +79,33 @@ scenario(
     const box = await openPrediction(page);
     const tally = `予想 1/${await page.locator(".predict").count()}`;
     assert.equal(await tallyOf(page), "");
+
     // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
+    // 記録の形は、theme/predictions.js の `record` にある。
     await page.evaluate(() =>
       localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え","predict-plain-lock":1}'),
     );
+
+    // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
     await box.locator("input").first().focus();
-    await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft", "Tab", "Enter");
+    await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft");
+    // 「答えを決める」へ移って押す。
+    await pressKeys(page, "Tab", "Enter");
     assert.equal(await focusedText(page), "もう一度考える");
     assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
     assert.equal(await tallyOf(page), tally);
 
+    // ほかのページの目次には、両方の章の答えの数が出る。
     await page.goto("plain-lock.html");
     assert.equal(await tallyOf(page), tally);
     assert.match(await tallyOf(page, "plain-lock.html"), /^予想 1\//, "別のタブの答えが消えた");
+
+    // 戻ると、2 つ目の選択肢に決めたままである。
     await page.goto(PAGE);
     assert.ok(await box.locator("input").nth(1).isChecked());
     assert.ok((await reasonsIn(box)).includes(RIGHT));
 
+    // 消した答えは、読み直しても戻らない。
     await button(box, "もう一度考える").click();
     assert.deepEqual(await reasonsIn(box), []);
     assert.equal(await box.locator(":checked").count(), 0);
@@ -118,7 +133,7 @@ scenario(
   async (page) => {
     await page.addInitScript(denyStorage);
     const box = await openPrediction(page);
-    await decide(box, 0);
+    await decideOnFirst(box);
     assert.ok((await reasonsIn(box)).includes(RIGHT));
     assert.match(await tallyOf(page), /^予想 1\//);
     await assertAnswersPrintedLast(page);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { scenario } from "./lib/scenario.mjs";
 
+/** スタイルシートが `link` の後ろに添える文字列。CSS の値なので、引用符がつく。 */
 const textAfter = (link) =>
   link.evaluate((element) => getComputedStyle(element, "::after").content);
 
@@ -15,6 +16,8 @@ scenario("ページに番号があり、畳んだ解答が読める", async (pag
     ),
   );
   assert.match(rules.join(), /@bottom-center \{[^}]*counter\(page\)/);
+
+  // 解答は、開かなくても数行分の高さを持つ。コピーのボタンは刷らない。
   const code = await page.locator("main > details pre").first().boundingBox();
   assert.ok(code.height > 50, "解答が畳まれたままである");
   assert.ok(await page.locator(".copy").first().isHidden());
@@ -23,6 +26,8 @@ scenario("ページに番号があり、畳んだ解答が読める", async (pag
 scenario("外へのリンクには、アドレスを一度だけ添える", async (page) => {
   await page.emulateMedia({ media: "print" });
   await page.goto("solutions.html");
+
+  // 本文の内容に左右されないように、試すリンクを自分で足す。
   await page.locator("main").evaluate((main) => {
     main.insertAdjacentHTML(
       "beforeend",
@@ -30,6 +35,8 @@ scenario("外へのリンクには、アドレスを一度だけ添える", asyn
     );
   });
   assert.equal(await textAfter(page.locator(".outside")), '"(https://example.com/a)"');
+
+  // 参考文献はアドレスを本文に書いてあるので、空白だけを添える。
   await page.goto("references.html");
   assert.equal(
     await textAfter(page.locator('main a[href^="http"]').first()),
@@ -46,6 +53,7 @@ function findBlanks(lines) {
       content !== "none" && parseFloat(width) > leastWidth && parseFloat(borderBottomWidth) > 0
     );
   };
+  // 幅の下限の単位は px である。印の欄は ::before で、証拠の欄は ::after で描いてある。
   return lines.flatMap((line) => [hasBlank(line, "::before", 8), hasBlank(line, "::after", 80)]);
 }
 
@@ -53,6 +61,7 @@ scenario(
   "チェックリストは A4 の 1 枚に収まり、印の欄と証拠を書く欄は、紙にだけある",
   async (page) => {
     await page.goto("checklist.html");
+    // 集合にすると、すべての欄があるか、1 つもないかを、行の数によらずに比べられる。
     const blanks = async () => new Set(await page.locator(".checklist li").evaluateAll(findBlanks));
     assert.deepEqual(await blanks(), new Set([false]), "画面に、書き込めそうな欄が出ている");
     await page.emulateMedia({ media: "print" });

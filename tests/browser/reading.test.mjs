@@ -4,8 +4,10 @@ import { focusedId, focusedText, pressKeys } from "./lib/page.mjs";
 import { scenario } from "./lib/scenario.mjs";
 import { chapters, readSource } from "./lib/site.mjs";
 
+/** 配色ごとの背景色。theme/book.css の --ground に合わせる。 */
 const GROUNDS = { light: "rgb(255, 255, 255)", dark: "rgb(22, 25, 29)" };
 
+/** ページが、配色 `scheme` で描かれていること。 */
 async function assertScheme(page, scheme) {
   assert.equal(
     await page.evaluate(() => getComputedStyle(document.body).backgroundColor),
@@ -16,6 +18,7 @@ async function assertScheme(page, scheme) {
 scenario("配色は、マシンの設定に従い、選べば変わり、次のページでも覚えている", async (page) => {
   await page.goto("usage.html");
   const select = page.getByLabel("配色");
+  // マシンの設定とは逆の配色を選び、選んだ配色が優先されることを確かめる。
   for (const [system, chosen] of Object.entries({ dark: "light", light: "dark" })) {
     await page.emulateMedia({ colorScheme: system });
     await assertScheme(page, system);
@@ -26,6 +29,7 @@ scenario("配色は、マシンの設定に従い、選べば変わり、次の�
     assert.equal(await select.inputValue(), chosen);
     await select.selectOption("auto");
   }
+  // 最後に選んだのは暗い配色だが、「自動」に戻したので、マシンの設定に従う。
   await assertScheme(page, "light");
 });
 
@@ -49,6 +53,8 @@ for (const hasClipboard of [true, false]) {
     { permissions: ["clipboard-write"] },
     async (page) => {
       if (!hasClipboard) await page.addInitScript(() => delete Navigator.prototype.clipboard);
+
+      // コマンドは、プロンプトと出力を除いてコピーされる。
       await page.goto("lease.html");
       assert.equal(await copyFrom(page, ".exercise"), "cargo run -- exercise lease/predict");
       await page.goto("fencing.html");
@@ -58,6 +64,7 @@ for (const hasClipboard of [true, false]) {
       const copied = await copyFrom(page, ".code:has(.change del)");
       const source = readSource("crates/chapters/fencing/src/store.rs").split("\n");
       assert.match(copied, /token < self\.max/);
+      // 本では、ソースの字下げを 1 段除いて見せている。
       for (const line of copied.trimEnd().split("\n")) {
         assert.ok(source.includes(`    ${line}`), line);
       }
@@ -66,9 +73,11 @@ for (const hasClipboard of [true, false]) {
 }
 
 scenario("←/→ でページをめくり、端では動かない", async (page) => {
+  // 端で外向きに押しても動かないので、続く内向きの 1 回で隣のページに着く。
   await page.goto(chapters[0]);
   await pressKeys(page, "ArrowLeft", "ArrowRight");
   await page.waitForURL(chapters[1]);
+
   await page.goto(chapters.at(-1));
   await pressKeys(page, "ArrowRight", "ArrowLeft");
   await page.waitForURL(chapters.at(-2));
@@ -102,14 +111,20 @@ scenario("←/→ は、修飾キーつきや、操作するものの上では�
   await page.goto("fencing.html");
   await page.evaluate(countTurns);
   const turns = () => page.evaluate(() => window.turns);
+
+  // 修飾キーつきでめくられたら、下のループの最初の検査で分かる。
   await page.locator("main").focus();
   await pressKeys(page, "Alt+ArrowRight", "Control+ArrowRight", "Shift+ArrowRight");
+
+  // 検索の欄にもフォーカスを置けるように、検索を開いておく。
   await page.click("#search-toggle");
   for (const control of CONTROLS) {
     await page.locator(`${control}:visible`).first().focus();
     await pressKeys(page, "ArrowRight", "ArrowLeft");
     assert.equal(await turns(), 0, control);
   }
+
+  // 本文の上ではめくられる。数え方そのものが働いていることも、これで分かる。
   await page.locator("main").press("ArrowRight");
   assert.equal(await turns(), 1);
 });
@@ -129,8 +144,11 @@ scenario("演習には章ごとの番号があり、解答も同じ番号で並�
   const title = await exercise.locator("h3").textContent();
   const hash = await exercise.locator('a[href^="solutions"]').evaluate((link) => link.hash);
 
+  // 演習のリンクの先に、同じ番号と題の解答がある。
   await page.goto("solutions.html");
   assert.equal(await page.locator(`${hash} > summary`).textContent(), `演習 2-1 ${title}`);
+
+  // どの解答にも、ほかと重ならない番号がある。
   const numbers = new Set(await page.locator("summary .exercise-no").allTextContents());
   assert.equal(
     numbers.size,

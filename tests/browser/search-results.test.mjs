@@ -17,7 +17,16 @@ import { chapters, readBuilt } from "./lib/site.mjs";
 const GLOSSARY = "glossary.html";
 const CARDS = "incident_cards.html";
 
+/** 上位とみなす結果の数。 */
+const TOP = 3;
+/** `FOUND` のうち、本に 1 つもなくてよい言葉。なければ、何も見つけないことを確かめている。 */
+const MAY_BE_ABSENT = "「トークンmax」";
+
+/** g フラグのある正規表現の test は前回の位置を覚えるので、search で調べる。 */
 const hits = (text, pattern) => text.search(pattern) >= 0;
+/** `patterns` のどれもが、`texts` のどれかに当たるか。 */
+const hitsAll = (patterns, ...texts) =>
+  patterns.every((pattern) => texts.some((text) => hits(text, pattern)));
 /** 用語集の見出しから、括弧の中の英語を除く。 */
 const termOf = ({ heading }) => heading.split("(")[0];
 /** 別名を比べるときの形。字の幅、大文字と小文字、空白、長音、かぎ括弧を区別しない。 */
@@ -38,21 +47,44 @@ function assertLeadersFirst(words, patterns, expected, found) {
   assert.ok(found.slice(0, leaders).every(leads), `${words}: 見出しに当たったものが、後ろにある`);
 }
 
-/** 結果の上の文 `said` が告げる、言葉のそろう結果の数。 */
+/** 結果の上の文 `said` が告げる、言葉のそろう結果の数。結果がなければ、文に数はない。 */
 function exactCountIn(said) {
+  // 近いものが続くときは「件」がそれも含むので、「節」の数を優先する。
   const match = said.match(/言葉の揃う (\d+) 節/) ?? said.match(/(\d+) 件/);
   return match ? Number(match[1]) : 0;
 }
 
-/** 1 つの言葉の結果を、別に数えた節と比べる。`patterns` は、すべてが当たるべき正規表現である。 */
-function assertFound({ sections, terms }, words, patterns, { said, results }) {
-  const hitsAll = (...texts) =>
-    patterns.every((pattern) => texts.some((text) => hits(text, pattern)));
-  const named = terms.filter(({ term, english }) => hitsAll(`${term}(${english})`));
+/** 検索を使わずに数えた、当たるべき用語集の項目 `named` と節 `expected`。 */
+function expectationsFor({ sections, terms }, patterns) {
+  const named = terms.filter(({ term, english }) => hitsAll(patterns, `${term}(${english})`));
+  const matching = sections.filter(({ heading, body }) => hitsAll(patterns, heading, body));
   // 用語集の項目が出れば、用語集のページそのものは出ない。
-  const expected = sections.filter(
-    ({ path, heading, body }) => hitsAll(heading, body) && !(named.length > 0 && path === GLOSSARY),
-  );
+  const expected = matching.filter(({ path }) => named.length === 0 || path !== GLOSSARY);
+  return { named, expected };
+}
+
+/**
+ * `results` の指す節を `expected` から探し、結果の順に返す。
+ * そこにない結果は、2 つ以上の言葉が、章の題と見出しに分かれて当たったものでなければならない。
+ */
+function pairWithSections(words, patterns, expected, results) {
+  const found = [];
+  for (const { path, id, chapter, heading } of results) {
+    const section = expected.find((section) => section.path === path && section.id === id);
+    if (section) {
+      found.push(section);
+      continue;
+    }
+    const titles = `${chapter} ${heading}`.normalize("NFKC");
+    assert.ok(patterns.length > 1 && hitsAll(patterns, titles), `${words}: ${heading}`);
+  }
+  return found;
+}
+
+/** 1 つの言葉の結果を、別に数えた節と比べる。`patterns` は、すべてが当たるべき正規表現である。 */
+function assertFound(book, words, patterns, { said, results }) {
+  const { named, expected } = expectationsFor(book, patterns);
+
   // そろう節が少なければ、近いものが続く。比べるのは、そろう節までである。
   const count = exactCountIn(said);
   const exact = results.slice(0, count);
@@ -60,30 +92,20 @@ function assertFound({ sections, terms }, words, patterns, { said, results }) {
     exact.every(({ isMarked, heading }) => isMarked && heading),
     `${words}: 印か見出しのない結果がある`,
   );
+
+  // 先頭には、用語集の項目が並ぶ。
   assert.deepEqual(
     exact.slice(0, named.length).map(termOf).sort(),
     named.map(({ term }) => term).sort(),
     words,
   );
 
-  const found = [];
-  let splitHits = 0;
-  for (const { path, id, chapter, heading } of exact.slice(named.length)) {
-    const section = expected.find((section) => section.path === path && section.id === id);
-    if (section) {
-      found.push(section);
-      continue;
-    }
-    // 2 つ以上の言葉は、章の題と見出しに分かれて当たってもよい。
-    assert.ok(
-      patterns.length > 1 && hitsAll(`${chapter} ${heading}`.normalize("NFKC")),
-      `${words}: ${heading}`,
-    );
-    splitHits += 1;
-  }
+  // 残りは節である。画面に並ぶ数には上限があるので、全体の数は、文の告げた数で比べる。
+  const rest = exact.slice(named.length);
+  const found = pairWithSections(words, patterns, expected, rest);
+  const splitHits = rest.length - found.length;
   assert.equal(count - splitHits - named.length, expected.length, `${words}: ${said}`);
-  // この言葉だけは、本に 1 つもなくてよい。そのときは、何も見つけないことを確かめている。
-  assert.ok(words === "「トークンmax」" || expected.length > 0, `${words}: 1 つも見つからない`);
+  assert.ok(words === MAY_BE_ABSENT || expected.length > 0, `${words}: 1 つも見つからない`);
   assertLeadersFirst(words, patterns, expected, found);
 }
 
@@ -106,13 +128,13 @@ async function readAliases(page, { terms }) {
 function leadsToBookWords({ sections, terms }, { name, to }, { said, results }) {
   const first = results.find(({ path }) => path !== CARDS);
   if (!first?.isMarked || !said.includes(`「${name}」`)) return false;
+
+  // 初めの結果は、用語集の項目か節である。どちらも、すべての欄をつないだ文字列から探す。
   const term = terms.find(({ term }) => first.path === GLOSSARY && termOf(first) === term);
   const place = term ?? sections.find(({ path, id }) => path === first.path && id === first.id);
   const text = plain(Object.values(place).join("\n"));
-  return to
-    .replace(/[「」]/g, "")
-    .split(" ")
-    .every((word) => said.includes(`「${word}」`) && text.includes(plain(word)));
+  const bookWords = to.replace(/[「」]/g, "").split(" ");
+  return bookWords.every((word) => said.includes(`「${word}」`) && text.includes(plain(word)));
 }
 
 /** ページの中で動かす。見出し `id` の節の初めの印を返す。節に印がなければ、見出しを返す。 */
@@ -131,11 +153,12 @@ function isInSight(mark) {
 }
 
 scenario("検索の結果", ANIMATED, async (page, t) => {
+  // カードに載せたメッセージをあとで読むので、カードのページで試す。
   await page.goto(CARDS);
   const book = await probe(page, "sections", chapters);
   const askAll = async (queries) => JSON.parse(await probe(page, "search", queries));
   const ask = async (words) => (await askAll([words]))[0];
-  const topOf = async (words) => (await ask(words)).results.slice(0, 3).map(({ place }) => place);
+  const topOf = async (words) => (await ask(words)).results.slice(0, TOP).map(({ place }) => place);
 
   await t.test(
     "言葉ごとに、別に数えた節だけが、用語集、言葉の説明か見出し、本文の順に並ぶ",
@@ -195,6 +218,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
 
   await t.test("別名は当たりを足すだけで、打った言葉の当たりも初めの 3 つに残る", async () => {
     for (const words of ["cron", "unlock"]) {
+      // 「」で囲むと、別名を使わずに探す。
       const [own] = await topOf(`「${words}」`);
       assert.ok((await topOf(words)).includes(own), words);
       assert.ok((await ask(words)).said.startsWith(`「${words}」`), words);
@@ -206,10 +230,9 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     async () => {
       for (const [words, path] of Object.entries(QUESTIONS)) {
         const top = await topOf(words);
-        assert.ok(
-          path ? top.some((place) => place.startsWith(path)) : top.length === 0,
-          `${words}: ${top}`,
-        );
+        // `path` が空の問いには、何も出さないのが正しい。
+        const isRight = path ? top.some((place) => place.startsWith(path)) : top.length === 0;
+        assert.ok(isRight, `${words}: ${top}`);
       }
       for (const [words, id] of Object.entries(REPORTS)) {
         assert.ok((await topOf(words)).includes(`${CARDS}#${id}`), words);
@@ -220,6 +243,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
   await t.test("語や識別子の一部では、カードを選ばない", async () => {
     for (const [words, id] of Object.entries(LOOKALIKES)) {
       const [first] = (await ask(words)).results;
+      // `id` が空の問いでは、初めの結果がカードであってはならない。
       assert.equal(first?.path === CARDS ? first.id : "", id, words);
     }
   });
@@ -231,6 +255,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       queries.filter((_, index) => answers[index].isGuided),
       UNRELATED,
     );
+    // 最後に打ったのは `UNRELATED` の言葉で、その答えが画面に残っている。
     assert.match(answers.at(-1).said, /^よく合う節はない。/);
     assert.equal(await page.locator("#search-status a").getAttribute("href"), "incident.html");
   });
@@ -243,7 +268,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     ]) {
       assert.match((await ask(words)).said, /「xyzzy」はこの本に出てこないので、除いて探した。/);
       const top = await topOf(words);
-      assert.equal(top.length, 3, words);
+      assert.equal(top.length, TOP, words);
       assert.deepEqual(top, await topOf(rest), words);
     }
   });
@@ -251,6 +276,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
   await t.test(
     "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
     async () => {
+      // メッセージの省略(…)は、適当な値で埋める。カードの id は、直前の見出しにある。
       const logs = await page.locator(".card dd:first-of-type li > code").evaluateAll((codes) =>
         codes.map((code) => ({
           message: code.textContent.replaceAll("…", "42"),
@@ -270,14 +296,18 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       const [first] = (await ask(term)).results;
       assert.equal(first.place, `${GLOSSARY}#${id}`);
       assert.equal(termOf(first), term);
+      // 説明は、書き出しだけを比べる。
       assert.ok(first.context.includes(text.slice(0, 30)), term);
     }
   });
 
   await t.test("索引の指す見出しは、すべてページにあり、部と章の番号は索引に入らない", async () => {
     const json = await page.evaluate(() => JSON.stringify(window.searchData.pages));
+    // 部と章の番号は、索引にも、見出しの id にも入らない。
     assert.doesNotMatch(json, /部 ロックを作る/);
     assert.match(readBuilt("fencing.html"), /<h1 id="フェンシングトークン"/);
+
+    // 索引は、ページごとの `[パス, 題, 節, 用語]` である。節は、id で始まる配列である。
     const indexed = JSON.parse(json);
     assert.deepEqual(
       indexed.map(([path]) => path),
@@ -286,6 +316,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     for (const [path, , sections, terms] of indexed) {
       assert.equal(terms.length > 0, path === GLOSSARY, path);
       const html = readBuilt(path);
+      // 最初の見出しより前の節は id が空なので、調べない。
       const ids = [...sections.map(([id]) => id), ...terms.map(({ id }) => id)];
       assert.deepEqual(
         ids.filter((id) => id && !html.includes(` id="${id}"`)),
@@ -298,18 +329,19 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
   // ほかのページへ移るので、最後に置く。
   await t.test("飛んだ先では、数えたとおりのところに印がつき、節の初めの印が見える", async () => {
     // 印の数を数えられるように、正規表現が 1 つだけの言葉から選ぶ。
-    const singles = sample(
-      FOUND.filter((query) => query.length === 2),
-      7,
-    );
+    const candidates = FOUND.filter(([, ...patterns]) => patterns.length === 1);
+    const singles = sample(candidates, 7);
     const answers = await askAll(singles.map(([words]) => words));
     for (const [index, [words, pattern]] of singles.entries()) {
       const last = answers[index].results.at(-1);
+      // `MAY_BE_ABSENT` には、結果がないことがある。
       if (!last) continue;
       const texts = book.sections
         .filter(({ path }) => path === last.path)
         .flatMap(({ heading, body }) => [heading, body]);
       const count = texts.flatMap((text) => [...text.matchAll(pattern)]).length;
+
+      // 印は、その節だけでなく、ページの全体につく。
       await page.goto(last.href);
       assert.match(await page.textContent("#search-marks"), new RegExp(` ${count} か所`), words);
       const mark = await page.evaluateHandle(firstMarkOf, last.id);

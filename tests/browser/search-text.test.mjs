@@ -8,35 +8,44 @@ import { copyTree, save, workbook } from "./lib/copy.mjs";
 import { scenario } from "./lib/scenario.mjs";
 import { readSource } from "./lib/site.mjs";
 
-/** 試しのページで、見つかる言葉と、見つからない言葉。 */
+/** 試しのページで見つかる言葉。 */
 const PRESENT = [
+  // 原稿の改行と、文の中の要素をまたぐ。
   "言葉の続きを探す",
   "言葉の 続きを 探す",
   "wild goose",
   "強調とinlinecodeとリンクをまたぐ",
+  // 全角と半角は、区別しない。
   "(カッコ)",
   "（カッコ）",
   "半角カナ",
   "カナの資源",
+  // 語や文の切れ目をまたいでも、同じ段落の中なら当たる。
   "キーと",
   "終わり末尾",
+  "資源。キーとキャッシュ。blockと",
+  // 表、キャプション、畳んだ文、差し込んだコードも探す。
   "乙の欄",
   "キャプションの言葉",
   "畳んだ題",
   "畳んだ中の言葉",
   "return Reply::Stale",
-  "資源。キーとキャッシュ。blockと",
 ];
+
+/** 試しのページで見つからない言葉。 */
 const ABSENT = [
+  // セル、コードの行、畳んだ題の境はまたがない。
   "甲の欄乙の欄",
   "左端右端",
   "上の行下の行",
-  "キャッシュキー",
+  "題畳んだ中",
+  // 絵の中の文字と、埋め込んだ値は探さない。
   "絵の題",
   "絵の説明",
   "絵の字",
   "値だけ",
-  "題畳んだ中",
+  // どちらの語もあるが、この順には並んでいない。
+  "キャッシュキー",
   "goose wild",
 ];
 
@@ -72,6 +81,7 @@ function buildTrial() {
 scenario("ファイルとして開いた本で、探して飛べ、原稿の書き方によらずに当たる", async (page, t) => {
   const trial = buildTrial();
   await page.goto(trial);
+  // 試しのページにしかない言葉を打ち、索引が届くまで待つ。
   await page.keyboard.press("/");
   await page.fill("#search-input", "甲乙丙");
   const found = page.locator('#search-results a[href^="trial.html"]');
@@ -87,17 +97,21 @@ scenario("ファイルとして開いた本で、探して飛べ、原稿の書�
     // 囲めば、見つからなくても、直して探さない。
     for (const words of ABSENT) await assertCount(`「${words}」`, 0);
     for (const words of PRESENT) {
+      // そのまま打っても、囲んでも、引用符を閉じ忘れても見つかる。
       for (const typed of [words, `「${words}」`, `"${words}`]) await assertCount(typed, 1);
     }
   });
 
   await t.test("言葉がいくつもあれば、そろっている段落までスクロールする", async () => {
+    // 「甲乙丙」だけの段落が先にあり、2 語のそろう段落は、ずっと下のページの終わりにある。
     await assertCount("甲乙丙 丁戊己", 1);
     await found.click();
     await page.waitForFunction(() => {
       const last = [...document.querySelectorAll("mark.hit")].at(-1)?.getBoundingClientRect();
       return last?.top > 0 && last.bottom < innerHeight;
     });
+
+    // 印は、Esc で消える。
     await page.keyboard.press("Escape");
     assert.equal(await page.locator("mark.hit").count(), 0);
   });

@@ -6,26 +6,30 @@ import { FRESH, NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 
 const FIGURE = "figure.slider";
 
-/** 動かすつまみと、初めの値から右へ動かしていったときの、押す回数、値、結末の言葉。 */
+/**
+ * ページと、そこで動かすつまみ。`stops` は、結末の変わる境目の、すぐ手前とすぐ先である。
+ * 前の位置から → を `presses` 回押すと、値は `value` に、結末の言葉は `word` になる。
+ */
 const SLIDERS = [
   {
     name: "double-acquisition.html",
     knob: "リース期間",
     stops: [
-      [10, "30 秒", "消失"],
-      [1, "31 秒", "無事"],
+      { presses: 10, value: "30 秒", word: "消失" },
+      { presses: 1, value: "31 秒", word: "無事" },
     ],
   },
   {
     name: "clocks.html",
     knob: "マージン",
     stops: [
-      [2, "3.5 秒", "重なる"],
-      [1, "4 秒", "重ならない"],
+      { presses: 2, value: "3.5 秒", word: "重なる" },
+      { presses: 1, value: "4 秒", word: "重ならない" },
     ],
   },
 ];
 
+/** ページ `name` を開いて図までスクロールし、図と、名前が `knob` のつまみを返す。 */
 async function openSlider(page, name, knob) {
   await page.goto(name);
   const figure = page.locator(FIGURE);
@@ -53,14 +57,17 @@ for (const { name, knob, stops } of SLIDERS) {
     async (page) => {
       const { figure, input } = await openSlider(page, name, knob);
       const layout = await layoutOf(figure);
-      for (const [presses, value, word] of stops) {
+      for (const { presses, value, word } of stops) {
         const before = await pictureOf(figure);
         for (let count = 0; count < presses; count += 1) await input.press("ArrowRight");
+        // 結末の言葉は押す前と同じことがあるので、まず図が替わるのを待つ。
         await page.waitForFunction(
           (before) => document.querySelector(".slider .sheet").innerHTML !== before,
           before,
         );
         await waitForStatus(figure, `${word}:`);
+
+        // 値は、読み上げにも、つまみのラベルにも出る。
         assert.equal(await input.getAttribute("aria-valuetext"), value);
         assert.equal(await input.locator("..").innerText(), `${knob} ${value}`);
         assert.deepEqual(await layoutOf(figure), layout, value);
@@ -75,6 +82,7 @@ scenario(
   "触れるまで WebAssembly を読まず、ドラッグすると、放す前に結末と言葉が変わる",
   async (page) => {
     const loads = countRequests(page, "engine-wasm");
+    // つまみのスクリプトが届いても、WebAssembly はまだ読まない。
     const script = page.waitForEvent("requestfinished", (request) =>
       request.url().includes("slider"),
     );
@@ -83,6 +91,7 @@ scenario(
     await settle(page);
     assert.equal(loads.count, 0);
 
+    // つまみを中央でつかみ、放さずに左右へ動かす。`share` は、左端からの割合である。
     const { x, y, width, height } = await input.boundingBox();
     const dragTo = (share) => page.mouse.move(x + width * share, y + height / 2, { steps: 5 });
     await dragTo(0.5);
@@ -94,6 +103,7 @@ scenario(
       await dragTo(share);
       await waitForStatus(figure, `${word}:`);
       assert.equal(await figure.locator(".outcome").getAttribute("class"), `outcome tl-${impact}`);
+      // 図を言葉で読む欄も、一緒に替わる。
       const words = await figure.locator("details").textContent();
       assert.equal(words.includes("失効した"), impact === "harm");
     }
@@ -111,6 +121,8 @@ scenario(
     await page.route(/engine-wasm/, (route) => (isDown ? route.abort() : route.continue()));
     const { figure, input } = await openSlider(page, "clocks.html", "マージン");
     const picture = await pictureOf(figure);
+
+    // つながらない間は、動かしたつまみが元の値に戻る。
     await input.press("End");
     await waitForStatus(figure, "読み込めなかった");
     await page.waitForFunction(
@@ -120,6 +132,7 @@ scenario(
     assert.equal(await pictureOf(figure), picture);
     await assertAccessible(page, FIGURE);
 
+    // つながれば、ページを読み直さなくても動く。
     isDown = false;
     await input.press("End");
     await waitForStatus(figure, "重ならない:");
@@ -137,6 +150,7 @@ for (const [where, options, media] of [
     const figure = page.locator(FIGURE);
     assert.ok(await figure.locator("svg").isVisible());
     assert.equal(await figure.locator("input:visible").count(), 0);
+    // 結末、2 つのつまみの値、図の出どころが、この順に読める。
     assert.match(await figure.innerText(), /重なる.*ドリフト \d.*マージン [\d.]+ 秒.*モデル/s);
   });
 }

@@ -7,9 +7,10 @@ import { levels } from "./lib/levels.mjs";
 import { ABSENT, FOUND, QUESTIONS, REPORTS } from "./lib/queries.mjs";
 import { readSource, root, serve } from "./lib/site.mjs";
 
+/** 同じ測定を繰り返す回数。 */
 const REPEATS = 3;
 
-/** 測った時間のうち、いちばん遅いものを上限と比べる。 */
+/** 測った時間のうち、いちばん遅いものを上限 `limit` と比べる。超えても、測定は続ける。 */
 function report(name, times, limit) {
   const slowest = Math.round(Math.max(...times));
   console.log(`${name}: ${slowest} ミリ秒(${times.length} 回のうち最大。上限は ${limit})`);
@@ -19,6 +20,7 @@ function report(name, times, limit) {
   }
 }
 
+/** `measure` を繰り返し、返った時間を並べる。`measure` には、何回目かを渡す。 */
 async function repeat(measure) {
   const times = [];
   for (let count = 0; count < REPEATS; count += 1) times.push(await measure(count));
@@ -28,6 +30,7 @@ async function repeat(measure) {
 /** ミリ秒の単位の処理は、ほかのプロセスの割り込みで何倍にもなるので、いちばん速い回を採る。 */
 const fastest = async (measure) => Math.min(...(await repeat(measure)));
 
+/** サーバーを起動してから、最初のページが開くまでを測る。 */
 async function measureStart(page) {
   const times = await repeat(async () => {
     const began = performance.now();
@@ -43,6 +46,7 @@ async function measureStart(page) {
   report("何も変えずに cargo run を動かしてから、最初のページまで", times, 2000);
 }
 
+/** 原稿を保存してから、開いているページに出るまでを測る。書き換えるのは、コピーした原稿である。 */
 async function measureSaves(page) {
   const MANUSCRIPT = "book/fencing.md";
   const copy = copyTree();
@@ -76,6 +80,7 @@ async function timeQuery(words) {
   return performance.now() - began;
 }
 
+/** 索引の読み込みを含む最初の検索と、そのあとの 1 語ごとの検索を測る。 */
 async function measureSearch(page) {
   const opening = await fastest(async () => {
     await page.goto("fencing.html");
@@ -89,7 +94,10 @@ async function measureSearch(page) {
     ...Object.keys({ ...QUESTIONS, ...REPORTS }),
   ];
   const times = [];
-  for (const words of queries) times.push(await fastest(() => page.evaluate(timeQuery, words)));
+  for (const words of queries) {
+    const time = await fastest(() => page.evaluate(timeQuery, words));
+    times.push(time);
+  }
   report("検索の 1 語", times, 20);
 }
 
@@ -109,24 +117,32 @@ function timePress(box, { press, watch, words }) {
   });
 }
 
-/**
- * 手は、どれも初期状態から実行し直すので、図のいちばん長い局面で測る。
- * ヒントは、探索のいちばん広い初期状態で測る。
- */
+/** ページ `home` の課題を `address` の局面で開き、`timePress` で `action` の時間を測る。 */
+async function timeLevel(page, home, address, action) {
+  // 断片だけが違うアドレスでは読み直されないので、空のページを挟む。
+  await page.goto("about:blank");
+  await page.goto(`${home}#play=${address}`);
+  return page.locator(".level:has(.level-stage)").evaluate(timePress, action);
+}
+
+/** 攻める課題のそれぞれで、1 手とヒントの時間を測る。 */
 async function measureLevels(page) {
   const moves = [];
   const hints = [];
   for (const { home, designs } of levels.filter(({ role }) => role === "attack")) {
-    // 断片だけが違うアドレスでは読み直されないので、空のページを挟む。
-    const time = async (address, action) => {
-      await page.goto("about:blank");
-      await page.goto(`${home}#play=${address}`);
-      return page.locator(".level:has(.level-stage)").evaluate(timePress, action);
-    };
     const [{ start, address, keys }] = designs;
-    const undo = { press: "undo", watch: "count", words: `手数 ${keys.length - 1}` };
-    if (keys.length > 0) moves.push(await fastest(() => time(address, undo)));
-    hints.push(await time(start, { press: "hint", watch: "note", words: "壊せ" }));
+
+    // 手は、どれも初期状態から実行し直すので、最短の手順を打ち終えた局面から 1 手戻して測る。
+    // 壊せない課題には、その手順がない。
+    if (keys.length > 0) {
+      const undo = { press: "undo", watch: "count", words: `手数 ${keys.length - 1}` };
+      const time = await fastest(() => timeLevel(page, home, address, undo));
+      moves.push(time);
+    }
+
+    // ヒントは、探索のいちばん広い初期状態で測る。
+    const hint = { press: "hint", watch: "note", words: "壊せ" };
+    hints.push(await timeLevel(page, home, start, hint));
   }
   report("課題の 1 手", moves, 50);
   report("課題のヒント", hints, 2000);

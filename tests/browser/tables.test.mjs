@@ -4,11 +4,15 @@ import { assertAccessible } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 import { fileUrl } from "./lib/site.mjs";
 
+/** 方式と故障の行列(comparison.html)と、セルが実行へのリンクになる表(explore.html)。 */
 const MATRIX = "#tbl-comparison-whole";
 const CLAIMS = "#tbl-explore-claims";
 
 /** ページの中で動かす。行ごとに、結果のセルの位置と大きさと見え方を返す。 */
 function measureResults(rows) {
+  // 押せるセルの大きさと、読める文字の大きさの下限。単位は px。
+  const SMALLEST_CELL = 24;
+  const SMALLEST_FONT = 11;
   const measure = (cell) => {
     const { left, top, width, height } = cell.getBoundingClientRect();
     const { backgroundColor, fontSize } = getComputedStyle(cell);
@@ -16,18 +20,43 @@ function measureResults(rows) {
     return {
       left: Math.round(left),
       top: Math.round(top),
-      isLegible: Math.min(width, height) >= 24 && parseFloat(fontSize) >= 11,
+      isLegible: Math.min(width, height) >= SMALLEST_CELL && parseFloat(fontSize) >= SMALLEST_FONT,
       look: `${sign.textContent} ${sign.ariaLabel} ${backgroundColor}`,
     };
   };
   return rows.map((row) => Array.from(row.querySelectorAll(".result"), measure));
 }
 
+/** 測った行 `rows` のセルが、縦にも横にもそろい、読める大きさであること。 */
+function assertAligned(rows) {
+  const lefts = (row) => row.map(({ left }) => left);
+  for (const row of rows) {
+    assert.deepEqual(lefts(row), lefts(rows[0]), "列がそろっていない");
+    assert.ok(
+      row.every(({ top }) => top === row[0].top),
+      "行が折れている",
+    );
+    assert.ok(
+      row.every(({ isLegible }) => isLegible),
+      "セルか文字が小さい",
+    );
+  }
+}
+
+/** セルの見え方が「害なし」と「害あり」の 2 通りだけで、背景色が互いに違うこと。 */
+function assertTwoLooks(cells) {
+  const looks = new Set(cells.map(({ look }) => look));
+  // 並べ替えると、✓ が先になる。(?!\1) は、2 つ目の色が 1 つ目と違うことを求める。
+  assert.match(
+    [...looks].sort().join("、"),
+    /^✓ 害なし (rgb\([^)]*\))、✗ 害あり (?!\1)rgb\([^)]*\)$/,
+  );
+}
+
 scenario(
   "方式と故障の表は、どの幅でも行列のままで、結果を記号と言葉と背景色で示す",
   async (page) => {
     await page.goto("comparison.html");
-    const lefts = (row) => row.map(({ left }) => left);
     for (const [width, colorScheme] of [
       [360, "light"],
       [1280, "dark"],
@@ -35,23 +64,8 @@ scenario(
       await page.setViewportSize({ width, height: 800 });
       await page.emulateMedia({ colorScheme });
       const rows = await page.locator(`${MATRIX} tbody tr`).evaluateAll(measureResults);
-      for (const row of rows) {
-        assert.deepEqual(lefts(row), lefts(rows[0]), "列がそろっていない");
-        assert.ok(
-          row.every(({ top }) => top === row[0].top),
-          "行が折れている",
-        );
-        assert.ok(
-          row.every(({ isLegible }) => isLegible),
-          "セルか文字が小さい",
-        );
-      }
-      // 見え方は「害なし」と「害あり」の 2 通りだけで、背景色は互いに違う。
-      const looks = new Set(rows.flat().map(({ look }) => look));
-      assert.match(
-        [...looks].sort().join("、"),
-        /^✓ 害なし (rgb\([^)]*\))、✗ 害あり (?!\1)rgb\([^)]*\)$/,
-      );
+      assertAligned(rows);
+      assertTwoLooks(rows.flat());
     }
     await assertAccessible(page, MATRIX);
   },
@@ -76,14 +90,19 @@ scenario(
   "スクリプトなしでファイルとして開いても、表は組み替わり、セルからその実行へ移って戻れる",
   { ...NO_SCRIPT, ...screenOf(360) },
   async (page) => {
+    // 狭い画面の表は、grid で組み替える。
     await page.goto(fileUrl("explore.html"));
     assert.equal(
       await page.locator(`${CLAIMS} table`).evaluate((table) => getComputedStyle(table).display),
       "grid",
     );
+
+    // セルから、その実行の図へ移る。狭い画面なので、図は縦の形である。
     await page.locator(`${CLAIMS} a.harm`).last().click();
     await page.waitForURL(/runs\/.*#fig-explore-/);
     assert.ok(await page.locator("figure:target .tl-down").isVisible());
+
+    // 戻る先は、元の表である。
     await page.locator(".run:has(:target)").getByRole("link", { name: "に戻る" }).click();
     await page.waitForURL(fileUrl("explore.html") + CLAIMS);
   },
@@ -94,6 +113,7 @@ scenario(
   screenOf(360),
   async (page) => {
     await page.goto("glossary.html#lease");
+    // 組み替えたセルは、列の見出し(.head)で始まり、値で終わる。その間の隙間を測る。
     const gaps = await page.locator(".told td:has(> .head)").evaluateAll((cells) =>
       cells.map((cell) => {
         const head = cell.firstChild.getBoundingClientRect();

@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { assertAccessible, attributes, rectOf } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 
+/** 言語のタブと、データベースのタブの両方があるページ。 */
 const RECIPES = "recipes_lease.html";
+/** レシピの言語。タブの順に並べてある。 */
 const LANGUAGES = ["Python", "TypeScript", "Go", "Java"];
 
 const tabs = (page, name) => page.getByRole("tab", { name, exact: true });
@@ -24,6 +26,8 @@ scenario(
     await page.goto(RECIPES);
     // ブラウザ自身のスクロールの補正がない Safari と、条件をそろえる。
     await page.addStyleTag({ content: "* { overflow-anchor: none; }" });
+
+    // 2 つ目の組のタブを押す。上の組も切り替わって高さが変わるが、押したタブは動かない。
     const lower = tabs(page, "MySQL").nth(1);
     await lower.scrollIntoViewIfNeeded();
     const before = await rectOf(lower);
@@ -33,11 +37,13 @@ scenario(
     await assertShown(page, "言語", "Python");
     await assertShown(page, "データベース", "MySQL");
 
+    // 選択は、種類ごとに覚えている。
     await tabs(page, "Go").click();
     await page.reload();
     await assertShown(page, "言語", "Go");
     await assertShown(page, "データベース", "MySQL");
 
+    // 紙では、タブが消え、すべての言語が並ぶ。
     await page.emulateMedia({ media: "print" });
     await assertShown(page, "言語", ...LANGUAGES);
     assert.equal(await page.getByRole("tab").count(), 0);
@@ -50,6 +56,7 @@ scenario(
   async (page) => {
     await page.goto(RECIPES);
     await tabs(page, "Python").first().focus();
+    // 順に押すキーと、そのあとで選ばれているタブ。矢印は、端から反対の端へ回る。
     for (const [key, name] of [
       ["ArrowLeft", "Java"],
       ["ArrowRight", "Python"],
@@ -61,6 +68,7 @@ scenario(
       assert.equal(await page.locator('[aria-selected="true"]:focus').textContent(), name, key);
       await assertShown(page, "言語", name);
     }
+
     await page.keyboard.press("Tab");
     assert.equal(await page.locator('[data-tab="TypeScript"]:focus-within').count(), 1);
     await assertAccessible(page, "[data-tabs]");
@@ -75,8 +83,12 @@ scenario(
     await assertShown(page, "言語", "Rust");
     await tabs(page, "Go").first().click();
     await assertAccessible(page, "[data-tabs]");
+
+    // 解答で選んだ言語は、レシピでも選ばれている。
     await page.goto(RECIPES);
     await assertShown(page, "言語", "Go");
+
+    // 解答は、紙でも選んだ言語だけを見せる。「+ func」は、Go の解答が足した行である。
     await page.goto("ownership.html");
     await page.emulateMedia({ media: "print" });
     assert.match(await page.locator(".change:visible").first().innerText(), /^\+ func .*isHeldBy/m);

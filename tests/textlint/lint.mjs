@@ -22,6 +22,7 @@ const root = join(here, "../..");
 // ツールは run が target の下に入れる。
 // ここに node_modules があると、Rust のテストがたどってしまう。
 const tools = join(root, "target/textlint");
+/** `tools` に入れたパッケージを読む require。 */
 const tool = createRequire(join(tools, "package.json"));
 const { createLinter, loadTextlintrc } = tool("textlint");
 const terms = tool("prh").fromYAMLFilePath(join(here, "terms.yml"));
@@ -44,7 +45,7 @@ function asRead(line) {
       .replace(/\{\{=[^}]*\}\}/gu, "10")
       // 開くまで隠れている部分の見出しも、文ではない。
       .replace(/<(summary|dt)>.*<\/\1>/u, "")
-      // タグは除く。コードの中のものは残す。
+      // タグは除く。コードの中のものを残すために、コードにも当てて、そのまま返す。
       .replace(/(`+).*?[^`]\1(?!`)|<\/?[a-z][a-z0-9]*(?:\s[^>]*)?>/gu, (all, code) =>
         code ? all : "",
       )
@@ -52,13 +53,13 @@ function asRead(line) {
 }
 
 /** 文書コメントの行。 */
-const documented = /^\s*\/\/[/!](?: (.*))?$/u;
+const DOC_COMMENT = /^\s*\/\/[/!](?: (.*))?$/u;
 
 /** コードの 1 行から、文書コメントを残す。例外は、原稿と同じ形にする。 */
 function asDocumented(line) {
   const [, exception] = line.match(/^\s*\/\/ (例外 .*)$/u) ?? [];
   if (exception) return `<!-- ${exception} -->`;
-  const [, text = ""] = line.match(documented) ?? [];
+  const [, text = ""] = line.match(DOC_COMMENT) ?? [];
   // 演習の題は見出しに、項目へのリンクはコードにする。
   return text.replace(/^演習: /u, "# ").replace(/\[(`[^`]*`)\](?:\([^)]*\))?/gu, "$1");
 }
@@ -67,25 +68,29 @@ function asDocumented(line) {
  * 文書コメントの並び。欄や種類の説明は、文ではなく句で終わるので、その段落は箇条書きとして読む。
  */
 function asItems(lines) {
-  const fence = fences(lines);
+  const fence = fenceNames(lines);
   const isBreak = (index) => !lines[index] || fence[index] || lines[index].startsWith("<!--");
   return lines.map((line, index) => {
     const startsParagraph = !isBreak(index) && isBreak(index - 1);
-    if (!startsParagraph || /^(?:[-#|]|\d+\.)/u.test(line)) return line;
+    // 箇条書き、見出し、表の行は、そのままにする。
+    const isMarkedUp = /^(?:[-#|]|\d+\.)/u.test(line);
+    if (!startsParagraph || isMarkedUp) return line;
+
+    // 句で終わるかは、段落の最後の行で決める。
     let last = index;
     while (lines[last + 1]) last += 1;
     return lines[last].endsWith("。") ? line : `- ${line}`;
   });
 }
 
-/** 予想の囲みの中の 1 行を、読者の見る形にする。 */
+/** 予想の囲みの中の 1 行を、読者の見る形にする。読者に見せない行(もし)は、空にする。 */
 function asAsked(line) {
   const [, words] = line.match(/^(?:問い|選択|説明): (.*)$/u) ?? [];
   return words ? `- ${asRead(words)}` : "";
 }
 
 /** 行ごとの、囲みの名前。囲みの外では空で、開く行と閉じる行は中に数える。 */
-function fences(lines) {
+function fenceNames(lines) {
   const names = [];
   let open = "";
   for (const line of lines) {
@@ -95,6 +100,7 @@ function fences(lines) {
       names.push(open);
       open = "";
     } else {
+      // 名前のない囲みも、囲みの外と区別できるように、text と呼ぶ。
       open = line.slice("```".length) || "text";
       names.push(open);
     }
@@ -104,7 +110,7 @@ function fences(lines) {
 
 /** 原稿を、読者の見る形にする。 */
 function asPage(lines) {
-  const fence = fences(lines);
+  const fence = fenceNames(lines);
   return lines.map((line, index) => {
     if (fence[index] === "predict") return asAsked(line);
     return fence[index] ? line : asRead(line);
@@ -113,15 +119,16 @@ function asPage(lines) {
 
 /**
  * 例外の一覧。`from` から `to` の行で働く。予想の囲みの上に書けば、囲みの中のどの行でも働く。
- * コードでは、段落の終わりまで働く。
+ * コードでは、段落の終わりまで働く。`at` は例外を書いた行で、`used` は `judge` が立てる。
  */
-function exceptions(lines, isCode) {
-  const fence = fences(lines);
+function findExceptions(lines, isCode) {
+  const fence = fenceNames(lines);
   const found = [];
   for (const [index, text] of lines.entries()) {
     const [, rule, reason] = text.match(/^\s*<!-- 例外 (\S+?)(?::\s*(.*?))?\s*-->$/u) ?? [];
     if (!rule || fence[index]) continue;
-    // 例外は、続けていくつも書ける。
+
+    // 例外は続けていくつも書けるので、コメントでない最初の行から働く。
     let from = index + 1;
     while (/^\s*<!--.*-->$/u.test(lines[from] ?? "")) from += 1;
     let to = fence[from] === "predict" ? lines.indexOf("```", from) : from;
@@ -133,30 +140,30 @@ function exceptions(lines, isCode) {
 }
 
 /** 英語の言葉を引いてよい原稿。 */
-const quotesEnglish = /^book\/(?:glossary|references)\.md$/u;
+const QUOTES_ENGLISH = /^book\/(?:glossary|references)\.md$/u;
 
-const japanese = /[ぁ-んァ-ヶ一-龠]/u;
+const JAPANESE = /[ぁ-んァ-ヶ一-龠]/u;
 
 /** 使わない言葉が、わざと並ぶところ。図のテストの作り話と、読者が検索に打つ言葉。 */
-const otherWords = /^crates\/(?:kit\/chart\/tests|tools\/workbook\/src\/assets\/search)/u;
+const OTHER_WORDS = /^crates\/(?:kit\/chart\/tests|tools\/workbook\/src\/assets\/search)/u;
 
 /** 用語だけを調べるもの。記録した出力、概念図、SQL と Lua、テストのコード。 */
-const onlyWords = /\.(?:snap|svg|sql|lua)$|^tests\/|^crates\/.+\/(?:tests|benches)\//u;
+const ONLY_WORDS = /\.(?:snap|svg|sql|lua)$|^tests\/|^crates\/.+\/(?:tests|benches)\//u;
 
 /**
  * 文として調べない言葉(コードの中の文字列とコメント、記録した出力)の指摘。
  * 英語はコードの名前なので、調べない。
  */
 function findTerms(file, text) {
-  if (file.endsWith(".md") || otherWords.test(file)) return [];
+  if (file.endsWith(".md") || OTHER_WORDS.test(file)) return [];
   const found = [];
   for (const [index, line] of text.split(/\r?\n/u).entries()) {
     // 文書コメントは、textlint が文として調べる。
-    const isProse = documented.test(line) && !onlyWords.test(file);
-    if (isProse || !japanese.test(line)) continue;
+    const isProse = DOC_COMMENT.test(line) && !ONLY_WORDS.test(file);
+    if (isProse || !JAPANESE.test(line)) continue;
     for (const { matches, expected } of terms.makeChangeSet("", line).diffs) {
       const [word] = matches;
-      if (!japanese.test(word)) continue;
+      if (!JAPANESE.test(word)) continue;
       found.push({ line: index + 1, ruleId: "prh", message: `${word} => ${expected}` });
     }
   }
@@ -164,30 +171,47 @@ function findTerms(file, text) {
 }
 
 /** 1 つの原稿。textlint に渡す行と、例外の一覧と、文にならない言葉の指摘を持つ。 */
-function read(file) {
+function readManuscript(file) {
   const text = readFileSync(join(root, file), "utf8");
   const isCode = file.endsWith(".rs");
   const source = text.split(/\r?\n/u);
   const markdown = isCode ? asItems(source.map(asDocumented)) : source;
   return {
     file,
-    lines: onlyWords.test(file) ? [] : asPage(markdown),
-    allowed: exceptions(markdown, isCode),
+    // 用語だけを調べるファイルは、textlint に何も渡さない。
+    lines: ONLY_WORDS.test(file) ? [] : asPage(markdown),
+    allowed: findExceptions(markdown, isCode),
     messages: findTerms(file, text),
   };
 }
 
-/** 文書コメントでは見逃す検査。「よいか悪いか」「番号も期限もない」のような、句の並びが多い。 */
-const onlyInProse = (file, rule) =>
-  rule === "no-doubled-joshi" && file.endsWith(".rs") && !file.includes("/starter");
+/** 例外を書かなくても見逃す指摘か。 */
+function isOverlooked(file, rule, message) {
+  // 用語の指摘は「使わない言葉 => 使う言葉」の形である。左が ASCII だけなら、英語の言葉である。
+  if (rule === "prh") return QUOTES_ENGLISH.test(file) && /^[ -~]+ =>/u.test(message);
+  // 文書コメントには、「よいか悪いか」「番号も期限もない」のような、句の並びが多い。
+  return rule === "no-doubled-joshi" && file.endsWith(".rs") && !file.includes("/starter");
+}
 
-/** 1 つの原稿の指摘から、例外を除く。使われなかった例外を加える。 */
+/** 理由のない例外と、使われなかった例外の指摘。`used` を読むので、例外を当てたあとで呼ぶ。 */
+function findBadExceptions(file, allowed) {
+  const found = [];
+  for (const { at, rule, reason, used } of allowed) {
+    if (!reason) found.push({ file, line: at, rule, message: "例外に理由がない。" });
+    else if (!used) found.push({ file, line: at, rule, message: "この例外は、もう要らない。" });
+  }
+  return found;
+}
+
+/** 1 つの原稿の指摘から例外を除き、例外そのものへの指摘を加えて、行の順に並べる。 */
 function judge({ file, allowed, messages }) {
   const found = [];
   for (const { line, ruleId, message } of messages) {
+    // プリセットの規則の名前は、「プリセット/規則」の形である。
     const rule = ruleId.split("/").pop();
-    if (rule === "prh" && quotesEnglish.test(file) && /^[ -~]+ =>/u.test(message)) continue;
-    if (onlyInProse(file, rule)) continue;
+    if (isOverlooked(file, rule, message)) continue;
+
+    // 理由のない例外は、働かない。
     const exception = allowed.find(
       (entry) => entry.from <= line && line <= entry.to && entry.rule === rule && entry.reason,
     );
@@ -195,14 +219,12 @@ function judge({ file, allowed, messages }) {
       exception.used = true;
       continue;
     }
+
     // 文の中の行番号は、つなげた原稿のものなので除く。
     const [summary] = message.replace(/^Line \d+ /u, "").split("\n");
     found.push({ file, line, rule, message: summary });
   }
-  for (const { at, rule, reason, used } of allowed) {
-    if (!reason) found.push({ file, line: at, rule, message: "例外に理由がない。" });
-    else if (!used) found.push({ file, line: at, rule, message: "この例外は、もう要らない。" });
-  }
+  found.push(...findBadExceptions(file, allowed));
   return found.sort((a, b) => a.line - b.line);
 }
 
@@ -210,6 +232,8 @@ function judge({ file, allowed, messages }) {
 async function lint(linter, manuscripts) {
   const lines = manuscripts.flatMap((manuscript) => [...manuscript.lines, ""]);
   const { messages } = await linter.lintText(lines.join("\n"), join(root, "all.md"));
+
+  // つなげた原稿での行番号を、それぞれの原稿の行番号に戻す。
   let start = 0;
   for (const manuscript of manuscripts) {
     const end = start + manuscript.lines.length;
@@ -222,7 +246,7 @@ async function lint(linter, manuscripts) {
 }
 
 /** 文章のあるファイル。ルートからのパスで、名前の順に並べる。 */
-function files() {
+function listFiles() {
   const inside = (folder, ending) =>
     readdirSync(join(root, folder), { recursive: true })
       .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
@@ -245,7 +269,7 @@ function files() {
 const BATCH_SIZE = 5000;
 
 /** 原稿を、`BATCH_SIZE` 字ほどずつにまとめる。 */
-function batches(manuscripts) {
+function intoBatches(manuscripts) {
   const made = [[]];
   let size = 0;
   for (const manuscript of manuscripts) {
@@ -279,6 +303,7 @@ function shareSentences() {
   };
 }
 
+// 規則が読み込まれる前に、差し替えておく。
 shareSentences();
 const descriptor = await loadTextlintrc({
   configFilePath: join(here, "textlintrc.yml"),
@@ -286,9 +311,10 @@ const descriptor = await loadTextlintrc({
 });
 const linter = createLinter({ descriptor });
 
+// 引数にファイルがあれば、それだけを調べる。
 const given = process.argv.slice(2);
-const manuscripts = (given.length > 0 ? given : files()).map(read);
-for (const batch of batches(manuscripts)) await lint(linter, batch);
+const manuscripts = (given.length > 0 ? given : listFiles()).map(readManuscript);
+for (const batch of intoBatches(manuscripts)) await lint(linter, batch);
 
 const findings = manuscripts.flatMap(judge);
 for (const { file, line, rule, message } of findings) {

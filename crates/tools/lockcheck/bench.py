@@ -18,6 +18,8 @@ HERE = Path(__file__).resolve().parent
 LOCKCHECK = os.environ.get("LOCKCHECK", "target/debug/lockcheck")
 # 正しいロックのカード。
 RIGHT = ["redis-py", "right-memcached", "right-postgres", "step-10", "flock"]
+# stability で、カードごとに作る成績表の枚数。
+ROUNDS = 20
 # lockcheck の終了コード。
 PASSED = 0
 FAILED = 1
@@ -26,7 +28,7 @@ UNDECIDED = 3
 
 
 def arguments_of(name):
-    """カードの行のうち、名前に続く語。"""
+    """カード name の、lockcheck に渡す引数。カードは 1 行で、名前の後ろに引数が並ぶ。"""
     for file in HERE.glob("adapters/*/cards"):
         for line in file.read_text().splitlines():
             if line.startswith(name + " "):
@@ -34,7 +36,7 @@ def arguments_of(name):
     raise LookupError(name)
 
 
-def card(name, *options):
+def run_card(name, *options):
     """成績表を 1 枚作り、終了コードと、かかった秒数を返す。"""
     subcommand, *arguments = arguments_of(name)
     command = [LOCKCHECK, subcommand, *options, *arguments]
@@ -50,7 +52,7 @@ def card(name, *options):
 def speed():
     """成績表 1 枚の時間を測る。結果の文と、上限に収まったかの組を返していく。"""
     for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 120)]:
-        code, seconds = card("redis-py", *options)
+        code, seconds = run_card("redis-py", *options)
         is_met = code == PASSED and seconds <= limit
         yield f"redis-py、{title}: {seconds:.0f} 秒(上限は {limit} 秒)", is_met
 
@@ -61,25 +63,32 @@ def stability():
     spin = ["timeout", "4h", "sh", "-c", "while :; do :; done"]
     loops = [subprocess.Popen(spin) for _ in range(2 * os.cpu_count())]
     try:
-        runs = [card(name) for name in RIGHT * 20]
+        runs = [run_card(name) for name in RIGHT * ROUNDS]
     finally:
         for loop in loops:
             loop.terminate()
             loop.wait()
+
     codes = [code for code, _ in runs]
     failed = codes.count(FAILED)
     broken = codes.count(BROKEN)
     undecided = codes.count(UNDECIDED)
     yield f"{len(codes)} 枚のうち、不合格は {failed} 枚(上限は 0 枚)", failed == 0
+    # 判定できなかった枚数は、報告するだけで、上限を設けない。
     yield f"動かせなかったのは {broken} 枚、判定できなかったのは {undecided} 枚", broken == 0
 
 
 def main():
+    """引数で選んだ測定をして、結果を表示する。上限を超えた値があれば、異常終了する。"""
+    # 引数をつないで引くので、引数がないときも多すぎるときも、使い方を表示する。
     measure = {"speed": speed, "stability": stability}.get(" ".join(sys.argv[1:]))
     if not measure:
         sys.exit(__doc__)
+
+    # カードの中のパスは、リポジトリのルートから書いてある。
     os.chdir(HERE.parents[2])
     results = list(measure())
+
     print(f"測った日: {time.strftime('%F')}、{os.cpu_count()} コア")
     for line, _ in results:
         print(line)

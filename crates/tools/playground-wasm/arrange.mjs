@@ -26,6 +26,7 @@ const PANIC_PATHS = [
   "5alloc7raw_vec12handle_error",
   "5alloc7raw_vec17capacity_overflow",
 ];
+/** Rust の v0 形式の名前に当てる。`_R` は接頭辞、`I` はジェネリック、`Nv` は関数を表す。 */
 const PANICS = new RegExp(`^_RI?Nv\\w*?_(${PANIC_PATHS.join("|")})`);
 /** ローカル変数なし、`unreachable`、`end`。 */
 const TRAP = Buffer.from([0x00, 0x00, 0x0b]);
@@ -36,6 +37,8 @@ const FRAGMENT_SIZE = 6;
 const COMMON = 40;
 /** 直前の何バイトと比べるか。 */
 const WINDOW = 12_000;
+/** 断片の数に足す値。小さな関数は、偶然の一致でも割合が高くなるので、これで割り引く。 */
+const SMOOTHING = 20;
 
 /** LEB128。下の桁から 7 ビットずつ書き、続きがあれば最上位のビットを立てる。 */
 function leb(number) {
@@ -53,6 +56,7 @@ class Reader {
     this.rest = bytes;
   }
 
+  /** `length` バイトを読む。 */
   take(length) {
     const taken = this.rest.subarray(0, length);
     this.rest = this.rest.subarray(length);
@@ -65,10 +69,12 @@ class Reader {
     return byte < 128 ? byte : byte - 128 + 128 * this.number();
   }
 
+  /** バイト数を前につけたバイト列を読む。 */
   sized() {
     return this.take(this.number());
   }
 
+  /** 個数を前につけた並びを読む。項目は、`readItem` が 1 つずつ読む。 */
   vector(readItem) {
     return Array.from({ length: this.number() }, readItem);
   }
@@ -106,6 +112,47 @@ function indexFragments(funcs) {
   return usage;
 }
 
+/** 直前に置いた関数の窓。関数の点(`score`)を、窓と共有する断片の珍しさの和に保つ。 */
+class SlidingWindow {
+  /** 窓の中の関数。古い順。 */
+  funcs = [];
+  /** 窓の中の関数の、バイト数の合計。 */
+  size = 0;
+
+  constructor(allFuncs) {
+    this.usage = indexFragments(allFuncs);
+  }
+
+  /** `func` を窓に入れ、あふれた関数を古い順に出す。`func` 自身は、窓より大きくても残す。 */
+  push(func) {
+    this.funcs.push(func);
+    this.account(func, 1);
+    while (this.size > WINDOW && this.funcs.length > 1) {
+      const oldest = this.funcs.shift();
+      this.account(oldest, -1);
+    }
+  }
+
+  /** `func` が窓に入った(`sign` が 1)か、出た(-1)ことを、窓の大きさと点に反映する。 */
+  account(func, sign) {
+    this.size += sign * func.size;
+    for (const fragment of func.fragments) {
+      const used = this.usage.get(fragment);
+      const wasAbsent = used.inWindow === 0;
+      used.inWindow += sign;
+
+      // 点が変わるのは、断片が窓に現れたときと、窓から消えたときだけである。
+      const hasChanged = wasAbsent || used.inWindow === 0;
+      if (!hasChanged || used.owners.length > COMMON) continue;
+      // 持つ関数の少ない断片ほど、重く数える。
+      for (const owner of used.owners) owner.score += sign / used.owners.length;
+    }
+  }
+}
+
+/** 関数が窓に似ている度合い。断片 1 つあたりの点である。 */
+const likeness = (func) => func.score / (func.fragments.size + SMOOTHING);
+
 /**
  * 関数の番号を、置く順に返す。gzip は近くの繰り返ししか縮められない。
  * そこで、直前に置いた関数(窓)と珍しい断片を多く共有する関数を、次に置く。
@@ -117,36 +164,14 @@ function order(bodies) {
     fragments: fragmentsOf(body),
     score: 0,
   }));
-  const usage = indexFragments(unplaced);
+  const recent = new SlidingWindow(unplaced);
 
-  let windowSize = 0;
-  /**
-   * 関数を窓に入れる(`sign` が 1)か、出す(-1)。
-   * 窓に現れた断片と消えた断片の分だけ、持ち主の点を変える。
-   */
-  function slide(func, sign) {
-    windowSize += sign * func.size;
-    for (const fragment of func.fragments) {
-      const used = usage.get(fragment);
-      const wasAbsent = used.inWindow === 0;
-      used.inWindow += sign;
-      const hasChanged = wasAbsent || used.inWindow === 0;
-      if (!hasChanged || used.owners.length > COMMON) continue;
-      for (const owner of used.owners) owner.score += sign / used.owners.length;
-    }
-  }
-
-  // 小さな関数は、偶然の一致でも割合が高くなるので、割り引く。
-  const likeness = (func) => func.score / (func.fragments.size + 20);
   const placed = [];
-  const recent = [];
   while (unplaced.length > 0) {
-    const best = unplaced.reduce((best, func) => (likeness(func) > likeness(best) ? func : best));
-    unplaced.splice(unplaced.indexOf(best), 1);
-    placed.push(best.index);
-    recent.push(best);
-    slide(best, 1);
-    while (windowSize > WINDOW && recent.length > 1) slide(recent.shift(), -1);
+    const next = unplaced.reduce((best, func) => (likeness(func) > likeness(best) ? func : best));
+    unplaced.splice(unplaced.indexOf(next), 1);
+    placed.push(next.index);
+    recent.push(next);
   }
   return placed;
 }
@@ -156,7 +181,8 @@ function readNames(bytes) {
   const section = new Reader(bytes);
   // 先頭は、セクション自身の名前である。
   section.sized();
-  const names = new Reader(section.sections().find(({ id }) => id === FUNCTION_NAMES).bytes);
+  const subsection = section.sections().find(({ id }) => id === FUNCTION_NAMES);
+  const names = new Reader(subsection.bytes);
   // 項目は、番号、名前の順に並んでいる。
   return new Map(names.vector(() => [names.number(), String(names.sized())]));
 }
@@ -167,11 +193,13 @@ function writeNames(names) {
   return Buffer.concat([sized(Buffer.from("name")), leb(FUNCTION_NAMES), sized(vector(entries))]);
 }
 
+// ファイルをセクションに分け、関数の本体を取り出す。
 const [task, file] = process.argv.slice(2);
 const wasm = new Reader(readFileSync(file));
 const header = wasm.take(HEADER_SIZE);
 const sections = wasm.sections();
 const codeSection = sections.find(({ id }) => id === CODE_SECTION);
+// カスタムセクションは、先頭に書かれた名前で見分ける。
 const nameSection = sections.find(
   ({ id, bytes }) => id === CUSTOM_SECTION && String(new Reader(bytes).sized()) === "name",
 );
@@ -179,6 +207,7 @@ const nameSection = sections.find(
 const code = new Reader(codeSection.bytes);
 const bodies = code.vector(() => code.sized());
 
+// snip はコードのセクションを、rank は name セクションを差し替える。
 if (task === "snip") {
   const names = readNames(nameSection.bytes);
   const snipped = bodies.map((body, index) => (PANICS.test(names.get(index)) ? TRAP : body));
@@ -191,5 +220,7 @@ if (task === "snip") {
 } else {
   throw new Error(`${task} という処理はない`);
 }
+
+// ほかのセクションは変えずに、同じファイルに書き戻す。
 const encoded = sections.flatMap(({ id, bytes }) => [leb(id), sized(bytes)]);
 writeFileSync(file, Buffer.concat([header, ...encoded]));

@@ -7,10 +7,10 @@ import { TRANSCRIPT, hash, instantiate, line } from "./transcript.mjs";
 
 const SCRIPT = "theme/engine-wasm.js";
 const SNAPSHOTS = "crates/tools/playground/tests/snapshots";
-/** 課題ごとの、乱数で打つ実行の長さ。 */
-const WALKS = [4, 14];
+/** 課題ごとの、乱数で打つ実行の手数。短いものが先である。 */
+const WALK_LENGTHS = [4, 14];
 /** 状態がこれより少ない課題では、ヒントも記録する。`cargo test` が毎回探索し直す。 */
-const SMALL = 1000;
+const FEW_STATES = 1000;
 
 // 引数は、ビルドした WebAssembly のパスと、あれば --check である。
 const [built, checkOnly] = process.argv.slice(2);
@@ -37,20 +37,26 @@ if (checkOnly) {
   process.exit(reusable ? 0 : 1);
 }
 
+// ── 要求と答えを集める ──
+
 const answer = instantiate(wasm);
 /** 記録する、要求と答え。 */
 const answers = new Map();
 
-/** 尋ねて、記録する。 */
+/** 尋ねて記録し、答えを返す。同じ要求は、一度だけ記録する。 */
 function ask(request) {
   if (!answers.has(request)) answers.set(request, answer(request));
   return JSON.parse(answers.get(request));
 }
 
-/** 設定と手を、アドレスで決まる乱数で選ぶ。途中の局面は、最後の図に含まれるので記録しない。 */
+/**
+ * 課題 `id` の設定と手を乱数で選び、`length` 手まで打った局面を返す。
+ * 途中の局面は、最後の図に含まれるので記録しない。
+ */
 function walk(id, length) {
   /** 記録せずに尋ねる。 */
   const peek = (address) => JSON.parse(answer(`view ${address}`));
+  /** 文字列 `seed` のハッシュ値で選ぶ。何度動かしても、同じ記録になる。 */
   const pick = (choices, seed) => {
     // 64 ビットは Number に収まらないので、ハッシュ値の中ほどの 32 ビットを使う。
     const random = parseInt(hash(`${length} ${seed}`).slice(4, 12), 16);
@@ -59,11 +65,13 @@ function walk(id, length) {
 
   let view = ask(`view ${id}`);
   for (const index of view.settings.keys()) {
+    // 選択肢は、表示する言葉と、選んだあとのアドレスの組である。
     const [, address] = pick(view.settings[index].choices, `${index} ${view.address}`);
     view = peek(address);
   }
   while (view.played.length < length && view.moves.length > 0) {
     const { key } = pick(view.moves, `${view.address}.`);
+    // next に手の名前をつなぐと、その手を打ったあとのアドレスになる。
     view = peek(view.next + key);
   }
   return ask(`view ${view.address}`);
@@ -74,20 +82,25 @@ function recordLevel({ id, designs }) {
   // アドレスの「/」より前は初期状態を、後ろは最短の手順を表す。
   const verdicts = designs.map(({ address }) => ask(`judge ${address.split("/")[0]}`));
   const views = designs.map(({ address }) => ask(`view ${address}`));
-  const walks = WALKS.map((length) => walk(id, length));
-  if (designs.length === 0 || !verdicts.every(({ states }) => states < SMALL)) return;
+  const walks = WALK_LENGTHS.map((length) => walk(id, length));
+
+  const isSmall = designs.length > 0 && verdicts.every(({ states }) => states < FEW_STATES);
+  if (!isSmall) return;
   // 最短の手順の、最後の 1 手の前で尋ねる。手順がなければ、初期状態で尋ねる。
   ask(`advise ${views[0].undo ?? views[0].address}`);
+  // 乱数で打った短いほうの実行の、続きも尋ねる。
   ask(`advise ${walks[0].address}`);
 }
 
 /** 2 つのつまみの、両端と初めの値の組を尋ねる。範囲の外の値も 1 つ試す。 */
 function recordSlider({ id, knobs }) {
-  const [firsts, seconds] = knobs.map(({ min, start, max }) =>
+  const OUT_OF_RANGE = -1;
+  // つまみの値の単位は、スナップショットではミリ秒で、要求では秒である。
+  const [firstValues, secondValues] = knobs.map(({ min, start, max }) =>
     [min, start, max].map((millis) => millis / 1000),
   );
-  for (const first of firsts) {
-    for (const second of [...seconds, -1]) ask(`slide ${id} ${first} ${second}`);
+  for (const first of firstValues) {
+    for (const second of [...secondValues, OUT_OF_RANGE]) ask(`slide ${id} ${first} ${second}`);
   }
 }
 
@@ -95,11 +108,11 @@ function recordSlider({ id, knobs }) {
 function recordMistakes({ address }) {
   ask("?");
   const broken = [
-    address.slice(0, -1),
-    `${address}.x`,
-    address.replace("/", "~<b>=錠/"),
-    "<img src=x>",
-    "/~=.",
+    address.slice(0, -1), // 最後の手の名前が切れている。
+    `${address}.x`, // ない手が続く。
+    address.replace("/", "~<b>=錠/"), // ない設定がある。
+    "<img src=x>", // 課題の名前が HTML である。
+    "/~=.", // 区切りの記号しかない。
   ];
   for (const mistake of broken) ask(`view ${mistake}`);
 }
@@ -120,14 +133,20 @@ function readSnapshots(kind) {
 const levels = readSnapshots("levels");
 levels.forEach(recordLevel);
 readSnapshots("sliders").forEach(recordSlider);
+// 壊すアドレスには、手順のあるものを使う。最短の手数(par)は、壊せる設計にだけある。
 const breakable = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
 recordMistakes(breakable);
 
+// ── スクリプトと記録を書く ──
+
+// --i8 は、zopfli が最適化を繰り返す回数である。
 const gzip = reusable ?? execFileSync("zopfli", ["--i8", "-c", built]);
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */
 window.engineWasm = "${gzip.toString("base64")}";
 `;
 writeFileSync(SCRIPT, script);
+
+// 記録の形式は、transcript.mjs に書いてある。
 const lines = Array.from(answers, ([request, json]) => line(request, json));
 writeFileSync(TRANSCRIPT, [hash(script), ...lines, ""].join("\n"));
 console.log(`${SCRIPT}: ${wasm.length} バイト、圧縮して ${gzip.length} バイト。`);

@@ -7,7 +7,9 @@ import os
 import re
 import subprocess
 import sys
+from collections import namedtuple
 
+# ファイルの大きさとページ数の上限と、文字の大きさの下限。
 MAX_BYTES = 25_000_000
 MAX_PAGES = 380
 MIN_POINTS = 7
@@ -20,8 +22,12 @@ FOLIO_LEFT = 440
 # 画面でしかできない操作。
 SCREEN_WORDS = r"クリック|タップ|ボタン|つまみ|を押すと|セル(を選|から)|答えを見る"
 
+# しおり。題は空白を除いたもので、ページ番号は 1 から数える。
+Bookmark = namedtuple("Bookmark", "title page")
+
 
 def mutool(*arguments):
+    """mutool を動かし、標準出力を返す。"""
     return subprocess.run(["mutool", *arguments], check=True, capture_output=True, text=True).stdout
 
 
@@ -32,6 +38,7 @@ def read_pages(path):
 
 
 def body_lines(page):
+    """柱、ページ番号、空の行を除いた行。画像のブロックには、行がない。"""
     for block in page["blocks"]:
         for line in block.get("lines", []):
             if TOP < line["y"] < BOTTOM and line["text"].strip():
@@ -39,19 +46,20 @@ def body_lines(page):
 
 
 def read_bookmarks(path):
-    """しおりの (題, ページ番号)。"""
+    """しおりを、本の順に返す。"""
+    # mutool は、引用符で囲んだ題と、「#page=番号」か「#番号」を、タブで区切って出力する。
     found = re.findall(r'"(.*)"\t#(?:page=)?(\d+)', mutool("show", path, "outline"))
-    return [(re.sub(r"\s", "", title), int(page)) for title, page in found]
+    return [Bookmark(re.sub(r"\s", "", title), int(page)) for title, page in found]
 
 
-def shared(a, b, start, size):
-    """2 つの矩形が、1 つの軸の上で重なる長さ。"""
+def shared_length(a, b, start, size):
+    """2 つの矩形が 1 つの軸の上で重なる長さ。start と size は、その軸の位置と長さのキーである。"""
     return min(a[start] + a[size], b[start] + b[size]) - max(a[start], b[start])
 
 
 def overlap(a, b):
     """2 つの行の矩形が重なっているか。横に 8 pt、縦に 5 pt までの食い込みは許す。"""
-    return shared(a, b, "x", "w") > 8 and shared(a, b, "y", "h") > 5
+    return shared_length(a, b, "x", "w") > 8 and shared_length(a, b, "y", "h") > 5
 
 
 def line_faults(page_number, line):
@@ -75,44 +83,59 @@ def page_faults(page_number, lines):
         return
     for line in lines:
         yield from line_faults(page_number, line)
-    # コードに添える名前は、本文の中のパスとは書体が違う。
+
+    # コードに添える名前がページの最後にあれば、コードは次のページにある。
+    # 本文の中のパスとは、書体で見分ける。
     last = max(lines, key=lambda it: it["y"])
     if re.fullmatch(r"crates/\S+", last["text"]) and "LiberationSans" in last["font"]["name"]:
         yield "ファイルの名前が、コードと別のページにある"
+
+    # 本文の右端より外に、1 文字だけの行が 10 を超えて並べば、図のラベルではなく本文とみなす。
     if sum(it["x"] > RIGHT and len(it["text"]) == 1 for it in lines) > 10:
         yield "本文が、図の右の隙間に 1 文字ずつ組まれている"
+
+    # 行をまたぐ言葉も見つけるために、ページの文字をつないで探す。
     if found := re.search(SCREEN_WORDS, "".join(it["text"] for it in lines)):
         yield f"「{found[0]}」は、紙ではできない"
+
     for a, b in itertools.combinations(lines, 2):
         if overlap(a["bbox"], b["bbox"]):
             yield f"「{a['text']}」と「{b['text']}」が重なっている"
 
 
+def title_beside(number, lines):
+    """目次で、ページ番号 number と同じ行にある題。しおりと比べられるように、空白を除く。"""
+    # 高さの差が 4 pt 未満の文字を、同じ行とみなす。右端の番号を除くと、題になる。
+    row = [it for it in lines if abs(it["y"] - number["y"]) < 4]
+    row.sort(key=lambda it: it["x"])
+    return re.sub(r"\s", "", "".join(it["text"] for it in row[:-1]))
+
+
 def contents_faults(pages, bookmarks):
     """目次の行ごとに、その番号のページにその題で始まるしおりがあることを確かめる。"""
-    if len(bookmarks) < 2 or bookmarks[0][0] != "目次":
+    if len(bookmarks) < 2 or bookmarks[0].title != "目次":
         yield "しおりが目次から始まっていない"
         return
-    # 目次は、次のしおりの前のページまで続く。ページ番号は 1 から数える。
-    (_, start), (_, end) = bookmarks[:2]
-    for lines in pages[start - 1 : end - 1]:
+
+    # 目次は、次のしおりの前のページまで続く。
+    contents, following = bookmarks[:2]
+    for lines in pages[contents.page - 1 : following.page - 1]:
         numbers = [it for it in lines if it["x"] > FOLIO_LEFT and it["text"].isdigit()]
         if not numbers:
             yield "目次にページ番号がない"
         for number in numbers:
-            # 番号とほぼ同じ高さにある文字が、目次の 1 行である。右端の番号を除くと、題になる。
-            row = [it for it in lines if abs(it["y"] - number["y"]) < 4]
-            row.sort(key=lambda it: it["x"])
-            title = re.sub(r"\s", "", "".join(it["text"] for it in row[:-1]))
-            titles = [name for name, at in bookmarks if at == int(number["text"])]
-            if not any(name.startswith(title) for name in titles):
+            title = title_beside(number, lines)
+            on_page = [it for it in bookmarks if it.page == int(number["text"])]
+            if not any(it.title.startswith(title) for it in on_page):
                 yield f"目次の「{title}」は、{number['text']} ページから始まっていない"
 
 
 def main(path):
+    """誤りと PDF の概要を表示し、終了コードを返す。"""
     pages = read_pages(path)
     bookmarks = read_bookmarks(path)
     size = os.path.getsize(path)
+
     faults = []
     for number, lines in enumerate(pages, 1):
         faults += [f"{number} ページ: {fault}" for fault in page_faults(number, lines)]
@@ -121,6 +144,7 @@ def main(path):
         faults.append(f"{MAX_PAGES} ページを超えている")
     if size > MAX_BYTES:
         faults.append(f"{MAX_BYTES:,} バイトを超えている")
+
     print(*faults, f"{len(pages)} ページ、しおり {len(bookmarks)} 個、{size:,} バイト", sep="\n")
     return 1 if faults else 0
 

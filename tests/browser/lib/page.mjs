@@ -34,10 +34,12 @@ export function settle(page) {
   });
 }
 
+/** フォーカスのある要素で、`keys` を順に押す。 */
 export async function pressKeys(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
 }
 
+// 要素を名前で探す関数と、ページの状態を読む関数。
 export const button = (parent, name) => parent.getByRole("button", { name, exact: true });
 export const radio = (parent, name) => parent.getByRole("radio", { name, exact: true });
 export const focusedText = (page) => page.evaluate(() => document.activeElement.textContent);
@@ -56,10 +58,8 @@ export async function assertOnScreen(locator) {
   const { width, height } = locator.page().viewportSize();
   const rect = await rectOf(locator);
   const fitsDown = rect.height > 0 && rect.top >= BAR_HEIGHT && rect.bottom <= height;
-  assert.ok(
-    fitsDown && rect.left >= 0 && rect.right <= width,
-    `${locator}: ${JSON.stringify(rect)}`,
-  );
+  const fitsAcross = rect.left >= 0 && rect.right <= width;
+  assert.ok(fitsDown && fitsAcross, `${locator}: ${JSON.stringify(rect)}`);
 }
 
 /** addInitScript に渡すと、localStorage を使えないブラウザになる。 */

@@ -1,4 +1,5 @@
-// プレイグラウンドの課題を、読者と同じ操作で打つ。`box` は、1 つの課題の枠である。
+// プレイグラウンドの課題を、読者と同じ操作で打つ。`box` は、1 つの課題を囲む要素である。
+// `press` はボタンの押し方で、`mouse` か `keyboard` を渡す。
 import assert from "node:assert/strict";
 import { button, hashOf } from "./page.mjs";
 
@@ -17,9 +18,9 @@ export async function keyboard(target, key = "Enter") {
   const MOST_TABS = 60;
   const element = await target.elementHandle();
   for (let count = 0; count < MOST_TABS; count += 1) {
-    const tab = await element.evaluate(keyTowards);
-    await target.page().keyboard.press(tab ?? key);
-    if (!tab) return;
+    const tabKey = await element.evaluate(keyTowards);
+    if (!tabKey) return target.page().keyboard.press(key);
+    await target.page().keyboard.press(tabKey);
   }
   assert.fail(`${target} に、Tab キーで届かない`);
 }
@@ -35,13 +36,16 @@ export async function openLevel(page, { id, home }, address = id) {
 /** 課題の部分 `part` に、`hasText` が出るまで待つ。 */
 export const waitForText = (box, part, hasText) =>
   box.locator(`.level-${part}`, { hasText }).waitFor();
+/** 手数が `step` になるまで待つ。1 を待つときに、10 には当たらないようにする。 */
 export const waitForStep = (box, step) =>
   waitForText(box, "count", new RegExp(`^手数 ${step}(?!\\d)`));
+/** URL の断片にある、今の局面のアドレス。 */
 export const addressOf = async (page) => (await hashOf(page)).replace("#play=", "");
 
 /** 手 `key` のボタンを押す。動くものを先に選ぶ画面では選び、畳まれていれば開く。 */
 export async function move(box, key, press = mouse) {
   const target = box.locator(`[data-keys~="${key}"]:visible`);
+  // 手のボタンが見えるまで、動くもののタブを順に選ぶ。初めから見えていれば、何も押さない。
   for (const tab of await box.locator(".level-tab").all()) {
     if ((await target.count()) === 0) await press(tab);
   }
@@ -61,6 +65,7 @@ export async function play(box, keys, press) {
 
 /** 攻める課題を、最短の手順でクリアする。手順がなければ、「壊せない」と答える。 */
 export async function attack(box, level, press = mouse) {
+  // 課題は、最初の設計で開く。
   const [{ keys, states }] = level.designs;
   if (keys.length === 0) {
     await press(button(box, "「壊せない」と答える"));
@@ -80,7 +85,9 @@ async function chooseDesign(box, number) {
   let rest = number;
   for (const group of (await box.getByRole("radiogroup").all()).reverse()) {
     const radios = await group.getByRole("radio").all();
-    for (const passed of radios.slice(0, rest % radios.length)) await keyboard(passed, "ArrowDown");
+    // 初めは先頭が選ばれている。この桁の値と同じ回数だけ、↓ で次へ送る。
+    const digit = rest % radios.length;
+    for (const passed of radios.slice(0, digit)) await keyboard(passed, "ArrowDown");
     rest = Math.floor(rest / radios.length);
   }
 }
@@ -93,6 +100,7 @@ export async function defend(box, { designs }) {
   assert.equal(await addressOf(page), designs[0].address);
   assert.equal(await box.locator(".level-mark").count(), 0);
 
+  // 壊れない設計には、壊すための最短の手数(par)がない。
   const sound = designs.findIndex(({ par }) => !par);
   await chooseDesign(box, sound);
   await page.waitForFunction((start) => location.hash === `#play=${start}`, designs[sound].start);

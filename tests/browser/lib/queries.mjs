@@ -67,7 +67,10 @@ export const MENDED = {
   失効延長: "失効 延長",
 };
 
-/** 読者の問いと、初めの 3 つに入るべきページ。空なら、どの言葉も本にないので、何も出さない。 */
+/**
+ * 読者の問いと、初めの 3 つに入るべきページの名前の先頭。
+ * 空なら、どの言葉も本にないので、何も出さない。
+ */
 export const QUESTIONS = {
   ロックを取ったプロセスが死んだら: "lease.html",
   TTLは何秒にすればいい: "lease-length",
@@ -77,7 +80,7 @@ export const QUESTIONS = {
   確定申告: "",
 };
 
-/** 障害に出会った人の打つ文と、初めの 3 つに入るべきカード。 */
+/** 障害に出会った人の打つ文と、初めの 3 つに入るべき「障害のとき」のカードの id。 */
 export const REPORTS = {
   "Pod が再起動してから Liquibase の Waiting for changelog lock で止まってアプリが立ち上がらない":
     "stuck",

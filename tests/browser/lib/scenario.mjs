@@ -20,6 +20,7 @@ export function sample(all, count) {
   return all.filter((_, index) => index % stride === 0);
 }
 
+// ここから `LOOKS` までは、`scenario` に渡す設定である。スプレッド構文で組み合わせる。
 export const screenOf = (width, height = 800) => ({ viewport: { width, height } });
 export const PHONE = { ...screenOf(390), hasTouch: true, isMobile: true };
 export const NO_SCRIPT = { javaScriptEnabled: false };
@@ -44,6 +45,7 @@ export const LOOKS = sample(
 /** 今のテストの間に、ページの出した誤りと、外のホストへの通信。 */
 let complaints = [];
 
+/** 新しいページを開き、その誤りと外への通信を `complaints` に集める。 */
 async function openPage(options) {
   const page = await browser.newPage({ baseURL: site.base, ...options });
   page.on("pageerror", (error) => complaints.push(String(error)));
@@ -68,11 +70,14 @@ let shared;
 async function reusePage({ viewport, ...media }) {
   if (!shared) {
     const page = await openPage();
+    // 取り消せない操作は、呼んだテストを失敗させる。
     const refuse = () => assert.fail("あとのテストに残るので、scenario に FRESH を指定する");
     Object.assign(page, { addInitScript: refuse, route: refuse });
     page.clock.install = refuse;
     shared = { page, devtools: await page.context().newCDPSession(page) };
   }
+
+  // 前のテストの残した記録、履歴、マウスの位置、画面の設定を消す。
   const { page, devtools } = shared;
   await page.goto("about:blank");
   await devtools.send("Storage.clearDataForOrigin", {
@@ -86,6 +91,7 @@ async function reusePage({ viewport, ...media }) {
   return page;
 }
 
+/** 既定の設定。項目は、`reusePage` があとから変えられるものに限る。 */
 const DEFAULTS = { ...screenOf(1280, 900), colorScheme: "light", reducedMotion: "reduce" };
 
 /**

@@ -7,10 +7,12 @@ import { extname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 
+/** リポジトリのルートと、ビルドした本のディレクトリ。 */
 export const root = fileURLToPath(new URL("../../../", import.meta.url));
 export const folder = process.env.BOOK ?? join(root, "target/book");
 assert.ok(existsSync(folder), `${folder} がない。cargo run -- build でビルドする。`);
 
+// `name` はビルドした本の中の名前で、`path` はリポジトリのルートからのパスである。
 export const fileUrl = (name) => pathToFileURL(join(folder, name)).href;
 export const readBuilt = (name) => readFileSync(join(folder, name), "utf8");
 export const readSource = (path) => readFileSync(join(root, path), "utf8");

@@ -23,13 +23,14 @@ const EDGE = 4;
 const isCut = (box, frame) =>
   sticksOut(box, frame) || box.top < frame.top - 0.5 || box.bottom > frame.bottom + 0.5;
 
-/** 矩形の中の、すべての画素。初めは `colour` で塗る。 */
+/** 矩形の中の、すべての画素の中心。初めは `colour` で塗る。 */
 function* pixelsOf({ left, right, top, bottom }, colour) {
   for (let x = left + 0.5; x < right; x += 1) {
     for (let y = top + 0.5; y < bottom; y += 1) yield { x, y, colour, isCovered: false };
   }
 }
 
+/** 四方に `by` px だけ広げた矩形。負なら縮める。 */
 const grow = ({ left, right, top, bottom }, by) => ({
   left: left - by,
   right: right + by,
@@ -39,7 +40,7 @@ const grow = ({ left, right, top, bottom }, by) => ({
 const contains = (box, { x, y }) => box.left < x && x < box.right && box.top < y && y < box.bottom;
 
 /**
- * `pixels` に `shape` を塗る。
+ * `pixels` に `shape` を塗る。`isAboveText` なら、塗った画素の文字は隠れる。
  * ブラウザに 1 画素ずつ尋ねるのは遅いので、縁から遠い画素は尋ねずに決める。
  */
 function paint(pixels, shape, isAboveText) {
@@ -79,10 +80,12 @@ function lookBehind(box, shapes) {
 /** 強制カラーでは、文字は読者の選んだ 2 色のどちらかでなければならない。 */
 function ignoresForcedColours(fill) {
   const { color, backgroundColor } = getComputedStyle(document.body);
+  // 色の書き方が違っても、同じ色ならコントラスト比は 1 になる。
   const isChosen = [color, backgroundColor].some((chosen) => contrast(chosen, fill) === 1);
   return matchMedia("(forced-colors: active)").matches && !isChosen;
 }
 
+/** 1 つの概念図の誤り。図形を調べてから、文字を 1 つずつ調べる。 */
 function* inspectDiagram(svg) {
   const frame = rectOf(svg);
   const shapes = all("*", svg).filter((part) => part instanceof SVGGeometryElement);
@@ -96,6 +99,7 @@ function* inspectDiagram(svg) {
     const name = `「${box.text.textContent}」`;
     const { fill } = getComputedStyle(box.text);
     const { colours, isCovered } = lookBehind(box, shapes);
+    // 0.01 は、拡大率を掛けたときの誤差の分である。
     if (box.size < SMALLEST - 0.01 || box.size > LARGEST) yield `${name}の文字が ${box.size} px`;
     if (isCut(box, frame)) yield `${name}が切れる`;
     if (isCovered) yield `${name}に図形が重なる`;

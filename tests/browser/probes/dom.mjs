@@ -10,8 +10,10 @@ export const rectOf = (element) => element.getBoundingClientRect();
 export const nameOf = (element) =>
   element.closest("figure")?.id || element.textContent.trim().slice(0, 20);
 
+/** スクロールバーを除いた、画面の左右の端。 */
 export const pageFrame = () => ({ left: 0, right: document.documentElement.clientWidth });
 export const scrollsSideways = (element) => element.scrollWidth > element.clientWidth;
+/** 2 つの矩形が重なるか。辺が接するだけなら、重ならない。 */
 export const meets = (a, b) =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
@@ -19,7 +21,7 @@ export const meets = (a, b) =>
 export const sticksOut = (inner, outer, slack = 0.5) =>
   inner.left < outer.left - slack || inner.right > outer.right + slack;
 
-/** SVG の文字の、画面での大きさ。単位は px。 */
+/** SVG の文字の、画面での大きさ。単位は px。変換行列の `a` は、横の拡大率である。 */
 export const fontSizeOf = (text) =>
   parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
 
@@ -49,6 +51,7 @@ export function inspectEach(selector, inspect) {
   );
 }
 
+/** `element` の中のすべてのテキストノード。文書の順に並ぶ。 */
 export function textNodesOf(element) {
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   const nodes = [];
@@ -56,6 +59,7 @@ export function textNodesOf(element) {
   return nodes;
 }
 
+/** テキストノード `node` の、`start` から `length` 字の範囲。 */
 export function rangeOf(node, start, length) {
   const range = new Range();
   range.setStart(node, start);
@@ -66,7 +70,7 @@ export function rangeOf(node, start, length) {
 // color-mix() などの色も、一度塗って読み返せば RGB になる。
 const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
 
-/** WCAG 2.2 の相対輝度。 */
+/** WCAG 2.2 の相対輝度。式と係数は、規格のとおりである。 */
 function luminance(colour) {
   canvas.fillStyle = colour;
   canvas.fillRect(0, 0, 1, 1);
@@ -80,5 +84,6 @@ function luminance(colour) {
 /** WCAG 2.2 のコントラスト比。 */
 export function contrast(one, other) {
   const ratio = (luminance(one) + 0.05) / (luminance(other) + 0.05);
+  // 明るい色を分子にした比を返す。
   return Math.max(ratio, 1 / ratio);
 }

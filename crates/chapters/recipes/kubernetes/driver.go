@@ -20,7 +20,13 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 )
 
-// テストから受け取る設定。Guard は、エポックの決め方か、運用者(operator)である。
+// テストから受け取る設定。Guard は、このプロセスの振る舞いを選ぶ。
+//
+//   - operator: リーダーにならず、運用者として Lease を操作する。
+//   - none: エポックを使わずに読み書きする。
+//   - transitions: Lease が引き継がれた回数を、エポックにする。
+//   - unchecked: カウンターを進めたあと、持ち主でなくなっていても続ける。
+//   - ほかの値: レシピのまま動く。
 var task struct{ Kubeconfig, Database, Lease, Guard string }
 
 // reply は、1 つの指示への応答である。Value は、在庫かエポックである。
@@ -36,6 +42,7 @@ type watcher struct{ http.RoundTripper }
 func (w watcher) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := w.RoundTripper.RoundTrip(request)
 	if err == nil && request.Method == http.MethodPut && response.StatusCode == http.StatusOK {
+		// 待っている受け手がいなければ、知らせを捨てる。Lease の更新は止めない。
 		select {
 		case renewed <- struct{}{}:
 		default:
@@ -44,12 +51,14 @@ func (w watcher) RoundTrip(request *http.Request) (*http.Response, error) {
 	return response, err
 }
 
+// exitOn は、エラーがあれば、表示してプロセスを終える。
 func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
+// must は、exitOn でエラーを確かめてから、値を返す。
 func must[T any](value T, err error) T {
 	exitOn(err)
 	return value
@@ -59,8 +68,8 @@ func must[T any](value T, err error) T {
 var (
 	lease   Lease
 	db      *pgxpool.Pool
-	epoch   int64
-	renewed = make(chan struct{})
+	epoch   int64                 // 指示 epoch で得て、read と write で使う
+	renewed = make(chan struct{}) // watcher が、Lease を更新するたびに知らせる
 )
 
 // step は、指示を 1 つ実行する。create、delete、get は、運用者への指示である。
@@ -82,22 +91,33 @@ func step(ctx context.Context, verb string, stock int64) (result reply, err erro
 		result, err = newEpoch(ctx)
 		epoch = result.Value
 	case "read":
-		if task.Guard == "none" {
-			err = db.QueryRow(ctx, "SELECT stock FROM items").Scan(&result.Value)
-		} else {
-			result.Value, err = Read(ctx, db, epoch, "demo")
-		}
+		result.Value, err = readStock(ctx)
 	case "write":
-		if task.Guard == "none" {
-			_, err = db.Exec(ctx, "UPDATE items SET stock = $1", stock)
-		} else {
-			err = Write(ctx, db, epoch, "demo", stock)
-		}
+		err = writeStock(ctx, stock)
 	case "renewal":
+		// 次の更新の直後に応答する。テストは、更新の合間を選んでこのプロセスを止める。
 		<-renewed
 		time.Sleep(100 * time.Millisecond) // client-go が応答を読み終えるのを待つ。
 	}
 	return result, err
+}
+
+// readStock は、在庫を読む。none のほかは、レシピの Read でエポックも登録する。
+func readStock(ctx context.Context) (stock int64, err error) {
+	if task.Guard != "none" {
+		return Read(ctx, db, epoch, "demo")
+	}
+	err = db.QueryRow(ctx, "SELECT stock FROM items").Scan(&stock)
+	return stock, err
+}
+
+// writeStock は、在庫を書く。none のほかは、レシピの Write でエポックを条件にする。
+func writeStock(ctx context.Context, stock int64) error {
+	if task.Guard != "none" {
+		return Write(ctx, db, epoch, "demo", stock)
+	}
+	_, err := db.Exec(ctx, "UPDATE items SET stock = $1", stock)
+	return err
 }
 
 // readLease は、Lease の持ち主と、引き継がれた回数を返す。Lease がなければ、拒否として返す。
@@ -117,6 +137,7 @@ func newEpoch(ctx context.Context) (reply, error) {
 	}
 	value, err := lease.NewEpoch(ctx, db)
 	if task.Guard == "unchecked" && errors.Is(err, ErrNotLeader) {
+		// NewEpoch は、ErrNotLeader のときも、進めたカウンターの値を返す。
 		err = nil
 	}
 	return reply{Value: value}, err
@@ -134,14 +155,13 @@ func serve(ctx context.Context) error {
 		exitOn(commands.Decode(&command))
 		result, err := step(ctx, command.Verb, command.Stock)
 		if errors.Is(err, ErrFenced) || errors.Is(err, ErrNotLeader) {
+			// 拒否されたことをテストに伝えてから、リーダーを降りる。
 			result.Refused = true
-		} else {
-			exitOn(err)
-		}
-		exitOn(replies.Encode(result))
-		if err != nil {
+			exitOn(replies.Encode(result))
 			return err
 		}
+		exitOn(err)
+		exitOn(replies.Encode(result))
 	}
 }
 
@@ -153,7 +173,8 @@ func main() {
 	db = must(pgxpool.New(context.Background(), task.Database))
 	// 運用者は、リーダーにならずに操作する。
 	if task.Guard == "operator" {
-		exitOn(serve(context.Background()))
+		log.Fatal(serve(context.Background()))
 	}
+	// serve は、エラーでしか戻らない。リーダーを降りたら、その理由を表示して終わる。
 	log.Fatal(lease.Lead(serve))
 }

@@ -1,4 +1,8 @@
-"""fenced.py と、そこから防御を外したものを故障させ、結果を JSON で出力する。tests/servers/objects.rs が動かす。"""
+"""fenced.py と、そこから防御を外したものを故障させ、結果を JSON で出力する。
+
+tests/servers/objects.rs が動かす。
+at は fenced.py と同じく、オブジェクトの場所(Bucket と Key)である。
+"""
 
 import json
 import runpy
@@ -13,9 +17,11 @@ from botocore.exceptions import ClientError, ConnectionClosedError
 from botocore.httpsession import URLLib3Session
 
 HERE = Path(__file__).parent
-STOCK = 100
+STOCK = 100  # 初めの在庫
 RIVALS = 6  # 同時に書く人数
 ROUNDS = 20  # 同時に書く実験を繰り返す回数
+TOKEN_A = 1  # 最初の持ち主 A のトークン。引き継ぎのない実験では、全員がこれを使う
+TOKEN_B = 2  # A から引き継ぐ B のトークン
 s3 = boto3.client("s3")
 
 
@@ -34,6 +40,7 @@ def recipe(*replacements):
 NO_CHECKS = [('request_id in old["applied"]', "False"), ('old["token"] > token', "False")]
 NO_CONDITION = (", **condition)\n", ")\n")
 RECIPE = recipe()
+# 比べる書き方。キーは表の列の見出しで、値は、それぞれの実験に way として渡す。
 WAYS = {
     "条件なし": recipe(*NO_CHECKS, NO_CONDITION),
     "条件だけ": recipe(*NO_CHECKS),
@@ -51,6 +58,7 @@ def fresh(exists=True):
 
 
 def stock(at):
+    """いま保存されている在庫。"""
     return json.load(s3.get_object(**at)["Body"])["value"]
 
 
@@ -75,47 +83,57 @@ def race(client):
         return list(pool.map(lambda n: client(n, barrier.wait), range(RIVALS)))
 
 
+def repeat(measure):
+    """measure を ROUNDS 回実行し、その結果を返す。どの回も同じ結果でなければならない。"""
+    results = {measure() for _ in range(ROUNDS)}
+    assert len(results) == 1, results
+    return results.pop()
+
+
 # ここからの実験は、どれも、害があったかと、表のセルに書く文を返す。
 def creators(way):
     """全員が、同じキーを同時に作る。成功してよいのは 1 人だけである。"""
 
-    def winners(at):
+    def winners():
+        at = fresh(exists=False)
+
         def create(number, wait):
             wait()
             return way.create(s3, at, number)
 
         return sum(race(create))
 
-    # どの回も同じ結果でなければ、ここで失敗する。
-    (count,) = {winners(fresh(exists=False)) for _ in range(ROUNDS)}
+    count = repeat(winners)
     return count != 1, f"{count} 人が成功"
 
 
 def updaters(way):
     """全員が、同じ値を読んでから 1 個ずつ引く。"""
 
-    def taken(at):
-        race(lambda n, wait: way.update(s3, at, 1, f"order-{n}", taking(1, wait)))
+    def taken():
+        at = fresh()
+        race(lambda n, wait: way.update(s3, at, TOKEN_A, f"order-{n}", taking(1, wait)))
         return STOCK - stock(at)
 
-    (count,) = {taken(fresh()) for _ in range(ROUNDS)}
+    count = repeat(taken)
     return count != RIVALS, f"{count} 件を反映"
 
 
 def zombie(way):
-    """A が読んでから書くまでの間に、B が引き継いで書く。"""
+    """3 個を引く A が読んでから書くまでの間に、B が引き継いで 5 個を引く。"""
     at = fresh()
 
     def take_over():
-        way.register(s3, at, 2)
-        way.update(s3, at, 2, "order-b", lambda value: value - 5)
+        way.register(s3, at, TOKEN_B)
+        way.update(s3, at, TOKEN_B, "order-b", lambda value: value - 5)
 
-    way.register(s3, at, 1)
+    way.register(s3, at, TOKEN_A)
     try:
-        way.update(s3, at, 1, "order-a", taking(3, take_over))
+        way.update(s3, at, TOKEN_A, "order-a", taking(3, take_over))
     except way.Fenced:
         assert stock(at) == STOCK - 5
         return False, "A を拒否"
+    # A が拒否されなかった。B の更新を上書きしたか、読み直して書いたかを、在庫で見分ける。
     harms = {STOCK - 3: "更新の消失", STOCK - 3 - 5: "A も書けた"}
     return True, harms[stock(at)]
 
@@ -135,8 +153,8 @@ def lost_reply(way):
             raise ConnectionClosedError(endpoint_url=request.url)
 
     client.meta.events.register("before-send.s3.PutObject", lose)
-    way.update(client, at, 1, "order-a", lambda value: value - 1)
-    assert len(sent) > 1
+    way.update(client, at, TOKEN_A, "order-a", lambda value: value - 1)
+    assert len(sent) > 1  # リトライが起きていなければ、実験にならない
     taken = STOCK - stock(at)
     return taken != 1, f"{taken} 回引いた"
 
@@ -158,8 +176,8 @@ def check_example():
         assert stock(example["at"]) == STOCK - 3
 
 
-# 表は、(行, 列, 害があったか, セルの文) の並びである。
 def fault_table():
+    """故障と書き方のすべての組み合わせを試し、(行, 列, 害があったか, セルの文) の並びを返す。"""
     faults = {
         "同時に作成": creators,
         "同時に更新": updaters,
@@ -175,7 +193,8 @@ def fault_table():
 
 
 def status_table():
-    other_etag = '"' + "0" * 32 + '"'
+    """条件に合わない書き込みへの応答を、fault_table と同じ形の並びで返す。"""
+    other_etag = '"' + "0" * 32 + '"'  # 形は正しいが、どのオブジェクトとも一致しない
     return [
         ("あるキーに If-None-Match", "応答", *status(fresh(), IfNoneMatch="*")),
         ("違う ETag で If-Match", "応答", *status(fresh(), IfMatch=other_etag)),

@@ -24,13 +24,14 @@ var (
 	// 標準入力はソケットなので、書くのにも使う。
 	fromTest = json.NewDecoder(os.Stdin)
 	toTest   = json.NewEncoder(os.Stdin)
-	// redsync は、取得に失敗したときにも解放を送る。それは知らせない。
+	// 直前の取得に成功したかどうか。SetNX が書き、Eval が読む。
 	acquired bool
-	// ジョブの最中に起こすこと
+	// ジョブの最中に起こすこと。例の引数を増やさずに、handle から writeReport に渡す。
 	meanwhile func()
 )
 
 // tell は出来事を知らせ、次の指示が届くまで止まる。テストと通信できなければ、終了する。
+// 指示は、実行する例の名前である。例の途中では続行の合図でしかないので、捨ててよい。
 func tell(happened any) (run string) {
 	if err := toTest.Encode(happened); err != nil {
 		os.Exit(1)
@@ -53,7 +54,7 @@ func writeReport(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// reporting で始まる型は、本物を包んで、起きたことをテストに知らせる。
+// reportingLog は、例が出したログを、出来事としてテストに知らせる。
 type reportingLog struct{}
 
 func (reportingLog) Write(line []byte) (int, error) {
@@ -61,7 +62,10 @@ func (reportingLog) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
+// reportingPool は、redsync に貸す接続を reportingConn で包む。
 type reportingPool struct{ pools.Pool }
+
+// reportingConn は、Redis への取得と解放の結果を、テストに知らせる。
 type reportingConn struct{ pools.Conn }
 
 func (p reportingPool) Get(ctx context.Context) (pools.Conn, error) {
@@ -87,10 +91,11 @@ func (c reportingConn) SetNX(name, value string, expiry time.Duration) (bool, er
 // Eval は、redsync の解放である。どの例も延長しないので、ほかのスクリプトは届かない。
 func (c reportingConn) Eval(script *pools.Script, arguments ...any) (any, error) {
 	reply, err := c.Conn.Eval(script, arguments...)
+	// redsync は、取得に失敗したときにも解放を送る。それは知らせない。
 	if !acquired {
 		return reply, err
 	}
-	name := arguments[0]
+	name := arguments[0] // 解放のスクリプトには、キー、値の順に渡される
 	if err != nil {
 		tell(event{"release_failed": []any{name, err.Error()}})
 	} else {
@@ -101,6 +106,7 @@ func (c reportingConn) Eval(script *pools.Script, arguments ...any) (any, error)
 
 // libraries は、記録に添える、ライブラリの名前とバージョンである。
 func libraries() string {
+	// モジュールとしてビルドするので、ビルド情報は必ずある。
 	info, _ := debug.ReadBuildInfo()
 	versions := map[string]string{}
 	for _, module := range info.Deps {
@@ -115,10 +121,13 @@ func libraries() string {
 func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+
+	// 名前の前半が同じ例(cancel_wrong と cancel_right など)には、同じことを起こす。
 	var borrowed *sql.Conn
 	meanwhile = func() {
 		switch {
 		case strings.HasPrefix(run, "cancel") && os.Getenv("WHO") == "A":
+			// A のリクエストだけをキャンセルする。B は、そのあとで取得できるかを試す。
 			cancel()
 		case strings.HasPrefix(run, "pool"):
 			// ほかのリクエストが、このリクエストの終わりまで接続を 1 本使う。
@@ -129,6 +138,7 @@ func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 			borrowed = conn
 		}
 	}
+
 	err := callExample(ctx, run, rs, db)
 	if borrowed != nil {
 		borrowed.Close()
@@ -136,6 +146,7 @@ func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 	return err
 }
 
+// callExample は、run という名前の例を、report.go から選んで呼ぶ。
 func callExample(ctx context.Context, run string, rs *redsync.Redsync, db *sql.DB) error {
 	switch run {
 	case "cancel_wrong":
@@ -151,13 +162,16 @@ func callExample(ctx context.Context, run string, rs *redsync.Redsync, db *sql.D
 	case "pool_right":
 		return lockOnConn(ctx, db)
 	}
-	// 残りの正しい例は、どれも nightly の中にある。
+	// 残りの cancel_right と error_right は、どちらも nightly の中にある。
 	return nightly(ctx, rs, "report")
 }
 
 func main() {
+	// slog の既定の出力先は log である。記録が毎回同じになるように、時刻はつけない。
 	log.SetFlags(0)
 	log.SetOutput(reportingLog{})
+
+	// Redis と PostgreSQL への接続は、どちらも、起きたことを知らせる型で包む。
 	client := redis.NewClient(&redis.Options{Addr: os.Getenv("REDIS"), ContextTimeoutEnabled: true})
 	locks := redsync.New(reportingPool{goredis.NewPool(client)})
 	sql.Register("reporting", reportingDriver{})
@@ -165,9 +179,11 @@ func main() {
 	if err != nil {
 		panic(err)
 	}
+
+	// 起動を知らせたあとは、指示された例を実行しては、その結果を知らせる。
 	run := tell(event{"libraries": libraries()})
 	for {
-		var message any
+		var message any // 成功なら nil のままで、JSON の null になる
 		if err := handle(run, locks, db); err != nil {
 			message = err.Error()
 		}

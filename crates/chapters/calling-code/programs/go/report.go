@@ -14,6 +14,7 @@ import (
 	"github.com/go-redsync/redsync/v4"
 )
 
+// releaseWithRequest は、ctx がキャンセルされると解放を送れず、ロックを残す。
 func releaseWithRequest(ctx context.Context, rs *redsync.Redsync) error {
 	m := rs.NewMutex("report", redsync.WithExpiry(5*time.Minute))
 	if err := m.TryLockContext(ctx); err != nil {
@@ -26,6 +27,7 @@ func releaseWithRequest(ctx context.Context, rs *redsync.Redsync) error {
 	// ANCHOR_END: cancel_wrong
 }
 
+// skipOnAnyError は、Redis の障害でジョブを実行できなくても、成功を返す。
 func skipOnAnyError(ctx context.Context, rs *redsync.Redsync) error {
 	m := rs.NewMutex("report", redsync.WithExpiry(5*time.Minute))
 	// ANCHOR: error_wrong
@@ -38,6 +40,7 @@ func skipOnAnyError(ctx context.Context, rs *redsync.Redsync) error {
 	return writeReport(ctx)
 }
 
+// nightly は、上の 2 つの誤りを直したものである。
 func nightly(ctx context.Context, rs *redsync.Redsync, name string) error {
 	m := rs.NewMutex(name, redsync.WithExpiry(5*time.Minute))
 	// ANCHOR: error_right
@@ -63,6 +66,7 @@ func nightly(ctx context.Context, rs *redsync.Redsync, name string) error {
 	// ANCHOR_END: cancel_right
 }
 
+// nameByPath の名前は、配置先が違うプロセスの間で一致しない。
 func nameByPath() string {
 	// ANCHOR: name_wrong
 	// 誤り: 実行ファイルのパスから作る
@@ -70,6 +74,7 @@ func nameByPath() string {
 	// ANCHOR_END: name_wrong
 }
 
+// nameByJob の名前は、同じ環境のどのプロセスでも一致する。
 func nameByJob(environment string) string {
 	// ANCHOR: name_right
 	// 正しい: 環境と、守る対象だけから作る
@@ -77,6 +82,7 @@ func nameByJob(environment string) string {
 	// ANCHOR_END: name_right
 }
 
+// lockOnPool は、取得と別の接続で解放することがあり、そのときはロックを残す。
 func lockOnPool(ctx context.Context, db *sql.DB) error {
 	var ok bool
 	// ANCHOR: pool_wrong
@@ -90,6 +96,8 @@ func lockOnPool(ctx context.Context, db *sql.DB) error {
 	return writeReport(ctx)
 }
 
+// lockOnConn は、切断によって解放する。
+// Raw に渡した関数が ErrBadConn を返すと、database/sql はその接続を閉じる。
 func lockOnConn(ctx context.Context, db *sql.DB) error {
 	var ok bool
 	// ANCHOR: pool_right

@@ -13,6 +13,7 @@ import (
 // advisory は、report.go が取る勧告的ロックの、記録での名前である。
 const advisory = "advisory:42"
 
+// database は、テストが起動した PostgreSQL の URL である。
 var database = "postgres://postgres@" + os.Getenv("POSTGRES") + "/postgres?sslmode=disable"
 
 // reportingDriver は、pgx の接続を reportingSession で包む。
@@ -38,7 +39,7 @@ type reportingRows struct {
 	session *reportingSession
 }
 
-// 行を読む文は、取得だけである。
+// QueryContext は、結果を reportingRows で包む。report.go で行を読む文は、取得だけである。
 func (s *reportingSession) QueryContext(
 	ctx context.Context, query string, arguments []driver.NamedValue,
 ) (driver.Rows, error) {
@@ -46,10 +47,12 @@ func (s *reportingSession) QueryContext(
 	return reportingRows{rows, s}, err
 }
 
+// Next は、取得の結果を読み、成否を知らせる。
 func (r reportingRows) Next(row []driver.Value) error {
 	if err := r.Rows.Next(row); err != nil {
 		return err
 	}
+	// ただ 1 つの列は、pg_try_advisory_lock の戻り値である。型が any なので、true と比べる。
 	r.session.holds = row[0] == true
 	if r.session.holds {
 		tell(event{"acquired": advisory})
@@ -59,26 +62,35 @@ func (r reportingRows) Next(row []driver.Value) error {
 	return nil
 }
 
-// 行を読まない文は、解放だけである。呼び出し元が捨てる戻り値を、代わりに読む。
+// ExecContext は、解放の成否を知らせる。report.go で行を読まない文は、解放だけである。
+// 成否は pg_advisory_unlock の戻り値にしか表れないので、Exec の代わりに QueryRow で実行する。
 func (s *reportingSession) ExecContext(
 	ctx context.Context, query string, _ []driver.NamedValue,
 ) (driver.Result, error) {
 	var isReleased bool
-	err := s.Conn.Conn().QueryRow(ctx, query).Scan(&isReleased)
+	if err := s.Conn.Conn().QueryRow(ctx, query).Scan(&isReleased); err != nil {
+		return driver.ResultNoRows, err
+	}
 	if isReleased {
 		s.holds = false
 		tell(event{"released": advisory})
-	} else if err == nil {
+	} else {
+		// この接続はロックを持っていない。エラーにはならないので、戻り値を理由として伝える。
 		tell(event{"release_failed": []string{advisory, "false"}})
 	}
-	return driver.ResultNoRows, err
+	return driver.ResultNoRows, nil
 }
 
-// サーバーが切断に気づくのは少しあとなので、ロックが外れるのを待ってから知らせる。
+// Close は、接続を閉じる。ロックを持っていたら、切断による解放を知らせる。
 func (s *reportingSession) Close() error {
-	if err := s.Conn.Close(); err != nil || !s.holds {
+	if err := s.Conn.Close(); err != nil {
 		return err
 	}
+	if !s.holds {
+		return nil
+	}
+
+	// サーバーが切断に気づくのは少しあとなので、別の接続で、ロックが外れるのを待つ。
 	ctx := context.Background()
 	observer, err := pgx.Connect(ctx, database)
 	if err != nil {

@@ -31,59 +31,70 @@ public class Driver {
       new DriverManagerDataSource(
           "jdbc:postgresql://" + System.getenv("POSTGRES") + "/postgres?user=postgres");
 
-  /** 出来事を知らせ、次の指示が届くまで止まる。 */
+  /**
+   * JSON で書いた出来事を知らせ、次の指示が届くまで止まる。
+   * 指示は、実行する例の名前である。例の途中では続行の合図でしかないので、捨ててよい。
+   */
   static String report(String event) {
     TO_TEST.println(event);
     try {
+      // 指示は JSON の文字列なので、引用符を外す。
       return FROM_TEST.readLine().replace("\"", "");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** 例外の名前とメッセージ。実行のたびに変わる、ノードの ID から後ろは除く。 */
+  /** 例外の名前とメッセージを、JSON の文字列にする。 */
   static String quoted(Throwable e) {
     var message =
         String.valueOf(e.getMessage())
-            .replaceAll(": [0-9a-f-]{36}.*", "")
+            .replaceAll(": [0-9a-f-]{36}.*", "") // 実行のたびに変わる、ノードの ID から後ろ
             .replaceAll("[\"\\\\\\p{Cntrl}]", " "); // JSON の文字列を壊す文字
     return "\"" + e.getClass().getSimpleName() + ": " + message + "\"";
   }
 
+  /** どのメソッドの呼び出しも handler に渡す、type の実装を作る。 */
   static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   /** lock を包み、取得と解放をテストに知らせる。 */
   static RLock reporting(RLock lock) {
+    // getFencedLock の戻り値は、包んだあとも RFencedLock でなければならない。
     Class<? extends RLock> type = lock instanceof RFencedLock ? RFencedLock.class : RLock.class;
     return proxy(type, (self, method, arguments) -> callAndReport(lock, method, arguments));
   }
 
-  /** 例が呼ぶメソッドは、unlock のほかは、どれも取得である。 */
+  /** lock の method を呼び、結果を知らせる。例が呼ぶメソッドは、unlock のほかは取得である。 */
   static Object callAndReport(RLock lock, Method method, Object[] arguments) throws Throwable {
     var name = "\"" + lock.getName() + "\"";
     var isUnlock = method.getName().equals("unlock");
+
+    // 取得を待つ間は何も知らせられないので、待つことになるなら、呼ぶ前に知らせる。
     if (!isUnlock && lock.isLocked()) {
       report("{\"waiting\":" + name + "}");
     }
+
     Object result;
     try {
       result = method.invoke(lock, arguments);
     } catch (InvocationTargetException e) {
+      // リフレクションが包んだ例外を取り出し、Redisson が投げたままの形で例に返す。
       var failure = isUnlock ? "release_failed" : "acquire_failed";
       report("{\"" + failure + "\":[" + name + "," + quoted(e.getCause()) + "]}");
       throw e.getCause();
     }
-    if (isUnlock) {
-      report("{\"released\":" + name + "}");
-    } else if (result == null && method.getName().startsWith("try")) {
-      // tryLockAndGetToken は、取得できないと null を返す。
-      report("{\"refused\":" + name + "}");
-    } else {
-      report("{\"acquired\":" + name + "}");
-    }
+
+    var outcome = isUnlock ? "released" : acquireOutcome(method, result);
+    report("{\"" + outcome + "\":" + name + "}");
     return result;
+  }
+
+  /** 取得のメソッドが result を返したときの、出来事の名前。 */
+  static String acquireOutcome(Method method, Object result) {
+    // tryLockAndGetToken の null は拒否を表す。戻り値のない lock は、取得できても null になる。
+    return result == null && method.getName().startsWith("try") ? "refused" : "acquired";
   }
 
   /** 返すロックを、どれも reporting で包むクライアント。 */
@@ -94,7 +105,7 @@ public class Driver {
         .useSingleServer()
         .setAddress("redis://" + System.getenv("REDIS"))
         .setConnectionMinimumIdleSize(1)
-        .setTimeout(60_000);
+        .setTimeout(60_000); // テストが応答を遅らせても、タイムアウトさせない
     var real = Redisson.create(config);
     return proxy(
         RedissonClient.class,
@@ -109,6 +120,7 @@ public class Driver {
     return new Items(new JdbcTemplate(DATABASE));
   }
 
+  /** コミットしたことをテストに知らせる、トランザクションマネージャー。 */
   @Bean
   DataSourceTransactionManager transactions() {
     return new DataSourceTransactionManager(DATABASE) {
@@ -127,6 +139,7 @@ public class Driver {
 
   /** Redis の応答を待っている間に、Future.cancel(true) と同じように割り込む。 */
   static void interrupted(Orders orders, int count) {
+    // テストは、この時間より長く、取得の応答を止めておく。
     var later = CompletableFuture.delayedExecutor(700, MILLISECONDS);
     later.execute(Thread.currentThread()::interrupt);
     try {
@@ -161,12 +174,16 @@ public class Driver {
     var beans = new AnnotationConfigApplicationContext(Driver.class, Locks.class, Orders.class);
     var orders = beans.getBean(Orders.class);
     var outer = beans.getBean(TransactionTemplate.class);
+
+    // 起動の合図として、記録に添えるライブラリのバージョンを知らせる。
     var spring = SpringVersion.getVersion();
     var redisson = Redisson.class.getPackage().getImplementationVersion();
     var libraries = "Spring Framework %s、Redisson %s".formatted(spring, redisson);
     var run = report("{\"libraries\":\"" + libraries + "\"}");
+
+    // 指示された例を実行しては、その結果を知らせる。
     while (true) {
-      var error = "null";
+      var error = "null"; // 成功は、JSON の null で表す
       try {
         callExample(run, orders, outer);
       } catch (Exception e) {

@@ -39,6 +39,7 @@ class Orders {
   }
   // ANCHOR_END: commit_right
 
+  /** ロックの外で在庫を読むので、取得を待つ間の更新を上書きする。 */
   public void readThenLock(String sku, int count) {
     // ANCHOR: read_wrong
     // 誤り: 待っている間に古くなる
@@ -49,6 +50,7 @@ class Orders {
     // ANCHOR_END: read_wrong
   }
 
+  /** readThenLock を直したもの。 */
   public void lockThenRead(String sku, int count) {
     // ANCHOR: read_right
     // 正しい: 取得してから読む
@@ -59,6 +61,7 @@ class Orders {
     // ANCHOR_END: read_right
   }
 
+  /** TTL を指定すると延長されないので、5 秒を超えた処理は、ロックなしで続く。 */
   public void holdFiveSeconds(String sku, int count) {
     var name = "stock:" + sku;
     // ANCHOR: ttl_wrong
@@ -73,6 +76,7 @@ class Orders {
     }
   }
 
+  /** 逆の順に並んだ注文と同時に動くと、互いのロックを待ち合う。 */
   public void lockAsListed(List<String> names, Runnable work) {
     // ANCHOR: order_wrong
     // 誤り: 注文の明細の順に取得する
@@ -80,6 +84,7 @@ class Orders {
     // ANCHOR_END: order_wrong
   }
 
+  /** lockAsListed を直したもの。 */
   public void lockSorted(List<String> names, Runnable work) {
     // ANCHOR: order_right
     // 正しい: 全員が同じ順に取得する

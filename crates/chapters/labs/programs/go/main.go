@@ -18,12 +18,14 @@ import (
 	"locks/etcdlock"
 )
 
+// exitOn は、エラーがあれば、表示してプロセスを終える。
 func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
+// must は、exitOn でエラーを確かめてから、値を返す。
 func must[T any](value T, err error) T {
 	exitOn(err)
 	return value
@@ -32,6 +34,8 @@ func must[T any](value T, err error) T {
 // work は、ロックを失うか、テストから 1 行が届くまで待つ。
 func work(ctx context.Context, token int64) error {
 	fmt.Fprintln(os.Stdin, token)
+
+	// 読み取りは ctx で中断できないので、別の goroutine で待つ。
 	finished := make(chan struct{})
 	go func() {
 		bufio.NewScanner(os.Stdin).Scan()
@@ -41,6 +45,7 @@ func work(ctx context.Context, token int64) error {
 	case <-ctx.Done():
 	case <-finished:
 	}
+
 	isLost := ctx.Err() != nil
 	_, err := fmt.Fprintln(os.Stdin, isLost)
 	return err

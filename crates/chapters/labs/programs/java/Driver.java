@@ -19,19 +19,28 @@ class Driver {
   static final String TOPIC = "orders";
   static final String GROUP = "stock";
 
-  /** 最初の引数で役割を選ぶ。zookeeper と operator のほかは、Kafka のコンシューマーである。 */
+  /**
+   * 最初の引数で役割を選ぶ。続く引数は、役割ごとに違う。
+   *
+   * <ul>
+   *   <li>zookeeper: アドレス、TTL の秒数
+   *   <li>operator: ブローカーのアドレス
+   *   <li>guarded と unguarded: ブローカーのアドレス、JDBC の URL、コンシューマーの名前
+   * </ul>
+   */
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
       case "zookeeper" -> hold(args[1], Integer.parseInt(args[2]));
       case "operator" -> operate(Map.of("bootstrap.servers", args[1]));
-      default -> consume(args[0].equals("guarded"), args[1], args[2], args[3]);
+      case "guarded", "unguarded" -> consume(args[0].equals("guarded"), args[1], args[2], args[3]);
+      default -> throw new IllegalArgumentException(args[0]);
     }
-    System.exit(0);
+    System.exit(0); // ライブラリのスレッドが残っていても終わる
   }
 
-  /** ../go/main.go と同じ手順を、ZooKeeper のレシピで行う。 */
+  /** ZooKeeper のレシピで取得してトークンを知らせ、処理の終わりに、失っていたかを知らせる。 */
   static void hold(String address, int ttl) throws Exception {
-    var retry = new RetryNTimes(3, 1000);
+    var retry = new RetryNTimes(/* n= */ 3, /* sleepMsBetweenRetries= */ 1000);
     var client =
         CuratorFrameworkFactory.newClient(
             address, /* sessionTimeoutMs= */ ttl * 1000, /* connectionTimeoutMs= */ 60_000, retry);
@@ -42,6 +51,7 @@ class Driver {
         /* waitSeconds= */ 600,
         (token, lost) -> {
           parent.println(token);
+          // ロックを失うか、テストから 1 行が届くまで待つ。
           while (!lost.getAsBoolean() && System.in.available() == 0) Thread.sleep(20);
           parent.println(lost.getAsBoolean());
         });
@@ -58,11 +68,12 @@ class Driver {
     placeOrders(config);
     parent.println("null"); // 準備ができた合図
     while (commands.hasNextLine()) {
-      commands.nextLine();
+      commands.nextLine(); // 問い合わせは 1 種類なので、内容は見ない
       parent.println(owner(admin));
     }
   }
 
+  /** 3 個と 5 個の注文を、この順に入れる。メッセージの値は、在庫から引く個数である。 */
   static void placeOrders(Map<String, Object> config) throws Exception {
     try (var producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
@@ -72,7 +83,7 @@ class Driver {
     }
   }
 
-  /** ただ 1 つのパーティションを担当するコンシューマーの名前を、JSON で返す。 */
+  /** ただ 1 つのパーティションを担当するコンシューマーの名前を、JSON で返す。いなければ null。 */
   static String owner(Admin admin) throws Exception {
     var groups = admin.describeConsumerGroups(List.of(GROUP)).all().get();
     for (var member : groups.get(GROUP).members()) {
@@ -91,6 +102,7 @@ class Driver {
     commands.nextLine();
   }
 
+  /** name という名前のコンシューマーとして、注文を在庫に反映し続ける。 */
   static void consume(boolean isGuarded, String broker, String url, String name) throws Exception {
     Map<String, Object> config =
         Map.of(
@@ -98,6 +110,7 @@ class Driver {
             "group.id", GROUP,
             "client.id", name,
             "enable.auto.commit", false,
+            // レシピは、読み始める位置をデータベースから得るので、Kafka には選ばせない。
             "auto.offset.reset", isGuarded ? "none" : "earliest");
     var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
     var db = DriverManager.getConnection(url);
@@ -106,7 +119,7 @@ class Driver {
     orders.run(TOPIC);
   }
 
-  /** レシピのまま。 */
+  /** レシピのまま動き、受信と書き込みをテストに知らせる。 */
   static class Guarded extends OrderConsumer {
     Guarded(Consumer<String, String> consumer, Connection db) {
       super(consumer, db);
@@ -122,7 +135,7 @@ class Driver {
     }
   }
 
-  /** 在庫をコミットしてから、オフセットを Kafka にコミットする。 */
+  /** 比較のための、防御のない例。在庫をコミットしてから、オフセットを Kafka にコミットする。 */
   static class Unguarded extends OrderConsumer {
     Unguarded(Consumer<String, String> consumer, Connection db) {
       super(consumer, db);
@@ -139,6 +152,8 @@ class Driver {
       update("UPDATE stock SET amount = amount - ? WHERE id = 1", Long.parseLong(record.value()));
       db.commit();
       report("wrote", true);
+
+      // コミットするのは、次に読む位置である。担当を外れていると拒否されるが、在庫は戻らない。
       try {
         consumer.commitSync(Map.of(partition, new OffsetAndMetadata(record.offset() + 1)));
       } catch (CommitFailedException refused) {

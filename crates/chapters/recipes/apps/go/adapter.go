@@ -2,7 +2,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
 	"encoding/json"
@@ -24,10 +23,12 @@ import (
 var (
 	// VARIANT ごとの、リース用の接続のオプション。manual は、わざと誤った設定である。
 	variants = map[string]string{"manual": "?autocommit=0"}
-	db       = open(4, "")
-	leaseDB  = open(2, variants[os.Getenv("VARIANT")])
+	// アプリケーションのプールと、リース専用のプール。
+	db      = open(4, "")
+	leaseDB = open(2, variants[os.Getenv("VARIANT")])
 )
 
+// open は、最大 size 本の接続のプールを作る。options は、MySQL の接続文字列にだけ足す。
 func open(size int, options string) *sql.DB {
 	user := os.Getenv("DB_USER")
 	addr := os.Getenv("LOCK_ADDRS")
@@ -61,15 +62,16 @@ func transaction(ctx context.Context, body func(*sql.Tx) error) error {
 		return err
 	}
 	defer conn.Close()
-	// TX_BEGIN で変えた設定を、接続をプールに返す前に戻す。
+	// TX_BEGIN で変えた設定を戻す。defer は逆順に動くので、Rollback のあと、Close の前になる。
 	for _, statement := range statements("TX_END") {
 		defer conn.ExecContext(context.WithoutCancel(ctx), statement)
 	}
+
 	tx, err := conn.BeginTx(ctx, nil)
 	if err != nil {
 		return err
 	}
-	defer tx.Rollback()
+	defer tx.Rollback() // コミットのあとでは、何もしない
 	for _, statement := range statements("TX_BEGIN") {
 		if _, err := tx.Exec(statement); err != nil {
 			return err
@@ -94,30 +96,38 @@ var (
 	current atomic.Pointer[request]
 )
 
-// pending は、記録のない注文の ID と、最初に起きたエラーを返す。
-func pending(ctx context.Context) (ids []string, err error) {
+// pending は、inbox に記録のない注文の ID を返す。
+func pending(ctx context.Context) ([]string, error) {
 	r := current.Load()
+	// 入れ子の取得を試すテストでは、ジョブのリースを持ったまま、もう 1 つ取得する。
 	if r.Inner != "" {
 		nothing := func(context.Context, *lease.Lease) error { return nil }
-		err = leases.WithLease(ctx, r.options(r.Inner), nothing)
+		if err := leases.WithLease(ctx, r.options(r.Inner), nothing); err != nil {
+			return nil, err
+		}
 	}
+
+	var ids []string
 	for _, order := range r.Orders {
 		var done bool
 		row := db.QueryRow("SELECT count(*) FROM inbox WHERE id = '" + order.ID + "'")
-		scanErr := row.Scan(&done)
-		err = cmp.Or(err, scanErr)
+		if err := row.Scan(&done); err != nil {
+			return nil, err
+		}
 		if !done {
 			ids = append(ids, order.ID)
 		}
 	}
-	return ids, err
+	return ids, nil
 }
 
+// find は、実行中のジョブから注文を探す。id は pending が返したものなので、必ず見つかる。
 func find(id string) Order {
 	orders := current.Load().Orders
 	return orders[slices.IndexFunc(orders, func(it Order) bool { return it.ID == id })]
 }
 
+// record は、注文を処理済みとして記録する。id はテストが決めた値なので、そのまま埋め込む。
 func record(tx *sql.Tx, id string) error {
 	_, err := tx.Exec("INSERT INTO inbox (id) VALUES ('" + id + "')")
 	return err
@@ -165,10 +175,12 @@ type holding struct {
 	err  error         // WithLease の結果。done が閉じてから読む
 }
 
+// held は、最後に取得したリースである。解放のあとの操作も試せるように、release でも消さない。
 var held atomic.Pointer[holding]
 
 // acquire は、別の goroutine で WithLease の処理に入り、release が届くまでそこにとどまる。
 func acquire(options lease.Options, reply lease.Values) error {
+	// 処理が先に終わっていても release が止まらないように、end には値を 1 つためられる。
 	h := &holding{end: make(chan bool, 1), done: make(chan struct{})}
 	granted := make(chan bool)
 	work := func(ctx context.Context, l *lease.Lease) error {
@@ -188,6 +200,8 @@ func acquire(options lease.Options, reply lease.Values) error {
 		}()
 		h.err = leases.WithLease(context.Background(), options, work)
 	}()
+
+	// 処理に入らないまま WithLease が戻ったら、取得の失敗である。
 	select {
 	case <-granted:
 		return nil
@@ -220,6 +234,7 @@ func (h *holding) release(fail bool) error {
 	return h.err
 }
 
+// read は、行を読んで write のために覚え、在庫を reply に入れる。
 func (h *holding) read(ctx context.Context, r request, reply lease.Values) error {
 	if r.Key == nil {
 		r.Key = lease.Values{"sku": r.Name}
@@ -237,6 +252,7 @@ func (h *holding) read(ctx context.Context, r request, reply lease.Values) error
 func (h *holding) write(ctx context.Context, r request) error {
 	changes := lease.Values{r.Column: r.Value}
 	return transaction(ctx, func(tx *sql.Tx) error {
+		// テストが確かめるのは、書いた行をもう一度書いたときの結果なので、途中の結果は捨てる。
 		for range r.Again {
 			h.Write(ctx, tx, h.row, changes)
 		}
@@ -246,14 +262,21 @@ func (h *holding) write(ctx context.Context, r request) error {
 
 // request は、テストから届く 1 行である。使う項目は、Op によって違う。
 type request struct {
-	ID, Value, Again               int64
-	TTL, Within                    int // ミリ秒
-	Op, Name, Table, Column, Inner string
-	Key                            lease.Values
-	Fail                           bool
-	Orders                         []Order
+	ID          int64
+	Op          string
+	Name        string       // リースの名前。Key がなければ、読む行の sku にも使う
+	TTL, Within int          // acquire、job: ミリ秒
+	Orders      []Order      // job: 処理する注文
+	Inner       string       // job: 入れ子に取るリースの名前。空なら取らない
+	Table       string       // read: 読むテーブル
+	Key         lease.Values // read: 読む行のキー
+	Column      string       // write: 書くカラム
+	Value       int64        // write: 書く値
+	Again       int64        // write: 同じ行を書き直す回数
+	Fail        bool         // release: 処理を panic で終える
 }
 
+// options は、r の TTL と Within で、name のリースを取る設定を返す。
 func (r request) options(name string) lease.Options {
 	return lease.Options{
 		Name:   name,
@@ -306,6 +329,7 @@ func classify(err error) (result, kind string) {
 	return "unknown", "error"
 }
 
+// answer は、r の操作を行い、成否を応答する。
 func answer(r request) {
 	reply := lease.Values{"id": r.ID, "r": "yes"}
 	if err := serve(r, reply); err != nil {
@@ -321,8 +345,10 @@ func main() {
 	for _, statement := range statements("SETUP") {
 		db.Exec(strings.ReplaceAll(statement, "{name}", os.Getenv("LOCK_NAME")))
 	}
+
 	can := []string{"check", "lost", "read", "write"}
 	say(lease.Values{"ev": "ready", "v": 1, "kind": "auto", "can": can})
+
 	ttl, _ := strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
 	input := json.NewDecoder(os.Stdin)
 	for {
@@ -330,13 +356,14 @@ func main() {
 		r := request{
 			Name:   os.Getenv("LOCK_NAME"),
 			TTL:    ttl,
-			Within: 600_000,
+			Within: 600_000, // テストの途中では過ぎない長さ
 			Table:  "items",
 			Column: "stock",
 		}
 		if err := input.Decode(&r); err != nil {
-			return
+			return // テストが標準入力を閉じた
 		}
+		// 取得やジョブが止まっている間も、次のリクエストを受け付ける。
 		go answer(r)
 	}
 }

@@ -16,6 +16,7 @@ public class Adapter {
   static final Map<String, String> ENV = System.getenv();
   static final Gson JSON = new Gson();
 
+  /** テストが起動したデータベースへの、最大 size 本の接続のプールを作る。 */
   static HikariDataSource pool(int size, boolean autoCommit) {
     var pool = new HikariDataSource();
     var url =
@@ -30,21 +31,24 @@ public class Adapter {
     return pool;
   }
 
+  /** ; で区切った文を、順に実行する。 */
   static void execute(Connection db, String script) throws SQLException {
     for (var sql : script.split(";")) {
+      if (sql.isBlank()) continue;
       try (var statement = db.createStatement()) {
-        if (!sql.isBlank()) statement.execute(sql);
+        statement.execute(sql);
       }
     }
   }
 
+  /** テストに 1 行を送る。どのスレッドから呼んでもよい。 */
   static void say(Map<String, ?> line) {
     System.out.println(JSON.toJson(line));
   }
 
   final Leases.Dialect dialect = ENV.get("DB").equals("mysql") ? Leases.MYSQL : Leases.POSTGRES;
-  final HikariDataSource pool = pool(4, true);
-  // manual は、わざと誤った設定である。
+  final HikariDataSource pool = pool(/* size= */ 4, /* autoCommit= */ true);
+  // リース専用のプール。VARIANT の manual は、わざと自動コミットを切った、誤った設定である。
   final HikariDataSource leasePool = pool(2, !"manual".equals(ENV.get("VARIANT")));
 
   Adapter() {
@@ -52,10 +56,12 @@ public class Adapter {
     leasePool.addDataSourceProperty("socketTimeout", dialect == Leases.MYSQL ? "3000" : "3");
   }
 
+  /** トランザクションの中で行う処理。 */
   interface Body {
     void run(Connection tx) throws Exception;
   }
 
+  /** アプリケーションのトランザクションの中で body を実行する。 */
   void transaction(Body body) throws Exception {
     try (var tx = pool.getConnection()) { // HikariCP は、閉じるときにロールバックする
       tx.setAutoCommit(false);
@@ -64,6 +70,7 @@ public class Adapter {
         body.run(tx);
         tx.commit();
       } finally {
+        // TX_BEGIN で変えた設定を、接続をプールに返す前に戻す。
         if (!tx.isClosed()) execute(tx, ENV.get("TX_END"));
       }
     }
@@ -75,8 +82,11 @@ public class Adapter {
   /** 実行中のジョブのリクエスト。 */
   volatile Request job;
 
+  /** inbox に記録のない注文の ID。 */
   List<String> pending() throws Exception {
+    // 入れ子の取得を試すテストでは、ジョブのリースを持ったまま、もう 1 つ取得する。
     if (job.inner != null) leases.withLease(job.options(job.inner), lease -> {});
+
     var ids = new ArrayList<String>();
     try (var db = pool.getConnection();
         var statement = db.createStatement()) {
@@ -88,14 +98,17 @@ public class Adapter {
     return ids;
   }
 
+  /** 実行中のジョブから注文を探す。id は pending が返したものなので、必ず見つかる。 */
   Order find(String id) {
     return job.orders.stream().filter(it -> it.id.equals(id)).findAny().get();
   }
 
+  /** 注文を処理済みとして記録する。id はテストが決めた値なので、そのまま埋め込む。 */
   void record(Connection tx, String id) throws SQLException {
     execute(tx, "INSERT INTO inbox (id) VALUES ('" + id + "')");
   }
 
+  /** 引き当てたあとの在庫を返す。 */
   long allocate(long stock, Order order) throws SQLException {
     try (var db = pool.getConnection()) {
       execute(db, order.sql);
@@ -122,19 +135,28 @@ public class Adapter {
   }
   // ANCHOR_END: call
 
-  /** 持ち続けているリース。end には、release が、処理を失敗させるかどうかを入れる。 */
+  /**
+   * 持ち続けているリース。
+   *
+   * @param end release が、処理を失敗させるかどうかを入れる
+   * @param ended withLease が戻ると、その結果で完了する
+   */
   record Held(Leases.Lease lease, CompletableFuture<Boolean> end, CompletableFuture<Void> ended) {}
 
+  /** 最後に取得したリース。解放のあとの操作も試せるように、release でも消さない。 */
   volatile Held held;
+
+  /** 最後に読んだ行。 */
   volatile Leases.Row row;
 
-  /** 別のスレッドで withLease の処理に入り、release が届くまでそこにとどまる。 */
+  /** 別のスレッドで withLease の処理に入り、release が届くまでそこにとどまる。トークンを返す。 */
   String acquire(Leases.Options options) {
     var granted = new CompletableFuture<String>();
     var ended = new CompletableFuture<Void>();
     Leases.Work work =
         lease -> {
           var end = new CompletableFuture<Boolean>();
+          // 応答の直後に届く操作が使うので、granted より先に入れる。
           held = new Held(lease, end, ended);
           granted.complete(String.valueOf(lease.token()));
           stay(lease, end);
@@ -159,7 +181,8 @@ public class Adapter {
     // 先にリースを失ったら、その理由の文字列が返る。
     var first = CompletableFuture.anyOf(end, lease.lost()).join();
     if (first instanceof String) say(Map.of("ev", "lost"));
-    lease.check();
+    lease.check(); // 失っていたら、例外で処理を抜ける
+
     boolean mustFail = end.join();
     if (mustFail) {
       Thread.currentThread().interrupt(); // 割り込まれたスレッドでも、解放する
@@ -170,26 +193,38 @@ public class Adapter {
   /** テストから届く 1 行。リクエストにない項目は、ここに書いた初期値になる。 */
   static class Request {
     long id;
+    String op;
+
+    // acquire と job が取るリース。時間はミリ秒で、within の初期値は、テストの途中では過ぎない。
+    String name = ENV.get("LOCK_NAME");
+    long ttl = Long.parseLong(ENV.get("LOCK_TTL_MS"));
+    long within = 600_000;
+
+    // job が処理する注文と、入れ子に取るリースの名前。
+    List<Order> orders;
+    String inner;
+
+    // read が読む行。key がなければ、sku が name の行を読む。
+    String table = "items";
+    Map<String, String> key;
+
+    // write が書くカラムと値と、同じ行を書き直す回数。
+    String column = "stock";
     long value;
     long again;
-    long within = 600_000;
-    long ttl = Long.parseLong(ENV.get("LOCK_TTL_MS"));
-    String op;
-    String inner;
-    String name = ENV.get("LOCK_NAME");
-    String table = "items";
-    String column = "stock";
-    Map<String, String> key;
+
+    // release が、処理を例外で終えるかどうか。
     boolean fail;
-    List<Order> orders;
 
     Leases.Options options(String name) {
       return new Leases.Options(name, Duration.ofMillis(ttl), Duration.ofMillis(within));
     }
   }
 
+  /** request の操作を行い、返す値を reply に入れる。 */
   void serve(Request request, Map<String, Object> reply) throws Exception {
     var options = request.options(request.name);
+    // acquire と job のほかは、取得したリースへの操作である。エラーの形は、Leases にそろえる。
     if (held == null && !List.of("acquire", "job").contains(request.op)) {
       throw new Exception("LOST: 取得していない");
     }
@@ -204,11 +239,7 @@ public class Adapter {
         held.ended().join();
       }
       case "check" -> held.lease().check();
-      case "bare" -> {
-        try (var db = pool.getConnection()) {
-          held.lease().write(db, row, Map.of("stock", 0));
-        }
-      }
+      case "bare" -> writeOutsideTransaction();
       case "write" -> transaction(tx -> write(tx, request));
       case "read" -> reply.put("value", read(request));
       default -> throw new IllegalArgumentException(request.op);
@@ -229,21 +260,37 @@ public class Adapter {
     }
   }
 
+  /** 自動コミットの接続を渡して書く。Leases が拒否するはずの、誤った使い方である。 */
+  void writeOutsideTransaction() throws SQLException {
+    try (var db = pool.getConnection()) {
+      held.lease().write(db, row, Map.of("stock", 0));
+    }
+  }
+
+  /** メッセージの先頭の「BUSY:」などから、ほかの言語にそろえた種類の名前(Busy)を作る。 */
+  static String kindOf(String message) {
+    var prefix = message.split(":")[0];
+    return prefix.charAt(0) + prefix.substring(1).toLowerCase();
+  }
+
+  /** request の操作を行い、成否を応答する。 */
   void answer(Request request) {
     var reply = new HashMap<String, Object>(Map.of("id", request.id, "r", "yes"));
     try {
       serve(request, reply);
     } catch (Exception wrapped) {
+      // 別のスレッドで起きた例外は、join が CompletionException に包んで投げる。
       var error = wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
       var message = error.getMessage();
-      // メッセージの先頭の「BUSY:」などから、ほかの言語にそろえた種類の名前(Busy)を作る。
-      var kind = message.charAt(0) + message.split(":")[0].substring(1).toLowerCase();
+      var kind = kindOf(message);
+      // 拒否と分かるのは、この 3 種類だけである。ほかは、実行されたかどうかが分からない。
       reply.put("r", List.of("Busy", "Lost", "Conflict").contains(kind) ? "no" : "unknown");
       reply.put("msg", kind + ": " + message);
     }
     say(reply);
   }
 
+  /** 環境変数 SETUP の文で、テーブルと行を用意する。 */
   void setUpTables() {
     for (var sql : ENV.get("SETUP").replace("{name}", ENV.get("LOCK_NAME")).split(";")) {
       if (sql.isBlank()) continue;
@@ -263,6 +310,7 @@ public class Adapter {
     var input = new Scanner(System.in);
     while (input.hasNextLine()) {
       var request = JSON.fromJson(input.nextLine(), Request.class);
+      // 取得やジョブが止まっている間も、次のリクエストを受け付ける。
       new Thread(() -> adapter.answer(request)).start();
     }
     System.exit(0); // リースを持ったままのスレッドがあっても終わる

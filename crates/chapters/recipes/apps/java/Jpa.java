@@ -20,6 +20,7 @@ public class Jpa {
   static final Map<String, String> ENV = System.getenv();
   static final Scanner IN = new Scanner(System.in);
 
+  // main が、Spring のコンテキストから作って入れる。
   Items items;
   TransactionTemplate tx;
   JdbcTemplate jdbc;
@@ -53,11 +54,13 @@ public class Jpa {
   }
   // ANCHOR_END: ship
 
+  /** 出荷する注文。pause は、在庫を読んでから書くまでの間で止まるかどうかである。 */
   record Order(String id, String sku, long count, boolean pause) {}
 
+  /** テストから届く 1 行。リースは取らず、テストが決めた token で書く。 */
   record Request(long id, long token, List<Order> orders) {}
 
-  /** pause のある注文では、テストから 1 行が届くまで止まる。 */
+  /** 引き当てたあとの在庫を返す。pause のある注文では、テストから 1 行が届くまで止まる。 */
   long allocate(long stock, Order order) {
     if (order.pause()) {
       System.out.println("{\"ev\":\"paused\"}");
@@ -66,13 +69,14 @@ public class Jpa {
     return stock - order.count();
   }
 
+  /** 注文を処理済みとして記録する。 */
   void record(Order order) {
     jdbc.update("INSERT INTO inbox (id) VALUES (?)", order.id());
   }
 
   /** 注文に記録がなければ出荷し、結果を応答する。 */
   void answer(Request request) {
-    var order = request.orders().get(0);
+    var order = request.orders().get(0); // テストは、注文を 1 件ずつ送る
     var reply = new HashMap<String, Object>(Map.of("id", request.id(), "r", "yes"));
     try {
       var recorded = jdbc.queryForList("SELECT 1 FROM inbox WHERE id = ?", order.id());

@@ -9,12 +9,13 @@ from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from types import SimpleNamespace
 
-from app import ENV, HOST, PORT, VARIANT, answer, connect, execute, say, transaction
+from app import ENV, HOST, PORT, VARIANT, answer, connect, execute, say, statements, transaction
 from lease import MYSQL, POSTGRES, Leases, Lost
 
 dialect = MYSQL if ENV["DB"] == "mysql" else POSTGRES
 
-# ORM の場合は、そのトランザクションからドライバーの接続を取り出す。
+# ORM を試す VARIANT では、app の transaction を、ORM のトランザクションに差し替える。
+# lease.write は psycopg の接続しか受け付けないので、ORM が包んでいる接続を取り出す。
 if VARIANT == "sqlalchemy":
     from sqlalchemy import create_engine, orm
 
@@ -65,16 +66,24 @@ held = SimpleNamespace(
 def pending():
     """記録のない注文の ID。"""
     if held.inner:
+        # ジョブのリースを持ったまま、もう 1 つ取得する。すぐに解放するので、秒数に意味はない。
         leases.with_lease(held.inner, lambda _: None, ttl=30, within=30)
     with connect() as db:
-        return [it for it in orders if not execute(db, "SELECT 1 FROM inbox WHERE id = %s", it)]
+        return [order_id for order_id in orders if not is_recorded(db, order_id)]
+
+
+def is_recorded(db, order_id):
+    """注文が、処理済みとして記録されているか。"""
+    return bool(execute(db, "SELECT 1 FROM inbox WHERE id = %s", order_id))
 
 
 def record(tx, order_id):
+    """注文を処理済みとして記録する。"""
     execute(tx, "INSERT INTO inbox (id) VALUES (%s)", order_id)
 
 
 def allocate(stock, order):
+    """引き当てたあとの在庫を返す。計算の代わりに、テストが決めた order.sql を実行する。"""
     with connect() as db:
         execute(db, order.sql)
     return stock - order.count
@@ -100,21 +109,17 @@ def ship(lease, order_id):
 
 def acquire(name, ttl, within):
     """別のスレッドで with_lease の処理に入り、release が届くまでそこにとどまる。"""
-    granted = Future()
+    granted = Future()  # 取得できたら、応答に足す項目が入る
     end = Future()  # release が、処理を失敗させるかどうかを入れる
-    ended = Future()
+    ended = Future()  # 取得のあとで with_lease が戻ると、その結果が入る
 
     def work(lease):
+        # 応答の直後に届く操作が使うので、granted より先に入れる。
         held.lease = lease
         held.end = end
         held.ended = ended
         granted.set_result({"token": str(lease.token)})
-        while not end.done():
-            if lease.lost.wait(0.005):
-                say(ev="lost")
-                lease.check()  # Lost を投げて、処理を抜ける
-        if end.result():
-            raise ZeroDivisionError("わざと失敗")
+        stay(lease, end)
 
     def hold():
         try:
@@ -127,6 +132,17 @@ def acquire(name, ttl, within):
 
     threading.Thread(target=hold, daemon=True).start()
     return granted.result()
+
+
+def stay(lease, end):
+    """リースを失うか、release が届くまで待つ。"""
+    # Event と Future は同時には待てないので、5 ミリ秒ごとに両方を調べる。
+    while not end.done():
+        if lease.lost.wait(0.005):
+            say(ev="lost")
+            lease.check()  # Lost を投げて、処理を抜ける
+    if end.result():
+        raise ZeroDivisionError("わざと失敗")
 
 
 def write(request):
@@ -158,6 +174,7 @@ def check_in_child(request):
 def serve(request):
     """request の操作を行い、応答に足す項目があれば返す。"""
     name = request.get("name", ENV["LOCK_NAME"])
+    # リクエストはミリ秒で、lease.py は秒で指定する。within の既定値は、テストの途中では過ぎない。
     ttl = request.get("ttl", int(ENV["LOCK_TTL_MS"])) / 1000
     within = request.get("within", 600_000) / 1000
     match request["op"]:
@@ -168,9 +185,17 @@ def serve(request):
             orders.clear()
             orders.update({it["id"]: SimpleNamespace(**it) for it in request["orders"]})
             run(name, ttl, within)
-        case _ if not held.lease:
-            raise Lost("取得していない")
+        case _:
+            return serve_held(request, name)
+
+
+def serve_held(request, name):
+    """acquire で取得したリースへの操作を行う。name は、既定で読む行の sku である。"""
+    if not held.lease:
+        raise Lost("取得していない")
+    match request["op"]:
         case "release":
+            # 2 回目の release には、1 回目と同じ結果を返す。
             if not held.end.done():
                 held.end.set_result(request.get("fail"))
             held.ended.result()
@@ -189,10 +214,11 @@ def serve(request):
 
 
 def set_up_tables():
+    """環境変数 SETUP の文で、テーブルと行を用意する。"""
     # ほかのプロセスが先に済ませた文は失敗するが、それでよい。
-    for statement in ENV["SETUP"].replace("{name}", ENV["LOCK_NAME"]).split(";")[:-1]:
+    for statement in statements("SETUP"):
         with suppress(Exception), connect() as db:
-            execute(db, statement)
+            execute(db, statement.replace("{name}", ENV["LOCK_NAME"]))
 
 
 def main():
@@ -205,6 +231,7 @@ def main():
             signal.alarm(request["alarm"])
             answer(request, serve)
         else:
+            # 取得やジョブが止まっている間も、次のリクエストを受け付ける。
             threading.Thread(target=answer, args=(request, serve), daemon=True).start()
     # リースを持ったままのスレッドがあっても終わる。
     os._exit(0)

@@ -24,16 +24,24 @@ def connect(autocommit=VARIANT != "manual"):
     return psycopg.connect(**server, dbname="postgres", sslmode="disable", gssencmode="disable")
 
 
+def statements(name):
+    """環境変数 name にある SQL を、文に分ける。最後の ; の後ろに、文はない。"""
+    return ENV[name].split(";")[:-1]
+
+
 def execute(tx, sql, *params):
+    """文を実行し、結果の行を返す。行を返さない種類の文では、None を返す。"""
     with tx.cursor() as cursor:
+        # 値がなければ None を渡す。空のタプルでは、文の中の % がプレースホルダーとみなされる。
         cursor.execute(sql, params or None)
         return cursor.fetchall() if cursor.description else None
 
 
 @contextlib.contextmanager
 def transaction():
+    """新しい接続でトランザクションを始める。接続は使い捨てなので、TX_BEGIN の設定は戻さない。"""
     with connect(autocommit=False) as tx:
-        for statement in ENV["TX_BEGIN"].split(";")[:-1]:
+        for statement in statements("TX_BEGIN"):
             execute(tx, statement)
         yield tx
         tx.commit()
@@ -52,5 +60,6 @@ def answer(request, run):
         say(id=request["id"], r="yes", **fields)
     except Exception as error:
         kind = type(error).__name__
+        # 拒否と分かるのは、この 3 種類だけである。ほかは、実行されたかどうかが分からない。
         result = "no" if kind in ("Busy", "Lost", "Conflict") else "unknown"
         say(id=request["id"], r=result, msg=f"{kind}: {error}")

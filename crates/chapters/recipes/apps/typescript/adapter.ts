@@ -20,28 +20,32 @@ const statements = (name: string) => env[name].split(";").slice(0, -1);
 const say = (line: object) => console.log(JSON.stringify(line));
 const ignore = () => {};
 
+/** 最大 max 本の接続のプールを作る。接続を待つ時間の上限は pg にだけ渡し、0 は無制限を表す。 */
 function createPool(max: number, connectionTimeoutMillis = 0): any {
   const server = `${env.DB}://${env.DB_USER}@${env.LOCK_ADDRS}`;
   if (isMysql) return mysql.createPool({ uri: `${server}/test`, connectionLimit: max });
   return new pg.Pool({ connectionString: `${server}/postgres`, max, connectionTimeoutMillis });
 }
 
+/** アプリケーションのプール。テストは接続を切るので、error イベントでプロセスを終わらせない。 */
 const pool = createPool(4).on("error", ignore);
-const leasePool = createPool(2, 3000);
+/** リース専用のプール。 */
+const leasePool = createPool(/* max */ 2, /* connectionTimeoutMillis */ 3000);
+/** アプリケーションのプールから、接続を 1 本借りる。 */
 const borrow = () => (isMysql ? pool.getConnection() : pool.connect());
 
 // 自動コミットでない接続を渡す、誤った設定。
 if (env.VARIANT === "manual") {
   leasePool.on(isMysql ? "connection" : "connect", (db: any) => db.query("BEGIN"));
 }
-// 8.20 までの pg には、このメソッドがない。
+// このメソッドがない、8.20 までの pg を再現する。
 if (env.VARIANT === "old") delete (pg.Client.prototype as any).getTransactionStatus;
 
 /** TypeORM の DataSource のように、行だけを返す query。 */
 function rowsOf(db: Queryable) {
   return async (...args: unknown[]) => {
     const result = await db.query(...args);
-    return result.rows ?? result[0];
+    return result.rows ?? result[0]; // 行は、pg では rows に、mysql2 では先頭の要素にある
   };
 }
 
@@ -49,14 +53,17 @@ function rowsOf(db: Queryable) {
 async function transaction(body: (tx: Queryable) => Promise<void>) {
   const tx = await borrow();
   try {
+    // 借りている間の切断は、接続の error イベントになる。失敗は、query の例外で受け取る。
     tx.on("error", ignore);
     for (const sql of ["BEGIN", ...statements("TX_BEGIN")]) await tx.query(sql);
     await body(tx);
+    // TX_END は、TX_BEGIN で変えた設定を、接続をプールに返す前に戻す。
     for (const sql of ["COMMIT", ...statements("TX_END")]) await tx.query(sql);
     tx.off("error", ignore);
     tx.release();
   } catch (error) {
     await tx.query("ROLLBACK").catch(ignore);
+    // 設定を戻していないので、接続を捨てる。pg では、release に true を渡すと捨てられる。
     if (isMysql) tx.destroy();
     else tx.release(true);
     throw error;
@@ -68,9 +75,10 @@ type Order = { id: string; sku: string; count: number; sql: string };
 
 /** 実行中のジョブの注文。 */
 let orders: Record<string, Order>;
-/** pending が入れ子に取るリース。 */
-let inner: Options;
+/** pending が入れ子に取るリース。ジョブに指定がなければ、取らない。 */
+let inner: Options | undefined;
 
+/** inbox に記録のない注文の ID。 */
 async function pending() {
   if (inner) await leases.withLease(inner, async () => {});
   const recorded = await rowsOf(pool)("SELECT id FROM inbox");
@@ -78,8 +86,10 @@ async function pending() {
   return Object.keys(orders).filter((id) => !done.includes(id));
 }
 
+/** 注文を処理済みとして記録する。id はテストが決めた値なので、そのまま埋め込む。 */
 const record = (tx: Queryable, id: string) => tx.query(`INSERT INTO inbox (id) VALUES ('${id}')`);
 
+/** 引き当てたあとの在庫を返す。 */
 async function allocate(stock: number, order: Order) {
   await pool.query(order.sql);
   return stock - order.count;
@@ -107,10 +117,11 @@ let held: { lease: Lease; end: (fail: boolean) => void; ended: Promise<void> } |
 /** 最後に読んだ行。 */
 let row: Row;
 
-/** withLease の処理に入り、release が届くまでそこにとどまる。 */
+/** withLease の処理に入り、release が届くまでそこにとどまる。取得した時点でトークンを返す。 */
 function acquire(options: Options) {
   return new Promise<object>((granted, refused) => {
     const ended: Promise<void> = leases.withLease(options, async (lease) => {
+      // release が end を呼ぶか、リースを失うまで待つ。
       const fail = await new Promise<boolean>((end) => {
         // この処理は取得の応答を待ってから呼ばれるので、ended にはもう値がある。
         held = { lease, end, ended };
@@ -122,7 +133,7 @@ function acquire(options: Options) {
       });
       // signal は解放のときにも中止される。それは、失ったとは知らせない。
       lease.signal.onabort = null;
-      lease.check();
+      lease.check(); // 失っていたら、例外で処理を抜ける
       if (fail) throw new Error("わざと失敗");
     });
     ended.catch(refused); // 取得のあとの失敗は、ここでは無視され、release に返る
@@ -142,14 +153,20 @@ function write(lease: Lease, request: any) {
 async function writeOutsideTransaction(lease: Lease) {
   const db = await borrow();
   const writeWith = (tx: Queryable) => lease.write(tx, row, { stock: 0 });
-  const queryOnly = { query: db.query.bind(db) };
-  for (const tx of [pool, { query: rowsOf(pool) }, queryOnly]) await writeWith(tx).catch(ignore);
+
+  // プールそのもの、行だけを返すラッパー、トランザクションの状態を調べられないラッパー。
+  const notConnections = [pool, { query: rowsOf(pool) }, { query: db.query.bind(db) }];
+  for (const tx of notConnections) {
+    await writeWith(tx).catch(ignore);
+  }
+  // 最後は、BEGIN を送っていない接続である。
   return writeWith(db).finally(() => db.release());
 }
 
 /** 更新した行の数を返さない接続を渡す。 */
 function writeUncounted(lease: Lease) {
   return transaction((tx) => {
+    // トランザクションの検査には通るように、tx を継承して、query だけを差し替える。
     const uncounted = Object.create(tx, { query: { value: rowsOf(tx) } });
     return lease.write(uncounted, row, { stock: 0 });
   });
@@ -157,6 +174,7 @@ function writeUncounted(lease: Lease) {
 
 /** request の操作を行い、応答に足す項目があれば返す。 */
 async function serve(request: any): Promise<any> {
+  // 時間はミリ秒である。within の既定値は、テストの途中では過ぎない。
   const { op, name = env.LOCK_NAME, ttl = Number(env.LOCK_TTL_MS), within = 600_000 } = request;
   const options = { name, ttlMs: ttl, withinMs: within };
   if (op === "acquire") return acquire(options);
@@ -189,19 +207,25 @@ async function serve(request: any): Promise<any> {
   }
 }
 
+/** request の操作を行い、成否を応答する。 */
+async function answer(request: any) {
+  try {
+    const result = await serve(request);
+    say({ id: request.id, r: "yes", ...result });
+  } catch (error) {
+    // 拒否と分かるのは、この 3 種類だけである。ほかは、実行されたかどうかが分からない。
+    const isRefusal = [Busy, Lost, Conflict].some((kind) => error instanceof kind);
+    say({ id: request.id, r: isRefusal ? "no" : "unknown", msg: String(error) });
+  }
+}
+
 // ほかのプロセスが先に済ませた文は失敗するが、それでよい。
 for (const sql of statements("SETUP")) {
   await pool.query(sql.replace("{name}", env.LOCK_NAME)).catch(ignore);
 }
 say({ ev: "ready", v: 1, kind: "auto", can: ["check", "lost", "read", "write"] });
 for await (const line of createInterface({ input: process.stdin })) {
-  const request = JSON.parse(line);
-  serve(request).then(
-    (result) => say({ id: request.id, r: "yes", ...result }),
-    (error) => {
-      const isRefusal = [Busy, Lost, Conflict].some((kind) => error instanceof kind);
-      say({ id: request.id, r: isRefusal ? "no" : "unknown", msg: String(error) });
-    },
-  );
+  // 取得やジョブが止まっている間も次のリクエストを受け付けるように、await しない。
+  answer(JSON.parse(line));
 }
-process.exit();
+process.exit(); // リースや接続が残っていても終わる

@@ -13,11 +13,13 @@ import java.util.concurrent.Executors;
 
 /** Java のアダプターに共通の、lockcheck とのやり取り。 */
 final class Protocol {
+  // lockcheck が環境変数で渡す、ロックの名前、サーバーのアドレス、TTL。
   static final String NAME = System.getenv("LOCK_NAME");
   static final String ADDRS = System.getenv("LOCK_ADDRS");
   static final int TTL_MS = Integer.parseInt(System.getenv("LOCK_TTL_MS"));
 
   /**
+   * アダプターが実装する、1 つの操作。
    * argument は、acquire では待つミリ秒、write では書く値である。
    * 成否を Boolean で返すか、成功の応答に足す項目を Map で返す。
    */
@@ -104,6 +106,7 @@ final class Protocol {
   private static Map<String, Object> answer(Operation operation, long argument) {
     try {
       var result = operation.run(argument);
+      // 拒否は false だけである。true と Map は、どちらも成功を表す。
       var answer = new HashMap<String, Object>(Map.of("r", result.equals(false) ? "no" : "yes"));
       if (result instanceof Map<?, ?> more) {
         more.forEach((key, value) -> answer.put(key.toString(), value));

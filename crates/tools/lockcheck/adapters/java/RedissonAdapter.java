@@ -19,6 +19,7 @@ public class RedissonAdapter {
   /**
    * トークンを比べるのは資源の役目である。
    * 読むときも書くときも、これまでの最大より小さければ拒否する。
+   * ARGV[1] はトークンで、ARGV[2] があれば、その値を書く。拒否は -1 で表す。
    */
   static final String FENCED_COUNTER =
       """
@@ -30,6 +31,7 @@ public class RedissonAdapter {
   /** 最後の取得で受け取ったフェンシングトークン。 */
   static long token;
 
+  /** Redis に接続する。期間を指定しないロックでは、ウォッチドッグのタイムアウトが TTL になる。 */
   static RedissonClient connect() {
     // 何十ものプロセスを並べるので、スレッドと、前もって開く接続を減らす。
     // タイムアウトとリトライは既定のままにする。
@@ -86,6 +88,7 @@ public class RedissonAdapter {
     return operations;
   }
 
+  /** type という種類のロックのアダプターとして、lockcheck の指示に答え続ける。 */
   static void serve(String type, Map<String, Protocol.Operation> operations) throws Exception {
     var library = "Redisson " + type + " " + Protocol.version(Redisson.class);
     Protocol.serve(library, "auto", List.of("wait", "cancel", "reenter"), operations);

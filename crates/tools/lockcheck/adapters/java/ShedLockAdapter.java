@@ -39,6 +39,7 @@ public class ShedLockAdapter {
     return jdbc;
   }
 
+  /** 期限をデータベースの時計で決め、プロセス ID を持ち主の名前に使うプロバイダーを作る。 */
   static JdbcTemplateLockProvider createProvider(JdbcTemplate jdbc) {
     return new JdbcTemplateLockProvider(
         JdbcTemplateLockProvider.Configuration.builder()
@@ -50,6 +51,7 @@ public class ShedLockAdapter {
 
   public static void main(String[] args) throws Exception {
     var provider = createProvider(openDatabase());
+    // TTL は lockAtMostFor に当たる。解放したらすぐ空くように、lockAtLeastFor は 0 にする。
     var atMost = Duration.ofMillis(Protocol.TTL_MS);
     Protocol.Operation acquire =
         none -> {

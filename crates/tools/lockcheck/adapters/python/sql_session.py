@@ -6,9 +6,11 @@ from contextlib import suppress
 from protocol import NAME, TTL, address, serve
 
 host, port = address()
+# データベースごとに、SQL と接続の方法を決める。どちらの取得も、待たずに成否を返す。
 if sys.argv[1] == "postgres":
     import pg8000.dbapi
 
+    # 勧告的ロックのキーは整数なので、名前のハッシュ値を使う。
     ACQUIRE = "SELECT pg_try_advisory_lock(hashtextextended(%s, 0))"
     RELEASE = "SELECT pg_advisory_unlock(hashtextextended(%s, 0))"
 
@@ -46,7 +48,8 @@ class Lock:
             cursor.execute(statement, parameters)
             return bool(cursor.fetchone()[0])
         except Exception:
-            # 結果の分からない接続は、ロックを持っているかもしれない。閉じれば、サーバーが解放する。
+            # 結果の分からない接続は、ロックを持っているおそれがある。閉じれば、サーバーが解放する。
+            # 接続し直すのに失敗して connection が None のときの例外も、ここで無視する。
             with suppress(Exception):
                 self.connection.close()
             self.connection = None
@@ -58,6 +61,7 @@ class Lock:
         return self.held and self.ask("SELECT 1")
 
     def acquire(self, _wait):
+        """待たずに取得を試みる。"""
         # 同じ接続で重ねて取得すると、同じ回数だけ解放しなければならなくなる。
         if self.check():
             return False
@@ -65,6 +69,7 @@ class Lock:
         return self.held
 
     def release(self):
+        """解放する。この接続が持っていなければ、サーバーが偽か NULL を返す。"""
         self.held = False
         return self.ask(RELEASE, NAME)
 

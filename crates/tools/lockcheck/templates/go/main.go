@@ -13,6 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
+// 設定は、lockcheck が環境変数で渡す。LOCK_TTL_MS は必ず整数なので、変換のエラーは調べない。
 var (
 	ctx    = context.Background()
 	name   = os.Getenv("LOCK_NAME")
@@ -21,8 +22,11 @@ var (
 )
 
 // ---- ここから、自分のロックに置き換える。成功は true、拒否は false、成否が不明ならエラーを返す ----
+
+// owner は、最後に取得したときにキーに書いた乱数である。
 var owner string
 
+// acquire は、キーがなければ、期限をつけて作る。
 func acquire() (bool, error) {
 	value := rand.Text()
 	ok, err := client.SetNX(ctx, name, value, time.Duration(ttl)*time.Millisecond).Result()
@@ -32,11 +36,13 @@ func acquire() (bool, error) {
 	return ok, err
 }
 
+// release は、キーの値が owner のままなら、キーを消す。
 func release() (bool, error) {
 	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("DEL", KEYS[1]) or 0`
 	return client.Eval(ctx, script, []string{name}, owner).Bool()
 }
 
+// renew は、キーの値が owner のままなら、期限を延ばす。
 func renew() (bool, error) {
 	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("PEXPIRE", KEYS[1], ARGV[2]) or 0`
 	return client.Eval(ctx, script, []string{name}, owner, ttl).Bool()
@@ -45,21 +51,28 @@ func renew() (bool, error) {
 // ---- ここまで ----
 
 func main() {
+	// ready を返す前に接続しておく。
 	if err := client.Ping(ctx).Err(); err != nil {
 		log.Fatal(err)
 	}
+
+	// 書き込みに失敗するのは lockcheck が終わったときなので、Encode のエラーは調べない。
 	in := json.NewDecoder(os.Stdin)
 	out := json.NewEncoder(os.Stdout)
 	out.Encode(map[string]any{"ev": "ready", "v": 1, "kind": "lease", "can": []string{"renew"}})
+
+	// 届く操作は、必須の acquire と release、それに can に挙げたものだけである。
 	ops := map[string]func() (bool, error){"acquire": acquire, "release": release, "renew": renew}
 	var request struct {
 		ID int
 		Op string
 	}
+	// lockcheck が標準入力を閉じたら、終わる。
 	for in.Decode(&request) == nil {
 		reply := map[string]any{"id": request.ID, "r": "no"}
 		ok, err := ops[request.Op]()
 		if err != nil {
+			// サーバーが実行したかどうかは分からない。
 			reply["r"] = "unknown"
 			reply["msg"] = err.Error()
 		} else if ok {

@@ -11,6 +11,7 @@ public class Adapter {
   static final RedisClient redis = RedisClient.create("redis://" + System.getenv("LOCK_ADDRS"));
 
   // ---- ここから、自分のロックに置き換える。成功は true、拒否は false を返し、成否が不明なら例外を投げる ----
+  /** 最後に取得したときにキーに書いた乱数。解放と延長は、キーの値がこれと同じときだけ行う。 */
   static String owner = "";
 
   static boolean acquire() {
@@ -34,6 +35,7 @@ public class Adapter {
 
   // ---- ここまで ----
 
+  /** lockcheck に、1 行の JSON を送る。 */
   static void send(Map<String, ?> message) {
     System.out.println(JSON.toJson(message));
   }
@@ -57,6 +59,7 @@ public class Adapter {
         send(Map.of("id", request.get("id"), "r", "unknown", "msg", e.toString()));
       }
     }
+    // ライブラリのスレッドが残っていても終わる。
     System.exit(0);
   }
 }

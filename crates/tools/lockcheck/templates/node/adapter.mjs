@@ -34,6 +34,7 @@ const lock = {
       return keep(sent);
     }
     if (waitMs <= 0) return false;
+    // 少し待ってから、残りの待ち時間でやり直す。
     await sleep(50);
     return lock.acquire(sent + waitMs - performance.now());
   },
@@ -63,4 +64,5 @@ for await (const line of createInterface({ input: process.stdin })) {
     send({ id, r: "unknown", msg: String(error) }); // サーバーが実行したかどうかは分からない。
   }
 }
+// 接続やタイマーが残っていても終わる。
 process.exit();

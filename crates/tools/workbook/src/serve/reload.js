@@ -2,6 +2,7 @@
 // 手元のサーバーだけが足し、ビルドした本には入らない。
 "use strict";
 {
+  // 状態を尋ねるアドレスと、このページのバージョン。http.rs が script 要素に書く。
   const { status: statusUrl, version } = document.currentScript.dataset;
   /** サーバーに尋ねる間隔。単位はミリ秒。 */
   const INTERVAL = 300;
@@ -11,6 +12,7 @@
    */
   const CLOSED_KEY = "closed-notice";
 
+  // 通知は、ページの右下に出す。本の CSS に頼らないように、見た目もここで決める。
   const message = document.createElement("span");
   const close = document.createElement("button");
   close.textContent = "閉じる";
@@ -28,6 +30,7 @@
     toast.remove();
   });
 
+  /** 通知 `notice` を見せる。なければ、出ている通知を消し、閉じた記録も捨てる。 */
   function showNotice(notice) {
     if (!notice) {
       sessionStorage.removeItem(CLOSED_KEY);
@@ -40,6 +43,7 @@
     if (message.textContent !== notice) message.textContent = notice;
   }
 
+  /** サーバーに状態を尋ね、本が新しくなっていれば読み直す。 */
   async function check() {
     const response = await fetch(statusUrl);
     const latest = await response.json();
@@ -47,6 +51,7 @@
     else location.reload();
   }
 
+  /** タブが見えている間、`check` を繰り返す。 */
   async function poll() {
     // サーバーが止まっていても、読んでいるページはそのままにして、起動し直されるのを待つ。
     if (!document.hidden) await check().catch(() => {});

@@ -29,11 +29,12 @@ type Message map[string]any
 type Request struct {
 	ID, Of int // Of は、cancel が取り消す操作の ID
 	Op     string
-	WaitMs int `json:"wait_ms"`
-	Value  int
+	WaitMs int `json:"wait_ms"` // acquire が待つ時間。0 なら待たない
+	Value  int // write が書く値
 }
 
-// Operation の ctx は、cancel が届くか、wait_ms が過ぎると終わる。
+// Operation は、1 つの操作を実行して応答を返す。
+// ctx は、cancel が届くか、wait_ms が過ぎると終わる。
 type Operation func(ctx context.Context, request Request) Message
 
 // Answer は、ライブラリの結果を応答にする。refused は、err が拒否を意味するかどうかである。
@@ -64,6 +65,7 @@ func Must[T any](value T, err error) T {
 }
 
 // Version は、リンクされているモジュールのバージョンを返す。
+// module は、呼び出し元が import しているものに限る。ほかを渡すと panic になる。
 func Version(module string) string {
 	info, _ := debug.ReadBuildInfo()
 	found := slices.IndexFunc(info.Deps, func(m *debug.Module) bool { return m.Path == module })
@@ -98,8 +100,10 @@ func Serve(ready Message, can []string, operations map[string]Operation) {
 	for {
 		var request Request
 		if err := input.Decode(&request); err != nil {
-			return
+			return // lockcheck が標準入力を閉じた
 		}
+
+		// cancel には、取り消す操作がまだ実行中だったかどうかを答える。
 		if request.Op == "cancel" {
 			cancel, found := pending.Load(request.Of)
 			if found {
@@ -108,17 +112,21 @@ func Serve(ready Message, can []string, operations map[string]Operation) {
 			request.reply(YesIf(found))
 			continue
 		}
+
+		// 次の行が cancel でも見つかるように、ゴルーチンを始める前に登録する。
 		ctx, cancel := request.context()
 		pending.Store(request.ID, cancel)
 		go func() {
 			defer cancel()
 			answer := operations[request.Op](ctx, request)
+			// 応答を見てから送られた cancel に yes と答えないように、応答より先に消す。
 			pending.Delete(request.ID)
 			request.reply(answer)
 		}()
 	}
 }
 
+// context は、操作に渡す ctx を作る。待つ時間の指定があれば、それを期限にする。
 func (r Request) context() (context.Context, context.CancelFunc) {
 	if r.WaitMs > 0 {
 		return context.WithTimeout(context.Background(), time.Duration(r.WaitMs)*time.Millisecond)
@@ -126,6 +134,7 @@ func (r Request) context() (context.Context, context.CancelFunc) {
 	return context.WithCancel(context.Background())
 }
 
+// reply は、answer に r の ID をつけて送る。
 func (r Request) reply(answer Message) {
 	answer["id"] = r.ID
 	Send(answer)

@@ -44,6 +44,7 @@ func answer(err error) protocol.Message {
 	return protocol.Answer(err, !failed && !errors.Is(err, redsync.ErrExtendFailed))
 }
 
+// acquire は、ロックを取得する。WaitMs が 0 なら、1 回だけ試す。
 func acquire(ctx context.Context, request protocol.Request) protocol.Message {
 	lock := mutex.LockContext
 	if request.WaitMs == 0 {
@@ -56,17 +57,20 @@ func acquire(ctx context.Context, request protocol.Request) protocol.Message {
 	return answer(err)
 }
 
+// release は、ロックを解放する。結果が分からなくても、もう持っていないものとして扱う。
 func release(ctx context.Context, _ protocol.Request) protocol.Message {
 	held = false
 	_, err := mutex.UnlockContext(ctx)
 	return answer(err)
 }
 
+// renew は、ロックの期限を延長する。
 func renew(ctx context.Context, _ protocol.Request) protocol.Message {
 	_, err := mutex.ExtendContext(ctx)
 	return answer(err)
 }
 
+// check は、Redis には尋ねず、redsync が計算した期限で、まだ持っているかを答える。
 func check(context.Context, protocol.Request) protocol.Message {
 	return protocol.YesIf(held && time.Now().Before(mutex.Until()))
 }

@@ -10,12 +10,22 @@ import org.redisson.config.Config;
  * ウォッチドッグがそのキーを延長し続ける。
  */
 public class InterruptedAcquire {
+  /** ロックの TTL。 */
+  static final int TTL_SECONDS = 2;
+
+  /** B が取得を待つ時間。延長されていないキーなら、この間に消える。 */
+  static final int WAIT_SECONDS = 4 * TTL_SECONDS;
+
+  /** Redis の応答を止めておく時間。 */
+  static final int PAUSE_MS = 2000;
+
   static RedissonClient connect(String port) {
-    var config = new Config().setLockWatchdogTimeout(2000);
+    var config = new Config().setLockWatchdogTimeout(TTL_SECONDS * 1000);
     config.useSingleServer().setAddress("redis://127.0.0.1:" + port);
     return Redisson.create(config);
   }
 
+  /** condition が偽なら、otherwise を表示して、Redisson のスレッドごとプロセスを終える。 */
   static void require(boolean condition, String otherwise) {
     if (condition) return;
     System.err.println(otherwise);
@@ -33,12 +43,14 @@ public class InterruptedAcquire {
                 return e;
               }
             });
-    // Redis が 2 秒だけ遅い間に、Future.cancel(true) や shutdownNow と同じく、スレッドに割り込む。
-    var pause = new ProcessBuilder("redis-cli", "-p", port, "CLIENT", "PAUSE", "2000").start();
-    pause.waitFor();
+
+    var pause = new ProcessBuilder("redis-cli", "-p", port, "CLIENT", "PAUSE", "" + PAUSE_MS);
+    pause.start().waitFor();
+
+    // Redis が止まっている間に、Future.cancel(true) や shutdownNow と同じく、スレッドに割り込む。
     var thread = new Thread(attempt);
     thread.start();
-    Thread.sleep(1000);
+    Thread.sleep(PAUSE_MS / 2);
     thread.interrupt();
     return attempt.get();
   }
@@ -50,17 +62,18 @@ public class InterruptedAcquire {
     var outcome = interruptTryLock(a, port);
     require(outcome instanceof Exception, "tryLock は例外を投げなかった");
     // Redis が再開して、A の取得を実行するのを待つ。
-    Thread.sleep(2000);
+    Thread.sleep(PAUSE_MS);
 
     var lock = b.getLock("job");
-    var acquired = lock.tryLock(8, SECONDS);
+    var acquired = lock.tryLock(WAIT_SECONDS, SECONDS);
     require(!acquired, "再現しなかった: B は取得できた");
     System.out.printf(
         "再現した: A の tryLock は %s を投げ、スレッドも終わったが、B は TTL の 4 倍を待っても取得できない%n",
         outcome);
 
+    // ウォッチドッグが止まれば、キーは TTL で消える。
     a.shutdown();
-    acquired = lock.tryLock(8, SECONDS);
+    acquired = lock.tryLock(WAIT_SECONDS, SECONDS);
     require(acquired, "A の Redisson を終了しても、B は取得できなかった");
     System.out.println("A の Redisson を終了すると、B は取得できた");
     // Redisson のスレッドが残っていても終わる。

@@ -36,6 +36,7 @@ public class StalledCommit {
                 .build());
     var configuration =
         new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
+    // 戻らない取得が共有のスレッドプールをふさがないように、スレッドを毎回作る。
     return CompletableFuture.supplyAsync(
         () -> provider.lock(configuration).isPresent() ? Outcome.ACQUIRED : Outcome.REFUSED,
         task -> new Thread(task).start());
@@ -47,6 +48,7 @@ public class StalledCommit {
       @Override
       public Connection getConnection() throws SQLException {
         var real = super.getConnection();
+        // commit のほかは、本物の接続にそのまま渡す。
         InvocationHandler handler =
             (self, method, arguments) -> {
               if (method.getName().equals("commit")) {
@@ -65,18 +67,22 @@ public class StalledCommit {
   /** A を COMMIT の直前で止めてから B に取得させ、B の結果を返す。 */
   static Outcome contend(String url, String name) throws Exception {
     var stalled = new CountDownLatch(1);
+    // A の取得は戻らないので、結果ではなく、止まったという通知を待つ。
     lock(stalling(url, stalled), name);
     stalled.await();
+
     var attempt = lock(new DriverManagerDataSource(url), name);
     return attempt.completeOnTimeout(Outcome.BLOCKED, 8, SECONDS).get();
   }
 
+  /** condition が偽なら、otherwise を表示して異常終了する。 */
   static void require(boolean condition, String otherwise) {
     if (condition) return;
     System.err.println(otherwise);
     System.exit(1);
   }
 
+  /** ShedLock がロックを記録するテーブルを作る。 */
   static void createTable(String url) {
     new JdbcTemplate(new DriverManagerDataSource(url))
         .execute(
@@ -88,6 +94,7 @@ public class StalledCommit {
                 locked_by VARCHAR(255) NOT NULL)""");
   }
 
+  /** 引数は、PostgreSQL の「ホスト:ポート」である。 */
   public static void main(String[] args) throws Exception {
     var url = "jdbc:postgresql://" + args[0] + "/postgres?user=postgres";
     createTable(url);
@@ -98,11 +105,13 @@ public class StalledCommit {
 
     // トランザクションの途中で止まった接続を、サーバーに 2 秒で切らせる。
     var limited = url + "&options=-c%20idle_in_transaction_session_timeout=2s";
+    // 1 回目の A は行ロックを持ったままなので、別の名前のロックを使う。
     outcome = contend(limited, "second");
     require(
         outcome == Outcome.ACQUIRED,
         "idle_in_transaction_session_timeout があっても、B は取得できなかった");
     System.out.println("idle_in_transaction_session_timeout を設定すると、B は取得できた");
+
     // 止めたスレッドが残っていても終わる。
     System.exit(0);
   }

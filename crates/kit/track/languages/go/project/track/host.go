@@ -15,7 +15,7 @@ import (
 )
 
 type (
-	// LockHandler は、起動したロックサーバーである。
+	// LockHandler は、起動したロックサーバーである。最初の引数は、起動してからのミリ秒である。
 	LockHandler func(int, Request) Reply
 	// StoreHandler は、起動したストアである。
 	StoreHandler func(Request) Reply
@@ -23,9 +23,9 @@ type (
 
 // Program は、2 つのサーバーとワーカーを起動する関数の組である。
 type Program struct {
-	Lock   func(int, *Disk) LockHandler
+	Lock   func(ttl int, disk *Disk) LockHandler
 	Store  func(*Disk) StoreHandler
-	Worker func(*IO, string, Order)
+	Worker func(io *IO, name string, order Order)
 }
 
 // 標準出力はアドレスを伝えるのに使うので、ほかの表示は標準エラー出力に回す。
@@ -41,6 +41,8 @@ func Main(p Program) {
 	if len(os.Args) != 2 || os.Args[1] != "host" {
 		log.Fatal("このプログラムは、cargo judge などのコマンドから動かす(README.md)。")
 	}
+
+	// 空いているポートで待ち受け、そのアドレスを判定に伝える。
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		log.Fatal(err)
@@ -86,24 +88,21 @@ func reportPanic() {
 
 // ディスクの記録と役割を受け取り、その役割を KILL が届くか、接続が切れるまで動かす。
 func (p Program) start(s *session) {
-	disk := &Disk{}
-	words := s.exchange("")
-	for words[0] == "RECORD" {
-		disk.records = append(disk.records, numbers(words[1:]))
-		words = s.exchange("")
-	}
+	disk, words := s.receiveDisk()
 	n := numbers(words)
 	switch words[0] {
-	case "LOCK":
+	case "LOCK": // LOCK リース期間
 		ttl := n[1]
 		s.serve(disk, p.Lock(ttl, disk))
 	case "STORE":
 		handle := p.Store(disk)
+		// ストアは時刻を使わないので、捨てる。
 		s.serve(disk, func(_ int, request Request) Reply { return handle(request) })
-	case "WORKER":
+	case "WORKER": // WORKER 名前 注文のID 個数 箱の数 検品の時間
 		name := words[1]
 		order := Order{ID: n[2], Quantity: n[3], Boxes: n[4], Inspection: n[5]}
 		p.Worker(&IO{s}, name, order)
+		// 終わったことを知らせて、KILL を待つ。
 		s.exchange("DONE\n")
 	}
 }
@@ -117,6 +116,18 @@ type session struct {
 	reusable bool       // KILL で終わったので、同じ接続で次のものを動かせる
 }
 
+// 役割の行より前に届く RECORD の行から、ディスクを復元する。続く役割の行の語も返す。
+func (s *session) receiveDisk() (disk *Disk, role []string) {
+	disk = &Disk{}
+	for {
+		words := s.exchange("") // 起動するまでは、何も送らずに読む
+		if words[0] != "RECORD" {
+			return disk, words
+		}
+		disk.records = append(disk.records, numbers(words[1:]))
+	}
+}
+
 // リクエストに答え続ける。最初の OK は、起動できたという知らせである。
 func (s *session) serve(disk *Disk, handle LockHandler) {
 	var reply Reply = OK
@@ -126,8 +137,11 @@ func (s *session) serve(disk *Disk, handle LockHandler) {
 		if reply != nil {
 			line = reply.reply()
 		}
+		// ディスクの操作は、それを行ったリクエストへの応答より先に伝える。
 		words := s.exchange(disk.unsent + line)
 		disk.unsent = ""
+
+		// 届く行は、「AT 時刻 リクエスト」の形である。
 		now := numbers(words)[1]
 		request := parse(words[2:]).(Request)
 		reply = handle(now, request)
@@ -143,11 +157,14 @@ func (s *session) exchange(text string) []string {
 	if s.ended {
 		runtime.Goexit()
 	}
+
+	// 書き込みのエラーは調べない。接続が切れていれば、続く読み取りも失敗する。
 	s.out.WriteString(text)
 	// 続けて届いた行への応答は、まとめて 1 回で書く。
 	if s.in.Buffered() == 0 {
 		s.out.Flush()
 	}
+
 	line, err := s.in.ReadString('\n')
 	if err != nil || line == "KILL\n" {
 		s.ended = true

@@ -42,6 +42,7 @@ func (io *IO) Sleep(duration int) {
 
 // Now は、このワーカーの単調時計を読む。戻ることはないが、0 の時点はプロセスごとに違う。
 func (io *IO) Now() int {
+	// 時刻は、在庫と同じ Value の形で届く。
 	return io.call("NOW\n").(Value).Stock
 }
 

@@ -54,6 +54,7 @@ type (
 	// Stale は、トークンが Max より古いので、何もしなかったことを伝える。
 	Stale struct{ Max int }
 
+	// 1 語だけの応答。値は、下の定数に限る。
 	status string
 )
 
@@ -84,6 +85,7 @@ var spell = fmt.Sprintln
 // 行の語を、Request か Reply にする。TIMEOUT なら nil を返す。
 // 届く行は判定が作ったものなので、形は確かめない。
 func parse(words []string) any {
+	// n[i] は、words[i] を数にしたものである。語は、型のフィールドと同じ順に並ぶ。
 	n := numbers(words)
 	switch words[0] {
 	case "ACQUIRE":
@@ -111,6 +113,7 @@ func parse(words []string) any {
 	case "TIMEOUT":
 		return nil
 	}
+	// 残りは、OK、REFUSED、ERROR のどれかである。
 	return status(words[0])
 }
 

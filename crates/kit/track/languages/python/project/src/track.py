@@ -178,6 +178,7 @@ class Disk:
     """再起動をまたいで残る、追記だけの記録。1 件は、丸ごと残るか、丸ごと消える。"""
 
     def __init__(self, records, output):
+        # output は、接続がまだ送っていない行である。ここに足した操作は、次の応答より先に届く。
         self._records = records
         self._output = output
 
@@ -195,7 +196,7 @@ class Disk:
         self._output.append("SYNC\n")
 
 
-# 行の初めの語と、その型。
+# 行の初めの語と、その型。行は、型の名前を大文字にした語のあとに、フィールドを定義の順に並べる。
 _KINDS = {kind.__name__.upper(): kind for kind in Request.__subclasses__() + Reply.__subclasses__()}
 
 
@@ -213,7 +214,8 @@ def _parse(line):
 
 
 def _spell(message):
-    """リクエストでも応答でもない値は、判定が読者に見せられるように、そのまま書く。"""
+    """リクエストか応答を、改行のない 1 行にする。"""
+    # ほかの値は、判定が読者に見せられるように、そのまま書く。
     if not isinstance(message, (Request, Reply)):
         return repr(message)
     head = type(message).__name__.upper()
@@ -239,13 +241,16 @@ class _Connection:
         rest = b""
         try:
             while chunk := self.peer.recv(65536):
+                # 最後の改行よりあとは行の途中なので、続きが届くまで取っておく。
                 *lines, rest = (rest + chunk).split(b"\n")
                 yield from map(bytes.decode, lines)
+                # ここに進むのは、届いた行を使い切ったときである。次を待つ前に、応答を送る。
                 self.flush()
         except ConnectionError:
-            return
+            return  # 異常な切断も、行の終わりとして扱う
 
     def flush(self):
+        """まだ送っていない行を、まとめて送る。"""
         if self.output:
             self.peer.sendall("".join(self.output).encode())
             self.output.clear()
@@ -264,8 +269,9 @@ class _Connection:
         return line
 
     def converse(self, *program):
-        """接続が切れるまで、起動と KILL を繰り返す。読者のコードの例外は、表示して接続を閉じる。"""
+        """接続が切れるまで、起動と KILL を繰り返す。program は、host が受け取ったものである。"""
         with self.peer:
+            # 短い行を交互に送るので、Nagle アルゴリズムによる遅延を避ける。
             self.peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while not self.is_closed:
                 self.is_killed = False
@@ -274,33 +280,43 @@ class _Connection:
                 except _Killed:
                     continue
                 except BaseException:
+                    # 読者のコードの例外は、sys.exit も含めて表示し、この接続だけを閉じる。
                     traceback.print_exc()
                     self.flush()
                     return
 
     def start(self, lock_class, store_class, run):
         """ディスクの記録と役割を受け取り、その役割を KILL が届くまで動かす。"""
-        records = []
-        words = self.exchange().split()
-        while words[0] == "RECORD":
-            records.append([int(word) for word in words[1:]])
-            words = self.exchange().split()
-        disk = Disk(records, self.output)
-        match words:
+        disk, role = self.receive_disk()
+        match role:
             case ["LOCK", ttl]:
                 self.serve(lock_class(int(ttl), disk).handle)
             case ["STORE"]:
                 store = store_class(disk)
+                # ストアは時刻を使わないので、捨てる。
                 self.serve(lambda _, request: store.handle(request))
-            case ["WORKER", name, *order]:
-                run(Io(self.exchange), name, Order(*map(int, order)))
+            case ["WORKER", name, *numbers]:
+                # 注文の数は、Order のフィールドと同じ順に届く。
+                order = Order(*map(int, numbers))
+                run(Io(self.exchange), name, order)
+                # 終わったことを知らせて、KILL を待つ。
                 self.exchange("DONE\n")
+
+    def receive_disk(self):
+        """役割の行より前に届く RECORD の行から、ディスクを復元する。続く役割の行の語も返す。"""
+        records = []
+        while True:
+            words = self.exchange().split()
+            if words[0] != "RECORD":
+                return Disk(records, self.output), words
+            records.append([int(word) for word in words[1:]])
 
     def serve(self, handle):
         """リクエストに答え続ける。最初の Ok は、起動できたという知らせである。"""
         reply = Ok()
         while True:
             line = self.exchange(_spell(reply) + "\n")
+            # 届く行は、「AT 時刻 リクエスト」の形である。
             _, now, request = line.split(" ", 2)
             reply = handle(int(now), _parse(request))
 

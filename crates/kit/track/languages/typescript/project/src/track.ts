@@ -95,7 +95,7 @@ type Program = {
   run(io: Io, name: string, order: Order): Promise<void>;
 };
 
-/** 行の中に並ぶフィールド。 */
+/** 行の初めの語(kind)と、そのあとに順に並ぶフィールド。 */
 const FIELDS: Record<string, string[]> = {
   ACQUIRE: ["name"],
   RENEW: ["name", "token"],
@@ -124,9 +124,10 @@ function parse([kind, ...words]: string[]): any {
   return message;
 }
 
-/** Node.js は型を検査しない。型に合わない値は、判定が読者に見せられるように、そのまま書く。 */
+/** リクエストか応答を、改行のない 1 行にする。 */
 function spell(message: any): string {
   const fields = FIELDS[message?.kind];
+  // Node.js は型を検査しない。型に合わない値は、判定が読者に見せられるように、そのまま書く。
   if (!fields) return inspect(message).replaceAll("\n", "");
   return fields.reduce((line, field) => `${line} ${message[field]}`, message.kind);
 }
@@ -164,6 +165,7 @@ class Mailbox {
       this.fail(error);
       throw error;
     }
+    // Promise に渡した関数はその場で動くので、wake より先に waiting が入る。
     const answer = new Promise<any>((resolve) => (this.waiting = { line, resolve }));
     this.wake();
     return answer;
@@ -200,6 +202,7 @@ function createIo(mailbox: Mailbox): Io {
   return {
     ask: (request) => mailbox.call(spell(request)),
     inspect: () => mailbox.call("INSPECT"),
+    // 答えは、タイムアウトのときだけ null になる。Boolean は、それを false にする。
     ship: (quantity, key) => mailbox.call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
     sleep: (duration) => mailbox.call(`SLEEP ${duration}`),
     now: () => mailbox.call("NOW").then(({ stock }) => stock),
@@ -213,6 +216,8 @@ class Connection {
   socket: Socket;
   /** 届いていて、まだ読んでいない行 */
   lines: string[] = [];
+  /** 最後の改行よりあとに届いた、行の途中 */
+  partial = "";
   /** まだ送っていない行 */
   output = "";
   /** 行を待っている next を起こす */
@@ -220,15 +225,18 @@ class Connection {
 
   constructor(socket: Socket) {
     this.socket = socket;
-    let rest = "";
     socket.setEncoding("utf8");
+    // 通信のエラーでは、この接続だけを捨てる。リスナーがないと、プロセスが終わってしまう。
     socket.on("error", () => socket.destroy());
-    socket.on("data", (chunk) => {
-      this.lines.push(...(rest + chunk).split("\n"));
-      // 最後の改行よりあとは行の途中なので、続きが届くまで取っておく。
-      rest = this.lines.pop()!;
-      this.wake();
-    });
+    socket.on("data", (chunk) => this.receive(String(chunk)));
+  }
+
+  /** 届いた chunk を行に分けて、待っている next を起こす。 */
+  receive(chunk: string) {
+    const lines = (this.partial + chunk).split("\n");
+    this.partial = lines.pop()!;
+    this.lines.push(...lines);
+    this.wake();
   }
 
   /** 次の行の語。KILL なら null を返し、接続が切れたら戻らない。 */
@@ -261,14 +269,22 @@ class Connection {
       records.push(words.slice(1).map(Number));
       words = await this.next();
     }
+    // 役割が届く前に KILL されたら、何も起動しない。
     if (words) await this.runRole(program, words, records);
   }
 
-  /** 役割の行は、LOCK とリース期間、STORE、WORKER と名前と注文のどれかである。 */
+  /**
+   * 役割の行に従って、サーバーかワーカーを動かす。行は、次のどれかである。
+   *
+   * - LOCK リース期間
+   * - STORE
+   * - WORKER 名前 注文のID 個数 箱の数 検品の時間
+   */
   runRole(program: Program, [role, argument, ...rest]: string[], records: number[][]) {
     if (role === "WORKER") {
       const [id, quantity, boxes, inspection] = rest.map(Number);
       const order = { id, quantity, boxes, inspection };
+      // 読者の run が async でなくても、結果と例外が Promise になるように包む。
       return this.work(async (io) => program.run(io, argument, order));
     }
     const unsent: string[] = [];
@@ -286,6 +302,7 @@ class Connection {
       unsent.length = 0;
       const words = await this.next();
       if (!words) return;
+      // 届く行は、「AT 時刻 リクエスト」の形である。
       const [, now, ...request] = words;
       reply = spell(handle(Number(now), parse(request)));
     }
@@ -294,6 +311,7 @@ class Connection {
   /** ワーカーの操作を判定に取り次ぐ。KILL のあとは答えないので、await したまま捨てられる。 */
   async work(run: (io: Io) => Promise<void>) {
     const mailbox = new Mailbox();
+    // ワーカーは、下のループと交互に進む。終わったことも、DONE という操作として取り次ぐ。
     run(createIo(mailbox))
       .then(() => mailbox.call("DONE"))
       .catch((error) => mailbox.fail(error));
@@ -326,6 +344,7 @@ export function main(program: Program) {
   const server = createServer({ noDelay: true }, (socket) => {
     new Connection(socket).converse(program);
   });
+  // 空いているポートで待ち受け、そのアドレスを判定に伝える。
   server.listen(0, "127.0.0.1", () => {
     announce(`127.0.0.1:${(server.address() as AddressInfo).port}\n`);
   });

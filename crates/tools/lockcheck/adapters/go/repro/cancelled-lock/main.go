@@ -7,6 +7,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"os"
@@ -17,14 +18,23 @@ import (
 	"go.uber.org/zap"
 )
 
-const unlockLeftNoKey = "再現しなかった: 失敗した Unlock は、キーを残さなかった"
+const (
+	// セッションの TTL。
+	ttlSeconds = 2
+	// 取得を待つ時間。延長されていないキーなら、この間に消える。
+	patience = 4 * ttlSeconds * time.Second
 
+	unlockLeftNoKey = "再現しなかった: 失敗した Unlock は、キーを残さなかった"
+)
+
+// exitOn は、エラーがあれば、表示してプロセスを終える。
 func exitOn(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
+// must は、exitOn でエラーを確かめてから、値を返す。
 func must[T any](value T, err error) T {
 	exitOn(err)
 	return value
@@ -39,13 +49,14 @@ func within(timeout time.Duration, call func(context.Context) error) error {
 
 // lock は、TTL の 4 倍まで待って取得する。
 func lock(session *concurrency.Session, name string) error {
-	return within(8*time.Second, concurrency.NewMutex(session, name).Lock)
+	return within(patience, concurrency.NewMutex(session, name).Lock)
 }
 
 // failedUnlock は、a の失敗した Unlock がキーを残し、b が取得できなくなることを確かめる。
 func failedUnlock(a, b *concurrency.Session) {
 	mutex := concurrency.NewMutex(a, "released")
-	exitOn(within(8*time.Second, mutex.Lock))
+	exitOn(within(patience, mutex.Lock))
+	// 初めから期限の過ぎた ctx を渡して、Unlock がサーバーに届かないようにする。
 	if err := within(0, mutex.Unlock); err == nil {
 		log.Fatal(unlockLeftNoKey)
 	}
@@ -55,8 +66,15 @@ func failedUnlock(a, b *concurrency.Session) {
 	fmt.Println("再現した: 終わった ctx で A が Unlock すると、B は TTL の 4 倍を待っても取得できない")
 }
 
-// failedLock は、a の失敗した Lock がキーを残し、b が取得できなくなることを確かめる。
-func failedLock(client *etcd.Client, a, b *concurrency.Session) {
+// abandoned は、Lock がエラーを返したのに、キーが残っているロックである。
+type abandoned struct {
+	name    string
+	mutex   *concurrency.Mutex
+	lockErr error
+}
+
+// abandonLock は、キーを残して失敗するまで、名前を変えながら a で Lock を繰り返す。
+func abandonLock(client *etcd.Client, a *concurrency.Session) (abandoned, error) {
 	// タイムアウトを 0 から約 2 ミリ秒まで少しずつ変えて、書き込みと応答の間で切れる場合を探す。
 	for try := range 5000 {
 		name := fmt.Sprint("job-", try)
@@ -64,32 +82,40 @@ func failedLock(client *etcd.Client, a, b *concurrency.Session) {
 		timeout := time.Duration(try%100) * 20 * time.Microsecond
 		lockErr := within(timeout, mutex.Lock)
 		if lockErr == nil {
-			continue
+			continue // 切れる前に、応答が届いた
 		}
 		left := must(client.Get(client.Ctx(), mutex.Key()))
-		if left.Count == 0 {
-			continue
+		if left.Count > 0 {
+			return abandoned{name, mutex, lockErr}, nil
 		}
-
-		unlockErr := mutex.Unlock(client.Ctx())
-		if err := lock(b, name); err == nil {
-			log.Fatal("再現しなかった: B は取得できた")
-		}
-		fmt.Printf(
-			"再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
-			lockErr, unlockErr)
-		exitOn(a.Close())
-		exitOn(lock(b, name))
-		fmt.Println("A がセッションを閉じると、B は取得できた")
-		return
 	}
-	log.Fatal("再現しなかった: 失敗した Lock は、キーを残さなかった")
+	return abandoned{}, errors.New("再現しなかった: 失敗した Lock は、キーを残さなかった")
 }
 
+// failedLock は、a の失敗した Lock がキーを残し、b が取得できなくなることを確かめる。
+func failedLock(client *etcd.Client, a, b *concurrency.Session) {
+	left := must(abandonLock(client, a))
+
+	// A が後始末のつもりで Unlock を呼んでも、キーは消えない。
+	unlockErr := left.mutex.Unlock(client.Ctx())
+	if err := lock(b, left.name); err == nil {
+		log.Fatal("再現しなかった: B は取得できた")
+	}
+	fmt.Printf(
+		"再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
+		left.lockErr, unlockErr)
+
+	// セッションを閉じるとリースが取り消され、キーも消える。
+	exitOn(a.Close())
+	exitOn(lock(b, left.name))
+	fmt.Println("A がセッションを閉じると、B は取得できた")
+}
+
+// 引数は、etcd のアドレスである。
 func main() {
 	client := must(etcd.New(etcd.Config{Endpoints: os.Args[1:], Logger: zap.NewNop()}))
-	a := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
-	b := must(concurrency.NewSession(client, concurrency.WithTTL(2)))
+	a := must(concurrency.NewSession(client, concurrency.WithTTL(ttlSeconds)))
+	b := must(concurrency.NewSession(client, concurrency.WithTTL(ttlSeconds)))
 	failedUnlock(a, b)
 	// a を閉じるので、最後に行う。
 	failedLock(client, a, b)
