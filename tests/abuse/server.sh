@@ -52,7 +52,8 @@ begin() {
 # run は制御文字の出力を誤りとみなすので、HTTP の改行の CR などは除く。
 get() {
   exec 4<>"/dev/tcp/127.0.0.1/$port"
-  printf 'GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$1" >&4
+  # 組み込みの printf は 1 行ずつ送るので、サーバーが 1 行目で切ると、シェルごと SIGPIPE で終わる。
+  env printf 'GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' "$1" >&4
   tr -d '\0\r' <&4
 }
 
