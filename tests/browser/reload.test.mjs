@@ -26,6 +26,7 @@ scenario("原稿を変えると読み直され、コードを変えると通知�
   await failure.waitFor();
   assert.ok(await added.isVisible(), "ビルドできないときに、前の本が消えた");
 
+  // append は毎回、元の原稿に書き足す。空の文字列を渡せば、ビルドできない行が消える。
   append(MANUSCRIPT, "");
   append(CODE, "// 変えた");
   const changed = page.getByText("今のコードでの結果は cargo test -p lease で確かめる");

@@ -19,6 +19,7 @@ function dotsOf(line) {
 
 function* inspectChart(svg) {
   const count = (selector) => all(selector, svg).length;
+  // .gr-0 は害の起きた点の × で、.gr-note は点の説明である。線とその名前には数えない。
   if (count(".gr-line:not(.gr-0)") !== count(".gr-label:not(.gr-note)")) yield "名前のない線がある";
   if (count(".gr-note") === 0) yield "示す点がない";
 

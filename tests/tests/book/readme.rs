@@ -31,14 +31,20 @@ fn the_pictures_are_the_pinned_timelines() -> Result<()> {
     Ok(())
 }
 
+/// 図の左右の余白。
+const SIDE: usize = 16;
+/// 見出しを書く、上の余白。
+const TOP: usize = 48;
+/// 結末を書く、下の余白。
+const BOTTOM: usize = 56;
+
 /// 見出しと結末を添えた、縦の図。GitHub は本のスタイルシートを読まないので、図の中に入れる。
 fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
     let svg = timeline.vertical();
     let size =
         Regex::new(r#"viewBox="0 0 (\d+) (\d+)""#)?.captures(&svg).context("大きさがない")?;
-    // 左右に 16、上に 48、下に 56 の余白をとる。
-    let width = size[1].parse::<usize>()? + 32;
-    let height = size[2].parse::<usize>()? + 104;
+    let width = size[1].parse::<usize>()? + 2 * SIDE;
+    let height = size[2].parse::<usize>()? + TOP + BOTTOM;
 
     let book = read("theme/book.css")?;
     // 配色の変数は、スタイルシートの最初の規則にある。
@@ -49,15 +55,16 @@ fn picture(timeline: &Timeline, heading: &str) -> Result<String> {
     // 結末は、下の余白の中に書く。
     let baseline = height - 22;
     Ok(format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}"
-  style="font: 700 13px var(--body); text-anchor: middle">
-<!-- tests/tests/book/readme.rs が作る。手で直さない。 -->
-<style><![CDATA[{colours}{shapes}]]></style>
-<rect width="100%" height="100%" rx="6" style="fill: var(--ground)"/>
-<text x="50%" y="28" style="fill: var(--ink); font-size: 16px">{heading}</text>
-<g transform="translate(16 48)" style="font-weight: 400; text-anchor: start">{svg}</g>
-<text x="50%" y="{baseline}" style="fill: var(--{colour})">{outcome}</text>
-</svg>
-"#
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
+         width=\"{width}\" height=\"{height}\"\n  \
+         style=\"font: 700 13px var(--body); text-anchor: middle\">\n\
+         <!-- tests/tests/book/readme.rs が作る。手で直さない。 -->\n\
+         <style><![CDATA[{colours}{shapes}]]></style>\n\
+         <rect width=\"100%\" height=\"100%\" rx=\"6\" style=\"fill: var(--ground)\"/>\n\
+         <text x=\"50%\" y=\"28\" style=\"fill: var(--ink); font-size: 16px\">{heading}</text>\n\
+         <g transform=\"translate({SIDE} {TOP})\" \
+         style=\"font-weight: 400; text-anchor: start\">{svg}</g>\n\
+         <text x=\"50%\" y=\"{baseline}\" style=\"fill: var(--{colour})\">{outcome}</text>\n\
+         </svg>\n"
     ))
 }

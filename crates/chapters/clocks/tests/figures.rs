@@ -3,5 +3,6 @@
 #[test]
 fn every_figure_and_table_is_pinned() -> anyhow::Result<()> {
     golden::assert_pinned!(clocks::chapter());
+    // 固定とは別に、直したプログラムが延長する時系列を、端末に表示する。
     Ok(clocks::chapter().show("renewed")?)
 }

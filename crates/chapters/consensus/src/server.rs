@@ -25,8 +25,9 @@ impl Server {
         Some((Token(token), now + left))
     }
 
+    /// 時刻 `now` に、このサーバーから見た持ち主。貸していないか、期限に達していれば `None`。
     pub(crate) fn holder(&self, now: Time) -> Option<Client> {
         let (holder, expiry) = self.lent?;
-        if now < expiry { Some(holder) } else { None }
+        (now < expiry).then_some(holder)
     }
 }

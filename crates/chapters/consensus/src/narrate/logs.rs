@@ -10,10 +10,18 @@ use crate::cluster::{Action, Cluster, NODES};
 use crate::log::{Command, Entry};
 use crate::node::{Body, Node};
 
-/// 1 ノードの段の高さと、エントリの箱の左端と間隔。単位は SVG の座標。
-const ROW: usize = 39;
+/// 図の幅。長さの単位は、どれも SVG の座標である。
+const WIDTH: usize = 324;
+/// ノードの箱と、エントリの箱の高さ。
+const BOX_HEIGHT: usize = 35;
+/// エントリの箱の幅。
+const BOX_WIDTH: usize = 60;
+/// 1 ノードの段の高さ。箱の下に隙間をとる。
+const ROW: usize = BOX_HEIGHT + 4;
+/// 最初のエントリの箱の左端。
 const LEFT: usize = 138;
-const CELL: usize = 62;
+/// エントリの箱を並べる間隔。箱の右に隙間をとる。
+const CELL: usize = BOX_WIDTH + 2;
 /// 害を示す色のクラス。
 const HARM: &str = "dg-harm";
 
@@ -23,7 +31,7 @@ pub(crate) struct LogFigure<'a> {
     pub(crate) cluster: Cluster,
     /// 時間を進める手は含めない。時系列の図と、手の番号をそろえるためである
     pub(crate) actions: &'a [Action],
-    /// 描く手の番号。1 から数える
+    /// 描く手の番号。1 から数える。`Arrive` と、応答のない `Send` は選べない
     pub(crate) steps: &'a [usize],
     /// 投票した相手も添えるか
     pub(crate) shows_votes: bool,
@@ -44,7 +52,7 @@ impl Canvas {
         let top = self.bottom;
         let baseline = top + 20;
         self.parts.push(format!(
-            "<path class=\"dg-rule\" d=\"M0 {top}H324\"/>\
+            "<path class=\"dg-rule\" d=\"M0 {top}H{WIDTH}\"/>\
              <text class=\"dg-bold dg-start\" x=\"2\" y=\"{baseline}\">手 {number}</text>\
              <text class=\"dg-start\" x=\"46\" y=\"{baseline}\">{heading}</text>"
         ));
@@ -87,7 +95,7 @@ impl LogFigure<'_> {
     /// 手を順に実行し、選んだ手の直後の状態を描く。
     pub(crate) fn draw(&self) -> Result<Drawing, ChapterError> {
         // 凡例の下から描き始める。
-        let mut canvas = Canvas { parts: vec![LEGEND.to_owned()], words: Vec::new(), bottom: 24 };
+        let mut canvas = Canvas { parts: vec![legend()], words: Vec::new(), bottom: 24 };
         // コミット済みのエントリは、描かない手の分も覚えておく。
         let mut committed = Vec::new();
         for (number, step) in (1..).zip(self.cluster.replay(self.actions)?) {
@@ -97,7 +105,7 @@ impl LogFigure<'_> {
             }
         }
         let Canvas { parts, words, bottom } = canvas;
-        let svg = format!("<svg viewBox=\"0 0 324 {bottom}\">\n{}\n</svg>\n", parts.join("\n"));
+        let svg = format!("<svg viewBox=\"0 0 {WIDTH} {bottom}\">\n{}\n</svg>\n", parts.join("\n"));
         Ok(Drawing { title: self.title.to_owned(), svg, words })
     }
 
@@ -112,7 +120,7 @@ impl LogFigure<'_> {
         canvas.heading(number, &self.summary(number, step));
         if let Action::Send(from, to, ..) = step.action {
             // 矢印は、ノードの箱の中央の高さを結ぶ。
-            let [from, to] = [from, to].map(|id| canvas.bottom + id * ROW + 17);
+            let [from, to] = [from, to].map(|id| canvas.bottom + id * ROW + BOX_HEIGHT / 2);
             let is_refused = self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused);
             canvas.parts.push(arrow(from, to, is_refused));
         }
@@ -146,7 +154,8 @@ impl LogFigure<'_> {
         let middle = top + 22;
         let lower = top + 30;
         canvas.parts.push(format!(
-            "<rect class=\"dg-frame{class}\" x=\"24\" y=\"{top}\" width=\"106\" height=\"35\" rx=\"8\"/>\
+            "<rect class=\"dg-frame{class}\" x=\"24\" y=\"{top}\" \
+             width=\"106\" height=\"{BOX_HEIGHT}\" rx=\"8\"/>\
              <text class=\"dg-name\" x=\"43\" y=\"{middle}\">{who}</text>\
              <text class=\"dg-note dg-start{class}\" x=\"62\" y=\"{upper}\">{role}</text>\
              <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
@@ -159,7 +168,8 @@ impl LogFigure<'_> {
             let vote =
                 node.voted_for().map_or("投票なし".to_owned(), |it| name(it) + " に投票");
             canvas.parts.push(format!(
-                r#"<text class="dg-note dg-end" x="322" y="{middle}">{vote}</text>"#
+                r#"<text class="dg-note dg-end" x="{}" y="{middle}">{vote}</text>"#,
+                WIDTH - 2
             ));
             words = format!("{words}{vote}。");
         }
@@ -167,11 +177,14 @@ impl LogFigure<'_> {
     }
 
     /// 手 `number` の直後に、落ちたままか。
-    /// モデルはそれを、再起動したノードを二度と動かさないことで表す。
+    ///
+    /// モデルには、落ちたままという状態がない。そこで、再起動したあと、実行の最後まで
+    /// ほかのノードと通信せず、立候補も再起動もしないノードを、落ちたままとみなす。
     fn is_down(&self, id: usize, number: usize) -> bool {
         let involves = |action: &Action| match *action {
             Action::Send(from, to, ..) => from == id || to == id,
             Action::Campaign(node) | Action::Restart(node) => node == id,
+            // `Ask` と `Note` は数えない。再起動したノードはフォロワーで、ログに追加しない。
             _ => false,
         };
         let last = self.actions.iter().rposition(involves);
@@ -210,18 +223,23 @@ impl LogFigure<'_> {
                 format!("{} が落ちる", name(id))
             }
             (Action::Restart(id), _) => format!("{} が再起動", name(id)),
-            // この図には選ばない手である。
-            (Action::Send(..) | Action::Arrive(_) | Action::Tick, _) => String::new(),
+            (Action::Send(..) | Action::Arrive(_) | Action::Tick, _) => {
+                unreachable!("手 {number} には見出しがないので、`steps` には選べない")
+            }
         }
     }
 }
 
 /// 図の上端に置く凡例。
-const LEGEND: &str = r#"<g class="dg-dim dg-note dg-start">
-<text x="24" y="15">ノード</text><text x="138" y="15">ログ</text>
+fn legend() -> String {
+    format!(
+        r#"<g class="dg-dim dg-note dg-start">
+<text x="24" y="15">ノード</text><text x="{LEFT}" y="15">ログ</text>
 <rect class="dg-box dg-dashed" x="178" y="5" width="12" height="12"/><text x="193" y="15">未コミット</text>
 <rect class="dg-solid" x="259" y="5" width="12" height="12"/><text x="274" y="15">コミット</text>
-</g>"#;
+</g>"#
+    )
+}
 
 /// ノードの役割の名前と、それを描くときに足すクラス。クラスは、区切りの空白から始まる。
 fn role(node: &Node, is_down: bool) -> (&'static str, &'static str) {
@@ -268,12 +286,13 @@ fn cell(entry: Entry, is_committed: bool, left: usize, top: usize) -> String {
         if entry.command == Command::Noop { "no-op".to_owned() } else { describe(entry.command) };
     let colour = colour(entry.command);
     let term = entry.term;
-    let center = left + 30;
+    let center = left + BOX_WIDTH / 2;
     let upper = top + 15;
     let lower = top + 30;
     format!(
         "<g class=\"{colour}\">\
-         <rect class=\"{shape}\" x=\"{left}\" y=\"{top}\" width=\"60\" height=\"35\"/>\
+         <rect class=\"{shape}\" x=\"{left}\" y=\"{top}\" \
+         width=\"{BOX_WIDTH}\" height=\"{BOX_HEIGHT}\"/>\
          <text class=\"dg-note{ink}\" x=\"{center}\" y=\"{upper}\">{what}</text>\
          <text class=\"dg-note{ink}\" x=\"{center}\" y=\"{lower}\">ターム {term}</text></g>"
     )

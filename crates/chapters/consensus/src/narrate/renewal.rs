@@ -5,26 +5,36 @@ use model_check::{Label, Narrate, NotEnabled, Transition};
 use sim::rival_lanes;
 
 use super::{Notes, draw_steps, mark, name, show_clients, tick, tick_label, with_nodes};
+use crate::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};
 use crate::renewal::Task::{Renewal, Revocation};
 use crate::renewal::{Action, NEW, Renewals, State};
 
 /// (主語, 印, 文)。時刻が進む手にはない。
 fn words(action: Action) -> Option<(String, &'static str, &'static str)> {
     Some(match action {
-        Action::Elect => (name(NEW), "当選", "が当選し、リースを数え直す。N1 はそれを知らない。"),
-        Action::Begin(node, Renewal) => (name(node), "延長", "が A の延長を受け取り、数え直す。"),
-        Action::Begin(node, Revocation) => (name(node), "失効", "が、A のリースを数え終えた。"),
-        Action::Confirm(node) => (name(node), "確認", "が、まだリーダーだと過半数に確かめた。"),
-        Action::Finish(node, Renewal) => (name(node), "応答", "が、延長に成功したと A に答えた。"),
-        Action::Finish(node, Revocation) => (name(node), "破棄", "の送った破棄がコミットされた。"),
-        Action::Acquire => ("B".to_owned(), "取得", "が取得した。"),
-        Action::Tick => return None,
+        Elect => (name(NEW), "当選", "が当選し、リースを数え直す。N1 はそれを知らない。"),
+        Begin(node, Renewal) => (name(node), "延長", "が A の延長を受け取り、数え直す。"),
+        Begin(node, Revocation) => (name(node), "失効", "が、A のリースを数え終えた。"),
+        Confirm(node) => (name(node), "確認", "が、まだリーダーだと過半数に確かめた。"),
+        Finish(node, Renewal) => (name(node), "応答", "が、延長に成功したと A に答えた。"),
+        Finish(node, Revocation) => (name(node), "破棄", "の送った破棄がコミットされた。"),
+        Acquire => ("B".to_owned(), "取得", "が取得した。"),
+        Tick => return None,
     })
 }
 
 impl Narrate for Renewals {
     fn key(&self, action: Action) -> String {
-        format!("{action:?}")
+        match action {
+            Elect => "elect".to_owned(),
+            Begin(node, Renewal) => format!("renew-{}", name(node)),
+            Begin(node, Revocation) => format!("revoke-{}", name(node)),
+            Confirm(node) => format!("confirm-{}", name(node)),
+            // 1 つのノードが進める処理は一度に 1 つなので、種類を書かなくても名前は重ならない。
+            Finish(node, _) => format!("finish-{}", name(node)),
+            Acquire => "acquire".to_owned(),
+            Tick => "tick".to_owned(),
+        }
     }
 
     fn label(&self, _: &State, action: Action) -> Label {
@@ -43,12 +53,12 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
         None => tick(pen, notes, step.before.valid(), step.after.valid()),
     }
     match step.action {
-        Action::Finish(node, Renewal) => {
+        Finish(node, Renewal) => {
             pen.arrow([&name(node), "A"], true, "");
             pen.say(&format!("A の期限は {} 秒になる。", notes.now + step.after.remaining));
         }
         // 古いリーダーの破棄は、新しいリーダーに転送される。
-        Action::Finish(node, Revocation) if node != step.after.leader => {
+        Finish(node, Revocation) if node != step.after.leader => {
             pen.arrow([&name(node), &name(NEW)], true, "");
         }
         _ => {}

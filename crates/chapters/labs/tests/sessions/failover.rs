@@ -155,6 +155,7 @@ fn run(name: &str, twists: &[Twist]) -> Result<[String; 5]> {
 #[test]
 fn promotions_are_as_recorded() -> Result<()> {
     let header = ["実験", "A のトークン", "B のトークン", "正しい在庫", "残った在庫"];
+    // 記録は、表の名前と行の組を並べる。src/sessions.rs は、同じ名前の最初の行を見出しにする。
     let mut rows = vec![("postgres_failover", header.map(str::to_owned))];
     for (name, twists) in CASES {
         rows.push(("postgres_failover", run(name, twists)?));

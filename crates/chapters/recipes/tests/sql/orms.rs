@@ -105,6 +105,7 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
         // 正しければ A は拒否され、在庫は B の 5 個だけを引いた 95 になる。
         let harm = match (reply.is_ok(), server.stock()?) {
             (false, 95) => {
+                // `{name}` は、`number` が場面の名前に置き換える。残るのは B の 1 件である。
                 let recorded =
                     server.number("SELECT count(*) FROM inbox WHERE id LIKE '{name}-%'")?;
                 ensure!(recorded == 1, "拒否された A の記録が残っている");

@@ -5,6 +5,7 @@
 //! そこで、どの対策も必ず試されるように急所をねらい、その順序と相手と、
 //! 間に挟む故障をシードで決める。
 
+use self::Attack::{CrashBefore, LateWrite, LoseReply, WriteAfterRead};
 use super::accidents::{pause_before, until_inspecting};
 use super::nemesis::VERBS;
 use super::random::Random;
@@ -34,16 +35,16 @@ enum Attack {
 
 /// 1 つにつき、3 人が 1 件ずつ注文を処理する。
 const ATTACKS: [Attack; 10] = [
-    Attack::LateWrite,
-    Attack::LateWrite,
-    Attack::WriteAfterRead(None),
-    Attack::WriteAfterRead(Some(Role::Lock)),
-    Attack::WriteAfterRead(Some(Role::Store)),
-    Attack::CrashBefore(Verb::Ship),
-    Attack::CrashBefore(Verb::Release),
-    Attack::LoseReply(Verb::Acquire),
-    Attack::LoseReply(Verb::Write),
-    Attack::LoseReply(Verb::Ship),
+    LateWrite,
+    LateWrite,
+    WriteAfterRead(None),
+    WriteAfterRead(Some(Role::Lock)),
+    WriteAfterRead(Some(Role::Store)),
+    CrashBefore(Verb::Ship),
+    CrashBefore(Verb::Release),
+    LoseReply(Verb::Acquire),
+    LoseReply(Verb::Write),
+    LoseReply(Verb::Ship),
 ];
 
 /// 故障の中で 30 件の注文を処理する。同じ `seed` なら、同じ注文に同じ故障を入れる。
@@ -84,25 +85,33 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
 
 impl Attack {
     /// 初めの 2 人に注文を渡し、故障を起こす。落ちたワーカーの注文は、3 人目に届く。
+    ///
+    /// `LateWrite` の 1 人目は、止めたままで戻る。続く [`Run::settle`] が、
+    /// 2 人目が注文を終えたところで再開させる。
     fn carry_out(self, run: &mut Run, [first, second, third]: [Lane; 3], orders: [Order; 3]) {
+        // どの故障も、1 人目がねらいの呼び出しをする直前に起こす。
         run.start_with(first, orders[0]);
         match self {
-            Attack::LateWrite | Attack::WriteAfterRead(_) => pause_before(run, first, Verb::Write),
-            Attack::CrashBefore(verb) => {
+            LateWrite | WriteAfterRead(_) => pause_before(run, first, Verb::Write),
+            CrashBefore(verb) => {
                 run.until_before(first, verb);
                 run.play(Move::Crash(first, Some(third)));
             }
-            Attack::LoseReply(verb) => {
+            LoseReply(verb) => {
                 run.until_before(first, verb);
                 run.play(Move::Call(first, Delivery::ReplyLost));
             }
         }
+
         // ロックサーバーは、1 人目のリースが残っている間に落とす。
-        if let Attack::WriteAfterRead(Some(Role::Lock)) = self {
+        if let WriteAfterRead(Some(Role::Lock)) = self {
             run.play(Move::Restart(Restart::of(Role::Lock, Loss::Nothing)));
         }
+
+        // `WriteAfterRead` だけは、2 人目が読み終えて検品している間に、1 人目を再開させる。
+        // ほかの故障では、2 人目に注文を渡すだけで、あとは成り行きに任せる。
         run.start_with(second, orders[1]);
-        if let Attack::WriteAfterRead(server) = self {
+        if let WriteAfterRead(server) = self {
             until_inspecting(run, second);
             // ストアは、2 人目が読んでから、1 人目の古い書き込みが届くまでの間に落とす。
             if server == Some(Role::Store) {

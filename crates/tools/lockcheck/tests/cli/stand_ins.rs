@@ -7,6 +7,16 @@
 //! - `drop`、`holds`: 解放する、持ち主かを確かめる
 //! - `issue`: 取得とは別に、次のトークンを発行する
 //! - `read`、`write`: 資源を読む、数を書く。持ち主の欄には、トークンを入れる
+//!
+//! クライアントの違いは、[`cast`] に渡す名前で選ぶ。中身は、その名前で分岐する箇所に書いてある。
+//!
+//! - 正しい設計: `lease`、`quorum`、`exits`、`slow`
+//! - 操作を 2 回に分ける欠陥: `two_step_wait`、`two_step_token`、`two_step_renew`、
+//!   `two_step_release`、`two_step_write`
+//! - 時間の欠陥: `from_reply`、`no_deadline`、`wall_clock`、`whole_seconds`、`impatient`
+//! - 延長と通知の欠陥: `tired`、`keeps_renewing`、`tells_once`
+//! - 持ち主と再入の欠陥: `same_owner`、`shared_slot`、`uncounted`
+//! - 通信の欠陥: `leaky`、`one_take`、`one_extend`
 
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -120,9 +130,12 @@ fn execute(line: &str) -> Result<u64> {
     let by = by.parse()?;
     let number = number.parse()?;
     let path = format!("{}/{name}", variable("DATA"));
-    // 初めて使う名前にはファイルがないので、空の記録から始める。
-    let mut record: Record =
-        serde_json::from_slice(&fs::read(&path).unwrap_or_default()).unwrap_or_default();
+    // 初めて使う名前では、ここで空のファイルができるので、空の記録から始める。
+    let mut file = fs::File::options().write(true).create(true).truncate(false).open(&path)?;
+    let mut record = match fs::read(&path)?.as_slice() {
+        [] => Record::default(),
+        saved => serde_json::from_slice(saved)?,
+    };
 
     let is_free = record.expiry <= wall_clock();
     let is_owner = !is_free && (by == record.owner || by == 0);
@@ -141,7 +154,6 @@ fn execute(line: &str) -> Result<u64> {
     }
 
     // 切り詰めや名前の変更は、ディスクへの書き出しを待つことがある。同じ長さで、1 回で上書きする。
-    let mut file = fs::File::options().write(true).create(true).truncate(false).open(path)?;
     file.write_all(format!("{:256}", json!(record).to_string()).as_bytes())?;
     Ok(match op {
         "take" | "issue" => record.token,
@@ -201,10 +213,11 @@ fn vote_checked(flaw: &str, check: &str, op: &str, by: u64, number: u64) -> Resu
     }
 }
 
-/// クライアントの時計。単位はミリ秒である。
+/// クライアントの時計。単位はミリ秒である。`Lease::since` の 0 と区別するため、0 は返さない。
 fn clock() -> u64 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
-    if is("wall_clock") { wall_clock() } else { START.elapsed().as_millis() as u64 }
+    // wall_clock は、単調増加する時計の代わりに、巻き戻ることのある時計を使う。
+    if is("wall_clock") { wall_clock() } else { 1 + START.elapsed().as_millis() as u64 }
 }
 
 /// 標準出力に 1 行を書く。`println!` は、テストハーネスに捕まるので使えない。
@@ -216,7 +229,7 @@ fn sleep(milliseconds: u64) {
     thread::sleep(Duration::from_millis(milliseconds));
 }
 
-/// サーバーに置く期間。
+/// サーバーに置く期間。whole_seconds は、秒未満を切り捨てる(最短は 1 秒)。
 fn term() -> u64 {
     if is("whole_seconds") { (*TTL / 1000).max(1) * 1000 } else { *TTL }
 }
@@ -226,9 +239,11 @@ fn term() -> u64 {
 struct Lease {
     owner: u64,
     token: u64,
-    /// 最後に成功した取得か延長を、送った時刻。失ったと分かれば 0 にする
+    /// 最後に成功した取得か延長を、送った時刻。
+    /// `watch` は、延長をやめるときに 0 にして、`guard` に伝える
     since: AtomicU64,
-    /// 解放したか、失った
+    /// 解放したか、`guard` が喪失を確定した。
+    /// `since` が 0 でもこれが偽なら、失ったことをまだ `guard` が処理していない
     is_over: AtomicBool,
     /// 再入して、まだ解放していない回数
     reentries: AtomicU64,
@@ -237,7 +252,7 @@ struct Lease {
 impl Lease {
     /// サーバーには尋ねず、手元の時計で、まだ持っているかを判断する。
     fn is_held(&self) -> bool {
-        // TTL の 1 割は、マージンとして使わない。
+        // TTL の 1 割は、マージンとして使わない。no_deadline は、期限を過ぎても持っているとする。
         let is_fresh = clock() < self.since.load(SeqCst) + *TTL * 9 / 10 || is("no_deadline");
         self.token > 0 && !self.is_over.load(SeqCst) && is_fresh
     }
@@ -274,11 +289,13 @@ impl Lease {
         }
         // 解放で終わったなら、知らせない。
         let was_released = self.is_over.swap(true, SeqCst);
+        // tells_once は、プロセスで最初の喪失しか知らせない。
         if was_released || (is("tells_once") && HAS_TOLD.load(SeqCst)) {
             return;
         }
         HAS_TOLD.store(true, SeqCst);
         say(&json!({"ev": "lost", "thread": thread}));
+        // exits は、失ったらプロセスごと終了する。
         if is("exits") {
             exit(1);
         }
@@ -286,6 +303,7 @@ impl Lease {
 
     /// 再入していれば回数を減らし、そうでなければ解放する。解放しなかったら 0 を返す。
     fn release(&self) -> Result<u64> {
+        // uncounted は、再入の回数を見ず、内側の解放でロックを手放す。
         if self.is_held() && self.reentries.load(SeqCst) > 0 && !is("uncounted") {
             return Ok(self.reentries.fetch_sub(1, SeqCst));
         }
@@ -304,8 +322,7 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
     let serial = if is("same_owner") { 1 } else { COUNT.fetch_add(1, SeqCst) };
     // プロセス ID と通し番号をつなぎ、取得ごとに違う値にする。same_owner は、同じ値を使い回す。
     let owner = (u64::from(process::id()) << 32) | serial;
-    // `Lease::since` の 0 は、失ったことを表すので避ける。
-    let sent = clock().max(1);
+    let sent = clock();
 
     // two_step_wait は、待つ取得でだけ、期限なしで取ってから期限をつける。
     let is_split = waits && is("two_step_wait");
@@ -342,6 +359,7 @@ fn acquire(slot: &Mutex<Arc<Lease>>, thread: usize, wait_ms: u64) -> Result<u64>
         return Ok(held.token);
     }
     let since = Instant::now();
+    // impatient は、指定された時間より早くあきらめる。
     let longest = if is("impatient") { wait_ms / 4 } else { wait_ms };
     let lease = loop {
         match attempt(wait_ms > 0)? {
@@ -376,13 +394,15 @@ fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request)
         }
         Op::Cancel { .. } => bail!("宣言していない"),
     };
+    // slow は、どの応答も遅れて返す。
     if is("slow") {
         sleep(*TTL / 10);
     }
     Ok(match op {
         _ if answer == 0 => json!({"id": id, "r": "no"}),
+        // quorum は、ノードごとにトークンを数えるので、トークンを返さない。
         Op::Acquire { .. } if !is("quorum") => json!({"id": id, "r": "yes", "token": answer}),
-        // サーバーが読み取りの値に足した 1 を引く。
+        // 読み取りでは、サーバーが足した 1 を引くと値になる。ほかの操作の `value` は使われない。
         _ => json!({"id": id, "r": "yes", "value": answer - 1}),
     })
 }
@@ -405,6 +425,7 @@ fn adapt() -> Result<()> {
         let request: Request = serde_json::from_value(line)?;
         let slots = Arc::clone(&slots);
         thread::spawn(move || {
+            // shared_slot は、スレッドを区別しないので、別のスレッドの取得を再入とみなす。
             let slot = &slots[if is("shared_slot") { 0 } else { thread }];
             let failed =
                 |error| json!({"id": request.id, "r": "unknown", "msg": format!("{error}")});

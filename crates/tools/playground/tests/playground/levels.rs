@@ -8,9 +8,12 @@ use playground::{Level, Role, Session, View};
 use snapshots::Design;
 
 /// 調べる課題。`LEVEL` がなければ、すべてである。
-fn levels() -> impl Iterator<Item = Level> {
+fn levels() -> Vec<Level> {
     let prefix = std::env::var("LEVEL").unwrap_or_default();
-    playground::LEVELS.iter().copied().filter(move |level| level.id.starts_with(&prefix))
+    let mut levels = playground::LEVELS.to_vec();
+    levels.retain(|level| level.id.starts_with(&prefix));
+    assert!(!levels.is_empty(), "LEVEL={prefix} で始まる課題がない");
+    levels
 }
 
 /// `address` の設計を探索する。見つけた手順で本当に勝てることも確かめる。
@@ -98,8 +101,7 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
 fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     let mut too_large = Vec::new();
     // ふだんは攻める側の課題だけを、`FULL=1` ではすべてを調べる。
-    let is_checked = |role| role == Role::Attack || golden::is_full();
-    for level in levels().filter(|level| is_checked(level.role)) {
+    for level in levels().into_iter().filter(|it| it.role == Role::Attack || golden::is_full()) {
         for address in level.designs() {
             if Session::open(&address)?.state_count().is_none() {
                 too_large.push(address);

@@ -1,6 +1,12 @@
 #!/usr/bin/env bash
 # consul lock は、接続先のエージェントが応答しなくなると、ロックがほかへ渡っても、
 # 起動したコマンドを止めない。
+#
+# リポジトリのルートから実行する。再現すれば 0 で終わる。
+# Consul が必要である。
+# 先に crates/tools/lockcheck/adapters/commands/install を実行しておく。
+
+# common.bash は一時ディレクトリに移るので、パスはその前に求める。
 PATH=$PATH:$PWD/target/lockcheck/commands/bin
 source "$(dirname "$0")/common.bash"
 # 続いた 4 つのポートを使う。ほかの実行と重なりにくいように、プロセス ID から選ぶ。

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # 3.4 の etcdctl lock は、順番を待つ間にリースが失効しても、
 # 前の持ち主が解放するとコマンドを起動する。
+#
+# どのディレクトリからでも実行できる。再現すれば 0 で終わる。
+# etcd と etcdctl を入れておく。
 source "$(dirname "$0")/common.bash"
 start_etcd
 

@@ -1,5 +1,8 @@
 #!/usr/bin/env bash
 # etcdctl lock は、リースが失効してロックがほかへ渡っても、起動したコマンドを止めない。
+#
+# どのディレクトリからでも実行できる。再現すれば 0 で終わる。
+# etcd と etcdctl を入れておく。
 source "$(dirname "$0")/common.bash"
 start_etcd
 

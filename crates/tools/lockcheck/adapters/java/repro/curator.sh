@@ -1,5 +1,12 @@
 #!/usr/bin/env bash
+# Curator の InterProcessMutex は、セッションを失ったあとでも、再入の acquire を成功させる。
 # 使い捨ての ZooKeeper を起動し、ReenterAfterLoss.java を動かす。
+#
+# リポジトリのルートから実行する。再現すれば 0 で終わる。
+# ZooKeeper、JDK、Maven が必要である。ZooKeeper の場所は、ZOOKEEPER_CLASSPATH で変えられる。
+# 先に crates/tools/lockcheck/adapters/java/install を実行しておく。
+
+# common.bash は一時ディレクトリに移るので、パスはその前に求める。
 root=$PWD
 here=$(realpath "$(dirname "$0")")
 source "$(dirname "$0")/../../commands/repro/common.bash"

@@ -1,5 +1,12 @@
 #!/usr/bin/env bash
+# Redisson の tryLock に割り込むと、例外になるのに取得は続き、キーが延長され続ける。
 # 使い捨ての Redis を起動し、InterruptedAcquire.java を動かす。
+#
+# リポジトリのルートから実行する。再現すれば 0 で終わる。
+# Redis、JDK、Maven が必要である。
+# 先に crates/tools/lockcheck/adapters/java/install を実行しておく。
+
+# common.bash は一時ディレクトリに移るので、パスはその前に求める。
 root=$PWD
 here=$(realpath "$(dirname "$0")")
 source "$(dirname "$0")/../../commands/repro/common.bash"

@@ -1,5 +1,10 @@
 #!/usr/bin/env bash
+# ShedLock は、A が COMMIT の前に止まると、lockAtMostFor を過ぎても B を行ロックで待たせる。
 # 使い捨ての PostgreSQL を起動し、StalledCommit.java を動かす。
+#
+# リポジトリのルートから実行する。再現すれば 0 で終わる。
+# PostgreSQL、JDK、Maven が必要である。
+# 先に crates/tools/lockcheck/adapters/java/install を実行しておく。
 set -euo pipefail
 # Debian は、PostgreSQL のコマンドを PATH の外に置く。
 PATH=$PATH$(printf ':%s' /usr/lib/postgresql/*/bin)
