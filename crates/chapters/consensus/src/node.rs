@@ -221,7 +221,7 @@ impl Node {
         Some(Message { from: to, to: from, term, body })
     }
 
-    /// 応答を、票か、複製の進み具合として数える。
+    /// 応答を、票か、レプリケーションの進み具合として数える。
     fn on_reply(&mut self, rules: &Rules, reply: &Message) {
         if rules.has(Rule::IgnoreOld) && self.is_stale(reply) {
             return;

@@ -50,7 +50,7 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
 /// 手を試す順番を待っている状態。
 struct Waiting<State, Memory> {
     /// 状態と、見張りの覚えていること。
-    /// 箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する
+    /// 箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する。
     node: Box<(State, Memory)>,
     /// 見つけた順の番号。`origins` の添字である
     number: usize,

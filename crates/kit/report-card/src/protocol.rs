@@ -60,7 +60,7 @@ pub struct Ready {
     #[serde(default)]
     pub can: Vec<Capability>,
     /// 実際の TTL かセッションのタイムアウト(ミリ秒)。
-    /// 省かれていれば 0 で、lockcheck が渡した値で埋める
+    /// 省かれていれば 0 で、lockcheck が渡した値で埋める。
     #[serde(default, deserialize_with = "milliseconds")]
     pub ttl_ms: u64,
     /// TTL より早く失効してよい長さ(ミリ秒)

@@ -349,7 +349,7 @@ impl Sketch {
         self.pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
     }
 
-    /// 「在庫」のレーンと事実を合わせる。ストアがまだトークンを見ていなければ、最大は「?」と書く。
+    /// 「在庫」のレーンと事実を合わせる。ストアがまだトークンを見ていなければ、最大は `?` と書く。
     fn show_stock(&mut self) {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());

@@ -22,7 +22,7 @@ pub struct View {
     /// 時刻を、秒に切り捨てずにミリ秒で描くか
     pub in_millis: bool,
     /// 読者が動かしている途中の実行なら、初めから並べておくレーン。
-    /// [`draw_live`](crate::draw_live) に渡す
+    /// [`draw_live`](crate::draw_live) に渡す。
     pub live: &'static [Lane],
     /// 破れたら、害の印をつける性質
     pub properties: Properties,

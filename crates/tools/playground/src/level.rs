@@ -8,7 +8,7 @@ use crate::game::Game;
 #[derive(Clone, Copy)]
 pub struct Level {
     /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。
-    /// 変えると、送られたリンクが切れる
+    /// 変えると、送られたリンクが切れる。
     pub id: &'static str,
     /// 題
     pub title: &'static str,

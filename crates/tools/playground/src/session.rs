@@ -90,7 +90,7 @@ pub struct Advice {
     /// 最短の手順を打ち終えた局面のアドレス
     pub attack: Option<String>,
     /// 途中で壊せなくなったときの案内。
-    /// 初めから壊せない課題では、答えを明かさないように `None` になる
+    /// 初めから壊せない課題では、答えを明かさないように `None` になる。
     pub dead_end: Option<DeadEnd>,
 }
 

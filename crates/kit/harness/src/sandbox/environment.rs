@@ -65,12 +65,12 @@ struct Server {
 pub struct Sandbox {
     pub(super) options: Options,
     /// `servers` より先に drop する。
-    /// 逆にすると、PostgreSQL が共有メモリを片づける前に SIGKILL を受ける
+    /// 逆にすると、PostgreSQL が共有メモリを片づける前に SIGKILL を受ける。
     cleanup: Cleanup,
     servers: Vec<Server>,
     /// 使うポートと同じ番号の UDP ソケット。
     /// ノードを落としている間も、ほかのサンドボックスに番号を取らせない。
-    /// サーバーに譲ったソケットは `None` にして残す。要素の数で、次の番号を決めるからである
+    /// サーバーに譲ったソケットは `None` にして残す。要素の数で、次の番号を決めるからである。
     ports: Vec<Option<UdpSocket>>,
 }
 

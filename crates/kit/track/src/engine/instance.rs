@@ -39,7 +39,7 @@ impl Input {
 #[allow(missing_docs)]
 pub enum Output {
     /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。
-    /// 起動への応答は `OK` である
+    /// 起動への応答は `OK` である。
     Reply { reply: Reply, operations: Vec<Operation> },
     /// ワーカーが、ソースの `line` 行目で呼び出しの答えを待っている。行が分からなければ 0
     Call { call: Call, line: u32 },

@@ -129,7 +129,7 @@ pub struct Parts<'a> {
     /// 実行済みの入力の列。覚えない設定では `None`
     known: Option<fingerprint::Map<Part>>,
     /// 動かしたままのものと、それが受けた入力の列の [`Node::key`]。最後に使ったものが末尾にある。
-    /// 続きの入力なら、初めから実行し直さずに済む
+    /// 続きの入力なら、初めから実行し直さずに済む。
     running: Vec<(u64, Box<dyn Instance>)>,
 }
 

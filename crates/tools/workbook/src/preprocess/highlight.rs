@@ -19,7 +19,7 @@ struct Language {
     /// 文法に足す、行をまたげる字句の種類と、始まりと終わりの正規表現
     blocks: &'static [(&'static str, &'static str, &'static str)],
     /// synoptic の文法に足す、字句の種類と正規表現。
-    /// 同じ位置から始まる字句は、もとの文法が優先される
+    /// 同じ位置から始まる字句は、もとの文法が優先される。
     additions: &'static [(&'static str, &'static str)],
 }
 

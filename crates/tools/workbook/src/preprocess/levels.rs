@@ -278,7 +278,7 @@ mod tests {
         check(Levels::collect(root.path(), &pages))
     }
 
-    /// ページ `a` に zombie を、`b` に fenced と choose を置いた本での、課題 `id` の HTML。
+    /// ページ `a` に `zombie` を、`b` に `fenced` と `choose` を置いた本での、課題 `id` の HTML。
     fn block(id: &str) -> String {
         let markdown = ["{{#level zombie}}", "{{#level fenced}}\n\n{{#level choose}}"];
         with_levels(markdown, |levels| levels.unwrap().block(id, &page("a")).unwrap())

@@ -18,7 +18,7 @@ struct Adapter {
 }
 
 impl Adapter {
-    /// `request` の操作を実行し、成功したかを返す。
+    /// `request` を実行し、成功したかを返す。
     async fn run(&mut self, request: &Value) -> Result<bool, LockError> {
         match (request["op"].as_str(), &self.lock) {
             (Some("acquire"), _) => {

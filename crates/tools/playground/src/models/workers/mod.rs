@@ -80,7 +80,7 @@ impl Scene {
 struct Workers {
     scene: Scene,
     /// プログラムの部品。
-    /// エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない
+    /// エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない。
     parts: RefCell<Parts<'static>>,
 }
 
