@@ -614,6 +614,10 @@ fn passes_lockcheck(language: &str, database: Database) -> Result<()> {
     let app = app(language, database)?.with("SETUP", &setup);
     let mut lockcheck = Command::new(env!("CARGO"));
     lockcheck.args(["run", "-q", "-p", "lockcheck", "--", "run", "--server", database.name()]);
+    // JVM は起動が重い。並べすぎると、混んだマシンでは延長が遅れて、判定できない実行が残る。
+    if language == "java" {
+        lockcheck.args(["--jobs", "8"]);
+    }
     lockcheck.args(["--patience", &PATIENCE.as_secs().to_string(), "--"]);
     let output = lockcheck.args(&app.command).envs(app.env).output()?;
     let report = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
