@@ -3,9 +3,12 @@
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::time::Duration;
 
-/// drop すると、延長をやめる。
+/// クローンも含めてすべて drop すると、延長をやめる。
+/// `Clone` なのは、これを持つクライアントを、延長するスレッドへコピーするためである。
+/// 持ったままコピーすると延長が止まらないので、取得し直す前には必ず解放する。
 #[derive(Clone)]
 pub(super) struct Renewal {
+    /// 何も送らない。チャネルの閉じることが、やめる合図になる
     _stop: Sender<()>,
 }
 

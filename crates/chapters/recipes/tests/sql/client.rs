@@ -7,10 +7,13 @@
 //!
 //! | `op` | アプリケーションがすること |
 //! |---|---|
-//! | `job` | 本文の `run` で、注文 `orders` を処理する。計算の代わりに注文の `sql` を実行し、`inner` があれば、その名前のリースを入れ子に取る |
+//! | `job` | 本文の `run` で、注文 `orders` を処理する |
 //! | `again` をつけた `write` | 1 つのトランザクションで、同じ行を 2 回書く |
 //! | `bare` | トランザクションでないものを順に渡して `write` を呼び、最後のエラーを返す |
 //! | `fail` をつけた `release` | 処理を例外で終える |
+//!
+//! `job` は、計算の代わりに注文の `sql` を実行する。
+//! `inner` があれば、その名前のリースを入れ子に取る。
 
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -85,7 +88,7 @@ impl App {
         self.start_with(server, &[])
     }
 
-    /// `other` は、同じプロキシを通す倉庫のアドレスである。
+    /// プロキシを通して起動する。`other` は、同じプロキシを通す倉庫のアドレスである。
     pub fn start_with(&self, server: &Server, other: &[Address]) -> Result<Client> {
         let proxy = Proxy::open(&[std::slice::from_ref(&server.address), other].concat())?;
         // プロキシのポートはプロセスごとに違うので、ログの名前に使う。
@@ -112,9 +115,8 @@ impl App {
         let address = |port: &u16| format!("127.0.0.1:{port}");
         let mut command = Command::new(&self.command[0]);
         command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[0]));
-        if let Some(port) = proxy.ports().last() {
-            command.env("WAREHOUSE", address(port));
-        }
+        // 倉庫がなければデータベースのポートになるが、そのときのプログラムは倉庫につながない。
+        command.env("WAREHOUSE", address(&proxy.ports()[proxy.ports().len() - 1]));
         command.env("LOCK_NAME", "unused").env("LOCK_TTL_MS", LONG.to_string());
         // `with` で足した値が優先されるように、あとから設定する。
         command.envs(self.env.clone()).env("LC_ALL", "C.UTF-8");
@@ -255,7 +257,8 @@ impl Client {
             // ログはエラーに添えるだけなので、読めなければ空でよい。
             let log = || std::fs::read_to_string(&self.log).unwrap_or_default();
             let line = self.lines.recv_timeout(PATIENCE);
-            self.unread.push(line.with_context(|| format!("{value} を待っていた。\n{}", log()))?);
+            let line = line.with_context(|| format!("{value} を待っていた。\n{}", log()))?;
+            self.unread.push(line);
         }
     }
 }
