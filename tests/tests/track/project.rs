@@ -225,6 +225,8 @@ fn the_commands_print_what_the_book_shows() -> Result<()> {
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn every_accident_happens_on_real_processes_until_its_step_is_solved() -> Result<()> {
     let project = Project::beside_the_book()?;
+    // ひな型のロックサーバーは、誰にも貸さない。
+    project.cargo("accident 1", FAILS)?;
     // ステップ 3 と 4 の事故は、本に載せる出力を固定するテストが動かす。
     for step in [2, 5, 6, 7, 8, 9] {
         for solved in [step - 1, step] {

@@ -4,9 +4,9 @@ use super::accidents::Accident;
 use super::rule::Rule;
 use super::trial::Trial;
 use super::verdict::Verdict;
-use crate::engine::{Fault, Properties, Run, Setup, Subject};
+use crate::engine::{Fault, Harm, Properties, Run, Setup, Subject, What};
 use crate::process::Backend;
-use crate::protocol::Role;
+use crate::protocol::{Reply, Role};
 
 /// 1 つのステップ。判定のコードはステップの番号を知らず、ここに書かれたことだけを試す。
 #[derive(Debug)]
@@ -61,6 +61,14 @@ impl Step {
     pub fn accident(&self, subject: &dyn Subject, pace: Pace) -> Verdict {
         let mut run = pace.begin(subject);
         (self.accident.script)(&mut run);
-        Verdict::of_harm(run.story(self.accident.title), self.properties)
+        let mut verdict = Verdict::of_harm(run.story(self.accident.title), self.properties);
+        // ワーカーのない事故は、B の取得で終わる。害がなくても、取得できていなければ ✓ にしない。
+        if let Some(last) = verdict.story.events.last()
+            && let What::Exchanged(exchange) = last.what
+            && !matches!(exchange.reply, Some(Reply::Granted { .. }))
+        {
+            verdict.harm.get_or_insert(Harm::Failed("B は、ロックを取得できなかった。".to_owned()));
+        }
+        verdict
     }
 }
