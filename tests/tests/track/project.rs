@@ -166,9 +166,8 @@ impl Project {
         let printed = passed.replace(&printed, "(通ったステップの表示を省く)\n").into_owned();
 
         // 本物の時計で動かすと、拒否された取得の行と、時刻と回数が毎回変わる。
-        // やり直しの途中で相手が止まると、時計を読んだ行も出る。違いがそれだけなら、前の記録を残す。
-        let varying =
-            Regex::new(r"(?m)^.*(ACQUIRE.*(BUSY|REFUSED)| NOW ).*\n|^ *[0-9.]+ 秒|[0-9]+ 回")?;
+        // 違いがそれだけなら、前の記録を残す。
+        let varying = Regex::new(r"(?m)^.*ACQUIRE.*(BUSY|REFUSED).*\n|^ *[0-9.]+ 秒|[0-9]+ 回")?;
         let saved =
             snapshots::read(&root().join(format!("tests/tests/snapshots/track__{name}.snap")))?;
         let steady = |text: &str| varying.replace_all(text.trim(), "").into_owned();

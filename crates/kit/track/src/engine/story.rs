@@ -85,9 +85,10 @@ impl Story {
         let mut is_waiting = [false; Lane::ALL.len()];
         for (index, event) in self.events.iter().enumerate() {
             let is_shown = match event.what {
-                // 時計を読むことは、その直後に止まったときだけ見せる。どこで止まったかが分かる。
+                // 時計を読むことは、本人が直後に止まったときだけ見せる。どこで止まったかが分かる。
                 What::Exchanged(Exchange { call: Call::Now, .. }) => {
-                    self.events.get(index + 1).is_some_and(|next| next.what == What::Paused)
+                    let next = self.events.get(index + 1);
+                    next.is_some_and(|it| it.lane == event.lane && it.what == What::Paused)
                 }
                 What::Exchanged(Exchange { call: Call::Inspect, .. }) => !self.is_amid_boxes(index),
                 What::Exchanged(exchange) => {
