@@ -239,7 +239,7 @@ scenario(
       await assertStep(demo, step);
       assert.ok(await radio(demo, side).isChecked(), suffix);
 
-      // 図は画面の上のほうに来て、フォーカスを受け取る。
+      // 図は画面の上端から 200 px 以内に来て、フォーカスを受け取る。
       const { top } = await rectOf(demo);
       assert.ok(top >= 0 && top < 200, `${suffix}: 上端が ${top}`);
       await page.keyboard.press("ArrowLeft");
@@ -333,7 +333,7 @@ scenario(
     await assertAfter(0, 1, "止める");
     await assertAfter(4000, 3, "止める");
 
-    // フォーカスは「止める」にあり、Space で止まる。
+    // フォーカスは「止める」にあり、Space で止まる。5 手分の 9 秒がたっても、進まない。
     await page.keyboard.press("Space");
     await assertAfter(9000, 3, "再生");
 
@@ -384,7 +384,8 @@ scenario(
     const demo = await openDemo(page);
     await demo.locator(".pl-next").tap();
     await radio(demo, "有").tap();
-    assert.equal(await hashOf(page), `${DEMO}:1:on`);
+    // タップによるクリックは、指を離したあとに遅れて届くことがある。
+    await page.waitForURL(({ hash }) => hash === `${DEMO}:1:on`);
 
     for (const side of ["off", "on", "both"]) {
       await openDemo(page, `${DEMO}:7:${side}`);

@@ -35,7 +35,11 @@ function measureBoard(box) {
   };
 }
 
-for (const level of sample(levels.filter(isCrowded), 2)) {
+// 課題の id が変わって 1 つも選ばれなくなると、下のテストが失敗せずに消えてしまう。
+const crowded = levels.filter(isCrowded);
+assert.ok(crowded.length > 0, "isCrowded に当てはまる課題がない");
+
+for (const level of sample(crowded, 2)) {
   scenario(
     `${level.id} は、スマートフォンの 1 画面でクリアでき、ボタンが指の下から動かない`,
     SMALL_PHONE,

@@ -1,6 +1,6 @@
 // 文の中の値。押すと、いちばん近い図がその手へ動く。読んでいる行は、見失わない。
 import assert from "node:assert/strict";
-import { assertOnScreen, hashOf, historyLength, pathOf, rectOf } from "./lib/page.mjs";
+import { assertOnScreen, hashOf, historyLength, pathOf, rectOf, settle } from "./lib/page.mjs";
 import { ANIMATED, FRESH, NO_SCRIPT, scenario } from "./lib/scenario.mjs";
 import { chaptersWith } from "./lib/site.mjs";
 
@@ -58,6 +58,8 @@ scenario(
     // フォーカスは値に残る。続けて → を押しても、次のページへは移らない。
     assert.ok(await link.evaluate((element) => element === document.activeElement));
     await page.keyboard.press("ArrowRight");
+    // ページの移動は非同期なので、描画を待ってから確かめる。
+    await settle(page);
     assert.equal(pathOf(page), name, "ページがめくられた");
   },
 );
@@ -96,10 +98,15 @@ function recordTrail() {
 /** スクロールが止まるのを待ち、それまでに描かれた位置を取り出す。 */
 async function takeTrail(page) {
   const STILL_FRAMES = 20;
-  await page.waitForFunction((frames) => {
-    const latest = window.trail.slice(-frames);
-    return latest.length === frames && new Set(latest).size === 1;
-  }, STILL_FRAMES);
+  // 動き出す前の描画を「止まった」と取り違えないように、これからの描画だけを数える。
+  const start = await page.evaluate(() => window.trail.length);
+  await page.waitForFunction(
+    ([start, frames]) => {
+      const latest = window.trail.slice(start).slice(-frames);
+      return latest.length === frames && new Set(latest).size === 1;
+    },
+    [start, STILL_FRAMES],
+  );
   return page.evaluate(() => window.trail.splice(0));
 }
 

@@ -123,6 +123,7 @@ scenario("指で押すものは、44 px より小さくない", PHONE, async (pa
 
   // 目次の中のリンクは、開いてから測る。
   await page.locator("#toc-toggle").tap();
+  await page.locator("#toc.open").waitFor();
   assert.deepEqual(await probe(page, "touch"), [], "目次");
 });
 

@@ -1,6 +1,6 @@
 // リンクの先の図、表、用語の説明を、隣の小窓で見る。
 import assert from "node:assert/strict";
-import { assertAccessible, assertOnScreen, pressKeys, rectOf } from "./lib/page.mjs";
+import { assertAccessible, assertOnScreen, pressKeys, rectOf, settle } from "./lib/page.mjs";
 import { ANIMATED, PHONE, scenario } from "./lib/scenario.mjs";
 import { fileUrl } from "./lib/site.mjs";
 
@@ -17,9 +17,17 @@ const linkTo = (page, address) =>
 /** リンクからも小窓からも離れた、画面の上のほうへマウスを動かす。 */
 const moveAway = (page) => page.mouse.move(300, 60);
 
+/** 小窓を出すか消すかのタイマーが、動き終わるまで待つ。 */
+async function waitPastDelay(page) {
+  // スクロールのイベントは次の描画で届き、タイマーをかけ直す。
+  await settle(page);
+  // ページの中で計れば、マシンが混んでいても、先にかけたタイマーを追い越さない。
+  await page.evaluate((delay) => new Promise((resolve) => setTimeout(resolve, delay)), PAST_DELAY);
+}
+
 /** 待っても、小窓が出ていないこと。 */
 async function assertNoCard(page) {
-  await page.waitForTimeout(PAST_DELAY);
+  await waitPastDelay(page);
   assert.equal(await cardOf(page).count(), 0);
 }
 
@@ -59,7 +67,7 @@ scenario(
 
     // 最後に出した文献の小窓で続ける。小窓の上に移っても消えず、離れれば消える。
     await card.hover();
-    await page.waitForTimeout(PAST_DELAY);
+    await waitPastDelay(page);
     assert.ok(await card.isVisible());
     await moveAway(page);
     await card.waitFor({ state: "detached" });
@@ -81,6 +89,8 @@ scenario(
     await linkTo(page, ".html#fig-").focus();
     // キーボードで移したフォーカスにするために、1 つ前へ出てから戻る。
     await pressKeys(page, "Shift+Tab", "Tab");
+    // 滑らかなスクロールの途中で出た小窓は、いったん消える。スクロールが終わるだけの間を置く。
+    await waitPastDelay(page);
     await cardOf(page).waitFor();
     await page.keyboard.press("Escape");
     assert.equal(await cardOf(page).count(), 0);

@@ -178,6 +178,7 @@ for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
 
       // attack は初期状態から打つ。最初の手で外れた場合は、もう初期状態に戻っている。
       if (astray.length > 1) await button(box, "最初から").click();
+      await waitForStep(box, 0);
       await attack(box, zombie);
       await assertAccessible(page, ZOMBIE_BOX);
     },

@@ -67,6 +67,7 @@ for (const look of LOOKS) {
       const link = box.getByRole("link", { name: /の手 \d+$/ });
       const [step] = (await link.innerText()).match(/手 \d+$/);
       await link.click();
+      // アドレスの断片は、`#図の id:手` の形になる。
       const [figure] = (await hashOf(page)).split(":");
       assert.match(await page.locator(`${figure} .pl-count`).innerText(), new RegExp(`^${step} /`));
     },

@@ -34,12 +34,30 @@ scenario("配色は、マシンの設定に従い、選べば変わり、次の�
 });
 
 /**
+ * ページの中で動かす。`button` の文字が次に替わったら、その文字と読み上げ用の通知を
+ * `window.notice` に残す。どちらもタイマーで消えるので、あとから読むと間に合わないことがある。
+ */
+function recordNotice(button) {
+  const announcer = document.querySelector('body > [role="status"]');
+  window.notice = null;
+  const observer = new MutationObserver(() => {
+    observer.disconnect();
+    window.notice = [button.textContent, announcer.textContent];
+  });
+  observer.observe(button, { childList: true });
+}
+
+/**
  * `selector` の中のコピーのボタンを押し、コピーされた文字列を返す。
  * クリップボードを読めなくても、貼れば分かる。
  */
 async function copyFrom(page, selector) {
-  await page.locator(`${selector} .copy`).first().click();
-  await page.locator('[role="status"]', { hasText: "コピーした" }).waitFor();
+  const button = page.locator(`${selector} .copy`).first();
+  await button.evaluate(recordNotice);
+  await button.click();
+  const notice = await page.waitForFunction(() => window.notice);
+  assert.deepEqual(await notice.jsonValue(), ["コピーした", "コピーした"]);
+
   const field = await page.evaluateHandle(() =>
     document.body.appendChild(document.createElement("textarea")),
   );

@@ -38,6 +38,7 @@ const plain = (text) =>
 
 /** 見出しに当たる節と、言葉を説明している節が、結果の節 `found` の先頭に並ぶこと。 */
 function assertLeadersFirst(words, patterns, expected, found) {
+  // `defined` は、その節が説明している用語である。用語には、その全体に当たらなければならない。
   const leads = ({ heading, defined }) =>
     patterns.every(
       (pattern) =>
@@ -109,7 +110,7 @@ function assertFound(book, words, patterns, { said, results }) {
   assertLeadersFirst(words, patterns, expected, found);
 }
 
-/** aliases.toml の別名。`name` は読者の言葉で、`to` は本の言葉である。 */
+/** aliases.toml の別名。`kind` は表の名前、`name` は読者の言葉、`to` は本の言葉である。 */
 function* listAliases(tables) {
   for (const kind of ["called", "treated", "written"]) {
     for (const [to, names] of Object.entries(tables[kind])) {

@@ -20,7 +20,10 @@ const resultsOf = (page) => page.locator("#search-results a");
 const isOpen = (page) => page.locator("#search").isVisible();
 const waitForStatus = (page, hasText) => page.locator("#search-status", { hasText }).waitFor();
 
-/** `words` を打ち、結果の上に文が出るまで待つ。 */
+/**
+ * `words` を打ち、結果の上に文が出るまで待つ。待つ必要があるのは、索引が届くまでである。
+ * 届いたあとは、打つとその場で答えが替わるので、前の言葉への答えを読むことはない。
+ */
 async function searchFor(page, words) {
   await page.fill("#search-input", words);
   await waitForStatus(page, /./);

@@ -61,6 +61,7 @@ for (const { name, knob, stops } of SLIDERS) {
         const before = await pictureOf(figure);
         for (let count = 0; count < presses; count += 1) await input.press("ArrowRight");
         // 結末の言葉は押す前と同じことがあるので、まず図が替わるのを待つ。
+        // WebAssembly が届けば、押すとその場で描かれる。替わった図は、最後の値のものである。
         await page.waitForFunction(
           (before) => document.querySelector(".slider .sheet").innerHTML !== before,
           before,
@@ -125,6 +126,7 @@ scenario(
     // つながらない間は、動かしたつまみが元の値に戻る。
     await input.press("End");
     await waitForStatus(figure, "読み込めなかった");
+    // この文は、フォーカスを置いたときの失敗でも出る。End の分の失敗は、値が戻るのを見て待つ。
     await page.waitForFunction(
       (input) => input.value === input.defaultValue,
       await input.elementHandle(),

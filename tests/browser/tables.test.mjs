@@ -21,7 +21,7 @@ function measureResults(rows) {
       left: Math.round(left),
       top: Math.round(top),
       isLegible: Math.min(width, height) >= SMALLEST_CELL && parseFloat(fontSize) >= SMALLEST_FONT,
-      look: `${sign.textContent} ${sign.ariaLabel} ${backgroundColor}`,
+      look: { sign: sign.textContent, label: sign.ariaLabel, backgroundColor },
     };
   };
   return rows.map((row) => Array.from(row.querySelectorAll(".result"), measure));
@@ -45,12 +45,17 @@ function assertAligned(rows) {
 
 /** セルの見え方が「害なし」と「害あり」の 2 通りだけで、背景色が互いに違うこと。 */
 function assertTwoLooks(cells) {
-  const looks = new Set(cells.map(({ look }) => look));
-  // 並べ替えると、✓ が先になる。(?!\1) は、2 つ目の色が 1 つ目と違うことを求める。
-  assert.match(
-    [...looks].sort().join("、"),
-    /^✓ 害なし (rgb\([^)]*\))、✗ 害あり (?!\1)rgb\([^)]*\)$/,
-  );
+  const looks = cells.map(({ look }) => look);
+  const safe = looks.find(({ sign }) => sign === "✓");
+  const harm = looks.find(({ sign }) => sign === "✗");
+  assert.equal(safe?.label, "害なし", "✓ のセルがないか、読み上げが違う");
+  assert.equal(harm?.label, "害あり", "✗ のセルがないか、読み上げが違う");
+  assert.notEqual(safe.backgroundColor, harm.backgroundColor, "背景色が同じである");
+  for (const look of looks) {
+    assert.deepEqual(look, look.sign === "✓" ? safe : harm, "見え方が 3 通り以上ある");
+    // 透明な背景は、rgba(…) になる。
+    assert.match(look.backgroundColor, /^rgb\(/, "背景色が不透明でない");
+  }
 }
 
 scenario(

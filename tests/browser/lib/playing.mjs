@@ -92,7 +92,10 @@ async function chooseDesign(box, number) {
   }
 }
 
-/** 守る課題で、初めの設計が壊されるのを見てから、壊れない設計を選んでクリアする。 */
+/**
+ * 守る課題で、初めの設計が壊されるのを見てから、壊れない設計を選んで攻撃させる。
+ * その結果は、呼び出し側で待つ。
+ */
 export async function defend(box, { designs }) {
   const page = box.page();
   await keyboard(button(box, "攻撃させる"));

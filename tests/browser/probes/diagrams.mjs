@@ -19,7 +19,7 @@ const LEAST_CONTRAST = 4.5;
 /** 線の太さと角の丸みの及ぶ、図形の縁からの距離。単位は px。 */
 const EDGE = 4;
 
-/** `box` が、`frame` の上下左右のどこかから出ているか。 */
+/** `box` が、`frame` の上下左右のどこかから、半画素より多く出ているか。 */
 const isCut = (box, frame) =>
   sticksOut(box, frame) || box.top < frame.top - 0.5 || box.bottom > frame.bottom + 0.5;
 
