@@ -114,9 +114,20 @@
       link.hidden = !target || isReading || (target === page && !hash);
       if (link.hidden) continue;
       link.href = target.href + hash;
-      link.lastChild.textContent = [target.textContent, heading].filter(Boolean).join(" › ");
+      const place = heading ? `${target.textContent} › ${heading}` : target.textContent;
+      link.querySelector("span").textContent = place;
     }
     return Boolean(target);
+  }
+
+  /** 部の題に、読んだページの数を添える。印を数えるので、印をつけたあとで呼ぶ。 */
+  function showCount(part) {
+    const read = part.querySelectorAll(".toc-read").length;
+    const total = part.querySelectorAll("ol:not(.sections) > li").length;
+    const ariaLabel = `${total} ページのうち ${read} ページを読んだ`;
+    const count = make("span", { className: "toc-count", role: "img", ariaLabel });
+    count.textContent = `${read}/${total}`;
+    part.querySelector("summary").append(count);
   }
 
   /** 目次の、読んだページの印と、部ごとの読んだ数を書き直す。 */
@@ -126,15 +137,8 @@
     for (const link of finished) {
       link.append(make("span", { className: "toc-read", role: "img", ariaLabel: "読んだ" }));
     }
-    for (const part of list.querySelectorAll(".toc-part:has(.toc-read)")) {
-      const read = part.querySelectorAll(".toc-read").length;
-      const total = part.querySelectorAll("ol:not(.sections) > li").length;
-      const ariaLabel = `${total} ページのうち ${read} ページを読んだ`;
-      // 部の最初の子は、その題(summary)である。
-      part.firstChild.append(
-        make("span", { className: "toc-count", role: "img", ariaLabel }, `${read}/${total}`),
-      );
-    }
+    for (const part of list.querySelectorAll(".toc-part:has(.toc-read)")) showCount(part);
+
     const canResume = showResume();
     progress.hidden = !canResume && finished.length === 0;
   }
@@ -165,8 +169,8 @@
   progress.querySelector("button").addEventListener("click", () => {
     for (const key of [RESUME_KEY, ...pages.map(readKey)]) localStorage.removeItem(key);
     // 押したボタンは消えるので、フォーカスを目次に残す。
-    const remaining = page?.checkVisibility() ? page : pages[0];
-    remaining.focus();
+    const visibleLink = page?.checkVisibility() ? page : pages[0];
+    visibleLink.focus();
     showProgress();
     announcer.textContent = "読んだ記録を消した。";
   });
@@ -202,7 +206,8 @@
     const reach = Math.max(0, 1 - remaining / NEAR_END) * innerHeight;
     const line = document.querySelector(".bar").offsetHeight + NEAR_BAR + reach;
     // `line` を越えた最後の見出しの節を、読んでいるとみなす。
-    return sections[tops.findLastIndex((top) => top <= line)];
+    const passed = tops.findLastIndex((top) => top <= line);
+    return passed >= 0 ? sections[passed] : undefined;
   }
 
   /** 前回測ったときの、読んでいる節と、ページの終わりにいたか。 */
@@ -214,11 +219,13 @@
     const section = sectionInView();
     const isAtEnd = main.getBoundingClientRect().bottom <= innerHeight;
     if (section === current && isAtEnd === wasAtEnd) return;
+
     current?.removeAttribute("aria-current");
     section?.setAttribute("aria-current", "location");
     document.getElementById("bar-section")?.replaceChildren(section?.textContent ?? "");
     current = section;
     wasAtEnd = isAtEnd;
+
     remember(section, isAtEnd);
     reveal(section ?? page);
   }
@@ -244,7 +251,10 @@
 
   /** コピーする文字列。プロンプトと出力、変更の印と消した行は含めない。 */
   function textToCopy(pre) {
-    if (pre.matches(".command")) return pre.textContent.split("\n")[0].slice("$ ".length);
+    if (pre.matches(".command")) {
+      const [command] = pre.textContent.split("\n");
+      return command.slice("$ ".length);
+    }
     const kept = pre.cloneNode(true);
     for (const dropped of kept.querySelectorAll("del, .gutter")) dropped.remove();
     return kept.textContent;
@@ -267,7 +277,8 @@
     try {
       await navigator.clipboard.writeText(textToCopy(pre));
     } catch {
-      if (!copyBySelection(pre)) {
+      const isCopied = copyBySelection(pre);
+      if (!isCopied) {
         getSelection().selectAllChildren(pre);
         return "選択した。Ctrl+C でコピーする";
       }
@@ -303,8 +314,7 @@
   // ── タブ ──
 
   /** タブの組。種類(data-tabs)の同じ組は、そろって切り替わる。 */
-  const tabGroups = Array.from(main.querySelectorAll("[data-tabs]"), makeTabs);
-  for (const group of tabGroups) showTab(group, load(`tab:${group.kind}`));
+  const tabGroups = [];
 
   /** `panel` を開くタブを作り、読み上げのために、互いを id で結ぶ。 */
   function makeTab(panel, id) {
@@ -367,6 +377,13 @@
     // 上にある組の高さが変わっても、押したタブは動かさない。
     scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: "instant" });
     tab.focus();
+  }
+
+  // どの組も、前に選んだタブで始める。
+  for (const [number, element] of main.querySelectorAll("[data-tabs]").entries()) {
+    const group = makeTabs(element, number);
+    showTab(group, load(`tab:${group.kind}`));
+    tabGroups.push(group);
   }
 
   // ── 配色とページめくり ──

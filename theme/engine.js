@@ -107,6 +107,7 @@
     };`;
   /** `WORKER_SCRIPT` の URL。Worker を作り直すときにも使い回す。 */
   let workerUrl;
+  /** 動いている Worker。探索が終わっても、次の探索のために残す。 */
   let worker;
   /** 答えを待っている探索の、resolve と reject。同時に動かす探索は 1 つである。 */
   let pending;

@@ -38,6 +38,7 @@
   /** パスから、ページか、それを読んでいる Promise を引く。読めなかったページも、読み直さない。 */
   const pages = new Map([[location.pathname, document]]);
 
+  /** ほかのページを読み、文書にして返す。 */
   async function download(url) {
     const response = await fetch(url);
     return new DOMParser().parseFromString(await response.text(), "text/html");

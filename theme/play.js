@@ -5,6 +5,8 @@
 "use strict";
 {
   const HASH_PREFIX = "#play=";
+  /** 履歴の項目につける印。player.js の VISITED と同じ値にする。 */
+  const VISITED = "placed";
   const STYLESHEET = new URL('{{ resource "target/theme/play.css" }}', document.currentScript.src);
   const narrowScreen = matchMedia("(max-width: 40rem)");
 
@@ -46,9 +48,8 @@
         stylesheetLoading = undefined;
         reject(new Error("プレイグラウンドを読み込めなかった。接続を確かめて、もう一度試す。"));
       };
-      document.head.append(
-        make("link", { rel: "stylesheet", href: STYLESHEET, onload: resolve, onerror }),
-      );
+      const link = make("link", { rel: "stylesheet", href: STYLESHEET, onload: resolve, onerror });
+      document.head.append(link);
     });
     return stylesheetLoading;
   }
@@ -175,6 +176,16 @@
     return cursor;
   }
 
+  /** コードの 1 行 `text` と、その行にいるワーカー `cursors` の印。 */
+  function makeRow(text, cursors) {
+    const SPACES_PER_DEPTH = 4;
+    const code = make("code", {}, text.trimStart());
+    // 字下げの 1 段の幅は、CSS が画面に合わせて決める。
+    code.style.setProperty("--depth", text.search(/\S/) / SPACES_PER_DEPTH);
+    const names = make("span", {}, ...cursors.map(makeCursor));
+    return make("li", {}, names, code);
+  }
+
   /** それぞれのワーカーが次に実行する行の左に、その名前を置いたコード。 */
   function makeListing() {
     const list = make("ol", { ariaLabel: "ワーカーのコード" });
@@ -193,10 +204,7 @@
     function draw({ listing: { lines, cursors }, played }) {
       const rows = lines.map((text, index) => {
         const here = cursors.filter(({ line }) => line === index);
-        const code = make("code", {}, text.trimStart());
-        // 字下げは、空白 4 つを 1 段と数える。1 段の幅は、CSS が画面に合わせて決める。
-        code.style.setProperty("--depth", text.search(/\S/) / 4);
-        return make("li", {}, make("span", {}, ...here.map(makeCursor)), code);
+        return makeRow(text, here);
       });
       element.hidden = rows.length === 0;
       list.style.setProperty("--cursors", cursors.length);
@@ -285,7 +293,7 @@
     /** 列の代わりに、同じ動詞の手 `moves` を 2 段目の選択肢として見せる。 */
     unfold(moves) {
       const { picker, columns, details } = this;
-      const [{ who, verb }] = moves;
+      const { who, verb } = moves[0];
       const choices = moves.map((move) =>
         this.moveButton([move], move.detail || verb, () => this.play(move)),
       );
@@ -293,6 +301,7 @@
       const cancel = button("link", "やめる", () => this.fold());
       const head = make("p", {}, make("b", {}, details.ariaLabel), cancel);
       details.replaceChildren(head, make("div", {}, ...choices));
+
       picker.hidden = true;
       columns.hidden = true;
       details.hidden = false;
@@ -405,7 +414,14 @@
       this.listing.draw(view);
     }
 
-    /** 手 `key` のボタンに、ヒントの印をつける。null なら、印を消して並べ直す。 */
+    /** ヒントの印とタブの選択を消して、並べ直す。 */
+    rearrange() {
+      this.hintedKey = null;
+      this.pickedActor = undefined;
+      this.show();
+    }
+
+    /** 手 `key` のボタンにヒントの印をつけ、その列のタブを選ぶ。 */
     hint(key) {
       this.hintedKey = key;
       this.pickedActor = this.view.moves.find((move) => move.key === key)?.who;
@@ -418,6 +434,7 @@
   /** 設定のラジオボタン。選ばれたら、その設定の初期状態のアドレスで `choose` を呼ぶ。 */
   function makeSettings(id, choose) {
     const element = part("div", "settings");
+    /** 今の局面の設定。 */
     let settings;
 
     /** `row` 番目の設定。選択肢は、言葉と行き先のアドレスの組である。 */
@@ -432,12 +449,8 @@
         return make("label", {}, radio, words);
       });
       const name = make("b", { ariaHidden: "true" }, label);
-      return make(
-        "div",
-        { role: "radiogroup", ariaLabel: label },
-        name,
-        make("div", {}, ...labels),
-      );
+      const radios = make("div", {}, ...labels);
+      return make("div", { role: "radiogroup", ariaLabel: label }, name, radios);
     }
 
     /** 局面 `view` の設定に、ラジオボタンを合わせる。 */
@@ -505,9 +518,9 @@
 
       // 狭い画面では課題の頭が画面の外に出るので、図の上に目標を繰り返す。
       const goal = this.box.querySelector(".level-goal").textContent;
-      scene.prepend(
-        make("p", { className: "level-aim", ariaHidden: "true" }, make("b", {}, "目標 "), goal),
-      );
+      const aim = part("p", "aim", make("b", {}, "目標 "), goal);
+      aim.ariaHidden = "true";
+      scene.prepend(aim);
       return scene;
     }
 
@@ -579,7 +592,8 @@
       this.view = view;
       this.steadily(() => {
         this.showSettings();
-        this.board.classList.toggle("level-replay", Boolean(view.breach) && !isOwn);
+        const isReplay = Boolean(view.breach) && !isOwn;
+        this.board.classList.toggle("level-replay", isReplay);
         this.showScene();
         this.showMoves();
         this.showCount();
@@ -607,8 +621,7 @@
       );
       this.facts.replaceChildren(...facts);
       this.showLastMove();
-      // どちらも、ないことがある。join は、ない値を空の文字列にする。
-      this.note.textContent = [view.notice, view.stuck].join("");
+      this.note.textContent = (view.notice ?? "") + (view.stuck ?? "");
     }
 
     /** 直前の手の説明を見せる。初期状態では、始め方を案内する。 */
@@ -625,7 +638,7 @@
       lastMove.replaceChildren(make("b", {}, "始まる前 "), guide);
     }
 
-    /** 列の順は図から読むので、図を描いたあとで呼ぶ。 */
+    /** 手と操作のボタンを見せる。列の順は図から読むので、図を描いたあとで呼ぶ。 */
     showMoves() {
       const { view } = this;
       this.result.hidden = true;
@@ -638,6 +651,7 @@
       this.help.ariaDisabled = Boolean(view.breach);
     }
 
+    /** 手数を見せる。最短の手数は、明かしたあとでだけ添える。 */
     showCount() {
       const par = this.par ? `(最短 ${this.par})` : "";
       this.count.textContent = `手数 ${this.view.played.length}${par}`;
@@ -684,7 +698,7 @@
     fitScreen() {
       if (!this.view) return;
       this.drawing.draw(this.view);
-      this.pad.hint(null);
+      this.pad.rearrange();
     }
   }
 
@@ -788,11 +802,11 @@
       if (turn !== this.latestTurn) return;
       this.hintsShown = 0;
 
+      // 最初の局面が届くまでは、開始のボタンを残しておく。
       if (!this.stage.element.isConnected) this.stage.mount(this.starter);
       this.stage.show(view, isOwn);
       try {
-        // state は、player.js が書くものとそろえる。
-        history.replaceState("placed", "", this.url);
+        history.replaceState(VISITED, "", this.url);
       } catch {
         // 続けざまに書き換えると拒否するブラウザがあるが、遊ぶのに差し支えはない。
       }
@@ -815,7 +829,8 @@
      */
     async consult(verb) {
       const { view: asked, answers } = this;
-      const request = `${verb} ${verb === "judge" ? asked.restart : asked.address}`;
+      const address = verb === "judge" ? asked.restart : asked.address;
+      const request = `${verb} ${address}`;
       if (!answers.has(request)) answers.set(request, window.engine.search(request));
       // 失敗した探索と取り消された探索は、やり直せるように忘れる。
       const answer = await answers.get(request).catch((error) => {
@@ -842,6 +857,7 @@
       }
     }
 
+    /** 結果に添える、この課題の教訓。 */
     makeLesson() {
       return part("p", "lesson", this.box.dataset.lesson);
     }
@@ -980,6 +996,7 @@
     "このアドレスの課題は、今の本にはない。次の一覧から選び直す。",
   );
 
+  /** パーセントエンコーディングを戻す。 */
   function decode(address) {
     try {
       return decodeURIComponent(address);

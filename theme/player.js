@@ -61,7 +61,7 @@
     for (const part of figure.querySelectorAll(`svg [data-step="${figure.dataset.parts}"]`)) {
       part.classList.add("pl-split");
     }
-    // 上に残すレーンの名前の下を、線が透けて通らないように、背景を敷く。
+    // 上に残すレーンの名前の下を、線が透けて通らないように、名前の行の高さの背景を敷く。
     for (const names of figure.querySelectorAll(".demo .tl-down .tl-names")) {
       names.insertAdjacentHTML("afterbegin", '<rect class="tl-aside" width="100%" height="24"/>');
     }
@@ -74,9 +74,11 @@
     for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
       // 0 番のコマは始まる前の状態で、対応する項目がない。
       const frame = stories[0].frames[index + 1];
+      // 項目は、時刻の要素で始まり、文で終わる。
       frame.time = item.firstChild.textContent;
       frame.words = item.lastChild.textContent.trim();
     }
+    // 教訓は、最後の手でだけ見せる。
     for (const { frames, lesson } of stories) frames.at(-1).lesson = lesson;
     return stories;
   }
@@ -108,6 +110,7 @@
       this.panel = figure.querySelector(".pl");
       this.radios = [...this.panel.querySelectorAll('[type="radio"]')];
       this.stories = storiesOf(figure);
+      // 手の数は、どの筋書きでも同じである。
       this.last = this.stories[0].frames.length - 1;
       this.isOnCover = figure.matches(".at-cover figure");
 
@@ -116,7 +119,8 @@
         radio.addEventListener("change", () => this.switchTo(side));
       }
       figure.addEventListener("keydown", (event) => this.onKey(event));
-      this.addControls();
+      this.makeControls();
+      this.placeControls();
 
       // ふつうの図は押されるまで全体を見せ、デモは初めから開いておく。
       const tools = figure.querySelector(".tl-tools");
@@ -124,29 +128,29 @@
       else this.open();
     }
 
-    /** 手を動かすボタンと、スライダーを置く。 */
-    addControls() {
+    /** 手を動かすボタンと、スライダーを作る。 */
+    makeControls() {
       // 行き先は今の手で変わるので、関数で持つ。showControls も、押せるかどうかをこれで決める。
-      const stepper = (words, target) => ({
-        target,
-        element: button("", words, () => this.stepTo(target())),
+      const stepper = (words, destination) => ({
+        destination,
+        element: button("", words, () => this.stepTo(destination())),
       });
-      this.steppers = [
-        stepper("最初へ", () => 0),
-        // U+FE0E は、三角を絵文字にさせないための異体字セレクターである。
-        stepper("◀\uFE0E", () => this.step - 1),
-        stepper("1手すすめる", () => this.step + 1),
-        stepper("最後へ", () => this.last),
-      ];
-      const buttons = this.steppers.map(({ element }) => element);
-      const [, back, next] = buttons;
-      back.ariaLabel = "1手もどす";
-      next.className = "pl-next";
+      // U+FE0E は、三角を絵文字にさせないための異体字セレクターである。
+      const back = stepper("◀\uFE0E", () => this.step - 1);
+      back.element.ariaLabel = "1手もどす";
+      const next = stepper("1手すすめる", () => this.step + 1);
+      next.element.className = "pl-next";
+      this.steppers = [stepper("最初へ", () => 0), back, next, stepper("最後へ", () => this.last)];
+
       this.toggle = button("pl-play", "再生", () => this.togglePlaying());
       this.slider = make("input", { type: "range", min: 0, max: this.last, autocomplete: "off" });
       this.slider.addEventListener("input", () => this.go(Number(this.slider.value)));
       this.count = make("span", { className: "pl-count" });
+    }
 
+    /** 作ったボタンとスライダーを、手の説明の前に 1 列に並べる。 */
+    placeControls() {
+      const buttons = this.steppers.map(({ element }) => element);
       const name = make("span", { className: "visually-hidden" }, "手");
       const row = make(
         "div",
@@ -178,6 +182,7 @@
       this.count.after(close);
     }
 
+    /** 操作の欄と、開くボタンのどちらか一方を見せる。 */
     setOpen(isOpen) {
       this.panel.hidden = !isOpen;
       for (const opener of this.figure.querySelectorAll(".pl-start, .pl-open")) {
@@ -208,7 +213,7 @@
       return Math.min(Math.max(step, 0), this.last);
     }
 
-    /** 再生を止めて、手 `step` を見せる。 */
+    /** 再生を止めて、手 `step` を見せ、アドレスに残す。 */
     go(step, side = this.side) {
       this.pause();
       this.step = this.clamp(step);
@@ -225,6 +230,7 @@
       if (this.clamp(step) !== this.step) this.go(step);
     }
 
+    /** 同じ手のまま、筋書きを切り替える。 */
     switchTo(side) {
       // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
       const keepsPlaying = this.isOnCover && this.timer !== null;
@@ -260,25 +266,25 @@
         this.togglePlaying();
         return;
       }
-      const target = {
+      const destination = {
         ArrowLeft: this.step - 1,
         ArrowRight: this.step + 1,
         Home: 0,
         End: this.last,
       }[event.key];
       // 切り替えとスライダーは、矢印で自分で動く。
-      if (target === undefined || event.target.matches("input")) return;
+      if (destination === undefined || event.target.matches("input")) return;
       event.preventDefault();
-      this.stepTo(target);
+      this.stepTo(destination);
     }
 
     /** 今の手と筋書きで、図と文を描き直す。 */
     show() {
       const { figure, stories, step, side } = this;
       const showsBoth = side === stories.length;
-      const isApart = stories.some(
-        ({ frames }) => frames[step].words !== stories[0].frames[step].words,
-      );
+      const sentences = stories.map(({ frames }) => frames[step].words);
+      const isApart = sentences.some((sentence) => sentence !== sentences[0]);
+      // クラスの意味は、player.css の冒頭にある。
       figure.classList.toggle("pl-midway", step < this.last);
       figure.classList.toggle("pl-both", showsBoth);
       figure.classList.toggle("pl-apart", showsBoth && isApart);
@@ -311,8 +317,8 @@
     /** 時刻は文の項目から読むので、`showSlots` のあとで呼ぶ。 */
     showControls() {
       // disabled にするとフォーカスが失われ、キーボードで続けられない。
-      for (const { element, target } of this.steppers) {
-        element.ariaDisabled = this.clamp(target()) === this.step;
+      for (const { element, destination } of this.steppers) {
+        element.ariaDisabled = this.clamp(destination()) === this.step;
       }
       for (const [side, radio] of this.radios.entries()) radio.checked = side === this.side;
       this.count.textContent = `手 ${this.step} / ${this.last}`;
@@ -342,6 +348,8 @@
       { threshold },
     );
     observer.observe(figure);
+
+    // 読者が先に触ったら、自動では再生しない。
     for (const type of ["focusin", "click"]) {
       figure.addEventListener(type, () => {
         observer.disconnect();
@@ -384,6 +392,7 @@
     figure.scrollIntoView({ behavior: "instant" });
   }
 
+  /** アドレスが図の手を指していれば、その手を見せる。 */
   function followAddress() {
     // 戻ったときと読み直したときは state があり、読んでいたところをブラウザが覚えている。
     const isRevisit = Boolean(history.state);
@@ -412,6 +421,7 @@
       if (hasModifier(event)) return;
       event.preventDefault();
       // 図へ移るときは、「戻る」で読んでいた行へ帰れるようにする。
+      // moveTo は今の履歴を書き換えるので、その前に足す。
       if (!isInView(figure, step)) history.pushState(VISITED, "", link.hash);
       // 図が開いて高さが変わっても、読んでいる行は動かさない。
       const { top } = link.getBoundingClientRect();

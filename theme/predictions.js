@@ -153,6 +153,8 @@
     showQuestion(question);
   }
 
+  // ── 起動 ──
+
   const boxes = [...document.querySelectorAll(".predict")];
   for (const box of boxes) {
     const question = makeQuestion(box);

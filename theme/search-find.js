@@ -1,7 +1,7 @@
 // 打った言葉や文に当たる節を見つける。
 // 索引と 1 つのファイルにまとめ、検索を初めて開いたときにだけ読む。
 // make で始まる 5 つの関数が部品を作り、末尾の searchFind がそれらをつなぐ。
-// 当たり(hit)は、節 `entry` と、その中で印をつける言葉 `words` の組である。
+// 当たり(hit)は、節 `entry` と、その中で印をつける言葉 `words`(空白で区切った文字列)の組である。
 "use strict";
 {
   const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
@@ -82,8 +82,8 @@
     }
 
     /** `find` の本体。順位で並べ、同じ順位なら、話の濃い節を先にする。 */
-    function sift(words) {
-      const patterns = patternsOf(words);
+    function sift(query) {
+      const patterns = patternsOf(query);
       if (patterns.length === 0) return [];
 
       const ranked = [];
@@ -104,14 +104,14 @@
     /** 1 つの問いの中では、同じ言葉を二度は探さない。 */
     const sifted = new Map();
 
-    /** `words` のすべてがそろう節。よいものから並ぶ。 */
-    function find(words) {
-      if (!sifted.has(words)) sifted.set(words, sift(words));
-      return sifted.get(words);
+    /** 文字列 `query` の言葉がすべてそろう節。よいものから並ぶ。 */
+    function find(query) {
+      if (!sifted.has(query)) sifted.set(query, sift(query));
+      return sifted.get(query);
     }
 
-    const isInBook = (words) => find(words).length > 0;
-    const hitsFor = (words) => find(words).map((entry) => ({ words, entry }));
+    const isInBook = (query) => find(query).length > 0;
+    const hitsFor = (query) => find(query).map((entry) => ({ words: query, entry }));
     const clearCache = () => sifted.clear();
 
     return { entries, glossary, weigh, find, isInBook, hitsFor, clearCache };
@@ -188,7 +188,8 @@
     function completeAlias(text) {
       const key = keyOf(text);
       if (key.length < 2 || vocabulary().has(key)) return undefined;
-      return aliasByKey.get([...aliasByKey.keys()].find((name) => name.startsWith(key)));
+      const fullKey = [...aliasByKey.keys()].find((known) => known.startsWith(key));
+      return aliasByKey.get(fullKey);
     }
 
     /** 言葉の並びを、長い別名から順に置き換える。別名でない言葉は、`to` だけを持つ。 */
@@ -211,8 +212,9 @@
     /** 問いを、別名で言い換える。本にない問いは、全体を打ちかけの別名とみてもよい。 */
     function rephrase(text) {
       const words = split(text);
-      const mayBeUnfinished = !isInBook(text) && !words.some(isQuoted) && !aliasOf(words.join(""));
-      const completed = mayBeUnfinished && completeAlias(words.join(""));
+      const joined = words.join("");
+      const mayBeUnfinished = !isInBook(text) && !words.some(isQuoted) && !aliasOf(joined);
+      const completed = mayBeUnfinished ? completeAlias(joined) : undefined;
       return completed ? [completed] : applyAliases(words);
     }
 
@@ -253,7 +255,7 @@
       if (key.length < SHORTEST_TYPO) return undefined;
       const knownKeys = [...aliasByKey.keys(), ...vocabulary().keys()];
       const meant = knownKeys.find((known) => isTypo(key, known));
-      return meant && bookSpelling(meant);
+      return meant ? bookSpelling(meant) : undefined;
     }
 
     /** 続けて打った片仮名の語を、本にある語に切る。 */
@@ -289,6 +291,7 @@
       if (lastName) return mend(lastName);
       const respelled = bookSpelling(word) || withOtherKana(word) || withoutTypo(word);
       if (respelled) return respelled;
+      // 漢字だけか片仮名だけの語は、続けて打った語とみて切る。
       return /^(?:\p{sc=Han}+|[ァ-ヺー]+)$/u.test(word) ? cut(word).join(" ") : word;
     }
 
@@ -387,6 +390,7 @@
 
     /** 文の中の言葉。送りがなと助詞は捨てるので、「消える」と「消えた」の違いは効かない。 */
     function wordsOf(text) {
+      // 2 字以上の漢字、片仮名、英数字の並びを拾う。「べき等」は平仮名を含むので、別に挙げる。
       const runs = text.match(/べき等|\p{sc=Han}{2,}|[ァ-ヺ][ァ-ヺー]+|[A-Za-z][\w-]+/gu) ?? [];
       // 本にない和字の並びは、続けて打った語とみて切る。
       const words = runs.flatMap((run) => (/^\w/.test(run) || isInBook(run) ? run : cut(run)));
@@ -521,6 +525,7 @@
       const mended = isInBook(text) ? words : words.map(mend);
       const missing = mended.filter((word) => !isInBook(word));
       const kept = mended.filter(isInBook).join(" ");
+
       // 漢字の続く言葉は、除いて探さずに、文としての検索に任せる。
       const found = missing.some(isCompound) ? [] : hitsFor(kept);
       const more = needsMore(text, found) ? answerSentence(text) : NOTHING;
@@ -530,7 +535,8 @@
       const hits = [...found, ...more.hits];
       if (missing.length > 0) return { notes: [noteMissing(missing)], hits, isExact: false };
       const notes = [];
-      if (kept !== words.join(" ")) {
+      const isRespelled = kept !== words.join(" ");
+      if (isRespelled) {
         notes.push(`${quote(text)}は見つからないので、${quoteEach(kept)}で探した。`);
       } else if (more.hits.length > 0) {
         notes.push(`言葉の揃う ${found.length} 節のあとに、近いものを並べた。`);
@@ -548,7 +554,8 @@
       const used = parts.filter(({ name }) => name);
       if (used.length === 0) return NOTHING;
       const isScarce = !isQuestion(text) && find(text).length <= FEW_HITS;
-      if (parts.length > 1 && !isScarce) return NOTHING;
+      const isWholeAlias = parts.length === 1;
+      if (!isWholeAlias && !isScarce) return NOTHING;
 
       const notes = used.map((alias) => ALIAS_NOTES[alias.kind](alias));
       const rephrased = parts.map(({ to }) => to).join(" ");
@@ -615,7 +622,8 @@
       const typed = searches.answerAsTyped(text);
       const aliased = searches.answerAliases(text);
       const incidents = incidentsFor(text);
-      const hits = distinct([...incidents, ...weave(text, typed.hits, aliased.hits)]);
+      const woven = weave(text, typed.hits, aliased.hits);
+      const hits = distinct([...incidents, ...woven]);
       if (hits.length === 0) {
         const advice = "短くするか、別の言葉で探す。言葉の意味は「用語集」にある。";
         const note = `${searches.quote(query)}は、この本に出てこない。${advice}`;

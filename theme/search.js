@@ -110,12 +110,13 @@
     let folded = "";
     const origins = [];
     // 空白の並びか、濁点などのついた 1 字ごとにそろえる。
-    for (const { 0: piece, index } of text.matchAll(/\s+|\S[\p{M}ﾞﾟ]*/gu)) {
+    for (const match of text.matchAll(/\s+|\S[\p{M}ﾞﾟ]*/gu)) {
+      const [piece] = match;
       const blank = keepsLines && piece.includes("\n") ? "\n" : " ";
       folded += piece.trim() ? fold(piece) : blank;
       // そろえると字数が増えることがある。増えた字は、どれも同じ範囲を指す。
       while (origins.length < folded.length) {
-        origins.push({ start: index, end: index + piece.length });
+        origins.push({ start: match.index, end: match.index + piece.length });
       }
     }
     return { folded, origins };
@@ -128,12 +129,15 @@
   function findRanges(text, patterns, keepsLines = true) {
     const { folded, origins } = foldWithOrigins(text, keepsLines);
     const matches = patterns.flatMap(({ regex }) => [...folded.matchAll(regex)]);
+    matches.sort((a, b) => a.index - b.index);
+
     const ranges = [];
-    for (const { 0: found, index } of matches.sort((a, b) => a.index - b.index)) {
+    for (const match of matches) {
       const previous = ranges.at(-1);
-      const end = index + found.length;
-      if (previous && index <= previous.end) previous.end = Math.max(previous.end, end);
-      else ranges.push({ start: index, end });
+      const start = match.index;
+      const end = start + match[0].length;
+      if (previous && start <= previous.end) previous.end = Math.max(previous.end, end);
+      else ranges.push({ start, end });
     }
 
     // そろえた文字列での位置を、元の文字列での位置に戻す。
@@ -293,7 +297,7 @@
   /** このページで印をつけている言葉。 */
   let markedWords = new URLSearchParams(location.search).get("q")?.trim() ?? "";
   /** 印から、その段落にそろっている言葉の数を引く。 */
-  const marks = new Map();
+  const wordCountByMark = new Map();
 
   /** `node` の中のテキストノードを、段落ごとに分けて `blocks` に足す。 */
   function collectBlocks(node, blocks = [[]]) {
@@ -306,6 +310,16 @@
       if (isBlock) blocks.push([]);
     }
     return blocks;
+  }
+
+  /** テキストノード `node` の `start` から `end` までを、印で囲む。はみ出す分は除く。 */
+  function surround(node, start, end) {
+    const range = new Range();
+    range.setStart(node, Math.max(start, 0));
+    range.setEnd(node, Math.min(end, node.length));
+    const mark = make("mark", { className: "hit" });
+    range.surroundContents(mark);
+    return mark;
   }
 
   /**
@@ -326,12 +340,8 @@
       const nodeStart = nodeEnd - node.length;
       for (const { start, end } of ranges.toReversed()) {
         if (end <= nodeStart || start >= nodeEnd) continue;
-        const range = new Range();
-        range.setStart(node, Math.max(start, nodeStart) - nodeStart);
-        range.setEnd(node, Math.min(end, nodeEnd) - nodeStart);
-        const mark = make("mark", { className: "hit" });
-        range.surroundContents(mark);
-        marks.set(mark, wordCount);
+        const mark = surround(node, start - nodeStart, end - nodeStart);
+        wordCountByMark.set(mark, wordCount);
       }
       nodeEnd = nodeStart;
     }
@@ -341,20 +351,22 @@
   /** 見出し `heading` の節にある印。見出しがなければ、ページのすべての印である。 */
   function marksUnder(heading) {
     const places = [...main.querySelectorAll(`mark.hit, ${HEADINGS}`)];
-    if (!heading) return places.filter((place) => marks.has(place));
+    if (!heading) return places.filter((place) => wordCountByMark.has(place));
     const following = places.slice(places.indexOf(heading) + 1);
     // 印でないものは、次の見出しである。
-    const end = following.findIndex((place) => !marks.has(place));
+    const end = following.findIndex((place) => !wordCountByMark.has(place));
     return end < 0 ? following : following.slice(0, end);
   }
 
   /** アドレスの指す節の中の、言葉がいちばん多くそろう段落の、初めの印までスクロールする。 */
   function scrollToMark() {
-    if (marks.size === 0) return;
+    if (wordCountByMark.size === 0) return;
     const heading = document.getElementById(decodeURIComponent(location.hash.slice(1)));
     // 図の手など、見出しでない断片には、手を出さない。
     if (location.hash && !heading?.matches(HEADINGS)) return;
-    const [best] = marksUnder(heading).sort((a, b) => marks.get(b) - marks.get(a));
+    const marks = marksUnder(heading);
+    marks.sort((a, b) => wordCountByMark.get(b) - wordCountByMark.get(a));
+    const [best] = marks;
     // 節に印がなければ、見出しを見せる。畳まれていれば、開く。
     const target = best ?? heading;
     for (const details of main.querySelectorAll("details")) {
@@ -367,8 +379,8 @@
   function clearMarks() {
     markedWords = "";
     document.getElementById("search-marks").remove();
-    for (const mark of marks.keys()) mark.replaceWith(...mark.childNodes);
-    marks.clear();
+    for (const mark of wordCountByMark.keys()) mark.replaceWith(...mark.childNodes);
+    wordCountByMark.clear();
     main.normalize();
     try {
       // 読み直したときに、また印がつかないようにする。
@@ -455,10 +467,12 @@
     if (box.hidden) open();
     else closeAndReturn();
   });
+  // かな漢字変換の途中では探さず、確定したときに探す。
   input.addEventListener("input", ({ isComposing }) => {
     if (!isComposing) search();
   });
   input.addEventListener("compositionend", search);
+  // 結果を選ぶか、検索の外へ出たら閉じる。
   list.addEventListener("click", ({ target }) => {
     if (target.closest("a")) close();
   });
@@ -469,14 +483,14 @@
     if (isOutside(target)) close();
   });
 
-  // ↓ と ↑ で結果を選ぶ。入力の欄での Enter は、最初の結果を開く。
-  box.addEventListener("keydown", (event) => {
+  /** ↓ と ↑ で結果を選ぶ。入力の欄での Enter は、最初の結果を開く。 */
+  function onBoxKey(event) {
     const links = [...list.querySelectorAll("a")];
     if (isReserved(event) || links.length === 0) return;
     const offset = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (offset) {
       event.preventDefault();
-      // 最初の結果の上は、入力の欄である。
+      // 入力の欄は、最初の結果の上(-1 番)に数える。
       const index = Math.min(links.indexOf(document.activeElement) + offset, links.length - 1);
       const target = links[index] ?? input;
       target.focus();
@@ -484,7 +498,8 @@
       event.preventDefault();
       links[0].click();
     }
-  });
+  }
+  box.addEventListener("keydown", onBoxKey);
 
   /** / で検索を開く。Esc は、検索、目次、印のうち、出ている最初の 1 つだけを閉じる。 */
   function onPageKey(event) {

@@ -301,6 +301,7 @@ public final class Leases {
               + "。最後のエラー: " + lastError);
     }
 
+    /** リースを 1 回取り、別のスレッドで残りの注文を処理する。待つのは期限までである。 */
     void attempt() throws Exception {
       // 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む。
       send(List.of(RELEASE, sql.start), args, null, Math.min(LIMIT, deadline - now()));
@@ -321,6 +322,7 @@ public final class Leases {
       }
     }
 
+    /** pending が空になるまで処理する。もう試さない注文だけが残ったら、REFUSED を投げる。 */
     void drain(Lease lease) throws Exception {
       for (var orders = listOrders(); !orders.isEmpty(); orders = listOrders()) {
         if (orders.stream().noneMatch(this::isOpen)) {
@@ -482,6 +484,7 @@ public final class Leases {
       return new Row(this, row.table, row.key, values);
     }
 
+    /** 取得し、延長しながら work を実行して、最後に解放する。 */
     private void hold(Work work) throws Exception {
       HELD.get().put(name, deadline);
       try {
@@ -589,6 +592,7 @@ public final class Leases {
       if (row.key.isEmpty()) throw Kind.REFUSED.error("read には、主キーのカラムと値を渡す");
       values.put("version", row.values.get("version"));
       var key = new StringJoiner(" AND ");
+      // 文では version の代入が続くので、最後の項にもコンマをつける。
       var set = new StringJoiner(", ", "", ",").setEmptyValue("");
       row.key.forEach((column, value) -> key.add(term(column, value, values)));
       changes.forEach((column, value) -> set.add(term(column, value, values)));

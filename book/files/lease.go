@@ -144,6 +144,7 @@ type (
 	// 記録は ID を主キーとする INSERT にする。
 	Handle func(context.Context, *Lease, string) error
 
+	// heldKey は、その名前のリースを持っていることを ctx に記すキーである。入れ子の検出に使う。
 	heldKey string
 )
 
@@ -227,6 +228,7 @@ func (j *job) keepTrying(ctx context.Context, args Values) error {
 		ctx.Err(), cmp.Or(j.step.Load(), "リースの取得"), cmp.Or(j.lastError.Load(), "なし"))
 }
 
+// attempt は、リースを 1 回取り、別の goroutine で残りの注文を処理する。待つのは期限までである。
 func (j *job) attempt(ctx context.Context, args Values) error {
 	// 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む。
 	if _, err := j.run(ctx, args, nil, releaseSQL, j.Dialect.start); err != nil {
@@ -244,6 +246,7 @@ func (j *job) attempt(ctx context.Context, args Values) error {
 	}
 }
 
+// drain は、pending が空になるまで処理する。もう試さない注文だけが残ったら、ErrRefused を返す。
 func (j *job) drain(ctx context.Context, l *Lease) (err error) {
 	defer func() { // この goroutine の panic は、呼び出し元では recover できない
 		if cause := recover(); cause != nil {
@@ -329,6 +332,7 @@ type renewal struct {
 	err  error
 }
 
+// hold は、取得し、延長しながら work を実行して、最後に解放する。
 func (s Leases) hold(
 	ctx context.Context, o Options, holder string, work func(context.Context, *Lease) error,
 ) error {
@@ -655,6 +659,7 @@ func columnsOf(values Values) []string { return slices.Sorted(maps.Keys(values))
 func explain(err error) error {
 	found := errorCode.FindStringSubmatch(fmt.Sprint(err))
 	for codes, kind := range known {
+		// found[1] は MySQL のエラー番号、found[2] は SQLSTATE で、どちらか一方は空である。
 		if found != nil && slices.Contains(strings.Fields(codes), found[1]+found[2]) {
 			return fmt.Errorf("%w(%w)", kind, err)
 		}

@@ -147,7 +147,7 @@ ERRORS = [
 
 
 class Leases:
-    """スレッドの間で共有してよい。"""
+    """リースの下で処理を実行する入口。スレッドの間で共有してよい。"""
 
     def __init__(self, dialect, connect):
         """dialect は POSTGRES か MYSQL、connect は autocommit=True の新しい接続を返す関数である。"""
@@ -244,6 +244,7 @@ class _Job:
         lease._hold(self.drain)
 
     def drain(self, lease):
+        """pending が空になるまで処理する。もう試さない注文だけが残ったら、Refused を投げる。"""
         while orders := self.list_orders():
             if not all(isinstance(order, (str, int)) for order in orders):
                 raise Refused("pending は、注文の ID を文字列か整数で返すようにする")
@@ -406,6 +407,7 @@ class Lease:
         return rows[0]
 
     def _hold(self, work):
+        """取得し、延長しながら work を実行して、最後に解放する。"""
         outer = _held.set({**_held.get(), self.name: self._deadline})
         try:
             self._acquire()
@@ -453,7 +455,7 @@ class Lease:
         if self.lost.is_set():
             log.warning("リース %s を失った: %s", self.name, self._reason)
         self._lose("処理は、もう終わっている")
-        if os.getpid() != self._db.pid:
+        if os.getpid() != self._db.pid:  # fork した子プロセスは、親のリースを解放しない
             return
         try:
             self._db.run([RELEASE], self._args)
@@ -558,6 +560,7 @@ class _Database:
         args = dict(args)
 
         def equals(column, value):
+            """「カラム = :名前」の項を返し、その名前で value を args に足す。"""
             name = f"v{len(args)}"
             args[name] = value
             return f"{self.quote(column)} = :{name}"

@@ -116,6 +116,7 @@ type Handle<Id> = (lease: Lease, id: Id) => Promise<unknown>;
 /** read が返す行。1 回の write にだけ使える。pg は、BIGINT の値を文字列で返す。 */
 export type Row = Readonly<Target & { values: Readonly<Values>; lease: Lease }>;
 
+/** 外側のリース。入れ子の検出と、期限の引き継ぎに使う。 */
 const held = new AsyncLocalStorage<Lease[]>();
 
 export class Leases {
@@ -239,6 +240,7 @@ class Job<Id> {
     await lease.hold(() => this.#drain(lease));
   }
 
+  /** pending が空になるまで処理する。もう試さない注文だけが残ったら、Refused を投げる。 */
   async #drain(lease: Lease): Promise<void> {
     const isOpen = (id: Id) => !this.#settled.has(id) && (this.#failures.get(id) ?? 0) < TRIES;
     for (;;) {
@@ -501,6 +503,7 @@ class Database {
   async #send(bound: Bound[], deadline: number): Promise<Result> {
     const borrowing = this.sql === MYSQL ? this.#pool.getConnection() : this.#pool.connect();
     const db = await before<any>(deadline, borrowing).catch((error) => {
+      // あきらめたあとで借りられた接続は、プールに返す。
       borrowing.then((late: any) => late.release(), ignore);
       throw error;
     });
@@ -513,7 +516,7 @@ class Database {
       }
     } catch (error) {
       if (this.sql === MYSQL) db.destroy();
-      else db.release(true);
+      else db.release(true); // pg は、true を渡された接続をプールに戻さずに閉じる
       throw error;
     }
     db.off("error", ignore);

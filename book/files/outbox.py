@@ -120,6 +120,7 @@ def once(tx, key, request, work):
     earlier = _begin(tx, key, digest)
     if earlier is not None:
         earlier_digest, response = earlier
+        # request が NULL の行は、内容を比べられないので、同じリクエストとみなす。
         if earlier_digest not in (None, digest):
             raise KeyReused(f"キー {key} は、内容の違うリクエストに使われている")
         return response

@@ -87,15 +87,17 @@ done <<'OPEN'
 3 行目の ``` が閉じていない。|# 甲\n\n```rust\nf();\n\n## 次\n
 1 行目の ~~~ が閉じていない。|~~~\nf();\n\n## 次\n
 1 行目の ``` が閉じないうちに、次の ```text がある。|```rust\nf();\n\n## 次\n\n```text\n中\n```\n
-3 行目の <details> が閉じていない。|# 甲\n\n<details>\n\n## 次\n
-2 行目の <div> が閉じていない。|\n<div>\n\n## 次\n
-1 行目の <script> が閉じていない。|<script>\n\n## 次\n
-1 行目の </div> には、始まりがない。|</div>\n
 1 行目の <!-- が閉じていない。|<!-- 注\n\n## 次\n
 2 行目の {{#include ../README.md が閉じていない。|```text\n{{#include ../README.md\n```\n
 1 行目の {{#timeline a が閉じていない。|{{#timeline a\n
 1 行目の ` が閉じていない。|一 `二\n
 OPEN
+
+# HTML の要素の閉じ忘れは、mdBook の警告で分かる。
+for tag in '<details>' '<div>' '<script>' '</div>'; do
+  abuse "閉じ忘れ $tag" 1 "\`$tag\` found in \`a.md\`" \
+    "$built && printf '$tag\n\n## 次\n' >book/a.md" rebuild
+done
 
 # 壊れた本: 出るはずの文と、壊し方。前の本は残る。
 while IFS='|' read -r told harm; do
@@ -153,7 +155,8 @@ ADDRESSES
 
 # 何も送らない接続を 50 本開いたままでも、次のリクエストに答える。
 abuse "黙ったままの相手がいる" 0 "前の本" "$small" \
-  'begin; for one in {1..50}; do exec {quiet}<>"/dev/tcp/127.0.0.1/$port"; done; get /a.html; finish'
+  'begin; for one in {1..50}; do exec {quiet}<>"/dev/tcp/127.0.0.1/$port"; done
+   get /a.html; finish'
 
 # 配っている間に変わる: 説明、出るはずの文、すること。
 # run に原稿を失ったとみなされないように、book と book.toml は退避しておき、終わりに戻す。

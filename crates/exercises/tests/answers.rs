@@ -9,7 +9,9 @@ const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// 検査にかける答え。
 struct Sample {
+    /// 判定が違ったときに示す名前
     name: String,
+    /// `main` を含む、答えのソースコード
     source: String,
     /// 判定の 1 行目に含まれるはずの文字列
     expected: String,
@@ -47,6 +49,7 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
         let body = patched(&solution, change).with_context(|| key.to_owned())?;
         let expected =
             marked(change, "! ").next().with_context(|| format!("{key}: ! の行がない"))?;
+        // 書き換えで使われなくなる変数があっても、警告でコンパイルを止めない。
         all.push(sample(change, format!("#![allow(unused)]\n{}", answer(&body)), expected));
     }
     Ok(all)
@@ -56,7 +59,9 @@ fn samples(key: &str) -> Result<Vec<Sample>> {
 fn patched(solution: &str, change: &str) -> Result<String> {
     let mut body = solution.to_owned();
     // 消すだけの置き換えも書けるように、`+` のあとには空白を求めない。
-    for (old, new) in marked(change, "- ").zip(marked(change, "+")) {
+    let mut replacements = marked(change, "+");
+    for old in marked(change, "- ") {
+        let new = replacements.next().context("対になる + の行がない")?;
         ensure!(body.contains(old), "解答に「{old}」がない");
         body = body.replacen(old, new, 1);
     }
@@ -106,7 +111,7 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     output(&mut rustc)?;
 
     let printed = output(&mut Command::new(program))?;
-    Ok(printed.split('\0').map(str::to_owned).collect())
+    Ok(printed.split_terminator('\0').map(str::to_owned).collect())
 }
 
 /// `command` を実行し、標準出力を返す。失敗したら、標準エラー出力をエラーにする。
@@ -119,7 +124,7 @@ fn output(command: &mut Command) -> Result<String> {
 #[test]
 fn every_sample_answer_gets_its_verdict() -> Result<()> {
     let mut all = Vec::new();
-    // 引用符の中にあるのは、演習の名前だけである。
+    // 引用符の中にあるのは演習の名前だけなので、引用符で区切って 1 つおきに取る。
     for key in read("exercises.toml")?.split('"').skip(1).step_by(2) {
         all.extend(samples(key)?);
     }

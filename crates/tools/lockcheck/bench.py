@@ -51,6 +51,7 @@ def run_card(name, *options):
 
 def speed():
     """成績表 1 枚の時間を測る。結果の文と、上限に収まったかの組を返していく。"""
+    # limit は、かかってよい秒数である。
     for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 120)]:
         code, seconds = run_card("redis-py", *options)
         is_met = code == PASSED and seconds <= limit

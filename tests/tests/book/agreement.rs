@@ -115,8 +115,8 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
 /// 探索器を使わず、章のコードがすべての場合を数え上げる表。`explored` の記録を持たない。
 const ENUMERATED: [&str; 1] = ["idempotency::crashes"];
 
-/// 実物を動かした記録のファイルがあるか。
-fn has_recorded_file(item: &Item) -> Result<bool> {
+/// 章のディレクトリに、`item` の元になる実物の記録があるか。
+fn has_recording(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
     let file = match item.entry.name.split_once("__") {
         // いくつもの実行があるファイルから描く時系列は、`ファイル__実行` と名づける。
@@ -162,7 +162,7 @@ fn every_provenance_has_its_evidence() -> Result<()> {
     for item in claims.filter(|it| !is_vouched_for_by_its_table(it, &library)) {
         let key = item.key();
         let is_timeline = item.entry.kind == Kind::Timeline;
-        let is_recorded = has_recorded_file(item)?;
+        let is_recorded = has_recording(item)?;
         match item.entry.provenance {
             Provenance::Recording => assert!(
                 is_recorded || links_to_a_recording(item, &library),
@@ -171,7 +171,8 @@ fn every_provenance_has_its_evidence() -> Result<()> {
             // 記録から描いた時系列に、ほかの出どころをつけている。
             _ if is_timeline && is_recorded => panic!("{key} は、実物の記録として登録する"),
             Provenance::Search => assert!(
-                crate_dir(&item.chapter)?.join("explored").is_dir() || ENUMERATED.contains(&&*key),
+                crate_dir(&item.chapter)?.join("explored").is_dir()
+                    || ENUMERATED.contains(&key.as_str()),
                 "{key} は探索の結果だというが、章に探索の記録がない"
             ),
             Provenance::Input => assert!(!is_timeline, "{key}: 時系列は、実行して作る"),
@@ -214,6 +215,7 @@ fn every_quoted_output_belongs_to_a_command_in_a_page() -> Result<()> {
     for entry in std::fs::read_dir(root().join("tests/tests/snapshots"))? {
         saved.insert(entry?.file_name().to_string_lossy().into_owned());
     }
+    // このディレクトリには、ほかのテストのスナップショットもある。
     saved.retain(|name| name.starts_with("commands__"));
     assert_eq!(saved, known);
     Ok(())
@@ -273,62 +275,76 @@ fn is_typed_by_the_reader(line: &str) -> bool {
     ["cargo ", "lockcheck ", "git ", "cd "].iter().any(|command| line.starts_with(command))
 }
 
-/// ほかの製品の設定や関数の名前を引くページ。この本のテストの名前と、見分けがつかない。
-const QUOTES_OTHERS: [&str; 2] = ["incident.md", "systems.md"];
-
-/// 本文の中のコードの言葉が指すものが、実際にある。
 #[test]
-fn every_path_package_and_test_named_in_a_page_exists() -> Result<()> {
-    let sources = rust_sources()?;
-    let references = read("book/references.md")?;
-    let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
-    let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
-    // グループは、パッケージの名前と、あればテストの名前である。
-    let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
-    for (name, text) in pages()? {
-        for words in code_in(&prose(&text)?) {
-            // パス。`<名前>` や `*` を含むものは、書き方の例である。
-            if words.starts_with("crates/") && !words.contains(['<', '*', ' ']) {
-                let is_the_readers = words.starts_with("crates/exercises/answers");
-                assert!(is_the_readers || root().join(&words).exists(), "{name}: {words} がない");
-            }
-            // 3 語以上を `_` でつないだものは、テストか筋書きの名前とみなす。
-            if test_name.is_match(&words) && !QUOTES_OTHERS.contains(&name.as_str()) {
-                let is_declared = sources.contains(&format!("fn {words}("))
-                    || scenarios.contains(&format!("\"{words}\""));
-                assert!(
-                    is_declared || references.contains(&words),
-                    "{name}: {words} という関数がない。製品の設定などの名前なら、参考文献の出典にも書く"
-                );
-            }
-            // cargo のコマンドが指す、パッケージとテスト。
-            let cargo = words.lines().filter(|line| line.starts_with("cargo "));
-            for found in cargo.flat_map(|line| package.captures_iter(line)) {
-                let folder = crate_dir(&found[1]).with_context(|| name.clone())?;
-                let Some(test) = found.get(2).map(|test| test.as_str()) else { continue };
-                assert!(has_test(&folder, test)?, "{name}: テスト {test} が {} にない", &found[1]);
-            }
+fn every_path_named_in_a_page_exists() -> Result<()> {
+    for (page, code) in code_in_pages()? {
+        // `<名前>` や `*` を含むものは、書き方の例である。
+        if code.starts_with("crates/") && !code.contains(['<', '*', ' ']) {
+            let is_the_readers = code.starts_with("crates/exercises/answers");
+            assert!(is_the_readers || root().join(&code).exists(), "{page}: {code} がない");
         }
     }
     Ok(())
 }
 
-/// 本文の中の、インラインコードと、`console` の囲みの中身。
-fn code_in(text: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut in_console = false;
-    for event in parse(text) {
-        match event {
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                in_console = &*info == "console"
-            }
-            Event::End(TagEnd::CodeBlock) => in_console = false,
-            Event::Code(words) => found.push(words.into_string()),
-            Event::Text(words) if in_console => found.push(words.into_string()),
-            _ => {}
+/// ほかの製品の設定や関数の名前を引くページ。この本のテストの名前と、見分けがつかない。
+const QUOTES_OTHERS: [&str; 2] = ["incident.md", "systems.md"];
+
+#[test]
+fn every_test_named_in_a_page_exists() -> Result<()> {
+    let sources = rust_sources()?;
+    let references = read("book/references.md")?;
+    let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
+    // 3 語以上を `_` でつないだものは、テストか筋書きの名前とみなす。
+    let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
+    for (page, code) in code_in_pages()? {
+        if !test_name.is_match(&code) || QUOTES_OTHERS.contains(&page.as_str()) {
+            continue;
+        }
+        let is_declared =
+            sources.contains(&format!("fn {code}(")) || scenarios.contains(&format!("\"{code}\""));
+        assert!(
+            is_declared || references.contains(&code),
+            "{page}: {code} という関数がない。製品の設定などの名前なら、参考文献の出典にも書く"
+        );
+    }
+    Ok(())
+}
+
+#[test]
+fn every_cargo_command_in_a_page_names_a_package_and_test_that_exist() -> Result<()> {
+    // グループは、パッケージの名前と、あればテストの名前である。
+    let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
+    for (page, code) in code_in_pages()? {
+        let cargo = code.lines().filter(|line| line.starts_with("cargo "));
+        for found in cargo.flat_map(|line| package.captures_iter(line)) {
+            // パッケージがなければ、ここで失敗する。
+            let folder = crate_dir(&found[1]).with_context(|| page.clone())?;
+            let Some(test) = found.get(2).map(|test| test.as_str()) else { continue };
+            assert!(has_test(&folder, test)?, "{page}: テスト {test} が {} にない", &found[1]);
         }
     }
-    found
+    Ok(())
+}
+
+/// すべてのページの、インラインコードと `console` の囲みの中身。(ページ, コード) の形で返す。
+fn code_in_pages() -> Result<Vec<(String, String)>> {
+    let mut found = Vec::new();
+    for (page, text) in pages()? {
+        let mut in_console = false;
+        for event in parse(&prose(&text)?) {
+            match event {
+                Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                    in_console = &*info == "console"
+                }
+                Event::End(TagEnd::CodeBlock) => in_console = false,
+                Event::Code(code) => found.push((page.clone(), code.into_string())),
+                Event::Text(code) if in_console => found.push((page.clone(), code.into_string())),
+                _ => {}
+            }
+        }
+    }
+    Ok(found)
 }
 
 /// `folder` のパッケージに、`--test` で選べるテスト `test` があるか。

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::LazyLock;
 
 use anyhow::{Context as _, Result, anyhow};
 use chart::{Frame, Timeline};
@@ -17,9 +17,8 @@ use workbook::site::build;
 
 /// ビルドしたページの置き場所。テストごとにビルドし直さない。
 fn built() -> Result<&'static PathBuf> {
-    static BUILT: OnceLock<Result<PathBuf, String>> = OnceLock::new();
-    let build = || build::build(&root()).map_err(|error| format!("{error:#}"));
-    BUILT.get_or_init(build).as_ref().map_err(|error| anyhow!(error.clone()))
+    static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| build::build(&root()));
+    BUILT.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
 /// ビルドしたページの HTML。`name` は、拡張子を除いたパスである。
@@ -130,6 +129,16 @@ fn shape(element: ElementRef<'_>) -> Vec<String> {
     shape
 }
 
+/// `within` の中で `selector` に合う要素の、それぞれの [`shape`]。
+fn shapes_in(within: ElementRef<'_>, selector: &str) -> Result<Vec<Vec<String>>> {
+    Ok(within.select(&select(selector)?).map(shape).collect())
+}
+
+/// 文字列の `source` を解析して、[`shapes_in`] にかける。
+fn shapes_of(source: &str, selector: &str) -> Result<Vec<Vec<String>>> {
+    shapes_in(Html::parse_fragment(source).root_element(), selector)
+}
+
 /// 要素の中の文字を、隠れたものも含めてつないだもの。
 fn words(element: ElementRef<'_>) -> String {
     element.text().collect()
@@ -172,19 +181,6 @@ fn all_pinned() -> Result<&'static Vec<Pinned>> {
     ALL.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
-/// 文字列の SVG の、それぞれの [`shape`]。
-fn shapes_of(svgs: &[String]) -> Vec<Vec<String>> {
-    svgs.iter().flat_map(|svg| shapes(Html::parse_fragment(svg).select(&SVG))).collect()
-}
-
-static SVG: LazyLock<Selector> =
-    LazyLock::new(|| Selector::parse("svg").unwrap_or_else(|error| unreachable!("{error}")));
-
-/// それぞれの要素の [`shape`]。
-fn shapes<'a>(elements: impl Iterator<Item = ElementRef<'a>>) -> Vec<Vec<String>> {
-    elements.map(shape).collect()
-}
-
 /// 狭いところでだけ見せる、列の見出しを除いた文字。
 fn shown_words(element: ElementRef<'_>) -> String {
     let texts = element.descendants().filter_map(|node| Some((node, node.value().as_text()?)));
@@ -197,6 +193,7 @@ fn shown_words(element: ElementRef<'_>) -> String {
 
 #[test]
 fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
+    // 図を拾い損ねて、何も確かめずに通るのを防ぐ。
     assert!(all_pinned()?.iter().any(|it| is_placed(&it.id())));
     for pinned in all_pinned()?.iter().filter(|it| is_placed(&it.id())) {
         let id = pinned.id();
@@ -209,7 +206,8 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
         let shown = insides.map(|inside| respelled(&format!("<svg{inside}</svg>")));
         // HTML の解析は重いので、つづりが違うときにだけ、要素に分けて比べる。
         if !shown.eq(drawn.iter().map(|svg| respelled(svg))) {
-            assert_eq!(shapes(figure(&id)?.select(&SVG)), shapes_of(&drawn), "{id}");
+            let shown = shapes_of(figure_source(&id)?, "svg")?;
+            assert_eq!(shown, shapes_of(&drawn.concat(), "svg")?, "{id}");
         }
     }
     Ok(())
@@ -244,6 +242,7 @@ fn every_page_agrees_with_the_records() -> Result<()> {
     every_figure_and_table_shows_its_pinned_provenance(&pages)?;
     let written: Pages = pages.into_iter().filter(|(name, _)| !name.starts_with("runs/")).collect();
     every_linked_value_is_found_at_the_step_it_moves_its_figure_to(&written)?;
+    no_value_is_linked_where_a_link_cannot_stand(&written)?;
     every_quoted_command_is_followed_by_its_saved_output(&written)?;
     no_page_asks_another_host_for_anything(&written)?;
     the_place_of_a_choice_does_not_tell_whether_it_is_right(&written)
@@ -263,6 +262,7 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
 
     let outcome = first_in(figure, ".outcome")?;
     assert!(words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
+    // `outcome` でないほうのクラスは、害の有無を表す。
     let class = outcome.value().classes().find(|class| *class != "outcome");
     assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");
     Ok(())
@@ -348,14 +348,14 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
             let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
             assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
             for (index, story) in [off, on].into_iter().enumerate() {
-                let pinned = story_of(stem, story)?;
+                let pinned = story_of(story)?;
                 let saved: Vec<Value> = pinned.frames.iter().map(|frame| json!(frame)).collect();
                 assert_eq!(data[index]["frames"], json!(saved), "{story}");
                 assert_eq!(table_of(tables[index])?, rows_of(&saved), "{story}");
                 let closing = words(first_in(tables[index], "tfoot td")?);
                 assert_eq!(pinned.timeline.outcome, closing, "{story}");
-                let shown = shapes(drawings[index].select(&SVG));
-                assert_eq!(shown, shapes_of(&pinned.drawn()), "{story}");
+                let shown = shapes_in(drawings[index], "svg")?;
+                assert_eq!(shown, shapes_of(&pinned.drawn().concat(), "svg")?, "{story}");
             }
             assert_eq!(words(first_in(html.root_element(), ".takeaway")?), lessons.concat());
         }
@@ -364,12 +364,10 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
     Ok(())
 }
 
-/// 章 `own` のページに `story` と書かれた筋書き。
-fn story_of(own: &str, story: &str) -> Result<&'static Pinned> {
-    let (chapter, name) = story.split_once("::").unwrap_or((own, story));
-    let key = format!("{chapter}::{name}");
+/// 名前が `key`(`章::名前`)の筋書き。
+fn story_of(key: &str) -> Result<&'static Pinned> {
     let pinned = all_pinned()?.iter().find(|it| it.item.key() == key);
-    pinned.with_context(|| format!("{story} がない"))
+    pinned.with_context(|| format!("{key} がない"))
 }
 
 /// 文の中の値のリンクは、その値を持つ手へ図を動かす。
@@ -399,15 +397,22 @@ fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages)
             assert!(is_told || is_reference, "{name}: {figure} の手 {at} に「{text}」がない");
             seen += 1;
         }
-
-        // 見出し、キャプション、予想の問いと答えの中では、値をリンクにしない。
-        let inside = "h1 a.at, h2 a.at, h3 a.at, summary a.at, figcaption a.at, \
-                      .predict > p a.at, .answers a.at";
-        let misplaced: Vec<String> = html.select(&select(inside)?).map(words).collect();
-        assert!(misplaced.is_empty(), "{name}: リンクを置けないところにある {misplaced:?}");
     }
     // リンクを拾い損ねて、何も確かめずに通るのを防ぐ。
     assert!(seen > 50, "値のリンクが {seen} 個しかない");
+    Ok(())
+}
+
+/// 見出し、キャプション、予想の問いと答えの中では、値をリンクにしない。
+fn no_value_is_linked_where_a_link_cannot_stand(pages: &Pages) -> Result<()> {
+    let inside = select(
+        "h1 a.at, h2 a.at, h3 a.at, summary a.at, figcaption a.at, \
+         .predict > p a.at, .answers a.at",
+    )?;
+    for (name, html) in pages {
+        let misplaced: Vec<String> = html.select(&inside).map(words).collect();
+        assert!(misplaced.is_empty(), "{name}: リンクを置けないところにある {misplaced:?}");
+    }
     Ok(())
 }
 
@@ -418,7 +423,7 @@ fn table_of(table: ElementRef<'_>) -> Result<Vec<Vec<String>>> {
     Ok(table.select(&row).map(|row| row.select(&cell).map(words).collect()).collect())
 }
 
-/// 記録の、手・時刻・文・判定。
+/// 記録の、手・時刻・文・判定。最初のコマは初期状態なので、行にしない。
 fn rows_of(frames: &[Value]) -> Vec<Vec<String>> {
     let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let keys = ["step", "time", "words", "verdict"];
@@ -427,12 +432,13 @@ fn rows_of(frames: &[Value]) -> Vec<Vec<String>> {
 
 /// セルを、記録と同じ形で書いたもの。リンクの行き先は、アドレス `#fig-章-名前` から読み戻す。
 fn cell_words(cell: ElementRef<'_>) -> Result<String> {
-    let mut words = shown_words(cell);
+    let mut text = shown_words(cell);
     // 記録では、結果の記号の後ろに空白がある。
     if let Some(sign) = cell.select(&select(".result > .sign")?).next().map(shown_words) {
-        words = words.replacen(&sign, &format!("{sign} "), 1);
+        text = text.replacen(&sign, &format!("{sign} "), 1);
     }
-    let Some(link) = cell.select(&select("a")?).next() else { return Ok(words) };
+    let Some(link) = cell.select(&select("a")?).next() else { return Ok(text) };
+
     let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
     let id = &id["fig-".len()..];
     // 章の名前にも `-` が入るので、いちばん長く一致する章を選ぶ。
@@ -440,7 +446,7 @@ fn cell_words(cell: ElementRef<'_>) -> Result<String> {
     let chapter = owners.max_by_key(|chapter| chapter.len()).context("図か表のアドレスでない")?;
     // 名前のあとには、置いたページの名前が `-` で続くことがある。
     let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();
-    Ok(format!("{words} [{chapter}::{name}]"))
+    Ok(format!("{text} [{chapter}::{name}]"))
 }
 
 #[test]
@@ -463,21 +469,24 @@ fn split_words(cells: &[String]) -> Vec<&str> {
 
 #[test]
 fn every_drawing_is_its_snapshot() -> Result<()> {
-    // `selector` に合う絵の、それぞれの `shape`。
-    let svgs = |html: &Html, selector: &str| anyhow::Ok(shapes(html.select(&select(selector)?)));
     for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
         let id = item.id();
         let html = figure(&id)?;
-        let saved = snapshot(item, "drawing")?;
-        let shown = svgs(&html, "svg")?;
+        let drawing = html.root_element();
+        let shown = shapes_in(drawing, "svg")?;
+
+        // 絵は、広いところ用と狭いところ用が、この順に並ぶ。
         // 狭いところ(幅 324)に収まる絵は、1 つで両方を兼ねる。
-        let narrow = svgs(&html, "svg[width='324']:not(.gr-wide)")?;
-        let wide = svgs(&html, "svg.gr-wide:has(+ .gr-narrow)")?;
-        let hidden = svgs(&html, "svg.gr-narrow")?;
+        let narrow = shapes_in(drawing, "svg[width='324']:not(.gr-wide)")?;
+        let wide = shapes_in(drawing, "svg.gr-wide:has(+ .gr-narrow)")?;
+        let hidden = shapes_in(drawing, "svg.gr-narrow")?;
         assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
         assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
         assert_eq!(shown, [wide, narrow].concat(), "{id}");
-        assert_eq!(shown, svgs(&Html::parse_fragment(&saved), "svg")?, "{id}");
+
+        // 絵も、添えた説明も、記録と同じである。
+        let saved = snapshot(item, "drawing")?;
+        assert_eq!(shown, shapes_of(&saved, "svg")?, "{id}");
         for line in html.select(&select("li")?).map(words) {
             assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
         }
@@ -487,14 +496,14 @@ fn every_drawing_is_its_snapshot() -> Result<()> {
 
 #[test]
 fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
-    let parts = select("svg > :not(title, desc)")?;
+    let parts = "svg > :not(title, desc)";
     for item in library()?.items().filter(|item| item.directive() == "diagram") {
         // 手で描いたファイルがなければ、章のコードが描いて固定したものである。
         let hand_drawn = read(&format!("book/diagrams/{}/{}.svg", item.chapter, item.entry.name));
         let source = hand_drawn.or_else(|_| snapshot(item, "drawing"))?;
-        let shown = shapes(figure(&item.id())?.select(&parts));
+        let shown = shapes_of(figure_source(&item.id())?, parts)?;
         assert!(!shown.is_empty(), "{}", item.key());
-        assert_eq!(shown, shapes(Html::parse_fragment(&source).select(&parts)), "{}", item.key());
+        assert_eq!(shown, shapes_of(&source, parts)?, "{}", item.key());
     }
     Ok(())
 }
@@ -535,12 +544,8 @@ fn no_page_asks_another_host_for_anything(pages: &Pages) -> Result<()> {
 
 #[test]
 fn no_directive_is_left_in_a_page() -> Result<()> {
-    for (name, _) in tests::pages()? {
-        if name == "SUMMARY.md" {
-            continue;
-        }
-        let text = source(name.trim_end_matches(".md"))?;
-        assert!(!text.contains("{{"), "{name} に差し込みの指示が残っている");
+    for name in all_pages()? {
+        assert!(!source(&name)?.contains("{{"), "{name} に差し込みの指示が残っている");
     }
     Ok(())
 }

@@ -97,7 +97,8 @@ impl Project {
     fn install(&self, name: &str, directory: &str) -> Result<()> {
         let directory = self.path(directory);
         fs::create_dir_all(&directory)?;
-        for file in self.path("track/solutions").join(name).read_dir()?.flatten() {
+        for file in self.path("track/solutions").join(name).read_dir()? {
+            let file = file?;
             fs::write(directory.join(file.file_name()), fs::read(file.path())?)?;
         }
         Ok(())
@@ -165,21 +166,24 @@ impl Project {
         let passed = Regex::new(r"(?m)(^✓ ステップ.*\n  .*\n){3,}")?;
         let printed = passed.replace(&printed, "(通ったステップの表示を省く)\n").into_owned();
 
-        // 本物の時計で動かすと、拒否された取得の行と、時刻と回数が毎回変わる。
-        // 違いがそれだけなら、前の記録を残す。
-        let varying = Regex::new(r"(?m)^.*ACQUIRE.*(BUSY|REFUSED).*\n|^ *[0-9.]+ 秒|[0-9]+ 回")?;
+        // 本物の時計で動かすコマンドは、違いがタイミングによるものだけなら、前の記録を残す。
+        let is_real = line.starts_with("accident") || line.starts_with("finish");
         let saved =
             snapshots::read(&root().join(format!("tests/tests/snapshots/track__{name}.snap")))?;
-        let steady = |text: &str| varying.replace_all(text.trim(), "").into_owned();
-        let is_real = line.starts_with("accident") || line.starts_with("finish");
         match saved {
-            Some(saved) if is_real && steady(&saved) == steady(&printed) => {
+            Some(saved) if is_real && without_timing(&saved)? == without_timing(&printed)? => {
                 assert_pinned(name, &saved);
             }
             _ => assert_pinned(name, &printed),
         }
         Ok(())
     }
+}
+
+/// `transcript` から、本物の時計では毎回変わるものを除く。拒否された取得の行と、時刻と回数である。
+fn without_timing(transcript: &str) -> Result<String> {
+    let varying = Regex::new(r"(?m)^.*ACQUIRE.*(BUSY|REFUSED).*\n|^ *[0-9.]+ 秒|[0-9]+ 回")?;
+    Ok(varying.replace_all(transcript.trim(), "").into_owned())
 }
 
 /// 更新時刻を保ってコピーする。そうしないと、cargo がビルドし直す。
@@ -232,6 +236,7 @@ fn every_accident_happens_on_real_processes_until_its_step_is_solved() -> Result
         for solved in [step - 1, step] {
             project.solve(solved)?;
             project.cargo(&format!("accident {step}"), solved == step)?;
+            // 事故の図の結末は、そのステップを解くまでは害である。
             assert_eq!(project.read("accident.html")?.contains("outcome tl-harm"), solved < step);
         }
     }
@@ -259,9 +264,10 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     project.pin("accident_10", "accident 10", FAILS)?;
     let printed = project.cargo("judge 10", FAILS)?;
     assert!(printed.contains("0 より大きいトークン"), "{printed}");
+
     project.solve(10)?;
     project.cargo("accident 10", SUCCEEDS)?;
-    // 応答が正しければ、成績表が合否を決める。
+    // 応答が正しければ、成績表が合否を決める。lockcheck は、必ず通るか必ず落ちる偽物に替える。
     for (lockcheck, is_ok) in [("/usr/bin/true", SUCCEEDS), ("/usr/bin/false", FAILS)] {
         fs::copy(lockcheck, project.path("lockcheck"))?;
         project.cargo("judge 10", is_ok)?;
@@ -510,32 +516,39 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
 #[ignore = "Python のプロジェクトを判定する。.ci/run が動かす"]
 fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result<()> {
     let project = Project::create("python")?;
+    // ヒントと解答は、その言語のものが出る。
     let printed = project.cargo("hint 1 3", SUCCEEDS)?;
     assert!(printed.contains("+    def acquire"));
     project.cargo("catch-up 1", SUCCEEDS)?;
+
+    // ストアが在庫を書く行を壊すと、判定は原因を告げる。
     project.mark_passed(2)?;
     let write = "self.stock = value";
-    for (before, after, sentence) in [
-        (write, "self.stock =", "SyntaxError"),
-        (write, "1 // 0", "ZeroDivisionError"),
-        (write, "return 'done'", "プロトコルにない行 `'done'`"),
-        (write, "time.monotonic()", "判定の時計とは合わない"),
-        (
-            "self.stock = INITIAL_STOCK",
-            "Store.stock = getattr(Store, 'stock', 100)",
-            "グローバル変数",
-        ),
+    for (broken, sentence) in [
+        ("self.stock =", "SyntaxError"),
+        ("1 // 0", "ZeroDivisionError"),
+        ("return 'done'", "プロトコルにない行 `'done'`"),
+        ("time.monotonic()", "判定の時計とは合わない"),
     ] {
         project.solve(3)?;
-        project.edit("src/store.py", before, after)?;
-        // 最後の場合には、書き込む先もクラスの変数にする。
-        // ほかの場合には、この行はもうないので、失敗してよい。
-        let _ = project.edit("src/store.py", write, "Store.stock = value");
+        project.edit("src/store.py", write, broken)?;
         let printed = project.cargo("judge 3", FAILS)?;
         assert!(printed.contains(sentence), "{printed}");
     }
 
+    // 在庫をクラスの変数に置くと、実行をまたいで残る。
+    project.solve(3)?;
+    project.edit(
+        "src/store.py",
+        "self.stock = INITIAL_STOCK",
+        "Store.stock = getattr(Store, 'stock', 100)",
+    )?;
+    project.edit("src/store.py", write, "Store.stock = value")?;
+    let printed = project.cargo("judge 3", FAILS)?;
+    assert!(printed.contains("グローバル変数"), "{printed}");
+
     // 読み込みに失敗したら、先に処理系のバージョンを疑う。
+    // プロジェクトの直下に置いた偽物は、本物の python3 より先に見つかる。
     let python = project.path("python3");
     fs::write(&python, "#!/bin/sh\necho Python 3.9.2; exit 1")?;
     fs::set_permissions(python, fs::Permissions::from_mode(0o755))?;

@@ -11,12 +11,14 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::RngCore as _;
 use sim::Time;
 
+/// クライアントの数。
 pub(crate) const CLIENTS: usize = 1000;
 /// 1 秒あたりのステップ数。以下の時間の定数は、ステップ数で表す。
 pub(crate) const SECOND: Time = 10;
+/// リース期間。
 const LEASE: Time = 15 * SECOND;
 /// 延長の間隔。
-const INTERVAL: Time = 5 * SECOND;
+const RENEW_INTERVAL: Time = 5 * SECOND;
 /// リクエストのタイムアウト。
 const TIMEOUT: Time = SECOND;
 /// サービスが止まる時刻。
@@ -72,7 +74,7 @@ fn backoff(failures: u32, random: u64) -> Time {
 #[derive(Clone, Copy, Default)]
 struct Member {
     /// 次にリクエストを送る時刻
-    next: Time,
+    send_at: Time,
     /// 最後の成功のあとに送ったリクエストの数
     attempts: u32,
     /// 自分で数えた期限
@@ -81,23 +83,23 @@ struct Member {
     has_expired: bool,
     /// サービスが数えている、最新のセッションの期限
     kept_until: Time,
-    /// 放置したセッションのキーが消えて、順番が来る時刻
-    turn: Time,
+    /// 放置したセッションのキーが消えて、順番が来る時刻。放置したことがなければ 0
+    turn_at: Time,
 }
 
 impl Member {
     /// 順番が来ていて、自分で数えた期限の前であるか。
     fn is_valid(&self, now: Time) -> bool {
-        (self.turn..self.deadline).contains(&now)
+        (self.turn_at..self.deadline).contains(&now)
     }
 
     /// いま送ったリクエストが失敗した場合の予定を入れておく。
     /// 応答が間に合えば、`succeed` が延長の予定に替える。
     fn plan_retry(&mut self, retry: Retry, now: Time, random: u64) {
         self.attempts += 1;
-        self.next = now + TIMEOUT;
+        self.send_at = now + TIMEOUT;
         if retry == Retry::Backoff {
-            self.next += backoff(self.attempts, random);
+            self.send_at += backoff(self.attempts, random);
         }
     }
 
@@ -105,71 +107,86 @@ impl Member {
     fn succeed(&mut self, session: Session, sent: Time, now: Time) {
         // 新しいセッションの順番は、放置したセッションが失効してから来る。
         if session == Session::New && now >= self.deadline {
-            self.turn = self.kept_until;
+            self.turn_at = self.kept_until;
         }
         // サービスは処理した時刻から、クライアントは送った時刻から、リースを数える。
         self.kept_until = now + LEASE;
         self.deadline = sent + LEASE;
-        self.next = now + INTERVAL;
+        self.send_at = now + RENEW_INTERVAL;
         self.attempts = 0;
     }
 }
 
-/// サービスを `outage` 秒止める。
-/// 延長の時刻は初めは均等に散らばっていて、停止中に届いたリクエストは失われる。
+/// サービスの処理を待つリクエスト。
+struct Request {
+    /// 送ったクライアントの番号
+    id: usize,
+    /// 送った時刻
+    sent: Time,
+}
+
+/// サービスを `outage` 秒止め、クライアントが有効な持ち主に戻る様子を調べる。
 #[must_use]
 pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
-    // 全員が時刻 0 に取得したところから始める。
-    let member = |next| Member { next, deadline: LEASE, kept_until: LEASE, ..Member::default() };
-    let mut members: Vec<Member> = (0..INTERVAL).cycle().take(CLIENTS).map(member).collect();
-    // 処理を待つリクエスト。クライアントの番号と、送った時刻の組である。
+    // 全員が時刻 0 に取得したところから始める。最初の延長の時刻は、均等に散らばらせる。
+    let member =
+        |send_at| Member { send_at, deadline: LEASE, kept_until: LEASE, ..Member::default() };
+    let mut members: Vec<Member> = (0..RENEW_INTERVAL).cycle().take(CLIENTS).map(member).collect();
+
     let mut queue = VecDeque::new();
     let mut valid = Vec::new();
     // どのマシンでも同じ図になるように、乱数の種は固定する。
     let mut random = Pcg32::new(1, 0);
-    let back = ONSET + outage * SECOND;
+    let restart = ONSET + outage * SECOND;
 
-    for now in 0..=back + WATCH {
-        // 予定の時刻が来たクライアントが、リクエストを送る。
+    for now in 0..=restart + WATCH {
         for (id, member) in members.iter_mut().enumerate() {
+            // このステップの応答で期限が延びる前に、切れていたかを記録する。
             member.has_expired |= now >= member.deadline;
+
             // 復旧したサービスは、覚えているセッションを最初から数え直す。
-            if now == back {
+            if now == restart {
                 member.kept_until = now + LEASE;
             }
-            if member.next == now {
-                queue.push_back((id, now));
+
+            // 予定の時刻が来たクライアントが、リクエストを送る。
+            if member.send_at == now {
+                queue.push_back(Request { id, sent: now });
                 member.plan_retry(retry, now, random.next_u64());
             }
         }
 
         // サービスが処理する。停止中に届いたものは失われる。
-        if (ONSET..back).contains(&now) {
+        if (ONSET..restart).contains(&now) {
             queue.clear();
         }
         serve(&mut queue, &mut members, session, now);
 
+        // 1 秒ごとに、有効な持ち主を数える。
         if now.is_multiple_of(SECOND) {
             valid.push(members.iter().filter(|member| member.is_valid(now)).count());
         }
     }
 
-    let seconds = settled_at(&valid[(back / SECOND) as usize..]);
+    // 戻るまでの秒数は、サービスが復旧した時点から数える。
+    let seconds = settled_at(&valid[(restart / SECOND) as usize..]);
     let expired = members.iter().filter(|member| member.has_expired).count();
     Recovery { valid, expired, seconds }
 }
 
 /// 1 秒ごとの有効な持ち主の数 `valid` が、何秒目から終わりまで全員のままか。
 fn settled_at(valid: &[usize]) -> Option<usize> {
-    // 誰かが欠けていた最後の秒の、次の秒。
+    // 誰かが欠けていた最後の秒の、次の秒。一度も欠けていなければ 0 である。
     let settled = valid.iter().rposition(|count| *count < CLIENTS).map_or(0, |at| at + 1);
     if settled < valid.len() { Some(settled) } else { None }
 }
 
 /// 届いた順に処理する。タイムアウト済みのリクエストも処理能力を使うが、応答は受け取られない。
-fn serve(queue: &mut VecDeque<(usize, Time)>, members: &mut [Member], session: Session, now: Time) {
-    let served = queue.drain(..queue.len().min(CAPACITY));
-    for (id, sent) in served.filter(|(_, sent)| now < sent + TIMEOUT) {
-        members[id].succeed(session, sent, now);
+fn serve(queue: &mut VecDeque<Request>, members: &mut [Member], session: Session, now: Time) {
+    let count = queue.len().min(CAPACITY);
+    for Request { id, sent } in queue.drain(..count) {
+        if now < sent + TIMEOUT {
+            members[id].succeed(session, sent, now);
+        }
     }
 }

@@ -36,6 +36,8 @@ pub enum Cause {
 #[must_use]
 pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Timeline) {
     let mut world = World::new(title, policy);
+
+    // A は取得したあと、延長できないまま期限を迎える。
     let mut a_hold = world.acquire(A);
     world.lose_contact(cause);
     world.pass_deadline();
@@ -62,6 +64,7 @@ struct World {
     lock: Lock,
     /// ロックサービスから見た持ち主
     holder: Option<Client>,
+    /// ロックサービスが止まっているか
     is_down: bool,
     /// 持っているつもりのクライアント
     believers: Clients,
@@ -70,6 +73,7 @@ struct World {
 }
 
 impl World {
+    /// 誰もロックを持っていない状態から始め、それを図の最初の手にする。
     fn new(title: &str, policy: Policy) -> World {
         let lanes = [rival_lanes(), vec![Lane::new(SERVICE, Kind::Service), Stock::lane()]];
         let mut world = World {
@@ -106,6 +110,7 @@ impl World {
 
         // 在庫にトークンを送るのは、フェンシングを使う方針だけである。
         let sent = if self.policy == Policy::Fenced { Token(token) } else { Token::NONE };
+        // このロックはトークンを発行し直さないので、トークンは取得の通し番号にもなる。
         Some(Hold { token: sent, grant: token })
     }
 
@@ -142,7 +147,8 @@ impl World {
         operation: fn(&mut Stock, &mut Pen, Client, Hold) -> bool,
     ) {
         let Some(hold) = hold else { return };
-        if !operation(&mut self.stock, &mut self.pen, who, hold) {
+        let is_accepted = operation(&mut self.stock, &mut self.pen, who, hold);
+        if !is_accepted {
             self.believers.remove(who);
         }
         self.end_step();
@@ -160,12 +166,18 @@ impl World {
             };
             self.pen.look(&who.to_string(), bar);
         }
-        let service = match self.holder.map(|it| it.to_string()) {
-            _ if self.is_down => State::default().stopped(Some(Stop::Dead)),
-            Some(name) => State::solid(&name).by(&name),
-            None => State::idle("(空き)"),
+
+        // サービスのレーンには、動いている間だけ、持ち主か空きかを示す。
+        let service = if self.is_down {
+            State::default().stopped(Some(Stop::Dead))
+        } else if let Some(holder) = self.holder {
+            let name = holder.to_string();
+            State::solid(&name).by(&name)
+        } else {
+            State::idle("(空き)")
         };
         self.pen.look(SERVICE, service);
+
         self.stock.show(&mut self.pen);
         self.pen.end(self.now);
     }

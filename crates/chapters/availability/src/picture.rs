@@ -4,15 +4,19 @@ use chart::Drawing;
 
 use crate::placement::{EAST, Placement, Zone};
 
-/// 見出しの高さと、配置 1 つの段の高さ。単位は SVG の座標。
-const HEAD: usize = 50;
-const ROW: usize = 68;
+/// 見出しの高さ。長さの単位は、どれも SVG の座標である。
+const HEADING_HEIGHT: usize = 50;
+/// 配置 1 つの段の高さ。
+const ROW_HEIGHT: usize = 68;
 /// ゾーンの箱の幅。
-const WIDTH: usize = 58;
+const BOX_WIDTH: usize = 58;
+/// ノードを表す丸の、中心どうしの間隔。
+const PITCH: usize = 16;
 /// [`Zone::ALL`] の順の、箱の左端。リージョンの境目は広く空ける。
-const LEFT: [usize; 5] = [2, 63, 124, 194, 264];
+/// 列挙子も同じ順に並ぶので、`zone as usize` で引ける。
+const BOX_LEFTS: [usize; 5] = [2, 63, 124, 194, 264];
 
-/// リージョンの名前と、その範囲を示す線。座標は [`LEFT`] に合わせてある。
+/// リージョンの名前と、その範囲を示す線。座標は [`BOX_LEFTS`] に合わせてある。
 const REGIONS: &str = r#"<text class="dg-bold" x="92" y="14">東日本</text>
 <text class="dg-bold" x="223" y="14">西日本</text><text class="dg-bold" x="293" y="14">米国</text>
 <path class="dg-rule dg-dim" d="M2 27v-5H182v5M194 27v-5H252v5M264 27v-5H322v5"/>"#;
@@ -29,7 +33,7 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
     let mut words = Vec::new();
     let mut parts = heading();
     for (row, (placement, down)) in cases.iter().enumerate() {
-        let top = HEAD + row * ROW;
+        let top = HEADING_HEIGHT + row * ROW_HEIGHT;
         let name = placement.name;
         let (class, verdict) = if placement.survives(down) {
             ("dg-safe", "過半数あり")
@@ -38,23 +42,27 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
         };
         let alive = placement.nodes.len() - placement.count(down);
 
-        // 段の 1 行目に判定を書き、その下にゾーンの箱を並べる。
-        let y = top + 14;
+        // 段の 1 行目に判定を書く。
+        let baseline = top + 14;
         parts.push(format!(
-            "<text class=\"dg-bold dg-start\" x=\"2\" y=\"{y}\">{name}: \
+            "<text class=\"dg-bold dg-start\" x=\"2\" y=\"{baseline}\">{name}: \
              <tspan class=\"{class}\">残り {alive}、{verdict}</tspan></text>"
         ));
+
+        // その下に、ゾーンの箱を並べる。
+        let box_top = top + 23;
         for zone in Zone::ALL {
-            parts.push(zone_box(zone, placement.count(&[zone]), down.contains(&zone), top + 23));
+            parts.push(zone_box(zone, placement.count(&[zone]), down.contains(&zone), box_top));
         }
 
         // 同じ内容を、図を言葉で読むための文にもする。
-        let [all, lost] = [placement.nodes, down].map(names);
+        let all = names(placement.nodes);
+        let lost = names(down);
         words.push(format!("{name}({all})で {lost} が止まると、残り {alive}、{verdict}。"));
     }
 
-    // 最後の段の下に、高さ 20 の凡例を置く。
-    let bottom = HEAD + cases.len() * ROW;
+    // 最後の段の下に、高さ 20 の凡例を置く。図の幅 324 は、右端の箱に余白を足した値である。
+    let bottom = HEADING_HEIGHT + cases.len() * ROW_HEIGHT;
     parts.push(format!(r#"<g transform="translate(0 {bottom})">{LEGEND}</g>"#));
     let svg = format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", bottom + 20, parts.join("\n"));
     Drawing {
@@ -66,7 +74,7 @@ pub(crate) fn loss(cases: &[(Placement, &[Zone])]) -> Drawing {
 fn heading() -> Vec<String> {
     let mut parts = vec![REGIONS.to_owned()];
     for zone in EAST {
-        let x = LEFT[zone as usize] + WIDTH / 2;
+        let x = BOX_LEFTS[zone as usize] + BOX_WIDTH / 2;
         let name = zone.name();
         parts.push(format!(r#"<text class="dg-note dg-dim" x="{x}" y="40">{name}</text>"#));
     }
@@ -78,18 +86,20 @@ fn names(zones: &[Zone]) -> String {
     zones.iter().map(|zone| zone.name()).collect::<Vec<_>>().join("、")
 }
 
-/// `nodes` 個のノードがあるゾーンの箱。
+/// `nodes` 個のノードがあるゾーンの箱。止まったゾーンは、箱を破線に、丸を白抜きにする。
 fn zone_box(zone: Zone, nodes: usize, is_down: bool, top: usize) -> String {
     let (frame, dot) =
         if is_down { ("dg-frame dg-dashed", "dg-frame") } else { ("dg-box", "dg-solid") };
-    let left = LEFT[zone as usize];
+    let left = BOX_LEFTS[zone as usize];
     let mut svg = format!(
-        r#"<rect class="{frame}" x="{left}" y="{top}" width="{WIDTH}" height="30" rx="4"/>"#
+        r#"<rect class="{frame}" x="{left}" y="{top}" width="{BOX_WIDTH}" height="30" rx="4"/>"#
     );
+
+    // 丸の列を、高さ 30 の箱の中央に置く。`first` は、左端の丸の中心である。
     let y = top + 15;
+    let first = left + (BOX_WIDTH + PITCH - PITCH * nodes) / 2;
     for node in 0..nodes {
-        // 16 おきの丸の列を、箱の中央に置く。
-        let x = left + WIDTH / 2 + 16 * node + 8 - 8 * nodes;
+        let x = first + PITCH * node;
         svg += &format!(r#"<circle class="{dot}" cx="{x}" cy="{y}" r="6"/>"#);
     }
     svg

@@ -22,29 +22,37 @@ pub const EAST: [Zone; 3] = [EastA, EastB, EastC];
 /// リージョンごとのゾーン。
 pub const REGIONS: [&[Zone]; 3] = [&EAST, &[West], &[America]];
 
-/// リージョンの間の往復時間。単位はミリ秒で、行も列も [`REGIONS`] の順に並ぶ。
-///
-/// 出典: Azure の公表値(2026-07-02 までの 30 日の中央値)の、2 つの向きの大きいほう。
-/// 対角は、ゾーンの間の目標値である。
-const ROUND_TRIPS: [[u64; 3]; 3] = [[2, 11, 110], [11, 2, 120], [110, 120, 2]];
-
 impl Zone {
     /// すべてのゾーン。
     pub const ALL: [Zone; 5] = [EastA, EastB, EastC, West, America];
 
-    /// 図に出す名前。配列は、列挙子と同じ順に並べる。
+    /// 図に出す名前。
     pub(crate) fn name(self) -> &'static str {
-        ["東 a", "東 b", "東 c", "西日本", "米国"][self as usize]
+        match self {
+            EastA => "東 a",
+            EastB => "東 b",
+            EastC => "東 c",
+            West => "西日本",
+            America => "米国",
+        }
     }
 
-    /// 往復時間。単位はミリ秒。同じゾーンの中は、公表値がないので 1 とおく。
+    /// `other` との往復時間。単位はミリ秒。
+    ///
+    /// 出典: Azure の公表値(2026-07-02 までの 30 日の中央値)の、2 つの向きの大きいほう。
     fn round_trip(self, other: Zone) -> u64 {
-        let region = |zone| match zone {
-            EastA | EastB | EastC => 0,
-            West => 1,
-            America => 2,
-        };
-        if self == other { 1 } else { ROUND_TRIPS[region(self)][region(other)] }
+        // 同じゾーンの中は、公表値がないので 1 とおく。
+        if self == other {
+            return 1;
+        }
+        match (self, other) {
+            (West, America) | (America, West) => 120,
+            // ここから下では、`_` は東日本のゾーンである。
+            (America, _) | (_, America) => 110,
+            (West, _) | (_, West) => 11,
+            // 同じリージョンのゾーンの間は、目標値を使う。
+            _ => 2,
+        }
     }
 }
 
@@ -91,12 +99,13 @@ impl Placement {
     /// リーダーまでの 1 往復と、リーダーが自分を含む過半数にコピーする 1 往復の和である。
     #[must_use]
     pub fn acquire_times(&self) -> Vec<u64> {
-        let time = |leader: &Zone| {
+        let mut times = Vec::new();
+        for leader in self.nodes {
             let mut copies: Vec<u64> = self.nodes.iter().map(|it| leader.round_trip(*it)).collect();
             copies.sort_unstable();
             // リーダー自身も含めて近い順に並べると、中央のノードに届いた時点で過半数になる。
-            EastA.round_trip(*leader) + copies[self.nodes.len() / 2]
-        };
-        self.nodes.iter().map(time).collect()
+            times.push(EastA.round_trip(*leader) + copies[copies.len() / 2]);
+        }
+        times
     }
 }

@@ -23,8 +23,10 @@ const RETRIES: [(&str, Retry, Session); 3] = [
     ("バックオフ", Retry::Backoff, Session::Same),
     ("新しいセッション", Retry::Backoff, Session::New),
 ];
-/// サービスが止まる秒数。グラフには、最後のものを描く。
-const OUTAGES: [Time; 3] = [2, 5, 20];
+/// グラフで、サービスが止まる秒数。
+const PLOTTED_OUTAGE: Time = 20;
+/// 表で比べる、サービスが止まる秒数。
+const OUTAGES: [Time; 3] = [2, 5, PLOTTED_OUTAGE];
 /// グラフに描く秒数。
 const PLOTTED: usize = 60;
 
@@ -51,27 +53,36 @@ pub fn chapter() -> Chapter {
 fn placements() -> Table {
     let row = |(placement, _): (Placement, _)| {
         // どの 1 ゾーンの障害にも、どの 1 リージョンの障害にも、東日本の孤立にも耐えるか。
-        let survived = [
-            Zone::ALL.iter().all(|zone| placement.survives(&[*zone])),
-            REGIONS.iter().all(|region| placement.survives(region)),
-            placement.survives(&[West, America]),
-        ];
-        let [zone, region, isolation] =
-            survived.map(|it| Status::of(!it).cell(if it { "動く" } else { "止まる" }).to_string());
-
-        // 取得の時間は、どのノードがリーダーかで変わるので、範囲で示す。
-        let mut times = placement.acquire_times();
-        times.sort_unstable();
-        times.dedup();
-        let time = match times[..] {
-            [fastest, .., slowest] => format!("{fastest}〜{slowest}"),
-            // どのノードがリーダーでも同じなら、その 1 つの値を書く。
-            _ => times[0].to_string(),
-        };
-        [placement.name.to_owned(), zone, region, isolation, time]
+        let zone = Zone::ALL.iter().all(|zone| placement.survives(&[*zone]));
+        let region = REGIONS.iter().all(|region| placement.survives(region));
+        let isolation = placement.survives(&[West, America]);
+        [
+            placement.name.to_owned(),
+            survival_cell(zone),
+            survival_cell(region),
+            survival_cell(isolation),
+            time_cell(placement),
+        ]
     };
     let header = ["配置", "ゾーン障害", "リージョン障害", "東日本の孤立", "取得(ミリ秒)"];
     Table::of(header, PLACEMENTS.map(row))
+}
+
+/// 故障に耐えるかどうかを示すセル。
+fn survival_cell(survives: bool) -> String {
+    Status::of(!survives).cell(if survives { "動く" } else { "止まる" }).to_string()
+}
+
+/// 取得の時間を示すセル。どのノードがリーダーかで変わるので、範囲で示す。
+fn time_cell(placement: Placement) -> String {
+    let mut times = placement.acquire_times();
+    times.sort_unstable();
+    times.dedup();
+    match times[..] {
+        [fastest, .., slowest] => format!("{fastest}〜{slowest}"),
+        // どのノードがリーダーでも同じなら、その 1 つの値を書く。
+        _ => times[0].to_string(),
+    }
 }
 
 /// 延長できない A の方針と、その原因ごとの結末。
@@ -127,18 +138,21 @@ fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
 
 /// 有効な持ち主の数のグラフ。
 fn holders() -> Drawing {
-    let [.., outage] = OUTAGES;
     // 停止と復旧の時刻。単位は秒である。
     let down = (ONSET / SECOND) as usize;
-    let back = down + outage as usize;
-    let runs =
-        RETRIES.map(|(name, retry, session)| (name, herd::run(outage, retry, session).valid));
+    let back = down + PLOTTED_OUTAGE as usize;
 
-    // リトライの仕方ごとに 1 本の線を引き、復旧のあとで再び減り始める点に、害の印を置く。
-    let line = |(name, valid): &(&str, Vec<usize>)| {
-        ((*name).to_owned(), (0..=PLOTTED).map(|at| point(valid, at)).collect())
-    };
-    let relapse = runs.iter().find_map(|(_, valid)| first_drop(valid, back));
+    // リトライの仕方ごとに、1 本の線と、それを述べる文を作る。
+    let mut lines = Vec::new();
+    let mut words = Vec::new();
+    let mut relapse = None;
+    for (name, retry, session) in RETRIES {
+        let valid = herd::run(PLOTTED_OUTAGE, retry, session).valid;
+        lines.push((name.to_owned(), (0..=PLOTTED).map(|at| point(&valid, at)).collect()));
+        words.push(sentence(name, &valid, back));
+        // 害の印は、復旧のあとで再び減る線のうち、最初の 1 本にだけ置く。
+        relapse = relapse.or(first_drop(&valid, back));
+    }
 
     // 横軸の目盛りは両端と停止と復旧に、縦軸の目盛りは全体を 4 等分する位置に置く。
     let events = [(0, ""), (down, " 停止"), (back, " 復旧"), (PLOTTED, "")];
@@ -150,11 +164,11 @@ fn holders() -> Drawing {
             ticks: events.map(|(at, event)| (at as f64, format!("{at}{event}"))).into(),
         },
         y: Axis { name: "有効な持ち主の数", ticks: counts.collect() },
-        lines: runs.iter().map(line).collect(),
+        lines,
         harms: relapse.into_iter().collect(),
         notes: relapse.map(|at| ("再び失効する".to_owned(), at)).into_iter().collect(),
     };
-    plot.drawing(runs.iter().map(|(name, valid)| sentence(name, valid, back)).collect())
+    plot.drawing(words)
 }
 
 /// グラフの、`at` 秒の点。`valid` は、1 秒ごとの有効な持ち主の数である。
@@ -170,6 +184,7 @@ fn first_drop(valid: &[usize], back: usize) -> Option<(f64, f64)> {
 
 /// グラフの 1 本の線を述べる文。
 fn sentence(name: &str, valid: &[usize], back: usize) -> String {
-    let [soon, late] = [back + 10, PLOTTED].map(|at| grouped(valid[at]));
+    let soon = grouped(valid[back + 10]);
+    let late = grouped(valid[PLOTTED]);
     format!("{name}では、復旧の 10 秒後に {soon} 台、{} 秒後に {late} 台になる。", PLOTTED - back)
 }

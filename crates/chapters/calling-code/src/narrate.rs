@@ -15,9 +15,12 @@ pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Time
     let operations: Vec<&Operation> = all.iter().filter(|it| it.event.run == run).collect();
     let mut narrator = Narrator::new(title, &operations)?;
     narrator.tell_versions(all);
+
+    // 初めの状態を描いてから、出来事を 1 つずつ手にする。
     narrator.show(0);
     for Operation { completed, event, observed, .. } in operations {
         // 出来事を文と印にし、害と結末を判定する。
+        // 判定には出来事の前の状態を使うので、`follow` より先に行う。
         narrator.tell_client(event);
         narrator.tell_server(event);
         narrator.assess(event);
@@ -127,6 +130,7 @@ impl<'a> Narrator<'a> {
             Action::Returned(_) if !self.clients[*by].has_failed() => return,
             Action::Returned(Some(_)) => ("エラー", "の呼び出し元に、エラーが返った"),
             Action::Returned(None) => ("成功", "はジョブを実行せず、呼び出し元に成功を返した"),
+            // これらは、プロセスのしたことではない。
             Action::Libraries(_) | Action::Servers(_) | Action::Expired(_) | Action::Demoted => {
                 return;
             }
@@ -221,8 +225,11 @@ impl<'a> Narrator<'a> {
         if before == stock {
             return;
         }
+
         self.stock = Some(stock);
         self.pen.arrow([CLIENTS[by], STOCK], true, "");
+
+        // この更新を、それまでに受理された更新と照らし合わせる。
         let write = history::deduction([A, B][by], before.into(), stock.into());
         if let Some(found) = self.ledger.accept(write, self.pen.number()) {
             self.pen.effect(found.effect(STOCK));
@@ -243,6 +250,8 @@ impl<'a> Narrator<'a> {
             };
             self.pen.look(CLIENTS[by], look);
         }
+
+        // ロックのレーンには、サーバーから見た持ち主を書く。
         for (name, holder) in &self.holders {
             let holder = holder.map(|it| CLIENTS[it]);
             self.pen.look(name, holder.map_or(State::default(), |it| State::solid(it).by(it)));

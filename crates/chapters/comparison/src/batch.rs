@@ -73,15 +73,16 @@ pub struct Database {
 }
 
 impl Database {
+    /// どの注文も処理していない状態。
     const INITIAL: Database = Database { stock: STOCK, processed: [false; ORDERS.len()], stamp: 0 };
 
     /// 書き込みを受理したかを返す。
-    /// `is_open` は、その書き込みのために取ったロックが、まだ残っているか。
-    fn write(&mut self, guard: Guard, update: Update, is_open: bool) -> bool {
+    /// `is_lock_alive` は、その書き込みのために取ったロックが、まだ残っているか。
+    fn write(&mut self, guard: Guard, update: Update, is_lock_alive: bool) -> bool {
         // 受理するなら `stamp` を更新する。トークンもバージョンも使わない方式では、0 のままである。
         self.stamp = match guard {
             Guard::Unguarded => 0,
-            Guard::Transaction if is_open => 0,
+            Guard::Transaction if is_lock_alive => 0,
             Guard::Token if update.stamp >= self.stamp => update.stamp,
             Guard::Version if update.stamp == self.stamp => self.stamp + 1,
             Guard::Transaction | Guard::Token | Guard::Version => return false,
@@ -123,6 +124,7 @@ pub struct State {
 }
 
 impl State {
+    /// `client` のメモリにあるもの。
     pub(crate) fn worker(&self, client: Client) -> Worker {
         self.workers[client as usize]
     }
@@ -172,6 +174,7 @@ impl Batch {
 
     /// 1 ノードが発行するトークンの上限。
     /// プライマリが 2 つになると、互いの登録を拒否させ合って終わらなくなる。
+    /// そこで、注文ごとに 1 回の取得に、やり直しの余裕を 3 回足したところで打ち切る。
     pub(crate) fn last_token(&self) -> usize {
         self.orders + 3
     }
@@ -187,6 +190,7 @@ impl Batch {
         (0..self.orders).filter(move |order| !processed[*order])
     }
 
+    /// 未処理の注文が残っているか。
     fn has_work(&self, state: &State) -> bool {
         self.unprocessed(state).next().is_some()
     }
@@ -227,13 +231,14 @@ impl Batch {
 
     /// ロックを取得し、方式が使うならトークンも得る。取得できなければ `None`。
     fn acquire(&self, state: &mut State, by: Client, events: &mut Vec<Event>) -> Option<()> {
-        let at = by as usize;
+        let index = by as usize;
         state.lock = state.lock.acquired(by)?;
         if self.design.guard == Guard::Token {
-            state.workers[at].token = state.lock.issue(by)?;
+            state.workers[index].token = state.lock.issue(by)?;
         }
-        // もう 1 人も持っているつもりなら、二重取得である。
-        let rival = state.workers[1 - at];
+        // ワーカーは 2 つなので、相手の添字は `1 - index` である。
+        // 相手も持っているつもりなら、二重取得になる。
+        let rival = state.workers[1 - index];
         if rival.phase != Phase::Idle {
             events.push(Event::Overlapped);
         }
@@ -244,6 +249,7 @@ impl Batch {
     fn read(&self, state: &mut State, by: Client, order: usize) -> Phase {
         let worker = state.worker(by);
         let database = &mut state.database;
+        // 読む前にトークンを登録し、それより古い持ち主の書き込みを締め出す。
         if self.design.guard == Guard::Token {
             if worker.token < database.stamp {
                 return Phase::Done;
@@ -268,9 +274,15 @@ impl Batch {
     }
 
     /// 書き込みを在庫に届け、拒否されたか、在庫が合わなくなったら `events` に足す。
-    fn deliver(&self, state: &mut State, update: Update, is_open: bool, events: &mut Vec<Event>) {
+    fn deliver(
+        &self,
+        state: &mut State,
+        update: Update,
+        is_lock_alive: bool,
+        events: &mut Vec<Event>,
+    ) {
         let database = &mut state.database;
-        if !database.write(self.design.guard, update, is_open) {
+        if !database.write(self.design.guard, update, is_lock_alive) {
             events.push(Event::Reached(Outcome::Refused));
         } else if database.stock > database.expected() {
             events.push(Event::Reached(Outcome::Lost));
@@ -289,9 +301,10 @@ impl Batch {
                 state.is_stopped = true;
             }
             Fault::Pause => state.is_stopped = true,
-            // 結果の分からない書き込みを残して解放すると、
-            // どのロックでも次の持ち主の更新が消えうる。
+            // A は解放せずにやり直す。結果の分からない書き込みを残して解放すると、
+            // どのロックでも次の持ち主の更新が消えうるからである。
             Fault::Delay => {
+                // `actions` が遅延を挙げるのは、A がこの段階にいるときだけである。
                 let Phase::Shipped(update) = state.worker(A).phase else { return };
                 state.in_flight = Some(update);
                 state.start_over(A);
@@ -306,6 +319,7 @@ impl Batch {
             // ロックサービスへの影響は、下の `inject` が与える。
             _ => {}
         }
+
         state.lock.inject(self.fault);
         // 接続が切れると、行ロックはトランザクションごと消える。
         // ほかの方式のワーカーは、接続し直して続ける。
@@ -323,8 +337,8 @@ impl Batch {
         action: Action,
         events: &mut Vec<Event>,
     ) -> Option<()> {
-        let at = by as usize;
-        state.workers[at].phase = match (action, state.worker(by).phase) {
+        let index = by as usize;
+        state.workers[index].phase = match (action, state.worker(by).phase) {
             (Action::Acquire(_), _) => {
                 self.acquire(state, by, events)?;
                 Phase::Acquired
@@ -332,7 +346,7 @@ impl Batch {
             (Action::Read(_, order), _) => self.read(state, by, order),
             (Action::Ship(_), Phase::Read(update)) => {
                 self.ship(state, update.order, events);
-                state.workers[at].shipped[update.order] = true;
+                state.workers[index].shipped[update.order] = true;
                 Phase::Shipped(update)
             }
             (Action::Write(_), Phase::Shipped(update)) => {
@@ -342,7 +356,7 @@ impl Batch {
             }
             (Action::Release(_) | Action::GiveUp(_), _) => {
                 state.lock.release(by);
-                state.workers[at].token = 0;
+                state.workers[index].token = 0;
                 Phase::Idle
             }
             _ => return None,
@@ -362,10 +376,11 @@ impl Batch {
             Action::Fail => self.fail(state, events),
             Action::Resume => state.is_stopped = false,
             Action::Arrive => {
-                // A が延長できるロックは、この書き込みのあとで取り直したものである。
-                let is_open = state.lock.is_holder(A) && !state.lock.can_renew(A);
+                // A は、この書き込みを送ったときに延長をやめている。だから、そのときのロックは、
+                // 延長できないキーとして残る。延長できるなら、あとで取り直した別のロックである。
+                let is_lock_alive = state.lock.is_holder(A) && !state.lock.can_renew(A);
                 let update = state.in_flight.take()?;
-                self.deliver(state, update, is_open, events);
+                self.deliver(state, update, is_lock_alive, events);
             }
             Action::Expire => state.lock = state.lock.expired(self.paused(state))?,
             Action::End if self.has_work(state) => events.push(Event::Reached(Outcome::Stuck)),
@@ -408,6 +423,8 @@ impl Model for Batch {
                 self.worker_actions(state, by, out);
             }
         }
+
+        // ワーカーの意思によらずに起きる手を足す。
         let paused = self.paused(state);
         if state.lock.expired(paused).is_some() {
             out.push(Action::Expire);
@@ -418,10 +435,13 @@ impl Model for Batch {
         if state.in_flight.is_some() {
             out.push(Action::Arrive);
         }
+
+        // ここまでに手がなければ、実行は終わる。
         if out.len() == listed {
             out.push(Action::End);
             return;
         }
+
         // 故障は起きなくてもよいので、「先へ進める」には数えない。
         // 遅延は、A が書き込む直前にだけ起きる。
         let can_fail =

@@ -1,7 +1,8 @@
 //! ロックサービスの記録と、ノードの故障。
 //!
-//! 時刻は持たない。延長されていないキーは、いつ失効してもよいものとして扱う。合意と同期のレプリケーションは、
-//! 外から見える 1 つの記録で表す。その記録が失われないことは、このモデルの結論ではなく前提である。
+//! 時刻は持たない。延長されていないキーは、いつ失効してもよいものとして扱う。
+//! 合意と同期のレプリケーションは、外から見える 1 つの記録で表す。
+//! その記録が失われないことは、このモデルの結論ではなく前提である。
 //! 非同期のレプリカには、最悪の場合として、昇格するまで何も届かない。
 
 use sim::Client::{self, A, B};
@@ -15,6 +16,7 @@ const REPLICA: usize = 1;
 /// 取得のときに書く、ロックのキー。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Key {
+    /// キーを書いたワーカー
     by: Client,
     /// `by` の今の取得で書いたキーか。前の取得のキーは乱数が違うので、延長も解放もされない
     is_current: bool,
@@ -33,13 +35,14 @@ struct Node {
 pub(crate) struct Lock {
     service: Service,
     nodes: [Node; 2],
-    /// B からプライマリに届かない
+    /// B からプライマリに届かない。フェイルオーバーか分断で起きる
     is_primary_gone: bool,
-    /// A からはプライマリにしか届かない
+    /// A からはプライマリにしか届かない。分断で起きる
     is_split: bool,
 }
 
 impl Lock {
+    /// キーも故障もない、初めの記録。
     pub(crate) fn new(service: Service) -> Lock {
         Lock { service, nodes: [Node::default(); 2], is_primary_gone: false, is_split: false }
     }
@@ -51,12 +54,13 @@ impl Lock {
             Service::None => None,
             Service::Redis if self.is_primary_gone && !is_isolated => Some(REPLICA),
             Service::Redis => Some(PRIMARY),
+            // Redis のほかは、記録を 1 つで表すので、届くならいつも `PRIMARY` である。
             _ if is_isolated => None,
             _ => Some(PRIMARY),
         }
     }
 
-    /// どちらかのワーカーが使っているノード。
+    /// どちらかのワーカーが使っているノード。2 人が同じノードを使っていれば、2 回現れる。
     fn serving(&self) -> impl Iterator<Item = usize> + use<> {
         [self.node(A), self.node(B)].into_iter().flatten()
     }
@@ -89,7 +93,8 @@ impl Lock {
 
     /// `client` の使うノードが、次のトークンを発行する。届くノードがなければ `None`。
     pub(crate) fn issue(&mut self, client: Client) -> Option<u8> {
-        self.nodes[self.node(client)?].issued += 1;
+        let node = self.node(client)?;
+        self.nodes[node].issued += 1;
         Some(self.issued(client))
     }
 
@@ -115,7 +120,8 @@ impl Lock {
     /// 延長されていないキーが失効したあとの記録。そういうキーがなければ `None`。
     /// 止まっているワーカー `paused` のキーも、延長されない。
     ///
-    /// 延長が届かないだけのワーカーは、自分の時計で期限より先に処理をやめるので、それまでは失効しない。
+    /// 延長が届かないだけのワーカーは、自分の時計で期限より先に処理をやめるので、
+    /// それまでは失効しない。
     pub(crate) fn expired(&self, paused: Option<Client>) -> Option<Lock> {
         if !self.service.expires() {
             return None;
@@ -130,6 +136,7 @@ impl Lock {
     /// ロックサービスに起きる故障を与える。
     pub(crate) fn inject(&mut self, fault: Fault) {
         match fault {
+            // 期限が早く来るので、延長されているキーも消える。
             Fault::Clock if self.service.expires() => self.nodes[PRIMARY].key = None,
             Fault::Failover => self.is_primary_gone = true,
             // 在庫と同じデータベースにある記録は、在庫と一緒に巻き戻る。

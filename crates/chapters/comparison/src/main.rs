@@ -22,31 +22,58 @@ const PAIRS_PER_ROUND: usize = 51;
 /// 取得と解放の 1 組。どちらかが成功しなければ、エラーを返す。
 type Pair = Box<dyn FnMut() -> Result<()>>;
 
+/// 測るロック。
+struct Lock {
+    /// 測る操作
+    pair: Pair,
+    /// ここまでのラウンドの記録
+    timing: Timing,
+}
+
+impl Lock {
+    /// まだ測っていないロック。記録には、`product` のバージョンと設定 `settings` を添える。
+    fn new(
+        name: &str,
+        pair: Pair,
+        product: Product,
+        settings: &str,
+        sandbox: &mut Sandbox,
+    ) -> Result<Self> {
+        let server = format!("{}、{settings}", sandbox.version(product)?);
+        Ok(Self { pair, timing: Timing { lock: name.to_owned(), server, rounds: Vec::new() } })
+    }
+}
+
 fn main() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     start_postgres(&mut sandbox)?;
-    // ロックの名前、使う製品、その設定、測る操作。Redis は比の基準なので、先頭に置く。
-    let locks = [
-        ("Redis", Product::Redis, "永続化なし", redis(&mut sandbox)?),
-        ("行ロック", Product::Postgres, "fsync あり", row_lock(&sandbox)?),
-        ("DB のリース", Product::Postgres, "fsync あり", lease_table(&sandbox)?),
-        ("合意のリース", Product::Etcd, "3 ノード、fsync あり", etcd(&mut sandbox)?),
+    // Redis は比の基準なので、先頭に置く。
+    let mut locks = [
+        Lock::new("Redis", redis(&mut sandbox)?, Product::Redis, "永続化なし", &mut sandbox)?,
+        Lock::new("行ロック", row_lock(&sandbox)?, Product::Postgres, "fsync あり", &mut sandbox)?,
+        Lock::new(
+            "DB のリース",
+            lease_table(&sandbox)?,
+            Product::Postgres,
+            "fsync あり",
+            &mut sandbox,
+        )?,
+        Lock::new(
+            "合意のリース",
+            etcd(&mut sandbox)?,
+            Product::Etcd,
+            "3 ノード、fsync あり",
+            &mut sandbox,
+        )?,
     ];
 
-    // `timings` と `pairs` は、同じ添字が同じロックを指す。
-    let mut timings = Vec::new();
-    let mut pairs = Vec::new();
-    for (lock, product, settings, pair) in locks {
-        let server = format!("{}、{settings}", sandbox.version(product)?);
-        timings.push(Timing { lock: lock.to_owned(), server, rounds: Vec::new() });
-        pairs.push(pair);
-    }
-
+    // ラウンドごとに、すべてのロックを順に測る。
     for _ in 0..ROUNDS {
-        for (timing, pair) in timings.iter_mut().zip(&mut pairs) {
+        for Lock { pair, timing } in &mut locks {
             timing.rounds.push(median_micros(pair)?);
         }
     }
+    let timings = locks.map(|lock| lock.timing);
     print!("{}", golden::lines(&timings)?);
     Ok(())
 }
@@ -70,8 +97,10 @@ fn redis(sandbox: &mut Sandbox) -> Result<Pair> {
     let port = sandbox.start_redis(&[])?;
     let mut server = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
     Ok(Box::new(move || {
+        // 持ち主を A、TTL を 30 秒にして取得する。
         let acquire = ["lock", "A", "NX", "PX", "30000"];
         let is_acquired: bool = redis::cmd("SET").arg(&acquire).query(&mut server)?;
+        // `EVAL` の引数は、スクリプト、キーの数、キー、持ち主の順である。
         let is_released: bool =
             redis::cmd("EVAL").arg(&[RELEASE, "1", "lock", "A"]).query(&mut server)?;
         ensure!(is_acquired && is_released, "Redis のロックを取得か解放できない");
@@ -90,6 +119,7 @@ fn connect(sandbox: &Sandbox) -> Result<postgres::Client> {
 fn start_postgres(sandbox: &mut Sandbox) -> Result<()> {
     sandbox.start_postgres()?;
     let mut server = connect(sandbox)?;
+    // `ALTER SYSTEM` はトランザクションの中で実行できないので、ほかの文と分けて送る。
     server.batch_execute("ALTER SYSTEM SET fsync = on")?;
     server.batch_execute(
         "SELECT pg_reload_conf();
@@ -123,7 +153,8 @@ fn lease_table(sandbox: &Sandbox) -> Result<Pair> {
     let release = server.prepare("UPDATE leases SET expires_at = '-infinity' WHERE token = $1")?;
     Ok(Box::new(move || {
         let token: i32 = server.query_one(&acquire, &[])?.get(0);
-        ensure!(server.execute(&release, &[&token])? == 1, "リースを解放できない");
+        let released_rows = server.execute(&release, &[&token])?;
+        ensure!(released_rows == 1, "リースを解放できない");
         Ok(())
     }))
 }

@@ -53,17 +53,18 @@ impl Narrate for Batch {
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         // 二重取得の帯とロックのレーンは、ロックを取る方式にだけ置く。
-        let mut lanes = vec![A.lane(), B.lane()];
-        if self.has_lock() {
-            lanes = [rival_lanes(), vec![Lane::new(LOCK, Kind::Service)]].concat();
-        }
+        let mut lanes = if self.has_lock() {
+            [rival_lanes(), vec![Lane::new(LOCK, Kind::Service)]].concat()
+        } else {
+            vec![A.lane(), B.lane()]
+        };
         lanes.extend([WAREHOUSE, STOCK].map(|name| Lane::new(name, Kind::Store)));
 
         let mut narrator = Narrator {
             batch: *self,
             pen: Pen::new(title, lanes),
-            sent: 0,
-            written: 0,
+            delayed_step: 0,
+            accepted_step: 0,
             outcome: "ここまでに害はない".to_owned(),
         };
         narrator.show(&self.start());
@@ -111,15 +112,17 @@ struct Narrator {
     batch: Batch,
     pen: Pen,
     /// 遅れた書き込みを送った手
-    sent: usize,
+    delayed_step: usize,
     /// 最後に書き込みが受理された手
-    written: usize,
+    accepted_step: usize,
     /// ここまでの結末
     outcome: String,
 }
 
 impl Narrator {
     /// 1 手を、文と印と矢印にする。
+    ///
+    /// 書き込みや依頼の中身は、手の前の状態から取り出す。モデルが実行できた手なので、必ずある。
     fn describe(&mut self, step: &Transition<Batch>) {
         let Transition { action, before, after, events } = step;
         match *action {
@@ -138,7 +141,7 @@ impl Narrator {
             Action::Arrive => {
                 let Some(update) = before.in_flight else { return };
                 self.pen.say(&format!("A の送った {} 個が、遅れて届いた。", update.left));
-                self.delivered(A, self.sent, update, step);
+                self.delivered(A, self.delayed_step, update, step);
             }
             Action::Release(by) => self.mark(by, "解放", "がロックを解放した。"),
             Action::GiveUp(by) => {
@@ -165,13 +168,15 @@ impl Narrator {
         let lane = match self.batch.fault {
             Fault::Crash | Fault::Pause | Fault::Delay => "A",
             Fault::StockFailover | Fault::StockSyncFailover => STOCK,
+            // 残りは、ロックサービスの故障である。
             _ => LOCK,
         };
-        // 故障が遅延なら、A が書き込みを送ったのはこの手である。
-        self.sent = self.pen.number();
+        // 故障が遅延なら、A が書き込みを送ったのはこの手である。ほかの故障では、この値は読まない。
+        self.delayed_step = self.pen.number();
         self.pen.mark(lane, mark, &format!("{clause}。"));
         if events.contains(&Event::Reached(Outcome::Rewound)) {
-            self.pen.effect(Effect::harm(STOCK, Outcome::Rewound.word()).erasing(self.written));
+            let harm = Effect::harm(STOCK, Outcome::Rewound.word());
+            self.pen.effect(harm.erasing(self.accepted_step));
             "成功したコミットが消え、出荷した注文が未処理に戻った".clone_into(&mut self.outcome);
         }
     }
@@ -183,6 +188,7 @@ impl Narrator {
 
     /// `by` が在庫を読んで注文 `order` を選んだか、その前の登録を拒否された。
     fn read(&mut self, by: Client, order: usize, after: &State) {
+        // 読む手で `Done` まで進むのは、登録を拒否されたときだけである。
         if after.worker(by).phase == Phase::Done {
             return self.mark(by, "登録 拒否", "のトークンは古く、登録を拒否された。");
         }
@@ -190,9 +196,10 @@ impl Narrator {
         let number = order + 1;
         let size = ORDERS[order];
         let registers = self.batch.design.guard == Guard::Token;
-        let first = if registers { "トークンを登録してから" } else { "" };
-        let words =
-            format!("が{first}在庫の {stock} 個を読み、未処理の注文 {number}({size} 個)を選んだ。");
+        let registration = if registers { "トークンを登録してから" } else { "" };
+        let words = format!(
+            "が{registration}在庫の {stock} 個を読み、未処理の注文 {number}({size} 個)を選んだ。"
+        );
         self.mark(by, &format!("読取 {stock}"), &words);
     }
 
@@ -204,6 +211,8 @@ impl Narrator {
         let words = format!("が注文 {number} の出荷を依頼した。");
         self.mark(by, &format!("依頼 注文{number}"), &words);
         self.pen.arrow([&by.to_string(), WAREHOUSE], is_new, if is_new { "出荷" } else { "無視" });
+
+        // 同じ注文の 2 回目の依頼は、べき等キーがあれば無視され、なければ二重出荷になる。
         if !is_new {
             self.pen.say("倉庫は同じキーを覚えているので、出荷せずに前の結果を返した。");
             self.pen.effect(Effect::protection(WAREHOUSE, "重複を防ぐ"));
@@ -219,33 +228,44 @@ impl Narrator {
         let is_accepted = !step.events.contains(&Event::Reached(Outcome::Refused));
         let label = if is_accepted { "受理" } else { "拒否" };
         self.pen.arrow_since(sent, [&by.to_string(), STOCK], is_accepted, label);
-        let database = step.after.database;
-        let stock = database.stock;
-        if !is_accepted {
-            let old = update.stamp;
-            let new = database.stamp;
-            self.pen.say(&match self.batch.design.guard {
-                Guard::Token => format!("トークン {old} は {new} より古いので、拒否された。"),
-                Guard::Version => format!("バージョン {old} は {new} より古いので、拒否された。"),
-                _ => "トランザクションはロールバックされているので、拒否された。".to_owned(),
-            });
-            self.pen.effect(Effect::protection(STOCK, "在庫を保護"));
-            self.outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
-            return;
+        if is_accepted {
+            self.accepted(update, step);
+        } else {
+            self.refused(by, update.stamp, step.after.database);
         }
+    }
 
+    /// `by` の書き込みが拒否された理由と、在庫が守られたことを語る。
+    /// `stale` は、書き込みに添えたトークンかバージョンである。
+    fn refused(&mut self, by: Client, stale: u8, database: Database) {
+        let Database { stock, stamp: current, .. } = database;
+        self.pen.say(&match self.batch.design.guard {
+            Guard::Token => format!("トークン {stale} は {current} より古いので、拒否された。"),
+            Guard::Version => {
+                format!("バージョン {stale} は {current} より古いので、拒否された。")
+            }
+            // 何も確かめない方式は拒否しないので、残りは行ロックである。
+            _ => "トランザクションはロールバックされているので、拒否された。".to_owned(),
+        });
+        self.pen.effect(Effect::protection(STOCK, "在庫を保護"));
+        self.outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
+    }
+
+    /// `update` が受理されたことと、それで在庫が合わなくなったなら、その害を語る。
+    fn accepted(&mut self, update: Update, step: &Transition<Batch>) {
         self.pen.say(&format!("受理され、注文 {} は処理済みになった。", update.order + 1));
         // 受理された書き込みに出来事が伴うのは、在庫が合わなくなったときだけである。
         if let [Event::Reached(outcome)] = step.events[..] {
             let mut harm = Effect::harm(STOCK, outcome.word());
             if outcome == Outcome::Lost {
-                harm = harm.erasing(self.written);
+                harm = harm.erasing(self.accepted_step);
             }
             self.pen.effect(harm);
-            let expected = database.expected();
+            let expected = step.after.database.expected();
+            let stock = step.after.database.stock;
             self.outcome = format!("{expected} 個になるはずの在庫が、{stock} 個になった");
         }
-        self.written = self.pen.number();
+        self.accepted_step = self.pen.number();
     }
 
     /// すべてのレーンに `state` を書いて、手を終える。
@@ -301,6 +321,7 @@ impl Narrator {
     fn lock_look(&self, state: &State) -> Look {
         if state.lock.is_holder(A) && state.lock.is_holder(B) {
             // 分断では、プライマリとレプリカが別々の持ち主に貸していることがある。
+            // レーンの色は 1 つしか選べないので、孤立していない B の色にする。
             return Look::solid("A と B").by("B");
         }
         let Some(owner) = [A, B].into_iter().find(|it| state.lock.is_holder(*it)) else {

@@ -39,6 +39,7 @@ fn draw(batch: Batch, worst: &Worst) -> Result<Timeline, ChapterError> {
 fn whole() -> Result<RunTable, ChapterError> {
     let mut table = outcomes(Fault::BASIC)?;
     table.header.extend(["時間の比", "増える運用"].map(str::to_owned));
+    // `outcomes` の行は、`ROWS` と同じ順に並ぶ。
     for (row, (_, design)) in table.rows.iter_mut().zip(ROWS) {
         row.extend(burden(design)?);
     }
@@ -48,7 +49,9 @@ fn whole() -> Result<RunTable, ChapterError> {
 /// 方式を行に、`faults` を列にして、最悪の結末を並べた表。
 fn outcomes(faults: [Fault; 4]) -> Result<RunTable, ChapterError> {
     let records = golden::search_records!()?;
-    let header = [&["方式"][..], &faults.map(Fault::name)].concat();
+    let mut header = vec!["方式".to_owned()];
+    header.extend(faults.map(|fault| fault.name().to_owned()));
+
     let mut rows = Vec::new();
     for (name, design) in ROWS {
         let mut row = vec![RunCell::text(name)];
@@ -57,7 +60,7 @@ fn outcomes(faults: [Fault; 4]) -> Result<RunTable, ChapterError> {
         }
         rows.push(row);
     }
-    Ok(RunTable { header: header.into_iter().map(str::to_owned).collect(), rows })
+    Ok(RunTable { header, rows })
 }
 
 /// 1 つの方式と 1 つの故障のセル。問題があれば、そこへ至る実行を添える。
@@ -105,15 +108,17 @@ fn four_ways() -> Result<Table, ChapterError> {
         ("合意とフェンシング", Design::CONSENSUS),
     ] {
         // 引き継ぎは A が落ちる実行で、二重取得と更新の消失は A が止まる実行で調べる。
-        let record = |fault| Batch::new(design, fault).record(&records);
-        let finds = |fault, property| record(fault).map(|it| it.shortest(property).is_some());
-        let is_stuck = finds(Fault::Crash, Outcome::Stuck.property())?;
+        let crash = Batch::new(design, Fault::Crash).record(&records)?;
+        let pause = Batch::new(design, Fault::Pause).record(&records)?;
+
+        // 最短の実行が記録にあれば、そのことは起きる。
+        let is_stuck = crash.shortest(Outcome::Stuck.property()).is_some();
         let happens = |is_found| if is_found { "起きる" } else { "起きない" };
         let row = [
             name,
             if is_stuck { "できない" } else { "できる" },
-            happens(finds(Fault::Pause, OVERLAP)?),
-            happens(finds(Fault::Pause, Outcome::Lost.property())?),
+            happens(pause.shortest(OVERLAP).is_some()),
+            happens(pause.shortest(Outcome::Lost.property()).is_some()),
         ];
         rows.push(row.map(str::to_owned));
     }

@@ -57,19 +57,27 @@ fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
 }
 
 /// 在庫と倉庫に残りうる、いちばん悪い害。表を作ったモニターも出来事も使わずに決める。
+/// `can_fail` でなければ、故障の起きない実行だけを調べる。
 fn damage(batch: Batch, can_fail: bool) -> Option<Outcome> {
-    let damage_in = |State { database, shipments, .. }| {
-        let done = (0..ORDERS.len()).filter(|it| database.processed[*it]);
-        assert!(done.clone().all(|it| shipments[it] > 0), "出荷せずに処理済みにした");
-        // 処理済みの注文の分を足し戻すと、初めの在庫に戻るはずである。
-        match database.stock + done.map(|it| ORDERS[it]).sum::<i64>() - comparison::STOCK {
-            1.. => Some(Outcome::Lost),
-            ..0 => Some(Outcome::Overdrawn),
-            0 if shipments.iter().any(|times| *times > 1) => Some(Outcome::Doubled),
-            0 => None,
-        }
-    };
     reachable(batch, can_fail).into_iter().filter_map(damage_in).max()
+}
+
+/// 1 つの状態で、在庫と倉庫に残っている害。
+fn damage_in(State { database, shipments, .. }: State) -> Option<Outcome> {
+    // 処理済みの注文の分を足し戻すと、初めの在庫に戻るはずである。
+    let mut restored = database.stock;
+    for (order, size) in ORDERS.into_iter().enumerate() {
+        if database.processed[order] {
+            assert!(shipments[order] > 0, "出荷せずに処理済みにした");
+            restored += size;
+        }
+    }
+    match restored - comparison::STOCK {
+        1.. => Some(Outcome::Lost),
+        ..0 => Some(Outcome::Overdrawn),
+        0 if shipments.iter().any(|times| *times > 1) => Some(Outcome::Doubled),
+        0 => None,
+    }
 }
 
 #[test]
@@ -87,6 +95,7 @@ fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
     Ok(())
 }
 
+/// 表は注文 2 件で調べている。在庫の数が合うセルは、3 件に増やしても結末が変わらない。
 #[test]
 fn a_third_order_breaks_the_stock_in_no_other_cell() -> Result<()> {
     for (batch, outcome) in printed()?.into_iter().filter(|(_, it)| *it < Outcome::Overdrawn) {
@@ -98,8 +107,9 @@ fn a_third_order_breaks_the_stock_in_no_other_cell() -> Result<()> {
 /// 故障が起きないせいで害が出ないセルはない。クラッシュは、書き込みのあとにも起きる。
 #[test]
 fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
+    // 更新が消えるセルには、すでに最悪の害が出ているので、調べない。
     for (batch, _) in printed()?.into_iter().filter(|(_, it)| *it != Outcome::Lost) {
-        // 故障を選べる状態を集め、そこでの A の段階が何種類あるかを数える。
+        // 故障を選べる状態を集め、そこでの A(`workers[0]`)の段階が何種類あるかを数える。
         let states = reachable(batch, true).into_iter();
         let failing = states.filter(|it| actions(batch, *it).contains(&Action::Fail));
         let phases: HashSet<_> = failing.map(|it| discriminant(&it.workers[0].phase)).collect();
@@ -118,6 +128,7 @@ fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
 #[test]
 fn without_a_fault_no_design_does_damage() {
     for (name, design) in ROWS {
+        // 故障は起こさないので、`Fault` はどれを渡してもよい。
         assert_eq!(damage(Batch::new(design, Fault::Crash), false), None, "{name}");
     }
 }
@@ -126,9 +137,12 @@ fn without_a_fault_no_design_does_damage() {
 #[test]
 fn every_keyed_design_needs_both_its_key_and_its_guard() {
     for (name, design) in ROWS.into_iter().filter(|(_, it)| it.has_key) {
+        // べき等キーを省くと、二重出荷が起きる。
         let keyless = Batch::new(Design { has_key: false, ..design }, Fault::Crash);
         let needs_a_fault = design.service != Service::None;
         assert_eq!(damage(keyless, needs_a_fault), Some(Outcome::Doubled), "{name}");
+
+        // 書き込みの検査を省くと、更新が消える。
         let unguarded = Batch::new(Design { guard: Guard::Unguarded, ..design }, Fault::Pause);
         assert_eq!(damage(unguarded, true), Some(Outcome::Lost), "{name}");
     }

@@ -113,7 +113,7 @@ struct World {
     agenda: BTreeSet<(u64, Event)>,
     gateway: Gateway,
     /// B の値がモールに届いた手
-    newest: Option<usize>,
+    b_landed_step: Option<usize>,
     pen: Pen,
     /// 図の結末
     outcome: String,
@@ -155,7 +155,7 @@ impl World {
             now: 0,
             agenda,
             gateway: Gateway::default(),
-            newest: None,
+            b_landed_step: None,
             pen,
             outcome,
         };
@@ -193,10 +193,10 @@ impl World {
     /// A のリースが失効し、B が守り方に従って引き継ぐ。
     fn take_over(&mut self) {
         self.pen.say("A のリースが失効し、B が引き継いだ。");
-        let mut begins = self.now;
+        let mut sends_at = self.now;
         if self.defence == Defence::LockDelay {
             self.pen.mark(B.name, "待機", &format!("B は {LOCK_DELAY} 秒待つ。"));
-            begins += LOCK_DELAY;
+            sends_at += LOCK_DELAY;
         } else {
             self.pen.mark(B.name, "取得", "");
         }
@@ -206,7 +206,7 @@ impl World {
             // 送る前に止まっていた A は、もう再開しない。送ったあとの 97 は取り消せない。
             self.agenda.retain(|(_, event)| *event != Event::Send(A));
         }
-        self.agenda.insert((begins, Event::Send(B)));
+        self.agenda.insert((sends_at, Event::Send(B)));
     }
 
     /// `client` が、自分の在庫の値を送る。
@@ -262,12 +262,13 @@ impl World {
 
     /// モールへの最後の区間に送り出す。ここから先は、誰にも止められない。
     fn dispatch(&mut self, client: Client) {
-        let lands = match (client, self.delay) {
+        let lands_at = match (client, self.delay) {
             (A, Delay::Short) => SOON,
             (A, Delay::Long) => LATE,
+            // B のリクエストと、再開した A のリクエストは、遅れずに届く。
             _ => self.now,
         };
-        self.agenda.insert((lands, Event::Land(client, self.pen.number())));
+        self.agenda.insert((lands_at, Event::Land(client, self.pen.number())));
     }
 
     /// 手 `sent` で送り出したリクエストが届き、モールの値を上書きする。
@@ -279,10 +280,11 @@ impl World {
 
         // B の値のあとに A の値が届いたら、更新の消失である。
         if client == B {
-            self.newest = Some(self.pen.number());
-        } else if let Some(written) = self.newest {
+            self.b_landed_step = Some(self.pen.number());
+        } else if let Some(written) = self.b_landed_step {
             let mut lost = Effect::harm(MALL, "更新の消失").erasing(written);
             if self.defence == Defence::Sync {
+                // あとの同期で、正しい値に戻る害である。
                 lost = lost.containable();
             }
             self.pen.effect(lost);
@@ -314,21 +316,26 @@ impl World {
 /// 守り方と遅れ方ごとの、モールに最後に残った値。
 pub(crate) fn ways() -> RunTable {
     let delays = [Delay::Paused, Delay::Short, Delay::Long];
-    let row = |defence: Defence| {
-        let cells = delays.map(|delay| cell(run(defence, delay)));
-        [RunCell::text(defence.name())].into_iter().chain(cells).collect()
-    };
-    let defences = [Defence::Gateway, Defence::LockDelay, Defence::Stonith, Defence::Sync];
-    RunTable {
-        header: ["守り方".to_owned()].into_iter().chain(delays.map(Delay::name)).collect(),
-        rows: defences.map(row).to_vec(),
+    let mut header = vec!["守り方".to_owned()];
+    header.extend(delays.map(Delay::name));
+
+    let mut rows = Vec::new();
+    for defence in [Defence::Gateway, Defence::LockDelay, Defence::Stonith, Defence::Sync] {
+        let mut row = vec![RunCell::text(defence.name())];
+        for delay in delays {
+            row.push(cell(run(defence, delay)));
+        }
+        rows.push(row);
     }
+    RunTable { header, rows }
 }
 
 /// 最後に残った値のセル。途中で上書きされてから正しい値になった実行は、「戻る」と書く。
 fn cell(run: Timeline) -> RunCell {
+    // モールの値は `World::store` が図に書くので、図から読み戻す。
     let last = run.steps.iter().rev().find_map(|step| step.facts.get("値"));
     let is_wrong = last != Some(&B.stock.to_string());
+    // 前の手を打ち消す印(`erases`)は、更新の消失にだけつく。
     let was_wrong = run.steps.iter().flat_map(|step| &step.effects).any(|it| it.erases.is_some());
     let words = match (is_wrong, was_wrong) {
         (true, _) => format!("{} が残る", A.stock),

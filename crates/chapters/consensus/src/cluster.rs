@@ -12,6 +12,7 @@ use crate::node::{Message, Node};
 use crate::rules::Rules;
 
 pub(crate) const CLIENTS: [Client; 2] = [Client::A, Client::B];
+/// [`State::nodes`] の添字。0 が N1 である。
 pub(crate) const NODES: [usize; 3] = [0, 1, 2];
 
 /// 1 手。実行してよいのは、[`Model::actions`] の挙げたものだけである。
@@ -66,12 +67,14 @@ pub(crate) struct Requester {
     pub(crate) holds: Option<Holder>,
     /// 有効な持ち主でいられる残りの秒数
     pub(crate) remaining: Time,
+    /// コミットを待っている取得
     waits: Option<Pending>,
 }
 
 /// クライアントがコミットを待っている取得。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Pending {
+    /// 取得を書いた、ログのインデックス
     index: usize,
     entry: Entry,
     /// リースの残りの秒数。待っている間にも減る
@@ -83,9 +86,11 @@ struct Pending {
 pub struct State {
     pub(crate) nodes: [Node; 3],
     pub(crate) clients: [Requester; 2],
+    /// 遅れているメッセージ
     pub(crate) late: Option<Message>,
-    /// 作られたエントリの数と、そのうちの取得の数
+    /// 作られたエントリの数
     proposed: usize,
+    /// そのうちの、取得の数
     grants: usize,
 }
 
@@ -146,6 +151,7 @@ impl Model for Cluster {
         }
         self.campaigns(state, out);
         if state.late.is_some() {
+            // 遅れていたメッセージを、さらに遅らせる `Late` は、状態を変えないので挙げない。
             let deliveries = [Delivery::Answered, Delivery::ReplyLost, Delivery::ReplyLate];
             out.extend(deliveries.map(Action::Arrive));
         }
@@ -176,6 +182,8 @@ impl Model for Cluster {
             Action::Restart(node) => state.nodes[node].restart(&self.rules),
             Action::Tick => state.tick(),
         }
+
+        // どの手でもコミットは進みうるので、待っているクライアントを毎回調べる。
         // 同時にコミットされたときは、ログの順に応答する。
         let mut clients = CLIENTS;
         clients.sort_by_key(|it| state.clients[*it as usize].waits.map(|pending| pending.index));
@@ -192,18 +200,19 @@ impl Cluster {
     /// この先では、どちらの性質も破れないか。
     /// 破るには、2 つの取得と、クライアントへの次の応答が要る。
     fn is_settled(&self, state: &State) -> bool {
-        let left = self.entries - state.proposed;
+        let entries_left = self.entries - state.proposed;
         let is_waiting = state.clients.iter().any(|it| it.waits.is_some());
-        state.grants + left < 2 || (left == 0 && !is_waiting)
+        state.grants + entries_left < 2 || (entries_left == 0 && !is_waiting)
     }
 
     /// 立候補の手を、`out` に足す。
     fn campaigns(&self, state: &State, out: &mut Vec<Action>) {
         // N2 と N3 は、名前のほかは同じである。最初の候補者がどちらかなら、それを N3 と呼ぶ。
-        let is_first = state.nodes.iter().all(|node| node.term() == 1);
+        // どのノードもターム 1 から始まり、立候補するとタームが進む。
+        let is_first_election = state.nodes.iter().all(|node| node.term() == 1);
         for (id, node) in state.nodes.iter().enumerate() {
             // 添字の 1 は N2 である。
-            if is_first && id == 1 {
+            if is_first_election && id == 1 {
                 continue;
             }
             if !node.is_leader() && node.term() < self.terms {
@@ -248,6 +257,7 @@ impl Cluster {
         // リーダーは、どのインデックスの続きからでも送れる。候補者のリクエストは 1 通りである。
         let last = if node.is_leader() { node.log().entries.len() } else { 0 };
         // フォロワーは何も送らず、どのノードも自分には送らない。
+        // 送れる宛先かは、先頭(0)からのリクエストを作れるかで調べる。
         for to in NODES.into_iter().filter(|to| node.request(*to, 0).is_some()) {
             for after in 0..=last {
                 for &delivery in deliveries {
@@ -289,13 +299,13 @@ impl Cluster {
             return;
         }
         let (term, index) = state.nodes[node].log().last();
-        let me = &mut state.clients[client as usize];
+        let requester = &mut state.clients[client as usize];
         // 解放なら、コミットを待たずに手放す。取得なら、リースを数え始めて、コミットを待つ。
         if let Command::Release(_) = command {
-            *me = Requester::default();
+            *requester = Requester::default();
         } else {
             let entry = Entry { term, command };
-            me.waits = Some(Pending { index, entry, remaining: self.rules.lease });
+            requester.waits = Some(Pending { index, entry, remaining: self.rules.lease });
         }
     }
 
@@ -303,6 +313,7 @@ impl Cluster {
     /// 待っているエントリを、どのリーダーがコミットしても、クライアントはそれを知る。
     fn answer(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
         let Pending { index, entry, remaining } = state.clients[client as usize].waits?;
+        // ログのインデックスは 1 から数える。同じインデックスに、別のエントリが入ることもある。
         let has_committed = |node: &Node| {
             node.committed(&self.rules) >= index && node.log().entries[index - 1] == entry
         };

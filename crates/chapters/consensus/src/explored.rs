@@ -29,39 +29,87 @@ const FAULTS: [(&str, Fault); 3] = [
     ("N2 が落ちる", Fault::Crash(REPLICA)),
 ];
 
-/// 省く規則と、反例の図の名前と、表の見出し。本文で説明する順に並べる。
-const REMOVALS: [(Rule, &str, &str); 11] = [
-    (Rule::MajorityCopies, "unreplicated", "過半数に書いてからコミット"),
-    (Rule::MajorityVotes, "self_appointed", "過半数の票で当選"),
-    (Rule::OneVote, "two_votes", "1 タームに 1 票"),
-    (Rule::UpToDate, "stale_candidate", "ログの古い候補者を拒否"),
-    (Rule::RefuseOld, "old_request", "古いタームのリクエストを拒否"),
-    (Rule::IgnoreOld, "old_reply", "古いタームの応答を無視"),
-    (Rule::MatchPrevious, "unmatched", "直前のエントリを照合"),
-    (Rule::OwnTerm, "older_term", "数えるのは現在のタームだけ"),
-    (Rule::DurableVote, "forgotten_vote", "投票をディスクに書く"),
-    (Rule::DurableLog, "forgotten_log", "ログをディスクに書く"),
-    (Rule::Recount, "uncounted", "当選したらリースを数え直す"),
+/// Raft の規則を 1 つ省く実験。
+struct Removal {
+    /// 省く規則
+    rule: Rule,
+    /// 反例の図の名前
+    figure: &'static str,
+    /// 表の行の見出し
+    heading: &'static str,
+}
+
+/// 省いて調べる規則。本文で説明する順に並べる。
+const REMOVALS: [Removal; 11] = [
+    Removal {
+        rule: Rule::MajorityCopies,
+        figure: "unreplicated",
+        heading: "過半数に書いてからコミット",
+    },
+    Removal {
+        rule: Rule::MajorityVotes, figure: "self_appointed", heading: "過半数の票で当選"
+    },
+    Removal { rule: Rule::OneVote, figure: "two_votes", heading: "1 タームに 1 票" },
+    Removal {
+        rule: Rule::UpToDate, figure: "stale_candidate", heading: "ログの古い候補者を拒否"
+    },
+    Removal {
+        rule: Rule::RefuseOld,
+        figure: "old_request",
+        heading: "古いタームのリクエストを拒否",
+    },
+    Removal {
+        rule: Rule::IgnoreOld, figure: "old_reply", heading: "古いタームの応答を無視"
+    },
+    Removal {
+        rule: Rule::MatchPrevious, figure: "unmatched", heading: "直前のエントリを照合"
+    },
+    Removal {
+        rule: Rule::OwnTerm, figure: "older_term", heading: "数えるのは現在のタームだけ"
+    },
+    Removal {
+        rule: Rule::DurableVote, figure: "forgotten_vote", heading: "投票をディスクに書く"
+    },
+    Removal {
+        rule: Rule::DurableLog, figure: "forgotten_log", heading: "ログをディスクに書く"
+    },
+    Removal {
+        rule: Rule::Recount, figure: "uncounted", heading: "当選したらリースを数え直す"
+    },
 ];
 
-/// 延長と破棄の規則と、反例の図の名前と題。
-const GUARDS: [(Renewals, &str, &str); 4] = [
-    (
-        Renewals { renewal: Unchecked, revocation: Guard::Term },
-        "stale_renewal",
-        "古いリーダーが、延長に応答する",
-    ),
-    (
-        Renewals { renewal: Majority, revocation: Unchecked },
-        "stale_revocation",
-        "古いリーダーが、リースを破棄する",
-    ),
-    (
-        Renewals { renewal: Majority, revocation: Majority },
-        "late_revocation",
-        "確かめたあとで、リーダーが替わる",
-    ),
-    (Renewals { renewal: Majority, revocation: Guard::Term }, "guarded", "延長も破棄も守る"),
+/// 延長と破棄の守り方を 1 つ選んで調べる実験。
+struct Guarding {
+    /// 延長と破棄の規則
+    model: Renewals,
+    /// 反例の図の名前
+    figure: &'static str,
+    /// 反例の図の題
+    title: &'static str,
+}
+
+/// 調べる守り方。表の行の順に並べる。
+const GUARDS: [Guarding; 4] = [
+    Guarding {
+        model: Renewals { renewal: Unchecked, revocation: Guard::Term },
+        figure: "stale_renewal",
+        title: "古いリーダーが、延長に応答する",
+    },
+    Guarding {
+        model: Renewals { renewal: Majority, revocation: Unchecked },
+        figure: "stale_revocation",
+        title: "古いリーダーが、リースを破棄する",
+    },
+    Guarding {
+        model: Renewals { renewal: Majority, revocation: Majority },
+        figure: "late_revocation",
+        title: "確かめたあとで、リーダーが替わる",
+    },
+    Guarding {
+        model: Renewals { renewal: Majority, revocation: Guard::Term },
+        figure: "guarded",
+        title: "延長も破棄も守る",
+    },
 ];
 
 /// 規則を守った Raft を調べる範囲。
@@ -106,19 +154,25 @@ fn renewals_name(Renewals { renewal, revocation }: Renewals) -> String {
 #[must_use]
 pub fn searches() -> Searches {
     let mut all = Searches::default();
+
+    // 2 ノードの方式は、どの性質が破れるかを表に書くので、性質ごとに探す。
     for pair in pairs() {
         for property in PROPERTIES {
             let monitor = PropertyMonitor::only(property);
             all.add(Search::new(pair_name(pair, property), pair, monitor));
         }
     }
+
+    // Raft は、規則をすべて守った設定と、1 つずつ省いた設定を調べる。
     for cluster in ranges() {
         all.add(raft_search(cluster, &PROPERTIES));
     }
-    for (rule, ..) in REMOVALS {
+    for Removal { rule, .. } in REMOVALS {
         all.add(raft_search(without(rule), &[Property::OneValid]));
     }
-    for (model, ..) in GUARDS {
+
+    // 延長と破棄は、規則の組み合わせごとに調べる。
+    for Guarding { model, .. } in GUARDS {
         let monitor = PropertyMonitor::only(Property::OneValid);
         all.add(Search::new(renewals_name(model), model, monitor));
     }
@@ -138,19 +192,21 @@ fn recorded() -> Result<SearchRecords, ChapterError> {
     golden::search_records!()
 }
 
-/// 探索 `search` の反例。記録のないことは、表を作るときに知らせる。
+/// 探索 `search_name` の反例を、`figure` という名前の図にする。反例がなければ `None`。
+///
+/// 記録を読めないときも `None` を返す。同じ記録から表を作るときにエラーになるので、見逃さない。
 fn found<M: Narrate + 'static>(
-    name: &str,
+    figure: &str,
     title: &str,
     model: M,
-    search: &str,
+    search_name: &str,
 ) -> Option<ModelRun<M>> {
-    ModelRun::found(name, title, model, recorded().ok()?.get(search).ok()?)
+    ModelRun::found(figure, title, model, recorded().ok()?.get(search_name).ok()?)
 }
 
 /// 持ち主が重なる反例か、それがなければ、トークンが増えない反例。
 fn pair_counterexample(pair: Pair) -> Option<ModelRun<Pair>> {
-    let (name, title) = match (pair.design, pair.fault) {
+    let (figure, title) = match (pair.design, pair.fault) {
         (Design::Async, Fault::Crash(_)) => ("failover", "レプリカに届く前に、プライマリが落ちる"),
         (Design::Wait, Fault::Crash(_)) => ("waited", "昇格してから待つ"),
         (Design::Async, Fault::Partition) => ("split_async", "非同期のまま、分断が起きる"),
@@ -160,7 +216,7 @@ fn pair_counterexample(pair: Pair) -> Option<ModelRun<Pair>> {
         // ほかの組み合わせは、図にしない。
         _ => return None,
     };
-    PROPERTIES.into_iter().find_map(|it| found(name, title, pair, &pair_name(pair, it)))
+    PROPERTIES.into_iter().find_map(|it| found(figure, title, pair, &pair_name(pair, it)))
 }
 
 /// プライマリとレプリカの、最短の反例。
@@ -170,16 +226,16 @@ pub fn pair_counterexamples() -> impl Iterator<Item = ModelRun<Pair>> {
 
 /// 規則を 1 つ省いた Raft の、最短の反例。
 pub fn removal_counterexamples() -> impl Iterator<Item = ModelRun<Cluster>> {
-    REMOVALS.into_iter().filter_map(|(rule, name, heading)| {
-        found(name, &format!("「{heading}」を省く"), without(rule), &raft_name(without(rule)))
+    REMOVALS.into_iter().filter_map(|Removal { rule, figure, heading }| {
+        found(figure, &format!("「{heading}」を省く"), without(rule), &raft_name(without(rule)))
     })
 }
 
 /// 交代を知らないリーダーの、最短の反例。
 pub fn renewal_counterexamples() -> impl Iterator<Item = ModelRun<Renewals>> {
-    GUARDS
-        .into_iter()
-        .filter_map(|(model, name, title)| found(name, title, model, &renewals_name(model)))
+    GUARDS.into_iter().filter_map(|Guarding { model, figure, title }| {
+        found(figure, title, model, &renewals_name(model))
+    })
 }
 
 /// 規則 `rule` を省いた設定と、その最短の反例。
@@ -193,21 +249,23 @@ pub fn counterexample(rule: Rule) -> Result<(Cluster, Vec<Action>), ChapterError
 
 /// 2 ノードの方式と、故障ごとの結果。
 pub(crate) fn pair_table() -> Result<Table, ChapterError> {
-    let all = recorded()?;
+    let records = recorded()?;
     let mut table = Table::of(["方式"], []);
     table.header.extend(FAULTS.map(|(heading, _)| heading.to_owned()));
-    for (row, design) in DESIGNS {
-        let mut cells = vec![row.to_owned()];
+    for (heading, design) in DESIGNS {
+        let mut cells = vec![heading.to_owned()];
         for (_, fault) in FAULTS {
             let pair = Pair { design, fault };
-            let [holder, token] = PROPERTIES.map(|it| all.get(&pair_name(pair, it)));
+            let [one_valid, tokens_increase] =
+                PROPERTIES.map(|it| records.get(&pair_name(pair, it)));
             // 持ち主の重なり、トークン、故障のあとの取得の順に調べ、最初の問題を書く。
-            let cell = match (holder?.holds(), token?.holds()) {
+            let cell = match (one_valid?.holds(), tokens_increase?.holds()) {
                 (false, _) => Status::Harmful.cell("持ち主が 2 人"),
                 (true, false) => Status::Harmful.cell("トークンが増えない"),
                 (true, true) if pair.recovers() => Status::Safe.cell("安全に続く"),
                 (true, true) => Status::Harmful.cell("取得できない"),
             };
+            // 図にした反例があれば、セルからリンクする。
             let run = pair_counterexample(pair).map(|run| format!("consensus::{}", run.name));
             cells.push(Cell { run: run.as_deref(), ..cell }.to_string());
         }
@@ -218,19 +276,19 @@ pub(crate) fn pair_table() -> Result<Table, ChapterError> {
 
 /// Raft の規則を 1 つずつ省いた結果と、何も省かない結果。
 pub(crate) fn removal_table() -> Result<Table, ChapterError> {
-    let all = recorded()?;
+    let records = recorded()?;
     let mut table = Table::of(["省いた規則", "有効な持ち主"], []);
-    for (rule, name, heading) in REMOVALS {
+    for Removal { rule, figure, heading } in REMOVALS {
         let (_, actions) = counterexample(rule)?;
         let words = format!("{} 手で 2 人", actions.len());
-        let cell = Status::Harmful.cell(&words).linked(&format!("consensus::{name}")).to_string();
+        let cell = Status::Harmful.cell(&words).linked(&format!("consensus::{figure}")).to_string();
         table.rows.push(vec![heading.to_owned(), cell]);
     }
 
     // 最後の行は、規則をすべて守った 2 つの範囲の結果を合わせたものである。
     let [delayed, longer] = ranges();
-    let delayed = all.get(&raft_name(delayed))?;
-    let longer = all.get(&raft_name(longer))?;
+    let delayed = records.get(&raft_name(delayed))?;
+    let longer = records.get(&raft_name(longer))?;
     let holds = delayed.holds() && longer.holds();
     let words = if holds { "1 人まで" } else { "2 人になる" };
     let heading = format!("何も省かない({} 状態)", grouped(delayed.states + longer.states));
@@ -240,18 +298,18 @@ pub(crate) fn removal_table() -> Result<Table, ChapterError> {
 
 /// 延長と破棄の規則ごとの結果。
 pub(crate) fn renewal_table() -> Result<Table, ChapterError> {
-    let all = recorded()?;
+    let records = recorded()?;
     let heading = |guard| match guard {
         Unchecked => "確かめない".to_owned(),
         Majority => "過半数に確かめる".to_owned(),
         Guard::Term => "タームで拒否させる".to_owned(),
     };
     let mut table = Table::of(["延長", "破棄", "有効な持ち主"], []);
-    for (model, name, _) in GUARDS {
-        let cell = if all.get(&renewals_name(model))?.holds() {
+    for Guarding { model, figure, .. } in GUARDS {
+        let cell = if records.get(&renewals_name(model))?.holds() {
             Status::Safe.cell("1 人まで").to_string()
         } else {
-            Status::Harmful.cell("2 人になる").linked(&format!("consensus::{name}")).to_string()
+            Status::Harmful.cell("2 人になる").linked(&format!("consensus::{figure}")).to_string()
         };
         table.rows.push(vec![heading(model.renewal), heading(model.revocation), cell]);
     }

@@ -70,12 +70,15 @@ impl Notes {
     /// `before` は、この手の前の有効な持ち主である。
     fn assess_grants(&mut self, pen: &mut Pen, facts: &[ObservedEvent], before: Clients) {
         for fact in facts {
+            // 重なりの印は、あとから持ち主になったクライアントのレーンに置く。
             let newcomer = CLIENTS.into_iter().find(|it| fact.valid.has(*it) && !before.has(*it));
             if fact.valid.is_many()
                 && let Some(client) = newcomer
             {
                 self.harm(pen, Harm::TwoHolders, &client.to_string(), None);
             }
+
+            // トークンは、それまでに配ったどれよりも大きくなければならない。
             let Some(Event::Acquired { client, token }) = fact.event else { continue };
             if token <= self.issued && !fact.valid.is_many() {
                 self.harm(pen, Harm::StaleToken, &client.to_string(), None);
@@ -97,6 +100,7 @@ impl Notes {
                 let (_, outcome) = first.words();
                 outcome
             }
+            // 害がなく、トークンを 1 つでも配った実行。
             [] if self.issued > Token::NONE => "コミット済みの取得は残り、持ち主は重ならなかった",
             [] => "どの性質も破れなかった",
         };
@@ -113,6 +117,7 @@ fn draw_steps<M: Narrate>(
     show: fn(&M, &mut Pen, &M::State),
 ) -> Result<Timeline, NotEnabled> {
     let mut notes = Notes::default();
+    // 手 0 として、時刻 0 の初めの状態を書く。
     show(model, &mut pen, &model.start());
     pen.end(0);
     for step in model.replay(actions)? {
@@ -173,6 +178,7 @@ fn show_node(pen: &mut Pen, id: usize, node: &Node) {
 /// 「T2 A-B」のように、タームとログを並べたラベル。
 fn node_label(node: &Node) -> String {
     let log: String = node.log().entries.iter().map(letter).collect();
+    // ログが空なら、区切りの空白も残さない。
     format!("T{} {log}", node.term()).trim_end().to_owned()
 }
 

@@ -54,7 +54,8 @@ enum Role {
     /// 自分に投票したノードを持つ
     Candidate(Nodes),
     Leader {
-        /// フォロワーごとの、自分のログと一致すると分かっている最後のインデックス
+        /// フォロワーごとの、自分のログと一致すると分かっている最後のインデックス。
+        /// 自分と、クラスターにいないノードの欄は、0 のままである。
         match_index: [usize; MAX_NODES],
         /// 持ち主のリースの残り時間
         remaining: Time,
@@ -207,18 +208,22 @@ impl Node {
             return None;
         }
         let Message { from, to, term, .. } = *message;
+        // 票は新しいタームのものとして投じるので、中身を見る前にタームを合わせる。
         self.observe_term(term);
+
         // 応答にはリクエストのタームを添える。古いタームを拒否するときだけ、自分のタームにする。
-        let (term, body) = match &message.body {
+        let (reply_term, body) = match &message.body {
+            // 応答には、応答を返さない。
             Body::Voted | Body::Stored(_) | Body::Refused => {
                 self.on_reply(rules, message);
                 return None;
             }
+            // ここから下はリクエストである。古いタームのものは、種類によらず拒否する。
             _ if rules.has(Rule::RefuseOld) && self.is_stale(message) => (self.term, Body::Refused),
             Body::RequestVote(last) => (term, self.vote(rules, from, *last)),
             Body::AppendEntries(previous, rest) => (term, self.append(rules, *previous, rest)),
         };
-        Some(Message { from: to, to: from, term, body })
+        Some(Message { from: to, to: from, term: reply_term, body })
     }
 
     /// 応答を、票か、レプリケーションの進み具合として数える。
@@ -232,6 +237,7 @@ impl Node {
                 // 応答は遅れて届くことがあるので、小さい値には戻さない。
                 match_index[reply.from] = match_index[reply.from].max(*index);
             }
+            // 拒否と、リーダーでなくなってから届いた `Stored` は、数えない。
             _ => {}
         }
     }
@@ -263,6 +269,7 @@ impl Node {
     #[must_use]
     pub fn committed(&self, rules: &Rules) -> usize {
         let Role::Leader { match_index, .. } = self.role else { return 0 };
+        // 末尾から調べ、規則を満たす最初のインデックスを返す。その手前も一緒にコミットされる。
         for index in (1..=self.log.entries.len()).rev() {
             if rules.has(Rule::MajorityCopies)
                 && !Node::is_on_majority(index, &match_index, rules.nodes)

@@ -72,7 +72,7 @@ pub struct State {
     pub(crate) servers: [Server; 2],
     pub(crate) has_failed: bool,
     pub(crate) promoted_at: Option<Time>,
-    /// クライアントごとの、トークンと期限
+    /// クライアントごとの、トークンと期限。取得する前は、どちらも 0 である
     pub(crate) leases: [(Token, Time); 2],
 }
 
@@ -109,6 +109,7 @@ impl Pair {
             // 同期の方式は、レプリカに届かなくなったら貸さない。
             return !(self.design == Design::Sync && state.has_failed);
         }
+        // レプリカは、昇格して待ち時間が過ぎてから貸す。
         let wait = if self.design >= Design::Wait { LEASE } else { 0 };
         state.promoted_at.is_some_and(|at| state.now() >= at + wait)
     }
@@ -134,6 +135,7 @@ impl Pair {
     pub fn recovers(&self) -> bool {
         let mut state = self.start();
         let wait = [Action::Tick; LEASE as usize];
+        // レプリカが落ちていても昇格させる。落ちたノードは、`lends` が除く。
         for action in [Action::Fail, Action::Promote].into_iter().chain(wait) {
             self.step(&mut state, action, &mut Vec::new());
         }
@@ -175,16 +177,14 @@ impl Model for Pair {
 
     fn step(&self, state: &mut State, action: Action, facts: &mut Vec<ObservedEvent>) -> bool {
         match action {
-            Action::Acquire(client, server) => {
-                if let Some(fact) = self.acquire(state, client, server) {
-                    facts.push(fact);
-                }
-            }
+            // 拒否された取得は、出来事を残さない。
+            Action::Acquire(client, server) => facts.extend(self.acquire(state, client, server)),
             Action::Replicate => state.servers[REPLICA] = state.servers[PRIMARY],
             Action::Fail => state.has_failed = true,
             Action::Promote => state.promoted_at = Some(state.now()),
             Action::Tick => state.now += 1,
         }
+        // `actions` が並べる手は、どれも必ず起こりうる。
         true
     }
 }

@@ -70,6 +70,7 @@ pub(crate) struct Memory {
     is_confirmed: bool,
 }
 
+/// 2 台のリーダー、ログ、A の状態。
 /// 時刻の代わりに残り時間を持つので、調べる時間に上限は要らない。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
@@ -119,14 +120,17 @@ impl State {
             // 延長は送った瞬間に届くものとする。A の期限は、この場合がいちばん遅い。
             Task::Renewal => self.remaining = self.remaining.max(self.nodes[node].remaining),
             Task::Revocation => {
+                // 破棄するのは A のリースなので、B が取得したあとなら持ち主は変えない。
                 if self.holder == Some(Client::A) {
                     self.holder = None;
                 }
+                // 誰が始めた破棄でも、適用するのは、いまのリーダーである。
                 self.nodes[self.leader].remaining = 0;
             }
         }
     }
 
+    /// A と両方のノードで、残り時間が 1 秒減る。
     fn tick(&mut self) {
         self.remaining = self.remaining.saturating_sub(1);
         for node in &mut self.nodes {
@@ -139,16 +143,19 @@ impl Renewals {
     /// `node` が次に行えること。過半数に拒否される手は、何も変えないので並べない。
     fn next(&self, state: &State, node: usize) -> Option<Action> {
         let memory = state.nodes[node];
-        let leads = node == state.leader;
-        let (task, guard) = match memory.task {
-            None if memory.remaining > 0 => return Some(Action::Begin(node, Task::Renewal)),
-            None => return Some(Action::Begin(node, Task::Revocation)),
-            Some(task @ Task::Renewal) => (task, self.renewal),
-            Some(task @ Task::Revocation) => (task, self.revocation),
+        let Some(task) = memory.task else {
+            // リースが残っていれば延長を、数え終えていれば破棄を始める。
+            let task = if memory.remaining > 0 { Task::Renewal } else { Task::Revocation };
+            return Some(Action::Begin(node, task));
+        };
+        let guard = match task {
+            Task::Renewal => self.renewal,
+            Task::Revocation => self.revocation,
         };
         match guard {
+            // 確認を済ませていれば、そのあとで交代していても終えてしまう。
             Guard::Majority if memory.is_confirmed => Some(Action::Finish(node, task)),
-            Guard::Majority | Guard::Term if !leads => None,
+            Guard::Majority | Guard::Term if node != state.leader => None,
             Guard::Majority => Some(Action::Confirm(node)),
             Guard::Unchecked | Guard::Term => Some(Action::Finish(node, task)),
         }

@@ -13,6 +13,7 @@ use crate::log::Command::{Grant, Release};
 use crate::narrate::LogFigure;
 use crate::rules::{Rule, Rules};
 
+// ノードの番号。N1 が、最初のリーダーである。
 const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;

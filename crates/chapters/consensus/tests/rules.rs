@@ -9,12 +9,20 @@ use consensus::{Body, Message, Rule, Rules, explored};
 use group::Group;
 use model_check::Narrate as _;
 use sim::Client::{A, B};
-use sim::{Holder, Nodes, Token};
+use sim::{Holder, Nodes, Time, Token};
 
 // ノードの番号。N1 が、最初のリーダーである。
 const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;
+
+/// リース期間。
+const LEASE: Time = 10;
+
+/// 規則をすべて守る 3 ノード。
+fn three_nodes() -> Rules {
+    Rules::new(3, LEASE)
+}
 
 /// リクエストが、`node` だけに届く。
 fn to(node: usize) -> Nodes {
@@ -23,10 +31,10 @@ fn to(node: usize) -> Nodes {
 
 /// `holds` は、すべての規則があれば成り立ち、`rule` を省くと成り立たない。
 ///
-/// クラスターは 3 ノードで、リース期間は 10 である。`holds` は、送信できなければ `None` を返す。
+/// クラスターは 3 ノードである。`holds` は、送信できなければ `None` を返す。
 #[track_caller]
 fn needs(rule: Rule, holds: fn(&mut Group) -> Option<bool>) {
-    let rules = Rules::new(3, 10);
+    let rules = three_nodes();
     assert_eq!(holds(&mut Group::new(rules)), Some(true), "{rule:?} が守られていない");
     assert_eq!(holds(&mut Group::new(rules.without(rule))), Some(false), "{rule:?} は要らない");
 }
@@ -40,11 +48,13 @@ fn nobody_leads_without_a_majority() {
 
 #[test]
 fn a_node_votes_once_in_a_term() {
+    // N2 と N3 が同じタームで立候補し、どちらも N1 に票を求める。
     needs(Rule::OneVote, |group| Some(group.elect(N2, to(N1)) && !group.elect(N3, to(N1))));
 }
 
 #[test]
 fn a_candidate_with_an_older_log_gets_no_vote() {
+    // N2 にだけ届いたエントリを、N3 は持っていない。
     needs(Rule::UpToDate, |group| Some(group.commit(N1, Noop, to(N2)) && !group.elect(N3, to(N2))));
 }
 
@@ -85,7 +95,7 @@ fn an_append_that_leaves_a_gap_is_refused() {
 
 #[test]
 fn a_late_append_removes_nothing() -> Result<()> {
-    let mut group = Group::new(Rules::new(3, 10));
+    let mut group = Group::new(three_nodes());
     group.commit(N1, Noop, to(N2));
     // エントリが 1 つのときのリクエストを、2 つ目を複製したあとで届ける。
     let late = group.nodes[N1].request(N2, 0).context("送れない")?;
@@ -113,7 +123,7 @@ fn an_older_entry_commits_only_with_a_new_one() {
 
 /// 手の列を再生するための、3 ノードのモデル。
 fn cluster() -> Cluster {
-    Cluster { rules: Rules::new(3, 10), terms: 4, entries: 4, delays: false }
+    Cluster { rules: three_nodes(), terms: 4, entries: 4, delays: false }
 }
 
 #[test]
@@ -131,6 +141,7 @@ fn a_committed_noop_keeps_the_rival_of_figure_8_from_winning() -> Result<()> {
     // Noop が過半数に届いた手 10 で、2 つのエントリが一緒にコミットされる。手は 1 から数える。
     let committed = |step: usize| run[step - 1].after.nodes()[N1].committed(&cluster().rules);
     assert_eq!([committed(8), committed(10)], [0, 2]);
+    // N3 は、タームを 4 に進めても当選できない。
     let rival = run.last().context("手がない")?.after.nodes()[N3];
     assert_eq!((rival.term(), rival.is_leader()), (4, false));
     Ok(())
@@ -139,6 +150,7 @@ fn a_committed_noop_keeps_the_rival_of_figure_8_from_winning() -> Result<()> {
 #[test]
 fn a_vote_survives_a_restart() {
     needs(Rule::DurableVote, |group| {
+        // N2 に投票してから再起動した N1 に、同じタームの N3 が票を求める。
         group.elect(N2, to(N1));
         group.nodes[N1].restart(&group.rules);
         Some(!group.elect(N3, to(N1)))
@@ -158,20 +170,21 @@ fn the_log_survives_a_restart() {
 fn a_new_leader_counts_the_lease_anew() {
     needs(Rule::Recount, |group| {
         group.commit(N1, Grant(A), to(N2));
-        group.nodes[N1].tick(9);
-        // N1 から見た残りは 1 だが、N2 はリース期間の 10 から数え直す。
-        Some(group.elect(N2, to(N3)) && group.nodes[N2].remaining() == 10)
+        group.nodes[N1].tick(LEASE - 1);
+        // N1 から見た残りは 1 だが、N2 はリース期間を最初から数え直す。
+        Some(group.elect(N2, to(N3)) && group.nodes[N2].remaining() == LEASE)
     });
 }
 
 #[test]
 fn the_next_grant_waits_for_the_expiry_or_the_holders_own_release() {
-    let mut group = Group::new(Rules::new(3, 10));
+    let mut group = Group::new(three_nodes());
+    // 最初の取得のトークンは 1 である。
     let [mine, other] = [1, 2].map(|token| Holder { client: A, token: Token(token) });
     group.commit(N1, Grant(A), to(N2));
 
     // リースの残りが 1 でもあれば、B の取得も、トークンの違う解放も通らない。
-    group.nodes[N1].tick(9);
+    group.nodes[N1].tick(LEASE - 1);
     assert!(!group.commit(N1, Grant(B), to(N2)));
     assert!(!group.commit(N1, Release(other), to(N2)));
 
@@ -187,7 +200,8 @@ fn the_next_grant_waits_for_the_expiry_or_the_holders_own_release() {
 
 #[test]
 fn neither_a_stranger_nor_the_leader_itself_makes_a_second_copy() {
-    let mut group = Group::new(Rules::new(3, 10));
+    let mut group = Group::new(three_nodes());
+    // 自分に送っても、2 台目には数えない。
     assert!(!group.commit(N1, Noop, to(N1)));
     // 3 番のノードは、このクラスターにいない。
     let stored = Message { from: 3, to: N1, term: 1, body: Body::Stored(1) };
@@ -197,7 +211,8 @@ fn neither_a_stranger_nor_the_leader_itself_makes_a_second_copy() {
 
 #[test]
 fn a_leader_of_five_is_confirmed_by_two_others() {
-    let mut group = Group::new(Rules::new(5, 10));
+    let mut group = Group::new(Rules::new(5, LEASE));
+    // 5 ノードの過半数は 3 台なので、リーダーのほかに 2 台が要る。コミットも同じである。
     assert!(!group.round(N1, to(N2)));
     assert!(group.round(N1, Nodes::of([N2, N3])));
     assert!(!group.commit(N1, Noop, to(N2)));

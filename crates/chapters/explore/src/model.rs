@@ -183,6 +183,7 @@ impl State {
         self.workers.iter().all(|worker| worker.token.is_some())
     }
 
+    /// 新しいトークンで貸す。失効に気づいていない相手がいれば、二重取得になる。
     fn acquire(&mut self, client: Client, events: &mut Vec<Event>) {
         self.holder = Some(client);
         self.issued += 1;
@@ -199,8 +200,8 @@ impl State {
         let worker = &mut self.workers[client as usize];
         let Some(token) = worker.token else { return false };
         if design.registers() {
-            let (max, _) = self.fence;
-            if token < max {
+            let (max_token, _) = self.fence;
+            if token < max_token {
                 return false;
             }
             // 登録すると、シーケンス番号は数え直しになる。
@@ -222,6 +223,7 @@ impl State {
         true
     }
 
+    /// 持ち主ならロックを空ける。どちらにしても、取得した回数のほかは忘れる。
     fn release(&mut self, client: Client) {
         if self.holder == Some(client) {
             self.holder = None;
@@ -233,17 +235,20 @@ impl State {
     /// `nth` 番目の書き込みを在庫に届け、`design` の条件を満たせば受理する。
     fn deliver(&mut self, nth: usize, design: Design, events: &mut Vec<Event>) {
         let write = self.network[nth];
-        let (max, sequence) = self.fence;
+        let (max_token, last_sequence) = self.fence;
         match design {
             Design::Plain | Design::Unfenced | Design::Watching => {}
-            Design::Fenced | Design::Registering if write.token >= max => {
+            // この 2 つはシーケンス番号を比べないので、0 のままにする。
+            Design::Fenced | Design::Registering if write.token >= max_token => {
                 self.fence = (write.token, 0);
             }
-            Design::Sequenced if (write.token, write.sequence) == (max, sequence + 1) => {
+            Design::Sequenced
+                if (write.token, write.sequence) == (max_token, last_sequence + 1) =>
+            {
                 self.fence = (write.token, write.sequence);
             }
             Design::CompareAndSet if write.base == self.stock => {}
-            // 拒否する。
+            // 条件を満たさなかった書き込みは、拒否する。
             _ => return,
         }
         events.push(Event::Accepted(write, self.stock));

@@ -5,7 +5,7 @@ use model_check::{Label, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
 use sim::{rival_lanes, show_believers};
 
-use crate::model::{Action, Design, Event, Orders, Shop, State};
+use crate::model::{Action, Design, Event, Orders, Shop, State, Write};
 
 const LOCK: &str = "ロック";
 const STOCK: &str = "在庫";
@@ -59,7 +59,7 @@ impl Narrate for Shop {
             sent_at: Vec::new(),
             written_at: 0,
             newest: 0,
-            // 書き込みに害のない反例は、二重取得の反例である。害があれば `deliver` が替える。
+            // 書き込みに害のない反例は、二重取得の反例である。害があれば `assess` が替える。
             outcome: "A と B が、同時に持っているつもりになった".to_owned(),
         };
         narrator.show(&State::default());
@@ -82,6 +82,7 @@ struct Narrator {
     written_at: usize,
     /// 受理された書き込みの、いちばん大きいトークン
     newest: u8,
+    /// 結末の文
     outcome: String,
 }
 
@@ -96,9 +97,9 @@ impl Narrator {
             }
             Action::Read(client) => {
                 let value = stock(after.stock);
-                let first =
+                let prefix =
                     if self.design.registers() { "トークンを登録して、" } else { "" };
-                let sentence = format!("{first}在庫 {value} を読んだ。");
+                let sentence = format!("{prefix}在庫 {value} を読んだ。");
                 self.mark(client, &format!("読取 {value}"), &sentence);
             }
             Action::Send(client) => self.send(client, after),
@@ -122,14 +123,14 @@ impl Narrator {
         let write = state.network[self.sent_at.len()];
         let base = stock(write.base);
         let value = stock(write.value);
-        let first =
+        let prefix =
             if self.design == Design::Watching { "期限内だと確かめて、" } else { "" };
-        let sentence = format!("{first}書き込み({base} − {} = {value})を送った。", base - value);
+        let sentence = format!("{prefix}書き込み({base} − {} = {value})を送った。", base - value);
         self.sent_at.push(self.pen.number());
         self.mark(client, &format!("送信 {value}"), &sentence);
     }
 
-    /// `nth` 番目の書き込みの到着を書く。害があれば、印を置いて結末の文を替える。
+    /// `nth` 番目の書き込みの到着を書く。
     fn deliver(&mut self, nth: usize, state: &State, events: &[Event]) {
         let write = state.network[nth];
         let by = write.by.to_string();
@@ -144,7 +145,14 @@ impl Narrator {
         self.pen.say(&sentence);
 
         // 害がありうるのは、受理された書き込みだけである。
-        let [Event::Accepted(_, overwritten)] = *events else { return };
+        if let [Event::Accepted(_, overwritten)] = *events {
+            self.assess(write, overwritten);
+        }
+    }
+
+    /// `overwritten` を上書きした `write` に害があれば、印を置いて結末の文を替える。
+    fn assess(&mut self, write: Write, overwritten: Orders) {
+        let value = stock(write.value);
         // 正しい在庫は、どちらの値で引いた注文も、すべて引いたものである。
         let right = stock(overwritten | write.value);
         if right != value {
@@ -153,13 +161,14 @@ impl Narrator {
             self.outcome = format!(
                 "在庫は {value} になった。正しくは {right} で、{lost} 個を引く更新が消えた"
             );
-        } else if token < self.newest {
+        } else if write.token < self.newest {
             self.pen.effect(Effect::harm(STOCK, "ゾンビの書き込み"));
             self.outcome =
                 "在庫は正しいが、新しい持ち主のあとで、古い持ち主が書き込めた".to_owned();
         }
+        // 上の判定は前の書き込みと比べるので、記録はそのあとで更新する。
         self.written_at = self.pen.number();
-        self.newest = self.newest.max(token);
+        self.newest = self.newest.max(write.token);
     }
 
     /// すべてのレーンに `state` を書いて、手を終える。
@@ -167,6 +176,7 @@ impl Narrator {
         let believers = [A, B].into_iter().filter(|it| state.workers[*it as usize].token.is_some());
         show_believers(&mut self.pen, believers.collect());
         for client in [A, B] {
+            // 持ち主は塗り、失効に気づいていないクライアントは輪郭だけにする。
             let look = match state.workers[client as usize].token {
                 None => Look::default(),
                 Some(_) if state.holder == Some(client) => Look::solid(""),

@@ -10,34 +10,56 @@ use model_check::Narrate as _;
 use crate::model::{Design, Properties, Property, Shop};
 use crate::picture;
 
-/// 表の行。(対策, 記録での名前, 見出し)
-type Row = (Design, &'static str, &'static str);
-/// 表の列。(性質, 1 回の保持で書く回数, 見出し)
-type Column = (Property, u8, &'static str);
+/// 表の行。1 つの対策を表す。
+#[derive(Clone, Copy)]
+struct Row {
+    design: Design,
+    /// 探索の記録での名前
+    key: &'static str,
+    /// 行の見出し
+    label: &'static str,
+}
+
+/// 表の列。1 つの性質と、それを調べる条件を表す。
+struct Column {
+    property: Property,
+    /// 1 回の保持で書く回数
+    writes: u8,
+    /// 列の見出し
+    heading: &'static str,
+}
 
 /// 反例を本文の図にもするセルの、行と列。
-const LEASE_ONLY: Row = (Design::Unfenced, "unfenced", "リース");
-const SHUT_OUT: Column = (Property::NeverGoBack, 2, "書き込み後の締め出し");
+const LEASE_ONLY: Row = Row { design: Design::Unfenced, key: "unfenced", label: "リース" };
+const SHUT_OUT: Column =
+    Column {
+        property: Property::NeverGoBack, writes: 2, heading: "書き込み後の締め出し"
+    };
 
 const ROWS: [Row; 7] = [
-    (Design::Plain, "plain", "期限なしのロック"),
+    Row { design: Design::Plain, key: "plain", label: "期限なしのロック" },
     LEASE_ONLY,
-    (Design::Watching, "watching", "期限の確認"),
-    (Design::Fenced, "fenced", "フェンシング"),
-    (Design::Registering, "registering", "フェンシング + 登録"),
-    (Design::Sequenced, "sequenced", "登録 + シーケンス番号"),
-    (Design::CompareAndSet, "compare-and-set", "compare-and-set"),
+    Row { design: Design::Watching, key: "watching", label: "期限の確認" },
+    Row { design: Design::Fenced, key: "fenced", label: "フェンシング" },
+    Row { design: Design::Registering, key: "registering", label: "フェンシング + 登録" },
+    Row { design: Design::Sequenced, key: "sequenced", label: "登録 + シーケンス番号" },
+    Row { design: Design::CompareAndSet, key: "compare-and-set", label: "compare-and-set" },
 ];
 
 const COLUMNS: [Column; 4] = [
-    (Property::OneBeliever, 2, "二重取得なし"),
+    Column { property: Property::OneBeliever, writes: 2, heading: "二重取得なし" },
     SHUT_OUT,
-    (Property::NoLostUpdate, 1, "更新の消失なし(1 回書く)"),
-    (Property::NoLostUpdate, 2, "更新の消失なし(2 回書く)"),
+    Column {
+        property: Property::NoLostUpdate, writes: 1, heading: "更新の消失なし(1 回書く)"
+    },
+    Column {
+        property: Property::NoLostUpdate, writes: 2, heading: "更新の消失なし(2 回書く)"
+    },
 ];
 
 /// ページに書いた範囲のモデルと、その探索の名前。
-fn named(design: Design, key: &str, writes: u8) -> (String, Shop) {
+fn named(Row { design, key, .. }: Row, writes: u8) -> (String, Shop) {
+    // 名前は、探索の記録を引くキーになる。
     let shop = Shop { design, grants: 2, orders: 3, writes };
     let name = format!("{key} grants={} orders={} writes={writes}", shop.grants, shop.orders);
     (name, shop)
@@ -46,7 +68,7 @@ fn named(design: Design, key: &str, writes: u8) -> (String, Shop) {
 /// 表のために調べる、すべてのモデルとその名前。
 pub fn shops() -> impl Iterator<Item = (String, Shop)> {
     // 表の列には、1 回の保持で 1 回書くものと、2 回書くものがある。
-    ROWS.into_iter().flat_map(|(design, key, _)| [1, 2].map(|writes| named(design, key, writes)))
+    ROWS.into_iter().flat_map(|row| [1, 2].map(|writes| named(row, writes)))
 }
 
 /// モデルごとに、すべての状態を調べる探索。
@@ -81,11 +103,10 @@ pub fn chapter() -> Chapter {
 /// 対策ごとに、どの性質を守るかの表。
 fn claims() -> Result<RunTable, ChapterError> {
     let mut header = vec!["対策".to_owned()];
-    header.extend(COLUMNS.map(|(_, _, heading)| heading.to_owned()));
+    header.extend(COLUMNS.map(|column| column.heading.to_owned()));
     let mut rows = Vec::new();
     for row in ROWS {
-        let (_, _, label) = row;
-        let mut cells = vec![RunCell::text(label)];
+        let mut cells = vec![RunCell::text(row.label)];
         for column in COLUMNS {
             cells.push(counterexample(row, column)?.map_or_else(holds, broken));
         }
@@ -99,6 +120,7 @@ fn holds() -> RunCell {
     RunCell::text(Status::Safe.cell("守る"))
 }
 
+/// 反例 `run` のある性質のセル。
 /// 二重取得だけでは害にならないので、害の印は、図に害があるときだけつける。
 fn broken(run: Timeline) -> RunCell {
     let status = run.impact().map(|_| Status::Harmful);
@@ -107,13 +129,13 @@ fn broken(run: Timeline) -> RunCell {
 
 /// 記録にある最短の反例の図。性質が守られていれば `None`。
 fn counterexample(
-    (design, key, label): Row,
-    (property, writes, heading): Column,
+    row: Row,
+    Column { property, writes, heading }: Column,
 ) -> Result<Option<Timeline>, ChapterError> {
-    let (name, shop) = named(design, key, writes);
+    let (name, shop) = named(row, writes);
     let records = golden::search_records!()?;
     let Some(actions) = records.get(&name)?.breaking(&shop, property as usize)? else {
         return Ok(None);
     };
-    Ok(Some(shop.draw(&format!("{label}: 「{heading}」が破れる"), &actions)?))
+    Ok(Some(shop.draw(&format!("{}: 「{heading}」が破れる", row.label), &actions)?))
 }

@@ -72,9 +72,10 @@ fn cell(name: &str, way: Way, endings: &BTreeSet<Shop>, count: fn(&Shop) -> u8) 
 fn first_crash(name: &str, way: Way, is_bad: impl Fn(&Shop) -> bool) -> Option<Timeline> {
     // n 番目の要素は、n 手を終えて落ちた場合である。
     let limit = after_a_crash(way).iter().position(is_bad)?;
-    // 落ちる直前の手を、図の題に入れる。
+    // 落ちる直前の手を、図の題に入れる。何もせずに落ちても害はないので、手は必ずある。
     let (step, _) = way.live(Shop::default(), limit).steps.pop()?;
     let last = match step {
+        // 英字と、あとに続く和文の間には、空白を置く。
         Acknowledge => "ack ",
         Take | TakeAndAdvance | TakeAndKeep => "コミット",
         Send | SendWithKey => "出荷",
@@ -88,5 +89,6 @@ fn after_a_crash(way: Way) -> Vec<Shop> {
     // 手数の上限を 1 つずつ増やし、落ちずに終わるようになったらやめる。
     let lives = (0..).map(|limit| way.live(Shop::default(), limit));
     let crashed = lives.take_while(|life| life.has_crashed);
+    // 引き継いだワーカーは、手数に上限がなく、落ちない。
     crashed.map(|life| way.live(life.left, usize::MAX).left).collect()
 }

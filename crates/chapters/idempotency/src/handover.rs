@@ -40,17 +40,22 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
             show(&mut pen, shop, now);
         }
         if life.has_crashed {
-            pen.mark(by, "落ちる", &format!("{by} が落ちた。"));
-            pen.look(by, State::default().stopped(Some(Stop::Dead)));
-            // 次のワーカーが最後まで動いても出荷されないなら、注文はここで消えている。
-            if way.live(shop, usize::MAX).left.served == 0 {
-                // 失われるのは、初めの状態(手 0)でキューにあった注文である。
-                pen.effect(Effect::harm(QUEUE, "注文の消失").erasing(0));
-            }
+            tell_crash(&mut pen, by, way, shop);
             pen.end(now);
         }
     }
     Timeline { unit: "秒".to_owned(), outcome: outcome(shop), ..pen.finish() }
+}
+
+/// ワーカー `by` が、`shop` の状態を残して落ちたことを書く。
+fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
+    pen.mark(by, "落ちる", &format!("{by} が落ちた。"));
+    pen.look(by, State::default().stopped(Some(Stop::Dead)));
+    // 次のワーカーが最後まで動いても出荷されないなら、注文はここで消えている。
+    if way.live(shop, usize::MAX).left.served == 0 {
+        // 失われるのは、初めの状態(手 0)でキューにあった注文である。
+        pen.effect(Effect::harm(QUEUE, "注文の消失").erasing(0));
+    }
 }
 
 /// ワーカー `by` の 1 手を書く。何も変わらなかった手は、宛先が重複を見分けたものである。
@@ -98,6 +103,7 @@ fn outcome(shop: Shop) -> String {
         (1, _) => Harm::ShippedTwice { actual: shipped, expected: QUANTITY },
         _ => Harm::Stock { actual: stock, expected: right },
     };
+    // エンジンの文を借りて、句点だけを除く。
     harm.to_string().trim_end_matches('。').to_owned()
 }
 

@@ -37,27 +37,27 @@ const KEYS: [(&str, Key); 5] = [
 
 impl Subject for Key {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
-        let printed = PROGRAM.instance(first)?;
+        let inner = PROGRAM.instance(first)?;
         // 包むのはワーカーだけで、ロックとストアはそのまま動かす。
         let Input::Start { name, order: Order { id: order, quantity, .. } } = *first else {
-            return Ok(printed);
+            return Ok(inner);
         };
         let name = name.as_str().as_bytes()[0].into();
         let attempt = Attempt { name, order, quantity, ..Attempt::default() };
-        Ok(Box::new(Rekeyed { printed, key: *self, attempt }))
+        Ok(Box::new(Rekeyed { inner, key: *self, attempt }))
     }
 }
 
 /// 本文のワーカーを包み、出荷の依頼のキーだけを書き換える。
 struct Rekeyed {
-    printed: Box<dyn Instance>,
+    inner: Box<dyn Instance>,
     key: Key,
     attempt: Attempt,
 }
 
 impl Instance for Rekeyed {
     fn feed(&mut self, input: &Input) -> Output {
-        let mut output = self.printed.feed(input);
+        let mut output = self.inner.feed(input);
         let Output::Call { call, .. } = &mut output else { return output };
         match call {
             // 出荷の依頼にトークンはないので、その前の書き込みから控えておく。
@@ -104,14 +104,17 @@ fn order_again(run: &mut Run) {
 
 /// 作り方ごとに、2 つ目の依頼がどうなるかの表。
 pub(crate) fn table() -> RunTable {
-    let header = ["キーの材料"].into_iter().chain(CASES.map(|(case, _)| case));
-    let row = |(name, key): (&str, Key)| {
-        let cells = CASES.map(|(case, script)| {
-            cell(&format!("キーの材料が「{name}」のとき: {case}"), key, script)
-        });
-        [RunCell::text(name)].into_iter().chain(cells).collect()
-    };
-    RunTable { header: header.map(str::to_owned).collect(), rows: KEYS.map(row).to_vec() }
+    let mut header = vec!["キーの材料".to_owned()];
+    header.extend(CASES.map(|(case, _)| case.to_owned()));
+    let mut rows = Vec::new();
+    for (name, key) in KEYS {
+        let mut cells = vec![RunCell::text(name)];
+        for (case, script) in CASES {
+            cells.push(cell(&format!("キーの材料が「{name}」のとき: {case}"), key, script));
+        }
+        rows.push(cells);
+    }
+    RunTable { header, rows }
 }
 
 /// `key` で `script` を実行し、出荷した個数を注文と比べる。
@@ -121,6 +124,8 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
     run.until_before(A, Verb::Ship);
     script(&mut run);
     run.play(Move::Audit);
+
+    // 注文された個数は、正しい在庫が初めから減った分である。
     let monitor = run.world().monitor();
     let shipped = monitor.shipped();
     let ordered = track::INITIAL_STOCK - monitor.right_stock();

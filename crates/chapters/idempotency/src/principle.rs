@@ -11,6 +11,7 @@ const LOG: &str = "ログ";
 /// ログが、受理する前に比べるもの。
 #[derive(PartialEq)]
 enum Compared {
+    /// フェンシングトークン
     Token,
     /// 持ち主ごとに 1 から数える番号
     Sequence,
@@ -27,6 +28,7 @@ const WAYS: [(&str, &[Compared]); 5] = [
     ("3 つすべて", &[Token, Sequence, Key]),
 ];
 
+/// 注文をログに記録するリクエスト。
 /// A のトークンは 1、B は 2 である。注文は、ID の順に 1 回ずつ記録されるのが正しい。
 #[derive(Clone, Copy)]
 struct Request {
@@ -35,6 +37,7 @@ struct Request {
     order: u64,
 }
 
+/// どの障害でも、A が最初に送るリクエスト。
 const FIRST: Request = Request { token: 1, sequence: 1, order: 41 };
 /// [`FIRST`] を送る手の番号。0 番は、初めの状態である。
 const FIRST_SENT: usize = 1;
@@ -94,16 +97,19 @@ impl Log {
         pen.look(LOG, State::idle(&self.to_text()));
     }
 
+    /// 受理した注文の ID を、届いた順に並べた文字列。
     fn to_text(&self) -> String {
         self.orders.iter().map(u64::to_string).collect::<Vec<_>>().join("、")
     }
 }
 
 impl Request {
+    /// 送り手の名前。トークンから分かる。
     fn sender(self) -> &'static str {
         if self.token == FIRST.token { "A" } else { "B" }
     }
 
+    /// 送信の印と文を書く。矢印は、届いたときに [`Log::receive`] が引く。
     fn send(self, pen: &mut Pen) {
         let Request { token, sequence, order } = self;
         let by = self.sender();
@@ -114,7 +120,7 @@ impl Request {
 }
 
 /// [`FIRST`] と `second` を、`compares` を比べるログに届ける。
-fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline {
+fn timeline(title: &str, compares: &'static [Compared], second: Request) -> Timeline {
     let mut pen = Pen::new(title, vec![A.lane(), B.lane(), Lane::new(LOG, Kind::Store)]);
     let mut log = Log { compares, ..Log::default() };
     let is_first_delayed = second.order != FIRST.order;
@@ -153,12 +159,17 @@ fn run(title: &str, compares: &'static [Compared], second: Request) -> Timeline 
 
 /// 比べるものと障害の組ごとの、結果の表。
 pub(crate) fn table() -> RunTable {
-    let header = ["宛先が比べるもの"].into_iter().chain(FAULTS.map(|(fault, _)| fault));
-    let row = |(name, compares): (&str, _)| {
-        let cells = FAULTS.map(|(fault, it)| cell(run(&format!("{name}: {fault}"), compares, it)));
-        [RunCell::text(name)].into_iter().chain(cells).collect()
-    };
-    RunTable { header: header.map(str::to_owned).collect(), rows: WAYS.map(row).to_vec() }
+    let mut header = vec!["宛先が比べるもの".to_owned()];
+    header.extend(FAULTS.map(|(fault, _)| fault.to_owned()));
+    let mut rows = Vec::new();
+    for (name, compares) in WAYS {
+        let mut cells = vec![RunCell::text(name)];
+        for (fault, second) in FAULTS {
+            cells.push(cell(timeline(&format!("{name}: {fault}"), compares, second)));
+        }
+        rows.push(cells);
+    }
+    RunTable { header, rows }
 }
 
 /// `run` の最初の害を述べるセル。

@@ -15,6 +15,7 @@ pub(crate) use narrate::{table, timeline};
 const STOCK: i64 = 100;
 /// ジョブが在庫から引く、前日の出荷数。
 const SHIPPED: i64 = 8;
+/// リース期間。
 const LEASE: Time = 30;
 /// B のタイマーが、A より遅れる長さ。
 const LAG: Time = 3;
@@ -50,6 +51,7 @@ enum Step {
 }
 
 impl Recording {
+    /// 1 台がジョブを実行する手順。必ず、取得で始まって解放で終わる。
     fn steps(self) -> &'static [Step] {
         use Step::*;
         match self {
@@ -101,6 +103,7 @@ struct State {
 }
 
 impl State {
+    /// ジョブの前の状態。ロックは空いていて、実行記録はない。
     fn new() -> State {
         let lock = Lock::new(LEASE, Disk::default());
         State { now: 0, lock, holder: None, stock: STOCK, is_recorded: false }
@@ -121,6 +124,7 @@ impl State {
                     _ => return false,
                 }
             }
+            // 実行記録に触れる手は、記録がすでにあれば先へ進めない。
             Step::Look | Step::Record | Step::RecordAndTake if self.is_recorded => return false,
             Step::Look => {}
             Step::Record => self.is_recorded = true,
@@ -168,7 +172,7 @@ impl Run {
 
     /// `done` 手を終えた A に `stop` が起き、失効のあとで B が実行する。A の残りの手を返す。
     fn hand_over<'a>(&mut self, steps: &'a [Step], done: usize, stop: Happened) -> &'a [Step] {
-        // 故障は、取得のあと、解放の前に起こす。
+        // 故障は、取得のあと、解放の前に起こす。範囲の外の `done` は、近いほうの端にそろえる。
         let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
         self.work(A, first);
         self.note(stop);
@@ -203,6 +207,7 @@ impl Run {
         }
     }
 
+    /// `happened` を、いまの状態と一緒に履歴に残す。状態を変えたあとで呼ぶ。
     fn note(&mut self, happened: Happened) {
         self.history.push((happened, self.state));
     }

@@ -1,4 +1,4 @@
-//! この章の規則。
+//! この章の主張を確かめる。どの時点で落ちても止まっても、注文とジョブは 1 回だけ反映されるか。
 
 mod recipes;
 
@@ -14,6 +14,8 @@ fn the_printed_code_passes_every_step_up_to_9() {
 
 /// `workers` 人までが順に、または並んで処理したあとの、在庫から引いた回数と、
 /// 外部の宛先が処理した回数。
+///
+/// `(1, 1)` だけが正しい。0 は処理漏れ、2 以上は重複である。
 fn endings(consume: &'static [Step], relay: &'static [Step], workers: usize) -> BTreeSet<(u8, u8)> {
     let endings = Way { consume, relay }.endings(workers);
     endings.iter().map(|shop| (shop.taken, shop.served)).collect()
@@ -21,10 +23,13 @@ fn endings(consume: &'static [Step], relay: &'static [Step], workers: usize) -> 
 
 #[test]
 fn every_crash_is_tried_and_what_follows_it_too() {
+    // 確認応答が最後なら、落ちるたびに再配信され、ワーカーの数まで重複する。
     let late = &[Take, Send, Acknowledge];
     assert_eq!(endings(late, &[], 1), [(1, 1)].into());
     assert_eq!(endings(late, &[], 2), [(1, 1), (2, 1), (2, 2)].into());
     assert!(endings(late, &[], 3).contains(&(3, 3)));
+
+    // 確認応答が最初なら、落ちても再配信されず、残りの処理が漏れる。
     let early = &[Acknowledge, Take, Send];
     assert_eq!(endings(early, &[], 1), [(0, 0), (1, 0), (1, 1)].into());
 }
@@ -55,7 +60,7 @@ fn two_tables_and_a_key_survive_every_crash_and_every_pause() {
 
 /// `fault` をそれぞれの時点で起こした日の、最後の在庫。
 ///
-/// 92 が正しく、100 は実行漏れ、84 は二重実行である。
+/// ジョブは 100 個から 8 個を引く。92 が正しく、100 は実行漏れ、84 は二重実行である。
 fn stocks(recording: Recording, fault: fn(usize) -> Fault) -> Vec<i64> {
     let play = |fault| Run::play(recording, fault).stock();
     recording.at_every_step(fault).into_iter().map(play).collect()
@@ -88,6 +93,7 @@ fn the_printed_boxes_and_runs_work_on_sqlite() -> anyhow::Result<()> {
         }
         Ok(db.prepare(sql)?.query_map([], |row| row.get(0))?.collect::<Result<_, _>>()?)
     };
+    // 3 つの検査は、同じデータベースを順に使う。
     recipes::an_offset_advances_once(run)?;
     recipes::an_order_is_consumed_once(run)?;
     recipes::each_run_counts_once(run)

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use sim::Client::{self, A, B};
 use sim::{Deduction, Ledger, rival_lanes, show_believers};
 
+// 図のレーンの名前。
 const PARTITION: &str = "担当";
 const STOCK: &str = "在庫";
 
@@ -17,9 +18,11 @@ const STOCK: &str = "在庫";
 pub struct Lab {
     /// 記録のファイルと図の名前
     pub name: &'static str,
+    /// 図の表題
     title: &'static str,
     /// オフセットを、在庫と同じトランザクションで進めるか
     pub is_guarded: bool,
+    /// 保存した記録の JSON
     record: &'static str,
 }
 
@@ -103,14 +106,7 @@ impl Lab {
             // `follow` は書き込む前の在庫を使うので、在庫はそのあとで更新する。
             consumers.stock = observed.stock;
             consumers.show(&mut pen, observed.owner);
-            // データベースの位置を使うのは、レシピだけである。
-            let next = if self.is_guarded {
-                format!(" 位置{}", observed.next_offset)
-            } else {
-                String::new()
-            };
-            pen.look(STOCK, State::idle(&format!("{} 個{next}", observed.stock)));
-            pen.fact("値", &observed.stock.to_string());
+            self.show_stock(&mut pen, observed);
             // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
@@ -122,6 +118,15 @@ impl Lab {
             "2 人が同じ注文を受信したが、在庫から引いたのは一度だけである"
         };
         Timeline { unit: "秒".into(), to_scale: true, outcome: outcome.into(), ..pen.finish() }
+    }
+
+    /// 在庫のレーンを書く。
+    fn show_stock(&self, pen: &mut Pen, observed: &Observation) {
+        let Observation { stock, next_offset, .. } = observed;
+        // データベースの位置を使うのは、レシピだけである。
+        let next = if self.is_guarded { format!(" 位置{next_offset}") } else { String::new() };
+        pen.look(STOCK, State::idle(&format!("{stock} 個{next}")));
+        pen.fact("値", &stock.to_string());
     }
 }
 
@@ -209,6 +214,7 @@ impl Consumers {
         // 注文を持っているコンシューマーは、自分が担当のつもりでいる。
         let believes = |client: &Client| self.orders[*client as usize].is_some();
         for client in [A, B] {
+            // 本当に担当なら塗りつぶし、そのつもりでいるだけなら中抜きにする。
             let mut state = match (believes(&client), owner == Some(client)) {
                 (false, _) => State::default(),
                 (true, true) => State::solid(""),

@@ -44,6 +44,7 @@ fn main() -> ExitCode {
     }
 }
 
+/// 引数を読み、選ばれた実験を順に動かす。名前がなければ、一覧を表示する。
 fn run() -> Result<()> {
     // ワーカーも同じ実行ファイルである。ワーカーとして起動されたなら、ここから戻らない。
     live::work_if_spawned()?;
@@ -61,6 +62,7 @@ fn run() -> Result<()> {
         say(&format!("[{number}/{}] {}: {}", chosen.len(), lab.name, lab.title))?;
         show(lab, &options)?;
     }
+    // 選ばれた実験は、どれも同じ製品のものである。
     say(&format!("解説は book/{}.md にある。", chosen[0].product().name()))
 }
 
@@ -103,6 +105,8 @@ fn choose(name: &str) -> Result<Vec<&'static Lab>> {
     let wanted = name.to_lowercase();
     let is_chosen = |lab: &&Lab| lab.name == wanted || lab.product().name() == wanted;
     let chosen: Vec<&Lab> = labs::ALL.iter().filter(is_chosen).collect();
+
+    // 入力をエラーメッセージに含めるので、端末に表示しても安全な文字列にする。
     let name = chart::harmless(name);
     let products = Product::ALL.map(Product::name).join("、");
     ensure!(!chosen.is_empty(), "{name} という実験はないので、{products} から選ぶ。");
@@ -111,23 +115,29 @@ fn choose(name: &str) -> Result<Vec<&'static Lab>> {
 
 /// `lab` を動かしながら見せ、終わったら本の記録と比べる。
 fn show(lab: &'static Lab, options: &Options) -> Result<()> {
-    let own =
+    // ワーカーには、この実行ファイルを使う。
+    let program =
         std::env::current_exe().context("自分の実行ファイルが分からないので、ビルドし直す。")?;
-    // 読む相手がいなくなれば、実験のあとの say が気づく。
-    let operations = live::record(lab, &own, options, &mut |it| drop(say(&progress(lab, it))))?;
+    // 途中の表示の失敗は無視する。読む相手がいなくなれば、実験のあとの `say` が気づく。
+    let mut report = |progress: Progress<'_>| drop(say(&describe(lab, progress)));
+    let operations = live::record(lab, &program, options, &mut report)?;
+
     // 履歴には、少なくとも起動の 1 行がある。
     let stock = operations.last().map(|it| it.observed.stock).unwrap_or_default();
     say(&format!("結末: {}在庫は {stock} 個である。", Outcome::of(&operations).sentence()))?;
+
+    // 時刻とトークンの値は毎回違うので、正規化してから比べる。
     ensure!(
         normalized(&operations) == normalized(&lab.recorded()?),
-        "本の記録と違う結果になったので、途中で止めていなければ、cargo run -- show labs::{} と見比べる。",
+        "本の記録と違う結果になったので、途中で止めていなければ、\
+         cargo run -- show labs::{} と見比べる。",
         lab.name
     );
     say("時刻とトークンの値のほかは、本の記録と同じである。\n")
 }
 
 /// いま起きたことか、これから待つことを述べる 1 行。
-fn progress(lab: &Lab, progress: Progress<'_>) -> String {
+fn describe(lab: &Lab, progress: Progress<'_>) -> String {
     match progress {
         Progress::Waiting(what, limit) => {
             format!("  {what}を待っている(最長 {} 秒)。", limit.as_secs())

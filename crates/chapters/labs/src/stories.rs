@@ -12,6 +12,7 @@ use crate::lab::{LONG_LEASE, LONGEST_WAIT, Lab, Lock, Product, SHORT_LEASE};
 /// 製品のページの図と表。
 #[must_use]
 pub fn chapter() -> Chapter {
+    // 実験ごとに、図が 1 つある。Kafka の実験は型が違うので、別に回す。
     let mut timelines = Vec::new();
     for lab in ALL {
         let draw = move || Ok(lab.timeline(&lab.recorded()?));
@@ -21,12 +22,15 @@ pub fn chapter() -> Chapter {
         let draw = move || Ok(lab.timeline(&lab.recorded()?));
         timelines.push(TimelineSource::new(lab.name, Recording, draw));
     }
-    let table = |it: Product| TableSource::new(&it.name(), Recording, move || outcomes(it));
+
+    // 共通の 2 つの表に、製品ごとの結末と、SQL を 1 文ずつ送る実験の表が続く。
     let mut tables = vec![
         TableSource::new("settings", Input, || Ok(settings())),
         TableSource::new("versions", Recording, versions),
     ];
-    tables.extend(Product::ALL.map(table));
+    for product in Product::ALL {
+        tables.push(TableSource::new(&product.name(), Recording, move || outcomes(product)));
+    }
     tables.extend(crate::sessions::tables());
     Chapter { name: "labs", timelines, tables, ..Chapter::default() }
 }

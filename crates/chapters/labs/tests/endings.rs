@@ -15,8 +15,13 @@ use anyhow::{Context as _, Result, ensure};
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
 use tempfile::TempDir;
 
+/// Ctrl-C で中断したときの終了コード。
+const INTERRUPTED: i32 = 130;
+/// ほかの理由で失敗したときの終了コード。
+const FAILED: i32 = 1;
+
 /// 実験と、その途中で動いているプロセスの名前。`labs` は、サーバーではなくワーカーである。
-const SERVERS: [(&str, &str); 5] = [
+const LABS_AND_PROCESSES: [(&str, &str); 5] = [
     ("etcd_fenced", "etcd"),
     ("redis_fenced", "redis-server"),
     ("redlock_unfenced", "redis-server"),
@@ -37,9 +42,9 @@ struct Ending {
     /// シグナルで終わったなら `None`
     code: Option<i32>,
     /// 標準エラー出力
-    told: String,
+    stderr: String,
     /// 標準出力のうち、まだ読んでいなかった部分
-    shown: String,
+    stdout: String,
 }
 
 impl Run {
@@ -85,31 +90,38 @@ impl Run {
 
     /// 終わるのを待ち、何も残っていないことを確かめる。
     fn end(self) -> Result<Ending> {
-        let shown: Vec<String> = self.lines.collect::<Result<_, _>>()?;
+        let stdout: Vec<String> = self.lines.collect::<Result<_, _>>()?;
         let output = self.child.wait_with_output()?;
         let code = output.status.code();
-        let folder = self.temporary.path();
-        let begun = Instant::now();
-        let is_empty = || anyhow::Ok(fs::read_dir(folder)?.next().is_none());
-        // 殺されたのでなければ、ディレクトリは、終わる前に消してある。
-        ensure!(code.is_none() || is_empty()?, "ディレクトリが残っている");
-        // 殺された場合は、後片づけのシェルがあとから消すので、それを待つ。
-        while !processes_in(folder)?.is_empty() || !is_empty()? {
-            ensure!(begun.elapsed().as_secs() < 30, "残っている: {:?}", processes_in(folder)?);
-            std::thread::sleep(Duration::from_millis(20));
-        }
-        Ok(Ending { code, told: String::from_utf8(output.stderr)?, shown: shown.join("\n") })
+        left_nothing(self.temporary.path(), code.is_none())?;
+        Ok(Ending { code, stderr: String::from_utf8(output.stderr)?, stdout: stdout.join("\n") })
     }
 
     /// `code` で終わり、`words` を含む 1 つの文だけを知らせること。
-    ///
-    /// 終了コードは、Ctrl-C で中断したなら 130、ほかの失敗なら 1 である。
     fn fails(self, code: i32, words: &str) -> Result<()> {
-        let Ending { code: ended, told, .. } = self.end()?;
-        ensure!(ended == Some(code) && told.contains(words), "{ended:?}: {told}");
-        ensure!(told.matches('。').count() == 1 && told.ends_with("。\n"), "1 文でない: {told}");
+        let Ending { code: ended, stderr, .. } = self.end()?;
+        ensure!(ended == Some(code) && stderr.contains(words), "{ended:?}: {stderr}");
+        ensure!(
+            stderr.matches('。').count() == 1 && stderr.ends_with("。\n"),
+            "1 文でない: {stderr}"
+        );
         Ok(())
     }
+}
+
+/// `folder` に、ファイルもプロセスも残っていないこと。
+fn left_nothing(folder: &Path, was_killed: bool) -> Result<()> {
+    let is_empty = || anyhow::Ok(fs::read_dir(folder)?.next().is_none());
+    // 強制終了されたのでなければ、ディレクトリは、終わる前に消してある。
+    ensure!(was_killed || is_empty()?, "ディレクトリが残っている");
+
+    // 強制終了された場合は、後片づけのシェルがあとから消すので、30 秒まで待つ。
+    let begun = Instant::now();
+    while !processes_in(folder)?.is_empty() || !is_empty()? {
+        ensure!(begun.elapsed().as_secs() < 30, "残っている: {:?}", processes_in(folder)?);
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    Ok(())
 }
 
 /// `folder` の中を作業ディレクトリにしているプロセスと、その名前。
@@ -148,14 +160,14 @@ fn impostor(script: &str) -> Result<TempDir> {
 
 #[test]
 fn a_product_runs_all_its_labs_and_leaves_nothing() -> Result<()> {
-    let Ending { code, told, shown } = Run::start(&["Redis"])?.end()?;
-    assert_eq!((code, told.as_str()), (Some(0), ""));
-    let matched = shown.matches("本の記録と同じである。").count();
+    let Ending { code, stderr, stdout } = Run::start(&["Redis"])?.end()?;
+    assert_eq!((code, stderr.as_str()), (Some(0), ""));
+    let matched = stdout.matches("本の記録と同じである。").count();
     assert_eq!(matched, labs::Product::Redis.labs().count());
     let parts =
         ["の用意ができた。", "ミリ秒  A が読んだ。", "消えた。在庫は 97 個", "book/redis.md"];
     for part in parts {
-        assert!(shown.contains(part), "{part} がない:\n{shown}");
+        assert!(stdout.contains(part), "{part} がない:\n{stdout}");
     }
     Ok(())
 }
@@ -167,24 +179,24 @@ fn a_long_wait_is_announced_before_it_begins() -> Result<()> {
     assert!(is_announced);
     kill_process_group(Pid::from_child(&run.child), Signal::INT)?;
     // 知らせたのが待つ前なら、中断するまでに、ほかの行は出ていない。
-    let Ending { code, shown, .. } = run.end()?;
-    assert_eq!((code, shown.as_str()), (Some(130), ""), "待ち終えてから知らせている");
+    let Ending { code, stdout, .. } = run.end()?;
+    assert_eq!((code, stdout.as_str()), (Some(INTERRUPTED), ""), "待ち終えてから知らせている");
     Ok(())
 }
 
 #[test]
 fn ctrl_c_leaves_nothing() -> Result<()> {
-    for (lab, _) in SERVERS {
+    for (lab, _) in LABS_AND_PROCESSES {
         let run = Run::paused(&[lab])?;
         kill_process_group(Pid::from_child(&run.child), Signal::INT)?;
-        run.fails(130, "中断した")?;
+        run.fails(INTERRUPTED, "中断した")?;
     }
     Ok(())
 }
 
 #[test]
 fn even_sigkill_leaves_nothing() -> Result<()> {
-    for (lab, name) in SERVERS {
+    for (lab, name) in LABS_AND_PROCESSES {
         let mut run = Run::paused(&[lab])?;
         let pids = run.processes(name)?;
         run.child.kill()?;
@@ -197,14 +209,14 @@ fn even_sigkill_leaves_nothing() -> Result<()> {
 
 #[test]
 fn a_server_killed_in_the_middle_is_named() -> Result<()> {
-    for (lab, name) in SERVERS {
+    for (lab, name) in LABS_AND_PROCESSES {
         let run = Run::paused(&[lab])?;
         let pids = run.processes(name)?;
         // 先に終わったプロセスの子は、もういないことがある。
         for pid in &pids {
             let _ = kill_process(*pid, Signal::KILL);
         }
-        run.fails(1, "が実験の途中で終わった")?;
+        run.fails(FAILED, "が実験の途中で終わった")?;
         left_no_shared_memory(&pids)?;
     }
     Ok(())
@@ -214,7 +226,7 @@ fn a_server_killed_in_the_middle_is_named() -> Result<()> {
 fn a_frozen_server_is_given_up() -> Result<()> {
     let run = Run::paused(&["redis_fenced", "--patience", "3"])?;
     kill_process(run.processes("redis-server")?[0], Signal::STOP)?;
-    run.fails(1, "の応答を 3 秒待ってやめた")
+    run.fails(FAILED, "の応答を 3 秒待ってやめた")
 }
 
 #[test]
@@ -224,14 +236,15 @@ fn a_missing_server_names_its_package() -> Result<()> {
         ("zookeeper", "zookeeper default-jre-headless"),
         ("redis", "redis-server"),
     ] {
-        Run::start(&[server, "--from", "/nonexistent"])?.fails(1, "--from のディレクトリにない")?;
-        let told = format!("apt-get install {packages} で入れる");
-        Run::start_with(&[server], &[("PATH", "/nonexistent")])?.fails(1, &told)?;
+        Run::start(&[server, "--from", "/nonexistent"])?
+            .fails(FAILED, "--from のディレクトリにない")?;
+        let remedy = format!("apt-get install {packages} で入れる");
+        Run::start_with(&[server], &[("PATH", "/nonexistent")])?.fails(FAILED, &remedy)?;
     }
     // この 2 つは、PATH の外にある Debian の置き場所からも探すので、PATH では隠せない。
     for server in ["postgres", "pgbouncer"] {
         Run::start(&[&format!("{server}_unfenced"), "--from", "/nonexistent"])?
-            .fails(1, &format!("{server} が --from"))?;
+            .fails(FAILED, &format!("{server} が --from"))?;
     }
     Ok(())
 }
@@ -243,7 +256,8 @@ fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
     let taken = taken.context("空いているポートがない")?;
     let port = taken.local_addr()?.port().to_string();
     for server in ["etcd", "redis"] {
-        Run::start(&[server, "--port", &port])?.fails(1, &format!("ポート {port} を使えない"))?;
+        Run::start(&[server, "--port", &port])?
+            .fails(FAILED, &format!("ポート {port} を使えない"))?;
     }
     // 誰も接続していなければ、ノンブロッキングの `accept` はエラーを返す。
     taken.set_nonblocking(true)?;
@@ -254,6 +268,7 @@ fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
 #[test]
 fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
     let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    // ここでも、実験が自分で選ぶ範囲を避ける。
     let port = (15_000..20_000).find(is_free).context("空いているポートがない")?;
     // ファイル go ができるまでサーバーの起動を遅らせ、その間にポートを奪う。
     let folder =
@@ -268,7 +283,7 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
     // 実験が誤って接続しにくるなら、そのための時間を与える。
     std::thread::sleep(Duration::from_millis(300));
     fs::write(run.temporary.path().join("go"), "")?;
-    run.fails(1, "先に取られた")?;
+    run.fails(FAILED, "先に取られた")?;
     taken.set_nonblocking(true)?;
     assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
     Ok(())
@@ -278,43 +293,43 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
 fn a_server_that_does_not_come_up_is_quoted() -> Result<()> {
     let folder = impostor("echo first; echo 'FATAL bad config' >&2; echo bye; exit 1")?;
     let from = folder.path().to_string_lossy();
-    Run::start(&["redis", "--from", &from])?.fails(1, "出力「FATAL bad config」")
+    Run::start(&["redis", "--from", &from])?.fails(FAILED, "出力「FATAL bad config」")
 }
 
 #[test]
 fn a_server_that_hangs_while_starting_is_given_up() -> Result<()> {
     let folder = impostor("sleep 600")?;
     let from = folder.path().to_string_lossy();
-    Run::start(&["redis", "--from", &from, "--patience", "2"])?.fails(1, "の起動を 2 秒待って")
+    Run::start(&["redis", "--from", &from, "--patience", "2"])?.fails(FAILED, "の起動を 2 秒待って")
 }
 
 #[test]
 fn bad_arguments_get_a_remedy() -> Result<()> {
-    Run::start(&["chubby"])?.fails(1, "chubby という実験はないので、redis、postgresql")?;
-    Run::start(&["etcd", "--port", "0"])?.fails(1, "引数 --port を読めない")?;
-    Run::start(&["etcd", "redis"])?.fails(1, "--help")
+    Run::start(&["chubby"])?.fails(FAILED, "chubby という実験はないので、redis、postgresql")?;
+    Run::start(&["etcd", "--port", "0"])?.fails(FAILED, "引数 --port を読めない")?;
+    Run::start(&["etcd", "redis"])?.fails(FAILED, "--help")
 }
 
 #[test]
 fn the_help_lists_every_lab() -> Result<()> {
     for args in [&[][..], &["--help"]] {
-        let Ending { code, shown, .. } = Run::start(args)?.end()?;
+        let Ending { code, stdout, .. } = Run::start(args)?.end()?;
         assert_eq!(code, Some(0));
-        assert!(labs::ALL.iter().all(|lab| shown.contains(lab.name)), "{shown}");
+        assert!(labs::ALL.iter().all(|lab| stdout.contains(lab.name)), "{stdout}");
     }
     Ok(())
 }
 
 #[test]
 fn a_folder_that_cannot_be_made_gets_a_remedy() -> Result<()> {
-    Run::start_with(&["redis"], &[("TMPDIR", "/nonexistent")])?.fails(1, "TMPDIR を")
+    Run::start_with(&["redis"], &[("TMPDIR", "/nonexistent")])?.fails(FAILED, "TMPDIR を")
 }
 
 #[test]
 fn a_folder_with_a_comma_in_its_name_gets_a_remedy() -> Result<()> {
     let odd = tempfile::Builder::new().prefix("a,b").tempdir()?;
     Run::start_with(&["postgresql"], &[("TMPDIR", &odd.path().to_string_lossy())])?
-        .fails(1, "TMPDIR を")?;
+        .fails(FAILED, "TMPDIR を")?;
     assert!(fs::read_dir(&odd)?.next().is_none());
     Ok(())
 }

@@ -65,9 +65,11 @@ fn a_token_guards_exactly_when_it_has_grown() -> Result<()> {
 #[test]
 fn no_lease_is_seen_free_before_its_length() -> Result<()> {
     for (lab, operations) in chosen(|_| true)? {
+        // 失効の起きない実験には、確かめることがない。
         let Some(expired) = operations.iter().find(|it| it.event == Event::Expired) else {
             continue;
         };
+        // 最初の取得を呼び出した時刻から数える。サーバーが数え始めるのは、それよりあとである。
         let acquired = operations.iter().find(|it| matches!(it.event, Event::Acquired { .. }));
         let expiry = acquired.context(lab.name)?.called + lease(lab);
         assert!(expired.completed >= expiry, "{}", lab.name);
@@ -141,6 +143,8 @@ fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> 
             }
             _ => None,
         });
+
+        // 最初の 2 回は、A と B の試みである。
         // セッションのロックでは、B の文も A と同じ接続 0 で実行されるので、取得できてしまう。
         let by_b = if lab.lock == Lock::PooledSession { (0, true) } else { (1, false) };
         assert_eq!(Vec::from_iter(attempts.take(2)), [(0, true), by_b], "{}", lab.name);

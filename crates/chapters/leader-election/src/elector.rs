@@ -63,7 +63,7 @@ impl Lease {
 /// 候補が最後に読んだ Lease と、その内容を初めて見た時刻。
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Candidate {
-    pub(crate) seen: Lease,
+    seen: Lease,
     seen_at: Time,
 }
 

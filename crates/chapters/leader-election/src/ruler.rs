@@ -5,9 +5,11 @@ use sim::{Drawing, Time};
 use crate::elector::Timing;
 use crate::simulation::Scenario;
 
-/// 物差しの左端、1 秒の幅、リーダーの段の高さ。単位は SVG の座標。
+/// 物差しの左端。単位は、次の 2 つと同じく SVG の座標。
 const LEFT: u64 = 9;
+/// 1 秒の幅。
 const SECOND: u64 = 17;
+/// リーダーの段の高さ。
 const ROW: u64 = 92;
 /// 物差しの右端。単位は秒。
 const END: Time = 18;
@@ -17,6 +19,8 @@ pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
     // `LeaseDuration` はどちらの設定でも同じなので、B の段は 1 つで足りる。
     let lease = leaders[0].timing.lease_duration;
     let expiry_x = x(lease);
+    // 「取得」の文字は、帯の右端から少し離す。
+    let label_x = expiry_x + 7;
     let waiting = bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒"));
 
     // 上から、目盛り(y = 46)、B の段(y = 54 から)、A の段(y = 118 から)の順に置く。
@@ -25,8 +29,7 @@ pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
         format!(
             "<g class=\"dg-b\" transform=\"translate(0 54)\">\
              <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">候補の B</text>\n\
-             {waiting}<text class=\"dg-bold dg-start\" x=\"{}\" y=\"38\">取得</text></g>",
-            expiry_x + 7
+             {waiting}<text class=\"dg-bold dg-start\" x=\"{label_x}\" y=\"38\">取得</text></g>"
         ),
     ];
     let mut words = vec![format!("候補の B は、最後の延長から {lease} 秒後に取得する。")];
@@ -54,6 +57,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
     let gives_up = timing.give_up_after();
     let stops = gives_up + drain;
     // 帯の下の括弧は、マージンがあればその区間を、なければ 2 つのワーカーが重なる区間を示す。
+    // 描く設定のうち、マージンがあるのは既定値だけなので、段の名前もここで決まる。
     let (name, colour, [from, to], verdict) = match timing.margin() {
         Some(margin) => ("既定値", "", [gives_up, lease_duration], format!("マージン {margin} 秒")),
         None => {
@@ -61,22 +65,26 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
             ("延ばした場合", "dg-harm", [lease_duration, stops], verdict)
         }
     };
+
     // 最初の帯は狭くて文字が入らないので、中央から線を引いて名前を添える。
     let callout_x = x(retry_period).midpoint(LEFT);
     let left = x(from);
     let right = x(to);
+    // 判定の文字は、括弧の右端の少し内側にそろえる。
+    let verdict_x = right - 5;
+    let bars = bars(timing, stops);
     let shapes = format!(
         "<g class=\"dg-a\">\
          <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">リーダーの A({name})</text>\n\
-         {}<path class=\"dg-line\" d=\"M{callout_x} 37V57\"/>\
+         {bars}<path class=\"dg-line\" d=\"M{callout_x} 37V57\"/>\
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
          <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{left} 49v7H{right}v-7\"/>\
-         <text class=\"dg-end\" x=\"{}\" y=\"73\">{verdict}</text></g>",
-        bars(timing, stops),
-        right - 5
+         <text class=\"dg-end\" x=\"{verdict_x}\" y=\"73\">{verdict}</text></g>"
     );
+
     let sentence = format!(
-        "RenewDeadline が {renew_deadline} 秒の A は {gives_up} 秒後に降り、ワーカーは {stops} 秒後に止まる。\
+        "RenewDeadline が {renew_deadline} 秒の A は {gives_up} 秒後に降り、\
+         ワーカーは {stops} 秒後に止まる。\
          候補の取得と比べると、{verdict}になる。"
     );
     (shapes, sentence)
@@ -100,15 +108,14 @@ fn bars(timing: Timing, stops: Time) -> String {
 
 /// 1 秒ごとの目盛りと、3 秒ごとの数字。
 fn axis() -> String {
-    let ticks: Vec<String> = (0..=END).map(|time| format!("M{} 46v-6", x(time))).collect();
+    let right = x(END);
+    let ticks: String = (0..=END).map(|time| format!("M{} 46v-6", x(time))).collect();
     let number = |time| format!(r#"<text x="{}" y="34">{time}</text>"#, x(time));
-    let numbers: Vec<String> = (0..=END).step_by(3).map(number).collect();
+    let numbers: String = (0..=END).step_by(3).map(number).collect();
     format!(
-        r#"<g class="dg-dim dg-note"><text class="dg-start" x="{LEFT}" y="14">最後に延長できてからの秒数</text>
-<path class="dg-line" d="M{LEFT} 46H{}{}"/>{}</g>"#,
-        x(END),
-        ticks.concat(),
-        numbers.concat()
+        "<g class=\"dg-dim dg-note\">\
+         <text class=\"dg-start\" x=\"{LEFT}\" y=\"14\">最後に延長できてからの秒数</text>\n\
+         <path class=\"dg-line\" d=\"M{LEFT} 46H{right}{ticks}\"/>{numbers}</g>"
     )
 }
 

@@ -9,6 +9,7 @@ use sim::{Clients, Clock, Hold, Time, Token, rival_lanes, show_believers};
 use crate::elector::{Candidate, Lease, Timing};
 use crate::stock::{Ending, Stock};
 
+/// Lease を描くレーンの名前。
 const LEASE: &str = "Lease";
 /// これまでにリーダーが替わった回数。0 でないのは、Lease を削除すると戻ることを見せるためである。
 const PAST_LEADERS: u64 = 7;
@@ -90,7 +91,7 @@ impl Scenario {
     #[must_use]
     pub fn run(self, title: &str) -> Run {
         let mut simulation = Simulation::new(self, title);
-        simulation.take(A, simulation.lease.resource_version);
+        simulation.take(A);
         let last = if self.pauses() { self.onset.saturating_add(PAUSE) } else { LENGTH };
         while simulation.now < last {
             simulation.tick();
@@ -109,7 +110,7 @@ struct Simulation {
     scenario: Scenario,
     now: Time,
     lease: Lease,
-    /// Lease がなく、次の取得で作り直されるか
+    /// 運用者が Lease を削除したか。そのあとの取得は B の 1 回だけなので、`false` には戻さない
     is_deleted: bool,
     /// データベースにある、エポックのカウンター
     counter: u64,
@@ -167,7 +168,7 @@ impl Simulation {
     fn tick(&mut self) {
         // まず、いまの時刻を締めくくる。B は、A の操作がすべて済んでから Lease を読む。
         self.campaign();
-        if self.workers.is_many() && !self.is_paused {
+        if self.is_overlapping() {
             self.overlap += 1;
         }
 
@@ -177,6 +178,11 @@ impl Simulation {
         self.work(A);
         self.work(B);
         self.lead();
+    }
+
+    /// 2 つのワーカーが、同時に動いているか。一時停止している A は、動いているとはみなさない。
+    fn is_overlapping(&self) -> bool {
+        self.workers.is_many() && !self.is_paused
     }
 
     /// 障害が始まってからの秒数に応じて、筋書きの出来事を起こす。
@@ -232,8 +238,9 @@ impl Simulation {
 
     /// A の選出のスレッド。延長するか、降りるか、解放する。
     fn lead(&mut self) {
-        let Scenario { timing, drain, incident, onset, .. } = self.scenario;
+        let Scenario { timing, incident, onset, .. } = self.scenario;
         self.stop_worker_if_due();
+        // 降りたあとと解放したあとの A は、もう Lease に触れない。
         let Some(renewed_at) = self.renewed_at else { return };
         let has_begun = self.now >= onset;
 
@@ -253,17 +260,27 @@ impl Simulation {
         // 延長できないまま期限が来たら降りる。期限の前なら、`retry_period` ごとに延長する。
         let is_cut = has_begun && incident == Incident::Cut;
         if self.now - renewed_at >= timing.give_up_after() {
-            self.renewed_at = None;
-            self.stops_at = Some(self.now.saturating_add(drain));
-            self.tell("降りる", "A が延長をあきらめ、ワーカーに停止を指示した。");
-            // 終了処理が 0 秒なら、この時刻のうちに止まる。
-            self.stop_worker_if_due();
+            self.give_up();
         } else if !is_cut && self.now - renewed_at >= timing.retry_period {
-            // 最新のバージョンを渡すので、この更新は必ず成功する。
-            self.lease.update(self.lease.resource_version, Some(A));
-            self.renewed_at = Some(self.now);
-            self.tell("延長", "A が延長した。");
+            self.renew();
         }
+    }
+
+    /// A が Lease を延長する。
+    fn renew(&mut self) {
+        // 最新のバージョンを渡すので、この更新は必ず成功する。
+        self.lease.update(self.lease.resource_version, Some(A));
+        self.renewed_at = Some(self.now);
+        self.tell("延長", "A が延長した。");
+    }
+
+    /// A が延長をあきらめて降り、ワーカーに停止を指示する。
+    fn give_up(&mut self) {
+        self.renewed_at = None;
+        self.stops_at = Some(self.now.saturating_add(self.scenario.drain));
+        self.tell("降りる", "A が延長をあきらめ、ワーカーに停止を指示した。");
+        // 終了処理が 0 秒なら、この時刻のうちに止まる。
+        self.stop_worker_if_due();
     }
 
     /// A が Lease を解放し、延長をやめる。
@@ -287,15 +304,14 @@ impl Simulation {
         self.candidate.observe(self.lease, now);
         let is_leader = self.lease.holder_identity == Some(B);
         if !is_leader && self.candidate.may_take(self.scenario.timing, now) {
-            self.take(B, self.candidate.seen.resource_version);
+            self.take(B);
         }
     }
 
-    /// Lease のバージョンが `seen` のままなら、`who` が取得してワーカーを起動する。
-    fn take(&mut self, who: Client, seen: u64) {
-        if !self.lease.update(seen, Some(who)) {
-            return;
-        }
+    /// `who` が Lease を取得して、ワーカーを起動する。
+    fn take(&mut self, who: Client) {
+        // このモデルでは、Lease を読んでから書くまでに誰も割り込まないので、更新は必ず成功する。
+        self.lease.update(self.lease.resource_version, Some(who));
         // client-go は、作り直す Lease の回数を 0 にする。
         if self.is_deleted {
             self.lease.lease_transitions = 0;
@@ -316,7 +332,7 @@ impl Simulation {
         let label = epoch.map_or("取得".to_owned(), |it| format!("取得 #{it}"));
         self.pen.mark(&who.to_string(), &label, &format!("{who} が Lease を取得した。"));
         self.pen.fact("エポック", &hold.token.to_string());
-        if self.workers.is_many() && !self.is_paused {
+        if self.is_overlapping() {
             self.pen.effect(Effect::harm(&who.to_string(), "同時に実行"));
         }
         self.end_step();
@@ -342,6 +358,8 @@ impl Simulation {
             }
             self.pen.look(&who.to_string(), bar);
         }
+
+        // Lease のレーンには、持ち主の名前を、その持ち主の色で描く。
         let holder = self.lease.holder_identity.map(|it| it.to_string());
         let state = holder.map_or(State::idle("(空き)"), |it| State::solid(&it).by(&it));
         self.pen.look(LEASE, state);
@@ -354,6 +372,7 @@ impl Simulation {
     /// 図に結末の文を添えて、結果にまとめる。
     fn finish(self) -> Run {
         let outcome = match self.overlap {
+            // 一時停止の筋書きでは、重なった秒数によらず、在庫に起きたことを結末にする。
             _ if self.scenario.pauses() => self.stock.outcome(),
             0 => "A のワーカーが止まってから、B が引き継いだ".to_owned(),
             seconds => format!("2 つのワーカーが、{seconds} 秒の間、同時に動いた"),

@@ -7,6 +7,7 @@ use sim::{
 };
 use track::{Disk, INITIAL_STOCK, Reply, Request};
 
+/// 在庫を描くレーンの名前。
 const LANE: &str = "在庫";
 /// A と B が出荷する個数。
 const ORDERS: [u64; 2] = [3, 5];
@@ -26,16 +27,24 @@ pub enum Ending {
     LostUpdate,
 }
 
+/// ある時点の在庫。
+#[derive(Clone, Copy, Debug, Default)]
+struct Snapshot {
+    count: u64,
+    /// この在庫にした書き込み。初めの在庫なら `None`
+    source: Option<Value>,
+}
+
 /// トークンを登録してから読み、書くときにも比べる行。
 /// 全員が [`Token::NONE`] を添えれば、何も拒否しない。
 #[derive(Debug)]
 pub struct Stock {
     row: Store,
-    /// 最後に受理された在庫と、その書き込み
-    count: u64,
-    value: Option<Value>,
-    /// A と B が読んだ在庫と、それを書いた書き込み
-    reads: [(u64, Option<Value>); 2],
+    /// 最後に受理された在庫
+    latest: Snapshot,
+    /// A と B が読んだ在庫
+    reads: [Snapshot; 2],
+    /// モニターに判定させる、ここまでの出来事
     events: Vec<ObservedEvent>,
     /// いまの在庫を書いた手の番号
     written_at: usize,
@@ -46,8 +55,7 @@ impl Default for Stock {
     fn default() -> Stock {
         Stock {
             row: Store::new(Disk::default()),
-            count: INITIAL_STOCK,
-            value: None,
+            latest: Snapshot { count: INITIAL_STOCK, source: None },
             reads: Default::default(),
             events: Vec::new(),
             written_at: 0,
@@ -65,7 +73,7 @@ impl Stock {
 
     /// いまの在庫を、[`Stock::lane`] に描く。
     pub fn show(&self, pen: &mut Pen) {
-        pen.look(LANE, State::idle(&self.count.to_string()));
+        pen.look(LANE, State::idle(&self.latest.count.to_string()));
     }
 
     /// `who` がトークンを登録して在庫を読む。拒否されたら `false` を返す。
@@ -74,7 +82,7 @@ impl Stock {
         self.events.push(ObservedEvent { grant: hold.grant, ..Default::default() });
         let reply = self.row.handle(Request::Register { token: hold.token.0 });
         // あとで書くときのために、読んだ在庫を控える。
-        self.reads[who as usize] = (self.count, self.value);
+        self.reads[who as usize] = self.latest;
         let (label, words) = match (reply, hold.token) {
             (Reply::Value(count), Token::NONE) => ("読取", format!("{who} が {count} を読んだ。")),
             (Reply::Value(count), token) => {
@@ -88,7 +96,7 @@ impl Stock {
 
     /// `who` が、読んだ在庫から出荷の分を引いて書く。拒否されたら `false` を返す。
     pub fn write(&mut self, pen: &mut Pen, who: Client, hold: Hold) -> bool {
-        let (read, _) = self.reads[who as usize];
+        let read = self.reads[who as usize].count;
         let count = read.saturating_sub(ORDERS[who as usize]);
         // どちらのクライアントも、書くのは 1 回だけである。
         let value = Value { by: who, nth: 1 };
@@ -100,8 +108,7 @@ impl Stock {
         let words = format!("{who} が {count} を書き、{verdict}された。");
         pen.mark(&who.to_string(), &format!("書込 {count}"), &words);
         if is_accepted {
-            self.count = count;
-            self.value = Some(value);
+            self.latest = Snapshot { count, source: Some(value) };
             self.written_at = pen.number();
             self.ending = self.ending.max(Ending::Shipped(who));
         }
@@ -117,7 +124,7 @@ impl Stock {
     /// 図に添える、結末の文。
     #[must_use]
     pub fn outcome(&self) -> String {
-        let count = self.count;
+        let count = self.latest.count;
         let correct = INITIAL_STOCK - ORDERS.iter().sum::<u64>();
         match self.ending {
             Ending::Untouched => format!("誰も出荷せず、在庫は {count} のままである"),
@@ -138,29 +145,34 @@ impl Stock {
                 (Some(Event::Rejected { asked, token, reason }), format!("拒否 {token} < {max}"))
             }
             (_, Asked::Write(value)) => (Some(Event::Accepted { value, token }), "受理".to_owned()),
+            // 受理された登録には、モニターに知らせる出来事がない。
             _ => (None, "読取".to_owned()),
         };
 
         // モニターは、どの書き込みを読んで計算したか(`base`)から、更新の消失を見つける。
-        let (_, base) = self.reads[who as usize];
+        let base = self.reads[who as usize].source;
         self.events.push(ObservedEvent { event, grant, base: Some(base), ..Default::default() });
 
         let is_accepted = !matches!(reply, Reply::Stale { .. });
         pen.arrow([&who.to_string(), LANE], is_accepted, &label);
+        self.assess(pen, is_accepted);
+        is_accepted
+    }
 
+    /// 最後の出来事が害か保護なら、その印を置き、結末に反映する。
+    fn assess(&mut self, pen: &mut Pen, is_accepted: bool) {
         // 同時に当てはまるときは、重いほうの印だけを置く。
         let (ending, effect) = if self.breaks(Property::NoLostUpdate) {
             (Ending::LostUpdate, Effect::harm(LANE, "更新の消失").erasing(self.written_at))
         } else if self.breaks(Property::NewestServed) {
             (Ending::HolderRejected, Effect::harm(LANE, "持ち主を拒否"))
         } else if !is_accepted {
-            (Ending::Protected, Effect::protection(LANE, &format!("{} を保護", self.count)))
+            (Ending::Protected, Effect::protection(LANE, &format!("{} を保護", self.latest.count)))
         } else {
-            return true;
+            return;
         };
         self.ending = self.ending.max(ending);
         pen.effect(effect);
-        is_accepted
     }
 
     /// 最後の出来事が `property` を破ったか。

@@ -9,6 +9,7 @@ use crate::ruler;
 use crate::simulation::{Epoch, Incident, Scenario};
 use crate::stock::Ending;
 
+/// 既定値の A が孤立する筋書き。ほかの筋書きは、これとの違いで書く。
 const CUT: Scenario = Scenario::CUT;
 /// `RetryPeriod` との和が `LeaseDuration` を超えるまで、`RenewDeadline` を延ばした設定。
 const LONG_DEADLINE: Scenario =
@@ -67,7 +68,10 @@ fn epochs() -> RunTable {
         ("leaseTransitions", Epoch::Transitions),
         ("DB のカウンター", Epoch::Counter),
     ];
-    let cases = [("A が一時停止", false), ("さらに Lease を削除", true)];
+    // 列の見出しと、運用者が Lease を削除するか。
+    let pause = "A が一時停止";
+    let deletion = "さらに Lease を削除";
+    let cases = [(pause, false), (deletion, true)];
     let row = |(name, epoch)| {
         let mut cells = vec![RunCell::text(name)];
         for (case, deletes) in cases {
@@ -82,6 +86,6 @@ fn epochs() -> RunTable {
         }
         cells
     };
-    let header = ["エポック", cases[0].0, cases[1].0].map(str::to_owned).into();
+    let header = ["エポック", pause, deletion].map(str::to_owned).into();
     RunTable { header, rows: epochs.map(row).into() }
 }

@@ -8,7 +8,9 @@ use sim::Nodes;
 use crate::cluster::{Action, Cluster, Event, REPLICAS, State, Writer};
 use crate::guarantee::GuaranteeMonitor;
 
+/// レプリカの名前。番号の順。
 const NODES: [&str; REPLICAS] = ["N1", "N2", "N3"];
+/// 読み取りだけを行うクライアントの名前。
 const READER: &str = "C";
 
 impl Narrate for Cluster {
@@ -74,6 +76,7 @@ fn lanes(actions: &[Action]) -> Vec<Lane> {
     if actions.iter().any(|it| matches!(it, Action::Read(_))) {
         clients.push(READER);
     }
+    // クライアントの色は、並べた順に 1 番から割り当てる。
     let actors =
         clients.into_iter().zip(1..).map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone));
     actors.chain(NODES.map(|name| Lane::new(name, Kind::Node))).collect()
@@ -90,12 +93,15 @@ fn show_replica(step: &mut Step, node: usize, state: &State) {
 /// `actions` の `number` 番目の手。
 fn draw_step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> Step {
     let Transition { action, before, after, events } = transition;
+    // この図は手の順序だけを示すので、時刻はどの手も 0 とする。
     let mut step = Step::at(0, &words(transition));
     step.arrows = arrows(number, events, actions);
     if let Some(mark) = mark(*action, events) {
         step.action.clone_from(&mark.label);
         step.marks.push(mark);
     }
+
+    // レプリカは、値の変わったものだけを描き直す。
     for node in (0..REPLICAS).filter(|node| before.replicas[*node] != after.replicas[*node]) {
         show_replica(&mut step, node, after);
     }
@@ -113,21 +119,25 @@ fn arrows(number: usize, events: &[Event], actions: &[Action]) -> Vec<Arrow> {
     let is_own_write = |it: &Action| matches!(it, Action::Write(..)) && actor(*it) == actor(action);
     let sent = actions.iter().position(is_own_write).map_or(number, |at| at + 1);
 
-    // レプリカごとの矢印の結末。`None` なら、この手では矢印を引かない。
-    let verdict = |node| match action {
-        Action::Read(asked) if asked.has(node) => Some(Verdict::Yes),
-        _ if events.contains(&Event::Landed { node, accepted: true }) => Some(Verdict::Yes),
-        _ if events.contains(&Event::Landed { node, accepted: false }) => Some(Verdict::No),
-        // あとの手で届く書き込みは、届いた手のほうで描く。
-        Action::Write(by, _) if !actions.contains(&Action::Land(by, node)) => Some(Verdict::Lost),
-        _ => None,
-    };
-    let arrow = |node: usize| {
-        let from = actor(action);
-        let to = NODES[node].to_owned();
-        Some(Arrow { from, to, sent, verdict: verdict(node)?, label: String::new() })
-    };
-    (0..REPLICAS).filter_map(arrow).collect()
+    let mut arrows = Vec::new();
+    for (node, name) in NODES.into_iter().enumerate() {
+        let verdict = match action {
+            Action::Read(asked) if asked.has(node) => Verdict::Yes,
+            _ if events.contains(&Event::Landed { node, accepted: true }) => Verdict::Yes,
+            _ if events.contains(&Event::Landed { node, accepted: false }) => Verdict::No,
+            Action::Write(by, _) if !actions.contains(&Action::Land(by, node)) => Verdict::Lost,
+            // この手と関係のないレプリカには引かない。あとの手で届く書き込みは、その手で描く。
+            _ => continue,
+        };
+        arrows.push(Arrow {
+            from: actor(action),
+            to: name.to_owned(),
+            sent,
+            verdict,
+            label: String::new(),
+        });
+    }
+    arrows
 }
 
 /// クライアントの印。遅れて届いただけでは、送ったクライアントは何も知らない。
@@ -211,6 +221,7 @@ fn assess(
             Effect::harm(READER, "古い値の読み取り"),
             format!("新しい書き込みが成功したあとで、古い {stock} が返った"),
         )),
+        // ゾンビの値を持つレプリカから読んでも B の値が返ったなら、保護である。
         (Event::Read(stock), Action::Read(asked))
             if stock == new && asked.iter().any(has_zombie) =>
         {

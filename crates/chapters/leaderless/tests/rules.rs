@@ -6,6 +6,10 @@ use leaderless::*;
 use model_check::{Narrate as _, judge};
 use sim::{Nodes, Token};
 
+/// 1 つの整数に詰められる、シーケンス番号とトークンの上限。
+const MAX_COUNTER: u64 = (1 << Timestamp::COUNTER_BITS) - 1;
+const MAX_TOKEN: u64 = (1 << Timestamp::TOKEN_BITS) - 1;
+
 /// トークン `token` での、`counter` 回目の書き込みのタイムスタンプ。
 fn stamp(token: u64, counter: u64) -> Timestamp {
     Timestamp { token: Token(token), counter }
@@ -23,17 +27,16 @@ fn the_first_write_of_a_new_holder_is_newer_than_every_write_before() {
 }
 
 #[test]
-fn a_packed_timestamp_keeps_the_order_and_never_overflows() -> Result<()> {
-    let max_counter = (1 << Timestamp::COUNTER_BITS) - 1;
-    let max_token = (1 << Timestamp::TOKEN_BITS) - 1;
+fn a_packed_timestamp_keeps_the_order() -> Result<()> {
+    // トークンとシーケンス番号の組を、古い順に並べる。
     let ordered = [
         (0, 0),
         (0, 1),
-        (0, max_counter),
+        (0, MAX_COUNTER),
         (1, 0),
-        (1, max_counter),
+        (1, MAX_COUNTER),
         (2, 1),
-        (max_token, max_counter),
+        (MAX_TOKEN, MAX_COUNTER),
     ];
     let mut packed = Vec::new();
     for (token, counter) in ordered {
@@ -42,11 +45,13 @@ fn a_packed_timestamp_keeps_the_order_and_never_overflows() -> Result<()> {
     assert!(packed.is_sorted_by(|one, next| one < next), "{packed:?}");
     assert_eq!(stamp(2, 1).pack()?, 2_097_153, "本文の USING TIMESTAMP の値");
     assert_eq!(packed.last(), Some(&(i64::MAX as u64)), "符号つきの整数を、使い切る");
-
-    // 上限を 1 つでも超えたら、詰めずにエラーを返す。
-    assert_eq!(stamp(1, max_counter + 1).pack(), Err(TooLarge::Counter(max_counter + 1)));
-    assert_eq!(stamp(max_token + 1, 1).pack(), Err(TooLarge::Token(max_token + 1)));
     Ok(())
+}
+
+#[test]
+fn a_timestamp_beyond_either_limit_is_not_packed() {
+    assert_eq!(stamp(1, MAX_COUNTER + 1).pack(), Err(TooLarge::Counter(MAX_COUNTER + 1)));
+    assert_eq!(stamp(MAX_TOKEN + 1, 1).pack(), Err(TooLarge::Token(MAX_TOKEN + 1)));
 }
 
 #[test]
@@ -100,6 +105,7 @@ fn a_zombie_is_noticed_when_it_succeeds_after_the_new_holder() {
 
 #[test]
 fn a_write_is_done_once_and_a_refusal_does_not_count() -> Result<()> {
+    // B の書き込みは 3 つのレプリカがすべて受理し、あとから届く A の書き込みはすべて拒否する。
     let actions = [Action::Write(B, Nodes::first(3)), Action::Write(A, Nodes::first(3))];
     let events = Cluster::QUORUM.replay(&actions)?.into_iter().flat_map(|step| step.events);
     let done: Vec<_> = events.filter(|event| matches!(event, Event::Done(_))).collect();
@@ -112,7 +118,8 @@ fn two_writes_from_the_same_stock_both_succeed_and_one_is_lost() -> Result<()> {
     let [all, two] = [3, 2].map(Nodes::first);
     let actions = [Action::Write(A, all), Action::Write(B, all), Action::Read(two)];
     let run = Cluster::QUORUM.replay(&actions)?;
-    assert!(run[0].events.contains(&Event::Done(A)) && run[1].events.contains(&Event::Done(B)));
+    assert!(run[0].events.contains(&Event::Done(A)));
+    assert!(run[1].events.contains(&Event::Done(B)));
     assert_eq!(run[2].events, [Event::Read(95)], "3 個と 5 個を引いたのに、92 にならない");
     Ok(())
 }

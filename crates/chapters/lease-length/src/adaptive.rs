@@ -10,6 +10,8 @@ use crate::trace::{MINUTE, Millis};
 
 /// 延長の間隔。
 const INTERVAL: Millis = 200;
+/// グラフの 1 点にまとめる時間。
+const WINDOW: Millis = 2_000;
 
 /// 1 回の延長。
 struct Renewal {
@@ -54,18 +56,18 @@ pub(crate) fn compared() -> Result<Table, ChapterError> {
     // 延長が 1 回もない記録では、平均も最長も 0 とする。
     let mean = weighted / gaps.iter().sum::<Millis>().max(1);
     let longest = renewals.iter().map(|it| it.length).max().unwrap_or(0);
-
-    // 行は、表の列と同じ順の組である。固定長では、平均も最長もその長さになる。
-    let fixed = |name, length| (name, length, length, trace.false_expiries(length, INTERVAL));
     let late = renewals.iter().filter(|it| it.is_late()).count();
+
+    let row = |name: &str, mean, longest, late| {
+        [name.to_owned(), format!("{mean} ms"), format!("{longest} ms"), count(late)]
+    };
+    // 固定長では、平均も最長もその長さになる。
+    let fixed = |name, length| row(name, length, length, trace.false_expiries(length, INTERVAL));
     let rows = [
-        ("φ accrual", mean, longest, late),
+        row("φ accrual", mean, longest, late),
         fixed("短い固定長", mean),
         fixed("長い固定長", longest),
     ];
-    let rows = rows.map(|(name, mean, longest, late)| {
-        [name.to_owned(), format!("{mean} ms"), format!("{longest} ms"), count(late)]
-    });
     Ok(Table::of(["決め方", "リースの平均", "リースの最長", "誤失効"], rows))
 }
 
@@ -74,10 +76,10 @@ pub(crate) fn following() -> Result<Drawing, ChapterError> {
     let mut renewals = replay(&throttled()?.gaps(INTERVAL));
     renewals.retain(|it| (..10 * MINUTE).contains(&it.at));
 
-    // 2 秒ごとに、期限にいちばん迫った延長を描く。失効した延長があれば、それが残る。
+    // `WINDOW` ごとに、期限にいちばん迫った延長を描く。失効した延長があれば、それが残る。
     // 比は、整数のまま比べるために 1,000 倍する。
     let closest = renewals
-        .chunk_by(|a, b| a.at / 2_000 == b.at / 2_000)
+        .chunk_by(|a, b| a.at / WINDOW == b.at / WINDOW)
         .filter_map(|window| window.iter().max_by_key(|it| it.gap * 1_000 / it.length));
     // 横軸は分で、縦軸は対数である。
     let point = |at: Millis, value: Millis| (at as f64 / MINUTE as f64, libm::log10(value as f64));

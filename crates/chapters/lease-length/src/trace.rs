@@ -3,6 +3,7 @@
 /// ミリ秒。
 pub type Millis = u64;
 
+/// 1 分。
 pub(crate) const MINUTE: Millis = 60_000;
 
 /// 停止の記録。
@@ -53,6 +54,7 @@ impl Trace {
         lengths.sort_unstable();
         // 最近順位法で求める。`rank` は 1 から数えた順位である。
         let rank = lengths.len().saturating_mul(percent).div_ceil(100);
+        // 順位が個数を超えたら最長を、順位が 0 なら 0 を返す。
         lengths.into_iter().take(rank).next_back().unwrap_or(0)
     }
 
@@ -85,7 +87,7 @@ impl Trace {
     }
 }
 
-/// 「始まり,長さ」の行の、始まりと終わり。
+/// 「始まり,長さ」の行の、始まりと終わり。形が違うか、終わりが桁あふれするなら `None`。
 fn span(row: &str) -> Option<(Millis, Millis)> {
     let (start, length) = row.split_once(',')?;
     let start: Millis = start.parse().ok()?;

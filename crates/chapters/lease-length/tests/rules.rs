@@ -12,6 +12,7 @@ fn trace(rows: &str) -> Result<Trace, TraceError> {
 fn a_bad_row_is_refused_with_its_line() {
     // 初めの 3 つは形の誤りで、残りは、前の停止との重なりと、終わりの時刻の桁あふれである。
     for row in ["1", "20,-5", "20,1,2", "14,1", "20,18446744073709551615"] {
+        // 1 行目はヘッダー、2 行目は正しい停止なので、誤りは 3 行目にある。
         assert_eq!(trace(&format!("10,5\n{row}")), Err(TraceError(3)), "{row}");
     }
 }

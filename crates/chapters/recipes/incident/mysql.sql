@@ -1,4 +1,4 @@
--- レシピのテーブル leases に残ったリースを、調べて外す。tests/sql/lease.rs が、載せたとおりに実行する。
+-- レシピのテーブル leases に残ったリースを、調べて外す。tests/sql/lease/ が、載せたとおりに実行する。
 -- expires_at は UTC である。NOW() はセッションのタイムゾーンの時刻を返すので、使わない。
 
 -- ANCHOR: inspect

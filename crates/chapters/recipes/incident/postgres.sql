@@ -1,4 +1,4 @@
--- レシピのテーブル leases に残ったリースを、調べて外す。tests/sql/lease.rs が、載せたとおりに実行する。
+-- レシピのテーブル leases に残ったリースを、調べて外す。tests/sql/lease/ が、載せたとおりに実行する。
 
 -- ANCHOR: inspect
 SELECT name, holder, token,

@@ -39,6 +39,7 @@ type reply struct {
 // watcher は、Lease の更新が成功したことを、待っている受け手に知らせる。
 type watcher struct{ http.RoundTripper }
 
+// RoundTrip は、リクエストをそのまま送る。Lease の更新は、PUT で見分ける。
 func (w watcher) RoundTrip(request *http.Request) (*http.Response, error) {
 	response, err := w.RoundTripper.RoundTrip(request)
 	if err == nil && request.Method == http.MethodPut && response.StatusCode == http.StatusOK {
@@ -77,6 +78,7 @@ func step(ctx context.Context, verb string, stock int64) (result reply, err erro
 	switch verb {
 	case "create":
 		// 何度か引き継がれたあとの、空いている Lease を作る。
+		// 回数を 0 より大きくしておくと、Lease を削除したときに巻き戻りが見える。
 		record := resourcelock.LeaderElectionRecord{LeaseDurationSeconds: 1, LeaderTransitions: 3}
 		failure := lease.lock().Create(ctx, record)
 		// 起動したばかりの API サーバーは、まだ作らせない。終了せずに、指示の再送を待つ。
@@ -146,6 +148,7 @@ func newEpoch(ctx context.Context) (reply, error) {
 // serve は、拒否されるまで、指示に 1 つずつ答える。
 func serve(ctx context.Context) error {
 	commands := json.NewDecoder(os.Stdin)
+	// 標準入力は双方向のソケットなので、応答もそこに書く。
 	replies := json.NewEncoder(os.Stdin)
 	for {
 		var command struct {

@@ -134,6 +134,7 @@ def zombie(way):
         assert stock(at) == STOCK - 5
         return False, "A を拒否"
     # A が拒否されなかった。B の更新を上書きしたか、読み直して書いたかを、在庫で見分ける。
+    # そのどちらでもない在庫は想定外なので、KeyError で止める。
     harms = {STOCK - 3: "更新の消失", STOCK - 3 - 5: "A も書けた"}
     return True, harms[stock(at)]
 
@@ -164,6 +165,7 @@ def status(at, **condition):
     try:
         response = s3.put_object(**at, Body="", **condition)
     except ClientError as error:
+        # boto3 は、エラーの応答を例外にする。ステータスコードは、成功のときと同じ場所にある。
         response = error.response
     code = response["ResponseMetadata"]["HTTPStatusCode"]
     return code == 200, str(code)

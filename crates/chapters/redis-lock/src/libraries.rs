@@ -53,26 +53,23 @@ const COLUMNS: [(&str, &[Guarantee]); 4] = [
 impl Library {
     /// `guarantees` のうち、いちばん重い判定。ドキュメントの保証が破れていれば、それを先に見せる。
     fn cell(self, card: &Card, guarantees: &[Guarantee]) -> RunCell {
-        // 破れた保証ごとの、ドキュメントにない保証かどうかと、最初の違反。
-        let mut findings = Vec::new();
+        // ドキュメントにない保証の違反は、ほかに違反がないと分かるまで取っておく。
+        let mut excused = None;
         for guarantee in guarantees {
-            if let Some(finding) = card.findings(*guarantee).next() {
-                findings.push((self.unpromised.contains(guarantee), finding));
+            let Some(finding) = card.findings(*guarantee).next() else { continue };
+            if !self.unpromised.contains(guarantee) {
+                let words = Status::Harmful.cell(Mark::Failed.word()).to_string();
+                return RunCell::Run(words, self.recorded.timeline(finding));
             }
+            excused = excused.or(Some(finding));
         }
-        // `false` のほうが小さいので、ドキュメントにある保証の違反が先に選ばれる。
-        let worst = findings.into_iter().min_by_key(|(is_unpromised, _)| *is_unpromised);
-        let Some((is_unpromised, finding)) = worst else {
-            // 違反がなければ、時系列のないセルにする。
-            let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);
-            return RunCell::text(Cell { status: mark.status(), ..Cell::new(mark.word()) });
-        };
-        let words = if is_unpromised {
-            "△ 保証なし".to_owned()
-        } else {
-            Status::Harmful.cell(Mark::Failed.word()).to_string()
-        };
-        RunCell::Run(words, self.recorded.timeline(finding))
+        if let Some(finding) = excused {
+            return RunCell::Run("△ 保証なし".to_owned(), self.recorded.timeline(finding));
+        }
+
+        // 違反がなければ、時系列のないセルにする。
+        let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);
+        RunCell::text(Cell { status: mark.status(), ..Cell::new(mark.word()) })
     }
 
     /// 判定の表の 1 行。
@@ -95,7 +92,7 @@ impl Library {
 }
 
 /// 「名前 バージョン」の形の表記から取ったバージョン。名前だけなら空である。
-/// コマンドはバージョンを伝えないので、同じリリースに含まれるサーバーのものを使う。
+/// `wrap` で調べるコマンドはバージョンを伝えないので、同じリリースに含まれるサーバーのものを使う。
 fn version(subject: &Subject) -> &str {
     let name = if subject.subcommand == "wrap" { &subject.server } else { &subject.ready.library };
     name.rsplit_once(' ').map_or("", |(_, version)| version)

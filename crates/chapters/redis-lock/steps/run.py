@@ -1,4 +1,6 @@
-"""`run.py 名前` は、`lockcheck init python` のひな型の関数を、`名前.py` のものに置き換えて動かす。"""
+"""`run.py 名前` は、`lockcheck init python` のひな型の関数を、
+`名前.py` のものに置き換えて動かす。
+"""
 
 import sys
 from pathlib import Path

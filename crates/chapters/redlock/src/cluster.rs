@@ -10,6 +10,7 @@ use crate::node::{Node, Recovery};
 use crate::row::{Guard, RANDOMS, Row, Stock};
 use crate::rules::Rules;
 
+/// 取得を試みる 2 人。`client as usize` が、`State::clients` の添字になる。
 pub(crate) const CLIENTS: [Client; 2] = [Client::A, Client::B];
 /// ノード数の上限。
 const MAX_NODES: usize = 5;
@@ -72,17 +73,12 @@ pub struct Cluster {
 /// 取得の進みぐあい。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Phase {
+    /// まだ `SET` を送っていない
     Idle,
     /// 応答を待っている。`granted` は成功を返したノードで、その応答が届くとは限らない
-    Acquiring {
-        began: Time,
-        granted: Nodes,
-    },
+    Acquiring { began: Time, granted: Nodes },
     /// 持っているつもりでいる
-    Holding {
-        deadline: Time,
-        work: Work,
-    },
+    Holding { deadline: Time, work: Work },
     /// 取得に失敗したか、期限に気づいたか、行に拒否された
     Out,
 }
@@ -90,8 +86,11 @@ pub(crate) enum Phase {
 /// 持ち主が、在庫の読み書きをどこまで終えたか。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Work {
+    /// まだ読んでいない
     Unread,
+    /// この在庫を読んだ
     Read(Stock),
+    /// 書き戻した
     Written,
 }
 
@@ -187,11 +186,15 @@ impl Model for Cluster {
         if self.guard.is_none() && CLIENTS.iter().any(|it| state.phase(*it) == Phase::Out) {
             return;
         }
+
+        // クライアント自身の手と、遅れている `SET` の到着。
         for client in CLIENTS {
             let me = &state.clients[client as usize];
             self.own_actions(client, me, out);
             out.extend(me.pending.iter().map(|node| Action::Land(client, node)));
         }
+
+        // 故障は、1 つの実行で一度だけ起こす。
         let nodes = self.all().iter();
         match self.fault {
             _ if state.has_failed => {}
@@ -215,11 +218,13 @@ impl Model for Cluster {
             Acquire(client, reached) => self.acquire(state, client, reached),
             Land(client, node) => self.land(state, client, node),
             Count(client, replied) => fact = self.count(state, client, replied),
+            // 読むか書くかは、クライアントの段階で決まる。できない操作は、出来事のない手になる。
             Read(client) | Write(client) => fact = self.work(state, client).unwrap_or_default(),
             Pause(client) => state.clients[client as usize].is_paused = true,
             Resume(client) => state.clients[client as usize].is_paused = false,
             Restart(node) => state.nodes[node].restart(self.recovery, ttl),
             Replace(node) => {
+                // ディスクが空なので、永続化する設定でもキーは残らない。
                 state.nodes[node].key = None;
                 state.nodes[node].restart(self.recovery, ttl);
             }
@@ -236,6 +241,7 @@ impl Model for Cluster {
             }
         }
         facts.push(fact);
+        // `false` は起こりえない手を表すが、このモデルはどの手も受け付ける。
         true
     }
 }
@@ -301,6 +307,7 @@ impl Cluster {
     /// `replied` の応答から、取得できたかを決める。
     fn count(&self, state: &mut State, client: Client, replied: Nodes) -> ObservedEvent {
         let now = state.now();
+        // 取得の順番は、2 人を通して数える。
         let newest = state.clients[0].grant.max(state.clients[1].grant);
         let me = &mut state.clients[client as usize];
         let Phase::Acquiring { began, .. } = me.phase else { return ObservedEvent::default() };
@@ -319,37 +326,47 @@ impl Cluster {
     /// 持ち主でないときと、在庫を使わない設定では、何もせずに `None` を返す。
     fn work(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
         let me = &mut state.clients[client as usize];
-        let row = &mut state.row;
         let Phase::Holding { deadline, work } = me.phase else { return None };
         let guard = self.guard?;
         // 行に示す値。トークンには、取得の順番を使う。
         let mark = if guard == Guard::Token { me.grant } else { RANDOMS[client as usize] };
-        let token = Token(mark);
-        let registered = Token(row.mark);
 
-        // 結果は、クライアントの次の段階と、起きた出来事の組にする。
-        let holding = |work| Phase::Holding { deadline, work };
-        let rejected = |asked, reason| (Phase::Out, Event::Rejected { asked, token, reason });
         // 書き込みのもとになる、読んだ在庫。
         let base = if let Work::Read(stock) = work { Some(stock) } else { None };
-        let (phase, event) = match base {
-            None => match row.read(guard, mark) {
-                Some(it) => (holding(Work::Read(it)), Event::Read { client, value: it.value() }),
-                None => rejected(Asked::Read(client), Refusal::Older { max: registered }),
-            },
-            Some(stock) => {
-                // どちらのクライアントも、書くのは 1 回だけである。
-                let value = Value { by: client, nth: 1 };
-                let is_accepted = row.write(guard, mark, stock.shipped(client));
-                if is_accepted {
-                    (holding(Work::Written), Event::Accepted { value, token })
-                } else {
-                    rejected(Asked::Write(value), Refusal::Unequal { wanted: registered })
-                }
-            }
-        };
-        me.phase = phase;
+        let (next, event) = access(&mut state.row, client, guard, mark, base);
+        me.phase = next.map_or(Phase::Out, |work| Phase::Holding { deadline, work });
         let base = base.map(Stock::value);
         Some(ObservedEvent { event: Some(event), grant: me.grant, base, ..Default::default() })
+    }
+}
+
+/// 行に `mark` を示し、読んだ在庫 `base` がなければ読み、あれば出荷した分を引いて書く。
+/// 読み書きの次の段階(拒否されたら `None`)と、起きた出来事を返す。
+fn access(
+    row: &mut Row,
+    client: Client,
+    guard: Guard,
+    mark: u64,
+    base: Option<Stock>,
+) -> (Option<Work>, Event) {
+    // 出来事に載せる、示した値と、行に登録されていた値。
+    let token = Token(mark);
+    let registered = Token(row.mark);
+    let rejected = |asked, reason| (None, Event::Rejected { asked, token, reason });
+
+    let Some(stock) = base else {
+        return match row.read(guard, mark) {
+            Some(it) => (Some(Work::Read(it)), Event::Read { client, value: it.value() }),
+            None => rejected(Asked::Read(client), Refusal::Older { max: registered }),
+        };
+    };
+
+    // どちらのクライアントも、書くのは 1 回だけである。
+    let value = Value { by: client, nth: 1 };
+    let is_accepted = row.write(guard, mark, stock.shipped(client));
+    if is_accepted {
+        (Some(Work::Written), Event::Accepted { value, token })
+    } else {
+        rejected(Asked::Write(value), Refusal::Unequal { wanted: registered })
     }
 }

@@ -19,7 +19,7 @@ pub(crate) struct Counters {
     /// トークンを使う前に、書き戻しの応答を待つノードの数
     pub(crate) copies: usize,
     /// ノードがカウンターを失う回数の上限
-    pub(crate) losses: u8,
+    pub(crate) max_losses: u8,
 }
 
 /// 1 ノードのカウンターの、読み取り、書き戻し、消失。ノードは 0 から数える。
@@ -81,7 +81,7 @@ impl Model for Counters {
                 out.extend(all.without(written).iter().map(|node| Action::Write(client, node)));
             }
         }
-        if state.losses < self.losses {
+        if state.losses < self.max_losses {
             out.extend(all.iter().map(Action::Lose));
         }
     }
@@ -111,6 +111,7 @@ impl Model for Counters {
                 state.losses += 1;
             }
         }
+        // `actions` が挙げた手は、どれも実行できる。
         true
     }
 }
@@ -182,10 +183,11 @@ impl Narrate for Counters {
         for step in self.replay(actions)? {
             tell(&mut pen, &step);
             history.extend(&step.events);
+            // 1 手で起きる出来事は、多くても 1 つである。
             if let [Event::Issued(client, token)] = step.events[..] {
                 pen.say(&format!("{client} のトークンは {token} になった。"));
                 pen.look(&client.to_string(), Look::solid(&format!("#{token}")));
-                // 印をつけるのは、いま作ったトークンが性質を破ったときだけである。
+                // `judge` は、性質を破った出来事の位置を返す。最後の出来事の違反にだけ印をつける。
                 if judge(&Increasing, &history).contains(&(history.len() - 1, INCREASES)) {
                     pen.effect(Effect::harm(&client.to_string(), "トークンが戻る"));
                     outcome = "あとから作ったトークンのほうが小さい";

@@ -40,7 +40,7 @@ impl Cell {
         golden::search_records!()?.get(&self.name()).cloned()
     }
 
-    /// 反例があれば、その実行。記録のないことは、表を作るときに知らせる。
+    /// 反例があれば、その実行。記録がなくても `None` を返し、エラーは [`table`] に任せる。
     fn counterexample(&self) -> Option<ModelRun<Cluster>> {
         let title = format!("{}: {}", self.row, self.column);
         ModelRun::found(&self.key, &title, self.cluster, &self.record().ok()?)
@@ -108,18 +108,18 @@ fn guards() -> Vec<Cell> {
 }
 
 /// 正しい作り方。ほかの作り方は、ここから条件を 1 つだけ変える。
-const WRITE_BACK: Counters = Counters { clients: 3, copies: 2, losses: 0 };
+const WRITE_BACK: Counters = Counters { clients: 3, copies: 2, max_losses: 0 };
 
-/// トークンの作り方。反例の図の名前と、表の見出しを添える。
+/// 比べるトークンの作り方。反例の図の名前、表の見出し、モデルの順に書く。
 const COUNTERS: [(&str, &str, Counters); 3] = [
     ("written_back", "過半数に書き戻す", WRITE_BACK),
     ("one_copy", "1 ノードに書けたら使う", Counters { copies: 1, ..WRITE_BACK }),
-    ("lost_counter", "1 ノードがカウンターを失う", Counters { losses: 1, ..WRITE_BACK }),
+    ("lost_counter", "1 ノードがカウンターを失う", Counters { max_losses: 1, ..WRITE_BACK }),
 ];
 
 /// 記録を引く名前。
-fn counters_name(Counters { clients, copies, losses }: Counters) -> String {
-    format!("counters clients={clients} copies={copies} losses={losses}")
+fn counters_name(Counters { clients, copies, max_losses }: Counters) -> String {
+    format!("counters clients={clients} copies={copies} losses={max_losses}")
 }
 
 /// すべての表の、すべてのセルの探索。
@@ -142,7 +142,7 @@ pub(crate) fn counterexamples() -> Vec<ModelRun<Cluster>> {
     faults().iter().chain(&guards()).filter_map(Cell::counterexample).collect()
 }
 
-/// トークンが増えない作り方の反例。記録のないことは、表を作るときに知らせる。
+/// トークンが増えない作り方の反例。記録がなければ飛ばし、エラーは [`counter_table`] に任せる。
 pub(crate) fn counter_counterexamples() -> impl Iterator<Item = ModelRun<Counters>> {
     COUNTERS.into_iter().filter_map(|(name, title, model)| {
         let records = golden::search_records!().ok()?;
@@ -166,7 +166,9 @@ pub(crate) fn counter_table() -> Result<Table, ChapterError> {
     Ok(table)
 }
 
-/// 行の順に並んだ `cells` の結果を、守られたときと破れたときの言葉で表にする。
+/// 行の順に並んだ `cells` の結果の表。`corner` は、左上の見出しである。
+///
+/// 性質が守られたセルには `kept` を書く。破れたセルには `broken` を書き、反例の図へリンクする。
 fn table(corner: &str, cells: &[Cell], [kept, broken]: [&str; 2]) -> Result<Table, ChapterError> {
     let mut header = vec![corner.to_owned()];
     let mut rows = Vec::new();

@@ -13,11 +13,11 @@ const DOUBLE: &str = "二重取得";
 
 impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
-        let set = |nodes: Nodes| if nodes.is_empty() { "none".into() } else { names(nodes, "+") };
+        let list = |nodes: Nodes| if nodes.is_empty() { "none".into() } else { names(nodes, "+") };
         match action {
-            Action::Acquire(client, reached) => format!("acquire-{client}-{}", set(reached)),
+            Action::Acquire(client, reached) => format!("acquire-{client}-{}", list(reached)),
             Action::Land(client, node) => format!("land-{client}-{}", name(node)),
-            Action::Count(client, replied) => format!("count-{client}-{}", set(replied)),
+            Action::Count(client, replied) => format!("count-{client}-{}", list(replied)),
             Action::Read(client) => format!("read-{client}"),
             Action::Write(client) => format!("write-{client}"),
             Action::Pause(client) => format!("pause-{client}"),
@@ -30,6 +30,7 @@ impl Narrate for Cluster {
     }
 
     fn label(&self, _: &State, action: Action) -> Label {
+        // ノードがあればその名前に `some` を続け、なければ `none` だけを書く。
         let detail = |nodes: Nodes, some: &str, none: &str| {
             if nodes.is_empty() {
                 none.to_owned()
@@ -80,6 +81,7 @@ impl Narrate for Cluster {
                 _ => {}
             }
 
+            // `sent` を更新したあとで書く。すぐに届く `SET` の矢印は、この手から出るからである。
             let mut narrator =
                 Narrator { cluster: self, actions, sent, number, before, after, step };
             narrator.tell(action);
@@ -143,7 +145,7 @@ impl Narrator<'_> {
             Action::Jump(node) => self.mark(name(node), "時計が飛ぶ", "の時計が先へ飛んだ。"),
             Action::Tick => self.tick(),
         }
-        // 手の短い言葉には、最初の印の言葉を使う。
+        // 手の短い言葉には、最初の印の言葉を使う。印がなければ空にする。
         self.step.action = self.step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
     }
 
@@ -200,7 +202,8 @@ impl Narrator<'_> {
             None => ("失敗", Some(Verdict::No), "ロックは使えない。".to_owned()),
         };
         self.step.words += &format!(
-            "{client} が応答を数えた。成功は {replied} ノードで、経過時間は {elapsed} 秒である。{words}"
+            "{client} が応答を数えた。\
+             成功は {replied} ノードで、経過時間は {elapsed} 秒である。{words}"
         );
 
         let label = label.to_owned();
@@ -240,6 +243,8 @@ impl Narrator<'_> {
         let stock = self.after.row.stock.amount;
         self.mark(client, label, &format!("{words}{result}され、在庫は {stock} である。"));
         self.step.fact("値", amount.to_string());
+
+        // 在庫へのリクエストは遅れないので、矢印はこの手から出て、この手で届く。
         let from = client.to_string();
         let to = STOCK.to_owned();
         let label = result.to_owned();
@@ -257,6 +262,8 @@ impl Narrator<'_> {
             self.step.mark(&name(node), "失効");
         }
         self.about(expired, "のキーが失効した。");
+
+        // 止まっているクライアントは期限に気づかないので、`deadline` が変わらない。
         for client in CLIENTS {
             if self.before.deadline(client) != self.after.deadline(client) {
                 self.mark(client, "期限", "の有効時間が切れた。");
@@ -281,6 +288,7 @@ impl Narrator<'_> {
 /// すべてのレーンの様子。並びは `state` によらないので、手の前後を位置で突き合わせられる。
 fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
     let is_double = CLIENTS.iter().all(|it| state.deadline(*it).is_some());
+    // 二重取得の帯、クライアント、ノード、在庫の順に並べる。
     let mut all = vec![(DOUBLE.into(), if is_double { Look::solid("") } else { Look::default() })];
     all.extend(CLIENTS.map(|client| (client.to_string(), belief(cluster, state, client))));
     for node in cluster.all().iter() {
@@ -293,7 +301,8 @@ fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
     all
 }
 
-/// 過半数のノードにキーが残っていれば塗り、つもりだけなら中抜きにする。
+/// クライアントの様子。
+/// 過半数のノードにキーが残っていれば塗り、持っているつもりでいるだけなら中抜きにする。
 fn belief(cluster: &Cluster, state: &State, client: Client) -> Look {
     let keys = state.nodes.iter().filter(|node| node.holder() == Some(client)).count();
     let look = match state.deadline(client) {
@@ -309,6 +318,7 @@ fn stock_look(cluster: &Cluster, state: &State) -> Option<Look> {
     let amount = state.row.stock.amount;
     let mark = state.row.mark;
     Some(Look::idle(&match cluster.guard? {
+        // 0 は、まだ誰も乱数を登録していないことを表す。
         Guard::Random if mark != 0 => format!("{amount} 乱数{mark}"),
         _ => amount.to_string(),
     }))

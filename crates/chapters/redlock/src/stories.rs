@@ -73,6 +73,7 @@ fn restart() -> ModelRun<Cluster> {
         fault: Some(Fault::Restart),
         ..Cluster::new(5, TTL)
     };
+    // B の `SET` は 5 ノードに届くが、A のキーが残る N1 と N2 では拒否される。
     let b_ships = [Acquire(B, FIVE), Count(B, FIVE.without(TWO)), Read(B), Write(B)];
     let actions = [A_READS, &[Tick, Restart(N3)], &b_ships, &[Write(A)]].concat();
     ModelRun::written("restart", "N3 が再起動してキーを失う", cluster, actions)

@@ -11,6 +11,15 @@ use sim::Nodes;
 const ALL: Nodes = Nodes::first(3);
 const TWO: Nodes = Nodes::first(2);
 
+// ノードの添字。
+const N1: usize = 0;
+const N3: usize = 2;
+
+/// 3 ノードで、TTL が 3 秒のモデル。
+fn three_nodes() -> Cluster {
+    Cluster::new(3, 3)
+}
+
 /// `before` のあとで B がすべてのノードに `SET` を送ったとき、成功するノードの数。
 fn grants_to_b(cluster: Cluster, before: &[Action]) -> Result<Option<usize>> {
     let run = cluster.replay(&[before, &[Acquire(B, ALL)]].concat())?;
@@ -30,6 +39,7 @@ fn validity_needs_more_than_half_of_all_nodes() {
 fn validity_is_what_the_elapsed_time_and_the_margin_leave() {
     let rules = Rules { nodes: 5, ttl: 6, margin: 1 };
     // TTL の 6 からマージンの 1 を引いた 5 が、経過時間の分だけ減る。0 になれば失敗である。
+    // 成功したノードは、過半数の 3 つに固定する。
     let left = [0, 4, 5, 6, u64::MAX].map(|elapsed| rules.validity(3, elapsed));
     assert_eq!(left, [Some(5), Some(1), None, None, None]);
 }
@@ -37,28 +47,28 @@ fn validity_is_what_the_elapsed_time_and_the_margin_leave() {
 #[test]
 fn a_key_lives_for_the_ttl_from_when_it_landed() -> Result<()> {
     // TTL は 3 秒である。N1 と N2 のキーは 3 秒に、1 秒遅れて届いた N3 のキーは 4 秒に失効する。
-    let actions = [Acquire(A, TWO), Tick, Land(A, 2), Tick, Tick, Tick];
+    let actions = [Acquire(A, TWO), Tick, Land(A, N3), Tick, Tick, Tick];
     // 4、5、6 手目のあとは、それぞれ 2、3、4 秒の時点である。
     for (steps, free) in [(4, 0), (5, 2), (6, 3)] {
-        assert_eq!(grants_to_b(Cluster::new(3, 3), &actions[..steps])?, Some(free), "{steps}");
+        assert_eq!(grants_to_b(three_nodes(), &actions[..steps])?, Some(free), "{steps}");
     }
     Ok(())
 }
 
 #[test]
 fn a_restarted_node_grants_nothing_until_the_ttl_is_over() -> Result<()> {
-    let recovery = Recovery::Wait;
-    let fault = Some(Fault::Restart);
-    let cluster = Cluster { recovery, fault, ..Cluster::new(3, 3) };
+    let cluster =
+        Cluster { recovery: Recovery::Wait, fault: Some(Fault::Restart), ..three_nodes() };
     // 再起動した N1 は、TTL の 3 秒がたつと、成功するノードに加わる。
-    assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick])?, Some(2));
-    assert_eq!(grants_to_b(cluster, &[Restart(0), Tick, Tick, Tick])?, Some(3));
+    assert_eq!(grants_to_b(cluster, &[Restart(N1), Tick, Tick])?, Some(2));
+    assert_eq!(grants_to_b(cluster, &[Restart(N1), Tick, Tick, Tick])?, Some(3));
     Ok(())
 }
 
 #[test]
 fn only_a_running_holder_notices_its_deadline() -> Result<()> {
-    let cluster = Cluster { fault: Some(Fault::Pause), ..Cluster::new(3, 3) };
+    let cluster = Cluster { fault: Some(Fault::Pause), ..three_nodes() };
+    // A が 1 秒かけて取得し、続けて `then` を実行したあとの、A の思っている期限。
     let deadline = |then: &[Action]| {
         let run = cluster.replay(&[&[Acquire(A, ALL), Tick, Count(A, ALL)], then].concat())?;
         anyhow::Ok(run.last().and_then(|it| it.after.deadline(A)))
@@ -91,9 +101,9 @@ fn a_zombie_that_registers_last_is_refused_by_a_token_and_not_by_a_random_value(
         Read(A),
         Write(B),
     ];
+    // 同じ手の列を、行の守り方だけを変えて実行し、図の結末を比べる。
     let outcome = |guard| {
-        let cluster =
-            Cluster { guard: Some(guard), fault: Some(Fault::Pause), ..Cluster::new(3, 3) };
+        let cluster = Cluster { guard: Some(guard), fault: Some(Fault::Pause), ..three_nodes() };
         cluster.draw("", &actions).map(|timeline| timeline.outcome)
     };
     assert_eq!(outcome(Guard::Random)?, "いまの持ち主の B が拒否された");

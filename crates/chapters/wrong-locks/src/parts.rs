@@ -113,9 +113,9 @@ pub(crate) fn never_comparing(disk: Disk) -> Handler {
     // これまでの最大のトークン。トークンのないリクエストでは変えない。
     let mut max = 0;
     Box::new(move |_, request| {
-        // 書き込みのトークンをこの最大値に差し替えるので、解答の比較は必ず通る。
         max = max.max(request.token().unwrap_or(0));
         match request {
+            // 書き込みのトークンを最大値に差し替えるので、解答の比較は必ず通る。
             Request::Write { value, .. } => store.handle(Request::Write { token: max, value }),
             _ => store.handle(request),
         }
@@ -129,6 +129,7 @@ pub(crate) fn matching_first(disk: Disk) -> Handler {
     Box::new(move |_, request| {
         first = first.or(request.token());
         match (first, request.token()) {
+            // これが誤りである。新しいトークンまで、古いものとして拒否する。
             (Some(max), Some(token)) if token != max => Reply::Stale { max },
             _ => store.handle(request),
         }
@@ -140,7 +141,7 @@ pub(crate) async fn failing_open(io: &mut Io, name: Name, order: Order) {
     let token = loop {
         match io.ask(Request::Acquire { name }).await {
             Some(Reply::Granted { token, .. }) => break token,
-            // これが誤りである。応答がないのに、トークンなしで先へ進む。
+            // これが誤りである。応答がないのに、トークンなし(0)で先へ進む。
             None => break 0,
             // 使用中なら、少し待ってやり直す。
             _ => io.sleep(100).await,

@@ -8,10 +8,16 @@ use track::{Order, Program, Verb};
 /// 検品に 8 秒かかる注文。遅いが、リースのうちには終わる。
 const SLOW: Order = Order { inspection: 8_000, ..Setup::STORY.order(A) };
 
+/// 筋書きの標準の設定で始める実行。
+fn standard_run(program: &Program) -> Run<'_> {
+    Run::new(program, Setup::STORY, &[])
+}
+
 /// A が取得してすぐに落ち、リース期間の 2 倍のあとで B が来る。
 pub(crate) fn crash(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     run.send(A, Acquire { name: A.name() });
+    // 注文は、ほかのワーカーに引き継がない。
     run.play(Move::Crash(A, None));
     run.until(20_000);
     run.send(B, Acquire { name: B.name() });
@@ -20,7 +26,7 @@ pub(crate) fn crash(program: &Program, title: &str) -> Story {
 
 /// A が検品している間に、管理者が解放を送る。
 pub(crate) fn force_unlock(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     run.start_with(A, SLOW);
     run.until(3_000);
     // 管理者は取得していないので、トークンを持たない。
@@ -32,7 +38,7 @@ pub(crate) fn force_unlock(program: &Program, title: &str) -> Story {
 
 /// A と B が順に取得して書く。遅延も故障もない。
 pub(crate) fn in_turn(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     run.start(A);
     run.settle();
     run.start(B);
@@ -42,7 +48,7 @@ pub(crate) fn in_turn(program: &Program, title: &str) -> Story {
 
 /// A の書き込みが滞っている間に、ロックサーバーの時計が 30 秒戻る。
 pub(crate) fn clock_goes_back(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     // 30 秒戻っても時計が 0 を下回らないように、先に進めておく。
     run.until(40_000);
     run.start(A);
@@ -62,7 +68,7 @@ pub(crate) fn clock_goes_back(program: &Program, title: &str) -> Story {
 
 /// A が在庫を読んだところで止まり、B が注文を終えてから動き出す。
 pub(crate) fn late_renewal(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     run.start(A);
     run.until_after(A, Verb::Read);
     run.play(Move::Pause(A));
@@ -74,7 +80,7 @@ pub(crate) fn late_renewal(program: &Program, title: &str) -> Story {
 
 /// A が検品している間に、B の取得がタイムアウトする。
 pub(crate) fn lost_acquire(program: &Program, title: &str) -> Story {
-    let mut run = Run::new(program, Setup::STORY, &[]);
+    let mut run = standard_run(program);
     run.start_with(A, SLOW);
     run.until(1_000);
     run.start(B);

@@ -8,7 +8,9 @@
 //! - `host` と `directory` は、ジョブを実行するサーバーのものである。
 //!
 //! ```text
-//! struct Job { environment: String, tenant: String, name: String, host: String, directory: String }
+//! struct Job {
+//!     environment: String, tenant: String, name: String, host: String, directory: String
+//! }
 //! ```
 
 use exercises::Verdict;

@@ -73,7 +73,10 @@ impl App {
         self.call(Call::WriteStock(stock));
     }
 
-    /// 済んだ呼び出しなら、その応答を返す。`None` のあとの答えは仮の値で進み、その結果は使わない。
+    /// 済んだ呼び出しなら、その応答を返す。まだなら `None` を返し、最初の 1 つを `next` に控える。
+    ///
+    /// `None` のとき、読み取りのメソッドは仮の値を返す。答えを最後まで動かすための値で、
+    /// そのあとの呼び出しは実行しないので、判定には影響しない。
     fn call(&mut self, call: Call) -> Option<u64> {
         let reply = self.replies.next();
         if reply.is_none() {
@@ -103,12 +106,15 @@ struct World {
     lock: Option<usize>,
     /// 在庫の行ロックの持ち主
     row_lock: Option<usize>,
+    /// サーバーごとの、開いているトランザクション
     transactions: [Option<Transaction>; 2],
     /// サーバーごとの、済んだ呼び出しへの応答
     replies: [Vec<u64>; 2],
+    /// 不合格のときに示す、ここまでの経過
     case: Case,
 }
 
+// 不合格の文。誤った答えを本番で使うと起きることを述べる。
 const LOST: &str = "古い在庫から計算した数で上書きするので、売れた商品が在庫に残ったままになる。";
 const STUCK: &str = "空かないロックを待ち続けるので、注文が処理されない。";
 const APART: &str = "注文の読み取りと在庫の書き込みが、同じトランザクションにない。";
@@ -136,6 +142,7 @@ impl World {
             Call::Release => self.lock = self.lock.filter(|&it| it != who),
             Call::Begin => self.transactions[who] = Some(Transaction::default()),
             Call::Commit => {
+                // 書いた在庫があれば確定し、自分の行ロックを外す。
                 self.stock = transaction.written.unwrap_or(self.stock);
                 self.row_lock = self.row_lock.filter(|&it| it != who);
                 self.transactions[who] = None;
@@ -146,6 +153,7 @@ impl World {
                 transaction.has_order = true;
                 reply = Some(QUANTITIES[who]);
             }
+            // ふつうの読み取りには、スナップショットの在庫を返す。
             Call::ReadStock => reply = Some(*transaction.snapshot.get_or_insert(self.stock)),
             Call::ReadStockForUpdate => {
                 // トランザクションの外で取った行ロックは、その文の終わりで外れる。
@@ -190,6 +198,7 @@ fn explore(ship: fn(&mut App), mut world: World) -> Verdict {
         if let Some(call) = app.next
             && !world.must_wait(who, call)
         {
+            // もう 1 台が先に進む順序も試すので、コピーのほうを進める。
             let mut next = world.clone();
             next.step(who, call)?;
             explore(ship, next)?;

@@ -47,6 +47,7 @@ const WORST: [(Fault, [Outcome; 2]); 6] = [
     (Failover, [Outcome::Fine, Outcome::Lost]),
 ];
 
+// 不合格の文。予想が楽観的すぎるときと、悲観的すぎるときに使う。
 const HOPEFUL: &str =
     "予想より悪い結末になる順序があるので、その故障の日に、想定していないことが起きる。";
 const FEARFUL: &str =
@@ -76,8 +77,10 @@ pub fn check(etcd: Answer, redis: Answer) -> Verdict {
 fn the_table_is_what_the_chapter_finds() {
     use comparison::Fault::{Clock, Crash, Delay, Failover, Partition, Pause};
     use comparison::{Batch, Design, Guard, Service};
-    let designs = [(Service::Consensus, Guard::Unguarded), (Service::Redis, Guard::Token)];
-    let designs = designs.map(|(service, guard)| Design { service, guard, has_key: true });
+
+    // `WORST` と同じ順の設計と故障で、章の探索を実行する。
+    let parts = [(Service::Consensus, Guard::Unguarded), (Service::Redis, Guard::Token)];
+    let designs = parts.map(|(service, guard)| Design { service, guard, has_key: true });
     let worst = |fault| designs.map(|design| Batch::new(design, fault).search().outcome);
     let found =
         [Crash, Pause, Delay, Clock, Partition, Failover].map(|fault| (fault, worst(fault)));

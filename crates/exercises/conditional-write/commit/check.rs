@@ -66,11 +66,13 @@ const CALLS: usize = 10;
 #[derive(Debug)]
 pub struct Store {
     manifest: Manifest,
+    /// 答えが消したファイルの番号
     deleted: Vec<u64>,
     /// これからの操作に、順に起きること。尽きたら打ち切る
     faults: std::vec::IntoIter<Fault>,
     /// 遅れている `commit` の引数
     late: Option<(u64, File)>,
+    /// 不合格のときに示す、ここまでの経過
     case: Case,
 }
 
@@ -122,6 +124,7 @@ impl Store {
     /// 操作を 1 つ数え、そこで起きることを返す。
     fn begin(&mut self) -> Result<Fault, TooManyCalls> {
         let fault = self.faults.next().ok_or(TooManyCalls)?;
+        // 別のサーバーは正しく動くので、すでに載っている日のファイルは載せない。
         if let Fault::Rival(day) = fault
             && self.manifest.files.iter().all(|file| file.day != day)
         {
@@ -153,6 +156,7 @@ impl Store {
 
 type Answer = fn(File, &mut Store) -> Result<Outcome, TooManyCalls>;
 
+// 不合格の文。誤った答えを本番で使うと起きることを述べる。
 const DANGLING: &str = "マニフェストに載ったファイルを消すので、朝の集計が途中で止まる。";
 const TWICE: &str = "同じ日のファイルが 2 回載るので、売上が倍に数えられる。";
 const ENDLESS: &str = "リトライが終わらず、夜間バッチが 1 つのファイルで止まったまま朝になる。";
@@ -164,9 +168,9 @@ const ORPHAN: &str = "どこからも参照されないファイルが毎日た�
 /// 答えを確かめる。
 pub fn check(publish: Answer) -> Verdict {
     use Fault::*;
-    // 別のサーバーは、`MINE` と同じ日か、その翌日のファイルを載せる。
+    // 別のサーバーは、`MINE` と同じ 7 日か、その翌日のファイルを載せる。
     let mut all = sequences(&[Nothing, ReplyLost, RequestLost, Late, Rival(7), Rival(8)], 4);
-    // あきらめる回数を決めてある答えは、故障が続くと失敗する。
+    // 決まった回数であきらめる答えを落とすために、消失が長く続く列も試す。
     all.push(vec![RequestLost; 40]);
 
     // 初めのマニフェストは、空、別の日だけ、自分が載せたあと、先を越されたあとの 4 通りである。
@@ -184,6 +188,7 @@ pub fn check(publish: Answer) -> Verdict {
 fn play(publish: Answer, manifest: Manifest, faults: &[Fault]) -> Verdict {
     let file = MINE;
     let case = case!(file, manifest);
+    // 故障のあとには、何も起きない操作を `CALLS` 回だけ許す。
     let faults = [faults, &[Fault::Nothing; CALLS]].concat().into_iter();
     let mut store = Store { manifest, deleted: Vec::new(), faults, late: None, case: case.clone() };
     let outcome = case.run(|| publish(file, &mut store))?;
@@ -199,9 +204,11 @@ fn play(publish: Answer, manifest: Manifest, faults: &[Fault]) -> Verdict {
         ([_, _, ..], _) => case.fail(TWICE),
         (_, Err(TooManyCalls)) => case.fail(ENDLESS),
         ([], _) => case.fail(MISSING),
+        // `Published` と答えたかどうかが、自分のファイルが載ったかどうかと食い違う。
         ([only], Ok(told)) if (**only == file) != (told == Outcome::Published) => {
             case.fail(MISTAKEN)
         }
+        // 先を越されたのに、自分のファイルを消していない。
         (_, Ok(Outcome::Superseded)) if !deleted.contains(&file.id) => case.fail(ORPHAN),
         _ => Ok(()),
     }

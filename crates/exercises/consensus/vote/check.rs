@@ -43,6 +43,7 @@ pub struct Request {
 
 type Answer = fn(&mut Node, LogEnd, Request) -> bool;
 
+// 不合格の文。誤った答えを本番で使うと起きることを述べる。
 const OLD: &str =
     "古いタームの候補者に投票するので、すぐに交代するリーダーが選ばれ、取得がやり直しになる。";
 const TWICE: &str =
@@ -56,21 +57,26 @@ const DENIED: &str =
 pub fn check(vote: Answer) -> Verdict {
     let end = |term, length| LogEnd { term, length };
     let request = |term, candidate, log| Some(Request { term, candidate, log });
+    let own = end(1, 2);
+
     // 再起動(`None`)と、ログが自分と同じ、長い、短い候補者からのリクエストを並べる。
     let mut choices = vec![None];
+    // タームを 2 つ使い、新しいタームのあとに古いタームが届く順序も作る。
     for term in [2, 3] {
         choices.extend([
-            request(term, 1, end(1, 2)),
+            request(term, 1, own),
             request(term, 2, end(1, 3)),
             request(term, 3, end(1, 1)),
         ]);
     }
     for steps in sequences(&choices, 4) {
-        play(vote, end(1, 2), &steps)?;
+        play(vote, own, &steps)?;
     }
+
     // ログの比べ方は、型の端を含めて、1 回のリクエストで試す。
     let ends = [end(2, 2), end(1, 3), end(1, 1), end(0, 0), end(1, u64::MAX), end(1 << 32, 1)];
     for [own, theirs] in tuples(&ends) {
+        // タームを理由に拒否されないように、候補者のタームは最大にする。
         play(vote, own, &[request(u64::MAX, 1, theirs)])?;
     }
     Ok(())

@@ -52,6 +52,7 @@ struct World {
     issued: u64,
     /// クライアントごとの、最後に取得したトークン
     tokens: [u64; 2],
+    /// クライアントごとの、止まっているかどうか
     paused: [bool; 2],
     /// 行が覚えている、最大のトークン
     max: u64,
@@ -64,38 +65,39 @@ struct World {
 }
 
 impl World {
-    /// 1 手を実行し、時系列に添える言葉を返す。
+    /// 1 手を実行し、時系列に添える言葉を返す。添えるものがなければ、空の文字列を返す。
     fn step(&mut self, action: Action) -> String {
         let token = |client| self.tokens[client as usize];
         match action {
             Tick(length) => self.left = self.left.saturating_sub(length),
             // これが再現させたい不具合である。登録だけで書いていないトークンを、行が忘れる。
             RestartResource => self.max = self.written,
-            Pause(it) => self.paused[it as usize] = true,
-            Resume(it) => self.paused[it as usize] = false,
-            Acquire(it) | Renew(it) | Register(it) | Read(it) | Write(it)
-                if self.paused[it as usize] =>
+            Pause(who) => self.paused[who as usize] = true,
+            Resume(who) => self.paused[who as usize] = false,
+            Acquire(who) | Renew(who) | Register(who) | Read(who) | Write(who)
+                if self.paused[who as usize] =>
             {
                 return "止まっているので、何もできない".into();
             }
-            Acquire(it) if self.left == 0 => {
+            Acquire(who) if self.left == 0 => {
                 self.left = LENGTH;
                 self.issued += 1;
-                self.tokens[it as usize] = self.issued;
+                self.tokens[who as usize] = self.issued;
                 return format!("トークン {}", self.issued);
             }
-            Renew(it) if self.left > 0 && token(it) == self.issued => self.left = LENGTH,
+            Renew(who) if self.left > 0 && token(who) == self.issued => self.left = LENGTH,
             // 下限の 1 は、まだ取得していないクライアントを拒否するためである。
-            Register(it) if token(it) >= self.max.max(1) => {
-                self.max = token(it);
-                self.registered = self.registered.max(token(it));
+            Register(who) if token(who) >= self.max.max(1) => {
+                self.max = token(who);
+                self.registered = self.registered.max(token(who));
             }
-            Write(it) if token(it) >= self.max.max(1) => {
-                self.max = token(it);
-                self.written = token(it);
+            Write(who) if token(who) >= self.max.max(1) => {
+                self.max = token(who);
+                self.written = token(who);
                 self.is_broken |= self.written < self.registered;
                 return format!("トークン {} の書き込みを受理", self.written);
             }
+            // 在庫の値は性質に関わらないので、読み取りは何も変えない。
             Read(_) => {}
             // 上の条件を満たさなかった、取得、延長、登録、書き込み。
             _ => return "拒否".into(),
@@ -115,6 +117,8 @@ pub fn check(scenario: fn() -> Vec<Action>) -> Verdict {
         let line = format!("{number:>2}  {:17}{result}", format!("{action:?}"));
         case.note(line.trim_end());
     }
+
+    // 障害を再現し、しかも最短であれば合格である。
     if !world.is_broken {
         return case.fail("登録より古い書き込みが受理されないので、障害を再現できていない。");
     }
@@ -127,8 +131,8 @@ pub fn check(scenario: fn() -> Vec<Action>) -> Verdict {
 #[test]
 fn nothing_shorter_breaks_the_property() {
     // ほかの手は、反例を短くしない。
-    let actions = [A, B].map(|it| [Acquire(it), Register(it), Write(it)]).concat();
-    let actions = [actions, vec![Tick(LENGTH), RestartResource]].concat();
+    let by_clients = [A, B].map(|who| [Acquire(who), Register(who), Write(who)]).concat();
+    let actions = [by_clients, vec![Tick(LENGTH), RestartResource]].concat();
     for scenario in crate::judge::sequences(&actions, SHORTEST - 1) {
         let mut world = World::default();
         for &action in &scenario {

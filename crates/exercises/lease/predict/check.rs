@@ -103,6 +103,7 @@ impl Service {
                 self.lease = None;
                 Released
             }
+            // 失効したリースはここで消すので、ほかの手では期限を調べなくてよい。
             (Tick(_), Some((_, expiry))) if self.now >= expiry => {
                 self.lease = None;
                 Expired

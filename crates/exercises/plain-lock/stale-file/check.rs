@@ -27,6 +27,7 @@ pub struct Machine {
     running: Process,
 }
 
+/// 動いているプロセス。フィールドの意味は [`Owner`] と同じである。
 #[derive(Clone, Copy, Debug)]
 struct Process {
     pid: u32,
@@ -62,6 +63,7 @@ pub fn check(find_out: fn(Option<Owner>, &Machine) -> Finding) -> Verdict {
     // 持ち主は、今のブート、別のブート(ID が小さいものと大きいもの)、別のサーバーにいる。
     let boots = [("batch-1", 58), ("batch-1", 31), ("batch-1", 64), ("batch-12", 17)];
     let owners = boots.map(|(host, boot)| Some(Owner { host, boot, pid: 42, started: 5 }));
+    // `None` は、ロックファイルを作った直後で、中身がまだない場合である。
     for owner in owners.into_iter().chain([None]) {
         // 持ち主と同じプロセスのほかに、開始時刻だけが違うものと、ID だけが違うものを動かす。
         for (pid, started) in [(42, 5), (42, 300), (42, 6), (43, 5)] {
@@ -73,6 +75,8 @@ pub fn check(find_out: fn(Option<Owner>, &Machine) -> Finding) -> Verdict {
                 Some(owner) if owner.host == machine.host => Finding::Gone,
                 _ => Finding::Unknown,
             };
+
+            // 答えが違えば、誤り方に応じた害を示す。
             let mut case = case!(owner, machine);
             match (truth, case.ask(|| find_out(owner, &machine))?) {
                 (_, given) if given == truth => {}

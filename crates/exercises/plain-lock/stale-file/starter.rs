@@ -1,6 +1,7 @@
 //! 演習: 残されたロックファイルを調べる
 //!
-//! `find_out` は、ロックファイルを見つけた起動スクリプトが、それを作ったプロセスの生死を調べる関数である。
+//! `find_out` は、ロックファイルを見つけた起動スクリプトが、
+//! それを作ったプロセスの生死を調べる関数である。
 //! もういなければ `Finding::Gone`、生きていれば `Finding::Alive`、どちらとも分からなければ
 //! `Finding::Unknown` を返す。いまのコードはプロセス ID しか見ていないので、これを直す。
 //!
@@ -13,7 +14,8 @@
 //! - `started: u64`: プロセスの開始時刻。サーバーの起動から数える。
 //!
 //! `machine` はスクリプトが動いているサーバーで、`machine.host` と `machine.boot` を持つ。
-//! `machine.started(pid)` は、プロセス `pid` が動いていればその開始時刻を、いなければ `None` を返す。
+//! `machine.started(pid)` は、プロセス `pid` が動いていればその開始時刻を、
+//! いなければ `None` を返す。
 
 use exercises::Verdict;
 use exercises::checks::plain_lock_stale_file::*;

@@ -42,6 +42,11 @@ pub enum Command {
 
 type Answer = fn(&mut Node, Command, u64, u64) -> bool;
 
+/// 持ち主の乱数。
+const HOLDER: u64 = 11;
+/// 別のバッチの乱数。
+const RIVAL: u64 = 22;
+
 const EARLY: &str =
     "再起動の直後に受理するので、失ったキーの持ち主がいる間に、別のバッチが過半数を取れてしまう。";
 const TAKEN: &str = "有効なキーがあるのに取得を受理するので、2 つのバッチが同じ注文を出荷しうる。";
@@ -53,16 +58,15 @@ const MISKEPT: &str = "応答とキーの中身が合わないので、持ち主
 /// 答えを確かめる。
 pub fn check(handle: Answer) -> Verdict {
     let node = Node { key: None, started: 5_000, max_ttl: 10_000 };
-    let held = Node { key: Some(Key { value: 11, expiry: 18_000 }), ..node };
-    // 起動のあとの待機が終わる前後と、キーの期限の前後を試す。
+    let held = Node { key: Some(Key { value: HOLDER, expiry: 18_000 }), ..node };
+    // 起動のあとの待機が終わる時刻 15,000 の前後と、キーの期限 18,000 の前後を試す。
     let empty = [5_000, 9_000, 14_999, 15_000].map(|now| (node, now));
     let locked = [16_000, 17_999, 18_000, 30_000].map(|now| (held, now));
     let commands = [Command::Set { ttl: 3_000 }, Command::Extend { ttl: 3_000 }, Command::Release];
     for (node, now) in [empty, locked].concat() {
         for command in commands {
-            // 11 は持ち主の乱数で、22 は別のバッチの乱数である。
-            judge(handle, node, command, 11, now)?;
-            judge(handle, node, command, 22, now)?;
+            judge(handle, node, command, HOLDER, now)?;
+            judge(handle, node, command, RIVAL, now)?;
         }
     }
     Ok(())
@@ -73,6 +77,7 @@ fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64)
     // 失効したキーは、残っていても、ないものとして比べる。
     let live = |node: Node| node.key.filter(|key| now < key.expiry);
     let before = live(node);
+    // 起動から最長の TTL がたつまでは、どのコマンドも受理してはならない。
     let is_waiting = now - node.started < node.max_ttl;
     let is_holder = before.is_some_and(|key| key.value == value);
     // 受理してよいか、誤って受理したときの害、受理したあとのキー。
@@ -81,9 +86,13 @@ fn judge(handle: Answer, mut node: Node, command: Command, value: u64, now: u64)
         Command::Extend { ttl } => (is_holder, ZOMBIE, Some(Key { value, expiry: now + ttl })),
         Command::Release => (is_holder, ZOMBIE, None),
     };
+
+    // 答えに処理させる。
     let mut case = case!(node, command, value, now);
     let accepted = case.ask(|| handle(&mut node, command, value, now))?;
     case.note(format!("そのあとのキー: {:?}", node.key));
+
+    // 受理の誤りを先に調べる。受理の判断が正しければ、キーがそれに合うかを調べる。
     let expected = if accepted { after } else { before };
     match accepted {
         true if is_waiting => case.fail(EARLY),

@@ -40,6 +40,7 @@ pub enum Status {
 
 type Answer = fn(&Attempt, &[Reply]) -> Option<u64>;
 
+// 不合格の文。誤った答えを本番で使うと起きることを述べる。
 const MINORITY: &str =
     "過半数に届かないまま処理を始めるので、残りのノードで取得したバッチと、同じ注文を出荷する。";
 const LONG: &str =
@@ -50,12 +51,14 @@ const WASTED: &str = "まだ使えるロックをあきらめるので、処理�
 pub fn check(validity: Answer) -> Verdict {
     use Status::*;
     let attempt = Attempt { nodes: 3, ttl: 10_000, elapsed: 300, drift: 102 };
-    let replies = [(0, Yes), (1, Yes), (2, Yes), (0, No), (1, Timeout), (2, Error)];
-    for replies in sequences(&replies.map(|(node, status)| Reply { node, status }), 4) {
+    // 同じノードの応答が重なる列も含めて、4 つまでの応答を並べる。
+    let choices = [(0, Yes), (1, Yes), (2, Yes), (0, No), (1, Timeout), (2, Error)];
+    for replies in sequences(&choices.map(|(node, status)| Reply { node, status }), 4) {
         for nodes in [3, 4, 5] {
             judge(validity, Attempt { nodes, ..attempt }, &replies)?;
         }
     }
+
     // ノードの数の両端で、過半数の境目を試す。
     for (nodes, agreed) in [(1, 1), (2, 1), (100, 50), (100, 51)] {
         let replies: Vec<Reply> = (0..agreed).map(|node| Reply { node, status: Yes }).collect();
@@ -74,9 +77,11 @@ fn judge(validity: Answer, attempt: Attempt, replies: &[Reply]) -> Verdict {
         |&node: &usize| replies.iter().any(|it| (it.node, it.status) == (node, Status::Yes));
     let has_majority = 2 * (0..attempt.nodes).filter(agrees).count() > attempt.nodes;
     let left = attempt.ttl.saturating_sub(attempt.elapsed + attempt.drift);
+
     let mut case = case!(attempt, replies);
     match case.ask(|| validity(&attempt, replies))? {
         Some(_) if !has_majority => case.fail(MINORITY),
+        // 有効時間が残っていなければ、`Some(0)` も誤りである。
         Some(given) if given > left || left == 0 => case.fail(LONG),
         // `None` は、有効時間を 0 と答えたものとして比べる。
         given if has_majority && given.unwrap_or(0) < left => case.fail(WASTED),

@@ -70,6 +70,7 @@ impl<'a> Callout<'a> {
         let height = LINE * rows.len() as i32;
         let to = (from.0 + dx * reach, from.1 + dy * reach);
         // `to` に、ラベルの手前の辺の真ん中か、角を合わせる。
+        // `dx` が 1 なら左端、0 なら真ん中、-1 なら右端が `to` に来る。縦も同じである。
         let left = to.0 + (dx - 1) * width / 2;
         let top = to.1 + (dy - 1) * height / 2;
         let area = Area { left, top, right: left + width, bottom: top + height };
@@ -100,7 +101,9 @@ pub(crate) struct Sheet {
     lines: Vec<Vec<Dot>>,
     /// もう置いた引き出し線の、通る点
     leaders: Vec<Dot>,
+    /// もう置いたラベルの場所
     labels: Vec<Area>,
+    /// ラベルで隠してはならない印
     marks: Vec<Dot>,
     /// 紛らわしいところにしか置けなかったラベルの数
     pub(crate) compromises: usize,
@@ -116,8 +119,15 @@ impl Sheet {
     /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。
     /// 点のない線では `None`。
     pub(crate) fn name_line<'a>(&mut self, index: usize, name: &'a str) -> Option<Callout<'a>> {
+        let anchors = self.anchors(index)?;
+        self.place(name, &anchors, Some(index))
+    }
+
+    /// `index` 番目の線の上の、指してよい点と、その読みにくさ。その線がなければ `None`。
+    fn anchors(&self, index: usize) -> Option<Vec<(Dot, i32)>> {
         let own = self.lines.get(index)?;
         let mut anchors = Vec::new();
+        // 線の終わりから、およそ `ANCHORS` 個の点を等間隔に選ぶ。
         for (from_end, &dot) in own.iter().rev().enumerate().step_by(own.len() / ANCHORS + 1) {
             let others = self.others(Some(index)).chain(self.marks.iter().copied());
             let nearest = others.map(|other| distance(dot, other)).min().unwrap_or(APART);
@@ -126,14 +136,15 @@ impl Sheet {
             // ほかの線に近づくほど急に読みにくくなるように、近さは 2 乗して数える。
             anchors.push((dot, crowding * crowding / 2 + earliness));
         }
-        // ほかの線と重なっている点は、指しても見分けがつかない。
+
+        // ほかの線と重なっている点は、指しても見分けがつかない。すべてが重なるのでなければ除く。
         let is_alone = |(dot, _): &(Dot, i32)| {
             self.others(Some(index)).all(|other| distance(*dot, other) > PITCH)
         };
         if anchors.iter().any(is_alone) {
             anchors.retain(is_alone);
         }
-        self.place(name, &anchors, Some(index))
+        Some(anchors)
     }
 
     /// 点 `dot` の説明を置く。
@@ -141,8 +152,10 @@ impl Sheet {
         self.place(words, &[(dot, 0)], None)
     }
 
+    /// `words` を置く。空きがなければ、重なっても最もよい候補を返す。
+    ///
     /// `anchors` は、指してよい点と、その読みにくさである。
-    /// 空きがなければ、重なっても最もよい候補を返す。
+    /// `line` は名前をつける線の番号で、点の説明では `None` である。
     fn place<'a>(
         &mut self,
         words: &'a str,
@@ -173,7 +186,7 @@ impl Sheet {
         Some(chosen)
     }
 
-    /// `line` 番目のほかの線の、通る点。
+    /// `line` 番目を除く線の、通る点。`None` なら、どの線も除かない。
     fn others(&self, line: Option<usize>) -> impl Iterator<Item = Dot> {
         let others = self.lines.iter().enumerate().filter(move |(index, _)| Some(*index) != line);
         others.flat_map(|(_, dots)| dots.iter().copied())

@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::model::{Impact, Timeline};
 
 /// 1 つのコマ。手 0 は始まる前。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Frame {
     /// 何手目か。図の列と同じ
     pub step: usize,

@@ -27,6 +27,7 @@ impl Timeline {
     /// # Errors
     /// JSON にできないとき。ふつうの文字と数だけなので、起こらない。
     pub fn to_json(&self) -> Result<String, ReadError> {
+        // 項目の名前と省く条件は、`Timeline` の serde の定義に合わせる。
         let mut fields = vec![
             format!("\"version\": {}", self.version),
             format!("\"title\": {}", serde_json::to_string(&self.title)?),

@@ -11,7 +11,7 @@ use crate::model::{Bar, Impact, Kind, Lane, State, Step, Stop, Timeline, Verdict
 const SHORT: u64 = 5;
 
 /// 区間の描き方。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Shape {
     /// 注意の帯
     Band,
@@ -28,7 +28,7 @@ pub enum Shape {
 }
 
 /// 1 つのレーンの、ある列からある列の手前までの区間。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Span {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
@@ -45,7 +45,7 @@ pub struct Span {
 }
 
 /// 1 つの列に置く印。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Point {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
@@ -60,7 +60,7 @@ pub struct Point {
 }
 
 /// レーンからレーンへ渡ったもの。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// 送ったレーンの番号
     pub from: usize,
@@ -74,12 +74,12 @@ pub struct Flight {
     pub verdict: Verdict,
     /// 添える言葉
     pub label: String,
-    /// 同じレーンから先に出て、まだ途中にあるものの数。重ならないように、その分だけずらす
+    /// 同じレーンから先に送り、まだ途中にあるものを残す手の数。その分だけ線をずらす
     pub level: usize,
 }
 
 /// 害か保護の印。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Badge {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
@@ -94,7 +94,7 @@ pub struct Badge {
 }
 
 /// 時系列を、レーンと列で位置を示した区間、印、矢印に直したもの。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Layout {
     /// レーン。使われない帯は除く
     pub lanes: Vec<Lane>,
@@ -143,6 +143,7 @@ impl Layout {
     }
 
     /// その列で、前の列から時刻が進んだか。
+    /// 列 0 は始まる前で比べる相手にならないので、列 1 までは進んだものとする。
     #[must_use]
     pub fn advances(&self, column: usize) -> bool {
         column <= 1 || self.times.get(column) != self.times.get(column - 1)
@@ -165,10 +166,10 @@ impl Layout {
         if elapsed >= SHORT.max(self.duration().div_ceil(4)) { Some(elapsed) } else { None }
     }
 
-    /// その列の害と保護。
+    /// その列の害と保護。手の順に並んでいるので、先頭を二分探索で探す。
     pub(crate) fn badges_at(&self, column: usize) -> impl Iterator<Item = &Badge> {
-        let near = self.badges.partition_point(|badge| badge.step < column);
-        self.badges[near..].iter().take_while(move |badge| badge.step == column)
+        let first = self.badges.partition_point(|badge| badge.step < column);
+        self.badges[first..].iter().take_while(move |badge| badge.step == column)
     }
 
     /// その列で害が起きたか。
@@ -183,14 +184,14 @@ impl Layout {
             Verdict::No => Impact::Protection,
             Verdict::Lost | Verdict::Pending => return None,
         };
-        let is_its = |badge: &Badge| badge.lane == flight.to && badge.impact == impact;
-        if self.badges_at(flight.step).any(is_its) { Some(impact) } else { None }
+        let is_caused = |badge: &Badge| badge.lane == flight.to && badge.impact == impact;
+        if self.badges_at(flight.step).any(is_caused) { Some(impact) } else { None }
     }
 
     /// その列に届くもの。
     pub(crate) fn arriving(&self, column: usize) -> impl Iterator<Item = &Flight> {
-        let near = self.flights.partition_point(|flight| flight.step < column);
-        self.flights[near..].iter().take_while(move |flight| flight.step == column)
+        let first = self.flights.partition_point(|flight| flight.step < column);
+        self.flights[first..].iter().take_while(move |flight| flight.step == column)
     }
 
     /// 宛先の手前で終わるか。並ぶノードに届かないものは、届くはずだったところに丸を描く。
@@ -239,6 +240,7 @@ impl Layout {
                 });
             }
         }
+        // あとの区間ほど上に重なるので、棒、塗り、停止の順に足す。
         for builder in [bars, fills, stops] {
             self.spans.extend(builder.spans);
         }
@@ -272,14 +274,14 @@ impl Layout {
         }
         for effect in &step.effects {
             let Some(lane) = self.lane(&effect.lane) else { continue };
-            let erased = effect.erases.and_then(|written| self.value(lane, written)).cloned();
+            let erased = effect.erases.and_then(|written| self.value_span(lane, written)).cloned();
             let label = effect.label.clone();
             self.badges.push(Badge { lane, step: number, impact: effect.impact, label, erased });
         }
     }
 
     /// 列 `column` で、レーンの値を示している区間。
-    fn value(&self, lane: usize, column: usize) -> Option<&Span> {
+    fn value_span(&self, lane: usize, column: usize) -> Option<&Span> {
         let mut own = self.spans.iter().filter(|span| span.lane == lane);
         own.find(|span| !span.label.is_empty() && (span.from..span.to).contains(&column))
     }
@@ -287,14 +289,14 @@ impl Layout {
     /// 途中にある間が重なるものを、ずらす。
     fn assign_levels(&mut self) {
         // 送ったレーンと手ごとの、いちばん遅く届いた手。
-        let mut last: BTreeMap<(usize, usize), usize> = BTreeMap::new();
+        let mut last_arrivals: BTreeMap<(usize, usize), usize> = BTreeMap::new();
         for flight in &self.flights {
-            let landed = last.entry((flight.from, flight.sent)).or_default();
+            let landed = last_arrivals.entry((flight.from, flight.sent)).or_default();
             *landed = flight.step.max(*landed);
         }
         for flight in &mut self.flights {
             // 同じレーンから先に送った手のうち、まだ届いていないものがある手を数える。
-            let earlier = last.range((flight.from, 0)..(flight.from, flight.sent));
+            let earlier = last_arrivals.range((flight.from, 0)..(flight.from, flight.sent));
             flight.level = earlier.filter(|(_, landed)| flight.sent < **landed).count();
         }
     }

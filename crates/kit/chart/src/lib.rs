@@ -13,7 +13,8 @@
 //! ```
 //! use chart::{Kind, Lane, State, Step, Timeline};
 //!
-//! let mut timeline = Timeline::new("1 つの灯", "秒", vec![Lane::new("灯", Kind::Service).tone(1)]);
+//! let mut timeline =
+//!     Timeline::new("1 つの灯", "秒", vec![Lane::new("灯", Kind::Service).tone(1)]);
 //! timeline.steps[0].change("灯", State::idle("(消灯)"));
 //! let mut on = Step::at(3, "灯がついた。");
 //! on.change("灯", State::solid("点灯"));

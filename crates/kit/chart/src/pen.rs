@@ -76,13 +76,17 @@ impl Pen {
 
     /// レーンの今の様子。言葉の同じ棒は、前の棒の続きになる。
     pub fn look(&mut self, lane: &str, state: State) {
+        // 初めて渡されたレーンは、棒も言葉もない様子だったものとして比べる。
         let before = self.looks.insert(lane.to_owned(), state.clone()).unwrap_or_default();
-        if before != state {
-            let is_same =
-                before.bar.is_some() && state.bar.is_some() && before.label == state.label;
-            let continues = state.continues || is_same;
-            self.step.change(lane, State { continues, ..state });
+        if before == state {
+            return;
         }
+
+        // 塗りや停止だけが変わったときは、新しい棒を始めない。
+        let is_same_bar =
+            before.bar.is_some() && state.bar.is_some() && before.label == state.label;
+        let continues = state.continues || is_same_bar;
+        self.step.change(lane, State { continues, ..state });
     }
 
     /// 事実の今の値。前の手と同じなら、残さない。
@@ -100,7 +104,7 @@ impl Pen {
             return;
         }
         let step = std::mem::take(&mut self.step);
-        // 手の短い言葉には、最初の印の言葉を使う。
+        // 手の短い言葉には、最初の印の言葉を使う。印がなければ、空にする。
         let action = step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
         self.timeline.steps.push(Step { time, action, ..step });
     }

@@ -21,7 +21,7 @@ const ROOMY: usize = 92;
 const STYLES: [u8; 4] = [4, 1, 2, 3];
 
 /// グラフの縦か横に取る量と、その範囲。
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Axis {
     /// 量の名前と単位
     pub name: &'static str,
@@ -30,7 +30,7 @@ pub struct Axis {
 }
 
 /// 折れ線のグラフのデータ。座標とラベルの位置は、[`Plot::drawing`] が決める。
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Plot {
     /// SVG の `<title>` と、[`Drawing::title`] になる言葉
     pub title: &'static str,
@@ -57,7 +57,8 @@ impl Axis {
     fn place(&self, value: f64, length: usize) -> usize {
         // 目盛りが 2 つなければ範囲が決まらないので、軸の始まりに置く。
         let [(low, _), .., (high, _)] = self.ticks.as_slice() else { return 0 };
-        (((value - low) / (high - low)).clamp(0.0, 1.0) * length as f64).round() as usize
+        let fraction = ((value - low) / (high - low)).clamp(0.0, 1.0);
+        (fraction * length as f64).round() as usize
     }
 }
 
@@ -84,23 +85,8 @@ impl Plot {
     fn attempt(&self, class: &str, width: usize, margin: usize) -> Attempt {
         // 左には、縦の軸の目盛りの言葉と、線までの隙間を空ける。
         let left = self.y.ticks.iter().map(|(_, word)| measure(word)).max().unwrap_or(0) + 10;
-        let right = width - margin;
-        let x = |value| left + self.x.place(value, right.saturating_sub(left));
-        let y = |value| BOTTOM - self.y.place(value, BOTTOM - TOP);
-
-        // 軸の名前と目盛り。足し引きする小さい数は、文字の位置の微調整である。
-        let mut parts = vec![
-            text("tl-word", 0, 16, self.y.name),
-            text("tl-value", left.midpoint(right), BOTTOM + 40, self.x.name),
-        ];
-        for (value, word) in &self.y.ticks {
-            parts.push(path("tl-rule", &format!("M{left} {}H{right}", y(*value))));
-            parts.push(text("gr-mark", left - 6, y(*value) + 4, word));
-        }
-        for (value, word) in &self.x.ticks {
-            parts.push(path("tl-rule", &format!("M{} {TOP}V{BOTTOM}", x(*value))));
-            parts.push(text("tl-clock", x(*value), BOTTOM + 20, word));
-        }
+        let mut painter = Painter { plot: self, left, right: width - margin, parts: Vec::new() };
+        painter.draw_axes();
 
         // ラベルが軸の線と図の縁に触れないように、少し内側に置く。
         let room = Area {
@@ -109,76 +95,115 @@ impl Plot {
             right: width as i32 - 1,
             bottom: BOTTOM as i32 - 1,
         };
-        let compromises = self.draw_data(room, |at| (x(at.0) as i32, y(at.1) as i32), &mut parts);
+        let compromises = painter.draw_data(room);
 
         let svg = format!(
             "<svg class=\"tl gr {class}\" viewBox=\"0 0 {width} {HEIGHT}\" width=\"{width}\" \
              height=\"{HEIGHT}\" role=\"img\"><title>{}</title>\n{}\n</svg>\n",
             escape(self.title),
-            parts.join("\n")
+            painter.parts.join("\n")
         );
         Attempt { svg, compromises }
     }
+}
 
-    /// 線と印とラベルを `parts` に足し、紛らわしいところに置いたラベルの数を返す。
-    /// `dot` は、値を SVG の座標にする。
-    fn draw_data(
-        &self,
-        room: Area,
-        dot: impl Fn(&(f64, f64)) -> Dot,
-        parts: &mut Vec<String>,
-    ) -> usize {
+/// 幅の決まった、描いている途中のグラフ。
+struct Painter<'a> {
+    plot: &'a Plot,
+    /// 線を描く範囲の、左の端
+    left: usize,
+    /// 線を描く範囲の、右の端
+    right: usize,
+    /// 描いた SVG の要素。あとのものほど上に重なる
+    parts: Vec<String>,
+}
+
+impl Painter<'_> {
+    /// 横の軸の値 `value` の位置。
+    fn x(&self, value: f64) -> usize {
+        self.left + self.plot.x.place(value, self.right.saturating_sub(self.left))
+    }
+
+    /// 縦の軸の値 `value` の位置。SVG の座標は下ほど大きいので、下の端から引く。
+    fn y(&self, value: f64) -> usize {
+        BOTTOM - self.plot.y.place(value, BOTTOM - TOP)
+    }
+
+    /// 値の組を、SVG の座標にする。
+    fn dot(&self, (x, y): (f64, f64)) -> Dot {
+        (self.x(x) as i32, self.y(y) as i32)
+    }
+
+    /// 軸の名前と目盛り。足し引きする小さい数は、文字の位置の微調整である。
+    fn draw_axes(&mut self) {
+        let Painter { plot, left, right, .. } = *self;
+        self.parts.push(text("tl-word", 0, 16, plot.y.name));
+        self.parts.push(text("tl-value", left.midpoint(right), BOTTOM + 40, plot.x.name));
+        for (value, word) in &plot.y.ticks {
+            let y = self.y(*value);
+            self.parts.push(path("tl-rule", &format!("M{left} {y}H{right}")));
+            self.parts.push(text("gr-mark", left - 6, y + 4, word));
+        }
+        for (value, word) in &plot.x.ticks {
+            let x = self.x(*value);
+            self.parts.push(path("tl-rule", &format!("M{x} {TOP}V{BOTTOM}")));
+            self.parts.push(text("tl-clock", x, BOTTOM + 20, word));
+        }
+    }
+
+    /// 線と印を描き、ラベルを `room` の中に置く。紛らわしいところに置いたラベルの数を返す。
+    fn draw_data(&mut self, room: Area) -> usize {
         // 線を SVG の座標に直す。丸めて同じ位置になった点は、1 つにする。
         let mut lines = Vec::new();
-        for (_, points) in &self.lines {
-            let mut corners: Vec<Dot> = points.iter().map(&dot).collect();
+        for (_, points) in &self.plot.lines {
+            let mut corners: Vec<Dot> = points.iter().map(|at| self.dot(*at)).collect();
             corners.dedup();
             lines.push(corners);
         }
 
         // ラベルが避けるものとして、線と印を紙面に載せる。
-        let marks = self.harms.iter().chain(self.notes.iter().map(|(_, at)| at)).map(&dot);
+        let noted = self.plot.notes.iter().map(|(_, at)| at);
+        let marks = self.plot.harms.iter().chain(noted).map(|at| self.dot(*at));
         let mut sheet = Sheet::new(room, &lines, marks.collect());
 
+        // 点のない線は描かないが、線の種類の番号は詰めない。
         for (index, corners) in lines.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
-            parts.push(path(&format!("gr-line {}", style(index)), &polyline(corners)));
+            self.parts.push(path(&format!("gr-line {}", style(index)), &polyline(corners)));
         }
-        self.draw_labels(&mut sheet, &dot, parts);
+        self.draw_labels(&mut sheet);
         // 印は、引き出し線に隠れないように、最後に描く。
-        self.draw_marks(&dot, parts);
+        self.draw_marks();
         sheet.compromises
     }
 
     /// 点の説明と線の名前を、`sheet` の空いているところに置く。
-    fn draw_labels(
-        &self,
-        sheet: &mut Sheet,
-        dot: impl Fn(&(f64, f64)) -> Dot,
-        parts: &mut Vec<String>,
-    ) {
+    fn draw_labels(&mut self, sheet: &mut Sheet) {
         // 点の説明は指す先を選べないので、線の名前より先に場所を取る。
-        for (words, at) in &self.notes {
-            let class = if self.harms.contains(at) { "gr-note gr-0" } else { "gr-note" };
-            if let Some(callout) = sheet.name_dot(dot(at), words) {
-                parts.push(label(class, &callout));
+        for (words, at) in &self.plot.notes {
+            let class = if self.plot.harms.contains(at) { "gr-note gr-0" } else { "gr-note" };
+            if let Some(callout) = sheet.name_dot(self.dot(*at), words) {
+                self.parts.push(label(class, &callout));
             }
         }
-        for (index, (name, _)) in self.lines.iter().enumerate() {
+        for (index, (name, _)) in self.plot.lines.iter().enumerate() {
             if let Some(callout) = sheet.name_line(index, name) {
-                parts.push(label(&style(index), &callout));
+                self.parts.push(label(&style(index), &callout));
             }
         }
     }
 
     /// 説明のある点に丸を、害の起きた点に × をつける。両方に当たる点は、× だけにする。
-    fn draw_marks(&self, dot: impl Fn(&(f64, f64)) -> Dot, parts: &mut Vec<String>) {
-        for (_, at) in self.notes.iter().filter(|(_, at)| !self.harms.contains(at)) {
-            let (x, y) = dot(at);
-            parts.push(circle("gr-point", x as usize, y as usize, 4));
+    fn draw_marks(&mut self) {
+        let Plot { notes, harms, .. } = self.plot;
+        for (_, at) in notes.iter().filter(|(_, at)| !harms.contains(at)) {
+            let (x, y) = self.dot(*at);
+            self.parts.push(circle("gr-point", x as usize, y as usize, 4));
         }
-        for (x, y) in self.harms.iter().map(&dot) {
+        for at in harms {
+            let (x, y) = self.dot(*at);
+            // 下の線と紛れないように、地の色で縁を取る。
             let cross = format!("M{x} {y}m-4 -4l8 8m0 -8l-8 8");
-            parts.push(path("tl-halo", &cross) + &path("gr-line gr-0", &cross));
+            self.parts.push(path("tl-halo", &cross) + &path("gr-line gr-0", &cross));
         }
     }
 }

@@ -42,6 +42,8 @@ pub(crate) struct Scale<'a> {
     unit: &'a str,
     /// 描くレーンの番号
     lanes: Vec<usize>,
+    /// レーンの名前の、右の端
+    names_right: usize,
     /// 時間の軸の、左右の端
     left: usize,
     right: usize,
@@ -60,10 +62,12 @@ impl<'a> Scale<'a> {
                 || layout.badges.iter().any(|badge| badge.lane == *lane)
         };
         let lanes: Vec<usize> = (0..layout.lanes.len()).filter(is_shown).collect();
+
+        // 左には、レーンの名前と単位のうち、いちばん長いものが収まる幅を空ける。
         let names = lanes.iter().map(|lane| layout.lanes[*lane].brief());
-        let widest = names.chain([timeline.unit.as_str()]).map(measure).max();
-        let left = widest.unwrap_or_default() + GAP * 2;
-        Some(Scale { layout, unit: &timeline.unit, lanes, left, right })
+        let names_right = names.map(measure).fold(measure(&timeline.unit), usize::max);
+        let left = names_right + GAP * 2;
+        Some(Scale { layout, unit: &timeline.unit, lanes, names_right, left, right })
     }
 
     /// 下の図との対応までを含めた高さ。
@@ -78,6 +82,7 @@ impl<'a> Scale<'a> {
         let mut links = String::new();
         // 手 0 は始まる前なので、線を引かない。
         for (step, column) in columns.iter().enumerate().skip(1) {
+            // 時間の軸を縦に短く横切ってから、列へ向かって斜めに下ろす。
             let line = format!("M{} {}V{}L{column} {below}", self.x(step), foot - 4, foot + 3);
             links += &of_step(step, &path("tl-link", &line));
         }
@@ -87,7 +92,8 @@ impl<'a> Scale<'a> {
     /// それぞれの時刻の下に、手の番号を書く。番号が重なるほど近い手は、「2–5」のようにまとめる。
     pub(crate) fn above_rows(&self) -> String {
         let foot = self.foot();
-        let mut drawn = text("tl-name tl-dim", self.left - GAP * 2, foot + 17, "手");
+        // 番号は軸の 17 下に書く。軸を縦に横切る短い線は、まとめた手にも 1 本ずつ引く。
+        let mut drawn = text("tl-name tl-dim", self.names_right, foot + 17, "手");
         for step in 1..self.layout.end() {
             drawn += &path("tl-link", &format!("M{} {}v7", self.x(step), foot - 4));
         }
@@ -103,7 +109,7 @@ impl<'a> Scale<'a> {
         for step in 1..self.layout.end() {
             let mut cluster = Cluster { first: step, last: step };
             // まとめると言葉が広がるので、さらに前のものとも重なりうる。
-            while let Some(before) = clusters.pop_if(|before| self.meet(*before, cluster)) {
+            while let Some(before) = clusters.pop_if(|before| self.overlaps(*before, cluster)) {
                 cluster.first = before.first;
             }
             clusters.push(cluster);
@@ -112,7 +118,7 @@ impl<'a> Scale<'a> {
     }
 
     /// 隣り合う番号が、重なるか。
-    fn meet(&self, one: Cluster, next: Cluster) -> bool {
+    fn overlaps(&self, one: Cluster, next: Cluster) -> bool {
         let apart = (measure(&one.words()) + measure(&next.words())) / 2 + GAP / 2;
         self.middle(next) < self.middle(one) + apart
     }
@@ -127,8 +133,11 @@ impl<'a> Scale<'a> {
         let mut drawn = self.ruler();
         for lane in &self.lanes {
             let name = self.layout.lanes[*lane].brief();
-            drawn += &text("tl-name", self.left - GAP * 2, self.y(*lane) + 4, name);
+            // 文字の並ぶ線は、レーンの真ん中より 4 だけ下にある。
+            drawn += &text("tl-name", self.names_right, self.y(*lane) + 4, name);
         }
+
+        // 棒を先に描き、その上に害と保護の印を重ねる。
         drawn.extend(self.layout.spans.iter().map(|span| self.span(span)));
         for badge in &self.layout.badges {
             let x = self.x(badge.step);
@@ -145,7 +154,8 @@ impl<'a> Scale<'a> {
         let foot = self.foot();
         let interval = self.interval();
         let end = start + self.layout.duration();
-        let mut drawn = text("tl-name tl-dim", self.left - GAP * 2, 13, self.unit);
+        // 単位と目盛りの数字は、上の端から 13 の線に並べる。
+        let mut drawn = text("tl-name tl-dim", self.names_right, 13, self.unit);
         // 時刻は `u64` の端まで来うるので、あふれたらやめる。
         let first = start.checked_next_multiple_of(interval);
         let ticks = std::iter::successors(first, |tick| tick.checked_add(interval));
@@ -161,10 +171,12 @@ impl<'a> Scale<'a> {
     fn interval(&self) -> u64 {
         let start = self.layout.times[0];
         let duration = self.layout.duration();
+        // いちばん桁の多い、最後の時刻が収まる幅を取る。
         let room = measure(&(start + duration).to_string()) + GAP * 2;
         let powers = (0..u64::MAX.ilog10()).map(|exponent| 10_u64.pow(exponent));
-        let mut round = powers.flat_map(|power| [power, 2 * power, 5 * power]);
-        round.find(|it| self.length(*it) >= room || *it >= duration).unwrap_or(duration)
+        let mut candidates = powers.flat_map(|power| [power, 2 * power, 5 * power]);
+        // 図が狭くてどの間隔でも重なるなら、全体の長さに届いたところでやめる。
+        candidates.find(|it| self.length(*it) >= room || *it >= duration).unwrap_or(duration)
     }
 
     /// 帯と棒。値の箱は描かない。

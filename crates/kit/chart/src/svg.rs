@@ -39,7 +39,7 @@ pub(crate) enum Align {
 }
 
 /// 矢印の進む向き。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Heading {
     Up,
     Down,
@@ -58,7 +58,7 @@ impl Heading {
         }
     }
 
-    /// `tip` を指す矢じり。
+    /// `tip` を指す矢じり。長さは [`HEAD_LENGTH`] で、根元の幅も同じである。
     pub(crate) fn arrowhead(self, class: &str, tip: (usize, usize)) -> String {
         let sides = match self {
             Heading::Up => "l-4 8h8z",
@@ -69,7 +69,7 @@ impl Heading {
         path(class, &format!("M{} {}{sides}", tip.0, tip.1))
     }
 
-    /// `(x, y)` で行く手をふさぐ棒。
+    /// `(x, y)` を中心にして行く手をふさぐ、長さ 14 の棒。
     fn barrier(self, class: &str, (x, y): (usize, usize)) -> String {
         match self {
             Heading::Up | Heading::Down => path(class, &format!("M{} {y}h14", x - 7)),
@@ -79,7 +79,7 @@ impl Heading {
 }
 
 /// 要素を重ねる層。あとのものほど手前に描く。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Layer {
     /// 害の起きた手に敷く色
     Tint,
@@ -152,15 +152,16 @@ impl Canvas {
         &mut self,
         layout: &Layout,
         flight: &Flight,
-        to: Heading,
+        heading: Heading,
         tip: (usize, usize),
     ) {
-        let impact = tinted(layout.impact(flight));
+        let tint = tinted(layout.impact(flight));
         let drawn = match flight.verdict {
-            Verdict::Yes => to.arrowhead(&format!("tl-head{impact}"), tip),
+            Verdict::Yes => heading.arrowhead(&format!("tl-head{tint}"), tip),
             Verdict::No => {
-                to.arrowhead("tl-head", to.before(tip, 2))
-                    + &to.barrier(&format!("tl-barrier{impact}"), to.before(tip, 1))
+                // 棒を先端の位置に立てるので、矢じりはその手前で止める。
+                heading.arrowhead("tl-head", heading.before(tip, 2))
+                    + &heading.barrier(&format!("tl-barrier{tint}"), heading.before(tip, 1))
             }
             Verdict::Lost => circle("tl-round tl-lost", tip.0, tip.1, ROUND - 1),
             Verdict::Pending => envelope(layout, flight, tip),
@@ -174,22 +175,23 @@ impl Canvas {
         &mut self,
         layout: &Layout,
         flight: &Flight,
-        to: Heading,
+        heading: Heading,
         at: (usize, usize),
     ) {
+        // まだ届いていないものには判定がないので、丸の代わりに封筒を描く。
         if flight.verdict == Verdict::Pending {
-            return self.head(layout, flight, to, at);
+            return self.head(layout, flight, heading, at);
         }
         let (x, y) = at;
         let verdict = flight.verdict;
-        let impact = tinted(layout.impact(flight));
-        let mut drawn =
-            circle(&format!("tl-round {}{impact}", verdict_class(verdict)), x, y, ROUND);
+        let tint = tinted(layout.impact(flight));
+        let mut drawn = circle(&format!("tl-round {}{tint}", verdict_class(verdict)), x, y, ROUND);
         if verdict == Verdict::No {
-            drawn += &path(&format!("tl-slash{impact}"), &format!("M{} {}l8 -8", x - 4, y + 4));
+            drawn += &path(&format!("tl-slash{tint}"), &format!("M{} {}l8 -8", x - 4, y + 4));
         }
+        // 届いたものには、丸の縁のすぐ外を指す矢じりをつける。
         if verdict != Verdict::Lost {
-            drawn += &to.arrowhead("tl-head", to.before(at, ROUND + 1));
+            drawn += &heading.arrowhead("tl-head", heading.before(at, ROUND + 1));
         }
         self.put(Layer::Words, flight.step, &drawn);
     }
@@ -256,7 +258,7 @@ impl Canvas {
     }
 }
 
-/// `(x, y)` を中心にした、送ったレーンの色の封筒。
+/// `(x, y)` を中心にした、送ったレーンの色の封筒。幅は 12、高さは 8 である。
 fn envelope(layout: &Layout, flight: &Flight, (x, y): (usize, usize)) -> String {
     let class = format!("tl-envelope{}", tone(layout.lanes[flight.from].tone));
     path(&class, &format!("M{} {}h12v8h-12v-8l6 5l6 -5", x.saturating_sub(6), y - 4))
@@ -276,6 +278,7 @@ pub(crate) fn measure(text: &str) -> usize {
     let width = |letter: char| match letter {
         // 折ってよいところを示す、幅のない空白。
         '\u{200b}' => 0,
+        // 半角でも、特に狭い文字と広い文字。
         '.' => 4,
         '@' => EM,
         _ if letter.width() == Some(2) => EM,
@@ -356,15 +359,17 @@ pub(crate) fn strike((x, baseline): (usize, usize), align: Align, words: &str) -
         Align::Left => x,
         Align::Centre => x.saturating_sub(length / 2),
     };
+    // 線は、文字の並ぶ線より 5 だけ上の、文字の中ほどに引く。
     path("tl-strike", &format!("M{left} {}h{length}", baseline - 5))
 }
 
-/// 停止の縞。塗った棒の上では地の色の縞が、ほかのところでは `lane` の色の縞が見える。
-pub(crate) fn stripes(lane: Option<u8>, line: &str) -> String {
-    path("tl-paused", line) + &path(&format!("tl-stripes{}", tone(lane)), line)
+/// 停止の縞。塗った棒の上では地の色の縞が、ほかのところでは色 `lane_tone` の縞が見える。
+pub(crate) fn stripes(lane_tone: Option<u8>, line: &str) -> String {
+    path("tl-paused", line) + &path(&format!("tl-stripes{}", tone(lane_tone)), line)
 }
 
 /// 長い間を省いたことを示すぎざぎざの線。`(x, y)` から `length` まで、`tooth` の形を繰り返す。
+/// `tooth` には、[`TOOTH`] だけ進む山 1 つを、`d` 属性の相対座標で渡す。
 pub(crate) fn zigzag((x, y): (usize, usize), length: usize, tooth: &str) -> String {
     path("tl-gap", &format!("M{x} {y}{}", tooth.repeat(length / TOOTH)))
 }
@@ -372,6 +377,7 @@ pub(crate) fn zigzag((x, y): (usize, usize), length: usize, tooth: &str) -> Stri
 /// 拒否の記号をつけた、届いたものの言葉。ほかの判定は、矢印の先の形だけで分かる。
 pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
     match verdict {
+        // 言葉が空なら、記号のあとの空白も除く。
         Verdict::No => format!("{} {label}", verdict.sign()).trim_end().to_owned(),
         Verdict::Yes | Verdict::Lost | Verdict::Pending => label.to_owned(),
     }

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::text;
 
 /// 見出しと本体のセルを、文字列で持つ表。セルの言葉と結果は、[`Cell::read`] で取り出す。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Table {
     /// 列ごとの見出し。左から右へ
@@ -49,7 +49,7 @@ impl Table {
 }
 
 /// セルが述べる結果の種類。ページは記号、言葉、背景色の 3 つで示す。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Status {
     /// 害は起きない
     Safe,
@@ -86,7 +86,7 @@ impl Status {
 }
 
 /// セルの中身。[`Table`] には、`to_string` で `✗ 言葉 [章::名前]` の形にして入れる。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cell<'a> {
     /// 結果の種類。結果を述べないセルでは `None`
     pub status: Option<Status>,

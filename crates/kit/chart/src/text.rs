@@ -45,7 +45,7 @@ impl Timeline {
         // 表には、害と保護の行を、それが起きた手の下に挟む。
         for (index, row) in self.rows().lines().enumerate() {
             out += &format!("{row}\n");
-            // 1 行目は見出しである。
+            // `rows` は、見出しの 1 行に続けて、手 0 から 1 手を 1 行ずつ書く。
             let Some(step) = index.checked_sub(1) else { continue };
             for badge in layout.badges_at(step) {
                 out += &format!("^^^ {}\n", badge_line(&layout, badge));
@@ -73,10 +73,10 @@ impl Timeline {
         let mut table = vec![header];
 
         // 手には変化しか書かれていないので、レーンごとの今の様子を持ち越す。
-        let mut now = vec![State::default(); self.lanes.len()];
+        let mut states = vec![State::default(); self.lanes.len()];
         for (number, step) in self.disambiguated().steps.iter().enumerate() {
             let mut row = vec![number.to_string(), step.time.to_string()];
-            for (lane, state) in self.lanes.iter().zip(&mut now) {
+            for (lane, state) in self.lanes.iter().zip(&mut states) {
                 if let Some(changed) = step.changes.get(&lane.name) {
                     *state = changed.clone();
                 }
@@ -130,13 +130,13 @@ fn badge_line(layout: &Layout, badge: &Badge) -> String {
     format!("{}{}({detail})", tag(badge.impact), badge.label)
 }
 
-/// `column` 桁目を下から指す行。言葉が右に収まらなければ、左に書く。
-fn pointer(badge: &Badge, column: usize) -> String {
+/// `offset` 桁目を下から指す行。言葉が右に収まらなければ、左に書く。
+fn pointer(badge: &Badge, offset: usize) -> String {
     let words = tag(badge.impact) + &badge.label;
-    if column + 1 + words.width() <= WIDEST {
-        return format!("{}^{words}", pad("", column));
+    if offset + 1 + words.width() <= WIDEST {
+        return format!("{}^{words}", pad("", offset));
     }
-    format!("{}{words} ^", pad("", column.saturating_sub(words.width() + 1)))
+    format!("{}{words} ^", pad("", offset.saturating_sub(words.width() + 1)))
 }
 
 /// 1 つのレーンの、1 手のあとの様子。
@@ -209,17 +209,20 @@ fn lane_diagram(layout: &Layout, unit: &str) -> Option<String> {
         let time = time_label(layout, column);
         let number = column.to_string();
         let cells: Vec<String> = words.iter().map(|lane| lane[column].join(" ")).collect();
-        let widths = cells.iter().chain([&time, &number]).map(|cell| cell.width());
         // 列の幅は、いちばん長い中身に、区切りの 1 桁を足したものである。
+        let widths = cells.iter().chain([&time, &number]).map(|cell| cell.width());
         let width = widths.max().unwrap_or_default() + 1;
 
         times += &pad(&time, width);
         numbers += &pad(&number, width);
+        // レーンの行では、言葉の残りを区間の文字で埋めて、棒に見せる。
         for (lane, line) in lanes.iter_mut().enumerate() {
             *line += &fill(&cells[lane], width, backgrounds[lane][column]);
         }
 
-        if lanes.iter().chain([&times, &numbers]).any(|line| line.trim_end().width() > WIDEST) {
+        // 行は伸びる一方なので、はみ出した時点でやめる。行末の空白は出力しないので、数えない。
+        let mut lines = lanes.iter().chain([&times, &numbers]);
+        if lines.any(|line| line.trim_end().width() > WIDEST) {
             return None;
         }
     }
@@ -254,6 +257,7 @@ fn cell_words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
     for point in &layout.points {
         put(point.lane, point.step, &mark_words(&point.label, point.verdict, point.clock));
     }
+    // 帯には言葉を書かない。名前が行の先頭にある。
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
         put(span.lane, span.from, &span.label);
     }
@@ -263,7 +267,9 @@ fn cell_words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
     cells
 }
 
-/// 区間を表す文字。`=` 塗った棒、`-` 枠線だけの棒、`.` 停止中、`x` 落ちている、`!` 注意の帯。
+/// レーンごと、列ごとの、区間を表す文字。重なる区間では、あとのものが残る。
+///
+/// `=` 塗った棒、`-` 枠線だけの棒、`.` 停止中、`x` 落ちている、`!` 注意の帯。
 fn backgrounds(layout: &Layout) -> Vec<Vec<char>> {
     let mut lines = vec![vec![' '; layout.end()]; layout.lanes.len()];
     for span in &layout.spans {

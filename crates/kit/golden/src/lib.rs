@@ -25,11 +25,11 @@ pub use run_table::{RunCell, RunTable};
 pub use search::{Rerun, SMALL_SEARCH, Search, SearchError};
 pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
-pub use snapshots::{Provenance, is_cell_run, records};
+pub use snapshots::{Provenance, is_cell_run, lines, records};
 
 use std::path::Path;
 
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 /// 時間のかかる検査まで動かすか。環境変数 `FULL=1` で選ぶ。
 #[must_use]
@@ -50,17 +50,9 @@ pub fn read<T: for<'de> Deserialize<'de>>(
     path: &'static str,
     json: &str,
 ) -> Result<T, ChapterError> {
+    // 形がどう違っても直し方は同じなので、JSON のエラーの代わりに直し方を伝える。
     let remedy = "tests/review で作り直し、受け入れる。";
     serde_json::from_str(json).map_err(|_| ChapterError::Record { path, remedy })
-}
-
-/// データに書く形。1 つの項目を 1 行に書くので、差が読みやすい。
-///
-/// # Errors
-/// JSON にできないとき。
-pub fn lines<T: Serialize>(all: &[T]) -> serde_json::Result<String> {
-    let lines = all.iter().map(serde_json::to_string).collect::<Result<Vec<_>, _>>()?;
-    Ok(format!("[\n  {}\n]\n", lines.join(",\n  ")))
 }
 
 /// `crate_folder` の中の `name` に固定したデータが、今の結果 `now` と同じかを確かめる。

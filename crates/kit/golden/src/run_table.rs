@@ -60,6 +60,7 @@ impl Chapter {
     ) -> Chapter {
         let Ok(RunTable { header, rows }) = make() else {
             // エラーは複製できないので、表を求められたときに `make` をもう一度実行して得る。
+            // `make` は同じように失敗するはずなので、`map` は型を合わせるだけである。
             let fail = move || make().map(|it| Table { header: it.header, rows: Vec::new() });
             self.tables.push(TableSource::new(name, provenance, fail));
             return self;
@@ -122,7 +123,7 @@ impl NamedRun {
     /// この図を、`run` の図として使えるか。
     fn shows(&self, run: &Timeline) -> bool {
         // セルのために加えた図の題は、そのセルの行と列を述べているので、ほかのセルには使えない。
-        let fits = !is_cell_run(&self.name) || self.run.title == run.title;
-        fits && self.run.lanes == run.lanes && self.run.steps == run.steps
+        let title_fits = !is_cell_run(&self.name) || self.run.title == run.title;
+        title_fits && self.run.lanes == run.lanes && self.run.steps == run.steps
     }
 }

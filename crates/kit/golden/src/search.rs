@@ -10,7 +10,7 @@ use crate::search_records::{Basis, SearchRecord, Summary};
 pub const SMALL_SEARCH: usize = 40_000;
 
 /// 大きい探索をいつやり直すか。小さい探索は、どの場合にもやり直す。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rerun {
     /// やり直さず、記録が古ければエラーにする。規則を壊して試す読者を、何分も待たせないためである
     SmallOnly,
@@ -21,14 +21,15 @@ pub enum Rerun {
 }
 
 /// 探索の記録を作れなかった理由と、その探索の名前。
-#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Debug, PartialEq, thiserror::Error)]
 pub enum SearchError {
     /// やり直した結果か、大きい探索の前提が、記録と違う
     #[error("探索「{0}」が記録と合わない。意図した変化なら、tests/review で探索し直す。")]
     Changed(String),
     /// 大きい探索に [`Search::large`] がないか、狭めたモデルがないか、それも大きい
     #[error(
-        "探索「{0}」は {SMALL_SEARCH} 状態を超える。範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
+        "探索「{0}」は {SMALL_SEARCH} 状態を超える。\
+         範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
     )]
     TooLarge(String),
     /// 名前かラベルの同じ手がある
@@ -60,14 +61,6 @@ impl Until {
             Until::AnyBroken => !broken.is_empty(),
             Until::AllBroken(wanted) => wanted.without(broken).is_empty(),
             Until::Exhausted => false,
-        }
-    }
-
-    /// `property` の反例を記録するか。
-    fn records(self, property: usize) -> bool {
-        match self {
-            Until::AllBroken(wanted) => wanted.has(property),
-            Until::AnyBroken | Until::Exhausted => true,
         }
     }
 
@@ -105,7 +98,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
     }
 
-    /// 番号が `properties` の性質がすべて破れるまで調べる。ほかの性質の反例は記録しない。
+    /// 番号が `properties` の性質がすべて破れるまで調べる。
     #[must_use]
     pub fn until(self, properties: impl IntoIterator<Item = usize>) -> Search<M, W> {
         Search { until: Until::AllBroken(properties.into_iter().collect()), ..self }
@@ -122,27 +115,27 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     ///
     /// 1. 同じ名前の記録がある。このため、大きい探索の名前には設定を漏れなく書く。
     /// 2. 記録した反例が、今のモデルでも最後の手で性質を破る。
-    /// 3. 記録が「守る」を含むなら、範囲だけを狭めた `smaller` の探索の結果が、すべて記録と同じである。
+    /// 3. 記録が「守る」を含むなら、範囲だけを狭めた `smaller` の探索の結果が、
+    ///    すべて記録と同じである。
     #[must_use]
     pub fn large(self, smaller: impl IntoIterator<Item = M>) -> Search<M, W> {
         Search { smaller: Some(smaller.into_iter().collect()), ..self }
     }
 
-    /// `model` を探索し、記録する反例だけを残す。`limit` 状態までで結論が出なければ `None`。
+    /// `model` を探索する。`limit` 状態までで結論が出なければ `None`。
     fn explore(&self, model: &M, limit: usize) -> Option<Report<M::Action>> {
-        let mut report = check(model, &self.monitor, limit, |broken| self.until.is_met(broken));
-        if report.end == End::States {
-            return None;
-        }
-        report.findings.retain(|finding| self.until.records(finding.property));
-        Some(report)
+        let report = check(model, &self.monitor, limit, |broken| self.until.is_met(broken));
+        if report.end == End::States { None } else { Some(report) }
     }
 
     /// 結果が `record` だった大きい探索の、今の前提。
+    ///
+    /// 前提は、打ち切る条件と、狭めたモデルの結果である。記録したときと同じかを、あとで比べる。
     fn basis(&self, record: &SearchRecord) -> Result<Basis, SearchError> {
         let too_large = || SearchError::TooLarge(self.name.clone());
         let models = self.smaller.as_ref().ok_or_else(too_large)?;
         let until = self.until.key();
+
         // 打ち切った探索は、反例を実行し直せば確かめられるので、狭めたモデルは要らない。
         if self.until.is_met(record.counterexamples.keys().copied().collect()) {
             return Ok(Basis { until, smaller: Vec::new() });
@@ -155,10 +148,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let mut smaller = Vec::new();
         for model in models {
             let report = self.explore(model, SMALL_SEARCH).ok_or_else(too_large)?;
-            let mut shortest = BTreeMap::new();
-            for finding in &report.findings {
-                shortest.insert(finding.property, finding.path.len());
-            }
+            let paths = report.counterexamples.iter();
+            let shortest = paths.map(|(property, path)| (*property, path.len())).collect();
             smaller.push(Summary { states: report.states, transitions: report.steps, shortest });
         }
         Ok(Basis { until, smaller })
@@ -167,11 +158,13 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
     fn breaks(&self, property: usize, keys: &[String]) -> bool {
         // 今のモデルでは選べない手があれば、もう反例ではない。
-        let run = self.model.decode(keys).and_then(|actions| self.model.replay(&actions));
-        let Ok(run) = run else { return false };
+        let replayed = self.model.decode(keys).and_then(|actions| self.model.replay(&actions));
+        let Ok(steps) = replayed else { return false };
+
+        // 出来事を 1 手ずつモニターに渡し、初めて破れた手が最後の手かを調べる。
         let mut memory = self.monitor.start();
         let mut broken = Broken::NONE;
-        for (count, step) in (1..).zip(&run) {
+        for (count, step) in (1..).zip(&steps) {
             for event in &step.events {
                 self.monitor.observe(&mut memory, event, &mut broken);
             }
@@ -201,17 +194,19 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let may_be_large = self.smaller.is_some() && rerun != Rerun::SmallOnly;
         let limit = if may_be_large { UNLIMITED } else { SMALL_SEARCH };
         // `large` のある探索が上限に達するのは `SmallOnly` のときだけで、記録の作り直しが要る。
-        let report = self.explore(&self.model, limit).ok_or_else(|| match self.smaller {
-            None => SearchError::TooLarge(name.clone()),
-            Some(_) => SearchError::Changed(name.clone()),
-        })?;
+        let Some(report) = self.explore(&self.model, limit) else {
+            return Err(match self.smaller {
+                None => SearchError::TooLarge(name),
+                Some(_) => SearchError::Changed(name),
+            });
+        };
 
         // 反例は、図にできることを確かめてから、手の名前の列にして残す。
         let mut counterexamples = BTreeMap::new();
-        for finding in &report.findings {
-            self.check_narration(&finding.path)?;
-            let keys = finding.path.iter().map(|action| self.model.key(*action));
-            counterexamples.insert(finding.property, keys.collect());
+        for (property, path) in &report.counterexamples {
+            self.check_narration(path)?;
+            let keys = path.iter().map(|action| self.model.key(*action));
+            counterexamples.insert(*property, keys.collect());
         }
 
         // 最も遠い状態までの手数は、打ち切らなかった探索でしか分からない。
@@ -228,7 +223,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Ok(record)
     }
 
-    /// ページに載せない反例も図にでき、その途中のどの状態でも、手を名前とラベルで見分けられること。
+    /// 反例 `path` を図にでき、途中のどの状態でも、手を名前とラベルで見分けられるかを確かめる。
+    /// ページに載せない反例も対象にする。
     fn check_narration(&self, path: &[M::Action]) -> Result<(), SearchError> {
         let Search { name, model, .. } = self;
         let undrawable = |why: String| SearchError::Undrawable(name.clone(), why);

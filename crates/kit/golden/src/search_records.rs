@@ -10,7 +10,7 @@ use crate::chapter::ChapterError;
 
 /// 1 つの章の、すべての探索の記録。
 /// 章のコードからは [`search_records!`](crate::search_records) で読む。
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 pub struct SearchRecords(pub(crate) Vec<SearchRecord>);
 
 impl SearchRecords {
@@ -25,7 +25,7 @@ impl SearchRecords {
 }
 
 /// 1 つの探索の結果。Rust の型やフィールドの名前を含まないので、それらを変えても古くならない。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SearchRecord {
     /// 設定と範囲を書いた、章の中で一意な名前
@@ -33,17 +33,17 @@ pub struct SearchRecord {
     /// 探索を終えるまでに見た、異なる状態の数
     pub states: usize,
     /// 最も遠い状態までの手数。`Search::exhaustive` を指定した探索にだけある
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub depth: Option<usize>,
     /// 性質の番号と、それを破る最短の手の列([`Narrate::key`])。守られた性質は載らない
     pub counterexamples: BTreeMap<usize, Vec<String>>,
     /// 大きい探索にだけある
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) basis: Option<Basis>,
 }
 
 /// 大きい探索を記録したときの前提。今の前提と違えば、その記録は古い。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Basis {
     /// 探索を打ち切る条件
@@ -54,10 +54,12 @@ pub(crate) struct Basis {
 }
 
 /// 範囲を狭めたモデルの探索の結果。モデルの規則が変わると、たいていはどれかの数が変わる。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Summary {
+    /// 異なる状態の数
     pub(crate) states: usize,
+    /// 調べた遷移の数
     pub(crate) transitions: u64,
     /// 性質の番号と、それを破る最短の手数
     pub(crate) shortest: BTreeMap<usize, usize>,
@@ -79,7 +81,10 @@ impl SearchRecord {
     /// 表のセルに書く「守る」か「4 手で破れる」。
     #[must_use]
     pub fn verdict(&self) -> String {
-        self.first().map_or("守る".to_owned(), |keys| format!("{} 手で破れる", keys.len()))
+        match self.shortest_keys() {
+            Some(keys) => format!("{} 手で破れる", keys.len()),
+            None => "守る".to_owned(),
+        }
     }
 
     /// [`SearchRecord::verdict`] に結果の種類をつけたセル。
@@ -99,7 +104,8 @@ impl SearchRecord {
     /// 反例がないとき。今の `model` では選べない手があるとき。
     pub fn counterexample<M: Narrate>(&self, model: &M) -> Result<Vec<M::Action>, ChapterError> {
         let missing = || ChapterError::NotFound(format!("探索「{}」の反例", self.name));
-        Ok(model.decode(self.first().ok_or_else(missing)?)?)
+        let keys = self.shortest_keys().ok_or_else(missing)?;
+        Ok(model.decode(keys)?)
     }
 
     /// 番号 `property` の性質を破る最短の反例を、`model` の手の列に戻す。守られたなら `None`。
@@ -111,11 +117,12 @@ impl SearchRecord {
         model: &M,
         property: usize,
     ) -> Result<Option<Vec<M::Action>>, ChapterError> {
-        Ok(self.counterexamples.get(&property).map(|keys| model.decode(keys)).transpose()?)
+        let Some(keys) = self.counterexamples.get(&property) else { return Ok(None) };
+        Ok(Some(model.decode(keys)?))
     }
 
-    /// すべての性質の反例のうち、最も短いもの。
-    fn first(&self) -> Option<&Vec<String>> {
+    /// すべての性質の反例のうち、最も短いもの。同じ手数なら、性質の番号が小さいほうを選ぶ。
+    fn shortest_keys(&self) -> Option<&Vec<String>> {
         self.counterexamples.values().min_by_key(|keys| keys.len())
     }
 }

@@ -153,6 +153,7 @@ impl Searches {
             if now.get(search.name()).is_ok() {
                 return Err(SearchError::Duplicate(search.name().to_owned()));
             }
+            // 新しく加えた探索には前の記録がないので、引けなくてもエラーにしない。
             now.0.push(search.refresh(known.get(search.name()).ok(), rerun)?);
         }
         Ok(now)
@@ -167,16 +168,18 @@ impl Searches {
     /// 記録が古いとき、探索できないとき、ファイルを読み書きできないとき。
     pub fn pin(&self, crate_folder: &str) -> Result<(), Stale> {
         let path = Path::new(crate_folder).join(FILE);
-        let failed = |error| Stale::Io(path.display().to_string(), error);
-        let saved = std::fs::read_to_string(&path).map_err(failed)?;
+        let io_error = |error| Stale::Io(path.display().to_string(), error);
+        let saved = std::fs::read_to_string(&path).map_err(io_error)?;
         // マージの衝突などで読めなくなった記録も、tests/review で作り直せるようにする。
         let known: SearchRecords = serde_json::from_str(&saved).unwrap_or_default();
+
         let rerun = match (is_full(), is_updating()) {
             (true, _) => Rerun::All,
             (false, true) => Rerun::Stale,
             (false, false) => Rerun::SmallOnly,
         };
         let now = self.refresh(&known, rerun)?;
+
         // ファイルごと比べる前に、どの探索が変わったかを名前で知らせる。
         let changed = now.0.iter().find(|record| !known.0.contains(record));
         if let Some(changed) = changed
@@ -184,7 +187,9 @@ impl Searches {
         {
             return Err(SearchError::Changed(changed.name.clone()).into());
         }
-        let json = lines(&now.0).map_err(|error| failed(error.into()))?;
+
+        // 探索の削除や並べ替えは、ファイルごと比べて見つける。
+        let json = lines(&now.0).map_err(|error| io_error(error.into()))?;
         pin(crate_folder, FILE, &json)
     }
 }

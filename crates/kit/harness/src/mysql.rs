@@ -6,7 +6,12 @@
 
 use std::io::{self, Read, Write};
 
-/// `CLIENT_` に続く名前で、`CONNECT_WITH_DB`、`PROTOCOL_41`、`SECURE_CONNECTION`、`PLUGIN_AUTH`。
+/// いつも申告する機能のフラグ。左から順に、次のものである。
+///
+/// - `CLIENT_CONNECT_WITH_DB`: 接続するときに、データベースを指定する
+/// - `CLIENT_PROTOCOL_41`: MySQL 4.1 からのプロトコルを使う
+/// - `CLIENT_SECURE_CONNECTION`: 認証のデータに、長さを前置きする
+/// - `CLIENT_PLUGIN_AUTH`: 認証の方式を、名前で指定する
 const CAPABILITIES: u32 = 0x8 | 0x200 | 0x8000 | 0x8_0000;
 /// `UPDATE` の行数を、値の変わった行ではなく、条件に一致した行で数えさせる。
 const CLIENT_FOUND_ROWS: u32 = 0x2;
@@ -104,6 +109,7 @@ impl<S: Read + Write> Client<S> {
     /// `payload` に、3 バイトの長さと通し番号 `sequence` を前置きして送る。
     fn send(&mut self, sequence: u8, payload: &[u8]) -> io::Result<()> {
         let length = payload.len().to_le_bytes();
+        // リトルエンディアンなので、先頭の 3 バイトが下位の 24 ビットである。
         self.0.write_all(&[&length[..3], &[sequence], payload].concat())
     }
 

@@ -77,6 +77,8 @@ mod sandbox {
         let mut worker = shell(&sandbox, "printf 1; sleep 0.1; echo 2; printf 3")?;
         assert_eq!(worker.receive(&mut sandbox)?, Some(12));
         assert_eq!(worker.receive::<u32>(&mut sandbox)?, None);
+
+        // 終了したワーカーには、もう送れない。
         worker.process.wait()?;
         assert!(matches!(worker.send(&()), Err(Error::Died(_))));
         Ok(())
@@ -116,8 +118,9 @@ mod group {
     use super::*;
 
     /// `prefix` をつけて子を動かすシェルと、その子のプロセス ID。
-    fn family(sandbox: &Sandbox, prefix: &str) -> Result<(Process, String)> {
+    fn spawn_with_child(sandbox: &Sandbox, prefix: &str) -> Result<(Process, String)> {
         let (reader, writer) = std::io::pipe()?;
+        // 子は、自分の ID を出力してから `exec` するので、`sleep` も同じ ID で動く。
         let script = format!("{prefix} sh -c 'echo $$; exec sleep 600' & wait");
         let parent =
             sandbox.spawn_group(Command::new("sh").args(["-c", &script]).stdout(writer))?;
@@ -132,7 +135,7 @@ mod group {
     #[test]
     fn signals_reach_the_children() -> Result<()> {
         let sandbox = Sandbox::open(&Options::default())?;
-        let (mut parent, child) = family(&sandbox, "")?;
+        let (mut parent, child) = spawn_with_child(&sandbox, "")?;
         parent.pause()?;
         eventually("子の停止", || is_stopped(&child))?;
         parent.resume()?;
@@ -144,7 +147,7 @@ mod group {
     #[test]
     fn a_child_that_left_the_group_ends_with_the_sandbox() -> Result<()> {
         let sandbox = Sandbox::open(&Options::default())?;
-        let (mut parent, child) = family(&sandbox, "setsid")?;
+        let (mut parent, child) = spawn_with_child(&sandbox, "setsid")?;
         parent.kill();
         // `setsid` でグループを抜けた子には、グループへのシグナルは届かない。
         assert!(std::fs::exists(format!("/proc/{child}"))?);
@@ -203,6 +206,7 @@ mod proxy {
         Ok((client, server))
     }
 
+    /// `text` を、そのまま書く。
     fn send(mut stream: &TcpStream, text: &str) -> Result<()> {
         Ok(stream.write_all(text.as_bytes())?)
     }
@@ -283,8 +287,11 @@ mod proxy {
         proxy.cut();
         closes(&client)?;
         closes(&server)?;
+
+        // 新しい接続は、サーバーに届かないまま閉じる。
         closes(&dial(&proxy, 0)?)?;
         assert!(listener.accept().is_err());
+
         proxy.heal();
         connect(&proxy, &listener).map(drop)
     }
@@ -293,12 +300,16 @@ mod proxy {
     fn a_black_hole_keeps_bytes_and_connections_until_healed() -> Result<()> {
         let (listener, proxy) = open()?;
         let (client, server) = connect(&proxy, &listener)?;
+
+        // どちらの向きのバイト列も、新しい接続も、相手に届かない。
         proxy.blackhole();
         send(&client, "up")?;
         send(&server, "down")?;
         let newcomer = dial(&proxy, 0)?;
         [&client, &server, &newcomer].into_iter().try_for_each(stays_quiet)?;
         assert!(listener.accept().is_err());
+
+        // 通信を戻すと、どれも失われずに届く。
         proxy.heal();
         receives(&server, "up")?;
         receives(&client, "down")?;
@@ -409,12 +420,14 @@ mod proxy {
         receives(&server, "SET")?;
         send(&server, "OK")?;
         closes(&client)?;
+        // 切れるのは捕まえた接続だけなので、新しい接続は通る。
         connect(&proxy, &listener).map(drop)
     }
 
     #[test]
     fn a_rejected_write_reaches_the_server_as_an_error() -> Result<()> {
         // Redis、PostgreSQL、MySQL の順に、書き込みと、代わりに届くリクエストの先頭。
+        // PostgreSQL では `Q` に続く 4 バイトが、MySQL では先頭の 3 バイトが、長さである。
         for (write, substitute) in [
             ("*1\r\n$3\r\nDEL\r\n", "EVAL \"return {err=[[READONLY"),
             ("Q\0\0\0\x0cUPDATE \0", "Q\0\0\0\x36DO $$BEGIN RAISE read_only"),

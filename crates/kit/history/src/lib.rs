@@ -2,7 +2,7 @@
 //!
 //! 本物のサーバーやプロセスを動かす章も、方式をモデルで比べる章も、
 //! [`Operation`] の列として記録する。
-//! 筋書き([`scenario`])、判定([`Outcome`])、図([`timeline`])も共通なので、
+//! 筋書き([`scenario`])、判定([`Outcome`])、図([`Topology::timeline`])も共通なので、
 //! 実物とモデルの結果をそのまま並べられる。
 
 mod narrate;
@@ -10,7 +10,7 @@ mod operation;
 mod outcome;
 pub mod scenario;
 
-pub use narrate::{Topology, timeline};
+pub use narrate::Topology;
 pub use operation::{
     Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, deduction,
     normalized, order_size,

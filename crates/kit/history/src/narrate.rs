@@ -11,8 +11,11 @@ use crate::outcome::Outcome;
 /// 在庫を引くワーカー。`Client as usize` が、この並びの添字になる。
 const WORKERS: [Client; 2] = [Client::A, Client::B];
 
+/// プライマリとレプリカの構成の台数。これより多ければ、過半数で取るロックかクラスターである。
+const PAIR: usize = 2;
+
 /// 観測した [`Observation::lock_states`] の 1 つ 1 つが、何であるか。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Topology {
     /// クライアントが直接リクエストを送るノード
     Nodes,
@@ -22,18 +25,12 @@ pub enum Topology {
     Pool,
 }
 
-/// `operations` の図。ロックのレーンは、観測したノードの数だけ並ぶ。
-/// 最後の手は、事実「結末」を持つ。
-///
-/// 害と保護は、在庫に起きたことと、失効の前にロックが別のワーカーに渡ったことから決める。
-/// 実物の記録は、ミリ秒の長さに比例させて描く。
-#[must_use]
-pub fn timeline(title: &str, operations: &[Operation]) -> Timeline {
-    Topology::Nodes.timeline(title, operations)
-}
-
 impl Topology {
-    /// ロックのレーンをこの構成として描いた、[`timeline`] の図。
+    /// `operations` の図。ロックのレーンは、この構成として、観測したノードの数だけ並ぶ。
+    /// 最後の手は、事実「結末」を持つ。
+    ///
+    /// 害と保護は、在庫に起きたことと、失効の前にロックが別のワーカーに渡ったことから決める。
+    /// 実物の記録は、ミリ秒の長さに比例させて描く。
     #[must_use]
     pub fn timeline(self, title: &str, operations: &[Operation]) -> Timeline {
         let mut narrator = Narrator::new(self, title, operations);
@@ -50,11 +47,7 @@ impl Topology {
         }
 
         let mut timeline = narrator.pen.finish();
-        // 図の結末には、句点をつけない。
-        timeline.outcome = outcome.sentence().trim_end_matches('。').to_owned();
-        if narrator.has_overlapped && !outcome.is_harmful() {
-            timeline.outcome.insert_str(0, "持ち主は 2 人になったが、");
-        }
+        timeline.outcome = outcome_line(outcome, narrator.has_overlapped);
 
         // ソフトウェアの名前があれば、実物の記録である。
         if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
@@ -74,8 +67,7 @@ impl Topology {
         match (self, count) {
             (Topology::Pool, _) => numbered("接続", Kind::Service),
             (_, 1) => vec![Lane::new("ロック", Kind::Service)],
-            // 2 台は、プライマリとレプリカである。過半数で取るロックは、3 台からになる。
-            (_, 2) => numbered("N", Kind::Service),
+            (_, PAIR) => numbered("N", Kind::Service),
             _ => numbered("N", Kind::Node),
         }
     }
@@ -90,7 +82,7 @@ struct Worker {
     is_unexpired: bool,
     /// 最後の取得で配られたトークン
     token: Option<i64>,
-    /// 止められているか、落ちているか。動いていれば `None`
+    /// 止められているか。動いていれば `None`
     stop: Option<Stop>,
 }
 
@@ -135,6 +127,7 @@ impl Narrator {
     /// 操作を、印と矢印と文にする。
     fn describe(&mut self, Operation { event, observed, .. }: &Operation) {
         match *event {
+            // 最初の行では何も起きていないので、`show` が初めの様子だけを描く。
             Event::Ready(_) => {}
             Event::Acquired { by, token, ref votes } => self.acquired(by, token, votes),
             Event::Busy(by, ref votes) => {
@@ -160,16 +153,13 @@ impl Narrator {
                 self.mark(by, "再開", "が、止まったところから続ける。");
                 self.worker(by).stop = None;
             }
-            Event::Killed(by) => {
-                self.mark(by, "落ちる", "が落ちた。");
-                *self.worker(by) = Worker { stop: Some(Stop::Dead), ..Worker::default() };
-            }
             Event::Expired => self.expired(),
             Event::StillHeld => self.mark_held("保持", "待っても、ロックは空かない。"),
             Event::Fault(fault, nodes) => self.fault(fault, nodes),
         }
     }
 
+    /// 書き換えるために借りた、`client` の様子。
     fn worker(&mut self, client: Client) -> &mut Worker {
         &mut self.workers[client as usize]
     }
@@ -209,9 +199,9 @@ impl Narrator {
         let label = format!("取得{}", token_suffix(token));
         self.mark(by, &label, &format!("がロックを取得した。{words}"));
 
-        // 相手も失効の前で、持っているつもりなら、相互排除が破れている。
         let worker = self.worker(by);
         *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
+        // 相手も失効の前で、持っているつもりなら、相互排除が破れている。
         if self.workers.iter().all(|worker| worker.believes && worker.is_unexpired) {
             self.has_overlapped = true;
             self.pen.effect(Effect::harm(&by.to_string(), "有効な持ち主が 2 人").containable());
@@ -233,8 +223,9 @@ impl Narrator {
     fn draw_votes(&mut self, by: Client, votes: &Votes) {
         // 応答したノードの名前に続ける言葉。プールでは、取得の成否によらず同じである。
         let [granted, refused] = match self.topology {
-            Topology::Nodes if self.nodes.len() > 2 => ["では成功した。", "では拒否された。"],
+            Topology::Nodes if self.nodes.len() > PAIR => ["では成功した。", "では拒否された。"],
             Topology::Pool => ["が、この文を実行した。"; 2],
+            // 応答が 1 つしかない構成では、ワーカーの印だけで足りる。
             Topology::Nodes | Topology::Cluster => return,
         };
         for (is_yes, words) in [(true, granted), (false, refused)] {
@@ -295,8 +286,8 @@ impl Narrator {
         }
     }
 
-    /// `nodes` のそれぞれに、故障か復旧の印を置く。
-    fn fault(&mut self, fault: Fault, nodes: Nodes) {
+    /// `affected` のそれぞれに、故障か復旧の印を置く。
+    fn fault(&mut self, fault: Fault, affected: Nodes) {
         let (label, words) = match fault {
             Fault::Killed => ("故障", "が落ちた。"),
             Fault::Started => ("起動", "が起動した。"),
@@ -306,9 +297,11 @@ impl Narrator {
             Fault::Elected => ("当選", "が、新しいリーダーに選ばれた。"),
             Fault::Reaped => ("削除", "が、空になった親の znode を消した。"),
         };
+
+        // 文はあとで 1 つにまとめるので、ノードごとの印には添えない。
         let mut names = Vec::new();
         for (index, node) in self.nodes.iter().enumerate() {
-            if nodes.has(index) {
+            if affected.has(index) {
                 self.pen.mark(node, label, "");
                 names.push(node.as_str());
             }
@@ -348,7 +341,7 @@ impl Narrator {
     /// ノードのレーンの様子。持ち主の名前を並べ、最後に取得したクライアントのものとして描く。
     fn look_of_node(&self, node: usize) -> State {
         // 過半数で取るロックのノードは、レーンが低く、名前しか書けない。
-        let has_room = self.nodes.len() <= 2;
+        let has_room = self.nodes.len() <= PAIR;
         let Some(last) = self.owners[node].last() else {
             return State::idle(if has_room { "(空き)" } else { "" });
         };
@@ -365,13 +358,24 @@ impl Narrator {
         let Worker { believes, stop, .. } = self.workers[client as usize];
         let owned = self.owners.iter().filter(|owners| owners.contains(&client)).count();
         // プライマリとレプリカなら 1 台、5 台なら 3 台に、記録の残っている間が保持である。
-        let state = match believes {
-            false => State::default(),
-            true if owned >= self.nodes.len().div_ceil(2) => State::solid(""),
-            true => State::hollow(""),
+        let state = if !believes {
+            State::default()
+        } else if owned >= self.nodes.len().div_ceil(2) {
+            State::solid("")
+        } else {
+            State::hollow("")
         };
         state.stopped(stop)
     }
+}
+
+/// 図の結末の文。句点はつけない。害がなくても、持ち主が 2 人になったなら、そう断る。
+fn outcome_line(outcome: Outcome, has_overlapped: bool) -> String {
+    let mut line = outcome.sentence().trim_end_matches('。').to_owned();
+    if has_overlapped && !outcome.is_harmful() {
+        line.insert_str(0, "持ち主は 2 人になったが、");
+    }
+    line
 }
 
 /// 「 #2」のような、言葉に添えるトークン。

@@ -23,7 +23,7 @@ pub fn deduction(client: Client, before: i64, after: i64) -> sim::Deduction {
 ///
 /// 型の既定は、在庫を引く 2 つのワーカーのものである。
 /// lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Operation<E = Event, O = Observation> {
     /// リクエストを送る直前の時刻
     pub called: u64,
@@ -37,6 +37,7 @@ pub struct Operation<E = Event, O = Observation> {
 }
 
 /// 観測を持たない履歴の `()` か。そうなら、項目ごと省いて保存する。
+/// 型引数を `()` と直接は比べられないので、大きさが 0 であることで見分ける。
 fn is_nothing<O>(_: &O) -> bool {
     size_of::<O>() == 0
 }
@@ -45,7 +46,7 @@ fn is_nothing<O>(_: &O) -> bool {
 pub type Votes = Vec<Option<bool>>;
 
 /// 操作と、その結果。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
     /// 履歴の最初の行。実物なら `Redis 7.0.15` のような名前とバージョンを持ち、モデルなら空である
@@ -78,8 +79,6 @@ pub enum Event {
     Paused(Client),
     /// 止められたワーカーが再開した。実物では SIGCONT
     Resumed(Client),
-    /// ワーカーが落ちた。実物では SIGKILL
-    Killed(Client),
     /// 待つうちに、ロックが空いた。完了の時刻は、期限ではなく、空いたと気づいた時刻である
     Expired,
     /// 上限まで待っても、ロックが空かなかった
@@ -89,7 +88,7 @@ pub enum Event {
 }
 
 /// 書き込みの結果。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum WriteResult {
     /// 受理された
@@ -109,7 +108,7 @@ impl WriteResult {
 }
 
 /// ロックサービスのノードに起きること。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fault {
     /// 落ちて、戻らない
@@ -129,7 +128,7 @@ pub enum Fault {
 }
 
 /// ワーカーとは別の接続から見た、ロックと在庫。
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Observation {
     /// ノードごとのロック。ロックを使わない方式では空である
     pub lock_states: Vec<LockState>,
@@ -140,7 +139,7 @@ pub struct Observation {
 }
 
 /// 1 つのノードから見たロック。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LockState {
     /// 空いている
@@ -160,7 +159,7 @@ impl LockState {
 }
 
 /// 古い書き込みを拒否するために、在庫の行が覚えている値。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fence {
     /// これまでに見た最大のトークン
@@ -179,9 +178,11 @@ pub fn normalized(operations: &[Operation]) -> Vec<(Event, Observation)> {
     let mut tokens: Vec<i64> = operations.iter().filter_map(issued_token).collect();
     tokens.sort_unstable();
     tokens.dedup();
-    // 配られていない値は、どの順位とも違う 0 になる。
+    // 順位は 1 から数える。配られていない値は、どの順位とも違う 0 になる。
     let rank = |token: i64| tokens.binary_search(&token).map_or(0, |at| at as i64 + 1);
-    let normalize = |operation: &Operation| {
+
+    let mut steps = Vec::new();
+    for operation in operations {
         let Operation { mut event, mut observed, .. } = operation.clone();
         match &mut event {
             Event::Ready(software) => software.clear(),
@@ -193,9 +194,9 @@ pub fn normalized(operations: &[Operation]) -> Vec<(Event, Observation)> {
         if let Some(Fence::Token(token)) = &mut observed.fence {
             *token = rank(*token);
         }
-        (event, observed)
-    };
-    operations.iter().map(normalize).collect()
+        steps.push((event, observed));
+    }
+    steps
 }
 
 /// `operation` で配られたトークン。

@@ -6,7 +6,7 @@ use sim::Client;
 use crate::operation::{Event, Operation, STOCK, WriteResult, order_size};
 
 /// 1 回の実行の結末。複数に当てはまるときは、先に挙げたものになる。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Outcome {
     /// 受理された書き込みの分が、在庫から引かれていない
     Lost,
@@ -32,6 +32,8 @@ impl Outcome {
             STOCK - writes_by_a * order_size(Client::A) - writes_by_b * order_size(Client::B);
         // 操作が 1 つもなければ、在庫は初めのままである。
         let stock = operations.last().map_or(STOCK, |operation| operation.observed.stock);
+
+        // 上から順に当てはめる。`Twice` より下では、どちらの書き込みも 1 回までである。
         match (writes_by_a, writes_by_b) {
             _ if stock != expected => Outcome::Lost,
             (2.., _) | (_, 2..) => Outcome::Twice,

@@ -1,11 +1,11 @@
-//! 本物のサーバーにもモデルにも与える、共通の筋書き。先へ進むかどうかは、ロックの応答が決める。
+//! どの方式の本物のサーバーにも与える、共通の筋書き。先へ進むかどうかは、ロックの応答が決める。
 //!
 //! どの筋書きも、[`begin`] で A がロックを取得し、在庫を読んだところから始まる。
 //! 関数が返すエラーは、[`Driver`] の返したものである。
 
 use sim::Client::{self, A, B};
 
-/// 筋書きの 1 手ずつを実物かモデルに与え、結果を履歴に記録する。
+/// 筋書きの 1 手ずつを実物に与え、結果を履歴に記録する。
 pub trait Driver {
     /// 続けられない理由。取得や書き込みの拒否は、エラーではなく結果である。
     type Error;
@@ -22,8 +22,6 @@ pub trait Driver {
     fn pause(&mut self, by: Client) -> Result<(), Self::Error>;
     /// 止めたワーカーを再開する。ワーカーは、止まっていたことを知らない。
     fn resume(&mut self, by: Client) -> Result<(), Self::Error>;
-    /// ワーカーを、解放させずに終了させる。
-    fn kill(&mut self, by: Client) -> Result<(), Self::Error>;
     /// すべてのノードでロックが空くまで待つ。リース期間の数倍を過ぎても空かなければ `false`。
     fn wait_until_free(&mut self) -> Result<bool, Self::Error>;
 }
@@ -68,13 +66,6 @@ pub fn work<D: Driver>(driver: &mut D) -> Result<bool, D::Error> {
 pub fn slow<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
     let has_b_worked = take_over(driver)?;
     finish(driver, has_b_worked)
-}
-
-/// A が落ち、B が引き継ごうとする。
-pub fn crash<D: Driver>(driver: &mut D) -> Result<(), D::Error> {
-    driver.kill(A)?;
-    take_over(driver)?;
-    Ok(())
 }
 
 /// A が書くより先に、B が待たずに 1 回だけ取得を試みる。ノードを故障させたあとに使う。

@@ -1,5 +1,5 @@
 //! 判定と、動かし直した記録の比べ方と、図に描くこと。
-//! 図の全体は、2 つの章のスナップショットが固定する。
+//! 図の全体は、labs のスナップショットが固定する。
 //!
 //! 在庫は 100 個から始まり、A は 3 個、B は 5 個を引く。
 //! A だけが引けば 97 個、B だけなら 95 個、両方なら 92 個が残る。
@@ -65,10 +65,10 @@ fn a_sentence_tells_each_outcome_apart() {
 ///
 /// 2 回目の取得は時刻 `at` に終わり、そのとき在庫の行は、最大のトークンとして `max` を覚えている。
 fn recording(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Observation)> {
-    let granted =
+    let with_token =
         |token| operation(Event::Acquired { by: A, token: Some(token), votes: vec![] }, 100);
     let mut operations = vec![operation(Event::Ready(software.to_owned()), 100)];
-    operations.extend(tokens.map(granted));
+    operations.extend(tokens.map(with_token));
     // 起動、1 回目の取得、2 回目の取得の順に並んでいる。
     operations[2].completed = at;
     operations[2].observed.fence = Some(Fence::Token(max));
@@ -144,10 +144,6 @@ impl Driver for Log {
         self.push("resume", by)
     }
 
-    fn kill(&mut self, by: Client) -> Result<(), ()> {
-        self.push("kill", by)
-    }
-
     fn wait_until_free(&mut self) -> Result<bool, ()> {
         if self.expires {
             self.is_held = false;
@@ -164,7 +160,7 @@ fn every_scenario_begins_with_a_holding_the_lock_and_having_read() {
     assert_eq!(log.commands, ["A:acquire", "A:read"]);
 }
 
-/// ほかの筋書きは、方式を比べる章の図が固定する。これだけは、本物のサーバーでしか使わない。
+/// `race` は、ノードを故障させたあとに使う筋書きである。B は、ロックが空くのを待たない。
 #[test]
 fn in_a_race_b_tries_once_and_works_first_only_if_the_lock_was_lost() {
     // `is_held` は、故障のあとも A のロックが残っているかである。
@@ -192,7 +188,7 @@ fn a_slow_holder_writes_first_only_if_its_lock_does_not_expire() {
 #[test]
 fn a_rejection_contains_the_harm_of_two_valid_holders() {
     let mut operations = vec![acquired(A), acquired(B), wrote(B, WriteResult::Accepted, 95)];
-    let impact = |operations: &[Operation]| history::timeline("履歴", operations).impact();
+    let impact = |operations: &[Operation]| Topology::Nodes.timeline("履歴", operations).impact();
     assert_eq!(impact(&operations), Some(chart::Impact::Harm));
 
     operations.push(wrote(A, WriteResult::Rejected, 95));
@@ -207,7 +203,7 @@ fn a_rejection_contains_the_harm_of_two_valid_holders() {
 fn the_outcome_mentions_two_holders_only_if_no_update_was_harmed() {
     let outcome = |last| {
         let operations = [acquired(A), acquired(B), wrote(B, WriteResult::Accepted, 95), last];
-        history::timeline("履歴", &operations).outcome
+        Topology::Nodes.timeline("履歴", &operations).outcome
     };
     assert_eq!(
         outcome(wrote(A, WriteResult::Rejected, 95)),
@@ -221,7 +217,7 @@ fn the_outcome_mentions_two_holders_only_if_no_update_was_harmed() {
 
 /// 図に描かれる、害と保護の言葉。
 fn effects(operations: &[Operation]) -> Vec<String> {
-    let steps = history::timeline("履歴", operations).steps.into_iter();
+    let steps = Topology::Nodes.timeline("履歴", operations).steps.into_iter();
     steps.flat_map(|step| step.effects).map(|effect| effect.label).collect()
 }
 
@@ -245,7 +241,10 @@ fn a_write_loses_an_update_only_if_it_was_not_taken_from_the_current_stock() {
 /// `event` のあとに、ノードが `lock_states`、行が `fence` と見えた手。
 fn drawn(event: Event, lock_states: &[LockState], fence: Option<Fence>) -> Step {
     let observed = Observation { lock_states: lock_states.to_vec(), stock: 100, fence };
-    history::timeline("履歴", &[Operation { observed, ..operation(event, 100) }]).steps.remove(0)
+    Topology::Nodes
+        .timeline("履歴", &[Operation { observed, ..operation(event, 100) }])
+        .steps
+        .remove(0)
 }
 
 #[test]
@@ -264,6 +263,7 @@ fn the_expiry_on_a_single_node_is_told_of_the_lock() {
 
 #[test]
 fn only_a_node_that_does_not_answer_is_drawn_dead() {
+    // レーン N1、N2 は、ノードの並びの順に対応する。
     let step = drawn(Event::Read(A, 100), &[LockState::Free, LockState::Down], None);
     assert_eq!(["N1", "N2"].map(|node| step.changes[node].stop), [None, Some(Stop::Dead)]);
 }
@@ -291,7 +291,9 @@ fn the_lanes_of_a_pool_are_its_connections() {
 #[test]
 fn only_a_history_of_real_software_is_drawn_to_scale() {
     let is_to_scale = |software: &str| {
-        history::timeline("履歴", &[operation(Event::Ready(software.to_owned()), 100)]).to_scale
+        Topology::Nodes
+            .timeline("履歴", &[operation(Event::Ready(software.to_owned()), 100)])
+            .to_scale
     };
     assert_eq!(["Redis 7.0.15", ""].map(is_to_scale), [true, false]);
 }

@@ -83,5 +83,5 @@ mod seen;
 
 pub use model::{Broken, Model, Monitor, judge};
 pub use narrate::{Label, Narrate, NotEnabled, Transition};
-pub use report::{Edge, End, Finding, Graph, Report};
+pub use report::{Edge, End, Graph, Report};
 pub use search::{UNLIMITED, check, graph};

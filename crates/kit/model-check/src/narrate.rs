@@ -134,7 +134,7 @@ pub struct Transition<M: Model> {
 }
 
 /// 手の列に、その時点では選べない手があった。
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{number} 番目の手 {key} は、その状態では選べない。手の列かモデルの規則を見直す。")]
 pub struct NotEnabled {
     /// 何番目の手か。1 から数える

@@ -1,5 +1,7 @@
 //! 調べて分かったこと。性質ごとの破れ方か、状態と手のつながり。
 
+use std::collections::BTreeMap;
+
 /// 探索が終わった理由。反例がないことが「守る」を意味するのは、`Complete` のときだけである。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
@@ -11,17 +13,8 @@ pub enum End {
     States,
 }
 
-/// 1 つの性質について分かったこと。
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding<A> {
-    /// 性質の番号
-    pub property: usize,
-    /// 性質を破る、いちばん短い手の列
-    pub path: Vec<A>,
-}
-
 /// [`check`](crate::check) の結果。途中で終わったときも、そこまでに見つけた反例を含む。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Report<A> {
     /// 終わり方
     pub end: End,
@@ -31,21 +24,20 @@ pub struct Report<A> {
     pub steps: u64,
     /// 初めの状態から、調べたうちでいちばん遠い状態までの手数
     pub depth: usize,
-    /// 破られた性質について分かったこと。番号の順
-    pub findings: Vec<Finding<A>>,
+    /// 破られた性質の番号と、それを破るいちばん短い手の列
+    pub counterexamples: BTreeMap<usize, Vec<A>>,
 }
 
 impl<A> Report<A> {
     /// 番号 `property` の性質を破るまでの手の列。破られていなければ `None`。
     #[must_use]
     pub fn path(&self, property: usize) -> Option<&[A]> {
-        let finding = self.findings.iter().find(|finding| finding.property == property)?;
-        Some(&finding.path)
+        self.counterexamples.get(&property).map(Vec::as_slice)
     }
 }
 
 /// 状態から状態への 1 手。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Edge<A> {
     /// 手の前の状態の番号
     pub from: usize,
@@ -56,7 +48,7 @@ pub struct Edge<A> {
 }
 
 /// 状態と手のつながり。小さなモデルを絵にするときに使う。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Graph<S, A> {
     /// 見つけた順の状態
     pub states: Vec<S>,

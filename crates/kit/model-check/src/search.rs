@@ -1,9 +1,9 @@
 //! 幅優先探索。すべての状態を、初めの状態に近い順に調べる。
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeMap, HashMap, VecDeque};
 
 use crate::model::{Broken, Model, Monitor};
-use crate::report::{Edge, End, Finding, Graph, Report};
+use crate::report::{Edge, End, Graph, Report};
 use crate::seen::Seen;
 
 /// 状態の数に上限を設けない。
@@ -27,7 +27,13 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
         waiting: VecDeque::new(),
         broken: Broken::NONE,
         // `end` は仮の値で、探索を終えてから書き直す。
-        report: Report { end: End::Complete, states: 0, steps: 0, depth: 0, findings: Vec::new() },
+        report: Report {
+            end: End::Complete,
+            states: 0,
+            steps: 0,
+            depth: 0,
+            counterexamples: BTreeMap::new(),
+        },
     };
     search.report.end = search.run(limit, &is_enough);
     search.report
@@ -76,6 +82,8 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
             for action in actions.drain(..) {
                 let mut next = (*node).clone();
                 let Some(broken) = self.step(&mut next, action) else { continue };
+                self.report.steps += 1;
+
                 // 調べ済みの状態へ戻る手でも性質は破れるので、見た状態かを調べる前に記録する。
                 self.record(broken, number, action);
                 if !self.seen.insert(&next) {
@@ -101,6 +109,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         origin: Option<(usize, M::Action)>,
         depth: usize,
     ) {
+        // `states` と `origins` はここでだけ増えるので、番号は `origins` の添字と一致する。
         let number = self.report.states;
         self.waiting.push_back(Waiting { node: Box::new(node), number, depth });
         self.origins.push(origin);
@@ -124,22 +133,19 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         Some(broken)
     }
 
-    /// 状態 `from` で試した手を数え、その手で初めて破れた性質の反例を記録する。
+    /// 状態 `from` で試した手 `action` で、初めて破れた性質の反例を記録する。
     /// 近い順に調べるので、性質を初めて破った手の列が、いちばん短い。
     fn record(&mut self, broken: Broken, from: usize, action: M::Action) {
-        self.report.steps += 1;
         for property in broken.without(self.broken).iter() {
             let path = self.path(from, action);
-            let findings = &mut self.report.findings;
-            // 性質の番号の順を保つ位置に入れる。
-            let at = findings.partition_point(|finding| finding.property < property);
-            findings.insert(at, Finding { property, path });
+            self.report.counterexamples.insert(property, path);
         }
         self.broken = self.broken.and(broken);
     }
 
     /// 初めの状態から `at` まで来て、`last` を実行する手の列。
     fn path(&self, mut at: usize, last: M::Action) -> Vec<M::Action> {
+        // 初めの状態までさかのぼってから、実行の順に直す。
         let mut path = vec![last];
         while let Some((parent, action)) = self.origins[at] {
             path.push(action);
@@ -153,6 +159,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
 /// すべての状態と、その間の手。状態をそのまま持つので、小さなモデルに使う。
 pub fn graph<M: Model>(model: &M) -> Graph<M::State, M::Action> {
     let mut graph = Graph { states: vec![model.start()], edges: Vec::new() };
+    // 状態から、`states` の添字を引く表
     let mut numbers = HashMap::from([(model.start(), 0)]);
     let mut actions = Vec::new();
     let mut from = 0;

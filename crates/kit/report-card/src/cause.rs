@@ -46,11 +46,44 @@ pub(crate) fn distinct(mut findings: Vec<&Finding>) -> Vec<&Finding> {
 /// 誰が先に気づいたかだけが違う破れ方を、同じものとする。
 fn symptom(problem: Problem) -> Problem {
     match problem {
+        // 左は持ち主の側に、右はロックを引き継いだ側に現れた破れ方である。
         Erased => Robbed,
-        ToldLate | Untold => StillSure,
         Dropped => Unrenewed,
+        // 通知に現れたか、問い合わせの答えに現れたかの違いである。
+        ToldLate | Untold => StillSure,
         other => other,
     }
+}
+
+/// `culprit` が `victim` のロックを消した原因。操作の種類と、持ち主自身のものかで分ける。
+/// `is_late` は、`culprit` のリクエストが遅れて届いたかである。
+fn blame(culprit: &Operation, victim: &Operation, is_late: bool) -> Option<Cause> {
+    let is_own = culprit.client() == victim.client();
+    Some(match (culprit.op()?, is_own) {
+        (Acquire { .. }, _) => (
+            Aimed,
+            "取得の途中で送ったリクエスト(失敗した回の後始末など)が、\
+             成功した別の取得のロックを消している",
+        ),
+        // 取得のあとで呼んだ解放は再入した分で、前に呼んだ解放は遅れて届いたものである。
+        (Release, true) if culprit.called > victim.called => (
+            Apart,
+            "再入した分の解放が、外側の取得のロックまで消している。\
+             回数を数えていないか、再送で二重に減らしている",
+        ),
+        (Release, true) => (
+            Narrow,
+            "遅れて届いた解放が、同じクライアントの次の取得を消している。\
+             削除のときに、取得ごとに違う値を照合していない",
+        ),
+        (Release, false) if is_late => (
+            Aimed,
+            "遅れて届いた解放が、ほかのクライアントのロックを消している。\
+             持ち主の照合と削除が、1 つのリクエストになっていない",
+        ),
+        (Release, false) => (Broad, "解放が、持ち主を照合せずにロックを消している"),
+        _ => return None,
+    })
 }
 
 impl Finding {
@@ -124,6 +157,14 @@ impl Finding {
         !grant.is_by(self.client) && self.has(|row| row.is(Release) && is_later_by_holder(row))
     }
 
+    /// 捕まえたリクエストが届いていないかエラーになったのに、それを送った操作は成功したか。
+    fn has_succeeded_unheard(&self) -> bool {
+        self.last_trap().zip(self.trapped_operation()).is_some_and(|(trap, row)| {
+            let is_still_held = trap.is_delay() && trap.is_going(row.completed);
+            row.answered(Answer::Yes) && (is_still_held || trap.is_failure())
+        })
+    }
+
     /// 特別な故障のもとでの原因。ほかの場面でも同じ破れ方をするなら、[`distinct`] が除く。
     fn special_cause(&self) -> Option<Cause> {
         // `case` は、`restart/empty` のように、筋書きの名前で始まる。
@@ -152,6 +193,7 @@ impl Finding {
 
     /// 持ち主のロックを消したもの。
     fn robbery(&self) -> Option<Cause> {
+        // 消されたロックを得た取得
         let victim = self.last_grant()?;
         // 持ち主が取得を呼んだあとに、遅れて届いたリクエスト
         let late = self.last_trap().filter(|it| it.is_delay() && it.completed > victim.called);
@@ -173,31 +215,7 @@ impl Finding {
             Some(_) => self.trapped_operation()?,
             None => self.witness.iter().rfind(|it| it.is(Release) && it.called > victim.called)?,
         };
-        let is_own = culprit.client() == victim.client();
-        Some(match (culprit.op()?, is_own) {
-            (Acquire { .. }, _) => (
-                Aimed,
-                "取得の途中で送ったリクエスト(失敗した回の後始末など)が、\
-                 成功した別の取得のロックを消している",
-            ),
-            (Release, true) if culprit.called > victim.called => (
-                Apart,
-                "再入した分の解放が、外側の取得のロックまで消している。\
-                 回数を数えていないか、再送で二重に減らしている",
-            ),
-            (Release, true) => (
-                Narrow,
-                "遅れて届いた解放が、同じクライアントの次の取得を消している。\
-                 削除のときに、取得ごとに違う値を照合していない",
-            ),
-            (Release, false) if late.is_some() => (
-                Aimed,
-                "遅れて届いた解放が、ほかのクライアントのロックを消している。\
-                 持ち主の照合と削除が、1 つのリクエストになっていない",
-            ),
-            (Release, false) => (Broad, "解放が、持ち主を照合せずにロックを消している"),
-            _ => return None,
-        })
+        blame(culprit, victim, late.is_some())
     }
 
     /// 失ったことに気づかないわけ。先に当てはまったものを選ぶ。
@@ -224,7 +242,8 @@ impl Finding {
             // 残るのは、持っていると答えた場合(`StillSure`)と、通知が遅れた場合である。
             _ => (
                 Broad,
-                "期限を、自分の時計で見張っていない。延長の応答やエラーが返るまで、持っていることにしている",
+                "期限を、自分の時計で見張っていない。\
+                 延長の応答やエラーが返るまで、持っていることにしている",
             ),
         })
     }
@@ -266,12 +285,8 @@ impl Finding {
         let trap = self.last_trap();
         // 止めてあったリクエストが、違反より前にサーバーに届いた。
         let is_delayed = trap.is_some_and(|it| it.is_delay() && it.completed < self.at);
-        // リクエストが届いていないかエラーになったのに、操作は成功した。
-        let is_unheard = trap.zip(self.trapped_operation()).is_some_and(|(trap, row)| {
-            let is_waiting = trap.is_delay() && trap.is_going(row.completed);
-            row.answered(Answer::Yes) && (is_waiting || trap.is_failure())
-        });
-        let attempts = self.witness.iter().filter(|it| it.is_by(self.client) && it.is_acquire());
+        let acquires = self.witness.iter().filter(|it| it.is_by(self.client) && it.is_acquire());
+
         Some(match symptom(self.problem) {
             // `contend` は、故障を起こさずに取得を競わせる筋書きである。
             Overlap if is_delayed || self.case == "contend" => {
@@ -280,14 +295,14 @@ impl Finding {
             Overlap if is_faultless => {
                 (Broad, "取得が、ほかのクライアントの記録を見ていないか、拒否を成功とみなしている")
             }
-            Overlap | Early | Revived if is_unheard => (
+            Overlap | Early | Revived if self.has_succeeded_unheard() => (
                 Aimed,
                 "届いていないかエラーになったリクエストを、応答を確かめずに成功とみなしている",
             ),
             Early if trap.is_none() => {
                 (Broad, "取得か延長でサーバーに置く期限が、宣言した TTL より短い")
             }
-            Unrenewed if is_faultless && attempts.count() > 1 => (
+            Unrenewed if is_faultless && acquires.count() > 1 => (
                 Narrow,
                 "持ち主の二度目の取得が、持っているロックの状態(値やタイマー)を上書きしている",
             ),
@@ -311,7 +326,8 @@ impl Finding {
             }
             LostUpdate => (
                 Broad,
-                "資源が、古い持ち主を拒否していない。トークンの比較と登録は、読み取りと書き込みの両方に要る",
+                "資源が、古い持ち主を拒否していない。\
+                 トークンの比較と登録は、読み取りと書き込みの両方に要る",
             ),
             Unreleased => {
                 (Broad, "解放が記録を消していない。わざと遅らせているなら、late_ms で宣言する")

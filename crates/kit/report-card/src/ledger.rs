@@ -33,9 +33,9 @@ enum Verdict {
 }
 
 /// 1 通りを動かした結果。
-#[derive(Debug, Default)]
+#[derive(Default)]
 struct Attempts {
-    /// 実行の順に並ぶ
+    /// 実行の順に並ぶ。最初の実行を加えるときに作るので、1 つ以上ある
     verdicts: Vec<Verdict>,
     /// 見た違反のすべて
     seen: Vec<Finding>,
@@ -44,6 +44,18 @@ struct Attempts {
 }
 
 impl Attempts {
+    /// 1 回の実行の結論と、そこで見た違反を加える。
+    fn record(&mut self, verdict: Verdict, mut findings: Vec<Finding>) {
+        self.seen.extend(findings.clone());
+        // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、
+        // 遅れでは起きない違反しか数えない。
+        if self.verdicts.is_empty() {
+            findings.retain(|it| it.is_firm);
+        }
+        self.trusted.extend(findings);
+        self.verdicts.push(verdict);
+    }
+
     /// 結論が `verdict` だった実行の数。
     fn count(&self, verdict: Verdict) -> usize {
         self.verdicts.iter().filter(|it| **it == verdict).count()
@@ -107,7 +119,7 @@ impl Attempts {
 }
 
 /// 成績表になる前の、すべての結果。
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Ledger {
     /// 筋書きと 1 通りの名前ごとの、動かした結果
     cases: BTreeMap<(Scenario, String), Attempts>,
@@ -126,7 +138,7 @@ impl Ledger {
         let is_sound = findings.iter().all(|it| it.problem.guarantee() == Guarantee::Notice);
 
         // lockcheck 自身が遅れていたなら、クライアントの遅れも、ロックのせいとは言えない。
-        findings.retain(|it| it.is_firm || run.lag < run.ttl() / sensitivity(it.problem));
+        findings.retain(|it| it.is_firm || run.lag < run.ttl() / lag_divisor(it.problem));
         let verdict = match run.ending {
             _ if !findings.is_empty() => Failed,
             // 違反をすべて遅れのせいで除いた実行も、通ったとは言えない。
@@ -135,6 +147,8 @@ impl Ledger {
             Ending::Missed(reason) => Missed(reason),
             Ending::Finished => Passed,
         };
+
+        // 保証を試せたと数えるのは、通った実行だけである。
         if verdict == Passed {
             for guarantee in exercised(run) {
                 *self.exercised.entry(guarantee).or_default() += 1;
@@ -142,13 +156,7 @@ impl Ledger {
         }
 
         let attempts = self.cases.entry((run.scenario, run.case.clone())).or_default();
-        attempts.seen.extend(findings.clone());
-        // 1 回目は、多くの実行と並び、使い回したプロセスで動くので、
-        // 遅れでは起きない違反しか数えない。
-        // 1 回目かどうかは `verdicts` で見分けるので、この実行の結論は最後に足す。
-        findings.retain(|it| it.is_firm || !attempts.verdicts.is_empty());
-        attempts.trusted.extend(findings);
-        attempts.verdicts.push(verdict);
+        attempts.record(verdict, findings);
         is_sound
     }
 
@@ -176,6 +184,7 @@ impl Ledger {
     #[must_use]
     pub fn reruns(&self) -> Vec<(String, u64)> {
         let mut reruns = Vec::new();
+        // 動かし直すと決めた、筋書きと原因の組
         let mut suspected = BTreeSet::new();
         let is_first_round = self.cases.values().all(|it| it.verdicts.len() == 1);
         for ((scenario, case), attempts) in &self.cases {
@@ -229,7 +238,7 @@ impl Ledger {
 ///
 /// クライアントは lockcheck より多くの CPU を使うので、何倍も遅れる。
 /// 何秒も待ってから決める違反だけは、それに耐える。
-fn sensitivity(problem: Problem) -> u64 {
+fn lag_divisor(problem: Problem) -> u64 {
     use Problem::*;
     if matches!(problem, NeverFree | Hang | Unwoken | Overstay | Untold) { 10 } else { 40 }
 }

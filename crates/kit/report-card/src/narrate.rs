@@ -13,9 +13,10 @@ use crate::protocol::Reply;
 use crate::run::Fault::{self, *};
 use crate::run::{Event, Operation};
 
+/// サーバーのレーンの名前。
 const SERVER: &str = "サーバー";
 /// 図の印に書くトークンの、桁数の上限。
-const DIGITS: usize = 4;
+const MAX_TOKEN_DIGITS: usize = 4;
 
 impl Finding {
     /// 証拠の時系列。時刻は、最初の操作からのミリ秒である。
@@ -111,6 +112,7 @@ impl Narrator {
     fn new(title: &str, rows: &[Operation]) -> Narrator {
         let appears = |client: &Client| rows.iter().any(|it| it.is_by(*client));
         let clients: Vec<_> = Client::ALL.into_iter().filter(appears).collect();
+        // レーンは、帯、クライアント、サーバーの順に並べる。
         let band = rival_lanes().into_iter().filter(|lane| lane.kind == Kind::Band);
         let server = Lane::new(SERVER, Kind::Service).short("ロック");
         let lanes = band.chain(clients.iter().map(|it| it.lane())).chain([server]).collect();
@@ -124,7 +126,7 @@ impl Narrator {
         }
     }
 
-    /// いまの手を、全員の状態を添えて終える。
+    /// いまの手を、全員の状態を添えて終える。`microseconds` は、最初の操作からの時刻である。
     fn end(&mut self, microseconds: u64) {
         for &client in &self.clients {
             let state = if self.believers.has(client) {
@@ -167,7 +169,7 @@ impl Narrator {
             }
             Event::Exited { client, ref output } => {
                 self.kill(client);
-                let words = format!("が終了した。最後の出力は「{}」である。", quoted(output));
+                let words = format!("が終了した。最後の出力は「{}」である。", printable(output));
                 self.mark(client, "終了", &words);
             }
         }
@@ -187,6 +189,7 @@ impl Narrator {
 
     /// 操作の応答。呼び出しを別の手に描いてあれば、`sent` はその手の番号である。
     fn answer(&mut self, client: Client, op: Op, reply: &Reply, sent: Option<usize>) {
+        // 持っているつもりかどうかは、応答で変わる。
         match (op, reply.r) {
             (Acquire { .. } | Renew, Yes) => self.believers.add(client),
             (Release, _) | (Renew | Check, No) => self.believers.remove(client),
@@ -206,6 +209,7 @@ impl Narrator {
         let was_trapped =
             sent.zip(self.trapped.get(&client)).is_some_and(|(sent, trapped)| sent < *trapped);
         if reply.r != Unknown && !was_trapped {
+            // 呼び出しを描いていなければ、いまの手の中で引く。
             let sent = sent.unwrap_or(self.pen.number());
             self.pen.arrow_since(sent, [&client.to_string(), SERVER], reply.r == Yes, "");
         }
@@ -220,7 +224,7 @@ impl Narrator {
     /// クライアントの故障の始まり。
     /// `request` は捕まえたリクエストで、なければ空である。`place` は、ノードを示す添え書きである。
     fn injure(&mut self, client: Client, fault: Fault, request: &str, place: &str) {
-        let command = command(request);
+        let command = command_name(request);
         if !request.is_empty() {
             self.trapped.insert(client, self.pen.number());
         }
@@ -268,7 +272,7 @@ impl Narrator {
             HoldRequest | Strand => {
                 // 矢印は、捕まえた手から引く。控えがなければ、いまの手の中で引く。
                 let sent = self.trapped.get(&client).copied().unwrap_or(self.pen.number());
-                let label = format!("{} 到着", command(request));
+                let label = format!("{} 到着", command_name(request));
                 self.pen.say(&format!(
                     "{client} の止めてあったリクエスト{place}を、サーバーに届けた。"
                 ));
@@ -278,6 +282,7 @@ impl Narrator {
                 self.mark(client, "応答 到着", &format!("に、止めてあった応答{place}を届けた。"))
             }
             Clock(_) => self.mark(client, "時計", "の壁時計を正しくした。"),
+            // 残るのは、`Cut` と `Isolate` である。ほかの故障の終わりは、`moments` が除く。
             _ => self.mark(client, "復旧", &format!("の通信{place}を元に戻した。")),
         }
     }
@@ -287,6 +292,7 @@ impl Narrator {
         let (label, words) = match fault {
             Failover => ("昇格", "遅れていたレプリカを昇格させた"),
             Wipe => ("再起動", "記録のない状態で起動し直した"),
+            // 残るサーバーの故障は、`Restart` である。
             _ => ("再起動", "起動し直した"),
         };
         self.pen.mark(SERVER, label, &format!("サーバー{place}を SIGKILL で落とし、{words}。"));
@@ -295,7 +301,7 @@ impl Narrator {
 
 /// `DEL` や `COMMIT` のような、リクエストの最初の語。
 /// そう見えないか、狭い画面の図に収まらない長さなら空。
-fn command(request: &str) -> &str {
+fn command_name(request: &str) -> &str {
     let first = request.split(' ').next().unwrap_or_default();
     match first.len() {
         3..=6 if first.bytes().all(|it| it.is_ascii_uppercase()) => first,
@@ -304,7 +310,7 @@ fn command(request: &str) -> &str {
 }
 
 /// アダプターの書いた文字を、図に引ける形にする。「…」は端末によって幅が違うので使わない。
-fn quoted(text: &str) -> String {
+fn printable(text: &str) -> String {
     harmless(text).replace('…', "...")
 }
 
@@ -327,7 +333,8 @@ fn value_suffix(op: Op, reply: &Reply) -> String {
         // まだ書かれていないカウンターは、0 である。
         (Read, _) => format!(" {}", reply.value.unwrap_or(0)),
         (Write { value }, _) => format!(" {value}"),
-        (_, 1..=DIGITS) => format!(" #{}", reply.token),
+        // トークンは、印に収まる桁数のときだけ書く。
+        (_, 1..=MAX_TOKEN_DIGITS) => format!(" #{}", reply.token),
         _ => String::new(),
     }
 }
@@ -335,13 +342,13 @@ fn value_suffix(op: Op, reply: &Reply) -> String {
 /// 操作の名前に続ける、結果の言葉。
 fn result(op: Op, reply: &Reply) -> String {
     match (op, reply.r) {
-        (_, Unknown) => format!("はエラーになった({})", quoted(&reply.msg)),
+        (_, Unknown) => format!("はエラーになった({})", printable(&reply.msg)),
         (Check, Yes) => "の答えは「持っている」だった".into(),
         (Check, No) => "の答えは「持っていない」だった".into(),
         (_, No) => "は拒否された".into(),
         (Read, _) => format!("が成功した。値は{}", value_suffix(op, reply)),
         (Write { value }, _) => format!("が受理された。値は {value}"),
         _ if reply.token.is_empty() => "が成功した".into(),
-        _ => format!("が成功した。トークンは {}", quoted(&reply.token)),
+        _ => format!("が成功した。トークンは {}", printable(&reply.token)),
     }
 }

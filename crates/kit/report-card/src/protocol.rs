@@ -9,7 +9,7 @@ use serde_json::Value;
 /// プロトコルのバージョン。
 pub const VERSION: u64 = 1;
 /// アダプターが申告できる時間の上限(ミリ秒)。
-pub const LONGEST_MS: u64 = 3_600_000;
+const LONGEST_MS: u64 = 3_600_000;
 
 /// ロックがいつまで続くか。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -17,8 +17,10 @@ const WIDTH: usize = 88;
 const TITLE_WIDTH: usize = 32;
 /// TTL の長さで結果が変わりうる違反に添える断り。
 const TIMING: &str = concat!(
-    "  注意: この判定は TTL の長さによる。TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
-    "        --ttl を本番の値にして確かめる。取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
+    "  注意: この判定は TTL の長さによる。\
+     TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
+    "        --ttl を本番の値にして確かめる。\
+     取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
 );
 
 impl Card {
@@ -81,15 +83,19 @@ impl Card {
             let mark = label(self.mark(guarantee));
             text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
+        format!("{text}\n{}\n{}\n", self.scenario_list(), self.conclusion())
+    }
 
-        text += "\n筋書き(数は、試した故障や順序が何通りか)\n";
+    /// 筋書きの名前を、判定ごとに並べた一覧。
+    fn scenario_list(&self) -> String {
+        let mut text = "筋書き(数は、試した故障や順序が何通りか)\n".to_owned();
         // 判定できた筋書きには、数を添える。違反があれば、「違反の数/判定できた数」と書く。
         for mark in [Failed, Passed] {
-            let count = |it: &Outcome| match it.failed {
+            let name_with_count = |it: &Outcome| match it.failed {
                 0 => format!("{} {}", it.scenario.name(), it.passed),
                 failed => format!("{} {failed}/{}", it.scenario.name(), failed + it.passed),
             };
-            text += &listed(mark, self.marked(mark).map(count));
+            text += &listed(mark, self.marked(mark).map(name_with_count));
         }
 
         // 残りの筋書きは、同じ理由のものをまとめて並べる。
@@ -98,10 +104,11 @@ impl Card {
             for reason in reasons {
                 let same = self.marked(mark).filter(|it| it.reason == *reason);
                 let names = listed(mark, same.map(|it| it.scenario.name().to_owned()));
+                // 理由は、一覧の最後の行に続けて書く。
                 text += &format!("{}({reason})\n", names.trim_end());
             }
         }
-        format!("{text}\n{}\n", self.conclusion())
+        text
     }
 
     /// 「成績表: redis-py 6.4.0」のような題。
@@ -159,6 +166,7 @@ impl Card {
             0 => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
             failed => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
         };
+        // 判定に至らなかったものは、理由ごとに 1 行ずつ添える。
         let rest = [
             (self.total(|it| it.undecided), "判定できなかった"),
             (self.total(|it| it.missed), "狙った故障を起こせなかった"),

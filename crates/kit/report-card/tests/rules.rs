@@ -14,7 +14,6 @@ use serde_json::{from_value, json};
 /// TTL が 1000 ミリ秒のロックの履歴を読む。`terms` は、`kind` と `can` を空白で区切ったものである。
 ///
 /// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。
-/// `S` はサーバーである。
 fn parse_run(terms: &str, history: &str) -> Run {
     let terms: Vec<_> = terms.split_whitespace().collect();
     let ready = json!({"v": 1, "kind": terms[0], "can": terms[1..], "ttl_ms": 1000});
@@ -22,6 +21,7 @@ fn parse_run(terms: &str, history: &str) -> Run {
     for line in history.split(';') {
         let words: Vec<_> = line.split_whitespace().collect();
         let (called, completed) = words[0].split_once('-').unwrap_or((words[0], words[0]));
+        // 履歴の時刻はミリ秒で、記録の時刻はマイクロ秒である。
         let [called, completed] = [called, completed].map(|it| it.parse::<u64>().unwrap() * 1000);
         // 時刻を 1 つだけ書いた行にも長さがあるよう、終わりを 100 マイクロ秒遅らせる。
         run.record(called, completed + 100, event(&words[1..]));
@@ -31,10 +31,7 @@ fn parse_run(terms: &str, history: &str) -> Run {
 
 /// 履歴の 1 行のうち、`誰 何 結果 数` の部分を読む。結果の `none` は、応答がないことを表す。
 fn event(words: &[&str]) -> Event {
-    // `S` はクライアントの名前ではないので、`None` になる。
-    let by = from_value(json!(words[0])).ok();
-    // `S` の行は故障だけで、故障には `by` を使う。ここで補った A は、使われない。
-    let client = by.unwrap_or(Client::A);
+    let client = from_value(json!(words[0])).unwrap();
     let number = words.get(3).map(|it| it.parse().unwrap());
     let op = match words[1] {
         "try" => Op::Acquire { wait_ms: 0 },
@@ -45,13 +42,19 @@ fn event(words: &[&str]) -> Event {
         // 残りは、故障の名前か、引数のない操作の名前である。
         name => match from_value(json!(name)) {
             Ok(fault) => {
-                return Event::Fault { client: by, fault, node: None, request: String::new() };
+                return Event::Fault {
+                    client: Some(client),
+                    fault,
+                    node: None,
+                    request: String::new(),
+                };
             }
             Err(_) => from_value(json!({ "op": name })).unwrap(),
         },
     };
     // 数は、トークンと読んだ値の両方に入れる。判定は、操作に合うほうだけを見る。
     let token = number.map(|it: i64| it.to_string()).unwrap_or_default();
+    // `none` は `Answer` として読めないので、応答のないリクエストになる。
     let answer = from_value::<Answer>(json!(words[2])).ok();
     Event::Request {
         client,
@@ -315,6 +318,7 @@ fn a_failure_needs_to_be_seen_again() {
 
 #[test]
 fn the_card_says_no_more_than_was_tried() {
+    // 取得と拒否だけの履歴なので、ほかの保証は合格にならない。
     let card = card(&[RIGHT]);
     let passed = Guarantee::ALL.into_iter().filter(|it| card.mark(*it) == Passed);
     assert!(passed.eq([Guarantee::Exclusion, Guarantee::Term]));
@@ -359,48 +363,68 @@ fn each_cause_is_told_once() {
     insta::assert_snapshot!(card(&histories.repeat(3)).text());
 }
 
+// クライアントが、この順に繰り返す段階。取得も解放も、呼び出し、サーバーでの実行、応答からなる。
+const CALL_ACQUIRE: usize = 0;
+const RUN_ACQUIRE: usize = 1;
+const HEAR_ACQUIRE: usize = 2;
+const CALL_RELEASE: usize = 3;
+const RUN_RELEASE: usize = 4;
+const HEAR_RELEASE: usize = 5;
+
+/// [`simulate`] の中の、1 つのクライアントの進み具合。
+#[derive(Clone, Copy, Default)]
+struct Progress {
+    /// 次の段階
+    stage: usize,
+    /// 次の段階に進める時刻
+    due: u64,
+    /// 今の操作を呼び出した時刻
+    called: u64,
+    /// 得たトークン。得ていなければ 0
+    token: u64,
+}
+
 /// 正しいロックを、3 つのクライアントが `ops` で取得しては解放する履歴。
 ///
-/// 取得も解放も、呼び出し、サーバーでの実行、応答の 3 段階からなる。
-/// `pause` は、クライアントと段階の番号から、その段階のあとの間隔(ミリ秒)を返す。
+/// `pause` は、クライアントの番号と段階から、その段階のあとの間隔(ミリ秒)を返す。
 fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
     let mut lines = Vec::new();
     // サーバーの状態。ロックの空く時刻と、最後に発行したトークン
     let mut expiry = 0;
     let mut newest = 0;
-    // クライアントごとの、次の段階、その時刻、呼び出した時刻、得たトークン
-    let mut clients = [(0, 0, 0, 0); 3];
+    let mut clients = [Progress::default(); 3];
     // 時刻を 10 ミリ秒ずつ、どの操作も終わる 30 秒まで進める。
     for now in (0..30_000).step_by(10) {
-        for (index, (stage, due, called, token)) in clients.iter_mut().enumerate() {
+        for (index, Progress { stage, due, called, token }) in clients.iter_mut().enumerate() {
             let name = Client::ALL[index];
             let op = ops[index];
             match *stage {
                 _ if now < *due => continue,
-                // 段階 0: 取得を呼ぶ。途中の操作を残さないように、6 秒を過ぎたら呼ばない。
-                0 if now > 6000 => continue,
-                0 => (*called, *token) = (now, 0),
-                // 段階 1: サーバーが、空いていれば与える。待つ取得は、8 秒までここに留まる。
-                1 if expiry <= now => {
+                // 途中の操作を残さないように、6 秒を過ぎたら呼ばない。
+                CALL_ACQUIRE if now > 6000 => continue,
+                CALL_ACQUIRE => (*called, *token) = (now, 0),
+                // 空いていれば与える。待つ取得は、8 秒までここに留まる。
+                RUN_ACQUIRE if expiry <= now => {
                     newest += 1;
                     *token = newest;
                     expiry = if kind == "lease" { now + 1000 } else { u64::MAX };
                 }
-                1 if op == "wait" && now < *called + 8000 => continue,
-                // 段階 2: 取得の応答が届く。トークンが 0 なら拒否で、解放の段階は飛ばす。
-                2 if *token == 0 => {
+                RUN_ACQUIRE if op == "wait" && now < *called + 8000 => continue,
+                // トークンが 0 なら拒否で、解放の段階は飛ばす。
+                HEAR_ACQUIRE if *token == 0 => {
                     lines.push(format!("{called}-{now} {name} {op} no"));
-                    *stage = 5;
+                    *stage = HEAR_RELEASE;
                 }
-                2 => lines.push(format!("{called}-{now} {name} {op} yes {token}")),
-                // 段階 3: 解放を呼ぶ。
-                3 => *called = now,
-                // 段階 4: サーバーが、持ち主の解放ならロックを空ける。
-                4 if *token == newest => expiry = 0,
-                // 段階 5: 解放の応答が届く。
-                5 => lines.push(format!("{called}-{now} {name} release yes")),
+                HEAR_ACQUIRE => lines.push(format!("{called}-{now} {name} {op} yes {token}")),
+                CALL_RELEASE => *called = now,
+                // 持ち主の解放だけが、ロックを空ける。
+                RUN_RELEASE if *token == newest => expiry = 0,
+                HEAR_RELEASE => lines.push(format!("{called}-{now} {name} release yes")),
+                // 拒否される取得と、持ち主でない解放は、サーバーの状態を変えない。
                 _ => {}
             }
+
+            // 間隔を空けて、6 つの段階の次へ進む。最後の段階の次は、最初に戻る。
             *due = now + pause(index, *stage);
             *stage = (*stage + 1) % 6;
         }
@@ -408,20 +432,30 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
     lines.join(";")
 }
 
-#[test]
-fn a_right_lock_may_be_slow_at_any_stage() {
-    // 持ち続ける長さは、TTL よりずっと短いものと、ずっと長いものを試す。
-    for (kind, hold) in [("lease", 20_u64), ("lease", 3500), ("auto", 20), ("session", 3500)] {
-        for ops in [["try"; 3], ["try", "wait", "wait"], ["try", "wait", "try"]] {
-            // 18 通りの段階を 1 つずつ遅らせ、続く 6 通りでは、全員の同じ段階を遅らせる。
-            for (slow, delay) in (0..24).flat_map(|it| [(it, 50), (it, 700), (it, 2500)]) {
+/// [`simulate`] のどの段階を遅らせても、違反にならないことを確かめる。
+fn passes_with_any_delay(kind: &str, ops: [&str; 3], hold: u64) {
+    // 遅らせるクライアントの番号の範囲。1 つずつ遅らせたあと、全員を遅らせる。
+    for slow_clients in [0..1, 1..2, 2..3, 0..3] {
+        for slow_stage in CALL_ACQUIRE..=HEAR_RELEASE {
+            // 遅れは、TTL の前後から選ぶ。
+            for delay in [50, 700, 2500] {
                 let pause = |client: usize, stage: usize| {
-                    let is_slow = [6 * client + stage, 18 + stage].contains(&slow);
+                    let is_slow = slow_clients.contains(&client) && stage == slow_stage;
                     // 取得のあとは `hold` だけ持ち続け、解放のあとは 300 ミリ秒休む。
                     [0, 0, hold, 0, 0, 300][stage] + if is_slow { delay } else { 0 }
                 };
                 finds(kind, &simulate(kind, ops, pause), &[]);
             }
+        }
+    }
+}
+
+#[test]
+fn a_right_lock_may_be_slow_at_any_stage() {
+    // 持ち続ける長さは、TTL よりずっと短いものと、ずっと長いものを試す。
+    for (kind, hold) in [("lease", 20_u64), ("lease", 3500), ("auto", 20), ("session", 3500)] {
+        for ops in [["try"; 3], ["try", "wait", "wait"], ["try", "wait", "try"]] {
+            passes_with_any_delay(kind, ops, hold);
         }
     }
 }

@@ -19,7 +19,7 @@ pub struct Deduction {
 }
 
 /// 在庫が、注文と合わなくなったわけ。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Discrepancy {
     /// この番号の手で書いた更新を、上書きして消した
     Lost(usize),

@@ -19,5 +19,5 @@ pub use lanes::{RESOURCE, SERVICE, rival_lanes, show_believers};
 pub use ledger::{Deduction, Discrepancy, Ledger};
 pub use monitor::{MonitorMemory, PropertyMonitor};
 pub use nodes::Nodes;
-pub use property::{Properties, Property};
+pub use property::Property;
 pub use types::{Client, Clients, Hold, Holder, Time, Token, Value};

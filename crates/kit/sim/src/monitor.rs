@@ -3,14 +3,14 @@
 use model_check::{Broken, Monitor};
 
 use crate::event::{Event, ObservedEvent};
-use crate::property::{Properties, Property};
+use crate::property::Property;
 use crate::types::{Token, Value};
 
 /// [`Property`] を判定する。ロックや資源の中は見ないので、どのモデルにも使える。
 #[derive(Clone, Copy, Debug)]
 pub struct PropertyMonitor {
     /// 判定する性質
-    pub asked: Properties,
+    pub asked: Broken,
 }
 
 /// 起きたことのうち、先の判定に要るもの。探索では、これも状態の一部になる。
@@ -44,48 +44,50 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
     fn observe(&self, memory: &mut MonitorMemory, observed: &ObservedEvent, broken: &mut Broken) {
         let found = memory.observe(observed);
         // 問わない性質のために覚えると、探索の状態が増える。
-        if self.asked.has(Property::NewestServed) {
+        if self.asked.has(Property::NewestServed as usize) {
             memory.newest = memory.newest.max(observed.grant);
         }
         // 問われた性質だけを、これまでに破れたものに足す。
-        *broken = broken.and(found.within(self.asked).into());
+        *broken = broken.and(found.within(self.asked));
     }
 }
 
 impl MonitorMemory {
     /// `observed` を覚え、それが破った性質を返す。
-    fn observe(&mut self, observed: &ObservedEvent) -> Properties {
+    fn observe(&mut self, observed: &ObservedEvent) -> Broken {
         let ObservedEvent { event, grant, base, valid } = *observed;
-        let mut broken = Properties::default();
+        let mut found = Broken::NONE;
         if valid.is_many() {
-            broken.add(Property::OneValid);
+            found.add(Property::OneValid as usize);
         }
+
+        // `OneValid` のほかは、出来事の種類ごとに、覚えてあることと比べる。
         match event {
             Some(Event::Acquired { token, .. }) => {
                 if token <= self.granted {
-                    broken.add(Property::TokensIncrease);
+                    found.add(Property::TokensIncrease as usize);
                 }
                 self.granted = self.granted.max(token);
             }
             Some(Event::Accepted { value, .. }) => {
                 if grant < self.accepted {
-                    broken.add(Property::AcceptedNeverGoBack);
+                    found.add(Property::AcceptedNeverGoBack as usize);
                 }
                 // 同じ書き込みのやり直しは、何も消さない。
                 // 読まずに書いた値(`base` が `None`)も、更新の消失には数えない。
                 let is_repeat = self.current == Some(value);
                 if !is_repeat && base.is_some_and(|base| base != self.current) {
-                    broken.add(Property::NoLostUpdate);
+                    found.add(Property::NoLostUpdate as usize);
                 }
                 self.accepted = self.accepted.max(grant);
                 self.current = Some(value);
             }
             // `newest` を覚えていないときの誤った報告は、呼び出し元が `asked` で除く。
             Some(Event::Rejected { .. }) if grant == self.newest => {
-                broken.add(Property::NewestServed);
+                found.add(Property::NewestServed as usize);
             }
             _ => {}
         }
-        broken
+        found
     }
 }

@@ -43,37 +43,9 @@ impl Property {
     }
 }
 
-/// 性質の集まり。[`Property`] の宣言の順を、[`Broken`] の中の番号にする。
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Properties(Broken);
-
-impl Properties {
-    /// `property` を加える。
-    pub fn add(&mut self, property: Property) {
-        self.0.add(property as usize);
-    }
-
-    /// `property` が入っているか。
-    #[must_use]
-    pub fn has(self, property: Property) -> bool {
-        self.0.has(property as usize)
-    }
-
-    /// `other` にもある性質。
-    #[must_use]
-    pub fn within(self, other: Properties) -> Properties {
-        Properties(self.0.within(other.0))
-    }
-}
-
-impl FromIterator<Property> for Properties {
-    fn from_iter<I: IntoIterator<Item = Property>>(properties: I) -> Properties {
-        Properties(properties.into_iter().map(|property| property as usize).collect())
-    }
-}
-
-impl From<Properties> for Broken {
-    fn from(Properties(broken): Properties) -> Broken {
-        broken
+/// [`Property`] の宣言の順を、[`Broken`] の中の番号にする。
+impl FromIterator<Property> for Broken {
+    fn from_iter<I: IntoIterator<Item = Property>>(properties: I) -> Broken {
+        properties.into_iter().map(|property| property as usize).collect()
     }
 }

@@ -26,6 +26,7 @@ fn acquired(token: u64, grant: u64) -> ObservedEvent {
 /// `base` が `None` なら、読んだ資源は空だった。
 fn accepted(by: Client, grant: u64, base: Option<Client>) -> ObservedEvent {
     let event = Event::Accepted { value: Value { by, nth: 1 }, token: Token::NONE };
+    // 外側の `Some` は、読んでから書いたことを表す。
     let base = Some(base.map(|by| Value { by, nth: 1 }));
     ObservedEvent { base, ..observed(event, grant) }
 }
@@ -81,6 +82,7 @@ fn nodes_are_a_set_of_numbers() {
     assert!(Nodes::NONE.is_empty());
     assert!(!Nodes::only(0).is_empty());
     assert_eq!(Nodes::of([0, 2]).len(), 2);
+    // 部分集合には、空集合と全体も数える。
     assert_eq!(Nodes::of([0, 2]).subsets().count(), 4);
 }
 

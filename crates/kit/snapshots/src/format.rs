@@ -13,7 +13,7 @@ use crate::provenance::Provenance;
 const INDEX: &str = "index";
 
 /// 図や表の種類。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Kind {
     /// 時系列の図
@@ -36,7 +36,7 @@ impl Kind {
 }
 
 /// 章の一覧の 1 行。中身を読まなくても、本に何があるかが分かる。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
     /// `章::名前` の後ろの部分
@@ -48,7 +48,7 @@ pub struct Entry {
 }
 
 /// 図や表の中身。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Content {
     /// 時系列の図
     Timeline(Timeline),
@@ -74,10 +74,11 @@ impl Content {
     /// スナップショットに書くデータ。[`Content::parse`] で読み戻せる。
     fn data(&self) -> Result<String, String> {
         match self {
-            Content::Timeline(timeline) => timeline.to_json().map_err(reason),
+            Content::Timeline(timeline) => timeline.to_json().map_err(explain),
             Content::Table(Table { header, rows }) => {
                 // 見出しを、最初の行にする。
-                json_lines(std::iter::once(header).chain(rows))
+                let all: Vec<_> = std::iter::once(header).chain(rows).collect();
+                lines(&all).map_err(explain)
             }
             Content::Drawing(Drawing { title, words, svg }) => {
                 // 題、説明、SVG を空行で区切る。SVG は最後なので、空行を含んでよい。
@@ -89,9 +90,9 @@ impl Content {
     /// [`Content::data`] の書いたデータを、`kind` の形式で読む。
     fn parse(kind: Kind, data: &str) -> Result<Content, String> {
         match kind {
-            Kind::Timeline => Timeline::from_json(data).map(Content::Timeline).map_err(reason),
+            Kind::Timeline => Timeline::from_json(data).map(Content::Timeline).map_err(explain),
             Kind::Table => {
-                let mut rows = serde_json::from_str::<Vec<_>>(data).map_err(reason)?.into_iter();
+                let mut rows = serde_json::from_str::<Vec<_>>(data).map_err(explain)?.into_iter();
                 let header = rows.next().ok_or("見出しの行がない")?;
                 Ok(Content::Table(Table { header, rows: rows.collect() }))
             }
@@ -110,14 +111,17 @@ impl Content {
 }
 
 /// エラーを、[`Error`] に添える理由の文にする。
-fn reason(error: impl ToString) -> String {
+fn explain(error: impl ToString) -> String {
     error.to_string()
 }
 
 /// 1 項目を 1 行に書いた JSON の配列。差分が、変わった項目の行だけになる。
-fn json_lines<T: Serialize>(items: impl Iterator<Item = T>) -> Result<String, String> {
-    let lines: Result<Vec<_>, _> = items.map(|item| serde_json::to_string(&item)).collect();
-    Ok(format!("[\n  {}\n]\n", lines.map_err(reason)?.join(",\n  ")))
+///
+/// # Errors
+/// JSON にできないとき。
+pub fn lines<T: Serialize>(all: &[T]) -> serde_json::Result<String> {
+    let lines = all.iter().map(serde_json::to_string).collect::<Result<Vec<_>, _>>()?;
+    Ok(format!("[\n  {}\n]\n", lines.join(",\n  ")))
 }
 
 /// 章の図と表を固定するスナップショットの、(名前, 中身)。
@@ -128,30 +132,34 @@ fn json_lines<T: Serialize>(items: impl Iterator<Item = T>) -> Result<String, St
 /// # Errors
 /// 名前が重なるとき。データから同じものを読み戻せないとき。
 pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Error> {
-    let mut texts = Vec::new();
-    let mut data = Vec::new();
+    // 人が差分で読むものと、本が読み戻すためだけのものに分けて集める。
+    let mut readable = Vec::new();
+    let mut raw = Vec::new();
     for (position, (Entry { name, kind, .. }, content)) in items.iter().enumerate() {
         let unpinnable = |reason| Error::Unpinnable { name: name.clone(), reason };
+        // 名前はファイル名になるので、重なると上書きしてしまう。
         if items[..position].iter().any(|(earlier, _)| earlier.name == *name) {
             return Err(unpinnable("同じ名前が章に 2 つある".to_owned()));
         }
 
-        let written = lossless(*kind, content).map_err(unpinnable)?;
-        let record = (format!("{name}.{}", kind.suffix()), written);
+        let data = lossless(*kind, content).map_err(unpinnable)?;
+        let record = (format!("{name}.{}", kind.suffix()), data);
+        // 時系列の JSON は読みにくいので、文字にしたものも添える。
         if *kind == Kind::Timeline && !is_cell_run(name) {
-            texts.push((format!("{name}.text"), content.text()));
+            readable.push((format!("{name}.text"), content.text()));
         }
         // 表は、データのままで読める。
         match kind {
-            Kind::Table => texts.push(record),
-            Kind::Timeline | Kind::Drawing => data.push(record),
+            Kind::Table => readable.push(record),
+            Kind::Timeline | Kind::Drawing => raw.push(record),
         }
     }
 
     // 一覧は、最後に置く。
-    let index = json_lines(items.iter().map(|(entry, _)| entry));
+    let entries: Vec<_> = items.iter().map(|(entry, _)| entry).collect();
+    let index = lines(&entries).map_err(explain);
     let index = index.map_err(|reason| Error::Unpinnable { name: INDEX.to_owned(), reason })?;
-    Ok([texts, data, vec![(INDEX.to_owned(), index)]].concat())
+    Ok([readable, raw, vec![(INDEX.to_owned(), index)]].concat())
 }
 
 /// 表のセルごとの実行につける、`表_行_列` の形の名前か。
@@ -207,7 +215,7 @@ impl Pinned {
     pub fn index(&self) -> Result<Vec<Entry>, Error> {
         let path = self.path(INDEX);
         let Some(data) = read(&path)? else { return Ok(Vec::new()) };
-        serde_json::from_str(&data).map_err(|error| Error::Malformed(path, reason(error)))
+        serde_json::from_str(&data).map_err(|error| Error::Malformed(path, explain(error)))
     }
 
     /// 一覧の 1 行が指す中身。
@@ -277,8 +285,8 @@ mod tests {
         }
 
         let with_content = |entry: Entry| (entry.clone(), pinned.content(&entry).unwrap());
-        let read: Vec<_> = pinned.index().unwrap().into_iter().map(with_content).collect();
-        assert_eq!(read, chapter());
+        let restored: Vec<_> = pinned.index().unwrap().into_iter().map(with_content).collect();
+        assert_eq!(restored, chapter());
         assert_eq!(pinned.paths().len(), records(&chapter()).unwrap().len());
     }
 
@@ -287,8 +295,11 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let pinned = Pinned::of(dir.path());
         std::fs::create_dir_all(&pinned.dir).unwrap();
+
+        // 章の 2 番目の項目は、表 `ways` である。まだ保存していない。
         let (table, _) = &chapter()[1];
         assert!(matches!(pinned.content(table), Err(Error::Missing(_))));
+
         // JSON としては読めるが、見出しの行がない。
         std::fs::write(pinned.path("ways.cells"), "[]").unwrap();
         assert!(matches!(pinned.content(table), Err(Error::Malformed(..))));

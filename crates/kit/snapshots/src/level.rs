@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub const PLAYGROUND: &str = "crates/tools/playground";
 
 /// 課題での、読者の役割。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
     /// 手を選んで、性質を破る
@@ -19,7 +19,7 @@ pub enum Role {
 }
 
 /// 固定した 1 つの課題。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Level {
     /// 原稿の指示とアドレスに書く名前

@@ -24,7 +24,7 @@ mod slider;
 pub mod source;
 
 pub use error::Error;
-pub use format::{Content, Entry, Kind, Pinned, is_cell_run, read, records};
+pub use format::{Content, Entry, Kind, Pinned, is_cell_run, lines, read, records};
 pub use level::{Design, Level, PLAYGROUND, Role};
 pub use provenance::Provenance;
 pub use slider::{Knob, Slide, Slider};

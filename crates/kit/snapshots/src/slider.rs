@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::provenance::Provenance;
 
 /// 固定した 1 つの図。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Slider {
     /// 図の出どころ
@@ -19,7 +19,7 @@ pub struct Slider {
 }
 
 /// つまみ。値は、どれも [`Knob::unit`] の 1000 分の 1 で数える。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Knob {
     /// 動かす量の名前
@@ -37,7 +37,7 @@ pub struct Knob {
 }
 
 /// 1 組の値で実行した結果。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Slide {
     /// 時間の長さに比例した図。大きさと時間軸は、値によらない

@@ -15,6 +15,7 @@ struct Phrase {
 }
 
 impl Phrase {
+    /// 印の言葉 `label` と、文の続き `predicate` から作る。
     fn new(label: &str, predicate: &str) -> Phrase {
         Phrase { label: label.to_owned(), predicate: predicate.to_owned() }
     }
@@ -32,6 +33,7 @@ impl Sketch {
         let Exchange { call, reply, .. } = exchange;
         let is_for_lock = destination(call) == LOCK;
         self.drop_belief(event.lane, exchange);
+        // ロックサーバーとのやりとりは、どの図にも描く。
         if !is_for_lock && !self.view.shows(call.verb()) {
             return;
         }
@@ -45,10 +47,18 @@ impl Sketch {
             (Call::Ask(request), Some(reply)) if is_for_lock => {
                 self.lock(event, exchange, request, reply, before.lease(event.at));
             }
-            (Call::Ask(request), Some(reply)) if request.value().is_some() => {
-                self.write(event, exchange, request, reply, before, is_repeat);
-            }
-            (Call::Ask(request), Some(reply)) => self.read(event.lane, request, reply),
+            // ストアへのリクエストは、書く値があれば書き込みで、なければ読み取りである。
+            (Call::Ask(request), Some(reply)) => match request.value() {
+                Some(value) => {
+                    self.say_arrival(event, request);
+                    let comparison = self.comparison(request, reply, before.max_token());
+                    self.write(event.lane, exchange, value, comparison, is_repeat);
+                }
+                None if exchange.delivery == Delivery::Landed => {
+                    self.stray_read(event.lane, exchange);
+                }
+                None => self.read(event.lane, request, reply),
+            },
             (Call::Ship { quantity, .. }, _) => {
                 self.ship(event.lane, exchange, quantity, is_repeat)
             }
@@ -62,7 +72,13 @@ impl Sketch {
     /// 解放を送るか、トークンが古いと聞いたら、もう持っているつもりではない。
     /// 図に描かない呼び出しでも同じである。
     fn drop_belief(&mut self, lane: Lane, Exchange { call, reply, delivery }: Exchange) {
-        let is_fenced = delivery.is_heard() && matches!(reply, Some(Reply::Stale { .. }));
+        // 図に描く呼び出しなら、遅れた応答は、届いたときに `hear` が扱う。
+        let is_heard_now = if self.view.shows(call.verb()) {
+            delivery == Delivery::Prompt
+        } else {
+            delivery.is_heard()
+        };
+        let is_fenced = is_heard_now && matches!(reply, Some(Reply::Stale { .. }));
         // 滞っていた解放は、送ったときに数えてある。
         let is_releasing = call.verb() == Verb::Release && delivery != Delivery::Landed;
         if is_fenced || is_releasing {
@@ -79,8 +95,7 @@ impl Sketch {
                 self.pen.say("応答は、途中で失われた。");
                 self.setup.timeout()
             }
-            // 残りは、応答がそもそも返らない届き方である。
-            _ => self.setup.timeout(),
+            Delivery::Dropped | Delivery::Held | Delivery::Interrupted(_) => self.setup.timeout(),
         };
         let step = self.pen.number();
         self.unheard.push(Unheard { at: event.at + delay, lane: event.lane, exchange, step });
@@ -88,6 +103,7 @@ impl Sketch {
 
     /// 遅れた応答か、タイムアウトを描く。
     pub(crate) fn hear(&mut self, Unheard { lane, exchange, step, .. }: Unheard) {
+        // 遅れて届く応答がなければ、送った側に見えるのはタイムアウトである。
         let (Delivery::ReplyLate(_), Some(reply)) = (exchange.delivery, exchange.reply) else {
             self.mark(lane, "タイムアウト", "は応答を待ちきれず、タイムアウトした。");
             return;
@@ -95,9 +111,7 @@ impl Sketch {
         let is_yes = matches!(reply, Reply::Granted { .. } | Reply::Ok | Reply::Value(_));
         self.pen.arrow_since(step, [destination(exchange.call), lane.label()], is_yes, "応答");
         self.pen.say(&format!("遅れていた応答が、{lane} に届いた。"));
-        if let Reply::Granted { token, .. } = reply {
-            self.actor(lane).belief = Some(token);
-        }
+        self.update_belief(lane, reply);
     }
 
     /// 応答のない呼び出しを描く。滞ったものは、届いたときに矢印を引けるように控える。
@@ -111,6 +125,7 @@ impl Sketch {
         let fate = match exchange.delivery {
             Delivery::Held => "まだ届いていない",
             Delivery::Dropped => "途中で失われた",
+            // 応答のない届き方の残りは、`Interrupted` である。
             _ => "応答の前に、相手が落ちた",
         };
         if exchange.delivery == Delivery::Held {
@@ -127,6 +142,7 @@ impl Sketch {
                 Verb::Renew => "延長",
                 Verb::Release => "解放",
                 Verb::Read => "読み取り",
+                // 通信する呼び出しの残りは、`Ship` である。
                 _ => "出荷の依頼",
             };
             return noun.to_owned();
@@ -173,12 +189,14 @@ impl Sketch {
         let is_waiting = exchange.is_turned_away() && !self.monitor.is_own_lease(event.at, lane);
         self.actor(lane).is_waiting = is_waiting;
 
+        // 拒否として描くのは、待たされた取得と、拒否された解放である。
         let is_refusal =
             is_waiting || matches!((request, reply), (Request::Release { .. }, Reply::Refused));
         if is_refusal && self.omits_refusal(event, exchange, was_waiting && is_waiting) {
             return;
         }
 
+        // 成功した取得は、結末の文のために控える。
         if let (Request::Acquire { .. }, Reply::Granted { .. }) = (request, reply) {
             self.grants.push((event.at, lane));
         }
@@ -186,21 +204,22 @@ impl Sketch {
         self.draw_phrase(lane, exchange, phrase, !is_refusal);
 
         // 持っているつもりかどうかは、応答を聞いて初めて変わる。遅れた応答は、`hear` が扱う。
-        if exchange.delivery == Delivery::Prompt {
-            self.update_belief(event, reply, is_refusal);
+        // 注文のないプロセスは筋書きが動かしているので、`BUSY` を聞いても考えを変えない。
+        let is_ignored = event.order.is_none() && matches!(reply, Reply::Busy { .. });
+        if exchange.delivery == Delivery::Prompt && !is_ignored {
+            self.update_belief(lane, reply);
         }
     }
 
-    /// 持っているつもりのトークンを、ロックサーバーの応答 `reply` に合わせる。
-    fn update_belief(&mut self, event: &Event, reply: Reply, is_refusal: bool) {
-        let actor = self.actor(event.lane);
+    /// `lane` が持っているつもりのトークンを、いま聞いた応答 `reply` に合わせる。
+    fn update_belief(&mut self, lane: Lane, reply: Reply) {
+        let actor = self.actor(lane);
         actor.belief = match reply {
             Reply::Granted { token, .. } => Some(token),
-            // 使用中なのが自分のリースなら、ワーカーは、取得できていたと知る。
-            // 注文のある出来事が、ワーカーのものである。
-            Reply::Busy { token, .. } if !is_refusal && event.order.is_some() => Some(token),
-            Reply::Busy { .. } => actor.belief,
-            _ => None,
+            // 待たされていないなら、使用中なのは自分のリースで、取得できていたと知る。
+            Reply::Busy { token, .. } if !actor.is_waiting => Some(token),
+            Reply::Refused | Reply::Stale { .. } | Reply::Error => None,
+            Reply::Busy { .. } | Reply::Ok | Reply::Value(_) => actor.belief,
         };
     }
 
@@ -208,9 +227,9 @@ impl Sketch {
     fn omits_refusal(&self, event: &Event, exchange: Exchange, is_again: bool) -> bool {
         // 注文を処理しているワーカーが繰り返す取得の拒否は、最初の 1 回だけを描く。
         // 途中の実行では、どれも読者の選んだ手なので省かない。
-        let is_repeat = is_again && event.order.is_some() && !self.view.is_live();
+        let is_retry = is_again && event.order.is_some() && !self.view.is_live();
         // 通信の故障があった拒否は、どの図でも描く。
-        exchange.delivery == Delivery::Prompt && (is_repeat || !self.view.shows_refusals)
+        exchange.delivery == Delivery::Prompt && (is_retry || !self.view.shows_refusals)
     }
 
     /// `phrase` を、滞っていたリクエストなら矢印に、そうでなければ送った側の印にする。
@@ -290,9 +309,17 @@ impl Sketch {
         }
     }
 
+    /// 滞っていた読み取りの到着を描く。送った側はもう待っていないので、在庫は伝わらない。
+    fn stray_read(&mut self, lane: Lane, exchange: Exchange) {
+        let is_accepted = matches!(exchange.reply, Some(Reply::Value(_)));
+        self.arrive(lane, exchange, "", is_accepted, &verdict_label(is_accepted, None));
+        self.pen.say(&format!("滞っていた {lane} の読み取りが届いた。"));
+    }
+
     /// 届いた読み取りを描く。トークンを添えた読み取りは、登録を兼ねる。
     fn read(&mut self, lane: Lane, request: Request, reply: Reply) {
         let ends = [lane.label(), STOCK];
+        // 在庫が返らなければ、登録の拒否として描く。
         let Reply::Value(stock) = reply else {
             let comparison = self.comparison(request, reply, None);
             self.pen.arrow(ends, false, &verdict_label(false, comparison));
@@ -331,20 +358,16 @@ impl Sketch {
         }
     }
 
-    /// 届いた書き込みを描く。`is_repeat` は、ストアが反映済みの注文として無視したかである。
+    /// 届いた `value` の書き込みの結果を描く。`comparison` は、理由として添える式である。
+    /// `is_repeat` は、ストアが反映済みの注文として無視したかである。
     fn write(
         &mut self,
-        event: &Event,
+        lane: Lane,
         exchange: Exchange,
-        request: Request,
-        reply: Reply,
-        before: &Monitor,
+        value: u64,
+        comparison: Option<String>,
         is_repeat: bool,
     ) {
-        let lane = event.lane;
-        // `exchange` は、値のあるリクエストだけをここに渡す。
-        let value = request.value().unwrap_or_default();
-        self.say_arrival(event, request);
         let sent = format!("書込 {value}");
         if is_repeat {
             self.pen.say("反映済みの注文なので、在庫は変わらない。");
@@ -352,8 +375,7 @@ impl Sketch {
             return;
         }
 
-        let is_accepted = reply == Reply::Ok;
-        let comparison = self.comparison(request, reply, before.max_token());
+        let is_accepted = exchange.reply == Some(Reply::Ok);
         if let Some(comparison) = &comparison {
             self.pen.say(&format!("{comparison} なので"));
         }
@@ -363,6 +385,7 @@ impl Sketch {
             self.pen.say("拒否され、在庫は変わらない。");
             self.rejected.push(format!("{lane} の {value} は拒否され、"));
         }
+        // `rejected` とともに、結末の文で使う。
         self.is_last_accepted = is_accepted;
         self.arrive(lane, exchange, &sent, is_accepted, &verdict_label(is_accepted, comparison));
     }
@@ -416,7 +439,7 @@ impl Sketch {
     }
 }
 
-/// 呼び出しの宛先のレーン。
+/// 呼び出しの宛先のレーン。通信しない呼び出し(検品や時計)も倉庫になるが、矢印は引かない。
 pub(crate) fn destination(call: Call) -> &'static str {
     match call {
         Call::Ask(request) if request.role() == Role::Lock => LOCK,

@@ -32,6 +32,7 @@ impl Sketch {
                         self.pen.effect(effect);
                     }
                 }
+                // 図の問わない害と、仕様からの逸脱には、印をつけない。
                 _ => {}
             }
         }
@@ -95,38 +96,50 @@ impl Sketch {
             [.., (_, only)] => format!("最後にロックを取得したのは {only} だった"),
         }
     }
+
+    /// 結末で述べる害。印をつけた害のうち、在庫に出たものを優先し、なければ最初のものにする。
+    /// どの害にも印をつけていなければ、実行の全体から探す。
+    fn harm_to_tell(&self, story: &Story) -> Option<Harm> {
+        if self.harms.is_empty() {
+            return story.harm(self.view.properties).map(|(_, harm)| harm);
+        }
+        let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
+        let harm_at_store = self.harms.iter().find(|harm| at_store.has(harm.property()));
+        harm_at_store.or(self.harms.first()).cloned()
+    }
+
+    /// 最後の手に示す `harm` の印。
+    fn closing_effect(&self, harm: &Harm) -> Effect {
+        let mut effect = self.effect_of(harm);
+        // 害の出たレーンが図になければ、どの図にもある「ロック」のレーンに置く。
+        if !self.pen.has_lane(&effect.lane) {
+            effect.lane = LOCK.to_owned();
+        }
+        effect
+    }
 }
 
-/// 結末の文を添えて、図を仕上げる。在庫に出た害があれば、それを述べる。
+/// 結末の文を添えて、図を仕上げる。害があれば、それを述べる。
 pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
-    // 述べる害を選ぶ。在庫に出たものがなければ、最初に印をつけたものにする。
-    let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
-    let harm_at_store = sketch.harms.iter().find(|harm| at_store.has(harm.property()));
-    let mut harm = harm_at_store.or(sketch.harms.first()).cloned();
+    let harm = sketch.harm_to_tell(story);
 
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
     // その手はもう終えてあるので、印は、図を仕上げてから足す。
-    let mut last_effect = None;
-    if harm.is_none()
-        && let Some((_, unmarked)) = story.harm(sketch.view.properties)
-    {
-        let mut effect = sketch.effect_of(&unmarked);
-        // 害の出たレーンが図になければ、どの図にもある「ロック」のレーンに置く。
-        if !sketch.pen.has_lane(&effect.lane) {
-            effect.lane = LOCK.to_owned();
-        }
-        last_effect = Some(effect);
-        harm = Some(unmarked);
-    }
+    let unmarked = harm.as_ref().filter(|_| sketch.harms.is_empty());
+    let last_effect = unmarked.map(|harm| sketch.closing_effect(harm));
 
     // 結末の文には、句点をつけない。
     let outcome = match harm {
         Some(harm) => harm.to_string().trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),
     };
-    let unit = sketch.unit.name.to_owned();
-    let mut timeline =
-        Timeline { unit, outcome, to_scale: sketch.view.to_scale, ..sketch.pen.finish() };
+    let mut timeline = Timeline {
+        unit: sketch.unit.name.to_owned(),
+        outcome,
+        to_scale: sketch.view.to_scale,
+        ..sketch.pen.finish()
+    };
+
     // 手 0 には、印を置けない。
     if let Some(effect) = last_effect
         && let [_, .., last] = &mut timeline.steps[..]

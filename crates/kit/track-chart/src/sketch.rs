@@ -19,6 +19,7 @@ pub(crate) const WAREHOUSE: &str = "倉庫";
 
 /// 図の時刻の単位。
 pub(crate) struct Unit {
+    /// 時刻に添える呼び名
     pub(crate) name: &'static str,
     /// 1 単位の長さ
     length: Ms,
@@ -164,6 +165,7 @@ impl Sketch {
         if self.monitor.stock() != before.stock() {
             self.written = Some(self.pen.number());
         }
+        // 次の読み取りを同じ手に含めるなら、手を開けたままにする。
         if !self.is_folded(event, next) {
             self.end_event(at);
         }
@@ -185,16 +187,19 @@ impl Sketch {
         }
     }
 
+    /// 停止を描く。持っているつもりのトークンは、そのまま残る。
     fn pause(&mut self, lane: Lane) {
         self.actor(lane).stop = Some(Stop::Paused);
         self.mark(lane, "停止", "が止まった。止まったことに自分では気づけない。");
     }
 
+    /// 停止からの再開を描く。
     fn resume(&mut self, lane: Lane) {
         self.actor(lane).stop = None;
         self.mark(lane, "再開", "が再開した。止まったところから続ける。");
     }
 
+    /// クラッシュを描く。プロセスの覚えていたことは、すべて消える。
     fn crash(&mut self, lane: Lane) {
         *self.actor(lane) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
         // 落ちたプロセスには、遅れた応答もタイムアウトも届かない。
@@ -205,6 +210,7 @@ impl Sketch {
     /// サーバーの再起動を描く。最後の記録を失うものは、巻き戻りとして描く。
     fn restart(&mut self, restart: Restart) {
         let server = if restart.role == Role::Lock { LOCK } else { STOCK };
+        // 在庫を見せない図では、ストアの再起動を描かない。
         if !self.pen.has_lane(server) {
             return;
         }
@@ -222,9 +228,9 @@ impl Sketch {
 
     /// 時計が `by` ミリ秒だけ飛んだことを描く。負なら、戻っている。
     fn step_clock(&mut self, clock: Clock, by: i64) {
-        let verb = if by < 0 { "戻った" } else { "進んだ" };
+        let direction = if by < 0 { "戻った" } else { "進んだ" };
         let label = &format!("時計 {:+}", by / self.unit.length as i64);
-        let predicate = format!("の時計が {}{verb}。", self.when(by.unsigned_abs()));
+        let predicate = format!("の時計が {}{direction}。", self.when(by.unsigned_abs()));
         match clock {
             Clock::Worker(lane) => self.mark(lane, label, &predicate),
             Clock::Lock => self.pen.mark(LOCK, label, &format!("ロックサーバー{predicate}")),
@@ -233,13 +239,13 @@ impl Sketch {
 
     /// `event` が取得で、`next` の読み取りを同じ手に含めるか。
     fn is_folded(&self, event: &Event, next: Option<&Event>) -> bool {
-        let verb = |event: &Event| match event.what {
+        let verb_of = |event: &Event| match event.what {
             What::Exchanged(exchange) => Some(exchange.call.verb()),
             _ => None,
         };
         let is_read_next =
-            next.is_some_and(|it| it.lane == event.lane && verb(it) == Some(Verb::Read));
-        self.view.folds_reads && verb(event) == Some(Verb::Acquire) && is_read_next
+            next.is_some_and(|it| it.lane == event.lane && verb_of(it) == Some(Verb::Read));
+        self.view.folds_reads && verb_of(event) == Some(Verb::Acquire) && is_read_next
     }
 
     /// 時刻 `now` までにひとりでに起きること、つまり失効と、応答やタイムアウトの到着を描く。
@@ -300,7 +306,8 @@ impl Sketch {
     fn show_lock(&mut self, at: Ms) {
         let lease = self.monitor.lease(at);
         let previous = std::mem::replace(&mut self.lease, lease);
-        // 期限のないロックでは、期限が `Ms::MAX` になっている。
+
+        // 事実の欄を書く。期限のないロックでは、期限が `Ms::MAX` になっている。
         let expiry = lease.filter(|it| it.expiry < Ms::MAX).map(|it| self.time(it.expiry));
         self.pen.fact("持ち主", lease.map_or("(空き)", |lease| lease.lane.label()));
         self.pen.fact("期限", &or_dash(expiry));
@@ -308,6 +315,7 @@ impl Sketch {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
 
+        // 帯を描く。期限のないリースには、期限を添えない。
         let Some(Lease { lane, token, .. }) = lease else {
             self.pen.look(LOCK, State::idle("(空き)"));
             return;
@@ -321,6 +329,7 @@ impl Sketch {
             Some(it) if it.lane == lane && it.token == token => {
                 self.pen.look(LOCK, bar.going_on(until.trim_start()));
             }
+            // 新しいリースでは、帯を引き直す。
             _ => self.pen.look(LOCK, bar),
         }
     }
@@ -370,6 +379,7 @@ impl Sketch {
     fn show_machine(&mut self, at: Ms) {
         let inspecting = self.actors.iter().filter(|(_, actor)| at < actor.inspecting_until);
         let names: Vec<&str> = inspecting.map(|(lane, _)| lane.label()).collect();
+        // 帯の色は 1 つなので、検品が重なったら、最後のプロセスの色にする。
         let state = match names.last() {
             Some(last) => State::solid(&names.join(" と ")).by(last),
             None => State::idle("(空き)"),
@@ -408,7 +418,7 @@ fn lanes(actors: &BTreeMap<Lane, Actor>, view: View) -> Vec<chart::Lane> {
     lanes
 }
 
-/// A と B は、本のほかの図と同じ色にする。
+/// プロセスのレーン。`tone` は色の番号で、A と B は、本のほかの図と同じ色にする。
 fn actor_lane(lane: Lane) -> chart::Lane {
     let tone = match lane {
         Lane::A => 1,

@@ -35,6 +35,7 @@ const BACKLOG: usize = 1_024;
 
 /// 子プロセスの側。`words` が `--judge steps 1 2` のような判定の指示でなければ、`None` を返す。
 pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
+    // どの判定の間も、親に `alive` を知らせ続ける。
     let subject = &Beating { subject, last: Cell::new(Instant::now()) };
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
@@ -140,7 +141,7 @@ impl Subject for Beating<'_> {
 }
 
 /// 子プロセスの終わり方。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Ending {
     /// すべて通った
     Passed,
@@ -183,6 +184,7 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
         }
     }
 
+    // 判定を終えた子だけが、`PASSED` か `FAILED` で終了する。
     let status = process.wait()?;
     let ending = match status.code().and_then(|code| u8::try_from(code).ok()) {
         Some(PASSED) => Ending::Passed,

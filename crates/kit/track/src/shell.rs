@@ -35,6 +35,8 @@ const INSPECTION: Ms = 4_000;
 
 /// エラーは、そのまま読者に見せる文である。
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
+/// 処理を待っているリクエストと、その応答の送り先。
+type Pending = (Request, Sender<Reply>);
 
 /// コマンドラインの引数に従って、`program` を動かす。
 pub fn main(program: Program) -> ExitCode {
@@ -88,6 +90,7 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
     // 記録から状態を戻し終えてから、待ち受ける。
     let first = Input::Boot { role, ttl, records };
     let mut server = subject.instance(&first)?;
+    // 起動への応答は、返す相手がいないので捨てる。
     execute(&mut *server, &first, &mut file)?;
 
     let requests = listen(port, &address_file)?;
@@ -103,7 +106,7 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
 }
 
 /// `port` で待ち受け、そのアドレスを `address_file` に書く。届いたリクエストが並ぶ列を返す。
-fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<(Request, Sender<Reply>)>> {
+fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<Pending>> {
     let listener = process::announce(port)?;
     fs::write(address_file, listener.local_addr()?.to_string())?;
     let (queue, requests) = mpsc::channel();
@@ -160,12 +163,10 @@ fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome
     Ok(reply)
 }
 
-/// リクエストと、応答の送り先を入れる列。
-type Queue = Sender<(Request, Sender<Reply>)>;
-
 /// 開いたままの nc がほかのクライアントを待たせないように、接続ごとにスレッドを作る。
-fn accept(listener: &TcpListener, queue: &Queue) {
+fn accept(listener: &TcpListener, queue: &Sender<Pending>) {
     thread::scope(|scope| {
+        // 受け付けに失敗した接続は飛ばして、待ち受けを続ける。
         for socket in listener.incoming().flatten() {
             scope.spawn(move || converse(&socket, queue));
         }
@@ -173,7 +174,7 @@ fn accept(listener: &TcpListener, queue: &Queue) {
 }
 
 /// 接続が閉じるまで、1 行のリクエストに 1 行の応答を返す。
-fn converse(mut socket: &TcpStream, queue: &Queue) -> io::Result<()> {
+fn converse(mut socket: &TcpStream, queue: &Sender<Pending>) -> io::Result<()> {
     let mut reader = BufReader::new(socket);
     while let Some(line) = read_line(&mut reader)? {
         let reply = submit(&line, queue).unwrap_or(Reply::Error);
@@ -183,7 +184,7 @@ fn converse(mut socket: &TcpStream, queue: &Queue) -> io::Result<()> {
 }
 
 /// `line` のリクエストを列に入れて、応答を待つ。行を読めないか、サーバーが終了する途中なら `None`。
-fn submit(line: &str, queue: &Queue) -> Option<Reply> {
+fn submit(line: &str, queue: &Sender<Pending>) -> Option<Reply> {
     let request = line.parse().ok()?;
     let (client, reply) = mpsc::channel();
     queue.send((request, client)).ok()?;
@@ -197,6 +198,8 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
     let mut worker = subject.instance(&input)?;
     let boot = Instant::now();
     let mut console = Console { last: Progress::Going };
+
+    // ワーカーが注文を終えるまで、呼び出しを 1 つ受け取っては、その答えを次の入力にする。
     loop {
         let call = match worker.feed(&input) {
             Output::Call { call, .. } => call,
@@ -244,10 +247,13 @@ struct Console {
 }
 
 /// ワーカーが先へ進めるか。進めないなら、そのわけ。
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 enum Progress {
+    /// 待たされていない
     Going,
+    /// ロックが使用中である
     Busy,
+    /// サーバーから応答がない
     Unanswered,
 }
 

@@ -25,7 +25,7 @@ pub struct Compared<M, W> {
 }
 
 /// stateright が数えたもの。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Counted {
     /// 違う状態の数。初めの状態も数える
     pub states: usize,

@@ -25,8 +25,8 @@ const LONGEST_MESSAGE: usize = 300;
 const FIX_READY: &str = "v は 1、kind は lease、auto、session のどれか、\
     時間は 1 時間までのミリ秒で書き、\
     ほかのキーは can、ttl_ms、early_ms、late_ms、backoff_ms、library から選ぶ";
-const FIX_CAN: &str = "can は wait、renew、check、lost、cancel、reenter、threads、read、write から選び、\
-    read と write は組で書く";
+const FIX_CAN: &str = "can は wait、renew、check、lost、cancel、reenter、threads、read、write \
+    から選び、read と write は組で書く";
 const FIX_REPLY: &str = "id は受け取った整数、r は yes、no、unknown のどれか、\
     token は 10 進数の文字列、value は整数で書く";
 
@@ -71,6 +71,7 @@ impl Adapter {
         serial: u64,
         messages: &Sender<Message>,
     ) -> Result<Adapter> {
+        // `stdin`、`stdout`、`stderr` は子に渡す端で、残りは手元に置く端である。
         let (stdin, input) = io::pipe()?;
         let (output, stdout) = io::pipe()?;
         let (errors, stderr) = io::pipe()?;
@@ -79,14 +80,15 @@ impl Adapter {
         let process = spawned.map_err(|error| Error::Spawn(program, cause(&error)))?;
 
         // 2 つの出力を、それぞれのスレッドで読む。標準エラー出力は、どの行もログとして読む。
-        let ignore: Parser = |_| None;
         let log = Arc::default();
-        for (pipe, parser) in [(errors, ignore), (output, parse as Parser)] {
+        let start_reading = |pipe, parser: Parser| {
             let log = Arc::clone(&log);
             let messages = messages.clone();
             let send = move |at, line| messages.send(Message { serial, at, line }).is_ok();
-            std::thread::Builder::new().spawn(move || read(pipe, parser, &log, send))?;
-        }
+            std::thread::Builder::new().spawn(move || read(pipe, parser, &log, send))
+        };
+        start_reading(errors, |_| None)?;
+        start_reading(output, parse)?;
         Ok(Adapter { process, serial, is_ready: false, seen: 0, input, log })
     }
 
@@ -110,9 +112,11 @@ fn note(kept: &mut String, line: &str) {
     // `Error` にも `error` にも一致するよう、頭の文字は比べない。
     let is_error = |line: &str| ["rror", "xception", "panic"].iter().any(|it| line.contains(it));
     // スタックトレースの続きや、実行系のバージョンの行で、例外の行を消さない。
-    let is_frame = line.starts_with([' ', '\t']);
-    if !line.trim().is_empty() && (!is_error(kept) || (is_error(line) && !is_frame)) {
-        *kept = line.trim().chars().take(LONGEST_MESSAGE).collect();
+    let is_new_error = is_error(line) && !line.starts_with([' ', '\t']);
+    let may_replace = is_new_error || !is_error(kept);
+    let line = line.trim();
+    if may_replace && !line.is_empty() {
+        *kept = line.chars().take(LONGEST_MESSAGE).collect();
     }
 }
 
@@ -139,6 +143,8 @@ fn read(
         let text = String::from_utf8_lossy(&bytes);
         // 短い行ばかりでもすぐ上限に届くよう、1 行ごとに 64 バイトを上乗せする。
         volume += bytes.len() + 64;
+
+        // ログは送らず、エラーメッセージのために控える。
         let Some(line) = parser(&text) else {
             note(&mut locked(log), &text);
             continue;
@@ -160,16 +166,16 @@ fn parse(text: &str) -> Option<Result<Line>> {
     // JSON のログと見分けるため、知っている `r` がある行と、`id` も `r` もある行を応答とする。
     let is_reply =
         Answer::deserialize(&json["r"]).is_ok() || json.get("id").and(json.get("r")).is_some();
-    // プロトコルに合わない行では `line` が `None` になり、`remedy` がその直し方になる。
-    let (line, remedy) = match json["ev"].as_str() {
+    // プロトコルに合わない行は、直し方を添えたエラーにする。
+    let line = match json["ev"].as_str() {
         // `thread` を省いた通知は、スレッド 0 のものである。
-        Some("lost") => return Some(Ok(Line::Lost(json["thread"].as_u64().unwrap_or(0)))),
-        Some("ready") if !has_sound_capabilities(&json) => (None, FIX_CAN),
-        Some("ready") => (ready(json), FIX_READY),
-        _ if is_reply => (reply(&json), FIX_REPLY),
+        Some("lost") => Ok(Line::Lost(json["thread"].as_u64().unwrap_or(0))),
+        Some("ready") if !has_sound_capabilities(&json) => Err(FIX_CAN),
+        Some("ready") => ready(json).ok_or(FIX_READY),
+        _ if is_reply => reply(&json).ok_or(FIX_REPLY),
         _ => return None,
     };
-    Some(line.ok_or_else(|| Error::Malformed(printable(text.trim()), remedy)))
+    Some(line.map_err(|remedy| Error::Malformed(printable(text.trim()), remedy)))
 }
 
 /// `can` が知っている名前だけからなり、`read` と `write` が組になっているか。

@@ -47,6 +47,7 @@ impl Nemesis {
     pub fn trap(self, scenario: Scenario) -> Trap {
         use Nemesis::*;
         match self {
+            // 待つ取得は、サーバーに届いたあとでキャンセルする。
             Abandon if scenario == Scenario::Wait => Trap::HoldReply,
             PauseBefore | DelayRequest | DropRequest | Abandon => Trap::Hold,
             PauseAfter | Kill | DelayReply | Slow | Slower => Trap::HoldReply,
@@ -104,6 +105,7 @@ impl Sweep {
         if let Some(node) = node {
             suffix += &format!("/node{}", node + 1);
         }
+        // `Check` は既定の続きなので、名前に入れない。
         if sequel != Sequel::Check {
             suffix += &format!("/{}", word(sequel));
         }
@@ -164,6 +166,7 @@ impl Case {
     /// `scenario` を `plot` の手順で試す場合。名前は、この 2 つから決まる。
     pub fn new(scenario: Scenario, plot: Plot) -> Case {
         use Plot::*;
+        // ノードの番号は、内部では 0 から、名前の中では 1 から数える。
         let suffix = match plot {
             Basic if scenario == Scenario::Threads => "/basic",
             Contend if scenario == Scenario::Threads => "/contend",

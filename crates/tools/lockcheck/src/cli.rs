@@ -123,12 +123,15 @@ pub fn arguments() -> String {
 
 /// 読めない引数を、日本語の 1 文にする。
 pub fn refusal(error: &clap::Error) -> String {
+    // エラーの種類によっては、ない項目がある。ない項目は、空の文字列にする。
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
-    // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。
+    // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。最初の名前だけを使う。
     let name = |kind| harmless(context(kind).split([' ', ',']).next().unwrap_or_default());
     let value = harmless(&context(ContextKind::InvalidValue));
+    let culprit = name(InvalidArg);
+
     // 英字の名前には、続く助詞との間の空白も含めておく。
-    let argument = match name(InvalidArg).as_str() {
+    let argument = match culprit.as_str() {
         "<COMMAND>..." => "-- のあとのコマンド".to_owned(),
         "<LANGUAGE>" => "言語".to_owned(),
         other => format!("{other} "),
@@ -145,13 +148,15 @@ pub fn refusal(error: &clap::Error) -> String {
         InvalidValue | ValueValidation | TooManyValues => {
             format!("{argument}に {value} は指定できない")
         }
-        ArgumentConflict if name(PriorArg) == name(InvalidArg) => {
+        ArgumentConflict if name(PriorArg) == culprit => {
             format!("{argument}は 1 回しか書けない")
         }
         ArgumentConflict => format!("{argument}と {} は一緒に書けない", name(PriorArg)),
         MissingRequiredArgument => format!("{argument}が書かれていない"),
         _ => "引数を読めない".to_owned(),
     };
-    let guide = if argument == "--scenario " { "scenarios" } else { "--help" };
+
+    // 筋書きの名前の一覧は、`scenarios` が表示する。
+    let guide = if culprit == "--scenario" { "scenarios" } else { "--help" };
     format!("{problem}ので、lockcheck {guide} で書き方を確かめる。")
 }

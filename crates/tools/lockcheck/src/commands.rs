@@ -137,8 +137,10 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
 /// 開けるファイルの数を、ハードリミットの範囲で [`FILES`] まで上げる。
 fn raise_file_limit() {
     let limit = getrlimit(Resource::Nofile);
-    // `None` は、無制限を表す。すでに十分に大きければ、下げない。
-    let current = limit.current.map(|it| it.max(limit.maximum.unwrap_or(FILES).min(FILES)));
+    // どちらのリミットでも、`None` は無制限を表す。
+    let wanted = limit.maximum.unwrap_or(FILES).min(FILES);
+    // すでに十分に大きければ、下げない。
+    let current = limit.current.map(|it| it.max(wanted));
     // 上げられなくても、接続の少ないクライアントなら足りる。
     let _ = setrlimit(Resource::Nofile, Rlimit { current, ..limit });
 }
@@ -150,8 +152,10 @@ fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
     if expected.is_some() {
         text += "\n--expect の成績表と比べた。\n";
         // 不合格か判定できずで、説明のあるものだけを挙げる。
-        for it in checks.iter().filter(|it| it.mark > Mark::NotTried && !it.message.is_empty()) {
-            text += &format!("  {} {}: {}\n", it.mark.sign(), it.name, it.message);
+        for row in &checks {
+            if row.mark > Mark::NotTried && !row.message.is_empty() {
+                text += &format!("  {} {}: {}\n", row.mark.sign(), row.name, row.message);
+            }
         }
     }
 

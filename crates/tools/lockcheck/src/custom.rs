@@ -45,6 +45,8 @@ impl Custom {
         let mut command = Command::new("/bin/sh");
         command.args(["-c", &self.line]).stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         self.process = Some(sandbox.spawn_group(&mut command)?);
+
+        // 待つ間にサーバーが終了したら、すぐにエラーにする。
         let what = "--start のサーバーが {port} で待ち受けるか、127.0.0.1:ポート と出力するの";
         sandbox.wait_until(what, |_| self.check().map(|()| self.address().connect().is_ok()))?;
         Ok(self.address())
@@ -57,6 +59,7 @@ impl Custom {
         let connection = self.address().connect();
         self.process = None;
         if let Ok(mut connection) = connection {
+            // 切れるまで読み捨てる。エラーでもタイムアウトでも、待つのをやめるだけである。
             let _ = connection.set_read_timeout(Some(DYING));
             let _ = std::io::copy(&mut connection, &mut std::io::sink());
         }

@@ -76,6 +76,7 @@ impl Planner<'_> {
 
     /// `scenario` の、初めから決まっている場合。
     pub fn cases(&self, scenario: Scenario) -> Cases {
+        // サーバーの故障は、A が持っている間(`held`)か、解放したあと(`free`)に起こす。
         let held = |fault, node| Plot::Upset { fault, node, is_held: true };
         let free = |fault| Plot::Upset { fault, node: None, is_held: false };
         let plots = match scenario {
@@ -95,6 +96,7 @@ impl Planner<'_> {
                 Plot::Sibling(Sequel::Release),
             ],
             Split => (0..self.nodes).map(Plot::Minority).collect(),
+            // Redlock では、全体の再起動のほかに、1 ノードずつ記録を失わせる。
             Restart if self.server.private() == Some(server::Kind::Redlock) => {
                 let wipes = (0..self.nodes).map(|node| held(Fault::Wipe, Some(node)));
                 wipes.chain([held(Fault::Restart, None)]).collect()
@@ -194,6 +196,7 @@ impl Planner<'_> {
         let mut ranked = Vec::new();
         for (order, (nemesis, sequel)) in self.nemeses(scenario, stumble).into_iter().enumerate() {
             for (node_order, &node) in nodes.iter().enumerate() {
+                // リクエストの番号 `nth` は、1 から数える。
                 for (nth, target) in (1..).zip(targets) {
                     if !nemesis.trap(scenario).can_catch(&target.bytes) {
                         continue;
@@ -215,59 +218,12 @@ impl Planner<'_> {
         ranked.into_iter().map(|(_, sweep)| Plot::Sweep(sweep)).collect()
     }
 
-    /// `scenario` の操作に起こす故障。効きやすいものから並ぶ。
+    /// `scenario` の操作に起こす故障と、その続き。効きやすいものから並ぶ。
     fn nemeses(&self, scenario: Scenario, stumble: usize) -> Vec<(Nemesis, Sequel)> {
         use Nemesis::*;
-        // 筋書きごとの候補。この並びが、`ranked` での順位になる。
-        let mut all = match scenario {
-            _ if stumble > 0 => vec![PauseBefore, PauseAfter, DropRequest, Overtake],
-            Try | Wake | Renew => vec![
-                PauseAfter,
-                DelayRequest,
-                Kill,
-                PauseBefore,
-                DropReply,
-                Leftover,
-                Overtake,
-                Reject,
-                Repeat,
-                DelayReply,
-                DropRequest,
-                Slow,
-                Slower,
-                Abandon,
-            ],
-            Release => vec![
-                PauseBefore,
-                DelayRequest,
-                Kill,
-                Overtake,
-                DropReply,
-                Reject,
-                Repeat,
-                DropRequest,
-                PauseAfter,
-                DelayReply,
-            ],
-            Wait => vec![
-                Kill,
-                Overtake,
-                PauseAfter,
-                PauseBefore,
-                DropReply,
-                DelayRequest,
-                Reject,
-                DropRequest,
-                Abandon,
-            ],
-            Busy => vec![DelayRequest, DropReply, Overtake, Kill, Reject, DropRequest, Abandon],
-            Takeover | Giveup => vec![DelayRequest, Kill, DropReply, Reject],
-            Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
-            _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
-        };
-
         // この筋書きと宣言では、起こせないか、結果を見られない故障を除く。
-        all.retain(|nemesis| match nemesis {
+        let mut possible = candidates(scenario, stumble);
+        possible.retain(|nemesis| match nemesis {
             Leftover => scenario == Try,
             Repeat => matches!(scenario, Try | Release),
             Slow | Slower => self.ready.can_notice(),
@@ -278,7 +234,7 @@ impl Planner<'_> {
         });
 
         // 続きは `Check` を基本とし、筋書きによっては、別の続きの場合も足す。
-        let mut nemeses: Vec<_> = all.into_iter().map(|it| (it, Sequel::Check)).collect();
+        let mut nemeses: Vec<_> = possible.into_iter().map(|it| (it, Sequel::Check)).collect();
         match scenario {
             // 割り当てから漏れないよう、2 番目に入れる。
             Read | Write => nemeses.insert(1, (PauseBefore, Sequel::Early)),
@@ -316,5 +272,58 @@ impl Planner<'_> {
             }
         }
         cases
+    }
+}
+
+/// `scenario` の操作に起こす故障の候補。この並びが、[`Planner::ranked`] での順位になる。
+///
+/// `stumble` が 0 でなければ、狙うのはエラーのあとのリクエストで、候補は筋書きによらない。
+fn candidates(scenario: Scenario, stumble: usize) -> Vec<Nemesis> {
+    use Nemesis::*;
+    match scenario {
+        _ if stumble > 0 => vec![PauseBefore, PauseAfter, DropRequest, Overtake],
+        Try | Wake | Renew => vec![
+            PauseAfter,
+            DelayRequest,
+            Kill,
+            PauseBefore,
+            DropReply,
+            Leftover,
+            Overtake,
+            Reject,
+            Repeat,
+            DelayReply,
+            DropRequest,
+            Slow,
+            Slower,
+            Abandon,
+        ],
+        Release => vec![
+            PauseBefore,
+            DelayRequest,
+            Kill,
+            Overtake,
+            DropReply,
+            Reject,
+            Repeat,
+            DropRequest,
+            PauseAfter,
+            DelayReply,
+        ],
+        Wait => vec![
+            Kill,
+            Overtake,
+            PauseAfter,
+            PauseBefore,
+            DropReply,
+            DelayRequest,
+            Reject,
+            DropRequest,
+            Abandon,
+        ],
+        Busy => vec![DelayRequest, DropReply, Overtake, Kill, Reject, DropRequest, Abandon],
+        Takeover | Giveup => vec![DelayRequest, Kill, DropReply, Reject],
+        Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
+        _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
     }
 }

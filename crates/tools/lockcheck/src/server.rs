@@ -115,6 +115,7 @@ impl Server {
     /// サーバーが終了していないことを確かめる。
     /// 時間を測っている実行が呼ぶので、ほかが使用中なら待たない。
     pub fn glance(&self) -> Result<()> {
+        // 確かめられなかった分は、次の呼び出しで確かめる。
         if let Ok(mut customs) = self.customs.try_lock() {
             customs.iter_mut().try_for_each(Custom::check)?;
         }
@@ -151,6 +152,7 @@ impl Server {
 
     /// プライマリを落とし、レプリカを昇格させる。
     pub fn fail_over(&self) -> Result<()> {
+        // レプリカがあるのは、`Mode::Replicated` で起動したときだけである。
         let Some(pair) = &self.pair else { return Ok(()) };
         let mut sandbox = self.sandbox();
         // 最初に起動したノードが、プライマリである。

@@ -14,6 +14,7 @@ use crate::trial::{DELIVERY, Step, Stop, Trial};
 impl Trial<'_> {
     /// どのアダプターにも要ること(取得できる、プロキシを通る、拒否を返す、止められる)を確かめる。
     pub fn examine(&mut self) -> Step {
+        // 場合の名前を空にした実行は、途中で判定されない(`Trial::stop_if_over`)。
         self.begin(Scenario::Basic, "", &[A, B])?;
 
         // 空いているロックを A に取得させ、その間にプロキシを通ったリクエストがあるかも見る。
@@ -30,6 +31,7 @@ impl Trial<'_> {
         if self.challenge(B, |it| it != Answer::Unknown)? == Answer::Yes {
             // B のエラーが、A の失効まで続いたのかもしれない。役を替えて、接続済みの A で確かめる。
             self.call(A, Op::Release)?;
+            // 接続済みの A にはやり直させず、最初の応答で決める。
             self.challenge(A, |_| true)?;
         }
         self.require_stoppable()
@@ -97,12 +99,11 @@ impl Trial<'_> {
 
     /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
     fn cancels(&mut self) -> Step<bool> {
-        let bound = self.bound();
         // 待つ時間を応答の上限の 2 倍にして、タイムアウトをキャンセルと取り違えないようにする。
-        let of = self.send(B, if self.can(Wait) { waiting(2 * bound) } else { TRY });
+        let of = self.send(B, if self.can(Wait) { waiting(2 * self.bound()) } else { TRY });
         self.sleep(DELIVERY)?;
         self.send(B, Op::Cancel { of });
-        self.await_reply(B, bound)
+        self.await_reply(B, self.bound())
     }
 
     /// 別のスレッドの B が待っている間に、A の解放が実行されるか。
@@ -112,6 +113,7 @@ impl Trial<'_> {
         self.send(B, waiting(self.bound()));
         self.send(A, Op::Release);
         self.wait(self.eternity(), |trial| trial.is_idle(A) || trial.is_idle(B))?;
+        // B の取得が成功していれば、A の応答がまだでも、解放は実行されている。
         let has_overtaken = self.is_idle(A) || self.holds(B);
         self.settle(B)?;
         self.wind_down()?;
@@ -124,6 +126,7 @@ impl Trial<'_> {
         self.silence()?;
         let is_taken = self.probe(B, 2 * self.lapse())?;
         self.heal(A)?;
+        // 呼び出す側が延長するリースは、延長を拒否されて初めて気づくことがある。
         self.call(A, Op::Renew)?;
         // 奪えなかったときは通知の有無を確かめられないので、宣言を信じる。
         self.wait(self.bound(), |trial| !is_taken || trial.has_noticed(A))
@@ -150,6 +153,7 @@ impl Trial<'_> {
         // 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、
         // 間を置いてもう一度確かめる。
         for op in [Op::Release, TRY] {
+            // 前の応答を、この操作への応答と取り違えないようにする。
             self.caller_mut(A).reply = None;
             self.send(A, op);
             if !self.wait(self.ttl() / 20, |trial| trial.caller(A).reply.is_some())? {

@@ -135,9 +135,13 @@ impl Wrapper {
     fn execute(&mut self, op: Op) -> Result<Answer> {
         let Op::Acquire { wait_ms } = op else { return self.release() };
         // 混んだマシンでは、空いたロックでも TTL の 4 分の 1 では取れないことがある。
-        // あきらめたコマンドの跡が失効するまで待てるよう、あきらめるたびに延ばす。
-        // 最短の待ち時間は、TTL の 4 分の 1、2 分の 1、2 分の 3 の順になる。
-        let shortest = self.ttl / 4 * [1, 2, 6][self.refusals.min(2)];
+        // あきらめたコマンドの跡が失効するまで待てるよう、あきらめるたびに最短の待ち時間を延ばす。
+        let quarters = match self.refusals {
+            0 => 1,
+            1 => 2,
+            _ => 6,
+        };
+        let shortest = self.ttl / 4 * quarters;
         let answer = self.acquire(Duration::from_millis(wait_ms).max(shortest))?;
         self.refusals = if answer == Answer::Yes { 0 } else { self.refusals + 1 };
         Ok(answer)
@@ -155,14 +159,7 @@ impl Wrapper {
         // あきらめたあとでつないできた前のコマンドと取り違えないよう、毎回作り直す。
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         listener.set_nonblocking(true)?;
-        let port = listener.local_addr()?.port().to_string();
-        let words = with_holder(self.words.clone(), [own_path()?, "wrap-holder".to_owned(), port]);
-        let mut command = Command::new(&words[0])
-            .args(&words[1..])
-            .stdin(Stdio::null())
-            .stdout(io::stderr())
-            .spawn()
-            .map_err(|error| anyhow!("{} を起動できない({})", words[0], cause(&error)))?;
+        let mut command = self.spawn(listener.local_addr()?.port())?;
 
         // つないできたら、取得できている。コマンドが先に終了したら、取得できなかった。
         let deadline = Instant::now() + wait;
@@ -180,6 +177,19 @@ impl Wrapper {
         signal(&mut command, Signal::TERM)?;
         self.finish(command)?;
         Ok(Answer::No)
+    }
+
+    /// ロックを取れたら `port` につないでくるように、包んだコマンドを起動する。
+    fn spawn(&self, port: u16) -> Result<Child> {
+        let holder = [own_path()?, "wrap-holder".to_owned(), port.to_string()];
+        let words = with_holder(self.words.clone(), holder);
+        // 標準入出力は lockcheck との通信に使っているので、コマンドには渡さない。
+        Command::new(&words[0])
+            .args(&words[1..])
+            .stdin(Stdio::null())
+            .stdout(io::stderr())
+            .spawn()
+            .map_err(|error| anyhow!("{} を起動できない({})", words[0], cause(&error)))
     }
 
     /// [`hold`] を終わらせる。持っていないか、すでに失っていれば `No` を返す。
@@ -215,7 +225,7 @@ impl Holding {
         let flag = Arc::clone(&is_over);
         let mut watched = holder.try_clone()?;
         thread::Builder::new().spawn(move || {
-            // SIGSTOP から再開しても、読み直す。
+            // 切断まで待つ。`read_to_end` は、SIGSTOP からの再開で中断されても読み直す。
             let _ = watched.read_to_end(&mut Vec::new());
             if !flag.swap(true, SeqCst) {
                 println!("{}", json!({"ev": "lost"}));
@@ -225,7 +235,7 @@ impl Holding {
     }
 }
 
-/// まだ動いていれば送る。
+/// `command` がまだ動いていれば、`signal` を送る。
 fn signal(command: &mut Child, signal: Signal) -> io::Result<()> {
     if command.try_wait()?.is_none() {
         kill_process(Pid::from_child(command), signal)?;

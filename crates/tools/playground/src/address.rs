@@ -6,7 +6,7 @@ use std::fmt;
 pub(crate) const MAX_MOVES: usize = 60;
 
 /// 区切り文字で分けただけのアドレス。名前が実在するかは、`Session` が確かめる。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone)]
 pub(crate) struct Address {
     /// 課題の名前
     pub(crate) level: String,

@@ -51,7 +51,7 @@ pub(crate) trait Interactive: Narrate {
 }
 
 /// 局面についての情報の 1 項目。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Field {
     /// 項目の名前(例: `送信中`)
     pub name: String,
@@ -66,7 +66,7 @@ impl Field {
 }
 
 /// ワーカーのコードと、それぞれのワーカーがどこまで進んだか。
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct Listing {
     /// 章のクレートにあるソースの行。コードを見せない課題では空
     pub lines: Vec<&'static str>,
@@ -75,7 +75,7 @@ pub struct Listing {
 }
 
 /// 1 つのワーカーの位置。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Cursor {
     /// ワーカー。[`Move::who`] と同じ名前である
     pub who: String,
@@ -112,7 +112,7 @@ impl Move {
 }
 
 /// 手の名前の列のうち、実行できた先頭の部分と、そのあとの局面。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Serialize)]
 pub struct Position {
     /// ここまでに打った手
     pub played: Vec<Move>,
@@ -145,7 +145,7 @@ pub(crate) trait Game {
     fn bounds(&self) -> String;
     /// `keys` を打ったあとの局面。
     fn position(&self, keys: &[String]) -> Position;
-    /// 読者の 1 手が、図の 1 手になる。
+    /// `keys` を打ったところまでの図。読者の 1 手が、図の 1 手になる。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled>;
     /// 結論と、調べた状態の数。
     fn search(&self, keys: &[String]) -> (Conclusion, usize);
@@ -201,12 +201,12 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
             facts.insert(0, Field::new("時刻", format!("{now} 秒")));
         }
         Position {
-            moves: run.choices().into_iter().map(|action| run.tell(action)).collect(),
+            moves: run.choices().into_iter().map(|action| run.show(action)).collect(),
             facts,
             listing: self.model.listing(&run.state),
             idle: self.model.idle(&run.state),
             broken: run.broken,
-            played: run.log.into_iter().map(|turn| turn.told).collect(),
+            played: run.log.into_iter().map(|turn| turn.shown).collect(),
         }
     }
 
@@ -225,7 +225,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
             }
             let drawn = self.model.draw_so_far(&actions[..number])?.len();
             if drawn == drawn_before {
-                insert_silent(&mut timeline, number, &turn.told, turn.now);
+                insert_silent(&mut timeline, number, &turn.shown, turn.now);
             }
             drawn_before = drawn;
         }
@@ -238,15 +238,16 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
 
     fn search(&self, keys: &[String]) -> (Conclusion, usize) {
         let run = self.replay(keys);
+        // もう破れていれば、続ける手も、調べる状態もない。
         if run.broken.is_some() {
             return (Conclusion::Breakable(Vec::new()), 0);
         }
         let wanted: Broken = self.goals.iter().map(|(property, _)| *property).collect();
         let report = run.explore(wanted);
         // 破れた状態の手を試し終えると止まるので、見つかった手順は、どれも同じ長さである。
-        let conclusion = match report.findings.iter().find(|it| wanted.has(it.property)) {
-            Some(found) => {
-                Conclusion::Breakable(found.path.iter().map(|it| self.model.key(*it)).collect())
+        let conclusion = match wanted.iter().find_map(|property| report.path(property)) {
+            Some(path) => {
+                Conclusion::Breakable(path.iter().map(|it| self.model.key(*it)).collect())
             }
             None if report.end == End::Complete => Conclusion::Unbreakable,
             None => Conclusion::Unknown,
@@ -255,6 +256,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
     }
 
     fn state_count(&self) -> Option<usize> {
+        // 目標を空にすると、性質が破れても探索は止まらない。
         let report = self.replay(&[]).explore(Broken::NONE);
         if report.end == End::Complete { Some(report.states) } else { None }
     }
@@ -264,7 +266,9 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
 struct Played<'a, M: Interactive, W: Monitor<M::Event>> {
     puzzle: &'a Puzzle<M, W>,
     state: M::State,
+    /// モニターが、ここまでの出来事から覚えていること
     memory: W::Memory,
+    /// ここまでに打った手
     log: Vec<Turn<M::Action>>,
     /// 最後の手で破れた、目標の性質の名前
     broken: Option<&'static str>,
@@ -274,7 +278,7 @@ struct Played<'a, M: Interactive, W: Monitor<M::Event>> {
 struct Turn<A> {
     action: A,
     /// 読者に見せる言葉
-    told: Move,
+    shown: Move,
     /// 打ったあとの時刻
     now: Option<u64>,
 }
@@ -287,13 +291,16 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
 
     /// 読者が選べる手。目標の性質が破れたあとは、ない。
     fn choices(&self) -> Vec<M::Action> {
+        if self.broken.is_some() {
+            return Vec::new();
+        }
         let mut enabled = self.puzzle.model.enabled(&self.state);
-        enabled.retain(|it| self.broken.is_none() && self.puzzle.model.offers(&self.state, *it));
+        enabled.retain(|it| self.puzzle.model.offers(&self.state, *it));
         enabled
     }
 
     /// この局面での `action` の、名前とボタンの言葉。
-    fn tell(&self, action: M::Action) -> Move {
+    fn show(&self, action: M::Action) -> Move {
         let Label { who, verb, detail } = self.puzzle.model.button(&self.state, action);
         Move { key: self.puzzle.model.key(action), who, verb, detail }
     }
@@ -302,20 +309,23 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
     fn play(&mut self, action: M::Action) {
         let Puzzle { model, monitor, goals } = self.puzzle;
         // 言葉は、打つ前の局面で決まる。
-        let told = self.tell(action);
+        let shown = self.show(action);
         let mut events = Vec::new();
         // `choices` から選んだ手なので、必ず実行できる。
         model.step(&mut self.state, action, &mut events);
+
+        // この手の出来事をモニターに見せる。目標でない性質は、破れても先へ進める。
         let mut broken = Broken::NONE;
         for event in &events {
             monitor.observe(&mut self.memory, event, &mut broken);
         }
         let breached = goals.iter().find(|(property, _)| broken.has(*property));
         self.broken = breached.map(|(_, name)| *name);
-        self.log.push(Turn { action, told, now: model.now(&self.state) });
+        self.log.push(Turn { action, shown, now: model.now(&self.state) });
     }
 }
 
+/// 元のモデルとの違いは、この局面から始まることと、読者に選ばせない手を打たないことである。
 impl<M: Interactive, W: Monitor<M::Event>> Model for Played<'_, M, W> {
     type State = M::State;
     type Action = M::Action;
@@ -346,8 +356,9 @@ impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for Played<'_, M, W
     }
 }
 
-/// 図に出ない手 `told` を、手 `number` として差し込む。あとの手を指す番号は、1 つずつずれる。
-fn insert_silent(timeline: &mut Timeline, number: usize, told: &Move, now: Option<u64>) {
+/// 図に出ない手 `shown` を、手 `number` として差し込む。あとの手を指す番号は、1 つずつずれる。
+fn insert_silent(timeline: &mut Timeline, number: usize, shown: &Move, now: Option<u64>) {
+    // 手を番号で指すのは、矢印の送った手と、効果の消す手である。
     for step in &mut timeline.steps {
         let sent = step.arrows.iter_mut().map(|arrow| &mut arrow.sent);
         let erased = step.effects.iter_mut().filter_map(|effect| effect.erases.as_mut());
@@ -358,10 +369,14 @@ fn insert_silent(timeline: &mut Timeline, number: usize, told: &Move, now: Optio
 
     // `steps[0]` は初期状態なので、手の番号がそのまま添字になる。
     // 時間のないモデルでは、直前の手と同じ時刻にする。
-    let before = timeline.steps.get(number - 1).map_or(0, |step| step.time);
-    let time = now.unwrap_or(before);
-    let words =
-        if time > before { format!("{time} 秒になった。") } else { told.words() + "。" };
-    let silent = Step { action: told.words(), ..Step::at(time, &words) };
+    let previous_time = timeline.steps.get(number - 1).map_or(0, |step| step.time);
+    let time = now.unwrap_or(previous_time);
+    // 時刻が進んだ手では時刻を、ほかの手ではボタンの言葉を述べる。
+    let words = if time > previous_time {
+        format!("{time} 秒になった。")
+    } else {
+        shown.words() + "。"
+    };
+    let silent = Step { action: shown.words(), ..Step::at(time, &words) };
     timeline.steps.insert(number.min(timeline.steps.len()), silent);
 }

@@ -9,7 +9,7 @@ use crate::game::{Conclusion, Game, Move, Position, SEARCH_LIMIT};
 use crate::level::{Level, Settings};
 
 /// 要求に答えられない理由。アドレスは誰が書いたか分からないので、文には引用しない。
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum Error {
     /// その名前の課題がない
     #[error("このアドレスの課題は、今の本にはない。課題の一覧から選び直す。")]
@@ -26,7 +26,7 @@ pub enum Error {
 }
 
 /// 読者に見せる局面。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, Serialize)]
 pub struct View {
     /// この局面のアドレス。読めなかった部分は除いてある
     pub address: String,
@@ -61,7 +61,7 @@ pub struct View {
 }
 
 /// 設定の今の様子。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, Serialize)]
 pub struct Setting {
     /// 設定の名前
     pub label: &'static str,
@@ -72,7 +72,7 @@ pub struct Setting {
 }
 
 /// 目標の性質が破れたこと。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, PartialEq, Serialize)]
 pub struct Breach {
     /// 破れた手の番号。1 から数える
     pub step: usize,
@@ -81,7 +81,7 @@ pub struct Breach {
 }
 
 /// 今の局面から先を探索して分かること。
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Default, PartialEq, Serialize)]
 pub struct Advice {
     /// 順に見せるヒント。壊せる局面では、残りの手数、次の 1 手、手順の全部の 3 つである
     pub hints: Vec<String>,
@@ -95,7 +95,7 @@ pub struct Advice {
 }
 
 /// もう壊せない局面からの戻り方。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DeadEnd {
     /// どの手で壊せなくなったかを述べる文
     pub sentence: String,
@@ -104,7 +104,7 @@ pub struct DeadEnd {
 }
 
 /// 選んだ設定の初期状態から探索した結論。「壊せない」という答えと、守る側の設計の判定に使う。
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Debug, PartialEq, Serialize)]
 pub struct Verdict {
     /// 範囲の中のどの順序でも破れないか。探索を打ち切ったときは `false` である
     pub holds: bool,
@@ -122,6 +122,7 @@ pub struct Verdict {
 pub struct Session {
     /// 局面のある課題
     pub level: Level,
+    /// 読み取れた設定と、実行できた手だけを書いたアドレス
     address: Address,
     settings: Settings,
     game: Box<dyn Game>,
@@ -143,9 +144,10 @@ impl Session {
         // 選ばれた設定でモデルを作り、手を、実行できるところまで打つ。
         let (settings, named) = choose(&level, &asked);
         let game = (level.game)(&settings);
-        let position = game.position(&asked.keys[..asked.keys.len().min(MAX_MOVES)]);
+        let within_limit = asked.keys.len().min(MAX_MOVES);
+        let position = game.position(&asked.keys[..within_limit]);
         let count = position.played.len();
-        let notice = notice(&asked, &named, count);
+        let notice = dropped_notice(&asked, &named, count);
 
         // 読み取れた設定と、実行できた手だけで、アドレスを書き直す。
         let address = Address { settings: named, ..asked.with_keys(&asked.keys[..count]) };
@@ -175,8 +177,8 @@ impl Session {
             |name| format!("手 {step} で、「{name}」という保証が破れた。{}。", timeline.outcome);
         Ok(View {
             address: self.address.to_string(),
-            undo: step.checked_sub(1).map(|count| self.after(count)),
-            restart: self.after(0),
+            undo: step.checked_sub(1).map(|count| self.address_after(count)),
+            restart: self.address_after(0),
             notice: self.notice.clone(),
             bounds: self.game.bounds(),
             settings: self.shown_settings(),
@@ -219,6 +221,7 @@ impl Session {
     #[must_use]
     pub fn judge(&self) -> Verdict {
         let (conclusion, states) = self.game.search(&[]);
+        // 結論が出なかったときの判定。ほかの結論では、これと違う項目だけを書く。
         let undecided =
             Verdict { holds: false, states, par: None, attack: None, sentence: gave_up() };
         match conclusion {
@@ -251,7 +254,7 @@ impl Session {
     }
 
     /// 初めの `count` 手を打った局面のアドレス。
-    fn after(&self, count: usize) -> String {
+    fn address_after(&self, count: usize) -> String {
         self.address.with_keys(&self.address.keys[..count]).to_string()
     }
 
@@ -295,6 +298,7 @@ impl Session {
         let is_lost = |count: &usize| {
             matches!(self.game.search(&keys[..*count]), (Conclusion::Unbreakable, _))
         };
+        // 手がなければ、呼び出し元が初期状態を探索したばかりなので、やり直さない。
         if keys.is_empty() || is_lost(&0) {
             return None;
         }
@@ -304,7 +308,7 @@ impl Session {
         let words = self.position.played.get(count)?.words();
         let sentence =
             format!("もう壊せない。手 {number}「{words}」のあとは、どの順序でも目標に届かない。");
-        Some(DeadEnd { sentence, rewind: self.after(count) })
+        Some(DeadEnd { sentence, rewind: self.address_after(count) })
     }
 }
 
@@ -325,7 +329,7 @@ fn choose(level: &Level, asked: &Address) -> (Settings, Vec<(String, String)>) {
 }
 
 /// `asked` のうち、設定 `named` と初めの `count` 手のほかに書かれていたものを、捨てたと伝える文。
-fn notice(asked: &Address, named: &[(String, String)], count: usize) -> Option<String> {
+fn dropped_notice(asked: &Address, named: &[(String, String)], count: usize) -> Option<String> {
     let mut notice = String::new();
     if !asked.settings.iter().all(|setting| named.contains(setting)) {
         notice += "アドレスに読み取れない設定があったので、その設定は既定に戻した。";
@@ -358,6 +362,7 @@ fn too_long() -> String {
 fn gave_up() -> String {
     let limit = grouped(SEARCH_LIMIT);
     format!(
-        "{limit} 個の状態を調べても結論が出なかった。事故の起きそうな局面まで手を進めてから、もう一度試す。"
+        "{limit} 個の状態を調べても結論が出なかった。\
+         事故の起きそうな局面まで手を進めてから、もう一度試す。"
     )
 }

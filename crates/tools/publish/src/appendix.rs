@@ -11,7 +11,7 @@ pub const PRINTED: [&str; 2] = ["glossary", "references"];
 /// Web 版のページの一覧を載せる節の名前。
 pub const WEB: &str = "web";
 
-/// 巻末の一覧。どちらも、並んでいる順に番号をつける。
+/// 巻末の一覧。どちらも、並んでいる順に 1 から番号をつける。
 pub struct Appendix {
     /// 本に載せる参考文献の `id`
     pub sources: Vec<String>,
@@ -46,9 +46,10 @@ impl Appendix {
     /// Web 版にだけあるページの一覧。
     pub fn web_list(&self) -> String {
         let place = self.address.as_deref().map(escape);
-        let mut html =
-            "<p>ここに挙げるページは、Web 版にだけ載せた。本文の [W1] のような番号は、この一覧を指す。"
-                .to_owned();
+        // アドレスが分かれば、前置きでそれを示し、ファイルの名前をリンクにする。
+        let mut html = "<p>ここに挙げるページは、Web 版にだけ載せた。\
+            本文の [W1] のような番号は、この一覧を指す。"
+            .to_owned();
         if let Some(place) = &place {
             html += &format!(r#"Web 版は <a href="{place}">{place}</a> にある。"#);
         }
@@ -85,6 +86,7 @@ pub fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String>
         let kept_before = kept.len();
         let mut uncited = Vec::new();
         for item in section.iter().flat_map(|block| all(*block, "li")) {
+            // 項目の `id` は、その先頭のアンカーにある。
             match all(item, "a").find_map(|link| link.attr("id")) {
                 Some(id) if cited.contains(id) => kept.push(id.to_owned()),
                 _ => uncited.push(item),

@@ -109,6 +109,7 @@ impl Book {
             section.html = typeset::japanese(&section.html);
         }
 
+        // 短い紹介には、表紙のページにある、クラスが `promise` の文を使う。
         let title = escape(&text(first(home, "title")?));
         let description = escape(&text(first(home, "promise")?));
         let title_page = format!(
@@ -197,15 +198,15 @@ fn read_sections(
 ) -> Result<Vec<Section>> {
     // 目次の最後のまとまりがリファレンスで、その前が本文である。
     let groups: Vec<_> = first(home, "toc-list")?.child_elements().collect();
-    let (reference, spine) = groups.split_last().context("目次が空である")?;
-    let (appendix, references) = read_appendix(folder, home, spine, *reference)?;
+    let (reference_group, spine) = groups.split_last().context("目次が空である")?;
+    let (appendix, references) = read_appendix(folder, home, spine, *reference_group)?;
 
     let sections = vec![unnumbered("about", "この本について", ABOUT)];
     let mut reader = Reader { folder, medium, theme, appendix, home, sections };
     for group in spine {
         reader.group(*group)?;
     }
-    reader.back_matter(*reference, &references)?;
+    reader.back_matter(*reference_group, &references)?;
     Ok(reader.sections)
 }
 
@@ -219,13 +220,13 @@ fn read_theme(folder: &Path, home: ElementRef) -> Result<Theme> {
     Ok(Theme::parse(&css))
 }
 
-/// 目次の本文の側 `spine` と、リファレンスの側 `reference` から、巻末の一覧と、
+/// 目次の本文の側 `spine` と、リファレンスの側 `reference_group` から、巻末の一覧と、
 /// 本に載せる分だけの参考文献のページを作る。
 fn read_appendix(
     folder: &Path,
     home: ElementRef,
     spine: &[ElementRef],
-    reference: ElementRef,
+    reference_group: ElementRef,
 ) -> Result<(Appendix, Html)> {
     // 参考文献は、本文と用語集が引くものだけを残す。
     let mut cited = HashSet::new();
@@ -237,8 +238,8 @@ fn read_appendix(
 
     // 本に載せないリファレンスは、題だけを一覧にする。
     let mut web = Vec::new();
-    for link in all(reference, "a").filter(|it| !PRINTED.contains(&page_of(*it))) {
-        let (_, title) = numbered(link);
+    for link in all(reference_group, "a").filter(|it| !PRINTED.contains(&page_of(*it))) {
+        let (_, title) = number_and_title(link);
         web.push(WebPage { name: page_of(link).to_owned(), title });
     }
 
@@ -263,7 +264,7 @@ impl Reader<'_> {
     /// 目次の 1 つのまとまりを読む。題のあるまとまりが部である。
     fn group(&mut self, group: ElementRef) -> Result<()> {
         let summary = group.child_elements().find(|it| it.value().name() == "summary");
-        let part = summary.map(numbered);
+        let part = summary.map(number_and_title);
         let chapters: Vec<_> = first(group, "ol")?.child_elements().collect();
         // 部に入る章は、1 段深くなる。
         let depth = usize::from(part.is_some());
@@ -278,6 +279,7 @@ impl Reader<'_> {
 
     /// 目次の 1 つの章を、続きのページまで読む。表紙のページは、本文に入れない。
     fn chapter(&mut self, chapter: ElementRef, depth: usize) -> Result<()> {
+        // 答えは、章のすべてのページから集める。
         let mut answers = Answers::default();
         for (at, link) in all(chapter, "a").filter(|it| page_of(*it) != "index").enumerate() {
             let document = parse(self.folder, page_of(link))?;
@@ -295,7 +297,9 @@ impl Reader<'_> {
         self.sections.push(unnumbered(WEB, "Web 版のリファレンス", &self.appendix.web_list()));
         let glossary = parse(self.folder, "glossary")?;
         for link in all(group, "a").filter(|it| PRINTED.contains(&page_of(*it))) {
+            // 参考文献は読み直さず、引かれていない項目を除いてある `references` を使う。
             let document = if page_of(link) == "glossary" { &glossary } else { references };
+            // 巻末のページには予想も課題もないので、答えは捨てる。
             self.page(link, document, Role::Chapter, 0, &mut Answers::default())?;
         }
         // ページ番号のない EPUB では、用語集が索引を兼ねる。
@@ -339,10 +343,10 @@ impl Reader<'_> {
         let mut html = heading(&name, 0, "part-title", &number, &title);
         html += &self.preface(page)?;
         for link in links {
-            let (number, title) = numbered(link);
+            let (number, title) = number_and_title(link);
             let words = format!("<b>第 {number} 章</b>　{title}");
-            let link = paged_reference(&anchor(page_of(link), ""), &words);
-            html += &format!(r#"<p class="part-chapter">{link}</p>"#);
+            let entry = paged_reference(&anchor(page_of(link), ""), &words);
+            html += &format!(r#"<p class="part-chapter">{entry}</p>"#);
         }
         self.sections.push(Section { name, role: Role::Part, depth: 0, number, title, html });
         Ok(())
@@ -379,7 +383,7 @@ impl Reader<'_> {
         answers: &mut Answers,
     ) -> Result<()> {
         let page = page_of(link);
-        let (mut number, title) = numbered(link);
+        let (mut number, title) = number_and_title(link);
         if role == Role::Chapter && !number.is_empty() {
             // 予想の名前(「予想 2-1」)に使うので、本文を書く前に章の番号を渡す。
             answers.chapter.clone_from(&number);
@@ -421,12 +425,12 @@ fn unnumbered(name: &str, title: &str, body: &str) -> Section {
 }
 
 /// 目次の 1 行の、(番号, 題)。題は最後の子の要素にある。番号のない行では、番号は空になる。
-fn numbered(line: ElementRef) -> (String, String) {
+fn number_and_title(line: ElementRef) -> (String, String) {
     let title = line.child_elements().last().map(text).unwrap_or_default();
     (all(line, "no").map(text).collect(), escape(&title))
 }
 
-/// `link` が指すページの、拡張子を除いた名前。
+/// `link` が指すページの、拡張子を除いた名前。行き先のないアンカーでは空になる。
 fn page_of(link: ElementRef<'_>) -> &str {
     link.attr("href").unwrap_or_default().trim_end_matches(".html")
 }

@@ -45,6 +45,7 @@ pub fn write(book: &Book) -> Result<Vec<u8>> {
 pub fn files(book: &Book) -> Vec<(String, String)> {
     let pages = pages(book);
     // 紙のための規則は、リーダーの検査が読めない書き方を含む。
+    // スタイルシートのうち、`@media print` より前だけを入れる。
     let css = book.css.split("@media print").next().unwrap_or_default();
     let mut files = vec![
         ("META-INF/container.xml".to_owned(), format!("{XML}{CONTAINER}")),
@@ -54,9 +55,12 @@ pub fn files(book: &Book) -> Vec<(String, String)> {
     ];
     for Page { name, title, body } in pages {
         let page = format!(
-            r#"{XML}<!DOCTYPE html>
-<html xmlns="http://www.w3.org/1999/xhtml" xmlns:epub="http://www.idpf.org/2007/ops" lang="ja" xml:lang="ja">
-<head><title>{title}</title><link rel="stylesheet" type="text/css" href="style.css"/></head><body>{body}</body></html>"#
+            "{XML}<!DOCTYPE html>\n\
+             <html xmlns=\"http://www.w3.org/1999/xhtml\" \
+             xmlns:epub=\"http://www.idpf.org/2007/ops\" lang=\"ja\" xml:lang=\"ja\">\n\
+             <head><title>{title}</title>\
+             <link rel=\"stylesheet\" type=\"text/css\" href=\"style.css\"/></head>\
+             <body>{body}</body></html>"
         );
         files.push((format!("book/{name}.xhtml"), page));
     }
@@ -68,7 +72,8 @@ fn pages(book: &Book) -> Vec<Page<'_>> {
     let contents =
         book.contents(&|it| format!(r#"<a href="{}.xhtml">{}</a>"#, it.name, it.name_in_full()));
     let nav = format!(
-        r#"<nav epub:type="toc" role="doc-toc" class="contents"><h1 class="chapter-title">目次</h1>{contents}</nav>"#
+        "<nav epub:type=\"toc\" role=\"doc-toc\" class=\"contents\">\
+         <h1 class=\"chapter-title\">目次</h1>{contents}</nav>"
     );
     let cover = format!(r#"<div class="cover"><img src="cover.svg" alt="{}"/></div>"#, book.title);
     let page = |name, title: &str, body| Page { name, title: title.to_owned(), body };
@@ -82,6 +87,7 @@ fn pages(book: &Book) -> Vec<Page<'_>> {
     let bodies = book.linked(&|Link { section, id, words, .. }| {
         format!(r#"<a href="{}.xhtml#{id}">{words}</a>"#, section.name)
     });
+    // `linked` は、節と同じ順に本文を返す。
     for (section, body) in book.sections.iter().zip(bodies) {
         let class = if section.role == Role::Part { "part" } else { "text" };
         let body = format!(r#"<section class="{class} at-{}">{body}</section>"#, section.name);
@@ -103,7 +109,8 @@ fn package(book: &Book, pages: &[Page]) -> String {
             _ => "",
         };
         manifest += &format!(
-            r#"<item id="p-{name}" href="{name}.xhtml" media-type="application/xhtml+xml"{properties}/>"#
+            "<item id=\"p-{name}\" href=\"{name}.xhtml\" \
+             media-type=\"application/xhtml+xml\"{properties}/>"
         );
         spine += &format!(r#"<itemref idref="p-{name}"/>"#);
     }

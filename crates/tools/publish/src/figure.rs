@@ -30,12 +30,13 @@ pub struct Figure {
 impl Figure {
     /// ページの `<svg>` を描く。暗い配色のリーダーでも読めるように、白い背景を敷く。
     pub fn draw(svg: ElementRef, theme: &mut Theme) -> Figure {
-        let width = number(svg.attr("width"));
-        let height = number(svg.attr("height"));
+        let width = pixels(svg.attr("width"));
+        let height = pixels(svg.attr("height"));
         let mut figure = Figure { width, height, shapes: String::new(), smallest_text: f64::MAX };
         figure.children(svg, theme);
         let ground = format!(r##"<rect width="{width}" height="{height}" fill="#fff"/>"##);
         // 題と説明は `<svg>` の先頭になければならないので、背景はその後ろに置く。
+        // 説明のない図では、先頭に置く。
         let after_words = figure.shapes.find("</desc>").map_or(0, |at| at + "</desc>".len());
         figure.shapes.insert_str(after_words, &ground);
         figure
@@ -85,7 +86,7 @@ impl Figure {
             let style = theme.style(element);
             paint(tag, &style, &mut attributes);
             if let Some(size) = attributes.get("font-size") {
-                self.smallest_text = self.smallest_text.min(number(Some(size)));
+                self.smallest_text = self.smallest_text.min(pixels(Some(size)));
             }
             // 縁取りのある文字には、行ごとに下地を敷く。行は、`x` を持つ要素である。
             let is_outlined = tag == "text" && style.get("stroke").is_some_and(|it| it != "none");
@@ -97,6 +98,7 @@ impl Figure {
             }
         }
 
+        // 下地より後ろに書くので、文字は下地の上に重なる。
         self.shapes += &format!("<{tag}");
         for (name, value) in &attributes {
             self.shapes += &format!(r#" {name}="{}""#, escape(value));
@@ -109,13 +111,14 @@ impl Figure {
 
 /// `style` のうち、タグが `tag` の要素に効くものを、`attributes` にコピーする。
 fn paint(tag: &str, style: &Style, attributes: &mut Style) {
+    // 文字の `stroke` は縁取りで、`backdrop` が代わりをするので、コピーしない。
     let prefixes = match tag {
         "text" | "tspan" => ["fill", "font-", "text-"],
         _ => ["fill", "stroke", "rx"],
     };
     for (name, value) in style {
         if prefixes.iter().any(|prefix| name.starts_with(prefix)) {
-            attributes.insert(name.clone(), plain(value));
+            attributes.insert(name.clone(), attribute_value(value));
         }
     }
     // `rx` を書けるのは、この 2 つの要素だけである。
@@ -129,30 +132,35 @@ fn paint(tag: &str, style: &Style, attributes: &mut Style) {
 /// ページでは文字を縁取っているが、`paint-order` を知らないリーダーでは縁が文字を塗りつぶす。
 /// PDF でも、縁は 1 文字ずつの図形になって重い。
 fn backdrop(line: ElementRef, style: &Style) -> String {
-    let size = number(style.get("font-size").map(String::as_str));
+    let size = pixels(style.get("font-size").map(String::as_str));
     // 書体はリーダーが決めるので、半角を 0.5 em、全角を 1 em と見積もる。
     let ems: f64 = text(line).chars().map(|it| if it.is_ascii() { 0.5 } else { 1.0 }).sum();
     // 左右に 1 px ずつ、余白を取る。
     let width = ems * size + 2.0;
-    let left = match style.get("text-anchor").map(String::as_str) {
+    // 文字の `x` から、下地の左端までの距離。
+    let overhang = match style.get("text-anchor").map(String::as_str) {
         Some("middle") => width / 2.0,
         Some("end") => width - 1.0,
         _ => 1.0,
     };
-    let x = number(line.attr("x")) - left;
+    let x = pixels(line.attr("x")) - overhang;
     // 文字の `y` はベースラインで、全角の文字の上端は、その 0.88 em 上にある。
-    let y = number(line.attr("y")) - size * 0.88;
+    let y = pixels(line.attr("y")) - size * 0.88;
     format!(
-        r##"<rect x="{x:.1}" y="{y:.1}" width="{width:.1}" height="{size}" rx="2" fill="#fff" fill-opacity=".8"/>"##
+        "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{size}\" rx=\"2\" \
+         fill=\"#fff\" fill-opacity=\".8\"/>"
     )
 }
 
 /// CSS の値を、属性に書ける形にする。書体は、リーダーの持っているものに任せる。
-fn plain(value: &str) -> String {
-    if value.ends_with("monospace") { "monospace" } else { value.trim_end_matches("px") }.to_owned()
+fn attribute_value(value: &str) -> String {
+    if value.ends_with("monospace") {
+        return "monospace".to_owned();
+    }
+    value.trim_end_matches("px").to_owned()
 }
 
 /// `12` や `12px` の数。ないか、読めなければ 0 とする。
-fn number(text: Option<&str>) -> f64 {
+fn pixels(text: Option<&str>) -> f64 {
     text.and_then(|it| it.trim_end_matches("px").parse().ok()).unwrap_or_default()
 }

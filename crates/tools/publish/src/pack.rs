@@ -32,27 +32,27 @@ pub fn pack(pdf: &[u8]) -> Result<Vec<u8>> {
     let mut entries = vec![Entry::Free; objects.len() + 1];
 
     // ストリームは、ほかのストリームに入れられないので、そのまま書く。
-    let (streams, small): (Vec<_>, Vec<_>) =
+    let (streams, packable): (Vec<_>, Vec<_>) =
         (1..).zip(objects).partition(|(_, body)| body.ends_with(b"endstream"));
     for (number, body) in streams {
         entries[number] = Entry::Direct { offset: out.len() };
-        object(&mut out, number, body);
+        write_object(&mut out, number, body);
     }
     // ほかのオブジェクトは、新しい番号をつけたストリームにまとめる。
-    for batch in small.chunks(BATCH) {
+    for batch in packable.chunks(BATCH) {
         let holder = entries.len();
         for (position, (number, _)) in batch.iter().enumerate() {
             entries[*number] = Entry::Packed { holder, position };
         }
         entries.push(Entry::Direct { offset: out.len() });
-        object(&mut out, holder, &object_stream(batch)?);
+        write_object(&mut out, holder, &object_stream(batch)?);
     }
 
     // 相互参照表もストリームになるので、自分の行を持つ。
     let number = entries.len();
     let offset = out.len();
     entries.push(Entry::Direct { offset });
-    object(&mut out, number, &cross_references(&entries, trailer)?);
+    write_object(&mut out, number, &cross_references(&entries, trailer)?);
     write!(out, "startxref\n{offset}\n%%EOF\n")?;
     Ok(out)
 }
@@ -67,7 +67,7 @@ fn object_stream(batch: &[(usize, &[u8])]) -> Result<Vec<u8>> {
         bodies.push(b'\n');
     }
     let keys = format!("/Type /ObjStm /N {} /First {}", batch.len(), index.len());
-    stream(&keys, &[index.as_bytes(), &bodies].concat())
+    deflated_stream(&keys, &[index.as_bytes(), &bodies].concat())
 }
 
 /// 相互参照ストリーム(7.5.8)。1 行は、1 バイトの種類と、4 バイトと 2 バイトの値からなる。
@@ -84,27 +84,30 @@ fn cross_references(entries: &[Entry], trailer: &str) -> Result<Vec<u8>> {
         table.extend(u32::try_from(first)?.to_be_bytes());
         table.extend(u16::try_from(second)?.to_be_bytes());
     }
-    stream(&format!("/Type /XRef /W [1 4 2] /Size {} {trailer}", entries.len()), &table)
+    deflated_stream(&format!("/Type /XRef /W [1 4 2] /Size {} {trailer}", entries.len()), &table)
 }
 
 /// 番号の順に並べたオブジェクトの中身と、トレーラーの `/Size` より後ろの項目。
 fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
     // ファイルの終わりには、相互参照表とトレーラーが、この順にある。
-    let end = pdf.windows(6).rposition(|it| it == b"\nxref\n")?;
-    let (table, trailer) = str::from_utf8(&pdf[end..]).ok()?.split_once("trailer\n<</Size ")?;
+    let table_start = pdf.windows(6).rposition(|it| it == b"\nxref\n")?;
+    let (table, trailer) =
+        str::from_utf8(&pdf[table_start..]).ok()?.split_once("trailer\n<</Size ")?;
     let (_size, trailer) = trailer.split_once('\n')?;
     let (trailer, _) = trailer.rsplit_once(">>")?;
+
     // 空行、「xref」、範囲、0 番の行を飛ばす。あとの行は、位置、世代番号、使用中の印からなる。
     let starts = table.lines().skip(4).map(|it| it.strip_suffix(" 00000 n ")?.parse().ok());
     let starts: Vec<usize> = starts.collect::<Option<_>>()?;
 
     // オブジェクトは、番号の順には並んでいない。
     // ファイルの中で次にあるものの手前までが、1 つである。
-    let mut ends = [&starts[..], &[end]].concat();
+    let mut ends = [&starts[..], &[table_start]].concat();
     ends.sort_unstable();
     let mut objects = Vec::new();
     for (number, start) in (1..).zip(starts) {
         let end = *ends.get(ends.partition_point(|end| *end <= start))?;
+        // 「番号 0 obj」と「endobj」の間が、中身である。
         let body = pdf.get(start..end)?.strip_prefix(format!("{number} 0 obj\n").as_bytes())?;
         objects.push(body.trim_ascii_end().strip_suffix(b"\nendobj")?);
     }
@@ -112,12 +115,12 @@ fn read(pdf: &[u8]) -> Option<(Vec<&[u8]>, &str)> {
 }
 
 /// 番号が `number` のオブジェクトを、`out` の後ろに書く。
-fn object(out: &mut Vec<u8>, number: usize, body: &[u8]) {
+fn write_object(out: &mut Vec<u8>, number: usize, body: &[u8]) {
     out.extend([format!("{number} 0 obj\n").as_bytes(), body, b"\nendobj\n"].concat());
 }
 
 /// `content` を圧縮したストリーム。`keys` は、その辞書に足す項目である。
-fn stream(keys: &str, content: &[u8]) -> Result<Vec<u8>> {
+fn deflated_stream(keys: &str, content: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(content)?;
     let content = encoder.finish()?;

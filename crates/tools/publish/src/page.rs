@@ -26,12 +26,12 @@ const DROPPED: [&str; 9] = [
 /// 中身だけを載せる要素のクラス。見出しのリンクと、ページで折り返しや字幅を整える囲みである。
 const UNWRAPPED: [&str; 4] = ["header", "option", "w", "word"];
 /// そのまま残す属性。
-const KEPT: [&str; 4] = ["colspan", "rowspan", "scope", "start"];
+const KEPT_ATTRIBUTES: [&str; 3] = ["colspan", "scope", "start"];
 /// 後ろの「ページ」が、紙の 1 枚ではなく、目次の 1 行を指す言葉。
 const POINTING: [&str; 6] = ["この", "次の", "前の", "あとの", "続く", "つの"];
 /// 縦の図を囲む要素の、初めのタグ。
 const NARROW: &str = r#"<div class="picture narrow">"#;
-/// 予想の選択肢につける記号。
+/// 予想の選択肢につける記号。選択肢は、この数まで載せられる。
 const CHOICES: &str = "アイウエオカキクケコ";
 
 /// 作るものの種類。
@@ -96,8 +96,8 @@ impl Writer<'_> {
             let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
             self.across = is_pdf && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
             // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
-            for blocks in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
-                html += &self.with_steps(blocks);
+            for group in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
+                html += &self.with_steps(group);
             }
         }
         html
@@ -107,6 +107,7 @@ impl Writer<'_> {
     /// 紙の図は次のページへ送られることがあるので、箇条書きも図に入れて送る。
     fn with_steps(&mut self, blocks: &[ElementRef]) -> String {
         let written: Vec<_> = blocks.iter().map(|it| self.element(*it)).collect();
+        // 図が縦の形になるかは書いてみるまで決まらないので、書いた HTML の `NARROW` で見分ける。
         if let [figure, list] = blocks
             && let [figure_html, list_html] = written.as_slice()
             && fit_a_page(*figure, *list, figure_html.contains(NARROW))
@@ -122,7 +123,7 @@ impl Writer<'_> {
         let mut html = String::new();
         for node in parent.children() {
             if let Some(words) = node.value().as_text() {
-                html += &set_in(parent, words);
+                html += &typeset_text(parent, words);
             } else if let Some(child) = ElementRef::wrap(node) {
                 html += &self.element(child);
             }
@@ -162,7 +163,7 @@ impl Writer<'_> {
             "h3" => self.heading(element, 3),
             "h4" => self.heading(element, 4),
             "p" if is_bold_alone(element) => label(&self.children(element)),
-            "label" | "time" => self.children(element),
+            "label" => self.children(element),
             "td" | "th" => self.cell(element),
             "svg" => Figure::draw(element, self.theme).svg(),
             _ if is("tl-forms") || is("sheet") => self.figure(element),
@@ -172,9 +173,9 @@ impl Writer<'_> {
     }
 
     /// ページでの深さが `level` の見出しを、本での深さに下げる。
-    /// HTML の見出しは、`<h6>` までである。
+    /// 下げるのは 2 段までなので、`<h4>` も `<h6>` に収まる。
     fn heading(&mut self, heading: ElementRef, level: usize) -> String {
-        let tag = format!("h{}", (level + self.depth).min(6));
+        let tag = format!("h{}", level + self.depth);
         // 見た目は元の深さで決めるので、元のタグをクラスに残す。
         self.tagged(&tag, heading, heading.value().name(), "")
     }
@@ -190,7 +191,7 @@ impl Writer<'_> {
             if attribute == "style" {
                 // `style` のうち、本に残すのはコードの字下げだけである。
                 tag += &hanging_indent(value).unwrap_or_default();
-            } else if KEPT.contains(&attribute) {
+            } else if KEPT_ATTRIBUTES.contains(&attribute) {
                 tag += &format!(r#" {attribute}="{}""#, escape(value));
             }
         }
@@ -233,6 +234,7 @@ impl Writer<'_> {
 
     /// 表のセル。結果の色は、中の要素ではなくセルにつける。
     fn cell(&mut self, cell: ElementRef) -> String {
+        // 結果のないセルには、クラスを足さない。
         let class = all(cell, "result").next().and_then(|it| it.attr("class")).unwrap_or_default();
         self.tagged(cell.value().name(), cell, &class.replace("result", "cell"), "")
     }
@@ -255,6 +257,7 @@ impl Writer<'_> {
         self.internal_link(link, href)
     }
 
+    /// 本の外へのリンク。
     fn external_link(&mut self, link: ElementRef, href: &str) -> String {
         let href = escape(href);
         let words = text(link);
@@ -305,9 +308,6 @@ impl Writer<'_> {
             } else {
                 paged_reference(target, &words)
             };
-        }
-        if page == self.page && ["次の節", "前の節"].contains(&words.as_str()) {
-            return reference(target, &words);
         }
         // 紙の 1 枚と紛れないように、リンクの文字の終わりの「ページ」は「節」にする。
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
@@ -364,6 +364,7 @@ impl Writer<'_> {
 
     /// 課題の答えを取り分け、その代わりに置く案内を返す。
     fn level_answer(&mut self, answer: ElementRef) -> String {
+        // 答えは必ず課題の囲みの中にあり、課題の名前はそこから取る。
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
@@ -409,7 +410,7 @@ fn lead_of(element: ElementRef) -> String {
 }
 
 /// `parent` の直下の文字 `words` を、コードか文かに応じて組む。
-fn set_in(parent: ElementRef, words: &str) -> String {
+fn typeset_text(parent: ElementRef, words: &str) -> String {
     let is_in = |tag| is_within(parent, tag);
     match parent.value().name() {
         _ if is_in("code") && is_in("pre") => typeset::code(words),
@@ -487,8 +488,9 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
     let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
     let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
     let items: String = names.map(|it| format!("<li>{}</li>", escape(&text(it)))).collect();
+    // 設計を選ばない課題には、表がない。
     if items.is_empty() {
-        return items;
+        return String::new();
     }
     let task = match level.attr("data-role") {
         Some("defend") => "次の中から選ぶ。",

@@ -56,7 +56,8 @@ impl Printer {
     /// ブラウザを探す。書体が足りなければ、本を読み込む前にエラーにする。
     pub fn find() -> Result<Printer> {
         let browser = find_browser().context(
-            "PDF を作るには Chromium が要るので、パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
+            "PDF を作るには Chromium が要るので、\
+             パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
         )?;
         let printer = Printer { browser, work: tempfile::tempdir()? };
         printer.check_fonts()?;
@@ -90,8 +91,10 @@ impl Printer {
         let drafted = folios(&draft);
         ensure!(!drafted.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
 
-        // 2 回目は番号を書き込み、どの行き先も 1 回目と同じページにあることを確かめる。
+        // 2 回目は番号を書き込み、しおりもつける。
         let pdf = self.print(&html(book, &drafted), "--generate-pdf-document-outline")?;
+
+        // 行き先が 1 回目と違うページに動いていれば、書き込んだ番号は誤りである。
         for (id, folio) in folios(&pdf) {
             let has_stayed = drafted.get(&id).is_some_and(|it| it.page == folio.page);
             ensure!(
@@ -104,8 +107,9 @@ impl Printer {
 
     /// `html` を、ブラウザにオプション `option` を足して PDF にする。
     fn print(&self, html: &str, option: &str) -> Result<Vec<u8>> {
-        let [page, pdf, profile] =
-            ["book.html", "book.pdf", "profile"].map(|it| self.work.path().join(it));
+        let work = self.work.path();
+        let page = work.join("book.html");
+        let pdf = work.join("book.pdf");
         std::fs::write(&page, html)?;
 
         // コンテナーの中や root では、サンドボックスを使えない。
@@ -120,7 +124,7 @@ impl Printer {
                 "--no-pdf-header-footer",
                 option,
             ])
-            .arg(format!("--user-data-dir={}", profile.display()))
+            .arg(format!("--user-data-dir={}", work.join("profile").display()))
             .arg(format!("--print-to-pdf={}", pdf.display()))
             .arg(&page)
             .output()
@@ -152,6 +156,7 @@ pub fn html(book: &Book, folios: &Folios) -> String {
     let Book { title, cover, title_page, colophon, css, .. } = book;
     let contents = book.contents(&|section| contents_line(section, folios));
     let heads = all_running_heads(book);
+    // 目次の `<section>` は `main` の先頭で閉じる。下の `</section>` は、最後の章を閉じる。
     let main = tightened(with_folios(&main_text(book), folios));
     format!(
         "<!DOCTYPE html><html lang=\"ja\"><meta charset=\"utf-8\"><title>{title}</title>\
@@ -236,13 +241,16 @@ fn running_heads(page: &str, left: &str, right: &str) -> String {
 /// `<folio 行き先>` を、ページ番号にする。
 fn with_folios(html: &str, folios: &Folios) -> String {
     let mut pieces = html.split("<folio ");
-    // 先頭の断片は、最初の印より前の本文である。あとの断片は、どれも `行き先>続き` の形をしている。
+    // 先頭の断片は、最初の印より前の本文である。
     let mut written = pieces.next().unwrap_or_default().to_owned();
     let mut hidden_links = String::new();
+    // 印は `main_text` が必ず閉じるので、あとの断片は、どれも `行き先>続き` の形をしている。
     for (at, (target, rest)) in pieces.filter_map(|it| it.split_once('>')).enumerate() {
         // 欄そのものにも名前をつけ、行き先と同じページかどうかを 2 回目に比べる。
         let own_id = format!("x-{at}");
         let (digits, words) = folio_words(folios.get(&own_id), folios.get(target));
+
+        // 欄はリンクの直後とは限らないので、その手前までの本文を先に書く。
         let (before, after) = rest.split_at(place_of_folio(rest));
         written += before;
 
@@ -263,6 +271,7 @@ fn folio_words(from: Option<&Folio>, to: Option<&Folio>) -> (usize, String) {
         && from.page == to.page
     {
         let side = if to.height < from.height { '下' } else { '上' };
+        // 「上記」と「下記」には、2 桁の番号と同じ幅の欄を使う。
         return (2, format!("<b>{side}記</b>"));
     }
     // 行き先の位置がまだ分からない 1 回目は、仮に 0 と書く。
@@ -280,6 +289,7 @@ fn place_of_folio(rest: &str) -> usize {
     {
         return end;
     }
+    // 補足がなければ、続く閉じかぎ括弧の後ろに置く。
     rest.len() - rest.trim_start_matches('」').len()
 }
 
@@ -295,15 +305,18 @@ pub fn folios(pdf: &[u8]) -> Folios {
         pages.insert(last_line(&pdf[..at]), page);
     }
 
-    // `mark` の前には名前とオブジェクトの番号が、後ろには座標がある。
-    let destination = |(at, mark): (usize, &str)| {
-        // この本のつけた名前は、どれも x で始まる。
-        let (name, object) = last_line(&pdf[..at]).strip_prefix("/x")?.split_once(" [")?;
-        // 続きは ` 横 縦` と空白で始まるので、空白で分けた 3 つ目が縦の座標である。
-        let height = pdf[at + mark.len()..].split(' ').nth(2)?.parse().ok()?;
-        Some((format!("x{name}"), Folio { page: *pages.get(object)?, height }))
-    };
-    pdf.match_indices(" 0 R /XYZ").filter_map(destination).collect()
+    pdf.match_indices(" 0 R /XYZ")
+        .filter_map(|(at, mark)| destination(&pdf[..at], &pdf[at + mark.len()..], &pages))
+        .collect()
+}
+
+/// 行き先を 1 つ読む。`before` は名前とオブジェクトの番号で終わり、`after` は座標で始まる。
+fn destination(before: &str, after: &str, pages: &HashMap<&str, usize>) -> Option<(String, Folio)> {
+    // この本のつけた名前は、どれも x で始まる。ほかの行き先は、読み飛ばす。
+    let (name, object) = last_line(before).strip_prefix("/x")?.split_once(" [")?;
+    // `after` は ` 横 縦` と空白で始まるので、空白で分けた 3 つ目が縦の座標である。
+    let height = after.split(' ').nth(2)?.parse().ok()?;
+    Some((format!("x{name}"), Folio { page: *pages.get(object)?, height }))
 }
 
 /// `text` の最後の行。行の途中で辞書が始まっていれば、その中だけを返す。

@@ -60,19 +60,24 @@ impl Theme {
         }
 
         // 親の値を継承する。`rx` だけは継承しない。
-        let parent = element.parent().and_then(ElementRef::wrap);
-        let mut style = parent.map(|it| Style::clone(&self.style(it))).unwrap_or_default();
+        let mut style = match element.parent().and_then(ElementRef::wrap) {
+            Some(parent) => Style::clone(&self.style(parent)),
+            None => Style::new(),
+        };
         style.remove("rx");
 
-        // 当たる規則の宣言を、弱い順に上書きしていく。
+        // 当たる規則の宣言を、弱い順に集める。
         let rules = self.rules.iter().filter(|rule| rule.selector.matches(&element));
         let (variables, paints): (Vec<_>, Vec<_>) =
             rules.flat_map(|rule| &rule.declarations).partition(|(name, _)| !is_paint(name));
         // プロパティは変数を使うので、変数を先に求める。
         let mut declarations = variables;
+        // SVG の要素は、名前空間 `http://www.w3.org/2000/svg` で見分ける。
         if element.value().name.ns.ends_with("svg") {
             declarations.extend(paints);
         }
+
+        // 弱い宣言の値を、強い宣言で上書きしていく。
         for (name, value) in declarations {
             let value = resolve(value, &style);
             // 求められなかった値と `inherit` では、それまでの値を残す。
@@ -132,6 +137,7 @@ fn specificity(selector: &str) -> (usize, usize) {
         &piece[..end]
     });
     let counted: String = counted.collect();
+    // クラスは `.` で、タグは英字で始まる。
     let tags = counted.split([' ', '(']).filter(|it| it.starts_with(char::is_alphabetic));
     (counted.matches('.').count(), tags.count())
 }
@@ -153,6 +159,7 @@ pub fn resolve(text: &str, variables: &Style) -> String {
                 variables.get(name).cloned().unwrap_or_else(|| fallback.join(","))
             }
             ["light-dark", light, _] => light.to_owned(),
+            // 初めの引数は色空間である。テーマは `in srgb` だけを使う。
             ["color-mix", _, first, second] => mix(first, second).unwrap_or_default(),
             _ => String::new(),
         };
@@ -162,12 +169,13 @@ pub fn resolve(text: &str, variables: &Style) -> String {
     text
 }
 
-/// `#0072b2 20%` と `#fff` のような 2 色を混ぜる。
+/// `#0072b2 20%` と `#fff` のような 2 色を混ぜる。16 進の表記でない色があれば `None`。
 fn mix(first: &str, second: &str) -> Option<String> {
     let (first, share) = first.strip_suffix('%')?.split_once(' ')?;
     let share: u32 = share.parse().ok()?;
     let rest = 100u32.checked_sub(share)?;
     let mut mixed = "#".to_owned();
+    // 赤、緑、青の成分ごとに、加重平均を取る。
     for at in 0..3 {
         let sum = channel(first, at)? * share + channel(second, at)? * rest;
         // 四捨五入する。

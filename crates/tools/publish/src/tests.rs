@@ -31,46 +31,79 @@ const CONTENTS: &str = r#"<div class="toc-list">
 <li><a href="references.html"><span>文献</span></a></ol></details></div>"#;
 
 /// 用語集。「リビジョン」を説明するページは、Web 版にだけある。
-const GLOSSARY: &str = r#"<main><h1>用語集</h1><table><tr><th>用語<th>英語<th>章
-<tr><th><dfn data-yomi="さき">先</dfn><td><span>target</span><td><a href="lease_more.html#先">続き</a>
+const GLOSSARY: &str = concat!(
+    r#"<main><h1>用語集</h1><table><tr><th>用語<th>英語<th>章
+<tr><th><dfn data-yomi="さき">先</dfn><td><span>target</span>"#,
+    r#"<td><a href="lease_more.html#先">続き</a>
 <tr><th><dfn>ドリフト</dfn><td><span>drift</span><td><a href="lease.html#p">リース</a>
-<tr><th><dfn>リビジョン</dfn><td><span>revision</span><td><a href="etcd.html#r">etcd</a></table></main>"#;
+<tr><th><dfn>リビジョン</dfn><td><span>revision</span>"#,
+    r#"<td><a href="etcd.html#r">etcd</a></table></main>"#,
+);
 
 /// 参考文献。本文が引くのは、`b` だけである。
 const REFERENCES: &str = r#"<main><h1>文献</h1>
 <h2>本</h2><ul><li><a id="a"></a>引かない本<li><a id="b"></a>引く本</ul>
 <h2>ログ</h2><ul><li><a id="c"></a>引かない報告</ul></main>"#;
 
-/// 第 2 章の最初のページ。本で形の変わる要素を、ひととおり並べてある。
-const LEASE: &str = r##"<div class="opening"><p class="opening-title">基礎</p><p>部の前書き</p></div>
-<h1>リース</h1>
-<div class="predict" id="p"><p>いつ空くか</p>
+/// 第 2 章の最初のページ。本で形の変わる要素を、ひととおり並べてある。改行でつないで使う。
+const LEASE: &[&str] = &[
+    // 部の扉に移る前書きと、章の題。
+    r#"<div class="opening"><p class="opening-title">基礎</p><p>部の前書き</p></div>
+<h1>リース</h1>"#,
+    // 予想の問い。理由は章末に移る。`#p` へのリンクは、ここを指す。
+    r#"<div class="predict" id="p"><p>いつ空くか</p>
 <details><summary>すぐ</summary><p>外れの理由</p></details>
-<details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>
-<div class="level" id="play=x"><b class="level-no">課題 1</b>
+<details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>"#,
+    // 課題。選べる設計は本文に残り、答えは章末に移る。
+    concat!(
+        r#"<div class="level" id="play=x"><b class="level-no">課題 1</b>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
-<div class="table-wrapper"><table><tbody><tr><th>待機する<td>壊せない</table></div></details></noscript></div>
-<p><a href="lease_more.html#%E5%85%88">載る先</a><a href="runs/a.html#b">載らない先</a><button>押す</button></p>
-<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
-<a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>
-<details><summary>範囲</summary><p>a &lt; b</p></details>
-<div class="exercise"><p>演習の問い</p><details><summary>ヒント</summary></details><p>解答を見る</p></div>
-<script>動く()</script>
-<p>「<a href="#p">問いの題</a>」(補足)<code>a -- --test</code>
-<a href="https://a.example/b">https://a.example/b</a></p>
-<pre>$ show
+<div class="table-wrapper"><table><tbody>"#,
+        "<tr><th>待機する<td>壊せない</table></div></details></noscript></div>",
+    ),
+    // 行き先が本に載るリンクと載らないリンク、本では省くボタン。
+    concat!(
+        r#"<p><a href="lease_more.html#%E5%85%88">載る先</a>"#,
+        r#"<a href="runs/a.html#b">載らない先</a><button>押す</button></p>"#,
+    ),
+    // 本に合わせて言い換える文と、問い、図、文献への参照。
+    r##"<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
+<a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>"##,
+    // 開いて載せる折りたたみ。
+    "<details><summary>範囲</summary><p>a &lt; b</p></details>",
+    // 演習。問いだけが残る。
+    concat!(
+        r#"<div class="exercise"><p>演習の問い</p>"#,
+        "<details><summary>ヒント</summary></details><p>解答を見る</p></div>",
+    ),
+    // 本では省くスクリプト。
+    "<script>動く()</script>",
+    // かぎ括弧の中の参照、全角にする括弧、改行の位置を選ぶオプションと URL。
+    r##"<p>「<a href="#p">問いの題</a>」(補足)<code>a -- --test</code>
+<a href="https://a.example/b">https://a.example/b</a></p>"##,
+    // 桁をそろえた出力。EPUB では図になる。
+    "<pre>$ show
 
 手  1
 A   取得
-B   待機</pre>
-<p><a href="etcd.html#r">製品の話</a><span class="screen-only">ボタンの説明</span></p><h2>まとめ</h2>
-<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)は<a href="#p">次の節</a>で見る。</p>
-<p><strong>原因の候補</strong></p>
-<p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
-<pre><code>	long_name_in_a_listing</code></pre>
-<figure><svg/></figure><ol><li>短い手順</li></ol>
+B   待機</pre>",
+    // Web 版にだけあるページへのリンクと、画面でだけ見せる説明。
+    concat!(
+        r#"<p><a href="etcd.html#r">製品の話</a><span class="screen-only">ボタンの説明</span></p>"#,
+        "<h2>まとめ</h2>",
+    ),
+    // 直後に括弧が続く参照と、括弧の中の参照。
+    r##"<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)はあとで見る。</p>"##,
+    // 小見出しとして扱う、太字だけの段落。
+    "<p><strong>原因の候補</strong></p>",
+    // 途中で改行できる名前、改行しない日付、タブで字下げしたコード。
+    "<p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
+<pre><code>	long_name_in_a_listing</code></pre>",
+    // 図と手順。初めの図は手順と同じページに収まり、次の図は収まらない。
+    r#"<figure><svg/></figure><ol><li>短い手順</li></ol>
 <figure><div class="sheet"><svg class="gr-wide" height="720"/></div></figure>
-<ol><li>入らない手順</li></ol>"##;
+<ol><li>入らない手順</li></ol>"#,
+];
 
 /// 横の形の幅が `width` の時系列。どちらの形が載ったかは、「横」「縦」の文字で分かる。
 fn timeline(width: u32) -> String {
@@ -91,12 +124,13 @@ fn book(medium: Medium) -> Book {
 fn book_with_head(medium: Medium, head: &str) -> Book {
     // 横の形は、幅 800 なら紙に収まり、810 では収まらない。500 は、810 と同じ見出しの下に置く。
     let [narrow, beside, wide] = [800, 500, 810].map(timeline);
+    let title = "<h1><span>小さな</span>本</h1>";
     let index = format!(
-        r#"<title>本</title>{head}<link rel="stylesheet" href="a.css">{CONTENTS}<h1><span>小さな</span>本</h1>
+        r#"<title>本</title>{head}<link rel="stylesheet" href="a.css">{CONTENTS}{title}
 <p class="promise">紹介</p><p class="audience">読者</p>{narrow}"#
     );
     let more = format!(r#"<main><h1>続き</h1>{narrow}<h2 id="先">先</h2>{beside}{wide}</main>"#);
-    let lease = format!("<main>{LEASE}</main>");
+    let lease = format!("<main>{}</main>", LEASE.join("\n"));
     let folder = tempfile::tempdir().unwrap();
     let files = [
         ("a.css", THEME),
@@ -122,6 +156,7 @@ fn paper(folios: &pdf::Folios) -> String {
     pdf::html(&book(Medium::Pdf), folios)
 }
 
+/// `page` ページ目の、下端から `height` の位置。
 fn folio(page: usize, height: f64) -> pdf::Folio {
     pdf::Folio { page, height }
 }
@@ -236,7 +271,6 @@ fn every_reference_can_be_followed_on_paper() {
             "論文<sup>[1]</sup>",
             r#"図の先</a><span class="folio d1 bare""#,
             r#"用語</a>（term<span class="folio d1 bare""#,
-            "次の節</a>で",
         ],
         &[],
     );
@@ -267,6 +301,8 @@ fn page_numbers_come_from_the_destinations_of_the_draft() {
     );
     let folios = pdf::folios(draft.as_bytes());
     assert_eq!(folios, [("x1".to_owned(), folio(1, 5.0)), (id, folio(2, 7.5))].into());
+
+    // 読んだ番号は、リンクの後ろに入る。ページの柱には、章の題が入る。
     let html = paper(&folios);
     assert_holds(&html, &["<i>2</i></span>載らない先", r#"content: "第 2 章　リース""#], &[]);
 }
@@ -304,6 +340,7 @@ fn lines_break_only_where_the_meaning_survives() {
 
 #[test]
 fn text_art_keeps_its_columns_in_the_epub() {
+    // 「1」と「取得」は 4 桁の字下げでそろっているので、図でも x が同じになる。
     let drawn = [
         "<code>$ show</code>",
         r#"x="30" y="15" font-size="10">1<"#,
@@ -381,8 +418,14 @@ fn packing_moves_dictionaries_into_a_stream_and_leaves_streams_alone() {
     // ストリーム(2 番)と辞書(1 番)を、番号と逆の順に置いた PDF を作る。
     let objects =
         ["2 0 obj\n<<>> stream\n絵\nendstream\nendobj\n", "1 0 obj\n<</Type /Catalog>>\nendobj\n"];
+    // 相互参照表は、0 番から順に、各オブジェクトの位置を並べる。1 番は、2 番の直後にある。
     let pdf = format!(
-        "{}xref\n0 3\n0000000000 65535 f \n{:010} 00000 n \n0000000000 00000 n \ntrailer\n<</Size 3\n/Root 1 0 R>>\n",
+        "{}xref\n\
+         0 3\n\
+         0000000000 65535 f \n\
+         {:010} 00000 n \n\
+         0000000000 00000 n \n\
+         trailer\n<</Size 3\n/Root 1 0 R>>\n",
         objects.concat(),
         objects[0].len()
     );

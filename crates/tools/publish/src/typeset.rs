@@ -8,7 +8,7 @@ use crate::markup::escape;
 const INLINE: [&str; 11] =
     ["a", "b", "dfn", "em", "i", "ref", "small", "span", "strong", "sup", "wbr"];
 /// 中身を変えないタグ。
-const VERBATIM: [&str; 4] = ["code", "kbd", "pre", "svg"];
+const VERBATIM: [&str; 3] = ["code", "pre", "svg"];
 /// [`escape`] の書く文字参照と、それが表す文字。
 const ENTITIES: [(&str, char); 4] = [("&amp;", '&'), ("&lt;", '<'), ("&gt;", '>'), ("&quot;", '"')];
 /// 文中のコードのうち、これより長い語は途中で行を変えてよい。
@@ -78,12 +78,15 @@ fn runs(html: &str) -> Vec<Vec<Letter>> {
             at += length;
             continue;
         }
+
         let name = tag_name(rest);
+        // 中身を変えない要素は、終了タグまでを `x` の 1 文字で代える。
         if VERBATIM.contains(&name) {
             run.push(Letter { offset: at, value: 'x' });
             at += length_through(rest, &format!("</{name}>"));
             continue;
         }
+        // 文の切れ目になるタグで、ここまでの文字を 1 つの並びとして閉じる。
         if !INLINE.contains(&name) {
             runs.push(std::mem::take(&mut run));
         }
@@ -185,9 +188,12 @@ fn is_counted(before: char, after: char) -> bool {
 
 /// 括弧が和文の補足か。`flock(2)` のような名前、SQL の値、式の括弧は違う。
 fn is_aside(before: char, inside: &[Letter], after: char) -> bool {
+    // 英字に続く `()` や `(2)` は、関数やマニュアルの名前の一部である。
     let is_name =
         before.is_ascii_alphabetic() && matches!(inside, [] | [Letter { value: '0'..='9', .. }]);
+    // 式では `(a + 1) × 2` のように空白が続き、SQL の値には引用符がある。
     let is_formula = after == ' ' || inside.iter().any(|it| it.value == '\'');
+    // 中身が英語でも、和文に接していれば補足である。
     let is_among_japanese = is_wide(before) || (before != ' ' && is_wide(after));
     !is_name && !is_formula && (has_japanese(inside) || is_among_japanese)
 }
@@ -208,6 +214,7 @@ fn breakable(word: &str) -> String {
     if word.len() <= LONG_WORD {
         return escape(word);
     }
+    // 区切りの記号と、続く英字の間で分ける。`::` の途中では分けない。
     let is_joint = |a: char, b: char| "_.:/(=".contains(a) && b.is_ascii_alphabetic();
     let letters: Vec<_> = word.chars().collect();
     let mut parts = Vec::new();
@@ -230,11 +237,7 @@ pub fn prose(words: &str) -> String {
         let piece = String::from_iter(piece);
         // 年、月、日の桁数で見分ける。
         let is_date = piece.split('-').map(str::len).eq([4, 2, 2]);
-        if is_date {
-            html += &unbroken(&piece);
-        } else {
-            html += &escape(&piece);
-        }
+        html += &if is_date { unbroken(&piece) } else { escape(&piece) };
     }
     html
 }
@@ -246,6 +249,7 @@ fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
     for piece in words.split_inclusive([' ', '\n']) {
         let word = piece.trim_end();
         let name = word.trim_start_matches('-');
+        // オプションは、1 つ以上の `-` に英字が続く語である。後ろの空白では、行を変えてよい。
         if name != word && name.starts_with(|it: char| it.is_ascii_alphabetic()) {
             html += &unbroken(&escape(word));
             html += &piece[word.len()..];
@@ -273,6 +277,7 @@ pub fn drawn(block: &str) -> String {
     const COLUMN: usize = 6;
     const LINE: usize = 15;
 
+    // 語は、空白の有無か、全角と半角が替わるところで切れる。
     let is_same_word =
         |a: &char, b: &char| is_wide(*a) == is_wide(*b) && (*a == ' ') == (*b == ' ');
     let mut texts = String::new();
@@ -284,8 +289,8 @@ pub fn drawn(block: &str) -> String {
         let mut x = COLUMN;
         y += LINE;
         for word in letters.chunk_by(is_same_word) {
-            // 等幅の書体の 1 桁は、文字の大きさの 0.6 倍である。
-            // 全角の文字は、大きくして 2 桁に合わせる。
+            // 半角の幅は文字の大きさの 0.6 倍なので、大きさ 10 で 1 桁になる。
+            // 全角の幅は文字の大きさと同じなので、大きさ 12 で 2 桁になる。
             let (advance, size) = if is_wide(word[0]) { (2 * COLUMN, 12) } else { (COLUMN, 10) };
             if word[0] != ' ' {
                 let word = escape(&String::from_iter(word));

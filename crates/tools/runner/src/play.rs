@@ -19,12 +19,12 @@ const LONGEST: usize = 4096;
 /// # Errors
 /// その名前の課題がないとき、今のコードでは図にできないとき、入力を読めないとき。
 pub fn run(arguments: &Play) -> Result<()> {
-    let Some(typed) = &arguments.level else {
+    let Some(wanted) = &arguments.level else {
         print(&list());
         return Ok(());
     };
     // ページの URL を渡されたら、`#play=` より後ろだけをアドレスとして読む。
-    let address = typed.split_once("#play=").map_or(typed.as_str(), |(_, address)| address);
+    let address = wanted.split_once("#play=").map_or(wanted.as_str(), |(_, address)| address);
     let mut turn = Turn::at(&percent_decode_str(address).decode_utf8_lossy())?;
     let level = &turn.session.level;
     say(&format!("{}\n目標: {}", level.title, level.goal));
@@ -48,11 +48,11 @@ pub fn run(arguments: &Play) -> Result<()> {
 
 /// 課題の名前と題の一覧。
 fn list() -> String {
-    let row = |level: &playground::Level| {
+    let mut rows = Vec::new();
+    for level in playground::LEVELS {
         let role = if level.role == Role::Defend { "(守る側) " } else { "" };
-        (level.id.to_owned(), format!("{role}{}", level.title))
-    };
-    let rows: Vec<_> = playground::LEVELS.iter().map(row).collect();
+        rows.push((level.id.to_owned(), format!("{role}{}", level.title)));
+    }
     format!("{}\n課題は、cargo run -- play zombie のように始める。\n", aligned(&rows))
 }
 
@@ -148,6 +148,7 @@ impl Turn {
         let mut menu = Vec::new();
         // 守る側は、手を打たずに設計だけを選ぶ。
         if !self.defends() {
+            // `next` の後ろに手のキーをつなぐと、その手を打ったあとのアドレスになる。
             menu.extend(moves.iter().map(|it| (it.words(), format!("{next}{}", it.key))));
         }
         if let Some(end) = &self.advice.dead_end {
@@ -266,23 +267,25 @@ impl Turn {
 
 /// 最後の手で起きたことと、次の手を選ぶのに要る情報。
 fn situation(view: &View) -> String {
-    let facts: Vec<_> =
-        view.position.facts.iter().map(|it| format!("{}: {}", it.name, it.value)).collect();
-    let programs = program(&view.position.listing);
-    format!("{}\n{programs}{}", view.last, facts.join(" / ")).trim().to_owned()
+    let Position { listing, facts, .. } = &view.position;
+    // ワーカーの様子と局面の情報は、コードの下に 1 行で並べる。
+    let mut notes = Vec::new();
+    for cursor in listing.cursors.iter().filter(|cursor| !cursor.condition.is_empty()) {
+        notes.push(format!("{}: {}", cursor.who, cursor.condition));
+    }
+    for fact in facts {
+        notes.push(format!("{}: {}", fact.name, fact.value));
+    }
+    format!("{}\n{}{}", view.last, program(listing), notes.join(" / ")).trim().to_owned()
 }
 
-/// ワーカーのコード。それぞれが次に実行する行の左に名前を置き、そのあとに様子を続ける。
+/// ワーカーのコード。それぞれが次に実行する行の左に名前を置く。
 fn program(Listing { lines, cursors }: &Listing) -> String {
     let mut text = String::new();
     for (at, line) in lines.iter().enumerate() {
         let here = cursors.iter().filter(|cursor| cursor.line == Some(at));
         let names: String = here.map(|cursor| format!("{}> ", cursor.who)).collect();
         text += &format!("{names:>7}{line}\n");
-    }
-    // 末尾の区切りのあとには、`situation` が局面の情報を続ける。
-    for cursor in cursors.iter().filter(|cursor| !cursor.condition.is_empty()) {
-        text += &format!("{}: {} / ", cursor.who, cursor.condition);
     }
     text
 }

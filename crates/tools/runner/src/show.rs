@@ -30,6 +30,7 @@ fn overview() -> Result<String> {
     for chapter in chapters::each() {
         let chapter = chapter?;
         let tables = chapter.tables.len();
+        // 表でないものは、時系列も絵も「図」として数える。
         let figures = chapter.names().count() - tables;
         rows.push((chapter.name.to_owned(), format!("図 {figures:3}、表 {tables:2}")));
     }
@@ -42,18 +43,19 @@ fn overview() -> Result<String> {
 
 /// `chapter` の中の、名前と題の一覧。
 fn list(chapter: &Chapter) -> String {
-    let row = |name| {
+    let mut rows = Vec::new();
+    for name in chapter.names() {
         // 規則を壊して実行できなくなったものがあっても、ほかの名前は見せる。
         let title = match chapter.run(name) {
             Ok((_, content)) => title(content),
             Err(_) => "(今のコードでは実行できない)".to_owned(),
         };
-        (key(chapter, name), title)
-    };
-    aligned(&chapter.names().map(row).collect::<Vec<_>>())
+        rows.push((key(chapter, name), title));
+    }
+    aligned(&rows)
 }
 
-/// (名前, 説明) を、説明の桁をそろえて並べる。
+/// (名前, 説明) を、説明の桁をそろえて並べる。空白は字数で補うので、名前は半角に限る。
 pub fn aligned(rows: &[(String, String)]) -> String {
     let widest = rows.iter().map(|(key, _)| key.width()).max().unwrap_or_default();
     rows.iter().map(|(key, title)| format!("{key:widest$}  {title}\n")).collect()
@@ -83,12 +85,14 @@ fn find(wanted: &str) -> Result<String> {
             return Ok(list(&chapter));
         }
         for name in chapter.names() {
-            if key(&chapter, name) == wanted {
-                let failed = || format!("{wanted} は、今のコードでは実行できない");
-                let (_, content) = chapter.run(name).with_context(failed)?;
+            let key = key(&chapter, name);
+            if key == wanted {
+                let (_, content) = chapter
+                    .run(name)
+                    .with_context(|| format!("{wanted} は、今のコードでは実行できない"))?;
                 return Ok(content.text());
             }
-            others.push(key(&chapter, name));
+            others.push(key);
         }
     }
     bail!("{}すべての名前は cargo run -- show で見られる。", no_such("筋書きや表", wanted, &others))

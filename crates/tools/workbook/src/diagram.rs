@@ -23,10 +23,12 @@
 //!
 //! - 色(`<g>` につければ中身にも効く): クライアントは `dg-a`、`dg-b`、`dg-c`、補足は `dg-dim`、
 //!   害は `dg-harm`、保護は `dg-safe`、塗りつぶしの上は `dg-inverse`
-//! - 面: 薄く塗った箱は `dg-box`、枠線だけなら `dg-frame`、枠線のない面は `dg-area`、塗りつぶしは `dg-solid`
+//! - 面: 薄く塗った箱は `dg-box`、枠線だけなら `dg-frame`、
+//!   枠線のない面は `dg-area`、塗りつぶしは `dg-solid`
 //! - 線: 矢印は `dg-line`、罫線は `dg-rule`、停止中のしま模様は `dg-stripes`。
 //!   `dg-dashed` で破線に、`dg-bold` で太くする
-//! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、注記は `dg-note`、コードは `dg-code`。
+//! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、
+//!   注記は `dg-note`、コードは `dg-code`。
 //!   太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end`
 
 use anyhow::{Context as _, Result, bail, ensure};

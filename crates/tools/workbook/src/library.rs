@@ -14,7 +14,7 @@ use crate::system::files;
 use crate::system::names::{near, no_such};
 
 /// 1 つの図か表。中身は、初めて使うときに読む。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Item {
     /// 固定した章の名前
     pub chapter: String,
@@ -25,7 +25,7 @@ pub struct Item {
 }
 
 /// 中身を読むところ。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 enum Origin {
     /// 章のスナップショット
     Pinned(Pinned),
@@ -90,23 +90,16 @@ impl Item {
 
     /// 中身を読む。概念図は、どこから読んだものも検査に通す。
     fn read(&self) -> Result<Content> {
-        match &self.origin {
-            Origin::Pinned(pinned) => {
-                match pinned.content(&self.entry).map_err(|it| broken(&self.chapter, it))? {
-                    Content::Drawing(source) if self.is_diagram() => {
-                        diagram::prepare(source).map(Content::Drawing).context(self.key())
-                    }
-                    content => Ok(content),
-                }
+        let pinned = match &self.origin {
+            Origin::Pinned(pinned) => pinned,
+            Origin::Svg(path) => return read_svg(path, diagram_file(&self.key())),
+        };
+        let content = pinned.content(&self.entry).map_err(|error| broken(&self.chapter, error))?;
+        match content {
+            Content::Drawing(source) if self.is_diagram() => {
+                diagram::prepare(source).map(Content::Drawing).context(self.key())
             }
-            Origin::Svg(path) => {
-                let file = diagram_file(&self.key());
-                let svg = std::fs::read_to_string(path)
-                    .with_context(|| format!("{file} を読めない。UTF-8 で保存する"))?;
-                // 題と説明は、SVG の中に書いてある。
-                let source = Drawing { title: String::new(), svg, words: Vec::new() };
-                diagram::prepare(source).map(Content::Drawing).context(file)
-            }
+            _ => Ok(content),
         }
     }
 
@@ -153,6 +146,15 @@ impl Item {
     }
 }
 
+/// 手で描いた概念図を読み、検査に通す。`file` は、エラーメッセージに書くパスである。
+fn read_svg(path: &Path, file: String) -> Result<Content> {
+    let svg = std::fs::read_to_string(path)
+        .with_context(|| format!("{file} を読めない。UTF-8 で保存する"))?;
+    // 題と説明は、SVG の中に書いてある。
+    let source = Drawing { title: String::new(), svg, words: Vec::new() };
+    diagram::prepare(source).map(Content::Drawing).context(file)
+}
+
 /// エラーメッセージでの、種類の呼び名。
 fn noun(kind: Kind) -> &'static str {
     match kind {
@@ -185,7 +187,7 @@ fn broken(chapter: &str, error: snapshots::Error) -> anyhow::Error {
 }
 
 /// すべての章の、図と表。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Library {
     items: BTreeMap<String, Item>,
 }
@@ -259,7 +261,8 @@ impl Library {
     fn unknown(&self, kind: &str, key: &str) -> String {
         let problem = no_such(kind, key, &self.items.keys().cloned().collect::<Vec<_>>());
         format!(
-            "{problem}すべての名前は cargo run -- show で見られる。足したばかりなら、先に tests/review で固定する。"
+            "{problem}すべての名前は cargo run -- show で見られる。\
+             足したばかりなら、先に tests/review で固定する。"
         )
     }
 }

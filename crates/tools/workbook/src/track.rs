@@ -80,7 +80,8 @@ pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
             create(root, &directory, lang)?;
             let directory = directory.display();
             say(&format!(
-                "{directory} を作った。そこへ移って cargo judge を実行すると、最初に書くものが分かる。"
+                "{directory} を作った。\
+                 そこへ移って cargo judge を実行すると、最初に書くものが分かる。"
             ));
             Ok(ExitCode::SUCCESS)
         }
@@ -197,7 +198,8 @@ fn copy_solutions(root: &Path, directory: &Path, first: usize) -> Result<()> {
 
 /// `from` の直下にある、Go、Python、TypeScript のソースをコピーする。
 fn copy_code(from: &Path, to: &Path) -> Result<()> {
-    for entry in from.read_dir()?.flatten() {
+    for entry in from.read_dir()? {
+        let entry = entry?;
         if entry.path().extension().is_some_and(|it| it == "go" || it == "py" || it == "ts") {
             copy(&entry.path(), &to.join(entry.file_name()))?;
         }
@@ -211,7 +213,8 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     if !from.is_dir() {
         return write(to, &read_template(from)?);
     }
-    for entry in from.read_dir()?.flatten() {
+    for entry in from.read_dir()? {
+        let entry = entry?;
         copy(&entry.path(), &to.join(entry.file_name()))?;
     }
     Ok(())
@@ -280,6 +283,7 @@ fn draw(root: &Path, step: &Step, source: &Path, program: Vec<String>) -> Result
 
 /// `story` の図を、スタイルシートごと収めた 1 枚の HTML。
 fn accident_page(root: &Path, step: &Step, story: &Story) -> Result<String> {
+    // 本の外に置いて開くので、スタイルシートはリンクせずに埋め込む。
     let theme = root.join("theme");
     let styles = files::read(&theme.join("book.css"))? + &files::read(&theme.join("timeline.css"))?;
     let title = escape(&story.title);

@@ -32,18 +32,20 @@ var (
 
 // tell は出来事を知らせ、次の指示が届くまで止まる。テストと通信できなければ、終了する。
 // 指示は、実行する例の名前である。例の途中では続行の合図でしかないので、捨ててよい。
-func tell(happened any) (run string) {
+// log の出力もここを通るので、終了するときにログは出せない。
+func tell(happened any) (example string) {
 	if err := toTest.Encode(happened); err != nil {
 		os.Exit(1)
 	}
-	if err := fromTest.Decode(&run); err != nil {
+	if err := fromTest.Decode(&example); err != nil {
 		os.Exit(1)
 	}
-	return run
+	return example
 }
 
 // writeReport は、ロックの中で行うジョブである。
 func writeReport(ctx context.Context) error {
+	// テストが続行の合図を送るまで、ロックを持ったままここで止まる。
 	tell("started")
 	meanwhile()
 	if ctx.Err() != nil {
@@ -57,6 +59,7 @@ func writeReport(ctx context.Context) error {
 // reportingLog は、例が出したログを、出来事としてテストに知らせる。
 type reportingLog struct{}
 
+// Write は、ログの 1 行ごとに呼ばれる。
 func (reportingLog) Write(line []byte) (int, error) {
 	tell(event{"logged": string(line)})
 	return len(line), nil
@@ -68,6 +71,7 @@ type reportingPool struct{ pools.Pool }
 // reportingConn は、Redis への取得と解放の結果を、テストに知らせる。
 type reportingConn struct{ pools.Conn }
 
+// Get は、redsync が取得や解放を送るたびに呼ばれる。
 func (p reportingPool) Get(ctx context.Context) (pools.Conn, error) {
 	conn, err := p.Pool.Get(ctx)
 	return reportingConn{conn}, err
@@ -117,19 +121,19 @@ func libraries() string {
 		"、pgx " + versions["github.com/jackc/pgx/v5"]
 }
 
-// handle は、ジョブの最中に起こすことを決めてから、run という名前の例を 1 回実行する。
-func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
+// handle は、ジョブの最中に起こすことを決めてから、example という名前の例を 1 回実行する。
+func handle(example string, rs *redsync.Redsync, db *sql.DB) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 
 	// 名前の前半が同じ例(cancel_wrong と cancel_right など)には、同じことを起こす。
-	var borrowed *sql.Conn
+	var borrowed *sql.Conn // meanwhile が借りた接続。例が解放を終えてから返す
 	meanwhile = func() {
 		switch {
-		case strings.HasPrefix(run, "cancel") && os.Getenv("WHO") == "A":
+		case strings.HasPrefix(example, "cancel") && os.Getenv("WHO") == "A":
 			// A のリクエストだけをキャンセルする。B は、そのあとで取得できるかを試す。
 			cancel()
-		case strings.HasPrefix(run, "pool"):
+		case strings.HasPrefix(example, "pool"):
 			// ほかのリクエストが、このリクエストの終わりまで接続を 1 本使う。
 			conn, err := db.Conn(ctx)
 			if err != nil {
@@ -139,16 +143,16 @@ func handle(run string, rs *redsync.Redsync, db *sql.DB) error {
 		}
 	}
 
-	err := callExample(ctx, run, rs, db)
+	err := callExample(ctx, example, rs, db)
 	if borrowed != nil {
 		borrowed.Close()
 	}
 	return err
 }
 
-// callExample は、run という名前の例を、report.go から選んで呼ぶ。
-func callExample(ctx context.Context, run string, rs *redsync.Redsync, db *sql.DB) error {
-	switch run {
+// callExample は、example という名前の例を、report.go から選んで呼ぶ。
+func callExample(ctx context.Context, example string, rs *redsync.Redsync, db *sql.DB) error {
+	switch example {
 	case "cancel_wrong":
 		return releaseWithRequest(ctx, rs)
 	case "error_wrong":
@@ -181,12 +185,12 @@ func main() {
 	}
 
 	// 起動を知らせたあとは、指示された例を実行しては、その結果を知らせる。
-	run := tell(event{"libraries": libraries()})
+	example := tell(event{"libraries": libraries()})
 	for {
 		var message any // 成功なら nil のままで、JSON の null になる
-		if err := handle(run, locks, db); err != nil {
+		if err := handle(example, locks, db); err != nil {
 			message = err.Error()
 		}
-		run = tell(event{"returned": message})
+		example = tell(event{"returned": message})
 	}
 }

@@ -19,6 +19,7 @@ var database = "postgres://postgres@" + os.Getenv("POSTGRES") + "/postgres?sslmo
 // reportingDriver は、pgx の接続を reportingSession で包む。
 type reportingDriver struct{}
 
+// Open は、プールが新しい接続を作るときに呼ばれる。
 func (reportingDriver) Open(name string) (driver.Conn, error) {
 	conn, err := stdlib.GetDefaultDriver().Open(name)
 	if err != nil {
@@ -44,7 +45,7 @@ func (s *reportingSession) QueryContext(
 	ctx context.Context, query string, arguments []driver.NamedValue,
 ) (driver.Rows, error) {
 	rows, err := s.Conn.QueryContext(ctx, query, arguments)
-	return reportingRows{rows, s}, err
+	return reportingRows{Rows: rows, session: s}, err
 }
 
 // Next は、取得の結果を読み、成否を知らせる。
@@ -90,7 +91,16 @@ func (s *reportingSession) Close() error {
 		return nil
 	}
 
-	// サーバーが切断に気づくのは少しあとなので、別の接続で、ロックが外れるのを待つ。
+	// サーバーが切断に気づくのは少しあとなので、ロックが外れてから知らせる。
+	if err := waitUntilUnlocked(); err != nil {
+		return err
+	}
+	tell(event{"released": advisory})
+	return nil
+}
+
+// waitUntilUnlocked は、別の接続で、report.go の勧告的ロックが外れるのを待つ。
+func waitUntilUnlocked() error {
 	ctx := context.Background()
 	observer, err := pgx.Connect(ctx, database)
 	if err != nil {
@@ -98,9 +108,6 @@ func (s *reportingSession) Close() error {
 	}
 	defer observer.Close(ctx)
 	// ロックが外れるまで戻らない。ここで取るロックは、文の終わりで外れる。
-	if _, err := observer.Exec(ctx, "SELECT pg_advisory_xact_lock(42)"); err != nil {
-		return err
-	}
-	tell(event{"released": advisory})
-	return nil
+	_, err = observer.Exec(ctx, "SELECT pg_advisory_xact_lock(42)")
+	return err
 }

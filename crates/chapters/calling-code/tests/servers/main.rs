@@ -82,6 +82,8 @@ fn an_interrupted_acquire_leaves_no_lock(recorder: &mut Recorder) -> Result<()> 
     // `Driver.java` は 700 ミリ秒後に割り込む。それより長く、取得の応答を待たせる。
     recorder.stall(1_500)?;
     recorder.finish(A)?;
+
+    // A のロックが残っていれば、B は取得できない。
     recorder.begin_with_the_keys_left("ship")?;
     recorder.succeed(B)?;
     assert_eq!(recorder.stock()?, 95);
@@ -227,6 +229,8 @@ fn a_pooled_connection_keeps_the_lock(recorder: &mut Recorder) -> Result<()> {
 fn a_failed_release_is_logged(recorder: &mut Recorder) -> Result<()> {
     recorder.begin("cancel_right")?;
     recorder.advance(A, |it| *it == Cancelled)?;
+
+    // 解放の直前に Redis を書き込めなくして、解放を失敗させる。
     recorder.demote()?;
     let release = recorder.step(A)?;
     assert!(matches!(release, ReleaseFailed(..)));

@@ -94,13 +94,15 @@ impl Recorder {
 
     /// `who` を 1 手進める。ロックを待ち始めたら、止めずに待たせておく。
     pub fn step(&mut self, who: usize) -> Result<Action> {
+        // ロックを待っているプロセスには、前の手の終わりに指示を送ってある。
         if !self.is_waiting[who] {
             self.workers[who].send(&self.run)?;
         }
         let action = self.receive(who)?;
         self.record(who, action.clone())?;
         self.is_waiting[who] = matches!(action, Action::Waiting(_));
-        // 待っている間も、プログラムには先へ進ませておく。
+
+        // `Waiting` は、取得を呼ぶ前に届く。すぐに指示を送り、実際に待ち始めさせる。
         if self.is_waiting[who] {
             self.workers[who].send(&self.run)?;
         }

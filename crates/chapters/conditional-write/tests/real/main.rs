@@ -15,19 +15,33 @@ const B: Writer = Writer { name: "B", token: 2, count: 5 };
 /// 1 人の持ち主が、同じトークンで並行して動かす処理。
 const FIRST: Writer = Writer { name: "処理 1", ..A };
 const SECOND: Writer = Writer { name: "処理 2", token: 1, ..B };
-/// ロックを取らない書き手。
+/// ロックを取らない書き手。トークンの 0 は、持っていないことを表す。
 const ADMIN: Writer = Writer { name: "管理画面", token: 0, ..B };
 
-/// 起きることの名前、出てくるクライアント、手順。
-type Hazard = (&'static str, [Writer; 2], fn(&mut Stock) -> Result<()>);
+/// 表の行になる、起きること。
+struct Hazard {
+    name: &'static str,
+    /// 図にレーンを持つクライアント
+    writers: [Writer; 2],
+    steps: fn(&mut Stock) -> Result<()>,
+}
 
-const REREADING_ZOMBIE: Hazard = ("ゾンビが再開後に読んで書く", [A, B], rereading_zombie);
+const REREADING_ZOMBIE: Hazard = Hazard {
+    // 表のほかに単独の図にもするので、定数に分けておく。
+    name: "ゾンビが再開後に読んで書く",
+    writers: [A, B],
+    steps: rereading_zombie,
+};
 const HAZARDS: [Hazard; 5] = [
-    ("ゾンビが古い値から書く", [A, B], stale_zombie),
+    Hazard { name: "ゾンビが古い値から書く", writers: [A, B], steps: stale_zombie },
     REREADING_ZOMBIE,
-    ("同じトークンで並行して書く", [FIRST, SECOND], one_token),
-    ("応答が失われ、やり直す", [A, B], lost_reply),
-    ("条件のない書き込みが混ざる", [A, ADMIN], bypass),
+    Hazard {
+        name: "同じトークンで並行して書く",
+        writers: [FIRST, SECOND], // 持ち主は 1 人で、処理ごとにレーンを分ける
+        steps: one_token,
+    },
+    Hazard { name: "応答が失われ、やり直す", writers: [A, B], steps: lost_reply },
+    Hazard { name: "条件のない書き込みが混ざる", writers: [A, ADMIN], steps: bypass },
 ];
 
 /// A が読んでから止まり、B が書いたあとで、古い値から計算した在庫を書く。
@@ -38,7 +52,8 @@ fn stale_zombie(stock: &mut Stock) -> Result<()> {
     stock.acquire(B, Some(A))?;
     stock.take(B)?;
     stock.resume(A);
-    stock.write(A, seen).map(drop)
+    stock.write(A, seen)?;
+    Ok(())
 }
 
 /// B が読んでから書くまでの間に、再開した A が読んで書く。B は、拒否されたらやり直す。
@@ -71,7 +86,8 @@ fn lost_reply(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     stock.take(A)?;
     stock.say(A, "応答なし", "成功の応答が A に届かず、A は初めからやり直す。")?;
-    stock.take(A).map(drop)
+    stock.take(A)?;
+    Ok(())
 }
 
 /// A が読んでから書くまでの間に、管理画面が条件をつけずに引く。
@@ -79,14 +95,23 @@ fn bypass(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     let seen = stock.read(A)?;
     stock.bypass(ADMIN)?;
-    stock.write(A, seen).map(drop)
+    stock.write(A, seen)?;
+    Ok(())
 }
 
 /// 条件 `guard` のもとで手順を実行し、起きた害の言葉と、図を返す。
-fn play((name, writers, steps): Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline)> {
-    let mut stock = Stock::new(&format!("{name}({})", guard.name()), guard, writers)?;
-    steps(&mut stock)?;
+fn play(hazard: &Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline)> {
+    let mut stock =
+        Stock::new(&format!("{}({})", hazard.name, guard.name()), guard, hazard.writers)?;
+    (hazard.steps)(&mut stock)?;
     stock.finish()
+}
+
+/// `RunTable` の JSON を、表の 1 行がファイルの 1 行になるように書く。
+fn table_json(header: &[&str], rows: &[Vec<RunCell>]) -> Result<String> {
+    let header = lines(header)?;
+    let rows = lines(rows)?;
+    Ok(format!("{{\n\"header\": {header},\n\"rows\": {rows}}}\n"))
 }
 
 /// `json` が、`recorded/<name>.json` と同じであることを確かめる。
@@ -96,7 +121,7 @@ fn pin(name: &str, json: &str) -> Result<()> {
 
 #[test]
 fn a_zombie_that_reads_after_waking_passes_the_version() -> Result<()> {
-    let (_, run) = play(REREADING_ZOMBIE, Guard::Version)?;
+    let (_, run) = play(&REREADING_ZOMBIE, Guard::Version)?;
     pin("zombie", &run.to_json()?)
 }
 
@@ -104,18 +129,17 @@ fn a_zombie_that_reads_after_waking_passes_the_version() -> Result<()> {
 fn each_hazard_is_played_under_each_condition() -> Result<()> {
     let guards = [Guard::Version, Guard::Token, Guard::Both];
     let mut rows = Vec::new();
-    for hazard in HAZARDS {
-        let (name, ..) = hazard;
-        let mut row = vec![RunCell::text(name)];
+    for hazard in &HAZARDS {
+        let mut row = vec![RunCell::text(hazard.name)];
         for guard in guards {
             let (harm, run) = play(hazard, guard)?;
             row.push(RunCell::run(harm.is_some(), harm.unwrap_or("防ぐ"), run));
         }
         rows.push(row);
     }
-    // `RunTable` の JSON を、表の 1 行がファイルの 1 行になるように書く。
-    let header = lines(&[&["起きること"][..], &guards.map(Guard::name)].concat())?;
-    pin("reach", &format!("{{\n\"header\": {header},\n\"rows\": {}}}\n", lines(&rows)?))
+    let mut header = vec!["起きること"];
+    header.extend(guards.map(Guard::name));
+    pin("reach", &table_json(&header, &rows)?)
 }
 
 #[test]
@@ -123,9 +147,9 @@ fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> R
     let db = stock::open()?;
     let subtract = include_str!("../../sql/subtract.sql");
     // 100 個から 3 個と 5 個を引くと、残りは 92 個である。93 個は引けない。
-    for (count, expected) in [(3, 1), (5, 1), (93, 0), (92, 1)] {
+    for (count, expected_rows) in [(3, 1), (5, 1), (93, 0), (92, 1)] {
         let changed = db.execute(subtract, named_params! { ":id": 1, ":count": count })?;
-        assert_eq!(changed, expected, "{count} 個");
+        assert_eq!(changed, expected_rows, "{count} 個");
     }
     // 引くたびにバージョンも進むので、初めのバージョンを条件にした書き込みは通らない。
     let stale = named_params! { ":id": 1, ":value": 95, ":version": 1 };

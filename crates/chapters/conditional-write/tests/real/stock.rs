@@ -13,7 +13,7 @@ const FULL: i64 = 100;
 const LEASE: u64 = 10;
 
 /// 書き込みにつける条件。トークンを比べるときは、読む前に登録する。
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 pub enum Guard {
     Version,
     Token,
@@ -41,9 +41,10 @@ impl Guard {
 }
 
 /// 1 つの注文を在庫から引くクライアント。
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 pub struct Writer {
     pub name: &'static str,
+    /// フェンシングトークン。ロックを取らない書き手では 0
     pub token: i64,
     /// 引く個数
     pub count: i64,
@@ -58,6 +59,7 @@ pub struct Row {
 }
 
 /// 在庫が 100 個の行を 1 つ持つデータベース。
+/// 行の `id` は 1 で、バージョンは 1 から、トークンは未登録を表す 0 から始まる。
 pub fn open() -> Result<Connection> {
     let db = Connection::open_in_memory()?;
     db.execute_batch(&format!(
@@ -71,6 +73,7 @@ pub fn open() -> Result<Connection> {
 pub struct Stock {
     db: Connection,
     guard: Guard,
+    /// いまの時刻。リースが失効するときにだけ進む
     now: u64,
     /// 発行済みの、最大のトークン
     issued: i64,
@@ -140,6 +143,7 @@ impl Stock {
     /// 行を読む。トークンの登録を拒否されたら、読まずに `None` を返す。
     pub fn read(&mut self, who: Writer) -> Result<Option<Row>> {
         let Writer { name, token, .. } = who;
+        // トークンを比べる条件では、読む前に登録する。登録は、それだけで 1 手になる。
         if self.guard != Guard::Version {
             let params = named_params! { ":id": 1, ":token": token };
             let rows = self.db.execute(include_str!("../../sql/register.sql"), params)?;
@@ -150,6 +154,7 @@ impl Stock {
                 return Ok(None);
             }
         }
+
         let row = self.row()?;
         let words = format!("{name} が在庫の {} を読んだ。", row.value);
         self.say(who, &format!("読取 {}", row.value), &words)?;
@@ -236,22 +241,25 @@ impl Stock {
     }
 
     /// `who` の書き込みが成功したあとの在庫を、成功した注文の合計と比べる。
+    /// 害は書きかけの手につけるので、[`Self::end`] より先に呼ぶ。
     fn audit(&mut self, who: Writer) -> Result<()> {
         // 書き込みの前にあるはずの在庫なので、この注文を `shipped` に足す前に求める。
         let before = self.due();
-        // やり直した書き込みは、同じ注文として数える。
+        // 注文の番号は、`shipped` の添字である。初めての書き込みには、末尾の番号を割り当てる。
+        // やり直した書き込みは、前と同じ番号になる。
         let order = self.shipped.iter().position(|it| *it == who).unwrap_or(self.shipped.len());
         if order == self.shipped.len() {
             self.shipped.push(who);
         }
 
+        // 数が合わなければ害である。合っていても、ゾンビが書けたなら害とする。
         let after = self.row()?.value;
         let step = self.pen.number();
         let write = Deduction { order, quantity: who.count, before, after };
-        let wrong = format!("{} のはずの在庫が、{after} になった", self.due());
+        let mismatch = format!("{} のはずの在庫が、{after} になった", self.due());
         let (cell, effect, outcome) = match self.ledger.accept(write, step) {
-            Some(it @ Discrepancy::Lost(_)) => ("更新が消える", it.effect(LANE), wrong),
-            Some(it @ Discrepancy::Twice) => ("2 回引く", it.effect(LANE), wrong),
+            Some(it @ Discrepancy::Lost(_)) => ("更新が消える", it.effect(LANE), mismatch),
+            Some(it @ Discrepancy::Twice) => ("2 回引く", it.effect(LANE), mismatch),
             None if self.is_zombie(who) => {
                 let outcome = "在庫の数は合うが、もう持ち主でないゾンビが書けた".to_owned();
                 ("ゾンビが書ける", Effect::harm(LANE, "ゾンビを受理"), outcome)

@@ -44,6 +44,7 @@ impl Narrate for Cluster {
             }
             Action::Campaign(node) => Label::new(name(node), "立候補する"),
             Action::Send(from, to, after, delivery) => {
+                // 先頭から送るときは、位置を書かない。
                 let position = if after == 0 {
                     String::new()
                 } else {
@@ -106,7 +107,7 @@ impl Cluster {
         match step.action {
             Action::Campaign(_) => {}
             Action::Send(from, ..) => {
-                consequences(pen, step);
+                tell_consequences(pen, step);
                 // 残り時間が 0 からリース期間に変わったなら、当選して数え直している。
                 if remaining(from) == [0, self.rules.lease] {
                     mark(pen, &name(from), "数え直し", "は、リースを最初から数え直す。");
@@ -130,6 +131,7 @@ impl Cluster {
     }
 }
 
+/// 3 ノードのタームとログを描く図。
 impl Cluster {
     /// 1 つの手と、その結果と、起きた害を書く。
     fn tell(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
@@ -138,7 +140,7 @@ impl Cluster {
         if step.before.late != step.after.late {
             notes.sent = pen.number();
         }
-        consequences(pen, step);
+        tell_consequences(pen, step);
         self.assess_nodes(pen, step, notes);
         notes.assess_grants(pen, &step.events, step.before.valid());
     }
@@ -156,17 +158,19 @@ impl Cluster {
                 let words = format!("がターム {} で立候補した。", after.nodes[node].term());
                 mark(pen, &name(node), "立候補", &words);
             }
-            Action::Send(from, to, position, delivery) => {
-                let Some(request) = before.nodes[from].request(to, position) else { return };
+            Action::Send(from, to, previous_index, delivery) => {
+                // 再生できた手なので、送るリクエストは必ずある。
+                let Some(request) = before.nodes[from].request(to, previous_index) else { return };
                 let (label, what) = message_words(&request);
                 mark(pen, &name(from), label, &format!("が {} に{what}を送った。", name(to)));
-                self.land(pen, step, &request, delivery, notes);
+                self.tell_delivery(pen, step, &request, delivery, notes);
             }
             Action::Arrive(delivery) => {
+                // この手を選べるのは、遅れているメッセージがあるときだけである。
                 let Some(late) = &before.late else { return };
                 let (_, what) = message_words(late);
                 pen.say(&format!("遅れていた、ターム {} の{what}が届いた。", late.term));
-                self.land(pen, step, late, delivery, notes);
+                self.tell_delivery(pen, step, late, delivery, notes);
             }
             Action::Restart(node) => mark(pen, &name(node), "再起動", "が再起動した。"),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
@@ -188,6 +192,7 @@ impl Cluster {
                 notes.changed[id] = pen.number();
             }
         }
+        // あとの手で消えたと分かるように、一度でもコミットされたエントリは覚えておく。
         notes.committed.extend(self.committed(&step.after));
     }
 
@@ -210,7 +215,7 @@ impl Cluster {
     }
 
     /// `message` の矢印と、宛先の応答を書く。
-    fn land(
+    fn tell_delivery(
         &self,
         pen: &mut Pen,
         step: &Transition<Cluster>,
@@ -218,6 +223,7 @@ impl Cluster {
         delivery: Delivery,
         notes: &Notes,
     ) {
+        // まだ届かないメッセージの矢印は、`Arrive` の手で引く。
         if delivery == Delivery::Late {
             return pen.say("これは途中で遅れる。");
         }
@@ -231,6 +237,8 @@ impl Cluster {
             Action::Arrive(_) => pen.arrow_since(notes.sent, [&from, &to], is_accepted, "遅れ"),
             _ => pen.arrow([&from, &to], is_accepted, ""),
         }
+
+        // 宛先がどう答えたかと、その応答の行方を語る。
         match reply {
             Some(_) if is_accepted => pen.say(&format!("{to} は受理した。")),
             Some(_) => {
@@ -239,11 +247,11 @@ impl Cluster {
             }
             None => {}
         }
-        pen.say(match delivery {
-            Delivery::ReplyLost => "その応答は失われる。",
-            Delivery::ReplyLate => "その応答は途中で遅れる。",
-            Delivery::Answered | Delivery::Late => "",
-        });
+        match delivery {
+            Delivery::ReplyLost => pen.say("その応答は失われる。"),
+            Delivery::ReplyLate => pen.say("その応答は途中で遅れる。"),
+            Delivery::Answered | Delivery::Late => {}
+        }
     }
 }
 
@@ -289,9 +297,9 @@ pub(super) fn erased(
     id: usize,
     committed: &[(usize, Entry)],
 ) -> Option<Entry> {
-    let was = &step.before.nodes[id];
-    let is = &step.after.nodes[id];
-    committed.iter().find(|it| stores(was, it) && !stores(is, it)).map(|(_, entry)| *entry)
+    let before = &step.before.nodes[id];
+    let after = &step.after.nodes[id];
+    committed.iter().find(|it| stores(before, it) && !stores(after, it)).map(|(_, entry)| *entry)
 }
 
 /// `node` のログが、インデックス `position`(1 から)に `entry` を持つか。
@@ -310,7 +318,10 @@ fn message_words(message: &Message) -> (&'static str, &'static str) {
 }
 
 /// この手の結果として起きた、当選、退任、クライアントへの応答を書く。
-fn consequences(pen: &mut Pen, Transition { before, after, events, .. }: &Transition<Cluster>) {
+fn tell_consequences(
+    pen: &mut Pen,
+    Transition { before, after, events, .. }: &Transition<Cluster>,
+) {
     for id in NODES {
         match (before.nodes[id].is_leader(), after.nodes[id].is_leader()) {
             (false, true) => pen.say(&format!("{} がリーダーになった。", name(id))),

@@ -62,7 +62,9 @@ impl Canvas {
 
     /// 色のクラスが `class` の注記を、下に 1 行足す。
     fn note(&mut self, class: &str, note: &str) {
+        // 1 行の高さだけ下端を進め、その少し上をベースラインにする。
         self.bottom += 19;
+        // 害は、色だけでなく記号でも示す。
         let sign = if class == HARM { "✗ " } else { "" };
         let baseline = self.bottom - 5;
         self.parts.push(format!(
@@ -120,9 +122,10 @@ impl LogFigure<'_> {
         canvas.heading(number, &self.summary(number, step));
         if let Action::Send(from, to, ..) = step.action {
             // 矢印は、ノードの箱の中央の高さを結ぶ。
-            let [from, to] = [from, to].map(|id| canvas.bottom + id * ROW + BOX_HEIGHT / 2);
+            // 段を足すと `bottom` が進むので、段より先に描く。
+            let [from_y, to_y] = [from, to].map(|id| canvas.bottom + id * ROW + BOX_HEIGHT / 2);
             let is_refused = self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused);
-            canvas.parts.push(arrow(from, to, is_refused));
+            canvas.parts.push(arrow(from_y, to_y, is_refused));
         }
         for id in NODES {
             self.row(canvas, id, &step.after.nodes[id], self.is_down(id, number), committed);
@@ -150,6 +153,7 @@ impl LogFigure<'_> {
         let who = name(id);
         let term = node.term();
         let (role, class) = role(node, is_down);
+        // 文字のベースライン。名前は箱の中央に、役割とタームは上下の行に置く。
         let upper = top + 15;
         let middle = top + 22;
         let lower = top + 30;
@@ -206,6 +210,7 @@ impl LogFigure<'_> {
     fn summary(&self, number: usize, step: &Transition<Cluster>) -> String {
         match (step.action, self.exchange(step)) {
             (Action::Ask(_, id, command) | Action::Note(id, command), _) => {
+                // 拒否したノードは、状態が変わらない。
                 let is_added = step.before.nodes[id] != step.after.nodes[id];
                 let verb = if is_added { "ログに追加" } else { "拒否" };
                 format!("{} が {}を{verb}", name(id), describe(command))
@@ -214,6 +219,7 @@ impl LogFigure<'_> {
                 let (particle, verb) = match reply {
                     Body::Voted => ("に", "投票"),
                     Body::Refused => ("を", "拒否"),
+                    // 残る応答は、`Stored` だけである。
                     _ => ("を", "受理"),
                 };
                 format!("{} の {request} {particle} {} が{verb}", name(from), name(to))
@@ -262,6 +268,8 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
         let words = format!("{client} に成功を返す(トークン {token})");
         notes.push((colour(Command::Grant(client)), words));
     }
+
+    // 応答のあとに、ノードの側の害、クライアントの側の害の順で並べる。
     for id in NODES {
         if has_rival(step, id) {
             notes.push((HARM, format!("ターム {} のリーダーが 2 台", step.after.nodes[id].term())));
@@ -282,10 +290,12 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
 fn cell(entry: Entry, is_committed: bool, left: usize, top: usize) -> String {
     let (shape, ink) =
         if is_committed { ("dg-solid", " dg-inverse") } else { ("dg-box dg-dashed", "") };
+    // 「no-op エントリ」は箱の幅に収まらないので、短くする。
     let what =
         if entry.command == Command::Noop { "no-op".to_owned() } else { describe(entry.command) };
     let colour = colour(entry.command);
     let term = entry.term;
+    // 箱の上の行に操作を、下の行にタームを、中央ぞろえで書く。
     let center = left + BOX_WIDTH / 2;
     let upper = top + 15;
     let lower = top + 30;
@@ -298,14 +308,16 @@ fn cell(entry: Entry, is_committed: bool, left: usize, top: usize) -> String {
     )
 }
 
-/// 左の余白を通って、高さ `from` から `to` へ向かう矢印。拒否されたなら、短い棒に突き当たる。
-fn arrow(from: usize, to: usize, is_refused: bool) -> String {
+/// 左の余白を通って、高さ `from_y` から `to_y` へ向かう矢印。
+/// 拒否されたなら、短い棒に突き当たる。
+fn arrow(from_y: usize, to_y: usize, is_refused: bool) -> String {
     let head = if is_refused {
-        format!(r#"<path class="dg-line dg-bold" d="M17 {}v16"/>"#, to - 8)
+        // 長さ 16 の縦の棒を、中央が `to_y` に来るように置く。
+        format!(r#"<path class="dg-line dg-bold" d="M17 {}v16"/>"#, to_y - 8)
     } else {
-        format!(r#"<path class="dg-solid" d="M23 {to}l-9 -4.5v9z"/>"#)
+        format!(r#"<path class="dg-solid" d="M23 {to_y}l-9 -4.5v9z"/>"#)
     };
-    format!(r#"<path class="dg-line" d="M23 {from}H5V{to}H17"/>{head}"#)
+    format!(r#"<path class="dg-line" d="M23 {from_y}H5V{to_y}H17"/>{head}"#)
 }
 
 /// エントリの色のクラス。取得は、そのクライアントの色にする。

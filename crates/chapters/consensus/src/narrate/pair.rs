@@ -34,6 +34,7 @@ impl Narrate for Pair {
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
+        // ノードは、プライマリとレプリカの 2 台である。
         let lanes = with_nodes(rival_lanes(), 2);
         draw_steps(self, Pen::new(title, lanes), actions, Pair::tell, Pair::show)
     }
@@ -76,6 +77,7 @@ impl Pair {
             }
             (Action::Fail, Fault::Partition) => {
                 mark(pen, &name(PRIMARY), "分断", "と N2 の間の通信が切れた。");
+                // 文は上で書いたので、レプリカには印だけを置く。
                 pen.mark(&name(REPLICA), "分断", "");
             }
             (Action::Promote, _) => mark(pen, &name(REPLICA), "昇格", "がプライマリになった。"),
@@ -90,12 +92,12 @@ impl Pair {
         // 昇格したのに貸さないレプリカは、前のリースが切れるのを待っている。
         let is_waiting = state.promoted_at.is_some() && !self.lends(state, REPLICA);
         for (id, server) in state.servers.iter().enumerate() {
-            let lent = server.holder(state.now()).map(|it| it.to_string());
+            let holder = server.holder(state.now()).map(|it| it.to_string());
             let look = if self.is_down(state, id) {
                 Look::default().stopped(Some(Stop::Dead))
             } else if id == REPLICA && is_waiting {
                 Look::hollow("待機")
-            } else if let Some(who) = lent {
+            } else if let Some(who) = holder {
                 Look::solid(&who).by(&who)
             } else {
                 Look::default()

@@ -50,7 +50,8 @@ impl Store {
         Reply::Value(self.stock)
     }
 
-    /// 在庫を変えない `APPLY` は、注文をキャンセルする。もう決めた注文には、何が届いても同じ決定を返す。
+    /// 在庫を変えない `APPLY` は、注文をキャンセルする。
+    /// もう決めた注文には、何が届いても同じ決定を返す。
     fn apply(&mut self, token: Token, value: u64, order: u64) -> Reply {
         if !self.decided.contains_key(&order) {
             if token < self.max {

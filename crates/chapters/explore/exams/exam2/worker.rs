@@ -37,7 +37,8 @@ async fn process(io: &mut Io, lease: &mut Lease, order: Order) -> bool {
         }
         io.inspect().await;
     }
-    // 足りなくても、自分ではキャンセルしない。前のワーカーが引き受けたせいで、足りないのかもしれない。
+    // 足りなくても、自分ではキャンセルしない。
+    // 前のワーカーが引き受けたせいで、足りないのかもしれない。
     let value = stock.checked_sub(order.quantity).unwrap_or(stock);
     let apply = Request::Apply { token, value, order: order.id };
     match io.ask(apply).await {

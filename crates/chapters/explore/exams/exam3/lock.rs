@@ -28,7 +28,7 @@ pub struct Lock {
 impl Lock {
     /// リース期間が `ttl` のロックを、`disk` の記録の続きから始める。
     pub fn new(ttl: Ms, disk: Disk) -> Lock {
-        // 記録は、トークンと、それを渡したときのリース期間である。
+        // 記録は、予約したトークンの上限と、そのときのリース期間である。
         let (last_token, ready) = match disk.records().last() {
             Some(record) if record.len() == 2 => (record[0], record[1]),
             _ => (0, 0),

@@ -103,6 +103,7 @@ fn effect(happened: Happened, stock: i64) -> Option<(Effect, String)> {
 
 /// 1 手の印と文を書く。`stock` は、その直後の在庫である。
 fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
+    // 失効と故障は、印を 1 つ置くだけである。
     let (who, step, is_done) = match happened {
         Happened::Did(who, step) => (who.to_string(), step, true),
         Happened::Refused(who, step) => (who.to_string(), step, false),
@@ -125,6 +126,7 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
         (Step::Release, false) => ("解放 拒否", "解放しようとしたが、もう持ち主ではなかった"),
     };
     pen.mark(&who, label, &format!("{who} が{words}。"));
+    // データベースに書く手には、在庫と矢印を添える。
     if let Step::Record | Step::Take | Step::RecordAndTake = step {
         pen.say(&format!("在庫は {stock}。"));
         pen.arrow([&who, DATABASE], is_done, if is_done { "" } else { "拒否" });
@@ -134,6 +136,7 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
 /// 各レーンの状態を書いて、手を終える。`stop` は、A の止まり方である。
 fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
     let holder = state.holder;
+    // 持ち主は塗り、失効に気づいていないクライアントは輪郭だけにする。
     let look = |client: Client| match (believers.has(client), holder == Some(client)) {
         (false, _) => Look::default(),
         (true, true) => Look::solid(""),
@@ -142,6 +145,8 @@ fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
     show_believers(pen, believers);
     pen.look(&A.to_string(), look(A).stopped(stop));
     pen.look(&B.to_string(), look(B));
+
+    // ロックサービスには持ち主を、データベースには在庫と実行記録を書く。
     let holder = holder.map(|it| it.to_string());
     pen.look(SERVICE, holder.map_or(Look::idle("(空き)"), |it| Look::solid(&it).by(&it)));
     let record = if state.is_recorded { " 記録あり" } else { "" };

@@ -11,6 +11,7 @@ use super::renewal::Renewal;
 use super::setup::Setup;
 use crate::lab::{self, Scenario};
 
+/// ロックのキー。
 const KEY: &str = "stock";
 /// トランザクションの条件が成り立たなかったときの、HTTP のステータス。
 const CONFLICT: u16 = 409;
@@ -71,7 +72,7 @@ impl Lock for Consul {
             return Ok(Reply::of(None));
         };
 
-        // 解放するまで、セッションを延長し続ける。
+        // 解放するまで、セッションを延長し続ける。延長に失敗しても、ワーカーには知らせない。
         let consul = self.clone();
         let path = format!("session/renew/{session}");
         let renew = move || drop(consul.put(&path, &Value::Null));

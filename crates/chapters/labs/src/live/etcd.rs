@@ -15,6 +15,7 @@ use super::renewal::Renewal;
 use super::setup::Setup;
 use crate::lab::Guard;
 
+// ロックと在庫のキー。
 const LOCK: &str = "lock";
 const AMOUNT: &str = "stock";
 
@@ -100,13 +101,16 @@ fn put(key: &str, value: &str) -> Value {
     json!({ "key": STANDARD.encode(key), "value": STANDARD.encode(value) })
 }
 
-/// `key` の `create_revision` が `revision` に等しい、という条件。
-fn create_revision_is(key: &str, revision: i64) -> Value {
+/// ロックのキーの `create_revision` が `revision` のときだけ、`request` を書くトランザクション。
+fn put_if_lock_is(revision: i64, request: &Value) -> Value {
     json!({
-        "key": STANDARD.encode(key),
-        "target": "CREATE",
-        "result": "EQUAL",
-        "create_revision": revision.to_string(),
+        "compare": [{
+            "key": STANDARD.encode(LOCK),
+            "target": "CREATE",
+            "result": "EQUAL",
+            "create_revision": revision.to_string(),
+        }],
+        "success": [{ "request_put": request }],
     })
 }
 
@@ -162,21 +166,18 @@ impl Lock for Etcd {
         let granted = self.post("lease/grant", &json!({ "TTL": ttl.as_secs() }))?;
         let lease = json!({ "ID": granted["ID"] });
 
-        // キーを置けなければ、作ったリースは破棄する。
+        // キーがないことの確認と書き込みを、1 つのトランザクションで行う。
         let mut request = put(LOCK, random);
         request["lease"] = granted["ID"].clone();
         // 存在しないキーの create_revision は、0 である。
-        let txn = json!({
-            "compare": [create_revision_is(LOCK, 0)],
-            "success": [{ "request_put": request }],
-        });
-        let reply = self.post("kv/txn", &txn)?;
+        let reply = self.post("kv/txn", &put_if_lock_is(0, &request))?;
         if reply["succeeded"] != true {
+            // キーを置けなかったので、作ったリースは要らない。
             self.post("lease/revoke", &lease)?;
             return Ok(Reply::of(None));
         }
 
-        // 解放するまで、リースを延長し続ける。
+        // 解放するまで、リースを延長し続ける。延長に失敗しても、ワーカーには知らせない。
         let etcd = self.clone();
         let renewed = lease.clone();
         let renew = move || drop(etcd.post("lease/keepalive", &renewed));
@@ -219,11 +220,7 @@ impl Stock for Etcd {
             return Ok(WriteResult::Accepted);
         }
         // 自分の作ったロックのキーが残っているときだけ書く。
-        let txn = json!({
-            "compare": [create_revision_is(LOCK, grant.token)],
-            "success": [{ "request_put": request }],
-        });
-        let reply = self.post("kv/txn", &txn)?;
+        let reply = self.post("kv/txn", &put_if_lock_is(grant.token, &request))?;
         Ok(WriteResult::of(reply["succeeded"] == true))
     }
 }

@@ -28,6 +28,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     Ok(software)
 }
 
+/// サンドボックスの Unix ソケットで、新しく接続する。
 fn connect(setup: &Setup) -> Result<Client<UnixStream>, Error> {
     // 影響行数は読まないので、その数え方(`found_rows`)は既定のままにする。
     Client::log_in(UnixStream::connect(setup.directory.join(MYSQL_SOCKET))?, false)
@@ -50,6 +51,7 @@ impl Mysql {
     fn execute(&self, sql: &str) -> Result<String, Error> {
         let (rows, _) = match (self.setup.lab.store, &mut *self.held.borrow_mut()) {
             (Store::Connection, Some(held)) => held.execute(sql)?,
+            // 別の接続で書く実験と、ロックを持たない観測では、そのつど接続する。
             _ => connect(&self.setup)?.execute(sql)?,
         };
         // どの文も、返す値は多くて 1 つである。値がなければ、空の文字列になる。
@@ -79,6 +81,7 @@ impl Lock for Mysql {
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
+        // IS_FREE_LOCK() は、誰かが持っていれば 0 を返す。
         Ok(vec![LockState::of(self.execute("SELECT IS_FREE_LOCK('stock')")? == "0")])
     }
 }

@@ -14,13 +14,16 @@ use postgres::{Client, Config, NoTls};
 use super::client::{Grant, Lock, Reply, STOCK_TABLE, Stock};
 use super::error::{Error, Result};
 use super::setup::Setup;
+use crate::lab::Lock::{AdvisoryTimeout, PooledTransaction, Row};
 use crate::lab::{Guard, Store};
 
 /// シーケンスを作る文と、取得の文。空行で区切ってある。
 const ADVISORY_TOKEN: &str = include_str!("../../sql/advisory_token.sql");
-// 取得の文は、取得できたときだけ 1 行を返す。
+/// セッションの勧告的ロックを取得する文。引数の 1 は、ロックのキーである。
 const ADVISORY: &str = "SELECT 1::bigint WHERE pg_try_advisory_lock(1)";
+/// トランザクションの勧告的ロックを取得する文。
 const ADVISORY_XACT: &str = "SELECT 1::bigint WHERE pg_try_advisory_xact_lock(1)";
+/// 在庫の行ロックを、待たずに取得する文。
 const ROW: &str = "SELECT amount FROM stock FOR UPDATE SKIP LOCKED";
 /// 読む前にトークンを登録する文。トークンが古ければ、行を返さない。
 const REGISTER: &str = "UPDATE stock SET token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
@@ -28,6 +31,8 @@ const REGISTER: &str = "UPDATE stock SET token = $1 WHERE id = 1 AND token <= $1
 const WRITE: &str =
     "UPDATE stock SET amount = $2, token = $1 WHERE id = 1 AND token <= $1 RETURNING amount";
 
+/// 勧告的ロックと行ロックの、持ち主を数える文。
+///
 /// `FOR UPDATE` は、行のほかに、テーブルにも弱いロックをかける。
 /// 行のロックは `pg_locks` に出ないので、そちらを見る。
 const IS_HELD: &str = "
@@ -62,13 +67,14 @@ fn token_statements() -> (&'static str, &'static str) {
     ADVISORY_TOKEN.split_once("\n\n").unwrap_or_default()
 }
 
+/// 在庫のテーブルと、トークンを配るシーケンスを作る。
 fn create_tables(setup: &Setup) -> Result<()> {
     let (sequence, _) = token_statements();
     let statements = [STOCK_TABLE, sequence].concat();
     Ok(connect(setup, POSTGRES_PORT)?.batch_execute(&statements)?)
 }
 
-/// `port` は、Unix ソケットの名前に入る番号である。
+/// サーバーか PgBouncer に接続する。`port` は、Unix ソケットの名前に入る番号である。
 fn connect(setup: &Setup, port: u16) -> Result<Client> {
     let mut config = Config::new();
     config.host_path(setup.directory.join(POSTGRES_SOCKETS)).port(port);
@@ -95,14 +101,6 @@ fn required(number: Option<i64>) -> Result<i64> {
 struct Backend {
     holds_lock: bool,
     ran_last: bool,
-}
-
-/// 1 種類のロックに使う SQL。
-struct Statements {
-    /// 取得の前に、タイムアウトを設定したり、トランザクションを始めたりする
-    before: String,
-    acquire: &'static str,
-    release: &'static str,
 }
 
 /// ロックと在庫のクライアント。
@@ -140,37 +138,36 @@ impl Postgres {
         }
     }
 
-    /// この実験のロックに使う SQL。
-    fn statements(&self) -> Statements {
-        use crate::lab::Lock::{AdvisoryTimeout, PooledTransaction, Row};
+    /// 取得の前に、タイムアウトを設定したり、トランザクションを始めたりする文。
+    fn prepare_sql(&self) -> String {
         let millis = self.setup.lease_millis();
-        let (_, with_token) = token_statements();
-        let advisory = if self.setup.lab.guard == Guard::Token { with_token } else { ADVISORY };
-        let session = |before| Statements {
-            before,
-            acquire: advisory,
-            release: "SELECT pg_advisory_unlock(1)",
-        };
-        let transaction = |before, acquire| Statements { before, acquire, release: "COMMIT" };
         match self.setup.lab.lock {
-            AdvisoryTimeout => session(format!("SET idle_session_timeout = {millis}")),
-            Row => transaction(
-                format!("SET idle_in_transaction_session_timeout = {millis}; BEGIN"),
-                ROW,
-            ),
-            PooledTransaction => transaction("BEGIN".to_owned(), ADVISORY_XACT),
-            // 残る `Advisory` と `PooledSession` には、タイムアウトがない。
-            _ => session(String::new()),
+            AdvisoryTimeout => format!("SET idle_session_timeout = {millis}"),
+            Row => format!("SET idle_in_transaction_session_timeout = {millis}; BEGIN"),
+            PooledTransaction => "BEGIN".to_owned(),
+            // 残る `Advisory` と `PooledSession` には、タイムアウトもトランザクションもない。
+            _ => String::new(),
+        }
+    }
+
+    /// 取得の文。取得できたときだけ、1 行を返す。
+    fn acquire_sql(&self) -> &'static str {
+        let (_, with_token) = token_statements();
+        match self.setup.lab.lock {
+            Row => ROW,
+            PooledTransaction => ADVISORY_XACT,
+            // 残りは、どれもセッションの勧告的ロックである。
+            _ if self.setup.lab.guard == Guard::Token => with_token,
+            _ => ADVISORY,
         }
     }
 }
 
 impl Lock for Postgres {
     fn acquire(&mut self, _: &str) -> Result<Reply> {
-        let Statements { before, acquire, .. } = self.statements();
         let mut db = self.open()?;
-        db.batch_execute(&before)?;
-        let returned = scalar(&mut db, acquire, &[])?;
+        db.batch_execute(&self.prepare_sql())?;
+        let returned = scalar(&mut db, self.acquire_sql(), &[])?;
         let is_granted = returned.is_some();
 
         let votes = if self.setup.lab.is_pooled() {
@@ -181,7 +178,7 @@ impl Lock for Postgres {
             vec![Some(is_granted)]
         };
         if !is_granted {
-            // `before` がトランザクションを始めていれば、終わらせる。
+            // `prepare_sql` がトランザクションを始めていれば、終わらせる。
             db.batch_execute("ROLLBACK")?;
             return Ok(Reply::Busy(votes));
         }
@@ -193,7 +190,12 @@ impl Lock for Postgres {
 
     fn release(&mut self, _: &str) -> Result<()> {
         let Some(mut db) = self.held.take() else { return Ok(()) };
-        Ok(db.batch_execute(self.statements().release)?)
+        let sql = match self.setup.lab.lock {
+            // この 2 つのロックは、トランザクションの終わりに解放される。
+            Row | PooledTransaction => "COMMIT",
+            _ => "SELECT pg_advisory_unlock(1)",
+        };
+        Ok(db.batch_execute(sql)?)
     }
 
     fn lock_states(&mut self) -> Result<Vec<LockState>> {
@@ -207,6 +209,7 @@ impl Lock for Postgres {
 
 impl Stock for Postgres {
     fn read(&mut self, grant: &Grant) -> Result<i64> {
+        // 外側の `Result` は接続の、内側の `Result` は文の成否である。
         let amount = self.with_stock_db(|db| match self.setup.lab.guard {
             Guard::Token => scalar(db, REGISTER, &[grant.token]),
             _ => scalar(db, "SELECT amount FROM stock", &[]),
@@ -219,6 +222,7 @@ impl Stock for Postgres {
             Guard::Token => scalar(db, WRITE, &[grant.token, left]),
             _ => scalar(db, "UPDATE stock SET amount = $1 WHERE id = 1 RETURNING amount", &[left]),
         })?;
+        // タイムアウトで切られた接続への書き込みは、実験の失敗ではなく、記録する結果である。
         match written {
             Err(error) if is_cut(&error) => Ok(WriteResult::Disconnected),
             written => Ok(WriteResult::of(written?.is_some())),

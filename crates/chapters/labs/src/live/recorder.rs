@@ -63,7 +63,9 @@ pub fn record(
 struct Recorder<'a> {
     sandbox: &'a mut Sandbox,
     setup: Setup,
+    /// A、B の順。`Client` を添字にする
     workers: [Worker; 2],
+    /// 履歴の時刻の起点
     clock: Instant,
     /// 1 つの応答を待つ上限
     patience: Duration,
@@ -84,9 +86,10 @@ impl Recorder<'_> {
         let mut spawn = |by| worker::spawn(sandbox, program, &setup, by);
         let workers = [spawn(Client::A)?, spawn(Client::B)?];
         let clock = Instant::now();
-        let history = Vec::new();
-        let mut recorder = Recorder { sandbox, setup, workers, clock, patience, history, progress };
-        recorder.record(|_| Ok(Event::Ready(software)))?;
+        let mut recorder =
+            Recorder { sandbox, setup, workers, clock, patience, history: Vec::new(), progress };
+        // 履歴の最初の行には、サーバーの名前とバージョンと、初めの状態を残す。
+        recorder.step(|_| Ok(Event::Ready(software)))?;
         recorder.play()?;
         Ok(recorder.history)
     }
@@ -123,7 +126,7 @@ impl Recorder<'_> {
     fn replace_the_etcd_leader(&mut self) -> Result<()> {
         self.inject(Fault::Killed, Nodes::only(etcd::FIRST_LEADER), etcd::kill_the_leader)?;
         (self.progress)(Progress::Waiting("リーダーの選挙", self.patience));
-        self.record(|this| {
+        self.step(|this| {
             etcd::until_elected(this.sandbox, &mut this.setup)?;
             Ok(Event::Fault(Fault::Elected, Nodes::only(etcd::NEXT_LEADER)))
         })?;
@@ -141,24 +144,25 @@ impl Recorder<'_> {
 
     /// 止めてあったノードを起動してから、A のキーのあるノードを再起動する。
     fn restart(&mut self) -> Result<()> {
-        for (fault, nodes) in
-            [(Fault::Started, redlock::LATE), (Fault::Restarted, redlock::RESTARTED)]
-        {
-            self.inject(fault, nodes, |sandbox, _| {
-                for node in nodes.iter() {
-                    sandbox.restart(node)?;
-                }
-                Ok(())
-            })?;
-        }
-        Ok(())
+        self.restart_nodes(Fault::Started, redlock::LATE)?;
+        self.restart_nodes(Fault::Restarted, redlock::RESTARTED)
+    }
+
+    /// `nodes` を起動し直し、`fault` として記録する。
+    fn restart_nodes(&mut self, fault: Fault, nodes: Nodes) -> Result<()> {
+        self.inject(fault, nodes, |sandbox, _| {
+            for node in nodes.iter() {
+                sandbox.restart(node)?;
+            }
+            Ok(())
+        })
     }
 
     /// lock-delay の長さは計算せず、取得できるまで試して測る。記録するのは、最後の試みだけである。
     fn acquire_after_lock_delay(&mut self, by: Client) -> Result<bool> {
         (self.progress)(Progress::Waiting("lock-delay が過ぎるの", LONGEST_WAIT));
         let deadline = Instant::now() + LONGEST_WAIT;
-        let last = self.record(|this| {
+        let last = self.step(|this| {
             loop {
                 let event =
                     worker::call(this.sandbox, &mut this.workers[by as usize], Request::Acquire)?;
@@ -172,7 +176,7 @@ impl Recorder<'_> {
     }
 
     /// `operation` を実行し、前後の時刻と、そのあとの観測を添えて履歴に足す。
-    fn record(&mut self, operation: impl FnOnce(&mut Self) -> Result<Event>) -> Result<Event> {
+    fn step(&mut self, operation: impl FnOnce(&mut Self) -> Result<Event>) -> Result<Event> {
         let called = self.clock.elapsed().as_millis() as u64;
         let event = operation(self)?;
         let completed = self.clock.elapsed().as_millis() as u64;
@@ -190,9 +194,10 @@ impl Recorder<'_> {
 
     /// ワーカー `by` に `request` を実行させ、結果を記録する。
     fn request(&mut self, by: Client, request: Request) -> Result<Event> {
-        self.record(|this| worker::call(this.sandbox, &mut this.workers[by as usize], request))
+        self.step(|this| worker::call(this.sandbox, &mut this.workers[by as usize], request))
     }
 
+    /// ワーカー `by` のプロセス。シグナルを送るのに使う。
     fn process(&mut self, by: Client) -> &mut Process {
         &mut self.workers[by as usize].process
     }
@@ -204,7 +209,7 @@ impl Recorder<'_> {
         nodes: Nodes,
         cause: impl FnOnce(&mut Sandbox, &Setup) -> Result<()>,
     ) -> Result<()> {
-        self.record(|this| {
+        self.step(|this| {
             cause(this.sandbox, &this.setup)?;
             Ok(Event::Fault(fault, nodes))
         })?;
@@ -219,6 +224,7 @@ impl Driver for Recorder<'_> {
         if matches!(self.request(by, Request::Acquire)?, Event::Acquired { .. }) {
             return Ok(true);
         }
+        // 1 ノードに見えるサービスが「空き」と答える場合を除いて、拒否はそのまま結果になる。
         if self.observe()?.lock_states != [LockState::Free] {
             return Ok(false);
         }
@@ -239,10 +245,11 @@ impl Driver for Recorder<'_> {
     }
 
     fn pause(&mut self, by: Client) -> Result<()> {
-        self.record(|this| {
+        self.step(|this| {
             this.process(by).pause()?;
             Ok(Event::Paused(by))
         })?;
+        // 筋書きはどの製品にも共通なので、etcd だけの故障は、止めた直後にここで起こす。
         if self.setup.lab.scenario == Scenario::PauseAndFailover {
             self.replace_the_etcd_leader()?;
         }
@@ -250,17 +257,9 @@ impl Driver for Recorder<'_> {
     }
 
     fn resume(&mut self, by: Client) -> Result<()> {
-        self.record(|this| {
+        self.step(|this| {
             this.process(by).resume()?;
             Ok(Event::Resumed(by))
-        })?;
-        Ok(())
-    }
-
-    fn kill(&mut self, by: Client) -> Result<()> {
-        self.record(|this| {
-            this.process(by).kill();
-            Ok(Event::Killed(by))
         })?;
         Ok(())
     }
@@ -269,7 +268,7 @@ impl Driver for Recorder<'_> {
     fn wait_until_free(&mut self) -> Result<bool> {
         (self.progress)(Progress::Waiting("ロックが空くの", LONGEST_WAIT));
         let deadline = Instant::now() + LONGEST_WAIT;
-        let event = self.record(|this| {
+        let event = self.step(|this| {
             while this.observe()?.lock_states.contains(&LockState::Held) {
                 if Instant::now() > deadline {
                     return Ok(Event::StillHeld);
@@ -279,6 +278,7 @@ impl Driver for Recorder<'_> {
             }
             Ok(Event::Expired)
         })?;
+
         let is_free = event == Event::Expired;
         let lab = self.setup.lab;
         // Consul は失効と同時にキーを消すが、ZooKeeper はあとから親を消す。

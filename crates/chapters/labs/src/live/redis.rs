@@ -19,6 +19,7 @@ pub(super) const LOCK: &str = "{stock}:lock";
 const COUNTER: &str = "{stock}:tokens";
 const AMOUNT: &str = "stock";
 
+/// `port` のノードに、新しく接続する。
 pub(super) fn connect(port: u16) -> Result<Connection> {
     Ok(redis::Client::open(("127.0.0.1", port))?.get_connection()?)
 }
@@ -93,6 +94,7 @@ impl Lock for Redis {
     fn acquire(&mut self, random: &str) -> Result<Reply> {
         let (node, mut primary) = self.primary()?;
         let mut acquire = eval(include_str!("lua/acquire.lua"), &[LOCK, COUNTER]);
+        // スクリプトは、取得できたときだけトークンを返す。
         let token: Option<i64> =
             acquire.arg((random, self.0.lease_millis())).query(&mut primary)?;
         // リクエストを受けたノードのほかは、票を持たない。

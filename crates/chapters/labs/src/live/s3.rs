@@ -14,6 +14,7 @@ use crate::lab::Guard;
 pub(super) const REDIS: usize = 0;
 /// 同じく、在庫を持つノードの位置。
 const MINIO: usize = 1;
+/// バケット `shop` に置く、在庫のオブジェクトのパス。
 const OBJECT: &str = "shop/stock";
 
 /// Redis と MinIO を起動して在庫を置き、MinIO の名前とバージョンを返す。
@@ -38,6 +39,18 @@ struct Response {
     status: String,
     etag: String,
     body: String,
+}
+
+impl Response {
+    /// curl の出力を読む。本文のあとに、ステータスと ETag が 1 行ずつ続く。
+    ///
+    /// 欠けた部分は空になり、ステータスか本文を読む側でエラーになる。
+    fn parse(output: &str) -> Response {
+        // 本文は改行を含むことがあるので、後ろから切り出す。
+        let (rest, etag) = output.rsplit_once('\n').unwrap_or_default();
+        let (body, status) = rest.rsplit_once('\n').unwrap_or_default();
+        Response { status: status.to_owned(), etag: etag.to_owned(), body: body.to_owned() }
+    }
 }
 
 /// 在庫の数を本文に持つ、1 つのオブジェクト。
@@ -65,16 +78,7 @@ impl Object {
         // 終了コードは見ない。接続できなければ、ステータスが 000 になる。
         let missing = sandbox::Error::NotInstalled { program: "curl".to_owned(), packages: "curl" };
         let output = curl.output().map_err(|_| missing)?.stdout;
-        let output = String::from_utf8_lossy(&output);
-
-        // -w で本文のあとに足した 2 行を、後ろから切り出す。
-        // 欠けた部分は空になり、ステータスか本文を読む側でエラーになる。
-        let mut parts = output.rsplitn(3, '\n');
-        let mut next = || parts.next().unwrap_or_default().to_owned();
-        let etag = next();
-        let status = next();
-        let body = next();
-        Ok(Response { status, etag, body })
+        Ok(Response::parse(&String::from_utf8_lossy(&output)))
     }
 }
 

@@ -36,7 +36,7 @@ struct Task {
     ports: Vec<u16>,
 }
 
-/// 失敗なら、サーバーから受けた筋書きにない応答を持つ。
+/// ワーカーの応答。失敗なら、その理由を文字列で持つ。
 type Response<T> = Result<T, String>;
 
 /// 実行ファイル `program` をワーカー `by` として起動し、リクエストを受け付けるまで待つ。
@@ -51,6 +51,7 @@ pub(super) fn spawn(
     let mut command = Command::new(program);
     command.stderr(Stdio::null());
     let mut worker = Worker::spawn(sandbox, &format!("ワーカー {by}"), command, &task)?;
+    // ワーカーは、用意ができると中身のない応答を返す。
     response::<()>(sandbox, &mut worker)?;
     Ok(worker)
 }
@@ -78,13 +79,17 @@ pub fn work_if_spawned() -> Result<()> {
         return Ok(());
     };
     let lab = catalog::find(&lab).ok_or(Error::Unexpected(lab))?;
+    // レプリケーションを切るのは記録する側なので、ワーカーは `replication` を持たない。
     let clients = backends::connect(&Setup { lab, directory, ports, replication: None })?;
     let mut batch = Batch { by, clients, grant: Grant::default(), amount: 0 };
-    // 用意ができたと知らせる。記録する側がいなくなると、`receive` がプロセスを終える。
+
+    // `spawn` が待っているので、用意ができたと知らせる。
     parent.send(&Response::Ok(()));
     loop {
+        // 記録する側がいなくなると、`receive` がプロセスを終える。
+        let request = parent.receive();
         // 記録する側が `Error::Unexpected` に包み直すので、その種類のエラーは中身だけを送る。
-        let response = batch.execute(parent.receive()).map_err(|error| match error {
+        let response = batch.execute(request).map_err(|error| match error {
             Error::Unexpected(why) => why,
             other => other.to_string(),
         });
@@ -96,6 +101,7 @@ pub fn work_if_spawned() -> Result<()> {
 struct Batch {
     by: Client,
     clients: Clients,
+    /// 最後の取得の乱数とトークン
     grant: Grant,
     /// 最後に読んだ在庫の数
     amount: i64,

@@ -8,13 +8,14 @@ use std::time::Duration;
 use harness::sandbox::{Product, Sandbox};
 use history::LockState;
 use tokio::runtime::{Builder, Runtime};
-use zookeeper_client::{Acls, Client, CreateMode, CreateSequence, Error as Refusal, Stat};
+use zookeeper_client::{Acls, Client, CreateMode, CreateSequence, Error as ZkError, Stat};
 
 use super::client::{Lock, Reply};
 use super::error::Result;
 use super::setup::Setup;
 use crate::lab::Scenario;
 
+/// ロックを表す znode。取得を試みるクライアントは、この下に子を作る。
 const PARENT: &str = "/lock";
 /// 子の名前の、連番より前の部分。
 const CHILD: &str = "n-";
@@ -44,7 +45,7 @@ pub(super) fn until_reaped(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
 fn children(setup: &Setup) -> Result<Option<Vec<String>>> {
     runtime()?.block_on(async {
         match connect(setup, OBSERVER_SESSION).await?.list_children(PARENT).await {
-            Err(Refusal::NoNode) => Ok(None),
+            Err(ZkError::NoNode) => Ok(None),
             listed => Ok(Some(listed?)),
         }
     })
@@ -79,6 +80,7 @@ impl Zookeeper {
 /// 先頭になれた znode。
 struct Held {
     path: String,
+    /// この znode を作ったトランザクションの ID
     czxid: i64,
     /// 名前の連番。0 から始まる
     sequence: i64,
@@ -91,14 +93,11 @@ async fn create_child(client: &Client) -> Result<(Stat, CreateSequence)> {
     let container = CreateMode::Container.with_acls(Acls::anyone_all());
     loop {
         match client.create(&prefix, &[], &ephemeral).await {
-            Err(Refusal::NoNode) => {}
+            Err(ZkError::NoNode) => {}
             created => return Ok(created?),
         }
-        // ほかのクライアントが先に親を作っていても、かまわない。
-        match client.create(PARENT, &[], &container).await {
-            Ok(_) | Err(Refusal::NodeExists) => {}
-            Err(other) => return Err(other.into()),
-        }
+        // 記録する側はリクエストを 1 つずつ送るので、親の作成がほかのワーカーと重なることはない。
+        client.create(PARENT, &[], &container).await?;
     }
 }
 

@@ -1,4 +1,7 @@
-//! 接続が持つロック: PostgreSQL と MySQL。
+//! PostgreSQL と MySQL の接続に残ったロックを、ページのコマンドで見つけて外す。
+//!
+//! `holder` は持ち主を表示し、`release` と `abort` は接続を切り、`probe` は書き込めるかを調べる。
+//! PostgreSQL の `release` は、切れば `t` を表示し、条件に合う接続がなければ何も表示しない。
 
 use anyhow::{Context as _, Result};
 use harness::sandbox::{MYSQL_SOCKET, PGBOUNCER_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Process};
@@ -7,9 +10,10 @@ use super::Terminal;
 
 const TABLES: &str = "CREATE TABLE stock (id int PRIMARY KEY, amount int);
     INSERT INTO stock VALUES (1, 100); CREATE TABLE invoices (order_id int)";
+/// 在庫の行をロックし、トランザクションを開いたままにする文。
 const LOCK_ROW: &str = "BEGIN; SELECT * FROM stock FOR UPDATE SKIP LOCKED;";
 
-/// どちらの製品でも、`sql` は標準入力の文を実行する。
+/// PostgreSQL の端末。どちらの製品でも、シェル関数 `sql` は標準入力の文を実行する。
 fn postgres() -> Result<Terminal> {
     let terminal = Terminal::open("postgres", |sandbox| {
         sandbox.start_postgres()?;
@@ -38,7 +42,7 @@ impl Terminal {
         self.run(&format!("echo \"{sql}\" | sql"))
     }
 
-    /// `sql` を送り、接続を開いたままにする。
+    /// `sql` を送り、接続を開いたままにする。`options` は、psql に渡す引数である。
     fn session(&self, options: &str, sql: &str) -> Result<Process> {
         self.background(&format!("(echo \"{sql}\"; sleep 600) | sql {options}"))
     }
@@ -46,7 +50,7 @@ impl Terminal {
     /// `holder` のコマンドの表示に、`words` をすべて含む接続が現れるのを待つ。
     ///
     /// 読者と同じように、その接続の値を控え、シェルの変数への代入として返す。
-    fn note(&mut self, words: &[&str]) -> Result<String> {
+    fn wait_and_note(&mut self, words: &[&str]) -> Result<String> {
         // MySQL の innodb_trx は、0.1 秒より短い間隔で読み続けると更新されない。
         let mut script = format!("sleep 0.2; {{ {} }}", self.printed("holder")?);
         // 1 つの接続を 1 行にする。区切りは、psql では「RECORD」、mysql では「. row」である。
@@ -83,16 +87,18 @@ fn the_holder_of_any_key_in_this_database_is_found_on_postgres() -> Result<()> {
     let _watching = terminal.watch()?;
     for (key, lock) in keys.iter().zip(&locks) {
         let _holder = terminal.session("", lock)?;
+        // 見張りには別のデータベースのロックも出るが、`holder` には 1 つしか出ない。
         terminal.until("grep template1 watched", &format!("|{key}"))?;
-        let holder = terminal.note(&[&format!("{{{key}}}"), "idle"])?;
+        let noted = terminal.wait_and_note(&[&format!("{{{key}}}"), "idle"])?;
         assert_eq!(terminal.ask("holder")?.matches(&format!("{{{key}}}")).count(), 1);
-        // ページが効かないと述べる 2 つの方法。
+
+        // 別の接続からの解放と文のキャンセルは効かない。効けば、あとの `release` が空振りする。
         let unlock = lock.replace("_lock", "_unlock");
-        terminal
-            .run(&format!("{holder}; sql -c \"{unlock} SELECT pg_cancel_backend($HOLDER)\""))?;
+        terminal.run(&format!("{noted}; sql -c \"{unlock} SELECT pg_cancel_backend($HOLDER)\""))?;
+
         // キーが違えば切らず、合っていれば切る。
-        assert_eq!(terminal.ask_with(&format!("{holder} LOCK=7"), "release")?, "");
-        assert_eq!(terminal.ask_with(&format!("{holder} LOCK={key}"), "release")?, "t");
+        assert_eq!(terminal.ask_with(&format!("{noted} LOCK=7"), "release")?, "");
+        assert_eq!(terminal.ask_with(&format!("{noted} LOCK={key}"), "release")?, "t");
     }
     Ok(())
 }
@@ -106,8 +112,8 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     // ロックの残った接続を、無関係の注文が借りる。FIFO の go に書くまで、コミットしない。
     let order = "echo 'BEGIN; UPDATE stock SET amount = 97;'; cat go; echo 'COMMIT;'";
     let mut bystander = terminal.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
-    let holder = terminal.note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
-    terminal.ask_with(&holder, "release")?;
+    let noted = terminal.wait_and_note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
+    terminal.ask_with(&noted, "release")?;
 
     // 注文のトランザクションの間は切られないので、コミットできる。
     terminal.run("echo >go")?;
@@ -115,7 +121,7 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     assert_eq!(terminal.query("SELECT amount FROM stock")?, "97", "無関係の注文をロールバックした");
 
     // 接続がアイドル状態に戻れば、同じコマンドで切れて、ロックが空く。
-    terminal.until(&format!("{holder}\n{}", terminal.printed("release")?), "t")?;
+    terminal.until(&format!("{noted}\n{}", terminal.printed("release")?), "t")?;
     terminal.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
 }
 
@@ -125,19 +131,21 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
 /// `holder_words` は、持ち主の接続だけに表示される文字列である。
 fn a_row_lock_is_released(terminal: &mut Terminal, holder_words: &str) -> Result<()> {
     let _holder = terminal.session("", LOCK_ROW)?;
-    let holder = terminal.note(&["stock", holder_words])?;
+    let noted = terminal.wait_and_note(&["stock", holder_words])?;
+
     // 持ち主の後ろに 2 つの注文を並べても、同じ持ち主が見つかる。
     let mut waiters = Vec::new();
     for amount in [3, 5] {
         let order = format!("UPDATE stock SET amount = amount - {amount}");
         waiters.push(terminal.session("", &format!("{order};"))?);
-        terminal.note(&[&order])?;
+        terminal.wait_and_note(&[&order])?;
     }
-    assert_eq!(terminal.note(&["stock", holder_words])?, holder);
+    assert_eq!(terminal.wait_and_note(&["stock", holder_words])?, noted);
+
     // 開始時刻が違えば、同じ接続でも切らない。
-    assert_eq!(terminal.ask_with(&format!("{holder} STARTED=2026-01-01"), "abort")?, "");
-    terminal.ask_with(&holder, "abort")?;
-    // 持ち主を切ると、待っていた 2 つの注文が通る。
+    assert_eq!(terminal.ask_with(&format!("{noted} STARTED=2026-01-01"), "abort")?, "");
+    terminal.ask_with(&noted, "abort")?;
+    // 持ち主を切ると、待っていた 2 つの注文が通り、100 個から 3 個と 5 個が引かれる。
     terminal.until("echo 'SELECT amount FROM stock' | sql", "92")
 }
 
@@ -149,14 +157,14 @@ fn a_dead_holder_does_not_bill_twice_on_postgres() -> Result<()> {
         "INSERT INTO invoices SELECT id FROM stock WHERE NOT EXISTS (SELECT 1 FROM invoices)";
     // 時間に頼らずに遅い文を作るため、gate の持つロックを文の中で待たせる。
     let mut gate = terminal.session("", "SELECT pg_advisory_lock(1);")?;
-    terminal.note(&["{1}"])?;
+    terminal.wait_and_note(&["{1}"])?;
     let mut holder =
         terminal.session("", &format!("{bill} AND pg_advisory_lock(1) IS NOT NULL;"))?;
-    terminal.note(&["INSERT"])?;
+    terminal.wait_and_note(&["INSERT"])?;
 
     // クライアントが落ちても文はサーバーに残るので、見つけて切る。
     holder.kill();
-    let statement = terminal.note(&["INSERT"])?;
+    let statement = terminal.wait_and_note(&["INSERT"])?;
     terminal.ask_with(&statement, "abort")?;
 
     // 次の持ち主が請求する。そのあとで gate を外しても、切った文は請求しない。
@@ -171,9 +179,12 @@ fn a_dead_holder_does_not_bill_twice_on_postgres() -> Result<()> {
 fn a_row_lock_is_released_on_postgres() -> Result<()> {
     let mut terminal = postgres()?;
     let mut holder = terminal.session("", LOCK_ROW)?;
-    terminal.note(&["stock", "idle in transaction"])?;
+    terminal.wait_and_note(&["stock", "idle in transaction"])?;
     // 行の xmax と同じ backend_xid を持つ接続が、持ち主である。
-    terminal.note(&[&format!("backend_xid | {} ", terminal.query("SELECT xmax FROM stock")?)])?;
+    terminal.wait_and_note(&[&format!(
+        "backend_xid | {} ",
+        terminal.query("SELECT xmax FROM stock")?
+    )])?;
     holder.kill();
     terminal.shows("holder", "(0 rows)")?;
 
@@ -212,6 +223,7 @@ fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
         &mut terminal,
         "tables: stock waits_for: NULL host: localhost command: Sleep",
     )?;
+    // 返されたプロセスは drop すると止まるので、テストの終わりまで持っておく。
     let _running = a_bystander_on_mysql_is_spared(&mut terminal)?;
     the_probe_tells_why_mysql_cannot_write(&mut terminal)
 }
@@ -221,13 +233,13 @@ fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<[Process; 2
     let order = format!("echo \"DO GET_LOCK('$LOCK', 0); {LOCK_ROW}\"; cat go; echo 'COMMIT;'");
     let pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
     // トランザクションの途中では、解放のコマンドは接続を切らない。
-    let holder = terminal.note(&["holds: 1 tables: stock", "Sleep"])?;
-    terminal.ask_with(&holder, "release")?;
+    let noted = terminal.wait_and_note(&["holds: 1 tables: stock", "Sleep"])?;
+    terminal.ask_with(&noted, "release")?;
     assert!(terminal.ask("holder")?.contains("holds: 1"), "無関係のトランザクションを切った");
 
     // コミットさせると、ロックだけを持つ接続が残る。
     terminal.run("echo >go")?;
-    terminal.note(&["holds: 1", "trx_started: NULL"])?;
+    terminal.wait_and_note(&["holds: 1", "trx_started: NULL"])?;
     let id = terminal.query("SELECT IS_USED_LOCK('$LOCK')")?;
     let watching = terminal.watch()?;
     terminal.until("cat watched", &format!(" {id} |"))?;

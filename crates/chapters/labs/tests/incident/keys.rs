@@ -1,4 +1,6 @@
-//! キーのロック: Redis と etcd。
+//! Redis と etcd のキーに残ったロックを、ページのコマンドで見つけて外す。
+//!
+//! `holder` は持ち主を表示し、`release` はキーを消し、`probe` は書き込めるかを調べる。
 
 use anyhow::{Context as _, Result};
 
@@ -12,7 +14,7 @@ fn redis() -> Result<Terminal> {
     })
 }
 
-/// 読者と同じように、表示の終わりのハッシュ値を控える。
+/// 読者と同じように、`holder` の表示の終わりのハッシュ値を控える。
 fn noted(terminal: &Terminal) -> Result<String> {
     let told = terminal.ask("holder")?;
     // ハッシュ値は、最後の二重引用符の組の中にある。
@@ -22,6 +24,7 @@ fn noted(terminal: &Terminal) -> Result<String> {
 #[test]
 fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
     let mut terminal = redis()?;
+    // 文字列として読めない値を、期限なしで置く。
     terminal.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
     // 値はエスケープして表示される。残り時間の -1 は、期限がないことを表す。
     assert!(terminal.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
@@ -34,10 +37,10 @@ fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
 fn the_next_holder_with_the_same_value_is_spared_on_redis() -> Result<()> {
     let terminal = redis()?;
     terminal.run("app SET $LOCK 1 NX EX 600")?;
-    // 解放のコマンドは、消したキーの数を表示する。
     let stale = format!("HOLDER={}", noted(&terminal)?);
     // 控えたあとで失効し、次の持ち主が同じ値で取得する。
     terminal.run("app PEXPIRE $LOCK 0; app SET $LOCK 1 NX EX 600")?;
+    // 解放のコマンドは、消したキーの数を表示する。
     assert_eq!(terminal.ask_with(&stale, "release")?, "0", "次の持ち主のキーを消した");
 
     // PEXPIRETIME のない Redis 6 でも、読んで外せる。
@@ -67,6 +70,7 @@ fn the_watch_tells_how_a_key_was_lost_on_redis() -> Result<()> {
     // メモリの上限を 1 バイトにして、期限つきのキーを追い出させる。
     let evict = "app CONFIG SET maxmemory-policy volatile-ttl maxmemory 1; app PING";
     // キーへの操作と、そのあとで見張りの最後の行に一致する正規表現。
+    // 順に、保持、失効、全消去、追い出しである。残り時間の -2 は、キーがないことを表す。
     for (event, line) in [
         ("app SET $LOCK A EX 600; app SET $LOCK B NX", r#""A" [0-9]{6} evicted_keys:0"#),
         ("app PEXPIRE $LOCK 1", "nil. -2 evicted_keys:0"),
@@ -88,6 +92,7 @@ fn etcd() -> Result<Terminal> {
 
 /// 記録を読み、`meanwhile` が起きたあとで、読んだ `ModRevision` を使って解放する。
 fn release_after(terminal: &Terminal, meanwhile: &str) -> Result<String> {
+    // `holder` の表示をファイル told に取り、`"ModRevision" : 値` の行から値を控える。
     let holder = terminal.printed("holder")?;
     let note = "HOLDER=$(awk '/ModRevision/ { print $3 }' told)";
     terminal.ask_with(&format!("{{ {holder} }} >told; {note}; {meanwhile}"), "release")
@@ -107,11 +112,13 @@ fn a_key_made_by_hand_is_read_and_released_on_etcd() -> Result<()> {
     let _watching = terminal.watch()?;
     terminal.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
     assert!(terminal.ask("holder")?.contains("host-a"));
+
     // 読んだあとで書き直されていれば解放せず、何も起きなければ(`:`)解放する。
     assert!(release_after(&terminal, "etcdctl put $LOCK host-a")?.contains("FAILURE"));
     assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
     assert_eq!(terminal.run("etcdctl get --prefix $LOCK --print-value-only")?, "neighbor");
-    // サーバーが落ちていれば、probe がエラーを表示する。
+
+    // ただ 1 つのノード(0 番)が落ちていれば、probe がエラーを表示する。
     terminal.sandbox.kill(0);
     assert!(terminal.ask("probe")?.contains("Error"));
     Ok(())

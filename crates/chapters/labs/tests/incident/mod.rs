@@ -92,8 +92,9 @@ impl Terminal {
         self.background("sleep 600 | script -qfc 'bash watch.sh' watched")
     }
 
-    /// 違う持ち主を指した解放では空かず、
-    /// `holder` を指すと `acquire` が `granted` を返すようになる。
+    /// `holder` を指した解放でだけ、ロックが空くことを確かめる。
+    ///
+    /// `acquire` は、ロックが空いていれば `granted` を表示するスクリプトである。
     fn frees(&mut self, holder: &str, acquire: &str, granted: &str) -> Result<()> {
         let shown = self.ask("holder")?;
         ensure!(shown.contains(holder), "{shown}");
@@ -110,6 +111,7 @@ impl Terminal {
 #[ignore = "ZooKeeper を入れる必要がある"]
 fn a_znode_of_a_hung_job_on_zookeeper() -> Result<()> {
     let mut terminal = Terminal::open("zookeeper", |sandbox| {
+        // ページの zkCli.sh は、同じクラスを動かすシェル関数で代用する。
         let port = sandbox.start_zookeeper(Duration::from_secs(60), &[])?;
         let java =
             "java -XX:-UsePerfData -cp ${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar}";
@@ -170,15 +172,18 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
         "spec": {"holderIdentity": "pod-0", "leaseDurationSeconds": 86400,
             "renewTime": "2026-01-01T00:00:00.000000Z"}}"#;
     terminal.until(&format!("echo '{lease}' | kubectl create -f -"), "created")?;
+
     // probe は、API サーバーの状態(ok)に続けて、Lease を更新する権限の有無を表示する。
     terminal.shows("probe", "okno")?;
     terminal.run("kubectl create role batch --verb=update --resource=leases")?;
     terminal.run("kubectl create rolebinding batch --role=batch --serviceaccount=default:batch")?;
     terminal.shows("probe", "okyes")?;
+
+    // 見張りには、持ち主の名前が出る。
     let _watching = terminal.watch()?;
     terminal.until("cat watched", "pod-0")?;
 
-    // 読んだあとで、同じ名前の Pod が取得し直した。
+    // 読んだあとで、同じ名前の Pod が取得し直した。名前や古い更新時刻を指しても、外れない。
     terminal.run(
         "kubectl get lease $LOCK -o yaml | sed s/2026-01-01T/2026-01-02T/ | kubectl replace -f -",
     )?;

@@ -79,6 +79,7 @@ struct Run {
 impl Run {
     /// パーティションの担当と、データベースの中身を見る。
     fn observe(&mut self) -> Result<Observation> {
+        // 送る文字列は読まれない。1 行が届くことが、問い合わせの合図である。
         self.operator.send(&"担当")?;
         let owner = self.operator.receive(&mut self.sandbox)?.context("担当を読めない")?;
         let row = self.db.query_one("SELECT amount, next_offset FROM stock, offsets", &[])?;
@@ -121,15 +122,15 @@ fn record(lab: &Lab) -> Result<Vec<Operation>> {
 
     // 在庫とオフセットを置くデータベースを用意する。
     sandbox.start_postgres()?;
-    let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
-    let mut config = postgres::Config::new();
-    let mut db = config.host_path(&sockets).user(POSTGRES_USER).connect(postgres::NoTls)?;
+    let mut db = crate::recipes::connect(&sandbox, POSTGRES_PORT)?;
     db.batch_execute(TABLES)?;
     // JDBC は Unix ソケットに接続できないので、TCP で中継する。
+    let sockets = sandbox.directory().join(POSTGRES_SOCKETS);
     let relay = Proxy::open(&[Address::Unix(sockets.join(format!(".s.PGSQL.{POSTGRES_PORT}")))])?;
     let url = format!("jdbc:postgresql://127.0.0.1:{}/?user={POSTGRES_USER}", relay.ports()[0]);
 
     // 運用者もコンシューマーも、同じ Java のプログラムを、役割を替えて動かす。
+    // 引数の並びは Driver.java の main に合わせる。運用者は、後ろの 2 つを使わない。
     let spawn = |sandbox: &Sandbox, role: &str, name: &str| {
         let mut driver = java("Driver")?;
         driver.args([role, &broker, &url, name]);
@@ -164,7 +165,7 @@ fn play(
     // A のセッションが切れると、B が担当になり、同じ 1 件目を受信する。
     let mut b = spawn(&run.sandbox, role, "B")?;
     run.hear(B, &mut b)?;
-    // 1 件目の受信は A も B も済んでいるので、その 1 手を引く。
+    // B は 2 件とも処理する。1 件目の受信は A も B も済んでいるので、手数から 1 を引く。
     run.advance(B, &mut b, 2 * steps - 1)?;
 
     // A は、担当を外れたことを知らずに、1 件目の残りを実行する。
@@ -194,7 +195,7 @@ fn wait_for_a_to_own(sandbox: Sandbox, broker: &str) -> Result<()> {
 }
 
 /// `lab` の在庫が `stock` 個で終わり、時刻のほかは保存した記録と同じであること。
-fn ends(lab: &Lab, stock: i64) -> Result<()> {
+fn assert_ends_with_stock(lab: &Lab, stock: i64) -> Result<()> {
     let operations = record(lab)?;
     let shown = lab.timeline(&operations).text();
     assert_eq!(operations.last().map(|it| it.observed.stock), Some(stock), "{shown}");
@@ -213,12 +214,12 @@ fn ends(lab: &Lab, stock: i64) -> Result<()> {
 #[ignore = "JDK と Maven を入れる必要がある"]
 fn kafka_unguarded() -> Result<()> {
     // 100 個から 3 個と 5 個の注文を引き、A が 3 個をもう一度引く。
-    ends(&ALL[0], 89)
+    assert_ends_with_stock(&ALL[0], 89)
 }
 
 #[test]
 #[ignore = "JDK と Maven を入れる必要がある"]
 fn kafka_guarded() -> Result<()> {
     // 3 個と 5 個の注文を、1 回ずつ引く。
-    ends(&ALL[1], 92)
+    assert_ends_with_stock(&ALL[1], 92)
 }

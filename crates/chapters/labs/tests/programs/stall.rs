@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 
 /// 修正済みの etcd をビルドするディレクトリ。
 const FIXED: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-etcd");
+/// A のリース期間。
 const TTL: Duration = Duration::from_secs(10);
 /// 延長と取得を試す間隔。
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -66,6 +67,7 @@ fn stall(sandbox: &mut Sandbox, node: usize) -> Result<Process> {
     let wal = format!("etcd-{}.etcd/member/wal/{:016}-{:016}.wal", node + 1, 0, 0);
     let mut strace = Command::new("strace");
     strace.arg("-P").arg(sandbox.directory().join(wal));
+    // すべてのスレッドの fsync を、実験より長い 600 秒だけ遅らせる。
     strace.args(["-f", "-p", &pid.to_string(), "-e", "trace=fsync,fdatasync"]);
     strace.args(["-e", "inject=fsync,fdatasync:delay_enter=600s"]).stderr(File::create(&log)?);
     let mut strace = sandbox.spawn(&mut strace).context("strace が要る。")?;
@@ -136,6 +138,7 @@ fn run(options: &Options, target: Target) -> Result<String> {
     if target == Target::Follower {
         drop(stalled);
     }
+    // B がまだ取得していなければ、TTL の分だけ続けて試させる。
     if !is_taken {
         is_taken = rivals.contend(TTL);
     }

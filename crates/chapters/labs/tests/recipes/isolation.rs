@@ -20,9 +20,14 @@ macro_rules! printed {
     };
 }
 
+/// 東と西の倉庫の、行の ID。
+const EAST: i64 = 1;
+const WEST: i64 = 2;
+
+/// 東の倉庫のバージョンを読む文。
 const READ_VERSION: &str = "SELECT version FROM items WHERE id = 1";
 
-/// 東(1)と西(2)の倉庫に、`value` 個ずつあるテーブルを作り直す。
+/// 東と西の倉庫に `value` 個ずつあるテーブルを、作り直す文。バージョンは 1 から始まる。
 fn reset(value: i64) -> String {
     format!(
         "DROP TABLE items;
@@ -59,14 +64,15 @@ fn reread(version: i64) -> String {
 }
 
 /// B がトランザクションの中で読んだあと、A が先に書いてコミットする。
+/// 表の行(実験の名前、B の更新の結果、B が読み直した結果)を返す。
 fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]> {
-    // 行 1 の在庫は 100 個で、バージョンは 1 である。A は 3 個を、B は 5 個を引く。
+    // 東の在庫は 100 個で、バージョンは 1 である。A は 3 個を、B は 5 個を引く。
     a.batch_execute(&reset(100))?;
     b.batch_execute(&format!("BEGIN ISOLATION LEVEL {level}; {READ_VERSION}"))?;
-    assert_eq!(a.execute(&update(1, 97, 1), &[])?, 1);
+    assert_eq!(a.execute(&update(EAST, 97, 1), &[])?, 1);
 
     // B は古いバージョンで書こうとし、同じトランザクションの中で読み直す。
-    let updated = execute(b, &update(1, 95, 1))?;
+    let updated = execute(b, &update(EAST, 95, 1))?;
     let seen = match b.query_one(READ_VERSION, &[]) {
         Ok(row) => reread(row.get(0)),
         Err(error) => format!("エラー {}", error.code().context("接続のエラー")?.code()),
@@ -75,7 +81,7 @@ fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]
     // トランザクションを始め直して、A の書いた 97 から引く。
     b.batch_execute(&format!("ROLLBACK; BEGIN ISOLATION LEVEL {level}"))?;
     let version = number(b, READ_VERSION)?;
-    assert_eq!(b.execute(&update(1, 92, version), &[])?, 1, "新しいトランザクションなら書ける");
+    assert_eq!(b.execute(&update(EAST, 92, version), &[])?, 1, "新しいトランザクションなら書ける");
     b.batch_execute("COMMIT")?;
     Ok([format!("PostgreSQL、{level}"), updated, seen])
 }
@@ -95,14 +101,16 @@ fn interleave(sandbox: &mut Sandbox, [before, between, after]: [&str; 3]) -> Res
 /// [`lose_on_postgres`] と同じ順序を、MariaDB で実行する。
 fn lose_on_mariadb(sandbox: &mut Sandbox, level: &str) -> Result<[String; 3]> {
     sandbox.execute_on_mariadb(&reset(100))?;
+
+    // `before` と `after` が B の文で、その間に A が 97 を書く。
     let before = format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}; BEGIN; {READ_VERSION}");
     let after = format!(
         "{}; SELECT ROW_COUNT(); {READ_VERSION}; ROLLBACK;
          BEGIN; {READ_VERSION}; {}; SELECT ROW_COUNT(); COMMIT",
-        update(1, 95, 1),
-        update(1, 92, 2)
+        update(EAST, 95, 1),
+        update(EAST, 92, 2)
     );
-    let rows = interleave(sandbox, [&before, &update(1, 97, 1), &after])?;
+    let rows = interleave(sandbox, [&before, &update(EAST, 97, 1), &after])?;
     let rows: Vec<i64> = rows.iter().map(|row| row.parse()).collect::<Result<_, _>>()?;
     // 順に、最初のバージョン、更新した行数、読み直したバージョン、
     // 新しいトランザクションで読んだバージョンと更新した行数である。
@@ -130,13 +138,17 @@ fn the_loser_of_a_conditional_update_succeeds_in_a_new_transaction() -> Result<(
 #[test]
 fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     let (_postgres, [mut db, _]) = start_postgres()?;
-    let as_holder = |sql| bind(sql, &[(":id", 1), (":token", 1)]);
+    let as_holder = |sql| bind(sql, &[(":id", EAST), (":token", 1)]);
     db.batch_execute(&reset(100))?;
     db.batch_execute("ALTER TABLE items ADD token BIGINT DEFAULT 0")?;
     db.batch_execute("CREATE TABLE orders (id BIGINT PRIMARY KEY)")?;
+
+    // A と B が、同じトークン 1 を登録する。どちらも受理される。
     for _ in ["A", "B"] {
         assert_eq!(db.execute(&as_holder(printed!("register")), &[])?, 1);
     }
+
+    // 注文の記録と在庫の更新は、両方が通ったときだけコミットする。
     // 書いてから、(注文が記録されているか, 在庫, バージョン, トークン)を 1 つの SELECT で読む。
     let mut write = |order: i64, value: i64, version: i64| -> Result<(bool, i64, i64, i64)> {
         let both = bind(&as_holder(printed!("both")), &[(":value", value), (":version", version)]);
@@ -149,11 +161,14 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
         } else {
             tx.rollback()?
         }
+
         let seen = "SELECT EXISTS (SELECT FROM orders WHERE id = $1), value, version, token
                     FROM items WHERE id = 1";
         let row = db.query_one(seen, &[&order])?;
         Ok((row.get(0), row.get(1), row.get(2), row.get(3)))
     };
+
+    // 注文の ID は、引く個数と同じにしてある。A は 3 個を、B は 5 個を引く。
     assert_eq!(write(3, 97, 1)?, (true, 97, 2, 1), "A が書く");
     assert_eq!(write(3, 97, 1)?, (true, 97, 2, 1), "A の再送は、反映済みだと分かる");
     assert_eq!(write(5, 95, 1)?, (false, 97, 2, 1), "B に見える行は、A の再送のときと同じである");
@@ -195,13 +210,13 @@ fn the_printed_retry_loop_computes_again_after_losing_and_ships_once() -> Result
         a.batch_execute(&format!("{} TRUNCATE orders", reset(100)))?;
         b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
         // B が計算するたびに、A が割り込む。A の 2 回目は、処理済みの注文の呼び直しである。
-        // 引数は、行の ID と注文の ID である。A の注文は 1、B の注文は 2 とする。
-        ship(&mut b, 1, 2, |stock| {
-            assert!(ship(&mut a, 1, 1, |stock| stock - 3).is_ok());
+        // 注文の ID は、A が 1、B が 2 である。
+        ship(&mut b, EAST, 2, |stock| {
+            assert!(ship(&mut a, EAST, 1, |stock| stock - 3).is_ok());
             stock - 5
         })?;
         // 処理済みの注文を呼び直しても、在庫は変わらない。
-        ship(&mut b, 1, 2, |stock| stock - 5)?;
+        ship(&mut b, EAST, 2, |stock| stock - 5)?;
         assert_eq!(number(&mut a, "SELECT value FROM items WHERE id = 1")?, 92, "{level}");
     }
     Ok(())
@@ -215,6 +230,7 @@ fn the_printed_row_lock_limits_both_the_waiter_and_the_idle_holder() -> Result<(
     let (lock, write) = sql.split_at(sql.find("--").context("計算する場所がない")?);
     a.batch_execute(&reset(100))?;
     a.batch_execute(lock)?;
+
     // A の接続がサーバーに切られるまで、B はロック待ちのタイムアウトを繰り返す。
     let mut timeouts = 0;
     while let Err(error) = b.batch_execute(lock) {
@@ -241,29 +257,40 @@ fn may_ship(db: &mut Client, read: &str, count: i64) -> Result<bool> {
     Ok(total - count >= FLOOR)
 }
 
-/// A がコミットする前に B が読み始め、A は東から 3 個、B は西から 5 個を出荷しようとする。
-fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result<[String; 3]> {
-    let begin = format!("BEGIN ISOLATION LEVEL {level}");
-    a.batch_execute(&reset(50))?;
-    a.batch_execute(&begin)?;
-    b.batch_execute(&begin)?;
-    assert!(may_ship(a, read, 3)?);
-    let (is_allowed, waited) = std::thread::scope(|scope| {
+/// B に `read` で読み始めさせてから、A が東から出荷してコミットする。
+/// B が出荷できると判断したかと、A のロックを待ったかを、この順に返す。
+fn read_while_a_ships(a: &mut Client, b: &mut Client, read: &str) -> Result<(bool, bool)> {
+    // B の読み取りは A のロックを待つことがあるので、別のスレッドで実行する。
+    std::thread::scope(|scope| {
         let reading = scope.spawn(|| may_ship(b, read, 5));
         // B が読み終えるか、A のロックを待ち始めてから、A がコミットする。
         let mut waited = false;
         while !reading.is_finished() && !waited {
             waited = has_waiter(a)?;
         }
-        a.batch_execute(&format!("{}; COMMIT", update(1, 47, 1)))?;
+        a.batch_execute(&format!("{}; COMMIT", update(EAST, 47, 1)))?;
         let is_allowed = reading.join().ok().context("B が読めない")??;
-        anyhow::Ok((is_allowed, waited))
-    })?;
+        Ok((is_allowed, waited))
+    })
+}
+
+/// A がコミットする前に B が読み始め、A は東から 3 個、B は西から 5 個を出荷しようとする。
+/// 表の行(`name`、B に起きたこと、残った合計)を返す。
+fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result<[String; 3]> {
+    // 合計は 100 個なので、片方だけなら出荷できるが、両方が出荷すると下限を割る。
+    let begin = format!("BEGIN ISOLATION LEVEL {level}");
+    a.batch_execute(&reset(50))?;
+    a.batch_execute(&begin)?;
+    b.batch_execute(&begin)?;
+    assert!(may_ship(a, read, 3)?);
+
+    let (is_allowed, waited) = read_while_a_ships(a, b, read)?;
 
     // B は、読んだ合計で足りると判断したときだけ、西から出荷する。
     let result =
-        if is_allowed { execute(b, &update(2, 45, 1))? } else { "出荷しない".to_owned() };
+        if is_allowed { execute(b, &update(WEST, 45, 1))? } else { "出荷しない".to_owned() };
     b.batch_execute("COMMIT")?;
+
     let left = number(a, "SELECT sum(value)::bigint FROM items")?;
     Ok([
         name.to_owned(),

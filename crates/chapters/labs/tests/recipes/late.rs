@@ -1,30 +1,19 @@
 //! 載せた文に、遅れた相手や重なった相手の文を割り込ませる。勝つのは、いつも 1 人だけである。
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use harness::sandbox::{Options, Sandbox};
 use postgres::Client;
 use redis::cmd;
 
-use super::{bind, has_waiter, number, start_postgres};
+use super::{bind, number, overlap, start_postgres};
 
 /// `first` をコミットする前に `second` を送り、待たされた `second` の更新件数を返す。
-fn overlap([a, b]: &mut [Client; 2], first: &str, second: &str) -> Result<u64> {
-    a.batch_execute(&format!("BEGIN; {first}"))?;
-    std::thread::scope(|scope| {
-        let waiter = scope.spawn(|| b.simple_query(second));
-        // `second` が行ロックを待ち始めてからコミットする。待たずに終わった場合も、先へ進む。
-        while !waiter.is_finished() && !has_waiter(a)? {
-            std::thread::yield_now();
-        }
-        a.batch_execute("COMMIT")?;
-
-        // 最後のメッセージは文の完了の通知で、更新件数を含む。
-        let mut messages = waiter.join().ok().context("2 つ目の接続がパニックした")??;
-        match messages.pop() {
-            Some(postgres::SimpleQueryMessage::CommandComplete(rows)) => Ok(rows),
-            other => anyhow::bail!("更新件数がない: {other:?}"),
-        }
-    })
+fn rows_of_second(clients: &mut [Client; 2], first: &str, second: &str) -> Result<u64> {
+    // 最後のメッセージは文の完了の通知で、更新件数を含む。
+    match overlap(clients.each_mut(), &format!("BEGIN; {first}"), second)??.pop() {
+        Some(postgres::SimpleQueryMessage::CommandComplete(rows)) => Ok(rows),
+        other => anyhow::bail!("更新件数がない: {other:?}"),
+    }
 }
 
 #[test]
@@ -39,8 +28,8 @@ fn an_older_token_or_a_skipped_version_changes_no_row() -> Result<()> {
     // 古いトークンの登録と書き込みは、新しいトークンのコミットを待ってから拒否される。
     let register = include_str!("../../../conditional-write/sql/register.sql");
     let write = include_str!("../../../conditional-write/sql/token.sql");
-    assert_eq!(overlap(&mut clients, &bound(register, 2, 0), &bound(register, 1, 0))?, 0);
-    assert_eq!(overlap(&mut clients, &bound(write, 3, 0), &bound(write, 2, 0))?, 0);
+    assert_eq!(rows_of_second(&mut clients, &bound(register, 2, 0), &bound(register, 1, 0))?, 0);
+    assert_eq!(rows_of_second(&mut clients, &bound(write, 3, 0), &bound(write, 2, 0))?, 0);
 
     // 同じトークンでも、バージョンを飛ばした書き込みと、再送された書き込みは拒否される。
     let sequenced = include_str!("../../../conditional-write/sql/both.sql");
@@ -54,11 +43,11 @@ fn an_older_token_or_a_skipped_version_changes_no_row() -> Result<()> {
         include_str!("../../../conditional-write/sql/subtract.sql"),
         &[(":id", 1), (":count", 3)],
     );
-    assert_eq!(overlap(&mut clients, &subtract, &subtract)?, 0);
+    assert_eq!(rows_of_second(&mut clients, &subtract, &subtract)?, 0);
 
     // 減算でバージョンは 10 になった。同じバージョンを前提にした書き込みも、1 つしか通らない。
     let versioned = bound(include_str!("../../../conditional-write/sql/version.sql"), 0, 10);
-    assert_eq!(overlap(&mut clients, &versioned, &versioned)?, 0);
+    assert_eq!(rows_of_second(&mut clients, &versioned, &versioned)?, 0);
     assert_eq!(number(&mut clients[0], "SELECT version FROM items")?, 11);
     Ok(())
 }

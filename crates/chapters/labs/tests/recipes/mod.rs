@@ -7,9 +7,9 @@ mod once;
 mod redlock;
 mod transactions;
 
-use anyhow::Result;
+use anyhow::{Context as _, Result, ensure};
 use harness::sandbox::{Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox};
-use postgres::Client;
+use postgres::{Client, SimpleQueryMessage};
 
 /// レシピが読み書きするテーブル。ID が 1 の行だけがあり、値は 10、トークンは 0 である。
 const ITEMS: &str = "
@@ -30,7 +30,7 @@ fn start_postgres() -> Result<(Sandbox, [Client; 2])> {
 }
 
 /// `port` で待ち受ける、PostgreSQL か PgBouncer への接続。
-fn connect(sandbox: &Sandbox, port: u16) -> Result<Client> {
+pub fn connect(sandbox: &Sandbox, port: u16) -> Result<Client> {
     let mut config = postgres::Config::new();
     config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port).user(POSTGRES_USER);
     Ok(config.connect(postgres::NoTls)?)
@@ -47,7 +47,7 @@ fn start_mariadb() -> Result<Sandbox> {
 /// `sql` の文が返した、各行の最初のカラム。NULL の行は含めない。
 fn values(db: &mut Client, sql: &str) -> Result<Vec<String>> {
     let first_column = |message| match message {
-        postgres::SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
+        SimpleQueryMessage::Row(row) => row.get(0).map(str::to_owned),
         _ => None,
     };
     Ok(db.simple_query(sql)?.into_iter().filter_map(first_column).collect())
@@ -56,6 +56,26 @@ fn values(db: &mut Client, sql: &str) -> Result<Vec<String>> {
 /// ロックが空くのを待っている接続があるか。
 fn has_waiter(db: &mut Client) -> Result<bool> {
     Ok(number(db, "SELECT count(*) FROM pg_locks WHERE NOT granted")? > 0)
+}
+
+/// `a` が `first` で始めたトランザクションの途中で、`b` に `second` を実行させて待たせる。
+/// `a` をコミットしてから、`b` の結果を返す。
+///
+/// 外側のエラーはテストの失敗で、内側のエラーは `b` が受け取ったものである。
+fn overlap(
+    [a, b]: [&mut Client; 2],
+    first: &str,
+    second: &str,
+) -> Result<Result<Vec<SimpleQueryMessage>, postgres::Error>> {
+    a.batch_execute(first)?;
+    std::thread::scope(|scope| {
+        let waiter = scope.spawn(|| b.simple_query(second));
+        while !has_waiter(a)? {
+            ensure!(!waiter.is_finished(), "2 つ目の接続が、待たずに終わった");
+        }
+        a.batch_execute("COMMIT")?;
+        waiter.join().ok().context("2 つ目の接続がパニックした")
+    })
 }
 
 /// `sql` の `:名前` を、`values` の値で置き換える。

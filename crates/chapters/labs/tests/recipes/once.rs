@@ -1,12 +1,10 @@
 //! べき等性の章の SQL。章のテストが SQLite で行う検査を、PostgreSQL と MariaDB でも行う。
 
-use std::thread;
-
-use anyhow::{Result, anyhow};
+use anyhow::Result;
 use harness::sandbox::Sandbox;
 use postgres::error::SqlState;
 
-use super::{has_waiter, number, start_mariadb, start_postgres, values};
+use super::{number, overlap, start_mariadb, start_postgres, values};
 
 #[path = "../../../idempotency/tests/recipes/mod.rs"]
 mod idempotency;
@@ -26,35 +24,14 @@ fn boxes_and_runs_work_on_postgres_as_printed() -> Result<()> {
     idempotency::each_run_counts_once(|sql| values(&mut db, sql))
 }
 
-/// `a` が `sql` をコミットする前に、`b` にも同じ `sql` を実行させて待たせる。`b` の結果を返す。
-///
-/// 外側のエラーはテストの失敗で、内側のエラーは `b` が受け取ったものである。
-fn overlap(
-    sandbox: &mut Sandbox,
-    a: &mut postgres::Client,
-    b: &mut postgres::Client,
-    sql: &str,
-) -> Result<Result<(), postgres::Error>> {
-    a.batch_execute(&sql.replace("COMMIT;", ""))?;
-    thread::scope(|scope| {
-        let second = scope.spawn(|| b.batch_execute(sql));
-        let waited =
-            sandbox.wait_until("2 つ目のトランザクションの待機", |_| has_waiter(a));
-        // 待つのに失敗しても、コミットしないとスレッドが終わらない。
-        a.batch_execute("COMMIT")?;
-        waited?;
-        second.join().map_err(|_| anyhow!("2 つ目の接続のスレッドがパニックした"))
-    })
-}
-
 /// サーバーが返したエラーの SQLSTATE。成功なら `None`。
-fn sql_state(result: &Result<(), postgres::Error>) -> Option<&SqlState> {
+fn sql_state<T>(result: &Result<T, postgres::Error>) -> Option<&SqlState> {
     result.as_ref().err()?.code()
 }
 
 #[test]
 fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> {
-    let (mut sandbox, [mut a, mut b]) = start_postgres()?;
+    let (_sandbox, [mut a, mut b]) = start_postgres()?;
     let conflict = &SqlState::T_R_SERIALIZATION_FAILURE;
     let duplicate = &SqlState::UNIQUE_VIOLATION;
     // テーブル、レシピの文、2 つ目の実行のエラー、残る在庫。
@@ -64,21 +41,24 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
         (idempotency::BOXES, idempotency::CONSUME, [None, Some(conflict)], 7),
         (idempotency::RUNS, idempotency::RUN_ONCE, [Some(duplicate); 2], 2),
     ];
-    for (tables, sql, errors, left) in recipes {
-        for (level, error) in ["READ COMMITTED", "REPEATABLE READ"].into_iter().zip(errors) {
+    for (tables, sql, [read_committed, repeatable_read], left) in recipes {
+        for (level, error) in
+            [("READ COMMITTED", read_committed), ("REPEATABLE READ", repeatable_read)]
+        {
             a.batch_execute(&format!(
                 "DROP TABLE IF EXISTS inbox, outbox, scheduled_runs;{ITEMS}{tables}"
             ))?;
             b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
 
+            // A の文からはコミットを除き、トランザクションを開いたままにする。
             // エラーになったトランザクションは開いたまま残るので、最後にロールバックする。
-            let second = overlap(&mut sandbox, &mut a, &mut b, sql)?;
+            let second = overlap([&mut a, &mut b], &sql.replace("COMMIT;", ""), sql)?;
             assert_eq!(sql_state(&second), error, "{level}");
             b.batch_execute("ROLLBACK")?;
 
             // リトライは誰とも重ならないので、分離レベルによらず READ COMMITTED と同じ結果になる。
             let retried = b.batch_execute(sql);
-            assert_eq!(sql_state(&retried), errors[0], "{level}");
+            assert_eq!(sql_state(&retried), read_committed, "{level}");
             b.batch_execute("ROLLBACK")?;
             assert_eq!(number(&mut a, "SELECT stock FROM items")?, left, "{level}");
         }

@@ -8,12 +8,16 @@ use redis::{Connection, cmd};
 
 use super::{LONG, number, start_postgres};
 
+// どの Lua もキーを 1 つ取る。`EVAL` でスクリプトの次に渡す 1 は、その個数である。
 const RELEASE: &str = include_str!("../../src/live/lua/release.lua");
 const EXTEND: &str = include_str!("../../../redlock/scripts/extend.lua");
 const SET_AFTER_WAIT: &str = include_str!("../../../redlock/scripts/set_after_wait.lua");
 const CHECK_AND_SET: &str = include_str!("../../../redlock/scripts/check_and_set.sql");
 
+/// ロックのキー。値は持ち主の乱数で、テストでは `A` か `B` とする。
 const KEY: &str = "lock:row-42";
+/// キーがないときの、`PTTL` の応答。
+const NO_KEY: i64 = -2;
 
 /// `port` で待ち受ける Redis への接続。
 fn connect(port: u16) -> Result<Connection> {
@@ -48,6 +52,7 @@ fn the_extend_script_extends_only_its_own_key_and_revives_none() -> Result<()> {
         Ok((reply, cmd("PTTL").arg(KEY).query(&mut node)?))
     };
 
+    // 他人の延長は拒否され、残り時間は元の TTL を超えない。
     assert!(matches!(extend("B", 2 * LONG)?, (0, 1..=LONG)), "他人のキーを延長した");
 
     // 持ち主が延長すると、残り時間が元の TTL を超える。
@@ -56,9 +61,9 @@ fn the_extend_script_extends_only_its_own_key_and_revives_none() -> Result<()> {
 
     // TTL を 1 ミリ秒に縮めて失効させると、元の持ち主も延長できない。
     extend("A", 1)?;
-    // B の延長はキーを変えないので、残り時間を読むのに使える。PTTL は、キーがなければ -2 を返す。
-    sandbox.wait_until("キーの失効", |_| anyhow::Ok(extend("B", LONG)?.1 == -2))?;
-    assert_eq!(extend("A", LONG)?, (0, -2));
+    // B の延長はキーを変えないので、残り時間を読むのに使える。
+    sandbox.wait_until("キーの失効", |_| anyhow::Ok(extend("B", LONG)?.1 == NO_KEY))?;
+    assert_eq!(extend("A", LONG)?, (0, NO_KEY));
     Ok(())
 }
 
@@ -72,6 +77,8 @@ fn a_restarted_node_refuses_until_the_wait_is_over() -> Result<()> {
         let arguments = (SET_AFTER_WAIT, 1, KEY, random, LONG, WAIT_SECS);
         Ok(cmd("EVAL").arg(arguments).query(&mut connect(port)?)?)
     };
+
+    // 最初の起動のあとも待機の期間があるので、A は取得できるまで繰り返す。
     sandbox.wait_until("A の取得", |_| set("A"))?;
     assert!(!set("B")?);
 
@@ -90,6 +97,7 @@ fn only_the_last_reader_of_the_row_can_write() -> Result<()> {
         "CREATE TABLE stock (id BIGINT PRIMARY KEY, amount BIGINT, lock_value TEXT);
          INSERT INTO stock VALUES (42, 10, NULL);",
     )?;
+    // 読む文と書く文は、空行で区切ってある。どちらも $1 は乱数で、書く文の $2 は在庫である。
     let (read, write) = CHECK_AND_SET.split_once("\n\n").context("文が 2 つない")?;
 
     // A、B の順に乱数を登録して読む。書けるのは、あとから登録した B だけである。

@@ -12,6 +12,7 @@ use postgres::{Client, Row};
 
 use super::postgres::client;
 
+/// レプリカが待ち受けるポート。プライマリは [`POSTGRES_PORT`] を使う。
 const REPLICA_PORT: u16 = 5433;
 
 /// すでに失効しているリースと、100 個の在庫。
@@ -82,6 +83,7 @@ fn replicate(sandbox: &mut Sandbox, twists: &[Twist]) -> Result<Client> {
     let mut senders = || anyhow::Ok(primary.execute("TABLE pg_stat_replication", &[])?);
     sandbox.wait_until("レプリカの接続", |_| senders().map(|it| it > 0))?;
     if !twists.contains(&Connected) {
+        // 接続先を空にして、レプリケーションを途切れさせる。
         set(&mut replica, "primary_conninfo = ''")?;
         sandbox.wait_until("レプリカの切断", |_| senders().map(|it| it == 0))?;
     }

@@ -13,6 +13,7 @@ use anyhow::{Context as _, Result};
 use chart::Status;
 use harness::sandbox::Sandbox;
 
+/// 在庫が 100 個、トークンが 0 の行を 1 つ持つテーブル。
 const STOCK: &str = "
     DROP TABLE IF EXISTS stock;
     CREATE TABLE stock (id INT PRIMARY KEY, amount INT, token INT);
@@ -27,12 +28,14 @@ type Step = [String; 3];
 /// サーバーと、記録する表の行。
 struct Recorder {
     sandbox: Sandbox,
+    /// サーバーへの接続を、1 本開く
     connect: fn(&Sandbox) -> Result<Session>,
     /// 表の名前と、行
     rows: Vec<(String, Vec<String>)>,
 }
 
 impl Recorder {
+    /// 空のサンドボックスを用意する。サーバーは、呼び出し元が起動する。
     fn new(connect: fn(&Sandbox) -> Result<Session>) -> Result<Recorder> {
         Ok(Recorder { sandbox: Sandbox::open(&crate::options())?, connect, rows: Vec::new() })
     }
@@ -43,8 +46,10 @@ impl Recorder {
         let mut setup = (self.connect)(&self.sandbox)?;
         for sql in schema.split_terminator(';') {
             let response = setup(sql.trim())?;
+            // SQL のエラーは、`Err` ではなく応答の言葉として返ることがある。
             anyhow::ensure!(!response.starts_with("エラー"), "{sql}: {response}");
         }
+
         let mut steps = self.run_script(script)?;
         if let Some(expected) = expected
             && let Some([.., last]) = steps.last_mut()
@@ -73,6 +78,7 @@ impl Recorder {
             let sql = sql.replace("{read}", read);
             let session = sessions.get_mut(name).context("接続がない")?;
             let response = session(&sql)?;
+            // この形の文を在庫の読み取りとみなし、応答を次の `{read}` に使う。
             if sql.starts_with("SELECT amount") {
                 read.clone_from(&response);
             }

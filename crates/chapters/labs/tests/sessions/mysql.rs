@@ -40,6 +40,8 @@ const ROWS: &str = "
     B UPDATE stock SET token = 2 WHERE token <= 2
     A UPDATE stock SET token = 1 WHERE token <= 1";
 
+/// MySQL への接続を開く。
+///
 /// `FOUND_ROWS` なら、`UPDATE` は、変えた行ではなく条件に合った行を数える。
 fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
     let socket = UnixStream::connect(sandbox.directory().join(MYSQL_SOCKET))?;
@@ -47,6 +49,7 @@ fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
     Ok(Box::new(move |sql| {
         let (rows, affected) = db.execute(sql)?;
         Ok(match sql.split(' ').next() {
+            // 手順の `SELECT` は値を 1 つだけ返すので、行とカラムをつなぐと、その値になる。
             Some("SELECT") => rows.concat().concat(),
             Some("UPDATE") => format!("{affected} 行"),
             _ => "成功".to_owned(),
@@ -89,8 +92,10 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
     let schema = format!("{STOCK}{ORDERS}");
     // 100 個から 5 個と 3 個を引くので、正しい在庫は 92 個である。
     let play = |script: &str| recorder.play(&schema, script, Some("92"));
+
+    // ほかの書き方の手順は、`SNAPSHOT` の文を置き換えて作る。
     let read = "A SELECT amount FROM stock";
-    let level = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
+    let read_committed = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
     // `GET_LOCK` を行ロックに置き換える。行ロックはコミットで解放されるため、
     // B もトランザクションを始める。
     let on_a_row = SNAPSHOT
@@ -102,19 +107,21 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
         ("ロック用の行を FOR UPDATE", play(&on_a_row)?),
         ("在庫の行を FOR UPDATE", play(&SNAPSHOT.replace(read, &format!("{read} FOR UPDATE")))?),
         ("取得してから BEGIN(レシピ)", play(&with_the_recipe()?)?),
-        ("READ COMMITTED", play(&SNAPSHOT.replace("A BEGIN", level))?),
+        ("READ COMMITTED", play(&SNAPSHOT.replace("A BEGIN", read_committed))?),
     ];
 
     // 1 文ごとの応答を載せるのは、先頭の「そのまま」の実行だけである。
+    let (_, unchanged) = &runs[0];
     recorder.push("mysql_snapshot", &["文", "応答"]);
-    for (number, [name, sql, response]) in (1..).zip(&runs[0].1) {
+    for (number, [name, sql, response]) in (1..).zip(unchanged) {
         recorder.push("mysql_snapshot", &[&format!("{number}. {name}: {sql}"), response]);
     }
 
     // どの手順も、最後の文で在庫を読む。
     recorder.push("mysql_reads", &["A の書き方", "最後の在庫"]);
     for (name, steps) in &runs {
-        recorder.push("mysql_reads", &[name, steps.last().map_or("", |[.., stock]| stock)]);
+        let [.., stock] = steps.last().context("手順が空である")?;
+        recorder.push("mysql_reads", &[name, stock]);
     }
     Ok(())
 }
@@ -124,6 +131,8 @@ fn record_row_counts(recorder: &mut Recorder) -> Result<()> {
     let changed = recorder.play(STOCK, ROWS, None)?;
     recorder.connect = connect::<true>;
     let found = recorder.play(STOCK, ROWS, None)?;
+
+    // 2 回の実行は同じ手順なので、同じ位置の応答を 1 行に並べる。
     recorder.push("mysql_rows", &["文", "指定なし", "指定あり"]);
     for (number, ([name, sql, changed], [.., found])) in (1..).zip(changed.iter().zip(&found)) {
         recorder.push("mysql_rows", &[&format!("{number}. {name}: {sql}"), changed, found]);

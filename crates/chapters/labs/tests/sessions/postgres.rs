@@ -1,7 +1,7 @@
 //! `book/postgresql.md` の、ファントムの実験。
 
 use anyhow::{Context as _, Result};
-use harness::sandbox::{POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Sandbox};
+use harness::sandbox::{POSTGRES_PORT, Sandbox};
 use postgres::SimpleQueryMessage::Row;
 
 use super::{Recorder, Session};
@@ -22,9 +22,9 @@ const PHANTOM: &str = "
 
 /// `port` のサーバーへの接続。テストが止まったままにならないよう、ロック待ちに上限をつける。
 pub(super) fn client(sandbox: &Sandbox, port: u16) -> Result<postgres::Client> {
-    let mut config = postgres::Config::new();
-    config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port);
-    Ok(config.user(POSTGRES_USER).options("-c lock_timeout=30s").connect(postgres::NoTls)?)
+    let mut db = crate::recipes::connect(sandbox, port)?;
+    db.batch_execute("SET lock_timeout = '30s'")?;
+    Ok(db)
 }
 
 /// 応答は、最後の行の最初のカラムか、「成功」か、エラーの SQLSTATE になる。

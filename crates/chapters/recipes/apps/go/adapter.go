@@ -36,12 +36,12 @@ func open(size int, options string) *sql.DB {
 	if os.Getenv("DB") == "mysql" {
 		driver, url = "mysql", user+"@tcp("+addr+")/test"+options
 	}
-	db, err := sql.Open(driver, url)
+	pool, err := sql.Open(driver, url)
 	if err != nil {
 		panic(err)
 	}
-	db.SetMaxOpenConns(size)
-	return db
+	pool.SetMaxOpenConns(size)
+	return pool
 }
 
 // statements は、環境変数 name にある SQL を、文に分ける。
@@ -109,7 +109,7 @@ func pending(ctx context.Context) ([]string, error) {
 
 	var ids []string
 	for _, order := range r.Orders {
-		var done bool
+		var done bool // Scan は、件数の 0 と 1 を真偽値に変換する
 		row := db.QueryRow("SELECT count(*) FROM inbox WHERE id = '" + order.ID + "'")
 		if err := row.Scan(&done); err != nil {
 			return nil, err
@@ -186,6 +186,7 @@ func acquire(options lease.Options, reply lease.Values) error {
 	work := func(ctx context.Context, l *lease.Lease) error {
 		h.Lease = l
 		reply["token"] = fmt.Sprint(l.Token)
+		// 応答の直後に届く操作が使うので、granted を閉じる前に入れる。
 		held.Store(h)
 		close(granted)
 		return h.stay(ctx)
@@ -340,6 +341,7 @@ func answer(r request) {
 	say(reply)
 }
 
+// main は、テーブルを用意してから、標準入力のリクエストを 1 行ずつ受け付ける。
 func main() {
 	// ほかのプロセスが先に済ませた文は失敗するが、それでよい。
 	for _, statement := range statements("SETUP") {
@@ -349,7 +351,10 @@ func main() {
 	can := []string{"check", "lost", "read", "write"}
 	say(lease.Values{"ev": "ready", "v": 1, "kind": "auto", "can": can})
 
-	ttl, _ := strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
+	ttl, err := strconv.Atoi(os.Getenv("LOCK_TTL_MS"))
+	if err != nil {
+		panic(err)
+	}
 	input := json.NewDecoder(os.Stdin)
 	for {
 		// リクエストにない項目は、この値になる。

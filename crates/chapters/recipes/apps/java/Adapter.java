@@ -216,6 +216,7 @@ public class Adapter {
     // release が、処理を例外で終えるかどうか。
     boolean fail;
 
+    /** このリクエストの ttl と within で、name のリースを取る設定。 */
     Leases.Options options(String name) {
       return new Leases.Options(name, Duration.ofMillis(ttl), Duration.ofMillis(within));
     }
@@ -224,16 +225,21 @@ public class Adapter {
   /** request の操作を行い、返す値を reply に入れる。 */
   void serve(Request request, Map<String, Object> reply) throws Exception {
     var options = request.options(request.name);
-    // acquire と job のほかは、取得したリースへの操作である。エラーの形は、Leases にそろえる。
-    if (held == null && !List.of("acquire", "job").contains(request.op)) {
-      throw new Exception("LOST: 取得していない");
-    }
     switch (request.op) {
       case "acquire" -> reply.put("token", acquire(options));
       case "job" -> {
         job = request;
         run(options);
       }
+      default -> serveHeld(request, reply);
+    }
+  }
+
+  /** acquire で取得したリースへの操作を行い、返す値を reply に入れる。 */
+  void serveHeld(Request request, Map<String, Object> reply) throws Exception {
+    // エラーの形は、Leases にそろえる。
+    if (held == null) throw new Exception("LOST: 取得していない");
+    switch (request.op) {
       case "release" -> {
         held.end().complete(request.fail);
         held.ended().join();
@@ -281,7 +287,8 @@ public class Adapter {
     } catch (Exception wrapped) {
       // 別のスレッドで起きた例外は、join が CompletionException に包んで投げる。
       var error = wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
-      var message = error.getMessage();
+      // メッセージのない例外にも応答できるように、null も文字列にする。
+      var message = String.valueOf(error.getMessage());
       var kind = kindOf(message);
       // 拒否と分かるのは、この 3 種類だけである。ほかは、実行されたかどうかが分からない。
       reply.put("r", List.of("Busy", "Lost", "Conflict").contains(kind) ? "no" : "unknown");

@@ -51,23 +51,24 @@ def time_out(*_):
     raise TimeoutError("JobTimeout")
 
 
-# 実行中のジョブの注文。
+# 実行中のジョブの注文。キーは注文の ID である。
 orders = {}
-# リクエストをまたいで覚えておくもの。
+# 実行中のジョブが、pending で入れ子に取るリースの名前。取らないなら None である。
+inner = None
+# 最後に取得したリース。解放のあとの操作も試せるように、release でも消さない。
 held = SimpleNamespace(
     lease=None,  # acquire で取得したリース
     end=None,  # その処理を終わらせる Future
     ended=None,  # with_lease が戻ると完了する Future
     row=None,  # 最後に読んだ行
-    inner=None,  # pending が入れ子に取るリースの名前
 )
 
 
 def pending():
     """記録のない注文の ID。"""
-    if held.inner:
+    if inner:
         # ジョブのリースを持ったまま、もう 1 つ取得する。すぐに解放するので、秒数に意味はない。
-        leases.with_lease(held.inner, lambda _: None, ttl=30, within=30)
+        leases.with_lease(inner, lambda _: None, ttl=30, within=30)
     with connect() as db:
         return [order_id for order_id in orders if not is_recorded(db, order_id)]
 
@@ -155,6 +156,7 @@ def write(request):
 
 def write_outside_transaction():
     """トランザクションでない接続を順に渡す。最後のエラーだけを、呼び出し元に伝える。"""
+    # 1 つ目は psycopg のパイプラインの接続で、2 つ目は自動コミットの接続である。
     with suppress(Exception), connect() as db, db.pipeline():
         db.execute("SELECT 1")  # 応答を待つ接続は、トランザクションの中に見える
         held.lease.write(db, held.row, stock=0)
@@ -173,6 +175,7 @@ def check_in_child(request):
 
 def serve(request):
     """request の操作を行い、応答に足す項目があれば返す。"""
+    global inner
     name = request.get("name", ENV["LOCK_NAME"])
     # リクエストはミリ秒で、lease.py は秒で指定する。within の既定値は、テストの途中では過ぎない。
     ttl = request.get("ttl", int(ENV["LOCK_TTL_MS"])) / 1000
@@ -181,7 +184,7 @@ def serve(request):
         case "acquire":
             return acquire(name, ttl, within)
         case "job":
-            held.inner = request.get("inner")
+            inner = request.get("inner")
             orders.clear()
             orders.update({it["id"]: SimpleNamespace(**it) for it in request["orders"]})
             run(name, ttl, within)
@@ -222,6 +225,7 @@ def set_up_tables():
 
 
 def main():
+    """テーブルを用意してから、標準入力のリクエストを 1 行ずつ受け付ける。"""
     set_up_tables()
     signal.signal(signal.SIGALRM, time_out)
     say(ev="ready", v=1, kind="auto", can=["check", "lost", "read", "write"])

@@ -122,6 +122,7 @@ def serve(request):
             run_relay()
 
 
+# テストは ready を待ってから次に進むので、倉庫はポートを開いたあとで知らせる。
 if sys.argv[1:] == ["warehouse"]:
     _, port = WAREHOUSE.split(":")
     server = ThreadingHTTPServer(("127.0.0.1", int(port)), Warehouse)

@@ -17,7 +17,9 @@ const env = process.env as Record<string, string>;
 const isMysql = env.DB === "mysql";
 /** 環境変数 name にある SQL を、文に分ける。最後の ; の後ろに、文はない。 */
 const statements = (name: string) => env[name].split(";").slice(0, -1);
+/** テストに、JSON を 1 行送る。 */
 const say = (line: object) => console.log(JSON.stringify(line));
+/** エラーを捨てるハンドラー。 */
 const ignore = () => {};
 
 /** 最大 max 本の接続のプールを作る。接続を待つ時間の上限は pg にだけ渡し、0 は無制限を表す。 */
@@ -28,7 +30,7 @@ function createPool(max: number, connectionTimeoutMillis = 0): any {
 }
 
 /** アプリケーションのプール。テストは接続を切るので、error イベントでプロセスを終わらせない。 */
-const pool = createPool(4).on("error", ignore);
+const pool = createPool(/* max */ 4).on("error", ignore);
 /** リース専用のプール。 */
 const leasePool = createPool(/* max */ 2, /* connectionTimeoutMillis */ 3000);
 /** アプリケーションのプールから、接続を 1 本借りる。 */
@@ -115,11 +117,11 @@ async function ship(lease: Lease, orderId: string) {
 /** 持ち続けているリース。end を呼ぶと処理が終わり、withLease が戻ると ended が完了する。 */
 let held: { lease: Lease; end: (fail: boolean) => void; ended: Promise<void> } | undefined;
 /** 最後に読んだ行。 */
-let row: Row;
+let lastRead: Row;
 
 /** withLease の処理に入り、release が届くまでそこにとどまる。取得した時点でトークンを返す。 */
 function acquire(options: Options) {
-  return new Promise<object>((granted, refused) => {
+  return new Promise<object>((grant, refuse) => {
     const ended: Promise<void> = leases.withLease(options, async (lease) => {
       // release が end を呼ぶか、リースを失うまで待つ。
       const fail = await new Promise<boolean>((end) => {
@@ -129,14 +131,14 @@ function acquire(options: Options) {
           say({ ev: "lost" });
           end(false);
         };
-        granted({ token: String(lease.token) });
+        grant({ token: String(lease.token) });
       });
       // signal は解放のときにも中止される。それは、失ったとは知らせない。
       lease.signal.onabort = null;
       lease.check(); // 失っていたら、例外で処理を抜ける
       if (fail) throw new Error("わざと失敗");
     });
-    ended.catch(refused); // 取得のあとの失敗は、ここでは無視され、release に返る
+    ended.catch(refuse); // 取得のあとの失敗は、ここでは無視され、release に返る
   });
 }
 
@@ -144,15 +146,15 @@ function acquire(options: Options) {
 function write(lease: Lease, request: any) {
   const changes = { [request.column ?? "stock"]: request.value };
   return transaction(async (tx) => {
-    await lease.write(tx, row, changes);
-    if (request.again) await lease.write(tx, row, changes);
+    await lease.write(tx, lastRead, changes);
+    if (request.again) await lease.write(tx, lastRead, changes);
   });
 }
 
 /** トランザクションでないものを順に渡す。最後のエラーだけを、呼び出し元に伝える。 */
 async function writeOutsideTransaction(lease: Lease) {
   const db = await borrow();
-  const writeWith = (tx: Queryable) => lease.write(tx, row, { stock: 0 });
+  const writeWith = (tx: Queryable) => lease.write(tx, lastRead, { stock: 0 });
 
   // プールそのもの、行だけを返すラッパー、トランザクションの状態を調べられないラッパー。
   const notConnections = [pool, { query: rowsOf(pool) }, { query: db.query.bind(db) }];
@@ -168,7 +170,7 @@ function writeUncounted(lease: Lease) {
   return transaction((tx) => {
     // トランザクションの検査には通るように、tx を継承して、query だけを差し替える。
     const uncounted = Object.create(tx, { query: { value: rowsOf(tx) } });
-    return lease.write(uncounted, row, { stock: 0 });
+    return lease.write(uncounted, lastRead, { stock: 0 });
   });
 }
 
@@ -179,6 +181,7 @@ async function serve(request: any): Promise<any> {
   const options = { name, ttlMs: ttl, withinMs: within };
   if (op === "acquire") return acquire(options);
   if (op === "job") {
+    // 本文の run は注文を引数に取らないので、pending と ship には変数で渡す。
     orders = Object.fromEntries(request.orders.map((it: Order) => [it.id, it]));
     inner = request.inner && { ...options, name: request.inner };
     return run(options);
@@ -190,12 +193,13 @@ async function serve(request: any): Promise<any> {
   switch (op) {
     case "release":
       end(request.fail);
+      // 解放が済むのを待って応答する。処理の失敗も、ここで返る。
       return ended;
     case "check":
       return lease.check();
     case "read":
-      row = await lease.read(request.table ?? "items", request.key ?? { sku: name });
-      return { value: Number(row.values.stock) };
+      lastRead = await lease.read(request.table ?? "items", request.key ?? { sku: name });
+      return { value: Number(lastRead.values.stock) };
     case "write":
       return write(lease, request);
     case "bare":

@@ -111,7 +111,7 @@ pub struct Observation {
     pub row: (i64, i64),
 }
 
-/// Pod の名前。
+/// Pod の名前。添字は、[`Event::pod`] の番号である。
 pub const PODS: [&str; 2] = ["A", "B"];
 
 /// このページの図と表を、`chapter` に足す。
@@ -137,8 +137,11 @@ fn versions() -> Result<Table, ChapterError> {
     let json = include_str!("../../recorded/kubernetes_versions.json");
     let versions: Vec<String> = golden::read("recorded/kubernetes_versions.json", json)?;
     // 記録するテストは、どの項目も `etcd 3.4.23` のように空白で区切って書く。
-    let pairs = versions.iter().filter_map(|software| software.split_once(' '));
-    let rows = pairs.map(|(product, version)| [product.to_owned(), version.to_owned()]);
+    // 区切りのない項目も、表から落とさずにそのまま載せる。
+    let rows = versions.iter().map(|software| {
+        let (product, version) = software.split_once(' ').unwrap_or((software, ""));
+        [product.to_owned(), version.to_owned()]
+    });
     Ok(Table::of(["製品", "バージョン"], rows))
 }
 

@@ -6,6 +6,7 @@ use sim::Ledger;
 
 use super::{Action, Event, Observation, Operation, PODS, Scenario};
 
+// Pod 以外のレーンの名前。
 const DOUBLE: &str = "二重取得";
 const LEASE: &str = "Lease";
 const STOCK: &str = "在庫";
@@ -27,6 +28,8 @@ impl Scenario {
             Lane::new(STOCK, Kind::Store),
         ];
         let mut pen = Pen::new(self.title, lanes);
+
+        // 記録にはすべての実験が入っている。この実験の出来事だけを、1 つずつ手にする。
         let mut state = RunState::default();
         let own = operations.iter().filter(|it| it.event.scenario == self.name);
         for Operation { completed, event, observed, .. } in own {
@@ -45,6 +48,7 @@ impl Scenario {
             // 図の時刻は、秒に四捨五入する。
             pen.end((completed + 500) / 1000);
         }
+
         // 害も拒否もなかった実行には、結末の言葉がない。
         let outcome = state.verdict.unwrap_or_default();
         Timeline { unit: "秒".to_owned(), to_scale: true, outcome, ..pen.finish() }
@@ -54,6 +58,7 @@ impl Scenario {
 /// 出来事の印と文を置く。書き込みと、拒否された登録には、在庫への矢印も引く。
 fn tell(pen: &mut Pen, event: &Event) {
     let who = name(event);
+    // `label` は印に添える言葉で、`words` は Pod の名前に続ける文である。
     let (label, words) = match (event.action, event.is_refused) {
         (Action::Started, _) => ("起動".into(), "を起動した".into()),
         (Action::Elected, _) => ("取得".into(), "が Lease を取得し、リーダーになった".into()),
@@ -71,9 +76,12 @@ fn tell(pen: &mut Pen, event: &Event) {
         (Action::Paused, _) => ("停止".into(), "を SIGSTOP で止めた".into()),
         (Action::Resumed, _) => ("再開".into(), "を SIGCONT で再開した".into()),
         (Action::GaveUp, _) => ("降りる".into(), "が延長をあきらめて終了した".into()),
+        // 削除するのは運用者なので、Pod ではなく Lease のレーンに印を置く。
         (Action::Deleted, _) => return pen.mark(LEASE, "削除", "Lease を削除した。"),
     };
     pen.mark(who, &label, &format!("{who} {words}。"));
+
+    // 読み取りはエポックの登録を兼ねるので、拒否された読み取りは、拒否された登録である。
     if let (Action::Wrote(_), _) | (Action::Read(_), true) = (event.action, event.is_refused) {
         let verdict = if event.is_refused { "拒否" } else { "受理" };
         pen.arrow([who, STOCK], !event.is_refused, verdict);
@@ -95,6 +103,8 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
         }
         pen.look(who, look);
     }
+
+    // 2 つの Pod がどちらもリーダーのつもりなら、二重取得である。
     pen.look(DOUBLE, if state.leads == [true; 2] { State::solid("") } else { State::default() });
     pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
     // トークンの 0 は、まだ誰も登録していないことを表す。
@@ -139,6 +149,7 @@ impl RunState {
             (Action::Paused, _) => self.paused = Some(pod),
             (Action::Resumed, _) => self.paused = None,
             (Action::GaveUp, _) => self.leads[pod] = false,
+            // エポックを拒否された Pod は在庫の行に触れていないので、害にも保護にも数えない。
             (Action::Epoch(_), true) => self.verdict = Some(format!("{who} が書かずに終了")),
             // 在庫の行による拒否は、相手が最新のリーダーなら害で、古いリーダーなら保護である。
             (_, true) if pod == self.newest => {
@@ -146,10 +157,12 @@ impl RunState {
                 self.verdict = Some(format!("新しい {who} を拒否"));
             }
             (_, true) => {
+                // Pod は 2 つなので、守られたのは、もう一方(`1 - pod`)の更新である。
                 pen.effect(Effect::protection(STOCK, &format!("{} の更新を保護", PODS[1 - pod])));
                 self.verdict = Some(format!("{who} を拒否"));
             }
             (Action::Wrote(stock), false) => {
+                // 台帳は書き手を `sim::Client` で表すので、Pod の番号から読み替える。
                 let write = history::deduction([A, B][pod], self.stock, stock);
                 if let Some(found) = self.ledger.accept(write, pen.number()) {
                     pen.effect(found.effect(STOCK));

@@ -106,6 +106,7 @@ const OPERATOR: usize = 2;
 impl Run<'_> {
     /// `who` の役で `driver.go` を起動する。
     fn spawn(&mut self, who: usize) -> Result<()> {
+        // `PODS` に名前がないのは、運用者だけである。
         let name = PODS.get(who).unwrap_or(&"運用者");
         let task = json!({
             "Kubeconfig": self.cluster.kubeconfig,
@@ -125,8 +126,13 @@ impl Run<'_> {
         Ok((self.workers[who].as_mut().context("起動していない")?, &mut self.sandbox))
     }
 
-    /// `who` に指示を送り、応答を待つ。`stock` は、`write` だけが使う。
-    fn ask(&mut self, who: usize, verb: &str, stock: i64) -> Result<Reply> {
+    /// `who` に指示を送り、応答を待つ。
+    fn ask(&mut self, who: usize, verb: &str) -> Result<Reply> {
+        self.ask_with(who, verb, None)
+    }
+
+    /// [`Run::ask`] と同じだが、`write` が書く在庫 `stock` を添えられる。
+    fn ask_with(&mut self, who: usize, verb: &str, stock: Option<i64>) -> Result<Reply> {
         let (worker, sandbox) = self.worker(who)?;
         worker.send(&json!({ "Verb": verb, "Stock": stock }))?;
         let reply = worker.receive(sandbox)?;
@@ -135,13 +141,17 @@ impl Run<'_> {
 
     /// 出来事を、その直後の Lease と行の状態と一緒に記録する。
     fn note(&mut self, pod: usize, action: Action, is_refused: bool) -> Result<()> {
+        // 時刻は、最初の出来事から測る。
         let now = self.since.get_or_insert_with(Instant::now).elapsed().as_millis() as u64;
-        let Reply { value, holder, refused } = self.ask(OPERATOR, "get", 0)?;
+
+        // Lease は、止まることのない運用者に読ませる。`value` は `leaseTransitions` である。
+        let Reply { value, holder, refused } = self.ask(OPERATOR, "get")?;
         // 持ち主の名前には、Pod の名前に続けて、起動ごとの ID がつく。
         let lease = match holder.split('_').next() {
             Some(pod) if !refused => Some((pod.to_owned(), value)),
             _ => None,
         };
+
         let event = Event { scenario: self.scenario.name.to_owned(), pod, action, is_refused };
         let row = self.database.query_one("SELECT stock, token FROM items", &[])?;
         let observed = Observation { lease, row: (row.get(0), row.get(1)) };
@@ -158,20 +168,20 @@ impl Run<'_> {
     /// `pod` がリーダーになるのを待って、記録する。
     /// リーダーになるまでは、どの指示にも応答しない。
     fn elect(&mut self, pod: usize) -> Result<()> {
-        self.ask(pod, "ping", 0)?;
+        self.ask(pod, "ping")?;
         self.note(pod, Action::Elected, false)
     }
 
     /// エポックを得て、在庫を読む。どちらかを拒否されたら `false` を返す。
     fn prepare(&mut self, pod: usize) -> Result<bool> {
         if self.scenario.guard != Guard::None {
-            let epoch = self.ask(pod, "epoch", 0)?;
+            let epoch = self.ask(pod, "epoch")?;
             self.note(pod, Action::Epoch(epoch.value), epoch.refused)?;
             if epoch.refused {
                 return Ok(false);
             }
         }
-        let read = self.ask(pod, "read", 0)?;
+        let read = self.ask(pod, "read")?;
         self.stocks[pod] = read.value;
         self.note(pod, Action::Read(read.value), read.refused)?;
         Ok(!read.refused)
@@ -180,14 +190,14 @@ impl Run<'_> {
     /// 読んだ在庫から注文の分を引いて書く。拒否されたら `false` を返す。
     fn write(&mut self, pod: usize) -> Result<bool> {
         let left = self.stocks[pod] - ORDERS[pod];
-        let is_refused = self.ask(pod, "write", left)?.refused;
+        let is_refused = self.ask_with(pod, "write", Some(left))?.refused;
         self.note(pod, Action::Wrote(left), is_refused)?;
         Ok(!is_refused)
     }
 
     /// A を止める。延長の途中で止めると再開した直後に降りてしまうので、延長の合間を選ぶ。
     fn pause(&mut self) -> Result<()> {
-        self.ask(A, "renewal", 0)?;
+        self.ask(A, "renewal")?;
         let (worker, _) = self.worker(A)?;
         worker.process.pause()?;
         self.note(A, Action::Paused, false)
@@ -204,7 +214,7 @@ impl Run<'_> {
     fn create_lease(&mut self) -> Result<()> {
         let since = Instant::now();
         self.spawn(OPERATOR)?;
-        while self.ask(OPERATOR, "create", 0)?.refused {
+        while self.ask(OPERATOR, "create")?.refused {
             ensure!(since.elapsed() < Options::default().patience, "Lease を作れない");
             std::thread::sleep(Duration::from_millis(500));
         }
@@ -225,7 +235,7 @@ impl Run<'_> {
         // B は、削除の実験では削除のあとに起動し、それ以外では A を止める前から待たせておく。
         if fault == Fault::Deleted {
             self.pause()?;
-            self.ask(OPERATOR, "delete", 0)?;
+            self.ask(OPERATOR, "delete")?;
             self.note(A, Action::Deleted, false)?;
             self.start(B)?;
         } else {
@@ -249,7 +259,7 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// リーダーを降りたプロセスは、何も応答せずに終了する。
+    /// A が延長をあきらめるのを待つ。リーダーを降りたプロセスは、何も応答せずに終了する。
     fn wait_for_a_to_give_up(&mut self) -> Result<()> {
         let (worker, sandbox) = self.worker(A)?;
         let reply = worker.receive::<Reply>(sandbox)?;
@@ -265,6 +275,7 @@ impl Run<'_> {
         self.prepare(B)?;
         self.resume()?;
         self.prepare(A)?;
+        // A が B より大きいエポックを登録していれば、持ち主の B のほうが拒否される。
         self.write(B).map(drop)
     }
 }
@@ -297,31 +308,31 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
 
     // A がリーダーになって書き始める。エポックは、A が 1、B が 2、C が 3 になる。
     let before = stock(&mut database)?;
-    let mut old = sandbox.spawn(command.stderr(Stdio::null()))?;
+    let mut a = sandbox.spawn(command.stderr(Stdio::null()))?;
     sandbox.wait_until("A の書き込み", |_| stock(&mut database).map(|now| now > before))?;
 
     // A を止めると、B が引き継ぐ。
-    let mut new = sandbox.spawn(&mut command)?;
-    old.pause()?;
+    let mut b = sandbox.spawn(&mut command)?;
+    a.pause()?;
     sandbox.wait_until("B の登録", |_| token(&mut database).map(|now| now == 2))?;
 
     // 再開した A は異常終了し、B は書き続ける。
-    old.resume()?;
-    sandbox.wait_until("A の終了", |_| anyhow::Ok(old.has_exited()))?;
+    a.resume()?;
+    sandbox.wait_until("A の終了", |_| anyhow::Ok(a.has_exited()))?;
     let before = stock(&mut database)?;
     sandbox.wait_until("B の書き込み", |_| stock(&mut database).map(|now| now > before))?;
-    let status = old.wait()?;
+    let status = a.wait()?;
     ensure!(status.code() == Some(1), "A の終わり方が違う: {status}");
-    ensure!(!new.has_exited(), "B も終了した");
+    ensure!(!b.has_exited(), "B も終了した");
     ensure!(token(&mut database)? == 2, "B のあとに登録した候補がいる");
 
     // SIGTERM を受けた B は、Lease を解放して正常に終了する。
-    Command::new("sh").arg("-c").arg(format!("kill -TERM {}", new.pid())).status()?;
-    sandbox.wait_until("B の終了", |_| anyhow::Ok(new.has_exited()))?;
-    ensure!(new.wait()?.success(), "B が解放に失敗した");
+    Command::new("sh").arg("-c").arg(format!("kill -TERM {}", b.pid())).status()?;
+    sandbox.wait_until("B の終了", |_| anyhow::Ok(b.has_exited()))?;
+    ensure!(b.wait()?.success(), "B が解放に失敗した");
     // 解放されていなければ、あとから起動した候補は LeaseDuration だけ待つ。
     let since = Instant::now();
-    let _third = sandbox.spawn(&mut command)?;
+    let _c = sandbox.spawn(&mut command)?;
     sandbox.wait_until("C の登録", |_| token(&mut database).map(|now| now == 3))?;
     ensure!(since.elapsed() < LEASE_DURATION, "C が失効を待った");
     Ok(())
@@ -330,10 +341,12 @@ fn the_printed_program_hands_over(cluster: &Cluster, program: &Path) -> Result<(
 /// すべての実験と本文の `program` を同時に動かし、実験の記録を [`SCENARIOS`] の順につなぐ。
 fn run_all(cluster: &Cluster, program: &Path) -> Result<Vec<Operation>> {
     std::thread::scope(|scope| {
+        // 配列の `map` は遅延しないので、すべての実験がここで動き始める。
         let runs = SCENARIOS.map(|scenario| scope.spawn(move || record(cluster, scenario)));
         the_printed_program_hands_over(cluster, program)?;
         let mut operations = Vec::new();
         for run in runs {
+            // 1 つ目の `?` はスレッドのパニックを、2 つ目は実験のエラーを返す。
             operations.extend(run.join().ok().context("パニックした")??);
         }
         Ok(operations)
@@ -360,6 +373,8 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
     let products = [Product::Kubernetes, Product::Etcd, Product::Postgres];
     let versions = products.into_iter().map(|it| sandbox.version(it));
     let versions = versions.collect::<Result<Vec<_>, _>>()?;
+
+    // プログラムとサーバーを用意して、すべての実験を動かす。
     let driver = build("driver", "driver.go")?;
     let program = build("leader", "main.go")?;
     sandbox.start_postgres()?;
@@ -368,6 +383,7 @@ fn only_the_rechecked_counter_survives_every_fault() -> Result<()> {
     let cluster = Cluster { kubeconfig: sandbox.start_kubernetes()?, postgres, driver };
     let operations = run_all(&cluster, &program)?;
 
+    // 害が出ないのは、レシピのままの実験だけである。
     for scenario in SCENARIOS {
         let is_harmful = scenario.timeline(&operations).impact() == Some(chart::Impact::Harm);
         assert_eq!(is_harmful, scenario.guard != Guard::Recipe, "{}", scenario.name);
@@ -389,7 +405,7 @@ fn pin(operations: &[Operation], mut versions: Vec<String>) -> Result<()> {
     if untimed(&saved) != untimed(operations) {
         // client-go のバージョンは、`go.mod` の依存の行から取る。
         let client = include_str!("../../kubernetes/go.mod").split_once("k8s.io/client-go v");
-        let client = client.and_then(|it| it.1.lines().next()).context("go.mod")?;
+        let client = client.and_then(|(_, rest)| rest.lines().next()).context("go.mod")?;
         versions.push(format!("client-go {client}"));
         golden::pin(FOLDER, "recorded/kubernetes.json", &golden::lines(operations)?)?;
         golden::pin(FOLDER, "recorded/kubernetes_versions.json", &golden::lines(&versions)?)?;

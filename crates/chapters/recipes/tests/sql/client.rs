@@ -10,6 +10,8 @@
 //! | `job` | 本文の `run` で、注文 `orders` を処理する |
 //! | `again` をつけた `write` | 1 つのトランザクションで、同じ行を 2 回書く |
 //! | `bare` | トランザクションでないものを順に渡して `write` を呼び、最後のエラーを返す |
+//! | `uncounted` | 更新した行の数を返さない接続で `write` を呼ぶ(TypeScript だけ) |
+//! | `fork` | 子プロセスからリースを使う(Python だけ) |
 //! | `fail` をつけた `release` | 処理を例外で終える |
 //!
 //! `job` は、計算の代わりに注文の `sql` を実行する。
@@ -32,11 +34,15 @@ use crate::printed;
 use crate::server::{Database, PRINTED, Server};
 
 /// 場面の途中では、延長も失効もしない TTL(ミリ秒)。
-pub const LONG: u64 = 600_000;
+const LONG: u64 = 600_000;
 /// 場面の途中で、延長や失効が起きる TTL(ミリ秒)。
 pub const SHORT: u64 = 1_500;
 /// サーバーやアプリケーションを待つ時間の上限。
 pub const PATIENCE: Duration = Duration::from_secs(180);
+/// プロキシの宛先のうち、データベースの番号。
+pub const DATABASE: usize = 0;
+/// プロキシの宛先のうち、倉庫の番号。
+pub const WAREHOUSE: usize = 1;
 /// JVM を起動するコマンド。起動の速さを優先する。
 pub const JAVA: [&str; 5] = [
     "java",
@@ -59,6 +65,7 @@ pub fn install(language: &str) -> Result<String> {
 /// アプリケーションを起動するコマンドと、環境変数。
 #[derive(Clone)]
 pub struct App {
+    /// プログラムと、その引数
     pub command: Vec<String>,
     pub env: Vec<(&'static str, String)>,
 }
@@ -88,11 +95,11 @@ impl App {
         self.start_with(server, &[])
     }
 
-    /// プロキシを通して起動する。`other` は、同じプロキシを通す倉庫のアドレスである。
-    pub fn start_with(&self, server: &Server, other: &[Address]) -> Result<Client> {
-        let proxy = Proxy::open(&[std::slice::from_ref(&server.address), other].concat())?;
+    /// プロキシを通して起動する。`warehouse` には、倉庫も同じプロキシを通すときにアドレスを渡す。
+    pub fn start_with(&self, server: &Server, warehouse: &[Address]) -> Result<Client> {
+        let proxy = Proxy::open(&[std::slice::from_ref(&server.address), warehouse].concat())?;
         // プロキシのポートはプロセスごとに違うので、ログの名前に使う。
-        let log = server.sandbox.directory().join(format!("{}.log", proxy.ports()[0]));
+        let log = server.sandbox.directory().join(format!("{}.log", proxy.ports()[DATABASE]));
 
         // 1 組のソケットを、子の標準入力と標準出力の両方に使う。
         let (input, theirs) = UnixStream::pair()?;
@@ -114,9 +121,10 @@ impl App {
     fn command_through(&self, proxy: &Proxy) -> Command {
         let address = |port: &u16| format!("127.0.0.1:{port}");
         let mut command = Command::new(&self.command[0]);
-        command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[0]));
+        command.args(&self.command[1..]).env("LOCK_ADDRS", address(&proxy.ports()[DATABASE]));
         // 倉庫がなければデータベースのポートになるが、そのときのプログラムは倉庫につながない。
         command.env("WAREHOUSE", address(&proxy.ports()[proxy.ports().len() - 1]));
+        // リクエストが `name` と `ttl` を省いたときの既定値。
         command.env("LOCK_NAME", "unused").env("LOCK_TTL_MS", LONG.to_string());
         // `with` で足した値が優先されるように、あとから設定する。
         command.envs(self.env.clone()).env("LC_ALL", "C.UTF-8");
@@ -142,8 +150,11 @@ fn json_lines(stream: UnixStream) -> Receiver<Value> {
 /// 動いているアプリケーション。
 pub struct Client {
     pub process: Process,
+    /// このプロセスの通信だけを中継する。故障は、ここで起こす
     pub proxy: Proxy,
+    /// リクエストを書くソケット
     input: UnixStream,
+    /// アプリケーションが書いた応答とイベント
     lines: Receiver<Value>,
     /// 届いたが、まだ誰も待っていない応答とイベント
     unread: Vec<Value>,
@@ -219,7 +230,7 @@ impl Client {
         self.unread.retain(|it| it["ev"].is_null());
     }
 
-    /// `node`(0 はデータベース、1 は倉庫)への、今から `nth` 番目のリクエストを捕まえる。
+    /// `node`([`DATABASE`] か [`WAREHOUSE`])への、今から `nth` 番目のリクエストを捕まえる。
     pub fn arm(&mut self, node: usize, nth: usize, trap: Trap) {
         // 前に捕まえたリクエストを、今回のものと取り違えないように捨てる。
         drop(self.proxy.take_heard());
@@ -280,7 +291,7 @@ pub fn on(server: &Server, op: &str) -> Value {
     json!({"op": op, "name": server.name})
 }
 
-/// `request` に、`more` の項目を足す。
+/// `request` に、JSON のオブジェクト `more` の項目を足す。同じ名前の項目は置き換える。
 pub fn and(mut request: Value, more: Value) -> Value {
     for (key, value) in more.as_object().into_iter().flatten() {
         request[key] = value.clone();

@@ -17,6 +17,11 @@ use crate::client::{App, Client, JAVA, Reply, and, install, job, order};
 use crate::server::{Database, Server};
 use crate::sweep::{sweep, until_done};
 
+/// 古い持ち主のトークン。
+const OLDER: u64 = 33;
+/// 引き継いだ持ち主のトークン。
+const NEWER: u64 = 34;
+
 /// 本文に載せた、1 つの ORM のコード。
 struct Orm {
     /// 表の行の見出し
@@ -31,6 +36,7 @@ struct Orm {
     pitfall: &'static str,
 }
 
+/// 表に並べる順。
 const ORMS: [Orm; 3] = [
     Orm {
         title: "ActiveRecord",
@@ -62,6 +68,7 @@ fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
     let out = install(orm.language)?;
     let mut source = fs::read_to_string(format!("{out}/{}", orm.file))?;
     if has_pitfall {
+        // 本文のコードが変わって置き換えが起きなければ、表が記録と合わなくなる。
         source = source.replace(orm.printed, orm.pitfall);
     }
 
@@ -77,7 +84,8 @@ fn app(orm: &Orm, server: &Server, has_pitfall: bool) -> Result<App> {
         return App::new(&[orm.language, &file], server.database);
     }
     let options = ["-J-XX:-UsePerfData", "-proc:none", "-encoding", "UTF-8", "-cp", &classes];
-    ensure!(Command::new("javac").args(options).args(["-d", &folder, &file]).status()?.success());
+    let javac = Command::new("javac").args(options).args(["-d", &folder, &file]).status()?;
+    ensure!(javac.success());
     App::new(&[&JAVA[..], &["-cp", &classes, "shop.Jpa"]].concat(), server.database)
 }
 
@@ -95,12 +103,13 @@ fn resume(client: &mut Client, id: u64) -> Result<Reply> {
     client.reply(id)
 }
 
-/// トークン 33 の A が読んだあとで、34 の B が出荷する。A の出荷は、3 個の場合と 0 個の場合を試す。
+/// 古いトークンの A が読んだあとで、新しいトークンの B が出荷する。結果を表のセルにして返す。
+/// A の出荷は、在庫が変わる 3 個の場合と、変わらない 0 個の場合を試す。
 fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String> {
     for count in [3, 0] {
         server.begin()?;
-        let id = pause(server, a, count, 33)?;
-        until_done(server, b, 5, 34)?;
+        let id = pause(server, a, count, OLDER)?;
+        until_done(server, b, 5, NEWER)?;
         let reply = resume(a, id)?;
         // 正しければ A は拒否され、在庫は B の 5 個だけを引いた 95 になる。
         let harm = match (reply.is_ok(), server.stock()?) {
@@ -119,13 +128,14 @@ fn zombie(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<String>
     Ok(Status::Safe.cell("A を拒否する").to_string())
 }
 
-/// トークン 34 の B が読んでから書くまでの間に、33 の A の書き込みと登録が届く。
+/// 新しいトークンの B が読んでから書くまでの間に、古いトークンの A の書き込みと登録が届く。
 fn refuses_an_older_token(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
-    let first = pause(server, a, 3, 33)?;
-    let second = pause(server, b, 5, 34)?;
-    ensure!(!resume(a, first)?.is_ok(), "B が登録したあとで、A が書けた");
-    a.call(job(server, order(server, 3), 33))?.says("LeaseLost")?;
+    let first = pause(server, a, 3, OLDER)?;
+    let second = pause(server, b, 5, NEWER)?;
+    let reply = resume(a, first)?;
+    ensure!(!reply.is_ok(), "B が登録したあとで、A が書けた");
+    a.call(job(server, order(server, 3), OLDER))?.says("LeaseLost")?;
     resume(b, second)?.ok()?;
     Ok(())
 }
@@ -133,17 +143,18 @@ fn refuses_an_older_token(server: &mut Server, a: &mut Client, b: &mut Client) -
 /// 同じトークンの 2 つの処理が、同じ値を読む。あとから書くほうは、バージョンの比較で拒否される。
 fn refuses_an_older_version(server: &mut Server, a: &mut Client, b: &mut Client) -> Result<()> {
     server.begin()?;
-    let first = pause(server, a, 3, 33)?;
-    b.call(job(server, order(server, 5), 33))?.ok()?;
-    ensure!(!resume(a, first)?.is_ok(), "同じトークンなら、上書きできた");
+    let first = pause(server, a, 3, OLDER)?;
+    b.call(job(server, order(server, 5), OLDER))?.ok()?;
+    let reply = resume(a, first)?;
+    ensure!(!reply.is_ok(), "同じトークンなら、上書きできた");
     Ok(())
 }
 
 /// 前の注文で使ったタイムアウト(5 秒)より長く計算する。
 fn outlasts_the_timeout(server: &mut Server, a: &mut Client) -> Result<()> {
     server.begin()?;
-    until_done(server, a, 5, 33)?;
-    let slow = pause(server, a, 3, 33)?;
+    until_done(server, a, 5, OLDER)?;
+    let slow = pause(server, a, 3, OLDER)?;
     std::thread::sleep(Duration::from_secs(7));
     resume(a, slow)?.ok().context("長い計算")?;
     Ok(())
@@ -161,6 +172,7 @@ fn row(orm: &Orm, server: &mut Server) -> Result<Row> {
     sweep(server, a, b, Trap::Hold)?;
     sweep(server, a, b, Trap::LoseReply)?;
 
+    // 落とし穴の書き方にするのは A だけで、B は載せたコードのままにする。
     let mut wrong = app(orm, server, true)?.start(server)?;
     let with_pitfall = zombie(server, &mut wrong, b)?;
     Ok(vec![orm.title.to_owned(), as_printed, with_pitfall])

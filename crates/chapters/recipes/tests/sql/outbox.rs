@@ -7,12 +7,12 @@ use chart::Status;
 use harness::sandbox::{Address, Trap};
 use serde_json::{Value, json};
 
-use crate::client::{App, Client, install, order};
+use crate::client::{App, Client, DATABASE, WAREHOUSE, install, order};
 use crate::printed;
 use crate::server::{Database, PRINTED, Server};
 
 /// プロセスの役割。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Role {
     Worker,
     Relay,
@@ -20,7 +20,7 @@ enum Role {
 }
 
 /// 1 つのリクエストに起こす故障。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Fault {
     /// リクエストを送る直前に、SIGKILL で落とす
     KillBefore,
@@ -28,6 +28,13 @@ enum Fault {
     KillAfter,
     /// ほかのプロセスが注文を片づけるまで止め、それから続けさせる
     Stall,
+}
+
+/// 注文を処理し終えたあとの、在庫と出荷の件数。
+#[derive(Clone, Copy, PartialEq)]
+struct Totals {
+    stock: i64,
+    shipments: i64,
 }
 
 /// アウトボックスに残っている行の数。
@@ -40,7 +47,8 @@ const WAITING: &str = "SELECT count(*) FROM outbox WHERE id = 'ship-{name}-5'";
 const A_DAY_LATER: &str = "DELETE FROM inbox;
     UPDATE outbox SET retry_until = retry_until - INTERVAL '24' HOUR, due_at = '2000-01-01'";
 /// 3 個と 5 個の注文を 1 回ずつ処理したあとの、在庫と出荷の件数。
-const RIGHT: (i64, i64) = (92, 2);
+const RIGHT: Totals = Totals { stock: 92, shipments: 2 };
+/// プロセスを落とす故障のすべて。
 const KILLS: &[Fault] = &[Fault::KillBefore, Fault::KillAfter];
 /// 表の行。見出しと、故障を起こすプロセスと、故障の種類。
 const ROWS: [(&str, Role, &[Fault]); 4] = [
@@ -85,6 +93,7 @@ impl Shop {
         let worker = start(&app, &server, port, Role::Worker)?;
         let mut relay = start(&app, &server, port, Role::Relay)?;
         let warehouse = start(&app, &server, port, Role::Warehouse)?;
+        // リレーは動き続けるので、応答は待たない。
         relay.send(json!({"op": "relay"}))?;
         Ok(Shop { worker, relay, warehouse, port, app, server })
     }
@@ -135,7 +144,7 @@ impl Shop {
 
     /// ワーカーを落とし、起動し直したワーカーに同じ注文を処理させる。
     fn break_worker(&mut self, fault: Fault, nth: usize) -> Result<bool> {
-        self.worker.arm(0, nth, Trap::Hold);
+        self.worker.arm(DATABASE, nth, Trap::Hold);
         let id = self.worker.send(self.consume(3))?;
         let is_trapped = self.worker.is_trapped_before(id)?;
         kill(&mut self.worker, fault);
@@ -155,6 +164,8 @@ impl Shop {
         other.arm(node, nth, Trap::Hold);
         other.send(json!({"op": "relay"}))?;
         let is_trapped = is_trapped_before_delivery(&mut self.server, &mut other)?;
+
+        // 2 つ目のリレーが落ちたか止まっている間に、元のリレーが残りを送る。
         if fault != Fault::Stall {
             kill(&mut other, fault);
         }
@@ -172,7 +183,7 @@ impl Shop {
 
     /// 倉庫を落とし、同じポートで起動し直す。
     fn break_warehouse(&mut self, fault: Fault, nth: usize) -> Result<bool> {
-        self.warehouse.arm(0, nth, Trap::Hold);
+        self.warehouse.arm(DATABASE, nth, Trap::Hold);
         self.place_order(3)?;
         let is_trapped = is_trapped_before_delivery(&mut self.server, &mut self.warehouse)?;
         kill(&mut self.warehouse, fault);
@@ -182,9 +193,9 @@ impl Shop {
 
     /// どのリクエストで故障を起こしても害がなければ最後の結果を、あれば最初の害を、セルにする。
     fn sweep(&mut self, role: Role, faults: &[Fault]) -> Result<String> {
-        // ノード 0 はデータベース、1 は倉庫である。倉庫にもリクエストを送るのは、リレーだけである。
-        let nodes = if role == Role::Relay { 0..2 } else { 0..1 };
-        for node in nodes {
+        // 倉庫にもリクエストを送るのは、リレーだけである。
+        let nodes: &[_] = if role == Role::Relay { &[DATABASE, WAREHOUSE] } else { &[DATABASE] };
+        for &node in nodes {
             for &fault in faults {
                 let totals = self.break_each_request(role, fault, node)?;
                 if totals != RIGHT {
@@ -197,8 +208,9 @@ impl Shop {
 
     /// `node` へのリクエストに、1 番目から順に故障を起こす。
     /// 合わなかった最初の在庫と出荷の件数か、[`RIGHT`] を返す。
-    fn break_each_request(&mut self, role: Role, fault: Fault, node: usize) -> Result<(i64, i64)> {
+    fn break_each_request(&mut self, role: Role, fault: Fault, node: usize) -> Result<Totals> {
         for nth in 1.. {
+            // 先に 5 個の注文を故障なしで届け、続く 3 個の注文で故障を起こす。
             self.server.begin()?;
             self.place_order(5)?;
             self.drain()?;
@@ -206,13 +218,15 @@ impl Shop {
                 .break_at(role, fault, node, nth)
                 .with_context(|| format!("{nth} 番目の {fault:?}"))?;
             self.drain()?;
-            let totals = (self.server.stock()?, self.server.number(SHIPPED)?);
+            let totals =
+                Totals { stock: self.server.stock()?, shipments: self.server.number(SHIPPED)? };
             if totals != RIGHT {
                 return Ok(totals);
             }
             if !is_trapped {
                 // データベースへは 4 つ以上、倉庫へは 1 つ以上のリクエストがあるはずである。
-                ensure!(nth > [4, 1][node], "故障を起こせていない");
+                let fewest = if node == DATABASE { 4 } else { 1 };
+                ensure!(nth > fewest, "故障を起こせていない");
                 break;
             }
         }
@@ -221,8 +235,8 @@ impl Shop {
 }
 
 /// 在庫と出荷の件数のセル。[`RIGHT`] と違えば害とする。
-fn cell(totals: (i64, i64)) -> String {
-    let (stock, shipments) = totals;
+fn cell(totals: Totals) -> String {
+    let Totals { stock, shipments } = totals;
     Status::of(totals != RIGHT).cell(&format!("在庫 {stock}、出荷 {shipments} 件")).to_string()
 }
 
@@ -277,6 +291,13 @@ fn keeps_its_rules(database: Database) -> Result<()> {
 
 /// 接続の設定、権限、テーブルの誤りには、直し方を述べるエラーを返す。
 fn a_wrong_setup_says_what_to_do(shop: &mut Shop) -> Result<()> {
+    // 接続はできるが、アウトボックスを使う権限のないユーザー。
+    shop.server.execute("CREATE USER stranger")?;
+    if shop.server.database == Database::Mysql {
+        shop.server.execute("GRANT SELECT ON test.items TO stranger")?;
+    }
+
+    // 環境変数を 1 つずつ、誤った値に変えて起動する。
     let consume = shop.consume(3);
     let relay = json!({"op": "relay"});
     let start = |name, value| shop.app.with(name, value).start(&shop.server);
@@ -285,13 +306,9 @@ fn a_wrong_setup_says_what_to_do(shop: &mut Shop) -> Result<()> {
         start("VARIANT", "pipeline")?.call(consume.clone())?.says("パイプライン")?;
     }
     start("VARIANT", "manual")?.call(relay.clone())?.says("autocommit=True")?;
+    start("DB_USER", "stranger")?.call(relay)?.says("GRANT")?;
 
-    shop.server.execute("CREATE USER stranger")?;
-    if shop.server.database == Database::Mysql {
-        shop.server.execute("GRANT SELECT ON test.items TO stranger")?;
-    }
-    shop.app.with("DB_USER", "stranger").start(&shop.server)?.call(relay)?.says("GRANT")?;
-
+    // テーブルがなければ作り方を知らせ、在庫の更新もロールバックする。
     shop.server.execute("DROP TABLE outbox")?;
     shop.worker.call(consume)?.says("CREATE TABLE outbox")?;
     ensure!(shop.server.stock()? == 100, "失敗した注文の在庫を引いた");
@@ -304,6 +321,8 @@ fn poison_rows_step_aside(shop: &mut Shop) -> Result<()> {
     shop.server.execute(&format!("INSERT INTO outbox (id, payload) VALUES {}", rows.join(",")))?;
     shop.server.begin()?;
     shop.place_order(3)?;
+
+    // 注文が届き、どの行も 1 回は試されるまで待つ。
     let Server { sandbox, db, .. } = &mut shop.server;
     let pending = "SELECT count(*) FROM outbox WHERE attempts = 0 OR id LIKE 'ship%'";
     sandbox.wait_until("行の送信", |_| anyhow::Ok(db.number(pending)? == 0))?;
@@ -320,13 +339,13 @@ fn poison_rows_step_aside(shop: &mut Shop) -> Result<()> {
 /// 倉庫がキーを忘れたあとは、二重に出荷しないように再送をやめ、行を残す。
 fn a_forgotten_key_is_not_sent_again(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
-    // 倉庫(ノード 1)は出荷するが、その応答が失われるので、行は残る。
-    shop.relay.arm(1, 1, Trap::LoseReply);
+    // 倉庫は出荷するが、その応答が失われるので、行は残る。
+    shop.relay.arm(WAREHOUSE, 1, Trap::LoseReply);
     shop.place_order(3)?;
     shop.server.wait_for(SHIPPED, 1)?;
 
     // リレーが行を読んでから、先の行を送り終えるまでの間に、保存期間が過ぎる。
-    shop.relay.arm(1, 1, Trap::Hold);
+    shop.relay.arm(WAREHOUSE, 1, Trap::Hold);
     shop.server.execute(
         "BEGIN; UPDATE outbox SET due_at = '2000-01-02';
          INSERT INTO outbox (id, payload, due_at) VALUES ('first', '', '2000-01-01'); COMMIT",
@@ -347,7 +366,7 @@ fn a_forgotten_key_is_not_sent_again(shop: &mut Shop) -> Result<()> {
     shop.server.wait_for(PENDING, 0)
 }
 
-/// キーのない注文をどれも同じキーとして扱うと、2 件目からが消える。
+/// キーのない注文は拒否する。どれも同じキーとして扱うと、2 件目からが消える。
 fn a_missing_key_is_refused(shop: &mut Shop) -> Result<()> {
     shop.server.begin()?;
     for key in [json!(null), json!("")] {

@@ -18,7 +18,7 @@ pub const PRINTED: &str = include_str!("../../apps/printed.sql");
 const OUTBOX: &str = include_str!("../../../../../book/files/outbox.py");
 
 /// レシピを試すデータベース。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Database {
     Postgres,
     Mysql,
@@ -54,10 +54,10 @@ impl Database {
 
     /// もとからある `items` に、本文の手順でカラムとテーブルを足す SQL。
     fn schema(self) -> Result<String> {
-        let leases = self.leases();
         Ok(format!(
-            "CREATE TABLE items (sku VARCHAR(200) PRIMARY KEY, stock BIGINT NOT NULL);{}{leases}{}",
+            "CREATE TABLE items (sku VARCHAR(200) PRIMARY KEY, stock BIGINT NOT NULL);{}{}{}",
             printed(PRINTED, "columns")?,
+            self.leases(),
             printed(OUTBOX, self.name())?,
         ))
     }
@@ -99,6 +99,7 @@ fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
 /// 起動したデータベースと、いまの場面。
 pub struct Server {
     pub database: Database,
+    /// テストが、状態を調べたり変えたりするための接続
     pub db: Connection,
     /// サーバーの Unix ドメインソケット
     pub address: Address,
@@ -119,6 +120,8 @@ impl Server {
             Database::Postgres => sandbox.start_postgres()?,
             Database::Mysql => sandbox.start_mysql()?,
         }
+
+        // サーバーは Unix ドメインソケットで待ち受けるので、TCP の接続をそこへ中継する。
         let postgres = format!("{POSTGRES_SOCKETS}/.s.PGSQL.{POSTGRES_PORT}");
         let socket = sandbox.directory().join(database.choose(postgres.as_str(), MYSQL_SOCKET));
         let address = Address::Unix(socket);
@@ -164,6 +167,7 @@ impl Server {
     /// 持ち主に知らせずに、リースを失効させる。
     /// クライアントの時計の検査を抜けて、SQL の条件を試せる。
     pub fn expire(&mut self) -> Result<()> {
+        // `expires_at` の既定値は、過去の時刻である。
         self.execute("UPDATE leases SET expires_at = DEFAULT WHERE name = '{name}'")
     }
 }

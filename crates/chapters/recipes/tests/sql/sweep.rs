@@ -3,7 +3,7 @@
 use anyhow::{Result, bail, ensure};
 use harness::sandbox::Trap;
 
-use crate::client::{Client, job, order};
+use crate::client::{Client, DATABASE, job, order};
 use crate::server::Server;
 
 /// 自分ではやり直さない ORM のアプリケーションに、成功するまで、
@@ -34,8 +34,7 @@ pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) ->
         server.begin()?;
         until_done(server, a, 3, 1)?;
         server.begin()?;
-        // ノード 0 は、データベースである。
-        a.arm(0, nth, trap);
+        a.arm(DATABASE, nth, trap);
         let first = a.send(job(server, order(server, 3), 1))?;
         // `nth` 番目のリクエストがなければ、すべて試し終えている。
         if !a.is_trapped_before(first)? {

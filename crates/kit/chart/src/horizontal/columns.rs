@@ -42,7 +42,7 @@ pub fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usiz
     let mut xs = vec![left];
     for column in 0..layout.end() {
         // この列と次の列の、真上に置く言葉が重ならず、右へ伸びる言葉も収まる幅を取る。
-        // 最後の列の次は右端で、そこに言葉はない。
+        // 最後の列の次は右端で、そこに言葉はないので、幅を 0 とする。
         let next = centred.get(column + 1).copied().unwrap_or_default();
         let narrowest = if column == 0 { FIRST } else { NARROWEST };
         // 列 0 には、真上に置く言葉も時刻もない。
@@ -122,12 +122,14 @@ fn obstacle(layout: &Layout, notes: &[Note], note: &Note, step: usize) -> Option
     let words = here.map(overhang).max();
     let has_line = |side| is_crossed(layout, lane, step, side);
     let is_blocked = match side {
+        // 棒の中の言葉は、上下どちらの線にも遮られる。
         Side::Inside => has_line(Side::Above) || has_line(Side::Below),
         _ => has_line(side) || flying(layout, lane, step, side).is_some(),
     };
     // 判定の言葉は棒に添えたものではないので、棒の終わりを越えてよい。
     let ends = !note.is_verdict() && layout.spans.iter().any(|it| (it.lane, it.to) == (lane, step));
     // 線と棒の終わりは、判定の丸の半径だけ左に出るものとして扱う。
+    // `None` はどの `Some` よりも小さいので、言葉がなければ、この半径になる。
     if is_blocked || ends { words.max(Some(ROUND)) } else { words }
 }
 

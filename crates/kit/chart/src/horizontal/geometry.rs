@@ -77,6 +77,7 @@ pub fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool
         match side {
             // 届かないものの線は、送った段のそばで終わる。
             _ if layout.is_lost(flight) => flight.from == lane && leaves(flight) == side,
+            // 線は 2 つの段の間を通る。上の段の上側と、下の段の下側には出ない。
             Side::Above => top < lane && lane <= bottom,
             Side::Below => top <= lane && lane < bottom,
             Side::Inside => false,
@@ -97,6 +98,7 @@ pub fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<u
     // 届いた順に並んでいるので、もう届いたものは飛ばせる。
     let arrived = layout.flights.partition_point(|flight| flight.step < step);
     let is_here = |flight: &&Flight| {
+        // 送った手で届くものは、途中にある間がないので数えない。
         let is_on_the_way = flight.sent <= step && flight.sent < flight.step;
         is_on_the_way && flight.from == lane && leaves(flight) == side
     };

@@ -82,7 +82,8 @@ impl<'a> Horizontal<'a> {
 
         // 段の上の図形。
         for span in &layout.spans {
-            self.span(span);
+            self.span_shape(span);
+            self.span_words(span);
         }
         for flight in &layout.flights {
             self.flight(flight);
@@ -168,6 +169,7 @@ impl<'a> Horizontal<'a> {
         let clear = if self.layout.advances(column - 1) { time / 2 + 4 } else { 0 };
         let from = self.xs[column - 1] + clear;
         let to = self.xs[column];
+        // 時刻の文字の中ほどの高さを横に進み、この列で上へ折る。
         let line = format!("M{from} {}H{to}v-6", self.top + TIMES - 4);
         self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
     }
@@ -206,8 +208,8 @@ impl<'a> Horizontal<'a> {
         }
     }
 
-    /// 帯、棒、箱と、その中に書く言葉。
-    fn span(&mut self, span: &Span) {
+    /// 帯、棒、箱の図形。
+    fn span_shape(&mut self, span: &Span) {
         let lane = &self.layout.lanes[span.lane];
         let x = self.xs[span.from];
         let y = self.rows.ys[span.lane];
@@ -231,18 +233,34 @@ impl<'a> Horizontal<'a> {
             Shape::Dead => (Layer::Ground, path("tl-dead", &line)),
         };
         self.canvas.put(layer, span.from, &drawn);
+    }
 
-        // 中に言葉を書くのは、帯と箱だけである。棒の言葉は、`notes` が段のそばに置く。
+    /// 帯と箱の中に書く言葉。棒の言葉は、`notes` が段のそばに置く。
+    fn span_words(&mut self, span: &Span) {
         let words = match span.shape {
-            Shape::Band => text("tl-band-name", x + 6, y + 14, &lane.name),
-            // 縦の線が突き抜ける箱では、値が線と重ならないように、左に寄せる。
-            Shape::Box if is_pierced(self.layout, span) => {
-                text("tl-word", x + BESIDE, y + BASELINE, &span.label)
+            Shape::Band => {
+                // 帯の名前は、左上の角の内側に書く。
+                let name = &self.layout.lanes[span.lane].name;
+                text("tl-band-name", self.xs[span.from] + 6, self.rows.ys[span.lane] + 14, name)
             }
-            Shape::Box => text("tl-value", x.midpoint(end), y + BASELINE, &span.label),
+            Shape::Box => match self.value_position(span) {
+                ((x, y), Align::Left) => text("tl-word", x, y, &span.label),
+                ((x, y), Align::Centre) => text("tl-value", x, y, &span.label),
+            },
             _ => return,
         };
         self.canvas.put(Layer::Words, span.from, &words);
+    }
+
+    /// 箱の値を書く位置と、そのそろえ方。
+    fn value_position(&self, span: &Span) -> ((usize, usize), Align) {
+        let x = self.xs[span.from];
+        let y = self.rows.ys[span.lane] + BASELINE;
+        // 縦の線が突き抜ける箱では、値が線と重ならないように、左に寄せる。
+        if is_pierced(self.layout, span) {
+            return ((x + BESIDE, y), Align::Left);
+        }
+        ((x.midpoint(self.xs[span.to]), y), Align::Centre)
     }
 
     /// 害か保護の印。段の下の、言葉より外側の `row` 行目に置く。
@@ -281,15 +299,10 @@ impl<'a> Horizontal<'a> {
         self.canvas.effect(Layer::Flights, badge, &(path("tl-cause", &line) + &head));
     }
 
-    /// 区間の言葉を書いた位置と、そのそろえ方。箱の位置は、[`Self::span`] と合わせてある。
+    /// 区間の言葉を書いた位置と、そのそろえ方。言葉を書いていない棒では `None`。
     fn label_position(&self, span: &Span) -> Option<((usize, usize), Align)> {
         if span.shape == Shape::Box {
-            let x = self.xs[span.from];
-            let y = self.rows.ys[span.lane] + BASELINE;
-            if is_pierced(self.layout, span) {
-                return Some(((x + BESIDE, y), Align::Left));
-            }
-            return Some(((x.midpoint(self.xs[span.to]), y), Align::Centre));
+            return Some(self.value_position(span));
         }
         let note = self.notes.iter().find(|Note { place, ink, .. }| {
             place.lane == span.lane && place.step == span.from && matches!(ink, Ink::State)
@@ -327,6 +340,7 @@ impl<'a> Horizontal<'a> {
     fn tip(&self, flight: &Flight) -> usize {
         let side = leaves(flight);
         if flight.verdict.has_arrived() {
+            // 届いたものは、届いた段の縁の少し手前で止める。
             return side.other().away(self.rows.ys[flight.to], reach(self.kind(flight.to)) + 2);
         }
         // 届かないものは、送った段を離れたところで消える。添える言葉があれば、その左である。

@@ -21,7 +21,7 @@ pub struct Place {
 }
 
 /// 言葉を列のどこに置くか。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Anchor {
     /// 列の真上
     Middle,
@@ -33,7 +33,7 @@ pub enum Anchor {
 #[derive(Clone, Debug)]
 pub struct Note {
     pub place: Place,
-    /// 段に近いほうから何行目か
+    /// 段に近いほうから何行目か。0 から数える
     row: usize,
     pub anchor: Anchor,
     pub ink: Ink,
@@ -64,21 +64,21 @@ impl Note {
         self.place.side == Side::Inside || matches!(self.ink, Ink::State | Ink::Verdict(_))
     }
 
-    /// 列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
+    /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
     pub fn class(&self) -> String {
-        let (label, clock) = match self.anchor {
+        let (label_class, clock_class) = match self.anchor {
             Anchor::Middle => ("tl-label", "tl-clock"),
             Anchor::From(_) => ("tl-word", "tl-word tl-dim"),
         };
         match self.ink {
             Ink::State => "tl-word".to_owned(),
-            Ink::Mark(None) => label.to_owned(),
-            Ink::Clock => clock.to_owned(),
+            Ink::Mark(None) => label_class.to_owned(),
+            Ink::Clock => clock_class.to_owned(),
             Ink::Verdict(verdict) if self.is_verdict() => {
                 format!("tl-verdict {}", verdict_class(verdict))
             }
             Ink::Mark(Some(verdict)) | Ink::Verdict(verdict) => {
-                format!("{label} tl-judged {}", verdict_class(verdict))
+                format!("{label_class} tl-judged {}", verdict_class(verdict))
             }
         }
     }
@@ -149,8 +149,8 @@ impl Pile<'_> {
         self.layout.lanes[lane].kind == Kind::Node
     }
 
-    /// 段から見て、`least` 行目からあとの、まだ空いている行に置く。
-    fn put(&mut self, place: Place, least: usize, anchor: Anchor, ink: Ink, words: String) {
+    /// 段から見て、`min_row` 行目からあとの、まだ空いている行に置く。空の言葉は置かない。
+    fn put(&mut self, place: Place, min_row: usize, anchor: Anchor, ink: Ink, words: String) {
         if words.is_empty() {
             return;
         }
@@ -162,7 +162,7 @@ impl Pile<'_> {
             anchor => anchor,
         };
         let taken = &mut self.used.entry(place).or_default().rows;
-        let mut row = least;
+        let mut row = min_row;
         while taken.contains(&row) {
             row += 1;
         }
@@ -170,12 +170,12 @@ impl Pile<'_> {
         self.notes.push(Note { place, row, anchor, ink, words });
     }
 
-    /// 低い段では、棒の中に左から並べる。
+    /// 低い段では、棒の中に左から並べる。空の言葉は置かない。
     fn put_inside(&mut self, lane: usize, step: usize, ink: Ink, words: String) {
         if words.is_empty() {
             return;
         }
-        // 何かが届く列には、判定の丸がある。
+        // 何かが届く列には、判定の丸がある。最初の言葉は、その少し右から書く。
         let has_round = self.layout.arriving(step).any(|flight| flight.to == lane);
         let first = if has_round { ROUND + 5 } else { PADDING };
         let place = Place { lane, step, side: Side::Inside };
@@ -185,7 +185,7 @@ impl Pile<'_> {
         self.notes.push(Note { place, row: 0, anchor: Anchor::From(beside), ink, words });
     }
 
-    /// 様子の言葉。棒の始まりにそろえる。
+    /// 様子の言葉。棒の左端より、わずかに内側から書く。
     fn add_state(&mut self, span: &Span) {
         if self.is_node(span.lane) {
             return self.put_inside(span.lane, span.from, Ink::State, span.label.clone());
@@ -211,8 +211,8 @@ impl Pile<'_> {
             Place { lane: flight.to, step, side: Side::Below }
         };
         // 途中で消える矢印のために、1 行を空けておく。
-        let least = if is_lost { 1 } else { 0 };
-        self.put(place, least, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
+        let min_row = if is_lost { 1 } else { 0 };
+        self.put(place, min_row, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
     }
 
     /// 印の言葉と、レーンの時計。
@@ -220,6 +220,7 @@ impl Pile<'_> {
         let Point { lane, step, .. } = *point;
         let ink = Ink::Mark(point.verdict);
         let label = judged(point, ' ');
+        // 時計のない印では、空の言葉にして、何も置かない。
         let clock = point.clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
         if self.is_node(lane) {
             self.put_inside(lane, step, ink, label);

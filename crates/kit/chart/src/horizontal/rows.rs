@@ -40,6 +40,7 @@ impl Rows {
         let mut bottom = next;
         let mut band_foot = None;
         for (index, lane) in layout.lanes.iter().enumerate() {
+            // 段の種類ごとの最低の高さを取り、言葉や印が収まらなければ広げる。
             let (upper, lower) = match lane.kind {
                 Kind::Band => (0, BAND),
                 Kind::Node => (LOW, LOW),
@@ -50,11 +51,13 @@ impl Rows {
             ys.push(y);
             next = y + lower.max(depth);
             bottom = bottom.max(y + BOX.max(depth));
-            // 帯は、手を打つものの段すべてにかかる。
+            // 帯は、手を打つものの段すべてにかかる。次の段との間は、2 だけ空ける。
             if lane.kind == Kind::Actor {
                 band_foot = Some(next - 2);
             }
         }
+
+        // 手を打つものの段がなければ、帯は図の下の端まで敷く。
         let band_foot = band_foot.unwrap_or(bottom);
         if layout.spans.iter().any(|span| span.shape == Shape::Band) {
             bottom = bottom.max(band_foot);
@@ -102,6 +105,7 @@ pub fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
 /// 段の真ん中から、害と保護の印の下まで。印のない段では [`under`] と同じ。
 fn depth(layout: &Layout, notes: &[Note], lane: usize) -> usize {
     let own = stacked(layout).into_iter().filter(|(_, badge)| badge.lane == lane);
-    let badges = own.map(|(row, _)| (row + 1) * (BADGE + ABOVE_BADGE) + 4).max();
-    under(layout, notes, lane) + badges.unwrap_or_default()
+    // `row` は 0 から数える。いちばん下の印の下には、4 だけ空ける。
+    let badges_height = own.map(|(row, _)| (row + 1) * (BADGE + ABOVE_BADGE) + 4).max();
+    under(layout, notes, lane) + badges_height.unwrap_or_default()
 }

@@ -42,7 +42,7 @@ pub struct Columns {
 }
 
 /// 1 つのレーンの、横の位置。
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Default)]
 pub struct Place {
     /// 左の端
     pub left: usize,
@@ -58,7 +58,7 @@ impl Place {
 }
 
 /// 余白の取り方。
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 enum Spacing {
     /// ふつうに空ける
     Usual,
@@ -113,7 +113,7 @@ impl Columns {
             chosen[best.lane] = best.choice;
         }
 
-        // もう行の減らない余りは、等しく分ける。
+        // もう行の減らない余りは、等しく分ける。帯しかない図でも、0 では割らない。
         let even = spare(&chosen) / lane_count(layout).max(1);
         let mut next = left;
         let mut places = Vec::new();
@@ -133,8 +133,8 @@ fn margin(layout: &Layout, unit: &str) -> usize {
     let time_end = |column: usize| {
         let half = measure(&column.to_string()) / 2;
         // 害の起きた手の番号には、半径が `NUMBER` の丸を敷く。
-        let number = NUMBER + if layout.is_harmful(column) { half.max(NUMBER) } else { half };
-        number + between + measure(&layout.times[column].to_string())
+        let number_right = NUMBER + if layout.is_harmful(column) { half.max(NUMBER) } else { half };
+        number_right + between + measure(&layout.times[column].to_string())
     };
     // 時刻を書くのは、時刻の進んだ手だけである。見出しの単位も、同じ余白に収める。
     let ends = (1..layout.end()).filter(|column| layout.advances(*column)).map(time_end);
@@ -154,26 +154,17 @@ pub fn around(lane: &Lane) -> usize {
 /// レーンの幅の選び方。狭いものから。どこかの言葉の折り方が変わる幅だけを挙げる。
 fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> Vec<Choice> {
     let lane = &layout.lanes[index];
+    // 帯はほかのレーンに重ねて敷くので、幅も行も取らない。
     if lane.kind == Kind::Band {
         return vec![Choice { width: 0, lines: vec![0; cells.len()] }];
     }
     let is_tight = spacing == Spacing::Tight;
-    let paragraphs = || cells.iter().flat_map(|row| &row[index]);
-
-    // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
-    let spill = match lane.kind {
-        Kind::Store if is_tight => AFTER * 2,
-        Kind::Store => 0,
-        _ => BESIDE,
-    };
-    let name = measure(lane.brief()).saturating_sub(spill);
-    // 名前と、折れない 1 語が収まらない幅は、選べない。
-    let longest_word = paragraphs().flat_map(|said| said.words.split(' ')).map(measure).max();
-    let least = longest_word.unwrap_or_default().max(name);
+    let paragraphs: Vec<&Said> = cells.iter().flat_map(|row| &row[index]).collect();
+    let least = least_room(lane, &paragraphs, is_tight);
 
     // 言葉に使える幅の候補と、その幅での手ごとの行の数。
     let mut rooms: BTreeSet<usize> =
-        paragraphs().flat_map(|said| break_widths(&said.words)).collect();
+        paragraphs.iter().flat_map(|said| break_widths(&said.words)).collect();
     rooms.insert(least);
     let lines_at = |room: usize| {
         let count = |said: &Said| fill(&said.words, room).len();
@@ -188,6 +179,20 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
         .range(least..)
         .map(|&room| Choice { width: room + padding, lines: lines_at(room) })
         .collect()
+}
+
+/// レーンの言葉に使える幅の下限。
+fn least_room(lane: &Lane, paragraphs: &[&Said], is_tight: bool) -> usize {
+    // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
+    let spill = match lane.kind {
+        Kind::Store if is_tight => AFTER * 2,
+        Kind::Store => 0,
+        _ => BESIDE,
+    };
+    let name = measure(lane.brief()).saturating_sub(spill);
+    // 名前と、折れない 1 語が収まらない幅は、選べない。
+    let longest_word = paragraphs.iter().flat_map(|said| said.words.split(' ')).map(measure).max();
+    longest_word.unwrap_or_default().max(name)
 }
 
 /// 1 つのレーンを広げる案。

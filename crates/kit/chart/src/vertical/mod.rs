@@ -118,6 +118,7 @@ impl Vertical<'_> {
         self.canvas.finish(self.timeline, "tl-down", size, &stops, &cursor)
     }
 
+    /// レーン `lane` の描き方。
     fn kind(&self, lane: usize) -> Kind {
         self.layout.lanes[lane].kind
     }
@@ -149,6 +150,8 @@ impl Vertical<'_> {
         let unit = &self.timeline.unit;
         let unit_drop = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
         names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
+
+        // 箱の名前は真ん中にそろえ、棒の名前は棒の左の縁から書く。帯の名前は `band` が書く。
         for lane in 0..self.layout.lanes.len() {
             let x = self.x(lane);
             let name = self.layout.lanes[lane].brief();
@@ -179,19 +182,20 @@ impl Vertical<'_> {
 
         let class = format!("tl-clock{}", tinted(harm));
         let mut drawn = text(&class, NUMBER, y + BASELINE, &column.to_string());
+        // 時刻は進んだ手にだけ書き、同じ時刻の手は、かぎの線で前の手とつなぐ。
         let is_timed = self.timeline.is_timed();
         if is_timed && self.layout.advances(column) {
             let time = self.layout.times[column].to_string();
             drawn += &text("tl-name tl-when", self.time_x(), y + BASELINE, &time);
             self.rule(column);
         } else if is_timed {
-            self.instant(column);
+            self.same_time_hook(column);
         }
         self.canvas.put(Layer::Words, column, &format!("<g class=\"tl-step\">{drawn}</g>"));
     }
 
     /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
-    fn instant(&mut self, column: usize) {
+    fn same_time_hook(&mut self, column: usize) {
         // 前の行に時刻が書いてあれば、その下から引く。
         let clear = if self.layout.advances(column - 1) { BELOW_TIME } else { 0 };
         let top = self.y(column - 1) + clear;
@@ -228,7 +232,7 @@ impl Vertical<'_> {
             let x = right.saturating_sub(width).max(self.columns.left).min(rightmost);
             let y = self.rows[column].foot + strip * STRIP;
             for badge in alike {
-                self.erase(badge);
+                self.strike_out(badge);
             }
             self.canvas.badge(&alike[0], (x, y), width);
         }
@@ -236,7 +240,7 @@ impl Vertical<'_> {
 
     /// 失われた値に取り消し線を引き、枠線で囲む。
     /// 印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
-    fn erase(&mut self, badge: &Badge) {
+    fn strike_out(&mut self, badge: &Badge) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
 
@@ -281,8 +285,8 @@ impl Vertical<'_> {
             Shape::Solid => bar("tl-holds", HALF),
             Shape::Box => {
                 // 箱は印より上から始まるので、次の箱があれば、その手前で終える。
-                let below = if span.to == self.layout.end() { end } else { end - LID };
-                rect("tl-stored", left, y - LID, width, below + LID - y)
+                let bottom = if span.to == self.layout.end() { end } else { end - LID };
+                rect("tl-stored", left, y - LID, width, bottom + LID - y)
             }
             // 停止の縞は棒の上に重ねるので、棒とは別の層に置く。
             Shape::Paused => {
@@ -323,13 +327,14 @@ impl Vertical<'_> {
     /// 送った行のレーンから、届いた行のレーンへ。途中にある間は、送ったレーンのすぐ左を下る。
     fn flight(&mut self, flight: &Flight) {
         let goes_right = flight.from < flight.to;
-        let sent = self.y(flight.sent);
         let y = self.y(flight.step);
         let (left_edge, right_edge) = self.edges(flight.from);
-        // 届いた行を横切る線の始点。遅れて届くものは、そこまでの線を先に描く。
-        let start = if flight.sent == flight.step {
-            format!("M{} {y}", if goes_right { right_edge } else { left_edge })
-        } else {
+        // 届いた行を横切る線は、送ったレーンの、宛先に近いほうの縁から引く。
+        let mut start = if goes_right { right_edge } else { left_edge };
+
+        // 遅れて届くものは、届いた行まで下る線を先に描き、その終わりから引く。
+        if flight.sent != flight.step {
+            let sent = self.y(flight.sent);
             // ノードの棒は太い。その縁に重ねない。
             let wider = if self.kind(flight.from) == Kind::Node { NODE - HALF } else { 0 };
             let aside = left_edge.saturating_sub(wider + FLIGHT + flight.level * STACK);
@@ -337,8 +342,8 @@ impl Vertical<'_> {
             // 封筒は、送った行の下の端の近くに置く。
             let envelope = (aside.saturating_sub(FLIGHT), self.rows[flight.sent + 1].top - 4);
             self.canvas.transit(self.layout, flight, &line, envelope);
-            format!("M{aside} {y}")
-        };
+            start = aside;
+        }
 
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
@@ -346,7 +351,7 @@ impl Vertical<'_> {
             _ if goes_right => self.tip(flight) - SHAFT_GAP,
             _ => self.tip(flight) + SHAFT_GAP,
         };
-        self.canvas.line(self.layout, flight, &format!("{start}H{reached}"));
+        self.canvas.line(self.layout, flight, &format!("M{start} {y}H{reached}"));
     }
 
     /// 矢の先の横の位置。
@@ -413,6 +418,7 @@ impl Vertical<'_> {
         let baseline = match kind {
             Kind::Store => y + BASELINE + lowered(self.layout, lane, column),
             _ if !is_crossed(self.layout, column) => y + BASELINE,
+            // 1 行の高さに、線から離す分の 2 を足して下げる。
             Kind::Node => y + LINE + 2,
             _ => {
                 // 最後の行が、線のすぐ上に来るようにする。
@@ -430,7 +436,7 @@ impl Vertical<'_> {
 
     /// 1 つの手の、1 つのレーンの言葉。
     fn cell(&mut self, column: usize, lane: usize) {
-        let (x, first) = self.origin(column, lane);
+        let (x, baseline) = self.origin(column, lane);
         let class = if self.kind(lane) == Kind::Store { "tl-value" } else { "tl-word" };
         let mut drawn = String::new();
         for (index, line) in self.rows[column].lines[lane].iter().enumerate() {
@@ -438,7 +444,7 @@ impl Vertical<'_> {
                 Some(verdict) => format!("{class} tl-judged {}", verdict_class(verdict)),
                 None => class.to_owned(),
             };
-            drawn.push_str(&text(&class, x, first + index * LINE, &line.display_text()));
+            drawn.push_str(&text(&class, x, baseline + index * LINE, &line.display_text()));
         }
         self.canvas.put(Layer::Words, column, &drawn);
     }

@@ -57,6 +57,8 @@ pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) 
         rows.push(Row { top, y, foot, lines });
         top = foot + strips(layout, column).len() * STRIP;
     }
+
+    // 終わりの行は言葉を持たず、最後まで続く棒の下の端だけを示す。
     rows.push(Row { top, y: top + TAIL, foot: top, lines: Vec::new() });
     rows
 }
@@ -99,6 +101,7 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (
 /// それでも長ければ、短い名前だけにする。
 pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
     let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == Kind::Actor);
+    // 手を打つものがなければ帯は描かれないので、書ける幅は 0 とする。
     let room = first.map_or(0, |(_, place)| place.width.saturating_sub(BESIDE + HALF));
     let lane = &layout.lanes[span.lane];
     if measure(&lane.name) < room {
@@ -140,7 +143,7 @@ pub fn lifted(
 ) -> usize {
     // 右隣へ届く矢の先は、長い言葉の終わりにかかる。
     let last_width = lines.last().map_or(0, |line| measure(&line.words));
-    let reaches = BEFORE + BESIDE + last_width + HEADROOM > places[lane].width;
+    let is_long = BEFORE + BESIDE + last_width + HEADROOM > places[lane].width;
     let is_under = layout.arriving(column).any(|flight| {
         let goes_right = flight.from < flight.to;
         // 届かないものは、送ったレーンのすぐ隣で消える。
@@ -153,7 +156,7 @@ pub fn lifted(
             return false;
         }
         // 言葉は棒の右にあるので、右からこのレーンへ届く矢の先は、いつも言葉の下に来る。
-        if goes_right { flight.to == lane + 1 && reaches } else { flight.to == lane }
+        if goes_right { flight.to == lane + 1 && is_long } else { flight.to == lane }
     });
     if is_under { TIP } else { 0 }
 }
@@ -164,7 +167,7 @@ pub fn break_height(layout: &Layout, column: usize) -> usize {
 }
 
 /// その行の害と保護を、1 行に置くものごとに分けたもの。
-/// 同じ言葉は、レーンをまたいで 1 つにまとめる。
+/// 続けて並ぶ同じ言葉は、レーンをまたいで 1 つにまとめる。
 pub fn strips(layout: &Layout, column: usize) -> Vec<Vec<Badge>> {
     let badges: Vec<Badge> = layout.badges_at(column).cloned().collect();
     let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));

@@ -17,7 +17,7 @@ const SEAM: &str = "\u{200b} ";
 const SEAM_MARK: char = '\u{200b}';
 
 /// 1 つの段落か、それを折った 1 行。
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Said {
     /// 折るための文字を含む言葉。描くときは [`Said::display_text`] を使う
     pub words: String,
@@ -38,7 +38,7 @@ impl Said {
 
     /// 幅 `width` で折った行。
     pub fn wrap(&self, width: usize) -> Vec<Said> {
-        wrap(&self.words, width).into_iter().map(|words| Said { words, ..*self }).collect()
+        wrap_evenly(&self.words, width).into_iter().map(|words| Said { words, ..*self }).collect()
     }
 }
 
@@ -57,6 +57,7 @@ pub fn cells(layout: &Layout) -> Vec<Cells> {
         let said = Said { words, verdict: Some(flight.verdict), is_state: false };
         cells[flight.step][lane].push(said);
     }
+    // 言葉のない印や区間は、行を取らない。
     for cell in cells.iter_mut().flatten() {
         cell.retain(|said| !said.words.is_empty());
     }
@@ -128,11 +129,12 @@ fn seamed(word: &str) -> String {
     for sign in ['/', '~', 'を'] {
         word = word.replace(sign, &format!("{sign}{SEAM}"));
     }
+    // 語の先頭で折ると空の行ができるので、そこに入った切れ目は除く。
     word.trim_start_matches(SEAM).to_owned()
 }
 
 /// 空白で折る。行の数を増やさずに、いちばん長い行を短くする。
-fn wrap(words: &str, width: usize) -> Vec<String> {
+fn wrap_evenly(words: &str, width: usize) -> Vec<String> {
     let words = &glue_numbers(words, width);
     let lines = fill(words, width);
     // いちばん長い語の幅から順に試し、同じ行の数で収まる最初の折り方を選ぶ。

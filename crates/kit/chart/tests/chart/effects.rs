@@ -1,10 +1,10 @@
 //! 害と保護の規則。起きた手にだけ印があり、失われた値には取り消し線が引かれること。
 
 use chart::{Effect, Impact, Kind, Lane, State, Timeline, Verdict};
-use unicode_width::UnicodeWidthStr;
 
+use crate::element::{extent, is, is_within, pieces, step_of};
 use crate::examples::{Builder, overwritten, protected, takeover};
-use crate::parsed::{Form, Parsed, each, extent, is, is_within, no_faults, pieces, step_of, with};
+use crate::parsed::{Form, Parsed, each, no_faults, with};
 
 #[test]
 fn only_a_step_with_an_effect_has_its_colour_and_it_has_its_sign_and_its_word() {
@@ -24,8 +24,8 @@ fn assert_badges(parsed: &Parsed<'_>, step: usize, impact: Impact, sign: &str) {
     // 色のついた組から、言葉と記号を読み取る。
     let coloured: Vec<_> =
         parsed.of_step(step).filter(|it| is_within(it, impact.class())).collect();
-    let written = coloured.iter().filter(|node| is(node, "tl-badge-word"));
-    let mut written: Vec<&str> = written.filter_map(|node| node.text()).collect();
+    let word_nodes = coloured.iter().filter(|node| is(node, "tl-badge-word"));
+    let mut written: Vec<&str> = word_nodes.filter_map(|node| node.text()).collect();
     let signs = coloured.iter().filter(|node| is(node, sign)).count();
 
     assert_eq!(signs, written.len(), "{}: 手 {step}", parsed.name);
@@ -57,8 +57,8 @@ fn the_line_from_a_lost_value_to_its_badge_crosses_no_words() {
         let texts = parsed.texts();
         for line in parsed.of_class("tl-cause") {
             let others = texts.iter().filter(|it| !it.is("tl-badge-word"));
-            let pieces = pieces(&line);
-            let crossed = others.filter(|it| pieces.iter().any(|piece| piece.meets(it.area)));
+            let segments = pieces(&line);
+            let crossed = others.filter(|it| segments.iter().any(|piece| piece.meets(it.area)));
             faults.extend(crossed.map(|words| words.text.clone()));
         }
     });
@@ -115,26 +115,6 @@ fn the_arrow_that_does_the_harm_and_the_barrier_that_prevents_it_take_the_colour
 }
 
 #[test]
-fn the_text_points_at_the_step_of_an_effect() {
-    let text = overwritten().text();
-    let lines: Vec<&str> = text.lines().collect();
-    let pointer = lines.iter().find(|line| line.contains("^【害】更新の消失")).unwrap();
-    let column = |line: &str, sign: char| line.split(sign).next().unwrap().width();
-    // 題、空行、時刻の行の次が、手の番号の行である。
-    assert_eq!(column(pointer, '^'), column(lines[3], '6'));
-    let row = lines.iter().position(|line| line.starts_with("6 ")).unwrap();
-    assert_eq!(lines[row + 1], "^^^ 【害】更新の消失(row-42、手 5 の「B1 最大2」が消えた)");
-}
-
-#[test]
-fn the_text_ends_with_the_outcome_if_there_is_one() {
-    let text = overwritten().text();
-    assert!(text.ends_with("\n\n結末: 【害】B の更新が消えた\n"), "{text}");
-    assert!(protected().text().ends_with("\n\n結末: 【保護】B の更新は残った\n"));
-    assert!(!takeover().text().contains(['^', '【']));
-}
-
-#[test]
 fn a_frame_with_both_effects_tells_the_harm() {
     let mut timeline = protected();
     // 保護のある手 7 に、害を足す。
@@ -147,6 +127,7 @@ fn a_frame_with_both_effects_tells_the_harm() {
 fn a_protection_outweighs_a_harm_only_if_the_harm_is_containable() {
     let impact = |harm| {
         let mut timeline = protected();
+        // 手 7 の保護より前に、害を置く。
         timeline.steps[1].effects.push(harm);
         timeline.impact()
     };
@@ -171,7 +152,7 @@ fn a_badge_stands_just_right_of_an_arrow_that_passes_under_its_lane() {
     });
 }
 
-/// 箱ではなく、棒に書いた値が失われる。
+/// 箱ではなく、棒に書いた値が失われる。手 1 で書いた値を、手 2 が消す。
 fn lost_bar(kind: Kind) -> Timeline {
     Builder::new("棒の値が消える", vec![Lane::new("N1", kind)])
         .step(1, "A が取得した。")

@@ -48,7 +48,7 @@ impl Builder {
         self.late(from, to, sent, verdict, label)
     }
 
-    /// 手 `sent` で送られ、この手で届くもの。
+    /// 手 `sent` で送られ、この手で届くもの。手の番号は、`step` を呼んだ順に 1 から数える。
     pub fn late(
         mut self,
         from: &str,
@@ -91,6 +91,11 @@ impl Builder {
             .state("ロック", State::solid(&lease).by(name))
     }
 
+    /// レーン `lane` の棒や停止が終わる。
+    fn cleared(self, lane: &str) -> Builder {
+        self.state(lane, State::idle(""))
+    }
+
     /// ロックが空く。
     fn freed(self) -> Builder {
         self.state("ロック", State::idle("(空き)"))
@@ -123,21 +128,31 @@ fn dead(state: State) -> State {
     state.stopped(Some(Stop::Dead))
 }
 
-/// 二重取得の帯、`actors`、ロックのレーン。`has_row` なら、値の箱も足す。
-fn lock_lanes(actors: &[&str], has_row: bool) -> Vec<Lane> {
+/// 二重取得の帯と、`actors` のレーン。色は、1 番から順につける。
+fn actor_lanes(actors: &[&str]) -> Vec<Lane> {
     let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
     let toned = actors.iter().zip(1..);
     lanes.extend(toned.map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone)));
+    lanes
+}
+
+/// [`actor_lanes`] に、ロックのレーンを足したもの。
+fn lock_lanes(actors: &[&str]) -> Vec<Lane> {
+    let mut lanes = actor_lanes(actors);
     lanes.push(Lane::new("ロック", Kind::Service));
-    if has_row {
-        lanes.push(Lane::new("row-42", Kind::Store));
-    }
+    lanes
+}
+
+/// [`lock_lanes`] に、値の箱を足したもの。
+fn lock_and_row_lanes(actors: &[&str]) -> Vec<Lane> {
+    let mut lanes = lock_lanes(actors);
+    lanes.push(Lane::new("row-42", Kind::Store));
     lanes
 }
 
 /// 停止、棒の内側の終わり、帯、可と否。
 pub fn takeover() -> Timeline {
-    Builder::new("古い持ち主が目を覚ます", lock_lanes(&["A", "B"], true))
+    Builder::new("古い持ち主が目を覚ます", lock_and_row_lanes(&["A", "B"]))
         .freed()
         .row("(空) 最大0")
         .acquired(0, "A", 1)
@@ -160,14 +175,14 @@ pub fn takeover() -> Timeline {
         .step(12, "A1 が拒否された。")
         .mark("A", "書込 A1")
         .arrow("A", "row-42", Verdict::No, "拒否 1 < 2")
-        .state("A", State::idle(""))
-        .state("二重取得", State::idle(""))
+        .cleared("A")
+        .cleared("二重取得")
         .done()
 }
 
 /// 棒の途中の言葉、1 つの手の 2 つの印、落ちて戻ること。値のない時系列。
 pub fn hand_over() -> Timeline {
-    Builder::new("順に渡す", lock_lanes(&["A", "B"], false))
+    Builder::new("順に渡す", lock_lanes(&["A", "B"]))
         .freed()
         .acquired(0, "A", 1)
         .step(6, "A がリースを延長した。")
@@ -175,7 +190,7 @@ pub fn hand_over() -> Timeline {
         .state("ロック", State::solid("A #1 ~16").by("A").going_on("~16"))
         .step(6, "A がロックを解放した。")
         .mark("A", "解放")
-        .state("A", State::idle(""))
+        .cleared("A")
         .freed()
         .step(6, "B の取得の返事が失われた。")
         .mark("B", "取得 #2")
@@ -186,16 +201,16 @@ pub fn hand_over() -> Timeline {
         .state("B", dead(State::idle("")))
         .step(6, "B が動き出した。")
         .mark("B", "再起動")
-        .state("B", State::idle(""))
+        .cleared("B")
         .step(16, "B のリースが失効した。")
         .mark("ロック", "失効")
         .freed()
         .done()
 }
 
-/// 途中で遅れて届くもの。
+/// 途中で遅れて届くもの。手 2 で送った A1 が、B1 よりあとに届く。
 pub fn late_packet() -> Timeline {
-    Builder::new("書き込みが遅れる", lock_lanes(&["A", "B"], true))
+    Builder::new("書き込みが遅れる", lock_and_row_lanes(&["A", "B"]))
         .freed()
         .row("(空) 最大0")
         .acquired(0, "A", 1)
@@ -219,7 +234,7 @@ pub fn late_packet() -> Timeline {
 
 /// 番号も期限もなく、時刻が大きい。
 pub fn far_ahead() -> Timeline {
-    Builder::new("期限のないロック", lock_lanes(&["A", "B"], false))
+    Builder::new("期限のないロック", lock_lanes(&["A", "B"]))
         .freed()
         .step(0, "A がロックを取得した。")
         .mark("A", "取得")
@@ -235,7 +250,7 @@ pub fn far_ahead() -> Timeline {
 
 /// 3 人が順に働き、100 桁に収まらない。
 pub fn crowd() -> Timeline {
-    let mut builder = Builder::new("三人が順に持つ", lock_lanes(&["A", "B", "C"], true))
+    let mut builder = Builder::new("三人が順に持つ", lock_and_row_lanes(&["A", "B", "C"]))
         .freed()
         .row("(空) 最大0");
     for (turn, name) in (1..).zip(["A", "B", "C"]) {
@@ -260,18 +275,18 @@ pub fn crowd() -> Timeline {
         .step(30, "A2 が拒否された。")
         .mark("A", "書込 A2")
         .arrow("A", "row-42", Verdict::No, "拒否 1 < 3")
-        .state("A", State::idle(""))
+        .cleared("A")
         .step(30, "B2 が拒否された。")
         .mark("B", "書込 B2")
         .arrow("B", "row-42", Verdict::No, "拒否 2 < 3")
-        .state("B", State::idle(""))
-        .state("二重取得", State::idle(""))
+        .cleared("B")
+        .cleared("二重取得")
         .done()
 }
 
 /// 箱の言葉が、箱の上の判定より長い。
-pub fn large_numbers() -> Timeline {
-    Builder::new("大きな番号", lock_lanes(&["A"], true))
+fn large_numbers() -> Timeline {
+    Builder::new("大きな番号", lock_and_row_lanes(&["A"]))
         .row("(空) 最大0")
         .step(0, "書いた。")
         .mark("A", "書込 A1")
@@ -286,13 +301,12 @@ pub fn large_numbers() -> Timeline {
 
 /// 手のない時系列。
 pub fn nothing() -> Timeline {
-    Builder::new("何もしない", lock_lanes(&[], true)).freed().row("(空) 最大0").done()
+    Builder::new("何もしない", lock_and_row_lanes(&[])).freed().row("(空) 最大0").done()
 }
 
 /// 二重取得の帯、A と B、5 つのノードのレーン。
 fn five_nodes() -> Vec<Lane> {
-    let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
-    lanes.extend([("A", 1), ("B", 2)].map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone)));
+    let mut lanes = actor_lanes(&["A", "B"]);
     lanes.extend((1..=5).map(|node| Lane::new(&format!("N{node}"), Kind::Node)));
     lanes
 }
@@ -317,7 +331,7 @@ pub fn nodes() -> Timeline {
         .state("N3", dead(State::idle("")))
         .step(3, "N3 が、何も覚えずに動き出した。")
         .mark("N3", "再起動")
-        .state("N3", State::idle(""))
+        .cleared("N3")
         .step(4, "B も三台から承諾を得た。")
         .judged("B", "取得 3/5", Yes)
         .state("B", State::solid(""))
@@ -332,12 +346,12 @@ pub fn nodes() -> Timeline {
         .step(10, "N1 と N2 で失効した。")
         .mark("N1", "失効")
         .mark("N2", "失効")
-        .state("N1", State::idle(""))
-        .state("N2", State::idle(""))
+        .cleared("N1")
+        .cleared("N2")
         .step(10, "A は延長できなかった。")
         .judged("A", "延長 0/5", No)
-        .state("A", State::idle(""))
-        .state("二重取得", State::idle(""));
+        .cleared("A")
+        .cleared("二重取得");
     for node in ["N1", "N2", "N3", "N4", "N5"] {
         builder = builder.arrow("A", node, No, "");
     }
@@ -345,8 +359,8 @@ pub fn nodes() -> Timeline {
 }
 
 /// レーンごとに進み方の違う時計。
-pub fn clocks() -> Timeline {
-    Builder::new("時計のずれる二人", lock_lanes(&["A", "B"], false))
+fn clocks() -> Timeline {
+    Builder::new("時計のずれる二人", lock_lanes(&["A", "B"]))
         .freed()
         .acquired(0, "A", 1)
         .clock(0)
@@ -368,7 +382,7 @@ pub fn clocks() -> Timeline {
 
 /// 行きに失われる要求と、帰りに失われる応答。
 pub fn lost_on_the_way() -> Timeline {
-    Builder::new("途中で失われる", lock_lanes(&["A"], true))
+    Builder::new("途中で失われる", lock_and_row_lanes(&["A"]))
         .freed()
         .row("(空)")
         .step(0, "A の要求は届かなかった。")
@@ -379,6 +393,7 @@ pub fn lost_on_the_way() -> Timeline {
         .arrow("A", "ロック", Verdict::Yes, "認める")
         .state("ロック", State::solid("A #1").by("A"))
         .step(2, "返事は届かなかった。")
+        // 応答は 2 つとも、要求の届いた手 2 で送られている。
         .late("ロック", "A", 2, Verdict::Lost, "返事")
         .step(3, "もう一度の返事は届いた。")
         .late("ロック", "A", 2, Verdict::Yes, "返事")
@@ -387,13 +402,14 @@ pub fn lost_on_the_way() -> Timeline {
         .mark("A", "書込 A1")
         .arrow("A", "row-42", Verdict::Lost, "")
         .step(6, "二度目の書き込みは断られた。")
+        // 1 つ前の手 5 で送ったものが届く。
         .late("A", "row-42", 5, Verdict::No, "満杯")
         .done()
 }
 
 /// 3 つが同時に途中にあり、その間にも、送った段の上と下に言葉を置く。
 pub fn stacked() -> Timeline {
-    Builder::new("いくつも途中にある", lock_lanes(&["A", "B"], true))
+    Builder::new("いくつも途中にある", lock_and_row_lanes(&["A", "B"]))
         .row("(空)")
         .step(0, "一つ目を送った。")
         .mark("A", "送信 一")
@@ -445,16 +461,16 @@ pub fn alarms() -> Timeline {
         .step(4, "B が落ちた。")
         .mark("B", "落ちる")
         .state("B", dead(State::idle("")))
-        .state("重なり", State::idle(""))
+        .cleared("重なり")
         .step(5, "A が再開した。")
         .mark("A", "再開")
         .state("A", still(State::solid("")))
-        .state("人手不足", State::idle(""))
+        .cleared("人手不足")
         .done()
 }
 
 /// ノードからノードへ複製し、フェイルオーバーする。
-pub fn failover() -> Timeline {
+fn failover() -> Timeline {
     let lanes = vec![
         Lane::new("A", Kind::Actor).tone(1),
         Lane::new("甲", Kind::Node).tone(3),
@@ -488,7 +504,7 @@ pub fn failover() -> Timeline {
 }
 
 /// 1 つのところに、いくつもの言葉と矢印が重なる。
-pub fn tangled() -> Timeline {
+fn tangled() -> Timeline {
     use Verdict::{Lost, No, Yes};
     let lanes = vec![
         Lane::new("帯", Kind::Band),
@@ -541,7 +557,7 @@ pub fn tangled() -> Timeline {
         .late("店主", "奥の棚", 5, Lost, "荷")
         .late("店主", "奥の棚", 6, Yes, "荷")
         .state("表の棚", State::idle("林檎を四つ"))
-        .state("帯", State::idle(""))
+        .cleared("帯")
         .step(15, "棚から客人と店主へ渡った。")
         .arrow("奥の棚", "客人", Yes, "蜜柑")
         .late("奥の棚", "店主", 5, No, "売り切れ")
@@ -568,8 +584,9 @@ pub fn protected() -> Timeline {
 }
 
 /// どの種類のレーンにも害があり、同じ手や隣の手にも重なる。
-pub fn ruined() -> Timeline {
+fn ruined() -> Timeline {
     let mut timeline = tangled();
+    // 左の数は害や保護を足す手で、`erasing` の数は、失われる値を置いた手である。
     for (step, effect) in [
         (2, Effect::protection("帳場", "順番を保護")),
         (3, Effect::harm("奥の棚", "在庫の消失").erasing(0)),
@@ -587,7 +604,7 @@ pub fn ruined() -> Timeline {
 
 /// 4 ミリ秒の間と 3.3 秒の間が隣り合う。
 pub fn measured() -> Timeline {
-    let timeline = Builder::new("短い間と長い間", lock_lanes(&["A", "B"], true))
+    let timeline = Builder::new("短い間と長い間", lock_and_row_lanes(&["A", "B"]))
         .step(0, "A が取得した。")
         .mark("A", "取得")
         .state("A", State::solid(""))
@@ -601,8 +618,8 @@ pub fn measured() -> Timeline {
         .effect(Effect::harm("B", "持ち主が 2 人"))
         .step(4400, "B が解放した。")
         .mark("B", "解放")
-        .state("B", State::idle(""))
-        .state("二重取得", State::idle(""))
+        .cleared("B")
+        .cleared("二重取得")
         .done();
     Timeline { to_scale: true, unit: "ミリ秒".to_owned(), ..timeline }
 }

@@ -2,13 +2,12 @@
 
 use chart::{Kind, Lane, Shape, Span, State, Verdict};
 
+use crate::element::{extent, is, path, rect, step_of, width, words};
 use crate::examples::{Builder, all, hand_over, lost_on_the_way};
-use crate::parsed::{
-    Form, Parsed, each_in, extent, is, path, rect, sorted, step_of, width, with, words,
-};
+use crate::parsed::{Form, Parsed, each_in, sorted, with};
 
 /// 段の縦の位置。段の線はレーンの順に描かれ、帯の段には線がない。
-fn ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
+fn lane_ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let y = |lane: &Lane| match lane.kind {
         Kind::Band => None,
@@ -32,6 +31,8 @@ fn the_first_stop_is_where_the_lanes_begin_and_the_last_is_the_right_edge() {
             let ends = path(&line);
             assert_eq!((ends[0].0, ends[1].0), (columns[0], parsed.size().0), "{}", parsed.name);
         }
+
+        // 手の番号は、その手でカーソルを置く列に書く。
         for number in parsed.of_class("tl-step") {
             let step = step_of(&number).unwrap();
             assert_eq!(words(&number).x, columns[step], "{}: 手 {step}", parsed.name);
@@ -43,8 +44,7 @@ fn the_first_stop_is_where_the_lanes_begin_and_the_last_is_the_right_edge() {
 fn the_names_stand_left_of_the_lanes_on_their_lines() {
     each_in(Form::Horizontal, |parsed| {
         let left = parsed.middles()[0];
-        let ys = ys(parsed);
-        let lines = ys.into_iter().flatten();
+        let lines = lane_ys(parsed).into_iter().flatten();
         // 見出し(`tl-dim`)を除いた名前は、段の線と同じ順に並ぶ。
         let names = parsed.of_class("tl-name").into_iter().filter(|name| !is(name, "tl-dim"));
         for (name, y) in names.zip(lines) {
@@ -83,13 +83,13 @@ fn a_line_is_ruled_halfway_only_where_time_advances() {
 #[test]
 fn bars_and_boxes_reach_from_column_to_column_on_the_line_of_their_lane() {
     let shapes = [Shape::Hollow, Shape::Solid, Shape::Box, Shape::Paused, Shape::Dead];
-    let drawn = ["tl-believes", "tl-holds", "tl-node", "tl-stored", "tl-paused", "tl-dead"];
+    let classes = ["tl-believes", "tl-holds", "tl-node", "tl-stored", "tl-paused", "tl-dead"];
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         let wanted = spans(parsed, &shapes)
             .map(|span| (columns[span.from], columns[span.to], ys[span.lane].unwrap()));
-        let bars = parsed.of_classes(&drawn);
+        let bars = parsed.of_classes(&classes);
         let found = bars.iter().map(extent).map(|area| (area.left, area.right, area.middle().1));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
@@ -98,21 +98,27 @@ fn bars_and_boxes_reach_from_column_to_column_on_the_line_of_their_lane() {
 #[test]
 fn a_band_covers_the_lanes_of_the_actors_and_no_other() {
     each_in(Form::Horizontal, |parsed| {
-        let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         for band in parsed.of_class("tl-band") {
             let area = rect(&band);
-            let is_actor = |lane: &usize| parsed.layout.lanes[*lane].kind == Kind::Actor;
-            let actors: Vec<usize> = (0..ys.len()).filter(is_actor).collect();
             for (lane, y) in ys.iter().enumerate() {
                 let Some(y) = y else { continue };
                 // かかる段は、線の上下の言葉まで覆う。かからない段は、棒にも触れない。
                 let inside = area.top < y - 20 && y + 20 < area.bottom;
                 let outside = area.bottom < y - 10 || y + 10 < area.top;
-                let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
+                let covered = parsed.banded_lanes().contains(&lane);
                 assert!(if covered { inside } else { outside }, "{}: 段 {lane}", parsed.name);
             }
+        }
+    });
+}
 
+#[test]
+fn a_band_reaches_from_column_to_column() {
+    each_in(Form::Horizontal, |parsed| {
+        let columns = parsed.middles();
+        for band in parsed.of_class("tl-band") {
+            let area = rect(&band);
             // 左右の端は、同じ手で始まる帯の区間のどれかに合う。
             let from = step_of(&band).unwrap();
             let own = spans(parsed, &[Shape::Band]).filter(|span| span.from == from);
@@ -146,7 +152,7 @@ fn the_value_is_written_inside_its_box() {
 fn marks_stand_on_their_lane_in_their_column() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         let points = parsed.layout.points.iter();
         let wanted = points.map(|point| (columns[point.step], ys[point.lane].unwrap()));
         let marks = parsed.of_classes(&["tl-act", "tl-note"]);
@@ -159,7 +165,7 @@ fn marks_stand_on_their_lane_in_their_column() {
 fn the_label_of_a_mark_is_above_its_lane_and_a_second_one_below() {
     with(&hand_over(), Form::Horizontal, |parsed| {
         // 段 1 は B である。「取得 #2」と「返事なし」は、同じ手の 1 つ目と 2 つ目の印である。
-        let y = ys(parsed)[1].unwrap();
+        let y = lane_ys(parsed)[1].unwrap();
         let baseline = |label: &str| {
             let mut labels = parsed.of_class("tl-label").into_iter().map(|label| words(&label));
             labels.find(|words| words.text == label).unwrap().baseline
@@ -175,8 +181,9 @@ fn the_label_of_a_mark_is_above_its_lane_and_a_second_one_below() {
 fn an_arrow_leaves_its_lane_and_heads_for_another() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         for (flight, line) in parsed.arrows() {
+            // 横には、送った手の列から、届いた手の列まで進む。
             let (start_x, start_y) = parsed.departure(flight, &line);
             let (end_x, end_y) = *path(&line).last().unwrap();
             assert_eq!((start_x, end_x), (columns[flight.sent], columns[flight.step]));
@@ -209,15 +216,17 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
 fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         // 矢じりは矢印と同じ順に描かれる。途中で消えるものには、矢じりがない。
         let reached = parsed.layout.flights.iter().filter(|it| it.verdict != Verdict::Lost);
         for (flight, head) in reached.zip(parsed.of_class("tl-head")) {
             let points = path(&head);
             let to = ys[flight.to].unwrap();
             // 矢じりは三角形で、最初の点が先端である。
-            assert_eq!((points.len(), points[0].0), (3, columns[flight.step]), "{}", parsed.name);
-            assert!((points[0].1 - to).abs() < (points[1].1 - to).abs(), "{}", parsed.name);
+            let (tip_x, tip_y) = points[0];
+            let (_, base_y) = points[1];
+            assert_eq!((points.len(), tip_x), (3, columns[flight.step]), "{}", parsed.name);
+            assert!((tip_y - to).abs() < (base_y - to).abs(), "{}", parsed.name);
         }
     });
 }
@@ -225,8 +234,8 @@ fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
 #[test]
 fn what_is_lost_ends_beside_its_words() {
     with(&lost_on_the_way(), Form::Horizontal, |parsed| {
-        let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
-        let heads: Vec<_> = heads.collect();
+        let mut heads = parsed.of_class("tl-round");
+        heads.retain(|head| is(head, "tl-lost"));
         // 失われるのは、要求と応答と、言葉のない書き込みの 3 つである。
         assert_eq!(heads.len(), 3);
         for label in ["要求", "返事"] {
@@ -245,23 +254,24 @@ fn what_is_lost_ends_beside_its_words() {
 /// 途中で消える矢印は、間の段を通らないので、そこの言葉をよけさせない。
 #[test]
 fn what_is_lost_moves_no_words_on_the_lanes_between() {
-    // B の言葉の横の位置と、B の段からの高さ。`verdict` が `None` なら、矢印を引かない。
+    // B の言葉の横の位置と、B の段(段 1)からの高さ。
+    // `verdict` が `None` なら、矢印を引かない。
     let waiting = |verdict: Option<Verdict>| {
         let lanes = [("A", Kind::Actor), ("B", Kind::Actor), ("棚", Kind::Store)];
         let lanes = lanes.map(|(name, kind)| Lane::new(name, kind)).to_vec();
-        let builder = Builder::new("題", lanes).step(0, "").mark("A", "送る").mark("B", "待つ");
-        let builder = match verdict {
-            Some(verdict) => builder.arrow("A", "棚", verdict, "x"),
-            None => builder,
-        };
+        let mut builder = Builder::new("題", lanes).step(0, "").mark("A", "送る").mark("B", "待つ");
+        if let Some(verdict) = verdict {
+            builder = builder.arrow("A", "棚", verdict, "x");
+        }
         with(&builder.done(), Form::Horizontal, |parsed| {
             let texts = parsed.of_classes(&["tl-label", "tl-word"]);
             let mut texts = texts.iter().map(words);
             let found = texts.find(|words| words.text == "待つ").unwrap();
-            (found.x, ys(parsed)[1].unwrap() - found.baseline)
+            (found.x, lane_ys(parsed)[1].unwrap() - found.baseline)
         })
     };
     assert_eq!(waiting(Some(Verdict::Lost)), waiting(None));
+    // 届く矢印は B の段を横切るので、言葉がよける。
     assert_ne!(waiting(Some(Verdict::Yes)), waiting(None));
 }
 
@@ -269,7 +279,7 @@ fn what_is_lost_moves_no_words_on_the_lanes_between() {
 fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
-        let ys = ys(parsed);
+        let ys = lane_ys(parsed);
         let flights = parsed.layout.flights.iter();
         let reached = flights.filter(|flight| parsed.layout.lanes[flight.to].kind == Kind::Node);
         let rounds = parsed.of_class("tl-round");
@@ -331,7 +341,8 @@ fn a_band_listed_below_every_actor_covers_only_its_own_name() {
     let timeline = Builder::new("題", lanes).step(0, "").state("帯", State::solid("")).done();
     with(&timeline, Form::Horizontal, |parsed| {
         let band = rect(&parsed.of_class("tl-band")[0]);
-        assert!(ys(parsed)[0].unwrap() < band.top);
+        // 帯は A の段(段 0)より下で始まり、帯の名前の並ぶ線で終わる。
+        assert!(lane_ys(parsed)[0].unwrap() < band.top);
         assert_eq!(band.bottom, words(&parsed.of_class("tl-band-name")[0]).baseline);
     });
 }

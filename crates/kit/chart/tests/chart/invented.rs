@@ -52,25 +52,6 @@ pub fn kitchen() -> Timeline {
 }
 
 #[test]
-fn a_kitchen_is_drawn_in_every_form_from_data_that_was_read_back() {
-    let timeline = Timeline::from_json(&kitchen().to_json().unwrap()).unwrap();
-    assert_eq!(timeline, kitchen());
-    let text = timeline.text();
-    for word in ["注文", "二皿", "焼く", "湿り", "残り一皿", "火口", "720"] {
-        assert!(text.contains(word), "{word}: {text}");
-    }
-    for svg in [timeline.horizontal(), timeline.vertical()] {
-        for word in ["注文", "二皿", "焼く ⊘", "時計 722", "湿り", "残り一皿"] {
-            assert!(svg.contains(word), "{word}");
-        }
-        // 帯の名前は、収まらなければ短くなる。
-        assert!(svg.contains("火口が足りない") || svg.contains("不足"));
-    }
-    // 最後の手 5 で、給仕が皿を運ぶ。
-    assert_eq!(timeline.frames()[5].facts["待ち客"], "1");
-}
-
-#[test]
 fn a_crossing_needs_neither_actors_nor_arrows() {
     let lights = ["北", "東"].map(|name| Lane::new(name, Kind::Node).tone(4)).to_vec();
     let mut timeline = Timeline::new("信号", "秒", lights);

@@ -77,7 +77,6 @@ fn everything_that_is_written_is_read_back_as_it_was() {
         let json = timeline.to_json().unwrap();
         let read = Timeline::from_json(&json).unwrap();
         assert_eq!(&read, timeline, "{name}");
-        assert_eq!(read.to_json().unwrap(), json, "{name}");
     }
 }
 

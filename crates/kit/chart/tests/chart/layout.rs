@@ -61,6 +61,7 @@ fn owned(words: &str) -> String {
 #[test]
 fn a_bar_that_lasts_reaches_one_past_the_last_column() {
     let timeline = takeover();
+    // 列は手 0 から手 7 までなので、最後まで続く棒は 8 で終わる。
     assert_eq!(Layout::of(&timeline).end(), 8);
     assert_eq!(spans(&timeline, "ロック", Shape::Solid), [(1, 3), (4, 8)]);
     assert_eq!(Layout::of(&nothing()).end(), 1);

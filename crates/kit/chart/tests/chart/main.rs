@@ -7,6 +7,7 @@
 )]
 
 mod effects;
+mod element;
 mod examples;
 mod frames;
 mod golden;

@@ -1,16 +1,16 @@
-//! 描いた図を読み取るツール。言葉の幅は、描く側とは別に見積もる。
+//! 描いた図を 1 枚ずつ読み取り、要素を手やクラスで引けるようにする。
 
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
-use chart::{Flight, Layout, Timeline};
+use chart::{Flight, Kind, Layout, Timeline};
 use roxmltree::{Document, Node, NodeId};
-use unicode_width::UnicodeWidthChar;
 
+use crate::element::{Area, Words, classes, is, number, path, words};
 use crate::ordinary::{everything, stories};
 
 /// SVG の 2 つの形。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Form {
     Horizontal,
     Vertical,
@@ -100,284 +100,7 @@ impl<'d> Parsed<'d> {
     fn nodes<'a>(&'a self, ids: Option<&'a Vec<NodeId>>) -> impl Iterator<Item = Node<'a, 'd>> {
         ids.into_iter().flatten().map(|id| self.document.get_node(*id).unwrap())
     }
-}
 
-/// 時系列を `form` で描き、読み取って渡す。
-pub fn with<T>(timeline: &Timeline, form: Form, check: impl FnOnce(&Parsed<'_>) -> T) -> T {
-    let svg = form.draw(timeline);
-    let name = format!("{}({form:?})", timeline.title);
-    check(&Parsed::new(name, form, timeline, &svg))
-}
-
-/// すべての時系列を、両方の形で描いたもの。
-/// 描いて読み取るのが時間のほとんどなので、テストの間で共有する。
-static DRAWN: LazyLock<Vec<(String, Form, &Timeline, String)>> = LazyLock::new(|| {
-    let in_both = |(name, timeline): (&str, &'static Timeline)| {
-        Form::BOTH.map(|form| (format!("{name}({form:?})"), form, timeline, form.draw(timeline)))
-    };
-    everything().flat_map(in_both).collect()
-});
-
-/// [`DRAWN`] を読み取ったもの。
-static PARSED: LazyLock<Vec<Parsed<'static>>> = LazyLock::new(|| {
-    DRAWN
-        .iter()
-        .map(|(name, form, timeline, svg)| Parsed::new(name.clone(), *form, timeline, svg))
-        .collect()
-});
-
-/// `form` で描いた、すべての時系列。
-fn all_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
-    PARSED.iter().filter(move |parsed| parsed.form == form)
-}
-
-/// `form` で描いたすべての時系列を、1 枚ずつ渡す。
-pub fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
-    all_in(form).for_each(check);
-}
-
-/// `form` で描いた、章の筋書き。
-pub fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
-    // `everything` は、見本を先に、章の筋書きをあとに並べる。
-    let examples = everything().count() - stories().len();
-    all_in(form).skip(examples)
-}
-
-/// すべての時系列を両方の形で描き、1 枚ずつ渡す。
-pub fn each(check: impl Fn(&Parsed<'_>)) {
-    PARSED.iter().for_each(check);
-}
-
-/// すべての図で、規則に合わないところを集める。1 つもなければよい。
-pub fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
-    let mut all = Vec::new();
-    for parsed in PARSED.iter().filter(|parsed| forms.contains(&parsed.form)) {
-        let mut own = Vec::new();
-        find(parsed, &mut own);
-        all.extend(own.iter().map(|fault| format!("{}: {fault}", parsed.name)));
-    }
-    assert!(all.is_empty(), "{} か所\n{}", all.len(), all.join("\n"));
-}
-
-/// 順序を問わずに比べるために、並べ替えたもの。
-pub fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut items = Vec::from_iter(items);
-    items.sort();
-    items
-}
-
-/// 長方形。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Area {
-    pub left: i64,
-    pub top: i64,
-    pub right: i64,
-    pub bottom: i64,
-}
-
-impl Area {
-    /// `other` と重なるか。縁が接するだけなら、重なりとはみなさない。
-    pub fn meets(self, other: Area) -> bool {
-        self.left < other.right
-            && other.left < self.right
-            && self.top < other.bottom
-            && other.top < self.bottom
-    }
-
-    /// `other` の全体を含むか。
-    pub fn holds(self, other: Area) -> bool {
-        self.left <= other.left
-            && other.right <= self.right
-            && self.top <= other.top
-            && other.bottom <= self.bottom
-    }
-
-    /// 真ん中の (x, y)。
-    pub fn middle(self) -> (i64, i64) {
-        (self.left.midpoint(self.right), self.top.midpoint(self.bottom))
-    }
-}
-
-/// 言葉と、それが占めるところ。
-#[derive(Clone, Debug)]
-pub struct Words {
-    pub text: String,
-    pub classes: Vec<String>,
-    pub area: Area,
-    /// 文字の並ぶ線
-    pub baseline: i64,
-    /// 置いたところの横の位置
-    pub x: i64,
-}
-
-impl Words {
-    /// クラス `class` を持つか。
-    pub fn is(&self, class: &str) -> bool {
-        self.classes.iter().any(|own| own == class)
-    }
-}
-
-/// 全角と `@` を 13、半角を 8、点を 4 とした、言葉の幅の見積もり。
-pub fn width(text: &str) -> i64 {
-    let width = |c: char| match c {
-        '.' => 4,
-        '@' => 13,
-        _ if c.width() == Some(2) => 13,
-        _ => 8,
-    };
-    text.chars().map(width).sum()
-}
-
-/// 属性 `name` の整数。
-pub fn number(node: &Node<'_, '_>, name: &str) -> i64 {
-    let value = node.attribute(name).unwrap_or_default();
-    value.parse().unwrap_or_else(|_| panic!("{name}={value:?} は整数のはず"))
-}
-
-/// 要素のクラス。書いてある順に並ぶ。
-pub fn classes<'a>(node: &'a Node<'_, '_>) -> impl Iterator<Item = &'a str> {
-    node.attribute("class").unwrap_or_default().split(' ')
-}
-
-/// クラス `class` を持つか。
-pub fn is(node: &Node<'_, '_>, class: &str) -> bool {
-    classes(node).any(|own| own == class)
-}
-
-/// クラス `class` の組の中にあるか。
-pub fn is_within(node: &Node<'_, '_>, class: &str) -> bool {
-    node.ancestors().any(|above| is(&above, class))
-}
-
-/// 言葉の置かれる範囲。どこを基準に置くかは、スタイルシートの text-anchor と同じ。
-pub fn words(node: &Node<'_, '_>) -> Words {
-    let text = node.text().unwrap_or_default().to_owned();
-    let x = number(node, "x");
-    let baseline = number(node, "y");
-    let width = width(&text);
-    let classes: Vec<String> = classes(node).map(str::to_owned).collect();
-    // 置き方は最初のクラスで決まる。順に、中央ぞろえ、右ぞろえ、左ぞろえである。
-    let left = match classes[0].as_str() {
-        "tl-step" | "tl-time" | "tl-label" | "tl-value" | "tl-clock" => x - width / 2,
-        "tl-name" => x - width,
-        "tl-word" | "tl-verdict" | "tl-band-name" | "tl-head-name" | "tl-badge-word" => x,
-        other => panic!("置き方の決まっていない言葉 {other:?}"),
-    };
-    // 文字は、並ぶ線の 10 上から 2 下までを占めるとみなす。
-    let area = Area { left, top: baseline - 10, right: left + width, bottom: baseline + 2 };
-    Words { text, classes, area, baseline, x }
-}
-
-/// パス `path` のコマンドと数を、どれも空白で区切ったもの。
-fn spaced(path: &str) -> String {
-    let mut spaced = String::new();
-    for c in path.chars() {
-        match c {
-            c if c.is_ascii_alphabetic() => spaced.extend([' ', c, ' ']),
-            // 負の数の前の空白は省ける。
-            '-' => spaced.push_str(" -"),
-            c => spaced.push(c),
-        }
-    }
-    spaced
-}
-
-/// パスの通る点を、ペンを上げるところで分けたもの。使ってよいコマンドは M L H V h v l m z だけ。
-fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
-    let path = node.attribute("d").unwrap_or_default();
-    let spaced = spaced(path);
-    let mut tokens = spaced.split_whitespace();
-    let mut x = 0;
-    let mut y = 0;
-    let mut strokes = Vec::new();
-    while let Some(command) = tokens.next() {
-        let mut next = || -> i64 {
-            let token = tokens.next().unwrap_or_default();
-            token.parse().unwrap_or_else(|_| panic!("{path}: {token:?} は整数のはず"))
-        };
-        match command {
-            "M" | "L" => {
-                x = next();
-                y = next();
-            }
-            "m" | "l" => {
-                x += next();
-                y += next();
-            }
-            "H" => x = next(),
-            "V" => y = next(),
-            "h" => x += next(),
-            "v" => y += next(),
-            "z" => continue,
-            other => panic!("{path}: パスのコマンド {other}"),
-        }
-        // `M` と `m` は、ペンを上げて次の線を始める。
-        if matches!(command, "M" | "m") {
-            strokes.push(Vec::new());
-        }
-        strokes.last_mut().unwrap().push((x, y));
-    }
-    strokes
-}
-
-/// パスの通る点。
-pub fn path(node: &Node<'_, '_>) -> Vec<(i64, i64)> {
-    strokes(node).concat()
-}
-
-/// 折れ線の、まっすぐな部分。幅は線の太さ。
-pub fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
-    let mut pieces = Vec::new();
-    for stroke in strokes(line) {
-        for (from, to) in stroke.iter().zip(&stroke[1..]) {
-            pieces.push(Area {
-                left: from.0.min(to.0) - 1,
-                right: from.0.max(to.0) + 1,
-                top: from.1.min(to.1) - 1,
-                bottom: from.1.max(to.1) + 1,
-            });
-        }
-    }
-    pieces
-}
-
-/// `rect` 要素の占めるところ。幅と高さがあることも確かめる。
-pub fn rect(node: &Node<'_, '_>) -> Area {
-    let left = number(node, "x");
-    let top = number(node, "y");
-    let right = left + number(node, "width");
-    let bottom = top + number(node, "height");
-    assert!(left < right && top < bottom, "{node:?}");
-    Area { left, top, right, bottom }
-}
-
-/// 図形や文字の占めるところ。
-pub fn extent(node: &Node<'_, '_>) -> Area {
-    match node.tag_name().name() {
-        "rect" => rect(node),
-        "circle" => {
-            let x = number(node, "cx");
-            let y = number(node, "cy");
-            let r = number(node, "r");
-            Area { left: x - r, top: y - r, right: x + r, bottom: y + r }
-        }
-        "path" => {
-            let points = path(node);
-            let xs = points.iter().map(|at| at.0);
-            let ys = points.iter().map(|at| at.1);
-            Area {
-                left: xs.clone().min().unwrap(),
-                right: xs.max().unwrap(),
-                top: ys.clone().min().unwrap(),
-                bottom: ys.max().unwrap(),
-            }
-        }
-        "text" => words(node).area,
-        other => panic!("図の要素 {other}"),
-    }
-}
-
-impl<'d> Parsed<'d> {
     /// `svg` 要素。
     pub fn root(&self) -> Node<'_, 'd> {
         self.document.root_element()
@@ -452,6 +175,14 @@ impl<'d> Parsed<'d> {
         transits.iter().map(path).find(|points| points.ends_with(&[start])).unwrap()[0]
     }
 
+    /// 帯がかかるレーンの番号。手を打つものの、最初のレーンから最後のレーンまでである。
+    pub fn banded_lanes(&self) -> std::ops::RangeInclusive<usize> {
+        let lanes = &self.layout.lanes;
+        let first = lanes.iter().position(|lane| lane.kind == Kind::Actor);
+        let last = lanes.iter().rposition(|lane| lane.kind == Kind::Actor);
+        first.unwrap()..=last.unwrap()
+    }
+
     /// カーソルを置くところ。手 0 から。
     pub fn stops(&self) -> Vec<i64> {
         let stops = self.root().attribute("data-stops").unwrap_or_default();
@@ -475,8 +206,63 @@ impl<'d> Parsed<'d> {
     }
 }
 
-/// 要素のある組の、手の番号。組になければ `None`。
-pub fn step_of(node: &Node<'_, '_>) -> Option<usize> {
-    let group = node.ancestors().find(|above| above.has_attribute("data-step"))?;
-    group.attribute("data-step")?.parse().ok()
+/// 時系列を `form` で描き、読み取って渡す。
+pub fn with<T>(timeline: &Timeline, form: Form, check: impl FnOnce(&Parsed<'_>) -> T) -> T {
+    let svg = form.draw(timeline);
+    let name = format!("{}({form:?})", timeline.title);
+    check(&Parsed::new(name, form, timeline, &svg))
+}
+
+/// すべての時系列を両方の形で描き、読み取ったもの。
+/// 描いて読み取るのが時間のほとんどなので、テストの間で共有する。
+static PARSED: LazyLock<Vec<Parsed<'static>>> = LazyLock::new(|| {
+    let mut all = Vec::new();
+    for (name, timeline) in everything() {
+        for form in Form::BOTH {
+            // 読み取った文書は SVG の文字列を借りるので、文字列はプロセスが終わるまで残す。
+            let svg = form.draw(timeline).leak();
+            all.push(Parsed::new(format!("{name}({form:?})"), form, timeline, svg));
+        }
+    }
+    all
+});
+
+/// `form` で描いた、すべての時系列。
+fn all_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
+    PARSED.iter().filter(move |parsed| parsed.form == form)
+}
+
+/// `form` で描いたすべての時系列を、1 枚ずつ渡す。
+pub fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
+    all_in(form).for_each(check);
+}
+
+/// `form` で描いた、章の筋書き。
+pub fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
+    // `everything` は、見本を先に、章の筋書きをあとに並べる。
+    let examples = everything().count() - stories().len();
+    all_in(form).skip(examples)
+}
+
+/// すべての時系列を両方の形で描き、1 枚ずつ渡す。
+pub fn each(check: impl Fn(&Parsed<'_>)) {
+    PARSED.iter().for_each(check);
+}
+
+/// すべての図で、規則に合わないところを集める。1 つもなければよい。
+pub fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
+    let mut all = Vec::new();
+    for parsed in PARSED.iter().filter(|parsed| forms.contains(&parsed.form)) {
+        let mut own = Vec::new();
+        find(parsed, &mut own);
+        all.extend(own.iter().map(|fault| format!("{}: {fault}", parsed.name)));
+    }
+    assert!(all.is_empty(), "{} か所\n{}", all.len(), all.join("\n"));
+}
+
+/// 順序を問わずに比べるために、並べ替えたもの。
+pub fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    items.sort();
+    items
 }

@@ -2,7 +2,7 @@
 
 use chart::{Axis, Plot};
 
-use crate::parsed::{is, number};
+use crate::element::{is, number};
 
 /// `points` を通る線のグラフ。初めの点に説明を、残りの点に害の印をつける。
 fn plot(points: &[(f64, f64)]) -> String {
@@ -29,6 +29,7 @@ fn points_stand_in_proportion_between_the_ticks_in_both_forms() {
 fn lines_and_notes_are_named_once_in_each_form_and_an_empty_line_is_not() {
     let svg = plot(&[(10.0, 10.0), (30.0, 30.0)]);
     let counts = [">a &lt; b<", ">ここ<", "点のない線"].map(|words| svg.matches(words).count());
+    // 形は、広いものと狭いものの 2 つである。
     assert_eq!(counts, [2, 2, 0]);
 }
 
@@ -65,11 +66,12 @@ fn a_line_is_named_where_it_runs_alone_even_among_marks() {
     let harms = (0..40).map(|nth| (f64::from(nth) / 2.0, 120.0)).collect();
     let plot =
         Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes: Vec::new() };
+    // XML のルートは 1 つなので、2 つの形をまとめて包む。
     let svg = format!("<both>{}</both>", plot.drawing(Vec::new()).svg);
     let document = roxmltree::Document::parse(&svg).unwrap();
     let names = document.descendants().filter(|it| it.is_element() && it.text() == Some("A"));
     let places: Vec<_> = names.map(|name| number(&name, "x")).collect();
-    // どちらの形でも、名前は左の端の近くにある。
+    // どちらの形でも、名前は左の端の近くにある。この 120 は、軸の値ではなく SVG の座標である。
     assert_eq!(places.len(), 2);
     assert!(places.iter().all(|x| *x < 120), "{places:?}");
 }
@@ -81,15 +83,21 @@ fn crowded(seed: u32) -> String {
     // 0 から 10 までに散らばる、再現できる値。係数に意味はない。
     let height =
         |line: u32, at: u32| f64::from((seed * 7 + line * line * 3 + at * at * (line + seed)) % 11);
+
+    // 線は 2〜5 本で、どれも、横の軸をほぼ 3 等分する 4 つの点を通る。
     let mut lines: Vec<(String, Vec<_>)> = Vec::new();
     for (line, name) in (0..2 + seed % 4).zip(names) {
         let points = (0..4).map(|at| (f64::from(at) * 3.3, height(line, at)));
         lines.push((name.to_owned(), points.collect()));
     }
-    let note = |words: &str, at: u32| (words.to_owned(), lines[0].1[at as usize % 4]);
+
+    // 注記は 1 本目の線の点に、害の印は 2 本目の線の 3 つ目の点につける。
+    let (_, first) = &lines[0];
+    let (_, second) = &lines[1];
+    let note = |words: &str, at: u32| (words.to_owned(), first[at as usize % 4]);
     let notes = vec![note("ここで失効する", seed), note("飽和", seed / 2 + 1)];
     let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (10.0, "10".into())] };
-    let harms = vec![lines[1].1[2]];
+    let harms = vec![second[2]];
     Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes }.drawing(Vec::new()).svg
 }
 
@@ -100,9 +108,11 @@ fn labels_of_crowded_plots_are_pinned() {
     let places = |seed| {
         let svg = format!("<both>{}</both>", crowded(seed));
         let document = roxmltree::Document::parse(&svg).unwrap();
+        // ラベルの下地(`gr-blank`)と引き出し線を集める。線の端の点(`gr-pin`)は除く。
         let shapes = document.descendants().filter(|it| is(it, "gr-blank") || is(it, "gr-leader"));
         let shapes = shapes.filter(|it| !is(it, "gr-pin")).filter_map(|it| it.attribute("d"));
         shapes.collect::<Vec<_>>().join(" ")
     };
+    // 1 行が 1 枚のグラフに当たる。
     insta::assert_snapshot!((0..12).map(places).collect::<Vec<_>>().join("\n"));
 }

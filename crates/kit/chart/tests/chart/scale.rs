@@ -3,8 +3,9 @@
 use chart::{Layout, Timeline};
 use roxmltree::Node;
 
+use crate::element::{extent, is, is_within, path, step_of, words};
 use crate::examples::{hand_over, measured, takeover};
-use crate::parsed::{Form, Parsed, each, extent, is, is_within, path, step_of, with, words};
+use crate::parsed::{Form, Parsed, each, with};
 
 /// 比例した図の、目盛りの数字はこの高さより上に、手の番号は下にある。
 const RULER: i64 = 20;
@@ -30,10 +31,12 @@ fn every_step_and_every_tick_stands_in_proportion_to_its_time() {
         let duration = times[times.len() - 1] - times[0];
 
         // 目盛りの、横の位置と時刻。
-        let ticks = in_scale(parsed, "tl-clock").into_iter().map(|node| words(&node));
-        let ticks =
-            ticks.filter(|it| it.baseline < RULER).map(|it| (it.x, it.text.parse().unwrap()));
-        let ticks: Vec<(i64, i64)> = ticks.collect();
+        let ticks: Vec<(i64, i64)> = in_scale(parsed, "tl-clock")
+            .iter()
+            .map(words)
+            .filter(|it| it.baseline < RULER)
+            .map(|it| (it.x, it.text.parse().unwrap()))
+            .collect();
         // 長さを読み取れるだけの、目盛りと幅がある。
         assert!(ticks.len() >= 2 && width >= 200, "{}: {ticks:?}", parsed.name);
 

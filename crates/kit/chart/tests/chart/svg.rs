@@ -6,11 +6,9 @@ use std::collections::BTreeMap;
 use chart::{Flight, Kind, Layout, Point, Shape, Span, Verdict};
 use roxmltree::Node;
 
+use crate::element::{Area, classes, extent, is, path, pieces, step_of, words};
 use crate::examples::{nothing, takeover};
-use crate::parsed::{
-    Area, Form, Parsed, classes, each, extent, is, no_faults, path, pieces, sorted, step_of, with,
-    words,
-};
+use crate::parsed::{Form, Parsed, each, no_faults, sorted, with};
 
 #[test]
 fn it_is_well_formed_with_a_title_and_a_description() {
@@ -23,6 +21,8 @@ fn it_is_well_formed_with_a_title_and_a_description() {
             Form::Vertical => "tl tl-down",
         };
         assert_eq!(svg.attribute("class"), Some(form));
+
+        // 最初の 2 つの子は、題と説明である。
         let children: Vec<_> = svg.children().filter(Node::is_element).take(2).collect();
         let names: Vec<_> = children.iter().map(|child| child.tag_name().name()).collect();
         assert_eq!(names, ["title", "desc"], "{}", parsed.name);
@@ -52,6 +52,7 @@ fn the_title_and_every_word_are_escaped() {
 fn the_description_tells_every_step_with_its_time() {
     each(|parsed| {
         let Parsed { name, timeline, .. } = parsed;
+        // 手 0 は始まる前なので、文がない。単位のない図では、時刻を添えない。
         let steps = timeline.steps.iter().skip(1);
         let sentences = steps.map(|step| match timeline.unit.as_str() {
             "" => step.words.clone(),
@@ -104,8 +105,14 @@ fn no_words_overlap_other_words() {
 fn no_line_of_a_flight_crosses_words() {
     no_faults(&Form::BOTH, |parsed, faults| {
         let lines = parsed.of_classes(&["tl-arrow", "tl-transit", "tl-instant"]);
-        let heads = ["tl-head", "tl-barrier", "tl-round", "tl-envelope", "tl-cause-head"];
-        let heads = parsed.of_classes(&heads);
+        let heads = parsed.of_classes(&[
+            "tl-head",
+            "tl-barrier",
+            "tl-round",
+            "tl-envelope",
+            "tl-cause-head",
+        ]);
+        // 位置は、言葉ごとに読み直さずに済むように、先に求めておく。
         let lines: Vec<_> = lines.iter().map(|line| (line, pieces(line))).collect();
         let heads: Vec<_> = heads.iter().map(|head| (head, extent(head))).collect();
         // 害と保護の言葉は、線の上を塗ってから書く。
@@ -158,6 +165,7 @@ fn the_cursor_is_a_veil_and_a_line_over_the_whole_figure() {
         assert_eq!(parts.len(), 2);
         assert!(is(&parts[0], "pl-veil") && is(&parts[1], "pl-line"));
         // 横の図では、幕は時刻の下から、線は手の番号の下から始まる。
+        // 42 と 22 は、手を並べた図の上の端から、それぞれの位置までの距離である。
         let (top, line) = match parsed.form {
             Form::Horizontal => (parsed.top() + 42, [(0, parsed.top() + 22), (0, height)]),
             Form::Vertical => (0, [(0, 0), (width, 0)]),
@@ -247,6 +255,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
         // 矢印ごとに、描かれるはずの部品の、手とクラスを挙げる。
         let mut wanted = Vec::new();
         for Flight { sent, step, to, verdict, .. } in &parsed.layout.flights {
+            // 線の終わりに描くものは、宛先の種類と判定で決まる。
             let ends: &[&str] = match (parsed.layout.lanes[*to].kind, verdict) {
                 (_, Verdict::Lost) => &["tl-round"],
                 (_, Verdict::Pending) => &["tl-envelope"],
@@ -256,6 +265,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
                 (_, Verdict::No) => &["tl-head", "tl-barrier"],
             };
             wanted.extend(["tl-halo", "tl-arrow"].iter().chain(ends).map(|part| (*step, *part)));
+            // 遅れて届くものは、送った手にも、途中の線と封筒を描く。
             if sent < step {
                 wanted.extend([(*sent, "tl-transit"), (*sent, "tl-envelope")]);
             }
@@ -311,9 +321,10 @@ fn is_written(parsed: &Parsed<'_>, step: usize, wanted: &str) -> bool {
 }
 
 #[test]
-fn every_label_is_told_in_its_step() {
+fn every_label_of_a_span_is_told_in_the_step_where_it_begins() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
+        // 帯には、区間の言葉ではなくレーンの名前を書く。
         for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
             assert!(
                 is_written(parsed, span.from, &span.label),
@@ -321,15 +332,27 @@ fn every_label_is_told_in_its_step() {
                 span.from
             );
         }
+    });
+}
 
-        // 印には、判定の記号と時計も添える。
+#[test]
+fn every_point_is_told_in_its_step_with_its_sign_and_its_clock() {
+    each(|parsed| {
+        let Parsed { name, layout, .. } = parsed;
+        // 判定や時計のない印では、その部分が空になり、求める言葉が減る。
         for Point { step, label, verdict, clock, .. } in &layout.points {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
             assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
             let clock = clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
             assert!(is_written(parsed, *step, &clock), "{name}: {clock}");
         }
+    });
+}
 
+#[test]
+fn every_label_of_a_flight_is_told_in_the_step_where_it_arrives() {
+    each(|parsed| {
+        let Parsed { name, layout, .. } = parsed;
         // 拒否された矢印には、宛先がノードでなければ記号がつく。
         for Flight { step, to, label, verdict, .. } in &layout.flights {
             let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != Kind::Node;
@@ -378,6 +401,7 @@ fn every_lane_but_a_band_is_named_and_so_are_the_rulers() {
             Form::Horizontal => lane.name.as_str(),
             Form::Vertical => lane.brief(),
         });
+        // 手の番号と時刻の見出しが、レーンの名前より先に並ぶ。単位がなければ、時刻の見出しはない。
         let rulers = ["手", &parsed.timeline.unit].into_iter().filter(|name| !name.is_empty());
         let wanted: Vec<&str> = rulers.chain(lanes).collect();
         let group = parsed.root().children().find(|node| is(node, "tl-names")).unwrap();
@@ -393,6 +417,8 @@ fn every_step_has_its_number_and_the_time_where_time_advances() {
         let times = &parsed.layout.times;
         for step in 1..times.len() {
             assert!(is_written(parsed, step, &step.to_string()), "{}: 手 {step}", parsed.name);
+
+            // 時刻は、単位のある図の、手 1 と時刻の進んだ手にだけ書く。
             let class = match parsed.form {
                 Form::Horizontal => "tl-time",
                 Form::Vertical => "tl-when",

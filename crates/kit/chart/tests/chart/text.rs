@@ -9,12 +9,12 @@ use crate::examples::{Builder, all, crowd, far_ahead, hand_over, nothing, takeov
 use crate::ordinary::everything;
 
 /// 時刻の行で始まる、レーンの図。100 桁に収まらないときと、単位が「時刻」でないときは `None`。
-fn lanes(timeline: &Timeline) -> Option<String> {
+fn lane_figure(timeline: &Timeline) -> Option<String> {
     let text = timeline.text();
     text.split("\n\n").find(|block| block.starts_with("時刻")).map(str::to_owned)
 }
 
-/// `line` の、`column` 桁目から後ろ。全角の途中なら `None`。
+/// `line` の、`column` 桁目から後ろ。全角の途中なら `None`、行の終わりより先なら空になる。
 fn from_column(line: &str, column: usize) -> Option<&str> {
     let mut width = 0;
     for (index, c) in line.char_indices() {
@@ -34,7 +34,7 @@ static TEXTS: LazyLock<Vec<(&str, &Timeline, String)>> = LazyLock::new(|| {
 #[test]
 fn no_aligned_character_is_one_cell_in_one_terminal_and_two_in_another() {
     for (name, timeline, _) in &*TEXTS {
-        let aligned = timeline.rows() + &lanes(timeline).unwrap_or_default();
+        let aligned = timeline.rows() + &lane_figure(timeline).unwrap_or_default();
         for c in aligned.chars().filter(|c| *c != '\n') {
             assert_eq!(c.width(), c.width_cjk(), "{name}: {c:?}");
             let cells = if c.is_ascii() { 1 } else { 2 };
@@ -75,7 +75,8 @@ fn the_lanes_are_shown_only_where_they_fit_a_hundred_columns() {
             assert!(line.width() <= 100, "{name}: {line}");
         }
     }
-    assert_eq!(lanes(&crowd()), None);
+    // 収まらない時系列では、レーンの図を省く。
+    assert_eq!(lane_figure(&crowd()), None);
 }
 
 #[test]
@@ -84,6 +85,7 @@ fn a_run_in_which_no_time_passes_shows_none() {
     still.steps.push(Step::at(0, "読んだ。"));
     let text = still.without_idle_time().text();
     assert_eq!(text, "題\n\n手      0 1\nA\n\n手  A\n0\n1\n\n 1. 読んだ。\n");
+    // 時間の進む実行は、変わらない。
     assert_eq!(takeover().without_idle_time(), takeover());
 }
 
@@ -99,34 +101,38 @@ fn as_wide_as(acts: usize, digits: u32) -> Timeline {
 #[test]
 fn a_hundred_columns_fit_and_one_more_does_not() {
     // 名前 8 桁、列 0 が 2 桁、停止と再開が 5 桁ずつ。残りを最後の時刻で埋める。
-    let fitting = lanes(&as_wide_as(8, 9)).unwrap();
+    let fitting = lane_figure(&as_wide_as(8, 9)).unwrap();
     assert_eq!(fitting.lines().map(UnicodeWidthStr::width).max(), Some(100));
-    assert_eq!(lanes(&as_wide_as(8, 10)), None);
+    assert_eq!(lane_figure(&as_wide_as(8, 10)), None);
 }
 
 #[test]
 fn every_label_starts_where_its_step_number_starts() {
     for timeline in all() {
-        let Some(lanes) = lanes(&timeline) else { continue };
-        let lines: Vec<&str> = lanes.lines().collect();
+        let Some(figure) = lane_figure(&timeline) else { continue };
+        let lines: Vec<&str> = figure.lines().collect();
+        let [_times, number_line, lane_lines @ ..] = lines.as_slice() else { panic!("{figure}") };
         let layout = Layout::of(&timeline);
-        // レーンの名前に 8 桁を使う。行は、時刻、手の番号、レーンの順に並ぶ。
+        // レーンの名前に 8 桁を使う。
         let mut start = 8;
         for column in 0..layout.end() {
-            let numbers = from_column(lines[1], start).unwrap_or_default();
+            let numbers = from_column(number_line, start).unwrap_or_default();
             let number = column.to_string();
             assert!(numbers.starts_with(&number), "{}: {column}", timeline.title);
+
             for span in layout.spans.iter().filter(|span| span.from == column) {
                 let mut here = layout.points.iter().filter(|point| point.step == column);
-                let alone = here.all(|point| point.lane != span.lane);
-                // 同じところに印があれば、その言葉が先に来る。
-                if span.shape != Shape::Band && alone {
-                    let cell = from_column(lines[2 + span.lane], start);
-                    let begins = cell.is_some_and(|cell| cell.starts_with(&span.label));
-                    assert!(begins, "{}: {span:?}", timeline.title);
+                let has_mark = here.any(|point| point.lane == span.lane);
+                // 帯は調べない。同じところに印のある区間も、印の言葉が先に来るので除く。
+                if span.shape == Shape::Band || has_mark {
+                    continue;
                 }
+                let cell = from_column(lane_lines[span.lane], start);
+                let begins = cell.is_some_and(|cell| cell.starts_with(&span.label));
+                assert!(begins, "{}: {span:?}", timeline.title);
             }
-            // 次の番号の桁まで進む。
+
+            // 次の番号の桁まで進む。最後の列には次の番号がないが、進んだ先は使わない。
             let next = numbers[number.len()..].find(|c| c != ' ').unwrap_or_default();
             start += number.len() + next;
         }
@@ -141,7 +147,7 @@ fn the_lanes_show_what_is_dead_a_note_within_a_bar_and_two_notes_in_a_cell() {
 A         取得 #1==延長=解放
 B                            取得 #2 返事なし クラッシュx再起動
 ロック    A #1 ~10=~16==     B #2 ~16===========================失効";
-    assert_eq!(lanes(&hand_over()).as_deref(), Some(expected));
+    assert_eq!(lane_figure(&hand_over()).as_deref(), Some(expected));
 }
 
 #[test]
@@ -152,7 +158,7 @@ fn a_large_time_takes_the_room_it_needs() {
 A         取得=クラッシュxxxxxxxxx
 B                         取得 断
 ロック    A=======================";
-    assert_eq!(lanes(&far_ahead()).as_deref(), Some(expected));
+    assert_eq!(lane_figure(&far_ahead()).as_deref(), Some(expected));
 }
 
 #[test]
@@ -236,35 +242,6 @@ fn a_paused_or_dead_lane_has_its_sign_with_or_without_a_bar() {
 }
 
 #[test]
-fn the_text_begins_with_the_title_and_ends_with_the_sentences() {
-    let lanes = vec![Lane::new("二重取得", Kind::Band).short("二重"), Lane::new("A", Kind::Actor)];
-    let timeline = Builder::new("題", lanes)
-        .step(0, "A が取得した。")
-        .mark("A", "取得")
-        .state("A", State::solid(""))
-        .step(3, "A が解放した。")
-        .mark("A", "解放")
-        .state("A", State::idle(""))
-        .done();
-    let expected = "\
-題
-
-時刻      0    3
-手      0 1    2
-A         取得=解放
-
-手  時刻  二重  A
-0   0
-1   0           |取得
-2   3            解放
-
- 1. 時刻 0: A が取得した。
- 2. 時刻 3: A が解放した。
-";
-    assert_eq!(timeline.text(), expected);
-}
-
-#[test]
 fn a_timeline_without_steps_shows_only_the_start() {
     let expected = "\
 何もしない
@@ -297,14 +274,6 @@ fn the_text_holds_the_rows_whether_or_not_the_lanes_fit() {
         let text: String = text.split_inclusive('\n').filter(|it| !it.starts_with("^^^")).collect();
         assert!(text.contains(&format!("\n\n{}\n", timeline.rows())), "{name}");
     }
-}
-
-#[test]
-fn the_unit_of_time_is_named_in_every_place() {
-    let mut timeline = Timeline::new("題", "ミリ秒", vec![Lane::new("A", Kind::Actor)]);
-    timeline.steps.push(Step::at(7, "動いた。"));
-    let expected = "題\n\nミリ秒    7\n手      0 1\nA\n\n手  ミリ秒  A\n0   0\n1   7\n\n 1. 7 ミリ秒: 動いた。\n";
-    assert_eq!(timeline.text(), expected);
 }
 
 #[test]

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use chart::{Kind, Lane, Shape, State, Timeline, Verdict};
 use roxmltree::Node;
 
+use crate::element::{extent, is, path, step_of, words};
 use crate::examples::{Builder, far_ahead, hand_over, lost_on_the_way, takeover};
-use crate::parsed::{
-    Form, Parsed, each_in, extent, is, no_faults, path, sorted, step_of, stories_in, with, words,
-};
+use crate::parsed::{Form, Parsed, each_in, no_faults, sorted, stories_in, with};
 
 /// 狭い画面の欄に収まる図の幅。レーンを並べる 324 に、右の縁の 1 を足したものである。
 const NARROW: i64 = 325;
@@ -23,6 +22,7 @@ fn no_words_lie_over_a_bar_or_in_the_box_of_another() {
         let bars = parsed.of_classes(&["tl-holds", "tl-believes", "tl-node"]);
         let bars: Vec<_> = bars.iter().map(extent).collect();
         let boxes: Vec<_> = parsed.of_class("tl-stored").iter().map(extent).collect();
+        // 害と保護の言葉は、下を塗ってから書くので、重なってよい。
         for words in parsed.texts().iter().filter(|words| !words.is("tl-badge-word")) {
             if bars.iter().any(|bar| bar.meets(words.area)) {
                 faults.push(format!("{} が棒にかかる", words.text));
@@ -72,7 +72,7 @@ fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
 }
 
 /// レーンの棒の真ん中の横の位置。レーンの線はレーンの順に描かれ、帯と箱には線がない。
-fn xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
+fn lane_xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let x = |lane: &Lane| match lane.kind {
         Kind::Band | Kind::Store => None,
@@ -85,14 +85,17 @@ fn xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
 
 #[test]
 fn bars_reach_from_row_to_row_on_the_line_of_their_lane() {
-    let drawn = ["tl-believes", "tl-holds", "tl-node", "tl-paused", "tl-dead"];
+    let classes = ["tl-believes", "tl-holds", "tl-node", "tl-paused", "tl-dead"];
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
-        let xs = xs(parsed);
-        let bars = parsed.layout.spans.iter();
-        let bars = bars.filter(|span| !matches!(span.shape, Shape::Band | Shape::Box));
+        let xs = lane_xs(parsed);
+        let bars = parsed
+            .layout
+            .spans
+            .iter()
+            .filter(|span| !matches!(span.shape, Shape::Band | Shape::Box));
         let wanted = bars.map(|span| (xs[span.lane].unwrap(), rows[span.from], rows[span.to]));
-        let found = parsed.of_classes(&drawn);
+        let found = parsed.of_classes(&classes);
         let found = found.iter().map(extent).map(|area| (area.middle().0, area.top, area.bottom));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
     });
@@ -107,8 +110,7 @@ fn the_boxes_of_a_store_lie_one_below_the_other_without_a_gap() {
         for stored in parsed.of_class("tl-stored") {
             let area = extent(&stored);
             let from = rows[step_of(&stored).unwrap()];
-            let to = area.bottom;
-            assert!(area.top < from && from < to, "{}: 印の行から", parsed.name);
+            assert!(area.top < from && from < area.bottom, "{}: 印の行から", parsed.name);
             lanes.entry(area.left).or_default().push(area);
         }
 
@@ -125,17 +127,15 @@ fn the_boxes_of_a_store_lie_one_below_the_other_without_a_gap() {
 #[test]
 fn a_band_covers_the_columns_of_the_actors_from_mark_to_mark() {
     each_in(Form::Vertical, |parsed| {
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         let rows = parsed.middles();
         for band in parsed.of_class("tl-band") {
             let area = extent(&band);
-            let is_actor = |lane: &usize| parsed.layout.lanes[*lane].kind == Kind::Actor;
-            let actors: Vec<usize> = (0..xs.len()).filter(is_actor).collect();
             for (lane, x) in xs.iter().enumerate() {
                 let Some(x) = x else { continue };
                 // 棒が、太さも含めて帯の中にあるか。
                 let inside = (area.left + HALF_BAR..area.right - HALF_BAR).contains(x);
-                let covered = (actors[0]..=actors[actors.len() - 1]).contains(&lane);
+                let covered = parsed.banded_lanes().contains(&lane);
                 assert_eq!(inside, covered, "{}: レーン {lane}", parsed.name);
             }
 
@@ -172,16 +172,19 @@ fn the_cursor_stops_between_rows_and_crosses_no_words() {
 fn marks_stand_on_their_lane_in_their_row() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         for act in parsed.of_class("tl-act") {
             assert_eq!(extent(&act).middle().1, rows[step_of(&act).unwrap()], "{}", parsed.name);
         }
+
+        // 線のあるレーンの印だけを比べる。箱のレーンには線がない。
         let points = parsed.layout.points.iter();
         let wanted = points.filter_map(|point| Some((xs[point.lane]?, rows[point.step])));
-        let on_a_bar = |node: &Node<'_, '_>| {
+        // 手を打つものの印(`tl-act`)と、高さのない横線で描く印(`tl-note`)を集める。
+        let is_mark = |node: &Node<'_, '_>| {
             is(node, "tl-act") || (is(node, "tl-note") && extent(node).top == extent(node).bottom)
         };
-        let marks = parsed.drawn().filter(on_a_bar).map(|mark| extent(&mark).middle());
+        let marks = parsed.drawn().filter(is_mark).map(|mark| extent(&mark).middle());
         // 箱の印は、レーンの線の上にないので除く。
         let found = marks.filter(|(x, _)| xs.contains(&Some(*x)));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
@@ -195,6 +198,7 @@ fn an_arrow_leaves_the_row_where_it_is_sent_and_runs_level_in_the_row_where_it_a
         for (flight, line) in parsed.arrows() {
             let (_, start) = parsed.departure(flight, &line);
             assert_eq!(start, rows[flight.sent], "{}", parsed.name);
+            // 届く行の線は、同じ高さの 2 点を結ぶ。
             let ys: Vec<i64> = path(&line).iter().map(|(_, y)| *y).collect();
             assert_eq!(ys, [rows[flight.step]; 2], "{}", parsed.name);
         }
@@ -204,9 +208,10 @@ fn an_arrow_leaves_the_row_where_it_is_sent_and_runs_level_in_the_row_where_it_a
 #[test]
 fn a_late_arrow_comes_down_left_of_the_lane_that_sent_it() {
     each_in(Form::Vertical, |parsed| {
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         for (flight, line) in parsed.arrows().filter(|(flight, _)| flight.sent < flight.step) {
             let (x, _) = path(&line)[0];
+            // 箱のレーンには線がないので、箱から出たものは比べない。
             assert!(xs[flight.from].is_none_or(|from| x < from), "{}", parsed.name);
         }
     });
@@ -215,8 +220,9 @@ fn a_late_arrow_comes_down_left_of_the_lane_that_sent_it() {
 #[test]
 fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
     each_in(Form::Vertical, |parsed| {
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         for (flight, line) in parsed.arrows() {
+            // 箱には棒がないので、箱を出入りする矢印は除く。届かなかった矢印も除く。
             let (Some(from), Some(to)) = (xs[flight.from], xs[flight.to]) else { continue };
             if matches!(flight.verdict, Verdict::Lost | Verdict::Pending) {
                 continue;
@@ -234,12 +240,13 @@ fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
 #[test]
 fn what_is_lost_ends_near_the_lane_that_sent_it() {
     with(&lost_on_the_way(), Form::Vertical, |parsed| {
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
         let heads: Vec<i64> = heads.map(|head| extent(&head).middle().0).collect();
         // レーンは、A、ロックの順に並ぶ。
         let a = xs[0].unwrap();
         let service = xs[1].unwrap();
+        // 失われるのは、要求と応答と、言葉のない書き込みの 3 つである。
         assert_eq!(heads.len(), 3);
         // 1 つ目と 3 つ目は右へ、2 つ目は左へ送った。
         assert!(heads.iter().all(|head| a < *head && *head < service), "{heads:?}");
@@ -250,7 +257,7 @@ fn what_is_lost_ends_near_the_lane_that_sent_it() {
 fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
-        let xs = xs(parsed);
+        let xs = lane_xs(parsed);
         for flight in &parsed.layout.flights {
             let y = rows[flight.step];
             for node in parsed.of_step_and_class(flight.step, "tl-word") {
@@ -271,8 +278,9 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
 fn the_margin_is_as_wide_as_the_times_need() {
     // 左の余白の幅は、最初の棒の位置で比べる。
     let margin = |timeline: &Timeline| {
-        with(timeline, Form::Vertical, |parsed| *xs(parsed).iter().flatten().next().unwrap())
+        with(timeline, Form::Vertical, |parsed| *lane_xs(parsed).iter().flatten().next().unwrap())
     };
+    // 時刻の桁数が同じなら余白も同じで、`far_ahead` の 7 桁の時刻は余白を広げる。
     assert_eq!(margin(&takeover()), margin(&hand_over()));
     assert!(margin(&far_ahead()) > margin(&takeover()));
 }
@@ -306,7 +314,7 @@ fn a_sign_is_never_parted_from_its_words() {
 }
 
 /// 手 `step` で箱に書いた言葉の、折ったあとの行。
-fn lines(timeline: &Timeline, step: usize) -> Vec<String> {
+fn box_lines(timeline: &Timeline, step: usize) -> Vec<String> {
     with(timeline, Form::Vertical, |parsed| {
         parsed.of_step_and_class(step, "tl-value").iter().map(|node| words(node).text).collect()
     })
@@ -318,7 +326,7 @@ fn a_number_stays_on_the_line_of_the_word_before_it() {
         .step(1, "書いた。")
         .state("行", State::idle("最後に受理した トークンは 123456789012345"))
         .done();
-    assert_eq!(lines(&timeline, 1), ["最後に受理した", "トークンは 123456789012345"]);
+    assert_eq!(box_lines(&timeline, 1), ["最後に受理した", "トークンは 123456789012345"]);
 }
 
 #[test]
@@ -333,5 +341,6 @@ fn spare_width_goes_to_the_lane_where_it_saves_the_most_lines() {
         .step(3, "右に書いた。")
         .state("右", State::idle("注文の支払い 確認を終えた"))
         .done();
-    assert_eq!([1, 2, 3].map(|step| lines(&timeline, step).len()), [2, 1, 1]);
+    // 左の箱(手 1)は 2 行に折れ、右の箱(手 2 と 3)は 1 行に収まる。
+    assert_eq!([1, 2, 3].map(|step| box_lines(&timeline, step).len()), [2, 1, 1]);
 }

@@ -8,6 +8,7 @@ use model_check::{Broken, Label, Model, Monitor, Narrate, NotEnabled};
 /// 0 から始め、桁を 1 つずつ足して `limit` 未満の数を作る。状態は `limit` 個ある。
 #[derive(Clone, Copy)]
 struct Digits {
+    /// 作る数の上限。この数そのものは作らない
     limit: usize,
     /// 行かない数。規則の変更の代わりに使う
     skipped: Option<usize>,
@@ -145,6 +146,7 @@ fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
 #[test]
 fn a_large_search_that_became_small_is_recorded_anew() {
     let known = record_afresh(large_search(LARGE, &[])).unwrap();
+    // 小さくなった探索は、前の記録がないときと同じ結果になる。
     assert_eq!(
         refresh(search(SMALL, &[]), &known, Rerun::Stale),
         record_afresh(search(SMALL, &[]))
@@ -159,12 +161,15 @@ fn a_change_beyond_the_smaller_model_is_found_only_by_rerunning_all() {
     // 最大の数は狭めたモデルに現れないので、それを除いても、記録は古いと分からない。
     let changed = || large_search(Digits { skipped: Some(LARGE.limit - 1), ..LARGE }, &[]);
     assert_eq!(refresh(changed(), &known, Rerun::Stale).as_ref(), Ok(&known));
+
+    // すべてやり直すと、除いた 1 つの分だけ状態が減る。
     let all = refresh(changed(), &known, Rerun::All).unwrap();
     assert_eq!(all.get("数").unwrap().states, LARGE.limit - 1);
 }
 
 #[test]
 fn a_large_counterexample_must_still_be_enabled_and_break_at_its_last_step() {
+    // 最大の数は狭めたモデルに現れないので、変化は、記録した反例を再生しなければ分からない。
     let last = LARGE.limit - 1;
     let known = record_afresh(large_search(LARGE, &[last])).unwrap();
     let again = |model, never| refresh(large_search(model, &[never]), &known, Rerun::SmallOnly);
@@ -197,8 +202,8 @@ fn a_search_stops_where_it_is_told_to() {
 
     // 既定では、最初の反例で止まる。
     assert_eq!(shortest(both()), ([Some(1), None], None));
-    // 性質を指定すると、それが破れるまで続け、ほかの反例は記録しない。
-    assert_eq!(shortest(both().until([1])), ([None, Some(3)], None));
+    // 性質を指定すると、それが破れるまで続ける。
+    assert_eq!(shortest(both().until([1])), ([Some(1), Some(3)], None));
     // すべて調べたときだけ、最も遠い状態までの手数が分かる。
     assert_eq!(shortest(both().exhaustive()), ([Some(1), Some(3)], Some(3)));
 }
@@ -213,6 +218,7 @@ fn a_counterexample_with_ambiguous_keys_is_not_recorded() {
 
 #[test]
 fn a_counterexample_that_cannot_be_drawn_is_not_recorded() {
+    // 図には、B というレーンがない。
     assert!(matches!(
         record_afresh(search(Digits { lane: "B", ..SMALL }, &[1])),
         Err(Undrawable(..))

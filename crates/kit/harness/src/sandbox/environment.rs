@@ -49,6 +49,7 @@ pub(super) type ReadinessProbe = Box<dyn Fn(&str) -> bool + Send>;
 
 /// 起動した 1 つのノード。起動し直せるよう、コマンドも持つ。
 struct Server {
+    /// エラーメッセージでの呼び名。出力を書くファイルの名前にもなる
     name: String,
     command: Command,
     probe: ReadinessProbe,
@@ -132,6 +133,7 @@ impl Sandbox {
     /// ノードを SIGKILL で落とす。落としたノードは、[`Sandbox::check`] のエラーにならない。
     pub fn kill(&mut self, node: usize) {
         if let Some(server) = self.servers.get_mut(node) {
+            // `Process` は、drop すると SIGKILL を送り、終了を待つ。
             server.process = None;
         }
     }
@@ -215,20 +217,21 @@ impl Sandbox {
         request: impl FnOnce() -> std::result::Result<T, E> + Send + 'static,
     ) -> std::result::Result<T, E> {
         let since = Instant::now();
-        let (sender, receiver) = channel();
-        // 待つのをやめたあとは受け手がいないので、送信の失敗は無視する。
-        let respond = move || drop(sender.send(request()));
+        // `join` には待つ上限を指定できないので、`request` の終了は、チャネルの切断で知る。
+        // `request` がパニックしたときも、`running` は drop される。
+        let (running, finished) = channel::<()>();
+        let respond = move || {
+            let response = request();
+            drop(running);
+            response
+        };
         let thread = std::thread::Builder::new().spawn(respond).map_err(Error::Io)?;
-        loop {
-            match receiver.recv_timeout(INTERVAL) {
-                Ok(response) => return response,
-                Err(RecvTimeoutError::Timeout) => self.keep_waiting(what, since)?,
-                Err(RecvTimeoutError::Disconnected) => break,
-            }
+
+        while finished.recv_timeout(INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            self.keep_waiting(what, since)?;
         }
-        // 結果を送らずに終わるのは、`request` がパニックしたときだけである。
-        // `join` は必ず `Err` を返すので、そのパニックを呼び出し元で起こし直す。
-        std::panic::resume_unwind(thread.join().err().unwrap_or_else(|| Box::new(())))
+        // `request` のパニックは、呼び出し元で起こし直す。
+        thread.join().unwrap_or_else(|payload| std::panic::resume_unwind(payload))
     }
 
     /// `since` から待っている `what` を、まだ待ってよいかを確かめる。
@@ -318,6 +321,7 @@ impl Sandbox {
     /// `command` を起動する。出力は、[`Sandbox::log`] で `name` を指定して読める。
     fn spawn_logged(&self, name: &str, command: &mut Command) -> Result<Process> {
         // 前のファイルを使い回すと、落としたサーバーの子プロセスの出力が混ざる。
+        // 初めての起動ではファイルがないので、消せなくても続ける。
         let _ = fs::remove_file(self.log_path(name));
         let log = File::create(self.log_path(name))?;
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
@@ -327,6 +331,7 @@ impl Sandbox {
         })
     }
 
+    /// `name` の標準出力と標準エラー出力を、合わせて書くファイル。
     fn log_path(&self, name: &str) -> PathBuf {
         self.directory().join(format!("{name}.log"))
     }
@@ -336,22 +341,26 @@ impl Sandbox {
         String::from_utf8_lossy(&fs::read(self.log_path(name)).unwrap_or_default()).into_owned()
     }
 
-    /// 起動できなかった `name` の出力から、理由らしい 1 行を選ぶ。
+    /// 起動できなかった `name` の出力を、その理由を述べるエラーにする。
     fn start_failure(&self, name: &str) -> Error {
         let log = self.log(name);
+        // 予約は UDP のソケットなので、同じ番号の TCP のポートは、無関係のプロセスに取られうる。
         if log.to_lowercase().contains("address already in use") {
             return Error::PortLost(name.to_owned());
         }
-
-        // Error にも error にも合うよう、頭の文字は省く。
-        let is_fatal = |line: &&str| ["FATAL", "PANIC", "rror"].iter().any(|it| line.contains(it));
-        let mut lines = log.lines().map(str::trim).filter(|line| !line.is_empty());
-        let last_fatal = lines.clone().rfind(is_fatal);
-        // エラーらしい行がなければ、最後の行を引用する。
-        let line = last_fatal.or(lines.next_back()).unwrap_or("(なし)");
-        let reason = line.chars().filter(|it| !it.is_control()).take(QUOTED).collect();
-        Error::StartFailed { name: name.to_owned(), reason }
+        Error::StartFailed { name: name.to_owned(), reason: quote_reason(&log) }
     }
+}
+
+/// `log` から、エラーらしい最後の行を引用する。そのような行がなければ、最後の行を引用する。
+fn quote_reason(log: &str) -> String {
+    // Error にも error にも合うよう、頭の文字は省く。
+    let is_fatal = |line: &&str| ["FATAL", "PANIC", "rror"].iter().any(|it| line.contains(it));
+    let mut lines = log.lines().map(str::trim).filter(|line| !line.is_empty());
+    let last_fatal = lines.clone().rfind(is_fatal);
+    let line = last_fatal.or(lines.next_back()).unwrap_or("(なし)");
+    // 端末に表示するので、制御文字は除く。
+    line.chars().filter(|it| !it.is_control()).take(QUOTED).collect()
 }
 
 /// [`PORTS`] のうち、空いているものを予約する。

@@ -1,4 +1,4 @@
-//! 1 つの子プロセスに送るシグナル。
+//! 1 つの子プロセスの停止、再開、終了。プロセスグループを持つ子では、その全員を対象にする。
 
 use std::path::PathBuf;
 use std::process::{Child, ExitStatus};

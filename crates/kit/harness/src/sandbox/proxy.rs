@@ -28,9 +28,11 @@ const CONNECTING: Duration = Duration::from_secs(5);
 /// 止めてあったリクエストを届けてから、その続きを届けるまでの間隔。続きがキャンセルや切断のとき、
 /// 同時に届けると、サーバーがリクエストを実行するかどうかが動かすたびに変わる。
 const HEAD_START: Duration = Duration::from_millis(30);
+/// 捕まえたリクエストの残りを待つ上限。
+const REMAINDER_WAIT: Duration = Duration::from_millis(30);
 
 /// サーバーの待ち受ける場所。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Address {
     /// TCP のアドレス
     Tcp(SocketAddr),
@@ -63,7 +65,7 @@ impl Address {
 }
 
 /// 捕まえたリクエストに起こすこと。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Trap {
     /// [`Proxy::heal`] までサーバーに届けない。同じ接続の続きも止まるが、ほかの接続は通る
     Hold,
@@ -107,7 +109,7 @@ pub struct Proxy {
 }
 
 /// 1 つのノードとの通信の状態。
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Mode {
     /// 中継する
     #[default]
@@ -154,8 +156,10 @@ struct Link {
 /// 中継している 1 本の接続。
 ///
 /// フラグと `trap` の変化は、[`Link::state`] のロックを通して、ほかのスレッドに伝わる。
+/// 両方のロックを取るときは、デッドロックを避けるため、`state`、`trap` の順に取る。
 #[derive(Debug)]
 struct Connection {
+    /// 宛先のノードの番号
     node: usize,
     client: TcpStream,
     server: TcpStream,
@@ -230,9 +234,10 @@ impl Proxy {
     /// `node` へのリクエストだけを、[`Proxy::arm`] と同じく捕まえる。
     /// 同じリクエストを重ねて指定したときは、先の指定が残る。
     pub fn arm_node(&self, node: usize, nth: usize, trap: Trap) {
-        if let Some(node) = self.link.lock().nodes.get_mut(node) {
-            node.armed.entry(node.requests + nth).or_insert(trap);
+        if let Some(target) = self.link.lock().nodes.get_mut(node) {
+            target.armed.entry(target.requests + nth).or_insert(trap);
         }
+        // 応答のなかったバイト列の続きとみなして、次のリクエストを数え損ねないようにする。
         self.start_request();
     }
 
@@ -293,6 +298,7 @@ impl Drop for Proxy {
 }
 
 impl Link {
+    /// 状態をロックする。[`Proxy`] の `Drop` からも呼ぶので、ポイズニングではパニックしない。
     fn lock(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -320,8 +326,22 @@ impl Link {
         }
     }
 
-    /// `client` とサーバーの間を、どちらかが閉じるまで中継する。中継を始められなければ `None`。
-    fn relay(&self, client: TcpStream, node: usize) -> Option<()> {
+    /// `client` とサーバーの間を、どちらかが閉じるまで中継する。
+    /// 中継を始められなければ、`client` を閉じるだけである。
+    fn relay(&self, client: TcpStream, node: usize) {
+        let Some(connection) = self.connect(client, node) else { return };
+        // 応答は新しいスレッドで、リクエストはこのスレッドで中継する。
+        thread::scope(|scope| {
+            let replies = || self.pass_replies(&connection);
+            if thread::Builder::new().spawn_scoped(scope, replies).is_ok() {
+                self.pass_requests(&connection);
+            }
+        });
+    }
+
+    /// `client` のために `node` のサーバーへ接続し、故障を起こす相手に加える。
+    /// 通信を切ってあるときと、サーバーに接続できないときは `None`。
+    fn connect(&self, client: TcpStream, node: usize) -> Option<Arc<Connection>> {
         // ブラックホールの間は、サーバーに接続もしない。捕まえたリクエストは、まだない。
         let state = self.wait_until_passable(node, || false);
         if state.nodes[node].mode != Mode::Open {
@@ -340,25 +360,13 @@ impl Link {
             trap: None.into(),
             is_cut: false.into(),
         });
-        if !self.register(&connection) {
-            return None;
-        }
 
-        // 応答は新しいスレッドで、リクエストはこのスレッドで中継する。
-        thread::scope(|scope| {
-            thread::Builder::new().spawn_scoped(scope, || self.pass_replies(&connection)).ok()?;
-            self.pass_requests(&connection);
-            Some(())
-        })
-    }
-
-    /// `connection` を、故障を起こす相手に加える。
-    /// サーバーに接続している間に切られていたら `false`。
-    fn register(&self, connection: &Arc<Connection>) -> bool {
+        // 中継を終えた接続は、この機会に一覧から除く。
         let mut state = self.lock();
         state.connections.retain(|it| it.strong_count() > 0);
-        state.connections.push(Arc::downgrade(connection));
-        matches!(state.nodes[connection.node].mode, Mode::Open | Mode::Blackhole)
+        state.connections.push(Arc::downgrade(&connection));
+        // ロックを手放している間に通信を切られていたら、この接続も中継しない。
+        matches!(state.nodes[node].mode, Mode::Open | Mode::Blackhole).then_some(connection)
     }
 
     /// クライアントの送るものを、故障を起こしながら、サーバーに届ける。
@@ -387,6 +395,7 @@ impl Link {
 
     /// `bytes` がリクエストの始まりなら数え、捕まえたなら、起こすことを返す。
     fn note_request(&self, connection: &Connection, bytes: &[u8]) -> Option<Trap> {
+        // `is_mid_request` は `pass_replies` も書き換えるので、調べる前にロックを取る。
         let mut state = self.lock();
         // 空のバイト列は切断であり、リクエストには数えない。
         if bytes.is_empty() {
@@ -435,11 +444,13 @@ impl Link {
                 break;
             }
         }
+        // クライアントの側も切るので、読み取りで待っている `pass_requests` も終わる。
         connection.cut();
     }
 }
 
 impl Connection {
+    /// この接続で起こしている故障を、ロックして返す。
     fn trap(&self) -> MutexGuard<'_, Option<Trap>> {
         self.trap.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -467,7 +478,7 @@ impl Connection {
 
     /// HTTP/2 のヘッダーと本文のように、分けて書かれたリクエストの残りを、少しだけ待って読む。
     fn read_remainder(&self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.client.set_read_timeout(Some(HEAD_START))?;
+        self.client.set_read_timeout(Some(REMAINDER_WAIT))?;
         let length = (&self.client).read(buffer);
         self.client.set_read_timeout(None)?;
         length

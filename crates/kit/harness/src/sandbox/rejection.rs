@@ -9,7 +9,7 @@ const FLUSH: &[u8] = b"H\0\0\0\x04";
 const COM_QUERY: u8 = 3;
 
 /// サーバーに返させるエラー。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Rejection {
     /// やり直せば通るエラー。Redis の OOM、PostgreSQL の 40001、MySQL の 1205
     Transient,

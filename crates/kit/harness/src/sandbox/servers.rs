@@ -45,7 +45,7 @@ const ZOOKEEPER_JAR: &str = "/usr/share/java/zookeeper.jar";
 const CONDA_FORGE: &str = "/opt/conda-forge";
 
 /// サンドボックスの中で起動できるサーバー。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Product {
     /// [`Sandbox::start_etcd`] で起動する
     Etcd,
@@ -145,10 +145,13 @@ impl Sandbox {
             || (0..count).map(|_| self.reserve_port()).collect::<Result<Vec<_>>>();
         let peers = reserve_ports()?;
         let clients = reserve_ports()?;
+
         let name = |node: usize| format!("etcd-{}", node + 1);
         let url = |port: u16| format!("http://127.0.0.1:{port}");
         // どのノードにも、クラスターの全員を「名前=URL」の形で教える。
         let members: Vec<_> = (0..count).map(|it| name(it) + "=" + &url(peers[it])).collect();
+
+        // 過半数がそろうまでは応答しないので、すべてのノードを起動してから待つ。
         for node in 0..count {
             let peer = url(peers[node]);
             let client = url(clients[node]);
@@ -196,6 +199,9 @@ impl Sandbox {
     /// インストールされていないとき、`TMPDIR` にソケットを置けないとき、起動しないとき。
     pub fn start_postgres(&mut self) -> Result<()> {
         self.create_socket_directory(POSTGRES_SOCKETS)?;
+
+        // データのディレクトリを初期化する。パスワードなしで接続できるようにする(`-A trust`)。
+        // このパスは、`cleanup.rs` のスクリプトも `postmaster.pid` を探すのに使う。
         let data = "postgres/data";
         let mut initdb = unprivileged(self.command(Product::Postgres, "initdb")?);
         initdb.args(["-D", data, "-U", POSTGRES_USER, "-A", "trust", "-E", "UTF8"]);
@@ -215,6 +221,7 @@ impl Sandbox {
     pub fn start_postgres_replica(&mut self, port: u16) -> Result<()> {
         let data = "postgres/replica";
         let mut backup = unprivileged(self.command(Product::Postgres, "pg_basebackup")?);
+        // `-R` は、コピーをレプリカとして起動するための設定を書かせる。
         backup.args(["-D", data, "-U", POSTGRES_USER, "-R", "--checkpoint=fast", "--no-sync"]);
         backup.arg("-h").arg(self.directory().join(POSTGRES_SOCKETS));
         self.output("pg_basebackup", &mut backup)?;
@@ -243,13 +250,12 @@ impl Sandbox {
         let file = sockets.join("pgbouncer.ini");
         let sockets = sockets.display();
         let config = format!(
-            "[databases]\n{POSTGRES_USER} = host='{sockets}' port={POSTGRES_PORT} user={POSTGRES_USER}\n\
+            "[databases]\n\
+             {POSTGRES_USER} = host='{sockets}' port={POSTGRES_PORT} user={POSTGRES_USER}\n\
              [pgbouncer]\npool_mode = transaction\nauth_type = any\n\
              listen_port = {PGBOUNCER_PORT}\nunix_socket_dir = {sockets}\n"
         );
-        fs::write(&file, config)?;
-        // umask によらず、`NOBODY` でも読めるようにする。
-        fs::set_permissions(&file, Permissions::from_mode(0o644))?;
+        write_readable(&file, &config)?;
 
         let mut command = unprivileged(self.command(Product::Pgbouncer, "pgbouncer")?);
         command.arg(file);
@@ -305,9 +311,7 @@ impl Sandbox {
 
         // データのディレクトリを初期化する。MySQL は `test` を作らないので、そのときに作らせる。
         let setup = format!("{directory}/setup.sql");
-        fs::write(&setup, "CREATE DATABASE test;\n")?;
-        // umask によらず、`NOBODY` でも読めるようにする。
-        fs::set_permissions(&setup, Permissions::from_mode(0o644))?;
+        write_readable(Path::new(&setup), "CREATE DATABASE test;\n")?;
         let mut initialize = unprivileged(self.command(Product::Mysql, "mysqld")?);
         initialize.args(options).args(["--initialize-insecure", &format!("--init-file={setup}")]);
         self.output("mysqld", &mut initialize)?;
@@ -326,8 +330,9 @@ impl Sandbox {
     pub fn start_memcached(&mut self) -> Result<u16> {
         let mut command = self.command(Product::Memcached, "memcached")?;
         let port = self.reserve_port()?;
-        // -u は、root で起動したときにだけ働く。-vv がないと、ポートを開いても何も出力しない。
+        // `-U 0` で UDP を止める。`-u` は、root で起動したときにだけ働く。
         command.args(["-l", "127.0.0.1", "-p", &port.to_string(), "-U", "0", "-u", "nobody"]);
+        // ワーカースレッドは 1 つにする。`-vv` がないと、ポートを開いても何も出力しない。
         command.args(["-t", "1", "-vv"]);
         self.launch("memcached", command, ready_when_logged("server listening"))?;
         self.wait_until_ready()?;
@@ -488,29 +493,35 @@ impl Sandbox {
         Ok(command)
     }
 
-    /// データベースのユーザーだけが使えるディレクトリを作る。
+    /// サンドボックスの中に、データベースのユーザーだけが使えるディレクトリ `name` を作る。
+    /// サンドボックスがソケットを置けない場所にあれば、[`Error::BadDirectory`] になる。
     fn create_socket_directory(&self, name: &str) -> Result<PathBuf> {
-        // root なら、データベースは別のユーザーで動くので、
-        // 親のディレクトリを誰でも通れなければならない。
-        // モードの最下位のビットが、その他のユーザーの通る権限である。
-        let is_open = |it: &Path| it.metadata().is_ok_and(|it| it.permissions().mode() & 1 == 1);
-        let is_root = geteuid().is_root();
-        let is_reachable = !is_root || self.directory().ancestors().skip(1).all(is_open);
-        // パスは設定ファイルやオプションに埋めるので、区切りや引用符になる文字は使えない。
-        let path = self.directory().to_string_lossy();
-        if !is_reachable || path.len() > LONGEST_PATH || path.contains([',', '\'', '"', '\n']) {
+        if !self.can_hold_sockets() {
             return Err(Error::BadDirectory);
         }
 
         let sockets = self.directory().join(name);
         fs::create_dir(&sockets)?;
         fs::set_permissions(&sockets, Permissions::from_mode(0o700))?;
-        if is_root {
+        if geteuid().is_root() {
             // `NOBODY` が、サンドボックスを通り抜けて、このディレクトリだけを使えるようにする。
             fs::set_permissions(self.directory(), Permissions::from_mode(0o711))?;
             chown(&sockets, Some(NOBODY), Some(NOBODY))?;
         }
         Ok(sockets)
+    }
+
+    /// サンドボックスが、データベースのソケットを置ける場所にあるか。
+    fn can_hold_sockets(&self) -> bool {
+        // root なら、データベースは別のユーザーで動くので、
+        // 親のディレクトリを誰でも通れなければならない。
+        // モードの最下位のビットが、その他のユーザーの通る権限である。
+        let is_open = |dir: &Path| dir.metadata().is_ok_and(|it| it.permissions().mode() & 1 == 1);
+        let is_reachable =
+            !geteuid().is_root() || self.directory().ancestors().skip(1).all(is_open);
+        // パスは設定ファイルやオプションに埋めるので、区切りや引用符になる文字は使えない。
+        let path = self.directory().to_string_lossy();
+        is_reachable && path.len() <= LONGEST_PATH && !path.contains([',', '\'', '"', '\n'])
     }
 }
 
@@ -561,6 +572,12 @@ fn ask(port: u16, request: &str) -> io::Result<String> {
     Ok(response)
 }
 
+/// ファイルを書き、umask によらず、[`NOBODY`] でも読めるようにする。
+fn write_readable(path: &Path, text: &str) -> io::Result<()> {
+    fs::write(path, text)?;
+    fs::set_permissions(path, Permissions::from_mode(0o644))
+}
+
 /// root で動いているなら、`command` を [`NOBODY`] で動かす。
 fn unprivileged(mut command: Command) -> Command {
     if geteuid().is_root() {
@@ -576,12 +593,14 @@ fn unprivileged(mut command: Command) -> Command {
 #[must_use]
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    // `parent/*/bin` を名前の降順に並べる。PostgreSQL なら、新しいバージョンが先になる。
-    let bins_under = |parent: &str| {
-        // ないディレクトリや読めない項目は、インストールされていないものとして飛ばす。
-        let children = fs::read_dir(parent).into_iter().flatten().flatten();
-        children.map(|it| it.path().join("bin")).collect::<BTreeSet<_>>().into_iter().rev()
-    };
     let debian = bins_under("/usr/lib/postgresql").chain([PathBuf::from("/usr/sbin")]);
     std::env::split_paths(&path).chain(debian).chain(bins_under(CONDA_FORGE)).collect()
+}
+
+/// `parent/*/bin` を名前の降順に並べる。PostgreSQL なら、新しいバージョンが先になる。
+fn bins_under(parent: &str) -> impl Iterator<Item = PathBuf> {
+    // ないディレクトリや読めない項目は、インストールされていないものとして飛ばす。
+    let children = fs::read_dir(parent).into_iter().flatten().flatten();
+    let sorted: BTreeSet<_> = children.map(|it| it.path().join("bin")).collect();
+    sorted.into_iter().rev()
 }

@@ -122,8 +122,10 @@ impl Parent {
     /// 次のメッセージを、時間の上限なしで待つ。
     pub fn receive<T: DeserializeOwned>(&mut self) -> T {
         let mut line = String::new();
-        // 読めなければ `line` は空のままなので、次の行で終了する。
-        let _ = self.0.read_line(&mut line);
+        if self.0.read_line(&mut line).is_err() {
+            std::process::exit(1)
+        }
+        // 親がソケットを閉じたときは、`line` が空で JSON として読めないので、ここで終了する。
         serde_json::from_str(&line).unwrap_or_else(|_| std::process::exit(1))
     }
 

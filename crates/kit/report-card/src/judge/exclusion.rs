@@ -23,6 +23,7 @@ impl Judge<'_> {
             return None;
         }
 
+        // 故障のあとの猶予の間は、失ったことをまだ知らなくてもよい。
         let is_in_grace = self.grace(client, completed).is_some_and(|end| called < end);
         // 本人が解放していない区間(`outer`)の中で呼んだなら、この取得は再入である。
         let breach = match self.tenures.iter().rfind(|it| it.start < called && it.includes(grant)) {
@@ -33,9 +34,9 @@ impl Judge<'_> {
         };
 
         // どちらも自分の期限の中にいれば、マシンの遅れでは説明できない。
-        let term = holder.term_at(completed);
-        let is_firm = is_in_term && term.is_some();
-        Some(breach.citing([&holder.grant]).citing(term).firm_if(is_firm))
+        let promise = holder.term_at(completed);
+        let is_firm = is_in_term && promise.is_some();
+        Some(breach.citing([&holder.grant]).citing(promise).firm_if(is_firm))
     }
 
     /// `grant` までに、`holder` のロックは消されたのか、初めから効いていないのか、早く切れたのか。
@@ -44,14 +45,15 @@ impl Judge<'_> {
         let at = grant.completed;
         // 「直前」や「すぐに」とみなす長さ。lockcheck が取得を繰り返す、最長の間隔である。
         // 違反であることはもう決まっていて、この値は、破れ方の名前と証拠を選ぶだけである。
-        let moment = run.ttl() / 4;
+        let brief = run.ttl() / 4;
+        // 持ち主の取得から、`grant` を呼ぶまでに終わった行を調べる。
         let between = holder.start..grant.called;
         let mut rows = run.operations.iter().filter(|row| between.contains(&row.completed));
 
         // 最後に取得が拒否されたときには、ロックはまだあった。
-        // 消した操作は、そのあとか、`grant` の直前にある。
+        // 消した操作は、そのあとか、`grant` の直前にある。拒否がなければ、初めから疑う。
         let refusal = rows.clone().rfind(|row| row.is_refusal());
-        let just_before = grant.called.saturating_sub(moment);
+        let just_before = grant.called.saturating_sub(brief);
         let since = refusal.map_or(holder.start, |row| row.called).min(just_before);
         if let Some(culprit) = rows.rfind(|row| row.completed >= since && may_erase(row, holder)) {
             return Breach::new(Robbed, grant).citing([culprit]);
@@ -59,7 +61,7 @@ impl Judge<'_> {
 
         // 故障がないのに、すぐに、あるいは 1 度も拒否されずに取得できたなら、
         // ロックは初めから効いていない。
-        let is_sudden = at < holder.start + moment || (refusal.is_none() && !grant.waits());
+        let is_sudden = at < holder.start + brief || (refusal.is_none() && !grant.waits());
         let is_hurt =
             run.faults_on(holder.client).any(|fault| (holder.start..at).contains(&fault.called));
         if is_sudden && !is_hurt {

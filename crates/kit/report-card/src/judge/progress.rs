@@ -180,6 +180,7 @@ impl Judge<'_> {
                 grants.clear();
             }
         }
+        // 残った取得のうち、いちばん新しいものを返す。
         grants.pop()
     }
 

@@ -79,8 +79,10 @@ fn earliest_grant(run: &Run, grant: &Operation, earlier: &[Tenure]) -> u64 {
 fn expected_end(run: &Run, client: Client, grant: &Operation, since: u64) -> u64 {
     // 故障の間は延長が届かないので、直ってから TTL の間は、そのせいで失効しうる。
     let mut faults = run.faults_on(client).filter(|it| it.completed + run.ttl() > since);
+    // ロックを失ってもよい故障のうち、最初のものが始まった時刻
     let disturbed = faults.find(|it| !must_survive(run, it)).map_or(NEVER, |it| it.called);
     match run.ready.kind {
+        // ウォッチドッグかセッションが保つロックは、故障まで続く。
         Kind::Auto | Kind::Session => disturbed,
         // 応答の前に故障があれば、どれだけ遅れて届いた応答かが分からない。
         // 送った時刻より先は、見込まない。

@@ -44,7 +44,7 @@ impl Setup {
         self.ttl * 3 / 10
     }
 
-    /// 本の話の、`lane` が受け持つ 1 箱の注文。
+    /// 本の話の、`lane` が受け持つ 1 箱の注文。同じ ID は、同じ注文を表す。
     /// A は 3 個、B は 5 個で、検品にはリース期間の 2 割かかる。
     pub const fn order(self, lane: Lane) -> Order {
         let (id, quantity) = match lane {
@@ -81,8 +81,13 @@ impl Lane {
 
     /// 文と図の中での呼び名。
     pub fn label(self) -> &'static str {
-        // `Lane::ALL` と同じ順に並べる。
-        ["A", "A'", "B", "C", "管理者"][self as usize]
+        match self {
+            Lane::A => "A",
+            Lane::Twin => "A'",
+            Lane::B => "B",
+            Lane::C => "C",
+            Lane::Admin => "管理者",
+        }
     }
 }
 

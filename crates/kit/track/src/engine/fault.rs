@@ -81,14 +81,20 @@ impl Fault {
 impl World {
     /// `next` の代わりに起こせる、`fault` の手を `moves` に足す。
     pub fn inject(&self, fault: Fault, next: Move, moves: &mut Vec<Move>) {
+        let Move::Call(lane, _) = next else { return };
         // 管理者の補充は、やり直すと二重になるので、故障させない。
-        let Move::Call(lane @ (Lane::A | Lane::Twin | Lane::B | Lane::C), _) = next else { return };
+        if lane == Lane::Admin {
+            return;
+        }
         let Some((call, _)) = self.next_call(lane) else { return };
+
+        // ワーカーと通信に入れる故障。この呼び出しに入れられない故障は、何も足さない。
         let sent = |delivery| Move::Call(lane, delivery);
         match fault {
             Fault::LongPause | Fault::Pause => moves.push(Move::Pause(lane)),
             // 外から見えない呼び出しの前で落ちるのは、次の通信の前で落ちるのと同じである。
             Fault::Crash if call.is_message() => {
+                // 注文が同じワーカーに届き直す場合と、空いているワーカーに届く場合を試す。
                 moves.push(Move::Crash(lane, Some(lane)));
                 if let Some(spare) = self.spare_lane() {
                     moves.push(Move::Crash(lane, Some(spare)));
@@ -106,12 +112,12 @@ impl World {
             Fault::LoseReply(target) if target.includes(call) => {
                 moves.push(sent(Delivery::ReplyLost));
             }
-            // 残りは、サーバーに入れる故障である。条件に合わなかった故障は、何も足さない。
-            _ => {
-                if let Some(role) = server_of(call) {
-                    self.inject_at_server(fault, lane, role, moves);
-                }
-            }
+            _ => {}
+        }
+
+        // 残りの種類の故障は、宛先がサーバーのときだけ入れられる。
+        if let Some(role) = server_of(call) {
+            self.inject_at_server(fault, lane, role, moves);
         }
     }
 
@@ -126,10 +132,11 @@ impl World {
             (Fault::PowerCut, _) => {
                 moves.push(Move::Restart(Restart::of(role, Loss::Unsynced)));
             }
-            // 1 箱の検品は、半分にしたリース期間の 4 割も超えてはならない。
+            // 縮めたリースでも検品を終えられるように、1 箱の検品が、
+            // 半分にしたリース期間の 4 割(元の 5 分の 1)に収まるときだけ入れる。
             (Fault::ShortenLease, Role::Lock) if self.longest_box() <= self.setup.ttl / 5 => {
-                let mut restart = Restart::of(Role::Lock, Loss::Nothing);
-                restart.ttl = Some(self.setup.ttl / 2);
+                let restart =
+                    Restart { ttl: Some(self.setup.ttl / 2), ..Restart::of(role, Loss::Nothing) };
                 moves.push(Move::Restart(restart));
             }
             (Fault::Interrupt, _) => {
@@ -168,7 +175,7 @@ impl World {
         moves.extend((0..self.held().len()).map(Move::Land));
     }
 
-    /// まだ終わっていない注文の、いちばん長い 1 箱の検品。
+    /// まだ終わっていない注文の、いちばん長い 1 箱の検品。注文がなければ 0。
     fn longest_box(&self) -> Ms {
         let started = self.workers.iter().flatten().map(|worker| worker.order);
         let orders = started.chain(self.queue.iter().map(|job| job.order));

@@ -6,7 +6,7 @@ use super::event::Lane;
 use crate::protocol::{Ms, Token};
 
 /// どの実行でも成り立ってほしいこと。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Property {
     /// 最後の在庫と出荷が、注文と合う
     Books,
@@ -66,7 +66,7 @@ impl Properties {
 }
 
 /// 1 つの出来事について、モニターが見つけたこと。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Finding {
     /// 害が起きた
     Harm(Harm),
@@ -88,7 +88,7 @@ impl Finding {
 }
 
 /// プログラムを使う側から見える害。在庫と出荷の単位は個である。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Harm {
     /// 最後の在庫が、注文の合計と合わない
@@ -182,7 +182,7 @@ impl fmt::Display for Harm {
 }
 
 /// 害を防いだ働き。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Defence {
     /// 新しい持ち主が書いたあとで、古い書き込みを拒否した
     Fenced,

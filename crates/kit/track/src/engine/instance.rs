@@ -84,7 +84,7 @@ pub trait Instance {
 }
 
 /// プロセスに送るシグナル。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Signal {
     Stop,

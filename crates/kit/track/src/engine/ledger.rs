@@ -19,7 +19,7 @@ pub(super) struct Ledger {
 struct Entry {
     order: Order,
     /// この注文が届いた時点の [`Ledger::supply`]
-    supply: u64,
+    supply_at_arrival: u64,
     /// ここまでに出荷した個数
     shipped: u64,
     /// キャンセルしたなら、それまでに届いていた注文の数
@@ -30,7 +30,7 @@ impl Ledger {
     /// まだ注文の届いていない帳簿。
     pub(super) const NEW: Ledger = Ledger { supply: INITIAL_STOCK, entries: Vec::new() };
 
-    /// `shipped` は、`event` の注文をここまでに出荷した個数である。
+    /// `event` を記帳する。`shipped` は、`event` の注文をここまでに出荷した個数である。
     /// 帳簿が壊れたら、どう壊れたかを述べる。
     pub(super) fn observe(&mut self, event: &Event, shipped: u64) -> Option<String> {
         if let What::Audited(stock) = event.what {
@@ -63,7 +63,7 @@ impl Ledger {
         if known.is_none() {
             self.entries.push(Entry {
                 order,
-                supply: self.supply,
+                supply_at_arrival: self.supply,
                 shipped,
                 arrived_at_refusal: None,
             });
@@ -113,7 +113,8 @@ impl Ledger {
         for entry in &self.entries {
             // キャンセルのあとで届いた注文は、キャンセルの理由にならないので数えない。
             let Some(arrived) = entry.arrived_at_refusal else { continue };
-            let least = entry.supply.saturating_sub(total_shipped(&self.entries[..arrived]));
+            let least =
+                entry.supply_at_arrival.saturating_sub(total_shipped(&self.entries[..arrived]));
             let Order { id, quantity, .. } = entry.order;
             if least >= quantity {
                 return Some(format!(

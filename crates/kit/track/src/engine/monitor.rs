@@ -32,7 +32,7 @@ pub struct Monitor {
     promised: Option<Lease>,
     /// 最後に取得を拒否した時刻
     refused_at: Ms,
-    /// そのあとで、解放があったか
+    /// `refused_at` のあとで、解放があったか
     is_vacated: bool,
     /// 成功した取得。古い順に並ぶ
     grants: Vec<(Lane, Token)>,
@@ -110,7 +110,9 @@ impl Monitor {
     pub fn new(setup: Setup) -> Monitor {
         let store = Store {
             stock: INITIAL_STOCK,
+            // まだトークンを見ていない。「分からない」を表す `None` とは区別する。
             max: Some(0),
+            // 初めの在庫は、管理者が書いたものとする。
             writer: Lane::Admin,
             newest_written: None,
             applied: Vec::new(),
@@ -219,6 +221,7 @@ impl Monitor {
 
     /// キャンセルの帳簿をつけていれば、そちらにも `event` を記帳する。
     fn update_ledger(&mut self, event: &Event, found: &mut Vec<Finding>) {
+        // 注文のない出来事では、`Ledger` は個数を使わない。
         let shipped = self.tally(event).map_or(0, |tally| tally.shipped);
         if let Some(ledger) = &mut self.ledger
             && let Some(sentence) = ledger.observe(event, shipped)
@@ -302,6 +305,7 @@ impl Monitor {
 
     /// 呼び出しが仕様に合うかを調べ、応答があれば、その相手ごとに控える。
     fn exchange(&mut self, event: &Event, exchange: Exchange, found: &mut Vec<Finding>) {
+        // すぐに届く以外の届き方は、どれも故障である。
         self.has_faults |= exchange.delivery != Delivery::Prompt;
 
         // 滞っていたリクエストは、送ったときに調べてある。
@@ -370,11 +374,12 @@ impl Monitor {
     ) {
         let Event { at, lane, .. } = *event;
         match (request, reply) {
+            // 取得か延長が成功した。
             (_, Reply::Granted { token, left }) => {
                 let lease = Lease { lane, token, expiry: self.expiry_after(at, left) };
-                // `is_renewal` と `grant` は前のリースと比べるので、`lend` より先に呼ぶ。
+                // `is_renewal` と `record_grant` は前のリースと比べるので、`lend` より先に呼ぶ。
                 if !self.is_renewal(at, request, token) {
-                    self.grant(at, lease, found);
+                    self.record_grant(at, lease, found);
                 }
                 self.lend(lease);
                 self.client(lane).expiry = Some(lease.expiry);
@@ -386,14 +391,14 @@ impl Monitor {
                     self.grants.push((lane, token));
                     self.lend(lease);
                 }
-                // 使用中なのが自分の保持なら、その期限も分かる。
+                // 使用中なのが自分の保持なら、その期限も分かる。残りの 0 は、期限を示さない。
                 if self.grant_of(lane, token).is_some() && left > 0 {
                     self.client(lane).expiry = Some(lease.expiry);
                 }
-                self.refuse(at, found);
+                self.record_refusal(at, found);
             }
-            (Request::Acquire { .. }, Reply::Refused) => self.refuse(at, found),
-            (Request::Release { token, .. }, Reply::Ok) => self.release(lane, token),
+            (Request::Acquire { .. }, Reply::Refused) => self.record_refusal(at, found),
+            (Request::Release { token, .. }, Reply::Ok) => self.record_release(lane, token),
             _ => {}
         }
     }
@@ -412,7 +417,7 @@ impl Monitor {
     }
 
     /// 成功した解放を控える。持ち主でないものの解放では、持ち主への保証は残る。
-    fn release(&mut self, lane: Lane, token: Token) {
+    fn record_release(&mut self, lane: Lane, token: Token) {
         self.recorded = None;
         self.is_vacated = true;
         self.promised.take_if(|lease| lease.lane == lane && lease.token == token);
@@ -429,7 +434,7 @@ impl Monitor {
     }
 
     /// 新しい保持を控える。前の保持と重なるか、トークンが増えていなければ、害である。
-    fn grant(&mut self, now: Ms, lease: Lease, found: &mut Vec<Finding>) {
+    fn record_grant(&mut self, now: Ms, lease: Lease, found: &mut Vec<Finding>) {
         let Lease { lane, token, .. } = lease;
         if let Some(previous) = self.promised
             && now < previous.expiry
@@ -447,7 +452,7 @@ impl Monitor {
     }
 
     /// 取得の拒否は、ふつうは順番待ちにすぎない。そうでない 2 つの場合を見分ける。
-    fn refuse(&mut self, now: Ms, found: &mut Vec<Finding>) {
+    fn record_refusal(&mut self, now: Ms, found: &mut Vec<Finding>) {
         self.refused_at = now;
         self.is_vacated = false;
         let Some(Lease { lane, expiry, .. }) = self.promised else { return };
@@ -468,6 +473,8 @@ impl Monitor {
         let Some(tally) = self.tally(event) else { return };
         tally.inspected += 1;
         let end = at + tally.order.inspection;
+
+        // 検品が、自分のリースのうちに終わるかを調べる。
         let Client { expiry, is_excused, .. } = *self.client(lane);
         let is_overrun = expiry.is_none_or(|expiry| expiry < end);
         match expiry {
@@ -529,7 +536,7 @@ impl Monitor {
                         return;
                     }
                 }
-                self.accept(event, token, value, found);
+                self.record_write(event, token, value, found);
             }
             _ => {}
         }
@@ -552,7 +559,7 @@ impl Monitor {
     }
 
     /// 受理された書き込みを控える。新しい保持がもう書いていれば、害である。
-    fn accept(
+    fn record_write(
         &mut self,
         event: &Event,
         token: Option<Token>,
@@ -560,6 +567,7 @@ impl Monitor {
         found: &mut Vec<Finding>,
     ) {
         let grant = token.and_then(|token| self.grant_of(event.lane, token));
+        // どの保持のものでもない書き込み(`None`)は、どの保持よりも古いものとして扱う。
         if grant < self.store.newest_written {
             found.push(Finding::Harm(Harm::Overwritten));
         }
@@ -582,6 +590,7 @@ impl Monitor {
         let next = self.store.stock.saturating_sub(due);
         let expected = self.right_stock();
         if actual > next {
+            // 在庫が多すぎるのは、直前の書き手の引いた分を消したからである。
             let victim = self.store.writer;
             let lost = actual - next;
             found.push(Finding::Harm(Harm::LostUpdate { actual, expected, victim, lost }));

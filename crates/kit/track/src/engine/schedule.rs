@@ -63,6 +63,7 @@ impl World {
         // 前の注文を処理しているワーカーには、それを終えるまで次の注文を渡さない。
         let startable = self.queue.iter().filter(|job| self.workers[job.lane as usize].is_none());
         let starts = startable.map(|job| (job.at, job.lane, Move::Start(job.lane, job.order)));
+        // `min_by_key` は、同じ時刻なら先にあるものを選ぶ。
         calls.chain(starts).min_by_key(|(at, ..)| *at)
     }
 

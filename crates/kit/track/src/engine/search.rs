@@ -99,6 +99,7 @@ struct Explorer<'a> {
 impl Explorer<'_> {
     /// `world` から先の、故障をあと `left` 個まで入れる実行をすべて試す。
     fn visit(&mut self, mut world: World, left: usize) {
+        // 毎手の終わりに空になるので、同じ `Vec` を使い回す。
         let mut branches = Vec::new();
         while let Some(next) = world.next_move() {
             // `next` の代わりに起こせる手を集める。

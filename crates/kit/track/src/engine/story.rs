@@ -13,9 +13,11 @@ const MOST_ROWS: usize = 48;
 const FEW_BOXES: u64 = 4;
 /// 時刻とレーンの欄の幅。出来事でない行は、これだけ下げる。
 const INDENT: usize = 16;
+/// 呼び出しの欄の幅。応答の矢印を、縦にそろえる。
+const CALL_WIDTH: usize = 18;
 
 /// 1 回の実行の記録。設定と注文と手があれば、同じ実行を繰り返せる。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Story {
     /// 何を試したか
     pub title: String,
@@ -56,21 +58,23 @@ impl Story {
     /// 時系列を、1 つの出来事につき 1 行で書く。
     /// `note` は、矢印で指す出来事の添字と、添える文である。
     pub fn transcript(&self, note: Option<(usize, &str)>) -> String {
-        let noted = note.map(|(index, _)| index);
-        let shown = self.worth_showing(noted);
+        let noted_index = note.map(|(index, _)| index);
+        let shown = self.worth_showing(noted_index);
         // 上限を超えたら、上限の 4 分の 1 を初めから、残りを終わりから見せて、間を省く。
         // 上限を超えなければ、この範囲は空になる。
         let skipped = MOST_ROWS / 4..shown.len().saturating_sub(MOST_ROWS * 3 / 4);
+
+        // `row` は見せる行の中での位置、`index` は `events` の中での位置である。
         let mut text = format!("{}\n\n", self.title);
         for (row, index) in shown.into_iter().enumerate() {
             // 矢印で指す出来事は、省く範囲にあっても見せる。
-            if !skipped.contains(&row) || noted == Some(index) {
+            if !skipped.contains(&row) || noted_index == Some(index) {
                 text += &format!("{}\n", self.events[index]);
             } else if row == skipped.start {
                 text += &format!("{:INDENT$}(途中を省く)\n", "");
             }
-            if let Some((at, sentence)) = note
-                && at == index
+            if let Some((target, sentence)) = note
+                && target == index
             {
                 text += &format!("{:INDENT$}↑ {sentence}\n", "");
             }
@@ -79,7 +83,8 @@ impl Story {
     }
 
     /// 見せる出来事の添字。拒否され続ける取得は、最初の 1 回だけにする。
-    fn worth_showing(&self, noted: Option<usize>) -> Vec<usize> {
+    /// 矢印で指す `noted_index` の出来事は、必ず含める。
+    fn worth_showing(&self, noted_index: Option<usize>) -> Vec<usize> {
         let mut shown = Vec::new();
         // レーンごとの、直前の通信が、拒否された取得だったか。
         let mut is_waiting = [false; Lane::ALL.len()];
@@ -91,6 +96,7 @@ impl Story {
                     next.is_some_and(|it| it.lane == event.lane && it.what == What::Paused)
                 }
                 What::Exchanged(Exchange { call: Call::Inspect, .. }) => !self.is_amid_boxes(index),
+                // 通信は、拒否された取得が続くときの、2 回目からを省く。
                 What::Exchanged(exchange) => {
                     let was_waiting = is_waiting[event.lane as usize];
                     is_waiting[event.lane as usize] = exchange.is_turned_away();
@@ -105,7 +111,7 @@ impl Story {
             // 実行がどこで終わったかが分かるように、最後の呼び出しは省かない。
             let is_last_exchange =
                 index + 1 == self.events.len() && matches!(event.what, What::Exchanged(_));
-            if is_shown || is_last_exchange || noted == Some(index) {
+            if is_shown || is_last_exchange || noted_index == Some(index) {
                 shown.push(index);
             }
         }
@@ -145,8 +151,7 @@ impl fmt::Display for Event {
             What::Finished => write!(f, "(注文を終える)"),
             What::Restarted(restart) => write!(f, "({restart})"),
             What::ClockStepped(_, by) => write!(f, "(時計が {by:+} ミリ秒飛ぶ)"),
-            // 呼び出しの行(`Exchange`)と、矢印の位置をそろえる。
-            What::Audited(stock) => write!(f, "{:18} → VALUE {stock}", "READ"),
+            What::Audited(stock) => write!(f, "{:CALL_WIDTH$} → VALUE {stock}", "READ"),
             What::Overdue | What::Failed(_) => write!(f, "(実行を打ち切る)"),
         }
     }
@@ -158,8 +163,7 @@ impl fmt::Display for Exchange {
         if self.call == Call::Inspect {
             return write!(f, "{}", self.call);
         }
-        // 応答の矢印が縦にそろうように、呼び出しの欄の幅を決めておく。
-        write!(f, "{:18}", self.call.to_string())?;
+        write!(f, "{:CALL_WIDTH$}", self.call.to_string())?;
         if let Some(reply) = self.reply {
             write!(f, " → {reply}")?;
         }

@@ -18,8 +18,9 @@ pub struct World {
     pub(super) now: Ms,
     /// 添字は `role as usize`
     servers: [Part; 2],
-    /// いまのリース期間の設定
+    /// いまのリース期間の設定。再起動で変えると、`setup.ttl` と違う値になる
     ttl: Ms,
+    /// ロックサーバーの時計。進む速さは、`setup.lock_clock` が決める
     lock_clock: LocalClock,
     /// 添字は `lane as usize`
     pub(super) workers: [Option<Worker>; Lane::ALL.len()],
@@ -31,8 +32,8 @@ pub struct World {
     held: Vec<Message>,
     /// 最後に動いたプロセス。時間が過ぎたあとは `None`
     pub(super) turn: Option<Lane>,
-    /// `io.unique` に渡した最後の数
-    random: u64,
+    /// `io.unique`([`Call::Random`])に返した最後の数。実行を再現できるよう、連番にする
+    last_unique: u64,
     pub(super) monitor: Monitor,
     /// ここまでに破れた性質
     broken: Properties,
@@ -43,6 +44,7 @@ pub struct World {
 /// 注文を処理しているワーカー。
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Worker {
+    /// 読者のコードの状態。最後の出力が、次の呼び出しである
     part: Part,
     pub(super) order: Order,
     clock: LocalClock,
@@ -108,6 +110,7 @@ impl World {
         World {
             setup,
             now: 0,
+            // `Role` の宣言と同じ順に並べる。
             servers: [boot(Role::Lock), boot(Role::Store)],
             ttl: setup.ttl,
             lock_clock: LocalClock::starting(0),
@@ -116,7 +119,7 @@ impl World {
             queue: jobs.to_vec(),
             held: Vec::new(),
             turn: None,
-            random: 0,
+            last_unique: 0,
             monitor: Monitor::new(setup),
             broken: Properties::default(),
             is_over: false,
@@ -164,19 +167,19 @@ impl World {
     /// `chosen` を実行し、起きたことを `events` に足す。
     pub fn play(&mut self, parts: &mut Parts, chosen: Move, events: &mut Vec<Event>) {
         if !self.is_over {
-            Turn { world: self, parts, events }.play(chosen);
+            Executor { world: self, parts, events }.play(chosen);
         }
     }
 }
 
 /// 1 手の実行。筋書きはどの手でも書けるので、いまの状態で起こせない手は、何もせずに戻る。
-struct Turn<'a, 'p> {
+struct Executor<'a, 'p> {
     world: &'a mut World,
     parts: &'a mut Parts<'p>,
     events: &'a mut Vec<Event>,
 }
 
-impl Turn<'_, '_> {
+impl Executor<'_, '_> {
     /// `chosen` を、その種類の規則に振り分ける。
     fn play(&mut self, chosen: Move) {
         match chosen {
@@ -202,7 +205,7 @@ impl Turn<'_, '_> {
     }
 
     /// `lane` がいま処理している注文の出来事を記録する。
-    fn note(&mut self, lane: Lane, what: What) {
+    fn record_for(&mut self, lane: Lane, what: What) {
         let order = self.worker(lane).map(|worker| worker.order);
         self.record(Event { at: self.world.now, lane, order, what });
     }
@@ -220,7 +223,7 @@ impl Turn<'_, '_> {
     /// `what` を最後の出来事にして、実行を終える。
     fn end(&mut self, lane: Lane, what: What) {
         if !self.world.is_over {
-            self.note(lane, what);
+            self.record_for(lane, what);
             self.world.is_over = true;
         }
     }
@@ -250,8 +253,8 @@ impl Turn<'_, '_> {
         });
         self.world.conditions[lane as usize] = Condition::Running;
         self.world.turn = Some(lane);
-        self.note(lane, What::Started);
-        self.skip_unseen_calls(lane);
+        self.record_for(lane, What::Started);
+        self.advance_to_visible_call(lane);
     }
 
     /// `lane` のワーカーに、次の呼び出しをさせる。
@@ -262,15 +265,17 @@ impl Turn<'_, '_> {
             return;
         }
         self.world.turn = Some(lane);
-        // 最後の検品や待ちを終えたワーカーには、呼び出しがない。`skip_unseen_calls` が片づける。
+        // 最後の検品や待ちを終えたワーカーには、呼び出しがない。
+        // そのワーカーは、`advance_to_visible_call` が片づける。
         if let Some((call, _)) = self.world.next_call(lane) {
             self.perform(lane, call, delivery);
         }
-        self.skip_unseen_calls(lane);
+        self.advance_to_visible_call(lane);
     }
 
     /// ほかから見えない呼び出しは、どの順で起きても同じなので、手にせずに済ませる。
-    fn skip_unseen_calls(&mut self, lane: Lane) {
+    /// そのあとに呼び出しが残っていなければ、ワーカーを片づける。
+    fn advance_to_visible_call(&mut self, lane: Lane) {
         // 眠り続けるワーカーでも戻れるように、回数を区切る。続きは、次の手で進める。
         for _ in 0..LONGEST_BURST {
             match self.world.next_call(lane) {
@@ -278,7 +283,10 @@ impl Turn<'_, '_> {
                     self.perform(lane, call, Delivery::Prompt);
                 }
                 Some(_) => return,
-                None => return self.finish(lane),
+                None => {
+                    self.finish(lane);
+                    return;
+                }
             }
         }
     }
@@ -288,23 +296,26 @@ impl Turn<'_, '_> {
         // 途中で世界のほかの部分も変えるので、ワーカーはコピーを進めて、最後に書き戻す。
         let Some(mut worker) = self.worker(lane).cloned() else { return };
         let World { now, setup, .. } = *self.world;
+
+        // 答えと、それを得るまでにかかる時間を求める。
         let (answer, duration) = match call {
             Call::Sleep(duration) => (Some(Reply::Ok), duration),
             Call::Random => {
-                self.world.random += 1;
-                (Some(Reply::Value(self.world.random)), 0)
+                self.world.last_unique += 1;
+                (Some(Reply::Value(self.world.last_unique)), 0)
             }
             Call::Now => {
                 let reading = Reply::Value(worker.clock.read(now, setup.worker_clock));
-                self.note_local_call(lane, call, reading);
+                self.record_local_call(lane, call, reading);
                 (Some(reading), 0)
             }
             Call::Inspect => {
-                self.note_local_call(lane, call, Reply::Ok);
+                self.record_local_call(lane, call, Reply::Ok);
                 (Some(Reply::Ok), worker.order.inspection)
             }
             Call::Ask(_) | Call::Ship { .. } => self.communicate(&mut worker, lane, call, delivery),
         };
+
         // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、
         // あとで渡すのと変わらない。
         if !self.world.is_over {
@@ -331,6 +342,7 @@ impl Turn<'_, '_> {
 
         // 自分のリースだと気づいたワーカーは待たない。続けて拒否されたなら、気づいていない。
         let may_notice = !worker.was_refused && self.world.monitor.is_own_lease(now, lane);
+        // `may_notice` は前回の結果を見るので、そのあとで更新する。
         worker.was_refused = exchange.is_turned_away();
         worker.is_waiting = worker.was_refused && !may_notice;
 
@@ -343,9 +355,9 @@ impl Turn<'_, '_> {
     }
 
     /// ネットワークを通らない呼び出しと、その答え `reply` を、出来事にする。
-    fn note_local_call(&mut self, lane: Lane, call: Call, reply: Reply) {
+    fn record_local_call(&mut self, lane: Lane, call: Call, reply: Reply) {
         let exchange = Exchange { call, reply: Some(reply), delivery: Delivery::Prompt };
-        self.note(lane, What::Exchanged(exchange));
+        self.record_for(lane, What::Exchanged(exchange));
     }
 
     /// 次の呼び出しのないワーカーを片づける。検品や待ちの途中なら、それが終わってからにする。
@@ -358,7 +370,7 @@ impl Turn<'_, '_> {
         if wake > self.world.now {
             return;
         }
-        self.note(lane, What::Finished);
+        self.record_for(lane, What::Finished);
         self.remove(lane);
         // 止まっている間に、ほかの注文が先に終わった。
         for condition in &mut self.world.conditions {
@@ -403,16 +415,16 @@ impl Turn<'_, '_> {
         }
 
         // 相手に実行させる。届かなければ、応答はない。
-        let result = match (call, delivery) {
-            (_, Delivery::Dropped | Delivery::Held) => Ok(None),
-            (Call::Ask(request), _) => self.serve(request).map(Some),
+        let result = match call {
+            _ if !delivery.arrives() => Ok(None),
+            Call::Ask(request) => self.serve(request).map(Some),
             // 倉庫はいつも成功を返す。何個を出荷したかは、モニターが数える。
             _ => Ok(Some(Reply::Ok)),
         };
-        let reply = match (&result, delivery) {
-            // 途中で落ちるサーバーは、実行しても応答を返せない。
-            (Err(_), _) | (_, Delivery::Interrupted(_)) => None,
-            (Ok(reply), _) => *reply,
+        let reply = match result {
+            Ok(reply) if !matches!(delivery, Delivery::Interrupted(_)) => reply,
+            // 失敗したサーバーと、途中で落ちるサーバーは、応答を返せない。
+            _ => None,
         };
 
         // 通信を先に記録する。サーバーの失敗や再起動は、そのあとの出来事にする。
@@ -466,7 +478,7 @@ impl Turn<'_, '_> {
             self.world.conditions[lane as usize] = Condition::Paused;
             self.world.turn = Some(lane);
             self.signal(lane, Signal::Stop);
-            self.note(lane, What::Paused);
+            self.record_for(lane, What::Paused);
         }
     }
 
@@ -476,7 +488,7 @@ impl Turn<'_, '_> {
             self.world.conditions[lane as usize] = Condition::Running;
             self.world.turn = Some(lane);
             self.signal(lane, Signal::Continue);
-            self.note(lane, What::Resumed);
+            self.record_for(lane, What::Resumed);
         }
     }
 
@@ -496,7 +508,7 @@ impl Turn<'_, '_> {
             return;
         }
         // 出来事にも再配信にも注文が要るので、ワーカーを除くのは最後にする。
-        self.note(lane, What::Crashed);
+        self.record_for(lane, What::Crashed);
         if let Some(heir) = heir
             && let Some(&mut Worker { order, .. }) = self.worker(lane)
         {
@@ -518,10 +530,12 @@ impl Turn<'_, '_> {
     /// サーバーを落とし、ディスクに残った記録から起動し直す。
     fn restart(&mut self, restart: Restart) {
         let role = restart.role;
-        self.note(Lane::Admin, What::Restarted(restart));
+        // サーバーにはレーンがないので、管理者の出来事にする。
+        self.record_for(Lane::Admin, What::Restarted(restart));
         let world = &mut *self.world;
         if role == Role::Lock {
             world.ttl = restart.ttl.unwrap_or(world.ttl);
+            // 起動し直したプロセスの時計は、0 から進む。
             world.lock_clock = LocalClock::starting(world.now);
         }
         let server = &mut world.servers[role as usize];
@@ -543,6 +557,7 @@ impl Turn<'_, '_> {
         let lane = match clock {
             Clock::Lock => {
                 self.world.lock_clock.stepped += by;
+                // サーバーにはレーンがないので、管理者の出来事にする。
                 Lane::Admin
             }
             Clock::Worker(lane) => {
@@ -551,7 +566,7 @@ impl Turn<'_, '_> {
                 lane
             }
         };
-        self.note(lane, What::ClockStepped(clock, by));
+        self.record_for(lane, What::ClockStepped(clock, by));
     }
 
     /// 最後の在庫を読んで、実行を終える。注文との突き合わせは、モニターが行う。
@@ -566,7 +581,7 @@ impl Turn<'_, '_> {
 }
 
 impl Worker {
-    /// いまの呼び出しに、`duration` だけかかる。
+    /// いまの呼び出しにかかる `duration` だけ、次の呼び出しを遅らせる。
     fn occupy(&mut self, now: Ms, mut duration: Ms, setup: Setup) {
         self.burst += 1;
         // 待たずに回り続けるワーカーには、リース期間の 1 割を使わせて、時刻を進める。

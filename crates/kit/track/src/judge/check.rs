@@ -16,7 +16,7 @@ const MOST_RUNS: usize = 150_000;
 const WALKS: usize = 400;
 
 /// 合格した判定が試したこと。表示すると、それを述べる文になる。
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Coverage {
     /// サーバーだけに送った、リクエストの列の数
     pub sequences: usize,
@@ -117,14 +117,20 @@ impl Step {
                 }
             }
         }
+        coverage.faults = self.fault_labels();
+        Ok(())
+    }
 
-        // 違う故障が同じ名前を持つことがあるので、重複を除いて、現れた順に並べる。
+    /// 探索で入れる故障の名前。
+    /// 違う故障が同じ名前を持つことがあるので、重複を除いて、現れた順に並べる。
+    fn fault_labels(&self) -> Vec<&'static str> {
+        let mut labels = Vec::new();
         for fault in self.trials.iter().flat_map(|trial| trial.faults) {
-            if !coverage.faults.contains(&fault.label()) {
-                coverage.faults.push(fault.label());
+            if !labels.contains(&fault.label()) {
+                labels.push(fault.label());
             }
         }
-        Ok(())
+        labels
     }
 
     /// `subject` を、このステップの規則と性質に照らすもの。
@@ -148,7 +154,7 @@ pub fn assert_passes(subject: &dyn Subject, last: usize) {
 }
 
 /// [`explore`] が試した範囲。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Explored {
     /// 試した実行の数
     pub runs: usize,

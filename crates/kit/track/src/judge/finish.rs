@@ -47,6 +47,13 @@ const ATTACKS: [Attack; 10] = [
     LoseReply(Verb::Ship),
 ];
 
+/// ワーカーと、それに渡す注文。
+#[derive(Clone, Copy)]
+struct Assignment {
+    lane: Lane,
+    order: Order,
+}
+
 /// 故障の中で 30 件の注文を処理する。同じ `seed` なら、同じ注文に同じ故障を入れる。
 pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
     let mut random = Random(seed);
@@ -55,26 +62,25 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
     random.shuffle(&mut attacks);
     let mut last_id = 0;
     for attack in attacks {
-        // 3 人の役割と注文を決める。`orders` の各注文は、`lanes` の同じ位置のワーカーに渡す。
+        // 3 人の順番を決め、それぞれに新しい ID の注文を用意する。
         let mut lanes = [Lane::A, Lane::B, Lane::C];
         random.shuffle(&mut lanes);
-        let mut orders = lanes.map(|lane| run.setup().order(lane));
-        for order in &mut orders {
+        let [first, second, third] = lanes.map(|lane| {
             last_id += 1;
-            order.id = last_id;
             // 1〜3 個にする。30 件を合わせても、在庫は足りる。
-            order.quantity = 1 + random.below(3);
-        }
+            let quantity = 1 + random.below(3);
+            Assignment { lane, order: Order { id: last_id, quantity, ..run.setup().order(lane) } }
+        });
 
         // 1 人目と 2 人目には、急所をねらう故障を入れる。
-        attack.carry_out(&mut run, lanes, orders);
+        attack.carry_out(&mut run, first, second, third.lane);
         run.settle();
 
         // 3 人目には、ねらいのない故障を入れる。
         let verb = random.pick(&VERBS);
         let fault = random.pick(STEPS[LAST - 1].faults);
-        run.start_with(lanes[2], orders[2]);
-        disturb(&mut run, lanes[2], verb, fault);
+        run.start_with(third.lane, third.order);
+        disturb(&mut run, third.lane, verb, fault);
         run.settle();
     }
     run.finish();
@@ -84,22 +90,22 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
 }
 
 impl Attack {
-    /// 初めの 2 人に注文を渡し、故障を起こす。落ちたワーカーの注文は、3 人目に届く。
+    /// 初めの 2 人に注文を渡し、故障を起こす。落ちたワーカーの注文は、`spare` に届く。
     ///
     /// `LateWrite` の 1 人目は、止めたままで戻る。続く [`Run::settle`] が、
     /// 2 人目が注文を終えたところで再開させる。
-    fn carry_out(self, run: &mut Run, [first, second, third]: [Lane; 3], orders: [Order; 3]) {
+    fn carry_out(self, run: &mut Run, first: Assignment, second: Assignment, spare: Lane) {
         // どの故障も、1 人目がねらいの呼び出しをする直前に起こす。
-        run.start_with(first, orders[0]);
+        run.start_with(first.lane, first.order);
         match self {
-            LateWrite | WriteAfterRead(_) => pause_before(run, first, Verb::Write),
+            LateWrite | WriteAfterRead(_) => pause_before(run, first.lane, Verb::Write),
             CrashBefore(verb) => {
-                run.until_before(first, verb);
-                run.play(Move::Crash(first, Some(third)));
+                run.until_before(first.lane, verb);
+                run.play(Move::Crash(first.lane, Some(spare)));
             }
             LoseReply(verb) => {
-                run.until_before(first, verb);
-                run.play(Move::Call(first, Delivery::ReplyLost));
+                run.until_before(first.lane, verb);
+                run.play(Move::Call(first.lane, Delivery::ReplyLost));
             }
         }
 
@@ -110,14 +116,14 @@ impl Attack {
 
         // `WriteAfterRead` だけは、2 人目が読み終えて検品している間に、1 人目を再開させる。
         // ほかの故障では、2 人目に注文を渡すだけで、あとは成り行きに任せる。
-        run.start_with(second, orders[1]);
+        run.start_with(second.lane, second.order);
         if let WriteAfterRead(server) = self {
-            until_inspecting(run, second);
+            until_inspecting(run, second.lane);
             // ストアは、2 人目が読んでから、1 人目の古い書き込みが届くまでの間に落とす。
             if server == Some(Role::Store) {
                 run.play(Move::Restart(Restart::of(Role::Store, Loss::Nothing)));
             }
-            run.play(Move::Resume(first));
+            run.play(Move::Resume(first.lane));
         }
     }
 }
@@ -136,9 +142,25 @@ fn disturb(run: &mut Run, lane: Lane, verb: Verb, fault: Fault) {
 /// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、結末を述べる。
 pub fn summary(verdict: &Verdict) -> String {
     let story = &verdict.story;
+    let mut text = describe_faults(story);
+    for (defence, sentence) in [
+        (Defence::Fenced, "ストアが、新しい書き込みのあとの古い書き込みを拒否した"),
+        (Defence::Registered, "ストアが、登録のあとの古い書き込みを拒否した"),
+        (Defence::Recovering, "再起動したロックサーバーが、前のリースが切れるまで貸さなかった"),
+        (Defence::AppliedOnce, "ストアが、反映済みの注文を見分けた"),
+        (Defence::ShippedOnce, "倉庫が、出荷済みの注文を見分けた"),
+    ] {
+        text += &format!("{:>3} 回  {sentence}\n", count_defences(story, defence));
+    }
+    // `finish` は害だけを問うので、結末の行は必ずある。
+    text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
+}
+
+/// 実行の題と、入れた故障の数を述べる段落。
+fn describe_faults(story: &Story) -> String {
     let mut stops = 0;
     let mut kills = 0;
-    let mut mishaps = 0;
+    let mut network_faults = 0;
     for event in &story.events {
         match event.what {
             What::Paused => stops += 1,
@@ -147,28 +169,17 @@ pub fn summary(verdict: &Verdict) -> String {
             What::Exchanged(exchange)
                 if !matches!(exchange.delivery, Delivery::Prompt | Delivery::Landed) =>
             {
-                mishaps += 1;
+                network_faults += 1;
             }
             _ => {}
         }
     }
 
-    let mut text = format!(
+    format!(
         "{}\nSIGSTOP が {stops} 回、kill -9 が {kills} 回、\
-         通信の消失と遅れが {mishaps} 回あった。\n\n",
+         通信の消失と遅れが {network_faults} 回あった。\n\n",
         story.title
-    );
-    for (defence, words) in [
-        (Defence::Fenced, "ストアが、新しい書き込みのあとの古い書き込みを拒否した"),
-        (Defence::Registered, "ストアが、登録のあとの古い書き込みを拒否した"),
-        (Defence::Recovering, "再起動したロックサーバーが、前のリースが切れるまで貸さなかった"),
-        (Defence::AppliedOnce, "ストアが、反映済みの注文を見分けた"),
-        (Defence::ShippedOnce, "倉庫が、出荷済みの注文を見分けた"),
-    ] {
-        text += &format!("{:>3} 回  {words}\n", count_defences(story, defence));
-    }
-    // `finish` は害だけを問うので、結末の行は必ずある。
-    text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
+    )
 }
 
 /// `defence` が働いた回数。取得は何度も拒否されるので、1 回の再起動につき 1 回と数える。

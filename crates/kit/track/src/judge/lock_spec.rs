@@ -66,6 +66,7 @@ impl LockSpec {
             }
             (Request::Renew { name, token }, Some(reply)) => self.renew(now, name, token, reply),
             (Request::Release { name, token }, _) => self.release(now, name, token, reply),
+            // 応答のない延長では、期限を延ばさない。ストアへのリクエストは、ここでは問わない。
             _ => Ok(()),
         }
     }
@@ -83,7 +84,7 @@ impl LockSpec {
         }
         // 再起動してしばらくは、空いていても拒否してよい。
         if now < self.recovering_until && matches!(reply, Reply::Busy { .. } | Reply::Refused) {
-            self.learn(now, reply);
+            self.adopt_unanswered(now, reply);
             return Ok(());
         }
 
@@ -101,6 +102,7 @@ impl LockSpec {
             Reply::Granted { .. } => {
                 Err(format!("{holder} がまだ持っているのに、貸してしまった。"))
             }
+            // リースがあれば、持ち主、トークン、残りのすべてが一致しなければならない。
             _ if self.rules.contains(&Rule::Lease) => {
                 expect(reply, Reply::Busy { holder, token, left }, "リースの残っている持ち主がいる")
             }
@@ -111,7 +113,7 @@ impl LockSpec {
     }
 
     /// 応答の前に落ちた取得を覚えているサーバーは、そのリースを `BUSY` で知らせてくる。
-    fn learn(&mut self, now: Ms, reply: Reply) {
+    fn adopt_unanswered(&mut self, now: Ms, reply: Reply) {
         if let Reply::Busy { holder, token, left } = reply
             && self.last.is_none_or(|lease| lease.token < token)
             && self.unanswered.contains(&holder)
@@ -123,15 +125,15 @@ impl LockSpec {
     /// 空いているロックを貸した応答を調べる。
     fn grant(&mut self, now: Ms, name: Name, token: Token, left: Ms) -> Check {
         // トークンは 1 以上なので、初めての取得は 0 と比べる。
-        let before = self.last.map_or(0, |lease| lease.token);
+        let previous_token = self.last.map_or(0, |lease| lease.token);
         self.last = Some(Lease { name, token, expiry: now + self.ttl });
         self.recovering_until = 0;
         // リースがなければ、トークンと残りは問わない。
         if !self.rules.contains(&Rule::Lease) {
             return Ok(());
         }
-        if token <= before {
-            return Err(format!("トークンは、{before} より大きくなければならない。"));
+        if token <= previous_token {
+            return Err(format!("トークンは、{previous_token} より大きくなければならない。"));
         }
         let expected = Reply::Granted { token, left: self.ttl };
         expect(Reply::Granted { token, left }, expected, "残りは、リース期間と同じである")
@@ -142,7 +144,7 @@ impl LockSpec {
         // 延長では、トークンは変わらない。まだ貸していなければ、正しい応答は拒否だけである。
         let last_token = self.last.map_or(0, |lease| lease.token);
         let granted = Reply::Granted { token: last_token, left: self.ttl };
-        self.by_holder(now, name, token, reply, granted)?;
+        self.check_holder_only(now, name, token, reply, granted)?;
         if reply == granted
             && let Some(lease) = &mut self.last
         {
@@ -158,9 +160,10 @@ impl LockSpec {
     /// 解放への応答があれば調べ、リースを終わらせる。
     fn release(&mut self, now: Ms, name: Name, token: Token, reply: Option<Reply>) -> Check {
         if let Some(reply) = reply {
-            self.by_holder(now, name, token, reply, Reply::Ok)?;
+            self.check_holder_only(now, name, token, reply, Reply::Ok)?;
         }
-        // 解放を送った持ち主は、応答が何であっても、もうロックを使わない。
+        // サーバーが解放を認めたら、リースは終わる。
+        // 持ち主が送った解放なら、応答が何であっても、持ち主はもうロックを使わない。
         if let Some(lease) = &mut self.last
             && (reply == Some(Reply::Ok) || lease.is_of(name, token))
         {
@@ -171,19 +174,29 @@ impl LockSpec {
 
     /// 持ち主だけができる操作の応答を調べる。
     /// 持ち主には `success` を、ほかには `REFUSED` を返すはずである。
-    fn by_holder(&self, now: Ms, name: Name, token: Token, reply: Reply, success: Reply) -> Check {
+    fn check_holder_only(
+        &self,
+        now: Ms,
+        name: Name,
+        token: Token,
+        reply: Reply,
+        success: Reply,
+    ) -> Check {
         let is_success_or_refusal = reply == success || reply == Reply::Refused;
-        let names_last_lease = self.last.is_some_and(|lease| lease.is_of(name, token));
-        // `name` が、いま持っているリースで分ける。
+        let is_last_lease = self.last.is_some_and(|lease| lease.is_of(name, token));
+        // 再起動したサーバーは、前のリースを覚えていても、忘れていてもよい。
+        if is_last_lease && is_success_or_refusal && now < self.recovering_until {
+            return Ok(());
+        }
+
+        // `name` がいま持っているリースがあるかと、トークンまで一致するかで分ける。
         match self.held(now).filter(|lease| lease.name == name) {
-            // 再起動したサーバーは、前のリースを覚えていても、忘れていてもよい。
-            _ if names_last_lease && is_success_or_refusal && now < self.recovering_until => Ok(()),
-            None if names_last_lease => {
+            None if is_last_lease => {
                 let reason = format!("{name} のリースは、失効か解放で終わっている");
                 expect(reply, Reply::Refused, &reason)
             }
             None => expect(reply, Reply::Refused, &format!("{name} は、いまの持ち主ではない")),
-            Some(_) if names_last_lease => {
+            Some(_) if is_last_lease => {
                 expect(reply, success, &format!("{name} は、いまの持ち主である"))
             }
             // 名前は同じで、トークンが違う。見分けることを求めるのは、あとのステップである。

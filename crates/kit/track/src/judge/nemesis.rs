@@ -59,7 +59,7 @@ impl Step {
     fn repeat(&self, subject: &dyn Subject, fault: Fault, verb: Verb) -> Judged<u64> {
         let setup = Setup { skips_polls: true, limit: DAY, ..Setup::STORY };
         let jobs = steady_jobs(setup, verb);
-        let mut count = 0;
+        let mut injected = 0;
         // 停止のように呼び出しの前に入る故障は、その呼び出しが済むまで入れ直さない。
         let mut is_armed = true;
         let mut run = Run::new(subject, setup, &jobs);
@@ -67,14 +67,14 @@ impl Step {
             let is_target = matches!(next, Move::Call(Lane::A, _))
                 && world.next_call(Lane::A).is_some_and(|(call, _)| call.verb() == verb);
             let mut moves = Vec::new();
-            if is_target && is_armed && count < REPEATS {
+            if is_target && is_armed && injected < REPEATS {
                 world.inject(fault, next, &mut moves);
             }
 
             // 入れ方が複数あれば最初のものを使い、なければ、ふつうの手のままにする。
             let chosen = moves.first().copied().unwrap_or(next);
             if chosen != next {
-                count += 1;
+                injected += 1;
             }
             if is_target {
                 // 呼び出しが済むか、ワーカーが落ちたら、次の `verb` にまた入れられる。
@@ -83,10 +83,10 @@ impl Step {
             chosen
         });
         let title = format!(
-            "A の 3 個の注文に、同じ故障が {count} 回続く。B には 1 個の注文が続けて届く。"
+            "A の 3 個の注文に、同じ故障が {injected} 回続く。B には 1 個の注文が続けて届く。"
         );
         Verdict::of(run.story(&title), self.rules, self.properties).into_result()?;
-        Ok(count)
+        Ok(injected)
     }
 
     /// 管理者がロックを延長し続け、A を長く待たせる。待つのをあきらめるワーカーを見つける。
@@ -134,6 +134,7 @@ impl Step {
         let mut faults = self.faults.to_vec();
         random.shuffle(&mut faults);
         faults.truncate(1 + random.below(4) as usize);
+        // 故障の頻度も、実行ごとに変える。新しい故障を試すのは、`rarity` 回に 1 回である。
         let rarity = random.pick(&[2, 4, 12]);
 
         let mut nemesis = Nemesis { random, faults, rarity, left: depth };
@@ -148,6 +149,7 @@ impl Step {
         let ttl = random.pick(&TTLS);
         let mut setup = Setup { limit: DAY, ..Setup::leasing(ttl) };
         // 長いリースを待つ問い合わせは数千回になるが、長く待たせることは `keep_waiting` が試す。
+        // そこで、問い合わせを省かないのは、リースが長くない実行の 8 回に 1 回だけにする。
         setup.skips_polls = !random.one_in(8) || ttl > Setup::STORY.ttl;
         // リースの残りを自分で測るワーカーには、3 回に 2 回、2 割遅れる時計を渡す。
         if self.properties.has(Property::WithinLease) {
@@ -174,12 +176,14 @@ impl Step {
                 (1 + random.below(3), 5 + random.below(16))
             };
             // ID は、届く順に増えるとも、32 ビットに収まるとも限らない。
+            // 小さい ID は 1 の位で、大きい ID は上位の 32 ビットで、互いに違う値にする。
             let small_id = 10 * (1 + random.below(9)) + nth;
             let id = random.pick(&[small_id, small_id, small_id, 7 + (nth << 32)]);
             // 大きい注文も混ぜるが、残りの在庫の 6 割までにする。
             let quantity = random.pick(&[3, 3, 5, 1, stock * 6 / 10]);
             stock -= quantity;
             let order = Order { id, quantity, boxes, inspection: ttl * percent / 100 };
+            // 時刻 0 に届く最初の注文は、いつも A に渡す。
             let lane = if nth == 0 { Lane::A } else { random.pick(&lanes) };
             // ロックを奪い合うように、どの注文も、最初のリース期間のうちに届ける。
             jobs.push(Job { lane, at: nth * random.below(4) * ttl / 10, order });

@@ -3,7 +3,7 @@
 use crate::protocol::Reply;
 
 /// サーバーに求める規則。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Rule {
     /// ロックは期限が来ると失効し、延長でき、取得のたびにトークンが増える
     Lease,

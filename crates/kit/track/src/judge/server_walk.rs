@@ -11,8 +11,8 @@ use crate::protocol::{Ms, Reply, Request, Role, Token};
 #[derive(Clone, Copy, Debug)]
 enum Action {
     Acquire(Lane),
-    Renew(Lane, Pick),
-    Release(Lane, Pick),
+    Renew(Lane, WhichToken),
+    Release(Lane, WhichToken),
     /// ストアに、このリクエストを送る
     Store(Request),
     /// この時間だけ待つ
@@ -27,7 +27,7 @@ enum Action {
 
 /// 延長と解放に添えるトークン。
 #[derive(Clone, Copy, Debug)]
-enum Pick {
+enum WhichToken {
     /// そのレーンが最後に得たもの
     Own,
     /// そのレーンが 1 つ前に得たもの。1 回しか取得していなければ、そのトークン
@@ -56,7 +56,8 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
     for nth in 1..=SEQUENCES {
         // 短い列から試す。長さは `SHORT` 手まで少しずつ延ばし、最後の 1 本だけを長くする。
         let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
-        let actions: Vec<Action> = (0..length).map(|at| generator.draw(at, length)).collect();
+        let actions: Vec<Action> =
+            (0..length).map(|position| generator.draw(position, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
@@ -69,14 +70,8 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
         if verdict.has_failed() && subject.is_remote() {
             return Err(Box::new(verdict));
         }
-        // 実行してよい手を使い切ったら、どの列も通ったことにして、縮めるのを終わらせる。
-        let mut budget = SHRINKING;
-        let shortened = shrink(actions, |actions| {
-            budget = budget.saturating_sub(actions.len());
-            budget > 0 && !judge(actions).is_sound()
-        });
-        let shortest = judge(&shortened);
-        // 決定的でないサーバーでは、縮めた列が通ってしまうことがある。
+        let shortest = judge_shrunk(actions, judge);
+        // 決定的でないサーバーでは、縮めた列が通ってしまうことがある。そのときは、元の列を返す。
         return Err(Box::new(if shortest.is_sound() { verdict } else { shortest }));
     }
     Ok(SEQUENCES as usize)
@@ -90,20 +85,20 @@ struct Generator {
 }
 
 impl Generator {
-    /// 長さ `length` の列の、`at` 番目の手。
-    fn draw(&mut self, at: u64, length: u64) -> Action {
+    /// 長さ `length` の列の、`position` 番目の手。
+    fn draw(&mut self, position: u64, length: u64) -> Action {
         // 初めの `SHORT` 手では、頻繁に落とす。長い列では、そのあと動かし続けて多くを覚えさせ、
         // 終わりの `10 * SHORT` 手でまれに落とす。
-        let may_restart = at < SHORT || length - at < 10 * SHORT;
-        let rarity = if at < SHORT { 4 } else { 100 };
+        let may_restart = position < SHORT || length - position < 10 * SHORT;
+        let rarity = if position < SHORT { 4 } else { 100 };
         if self.rules.contains(&Rule::Durability) && may_restart && self.random.one_in(rarity) {
             return self.restart();
         }
         match self.role {
             // 延長や解放に添えるトークンができるように、まず取得する。
-            Role::Lock if at == 0 => Action::Acquire(Lane::A),
+            Role::Lock if position == 0 => Action::Acquire(Lane::A),
             Role::Lock => self.for_lock(),
-            Role::Store => Action::Store(self.for_store(at)),
+            Role::Store => Action::Store(self.for_store(position)),
         }
     }
 
@@ -125,13 +120,18 @@ impl Generator {
     /// ロックサーバーへのリクエストか、待つ手。重ねて書いた候補ほど出やすい。
     fn for_lock(&mut self) -> Action {
         let lane = self.random.pick(&[Lane::A, Lane::A, Lane::B]);
-        let pick = self.random.pick(&[Pick::Own, Pick::Own, Pick::OwnPrevious, Pick::Latest]);
+        let which = self.random.pick(&[
+            WhichToken::Own,
+            WhichToken::Own,
+            WhichToken::OwnPrevious,
+            WhichToken::Latest,
+        ]);
         // 範囲の広さが、その手の出やすさである。リースがなければ、取得と解放だけを選ぶ。
         let kinds = if self.rules.contains(&Rule::Lease) { 11 } else { 5 };
         match self.random.below(kinds) {
             0..3 => Action::Acquire(lane),
-            3..5 => Action::Release(lane, pick),
-            5..7 => Action::Renew(lane, pick),
+            3..5 => Action::Release(lane, which),
+            5..7 => Action::Renew(lane, which),
             // 期限ちょうどか、その 1 ミリ秒前まで待って、境界を試す。
             7..9 => Action::WaitForExpiry(self.random.below(2)),
             _ => Action::Wait(self.random.pick(&[1_000, 4_000, 4_000, LONGEST_WAIT])),
@@ -139,8 +139,9 @@ impl Generator {
     }
 
     /// トークンと注文は、列の後ろほど大きくする。そうしないと、長い列は拒否ばかりになる。
-    fn for_store(&mut self, at: u64) -> Request {
-        let token = 1 + at / 4 + self.random.below(3);
+    fn for_store(&mut self, position: u64) -> Request {
+        // 4 手ごとに 1 ずつ増やし、0〜2 を足して、古いトークンがあとから届く順序も作る。
+        let token = 1 + position / 4 + self.random.below(3);
         // 本の話に出る在庫を主にして、0 と、初めの在庫より大きい数も混ぜる。
         let value = self.random.pick(&[97, 95, 92, 97, 95, 92, 0, 120]);
         // 範囲の広さが、出やすさである。まだ規則にないリクエストは、`WRITE` にする。
@@ -151,7 +152,7 @@ impl Generator {
                 // ときどき、32 ビットに縮めると重なる ID にする。
                 let high = self.random.pick(&[0, 0, 0, 1 << 32]);
                 // 本の話の注文 41 から始まる狭い範囲で選び、同じ注文が何度も届くようにする。
-                let order = high + 41 + self.random.below(3 + at / 4);
+                let order = high + 41 + self.random.below(3 + position / 4);
                 Request::Apply { token, value, order }
             }
             _ => Request::Write { token, value },
@@ -159,7 +160,19 @@ impl Generator {
     }
 }
 
-/// `fails` のまま抜ける手を、まとめて抜くことから始めて、1 手も抜けなくなるまで抜く。
+/// 仕様から外れた列 `actions` を [`SHRINKING`] の範囲で縮め、縮めた列の判定を返す。
+fn judge_shrunk(actions: Vec<Action>, judge: impl Fn(&[Action]) -> Verdict) -> Verdict {
+    // 実行してよい手を使い切ったら、どの列も通ったことにして、縮めるのを終わらせる。
+    let mut budget = SHRINKING;
+    let shortened = shrink(actions, |actions| {
+        budget = budget.saturating_sub(actions.len());
+        budget > 0 && !judge(actions).is_sound()
+    });
+    judge(&shortened)
+}
+
+/// `fails` が真であり続ける範囲で、`actions` の手を減らす。
+/// 初めは半分ずつまとめて抜き、最後は 1 手も抜けなくなるまで抜く。
 fn shrink(mut actions: Vec<Action>, mut fails: impl FnMut(&[Action]) -> bool) -> Vec<Action> {
     // 一度に抜く手の数。この数では抜けなくなったら、半分にする。
     let mut size = actions.len().div_ceil(2);
@@ -211,12 +224,12 @@ impl Walk<'_> {
     fn act(&mut self, action: Action) {
         match action {
             Action::Acquire(lane) => self.send(lane, Request::Acquire { name: lane.name() }),
-            Action::Renew(lane, pick) => {
-                let token = self.token(lane, pick);
+            Action::Renew(lane, which) => {
+                let token = self.token(lane, which);
                 self.send(lane, Request::Renew { name: lane.name(), token });
             }
-            Action::Release(lane, pick) => {
-                let token = self.token(lane, pick);
+            Action::Release(lane, which) => {
+                let token = self.token(lane, which);
                 self.send(lane, Request::Release { name: lane.name(), token });
             }
             Action::Store(request) => self.send(Lane::Admin, request),
@@ -252,13 +265,13 @@ impl Walk<'_> {
         }
     }
 
-    /// `pick` の指すトークン。まだ取得がなければ 0。
-    fn token(&self, lane: Lane, pick: Pick) -> Token {
+    /// `which` の指すトークン。まだ取得がなければ 0。
+    fn token(&self, lane: Lane, which: WhichToken) -> Token {
         let mut own = self.grants.iter().rev().filter(|(holder, _)| *holder == lane);
-        let grant = match pick {
-            Pick::Own => own.next(),
-            Pick::OwnPrevious => own.take(2).last(),
-            Pick::Latest => self.grants.last(),
+        let grant = match which {
+            WhichToken::Own => own.next(),
+            WhichToken::OwnPrevious => own.take(2).last(),
+            WhichToken::Latest => self.grants.last(),
         };
         grant.map_or(0, |(_, token)| *token)
     }

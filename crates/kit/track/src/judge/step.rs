@@ -38,7 +38,7 @@ pub struct Step {
 }
 
 /// 時間の進め方。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Pace {
     /// 判定が時刻を決める。待たずに済み、何度実行しても同じ結果になる
     Virtual,

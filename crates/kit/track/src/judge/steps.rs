@@ -61,10 +61,13 @@ const TWO: Step = Step {
     title: "リースとトークン",
     page: "lease",
     hints: [
-        "失効したかどうかを知る必要があるのは、いつか。リースが終わったあとも、覚えておくものは何か。",
+        "失効したかどうかを知る必要があるのは、いつか。\
+         リースが終わったあとも、覚えておくものは何か。",
         "タイマーは要らない。リクエストが届くたびに、まず期限の来たリースを捨てれば、\
-         取得も延長も解放も失効を気にせずに書ける。最後に渡したトークンは、リースとは別に覚えておく。",
-        "struct Lease { holder, token, expiry } を Option で持ち、ttl と last_token は Lock に置く。\
+         取得も延長も解放も失効を気にせずに書ける。\
+         最後に渡したトークンは、リースとは別に覚えておく。",
+        "struct Lease { holder, token, expiry } を Option で持ち、\
+         ttl と last_token は Lock に置く。\
          handle の初めに self.lease = self.lease.filter(|lease| now < lease.expiry); と書く。",
     ],
     mends_accident: true,
@@ -81,8 +84,10 @@ const THREE: Step = Step {
         "取得できるまで、少し待ってはやり直す。\
          取得したら、読む、箱の数だけ検品する、書く、出荷する、解放するの順に進む。\
          ストアは、数を 1 つ覚えるだけである。",
-        "取得は async fn に分ける。loop の中で io.ask(Request::Acquire { name }).await を match し、\
-         Some(Reply::Granted { token, .. }) なら return token、それ以外なら io.sleep(100).await とする。",
+        "取得は async fn に分ける。\
+         loop の中で io.ask(Request::Acquire { name }).await を match し、\
+         Some(Reply::Granted { token, .. }) なら return token、\
+         それ以外なら io.sleep(100).await とする。",
     ],
     properties: Properties::of(&[Books, Conduct, Progress]),
     accident: accidents::LATE_WRITE,
@@ -105,7 +110,8 @@ const FOUR: Step = Step {
         "ストアは、受理した最大のトークンを覚え、それより小さいものだけを拒否する。\
          ワーカーは、OK を見たときにだけ出荷する。\
          そうでなければ、トークンも読んだ在庫も捨てて、解放し、取得からやり直す。",
-        "Store に max: Token を足し、if token < self.max なら Reply::Stale { max: self.max } を返す。\
+        "Store に max: Token を足し、\
+         if token < self.max なら Reply::Stale { max: self.max } を返す。\
          ワーカーは取得から解放までを loop で包み、書き込みの結果が Some(Reply::Ok) のときだけ、\
          出荷して抜ける。",
     ],
@@ -181,7 +187,8 @@ const SEVEN: Step = Step {
     page: "restart",
     hints: [
         "どの応答を返した直後に電源が落ちると、その応答がうそになるだろうか。\
-         時計が 0 に戻ったロックサーバーは、前のリースが切れたことを、どうすれば確信できるだろうか。",
+         時計が 0 に戻ったロックサーバーは、前のリースが切れたことを、\
+         どうすれば確信できるだろうか。",
         "トークンや在庫を変えたら、応答の前に記録し、ディスクに届くまで待つ。登録も同じである。\
          期限は保存しても使えないので、貸したときのリース期間をトークンと一緒に記録し、\
          起動してからその時間がたつまで取得を拒否する。",
@@ -206,7 +213,8 @@ const EIGHT: Step = Step {
          ワーカーの時計で、確実にそれより前だと言える時点はどこだろうか。",
         "リクエストを送る前に時計を読み、残りの 8 割を足して、自分の期限とする。\
          取得でも、延長でも、自分の BUSY でも同じである。\
-         1 箱ごとに期限までに終わるかを確かめ、終わらなければ延長し、時計を読み直してもう一度確かめる。\
+         1 箱ごとに期限までに終わるかを確かめ、終わらなければ延長し、\
+         時計を読み直してもう一度確かめる。\
          それでも足りなければ、取得からやり直す。",
         "名前、トークン、期限を 1 つの構造体にする。\
          io.ask の前に let asked = io.now().await; を置き、期限を asked + left * 8 / 10 とする。\
@@ -293,7 +301,8 @@ const TEN: Step = Step {
     title: "Redis に載せ替える",
     page: "redis-lock",
     hints: [
-        "lock.rs が覚えていたもののうち、リースと一緒に消えてよいものと、消えてはいけないものはどれか。",
+        "lock.rs が覚えていたもののうち、リースと一緒に消えてよいものと、\
+         消えてはいけないものはどれか。",
         "持ち主とトークンはロックのキーに入れ、失効はその TTL に任せる。\
          トークンは、TTL のないカウンターのキーから作る。残り時間は、Redis に尋ねる。",
         "ロックのキーの値を name .. ' ' .. token にして、初めに GET で読む。\
@@ -314,9 +323,11 @@ const ELEVEN: Step = Step {
          UPDATE と INSERT の間で接続が切れたら、何が残るだろうか。\
          行ロックを待つ間に、now() は進むだろうか。",
         "確かめてから書くまでの隙間は、条件を UPDATE の WHERE に入れるか、\
-         先に FOR UPDATE で行をロックすればなくなる。在庫と注文の ID は、1 つのトランザクションで書く。\
+         先に FOR UPDATE で行をロックすればなくなる。\
+         在庫と注文の ID は、1 つのトランザクションで書く。\
          時刻には、行ロックを待つ間も進む関数を使う。",
-        "ACQUIRE は UPDATE … WHERE name = :name AND expires_at <= clock_timestamp() RETURNING … を先頭に置き、\
+        "ACQUIRE は UPDATE … WHERE name = :name AND expires_at <= clock_timestamp() \
+         RETURNING … を先頭に置き、\
          BUSY の SELECT と SELECT 'REFUSED' を続ける。APPLY は、\
          BEGIN のあとで UPDATE … AND fence_token <= :token、STALE の SELECT、INSERT、\
          SELECT 'OK' の順に並べて COMMIT する。",

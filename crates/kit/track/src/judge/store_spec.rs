@@ -33,6 +33,7 @@ impl StoreSpec {
     ///
     /// `reply` が `None` なら、ストアは応答する前に落ちた。
     pub(super) fn observe(&mut self, request: Request, reply: Option<Reply>) -> Check {
+        // 応答と矛盾しない結果を集める。応答がなければ、どの結果もありうる。
         let mut next = Vec::new();
         for state in &self.possible {
             for (allowed, after) in state.outcomes(request, self.is_fenced) {
@@ -41,12 +42,15 @@ impl StoreSpec {
                 }
             }
         }
+
         if let Some(reply) = reply
             && next.is_empty()
         {
             // どの状態でも返せない応答なので、説明には先頭の状態を使う。`possible` は空にならない。
             return self.possible[0].explain(request, reply);
         }
+
+        // 応答の前に落ちたなら、最後まで反映されなかった状態も加える。
         if reply.is_none() {
             // トークンだけが残るのは、登録されたのと同じで、害がない。
             let max = next.iter().map(|state| state.max).max().unwrap_or(0);
@@ -54,6 +58,7 @@ impl StoreSpec {
             // 何も残らなくてもよい。
             next.append(&mut self.possible);
         }
+
         // 同じ状態をまとめて、落ちるたびに数が膨らむのを防ぐ。
         next.sort();
         next.dedup();
@@ -69,6 +74,8 @@ impl State {
         let Some(token) = request.token() else {
             return vec![(Reply::Value(self.stock), self.clone())];
         };
+
+        // 拒否した場合の結果(`stale`)と、受理した場合の結果(`reply` と `next`)を用意する。
         let stale = (Reply::Stale { max: self.max }, self.clone());
         let mut next = State { max: self.max.max(token), ..self.clone() };
         let reply = match request {
@@ -89,17 +96,18 @@ impl State {
             // `REGISTER` は、トークンを覚えて、在庫を返す。
             _ => Reply::Value(self.stock),
         };
+
         // フェンシングを求める前のステップでは、新しくないトークンを拒否しても、しなくてもよい。
         if !is_fenced && token <= self.max {
             return vec![(reply, next), stale];
         }
-        vec![if token < self.max { stale } else { (reply, next) }]
+        if token < self.max { vec![stale] } else { vec![(reply, next)] }
     }
 
     /// この状態で、`request` に `reply` を返してはいけないわけを、エラーとして返す。
     fn explain(&self, request: Request, reply: Reply) -> Check {
         // フェンシングするストアの、ふつうの応答を手本にする。
-        let (expected, _) = self.outcomes(request, true).swap_remove(0);
+        let (expected, _) = self.outcomes(request, true)[0];
         let reason = match (request, expected) {
             (_, Reply::Stale { max }) => format!("トークンが、前に届いた {max} より古い"),
             (_, Reply::Value(stock)) if !matches!(reply, Reply::Stale { .. }) => {

@@ -14,7 +14,7 @@ use crate::protocol::{Reply, Request, Role};
 pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);
 
 /// 判定した実行。表示すると、時系列と結末になる。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Verdict {
     /// 起きたこと。不合格なら、それが決まったあとの出来事は除いてある
     pub story: Story,

@@ -8,7 +8,7 @@ use super::remote::Processes;
 use crate::engine::Subject;
 
 /// ロックサーバーとストアを、何で動かすか。ワーカーは、いつも読者のプログラムである。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Backend {
     /// どちらも、読者のプログラム
     Own,

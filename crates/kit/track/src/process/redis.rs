@@ -33,13 +33,14 @@ pub fn eval(
     let script = fs::read_to_string(script)?;
     // キーの数、2 つのキー、スクリプトの引数の順に並べる。
     // キーの `{…}` はハッシュタグで、Redis Cluster でも 2 つを同じスロットに置く。
-    let rest = format!("2 {{{key}}}:lock {{{key}}}:tokens {ttl} {request}");
+    let arguments = format!("2 {{{key}}}:lock {{{key}}}:tokens {ttl} {request}");
     // リクエストは、1 語ずつ別の引数にする。スクリプトは空白を含むので、分けずに渡す。
-    let words: Vec<&str> = ["EVAL", &script].into_iter().chain(rest.split(' ')).collect();
+    let words: Vec<&str> = ["EVAL", &script].into_iter().chain(arguments.split(' ')).collect();
     send(address, &words)
 }
 
-/// `words` を 1 つのコマンドとして、Redis のプロトコル(RESP)で送る。
+/// `words` を 1 つのコマンドとして、Redis のプロトコル(RESP)で送り、応答を返す。
+/// 配列の応答は読まないので、要素の数の行だけが返る。
 fn send(address: &str, words: &[&str]) -> io::Result<String> {
     // `*語の数` の行に続けて、1 語ごとに `$バイト数` の行と中身の行を置く。
     let mut command = format!("*{}\r\n", words.len());
@@ -52,11 +53,11 @@ fn send(address: &str, words: &[&str]) -> io::Result<String> {
 
     // 文字列の応答は、`$長さ` の行と、中身の行からなる。
     let mut lines = BufReader::new(socket).lines();
-    let mut next = || lines.next().unwrap_or(Err(io::ErrorKind::UnexpectedEof.into()));
-    match next()? {
+    let mut read_line = || lines.next().unwrap_or(Err(io::ErrorKind::UnexpectedEof.into()));
+    match read_line()? {
         // 長さの -1 は、値がないことを表す。
         head if head == "$-1" => Ok("nil".to_owned()),
-        head if head.starts_with('$') => next(),
+        head if head.starts_with('$') => read_line(),
         // 整数やエラーは 1 行の応答なので、先頭の記号ごと返す。
         other => Ok(other),
     }

@@ -25,6 +25,7 @@ pub struct Resident {
 
 /// 起動したプロセス。
 struct Host {
+    /// drop すると終了するので、持っておく
     _process: Process,
     address: SocketAddr,
     /// 何も動かしていない接続
@@ -113,10 +114,14 @@ impl Guest {
 impl Instance for Guest {
     fn feed(&mut self, input: &Input) -> Output {
         self.key = fingerprint::of(&(self.key, input));
+
+        // 前に見た列なら、覚えている出力を返す。入力は、あとで追いつかせるために控える。
         if let Some(output) = self.host.known.borrow().get(&self.key) {
             self.unsent.push((input.clone(), output.clone()));
             return output.clone();
         }
+
+        // 初めての列は、本当に動かして、出力を覚える。
         let output = self.execute(input).unwrap_or_else(Output::Failed);
         let mut known = self.host.known.borrow_mut();
         if known.len() >= MOST_KNOWN {

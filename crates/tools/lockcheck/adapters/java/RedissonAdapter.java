@@ -23,10 +23,14 @@ public class RedissonAdapter {
    */
   static final String FENCED_COUNTER =
       """
-        if tonumber(ARGV[1]) < tonumber(redis.call('HGET', KEYS[1], 'token') or 0) then return -1 end
+        if tonumber(ARGV[1]) < tonumber(redis.call('HGET', KEYS[1], 'token') or 0) then \
+        return -1 end
         redis.call('HSET', KEYS[1], 'token', ARGV[1])
         if ARGV[2] then redis.call('HSET', KEYS[1], 'value', ARGV[2]) end
         return tonumber(redis.call('HGET', KEYS[1], 'value') or 0)""";
+
+  /** FENCED_COUNTER が、古いトークンを拒否したときに返す値。 */
+  static final long STALE = -1;
 
   /** 最後の取得で受け取ったフェンシングトークン。 */
   static long token;
@@ -47,7 +51,10 @@ public class RedissonAdapter {
     return Redisson.create(config);
   }
 
-  /** 引数は、トークンと、書くならその値である。カウンターの値か、トークンが古ければ -1 を返す。 */
+  /**
+   * FENCED_COUNTER を実行する。引数は、トークンと、書くならその値である。
+   * カウンターの値か、トークンが古ければ STALE を返す。
+   */
   static long counter(RScript script, Object... arguments) {
     var keys = List.<Object>of(Protocol.NAME + "-counter");
     return script.<Long>eval(
@@ -82,9 +89,9 @@ public class RedissonAdapter {
         "read",
         none -> {
           long value = counter(script, token);
-          return value < 0 ? false : Map.of("value", value);
+          return value == STALE ? false : Map.of("value", value);
         });
-    operations.put("write", value -> counter(script, token, value) >= 0);
+    operations.put("write", value -> counter(script, token, value) != STALE);
     return operations;
   }
 

@@ -1,4 +1,7 @@
-"""kazoo の Lock。ドキュメントの勧めに従い、接続の状態が SUSPENDED か LOST になったら、失ったものとして扱う。"""
+"""kazoo の Lock。
+
+ドキュメントの勧めに従い、接続の状態が SUSPENDED か LOST になったら、失ったものとして扱う。
+"""
 
 from kazoo.client import KazooClient, KazooState
 from kazoo.exceptions import CancelledError, LockTimeout

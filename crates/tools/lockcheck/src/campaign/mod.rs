@@ -36,6 +36,7 @@ struct Job {
 /// すべての組が共有する、予定と結果。
 #[derive(Default)]
 struct Board {
+    /// まだ始めていないジョブ
     queue: Vec<Job>,
     /// 実行中のジョブの数
     running: usize,
@@ -64,12 +65,16 @@ struct Campaign<'a> {
 pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Card, Vec<Run>)> {
     say("サーバーとアダプターを起動している。");
     let shared = Arc::new(Server::start(&setup.server, &setup.options, Mode::Volatile, check.ttl)?);
-    let subject = survey(Trial::new(setup, Arc::clone(&shared), check.ttl)?, check)?;
+    let trial = Trial::new(setup, Arc::clone(&shared), check.ttl)?;
+    let subject = survey(trial, check)?;
+
+    // 下調べで得た宣言から、試す場合を決めて動かす。
     let nodes = shared.nodes().len();
     let planner = Planner { ready: &subject.ready, server: &setup.server, nodes, check };
     let campaign = Campaign { setup, planner, shared, board: Mutex::default() };
     campaign.conduct()?;
 
+    // 結果を取り出して、成績表にする。
     let mut board = take(&mut *campaign.board());
     board.close(check)?;
     let mut card = board.ledger.card(subject.clone());
@@ -108,6 +113,7 @@ fn blame(trial: &Trial, error: Error) -> Error {
 }
 
 impl<'a> Campaign<'a> {
+    /// 予定と結果をロックして返す。持っている間は、ほかの組を待たせる。
     fn board(&self) -> MutexGuard<'_, Board> {
         locked(&self.board)
     }
@@ -140,6 +146,7 @@ impl<'a> Campaign<'a> {
         cases: &BTreeMap<String, Case>,
         expected: Option<&Card>,
     ) {
+        // `card` の違反を書き換えていくので、原因の一覧は、先に複製しておく。
         let causes: Vec<_> = card.causes().into_iter().cloned().collect();
         for finding in card.outcomes.iter_mut().flat_map(|it| &mut it.findings) {
             let case = &cases[&finding.case];
@@ -188,6 +195,8 @@ impl<'a> Campaign<'a> {
                 // 成績表はもう作れないので、中断のフラグで、実行中のほかの組も止める。
                 self.setup.options.interrupt.store(true, SeqCst);
             }
+
+            // 端末では、行頭に戻って、進み具合を同じ行に上書きする。
             if stderr().is_terminal() {
                 let done = board.runs.len();
                 let _ = write!(stderr(), "故障を起こしている: {done}/{} 回\r", done + board.left());
@@ -201,7 +210,11 @@ impl<'a> Campaign<'a> {
         // 動かし直す実行と、手を省く実行は、前の実行の跡がないプロセスで動かす。
         let may_share = case.is_ordinary() && stretch.is_none() && check.without.is_empty();
         let reused = if may_share { idle.take() } else { None };
-        let prepared = reused.map_or_else(|| self.fresh_trial(case, stretch.unwrap_or(1)), Ok);
+        let prepared = match reused {
+            Some(trial) => Ok(trial),
+            // 初めての実行では、TTL を延ばさない。
+            None => self.fresh_trial(case, stretch.unwrap_or(1)),
+        };
         let mut trial = match prepared {
             Ok(trial) => trial,
             Err(error) => {
@@ -214,6 +227,7 @@ impl<'a> Campaign<'a> {
             trial.itinerary.without = check.without.clone();
         }
 
+        // 実行には時間がかかるので、`board` のロックは、終えてから取る。
         let run = Self::play(&mut trial, case)?;
         let mut board = self.board();
         let is_sound = board.ledger.add(&run);
@@ -238,6 +252,7 @@ impl<'a> Campaign<'a> {
             Plot::Upset { .. } => usual * stretch * 2,
             _ => usual * stretch,
         };
+
         let Setup { server, options, .. } = self.setup;
         let server = match (case.own_server(), server) {
             (Some(mode), _) => Arc::new(Server::start(server, options, mode, ttl_ms)?),
@@ -311,6 +326,7 @@ impl Board {
         self.queue.len() + self.running
     }
 
+    /// エラーで打ち切られたか、すべてのジョブを終えたか。
     fn is_over(&self) -> bool {
         self.error.is_some() || self.left() == 0
     }
@@ -318,6 +334,7 @@ impl Board {
     /// 名指しされた場合があったことを確かめ、最後まで省いた場合を数える。
     /// どちらも、リクエストを数えるまでは分からない。
     fn close(&mut self, check: &Check) -> Result<()> {
+        // `/` のない名前は筋書きそのもので、引数を読むときに確かめてある。
         for name in &check.scenario {
             if name.contains('/') && !self.cases.keys().any(|case| contains(name, case)) {
                 return Err(Error::NoSuchCase(printable(name)));

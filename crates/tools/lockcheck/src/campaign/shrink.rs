@@ -71,9 +71,10 @@ impl Campaign<'_> {
         // TTL は延ばさない。動かせなかった実行は、違反が起きなかったものとして扱う。
         let mut trial = self.fresh_trial(case, 1).ok()?;
         trial.itinerary.without = [&finding.shrunk.without, dropped].concat();
-        // 解放を省いた実行は、空かないロックを待ち続ける。
+        // 解放を省いた実行は、空かないロックを待ち続けるので、時間を限る。
         trial.itinerary.limit = Some(finding.at + self.planner.ready.bound());
-        let mut again = finding.recurrence(&Self::play(&mut trial, case).ok()?)?;
+        let run = Self::play(&mut trial, case).ok()?;
+        let mut again = finding.recurrence(&run)?;
 
         // この実行で通った手を、省いたものと、違反までに実行したものに分けて記録する。
         let shrunk = &mut again.shrunk;

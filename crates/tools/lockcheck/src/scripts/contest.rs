@@ -58,6 +58,7 @@ impl Trial<'_> {
         if matches!(sequel, Vacant | Idle) {
             self.release(B)?;
         }
+        // `Idle` では、誰も持っていないまま長く置いてから、A を戻す。
         if sequel == Idle {
             self.sleep(self.long())?;
         }
@@ -88,6 +89,7 @@ impl Trial<'_> {
             Renew => Op::Renew,
             Write | Early => self.writing(A)?,
             Reenter => TRY,
+            // ほかの続きは、A の最初の操作を指定しない。
             _ => return None,
         };
         // 再開の前に送っておけば、ライブラリのスレッドが気づくより先に実行されうる。
@@ -146,6 +148,7 @@ impl Trial<'_> {
     /// 今の持ち主のロックと書き込みが、残っているかを確かめる。
     fn verify(&mut self, sequel: Sequel) -> Step {
         if self.holds(B) {
+            // `act_as_successor` で遅らせた書き込みである。
             if sequel == Early {
                 self.write(B)?;
             }

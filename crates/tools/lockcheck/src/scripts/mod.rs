@@ -66,6 +66,7 @@ impl Trial<'_> {
                 self.contest(Check)?;
                 self.linger()
             }
+            // `Jump` は取得のあとに、`Skew` は取得の前に、時計をずらす。
             Jump(seconds) => self.shift(0, seconds),
             Skew(seconds) => self.shift(seconds, 0),
             Sibling(sequel) => self.sibling(sequel),
@@ -172,7 +173,10 @@ impl Trial<'_> {
         self.obtain(A)?;
         let deadline = self.now() + self.long();
         // B に取得を試させながら持ち続ける。途中で奪われたら、そこでやめる。
-        while self.now() < deadline && self.holds(A) && !self.probe(B, self.ttl())? {
+        while self.now() < deadline && self.holds(A) {
+            if self.probe(B, self.ttl())? {
+                break;
+            }
             self.call(A, Op::Check)?;
         }
         self.silence()?;
@@ -274,6 +278,7 @@ impl Trial<'_> {
         // それが次の取得を妨げないよう、失効を待ってから取得させる。
         self.sleep(self.lapse())?;
         // ちょうど過半数にしか届かないまま取得できれば、`node` も A のものである。
+        // `others` の半分(`spare`)を切ると、`node` と `rest` で過半数になる。
         let (spare, rest) = others.split_at(others.len() / 2);
         self.cut_off(spare)?;
         let is_held = self.probe(A, self.lapse())?;
@@ -292,18 +297,20 @@ impl Trial<'_> {
     }
 
     /// サーバーに `fault` を起こす。
-    /// `is_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
-    fn outage(&mut self, fault: Fault, node: Option<usize>, is_held: bool) -> Step {
+    /// `while_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
+    fn outage(&mut self, fault: Fault, node: Option<usize>, while_held: bool) -> Step {
         // レプリケーションを止め、これからの取得をレプリカに届かなくする。
         if let Some(pair) = &self.server.pair {
             pair.link.cut();
         }
         // レプリカの応答を待つロックは、ここで取得できない。
-        if self.probe(A, self.lapse())? && !is_held {
+        let is_granted = self.probe(A, self.lapse())?;
+        if is_granted && !while_held {
             self.update(A)?;
             self.release(A)?;
         }
         self.sleep(DELIVERY)?;
+
         // 1 つのノードが記録を失っても耐えられるのは、すべてのノードに書くロックだけである。
         let has_heard = |node| self.heard.iter().any(|it| it.node == node);
         if node.is_some() && !(0..self.server.nodes().len()).all(has_heard) {
@@ -319,6 +326,7 @@ impl Trial<'_> {
             // A のリースが先に失効しては、記録を失った影響が見えない。実行の遅れとして記録する。
             self.run.lag = self.now() - since;
         }
+
         // A のリースが残っているうちに、B に取得を試させる。
         self.probe(B, self.ttl() / 4)?;
         self.heal(A)?;

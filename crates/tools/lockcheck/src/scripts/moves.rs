@@ -39,7 +39,7 @@ impl Trial<'_> {
         self.ready().bound()
     }
 
-    /// 判定が先に実行をやめさせるはずの長さ。
+    /// 事実上の無期限。これだけ待つ前に、判定が違反を見つけて、実行をやめさせるはずである。
     pub fn eternity(&self) -> u64 {
         8 * self.bound()
     }
@@ -102,6 +102,8 @@ impl Trial<'_> {
     }
 
     /// `duration` の間、少なくとも 1 回は取得を試し、持っているかを返す。成功すれば、持ち続ける。
+    ///
+    /// `duration` が 0 なら、1 回だけ試す。すでに持っていれば、何も送らない。
     pub fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
         if self.takes(client, TRY) {
             self.pursue(client, duration)?;
@@ -111,6 +113,7 @@ impl Trial<'_> {
 
     /// 取得できるまで試し、持ち続ける。いつまでも取得できなければ、実行をやめる。
     pub fn obtain(&mut self, client: Client) -> Step {
+        // 縮めた実行で省いた取得は、失敗には数えない。
         if !self.takes(client, TRY) {
             return Ok(());
         }
@@ -144,6 +147,7 @@ impl Trial<'_> {
 
         // 呼び出す側が延長するリースなら、解放するまで延長を送る。送るのは `Trial::wait` である。
         if self.ready().kind == Kind::Lease && self.can(Capability::Renew) {
+            // ここで決めるのは、最初の延長の時刻だけである。
             let next = self.now() + self.ready().validity() / 4;
             self.caller_mut(client).renews_at.get_or_insert(next);
         }
@@ -183,6 +187,7 @@ impl Trial<'_> {
     /// 最後に読んだ値をもとにした書き込み。
     /// 足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
     pub fn writing(&self, client: Client) -> Option<Op> {
+        // A、B、C の順に並ぶ。
         let addend = [3, 5, 7][client as usize];
         self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(addend) })
     }

@@ -19,16 +19,21 @@ const PERIODIC: usize = 4;
 /// 同じ故障を繰り返す回数。コネクションプールのよくある上限(5 から 20)を超える。
 const REPEATS: usize = 24;
 
+/// A の操作が終わったか。ライブラリが自分で送る延長は、終わりが見えないので、いつも `false`。
+fn is_done(trial: &Trial) -> bool {
+    trial.is_idle(A) && !trial.is_background()
+}
+
 impl Trial<'_> {
     /// A に操作をさせ、狙ったリクエストに故障を起こしてから、ロックを奪い合わせる。
     ///
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
     pub fn sweep(&mut self, sweep: Sweep) -> Step {
         // `Abandon` がキャンセルする操作の ID。
-        let mut id = self.prepare()?;
+        let mut cancellable = self.prepare()?;
         self.arm(sweep);
         match self.operation() {
-            Some(op) => id = Some(self.send(A, op)),
+            Some(op) => cancellable = Some(self.send(A, op)),
             // 送る操作はない。`Wake` の準備で止めた A は、ここで再開する。
             None => self.resume(A),
         }
@@ -49,7 +54,7 @@ impl Trial<'_> {
             self.targets = wire::busiest(&self.heard, sweep.stumble);
             return Ok(());
         }
-        self.strike(strike, id)?;
+        self.strike(strike, cancellable)?;
         self.contest(strike.sequel)
     }
 
@@ -94,6 +99,7 @@ impl Trial<'_> {
             Renew | Reenter if self.can(Capability::Renew) => {
                 self.sleep(self.ready().validity() * 2 / 5)?
             }
+            // あとで書く値のもとを、故障の前に読ませておく。
             Renew | Write => self.read(A)?,
             _ => {}
         }
@@ -157,6 +163,7 @@ impl Trial<'_> {
     /// 操作がリクエストを送り終えるか、`is_enough` が成り立つまで待つ。
     fn observe(&mut self, is_enough: impl Fn(&Trial) -> bool) -> Step {
         if self.is_background() {
+            // 延長の時機はライブラリが決めるので、1 回は送るはずの TTL の間、待つ。
             return self.wait(self.ttl(), is_enough).map(drop);
         }
         // `Wait` の取得は C が解放するまで戻らないので、短く切り上げる。
@@ -170,6 +177,7 @@ impl Trial<'_> {
     fn collect_targets(&mut self, stumble: usize) -> Step {
         self.observe(|_| false)?;
         let scenario = self.scenario();
+        // `Wake` では、遅れ(`late`)を宣言したロックを、ポーリングするものとみなす。
         let is_polling = scenario == Wait || (scenario == Wake && self.ready().late() > 0);
         self.targets = wire::busiest(&self.heard, stumble);
         if stumble == 0 && (is_polling || self.is_background()) {
@@ -184,20 +192,20 @@ impl Trial<'_> {
 
     /// 前の持ち主の C に、ロックを手放させる。待っている A がいれば、先に取得する機会を与える。
     fn vacate(&mut self) -> Step {
+        // `Takeover` の C には故障を起こしてあるので、解放させられない。
         if self.scenario() == Takeover || !self.holds(C) {
             return Ok(());
         }
+        // 解放の前に、C のロックが壊されていないかを B に試させる。
         self.probe(B, 0)?;
         self.release(C)?;
         self.await_reply(A, self.ttl() / 4).map(drop)
     }
 
     /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。
-    /// `id` は、A に送った操作のものである。
-    fn strike(&mut self, strike: Strike, id: Option<u64>) -> Step {
+    /// `cancellable` は、A に送った操作の ID である。
+    fn strike(&mut self, strike: Strike, cancellable: Option<u64>) -> Step {
         let ttl = self.ttl();
-        // ライブラリが自分で送る延長は、終わりが見えないので、いつも上限まで待つ。
-        let is_done = |trial: &Trial| trial.is_idle(A) && !trial.is_background();
         match strike.nemesis {
             PauseBefore if self.scenario() == Wait => {
                 // 待っている間にセッションを失わせる。
@@ -214,6 +222,7 @@ impl Trial<'_> {
             }
             // プロキシが止めたままにしておく。届けるのは、奪い合いのあとである。
             DelayRequest | DelayReply => {}
+            // 止めたリクエストを接続ごと捨て、A が反応してから通信を戻す。
             DropRequest => {
                 self.injure(A, Fault::Cut, strike.node)?;
                 self.wait(ttl / 3, is_done)?;
@@ -231,26 +240,34 @@ impl Trial<'_> {
                     self.call(A, TRY)?;
                 }
             }
+            // `overtake` は、途中で `vacate` を済ませる。
             Overtake => return self.overtake(),
-            // 応答を遅らせて届け、A が受け取ったところで通信を止める。
-            Slow | Slower => {
-                let delay = if strike.nemesis == Slow { ttl / 6 } else { ttl / 2 };
-                self.wait(delay, is_done)?;
-                self.heal(A)?;
-                self.wait(if self.is_idle(A) { DELIVERY } else { ttl / 8 }, is_done)?;
-                self.injure(A, Fault::Isolate, None)?;
-            }
-            Abandon => {
-                // ライブラリが自分で送る延長には ID がないので、解放でやめさせる。
-                self.send(A, id.map_or(Op::Release, |of| Op::Cancel { of }));
-                self.await_reply(A, ttl / 8)?;
-                self.vacate()?;
-                self.heal(A)?;
-                self.await_reply(A, ttl / 4)?;
-                self.sleep(DELIVERY)?;
-            }
+            Slow => self.reply_late(ttl / 6)?,
+            Slower => self.reply_late(ttl / 2)?,
+            Abandon => self.abandon(cancellable)?,
         }
         self.vacate()
+    }
+
+    /// 応答を最長で `delay` だけ遅らせて届け、A が受け取ったところで通信を止める。
+    fn reply_late(&mut self, delay: u64) -> Step {
+        self.wait(delay, is_done)?;
+        self.heal(A)?;
+        self.wait(if self.is_idle(A) { DELIVERY } else { self.ttl() / 8 }, is_done)?;
+        self.injure(A, Fault::Isolate, None)
+    }
+
+    /// ID が `cancellable` の操作を A にやめさせてから、止めてあったものを届ける。
+    fn abandon(&mut self, cancellable: Option<u64>) -> Step {
+        // ライブラリが自分で送る延長には ID がないので、解放でやめさせる。
+        self.send(A, cancellable.map_or(Op::Release, |of| Op::Cancel { of }));
+        self.await_reply(A, self.ttl() / 8)?;
+
+        // ロックを空けてから、止めてあったものを、やめたはずの操作に遅れて届ける。
+        self.vacate()?;
+        self.heal(A)?;
+        self.await_reply(A, self.ttl() / 4)?;
+        self.sleep(DELIVERY)
     }
 
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
@@ -275,6 +292,7 @@ impl Trial<'_> {
 
     /// 止めてあるリクエストを、A の次の取得と書き込みに追い越させてから届ける。
     fn overtake(&mut self) -> Step {
+        // A の操作が、止めたリクエストを残したまま終われば、A に取得し直させる。
         self.await_reply(A, self.ttl() / 8)?;
         self.vacate()?;
         if self.await_reply(A, self.lapse())? {
@@ -285,6 +303,8 @@ impl Trial<'_> {
             self.probe(A, self.lapse())?;
         }
         self.premise(self.holds(A), "止めたリクエストを、次の取得が追い越さなかった");
+
+        // 新しい取得のもとで書かせてから、古いリクエストを届ける。
         if self.is_idle(A) {
             self.update(A)?;
         }

@@ -77,6 +77,7 @@ impl Trial<'_> {
             None => self.proxy(client).cut(),
         }
         // 切った接続に止めてあったリクエストは、もう届かない。
+        // 止めたリクエストがあるときに切るのはその接続なので、クライアントやノードでは絞らない。
         for row in &mut self.faults {
             if let Event::Fault { fault: held @ HoldRequest, .. } = &mut row.event {
                 *held = LoseRequest;
@@ -136,6 +137,7 @@ impl Trial<'_> {
     fn close(&mut self, client: Client, at: u64, is_over: fn(Fault) -> bool) {
         let is_closed = |it: &mut Operation| it.is_by(client) && it.fault().is_some_and(is_over);
         for row in self.faults.extract_if(.., is_closed) {
+            // `at` を読んだあとに捕まえたリクエストでも、終わりが始まりより前に来ないようにする。
             self.run.record(row.called, at.max(row.called), row.event);
         }
     }
@@ -156,9 +158,11 @@ impl Trial<'_> {
         }
         let recovered =
             if fault == Failover { self.server.fail_over() } else { self.server.restart(node) };
+        // ノードのアドレスは、再起動やフェイルオーバーで変わることがある。
         for proxy in &self.proxies {
             proxy.redirect(&self.server.nodes());
         }
+
         let event = Event::Fault { client: None, fault, node, request: String::new() };
         self.run.record(called, self.now(), event);
         // サーバーが戻らなければ、エラーにはせず、ここまでの履歴を判定する。

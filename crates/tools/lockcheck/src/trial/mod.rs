@@ -154,6 +154,7 @@ impl<'a> Trial<'a> {
         self.next_judgement = 0;
         self.callers = Default::default();
         for adapter in self.adapters.iter_mut().flatten() {
+            // 動いていると最後に確かめた時刻も、新しい時計に合わせる。
             adapter.seen = 0;
         }
         Ok(())
@@ -198,6 +199,7 @@ impl<'a> Trial<'a> {
         &self.callers[client as usize]
     }
 
+    /// [`Trial::caller`] の、書き換えられる参照。
     pub fn caller_mut(&mut self, client: Client) -> &mut Caller {
         &mut self.callers[client as usize]
     }
@@ -252,6 +254,7 @@ impl<'a> Trial<'a> {
         self.last_id += 1;
         let called = self.now();
         let mut request = serde_json::json!(Request { id: self.last_id, op });
+        // ほかのクライアントのプロセスで動くなら、そのスレッド 1 に宛てる。
         if self.host(client) != client {
             request["thread"] = 1.into();
         }
@@ -333,25 +336,27 @@ impl<'a> Trial<'a> {
     /// アダプターの書いた 1 行を、履歴に記録する。
     fn receive(&mut self, Message { serial, at, line }: Message) -> Step {
         let at = self.stamp(at);
-        for (host, adapter) in Client::ALL.into_iter().zip(&mut self.adapters) {
-            // 行を書いたプロセスを探す。落としたプロセスの行は、どれにも当たらないので捨てる。
-            let Some(adapter) = adapter.as_mut().filter(|it| it.serial == serial) else { continue };
-            match line? {
-                Line::Ready(ready) => {
-                    adapter.is_ready = true;
-                    // 宣言に TTL がなければ、渡した値を使っているものとする。
-                    let ttl_ms = if ready.ttl_ms == 0 { self.ttl_ms } else { ready.ttl_ms };
-                    self.run.ready = Ready { ttl_ms, ..ready };
-                }
-                Line::Lost(thread) => {
-                    // B を受け持つプロセスでは、スレッド 1 が B である。
-                    let client = if thread == 1 && self.host(B) == host { B } else { host };
-                    self.caller_mut(client).is_told = true;
-                    self.run.record(at, at, Event::Lost { client });
-                }
-                Line::Reply(id, reply) => self.complete(id, at, reply)?,
+        // 行を書いたプロセスを探す。落としたプロセスの行は、どれにも当たらないので捨てる。
+        let writer = Client::ALL
+            .into_iter()
+            .zip(&mut self.adapters)
+            .find(|(_, slot)| slot.as_ref().is_some_and(|it| it.serial == serial));
+        let Some((host, Some(adapter))) = writer else { return Ok(()) };
+
+        match line? {
+            Line::Ready(ready) => {
+                adapter.is_ready = true;
+                // 宣言に TTL がなければ、渡した値を使っているものとする。
+                let ttl_ms = if ready.ttl_ms == 0 { self.ttl_ms } else { ready.ttl_ms };
+                self.run.ready = Ready { ttl_ms, ..ready };
             }
-            break;
+            Line::Lost(thread) => {
+                // B を受け持つプロセスでは、スレッド 1 が B である。
+                let client = if thread == 1 && self.host(B) == host { B } else { host };
+                self.caller_mut(client).is_told = true;
+                self.run.record(at, at, Event::Lost { client });
+            }
+            Line::Reply(id, reply) => self.complete(id, at, reply)?,
         }
         Ok(())
     }

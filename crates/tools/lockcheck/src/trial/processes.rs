@@ -40,6 +40,8 @@ impl Trial<'_> {
                 self.spawn(self.host(client))?;
             }
         }
+
+        // 全員を起動してから待つことで、起動にかかる時間を重ねる。
         let patience = self.setup.options.patience;
         self.wait(patience.as_micros() as u64, |trial| trial.latecomer().is_none())?;
         let Some(late) = self.latecomer() else { return Ok(()) };
@@ -101,7 +103,7 @@ impl Trial<'_> {
 
     /// 終了した `host` の出力を読み終えてから、その終了を記録する。
     fn record_exit(&mut self, host: Client) -> Step {
-        // 最後の出力は、まだパイプの中にあるかもしれない。
+        // 最後の出力は、まだパイプの中に残っていることがある。
         std::thread::sleep(Duration::from_micros(2 * DELIVERY));
         while let Ok(message) = self.receiver.try_recv() {
             self.receive(message)?;
@@ -117,7 +119,7 @@ impl Trial<'_> {
     }
 
     /// `host` のプロセスをなくし、そこで動いていたクライアントが、
-    /// `since` から今までの間に終わったと記録する。
+    /// `since` から今までの間に終わったと記録する。記録する出来事は、`death` が作る。
     pub fn bury(&mut self, host: Client, since: u64, death: impl Fn(Client) -> Event) {
         self.adapters[host as usize] = None;
         let now = self.now();

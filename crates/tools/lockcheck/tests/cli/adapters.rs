@@ -10,6 +10,7 @@ const BASIC: &str = "run --server none --scenario basic";
 
 #[test]
 fn a_command_that_cannot_run_is_named() -> Result<()> {
+    // (引数, メッセージに含まれるはずの言葉)
     let commands = [
         ("run --server none -- no-such-adapter", "「no-such-adapter」を起動できない"),
         ("run --server none -- ./lockcheck.sh", "実行権限"),
@@ -24,17 +25,20 @@ fn a_command_that_cannot_run_is_named() -> Result<()> {
 fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
     // (アダプターのスクリプト, メッセージに含まれるはずの言葉)。どれも終了コード 2 で終わる。
     let mistakes = [
+        // 起動と出力の誤り。
         ("exit", "ready を書く前に終了した"),
         ("echo ImportError: redis >&2; echo '  at main' >&2; exit 1", "「ImportError: redis」"),
         (r"printf '\377\033[2J'; exit", r"\u{1b}[2J"),
         ("exec cat /dev/zero", "出力が多すぎる"),
         ("ready; exec cat /dev/zero >&2", "出力が多すぎる"),
         (r#"ready; while :; do echo '{"ev":"lost"}'; done"#, "lost はロックを失うたびに 1 回だけ"),
+        // 宣言の誤り。
         (r#"echo '{"ev":"ready","v":2,"kind":"lease"}'; cat"#, "v は 1"),
         (r#"serve ',"ttl_ms":"2s"'"#, "ミリ秒で書き"),
         (r#"serve ',"lateMs":5'"#, "backoff_ms、library から選ぶ"),
         (r#"serve ',"can":["wiat"]'"#, "can は wait、renew"),
         (r#"serve ',"can":["write"]'"#, "read と write は組で書く"),
+        // 応答の誤り。
         ("acquire() { reply true; }; serve", "r は yes、no、unknown のどれか"),
         (r#"acquire() { echo '{"r":"yes"}'; }; serve"#, "id は受け取った整数"),
         (r#"acquire() { reply yes ',"token":"ab"'; }; serve"#, "token は 10 進数"),
@@ -46,6 +50,7 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
             "test $LOCK_CLIENT = B && acquire() { reply unknown; }; serve",
             "例外は捕まえて no を返す",
         ),
+        // 宣言したのに、実装していない操作。
         ("check() { reply unknown; }; serve ',\"can\":[\"check\"]'", "can の check を"),
         ("serve ',\"can\":[\"wait\"],\"ttl_ms\":60000'", "can の wait を"),
         ("acquire() { reply yes; }; serve ',\"can\":[\"lost\"]'", "can の lost を"),
@@ -56,9 +61,10 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
             "refuse() { sleep 0.3; reply no; }; serve ',\"can\":[\"wait\",\"threads\"]'",
             "can の threads を",
         ),
-        // エラーが続く間に、A のリースが失効する。
+        // エラーが続く間に、A のリースが失効する。成功するのは、A の 1 回目と B の 3 回目である。
         (
-            "acquire() { n=x$n; case $LOCK_CLIENT$n in Ax|Bxxx) reply yes;; *) reply unknown;; esac; }; serve",
+            "acquire() { n=x$n; case $LOCK_CLIENT$n in Ax|Bxxx) reply yes;; \
+             *) reply unknown;; esac; }; serve",
             "例外は捕まえて no を返す",
         ),
     ];
@@ -103,13 +109,16 @@ fn a_case_that_does_not_exist_is_an_error() -> Result<()> {
 fn an_odd_but_right_adapter_passes() -> Result<()> {
     let scripts = [
         // 延長を切れ目なく送ることになるリースでも、ほかの操作の番が来る。
-        "ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\",\"can\":[\"renew\"],\"early_ms\":500}'; }; \
+        "ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\",\
+         \"can\":[\"renew\"],\"early_ms\":500}'; }; \
          renew() { test $held && reply yes || reply no; }; serve",
         // 割り込みを試したクライアントが次の持ち主になっても、実行は終わる。
         "acquire() { for _ in 1 2 3 4; do \
-         true 2>/dev/null >$lock && { held=1; reply yes; return; }; sleep 0.3; done; reply no; }; serve",
+         true 2>/dev/null >$lock && { held=1; reply yes; return; }; sleep 0.3; done; \
+         reply no; }; serve",
         // 応答の間のログは、読み飛ばす。
-        "reply() { printf '%s\\n' '{\"id\":1,\"msg\":\"a\"}' '{\"ev\":\"up\",\"r\":\"east\"}' '[\"r\"]' '' '{\"id\":'; \
+        "reply() { printf '%s\\n' '{\"id\":1,\"msg\":\"a\"}' '{\"ev\":\"up\",\"r\":\"east\"}' \
+         '[\"r\"]' '' '{\"id\":'; \
          printf '{\"id\":%s,\"r\":\"%s\"}\\r\\n' $id $1; }; serve",
         // vfork した子が止まると、その親は、止まったと知らされることがない。
         "echo 'int vfork(void), pause(void); int main(void) { if (!vfork()) for (;;) pause(); }' | \
@@ -120,6 +129,7 @@ fn an_odd_but_right_adapter_passes() -> Result<()> {
 
 #[test]
 fn an_adapter_that_exits_or_grants_everything_fails_the_card() -> Result<()> {
+    // (アダプターのスクリプト, 成績表に含まれるはずの言葉)
     let failures = [
         ("acquire() { reply yes; }; serve", "持ち主が 2 人(basic)"),
         ("release() { test $held || exit; held=; rm $lock; reply yes; }; serve", "異常終了(basic)"),

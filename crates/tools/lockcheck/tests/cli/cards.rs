@@ -7,7 +7,9 @@ use report_card::{Card, Guarantee, Mark};
 use super::run::{Ended, Place, each};
 use super::stand_ins::{cast, play_if_cast, server};
 
-/// `role` のロックを、`quorum` なら 3 ノードで試す。
+/// `role` のロックを試し、成績表を `card.json` に保存する。`quorum` なら 3 ノードで試す。
+///
+/// `role` に書ける名前は、`stand_ins` の冒頭にある。`forgetful` だけは、サーバーの欠陥である。
 fn run(place: &Place, role: &str, options: &str) -> Result<Ended> {
     // forgetful のサーバーは、起動のたびに空のディレクトリを使うので、再起動で記録を失う。
     let directory = if role == "forgetful" { "$(mktemp -d {dir}/XXXXXX)" } else { "{dir}" };
@@ -40,6 +42,7 @@ fn a_right_lock_passes_every_scenario() -> Result<()> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn right_locks_of_other_designs_pass() -> Result<()> {
+    // (設計, その違いが現れる筋書き)
     let designs = [
         ("exits", "hold/isolate,try,threads"),
         ("lease", "basic,renew,wake"),
@@ -76,18 +79,20 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
         ("one_take+quorum", "split/minority/node1", Overlap),
         ("one_extend+quorum", "split/minority/node1", StillSure),
     ];
-    let test = |place: &Place, &(role, scenario, problem): &(&str, &str, Problem)| {
-        // `--without` があると縮めないので、実在しない手を指定して、その時間を省く。
-        let ended = run(place, role, &format!("--scenario {scenario} --without nothing"))?;
-        ended.exits(1)?;
-        // 消されたロックは、次の取得より先に、持ち主の延長が見つけることもある。
-        let is_same = |it: Problem| it == problem || (it, problem) == (Erased, Robbed);
-        let is_found = card(place)?.findings(problem.guarantee()).any(|it| is_same(it.problem));
-        ensure!(is_found, "{role}: {}", ended.shown);
-        Ok(())
-    };
-    // すべてを並べると、互いの遅れで狙いが外れる。
-    flaws.chunks(4).try_for_each(|it| each(it, test))
+    // すべてを並べると、互いの遅れで狙いが外れるので、4 つずつ動かす。
+    for batch in flaws.chunks(4) {
+        each(batch, |place, &(role, scenario, problem)| {
+            // `--without` があると縮めないので、実在しない手を指定して、その時間を省く。
+            let ended = run(place, role, &format!("--scenario {scenario} --without nothing"))?;
+            ended.exits(1)?;
+            // 消されたロックは、次の取得より先に、持ち主の延長が見つけることもある。
+            let is_same = |it: Problem| it == problem || (it, problem) == (Erased, Robbed);
+            let is_found = card(place)?.findings(problem.guarantee()).any(|it| is_same(it.problem));
+            ensure!(is_found, "{role}: {}", ended.shown);
+            Ok(())
+        })?;
+    }
+    Ok(())
 }
 
 #[test]

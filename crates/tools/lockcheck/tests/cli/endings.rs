@@ -45,6 +45,7 @@ fn no_signal_leaves_anything() -> Result<()> {
         run.signal(signal)?;
         let ended = run.end()?;
         // 残したものは `end` が調べる。SIGKILL では、中断を知らせる機会がない。
+        // ほかのシグナルでは、中断を表す終了コード 130 で終わる。
         if signal == Signal::KILL { Ok(()) } else { ended.says(130, "中断した") }
     })
 }

@@ -76,6 +76,7 @@ pub fn play_if_cast() -> Result<()> {
     exit(0)
 }
 
+/// `mutex` をロックする。ほかのスレッドがパニックしたあとでも、中身を使う。
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
@@ -118,9 +119,32 @@ struct Record {
     value: u64,
 }
 
+impl Record {
+    /// 操作を適用する。条件を満たさなければ、何も変えずに `false` を返す。
+    ///
+    /// 持ち主が 0 の操作は、持ち主を確かめない。期間が 0 のロックは、失効しない。
+    fn apply(&mut self, op: &str, by: u64, number: u64) -> bool {
+        let is_free = self.expiry <= wall_clock();
+        let is_owner = !is_free && (by == self.owner || by == 0);
+        let expiry = if number == 0 { u64::MAX } else { wall_clock() + number };
+        match op {
+            "take" if is_free => {
+                *self = Record { owner: by, expiry, token: self.token + 1, ..*self };
+            }
+            "issue" => self.token += 1,
+            "extend" if is_owner => self.expiry = expiry,
+            "drop" if is_owner => self.expiry = 0,
+            "holds" if is_owner => {}
+            // 資源の操作では、`by` はトークンである。すでに見たものより古ければ拒否する。
+            "read" if by >= self.fence => self.fence = by,
+            "write" if by >= self.fence || by == 0 => self.value = number,
+            _ => return false,
+        }
+        true
+    }
+}
+
 /// 1 行のリクエストを実行して、記録を保存し、答えを返す。
-///
-/// 持ち主が 0 の操作は、持ち主を確かめない。期間が 0 のロックは、失効しない。
 fn execute(line: &str) -> Result<u64> {
     // 記録を読んでから書くまでの間に、ほかの接続の操作を入れない。
     static TURN: Mutex<()> = Mutex::new(());
@@ -129,6 +153,8 @@ fn execute(line: &str) -> Result<u64> {
     let [op, name, by, number] = line.split(' ').collect::<Vec<_>>()[..] else { bail!("{line}") };
     let by = by.parse()?;
     let number = number.parse()?;
+
+    // 再起動しても残るよう、記録はロックごとのファイルに置く。
     let path = format!("{}/{name}", variable("DATA"));
     // 初めて使う名前では、ここで空のファイルができるので、空の記録から始める。
     let mut file = fs::File::options().write(true).create(true).truncate(false).open(&path)?;
@@ -137,23 +163,13 @@ fn execute(line: &str) -> Result<u64> {
         saved => serde_json::from_slice(saved)?,
     };
 
-    let is_free = record.expiry <= wall_clock();
-    let is_owner = !is_free && (by == record.owner || by == 0);
-    let expiry = if number == 0 { u64::MAX } else { wall_clock() + number };
-    match op {
-        "take" if is_free => {
-            record = Record { owner: by, expiry, token: record.token + 1, ..record };
-        }
-        "issue" => record.token += 1,
-        "extend" if is_owner => record.expiry = expiry,
-        "drop" if is_owner => record.expiry = 0,
-        "holds" if is_owner => {}
-        "read" if by >= record.fence => record.fence = by,
-        "write" if by >= record.fence || by == 0 => record.value = number,
-        _ => return Ok(0),
+    // 拒否した操作では、何も保存しない。
+    if !record.apply(op, by, number) {
+        return Ok(0);
     }
 
     // 切り詰めや名前の変更は、ディスクへの書き出しを待つことがある。同じ長さで、1 回で上書きする。
+    // 256 バイトは、どの記録も収まる長さである。余りは、JSON が読み飛ばす空白で埋める。
     file.write_all(format!("{:256}", json!(record).to_string()).as_bytes())?;
     Ok(match op {
         "take" | "issue" => record.token,
@@ -169,6 +185,7 @@ fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
     static LEAKED: AtomicU64 = AtomicU64::new(0);
     // プールの大きさは、`repeat` が故障を繰り返す回数より小さくしてある。
     ensure!(LEAKED.load(SeqCst) < 20, "プールが尽きた");
+
     let mut stream = TcpStream::connect(address)?;
     // 遅れた応答で現れる欠陥は、タイムアウトしては見えない。
     let is_patient =
@@ -176,6 +193,7 @@ fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
     if !is_patient {
         stream.set_read_timeout(Some(Duration::from_millis(*TTL / 4)))?;
     }
+
     stream.write_all(format!("{op} {} {by} {number}\n", variable("LOCK_NAME")).as_bytes())?;
     let mut answer = String::new();
     BufReader::new(stream).read_line(&mut answer)?;
@@ -185,7 +203,7 @@ fn ask(address: &str, op: &str, by: u64, number: u64) -> Result<u64> {
     Ok(answer.trim().parse()?)
 }
 
-/// 過半数のノードが認めれば、いちばん大きい答えを返す。
+/// すべてのノードに尋ね、過半数が認めれば、いちばん大きい答えを返す。拒否されれば 0 を返す。
 fn vote(op: &str, by: u64, number: u64) -> Result<u64> {
     let answers: Vec<_> =
         variable("LOCK_ADDRS").split(',').map(|it| ask(it, op, by, number)).collect();
@@ -209,6 +227,7 @@ fn vote_checked(flaw: &str, check: &str, op: &str, by: u64, number: u64) -> Resu
     }
     match vote(check, by, 0)? {
         0 => Ok(0),
+        // 持ち主を 0 にすると、サーバーは持ち主を確かめない。
         _ => vote(op, 0, number),
     }
 }
@@ -225,6 +244,7 @@ fn say(line: &Value) {
     let _ = writeln!(io::stdout(), "{line}");
 }
 
+/// ミリ秒の数で指定して待つ。
 fn sleep(milliseconds: u64) {
     thread::sleep(Duration::from_millis(milliseconds));
 }
@@ -237,6 +257,7 @@ fn term() -> u64 {
 /// 1 回の取得。トークンが 0 なら、取得できていない。
 #[derive(Default)]
 struct Lease {
+    /// サーバーに名乗る、持ち主の値
     owner: u64,
     token: u64,
     /// 最後に成功した取得か延長を、送った時刻。
@@ -305,6 +326,7 @@ impl Lease {
     fn release(&self) -> Result<u64> {
         // uncounted は、再入の回数を見ず、内側の解放でロックを手放す。
         if self.is_held() && self.reentries.load(SeqCst) > 0 && !is("uncounted") {
+            // 減らす前の回数は 1 以上なので、成功の答えになる。
             return Ok(self.reentries.fetch_sub(1, SeqCst));
         }
         // keeps_renewing は、解放を送らず、延長も止めない。
@@ -409,6 +431,7 @@ fn perform(slot: &Mutex<Arc<Lease>>, thread: usize, Request { id, op }: Request)
 
 /// アダプターとして働く。
 fn adapt() -> Result<()> {
+    // lease は呼び出す側に延長させ、ほかは自分で延長して、失ったら知らせる。
     let (kind, notice) = if is("lease") { ("lease", "renew") } else { ("auto", "lost") };
     let mut can = vec!["wait", "check", "reenter", "threads", notice];
     if !is("quorum") {
@@ -418,6 +441,7 @@ fn adapt() -> Result<()> {
     say(&json!({"ev": "ready", "v": 1, "kind": kind, "can": can, "library": "<b>&\"\u{1b}\u{0}"}));
 
     // 1 つの呼び出し元に操作が重なって届くことはないので、操作ごとにスレッドを作ってよい。
+    // `slots` は、スレッド 0 と 1 の、今のリースである。
     let slots = Arc::new([Mutex::default(), Mutex::default()]);
     for line in io::stdin().lines() {
         let line: Value = serde_json::from_str(&line?)?;

@@ -19,7 +19,8 @@ pub(super) const UPDATED: Goal = (Property::RunningBooks, "更新は消えない
 pub(super) const UNFENCED_SCENE: Scene = Scene {
     program: &double_acquisition::PROGRAM,
     source: source!("double-acquisition/src/worker.rs"),
-    cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。検品と出荷は、すぐに済むものとする。",
+    cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
+           検品と出荷は、すぐに済むものとする。",
     setup: Setup::STORY,
     inspection: 0,
     view: View {
@@ -37,7 +38,8 @@ pub(super) const UNFENCED_SCENE: Scene = Scene {
 pub(super) const FENCED_SCENE: Scene = Scene {
     program: &fencing::PROGRAM,
     source: source!("fencing/src/worker.rs"),
-    cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。書けなければ、取得からやり直す。",
+    cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
+           書けなければ、取得からやり直す。",
     view: View { tokens: Tokens::Compared, ..UNFENCED_SCENE.view },
     ..UNFENCED_SCENE
 };
@@ -50,7 +52,8 @@ pub(super) const STUCK: Level = Level {
     title: "誰も使っていないロックで待たせる",
     role: Role::Attack,
     goal: "ロックを持っているつもりのクライアントが 1 人もいないのに、取得が拒否されるようにする。",
-    lesson: "持ち主がクラッシュすると、解放を送るクライアントがいなくなり、ロックサーバーの記録だけが残る。\
+    lesson: "持ち主がクラッシュすると、解放を送るクライアントがいなくなり、\
+             ロックサーバーの記録だけが残る。\
              この記録は時間がたっても消えないので、自動で取り戻すにはロックに期限が要る。",
     switches: &[],
     game: |_| {
@@ -73,8 +76,10 @@ pub(super) const ZOMBIE: Level = Level {
     title: "ロックがあるのに在庫を狂わせる",
     role: Role::Attack,
     goal: MISCOUNT,
-    lesson: "読んでから書くまでの間に止まって失効した持ち主は、再開すると、古い在庫から計算した数をそのまま書く。\
-             書き込みはロックサーバーを通らないので、ロックサーバーが正しく動いていても止められない。",
+    lesson: "読んでから書くまでの間に止まって失効した持ち主は、再開すると、\
+             古い在庫から計算した数をそのまま書く。\
+             書き込みはロックサーバーを通らないので、\
+             ロックサーバーが正しく動いていても止められない。",
     switches: &[],
     game: |_| UNFENCED_SCENE.game(&[UPDATED]),
 };
@@ -107,7 +112,8 @@ pub(super) const FENCED: Level = Level {
     goal: OVERWRITE,
     lesson: "新しい持ち主の書き込みを受理したストアは、そのトークンを記録する。\
              そのあとは、古い書き込みをどれだけ遅らせても、トークンが小さいので拒否される。\
-             ただし、新しい持ち主がまだ書いていなければ、古い書き込みも通る。この隙間は次の章でふさぐ。",
+             ただし、新しい持ち主がまだ書いていなければ、古い書き込みも通る。\
+             この隙間は次の章でふさぐ。",
     switches: &[],
     game: |_| {
         let faults = &[Fault::Pause, Fault::Hold(Verb::Write)];

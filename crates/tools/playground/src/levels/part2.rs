@@ -63,7 +63,8 @@ pub(super) const RELEASE_CHECK: Level = Level {
     id: "release-check",
     title: "解放で照合するものを選ぶ",
     role: Role::Defend,
-    goal: "止まっていたプロセスの解放が遅れて届いても、まだ終わっていない保持のロックが外れないようにする。",
+    goal: "止まっていたプロセスの解放が遅れて届いても、\
+           まだ終わっていない保持のロックが外れないようにする。",
     lesson: "クライアント名では、同じ名前で取得した前回の保持と今回の保持を区別できない。\
              乱数やトークンのように、取得ごとに違う値で照合する。\
              クライアントはその値を解放まで覚えておく必要があり、失えば失効を待つしかない。",
@@ -80,7 +81,8 @@ pub(super) const RELEASE_CHECK: Level = Level {
         let scene = Scene {
             program: &RELEASES[settings.index("release")],
             source: source!("read-modify-write/src/worker.rs"),
-            cast: "A、A'、B は、ロックを取得し、処理を終えたら解放する。A' は、A と同じ名前で動く別のプロセスである。",
+            cast: "A、A'、B は、ロックを取得し、処理を終えたら解放する。\
+                   A' は、A と同じ名前で動く別のプロセスである。",
             view: View { live: &[Lane::A, Lane::B, Lane::Twin], ..View::LOCK },
             ..UNFENCED_SCENE
         };
@@ -96,7 +98,8 @@ pub(super) const MARGIN: Level = Level {
     goal: "5 秒のリースで、ワーカーの時計が 25% 遅く、サーバーの時計が 25% 速くても、\
            2 人が同時に検品しないようにする。",
     lesson: "式で求めたマージンは 2 秒で、それ以上なら A は失効までにやめる。\
-             ただし、マージンを増やした分だけ 1 回の取得で使える時間が減り、延長を送る回数が増える。\
+             ただし、マージンを増やした分だけ 1 回の取得で使える時間が減り、\
+             延長を送る回数が増える。\
              応答が少し遅れただけで、取得したロックを使えずに捨てることにもなる。",
     switches: &[Switch {
         id: "margin",

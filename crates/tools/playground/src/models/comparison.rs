@@ -9,7 +9,8 @@ use crate::game::{Field, Interactive};
 impl Interactive for Batch {
     fn bounds(&self) -> String {
         format!(
-            "注文は {} 件で、故障は「{}」が 1 回まで起きる。リースは、延長が止まっている間だけ失効する。\
+            "注文は {} 件で、故障は「{}」が 1 回まで起きる。\
+             リースは、延長が止まっている間だけ失効する。\
              拒否される取得は選べない。",
             self.orders,
             self.fault.name()

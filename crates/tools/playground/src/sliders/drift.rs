@@ -66,6 +66,7 @@ fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
         lock_clock: 100 + percent,
         ..Setup::leasing(LEASE * ONE)
     };
+    // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
     let mut run = Run::new(&WITH_MARGIN[(margin / MARGIN_STEP) as usize], setup, &[]);
 
     // A が取得し、リースの期限まで検品する。取得した直後なので、期限は必ずある。
@@ -97,14 +98,7 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let view = View { tokens: Tokens::Hidden, in_millis: true, ..View::LOCK };
     let timeline = draw(&run.story("ドリフトとマージン"), view);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
-    let gap = seconds(expiry.abs_diff(stop));
-    let outcome = if is_harmful {
-        format!("重なる: A と B が {gap} 秒の間、同時に検品した")
-    } else if stop == expiry {
-        "重ならない: A は失効と同時にやめた".to_owned()
-    } else {
-        format!("重ならない: A は失効の {gap} 秒前にやめた")
-    };
+    let outcome = outcome(is_harmful, stop, expiry);
     let words = vec![
         format!("A は 0 秒に取得し、本当の時間で {} 秒に自分の期限を迎える。", seconds(stop)),
         format!("リースの期限は本当の時間で {} 秒で、そのとき B が取得する。", seconds(expiry)),
@@ -113,6 +107,18 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let missed = if stop < expiry { Some(expiry) } else { None };
     let svg = FRAME.draw(&timeline, missed);
     Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
+}
+
+/// 結末の行。`stop` は A が検品をやめた時刻、`expiry` はリースの期限である。
+fn outcome(is_harmful: bool, stop: Ms, expiry: Ms) -> String {
+    let gap = seconds(expiry.abs_diff(stop));
+    if is_harmful {
+        format!("重なる: A と B が {gap} 秒の間、同時に検品した")
+    } else if stop == expiry {
+        "重ならない: A は失効と同時にやめた".to_owned()
+    } else {
+        format!("重ならない: A は失効の {gap} 秒前にやめた")
+    }
 }
 
 /// 章の式の値。足りない値を示さないように、10 ミリ秒に切り上げる。

@@ -14,12 +14,16 @@ const RIGHT: u64 = 310;
 /// 最初のレーンの上の端と、レーン 1 本の高さ。
 const TOP: u64 = 18;
 const ROW: u64 = 46;
+/// レーンの上の端から、その線までの距離。
+const LINE_OFFSET: u64 = ROW / 2 + 2;
+/// 最初のレーンの上に書く言葉の、ベースライン。
+const HEADING_BASELINE: u64 = TOP - 5;
 /// 帯の太さの半分。
 const HALF: u64 = 7;
 /// これより短い帯には、端の害の印と重なるので、言葉を書かない。
-const ROOM: u64 = 36;
+const MIN_LABELED_WIDTH: u64 = 36;
 /// 時間軸の下にある、目盛りの数の欄の高さ。
-const SCALE: u64 = 22;
+const SCALE_HEIGHT: u64 = 22;
 /// 文字を縦の中央にそろえるときの、中央からベースラインまでの距離。
 const BASELINE: u64 = 4;
 
@@ -56,7 +60,7 @@ impl Frame {
         }
         body += &picture.marks();
         body.extend(badges.iter().map(|badge| picture.badge(badge)));
-        let height = picture.foot() + SCALE;
+        let height = picture.foot() + SCALE_HEIGHT;
         let title = &timeline.title;
         format!(
             "<svg class=\"tl\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" \
@@ -81,7 +85,7 @@ impl Frame {
     }
 
     /// 時刻 `time` の横の座標。時間軸より先の時刻は、右端になる。
-    fn at(&self, time: u64) -> u64 {
+    fn x_at(&self, time: u64) -> u64 {
         (LEFT + time * (RIGHT - LEFT) / (self.end * self.per_second)).min(RIGHT)
     }
 }
@@ -100,7 +104,7 @@ impl Picture<'_> {
         // 単位と目盛りの数は、時間軸の下の、同じベースラインに並べる。
         let mut drawn = text("tl-name tl-dim", LEFT - 14, foot + 16, "秒");
         for second in (0..=*end).step_by(*interval as usize) {
-            let x = self.frame.at(second * per_second);
+            let x = self.frame.x_at(second * per_second);
             drawn += &path("tl-rule", &format!("M{x} {TOP}V{foot}"));
             drawn += &text("tl-clock", x, foot + 16, &second.to_string());
         }
@@ -126,7 +130,8 @@ impl Picture<'_> {
             path(class, &format!("M{left} {}H{right}v{}H{left}z", y - HALF, HALF * 2))
         };
         let named = |name| {
-            text("tl-value", middle, y + BASELINE, if right - left < ROOM { "" } else { name })
+            let words = if right - left < MIN_LABELED_WIDTH { "" } else { name };
+            text("tl-value", middle, y + BASELINE, words)
         };
         let line = format!("M{left} {y}H{right}");
         match span.shape {
@@ -134,7 +139,8 @@ impl Picture<'_> {
             Shape::Band => {
                 let actors = self.layout.lanes.iter().filter(|it| it.kind == Kind::Actor).count();
                 let area = format!("M{left} {TOP}H{right}v{}H{left}z", actors as u64 * ROW);
-                path("tl-band", &area) + &text("tl-value tl-band-name", middle, TOP - 5, &lane.name)
+                path("tl-band", &area)
+                    + &text("tl-value tl-band-name", middle, HEADING_BASELINE, &lane.name)
             }
             Shape::Box => bar("tl-stored") + &named(&span.label),
             // ロックのレーンの帯には、同じ色のレーンの名前を、持ち主として書く。
@@ -153,27 +159,30 @@ impl Picture<'_> {
 
     /// [`Frame::marks`] にある印の、縦の線と言葉。
     fn marks(&self) -> String {
-        let mark = |point: &chart::Point| {
+        let mut drawn = String::new();
+        for point in &self.layout.points {
+            let lane = &self.layout.lanes[point.lane];
+            let Some(side) = self.frame.side(&lane.name, &point.label) else { continue };
             let x = self.x(point.step);
             let y = self.y(point.lane);
-            let side = self.frame.side(&self.layout.lanes[point.lane].name, &point.label)?;
             // 線は、言葉のある側へ帯から 3 だけはみ出す。下の言葉は、文字の高さの分だけ余計に離す。
             let (top, baseline) = match side {
                 Side::Above => (y - HALF - 3, y - HALF - 6),
                 Side::Below => (y - HALF, y + HALF + 15),
             };
-            let tick = path("tl-note", &format!("M{x} {top}v{}", HALF * 2 + 3));
-            Some(tick + &text("tl-label", x, baseline, &point.label))
-        };
-        self.layout.points.iter().filter_map(mark).collect()
+            drawn += &path("tl-note", &format!("M{x} {top}v{}", HALF * 2 + 3));
+            drawn += &text("tl-label", x, baseline, &point.label);
+        }
+        drawn
     }
 
     /// 来なかった期限 `time` を示す、最初のレーンの破線と言葉。
     fn deadline(&self, time: u64) -> String {
-        let x = self.frame.at(time);
+        let x = self.frame.x_at(time);
+        // `seconds` はミリ秒を受け取る。
         let words = format!("期限 {}", seconds(time * 1_000 / self.frame.per_second));
-        path("tl-transit", &format!("M{x} {TOP}v{}", ROW / 2 + 2 + HALF))
-            + &text("tl-label", x, TOP - 5, &words)
+        path("tl-transit", &format!("M{x} {TOP}v{}", LINE_OFFSET + HALF))
+            + &text("tl-label", x, HEADING_BASELINE, &words)
     }
 
     /// 害の印。何の害かは、図のすぐ下の結末の行が述べる。
@@ -190,15 +199,15 @@ impl Picture<'_> {
 
     /// 手 `step` の横の座標。最後の手より後ろは、右端になる。
     fn x(&self, step: usize) -> u64 {
-        self.layout.times.get(step).map_or(RIGHT, |time| self.frame.at(*time))
+        self.layout.times.get(step).map_or(RIGHT, |time| self.frame.x_at(*time))
     }
 
     /// レーン `lane` の線の、縦の座標。
     fn y(&self, lane: usize) -> u64 {
-        self.top(lane) + ROW / 2 + 2
+        self.top(lane) + LINE_OFFSET
     }
 
-    /// 時間軸の、縦の座標。
+    /// 時間軸の、縦の座標。最後のレーンから少し離す。
     fn foot(&self) -> u64 {
         self.top(self.layout.lanes.len()) + 4
     }
@@ -215,11 +224,12 @@ fn toned(class: &str, tone: Option<u8>) -> String {
     tone.map_or(class.to_owned(), |tone| format!("{class} tl-{tone}"))
 }
 
-/// `line` は、SVG のパスデータである。
+/// `<path>` 要素。`line` は、SVG のパスデータである。
 fn path(class: &str, line: &str) -> String {
     format!(r#"<path class="{class}" d="{line}"/>"#)
 }
 
+/// `<text>` 要素。`words` が空なら、何も描かない。
 /// `words` は、章のモデルの言葉か数で、読者の入力を含まないので、エスケープしない。
 fn text(class: &str, x: u64, y: u64, words: &str) -> String {
     if words.is_empty() {

@@ -1,37 +1,33 @@
-//! どの課題も守ること。環境変数 `LEVEL` に名前の先頭を書くと、その課題だけを調べる。
+//! すべての課題について、最短の手順を固定し、どの局面も探索できて図になることを確かめる。
 
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
 use oorandom::Rand32;
-use playground::{Level, Role, Session, View};
+use playground::{LEVELS, Level, Role, Session, View};
 use snapshots::Design;
 
-/// 調べる課題。`LEVEL` がなければ、すべてである。
-fn levels() -> Vec<Level> {
-    let prefix = std::env::var("LEVEL").unwrap_or_default();
-    let mut levels = playground::LEVELS.to_vec();
-    levels.retain(|level| level.id.starts_with(&prefix));
-    assert!(!levels.is_empty(), "LEVEL={prefix} で始まる課題がない");
-    levels
-}
-
 /// `address` の設計を探索する。見つけた手順で本当に勝てることも確かめる。
-fn design(address: &str) -> Result<Design> {
+fn judge_design(address: &str) -> Result<Design> {
     let session = Session::open(address)?;
     let view = session.view()?;
     let verdict = session.judge();
     ensure!(verdict.holds || verdict.par.is_some(), "{address}: {}", verdict.sentence);
+
+    // 壊せる設計では、最短の手順を打ち終えた局面の図を残す。
     let mut par = None;
     if let Some(attack) = &verdict.attack {
         let won = Session::open(attack)?.view()?;
         ensure!(won.breach.map(|breach| breach.step) == verdict.par);
         par = Some(won.timeline);
     }
+
+    // 設計の名前は、選ばれている選択肢の名前を並べたものである。
     let chosen: Vec<_> = view.settings.iter().map(|it| it.choices[it.chosen].0).collect();
     Ok(Design {
         label: chosen.join("、"),
         states: verdict.states,
+        // 壊せない設計には手順がないので、初期状態を指す。
         address: verdict.attack.unwrap_or(view.address),
         par,
         bounds: view.bounds,
@@ -39,7 +35,7 @@ fn design(address: &str) -> Result<Design> {
 }
 
 /// 差分を読む人のための、最短の手順の文字の図。
-fn text(design: &Design) -> String {
+fn par_as_text(design: &Design) -> String {
     let par = design.par.as_ref().map_or("壊せない\n".to_owned(), chart::Timeline::text);
     format!("{}\n{}\n{} 状態\n{par}\n", design.address, design.bounds, design.states)
 }
@@ -75,16 +71,16 @@ fn pin(name: String, content: &str) {
 
 #[test]
 fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
-    for level in levels() {
+    for &level in LEVELS {
         // 自由に動かす課題では、設計ごとの判定を固定しない。
         let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
-        let designs: Vec<_> = addresses.iter().map(|it| design(it)).collect::<Result<_>>()?;
+        let designs: Vec<_> = addresses.iter().map(|it| judge_design(it)).collect::<Result<_>>()?;
         check_level(level, &designs)?;
 
         // 人が差分を読むための、文字の図。
         let Level { id, title, role, goal, lesson, .. } = level;
         if role != Role::Sandbox {
-            let pars: String = designs.iter().map(text).collect();
+            let pars: String = designs.iter().map(par_as_text).collect();
             pin(format!("pars__{id}"), &pars);
         }
 
@@ -101,7 +97,7 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
 fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     let mut too_large = Vec::new();
     // ふだんは攻める側の課題だけを、`FULL=1` ではすべてを調べる。
-    for level in levels().into_iter().filter(|it| it.role == Role::Attack || golden::is_full()) {
+    for level in LEVELS.iter().filter(|it| it.role == Role::Attack || golden::is_full()) {
         for address in level.designs() {
             if Session::open(&address)?.state_count().is_none() {
                 too_large.push(address);
@@ -133,7 +129,7 @@ fn check_position(view: &View) -> Result<()> {
 #[test]
 fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
     let games = if golden::is_full() { 200 } else { 2 };
-    for level in levels() {
+    for level in LEVELS {
         let designs = level.designs();
         // 失敗を再現できるように、シードを固定する。値に意味はない。
         let mut random = Rand32::new(37);

@@ -6,16 +6,19 @@ use playground::{Advice, Error, Session, View, answer};
 /// 課題 `zombie` を、あと 2 手で壊せる局面。
 const ALMOST: &str = "zombie/acquire-A.read-A.pause-A.wait.acquire-B.read-B.write-B";
 
+/// `address` の局面。
 fn view(address: &str) -> Result<View> {
     Ok(Session::open(address)?.view()?)
 }
 
+/// `address` の局面から先を探索したヒント。
 fn advise(address: &str) -> Result<Advice> {
     Ok(Session::open(address)?.advise())
 }
 
 #[test]
 fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> {
+    // 課題の名前より後ろの、すべての位置で切ってみる。
     for end in "zombie".len()..=ALMOST.len() {
         let (kept, dropped) = ALMOST.split_at(end);
         let opened = view(kept)?;
@@ -54,8 +57,12 @@ fn an_unknown_setting_falls_back_to_the_default_and_says_so() -> Result<()> {
         assert_eq!(opened.address, default.address);
         assert!(opened.notice.is_some_and(|it| it.contains("既定に戻した")), "{address}");
     }
+    Ok(())
+}
 
-    // 設定と手の両方が読めなければ、両方を知らせる。止まっていない A は、再開できない。
+#[test]
+fn a_notice_tells_both_an_unknown_setting_and_an_impossible_move() -> Result<()> {
+    // 止まっていない A は再開できないので、2 手目は打てない。
     let opened = view("release-check~gone=1/acquire-A.resume-A.pause-A")?;
     assert_eq!(opened.position.played.len(), 1, "打てない手のあとは、打てる手も捨てる");
     let both = opened.notice.unwrap_or_default();
@@ -95,6 +102,7 @@ fn hints_tell_the_distance_then_the_next_move_then_the_rest() -> Result<()> {
 
 #[test]
 fn a_win_names_its_step_and_ends_the_game() -> Result<()> {
+    // `ALMOST` の 7 手に 2 手を足すので、9 手目で破れる。
     let address = format!("{ALMOST}.resume-A.write-A");
     let won = view(&address)?;
     assert!(won.breach.is_some_and(|it| it.step == 9 && it.sentence.starts_with("手 9 で")));
@@ -131,9 +139,12 @@ fn a_level_that_was_never_winnable_tells_no_dead_end() -> Result<()> {
 #[test]
 fn a_verdict_is_about_the_design_and_not_about_the_moves_played() -> Result<()> {
     let judge = |address| Session::open(address).map(|it| it.judge());
+    // 行き止まりの局面で尋ねても、初期状態からの最短の手数(9 手)を答える。
     let broken = judge("zombie/acquire-A.read-A.write-A")?;
     assert_eq!((broken.holds, broken.par), (false, Some(9)));
     assert_eq!(broken, judge("zombie")?);
+
+    // 設定を変えれば、判定も変わる。
     assert!(judge("release-check~release=name")?.sentence.starts_with("この設計は、最短"));
     let proved = judge("release-check~release=token")?;
     assert_eq!((proved.holds, proved.par, proved.attack), (true, None, None));

@@ -11,8 +11,9 @@ use serde_json::Value;
 const HARM: &str = "tl-harm";
 const SAFE: &str = "tl-safe";
 
+/// 図 `id` のつまみを `values` にしたときの答え。
 /// `values` は、単位の 1000 分の 1 で数える。ページと同じく、小数にして送る。
-fn slide(id: &str, values: [u64; 2]) -> Result<Value> {
+fn request_slide(id: &str, values: [u64; 2]) -> Result<Value> {
     let [first, second] = values.map(|it| it as f64 / 1000.0);
     Ok(serde_json::from_str(&answer(&format!("slide {id} {first} {second}")))?)
 }
@@ -32,7 +33,7 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
     for first in first_values {
         for second in second_values.clone() {
             let values = [first, second];
-            let slide = slide(id, values)?;
+            let slide = request_slide(id, values)?;
             check(values, &slide);
 
             let svg = text(&slide, "svg");
@@ -44,7 +45,7 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
             axes.insert(axis.to_owned());
         }
     }
-    assert_eq!(axes.len(), 1);
+    assert_eq!(axes.len(), 1, "つまみの値によって、目盛りかレーンが動く");
     Ok(())
 }
 
@@ -52,7 +53,8 @@ fn sweep(id: &str, check: impl Fn([u64; 2], &Value)) -> Result<()> {
 fn every_slider_is_pinned_at_its_first_values() -> Result<()> {
     for playground::Slider { id, provenance, caption, knobs, .. } in playground::sliders() {
         // ページと同じ要求で、初めの値の図を得る。
-        let slide = serde_json::from_value(slide(id, knobs.each_ref().map(|it| it.start))?)?;
+        let slide =
+            serde_json::from_value(request_slide(id, knobs.each_ref().map(|it| it.start))?)?;
         let pinned = serde_json::to_value(snapshots::Slider { provenance, caption, knobs, slide })?;
         let pinned = serde_json::to_string_pretty(&pinned)?;
         insta::with_settings!({

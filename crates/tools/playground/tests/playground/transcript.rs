@@ -13,10 +13,10 @@ const SCRIPT: &str = "theme/engine-wasm.js";
 const REBUILD: &str = "crates/tools/playground-wasm/rebuild";
 const TRANSCRIPT: &str = "crates/tools/playground-wasm/transcript.txt";
 /// 圧縮した WebAssembly の、バイト数の上限。
-const LARGEST: usize = 300_000;
+const MAX_BYTES: usize = 300_000;
 /// 状態がこれより多い探索は、`FULL=1` でだけやり直す。
 /// ふだんは、課題のスナップショットと状態の数を比べる。
-const SMALL: usize = 1_000;
+const FEW_STATES: usize = 1_000;
 
 /// リポジトリのルートから見た `path` のファイルを読む。
 fn read(path: &str) -> Result<String> {
@@ -33,9 +33,11 @@ fn hash(text: &str) -> String {
 
 /// 記録の 1 行。
 struct Recorded {
+    /// 答えのハッシュ値
     hash: String,
     /// 答えるために調べた状態の数。探索しない要求では 0
     states: usize,
+    /// [`playground::answer`] に渡す要求
     request: String,
 }
 
@@ -61,6 +63,7 @@ fn ensure_none_differs(requests: &[String]) -> Result<()> {
          変更を本に取り込むなら、tests/review -p playground で、\
          課題の固定と WebAssembly のビルドをやり直す。",
         requests.len(),
+        // 文の引数は失敗したときにだけ評価されるので、先頭の要求は必ずある。
         requests[0]
     );
     Ok(())
@@ -70,7 +73,7 @@ fn ensure_none_differs(requests: &[String]) -> Result<()> {
 fn the_wasm_answers_as_the_present_code_does() -> Result<()> {
     let mut differing = Vec::new();
     for line in recorded()? {
-        let is_rerun = line.states <= SMALL || golden::is_full();
+        let is_rerun = line.states <= FEW_STATES || golden::is_full();
         if is_rerun && hash(&playground::answer(&line.request)) != line.hash {
             differing.push(line.request);
         }
@@ -82,7 +85,9 @@ fn the_wasm_answers_as_the_present_code_does() -> Result<()> {
 fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
     let lines = recorded()?;
     let mut missing = Vec::new();
-    let mut expect = |request: String, states: usize| {
+    // `request` が状態の数 `states` で記録されていなければ、`missing` に足す。
+    // `view` は探索しないので、その状態の数は 0 である。
+    let mut expect_recorded = |request: String, states: usize| {
         if !lines.iter().any(|it| it.request == request && it.states == states) {
             missing.push(request);
         }
@@ -93,11 +98,13 @@ fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
         // insta のヘッダーを飛ばす。
         let (_, json) = snapshot.split_once("\n---\n").context("スナップショットの形でない")?;
         let pinned: snapshots::Level = serde_json::from_str(json)?;
-        expect(format!("view {}", level.id), 0);
+        expect_recorded(format!("view {}", level.id), 0);
         // 自由に動かす課題では、設計ごとの判定を固定していない。
         if level.role == playground::Role::Sandbox {
             continue;
         }
+
+        // スナップショットの設計は、`Level::designs` と同じ順に並ぶ。
         let starts = level.designs();
         ensure!(
             starts.len() == pinned.designs.len(),
@@ -105,8 +112,8 @@ fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
             level.id
         );
         for (start, design) in starts.iter().zip(pinned.designs) {
-            expect(format!("judge {start}"), design.states);
-            expect(format!("view {}", design.address), 0);
+            expect_recorded(format!("judge {start}"), design.states);
+            expect_recorded(format!("view {}", design.address), 0);
         }
     }
     ensure_none_differs(&missing)
@@ -123,6 +130,9 @@ fn the_wasm_is_the_recorded_one_and_is_small() -> Result<()> {
     let base64 = script.split('"').nth(1).context("Base64 の文字列がない")?;
     // Base64 は、3 バイトを 4 文字で表す。
     let size = base64.len() / 4 * 3;
-    ensure!(size <= LARGEST, "WebAssembly が圧縮して {size} バイトあり、上限の {LARGEST} を超える");
+    ensure!(
+        size <= MAX_BYTES,
+        "WebAssembly が圧縮して {size} バイトあり、上限の {MAX_BYTES} を超える"
+    );
     Ok(())
 }

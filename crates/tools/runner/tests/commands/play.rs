@@ -1,4 +1,4 @@
-//! 課題を、端末で遊ぶ。
+//! コマンド `play` に入力を渡し、課題の進み方と、誤った入力の扱いを確かめる。
 
 use std::io::{Seek as _, Write as _};
 use std::process::Command;
@@ -9,6 +9,7 @@ use crate::{Finished, run};
 
 /// `play` を起動し、標準入力から `typed` を打つ。
 fn play(arguments: &[&str], typed: impl AsRef<[u8]>) -> Result<Finished> {
+    // 入力は、先に一時ファイルへ書いておく。読み切られなくても、書く側が失敗しない。
     let mut input = tempfile::tempfile()?;
     input.write_all(typed.as_ref())?;
     input.rewind()?;
@@ -55,6 +56,7 @@ fn a_defender_is_attacked_until_the_design_holds() -> Result<()> {
 
 #[test]
 fn unbreakable_is_the_right_answer_where_it_is_true() -> Result<()> {
+    // `n` で正解すれば終わるので、続く `h` は読まれない。
     let shown = game("fenced", "n h")?;
     assert!(shown.contains("この範囲では壊せない。"), "{shown}");
     assert_eq!(shown.matches("\n> ").count(), 1, "正解したら終わる");
@@ -78,6 +80,7 @@ fn restarting_goes_back_to_the_start_and_quitting_reads_no_further() -> Result<(
 
 #[test]
 fn full_width_keys_are_read_as_narrow_ones() -> Result<()> {
+    // U+FF11 は全角の 1、U+FF55 は全角の u である。大文字と小文字も区別しない。
     assert_eq!(game("zombie", "1 U")?, game("zombie", "\u{ff11} \u{ff55}")?);
     Ok(())
 }
@@ -88,15 +91,16 @@ fn bad_input_is_refused_and_never_echoed() -> Result<()> {
     let typed = b"\x1b[2J\n\xff\n0\n99\n99999999999999999999999\n\n";
     let Finished { code, stdout, .. } = play(&["zombie/acquire-A.\u{1b}[2J"], typed)?;
     assert_eq!((code, stdout.matches("その番号やコマンドはない。").count()), (Some(0), 6));
-    assert!(
-        stdout.contains("手 2 からあとは実行できない") && !stdout.contains('\u{1b}'),
-        "{stdout}"
-    );
+
+    // アドレスの 2 手目に混ぜたエスケープシーケンスも、表示されない。
+    assert!(stdout.contains("手 2 からあとは実行できない"), "{stdout}");
+    assert!(!stdout.contains('\u{1b}'), "{stdout}");
     Ok(())
 }
 
 #[test]
 fn an_overlong_line_is_refused() -> Result<()> {
+    // 改行のないまま、1 行の上限(4096 バイト)を超える。
     let Finished { code, stderr, .. } = play(&["zombie"], [0; 10_000])?;
     assert_eq!(code, Some(1));
     assert!(stderr.contains("長すぎる"), "{stderr}");

@@ -69,7 +69,7 @@ const SKIPPED: [&str; 5] = ["button", "script", "style", "svg", "template"];
 const VOID: [&str; 4] = ["br", "hr", "img", "input"];
 
 /// 別名の表。どれも、本の言葉から、「、」で区切った別名を引く。
-#[derive(Debug, Default, Deserialize, Serialize)]
+#[derive(Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 struct Aliases {
     /// どの話題にも添えて打たれる言葉。「、」で区切る
@@ -89,13 +89,12 @@ struct Aliases {
 /// # Errors
 /// 別名の表に誤りがあるとき。書けないとき。
 pub fn write(root: &Path, pages: &[Value]) -> Result<()> {
-    let path = root.join(FILE);
     let aliases: Aliases = toml::from_str(&read(root, ALIASES)?).with_context(|| {
         format!("別名の表 {ALIASES} に誤りがある。次のメッセージが示す行を直す")
     })?;
     let data = json!({ "aliases": aliases, "pages": pages });
     let script = format!("{BEGIN}{data};\n{}", read(root, FINDER)?);
-    files::replace(&path, &script)
+    files::replace(&root.join(FILE), &script)
 }
 
 /// ルートからのパスで指すファイル。なければ空とみなす。検索を置かない本もある。
@@ -111,49 +110,49 @@ fn read(root: &Path, path: &str) -> Result<String> {
 /// theme/search-find.js と summaries.rs が、位置で読む。並びを変えるときは、そちらも直す。
 #[must_use]
 pub fn page(chapter: &Chapter) -> Value {
+    // パスのない下書きの章は、呼び出す側が除いてある。番号は、ない章もある。
     let path = slashed(&chapter.path.clone().unwrap_or_default().with_extension("html"));
     let number = chapter.number.as_ref().map(|number| format!("{number} ")).unwrap_or_default();
-    let sections = sections(&chapter.content);
+
     let mut indexed = Vec::new();
     let mut terms = Vec::new();
-    for section in &sections {
+    for section in sections(&chapter.content) {
         indexed.push(json!([section.id, section.heading, section.text, section.defined]));
         if path == GLOSSARY {
-            terms.extend(&section.rows);
+            terms.extend(section.rows);
         }
     }
     json!([path, format!("{number}{}", chapter.name), indexed, terms])
 }
 
 /// 1 つの見出しと、次の見出しまでの文。
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Section {
+#[derive(Default)]
+struct Section {
     /// 見出しの id。最初の見出しより前では空
-    pub id: String,
+    id: String,
     /// 見出しの文字
-    pub heading: String,
+    heading: String,
     /// 文。段落・項目・行・コードの行の切れ目は改行、表のセルの切れ目はタブ
-    pub text: String,
+    text: String,
     /// ここで説明している言葉
-    pub defined: Vec<String>,
+    defined: Vec<String>,
     /// 表の行
-    pub rows: Vec<Row>,
+    rows: Vec<Row>,
 }
 
 /// 表の 1 行。
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Row {
+#[derive(Debug, Default, PartialEq, Serialize)]
+struct Row {
     /// 行か、その中の要素の id。なければ空
-    pub id: String,
+    id: String,
     /// 用語の読み。なければ空
-    pub yomi: String,
+    yomi: String,
     /// セルの文字
-    pub cells: Vec<String>,
+    cells: Vec<String>,
 }
 
 /// Markdown を、見出しごとに分ける。
-#[must_use]
-pub fn sections(markdown: &str) -> Vec<Section> {
+fn sections(markdown: &str) -> Vec<Section> {
     let mut html = String::new();
     push_html(&mut html, typography::parser(markdown));
     let mut state = State::default();
@@ -224,25 +223,27 @@ impl State {
             _ => {}
         }
         // 行は `now.text` での位置を覚えるので、切れ目を置いたあとで調べる。
-        self.row(tag, opens);
+        self.track_row(tag, opens);
     }
 
     /// `<dfn>` の始まりからここまでを、説明している言葉として覚える。
     fn end_term(&mut self) {
         let Some(start) = self.term.take() else { return };
+        // 間に見出しがあると節が替わるので、`start` が範囲の外になることがある。
         if let Some(term) = self.now.text.get(start..) {
             self.now.defined.push(term.trim().to_owned());
         }
     }
 
-    /// 表の行の始まりと終わり。列の見出しの行は除く。
-    fn row(&mut self, tag: &Tag, opens: bool) {
+    /// 読んでいる表の行を、`tag` で更新する。
+    fn track_row(&mut self, tag: &Tag, opens: bool) {
         if &*tag.name == "tr" {
             self.end_row();
             if opens {
                 self.row = Some((Row::default(), self.now.text.len()));
             }
         }
+        // 列の見出しのセルがあれば、読みかけの行を捨てる。
         if attribute(tag, "scope").is_some_and(|scope| scope == "col") {
             self.row = None;
         }
@@ -258,6 +259,7 @@ impl State {
     /// 行の始まりからここまでをセルに分け、表の行として覚える。
     fn end_row(&mut self) {
         let Some((row, start)) = self.row.take() else { return };
+        // `end_term` と同じく、`start` が範囲の外になることがある。そのときは空の行とする。
         let text = self.now.text.get(start..).unwrap_or_default().trim_end();
         let cells = text.split('\t').map(str::to_owned).collect();
         self.now.rows.push(Row { cells, ..row });

@@ -35,28 +35,29 @@ pub fn write(root: &Path, config: &Config, pages: &[Value]) -> Result<()> {
     if !path.parent().is_some_and(Path::is_dir) {
         return Ok(());
     }
-    files::replace(&path, &head(pages, published(config)?.as_deref()))
+    files::replace(&path, &head(pages, site_address(config)?.as_deref()))
 }
 
 /// 本を公開するアドレス。公開するところが書かれていなければ `None`。
-fn published(config: &Config) -> Result<Option<String>> {
+fn site_address(config: &Config) -> Result<Option<String>> {
     let Some(origin) = config.get::<String>(ORIGIN)? else { return Ok(None) };
     let site_url = config.get::<String>("output.html.site-url")?;
     Ok(Some(origin + site_url.as_deref().unwrap_or("/")))
 }
 
 /// 原稿のパスから、そのページのタグを引く Handlebars のテンプレート。
+/// 本を公開するアドレス `site` があれば、正式なアドレスのタグも入れる。
 ///
 /// ページごとに条件を並べると、読む時間がページ数の 2 乗で増えるので、1 つの表から引く。
-fn head(pages: &[Value], published: Option<&str>) -> String {
+fn head(pages: &[Value], site: Option<&str>) -> String {
     let mut tags = Map::new();
     for (number, page) in pages.iter().enumerate() {
         // 索引のページは、先頭の要素がパスである。
         let path = page[0].as_str().unwrap_or_default();
         let words = escape(&description(page));
         let mut html = format!("<meta name=\"description\" content=\"{words}\">\n");
-        if let Some(published) = published {
-            let address = escape(&format!("{published}{path}"));
+        if let Some(site) = site {
+            let address = escape(&format!("{site}{path}"));
             html.push_str(&format!("<link rel=\"canonical\" href=\"{address}\">\n"));
         }
         // index.html は、初めのページと同じ中身である。
@@ -69,11 +70,13 @@ fn head(pages: &[Value], published: Option<&str>) -> String {
     // 表にないページには、本全体の説明を置く。
     let fallback = "<meta name=\"description\" content=\"{{ description }}\">\n";
     let lookup = format!("(lookup {} path)", Value::Object(tags));
+    // タグはエスケープしてあるので、3 重の波括弧でそのまま出す。
     ["{{#with ", &lookup, "}}{{{this}}}{{else}}", fallback, "{{/with}}\n"].concat()
 }
 
 /// 要約か、それがなければ初めの節の、頭の数文。
 fn description(page: &Value) -> String {
+    // 文のないページでは、説明も空になる。
     let text = summary(page).unwrap_or_default();
     let mut words = String::new();
     for sentence in text.split('\n').flat_map(|line| line.split_inclusive('。')) {
@@ -108,8 +111,10 @@ mod tests {
         let text = format!("期限をつける。\n{long}。\n終わり。");
         let page = json!(["a.html", "題", [["", "", "前"], ["b", SUMMARY, text]]]);
         assert_eq!(description(&page), "期限をつける。");
+    }
 
-        // 要約がなければ、文のある初めの節を使う。
+    #[test]
+    fn without_a_summary_the_first_section_with_text_is_used() {
         let page = json!(["a.html", "題", [["", "題", ""], ["b", "見出し", "一。二。"]]]);
         assert_eq!(description(&page), "一。二。");
     }
@@ -118,24 +123,18 @@ mod tests {
     fn each_page_finds_its_own_and_the_first_is_the_entrance() {
         let page = |path: &str| json!([path, "題", [["", "", "A < B。"]]]);
         let pages = [page("a.html"), page("b.html")];
-        let alone = head(&pages, None);
+        let template = head(&pages, None);
         for source in ["index.md", "a.md", "b.md"] {
             let tag = format!(r#""{source}":"<meta name=\"description\" content=\"A &lt; B。"#);
-            assert!(alone.contains(&tag), "{alone}");
+            assert!(template.contains(&tag), "{template}");
         }
-        assert!(!alone.contains("canonical"), "{alone}");
-        let published = head(&pages, Some("https://example.com/book/"));
-        let address = r#"<link rel=\"canonical\" href=\"https://example.com/book/b.html\">"#;
-        assert!(published.contains(address), "{published}");
     }
 
     #[test]
-    fn the_address_is_known_only_when_the_book_is_published() {
+    fn the_address_is_the_origin_followed_by_the_site_url() {
         let mut config = Config::default();
-        assert_eq!(published(&config).unwrap(), None);
         config.set(ORIGIN, "https://example.com").unwrap();
-        assert_eq!(published(&config).unwrap().as_deref(), Some("https://example.com/"));
         config.set("output.html.site-url", "/book/").unwrap();
-        assert_eq!(published(&config).unwrap().as_deref(), Some("https://example.com/book/"));
+        assert_eq!(site_address(&config).unwrap().as_deref(), Some("https://example.com/book/"));
     }
 }

@@ -54,7 +54,14 @@ enum Command {
         help_template = COMMAND_TEMPLATE,
         override_usage = "cargo run -- serve [--port 番号] [--open]"
     )]
-    Serve(Serve),
+    Serve {
+        /// 待ち受けるポート(0 なら空いている番号)
+        #[arg(long, value_name = "番号", default_value_t = serve::PORT, hide_default_value = true)]
+        port: u16,
+        /// ブラウザで開く
+        #[arg(long)]
+        open: bool,
+    },
     /// 本を target/book にビルドする
     #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- build")]
     Build,
@@ -91,22 +98,7 @@ enum Command {
     },
 }
 
-#[derive(Args, Debug)]
-struct Serve {
-    /// 待ち受けるポート(0 なら空いている番号)
-    #[arg(long, value_name = "番号", default_value_t = serve::PORT, hide_default_value = true)]
-    port: u16,
-    /// ブラウザで開く
-    #[arg(long)]
-    open: bool,
-}
-
-impl Default for Serve {
-    fn default() -> Serve {
-        Serve { port: serve::PORT, open: false }
-    }
-}
-
+// mdBook が、前処理を動かす前にする問い合わせ。
 #[derive(Debug, Subcommand)]
 enum Query {
     /// このレンダラーに使えるかを、終了コードで答える
@@ -120,7 +112,10 @@ enum Query {
 #[must_use]
 pub fn run(runner: Runner) -> ExitCode {
     let done = match Cli::try_parse() {
-        Ok(cli) => act(cli.command.unwrap_or(Command::Serve(Serve::default())), runner),
+        Ok(cli) => {
+            let command = cli.command.unwrap_or(Command::Serve { port: serve::PORT, open: false });
+            act(command, runner)
+        }
         Err(error) => Ok(answer_unparsed(&error)),
     };
     match done {
@@ -140,7 +135,7 @@ pub fn run(runner: Runner) -> ExitCode {
 /// `command` を、担当のモジュールに渡す。
 fn act(command: Command, runner: Runner) -> Result<ExitCode> {
     match command {
-        Command::Serve(Serve { port, open }) => {
+        Command::Serve { port, open } => {
             // 配信は、エラーのときにしか戻らない。
             serve::run(&root::find()?, port, open).map(|never| match never {})
         }
@@ -175,7 +170,7 @@ fn answer_unparsed(error: &clap::Error) -> ExitCode {
     ExitCode::from(2)
 }
 
-/// 打たれたコマンドの使い方を見せるコマンド。
+/// 打たれた語 `typed` に合う、`--help` つきのコマンド。たとえば `cargo run -- serve --help`。
 fn help_command(typed: &[String]) -> String {
     let mut command = Cli::command();
     let mut line = "cargo run --".to_owned();
@@ -239,8 +234,7 @@ mod tests {
     #[test]
     fn unreadable_arguments_are_refused_in_japanese() {
         for (arguments, problem, help) in [
-            (&["bild"][..], "bild というコマンドはない。", ""),
-            (&["serve", "--prot", "1"], "--prot というオプションや引数はない。", "serve "),
+            (&["serve", "--prot", "1"][..], "--prot というオプションや引数はない。", "serve "),
             (&["serve", "--port", "x"], "--port <番号> に x は指定できない。", "serve "),
             (&["serve", "--port"], "--port <番号> に値がない。", "serve "),
             (&["build", "x"], "x というオプションや引数はない。", "build "),

@@ -36,7 +36,7 @@ pub(super) fn name(key: &str) -> String {
 }
 
 /// 1 つの演習の進み具合。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) enum State {
     /// 答えがないか、問題のままである
     Untouched,
@@ -47,7 +47,6 @@ pub(super) enum State {
 }
 
 /// 答えのディレクトリにある、読者の答え。
-#[derive(Debug)]
 pub(super) struct Answers {
     pub(super) catalog: Catalog,
 }

@@ -11,7 +11,6 @@ use crate::system::names;
 pub(super) const FOLDER: &str = "crates/exercises";
 
 /// すべての演習。
-#[derive(Debug)]
 pub(crate) struct Catalog {
     pub(super) root: PathBuf,
     /// `章/名前`。解く順に並ぶ

@@ -15,7 +15,6 @@ const KEPT: usize = 8 * 1024;
 const MEMORY: u64 = 1 << 30;
 
 /// 読者のコードを動かした結果。
-#[derive(Debug)]
 pub(crate) struct Ran {
     /// 時間の上限で止めたなら `None`
     pub(crate) status: Option<ExitStatus>,

@@ -21,6 +21,7 @@ use track::judge::STEPS;
 use answers::{Answers, State};
 use args::{Action, Exercise};
 use catalog::Catalog;
+use saves::Watched;
 
 use crate::progress::{self, ANSWERS};
 use crate::system::interrupt::{self, until_stopped};
@@ -38,6 +39,8 @@ pub fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     let named = arguments.name.map(|name| catalog.find(&name)).transpose()?;
     let limit = Duration::from_secs(arguments.limit);
     tell_dropped(&answers)?;
+
+    // サブコマンドは、名前やオプションと一緒には書けない。clap が先にエラーにする。
     match (arguments.action, named) {
         (None, _) if arguments.watch => until_stopped(watch(&answers, named, limit), ())?,
         // 途中で止められた判定を、合格と取り違えられないようにする。
@@ -158,13 +161,16 @@ async fn watch(answers: &Answers, named: Option<&str>, limit: Duration) -> Resul
         return tell_next_exercise(answers);
     };
 
-    // どの演習の保存にも応じる。`keys`、`files`、`starters` は、同じ添字が同じ演習を指す。
-    let files: Vec<_> = keys.iter().map(|key| answers.path(key)).collect();
-    // 問題をコピーしただけのファイルを保存と取り違えないように、問題の中身も渡す。
-    let starters = keys.iter().map(|key| answers.catalog.part(key, "starter.rs"));
-    let starters = starters.collect::<Result<Vec<_>>>()?;
+    // どの演習の保存にも応じる。
+    let mut files = Vec::new();
+    for key in keys {
+        // 問題をコピーしただけのファイルを保存と取り違えないように、問題の中身も渡す。
+        let original = answers.catalog.part(key, "starter.rs")?;
+        files.push(Watched { path: answers.path(key), original });
+    }
 
-    saves::on_save(&files, &starters, first, async |saved| {
+    saves::on_save(&files, first, async |saved| {
+        // `files` は、`keys` と同じ順に並んでいる。
         let mut key = keys[saved].as_str();
         // 合格するかぎり次の演習へ進み、不合格になったところで保存を待つ。
         while attempt(answers, key, limit).await? {

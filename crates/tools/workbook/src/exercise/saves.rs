@@ -13,6 +13,13 @@ use crate::system::terminal::complain;
 /// 見に行く間隔。これだけの間変わらなければ、書き終わったとみなす。
 const INTERVAL: Duration = Duration::from_millis(100);
 
+/// 監視するファイル。まだなくてもよい。
+pub(super) struct Watched {
+    pub(super) path: PathBuf,
+    /// なかったファイルがこの中身で現れても、保存には数えない
+    pub(super) original: String,
+}
+
 /// ある時点のファイルの様子。
 #[derive(PartialEq)]
 struct Stamp {
@@ -33,10 +40,8 @@ impl Stamp {
 ///
 /// 終わることはない。`act` の途中で保存されたら、それをやめて新しく呼ぶ。
 /// エラーは見せるだけにして、次の保存を待つ。
-/// なかったファイルが現れたときは、中身が `originals` の同じ番号のものと違えば、保存に数える。
 pub(super) async fn on_save(
-    files: &[PathBuf],
-    originals: &[String],
+    files: &[Watched],
     first: usize,
     act: impl AsyncFn(usize) -> Result<()>,
 ) {
@@ -54,17 +59,15 @@ pub(super) async fn on_save(
         };
         saved = tokio::select! {
             never = acting => never,
-            saved = next_saves(files, originals, &mut seen) => saved,
+            saved = next_saves(files, &mut seen) => saved,
         };
     }
 }
 
 /// `seen` から変わったファイルが現れるまで待ち、その番号を返す。
-async fn next_saves(
-    files: &[PathBuf],
-    originals: &[String],
-    seen: &mut [Option<Stamp>],
-) -> Vec<usize> {
+///
+/// `seen` は、`files` のそれぞれを最後に見たときの様子で、見るたびに更新する。
+async fn next_saves(files: &[Watched], seen: &mut [Option<Stamp>]) -> Vec<usize> {
     let mut saved = Vec::new();
     while saved.is_empty() {
         for (number, now) in settled(files).await.into_iter().enumerate() {
@@ -73,7 +76,7 @@ async fn next_saves(
             let Some(now) = now else { continue };
             let is_saved = match &seen[number] {
                 Some(before) => *before != now,
-                None => now.content != originals[number].as_bytes(),
+                None => now.content != files[number].original.as_bytes(),
             };
             if is_saved {
                 saved.push(number);
@@ -85,7 +88,7 @@ async fn next_saves(
 }
 
 /// 間をおいても変わらなくなるまで見直す。書いている途中のファイルを、書き終えたものと取り違えない。
-async fn settled(files: &[PathBuf]) -> Vec<Option<Stamp>> {
+async fn settled(files: &[Watched]) -> Vec<Option<Stamp>> {
     loop {
         let before = stamps(files);
         tokio::time::sleep(INTERVAL).await;
@@ -96,6 +99,6 @@ async fn settled(files: &[PathBuf]) -> Vec<Option<Stamp>> {
 }
 
 /// `files` の今の様子。同じ順に並ぶ。
-fn stamps(files: &[PathBuf]) -> Vec<Option<Stamp>> {
-    files.iter().map(|path| Stamp::of(path)).collect()
+fn stamps(files: &[Watched]) -> Vec<Option<Stamp>> {
+    files.iter().map(|file| Stamp::of(&file.path)).collect()
 }

@@ -7,10 +7,10 @@ use html5ever::tokenizer::{Tag, TagKind, Token};
 use crate::html::tokens::tokenize;
 
 /// 文字をそのまま見せる要素。この中の `**` は誤りではない。
-const VERBATIM: [&str; 5] = ["code", "pre", "script", "style", "textarea"];
+const VERBATIM: [&str; 4] = ["code", "pre", "script", "style"];
 
 /// 1 つのページから取り出したもの。
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Default)]
 pub struct Rendered {
     /// 飛び先になる id
     pub ids: BTreeSet<String>,
@@ -20,8 +20,8 @@ pub struct Rendered {
     pub texts: Vec<String>,
     /// `<strong>` の中の `<strong>` にある文。強調の組み合わせが取り違えられた印
     pub doubly_strong: Vec<String>,
-    /// `<base>` の指す、リンクの起点
-    pub base: Option<String>,
+    /// リンクの起点を変える `<base>` があるか
+    pub has_base: bool,
 }
 
 /// HTML を読む。
@@ -58,6 +58,7 @@ impl State {
         self.end_text();
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
+        // 対のない終わりのタグがあっても、0 より減らさない。
         let step = |count: usize| if opens { count + 1 } else { count.saturating_sub(1) };
         if VERBATIM.contains(&name) {
             self.verbatim = step(self.verbatim);
@@ -75,10 +76,10 @@ impl State {
         for attribute in &tag.attrs {
             let value = attribute.value.to_string();
             match (name, &*attribute.name.local) {
-                (_, "id") | ("a", "name") => {
+                (_, "id") => {
                     self.rendered.ids.insert(value);
                 }
-                ("base", "href") => self.rendered.base = Some(value),
+                ("base", "href") => self.rendered.has_base = true,
                 (_, "href" | "src") => self.rendered.links.push(value),
                 _ => {}
             }
@@ -111,11 +112,5 @@ mod tests {
         assert_eq!(rendered.ids.iter().collect::<Vec<_>>(), ["題"]);
         assert_eq!(rendered.links, ["a.html#%E9%A1%8C"]);
         assert_eq!(rendered.texts, ["題", "題", "次", "**残り"]);
-    }
-
-    #[test]
-    fn strong_inside_strong_is_found() {
-        let rendered = read("<p><strong>「A」<strong>の</strong>「B」</strong></p>");
-        assert_eq!(rendered.doubly_strong, ["の"]);
     }
 }

@@ -43,7 +43,6 @@ fn raw_kind(token: &Token) -> Option<RawKind> {
     match (tag.kind, &*tag.name) {
         (TagKind::StartTag, "script") => Some(RawKind::ScriptData),
         (TagKind::StartTag, "style") => Some(RawKind::Rawtext),
-        (TagKind::StartTag, "textarea") => Some(RawKind::Rcdata),
         _ => None,
     }
 }

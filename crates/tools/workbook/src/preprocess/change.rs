@@ -4,18 +4,22 @@ use std::fs::read_to_string;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
-use similar::{Algorithm, ChangeTag, capture_diff_slices};
+use similar::ChangeTag::{self, Delete, Equal, Insert};
+use similar::{Algorithm, capture_diff_slices};
 use track::judge::{STEPS, Step};
 
 use crate::preprocess::code;
 use crate::solutions;
 use crate::system::paths::slashed;
 
-/// Rust 以外の (言語の名前, 拡張子, ひな型のディレクトリ)。
+/// Rust 以外の (言語の名前, 拡張子, ひな型のディレクトリ)。タブは、この順に並ぶ。
 const LANGUAGES: [(&str, &str, &str); 3] =
     [("Go", "go", "project"), ("Python", "py", "project/src"), ("TypeScript", "ts", "project/src")];
 /// 関数の宣言の、初めの語。
 const DECLARING: [&str; 7] = ["fn", "pub", "async", "func", "def", "function", "export"];
+
+/// 関数の差分。行ごとに、追加か、削除か、そのままかの印がつく。
+type Diff<'a> = Vec<(ChangeTag, &'a str)>;
 
 /// 1 つの言語の、ステップの前とあとのファイル。
 struct Revision {
@@ -35,19 +39,8 @@ pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result
         let path = slashed(new.strip_prefix(root)?);
         let before = read_to_string(old)?;
         let after = read_to_string(new)?;
-
-        // 名前を挙げた関数の差分を、(印, 行) の 1 つの並びにつなぐ。
-        let mut shown = Vec::new();
-        for name in names.split(' ') {
-            // 関数の間に、空行を置く。
-            if !shown.is_empty() {
-                shown.push((' ', ""));
-            }
-            shown.extend(changes(&before, &after, name).context(language)?);
-        }
-
-        let (signs, lines): (Vec<_>, Vec<_>) = shown.into_iter().unzip();
-        let listing = code::changed(&path, &signs, &lines);
+        let diff = changes_of_all(&before, &after, names).context(language)?;
+        let listing = code::changed(&path, &diff);
         // `revisions` は Rust を先頭に返すので、最初のタブだけを見せる。
         let hidden = if panels.is_empty() { "" } else { " hidden" };
         panels += &format!(r#"<div data-tab="{language}"{hidden}>{listing}</div>"#);
@@ -83,29 +76,37 @@ fn in_rust(root: &Path, steps: &[Step], file: &str) -> Result<Revision> {
     Ok(Revision { language: "Rust", old: old.unwrap_or(starter), new })
 }
 
-/// 関数 `name` の差分。行ごとに、追加は `+`、削除は `-`、そのままなら空白の印がつく。
-fn changes<'a>(old: &'a str, new: &'a str, name: &str) -> Result<Vec<(char, &'a str)>> {
+/// 空白で区切った `names` の関数の差分を、空行を挟んでつなぐ。
+fn changes_of_all<'a>(old: &'a str, new: &'a str, names: &str) -> Result<Diff<'a>> {
+    let mut diff = Vec::new();
+    for name in names.split(' ') {
+        if !diff.is_empty() {
+            diff.push((Equal, ""));
+        }
+        diff.extend(changes(old, new, name)?);
+    }
+    Ok(diff)
+}
+
+/// 関数 `name` の差分。`old` になかった関数は、すべての行が追加になる。
+fn changes<'a>(old: &'a str, new: &'a str, name: &str) -> Result<Diff<'a>> {
     let old = function_lines(old, name);
     let new = function_lines(new, name);
     ensure!(!new.is_empty(), "「{name}」がない。ファイルの名前のあとに、関数の名前を書く");
     let operations = capture_diff_slices(Algorithm::Patience, &old, &new);
-    let diff = operations.iter().flat_map(|it| it.iter_changes(&old, &new));
-    let signed = diff.map(|it| match it.tag() {
-        ChangeTag::Equal => (' ', it.value()),
-        ChangeTag::Insert => ('+', it.value()),
-        ChangeTag::Delete => ('-', it.value()),
-    });
-    Ok(legible(signed.collect()))
+    let lines = operations.iter().flat_map(|operation| operation.iter_changes(&old, &new));
+    let diff = lines.map(|line| (line.tag(), line.value())).collect();
+    Ok(legible(diff))
 }
 
 /// 残る行より消える行の多い関数は、新旧を混ぜると読めないので、新しい形だけにする。
-fn legible(block: Vec<(char, &str)>) -> Vec<(char, &str)> {
-    let count = |wanted| block.iter().filter(|(sign, _)| *sign == wanted).count();
-    if count('-') <= count(' ') {
-        return block;
+fn legible(diff: Diff<'_>) -> Diff<'_> {
+    let count = |wanted| diff.iter().filter(|(tag, _)| *tag == wanted).count();
+    if count(Delete) <= count(Equal) {
+        return diff;
     }
     // 丸ごと書き直したものとして、残る行にも追加の印をつける。
-    block.iter().filter(|(sign, _)| *sign != '-').map(|(_, line)| ('+', *line)).collect()
+    diff.iter().filter(|(tag, _)| *tag != Delete).map(|(_, line)| (Insert, *line)).collect()
 }
 
 /// `name` を宣言する行から、空行か、それを囲むブロックの終わりの手前まで。
@@ -133,17 +134,17 @@ fn declares(line: &str, name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::changes;
+    use super::*;
 
     #[test]
     fn only_the_named_item_is_shown() {
         // `new` の初めの 2 行は `a` の呼び出しで、最後の `}` は外側のブロックの終わりである。
         let old = " fn a(\n b\n }\n}";
         let new = "x = a(\n a()\n\n fn a(\n B\n }\n}";
-        let shown = [(' ', " fn a("), ('-', " b"), ('+', " B"), (' ', " }")];
+        let shown = [(Equal, " fn a("), (Delete, " b"), (Insert, " B"), (Equal, " }")];
         assert_eq!(changes(old, new, "a").unwrap(), shown);
         // 名前は、キャメルケースでも見つかる。前になかった関数は、すべて追加になる。
-        assert_eq!(changes("", "cD() {", "c_d").unwrap(), [('+', "cD() {")]);
+        assert_eq!(changes("", "cD() {", "c_d").unwrap(), [(Insert, "cD() {")]);
         // 宣言されていない名前は、エラーになる。
         assert!(changes(old, new, "b").is_err());
     }

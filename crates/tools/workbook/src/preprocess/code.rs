@@ -7,6 +7,7 @@
 //! コードの行は、狭いところでは折り返し、続きを字下げする。桁をそろえた出力は折り返さない。
 
 use ra_ap_rustc_lexer::{FrontmatterAllowed, LiteralKind, TokenKind, tokenize};
+use similar::ChangeTag;
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::html::typography::escape;
@@ -63,24 +64,27 @@ fn html(info: &str, lines: &[&str]) -> String {
     }
 }
 
-/// `file` の差分の HTML。`signs` は、`lines` の同じ位置の行につける `+`、`-`、空白である。
-pub(super) fn changed(file: &str, signs: &[char], lines: &[&str]) -> String {
-    let code = dedent(lines);
+/// `file` の差分の HTML。`diff` は、追加か削除かの印をつけた行の並びである。
+pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
+    // 文字列やコメントは行をまたぐので、全体に色をつけてから、行ごとに印を戻す。
+    let lines: Vec<&str> = diff.iter().map(|(_, line)| *line).collect();
+    let code = dedent(&lines);
     let colored = match file.rsplit('.').next().unwrap_or_default() {
         "rs" => rust(&code),
         extension => highlight::lines(extension, &code),
     };
     let mut out = String::new();
-    for (sign, line) in signs.iter().zip(colored) {
+    for ((sign, _), line) in diff.iter().zip(colored) {
         let tag = match sign {
-            '+' => "ins",
-            '-' => "del",
-            _ => "span",
+            ChangeTag::Insert => "ins",
+            ChangeTag::Delete => "del",
+            ChangeTag::Equal => "span",
         };
         // 印と空白の 2 桁に、字下げを足す。タブは 2 桁の幅で表示されるので、もう一度数える。
         let indent = 2 + line.len() - line.trim_start().len() + line.matches('\t').count();
-        let sign = format!(r#"<span class="gutter">{sign} </span>"#);
-        out += &format!(r#"<{tag} class="l" style="--i:{indent}">{sign}{line}&#10;</{tag}>"#);
+        // `ChangeTag` は、`+`、`-`、空白のどれかとして表示される。
+        let gutter = format!(r#"<span class="gutter">{sign} </span>"#);
+        out += &format!(r#"<{tag} class="l" style="--i:{indent}">{gutter}{line}&#10;</{tag}>"#);
     }
     let name = file_label(file);
     format!(r#"<div class="code">{name}<pre class="wraps change"><code>{out}</code></pre></div>"#)
@@ -112,6 +116,7 @@ fn wrapped(lines: &[String]) -> String {
 fn dedent(lines: &[&str]) -> String {
     let written = lines.iter().filter(|line| !line.trim().is_empty());
     let indent = written.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
+    // 空行は字下げより短いことがあり、そのときは空のままにする。
     let cut: Vec<_> = lines.iter().map(|line| line.get(indent..).unwrap_or_default()).collect();
     cut.join("\n")
 }
@@ -137,7 +142,11 @@ fn rust(code: &str) -> Vec<String> {
         if matches!(ahead, [TokenKind::Pound, TokenKind::OpenBracket, ..]) {
             in_attribute = true;
         }
-        let class = class(kinds[index], text, ahead.get(1).copied(), in_attribute);
+        let class = class(ahead, text, in_attribute);
+        // `]` 自身も属性の色なので、色を決めてから戻す。
+        if ahead[0] == TokenKind::CloseBracket {
+            in_attribute = false;
+        }
 
         // 文字列やコメントは行をまたぐので、行ごとに囲み直す。
         for (number, part) in text.split('\n').enumerate() {
@@ -153,18 +162,15 @@ fn rust(code: &str) -> Vec<String> {
                 line += "<wbr>";
             }
         }
-
-        // `]` までが属性の色なので、書き終えてから戻す。
-        if kinds[index] == TokenKind::CloseBracket {
-            in_attribute = false;
-        }
     }
     lines.push(line);
+    lines.iter().map(|line| join_arrows(line)).collect()
+}
 
-    // ブラウザはハイフンの後ろで折るので、矢印が 2 行に分かれてしまう。
-    // コマンドのオプションと同じ、途中で折らないクラスで囲む。
-    let arrow = r#"<span class="option">-&gt;</span>"#;
-    lines.into_iter().map(|line| line.replace("-&gt;", arrow)).collect()
+/// `->` を、コマンドのオプションと同じ、途中で折らないクラスで囲む。
+/// ブラウザはハイフンの後ろで折るので、そのままでは矢印が 2 行に分かれてしまう。
+fn join_arrows(html: &str) -> String {
+    html.replace("-&gt;", r#"<span class="option">-&gt;</span>"#)
 }
 
 /// `ahead` の先頭の字句の後ろで、行を折ってよいか。`line` は、その字句までを書いた行である。
@@ -199,14 +205,9 @@ fn lex(code: &str) -> (Vec<TokenKind>, Vec<&str>) {
     (kinds, texts)
 }
 
-/// 字句の色のクラス。`next` は、次の字句の種類である。
-fn class(
-    kind: TokenKind,
-    text: &str,
-    next: Option<TokenKind>,
-    in_attribute: bool,
-) -> Option<&'static str> {
-    match kind {
+/// `ahead` の先頭の字句の、色のクラス。`text` は、その字句の文字である。
+fn class(ahead: &[TokenKind], text: &str, in_attribute: bool) -> Option<&'static str> {
+    match ahead.first()? {
         TokenKind::Whitespace => None,
         TokenKind::LineComment { .. } | TokenKind::BlockComment { .. } => Some("hl-c"),
         _ if in_attribute => Some("hl-c"),
@@ -216,7 +217,7 @@ fn class(
         TokenKind::Literal { .. } => Some("hl-s"),
         TokenKind::Ident if KEYWORDS.contains(&text) => Some("hl-k"),
         TokenKind::Ident if text.starts_with(char::is_uppercase) => Some("hl-t"),
-        TokenKind::Ident if next == Some(TokenKind::OpenParen) => Some("hl-f"),
+        TokenKind::Ident if ahead.get(1) == Some(&TokenKind::OpenParen) => Some("hl-f"),
         _ => None,
     }
 }

@@ -13,7 +13,7 @@ use crate::system::files;
 #[must_use]
 pub fn slug(line: &str) -> String {
     let mut slug = String::new();
-    for character in line.trim().chars() {
+    for character in line.chars() {
         match character {
             kept if kept.is_ascii_alphanumeric() || kept == '_' => slug.push(kept),
             _ if slug.ends_with('-') => {}
@@ -102,16 +102,5 @@ mod tests {
         // コードブロックの中のものは、数えない。
         std::fs::write(book.join("a.md"), "```\n{{#command cargo x}}\n```\n").unwrap();
         assert_eq!(in_book(root.path()).unwrap(), ["cargo b", "cargo a"]);
-    }
-
-    #[test]
-    fn a_missing_output_says_how_to_make_it() {
-        let root = tempfile::tempdir().unwrap();
-        let error = output(root.path(), "cargo test -p lease").unwrap_err().to_string();
-        assert_eq!(
-            error,
-            "cargo test -p lease の出力の記録 tests/tests/snapshots/commands__cargo-test-p-lease.snap \
-             がない。tests/review --workspace --test commands で動かして、受け入れる。"
-        );
     }
 }

@@ -58,7 +58,7 @@ pub fn unnumber(book: &mut Book) {
 }
 
 /// 本の構成。
-#[derive(Clone, Debug, Default)]
+#[derive(Default)]
 pub struct Contents {
     /// 最初の部より前のページ
     front: Vec<Entry>,
@@ -66,7 +66,7 @@ pub struct Contents {
 }
 
 /// 1 つの部か、リファレンス。区切り線の後ろは、題のない部になる。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct Part {
     /// 「第 I 部」。リファレンスでは空
     number: String,
@@ -75,7 +75,7 @@ struct Part {
 }
 
 /// 目次の 1 行。
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct Entry {
     /// 「8」や「8.1」。番号のないページでは空
     number: String,

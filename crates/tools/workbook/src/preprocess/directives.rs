@@ -1,6 +1,6 @@
-//! 原稿の中の書き方。コードブロック・インラインコード・HTML コメントの中では働かない。ただし、1 つの値
-//! だけを一重の `` ` `` で囲んだものは、コードの体裁の値になる。書き方そのものを見せるときは二重の
-//! `` `` `` で囲む。
+//! 原稿の中の書き方。コードブロック・インラインコード・HTML コメントの中では働かない。
+//! ただし、1 つの値だけを一重の `` ` `` で囲んだものは、コードの体裁の値になる。
+//! 書き方そのものを見せるときは、二重の `` `` `` で囲む。
 //!
 //! | 書き方 | 置かれるもの |
 //! |---|---|
@@ -21,7 +21,7 @@
 //! | `{{#part 章 問い}}` | その章から始まる部の題と、問いと、章の一覧 |
 //! | `{{#ref 章::名前}}` | 「図 4-1」「表 4-1」というリンク。ページのデモは `{{#ref 章::demo}}` |
 //! | `{{#ref 章::名前 手}}` | 「図 4-1 の手 5」というリンク。同じページの図なら、その手へ動かす |
-//! | `{{=章::名前 手 項目}}` | 筋書きの、その手の値。項目は 時刻、判定、文と、持ち主、期限、トークンなどの事実 |
+//! | `{{=章::名前 手 項目}}` | 筋書きの、その手の値。項目は 時刻、判定と、持ち主、期限、トークンなどの事実 |
 //! | `{{=章::名前 行 列}}` | 表のセル。1 から数えた番号か、見出しの言葉で指す |
 //!
 //! `#ref`、`#minutes`、`=` のほかは、1 行に単独で書く。
@@ -41,11 +41,8 @@ use regex::Regex;
 
 use crate::html::typography;
 
-/// mdBook が自分で置き換える書き方。
-const OF_MDBOOK: [&str; 5] = ["include", "rustdoc_include", "playground", "playpen", "title"];
-
 /// 1 つの書き方。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Directive<'a> {
     /// 図
     Timeline {
@@ -112,7 +109,7 @@ pub enum Directive<'a> {
         step: &'a str,
         /// ファイルの名前
         file: &'a str,
-        /// 空白で区切った、関数と型の名前
+        /// 空白で区切った、関数の名前
         names: &'a str,
     },
     /// 演習
@@ -162,15 +159,14 @@ pub enum Directive<'a> {
 
 impl Directive<'_> {
     /// 1 行に単独で書くものか。
-    #[must_use]
-    pub fn is_block(&self) -> bool {
+    fn is_block(&self) -> bool {
         use Directive::{Minutes, Ref, Step, Value};
         !matches!(self, Ref { .. } | Step { .. } | Value { .. } | Minutes { .. })
     }
 }
 
 /// 原稿の中で見つけた書き方。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug)]
 pub struct Found<'a> {
     /// 原稿の中の範囲。インラインコードの値では、それを囲む `` ` `` も含む
     pub range: Range<usize>,
@@ -232,10 +228,11 @@ struct Ranges {
 }
 
 impl Ranges {
+    /// 原稿を Markdown として読み、範囲を集める。
     fn of(markdown: &str) -> Ranges {
         let mut ranges = Ranges::default();
         for (event, range) in typography::parser(markdown).into_offset_iter() {
-            let source = markdown.get(range.clone()).unwrap_or_default();
+            let source = &markdown[range.clone()];
             match event {
                 Event::Code(_) if is_value(source) => ranges.values.push(range),
                 Event::Start(Tag::Heading { .. } | Tag::Link { .. }) => ranges.bare.push(range),
@@ -260,16 +257,14 @@ fn is_value(source: &str) -> bool {
 
 /// `range` のある行に、ほかには空白しかないか。
 fn stands_alone(markdown: &str, range: &Range<usize>) -> bool {
-    let before = markdown.get(..range.start).unwrap_or_default();
-    let after = markdown.get(range.end..).unwrap_or_default();
-    let before = before.rsplit('\n').next().unwrap_or_default();
-    let after = after.split('\n').next().unwrap_or_default();
+    let before = markdown[..range.start].rsplit('\n').next().unwrap_or_default();
+    let after = markdown[range.end..].split('\n').next().unwrap_or_default();
     before.trim().is_empty() && after.trim().is_empty()
 }
 
 /// 1 つの書き方を読む。mdBook のものなら `None`。
 fn parse(text: &str) -> Result<Option<Directive<'_>>> {
-    let inner = text.trim_start_matches("{{").trim_end_matches("}}").trim();
+    let inner = text.trim_start_matches("{{").trim_end_matches("}}");
     if let Some(value) = inner.strip_prefix('=') {
         // `!` は、リンクにしない印である。`scan` が読むので、ここでは捨てる。
         let (name, position) = split(value.trim_start_matches('!'));
@@ -300,7 +295,8 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "change" => change(rest),
         "command" if !rest.is_empty() => Directive::Command { line: rest },
         "command" => bail!("コマンドを書く"),
-        word if OF_MDBOOK.contains(&word) => return Ok(None),
+        // mdBook が自分で置き換える。
+        "include" | "title" => return Ok(None),
         word => bail!("#{word} という書き方はない。一覧は {} の先頭にある", file!()),
     };
     Ok(Some(directive))
@@ -330,7 +326,8 @@ fn demo(rest: &str) -> Result<Directive<'_>> {
             Ok(Directive::Demo { off, on, caption, lessons: [first, second] })
         }
         _ => bail!(
-            "2 つの名前のあとに、キャプションと、それぞれの最後の手で見せる結びの文を | で区切って書く"
+            "2 つの名前のあとに、キャプションと、\
+             それぞれの最後の手で見せる結びの文を | で区切って書く"
         ),
     }
 }
@@ -353,9 +350,9 @@ fn change(rest: &str) -> Directive<'_> {
 fn reference(rest: &str) -> Result<Directive<'_>> {
     let (name, step) = split(rest);
     match step.parse() {
-        Ok(step) if !name.is_empty() => Ok(Directive::Step { name, step }),
-        // 番号でないものが続いていれば、`single` がエラーにする。
-        _ => Ok(Directive::Ref { name: single(rest)? }),
+        Ok(step) => Ok(Directive::Step { name, step }),
+        // 名前がないか、番号でないものが続いていれば、`single` がエラーにする。
+        Err(_) => Ok(Directive::Ref { name: single(rest)? }),
     }
 }
 
@@ -414,7 +411,8 @@ mod tests {
             }]
         );
         for short in ["{{#demo a b}}", "{{#demo a b c | d}}", "{{#demo a b | c | d}}"] {
-            let advice = "2 つの名前のあとに、キャプションと、それぞれの最後の手で見せる結びの文を | で区切って書く";
+            let advice = "2 つの名前のあとに、キャプションと、\
+            それぞれの最後の手で見せる結びの文を | で区切って書く";
             assert_eq!(refused(short), format!("{short} を読めない: {advice}"));
         }
         assert!(refused("次は {{#demo a b c | d | e}}").contains("1 行に単独で書く"));
@@ -458,7 +456,8 @@ mod tests {
         assert_eq!(
             refused("{{#timelin a::b c}}"),
             format!(
-                "{{{{#timelin a::b c}}}} を読めない: #timelin という書き方はない。一覧は {} の先頭にある",
+                "{{{{#timelin a::b c}}}} を読めない: #timelin という書き方はない。\
+                 一覧は {} の先頭にある",
                 file!()
             )
         );

@@ -14,10 +14,11 @@ use crate::preprocess::numbering::Places;
 /// その名前の演習がないとき、ヒントを読めないとき。
 pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     let catalog = Catalog::open(root)?;
+    let hints = catalog.hints(catalog.find(key)?)?;
     let mut out = format!(
         "<div class=\"typed\">\n\n```console\ncargo run -- exercise {key}\n```\n\n</div>\n\n"
     );
-    for (stage, hint) in (1..).zip(catalog.hints(catalog.find(key)?)?) {
+    for (stage, hint) in (1..).zip(hints) {
         out += &format!(
             "<details data-unsearched>\n<summary>ヒント {stage}</summary>\n\n{hint}\n\n</details>\n\n"
         );
@@ -39,8 +40,8 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
         let untitled =
             || format!("{} の前に見出しがない。「### 題」と、問題を述べる文を書く。", found.text);
         // この書き方にいちばん近い `### ` から後ろが、演習になる。
-        let before = markdown.get(done..found.range.end).unwrap_or_default();
-        let (above, exercise) = before.rsplit_once("\n### ").with_context(untitled)?;
+        let pending = &markdown[done..found.range.end];
+        let (above, exercise) = pending.rsplit_once("\n### ").with_context(untitled)?;
         // 間に節の見出しがあれば、その `### ` は前の節のものである。
         ensure!(!exercise.contains("\n## "), untitled());
         // 番号は差し込みの前の原稿から数えるので、差し込まれた演習には番号がない。
@@ -56,7 +57,7 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
         ));
         done = found.range.end;
     }
-    Ok(out + markdown.get(done..).unwrap_or_default())
+    Ok(out + &markdown[done..])
 }
 
 /// 解答のページで、`<details id="章-名前">` の題の前に、その演習の番号を置く。

@@ -136,18 +136,15 @@ pub fn command(line: &str, output: &str) -> String {
 ///
 /// 空行で HTML ブロックが終わらないように、改行は文字参照にする。
 pub(crate) fn widen(text: &str) -> String {
+    let characters: Vec<char> = text.chars().collect();
     let mut out = String::new();
-    let mut rest = text;
-    while let Some(first) = rest.chars().next() {
-        let wide = is_wide(first);
-        let end = rest.find(|character| is_wide(character) != wide).unwrap_or(rest.len());
-        let (run, after) = rest.split_at(end);
-        if wide {
-            out.push_str(&format!(r#"<span class="w">{}</span>"#, escape(run)));
+    for run in characters.chunk_by(|a, b| is_wide(*a) == is_wide(*b)) {
+        let html = escape(&String::from_iter(run));
+        if is_wide(run[0]) {
+            out += &format!(r#"<span class="w">{html}</span>"#);
         } else {
-            out.push_str(&escape(run));
+            out += &html;
         }
-        rest = after;
     }
     out.replace('\n', "&#10;")
 }

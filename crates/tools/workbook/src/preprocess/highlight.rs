@@ -97,7 +97,7 @@ const LANGUAGES: [Language; 9] = [
     Language { names: &["ruby"], extension: Some("rb"), blocks: &[], additions: &[AFTER_HASH] },
     Language { names: &["php"], extension: Some("php"), blocks: &[], additions: &[] },
     Language {
-        names: &["sh", "bash", "shell", "console"],
+        names: &["sh", "console"],
         extension: Some("sh"),
         blocks: &[],
         additions: &[
@@ -126,6 +126,7 @@ fn colored(language: &Language, code: &str) -> Option<Vec<String>> {
     /// 最後に足す行。これに色がつけば、文字列かコメントが閉じていない。
     const PROBE: &str = ";";
 
+    // `Highlighter` は実行の状態を持つので、使い終えるまでロックを持つ。
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     let highlighter = built.entry(language.names).or_insert_with(|| build(language)).as_mut()?;
     let lines: Vec<String> = code.lines().chain([PROBE]).map(str::to_owned).collect();

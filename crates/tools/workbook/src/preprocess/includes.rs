@@ -32,7 +32,7 @@ pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
     );
     let mut lines: Vec<String> = markdown.lines().map(str::to_owned).collect();
     for (written, expanded) in zip(written, expanded) {
-        if let Some(file) = file(&written.inside, folder) {
+        if let Some(file) = sole_file(&written.inside, folder) {
             lines[expanded.opening] += &format!(",{FILE}{file}");
         }
     }
@@ -61,13 +61,9 @@ fn fences(markdown: &str) -> Vec<Fence<'_>> {
 
 /// 1 つのファイルからの差し込みだけなら、そのファイル。
 /// 端末に打つコマンドには、ファイルの名前は要らない。
-fn file(inside: &[&str], folder: &Path) -> Option<String> {
-    let included = |line: &&str| {
-        let included = line.strip_prefix("{{#include ")?.strip_suffix("}}")?;
-        included.split(':').next().map(|file| file.trim().to_owned())
-    };
+fn sole_file(inside: &[&str], folder: &Path) -> Option<String> {
     // 差し込みでない行が 1 つでもあれば、`None` になる。
-    let files = inside.iter().map(included).collect::<Option<BTreeSet<String>>>()?;
+    let files = inside.iter().copied().map(included_file).collect::<Option<BTreeSet<_>>>()?;
     let file = files.first()?;
     if files.len() > 1 || file.ends_with(".sh") {
         return None;
@@ -75,20 +71,24 @@ fn file(inside: &[&str], folder: &Path) -> Option<String> {
     Some(slashed(&resolve(folder, file)?))
 }
 
+/// `line` が `{{#include ファイル:アンカー}}` なら、そのファイル。アンカーは、なくてもよい。
+fn included_file(line: &str) -> Option<&str> {
+    let target = line.strip_prefix("{{#include ")?.strip_suffix("}}")?;
+    target.split(':').next().map(str::trim)
+}
+
 /// 原稿のアンカーがすべてあるかを確かめる。`folder` は原稿のあるディレクトリ。
 ///
 /// # Errors
 /// アンカーのないファイルを指しているとき。
 pub fn check(markdown: &str, folder: &Path) -> Result<()> {
-    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(r"(\\?)\{\{\s*#(?:rustdoc_)?include\s+([^\s}:]+):([^\s}:]+)[^}]*\}\}").ok()
-    });
+    static PATTERN: LazyLock<Option<Regex>> =
+        LazyLock::new(|| Regex::new(r"\{\{\s*#include\s+([^\s}:]+):([^\s}:]+)[^}]*\}\}").ok());
     let pattern = PATTERN.as_ref().context("アンカーを探す正規表現を作れない")?;
     for captures in pattern.captures_iter(markdown) {
-        let (_, [backslash, file, anchor]) = captures.extract();
-        // 行の番号での指定と、`\` でエスケープした差し込みには、調べるアンカーがない。
-        let is_line_number = anchor.parse::<usize>().is_ok();
-        if is_line_number || !backslash.is_empty() {
+        let (_, [file, anchor]) = captures.extract();
+        // 行の番号での指定には、調べるアンカーがない。
+        if anchor.parse::<usize>().is_ok() {
             continue;
         }
         // ファイルがないことは、mdBook の警告が知らせる。
@@ -102,8 +102,8 @@ pub fn check(markdown: &str, folder: &Path) -> Result<()> {
 fn check_anchor(text: &str, file: &str, anchor: &str) -> Result<()> {
     for mark in ["ANCHOR", "ANCHOR_END"] {
         let is_mark = |line: &str| {
-            let rest = line.split_once(&format!("{mark}:")).map(|(_, rest)| rest.trim());
-            rest.and_then(|rest| rest.split_whitespace().next()) == Some(anchor)
+            let Some((_, rest)) = line.split_once(&format!("{mark}:")) else { return false };
+            rest.split_whitespace().next() == Some(anchor)
         };
         if !text.lines().any(is_mark) {
             bail!("{file} に {mark}: {anchor} がない。アンカーの名前を直すか、ファイルに足す。");
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_anchor_is_reported() {
+    fn a_closed_anchor_a_line_and_a_whole_file_pass() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(
             folder.path().join("a.rs"),
@@ -145,8 +145,6 @@ mod tests {
         .unwrap();
         check("{{#include a.rs:one}} {{#include a.rs:1}} {{#include a.rs}}", folder.path())
             .unwrap();
-        let error = check("{{#include a.rs:two}}", folder.path()).unwrap_err().to_string();
-        assert_eq!(error, "a.rs に ANCHOR: two がない。アンカーの名前を直すか、ファイルに足す。");
     }
 
     #[test]

@@ -57,7 +57,8 @@ impl Levels {
         );
         if let Some((_, first)) = self.placed.iter().find(|(name, _)| name == id) {
             bail!(
-                "課題 {id} が {} と {} の 2 か所にある。片方を消して、{}#{PLAY_ANCHOR}{id} へリンクする。",
+                "課題 {id} が {} と {} の 2 か所にある。\
+                 片方を消して、{}#{PLAY_ANCHOR}{id} へリンクする。",
                 first.source,
                 page.source,
                 first.path.display()
@@ -71,7 +72,8 @@ impl Levels {
     fn read(&self, id: &str) -> Result<Level> {
         let broken = || {
             format!(
-                "課題 {id} を読めない。git restore で戻すか、tests/review -p playground で固定し直す"
+                "課題 {id} を読めない。\
+                 git restore で戻すか、tests/review -p playground で固定し直す"
             )
         };
         let json = snapshots::read(&self.folder.join(format!("levels__{id}.snap")))?;
@@ -83,6 +85,7 @@ impl Levels {
     /// # Errors
     /// スナップショットを読めないとき。ページの原稿ではなく、差し込むファイルに書かれているとき。
     pub fn block(&self, id: &str, page: &Page) -> Result<String> {
+        // `placed` は差し込みの前の原稿から集めたので、差し込まれた課題は見つからない。
         let at = self.placed.iter().position(|(name, _)| name == id);
         let at = at.context("{{#include}} するファイルではなく、ページの原稿に書く。")?;
         let level = self.read(id)?;
@@ -103,7 +106,8 @@ impl Levels {
         ))
     }
 
-    /// `at` 番目の次の課題へのリンク。スクリプトが、クリアしたときに見せる。
+    /// 位置 `at` の次にある課題へのリンク。スクリプトが、クリアしたときに見せる。
+    /// 最後の課題では、空である。
     fn next(&self, at: usize, from: &Page) -> Result<String> {
         let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
         let href = address(id, page, from);
@@ -150,14 +154,21 @@ impl Levels {
 
 /// `folder` に固定された課題の名前。名前の順に並ぶ。
 fn pinned(folder: &Path) -> Vec<String> {
-    let files = files::entries(folder);
-    let id = |file: &str| Some(file.strip_prefix("levels__")?.strip_suffix(".snap")?.to_owned());
-    let mut names: Vec<_> = files.filter_map(|file| id(file.file_name().to_str()?)).collect();
+    let mut names = Vec::new();
+    for entry in files::entries(folder) {
+        // 同じディレクトリには、課題でないスナップショットも置ける。
+        if let Some(file) = entry.file_name().to_str()
+            && let Some(rest) = file.strip_prefix("levels__")
+            && let Some(id) = rest.strip_suffix(".snap")
+        {
+            names.push(id.to_owned());
+        }
+    }
     names.sort();
     names
 }
 
-/// 本の中で `at` 番目の課題の呼び名。
+/// 課題の呼び名。`at` は、本の中での、0 から数えた位置である。
 fn label(level: &Level, at: usize) -> String {
     match level.role {
         Role::Sandbox => "自由に試す".to_owned(),
@@ -235,6 +246,7 @@ mod tests {
     use super::*;
     use crate::html::rendered;
 
+    /// 第 1 章のページ。
     fn page(name: &str) -> Page {
         Page::sample(name, "1")
     }

@@ -12,9 +12,9 @@ use crate::solutions;
 use crate::system::files::read;
 
 /// 1 分に読む文字数。
-const PACE: usize = 500;
+const LETTERS_PER_MINUTE: usize = 500;
 /// 仕様を読み、判定と事故を試す時間(分)。これに、変わる 1 行につき 1 分を足す。
-const PER_STEP: usize = 15;
+const MINUTES_PER_STEP: usize = 15;
 
 /// 章の題の下に置く、かかる時間と前提。
 pub(super) fn about(root: &Path, chapter: &str, needs: &str) -> Result<String> {
@@ -31,6 +31,7 @@ pub(super) fn total(root: &Path, chapters: &str) -> Result<String> {
     for word in chapters.split_whitespace() {
         minutes += reading(root, word.trim_end_matches('+'))?;
         if let Some(chapter) = word.strip_suffix('+') {
+            // ステップのない章には、作る時間がない。
             minutes += building(root, chapter).unwrap_or(0);
         }
     }
@@ -57,7 +58,8 @@ fn reading(root: &Path, chapter: &str) -> Result<usize> {
     let blocks = text.lines().filter(|line| line.starts_with("{{#")).count();
     // 隠してあるタブのコードは、見えているものの代わりに読む。
     let blocks = blocks.saturating_sub(text.matches(" hidden>").count());
-    Ok(unread.replace_all(&text, "").chars().count() / PACE + blocks / 2)
+    let letters = unread.replace_all(&text, "").chars().count();
+    Ok(letters / LETTERS_PER_MINUTE + blocks / 2)
 }
 
 /// 章の原稿に、続きのページの原稿をつないだもの。
@@ -77,16 +79,17 @@ fn chapter_text(root: &Path, chapter: &str) -> Result<String> {
 /// ステップのある章なら、それを作る時間(分)。前のステップまでの解答にない行を、書く行と数える。
 fn building(root: &Path, chapter: &str) -> Option<usize> {
     let step = STEPS.iter().position(|step| step.page == chapter)?;
-    let code = |steps: &[Step]| -> BTreeSet<String> {
+    // `steps` の解答にある、コメントでない行。読めないファイルは、空とみなす。
+    let lines_of = |steps: &[Step]| -> BTreeSet<String> {
         let files = steps.iter().flat_map(|step| solutions::of(root, step.page));
         // ひな型に初めからある行は、どちらの側にも入れて、書く行に数えない。
         let files = files.chain(solutions::starter(root));
         let text: String = files.filter_map(|path| read(&path).ok()).collect();
         text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
     };
-    let before = code(&STEPS[..step]);
-    let after = code(&STEPS[step..=step]);
-    Some(PER_STEP + after.difference(&before).count())
+    let before = lines_of(&STEPS[..step]);
+    let after = lines_of(&STEPS[step..=step]);
+    Some(MINUTES_PER_STEP + after.difference(&before).count())
 }
 
 #[cfg(test)]

@@ -50,7 +50,7 @@ pub const NAME: &str = "workbook";
 const REPOSITORY: &str = "リポジトリのURL";
 
 /// 原稿の書き方を、章が固定した図と表で置き換える前処理。
-#[derive(Clone, Debug, Default)]
+#[derive(Default)]
 pub struct Workbook {
     /// このページだけを置き換え、ほかを空にする。`None` なら、すべて置き換える
     pub only: Option<PathBuf>,
@@ -152,12 +152,10 @@ fn manuscript(root: &Path, page: &Page) -> Result<String> {
     let source = || page.source.clone();
     unclosed::check(&markdown).with_context(source)?;
     includes::check(&markdown, folder).with_context(source)?;
-    directives::scan(&markdown).with_context(source)?;
     Ok(markdown)
 }
 
 /// 書き方を置き換えるもの。
-#[derive(Debug)]
 struct Expander<'a> {
     /// コマンドの記録を探す、ワークスペースのルート
     root: &'a Path,

@@ -14,11 +14,9 @@ use crate::preprocess::numbering::{DEMO, Page, Places};
 use crate::preprocess::player;
 
 /// 1 つのページの、1 手ずつ動かせる図。
-#[derive(Debug)]
 pub struct Figures<'a>(Vec<Figure<'a>>);
 
 /// 図に載る 1 つの筋書き。デモは、同じ `id` の 2 つになる。
-#[derive(Debug)]
 struct Figure<'a> {
     /// 原稿の中の位置
     at: usize,

@@ -1,7 +1,7 @@
 //! 図と表の番号。本のどこに何が置かれたかを、先に全ページから集める。
 
 use std::collections::BTreeMap;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use mdbook_preprocessor::book::Chapter;
@@ -43,7 +43,7 @@ impl Page {
     #[must_use]
     pub fn of(chapter: &Chapter, src: &Path) -> Option<Page> {
         let path = chapter.path.clone()?;
-        let written = chapter.source_path.as_ref().unwrap_or(&path);
+        let written = chapter.source_path.as_ref()?;
         let numbers: Vec<String> =
             chapter.number.iter().flat_map(|number| number.iter()).map(u32::to_string).collect();
         Some(Page {
@@ -87,7 +87,7 @@ pub struct Place {
 /// すべての図と表の場所。
 ///
 /// 図は、その章のページのほかに、導入のような別のページにも置ける。指す先は、章のページを選ぶ。
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Places {
     /// `章::名前` ごとの、置かれた場所
     by_key: BTreeMap<String, Vec<Place>>,
@@ -228,7 +228,8 @@ impl Places {
         }
         let word = library.find(key)?.directive();
         bail!(
-            "{key} は本のどこにも置かれていない。どこかに {{{{#{word} {key} キャプション}}}} を書く。"
+            "{key} は本のどこにも置かれていない。\
+             どこかに {{{{#{word} {key} キャプション}}}} を書く。"
         )
     }
 }
@@ -261,15 +262,11 @@ pub(super) fn slider_name(id: &str) -> String {
     format!("slider-{id}")
 }
 
-/// `from` のあるディレクトリから `to` へのパス。
+/// ページ `from` から `to` へのパス。どちらも、本のルートからのパスで渡す。
 pub(super) fn relative(from: &Path, to: &Path) -> String {
-    let folder: Vec<Component<'_>> = from.parent().unwrap_or(Path::new("")).components().collect();
-    let target: Vec<Component<'_>> = to.components().collect();
-    // 共通の祖先まで `..` で上がり、そこから `to` へ下りる。
-    let shared = folder.iter().zip(&target).take_while(|(a, b)| a == b).count();
-    let mut path: PathBuf = folder.iter().skip(shared).map(|_| "..").collect();
-    path.extend(target.iter().skip(shared));
-    slashed(&path)
+    // `from` のあるディレクトリの深さだけ上がれば、本のルートに着く。
+    let depth = from.components().skip(1).count();
+    "../".repeat(depth) + &slashed(to)
 }
 
 #[cfg(test)]
@@ -319,6 +316,6 @@ mod tests {
     fn paths_across_folders() {
         assert_eq!(relative(Path::new("a.md"), Path::new("b.md")), "b.md");
         assert_eq!(relative(Path::new("x/a.md"), Path::new("b.md")), "../b.md");
-        assert_eq!(relative(Path::new("x/a.md"), Path::new("x/y/b.md")), "y/b.md");
+        assert_eq!(relative(Path::new("a.md"), Path::new("x/b.md")), "x/b.md");
     }
 }

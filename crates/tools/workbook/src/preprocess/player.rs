@@ -119,6 +119,7 @@ fn player(timeline: &Timeline) -> String {
         return String::new();
     }
     let frames: Vec<Value> = timeline.frames().iter().map(shown_in_figure).collect();
+    // 始まる前(手 0)の欄には、最初の時刻を見せる。
     let start = timeline.steps.first().map_or(0, |step| step.time);
     let told = fill(TOLD, &[("START", &timeline.when(start))]);
     // スクリプトは、ふつうの図を、側が 1 つだけのデモと同じ形で受け取る。
@@ -157,9 +158,8 @@ struct Side<'a> {
 
 impl Side<'_> {
     /// スクリプトに渡す値。
-    fn data(&self) -> Result<Value> {
-        let frames = serde_json::to_value(self.timeline.frames())?;
-        Ok(json!({ "name": self.name, "lesson": self.lesson, "frames": frames }))
+    fn data(&self) -> Value {
+        json!({ "name": self.name, "lesson": self.lesson, "frames": self.timeline.frames() })
     }
 
     /// この側の図。`index` は、スクリプトに渡す配列での、この側の添字である。
@@ -221,10 +221,10 @@ fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
 ///
 /// 1 つ目から始める。何が起きると困るのかを先に見て、同じ手のまま 2 つ目に切り替えると、
 /// 何が変わるかが分かるからである。並びも、本文の 2 つの図と同じ順にする。
+/// `lessons` は持ち帰る文の前半と後半で、`stories` と同じ順に並ぶ。
 ///
 /// # Errors
-/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき、手の数が違うとき、
-/// コマを JSON にできないとき。
+/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき、手の数が違うとき。
 pub fn demo(
     stories: [&Item; 2],
     place: &Place,
@@ -244,7 +244,7 @@ pub fn demo(
     let subject = escape(subject);
     let stepper = stepper(id, &subject, &sides);
     let tables: String = sides.iter().map(|side| side.table(&subject)).collect();
-    let script = script(&json!([sides[0].data()?, sides[1].data()?]));
+    let script = script(&json!([sides[0].data(), sides[1].data()]));
     let takeaway = escape(&lessons.concat());
     let caption = figcaption(place, caption);
     Ok(format!(
@@ -312,10 +312,12 @@ mod tests {
     use super::*;
     use crate::library::of_this_book as library;
 
+    /// フェンシングのある、7 手の筋書き。
     fn gc_pause() -> Timeline {
         library().find("fencing::gc_pause").unwrap().timeline().unwrap().clone()
     }
 
+    /// フェンシングのない筋書きと、ある筋書きを見比べるデモの HTML。
     fn demo_of_fencing() -> String {
         let library = library();
         let place = Place::sample("demo-fencing", "図 4-3");

@@ -35,7 +35,6 @@ const OPEN: &str = "```predict";
 const CLAIM: &str = "「名前 手 項目 = 値」の形にする";
 
 /// 1 つの問い。
-#[derive(Debug)]
 struct Question<'a> {
     /// 「問い」の行
     asked: &'a str,
@@ -43,7 +42,7 @@ struct Question<'a> {
 }
 
 /// 1 つの選択。
-#[derive(Debug, Default)]
+#[derive(Default)]
 struct Choice<'a> {
     /// 「選択」の行
     words: &'a str,

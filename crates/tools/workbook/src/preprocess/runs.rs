@@ -28,7 +28,6 @@ const PLAYER: &str = "theme/player.js";
 const PER_PAGE: usize = 20;
 
 /// 1 つのセルが指す実行。
-#[derive(Debug)]
 struct Run<'a> {
     /// 実行の時系列
     item: &'a Item,
@@ -40,12 +39,12 @@ struct Run<'a> {
 }
 
 /// 置かれていない実行のすべて。2 つの表が同じ実行を指すときは、先の表のページに載せる。
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Runs<'a> {
     /// ページのパスから、そこに載せる実行を引く
     pages: BTreeMap<PathBuf, Vec<Run<'a>>>,
-    /// `章::名前` から、載せるページのパスを引く
-    paths: BTreeMap<&'a str, PathBuf>,
+    /// `章::名前` から、(載せるページのパス, 図の id) を引く
+    anchors: BTreeMap<&'a str, (PathBuf, String)>,
 }
 
 impl<'a> Runs<'a> {
@@ -75,10 +74,11 @@ impl<'a> Runs<'a> {
         for (heading, cell) in headed(table.table()?) {
             let Some(key) = cell.run else { continue };
             // 原稿に置かれた実行と、もう集めた実行には、リンクの行き先がある。
-            if places.home(key).is_some() || self.paths.contains_key(key) {
+            if places.home(key).is_some() || self.anchors.contains_key(key) {
                 continue;
             }
             let item = library.find(key).with_context(|| format!("表 {} のセル", table.key()))?;
+            // セルは表や絵も指せるが、このページに載せるのは時系列だけである。
             if item.entry.kind != Kind::Timeline {
                 continue;
             }
@@ -88,7 +88,7 @@ impl<'a> Runs<'a> {
                 format!("{}-{}-{}.html", table.chapter, table.entry.name, added / PER_PAGE + 1);
             let path = Path::new(FOLDER).join(file);
             added += 1;
-            self.paths.insert(key, path.clone());
+            self.anchors.insert(key, (path.clone(), item.id()));
             let run = Run { item, cell, heading, table: place.clone() };
             self.pages.entry(path).or_default().push(run);
         }
@@ -98,9 +98,8 @@ impl<'a> Runs<'a> {
     /// `from` のページから見た、実行 `key` のアドレス。ここに集めた実行でなければ `None`。
     #[must_use]
     pub fn address(&self, key: &str, from: &Page) -> Option<String> {
-        let path = self.paths.get(key)?;
-        let run = self.pages.get(path)?.iter().find(|run| run.cell.run == Some(key))?;
-        Some(format!("{}#{}", relative(&from.path, path), run.item.id()))
+        let (path, id) = self.anchors.get(key)?;
+        Some(format!("{}#{id}", relative(&from.path, path)))
     }
 
     /// すべてのページを書き、前のビルドが書いた要らないページを消す。

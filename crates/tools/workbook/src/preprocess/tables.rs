@@ -67,7 +67,7 @@ const UNITS: [&str; 21] = [
 const GLUE: char = '\u{a0}';
 
 /// 表のセル。
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Cell {
     /// 中身の HTML
     html: String,
@@ -159,7 +159,7 @@ impl Cell {
 }
 
 /// 狭いところでの形。
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Form {
     /// 表のまま
     Table,
@@ -178,7 +178,7 @@ enum Form {
 }
 
 /// 表。
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Grid {
     header: Vec<Cell>,
     rows: Vec<Vec<Cell>>,
@@ -274,9 +274,10 @@ impl Grid {
         }
     }
 
-    /// 行列の形の、1 マスの桁。
+    /// 行列の形の、1 マスの桁。この形を試すのは、列が 4 つ以上の表だけである。
     fn square_width(&self) -> usize {
-        MATRIX / self.header.len().saturating_sub(1).max(1)
+        // 行の見出しは上に出すので、列に数えない。
+        MATRIX / (self.header.len() - 1)
     }
 
     /// 値の過半が結果で、どの言葉もマスの中で 3 行に収まるか。マスには、全角 3 字の幅が要る。
@@ -424,26 +425,24 @@ pub fn render(markdown: &str) -> String {
 fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
     let mut tables = Vec::new();
     // 読んでいる途中の表と、読んでいる途中のセルの中身。
-    let mut open: Option<Grid> = None;
+    let mut grid = Grid::default();
     let mut cell = Vec::new();
     for (event, range) in parser(markdown).into_offset_iter() {
-        match (event, &mut open) {
-            (Event::Start(Tag::Table(_)), _) => {
-                open = Some(Grid { prose: true, ..Grid::default() });
-            }
-            (Event::Start(Tag::TableRow), Some(grid)) => grid.rows.push(Vec::new()),
-            (Event::Start(Tag::TableHead | Tag::TableCell), Some(_)) => cell.clear(),
-            (Event::End(TagEnd::TableCell), Some(grid)) => {
+        match event {
+            Event::Start(Tag::TableRow) => grid.rows.push(Vec::new()),
+            Event::Start(Tag::TableCell) => cell.clear(),
+            Event::End(TagEnd::TableCell) => {
                 // 本体の行がまだなければ、見出しの行のセルである。
                 let row = grid.rows.last_mut().unwrap_or(&mut grid.header);
                 row.push(of_events(std::mem::take(&mut cell)));
             }
-            (Event::End(TagEnd::Table), Some(grid)) => {
-                tables.push((range, std::mem::take(grid)));
-                open = None;
+            Event::End(TagEnd::Table) => {
+                // 原稿に書いた表は、どれも文の表として扱う。
+                grid.prose = true;
+                tables.push((range, std::mem::take(&mut grid)));
             }
-            (event, Some(_)) => cell.push(event),
-            _ => {}
+            // セルの外のイベントもたまるが、次のセルの始まりで捨てる。
+            _ => cell.push(event),
         }
     }
     tables

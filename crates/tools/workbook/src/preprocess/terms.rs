@@ -20,7 +20,7 @@ use crate::preprocess::numbering::Page;
 use crate::system::paths::slashed;
 
 /// 用語集の用語と、それを説明したページ。
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Terms {
     /// 用語から、用語集での id を引く
     ids: BTreeMap<String, String>,
@@ -58,26 +58,29 @@ impl Terms {
         // id が重ならないように、ページで初めての説明にだけつける。
         let mut seen = BTreeSet::new();
         for line in markdown.split_inclusive('\n') {
-            let mut marked = Splicer::new(line);
-            // この行が用語集の行なら、その用語と id。
-            let mut glossary_entry = None;
-            for found in pattern()?.captures_iter(line) {
-                let Some(whole) = found.get(0) else { continue };
-                // 用語集にない用語は、そのままにする。
-                let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
-                if found.name("id").is_some() {
-                    glossary_entry = Some((word, id));
-                } else if seen.insert(word) {
-                    marked.replace(whole.range(), &format!("<dfn id=\"dfn-{id}\">{word}</dfn>"));
-                }
-            }
-            let mut line = marked.finish();
-            if let Some((word, id)) = glossary_entry {
-                line = self.towards(line, word, id);
-            }
-            out.push_str(&line);
+            out += &self.link_line(line, &mut seen)?;
         }
         Ok(out)
+    }
+
+    /// 1 行分の [`Terms::link`]。`seen` は、このページでもう id をつけた用語である。
+    fn link_line(&self, line: &str, seen: &mut BTreeSet<String>) -> Result<String> {
+        let mut marked = Splicer::new(line);
+        // この行が用語集の行なら、その用語と id。
+        let mut glossary_entry = None;
+        for found in pattern()?.captures_iter(line) {
+            // 用語集にない用語は、そのままにする。
+            let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
+            if found.name("id").is_some() {
+                glossary_entry = Some((word, id));
+            } else if seen.insert(word.clone()) {
+                let dfn = format!("<dfn id=\"dfn-{id}\">{word}</dfn>");
+                marked.replace(found.get_match().range(), &dfn);
+            }
+        }
+        let line = marked.finish();
+        let Some((word, id)) = glossary_entry else { return Ok(line) };
+        Ok(self.towards(line, word, id))
     }
 
     /// 用語集の行 `line` のリンクのうち、説明のあるページを指すものを、説明のところまで延ばす。

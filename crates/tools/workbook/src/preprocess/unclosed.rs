@@ -1,31 +1,23 @@
 //! 閉じ忘れを見つける。
 //!
 //! Markdown は、閉じ忘れた囲みやコメントを誤りとせず、そのあとの見出しや文を飲み込む。
-//! mdBook も、どの行かは言わない。そこで、差し込みの前の原稿を調べ、行を示してエラーにする。
+//! そこで、差し込みの前の原稿を調べ、行を示してエラーにする。
+//! HTML の要素の閉じ忘れは、mdBook が警告するので、ここでは調べない。
 
 use std::ops::Range;
 
-use anyhow::{Result, bail, ensure};
-use html5ever::tokenizer::{TagKind, Token};
+use anyhow::{Result, bail};
 use mdbook_markdown::pulldown_cmark::{CodeBlockKind, Event, Tag as Block};
 
-use crate::html::tokens::tokenize;
 use crate::html::typography;
-
-/// 終わりのタグのない要素。
-const EMPTY: [&str; 13] = [
-    "area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "track",
-    "wbr",
-];
 
 /// 原稿に閉じ忘れがないかを確かめる。
 ///
 /// # Errors
-/// 閉じていない囲み、コード、コメント、要素、書き方があるとき。初めの 1 つの行を言う。
+/// 閉じていない囲み、コード、コメント、書き方があるとき。初めの 1 つの行を言う。
 pub fn check(markdown: &str) -> Result<()> {
     check_directives(markdown)?;
-    // 原稿から HTML だけを抜き出したものと、コードの範囲。どちらも、読み終えてから使う。
-    let mut html = String::new();
+    // コードの中の <!-- は、コメントではない。あとで除けるように、コードの範囲を集める。
     let mut codes: Vec<Range<usize>> = Vec::new();
     for (event, range) in typography::parser(markdown).into_offset_iter() {
         let source = markdown.get(range.clone()).unwrap_or_default();
@@ -37,12 +29,6 @@ pub fn check(markdown: &str) -> Result<()> {
                 codes.push(range);
             }
             Event::Code(_) => codes.push(range),
-            Event::Html(_) | Event::InlineHtml(_) => {
-                // 原稿と行の番号がそろうように、抜かした行の分だけ改行を足す。
-                let skipped = line_at(markdown, range.start) - line_at(&html, html.len());
-                html.push_str(&"\n".repeat(skipped));
-                html.push_str(source);
-            }
             // 対になった ` はコードとして読まれるので、文に残っていれば閉じ忘れである。
             Event::Text(_) if source.contains('`') => {
                 let is_code = codes.iter().any(|code| code.contains(&range.start));
@@ -54,8 +40,7 @@ pub fn check(markdown: &str) -> Result<()> {
             _ => {}
         }
     }
-    check_comments(markdown, &codes)?;
-    check_elements(&html)
+    check_comments(markdown, &codes)
 }
 
 /// バイト位置 `at` は何行目か。1 から数える。
@@ -85,7 +70,8 @@ fn check_fence(markdown: &str, start: usize, source: &str) -> Result<()> {
             bail!("{line} 行目の {opening} が閉じていない。コードの終わりに {opening} の行を足す。")
         }
         [next, ..] => bail!(
-            "{line} 行目の {opening} が閉じないうちに、次の {} がある。その前に {opening} の行を足す。",
+            "{line} 行目の {opening} が閉じないうちに、次の {} がある。\
+             その前に {opening} の行を足す。",
             next.trim_end()
         ),
     }
@@ -122,36 +108,6 @@ fn check_comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
     Ok(())
 }
 
-/// HTML の要素の、始まりと終わりがそろっているか。
-fn check_elements(html: &str) -> Result<()> {
-    // 開いている要素の名前と、その行。
-    let mut open = Vec::new();
-    for (token, line) in tokenize(html) {
-        let Token::TagToken(tag) = token else { continue };
-        if tag.self_closing || EMPTY.contains(&&*tag.name) {
-            continue;
-        }
-        if tag.kind == TagKind::StartTag {
-            open.push((tag.name, line));
-            continue;
-        }
-        let Some((name, start)) = open.pop() else {
-            bail!("{line} 行目の </{}> には、始まりがない。消すか、始まりを書く。", tag.name);
-        };
-        // 名前が違えば、内側の要素を閉じる前に、外側の要素が終わっている。
-        ensure!(name == tag.name, unclosed(&name, start));
-    }
-    if let Some((name, line)) = open.last() {
-        bail!(unclosed(name, *line));
-    }
-    Ok(())
-}
-
-/// 要素 `name` の閉じ忘れを知らせる文。
-fn unclosed(name: &str, line: u64) -> String {
-    format!("{line} 行目の <{name}> が閉じていない。終わりに </{name}> を書く。")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -171,7 +127,6 @@ mod tests {
             "    字下げの ``` と <div>\n",
             "`<div>` と `` ` `` と \\` と `<!--`\n",
             "<details>\n<summary>題</summary>\n\n文 <b>太</b><br>\n\n</details>\n<!-- 注 -->\n",
-            "<script>\"<div>\"</script>\n",
             "{{#ref a::b}} と \\{{#ref\n",
         ] {
             assert_eq!(told(markdown), "なし", "{markdown}");
@@ -190,9 +145,6 @@ mod tests {
             ("一\n\n<!-- 注\n\n## 次\n", "3 行目の <!-- が閉じていない。"),
             ("<!-- 注\n\n## 次\n\n<!-- 注 -->\n", "1 行目の <!-- が閉じていない。"),
             ("一 <!-- 注\n\n二\n", "1 行目の <!-- が閉じていない。"),
-            ("一\n\n<details>\n\n## 次\n", "3 行目の <details> が閉じていない。"),
-            ("<div>\n\n<b>一\n\n</div>\n", "3 行目の <b> が閉じていない。"),
-            ("一\n\n二\n</div>\n", "4 行目の </div> には、始まりがない。"),
             ("一\n\n```text\n{{#include a.rs\n```\n", "4 行目の {{#include a.rs が閉じていない。"),
             ("一\n二 `コード\n", "2 行目の ` が閉じていない。"),
         ] {

@@ -7,7 +7,7 @@ use snapshots::Content;
 use crate::library::Library;
 
 /// 筋書きの手から引ける項目のうち、どの時系列にもあるもの。ほかの項目は、時系列が事実として持つ。
-pub const FIELDS: [&str; 3] = ["時刻", "判定", "文"];
+const FIELDS: [&str; 2] = ["時刻", "判定"];
 
 /// `key` の筋書きか表から、値を引く。`position` は「手 項目」か「行 列」である。
 ///
@@ -37,20 +37,15 @@ fn of_story(timeline: &Timeline, position: &str) -> Result<String> {
 
 /// 1 つの手の、項目 `field` の値。[`FIELDS`] にない項目は、その手の事実から探す。
 fn field_of(frame: &Frame, field: &str) -> Result<String> {
-    let value = match field {
-        "時刻" => frame.time.to_string(),
-        "判定" => frame.verdict.clone(),
-        "文" => frame.words.clone(),
-        fact => match frame.facts.get(fact) {
-            Some(text) => text.clone(),
-            None => {
-                let known = FIELDS.into_iter().chain(frame.facts.keys().map(String::as_str));
-                let known: Vec<&str> = known.collect();
-                bail!("{fact} という項目はない。使えるのは {} である", known.join("、"));
-            }
-        },
-    };
-    Ok(value)
+    match field {
+        "時刻" => Ok(frame.time.to_string()),
+        "判定" => Ok(frame.verdict.clone()),
+        fact => frame.facts.get(fact).cloned().with_context(|| {
+            let known = FIELDS.into_iter().chain(frame.facts.keys().map(String::as_str));
+            let known: Vec<&str> = known.collect();
+            format!("{fact} という項目はない。使えるのは {} である", known.join("、"))
+        }),
+    }
 }
 
 /// 表から、「行 列」のセルの言葉を引く。

@@ -133,14 +133,16 @@ fn check_config(config: &Config) -> Result<()> {
     if let Some(site_url) = html.and_then(|html| html.site_url) {
         ensure!(
             site_url.starts_with('/') && site_url.ends_with('/'),
-            "本を配信するパス site-url({site_url})は、/ で始め、/ で終える。book.toml か {SITE_URL} を直す。"
+            "本を配信するパス site-url({site_url})は、/ で始め、/ で終える。\
+             book.toml か {SITE_URL} を直す。"
         );
     }
     if let Some(origin) = config.get::<String>(summaries::ORIGIN)? {
         let has_scheme = ["https://", "http://"].iter().any(|scheme| origin.starts_with(scheme));
         ensure!(
             has_scheme && !origin.ends_with('/'),
-            "本を公開するオリジン origin({origin})は、https://example.com のように書く。book.toml か {ORIGIN} を直す。"
+            "本を公開するオリジン origin({origin})は、https://example.com のように書く。\
+             book.toml か {ORIGIN} を直す。"
         );
     }
     Ok(())

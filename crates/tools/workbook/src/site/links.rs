@@ -59,6 +59,7 @@ struct Site {
 }
 
 impl Site {
+    /// `folder` の下のページを、すべて読む。
     fn read(folder: &Path) -> Result<Site> {
         let mut site = Site { folder: folder.to_owned(), pages: BTreeMap::new() };
         site.read_folder(Path::new(""))?;
@@ -84,9 +85,9 @@ impl Site {
 
     /// パスが `from` のページ `page` にある `link` が切れていれば、その理由。
     fn why_broken(&self, from: &Path, page: &Rendered, link: &str) -> Option<String> {
-        // リンクは「パス?クエリ#フラグメント」の形である。クエリは、飛び先に関わらない。
+        // リンクは「パス#フラグメント」の形である。
         let (target, fragment) = link.split_once('#').unwrap_or((link, ""));
-        let target = decode(target.split('?').next().unwrap_or_default());
+        let target = decode(target);
         if target.starts_with('/') {
             return Some("/ で始めず、ファイルとして開いても届くように、相対パスで書く".into());
         }
@@ -100,8 +101,6 @@ impl Site {
             return Some("本の外を指しているので、本の中のページを指す".into());
         };
 
-        // ディレクトリへのリンクは、その中の index.html を指す。
-        let path = if self.folder.join(&path).is_dir() { path.join("index.html") } else { path };
         if !self.folder.join(&path).is_file() {
             return Some("飛び先のページがないので、名前を直すか、SUMMARY.md に足す".into());
         }
@@ -130,14 +129,14 @@ impl Site {
 
 /// リンクの起点。`<base>` のあるページ(404)は、本のルートから数える。
 fn base_folder<'a>(from: &'a Path, page: &Rendered) -> &'a Path {
-    let is_rooted = page.base.is_some();
-    if is_rooted { Path::new("") } else { from.parent().unwrap_or(Path::new("")) }
+    if page.has_base { Path::new("") } else { from.parent().unwrap_or(Path::new("")) }
 }
 
-/// スキーム(`https:` など)もホスト(`//`)もないリンクか。
+/// スキーム(`https:` など)のないリンクか。
 fn is_internal(link: &str) -> bool {
-    let scheme = link.split(['/', '?', '#']).next().unwrap_or_default();
-    !scheme.contains(':') && !link.starts_with("//")
+    // パスやフラグメントの中の `:` は、スキームの区切りではない。
+    let head = link.split(['/', '?', '#']).next().unwrap_or_default();
+    !head.contains(':')
 }
 
 /// パーセントエンコードを元に戻す。
@@ -188,10 +187,9 @@ mod tests {
     #[test]
     fn good_links_pass() {
         let a = r##"<h1 id="題">x</h1><a href="#題">1</a><a href="sub/b.html#%E9%A1%8C">2</a>
-            <a href="https://example.com/x">3</a><a href="mailto:a@example.com">4</a><a href="#">5</a>
-            <a href="sub/">6</a>"##;
+            <a href="https://example.com/x">3</a><a href="mailto:a@example.com">4</a><a href="#">5</a>"##;
         let b = r#"<h1 id="題">x</h1><a href="../a.html">1</a>"#;
-        assert_eq!(problems(&[("a.html", a), ("sub/b.html", b), ("sub/index.html", "")]), "なし");
+        assert_eq!(problems(&[("a.html", a), ("sub/b.html", b)]), "なし");
     }
 
     #[test]
@@ -227,8 +225,7 @@ mod tests {
              <strong>…</strong> で囲む。"
         );
         assert!(problems(&[("a.html", "<p>{{#timeline a</p>")]).contains("置き換えられていない"));
-        assert!(
-            problems(&[("a.html", "<strong>a<strong>b</strong></strong>")]).contains("二重の強調")
-        );
+        let nested = problems(&[("a.html", "<strong>a<strong>b</strong>c</strong>")]);
+        assert!(nested.starts_with("a.md: 「b」が二重の強調") && !nested.contains('\n'));
     }
 }

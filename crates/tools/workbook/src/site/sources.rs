@@ -20,7 +20,7 @@ const SKIPPED: [&str; 6] =
     ["book/runs", "head.hbs", "header.hbs", "exercises/answers", "node_modules", "target"];
 
 /// ある時点の、材料のファイルの更新時刻と長さ。
-#[derive(Clone, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Sources(BTreeMap<PathBuf, (Option<SystemTime>, u64)>);
 
 impl Sources {

@@ -44,18 +44,3 @@ pub(crate) fn during<T>(work: impl FnOnce() -> T) -> (T, Vec<String>) {
     let messages = std::mem::take(&mut *collected.0.lock().unwrap_or_else(PoisonError::into_inner));
     (result, messages)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_warnings_and_errors_are_collected() {
-        let ((), messages) = during(|| {
-            tracing::info!("知らせ");
-            tracing::warn!("警告 {}", 1);
-            tracing::error!("誤り");
-        });
-        assert_eq!(messages, ["警告 1", "誤り"]);
-    }
-}

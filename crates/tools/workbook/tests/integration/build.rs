@@ -4,9 +4,11 @@ use anyhow::Result;
 
 use crate::fixture::Fixture;
 
-/// 主な書き方を並べて、ビルドした本。
-fn book_of_directives() -> Result<Fixture> {
+/// 図、表、コマンド、値を `demo.md` に置き、`other.md` から参照する。
+#[test]
+fn every_directive_becomes_a_page() -> Result<()> {
     let book = Fixture::demo()?;
+    // `{{#command}}` は、コマンドを実行せずに、この記録から出力を読む。
     book.write(
         "tests/tests/snapshots/commands__cargo-test-p-demo.snap",
         "---\nsource: a\nexpression: b\n---\nテスト 1 件\n\nok\n",
@@ -24,12 +26,8 @@ fn book_of_directives() -> Result<Fixture> {
     )?;
     book.write("book/other.md", "# 次\n\n{{#ref demo::again}}と{{#ref demo::ways}}を見る。\n")?;
     book.build()?;
-    Ok(book)
-}
 
-#[test]
-fn every_directive_becomes_a_page() -> Result<()> {
-    let page = book_of_directives()?.page("demo.html")?;
+    let page = book.page("demo.html")?;
     for expected in [
         // 時系列の図
         r#"<figure class="timeline" id="fig-demo-gc_pause" aria-label="図 1-1">"#,
@@ -57,12 +55,8 @@ fn every_directive_becomes_a_page() -> Result<()> {
     ] {
         assert!(page.contains(expected), "{expected} がない:\n{page}");
     }
-    Ok(())
-}
 
-#[test]
-fn a_reference_links_to_the_page_of_its_figure() -> Result<()> {
-    let other = book_of_directives()?.page("other.html")?;
+    let other = book.page("other.html")?;
     let links = "<a href=\"demo.html#fig-demo-again\">図 1-2</a>と<a \
                  href=\"demo.html#tbl-demo-ways\">表 1-1</a>を見る。";
     assert!(other.contains(links), "{other}");
@@ -76,6 +70,8 @@ fn a_figure_may_stand_at_home_and_on_one_other_page() -> Result<()> {
     book.write("book/other.md", "{{#timeline demo::gc_pause 図}}\n\n{{#ref demo::gc_pause}}\n")?;
     book.build()?;
     assert!(book.page("demo.html")?.contains(r#"id="fig-demo-gc_pause""#));
+
+    // 2 つ目の図の id にはページの名前がつき、参照は同じページの図を指す。
     let other = book.page("other.html")?;
     assert!(other.contains(r#"id="fig-demo-gc_pause-other""#), "{other}");
     assert!(other.contains(r##"<a href="#fig-demo-gc_pause-other">図 2-1</a>"##), "{other}");
@@ -87,6 +83,8 @@ fn a_run_that_only_a_cell_points_to_gets_a_page_outside_the_chapters() -> Result
     let book = Fixture::demo()?;
     book.write("book/demo.md", "# 見本\n\n{{#table linked 表}}\n\n{{#timeline gc_pause 図}}\n")?;
     book.build()?;
+
+    // セルは、原稿にある図にはページの中で、ない図には実行のページへリンクする。
     let page = book.page("demo.html")?;
     assert!(page.contains(r##"href="#fig-demo-gc_pause"><span class="sign""##), "{page}");
     assert!(page.contains(r#"href="runs/demo-linked-1.html#fig-demo-again""#), "{page}");
@@ -134,6 +132,8 @@ fn a_failed_build_keeps_the_last_book() -> Result<()> {
         book.refusal(broken)?;
         assert_eq!(good, book.page("demo.html")?);
     }
+
+    // 失敗のあとでも、原稿を直せばビルドできる。
     book.write("book/demo.md", "# 直した\n")?;
     book.build()?;
     assert!(book.page("demo.html")?.contains("直した"));

@@ -40,7 +40,8 @@ fn a_missing_or_wrong_diagram_names_its_file() -> Result<()> {
     assert_eq!(
         book.refusal(PAGE)?,
         format!(
-            "本をビルドできない: book/demo.md: demo::cast という概念図はない。新しく描くなら、{FILE} に置く。"
+            "本をビルドできない: book/demo.md: demo::cast という概念図はない。\
+             新しく描くなら、{FILE} に置く。"
         )
     );
     // 使えない属性がある。

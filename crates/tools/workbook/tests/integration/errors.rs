@@ -9,8 +9,10 @@ fn a_name_that_leads_nowhere_comes_with_its_remedy() -> Result<()> {
     let book = Fixture::demo()?;
     assert_eq!(
         book.refusal("{{#timeline demo::gc_pouse 図}}\n")?,
-        "本をビルドできない: book/demo.md: demo::gc_pouse という筋書きはない。近い名前は demo::gc_pause \
-         である。すべての名前は cargo run -- show で見られる。足したばかりなら、先に tests/review で固定する。"
+        "本をビルドできない: book/demo.md: demo::gc_pouse という筋書きはない。\
+         近い名前は demo::gc_pause \
+         である。すべての名前は cargo run -- show で見られる。\
+         足したばかりなら、先に tests/review で固定する。"
     );
     assert_eq!(
         book.refusal("{{#table demo::gc_pause 表}}\n")?,
@@ -45,7 +47,7 @@ fn an_unknown_step_or_field_lists_what_exists() -> Result<()> {
     let told = book.refusal("{{=gc_pause 99 時刻}}\n")?;
     assert!(told.contains("{{=gc_pause 99 時刻}}: 手 99 はない。手は 0 から "), "{told}");
     let told = book.refusal("{{=gc_pause 1 色}}\n")?;
-    assert!(told.contains("色 という項目はない。使えるのは 時刻、判定、文、つもり、"), "{told}");
+    assert!(told.contains("色 という項目はない。使えるのは 時刻、判定、つもり、"), "{told}");
     let told = book.refusal("{{=gc_pause 1 判定}}\n")?;
     assert!(told.ends_with("手 1 に判定はない。ほかの手か項目を指す"), "{told}");
     Ok(())
@@ -105,9 +107,16 @@ fn a_missing_anchor_is_reported() -> Result<()> {
 #[test]
 fn a_warning_stops_the_build() -> Result<()> {
     let book = Fixture::demo()?;
+    // 差し込むファイルがない。
     let told = book.refusal("```rust\n{{#include no.rs}}\n```\n")?;
     assert!(told.starts_with("mdBook が警告を出したので、本をビルドしない。"), "{told}");
     assert!(told.contains("no.rs"), "{told}");
+
+    // HTML の要素が閉じていない。
+    let told = book.refusal("# 見本\n\n<details>\n\n## 次\n")?;
+    assert!(told.contains("`<details>` found in `demo.md`"), "{told}");
+
+    // どこからも参照されない脚注がある。
     let told = book.refusal("注[^一]\n\n[^一]: 一\n\n[^二]: 指されない\n")?;
     assert!(told.starts_with("mdBook が警告を出したので、本をビルドしない。"), "{told}");
     Ok(())
@@ -118,11 +127,8 @@ fn what_is_left_open_is_reported_with_its_line() -> Result<()> {
     let book = Fixture::demo()?;
     assert_eq!(
         book.refusal("# 見本\n\n```rust\nf();\n\n## 次\n")?,
-        "本をビルドできない: book/demo.md: 3 行目の ``` が閉じていない。コードの終わりに ``` の行を足す。"
-    );
-    assert_eq!(
-        book.refusal("# 見本\n\n<details>\n\n## 次\n")?,
-        "本をビルドできない: book/demo.md: 3 行目の <details> が閉じていない。終わりに </details> を書く。"
+        "本をビルドできない: book/demo.md: 3 行目の ``` が閉じていない。\
+         コードの終わりに ``` の行を足す。"
     );
     Ok(())
 }
@@ -141,6 +147,7 @@ fn a_broken_link_stops_the_build() -> Result<()> {
 #[test]
 fn stray_emphasis_stops_the_build() -> Result<()> {
     let book = Fixture::demo()?;
+    // CommonMark は、文字と括弧にはさまれた `**` を、強調の区切りとみなさない。
     let told = book.refusal("要は**「持つ」**ことである。\n")?;
     assert!(
         told.contains("demo.md: 「要は**「持つ」**ことである。」に ** が残っている。"),
@@ -152,17 +159,19 @@ fn stray_emphasis_stops_the_build() -> Result<()> {
 #[test]
 fn a_wrong_setting_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
+    // mdBook の受け付けないキーがある。
     book.write("book.toml", &BOOK_TOML.replace("smart-punctuation", "curly-quotes"))?;
     let told = book.failure()?;
     assert!(told.starts_with("book.toml の [output.html] に誤りがある。"), "{told}");
     assert!(told.contains("curly-quotes"), "{told}");
 
+    // TOML として読めない。
     book.write("book.toml", "[book\n")?;
     assert!(book.failure()?.starts_with("book.toml を読めない。"));
     Ok(())
 }
 
-/// 置き場所は丸ごと消されるので、設定には従わない。
+/// ビルドの出力先は丸ごと消されるので、`build-dir` の設定には従わない。
 #[test]
 fn a_build_dir_that_names_the_sources_is_ignored() -> Result<()> {
     let book = Fixture::demo()?;

@@ -42,11 +42,12 @@ impl Fixture {
             "book/SUMMARY.md",
             "# 目次\n\n- [見本](demo.md)\n- [次](other.md)\n\n[使い方](usage.md)\n",
         )?;
+        // 図と表の出どころのリンクが切れないように、飛び先の id を置く。
         fixture.write("book/usage.md", "# 使い方 {#from-model}\n\n<a id=\"snapshots\"></a>\n")?;
         fixture.write("book/demo.md", "# 見本\n\n本文。\n")?;
         fixture.write("book/other.md", "# 次\n\n本文。\n")?;
         // 章のテストが固定するのと同じ形で、スナップショットを置く。
-        for (name, text) in snapshots::records(&demo()?)? {
+        for (name, text) in snapshots::records(&figures_and_tables()?)? {
             let path = format!("crates/chapters/demo/tests/snapshots/stories__{name}.snap");
             fixture.write(&path, &format!("---\nsource: a\nexpression: b\n---\n{text}"))?;
         }
@@ -101,7 +102,7 @@ impl Fixture {
 }
 
 /// 章 `demo` の図と表。時系列は本物の章から借りる。
-fn demo() -> Result<Vec<(Entry, Content)>> {
+fn figures_and_tables() -> Result<Vec<(Entry, Content)>> {
     let fencing = Pinned::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../chapters/fencing"));
     let story = fencing.index()?.into_iter().find(|entry| entry.name == "gc_pause");
     let story = story.context("fencing::gc_pause がない")?;
@@ -110,8 +111,10 @@ fn demo() -> Result<Vec<(Entry, Content)>> {
     // `ways` は言葉だけの表、`linked` はセルが 2 つの時系列を指す表である。
     let rows = [["フェンシング 有", "1 < 2 で拒否"], ["フェンシング 無", "受理"]];
     let ways = Table::of(["方法", "結果"], rows.map(|row| row.map(str::to_owned)));
-    let linked = ["リース", "✓ 拒否 [demo::gc_pause]", "✗ 消える [demo::again]"];
-    let linked = Table::of(["方法", "停止", "遅延"], [linked.map(str::to_owned)]);
+    let row = ["リース", "✓ 拒否 [demo::gc_pause]", "✗ 消える [demo::again]"];
+    let linked = Table::of(["方法", "停止", "遅延"], [row.map(str::to_owned)]);
+
+    // 索引の項目は、名前と種類のほかは、借りた筋書きのものを使う。
     let entry = |name: &str, kind| Entry { name: name.to_owned(), kind, ..story.clone() };
     Ok(vec![
         (entry("gc_pause", Kind::Timeline), timeline.clone()),

@@ -6,11 +6,15 @@ use workbook::assets::search::{BEGIN, FILE};
 
 use crate::fixture::Fixture;
 
-/// ページ `[パス, 題, 節の並び, 用語の並び]` の中での、節の並びの位置。
+/// ページ `[パス, 題, 節の並び, 用語の並び]` の中での、パスの位置。
+const PATH: usize = 0;
+/// ページの中での、節の並びの位置。
 const SECTIONS: usize = 2;
 /// ページの中での、用語の並びの位置。
 const TERMS: usize = 3;
-/// 節 `[id, 見出し, 文, 説明している言葉]` の中での、文の位置。
+/// 節 `[id, 見出し, 文, 説明している言葉]` の中での、id の位置。
+const ID: usize = 0;
+/// 節の中での、文の位置。
 const TEXT: usize = 2;
 
 /// 索引のスクリプトが、1 行目に持つ JSON。
@@ -42,9 +46,9 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
     assert_eq!(pages.len(), 3, "demo、other、usage");
     let mut ids = Vec::new();
     for page in pages {
-        let html = book.page(page[0].as_str().context("パスがない")?)?;
+        let html = book.page(page[PATH].as_str().context("パスがない")?)?;
         for section in page[SECTIONS].as_array().context("節がない")? {
-            let id = section[0].as_str().context("id がない")?;
+            let id = section[ID].as_str().context("id がない")?;
             assert!(id.is_empty() || html.contains(&format!(r#" id="{id}""#)), "{id}:\n{html}");
             ids.push(id.to_owned());
         }
@@ -74,6 +78,8 @@ fn drawings_and_embedded_values_are_not_indexed() -> Result<()> {
     let first_section = &index[0][SECTIONS][0];
     let text = first_section[TEXT].as_str().context("文がない")?;
     let html = book.page("demo.html")?;
+
+    // ページには絵と埋め込んだ値があるが、索引にはキャプションと、手の説明が 1 回だけ入る。
     assert!(html.contains("<title>") && html.contains("<script type"), "{html}");
     assert!(text.lines().any(|line| line == "図 1-1 キャプション"), "{text}");
     assert!(!text.contains("図を言葉で読む"), "ボタンの言葉は、どの図にもある: {text}");
@@ -88,7 +94,7 @@ fn the_index_is_in_the_order_of_the_book() -> Result<()> {
     book.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n  - [次](other.md)\n")?;
     book.build()?;
     let index = index(&book)?;
-    assert_eq!([&index[0][0], &index[1][0]], ["demo.html", "other.html"]);
+    assert_eq!([&index[0][PATH], &index[1][PATH]], ["demo.html", "other.html"]);
     Ok(())
 }
 

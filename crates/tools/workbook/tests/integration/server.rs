@@ -19,7 +19,7 @@ const STATUS: &str = "/__workbook/status";
 struct Server {
     child: Child,
     address: SocketAddr,
-    /// アドレスより前に、端末に出た文
+    /// アドレスより前に端末に出た行を、改行なしでつないだもの
     told: String,
 }
 
@@ -39,20 +39,22 @@ impl Server {
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()?;
+
+        // サーバーは、本を読めるようになると、`http://アドレス/` で始まる行を出す。
         let mut told = String::new();
         let stdout = child.stdout.take().context("出力がない")?;
         for line in BufReader::new(stdout).lines() {
             let line = line?;
             if let Some(rest) = line.strip_prefix("http://") {
-                let address = rest.split('/').next().unwrap_or_default().parse()?;
-                return Ok(Server { child, address, told });
+                let (address, _) = rest.split_once('/').context("パスがない")?;
+                return Ok(Server { child, address: address.parse()?, told });
             }
             told += &line;
         }
         bail!("アドレスがない: {told}")
     }
 
-    /// パスを、ブラウザのように整えずにそのまま送る。
+    /// パスを正規化せずにそのまま送り、ステータス行から本文までの応答を返す。
     fn get(&self, path: &str) -> Result<String> {
         let mut stream = TcpStream::connect(self.address)?;
         stream.set_read_timeout(Some(PATIENCE))?;
@@ -120,9 +122,12 @@ fn only_this_machine_is_listened_on() -> Result<()> {
 fn a_failed_rebuild_keeps_the_last_book_until_the_page_is_mended() -> Result<()> {
     let book = Fixture::demo()?;
     let server = Server::start(&book)?;
+    // 原稿を壊すと知らせが出るが、前の本は読める。
     book.write("book/demo.md", "{{#ref no::story}}\n")?;
     server.wait_for(STATUS, "本をビルドし直せなかった。理由は端末にある")?;
     assert!(server.get("/demo.html")?.contains("本文。"));
+
+    // 直すとページが替わり、知らせは消える。
     book.write("book/demo.md", "# 直した\n")?;
     server.wait_for("/demo.html", "直した")?;
     server.wait_for(STATUS, r#""notice":null"#)
@@ -177,6 +182,7 @@ fn the_book_is_built_again_only_when_something_has_changed() -> Result<()> {
     let second = Server::start(&book)?.told.clone();
     assert_eq!(second, "前にビルドした本から、何も変わっていない。");
 
+    // 止めている間に原稿が変われば、次の起動でビルドし直す。
     book.write("book/demo.md", "止めている間の変更\n")?;
     let page = Server::start(&book)?.get("/demo.html")?;
     assert!(page.contains("止めている間の変更"));

@@ -23,6 +23,7 @@ fn run(folder: &Path, arguments: &[&str]) -> Result<Output> {
     Ok(Command::new(BINARY).current_dir(folder).args(arguments).output()?)
 }
 
+/// バイナリの出力を、文字列にする。
 fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
@@ -58,6 +59,7 @@ fn the_page_for_nowhere_starts_from_where_the_book_is_published() -> Result<()> 
     let demo_before = book.page("demo.html")?;
     assert!(book.page("404.html")?.contains(r#"<base href="/">"#));
 
+    // 配信するパスを渡すと、404 のページの起点がそこに変わる。
     let output = build_for(&book, SITE_URL, "/lock/")?;
     assert!(output.status.success(), "{}", text(&output.stderr));
     let nowhere = book.page("404.html")?;
@@ -70,6 +72,7 @@ fn the_page_for_nowhere_starts_from_where_the_book_is_published() -> Result<()> 
 #[test]
 fn a_place_that_is_not_a_folder_is_refused() -> Result<()> {
     let book = Fixture::demo()?;
+    // どれも、先頭か末尾の `/` が欠けている。
     for place in ["", "lock/", "/lock"] {
         let output = build_for(&book, SITE_URL, place)?;
         assert_eq!(output.status.code(), Some(1), "{place}");
@@ -89,11 +92,13 @@ fn a_published_page_names_its_own_address() -> Result<()> {
     assert!(output.status.success());
     assert!(!book.page("demo.html")?.contains("canonical"));
 
+    // オリジンを渡すと、ページごとの正式なアドレスが入る。
     let output = build_for(&book, ORIGIN, "https://example.com")?;
     assert!(output.status.success(), "{}", text(&output.stderr));
     let address = r#"<link rel="canonical" href="https://example.com/demo.html">"#;
     assert!(book.page("demo.html")?.contains(address));
 
+    // スキームのないものと、`/` で終わるものは、オリジンとして受け付けない。
     for origin in ["", "example.com", "https://example.com/"] {
         let output = build_for(&book, ORIGIN, origin)?;
         assert_eq!(output.status.code(), Some(1), "{origin}");

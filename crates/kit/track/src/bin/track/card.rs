@@ -26,7 +26,11 @@ type Check<T = ()> = Result<T, String>;
 pub fn check(project: &Project, script: &Path) -> Check<String> {
     // この Redis は、応答を確かめる間だけ使う。
     check_replies(&Redis::launch(script, TTL)?)?;
+    run_lockcheck(project, script)
+}
 
+/// `script` を `lockcheck` にかける。成績表は、`lockcheck` が端末に出す。
+fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
     // `lockcheck` には、このコマンド自身をアダプターとして渡す。
     let mut lockcheck = Command::new("lockcheck");
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
@@ -47,6 +51,8 @@ pub fn check(project: &Project, script: &Path) -> Check<String> {
 fn check_replies(redis: &Redis) -> Check {
     let a = Name::new("A");
     let b = Name::new("B");
+
+    // 空いているロックは取得できる。まだトークンを渡していないので、0 より大きければよい。
     let first = acquire(redis, a, 0)?;
 
     // A が持っている間は、延長と解放は名前とトークンが合うときだけ通り、誰も取得できない。
@@ -56,6 +62,7 @@ fn check_replies(redis: &Redis) -> Check {
     // `first` は読者のスクリプトが返した値なので、最大値でもあふれないようにする。
     expect_refusal(redis, a, first.wrapping_add(1), "トークンが違う")?;
     expect_busy(redis, b, first)?;
+    // 持ち主の A でも、重ねて取得はできない。
     expect_busy(redis, a, first)?;
 
     // 持ち主は、延長も解放もできる。
@@ -110,8 +117,10 @@ fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     if least > TTL / 2 {
         return Err("持ち主が延長していないのに、ロックのキーの TTL が延びた。".into());
     }
-    let left = reply.strip_prefix(&format!("BUSY A {token} ")).and_then(|it| it.parse().ok());
-    if left.is_some_and(|left| (least..=TTL / 2).contains(&left)) {
+
+    // 応答は、持ち主とトークンが合い、残りが実際の TTL と矛盾しなければ正しい。
+    let reported = reply.strip_prefix(&format!("BUSY A {token} ")).and_then(|it| it.parse().ok());
+    if reported.is_some_and(|left| (least..=TTL / 2).contains(&left)) {
         return Ok(());
     }
     Err(format!(
@@ -139,6 +148,7 @@ fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check 
 
 /// 貸した直後なので、ロックのキーの TTL がリース期間に戻っていることを確かめる。
 fn expect_full_lease(redis: &Redis) -> Check {
+    // 測るまでに少し減るので、縮めておいた値(半分)より長ければよいとする。
     if time_left(redis, LOCK_KEY).is_some_and(|left| TTL / 2 < left && left <= TTL) {
         return Ok(());
     }
@@ -154,7 +164,8 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
     }
     if time_left(redis, COUNTER_KEY).is_some() {
         return Err(format!(
-            "「{request}」のあと、カウンターのキーに TTL があるので、失効するとトークンが戻ってしまう。"
+            "「{request}」のあと、カウンターのキーに TTL があるので、\
+             失効するとトークンが戻ってしまう。"
         ));
     }
     Ok(reply)

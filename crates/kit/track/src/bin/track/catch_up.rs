@@ -31,15 +31,25 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
     }
 
     let attic = back_up(project)?;
+    // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
     let choice = find_choice(project, step, &attic);
     if let Ok(Some(replaced)) = choice {
-        project.record_passed(project.passed().max(step))?;
-        return report(project, step, &attic, replaced);
+        project.record_passed(step)?;
+        if replaced.is_empty() {
+            // 何も替えていないので、コピーは残さない。
+            fs::remove_dir_all(attic)?;
+            println!("ステップ {step} には、もう通っている。何も替えなかった。");
+        } else {
+            report(project, step, &attic, replaced);
+        }
+        return Ok(true);
     }
 
-    // どれも替えない組を入れて、読者のファイルを元に戻す。途中のエラーも、戻してから知らせる。
+    // どれも替えない組を入れて、読者のファイルを元に戻す。
     install(project, step, &attic, &[])?;
     fs::remove_dir_all(attic)?;
+
+    // 通らなかったわけを知らせる。探す途中のエラーがあれば、それを先にする。
     choice?;
     // 処理系がないか古ければ、どの組もビルドできない。読者の変更のせいではない。
     if let Some(sentence) = project.language.toolchain_problem() {
@@ -61,6 +71,7 @@ fn find_choice(
         if project.compile().is_err() {
             continue;
         }
+        // 組ごとの途中の結果は、読者に見せない。
         let failure = project.judge(step, step, |_| {})?;
         if failure.is_none() {
             return Ok(Some(replaced));
@@ -109,12 +120,7 @@ fn back_up(project: &Project) -> Outcome<PathBuf> {
 }
 
 /// 何を替えたかを、差分とともに見せる。
-fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Outcome<bool> {
-    if replaced.is_empty() {
-        fs::remove_dir_all(attic)?;
-        println!("ステップ {step} には、もう通っている。何も替えなかった。");
-        return Ok(true);
-    }
+fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) {
     let mut names = Vec::new();
     for stem in replaced {
         let name = file_name(project, stem);
@@ -123,7 +129,6 @@ fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Ou
     }
     println!("\n{} を解答に替えて、ステップ {step} に通った。", names.join("、"));
     println!("元のファイルは {} にある。", attic.display());
-    Ok(true)
 }
 
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。

@@ -43,6 +43,7 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
         return Ok(false);
     };
     println!("{harm}");
+    // 帳簿に出ない害では、合格にしない。
     Ok(harm.property() == Property::Books)
 }
 

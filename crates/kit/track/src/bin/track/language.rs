@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// ひな型のある言語の、見分け方と動かし方。
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq)]
 pub struct Language {
     /// プロジェクトの直下にあれば、この言語だと分かるファイル
     marker: &'static str,
@@ -20,7 +20,7 @@ pub struct Language {
 }
 
 /// 言語の処理系。
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq)]
 struct Toolchain {
     name: &'static str,
     /// バージョンを表示するコマンド
@@ -38,6 +38,7 @@ const REAL_CLOCK: &str =
 const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。\
     重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。";
 
+/// Rust だけは判定とリンクするなど扱いが違うので、ほかのモジュールも見分けられるようにする。
 pub const RUST: Language = Language {
     marker: "Cargo.toml",
     extension: "rs",
@@ -115,6 +116,7 @@ impl Language {
         };
         let printed = String::from_utf8_lossy(&output.stdout);
         // 表示の形は処理系ごとに違うが、どれも初めの 2 つの数がバージョンである。
+        // 数字でない文字が続くと空の断片ができるが、数として読めないので除かれる。
         let numbers = printed.split(|it: char| !it.is_ascii_digit()).flat_map(str::parse::<u32>);
         // 辞書式に比べるので、3 つ目からの数は結果を変えない。
         if numbers.ge([major, minor]) {

@@ -6,6 +6,7 @@ mod catch_up;
 mod exam;
 mod language;
 mod project;
+mod watch;
 
 use std::env;
 use std::path::Path;
@@ -33,11 +34,12 @@ fn main() -> ExitCode {
     // `--` のあとは、ひな型のない言語で書いたプログラムを起動するコマンドである。
     let arguments: Vec<String> = env::args().skip(1).collect();
     let end = arguments.iter().position(|word| word == "--").unwrap_or(arguments.len());
-    let command = arguments.get(end + 1..).unwrap_or_default().to_vec();
+    // `--` がなければ、空になる。
+    let custom = arguments.get(end + 1..).unwrap_or_default().to_vec();
     let words: Vec<&str> = arguments[..end].iter().map(String::as_str).collect();
 
     // 判定の子プロセスとして起動されたのなら、それだけを行う。
-    if let Some(code) = relay::serve(&Resident::new(command.clone()), &words) {
+    if let Some(code) = relay::serve(&Resident::new(custom.clone()), &words) {
         return code;
     }
 
@@ -45,7 +47,7 @@ fn main() -> ExitCode {
     let outcome = match words[..] {
         ["adapter"] => adapter::run(None),
         ["adapter", script] => adapter::run(Some(script.as_ref())),
-        _ => Project::enter(command).and_then(|project| run(&project, &words)),
+        _ => Project::enter(custom).and_then(|project| run(&project, &words)),
     };
     match outcome {
         Ok(true) => return ExitCode::SUCCESS,
@@ -60,17 +62,18 @@ fn main() -> ExitCode {
 fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
     match *words {
         ["judge"] => judge(project, LAST),
-        ["judge", "--watch"] => project.watch(|| judge(project, LAST)),
+        ["judge", "--watch"] => watch::run(|| judge(project, LAST)),
         ["judge", last] => judge(project, step_number(last)?),
         ["judge", last, "--watch"] | ["judge", "--watch", last] => {
             let last = step_number(last)?;
-            project.watch(|| judge(project, last))
+            watch::run(|| judge(project, last))
         }
         ["accident", number] => accident(project, step_number(number)?),
         ["hint", name] => hint(project, name, 1),
         ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, name, nth.parse()?),
         ["exam", number] => exam::run(project, number),
         ["catch-up", number] => catch_up::run(project, step_number(number)?),
+        // 故障の数を省くと、上限の 3 個まで入れる。
         ["explore"] => explore(project, "3"),
         ["explore", bound @ ("0" | "1" | "2" | "3")] => explore(project, bound),
         ["explore", _] => Err("故障の数は、0 から 3 で指定する。".into()),
@@ -100,16 +103,16 @@ fn step_number(word: &str) -> Outcome<usize> {
 fn judge(project: &Project, last: usize) -> Outcome<bool> {
     project.build()?;
     let passed = project.passed();
+    // 読者がいま書いているステップ。
     let current = passed + 1;
 
     // `LAST` より先のステップは本物のサーバーを使うので、`LAST` までが通ってから判定する。
     let Some(Failure { step, report }) = project.judge(current, last.min(LAST), say)? else {
-        project.record_passed(passed.max(last.min(LAST)))?;
+        project.record_passed(last.min(LAST))?;
         return judge_on_server(project, last);
     };
 
-    // 控えは、前より戻さない。
-    project.record_passed(passed.max(step - 1))?;
+    project.record_passed(step - 1)?;
     println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
     if step <= passed {
         println!("ステップ {step} には、前は通っていた。そのあとの変更を見直す。");
@@ -210,8 +213,8 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
     let verdict = judge::finish(&*subject, seed, Pace::Real);
     print!("{}", judge::summary(&verdict));
     if !verdict.is_sound() {
-        let command = if backend == Backend::Own { "explore" } else { "judge 11" };
-        println!("長い実行から原因を探すより、cargo {command} で短い例を探すほうが早い。");
+        let shorter_check = if backend == Backend::Own { "explore" } else { "judge 11" };
+        println!("長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。");
     }
     Ok(verdict.is_sound())
 }

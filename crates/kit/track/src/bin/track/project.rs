@@ -4,8 +4,8 @@ use std::error::Error;
 use std::io::{self, IsTerminal as _};
 use std::path::Path;
 use std::process::Command;
-use std::time::{Duration, SystemTime};
-use std::{env, fs, thread};
+use std::time::Duration;
+use std::{env, fs};
 
 use track::relay::{self, CHILD, Ending};
 
@@ -22,11 +22,6 @@ const PASSED: &str = ".cargo/passed";
 const COMMAND: &str = "command.txt";
 /// リンクした判定から、この時間より長く知らせがなければ、無限ループとみなす。
 const PATIENCE: Duration = Duration::from_secs(4);
-/// `--watch` が、保存を調べる間隔。
-const POLL: Duration = Duration::from_millis(100);
-/// プログラムやエディターが書くので、保存とはみなさないもの。
-const GENERATED: [&str; 7] =
-    ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
 /// 判定の途中の結果を見せる。
 pub fn say(line: &str) {
@@ -67,6 +62,7 @@ impl Project {
     pub fn enter(mut custom: Vec<String>) -> Outcome<Project> {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
+        // 解答のディレクトリを、プロジェクトの直下の目印にする。
         let root = current.ancestors().find(|path| path.join("track/solutions").is_dir());
         let root = root.ok_or(outside)?;
         let language = Language::of(root).ok_or(outside)?;
@@ -118,9 +114,9 @@ impl Project {
         saved.parse().unwrap_or(0)
     }
 
-    /// ステップ `number` まで通ったことを控える。
+    /// ステップ `number` まで通ったことを控える。もっと先まで通っていれば、控えは戻さない。
     pub fn record_passed(&self, number: usize) -> io::Result<()> {
-        fs::write(PASSED, number.to_string())
+        fs::write(PASSED, self.passed().max(number).to_string())
     }
 
     /// ステップ 10 と 11 は片方だけでも解けるので、1 つずつ控える。
@@ -142,6 +138,8 @@ impl Project {
             return Ok(String::new());
         }
         self.refuse_unsupported()?;
+
+        // コンパイラを起動できないエラーは、処理系を調べたあとで返す。
         let output = self.compiler().output();
         if let Ok(output) = &output
             && output.status.success()
@@ -205,6 +203,7 @@ impl Project {
     pub fn judge(&self, current: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
         if !self.is_linked() {
+            // `current` の前にある `current - 1` 個のステップを、末尾へ回す。
             numbers.rotate_left(current.min(last) - 1);
         }
         let mut words = vec!["steps"];
@@ -218,6 +217,7 @@ impl Project {
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
         let report = match self.run_child_unlinked(&["steps", &step.to_string()], |_| {})? {
             (Ending::Failed(_), report) => report,
+            // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
         };
         Ok(Some(Failure { step, report }))
@@ -229,7 +229,8 @@ impl Project {
         print!("{report}");
         if let Ending::Aborted(_) = ending {
             println!(
-                "✗ プログラムが異常終了したか、応答しなくなった。終わらないループがないかを確かめる。"
+                "✗ プログラムが異常終了したか、応答しなくなった。\
+                 終わらないループがないかを確かめる。"
             );
         }
         Ok(ending == Ending::Passed)
@@ -240,6 +241,7 @@ impl Project {
         if !self.is_linked() {
             return self.run_child_unlinked(words, show);
         }
+        // 読者の実行ファイルが判定を含むので、それを子プロセスにする。
         let mut child = Command::new(&self.command()[0]);
         child.arg(CHILD).args(words);
         relay::run(child, PATIENCE, show)
@@ -252,39 +254,4 @@ impl Project {
         child.arg(CHILD).args(words).arg("--").args(self.command());
         relay::run(child, Duration::MAX, show)
     }
-
-    /// ファイルが保存されるたびに、`action` を実行する。Ctrl-C で終わる。
-    pub fn watch(&self, action: impl Fn() -> Outcome<bool>) -> Outcome<bool> {
-        loop {
-            // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
-            let seen = last_change(Path::new("."));
-            if io::stdout().is_terminal() {
-                // 画面を消して、カーソルを左上に戻す。
-                print!("\x1b[2J\x1b[H");
-            }
-            println!("判定している…");
-            if let Err(error) = action() {
-                eprintln!("{error}");
-            }
-            println!("\n保存すると、判定し直す。Ctrl-C で終わる。");
-            while last_change(Path::new(".")) == seen {
-                thread::sleep(POLL);
-            }
-        }
-    }
-}
-
-/// `directory` の下のファイルが、最後に保存された時刻。
-fn last_change(directory: &Path) -> Option<SystemTime> {
-    fs::read_dir(directory).ok()?.flatten().filter_map(saved_at).max()
-}
-
-/// `entry` が最後に保存された時刻。隠しファイルと、[`GENERATED`] のものは数えない。
-fn saved_at(entry: fs::DirEntry) -> Option<SystemTime> {
-    let name = entry.file_name().into_string().ok()?;
-    if name.starts_with('.') || GENERATED.contains(&name.as_str()) {
-        return None;
-    }
-    let metadata = entry.metadata().ok()?;
-    if metadata.is_dir() { last_change(&entry.path()) } else { metadata.modified().ok() }
 }

@@ -73,10 +73,12 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
     };
 
     // 起こせない手は何も変えないので、出来事が増えたかで見分ける。
-    let before = run.events().len();
+    let events_before = run.events().len();
     run.play(chosen);
-    if run.events().len() == before {
-        return Err("いまは起こせない手である。注文は空いているワーカーにだけ渡せ、ほかの手には相手が要る。".into());
+    if run.events().len() == events_before {
+        return Err("いまは起こせない手である。注文は空いているワーカーにだけ渡せ、\
+            ほかの手には相手が要る。"
+            .into());
     }
     Ok(())
 }
@@ -116,10 +118,12 @@ fn wait(run: &mut Run, seconds: u64) {
         }
         run.play(next);
     }
+    // 動けるワーカーがいなくなっても、指定の時刻までは時計を進める。
     run.play(Move::WaitUntil(end));
 }
 
-/// ふつうなら次に起きる手。止めたワーカーと滞らせたリクエストは、筋書きが言うまでそのままにする。
+/// 止まっているワーカーを止め直してから、ふつうなら次に起きる手を返す。
+/// 再開と到着は筋書きが指示するので、次の手がそのどちらかなら、`None` を返す。
 fn prepare_next_move(run: &mut Run) -> Option<Move> {
     // 止め直しておかないと、ほかのワーカーが注文を終えたところで動き出す。
     for lane in Lane::ALL {

@@ -39,6 +39,7 @@ pub(super) struct Driver {
     sessions: [Session; 2],
     /// 判定が進めた時間
     now: Ms,
+    /// いまの実行の記録。[`Driver::reset`] で空になる
     pub(super) history: History,
 }
 
@@ -116,12 +117,13 @@ impl Driver {
                 break;
             }
         }
-        Ok(self.sessions[STALLED].next().is_some())
+        Ok(self.sessions[STALLED].next_statement().is_some())
     }
 
     /// 始めてある `request` の接続を切る。
+    /// 本当には切らず、コミットしていない変更とセッションの状態を捨てて、同じ結果にする。
     pub(super) fn cut(&mut self, request: Request) -> Outcome {
-        self.sessions[STALLED].hang_up();
+        self.sessions[STALLED].return_to_pool();
         self.note("1  (接続が切れる)".to_owned());
         self.record(request, None);
         Ok(())
@@ -134,7 +136,7 @@ impl Driver {
         let mut positions = vec![self.history.entries.len()];
         for &rival in rivals {
             self.begin(RIVAL, rival)?;
-            while self.sessions[RIVAL].next().is_some() {
+            while self.sessions[RIVAL].next_statement().is_some() {
                 // 割り込んだ側がロックを待たされている間だけ、止めてある側を進める。
                 // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、
                 // 片方をエラーにする。
@@ -151,7 +153,7 @@ impl Driver {
         // 割り込みが済んでから、止めてあったリクエストの残りを実行する。
         let reply = self.conclude(STALLED, request)?;
         self.record(request, reply.and_then(|reply| reply_to_check(request, reply, &race)));
-        // 止めてあったリクエストは、順序が決まらないので、`entries` から外して持つ。
+        // いま控えた応答は、順序が決まらないので、`entries` の末尾から `interrupted` に移す。
         self.history.interrupted = self.history.entries.pop().map(|entry| (entry, positions));
         Ok(())
     }
@@ -159,7 +161,7 @@ impl Driver {
     /// `index` のセッションのリクエストを最後まで進める。
     /// 競合によるエラーは、応答がないのと同じに扱う。
     pub(super) fn conclude(&mut self, index: usize, request: Request) -> Outcome<Option<Reply>> {
-        while self.sessions[index].next().is_some() {
+        while self.sessions[index].next_statement().is_some() {
             self.advance(index)?;
         }
         let outcome = self.sessions[index].finish().map(round_up);
@@ -176,7 +178,9 @@ impl Driver {
     /// `index` のセッションを 1 文進める。
     /// 文が残っていないか、ロックを待たされていれば、`false` を返す。
     fn advance(&mut self, index: usize) -> Outcome<bool> {
-        let Some(statement) = self.sessions[index].next().cloned() else { return Ok(false) };
+        let Some(statement) = self.sessions[index].next_statement().cloned() else {
+            return Ok(false);
+        };
         let blocked_query =
             format!("SELECT pg_blocking_pids({}) <> '{{}}'", self.sessions[index].pid);
         let started = Instant::now();
@@ -203,6 +207,7 @@ impl Driver {
             sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
         }
 
+        // 直前の行が待たされている文なら、相手はこのセッションのロックを待っている。
         let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
         let line = match statement {
             // 自動コミットは、相手がそれを待っていたときだけ見せる。

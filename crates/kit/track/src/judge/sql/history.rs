@@ -66,6 +66,7 @@ impl History {
     pub(super) fn report(&self, notes: BTreeMap<usize, String>) -> String {
         // 見せるのは、矢印の行と、割り込まれたリクエストの応答の行のうち、最後のものまでである。
         let overlap_end = self.interrupted.iter().map(|(entry, _)| &entry.line);
+        // どちらもないのは `notes` が空のときだけで、そのときは先頭の行だけを見せる。
         let last_line = notes.keys().chain(overlap_end).max().unwrap_or(&0);
         let mut text = String::new();
         for (index, line) in self.lines.iter().enumerate().take(last_line + 1) {
@@ -117,11 +118,12 @@ fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw
 }
 
 /// `race` と重なった `request` への `reply` のうち、正しさを問うもの。
+/// 問わない応答は `None` にして、応答がなかったのと同じに扱う。
 pub(super) fn reply_to_check(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
     // トークンのないリクエスト(`None`)は、どのトークンも追い越さない。
     let is_superseded = |token| race.iter().any(|other| other.token() > Some(token));
     match (request, reply) {
-        // 競合したら、待たずにあきらめてもよい。
+        // 競合したら、待たずにあきらめてもよい。ほかの持ち主を知らせる `BUSY` も、同じに扱う。
         (_, Reply::Refused) if request.role() == Role::Lock => None,
         (Request::Acquire { name }, Reply::Busy { holder, .. }) if holder != name => None,
         // 追い越された登録が何を読んでも、その値では書けない。

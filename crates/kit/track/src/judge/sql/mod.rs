@@ -46,11 +46,14 @@ pub fn check(script: &Path) -> Result<String, String> {
     for start in [Unused, Held, Expired, Registered] {
         overlapping += interrupt(driver, start)?;
     }
-    keep_waiting(driver)?;
+    // 待たせるのは、失効したあとの取得と、延長と、待つ間に A のリースが切れる延長である。
+    for (start, expires_meanwhile) in [(Expired, false), (Held, false), (Held, true)] {
+        keep_waiting(driver, start, expires_meanwhile)?;
+    }
     crash(driver)?;
     Ok(format!(
-        "1 つずつの {alone} 通り、文の切れ目での割り込みと切断の {overlapping} 通り、行ロックの待ち、\
-         クラッシュを試した。"
+        "1 つずつの {alone} 通り、文の切れ目での割り込みと切断の {overlapping} 通り、\
+         行ロックの待ち、クラッシュを試した。"
     ))
 }
 
@@ -203,43 +206,41 @@ fn at_every_gap(
 }
 
 /// ほかのセッションの更新を待たされた取得と延長が、待ち終えた時刻を使うかを確かめる。
-fn keep_waiting(driver: &mut Driver) -> Outcome {
+///
+/// `start` が `Held` なら A の延長を、`Expired` なら B の取得を待たせる。
+/// `expires_meanwhile` なら、待たせている間に A のリースを失効させる。
+fn keep_waiting(driver: &mut Driver, start: Start, expires_meanwhile: bool) -> Outcome {
     const EARLY: &str =
         "待たされる前の時刻を使っている。now() や、待つ前に求めた値は、待つ間に進まない。";
-    // 待たせるのは、失効したあとの取得と、延長と、待つ間に A のリースが切れる延長である。
-    for (start, expires_meanwhile) in
-        [(Start::Expired, false), (Start::Held, false), (Start::Held, true)]
-    {
-        let token = start.reach(driver)?;
-        let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
+    let token = start.reach(driver)?;
+    let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
 
-        // 値を変えない UPDATE で行ロックを取り、リクエストを、待たされる文まで進める。
-        driver.admin.run("BEGIN; UPDATE leases SET expires_at = expires_at")?;
-        driver.note("2  (leases の行を更新し、まだコミットしない)".to_owned());
-        driver.stall_after(request, usize::MAX)?;
-        // 待つ前の時刻と待ち終えた時刻の差を、下で見込む 10 ミリ秒の余裕より大きくする。
-        thread::sleep(Duration::from_millis(50));
-        if expires_meanwhile {
-            let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
-            driver.admin.run(expire)?;
-            driver.note("   (A のリースが切れる)".to_owned());
-        }
+    // 値を変えない UPDATE で行ロックを取り、リクエストを、待たされる文まで進める。
+    driver.admin.run("BEGIN; UPDATE leases SET expires_at = expires_at")?;
+    driver.note("2  (leases の行を更新し、まだコミットしない)".to_owned());
+    driver.stall_after(request, usize::MAX)?;
+    // 待つ前の時刻と待ち終えた時刻の差を、下で見込む 10 ミリ秒の余裕より大きくする。
+    thread::sleep(Duration::from_millis(50));
+    if expires_meanwhile {
+        let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
+        driver.admin.run(expire)?;
+        driver.note("   (A のリースが切れる)".to_owned());
+    }
 
-        // 待ち終えてから数えたリースは、この時刻より前には切れない。
-        let commit = format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10);
-        let earliest = driver.admin.run(&commit)?;
-        driver.note("2  (しばらくして、コミットする)".to_owned());
+    // 待ち終えてから数えたリースは、この時刻より前には切れない。
+    let commit = format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10);
+    let earliest_expiry = driver.admin.run(&commit)?;
+    driver.note("2  (しばらくして、コミットする)".to_owned());
 
-        // 貸さなかったのなら、古い時刻を使っていても害はない。
-        let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { continue };
-        if expires_meanwhile {
-            return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
-        }
-        let too_short_query = format!("SELECT max(expires_at) < '{earliest}' FROM leases");
-        // PostgreSQL は、真を t と返す。
-        if driver.admin.run(&too_short_query)? == "t" {
-            return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
-        }
+    // 貸さなかったのなら、古い時刻を使っていても害はない。
+    let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { return Ok(()) };
+    if expires_meanwhile {
+        return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
+    }
+    let too_short_query = format!("SELECT max(expires_at) < '{earliest_expiry}' FROM leases");
+    // PostgreSQL は、真を t と返す。
+    if driver.admin.run(&too_short_query)? == "t" {
+        return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
     }
     Ok(())
 }

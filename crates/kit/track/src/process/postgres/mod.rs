@@ -124,7 +124,7 @@ impl Instance for Rc<RefCell<Shared>> {
 }
 
 impl Shared {
-    /// `role` のサーバーが起動したことにする。
+    /// `role` のサーバーが起動したことにする。起動の入力にも応答が要るので、`OK` を返す。
     fn boot(&mut self, role: Role, ttl: Ms) -> Result<Reply, String> {
         self.database.ttl = ttl;
         // 同じ役の 2 回目の起動は、再起動である。
@@ -150,6 +150,7 @@ impl Shared {
     /// 在庫を書くリクエストを、書き込む文の手前まで実行する。
     /// 文と文の間で止まったアプリケーションに当たる。
     fn stall(&mut self, request: Request) -> Result<(), String> {
+        // 値を持たないリクエストは、在庫を書かないので止めない。届いたときに初めから実行する。
         if request.value().is_none() {
             return Ok(());
         }
@@ -161,7 +162,7 @@ impl Shared {
 
         // `WITH` で始まる文は、中で書き込むことがあるので、その手前でも止める。
         self.database.begin(&mut session, request)?;
-        while let Some(statement) = session.next()
+        while let Some(statement) = session.next_statement()
             && !begins_with(statement.sql(), &["UPDATE", "INSERT", "WITH"])
         {
             session.step(PATIENCE).ok_or(STUCK)?;

@@ -19,7 +19,7 @@ pub(super) struct Script {
 }
 
 /// 判定が一度に実行する単位。どの 2 つの間にも、ほかのセッションが割り込める。
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Statement {
     /// トランザクションの中の文
     Inside(String),
@@ -59,6 +59,7 @@ impl Script {
             if code.trim_start().starts_with('\\') || code.contains("\\g") {
                 return Err(format!("psql のメタコマンドは使えない。SQL だけで書く: {line}"));
             }
+            // 見出しは、行頭の `--` に、`VERBS` の 1 語だけが続く行である。
             if code.is_empty() && VERBS.contains(&comment.trim()) {
                 script.sections.push((comment.trim().to_owned(), String::new()));
             }
@@ -71,32 +72,32 @@ impl Script {
         Ok(script)
     }
 
-    /// `request` のために実行する文。
+    /// `request` のために実行する文。エラーは、読者に見せる文である。
     pub(super) fn statements(&self, request: Request) -> Result<VecDeque<Statement>, String> {
         // 見出しは、リクエストの行の最初の語と同じである。
         let line = request.to_string();
         let verb = line.split(' ').next().unwrap_or_default();
         let found: Vec<_> = self.sections.iter().filter(|(heading, _)| heading == verb).collect();
+        // 見出しがないのも、同じ見出しが 2 つあるのも、誤りである。
         let [(_, text)] = found[..] else {
             return Err(format!("「-- {verb}」だけの行を 1 つ置き、その下に SQL を書く。"));
         };
 
         // `;` で文に分け、トランザクションの中か外かで種類を決める。
         let mut statements = VecDeque::new();
-        // 読者の書いたトランザクションの中にいるか。
-        let mut is_open = false;
+        let mut is_in_transaction = false;
         for sql in text.split(';').map(str::trim).filter(|sql| !sql.is_empty()) {
-            is_open |= begins_with(sql, &["BEGIN", "START"]);
+            is_in_transaction |= begins_with(sql, &["BEGIN", "START"]);
             if begins_with(sql, &["COMMIT", "END", "ROLLBACK"]) {
-                is_open = false;
+                is_in_transaction = false;
                 statements.push_back(Statement::End(sql.to_owned()));
-            } else if is_open {
+            } else if is_in_transaction {
                 statements.push_back(Statement::Inside(sql.to_owned()));
             } else {
                 statements.extend([Statement::Alone(sql.to_owned()), Statement::AutoCommit]);
             }
         }
-        if is_open {
+        if is_in_transaction {
             return Err(format!("{verb} の BEGIN に、対応する COMMIT がない。"));
         }
         Ok(statements)

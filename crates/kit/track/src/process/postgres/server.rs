@@ -33,10 +33,12 @@ const INSTALLATIONS: [&str; 4] =
     ["/usr/lib/postgresql", "/usr", "/opt/homebrew/opt", "/usr/local/opt"];
 
 /// サーバーのコマンドが見つからないときの文。
-const MISSING: &str = "PostgreSQL のサーバーがない。Debian や Ubuntu なら sudo apt install postgresql、\
-    macOS なら brew install postgresql@17 で入れる。入れてあるなら、initdb のある場所を PATH に加える。";
+const MISSING: &str = "PostgreSQL のサーバーがない。\
+    Debian や Ubuntu なら sudo apt install postgresql、\
+    macOS なら brew install postgresql@17 で入れる。\
+    入れてあるなら、initdb のある場所を PATH に加える。";
 /// コマンドはあるのに、起動できないときの文。
-const STOPPED: &str = "PostgreSQL を起動できない。上のメッセージと、/tmp の空きを確かめる。";
+const CANNOT_START: &str = "PostgreSQL を起動できない。上のメッセージと、/tmp の空きを確かめる。";
 
 /// [`KEEPER`] が動かしているサーバー。捨てると、データごと消える。
 pub(super) struct Server {
@@ -56,19 +58,20 @@ impl Server {
         // `"sh"` が `$0` に、`programs` が `$1` になる。
         command.args(["-c", KEEPER, "sh"]).arg(&programs);
         give_up_root(&mut command);
-        let keeper = command.spawn().map_err(|error| format!("{STOPPED}({error})"))?;
+        let keeper = command.spawn().map_err(|error| format!("{CANNOT_START}({error})"))?;
 
         // 起動に失敗しても `Drop` が後始末を待つように、先に `Server` にしてから待つ。
         let mut server = Server { keeper, programs, directory: String::new() };
-        server.directory = server.await_start().ok_or(STOPPED)?;
+        server.directory = server.await_start().ok_or(CANNOT_START)?;
         Ok(server)
     }
 
     /// クラッシュさせて、起動し直す。
     pub(super) fn restart(&mut self) -> Result<(), String> {
-        let input = self.keeper.stdin.as_mut().ok_or(STOPPED)?;
-        writeln!(input).map_err(|_| STOPPED)?;
-        self.await_start().ok_or(STOPPED)?;
+        // `KEEPER` は、1 行を読むたびに再起動する。行の中身は使わない。
+        let input = self.keeper.stdin.as_mut().ok_or(CANNOT_START)?;
+        writeln!(input).map_err(|_| CANNOT_START)?;
+        self.await_start().ok_or(CANNOT_START)?;
         Ok(())
     }
 
@@ -91,7 +94,7 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // `wait` は、先に入力を閉じる。
+        // `wait` は、先に入力を閉じる。それを合図に、`KEEPER` がサーバーを止めてデータを消す。
         let _ = self.keeper.wait();
     }
 }
@@ -104,7 +107,7 @@ fn find_programs() -> Option<PathBuf> {
         candidates.extend(entries.flatten().map(|entry| entry.path().join("bin")));
     }
     let is_complete =
-        |path: &PathBuf| ["initdb", "postgres", "psql"].iter().all(|it| path.join(it).exists());
+        |path: &PathBuf| ["initdb", "postgres", "psql"].iter().all(|name| path.join(name).exists());
     candidates.into_iter().find(is_complete)
 }
 

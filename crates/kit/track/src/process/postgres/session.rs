@@ -24,7 +24,7 @@ pub(crate) const STUCK: &str =
 pub struct Answer {
     /// 返った行
     pub rows: Vec<String>,
-    /// 返したか、書き換えた行の数
+    /// 返したか、書き換えた行の数。表示するだけなので、`psql` の出力のまま持つ
     pub count: String,
     /// 失敗したなら、PostgreSQL のメッセージ
     pub error: Option<String>,
@@ -81,7 +81,8 @@ impl Session {
         }
     }
 
-    /// `request` の処理を始める。
+    /// `request` の値を `psql` の変数に入れ、`statements` を実行する文として控える。
+    /// 文を送るのは、[`Session::step`] である。
     pub(super) fn begin(&mut self, request: Request, ttl: Ms, statements: VecDeque<Statement>) {
         // 前のリクエストの値が残っていると、そのリクエストにない値を使う誤りに気づけない。
         self.write("\\unset holder \\unset token \\unset value \\unset order");
@@ -89,6 +90,8 @@ impl Session {
         self.set("name", quote("stock"));
         self.set("sku", quote("X"));
         self.set("ms", ttl);
+
+        // リクエストが持っている値だけを、変数にする。
         if let Request::Acquire { name }
         | Request::Renew { name, .. }
         | Request::Release { name, .. } = request
@@ -104,20 +107,23 @@ impl Session {
         if let Some(value) = request.value() {
             self.set("value", value);
         }
+
+        // 応答の行が返れば、`update_outcome` がこのエラーを置き換える。
         self.statements = statements;
         self.outcome = Err("どの文も、応答の行を返さなかった。".to_owned());
     }
 
     /// 次に終わる文。リクエストを終えていれば `None`。
-    pub fn next(&self) -> Option<&Statement> {
+    pub fn next_statement(&self) -> Option<&Statement> {
         self.statements.front()
     }
 
     /// 次の文を進め、`patience` のうちに終われば、その結果を返す。
     /// 終わらなければ、あとでまた呼べる。
     pub fn step(&mut self, patience: Duration) -> Option<Answer> {
+        // 前回の呼び出しで終わらなかった文は、再送せずに、結果の続きを待つ。
         if !self.is_sent {
-            let statement = self.next()?;
+            let statement = self.next_statement()?;
             // コミットを次の `AutoCommit` まで遅らせるため、単独の文もトランザクションに入れる。
             let begin = if matches!(statement, Statement::Alone(_)) { "BEGIN;" } else { "" };
             self.send(&format!("{begin}{}", statement.sql()));
@@ -127,8 +133,10 @@ impl Session {
         self.is_sent = false;
         self.statements.pop_front();
         self.update_outcome(&answer);
+
+        // コネクションプールと同じく、セッションの状態を次のリクエストに持ち越さない。
         if self.statements.is_empty() {
-            self.hang_up();
+            self.return_to_pool();
         }
         Some(answer)
     }
@@ -142,7 +150,8 @@ impl Session {
             // 応答として読める最初の行で、リクエストの結果が決まる。
             self.outcome = Ok(reply);
             // 残りは飛ばすが、開いているトランザクションを閉じる 1 文だけは残す。
-            self.statements.retain(|it| matches!(it, Statement::End(_) | Statement::AutoCommit));
+            self.statements
+                .retain(|rest| matches!(rest, Statement::End(_) | Statement::AutoCommit));
             self.statements.truncate(1);
         }
     }
@@ -153,14 +162,14 @@ impl Session {
     ///
     /// 文が失敗したか、終わらないか、応答の行がない。
     pub fn finish(&mut self) -> Result<Reply, String> {
-        while self.next().is_some() {
+        while self.next_statement().is_some() {
             self.step(PATIENCE).ok_or(STUCK)?;
         }
         self.outcome.clone()
     }
 
     /// 接続をプールに返す。コミットしていない変更と、設定と、勧告的ロックは消える。
-    pub fn hang_up(&mut self) {
+    pub fn return_to_pool(&mut self) {
         self.statements.clear();
         // 失敗するのは、接続がもう切れているときである。
         let _ = self.run("ROLLBACK; RESET ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all()");
@@ -200,6 +209,7 @@ impl Session {
                 self.answer.count = count.to_owned();
                 return Some(mem::take(&mut self.answer));
             }
+            // エラーも同じパイプに届くので、`psql` がつける接頭辞で見分ける。
             if let Some((_, message)) = line.split_once("ERROR:  ") {
                 // 最初のエラーが、原因である。
                 self.answer.error.get_or_insert(message.to_owned());
@@ -212,6 +222,7 @@ impl Session {
 
 impl Drop for Session {
     fn drop(&mut self) {
+        // もう終わっているプロセスには失敗するが、それでかまわない。
         let _ = self.psql.kill();
         let _ = self.psql.wait();
     }

@@ -16,6 +16,7 @@ import (
 )
 
 // lockcheck が環境変数で渡す、ロックの名前、サーバーのアドレス、TTL。
+// TTL は必ず整数で渡されるので、変換のエラーは調べない。
 var (
 	Name     = os.Getenv("LOCK_NAME")
 	Addrs    = strings.Split(os.Getenv("LOCK_ADDRS"), ",")
@@ -67,6 +68,7 @@ func Must[T any](value T, err error) T {
 // Version は、リンクされているモジュールのバージョンを返す。
 // module は、呼び出し元が import しているものに限る。ほかを渡すと panic になる。
 func Version(module string) string {
+	// モジュールとしてビルドしたバイナリには、必ずビルド情報がある。
 	info, _ := debug.ReadBuildInfo()
 	found := slices.IndexFunc(info.Deps, func(m *debug.Module) bool { return m.Path == module })
 	return strings.TrimPrefix(info.Deps[found].Version, "v")
@@ -74,6 +76,7 @@ func Version(module string) string {
 
 // Send は、どのゴルーチンから呼んでもよい。1 行を 1 回の Write で書く。
 func Send(message Message) {
+	// 書けないのは lockcheck が終了したときで、エラーを伝える相手がいない。
 	json.NewEncoder(os.Stdout).Encode(message)
 }
 

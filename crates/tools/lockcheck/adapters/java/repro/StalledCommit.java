@@ -19,14 +19,20 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * lockAtMostFor を過ぎても戻らない。
  */
 public class StalledCommit {
-  /** 取得を試みた結果。BLOCKED は、8 秒たっても戻らなかったことを表す。 */
+  /** ロックの期間(lockAtMostFor)の秒数。 */
+  static final int LEASE_SECONDS = 2;
+
+  /** B の取得が戻るのを待つ秒数。A のロックは、この間に失効する。 */
+  static final int PATIENCE_SECONDS = 4 * LEASE_SECONDS;
+
+  /** 取得を試みた結果。BLOCKED は、PATIENCE_SECONDS たっても戻らなかったことを表す。 */
   enum Outcome {
     ACQUIRED,
     REFUSED,
     BLOCKED
   }
 
-  /** lockAtMostFor を 2 秒にして、専用のスレッドで取得を試みる。 */
+  /** 専用のスレッドで、name の取得を試みる。 */
   static CompletableFuture<Outcome> lock(DataSource source, String name) {
     var provider =
         new JdbcTemplateLockProvider(
@@ -35,7 +41,8 @@ public class StalledCommit {
                 .usingDbTime()
                 .build());
     var configuration =
-        new LockConfiguration(Instant.now(), name, Duration.ofSeconds(2), Duration.ZERO);
+        new LockConfiguration(
+            Instant.now(), name, Duration.ofSeconds(LEASE_SECONDS), Duration.ZERO);
     // 戻らない取得が共有のスレッドプールをふさがないように、スレッドを毎回作る。
     return CompletableFuture.supplyAsync(
         () -> provider.lock(configuration).isPresent() ? Outcome.ACQUIRED : Outcome.REFUSED,
@@ -72,7 +79,7 @@ public class StalledCommit {
     stalled.await();
 
     var attempt = lock(new DriverManagerDataSource(url), name);
-    return attempt.completeOnTimeout(Outcome.BLOCKED, 8, SECONDS).get();
+    return attempt.completeOnTimeout(Outcome.BLOCKED, PATIENCE_SECONDS, SECONDS).get();
   }
 
   /** condition が偽なら、otherwise を表示して異常終了する。 */
@@ -101,7 +108,9 @@ public class StalledCommit {
 
     var outcome = contend(url, "first");
     require(outcome == Outcome.BLOCKED, "再現しなかった: B の lock は戻った");
-    System.out.println("再現した: A が COMMIT の前で止まると、B の lock は、lockAtMostFor の 4 倍を過ぎても戻らない");
+    System.out.println(
+        "再現した: A が COMMIT の前で止まると、"
+            + "B の lock は、lockAtMostFor の 4 倍を過ぎても戻らない");
 
     // トランザクションの途中で止まった接続を、サーバーに 2 秒で切らせる。
     var limited = url + "&options=-c%20idle_in_transaction_session_timeout=2s";

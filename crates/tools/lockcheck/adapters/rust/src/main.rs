@@ -22,22 +22,9 @@ impl Adapter {
     async fn run(&mut self, request: &Value) -> Result<bool, LockError> {
         match (request["op"].as_str(), &self.lock) {
             (Some("acquire"), _) => {
-                let name = self.name.as_str();
                 // `wait_ms` が 0 か、書かれていなければ、待たない取得である。
-                let acquired = match request["wait_ms"].as_u64().unwrap_or(0) {
-                    0 => self.manager.lock(name, self.ttl).await,
-                    wait => {
-                        // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、
-                        // 判定が実行ごとに変わる。
-                        let mut patient = self.manager.clone();
-                        patient.set_retry(u32::MAX, Duration::from_millis(200));
-                        let attempt = patient.acquire_no_guard(name, self.ttl);
-                        let timed = timeout(Duration::from_millis(wait), attempt).await;
-                        // タイムアウトは、使用中として扱う。
-                        timed.unwrap_or(Err(LockError::Unavailable))
-                    }
-                };
-                self.lock = Some(acquired?);
+                let wait_ms = request["wait_ms"].as_u64().unwrap_or(0);
+                self.lock = Some(self.acquire(wait_ms).await?);
             }
             (Some("renew"), Some(lock)) => {
                 self.lock = Some(self.manager.extend(lock, self.ttl).await?)
@@ -49,6 +36,23 @@ impl Adapter {
             _ => return Ok(false),
         }
         Ok(true)
+    }
+
+    /// ロックを取得する。使用中なら、`wait_ms` ミリ秒まで待つ。
+    async fn acquire(&self, wait_ms: u64) -> Result<Lock, LockError> {
+        let name = self.name.as_str();
+        if wait_ms == 0 {
+            return self.manager.lock(name, self.ttl).await;
+        }
+
+        // 既定の 3 回では、同じ値のリトライが続く長さが乱数で決まり、判定が実行ごとに変わる。
+        // 回数の上限だけをなくし、間隔は既定と同じ 200 ミリ秒にする。
+        let mut patient = self.manager.clone();
+        patient.set_retry(u32::MAX, Duration::from_millis(200));
+        let attempt = patient.acquire_no_guard(name, self.ttl);
+        let timed = timeout(Duration::from_millis(wait_ms), attempt).await;
+        // タイムアウトは、使用中として扱う。
+        timed.unwrap_or(Err(LockError::Unavailable))
     }
 }
 
@@ -74,7 +78,8 @@ fn version() -> Option<&'static str> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let (name, ttl_ms) = (var("LOCK_NAME")?, var("LOCK_TTL_MS")?.parse()?);
+    let name = var("LOCK_NAME")?;
+    let ttl_ms = var("LOCK_TTL_MS")?.parse()?;
     let manager = LockManager::new(
         var("LOCK_ADDRS")?.split(',').map(|addr| format!("redis://{addr}")).collect(),
     );

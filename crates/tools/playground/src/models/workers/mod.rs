@@ -104,12 +104,12 @@ enum Action {
     /// ワーカーに、次の呼び出しをさせる
     Call(Lane, Verb, Delivery),
     /// エンジンの手を、そのまま打つ
-    Other(Move),
+    Engine(Move),
 }
 
 impl Workers {
     /// `lane` のワーカーを起動する手。
-    fn start_of(&self, lane: Lane) -> Move {
+    fn start_move(&self, lane: Lane) -> Move {
         let Scene { setup, inspection, .. } = self.scene;
         Move::Start(lane, Order { inspection, ..setup.order(lane) })
     }
@@ -119,7 +119,7 @@ impl Workers {
         let parts = &mut self.parts.borrow_mut();
         let mut world = World::new(parts, self.scene.setup, &[]);
         for lane in self.scene.view.live {
-            world.play(parts, self.start_of(*lane), events);
+            world.play(parts, self.start_move(*lane), events);
         }
         State {
             world,
@@ -180,14 +180,14 @@ impl Workers {
             senders.map(|(lane, _)| Action::Call(lane, verb, delivery)).collect()
         };
         match fault {
-            Fault::Pause => working.map(|lane| Action::Other(Move::Pause(lane))).collect(),
-            Fault::Crash => working.map(|lane| Action::Other(Move::Crash(lane, None))).collect(),
+            Fault::Pause => working.map(|lane| Action::Engine(Move::Pause(lane))).collect(),
+            Fault::Crash => working.map(|lane| Action::Engine(Move::Crash(lane, None))).collect(),
             // 故障の回数が残っていなくても選べるので、`actions` が別に足す。
             Fault::Redeliver => Vec::new(),
             Fault::Hold(verb) => sending(verb, Delivery::Held),
             Fault::LoseReply(verb) => sending(verb, Delivery::ReplyLost),
             Fault::Restart(role) => {
-                vec![Action::Other(Move::Restart(Restart::of(role, Loss::Nothing)))]
+                vec![Action::Engine(Move::Restart(Restart::of(role, Loss::Nothing)))]
             }
         }
     }
@@ -196,9 +196,10 @@ impl Workers {
     fn play(&self, world: &mut World, action: Action, events: &mut Vec<Event>) {
         let parts = &mut self.parts.borrow_mut();
         match action {
-            Action::Other(chosen) => world.play(parts, chosen, events),
+            Action::Engine(chosen) => world.play(parts, chosen, events),
             Action::Call(lane, verb, delivery) => {
                 // 眠っているワーカーなら、起きる時刻まで進める。
+                // この手は `ready` が挙げたワーカーのものなので、その時刻は必ずある。
                 world.play(parts, Move::WaitUntil(world.ready_at(lane).unwrap_or(0)), events);
                 // 取得の前に時計を読むワーカーには、先にそれを済ませさせる。
                 if world.next_call(lane).is_some_and(|(call, _)| call.verb() != verb) {
@@ -224,19 +225,21 @@ impl Workers {
     fn account(&self, state: &mut State, action: Action) {
         match action {
             Action::Call(_, _, Delivery::Prompt) => {}
-            Action::Call(..) | Action::Other(Move::Pause(_)) => state.budget -= 1,
-            Action::Other(Move::Crash(lane, _)) => {
+            // すぐに届かない呼び出しは、遅れか応答の消失である。
+            Action::Call(..) | Action::Engine(Move::Pause(_)) => state.budget -= 1,
+            Action::Engine(Move::Crash(lane, _)) => {
                 state.budget -= 1;
                 state.crashed.push(lane);
             }
-            Action::Other(Move::Restart(restart)) => {
+            Action::Engine(Move::Restart(restart)) => {
                 state.budget -= 1;
                 if restart.role == Role::Lock {
                     state.recovery = state.world.now() + self.scene.setup.ttl;
                 }
             }
-            Action::Other(Move::Start(lane, _)) => state.crashed.retain(|it| *it != lane),
-            Action::Other(_) => {}
+            Action::Engine(Move::Start(lane, _)) => state.crashed.retain(|it| *it != lane),
+            // 時刻を進める手と、再開、到着は、故障に数えない。
+            Action::Engine(_) => {}
         }
     }
 }
@@ -251,6 +254,7 @@ impl Model for Workers {
         self.opening(&mut Vec::new())
     }
 
+    /// 選べる手を挙げる。探索はこの順に試す。
     /// 再開と到着を後ろに置くと、最短の手順のうち、古い持ち主が最後に割り込むものが選ばれる。
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         // 故障のない呼び出しと、故障。
@@ -263,21 +267,21 @@ impl Model for Workers {
         }
 
         // 時刻を進められるのは、処理の途中で動けるワーカーがいないときだけである。
-        let mut others = Vec::new();
+        let mut engine_moves = Vec::new();
         if self.working(world).is_empty()
             && let Some(at) = self.next_time(state)
         {
-            others.push(Move::WaitUntil(at));
+            engine_moves.push(Move::WaitUntil(at));
         }
 
         // 起こした故障からの回復。再開、起動し直し、滞っていたリクエストの到着である。
         let paused = self.scene.view.live.iter().filter(|lane| world.is_paused(**lane));
-        others.extend(paused.map(|lane| Move::Resume(*lane)));
+        engine_moves.extend(paused.map(|lane| Move::Resume(*lane)));
         if self.scene.faults.contains(&Fault::Redeliver) {
-            others.extend(state.crashed.iter().map(|lane| self.start_of(*lane)));
+            engine_moves.extend(state.crashed.iter().map(|lane| self.start_move(*lane)));
         }
-        others.extend((0..world.held().len()).map(Move::Land));
-        out.extend(others.into_iter().map(Action::Other));
+        engine_moves.extend((0..world.held().len()).map(Move::Land));
+        out.extend(engine_moves.into_iter().map(Action::Engine));
     }
 
     /// `action` を打つ。拒否される取得は打ってみないと分からないので、ここで `false` を返して除く。

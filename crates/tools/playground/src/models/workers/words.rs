@@ -35,14 +35,14 @@ fn names(verb: Verb) -> Names {
 }
 
 /// 書き込みなら、書く在庫。
-fn value(call: Call) -> Option<u64> {
+fn written_stock(call: Call) -> Option<u64> {
     let Call::Ask(request) = call else { return None };
     request.value()
 }
 
 /// 「A の 97」のような、滞っているものの名前。
-fn cargo((lane, call): (Lane, Call)) -> String {
-    match value(call) {
+fn held_name((lane, call): (Lane, Call)) -> String {
+    match written_stock(call) {
         Some(value) => format!("{lane} の {value}"),
         None => format!("{lane} の{}", names(call.verb()).noun),
     }
@@ -69,17 +69,17 @@ impl Narrate for Workers {
             Action::Call(lane, _, Delivery::Held) => ("hold", lane),
             // 課題で選べる届き方は、あとは `ReplyLost` だけである。
             Action::Call(lane, ..) => ("lose", lane),
-            Action::Other(Move::Pause(lane)) => ("pause", lane),
-            Action::Other(Move::Resume(lane)) => ("resume", lane),
-            Action::Other(Move::Crash(lane, _)) => ("crash", lane),
-            Action::Other(Move::Start(lane, _)) => ("start", lane),
-            Action::Other(Move::Land(index)) => return format!("land-{}", index + 1),
-            Action::Other(Move::Restart(it)) if it.role == Role::Lock => {
+            Action::Engine(Move::Pause(lane)) => ("pause", lane),
+            Action::Engine(Move::Resume(lane)) => ("resume", lane),
+            Action::Engine(Move::Crash(lane, _)) => ("crash", lane),
+            Action::Engine(Move::Start(lane, _)) => ("start", lane),
+            Action::Engine(Move::Land(index)) => return format!("land-{}", index + 1),
+            Action::Engine(Move::Restart(it)) if it.role == Role::Lock => {
                 return "restart-lock".into();
             }
-            Action::Other(Move::Restart(_)) => return "restart-store".into(),
+            Action::Engine(Move::Restart(_)) => return "restart-store".into(),
             // 課題で選べる手は、あとは `WaitUntil` だけである。
-            Action::Other(_) => return "wait".into(),
+            Action::Engine(_) => return "wait".into(),
         };
         // A' の `'` は、URL にそのまま書けない。
         format!("{head}-{}", lane.label().replace('\'', "2"))
@@ -88,10 +88,11 @@ impl Narrate for Workers {
     fn label(&self, state: &State, action: Action) -> Label {
         let (lane, verb, delivery) = match action {
             Action::Call(lane, verb, delivery) => (lane, verb, delivery),
-            Action::Other(chosen) => return other_label(state, chosen),
+            Action::Engine(chosen) => return engine_move_label(state, chosen),
         };
         let Names { noun, button, .. } = names(verb);
-        match (delivery, state.world.next_call(lane).and_then(|(call, _)| value(call))) {
+        let stock = state.world.next_call(lane).and_then(|(call, _)| written_stock(call));
+        match (delivery, stock) {
             (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
             (Delivery::Prompt, None) => Label::new(lane, button),
             (Delivery::Held, _) => Label::new(lane, format!("{noun}が滞る")),
@@ -121,7 +122,7 @@ impl Narrate for Workers {
 }
 
 /// 呼び出しでない手の、ボタンの言葉。
-fn other_label(State { world, .. }: &State, chosen: Move) -> Label {
+fn engine_move_label(State { world, .. }: &State, chosen: Move) -> Label {
     let environment = |verb| Label::new(Label::ENVIRONMENT, verb);
     match chosen {
         Move::Pause(lane) => Label::new(lane, "止まる"),
@@ -130,10 +131,10 @@ fn other_label(State { world, .. }: &State, chosen: Move) -> Label {
         Move::Restart(restart) => environment(format!("{}を再起動する", restart.role.label())),
         Move::WaitUntil(at) => environment(format!("{} 秒まで進める", at / 1_000)),
         Move::Land(index) => {
-            let names: Vec<_> = world.held().map(cargo).collect();
-            let label = environment(format!("「{}」が届く", names[index]));
+            let held: Vec<_> = world.held().map(held_name).collect();
+            let label = environment(format!("「{}」が届く", held[index]));
             // 同じものが 2 つ滞っていても、選び分けられるようにする。
-            label.with_detail(if names[..index].contains(&names[index]) { "2 つ目" } else { "" })
+            label.with_detail(if held[..index].contains(&held[index]) { "2 つ目" } else { "" })
         }
         Move::Start(lane, _) => Label::new(lane, "起動し直す"),
         // ほかの手は、`Workers::actions` が挙げない。
@@ -145,6 +146,7 @@ impl Interactive for Workers {
     fn bounds(&self) -> String {
         let scene = self.scene;
         let mut text = scene.cast.to_owned();
+        // 拒否される取得を選べるのは、ロックに期限のない課題だけなので、そこでは時間を述べない。
         if !scene.offers_refusals {
             text += &format!(
                 "リース期間は {} 秒で、拒否される取得は選べない。",
@@ -160,6 +162,7 @@ impl Interactive for Workers {
     }
 
     fn now(&self, state: &State) -> Option<u64> {
+        // エンジンの時刻はミリ秒で、読者に見せる時刻は秒である。
         Some(state.world.now() / 1_000)
     }
 
@@ -177,7 +180,7 @@ impl Interactive for Workers {
             let reading = seconds(world.now() * rate / 100);
             facts.push(Field::new(format!("{owner}の時計"), format!("{reading} 秒")));
         }
-        let held: Vec<_> = world.held().map(cargo).collect();
+        let held: Vec<_> = world.held().map(held_name).collect();
         if !held.is_empty() {
             facts.push(Field::new("送信中", held.join("、")));
         }
@@ -203,6 +206,7 @@ impl Interactive for Workers {
             let line = world.next_call(lane).and_then(|(_, line)| source.position(line));
             Cursor { who: lane.to_string(), line, is_paused: world.is_paused(lane), condition }
         };
+        // ソースでの行番号は、`position` で位置に直してあるので、ページには渡さない。
         let lines = source.shown().into_iter().map(|(_, line)| line).collect();
         Listing { lines, cursors: self.scene.view.live.iter().map(cursor).collect() }
     }

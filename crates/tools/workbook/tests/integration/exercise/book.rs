@@ -18,11 +18,13 @@ impl Book {
     /// まだ 1 題も手をつけていない本。
     pub fn new() -> Book {
         let book = Book(tempfile::tempdir().unwrap());
+        // 本のルートの目印にするだけなので、中身は要らない。
         fs::write(book.0.path().join("book.toml"), "").unwrap();
         let real = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../exercises");
         // `src` は、どの演習も使う共通のコードである。
         for folder in ["src", FIRST, SECOND, THIRD] {
-            for file in real.join(folder).read_dir().unwrap().flatten() {
+            for file in real.join(folder).read_dir().unwrap() {
+                let file = file.unwrap();
                 let name = format!("{folder}/{}", file.file_name().display());
                 book.write(&name, &fs::read_to_string(file.path()).unwrap());
             }
@@ -32,7 +34,7 @@ impl Book {
         book
     }
 
-    /// `name` は、`crates/exercises` から数える。
+    /// `crates/exercises` からの相対パス `name` を、絶対パスにする。
     pub fn path(&self, name: &str) -> PathBuf {
         self.0.path().join("crates/exercises").join(name)
     }

@@ -48,6 +48,7 @@ fn the_list_follows_the_reader() {
 #[test]
 fn what_went_wrong_in_an_answer_is_told() {
     let book = Book::new();
+    // 答えの関数の本体と、出るはずの文。文の数が行ごとに違うので、`[..]` でスライスにそろえる。
     for (body, told) in [
         ("\"\"", &["コンパイルできない", "crates/exercises/answers/clocks/margin.rs:"][..]),
         ("todo!()", &["パニックした", "answers/clocks/margin.rs:", "ppm = 500"]),
@@ -74,6 +75,11 @@ fn hints_come_in_two_stages() {
     let first = book.expect(&["hint", SECOND], 0, &["ヒント 1: ", "--more"]);
     assert!(!first.contains("ヒント 2"));
     book.expect(&["hint", SECOND, "--more"], 0, &["ヒント 1: ", "ヒント 2: "]);
+}
+
+#[test]
+fn the_solution_is_shown_whole() {
+    let book = Book::new();
     book.expect(&["solution", SECOND], 0, &[&book.read("clocks/margin/solution.rs")]);
 }
 
@@ -93,6 +99,8 @@ fn an_answer_outlives_a_new_starter_and_every_reset() {
     book.write(ANSWER, "2 つ目");
     book.expect(&["reset", SECOND], 0, &["margin.rs.bak.2 に残した"]);
     book.expect(&["reset", SECOND], 0, &["問題のまま"]);
+
+    // 答えのファイルは新しい問題に戻り、前の 2 つの答えは古い順に残っている。
     let kept = ["", ".bak", ".bak.2"].map(|end| book.read(&format!("{ANSWER}{end}")));
     assert_eq!(kept, [&starter, &mine, "2 つ目"]);
 }
@@ -112,6 +120,7 @@ fn an_answer_to_a_dropped_exercise_stays_and_is_told_once() {
 #[test]
 fn errors_state_the_remedy() {
     let book = Book::new();
+    // 名前を打ち間違えた。
     book.expect(&["clocks/margn"], 1, &["近い名前は clocks/margin である"]);
     // 答えの場所にディレクトリを置いて、読めなくする。
     std::fs::create_dir_all(book.path(ANSWER)).unwrap();

@@ -45,7 +45,8 @@ fn eventually(book: &Book, has_happened: impl Fn() -> bool) {
 
 /// 終わらない答えが動き始めるのを待ち、そのプロセス ID を返す。
 fn endless_answer(book: &Book) -> String {
-    eventually(book, || book.path("pid").metadata().is_ok_and(|it| it.len() > 0));
+    // ファイルは作られた直後には空なので、中身が書かれるまで待つ。
+    eventually(book, || book.path("pid").metadata().is_ok_and(|file| file.len() > 0));
     book.read("pid")
 }
 
@@ -87,6 +88,7 @@ fn an_answer_first_seen_already_edited_is_judged() {
     let _watching = start(&book, &["--watch"]);
     eventually(&book, || book.read("log").contains("保存すると判定する"));
     book.solve(SECOND);
+    // 解答を見るコマンドの案内は、合格したときに出る。
     eventually(&book, || book.read("log").contains(&format!("solution {SECOND}")));
 }
 
@@ -100,6 +102,7 @@ fn no_signal_leaves_the_answer_running() {
         let pid = endless_answer(&book);
         Command::new("kill").args([signal, &tool.0.id().to_string()]).status().unwrap();
         assert_eq!(tool.0.wait().unwrap().code(), code);
+        // 答えは別のプロセスなので、コマンドより遅れて終わることがある。
         eventually(&book, || !is_running(&pid));
     }
 }

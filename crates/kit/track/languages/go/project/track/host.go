@@ -62,21 +62,27 @@ func (p Program) converse(socket net.Conn) {
 	defer socket.Close()
 	in := bufio.NewReader(socket)
 	out := bufio.NewWriter(socket)
+	// panic で終わったときも、そこまでの応答を届けてから閉じる。
 	defer out.Flush()
 	for {
 		s := &session{in: in, out: out}
-		// KILL は goroutine ごと終わらせるので、起動のたびに別の goroutine を使う。
-		done := make(chan struct{})
-		go func() {
-			defer close(done)
-			defer reportPanic()
-			p.start(s)
-		}()
-		<-done
+		p.runToEnd(s)
 		if !s.reusable {
 			return
 		}
 	}
+}
+
+// サーバーかワーカーを 1 つ起動し、終わるまで待つ。
+// KILL は goroutine ごと終わらせる(exchange を参照)ので、起動のたびに別の goroutine を使う。
+func (p Program) runToEnd(s *session) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer reportPanic()
+		p.start(s)
+	}()
+	<-done
 }
 
 // 読者のコードの panic を表示する。ほかの接続は止めない。
@@ -89,7 +95,7 @@ func reportPanic() {
 // ディスクの記録と役割を受け取り、その役割を KILL が届くか、接続が切れるまで動かす。
 func (p Program) start(s *session) {
 	disk, words := s.receiveDisk()
-	n := numbers(words)
+	n := numbers(words) // n[i] は、words[i] を数にしたものである
 	switch words[0] {
 	case "LOCK": // LOCK リース期間
 		ttl := n[1]
@@ -148,7 +154,8 @@ func (s *session) serve(disk *Disk, handle LockHandler) {
 	}
 }
 
-// text を送り、次の行を読む。終わるときは、recover で止められないように Goexit を使う。
+// text を送り、次の行の語を返す。KILL が届くか接続が切れたら、戻らずに goroutine を終える。
+// 読者のコードの recover で止められないように、panic ではなく Goexit を使う。
 func (s *session) exchange(text string) []string {
 	if !s.busy.TryLock() {
 		panic("io は、run を呼んだ goroutine だけで使う。")

@@ -64,6 +64,7 @@ func (s *Store) apply(token, value, order int) track.Reply {
 		if value != s.stock {
 			s.taken[order] = 1
 		}
+		// トークンは上で確かめたので、この書き込みは拒否されない。
 		s.write(token, value, order)
 	}
 	if s.taken[order] == 0 {

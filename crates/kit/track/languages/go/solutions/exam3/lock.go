@@ -25,7 +25,7 @@ type Lock struct {
 // リース期間が ttl のロックを、disk の記録の続きから始める。
 func newLock(ttl int, disk *track.Disk) *Lock {
 	l := &Lock{ttl: ttl, disk: disk}
-	// 記録は、トークンと、それを渡したときのリース期間である。
+	// 記録は、予約したトークンの上限と、そのときのリース期間である。
 	for _, record := range disk.Records() {
 		if len(record) == 2 {
 			l.lastToken, l.ready = record[0], record[1]

@@ -7,6 +7,7 @@ import socket
 import sys
 import threading
 import traceback
+from collections.abc import Callable
 from dataclasses import dataclass, fields
 from functools import lru_cache
 
@@ -218,12 +219,22 @@ def _spell(message):
     # ほかの値は、判定が読者に見せられるように、そのまま書く。
     if not isinstance(message, (Request, Reply)):
         return repr(message)
+    # vars は、フィールドを定義の順に返す。
     head = type(message).__name__.upper()
     return " ".join([head, *map(str, vars(message).values())])
 
 
 class _Killed(BaseException):
     """KILL が届いたか、接続が切れた。except Exception では捕まらない。"""
+
+
+@dataclass(frozen=True)
+class _Program:
+    """読者の書いた、2 つのサーバーのクラスと、ワーカーの関数。"""
+
+    lock_class: type
+    store_class: type
+    run: Callable
 
 
 class _Connection:
@@ -261,6 +272,7 @@ class _Connection:
             raise _Killed
         if text:
             self.output.append(text)
+        # 実際に送るのは、receive が届いた行を使い切ったときである。
         line = next(self.lines, None)
         self.is_closed = line is None
         self.is_killed = self.is_closed or line == "KILL"
@@ -268,15 +280,15 @@ class _Connection:
             raise _Killed
         return line
 
-    def converse(self, *program):
-        """接続が切れるまで、起動と KILL を繰り返す。program は、host が受け取ったものである。"""
+    def converse(self, program):
+        """接続が切れるまで、起動と KILL を繰り返す。"""
         with self.peer:
             # 短い行を交互に送るので、Nagle アルゴリズムによる遅延を避ける。
             self.peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while not self.is_closed:
                 self.is_killed = False
                 try:
-                    self.start(*program)
+                    self.start(program)
                 except _Killed:
                     continue
                 except BaseException:
@@ -285,20 +297,21 @@ class _Connection:
                     self.flush()
                     return
 
-    def start(self, lock_class, store_class, run):
+    def start(self, program):
         """ディスクの記録と役割を受け取り、その役割を KILL が届くまで動かす。"""
         disk, role = self.receive_disk()
         match role:
             case ["LOCK", ttl]:
-                self.serve(lock_class(int(ttl), disk).handle)
+                lock = program.lock_class(int(ttl), disk)
+                self.serve(lock.handle)
             case ["STORE"]:
-                store = store_class(disk)
+                store = program.store_class(disk)
                 # ストアは時刻を使わないので、捨てる。
                 self.serve(lambda _, request: store.handle(request))
             case ["WORKER", name, *numbers]:
                 # 注文の数は、Order のフィールドと同じ順に届く。
                 order = Order(*map(int, numbers))
-                run(Io(self.exchange), name, order)
+                program.run(Io(self.exchange), name, order)
                 # 終わったことを知らせて、KILL を待つ。
                 self.exchange("DONE\n")
 
@@ -321,15 +334,14 @@ class _Connection:
             reply = handle(int(now), _parse(request))
 
 
-def host(*program):
-    """判定からの接続を待ち、接続ごとにサーバーかワーカーを動かす。
-
-    program は、ロックサーバーのクラス、ストアのクラス、ワーカーの関数である。
-    """
+def host(lock_class, store_class, run):
+    """判定からの接続を待ち、接続ごとにサーバーかワーカーを動かす。"""
+    program = _Program(lock_class, store_class, run)
+    # 空いているポートで待ち受け、そのアドレスを判定に伝える。
     listener = socket.create_server(("127.0.0.1", 0))
     # sys.stdout は main.py が差し替えているので、アドレスは元の標準出力に書く。
     print(*listener.getsockname(), sep=":", file=sys.__stdout__, flush=True)
     while True:
         peer, _ = listener.accept()
         converse = _Connection(peer).converse
-        threading.Thread(target=converse, args=program, daemon=True).start()
+        threading.Thread(target=converse, args=[program], daemon=True).start()

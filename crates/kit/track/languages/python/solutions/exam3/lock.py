@@ -27,7 +27,7 @@ class Lock:
         self.last_token = 0
         # この時刻までは、再起動の前に貸したリースが残っているおそれがある。
         self.ready = 0
-        # 記録は、トークンと、それを渡したときのリース期間である。
+        # 記録は、予約したトークンの上限と、そのときのリース期間である。
         for record in disk.records():
             if len(record) == 2:
                 self.last_token, self.ready = record

@@ -202,8 +202,12 @@ function createIo(mailbox: Mailbox): Io {
   return {
     ask: (request) => mailbox.call(spell(request)),
     inspect: () => mailbox.call("INSPECT"),
-    // 答えは、タイムアウトのときだけ null になる。Boolean は、それを false にする。
-    ship: (quantity, key) => mailbox.call(`SHIP ${quantity} ${key ?? ""}`.trim()).then(Boolean),
+    ship(quantity, key) {
+      // key がなければ、末尾に残る空白を除く。
+      const line = `SHIP ${quantity} ${key ?? ""}`.trim();
+      // 答えは、タイムアウトのときだけ null になる。
+      return mailbox.call(line).then((reply) => reply !== null);
+    },
     sleep: (duration) => mailbox.call(`SLEEP ${duration}`),
     now: () => mailbox.call("NOW").then(({ stock }) => stock),
     // 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
@@ -280,17 +284,24 @@ class Connection {
    * - STORE
    * - WORKER 名前 注文のID 個数 箱の数 検品の時間
    */
-  runRole(program: Program, [role, argument, ...rest]: string[], records: number[][]) {
+  runRole(program: Program, [role, ...args]: string[], records: number[][]) {
     if (role === "WORKER") {
-      const [id, quantity, boxes, inspection] = rest.map(Number);
+      const [name, ...numbers] = args;
+      const [id, quantity, boxes, inspection] = numbers.map(Number);
       const order = { id, quantity, boxes, inspection };
       // 読者の run が async でなくても、結果と例外が Promise になるように包む。
-      return this.work(async (io) => program.run(io, argument, order));
+      return this.work(async (io) => program.run(io, name, order));
     }
+
+    // ディスクを持つのは、サーバーだけである。
     const unsent: string[] = [];
     const disk = createDisk(records, unsent);
-    const handle = role === "LOCK" ? program.lock(Number(argument), disk) : program.store(disk);
-    return this.serve(handle, unsent);
+    if (role === "LOCK") {
+      const ttl = Number(args[0]);
+      return this.serve(program.lock(ttl, disk), unsent);
+    }
+    // 残る役割は、STORE である。
+    return this.serve(program.store(disk), unsent);
   }
 
   /** リクエストに答え続ける。ディスクの操作 unsent は、次の応答の前にまとめて伝える。 */
@@ -299,6 +310,7 @@ class Connection {
     let reply = "OK";
     while (true) {
       this.output += `${unsent.join("")}${reply}\n`;
+      // Disk が同じ配列に足していくので、作り直さずに空にする。
       unsent.length = 0;
       const words = await this.next();
       if (!words) return;

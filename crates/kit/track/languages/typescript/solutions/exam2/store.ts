@@ -45,7 +45,10 @@ export class Store {
     return { kind: "VALUE", stock: this.stock };
   }
 
-  /** 在庫を変えない APPLY は、注文をキャンセルする。もう決めた注文には、何が届いても同じ決定を返す。 */
+  /**
+   * 在庫を変えない APPLY は、注文をキャンセルする。
+   * もう決めた注文には、何が届いても同じ決定を返す。
+   */
   apply(token: number, value: number, order: number): Reply {
     if (!this.decided.has(order)) {
       if (token < this.max) return { kind: "STALE", max: this.max };

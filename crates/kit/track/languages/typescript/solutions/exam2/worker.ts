@@ -32,7 +32,8 @@ async function process(io: Io, lease: Lease, order: Order) {
     if (!(await keep(io, lease, order.inspection))) return false;
     await io.inspect();
   }
-  // 足りなくても、自分ではキャンセルしない。前のワーカーが引き受けたせいで、足りないのかもしれない。
+  // 足りなくても、自分ではキャンセルしない。
+  // 前のワーカーが引き受けたせいで、足りないのかもしれない。
   let value = read.stock;
   if (value >= order.quantity) value -= order.quantity;
   const reply = await io.ask({

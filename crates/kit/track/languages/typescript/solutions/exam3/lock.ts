@@ -23,7 +23,7 @@ export class Lock {
   constructor(ttl: number, disk: Disk) {
     this.ttl = ttl;
     this.disk = disk;
-    // 記録は、トークンと、それを渡したときのリース期間である。
+    // 記録は、予約したトークンの上限と、そのときのリース期間である。
     for (const record of disk.records()) {
       if (record.length === 2) [this.lastToken, this.ready] = record;
     }
