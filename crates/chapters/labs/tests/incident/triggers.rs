@@ -11,6 +11,16 @@ app.conf.broker_transport_options = {'visibility_timeout': 1}
 @app.task(name='bill')
 def bill(): pass";
 
+/// `prelude` の決める `$VENV` に、Celery を入れる。
+/// pip の設定を読めるように、サンドボックスの HOME では動かさない。
+fn install_celery(prelude: &str) -> Result<()> {
+    let install = "python3 -m venv $VENV && pip install -q --no-compile 'celery[redis]==5.6.3'";
+    let script = format!("{prelude}\n{install}");
+    let installed = std::process::Command::new("bash").args(["-c", &script]).status()?;
+    assert!(installed.success(), "Celery を入れられない");
+    Ok(())
+}
+
 #[test]
 #[ignore = "Celery を入れる必要がある"]
 fn a_task_booked_beyond_the_timer_is_redelivered_on_celery() -> Result<()> {
@@ -19,20 +29,16 @@ fn a_task_booked_beyond_the_timer_is_redelivered_on_celery() -> Result<()> {
         let venv = concat!(env!("CARGO_TARGET_TMPDIR"), "/celery");
         Ok(format!("export URL={url} APP=shop LOGS=. VENV={venv} PATH={venv}/bin:$PATH"))
     })?;
-    // pip の設定を読めるように、サンドボックスの HOME では動かさない。
-    let install = "python3 -m venv $VENV && pip install -q --no-compile 'celery[redis]==5.6.3'";
-    let script = format!("{}\n{install}", terminal.prelude);
-    let installed = std::process::Command::new("bash").args(["-c", &script]).status()?;
-    assert!(installed.success());
+    install_celery(&terminal.prelude)?;
     std::fs::write(terminal.sandbox.directory().join("shop.py"), SHOP)?;
 
     // 可視性タイムアウトよりずっと先の、1 時間後に実行するタスクを予約する。
     let _worker = terminal.background("celery -A shop worker -P solo -l INFO -f worker.log")?;
     let task = terminal.run("celery -A shop call bill --countdown 3600")?;
-    terminal.prelude += &format!(" TASK={task}");
+    terminal.prelude += &format!("\nexport TASK={task}");
+    let log = terminal.printed("holder")?;
     // 1 行目を捨てても残れば、同じタスクを 2 回以上受信している。
-    terminal
-        .until(&format!("{{ {} }} | grep received | sed 1d", terminal.printed("holder")?), &task)?;
+    terminal.until(&format!("{{ {log} }} | grep received | sed 1d"), &task)?;
     terminal.shows("holder", r#""visibility_timeout": 1"#)
 }
 
@@ -43,6 +49,7 @@ fn overlapping_runs_are_listed_and_suspended_on_kubernetes() -> Result<()> {
         let config = sandbox.start_kubernetes()?;
         Ok(format!("export KUBECONFIG={} NS=default JOB=bill", config.display()))
     })?;
+    // 起動した直後の API サーバーは拒否することがあるので、作れるまで繰り返す。
     terminal.until("kubectl create cronjob bill --image=bill --schedule='* * * * *'", "created")?;
     let _controllers = terminal.background(
         "kube-controller-manager --kubeconfig $KUBECONFIG --controllers job,cronjob \

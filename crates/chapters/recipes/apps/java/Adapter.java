@@ -76,21 +76,23 @@ public class Adapter {
     }
   }
 
+  // ---- 見本のアプリケーション: ジョブで注文を処理する ----
+
   /** ジョブが処理する注文。sql は、計算の代わりに実行する。 */
   record Order(String id, String sku, long count, String sql) {}
 
   /** 実行中のジョブのリクエスト。 */
-  volatile Request job;
+  volatile Request running;
 
   /** inbox に記録のない注文の ID。 */
   List<String> pending() throws Exception {
     // 入れ子の取得を試すテストでは、ジョブのリースを持ったまま、もう 1 つ取得する。
-    if (job.inner != null) leases.withLease(job.options(job.inner), lease -> {});
+    if (running.inner != null) leases.withLease(running.options(running.inner), lease -> {});
 
     var ids = new ArrayList<String>();
     try (var db = pool.getConnection();
         var statement = db.createStatement()) {
-      for (var order : job.orders) {
+      for (var order : running.orders) {
         var rows = statement.executeQuery("SELECT 1 FROM inbox WHERE id = '" + order.id + "'");
         if (!rows.next()) ids.add(order.id);
       }
@@ -100,7 +102,7 @@ public class Adapter {
 
   /** 実行中のジョブから注文を探す。id は pending が返したものなので、必ず見つかる。 */
   Order find(String id) {
-    return job.orders.stream().filter(it -> it.id.equals(id)).findAny().get();
+    return running.orders.stream().filter(it -> it.id.equals(id)).findAny().get();
   }
 
   /** 注文を処理済みとして記録する。id はテストが決めた値なので、そのまま埋め込む。 */
@@ -134,6 +136,8 @@ public class Adapter {
     });
   }
   // ANCHOR_END: call
+
+  // ---- テストの操作: リースを持ち続け、1 つずつ読み書きする ----
 
   /**
    * 持ち続けているリース。
@@ -228,7 +232,7 @@ public class Adapter {
     switch (request.op) {
       case "acquire" -> reply.put("token", acquire(options));
       case "job" -> {
-        job = request;
+        running = request;
         run(options);
       }
       default -> serveHeld(request, reply);
@@ -273,9 +277,12 @@ public class Adapter {
     }
   }
 
+  // ---- テストとのやりとり: リクエストを読み、応答する ----
+
   /** メッセージの先頭の「BUSY:」などから、ほかの言語にそろえた種類の名前(Busy)を作る。 */
   static String kindOf(String message) {
-    var prefix = message.split(":")[0];
+    var prefix = message.split(":", 2)[0];
+    if (prefix.isEmpty()) return "";
     return prefix.charAt(0) + prefix.substring(1).toLowerCase();
   }
 

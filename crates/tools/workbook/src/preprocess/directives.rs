@@ -289,12 +289,11 @@ fn parse(text: &str) -> Result<Option<Directive<'_>>> {
         "slider" => Directive::Slider { id: single(rest)? },
         "part" => part(rest)?,
         "ref" => reference(rest)?,
-        "about" => Directive::About { needs: rest },
-        "minutes" => Directive::Minutes { chapters: rest },
+        "about" => Directive::About { needs: required(rest, "前提の文")? },
+        "minutes" => Directive::Minutes { chapters: required(rest, "章の名前")? },
         "transcript" => Directive::Transcript { name: single(rest)? },
         "change" => change(rest),
-        "command" if !rest.is_empty() => Directive::Command { line: rest },
-        "command" => bail!("コマンドを書く"),
+        "command" => Directive::Command { line: required(rest, "コマンド")? },
         // mdBook が自分で置き換える。
         "include" | "title" => return Ok(None),
         word => bail!("#{word} という書き方はない。一覧は {} の先頭にある", file!()),
@@ -307,6 +306,12 @@ fn split(text: &str) -> (&str, &str) {
     let text = text.trim();
     let (first, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     (first, rest.trim())
+}
+
+/// 省けない引数。`what` は、省かれたときの文で使う、引数の呼び名である。
+fn required<'a>(rest: &'a str, what: &str) -> Result<&'a str> {
+    ensure!(!rest.is_empty(), "{what}を書く");
+    Ok(rest)
 }
 
 /// 名前と、キャプション。
@@ -378,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn every_directive_is_read() {
+    fn directives_are_read_in_order_with_their_arguments() {
         let markdown = "{{#timeline fencing::a 題 と説明}}\n\n{{#table fencing::b 表の題}}\n\n\
             {{#drawing fencing::c 絵の題}}\n\n\
             {{#command cargo test -p fencing}}\n\n\
@@ -453,6 +458,7 @@ mod tests {
 
     #[test]
     fn wrong_directives_are_refused() {
+        assert_eq!(refused("{{#minutes}}"), "{{#minutes}} を読めない: 章の名前を書く");
         assert_eq!(
             refused("{{#timelin a::b c}}"),
             format!(
