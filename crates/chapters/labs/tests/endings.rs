@@ -276,7 +276,9 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
     let from = folder.path().to_string_lossy();
     let run = Run::start(&["redis", "--from", &from, "--port", &port.to_string()])?;
     // 代わりのスクリプトが `go` を待ち始めるまで待つ。このとき、ポートの確認は済んでいる。
+    let begun = Instant::now();
     while run.processes("redis-server").is_err() || run.processes("sleep").is_err() {
+        ensure!(begun.elapsed().as_secs() < 30, "代わりのスクリプトが始まらない");
         std::thread::sleep(Duration::from_millis(10));
     }
     let taken = TcpListener::bind(("127.0.0.1", port))?;

@@ -176,6 +176,7 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     Ok(())
 }
 
+// 本に載せるリトライ。更新が 0 行のときと、直列化の失敗(40001)のときは、読むところからやり直す。
 // ANCHOR: retry
 fn ship(db: &mut Client, id: i64, order: i64, mut compute: impl FnMut(i64) -> i64) -> Result<()> {
     let record = "INSERT INTO orders (id) VALUES ($1) ON CONFLICT DO NOTHING";

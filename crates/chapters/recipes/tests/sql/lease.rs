@@ -134,9 +134,15 @@ impl Scene {
         Ok(id)
     }
 
-    /// `a_computes` で止めた計算を続けさせ、ジョブ `id` の応答を待つ。
-    fn a_goes_on(&mut self, id: u64) -> Result<Reply> {
+    /// `a_computes` で止めた計算を続けさせる。
+    fn resume_a(&mut self) -> Result<()> {
         self.other.execute("ROLLBACK")?;
+        Ok(())
+    }
+
+    /// 計算を続けさせ、ジョブ `id` の応答を待つ。
+    fn a_goes_on(&mut self, id: u64) -> Result<Reply> {
+        self.resume_a()?;
         self.a.reply(id)
     }
 }

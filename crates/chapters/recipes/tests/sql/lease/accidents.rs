@@ -130,7 +130,7 @@ fn locked_row(scene: &mut Scene) -> Result<Reply> {
     let id = scene.a_computes(json!({}))?;
     scene.server.execute("BEGIN; SELECT stock FROM items WHERE sku = '{name}' FOR UPDATE")?;
     // 計算を終えた A は、書き込みでこの行ロックに当たる。
-    scene.other.execute("ROLLBACK")?;
+    scene.resume_a()?;
     sleep(Duration::from_secs(8));
     scene
         .server
@@ -168,10 +168,11 @@ fn late_writer(scene: &mut Scene, condition: &str) -> Result<Reply> {
     let reply = scene.a.call(scene.job(3));
     // B は、A より先に、在庫 100 とバージョン 0 を読んでいたものとする。
     let sql = printed(PRINTED, "writer")?.replace(COMPARES, condition).replace(":sku", "'{name}'");
-    scene.server.execute(&sql.replace(":stock", "95").replace(":version", "0"))?;
+    let write = |stock, version| sql.replace(":stock", stock).replace(":version", version);
+    scene.server.execute(&write("95", "0"))?;
     if scene.server.stock()? != 95 {
         // 0 行だったので、B は読み直す。
-        scene.server.execute(&sql.replace(":stock", "92").replace(":version", "1"))?;
+        scene.server.execute(&write("92", "1"))?;
     }
     scene.server.execute(RECORD_B)?;
     reply
