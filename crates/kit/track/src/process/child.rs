@@ -14,8 +14,8 @@ use std::time::Duration;
 const GUARD: &str =
     r#"while read -r s; do kill -s "$s" -- "-$1"; echo; done; kill -s KILL -- "-$1""#;
 
-/// プロセスが待ち受けるまで待つ時間。
-const STARTUP: Duration = Duration::from_secs(8);
+/// 待ち受けを待つ時間。混んだマシンでは起動が遅いので、長くとる。終わったプロセスは待たない。
+const STARTUP: Duration = Duration::from_secs(30);
 
 /// 捨てると、子孫ごと終わるプロセス。
 pub(super) struct Process {
