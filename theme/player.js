@@ -9,6 +9,7 @@
   /** 履歴の項目につける印。戻ったときと読み直したときを、初めて開いたときと見分ける。 */
   const VISITED = "placed";
 
+  /** プロパティと子を持つ要素を作る。 */
   function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);

@@ -3,6 +3,7 @@
 // スクリプトがなければ、選択肢は、開けば答えの見える details のままである。
 "use strict";
 {
+  /** プロパティと子を持つ要素を作る。 */
   function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);

@@ -1,4 +1,4 @@
-// 本の中を探す画面と、飛んだ先の印。
+// 本の中を探す画面と、飛んだ先の印と、その両方が使う言葉の比べ方。
 // どの節が当たるかは search-find.js が決め、初めて開いたときに索引と一緒に読む。
 "use strict";
 {
@@ -12,6 +12,7 @@
   const status = document.getElementById("search-status");
   const list = document.getElementById("search-results");
 
+  /** プロパティと子を持つ、`tag` の要素を作る。 */
   function make(tag, properties = {}, ...children) {
     const element = Object.assign(document.createElement(tag), properties);
     element.append(...children);

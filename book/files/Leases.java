@@ -15,13 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,9 +27,11 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
- * PostgreSQL か MySQL の 1 行をリースにして、バッチを 1 台で最後まで動かす。スレッドの間で共有してよい。
+ * PostgreSQL か MySQL の 1 行をリースにして、バッチを 1 台で最後まで動かす。
+ * スレッドの間で共有してよい。
  *
- * <p>『動かして学ぶ分散ロック』のレシピ、バージョン 3.0.0。SPDX-License-Identifier: MIT OR Apache-2.0
+ * <p>『動かして学ぶ分散ロック』のレシピ、バージョン 3.0.0。
+ * SPDX-License-Identifier: MIT OR Apache-2.0
  * Java 17 以上。pgJDBC 42.7(PostgreSQL 15)と、Connector/J 9.6(MySQL 8.4、InnoDB)で確かめた。
  *
  * <pre>{@code
@@ -48,8 +48,9 @@ import javax.sql.DataSource;
  * });
  * }</pre>
  *
- * <p>テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
- * 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
+ * <p>テーブルは lease-postgres.sql か lease-mysql.sql で作る。
+ * 守るテーブルには、fence_token と version を足す(どちらも BIGINT NOT NULL DEFAULT 0)。
+ * その行を書くほかのコードも、version を 1 増やす。
  * 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
  * アプリケーションのトランザクションには、ロック待ちとアイドルのタイムアウトをつける。
  * つけないと、COMMIT の前に止まった持ち主が、行をロックし続ける。
@@ -80,7 +81,8 @@ public final class Leases {
           UPDATE {table} SET fence_token = :token
           FROM set_config('lock_timeout', '2s', true)
           WHERE {key} AND fence_token < :token""",
-          /* start= */ "INSERT INTO job_runs (id, name) VALUES (:run, :name) ON CONFLICT DO NOTHING",
+          /* start= */
+          "INSERT INTO job_runs (id, name) VALUES (:run, :name) ON CONFLICT DO NOTHING",
           /* finish= */ "UPDATE job_runs SET finished_at = now(), error = :error WHERE id = :run");
   public static final Dialect MYSQL =
       new Dialect(
@@ -93,9 +95,11 @@ public final class Leases {
           /* renew= */ """
           UPDATE leases SET expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
           WHERE name = :name AND holder = :holder AND expires_at > UTC_TIMESTAMP(6)""",
-          /* register= */ "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
+          /* register= */
+          "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
           /* start= */ "INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
-          /* finish= */ "UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run");
+          /* finish= */
+          "UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run");
   private static final String TOKEN =
       "SELECT token FROM leases WHERE name = :name AND holder = :holder";
   private static final String RELEASE =
@@ -114,6 +118,9 @@ public final class Leases {
   private static final int BACKOFF = 1000; // 取得や注文をやり直すまでに待つ時間の目安
   private static final int RENEWALS_PER_TTL = 3; // TTL の間に延長する回数
   private static final int STOP_PERCENT = 80; // 延長できないまま、中止を知らせる時点(TTL の %)
+  private static final int EXAMPLES = 5; // あきらめた注文のうち、メッセージに挙げる件数
+  private static final int MAX_NAME_BYTES = 200;
+  private static final int MAX_TTL_SECONDS = 3600;
   private static final String NO_RENEWAL = "応答がないか、プロセスが止まっていた";
   private static final String ADD_COLUMNS =
       "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す";
@@ -174,16 +181,19 @@ public final class Leases {
   /** within は、待つ時間も含めた全体の上限である。 */
   public record Options(String name, Duration ttl, Duration within) {
     public Options {
-      if (name.isEmpty() || name.getBytes(UTF_8).length > 200) {
+      if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
         throw Kind.REFUSED.error("リースの名前は、1〜200 バイトにする");
       }
-      if (ttl.toSeconds() < 1 || ttl.toSeconds() > 3600 || within.toMillis() <= 0) {
+      if (ttl.toSeconds() < 1 || ttl.toSeconds() > MAX_TTL_SECONDS || within.toMillis() <= 0) {
         throw Kind.REFUSED.error("ttl は 1 秒から 1 時間までに、within は正の時間にする");
       }
     }
   }
 
-  /** write と注文の記録を、1 つのトランザクションでコミットする。記録は ID を主キーとする INSERT にする。 */
+  /**
+   * write と注文の記録を、1 つのトランザクションでコミットする。
+   * 記録は ID を主キーとする INSERT にする。
+   */
   public interface Handle {
     void run(Lease lease, String id) throws Exception;
   }
@@ -209,7 +219,10 @@ public final class Leases {
   private final Dialect sql;
   private final DataSource pool;
 
-  /** 処理が接続を使い切ると延長できないので、アプリケーションとは別の、自動コミットのプールを渡す。 */
+  /**
+   * 処理が接続を使い切ると延長できないので、
+   * アプリケーションとは別の、自動コミットのプールを渡す。
+   */
   public Leases(Dialect dialect, DataSource pool) {
     this.sql = dialect;
     this.pool = pool;
@@ -228,18 +241,27 @@ public final class Leases {
   /**
    * リースを 1 回だけ取りにいき、最長 within まで延長しながら work を実行する。
    *
-   * <p>待たず、やり直さず、記録もしない。work が最後まで進んだなら、途中で失っていても例外にはしない。
+   * <p>待たず、やり直さず、記録もしない。
+   * work が最後まで進んだなら、途中で失っていても例外にはしない。
    */
   public void withLease(Options options, Work work) throws Exception {
-    new Lease(options, deadlineOf(options)).hold(work);
+    var lease = new Lease(options, deadlineOf(options));
+    lease.hold(work);
   }
 
-  /** 入れ子は別の名前に限る。外側のジョブが FAILED になったあとで書かないよう、その期限までにする。 */
+  /**
+   * 入れ子は別の名前に限る。
+   * 外側のジョブが FAILED になったあとで書かないよう、その期限までにする。
+   */
   private static long deadlineOf(Options options) {
     if (HELD.get().containsKey(options.name)) {
       throw Kind.REFUSED.error("同じ名前のリースは入れ子にできない。外側の lease を渡して使う");
     }
-    return HELD.get().values().stream().reduce(now() + options.within.toMillis(), Math::min);
+    long deadline = now() + options.within.toMillis();
+    for (long outer : HELD.get().values()) {
+      deadline = Math.min(deadline, outer);
+    }
+    return deadline;
   }
 
   /** runJob の 1 回の実行。期限まで、リースを取り直しては残りの注文を処理する。 */
@@ -248,13 +270,12 @@ public final class Leases {
     final Callable<List<String>> pending;
     final Handle handle;
     final long deadline;
-    // 文の :名前 に入る値。複数の文にまとめて渡すので Map にし、文は必要な名前だけを使う。
-    // holder は直前の試行のリースを指し、attempt が書き換える。空のうちは、何も解放されない。
-    final Map<String, Object> args = new HashMap<>();
+    final String runId = UUID.randomUUID().toString();
     final Map<String, Long> outers = Map.copyOf(HELD.get()); // 処理のスレッドに引き継ぐ HELD
     final Map<String, Integer> failures = new HashMap<>(); // 注文ごとの、失敗した回数
     final Set<String> settled = new HashSet<>(); // 成功か拒否で結果が決まり、もう試さない注文
     final Map<String, String> reasons = new HashMap<>(); // 注文ごとの、pending に残っている理由
+    String holder = ""; // 直前の試行のリース。空のうちは、何も解放されない
     // 次の 2 つは、期限を過ぎたときに FAILED のメッセージに入れる。
     volatile String step = "リースの取得";
     volatile String lastError = "なし";
@@ -264,11 +285,16 @@ public final class Leases {
       this.pending = pending;
       this.handle = handle;
       deadline = deadlineOf(options);
-      args.putAll(Map.of("name", options.name, "run", UUID.randomUUID().toString(), "holder", ""));
+    }
+
+    /** 文の :名前 に入る値。 */
+    Map<String, Object> args() {
+      return Map.of("name", options.name, "run", runId, "holder", holder);
     }
 
     void run() {
       var error = keepTrying();
+      var args = new HashMap<>(args());
       args.put("error", error == null ? null : error.getMessage());
       try {
         send(List.of(RELEASE, sql.start, sql.finish), args, null, LIMIT);
@@ -304,9 +330,9 @@ public final class Leases {
     /** リースを 1 回取り、別のスレッドで残りの注文を処理する。待つのは期限までである。 */
     void attempt() throws Exception {
       // 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む。
-      send(List.of(RELEASE, sql.start), args, null, Math.min(LIMIT, deadline - now()));
+      send(List.of(RELEASE, sql.start), args(), null, Math.min(LIMIT, deadline - now()));
       var lease = new Lease(options, deadline);
-      args.put("holder", lease.args.get("holder"));
+      holder = lease.holder;
       var done =
           THREADS.submit(
               () -> {
@@ -327,7 +353,7 @@ public final class Leases {
       for (var orders = listOrders(); !orders.isEmpty(); orders = listOrders()) {
         if (orders.stream().noneMatch(this::isOpen)) {
           var examples =
-              orders.stream().limit(5).map(id -> id + "(" + reasons.get(id) + ")").toList();
+              orders.stream().limit(EXAMPLES).map(id -> id + "(" + reasons.get(id) + ")").toList();
           throw Kind.REFUSED.error(orders.size() + " 件の注文をあきらめた: " + examples);
         }
         for (var id : orders) {
@@ -365,7 +391,9 @@ public final class Leases {
 
     /** 失敗を数えて、次の注文までに待つミリ秒を返す。 */
     long countFailure(String id, Exception error, long elapsed) {
-      return switch (error instanceof LeaseException it ? it.kind : Kind.FAILED) {
+      // LeaseException でない例外は、FAILED と同じく、その注文の失敗として数える。
+      var kind = error instanceof LeaseException it ? it.kind : Kind.FAILED;
+      return switch (kind) {
         case REFUSED, MISSING -> {
           settled.add(id);
           yield 0;
@@ -373,7 +401,8 @@ public final class Leases {
         case BUSY, LOST, UNAVAILABLE -> BACKOFF; // 注文のせいではないので、数えない
         case CONFLICT, FAILED -> {
           failures.merge(id, 1, Integer::sum);
-          yield (long) (Math.random() * (BACKOFF + 2 * elapsed)); // 競合した相手が、計算を終えられる長さ
+          // 競合した相手が、計算を終えられる長さにする。
+          yield (long) (Math.random() * (BACKOFF + 2 * elapsed));
         }
       };
     }
@@ -391,9 +420,9 @@ public final class Leases {
     private final String name;
     private final long ttl;
     private final long deadline;
-    // 文の :名前 に入る値。holder はこの取得に固有の ID で、token は hold が、seen は read が足す。
-    private final Map<String, Object> args = new ConcurrentHashMap<>();
+    private final String holder = UUID.randomUUID().toString(); // この取得に固有の ID
     private final CompletableFuture<String> lost = new CompletableFuture<>();
+    private volatile long token;
     private volatile long renewed = now(); // 期限は、リクエストを送る前から数える
     private volatile String renewError = NO_RENEWAL;
 
@@ -401,15 +430,22 @@ public final class Leases {
       name = options.name;
       ttl = options.ttl.toMillis();
       this.deadline = deadline;
-      args.putAll(Map.of("name", name, "holder", UUID.randomUUID().toString(), "ms", ttl));
+    }
+
+    /** 文の :名前 に入る値。 */
+    private Map<String, Object> args() {
+      return Map.of("name", name, "holder", holder, "ms", ttl, "token", token);
     }
 
     /** フェンシングトークン。 */
     public long token() {
-      return ((Number) args.get("token")).longValue();
+      return token;
     }
 
-    /** リースを失うか処理が終わると、その理由を値として完了する。コールバックは runJob を待たせない。 */
+    /**
+     * リースを失うか処理が終わると、その理由を値として完了する。
+     * コールバックは runJob を待たせない。
+     */
     public CompletableFuture<String> lost() {
       // 完了したあとも非同期にすると、lost().isDone() を繰り返す処理が気づけない。
       return lost.isDone() ? lost.copy() : lost.thenApplyAsync(it -> it, THREADS);
@@ -431,11 +467,12 @@ public final class Leases {
      */
     public Row read(String table, Map<String, ?> key) {
       check();
-      var row =
-          select(List.of(sql.register, READ), new Row(this, table, new TreeMap<>(key), Map.of()));
+      var target = new Row(this, table, new TreeMap<>(key), Map.of());
+      var row = select(List.of(sql.register, READ), target);
       long seen = row.getLong("fence_token");
       if (seen > token()) {
         // まだ持ち主なら、登録したのは別の名前のリースである。次の取得で、そのトークンを追い越す。
+        var args = new HashMap<>(args());
         args.put("seen", seen);
         send(List.of(CATCH_UP), args, null, LIMIT);
         lost.complete("行のトークン " + seen + " が、自分の " + token() + " より新しい");
@@ -455,10 +492,13 @@ public final class Leases {
       if (row.lease != this
           || changes.containsKey("version")
           || changes.containsKey("fence_token")) {
-        throw Kind.REFUSED.error("write には、同じリースで read した行を渡し、version と fence_token は指定しない");
+        throw Kind.REFUSED.error(
+            "write には、同じリースで read した行を渡し、version と fence_token は指定しない");
       }
-      if (tx.getAutoCommit()) throw Kind.REFUSED.error("write には、トランザクションを始めた接続を渡す");
-      var result = execute(tx, bind(WRITE, args, row, changes));
+      if (tx.getAutoCommit()) {
+        throw Kind.REFUSED.error("write には、トランザクションを始めた接続を渡す");
+      }
+      var result = execute(tx, bind(WRITE, args(), row, changes));
       if (result.count != 1) throw whyUnwritten(row);
     }
 
@@ -474,9 +514,11 @@ public final class Leases {
     }
 
     private Row select(List<String> statements, Row row) {
-      var rows = send(statements, args, row, LIMIT).rows;
+      var rows = send(statements, args(), row, LIMIT).rows;
       if (rows.isEmpty()) throw Kind.MISSING.error(row.table + " に、" + row.key + " の行がない");
-      if (rows.size() > 1) throw Kind.REFUSED.error(row.key + " は一意でない。主キーのカラムをすべて渡す");
+      if (rows.size() > 1) {
+        throw Kind.REFUSED.error(row.key + " は一意でない。主キーのカラムをすべて渡す");
+      }
       var values = Collections.unmodifiableMap(rows.get(0));
       if (values.get("fence_token") == null || values.get("version") == null) {
         throw Kind.REFUSED.error(ADD_COLUMNS);
@@ -489,9 +531,9 @@ public final class Leases {
       HELD.get().put(name, deadline);
       try {
         // 応答を失ってリトライしても、holder で自分の取得だと分かる。
-        var rows = send(List.of(sql.create, sql.acquire, TOKEN), args, null, LIMIT).rows;
+        var rows = send(List.of(sql.create, sql.acquire, TOKEN), args(), null, LIMIT).rows;
         if (rows.isEmpty()) throw Kind.BUSY.error("リース " + name + " には、ほかに持ち主がいる");
-        args.putAll(rows.get(0)); // 行のカラムは token だけである
+        token = ((Number) rows.get(0).get("token")).longValue();
         THREADS.execute(this::keepRenewing);
         check();
         work.run(this);
@@ -516,7 +558,7 @@ public final class Leases {
 
     private void renew() {
       long sent = now();
-      var result = send(List.of(sql.renew), args, null, Math.min(LIMIT, stopAt() - sent));
+      var result = send(List.of(sql.renew), args(), null, Math.min(LIMIT, stopAt() - sent));
       if (result.count != 1) {
         lost.complete("延長を拒否された。失効したか、手で解放された");
         return;
@@ -529,7 +571,7 @@ public final class Leases {
       var wasHeld = lost.complete("処理は、もう終わっている");
       if (!wasHeld) LOG.log(WARNING, "リース " + name + " を失った: " + lost.join());
       try {
-        send(List.of(RELEASE), args, null, LIMIT);
+        send(List.of(RELEASE), args(), null, LIMIT);
       } catch (LeaseException error) {
         LOG.log(WARNING, "リース " + name + " を解放できない。期限が来れば空く", error);
       }
@@ -576,7 +618,8 @@ public final class Leases {
       db.setNetworkTimeout(Runnable::run, LIMIT); // 応答のない接続を、プールから捨てさせる
       Result result = null;
       for (var statement : statements) {
-        if (now() >= deadline) throw new SQLException("応答がない"); // 呼び出し元は、もうあきらめている
+        // 期限を過ぎていれば、呼び出し元は、もうあきらめている。
+        if (now() >= deadline) throw new SQLException("応答がない");
         result = execute(db, statement);
       }
       return result;
@@ -587,41 +630,51 @@ public final class Leases {
 
   /** 文に識別子を埋め、:名前 をプレースホルダーと値の並びにする。 */
   private Bound bind(String statement, Map<String, Object> args, Row row, Map<String, ?> changes) {
-    var values = new HashMap<>(args);
-    if (row != null) {
-      if (row.key.isEmpty()) throw Kind.REFUSED.error("read には、主キーのカラムと値を渡す");
-      values.put("version", row.values.get("version"));
-      var key = new StringJoiner(" AND ");
-      // 文では version の代入が続くので、最後の項にもコンマをつける。
-      var set = new StringJoiner(", ", "", ",").setEmptyValue("");
-      row.key.forEach((column, value) -> key.add(term(column, value, values)));
-      changes.forEach((column, value) -> set.add(term(column, value, values)));
-      statement =
-          statement
-              .replace("{table}", quote(row.table))
-              .replace("{key}", key.toString())
-              .replace("{changes}", set.toString());
-    }
-    var names = Pattern.compile(":(\\w+)").matcher(statement);
+    var values = new HashMap<>(args); // fill が値を足すので、呼び出し元とは共有しない
+    var filled = row == null ? statement : fill(statement, values, row, changes);
+    var names = Pattern.compile(":(\\w+)").matcher(filled);
     var params = names.results().map(it -> values.get(it.group(1))).toList();
     return new Bound(names.replaceAll("?"), params);
   }
 
-  /** 「カラム = :名前」の項を返し、その名前で value を values に足す。 */
-  private String term(String column, Object value, Map<String, Object> values) {
-    var name = "v" + values.size();
-    values.put(name, value);
-    return quote(column) + " = :" + name;
+  /** {table}、{key}、{changes} を埋めた文を返す。行のバージョンとカラムの値は values に足す。 */
+  private String fill(
+      String statement, Map<String, Object> values, Row row, Map<String, ?> changes) {
+    if (row.key.isEmpty()) throw Kind.REFUSED.error("read には、主キーのカラムと値を渡す");
+    values.put("version", row.values.get("version"));
+    var conditions = addTerms(row.key, values);
+    var assignments = addTerms(changes, values);
+    // 文では version の代入が続くので、最後の項にもコンマをつける。
+    var set = assignments.isEmpty() ? "" : String.join(", ", assignments) + ",";
+    return statement
+        .replace("{table}", quote(row.table))
+        .replace("{key}", String.join(" AND ", conditions))
+        .replace("{changes}", set);
+  }
+
+  /** カラムの値を values に足し、それを指す「カラム = :名前」の項を返す。 */
+  private List<String> addTerms(Map<String, ?> columns, Map<String, Object> values) {
+    var terms = new ArrayList<String>();
+    for (var column : columns.entrySet()) {
+      var name = "v" + values.size(); // values は 1 つずつ増えるので、名前は重ならない
+      values.put(name, column.getValue());
+      terms.add(quote(column.getKey()) + " = :" + name);
+    }
+    return terms;
   }
 
   private String quote(String name) {
-    if (!name.matches("\\w+(\\.\\w+)?")) throw Kind.REFUSED.error(name + " は、テーブルやカラムの名前に使えない");
+    if (!name.matches("\\w+(\\.\\w+)?")) {
+      throw Kind.REFUSED.error(name + " は、テーブルやカラムの名前に使えない");
+    }
     return name.replaceAll("\\w+", sql.quote + "$0" + sql.quote);
   }
 
   private static Result execute(Connection db, Bound bound) throws SQLException {
     try (var prepared = db.prepareStatement(bound.sql)) {
-      for (int i = 0; i < bound.params.size(); i++) prepared.setObject(i + 1, bound.params.get(i));
+      for (int i = 0; i < bound.params.size(); i++) {
+        prepared.setObject(i + 1, bound.params.get(i));
+      }
       boolean hasRows = prepared.execute();
       if (!hasRows) return new Result(List.of(), prepared.getUpdateCount());
       return new Result(readRows(prepared.getResultSet()), 0);

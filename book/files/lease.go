@@ -14,8 +14,9 @@
 //			// (orderID を主キーとする記録を INSERT して、コミットする。エラーならロールバックする)
 //		})
 //
-// テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
-// 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
+// テーブルは lease-postgres.sql か lease-mysql.sql で作る。
+// 守るテーブルには、fence_token と version を足す(どちらも BIGINT NOT NULL DEFAULT 0)。
+// その行を書くほかのコードも、version を 1 増やす。
 // 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
 // アプリケーションのトランザクションには、ロック待ちとアイドルのタイムアウトをつける。
 // つけないと、COMMIT の前に止まった持ち主が、行をロックし続ける。
@@ -66,16 +67,21 @@ var (
 			WHERE name = :name AND holder = :holder AND expires_at > UTC_TIMESTAMP(6)`,
 		register: "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
 		start:    "INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
-		finish:   "UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run",
+		finish: "" +
+			"UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run",
 	}
 )
 
+const releaseSQL = "" +
+	"UPDATE leases SET holder = NULL, expires_at = DEFAULT WHERE name = :name AND holder = :holder"
+
+const catchUpSQL = "" +
+	"UPDATE leases SET token = :seen WHERE name = :name AND holder = :holder AND token < :seen"
+
 const (
-	tokenSQL   = "SELECT token FROM leases WHERE name = :name AND holder = :holder"
-	releaseSQL = "UPDATE leases SET holder = NULL, expires_at = DEFAULT WHERE name = :name AND holder = :holder"
-	catchUpSQL = "UPDATE leases SET token = :seen WHERE name = :name AND holder = :holder AND token < :seen"
-	readSQL    = "SELECT * FROM {table} WHERE {key}"
-	writeSQL   = `UPDATE {table} SET {changes} version = version + 1
+	tokenSQL = "SELECT token FROM leases WHERE name = :name AND holder = :holder"
+	readSQL  = "SELECT * FROM {table} WHERE {key}"
+	writeSQL = `UPDATE {table} SET {changes} version = version + 1
 		WHERE {key} AND fence_token = :token AND version = :version`
 
 	maxTries = 5                      // 1 つの注文を、あきらめるまでに試す回数
@@ -86,30 +92,48 @@ const (
 	renewalsPerTTL = 3  // TTL の間に延長する回数
 	stopPercent    = 80 // 延長できないまま、中止を知らせる時点(TTL の %)
 
+	maxNameBytes = 200
+	minTTL       = time.Second
+	maxTTL       = time.Hour
+
 	addColumns = "守るテーブルには、fence_token と version を BIGINT NOT NULL DEFAULT 0 で足す"
 )
 
 // errors.Is で見分ける。
 var (
-	ErrFailed      = errors.New("ジョブを終えられない")             // 人に知らせる
-	ErrRefused     = errors.New("実行できない")                 // 使い方か設定の誤り。やり直しても変わらない
-	ErrMissing     = fmt.Errorf("%w: 行がない", ErrRefused)   // これも、やり直しても変わらない
-	ErrConflict    = errors.New("読んだあとで行が変わった")           // ロールバックして、Read からやり直す
-	ErrBusy        = errors.New("ほかに持ち主がいる")              // 処理は始めていない
-	ErrLost        = errors.New("リースを失った")                // 理由はメッセージにある
-	ErrUnavailable = errors.New("データベースが応答しないか、ロックが空かない") // 待てば直りうる
+	// 人に知らせる。
+	ErrFailed = errors.New("ジョブを終えられない")
+	// 使い方か設定の誤り。やり直しても変わらない。
+	ErrRefused = errors.New("実行できない")
+	// これも、やり直しても変わらない。
+	ErrMissing = fmt.Errorf("%w: 行がない", ErrRefused)
+	// ロールバックして、Read からやり直す。
+	ErrConflict = errors.New("読んだあとで行が変わった")
+	// 処理は始めていない。
+	ErrBusy = errors.New("ほかに持ち主がいる")
+	// 理由はメッセージにある。
+	ErrLost = errors.New("リースを失った")
+	// 待てば直りうる。
+	ErrUnavailable = errors.New("データベースが応答しないか、ロックが空かない")
 )
 
 // PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、種類と直し方。
-var known = map[string]error{
-	"42P01 1146":             refuse("テーブルがない。leases と job_runs は、レシピの SQL で作る"),
-	"42703 1054":             refuse("カラムがない。名前を確かめる。" + addColumns),
-	"42501 1142 1143":        refuse("権限がない。SELECT、INSERT、UPDATE を GRANT する"),
-	"22P02 42804 42883 1292": refuse("値の型が、カラムと合わない"),
-	"42601 1064":             refuse("Dialect が、データベースと合わない"),
-	"55P03 1205": fmt.Errorf("%w: 行のロックが空かない。開いたままのトランザクションを調べる",
-		ErrUnavailable),
-	"40001 40P01 1213": ErrConflict,
+var known = []struct {
+	codes []string
+	kind  error
+}{
+	{[]string{"42P01", "1146"},
+		refuse("テーブルがない。leases と job_runs は、レシピの SQL で作る")},
+	{[]string{"42703", "1054"}, refuse("カラムがない。名前を確かめる。" + addColumns)},
+	{[]string{"42501", "1142", "1143"},
+		refuse("権限がない。SELECT、INSERT、UPDATE を GRANT する")},
+	{[]string{"22P02", "42804", "42883", "1292"},
+		refuse("値の型が、カラムと合わない")},
+	{[]string{"42601", "1064"}, refuse("Dialect が、データベースと合わない")},
+	{[]string{"55P03", "1205"},
+		fmt.Errorf("%w: 行のロックが空かない。開いたままのトランザクションを調べる",
+			ErrUnavailable)},
+	{[]string{"40001", "40P01", "1213"}, ErrConflict},
 }
 
 // Values は、カラムの名前と値である。
@@ -148,21 +172,20 @@ type (
 	heldKey string
 )
 
-// RunJob は、すべての注文を 1 回ずつ処理して nil を返すか、Within(と記録の limit)までに ErrFailed を返す。
-// pending と handle は別の goroutine で呼び、時間が来たら、戻るのを待たない。その panic も ErrFailed にする。
+// RunJob は、すべての注文を 1 回ずつ処理して nil を返すか、
+// Within(と記録の limit)までに ErrFailed を返す。
+// pending と handle は別の goroutine で呼び、時間が来たら、戻るのを待たない。
+// その panic も ErrFailed にする。
 func (s Leases) RunJob(ctx context.Context, o Options, pending Pending, handle Handle) error {
 	if err := s.validate(ctx, o); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Within, lost("保持できる時間(Within)を過ぎた"))
 	defer cancel()
-	j := &job{Leases: s, Options: o, pending: pending, handle: handle,
+	j := &job{Leases: s, Options: o, pending: pending, handle: handle, runID: newID(),
 		failures: map[string]int{}, settled: map[string]bool{}, reasons: map[string]error{}}
-	// 文の :名前 に入る値。複数の文にまとめて渡すのでマップにし、文は必要な名前だけを使う。
-	// holder は直前の試行のリースを指し、attempt が書き換える。空のうちは、何も解放されない。
-	// error は失敗したときにだけ足す。マップにない名前は NULL になる。
-	args := Values{"name": o.Name, "run": newID(), "holder": ""}
-	err := j.keepTrying(ctx, args)
+	err := j.keepTrying(ctx)
+	args := j.args() // 成功なら error を足さない。マップにない名前は NULL になる
 	if err != nil {
 		err = fmt.Errorf("%w: %s: %w", ErrFailed, o.Name, err)
 		args["error"] = err.Error()
@@ -177,7 +200,9 @@ func (s Leases) RunJob(ctx context.Context, o Options, pending Pending, handle H
 
 // WithLease は、リースを 1 回だけ取りにいき、最長 Within まで延長しながら work を実行する。
 // 待たず、やり直さず、記録もしない。リースを失うか期限が近づくと、work の ctx をキャンセルする。
-func (s Leases) WithLease(ctx context.Context, o Options, work func(context.Context, *Lease) error) error {
+func (s Leases) WithLease(
+	ctx context.Context, o Options, work func(context.Context, *Lease) error,
+) error {
 	if err := s.validate(ctx, o); err != nil {
 		return err
 	}
@@ -190,9 +215,9 @@ func (s Leases) validate(ctx context.Context, o Options) error {
 	switch {
 	case s.Dialect == nil || s.DB == nil:
 		return refuse("Leases には、Dialect と DB を指定する")
-	case o.Name == "" || len(o.Name) > 200:
+	case o.Name == "" || len(o.Name) > maxNameBytes:
 		return refuse("リースの名前は、1〜200 バイトにする")
-	case o.TTL < time.Second || o.TTL > time.Hour || o.Within <= 0:
+	case o.TTL < minTTL || o.TTL > maxTTL || o.Within <= 0:
 		return refuse("TTL は 1 秒から 1 時間までにし、Within も指定する")
 	case ctx.Value(heldKey(o.Name)) != nil:
 		return refuse("同じ名前のリースは入れ子にできない。外側の Lease を渡して使う")
@@ -206,6 +231,8 @@ type job struct {
 	Options
 	pending  Pending
 	handle   Handle
+	runID    string           // job_runs の id
+	holder   string           // 直前の試行のリース。空のうちは、何も解放されない
 	failures map[string]int   // 注文ごとの、失敗した回数
 	settled  map[string]bool  // 成功か ErrRefused で結果が決まり、もう試さない注文
 	reasons  map[string]error // 注文ごとの、pending に残っている理由
@@ -215,9 +242,15 @@ type job struct {
 	lastError atomic.Value
 }
 
-func (j *job) keepTrying(ctx context.Context, args Values) error {
+// args は、文の :名前 に入る値を返す。
+func (j *job) args() Values {
+	return Values{"name": j.Name, "run": j.runID, "holder": j.holder}
+}
+
+// keepTrying は、成功するか、ErrRefused になるか、ctx が終わるまで、attempt を繰り返す。
+func (j *job) keepTrying(ctx context.Context) error {
 	for ctx.Err() == nil {
-		err := j.attempt(ctx, args)
+		err := j.attempt(ctx)
 		if err == nil || errors.Is(err, ErrRefused) {
 			return err
 		}
@@ -229,13 +262,13 @@ func (j *job) keepTrying(ctx context.Context, args Values) error {
 }
 
 // attempt は、リースを 1 回取り、別の goroutine で残りの注文を処理する。待つのは期限までである。
-func (j *job) attempt(ctx context.Context, args Values) error {
+func (j *job) attempt(ctx context.Context) error {
 	// 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む。
-	if _, err := j.run(ctx, args, nil, releaseSQL, j.Dialect.start); err != nil {
+	if _, err := j.run(ctx, j.args(), nil, releaseSQL, j.Dialect.start); err != nil {
 		return err
 	}
 	holder := newID()
-	args["holder"] = holder
+	j.holder = holder
 	done := make(chan error, 1)
 	go func() { done <- j.hold(ctx, j.Options, holder, j.drain) }()
 	select {
@@ -264,7 +297,8 @@ func (j *job) drain(ctx context.Context, l *Lease) (err error) {
 			return err
 		}
 		if !slices.ContainsFunc(orders, isOpen) {
-			return refuse("%d 件の注文をあきらめた: %s(%w)", len(orders), orders[0], j.reasons[orders[0]])
+			return refuse("%d 件の注文をあきらめた: %s(%w)",
+				len(orders), orders[0], j.reasons[orders[0]])
 		}
 		for _, id := range orders {
 			if err := l.Check(); err != nil {
@@ -277,6 +311,7 @@ func (j *job) drain(ctx context.Context, l *Lease) (err error) {
 	}
 }
 
+// tryOrder は、注文を 1 回処理し、その結果から、もう一度試すかどうかを記録する。
 func (j *job) tryOrder(ctx context.Context, l *Lease, id string) {
 	j.step.Store("注文 " + id)
 	started := time.Now()
@@ -362,18 +397,17 @@ func (l *Lease) acquire() error {
 		return ErrBusy
 	}
 	l.Token, err = integer(got.rows[0]["token"])
-	l.args["token"] = l.Token
-	reason := l.Check() // 取得に時間がかかると、もう期限が近いことがある
 	if err != nil {
 		return err
 	}
-	return reason
+	l.args["token"] = l.Token
+	return l.Check() // 取得に時間がかかると、もう期限が近いことがある
 }
 
 // Check は、続けてはいけなければ、その理由を返す。長い計算の区切りで呼ぶ。
 func (l *Lease) Check() error {
-	if last := l.renewal.Load(); time.Now().After(l.stopAt()) {
-		cause := cmp.Or(last.err, errors.New("応答がないか、プロセスが止まっていた"))
+	if time.Now().After(l.stopAt()) {
+		cause := cmp.Or(l.renewal.Load().err, errors.New("応答がないか、プロセスが止まっていた"))
 		l.lose(lost("期限が近いのに、延長できていない(%v)", cause))
 	}
 	return context.Cause(l.held)
@@ -389,7 +423,8 @@ func (l *Lease) Read(ctx context.Context, table string, key Values) (Row, error)
 	seen, err := l.load(ctx, &row, l.leases.Dialect.register, readSQL)
 	if seen > l.Token {
 		// まだ持ち主なら、登録したのは別の名前のリースである。次の取得で、そのトークンを追い越す。
-		_, err = l.leases.run(ctx, with(l.args, "seen", seen), nil, catchUpSQL)
+		// 失敗しても、次の取得のあとの Read がやり直すので、エラーは捨てる。
+		_, _ = l.leases.run(ctx, with(l.args, "seen", seen), nil, catchUpSQL)
 		l.lose(lost("行のトークン %d が、自分の %d より新しい", seen, l.Token))
 	}
 	if reason := l.Check(); reason != nil {
@@ -404,7 +439,8 @@ func (l *Lease) Write(ctx context.Context, tx *sql.Tx, row Row, changes Values) 
 	_, hasVersion := changes["version"]
 	_, hasToken := changes["fence_token"]
 	if row.lease != l || hasVersion || hasToken {
-		return refuse("Write には、同じリースで Read した行を渡し、version と fence_token は指定しない")
+		return refuse(
+			"Write には、同じリースで Read した行を渡し、version と fence_token は指定しない")
 	}
 	if err := l.Check(); err != nil {
 		return err
@@ -424,6 +460,7 @@ func (l *Lease) Write(ctx context.Context, tx *sql.Tx, row Row, changes Values) 
 	return nil
 }
 
+// whyUnwritten は、コミット済みの行を読み直し、Write が書けなかった理由を返す。
 func (l *Lease) whyUnwritten(ctx context.Context, row Row) error {
 	committed := row
 	token, err := l.load(ctx, &committed, readSQL)
@@ -434,7 +471,8 @@ func (l *Lease) whyUnwritten(ctx context.Context, row Row) error {
 		return fmt.Errorf("%w: %s の %v", ErrConflict, row.table, row.key)
 	}
 	// ほかの誰も変えていないので、原因は呼び出し元のトランザクションにある。
-	return refuse("同じ行を 2 回書いたか、Read より先にトランザクションを始めた。明細は行ごとに合計する")
+	return refuse(
+		"同じ行を 2 回書いたか、Read より先にトランザクションを始めた。明細は行ごとに合計する")
 }
 
 // load は、row に値を読み込んで、行のトークンを返す。
@@ -449,7 +487,8 @@ func (l *Lease) load(ctx context.Context, row *Row, statements ...string) (int64
 		return 0, refuse("%s の %v は一意でない。主キーのカラムをすべて渡す", row.table, row.key)
 	}
 	row.Values = got.rows[0]
-	if row.version, err = integer(row.Values["version"]); err != nil {
+	row.version, err = integer(row.Values["version"])
+	if err != nil {
 		return 0, err
 	}
 	return integer(row.Values["fence_token"])
@@ -458,6 +497,7 @@ func (l *Lease) load(ctx context.Context, row *Row, statements ...string) (int64
 // stopAt は、延長できないまま、処理に中止を知らせる時刻である。
 func (l *Lease) stopAt() time.Time { return l.renewal.Load().sent.Add(l.ttl * stopPercent / 100) }
 
+// keepRenewing は、リースを失うか解放するまで、延長を繰り返す。
 func (l *Lease) keepRenewing() {
 	for {
 		last := l.renewal.Load().sent
@@ -480,6 +520,7 @@ func (l *Lease) keepRenewing() {
 	}
 }
 
+// release は、延長と処理に中止を知らせてから解放する。失敗は、ログに出すだけである。
 func (l *Lease) release() {
 	reason := context.Cause(l.held)
 	l.lose(lost("処理は、もう終わっている"))
@@ -528,6 +569,7 @@ func (s Leases) run(
 	return got, nil
 }
 
+// send は、リース用の接続で 1 つの文を実行する。リトライは run が行う。
 func (s Leases) send(
 	ctx context.Context, statement string, args Values, row *Row,
 ) (got result, err error) {
@@ -574,21 +616,26 @@ func scan(rows *sql.Rows, err error) ([]Values, error) {
 		return nil, err
 	}
 	defer rows.Close()
-	var all []Values
 	columns, err := rows.Columns()
-	for err == nil && rows.Next() {
+	if err != nil {
+		return nil, errors.Join(err, rows.Err())
+	}
+	var all []Values
+	for rows.Next() {
 		targets := make([]any, len(columns))
 		for i := range targets {
 			targets[i] = new(any)
 		}
-		err = rows.Scan(targets...)
+		if err := rows.Scan(targets...); err != nil {
+			return nil, errors.Join(err, rows.Err())
+		}
 		values := Values{}
 		for i, column := range columns {
 			values[column] = *targets[i].(*any)
 		}
 		all = append(all, values)
 	}
-	return all, errors.Join(err, rows.Err())
+	return all, rows.Err()
 }
 
 var (
@@ -624,17 +671,17 @@ func (d *Dialect) bind(text string, args Values, row *Row, changes Values) (stri
 }
 
 // checkTarget は、主キーがあることと、テーブルとカラムの名前を文に埋めてよいことを確かめる。
-func checkTarget(row *Row, changes Values) (err error) {
+func checkTarget(row *Row, changes Values) error {
 	if len(row.key) == 0 {
 		return refuse("Read には、主キーのカラムと値を渡す")
 	}
 	names := slices.Concat([]string{row.table}, columnsOf(row.key), columnsOf(changes))
 	for _, name := range names {
 		if !identifier.MatchString(name) {
-			err = refuse("%q は、テーブルやカラムの名前に使えない", name)
+			return refuse("%q は、テーブルやカラムの名前に使えない", name)
 		}
 	}
-	return err
+	return nil
 }
 
 // terms は、カラムごとに「カラム = :名前」の項を返し、その名前で値を args に足す。
@@ -658,10 +705,13 @@ func columnsOf(values Values) []string { return slices.Sorted(maps.Keys(values))
 // ドライバーを import しないので、コードはメッセージから読む。
 func explain(err error) error {
 	found := errorCode.FindStringSubmatch(fmt.Sprint(err))
-	for codes, kind := range known {
-		// found[1] は MySQL のエラー番号、found[2] は SQLSTATE で、どちらか一方は空である。
-		if found != nil && slices.Contains(strings.Fields(codes), found[1]+found[2]) {
-			return fmt.Errorf("%w(%w)", kind, err)
+	if found == nil {
+		return err
+	}
+	code := cmp.Or(found[1], found[2]) // MySQL のエラー番号か、SQLSTATE
+	for _, entry := range known {
+		if slices.Contains(entry.codes, code) {
+			return fmt.Errorf("%w(%w)", entry.kind, err)
 		}
 	}
 	return err

@@ -95,6 +95,11 @@ PAUSE = 0.1  # その操作をリトライする間隔
 BACKOFF = 1.0  # 取得や注文をやり直すまでに待つ秒数の目安
 RENEW_AT = 1 / 3  # 延長する時点(TTL に対する割合)
 STOP_AT = 0.8  # 延長できないまま、処理に中止を知らせる時点
+EXAMPLES = 5  # あきらめた注文のうち、メッセージに挙げる件数
+MAX_NAME_BYTES = 200
+MIN_TTL = 1
+MAX_TTL = 3600
+MAX_WITHIN = 7 * 86400
 MYSQL_IN_TRANSACTION = 1  # server_status のうち、トランザクションの中で立つビット
 
 log = logging.getLogger(__name__)
@@ -150,18 +155,19 @@ class Leases:
     """リースの下で処理を実行する入口。スレッドの間で共有してよい。"""
 
     def __init__(self, dialect, connect):
-        """dialect は POSTGRES か MYSQL、connect は autocommit=True の新しい接続を返す関数である。"""
+        """dialect は POSTGRES か MYSQL、connect は autocommit=True の新しい接続を返す関数。"""
         if not (isinstance(dialect, Dialect) and callable(connect)):
             raise Refused("Leases には、POSTGRES か MYSQL と、接続を作る関数を渡す")
         self._dialect = dialect
         self._connect = connect
 
     def run_job(self, name, pending, handle, *, ttl, within):
-        """すべての注文を 1 回ずつ処理して戻るか、within 秒(と記録の LIMIT 秒)までに Failed を投げる。
+        """全注文を 1 回ずつ処理して戻るか、within 秒(と記録の LIMIT 秒)までに Failed を投げる。
 
         pending() は、記録のない注文の ID(文字列か整数)を、プライマリから読んですべて返す。
-        handle(lease, id) は、write と注文の記録を 1 つのトランザクションでコミットする。記録は ID を
-        主キーとする INSERT にし、例外は握りつぶさない。どちらの関数も、別のスレッドで呼ぶ。
+        handle(lease, id) は、write と注文の記録を 1 つのトランザクションでコミットする。
+        記録は ID を主キーとする INSERT にし、例外は握りつぶさない。
+        どちらの関数も、別のスレッドで呼ぶ。
         """
         _validate(name, ttl, within)
         with contextlib.closing(_Database(self._dialect, self._connect)) as db:
@@ -170,17 +176,19 @@ class Leases:
     def with_lease(self, name, work, *, ttl, within):
         """リースを 1 回だけ取りにいき、最長 within 秒まで延長しながら work(lease) を実行する。
 
-        待たず、やり直さず、記録もしない。work が最後まで進んだなら、途中で失っていても、その値を返す。
+        待たず、やり直さず、記録もしない。
+        work が最後まで進んだなら、途中で失っていても、その値を返す。
         """
         _validate(name, ttl, within)
         with contextlib.closing(_Database(self._dialect, self._connect)) as db:
-            return Lease(db, name, ttl, _deadline_after(within))._hold(work)
+            lease = Lease(db, name, ttl, _deadline_after(within))
+            return lease._hold(work)
 
 
 def _validate(name, ttl, within):
-    if not (isinstance(name, str) and 1 <= len(name.encode()) <= 200):
+    if not (isinstance(name, str) and 1 <= len(name.encode()) <= MAX_NAME_BYTES):
         raise Refused("リースの名前は、1〜200 バイトの文字列にする")
-    if not (1 <= ttl <= 3600 and 0 < within <= 7 * 86400):
+    if not (MIN_TTL <= ttl <= MAX_TTL and 0 < within <= MAX_WITHIN):
         raise Refused("ttl は 1 秒から 1 時間まで、within は 7 日までの秒数にする")
     if name in _held.get():
         raise Refused(f"リース {name} は入れ子にできない。外側の lease を渡して使う")
@@ -225,9 +233,11 @@ class _Job:
             try:
                 _, error = _in_thread(self.remaining(), self.attempt, lease)
             finally:
+                # 待つのをやめてもスレッドは動き続けるので、このあとの read と write を拒否する
                 lease._lose("run_job は、もう終わっている")
             if error is None:
                 return
+            # Refused はやり直しても変わらず、SystemExit などは終了の要求なので、リトライしない
             if isinstance(error, Refused) or not isinstance(error, Exception):
                 raise Failed(f"ジョブ {self.name}: {_describe(error)}") from error
             self.note(_describe(error))
@@ -239,7 +249,7 @@ class _Job:
 
     def attempt(self, lease):
         # 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む
-        self.db.run([RELEASE, self.db.sql.start], self.args)
+        self.db.run([RELEASE, self.db.dialect.start], self.args)
         self.args["holder"] = lease._args["holder"]
         lease._hold(self.drain)
 
@@ -249,7 +259,8 @@ class _Job:
             if not all(isinstance(order, (str, int)) for order in orders):
                 raise Refused("pending は、注文の ID を文字列か整数で返すようにする")
             if not any(self.is_open(order) for order in orders):
-                examples = "、".join(f"{order}({self.reasons[order]})" for order in orders[:5])
+                shown = orders[:EXAMPLES]
+                examples = "、".join(f"{order}({self.reasons[order]})" for order in shown)
                 raise Refused(f"{len(orders)} 件の注文をあきらめた: {examples}")
             for order in orders:
                 if self.is_open(order):
@@ -298,7 +309,7 @@ class _Job:
 
     def record(self, error):
         try:
-            statements = [RELEASE, self.db.sql.start, self.db.sql.finish]
+            statements = [RELEASE, self.db.dialect.start, self.db.dialect.finish]
             self.db.run(statements, {**self.args, "error": error})
         except LeaseError as cause:
             log.warning("ジョブ %s の結果を記録できない: %s", self.name, cause)
@@ -350,12 +361,13 @@ class Lease:
             raise Lost(f"リース {self.name}: {self._reason}")
 
     def read(self, table, /, **key):
-        """主キーが key の行に、トークンを登録してから読む。read("items", warehouse=1, sku="X") と呼ぶ。
+        """主キーが key の行に、トークンを登録してから読む。
 
+        read("items", warehouse=1, sku="X") と呼ぶ。
         リース用の接続を使うので、コミット済みの値しか見えない。トランザクションを始める前に呼ぶ。
         """
         self.check()
-        values = self._select([self._db.sql.register, READ], table, key)
+        values = self._select([self._db.dialect.register, READ], table, key)
         seen = values["fence_token"]
         if seen > self.token:
             # まだ持ち主なら、登録したのは別の名前のリースである。次の取得で、そのトークンを追い越す
@@ -368,7 +380,8 @@ class Lease:
         """read した行が読んだときのままなら、呼び出し元のトランザクション tx の中で書き換える。
 
         tx はドライバーの接続で、Django の atomic() の中なら connection.connection、SQLAlchemy なら
-        session.connection().connection.driver_connection である。例外はトランザクションの外まで伝える。
+        session.connection().connection.driver_connection である。
+        例外はトランザクションの外まで伝える。
         """
         self.check()
         if not (isinstance(row, Row) and row._lease is self):
@@ -424,10 +437,12 @@ class Lease:
     def _acquire(self):
         self._renewed = time.monotonic()  # 期限は、リクエストを送る前から数える
         # 応答を失ってリトライしても、holder で自分の取得だと分かる
-        rows = self._db.run([self._db.sql.create, self._db.sql.acquire, TOKEN], self._args).rows
+        statements = [self._db.dialect.create, self._db.dialect.acquire, TOKEN]
+        rows = self._db.run(statements, self._args).rows
         if not rows:
             raise Busy(f"リース {self.name} には、ほかに持ち主がいる")
-        self.token = self._args["token"] = rows[0]["token"]
+        self.token = rows[0]["token"]
+        self._args["token"] = self.token
 
     def _keep_renewing(self):
         with contextlib.suppress(Lost):  # リースを失うか解放すると、check が投げる
@@ -441,7 +456,7 @@ class Lease:
         sent = time.monotonic()
         limit = min(LIMIT, self._until(STOP_AT))
         try:
-            result = self._db.run([self._db.sql.renew], self._args, limit=limit)
+            result = self._db.run([self._db.dialect.renew], self._args, limit=limit)
         except LeaseError as error:
             self._renew_error = error
             return
@@ -483,14 +498,17 @@ class _Database:
     """リース用の接続。1 回の run_job か with_lease の間だけ、使い回す。"""
 
     def __init__(self, dialect, connect):
-        self.sql = dialect
+        self.dialect = dialect
         self.connect = connect
         self.driver = importlib.import_module(dialect.driver)
         self.pid = os.getpid()
         self.idle = queue.SimpleQueue()
 
     def run(self, statements, args, table=None, key=None, limit=LIMIT):
-        """1 文ずつコミットし、最後の結果を返す。2 回届いても、遅れて届いても害のない文だけを渡す。"""
+        """1 文ずつコミットし、最後の結果を返す。
+
+        2 回届いても、遅れて届いても害のない文だけを渡す。
+        """
         bound = [self.bind(statement, args, table, key) for statement in statements]
         deadline = time.monotonic() + limit
         while True:
@@ -509,25 +527,28 @@ class _Database:
             time.sleep(PAUSE)
 
     def send(self, bound, deadline):
-        db = self.borrow()
+        connection = self.borrow()
         try:
             for statement in bound:
                 if time.monotonic() >= deadline:  # 呼び出し元は、もうあきらめている
                     raise TimeoutError
-                result = self.execute(db, *statement)
+                result = self.execute(connection, *statement)
         except Exception:
-            db.close()
+            connection.close()
             raise
-        self.idle.put(db)
+        self.idle.put(connection)
         return result
 
     def borrow(self):
-        if (db := self.take_idle()) is not None:
-            return db
-        db = self.connect()
-        if not (isinstance(db, self.driver.Connection) and self.autocommits(db)):
-            raise Refused(f"リース用には、{self.sql.driver} の自動コミットの接続を、毎回新しく作る")
-        return db
+        connection = self.take_idle()
+        if connection is not None:
+            return connection
+        connection = self.connect()
+        if not (isinstance(connection, self.driver.Connection) and self.autocommits(connection)):
+            raise Refused(
+                f"リース用には、{self.dialect.driver} の自動コミットの接続を、毎回新しく作る"
+            )
+        return connection
 
     def take_idle(self):
         """空いている接続を取り出す。なければ None を返す。"""
@@ -540,50 +561,64 @@ class _Database:
         if os.getpid() != self.pid:  # fork した子プロセスが閉じると、親の接続も切れる
             return
         with contextlib.suppress(self.driver.Error):
-            while (db := self.take_idle()) is not None:
-                db.close()
+            while (connection := self.take_idle()) is not None:
+                connection.close()
 
     def require_transaction(self, tx):
         if not isinstance(tx, self.driver.Connection) or self.autocommits(tx):
-            raise Refused(f"write には、トランザクションを始めた {self.sql.driver} の接続を渡す")
-        if self.sql is POSTGRES and tx.pgconn.pipeline_status:
+            raise Refused(
+                f"write には、トランザクションを始めた {self.dialect.driver} の接続を渡す"
+            )
+        if self.dialect is POSTGRES and tx.pgconn.pipeline_status:
             raise Refused("パイプラインの中では、更新した行の数が分からない。write はその外で呼ぶ")
 
-    def autocommits(self, db):
+    def autocommits(self, connection):
         """次に送る文が、それだけでコミットされるか。"""
-        if self.sql is POSTGRES:
-            return db.autocommit and not db.info.transaction_status
-        return db.get_autocommit() and not db.server_status & MYSQL_IN_TRANSACTION
+        if self.dialect is POSTGRES:
+            return connection.autocommit and not connection.info.transaction_status
+        return connection.get_autocommit() and not connection.server_status & MYSQL_IN_TRANSACTION
 
     def bind(self, statement, args, table=None, key=None, changes=None):
         """文に識別子を埋め、ドライバーに渡す SQL と値を返す。"""
-        args = dict(args)
-
-        def equals(column, value):
-            """「カラム = :名前」の項を返し、その名前で value を args に足す。"""
-            name = f"v{len(args)}"
-            args[name] = value
-            return f"{self.quote(column)} = :{name}"
-
+        args = dict(args)  # fill が値を足すので、呼び出し元とは共有しない
         if table is not None:
-            if not key:
-                raise Refused("read には、主キーのカラムと値を渡す")
-            statement = statement.format(
-                table=self.quote(table),
-                key=" AND ".join(equals(*it) for it in key.items()),
-                changes="".join(f"{equals(*it)}, " for it in (changes or {}).items()),
-            )
-        return re.sub(r":(\w+)", r"%(\1)s", statement), args
+            statement = self.fill(statement, args, table, key, changes or {})
+        # :名前 を、どちらのドライバーも受け取る %(名前)s の形にする
+        sql = re.sub(r":(\w+)", r"%(\1)s", statement)
+        return sql, args
+
+    def fill(self, statement, args, table, key, changes):
+        """{table}、{key}、{changes} を埋めた文を返す。カラムの値は args に足す。"""
+        if not key:
+            raise Refused("read には、主キーのカラムと値を渡す")
+        quoted = self.quote(table)
+        conditions = self.add_terms(key, args)
+        assignments = self.add_terms(changes, args)
+        return statement.format(
+            table=quoted,
+            key=" AND ".join(conditions),
+            # WRITE では後ろに version の代入が続くので、どの代入もコンマで終える
+            changes="".join(f"{term}, " for term in assignments),
+        )
+
+    def add_terms(self, columns, args):
+        """カラムの値を args に足し、それを指す「カラム = :名前」の項を返す。"""
+        terms = []
+        for column, value in columns.items():
+            name = f"v{len(args)}"  # args は 1 つずつ増えるので、名前は重ならない
+            args[name] = value
+            terms.append(f"{self.quote(column)} = :{name}")
+        return terms
 
     def quote(self, name):
         if not re.fullmatch(r"\w+(\.\w+)?", name):
             raise Refused(f"{name!r} は、テーブルやカラムの名前に使えない")
-        return ".".join(self.sql.quote + part + self.sql.quote for part in name.split("."))
+        return ".".join(self.dialect.quote + part + self.dialect.quote for part in name.split("."))
 
-    def execute(self, db, sql, args):
+    def execute(self, connection, sql, args):
         # プリペアした SELECT * は、テーブルにカラムを足すとエラーになる
-        options = {"prepare": False} if self.sql is POSTGRES else {}
-        with db.cursor() as cursor:
+        options = {"prepare": False} if self.dialect is POSTGRES else {}
+        with connection.cursor() as cursor:
             cursor.execute(sql, args, **options)
             if not cursor.description:
                 return _Result(rows=[], count=cursor.rowcount)

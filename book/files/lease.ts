@@ -1,10 +1,12 @@
 // PostgreSQL か MySQL の 1 行をリースにして、バッチを 1 台で最後まで動かす。
 //
 // 『動かして学ぶ分散ロック』のレシピ、バージョン 3.0.0。SPDX-License-Identifier: MIT OR Apache-2.0
-// Node.js 20 以上。pg 8.23(8.21 以上が要る。PostgreSQL 15)と、mysql2 3.27(MySQL 8.4、InnoDB)で確かめた。
+// Node.js 20 以上。pg 8.23(8.21 以上が要る。PostgreSQL 15)と、
+// mysql2 3.27(MySQL 8.4、InnoDB)で確かめた。
 //
 //   // connectionTimeoutMillis がないと、応答のない接続の試みがプールを埋め、障害のあとも回復しない
-//   const leases = new Leases(new pg.Pool({ connectionString, max: 2, connectionTimeoutMillis: 3000 }));
+//   const pool = new pg.Pool({ connectionString, max: 2, connectionTimeoutMillis: 3000 });
+//   const leases = new Leases(pool);
 //   const job = { name: 'shipping', ttlMs: 30_000, withinMs: 600_000 };
 //   await leases.runJob(job, unshippedIds, async (lease, orderId) => {
 //     const row = await lease.read('items', { sku: 'X' });
@@ -14,8 +16,9 @@
 //     });
 //   });
 //
-// テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
-// 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。
+// テーブルは lease-postgres.sql か lease-mysql.sql で作る。
+// 守るテーブルには、fence_token と version を足す(どちらも BIGINT NOT NULL DEFAULT 0)。
+// その行を書くほかのコードも、version を 1 増やす。
 // 読んだ値から計算して書くコードは、さらに version を比べるか、FOR UPDATE で読む。
 // アプリケーションのトランザクションには、ロック待ちとアイドルのタイムアウトをつける。
 // つけないと、COMMIT の前に止まった持ち主が、行をロックし続ける。
@@ -66,6 +69,11 @@ const PAUSE = 100; // その操作をリトライする間隔
 const BACKOFF = 1000; // 取得や注文をやり直すまでに待つ時間の目安
 const RENEW_AT = 1 / 3; // 延長する時点(TTL に対する割合)
 const STOP_AT = 0.8; // 延長できないまま、処理に中止を知らせる時点
+const EXAMPLES = 5; // あきらめた注文のうち、メッセージに挙げる件数
+const MAX_NAME_BYTES = 200;
+const MIN_TTL = 1000;
+const MAX_TTL = 3_600_000;
+const MAX_WITHIN = 604_800_000; // 7 日
 
 // pg の getTransactionStatus が返す値。
 const PG_IN_TRANSACTION = "T";
@@ -74,6 +82,7 @@ const PG_IN_FAILED_TRANSACTION = "E";
 const MYSQL_IN_TRANSACTION = 1;
 const MYSQL_AUTOCOMMIT = 2;
 
+/** このファイルが定めるエラーの基底クラス。 */
 export class LeaseError extends Error {
   override name = this.constructor.name;
 }
@@ -104,8 +113,9 @@ const ERRORS: [unknown[], typeof LeaseError, string][] = [
   [["40001", "40P01", 1213], Conflict, "ほかのトランザクションと競合した"],
 ];
 
-/** pg か mysql2/promise の、プールか接続。使わないほうを import せずに済むよう、実行時に確かめる。 */
+/** pg か mysql2/promise の、プールか接続。ドライバーは import せず、実行時に確かめる。 */
 export type Queryable = { query: Function };
+/** ttlMs は延長しないリースが失効するまでの時間で、withinMs は処理全体の制限時間である。 */
 export type Options = { name: string; ttlMs: number; withinMs: number };
 type Values = Record<string, any>;
 type Target = { table: string; key: Values };
@@ -119,6 +129,7 @@ export type Row = Readonly<Target & { values: Readonly<Values>; lease: Lease }>;
 /** 外側のリース。入れ子の検出と、期限の引き継ぎに使う。 */
 const held = new AsyncLocalStorage<Lease[]>();
 
+/** リースの下で処理を実行する入口。 */
 export class Leases {
   #db;
 
@@ -150,15 +161,16 @@ export class Leases {
    */
   async withLease<T>(options: Options, work: (lease: Lease) => Promise<T>): Promise<T> {
     validate(options);
-    return new Lease(this.#db, options, deadlineAfter(options.withinMs)).hold(work);
+    const lease = new Lease(this.#db, options, deadlineAfter(options.withinMs));
+    return lease.hold(work);
   }
 }
 
 function validate({ name, ttlMs, withinMs }: Options): void {
-  if (!name || Buffer.byteLength(name) > 200) {
+  if (!name || Buffer.byteLength(name) > MAX_NAME_BYTES) {
     throw new Refused("リースの名前は、1〜200 バイトにする");
   }
-  if (!(ttlMs >= 1000 && ttlMs <= 3_600_000 && withinMs > 0 && withinMs <= 604_800_000)) {
+  if (!(ttlMs >= MIN_TTL && ttlMs <= MAX_TTL && withinMs > 0 && withinMs <= MAX_WITHIN)) {
     throw new Refused("ttlMs は 1 秒から 1 時間まで、withinMs は 7 日までのミリ秒にする");
   }
   if (held.getStore()?.some((outer) => outer.name === name && !outer.signal.aborted)) {
@@ -255,7 +267,7 @@ class Job<Id> {
       }
       if (orders.length === 0) return;
       if (!orders.some(isOpen)) {
-        const examples = orders.slice(0, 5).map((id) => `${id}(${this.#reasons.get(id)})`);
+        const examples = orders.slice(0, EXAMPLES).map((id) => `${id}(${this.#reasons.get(id)})`);
         throw new Refused(`${orders.length} 件の注文をあきらめた: ${examples.join("、")}`);
       }
       for (const id of orders) {
@@ -274,6 +286,7 @@ class Job<Id> {
       this.#settled.add(id);
       this.#reasons.set(id, "処理したのに pending に残っている。注文の記録を確かめる");
     } catch (caught) {
+      // リースを失ったあとの例外は、注文の失敗に数えないよう、Lost に置き換える。
       const error = lease.signal.reason ?? caught;
       this.#reasons.set(id, String(error));
       this.#note(`注文 ${id}: ${error}`);
@@ -338,7 +351,8 @@ class Lease {
   }
 
   /**
-   * 主キーが key の行に、トークンを登録してから読む。key は { warehouse: 1, sku: 'X' } のように書く。
+   * 主キーが key の行に、トークンを登録してから読む。
+   * key は { warehouse: 1, sku: 'X' } のように書く。
    *
    * リース用の接続を使うので、コミット済みの値しか見えない。トランザクションを始める前に呼ぶ。
    */
@@ -428,7 +442,9 @@ class Lease {
       const next = Math.min(this.#at(RENEW_AT), this.deadline);
       await pause(Math.max(until(next), PAUSE), this.signal);
       this.check();
-      await this.#renew().catch((error) => (this.#renewError = error));
+      await this.#renew().catch((error) => {
+        this.#renewError = error;
+      });
     }
   }
 
@@ -551,28 +567,39 @@ class Database {
 
   /** 文に識別子を埋め、:名前 をプレースホルダーと値の並びにする。 */
   bind(statement: string, args: Values, target?: Target, changes: Values = {}): Bound {
-    const values = { ...args };
-    const equals = ([column, value]: [string, unknown]) => {
-      const name = `v${Object.keys(values).length}`;
-      values[name] = value;
-      return `${this.#quote(column)} = :${name}`;
-    };
-    if (target) {
-      const key = Object.entries(target.key).map(equals).join(" AND ");
-      if (!key) throw new Refused("read には、主キーのカラムと値を渡す");
-      const assignments = Object.entries(changes).map((change) => `${equals(change)},`);
-      statement = statement
-        .replace("{table}", this.#quote(target.table))
-        .replace("{key}", key)
-        .replace("{changes}", assignments.join(" "));
-    }
+    const values = { ...args }; // #fill が値を足すので、呼び出し元とは共有しない
+    const filled = target ? this.#fill(statement, values, target, changes) : statement;
     const params: unknown[] = [];
-    const sql = statement.replace(/:(\w+)/g, (_, name) => {
+    const sql = filled.replace(/:(\w+)/g, (_, name) => {
       if (values[name] === undefined) throw new Refused("undefined は渡せない。null にする");
       params.push(values[name]);
       return this.sql === MYSQL ? "?" : `$${params.length}`;
     });
     return [sql, params];
+  }
+
+  /** {table}、{key}、{changes} を埋めた文を返す。カラムの値は values に足す。 */
+  #fill(statement: string, values: Values, target: Target, changes: Values): string {
+    const conditions = this.#addTerms(target.key, values);
+    if (conditions.length === 0) throw new Refused("read には、主キーのカラムと値を渡す");
+    const assignments = this.#addTerms(changes, values);
+    // WRITE では後ろに version の代入が続くので、どの代入もコンマで終える。
+    const set = assignments.map((term) => `${term},`).join(" ");
+    return statement
+      .replace("{table}", this.#quote(target.table))
+      .replace("{key}", conditions.join(" AND "))
+      .replace("{changes}", set);
+  }
+
+  /** カラムの値を values に足し、それを指す「カラム = :名前」の項を返す。 */
+  #addTerms(columns: Values, values: Values): string[] {
+    const terms: string[] = [];
+    for (const [column, value] of Object.entries(columns)) {
+      const name = `v${Object.keys(values).length}`; // values は 1 つずつ増えるので、重ならない
+      values[name] = value;
+      terms.push(`${this.#quote(column)} = :${name}`);
+    }
+    return terms;
   }
 
   #quote(name: string): string {

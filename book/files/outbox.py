@@ -57,6 +57,7 @@ CREATE TABLE outbox (
 -- ANCHOR_END: mysql
 """
 
+# 「-- begin」などの見出しは、_sql_for が文を探す目印なので、変えない。
 # MySQL では、begin を INSERT IGNORE に書き換えて実行する。
 SQL = """
 -- ANCHOR: once
@@ -89,13 +90,16 @@ DELETE FROM outbox WHERE id = :id;
 
 # PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、直し方。
 ADVICE = {
-    "42P01 1146 42703 1054": "テーブルかカラムがない。次の SQL で作る。{schema}",
-    "42501 1142 1143": "権限がない。inbox と outbox に SELECT、INSERT、UPDATE、DELETE を GRANT する",
+    ("42P01", "1146", "42703", "1054"): "テーブルかカラムがない。次の SQL で作る。{schema}",
+    ("42501", "1142", "1143"): (
+        "権限がない。inbox と outbox に SELECT、INSERT、UPDATE、DELETE を GRANT する"
+    ),
 }
 
 MAX_INTERVAL = 3600  # 再送の間隔の上限(秒)
 MAX_DOUBLINGS = 12  # retry が 1 秒でも、この回数だけ倍にすれば MAX_INTERVAL を超える
 PAUSE = 1  # 送る行がないときと、データベースを使えないときに待つ秒数
+MAX_KEY_BYTES = 255  # MySQL の id の長さ
 MYSQL_IN_TRANSACTION = 1  # server_status のうち、トランザクションの中で立つビット
 
 log = logging.getLogger(__name__)
@@ -116,7 +120,8 @@ def once(tx, key, request, work):
     request は、キーの使い回しを見つけるための、リクエストの内容(文字列か bytes)である。
     """
     _require(tx, key)
-    digest = hashlib.sha256(request.encode() if isinstance(request, str) else request).hexdigest()
+    body = request.encode() if isinstance(request, str) else request
+    digest = hashlib.sha256(body).hexdigest()
     earlier = _begin(tx, key, digest)
     if earlier is not None:
         earlier_digest, response = earlier
@@ -208,17 +213,20 @@ def _send_row(db, row, send, retry, retry_for):
 
 
 def _require(tx, key):
+    """tx がトランザクションの中にあり、key がキーとして使えることを確かめる。"""
     if not _in_transaction(tx):
         raise OutboxError("自動コミットでは、記録と処理が別々に残る。トランザクションの中で呼ぶ")
     if hasattr(tx, "pgconn") and tx.pgconn.pipeline_status:
         raise OutboxError("パイプラインの中では、キーが初めてかどうかが分からない。その外で呼ぶ")
-    if not (isinstance(key, str) and 1 <= len(key.encode()) <= 255):
+    if not (isinstance(key, str) and 1 <= len(key.encode()) <= MAX_KEY_BYTES):
         raise OutboxError("キーは、1〜255 バイトの文字列にする")
 
 
 def _is_mysql(db):
     """ドライバーを import せず、PyMySQL の server_status と psycopg の pgconn で見分ける。"""
-    if not (hasattr(db, "server_status") or hasattr(db, "pgconn")) or hasattr(db, "__aenter__"):
+    is_known = hasattr(db, "server_status") or hasattr(db, "pgconn")
+    is_async = hasattr(db, "__aenter__")
+    if not is_known or is_async:
         raise OutboxError("psycopg 3 か PyMySQL の、同期の接続を渡す")
     return hasattr(db, "server_status")
 
@@ -252,9 +260,12 @@ def _execute(db, statement, times=None, **args):
 
 def _sql_for(db, statement, times):
     """SQL から文を切り出し、db のドライバーに渡せる形にする。"""
-    sql = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1].format_map(times)
-    if _is_mysql(db):
+    # 見出しの次の行から、行末のセミコロンの手前までが、1 つの文である。
+    template = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1]
+    sql = template.format_map(times)
+    if _is_mysql(db):  # MySQL には ON CONFLICT がない
         sql = re.sub(r"INSERT (.+)\nON CONFLICT DO NOTHING", r"INSERT IGNORE \1", sql)
+    # :名前 を、ドライバーのプレースホルダーの %(名前)s にする。
     return re.sub(r":(\w+)", r"%(\1)s", sql)
 
 
@@ -268,9 +279,16 @@ def _read_result(cursor):
 
 def _explain(db, error):
     """ドライバーのエラーを、直し方を添えた OutboxError にする。知らないものには None を返す。"""
-    code = error.args[0] if _is_mysql(db) and error.args else getattr(error, "sqlstate", None)
+    code = str(_error_code(db, error))
     for codes, advice in ADVICE.items():
-        if str(code) in codes.split():
+        if code in codes:
             schema = re.sub(r"--.*\n", "", MYSQL if _is_mysql(db) else POSTGRES)
             return OutboxError(f"{advice.format(schema=schema)}({error})")
     return None
+
+
+def _error_code(db, error):
+    """PyMySQL はエラー番号を args の先頭に、psycopg は SQLSTATE を sqlstate に入れる。"""
+    if _is_mysql(db) and error.args:
+        return error.args[0]
+    return getattr(error, "sqlstate", None)

@@ -6,17 +6,19 @@ key=clocks/margin
 answers=crates/exercises/answers
 file=$answers/$key.rs
 
+spawn_child='std::process::Command::new("sleep").arg("600").spawn()'
+
 # 答えの行儀の悪さ: 説明、出るはずの文、main の中身。
 while IFS='|' read -r about told body; do
   answer="pub fn main() -> exercises::Verdict { $body }"
   abuse "答えが$about" 1 "$told" "mkdir -p ${file%/*}; echo ${answer@Q} >$file" \
     "tool exercise $key --limit 5"
-done <<'BODIES'
+done <<BODIES
 回り続ける|終わらないので止めた。|loop {}
 誤りに書き続ける|初めを省いた|loop { eprintln!("まだ") }
 メモリを使い切る|memory allocation of|let _all = vec![1_u8; 2 << 30]; Ok(())
 異常に終わる|検査の途中で終わった。|std::process::abort()
-プロセスを残す|終わらないので止めた。|let _ = std::process::Command::new("sleep").arg("600").spawn(); loop {}
+プロセスを残す|終わらないので止めた。|let _ = $spawn_child; loop {}
 BODIES
 
 # 答えのファイルのようす: 説明、作る筋書き。どれも、戻せば続けられる。
@@ -34,14 +36,18 @@ SHAPES
 
 abuse "答えのディレクトリがリンクである" 0 "不合格" "mkdir mine; ln -s ../../mine $answers" \
   "tool exercise $key; test -e mine/$key.rs"
-abuse "答えのディレクトリがファイルである" 1 "書ける場所かを確かめる" "echo メモ >$answers" "tool exercise $key"
+abuse "答えのディレクトリがファイルである" 1 "書ける場所かを確かめる" "echo メモ >$answers" \
+  "tool exercise $key"
 abuse "演習の並びが消えている" 1 "git restore" "rm crates/exercises/exercises.toml" "tool exercise"
 abuse "進み具合の記録が壊れている" 0 "次の演習は、" \
   "mkdir $answers; head -c 999 /dev/urandom >$answers/.progress" "tool exercise"
-abuse "章のコードが壊れている" 1 "不合格" "echo { >crates/chapters/clocks/src/lib.rs" "tool exercise $key"
+abuse "章のコードが壊れている" 1 "不合格" "echo { >crates/chapters/clocks/src/lib.rs" \
+  "tool exercise $key"
 abuse "rustc がない" 1 "PATH にあるかを確かめる" "" "PATH=/nonexistent tool exercise $key"
-abuse "見張りの入力が終わっている" 124 "保存すると判定する。" "" 'timeout 15 "$programs/workbook" exercise --watch'
-abuse "演習の一覧の行き先がいっぱい" 1 "出力を終わりまで書けなかった。" "" 'tool exercise >/dev/full'
+abuse "見張りの入力が終わっている" 124 "保存すると判定する。" "" \
+  'timeout 15 "$programs/workbook" exercise --watch'
+abuse "演習の一覧の行き先がいっぱい" 1 "出力を終わりまで書けなかった。" "" \
+  'tool exercise >/dev/full'
 
 # 打ち間違い: 終了コード、出るはずの文、引数。
 while IFS='|' read -r code told arguments; do

@@ -10,11 +10,16 @@ small='rm -r book theme && sed -i "/^additional/d" book.toml && mkdir book &&
 # 一度ビルドしておく。
 built="$small && tool build >/dev/null"
 
+# 前の本が残っていれば、そう言う。
+kept() {
+  grep -qs "前の本" target/book/a.html && echo "前の本は残っている。"
+}
+
 # ビルドし、前の本がそのまま残っているかを言う。
 rebuild() {
   local code=0
   "$programs/workbook" build || code=$?
-  grep -qs "前の本" target/book/a.html && echo "前の本は残っている。"
+  kept
   return "$code"
 }
 
@@ -72,7 +77,7 @@ finish() {
   test $? = 143
 }
 # 場合は別の bash で動くので、関数を引き継ぐ。
-export -f rebuild rebuild_strictly begin get await finish
+export -f kept rebuild rebuild_strictly begin get await finish
 
 # 置き場所は丸ごと消されるので、book.toml がどこを指しても従わない。
 for place in . book crates; do
@@ -125,14 +130,28 @@ abuse "ビルドした本を、途中で読むのをやめる" 0 "" "$small" 'to
 abuse "ビルドの出力の行き先がいっぱい" 1 "出力を終わりまで書けなかった。" "$small" \
   'tool build >/dev/full'
 abuse "4 つ同時にビルドする" 0 "前の本は残っている。" "$built" \
-  'for one in 1 2 3 4; do tool build & done; wait; rebuild'
+  'for one in 1 2 3 4; do
+     tool build &
+     builds+=($!)
+   done
+   for build in "${builds[@]}"; do wait "$build" || exit; done
+   kept'
 
+# 本の入れ替えはアトミックではないので、殺した直後の本ではなく、ビルドし直せることを確かめる。
 abuse "ビルドしている途中で殺す" 0 "前の本は残っている。" "$built" \
-  '"$programs/workbook" build & sleep 0.3; kill -KILL $!; wait $!; rebuild'
+  '"$programs/workbook" build &
+   sleep 0.3
+   kill -KILL $!
+   wait $!
+   rebuild'
 
 # 配り始められない。1 つ目は、begin のサーバーと同じポートを指定する。
 abuse "ポートがふさがっている" 1 "はほかのプログラムが使っている。" "$small" \
-  'begin; tool serve --port "$port"; code=$?; finish; exit $code'
+  'begin
+   tool serve --port "$port"
+   code=$?
+   finish
+   exit $code'
 abuse "番号でないポート" 2 "は指定できない。" "" 'tool serve --port 99999'
 
 # アドレス: 応答のステータスコードと、アドレス。
@@ -155,21 +174,51 @@ ADDRESSES
 
 # 何も送らない接続を 50 本開いたままでも、次のリクエストに答える。
 abuse "黙ったままの相手がいる" 0 "前の本" "$small" \
-  'begin; for one in {1..50}; do exec {quiet}<>"/dev/tcp/127.0.0.1/$port"; done
-   get /a.html; finish'
+  'begin
+   for one in {1..50}; do exec {quiet}<>"/dev/tcp/127.0.0.1/$port"; done
+   get /a.html
+   finish'
+
+# 配り始める。run に原稿を失ったとみなされないように、book と book.toml は退避しておく。
+begin_with_backup() {
+  begin
+  cp -a book book.toml "$TMPDIR"
+}
+
+# サーバーを終わらせ、退避したものを戻す。finish の終了コードを返す。
+finish_and_restore() {
+  finish
+  local code=$?
+  rm -r book
+  mv "$TMPDIR"/* .
+  return "$code"
+}
+export -f begin_with_backup finish_and_restore
 
 # 配っている間に変わる: 説明、出るはずの文、すること。
-# run に原稿を失ったとみなされないように、book と book.toml は退避しておき、終わりに戻す。
 # 「すること」の sleep 1 は、壊れた状態にサーバーが気づくのを待つ。
 follow() {
-  abuse "$1" 0 "$2" "$small" "begin; cp -a book book.toml \"\$TMPDIR\"; $3; finish; code=\$?
-    rm -r book; mv \"\$TMPDIR\"/* .; exit \$code"
+  abuse "$1" 0 "$2" "$small" "begin_with_backup; $3; finish_and_restore"
 }
 follow "原稿のディレクトリが消えて戻る" "「戻った」が出た。" \
-  'mv book away; sleep 1; mv away book; echo 戻った >book/a.md; await /a.html 戻った'
+  'mv book away
+   sleep 1
+   mv away book
+   echo 戻った >book/a.md
+   await /a.html 戻った'
 follow "ビルドした本が消える" "「次の本」が出た。" \
-  'rm -r target; await /a.html ビルドした本がない; echo 次の本 >book/a.md; await /a.html 次の本'
+  'rm -r target
+   await /a.html ビルドした本がない
+   echo 次の本 >book/a.md
+   await /a.html 次の本'
 follow "book.toml が壊れて直る" "「新しい題」が出た。" \
-  'cp book.toml away; echo "[book" >book.toml; sleep 1; sed "s|^title.*|title = \"新しい題\"|" away >book.toml
-   rm away; await /a.html 新しい題'
-follow "配りながら、別にビルドする" "「前の本」が出た。" 'tool build; tool build; await /a.html 前の本'
+  'cp book.toml away
+   echo "[book" >book.toml
+   sleep 1
+   sed "s|^title.*|title = \"新しい題\"|" away >book.toml
+   rm away
+   await /a.html 新しい題'
+follow "配りながら、別にビルドする" "「前の本」が出た。" \
+  'tool build
+   tool build
+   await /a.html 前の本'

@@ -44,7 +44,7 @@ async function assertSeenInContents(link) {
   assert.ok(top >= list.top && bottom <= list.bottom + 1, `${link} が、目次の中で見えない`);
 }
 
-// どちらも、目次の全体は入らない高さの画面である。
+// 目次の開く位置を試せるように、どちらも、目次の全体は入らない高さにする。
 for (const screen of [screenOf(1280, 500), SMALL_PHONE]) {
   const { width } = screen.viewport;
 
@@ -185,26 +185,29 @@ scenario(
 scenario(
   "終わりまで読んだページに印がつき、途中の節から再開でき、記録を消せる",
   SMALL_PHONE,
-  async (page) => {
+  async (page, t) => {
     const resume = page.locator("#toc .resume");
 
-    // ページの終わりの、前後のページへのリンク(.turn)まで進むと、読んだことになる。
-    await page.goto("plain-lock.html");
-    assert.deepEqual(await pagesRead(page), [], "開いただけでは、読んだことにならない");
-    await scrollTo(page.locator(".turn"));
-    assert.deepEqual(await pagesRead(page), ["plain-lock.html"]);
+    await t.test("終わりまで読むと、印がつく", async () => {
+      // ページの終わりの、前後のページへのリンク(.turn)まで進むと、読んだことになる。
+      await page.goto("plain-lock.html");
+      assert.deepEqual(await pagesRead(page), [], "開いただけでは、読んだことにならない");
+      await scrollTo(page.locator(".turn"));
+      assert.deepEqual(await pagesRead(page), ["plain-lock.html"]);
+    });
 
-    // 読み終えたら、表紙が次のページを案内する。
-    await page.goto("index.html");
-    assert.equal(await page.locator("main .resume").textContent(), "続きから読む 2 リース");
-    const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
-    assert.equal(pageWidth, SMALL_PHONE.viewport.width, "案内が、画面からはみ出す");
-    await assertAccessible(page, ".ways");
-    await page.locator("main .resume").click();
-    await page.waitForURL("lease.html");
-    assert.ok(await resume.evaluate((link) => link.hidden), "今いるところは案内しない");
+    await t.test("読み終えたら、表紙が次のページを案内する", async () => {
+      await page.goto("index.html");
+      assert.equal(await page.locator("main .resume").textContent(), "続きから読む 2 リース");
+      const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
+      assert.equal(pageWidth, SMALL_PHONE.viewport.width, "案内が、画面からはみ出す");
+      await assertAccessible(page, ".ways");
+      await page.locator("main .resume").click();
+      await page.waitForURL("lease.html");
+      assert.ok(await resume.evaluate((link) => link.hidden), "今いるところは案内しない");
+    });
 
-    // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。
+    // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。続く 2 つのテストの準備である。
     const heading = page.locator("main h2").nth(1);
     const id = await heading.getAttribute("id");
     const words = await heading.textContent();
@@ -212,34 +215,38 @@ scenario(
     await page.goto("glossary.html");
     await scrollTo(page.locator(".turn"));
 
-    // 目次をすべて開くと、読んだページの印と、部ごとの数が見える。
-    await openContents(page);
-    await page.locator("#toc details").evaluateAll((folds) => {
-      for (const fold of folds) fold.open = true;
+    await t.test("目次をすべて開くと、読んだページの印と、部ごとの数が見える", async () => {
+      await openContents(page);
+      await page.locator("#toc details").evaluateAll((folds) => {
+        for (const fold of folds) fold.open = true;
+      });
+      assert.deepEqual(await pagesRead(page), ["plain-lock.html", "glossary.html"]);
+      assert.equal(await page.getByRole("link", { name: "1 期限のないロック 読んだ" }).count(), 1);
+      assert.equal(
+        await page.getByLabel("4 ページのうち 1 ページを読んだ", { exact: true }).innerText(),
+        "1/4",
+      );
     });
-    assert.deepEqual(await pagesRead(page), ["plain-lock.html", "glossary.html"]);
-    assert.equal(await page.getByRole("link", { name: "1 期限のないロック 読んだ" }).count(), 1);
-    assert.equal(
-      await page.getByLabel("4 ページのうち 1 ページを読んだ", { exact: true }).innerText(),
-      "1/4",
-    );
 
-    // 巻末を引いても続きの位置は変わらず、読みかけの節から再開できる。
-    assert.equal(await resume.textContent(), `続きから読む 2 リース › ${words}`);
-    await assertAccessible(page, "#toc");
-    await resume.click();
-    await page.waitForURL(`lease.html#${encodeURIComponent(id)}`);
+    await t.test("巻末を引いても続きの位置は変わらず、読みかけの節から再開できる", async () => {
+      assert.equal(await resume.textContent(), `続きから読む 2 リース › ${words}`);
+      await assertAccessible(page, "#toc");
+      await resume.click();
+      await page.waitForURL(`lease.html#${encodeURIComponent(id)}`);
+    });
 
-    // 消すのは読んだ記録だけで、予想の記録は残る。ボタンは消え、フォーカスは今のページへ移る。
-    await page.evaluate(() => localStorage.setItem("predictions", "{}"));
-    await openContents(page);
-    await button(page, "読んだ記録を消す").press("Enter");
-    assert.equal(await focusedText(page), "2 リース");
-    assert.equal(
-      await page.locator(":is(.resume, .toc-read, .toc-count, .toc-progress):visible").count(),
-      0,
-    );
-    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ["predictions"]);
+    await t.test("読んだ記録を消しても、予想の記録は残る", async () => {
+      // 押したボタンは消えるので、フォーカスは今のページへ移る。
+      await page.evaluate(() => localStorage.setItem("predictions", "{}"));
+      await openContents(page);
+      await button(page, "読んだ記録を消す").press("Enter");
+      assert.equal(await focusedText(page), "2 リース");
+      assert.equal(
+        await page.locator(":is(.resume, .toc-read, .toc-count, .toc-progress):visible").count(),
+        0,
+      );
+      assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ["predictions"]);
+    });
   },
 );
 

@@ -120,6 +120,7 @@ scenario(
     await assertStep(demo, 0);
     // 手 0 での ← は、ページをめくらない。End で最後へ動く。
     await pressKeys(page, "ArrowLeft", "End");
+    await assertStep(demo, LAST_STEP);
     // Enter で「最初へ」を押し、→ で 1 手進む。
     await pressKeys(page, "Enter", "ArrowRight");
     await assertStep(demo, 1);

@@ -79,7 +79,7 @@ scenario("キーボードだけで、開き、選び、飛び、閉じられる"
 });
 
 scenario(
-  "索引は、初めて開くまで読まない。読めなければそう言い、次に打ったときに読み直す",
+  "索引は、初めて開くまで読まない。読めなければそう言い、次に開いたときに読み直す",
   { ...FRESH, tolerate: /search-data/ },
   async (page) => {
     const loads = countRequests(page, "search-data");
@@ -99,7 +99,7 @@ scenario(
     await page.keyboard.press("Tab");
     assert.ok(!(await isOpen(page)), "Tab で外に出ても、開いたままである");
 
-    // 開き直して打つと、2 回目の読み込みが成功する。
+    // 開き直すと 2 回目の読み込みが始まり、今度は成功する。
     await page.click("#search-toggle");
     await page.fill("#search-input", "リース");
     await waitForStatus(page, "件");
@@ -113,7 +113,7 @@ scenario(
 
 for (const look of LOOKS) {
   scenario(
-    `幅 ${look.viewport.width}: 印にも検索にも axe の誤りがなく、1 つの Esc は 1 つのものだけを閉じる`,
+    `幅 ${look.viewport.width}: 印にも検索にも axe の誤りがなく、Esc は 1 つずつ閉じる`,
     look,
     async (page) => {
       const toc = page.locator("#toc.open");

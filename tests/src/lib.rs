@@ -35,19 +35,16 @@ pub fn read(path: &str) -> io::Result<String> {
 /// # Errors
 /// 読めないとき。
 pub fn pages() -> io::Result<Vec<(String, String)>> {
-    let mut names = Vec::new();
+    let mut pages = Vec::new();
     for entry in std::fs::read_dir(root().join("book"))? {
         let name = entry?.file_name().to_string_lossy().into_owned();
         if Path::new(&name).extension().is_some_and(|extension| extension == "md") {
-            names.push(name);
+            let text = read(&format!("book/{name}"))?;
+            pages.push((name, text));
         }
     }
-    names.sort();
-    let page = |name: String| {
-        let text = read(&format!("book/{name}"))?;
-        Ok((name, text))
-    };
-    names.into_iter().map(page).collect()
+    pages.sort();
+    Ok(pages)
 }
 
 /// すべての原稿をつないだもの。

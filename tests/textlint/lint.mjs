@@ -27,12 +27,18 @@ const tool = createRequire(join(tools, "package.json"));
 const { createLinter, loadTextlintrc } = tool("textlint");
 const terms = tool("prh").fromYAMLFilePath(join(here, "terms.yml"));
 
+/** 文献の項目のうち、著者と題名。アンカーから、URL か、注記の前のピリオドまでである。 */
+const CITATION = /^- <a id="[^"]*"><\/a>.*?(?:<https?:[^>]*>|\.(?=\())/u;
+
+/** インラインのコードか、HTML のタグ。コードなら、開くバッククォートをキャプチャする。 */
+const CODE_OR_TAG = /(`+).*?[^`]\1(?!`)|<\/?[a-z][a-z0-9]*(?:\s[^>]*)?>/gu;
+
 /** 原稿の 1 行を、読者の見る形にする。 */
 function asRead(line) {
   return (
     line
       // 文献の著者と題名は、文ではない。呼び方と注記だけを残す。
-      .replace(/^- <a id="[^"]*"><\/a>.*?(?:<https?:[^>]*>|\.(?=\())/u, "- ")
+      .replace(CITATION, "- ")
       // 行の全体を占める指示は、キャプションなどの文だけを残す。
       .replace(/^\{\{#(?:timeline|table|drawing|diagram|part) \S+ (.*)\}\}$/u, "$1")
       .replace(/^\{\{#about (.*)\}\}$/u, "$1")
@@ -46,9 +52,7 @@ function asRead(line) {
       // 開くまで隠れている部分の見出しも、文ではない。
       .replace(/<(summary|dt)>.*<\/\1>/u, "")
       // タグは除く。コードの中のものを残すために、コードにも当てて、そのまま返す。
-      .replace(/(`+).*?[^`]\1(?!`)|<\/?[a-z][a-z0-9]*(?:\s[^>]*)?>/gu, (all, code) =>
-        code ? all : "",
-      )
+      .replace(CODE_OR_TAG, (all, code) => (code ? all : ""))
   );
 }
 
@@ -161,10 +165,10 @@ function findTerms(file, text) {
     // 文書コメントは、textlint が文として調べる。
     const isProse = DOC_COMMENT.test(line) && !ONLY_WORDS.test(file);
     if (isProse || !JAPANESE.test(line)) continue;
-    for (const { matches, expected } of terms.makeChangeSet("", line).diffs) {
+    for (const { matches, newText } of terms.makeChangeSet("", line).diffs) {
       const [word] = matches;
       if (!JAPANESE.test(word)) continue;
-      found.push({ line: index + 1, ruleId: "prh", message: `${word} => ${expected}` });
+      found.push({ line: index + 1, ruleId: "prh", message: `${word} => ${newText}` });
     }
   }
   return found;

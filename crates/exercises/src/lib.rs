@@ -8,6 +8,7 @@ pub(crate) mod judge;
 pub use judge::{Failure, Verdict};
 
 /// 演習ごとの検査。
+// 演習のディレクトリは `src/` の隣にあるので、パスの起点を 1 つ上にする。
 #[path = ".."]
 pub mod checks {
     #[path = "availability/placement/check.rs"]

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""lockcheck の速さと、正しいロックを疑わないことを測り、上限と比べる。カードの名前は adapters/*/cards のものである。
+"""lockcheck の速さと、正しいロックを疑わないことを測り、上限と比べる。
 
-    crates/tools/lockcheck/bench.py speed       成績表 1 枚の時間。空いた 2 コアのマシンで動かす
-    crates/tools/lockcheck/bench.py stability   正しいロックの成績表を 100 枚、コアごとに 2 つのビジーループの横で作る
+    crates/tools/lockcheck/bench.py speed
+        成績表 1 枚の時間。空いた 2 コアのマシンで動かす
+    crates/tools/lockcheck/bench.py stability
+        正しいロックの成績表を 100 枚、コアごとに 2 つのビジーループの横で作る
 
-アダプターは、先に .ci/cards で入れておく。
+カードの名前は adapters/*/cards のものである。アダプターは、先に .ci/cards で入れておく。
 """
 
 import os
@@ -20,10 +22,9 @@ LOCKCHECK = os.environ.get("LOCKCHECK", "target/debug/lockcheck")
 RIGHT = ["redis-py", "right-memcached", "right-postgres", "step-10", "flock"]
 # stability で、カードごとに作る成績表の枚数。
 ROUNDS = 20
-# lockcheck の終了コード。
+# lockcheck の終了コード。2 は、動かせなかったことを表す。
 PASSED = 0
 FAILED = 1
-BROKEN = 2
 UNDECIDED = 3
 
 
@@ -72,8 +73,9 @@ def stability():
 
     codes = [code for code, _ in runs]
     failed = codes.count(FAILED)
-    broken = codes.count(BROKEN)
     undecided = codes.count(UNDECIDED)
+    # パニックやシグナルで終わった実行も、動かせなかったものに数える。
+    broken = sum(code not in (PASSED, FAILED, UNDECIDED) for code in codes)
     yield f"{len(codes)} 枚のうち、不合格は {failed} 枚(上限は 0 枚)", failed == 0
     # 判定できなかった枚数は、報告するだけで、上限を設けない。
     yield f"動かせなかったのは {broken} 枚、判定できなかったのは {undecided} 枚", broken == 0
@@ -81,8 +83,9 @@ def stability():
 
 def main():
     """引数で選んだ測定をして、結果を表示する。上限を超えた値があれば、異常終了する。"""
+    measures = {"speed": speed, "stability": stability}
     # 引数をつないで引くので、引数がないときも多すぎるときも、使い方を表示する。
-    measure = {"speed": speed, "stability": stability}.get(" ".join(sys.argv[1:]))
+    measure = measures.get(" ".join(sys.argv[1:]))
     if not measure:
         sys.exit(__doc__)
 

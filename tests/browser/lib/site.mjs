@@ -36,6 +36,7 @@ export function chaptersWith(text) {
   return found;
 }
 
+/** 拡張子ごとの Content-Type。 */
 const CONTENT_TYPES = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",

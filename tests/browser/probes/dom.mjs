@@ -70,7 +70,10 @@ export function rangeOf(node, start, length) {
 // color-mix() などの色も、一度塗って読み返せば RGB になる。
 const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
 
-/** WCAG 2.2 の相対輝度。式と係数は、規格のとおりである。 */
+/**
+ * WCAG 2.2 の相対輝度。式と係数は、規格のとおりである。
+ * 前の色の上に塗るので、`colour` は不透明でなければならない。
+ */
 function luminance(colour) {
   canvas.fillStyle = colour;
   canvas.fillRect(0, 0, 1, 1);

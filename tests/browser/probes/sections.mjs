@@ -6,7 +6,8 @@ import { all } from "./dom.mjs";
 const SKIPPED = "svg, script, style, template, button, [hidden], [data-unsearched]";
 /** 文を区切らない要素。 */
 const INLINE =
-  "a, abbr, b, code, dfn, em, i, input, kbd, label, q, small, span, strong, sub, sup, time, var, wbr";
+  "a, abbr, b, code, dfn, em, i, input, kbd, label, q, " +
+  "small, span, strong, sub, sup, time, var, wbr";
 const CJK = String.raw`[\p{scx=Han}\p{scx=Hira}\p{scx=Kana}]`;
 const SPACE_BESIDE_CJK = new RegExp(`(?<=${CJK}) | (?=${CJK})`, "gu");
 

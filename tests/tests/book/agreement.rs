@@ -163,13 +163,16 @@ fn every_provenance_has_its_evidence() -> Result<()> {
         let key = item.key();
         let is_timeline = item.entry.kind == Kind::Timeline;
         let is_recorded = has_recording(item)?;
-        match item.entry.provenance {
+        let provenance = item.entry.provenance;
+        // 記録から描いた時系列には、ほかの出どころをつけられない。
+        if is_timeline && is_recorded {
+            assert!(provenance == Provenance::Recording, "{key} は、実物の記録として登録する");
+        }
+        match provenance {
             Provenance::Recording => assert!(
                 is_recorded || links_to_a_recording(item, &library),
                 "{key} は実物の記録だというが、記録のファイルがない"
             ),
-            // 記録から描いた時系列に、ほかの出どころをつけている。
-            _ if is_timeline && is_recorded => panic!("{key} は、実物の記録として登録する"),
             Provenance::Search => assert!(
                 crate_dir(&item.chapter)?.join("explored").is_dir()
                     || ENUMERATED.contains(&key.as_str()),
@@ -313,15 +316,17 @@ fn every_test_named_in_a_page_exists() -> Result<()> {
 
 #[test]
 fn every_cargo_command_in_a_page_names_a_package_and_test_that_exist() -> Result<()> {
-    // グループは、パッケージの名前と、あればテストの名前である。
-    let package = Regex::new(r"(?:-p|--package) ([a-z-]+)(?: --test ([a-z-]+))?")?;
+    let package_option = Regex::new(r"(?:-p|--package) ([a-z-]+)")?;
+    // `-p` との間に `--features` などが入るので、別に探す。
+    let test_option = Regex::new(r"--test ([a-z-]+)")?;
     for (page, code) in code_in_pages()? {
-        let cargo = code.lines().filter(|line| line.starts_with("cargo "));
-        for found in cargo.flat_map(|line| package.captures_iter(line)) {
-            // パッケージがなければ、ここで失敗する。
-            let folder = crate_dir(&found[1]).with_context(|| page.clone())?;
-            let Some(test) = found.get(2).map(|test| test.as_str()) else { continue };
-            assert!(has_test(&folder, test)?, "{page}: テスト {test} が {} にない", &found[1]);
+        for line in code.lines().filter(|line| line.starts_with("cargo ")) {
+            for package in package_option.captures_iter(line) {
+                // パッケージがなければ、ここで失敗する。
+                let folder = crate_dir(&package[1]).with_context(|| page.clone())?;
+                let Some(test) = test_option.captures(line) else { continue };
+                assert!(has_test(&folder, &test[1]), "{page}: {line} の指すテストがない");
+            }
         }
     }
     Ok(())
@@ -348,11 +353,9 @@ fn code_in_pages() -> Result<Vec<(String, String)>> {
 }
 
 /// `folder` のパッケージに、`--test` で選べるテスト `test` があるか。
-fn has_test(folder: &Path, test: &str) -> Result<bool> {
-    let manifest = std::fs::read_to_string(folder.join("Cargo.toml"))?;
-    Ok(folder.join(format!("tests/{test}.rs")).exists()
+fn has_test(folder: &Path, test: &str) -> bool {
+    folder.join(format!("tests/{test}.rs")).exists()
         || folder.join(format!("tests/{test}/main.rs")).exists()
-        || manifest.contains(&format!("name = \"{test}\"")))
 }
 
 /// ワークスペースの Rust のソースを、すべてつないだもの。

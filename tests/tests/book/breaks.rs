@@ -14,16 +14,12 @@ const SCREEN: usize = 50;
 const INVITATION: &str =
     r"`(crates/\S+)` の `([^`]+)` を `([^`]+)` に変え.*\n\n```console\ncargo (test .+)\n";
 
-/// ファイルかディレクトリを、再帰的にコピーする。
-fn copy(from: &Path, into: &Path) -> Result<()> {
-    if from.is_file() {
-        return Ok(std::fs::copy(from, into).map(drop)?);
-    }
-    std::fs::create_dir_all(into)?;
-    for entry in std::fs::read_dir(from)? {
-        let entry = entry?;
-        copy(&entry.path(), &into.join(entry.file_name()))?;
-    }
+/// ビルドに要るファイルを、ディレクトリ `into` の中にコピーする。
+fn copy_sources(into: &Path) -> Result<()> {
+    let sources = ["Cargo.toml", "Cargo.lock", "crates", "tests"];
+    let status =
+        Command::new("cp").arg("-RL").args(sources).arg(into).current_dir(root()).status()?;
+    ensure!(status.success(), "コピーできない");
     Ok(())
 }
 
@@ -49,9 +45,7 @@ fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
     // 本物のコードは壊さず、コピーで試す。
     let folder = tempfile::tempdir()?;
     let workspace = folder.path();
-    for name in ["Cargo.toml", "Cargo.lock", "crates", "tests"] {
-        copy(&root().join(name), &workspace.join(name))?;
-    }
+    copy_sources(workspace)?;
     let book = whole_book()?;
     let invitations: Vec<_> = Regex::new(INVITATION)?.captures_iter(&book).collect();
     ensure!(!invitations.is_empty(), "規則を壊す誘いが、本文に見つからない");

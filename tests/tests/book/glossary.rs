@@ -93,8 +93,7 @@ fn every_term_can_be_linked_to_and_stands_in_the_order_of_its_reading() -> Resul
         ensure!(ids.insert(id), "{term}: id {id} が 2 つある");
         ensure!(terms.insert(term), "{term} が 2 つある");
     }
-    for pair in entries.windows(2) {
-        let [a, b] = pair else { continue };
+    for (a, b) in entries.iter().zip(&entries[1..]) {
         ensure!(
             order(&a.reading) <= order(&b.reading),
             "{}({})は、{}({})より後に置く",

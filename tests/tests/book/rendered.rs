@@ -1,4 +1,7 @@
-//! ビルドしたページの図・表・コマンドが、記録と 1 語も違わないこと。
+//! ビルドしたページの検査。図・表・コマンドが記録と 1 語も違わないことと、
+//! リンク、外部からの読み込み、予想の選択の並びが、本の決まりに従うことを確かめる。
+//!
+//! ページと記録を読む関数、図や表ごとのテスト、すべてのページにかける検査の順に並ぶ。
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -31,7 +34,8 @@ fn source(name: &str) -> Result<String> {
 fn page(name: &str) -> Result<Html> {
     let source = source(name)?;
     // `<svg` で区切った断片のそれぞれから、`</svg>` までを捨てる。
-    let outside = source.split("<svg").map(|it| it.split_once("</svg>").map_or(it, |it| it.1));
+    let pieces = source.split("<svg");
+    let outside = pieces.map(|piece| piece.split_once("</svg>").map_or(piece, |(_, after)| after));
     Ok(Html::parse_document(&outside.collect::<String>()))
 }
 
@@ -49,15 +53,24 @@ fn all_pages() -> Result<Vec<String>> {
     Ok(written.filter(|name| name != "SUMMARY").chain(run_pages()?).collect())
 }
 
+/// `source` から、`tag` の要素を文字列のまま切り出す。同じ要素の入れ子は扱わない。
+fn cut_out(source: &str, tag: &str) -> Result<Vec<String>> {
+    let close = format!("</{tag}>");
+    let element = |rest: &str| {
+        let (inside, _) = rest.split_once(&close).context("閉じていない要素がある")?;
+        Ok(format!("<{tag}{inside}{close}"))
+    };
+    source.split(&format!("<{tag}")).skip(1).map(element).collect()
+}
+
 /// すべての図と表の、id と HTML。
 fn figures() -> Result<BTreeMap<String, String>> {
     let mut figures = BTreeMap::new();
     for name in all_pages()? {
-        for rest in source(&name)?.split("<figure").skip(1) {
-            let (inside, _) = rest.split_once("</figure>").context("閉じていない図がある")?;
+        for html in cut_out(&source(&name)?, "figure")? {
             // 最初の id は、`<figure>` 自身のものである。
-            let id = inside.split(" id=\"").nth(1).and_then(|it| it.split('"').next());
-            figures.insert(id.unwrap_or_default().to_owned(), format!("<figure{inside}</figure>"));
+            let id = html.split(" id=\"").nth(1).and_then(|it| it.split('"').next());
+            figures.insert(id.unwrap_or_default().to_owned(), html);
         }
     }
     Ok(figures)
@@ -144,6 +157,21 @@ fn words(element: ElementRef<'_>) -> String {
     element.text().collect()
 }
 
+/// `hidden` の要素を除いた文字。セルでは、狭いところでだけ見せる列の見出しが除かれる。
+fn shown_words(element: ElementRef<'_>) -> String {
+    let texts = element.descendants().filter_map(|node| Some((node, node.value().as_text()?)));
+    let shown = texts.filter(|(node, _)| {
+        let mut above = node.ancestors().filter_map(|above| above.value().as_element());
+        !above.any(|element| element.attr("hidden").is_some())
+    });
+    shown.map(|(_, text)| text.to_string()).collect()
+}
+
+/// 図に埋め込まれたデータ。
+fn embedded(figure: ElementRef<'_>) -> Result<Vec<Value>> {
+    Ok(serde_json::from_str(&words(first_in(figure, "script.frames")?))?)
+}
+
 /// 固定した図のデータ。ページの図と数は、ここから描いたものと同じでなければならない。
 struct Pinned {
     item: &'static Item,
@@ -181,16 +209,6 @@ fn all_pinned() -> Result<&'static Vec<Pinned>> {
     ALL.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
-/// 狭いところでだけ見せる、列の見出しを除いた文字。
-fn shown_words(element: ElementRef<'_>) -> String {
-    let texts = element.descendants().filter_map(|node| Some((node, node.value().as_text()?)));
-    let shown = texts.filter(|(node, _)| {
-        let mut above = node.ancestors().filter_map(|above| above.value().as_element());
-        !above.any(|element| element.attr("hidden").is_some())
-    });
-    shown.map(|(_, text)| text.to_string()).collect()
-}
-
 #[test]
 fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
     // 図を拾い損ねて、何も確かめずに通るのを防ぐ。
@@ -200,14 +218,11 @@ fn every_figure_is_drawn_from_its_pinned_data() -> Result<()> {
         let drawn = pinned.drawn();
         assert!(drawn.iter().all(|svg| svg.starts_with("<svg")), "{id}");
 
-        // ページから、`<svg` から `</svg>` までを文字列のまま切り出す。
-        let pieces = figure_source(&id)?.split("<svg").skip(1);
-        let insides = pieces.map(|rest| rest.split("</svg>").next().unwrap_or(rest));
-        let shown = insides.map(|inside| respelled(&format!("<svg{inside}</svg>")));
+        let source = figure_source(&id)?;
+        let shown = cut_out(source, "svg")?.into_iter().map(|svg| respelled(&svg));
         // HTML の解析は重いので、つづりが違うときにだけ、要素に分けて比べる。
         if !shown.eq(drawn.iter().map(|svg| respelled(svg))) {
-            let shown = shapes_of(figure_source(&id)?, "svg")?;
-            assert_eq!(shown, shapes_of(&drawn.concat(), "svg")?, "{id}");
+            assert_eq!(shapes_of(source, "svg")?, shapes_of(&drawn.concat(), "svg")?, "{id}");
         }
     }
     Ok(())
@@ -218,13 +233,153 @@ fn respelled(svg: &str) -> String {
     svg.trim().replace('\n', " ").replace(" />", "/>").replacen("viewBox", "viewbox", 1)
 }
 
+#[test]
+fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
+    let mut seen = 0;
+    for (name, text) in tests::pages()? {
+        let stem = name.trim_end_matches(".md");
+        for found in directives::scan(&text)? {
+            let Directive::Demo { off, on, lessons, .. } = found.directive else { continue };
+            seen += 1;
+            let id = format!("demo-{stem}");
+            let html = figure(&id)?;
+
+            // データも表も絵も、筋書きごとに 1 つずつ、`off`、`on` の順に並ぶ。
+            let data = embedded(html.root_element())?;
+            let tables: Vec<ElementRef<'_>> = html.select(&select(".demo-steps table")?).collect();
+            let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
+            assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
+            for (index, story) in [off, on].into_iter().enumerate() {
+                let pinned = story_of(story)?;
+                assert_eq!(data[index]["frames"], json!(pinned.frames), "{story}");
+                assert_eq!(table_of(tables[index])?, rows_of(&pinned.frames), "{story}");
+                let closing = words(first_in(tables[index], "tfoot td")?);
+                assert_eq!(pinned.timeline.outcome, closing, "{story}");
+                let shown = shapes_in(drawings[index], "svg")?;
+                assert_eq!(shown, shapes_of(&pinned.drawn().concat(), "svg")?, "{story}");
+            }
+            assert_eq!(words(first_in(html.root_element(), ".takeaway")?), lessons.concat());
+        }
+    }
+    assert!(seen > 0, "デモがない");
+    Ok(())
+}
+
+/// 名前が `key`(`章::名前`)の筋書き。
+fn story_of(key: &str) -> Result<&'static Pinned> {
+    let pinned = all_pinned()?.iter().find(|it| it.item.key() == key);
+    pinned.with_context(|| format!("{key} がない"))
+}
+
+/// 表の本体の、手・時刻・文・判定。
+fn table_of(table: ElementRef<'_>) -> Result<Vec<Vec<String>>> {
+    let row = select("tbody tr")?;
+    let cell = select("th, td")?;
+    Ok(table.select(&row).map(|row| row.select(&cell).map(words).collect()).collect())
+}
+
+/// 記録の、手・時刻・文・判定。最初のコマは初期状態なので、行にしない。
+fn rows_of(frames: &[Frame]) -> Vec<Vec<String>> {
+    let row = |Frame { step, time, words, verdict, .. }: &Frame| {
+        vec![step.to_string(), time.to_string(), words.clone(), verdict.clone()]
+    };
+    frames.iter().skip(1).map(row).collect()
+}
+
+/// セルを、記録と同じ形で書いたもの。リンクの行き先は、アドレス `#fig-章-名前` から読み戻す。
+fn cell_words(cell: ElementRef<'_>) -> Result<String> {
+    let mut text = shown_words(cell);
+    // 記録では、結果の記号の後ろに空白がある。
+    if let Some(sign) = cell.select(&select(".result > .sign")?).next().map(shown_words) {
+        text = text.replacen(&sign, &format!("{sign} "), 1);
+    }
+    let Some(link) = cell.select(&select("a")?).next() else { return Ok(text) };
+
+    let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
+    // 先頭の `fig-` か `tbl-` を除く。
+    let (_, id) = id.split_once('-').context("図か表のアドレスでない")?;
+    // 章の名前にも `-` が入るので、いちばん長く一致する章を選ぶ。
+    let owners = CHAPTERS.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
+    let chapter = owners.max_by_key(|chapter| chapter.len()).context("行き先の章がない")?;
+    // 名前のあとには、置いたページの名前が `-` で続くことがある。
+    let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();
+    Ok(format!("{text} [{chapter}::{name}]"))
+}
+
+#[test]
+fn every_table_is_its_snapshot() -> Result<()> {
+    let cell = select("th, td")?;
+    for item in items(Kind::Table)? {
+        let rows: Vec<Vec<String>> = serde_json::from_str(&snapshot(item, "cells")?)?;
+        let html = figure(&item.id())?;
+        let table = first_in(html.root_element(), "table")?;
+        let shown = table.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?;
+        assert_eq!(split_words(&shown), split_words(&rows.concat()), "{}", item.id());
+    }
+    Ok(())
+}
+
+/// 空白の違いを無視して比べられるよう、`cells` をセルごとに語に分ける。
+fn split_words(cells: &[String]) -> Vec<Vec<&str>> {
+    cells.iter().map(|cell| cell.split_whitespace().collect()).collect()
+}
+
+#[test]
+fn every_drawing_is_its_snapshot() -> Result<()> {
+    for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
+        let id = item.id();
+        let html = figure(&id)?;
+        let drawing = html.root_element();
+        let shown = shapes_in(drawing, "svg")?;
+
+        // 絵は、広いところ用と狭いところ用が、この順に並ぶ。
+        // 狭いところ(幅 324)に収まる絵は、1 つで両方を兼ねる。
+        let narrow = shapes_in(drawing, "svg[width='324']:not(.gr-wide)")?;
+        let wide = shapes_in(drawing, "svg.gr-wide:has(+ .gr-narrow)")?;
+        let hidden = shapes_in(drawing, "svg.gr-narrow")?;
+        assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
+        assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
+        assert_eq!(shown, [wide, narrow].concat(), "{id}");
+
+        // 絵も、添えた説明も、記録と同じである。
+        let saved = snapshot(item, "drawing")?;
+        assert_eq!(shown, shapes_of(&saved, "svg")?, "{id}");
+        for line in html.select(&select("li")?).map(words) {
+            assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
+    let parts = "svg > :not(title, desc)";
+    for item in library()?.items().filter(|item| item.directive() == "diagram") {
+        // 手で描いたファイルがなければ、章のコードが描いて固定したものである。
+        let hand_drawn = read(&format!("book/diagrams/{}/{}.svg", item.chapter, item.entry.name));
+        let source = hand_drawn.or_else(|_| snapshot(item, "drawing"))?;
+        let shown = shapes_of(figure_source(&item.id())?, parts)?;
+        assert!(!shown.is_empty(), "{}", item.key());
+        assert_eq!(shown, shapes_of(&source, parts)?, "{}", item.key());
+    }
+    Ok(())
+}
+
+#[test]
+fn no_directive_is_left_in_a_page() -> Result<()> {
+    for name in all_pages()? {
+        assert!(!source(&name)?.contains("{{"), "{name} に差し込みの指示が残っている");
+    }
+    Ok(())
+}
+
 /// 拡張子を除いたパスと、絵を除いたページ。
 type Pages = BTreeMap<String, Html>;
 
 /// ページの解析は重く、その結果はスレッドの間で渡せない。
 /// そこで、すべてのページを読む検査は、1 つのテストで続けて行う。
 #[test]
-fn every_page_agrees_with_the_records() -> Result<()> {
+fn every_page_agrees_with_the_records_and_keeps_the_rules() -> Result<()> {
     let parse = |name: String| Ok((name.clone(), page(&name)?));
     let pages: Pages = all_pages()?.into_iter().map(parse).collect::<Result<_>>()?;
 
@@ -294,11 +449,6 @@ fn a_longer_figure_carries_its_pinned_frames(
     Ok(())
 }
 
-/// 図に埋め込まれたデータ。
-fn embedded(figure: ElementRef<'_>) -> Result<Vec<Value>> {
-    Ok(serde_json::from_str(&words(first_in(figure, "script.frames")?))?)
-}
-
 /// どの図と表も、記録と同じ出どころを示し、「使い方」のページにあるその説明へリンクする。
 fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<()> {
     let usage = pages.get("usage").context("usage がない")?.root_element();
@@ -329,45 +479,6 @@ fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<(
         assert_eq!(placed(&shown, &item.id())?, item.entry.provenance.label(), "{}", item.key());
     }
     Ok(())
-}
-
-#[test]
-fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
-    let mut seen = 0;
-    for (name, text) in tests::pages()? {
-        let stem = name.trim_end_matches(".md");
-        for found in directives::scan(&text)? {
-            let Directive::Demo { off, on, lessons, .. } = found.directive else { continue };
-            seen += 1;
-            let id = format!("demo-{stem}");
-            let html = figure(&id)?;
-
-            // データも表も絵も、筋書きごとに 1 つずつ、`off`、`on` の順に並ぶ。
-            let data = embedded(html.root_element())?;
-            let tables: Vec<ElementRef<'_>> = html.select(&select(".demo-steps table")?).collect();
-            let drawings: Vec<ElementRef<'_>> = html.select(&select(".tl-forms")?).collect();
-            assert_eq!([data.len(), tables.len(), drawings.len()], [2, 2, 2], "{id}");
-            for (index, story) in [off, on].into_iter().enumerate() {
-                let pinned = story_of(story)?;
-                let saved: Vec<Value> = pinned.frames.iter().map(|frame| json!(frame)).collect();
-                assert_eq!(data[index]["frames"], json!(saved), "{story}");
-                assert_eq!(table_of(tables[index])?, rows_of(&saved), "{story}");
-                let closing = words(first_in(tables[index], "tfoot td")?);
-                assert_eq!(pinned.timeline.outcome, closing, "{story}");
-                let shown = shapes_in(drawings[index], "svg")?;
-                assert_eq!(shown, shapes_of(&pinned.drawn().concat(), "svg")?, "{story}");
-            }
-            assert_eq!(words(first_in(html.root_element(), ".takeaway")?), lessons.concat());
-        }
-    }
-    assert!(seen > 0, "デモがない");
-    Ok(())
-}
-
-/// 名前が `key`(`章::名前`)の筋書き。
-fn story_of(key: &str) -> Result<&'static Pinned> {
-    let pinned = all_pinned()?.iter().find(|it| it.item.key() == key);
-    pinned.with_context(|| format!("{key} がない"))
 }
 
 /// 文の中の値のリンクは、その値を持つ手へ図を動かす。
@@ -416,98 +527,6 @@ fn no_value_is_linked_where_a_link_cannot_stand(pages: &Pages) -> Result<()> {
     Ok(())
 }
 
-/// 表の本体の、手・時刻・文・判定。
-fn table_of(table: ElementRef<'_>) -> Result<Vec<Vec<String>>> {
-    let row = select("tbody tr")?;
-    let cell = select("th, td")?;
-    Ok(table.select(&row).map(|row| row.select(&cell).map(words).collect()).collect())
-}
-
-/// 記録の、手・時刻・文・判定。最初のコマは初期状態なので、行にしない。
-fn rows_of(frames: &[Value]) -> Vec<Vec<String>> {
-    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    let keys = ["step", "time", "words", "verdict"];
-    frames.iter().skip(1).map(|frame| keys.map(|key| text(&frame[key])).to_vec()).collect()
-}
-
-/// セルを、記録と同じ形で書いたもの。リンクの行き先は、アドレス `#fig-章-名前` から読み戻す。
-fn cell_words(cell: ElementRef<'_>) -> Result<String> {
-    let mut text = shown_words(cell);
-    // 記録では、結果の記号の後ろに空白がある。
-    if let Some(sign) = cell.select(&select(".result > .sign")?).next().map(shown_words) {
-        text = text.replacen(&sign, &format!("{sign} "), 1);
-    }
-    let Some(link) = cell.select(&select("a")?).next() else { return Ok(text) };
-
-    let (_, id) = link.attr("href").and_then(|it| it.split_once('#')).context("行き先がない")?;
-    let id = &id["fig-".len()..];
-    // 章の名前にも `-` が入るので、いちばん長く一致する章を選ぶ。
-    let owners = CHAPTERS.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
-    let chapter = owners.max_by_key(|chapter| chapter.len()).context("図か表のアドレスでない")?;
-    // 名前のあとには、置いたページの名前が `-` で続くことがある。
-    let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();
-    Ok(format!("{text} [{chapter}::{name}]"))
-}
-
-#[test]
-fn every_table_is_its_snapshot() -> Result<()> {
-    let cell = select("th, td")?;
-    for item in items(Kind::Table)? {
-        let rows: Vec<Vec<String>> = serde_json::from_str(&snapshot(item, "cells")?)?;
-        let html = figure(&item.id())?;
-        let table = first_in(html.root_element(), "table")?;
-        let shown = table.select(&cell).map(cell_words).collect::<Result<Vec<_>>>()?;
-        assert_eq!(split_words(&shown), split_words(&rows.concat()), "{}", item.id());
-    }
-    Ok(())
-}
-
-/// 空白の違いを無視して比べられるよう、`cells` を語に分ける。
-fn split_words(cells: &[String]) -> Vec<&str> {
-    cells.iter().flat_map(|cell| cell.split_whitespace()).collect()
-}
-
-#[test]
-fn every_drawing_is_its_snapshot() -> Result<()> {
-    for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
-        let id = item.id();
-        let html = figure(&id)?;
-        let drawing = html.root_element();
-        let shown = shapes_in(drawing, "svg")?;
-
-        // 絵は、広いところ用と狭いところ用が、この順に並ぶ。
-        // 狭いところ(幅 324)に収まる絵は、1 つで両方を兼ねる。
-        let narrow = shapes_in(drawing, "svg[width='324']:not(.gr-wide)")?;
-        let wide = shapes_in(drawing, "svg.gr-wide:has(+ .gr-narrow)")?;
-        let hidden = shapes_in(drawing, "svg.gr-narrow")?;
-        assert_eq!(narrow.len(), 1, "{id}: 狭いところに収まる絵");
-        assert_eq!(wide.len(), hidden.len(), "{id}: 広いところで、代わりに見せる絵");
-        assert_eq!(shown, [wide, narrow].concat(), "{id}");
-
-        // 絵も、添えた説明も、記録と同じである。
-        let saved = snapshot(item, "drawing")?;
-        assert_eq!(shown, shapes_of(&saved, "svg")?, "{id}");
-        for line in html.select(&select("li")?).map(words) {
-            assert!(saved.contains(&line), "{id}: 「{line}」が記録にない");
-        }
-    }
-    Ok(())
-}
-
-#[test]
-fn every_diagram_shows_the_shapes_of_its_source() -> Result<()> {
-    let parts = "svg > :not(title, desc)";
-    for item in library()?.items().filter(|item| item.directive() == "diagram") {
-        // 手で描いたファイルがなければ、章のコードが描いて固定したものである。
-        let hand_drawn = read(&format!("book/diagrams/{}/{}.svg", item.chapter, item.entry.name));
-        let source = hand_drawn.or_else(|_| snapshot(item, "drawing"))?;
-        let shown = shapes_of(figure_source(&item.id())?, parts)?;
-        assert!(!shown.is_empty(), "{}", item.key());
-        assert_eq!(shown, shapes_of(&source, parts)?, "{}", item.key());
-    }
-    Ok(())
-}
-
 /// ページに載るコマンドとその出力は、原稿の指示の順に並び、記録と同じである。
 fn every_quoted_command_is_followed_by_its_saved_output(pages: &Pages) -> Result<()> {
     for (name, html) in pages {
@@ -542,14 +561,6 @@ fn no_page_asks_another_host_for_anything(pages: &Pages) -> Result<()> {
     Ok(())
 }
 
-#[test]
-fn no_directive_is_left_in_a_page() -> Result<()> {
-    for name in all_pages()? {
-        assert!(!source(&name)?.contains("{{"), "{name} に差し込みの指示が残っている");
-    }
-    Ok(())
-}
-
 /// 当たりの位置が偏ると、読者は、考えなくても当てられるようになる。
 fn the_place_of_a_choice_does_not_tell_whether_it_is_right(pages: &Pages) -> Result<()> {
     let prediction = select(".predict")?;
@@ -561,8 +572,8 @@ fn the_place_of_a_choice_does_not_tell_whether_it_is_right(pages: &Pages) -> Res
     let all = count(".predict > [data-right]")?;
     let first = count(".predict > [data-right]:first-of-type")?;
     let last = count(".predict > [data-right]:last-of-type")?;
-    for (place, right) in [("初め", first), ("中ほど", all - first - last), ("終わり", last)]
-    {
+    let places = [("初め", first), ("中ほど", all - first - last), ("終わり", last)];
+    for (place, right) in places {
         assert!(
             (all.div_ceil(5).max(1)..=all / 2).contains(&right),
             "予想 {all} 問のうち、{place}の選択が当たりのものが {right} 問ある。\

@@ -529,6 +529,8 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
         ("1 // 0", "ZeroDivisionError"),
         ("return 'done'", "プロトコルにない行 `'done'`"),
         ("time.monotonic()", "判定の時計とは合わない"),
+        // time.time を含むが、時計は読まない。とがめずに実行するので、import していないと分かる。
+        ("datetime.timedelta()", "NameError"),
     ] {
         project.solve(3)?;
         project.edit("src/store.py", write, broken)?;

@@ -91,7 +91,7 @@ impl<'a> Narrator<'a> {
             pen: Pen::new(title, lanes(&locks, uses_stock)),
             holders: locks.into_iter().map(|name| (name, None)).collect(),
             clients: Default::default(),
-            stock: if uses_stock { Some(first.observed) } else { None },
+            stock: uses_stock.then_some(first.observed),
             ledger: Ledger::default(),
             harm: None,
             outcome: String::new(),

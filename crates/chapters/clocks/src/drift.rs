@@ -8,7 +8,7 @@ use chart::Table;
 #[must_use]
 pub fn margin(lease: Duration, ppm: u32) -> Duration {
     // サービスの時計が速く、自分の時計が遅い場合の差。
-    // 期間 × (1 − (1 − ρ) / (1 + ρ)) を整理した式である。
+    // ドリフトの上限を ρ として、期間 × (1 − (1 − ρ) / (1 + ρ)) を整理した式である。
     lease * 2 * ppm / (1_000_000 + ppm)
 }
 

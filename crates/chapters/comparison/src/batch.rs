@@ -197,7 +197,7 @@ impl Batch {
 
     /// 止まっているワーカー。落ちたワーカーは含まない。
     fn paused(&self, state: &State) -> Option<Client> {
-        if state.is_stopped && self.fault == Fault::Pause { Some(A) } else { None }
+        (state.is_stopped && self.fault == Fault::Pause).then_some(A)
     }
 
     /// `by` がいまの段階で選べる手を、`out` に足す。
@@ -305,9 +305,10 @@ impl Batch {
             // どのロックでも次の持ち主の更新が消えうるからである。
             Fault::Delay => {
                 // `actions` が遅延を挙げるのは、A がこの段階にいるときだけである。
-                let Phase::Shipped(update) = state.worker(A).phase else { return };
-                state.in_flight = Some(update);
-                state.start_over(A);
+                if let Phase::Shipped(update) = state.worker(A).phase {
+                    state.in_flight = Some(update);
+                    state.start_over(A);
+                }
             }
             Fault::StockFailover => {
                 // レプリカには何も届いていないので、それまでのコミットがすべて消える。
@@ -329,7 +330,8 @@ impl Batch {
         }
     }
 
-    /// ワーカーの手を実行する。その段階では選べない手なら `None`。
+    /// ワーカーの手を実行し、段階を進める。
+    /// 取得できないときと、出荷や書き込みが段階に合わないときは `None`。
     fn work(
         &self,
         state: &mut State,
@@ -338,7 +340,7 @@ impl Batch {
         events: &mut Vec<Event>,
     ) -> Option<()> {
         let index = by as usize;
-        state.workers[index].phase = match (action, state.worker(by).phase) {
+        let next_phase = match (action, state.worker(by).phase) {
             (Action::Acquire(_), _) => {
                 self.acquire(state, by, events)?;
                 Phase::Acquired
@@ -361,10 +363,13 @@ impl Batch {
             }
             _ => return None,
         };
+        state.workers[index].phase = next_phase;
         Some(())
     }
 
-    /// 1 手を実行する。その状態では選べない手なら `None`。
+    /// 1 手を実行する。届ける書き込みや失効するキーなど、その手に要るものがなければ `None`。
+    ///
+    /// 選べる手を決めるのは [`Model::actions`] で、ここでは確かめ直さない。
     fn apply(&self, state: &mut State, action: Action, events: &mut Vec<Event>) -> Option<()> {
         match action {
             Action::Acquire(by)

@@ -31,40 +31,30 @@ struct Lock {
 }
 
 impl Lock {
-    /// まだ測っていないロック。記録には、`product` のバージョンと設定 `settings` を添える。
-    fn new(
-        name: &str,
-        pair: Pair,
-        product: Product,
-        settings: &str,
-        sandbox: &mut Sandbox,
-    ) -> Result<Self> {
-        let server = format!("{}、{settings}", sandbox.version(product)?);
-        Ok(Self { pair, timing: Timing { lock: name.to_owned(), server, rounds: Vec::new() } })
+    /// まだ測っていないロック。`server` は、記録に添える製品のバージョンと設定である。
+    fn new(name: &str, server: &str, pair: Pair) -> Self {
+        let timing =
+            Timing { lock: name.to_owned(), server: server.to_owned(), rounds: Vec::new() };
+        Self { pair, timing }
     }
 }
 
 fn main() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
+    let agent = ureq::Agent::new_with_defaults();
     start_postgres(&mut sandbox)?;
+    let redis_port = sandbox.start_redis(&[])?;
+    let etcd_leader = start_etcd(&mut sandbox, &agent)?;
+
+    let redis_server = format!("{}、永続化なし", sandbox.version(Product::Redis)?);
+    let postgres_server = format!("{}、fsync あり", sandbox.version(Product::Postgres)?);
+    let etcd_server = format!("{}、3 ノード、fsync あり", sandbox.version(Product::Etcd)?);
     // Redis は比の基準なので、先頭に置く。
     let mut locks = [
-        Lock::new("Redis", redis(&mut sandbox)?, Product::Redis, "永続化なし", &mut sandbox)?,
-        Lock::new("行ロック", row_lock(&sandbox)?, Product::Postgres, "fsync あり", &mut sandbox)?,
-        Lock::new(
-            "DB のリース",
-            lease_table(&sandbox)?,
-            Product::Postgres,
-            "fsync あり",
-            &mut sandbox,
-        )?,
-        Lock::new(
-            "合意のリース",
-            etcd(&mut sandbox)?,
-            Product::Etcd,
-            "3 ノード、fsync あり",
-            &mut sandbox,
-        )?,
+        Lock::new("Redis", &redis_server, redis(redis_port)?),
+        Lock::new("行ロック", &postgres_server, row_lock(&sandbox)?),
+        Lock::new("DB のリース", &postgres_server, lease_table(&sandbox)?),
+        Lock::new("合意のリース", &etcd_server, etcd(agent, etcd_leader)?),
     ];
 
     // ラウンドごとに、すべてのロックを順に測る。
@@ -91,10 +81,9 @@ fn median_micros(pair: &mut Pair) -> Result<u32> {
 }
 
 /// `SET NX PX` で取得し、値を比べてから消すスクリプトで解放する。
-fn redis(sandbox: &mut Sandbox) -> Result<Pair> {
+fn redis(port: u16) -> Result<Pair> {
     const RELEASE: &str =
         "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])";
-    let port = sandbox.start_redis(&[])?;
     let mut server = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
     Ok(Box::new(move || {
         // 持ち主を A、TTL を 30 秒にして取得する。
@@ -160,12 +149,9 @@ fn lease_table(sandbox: &Sandbox) -> Result<Pair> {
 }
 
 /// Go の `concurrency.Mutex` と同じく、リースは使い回し、キーだけを作って消す。
-fn etcd(sandbox: &mut Sandbox) -> Result<Pair> {
+fn etcd(agent: ureq::Agent, leader: u16) -> Result<Pair> {
     /// `lock` の Base64。
     const KEY: &str = "bG9jaw==";
-    let agent = ureq::Agent::new_with_defaults();
-    // フォロワーにつなぐと転送の分だけ遅くなり、測るたびに条件が変わる。
-    let leader = start_etcd(sandbox, &agent)?;
 
     // リースは、測り終えるまで失効しない長さにする。取得は、キーがないときだけ成功する。
     let lease = post(&agent, leader, "lease/grant", &json!({ "TTL": 3600 }))?;
@@ -174,16 +160,18 @@ fn etcd(sandbox: &mut Sandbox) -> Result<Pair> {
         "success": [{ "request_put": { "key": KEY, "lease": lease["ID"] } }],
     });
     Ok(Box::new(move || {
-        let is_acquired = post(&agent, leader, "kv/txn", &acquire)?["succeeded"] == true;
+        let creation = post(&agent, leader, "kv/txn", &acquire)?;
+        let deletion = post(&agent, leader, "kv/deleterange", &json!({ "key": KEY }))?;
+        let is_acquired = creation["succeeded"] == true;
         // etcd の JSON は、64 ビットの整数を文字列で表す。
-        let is_released =
-            post(&agent, leader, "kv/deleterange", &json!({ "key": KEY }))?["deleted"] == "1";
+        let is_released = deletion["deleted"] == "1";
         ensure!(is_acquired && is_released, "etcd のロックを取得か解放できない");
         Ok(())
     }))
 }
 
 /// 3 ノードの etcd を起動し、リーダーのポートを返す。
+/// フォロワーにつなぐと転送の分だけ遅くなり、測るたびに条件が変わる。
 fn start_etcd(sandbox: &mut Sandbox, agent: &ureq::Agent) -> Result<u16> {
     let ports = sandbox.start_etcd(3)?;
     // 応答しないノードは、リーダーでないとみなす。

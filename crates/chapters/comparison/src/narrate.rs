@@ -65,14 +65,16 @@ impl Narrate for Batch {
             pen: Pen::new(title, lanes),
             delayed_step: 0,
             accepted_step: 0,
-            outcome: "ここまでに害はない".to_owned(),
+            harm: None,
+            safe_outcome: "ここまでに害はない".to_owned(),
         };
         narrator.show(&self.start());
         for step in self.replay(actions)? {
             narrator.describe(&step);
             narrator.show(&step.after);
         }
-        Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..narrator.pen.finish() })
+        let outcome = narrator.harm.unwrap_or(narrator.safe_outcome);
+        Ok(Timeline { unit: String::new(), outcome, ..narrator.pen.finish() })
     }
 }
 
@@ -115,8 +117,10 @@ struct Narrator {
     delayed_step: usize,
     /// 最後に書き込みが受理された手
     accepted_step: usize,
-    /// ここまでの結末
-    outcome: String,
+    /// 最後に起きた害。あとで書き込みを拒否しても害は残るので、結末にはこちらを優先する
+    harm: Option<String>,
+    /// 害がなかったときの結末
+    safe_outcome: String,
 }
 
 impl Narrator {
@@ -157,7 +161,7 @@ impl Narrator {
             Action::End => {
                 self.mark(B, "取得 拒否", "は、いつまで待っても取得できない。");
                 self.pen.effect(Effect::harm(LOCK, "空かない"));
-                "ロックが空かず、未処理の注文が残った".clone_into(&mut self.outcome);
+                self.harm = Some("ロックが空かず、未処理の注文が残った".to_owned());
             }
         }
     }
@@ -177,7 +181,7 @@ impl Narrator {
         if events.contains(&Event::Reached(Outcome::Rewound)) {
             let harm = Effect::harm(STOCK, Outcome::Rewound.word());
             self.pen.effect(harm.erasing(self.accepted_step));
-            "成功したコミットが消え、出荷した注文が未処理に戻った".clone_into(&mut self.outcome);
+            self.harm = Some("成功したコミットが消え、出荷した注文が未処理に戻った".to_owned());
         }
     }
 
@@ -219,7 +223,7 @@ impl Narrator {
         } else if step.events.contains(&Event::Reached(Outcome::Doubled)) {
             self.pen.say("倉庫は、同じ注文をもう一度出荷した。");
             self.pen.effect(Effect::harm(WAREHOUSE, Outcome::Doubled.word()));
-            self.outcome = format!("注文 {number} を 2 回出荷した");
+            self.harm = Some(format!("注文 {number} を 2 回出荷した"));
         }
     }
 
@@ -241,6 +245,10 @@ impl Narrator {
         let Database { stock, stamp: current, .. } = database;
         self.pen.say(&match self.batch.design.guard {
             Guard::Token => format!("トークン {stale} は {current} より古いので、拒否された。"),
+            // 在庫が巻き戻ると、読んだバージョンのほうが大きくなることがある。
+            Guard::Version if stale > current => {
+                format!("バージョン {stale} は {current} と違うので、拒否された。")
+            }
             Guard::Version => {
                 format!("バージョン {stale} は {current} より古いので、拒否された。")
             }
@@ -248,7 +256,7 @@ impl Narrator {
             _ => "トランザクションはロールバックされているので、拒否された。".to_owned(),
         });
         self.pen.effect(Effect::protection(STOCK, "在庫を保護"));
-        self.outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
+        self.safe_outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
     }
 
     /// `update` が受理されたことと、それで在庫が合わなくなったなら、その害を語る。
@@ -263,7 +271,7 @@ impl Narrator {
             self.pen.effect(harm);
             let expected = step.after.database.expected();
             let stock = step.after.database.stock;
-            self.outcome = format!("{expected} 個になるはずの在庫が、{stock} 個になった");
+            self.harm = Some(format!("{expected} 個になるはずの在庫が、{stock} 個になった"));
         }
         self.accepted_step = self.pen.number();
     }

@@ -11,6 +11,7 @@ use crate::log::{Command, Entry, Term};
 use crate::node::{Message, Node};
 use crate::rules::Rules;
 
+/// [`State::clients`] の順の、2 人のクライアント。
 pub(crate) const CLIENTS: [Client; 2] = [Client::A, Client::B];
 /// [`State::nodes`] の添字。0 が N1 である。
 pub(crate) const NODES: [usize; 3] = [0, 1, 2];
@@ -188,9 +189,7 @@ impl Model for Cluster {
         let mut clients = CLIENTS;
         clients.sort_by_key(|it| state.clients[*it as usize].waits.map(|pending| pending.index));
         for client in clients {
-            if let Some(fact) = self.answer(state, client) {
-                facts.push(fact);
-            }
+            facts.extend(self.answer(state, client));
         }
         true
     }

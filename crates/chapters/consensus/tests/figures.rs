@@ -1,4 +1,6 @@
 //! 章の図と表を、スナップショットに固定する。本は、このスナップショットから組み立てる。
+//!
+//! 反例の図では、性質か Raft の不変条件が破れる手にだけ、害の印があることも確かめる。
 
 use anyhow::Result;
 use chart::Impact;
@@ -15,17 +17,22 @@ fn every_figure_and_table_is_pinned() -> Result<()> {
     Ok(())
 }
 
-/// 害の印のある手が、`monitor` の性質が破れる手と `more` だけであること。
+/// 害の印のある手が、`monitor` の性質が破れる手と `also_harmful` の手だけであること。
 fn assert_marked<M: Narrate + 'static>(
     run: &ModelRun<M>,
     monitor: &impl Monitor<M::Event>,
-    more: &[usize],
+    also_harmful: &[usize],
 ) -> Result<()> {
     let timeline = run.draw()?;
     let broken = run.broken_steps(monitor)?;
     for (at, step) in timeline.steps.iter().enumerate() {
         let is_marked = step.effects.iter().any(|it| it.impact == Impact::Harm);
-        assert_eq!(is_marked, broken.contains(&at) || more.contains(&at), "{} の手 {at}", run.name);
+        assert_eq!(
+            is_marked,
+            broken.contains(&at) || also_harmful.contains(&at),
+            "{} の手 {at}",
+            run.name
+        );
     }
     Ok(())
 }

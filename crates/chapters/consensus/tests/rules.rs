@@ -42,20 +42,27 @@ fn needs(rule: Rule, holds: fn(&mut Group) -> Option<bool>) {
 #[test]
 fn nobody_leads_without_a_majority() {
     needs(Rule::MajorityVotes, |group| {
-        Some(!group.elect(N3, Nodes::NONE) && !group.nodes[N3].is_leader())
+        let wins = group.elect(N3, Nodes::NONE);
+        Some(!wins && !group.nodes[N3].is_leader())
     });
 }
 
 #[test]
 fn a_node_votes_once_in_a_term() {
-    // N2 と N3 が同じタームで立候補し、どちらも N1 に票を求める。
-    needs(Rule::OneVote, |group| Some(group.elect(N2, to(N1)) && !group.elect(N3, to(N1))));
+    needs(Rule::OneVote, |group| {
+        // N2 と N3 が同じタームで立候補し、どちらも N1 に票を求める。
+        assert!(group.elect(N2, to(N1)));
+        Some(!group.elect(N3, to(N1)))
+    });
 }
 
 #[test]
 fn a_candidate_with_an_older_log_gets_no_vote() {
-    // N2 にだけ届いたエントリを、N3 は持っていない。
-    needs(Rule::UpToDate, |group| Some(group.commit(N1, Noop, to(N2)) && !group.elect(N3, to(N2))));
+    needs(Rule::UpToDate, |group| {
+        // N2 にだけ届いたエントリを、N3 は持っていない。
+        assert!(group.commit(N1, Noop, to(N2)));
+        Some(!group.elect(N3, to(N2)))
+    });
 }
 
 #[test]
@@ -115,9 +122,12 @@ fn an_older_entry_commits_only_with_a_new_one() {
     needs(Rule::OwnTerm, |group| {
         group.commit(N1, Grant(A), Nodes::NONE);
         // 当選し直して、前のタームのエントリを過半数に届ける。それだけではコミットされない。
-        let is_copied = group.elect(N1, to(N2)) && group.round(N1, to(N2));
+        assert!(group.elect(N1, to(N2)));
+        assert!(group.round(N1, to(N2)));
         let waits = group.nodes[N1].committed(&group.rules) == 0;
-        Some(is_copied && waits && group.commit(N1, Noop, to(N2)))
+        // 今のタームのエントリが過半数に届けば、一緒にコミットされる。
+        assert!(group.commit(N1, Noop, to(N2)));
+        Some(waits)
     });
 }
 
@@ -171,8 +181,9 @@ fn a_new_leader_counts_the_lease_anew() {
     needs(Rule::Recount, |group| {
         group.commit(N1, Grant(A), to(N2));
         group.nodes[N1].tick(LEASE - 1);
+        assert!(group.elect(N2, to(N3)));
         // N1 から見た残りは 1 だが、N2 はリース期間を最初から数え直す。
-        Some(group.elect(N2, to(N3)) && group.nodes[N2].remaining() == LEASE)
+        Some(group.nodes[N2].remaining() == LEASE)
     });
 }
 
@@ -221,8 +232,7 @@ fn a_leader_of_five_is_confirmed_by_two_others() {
 
 #[test]
 fn an_entry_counts_as_proposed_before_it_is_copied() -> Result<()> {
-    use Action::{Ask, Note};
-    let run = cluster().replay(&[Ask(A, N1, Grant(A)), Note(N1, Noop)])?;
+    let run = cluster().replay(&[Action::Ask(A, N1, Grant(A)), Action::Note(N1, Noop)])?;
     assert_eq!([run[0].after.proposed(), run[1].after.proposed()], [1, 2]);
     Ok(())
 }
@@ -239,7 +249,7 @@ fn searches_are_pinned() -> Result<()> {
     Ok(explored::searches().pin(env!("CARGO_MANIFEST_DIR"))?)
 }
 
-/// 延長も破棄もしないリーダーでも、持ち主は重ならない。規則がそうなっていないことを確かめる。
+/// 延長も破棄もすべて禁じれば、持ち主は重ならない。規則がそこまで厳しくないことを確かめる。
 #[test]
 fn guarded_leaders_still_renew_and_hand_over() -> Result<()> {
     use consensus::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};

@@ -236,20 +236,22 @@ impl State {
     fn deliver(&mut self, nth: usize, design: Design, events: &mut Vec<Event>) {
         let write = self.network[nth];
         let (max_token, last_sequence) = self.fence;
+        let is_accepted = match design {
+            Design::Plain | Design::Unfenced | Design::Watching => true,
+            Design::Fenced | Design::Registering => write.token >= max_token,
+            Design::Sequenced => (write.token, write.sequence) == (max_token, last_sequence + 1),
+            Design::CompareAndSet => write.base == self.stock,
+        };
+        if !is_accepted {
+            return;
+        }
+
+        // トークンを比べる対策だけが、受理した書き込みを覚える。
         match design {
-            Design::Plain | Design::Unfenced | Design::Watching => {}
             // この 2 つはシーケンス番号を比べないので、0 のままにする。
-            Design::Fenced | Design::Registering if write.token >= max_token => {
-                self.fence = (write.token, 0);
-            }
-            Design::Sequenced
-                if (write.token, write.sequence) == (max_token, last_sequence + 1) =>
-            {
-                self.fence = (write.token, write.sequence);
-            }
-            Design::CompareAndSet if write.base == self.stock => {}
-            // 条件を満たさなかった書き込みは、拒否する。
-            _ => return,
+            Design::Fenced | Design::Registering => self.fence = (write.token, 0),
+            Design::Sequenced => self.fence = (write.token, write.sequence),
+            _ => {}
         }
         events.push(Event::Accepted(write, self.stock));
         self.stock = write.value;
@@ -280,17 +282,18 @@ impl Monitor<Event> for Properties {
     }
 
     fn observe(&self, newest: &mut u8, event: &Event, broken: &mut Broken) {
-        let Event::Accepted(write, overwritten) = *event else {
-            // 残る出来事は、`Event::BothBelieve` だけである。
-            return broken.add(Property::OneBeliever as usize);
-        };
-        if write.token < *newest {
-            broken.add(Property::NeverGoBack as usize);
+        match *event {
+            Event::BothBelieve => broken.add(Property::OneBeliever as usize),
+            Event::Accepted(write, overwritten) => {
+                if write.token < *newest {
+                    broken.add(Property::NeverGoBack as usize);
+                }
+                // 上書きされた値では引いてあった注文が、新しい値にない。
+                if overwritten & !write.value != 0 {
+                    broken.add(Property::NoLostUpdate as usize);
+                }
+                *newest = write.token.max(*newest);
+            }
         }
-        // 上書きされた値では引いてあった注文が、新しい値にない。
-        if overwritten & !write.value != 0 {
-            broken.add(Property::NoLostUpdate as usize);
-        }
-        *newest = write.token.max(*newest);
     }
 }

@@ -9,7 +9,7 @@ use crate::model::{Action, Design, Event, Orders, Shop, State, Write};
 
 const LOCK: &str = "ロック";
 const STOCK: &str = "在庫";
-/// 注文の個数。送られる順。
+/// 注文の個数。送られる順。図にできる注文は、この 3 件までである。
 const QUANTITIES: [u64; 3] = [3, 5, 4];
 
 /// 100 個から `orders` を引いた在庫。

@@ -93,7 +93,8 @@ fn arrow(edge: &Edge<Action>) -> String {
     let baseline = if dy == 0.0 { -7 } else { 4 };
     format!(
         "<path class=\"gr-edge\" d=\"M{start}L{end}\"/>\
-         <path class=\"gr-edge\" transform=\"translate({end}) rotate({angle:.0})\" d=\"M-6-3L0 0-6 3\"/>\
+         <path class=\"gr-edge\" transform=\"translate({end}) rotate({angle:.0})\" \
+         d=\"M-6-3L0 0-6 3\"/>\
          <text class=\"gr-act\" transform=\"translate({middle})\" y=\"{baseline}\">{name}</text>\n"
     )
 }

@@ -29,8 +29,9 @@ struct Column {
     heading: &'static str,
 }
 
-/// 反例を本文の図にもするセルの、行と列。
+/// 反例を本文の図にもするセルの行。
 const LEASE_ONLY: Row = Row { design: Design::Unfenced, key: "unfenced", label: "リース" };
+/// そのセルの列。
 const SHUT_OUT: Column =
     Column {
         property: Property::NeverGoBack, writes: 2, heading: "書き込み後の締め出し"

@@ -3,13 +3,14 @@
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use sim::Client::{A, B};
 use track::INITIAL_STOCK;
-use track::engine::Harm;
 
 use crate::{Shop, Step, Way};
 
 const QUEUE: &str = "キュー";
 const DATABASE: &str = "DB";
 const WAREHOUSE: &str = "倉庫";
+/// 注文の ID。
+const ORDER: &str = "41";
 /// 注文の個数。
 const QUANTITY: u64 = 3;
 /// 落ちてから、次のワーカーが引き継ぐまでの秒数。
@@ -23,7 +24,8 @@ pub(crate) fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
     let mut shop = Shop::default();
     show(&mut pen, shop, 0);
     // 最後のワーカーには、上限のない手数を与える。
-    for (nth, &limit) in (0..).zip(limits.iter().chain(&[usize::MAX])) {
+    let limits = limits.iter().chain(&[usize::MAX]);
+    for (nth, &limit) in (0..).zip(limits) {
         // 狭い画面に収まるように、2 つのワーカーを交互に使う。
         let by = if nth % 2 == 0 { "A" } else { "B" };
         let now = nth * TAKEOVER;
@@ -61,11 +63,12 @@ fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
 /// ワーカー `by` の 1 手を書く。何も変わらなかった手は、宛先が重複を見分けたものである。
 fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
     let is_ignored = before == after;
+    let found = format!("インボックスに注文 {ORDER} を見つけた");
     let (to, action, words) = match step {
         Step::Acknowledge => (QUEUE, "ack", "キューに ack を返した"),
         Step::Take => (DATABASE, "更新", "在庫を引いた"),
         Step::TakeAndAdvance => (DATABASE, "更新", "在庫を引き、オフセットを進めた"),
-        Step::TakeAndKeep if is_ignored => (DATABASE, "更新", "インボックスに注文 41 を見つけた"),
+        Step::TakeAndKeep if is_ignored => (DATABASE, "更新", found.as_str()),
         Step::TakeAndKeep => {
             (DATABASE, "更新", "在庫を引き、インボックスとアウトボックスにも書いた")
         }
@@ -97,14 +100,12 @@ fn outcome(shop: Shop) -> String {
     let (stock, shipped) = stock_and_shipped(shop);
     let right = INITIAL_STOCK - QUANTITY;
     // どちらも 1 回ずつが正しい。在庫と出荷の両方が違えば、在庫のほうを述べる。
-    let harm = match (shop.taken, shop.served) {
-        (1, 1) => return format!("在庫は {stock} で、出荷も注文と合っている"),
-        (0, _) => return format!("在庫は {stock} のままである。正しくは {right} である"),
-        (1, _) => Harm::ShippedTwice { actual: shipped, expected: QUANTITY },
-        _ => Harm::Stock { actual: stock, expected: right },
-    };
-    // エンジンの文を借りて、句点だけを除く。
-    harm.to_string().trim_end_matches('。').to_owned()
+    match (shop.taken, shop.served) {
+        (1, 1) => format!("在庫は {stock} で、出荷も注文と合っている"),
+        (1, _) => format!("注文は {QUANTITY} 個なのに、{shipped} 個を出荷した"),
+        (0, _) => format!("在庫は {stock} のままである。正しくは {right} である"),
+        _ => format!("在庫は {stock} になった。正しくは {right} である"),
+    }
 }
 
 /// 各レーンの値を書いて、手を終える。
@@ -113,8 +114,7 @@ fn show(pen: &mut Pen, shop: Shop, now: u64) {
     // 注文を記録したあとは、インボックスとアウトボックスの行数を在庫に添える。
     let rows =
         if shop.inbox { format!(" in:1 out:{}", u8::from(shop.outbox)) } else { String::new() };
-    // 41 は、キューに残っている注文の ID である。
-    pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { "41" }));
+    pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { ORDER }));
     pen.look(DATABASE, State::idle(&format!("{stock}{rows}")));
     pen.look(WAREHOUSE, State::idle(&shipped.to_string()));
     pen.fact("在庫", &stock.to_string());

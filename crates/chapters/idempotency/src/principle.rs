@@ -9,7 +9,6 @@ use Compared::{Key, Sequence, Token};
 const LOG: &str = "ログ";
 
 /// ログが、受理する前に比べるもの。
-#[derive(PartialEq)]
 enum Compared {
     /// フェンシングトークン
     Token,

@@ -85,9 +85,13 @@ enum Happened {
     Did(Client, Step),
     /// 実行記録があるか、リースが失効していて、その手は何も変えなかった
     Refused(Client, Step),
+    /// A のリースが失効した
     Expired,
+    /// A が落ちた
     Crashed,
+    /// A が止まった
     Paused,
+    /// A が再開した
     Resumed,
 }
 

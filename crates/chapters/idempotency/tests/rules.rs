@@ -38,7 +38,7 @@ fn every_crash_is_tried_and_what_follows_it_too() {
 #[test]
 fn a_worker_that_only_paused_goes_on_after_the_others() {
     assert_eq!(endings(&[SendWithKey, TakeAndAdvance], &[], 3), [(1, 1)].into());
-    // 消してから送るので、落ちるだけなら 2 回送ることはない。
+    // 消してから送るので、落ちるだけなら 2 回は送らない。止まっていたワーカーは、重ねて送る。
     assert!(endings(&[TakeAndKeep, Acknowledge], &[Clear, Send], 2).contains(&(1, 2)));
 }
 

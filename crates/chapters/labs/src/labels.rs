@@ -5,7 +5,7 @@ use chart::{Bar, Step, Timeline, Verdict};
 
 use crate::lab::{Lab, Lock, Product, Scenario};
 
-/// `lab` の図 `timeline` の印を、本文と同じ言葉にする。
+/// `lab` の図 `timeline` の印と矢印を本文と同じ言葉にし、帯を製品の動きに合わせる。
 pub(crate) fn reword(lab: &Lab, timeline: &mut Timeline) {
     let mut has_expired = false;
     for step in &mut timeline.steps {

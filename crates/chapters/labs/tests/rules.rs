@@ -7,13 +7,22 @@ use labs::{ALL, Guard, Lab, Lock, Product, Scenario, Store};
 /// Consul の lock-delay の既定値。単位はミリ秒。
 const LOCK_DELAY: u64 = 15_000;
 
-/// 配られたトークン。配られた順。
-fn tokens(operations: &[Operation]) -> Vec<i64> {
-    let token = |operation: &Operation| match operation.event {
+/// `operation` で配られたトークン。
+fn token(operation: &Operation) -> Option<i64> {
+    match operation.event {
         Event::Acquired { token, .. } => token,
         _ => None,
+    }
+}
+
+/// `operation` が取得の試みなら、文を実行した接続の番号と、取得できたか。
+fn attempt(operation: &Operation) -> Option<(usize, bool)> {
+    let (Event::Acquired { votes, .. } | Event::Busy(_, votes)) = &operation.event else {
+        return None;
     };
-    operations.iter().filter_map(token).collect()
+    // `votes` は接続ごとの応答で、文を実行した接続だけが `Some` になる。
+    let connection = votes.iter().position(Option::is_some)?;
+    Some((connection, votes[connection]?))
 }
 
 /// リース期間。単位はミリ秒。
@@ -23,8 +32,10 @@ fn lease(lab: &Lab) -> u64 {
 
 /// `is_chosen` に当たる実験と、その記録。1 つもなければ、テストが何も確かめないので落とす。
 fn chosen(is_chosen: impl Fn(&Lab) -> bool) -> Result<Vec<(&'static Lab, Vec<Operation>)>> {
-    let labs = ALL.iter().filter(|lab| is_chosen(lab));
-    let all = labs.map(|lab| Ok((lab, lab.recorded()?))).collect::<Result<Vec<_>>>()?;
+    let mut all = Vec::new();
+    for lab in ALL.iter().filter(|lab| is_chosen(lab)) {
+        all.push((lab, lab.recorded()?));
+    }
     anyhow::ensure!(!all.is_empty(), "当たる実験がない");
     Ok(all)
 }
@@ -56,7 +67,7 @@ fn every_expiry_under_a_pause_loses_an_unguarded_update() -> Result<()> {
 #[test]
 fn a_token_guards_exactly_when_it_has_grown() -> Result<()> {
     for (lab, operations) in chosen(|lab| lab.guard == Guard::Token)? {
-        let has_grown = tokens(&operations).is_sorted_by(|old, new| old < new);
+        let has_grown = operations.iter().filter_map(token).is_sorted_by(|old, new| old < new);
         assert_eq!(Outcome::of(&operations) != Outcome::Lost, has_grown, "{}", lab.name);
     }
     Ok(())
@@ -108,14 +119,16 @@ fn consul_waits_for_twice_the_ttl_and_then_for_the_lock_delay() -> Result<()> {
             anyhow::bail!("{} の記録が短い", lab.name)
         };
         let expiry = acquired.called + 2 * lease(lab);
-        assert!(
-            expired.completed >= expiry && taken.completed >= expiry + LOCK_DELAY,
-            "{}",
-            lab.name
-        );
+        assert_eq!(expired.event, Event::Expired, "{}", lab.name);
+        assert!(expired.completed >= expiry, "{}", lab.name);
+
         // lock-delay の間は、キーが空いていても取得できない。
         assert!(matches!(refused.event, Event::Busy(..)), "{}", lab.name);
         assert_eq!(refused.observed.lock_states, [LockState::Free], "{}", lab.name);
+
+        // lock-delay が過ぎてから、B が取得する。
+        assert!(matches!(taken.event, Event::Acquired { .. }), "{}", lab.name);
+        assert!(taken.completed >= expiry + LOCK_DELAY, "{}", lab.name);
     }
     Ok(())
 }
@@ -135,15 +148,7 @@ fn both_survivors_of_an_etcd_leader_keep_the_key() -> Result<()> {
 #[test]
 fn pgbouncer_grants_twice_exactly_when_the_connection_is_shared() -> Result<()> {
     for (lab, operations) in chosen(|lab| lab.name.starts_with("pgbouncer"))? {
-        // 取得の試みごとの、文を実行した接続の番号と、取得できたか。
-        let attempts = operations.iter().filter_map(|it| match &it.event {
-            Event::Acquired { votes, .. } | Event::Busy(_, votes) => {
-                // `votes` は接続ごとの応答で、文を実行した接続だけが `Some` になる。
-                votes.iter().enumerate().find_map(|(at, vote)| Some((at, (*vote)?)))
-            }
-            _ => None,
-        });
-
+        let attempts = operations.iter().filter_map(attempt);
         // 最初の 2 回は、A と B の試みである。
         // セッションのロックでは、B の文も A と同じ接続 0 で実行されるので、取得できてしまう。
         let by_b = if lab.lock == Lock::PooledSession { (0, true) } else { (1, false) };

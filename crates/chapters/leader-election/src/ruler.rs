@@ -5,25 +5,29 @@ use sim::{Drawing, Time};
 use crate::elector::Timing;
 use crate::simulation::Scenario;
 
-/// 物差しの左端。単位は、次の 2 つと同じく SVG の座標。
+/// 物差しの左端。単位は、次の 4 つと同じく SVG の座標。
 const LEFT: u64 = 9;
 /// 1 秒の幅。
 const SECOND: u64 = 17;
 /// リーダーの段の高さ。
 const ROW: u64 = 92;
+/// リーダーの最初の段の上端。
+const LEADERS_TOP: u64 = 118;
+/// 段の上端から、帯の上端までの長さ。
+const BAR_TOP: u64 = 21;
 /// 物差しの右端。単位は秒。
 const END: Time = 18;
 
-/// 候補の B と、`leaders` の設定で動く A。既定値と、`RenewDeadline` を延ばした設定を渡す。
-pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
+/// 候補の B と、リーダーの A。A は、既定値と、`RenewDeadline` を延ばした設定の 2 段に描く。
+pub(crate) fn draw([default, extended]: [Scenario; 2]) -> Drawing {
     // `LeaseDuration` はどちらの設定でも同じなので、B の段は 1 つで足りる。
-    let lease = leaders[0].timing.lease_duration;
+    let lease = default.timing.lease_duration;
     let expiry_x = x(lease);
     // 「取得」の文字は、帯の右端から少し離す。
     let label_x = expiry_x + 7;
     let waiting = bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒"));
 
-    // 上から、目盛り(y = 46)、B の段(y = 54 から)、A の段(y = 118 から)の順に置く。
+    // 上から、目盛り(y = 46)、B の段(y = 54 から)、A の段の順に置く。
     let mut parts = vec![
         axis(),
         format!(
@@ -33,43 +37,44 @@ pub(crate) fn draw(leaders: [Scenario; 2]) -> Drawing {
         ),
     ];
     let mut words = vec![format!("候補の B は、最後の延長から {lease} 秒後に取得する。")];
-    for (row, scenario) in (0_u64..).zip(&leaders) {
-        let (shapes, sentence) = leader(scenario);
-        parts.push(format!(r#"<g transform="translate(0 {})">{shapes}</g>"#, 118 + row * ROW));
+    for (top, (shapes, sentence)) in [
+        (LEADERS_TOP, leader("既定値", &default)),
+        (LEADERS_TOP + ROW, leader("延ばした場合", &extended)),
+    ] {
+        parts.push(format!(r#"<g transform="translate(0 {top})">{shapes}</g>"#));
         words.push(sentence);
     }
 
     // B が取得する時刻の線は、2 段目の帯の文字を避けて、その手前で止める。
     parts.push(format!(
         r#"<path class="dg-line dg-dashed dg-b" d="M{expiry_x} 46V{}"/>"#,
-        139 + ROW
+        LEADERS_TOP + ROW + BAR_TOP
     ));
 
-    let svg =
-        format!("<svg viewBox=\"0 0 324 {}\">\n{}\n</svg>\n", 114 + 2 * ROW, parts.join("\n"));
+    // 幅の 324 は、物差しの左右に `LEFT` ずつの余白をとった長さである。
+    // 最後の段には続く段がないので、下の余白を 4 だけ詰める。
+    let height = LEADERS_TOP + 2 * ROW - 4;
+    let svg = format!("<svg viewBox=\"0 0 324 {height}\">\n{}\n</svg>\n", parts.join("\n"));
     let title = "LeaseDuration、RenewDeadline、RetryPeriod の物差し".to_owned();
     Drawing { title, svg, words }
 }
 
-/// リーダーの 1 段と、それを述べる文。
-fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
+/// 設定の名前が `name` のリーダーの 1 段と、それを述べる文。
+fn leader(name: &str, &Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
     let Timing { lease_duration, renew_deadline, retry_period } = timing;
     let gives_up = timing.give_up_after();
     let stops = gives_up + drain;
     // 帯の下の括弧は、マージンがあればその区間を、なければ 2 つのワーカーが重なる区間を示す。
-    // 描く設定のうち、マージンがあるのは既定値だけなので、段の名前もここで決まる。
-    let (name, colour, [from, to], verdict) = match timing.margin() {
-        Some(margin) => ("既定値", "", [gives_up, lease_duration], format!("マージン {margin} 秒")),
-        None => {
-            let verdict = format!("同時に実行 {} 秒", stops - lease_duration);
-            ("延ばした場合", "dg-harm", [lease_duration, stops], verdict)
-        }
+    let (meaning, colour, span) = match timing.margin() {
+        Some(_) => ("マージン", "", gives_up..lease_duration),
+        None => ("同時に実行", "dg-harm", lease_duration..stops),
     };
+    let verdict = format!("{meaning} {} 秒", span.end - span.start);
 
     // 最初の帯は狭くて文字が入らないので、中央から線を引いて名前を添える。
     let callout_x = x(retry_period).midpoint(LEFT);
-    let left = x(from);
-    let right = x(to);
+    let left = x(span.start);
+    let right = x(span.end);
     // 判定の文字は、括弧の右端の少し内側にそろえる。
     let verdict_x = right - 5;
     let bars = bars(timing, stops);
@@ -94,7 +99,7 @@ fn leader(&Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
 fn bars(timing: Timing, stops: Time) -> String {
     let Timing { renew_deadline, retry_period, .. } = timing;
     let gives_up = timing.give_up_after();
-    let shapes = [
+    [
         bar("dg-frame", 0, retry_period, ""),
         bar("dg-box", retry_period, gives_up, &format!("RenewDeadline {renew_deadline} 秒")),
         bar("dg-frame", gives_up, stops, ""),
@@ -102,8 +107,8 @@ fn bars(timing: Timing, stops: Time) -> String {
             r#"<text class="dg-note" x="{}" y="14">終了処理</text>"#,
             x(gives_up).midpoint(x(stops))
         ),
-    ];
-    shapes.concat()
+    ]
+    .concat()
 }
 
 /// 1 秒ごとの目盛りと、3 秒ごとの数字。
@@ -119,11 +124,11 @@ fn axis() -> String {
     )
 }
 
-/// 時刻 `from` から `to` までの帯。段の上端から測って、y = 21 から 45 までを占める。
+/// 時刻 `from` から `to` までの帯。縦の位置は、段の上端から測る。
 fn bar(class: &str, from: Time, to: Time, label: &str) -> String {
     let left = x(from);
     let right = x(to);
-    let shape = format!(r#"<path class="{class}" d="M{left} 21H{right}v24H{left}z"/>"#);
+    let shape = format!(r#"<path class="{class}" d="M{left} {BAR_TOP}H{right}v24H{left}z"/>"#);
     if label.is_empty() {
         return shape;
     }

@@ -61,7 +61,7 @@ pub struct Scenario {
     pub epoch: Epoch,
     /// A に起こす障害
     pub incident: Incident,
-    /// 障害の始まる時刻。A は時刻 0 に取得する
+    /// 障害の始まる時刻。A が時刻 0 に取得するので、1 以上にする
     pub onset: Time,
 }
 

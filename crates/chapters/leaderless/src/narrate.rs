@@ -45,10 +45,10 @@ impl Narrate for Cluster {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let run = self.replay(actions)?;
         let mut timeline = Timeline::new(title, "", lanes(actions));
-        // 図の 0 番目の手は初めの状態なので、`actions` の手は 1 から数える。
         for node in 0..REPLICAS {
             show_replica(&mut timeline.steps[0], node, &self.start());
         }
+        // 図の 0 番目の手は初めの状態なので、`actions` の手は 1 から数える。
         for (number, transition) in (1..).zip(&run) {
             timeline.steps.push(draw_step(number, transition, actions));
         }
@@ -150,7 +150,7 @@ fn mark(action: Action, events: &[Event]) -> Option<Mark> {
         _ if is_done => "成功".to_owned(),
         _ => return None,
     };
-    Some(Mark { lane: actor(action), label, verdict, clock: None })
+    Some(Mark { lane: actor(action), label, verdict })
 }
 
 /// 起きたことを述べる文。

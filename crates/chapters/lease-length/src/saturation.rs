@@ -46,19 +46,19 @@ pub fn responses(percent: u32, seconds: u32) -> Responses {
 
 /// 1 分間の負荷での、応答時間のグラフ。
 pub(crate) fn curve() -> Drawing {
-    // 縦軸は対数である。
-    let point = |percent: u32, millis| (f64::from(percent), libm::log10(millis));
     let mut means = Vec::new();
     let mut longests = Vec::new();
     let mut notes = Vec::new();
     let mut rows = Vec::new();
     for percent in [50, 60, 70, 80, 90, 95, 100, 105, 110] {
         let Responses { mean, longest } = responses(percent, 60);
-        means.push(point(percent, mean));
-        longests.push(point(percent, longest));
+        // 縦軸は対数である。
+        let point = |millis| (f64::from(percent), libm::log10(millis));
+        means.push(point(mean));
+        longests.push(point(longest));
         // 値を添えるのは、両端と、飽和の手前の点だけにする。
         if matches!(percent, 50 | 90 | 110) {
-            notes.push((format!("{longest:.0} ms"), point(percent, longest)));
+            notes.push((format!("{longest:.0} ms"), point(longest)));
         }
         rows.push([format!("{percent}%"), format!("{mean:.0} ms"), format!("{longest:.0} ms")]);
     }

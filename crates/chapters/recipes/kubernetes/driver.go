@@ -29,6 +29,14 @@ import (
 //   - ほかの値: レシピのまま動く。
 var task struct{ Kubeconfig, Database, Lease, Guard string }
 
+// 指示をまたいで使うもの。
+var (
+	lease   Lease
+	db      *pgxpool.Pool
+	epoch   int64                 // 指示 epoch で得て、read と write で使う
+	renewed = make(chan struct{}) // watcher が、Lease を更新するたびに知らせる
+)
+
 // reply は、1 つの指示への応答である。Value は、在庫かエポックである。
 type reply struct {
 	Value   int64  `json:"value"`
@@ -65,24 +73,11 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// 指示をまたいで使うもの。
-var (
-	lease   Lease
-	db      *pgxpool.Pool
-	epoch   int64                 // 指示 epoch で得て、read と write で使う
-	renewed = make(chan struct{}) // watcher が、Lease を更新するたびに知らせる
-)
-
 // step は、指示を 1 つ実行する。create、delete、get は、運用者への指示である。
 func step(ctx context.Context, verb string, stock int64) (result reply, err error) {
 	switch verb {
 	case "create":
-		// 何度か引き継がれたあとの、空いている Lease を作る。
-		// 回数を 0 より大きくしておくと、Lease を削除したときに巻き戻りが見える。
-		record := resourcelock.LeaderElectionRecord{LeaseDurationSeconds: 1, LeaderTransitions: 3}
-		failure := lease.lock().Create(ctx, record)
-		// 起動したばかりの API サーバーは、まだ作らせない。終了せずに、指示の再送を待つ。
-		result.Refused = failure != nil
+		result = createLease(ctx)
 	case "delete":
 		err = lease.client.Leases("default").Delete(ctx, task.Lease, metav1.DeleteOptions{})
 	case "get":
@@ -100,6 +95,8 @@ func step(ctx context.Context, verb string, stock int64) (result reply, err erro
 		// 次の更新の直後に応答する。テストは、更新の合間を選んでこのプロセスを止める。
 		<-renewed
 		time.Sleep(100 * time.Millisecond) // client-go が応答を読み終えるのを待つ。
+	default:
+		err = errors.New("知らない指示: " + verb)
 	}
 	return result, err
 }
@@ -120,6 +117,18 @@ func writeStock(ctx context.Context, stock int64) error {
 	}
 	_, err := db.Exec(ctx, "UPDATE items SET stock = $1", stock)
 	return err
+}
+
+// createLease は、何度か引き継がれたあとの、空いている Lease を作る。作れなければ、拒否として返す。
+func createLease(ctx context.Context) reply {
+	// 回数を 0 より大きくしておくと、Lease を削除したときに巻き戻りが見える。
+	record := resourcelock.LeaderElectionRecord{LeaseDurationSeconds: 1, LeaderTransitions: 3}
+	err := lease.lock().Create(ctx, record)
+	if err != nil {
+		// 起動したばかりの API サーバーは、まだ作らせない。終了せずに、指示の再送を待つ。
+		log.Print(err)
+	}
+	return reply{Refused: err != nil}
 }
 
 // readLease は、Lease の持ち主と、引き継がれた回数を返す。Lease がなければ、拒否として返す。

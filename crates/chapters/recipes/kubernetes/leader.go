@@ -33,8 +33,12 @@ func NewLease(config *rest.Config, namespace, name string) (Lease, error) {
 	config = rest.CopyConfig(config)
 	config.Timeout = 5 * time.Second // RenewDeadline の間にリトライできる長さ
 	client, err := coordination.NewForConfig(config)
+	if err != nil {
+		return Lease{}, err
+	}
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: name}
-	return Lease{client, meta, os.Getenv("HOSTNAME") + "_" + rand.Text()}, err
+	id := os.Getenv("HOSTNAME") + "_" + rand.Text()
+	return Lease{client, meta, id}, nil
 }
 
 // LeaseLock はスレッドセーフではないので、使う側ごとに作る。
@@ -44,6 +48,7 @@ func (l Lease) lock() *resourcelock.LeaseLock {
 }
 
 // Lead は、取得を待って work を動かす。
+// 戻り値は止まった理由で、work が nil を返したときは context.Canceled になる。
 // Lead から戻ったら、work の終了を待たずにプロセスを終えること。
 func (l Lease) Lead(work func(context.Context) error) error {
 	ctx, stop := context.WithCancelCause(context.Background())
@@ -53,7 +58,10 @@ func (l Lease) Lead(work func(context.Context) error) error {
 		RenewDeadline: 10 * time.Second,
 		RetryPeriod:   2 * time.Second,
 		Callbacks: election.LeaderCallbacks{
-			OnStartedLeading: func(ctx context.Context) { stop(work(ctx)) },
+			OnStartedLeading: func(ctx context.Context) {
+				err := work(ctx)
+				stop(err) // 延長をやめて、RunOrDie から戻る
+			},
 			OnStoppedLeading: func() { stop(ErrNotLeader) },
 		},
 	})
@@ -65,8 +73,11 @@ func (l Lease) Release(ctx context.Context) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		lock := l.lock()
 		record, _, err := lock.Get(ctx)
-		if err != nil || record.HolderIdentity != l.id {
+		if err != nil {
 			return err
+		}
+		if record.HolderIdentity != l.id {
+			return nil
 		}
 		record.HolderIdentity = ""
 		return lock.Update(ctx, *record) // 読んだときの resourceVersion が条件になる
@@ -82,10 +93,13 @@ func (l Lease) NewEpoch(ctx context.Context, db *pgxpool.Pool) (int64, error) {
 		return 0, err
 	}
 	record, _, err := l.lock().Get(ctx)
-	if err == nil && record.HolderIdentity != l.id {
-		err = ErrNotLeader
+	if err != nil {
+		return 0, err
 	}
-	return epoch, err
+	if record.HolderIdentity != l.id {
+		return epoch, ErrNotLeader // この値で書いてはいけない
+	}
+	return epoch, nil
 }
 
 // Read は、エポックの登録と在庫の読み取りを 1 つの文で行う。
@@ -94,7 +108,7 @@ func Read(ctx context.Context, db *pgxpool.Pool,
 	err = db.QueryRow(ctx, `UPDATE items SET token = $1
 		WHERE sku = $2 AND token <= $1 RETURNING stock`, epoch, sku).Scan(&stock)
 	if errors.Is(err, pgx.ErrNoRows) {
-		err = ErrFenced
+		return 0, ErrFenced
 	}
 	return stock, err
 }
@@ -104,8 +118,11 @@ func Write(ctx context.Context, db *pgxpool.Pool,
 	epoch int64, sku string, stock int64) error {
 	tag, err := db.Exec(ctx, `UPDATE items SET stock = $3
 		WHERE sku = $2 AND token = $1`, epoch, sku, stock)
-	if err == nil && tag.RowsAffected() == 0 {
-		err = ErrFenced
+	if err != nil {
+		return err
 	}
-	return err
+	if tag.RowsAffected() == 0 {
+		return ErrFenced
+	}
+	return nil
 }

@@ -67,7 +67,7 @@ impl Library {
             return RunCell::Run("△ 保証なし".to_owned(), self.recorded.timeline(finding));
         }
 
-        // 違反がなければ、時系列のないセルにする。
+        // 違反がなければ、時系列のないセルにする。`Mark` は、重い判定ほど大きい。
         let mark = guarantees.iter().map(|it| card.mark(*it)).max().unwrap_or(Mark::NotTried);
         RunCell::text(Cell { status: mark.status(), ..Cell::new(mark.word()) })
     }

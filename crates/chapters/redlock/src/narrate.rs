@@ -207,7 +207,7 @@ impl Narrator<'_> {
         );
 
         let label = label.to_owned();
-        self.step.marks.push(Mark { lane: client.to_string(), label, verdict, clock: None });
+        self.step.marks.push(Mark { lane: client.to_string(), label, verdict });
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
     }

@@ -41,6 +41,7 @@ impl Node {
         self.wait = self.wait.saturating_sub(seconds);
     }
 
+    /// `recovery` に従って再起動する。`ttl` は、`Recovery::Wait` で待機する長さである。
     pub(crate) fn restart(&mut self, recovery: Recovery, ttl: Time) {
         match recovery {
             Recovery::Forget => self.key = None,
@@ -49,6 +50,7 @@ impl Node {
         }
     }
 
+    /// いまあるキーを書いたクライアント。
     pub(crate) fn holder(self) -> Option<Client> {
         self.key.map(|(client, _)| client)
     }

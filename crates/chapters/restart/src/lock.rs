@@ -24,6 +24,8 @@ impl Lock {
     /// リース期間が `ttl` のロックを、`disk` の記録の続きから始める。
     pub fn new(ttl: Ms, disk: Disk) -> Lock {
         // 記録は、トークンと、それを渡したときのリース期間である。
+        // 時計は起動したときに 0 から始まるので、その期間が、そのまま待ち終える時刻になる。
+        // 長さの違う記録は、別の形で保存する答えが残したものなので、読まない。
         let (last_token, ready) = match disk.records().last() {
             Some(record) if record.len() == 2 => (record[0], record[1]),
             _ => (0, 0),

@@ -7,12 +7,16 @@ use track::{Disk, Handler, Io, Ms, Name, Order, Reply, Request, Token};
 pub(crate) fn two_steps(ttl: Ms, disk: Disk) -> Handler {
     let mut lock = Lock::new(ttl, disk);
     // 期限のない間は、解答に見せる時刻を、取得の時点で止めておく。
-    let mut frozen = None;
+    let mut frozen: Option<Ms> = None;
+    // 止めていた時間の合計。時刻をその分だけ遅らせるので、期限は延長の時点から数えられる。
+    let mut lag = 0;
     Box::new(move |now, request| {
-        let reply = lock.handle(frozen.unwrap_or(now), request);
+        let shown = frozen.unwrap_or(now - lag);
+        lag = now - shown;
+        let reply = lock.handle(shown, request);
         match (request, reply) {
             (Request::Acquire { .. }, Reply::Granted { token, .. }) => {
-                frozen = Some(now);
+                frozen = Some(shown);
                 // 期限がまだないので、残り時間は 0 と答える。
                 return Reply::Granted { token, left: 0 };
             }

@@ -63,7 +63,7 @@ impl App {
         self.call(Call::ReadStock).unwrap_or(STOCK)
     }
 
-    /// 行をロックして、コミット済みの最新の在庫を読む(`SELECT … FOR UPDATE`)。
+    /// 行をロックして、最新の在庫を読む(`SELECT … FOR UPDATE`)。
     pub fn read_stock_for_update(&mut self) -> u64 {
         self.call(Call::ReadStockForUpdate).unwrap_or(STOCK)
     }
@@ -153,12 +153,16 @@ impl World {
                 transaction.has_order = true;
                 reply = Some(QUANTITIES[who]);
             }
-            // ふつうの読み取りには、スナップショットの在庫を返す。
-            Call::ReadStock => reply = Some(*transaction.snapshot.get_or_insert(self.stock)),
+            Call::ReadStock => {
+                // 自分が書いた在庫は、コミットの前でも見える。なければ、スナップショットを読む。
+                let snapshot = *transaction.snapshot.get_or_insert(self.stock);
+                reply = Some(transaction.written.unwrap_or(snapshot));
+            }
             Call::ReadStockForUpdate => {
+                // 自分が書いていなければ、コミット済みの最新の在庫を読む。
+                reply = Some(transaction.written.unwrap_or(self.stock));
                 // トランザクションの外で取った行ロックは、その文の終わりで外れる。
                 self.row_lock = if self.transactions[who].is_some() { Some(who) } else { None };
-                reply = Some(self.stock);
             }
             Call::WriteStock(_) if !transaction.has_order => return self.case.fail(APART),
             Call::WriteStock(stock) => {

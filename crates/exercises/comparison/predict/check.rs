@@ -53,6 +53,7 @@ const HOPEFUL: &str =
 const FEARFUL: &str =
     "どの順序でも予想ほど悪くはならないので、起きないことへの対策に費用をかけてしまう。";
 
+/// 読者の答え。故障ごとの最悪の結末を返し、まだ予想していなければ `None` を返す。
 type Answer = fn(Fault) -> Option<Outcome>;
 
 /// 答えを確かめる。

@@ -154,6 +154,7 @@ impl Store {
     }
 }
 
+/// 読者が書く関数 `publish` の型。
 type Answer = fn(File, &mut Store) -> Result<Outcome, TooManyCalls>;
 
 // 不合格の文。誤った答えを本番で使うと起きることを述べる。

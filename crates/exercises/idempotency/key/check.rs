@@ -63,9 +63,9 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
                 (Attempt { server: "B".into(), token: 2, ..first.clone() }, TAKEN_OVER),
                 (Attempt { yen: 2_700, ..first.clone() }, REPRICED),
             ] {
-                let mut case = case.clone();
-                if send(&mut case, &again)? != given {
-                    return case.fail(harm);
+                let mut resent = case.clone();
+                if send(&mut resent, &again)? != given {
+                    return resent.fail(harm);
                 }
             }
 

@@ -16,6 +16,7 @@ pub struct Row {
     pub stock: u64,
 }
 
+/// 読者の答え。レプリカの応答から、在庫数と、書き戻す行を返す。
 type Answer = fn(&[Row]) -> (u64, Vec<Row>);
 
 /// (トークン, シーケンス番号, 在庫数)。古い順に並ぶ。

@@ -1,5 +1,6 @@
 //! 筋書きをリースの規則で実行し、1 手ごとの結果を予想と比べる。
 
+// 答えで、`Acquire(A)` のように型の名前を省いて書けるようにする。
 pub use Action::*;
 pub use Client::*;
 pub use Outcome::*;

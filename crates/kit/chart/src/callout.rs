@@ -32,7 +32,7 @@ const ADJACENT: i32 = 9;
 const PITCH: i32 = 2;
 
 /// 端を含む長方形。
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(crate) struct Area {
     pub(crate) left: i32,
     pub(crate) top: i32,
@@ -55,7 +55,6 @@ impl Area {
 }
 
 /// 場所の決まったラベル。
-#[derive(Clone, Debug)]
 pub(crate) struct Callout<'a> {
     pub(crate) rows: Vec<&'a str>,
     pub(crate) area: Area,
@@ -119,13 +118,13 @@ impl Sheet {
     /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。
     /// 点のない線では `None`。
     pub(crate) fn name_line<'a>(&mut self, index: usize, name: &'a str) -> Option<Callout<'a>> {
-        let anchors = self.anchors(index)?;
+        let anchors = self.anchors(index);
         self.place(name, &anchors, Some(index))
     }
 
-    /// `index` 番目の線の上の、指してよい点と、その読みにくさ。その線がなければ `None`。
-    fn anchors(&self, index: usize) -> Option<Vec<(Dot, i32)>> {
-        let own = self.lines.get(index)?;
+    /// `index` 番目の線の上の、指してよい点と、その読みにくさ。
+    fn anchors(&self, index: usize) -> Vec<(Dot, i32)> {
+        let own = &self.lines[index];
         let mut anchors = Vec::new();
         // 線の終わりから、およそ `ANCHORS` 個の点を等間隔に選ぶ。
         for (from_end, &dot) in own.iter().rev().enumerate().step_by(own.len() / ANCHORS + 1) {
@@ -144,7 +143,7 @@ impl Sheet {
         if anchors.iter().any(is_alone) {
             anchors.retain(is_alone);
         }
-        Some(anchors)
+        anchors
     }
 
     /// 点 `dot` の説明を置く。
@@ -152,7 +151,7 @@ impl Sheet {
         self.place(words, &[(dot, 0)], None)
     }
 
-    /// `words` を置く。空きがなければ、重なっても最もよい候補を返す。
+    /// `words` を置く。紛らわしくない空きも、引き出せる空きもなければ、重なっても置く。
     ///
     /// `anchors` は、指してよい点と、その読みにくさである。
     /// `line` は名前をつける線の番号で、点の説明では `None` である。

@@ -59,13 +59,11 @@ impl Timeline {
     /// # Errors
     /// ないレーンを指すとき、時刻が戻るときなど。場所を添える。
     pub fn check(&self) -> Result<(), ReadError> {
-        if let Err(reason) = self.check_outline() {
-            return Err(ReadError::Content { place: "全体".to_owned(), reason });
-        }
+        self.check_outline()
+            .map_err(|reason| ReadError::Content { place: "全体".to_owned(), reason })?;
         for (number, step) in self.steps.iter().enumerate() {
-            if let Err(reason) = self.check_step(number, step) {
-                return Err(ReadError::Content { place: format!("手 {number}"), reason });
-            }
+            self.check_step(number, step)
+                .map_err(|reason| ReadError::Content { place: format!("手 {number}"), reason })?;
         }
         Ok(())
     }

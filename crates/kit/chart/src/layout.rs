@@ -55,8 +55,6 @@ pub struct Point {
     pub label: String,
     /// よいか悪いか
     pub verdict: Option<Verdict>,
-    /// レーンの時計
-    pub clock: Option<u64>,
 }
 
 /// レーンからレーンへ渡ったもの。
@@ -236,7 +234,6 @@ impl Layout {
                     step: at,
                     label: state.note.clone(),
                     verdict: None,
-                    clock: None,
                 });
             }
         }
@@ -255,7 +252,6 @@ impl Layout {
                 step: number,
                 label: mark.label.clone(),
                 verdict: mark.verdict,
-                clock: mark.clock,
             });
         }
         for arrow in &step.arrows {

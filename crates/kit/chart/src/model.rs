@@ -148,9 +148,6 @@ pub struct Mark {
     /// よいか悪いか。どちらでもなければ `None`
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verdict: Option<Verdict>,
-    /// このレーンの時計が指す時刻。時系列の時刻と違いうるときだけ
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub clock: Option<u64>,
 }
 
 /// ある手で起きた害か、その手が防いだ害。図の中で赤と緑になるのは、これだけである。
@@ -305,7 +302,7 @@ impl Timeline {
             to_scale: false,
             outcome: String::new(),
             lanes,
-            steps: vec![Step::at(0, "")],
+            steps: vec![Step::default()],
         }
     }
 
@@ -425,7 +422,7 @@ impl Step {
     pub fn mark(&mut self, lane: &str, label: &str) {
         let lane = lane.to_owned();
         let label = label.to_owned();
-        self.marks.push(Mark { lane, label, verdict: None, clock: None });
+        self.marks.push(Mark { lane, label, verdict: None });
     }
 
     /// 事実を書き換える。

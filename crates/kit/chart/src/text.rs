@@ -145,8 +145,7 @@ fn pointer(badge: &Badge, offset: usize) -> String {
 fn cell(lane: &Lane, state: &State, step: &Step) -> String {
     // この手でレーンについた印と、レーンに届いた矢印を、言葉にする。
     let marks = step.marks.iter().filter(|mark| mark.lane == lane.name);
-    let mut words: Vec<String> =
-        marks.map(|it| mark_words(&it.label, it.verdict, it.clock)).collect();
+    let mut words: Vec<String> = marks.map(|it| mark_words(&it.label, it.verdict)).collect();
     let arrows = step.arrows.iter().filter(|arrow| arrow.to == lane.name);
     let arrows = arrows.map(|arrow| arrow_words(&arrow.label, arrow.verdict));
 
@@ -175,11 +174,10 @@ fn cell(lane: &Lane, state: &State, step: &Step) -> String {
     }
 }
 
-/// 印の言葉。判定と、レーンの時計も書く。
-fn mark_words(label: &str, verdict: Option<Verdict>, clock: Option<u64>) -> String {
+/// 印の言葉。判定も書く。
+fn mark_words(label: &str, verdict: Option<Verdict>) -> String {
     let verdict = verdict.map(|verdict| format!(" {}", verdict.word())).unwrap_or_default();
-    let clock = clock.map(|clock| format!(" [{clock}]")).unwrap_or_default();
-    format!("{label}{verdict}{clock}").trim_start().to_owned()
+    format!("{label}{verdict}").trim_start().to_owned()
 }
 
 /// 言葉のない矢印にも、届いてどうなったかを書く。届かなかったことは、いつも書く。
@@ -255,7 +253,7 @@ fn cell_words(layout: &Layout) -> Vec<Vec<Vec<String>>> {
         }
     };
     for point in &layout.points {
-        put(point.lane, point.step, &mark_words(&point.label, point.verdict, point.clock));
+        put(point.lane, point.step, &mark_words(&point.label, point.verdict));
     }
     // 帯には言葉を書かない。名前が行の先頭にある。
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {

@@ -1,6 +1,7 @@
 //! 章が本に載せるものの一覧。
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use chart::{Drawing, ReadError, Table, Timeline};
 use snapshots::{Content, Entry, Kind, Provenance};
@@ -101,6 +102,9 @@ pub enum ChapterError {
         /// 直し方
         remedy: &'static str,
     },
+    /// 先に起きた失敗を、何度でも返せるように共有したもの
+    #[error(transparent)]
+    Shared(Arc<ChapterError>),
 }
 
 impl Chapter {

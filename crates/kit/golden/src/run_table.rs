@@ -7,6 +7,8 @@
 //! 置かなければ、ビルドが表ごとに作るページ(Git の管理外の `book/runs/`)に、番号なしで載る。
 //! セルごとに実行がある表は、`Chapter::with_run_table` に渡すと、図の登録とリンクが済む。
 
+use std::sync::Arc;
+
 use chart::{Cell, Status, Table, Timeline};
 use serde::{Deserialize, Serialize};
 use snapshots::{Provenance, is_cell_run};
@@ -56,38 +58,47 @@ impl Chapter {
         mut self,
         name: &str,
         provenance: Provenance,
-        make: impl Fn() -> Result<RunTable, ChapterError> + 'static,
+        make: impl FnOnce() -> Result<RunTable, ChapterError>,
     ) -> Chapter {
-        let Ok(RunTable { header, rows }) = make() else {
-            // エラーは複製できないので、表を求められたときに `make` をもう一度実行して得る。
-            // `make` は同じように失敗するはずなので、`map` は型を合わせるだけである。
-            let fail = move || make().map(|it| Table { header: it.header, rows: Vec::new() });
-            self.tables.push(TableSource::new(name, provenance, fail));
-            return self;
-        };
+        // 結果は、表を求められるたびに複製して返す。エラーは複製できないので、`Arc` で共有する。
+        let made = make().map_err(Arc::new);
+        let linked = made.map(|table| self.link_table(table, name, provenance));
+        let result = move || linked.clone().map_err(ChapterError::Shared);
+        self.tables.push(TableSource::new(name, provenance, result));
+        self
+    }
 
+    /// 実行のあるセルを、すべて図にリンクした表。`name` は、表の名前である。
+    fn link_table(&mut self, table: RunTable, name: &str, provenance: Provenance) -> Table {
         // リンク先の候補。章にある図から始め、セルのために加えた図も足していく。
         let mut known: Vec<NamedRun> = self.timelines.iter().filter_map(NamedRun::of).collect();
-        let mut table = Table { header, rows: Vec::new() };
+        let mut rows = Vec::new();
         // 名前の番号は、見出しの行と見出しの列を 0 として数える。
-        for (row, cells) in (1..).zip(rows) {
-            let mut texts = Vec::new();
-            for (column, cell) in cells.into_iter().enumerate() {
-                match cell {
-                    RunCell::Text(text) => texts.push(text),
-                    RunCell::Run(text, run) => {
-                        let new = NamedRun { name: format!("{name}_{row}_{column}"), run };
-                        let figure = self.find_or_add(new, provenance, &mut known);
-                        let key = format!("{}::{figure}", self.name);
-                        texts.push(Cell::read(&text).linked(&key).to_string());
-                    }
-                }
-            }
-            table.rows.push(texts);
+        for (row, cells) in (1..).zip(table.rows) {
+            let texts = cells.into_iter().enumerate().map(|(column, cell)| {
+                self.link_cell(cell, format!("{name}_{row}_{column}"), provenance, &mut known)
+            });
+            rows.push(texts.collect());
         }
+        Table { header: table.header, rows }
+    }
 
-        self.tables.push(TableSource::new(name, provenance, move || Ok(table.clone())));
-        self
+    /// セルの文字列。実行があれば、その図にリンクする。図を加えるときは、`name` と名づける。
+    fn link_cell(
+        &mut self,
+        cell: RunCell,
+        name: String,
+        provenance: Provenance,
+        known: &mut Vec<NamedRun>,
+    ) -> String {
+        match cell {
+            RunCell::Text(text) => text,
+            RunCell::Run(text, run) => {
+                let figure = self.find_or_add(NamedRun { name, run }, provenance, known);
+                let key = format!("{}::{figure}", self.name);
+                Cell::read(&text).linked(&key).to_string()
+            }
+        }
     }
 
     /// `new` と同じ実行の図の名前。`known` になければ、`new` を章と `known` に加える。

@@ -210,10 +210,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         }
 
         // 最も遠い状態までの手数は、打ち切らなかった探索でしか分からない。
-        let depth = match self.until {
-            Until::Exhausted => Some(report.depth),
-            Until::AnyBroken | Until::AllBroken(_) => None,
-        };
+        let depth = matches!(self.until, Until::Exhausted).then_some(report.depth);
         let mut record =
             SearchRecord { name, states: report.states, depth, counterexamples, basis: None };
         // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。

@@ -2,7 +2,7 @@
 #![cfg(unix)]
 
 use std::process::Command;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
 
@@ -11,7 +11,7 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// `has_happened` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る。
 fn eventually(what: &str, mut has_happened: impl FnMut() -> bool) -> Result<()> {
-    let begun = std::time::Instant::now();
+    let begun = Instant::now();
     while !has_happened() {
         ensure!(begun.elapsed() < TIMEOUT, "{what}を待ったが、起きない");
         std::thread::sleep(Duration::from_millis(10));
@@ -306,7 +306,9 @@ mod proxy {
         send(&client, "up")?;
         send(&server, "down")?;
         let newcomer = dial(&proxy, 0)?;
-        [&client, &server, &newcomer].into_iter().try_for_each(stays_quiet)?;
+        stays_quiet(&client)?;
+        stays_quiet(&server)?;
+        stays_quiet(&newcomer)?;
         assert!(listener.accept().is_err());
 
         // 通信を戻すと、どれも失われずに届く。
@@ -324,9 +326,11 @@ mod proxy {
         proxy.blackhole();
         leaving_client.shutdown(Shutdown::Both)?;
         leaving_server.shutdown(Shutdown::Both)?;
-        [&server, &client].into_iter().try_for_each(stays_quiet)?;
+        stays_quiet(&server)?;
+        stays_quiet(&client)?;
         proxy.heal();
-        [&server, &client].into_iter().try_for_each(closes)
+        closes(&server)?;
+        closes(&client)
     }
 
     #[test]
@@ -479,15 +483,19 @@ mod proxy {
     }
 
     #[test]
-    fn a_server_may_listen_on_a_unix_socket_and_a_missing_one_closes_the_connection() -> Result<()>
-    {
+    fn a_unix_socket_is_reached_only_once_it_exists() -> Result<()> {
         let directory = tempfile::tempdir()?;
         let path = directory.path().join("socket");
         let proxy = Proxy::open(&[Address::Unix(path.clone())])?;
-        // ソケットは、まだない。
+        // ソケットがまだないので、接続は閉じる。
         closes(&dial(&proxy, 0)?)?;
+
         let listener = UnixListener::bind(path)?;
-        exchange(&dial(&proxy, 0)?, &OwnedFd::from(listener.accept()?.0).into())
+        let client = dial(&proxy, 0)?;
+        let (server, _) = listener.accept()?;
+        // `exchange` は TCP に固有の操作をしないので、Unix ソケットも `TcpStream` として渡せる。
+        let server = TcpStream::from(OwnedFd::from(server));
+        exchange(&client, &server)
     }
 
     #[test]
@@ -502,7 +510,8 @@ mod proxy {
         // ブラックホールの間でも、drop すれば閉じる。
         proxy.blackhole();
         drop(proxy);
-        [&client, &server].into_iter().try_for_each(closes)?;
+        closes(&client)?;
+        closes(&server)?;
         // 接続して確かめると、accept で待つスレッドをテストが起こしてしまう。
         eventually("ポートの解放", || TcpListener::bind(("127.0.0.1", port)).is_ok())
     }

@@ -1,7 +1,7 @@
 //! 記録を、図のデータにする。ロックと在庫のレーンには、外から見た様子だけを描く。
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
-use sim::{Client, Clients, Discrepancy, Ledger, Nodes, RESOURCE, rival_lanes, show_believers};
+use sim::{Client, Discrepancy, Ledger, Nodes, RESOURCE, rival_lanes, show_believers};
 
 use crate::operation::{
     Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, deduction,
@@ -243,7 +243,7 @@ impl Narrator {
     /// 在庫を `left` 個にする書き込みと、その結果を描く。
     /// `committed` は、書き込みのあとで別の接続から見えた在庫である。
     fn wrote(&mut self, by: Client, left: i64, result: WriteResult, committed: i64) {
-        let (is_yes, label, words) = match result {
+        let (is_accepted, label, words) = match result {
             WriteResult::Accepted if committed != left => {
                 (true, "コミット 前", "受理されたが、コミットするまでほかの接続には見えない。")
             }
@@ -252,14 +252,14 @@ impl Narrator {
             WriteResult::Disconnected => (false, "切断", "接続は、もう切られていた。"),
         };
         // 拒否されたワーカーは、もう持ち主でないと知る。
-        if !is_yes {
+        if !is_accepted {
             self.worker(by).believes = false;
         }
         let sent = format!("が、在庫を {left} 個にする書き込みを送った。");
         self.mark(by, &format!("書込 {left}"), &sent);
         self.pen.say(words);
-        self.pen.arrow([&by.to_string(), RESOURCE], is_yes, label);
-        self.judge_write(by, left, is_yes);
+        self.pen.arrow([&by.to_string(), RESOURCE], is_accepted, label);
+        self.judge_write(by, left, is_accepted);
     }
 
     /// 受理された書き込みの害か、拒否が防いだ害の印を置く。
@@ -331,7 +331,7 @@ impl Narrator {
             self.pen.look(&client.to_string(), self.look_of_worker(client));
         }
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
-        show_believers(&mut self.pen, believers.collect::<Clients>());
+        show_believers(&mut self.pen, believers.collect());
 
         self.pen.look(RESOURCE, State::idle(&stock_words(observed)));
         self.pen.fact("値", &observed.stock.to_string());

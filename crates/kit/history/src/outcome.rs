@@ -1,4 +1,4 @@
-//! 履歴の判定。受理された書き込みの数と、最後の在庫だけから決める。
+//! 履歴の判定。書き込みの結果と、最後の在庫だけから決める。
 
 use chart::Status;
 use sim::Client;
@@ -38,7 +38,8 @@ impl Outcome {
             _ if stock != expected => Outcome::Lost,
             (2.., _) | (_, 2..) => Outcome::Twice,
             (_, 0) => Outcome::Stuck,
-            (0, _) if operations.iter().any(is_failed_write) => Outcome::Refused,
+            // 受理は 0 回なので、A が書いていれば、拒否されたか切断されている。
+            (0, _) if operations.iter().any(is_write_by_a) => Outcome::Refused,
             (0, _) => Outcome::TakenOver,
             _ => Outcome::Waited,
         }
@@ -92,10 +93,7 @@ fn accepted(operations: &[Operation], client: Client) -> i64 {
     operations.iter().filter(is_accepted).count() as i64
 }
 
-/// 拒否か切断で、通らなかった書き込みか。
-fn is_failed_write(operation: &Operation) -> bool {
-    matches!(
-        operation.event,
-        Event::Wrote { result: WriteResult::Rejected | WriteResult::Disconnected, .. }
-    )
+/// A の書き込みか。結果は問わない。
+fn is_write_by_a(operation: &Operation) -> bool {
+    matches!(operation.event, Event::Wrote { by: Client::A, .. })
 }

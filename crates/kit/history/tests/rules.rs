@@ -4,11 +4,11 @@
 //! 在庫は 100 個から始まり、A は 3 個、B は 5 個を引く。
 //! A だけが引けば 97 個、B だけなら 95 個、両方なら 92 個が残る。
 
-use chart::{Bar, Kind, Step, Stop};
+use chart::{Bar, Impact, Kind, Step, Stop, Timeline};
+use history::WriteResult::{self, Accepted, Disconnected, Rejected};
 use history::scenario::{self, Driver};
 use history::{
-    Event, Fault, Fence, LockState, Observation, Operation, Outcome, Topology, WriteResult,
-    normalized,
+    Event, Fault, Fence, LockState, Observation, Operation, Outcome, Topology, normalized,
 };
 use sim::Client::{self, A, B};
 use sim::Nodes;
@@ -35,18 +35,18 @@ fn wrote(by: Client, result: WriteResult, stock: i64) -> Operation {
 
 #[test]
 fn every_outcome_is_told_from_the_writes_and_the_last_stock() {
-    use WriteResult::{Accepted, Disconnected, Rejected};
+    use Outcome::*;
     for (operations, outcome) in [
-        (vec![wrote(B, Accepted, 95), wrote(A, Accepted, 97)], Outcome::Lost),
-        (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 95)], Outcome::Lost),
-        (vec![wrote(A, Accepted, 97), wrote(A, Accepted, 94)], Outcome::Twice),
-        (vec![wrote(B, Accepted, 95), wrote(B, Accepted, 90)], Outcome::Twice),
-        (vec![], Outcome::Stuck),
-        (vec![wrote(A, Accepted, 97)], Outcome::Stuck),
-        (vec![wrote(B, Accepted, 95), wrote(A, Rejected, 95)], Outcome::Refused),
-        (vec![wrote(B, Accepted, 95), wrote(A, Disconnected, 95)], Outcome::Refused),
-        (vec![wrote(B, Accepted, 95)], Outcome::TakenOver),
-        (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 92)], Outcome::Waited),
+        (vec![wrote(B, Accepted, 95), wrote(A, Accepted, 97)], Lost),
+        (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 95)], Lost),
+        (vec![wrote(A, Accepted, 97), wrote(A, Accepted, 94)], Twice),
+        (vec![wrote(B, Accepted, 95), wrote(B, Accepted, 90)], Twice),
+        (vec![], Stuck),
+        (vec![wrote(A, Accepted, 97)], Stuck),
+        (vec![wrote(B, Accepted, 95), wrote(A, Rejected, 95)], Refused),
+        (vec![wrote(B, Accepted, 95), wrote(A, Disconnected, 95)], Refused),
+        (vec![wrote(B, Accepted, 95)], TakenOver),
+        (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 92)], Waited),
     ] {
         assert_eq!(Outcome::of(&operations), outcome, "{operations:?}");
     }
@@ -184,40 +184,41 @@ fn a_slow_holder_writes_first_only_if_its_lock_does_not_expire() {
     assert_eq!(commands(true), Ok(format!("B:busy B:wait {work} A:write")));
 }
 
+/// `operations` を、ノードごとのレーンに描いた図。
+fn timeline(operations: &[Operation]) -> Timeline {
+    Topology::Nodes.timeline("履歴", operations)
+}
+
 /// ロックが 2 人に渡っただけなら害だが、資源が古い書き込みを拒否すれば、結末は保護になる。
 #[test]
 fn a_rejection_contains_the_harm_of_two_valid_holders() {
-    let mut operations = vec![acquired(A), acquired(B), wrote(B, WriteResult::Accepted, 95)];
-    let impact = |operations: &[Operation]| Topology::Nodes.timeline("履歴", operations).impact();
-    assert_eq!(impact(&operations), Some(chart::Impact::Harm));
+    let mut operations = vec![acquired(A), acquired(B), wrote(B, Accepted, 95)];
+    assert_eq!(timeline(&operations).impact(), Some(Impact::Harm));
 
-    operations.push(wrote(A, WriteResult::Rejected, 95));
-    assert_eq!(impact(&operations), Some(chart::Impact::Protection));
+    operations.push(wrote(A, Rejected, 95));
+    assert_eq!(timeline(&operations).impact(), Some(Impact::Protection));
 
     // 最後の書き込みを、受理されたものに差し替える。
-    operations[3] = wrote(A, WriteResult::Accepted, 97);
-    assert_eq!(impact(&operations), Some(chart::Impact::Harm));
+    operations[3] = wrote(A, Accepted, 97);
+    assert_eq!(timeline(&operations).impact(), Some(Impact::Harm));
 }
 
 #[test]
 fn the_outcome_mentions_two_holders_only_if_no_update_was_harmed() {
     let outcome = |last| {
-        let operations = [acquired(A), acquired(B), wrote(B, WriteResult::Accepted, 95), last];
-        Topology::Nodes.timeline("履歴", &operations).outcome
+        let operations = [acquired(A), acquired(B), wrote(B, Accepted, 95), last];
+        timeline(&operations).outcome
     };
     assert_eq!(
-        outcome(wrote(A, WriteResult::Rejected, 95)),
+        outcome(wrote(A, Rejected, 95)),
         "持ち主は 2 人になったが、A の書き込みは通らず、B の更新が残った"
     );
-    assert_eq!(
-        outcome(wrote(A, WriteResult::Accepted, 97)),
-        "受理された更新が、上書きされて消えた"
-    );
+    assert_eq!(outcome(wrote(A, Accepted, 97)), "受理された更新が、上書きされて消えた");
 }
 
 /// 図に描かれる、害と保護の言葉。
 fn effects(operations: &[Operation]) -> Vec<String> {
-    let steps = Topology::Nodes.timeline("履歴", operations).steps.into_iter();
+    let steps = timeline(operations).steps.into_iter();
     steps.flat_map(|step| step.effects).map(|effect| effect.label).collect()
 }
 
@@ -231,8 +232,7 @@ fn a_holder_that_has_released_or_expired_is_not_a_second_valid_holder() {
 
 #[test]
 fn a_write_loses_an_update_only_if_it_was_not_taken_from_the_current_stock() {
-    let writes =
-        |left| [wrote(A, WriteResult::Accepted, 97), wrote(B, WriteResult::Accepted, left)];
+    let writes = |left| [wrote(A, Accepted, 97), wrote(B, Accepted, left)];
     // B が、A の残した 97 個から引けば 92 個に、古い 100 個から引けば 95 個になる。
     assert_eq!(effects(&writes(92)), [""; 0]);
     assert_eq!(effects(&writes(95)), ["更新の消失"]);
@@ -241,10 +241,7 @@ fn a_write_loses_an_update_only_if_it_was_not_taken_from_the_current_stock() {
 /// `event` のあとに、ノードが `lock_states`、行が `fence` と見えた手。
 fn drawn(event: Event, lock_states: &[LockState], fence: Option<Fence>) -> Step {
     let observed = Observation { lock_states: lock_states.to_vec(), stock: 100, fence };
-    Topology::Nodes
-        .timeline("履歴", &[Operation { observed, ..operation(event, 100) }])
-        .steps
-        .remove(0)
+    timeline(&[Operation { observed, ..operation(event, 100) }]).steps.remove(0)
 }
 
 #[test]
@@ -290,11 +287,8 @@ fn the_lanes_of_a_pool_are_its_connections() {
 
 #[test]
 fn only_a_history_of_real_software_is_drawn_to_scale() {
-    let is_to_scale = |software: &str| {
-        Topology::Nodes
-            .timeline("履歴", &[operation(Event::Ready(software.to_owned()), 100)])
-            .to_scale
-    };
+    let is_to_scale =
+        |software: &str| timeline(&[operation(Event::Ready(software.to_owned()), 100)]).to_scale;
     assert_eq!(["Redis 7.0.15", ""].map(is_to_scale), [true, false]);
 }
 
@@ -321,7 +315,7 @@ fn a_believer_holds_the_lock_only_while_enough_nodes_keep_its_key() {
 fn an_accepted_write_that_others_cannot_see_yet_is_drawn_as_uncommitted() {
     // 別の接続から見える在庫は、100 個である。
     let label = |left| {
-        let event = Event::Wrote { by: A, left, result: WriteResult::Accepted };
+        let event = Event::Wrote { by: A, left, result: Accepted };
         drawn(event, &[], None).arrows.remove(0).label
     };
     assert_eq!([97, 100].map(label), ["コミット 前", "受理"]);

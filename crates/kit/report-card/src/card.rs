@@ -209,6 +209,8 @@ impl Card {
     }
 
     /// `guarantee` の行の判定。
+    ///
+    /// 何も見ないまま決まらなかった実行はすべての保証を疑うので、疑いより先に、試せたかを調べる。
     #[must_use]
     pub fn mark(&self, guarantee: Guarantee) -> Mark {
         if self.broken.contains(&guarantee) {

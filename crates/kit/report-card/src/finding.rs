@@ -63,61 +63,121 @@ impl Guarantee {
     }
 }
 
-/// 1 行に 1 つずつ並べた「名前、保証、短い言葉、起きたことを述べる文」から、
-/// [`Problem`] を定義する。
-macro_rules! problems {
-    ($($variant:ident $guarantee:ident $label:literal $sentence:literal,)*) => {
-        /// 保証の破れ方。
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-        #[serde(rename_all = "snake_case")]
-        pub enum Problem {
-            $(#[doc = $label] $variant,)*
-        }
-
-        impl Problem {
-            /// 破れた保証。
-            #[must_use]
-            pub fn guarantee(self) -> Guarantee {
-                match self { $(Problem::$variant => $guarantee,)* }
-            }
-
-            /// 図と表に書く、短い言葉。
-            #[must_use]
-            pub fn label(self) -> &'static str {
-                match self { $(Problem::$variant => $label,)* }
-            }
-
-            /// 起きたこと。`@` はクライアントである。
-            fn words(self) -> &'static str {
-                match self { $(Problem::$variant => $sentence,)* }
-            }
-        }
-    };
+/// 保証の破れ方。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Problem {
+    /// 有効な持ち主がいるのに、取得が成功した
+    Overlap,
+    /// 持ち主のロックが別の操作で消え、次の取得が成功した
+    Robbed,
+    /// ほかのクライアントの解放で、ロックが消えた
+    Erased,
+    /// ロックがほかに渡ったあとで、再入が成功した
+    Reentered,
+    /// ロックがほかに渡ったあとで、延長が成功した
+    Revived,
+    /// 持ち主の期限より前に、ロックが空いた
+    Early,
+    /// 延長が止まり、持ち主の知らないうちにロックが空いた
+    Unrenewed,
+    /// 故障がないのに、ロックを失った
+    Dropped,
+    /// トークンが、前の取得のものより大きくない
+    TokenOrder,
+    /// 失効した取得のトークンが、今の持ち主のものより大きい
+    LateToken,
+    /// 受理された書き込みが消えた
+    LostUpdate,
+    /// 故障がないのに、持ち主の読み書きが失敗した
+    Refused,
+    /// ロックがほかに渡ったあとも、持っていると答えた
+    StillSure,
+    /// 失ったという通知が、次の取得より遅れた
+    ToldLate,
+    /// ロックがほかに渡っても、通知がなかった
+    Untold,
+    /// 誰も持っていないはずのロックを、取得できなかった
+    NeverFree,
+    /// 解放されたロックを、すぐには取得できなかった
+    Unreleased,
+    /// 故障がなくなっても、操作が戻らなかった
+    Hang,
+    /// 故障も失効もないのに、クライアントが終了した
+    Died,
+    /// ロックが空いても、待機が続いた
+    Unwoken,
+    /// 待機が、指定した時間よりずっと早く失敗した
+    Impatient,
+    /// 待機が、指定した時間を大きく過ぎても戻らなかった
+    Overstay,
 }
 
-problems! {
-    Overlap Exclusion "持ち主が 2 人" "有効な持ち主がいるのに、@ の取得も成功した",
-    Robbed Exclusion "持ち主が 2 人" "持ち主のロックが別の操作で消え、@ の取得も成功した",
-    Erased Exclusion "ロックが消える" "ほかのクライアントの解放で、@ のロックが消えた",
-    Reentered Exclusion "失って再入" "ロックがほかに渡ったあとで、@ の再入が成功した",
-    Revived Exclusion "失って延長" "ロックがほかに渡ったのに、@ の延長が成功した",
-    Early Term "早く空く" "持ち主の期限より前に、@ の取得が成功した",
-    Unrenewed Term "延長が止まる" "持ち主が何も知らされないうちにロックが空き、@ の取得が成功した",
-    Dropped Term "故障なく失う" "故障がないのに、@ がロックを失った",
-    TokenOrder Tokens "トークン逆転" "@ のトークンが、前の取得のものより大きくない",
-    LateToken Tokens "トークン逆転" "失効した @ のトークンが、今の持ち主のものより大きい",
-    LostUpdate Resource "更新の消失" "受理された書き込みが、別の書き込みで消えた",
-    Refused Resource "持ち主を拒否" "故障がないのに、持ち主の @ の読み書きが失敗した",
-    StillSure Notice "気づかない" "ロックがほかに渡ったあとも、@ は持っていると答えた",
-    ToldLate Notice "通知が遅い" "@ の lost が、次の持ち主の取得より遅れた",
-    Untold Notice "通知がない" "ロックがほかに渡っても、@ は lost を書かなかった",
-    NeverFree Recovery "空かない" "誰も持っていないはずのロックを、@ は上限まで試しても取得できなかった",
-    Unreleased Recovery "解放が効かない" "解放されたロックを、@ はすぐには取得できなかった",
-    Hang Recovery "戻らない" "故障がなくなっても、@ の操作が戻らなかった",
-    Died Recovery "異常終了" "故障も失効もないのに、@ が終了した",
-    Unwoken Waiting "起きない" "ロックが空いても、待っている @ は取得しなかった",
-    Impatient Waiting "待たない" "@ の待機が、wait_ms の半分より前に失敗した",
-    Overstay Waiting "待ちすぎる" "@ の待機が、wait_ms を大きく過ぎても戻らなかった",
+impl Problem {
+    /// 破れた保証。
+    #[must_use]
+    pub fn guarantee(self) -> Guarantee {
+        let (guarantee, ..) = self.description();
+        guarantee
+    }
+
+    /// 図と表に書く、短い言葉。
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        let (_, label, _) = self.description();
+        label
+    }
+
+    /// 破れた保証、短い言葉、起きたことを述べる文の組。文の中の `@` は、クライアントである。
+    fn description(self) -> (Guarantee, &'static str, &'static str) {
+        use Problem::*;
+        match self {
+            Overlap => (Exclusion, "持ち主が 2 人", "有効な持ち主がいるのに、@ の取得も成功した"),
+            Robbed => {
+                (Exclusion, "持ち主が 2 人", "持ち主のロックが別の操作で消え、@ の取得も成功した")
+            }
+            Erased => {
+                (Exclusion, "ロックが消える", "ほかのクライアントの解放で、@ のロックが消えた")
+            }
+            Reentered => {
+                (Exclusion, "失って再入", "ロックがほかに渡ったあとで、@ の再入が成功した")
+            }
+            Revived => (Exclusion, "失って延長", "ロックがほかに渡ったのに、@ の延長が成功した"),
+            Early => (Term, "早く空く", "持ち主の期限より前に、@ の取得が成功した"),
+            Unrenewed => (
+                Term,
+                "延長が止まる",
+                "持ち主が何も知らされないうちにロックが空き、@ の取得が成功した",
+            ),
+            Dropped => (Term, "故障なく失う", "故障がないのに、@ がロックを失った"),
+            TokenOrder => (Tokens, "トークン逆転", "@ のトークンが、前の取得のものより大きくない"),
+            LateToken => {
+                (Tokens, "トークン逆転", "失効した @ のトークンが、今の持ち主のものより大きい")
+            }
+            LostUpdate => (Resource, "更新の消失", "受理された書き込みが、別の書き込みで消えた"),
+            Refused => {
+                (Resource, "持ち主を拒否", "故障がないのに、持ち主の @ の読み書きが失敗した")
+            }
+            StillSure => {
+                (Notice, "気づかない", "ロックがほかに渡ったあとも、@ は持っていると答えた")
+            }
+            ToldLate => (Notice, "通知が遅い", "@ の lost が、次の持ち主の取得より遅れた"),
+            Untold => (Notice, "通知がない", "ロックがほかに渡っても、@ は lost を書かなかった"),
+            NeverFree => (
+                Recovery,
+                "空かない",
+                "誰も持っていないはずのロックを、@ は上限まで試しても取得できなかった",
+            ),
+            Unreleased => {
+                (Recovery, "解放が効かない", "解放されたロックを、@ はすぐには取得できなかった")
+            }
+            Hang => (Recovery, "戻らない", "故障がなくなっても、@ の操作が戻らなかった"),
+            Died => (Recovery, "異常終了", "故障も失効もないのに、@ が終了した"),
+            Unwoken => (Waiting, "起きない", "ロックが空いても、待っている @ は取得しなかった"),
+            Impatient => (Waiting, "待たない", "@ の待機が、wait_ms の半分より前に失敗した"),
+            Overstay => (Waiting, "待ちすぎる", "@ の待機が、wait_ms を大きく過ぎても戻らなかった"),
+        }
+    }
 }
 
 /// 1 回の実行で見つけた違反。
@@ -160,6 +220,7 @@ impl Finding {
     /// 起きたこと。句点はつけない。
     #[must_use]
     pub fn sentence(&self) -> String {
-        self.problem.words().replace('@', &self.client.to_string())
+        let (.., template) = self.problem.description();
+        template.replace('@', &self.client.to_string())
     }
 }

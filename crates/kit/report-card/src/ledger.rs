@@ -99,12 +99,13 @@ impl Attempts {
                 outcome.undecided += 1;
                 outcome.reason = format!("{case}: {reason}");
                 // 何も見ないまま決まらなかったなら、どの保証も疑わしい。
-                let Some(seen) = self.seen.first() else {
+                let Some(first) = self.seen.first() else {
                     outcome.doubted.extend(Guarantee::ALL);
                     return;
                 };
-                outcome.reason += &format!("({})", seen.sentence());
-                outcome.doubted.insert(seen.problem.guarantee());
+                outcome.reason += &format!("({})", first.sentence());
+                // 理由に添えるのは最初の違反だけだが、見た違反の保証は、どれも疑わしい。
+                outcome.doubted.extend(self.seen.iter().map(|it| it.problem.guarantee()));
             }
         }
     }

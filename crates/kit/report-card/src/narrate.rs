@@ -56,6 +56,7 @@ impl Finding {
 
 /// 図の 1 手。履歴の行の、始まりか終わりである。
 struct Moment<'a> {
+    /// 履歴の時刻。単位はマイクロ秒
     at: u64,
     row: &'a Operation,
     is_start: bool,
@@ -103,8 +104,8 @@ struct Narrator {
     stops: BTreeMap<Client, Stop>,
     /// 操作を呼び出した時刻ごとの、それを描いた手の番号
     sent: BTreeMap<u64, usize>,
-    /// クライアントごとの、最後にリクエストを捕まえた手の番号
-    trapped: BTreeMap<Client, usize>,
+    /// クライアントとノードの組ごとの、最後にリクエストを捕まえた手の番号
+    trapped: BTreeMap<(Client, Option<usize>), usize>,
 }
 
 impl Narrator {
@@ -154,15 +155,11 @@ impl Narrator {
                 self.answer(client, op, reply, self.sent.get(&row.called).copied());
             }
             Event::Request { client, op, .. } => self.send(client, op, row),
-            Event::Fault { client, fault, node, ref request } => {
-                // ノードは、文の中では 1 から数える。ノードを選ばない故障には、何も添えない。
-                let place = node.map(|it| format!("(ノード {})", it + 1)).unwrap_or_default();
-                match client {
-                    Some(client) if is_start => self.injure(client, fault, request, &place),
-                    Some(client) => self.heal(client, fault, request, &place),
-                    None => self.fail_server(fault, &place),
-                }
-            }
+            Event::Fault { client, fault, node, ref request } => match client {
+                Some(client) if is_start => self.injure(client, fault, request, node),
+                Some(client) => self.heal(client, fault, request, node),
+                None => self.fail_server(fault, &node_note(node)),
+            },
             Event::Lost { client } => {
                 self.believers.remove(client);
                 self.mark(client, "通知", "のライブラリが、ロックを失ったと知らせた。");
@@ -206,8 +203,9 @@ impl Narrator {
 
         // 途中で捕まえられた操作の矢印は、捕まえたリクエストのほうに描く。
         // エラーになった操作は、届いたかどうかが分からないので、矢印を引かない。
-        let was_trapped =
-            sent.zip(self.trapped.get(&client)).is_some_and(|(sent, trapped)| sent < *trapped);
+        let was_trapped = self.trapped.iter().any(|(&(owner, _), &trapped)| {
+            owner == client && sent.is_some_and(|sent| sent < trapped)
+        });
         if reply.r != Unknown && !was_trapped {
             // 呼び出しを描いていなければ、いまの手の中で引く。
             let sent = sent.unwrap_or(self.pen.number());
@@ -222,11 +220,12 @@ impl Narrator {
     }
 
     /// クライアントの故障の始まり。
-    /// `request` は捕まえたリクエストで、なければ空である。`place` は、ノードを示す添え書きである。
-    fn injure(&mut self, client: Client, fault: Fault, request: &str, place: &str) {
+    /// `request` は捕まえたリクエストで、なければ空である。`node` は、故障を起こしたノードである。
+    fn injure(&mut self, client: Client, fault: Fault, request: &str, node: Option<usize>) {
+        let place = node_note(node);
         let command = command_name(request);
         if !request.is_empty() {
-            self.trapped.insert(client, self.pen.number());
+            self.trapped.insert((client, node), self.pen.number());
         }
 
         // 印と文。`command` が空のときに残る空白は、`trim` で除く。
@@ -263,7 +262,8 @@ impl Narrator {
     }
 
     /// クライアントの故障の終わり。引数は、[`Narrator::injure`] と同じである。
-    fn heal(&mut self, client: Client, fault: Fault, request: &str, place: &str) {
+    fn heal(&mut self, client: Client, fault: Fault, request: &str, node: Option<usize>) {
+        let place = node_note(node);
         match fault {
             Pause => {
                 self.stops.remove(&client);
@@ -271,7 +271,7 @@ impl Narrator {
             }
             HoldRequest | Strand => {
                 // 矢印は、捕まえた手から引く。控えがなければ、いまの手の中で引く。
-                let sent = self.trapped.get(&client).copied().unwrap_or(self.pen.number());
+                let sent = self.trapped.get(&(client, node)).copied().unwrap_or(self.pen.number());
                 let label = format!("{} 到着", command_name(request));
                 self.pen.say(&format!(
                     "{client} の止めてあったリクエスト{place}を、サーバーに届けた。"
@@ -297,6 +297,11 @@ impl Narrator {
         };
         self.pen.mark(SERVER, label, &format!("サーバー{place}を SIGKILL で落とし、{words}。"));
     }
+}
+
+/// 文に添える、1 から数えたノードの番号。ノードを選ばない故障では空である。
+fn node_note(node: Option<usize>) -> String {
+    node.map(|it| format!("(ノード {})", it + 1)).unwrap_or_default()
 }
 
 /// `DEL` や `COMMIT` のような、リクエストの最初の語。

@@ -223,6 +223,7 @@ fn text<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
 }
 
 /// 数か文字列で書かれたトークンを、10 進数の数字の列として読む。
+/// 64 ビットに収まらないトークンは、文字列で書かれたときだけ読める。
 fn token<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     let digits = text(from)?;
     if !digits.bytes().all(|it| it.is_ascii_digit()) {

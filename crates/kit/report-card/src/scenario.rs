@@ -3,11 +3,13 @@
 use serde::{Deserialize, Serialize};
 
 /// 1 行に 1 つずつ並べた「型の中の名前、`--scenario` に書く名前、説明」から、
-/// [`Scenario`] を定義する。
+/// [`Scenario`] を定義する。既定の筋書きには、`#[default]` をつける。
 macro_rules! scenarios {
     ($($(#[$default:meta])? $variant:ident $name:literal $title:literal,)*) => {
         /// 故障を起こす場面。単純なものから順に並ぶ。
-        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        #[derive(
+            Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize,
+        )]
         pub enum Scenario {
             $(#[doc = $title] #[serde(rename = $name)] $(#[$default])? $variant,)*
         }

@@ -11,6 +11,8 @@ use report_card::protocol::{Answer, Op, Reply};
 use report_card::{Card, Client, Ending, Event, Guarantee, Ledger, Run, Scenario, Subject, judge};
 use serde_json::{from_value, json};
 
+use Stage::*;
+
 /// TTL が 1000 ミリ秒のロックの履歴を読む。`terms` は、`kind` と `can` を空白で区切ったものである。
 ///
 /// 1 行は `時刻 誰 何 結果 数` で、`;` で区切る。時刻はミリ秒で、`始まり-終わり` とも書ける。
@@ -32,6 +34,10 @@ fn parse_run(terms: &str, history: &str) -> Run {
 /// 履歴の 1 行のうち、`誰 何 結果 数` の部分を読む。結果の `none` は、応答がないことを表す。
 fn event(words: &[&str]) -> Event {
     let client = from_value(json!(words[0])).unwrap();
+    // 「何」は、故障の名前として読めれば故障である。
+    if let Ok(fault) = from_value(json!(words[1])) {
+        return Event::Fault { client: Some(client), fault, node: None, request: String::new() };
+    }
     let number = words.get(3).map(|it| it.parse().unwrap());
     let op = match words[1] {
         "try" => Op::Acquire { wait_ms: 0 },
@@ -39,18 +45,8 @@ fn event(words: &[&str]) -> Event {
         "write" => Op::Write { value: number.unwrap() },
         "lost" => return Event::Lost { client },
         "exit" => return Event::Exited { client, output: String::new() },
-        // 残りは、故障の名前か、引数のない操作の名前である。
-        name => match from_value(json!(name)) {
-            Ok(fault) => {
-                return Event::Fault {
-                    client: Some(client),
-                    fault,
-                    node: None,
-                    request: String::new(),
-                };
-            }
-            Err(_) => from_value(json!({ "op": name })).unwrap(),
-        },
+        // 残りは、引数のない操作の名前である。
+        name => from_value(json!({ "op": name })).unwrap(),
     };
     // 数は、トークンと読んだ値の両方に入れる。判定は、操作に合うほうだけを見る。
     let token = number.map(|it: i64| it.to_string()).unwrap_or_default();
@@ -219,6 +215,8 @@ fn a_lock_that_nobody_holds_can_be_had_in_time() {
     let erred = |until| format!("0 A kill; 1000-{until} B try unknown; {}", refused(1400, 4200));
     finds("auto", &erred(1010), &[NeverFree]);
     finds("auto", &erred(1300), &[]);
+    // あとのエラーは、それまで空かなかったことの理由にならない。
+    finds("auto", &(erred(1010) + "; 4300-4600 B try unknown; 4700 B try no"), &[NeverFree]);
 
     // 解放のあとは、TTL の半分のうちに空く。ほかに取得を試みたクライアントがいれば、
     // 解放のせいとは言い切れない。
@@ -363,19 +361,23 @@ fn each_cause_is_told_once() {
     insta::assert_snapshot!(card(&histories.repeat(3)).text());
 }
 
-// クライアントが、この順に繰り返す段階。取得も解放も、呼び出し、サーバーでの実行、応答からなる。
-const CALL_ACQUIRE: usize = 0;
-const RUN_ACQUIRE: usize = 1;
-const HEAR_ACQUIRE: usize = 2;
-const CALL_RELEASE: usize = 3;
-const RUN_RELEASE: usize = 4;
-const HEAR_RELEASE: usize = 5;
+/// クライアントが、この順に繰り返す段階。取得も解放も、呼び出し、サーバーでの実行、応答からなる。
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Stage {
+    #[default]
+    CallAcquire,
+    RunAcquire,
+    HearAcquire,
+    CallRelease,
+    RunRelease,
+    HearRelease,
+}
 
 /// [`simulate`] の中の、1 つのクライアントの進み具合。
 #[derive(Clone, Copy, Default)]
 struct Progress {
     /// 次の段階
-    stage: usize,
+    stage: Stage,
     /// 次の段階に進める時刻
     due: u64,
     /// 今の操作を呼び出した時刻
@@ -386,8 +388,8 @@ struct Progress {
 
 /// 正しいロックを、3 つのクライアントが `ops` で取得しては解放する履歴。
 ///
-/// `pause` は、クライアントの番号と段階から、その段階のあとの間隔(ミリ秒)を返す。
-fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> String {
+/// `pause` は、クライアントの番号と段階から、その段階に進むまでの間隔(ミリ秒)を返す。
+fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, Stage) -> u64) -> String {
     let mut lines = Vec::new();
     // サーバーの状態。ロックの空く時刻と、最後に発行したトークン
     let mut expiry = 0;
@@ -396,37 +398,55 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
     // 時刻を 10 ミリ秒ずつ、どの操作も終わる 30 秒まで進める。
     for now in (0..30_000).step_by(10) {
         for (index, Progress { stage, due, called, token }) in clients.iter_mut().enumerate() {
+            if now < *due {
+                continue;
+            }
             let name = Client::ALL[index];
             let op = ops[index];
-            match *stage {
-                _ if now < *due => continue,
+            // 今の段階を実行して、次の段階を決める。
+            *stage = match *stage {
                 // 途中の操作を残さないように、6 秒を過ぎたら呼ばない。
-                CALL_ACQUIRE if now > 6000 => continue,
-                CALL_ACQUIRE => (*called, *token) = (now, 0),
+                CallAcquire if now > 6000 => continue,
+                CallAcquire => {
+                    *called = now;
+                    *token = 0;
+                    RunAcquire
+                }
                 // 空いていれば与える。待つ取得は、8 秒までここに留まる。
-                RUN_ACQUIRE if expiry <= now => {
+                RunAcquire if expiry <= now => {
                     newest += 1;
                     *token = newest;
                     expiry = if kind == "lease" { now + 1000 } else { u64::MAX };
+                    HearAcquire
                 }
-                RUN_ACQUIRE if op == "wait" && now < *called + 8000 => continue,
-                // トークンが 0 なら拒否で、解放の段階は飛ばす。
-                HEAR_ACQUIRE if *token == 0 => {
+                RunAcquire if op == "wait" && now < *called + 8000 => continue,
+                RunAcquire => HearAcquire,
+                // トークンが 0 なら拒否なので、解放せずに取得からやり直す。
+                HearAcquire if *token == 0 => {
                     lines.push(format!("{called}-{now} {name} {op} no"));
-                    *stage = HEAR_RELEASE;
+                    CallAcquire
                 }
-                HEAR_ACQUIRE => lines.push(format!("{called}-{now} {name} {op} yes {token}")),
-                CALL_RELEASE => *called = now,
-                // 持ち主の解放だけが、ロックを空ける。
-                RUN_RELEASE if *token == newest => expiry = 0,
-                HEAR_RELEASE => lines.push(format!("{called}-{now} {name} release yes")),
-                // 拒否される取得と、持ち主でない解放は、サーバーの状態を変えない。
-                _ => {}
-            }
-
-            // 間隔を空けて、6 つの段階の次へ進む。最後の段階の次は、最初に戻る。
+                HearAcquire => {
+                    lines.push(format!("{called}-{now} {name} {op} yes {token}"));
+                    CallRelease
+                }
+                CallRelease => {
+                    *called = now;
+                    RunRelease
+                }
+                RunRelease => {
+                    // 持ち主の解放だけが、ロックを空ける。
+                    if *token == newest {
+                        expiry = 0;
+                    }
+                    HearRelease
+                }
+                HearRelease => {
+                    lines.push(format!("{called}-{now} {name} release yes"));
+                    CallAcquire
+                }
+            };
             *due = now + pause(index, *stage);
-            *stage = (*stage + 1) % 6;
         }
     }
     lines.join(";")
@@ -436,13 +456,18 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, usize) -> u64) -> 
 fn passes_with_any_delay(kind: &str, ops: [&str; 3], hold: u64) {
     // 遅らせるクライアントの番号の範囲。1 つずつ遅らせたあと、全員を遅らせる。
     for slow_clients in [0..1, 1..2, 2..3, 0..3] {
-        for slow_stage in CALL_ACQUIRE..=HEAR_RELEASE {
+        for slow in [CallAcquire, RunAcquire, HearAcquire, CallRelease, RunRelease, HearRelease] {
             // 遅れは、TTL の前後から選ぶ。
             for delay in [50, 700, 2500] {
-                let pause = |client: usize, stage: usize| {
-                    let is_slow = slow_clients.contains(&client) && stage == slow_stage;
-                    // 取得のあとは `hold` だけ持ち続け、解放のあとは 300 ミリ秒休む。
-                    [0, 0, hold, 0, 0, 300][stage] + if is_slow { delay } else { 0 }
+                let pause = |client: usize, stage| {
+                    // 解放の前には `hold` だけ持ち続け、次の取得の前には 300 ミリ秒休む。
+                    let usual = match stage {
+                        CallRelease => hold,
+                        CallAcquire => 300,
+                        _ => 0,
+                    };
+                    let is_slow = slow_clients.contains(&client) && stage == slow;
+                    if is_slow { usual + delay } else { usual }
                 };
                 finds(kind, &simulate(kind, ops, pause), &[]);
             }

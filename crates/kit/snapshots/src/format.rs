@@ -1,5 +1,6 @@
 //! 図と表を、スナップショットの文字列にし、読み戻す。
 
+use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
@@ -157,8 +158,8 @@ pub fn records(items: &[(Entry, Content)]) -> Result<Vec<(String, String)>, Erro
 
     // 一覧は、最後に置く。
     let entries: Vec<_> = items.iter().map(|(entry, _)| entry).collect();
-    let index = lines(&entries).map_err(explain);
-    let index = index.map_err(|reason| Error::Unpinnable { name: INDEX.to_owned(), reason })?;
+    let index = lines(&entries)
+        .map_err(|error| Error::Unpinnable { name: INDEX.to_owned(), reason: explain(error) })?;
     Ok([readable, raw, vec![(INDEX.to_owned(), index)]].concat())
 }
 
@@ -201,7 +202,7 @@ impl Pinned {
     #[must_use]
     pub fn paths(&self) -> Vec<PathBuf> {
         // まだ一度も固定していない章には、ディレクトリがない。読めないものは、ないものとして扱う。
-        let files = std::fs::read_dir(&self.dir).into_iter().flatten().flatten();
+        let files = fs::read_dir(&self.dir).into_iter().flatten().flatten();
         let is_snapshot = |path: &PathBuf| path.extension().is_some_and(|it| it == "snap");
         let mut paths: Vec<PathBuf> = files.map(|file| file.path()).filter(is_snapshot).collect();
         paths.sort();
@@ -234,7 +235,7 @@ impl Pinned {
 /// # Errors
 /// あるのに読めないとき。
 pub fn read(path: &Path) -> Result<Option<String>, Error> {
-    let text = match std::fs::read_to_string(path) {
+    let text = match fs::read_to_string(path) {
         Ok(text) => text.replace("\r\n", "\n"),
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(Error::Io(path.to_owned(), error)),
@@ -278,10 +279,10 @@ mod tests {
         assert_eq!(pinned.index().unwrap(), []);
 
         // insta と同じヘッダーをつけ、改行は CRLF にして保存する。
-        std::fs::create_dir_all(&pinned.dir).unwrap();
+        fs::create_dir_all(&pinned.dir).unwrap();
         for (name, text) in records(&chapter()).unwrap() {
             let snapshot = format!("---\nsource: a\n---\n{text}").replace('\n', "\r\n");
-            std::fs::write(pinned.path(&name), snapshot).unwrap();
+            fs::write(pinned.path(&name), snapshot).unwrap();
         }
 
         let with_content = |entry: Entry| (entry.clone(), pinned.content(&entry).unwrap());
@@ -294,14 +295,14 @@ mod tests {
     fn a_missing_or_malformed_snapshot_is_an_error() {
         let dir = tempfile::tempdir().unwrap();
         let pinned = Pinned::of(dir.path());
-        std::fs::create_dir_all(&pinned.dir).unwrap();
+        fs::create_dir_all(&pinned.dir).unwrap();
 
         // 章の 2 番目の項目は、表 `ways` である。まだ保存していない。
         let (table, _) = &chapter()[1];
         assert!(matches!(pinned.content(table), Err(Error::Missing(_))));
 
         // JSON としては読めるが、見出しの行がない。
-        std::fs::write(pinned.path("ways.cells"), "[]").unwrap();
+        fs::write(pinned.path("ways.cells"), "[]").unwrap();
         assert!(matches!(pinned.content(table), Err(Error::Malformed(..))));
     }
 

@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::fs::{self, File, TryLockError};
 use std::hash::{BuildHasher as _, RandomState};
-use std::io::{self, BufReader, Read as _, Write as _};
+use std::io::{self, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::ExitCode;
@@ -116,7 +116,9 @@ fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<Pending>> {
 
 /// `path` の記録のファイルと、その中身。なければ作る。
 fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
-    let mut file = File::options().read(true).append(true).create(true).open(path)?;
+    // 追記のモードで開くと、Windows では切り詰められない。
+    let mut file =
+        File::options().read(true).write(true).create(true).truncate(false).open(path)?;
     // 同じ記録を 2 つのサーバーが使うと、同じトークンを 2 回渡す。落ちれば、OS がこのロックを外す。
     file.try_lock().map_err(|error| match error {
         TryLockError::WouldBlock => "同じサーバーがもう動いている。先に止める。".to_owned(),
@@ -128,6 +130,7 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
     // 改行のない最後の行は、書いている途中で落ちた跡である。
     text.truncate(text.rfind('\n').map_or(0, |end| end + 1));
     file.set_len(text.len() as u64)?;
+    file.seek(SeekFrom::End(0))?;
 
     // 前のプロセスが fsync の前に落ちていても、これから読ませる記録は、もう消えないようにする。
     file.sync_all()?;

@@ -37,11 +37,11 @@ pub struct Counted {
 
 /// stateright の見る状態。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Watched<S, W> {
+pub struct Watched<State, Memory> {
     /// モデルの状態
-    pub state: S,
+    pub state: State,
     /// モニターの覚えていること
-    pub memory: W,
+    pub memory: Memory,
     /// ここへ来た手が、性質を破ったか
     pub broken: bool,
 }

@@ -16,8 +16,14 @@ use crate::mutex::locked;
 
 /// 1 行として読む長さの上限(バイト)。超えた分は、次の行として読む。
 const LONGEST_LINE: u64 = 1 << 16;
-/// 1 つの出力から読む量の上限(バイト)。
+/// 1 つの出力から読む量の上限。行のバイト数に、下の 2 つのコストを足して数える。
 const MOST_OUTPUT: usize = 32 << 20;
+/// どの行にも足すコスト。短い行ばかりでも、すぐ上限に届くようにする。
+const LINE_COST: usize = 64;
+/// ログでも応答でもない行に足すコスト。履歴に残って判定を重くするので、1000 行までにする。
+const NOTICE_COST: usize = MOST_OUTPUT / 1000;
+/// ログの行を、エラーらしいとみなす単語。
+const ERROR_WORDS: [&str; 5] = ["Error", "error", "Exception", "exception", "panic"];
 /// 履歴に残す `msg` の長さの上限(文字)。
 const LONGEST_MESSAGE: usize = 300;
 
@@ -109,8 +115,7 @@ impl Adapter {
 ///
 /// 空でない最後の行を残す。ただし、エラーらしい行は、次のエラーらしい行でしか置き換えない。
 fn note(kept: &mut String, line: &str) {
-    // `Error` にも `error` にも一致するよう、頭の文字は比べない。
-    let is_error = |line: &str| ["rror", "xception", "panic"].iter().any(|it| line.contains(it));
+    let is_error = |line: &str| ERROR_WORDS.iter().any(|word| line.contains(word));
     // スタックトレースの続きや、実行系のバージョンの行で、例外の行を消さない。
     let is_new_error = is_error(line) && !line.starts_with([' ', '\t']);
     let may_replace = is_new_error || !is_error(kept);
@@ -141,17 +146,15 @@ fn read(
         let Ok(1..) = length else { return };
         let at = Instant::now();
         let text = String::from_utf8_lossy(&bytes);
-        // 短い行ばかりでもすぐ上限に届くよう、1 行ごとに 64 バイトを上乗せする。
-        volume += bytes.len() + 64;
+        volume += bytes.len() + LINE_COST;
 
         // ログは送らず、エラーメッセージのために控える。
         let Some(line) = parser(&text) else {
             note(&mut locked(log), &text);
             continue;
         };
-        // 応答でない行は、どれも履歴に残って判定を重くするので、1000 行までにする。
         if !matches!(line, Ok(Line::Reply(..))) {
-            volume += MOST_OUTPUT / 1000;
+            volume += NOTICE_COST;
         }
         if !send(at, line) {
             return;

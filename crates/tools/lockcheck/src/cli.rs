@@ -16,6 +16,7 @@ pub const HELP: &str = include_str!("help.txt");
 /// 既定の TTL。秒に丸めるロックを見逃さないよう、端数をつけてある。
 const TTL_MS: u64 = 1400;
 /// 値を取るオプションのうち、動かし直すときには要らないもの。
+/// `--without` は、同じ手を省いて動かし直すのに要るので、含めない。
 const INCIDENTAL: [&str; 6] =
     ["--scenario", "--json", "--junit", "--history", "--expect", "--patience"];
 

@@ -78,7 +78,7 @@ impl Custom {
         Address::local(self.port.or_else(|| self.announced()).unwrap_or(0))
     }
 
-    /// 書き終えた行の中の、最初の `127.0.0.1:ポート`。
+    /// 出力の中で最初の `127.0.0.1:ポート` が示すポート。
     fn announced(&self) -> Option<u16> {
         let log = self.output();
         let (_, rest) = log.split_once("127.0.0.1:")?;

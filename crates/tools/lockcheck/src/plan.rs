@@ -14,7 +14,7 @@ use crate::case::{Case, Nemesis, Plot, Sequel, Strike, Sweep, contains};
 use crate::server::{self, Choice};
 use crate::{cli, clock, wire};
 
-/// `--all` がないときに、1 つの操作で試す場合の数。リクエストの多い操作では、その数の半分を足す。
+/// `--all` がないときに、1 つの操作で試す場合の、基本の数。
 const BUDGET: usize = 18;
 /// そのうち、エラーのあとのリクエストを狙う場合の上限。
 const RETRY_BUDGET: usize = 4;
@@ -113,6 +113,7 @@ impl Planner<'_> {
     /// 持ち主の故障と、そのあとにすることの、すべての組み合わせ。
     fn holds(&self) -> Cases {
         use Fault::{Cut, Isolate, Kill, Pause};
+        // この関数の `Renew` や `Write` は、筋書きではなく続きを指す。
         use Sequel::*;
         // ロックを奪いやすい故障から並べる。期限のないセッションは、止めても奪えない。
         // サーバーがなければ通信もないので、止めることしかできない。
@@ -147,7 +148,8 @@ impl Planner<'_> {
                 // ふだんは、いちばん奪いやすい故障ですべての続きを試し、
                 // ほかの故障では主なものだけを試す。
                 let is_usual = fault == faults[0]
-                    || matches!((fault, sequel), (_, Check | Vacant | Again) | (None, Release));
+                    || matches!(sequel, Check | Vacant | Again)
+                    || (fault.is_none() && sequel == Release);
                 let plots = if is_usual { &mut usual } else { &mut rest };
                 plots.push(Plot::Hold(fault, sequel));
             }
@@ -169,10 +171,12 @@ impl Planner<'_> {
             Try | Wake | Renew | Release => BUDGET,
             _ => BUDGET / 2,
         };
+        // リクエストの多い操作ほど多く試せるように、リクエストの数の半分を足す。
+        let quota = usual.len().min(budget + count / 2);
         // 割り当てに収まらなかった下位の場合は、`--all` のときに回す。
-        let mut rest = usual.split_off(usual.len().min(budget + count / 2));
+        let mut rest = usual.split_off(quota);
 
-        // 最後の応答を捨てて数え直すと、エラーのあとのリクエストも狙える。
+        // 狙う範囲の最後の応答を捨てて数え直すと、エラーのあとのリクエストも狙える。
         if stumble == 0 && count > 0 {
             let retry = Plot::Sweep(Sweep { strike: None, stumble: count });
             match scenario {
@@ -192,25 +196,17 @@ impl Planner<'_> {
             nodes.extend((0..self.nodes).rev().map(Some));
         }
 
-        // 故障、ノード、リクエストのすべての組み合わせに、順位をつける。小さいほど先に試す。
+        // 故障、ノード、リクエストのすべての組み合わせに、順位をつける。
         let mut ranked = Vec::new();
         for (order, (nemesis, sequel)) in self.nemeses(scenario, stumble).into_iter().enumerate() {
             for (node_order, &node) in nodes.iter().enumerate() {
                 // リクエストの番号 `nth` は、1 から数える。
                 for (nth, target) in (1..).zip(targets) {
-                    if !nemesis.trap(scenario).can_catch(&target.bytes) {
-                        continue;
+                    if nemesis.trap(scenario).can_catch(&target.bytes) {
+                        let strike = Some(Strike { nemesis, nth, node, sequel });
+                        let rank = rank(order, node_order, nth, targets);
+                        ranked.push((rank, Sweep { strike, stumble }));
                     }
-                    // 省くときも、どの種類のリクエストにも最初の故障を起こす。
-                    // 残りは、状態を変えることの多い最後のリクエストと、
-                    // すべてのノードへの故障から埋める。
-                    let is_essential =
-                        order == 0 && node.is_none() && !wire::is_repeated(targets, nth - 1);
-                    // 1 つ前のリクエストは故障 5 つ分、次のノードは 6 つ分、順位を下げる。
-                    let penalty = order + 5 * (targets.len() - nth) + 6 * node_order;
-                    let rank = if is_essential { 0 } else { penalty };
-                    let strike = Some(Strike { nemesis, nth, node, sequel });
-                    ranked.push((rank, Sweep { strike, stumble }));
                 }
             }
         }
@@ -253,26 +249,45 @@ impl Planner<'_> {
     fn choose(&self, scenario: Scenario, usual: Vec<Plot>, rest: Vec<Plot>) -> Cases {
         let selection = &self.check.scenario;
         let mut cases = Cases::default();
-        for (index, &plot) in usual.iter().chain(&rest).enumerate() {
-            let case = Case::new(scenario, plot);
-            // スイープの 1 通りを動かすには、先にリクエストを数えなければならない。
-            let is_counting = matches!(plot, Plot::Sweep(Sweep { strike: None, .. }));
-            let selects =
-                |it: &String| contains(it, &case.name) || (is_counting && contains(&case.name, it));
-            if !selection.is_empty() && !selection.iter().any(selects) {
-                continue;
-            }
-            // `/` のない指定は筋書き全体を選ぶだけで、場合の名指しには数えない。
-            let is_named = selection.iter().any(|it| it.contains('/') && selects(it));
-            // `usual` を先につないだので、その長さより前の場合は、いつも試す。
-            if index < usual.len() || self.check.all || is_named {
-                cases.chosen.push(case);
-            } else {
-                cases.omitted.push(case);
+        for (plots, is_wanted) in [(usual, true), (rest, self.check.all)] {
+            for plot in plots {
+                let case = Case::new(scenario, plot);
+                if !selection.is_empty() && !selection.iter().any(|it| selects(it, &case)) {
+                    continue;
+                }
+                // `/` のない指定は筋書き全体を選ぶだけで、場合の名指しには数えない。
+                let is_named = selection.iter().any(|it| it.contains('/') && selects(it, &case));
+                if is_wanted || is_named {
+                    cases.chosen.push(case);
+                } else {
+                    cases.omitted.push(case);
+                }
             }
         }
         cases
     }
+}
+
+/// `--scenario` に渡された `name` が、`case` を選ぶか。
+fn selects(name: &str, case: &Case) -> bool {
+    // スイープの 1 通りを動かすには、先にリクエストを数えなければならない。
+    // そのため、数える場合は、その下の場合の名前でも選ばれる。
+    let is_counting = matches!(case.plot, Plot::Sweep(Sweep { strike: None, .. }));
+    contains(name, &case.name) || (is_counting && contains(&case.name, name))
+}
+
+/// `targets` の `nth` 番目に起こす故障の順位。小さいほど先に試す。
+///
+/// `order` は故障の、`node_order` はノードの並びの中での位置である。
+/// `node_order` の 0 は、すべてのノードを表す。
+fn rank(order: usize, node_order: usize, nth: usize, targets: &[Heard]) -> usize {
+    // 省くときも、どの種類のリクエストにも最初の故障を起こす。
+    if order == 0 && node_order == 0 && !wire::is_repeated(targets, nth - 1) {
+        return 0;
+    }
+    // 残りは、状態を変えることの多い最後のリクエストと、すべてのノードへの故障から埋める。
+    // 1 つ前のリクエストは故障 5 つ分、次のノードは 6 つ分、順位を下げる。
+    order + 5 * (targets.len() - nth) + 6 * node_order
 }
 
 /// `scenario` の操作に起こす故障の候補。この並びが、[`Planner::ranked`] での順位になる。

@@ -27,7 +27,8 @@ impl Trial<'_> {
             return Err(Error::Bypass.into());
         }
 
-        // A が持っているので、B は拒否されるはずである。
+        // 使用中のロックの取得が、待ち続けることも、エラーで終わることもないかを見る。
+        // 二重に取得できるのはロックの不具合なので、ここではエラーにせず、あとの判定に任せる。
         if self.challenge(B, |it| it != Answer::Unknown)? == Answer::Yes {
             // B のエラーが、A の失効まで続いたのかもしれない。役を替えて、接続済みの A で確かめる。
             self.call(A, Op::Release)?;
@@ -41,12 +42,16 @@ impl Trial<'_> {
     pub fn audit(&mut self) -> Step {
         // ロックを失うと使えなくなるライブラリもあるので、`lost` は最後にする。
         for capability in [Renew, Check, Read, Write, Reenter, Wait, Cancel, Threads, Lost] {
-            if !self.can(capability) || self.performs(capability)? {
+            if !self.can(capability) {
                 continue;
             }
+            let mut has_performed = self.performs(capability)?;
             // 混んだマシンでは、タイムアウトや失効も起きる。
             // B の応答が途絶えたのでなければ、もう一度試す。
-            if !self.is_idle(B) || !self.performs(capability)? {
+            if !has_performed && self.is_idle(B) {
+                has_performed = self.performs(capability)?;
+            }
+            if !has_performed {
                 return Err(Error::Undone(word(capability)).into());
             }
         }
@@ -72,7 +77,8 @@ impl Trial<'_> {
             Wait => self.waits(),
             Cancel => self.cancels(),
             // 待たせられなければ、2 つの操作を同時に実行できるかは、外から分からない。
-            Threads => Ok(!self.can(Wait) || self.has_threads()?),
+            Threads if !self.can(Wait) => Ok(true),
+            Threads => self.has_threads(),
             Lost => self.tells(),
         }
     }
@@ -100,7 +106,8 @@ impl Trial<'_> {
     /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
     fn cancels(&mut self) -> Step<bool> {
         // 待つ時間を応答の上限の 2 倍にして、タイムアウトをキャンセルと取り違えないようにする。
-        let of = self.send(B, if self.can(Wait) { waiting(2 * self.bound()) } else { TRY });
+        let acquire = if self.can(Wait) { waiting(2 * self.bound()) } else { TRY };
+        let of = self.send(B, acquire);
         self.sleep(DELIVERY)?;
         self.send(B, Op::Cancel { of });
         self.await_reply(B, self.bound())

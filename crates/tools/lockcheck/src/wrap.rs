@@ -173,7 +173,7 @@ impl Wrapper {
 
         // あきらめる。遅れて取得しても `hold` がすぐ終わるよう、先に待ち受けを閉じる。
         drop(listener);
-        // Ctrl-C と同じく、列から抜ける機会を与える。
+        // すぐには落とさず、SIGTERM で、列から抜ける機会を与える。
         signal(&mut command, Signal::TERM)?;
         self.finish(command)?;
         Ok(Answer::No)

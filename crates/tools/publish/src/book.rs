@@ -7,13 +7,12 @@ use anyhow::{Context as _, Result};
 use scraper::{ElementRef, Html};
 
 use crate::appendix::{self, Appendix, PRINTED, WEB, WebPage};
-use crate::markup::{PAGED, all, anchor, escape, has_class, paged_reference, text};
+use crate::cover::{self, VERSION};
+use crate::markup::{PAGED, all, anchor, escape, first, has_class, paged_reference, text};
 use crate::page::{Answers, Medium, Writer};
 use crate::style::{self, Theme};
-use crate::{cover, index, typeset};
+use crate::{index, typeset};
 
-/// 本のバージョン。
-pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// 著作者の表記。`LICENSE-MIT` に合わせる。
 pub const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
 const CSS: &str = include_str!("publish.css");
@@ -109,8 +108,8 @@ impl Book {
             section.html = typeset::japanese(&section.html);
         }
 
-        // 短い紹介には、表紙のページにある、クラスが `promise` の文を使う。
         let title = escape(&text(first(home, "title")?));
+        // 短い紹介には、表紙のページにある、クラスが `promise` の文を使う。
         let description = escape(&text(first(home, "promise")?));
         let title_page = format!(
             "<div class=\"title-page\"><p class=\"name\">{title}</p><p>{description}</p>\
@@ -433,11 +432,6 @@ fn number_and_title(line: ElementRef) -> (String, String) {
 /// `link` が指すページの、拡張子を除いた名前。行き先のないアンカーでは空になる。
 fn page_of(link: ElementRef<'_>) -> &str {
     link.attr("href").unwrap_or_default().trim_end_matches(".html")
-}
-
-/// `within` の中で、タグかクラスが `name` の、初めの要素。
-pub fn first<'a>(within: ElementRef<'a>, name: &str) -> Result<ElementRef<'a>> {
-    all(within, name).next().with_context(|| format!("ビルドしたページに {name} がない"))
 }
 
 /// ファイルの中身。読めなければ、エラーにパスを添える。

@@ -3,11 +3,12 @@
 use anyhow::Result;
 use scraper::ElementRef;
 
-use crate::book::{VERSION, first};
 use crate::figure::Figure;
-use crate::markup::{escape, text};
+use crate::markup::{escape, first, text};
 use crate::style::{self, Theme};
 
+/// 本のバージョン。
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 const LICENSE: &str = include_str!("../../../../LICENSE-MIT");
 
 /// 表紙の SVG。題、紹介、図、対象読者は、Web 版の表紙のページ `home` から取る。

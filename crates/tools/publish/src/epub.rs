@@ -7,7 +7,8 @@ use anyhow::Result;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::book::{AUTHORS, Book, Link, Role, VERSION};
+use crate::book::{AUTHORS, Book, Link, Role};
+use crate::cover::VERSION;
 
 /// この本の識別子。改訂しても変えないので、リーダーは同じ本の更新として扱う。
 const IDENTIFIER: &str = "urn:uuid:184a738e-5d0f-4199-b857-061e2a741364";
@@ -138,7 +139,8 @@ fn metadata(Book { title, description, .. }: &Book) -> String {
          <dc:creator>{AUTHORS}</dc:creator><dc:description>{description}</dc:description>\
          <dc:rights>MIT OR Apache-2.0</dc:rights>\n\
          <meta property=\"dcterms:modified\">{modified}</meta>\
-         <meta property=\"schema:version\">{VERSION}</meta><meta name=\"cover\" content=\"cover\"/>\n\
+         <meta property=\"schema:version\">{VERSION}</meta>\
+         <meta name=\"cover\" content=\"cover\"/>\n\
          </metadata>"
     )
 }

@@ -23,6 +23,7 @@ pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
             continue;
         }
         // 英語の名前は、用語の次の欄にある。
+        // 欄の先頭には、列の見出しが隠して置かれることがあるので、最後の要素を取る。
         let in_english = all(row, "td").next().and_then(|cell| cell.child_elements().last());
         for name in in_english.into_iter().chain([term]).map(text) {
             let link = paged_reference(&anchor(page, id), &escape(&name));

@@ -2,6 +2,7 @@
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
+use anyhow::{Context as _, Result};
 use scraper::ElementRef;
 
 /// 仕上げる前のリンクにつける、紙ではページ番号を添えるという印。
@@ -38,6 +39,11 @@ pub fn all<'a>(element: ElementRef<'a>, name: &str) -> impl Iterator<Item = Elem
     element
         .descendent_elements()
         .filter(move |it| it.value().name() == name || has_class(*it, name))
+}
+
+/// `within` の中で、タグかクラスが `name` の、初めの要素。
+pub fn first<'a>(within: ElementRef<'a>, name: &str) -> Result<ElementRef<'a>> {
+    all(within, name).next().with_context(|| format!("ビルドしたページに {name} がない"))
 }
 
 /// ページ `page` の `id` に、本の全体で重ならない ASCII の名前をつける。

@@ -80,7 +80,7 @@ pub struct Writer<'a> {
     pub appendix: &'a Appendix,
     /// 答えを足す先
     pub answers: &'a mut Answers,
-    /// 時系列を横の形にするか
+    /// 時系列を横の形にするか。初めは `false` にしておき、`body` が見出しごとに決め直す
     pub across: bool,
 }
 
@@ -131,30 +131,25 @@ impl Writer<'_> {
         html
     }
 
-    /// 1 つの要素の、本での形。上の規則ほど優先する。
+    /// 1 つの要素の、本での形。
     fn element(&mut self, element: ElementRef) -> String {
+        if is_dropped(element) {
+            return String::new();
+        }
+        if is_unwrapped(element) {
+            return self.children(element);
+        }
+        if is_solution(element) {
+            return element.child_elements().take(1).map(|it| self.children(it)).collect();
+        }
+
+        // 残りは、まずタグで、次にクラスで書き分ける。
         let name = element.value().name();
         let is = |class| has_class(element, class);
         match name {
-            _ if DROPPED.into_iter().any(is) => String::new(),
-            // デモの図と、狭い画面で出す列の名前は、隠してあっても載せる。
-            _ if is("pl") => self.children(element),
-            _ if element.attr("hidden").is_some() && !is("head") => String::new(),
-            // 題は `book.rs` が、折り畳みの題は `unfolded` と `prediction` が書く。
-            "h1" | "script" | "input" | "button" | "summary" => String::new(),
             // 元は `<noscript>` である。課題の答えのほかは、スクリプトが要るという案内なので除く。
             "aside" => all(element, "level-answer").map(|it| self.level_answer(it)).collect(),
-            // 演習のヒントと解答は、解くときに手元で見られる。
-            _ if is_help(element) => String::new(),
             "br" | "hr" | "wbr" => format!("<{name}/>"),
-            // PDF は要素ごとに大きくなるので、ここでは働きのない要素は中身だけにする。
-            // クラス `at` は、本文から図の手へのリンクである。
-            _ if UNWRAPPED.into_iter().any(|it| element.attr("class") == Some(it)) || is("at") => {
-                self.children(element)
-            }
-            _ if is_solution(element) => {
-                element.child_elements().take(1).map(|it| self.children(it)).collect()
-            }
             "a" => self.link(element),
             // クラス `wraps` は折り返してよいコードで、ふつうの要素として書く。
             "pre" if !is("wraps") => self.output(element),
@@ -163,7 +158,6 @@ impl Writer<'_> {
             "h3" => self.heading(element, 3),
             "h4" => self.heading(element, 4),
             "p" if is_bold_alone(element) => label(&self.children(element)),
-            "label" => self.children(element),
             "td" | "th" => self.cell(element),
             "svg" => Figure::draw(element, self.theme).svg(),
             _ if is("tl-forms") || is("sheet") => self.figure(element),
@@ -200,8 +194,10 @@ impl Writer<'_> {
 
     /// 本の全体で重ならない名前に替えた `id` 属性。`element` になければ空である。
     fn id(&self, element: ElementRef) -> String {
-        let id = element.attr("id").map(|id| format!(r#" id="{}""#, anchor(self.page, id)));
-        id.unwrap_or_default()
+        element
+            .attr("id")
+            .map(|id| format!(r#" id="{}""#, anchor(self.page, id)))
+            .unwrap_or_default()
     }
 
     /// 端末の出力。桁をそろえたところは、狭い画面で折り返されると読めないので、EPUB では図にする。
@@ -260,14 +256,13 @@ impl Writer<'_> {
     /// 本の外へのリンク。
     fn external_link(&mut self, link: ElementRef, href: &str) -> String {
         let href = escape(href);
-        let words = text(link);
-        if !words.contains("://") {
+        let words = escape(&text(link));
+        let Some((scheme, rest)) = words.split_once("://") else {
             return format!(r#"<a class="out" href="{href}">{}</a>"#, self.children(link));
-        }
-        // URL をそのまま見せるリンクは、`/` の後ろで折れるようにする。
-        // 初めの 2 つの `/` はスキームに続く `//` なので、そこでは折らない。
-        let words = escape(&words).replace('/', "/<wbr/>").replacen("<wbr/>", "", 2);
-        format!(r#"<a href="{href}">{words}</a>"#)
+        };
+        // URL をそのまま見せるリンクは、スキームより後ろの `/` で折れるようにする。
+        let rest = rest.replace('/', "/<wbr/>");
+        format!(r#"<a href="{href}">{scheme}://{rest}</a>"#)
     }
 
     /// 紙でもたどれるように、行き先に応じて、巻末の一覧の番号かページ番号を添える。
@@ -391,6 +386,28 @@ impl Writer<'_> {
         self.answers.html += &format!(r#"<div id="{asked}a" class="answer">{title}{html}</div>"#);
         paged_reference(&format!("{asked}a"), "解説は章の終わり")
     }
+}
+
+/// 中身ごと、本に載せない要素か。
+fn is_dropped(element: ElementRef) -> bool {
+    let is = |class| has_class(element, class);
+    // デモの図と、狭い画面で出す列の名前は、隠してあっても載せる。
+    let is_hidden = element.attr("hidden").is_some() && !is("pl") && !is("head");
+    is_hidden
+        || DROPPED.into_iter().any(is)
+        // 題は `book.rs` が、折り畳みの題は `unfolded` と `prediction` が書く。
+        || matches!(element.value().name(), "h1" | "script" | "input" | "button" | "summary")
+        // 演習のヒントと解答は、解くときに手元で見られる。
+        || is_help(element)
+}
+
+/// 中身だけを載せる要素か。PDF は要素ごとに大きくなるので、本で働きのない囲みは外す。
+fn is_unwrapped(element: ElementRef) -> bool {
+    // クラス `pl` はデモの図の囲みで、`at` は本文から図の手へのリンクである。
+    has_class(element, "pl")
+        || has_class(element, "at")
+        || element.value().name() == "label"
+        || UNWRAPPED.into_iter().any(|it| element.attr("class") == Some(it))
 }
 
 /// 本で、`element` の中身の前に補う見出しや前置き。要らなければ空である。

@@ -130,6 +130,7 @@ fn split_outside(text: &str, separator: char) -> impl Iterator<Item = &str> {
 }
 
 /// 詳細度を (クラスの数, タグの数) で返す。`:is()` の引数は、どれも同じ詳細度だとみなす。
+/// ID、属性、疑似クラスは数えない。
 fn specificity(selector: &str) -> (usize, usize) {
     // `:where()` の中と、`:is()` の 2 つ目からの引数は、数える前に除く。
     let counted = selector.split_inclusive(')').map(|piece| {
@@ -143,7 +144,7 @@ fn specificity(selector: &str) -> (usize, usize) {
 }
 
 /// `text` の中の `var()`、`light-dark()`、`color-mix()` を、値に置き換える。
-/// 値を求められない呼び出しは、空の文字列にする。
+/// 値を求められない呼び出しは、空の文字列にする。引数に、`rgb()` などほかの関数は書けない。
 pub fn resolve(text: &str, variables: &Style) -> String {
     let mut text = text.to_owned();
     // いちばん後ろの呼び出しは、引数にほかの呼び出しを含まない。

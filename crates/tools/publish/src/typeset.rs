@@ -1,4 +1,7 @@
-//! 原稿の文字を、日本語の本の組み方に合わせる。コード、図、英文は変えない。
+//! 原稿の文字を、本のページに合わせて組版する。
+//!
+//! 和文は、約物を全角にする。コードと日付は、行を変えてよい位置を決める。
+//! 桁をそろえた文字の図は、折り返されないように SVG にする。
 
 use std::collections::BTreeMap;
 
@@ -7,7 +10,7 @@ use crate::markup::escape;
 /// 文の途中に入るタグ。ほかのタグは、文の切れ目である。
 const INLINE: [&str; 11] =
     ["a", "b", "dfn", "em", "i", "ref", "small", "span", "strong", "sup", "wbr"];
-/// 中身を変えないタグ。
+/// [`japanese`] が中身を変えないタグ。
 const VERBATIM: [&str; 3] = ["code", "pre", "svg"];
 /// [`escape`] の書く文字参照と、それが表す文字。
 const ENTITIES: [(&str, char); 4] = [("&amp;", '&'), ("&lt;", '<'), ("&gt;", '>'), ("&quot;", '"')];
@@ -47,6 +50,7 @@ fn has_japanese(letters: &[Letter]) -> bool {
 }
 
 /// 和文の丸括弧とコロンを全角にし、数と助数詞の間で行が変わらないようにする。
+/// コード、図、英文は変えない。
 pub fn japanese(html: &str) -> String {
     let mut edits = Edits::new();
     for run in runs(html).iter().filter(|run| has_japanese(run)) {
@@ -249,13 +253,14 @@ fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
     for piece in words.split_inclusive([' ', '\n']) {
         let word = piece.trim_end();
         let name = word.trim_start_matches('-');
-        // オプションは、1 つ以上の `-` に英字が続く語である。後ろの空白では、行を変えてよい。
+        // オプションは、1 つ以上の `-` に英字が続く語である。
         if name != word && name.starts_with(|it: char| it.is_ascii_alphabetic()) {
             html += &unbroken(&escape(word));
-            html += &piece[word.len()..];
         } else {
-            html += &write(piece);
+            html += &write(word);
         }
+        // 後ろの空白は、語の長さに数えない。そこでは行を変えてよい。
+        html += &piece[word.len()..];
     }
     html
 }
@@ -266,6 +271,7 @@ pub fn unbroken(html: &str) -> String {
 }
 
 /// 空白で桁をそろえた、文字の図か表か。続く空白が 3 行以上にあれば、そうみなす。
+/// ただし、`TALLEST` 行を超えるものは除く。
 pub fn is_aligned(block: &str) -> bool {
     let padded = block.lines().filter(|line| line.trim().contains("  "));
     padded.count() >= 3 && block.lines().count() <= TALLEST

@@ -135,7 +135,8 @@ impl Turn {
     fn commands(&self) -> &'static str {
         match self.session.level.role {
             Role::Attack => {
-                "番号で選ぶ。u: 1 手戻す  r: 最初から  h: ヒント  n: 「壊せない」と答える  q: やめる"
+                "番号で選ぶ。u: 1 手戻す  r: 最初から  h: ヒント  \
+                 n: 「壊せない」と答える  q: やめる"
             }
             Role::Defend => "番号で設計を変える。n: この設計を攻撃させる  q: やめる",
             Role::Sandbox => "番号で選ぶ。u: 1 手戻す  r: 最初から  q: やめる",

@@ -136,7 +136,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// 誰も進めずに `seconds` 秒待つ。その間にロック `name` が失効したら、記録する。
+    /// 誰も進めずに、最長で `seconds` 秒待つ。ロック `name` が失効したら、記録してすぐに戻る。
     pub fn linger(&mut self, seconds: u64, name: &str) -> Result<()> {
         let until = Instant::now() + Duration::from_secs(seconds);
         while Instant::now() < until {

@@ -228,7 +228,7 @@ impl Stock {
     fn answered(&mut self, who: Writer, label: &str, words: &str, rows: usize) {
         self.pen.mark(who.name, label, &format!("{words}更新されたのは {rows} 行だった。"));
         self.pen.arrow([who.name, LANE], rows == 1, &format!("更新 {rows} 行"));
-        // 害になった書き込みを残しても、守ったことにはならない。
+        // 拒否には、保護の印をつける。ただし、害が起きたあとの拒否は、守ったことにならない。
         if rows == 1 || self.harm.is_some() {
             return;
         }

@@ -76,9 +76,11 @@ impl Canvas {
     /// `node` のログを高さ `top` に描き、その中身を述べる言葉を返す。
     fn log(&mut self, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
         if node.log().entries.is_empty() {
+            // ベースラインは、`LogFigure::row` が書くノードの名前にそろえる。
             let middle = top + 22;
             self.parts.push(format!(
-                r#"<text class="dg-note dg-dim dg-start" x="{LEFT}" y="{middle}">エントリなし</text>"#
+                "<text class=\"dg-note dg-dim dg-start\" x=\"{LEFT}\" y=\"{middle}\">\
+                 エントリなし</text>"
             ));
             return "空".to_owned();
         }
@@ -239,11 +241,14 @@ impl LogFigure<'_> {
 /// 図の上端に置く凡例。
 fn legend() -> String {
     format!(
-        r#"<g class="dg-dim dg-note dg-start">
-<text x="24" y="15">ノード</text><text x="{LEFT}" y="15">ログ</text>
-<rect class="dg-box dg-dashed" x="178" y="5" width="12" height="12"/><text x="193" y="15">未コミット</text>
-<rect class="dg-solid" x="259" y="5" width="12" height="12"/><text x="274" y="15">コミット</text>
-</g>"#
+        "<g class=\"dg-dim dg-note dg-start\">\n\
+         <text x=\"24\" y=\"15\">ノード</text>\
+         <text x=\"{LEFT}\" y=\"15\">ログ</text>\n\
+         <rect class=\"dg-box dg-dashed\" x=\"178\" y=\"5\" width=\"12\" height=\"12\"/>\
+         <text x=\"193\" y=\"15\">未コミット</text>\n\
+         <rect class=\"dg-solid\" x=\"259\" y=\"5\" width=\"12\" height=\"12\"/>\
+         <text x=\"274\" y=\"15\">コミット</text>\n\
+         </g>"
     )
 }
 
@@ -296,6 +301,7 @@ fn cell(entry: Entry, is_committed: bool, left: usize, top: usize) -> String {
     let colour = colour(entry.command);
     let term = entry.term;
     // 箱の上の行に操作を、下の行にタームを、中央ぞろえで書く。
+    // ベースラインは、`LogFigure::row` が書く役割とタームにそろえる。
     let center = left + BOX_WIDTH / 2;
     let upper = top + 15;
     let lower = top + 30;

@@ -19,6 +19,8 @@ impl Store {
     pub fn new(disk: Disk) -> Store {
         let (mut stock, mut max) = (INITIAL_STOCK, 0);
         let mut decided = HashMap::new();
+        // 記録は `[在庫, トークン]` である。
+        // 注文を決めた記録には、その ID と、決定(引き受けたら 1、キャンセルしたら 0)が続く。
         for record in disk.records() {
             if record.len() >= 2 {
                 (stock, max) = (record[0], record[1]);
@@ -57,6 +59,8 @@ impl Store {
             if token < self.max {
                 return Reply::Stale { max: self.max };
             }
+            // `write` は在庫を書き換え、決定も一緒に保存するので、その前に決める。
+            // トークンは上で確かめたので、`write` が拒否することはない。
             self.decided.insert(order, value != self.stock);
             self.write(token, value, Some(order));
         }

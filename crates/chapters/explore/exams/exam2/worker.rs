@@ -10,7 +10,7 @@ struct Lease {
     deadline: Ms,
 }
 
-/// 注文を 1 件処理する。拒否されたら、取得からやり直す。
+/// 注文を 1 件処理する。ストアの決定を受け取れなければ、取得からやり直す。
 pub async fn run(io: &mut Io, name: Name, order: Order) {
     loop {
         // 取得ごとに名前を変える。前の取得やほかのプロセスと、取り違えない。
@@ -39,10 +39,12 @@ async fn process(io: &mut Io, lease: &mut Lease, order: Order) -> bool {
     }
     // 足りなくても、自分ではキャンセルしない。
     // 前のワーカーが引き受けたせいで、足りないのかもしれない。
+    // 在庫を変えずに送れば、ストアは、まだ決めていない注文だけをキャンセルする。
     let value = stock.checked_sub(order.quantity).unwrap_or(stock);
     let apply = Request::Apply { token, value, order: order.id };
     match io.ask(apply).await {
         Some(Reply::Ok) => {}
+        // ストアがキャンセルと決めた注文は、出荷せずに終える。
         Some(Reply::Refused) => return true,
         _ => return false,
     }

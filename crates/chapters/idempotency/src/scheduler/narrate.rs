@@ -22,10 +22,10 @@ pub(crate) fn table() -> RunTable {
     ];
     let row = |(name, way): (&str, Recording)| {
         // `header` の 2 列目からと、同じ順に並べる。
-        let faults =
+        let faults_by_column =
             [vec![Fault::Late], way.at_every_step(Fault::Crash), way.at_every_step(Fault::Pause)];
         let mut cells = vec![RunCell::text(name)];
-        for (faults, column) in faults.iter().zip(&header[1..]) {
+        for (faults, column) in faults_by_column.iter().zip(&header[1..]) {
             cells.push(cell(&format!("{name}: {column}"), way, faults));
         }
         cells

@@ -22,13 +22,20 @@ class OrderConsumer implements ConsumerRebalanceListener {
     while (true) {
       var records = consumer.poll(Duration.ofSeconds(1));
       for (var partition : records.partitions()) {
-        for (var record : records.records(partition)) {
-          if (apply(partition, record)) continue;
-          seekToSaved(partition);
-          break; // 受信済みの残りも古いので、捨てる
-        }
+        applyAll(partition, records.records(partition));
       }
       if (!records.isEmpty()) consumer.commitAsync(); // 遅れの監視にだけ使う
+    }
+  }
+
+  void applyAll(TopicPartition partition,
+      List<ConsumerRecord<String, String>> records) throws SQLException {
+    for (var record : records) {
+      boolean isApplied = apply(partition, record);
+      if (!isApplied) {
+        seekToSaved(partition);
+        return; // 受信済みの残りも古いので、捨てる
+      }
     }
   }
 
@@ -50,6 +57,7 @@ class OrderConsumer implements ConsumerRebalanceListener {
     return true;
   }
 
+  /** データベースに保存された位置を読み直し、次はそこから受信する。 */
   void seekToSaved(TopicPartition partition) {
     var sql = "SELECT next_offset FROM offsets WHERE topic = ? AND partition_id = ?";
     try (var select = db.prepareStatement(sql)) {
@@ -58,22 +66,28 @@ class OrderConsumer implements ConsumerRebalanceListener {
       var row = select.executeQuery();
       if (!row.next()) throw new SQLException(partition + " の行が offsets にない");
       saved.put(partition, row.getLong(1));
-      db.commit();
+      db.commit(); // SELECT で始まったトランザクションを終える
     } catch (SQLException error) {
+      // onPartitionsAssigned からは、検査例外を投げられない
       throw new IllegalStateException(error);
     }
     consumer.seek(partition, saved.get(partition));
   }
 
+  @Override
   public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
     partitions.forEach(this::seekToSaved);
   }
 
+  /** 位置は 1 件ごとに保存してあるので、担当を外れるときにすることはない。 */
+  @Override
   public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
 
   int update(String sql, Object... values) throws SQLException {
     try (var statement = db.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) statement.setObject(i + 1, values[i]);
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
       return statement.executeUpdate();
     }
   }

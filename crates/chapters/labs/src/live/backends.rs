@@ -22,8 +22,8 @@ pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, 
     let mut setup = Setup { lab, directory, ports: Vec::new(), replication: None };
     // 在庫をサーバーに置く実験では、このファイルは使われない。
     sqlite::create(&setup)?;
-    let start = match lab.product() {
-        _ if matches!(lab.lock, Redlock | RedlockFsync) => redlock::start,
+    let start_servers = match lab.product() {
+        Product::Redis if is_redlock(lab) => redlock::start,
         Product::Redis => redis::start,
         Product::Postgresql => postgres::start,
         Product::Mysql => mysql::start,
@@ -32,8 +32,13 @@ pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, 
         Product::Consul => consul::start,
         Product::S3 => s3::start,
     };
-    let software = start(sandbox, &mut setup)?;
+    let software = start_servers(sandbox, &mut setup)?;
     Ok((setup, software))
+}
+
+/// Redlock の実験か。製品は Redis だが、5 ノードを使うので、モジュールが別である。
+fn is_redlock(lab: &Lab) -> bool {
+    matches!(lab.lock, Redlock | RedlockFsync)
 }
 
 /// 起動済みのサーバーの、ロックと在庫のクライアントを作る。
@@ -41,28 +46,20 @@ pub(super) fn connect(setup: &Setup) -> Result<Clients> {
     let lab = setup.lab;
     // クライアントは、それぞれが自分の `Setup` を持つ。
     let own = setup.clone();
-    let file = || sqlite::Sqlite::open(setup).map(Box::new);
     Ok(match lab.product() {
-        _ if matches!(lab.lock, Redlock | RedlockFsync) => {
-            Clients { lock: Box::new(redlock::Redlock(own)), stock: file()? }
-        }
-        Product::Redis if lab.store == Store::File => {
-            Clients { lock: Box::new(redis::Redis(own)), stock: file()? }
-        }
+        Product::Redis if is_redlock(lab) => with_sqlite(redlock::Redlock(own), setup)?,
+        Product::Redis if lab.store == Store::File => with_sqlite(redis::Redis(own), setup)?,
         Product::Redis => both(redis::Redis(own)),
         Product::Postgresql => both(postgres::Postgres::new(own)),
         Product::Mysql => both(mysql::Mysql::new(own)),
-        Product::Etcd if lab.store == Store::File => {
-            Clients { lock: Box::new(etcd::Etcd::new(own)), stock: file()? }
-        }
+        Product::Etcd if lab.store == Store::File => with_sqlite(etcd::Etcd::new(own), setup)?,
         Product::Etcd => both(etcd::Etcd::new(own)),
-        Product::Zookeeper => {
-            Clients { lock: Box::new(zookeeper::Zookeeper::new(own)?), stock: file()? }
-        }
-        Product::Consul => Clients { lock: Box::new(consul::Consul::new(own)), stock: file()? },
+        Product::Zookeeper => with_sqlite(zookeeper::Zookeeper::new(own)?, setup)?,
+        Product::Consul => with_sqlite(consul::Consul::new(own), setup)?,
         Product::S3 => {
             // Redis のクライアントはどのポートも Redis とみなすので、MinIO のポートを除く。
-            let lock = redis::Redis(Setup { ports: vec![own.ports[s3::REDIS]], ..own.clone() });
+            let ports = vec![setup.ports[s3::REDIS]];
+            let lock = redis::Redis(Setup { ports, ..setup.clone() });
             Clients { lock: Box::new(lock), stock: Box::new(s3::Object::new(own)) }
         }
     })
@@ -73,10 +70,16 @@ fn both(client: impl Lock + Stock + Clone + 'static) -> Clients {
     Clients { lock: Box::new(client.clone()), stock: Box::new(client) }
 }
 
+/// 在庫が、ロックのサーバーの外の SQLite にある場合。
+fn with_sqlite(lock: impl Lock + 'static, setup: &Setup) -> Result<Clients> {
+    let stock = sqlite::Sqlite::open(setup)?;
+    Ok(Clients { lock: Box::new(lock), stock: Box::new(stock) })
+}
+
 /// ロックと在庫を、ワーカーとは別の接続から見る。
 pub(super) fn observe(setup: &Setup) -> Result<Observation> {
-    let Clients { mut lock, mut stock } = connect(setup)?;
-    let lock_states = lock.lock_states()?;
-    let (stock, fence) = stock.observe()?;
+    let mut clients = connect(setup)?;
+    let lock_states = clients.lock.lock_states()?;
+    let (stock, fence) = clients.stock.observe()?;
     Ok(Observation { lock_states, stock, fence })
 }

@@ -73,6 +73,7 @@ impl Lock for Consul {
         };
 
         // 解放するまで、セッションを延長し続ける。延長に失敗しても、ワーカーには知らせない。
+        // 前のセッションは解放してあるので、このクローンは `Renewal` を持たない。
         let consul = self.clone();
         let path = format!("session/renew/{session}");
         let renew = move || drop(consul.put(&path, &Value::Null));

@@ -70,7 +70,7 @@ impl Lock for Mysql {
             return Ok(Reply::of(None));
         }
         *self.held.borrow_mut() = Some(db);
-        // GET_LOCK() は、トークンを配らない。
+        // GET_LOCK() は、トークンを配らない。票は、ただ 1 台のサーバーのものである。
         Ok(Reply::Granted(None, vec![Some(true)]))
     }
 

@@ -224,7 +224,8 @@ impl Driver for Recorder<'_> {
         if matches!(self.request(by, Request::Acquire)?, Event::Acquired { .. }) {
             return Ok(true);
         }
-        // 1 ノードに見えるサービスが「空き」と答える場合を除いて、拒否はそのまま結果になる。
+        // ロックが空いていなければ、拒否がそのまま結果になる。
+        // ノードが複数見える製品では、空いていても同じである。
         if self.observe()?.lock_states != [LockState::Free] {
             return Ok(false);
         }

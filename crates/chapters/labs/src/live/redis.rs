@@ -15,9 +15,10 @@ use crate::lab::Guard;
 pub(super) const PRIMARY: usize = 0;
 pub(super) const REPLICA: usize = 1;
 // ロック、トークンのカウンター、在庫のハッシュのキー。
+// ハッシュのフィールドは、在庫の数 `amount` と、これまでに見た最大のトークン `token` である。
 pub(super) const LOCK: &str = "{stock}:lock";
 const COUNTER: &str = "{stock}:tokens";
-const AMOUNT: &str = "stock";
+const STOCK_HASH: &str = "stock";
 
 /// `port` のノードに、新しく接続する。
 pub(super) fn connect(port: u16) -> Result<Connection> {
@@ -36,7 +37,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     }
     setup.call(sandbox, |setup| {
         let mut primary = connect(setup.ports[PRIMARY])?;
-        Ok(cmd("HSET").arg((AMOUNT, "amount", STOCK)).exec(&mut primary)?)
+        Ok(cmd("HSET").arg((STOCK_HASH, "amount", STOCK)).exec(&mut primary)?)
     })?;
     Ok(software)
 }
@@ -120,24 +121,25 @@ impl Stock for Redis {
             return Ok(amount);
         }
         let (_, mut primary) = self.primary()?;
-        let mut register = eval(include_str!("lua/register.lua"), &[AMOUNT]);
+        let mut register = eval(include_str!("lua/register.lua"), &[STOCK_HASH]);
+        // 古いトークンの登録には nil が返る。どの筋書きにもない応答なので、エラーのままにする。
         Ok(register.arg(grant.token).query(&mut primary)?)
     }
 
     fn write(&mut self, grant: &Grant, left: i64) -> Result<WriteResult> {
         let (_, mut primary) = self.primary()?;
         if self.0.lab.guard != Guard::Token {
-            cmd("HSET").arg((AMOUNT, "amount", left)).exec(&mut primary)?;
+            cmd("HSET").arg((STOCK_HASH, "amount", left)).exec(&mut primary)?;
             return Ok(WriteResult::Accepted);
         }
-        let mut write = eval(include_str!("lua/write.lua"), &[AMOUNT]);
+        let mut write = eval(include_str!("lua/write.lua"), &[STOCK_HASH]);
         Ok(WriteResult::of(write.arg((grant.token, left)).query(&mut primary)?))
     }
 
     fn observe(&mut self) -> Result<(i64, Option<Fence>)> {
         let (_, mut primary) = self.primary()?;
         let (amount, token): (i64, Option<i64>) =
-            cmd("HMGET").arg((AMOUNT, "amount", "token")).query(&mut primary)?;
+            cmd("HMGET").arg((STOCK_HASH, "amount", "token")).query(&mut primary)?;
         Ok((amount, token.map(Fence::Token)))
     }
 }

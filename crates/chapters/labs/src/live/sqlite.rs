@@ -42,6 +42,7 @@ impl Sqlite {
 impl Stock for Sqlite {
     fn read(&mut self, grant: &Grant) -> Result<i64> {
         if self.guard == Guard::Token {
+            // トークンが古くて登録できなくても、そのまま読む。あとの書き込みが拒否される。
             self.db.execute(REGISTER, [grant.token])?;
         }
         let (amount, _, version) = self.row()?;

@@ -19,7 +19,7 @@ use crate::lab::Scenario;
 const PARENT: &str = "/lock";
 /// 子の名前の、連番より前の部分。
 const CHILD: &str = "n-";
-/// 様子を見るだけのセッションの長さ。
+/// 様子を見るだけのセッションの長さ。サーバーが認めるセッションの長さの上限も、この値にする。
 const OBSERVER_SESSION: Duration = Duration::from_secs(10);
 
 /// サーバーを起動し、その名前とバージョンを返す。
@@ -78,7 +78,7 @@ impl Zookeeper {
 }
 
 /// 先頭になれた znode。
-struct Held {
+struct FirstChild {
     path: String,
     /// この znode を作ったトランザクションの ID
     czxid: i64,
@@ -86,7 +86,7 @@ struct Held {
     sequence: i64,
 }
 
-/// 連番つきのエフェメラルな子を作る。親がなければ、コンテナとして作ってリトライする。
+/// 連番つきのエフェメラルな子を作る。親がなければ、コンテナーとして作ってリトライする。
 async fn create_child(client: &Client) -> Result<(Stat, CreateSequence)> {
     let prefix = format!("{PARENT}/{CHILD}");
     let ephemeral = CreateMode::EphemeralSequential.with_acls(Acls::anyone_all());
@@ -102,7 +102,7 @@ async fn create_child(client: &Client) -> Result<(Stat, CreateSequence)> {
 }
 
 /// 子を作り、先頭でなければ消して `None` を返す。
-async fn try_lock(client: &Client) -> Result<Option<Held>> {
+async fn try_lock(client: &Client) -> Result<Option<FirstChild>> {
     let (stat, sequence) = create_child(client).await?;
     let name = format!("{CHILD}{sequence}");
     let path = format!("{PARENT}/{name}");
@@ -111,7 +111,7 @@ async fn try_lock(client: &Client) -> Result<Option<Held>> {
         client.delete(&path, None).await?;
         return Ok(None);
     }
-    Ok(Some(Held { path, czxid: stat.czxid, sequence: sequence.into_i64() }))
+    Ok(Some(FirstChild { path, czxid: stat.czxid, sequence: sequence.into_i64() }))
 }
 
 impl Lock for Zookeeper {

@@ -112,7 +112,9 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     // ロックの残った接続を、無関係の注文が借りる。FIFO の go に書くまで、コミットしない。
     let order = "echo 'BEGIN; UPDATE stock SET amount = 97;'; cat go; echo 'COMMIT;'";
     let mut bystander = terminal.background(&format!("mkfifo go; ({order}) | {pooled}"))?;
-    let noted = terminal.wait_and_note(&["{9,stock", "idle in transaction"])? + " LOCK=9";
+    // `holds` の列には、残ったロックのキー 9 と、注文が更新しているテーブルが並ぶ。
+    let mut noted = terminal.wait_and_note(&["{9,stock", "idle in transaction"])?;
+    noted += " LOCK=9";
     terminal.ask_with(&noted, "release")?;
 
     // 注文のトランザクションの間は切られないので、コミットできる。
@@ -121,7 +123,8 @@ fn a_bystander_behind_pgbouncer_is_spared() -> Result<()> {
     assert_eq!(terminal.query("SELECT amount FROM stock")?, "97", "無関係の注文をロールバックした");
 
     // 接続がアイドル状態に戻れば、同じコマンドで切れて、ロックが空く。
-    terminal.until(&format!("{noted}\n{}", terminal.printed("release")?), "t")?;
+    let release = terminal.printed("release")?;
+    terminal.until(&format!("{noted}\n{release}"), "t")?;
     terminal.until("sql -c 'SELECT pg_try_advisory_lock(9)'", "t")
 }
 
@@ -170,7 +173,8 @@ fn a_dead_holder_does_not_bill_twice_on_postgres() -> Result<()> {
     // 次の持ち主が請求する。そのあとで gate を外しても、切った文は請求しない。
     terminal.query(bill)?;
     gate.kill();
-    terminal.until(&format!("{{ {} }} | grep -c INSERT", terminal.printed("holder")?), "0")?;
+    let list_holders = terminal.printed("holder")?;
+    terminal.until(&format!("{{ {list_holders} }} | grep -c INSERT"), "0")?;
     assert_eq!(terminal.query("SELECT count(*) FROM invoices")?, "1", "二重に請求した");
     Ok(())
 }
@@ -181,10 +185,8 @@ fn a_row_lock_is_released_on_postgres() -> Result<()> {
     let mut holder = terminal.session("", LOCK_ROW)?;
     terminal.wait_and_note(&["stock", "idle in transaction"])?;
     // 行の xmax と同じ backend_xid を持つ接続が、持ち主である。
-    terminal.wait_and_note(&[&format!(
-        "backend_xid | {} ",
-        terminal.query("SELECT xmax FROM stock")?
-    )])?;
+    let xmax = terminal.query("SELECT xmax FROM stock")?;
+    terminal.wait_and_note(&[&format!("backend_xid | {xmax} ")])?;
     holder.kill();
     terminal.shows("holder", "(0 rows)")?;
 
@@ -205,17 +207,16 @@ fn the_probe_waits_for_an_absent_standby_on_postgres() -> Result<()> {
     terminal
         .query("ALTER SYSTEM SET synchronous_standby_names = absent; SELECT pg_reload_conf()")?;
     // 設定が行き渡るまでは成功するので、繰り返す。キャンセルは、Ctrl-C の代わりである。
-    let _probe = terminal.background(&format!(
-        "for _ in $(seq 600); do {} done 2>told",
-        terminal.printed("probe")?
-    ))?;
+    let probe = terminal.printed("probe")?;
+    let _probing = terminal.background(&format!("for _ in $(seq 600); do {probe} done 2>told"))?;
     let cancel = "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
     terminal.until(&format!("sql -c \"{cancel}\"; cat told"), "synchronous replication")
 }
 
+/// 行ロック、`GET_LOCK` のロック、書き込めない原因を、1 つのサーバーで順に調べる。
 #[test]
 #[ignore = "MySQL を入れる必要がある"]
-fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
+fn locks_are_released_and_stalls_are_told_on_mysql() -> Result<()> {
     let mut terminal = mysql()?;
     // probe は、読み取り専用の設定と、書き込みを待たされている接続の数を表示する。
     assert_eq!(terminal.ask("probe")?, "0\t0");
@@ -223,15 +224,15 @@ fn locks_of_idle_sessions_are_released_on_mysql() -> Result<()> {
         &mut terminal,
         "tables: stock waits_for: NULL host: localhost command: Sleep",
     )?;
-    // 返されたプロセスは drop すると止まるので、テストの終わりまで持っておく。
-    let _running = a_bystander_on_mysql_is_spared(&mut terminal)?;
+    a_bystander_on_mysql_is_spared(&mut terminal)?;
+    // サーバーを読み取り専用にしたまま終わるので、最後に調べる。
     the_probe_tells_why_mysql_cannot_write(&mut terminal)
 }
 
-/// ロックの残った接続を、無関係のトランザクションが借りている。動かしたままのプロセスを返す。
-fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<[Process; 2]> {
+/// ロックの残った接続を、無関係のトランザクションが借りている間は、その接続を切らない。
+fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<()> {
     let order = format!("echo \"DO GET_LOCK('$LOCK', 0); {LOCK_ROW}\"; cat go; echo 'COMMIT;'");
-    let pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
+    let _pooled = terminal.background(&format!("mkfifo go; ({order}; sleep 600) | sql"))?;
     // トランザクションの途中では、解放のコマンドは接続を切らない。
     let noted = terminal.wait_and_note(&["holds: 1 tables: stock", "Sleep"])?;
     terminal.ask_with(&noted, "release")?;
@@ -241,17 +242,12 @@ fn a_bystander_on_mysql_is_spared(terminal: &mut Terminal) -> Result<[Process; 2
     terminal.run("echo >go")?;
     terminal.wait_and_note(&["holds: 1", "trx_started: NULL"])?;
     let id = terminal.query("SELECT IS_USED_LOCK('$LOCK')")?;
-    let watching = terminal.watch()?;
+    let _watching = terminal.watch()?;
     terminal.until("cat watched", &format!(" {id} |"))?;
 
     // 文の中止と、別の接続からの解放では空かない。接続を切れば空く。
     terminal.query(&format!("KILL QUERY {id}; DO RELEASE_LOCK('$LOCK')"))?;
-    terminal.frees(
-        &id,
-        r#"mysql -Ne "SELECT IF(GET_LOCK('$LOCK', 0), 'granted', '')""#,
-        "granted",
-    )?;
-    Ok([watching, pooled])
+    terminal.frees(&id, r#"mysql -Ne "SELECT IF(GET_LOCK('$LOCK', 0), 'granted', '')""#, "granted")
 }
 
 /// 準同期レプリケーションの応答待ちと、読み取り専用とを見分けられる。

@@ -150,6 +150,7 @@ fn a_full_etcd_accepts_locks_again() -> Result<()> {
         Ok(format!("export ETCDCTL_ENDPOINTS=http://127.0.0.1:{client} PEER={peer}"))
     })?;
     // 容量の上限を 2 MB に下げて起動し、履歴で埋める。
+    // arm64 の etcd 3.4 は、`ETCD_UNSUPPORTED_ARCH` がないと起動しない。
     let _server = terminal.background(
         "ETCD_UNSUPPORTED_ARCH=arm64 etcd --quota-backend-bytes 2000000 \
          --listen-peer-urls http://127.0.0.1:$PEER \

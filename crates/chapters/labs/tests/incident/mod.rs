@@ -33,8 +33,8 @@ impl Terminal {
     /// ページに載せた、`anchor` のコマンド。ほかのファイルのものは、`process:stop` の形で指す。
     pub fn printed(&self, anchor: &str) -> Result<String> {
         let (product, anchor) = anchor.split_once(':').unwrap_or((self.product, anchor));
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("incident");
-        let file = std::fs::read_to_string(folder.join(format!("{product}.sh")))?;
+        let path = format!("{}/incident/{product}.sh", env!("CARGO_MANIFEST_DIR"));
+        let file = std::fs::read_to_string(path)?;
         let (_, rest) =
             file.split_once(&format!("# ANCHOR: {anchor}\n")).context("アンカーがない")?;
         let (script, _) = rest.split_once("# ANCHOR_END").context("アンカーの終わりがない")?;
@@ -152,6 +152,7 @@ fn the_lock_index_goes_back(terminal: &Terminal) -> Result<()> {
     // セッションを指定せずに書くと、0 に戻る。
     assert_eq!(terminal.run(&format!("consul kv put $LOCK note >/dev/null; {index}"))?, "0");
     // consul lock は終わるときにキーを消すので、毎回 1 になる。
+    // awk の $2 は、二重引用符の中でシェルに展開されないようにエスケープする。
     let job = format!("LOCK=job/.lock; consul lock job \"{}\"", index.replace("$2", "\\$2"));
     let first = terminal.run(&job)?;
     let second = terminal.run(&job)?;

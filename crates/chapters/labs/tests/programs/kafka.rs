@@ -173,10 +173,12 @@ fn play(
     run.note(A, Action::Resumed)?;
     run.advance(A, &mut a, steps - 1)?;
 
+    // リバランスは B も poll しないと終わらないので、指示を待っている B を先へ進める。
+    b.send(&"続ける")?;
     // A は、受信済みの 2 件目を捨てて参加し直す。
     // 捨てなければ、その受信を知らせて待つので、担当に戻らない。
-    b.send(&"続ける")?;
     a.send(&"続ける")?;
+    // 既定の RangeAssignor はメンバーの ID の順に割り当てるので、パーティションは A に戻る。
     wait_for_a_to_own(run.sandbox, broker)?;
     Ok(run.history)
 }

@@ -89,7 +89,7 @@ fn lose_on_postgres([a, b]: &mut [Client; 2], level: &str) -> Result<[String; 3]
 /// 1 本の接続で `before` と `after` を実行し、その間に別の接続で `between` を実行する。
 /// 結果の行を返す。
 fn interleave(sandbox: &mut Sandbox, [before, between, after]: [&str; 3]) -> Result<Vec<String>> {
-    let directory = sandbox.directory().to_owned();
+    let directory = sandbox.directory();
     // `\!` は、mariadb クライアントからシェルを呼ぶ。内側のクライアントが、別の接続になる。
     let client = format!("\\! mariadb {MARIADB_CLIENT_OPTIONS}");
     std::fs::write(directory.join("inner.sql"), format!("{between};"))?;
@@ -176,7 +176,8 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
     Ok(())
 }
 
-// 本に載せるリトライ。更新が 0 行のときと、直列化の失敗(40001)のときは、読むところからやり直す。
+// 本に載せるリトライ。在庫の更新が 0 行か直列化の失敗(40001)に終わったら、初めからやり直す。
+// ほかの文のエラーは、40001 でもそのまま返す。呼び出す側は、同じ `order` で呼び直せる。
 // ANCHOR: retry
 fn ship(db: &mut Client, id: i64, order: i64, mut compute: impl FnMut(i64) -> i64) -> Result<()> {
     let record = "INSERT INTO orders (id) VALUES ($1) ON CONFLICT DO NOTHING";
@@ -189,7 +190,8 @@ fn ship(db: &mut Client, id: i64, order: i64, mut compute: impl FnMut(i64) -> i6
             return Ok(()); // この注文は処理済み
         }
         let row = tx.query_one(read, &[&id])?;
-        let (value, version): (i64, i64) = (compute(row.get(0)), row.get(1));
+        let version: i64 = row.get("version");
+        let value = compute(row.get("value"));
         match tx.execute(write, &[&value, &id, &version]) {
             Ok(1) => return Ok(tx.commit()?),
             Ok(_) => {} // 0 行
@@ -270,8 +272,8 @@ fn read_while_a_ships(a: &mut Client, b: &mut Client, read: &str) -> Result<(boo
             waited = has_waiter(a)?;
         }
         a.batch_execute(&format!("{}; COMMIT", update(EAST, 47, 1)))?;
-        let is_allowed = reading.join().ok().context("B が読めない")??;
-        Ok((is_allowed, waited))
+        let Ok(decision) = reading.join() else { bail!("B が読めない") };
+        Ok((decision?, waited))
     })
 }
 

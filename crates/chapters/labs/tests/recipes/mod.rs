@@ -78,10 +78,10 @@ fn overlap(
     })
 }
 
-/// `sql` の `:名前` を、`values` の値で置き換える。
-fn bind(sql: &str, values: &[(&str, i64)]) -> String {
+/// `sql` の `:名前` を、`parameters` の値で置き換える。名前は、`:` をつけて渡す。
+fn bind(sql: &str, parameters: &[(&str, i64)]) -> String {
     let mut sql = sql.to_owned();
-    for (name, value) in values {
+    for (name, value) in parameters {
         sql = sql.replace(name, &value.to_string());
     }
     sql

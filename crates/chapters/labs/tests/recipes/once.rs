@@ -51,9 +51,9 @@ fn a_concurrent_duplicate_on_postgres_waits_and_changes_nothing() -> Result<()> 
             b.batch_execute(&format!("SET default_transaction_isolation = '{level}'"))?;
 
             // A の文からはコミットを除き、トランザクションを開いたままにする。
-            // エラーになったトランザクションは開いたまま残るので、最後にロールバックする。
             let second = overlap([&mut a, &mut b], &sql.replace("COMMIT;", ""), sql)?;
             assert_eq!(sql_state(&second), error, "{level}");
+            // エラーになったトランザクションは開いたまま残るので、ロールバックする。
             b.batch_execute("ROLLBACK")?;
 
             // リトライは誰とも重ならないので、分離レベルによらず READ COMMITTED と同じ結果になる。

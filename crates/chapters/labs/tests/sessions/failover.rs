@@ -163,5 +163,6 @@ fn promotions_are_as_recorded() -> Result<()> {
         rows.push(("postgres_failover", run(name, twists)?));
     }
     let now = golden::lines(&rows)?;
+    // 記録と違ったときに読めるように、今回の結果をエラーに添える。
     golden::pin(env!("CARGO_MANIFEST_DIR"), "recorded/sessions/failover.json", &now).context(now)
 }

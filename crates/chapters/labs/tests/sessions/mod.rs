@@ -61,7 +61,7 @@ impl Recorder {
 
     /// `script` に現れる接続をすべて開いてから、文を上から順に送る。
     fn run_script(&self, script: &str) -> Result<Vec<Step>> {
-        // 名前と文に分けられない行は空行なので、読み飛ばす。
+        // 空行のように、名前と文に分けられない行は読み飛ばす。
         let lines: Vec<_> = script.lines().filter_map(|it| it.trim().split_once(' ')).collect();
         let mut sessions = BTreeMap::new();
         for (name, _) in &lines {
@@ -96,6 +96,7 @@ impl Recorder {
     fn pin(self, name: &str) -> Result<()> {
         let file = format!("recorded/sessions/{name}.json");
         let now = golden::lines(&self.rows)?;
+        // 固定できなかったときに今回の結果を読めるように、エラーに添える。
         golden::pin(env!("CARGO_MANIFEST_DIR"), &file, &now).context(now)
     }
 }

@@ -43,6 +43,7 @@ const ROWS: &str = "
 /// MySQL への接続を開く。
 ///
 /// `FOUND_ROWS` なら、`UPDATE` は、変えた行ではなく条件に合った行を数える。
+/// [`Recorder`] には関数ポインターで渡すので、この指定は定数のパラメーターにする。
 fn connect<const FOUND_ROWS: bool>(sandbox: &Sandbox) -> Result<Session> {
     let socket = UnixStream::connect(sandbox.directory().join(MYSQL_SOCKET))?;
     let mut db = Client::log_in(socket, FOUND_ROWS)?;
@@ -94,20 +95,22 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
     let play = |script: &str| recorder.play(&schema, script, Some("92"));
 
     // ほかの書き方の手順は、`SNAPSHOT` の文を置き換えて作る。
-    let read = "A SELECT amount FROM stock";
-    let read_committed = "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN";
+    let for_update =
+        SNAPSHOT.replace("A SELECT amount FROM stock", "A SELECT amount FROM stock FOR UPDATE");
+    let read_committed =
+        SNAPSHOT.replace("A BEGIN", "A SET TRANSACTION ISOLATION LEVEL READ COMMITTED\nA BEGIN");
     // `GET_LOCK` を行ロックに置き換える。行ロックはコミットで解放されるため、
     // B もトランザクションを始める。
     let on_a_row = SNAPSHOT
-        .replace("B SELECT GET_LOCK", "B BEGIN\nB SELECT GET_LOCK")
-        .replace("GET_LOCK('stock', 5)", "id FROM locks FOR UPDATE")
+        .replace("A SELECT GET_LOCK('stock', 5)", "A SELECT id FROM locks FOR UPDATE")
+        .replace("B SELECT GET_LOCK('stock', 5)", "B BEGIN\nB SELECT id FROM locks FOR UPDATE")
         .replace("SELECT RELEASE_LOCK('stock')", "COMMIT");
     let runs = [
         ("そのまま", play(SNAPSHOT)?),
         ("ロック用の行を FOR UPDATE", play(&on_a_row)?),
-        ("在庫の行を FOR UPDATE", play(&SNAPSHOT.replace(read, &format!("{read} FOR UPDATE")))?),
+        ("在庫の行を FOR UPDATE", play(&for_update)?),
         ("取得してから BEGIN(レシピ)", play(&with_the_recipe()?)?),
-        ("READ COMMITTED", play(&SNAPSHOT.replace("A BEGIN", read_committed))?),
+        ("READ COMMITTED", play(&read_committed)?),
     ];
 
     // 1 文ごとの応答を載せるのは、先頭の「そのまま」の実行だけである。
@@ -128,13 +131,14 @@ fn record_snapshots(recorder: &mut Recorder) -> Result<()> {
 
 /// [`ROWS`] の `UPDATE` が返す行数を、`FOUND_ROWS` の指定なしと指定ありで記録する。
 fn record_row_counts(recorder: &mut Recorder) -> Result<()> {
-    let changed = recorder.play(STOCK, ROWS, None)?;
+    let without_flag = recorder.play(STOCK, ROWS, None)?;
     recorder.connect = connect::<true>;
-    let found = recorder.play(STOCK, ROWS, None)?;
+    let with_flag = recorder.play(STOCK, ROWS, None)?;
 
     // 2 回の実行は同じ手順なので、同じ位置の応答を 1 行に並べる。
     recorder.push("mysql_rows", &["文", "指定なし", "指定あり"]);
-    for (number, ([name, sql, changed], [.., found])) in (1..).zip(changed.iter().zip(&found)) {
+    for (number, [name, sql, changed]) in (1_usize..).zip(&without_flag) {
+        let [.., found] = &with_flag[number - 1];
         recorder.push("mysql_rows", &[&format!("{number}. {name}: {sql}"), changed, found]);
     }
     Ok(())

@@ -366,7 +366,7 @@ func main() {
 			Column: "stock",
 		}
 		if err := input.Decode(&r); err != nil {
-			return // テストが標準入力を閉じた
+			return // テストが標準入力を閉じたか、読めない行が届いた
 		}
 		// 取得やジョブが止まっている間も、次のリクエストを受け付ける。
 		go answer(r)

@@ -17,7 +17,7 @@ public class Adapter {
   static final Gson JSON = new Gson();
 
   /** テストが起動したデータベースへの、最大 size 本の接続のプールを作る。 */
-  static HikariDataSource pool(int size, boolean autoCommit) {
+  static HikariDataSource newPool(int size, boolean autoCommit) {
     var pool = new HikariDataSource();
     var url =
         ENV.get("DB").equals("mysql")
@@ -47,9 +47,10 @@ public class Adapter {
   }
 
   final Leases.Dialect dialect = ENV.get("DB").equals("mysql") ? Leases.MYSQL : Leases.POSTGRES;
-  final HikariDataSource pool = pool(/* size= */ 4, /* autoCommit= */ true);
+  final HikariDataSource pool = newPool(/* size= */ 4, /* autoCommit= */ true);
   // リース専用のプール。VARIANT の manual は、わざと自動コミットを切った、誤った設定である。
-  final HikariDataSource leasePool = pool(2, !"manual".equals(ENV.get("VARIANT")));
+  final HikariDataSource leasePool =
+      newPool(/* size= */ 2, /* autoCommit= */ !"manual".equals(ENV.get("VARIANT")));
 
   Adapter() {
     // どちらも 3 秒である。Connector/J はミリ秒で、pgJDBC は秒で指定する。

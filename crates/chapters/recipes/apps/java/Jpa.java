@@ -28,6 +28,10 @@ public class Jpa {
   /** 行に、もっと新しいトークンが登録されている。 */
   static class LeaseLost extends RuntimeException {}
 
+  // ship は、@Version の楽観ロックをフェンシングに使って、注文を出荷する。
+  // register の update versioned は、トークンを登録するときに version も進める。
+  // そのため、古い持ち主が登録の前に読んだ Item は、save で拒否される。
+  // この更新は永続化コンテキストを通らないので、clearAutomatically で古い Item を捨てる。
   // ANCHOR: ship
   @Entity(name = "items") static class Item {
     @Id String sku;

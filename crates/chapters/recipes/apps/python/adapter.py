@@ -10,7 +10,7 @@ from contextlib import contextmanager, suppress
 from types import SimpleNamespace
 
 from app import ENV, HOST, PORT, VARIANT, answer, connect, execute, say, statements, transaction
-from lease import MYSQL, POSTGRES, Leases, Lost
+from lease import MYSQL, POSTGRES, Leases, Lost, Refused
 
 dialect = MYSQL if ENV["DB"] == "mysql" else POSTGRES
 
@@ -154,12 +154,18 @@ def write(request):
             held.lease.write(tx, held.row, **changes)
 
 
-def write_outside_transaction():
-    """トランザクションでない接続を順に渡す。最後のエラーだけを、呼び出し元に伝える。"""
-    # 1 つ目は psycopg のパイプラインの接続で、2 つ目は自動コミットの接続である。
-    with suppress(Exception), connect() as db, db.pipeline():
+def expect_refusal_in_pipeline():
+    """psycopg のパイプラインの接続を write に渡し、拒否されなければ例外を投げる。"""
+    with suppress(Refused), connect() as db, db.pipeline():
         db.execute("SELECT 1")  # 応答を待つ接続は、トランザクションの中に見える
         held.lease.write(db, held.row, stock=0)
+        raise AssertionError("パイプラインの中で書き込めた")
+
+
+def write_outside_transaction():
+    """トランザクションでない接続を順に渡す。最後の、自動コミットの接続でのエラーを伝える。"""
+    if dialect is POSTGRES:
+        expect_refusal_in_pipeline()
     with connect() as db:
         held.lease.write(db, held.row, stock=0)
 
@@ -214,6 +220,8 @@ def serve_held(request, name):
             write_outside_transaction()
         case "fork":
             check_in_child(request)
+        case unknown:
+            raise ValueError(f"知らない操作: {unknown}")
 
 
 def set_up_tables():

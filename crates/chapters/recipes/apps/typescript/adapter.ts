@@ -119,24 +119,28 @@ let held: { lease: Lease; end: (fail: boolean) => void; ended: Promise<void> } |
 /** 最後に読んだ行。 */
 let lastRead: Row;
 
+/** lease を held に置き、release が届くか、リースを失うまで待つ。 */
+async function hold(lease: Lease, ended: Promise<void>) {
+  const fail = await new Promise<boolean>((end) => {
+    held = { lease, end, ended };
+    lease.signal.onabort = () => {
+      say({ ev: "lost" });
+      end(false);
+    };
+  });
+  // signal は解放のときにも中止される。それは、失ったとは知らせない。
+  lease.signal.onabort = null;
+  lease.check(); // 失っていたら、例外で処理を抜ける
+  if (fail) throw new Error("わざと失敗");
+}
+
 /** withLease の処理に入り、release が届くまでそこにとどまる。取得した時点でトークンを返す。 */
 function acquire(options: Options) {
   return new Promise<object>((grant, refuse) => {
-    const ended: Promise<void> = leases.withLease(options, async (lease) => {
-      // release が end を呼ぶか、リースを失うまで待つ。
-      const fail = await new Promise<boolean>((end) => {
-        // この処理は取得の応答を待ってから呼ばれるので、ended にはもう値がある。
-        held = { lease, end, ended };
-        lease.signal.onabort = () => {
-          say({ ev: "lost" });
-          end(false);
-        };
-        grant({ token: String(lease.token) });
-      });
-      // signal は解放のときにも中止される。それは、失ったとは知らせない。
-      lease.signal.onabort = null;
-      lease.check(); // 失っていたら、例外で処理を抜ける
-      if (fail) throw new Error("わざと失敗");
+    const ended: Promise<void> = leases.withLease(options, (lease) => {
+      grant({ token: String(lease.token) });
+      // この処理は取得の応答を待ってから呼ばれるので、ended にはもう値がある。
+      return hold(lease, ended);
     });
     ended.catch(refuse); // 取得のあとの失敗は、ここでは無視され、release に返る
   });

@@ -23,10 +23,10 @@ use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 use std::path::PathBuf;
 use std::process::Command;
-use std::sync::mpsc::{Receiver, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use harness::sandbox::{Address, Heard, Process, Proxy, Trap};
 use serde_json::{Value, json};
 
@@ -147,25 +147,6 @@ fn json_lines(stream: UnixStream) -> Receiver<Value> {
     receiver
 }
 
-/// 動いているアプリケーション。
-pub struct Client {
-    pub process: Process,
-    /// このプロセスの通信だけを中継する。故障は、ここで起こす
-    pub proxy: Proxy,
-    /// リクエストを書くソケット
-    input: UnixStream,
-    /// アプリケーションが書いた応答とイベント
-    lines: Receiver<Value>,
-    /// 届いたが、まだ誰も待っていない応答とイベント
-    unread: Vec<Value>,
-    /// 最後に送ったリクエストの番号
-    sent: u64,
-    /// 最後の `arm` のあとで、プロキシが捕まえたリクエスト
-    trapped: Option<Heard>,
-    /// 標準エラー出力の保存先
-    log: PathBuf,
-}
-
 /// アプリケーションの応答。
 #[derive(Debug)]
 pub struct Reply(pub Value);
@@ -197,6 +178,25 @@ impl Reply {
         ensure!(!self.is_ok() && self.message().contains(words), "「{words}」がない: {}", self.0);
         Ok(())
     }
+}
+
+/// 動いているアプリケーション。
+pub struct Client {
+    pub process: Process,
+    /// このプロセスの通信だけを中継する。故障は、ここで起こす
+    pub proxy: Proxy,
+    /// リクエストを書くソケット
+    input: UnixStream,
+    /// アプリケーションが書いた応答とイベント
+    lines: Receiver<Value>,
+    /// 届いたが、まだ誰も待っていない応答とイベント
+    unread: Vec<Value>,
+    /// 最後に送ったリクエストの番号
+    sent: u64,
+    /// 最後の `arm` のあとで、プロキシが捕まえたリクエスト
+    trapped: Option<Heard>,
+    /// 標準エラー出力の保存先
+    log: PathBuf,
 }
 
 impl Client {
@@ -252,8 +252,12 @@ impl Client {
         while self.trapped().is_none() && !self.unread.iter().any(|it| it["id"] == id) {
             ensure!(since.elapsed() < PATIENCE, "リクエストも応答もない");
             // プロキシの様子も見続けるために、応答は短く区切って待つ。
-            if let Ok(line) = self.lines.recv_timeout(Duration::from_millis(2)) {
-                self.unread.push(line);
+            match self.lines.recv_timeout(Duration::from_millis(2)) {
+                Ok(line) => self.unread.push(line),
+                Err(RecvTimeoutError::Timeout) => {}
+                Err(RecvTimeoutError::Disconnected) => {
+                    bail!("アプリケーションが終了した。\n{}", self.read_log());
+                }
             }
         }
         Ok(self.trapped().is_some())
@@ -265,12 +269,16 @@ impl Client {
             if let Some(at) = self.unread.iter().position(|it| it[key] == *value) {
                 return Ok(self.unread.remove(at));
             }
-            // ログはエラーに添えるだけなので、読めなければ空でよい。
-            let log = || std::fs::read_to_string(&self.log).unwrap_or_default();
             let line = self.lines.recv_timeout(PATIENCE);
-            let line = line.with_context(|| format!("{value} を待っていた。\n{}", log()))?;
+            let line =
+                line.with_context(|| format!("{value} を待っていた。\n{}", self.read_log()))?;
             self.unread.push(line);
         }
+    }
+
+    /// 標準エラー出力の内容。エラーに添えるだけなので、読めなければ空でよい。
+    fn read_log(&self) -> String {
+        std::fs::read_to_string(&self.log).unwrap_or_default()
     }
 }
 

@@ -226,7 +226,7 @@ fn a_job_timeout_raised_by_a_signal_is_not_swallowed() -> Result<()> {
     // 計算で止まっている A に、4 秒後に SIGALRM が届く。
     let id = scene.a_computes(json!({"alarm": 4}))?;
     scene.a.reply(id)?.says("JobTimeout")?;
-    scene.other.execute("ROLLBACK")?;
+    scene.resume_a()?;
     scene.b_ships()?;
     assert_eq!(scene.server.stock()?, 95);
     Ok(())

@@ -70,7 +70,7 @@ struct Shop {
 }
 
 /// `role` のプロセスを起動する。倉庫は `port` で待ち受け、ほかはプロキシを通してそこへ送る。
-fn start(app: &App, server: &Server, port: u16, role: Role) -> Result<Client> {
+fn start_process(app: &App, server: &Server, port: u16, role: Role) -> Result<Client> {
     if role != Role::Warehouse {
         return app.start_with(server, &[Address::local(port)]);
     }
@@ -90,9 +90,9 @@ impl Shop {
         let app = App::new(&[&python, &script], database)?.with("VARIANT", variant);
         server.execute("CREATE TABLE shipments (sku VARCHAR(200), order_id VARCHAR(200))")?;
         let port = server.sandbox.reserve_port()?;
-        let worker = start(&app, &server, port, Role::Worker)?;
-        let mut relay = start(&app, &server, port, Role::Relay)?;
-        let warehouse = start(&app, &server, port, Role::Warehouse)?;
+        let worker = start_process(&app, &server, port, Role::Worker)?;
+        let mut relay = start_process(&app, &server, port, Role::Relay)?;
+        let warehouse = start_process(&app, &server, port, Role::Warehouse)?;
         // リレーは動き続けるので、応答は待たない。
         relay.send(json!({"op": "relay"}))?;
         Ok(Shop { worker, relay, warehouse, port, app, server })
@@ -100,7 +100,7 @@ impl Shop {
 
     /// `role` のプロセスを、もう 1 つ起動する。
     fn start(&self, role: Role) -> Result<Client> {
-        start(&self.app, &self.server, self.port, role)
+        start_process(&self.app, &self.server, self.port, role)
     }
 
     /// `count` 個の注文を処理させるリクエスト。

@@ -9,10 +9,11 @@ mod geometry;
 mod notes;
 mod rows;
 
-use self::columns::{NARROWEST, columns, indent};
-use self::geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, reach};
-use self::notes::{Anchor, Ink, Note, Place, notes};
-use self::rows::{ABOVE_BADGE, Rows, stacked, under};
+use columns::{NARROWEST, columns, indent};
+use geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, reach};
+use notes::{Anchor, Ink, Note, Place, notes};
+use rows::{ABOVE_BADGE, Rows, stacked, under};
+
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline};
 use crate::scale::Scale;
@@ -21,8 +22,9 @@ use crate::svg::{
     cursor, measure, path, rect, strike, stripes, text, tinted, tone, zigzag,
 };
 
-/// 上の余白の中の、手の番号と時刻の並ぶ線。
+/// 上の余白の中の、手の番号の並ぶ線。
 const NUMBERS: usize = 16;
+/// 上の余白の中の、時刻の並ぶ線。
 const TIMES: usize = 34;
 /// 文字の真ん中から、文字の並ぶ線まで。
 const BASELINE: usize = 5;
@@ -109,8 +111,7 @@ impl<'a> Horizontal<'a> {
 
     /// 大きさと、今の手を示すカーソルを決めて、SVG にする。`stops` は、カーソルの止まる位置である。
     fn finish(self, stops: &[usize]) -> String {
-        let layout = self.layout;
-        let has_gap = (1..layout.end()).any(|column| layout.long_gap(column).is_some());
+        let has_gap = (1..self.layout.end()).any(|column| self.layout.long_gap(column).is_some());
         let height = self.rows.bottom + GAP + if has_gap { ELAPSED } else { 0 };
         let size = (self.right(), height);
         // カーソルの線は手の番号の下から、幕は時刻の下から始める。
@@ -150,15 +151,14 @@ impl<'a> Horizontal<'a> {
     fn number(&mut self, column: usize) {
         let x = self.xs[column];
         let baseline = self.top + NUMBERS;
-        // 害の起きた手では、番号にも害の色をつける。
-        let mut harm = None;
-        if self.layout.is_harmful(column) {
-            harm = Some(Impact::Harm);
+        let is_harmful = self.layout.is_harmful(column);
+        if is_harmful {
             let y = baseline - BASELINE;
             let tint = rect("tl-alarm", x - ALARM / 2, y, ALARM, self.rows.bottom - y);
             self.canvas.alarm(column, &tint, (x, y));
         }
-        let class = format!("tl-step{}", tinted(harm));
+        // 害の起きた手では、番号にも害の色をつける。
+        let class = format!("tl-step{}", tinted(is_harmful.then_some(Impact::Harm)));
         self.canvas.put(Layer::Words, column, &text(&class, x, baseline, &column.to_string()));
     }
 
@@ -192,6 +192,7 @@ impl<'a> Horizontal<'a> {
         // 山は右へ 4 だけ出るので、その半分だけ左から始める。
         let top = baseline + 6;
         self.canvas.under(&zigzag((x - 2, top), bottom - top, "l4 6l-4 6"));
+        // 長さは、`finish` が図の下に足す余白(`GAP` と `ELAPSED`)の中に書く。
         let elapsed = text("tl-clock tl-elapsed", x, bottom + 14, &format!("+{elapsed}"));
         self.canvas.put(Layer::Words, column, &elapsed);
     }
@@ -202,6 +203,7 @@ impl<'a> Horizontal<'a> {
         let right = self.right();
         for (lane, y) in self.layout.lanes.iter().zip(&self.rows.ys) {
             if lane.kind != Kind::Band {
+                // 文字の中ほどが段の線の高さに来るように、名前を少し下げる。
                 self.canvas.name(&text("tl-name", left - GAP, y + 4, &lane.name));
                 self.canvas.under(&path("tl-lane", &format!("M{left} {y}H{right}")));
             }
@@ -243,10 +245,14 @@ impl<'a> Horizontal<'a> {
                 let name = &self.layout.lanes[span.lane].name;
                 text("tl-band-name", self.xs[span.from] + 6, self.rows.ys[span.lane] + 14, name)
             }
-            Shape::Box => match self.value_position(span) {
-                ((x, y), Align::Left) => text("tl-word", x, y, &span.label),
-                ((x, y), Align::Centre) => text("tl-value", x, y, &span.label),
-            },
+            Shape::Box => {
+                let ((x, y), align) = self.value_position(span);
+                let class = match align {
+                    Align::Left => "tl-word",
+                    Align::Centre => "tl-value",
+                };
+                text(class, x, y, &span.label)
+            }
             _ => return,
         };
         self.canvas.put(Layer::Words, span.from, &words);
@@ -269,13 +275,13 @@ impl<'a> Horizontal<'a> {
         let below = self.rows.ys[badge.lane] + under(self.layout, &self.notes, badge.lane);
         let y = below + ABOVE_BADGE + row * (BADGE + ABOVE_BADGE);
         self.canvas.badge(badge, (x, y), badge_width(badge));
-        self.erase(badge, (x, y + BADGE / 2), below);
+        self.mark_erased(badge, (x, y + BADGE / 2), below);
     }
 
-    /// 失われた値があれば、線で囲み、取り消し線を引く。
+    /// 失われた値があれば、囲み、取り消し線、矢印で示す。
     ///
-    /// 印の左の縁 `(x, y)` から、段の下の端 `below` へ矢印も引く。
-    fn erase(&mut self, badge: &Badge, (x, y): (usize, usize), below: usize) {
+    /// 矢印は、印の左の縁 `edge` から、段の下の端 `below` へ引く。
+    fn mark_erased(&mut self, badge: &Badge, edge: (usize, usize), below: usize) {
         let Some(span) = &badge.erased else { return };
         let left = self.xs[span.from];
         let half = reach(self.kind(span.lane));
@@ -284,7 +290,7 @@ impl<'a> Horizontal<'a> {
         let frame = rect("tl-erased", left, self.rows.ys[span.lane] - half, width, half * 2);
         self.canvas.effect(Layer::Overlay, badge, &frame);
 
-        // 値の言葉が書いてあれば、取り消し線を引く。
+        // 取り消し線も矢印も言葉につけるので、言葉のない棒は、囲むだけにする。
         let Some(((label_x, baseline), align)) = self.label_position(span) else { return };
         self.canvas.effect(Layer::Words, badge, &strike((label_x, baseline), align, &span.label));
 
@@ -292,11 +298,7 @@ impl<'a> Horizontal<'a> {
             Align::Centre => label_x,
             Align::Left => label_x + measure(&span.label) / 2,
         };
-        // 矢印は言葉の真ん中を指す。ただし、印と重ならないように、印より左で曲げる。
-        let target = middle.min(x - GAP);
-        let line = format!("M{x} {y}H{target}V{}", below + HEAD_LENGTH);
-        let head = Heading::Up.arrowhead("tl-cause-head", (target, below + 1));
-        self.canvas.effect(Layer::Flights, badge, &(path("tl-cause", &line) + &head));
+        self.canvas.effect(Layer::Flights, badge, &cause_arrow(edge, middle, below));
     }
 
     /// 区間の言葉を書いた位置と、そのそろえ方。言葉を書いていない棒では `None`。
@@ -318,6 +320,7 @@ impl<'a> Horizontal<'a> {
         // あとの手で届くものは、届く列まで横に進む。縦の線は、その先から引く。
         if flight.sent < flight.step {
             let line = format!("M{x} {start}V{along}H{end}");
+            // 封筒は、列がもっとも狭くても次の列にかからないように、送った列の近くに置く。
             self.canvas.transit(self.layout, flight, &line, (x + NARROWEST / 3, along));
             start = along;
         }
@@ -345,6 +348,7 @@ impl<'a> Horizontal<'a> {
         }
         // 届かないものは、送った段を離れたところで消える。添える言葉があれば、その左である。
         let place = Place { lane: flight.from, step: flight.step, side };
+        // 届かないものの言葉には記号がつかない(`svg::signed`)ので、元の言葉のまま探せる。
         let is_label = |note: &&Note| note.place == place && note.words == flight.label;
         if let Some(note) = self.notes.iter().find(is_label) {
             return self.baseline(note) - BASELINE;
@@ -384,9 +388,10 @@ impl<'a> Horizontal<'a> {
 
     /// 言葉の横の位置。
     fn x(&self, note: &Note) -> usize {
+        let x = self.xs[note.place.step];
         match note.anchor {
-            Anchor::Middle => self.xs[note.place.step],
-            Anchor::From(beside) => self.xs[note.place.step] + beside,
+            Anchor::Middle => x,
+            Anchor::From(beside) => x + beside,
         }
     }
 
@@ -398,4 +403,13 @@ impl<'a> Horizontal<'a> {
             side => side.away(y, note.distance(self.layout)),
         }
     }
+}
+
+/// 印の左の縁 `(x, y)` から左へ進み、上へ折れて、段の下の端 `below` で止まる矢印。
+fn cause_arrow((x, y): (usize, usize), middle: usize, below: usize) -> String {
+    // 言葉の真ん中 `middle` を指す。ただし、印と重ならないように、印より左で曲げる。
+    let target = middle.min(x - GAP);
+    let line = format!("M{x} {y}H{target}V{}", below + HEAD_LENGTH);
+    let head = Heading::Up.arrowhead("tl-cause-head", (target, below + 1));
+    path("tl-cause", &line) + &head
 }

@@ -47,8 +47,6 @@ pub enum Ink {
     State,
     /// 印の言葉。判定があれば、それも
     Mark(Option<Verdict>),
-    /// レーンの時計
-    Clock,
     /// 届いたものの判定
     Verdict(Verdict),
 }
@@ -66,14 +64,13 @@ impl Note {
 
     /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
     pub fn class(&self) -> String {
-        let (label_class, clock_class) = match self.anchor {
-            Anchor::Middle => ("tl-label", "tl-clock"),
-            Anchor::From(_) => ("tl-word", "tl-word tl-dim"),
+        let label_class = match self.anchor {
+            Anchor::Middle => "tl-label",
+            Anchor::From(_) => "tl-word",
         };
         match self.ink {
             Ink::State => "tl-word".to_owned(),
             Ink::Mark(None) => label_class.to_owned(),
-            Ink::Clock => clock_class.to_owned(),
             Ink::Verdict(verdict) if self.is_verdict() => {
                 format!("tl-verdict {}", verdict_class(verdict))
             }
@@ -149,8 +146,8 @@ impl Pile<'_> {
         self.layout.lanes[lane].kind == Kind::Node
     }
 
-    /// 段から見て、`min_row` 行目からあとの、まだ空いている行に置く。空の言葉は置かない。
-    fn put(&mut self, place: Place, min_row: usize, anchor: Anchor, ink: Ink, words: String) {
+    /// 段から見て、`row` 行目からあとの、まだ空いている行に置く。空の言葉は置かない。
+    fn put(&mut self, place: Place, mut row: usize, anchor: Anchor, ink: Ink, words: String) {
         if words.is_empty() {
             return;
         }
@@ -162,7 +159,6 @@ impl Pile<'_> {
             anchor => anchor,
         };
         let taken = &mut self.used.entry(place).or_default().rows;
-        let mut row = min_row;
         while taken.contains(&row) {
             row += 1;
         }
@@ -215,19 +211,14 @@ impl Pile<'_> {
         self.put(place, min_row, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
     }
 
-    /// 印の言葉と、レーンの時計。
+    /// 印の言葉。
     fn add_point(&mut self, point: &Point, side: Side) {
         let Point { lane, step, .. } = *point;
         let ink = Ink::Mark(point.verdict);
         let label = judged(point, ' ');
-        // 時計のない印では、空の言葉にして、何も置かない。
-        let clock = point.clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
         if self.is_node(lane) {
-            self.put_inside(lane, step, ink, label);
-            return self.put_inside(lane, step, Ink::Clock, clock);
+            return self.put_inside(lane, step, ink, label);
         }
-        let place = Place { lane, step, side };
-        self.put(place, 0, Anchor::Middle, ink, label);
-        self.put(place, 0, Anchor::Middle, Ink::Clock, clock);
+        self.put(Place { lane, step, side }, 0, Anchor::Middle, ink, label);
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use super::FLIGHT;
 use super::words::{Cells, Said, add_seams, break_widths, fill, is_packed, lane_count};
 use crate::layout::Layout;
 use crate::model::{Kind, Lane};
@@ -174,7 +175,11 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
     let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
     let borrows = is_tight && next_lends;
-    let padding = around(lane) - if borrows { AFTER / 2 } else { 0 };
+    let mut padding = around(lane) - if borrows { AFTER / 2 } else { 0 };
+    // 箱には左の余白がないので、そこから遅れて届くものの線は、このレーンの中を下る。
+    if !next_lends && layout.flights.iter().any(|it| it.from == index + 1 && it.sent != it.step) {
+        padding += FLIGHT;
+    }
     rooms
         .range(least..)
         .map(|&room| Choice { width: room + padding, lines: lines_at(room) })

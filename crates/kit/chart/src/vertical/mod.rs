@@ -4,7 +4,7 @@
 //! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を
 //! 決めてから、このファイルで描く。長さの単位は、どれも SVG の座標である。
 //!
-//! `column` は [`Layout`] の列、つまり手の番号である。この図では、1 つの列が 1 つの行になる。
+//! 1 つの手([`Layout`] でいう列)が 1 つの行に、1 つのレーンが 1 つの列になる。
 
 mod columns;
 mod rows;
@@ -64,7 +64,7 @@ struct Vertical<'a> {
     /// レーンの名前を書く余白の、上の端。時間に比例した図があれば、その下になる
     top: usize,
     columns: Columns,
-    /// 列 0 からの行と、終わりの行
+    /// 手 0 からの行と、終わりの行
     rows: Vec<Row>,
     canvas: Canvas,
 }
@@ -77,31 +77,31 @@ impl Vertical<'_> {
         if let Some(scale) = Scale::of(self.timeline, layout, self.columns.right()) {
             self.canvas.under(&scale.above_rows());
         }
-        self.names();
+        self.draw_names();
         // 手 0 は始まる前なので、番号も時刻も書かない。
-        for column in 1..end {
-            self.step(column);
+        for step in 1..end {
+            self.draw_step(step);
         }
 
         for span in &layout.spans {
-            self.span(span);
+            self.draw_span(span);
         }
         for flight in &layout.flights {
-            self.flight(flight);
+            self.draw_flight(flight);
         }
         // 同じ行に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
         for flight in &layout.flights {
-            self.arrow_end(flight);
+            self.draw_arrow_end(flight);
         }
         for point in &layout.points {
-            self.point(point);
+            self.draw_point(point);
         }
 
-        for column in 0..end {
+        for step in 0..end {
             for lane in 0..layout.lanes.len() {
-                self.cell(column, lane);
+                self.draw_cell(step, lane);
             }
-            self.badges(column);
+            self.draw_badges(step);
         }
         self.finish()
     }
@@ -130,8 +130,8 @@ impl Vertical<'_> {
     }
 
     /// 印と矢印の縦の位置。
-    fn y(&self, column: usize) -> usize {
-        self.rows[column].y
+    fn y(&self, step: usize) -> usize {
+        self.rows[step].y
     }
 
     /// 時刻の右の端。
@@ -140,7 +140,7 @@ impl Vertical<'_> {
     }
 
     /// 見出しと、レーンの名前と線。
-    fn names(&mut self) {
+    fn draw_names(&mut self) {
         let top = self.top + HEADER;
         let y = self.top + NAMES;
         let bottom = self.y(self.layout.end());
@@ -151,15 +151,15 @@ impl Vertical<'_> {
         let unit_drop = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
         names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
 
-        // 箱の名前は真ん中にそろえ、棒の名前は棒の左の縁から書く。帯の名前は `band` が書く。
+        // 箱の名前は真ん中にそろえ、棒の名前は棒の左の縁から書く。帯の名前は `draw_band` が書く。
         for lane in 0..self.layout.lanes.len() {
             let x = self.x(lane);
             let name = self.layout.lanes[lane].brief();
             match self.kind(lane) {
                 Kind::Band => {}
-                Kind::Store => names.push_str(&text("tl-value tl-strong", x, y, name)),
+                Kind::Store => names += &text("tl-value tl-strong", x, y, name),
                 Kind::Actor | Kind::Service | Kind::Node => {
-                    names.push_str(&text("tl-head-name", x - HALF, y, name));
+                    names += &text("tl-head-name", x - HALF, y, name);
                     self.canvas.under(&path("tl-lane", &format!("M{x} {top}V{bottom}")));
                 }
             }
@@ -168,60 +168,60 @@ impl Vertical<'_> {
     }
 
     /// 手の番号と、進んだ時刻。害の起きた手では、行に色を敷く。
-    fn step(&mut self, column: usize) {
-        let Row { top, y, .. } = self.rows[column];
+    fn draw_step(&mut self, step: usize) {
+        let Row { top, y, .. } = self.rows[step];
         let mut harm = None;
-        if self.layout.is_harmful(column) {
+        if self.layout.is_harmful(step) {
             harm = Some(Impact::Harm);
             // 色は、行の上にある長い間の印にはかけない。
-            let top = top + break_height(self.layout, column);
-            let height = self.rows[column + 1].top - top;
+            let top = top + break_height(self.layout, step);
+            let height = self.rows[step + 1].top - top;
             let tint = rect("tl-alarm", 0, top, self.columns.right(), height);
-            self.canvas.alarm(column, &tint, (NUMBER, y));
+            self.canvas.alarm(step, &tint, (NUMBER, y));
         }
 
         let class = format!("tl-clock{}", tinted(harm));
-        let mut drawn = text(&class, NUMBER, y + BASELINE, &column.to_string());
+        let mut drawn = text(&class, NUMBER, y + BASELINE, &step.to_string());
         // 時刻は進んだ手にだけ書き、同じ時刻の手は、かぎの線で前の手とつなぐ。
         let is_timed = self.timeline.is_timed();
-        if is_timed && self.layout.advances(column) {
-            let time = self.layout.times[column].to_string();
+        if is_timed && self.layout.advances(step) {
+            let time = self.layout.times[step].to_string();
             drawn += &text("tl-name tl-when", self.time_x(), y + BASELINE, &time);
-            self.rule(column);
+            self.draw_rule(step);
         } else if is_timed {
-            self.same_time_hook(column);
+            self.draw_same_time_hook(step);
         }
-        self.canvas.put(Layer::Words, column, &format!("<g class=\"tl-step\">{drawn}</g>"));
+        self.canvas.put(Layer::Words, step, &format!("<g class=\"tl-step\">{drawn}</g>"));
     }
 
     /// 前の手と同じ時刻であることを示す、時刻から伸びるかぎの線。
-    fn same_time_hook(&mut self, column: usize) {
+    fn draw_same_time_hook(&mut self, step: usize) {
         // 前の行に時刻が書いてあれば、その下から引く。
-        let clear = if self.layout.advances(column - 1) { BELOW_TIME } else { 0 };
-        let top = self.y(column - 1) + clear;
-        let line = format!("M{} {top}V{}h{HOOK}", self.time_x() - HOOK, self.y(column));
-        self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
+        let clear = if self.layout.advances(step - 1) { BELOW_TIME } else { 0 };
+        let top = self.y(step - 1) + clear;
+        let line = format!("M{} {top}V{}h{HOOK}", self.time_x() - HOOK, self.y(step));
+        self.canvas.put(Layer::Words, step, &path("tl-instant", &line));
     }
 
     /// 時刻が進むところの横の線。長い間のあとなら、線をぎざぎざにして、長さを書く。
-    fn rule(&mut self, column: usize) {
-        let top = self.rows[column].top;
+    fn draw_rule(&mut self, step: usize) {
+        let top = self.rows[step].top;
         let left = self.columns.left;
         let right = self.columns.right();
         // ぎざぎざの線と長さは、行の上に空けてある `break_height` の高さに収める。
-        if let Some(elapsed) = self.layout.long_gap(column) {
+        if let Some(elapsed) = self.layout.long_gap(step) {
             self.canvas.under(&zigzag((left, top + 6), right - left, "l6 4l6 -4"));
             let label = text("tl-name tl-elapsed", self.time_x(), top + 13, &format!("+{elapsed}"));
-            self.canvas.put(Layer::Words, column, &label);
-        } else if column > 1 {
+            self.canvas.put(Layer::Words, step, &label);
+        } else if step > 1 {
             // 手 0 は始まる前なので、手 1 との間には線を引かない。
             self.canvas.under(&path("tl-rule", &format!("M0 {top}H{right}")));
         }
     }
 
     /// 害と保護の印。言葉の下に行を足し、起きたレーンの下に置く。失われた値があれば、それも示す。
-    fn badges(&mut self, column: usize) {
-        for (strip, alike) in strips(self.layout, column).iter().enumerate() {
+    fn draw_badges(&mut self, step: usize) {
+        for (strip, alike) in strips(self.layout, step).iter().enumerate() {
             // 同じ言葉の印は、それらのレーンにまたがる 1 つの印にする。`alike` は空にならない。
             let places = || alike.iter().map(|badge| self.columns.places[badge.lane]);
             let left = places().map(|place| place.left).min().unwrap_or_default();
@@ -230,7 +230,7 @@ impl Vertical<'_> {
             // 左の余白にかかるなら右へ、図からはみ出すなら左へ寄せる。
             let rightmost = self.columns.right().saturating_sub(width);
             let x = right.saturating_sub(width).max(self.columns.left).min(rightmost);
-            let y = self.rows[column].foot + strip * STRIP;
+            let y = self.rows[step].foot + strip * STRIP;
             for badge in alike {
                 self.strike_out(badge);
             }
@@ -267,7 +267,7 @@ impl Vertical<'_> {
     }
 
     /// 帯、棒、箱。
-    fn span(&mut self, span: &Span) {
+    fn draw_span(&mut self, span: &Span) {
         let x = self.x(span.lane);
         let y = self.y(span.from);
         let end = self.y(span.to);
@@ -278,8 +278,9 @@ impl Vertical<'_> {
         let bar = |class: &str, half: usize| {
             rect(&format!("{class}{tone}"), x - half, y, half * 2, height)
         };
-        let ground = match span.shape {
-            Shape::Band => return self.band(span),
+        let line = format!("M{x} {y}V{end}");
+        let drawn = match span.shape {
+            Shape::Band => return self.draw_band(span),
             Shape::Hollow => bar("tl-believes", HALF),
             Shape::Solid if is_node => bar("tl-node", NODE),
             Shape::Solid => bar("tl-holds", HALF),
@@ -288,19 +289,17 @@ impl Vertical<'_> {
                 let bottom = if span.to == self.layout.end() { end } else { end - LID };
                 rect("tl-stored", left, y - LID, width, bottom + LID - y)
             }
-            // 停止の縞は棒の上に重ねるので、棒とは別の層に置く。
-            Shape::Paused => {
-                let drawn = stripes(self.layout.lanes[span.lane].tone, &format!("M{x} {y}V{end}"));
-                return self.canvas.put(Layer::Overlay, span.from, &drawn);
-            }
-            Shape::Dead => path("tl-dead", &format!("M{x} {y}V{end}")),
+            Shape::Paused => stripes(self.layout.lanes[span.lane].tone, &line),
+            Shape::Dead => path("tl-dead", &line),
         };
-        self.canvas.put(Layer::Ground, span.from, &ground);
+        // 停止の縞は棒の上に重ねるので、棒とは別の層に置く。
+        let layer = if span.shape == Shape::Paused { Layer::Overlay } else { Layer::Ground };
+        self.canvas.put(layer, span.from, &drawn);
     }
 
     /// 帯。手を打つものの列すべてに、棒と同じく、印から印まで敷く。
     /// 名前は、始まる手の言葉の下に書く。
-    fn band(&mut self, span: &Span) {
+    fn draw_band(&mut self, span: &Span) {
         // 手を打つものがなければ、敷くところもない。
         let actors = (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == Kind::Actor);
         let places: Vec<Place> = actors.map(|lane| self.columns.places[lane]).collect();
@@ -308,7 +307,7 @@ impl Vertical<'_> {
         let top = self.y(span.from);
         let bottom = self.y(span.to);
         let x = first.left;
-        let width = last.right() - first.left;
+        let width = last.right() - x;
         // 上と下の縁には、言葉と矢印が載る。線を引くのは、左右だけにする。
         let sides = format!("M{x} {top}V{bottom}M{} {top}V{bottom}", last.right());
         let drawn = rect("tl-band", x, top, width, bottom - top) + &path("tl-band-side", &sides);
@@ -325,7 +324,7 @@ impl Vertical<'_> {
     }
 
     /// 送った行のレーンから、届いた行のレーンへ。途中にある間は、送ったレーンのすぐ左を下る。
-    fn flight(&mut self, flight: &Flight) {
+    fn draw_flight(&mut self, flight: &Flight) {
         let goes_right = flight.from < flight.to;
         let y = self.y(flight.step);
         let (left_edge, right_edge) = self.edges(flight.from);
@@ -370,7 +369,7 @@ impl Vertical<'_> {
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn arrow_end(&mut self, flight: &Flight) {
+    fn draw_arrow_end(&mut self, flight: &Flight) {
         let heading = if flight.from < flight.to { Heading::Right } else { Heading::Left };
         let y = self.y(flight.step);
         match self.kind(flight.to) {
@@ -389,7 +388,7 @@ impl Vertical<'_> {
     }
 
     /// 印。手を打つものでは丸、ほかでは棒や箱を横切る線になる。
-    fn point(&mut self, point: &Point) {
+    fn draw_point(&mut self, point: &Point) {
         let x = self.x(point.lane);
         let y = self.y(point.step);
         let tone = tone(self.layout.lanes[point.lane].tone);
@@ -411,18 +410,18 @@ impl Vertical<'_> {
     ///
     /// 矢印の出る行では言葉を線の上に、ほかの行では印の横に書く。ノードの言葉は、そこから始まる棒の
     /// 中身なので、線の下に書く。
-    fn origin(&self, column: usize, lane: usize) -> (usize, usize) {
-        let Row { y, lines, .. } = &self.rows[column];
+    fn origin(&self, step: usize, lane: usize) -> (usize, usize) {
+        let Row { y, lines, .. } = &self.rows[step];
         let lines = &lines[lane];
         let kind = self.kind(lane);
         let baseline = match kind {
-            Kind::Store => y + BASELINE + lowered(self.layout, lane, column),
-            _ if !is_crossed(self.layout, column) => y + BASELINE,
+            Kind::Store => y + BASELINE + lowered(self.layout, lane, step),
+            _ if !is_crossed(self.layout, step) => y + BASELINE,
             // 1 行の高さに、線から離す分の 2 を足して下げる。
             Kind::Node => y + LINE + 2,
             _ => {
                 // 最後の行が、線のすぐ上に来るようにする。
-                let lift = lifted(self.layout, &self.columns.places, lines, lane, column);
+                let lift = lifted(self.layout, &self.columns.places, lines, lane, step);
                 y - ABOVE_ARROW - lift - lines.len().saturating_sub(1) * LINE
             }
         };
@@ -435,17 +434,17 @@ impl Vertical<'_> {
     }
 
     /// 1 つの手の、1 つのレーンの言葉。
-    fn cell(&mut self, column: usize, lane: usize) {
-        let (x, baseline) = self.origin(column, lane);
+    fn draw_cell(&mut self, step: usize, lane: usize) {
+        let (x, baseline) = self.origin(step, lane);
         let class = if self.kind(lane) == Kind::Store { "tl-value" } else { "tl-word" };
         let mut drawn = String::new();
-        for (index, line) in self.rows[column].lines[lane].iter().enumerate() {
+        for (index, line) in self.rows[step].lines[lane].iter().enumerate() {
             let class = match line.verdict {
                 Some(verdict) => format!("{class} tl-judged {}", verdict_class(verdict)),
                 None => class.to_owned(),
             };
-            drawn.push_str(&text(&class, x, baseline + index * LINE, &line.display_text()));
+            drawn += &text(&class, x, baseline + index * LINE, &line.display_text());
         }
-        self.canvas.put(Layer::Words, column, &drawn);
+        self.canvas.put(Layer::Words, step, &drawn);
     }
 }

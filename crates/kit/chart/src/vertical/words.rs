@@ -64,7 +64,7 @@ pub fn cells(layout: &Layout) -> Vec<Cells> {
     cells
 }
 
-/// 印の言葉と、あればレーンの時計を、`cell` に足す。
+/// 印の言葉を、`cell` に足す。
 fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
     let is_packed = is_packed(layout);
     // 詰めて描く図では、言葉と判定の記号の間でも折れるようにする。
@@ -73,10 +73,6 @@ fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
         words = upright(&words);
     }
     cell.push(Said { words, verdict: point.verdict, is_state: false });
-    if let Some(clock) = point.clock {
-        let words = format!("時計{GLUE}{clock}");
-        cell.push(Said { words, verdict: None, is_state: false });
-    }
 }
 
 /// 矢印の言葉を書くレーンと、その言葉。

@@ -56,13 +56,13 @@ impl Words {
 
 /// 全角と `@` を 13、半角を 8、点を 4 とした、言葉の幅の見積もり。
 pub fn width(text: &str) -> i64 {
-    let width = |c: char| match c {
+    let char_width = |c: char| match c {
         '.' => 4,
         '@' => 13,
         _ if c.width() == Some(2) => 13,
         _ => 8,
     };
-    text.chars().map(width).sum()
+    text.chars().map(char_width).sum()
 }
 
 /// 属性 `name` の整数。

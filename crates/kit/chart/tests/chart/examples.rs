@@ -1,5 +1,6 @@
 //! テストに使う時系列。素のデータで書く。言葉は何でもよく、描く側はその意味を知らない。
 
+use chart::Verdict::{Lost, No, Yes};
 use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, Timeline, Verdict};
 
 /// 書きかけの時系列。印や様子は、最後に足した手につく。`step` を呼ぶ前なら、手 0 につく。
@@ -32,13 +33,7 @@ impl Builder {
     pub fn judged(mut self, lane: &str, label: &str, verdict: Verdict) -> Builder {
         let lane = lane.to_owned();
         let label = label.to_owned();
-        self.now().marks.push(Mark { lane, label, verdict: Some(verdict), clock: None });
-        self
-    }
-
-    /// 直前の印に、レーンの時計を添える。
-    pub fn clock(mut self, clock: u64) -> Builder {
-        self.now().marks.last_mut().unwrap().clock = Some(clock);
+        self.now().marks.push(Mark { lane, label, verdict: Some(verdict) });
         self
     }
 
@@ -48,7 +43,7 @@ impl Builder {
         self.late(from, to, sent, verdict, label)
     }
 
-    /// 手 `sent` で送られ、この手で届くもの。手の番号は、`step` を呼んだ順に 1 から数える。
+    /// 手 `sent` で送られ、この手で届くもの。手の番号は、足した順に 1 から数える。
     pub fn late(
         mut self,
         from: &str,
@@ -87,8 +82,30 @@ impl Builder {
         let lease = format!("{name} #{token} ~{}", time + 10);
         self.step(time, &format!("{name} がロックを取得した。"))
             .mark(name, &format!("取得 #{token}"))
-            .state(name, State::solid(""))
+            .began(name)
             .state("ロック", State::solid(&lease).by(name))
+    }
+
+    /// `name` が、棒の途中で止まる手。
+    fn stalled(self, time: u64, name: &str) -> Builder {
+        self.step(time, &format!("{name} が止まった。"))
+            .mark(name, "停止")
+            .state(name, paused(still(State::solid(""))))
+    }
+
+    /// レーン `lane` に、言葉のない棒が始まる。
+    fn began(self, lane: &str) -> Builder {
+        self.state(lane, State::solid(""))
+    }
+
+    /// レーン `lane` の棒が、中抜きで続く。
+    fn hollowed(self, lane: &str) -> Builder {
+        self.state(lane, still(State::hollow("")))
+    }
+
+    /// レーン `lane` が落ち、棒が終わる。
+    fn crashed(self, lane: &str) -> Builder {
+        self.state(lane, State::idle("").stopped(Some(Stop::Dead)))
     }
 
     /// レーン `lane` の棒や停止が終わる。
@@ -123,11 +140,6 @@ fn paused(state: State) -> State {
     state.stopped(Some(Stop::Paused))
 }
 
-/// `state` のまま落ちている。
-fn dead(state: State) -> State {
-    state.stopped(Some(Stop::Dead))
-}
-
 /// 二重取得の帯と、`actors` のレーン。色は、1 番から順につける。
 fn actor_lanes(actors: &[&str]) -> Vec<Lane> {
     let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
@@ -156,25 +168,23 @@ pub fn takeover() -> Timeline {
         .freed()
         .row("(空) 最大0")
         .acquired(0, "A", 1)
-        .step(2, "A が止まった。")
-        .mark("A", "停止")
-        .state("A", paused(still(State::solid(""))))
+        .stalled(2, "A")
         .step(10, "A のリースが失効した。")
         .mark("ロック", "失効")
         .state("A", paused(still(State::hollow(""))))
         .freed()
         .acquired(10, "B", 2)
-        .state("二重取得", State::solid(""))
+        .began("二重取得")
         .step(10, "B1 が受理された。")
         .mark("B", "書込 B1")
-        .arrow("B", "row-42", Verdict::Yes, "受理 2 >= 0")
+        .arrow("B", "row-42", Yes, "受理 2 >= 0")
         .row("B1 最大2")
         .step(12, "A が再開した。")
         .mark("A", "再開")
-        .state("A", still(State::hollow("")))
+        .hollowed("A")
         .step(12, "A1 が拒否された。")
         .mark("A", "書込 A1")
-        .arrow("A", "row-42", Verdict::No, "拒否 1 < 2")
+        .arrow("A", "row-42", No, "拒否 1 < 2")
         .cleared("A")
         .cleared("二重取得")
         .done()
@@ -198,7 +208,7 @@ pub fn hand_over() -> Timeline {
         .state("ロック", State::solid("B #2 ~16").by("B"))
         .step(6, "B が落ちた。")
         .mark("B", "クラッシュ")
-        .state("B", dead(State::idle("")))
+        .crashed("B")
         .step(6, "B が動き出した。")
         .mark("B", "再起動")
         .cleared("B")
@@ -218,16 +228,16 @@ pub fn late_packet() -> Timeline {
         .mark("A", "送信 A1")
         .step(10, "A のリースが失効した。")
         .mark("ロック", "失効")
-        .state("A", still(State::hollow("")))
+        .hollowed("A")
         .freed()
         .acquired(10, "B", 2)
-        .state("二重取得", State::solid(""))
+        .began("二重取得")
         .step(10, "B1 が受理された。")
         .mark("B", "書込 B1")
-        .arrow("B", "row-42", Verdict::Yes, "受理")
+        .arrow("B", "row-42", Yes, "受理")
         .row("B1 最大2")
         .step(10, "A1 が受理された。")
-        .late("A", "row-42", 2, Verdict::Yes, "受理")
+        .late("A", "row-42", 2, Yes, "受理")
         .row("A1 最大2")
         .done()
 }
@@ -238,11 +248,11 @@ pub fn far_ahead() -> Timeline {
         .freed()
         .step(0, "A がロックを取得した。")
         .mark("A", "取得")
-        .state("A", State::solid(""))
+        .began("A")
         .state("ロック", State::solid("A").by("A"))
         .step(3, "A が落ちた。")
         .mark("A", "クラッシュ")
-        .state("A", dead(State::idle("")))
+        .crashed("A")
         .step(1_000_002, "B の取得は断られた。")
         .mark("B", "取得 断")
         .done()
@@ -259,26 +269,26 @@ pub fn crowd() -> Timeline {
         builder = builder.acquired(start, name, turn);
         // A が失効に気づかないうちに、2 人目が取得する。
         if turn == 2 {
-            builder = builder.state("二重取得", State::solid(""));
+            builder = builder.began("二重取得");
         }
         builder = builder
             .step(start, "書き込みが受理された。")
             .mark(name, &format!("書込 {name}1"))
-            .arrow(name, "row-42", Verdict::Yes, &format!("受理 {turn} >= {}", turn - 1))
+            .arrow(name, "row-42", Yes, &format!("受理 {turn} >= {}", turn - 1))
             .row(&format!("{name}1 最大{turn}"))
             .step(until, "リースが失効した。")
             .mark("ロック", "失効")
-            .state(name, still(State::hollow("")))
+            .hollowed(name)
             .freed();
     }
     builder
         .step(30, "A2 が拒否された。")
         .mark("A", "書込 A2")
-        .arrow("A", "row-42", Verdict::No, "拒否 1 < 3")
+        .arrow("A", "row-42", No, "拒否 1 < 3")
         .cleared("A")
         .step(30, "B2 が拒否された。")
         .mark("B", "書込 B2")
-        .arrow("B", "row-42", Verdict::No, "拒否 2 < 3")
+        .arrow("B", "row-42", No, "拒否 2 < 3")
         .cleared("B")
         .cleared("二重取得")
         .done()
@@ -290,11 +300,11 @@ fn large_numbers() -> Timeline {
         .row("(空) 最大0")
         .step(0, "書いた。")
         .mark("A", "書込 A1")
-        .arrow("A", "row-42", Verdict::Yes, "受理")
+        .arrow("A", "row-42", Yes, "受理")
         .row("A1 最大1000000000000")
         .step(0, "書いた。")
         .mark("A", "書込 A2")
-        .arrow("A", "row-42", Verdict::Yes, "受理")
+        .arrow("A", "row-42", Yes, "受理")
         .row("A2 最大1000000000000")
         .done()
 }
@@ -313,11 +323,10 @@ fn five_nodes() -> Vec<Lane> {
 
 /// 5 つのノードに一度に送り、過半数で決める。届かないものと、落ちてキーを失うノードがある。
 pub fn nodes() -> Timeline {
-    use Verdict::{Lost, No, Yes};
     let mut builder = Builder::new("五台に頼む", five_nodes())
         .step(0, "A が三台から承諾を得た。")
         .judged("A", "取得 3/5", Yes)
-        .state("A", State::solid(""));
+        .began("A");
     for (node, verdict) in [("N1", Yes), ("N2", Yes), ("N3", Yes), ("N4", Lost), ("N5", Lost)] {
         builder = builder.arrow("A", node, verdict, "");
         if verdict == Yes {
@@ -327,15 +336,15 @@ pub fn nodes() -> Timeline {
     builder = builder
         .step(2, "N3 が落ちた。")
         .mark("N3", "落ちた")
-        .state("A", still(State::hollow("")))
-        .state("N3", dead(State::idle("")))
+        .hollowed("A")
+        .crashed("N3")
         .step(3, "N3 が、何も覚えずに動き出した。")
         .mark("N3", "再起動")
         .cleared("N3")
         .step(4, "B も三台から承諾を得た。")
         .judged("B", "取得 3/5", Yes)
-        .state("B", State::solid(""))
-        .state("二重取得", State::solid(""));
+        .began("B")
+        .began("二重取得");
     for (node, verdict) in [("N1", No), ("N2", No), ("N3", Yes), ("N4", Yes), ("N5", Yes)] {
         builder = builder.arrow("B", node, verdict, "");
         if verdict == Yes {
@@ -358,28 +367,6 @@ pub fn nodes() -> Timeline {
     builder.done()
 }
 
-/// レーンごとに進み方の違う時計。
-fn clocks() -> Timeline {
-    Builder::new("時計のずれる二人", lock_lanes(&["A", "B"]))
-        .freed()
-        .acquired(0, "A", 1)
-        .clock(0)
-        .step(5, "B の取得は断られた。")
-        .mark("B", "取得 断")
-        .clock(8)
-        .step(10, "A のリースが失効した。")
-        .mark("ロック", "失効")
-        .clock(10)
-        .state("A", still(State::hollow("")))
-        .freed()
-        .step(12, "A の時計はまだ期限の前を指す。")
-        .mark("A", "時計 前")
-        .clock(7)
-        .mark("A", "書くと決めた")
-        .clock(7)
-        .done()
-}
-
 /// 行きに失われる要求と、帰りに失われる応答。
 pub fn lost_on_the_way() -> Timeline {
     Builder::new("途中で失われる", lock_and_row_lanes(&["A"]))
@@ -387,23 +374,23 @@ pub fn lost_on_the_way() -> Timeline {
         .row("(空)")
         .step(0, "A の要求は届かなかった。")
         .mark("A", "頼む")
-        .arrow("A", "ロック", Verdict::Lost, "要求")
+        .arrow("A", "ロック", Lost, "要求")
         .step(1, "要求は届いた。")
         .mark("A", "また頼む")
-        .arrow("A", "ロック", Verdict::Yes, "認める")
+        .arrow("A", "ロック", Yes, "認める")
         .state("ロック", State::solid("A #1").by("A"))
         .step(2, "返事は届かなかった。")
         // 応答は 2 つとも、要求の届いた手 2 で送られている。
-        .late("ロック", "A", 2, Verdict::Lost, "返事")
+        .late("ロック", "A", 2, Lost, "返事")
         .step(3, "もう一度の返事は届いた。")
-        .late("ロック", "A", 2, Verdict::Yes, "返事")
-        .state("A", State::solid(""))
+        .late("ロック", "A", 2, Yes, "返事")
+        .began("A")
         .step(4, "書き込みは届かなかった。")
         .mark("A", "書込 A1")
-        .arrow("A", "row-42", Verdict::Lost, "")
+        .arrow("A", "row-42", Lost, "")
         .step(6, "二度目の書き込みは断られた。")
         // 1 つ前の手 5 で送ったものが届く。
-        .late("A", "row-42", 5, Verdict::No, "満杯")
+        .late("A", "row-42", 5, No, "満杯")
         .done()
 }
 
@@ -426,14 +413,14 @@ pub fn stacked() -> Timeline {
         .step(4, "三つ目が届いた。")
         .mark("A", "見る")
         .mark("A", "待つ")
-        .late("A", "row-42", 3, Verdict::Yes, "新しい")
+        .late("A", "row-42", 3, Yes, "新しい")
         .row("三")
         .step(5, "一つ目が届いた。")
-        .late("A", "row-42", 1, Verdict::No, "古い")
+        .late("A", "row-42", 1, No, "古い")
         .step(6, "二つ目が届いた。")
         .mark("A", "見る")
         .mark("A", "済み")
-        .late("A", "row-42", 2, Verdict::No, "古い")
+        .late("A", "row-42", 2, No, "古い")
         .done()
 }
 
@@ -449,18 +436,16 @@ pub fn alarms() -> Timeline {
     Builder::new("二つの注意", lanes)
         .step(0, "A が始めた。")
         .mark("A", "開始")
-        .state("A", State::solid(""))
+        .began("A")
         .step(1, "B も始めた。")
         .mark("B", "開始")
         .state("B", State::hollow(""))
-        .state("重なり", State::solid(""))
-        .step(2, "A が止まった。")
-        .mark("A", "停止")
-        .state("A", paused(still(State::solid(""))))
-        .state("人手不足", State::solid(""))
+        .began("重なり")
+        .stalled(2, "A")
+        .began("人手不足")
         .step(4, "B が落ちた。")
         .mark("B", "落ちる")
-        .state("B", dead(State::idle("")))
+        .crashed("B")
         .cleared("重なり")
         .step(5, "A が再開した。")
         .mark("A", "再開")
@@ -483,29 +468,28 @@ fn failover() -> Timeline {
         .row("(空)")
         .step(0, "A の要求を甲が受けた。")
         .mark("A", "頼む")
-        .arrow("A", "甲", Verdict::Yes, "x=1")
+        .arrow("A", "甲", Yes, "x=1")
         .step(1, "甲は乙に写そうとしたが、届かなかった。")
-        .arrow("甲", "乙", Verdict::Lost, "x=1")
+        .arrow("甲", "乙", Lost, "x=1")
         .step(2, "甲が落ちた。")
         .mark("甲", "停電")
-        .state("甲", dead(State::idle("")))
+        .crashed("甲")
         .step(3, "乙が主になった。")
         .state("乙", State::solid("主").going_on("昇格"))
         .step(4, "乙の書き込みが受理された。")
-        .arrow("乙", "row-42", Verdict::Yes, "x=0")
+        .arrow("乙", "row-42", Yes, "x=0")
         .row("x=0")
         .step(6, "戻った甲の書き込みは拒否された。")
         .mark("甲", "復帰")
         .state("甲", State::hollow("副"))
-        .arrow("甲", "row-42", Verdict::No, "古い")
+        .arrow("甲", "row-42", No, "古い")
         .step(7, "乙から甲へ写した。")
-        .arrow("乙", "甲", Verdict::Yes, "x=0")
+        .arrow("乙", "甲", Yes, "x=0")
         .done()
 }
 
 /// 1 つのところに、いくつもの言葉と矢印が重なる。
 fn tangled() -> Timeline {
-    use Verdict::{Lost, No, Yes};
     let lanes = vec![
         Lane::new("帯", Kind::Band),
         Lane::new("店主", Kind::Actor).tone(1),
@@ -521,12 +505,10 @@ fn tangled() -> Timeline {
         .step(8, "店を開けた。")
         .mark("店主", "開ける")
         .mark("店主", "灯をともす")
-        .clock(8)
         .mark("店主", "札を返す")
-        .state("店主", State::solid(""))
+        .began("店主")
         .step(9, "二人が一度に頼んだ。")
         .mark("帳場", "受ける")
-        .clock(9)
         .state("帳場", State::solid("店主の番").by("店主"))
         .arrow("店主", "帳場", Yes, "一つ目")
         .arrow("客人", "帳場", No, "二つ目")
@@ -539,9 +521,8 @@ fn tangled() -> Timeline {
         .state("奥の棚", State::idle("蜜柑を四つ"))
         .step(11, "帳場からの知らせが三つ出た。")
         .mark("甲", "鳴る")
-        .clock(10)
         .state("甲", State::solid("鈴"))
-        .state("帯", State::solid(""))
+        .began("帯")
         .step(12, "知らせの一つは失われた。")
         .late("帳場", "店主", 4, Lost, "知らせ")
         .late("帳場", "客人", 4, Lost, "")
@@ -607,14 +588,12 @@ pub fn measured() -> Timeline {
     let timeline = Builder::new("短い間と長い間", lock_and_row_lanes(&["A", "B"]))
         .step(0, "A が取得した。")
         .mark("A", "取得")
-        .state("A", State::solid(""))
-        .step(4, "A が止まった。")
-        .mark("A", "停止")
-        .state("A", paused(still(State::solid(""))))
+        .began("A")
+        .stalled(4, "A")
         .step(3304, "B が取得した。")
         .mark("B", "取得")
-        .state("B", State::solid(""))
-        .state("二重取得", State::solid(""))
+        .began("B")
+        .began("二重取得")
         .effect(Effect::harm("B", "持ち主が 2 人"))
         .step(4400, "B が解放した。")
         .mark("B", "解放")
@@ -628,7 +607,6 @@ pub fn measured() -> Timeline {
 pub fn shapes() -> Vec<(&'static str, Timeline)> {
     vec![
         ("nodes", nodes()),
-        ("clocks", clocks()),
         ("lost_on_the_way", lost_on_the_way()),
         ("alarms", alarms()),
         ("failover", failover()),

@@ -25,7 +25,6 @@ pub fn kitchen() -> Timeline {
         .state("伝票", State::solid("二皿").by("給仕"))
         .step(721, "料理長が左の火口で焼き始めた。")
         .judged("料理長", "焼く", Verdict::Yes)
-        .clock(722)
         .arrow("料理長", "左", Verdict::Yes, "")
         .state("料理長", State::solid(""))
         .state("左", State::solid("肉").by("料理長"))

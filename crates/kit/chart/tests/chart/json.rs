@@ -36,7 +36,7 @@ fn full() -> Timeline {
     };
 
     // 手 1 はすべての項目を持つ。手 2 には、遅れて届く矢印と、値を消す害がある。
-    let mark = |verdict, clock| Mark { lane: text("A"), label: text("押す"), verdict, clock };
+    let mark = |verdict| Mark { lane: text("A"), label: text("押す"), verdict };
     let arrow = |sent, verdict| Arrow {
         from: text("A"),
         to: text("棚"),
@@ -48,7 +48,7 @@ fn full() -> Timeline {
         time: 3,
         words: text("始まった。"),
         action: text("A: 押す"),
-        marks: vec![mark(Some(Verdict::Yes), Some(7)), mark(None, None)],
+        marks: vec![mark(Some(Verdict::Yes)), mark(None)],
         arrows: vec![arrow(1, Verdict::No), arrow(1, Verdict::Lost)],
         effects: vec![chart::Effect::protection("棚", "守った")],
         changes: BTreeMap::from([(text("係"), paused)]),

@@ -208,16 +208,9 @@ fn a_point_keeps_all_that_its_mark_says() {
         Builder::new("題", vec![Lane::new("帯", Kind::Band), Lane::new("A", Kind::Actor)])
             .step(4, "")
             .judged("A", "見る", Verdict::No)
-            .clock(9)
             .done();
     // 敷かれない帯は除かれるので、A がレーン 0 になる。
-    let point = Point {
-        lane: 0,
-        step: 1,
-        label: owned("見る"),
-        verdict: Some(Verdict::No),
-        clock: Some(9),
-    };
+    let point = Point { lane: 0, step: 1, label: owned("見る"), verdict: Some(Verdict::No) };
     assert_eq!(Layout::of(&timeline).points, [point]);
 }
 

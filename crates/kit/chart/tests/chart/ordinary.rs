@@ -9,8 +9,8 @@ use std::sync::LazyLock;
 
 use chart::Timeline;
 
-/// 今ある筋書きの数。減ったら、読むところが変わったということである。
-const LEAST: usize = 59;
+/// 見つかるはずの筋書きの数の下限。スナップショットの場所や名前が変わり、読み落とすと下回る。
+const LEAST: usize = 270;
 
 /// 固定された時系列と、`章::名前`。
 pub fn stories() -> &'static [(String, Timeline)] {

@@ -9,7 +9,7 @@ fn plot(points: &[(f64, f64)]) -> String {
     let axis = |name| Axis { name, ticks: vec![(10.0, "十".into()), (30.0, "三十".into())] };
     let lines = vec![("a < b".into(), points.to_vec()), ("点のない線".into(), Vec::new())];
     let notes = vec![("ここ".to_owned(), points[0])];
-    let harms = points.iter().skip(1).copied().collect();
+    let harms = points[1..].to_vec();
     Plot { title: "題 & 副題", x: axis("横"), y: axis("縦"), lines, harms, notes }
         .drawing(Vec::new())
         .svg

@@ -336,15 +336,13 @@ fn every_label_of_a_span_is_told_in_the_step_where_it_begins() {
 }
 
 #[test]
-fn every_point_is_told_in_its_step_with_its_sign_and_its_clock() {
+fn every_point_is_told_in_its_step_with_its_sign() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
-        // 判定や時計のない印では、その部分が空になり、求める言葉が減る。
-        for Point { step, label, verdict, clock, .. } in &layout.points {
+        // 判定のない印では、その部分が空になり、求める言葉が減る。
+        for Point { step, label, verdict, .. } in &layout.points {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
             assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
-            let clock = clock.map(|clock| format!("時計 {clock}")).unwrap_or_default();
-            assert!(is_written(parsed, *step, &clock), "{name}: {clock}");
         }
     });
 }

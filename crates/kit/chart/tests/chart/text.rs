@@ -208,11 +208,11 @@ fn what_arrives_at_an_actor_stands_beside_its_marks() {
 }
 
 #[test]
-fn a_mark_tells_its_verdict_and_its_clock_too() {
-    let judged = |verdict| row(|it| it.judged("A", "3/5", verdict).clock(7));
-    assert_eq!(judged(Verdict::Yes), "1   1      3/5 可 [7]");
-    assert_eq!(judged(Verdict::No), "1   1      3/5 否 [7]");
-    assert_eq!(row(|it| it.mark("係", "失効").clock(9)), "1   1        失効 [9]");
+fn a_mark_tells_its_verdict_too() {
+    let judged = |verdict| row(|it| it.judged("A", "3/5", verdict));
+    assert_eq!(judged(Verdict::Yes), "1   1      3/5 可");
+    assert_eq!(judged(Verdict::No), "1   1      3/5 否");
+    assert_eq!(row(|it| it.mark("係", "失効")), "1   1        失効");
     assert_eq!(row(|it| it.judged("A", "", Verdict::Yes)), "1   1      可");
 }
 

@@ -227,8 +227,8 @@ fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
             if matches!(flight.verdict, Verdict::Lost | Verdict::Pending) {
                 continue;
             }
-            // 線は棒の縁から出て、宛先の棒の縁より、矢じりの長さの 8 だけ手前で終わる。
-            // どちらも、1 のずれは許す。
+            // 線の始まりが棒の縁から離れてよいのは、1 までである。
+            // 終わりは、それに矢じりの長さの 8 を足した 9 まで、宛先の棒の縁から離れてよい。
             let (start, _) = parsed.departure(flight, &line);
             let (end, _) = path(&line)[1];
             assert!((start - from).abs() <= HALF_BAR + 1, "{}: {flight:?}", parsed.name);
@@ -238,7 +238,7 @@ fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
 }
 
 #[test]
-fn what_is_lost_ends_near_the_lane_that_sent_it() {
+fn what_is_lost_ends_between_its_sender_and_the_next_lane() {
     with(&lost_on_the_way(), Form::Vertical, |parsed| {
         let xs = lane_xs(parsed);
         let heads = parsed.of_class("tl-round").into_iter().filter(|head| is(head, "tl-lost"));
@@ -248,7 +248,7 @@ fn what_is_lost_ends_near_the_lane_that_sent_it() {
         let service = xs[1].unwrap();
         // 失われるのは、要求と応答と、言葉のない書き込みの 3 つである。
         assert_eq!(heads.len(), 3);
-        // 1 つ目と 3 つ目は右へ、2 つ目は左へ送った。
+        // A が右へ送ったものも、ロックが左へ送ったものも、この 2 つのレーンの間で消える。
         assert!(heads.iter().all(|head| a < *head && *head < service), "{heads:?}");
     });
 }

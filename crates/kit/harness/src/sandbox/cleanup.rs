@@ -23,33 +23,57 @@ const REMOVER: &str = r#"trap '' PIPE INT TERM HUP
 directory=$(mktemp -d "${TMPDIR:-/tmp}/sandbox.XXXXXX") || exit
 echo "$directory"
 cat
-for try in 1 2 3 4 5 6 7 8 9 10; do
+for try in $(seq 10); do
   rm -rf "$directory" && exit
-  chmod -R u+rwx "$directory"; sleep 1
+  chmod -R u+rwx "$directory"
+  sleep 1
 done"#;
 
-/// 標準入力が閉じたら、サンドボックスのプロセスを次の順に終了させるスクリプト。
+/// 標準入力が閉じたら、サンドボックスのプロセスを終了させるスクリプト。
+/// `cat` のあとの、空行で区切った 5 つの部分が、次の手順に当たる。
 ///
 /// 1. `adopted` に ID のあるグループを終了させる。
 ///    2 で使う環境変数は、`env -i` やプロセス名の書き換えで消えるからである。
 /// 2. [`Cleanup::adopt`] のつけた環境変数を持つプロセスを終了させる。
+///    NUL 区切り(`-z`)の項目が一致する(`-xF`)ファイルを探し、パスから ID を切り出す。
+///    グループのリーダーとは限らないので、グループとプロセスの両方に送る。
 ///    その間にも子は増えるので、いなくなるまで繰り返す。
 /// 3. 自分のグループ(`0`)に SIGINT を送り、止めてあるプロセスも SIGCONT で再開させる。
-///    PostgreSQL は SIGKILL を受けると共有メモリを残すので、終了を 3 秒ほど待つ。
-/// 4. `postmaster.pid` が残っていれば、その 7 行目にある ID で、代わりに共有メモリを消す。
+/// 4. PostgreSQL は SIGKILL を受けると共有メモリを残すので、1 台につき 3 秒ほど終了を待つ。
+///    `postmaster.pid` が残っていれば、その 7 行目にある ID で、代わりに共有メモリを消す。
 /// 5. 自分のグループを、このシェルごと SIGKILL で終了させる。
 const KILLER: &str = r#"trap '' INT TERM HUP
 cat
-for id in $(ls adopted); do kill -s KILL -- "-$id"; done
-test -e adopted && for try in $(seq 60); do
-  ids=$(grep -lszxF "HARNESS_SANDBOX=$(pwd -P)" /proc/[0-9]*/environ | cut -d/ -f3)
-  test -n "$ids" || break
-  for id in $ids; do kill -s KILL -- "-$id"; kill -s KILL "$id"; done
+
+for id in $(ls adopted); do
+  kill -s KILL -- "-$id"
 done
-kill -s INT 0; kill -s CONT 0
-pid=postgres/data/postmaster.pid
-for try in $(seq 60); do test -e $pid || break; sleep 0.05; done
-test -e $pid && sed -n 7p $pid | { read -r key id && ipcrm -m "$id"; }
+
+if test -e adopted; then
+  for try in $(seq 60); do
+    ids=$(grep -lszxF "HARNESS_SANDBOX=$(pwd -P)" /proc/[0-9]*/environ | cut -d/ -f3)
+    test -n "$ids" || break
+    for id in $ids; do
+      kill -s KILL -- "-$id"
+      kill -s KILL "$id"
+    done
+  done
+fi
+
+kill -s INT 0
+kill -s CONT 0
+
+for pid_file in postgres/*/postmaster.pid; do
+  for try in $(seq 60); do
+    test -e "$pid_file" || break
+    sleep 0.05
+  done
+  test -e "$pid_file" || continue
+  sed -n 7p "$pid_file" | while read -r key id; do
+    ipcrm -m "$id"
+  done
+done
+
 kill -s KILL 0"#;
 
 /// 一時ディレクトリとプロセスグループ。drop すると、どちらも消える。
@@ -99,7 +123,7 @@ impl Cleanup {
         // 標準入力のパイプを閉じると、`KILLER` が `cat` の先へ進む。
         let Some(pipe) = self.killer.stdin.take() else { return };
         drop(pipe);
-        // シェルが先に殺されていた場合に備えて、自分でも送る。
+        // シェルが先に殺されていた場合に備えて、自分でも SIGKILL を送る。
         // NOWAIT で待てば、その間に ID が再利用されることはない。
         let _ = waitid(WaitId::Pid(self.group()), WaitIdOptions::EXITED | WaitIdOptions::NOWAIT);
         let _ = kill_process_group(self.group(), Signal::KILL);

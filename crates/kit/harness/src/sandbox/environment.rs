@@ -1,4 +1,4 @@
-//! サンドボックスの本体。製品によらない、起動、監視、待機を受け持つ。
+//! サンドボックスの本体。どの製品のサーバーにも使う、起動、監視、待機を受け持つ。
 
 use std::fs::{self, File};
 use std::net::{TcpListener, UdpSocket};
@@ -104,7 +104,7 @@ impl Sandbox {
     pub fn spawn(&self, command: &mut Command) -> Result<Process> {
         let group = self.cleanup.group().as_raw_nonzero().get();
         let child = command.current_dir(self.directory()).process_group(group).spawn()?;
-        Ok(Process { child, group_marker: None })
+        Ok(Process { child, group_marker: None, is_reaped: false })
     }
 
     /// `command` を、カレントディレクトリは変えずに、新しいプロセスグループで起動する。
@@ -119,7 +119,7 @@ impl Sandbox {
         let child = command.process_group(0).spawn()?;
         let marker = groups.join(child.id().to_string());
         // 書けなかったときも子を終了させるよう、先に `Process` にする。
-        let process = Process { child, group_marker: Some(marker.clone()) };
+        let process = Process { child, group_marker: Some(marker.clone()), is_reaped: false };
         fs::write(marker, "")?;
         Ok(process)
     }

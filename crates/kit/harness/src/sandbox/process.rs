@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::process::{Child, ExitStatus};
 use std::time::{Duration, Instant};
 
+use rustix::io::Errno;
 use rustix::process::{
     Pid, Signal, WaitId, WaitIdOptions, kill_process, kill_process_group, waitid,
 };
@@ -21,6 +22,8 @@ pub struct Process {
     /// これがある間は、シグナルをグループの全員に送る。
     /// 終了を待ったあとは `None`
     pub(super) group_marker: Option<PathBuf>,
+    /// 終了を待ったあとか。そのあとの ID は、無関係のプロセスのものになりうる
+    pub(super) is_reaped: bool,
 }
 
 impl Process {
@@ -46,7 +49,7 @@ impl Process {
     /// SIGCONT を送る。
     ///
     /// # Errors
-    /// もう終了していたとき。
+    /// 終了を待ったあとに呼んだとき。
     pub fn resume(&self) -> Result<()> {
         self.signal(Signal::CONT)
     }
@@ -54,10 +57,8 @@ impl Process {
     /// SIGKILL を送り、終了するまで待つ。もう終了していれば何もしない。
     pub fn kill(&mut self) {
         // 終了済みのプロセスには届かないことがあるが、目的は果たせているので、失敗は無視する。
-        if self.group_marker.is_some() {
-            let _ = self.signal(Signal::KILL);
-        }
-        // `Child::kill` は、終了を待ったあとなら何も送らないので、再利用された ID には届かない。
+        let _ = self.signal(Signal::KILL);
+        // 子が自分のグループを抜けていても、終了させる。
         let _ = self.child.kill();
         let _ = self.wait();
     }
@@ -72,6 +73,7 @@ impl Process {
         if let Some(marker) = self.group_marker.take() {
             let _ = std::fs::remove_file(marker);
         }
+        self.is_reaped = true;
         Ok(self.child.wait()?)
     }
 
@@ -91,6 +93,10 @@ impl Process {
 
     /// 自分のプロセスグループを持つならその全員に、持たなければ子だけに、`signal` を送る。
     fn signal(&self, signal: Signal) -> Result<()> {
+        // 再利用された ID には送らない。
+        if self.is_reaped {
+            return Err(Errno::SRCH.into());
+        }
         let send = if self.group_marker.is_some() { kill_process_group } else { kill_process };
         Ok(send(self.pid(), signal)?)
     }

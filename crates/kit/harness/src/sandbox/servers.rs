@@ -201,7 +201,7 @@ impl Sandbox {
         self.create_socket_directory(POSTGRES_SOCKETS)?;
 
         // データのディレクトリを初期化する。パスワードなしで接続できるようにする(`-A trust`)。
-        // このパスは、`cleanup.rs` のスクリプトも `postmaster.pid` を探すのに使う。
+        // `cleanup.rs` が `postgres/*/postmaster.pid` を探すので、`postgres` の直下に置く。
         let data = "postgres/data";
         let mut initdb = unprivileged(self.command(Product::Postgres, "initdb")?);
         initdb.args(["-D", data, "-U", POSTGRES_USER, "-A", "trust", "-E", "UTF8"]);

@@ -70,7 +70,7 @@ impl Worker {
     /// メッセージを送る。止まっているワーカーは、再開したあとで受け取る。
     ///
     /// # Errors
-    /// ワーカーが終了しているとき。
+    /// ワーカーが終了しているとき。`message` を JSON にできないときも、同じエラーになる。
     pub fn send(&mut self, message: &impl Serialize) -> Result<()> {
         write_line(self.socket.get_mut(), message).map_err(|_| Error::Died(self.name.clone()))
     }

@@ -120,7 +120,7 @@ impl Judge<'_> {
             // どの操作もロックを取ったか延ばした可能性がある。
             let is_own_failure = row.is_by(client) && row.is_acquire() && !row.is_grant();
             let is_harmless = is_own_failure || row.is(Check);
-            if self.has_timed_out(client, row) {
+            if row.called <= until && self.has_timed_out(client, row) {
                 // `until` にまだ戻っていなければ、理由は `until` まで続いている。
                 excuses.push((row, row.completed.min(until)));
             } else if row.is_fault() && row.is_going(until) {

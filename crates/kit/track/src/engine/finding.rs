@@ -5,7 +5,7 @@ use std::fmt;
 use super::event::Lane;
 use crate::protocol::{Ms, Token};
 
-/// どの実行でも成り立ってほしいこと。
+/// どの実行でも成り立ってほしいこと。`Frees` と `Progress` は活性で、ほかは安全性である。
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Property {
     /// 最後の在庫と出荷が、注文と合う
@@ -28,7 +28,7 @@ pub enum Property {
     Conduct,
     /// どの注文も、在庫を引いて 1 回出荷するか、足りないのでキャンセルしたままにする
     Settled,
-    /// いなくなった持ち主のロックは、いずれ空く。ここからの 2 つは活性で、ここまでは安全性である
+    /// いなくなった持ち主のロックは、いずれ空く
     Frees,
     /// 故障がやめば、どの注文も終わる
     Progress,

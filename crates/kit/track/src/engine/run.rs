@@ -110,6 +110,7 @@ impl<'a> Run<'a> {
     }
 
     /// `lane` が `verb` の呼び出しを終えるまで進める。
+    /// そこへ来ないまま注文を終えたら、そこまでにする。
     pub fn until_after(&mut self, lane: Lane, verb: Verb) {
         self.until_before(lane, verb);
         self.play(Move::Call(lane, Delivery::Prompt));
@@ -118,7 +119,7 @@ impl<'a> Run<'a> {
     /// 時刻 `at` まで進める。ちょうどその時刻に起きることは、まだ起こさない。
     pub fn until(&mut self, at: Ms) {
         while self.world.now() < at && !self.world.is_over {
-            match self.world.next_move() {
+            match self.world.next_ordinary_move() {
                 Some(Move::WaitUntil(next)) => self.play(Move::WaitUntil(next.min(at))),
                 // 止めたプロセスと滞らせたリクエストは、筋書きが言うまでそのままにする。
                 None | Some(Move::Resume(_) | Move::Land(_)) => self.play(Move::WaitUntil(at)),

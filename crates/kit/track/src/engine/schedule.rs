@@ -17,6 +17,11 @@ impl World {
         if let Some(lane) = self.first_lane(Condition::Overtaken) {
             return Some(Move::Resume(lane));
         }
+        self.next_ordinary_move()
+    }
+
+    /// 追い越されたプロセスを止めたままにしたときの、次の手。実行が終わったかは見ない。
+    pub(super) fn next_ordinary_move(&self) -> Option<Move> {
         // 最後に動いたワーカーが、続けられる限り続ける。
         if let Some(lane) = self.turn
             && self.can_call(lane)

@@ -1,7 +1,8 @@
 //! 故障の入れ方を、決めた数まですべて試す。
 //!
 //! ふつうの実行をたどりながら、故障を入れられるところで世界をコピーして枝分かれする。
-//! 故障の数を少ないほうから増やしていくのは、Musuvathi と Qadeer の CHESS(2007)と同じ考え方である。
+//! 呼び出す側は、故障の数の上限を少ないほうから増やしていく。
+//! これは、Musuvathi と Qadeer の CHESS(2007)と同じ考え方である。
 
 use super::event::{Event, Job, Lane, Move, Setup, What};
 use super::fault::Fault;

@@ -66,11 +66,12 @@ impl Story {
 
         // `row` は見せる行の中での位置、`index` は `events` の中での位置である。
         let mut text = format!("{}\n\n", self.title);
-        for (row, index) in shown.into_iter().enumerate() {
+        for (row, &index) in shown.iter().enumerate() {
             // 矢印で指す出来事は、省く範囲にあっても見せる。
             if !skipped.contains(&row) || noted_index == Some(index) {
                 text += &format!("{}\n", self.events[index]);
-            } else if row == skipped.start {
+            } else if row == skipped.start || noted_index == Some(shown[row - 1]) {
+                // 矢印で指す出来事が省く範囲を分けるときは、その直後にも、省いたことを示す。
                 text += &format!("{:INDENT$}(途中を省く)\n", "");
             }
             if let Some((target, sentence)) = note

@@ -149,7 +149,7 @@ impl Step {
         let ttl = random.pick(&TTLS);
         let mut setup = Setup { limit: DAY, ..Setup::leasing(ttl) };
         // 長いリースを待つ問い合わせは数千回になるが、長く待たせることは `keep_waiting` が試す。
-        // そこで、問い合わせを省かないのは、リースが長くない実行の 8 回に 1 回だけにする。
+        // そこで、8 回に 7 回は問い合わせを省き、リースが長ければ必ず省く。
         setup.skips_polls = !random.one_in(8) || ttl > Setup::STORY.ttl;
         // リースの残りを自分で測るワーカーには、3 回に 2 回、2 割遅れる時計を渡す。
         if self.properties.has(Property::WithinLease) {
@@ -158,9 +158,8 @@ impl Step {
         setup
     }
 
-    /// 2 件か 3 件の注文を、このステップの仕様の範囲で選ぶ。重ねて書いた候補ほど出やすい。
+    /// 2 件か 3 件の注文を、このステップの仕様の範囲で選ぶ。
     fn draw_jobs(&self, random: &mut Random, ttl: Ms) -> Vec<Job> {
-        let can_renew = self.properties.has(Property::WithinLease);
         // 同じ名前の A' は、持ち主をトークンで見分けるステップから加える。
         let mut lanes = vec![Lane::A, Lane::B];
         if self.rules.contains(&Rule::Ownership) {
@@ -168,28 +167,43 @@ impl Step {
         }
         let mut jobs = Vec::new();
         let mut stock = INITIAL_STOCK;
-        for nth in 0..2 + random.below(2) {
-            // 1 箱の検品は、延長できるならリース期間の 4 割まで、できなければ 2 割までにする。
-            let (boxes, percent) = if can_renew {
-                (random.pick(&[1, 1, 3, 6, 12, 30]), 2 + random.below(39))
-            } else {
-                (1 + random.below(3), 5 + random.below(16))
-            };
-            // ID は、届く順に増えるとも、32 ビットに収まるとも限らない。
-            // 小さい ID は 1 の位で、大きい ID は上位の 32 ビットで、互いに違う値にする。
-            let small_id = 10 * (1 + random.below(9)) + nth;
-            let id = random.pick(&[small_id, small_id, small_id, 7 + (nth << 32)]);
-            // 大きい注文も混ぜるが、残りの在庫の 6 割までにする。
-            let quantity = random.pick(&[3, 3, 5, 1, stock * 6 / 10]);
-            stock -= quantity;
-            let order = Order { id, quantity, boxes, inspection: ttl * percent / 100 };
+        for nth in 0..between(random, 2, 3) {
+            let order = self.draw_order(random, nth, stock, ttl);
+            stock -= order.quantity;
             // 時刻 0 に届く最初の注文は、いつも A に渡す。
             let lane = if nth == 0 { Lane::A } else { random.pick(&lanes) };
-            // ロックを奪い合うように、どの注文も、最初のリース期間のうちに届ける。
-            jobs.push(Job { lane, at: nth * random.below(4) * ttl / 10, order });
+            // 注文 1 件あたりの間隔は、リース期間の 3 割までにする。
+            // 3 件目も最初のリース期間のうちに届くので、ロックの奪い合いになる。
+            let gap_percent = random.pick(&[0, 10, 20, 30]);
+            jobs.push(Job { lane, at: nth * gap_percent * ttl / 100, order });
         }
         jobs
     }
+
+    /// 在庫が `stock` 個残っているときの、`nth` 番目(0 から数える)の注文を選ぶ。
+    /// 重ねて書いた候補ほど出やすい。
+    fn draw_order(&self, random: &mut Random, nth: u64, stock: u64, ttl: Ms) -> Order {
+        let can_renew = self.properties.has(Property::WithinLease);
+        let boxes =
+            if can_renew { random.pick(&[1, 1, 3, 6, 12, 30]) } else { between(random, 1, 3) };
+        // 1 箱の検品は、延長できるならリース期間の 4 割まで、できなければ 2 割までにする。
+        let percent = if can_renew { between(random, 2, 40) } else { between(random, 5, 20) };
+
+        // ID は、届く順に増えるとは限らない。10 の位は乱数で決め、1 の位で重複を避ける。
+        let small_id = 10 * between(random, 1, 9) + nth;
+        // 下位の 32 ビットは同じなので、ID を切り詰めるプログラムは、注文を取り違える。
+        let wide_id = 7 + (nth << 32);
+        let id = random.pick(&[small_id, small_id, small_id, wide_id]);
+
+        // 大きい注文も混ぜるが、残りの在庫の 6 割までにする。
+        let quantity = random.pick(&[3, 3, 5, 1, stock * 6 / 10]);
+        Order { id, quantity, boxes, inspection: ttl * percent / 100 }
+    }
+}
+
+/// `least` 以上 `most` 以下の数。
+fn between(random: &mut Random, least: u64, most: u64) -> u64 {
+    least + random.below(most - least + 1)
 }
 
 /// A の 1 件の注文と、B に次々に届く注文。A の注文は、`verb` の呼び出しが必ず現れるものにする。
@@ -229,7 +243,8 @@ impl Nemesis {
         if !moves.is_empty() && self.random.one_in(4) {
             // 待ち時間の途中でも、再開と到着を起こせるようにする。
             if let Move::WaitUntil(at) = next {
-                moves.push(Move::WaitUntil(at - self.random.below(at - world.now())));
+                let early = self.random.below(at - world.now());
+                moves.push(Move::WaitUntil(at - early));
             }
             return self.random.pick(&moves);
         }

@@ -1,4 +1,4 @@
-//! 1 つのステップを表すデータの形。
+//! 1 つのステップを表すデータの形と、その事故を起こすときの時間の進め方。
 
 use super::accidents::Accident;
 use super::rule::Rule;
@@ -63,6 +63,7 @@ impl Step {
         (self.accident.script)(&mut run);
         let mut verdict = Verdict::of_harm(run.story(self.accident.title), self.properties);
         // ワーカーのない事故は、B の取得で終わる。害がなくても、取得できていなければ ✓ にしない。
+        // ワーカーのある事故は、呼び出しではなく帳簿の突き合わせで終わるので、ここには当たらない。
         if let Some(last) = verdict.story.events.last()
             && let What::Exchanged(exchange) = last.what
             && !matches!(exchange.reply, Some(Reply::Granted { .. }))

@@ -238,6 +238,7 @@ const EIGHT: Step = Step {
         },
         Trial {
             workload: LONG.solo().on_slow_clocks(),
+            // 応答が 61% 遅れると、リースの残りは 3.9 秒になり、1 箱の 4 秒にわずかに足りない。
             faults: &[LoseReply(Lock), Hold(Lock), SlowReply(61)],
             bound: 2,
         },
@@ -276,9 +277,9 @@ const NINE: Step = Step {
     rules: &[Lease, Fencing, Register, Ownership, Durability, Apply],
     servers: &[Role::Store],
     trials: &[
-        Trial { workload: PAIR, faults: EVERY_FAULT, bound: 1 },
-        Trial { workload: PAIR.selling_out(), faults: EVERY_FAULT, bound: 1 },
-        Trial { workload: PAIR.solo(), faults: EVERY_FAULT, bound: 2 },
+        Trial { workload: PAIR, faults: MAIN_FAULTS, bound: 1 },
+        Trial { workload: PAIR.selling_out(), faults: MAIN_FAULTS, bound: 1 },
+        Trial { workload: PAIR.solo(), faults: MAIN_FAULTS, bound: 2 },
         Trial { workload: EQUAL, faults: &[Pause, Crash, LoseReply(Any), Hold(Any)], bound: 2 },
     ],
     faults: &[
@@ -310,6 +311,7 @@ const TEN: Step = Step {
          RENEW と RELEASE は、値が違えば REFUSED を返す。",
     ],
     backend: Backend::Redis,
+    // ステップ 3 の事故を本物のサーバーで起こすので、それを判定する性質も、ステップ 3 にそろえる。
     properties: THREE.properties,
     accident: accidents::LATE_WRITE,
     ..NINE
@@ -337,14 +339,16 @@ const ELEVEN: Step = Step {
     ..TEN
 };
 
-/// 探索で組み合わせる故障。
-/// ディスクの操作の途中の故障は、サーバーだけの判定とランダムな実行が受け持つ。
-const EVERY_FAULT: &[Fault] =
+/// ステップ 9 と `cargo explore` の探索で、組み合わせる故障。
+///
+/// 残りの `Drop`、`ShortenLease`、`Interrupt` は、[`NINE`] のランダムな実行が受け持つ。
+/// ディスクの操作の途中の故障(`Interrupt`)は、サーバーだけの判定でも試す。
+const MAIN_FAULTS: &[Fault] =
     &[Pause, Crash, Redeliver, LoseReply(Any), Hold(Any), SlowReply(70), Cut, PowerCut];
 
 /// `cargo explore` の範囲。
 pub(super) const EXPLORED: [Trial; 3] = [
-    Trial { workload: PAIR, faults: EVERY_FAULT, bound: 2 },
-    Trial { workload: PAIR.inspecting(3, 3_000).on_slow_clocks(), faults: EVERY_FAULT, bound: 2 },
-    Trial { workload: EQUAL, faults: EVERY_FAULT, bound: 3 },
+    Trial { workload: PAIR, faults: MAIN_FAULTS, bound: 2 },
+    Trial { workload: PAIR.inspecting(3, 3_000).on_slow_clocks(), faults: MAIN_FAULTS, bound: 2 },
+    Trial { workload: EQUAL, faults: MAIN_FAULTS, bound: 3 },
 ];

@@ -78,24 +78,17 @@ impl State {
         // 拒否した場合の結果(`stale`)と、受理した場合の結果(`reply` と `next`)を用意する。
         let stale = (Reply::Stale { max: self.max }, self.clone());
         let mut next = State { max: self.max.max(token), ..self.clone() };
-        let reply = match request {
+        if let Request::Apply { order, .. } = request {
             // 反映済みの注文では、トークンと注文のどちらを先に調べてもよい。
-            Request::Apply { order, .. } if self.applied.contains(&order) => {
+            if self.applied.contains(&order) {
                 let other = if token < self.max { stale } else { (Reply::Ok, next) };
                 return vec![(Reply::Ok, self.clone()), other];
             }
-            Request::Apply { value, order, .. } => {
-                next.stock = value;
-                next.applied.push(order);
-                Reply::Ok
-            }
-            Request::Write { value, .. } => {
-                next.stock = value;
-                Reply::Ok
-            }
-            // `REGISTER` は、トークンを覚えて、在庫を返す。
-            _ => Reply::Value(self.stock),
-        };
+            next.applied.push(order);
+        }
+        // 書く値のない `REGISTER` は、トークンを覚えて、在庫を返す。
+        next.stock = request.value().unwrap_or(self.stock);
+        let reply = if request.value().is_some() { Reply::Ok } else { Reply::Value(self.stock) };
 
         // フェンシングを求める前のステップでは、新しくないトークンを拒否しても、しなくてもよい。
         if !is_fenced && token <= self.max {
@@ -108,11 +101,11 @@ impl State {
     fn explain(&self, request: Request, reply: Reply) -> Check {
         // フェンシングするストアの、ふつうの応答を手本にする。
         let (expected, _) = self.outcomes(request, true)[0];
+        // トークンのない `READ` への `STALE` は、トークンの比べ方では説明できない。
+        let is_token_refused = request.token().is_some() && matches!(reply, Reply::Stale { .. });
         let reason = match (request, expected) {
             (_, Reply::Stale { max }) => format!("トークンが、前に届いた {max} より古い"),
-            (_, Reply::Value(stock)) if !matches!(reply, Reply::Stale { .. }) => {
-                format!("いまの在庫は {stock} である")
-            }
+            (_, Reply::Value(stock)) if !is_token_refused => format!("いまの在庫は {stock} である"),
             (Request::Apply { order, .. }, _) if self.applied.contains(&order) => {
                 format!("注文 {order} は、もう反映してある")
             }

@@ -116,6 +116,7 @@ pub(super) struct Examiner<'a> {
 
 impl Trial {
     /// 故障を `bound` 個まで入れる実行を試す。`may_go_on` が `false` を返したら、途中でやめる。
+    /// 呼び出し元は、`self.bound` 以下の `bound` を選ぶ。
     pub(super) fn search(
         &self,
         examiner: Examiner,

@@ -14,7 +14,10 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * プロセスごとに別の名前をつけて、別々のホストに見立てる。
  */
 public class ShedLockAdapter {
-  /** 最後に取得か延長をしたロック。まだ取得していなければ null。 */
+  /**
+   * 最後に取得か延長をしたロック。まだ取得していなければ null。
+   * 解放のあとも残るので、そのあとの延長と解放は、そのままライブラリに届く。
+   */
   static SimpleLock lock;
 
   /** 取得か延長ができていたら、そのロックを覚える。 */

@@ -7,6 +7,7 @@ mod shrink;
 use std::collections::BTreeMap;
 use std::io::{IsTerminal as _, Write as _, stderr};
 use std::mem::take;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::Ordering::SeqCst;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, SystemTime};
@@ -163,7 +164,7 @@ impl<'a> Campaign<'a> {
         std::thread::scope(|scope| {
             let mut workers = 0;
             while !self.board().is_over() {
-                // 組は、前の組が起動し終えてから、ジョブのある間だけ増やす。
+                // 組を増やすのは、起動中の組がコアの数より少なく、任せるジョブがある間だけである。
                 let has_room = self.setup.starting.load(SeqCst) < self.setup.cores;
                 if has_room && workers < most.min(self.board().left()) {
                     scope.spawn(|| self.work());
@@ -185,15 +186,25 @@ impl<'a> Campaign<'a> {
                 std::thread::sleep(INTERVAL);
                 continue;
             };
-            let result = self.perform(&job, &mut idle);
+            // パニックしたジョブも実行中の数から引かないと、ほかの組と `drain` が待ち続ける。
+            let outcome = catch_unwind(AssertUnwindSafe(|| self.perform(&job, &mut idle)));
 
             // `perform` が予定を足し終えてから減らす。逆では、ほかの組が終わりと見誤る。
             let mut board = self.board();
             board.running -= 1;
-            if let Err(error) = result {
-                board.error.get_or_insert(error);
-                // 成績表はもう作れないので、中断のフラグで、実行中のほかの組も止める。
-                self.setup.options.interrupt.store(true, SeqCst);
+            match outcome {
+                Ok(Ok(())) => {}
+                Ok(Err(error)) => {
+                    board.error.get_or_insert(error);
+                    // 成績表はもう作れないので、中断のフラグで、実行中のほかの組も止める。
+                    self.setup.options.interrupt.store(true, SeqCst);
+                }
+                Err(payload) => {
+                    // 残りのジョブを動かす組がなくなることもあるので、予定を捨ててから終わる。
+                    board.queue.clear();
+                    drop(board);
+                    resume_unwind(payload);
+                }
             }
 
             // 端末では、行頭に戻って、進み具合を同じ行に上書きする。
@@ -204,28 +215,20 @@ impl<'a> Campaign<'a> {
         }
     }
 
-    /// `case` を動かして記録する。使い回せる組は、`idle` に残す。
-    fn perform(&self, Job { case, stretch }: &Job, idle: &mut Option<Trial<'a>>) -> Result<()> {
-        let check = self.planner.check;
+    /// `job` を動かして記録する。使い回せる組は、`idle` に残す。
+    fn perform(&self, job: &Job, idle: &mut Option<Trial<'a>>) -> Result<()> {
+        let Job { case, stretch } = job;
         // 動かし直す実行と、手を省く実行は、前の実行の跡がないプロセスで動かす。
-        let may_share = case.is_ordinary() && stretch.is_none() && check.without.is_empty();
+        let may_share =
+            case.is_ordinary() && stretch.is_none() && self.planner.check.without.is_empty();
         let reused = if may_share { idle.take() } else { None };
-        let prepared = match reused {
-            Some(trial) => Ok(trial),
-            // 初めての実行では、TTL を延ばさない。
-            None => self.fresh_trial(case, stretch.unwrap_or(1)),
-        };
-        let mut trial = match prepared {
+        let mut trial = match self.prepare(job, reused) {
             Ok(trial) => trial,
             Err(error) => {
                 self.forgo(case, &error);
                 return Ok(());
             }
         };
-        // `--without` は、名指しされた場合だけのものである。リクエストを数える実行では省かない。
-        if check.scenario.contains(&case.name) {
-            trial.itinerary.without = check.without.clone();
-        }
 
         // 実行には時間がかかるので、`board` のロックは、終えてから取る。
         let run = Self::play(&mut trial, case)?;
@@ -239,6 +242,21 @@ impl<'a> Campaign<'a> {
             *idle = Some(trial);
         }
         Ok(())
+    }
+
+    /// ジョブを動かす組を用意する。`reused` がなければ、新しく作る。
+    fn prepare(&self, Job { case, stretch }: &Job, reused: Option<Trial<'a>>) -> Result<Trial<'a>> {
+        let mut trial = match reused {
+            Some(trial) => trial,
+            // 初めての実行では、TTL を延ばさない。
+            None => self.fresh_trial(case, stretch.unwrap_or(1))?,
+        };
+        // `--without` は、名指しされた場合だけのものである。リクエストを数える実行では省かない。
+        let check = self.planner.check;
+        if check.scenario.contains(&case.name) {
+            trial.itinerary.without = check.without.clone();
+        }
+        Ok(trial)
     }
 
     /// `case` を、TTL を `stretch` 倍にして動かす、新しい組。

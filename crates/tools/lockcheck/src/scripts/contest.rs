@@ -154,7 +154,7 @@ impl Trial<'_> {
             }
             self.read(B)?;
         }
-        // `takeover` では、前の持ち主の C が止めてある。
+        // 筋書き `Scenario::Takeover` では、前の持ち主の C が止めてある。
         if self.is_paused(C) {
             self.heal(C)?;
             self.release(C)?;

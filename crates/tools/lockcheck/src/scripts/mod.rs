@@ -18,7 +18,7 @@ pub use moves::{TRY, waiting};
 
 /// `contend` で取得を繰り返す回数。トークンが、10 進数の 3 桁と、1 バイトを超える。
 const ROUNDS: usize = 270;
-/// `--all` で延ばす、持ち続ける長さの上限。
+/// `--all` で延ばす、持ち続ける長さの上限(マイクロ秒)。
 const MINUTE: u64 = 60_000_000;
 
 impl Trial<'_> {
@@ -32,6 +32,7 @@ impl Trial<'_> {
             return Ok(());
         }
         // 初回だけのリクエストを先に送らせ、狙うリクエストの番号をそろえる。
+        // `Basic` と `Contend` は、番号で狙わないので、初回のリクエストから試す。
         if !self.is_warm && !matches!(case.plot, Plot::Basic | Plot::Contend) {
             self.obtain(A)?;
             self.call(A, Op::Renew)?;
@@ -79,8 +80,8 @@ impl Trial<'_> {
     ///
     /// ふだんは TTL の 12 倍である。`--all` では、[`MINUTE`] を超えない範囲で 40 倍まで延ばす。
     fn long(&self) -> u64 {
-        let longest = if self.setup.is_thorough { 40 * self.ttl() } else { 0 };
-        (12 * self.ttl()).max(longest.min(MINUTE))
+        let usual = 12 * self.ttl();
+        if self.setup.is_thorough { MINUTE.clamp(usual, 40 * self.ttl()) } else { usual }
     }
 
     /// A に取得して読ませてから、黙らせる。
@@ -209,8 +210,10 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// A の壁時計を、取得の前に `skew` 秒ずらす。
-    /// 取得のあとと、通信を止める直前に、さらに `jump` 秒ずつずらす。
+    /// A の壁時計をずらす。`skew` と `jump` は片方だけを指定し、もう片方は 0 にする。
+    ///
+    /// `skew` では、取得の前にその秒数だけずらし、そのままにする。
+    /// `jump` では、取得のあとにその秒数だけずらし、A を黙らせる直前にずれを 2 倍にする。
     fn shift(&mut self, skew: i64, jump: i64) -> Step {
         // まず、操作の間に壁時計を読むかを確かめる。起動するときに読んだ分は数えない。
         self.take_clock_read()?;
@@ -244,7 +247,7 @@ impl Trial<'_> {
         self.wall_clock.as_ref().map_or(Ok(false), |it| it.was_read())
     }
 
-    /// A の壁時計を、正しい時刻から `seconds` 秒ずらす。0 なら何もしない。
+    /// A の壁時計を、正しい時刻から `seconds` 秒ずらす。0 なら、いまのずれを変えない。
     fn set_clock(&mut self, seconds: i64) -> Step {
         if seconds == 0 { Ok(()) } else { self.injure(A, Clock(seconds), None) }
     }
@@ -309,6 +312,7 @@ impl Trial<'_> {
             self.update(A)?;
             self.release(A)?;
         }
+        // 故障を起こす前に、ここまでのリクエストをサーバーに実行し終えさせる。
         self.sleep(DELIVERY)?;
 
         // 1 つのノードが記録を失っても耐えられるのは、すべてのノードに書くロックだけである。
@@ -322,6 +326,7 @@ impl Trial<'_> {
         self.injure(A, Pause, None)?;
         let since = self.now();
         self.upset(fault, node)?;
+        // `Restart` は記録を消す故障ではないので、長くかかってもよい。
         if fault != Restart && self.now() - since > self.ttl() / 2 {
             // A のリースが先に失効しては、記録を失った影響が見えない。実行の遅れとして記録する。
             self.run.lag = self.now() - since;

@@ -142,12 +142,14 @@ impl Trial<'_> {
                 break;
             }
             // 1 回の取得が重いロックほど、間を空ける。かかった時間の 2 倍を目安にする。
-            self.sleep((2 * (self.now() - sent)).clamp(ttl / 20, ttl / 4))?;
+            let interval = 2 * (self.now() - sent);
+            // 判定は、この間隔が TTL の 4 分の 1 を超えないことを前提にしている。
+            self.sleep(interval.clamp(ttl / 20, ttl / 4))?;
         }
 
         // 呼び出す側が延長するリースなら、解放するまで延長を送る。送るのは `Trial::wait` である。
         if self.ready().kind == Kind::Lease && self.can(Capability::Renew) {
-            // ここで決めるのは、最初の延長の時刻だけである。
+            // ここで決めるのは、最初の延長の時刻だけである。2 回目からは `Trial::renew` が決める。
             let next = self.now() + self.ready().validity() / 4;
             self.caller_mut(client).renews_at.get_or_insert(next);
         }
@@ -162,10 +164,14 @@ impl Trial<'_> {
 
     /// A の延長をやめさせ、ロックを奪える故障を起こす。動いたまま奪われる故障があれば、それを選ぶ。
     pub fn silence(&mut self) -> Step {
-        let fault = match self.ready().kind {
-            _ if self.server.nodes().is_empty() => Fault::Pause,
-            Kind::Session => Fault::Cut,
-            _ => Fault::Isolate,
+        let fault = if self.server.nodes().is_empty() {
+            // 接続するノードがなければ、通信には故障を起こせない。
+            Fault::Pause
+        } else if self.ready().kind == Kind::Session {
+            // 接続が残っている間は、セッションが終わらないことがある。
+            Fault::Cut
+        } else {
+            Fault::Isolate
         };
         self.neglect(A)?;
         self.injure(A, fault, None)
@@ -218,6 +224,7 @@ impl Trial<'_> {
     /// `lost` を宣言したロックなら、A の通知を待つ。
     pub fn await_notice(&mut self) -> Step {
         if self.can(Capability::Lost) {
+            // 期限まで気づかないロックもあるので、TTL にその半分の余裕を足す。
             self.wait(self.ttl() * 3 / 2, |trial| trial.has_noticed(A))?;
         }
         Ok(())
@@ -253,6 +260,7 @@ impl Trial<'_> {
                 && let Some(&rival) = idle.first()
             {
                 challenges_left -= 1;
+                // 取得したリースの最初の期限をまたぐように、TTL より長く試す。
                 self.probe(rival, self.ttl() * 5 / 4)?;
             }
         }

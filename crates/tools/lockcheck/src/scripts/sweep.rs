@@ -9,7 +9,6 @@ use report_card::Scenario::*;
 use report_card::protocol::{Capability, Kind, Op};
 
 use super::{TRY, waiting};
-use crate::case::Nemesis::*;
 use crate::case::{Sequel, Strike, Sweep};
 use crate::trial::{DELIVERY, Step, Trial};
 use crate::wire;
@@ -58,19 +57,23 @@ impl Trial<'_> {
         self.contest(strike.sequel)
     }
 
-    /// 操作の直前の状態を作る。A が待ち始めていれば、そのリクエストの ID を返す。
-    fn prepare(&mut self) -> Step<Option<u64>> {
-        let ttl = self.ttl();
-        // まず、持ち主を決める。
+    /// 操作の前の持ち主に、ロックを取得させる。
+    fn seat_holder(&mut self) -> Step {
         match self.scenario() {
-            Try => return Ok(None),
-            Busy | Takeover | Wait | Wake | Giveup => self.obtain(C)?,
+            // 空いたロックの取得なので、持ち主はいない。
+            Try => Ok(()),
+            Busy | Takeover | Wait | Wake | Giveup => self.obtain(C),
             _ => {
                 self.obtain(A)?;
-                self.neglect(A)?;
+                self.neglect(A)
             }
         }
-        // 次に、筋書きごとの状態まで進める。
+    }
+
+    /// 操作の直前の状態を作る。A の待機が狙う操作になる `Wake` では、その ID を返す。
+    fn prepare(&mut self) -> Step<Option<u64>> {
+        self.seat_holder()?;
+        let ttl = self.ttl();
         match self.scenario() {
             Takeover => {
                 self.neglect(C)?;
@@ -125,6 +128,7 @@ impl Trial<'_> {
     fn operation(&self) -> Option<Op> {
         match self.scenario() {
             Try | Busy | Takeover | Reenter => Some(TRY),
+            // 故障の間も、そのあとの奪い合いの間も、待ち続けられる長さにする。
             Wait => Some(waiting(2 * self.lapse() + 2 * self.bound())),
             Renew if !self.is_background() => Some(Op::Renew),
             Release | Unwind => Some(Op::Release),
@@ -205,6 +209,8 @@ impl Trial<'_> {
     /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。
     /// `cancellable` は、A に送った操作の ID である。
     fn strike(&mut self, strike: Strike, cancellable: Option<u64>) -> Step {
+        use crate::case::Nemesis::*;
+
         let ttl = self.ttl();
         match strike.nemesis {
             PauseBefore if self.scenario() == Wait => {
@@ -253,7 +259,9 @@ impl Trial<'_> {
     fn reply_late(&mut self, delay: u64) -> Step {
         self.wait(delay, is_done)?;
         self.heal(A)?;
-        self.wait(if self.is_idle(A) { DELIVERY } else { self.ttl() / 8 }, is_done)?;
+        // 操作がまだ終わっていなければ、届くまでの時間に加えて、A が反応する時間も要る。
+        let longest = if self.is_idle(A) { DELIVERY } else { self.ttl() / 8 };
+        self.wait(longest, is_done)?;
         self.injure(A, Fault::Isolate, None)
     }
 
@@ -272,6 +280,7 @@ impl Trial<'_> {
 
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
     fn repeat(&mut self, strike: Strike) -> Step {
+        // 1 回に時間のかかるロックでも実行が長引かないように、時間でも打ち切る。
         let deadline = self.now() + 8 * self.ttl();
         // 1 回目は、呼び出す側がもう起こしている。
         for _ in 1..REPEATS {

@@ -19,18 +19,18 @@ impl Trial<'_> {
         self.faults.iter().any(|it| it.is_by(client) && it.is_silence())
     }
 
-    /// A のプロキシが捕まえたリクエストを、故障として記録する。
+    /// A のプロキシが見たリクエストを `heard` に控え、捕まえたものは故障として記録する。
     pub fn listen(&mut self) {
         let has_many_nodes = self.proxy(A).ports().len() > 1;
         for heard in self.proxy(A).take_heard() {
             self.heard.push(heard.clone());
-            let fault = match heard.trap {
-                None => continue,
-                Some(Trap::Hold) => HoldRequest,
-                Some(Trap::Strand) => Strand,
-                Some(Trap::HoldReply) => HoldReply,
-                Some(Trap::LoseReply) => LoseReply,
-                Some(Trap::Reject(_)) => Reject,
+            let Some(trap) = heard.trap else { continue };
+            let fault = match trap {
+                Trap::Hold => HoldRequest,
+                Trap::Strand => Strand,
+                Trap::HoldReply => HoldReply,
+                Trap::LoseReply => LoseReply,
+                Trap::Reject(_) => Reject,
             };
             // ノードが 1 つなら、履歴にノードの番号は書かない。
             let node = has_many_nodes.then_some(heard.node);
@@ -63,8 +63,9 @@ impl Trial<'_> {
             Pause => self.suspend(client),
             Cut => self.cut(client, node),
             Clock(seconds) => self.set_wall_clock(seconds)?,
-            // クライアントに起こす故障で、残るのは `Isolate` である。
-            _ => self.proxy(client).blackhole(),
+            Isolate => self.proxy(client).blackhole(),
+            // リクエストの故障はプロキシが、サーバーの故障は `upset` が起こす。ここでは起こせない。
+            _ => return Err(Stop::Aborted),
         }
         self.faults.push(Operation { called: now, completed: now, event: event(client) });
         Ok(())
@@ -156,6 +157,7 @@ impl Trial<'_> {
                 proxy.redirect(&[]);
             }
         }
+        // `Restart` と `Wipe` は同じ操作である。記録が残るかは、起動のときの `Mode` で決まる。
         let recovered =
             if fault == Failover { self.server.fail_over() } else { self.server.restart(node) };
         // ノードのアドレスは、再起動やフェイルオーバーで変わることがある。

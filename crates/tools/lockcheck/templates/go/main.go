@@ -21,7 +21,8 @@ var (
 	client = redis.NewClient(&redis.Options{Addr: os.Getenv("LOCK_ADDRS")})
 )
 
-// ---- ここから、自分のロックに置き換える。成功は true、拒否は false、成否が不明ならエラーを返す ----
+// ---- ここから、自分のロックに置き換える ----
+// 成功は true、拒否は false、成否が不明ならエラーを返す。
 
 // owner は、最後に取得したときにキーに書いた乱数である。
 var owner string
@@ -38,13 +39,21 @@ func acquire() (bool, error) {
 
 // release は、キーの値が owner のままなら、キーを消す。
 func release() (bool, error) {
-	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("DEL", KEYS[1]) or 0`
+	script := `
+		if redis.call("GET", KEYS[1]) == ARGV[1] then
+			return redis.call("DEL", KEYS[1])
+		end
+		return 0`
 	return client.Eval(ctx, script, []string{name}, owner).Bool()
 }
 
 // renew は、キーの値が owner のままなら、期限を延ばす。
 func renew() (bool, error) {
-	script := `return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("PEXPIRE", KEYS[1], ARGV[2]) or 0`
+	script := `
+		if redis.call("GET", KEYS[1]) == ARGV[1] then
+			return redis.call("PEXPIRE", KEYS[1], ARGV[2])
+		end
+		return 0`
 	return client.Eval(ctx, script, []string{name}, owner, ttl).Bool()
 }
 

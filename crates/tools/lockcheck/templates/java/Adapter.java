@@ -10,7 +10,12 @@ public class Adapter {
   static final Gson JSON = new Gson();
   static final RedisClient redis = RedisClient.create("redis://" + System.getenv("LOCK_ADDRS"));
 
-  // ---- ここから、自分のロックに置き換える。成功は true、拒否は false を返し、成否が不明なら例外を投げる ----
+  // ---- ここから、自分のロックに置き換える ----
+  // 成功は true、拒否は false を返し、成否が不明なら例外を投げる。
+
+  /** キーの値が自分の乱数でなければ、何もせずに 0 を返す Lua。 */
+  static final String IF_MINE = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end ";
+
   /** 最後に取得したときにキーに書いた乱数。解放と延長は、キーの値がこれと同じときだけ行う。 */
   static String owner = "";
 
@@ -23,13 +28,12 @@ public class Adapter {
   }
 
   static boolean release() {
-    var script = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
+    var script = IF_MINE + "return redis.call('DEL', KEYS[1])";
     return redis.eval(script, 1, NAME, owner).equals(1L);
   }
 
   static boolean renew() {
-    var script =
-        "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2]) or 0";
+    var script = IF_MINE + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])";
     return redis.eval(script, 1, NAME, owner, TTL_MS).equals(1L);
   }
 
@@ -40,19 +44,25 @@ public class Adapter {
     System.out.println(JSON.toJson(message));
   }
 
+  /** op という名前の操作を実行する。ready の can に操作を足したら、ここにも足す。 */
+  static boolean perform(String op) {
+    return switch (op) {
+      case "acquire" -> acquire();
+      case "renew" -> renew();
+      case "release" -> release();
+      default -> throw new UnsupportedOperationException(op);
+    };
+  }
+
   public static void main(String[] args) {
     // ready を返す前に接続しておく。
     redis.ping();
     send(Map.of("ev", "ready", "v", 1, "kind", "lease", "can", List.of("renew")));
-    for (var in = new Scanner(System.in); in.hasNextLine(); ) {
+    var in = new Scanner(System.in);
+    while (in.hasNextLine()) {
       var request = JSON.fromJson(in.nextLine(), JsonObject.class);
       try {
-        var ok =
-            switch (request.get("op").getAsString()) {
-              case "acquire" -> acquire();
-              case "renew" -> renew();
-              default -> release(); // 残る操作は release だけである。
-            };
+        var ok = perform(request.get("op").getAsString());
         send(Map.of("id", request.get("id"), "r", ok ? "yes" : "no"));
       } catch (Exception e) {
         // サーバーが実行したかどうかは分からない。

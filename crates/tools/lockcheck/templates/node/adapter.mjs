@@ -16,12 +16,11 @@ let deadline = 0;
 let alarm;
 
 // リクエストを送った時刻 sent から期限を数え、過ぎたら知らせる(lost)。
-// 時計のずれに備えて、期限は 1 割早める。取得や延長の結果として返せるように、真を返す。
-function keep(sent) {
+// 時計のずれに備えて、期限は 1 割早める。
+function setDeadline(sent) {
   deadline = sent + LOCK_TTL_MS * 0.9;
   clearTimeout(alarm);
   alarm = setTimeout(send, deadline - performance.now(), { ev: "lost" });
-  return true;
 }
 
 const lock = {
@@ -31,7 +30,8 @@ const lock = {
     const sent = performance.now();
     if (await client.set(LOCK_NAME, value, "PX", LOCK_TTL_MS, "NX")) {
       owner = value;
-      return keep(sent);
+      setDeadline(sent);
+      return true;
     }
     if (waitMs <= 0) return false;
     // 少し待ってから、残りの待ち時間でやり直す。
@@ -42,7 +42,9 @@ const lock = {
     const sent = performance.now();
     const script = `${IF_MINE} return redis.call('PEXPIRE', KEYS[1], ARGV[2])`;
     const renewed = await client.eval(script, 1, LOCK_NAME, owner, LOCK_TTL_MS);
-    return renewed && keep(sent);
+    if (!renewed) return false;
+    setDeadline(sent);
+    return true;
   },
   // まだ持っているか(check)。
   check: () => performance.now() < deadline,
@@ -59,7 +61,8 @@ send({ ev: "ready", v: 1, kind: "lease", can: ["renew", "wait", "check", "lost"]
 for await (const line of createInterface({ input: process.stdin })) {
   const { id, op, wait_ms } = JSON.parse(line);
   try {
-    send({ id, r: (await lock[op](wait_ms)) ? "yes" : "no" });
+    const done = await lock[op](wait_ms);
+    send({ id, r: done ? "yes" : "no" });
   } catch (error) {
     send({ id, r: "unknown", msg: String(error) }); // サーバーが実行したかどうかは分からない。
   }

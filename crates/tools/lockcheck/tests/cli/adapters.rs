@@ -62,9 +62,16 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
             "can の threads を",
         ),
         // エラーが続く間に、A のリースが失効する。成功するのは、A の 1 回目と B の 3 回目である。
+        // 何回目の取得かは、`tally` にたまった x の数で分かる。
         (
-            "acquire() { n=x$n; case $LOCK_CLIENT$n in Ax|Bxxx) reply yes;; \
-             *) reply unknown;; esac; }; serve",
+            "acquire() { \
+                 tally=x$tally; \
+                 case $LOCK_CLIENT$tally in \
+                     Ax|Bxxx) reply yes;; \
+                     *) reply unknown;; \
+                 esac; \
+             }; \
+             serve",
             "例外は捕まえて no を返す",
         ),
     ];
@@ -109,20 +116,46 @@ fn a_case_that_does_not_exist_is_an_error() -> Result<()> {
 fn an_odd_but_right_adapter_passes() -> Result<()> {
     let scripts = [
         // 延長を切れ目なく送ることになるリースでも、ほかの操作の番が来る。
-        "ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\",\
-         \"can\":[\"renew\"],\"early_ms\":500}'; }; \
-         renew() { test $held && reply yes || reply no; }; serve",
+        "ready() { \
+             echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\",\
+                    \"can\":[\"renew\"],\"early_ms\":500}'; \
+         }; \
+         renew() { test $held && reply yes || reply no; }; \
+         serve",
         // 割り込みを試したクライアントが次の持ち主になっても、実行は終わる。
-        "acquire() { for _ in 1 2 3 4; do \
-         true 2>/dev/null >$lock && { held=1; reply yes; return; }; sleep 0.3; done; \
-         reply no; }; serve",
+        // この取得は 0.3 秒おきに 4 回まで試すので、その間にロックが空けば成功する。
+        "acquire() { \
+             for _ in 1 2 3 4; do \
+                 if true 2>/dev/null >$lock; then \
+                     held=1; \
+                     reply yes; \
+                     return; \
+                 fi; \
+                 sleep 0.3; \
+             done; \
+             reply no; \
+         }; \
+         serve",
         // 応答の間のログは、読み飛ばす。
-        "reply() { printf '%s\\n' '{\"id\":1,\"msg\":\"a\"}' '{\"ev\":\"up\",\"r\":\"east\"}' \
-         '[\"r\"]' '' '{\"id\":'; \
-         printf '{\"id\":%s,\"r\":\"%s\"}\\r\\n' $id $1; }; serve",
+        // 応答に似た JSON、空行、途切れた JSON のあとに、本物の応答を CRLF で書く。
+        "reply() { \
+             echo '{\"id\":1,\"msg\":\"a\"}'; \
+             echo '{\"ev\":\"up\",\"r\":\"east\"}'; \
+             echo '[\"r\"]'; \
+             echo; \
+             echo '{\"id\":'; \
+             printf '{\"id\":%s,\"r\":\"%s\"}\\r\\n' $id $1; \
+         }; \
+         serve",
         // vfork した子が止まると、その親は、止まったと知らされることがない。
-        "echo 'int vfork(void), pause(void); int main(void) { if (!vfork()) for (;;) pause(); }' | \
-         cc -x c -o spawner$$ -; exec 3<&0; serve <&3 & exec ./spawner$$",
+        // シェル自身がその親になり、応答はバックグラウンドの `serve` に任せる。
+        // バックグラウンドでは標準入力が /dev/null になるので、3 番に複製して渡す。
+        "echo 'int vfork(void), pause(void); \
+               int main(void) { if (!vfork()) for (;;) pause(); }' | \
+             cc -x c -o spawner$$ -; \
+         exec 3<&0; \
+         serve <&3 & \
+         exec ./spawner$$",
     ];
     each(&scripts, |place, script| place.shell(&format!("{BASIC} --ttl 500"), script)?.exits(0))
 }

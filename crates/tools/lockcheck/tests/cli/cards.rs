@@ -35,6 +35,7 @@ fn a_right_lock_passes_every_scenario() -> Result<()> {
     let untried = card.outcomes.iter().filter(|it| it.mark() != Mark::Passed);
     let names: Vec<_> = untried.map(|it| it.scenario.name()).collect();
     // このロックの再入は、手元で数えるだけなので、狙えるリクエストがない。
+    // 残りの 3 つは、複数のノードか、このサーバーでは起こせない故障が要る。
     assert_eq!(names.join(" "), "reenter unwind split amnesia failover");
     Ok(())
 }
@@ -104,13 +105,25 @@ fn a_server_that_forgets_fails_the_restart() -> Result<()> {
 #[test]
 #[ignore = "Redis が要る。.ci/weekly が動かす"]
 fn only_an_error_reply_catches_a_lock_that_takes_it_for_success() -> Result<()> {
-    // 空でない応答を、エラーかどうかを見ずに、成功とみなす。
-    let script = "redis() { redis-cli -p ${LOCK_ADDRS#*:} \"$@\" 2>/dev/null; }; \
+    // 欠陥は `acquire` の `test` にある。空でない応答を、エラーかどうかを見ずに、成功とみなす。
+    // `reply`、`serve`、`$id` は、`run.rs` の `SHELL_ADAPTER` が用意する。
+    let script = "\
+        redis() { redis-cli -p ${LOCK_ADDRS#*:} \"$@\" 2>/dev/null; }; \
         ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\"}'; }; \
-        acquire() { test \"$(redis SET $LOCK_NAME $$.$id NX PX $LOCK_TTL_MS)\" && \
-          mine=$$.$id && reply yes || reply no; }; \
-        release() { redis EVAL 'return redis.call(\"GET\", KEYS[1]) == ARGV[1] and \
-          redis.call(\"DEL\", KEYS[1])' 1 $LOCK_NAME \"$mine\" >/dev/null; reply yes; }; serve";
+        acquire() { \
+          if test \"$(redis SET $LOCK_NAME $$.$id NX PX $LOCK_TTL_MS)\"; then \
+            mine=$$.$id; \
+            reply yes; \
+          else \
+            reply no; \
+          fi; \
+        }; \
+        release() { \
+          lua='return redis.call(\"GET\", KEYS[1]) == ARGV[1] and redis.call(\"DEL\", KEYS[1])'; \
+          redis EVAL \"$lua\" 1 $LOCK_NAME \"$mine\" >/dev/null; \
+          reply yes; \
+        }; \
+        serve";
     let place = Place::new()?;
     // 2 通りは、reject と read_only である。
     place.shell("run --server redis --scenario try", script)?.shows(1, "うち、2 通りで違反")?;

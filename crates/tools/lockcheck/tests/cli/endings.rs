@@ -6,11 +6,10 @@ use rustix::process::Signal;
 use super::run::{Place, each, until, with_script};
 use super::stand_ins::{cast, server};
 
-/// シグナルを無視し、グループを抜けた子、環境変数のない子、書き込めないディレクトリを作る、
-/// アダプターの前置き。
+/// アダプターの前置き。シグナルを無視し、書き込めないディレクトリと、環境変数のない子を作る。
 const STUBBORN: &str = "trap '' INT TERM HUP PIPE; \
-    mkdir -p $TMPDIR/$$/file; chmod 500 $TMPDIR/$$; \
-    export SCRIPT='touch $TMPDIR/fled.$LOCK_CLIENT; exec sleep 600'; \
+    mkdir -p $TMPDIR/$$/file; \
+    chmod 500 $TMPDIR/$$; \
     env -i sleep 600 &";
 
 #[test]
@@ -28,11 +27,16 @@ fn no_signal_leaves_anything() -> Result<()> {
         (paused, Signal::KILL),
     ];
     each(&cases, |place, &(body, signal)| {
+        // fugitive は、環境変数 `SCRIPT` のコマンドを、別のプロセスグループで動かす。
+        let fugitive = cast("fugitive")?;
         // グループを抜けた子が動き出すのを待ってから、`body` に進む。
         let script = format!(
-            "{STUBBORN} ({}) & until test -e $TMPDIR/fled.$LOCK_CLIENT; do sleep 0.05; done; \
-             {body}; exec env -i sleep 600",
-            cast("fugitive")?
+            "{STUBBORN} \
+             export SCRIPT='touch $TMPDIR/fled.$LOCK_CLIENT; exec sleep 600'; \
+             ({fugitive}) & \
+             until test -e $TMPDIR/fled.$LOCK_CLIENT; do sleep 0.05; done; \
+             {body}; \
+             exec env -i sleep 600"
         );
         let arguments = with_script("run --server none --scenario hold/pause/check", &script)?;
         let run = place.start(place.command(&arguments))?;
@@ -53,6 +57,7 @@ fn no_signal_leaves_anything() -> Result<()> {
 #[test]
 fn a_server_that_fails_to_start_in_the_middle_costs_only_its_case() -> Result<()> {
     // restart のサーバーは倍の TTL で起動するので、下調べは通り、restart でだけ起動に失敗する。
+    // 引用符で囲んだ 2 つの部分は、空白を挟まずに続けると、`--start` の 1 つの引数になる。
     let start = format!("'test {{ttl_ms}} = 3000 || exit; '{}", server("{dir}")?);
     let arguments = format!("run --ttl 3000 --scenario restart --start {start}");
     Place::new()?.shell(&arguments, &cast("right")?)?.shows(3, "判定できず restart")
@@ -70,8 +75,8 @@ fn a_server_killed_in_the_middle_is_named() -> Result<()> {
 #[test]
 fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
     // (実在しないパスにする環境変数, メッセージに含まれるはずの言葉)
-    let broken = [("PATH", "apt-get install redis-server"), ("TMPDIR", "TMPDIR")];
-    each(&broken, |place, (variable, words)| {
+    let cases = [("PATH", "apt-get install redis-server"), ("TMPDIR", "TMPDIR")];
+    each(&cases, |place, (variable, words)| {
         let mut command = place.command("run --server redis -- true");
         command.env(variable, "/nonexistent");
         place.start(command)?.end()?.says(2, words)
@@ -87,6 +92,7 @@ fn a_closed_stdout_still_saves_the_card() -> Result<()> {
     let output = place.command(&arguments).stdout(writer).output()?;
     ensure!(output.status.code() == Some(2));
     ensure!(String::from_utf8(output.stderr)?.contains("標準出力に書けない"));
-    ensure!(place.read("card.json")?.contains("basic") && place.is_tidy()?);
+    ensure!(place.read("card.json")?.contains("basic"));
+    ensure!(place.is_tidy()?);
     Ok(())
 }

@@ -21,17 +21,37 @@ pub struct Place(TempDir);
 ///
 /// `set -C` により、すでにあるファイルへのリダイレクトは失敗する。これが排他になる。
 /// `serve` は、リクエストの JSON を記号で区切り、位置で `id` と `op` を取り出す。
+///
+/// `ready` と `serve` の `$1` は宣言に、`reply` の `$2` は応答に足す項目で、省いてもよい。
+/// どちらも `,"ttl_ms":500` のように、コンマから書く。`reply` の `$1` は、`r` の値である。
 const SHELL_ADAPTER: &str = r#"set -C
 lock=$LOCK_DIR/lock
-ready() { echo '{"ev":"ready","v":1,"kind":"session"'"$1}"; }
+ready() { echo "{\"ev\":\"ready\",\"v\":1,\"kind\":\"session\"$1}"; }
 reply() { echo "{\"id\":$id,\"r\":\"$1\"$2}"; }
-acquire() { if true 2>/dev/null >"$lock"; then held=1; reply yes; else refuse; fi; }
+acquire() {
+  if true 2>/dev/null >"$lock"; then
+    held=1
+    reply yes
+  else
+    refuse
+  fi
+}
 refuse() { reply no; }
-release() { if test -n "$held"; then held=; rm "$lock"; reply yes; else reply no; fi; }
+release() {
+  if test -n "$held"; then
+    held=
+    rm "$lock"
+    reply yes
+  else
+    reply no
+  fi
+}
 perform() { "$op"; }
 serve() {
   ready "$1"
-  while IFS='":,' read -r _ _ _ id _ _ _ _ op _; do perform; done
+  while IFS='":,' read -r _ _ _ id _ _ _ _ op _; do
+    perform
+  done
 }"#;
 
 /// [`SHELL_ADAPTER`] に `script` を続けたものをアダプターにする引数を、`arguments` に足す。

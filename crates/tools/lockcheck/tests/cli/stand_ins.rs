@@ -9,6 +9,7 @@
 //! - `read`、`write`: 資源を読む、数を書く。持ち主の欄には、トークンを入れる
 //!
 //! クライアントの違いは、[`cast`] に渡す名前で選ぶ。中身は、その名前で分岐する箇所に書いてある。
+//! 一覧にない名前(`right` など)のクライアントは、正しいロックのままである。
 //!
 //! - 正しい設計: `lease`、`quorum`、`exits`、`slow`
 //! - 操作を 2 回に分ける欠陥: `two_step_wait`、`two_step_token`、`two_step_renew`、
@@ -295,11 +296,17 @@ impl Lease {
             // tired は、TTL の 5 倍ほど持ち続けると、延長を送らずに延長できたことにする。
             if is("tired") && count > 20 {
                 self.since.store(clock(), SeqCst);
-            } else if !self.is_held() || self.renew().is_ok_and(|it| it == 0) {
-                self.since.store(0, SeqCst);
-                return;
+                continue;
+            }
+            if !self.is_held() {
+                break;
+            }
+            // 拒否されたらやめる。通信のエラーなら、次の回にまた試す。
+            if let Ok(0) = self.renew() {
+                break;
             }
         }
+        self.since.store(0, SeqCst);
     }
 
     /// 期限を見張り、失ったら知らせる。
@@ -326,14 +333,14 @@ impl Lease {
     fn release(&self) -> Result<u64> {
         // uncounted は、再入の回数を見ず、内側の解放でロックを手放す。
         if self.is_held() && self.reentries.load(SeqCst) > 0 && !is("uncounted") {
-            // 減らす前の回数は 1 以上なので、成功の答えになる。
-            return Ok(self.reentries.fetch_sub(1, SeqCst));
+            self.reentries.fetch_sub(1, SeqCst);
+            return Ok(1);
         }
-        // keeps_renewing は、解放を送らず、延長も止めない。
-        self.is_over.store(!is("keeps_renewing"), SeqCst);
-        if self.token == 0 || is("keeps_renewing") {
+        // keeps_renewing は、解放を送らず、延長も止めない。取得していなければ、解放するものがない。
+        if is("keeps_renewing") || self.token == 0 {
             return Ok(0);
         }
+        self.is_over.store(true, SeqCst);
         vote_checked("two_step_release", "holds", "drop", self.owner, 0)
     }
 }
@@ -365,8 +372,8 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
     }
 
     // from_reply は、送った時刻ではなく、応答を受け取った時刻から期限を数える。
-    let since = if is("from_reply") { clock() } else { sent }.into();
-    let lease = Lease { owner, token, since, ..Lease::default() };
+    let since = if is("from_reply") { clock() } else { sent };
+    let lease = Lease { owner, token, since: since.into(), ..Lease::default() };
     // 応答を待つ間に期限が過ぎていれば、取得は失敗である。two_step_token は、それを確かめない。
     let is_granted = lease.is_held() || (token > 0 && is("two_step_token"));
     Ok(is_granted.then_some(lease))

@@ -44,7 +44,8 @@ pub(super) const FENCED_SCENE: Scene = Scene {
     ..UNFENCED_SCENE
 };
 
-/// この章にはまだワーカーがないので、あとの章のものを借りて、取得と解放だけを見せる。
+/// 期限のないロックのプログラム。
+/// 第 1 章にはまだワーカーがないので、あとの章のものを借りて、取得と解放だけを見せる。
 const PLAIN: Program = Program { lock: plain_lock::PROGRAM.lock, ..double_acquisition::PROGRAM };
 
 pub(super) const STUCK: Level = Level {

@@ -104,7 +104,7 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
         format!("リースの期限は本当の時間で {} 秒で、そのとき B が取得する。", seconds(expiry)),
     ];
     // A が先に解放すると失効は起きないので、来なかった期限として描く。
-    let missed = if stop < expiry { Some(expiry) } else { None };
+    let missed = (stop < expiry).then_some(expiry);
     let svg = FRAME.draw(&timeline, missed);
     Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
 }

@@ -18,7 +18,7 @@ fn judge_design(address: &str) -> Result<Design> {
     let mut par = None;
     if let Some(attack) = &verdict.attack {
         let won = Session::open(attack)?.view()?;
-        ensure!(won.breach.map(|breach| breach.step) == verdict.par);
+        ensure!(won.breach.map(|breach| breach.step) == verdict.par, "{attack}: 最短で破れない");
         par = Some(won.timeline);
     }
 
@@ -121,11 +121,11 @@ fn check_position(view: &View) -> Result<()> {
     ensure!(is_environment || !view.last.ends_with("秒になった。"), "打った手が、図に出ていない");
     let words: BTreeSet<_> = view.position.moves.iter().map(playground::Move::words).collect();
     ensure!(words.len() == view.position.moves.len(), "同じ言葉のボタンがある");
-    ensure!(!view.across.is_empty() && !view.down.is_empty());
+    ensure!(!view.across.is_empty() && !view.down.is_empty(), "横か縦の図がない");
     Ok(())
 }
 
-/// `FULL=1` では、合わせて 1 万回を超える。
+/// 最短の手順から外れた局面も確かめるために、設計と手を乱数で選んで遊ぶ。
 #[test]
 fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
     let games = if golden::is_full() { 200 } else { 2 };

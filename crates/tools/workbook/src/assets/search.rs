@@ -147,7 +147,7 @@ struct Row {
     id: String,
     /// 用語の読み。なければ空
     yomi: String,
-    /// セルの文字
+    /// セルの文字。空のセルは除かれ、後ろのセルが前に詰まる
     cells: Vec<String>,
 }
 

@@ -58,7 +58,7 @@ fn head(pages: &[Value], site: Option<&str>) -> String {
         let mut html = format!("<meta name=\"description\" content=\"{words}\">\n");
         if let Some(site) = site {
             let address = escape(&format!("{site}{path}"));
-            html.push_str(&format!("<link rel=\"canonical\" href=\"{address}\">\n"));
+            html += &format!("<link rel=\"canonical\" href=\"{address}\">\n");
         }
         // index.html は、初めのページと同じ中身である。
         if number == 0 {
@@ -84,7 +84,7 @@ fn description(page: &Value) -> String {
         if !words.is_empty() && words.chars().count() + sentence.chars().count() > LENGTH {
             break;
         }
-        words.push_str(sentence);
+        words += sentence;
     }
     words
 }

@@ -84,7 +84,8 @@ enum Command {
     /// 演習を確かめる。名前を省けば、どこまで解けたかと、次にすることを表示する
     #[command(
         help_template = TEMPLATE,
-        override_usage = "cargo run -- exercise [名前] [--watch]\n       cargo run -- exercise コマンド"
+        override_usage = "cargo run -- exercise [名前] [--watch]\n       \
+                          cargo run -- exercise コマンド"
     )]
     Exercise(exercise::args::Exercise),
     /// プレイグラウンドの課題を、今のコードで 1 手ずつ動かす。名前を省けば一覧を見せる

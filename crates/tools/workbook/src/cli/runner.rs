@@ -9,8 +9,7 @@ use std::process::{Command, ExitCode};
 use anyhow::{Context as _, Result};
 use clap::Args;
 
-use crate::system::program;
-use crate::system::root;
+use crate::system::{program, root};
 
 /// `runner` が実行するコマンド。
 #[derive(Debug)]

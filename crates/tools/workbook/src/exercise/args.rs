@@ -38,7 +38,10 @@ pub struct Exercise {
 #[command(disable_help_flag = true, next_help_heading = "オプション")]
 pub enum Action {
     /// ヒントを見せる
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- exercise hint 名前 [--more]")]
+    #[command(
+        help_template = TEMPLATE,
+        override_usage = "cargo run -- exercise hint 名前 [--more]"
+    )]
     Hint {
         /// 演習の名前
         #[arg(value_name = "名前", help_heading = "引数")]

@@ -215,7 +215,7 @@ async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> 
     Ok(false)
 }
 
-/// 答えの初めにある、問題の文。
+/// 問題の文。`//!` で始まる行をすべて集める。
 fn statement(source: &str) -> Vec<&str> {
     source.lines().filter(|line| line.starts_with("//!")).collect()
 }

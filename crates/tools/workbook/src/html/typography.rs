@@ -15,7 +15,7 @@ pub fn escape(text: &str) -> String {
     out
 }
 
-/// mdBook と同じ読み方をするパーサー。
+/// mdBook と同じ読み方をするパーサー。ただし、引用符などの記号は書き換えない。
 pub(crate) fn parser(markdown: &str) -> Parser<'_> {
     let mut options = MarkdownOptions::default();
     // 引用符の書き換えは、字の位置を変えないので、ここでは要らない。
@@ -37,7 +37,7 @@ const COMPOUND_TAIL: &str = "レプリケーション";
 
 /// 行を折ってよいところ。バイトの位置。空白と句読点の後ろは、ブラウザが折るので含めない。
 ///
-/// 平仮名の後ろで、漢字・片仮名・鉤括弧が始まるところが、文節の切れ目になる。
+/// 平仮名の後ろで、漢字・片仮名・鉤括弧・英数字が始まるところが、文節の切れ目になる。
 fn folds(text: &str) -> Vec<usize> {
     let mut folds = Vec::new();
     // 直前まで続いている平仮名。

@@ -23,7 +23,7 @@ const NARROW: usize = 24;
 /// Markdown の中の囲みを、すべて HTML に置き換える。
 #[must_use]
 pub fn render(markdown: &str) -> String {
-    let mut out = String::with_capacity(markdown.len());
+    let mut out = String::new();
     // 囲みの中にいれば、始まりの行に書かれた言語などと、ここまでの行。
     let mut block: Option<(String, Vec<&str>)> = None;
     for line in markdown.lines() {
@@ -33,7 +33,7 @@ pub fn render(markdown: &str) -> String {
             (None, None) => out.extend([line, "\n"]),
             // 囲みの中では、``` だけの行が囲みを閉じる。
             (Some((info, lines)), Some("")) => {
-                out.push_str(&html(info, lines));
+                out += &html(info, lines);
                 out.push('\n');
                 block = None;
             }
@@ -42,7 +42,7 @@ pub fn render(markdown: &str) -> String {
     }
     // 閉じられていない囲みは、書き手の誤りが見えるように、そのまま残す。
     if let Some((info, lines)) = block {
-        out.push_str(&format!("```{info}\n{}\n", lines.join("\n")));
+        out += &format!("```{info}\n{}\n", lines.join("\n"));
     }
     out
 }
@@ -80,8 +80,10 @@ pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
             ChangeTag::Delete => "del",
             ChangeTag::Equal => "span",
         };
-        // 印と空白の 2 桁に、字下げを足す。タブは 2 桁の幅で表示されるので、もう一度数える。
-        let indent = 2 + line.len() - line.trim_start().len() + line.matches('\t').count();
+        // タブは 2 桁の幅で表示される。
+        let spaced = line.replace('\t', "  ");
+        // 印と空白の 2 桁に、字下げを足す。
+        let indent = 2 + spaced.len() - spaced.trim_start().len();
         // `ChangeTag` は、`+`、`-`、空白のどれかとして表示される。
         let gutter = format!(r#"<span class="gutter">{sign} </span>"#);
         out += &format!(r#"<{tag} class="l" style="--i:{indent}">{gutter}{line}&#10;</{tag}>"#);
@@ -107,7 +109,7 @@ fn wrapped(lines: &[String]) -> String {
         };
         // 空行で HTML ブロックが終わらないように、改行は文字参照で書く。
         let end = if index + 1 < lines.len() { "&#10;" } else { "" };
-        out.push_str(&format!(r#"<span class="l"{indent}>{line}{end}</span>"#));
+        out += &format!(r#"<span class="l"{indent}>{line}{end}</span>"#);
     }
     format!(r#"<pre class="wraps"><code>{out}</code></pre>"#)
 }
@@ -286,8 +288,8 @@ mod tests {
             "{html}"
         );
         assert!(html.contains(r#";&#10;</span><span class="l">&#10;</span>"#), "{html}");
-        let last = r#"<span class="l" style="--i:4">    <span class="hl-f">b</span>();</span></code></pre>"#;
-        assert!(html.ends_with(&format!("{last}\n後\n")), "{html}");
+        let last = r#"<span class="l" style="--i:4">    <span class="hl-f">b</span>();</span>"#;
+        assert!(html.ends_with(&format!("{last}</code></pre>\n後\n")), "{html}");
     }
 
     #[test]
@@ -300,8 +302,8 @@ mod tests {
     #[test]
     fn an_included_file_is_named_above_its_code() {
         let html = render("```rust,ignore,file=crates/a/src/b.rs\nf()\n```\n");
-        let name = r#"<div class="code"><p class="file" data-unsearched>crates/<wbr>a/<wbr>src/<wbr>b.rs</p><pre "#;
-        assert!(html.starts_with(name), "{html}");
+        let name = r#"<p class="file" data-unsearched>crates/<wbr>a/<wbr>src/<wbr>b.rs</p>"#;
+        assert!(html.starts_with(&format!(r#"<div class="code">{name}<pre "#)), "{html}");
         assert!(html.ends_with("</pre></div>\n"), "{html}");
     }
 

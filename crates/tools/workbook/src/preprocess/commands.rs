@@ -14,10 +14,10 @@ use crate::system::files;
 pub fn slug(line: &str) -> String {
     let mut slug = String::new();
     for character in line.chars() {
-        match character {
-            kept if kept.is_ascii_alphanumeric() || kept == '_' => slug.push(kept),
-            _ if slug.ends_with('-') => {}
-            _ => slug.push('-'),
+        if character.is_ascii_alphanumeric() || character == '_' {
+            slug.push(character);
+        } else if !slug.ends_with('-') {
+            slug.push('-');
         }
     }
     slug

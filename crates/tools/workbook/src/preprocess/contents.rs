@@ -66,7 +66,6 @@ pub struct Contents {
 }
 
 /// 1 つの部か、リファレンス。区切り線の後ろは、題のない部になる。
-#[derive(Debug)]
 struct Part {
     /// 「第 I 部」。リファレンスでは空
     number: String,
@@ -75,7 +74,6 @@ struct Part {
 }
 
 /// 目次の 1 行。
-#[derive(Debug)]
 struct Entry {
     /// 「8」や「8.1」。番号のないページでは空
     number: String,
@@ -111,8 +109,8 @@ impl Contents {
             return Ok(());
         }
         // 最初の部より前のページは、題のない部として先頭に置く。
-        let mut parts = vec![listing("", &self.front)];
-        parts.extend(self.parts.iter().map(|part| listing(&part.title_html(), &part.chapters)));
+        let mut parts = vec![part_value("", &self.front)];
+        parts.extend(self.parts.iter().map(|part| part_value(&part.title_html(), &part.chapters)));
         let parts = Value::from(parts).to_string();
         // テンプレートを部品 `part` として定義し、部ごとに呼ぶ。
         let definition = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
@@ -189,7 +187,7 @@ impl Part {
         if self.title.is_empty() {
             return String::new();
         }
-        numbered(&self.number, &breakable(&self.title))
+        numbered(&self.number, &self.title)
     }
 }
 
@@ -213,7 +211,7 @@ impl Entry {
 
     /// ページの番号と題の HTML。
     fn title_html(&self) -> String {
-        numbered(&self.number, &breakable(&self.title))
+        numbered(&self.number, &self.title)
     }
 
     /// この章の中での、ページ `path` の位置。続きのページには、章の先頭へのリンクを添える。
@@ -230,7 +228,7 @@ impl Entry {
             return Some(format!(" <b>{chapter}</b>"));
         }
         let href = relative(path, &self.path);
-        let chapter = numbered(&chapter, &breakable(&self.title));
+        let chapter = numbered(&chapter, &self.title);
         Some(format!(r#" <a href="{href}">{chapter}</a> <b>{}</b>"#, page.number))
     }
 
@@ -261,7 +259,7 @@ fn locator_html(part: &str, chapter: &str, opening: Option<&str>) -> String {
 }
 
 /// テンプレートに渡す、1 つの部の値。
-fn listing(title: &str, chapters: &[Entry]) -> Value {
+fn part_value(title: &str, chapters: &[Entry]) -> Value {
     json!({
         "title": title,
         "chapters": chapters.iter().map(Entry::listing).collect::<Value>(),
@@ -274,8 +272,9 @@ fn paths<'a>(pages: impl IntoIterator<Item = &'a Entry>) -> Value {
     pages.into_iter().map(|page| (page.path.to_string_lossy(), true)).collect()
 }
 
-/// 番号と題の HTML。`title` は、もう HTML になっている。
+/// 番号と題の HTML。
 fn numbered(number: &str, title: &str) -> String {
+    let title = breakable(title);
     match number {
         "" => format!("<span>{title}</span>"),
         _ => format!(r#"<span class="no">{}</span> <span>{title}</span>"#, escape(number)),

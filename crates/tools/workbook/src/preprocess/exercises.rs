@@ -20,7 +20,8 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     );
     for (stage, hint) in (1..).zip(hints) {
         out += &format!(
-            "<details data-unsearched>\n<summary>ヒント {stage}</summary>\n\n{hint}\n\n</details>\n\n"
+            "<details data-unsearched>\n<summary>ヒント {stage}</summary>\n\n\
+             {hint}\n\n</details>\n\n"
         );
     }
     Ok(out + &format!("[解答を見る](solutions.md#{})\n", key.replace('/', "-")))

@@ -62,7 +62,8 @@ fn outcome(timeline: &Timeline) -> String {
     };
     let words = escape(&timeline.outcome);
     format!(
-        r#"<p class="outcome{class}"><span class="visually-hidden" data-unsearched>{heading}: </span>{words}</p>"#
+        "<p class=\"outcome{class}\">\
+         <span class=\"visually-hidden\" data-unsearched>{heading}: </span>{words}</p>"
     )
 }
 
@@ -165,7 +166,8 @@ mod tests {
         let html = command("cargo test", "ok\n\nend\n");
         assert_eq!(
             html,
-            r#"<pre class="command" tabindex="0"><code>$ cargo test&#10;ok&#10;&#10;end</code></pre>"#
+            "<pre class=\"command\" tabindex=\"0\">\
+             <code>$ cargo test&#10;ok&#10;&#10;end</code></pre>"
         );
     }
 

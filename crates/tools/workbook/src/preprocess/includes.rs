@@ -5,11 +5,9 @@
 //! どのファイルから差し込んだかも残さない。どちらも、置き換える前の原稿から調べる。
 
 use std::collections::BTreeSet;
-use std::iter::zip;
 use std::path::Path;
-use std::sync::LazyLock;
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Result, ensure};
 use regex::Regex;
 
 use crate::preprocess::code::FILE;
@@ -31,7 +29,7 @@ pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
         "差し込んだファイルに、``` で始まる行がある。囲みが途中で終わる。"
     );
     let mut lines: Vec<String> = markdown.lines().map(str::to_owned).collect();
-    for (written, expanded) in zip(written, expanded) {
+    for (written, expanded) in written.into_iter().zip(expanded) {
         if let Some(file) = sole_file(&written.inside, folder) {
             lines[expanded.opening] += &format!(",{FILE}{file}");
         }
@@ -82,9 +80,7 @@ fn included_file(line: &str) -> Option<&str> {
 /// # Errors
 /// アンカーのないファイルを指しているとき。
 pub fn check(markdown: &str, folder: &Path) -> Result<()> {
-    static PATTERN: LazyLock<Option<Regex>> =
-        LazyLock::new(|| Regex::new(r"\{\{\s*#include\s+([^\s}:]+):([^\s}:]+)[^}]*\}\}").ok());
-    let pattern = PATTERN.as_ref().context("アンカーを探す正規表現を作れない")?;
+    let pattern = Regex::new(r"\{\{\s*#include\s+([^\s}:]+):([^\s}:]+)[^}]*\}\}")?;
     for captures in pattern.captures_iter(markdown) {
         let (_, [file, anchor]) = captures.extract();
         // 行の番号での指定には、調べるアンカーがない。
@@ -105,9 +101,10 @@ fn check_anchor(text: &str, file: &str, anchor: &str) -> Result<()> {
             let Some((_, rest)) = line.split_once(&format!("{mark}:")) else { return false };
             rest.split_whitespace().next() == Some(anchor)
         };
-        if !text.lines().any(is_mark) {
-            bail!("{file} に {mark}: {anchor} がない。アンカーの名前を直すか、ファイルに足す。");
-        }
+        ensure!(
+            text.lines().any(is_mark),
+            "{file} に {mark}: {anchor} がない。アンカーの名前を直すか、ファイルに足す。"
+        );
     }
     Ok(())
 }

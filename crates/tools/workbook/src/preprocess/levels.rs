@@ -77,7 +77,8 @@ impl Levels {
             )
         };
         let json = snapshots::read(&self.folder.join(format!("levels__{id}.snap")))?;
-        serde_json::from_str(&json.with_context(broken)?).with_context(broken)
+        let json = json.with_context(broken)?;
+        serde_json::from_str(&json).with_context(broken)
     }
 
     /// `{{#level}}` が置くもの。
@@ -98,11 +99,16 @@ impl Levels {
         let answer = answer(&level, &label, page)?;
         let next = self.next(at, page)?;
         Ok(format!(
-            "<div class=\"level\" id=\"{PLAY_ANCHOR}\
-             {id}\" role=\"group\" aria-label=\"{label} {title}\" {data}><p class=\"level-head\">\
-             <b class=\"level-no\" data-unsearched>{label}</b> <b class=\"level-title\">{title}\
-             </b></p><p class=\"level-goal\">{goal}</p>\
-             <p class=\"level-bounds\" data-unsearched>{bounds}</p>{answer}{next}</div>"
+            "<div class=\"level\" id=\"{PLAY_ANCHOR}{id}\" \
+                  role=\"group\" aria-label=\"{label} {title}\" {data}>\
+               <p class=\"level-head\">\
+                 <b class=\"level-no\" data-unsearched>{label}</b> \
+                 <b class=\"level-title\">{title}</b>\
+               </p>\
+               <p class=\"level-goal\">{goal}</p>\
+               <p class=\"level-bounds\" data-unsearched>{bounds}</p>\
+               {answer}{next}\
+             </div>"
         ))
     }
 
@@ -135,8 +141,8 @@ impl Levels {
             let title = escape(&level.title);
             let number = at + 1;
             let row = format!(
-                "<li data-level=\"{id}\"><span class=\"no\">{number}</span> <a href=\"{href}\">\
-                 {title}</a> <small>{side}・{chapter}</small></li>"
+                "<li data-level=\"{id}\"><span class=\"no\">{number}</span> \
+                 <a href=\"{href}\">{title}</a> <small>{side}・{chapter}</small></li>"
             );
             rows.push((part, row));
         }

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::LazyLock;
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use regex::Regex;
 use track::judge::{STEPS, Step};
 
@@ -15,6 +14,8 @@ use crate::system::files::read;
 const LETTERS_PER_MINUTE: usize = 500;
 /// 仕様を読み、判定と事故を試す時間(分)。これに、変わる 1 行につき 1 分を足す。
 const MINUTES_PER_STEP: usize = 15;
+/// 字数に数えないものの正規表現。指示、リンクの行き先、タグ、予想の答え、空白である。
+const UNREAD: &str = r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s";
 
 /// 章の題の下に置く、かかる時間と前提。
 pub(super) fn about(root: &Path, chapter: &str, needs: &str) -> Result<String> {
@@ -38,7 +39,7 @@ pub(super) fn total(root: &Path, chapters: &str) -> Result<String> {
     Ok(words(minutes))
 }
 
-/// 見積もりは粗いので、90 分までは 5 分単位に、それより長ければ 1 時間単位に丸める。
+/// 見積もりは粗いので、90 分未満は 5 分単位に、90 分以上は 1 時間単位に丸める。
 fn words(minutes: usize) -> String {
     // 単位の半分を足してから割り、近いほうへ丸める。
     match minutes {
@@ -47,18 +48,16 @@ fn words(minutes: usize) -> String {
     }
 }
 
-/// 章を読む時間(分)。図、表、コードは、1 つにつき 30 秒とする。
+/// 章を読む時間(分)。指示で置く図、表、コードは 1 つにつき 30 秒とし、残りは字数で数える。
 fn reading(root: &Path, chapter: &str) -> Result<usize> {
-    /// 字数に数えないもの。指示、リンクの行き先、タグ、予想の答え、空白である。
-    static UNREAD: LazyLock<Option<Regex>> =
-        LazyLock::new(|| Regex::new(r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s").ok());
-    let unread = UNREAD.as_ref().context("正規表現を作れない")?;
     let text = chapter_text(root, chapter)?;
-    // 図、表、コードは、どれも行頭の書き方で置かれる。
-    let blocks = text.lines().filter(|line| line.starts_with("{{#")).count();
+    let letters = Regex::new(UNREAD)?.replace_all(&text, "").chars().count();
+
+    // 図、表、コードを置く指示は、行頭にある。`ref` と `about` も行頭に来るが、文になるので除く。
+    let directives = text.lines().filter_map(|line| line.strip_prefix("{{#"));
+    let placed = directives.filter(|it| !it.starts_with("ref ") && !it.starts_with("about "));
     // 隠してあるタブのコードは、見えているものの代わりに読む。
-    let blocks = blocks.saturating_sub(text.matches(" hidden>").count());
-    let letters = unread.replace_all(&text, "").chars().count();
+    let blocks = placed.count().saturating_sub(text.matches(" hidden>").count());
     Ok(letters / LETTERS_PER_MINUTE + blocks / 2)
 }
 
@@ -79,17 +78,18 @@ fn chapter_text(root: &Path, chapter: &str) -> Result<String> {
 /// ステップのある章なら、それを作る時間(分)。前のステップまでの解答にない行を、書く行と数える。
 fn building(root: &Path, chapter: &str) -> Option<usize> {
     let step = STEPS.iter().position(|step| step.page == chapter)?;
-    // `steps` の解答にある、コメントでない行。読めないファイルは、空とみなす。
-    let lines_of = |steps: &[Step]| -> BTreeSet<String> {
-        let files = steps.iter().flat_map(|step| solutions::of(root, step.page));
-        // ひな型に初めからある行は、どちらの側にも入れて、書く行に数えない。
-        let files = files.chain(solutions::starter(root));
-        let text: String = files.filter_map(|path| read(&path).ok()).collect();
-        text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
-    };
-    let before = lines_of(&STEPS[..step]);
-    let after = lines_of(&STEPS[step..=step]);
+    let before = solution_lines(root, &STEPS[..step]);
+    let after = solution_lines(root, &STEPS[step..=step]);
     Some(MINUTES_PER_STEP + after.difference(&before).count())
+}
+
+/// `steps` の解答とひな型にある、コメントでない行。読めないファイルは、空とみなす。
+fn solution_lines(root: &Path, steps: &[Step]) -> BTreeSet<String> {
+    let files = steps.iter().flat_map(|step| solutions::of(root, step.page));
+    // ひな型に初めからある行は、比べるどちらの側にも入れて、書く行に数えない。
+    let files = files.chain(solutions::starter(root));
+    let text: String = files.filter_map(|path| read(&path).ok()).collect();
+    text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
 }
 
 #[cfg(test)]
@@ -103,8 +103,8 @@ mod tests {
         // 2,500 字で 5 分になる。リンクの行き先は、長くても数えない。
         let page = format!("{}[](b.md#{})\n", "あ".repeat(2_500), "x".repeat(9_000));
         std::fs::write(root.path().join("book/a.md"), page).unwrap();
-        // 20 個のうち 10 個は隠してあるので、残りの 10 個で 5 分になる。
-        let more = "{{#table a::b}}\n<div hidden>\n{{#include c}}\n".repeat(10);
+        // 20 個のうち 10 個は隠してあるので、残りの 10 個で 5 分になる。行頭の参照は、数えない。
+        let more = "{{#table a::b}}\n<div hidden>\n{{#include c}}\n{{#ref a::b}}\n".repeat(10);
         std::fs::write(root.path().join("book/a_more.md"), more).unwrap();
         std::fs::write(root.path().join("book/SUMMARY.md"), "  - [続き](a_more.md)").unwrap();
         assert_eq!(total(root.path(), "a").unwrap(), "約 10 分");

@@ -193,7 +193,7 @@ impl<'a> Expander<'a> {
         let folder = Path::new(&page.source).parent().unwrap_or(Path::new(""));
         // 囲みを `raw` の囲みと順に対応づけるので、原稿に手を入れる前に行う。
         let markdown = includes::name_files(markdown, raw, folder)?;
-        let markdown = self.terms.link(&markdown)?;
+        let markdown = self.terms.link(&markdown);
         let markdown = predictions::expand(&markdown, page, self.library, &self.places)?;
         let markdown = exercises::frame(&markdown, &self.places)?;
         Ok(exercises::number_solutions(markdown, &self.places))

@@ -54,7 +54,7 @@ impl Page {
         })
     }
 
-    /// 番号のある章のページか。番号のない章の図には、「図 0-1」のように 0 を使う。
+    /// 番号のある章のページか。
     #[must_use]
     pub fn is_numbered(&self) -> bool {
         self.number != NO_NUMBER
@@ -101,7 +101,7 @@ impl Places {
     /// ページの並びから集める。
     ///
     /// # Errors
-    /// 同じ図や表が 2 か所にあるとき、知らない名前があるとき。
+    /// 同じ図や表が、その章の中か外に 2 つあるとき。知らない名前があるとき。
     pub fn collect(pages: &[(Page, String)], library: &Library) -> Result<Places> {
         let mut places = Places::default();
         for (page, markdown) in pages {

@@ -194,7 +194,8 @@ fn row(frame: &Frame) -> String {
     let sentence = escape(&frame.words);
     let verdict = escape(&frame.verdict);
     format!(
-        r#"<tr><th scope="row">{step}</th><td>{time}</td><td>{sentence}</td><td>{verdict}</td></tr>"#
+        "<tr><th scope=\"row\">{step}</th><td>{time}</td>\
+         <td>{sentence}</td><td>{verdict}</td></tr>"
     )
 }
 
@@ -292,7 +293,8 @@ fn radios(id: &str, [off, on]: [&str; 2]) -> String {
     let radio = |key: &str, name: &str, checked: &str| {
         let name = escape(name);
         format!(
-            r#"<label><input type="radio" name="{id}-switch" value="{key}" autocomplete="off"{checked}> {name}</label>"#
+            "<label><input type=\"radio\" name=\"{id}-switch\" value=\"{key}\" \
+             autocomplete=\"off\"{checked}> {name}</label>"
         )
     };
     [radio(SIDES[0], off, " checked"), radio(SIDES[1], on, ""), radio("both", "両方", "")].concat()

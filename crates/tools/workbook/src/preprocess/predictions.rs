@@ -249,8 +249,10 @@ mod tests {
         assert!(html.contains(right), "{html}");
 
         // ページの終わりの答えでは、値がリンクにならない。
-        let answers = "</div>\n後\n\n<section class=\"answers\" data-unsearched>\n\n予想 1 の答え\n\n\
-             - 九: **違う。** 前である\n- 十: **そのとおり。** 期限 {{=!gc_pause 1 期限}} である\n\n</section>\n";
+        let answers = "</div>\n後\n\n<section class=\"answers\" data-unsearched>\n\n\
+            予想 1 の答え\n\n\
+            - 九: **違う。** 前である\n\
+            - 十: **そのとおり。** 期限 {{=!gc_pause 1 期限}} である\n\n</section>\n";
         assert!(html.ends_with(answers), "{html}");
         Ok(())
     }
@@ -289,7 +291,9 @@ mod tests {
 
     #[test]
     fn a_claim_about_an_unknown_story_is_an_error() {
-        let lines = "問い: x\n選択: a\nもし: nowhere 1 時刻 = 1\n説明: y\n選択: b\nもし: gc_pause 1 時刻 = 0\n説明: z";
+        let lines = "問い: x\n\
+            選択: a\nもし: nowhere 1 時刻 = 1\n説明: y\n\
+            選択: b\nもし: gc_pause 1 時刻 = 0\n説明: z";
         let error = format!("{:#}", try_block(lines).unwrap_err());
         assert!(error.contains("「もし: nowhere 1 時刻 = 1」を確かめられない"), "{error}");
     }

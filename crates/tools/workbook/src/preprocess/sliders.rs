@@ -35,7 +35,10 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
 fn read(root: &Path, id: &str) -> Result<Slider> {
     let file = format!("{PLAYGROUND}/tests/snapshots/sliders__{id}.snap");
     let text = snapshots::read(&root.join(&file))?.with_context(|| {
-        format!("{id} という、つまみで動かす図はない。足したばかりなら、先に tests/review -p playground で固定する。")
+        format!(
+            "{id} という、つまみで動かす図はない。\
+             足したばかりなら、先に tests/review -p playground で固定する。"
+        )
     })?;
     serde_json::from_str(&text).with_context(|| format!("{file} を読めない。git restore で戻す"))
 }

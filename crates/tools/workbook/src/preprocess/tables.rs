@@ -274,6 +274,11 @@ impl Grid {
         }
     }
 
+    /// 列 `column` の、本体のセル。
+    fn cells_of(&self, column: usize) -> impl Iterator<Item = &Cell> {
+        self.rows.iter().filter_map(move |row| row.get(column))
+    }
+
     /// 行列の形の、1 マスの桁。この形を試すのは、列が 4 つ以上の表だけである。
     fn square_width(&self) -> usize {
         // 行の見出しは上に出すので、列に数えない。
@@ -302,19 +307,17 @@ impl Grid {
     /// 幅が `room` 桁の場所に置いたときに、列 `column` に要る桁。
     fn column_width(&self, column: usize, room: usize) -> usize {
         let head = self.header.get(column).map_or(0, |cell| folded_width(&cell.text));
-        let cells = self.rows.iter().filter_map(|row| row.get(column));
         // 文の表のセルは、折り返してよい。ただし狭い画面では、行の見出しを折り返さない。
         let wraps = self.prose && (column > 0 || room > PHONE);
         let limit = if wraps { PROSE } else { usize::MAX };
-        let cells = cells.map(|cell| cell.width().min(limit));
-        cells.max().unwrap_or(0).max(head)
+        let widths = self.cells_of(column).map(|cell| cell.width().min(limit));
+        widths.max().unwrap_or(0).max(head)
     }
 
     /// 値の列だけを並べるのに要る桁。
     fn lined_width(&self) -> usize {
         let width = |column: usize| {
-            let cells = self.rows.iter().filter_map(|row| row.get(column));
-            let results = cells.filter(|cell| cell.status.is_some());
+            let results = self.cells_of(column).filter(|cell| cell.status.is_some());
             // 結果のセルは、背景色の余白の分だけ広くなる。
             results
                 .map(|cell| cell.width() + TINT)
@@ -334,15 +337,14 @@ impl Grid {
 
     /// 行の見出しが数で始まるか。積むと、何の数か分からなくなる。
     fn heads_are_numbers(&self) -> bool {
-        let mut heads = self.rows.iter().filter_map(|row| row.first());
+        let mut heads = self.cells_of(0);
         // 空の見出しは、判断に入れない。
         heads.all(|head| head.text.bytes().take(1).all(|byte| byte.is_ascii_digit()))
     }
 
     /// 数の列につける、桁をそろえるための属性。
     fn alignment(&self, column: usize) -> &'static str {
-        let cells = self.rows.iter().filter_map(|row| row.get(column));
-        let numbers = cells.filter(|cell| cell.is_number()).count();
+        let numbers = self.cells_of(column).filter(|cell| cell.is_number()).count();
         // 文の表の列と、行の見出しは、すべてが数のときだけそろえる。
         let is_numeric = if self.prose || column == 0 {
             numbers == self.rows.len()
@@ -381,6 +383,7 @@ impl Grid {
         let role = role_of(form, "cell");
         let value = unbroken(&cell.html);
         // セルが grid になる形では、リンクや片仮名の語の混じる文を、1 つの要素の中で折り返す。
+        // 章の表では、タグで始まるセルは、すでに全体が 1 つの要素に入っている。
         let is_split = value != cell.html && !cell.html.starts_with('<');
         if form == Form::Told || (is_split && matches!(form, Form::Listed | Form::Matrix)) {
             return format!("<td{class}{role}>{label}<span>{value}</span></td>");

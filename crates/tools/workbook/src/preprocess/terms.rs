@@ -10,9 +10,8 @@
 //! 章へのリンクが説明のところまで届くように、ここで両方をつなぐ。
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use regex::Regex;
 
 use crate::html::splicer::Splicer;
@@ -20,8 +19,9 @@ use crate::preprocess::numbering::Page;
 use crate::system::paths::slashed;
 
 /// 用語集の用語と、それを説明したページ。
-#[derive(Default)]
 pub struct Terms {
+    /// `<dfn>` に合う正規表現
+    pattern: Regex,
     /// 用語から、用語集での id を引く
     ids: BTreeMap<String, String>,
     /// (ページ, そこで説明している用語)
@@ -32,43 +32,40 @@ impl Terms {
     /// すべてのページから集める。
     ///
     /// # Errors
-    /// 用語を探せないとき。
+    /// 正規表現の書き方が誤っているとき。
     pub fn collect(pages: &[(Page, String)]) -> Result<Terms> {
-        let mut terms = Terms::default();
+        let pattern = Regex::new(
+            r#"<dfn(?: id="(?<id>[^"]*)")?(?: data-yomi="[^"]*")?>(?<word>[^<]*)</dfn>"#,
+        )?;
+        let mut ids = BTreeMap::new();
+        let mut explained = BTreeSet::new();
         for (page, markdown) in pages {
-            for found in pattern()?.captures_iter(markdown) {
+            for found in pattern.captures_iter(markdown) {
                 let word = found["word"].to_owned();
                 // id を持つのは、用語集の行だけである。
                 if let Some(id) = found.name("id") {
-                    terms.ids.insert(word, id.as_str().to_owned());
+                    ids.insert(word, id.as_str().to_owned());
                 } else {
-                    terms.explained.insert((slashed(&page.path), word));
+                    explained.insert((slashed(&page.path), word));
                 }
             }
         }
-        Ok(terms)
+        Ok(Terms { pattern, ids, explained })
     }
 
     /// 説明したところに id をつけ、用語集のリンクをそこへ向ける。
-    ///
-    /// # Errors
-    /// 用語を探せないとき。
-    pub fn link(&self, markdown: &str) -> Result<String> {
-        let mut out = String::with_capacity(markdown.len());
+    pub fn link(&self, markdown: &str) -> String {
         // id が重ならないように、ページで初めての説明にだけつける。
         let mut seen = BTreeSet::new();
-        for line in markdown.split_inclusive('\n') {
-            out += &self.link_line(line, &mut seen)?;
-        }
-        Ok(out)
+        markdown.split_inclusive('\n').map(|line| self.link_line(line, &mut seen)).collect()
     }
 
     /// 1 行分の [`Terms::link`]。`seen` は、このページでもう id をつけた用語である。
-    fn link_line(&self, line: &str, seen: &mut BTreeSet<String>) -> Result<String> {
+    fn link_line(&self, line: &str, seen: &mut BTreeSet<String>) -> String {
         let mut marked = Splicer::new(line);
         // この行が用語集の行なら、その用語と id。
         let mut glossary_entry = None;
-        for found in pattern()?.captures_iter(line) {
+        for found in self.pattern.captures_iter(line) {
             // 用語集にない用語は、そのままにする。
             let Some((word, id)) = self.ids.get_key_value(&found["word"]) else { continue };
             if found.name("id").is_some() {
@@ -79,8 +76,8 @@ impl Terms {
             }
         }
         let line = marked.finish();
-        let Some((word, id)) = glossary_entry else { return Ok(line) };
-        Ok(self.towards(line, word, id))
+        let Some((word, id)) = glossary_entry else { return line };
+        self.towards(line, word, id)
     }
 
     /// 用語集の行 `line` のリンクのうち、説明のあるページを指すものを、説明のところまで延ばす。
@@ -92,15 +89,6 @@ impl Terms {
     }
 }
 
-/// `<dfn>` に合う正規表現。
-fn pattern() -> Result<&'static Regex> {
-    static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(r#"<dfn(?: id="(?<id>[^"]*)")?(?: data-yomi="[^"]*")?>(?<word>[^<]*)</dfn>"#)
-            .ok()
-    });
-    PATTERN.as_ref().context("用語を探す正規表現を作れない")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -108,14 +96,15 @@ mod tests {
     #[test]
     fn the_glossary_points_to_the_place_of_the_explanation() {
         let chapter = "期限つきの<dfn>リース</dfn>と<dfn>別</dfn>。\n\n<dfn>リース</dfn>\n";
-        let row = "| <dfn id=\"lease\" data-yomi=\"りーす\">リース</dfn> | lease | [章](lease.md)と[別](b.md) |\n";
+        let row = "| <dfn id=\"lease\" data-yomi=\"りーす\">リース</dfn> | lease | \
+                   [章](lease.md)と[別](b.md) |\n";
         let pages = [("lease", chapter), ("glossary", row)]
             .map(|(name, text)| (Page::sample(name, "0"), text.to_owned()));
         let terms = Terms::collect(&pages).unwrap();
         assert_eq!(
-            terms.link(chapter).unwrap(),
+            terms.link(chapter),
             "期限つきの<dfn id=\"dfn-lease\">リース</dfn>と<dfn>別</dfn>。\n\n<dfn>リース</dfn>\n"
         );
-        assert_eq!(terms.link(row).unwrap(), row.replace("(lease.md)", "(lease.md#dfn-lease)"));
+        assert_eq!(terms.link(row), row.replace("(lease.md)", "(lease.md#dfn-lease)"));
     }
 }

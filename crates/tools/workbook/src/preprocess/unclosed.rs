@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use anyhow::{Result, bail};
-use mdbook_markdown::pulldown_cmark::{CodeBlockKind, Event, Tag as Block};
+use mdbook_markdown::pulldown_cmark::{Event, Tag as Block};
 
 use crate::html::typography;
 
@@ -18,12 +18,12 @@ use crate::html::typography;
 pub fn check(markdown: &str) -> Result<()> {
     check_directives(markdown)?;
     // コードの中の <!-- は、コメントではない。あとで除けるように、コードの範囲を集める。
-    let mut codes: Vec<Range<usize>> = Vec::new();
+    let mut codes = Vec::new();
     for (event, range) in typography::parser(markdown).into_offset_iter() {
         let source = markdown.get(range.clone()).unwrap_or_default();
         match event {
             Event::Start(Block::CodeBlock(kind)) => {
-                if let CodeBlockKind::Fenced(_) = kind {
+                if kind.is_fenced() {
                     check_fence(markdown, range.start, source)?;
                 }
                 codes.push(range);

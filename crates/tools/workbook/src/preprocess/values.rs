@@ -1,4 +1,5 @@
 //! 文の中に置く値(`{{=章::名前 手 項目}}`)を、固定した時系列か表から引く。
+//! 引いた値は、Markdown の記号として読まれないように、[`escape`] で書き換える。
 
 use anyhow::{Context as _, Result, bail, ensure};
 use chart::{Cell, Frame, Table, Timeline};

@@ -3,7 +3,6 @@
 //!
 //! そのスクリプトは、配るときに足す。`build` の作る本は、サーバーのあるなしで変わらない。
 
-use std::convert::Infallible;
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
@@ -56,11 +55,7 @@ pub(super) fn spawn(
 }
 
 /// 接続を受け付け続け、1 つずつ別のタスクで応答する。
-async fn accept(
-    listener: TcpListener,
-    book: PathBuf,
-    status: watch::Receiver<Status>,
-) -> Infallible {
+async fn accept(listener: TcpListener, book: PathBuf, status: watch::Receiver<Status>) {
     loop {
         let Ok((stream, _)) = listener.accept().await else {
             // ファイルディスクリプタが尽きたときは、ほかの接続が閉じるのを待つ。

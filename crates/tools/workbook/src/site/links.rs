@@ -187,7 +187,8 @@ mod tests {
     #[test]
     fn good_links_pass() {
         let a = r##"<h1 id="題">x</h1><a href="#題">1</a><a href="sub/b.html#%E9%A1%8C">2</a>
-            <a href="https://example.com/x">3</a><a href="mailto:a@example.com">4</a><a href="#">5</a>"##;
+            <a href="https://example.com/x">3</a>
+            <a href="mailto:a@example.com">4</a><a href="#">5</a>"##;
         let b = r#"<h1 id="題">x</h1><a href="../a.html">1</a>"#;
         assert_eq!(problems(&[("a.html", a), ("sub/b.html", b)]), "なし");
     }

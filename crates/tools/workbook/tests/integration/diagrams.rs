@@ -20,6 +20,7 @@ fn a_diagram_is_inlined_numbered_and_can_be_referred_to() -> Result<()> {
     book.write(FILE, &source("<text>ロックサービス</text>"))?;
     book.write("book/demo.md", PAGE)?;
     book.write("book/other.md", "# 次\n\n{{#ref demo::cast}}\n")?;
+    // キャプションの「概念図」は使い方のページへのリンクになるので、その行き先を用意する。
     book.write(
         "book/usage.md",
         "# 使い方 {#from-model}\n\n## 概念図 {#from-concept}\n\n<a id=\"snapshots\"></a>\n",

@@ -1,4 +1,4 @@
-//! エラーメッセージ。何が起きたかと、どう直すかを 1 つの文で述べる。
+//! 原稿や設定に誤りがあるときのビルド。エラーメッセージは、何が起きたかと、どう直すかを述べる。
 
 use anyhow::Result;
 
@@ -138,7 +138,10 @@ fn a_broken_link_stops_the_build() -> Result<()> {
     let book = Fixture::demo()?;
     let told = book.refusal("[次](other.md#ない見出し)\n")?;
     assert!(
-        told.contains("demo.md: リンク「other.html#ない見出し」が切れている。other.md に #ない見出し がないので"),
+        told.contains(
+            "demo.md: リンク「other.html#ない見出し」が切れている。\
+             other.md に #ない見出し がないので"
+        ),
         "{told}"
     );
     Ok(())

@@ -63,7 +63,7 @@ impl Fixture {
 
     /// ルートからのパスで指す。
     pub fn path(&self, path: &str) -> PathBuf {
-        self.folder.path().join(path)
+        self.root().join(path)
     }
 
     /// ファイルを書く。

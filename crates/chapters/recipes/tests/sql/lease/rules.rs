@@ -21,7 +21,7 @@ pub const RULES: [(&str, Rule); 14] = [
     ("入れ子", only_another_name_can_be_nested),
     ("記録のない処理", an_unrecorded_order_is_not_repeated),
     ("遅れたリクエスト", a_stale_holder_neither_registers_nor_writes),
-    ("複合キー", a_row_is_written_once_for_each_read),
+    ("複合キー", only_the_row_read_is_written_and_only_once),
     ("通信の途絶", a_silent_network_is_reported_before_the_expiry),
     ("処理の失敗", a_failed_work_releases_and_stops_renewing),
     ("あきらめた取得", an_abandoned_acquire_leaves_no_lease),
@@ -88,12 +88,14 @@ fn a_stale_holder_neither_registers_nor_writes(scene: &mut Scene) -> Result<()> 
     scene.ask_b("release")?.ok().map(drop)
 }
 
-/// 2 回書いたトランザクションをロールバックすると、1 回目の `write` も消え、リースは残る。
-fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
+/// 複合キーのテーブルでも、書けるのは読んだ 1 行だけで、1 回の読み取りにつき 1 回である。
+fn only_the_row_read_is_written_and_only_once(scene: &mut Scene) -> Result<()> {
     // `sku` だけでは 2 行に当たる、複合キーのテーブル。
     scene.server.execute(
-        "CREATE TABLE bins (site CHAR(1), sku CHAR(1), stock INT, fence_token BIGINT, version BIGINT);
-         INSERT INTO bins VALUES ('a', 'X', 100, 0, 0), ('b', 'X', 100, 0, 0), ('a', 'Y', 100, 0, 0)",
+        "CREATE TABLE bins
+             (site CHAR(1), sku CHAR(1), stock INT, fence_token BIGINT, version BIGINT);
+         INSERT INTO bins
+             VALUES ('a', 'X', 100, 0, 0), ('b', 'X', 100, 0, 0), ('a', 'Y', 100, 0, 0)",
     )?;
 
     // 2 行に当たるキーでは読めず、1 行に決まるキーなら読める。
@@ -104,7 +106,8 @@ fn a_row_is_written_once_for_each_read(scene: &mut Scene) -> Result<()> {
         .says("一意でない")?;
     scene.a.call(json!({"op": "read", "table": "bins", "key": {"site": "a", "sku": "X"}}))?.ok()?;
 
-    // 1 回の読み取りに対して、コミットできる書き込みは 1 回だけである。
+    // 2 回書いたトランザクションをロールバックすると、1 回目の `write` も消え、リースは残る。
+    // そのため、次の書き込みは 1 回だけ通る。
     scene.a.call(json!({"op": "write", "value": 1, "again": 1}))?.says("同じ行を 2 回")?;
     scene.a.call(write(97))?.ok()?;
     scene.a.call(write(95))?.says("Conflict")?;
@@ -179,6 +182,7 @@ fn an_abandoned_acquire_leaves_no_lease(scene: &mut Scene) -> Result<()> {
     for nth in (1..10).cycle().take(90) {
         scene.a.arm(DATABASE, nth, Trap::Hold);
         let id = scene.a.send(on(&scene.server, "acquire"))?;
+        // 止まるか、応答が届くまで待つ。狙った位置で止まったかは、あとで応答から判断する。
         scene.a.is_trapped_before(id)?;
         // まだ持ち主がいなければ、止めるのが早すぎた。そのまま通して、次の番号を試す。
         if scene.server.number("SELECT count(holder) FROM leases WHERE name = '{name}'")? == 0 {
@@ -244,11 +248,13 @@ fn no_lock_is_waited_for_without_end(scene: &mut Scene) -> Result<()> {
     Ok(())
 }
 
+/// カラムを足したり消したりしたあとも、読み取りは成功する。
 /// ドライバーは、繰り返す文をプリペアする。`SELECT *` の結果の形が変わると、それが使えなくなる。
 fn reads_outlive_a_migration(scene: &mut Scene) -> Result<()> {
     scene.ask_a("acquire")?.ok()?;
     for change in ["ADD note TEXT", "DROP note"] {
         scene.server.execute(&format!("ALTER TABLE items {change}"))?;
+        // プリペアされるように、同じ読み取りを繰り返す。
         // 重ねて送ると、別々のスレッドが 1 つのリースを使う。
         let mut ids = Vec::new();
         for _ in 0..12 {
@@ -275,10 +281,10 @@ fn a_wrong_argument_is_named(scene: &mut Scene) -> Result<()> {
     if scene.language != "go" {
         // Go では、型が *sql.Tx に限る。
         scene.ask_a("bare")?.says("トランザクションを始めた")?;
-    }
-    if scene.server.database == Postgres && scene.language != "go" {
-        // MySQL は型を合わせてしまい、pgx は送る前に自分でエラーにする。
-        scene.a.call(json!({"op": "read", "key": {"stock": "x"}}))?.says("値の型")?;
+        // MySQL は型を合わせてしまい、Go の pgx は送る前に自分でエラーにする。
+        if scene.server.database == Postgres {
+            scene.a.call(json!({"op": "read", "key": {"stock": "x"}}))?.says("値の型")?;
+        }
     }
 
     // どの言語とデータベースでも誤りになるリクエストと、エラーに含まれる言葉。
@@ -303,28 +309,29 @@ fn a_wrong_setup_says_what_to_do(scene: &mut Scene) -> Result<()> {
     if scene.server.database == Mysql {
         scene.server.execute("GRANT SELECT ON test.* TO stranger")?;
     }
-    // 環境変数を 1 つ変えて起動し、取得のエラーが `words` を含むことを確かめる。
-    let says = |name, value, words| {
-        let mut client = scene.app.with(name, value).start(&scene.server)?;
-        // 起動した直後は、ドライバーの読み込みだけでタイムアウトすることがある。
-        let mut attempt = || client.call(on(&scene.server, "acquire"))?.says(words);
-        for _ in 0..5 {
-            if attempt().is_ok() {
-                return Ok(());
-            }
-        }
-        // 最後の 1 回の失敗だけを、エラーとして返す。
-        attempt()
-    };
-    says("DB_USER", "stranger", "GRANT")?;
+    acquire_fails_with(scene, "DB_USER", "stranger", "GRANT")?;
     // ポート 1 では、何も待ち受けていない。
-    says("LOCK_ADDRS", "127.0.0.1:1", "サーバーが動いているか")?;
+    acquire_fails_with(scene, "LOCK_ADDRS", "127.0.0.1:1", "サーバーが動いているか")?;
     // database/sql は、トランザクションの中の PostgreSQL の接続を貸さない。
     if scene.language != "go" || scene.server.database == Mysql {
-        says("VARIANT", "manual", "自動コミット")?;
+        acquire_fails_with(scene, "VARIANT", "manual", "自動コミット")?;
     }
 
     // テーブルがなければ、作り方を知らせる。
     scene.server.execute("DROP TABLE job_runs")?;
     scene.a.call(scene.job(3))?.says("レシピの SQL で作る")
+}
+
+/// 環境変数 `name` を `value` にして起動し、取得のエラーが `words` を含むことを確かめる。
+fn acquire_fails_with(scene: &Scene, name: &'static str, value: &str, words: &str) -> Result<()> {
+    let mut client = scene.app.with(name, value).start(&scene.server)?;
+    let mut attempt = || client.call(on(&scene.server, "acquire"))?.says(words);
+    // 起動した直後は、ドライバーの読み込みだけでタイムアウトすることがある。
+    for _ in 0..5 {
+        if attempt().is_ok() {
+            return Ok(());
+        }
+    }
+    // 最後の 1 回の失敗だけを、エラーとして返す。
+    attempt()
 }

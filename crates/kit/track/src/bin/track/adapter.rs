@@ -64,9 +64,12 @@ impl Holding {
             }
             (_, Ok(Reply::Granted { .. } | Reply::Ok)) => r#""yes""#.to_owned(),
             (_, Ok(Reply::Busy { .. } | Reply::Refused)) => r#""no""#.to_owned(),
-            // `{:?}` で、JSON の文字列のように引用符で囲む。
-            // 制御文字はエスケープの形が JSON と違うので、先に空白にする。
-            _ => format!(r#""unknown","msg":{:?}"#, reply.replace(char::is_control, " ")),
+            _ => {
+                // JSON の文字列にそのまま置けないのは、`\` と `"` と制御文字である。
+                // `{:?}` は、全角の空白などを JSON にない形でエスケープするので、使えない。
+                let escaped = reply.replace('\\', r"\\").replace('"', "\\\"");
+                format!(r#""unknown","msg":"{}""#, escaped.replace(char::is_control, " "))
+            }
         }
     }
 }

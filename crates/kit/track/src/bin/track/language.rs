@@ -10,6 +10,8 @@ pub struct Language {
     marker: &'static str,
     /// ソースのファイルの拡張子
     pub extension: &'static str,
+    /// 行の残りをコメントにする記号
+    comment: &'static str,
     /// 読者が書くファイルのあるディレクトリ
     pub source: &'static str,
     /// ソースをそのまま実行するコマンド。コンパイルする言語では空
@@ -42,6 +44,7 @@ const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。\
 pub const RUST: Language = Language {
     marker: "Cargo.toml",
     extension: "rs",
+    comment: "//",
     source: "src",
     interpreter: &[],
     toolchain: Toolchain { name: "Rust", command: ["cargo", "--version"], oldest: [1, 89] },
@@ -55,6 +58,7 @@ pub const RUST: Language = Language {
 const GO: Language = Language {
     marker: "go.mod",
     extension: "go",
+    comment: "//",
     source: ".",
     interpreter: &[],
     toolchain: Toolchain { name: "Go", command: ["go", "version"], oldest: [1, 22] },
@@ -72,13 +76,15 @@ const GO: Language = Language {
 const PYTHON: Language = Language {
     marker: "pyproject.toml",
     extension: "py",
+    comment: "#",
     source: "src",
     // キャッシュは秒の単位でしか保存を見分けないので、作らせない。
     interpreter: &["python3", "-B"],
     toolchain: Toolchain { name: "Python", command: ["python3", "--version"], oldest: [3, 10] },
     unsupported: &[
         (&["time.sleep"], REAL_SLEEP),
-        (&["Thread(", "Timer(", "asyncio."], OWN_THREAD),
+        // `Thread` を継承したクラスは、基底クラスの名前か import で見つける。
+        (&["Thread(", "threading.Thread", "import Thread", "Timer(", "asyncio."], OWN_THREAD),
         (
             &["time.time", "time.monotonic", "time.perf_counter", "datetime.now", "from time "],
             REAL_CLOCK,
@@ -90,6 +96,7 @@ const PYTHON: Language = Language {
 const TYPESCRIPT: Language = Language {
     marker: "package.json",
     extension: "ts",
+    comment: "//",
     source: "src",
     interpreter: &["node", "--no-warnings"],
     toolchain: Toolchain { name: "Node.js", command: ["node", "--version"], oldest: [22, 18] },
@@ -128,13 +135,22 @@ impl Language {
     /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
     pub fn objection(&self, line: &str) -> Option<String> {
         // コメントの中に書いた名前は、とがめない。
-        let comment = if *self == PYTHON { "#" } else { "//" };
-        let code = line.split(comment).next()?;
+        let code = line.split(self.comment).next()?;
         for (names, remedy) in self.unsupported {
-            if let Some(name) = names.iter().find(|name| code.contains(*name)) {
+            if let Some(name) = names.iter().find(|name| mentions(code, name)) {
                 return Some(format!("{} がある。{remedy}", name.trim()));
             }
         }
         None
     }
+}
+
+/// `code` に `name` があるか。
+/// `datetime.timedelta` の `time.time` のような、語の途中からの一致は除く。
+fn mentions(code: &str, name: &str) -> bool {
+    // `/rand` のように記号で始まる名前は、語の直後にあってもよい。
+    if !name.starts_with(char::is_alphanumeric) {
+        return code.contains(name);
+    }
+    code.match_indices(name).any(|(at, _)| !code[..at].ends_with(char::is_alphanumeric))
 }

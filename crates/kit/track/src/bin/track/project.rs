@@ -200,6 +200,7 @@ impl Project {
     ///
     /// リンクしないプログラムの判定には時間がかかるので、
     /// いま書いているステップ `current` から先を、初めに判定する。
+    /// `current` と `last` は、1 から数える。
     pub fn judge(&self, current: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
         if !self.is_linked() {

@@ -47,7 +47,9 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
             let lane = advance_to_call(run, name, call)?;
             Move::Call(lane, Delivery::Prompt)
         }
-        ["lose" | "hold", _, "INSPECT"] => return Err("検品は、ネットワークを通らない。".into()),
+        ["lose" | "hold", _, call @ ("INSPECT" | "SLEEP" | "NOW" | "RANDOM")] => {
+            return Err(format!("{call} は、ネットワークを通らない。"));
+        }
         ["lose", name, call] => {
             let lane = advance_to_call(run, name, call)?;
             Move::Call(lane, Delivery::ReplyLost)
@@ -91,14 +93,14 @@ fn new_order(run: &Run, lane: Lane, quantity: u64) -> Move {
 }
 
 /// `name` のワーカーが、`call` を呼ぶ直前まで進めて、そのレーンを返す。
-/// 筋書きには引数を書かないので、`call` は呼び出しの行の先頭と比べる。
+/// 筋書きには引数を書かないので、`call` は呼び出しの行の最初の語と比べる。
 fn advance_to_call(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
     let lane = parse_lane(name)?;
     loop {
         let world = run.world();
         if let Some((upcoming, _)) = world.next_call(lane)
             && world.can_call(lane)
-            && upcoming.to_string().starts_with(call)
+            && upcoming.to_string().split(' ').next() == Some(call)
         {
             return Ok(lane);
         }

@@ -146,20 +146,22 @@ impl Driver {
                 }
             }
             let reply = self.conclude(RIVAL, rival)?;
-            self.record(rival, reply.and_then(|reply| reply_to_check(rival, reply, &race)));
+            let to_check = reply.and_then(|reply| reply_to_check(rival, reply, &race));
+            self.record(rival, to_check);
             positions.push(self.history.entries.len());
         }
 
         // 割り込みが済んでから、止めてあったリクエストの残りを実行する。
         let reply = self.conclude(STALLED, request)?;
-        self.record(request, reply.and_then(|reply| reply_to_check(request, reply, &race)));
+        let to_check = reply.and_then(|reply| reply_to_check(request, reply, &race));
+        self.record(request, to_check);
         // いま控えた応答は、順序が決まらないので、`entries` の末尾から `interrupted` に移す。
         self.history.interrupted = self.history.entries.pop().map(|entry| (entry, positions));
         Ok(())
     }
 
     /// `index` のセッションのリクエストを最後まで進める。
-    /// 競合によるエラーは、応答がないのと同じに扱う。
+    /// 競合すればエラーで終わってもよいので、エラーは原因によらず、応答がないのと同じに扱う。
     pub(super) fn conclude(&mut self, index: usize, request: Request) -> Outcome<Option<Reply>> {
         while self.sessions[index].next_statement().is_some() {
             self.advance(index)?;

@@ -2,7 +2,8 @@
 //! ステップ 9 と同じサーバーの仕様に照らす。
 //!
 //! いくつかの初めの状態(`Start`)のそれぞれで、リクエストを 1 つずつ処理させる。
-//! 次に、そのリクエストのすべての文の切れ目で、接続を切り、ほかのリクエストを割り込ませる。
+//! 次に、`Released` 以外の状態で、すべての文の切れ目にほかのリクエストを割り込ませる。
+//! ストアへのリクエストでは、同じ切れ目で接続も切る。
 //! 最後に、行ロックを待たせ、サーバーをクラッシュさせる。
 
 mod driver;
@@ -16,7 +17,7 @@ use self::driver::{Driver, Outcome, STALLED, TTL};
 use crate::protocol::{Name, Reply, Request, Role, Token};
 
 /// 実行の初めの状態。
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq)]
 enum Start {
     /// まだ誰も取得していない
     Unused,

@@ -141,6 +141,7 @@ impl Shared {
         let resumed = self.stalled.take_if(|(stalled, _)| *stalled == request);
         if let Some((_, mut session)) = resumed {
             // 止まっている間に接続を切られるのも、注文の ID が重なるのも、SQL の誤りではない。
+            // エラーの種類は見分けず、どれも `ERROR` の応答にする。
             return Ok(session.finish().unwrap_or(Reply::Error));
         }
         self.database.begin(&mut self.session, request)?;
@@ -160,8 +161,8 @@ impl Shared {
         let limit = 3 * self.database.ttl;
         session.run(&format!("SET idle_in_transaction_session_timeout = {limit}"))?;
 
-        // `WITH` で始まる文は、中で書き込むことがあるので、その手前でも止める。
         self.database.begin(&mut session, request)?;
+        // `WITH` で始まる文は、中で書き込むことがあるので、その手前でも止める。
         while let Some(statement) = session.next_statement()
             && !begins_with(statement.sql(), &["UPDATE", "INSERT", "WITH"])
         {

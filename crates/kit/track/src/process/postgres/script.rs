@@ -47,6 +47,17 @@ pub(super) fn begins_with(sql: &str, keywords: &[&str]) -> bool {
     keywords.iter().any(|keyword| first.eq_ignore_ascii_case(keyword))
 }
 
+/// `sql` が、トランザクションを終える文か。セーブポイントへ戻る `ROLLBACK TO` は、終えない。
+fn ends_transaction(sql: &str) -> bool {
+    let has_savepoint = sql.split_whitespace().any(|word| word.eq_ignore_ascii_case("TO"));
+    begins_with(sql, &["COMMIT", "END", "ROLLBACK"]) && !has_savepoint
+}
+
+/// `sql` に、閉じていない `'` か `$$` があるか。
+fn has_open_quote(sql: &str) -> bool {
+    ["'", "$$"].into_iter().any(|quote| sql.matches(quote).count() % 2 == 1)
+}
+
 impl Script {
     /// `path` を読んで、見出しで分ける。エラーは、読者に見せる文である。
     pub(super) fn read(path: &Path) -> Result<Script, String> {
@@ -87,8 +98,12 @@ impl Script {
         let mut statements = VecDeque::new();
         let mut is_in_transaction = false;
         for sql in text.split(';').map(str::trim).filter(|sql| !sql.is_empty()) {
+            // `;` と `--` では文字列の中でも切るので、途中で切れた文は、実行せずに知らせる。
+            if has_open_quote(sql) {
+                return Err(format!("引用符が閉じていない。文字列に ; と -- は書けない: {sql}"));
+            }
             is_in_transaction |= begins_with(sql, &["BEGIN", "START"]);
-            if begins_with(sql, &["COMMIT", "END", "ROLLBACK"]) {
+            if ends_transaction(sql) {
                 is_in_transaction = false;
                 statements.push_back(Statement::End(sql.to_owned()));
             } else if is_in_transaction {

@@ -108,8 +108,8 @@ impl Session {
             self.set("value", value);
         }
 
-        // 応答の行が返れば、`update_outcome` がこのエラーを置き換える。
         self.statements = statements;
+        // 応答の行が返れば、`update_outcome` がこのエラーを置き換える。
         self.outcome = Err("どの文も、応答の行を返さなかった。".to_owned());
     }
 

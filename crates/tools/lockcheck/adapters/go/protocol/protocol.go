@@ -103,7 +103,7 @@ func Serve(ready Message, can []string, operations map[string]Operation) {
 	for {
 		var request Request
 		if err := input.Decode(&request); err != nil {
-			return // lockcheck が標準入力を閉じた
+			return // lockcheck が標準入力を閉じたか、行を読めない
 		}
 
 		// cancel には、取り消す操作がまだ実行中だったかどうかを答える。

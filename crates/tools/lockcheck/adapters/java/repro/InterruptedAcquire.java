@@ -7,7 +7,7 @@ import org.redisson.config.Config;
 
 /**
  * Redis の応答を待つ tryLock に割り込むと、例外になるのに取得は続き、
- * ウォッチドッグがそのキーを延長し続ける。
+ * ウォッチドッグがそのキーを延長し続ける。隣の redisson.sh で動かす。
  */
 public class InterruptedAcquire {
   /** ロックの TTL。 */
@@ -45,7 +45,8 @@ public class InterruptedAcquire {
             });
 
     var pause = new ProcessBuilder("redis-cli", "-p", port, "CLIENT", "PAUSE", "" + PAUSE_MS);
-    pause.start().waitFor();
+    var status = pause.start().waitFor();
+    require(status == 0, "redis-cli で Redis を止められなかった");
 
     // Redis が止まっている間に、Future.cancel(true) や shutdownNow と同じく、スレッドに割り込む。
     var thread = new Thread(attempt);
@@ -55,8 +56,8 @@ public class InterruptedAcquire {
     return attempt.get();
   }
 
-  public static void main(String[] args) throws Exception {
-    var port = args[0];
+  /** A の取得に割り込み、A を終了するまで B が取得できないことを確かめる。 */
+  static void reproduce(String port) throws Exception {
     var a = connect(port);
     var b = connect(port);
     var outcome = interruptTryLock(a, port);
@@ -68,15 +69,25 @@ public class InterruptedAcquire {
     var acquired = lock.tryLock(WAIT_SECONDS, SECONDS);
     require(!acquired, "再現しなかった: B は取得できた");
     System.out.printf(
-        "再現した: A の tryLock は %s を投げ、スレッドも終わったが、B は TTL の 4 倍を待っても取得できない%n",
-        outcome);
+        "再現した: A の tryLock は %s を投げ、スレッドも終わったが、"
+            + "B は TTL の %d 倍を待っても取得できない%n",
+        outcome, WAIT_SECONDS / TTL_SECONDS);
 
     // ウォッチドッグが止まれば、キーは TTL で消える。
     a.shutdown();
     acquired = lock.tryLock(WAIT_SECONDS, SECONDS);
     require(acquired, "A の Redisson を終了しても、B は取得できなかった");
     System.out.println("A の Redisson を終了すると、B は取得できた");
-    // Redisson のスレッドが残っていても終わる。
+  }
+
+  public static void main(String[] args) {
+    // Redisson のスレッドが残ると JVM が終わらないので、成否によらず exit を呼ぶ。
+    try {
+      reproduce(args[0]);
+    } catch (Exception e) {
+      e.printStackTrace();
+      System.exit(1);
+    }
     System.exit(0);
   }
 }

@@ -59,7 +59,9 @@ public class ReenterAfterLoss {
       // 待たずに取得し直す。ZooKeeper に尋ねていれば、B が持っているので失敗するはずである。
       var reentered = a.acquire(0, SECONDS);
       require(reentered, "再現しなかった: A の acquire は失敗した");
-      System.out.println("再現した: A は LOST を受け取り、ロックは B が持っているのに、A の acquire が true を返した");
+      System.out.println(
+          "再現した: A は LOST を受け取り、ロックは B が持っているのに、"
+              + "A の acquire が true を返した");
 
       // 最初の取得と再入の、2 回分を解放する。
       a.release();

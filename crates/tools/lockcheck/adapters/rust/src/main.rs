@@ -33,6 +33,7 @@ impl Adapter {
             // 解放できたかどうかは、返ってこない。
             (Some("release"), Some(lock)) => self.manager.unlock(lock).await,
             // まだ一度も取得していなければ、延長も問い合わせも解放も失敗である。
+            // 操作が終わってから届いた cancel も、ここで失敗にする。
             _ => return Ok(false),
         }
         Ok(true)

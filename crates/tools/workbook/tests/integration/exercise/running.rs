@@ -10,7 +10,8 @@ use super::book::{Book, FIRST, SECOND, THIRD};
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// 自分のプロセス ID を書いて、眠り続ける答え。
-const ENDLESS: &str = r#"std::fs::write("crates/exercises/pid", std::process::id().to_string()).unwrap();
+const ENDLESS: &str = r#"
+    std::fs::write("crates/exercises/pid", std::process::id().to_string()).unwrap();
     loop { std::thread::park() }"#;
 
 /// 動いているコマンド。捨てると終わらせる。

@@ -48,12 +48,13 @@ func (io *IO) Now() int {
 
 // Unique は、A から A-7 のような名前を作る。呼ぶたびに、どのプロセスのものとも違う名前になる。
 func (io *IO) Unique(name string) string {
+	// 乱数も、Value の形で届く。
 	number := io.call("RANDOM\n").(Value).Stock
 	// 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
 	return fmt.Sprintf("%.3s-%d", name, number)
 }
 
-// line を送り、答えを返す。時刻と乱数も、在庫と同じ Value の形で届く。
+// line を送り、答えを返す。
 func (io *IO) call(line string) Reply {
 	words := io.session.exchange(line)
 	// タイムアウトでは型アサーションが失敗し、reply は nil になる。

@@ -22,6 +22,8 @@ type Lock struct {
 func newLock(ttl int, disk *track.Disk) *Lock {
 	l := &Lock{ttl: ttl, disk: disk}
 	// 記録は、トークンと、それを渡したときのリース期間である。
+	// 時計は起動したときに 0 から始まるので、その期間が、そのまま待ち終える時刻になる。
+	// 長さの違う記録は、別の形で保存する答えが残したものなので、読まない。
 	for _, record := range disk.Records() {
 		if len(record) == 2 {
 			l.lastToken, l.ready = record[0], record[1]

@@ -19,6 +19,7 @@ type Store struct {
 func newStore(disk *track.Disk) *Store {
 	s := &Store{stock: track.InitialStock, applied: map[int]bool{}, disk: disk}
 	// 記録は、在庫、トークン、注文の ID(なければ noOrder)である。
+	// 前のステップが残した短い記録からは、在庫とトークンだけを読む。
 	for _, record := range disk.Records() {
 		if len(record) >= 2 {
 			s.stock, s.max = record[0], record[1]

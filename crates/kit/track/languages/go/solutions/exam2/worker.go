@@ -11,7 +11,7 @@ type Tenure struct {
 	deadline int // 自分の時計でこの時刻までなら、サーバーでもまだ失効していない
 }
 
-// 注文を 1 件処理する。拒否されたら、取得からやり直す。
+// 注文を 1 件処理する。出荷もキャンセルも決まらなければ、取得からやり直す。
 func run(io *track.IO, name string, order track.Order) {
 	for {
 		// 取得ごとに名前を変える。前の取得やほかのプロセスと、取り違えない。
@@ -39,12 +39,15 @@ func process(io *track.IO, lease *Tenure, order track.Order) bool {
 		}
 		io.Inspect()
 	}
-	// 足りなくても、自分ではキャンセルしない。前のワーカーが引き受けたせいで、足りないのかもしれない。
+	// 足りなくても、自分ではキャンセルしない。
+	// 前のワーカーが引き受けたせいで、足りないのかもしれない。
+	// 在庫を変えない APPLY を送れば、ストアは、まだ決めていない注文だけをキャンセルする。
 	value := read.Stock
 	if value >= order.Quantity {
 		value -= order.Quantity
 	}
 	apply := track.Apply{Token: token, Value: value, Order: order.ID}
+	// OK は出荷、Refused はキャンセルの決定である。それ以外では決定が分からないので、やり直す。
 	if reply := io.Ask(apply); reply != track.OK {
 		return reply == track.Refused
 	}

@@ -25,6 +25,8 @@ class Lock:
         # この時刻までは、再起動の前に貸したリースが残っているおそれがある。
         self.ready = 0
         # 記録は、トークンと、それを渡したときのリース期間である。
+        # 時計は起動したときに 0 から始まるので、その期間が、そのまま待ち終える時刻になる。
+        # 長さの違う記録は、別の形で保存する答えが残したものなので、読まない。
         for record in disk.records():
             if len(record) == 2:
                 self.last_token, self.ready = record

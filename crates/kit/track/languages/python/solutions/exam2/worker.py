@@ -38,11 +38,13 @@ def process(io, lease, order):
         io.inspect()
     # 足りなくても、自分ではキャンセルしない。
     # 前のワーカーが引き受けたせいで、足りないのかもしれない。
+    # 在庫を変えない APPLY でキャンセルを求め、決定はストアに任せる。
     value = read.stock
     if value >= order.quantity:
         value -= order.quantity
     reply = io.ask(Apply(lease.token, value, order.id))
     if reply != Ok():
+        # REFUSED はキャンセルの決定なので、注文は終わる。STALE やタイムアウトなら、やり直す。
         return reply == Refused()
     # 反映済みの注文でも出荷を依頼する。前のワーカーは、出荷の前に落ちたかもしれない。
     while not io.ship(order.quantity, key=order.id):

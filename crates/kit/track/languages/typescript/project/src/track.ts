@@ -159,7 +159,8 @@ class Mailbox {
   call(line: string) {
     if (this.waiting) {
       const error = new Error(
-        `${this.waiting.line} の答えを待たずに進んだ。io の操作と、それを使う関数の呼び出しには、await をつける。`,
+        `${this.waiting.line} の答えを待たずに進んだ。` +
+          "io の操作と、それを使う関数の呼び出しには、await をつける。",
       );
       // ワーカーがこの例外を捕まえても、失敗として扱う。
       this.fail(error);

@@ -10,7 +10,7 @@ type Lease = {
   deadline: number;
 };
 
-/** 注文を 1 件処理する。拒否されたら、取得からやり直す。 */
+/** 注文を 1 件処理する。出荷もキャンセルもできなければ、取得からやり直す。 */
 export async function run(io: Io, worker: string, order: Order) {
   while (true) {
     // 取得ごとに名前を変える。前の取得やほかのプロセスと、取り違えない。
@@ -34,6 +34,7 @@ async function process(io: Io, lease: Lease, order: Order) {
   }
   // 足りなくても、自分ではキャンセルしない。
   // 前のワーカーが引き受けたせいで、足りないのかもしれない。
+  // 在庫を変えずに送れば、まだ決めていない注文だけを、ストアがキャンセルする。
   let value = read.stock;
   if (value >= order.quantity) value -= order.quantity;
   const reply = await io.ask({
@@ -42,6 +43,8 @@ async function process(io: Io, lease: Lease, order: Order) {
     value,
     order: order.id,
   });
+  // REFUSED はキャンセルの決定なので、出荷せずに終える。
+  // トークンが古いか応答がなければ、決定が分からないので、やり直す。
   if (reply?.kind !== "OK") return reply?.kind === "REFUSED";
   // 反映済みの注文でも出荷を依頼する。前のワーカーは、出荷の前に落ちたかもしれない。
   while (!(await io.ship(order.quantity, order.id))) {

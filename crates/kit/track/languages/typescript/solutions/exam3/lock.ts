@@ -24,6 +24,8 @@ export class Lock {
     this.ttl = ttl;
     this.disk = disk;
     // 記録は、予約したトークンの上限と、そのときのリース期間である。
+    // 時計は起動したときに 0 から始まるので、その期間が、そのまま待ち終える時刻になる。
+    // 長さの違う記録は、別の形で保存する答えが残したものなので、読まない。
     for (const record of disk.records()) {
       if (record.length === 2) [this.lastToken, this.ready] = record;
     }

@@ -63,7 +63,8 @@ func failedUnlock(a, b *concurrency.Session) {
 	if err := lock(b, "released"); err == nil {
 		log.Fatal(unlockLeftNoKey)
 	}
-	fmt.Println("再現した: 終わった ctx で A が Unlock すると、B は TTL の 4 倍を待っても取得できない")
+	fmt.Println("再現した: 終わった ctx で A が Unlock すると、" +
+		"B は TTL の 4 倍を待っても取得できない")
 }
 
 // abandoned は、Lock がエラーを返したのに、キーが残っているロックである。
@@ -102,7 +103,8 @@ func failedLock(client *etcd.Client, a, b *concurrency.Session) {
 		log.Fatal("再現しなかった: B は取得できた")
 	}
 	fmt.Printf(
-		"再現した: A の Lock は %q、Unlock は %q を返したが、B は TTL の 4 倍を待っても取得できない\n",
+		"再現した: A の Lock は %q、Unlock は %q を返したが、"+
+			"B は TTL の 4 倍を待っても取得できない\n",
 		left.lockErr, unlockErr)
 
 	// セッションを閉じるとリースが取り消され、キーも消える。
