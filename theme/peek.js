@@ -134,9 +134,16 @@
     schedule(show);
   }
 
+  /** `node` が、小窓か `activeLink` の中にあるか。 */
+  function isInCardOrLink(node) {
+    return card.contains(node) || activeLink?.contains(node);
+  }
+
   /** マウスをリンクから小窓まで動かす間は、残しておく。 */
-  function leave({ relatedTarget }) {
-    if (card.contains(relatedTarget) || activeLink?.contains(relatedTarget)) clearTimeout(timer);
+  function leave({ target, relatedTarget }) {
+    // マウスが関係のない要素を横切っても、キーボードで出した小窓は閉じない。
+    if (!isInCardOrLink(target)) return;
+    if (isInCardOrLink(relatedTarget)) clearTimeout(timer);
     else schedule(close);
   }
 

@@ -15,7 +15,7 @@ while IFS='|' read -r about told body; do
     "tool exercise $key --limit 5"
 done <<BODIES
 回り続ける|終わらないので止めた。|loop {}
-誤りに書き続ける|初めを省いた|loop { eprintln!("まだ") }
+標準エラー出力に書き続ける|初めを省いた|loop { eprintln!("まだ") }
 メモリを使い切る|memory allocation of|let _all = vec![1_u8; 2 << 30]; Ok(())
 異常に終わる|検査の途中で終わった。|std::process::abort()
 プロセスを残す|終わらないので止めた。|let _ = $spawn_child; loop {}
@@ -44,12 +44,14 @@ abuse "進み具合の記録が壊れている" 0 "次の演習は、" \
 abuse "章のコードが壊れている" 1 "不合格" "echo { >crates/chapters/clocks/src/lib.rs" \
   "tool exercise $key"
 abuse "rustc がない" 1 "PATH にあるかを確かめる" "" "PATH=/nonexistent tool exercise $key"
-abuse "見張りの入力が終わっている" 124 "保存すると判定する。" "" \
+# 入力が閉じていても保存を待ち続けるのが正しいので、timeout が止めたときの 124 を合格とする。
+abuse "--watch の標準入力が閉じている" 124 "保存すると判定する。" "" \
   'timeout 15 "$programs/workbook" exercise --watch'
-abuse "演習の一覧の行き先がいっぱい" 1 "出力を終わりまで書けなかった。" "" \
+abuse "演習の一覧の出力先に空きがない" 1 "出力を終わりまで書けなかった。" "" \
   'tool exercise >/dev/full'
 
 # 打ち間違い: 終了コード、出るはずの文、引数。
+# 最後の行の長い数は u64::MAX で、期限の計算があふれないことを確かめる。
 while IFS='|' read -r code told arguments; do
   abuse "exercise $arguments" "$code" "$told" "" "tool exercise $arguments"
 done <<'TYPED'

@@ -29,6 +29,7 @@ type Lease struct {
 	id     string
 }
 
+// NewLease は、候補を作る。Lease の取得は、Lead が行う。
 func NewLease(config *rest.Config, namespace, name string) (Lease, error) {
 	config = rest.CopyConfig(config)
 	config.Timeout = 5 * time.Second // RenewDeadline の間にリトライできる長さ
@@ -48,7 +49,7 @@ func (l Lease) lock() *resourcelock.LeaseLock {
 }
 
 // Lead は、取得を待って work を動かす。
-// 戻り値は止まった理由で、work が nil を返したときは context.Canceled になる。
+// Lease を失えば ErrNotLeader を、それ以外は work のエラー(nil なら context.Canceled)を返す。
 // Lead から戻ったら、work の終了を待たずにプロセスを終えること。
 func (l Lease) Lead(work func(context.Context) error) error {
 	ctx, stop := context.WithCancelCause(context.Background())
@@ -60,6 +61,10 @@ func (l Lease) Lead(work func(context.Context) error) error {
 		Callbacks: election.LeaderCallbacks{
 			OnStartedLeading: func(ctx context.Context) {
 				err := work(ctx)
+				// Lease を失うと、OnStoppedLeading より先に ctx が終わる。
+				if ctx.Err() != nil {
+					err = ErrNotLeader
+				}
 				stop(err) // 延長をやめて、RunOrDie から戻る
 			},
 			OnStoppedLeading: func() { stop(ErrNotLeader) },

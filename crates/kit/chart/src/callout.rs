@@ -109,7 +109,8 @@ pub(crate) struct Sheet {
 }
 
 impl Sheet {
-    /// 折れ線 `lines` と印 `marks` のある紙面。ラベルは `room` の中に置く。
+    /// 折れ線 `lines` と印 `marks` のある紙面。
+    /// ラベルは `room` の中に置くが、空きがなければ、はみ出すこともある。
     pub(crate) fn new(room: Area, lines: &[Vec<Dot>], marks: Vec<Dot>) -> Sheet {
         let lines = lines.iter().map(|corners| trace(corners)).collect();
         Sheet { room, lines, leaders: Vec::new(), labels: Vec::new(), marks, compromises: 0 }
@@ -151,7 +152,7 @@ impl Sheet {
         self.place(words, &[(dot, 0)], None)
     }
 
-    /// `words` を置く。紛らわしくない空きも、引き出せる空きもなければ、重なっても置く。
+    /// `words` を置く。指してよい点がなければ `None`。
     ///
     /// `anchors` は、指してよい点と、その読みにくさである。
     /// `line` は名前をつける線の番号で、点の説明では `None` である。
@@ -162,27 +163,35 @@ impl Sheet {
         line: Option<usize>,
     ) -> Option<Callout<'a>> {
         let shapes = shapes(words);
-        let candidates = candidates(anchors, &shapes);
-        let all =
-            || candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
-        let free = || all().filter(|callout| self.is_free(callout));
-        // 空いていて紛らわしくない候補のうち、最も読みやすいものを選ぶ。
-        let clear = free().find(|callout| self.is_unambiguous(callout, line));
-        let chosen = match clear {
-            Some(clear) => clear,
-            None => {
-                // 紛らわしくても、引き出し線があれば、たどることはできる。
-                let led = free().find(|callout| callout.leader.is_some());
-                let fallback = led.or_else(|| all().next())?;
-                self.compromises += 1;
-                fallback
-            }
-        };
+        let (chosen, is_compromise) = self.choose(&candidates(anchors, &shapes), line)?;
+        if is_compromise {
+            self.compromises += 1;
+        }
 
         // あとのラベルが避けられるように、場所を控える。
         self.labels.push(chosen.area);
         self.leaders.extend(chosen.leader_dots());
         Some(chosen)
+    }
+
+    /// 読みやすい順の `candidates` から選んだラベルと、それが妥協かどうか。
+    fn choose<'a>(
+        &self,
+        candidates: &[Candidate<'_, 'a>],
+        line: Option<usize>,
+    ) -> Option<(Callout<'a>, bool)> {
+        let mut all =
+            candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
+        let mut free = all.clone().filter(|it| self.is_free(it));
+        if let Some(clear) = free.clone().find(|it| self.is_unambiguous(it, line)) {
+            return Some((clear, false));
+        }
+        // 紛らわしくても、引き出し線があれば、たどることはできる。
+        if let Some(led) = free.find(|it| it.leader.is_some()) {
+            return Some((led, true));
+        }
+        // それもなければ、何かに重なっても、`room` からはみ出しても、最初の候補を使う。
+        Some((all.next()?, true))
     }
 
     /// `line` 番目を除く線の、通る点。`None` なら、どの線も除かない。

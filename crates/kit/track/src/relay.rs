@@ -8,7 +8,7 @@ use std::cell::Cell;
 use std::collections::VecDeque;
 use std::io;
 use std::process::{Command, ExitCode};
-use std::sync::mpsc::{self, RecvTimeoutError};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -47,6 +47,7 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
 
     // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。
     // 応答しないプロセスは、待たされるだけなので除く。
+    // その場合は、ここまでの出力が唯一の手がかりなので、`forget` も送らない。
     let may_hang = verdict.has_failed() && subject.is_remote();
     if !may_hang {
         tell("forget", "");
@@ -170,18 +171,10 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
     let (sender, lines) = mpsc::sync_channel(BACKLOG);
     thread::spawn(move || lines_of(reader).try_for_each(|line| sender.send(line)));
 
-    // 子が出力を閉じるまで受け取る。`step` を知らせない判定は、ステップ 1 として扱う。
+    // `step` を知らせない判定は、ステップ 1 として扱う。
     let mut log = Log { step: 1, kept: VecDeque::new(), heard: Instant::now() };
-    loop {
-        match lines.recv_timeout(patience.saturating_sub(log.heard.elapsed())) {
-            Ok(line) if log.heard.elapsed() < patience => log.receive(line, say),
-            Err(RecvTimeoutError::Disconnected) => break,
-            // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば終わらせる。
-            _ => {
-                process.kill()?;
-                break;
-            }
-        }
+    if log.follow(&lines, patience, say) == RecvTimeoutError::Timeout {
+        process.kill()?;
     }
 
     // 判定を終えた子だけが、`PASSED` か `FAILED` で終了する。
@@ -205,6 +198,23 @@ struct Log {
 }
 
 impl Log {
+    /// 子が出力を閉じるか、知らせが `patience` の間絶えるまで受け取り、どちらで終わったかを返す。
+    fn follow(
+        &mut self,
+        lines: &Receiver<String>,
+        patience: Duration,
+        say: fn(&str),
+    ) -> RecvTimeoutError {
+        loop {
+            match lines.recv_timeout(patience.saturating_sub(self.heard.elapsed())) {
+                Ok(line) if self.heard.elapsed() < patience => self.receive(line, say),
+                // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば打ち切る。
+                Ok(_) => return RecvTimeoutError::Timeout,
+                Err(reason) => return reason,
+            }
+        }
+    }
+
     /// 子プロセスの 1 行を受け取る。[`MARK`] がなければ、読者のコードの出力である。
     fn receive(&mut self, line: String, say: fn(&str)) {
         // 読者のコードが改行せずに出力していると、印は行の途中に来る。

@@ -92,14 +92,15 @@ pub enum Sequel {
 pub struct Sweep {
     /// `None` なら、故障は起こさず、リクエストを数える
     pub strike: Option<Strike>,
-    /// 先に、この番号のリクエストの応答を捨て、エラーのあとのリクエストを狙う。0 なら捨てない
+    /// 狙う範囲より前に送らせるリクエストの数。その最後の応答を捨てて、エラーのあとを狙う。
+    /// 0 なら、捨てる応答はなく、最初のリクエストから狙う
     pub stumble: usize,
 }
 
 impl Sweep {
     /// 場合の名前の、筋書きに続く部分。
     fn suffix(self) -> String {
-        let mut suffix = if self.stumble > 0 { "/retry" } else { "" }.to_owned();
+        let mut suffix = String::from(if self.stumble > 0 { "/retry" } else { "" });
         let Some(Strike { nemesis, nth, node, sequel }) = self.strike else { return suffix };
         suffix += &format!("/{}/{nth}", word(nemesis));
         if let Some(node) = node {
@@ -181,6 +182,7 @@ impl Case {
             Skew(_) => "/ahead",
             Sibling(sequel) => &format!("/{}", word(sequel)),
             Minority(node) => &format!("/minority/node{}", node + 1),
+            // 1 つのノードに起こす故障は `Wipe` だけで、そのノードは記録が空になる。
             Upset { node: Some(node), .. } => &format!("/empty/node{}", node + 1),
             Upset { is_held: true, .. } => "/held",
             Upset { .. } => "/free",
@@ -206,11 +208,16 @@ impl Case {
     /// 先に始めるものほど小さい。長い実行と、スイープを広げる実行を先にする。
     pub fn urgency(&self) -> u8 {
         match self.plot {
+            // 長く持つか、長く空ける。最も時間がかかる。
             Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
+            // 順番待ちや取得の繰り返し、組の起動に時間がかかる。
             Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Basic | Plot::Contend => 1,
+            // リクエストを数え終えるまで、故障を起こす場合を予定に加えられない。
             Plot::Sweep(Sweep { strike: None, .. }) => 2,
+            // 失効や取得を待つ分だけ、残りの場合より長い。
             Plot::Jump(_) | Plot::Hold(_, Sequel::Again) | Plot::Sibling(_) => 3,
             _ if self.scenario == Scenario::Wait => 3,
+            // 残りは数が多く、1 つずつは短いので、最後に回す。
             _ => 4,
         }
     }
@@ -222,7 +229,11 @@ pub fn contains(group: &str, name: &str) -> bool {
 }
 
 /// `PauseBefore` に対する `pause_before` のような、値の名前。
+///
+/// `Fault::Clock` のようにフィールドのある列挙子は、JSON の表記をそのまま返す。
 pub fn word(value: impl Serialize) -> String {
-    // 渡すのはフィールドのない列挙子だけなので、JSON では必ず文字列になる。
-    serde_json::json!(value).as_str().unwrap_or_default().to_owned()
+    match serde_json::json!(value) {
+        serde_json::Value::String(name) => name,
+        other => other.to_string(),
+    }
 }

@@ -41,6 +41,7 @@ impl Scenario {
                 pen.end(0);
             }
             tell(&mut pen, event);
+            state.follow(event);
             // `assess` は書き込みの前の在庫を使うので、`stock` はそのあとで更新する。
             state.assess(&mut pen, event);
             state.stock = stock;
@@ -57,8 +58,7 @@ impl Scenario {
 
 /// 出来事の印と文を置く。書き込みと、拒否された登録には、在庫への矢印も引く。
 fn tell(pen: &mut Pen, event: &Event) {
-    let who = name(event);
-    // `label` は印に添える言葉で、`words` は Pod の名前に続ける文である。
+    // `label` は印に添える言葉で、`words` は Pod の名前を除いた文である。
     let (label, words) = match (event.action, event.is_refused) {
         (Action::Started, _) => ("起動".into(), "を起動した".into()),
         (Action::Elected, _) => ("取得".into(), "が Lease を取得し、リーダーになった".into()),
@@ -76,13 +76,20 @@ fn tell(pen: &mut Pen, event: &Event) {
         (Action::Paused, _) => ("停止".into(), "を SIGSTOP で止めた".into()),
         (Action::Resumed, _) => ("再開".into(), "を SIGCONT で再開した".into()),
         (Action::GaveUp, _) => ("降りる".into(), "が延長をあきらめて終了した".into()),
-        // 削除するのは運用者なので、Pod ではなく Lease のレーンに印を置く。
-        (Action::Deleted, _) => return pen.mark(LEASE, "削除", "Lease を削除した。"),
+        (Action::Deleted, _) => ("削除".into(), "Lease を削除した。".into()),
     };
+    // 削除するのは運用者なので、Pod の名前は添えず、Lease のレーンに印を置く。
+    if event.action == Action::Deleted {
+        pen.mark(LEASE, &label, &words);
+        return;
+    }
+    let who = name(event);
     pen.mark(who, &label, &format!("{who} {words}。"));
 
     // 読み取りはエポックの登録を兼ねるので、拒否された読み取りは、拒否された登録である。
-    if let (Action::Wrote(_), _) | (Action::Read(_), true) = (event.action, event.is_refused) {
+    let has_arrow = matches!(event.action, Action::Wrote(_))
+        || (matches!(event.action, Action::Read(_)) && event.is_refused);
+    if has_arrow {
         let verdict = if event.is_refused { "拒否" } else { "受理" };
         pen.arrow([who, STOCK], !event.is_refused, verdict);
     }
@@ -133,22 +140,30 @@ struct RunState {
 }
 
 impl RunState {
-    /// `event` を状態に反映する。害か保護なら、印を置く。
-    fn assess(&mut self, pen: &mut Pen, event: &Event) {
+    /// `event` を、Pod の状態に反映する。
+    fn follow(&mut self, event: &Event) {
         let pod = event.pod;
-        let who = name(event);
         // 拒否された Pod は、そこで終了する。
         if event.is_refused {
             self.leads[pod] = false;
         }
-        match (event.action, event.is_refused) {
-            (Action::Elected, _) => {
+        match event.action {
+            Action::Elected => {
                 self.leads[pod] = true;
                 self.newest = pod;
             }
-            (Action::Paused, _) => self.paused = Some(pod),
-            (Action::Resumed, _) => self.paused = None,
-            (Action::GaveUp, _) => self.leads[pod] = false,
+            Action::Paused => self.paused = Some(pod),
+            Action::Resumed => self.paused = None,
+            Action::GaveUp => self.leads[pod] = false,
+            _ => {}
+        }
+    }
+
+    /// `event` から分かる結末を控える。害か保護なら、印も置く。
+    fn assess(&mut self, pen: &mut Pen, event: &Event) {
+        let pod = event.pod;
+        let who = name(event);
+        match (event.action, event.is_refused) {
             // エポックを拒否された Pod は在庫の行に触れていないので、害にも保護にも数えない。
             (Action::Epoch(_), true) => self.verdict = Some(format!("{who} が書かずに終了")),
             // 在庫の行による拒否は、相手が最新のリーダーなら害で、古いリーダーなら保護である。
@@ -169,7 +184,7 @@ impl RunState {
                     self.verdict = Some(found.word().to_owned());
                 }
             }
-            (Action::Started | Action::Deleted | Action::Epoch(_) | Action::Read(_), false) => {}
+            (_, false) => {}
         }
     }
 }

@@ -1,6 +1,6 @@
 //! 判定が起動するプロセス。判定が Ctrl-C で終わっても、止まったままのプロセスを残さない。
 
-use std::io::{self, BufRead as _, BufReader, Write as _};
+use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::SocketAddr;
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc;
@@ -16,6 +16,9 @@ const GUARD: &str =
 
 /// 待ち受けを待つ時間。混んだマシンでは起動が遅いので、長くとる。終わったプロセスは待たない。
 const STARTUP: Duration = Duration::from_secs(30);
+
+/// 1 行として読むバイト数の上限。改行せずに出力し続けるプロセスに、メモリを使い切らせない。
+const MAX_LINE_BYTES: u64 = 65_536;
 
 /// 捨てると、子孫ごと終わるプロセス。
 pub(super) struct Process {
@@ -88,9 +91,13 @@ impl Drop for Process {
 }
 
 /// `output` の行。UTF-8 でないバイトがあっても、読み続ける。
+/// [`MAX_LINE_BYTES`] を超える行は、分けて返す。
 pub(crate) fn lines_of(output: impl io::Read) -> impl Iterator<Item = String> {
-    let lines = BufReader::new(output).split(b'\n').map_while(Result::ok);
-    lines.map(|line| String::from_utf8_lossy(&line).into_owned())
+    let mut reader = BufReader::new(output);
+    std::iter::from_fn(move || {
+        let line = reader.by_ref().take(MAX_LINE_BYTES).split(b'\n').next()?.ok()?;
+        Some(String::from_utf8_lossy(&line).into_owned())
+    })
 }
 
 /// 端末の Ctrl-C が届かず、

@@ -146,14 +146,17 @@ impl Trial<'_> {
             // 判定は、この間隔が TTL の 4 分の 1 を超えないことを前提にしている。
             self.sleep(interval.clamp(ttl / 20, ttl / 4))?;
         }
+        self.schedule_renewal(client);
+        Ok(())
+    }
 
-        // 呼び出す側が延長するリースなら、解放するまで延長を送る。送るのは `Trial::wait` である。
+    /// 呼び出す側が延長するリースなら、延長を予定する。送るのは [`Trial::wait`] である。
+    fn schedule_renewal(&mut self, client: Client) {
         if self.ready().kind == Kind::Lease && self.can(Capability::Renew) {
             // ここで決めるのは、最初の延長の時刻だけである。2 回目からは `Trial::renew` が決める。
             let next = self.now() + self.ready().validity() / 4;
             self.caller_mut(client).renews_at.get_or_insert(next);
         }
-        Ok(())
     }
 
     /// 延長を送るのをやめる。
@@ -239,31 +242,40 @@ impl Trial<'_> {
     /// 待っていたクライアントが取得したら、ほかが割り込めないことも試す。
     pub fn wind_down(&mut self) -> Step {
         self.heal_all()?;
-        // 割り込みを試したクライアントも、待って取得することがある。
-        // 数を限らないと、ロックが回り続ける。
+        // 1 周ごとに、解放か、応答待ちの操作が片づく。新しい取得を送るのは割り込みだけなので、
+        // その回数を限れば、ループは終わる。
         let mut challenges_left = Client::ALL.len();
         while Client::ALL.iter().any(|&it| self.holds(it) || !self.is_idle(it)) {
             for client in Client::ALL {
                 self.release(client)?;
             }
-            // 割り込ませる役は、故障を受けることの少ない C から選ぶ。
-            let (idle, busy): (Vec<Client>, Vec<_>) =
-                [C, B, A].into_iter().partition(|&it| self.is_idle(it));
-            if busy.is_empty() {
-                continue;
-            }
-            self.insist_on(|trial| busy.iter().any(|&it| trial.is_idle(it)))?;
-            // 待っていた取得が成功していたら、手の空いたクライアントに割り込みを試させる。
-            let has_winner = busy.iter().any(|&it| self.holds(it));
-            if has_winner
+            if let Some(rival) = self.await_handover()?
                 && challenges_left > 0
-                && let Some(&rival) = idle.first()
             {
                 challenges_left -= 1;
-                // 取得したリースの最初の期限をまたぐように、TTL より長く試す。
-                self.probe(rival, self.ttl() * 5 / 4)?;
+                self.cut_in(rival)?;
             }
         }
         Ok(())
+    }
+
+    /// 応答待ちの操作があれば、どれかが終わるまで待つ。
+    /// 待っていたクライアントが取得していたら、手の空いていたクライアントを、割り込む役として返す。
+    fn await_handover(&mut self) -> Step<Option<Client>> {
+        // 割り込ませる役は、故障を受けることの少ない C から選ぶ。
+        let (idle, busy): (Vec<Client>, Vec<_>) =
+            [C, B, A].into_iter().partition(|&it| self.is_idle(it));
+        if busy.is_empty() {
+            return Ok(None);
+        }
+        self.insist_on(|trial| busy.iter().any(|&it| trial.is_idle(it)))?;
+        let has_winner = busy.iter().any(|&it| self.holds(it));
+        Ok(if has_winner { idle.first().copied() } else { None })
+    }
+
+    /// 取得されたばかりのロックに、`rival` を割り込ませる。
+    fn cut_in(&mut self, rival: Client) -> Step {
+        // リースの最初の期限をまたぐように、TTL より長く試す。
+        self.probe(rival, self.ttl() * 5 / 4).map(drop)
     }
 }

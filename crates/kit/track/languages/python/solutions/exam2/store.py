@@ -45,6 +45,8 @@ class Store:
         if order not in self.decided:
             if token < self.max:
                 return Stale(self.max)
+            # write は在庫を書き換え、決定も一緒に保存するので、その前に決める。
+            # トークンは上で確かめたので、write が拒否することはない。
             self.decided[order] = value != self.stock
             self.write(token, value, order)
         return Ok() if self.decided[order] else Refused()

@@ -52,6 +52,8 @@ export class Store {
   apply(token: number, value: number, order: number): Reply {
     if (!this.decided.has(order)) {
       if (token < this.max) return { kind: "STALE", max: this.max };
+      // write は在庫を書き換え、決定も一緒に保存するので、その前に決める。
+      // トークンは上で確かめたので、write が拒否することはない。
       this.decided.set(order, value !== this.stock);
       this.write(token, value, order);
     }
