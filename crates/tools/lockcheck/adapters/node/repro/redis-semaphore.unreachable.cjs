@@ -32,6 +32,8 @@ async function main() {
     assert(mutex.isAcquired && !told, "再現しなかった: 応答がない間に知らせた");
     server.kill("SIGCONT");
     assert.equal(await client.get("mutex:job"), null);
+    // 止まっていた延長が終わる前に切断すると、その例外で落ちる。終われば onLockLost が呼ばれる。
+    for (let tries = 0; tries < 500 && !told; tries++) await sleep(10);
     console.log(
       "再現した: キーが失効していても、lockTimeout の 4 倍の間、isAcquired は真のままだった",
     );
