@@ -3,15 +3,7 @@
 『動かして学ぶ分散ロック』のレシピ、バージョン 3.0.0。SPDX-License-Identifier: MIT OR Apache-2.0
 Python 3.10 以上。psycopg 3.3(PostgreSQL 15)と、PyMySQL 1.2(MySQL 8.4、InnoDB)で確かめた。
 
-    leases = Leases(POSTGRES, lambda: psycopg.connect(DSN, autocommit=True))
-
-    def ship(lease, order_id):
-        row = lease.read("items", sku="X")
-        with pool.connection() as tx:  # アプリケーションのトランザクション
-            lease.write(tx, row, stock=row["stock"] - 3)
-            tx.execute("INSERT INTO shipped (id) VALUES (%s)", [order_id])  # id は主キー
-
-    leases.run_job("shipping", unshipped_ids, ship, ttl=30, within=600)
+入口は Leases.run_job である。そのまま動く呼び出し側の全体は、同じレシピの batch.py にある。
 
 テーブルは lease-postgres.sql か lease-mysql.sql で作り、守るテーブルには fence_token と version を
 足す(どちらも BIGINT NOT NULL DEFAULT 0)。その行を書くほかのコードも、version を 1 増やす。

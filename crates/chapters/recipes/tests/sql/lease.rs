@@ -196,6 +196,26 @@ fn python_on_postgres() -> Result<()> {
     survives("python", Postgres)
 }
 
+/// 配る `batch.py` を、2 台で同時に起動する。
+#[test]
+fn the_whole_batch_runs_as_downloaded() -> Result<()> {
+    let out = install("python")?;
+    let mut server = Server::start(Postgres)?;
+    server.execute("DROP TABLE items")?;
+    server.execute(include_str!("../../../../../book/files/batch.sql"))?;
+
+    let mut batch = Command::new(format!("{out}/.venv/bin/python"));
+    batch.arg(format!("{out}/batch.py")).env("DATABASE_URL", server.postgres_url());
+    for mut host in [server.sandbox.spawn(&mut batch)?, server.sandbox.spawn(&mut batch)?] {
+        assert!(host.wait()?.success());
+    }
+
+    assert_eq!(server.number("SELECT stock FROM items")?, 92);
+    let allocated = server.db.execute("SELECT quantity FROM allocations ORDER BY order_id")?;
+    assert_eq!(allocated.concat(), ["3", "5", "0"]);
+    Ok(())
+}
+
 #[test]
 fn django_and_sqlalchemy_lend_their_transactions() -> Result<()> {
     let app = app("python", Postgres)?;

@@ -136,6 +136,12 @@ impl Server {
         connect(self.database, &self.proxy)
     }
 
+    /// libpq に渡す、このサーバーの URL。
+    pub fn postgres_url(&self) -> String {
+        let port = self.proxy.ports()[0];
+        format!("postgresql://{POSTGRES_USER}@127.0.0.1:{port}")
+    }
+
     /// 在庫が 100 個の、新しい商品で場面を始める。
     pub fn begin(&mut self) -> Result<()> {
         self.scenes += 1;
