@@ -109,6 +109,11 @@ fn judge(project: &Project, last: usize) -> Outcome<bool> {
     // `LAST` より先のステップは本物のサーバーを使うので、`LAST` までが通ってから判定する。
     let Some(Failure { step, report }) = project.judge(current, last.min(LAST), say)? else {
         project.record_passed(last.min(LAST))?;
+        if last == LAST {
+            println!(
+                "プログラムは完成である。ゴールの cargo finish で、帳簿が合うかを確かめよう。"
+            );
+        }
         return judge_on_server(project, last);
     };
 
