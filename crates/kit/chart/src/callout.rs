@@ -55,6 +55,7 @@ impl Area {
 }
 
 /// 場所の決まったラベル。
+#[derive(Clone)]
 pub(crate) struct Callout<'a> {
     pub(crate) rows: Vec<&'a str>,
     pub(crate) area: Area,
@@ -81,16 +82,6 @@ impl<'a> Callout<'a> {
     fn leader_dots(&self) -> Vec<Dot> {
         self.leader.map_or_else(Vec::new, |ends| trace(&ends))
     }
-}
-
-/// ラベルの置き方の候補。数が多いので、ラベルにするのは試すときだけにする。
-struct Candidate<'s, 'a> {
-    /// 読みにくさ
-    cost: i32,
-    rows: &'s [&'a str],
-    dot: Dot,
-    direction: Dot,
-    reach: i32,
 }
 
 /// ラベルを置いていく紙面。
@@ -162,36 +153,21 @@ impl Sheet {
         anchors: &[(Dot, i32)],
         line: Option<usize>,
     ) -> Option<Callout<'a>> {
-        let shapes = shapes(words);
-        let (chosen, is_compromise) = self.choose(&candidates(anchors, &shapes), line)?;
-        if is_compromise {
+        let candidates = candidates(anchors, words);
+        let mut free = candidates.iter().filter(|it| self.is_free(it));
+        let clear = free.clone().find(|it| self.is_unambiguous(it, line));
+        // 紛らわしくても、引き出し線があれば、たどることはできる。
+        let traceable = clear.or_else(|| free.find(|it| it.leader.is_some()));
+        // それもなければ、何かに重なっても、`room` からはみ出しても、最初の候補を使う。
+        let chosen = traceable.or(candidates.first())?;
+        if clear.is_none() {
             self.compromises += 1;
         }
 
         // あとのラベルが避けられるように、場所を控える。
         self.labels.push(chosen.area);
         self.leaders.extend(chosen.leader_dots());
-        Some(chosen)
-    }
-
-    /// 読みやすい順の `candidates` から選んだラベルと、それが妥協かどうか。
-    fn choose<'a>(
-        &self,
-        candidates: &[Candidate<'_, 'a>],
-        line: Option<usize>,
-    ) -> Option<(Callout<'a>, bool)> {
-        let mut all =
-            candidates.iter().map(|it| Callout::new(it.rows, it.dot, it.direction, it.reach));
-        let mut free = all.clone().filter(|it| self.is_free(it));
-        if let Some(clear) = free.clone().find(|it| self.is_unambiguous(it, line)) {
-            return Some((clear, false));
-        }
-        // 紛らわしくても、引き出し線があれば、たどることはできる。
-        if let Some(led) = free.find(|it| it.leader.is_some()) {
-            return Some((led, true));
-        }
-        // それもなければ、何かに重なっても、`room` からはみ出しても、最初の候補を使う。
-        Some((all.next()?, true))
+        Some(chosen.clone())
     }
 
     /// `line` 番目を除く線の、通る点。`None` なら、どの線も除かない。
@@ -229,24 +205,23 @@ impl Sheet {
     }
 }
 
-/// 指す点、向き、形、離す長さのすべての組。読みやすい順に並ぶ。
-fn candidates<'s, 'a>(
-    anchors: &[(Dot, i32)],
-    shapes: &'s [Vec<&'a str>],
-) -> Vec<Candidate<'s, 'a>> {
-    let mut candidates = Vec::new();
+/// 指す点、向き、形、離す長さのすべての組で置いた、`words` のラベル。読みやすい順に並ぶ。
+fn candidates<'a>(anchors: &[(Dot, i32)], words: &'a str) -> Vec<Callout<'a>> {
+    let shapes = shapes(words);
+    let mut ranked = Vec::new();
     for &(dot, cost) in anchors {
         // 向きの順位も、そのまま読みにくさに足す。
         for (rank, direction) in (0..).zip(DIRECTIONS) {
-            for rows in shapes {
-                let cost = cost + rank + ROW_COST * rows.len() as i32;
-                let at = |reach| Candidate { cost: cost + reach, rows, dot, direction, reach };
-                candidates.extend(REACHES.map(at));
+            for rows in &shapes {
+                for reach in REACHES {
+                    let cost = cost + rank + ROW_COST * rows.len() as i32 + reach;
+                    ranked.push((cost, Callout::new(rows, dot, direction, reach)));
+                }
             }
         }
     }
-    candidates.sort_by_key(|candidate| candidate.cost);
-    candidates
+    ranked.sort_by_key(|(cost, _)| *cost);
+    ranked.into_iter().map(|(_, callout)| callout).collect()
 }
 
 /// 横と縦の隔たりの、大きいほう。

@@ -170,15 +170,17 @@ fn diagram_file(key: &str) -> String {
 }
 
 /// `root` の下にある、手で描いた概念図。`章/名前.svg` の形でないファイルは、無視する。
-fn hand_drawn(root: &Path) -> impl Iterator<Item = Item> {
-    let chapters = files::entries(&root.join(diagram::FOLDER));
-    chapters.flat_map(|chapter| files::entries(&chapter.path())).filter_map(|file| {
-        let path = file.path();
-        let name = path.file_name()?.to_str()?.strip_suffix(".svg")?.to_owned();
-        let chapter = path.parent()?.file_name()?.to_str()?.to_owned();
-        let entry = Entry { name, kind: Kind::Drawing, provenance: Provenance::Concept };
-        Some(Item::new(chapter, entry, Origin::Svg(path)))
-    })
+fn hand_drawn(root: &Path) -> Vec<Item> {
+    let mut items = Vec::new();
+    for chapter in files::names(&root.join(diagram::FOLDER)) {
+        let folder = root.join(diagram::FOLDER).join(&chapter);
+        for file in files::names(&folder) {
+            let Some(name) = file.strip_suffix(".svg").map(str::to_owned) else { continue };
+            let entry = Entry { name, kind: Kind::Drawing, provenance: Provenance::Concept };
+            items.push(Item::new(chapter.clone(), entry, Origin::Svg(folder.join(file))));
+        }
+    }
+    items
 }
 
 /// スナップショットを読めなかったエラーに、直し方を添える。
@@ -270,10 +272,9 @@ impl Library {
 /// `root` の下にある章の名前。名前の順に並ぶ。
 #[must_use]
 pub fn chapters(root: &Path) -> Vec<String> {
-    let dirs = files::entries(&root.join(CHAPTERS)).filter(|entry| entry.path().is_dir());
-    let mut names: Vec<String> =
-        dirs.filter_map(|dir| dir.file_name().into_string().ok()).collect();
-    names.sort();
+    let folder = root.join(CHAPTERS);
+    let mut names = files::names(&folder);
+    names.retain(|name| folder.join(name).is_dir());
     names
 }
 

@@ -136,7 +136,7 @@ pub fn still(state: State) -> State {
 }
 
 /// `state` のまま止まっている。
-fn paused(state: State) -> State {
+pub fn paused(state: State) -> State {
     state.stopped(Some(Stop::Paused))
 }
 
@@ -160,6 +160,16 @@ fn lock_and_row_lanes(actors: &[&str]) -> Vec<Lane> {
     let mut lanes = lock_lanes(actors);
     lanes.push(Lane::new("row-42", Kind::Store));
     lanes
+}
+
+/// 2 人と棚のある、手 0 だけの時系列。
+pub fn blank() -> Builder {
+    let lanes = vec![
+        Lane::new("A", Kind::Actor),
+        Lane::new("B", Kind::Actor),
+        Lane::new("棚", Kind::Store),
+    ];
+    Builder::new("題", lanes)
 }
 
 /// 停止、棒の内側の終わり、帯、可と否。

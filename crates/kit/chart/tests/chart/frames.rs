@@ -2,24 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Frame, Kind, Lane, Layout, Verdict};
+use chart::{Frame, Layout, Verdict};
 
-use crate::examples::{Builder, protected, takeover};
+use crate::examples::{Builder, blank, protected, takeover};
 use crate::ordinary::everything;
 
 /// 名前と中身の組から作った、コマの事実。
 fn facts(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
     pairs.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())).collect()
-}
-
-/// 2 人と棚のある、手 0 だけの時系列。
-fn blank() -> Builder {
-    let lanes = vec![
-        Lane::new("A", Kind::Actor),
-        Lane::new("B", Kind::Actor),
-        Lane::new("棚", Kind::Store),
-    ];
-    Builder::new("題", lanes)
 }
 
 #[test]

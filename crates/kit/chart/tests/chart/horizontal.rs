@@ -3,7 +3,7 @@
 use chart::{Kind, Lane, Shape, Span, State, Verdict};
 
 use crate::element::{extent, is, path, rect, step_of, width, words};
-use crate::examples::{Builder, all, hand_over, lost_on_the_way};
+use crate::examples::{Builder, all, blank, hand_over, lost_on_the_way};
 use crate::parsed::{Form, Parsed, each_in, sorted, with};
 
 /// 段の縦の位置。段の線はレーンの順に描かれ、帯の段には線がない。
@@ -257,9 +257,7 @@ fn what_is_lost_moves_no_words_on_the_lanes_between() {
     // B の言葉の横の位置と、B の段(段 1)からの高さ。
     // `verdict` が `None` なら、矢印を引かない。
     let waiting = |verdict: Option<Verdict>| {
-        let lanes = [("A", Kind::Actor), ("B", Kind::Actor), ("棚", Kind::Store)];
-        let lanes = lanes.map(|(name, kind)| Lane::new(name, kind)).to_vec();
-        let mut builder = Builder::new("題", lanes).step(0, "").mark("A", "送る").mark("B", "待つ");
+        let mut builder = blank().step(0, "").mark("A", "送る").mark("B", "待つ");
         if let Some(verdict) = verdict {
             builder = builder.arrow("A", "棚", verdict, "x");
         }

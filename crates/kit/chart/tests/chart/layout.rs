@@ -3,7 +3,7 @@
 use chart::{Flight, Kind, Lane, Layout, Point, Shape, Span, State, Stop, Timeline, Verdict};
 
 use crate::examples::{
-    Builder, alarms, far_ahead, hand_over, late_packet, nothing, still, takeover,
+    Builder, alarms, blank, far_ahead, hand_over, late_packet, nothing, paused, still, takeover,
 };
 use crate::ordinary::everything;
 
@@ -79,8 +79,8 @@ fn the_solid_bar_of_an_actor_lies_inside_a_hollow_one_that_goes_on() {
 
 #[test]
 fn what_lies_below_comes_first() {
-    let paused = State::solid("").stopped(Some(Stop::Paused));
-    assert_eq!(shapes(Kind::Actor, paused), [Shape::Hollow, Shape::Solid, Shape::Paused]);
+    let state = paused(State::solid(""));
+    assert_eq!(shapes(Kind::Actor, state), [Shape::Hollow, Shape::Solid, Shape::Paused]);
 }
 
 #[test]
@@ -143,7 +143,6 @@ fn the_tone_is_that_of_the_lane_named_or_else_its_own() {
 
 #[test]
 fn stops_merge_whatever_the_bar_does_and_change_only_with_their_reason() {
-    let paused = |state: State| state.stopped(Some(Stop::Paused));
     let dead = |state: State| state.stopped(Some(Stop::Dead));
     let states = vec![
         paused(State::solid("")),
@@ -232,13 +231,8 @@ fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
 
 /// (送ったレーン, 送った手, 届いた手) で渡るものの、ずらす分。届いた順に返す。
 fn levels(flights: &[(&str, usize, usize)]) -> Vec<usize> {
-    let lanes = vec![
-        Lane::new("A", Kind::Actor),
-        Lane::new("B", Kind::Actor),
-        Lane::new("棚", Kind::Store),
-    ];
     let last = flights.iter().map(|(.., arrived)| *arrived).max().unwrap();
-    let mut builder = Builder::new("題", lanes);
+    let mut builder = blank();
     for step in 1..=last {
         builder = builder.step(0, "");
         for (from, sent, _) in flights.iter().filter(|(.., arrived)| *arrived == step) {

@@ -4,6 +4,14 @@ use chart::{Axis, Plot};
 
 use crate::element::{is, number};
 
+/// `low` から `high` までの軸を持つ、線のないグラフ。目盛りは両端にあり、言葉はその数である。
+fn empty(low: f64, high: f64) -> Plot {
+    let ticks = vec![(low, low.to_string()), (high, high.to_string())];
+    let x = Axis { name: "横", ticks: ticks.clone() };
+    let y = Axis { name: "縦", ticks };
+    Plot { title: "題", x, y, lines: Vec::new(), harms: Vec::new(), notes: Vec::new() }
+}
+
 /// `points` を通る線のグラフ。初めの点に説明を、残りの点に害の印をつける。
 fn plot(points: &[(f64, f64)]) -> String {
     let axis = |name| Axis { name, ticks: vec![(10.0, "十".into()), (30.0, "三十".into())] };
@@ -35,16 +43,7 @@ fn lines_and_notes_are_named_once_in_each_form_and_an_empty_line_is_not() {
 
 #[test]
 fn a_decimal_point_in_a_tick_takes_half_the_room_of_a_digit() {
-    let axis =
-        |word: &str| Axis { name: "軸", ticks: vec![(0.0, word.into()), (1.0, "1".into())] };
-    let plot = Plot {
-        title: "題",
-        x: axis("0"),
-        y: axis("0.5"),
-        lines: vec![],
-        harms: vec![],
-        notes: vec![],
-    };
+    let plot = empty(0.5, 1.0);
     // 目盛りの線は、数字 2 つ(16)と点(4)と余白(10)の右から始まる。
     assert!(plot.drawing(Vec::new()).svg.contains("M30 290H616"));
 }
@@ -59,13 +58,11 @@ fn a_point_outside_stays_on_the_edge() {
 /// 左の端は印で混んでいるが、見分けがつくのはそこだけである。
 #[test]
 fn a_line_is_named_where_it_runs_alone_even_among_marks() {
-    let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (240.0, "240".into())] };
     let line = |name: &str, from, y| (name.to_owned(), vec![(from, y), (240.0, y)]);
     let lines = vec![line("A", 0.0, 120.0), line("B", 20.0, 118.0)];
     // B が始まる 20 の手前までを、A の上の印で埋める。
     let harms = (0..40).map(|nth| (f64::from(nth) / 2.0, 120.0)).collect();
-    let plot =
-        Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes: Vec::new() };
+    let plot = Plot { lines, harms, ..empty(0.0, 240.0) };
     // XML のルートは 1 つなので、2 つの形をまとめて包む。
     let svg = format!("<both>{}</both>", plot.drawing(Vec::new()).svg);
     let document = roxmltree::Document::parse(&svg).unwrap();
@@ -96,9 +93,8 @@ fn crowded(seed: u32) -> String {
     let (_, second) = &lines[1];
     let note = |words: &str, at: u32| (words.to_owned(), first[at as usize % 4]);
     let notes = vec![note("ここで失効する", seed), note("飽和", seed / 2 + 1)];
-    let axis = |name| Axis { name, ticks: vec![(0.0, "0".into()), (10.0, "10".into())] };
     let harms = vec![second[2]];
-    Plot { title: "題", x: axis("横"), y: axis("縦"), lines, harms, notes }.drawing(Vec::new()).svg
+    Plot { lines, harms, notes, ..empty(0.0, 10.0) }.drawing(Vec::new()).svg
 }
 
 /// ラベルの場所は、読みやすさの順位で決まる。

@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use anyhow::Result;
+use regex::Regex;
 
 use crate::system::files;
 
@@ -17,26 +18,19 @@ pub const FOLDER: &str = "target/theme";
 /// # Errors
 /// 読めないとき、書けないとき。
 pub fn write(root: &Path) -> Result<()> {
-    for entry in files::entries(&root.join("theme")) {
-        let path = entry.path();
-        if path.extension().is_some_and(|extension| extension == "css") {
-            let css = without_comments(&files::read(&path)?);
-            files::replace(&root.join(FOLDER).join(entry.file_name()), &css)?;
-        }
+    let theme = root.join("theme");
+    for name in files::names(&theme).iter().filter(|name| name.ends_with(".css")) {
+        let css = without_comments(&files::read(&theme.join(name))?)?;
+        files::replace(&root.join(FOLDER).join(name), &css)?;
     }
     Ok(())
 }
 
 /// コメントと、それだけの行を除く。
-fn without_comments(css: &str) -> String {
-    let mut out = String::with_capacity(css.len());
-    let mut rest = css;
-    while let Some((before, after)) = rest.split_once("/*") {
-        out.push_str(before);
-        rest = after.split_once("*/").map_or("", |(_, rest)| rest);
-    }
-    out.push_str(rest);
-    out.lines().filter(|line| !line.trim().is_empty()).flat_map(|line| [line, "\n"]).collect()
+fn without_comments(css: &str) -> Result<String> {
+    let css = Regex::new(r"(?s)/\*.*?\*/")?.replace_all(css, "");
+    let written = css.lines().filter(|line| !line.trim().is_empty());
+    Ok(written.flat_map(|line| [line, "\n"]).collect())
 }
 
 #[cfg(test)]
@@ -46,6 +40,6 @@ mod tests {
     #[test]
     fn comments_and_the_lines_they_leave_are_dropped() {
         let css = "/* 1 行 */\na { b: c; /* 中 */ }\n\n/* 二\n   行 */\nd { e: f; }\n";
-        assert_eq!(without_comments(css), "a { b: c;  }\nd { e: f; }\n");
+        assert_eq!(without_comments(css).unwrap(), "a { b: c;  }\nd { e: f; }\n");
     }
 }

@@ -148,10 +148,11 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
         Command::Show(arguments) => runner(Request::Show(arguments)),
         Command::Play(arguments) => runner(Request::Play(arguments)),
         Command::Preprocess { query: Some(Query::Supports { renderer }) } => {
-            Ok(if preprocess::supports(&renderer) { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+            // HTML を書かないレンダラーでは、図を置けない。
+            Ok(if renderer == "html" { ExitCode::SUCCESS } else { ExitCode::FAILURE })
         }
         Command::Preprocess { query: None } => {
-            preprocess::pipe(std::io::stdin().lock(), std::io::stdout().lock())?;
+            preprocess::pipe()?;
             Ok(ExitCode::SUCCESS)
         }
     }

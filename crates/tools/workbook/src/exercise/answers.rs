@@ -161,9 +161,9 @@ impl Answers {
     pub(super) fn take_dropped(&self) -> Result<Vec<String>> {
         let told = self.progress();
         let mut dropped = Vec::new();
-        for chapter in names(&self.folder()) {
-            let files = names(&self.folder().join(&chapter));
-            for stem in files.iter().filter_map(|file| file.strip_suffix(".rs")) {
+        for chapter in files::names(&self.folder()) {
+            let names = files::names(&self.folder().join(&chapter));
+            for stem in names.iter().filter_map(|name| name.strip_suffix(".rs")) {
                 let key = format!("{chapter}/{stem}");
                 let line = format!("dropped {key}");
                 if !self.catalog.keys.contains(&key) && !told.contains(&line) {
@@ -201,13 +201,4 @@ fn passed(key: &str, answer: &str) -> String {
 /// 指す先のないリンクも、読者の置いたものとして数える。
 fn exists(path: &Path) -> bool {
     path.symlink_metadata().is_ok()
-}
-
-/// ディレクトリの中の名前。エディターの作る隠しファイルは除く。
-fn names(folder: &Path) -> Vec<String> {
-    let names =
-        files::entries(folder).map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
-    names.sort();
-    names
 }

@@ -35,11 +35,12 @@ const PARTICLES: &str = "はがをにとのもでへや";
 const COMPOUND_HEAD: &str = "リーダーレス";
 const COMPOUND_TAIL: &str = "レプリケーション";
 
-/// 行を折ってよいところ。バイトの位置。空白と句読点の後ろは、ブラウザが折るので含めない。
+/// `text` を、行を折ってよいところで分ける。空白と句読点の後ろは、ブラウザが折るので分けない。
 ///
 /// 平仮名の後ろで、漢字・片仮名・鉤括弧・英数字が始まるところが、文節の切れ目になる。
-fn folds(text: &str) -> Vec<usize> {
-    let mut folds = Vec::new();
+fn phrases(text: &str) -> Vec<&str> {
+    let mut phrases = Vec::new();
+    let mut start = 0;
     // 直前まで続いている平仮名。
     let mut kana = Vec::new();
     for (at, character) in text.char_indices() {
@@ -52,32 +53,22 @@ fn folds(text: &str) -> Vec<usize> {
         let (before, after) = text.split_at(at);
         let is_joint = before.ends_with(COMPOUND_HEAD) && after.starts_with(COMPOUND_TAIL);
         if is_joint || (ends_phrase && starts_phrase(character)) {
-            folds.push(at);
+            phrases.push(&text[start..at]);
+            start = at;
         }
         match character {
             'ぁ'..='ん' => kana.push(character),
             _ => kana.clear(),
         }
     }
-    folds
+    phrases.push(&text[start..]);
+    phrases
 }
 
 /// 文節の頭になれる字か。漢字、片仮名、始めの鉤括弧、英数字が当てはまる。
 fn starts_phrase(character: char) -> bool {
     matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
         || character.is_ascii_alphanumeric()
-}
-
-/// `text` を、[`folds`] の位置で分けたもの。
-fn phrases(text: &str) -> Vec<&str> {
-    let mut phrases = Vec::new();
-    let mut start = 0;
-    for end in folds(text) {
-        phrases.push(&text[start..end]);
-        start = end;
-    }
-    phrases.push(&text[start..]);
-    phrases
 }
 
 /// 文節の切れ目でだけ折れる HTML にする。スタイルシートの `word-break: keep-all` と合わせて使う。

@@ -24,25 +24,17 @@ const NARROW: usize = 24;
 #[must_use]
 pub fn render(markdown: &str) -> String {
     let mut out = String::new();
-    // 囲みの中にいれば、始まりの行に書かれた言語などと、ここまでの行。
-    let mut block: Option<(String, Vec<&str>)> = None;
-    for line in markdown.lines() {
-        match (&mut block, line.strip_prefix("```")) {
-            // 囲みの外では、``` の行が囲みを始め、ほかの行はそのまま残る。
-            (None, Some(info)) => block = Some((info.trim().to_owned(), Vec::new())),
-            (None, None) => out.extend([line, "\n"]),
-            // 囲みの中では、``` だけの行が囲みを閉じる。
-            (Some((info, lines)), Some("")) => {
-                out += &html(info, lines);
-                out.push('\n');
-                block = None;
+    let mut lines = markdown.lines();
+    while let Some(line) = lines.next() {
+        match line.strip_prefix("```") {
+            // ``` だけの行が囲みを閉じる。閉じ忘れは、先に `unclosed` が見つけている。
+            Some(info) => {
+                let inside: Vec<&str> = lines.by_ref().take_while(|line| *line != "```").collect();
+                out += &html(info.trim(), &inside);
             }
-            (Some((_, lines)), _) => lines.push(line),
+            None => out += line,
         }
-    }
-    // 閉じられていない囲みは、書き手の誤りが見えるように、そのまま残す。
-    if let Some((info, lines)) = block {
-        out += &format!("```{info}\n{}\n", lines.join("\n"));
+        out.push('\n');
     }
     out
 }
@@ -305,10 +297,5 @@ mod tests {
         let name = r#"<p class="file" data-unsearched>crates/<wbr>a/<wbr>src/<wbr>b.rs</p>"#;
         assert!(html.starts_with(&format!(r#"<div class="code">{name}<pre "#)), "{html}");
         assert!(html.ends_with("</pre></div>\n"), "{html}");
-    }
-
-    #[test]
-    fn an_unclosed_block_is_left_as_it_is() {
-        assert_eq!(render("```rust\nfn\n"), "```rust\nfn\n");
     }
 }

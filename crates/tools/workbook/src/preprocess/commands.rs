@@ -1,6 +1,6 @@
 //! 本に載せるコマンド。その出力は `tests` のテストが実際に動かして保存する。
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context as _, Result};
 
@@ -53,7 +53,7 @@ pub fn transcript(root: &Path, name: &str) -> Result<String> {
 /// 原稿を読めないとき、書き方の誤りがあるとき。
 pub fn in_book(root: &Path) -> Result<Vec<String>> {
     let mut lines: Vec<String> = Vec::new();
-    for path in manuscripts(&root.join("book"))? {
+    for path in files::below(&root.join("book"), "md")? {
         let text = files::read(&path)?;
         let found = directives::scan(&text).with_context(|| path.display().to_string())?;
         for one in found {
@@ -64,22 +64,6 @@ pub fn in_book(root: &Path) -> Result<Vec<String>> {
         }
     }
     Ok(lines)
-}
-
-/// `folder` の下にある、すべての原稿。
-fn manuscripts(folder: &Path) -> Result<Vec<PathBuf>> {
-    let failed = || format!("{} を読めない", folder.display());
-    let mut paths = Vec::new();
-    for entry in std::fs::read_dir(folder).with_context(failed)? {
-        let path = entry.with_context(failed)?.path();
-        if path.is_dir() {
-            paths.extend(manuscripts(&path)?);
-        } else if path.extension().is_some_and(|extension| extension == "md") {
-            paths.push(path);
-        }
-    }
-    paths.sort();
-    Ok(paths)
 }
 
 #[cfg(test)]

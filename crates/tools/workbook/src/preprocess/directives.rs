@@ -161,7 +161,7 @@ pub enum Directive<'a> {
 
 impl Directive<'_> {
     /// 1 行に単独で書くものか。
-    fn is_block(&self) -> bool {
+    pub(super) fn is_block(&self) -> bool {
         use Directive::{Minutes, Ref, Step, Value};
         !matches!(self, Ref { .. } | Step { .. } | Value { .. } | Minutes { .. })
     }

@@ -24,7 +24,7 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
              {hint}\n\n</details>\n\n"
         );
     }
-    Ok(out + &format!("[解答を見る](solutions.md#{})\n", key.replace('/', "-")))
+    Ok(out + &format!("[解答を見る](solutions.md#{})", key.replace('/', "-")))
 }
 
 /// `### 題` から `{{#exercise …}}` までを枠で囲み、題の上に番号を置く。
@@ -63,10 +63,6 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
 
 /// 解答のページで、`<details id="章-名前">` の題の前に、その演習の番号を置く。
 pub(super) fn number_solutions(mut markdown: String, places: &Places) -> String {
-    // 解答のないページでは、演習の数だけ置換を繰り返さずに済ませる。
-    if !markdown.contains("<details id=") {
-        return markdown;
-    }
     for (key, label) in &places.exercises {
         let opening = format!("<details id=\"{}\">\n<summary>", key.replace('/', "-"));
         let numbered = format!("{opening}<span class=\"exercise-no\">{label}</span> ");

@@ -34,7 +34,7 @@ pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
             lines[expanded.opening] += &format!(",{FILE}{file}");
         }
     }
-    Ok(lines.into_iter().map(|line| line + "\n").collect())
+    Ok(lines.join("\n") + "\n")
 }
 
 /// 1 つの囲み。

@@ -158,20 +158,12 @@ impl Levels {
     }
 }
 
-/// `folder` に固定された課題の名前。名前の順に並ぶ。
+/// `folder` に固定された課題の名前。
 fn pinned(folder: &Path) -> Vec<String> {
-    let mut names = Vec::new();
-    for entry in files::entries(folder) {
-        // 同じディレクトリには、課題でないスナップショットも置ける。
-        if let Some(file) = entry.file_name().to_str()
-            && let Some(rest) = file.strip_prefix("levels__")
-            && let Some(id) = rest.strip_suffix(".snap")
-        {
-            names.push(id.to_owned());
-        }
-    }
-    names.sort();
-    names
+    // 同じディレクトリには、課題でないスナップショットも置ける。
+    let names = files::names(folder);
+    let ids = names.iter().filter_map(|name| name.strip_prefix("levels__")?.strip_suffix(".snap"));
+    ids.map(str::to_owned).collect()
 }
 
 /// 課題の呼び名。`at` は、本の中での、0 から数えた位置である。

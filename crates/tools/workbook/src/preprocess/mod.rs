@@ -23,7 +23,7 @@ mod terms;
 mod unclosed;
 mod values;
 
-use std::io::{Read, Write};
+use std::io::{Write as _, stdin, stdout};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
@@ -96,10 +96,6 @@ impl Preprocessor for Workbook {
         }
         Ok(book)
     }
-
-    fn supports_renderer(&self, renderer: &str) -> Result<bool> {
-        Ok(supports(renderer))
-    }
 }
 
 impl Workbook {
@@ -133,12 +129,6 @@ impl Workbook {
         });
         result
     }
-}
-
-/// `renderer` に使えるか。HTML を書かないレンダラーでは、図を置けない。
-#[must_use]
-pub fn supports(renderer: &str) -> bool {
-    renderer == "html"
 }
 
 /// 差し込みの前の原稿。`{{#include}}` は、ここへ来る前に mdBook が置き換えている。
@@ -208,8 +198,12 @@ impl<'a> Expander<'a> {
         let movable = Figures::of(page, &all, &self.places, self.library)?;
         let mut out = Splicer::new(&markdown);
         for found in &all {
-            let text =
+            let mut text =
                 self.replacement(page, found, &movable).with_context(|| found.text.to_owned())?;
+            // 次の行の原稿が HTML の続きと読まれないように、空行を足す。
+            if found.directive.is_block() {
+                text.push('\n');
+            }
             out.replace(found.range.clone(), &text);
         }
         let mut out = out.finish();
@@ -235,44 +229,40 @@ impl<'a> Expander<'a> {
             Directive::Timeline { name, caption } => {
                 let story = self.library.find(&page.key(name))?;
                 let place = self.place(page, name)?;
-                Ok(block(player::timeline(story.timeline()?, place, caption)))
+                Ok(player::timeline(story.timeline()?, place, caption))
             }
             Directive::Demo { off, on, caption, lessons } => {
                 let off = self.library.find(&page.key(off))?;
                 let on = self.library.find(&page.key(on))?;
                 let place = self.place(page, DEMO)?;
-                Ok(block(player::demo([off, on], place, caption, lessons)?))
+                player::demo([off, on], place, caption, lessons)
             }
-            Directive::Table { name, caption } => Ok(block(self.table(page, name, caption)?)),
+            Directive::Table { name, caption } => self.table(page, name, caption),
             Directive::Drawing { name, caption } | Directive::Diagram { name, caption } => {
                 let drawing = self.library.find(&page.key(name))?;
                 let place = self.place(page, name)?;
-                Ok(block(figures::drawing(drawing.drawing()?, place, caption)))
+                Ok(figures::drawing(drawing.drawing()?, place, caption))
             }
             Directive::Command { line } => {
-                Ok(block(figures::command(line, &commands::output(self.root, line)?)))
+                Ok(figures::command(line, &commands::output(self.root, line)?))
             }
-            Directive::About { needs } => Ok(block(minutes::about(self.root, &page.stem, needs)?)),
+            Directive::About { needs } => minutes::about(self.root, &page.stem, needs),
             Directive::Minutes { chapters } => minutes::total(self.root, chapters),
             Directive::Transcript { name } => {
                 let transcript = commands::transcript(self.root, name)?;
                 // 記録は、1 行目がコマンドで、2 行目からが出力である。
                 let (line, output) = transcript.split_once('\n').unwrap_or_default();
-                Ok(block(figures::command(line, output)))
+                Ok(figures::command(line, output))
             }
-            Directive::Change { step, file, names } => {
-                Ok(block(change::render(self.root, step, file, names)?))
-            }
+            Directive::Change { step, file, names } => change::render(self.root, step, file, names),
             Directive::Exercise { key } => exercises::render(self.root, key),
-            Directive::Level { id } => Ok(block(self.levels.block(id, page)?)),
-            Directive::Levels => Ok(block(self.levels.list(page, &self.contents)?)),
+            Directive::Level { id } => self.levels.block(id, page),
+            Directive::Levels => self.levels.list(page, &self.contents),
             Directive::Slider { id } => {
                 let place = self.place(page, &slider_name(id))?;
-                Ok(block(sliders::figure(self.root, id, place)?))
+                sliders::figure(self.root, id, place)
             }
-            Directive::Part { first, question } => {
-                Ok(block(self.contents.guide(first, question, &page.path)?))
-            }
+            Directive::Part { first, question } => self.contents.guide(first, question, &page.path),
             Directive::Ref { name } => Ok(self.place(page, name)?.link_from(page)),
             Directive::Step { name, step } => {
                 let key = page.key(name);
@@ -320,19 +310,15 @@ impl<'a> Expander<'a> {
     }
 }
 
-/// 次の行の原稿が HTML の続きと読まれないように、空行を足す。
-fn block(html: String) -> String {
-    html + "\n"
-}
-
-/// 外のコマンドとしての前処理。`input` から本を読み、置き換えて `output` に書く。
+/// 外のコマンドとしての前処理。標準入力から本を読み、置き換えて標準出力に書く。
 ///
 /// # Errors
 /// 読めないとき、置き換えられないとき。
-pub fn pipe(input: impl Read, mut output: impl Write) -> Result<()> {
-    let (context, book) = parse_input(input)
+pub fn pipe() -> Result<()> {
+    let (context, book) = parse_input(stdin().lock())
         .context("mdBook から本を受け取れない。このコマンドは mdbook build が呼ぶ")?;
     let book = Workbook::default().run(&context, book)?;
+    let mut output = stdout().lock();
     serde_json::to_writer(&mut output, &book).context("mdBook に本を返せない")?;
     output.flush().context("mdBook に本を返せない")
 }

@@ -33,23 +33,19 @@ pub struct Page {
     pub number: String,
 }
 
-/// ファイルの名前の指す章。長い章は、`章_続き.md` の形で、ページを分けてよい。
-fn chapter_of(name: &str) -> String {
-    name.split('_').next().unwrap_or_default().to_owned()
-}
-
 impl Page {
     /// mdBook の章から作る。原稿のない章では `None`。
     #[must_use]
     pub fn of(chapter: &Chapter, src: &Path) -> Option<Page> {
         let path = chapter.path.clone()?;
         let written = chapter.source_path.as_ref()?;
-        let numbers: Vec<String> =
-            chapter.number.iter().flat_map(|number| number.iter()).map(u32::to_string).collect();
+        let number = chapter.number.as_ref().map_or(NO_NUMBER.to_owned(), ToString::to_string);
+        let name = written.file_stem()?.to_string_lossy();
         Some(Page {
             source: slashed(&src.join(written)),
-            stem: chapter_of(&written.file_stem().unwrap_or_default().to_string_lossy()),
-            number: if numbers.is_empty() { NO_NUMBER.to_owned() } else { numbers.join(".") },
+            // 長い章は、`章_続き.md` の形で、ページを分けてよい。
+            stem: name.split('_').next()?.to_owned(),
+            number: number.trim_end_matches('.').to_owned(),
             path,
         })
     }

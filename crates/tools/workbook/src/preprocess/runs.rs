@@ -139,10 +139,10 @@ impl<'a> Runs<'a> {
 
 /// 前のビルドが `src` の下に書いたページのうち、`fresh` にないものを消す。
 fn remove_stale(src: &Path, fresh: &BTreeMap<PathBuf, String>) -> Result<()> {
-    for old in files::entries(&src.join(FOLDER)) {
-        let path = Path::new(FOLDER).join(old.file_name());
-        if path.extension().is_some_and(|it| it == "html") && !fresh.contains_key(&path) {
-            std::fs::remove_file(old.path())
+    for name in files::names(&src.join(FOLDER)) {
+        let path = Path::new(FOLDER).join(&name);
+        if name.ends_with(".html") && !fresh.contains_key(&path) {
+            std::fs::remove_file(src.join(&path))
                 .with_context(|| format!("{} を消せない", path.display()))?;
         }
     }

@@ -5,8 +5,6 @@
 //! 幅は端末の桁で数えるので、読者の書体によらない。
 //! 組み替えると表として読み上げないブラウザがあるので、表の役割は `role` でも書く。
 
-use std::ops::Range;
-
 use anyhow::Result;
 use chart::Status;
 use mdbook_markdown::pulldown_cmark::html::push_html;
@@ -20,8 +18,6 @@ use crate::html::typography::{breakable, escape, folded_width, parser, unbroken}
 const PHONE: usize = 46;
 /// 広い画面の本文の桁。
 const COLUMN: usize = 96;
-/// 値のセルが、文ほどに長いとみなす桁。
-const LONG: usize = 44;
 /// 折り返して読む文の列に要る桁。
 const PROSE: usize = 20;
 /// 広い画面での、列の間の桁。
@@ -64,7 +60,7 @@ const UNITS: [&str; 21] = [
     "GB",
 ];
 /// 行が折れない空白。
-const GLUE: char = '\u{a0}';
+const GLUE: &str = "\u{a0}";
 
 /// 表のセル。
 #[derive(Default)]
@@ -106,16 +102,15 @@ fn marked(words: &str, status: Option<Status>, address: Option<&str>) -> String 
 
 /// 数と単位の間で、行が折れないようにする。
 fn glued(text: &str) -> String {
-    let mut out = String::new();
-    for (at, character) in text.char_indices() {
-        let (before, rest) = text.split_at(at);
-        let follows_digit = before.ends_with(|it: char| it.is_ascii_digit());
-        let precedes_unit = rest
-            .strip_prefix(' ')
-            .is_some_and(|after| UNITS.iter().any(|unit| after.starts_with(unit)));
-        out.push(if follows_digit && precedes_unit { GLUE } else { character });
+    let mut out = Splicer::new(text);
+    for (at, _) in text.match_indices(' ') {
+        let follows_digit = text[..at].ends_with(|it: char| it.is_ascii_digit());
+        let precedes_unit = UNITS.iter().any(|unit| text[at + 1..].starts_with(unit));
+        if follows_digit && precedes_unit {
+            out.replace(at..at + 1, GLUE);
+        }
     }
-    out
+    out.finish()
 }
 
 /// セルの結果を、表の外に同じ見た目で書く。
@@ -372,14 +367,11 @@ impl Grid {
     /// 本体の `index` 列目のセルの HTML。最初の列は、行の見出しにする。
     fn cell(&self, index: usize, cell: &Cell, form: Form) -> String {
         let label = self.label(index, form);
+        let class = self.alignment(index);
         if index == 0 {
-            let class = self.alignment(index);
             let role = role_of(form, "rowheader");
             return format!(r#"<th scope="row"{class}{role}>{label}{}</th>"#, cell.heading());
         }
-        // 値のセルは折り返さないが、文ほどに長ければ折り返す。
-        let is_long = !self.prose && cell.width() > LONG;
-        let class = if is_long { r#" class="long""# } else { self.alignment(index) };
         let role = role_of(form, "cell");
         let value = unbroken(&cell.html);
         // セルが grid になる形では、リンクや片仮名の語の混じる文を、1 つの要素の中で折り返す。
@@ -418,15 +410,6 @@ fn role_of(form: Form, role: &str) -> String {
 #[must_use]
 pub fn render(markdown: &str) -> String {
     let mut out = Splicer::new(markdown);
-    for (range, grid) in tables(markdown) {
-        out.replace(range, &(grid.html() + "\n"));
-    }
-    out.finish()
-}
-
-/// 原稿の中の表と、その範囲。
-fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
-    let mut tables = Vec::new();
     // 読んでいる途中の表と、読んでいる途中のセルの中身。
     let mut grid = Grid::default();
     let mut cell = Vec::new();
@@ -442,13 +425,14 @@ fn tables(markdown: &str) -> Vec<(Range<usize>, Grid)> {
             Event::End(TagEnd::Table) => {
                 // 原稿に書いた表は、どれも文の表として扱う。
                 grid.prose = true;
-                tables.push((range, std::mem::take(&mut grid)));
+                out.replace(range, &(grid.html() + "\n"));
+                grid = Grid::default();
             }
             // セルの外のイベントもたまるが、次のセルの始まりで捨てる。
             _ => cell.push(event),
         }
     }
-    tables
+    out.finish()
 }
 
 /// 原稿の 1 つのセル。先頭に結果の記号があれば、文字からは除く。
@@ -497,15 +481,9 @@ fn identifier(code: &str) -> String {
 
 /// 長い名前を、区切りの後ろで折れるようにする。コピーしても、文字は増えない。
 fn foldable(code: &str) -> String {
-    let mut out = String::new();
-    for character in code.chars() {
-        out.push_str(&escape(&character.to_string()));
-        if matches!(character, '_' | '/' | ':' | '(' | '.') {
-            out.push_str("<wbr>");
-        }
-    }
-    // `::` の途中と、名前の終わりでは折らない。
-    out.replace(":<wbr>:<wbr>", "::<wbr>").trim_end_matches("<wbr>").to_owned()
+    let pieces: Vec<String> = code.split_inclusive(['_', '/', ':', '(', '.']).map(escape).collect();
+    // `::` の途中では折らない。
+    pieces.join("<wbr>").replace(":<wbr>:", "::")
 }
 
 #[cfg(test)]

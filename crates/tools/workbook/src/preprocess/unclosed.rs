@@ -20,7 +20,7 @@ pub fn check(markdown: &str) -> Result<()> {
     // コードの中の <!-- は、コメントではない。あとで除けるように、コードの範囲を集める。
     let mut codes = Vec::new();
     for (event, range) in typography::parser(markdown).into_offset_iter() {
-        let source = markdown.get(range.clone()).unwrap_or_default();
+        let source = &markdown[range.clone()];
         match event {
             Event::Start(Block::CodeBlock(kind)) => {
                 if kind.is_fenced() {
@@ -45,12 +45,12 @@ pub fn check(markdown: &str) -> Result<()> {
 
 /// バイト位置 `at` は何行目か。1 から数える。
 fn line_at(text: &str, at: usize) -> usize {
-    text.get(..at).unwrap_or_default().matches('\n').count() + 1
+    text[..at].matches('\n').count() + 1
 }
 
 /// `at` の字の直前に、`\` があるか。
 fn is_escaped(markdown: &str, at: usize) -> bool {
-    markdown.get(..at).is_some_and(|before| before.ends_with('\\'))
+    markdown[..at].ends_with('\\')
 }
 
 /// 囲みの終わりがあるか。中で別の囲みが始まっていれば、終わりを忘れ、次の囲みの終わりで閉じている。
@@ -80,7 +80,7 @@ fn check_fence(markdown: &str, start: usize, source: &str) -> Result<()> {
 /// `{{#` と同じ行に `}}` があるか。コードの中の差し込みも確かめる。
 fn check_directives(markdown: &str) -> Result<()> {
     for (at, _) in markdown.match_indices("{{#") {
-        let rest = markdown.get(at..).unwrap_or_default().lines().next().unwrap_or_default();
+        let rest = markdown[at..].lines().next().unwrap_or_default();
         if !rest.contains("}}") && !is_escaped(markdown, at) {
             bail!(
                 "{} 行目の {rest} が閉じていない。}}}} までを 1 行に書く。",
@@ -97,7 +97,7 @@ fn check_comments(markdown: &str, codes: &[Range<usize>]) -> Result<()> {
         if codes.iter().any(|code| code.contains(&at)) {
             continue;
         }
-        let rest = markdown.get(at + mark.len()..).unwrap_or_default();
+        let rest = &markdown[at + mark.len()..];
         if rest.split_once("-->").is_none_or(|(comment, _)| comment.contains(mark)) {
             bail!(
                 "{} 行目の <!-- が閉じていない。コメントの終わりに --> を書く。",

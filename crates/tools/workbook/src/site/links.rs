@@ -10,6 +10,7 @@ use percent_encoding::percent_decode_str;
 
 use crate::html::rendered::{self, Rendered};
 use crate::preprocess::numbering::PLAY_ANCHOR;
+use crate::system::files;
 use crate::system::paths::{resolve, slashed};
 
 /// 全ページをまとめた、印刷用のページ。文は元のページで検査する。
@@ -28,7 +29,7 @@ const STRAY_MARKS: [(&str, &str); 3] = [
 /// # Errors
 /// 切れたリンクや、残った記号があるとき。見つけたものすべてを、1 行に 1 つずつ書く。
 pub fn check(folder: &Path) -> Result<()> {
-    let site = Site::read(folder)?;
+    let site = Site::read(folder).context("ビルドした本を読めない")?;
     let mut problems = Vec::new();
     for (path, page) in &site.pages {
         let source = source_name(path);
@@ -61,26 +62,12 @@ struct Site {
 impl Site {
     /// `folder` の下のページを、すべて読む。
     fn read(folder: &Path) -> Result<Site> {
-        let mut site = Site { folder: folder.to_owned(), pages: BTreeMap::new() };
-        site.read_folder(Path::new(""))?;
-        Ok(site)
-    }
-
-    /// 本のルートからの相対パス `below` の下にあるページを、再帰的に読む。
-    fn read_folder(&mut self, below: &Path) -> Result<()> {
-        let folder = self.folder.join(below);
-        let failed = || format!("ビルドした本 {} を読めない", folder.display());
-        for entry in std::fs::read_dir(&folder).with_context(failed)? {
-            let entry = entry.with_context(failed)?;
-            let path = below.join(entry.file_name());
-            if entry.path().is_dir() {
-                self.read_folder(&path)?;
-            } else if path.extension().is_some_and(|extension| extension == "html") {
-                let html = std::fs::read_to_string(entry.path()).with_context(failed)?;
-                self.pages.insert(path, rendered::read(&html));
-            }
+        let mut pages = BTreeMap::new();
+        for path in files::below(folder, "html")? {
+            let page = rendered::read(&files::read(&path)?);
+            pages.insert(path.strip_prefix(folder)?.to_owned(), page);
         }
-        Ok(())
+        Ok(Site { folder: folder.to_owned(), pages })
     }
 
     /// パスが `from` のページ `page` にある `link` が切れていれば、その理由。
@@ -162,7 +149,7 @@ fn leftovers(page: &Rendered) -> Vec<String> {
 
 /// 記号の前後だけを抜き出す。
 fn excerpt(text: &str, mark: &str) -> String {
-    let Some((before, after)) = text.split_once(mark) else { return text.to_owned() };
+    let (before, after) = text.split_once(mark).unwrap_or_default();
     let skipped = before.chars().count().saturating_sub(AROUND);
     let before: String = before.chars().skip(skipped).collect();
     let after: String = after.chars().take(AROUND).collect();

@@ -43,8 +43,11 @@ impl Sources {
             self.0.insert(path, (about.modified().ok(), about.len()));
             return;
         }
-        for path in files::entries(&path).map(|entry| entry.path()).filter(|path| is_source(path)) {
-            self.add(path);
+        for name in files::names(&path) {
+            let inner = path.join(name);
+            if !SKIPPED.iter().any(|skipped| inner.ends_with(skipped)) {
+                self.add(inner);
+            }
         }
     }
 
@@ -66,11 +69,4 @@ impl Sources {
         }
         Some(path)
     }
-}
-
-/// `path` は、見張る対象か。
-fn is_source(path: &Path) -> bool {
-    // エディターは、入力している間にも隠しファイルを書く。
-    let is_hidden = path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."));
-    !is_hidden && !SKIPPED.iter().any(|skipped| path.ends_with(skipped))
 }

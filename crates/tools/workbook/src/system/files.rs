@@ -1,8 +1,8 @@
 //! ファイルの読み書きのうち、いくつものコマンドが使うもの。
 
-use std::fs::{self, DirEntry};
+use std::fs;
 use std::io::Write as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 
@@ -11,9 +11,30 @@ pub(crate) fn read(path: &Path) -> Result<String> {
     fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
 }
 
-/// `folder` の直下にあるもの。ディレクトリがないか読めなければ、空とみなす。
-pub(crate) fn entries(folder: &Path) -> impl Iterator<Item = DirEntry> + use<> {
-    fs::read_dir(folder).into_iter().flatten().flatten()
+/// `folder` の直下にあるものの名前。名前の順に並ぶ。エディターの作る隠しファイルは除く。
+/// ディレクトリがないか読めなければ、空とみなす。
+pub(crate) fn names(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
+    let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
+    names.sort();
+    names
+}
+
+/// `folder` の下にある、拡張子が `extension` のすべてのファイル。パスの順に並ぶ。
+pub(crate) fn below(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
+    let failed = || format!("{} を読めない", folder.display());
+    let mut paths = Vec::new();
+    for entry in fs::read_dir(folder).with_context(failed)? {
+        let path = entry.with_context(failed)?.path();
+        if path.is_dir() {
+            paths.extend(below(&path, extension)?);
+        } else if path.extension().is_some_and(|it| it == extension) {
+            paths.push(path);
+        }
+    }
+    paths.sort();
+    Ok(paths)
 }
 
 /// 中身が違うときだけ、`path` を書き換える。
