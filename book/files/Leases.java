@@ -337,7 +337,11 @@ public final class Leases {
           THREADS.submit(
               () -> {
                 HELD.set(new HashMap<>(outers));
-                lease.hold(this::drain);
+                try {
+                  lease.hold(this::drain);
+                } finally {
+                  HELD.remove(); // このスレッドは、別のジョブの lost のコールバックにも使われる
+                }
                 return null;
               });
       try {
@@ -444,7 +448,7 @@ public final class Leases {
 
     /**
      * リースを失うか処理が終わると、その理由を値として完了する。
-     * コールバックは runJob を待たせない。
+     * コールバックは runJob を待たせない。呼ぶたびに作るので、ループで調べるなら check を使う。
      */
     public CompletableFuture<String> lost() {
       // 完了したあとも非同期にすると、lost().isDone() を繰り返す処理が気づけない。

@@ -51,6 +51,8 @@ var (
 			WHERE name = :name AND expires_at <= clock_timestamp()`,
 		renew: `UPDATE leases SET expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
 			WHERE name = :name AND holder = :holder AND expires_at > clock_timestamp()`,
+		// set_config は、この文のロック待ちを limit より短い 2 秒で打ち切る。
+		// 打ち切らないと、タイムアウトした文がサーバーで待ち続け、接続を使い切る。
 		register: `UPDATE {table} SET fence_token = :token
 			FROM set_config('lock_timeout', '2s', true)
 			WHERE {key} AND fence_token < :token`,
@@ -65,6 +67,7 @@ var (
 			WHERE name = :name AND expires_at <= UTC_TIMESTAMP(6)`,
 		renew: `UPDATE leases SET expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
 			WHERE name = :name AND holder = :holder AND expires_at > UTC_TIMESTAMP(6)`,
+		// ロック待ちの上限は、文には書かず、リース用の接続に設定する。
 		register: "UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
 		start:    "INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
 		finish: "" +
@@ -148,13 +151,15 @@ type Row struct {
 	lease   *Lease
 }
 
-// Options の Within は、待つ時間も含めた全体の上限である。
+// Options は、取るリースと、その使い方を指定する。Name が同じ処理どうしが、リースを取り合う。
+// TTL は、延長がないときに失効するまでの時間である。Within は、待つ時間も含めた全体の上限である。
 type Options struct {
 	Name        string
 	TTL, Within time.Duration
 }
 
-// Leases は、goroutine の間で共有してよい。処理が接続を使い切ると延長できないので、
+// Leases は、リースを置くデータベースで、RunJob と WithLease の入り口である。
+// goroutine の間で共有してよい。処理が接続を使い切ると延長できないので、
 // DB はアプリケーションとは別のプールにする。pgxpool からは、stdlib.OpenDBFromPool で作れる。
 type Leases struct {
 	Dialect *Dialect

@@ -34,12 +34,12 @@ class Dialect:
 
     driver: str
     quote: str
-    create: str
-    acquire: str
-    renew: str
-    register: str
-    start: str
-    finish: str
+    create: str  # リースの行がなければ作る
+    acquire: str  # 期限が切れていれば持ち主になり、トークンを 1 増やす
+    renew: str  # まだ持ち主なら、期限を延ばす
+    register: str  # 守る行にトークンを登録し、古い持ち主が書けないようにする
+    start: str  # ジョブの開始を、job_runs に記録する
+    finish: str  # ジョブの終了とエラーを、job_runs に記録する
 
 
 POSTGRES = Dialect(
@@ -51,6 +51,8 @@ POSTGRES = Dialect(
         WHERE name = :name AND expires_at <= clock_timestamp()""",
     renew="""UPDATE leases SET expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
         WHERE name = :name AND holder = :holder AND expires_at > clock_timestamp()""",
+    # 自動コミットでは SET LOCAL を使えないので、同じ文の set_config でロック待ちを制限する。
+    # 制限しないと、あきらめた read の文がサーバーで待ち続け、接続を使い切る
     register="""UPDATE {table} SET fence_token = :token
         FROM set_config('lock_timeout', '2s', true)
         WHERE {key} AND fence_token < :token""",
@@ -66,13 +68,17 @@ MYSQL = Dialect(
         WHERE name = :name AND expires_at <= UTC_TIMESTAMP(6)""",
     renew="""UPDATE leases SET expires_at = UTC_TIMESTAMP(6) + INTERVAL :ms * 1000 MICROSECOND
         WHERE name = :name AND holder = :holder AND expires_at > UTC_TIMESTAMP(6)""",
+    # MySQL のロック待ちは、connect が返す接続の設定で制限する
     register="UPDATE {table} SET fence_token = :token WHERE {key} AND fence_token < :token",
     start="INSERT IGNORE INTO job_runs (id, name) VALUES (:run, :name)",
     finish="UPDATE job_runs SET finished_at = UTC_TIMESTAMP(6), error = :error WHERE id = :run",
 )
+# 取得できていれば、そのトークンを読む。
 TOKEN = "SELECT token FROM leases WHERE name = :name AND holder = :holder"
+# expires_at の既定値は過去の時刻なので、そこへ戻せばリースが空く。
 RELEASE = """UPDATE leases SET holder = NULL, expires_at = DEFAULT
     WHERE name = :name AND holder = :holder"""
+# リースのトークンを、守る行で見た値まで進める。次の取得が、それを追い越す。
 CATCH_UP = """UPDATE leases SET token = :seen
     WHERE name = :name AND holder = :holder AND token < :seen"""
 READ = "SELECT * FROM {table} WHERE {key}"

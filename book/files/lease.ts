@@ -170,6 +170,7 @@ function validate({ name, ttlMs, withinMs }: Options): void {
   if (!name || Buffer.byteLength(name) > MAX_NAME_BYTES) {
     throw new Refused("リースの名前は、1〜200 バイトにする");
   }
+  // NaN と undefined も拒否できるように、範囲の中にあることを確かめる。
   if (!(ttlMs >= MIN_TTL && ttlMs <= MAX_TTL && withinMs > 0 && withinMs <= MAX_WITHIN)) {
     throw new Refused("ttlMs は 1 秒から 1 時間まで、withinMs は 7 日までのミリ秒にする");
   }
@@ -226,6 +227,7 @@ class Job<Id> {
     if (error) throw error;
   }
 
+  /** 期限まで試す。run が記録してから投げられるように、Failed は投げずに返す。 */
   async #keepTrying(): Promise<Failed | void> {
     while (performance.now() < this.#deadline) {
       try {
@@ -643,6 +645,7 @@ function before<T>(deadline: number, task: Promise<T>): Promise<T> {
   });
 }
 
+/** ms だけ待つ。signal が中止されたら、例外を投げずにすぐ戻る。 */
 function pause(ms: number, signal: AbortSignal): Promise<void> {
   return sleep(ms, undefined, { signal }).catch(ignore);
 }

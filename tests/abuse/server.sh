@@ -24,7 +24,7 @@ rebuild() {
 }
 
 # rebuild と同じだが、前の本が残っていなければ、どの場合も期待しない終了コード 9 を返す。
-# 「出るはずの文」をエラーの文に使う場合でも、前の本を確かめられる。
+# 「出るはずの文」は 1 つしか書けないので、それでエラーの文を確かめる場合に使う。
 rebuild_strictly() {
   local output code=0
   output=$(rebuild 2>&1) || code=$?
@@ -87,7 +87,8 @@ done
 
 # 閉じ忘れ: 出るはずの文と、原稿。どれも、行を指して拒否し、前の本を残す。
 while IFS='|' read -r told text; do
-  abuse "閉じ忘れ $text" 1 "book/a.md: $told" "$built && printf '$text' >book/a.md" rebuild
+  abuse "閉じ忘れ $text" 1 "book/a.md: $told" \
+    "$built && printf '$text' >book/a.md" rebuild_strictly
 done <<'OPEN'
 3 行目の ``` が閉じていない。|# 甲\n\n```rust\nf();\n\n## 次\n
 1 行目の ~~~ が閉じていない。|~~~\nf();\n\n## 次\n
@@ -101,7 +102,7 @@ OPEN
 # HTML の要素の閉じ忘れは、mdBook の警告で分かる。
 for tag in '<details>' '<div>' '<script>' '</div>'; do
   abuse "閉じ忘れ $tag" 1 "\`$tag\` found in \`a.md\`" \
-    "$built && printf '$tag\n\n## 次\n' >book/a.md" rebuild
+    "$built && printf '$tag\n\n## 次\n' >book/a.md" rebuild_strictly
 done
 
 # 壊れた本: 出るはずの文と、壊し方。前の本は残る。
@@ -218,7 +219,8 @@ follow "book.toml が壊れて直る" "「新しい題」が出た。" \
    sed "s|^title.*|title = \"新しい題\"|" away >book.toml
    rm away
    await /a.html 新しい題'
+# ビルドが失敗すると await に進まないので、「出るはずの文」が出ない。
 follow "配りながら、別にビルドする" "「前の本」が出た。" \
-  'tool build
-   tool build
+  'tool build &&
+   tool build &&
    await /a.html 前の本'

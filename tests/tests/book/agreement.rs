@@ -1,4 +1,5 @@
 //! 原稿とコードの一致。載っていない筋書き、持ち主のいない記録、手で書いた出力を見つける。
+//! ページが挙げるパスやテストの実在と、図の参照や改行の書き方も確かめる。
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -380,16 +381,16 @@ fn rust_sources() -> Result<String> {
 
 #[test]
 fn every_timeline_tells_its_outcome() -> Result<()> {
-    let mut silent = Vec::new();
+    let mut malformed = Vec::new();
     for item in Library::read(&root())?.items().filter(|item| item.entry.kind == Kind::Timeline) {
         let outcome = &item.timeline()?.outcome;
         if outcome.is_empty() || outcome.ends_with('。') {
-            silent.push(item.key());
+            malformed.push(item.key());
         }
     }
     assert!(
-        silent.is_empty(),
-        "句点のない 1 行の結末を、実行から求めて outcome に入れる: {silent:?}"
+        malformed.is_empty(),
+        "句点のない 1 行の結末を、実行から求めて outcome に入れる: {malformed:?}"
     );
     Ok(())
 }

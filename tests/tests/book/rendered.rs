@@ -497,7 +497,7 @@ fn every_linked_value_is_found_at_the_step_it_moves_its_figure_to(pages: &Pages)
             if checked_figures.insert(figure) {
                 first_in(html.root_element(), &format!("figure{figure} script.frames"))?;
             }
-            // デモと、ほかの章に置いた図は、番号が同じ記録を持たない。
+            // デモと、ほかの章に置いた図は、id が記録のものと違うので、値を比べない。
             let Some(frames) = frames.get(figure) else { continue };
             let frame = frames.get(at.parse::<usize>()?);
             let frame = frame.with_context(|| format!("{name}: {figure} に手 {at} がない"))?;

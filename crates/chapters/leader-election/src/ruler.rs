@@ -5,18 +5,29 @@ use sim::{Drawing, Time};
 use crate::elector::Timing;
 use crate::simulation::Scenario;
 
-/// 物差しの左端。単位は、次の 4 つと同じく SVG の座標。
+/// 物差しの右端の秒数。
+const END: Time = 18;
+
+// ここから下の定数の単位は、SVG の座標である。
+
+/// 物差しの左端。右にも、同じ幅の余白をとる。
 const LEFT: u64 = 9;
 /// 1 秒の幅。
 const SECOND: u64 = 17;
+/// 目盛りの線の、縦の位置。
+const AXIS_Y: u64 = 46;
 /// リーダーの段の高さ。
 const ROW: u64 = 92;
 /// リーダーの最初の段の上端。
 const LEADERS_TOP: u64 = 118;
-/// 段の上端から、帯の上端までの長さ。
+/// 帯の上端。段の中の縦の位置は、どれも段の上端から測る。
 const BAR_TOP: u64 = 21;
-/// 物差しの右端。単位は秒。
-const END: Time = 18;
+/// 帯の高さ。
+const BAR_HEIGHT: u64 = 24;
+/// 帯の中の文字のベースライン。
+const BAR_TEXT_Y: u64 = BAR_TOP + 16;
+/// 帯の下に置く括弧の上端。
+const BRACKET_TOP: u64 = BAR_TOP + BAR_HEIGHT + 4;
 
 /// 候補の B と、リーダーの A。A は、既定値と、`RenewDeadline` を延ばした設定の 2 段に描く。
 pub(crate) fn draw([default, extended]: [Scenario; 2]) -> Drawing {
@@ -26,41 +37,42 @@ pub(crate) fn draw([default, extended]: [Scenario; 2]) -> Drawing {
     // 「取得」の文字は、帯の右端から少し離す。
     let label_x = expiry_x + 7;
     let waiting = bar("dg-box", 0, lease, &format!("LeaseDuration {lease} 秒"));
+    let candidate = format!(
+        "<g class=\"dg-b\" transform=\"translate(0 54)\">\
+         <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">候補の B</text>\n{waiting}\
+         <text class=\"dg-bold dg-start\" x=\"{label_x}\" y=\"{}\">取得</text></g>",
+        BAR_TEXT_Y + 1
+    );
 
-    // 上から、目盛り(y = 46)、B の段(y = 54 から)、A の段の順に置く。
-    let mut parts = vec![
-        axis(),
-        format!(
-            "<g class=\"dg-b\" transform=\"translate(0 54)\">\
-             <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">候補の B</text>\n\
-             {waiting}<text class=\"dg-bold dg-start\" x=\"{label_x}\" y=\"38\">取得</text></g>"
-        ),
-    ];
-    let mut words = vec![format!("候補の B は、最後の延長から {lease} 秒後に取得する。")];
-    for (top, (shapes, sentence)) in [
-        (LEADERS_TOP, leader("既定値", &default)),
-        (LEADERS_TOP + ROW, leader("延ばした場合", &extended)),
-    ] {
-        parts.push(format!(r#"<g transform="translate(0 {top})">{shapes}</g>"#));
-        words.push(sentence);
-    }
+    let lower_top = LEADERS_TOP + ROW;
+    let (upper, upper_sentence) = leader("既定値", &default, LEADERS_TOP);
+    let (lower, lower_sentence) = leader("延ばした場合", &extended, lower_top);
 
     // B が取得する時刻の線は、2 段目の帯の文字を避けて、その手前で止める。
-    parts.push(format!(
-        r#"<path class="dg-line dg-dashed dg-b" d="M{expiry_x} 46V{}"/>"#,
-        LEADERS_TOP + ROW + BAR_TOP
-    ));
+    let expiry_line = format!(
+        r#"<path class="dg-line dg-dashed dg-b" d="M{expiry_x} {AXIS_Y}V{}"/>"#,
+        lower_top + BAR_TOP
+    );
 
-    // 幅の 324 は、物差しの左右に `LEFT` ずつの余白をとった長さである。
+    let width = x(END) + LEFT;
     // 最後の段には続く段がないので、下の余白を 4 だけ詰める。
-    let height = LEADERS_TOP + 2 * ROW - 4;
-    let svg = format!("<svg viewBox=\"0 0 324 {height}\">\n{}\n</svg>\n", parts.join("\n"));
+    let height = lower_top + ROW - 4;
+    let svg = format!(
+        "<svg viewBox=\"0 0 {width} {height}\">\n\
+         {}\n{candidate}\n{upper}\n{lower}\n{expiry_line}\n</svg>\n",
+        axis()
+    );
+    let words = vec![
+        format!("候補の B は、最後の延長から {lease} 秒後に取得する。"),
+        upper_sentence,
+        lower_sentence,
+    ];
     let title = "LeaseDuration、RenewDeadline、RetryPeriod の物差し".to_owned();
     Drawing { title, svg, words }
 }
 
-/// 設定の名前が `name` のリーダーの 1 段と、それを述べる文。
-fn leader(name: &str, &Scenario { timing, drain, .. }: &Scenario) -> (String, String) {
+/// 設定の名前が `name` のリーダーの 1 段を、上端を `top` にして描く。図形と、それを述べる文を返す。
+fn leader(name: &str, &Scenario { timing, drain, .. }: &Scenario, top: u64) -> (String, String) {
     let Timing { lease_duration, renew_deadline, retry_period } = timing;
     let gives_up = timing.give_up_after();
     let stops = gives_up + drain;
@@ -77,14 +89,15 @@ fn leader(name: &str, &Scenario { timing, drain, .. }: &Scenario) -> (String, St
     let right = x(span.end);
     // 判定の文字は、括弧の右端の少し内側にそろえる。
     let verdict_x = right - 5;
-    let bars = bars(timing, stops);
+    let bars = bars(timing, gives_up, stops);
     let shapes = format!(
-        "<g class=\"dg-a\">\
+        "<g transform=\"translate(0 {top})\"><g class=\"dg-a\">\
          <text class=\"dg-bold dg-start\" x=\"{LEFT}\" y=\"13\">リーダーの A({name})</text>\n\
-         {bars}<path class=\"dg-line\" d=\"M{callout_x} 37V57\"/>\
+         {bars}<path class=\"dg-line\" d=\"M{callout_x} {BAR_TEXT_Y}V57\"/>\
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"73\">RetryPeriod {retry_period} 秒</text></g>\n\
-         <g class=\"dg-bold {colour}\"><path class=\"dg-line\" d=\"M{left} 49v7H{right}v-7\"/>\
-         <text class=\"dg-end\" x=\"{verdict_x}\" y=\"73\">{verdict}</text></g>"
+         <g class=\"dg-bold {colour}\">\
+         <path class=\"dg-line\" d=\"M{left} {BRACKET_TOP}v7H{right}v-7\"/>\
+         <text class=\"dg-end\" x=\"{verdict_x}\" y=\"73\">{verdict}</text></g></g>"
     );
 
     let sentence = format!(
@@ -95,10 +108,12 @@ fn leader(name: &str, &Scenario { timing, drain, .. }: &Scenario) -> (String, St
     (shapes, sentence)
 }
 
-/// 最初の延長を待つ間と、延長を試みる間と、時刻 `stops` までの終了処理の帯。
-fn bars(timing: Timing, stops: Time) -> String {
-    let Timing { renew_deadline, retry_period, .. } = timing;
-    let gives_up = timing.give_up_after();
+/// 最初の延長を待つ間と、時刻 `gives_up` まで延長を試みる間と、`stops` までの終了処理の帯。
+fn bars(
+    Timing { renew_deadline, retry_period, .. }: Timing,
+    gives_up: Time,
+    stops: Time,
+) -> String {
     [
         bar("dg-frame", 0, retry_period, ""),
         bar("dg-box", retry_period, gives_up, &format!("RenewDeadline {renew_deadline} 秒")),
@@ -114,25 +129,29 @@ fn bars(timing: Timing, stops: Time) -> String {
 /// 1 秒ごとの目盛りと、3 秒ごとの数字。
 fn axis() -> String {
     let right = x(END);
-    let ticks: String = (0..=END).map(|time| format!("M{} 46v-6", x(time))).collect();
+    let ticks: String = (0..=END).map(|time| format!("M{} {AXIS_Y}v-6", x(time))).collect();
     let number = |time| format!(r#"<text x="{}" y="34">{time}</text>"#, x(time));
     let numbers: String = (0..=END).step_by(3).map(number).collect();
     format!(
         "<g class=\"dg-dim dg-note\">\
          <text class=\"dg-start\" x=\"{LEFT}\" y=\"14\">最後に延長できてからの秒数</text>\n\
-         <path class=\"dg-line\" d=\"M{LEFT} 46H{right}{ticks}\"/>{numbers}</g>"
+         <path class=\"dg-line\" d=\"M{LEFT} {AXIS_Y}H{right}{ticks}\"/>{numbers}</g>"
     )
 }
 
-/// 時刻 `from` から `to` までの帯。縦の位置は、段の上端から測る。
+/// 時刻 `from` から `to` までの帯。
 fn bar(class: &str, from: Time, to: Time, label: &str) -> String {
     let left = x(from);
     let right = x(to);
-    let shape = format!(r#"<path class="{class}" d="M{left} {BAR_TOP}H{right}v24H{left}z"/>"#);
+    let shape =
+        format!(r#"<path class="{class}" d="M{left} {BAR_TOP}H{right}v{BAR_HEIGHT}H{left}z"/>"#);
     if label.is_empty() {
         return shape;
     }
-    format!(r#"{shape}<text class="dg-note" x="{}" y="37">{label}</text>"#, left.midpoint(right))
+    format!(
+        r#"{shape}<text class="dg-note" x="{}" y="{BAR_TEXT_Y}">{label}</text>"#,
+        left.midpoint(right)
+    )
 }
 
 /// 時刻 `time` の、物差しの上での横の位置。

@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 )
 
-// テストから受け取る設定。Guard は、このプロセスの振る舞いを選ぶ。
+// テストから受け取る設定。Guard は、このプロセスの役割と、在庫の守り方を選ぶ。
 //
 //   - operator: リーダーにならず、運用者として Lease を操作する。
 //   - none: エポックを使わずに読み書きする。

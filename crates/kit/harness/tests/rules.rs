@@ -384,9 +384,9 @@ mod proxy {
 
     #[test]
     fn a_fault_of_one_node_spares_the_other() -> Result<()> {
-        let (first, one) = listen()?;
-        let (second, other) = listen()?;
-        let proxy = Proxy::open(&[one, other])?;
+        let (first, first_address) = listen()?;
+        let (second, second_address) = listen()?;
+        let proxy = Proxy::open(&[first_address, second_address])?;
         let (client, server) = connect(&proxy, &first)?;
         let cut_off = dial(&proxy, 1)?;
         let its_server = accept(&second)?;
@@ -470,14 +470,14 @@ mod proxy {
 
     #[test]
     fn each_port_leads_to_its_node_and_a_redirect_moves_only_new_connections() -> Result<()> {
-        let (first, one) = listen()?;
-        let (second, other) = listen()?;
-        let proxy = Proxy::open(&[one.clone(), other.clone()])?;
+        let (first, first_address) = listen()?;
+        let (second, second_address) = listen()?;
+        let proxy = Proxy::open(&[first_address.clone(), second_address.clone()])?;
         let (client, server) = connect(&proxy, &first)?;
         exchange(&dial(&proxy, 1)?, &accept(&second)?)?;
 
         // 入れ替えると、ノード 0 への新しい接続だけが、2 つ目のサーバーに届く。
-        proxy.redirect(&[other, one]);
+        proxy.redirect(&[second_address, first_address]);
         connect(&proxy, &second)?;
         exchange(&client, &server)
     }

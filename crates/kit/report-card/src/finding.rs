@@ -191,7 +191,7 @@ pub struct Finding {
     pub ttl_ms: u64,
     /// 害の現れたクライアント
     pub client: Client,
-    /// 違反が確定した時刻
+    /// 違反が確定した時刻(マイクロ秒)
     pub at: u64,
     /// マシンがどれだけ混んでいても、正しいロックでは起こりえないか
     pub is_firm: bool,

@@ -140,13 +140,17 @@ impl Ledger {
 
         // lockcheck 自身が遅れていたなら、クライアントの遅れも、ロックのせいとは言えない。
         findings.retain(|it| it.is_firm || run.lag < run.ttl() / lag_divisor(it.problem));
-        let verdict = match run.ending {
-            _ if !findings.is_empty() => Failed,
+        let verdict = if !findings.is_empty() {
+            Failed
+        } else if !is_clean || run.is_busy() {
             // 違反をすべて遅れのせいで除いた実行も、通ったとは言えない。
-            _ if !is_clean || run.is_busy() => Open(BUSY),
-            Ending::Aborted => Open(STRANDED),
-            Ending::Missed(reason) => Missed(reason),
-            Ending::Finished => Passed,
+            Open(BUSY)
+        } else {
+            match run.ending {
+                Ending::Aborted => Open(STRANDED),
+                Ending::Missed(reason) => Missed(reason),
+                Ending::Finished => Passed,
+            }
         };
 
         // 保証を試せたと数えるのは、通った実行だけである。
@@ -206,8 +210,9 @@ impl Ledger {
             let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
             let is_new = suspected.insert((scenario, causes));
             if is_new || !is_first_round {
-                // 2 回の再現が要るので、2 回分を並べる。
-                reruns.extend([rerun.clone(), rerun]);
+                // 2 回の再現が要るので、上限を超えない範囲で 2 回分を並べる。
+                let runs_left = ATTEMPTS - attempts.verdicts.len();
+                reruns.extend(vec![rerun; runs_left.min(2)]);
             }
         }
         reruns

@@ -1,4 +1,5 @@
 //! 判定の境目。どの規則にも、違反になる履歴と、よく似ていて違反にならない履歴を置く。
+//! そのあとに、実行を重ねて成績表にする規則と、正しいロックを遅らせても違反にならないことを試す。
 //!
 //! TTL はどれも 1000 ミリ秒である。リースが確実に続く長さは 988 ミリ秒に、
 //! ロックが空くことと応答を待つ上限は 3000 ミリ秒になる。
@@ -337,7 +338,8 @@ fn expect_allows_known_causes_but_no_regression() {
     assert!(fails(&stale, &wrong));
     assert!(fails(&untried, &right));
 
-    // 同じ原因は、別の筋書きに現れても既知である。それで説明がつくだけの原因は、同じ筋書きに限る。
+    // 同じ原因は、別の筋書きに現れても既知である。
+    // `LATE` は `STALE` の原因で説明がつくが、同じ原因ではないので、同じ筋書きでだけ許す。
     let elsewhere = |history| {
         ledger(&[history; 2], |it| it.scenario = Scenario::Release).card(Subject::default())
     };
@@ -398,28 +400,29 @@ fn simulate(kind: &str, ops: [&str; 3], pause: impl Fn(usize, Stage) -> u64) -> 
     // 時刻を 10 ミリ秒ずつ、どの操作も終わる 30 秒まで進める。
     for now in (0..30_000).step_by(10) {
         for (index, Progress { stage, due, called, token }) in clients.iter_mut().enumerate() {
-            if now < *due {
-                continue;
-            }
             let name = Client::ALL[index];
             let op = ops[index];
+            // 途中の操作を残さないように、6 秒を過ぎたら呼ばない。
+            let is_finished = *stage == CallAcquire && now > 6000;
+            // 待つ取得は、ロックが空くか 8 秒たつまで、サーバーに留まる。
+            let may_wait = *stage == RunAcquire && op == "wait" && now < *called + 8000;
+            if now < *due || is_finished || (may_wait && now < expiry) {
+                continue;
+            }
             // 今の段階を実行して、次の段階を決める。
             *stage = match *stage {
-                // 途中の操作を残さないように、6 秒を過ぎたら呼ばない。
-                CallAcquire if now > 6000 => continue,
                 CallAcquire => {
                     *called = now;
                     *token = 0;
                     RunAcquire
                 }
-                // 空いていれば与える。待つ取得は、8 秒までここに留まる。
+                // 空いていれば与える。
                 RunAcquire if expiry <= now => {
                     newest += 1;
                     *token = newest;
                     expiry = if kind == "lease" { now + 1000 } else { u64::MAX };
                     HearAcquire
                 }
-                RunAcquire if op == "wait" && now < *called + 8000 => continue,
                 RunAcquire => HearAcquire,
                 // トークンが 0 なら拒否なので、解放せずに取得からやり直す。
                 HearAcquire if *token == 0 => {

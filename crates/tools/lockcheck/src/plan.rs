@@ -16,7 +16,7 @@ use crate::{cli, clock, wire};
 
 /// `--all` がないときに、1 つの操作で試す場合の、基本の数。
 const BUDGET: usize = 18;
-/// そのうち、エラーのあとのリクエストを狙う場合の上限。
+/// エラーのあとのリクエストを狙うスイープでの、基本の数。[`BUDGET`] とは別に数える。
 const RETRY_BUDGET: usize = 4;
 /// 1 つの操作で狙うリクエストの上限。
 const POINTS: usize = 12;

@@ -78,7 +78,7 @@ impl Trial<'_> {
             Cancel => self.cancels(),
             // 待たせられなければ、2 つの操作を同時に実行できるかは、外から分からない。
             Threads if !self.can(Wait) => Ok(true),
-            Threads => self.has_threads(),
+            Threads => self.overtakes(),
             Lost => self.tells(),
         }
     }
@@ -114,7 +114,7 @@ impl Trial<'_> {
     }
 
     /// 別のスレッドの B が待っている間に、A の解放が実行されるか。
-    fn has_threads(&mut self) -> Step<bool> {
+    fn overtakes(&mut self) -> Step<bool> {
         // この筋書きの間だけ、B の操作は A のプロセスに届く。
         self.run.scenario = Scenario::Threads;
         self.send(B, waiting(self.bound()));

@@ -42,7 +42,7 @@ pub enum Role {
 pub struct Section {
     /// 拡張子を除いたファイルの名前
     pub name: String,
-    /// 役割
+    /// 部の扉、章の最初のページ、続きのページのどれか
     pub role: Role,
     /// 目次での深さ。部と、部に入らない章が 0
     pub depth: usize,

@@ -140,7 +140,8 @@ impl Writer<'_> {
             return self.children(element);
         }
         if is_solution(element) {
-            return element.child_elements().take(1).map(|it| self.children(it)).collect();
+            let rust_tab = element.child_elements().next();
+            return rust_tab.map(|it| self.children(it)).unwrap_or_default();
         }
 
         // 残りは、まずタグで、次にクラスで書き分ける。
@@ -326,7 +327,8 @@ impl Writer<'_> {
 
     /// 折り畳みを開き、その題を小見出しにする。
     fn unfolded(&mut self, details: ElementRef) -> String {
-        let title: String = all(details, "summary").take(1).map(|it| self.children(it)).collect();
+        let summary = all(details, "summary").next();
+        let title = summary.map(|it| self.children(it)).unwrap_or_default();
         self.tagged("div", details, "unfolded", &label(&title))
     }
 

@@ -83,6 +83,7 @@ impl Product {
             Product::Mariadb => "mariadb-server",
             Product::Memcached => "memcached",
             Product::Mysql => return Error::NotInDebian("mysql-server".to_owned()),
+            // Consul は、パッケージの名前が実行ファイルと同じである。
             Product::Consul => return Error::NotInDebian(program),
             Product::Kubernetes => return Error::NotInDebian("kubernetes-server".to_owned()),
             Product::Minio => return Error::NotInDebian("minio-server".to_owned()),
@@ -597,7 +598,7 @@ pub fn search_path() -> Vec<PathBuf> {
     std::env::split_paths(&path).chain(debian).chain(bins_under(CONDA_FORGE)).collect()
 }
 
-/// `parent/*/bin` を名前の降順に並べる。PostgreSQL なら、新しいバージョンが先になる。
+/// `parent/*/bin` を名前の降順に並べる。PostgreSQL の 10 以降なら、新しいものが先になる。
 fn bins_under(parent: &str) -> impl Iterator<Item = PathBuf> {
     // ないディレクトリや読めない項目は、インストールされていないものとして飛ばす。
     let children = fs::read_dir(parent).into_iter().flatten().flatten();

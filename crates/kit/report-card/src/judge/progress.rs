@@ -223,6 +223,7 @@ impl Judge<'_> {
         // ロックを失った疑いがあるときに終了するのは、正しい設計である。
         let has_lapsed = |it: &Tenure| {
             // 区間は終わりの時刻を含まないので、その 1 マイクロ秒前の状態を見る。
+            // 長さのない区間では、始まりより前に戻らないようにする。
             let last_moment = it.left.min(at).saturating_sub(1).max(it.start);
             it.start < at && (it.told <= at || !it.is_secure(self.run, last_moment))
         };

@@ -53,8 +53,10 @@ impl StoreSpec {
         // 応答の前に落ちたなら、最後まで反映されなかった状態も加える。
         if reply.is_none() {
             // トークンだけが残るのは、登録されたのと同じで、害がない。
-            let max = next.iter().map(|state| state.max).max().unwrap_or(0);
-            next.extend(self.possible.iter().map(|state| State { max, ..state.clone() }));
+            let token = request.token().unwrap_or(0);
+            for state in &self.possible {
+                next.push(State { max: state.max.max(token), ..state.clone() });
+            }
             // 何も残らなくてもよい。
             next.append(&mut self.possible);
         }

@@ -67,9 +67,7 @@ impl Trial<'_> {
                 self.contest(Check)?;
                 self.linger()
             }
-            // `Jump` は取得のあとに、`Skew` は取得の前に、時計をずらす。
-            Jump(seconds) => self.shift(0, seconds),
-            Skew(seconds) => self.shift(seconds, 0),
+            Jump(_) | Skew(_) => self.shift(plot),
             Sibling(sequel) => self.sibling(sequel),
             Minority(node) => self.minority(node),
             Upset { fault, node, is_held } => self.outage(fault, node, is_held),
@@ -210,46 +208,50 @@ impl Trial<'_> {
         Ok(())
     }
 
-    /// A の壁時計をずらす。`skew` と `jump` は片方だけを指定し、もう片方は 0 にする。
-    ///
-    /// `skew` では、取得の前にその秒数だけずらし、そのままにする。
-    /// `jump` では、取得のあとにその秒数だけずらし、A を黙らせる直前にずれを 2 倍にする。
-    fn shift(&mut self, skew: i64, jump: i64) -> Step {
-        // まず、操作の間に壁時計を読むかを確かめる。起動するときに読んだ分は数えない。
-        self.take_clock_read()?;
-        self.obtain(A)?;
-        self.call(A, Op::Check)?;
-        self.release(A)?;
-        if !self.take_clock_read()? {
+    /// A の壁時計をずらす。`plot` が `Skew` なら取得の前に、`Jump` なら取得のあとにずらす。
+    fn shift(&mut self, plot: Plot) -> Step {
+        if !self.reads_wall_clock()? {
             self.miss("アダプターが libc の時計を読まないので、ずらせない");
             return Ok(());
         }
 
-        if skew != 0 {
+        if let Plot::Skew(seconds) = plot {
             // 正しい時計のトークンを、比べる相手として残す。
             self.cycle(C)?;
+            self.injure(A, Clock(seconds), None)?;
         }
-        self.set_clock(skew)?;
         let is_held = self.probe(A, self.lapse())?;
         self.read(A)?;
-        self.set_clock(jump)?;
-        // 1 回目のずれでは B に奪われなかったら、もう一度ずらしてから A を黙らせる。
+        if let Plot::Jump(seconds) = plot {
+            self.injure(A, Clock(seconds), None)?;
+        }
+
+        // ずらしただけでは B に奪われなかったら、A を黙らせる。
         if is_held && !self.probe(B, self.ttl() * 5 / 4)? {
             self.neglect(A)?;
-            self.set_clock(2 * jump)?;
+            // ずれは正しい時刻から数えるので、もう一度同じだけ飛ばすには 2 倍を渡す。
+            if let Plot::Jump(seconds) = plot {
+                self.injure(A, Clock(2 * seconds), None)?;
+            }
             self.silence()?;
         }
         self.contest(Check)
     }
 
-    /// 前に呼んでから、A が壁時計を読んだか。呼ぶたびに、読んだという印を消す。
-    fn take_clock_read(&self) -> std::io::Result<bool> {
-        self.wall_clock.as_ref().map_or(Ok(false), |it| it.was_read())
+    /// A にひととおり操作させ、その間に壁時計を読んだかを返す。
+    fn reads_wall_clock(&mut self) -> Step<bool> {
+        // 起動するときに読んだ分は数えない。
+        self.take_clock_read()?;
+        self.obtain(A)?;
+        self.call(A, Op::Check)?;
+        self.release(A)?;
+        self.take_clock_read()
     }
 
-    /// A の壁時計を、正しい時刻から `seconds` 秒ずらす。0 なら、いまのずれを変えない。
-    fn set_clock(&mut self, seconds: i64) -> Step {
-        if seconds == 0 { Ok(()) } else { self.injure(A, Clock(seconds), None) }
+    /// 前に呼んでから、A が壁時計を読んだか。呼ぶたびに、読んだという印を消す。
+    fn take_clock_read(&self) -> Step<bool> {
+        let Some(clock) = &self.wall_clock else { return Ok(false) };
+        Ok(clock.was_read()?)
     }
 
     /// A の失ったロックを、同じプロセスの B が取得する。

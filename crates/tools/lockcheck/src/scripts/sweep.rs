@@ -28,14 +28,17 @@ impl Trial<'_> {
     ///
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
     pub fn sweep(&mut self, sweep: Sweep) -> Step {
-        // `Abandon` がキャンセルする操作の ID。
-        let mut cancellable = self.prepare()?;
+        let waiting_id = self.prepare()?;
         self.arm(sweep);
-        match self.operation() {
-            Some(op) => cancellable = Some(self.send(A, op)),
-            // 送る操作はない。`Wake` の準備で止めた A は、ここで再開する。
-            None => self.resume(A),
-        }
+        // `Abandon` がキャンセルする操作の ID。
+        let cancellable = match self.operation() {
+            Some(op) => Some(self.send(A, op)),
+            // `Wake` の準備で止めた A は、ここで再開する。ほかの筋書きの A は、止めていない。
+            None => {
+                self.resume(A);
+                waiting_id
+            }
+        };
 
         // 故障のない実行では、リクエストを数えてから奪い合わせる。
         let Some(strike) = sweep.strike else {
@@ -103,6 +106,7 @@ impl Trial<'_> {
                 self.sleep(self.ready().validity() * 2 / 5)?
             }
             // あとで書く値のもとを、故障の前に読ませておく。
+            // `Renew` でここに来るのは、ライブラリが自分で延長するとき(`is_background`)だけである。
             Renew | Write => self.read(A)?,
             _ => {}
         }
@@ -144,6 +148,7 @@ impl Trial<'_> {
         self.listen();
         self.heard.clear();
         self.proxy(A).start_request();
+        // 故障も手順の 1 手である。縮めた実行がその手を省くなら(`takes` が偽)、捕まえない。
         if stumble > 0 && self.takes(A, Trap::LoseReply) {
             self.proxy(A).arm(stumble, Trap::LoseReply);
         }

@@ -45,8 +45,8 @@ impl Trial<'_> {
         }
     }
 
-    /// `client` に故障を起こす。落とすほかは、[`Trial::heal`] まで続く。
-    /// `node` を選べるのは、切断だけである。
+    /// `client` に故障を起こす。`node` を選べるのは、切断だけである。
+    /// 停止と通信の故障は [`Trial::heal`] まで、時計のずれは [`Trial::heal_all`] まで続く。
     pub fn injure(&mut self, client: Client, fault: Fault, node: Option<usize>) -> Step {
         if !self.takes(client, fault) {
             return Ok(());

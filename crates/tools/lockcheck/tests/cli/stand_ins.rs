@@ -114,7 +114,7 @@ struct Record {
     expiry: u64,
     /// 最後に発行したトークン
     token: u64,
-    /// 資源が見た、いちばん大きいトークン
+    /// `read` で登録された、いちばん大きいトークン
     fence: u64,
     /// 資源の値
     value: u64,
@@ -136,7 +136,8 @@ impl Record {
             "extend" if is_owner => self.expiry = expiry,
             "drop" if is_owner => self.expiry = 0,
             "holds" if is_owner => {}
-            // 資源の操作では、`by` はトークンである。すでに見たものより古ければ拒否する。
+            // 資源の操作では、`by` はトークンである。登録されたものより古ければ拒否する。
+            // トークンが 0 の `write` だけは、確かめずに受理する。
             "read" if by >= self.fence => self.fence = by,
             "write" if by >= self.fence || by == 0 => self.value = number,
             _ => return false,
@@ -151,7 +152,8 @@ fn execute(line: &str) -> Result<u64> {
     static TURN: Mutex<()> = Mutex::new(());
     let _turn = locked(&TURN);
 
-    let [op, name, by, number] = line.split(' ').collect::<Vec<_>>()[..] else { bail!("{line}") };
+    let fields: Vec<_> = line.split(' ').collect();
+    let [op, name, by, number] = fields[..] else { bail!("{line}") };
     let by = by.parse()?;
     let number = number.parse()?;
 
@@ -233,11 +235,11 @@ fn vote_checked(flaw: &str, check: &str, op: &str, by: u64, number: u64) -> Resu
     }
 }
 
-/// クライアントの時計。単位はミリ秒である。`Lease::since` の 0 と区別するため、0 は返さない。
+/// クライアントの時計。単位はミリ秒である。
 fn clock() -> u64 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     // wall_clock は、単調増加する時計の代わりに、巻き戻ることのある時計を使う。
-    if is("wall_clock") { wall_clock() } else { 1 + START.elapsed().as_millis() as u64 }
+    if is("wall_clock") { wall_clock() } else { START.elapsed().as_millis() as u64 }
 }
 
 /// 標準出力に 1 行を書く。`println!` は、テストハーネスに捕まるので使えない。
@@ -261,11 +263,11 @@ struct Lease {
     /// サーバーに名乗る、持ち主の値
     owner: u64,
     token: u64,
-    /// 最後に成功した取得か延長を、送った時刻。
-    /// `watch` は、延長をやめるときに 0 にして、`guard` に伝える
+    /// 最後に成功した取得か延長を、送った時刻
     since: AtomicU64,
-    /// 解放したか、`guard` が喪失を確定した。
-    /// `since` が 0 でもこれが偽なら、失ったことをまだ `guard` が処理していない
+    /// `watch` が、延長をやめた
+    has_given_up: AtomicBool,
+    /// 解放したか、`guard` が喪失を確定した
     is_over: AtomicBool,
     /// 再入して、まだ解放していない回数
     reentries: AtomicU64,
@@ -276,7 +278,7 @@ impl Lease {
     fn is_held(&self) -> bool {
         // TTL の 1 割は、マージンとして使わない。no_deadline は、期限を過ぎても持っているとする。
         let is_fresh = clock() < self.since.load(SeqCst) + *TTL * 9 / 10 || is("no_deadline");
-        self.token > 0 && !self.is_over.load(SeqCst) && is_fresh
+        self.token > 0 && !self.is_over.load(SeqCst) && !self.has_given_up.load(SeqCst) && is_fresh
     }
 
     /// 1 回延長し、サーバーの答えを返す。
@@ -306,13 +308,13 @@ impl Lease {
                 break;
             }
         }
-        self.since.store(0, SeqCst);
+        self.has_given_up.store(true, SeqCst);
     }
 
     /// 期限を見張り、失ったら知らせる。
     fn guard(&self, thread: usize) {
         static HAS_TOLD: AtomicBool = AtomicBool::new(false);
-        while self.is_held() && self.since.load(SeqCst) > 0 {
+        while self.is_held() {
             sleep(10);
         }
         // 解放で終わったなら、知らせない。
@@ -345,6 +347,18 @@ impl Lease {
     }
 }
 
+/// 期限なしで取ってから、期限をつける。両方が通ればトークンを、拒否されれば 0 を返す。
+fn take_in_two_steps(owner: u64) -> Result<u64> {
+    let token = vote("take", owner, 0)?;
+    if token == 0 {
+        return Ok(0);
+    }
+    match vote("extend", owner, term())? {
+        0 => Ok(0),
+        _ => Ok(token),
+    }
+}
+
 /// 1 回だけ、取得を試す。`waits` は、待つ取得の中の 1 回かである。
 fn attempt(waits: bool) -> Result<Option<Lease>> {
     static COUNT: AtomicU64 = AtomicU64::new(1);
@@ -353,15 +367,12 @@ fn attempt(waits: bool) -> Result<Option<Lease>> {
     let owner = (u64::from(process::id()) << 32) | serial;
     let sent = clock();
 
-    // two_step_wait は、待つ取得でだけ、期限なしで取ってから期限をつける。
-    let is_split = waits && is("two_step_wait");
-    let mut token = vote("take", owner, if is_split { 0 } else { term() })?;
-    if token > 0 && is_split {
-        let answer = vote("extend", owner, term())?;
-        if answer == 0 {
-            token = 0;
-        }
-    }
+    // two_step_wait は、待つ取得でだけ、リクエストを 2 回に分ける。
+    let mut token = if waits && is("two_step_wait") {
+        take_in_two_steps(owner)?
+    } else {
+        vote("take", owner, term())?
+    };
     // two_step_token は、取得とは別のリクエストでトークンを受け取る。
     if token > 0 && is("two_step_token") {
         token = vote("issue", owner, 0)?;

@@ -92,7 +92,7 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     Ok(())
 }
 
-/// 上限を超える課題では、「もう壊せない」を伝えられない局面がありうる。
+/// 状態の数が探索の上限を超える課題では、「もう壊せない」を伝えられない局面がありうる。
 #[test]
 fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     let mut too_large = Vec::new();

@@ -27,7 +27,7 @@ pub fn render(markdown: &str) -> String {
     let mut lines = markdown.lines();
     while let Some(line) = lines.next() {
         match line.strip_prefix("```") {
-            // ``` だけの行が囲みを閉じる。閉じ忘れは、先に `unclosed` が見つけている。
+            // ``` だけの行が囲みを閉じる。閉じ忘れは、先に `unclosed::check` が見つけている。
             Some(info) => {
                 let inside: Vec<&str> = lines.by_ref().take_while(|line| *line != "```").collect();
                 out += &html(info.trim(), &inside);
@@ -72,10 +72,8 @@ pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
             ChangeTag::Delete => "del",
             ChangeTag::Equal => "span",
         };
-        // タブは 2 桁の幅で表示される。
-        let spaced = line.replace('\t', "  ");
         // 印と空白の 2 桁に、字下げを足す。
-        let indent = 2 + spaced.len() - spaced.trim_start().len();
+        let indent = 2 + indent_width(&line);
         // `ChangeTag` は、`+`、`-`、空白のどれかとして表示される。
         let gutter = format!(r#"<span class="gutter">{sign} </span>"#);
         out += &format!(r#"<{tag} class="l" style="--i:{indent}">{gutter}{line}&#10;</{tag}>"#);
@@ -95,7 +93,7 @@ fn file_label(file: &str) -> String {
 fn wrapped(lines: &[String]) -> String {
     let mut out = String::new();
     for (index, line) in lines.iter().enumerate() {
-        let indent = match line.len() - line.trim_start_matches(' ').len() {
+        let indent = match indent_width(line) {
             0 => String::new(),
             indent => format!(r#" style="--i:{indent}""#),
         };
@@ -104,6 +102,12 @@ fn wrapped(lines: &[String]) -> String {
         out += &format!(r#"<span class="l"{indent}>{line}{end}</span>"#);
     }
     format!(r#"<pre class="wraps"><code>{out}</code></pre>"#)
+}
+
+/// 行の字下げの桁数。タブは、ページでの表示(`theme/book.css`)に合わせて 2 桁と数える。
+fn indent_width(line: &str) -> usize {
+    let spaced = line.replace('\t', "  ");
+    spaced.len() - spaced.trim_start_matches(' ').len()
 }
 
 /// `impl` の中から切り出したコードの、共通の字下げを取り除く。
@@ -282,6 +286,11 @@ mod tests {
         assert!(html.contains(r#";&#10;</span><span class="l">&#10;</span>"#), "{html}");
         let last = r#"<span class="l" style="--i:4">    <span class="hl-f">b</span>();</span>"#;
         assert!(html.ends_with(&format!("{last}</code></pre>\n後\n")), "{html}");
+    }
+
+    #[test]
+    fn a_tab_indents_by_two_columns() {
+        assert!(render("```go\na\n\t\tb\n```\n").contains("--i:4"));
     }
 
     #[test]

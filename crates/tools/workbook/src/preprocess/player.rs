@@ -283,8 +283,7 @@ fn stepper(id: &str, subject: &str, sides: &[Side<'_>; 2]) -> String {
 fn first_difference(timelines: [&Timeline; 2]) -> Result<usize> {
     let [off, on] = timelines.map(Timeline::frames);
     ensure!(off.len() == on.len(), "デモの 2 つの筋書きの、手の数が違う。");
-    let first =
-        zip(&off, &on).position(|(off, on)| off.impact != on.impact || off.facts != on.facts);
+    let first = zip(&off, &on).position(|(a, b)| a.impact != b.impact || a.facts != b.facts);
     Ok(first.unwrap_or(off.len()))
 }
 

@@ -33,7 +33,7 @@ is_working() {
   sleep 1
   rm "$1"
   sleep 1
-  test -e "$1"
+  await test -e "$1"
 }
 
 start_etcd() {

@@ -10,8 +10,8 @@ import org.redisson.config.Config;
  * ウォッチドッグがそのキーを延長し続ける。隣の redisson.sh で動かす。
  */
 public class InterruptedAcquire {
-  /** ロックの TTL。 */
-  static final int TTL_SECONDS = 2;
+  /** ロックの TTL。短いと、CPU が混んでいるときに延長が間に合わない。 */
+  static final int TTL_SECONDS = 6;
 
   /** B が取得を待つ時間。延長されていないキーなら、この間に消える。 */
   static final int WAIT_SECONDS = 4 * TTL_SECONDS;
@@ -62,10 +62,12 @@ public class InterruptedAcquire {
     var b = connect(port);
     var outcome = interruptTryLock(a, port);
     require(outcome instanceof Exception, "tryLock は例外を投げなかった");
-    // Redis が再開して、A の取得を実行するのを待つ。
-    Thread.sleep(PAUSE_MS);
 
+    // Redis が再開して、A の取得を実行するのを待つ。
     var lock = b.getLock("job");
+    for (var tries = 0; tries < 300 && !lock.isLocked(); tries++) {
+      Thread.sleep(100);
+    }
     var acquired = lock.tryLock(WAIT_SECONDS, SECONDS);
     require(!acquired, "再現しなかった: B は取得できた");
     System.out.printf(

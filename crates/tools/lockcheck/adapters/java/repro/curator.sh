@@ -11,8 +11,8 @@ root=$PWD
 here=$(realpath "$(dirname "$0")")
 source "$(dirname "$0")/../../commands/repro/common.bash"
 java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8)
-# OS が割り当てる範囲より下から選ぶ。
-port=$((20000 + RANDOM % 10000))
+# OS が割り当てる範囲より下で、lockcheck ともほかの再現とも重ならない範囲から選ぶ。
+port=$((32000 + $$ % 250))
 printf '%s\n' tickTime=200 "dataDir=$directory" \
   clientPort=$port clientPortAddress=127.0.0.1 admin.enableServer=false >zoo.cfg
 start zookeeper "${java[@]}" -cp "${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar}" \

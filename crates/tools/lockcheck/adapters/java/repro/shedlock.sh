@@ -8,8 +8,8 @@
 set -euo pipefail
 # Debian は、PostgreSQL のコマンドを PATH の外に置く。
 PATH=$PATH$(printf ':%s' /usr/lib/postgresql/*/bin)
-# OS が割り当てる範囲より下から選ぶ。
-port=$((20000 + RANDOM % 10000))
+# OS が割り当てる範囲より下で、lockcheck ともほかの再現とも重ならない範囲から選ぶ。
+port=$((32500 + $$ % 250))
 directory=$(mktemp -d)
 
 # PostgreSQL は root では動かないので、root なら nobody(ID は 65534)として動かす。
