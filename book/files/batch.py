@@ -8,7 +8,9 @@ lease.py、lease-postgres.sql、batch.sql を同じディレクトリに置き�
     export DATABASE_URL=postgresql://ユーザー@ホスト/データベース
     psql "$DATABASE_URL" -f lease-postgres.sql -f batch.sql
     python3 batch.py
+    psql "$DATABASE_URL" -c 'TABLE items' -c 'TABLE allocations'
 
+在庫は 100 から 92 になり、実行し直しても変わらない。
 何台で同時に起動してもよい。リースを取れなかった台は空くのを待ち、残りの注文がなければ正常に終わる。
 """
 

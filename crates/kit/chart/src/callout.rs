@@ -205,7 +205,7 @@ impl Sheet {
     }
 }
 
-/// 指す点、向き、形、離す長さのすべての組で置いた、`words` のラベル。読みやすい順に並ぶ。
+/// 指す点と向き、形、離す長さのすべての組で `words` を置いたラベル。読みやすい順に並ぶ。
 fn candidates<'a>(anchors: &[(Dot, i32)], words: &'a str) -> Vec<Callout<'a>> {
     let shapes = shapes(words);
     let mut ranked = Vec::new();

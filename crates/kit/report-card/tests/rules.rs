@@ -316,6 +316,12 @@ fn a_failure_needs_to_be_seen_again() {
 }
 
 #[test]
+fn reruns_stop_at_the_seventh_run() {
+    let six_runs = ledger(&[FIRM, RIGHT, RIGHT, RIGHT, RIGHT, RIGHT], |_| {});
+    assert_eq!(six_runs.reruns().len(), 1);
+}
+
+#[test]
 fn the_card_says_no_more_than_was_tried() {
     // 取得と拒否だけの履歴なので、ほかの保証は合格にならない。
     let card = card(&[RIGHT]);
