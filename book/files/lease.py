@@ -94,10 +94,12 @@ BACKOFF = 1.0  # 取得や注文をやり直すまでに待つ秒数の目安
 RENEW_AT = 1 / 3  # 延長する時点(TTL に対する割合)
 STOP_AT = 0.8  # 延長できないまま、処理に中止を知らせる時点
 EXAMPLES = 5  # あきらめた注文のうち、メッセージに挙げる件数
+HOUR = 3600
+DAY = 24 * HOUR
 MAX_NAME_BYTES = 200
 MIN_TTL = 1
-MAX_TTL = 3600
-MAX_WITHIN = 7 * 86400
+MAX_TTL = HOUR
+MAX_WITHIN = 7 * DAY
 MYSQL_IN_TRANSACTION = 1  # server_status のうち、トランザクションの中で立つビット
 
 log = logging.getLogger(__name__)
@@ -185,9 +187,12 @@ class Leases:
 
 def _validate(name, ttl, within):
     if not (isinstance(name, str) and 1 <= len(name.encode()) <= MAX_NAME_BYTES):
-        raise Refused("リースの名前は、1〜200 バイトの文字列にする")
+        raise Refused(f"リースの名前は、1〜{MAX_NAME_BYTES} バイトの文字列にする")
     if not (MIN_TTL <= ttl <= MAX_TTL and 0 < within <= MAX_WITHIN):
-        raise Refused("ttl は 1 秒から 1 時間まで、within は 7 日までの秒数にする")
+        raise Refused(
+            f"ttl は {MIN_TTL} 秒から {MAX_TTL / HOUR:g} 時間まで、"
+            f"within は {MAX_WITHIN / DAY:g} 日までの秒数にする"
+        )
     if name in _held.get():
         raise Refused(f"リース {name} は入れ子にできない。外側の lease を渡して使う")
 
@@ -218,14 +223,16 @@ class _Job:
         self.last_error = "なし"
 
     def run(self):
+        """ジョブを実行し、成功しても失敗しても、結果を job_runs に記録する。"""
         try:
             self.keep_trying()
         except BaseException as error:
-            self.record(_describe(error))
+            self.release_and_record(_describe(error))
             raise
-        self.record(None)
+        self.release_and_record(None)
 
     def keep_trying(self):
+        """成功するまで attempt を繰り返す。期限が来るか、やり直せなければ Failed を投げる。"""
         while self.remaining() > 0:
             lease = Lease(self.db, self.name, self.ttl, self.deadline)
             try:
@@ -246,6 +253,7 @@ class _Job:
         )
 
     def attempt(self, lease):
+        """1 回の試行。ジョブの開始を記録し、lease を取得して、残りの注文を処理する。"""
         # 障害で解放できなかった前回のリースを先に解放すれば、その失効を待たずに済む
         self.db.run([RELEASE, self.db.dialect.start], self.args)
         self.args["holder"] = lease._args["holder"]
@@ -274,6 +282,7 @@ class _Job:
         return order not in self.settled and self.failures[order] < TRIES
 
     def try_order(self, lease, order):
+        """注文を 1 回だけ試す。handle の例外は伝えず、理由を覚えて、次の注文まで間を置く。"""
         lease.check()
         self.step = f"注文 {order}"
         started = time.monotonic()
@@ -305,7 +314,8 @@ class _Job:
             self.last_error = message
             log.warning("ジョブ %s: %s", self.name, message)
 
-    def record(self, error):
+    def release_and_record(self, error):
+        """残っているリースを解放し、ジョブの結果を記録する。error は、成功なら None である。"""
         try:
             statements = [RELEASE, self.db.dialect.start, self.db.dialect.finish]
             self.db.run(statements, {**self.args, "error": error})
@@ -388,7 +398,7 @@ class Lease:
             raise Refused("write には、version と fence_token は指定しない")
         self._db.require_transaction(tx)
         args = {**self._args, "version": row._version}
-        statement = self._db.bind(WRITE, args, row._table, row._key, changes)
+        statement = _bind(self._db.dialect, WRITE, args, row._table, row._key, changes)
         try:
             result = self._db.execute(tx, *statement)
         except self._db.driver.Error as error:
@@ -507,7 +517,7 @@ class _Database:
 
         2 回届いても、遅れて届いても害のない文だけを渡す。
         """
-        bound = [self.bind(statement, args, table, key) for statement in statements]
+        bound = [_bind(self.dialect, statement, args, table, key) for statement in statements]
         deadline = time.monotonic() + limit
         while True:
             result, error = _in_thread(deadline - time.monotonic(), self.send, bound, deadline)
@@ -525,6 +535,7 @@ class _Database:
             time.sleep(PAUSE)
 
     def send(self, bound, deadline):
+        """run の 1 回の試行。1 つの接続で文を順に送る。失敗した接続は、使い回さずに閉じる。"""
         connection = self.borrow()
         try:
             for statement in bound:
@@ -538,6 +549,7 @@ class _Database:
         return result
 
     def borrow(self):
+        """空いている接続か、新しい接続を返す。延長や read が並行しても、接続は共有しない。"""
         connection = self.take_idle()
         if connection is not None:
             return connection
@@ -576,43 +588,6 @@ class _Database:
             return connection.autocommit and not connection.info.transaction_status
         return connection.get_autocommit() and not connection.server_status & MYSQL_IN_TRANSACTION
 
-    def bind(self, statement, args, table=None, key=None, changes=None):
-        """文に識別子を埋め、ドライバーに渡す SQL と値を返す。"""
-        args = dict(args)  # fill が値を足すので、呼び出し元とは共有しない
-        if table is not None:
-            statement = self.fill(statement, args, table, key, changes or {})
-        # :名前 を、どちらのドライバーも受け取る %(名前)s の形にする
-        sql = re.sub(r":(\w+)", r"%(\1)s", statement)
-        return sql, args
-
-    def fill(self, statement, args, table, key, changes):
-        """{table}、{key}、{changes} を埋めた文を返す。カラムの値は args に足す。"""
-        if not key:
-            raise Refused("read には、主キーのカラムと値を渡す")
-        quoted = self.quote(table)
-        conditions = self.add_terms(key, args)
-        assignments = self.add_terms(changes, args)
-        return statement.format(
-            table=quoted,
-            key=" AND ".join(conditions),
-            # WRITE では後ろに version の代入が続くので、どの代入もコンマで終える
-            changes="".join(f"{term}, " for term in assignments),
-        )
-
-    def add_terms(self, columns, args):
-        """カラムの値を args に足し、それを指す「カラム = :名前」の項を返す。"""
-        terms = []
-        for column, value in columns.items():
-            name = f"v{len(args)}"  # args は 1 つずつ増えるので、名前は重ならない
-            args[name] = value
-            terms.append(f"{self.quote(column)} = :{name}")
-        return terms
-
-    def quote(self, name):
-        if not re.fullmatch(r"\w+(\.\w+)?", name):
-            raise Refused(f"{name!r} は、テーブルやカラムの名前に使えない")
-        return ".".join(self.dialect.quote + part + self.dialect.quote for part in name.split("."))
-
     def execute(self, connection, sql, args):
         # プリペアした SELECT * は、テーブルにカラムを足すとエラーになる
         options = {"prepare": False} if self.dialect is POSTGRES else {}
@@ -624,6 +599,46 @@ class _Database:
             fetched = cursor.fetchall()  # 接続の設定によって、行は辞書かタプルになる
             rows = [row if isinstance(row, dict) else dict(zip(names, row)) for row in fetched]
             return _Result(rows=rows, count=0)
+
+
+def _bind(dialect, statement, args, table=None, key=None, changes=None):
+    """文の {table}、{key}、{changes} を埋め、ドライバーに渡す SQL と値を返す。"""
+    values = dict(args)
+    if table is not None:
+        if not key:
+            raise Refused("read には、主キーのカラムと値を渡す")
+        quoted = _quote(dialect, table)
+        # すでにある値の個数から番号を振るので、値の名前は重ならない
+        conditions, key_values = _terms(dialect, key, start=len(values))
+        values |= key_values
+        assignments, new_values = _terms(dialect, changes or {}, start=len(values))
+        values |= new_values
+        statement = statement.format(
+            table=quoted,
+            key=" AND ".join(conditions),
+            # WRITE では後ろに version の代入が続くので、どの代入もコンマで終える
+            changes="".join(f"{term}, " for term in assignments),
+        )
+    # :名前 を、どちらのドライバーも受け取る %(名前)s の形にする
+    return re.sub(r":(\w+)", r"%(\1)s", statement), values
+
+
+def _terms(dialect, columns, start):
+    """「カラム = :v番号」の項のリストと、そこに入る値の辞書を返す。番号は start から振る。"""
+    terms = []
+    values = {}
+    for number, (column, value) in enumerate(columns.items(), start):
+        name = f"v{number}"
+        terms.append(f"{_quote(dialect, column)} = :{name}")
+        values[name] = value
+    return terms, values
+
+
+def _quote(dialect, name):
+    """識別子はプレースホルダーで渡せないので、使える文字を確かめてから引用符で囲む。"""
+    if not re.fullmatch(r"\w+(\.\w+)?", name):
+        raise Refused(f"{name!r} は、テーブルやカラムの名前に使えない")
+    return ".".join(dialect.quote + part + dialect.quote for part in name.split("."))
 
 
 def _explain(error):

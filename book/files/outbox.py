@@ -58,7 +58,6 @@ CREATE TABLE outbox (
 """
 
 # 「-- begin」などの見出しは、_sql_for が文を探す目印なので、変えない。
-# MySQL では、begin を INSERT IGNORE に書き換えて実行する。
 SQL = """
 -- ANCHOR: once
 -- begin
@@ -87,6 +86,8 @@ WHERE id = :id AND attempts = :attempts
 DELETE FROM outbox WHERE id = :id;
 -- ANCHOR_END: relay
 """
+# MySQL には ON CONFLICT がないので、begin の代わりにこの文を実行する。
+MYSQL_BEGIN = "INSERT IGNORE INTO inbox (id, request) VALUES (:id, :request)"
 
 # PostgreSQL の SQLSTATE と MySQL のエラー番号ごとの、直し方。
 ADVICE = {
@@ -116,7 +117,8 @@ class KeyReused(OutboxError):
 def once(tx, key, request, work):
     """key が初めてなら work() を実行し、その応答(文字列か None)を tx の中で記録して返す。
 
-    2 回目からは、記録した応答を返す。work も tx だけに書き、どの例外でもロールバックする。
+    2 回目からは、記録した応答を返す。work も、tx だけに書くようにする。
+    once はロールバックしない。どの例外が出ても、呼び出し元が必ず tx をロールバックする。
     request は、キーの使い回しを見つけるための、リクエストの内容(文字列か bytes)である。
     """
     _require(tx, key)
@@ -259,12 +261,13 @@ def _execute(db, statement, times=None, **args):
 
 
 def _sql_for(db, statement, times):
-    """SQL から文を切り出し、db のドライバーに渡せる形にする。"""
-    # 見出しの次の行から、行末のセミコロンの手前までが、1 つの文である。
-    template = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1]
+    """statement という見出しの文を、db のドライバーに渡せる形で返す。"""
+    if _is_mysql(db) and statement == "begin":
+        template = MYSQL_BEGIN
+    else:
+        # 見出しの次の行から、行末のセミコロンの手前までが、1 つの文である。
+        template = re.search(rf"(?ms)^-- {statement}\n(.+?);$", SQL)[1]
     sql = template.format_map(times)
-    if _is_mysql(db):  # MySQL には ON CONFLICT がない
-        sql = re.sub(r"INSERT (.+)\nON CONFLICT DO NOTHING", r"INSERT IGNORE \1", sql)
     # :名前 を、ドライバーのプレースホルダーの %(名前)s にする。
     return re.sub(r":(\w+)", r"%(\1)s", sql)
 

@@ -9,7 +9,7 @@ use chart::{Effect, Kind, Lane, Pen, State, Timeline};
 use model_check::{Label, Narrate, NotEnabled, Transition};
 use sim::{Clients, Event, ObservedEvent, Token, show_believers};
 
-use crate::cluster::CLIENTS;
+use crate::cluster::{CLIENTS, NODES};
 use crate::log::{Command, Entry};
 use crate::node::Node;
 
@@ -27,7 +27,7 @@ struct Notes {
     /// どれかのリーダーがコミットした、インデックスとエントリ
     committed: Vec<(usize, Entry)>,
     /// ノードごとの、棒の言葉が最後に変わった手の番号
-    changed: [usize; 3],
+    changed: [usize; NODES.len()],
     /// ここまでに起きた害。起きた順で、同じ種類は初めの 1 回だけを持つ
     harms: Vec<Harm>,
 }
@@ -42,7 +42,7 @@ enum Harm {
 }
 
 impl Harm {
-    /// (印の言葉, 最初の害だった場合の結末)
+    /// (印の言葉, この害だけを述べる結末)
     fn words(self) -> (&'static str, &'static str) {
         match self {
             Harm::TwoLeaders => ("リーダーの重複", "同じタームに、リーダーが 2 台できた"),
@@ -87,15 +87,17 @@ impl Notes {
         }
     }
 
-    /// 結末の文。害が続いた実行では、原因と結果を 1 つの文で述べる。
+    /// 結末の文。最初の害を述べ、そのあとで持ち主が重なったなら、それも同じ文で述べる。
     fn outcome(&self) -> String {
+        let overlapped = self.harms.contains(&Harm::TwoHolders);
         let words = match self.harms[..] {
-            [Harm::TwoLeaders, .., Harm::TwoHolders] => {
+            [Harm::TwoLeaders, ..] if overlapped => {
                 "同じタームにリーダーが 2 台でき、持ち主も 2 人になった"
             }
-            [Harm::ErasedCommit, .., Harm::TwoHolders] => {
+            [Harm::ErasedCommit, ..] if overlapped => {
                 "コミット済みの取得が消え、持ち主が 2 人になった"
             }
+            [Harm::StaleToken, ..] if overlapped => "トークンが増えず、持ち主も 2 人になった",
             [first, ..] => {
                 let (_, outcome) = first.words();
                 outcome

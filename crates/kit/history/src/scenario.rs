@@ -11,6 +11,7 @@ pub trait Driver {
     type Error;
 
     /// 待たずに 1 回だけ取得を試み、取得できたかを返す。ロックを使わない方式では、いつも `true`。
+    /// ただし、空いたロックをしばらく渡さない製品（Consul の lock-delay）では、その間は試し続ける。
     fn acquire(&mut self, by: Client) -> Result<bool, Self::Error>;
     /// ロックを使わない方式では、何もしない。
     fn release(&mut self, by: Client) -> Result<(), Self::Error>;

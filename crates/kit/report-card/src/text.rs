@@ -15,12 +15,14 @@ use crate::protocol::Kind;
 const WIDTH: usize = 88;
 /// 保証の見出しの列の幅。
 const TITLE_WIDTH: usize = 32;
+/// 判定の列の幅。いちばん長い「判定できず」に合わせてある。
+const LABEL_WIDTH: usize = 12;
 /// TTL の長さで結果が変わりうる違反に添える断り。
 const TIMING: &str = concat!(
-    "  注意: この判定は TTL の長さによる。\
-     TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
-    "        --ttl を本番の値にして確かめる。\
-     取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
+    "  注意: この判定は TTL の長さによる。",
+    "TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
+    "        --ttl を本番の値にして確かめる。",
+    "取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
 );
 
 impl Card {
@@ -83,19 +85,19 @@ impl Card {
             let mark = label(self.mark(guarantee));
             text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
-        format!("{text}\n{}\n{}\n", self.scenario_list(), self.conclusion())
+        format!("{text}\n{}\n\n{}\n", self.scenario_list(), self.conclusion())
     }
 
     /// 筋書きの名前を、判定ごとに並べた一覧。
     fn scenario_list(&self) -> String {
-        let mut text = "筋書き(数は、試した故障や順序が何通りか)\n".to_owned();
+        let mut lines = vec!["筋書き(数は、試した故障や順序が何通りか)".to_owned()];
         // 判定できた筋書きには、数を添える。違反があれば、「違反の数/判定できた数」と書く。
         for mark in [Failed, Passed] {
             let name_with_count = |it: &Outcome| match it.failed {
                 0 => format!("{} {}", it.scenario.name(), it.passed),
                 failed => format!("{} {failed}/{}", it.scenario.name(), failed + it.passed),
             };
-            text += &listed(mark, self.marked(mark).map(name_with_count));
+            lines.extend(listed(mark, self.marked(mark).map(name_with_count)));
         }
 
         // 残りの筋書きは、同じ理由のものをまとめて並べる。
@@ -105,17 +107,17 @@ impl Card {
                 let same = self.marked(mark).filter(|it| it.reason == *reason);
                 let names = listed(mark, same.map(|it| it.scenario.name().to_owned()));
                 // 理由は、一覧の最後の行に続けて書く。
-                text += &format!("{}({reason})\n", names.trim_end());
+                lines.push(format!("{}({reason})", names.join("\n")));
             }
         }
-        text
+        lines.join("\n")
     }
 
     /// 「成績表: redis-py 6.4.0」のような題。
     #[must_use]
     pub fn title(&self) -> String {
-        // ライブラリの名前が空なら、区切りも書かない。
-        format!("成績表: {}", harmless(&self.subject.ready.library)).trim_end_matches(": ").into()
+        let library = harmless(&self.subject.ready.library);
+        if library.is_empty() { "成績表".to_owned() } else { format!("成績表: {library}") }
     }
 
     /// 題と、試した条件。
@@ -161,10 +163,10 @@ impl Card {
     /// 何通りを試し、何通りが残ったかを述べる文。
     fn conclusion(&self) -> String {
         let tried = self.total(|it| it.passed + it.failed);
-        let mut text = match self.total(|it| it.failed) {
-            _ if tried == 0 => "判定できたものは、1 つもない。".to_owned(),
-            0 => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
-            failed => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
+        let mut text = match (tried, self.total(|it| it.failed)) {
+            (0, _) => "判定できたものは、1 つもない。".to_owned(),
+            (_, 0) => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
+            (_, failed) => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
         };
         // 判定に至らなかったものは、理由ごとに 1 行ずつ添える。
         let rest = [
@@ -181,9 +183,9 @@ impl Card {
     }
 }
 
-/// 記号と言葉。いちばん長い「判定できず」の幅にそろえる。
+/// 判定の列の幅にそろえた、記号と言葉。
 fn label(mark: Mark) -> String {
-    padded(&format!("{} {}", mark.sign(), mark.word()), 12)
+    padded(&format!("{} {}", mark.sign(), mark.word()), LABEL_WIDTH)
 }
 
 /// 端末での幅が `width` になるまで、後ろに空白を足す。
@@ -191,16 +193,16 @@ fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }
 
-/// 判定に続けて `items` を並べ、長ければ折り返す。何もなければ空。
-fn listed(mark: Mark, items: impl Iterator<Item = String>) -> String {
+/// 判定に続けて `items` を並べた行。長ければ折り返し、何もなければ空を返す。
+fn listed(mark: Mark, items: impl Iterator<Item = String>) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for item in items {
         match lines.last_mut() {
             Some(line) if line.width() + item.width() < WIDTH => *line += &format!("、{item}"),
-            // 続きの行は、1 行目の項目の位置(字下げ 2、判定 12、空白 1)にそろえる。
-            Some(_) => lines.push(format!("{:15}{item}", "")),
+            // 続きの行は、判定の列を空けて、項目の位置を 1 行目にそろえる。
+            Some(_) => lines.push(format!("  {:LABEL_WIDTH$} {item}", "")),
             None => lines.push(format!("  {} {item}", label(mark))),
         }
     }
-    lines.into_iter().map(|it| it + "\n").collect()
+    lines
 }

@@ -220,17 +220,17 @@ impl Recorder<'_> {
 impl Driver for Recorder<'_> {
     type Error = Error;
 
+    /// Consul の lock-delay で拒否されたときだけは、1 回で諦めず、それが過ぎるまで試す。
     fn acquire(&mut self, by: Client) -> Result<bool> {
         if matches!(self.request(by, Request::Acquire)?, Event::Acquired { .. }) {
             return Ok(true);
         }
-        // ロックが空いていなければ、拒否がそのまま結果になる。
-        // ノードが複数見える製品では、空いていても同じである。
-        if self.observe()?.lock_states != [LockState::Free] {
-            return Ok(false);
+        // Consul は、lock-delay の間、ロックが空いていても拒否する。
+        let is_consul = self.setup.lab.product() == Product::Consul;
+        if is_consul && self.observe()?.lock_states == [LockState::Free] {
+            return self.acquire_after_lock_delay(by);
         }
-        // 空いているのに拒否されるのは、Consul の lock-delay である。
-        self.acquire_after_lock_delay(by)
+        Ok(false)
     }
 
     fn release(&mut self, by: Client) -> Result<()> {

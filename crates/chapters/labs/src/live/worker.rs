@@ -51,7 +51,7 @@ pub(super) fn spawn(
     let mut command = Command::new(program);
     command.stderr(Stdio::null());
     let mut worker = Worker::spawn(sandbox, &format!("ワーカー {by}"), command, &task)?;
-    // ワーカーは、用意ができると中身のない応答を返す。
+    // ワーカーは、用意ができると中身のない応答を返し、接続に失敗するとその理由を返す。
     response::<()>(sandbox, &mut worker)?;
     Ok(worker)
 }
@@ -80,7 +80,10 @@ pub fn work_if_spawned() -> Result<()> {
     };
     let lab = catalog::find(&lab).ok_or(Error::Unexpected(lab))?;
     // レプリケーションを切るのは記録する側なので、ワーカーは `replication` を持たない。
-    let clients = backends::connect(&Setup { lab, directory, ports, replication: None })?;
+    let setup = Setup { lab, directory, ports, replication: None };
+    // 標準エラー出力は捨てられるので、接続できない理由は応答で伝える。
+    let clients = backends::connect(&setup)
+        .inspect_err(|error| parent.send(&Response::<()>::Err(reason(error))))?;
     let mut batch = Batch { by, clients, grant: Grant::default(), amount: 0 };
 
     // `spawn` が待っているので、用意ができたと知らせる。
@@ -88,12 +91,16 @@ pub fn work_if_spawned() -> Result<()> {
     loop {
         // 記録する側がいなくなると、`receive` がプロセスを終える。
         let request = parent.receive();
-        // 記録する側が `Error::Unexpected` に包み直すので、その種類のエラーは中身だけを送る。
-        let response = batch.execute(request).map_err(|error| match error {
-            Error::Unexpected(why) => why,
-            other => other.to_string(),
-        });
-        parent.send(&response);
+        parent.send(&batch.execute(request).map_err(|error| reason(&error)));
+    }
+}
+
+/// 応答に載せる、失敗の理由。
+fn reason(error: &Error) -> String {
+    match error {
+        // 記録する側が `Error::Unexpected` に包み直すので、中身だけを送る。
+        Error::Unexpected(why) => why.clone(),
+        Error::Sandbox(_) => error.to_string(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! 手ごとの行の、縦の位置。行の高さは、いちばん多く折った言葉と、そこを通る矢印で決まる。
 
-use super::columns::{BEFORE, BESIDE, HALF, NODE, Place, around};
+use super::columns::{BEFORE, BESIDE, HALF, Place, around};
 use super::words::{Cells, Said};
 use crate::layout::{Badge, Layout, Shape, Span};
 use crate::model::Kind;
@@ -18,6 +18,10 @@ pub const LID: usize = 13;
 const BREAK: usize = 18;
 /// 行の、言葉のほかの高さ。
 const PADDING: usize = 14;
+/// 矢印の線の上に書く言葉を、線から離すために足す高さ。
+const UPPER_GAP: usize = 4;
+/// 矢印の線の下に書くノードの言葉に、上下の余白として足す高さ。
+const LOWER_GAP: usize = 9;
 /// 矢の先の、線より上に出る高さ。
 const TIP: usize = 5;
 /// 右隣の箱へ届く矢の先が、言葉の側に出る幅。
@@ -40,7 +44,7 @@ pub struct Row {
 /// `top` から並べた、手 0 からの行。最後に、終わりの位置を足す。
 pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
     let mut rows = Vec::new();
-    for (column, cell) in cells.iter().enumerate() {
+    for (step, cell) in cells.iter().enumerate() {
         // レーンごとの言葉を、そのレーンの幅で折る。
         let mut lines = Vec::new();
         for (index, lane) in layout.lanes.iter().enumerate() {
@@ -49,13 +53,13 @@ pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) 
         }
 
         // 上から、長い間の印、言葉、帯の名前、害と保護の印の順に積む。
-        let (above, below) = heights(layout, places, &lines, column);
-        let band = band_name_height(layout, places, column);
-        let y = top + break_height(layout, column) + above;
+        let (above, below) = heights(layout, places, &lines, step);
+        let band = band_name_height(layout, places, step);
+        let y = top + break_height(layout, step) + above;
         // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
         let foot = y + below + band + PADDING - LID;
         rows.push(Row { top, y, foot, lines });
-        top = foot + strips(layout, column).len() * STRIP;
+        top = foot + strips(layout, step).len() * STRIP;
     }
 
     // 終わりの行は言葉を持たず、最後まで続く棒の下の端だけを示す。
@@ -64,14 +68,14 @@ pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) 
 }
 
 /// この手で始まる帯の名前を書く高さ。始まる帯がなければ 0。
-fn band_name_height(layout: &Layout, places: &[Place], column: usize) -> usize {
-    let starts = |span: &&Span| span.shape == Shape::Band && span.from == column;
+fn band_name_height(layout: &Layout, places: &[Place], step: usize) -> usize {
+    let starts = |span: &&Span| span.shape == Shape::Band && span.from == step;
     let names = layout.spans.iter().filter(starts).map(|span| band_name(layout, places, span));
     names.map(|lines| lines.len() * LINE + BAND).max().unwrap_or_default()
 }
 
 /// 折った言葉 `lines` を書くために、印より上と下に要る高さ。
-fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (usize, usize) {
+fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (usize, usize) {
     let most_lines = |kinds: &[Kind]| {
         let own = layout.lanes.iter().zip(lines).filter(|(lane, _)| kinds.contains(&lane.kind));
         own.map(|(_, lines)| lines.len()).max().unwrap_or_default()
@@ -81,19 +85,18 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, column: usize) -> (
 
     // 箱には、言葉がなくても 1 行の高さを取る。
     let lanes = 0..layout.lanes.len();
-    let lowering = lanes.clone().map(|lane| lowered(layout, lane, column)).max();
+    let lowering = lanes.clone().map(|lane| lowered(layout, lane, step)).max();
     let box_height = most_lines(&[Kind::Store]).max(1) * LINE + lowering.unwrap_or_default();
 
     // 矢印のない行では、どの言葉も印の横から下へ書く。
-    if !is_crossed(layout, column) {
+    if !is_crossed(layout, step) {
         return (LID, box_height.max(actor_lines.max(node_lines) * LINE));
     }
 
     // 矢印のある行では、ノードの言葉は線の下に、ほかの棒の言葉は線の上に書く。
-    let lift = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, column)).max();
-    // 線の上の言葉には、線から離す分の 4 を足す。
-    let above = LID.max(actor_lines * LINE + 4 + lift.unwrap_or_default());
-    let below = box_height.max(node_lines * LINE + NODE);
+    let lift = lanes.map(|lane| lifted(layout, places, &lines[lane], lane, step)).max();
+    let above = LID.max(actor_lines * LINE + UPPER_GAP + lift.unwrap_or_default());
+    let below = box_height.max(node_lines * LINE + LOWER_GAP);
     (above, below)
 }
 
@@ -118,13 +121,13 @@ pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> 
 }
 
 /// この行を矢印が横切るか。
-pub fn is_crossed(layout: &Layout, column: usize) -> bool {
-    layout.arriving(column).next().is_some()
+pub fn is_crossed(layout: &Layout, step: usize) -> bool {
+    layout.arriving(step).next().is_some()
 }
 
 /// 箱を線が突き抜けるか、箱から線が出る行で、箱の言葉を線の下へ下げる分。
-pub fn lowered(layout: &Layout, lane: usize, column: usize) -> usize {
-    let pierced = layout.arriving(column).any(|flight| {
+pub fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
+    let pierced = layout.arriving(step).any(|flight| {
         let first = flight.from.min(flight.to);
         let last = flight.from.max(flight.to);
         let passes = first < lane && lane < last && !layout.is_lost(flight);
@@ -139,12 +142,12 @@ pub fn lifted(
     places: &[Place],
     lines: &[Said],
     lane: usize,
-    column: usize,
+    step: usize,
 ) -> usize {
     // 右隣へ届く矢の先は、長い言葉の終わりにかかる。
     let last_width = lines.last().map_or(0, |line| measure(&line.words));
     let is_long = BEFORE + BESIDE + last_width + HEADROOM > places[lane].width;
-    let is_under = layout.arriving(column).any(|flight| {
+    let is_under = layout.arriving(step).any(|flight| {
         let goes_right = flight.from < flight.to;
         // 届かないものは、送ったレーンのすぐ隣で消える。
         if layout.is_lost(flight) {
@@ -162,14 +165,14 @@ pub fn lifted(
 }
 
 /// 行の上に空ける、長い間の印の高さ。
-pub fn break_height(layout: &Layout, column: usize) -> usize {
-    if layout.long_gap(column).is_some() { BREAK } else { 0 }
+pub fn break_height(layout: &Layout, step: usize) -> usize {
+    if layout.long_gap(step).is_some() { BREAK } else { 0 }
 }
 
 /// その行の害と保護を、1 行に置くものごとに分けたもの。
 /// 続けて並ぶ同じ言葉は、レーンをまたいで 1 つにまとめる。
-pub fn strips(layout: &Layout, column: usize) -> Vec<Vec<Badge>> {
-    let badges: Vec<Badge> = layout.badges_at(column).cloned().collect();
+pub fn strips(layout: &Layout, step: usize) -> Vec<Vec<Badge>> {
+    let badges: Vec<Badge> = layout.badges_at(step).cloned().collect();
     let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));
     alike.map(<[Badge]>::to_vec).collect()
 }

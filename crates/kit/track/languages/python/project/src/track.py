@@ -7,6 +7,7 @@ import socket
 import sys
 import threading
 import traceback
+from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, fields
 from functools import lru_cache
@@ -162,16 +163,20 @@ class Io:
 
     def now(self) -> int:
         """このワーカーの単調時計。戻ることはないが、0 の時点はプロセスごとに違う。"""
-        return self._call("NOW").stock
+        return self._call_for_number("NOW")
 
     def unique(self, name: str) -> str:
         """A から A-7 のような、どのプロセスのものとも違う名前を、呼ぶたびに作る。"""
-        number = self._call("RANDOM").stock
+        number = self._call_for_number("RANDOM")
         # 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
         return f"{name[:3]}-{number}"
 
+    def _call_for_number(self, line):
+        """line を送り、答えの数を返す。時刻と乱数も、在庫と同じ Value の形で届く。"""
+        return self._call(line).stock
+
     def _call(self, line):
-        """line を送り、答えを返す。時刻と乱数も、在庫と同じ Value の形で届く。"""
+        """line を送り、答えを返す。"""
         return _parse(self._exchange(line + "\n"))
 
 
@@ -243,22 +248,25 @@ class _Connection:
     def __init__(self, peer):
         self.peer = peer
         self.output = []  # まだ送っていない行
-        self.lines = self.receive()
+        self.lines = deque()  # 届いていて、まだ読んでいない行
+        self.partial = b""  # 最後の改行よりあとに届いた、行の途中
         self.is_closed = False  # 接続が切れた
         self.is_killed = False  # いまのサーバーかワーカーは、KILL か切断で終わった
 
-    def receive(self):
-        """届いた行を順に返す。続けて届いた行への応答は、まとめて 1 回で書く。"""
-        rest = b""
-        try:
-            while chunk := self.peer.recv(65536):
-                # 最後の改行よりあとは行の途中なので、続きが届くまで取っておく。
-                *lines, rest = (rest + chunk).split(b"\n")
-                yield from map(bytes.decode, lines)
-                # ここに進むのは、届いた行を使い切ったときである。次を待つ前に、応答を送る。
+    def read_line(self):
+        """次の行を返す。接続が切れたら、None を返す。"""
+        while not self.lines:
+            try:
+                # 受信を待つ直前にだけ送るので、続けて届いた行への応答は 1 回の送信にまとまる。
                 self.flush()
-        except ConnectionError:
-            return  # 異常な切断も、行の終わりとして扱う
+                chunk = self.peer.recv(65536)
+            except ConnectionError:
+                return None
+            if not chunk:
+                return None
+            *complete, self.partial = (self.partial + chunk).split(b"\n")
+            self.lines.extend(complete)
+        return self.lines.popleft().decode()
 
     def flush(self):
         """まだ送っていない行を、まとめて送る。"""
@@ -267,13 +275,12 @@ class _Connection:
             self.output.clear()
 
     def exchange(self, text=""):
-        """text を送り、次の行を読む。KILL のあとは、finally の中からも送らない。"""
+        """text を output に足し、次の行を読む。KILL のあとは、finally から呼ばれても足さない。"""
         if self.is_killed:
             raise _Killed
         if text:
             self.output.append(text)
-        # 実際に送るのは、receive が届いた行を使い切ったときである。
-        line = next(self.lines, None)
+        line = self.read_line()
         self.is_closed = line is None
         self.is_killed = self.is_closed or line == "KILL"
         if self.is_killed:

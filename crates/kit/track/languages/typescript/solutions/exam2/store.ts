@@ -8,7 +8,7 @@ export class Store {
   stock = INITIAL_STOCK;
   /** これまでに受理したか登録した、いちばん大きいトークン */
   max = 0;
-  /** 注文の ID と、それを引き受けたか */
+  /** 注文の ID と、それを引き受けたか。ID はどれも 1 以上である */
   decided = new Map<number, boolean>();
   disk: Disk;
 
