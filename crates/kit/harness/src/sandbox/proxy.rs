@@ -47,7 +47,7 @@ impl Address {
         Address::Tcp((Ipv4Addr::LOCALHOST, port).into())
     }
 
-    /// 接続する。
+    /// 接続する。Unix ドメインソケットも `TcpStream` として返すので、読み書きと切断だけに使う。
     ///
     /// # Errors
     /// 誰も待ち受けていないとき、5 秒たっても応答がないとき。
@@ -316,10 +316,12 @@ impl Link {
 
     /// [`Proxy`] が drop されるまで、`node` への接続を受け付け、接続ごとのスレッドで中継する。
     fn accept(self: Arc<Link>, listener: &TcpListener, node: usize) {
-        for client in listener.incoming().map_while(Result::ok) {
+        for client in listener.incoming() {
             if self.lock().nodes[node].mode == Mode::Closed {
                 return;
             }
+            // 1 回の失敗でポートを閉じると、実験が起こしていない障害になる。
+            let Ok(client) = client else { continue };
             let link = Arc::clone(&self);
             // 中継できなかった接続は閉じるので、クライアントがエラーとして受け取る。
             let _ = thread::Builder::new().spawn(move || link.relay(client, node));
