@@ -6,8 +6,8 @@
 {
   const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);
 
-  /** 文献の題、解答のコード、用語集は、言葉がそろっても、問いには答えない。 */
-  const isWeak = ({ path }) => /^(?:references|solutions|glossary)\./.test(path);
+  /** 文献の題と用語集は、言葉がそろっても、問いには答えない。 */
+  const isWeak = ({ path }) => /^(?:references|glossary)\./.test(path);
 
   // ── 節 ──
 

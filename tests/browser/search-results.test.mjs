@@ -278,7 +278,7 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
     async () => {
       // メッセージの省略(…)は、適当な値で埋める。カードの id は、直前の見出しにある。
-      const logs = await page.locator(".card dd:first-of-type li > code").evaluateAll((codes) =>
+      const logs = await page.locator(".card dd:nth-of-type(2) li > code").evaluateAll((codes) =>
         codes.map((code) => ({
           message: code.textContent.replaceAll("…", "42"),
           id: code.closest(".card").previousElementSibling.id,
@@ -291,6 +291,13 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       }
     },
   );
+
+  await t.test("演習の解答のコードは、結果に出ない", async () => {
+    for (const words of ["let", "return", "30分を超える取り込みがもう一度実行される"]) {
+      const { results } = await ask(words);
+      assert.ok(!results.some(({ path }) => path === "solutions.html"), words);
+    }
+  });
 
   await t.test("用語集の項目は初めに出て、その行へ飛ぶ", async () => {
     for (const { id, term, text } of book.terms) {

@@ -1,6 +1,6 @@
 # 障害のときに、Consul のロックを調べて外すコマンド。
 # 本と tests/incident は、アンカーごとに取り出して使う。通して実行するものではない。
-# LOCK はキーの名前、HOLDER は holder で読んだセッションの ID である。
+# LOCK はキーの名前、HOLDER と INDEX は holder で読んだ Session と ModifyIndex である。
 
 # キーを持っているセッションを表示する。
 # ANCHOR: holder
@@ -12,7 +12,7 @@ consul kv get -detailed "$LOCK"
 curl -s "$CONSUL_HTTP_ADDR/v1/session/info/$HOLDER"
 # ANCHOR_END: session
 
-# キーを消すと lock-delay が働かないので、セッションのほうを破棄する。
+# 読んだあとで変わっていなければ、キーを消す。セッションを破棄すると、同じセッションのほかのキーまで空く。
 # ANCHOR: release
-curl -s -X PUT "$CONSUL_HTTP_ADDR/v1/session/destroy/$HOLDER"
+consul kv delete -cas -modify-index="$INDEX" "$LOCK"
 # ANCHOR_END: release

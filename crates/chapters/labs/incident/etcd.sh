@@ -1,21 +1,26 @@
 # 障害のときに、etcd のロックを調べて外すコマンド。
 # 本と tests/incident は、アンカーごとに取り出して使う。通して実行するものではない。
-# LOCK はロックの名前、HOLDER は holder で読んだ ModRevision である。
+# LOCK はロックの名前、KEY と REVISION は holder で読んだ Key と ModRevision である。
 
 # 書き込めるかを確かめる。
 # ANCHOR: probe
 etcdctl alarm list
-etcdctl put "$LOCK-probe" 1 && etcdctl del "$LOCK-probe"
+PROBE="$LOCK-probe-$RANDOM"
+etcdctl put "$PROBE" 1 && etcdctl del "$PROBE"
 # ANCHOR_END: probe
 
-# いちばん古いキーと、そのリースの残りを表示する。待ち行列がなければ、LOCK そのものを読む。
+# 名前が LOCK で始まるキーを、作られた順に、リースの残りを添えて並べる。どれがロックかは、読む人が決める。
 # リースの ID は 10 進数で表示されるが、timetolive には 16 進数で渡す。
 # ANCHOR: holder
-KEY=$(etcdctl get --prefix "$LOCK/" --sort-by=CREATE --keys-only | head -1)
-KEY=${KEY:-$LOCK}
-etcdctl get "$KEY" -w fields | grep -E '^"(Key|Value|ModRevision|Lease|Count)"'
-LEASE=$(etcdctl get "$KEY" -w fields | awk '/^"Lease"/ { print $3 }')
-test "${LEASE:-0}" = 0 || etcdctl lease timetolive "$(printf %x "$LEASE")"
+etcdctl get --prefix "$LOCK" --sort-by=CREATE -w fields |
+  while read -r FIELD _ VALUE; do
+    case $FIELD$VALUE in
+      '"Key"'* | '"Value"'* | '"ModRevision"'*) printf '%s %s\n' "$FIELD" "$VALUE" ;;
+      '"Lease"0') echo '期限はない' ;;
+      '"Lease"'*) etcdctl lease timetolive "$(printf %x "$VALUE")" ;;
+      '"Count"0') echo 'この名前で始まるキーはない' ;;
+    esac
+  done
 # ANCHOR_END: holder
 
 # 取得の試みと、解放や失効を表示し続ける。
@@ -23,16 +28,16 @@ test "${LEASE:-0}" = 0 || etcdctl lease timetolive "$(printf %x "$LEASE")"
 etcdctl watch --prefix "$LOCK"
 # ANCHOR_END: watch
 
-# 読んだあとで変わっていなければ、キーを消す。KEY は、holder が設定したものである。
+# 読んだあとで変わっていなければ、キーを消す。
 # txn の入力は、条件、成り立つときの操作、成り立たないときの操作を、空行で区切る。
 # ANCHOR: release
-printf 'mod("%s") = "%s"\n\ndel "%s"\n\n\n' "$KEY" "$HOLDER" "$KEY" | etcdctl txn
+printf 'mod("%s") = "%s"\n\ndel "%s"\n\n\n' "$KEY" "$REVISION" "$KEY" | etcdctl txn
 # ANCHOR_END: release
 
 # 容量の上限に達したときに、履歴を捨て、ファイルを縮め、アラームを解除する。
 # いまのリビジョンは、どのキーを読んでも応答のヘッダーにある。
 # ANCHOR: reclaim
-REVISION=$(etcdctl get any-key -w fields | awk '/^"Revision"/ { print $3 }')
-etcdctl --command-timeout=5m compact --physical "$REVISION"
+NOW=$(etcdctl get any-key -w fields | awk '/^"Revision"/ { print $3 }')
+etcdctl --command-timeout=5m compact --physical "$NOW"
 etcdctl --command-timeout=5m defrag --cluster && etcdctl alarm disarm
 # ANCHOR_END: reclaim

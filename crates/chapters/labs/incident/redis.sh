@@ -1,28 +1,39 @@
 # 障害のときに、Redis のロックを調べて外すコマンド。
 # 本と tests/incident は、アンカーごとに取り出して使う。通して実行するものではない。
 # URL は接続先、LOCK はキーの名前、HOLDER は holder で読んだハッシュ値である。
+# -c は、Redis Cluster で、キーのあるノードへつなぎ直す。クラスターでなければ、何もしない。
 
-# 書き込めるかを確かめる。
+# 書き込めるかを確かめる。すでにあるキーは、上書きしない。
 # ANCHOR: probe
-redis-cli -u "$URL" SET "$LOCK-probe" 1 PX 1000
+redis-cli -c -u "$URL" SET "$LOCK-probe-$RANDOM" 1 NX PX 1000
 # ANCHOR_END: probe
 
 # 持ち主の値、残りのミリ秒、値と期限から作ったハッシュ値を表示する。
 # Redis 6 以前には PEXPIRETIME がないので、そのときは期限を 0 とする。
 # ANCHOR: holder
-redis-cli -u "$URL" --no-raw EVAL "
+redis-cli -c -u "$URL" --no-raw EVAL "
   local value = redis.call('GET', KEYS[1])
-  if not value then return nil end
+  if not value then
+    local is_primary = redis.call('INFO', 'replication'):find('role:master')
+    return {ok = is_primary and 'この名前のキーはない' or '見えない: レプリカである'}
+  end
   local expiry = tonumber(redis.pcall('PEXPIRETIME', KEYS[1])) or 0
   return {value, redis.call('PTTL', KEYS[1]), redis.sha1hex(value .. expiry)}
 " 1 "$LOCK"
 # ANCHOR_END: holder
 
 # 名前に LOCK を含むキーを、すべてのデータベースから探す。
+# SCAN は 1 つのノードしか見ず、\ や [ をパターンの記号として読む。
 # ANCHOR: find
-for DB in $(redis-cli -u "$URL" INFO keyspace | grep -o '^db[0-9]*'); do
-  redis-cli -u "$URL" -n "${DB#db}" --scan --pattern "*$LOCK*" | sed "s/^/$DB /"
-done
+ask() { redis-cli --no-auth-warning -u "$URL" "$@" 2>&1; }
+if [[ $(ask INFO) == *role:master*cluster_enabled:0* ]]; then
+  NAME=$(printf '%s\n' "$LOCK" | sed 's/[][\*?]/\\&/g')
+  for DB in $(ask INFO keyspace | grep -o '^db[0-9]*'); do
+    ask -n "${DB#db}" --scan --pattern "*$NAME*" | sed "s/^/$DB /"
+  done | grep -a . || echo 'この名前を含むキーはない'
+else
+  echo '見えない: クラスターかレプリカであるか、INFO を実行できない'
+fi
 # ANCHOR_END: find
 
 # 値と残りのミリ秒に、キーの追い出しと FLUSH の回数を添えて、1 秒ごとに表示する。
@@ -30,8 +41,8 @@ done
 while sleep 1; do
   {
     date +%T
-    redis-cli -u "$URL" --no-raw GET "$LOCK"
-    redis-cli -u "$URL" PTTL "$LOCK"
+    redis-cli -c -u "$URL" --no-raw GET "$LOCK"
+    redis-cli -c -u "$URL" PTTL "$LOCK"
     redis-cli -u "$URL" INFO all | grep -oE '(evicted_keys:|flush(db|all):calls=)[0-9]+'
   } | paste -sd ' ' -
 done
@@ -39,7 +50,7 @@ done
 
 # 読んだあとで値も期限も変わっていなければ、キーを消す。
 # ANCHOR: release
-redis-cli -u "$URL" EVAL "
+redis-cli -c -u "$URL" EVAL "
   local value = redis.call('GET', KEYS[1])
   local expiry = tonumber(redis.pcall('PEXPIRETIME', KEYS[1])) or 0
   if not value or redis.sha1hex(value .. expiry) ~= ARGV[1] then return 0 end

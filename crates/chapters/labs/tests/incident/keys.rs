@@ -21,16 +21,62 @@ fn noted(terminal: &Terminal) -> Result<String> {
     Ok(told.rsplit('"').nth(1).context(told.clone())?.to_owned())
 }
 
+/// カード A の原因のうち、Redis に残るもの。名前はパターンの記号を含み、隣には似た名前のキーがある。
 #[test]
-fn a_binary_value_without_expiry_is_released_on_redis() -> Result<()> {
+fn every_stuck_key_is_released_and_its_neighbors_are_spared_on_redis() -> Result<()> {
     let mut terminal = redis()?;
-    // 文字列として読めない値を、期限なしで置く。
-    terminal.run(r"printf '\x80\x04\x00dead\n' | app -x SET $LOCK")?;
-    // 値はエスケープして表示される。残り時間の -1 は、期限がないことを表す。
-    assert!(terminal.ask("holder")?.starts_with("1) \"\\x80\\x04\\x00dead\\n\"\n2) (integer) -1"));
-    // データベースの番号とキーの全体を知らなくても、見つけられる。
-    assert_eq!(terminal.ask_with("URL=${URL%/1} LOCK=worker", "find")?, "db1 stock-worker");
-    terminal.frees(&noted(&terminal)?, "app SET $LOCK next NX", "OK")
+    terminal.prelude += r"; LOCK='App\Jobs\Send[1]'";
+    assert_eq!(terminal.ask("holder")?, "この名前のキーはない");
+    assert_eq!(terminal.ask("find")?, "この名前を含むキーはない");
+    terminal.run(r#"app MSET "$LOCK-probe" data "$LOCK:cursor" data AppJobsSend1 data"#)?;
+
+    for (cause, shown) in [
+        // 期限をつける前に落ちた。値は、文字列として読めない
+        (r#"printf '\x80\x00dead\n' | app -x SETNX "$LOCK""#, "\\x00dead\\n\"\n2) (integer) -1"),
+        // 期限の単位を誤った
+        (r#"app SET "$LOCK" host-a EX 30000"#, "host-a\"\n2) (integer) 2"),
+    ] {
+        terminal.run(cause)?;
+        assert_eq!(terminal.ask("probe")?, "OK");
+        let told = terminal.ask("holder")?;
+        assert!(told.contains(shown), "{told}");
+        // データベースの番号を知らなくても、見つけられる。
+        let found = terminal.ask_with("URL=${URL%/1}", "find")?;
+        assert!(found.lines().any(|line| line == r"db1 App\Jobs\Send[1]"), "{found}");
+        assert!(!found.contains("AppJobs"), "{found}");
+
+        terminal.frees("HOLDER", &noted(&terminal)?, r#"app SET "$LOCK" next NX"#, "OK")?;
+        terminal.run(r#"app DEL "$LOCK""#)?;
+    }
+    let neighbors = terminal.run(r#"app MGET "$LOCK-probe" "$LOCK:cursor" AppJobsSend1"#)?;
+    assert_eq!(neighbors, "data\ndata\ndata");
+    Ok(())
+}
+
+#[test]
+fn the_search_says_when_it_cannot_see_on_redis() -> Result<()> {
+    let terminal = redis()?;
+    // パスワードについての警告を、キーと取り違えない。
+    terminal.run("app SET other 1; app ACL SETUSER job on '>secret' '~*' +@all")?;
+    let with_password = "URL=redis://job:secret@${URL#*//}";
+    assert_eq!(terminal.ask_with(with_password, "find")?, "この名前を含むキーはない");
+
+    terminal.run("app REPLICAOF 127.0.0.1 1")?;
+    assert!(terminal.ask("holder")?.contains("見えない"));
+    assert!(terminal.ask("find")?.contains("見えない"));
+
+    terminal.run("app REPLICAOF NO ONE; app ACL SETUSER default -scan")?;
+    assert!(terminal.ask("find")?.contains("NOPERM"));
+    terminal.run("app ACL SETUSER default -info")?;
+    assert!(terminal.ask("find")?.contains("見えない"));
+
+    let cluster = Terminal::open("redis", |sandbox| {
+        let bus = sandbox.reserve_port()?.to_string();
+        let port = sandbox.start_redis(&["--cluster-enabled", "yes", "--cluster-port", &bus])?;
+        Ok(format!("URL=redis://127.0.0.1:{port}"))
+    })?;
+    assert!(cluster.ask("find")?.contains("見えない"));
+    Ok(())
 }
 
 #[test]
@@ -90,55 +136,55 @@ fn etcd() -> Result<Terminal> {
     })
 }
 
-/// 記録を読み、`meanwhile` が起きたあとで、読んだ `ModRevision` を使って解放する。
-fn release_after(terminal: &Terminal, meanwhile: &str) -> Result<String> {
-    // `holder` の表示をファイル told に取り、`"ModRevision" : 値` の行から値を控える。
-    let holder = terminal.printed("holder")?;
-    let note = "HOLDER=$(awk '/ModRevision/ { print $3 }' told)";
-    terminal.ask_with(&format!("{{ {holder} }} >told; {note}; {meanwhile}"), "release")
+/// `holder` の表示のうち、値が `value` のキーとリビジョンを控え、シェルの変数への代入として返す。
+fn noted_key(terminal: &Terminal, value: &str) -> Result<String> {
+    let told = terminal.ask("holder")?;
+    let mut records = told.split(r#""Key" "#);
+    let record = records.find(|it| it.contains(value)).with_context(|| told.clone())?;
+    let (key, rest) = record.split_once("\n\"ModRevision\" ").with_context(|| told.clone())?;
+    let revision = rest.lines().next().unwrap_or_default();
+    Ok(format!("KEY='{}' REVISION={revision}", key.trim_matches('"')))
 }
 
 #[test]
-fn a_key_made_by_hand_is_read_and_released_on_etcd() -> Result<()> {
+fn a_key_made_by_hand_is_released_and_the_data_under_it_is_spared_on_etcd() -> Result<()> {
     let mut terminal = etcd()?;
+    terminal.prelude += r"; LOCK='jobs\nightly report'";
+    assert_eq!(terminal.ask("holder")?, "この名前で始まるキーはない");
+    terminal.run(r#"etcdctl put "$LOCK/cursor" 42; etcdctl put "$LOCK-probe" 43"#)?;
     // 書き込めれば、put の OK と、消したキーの数が表示される。
     assert_eq!(terminal.ask("probe")?, "OK\n1");
 
-    // 名前の前半が同じだけのキーは、持ち主とみなさない。
-    terminal.run("etcdctl put $LOCK-2 neighbor")?;
-    assert_eq!(terminal.ask("holder")?, r#""Count" : 0"#);
-
     // 見張りが動き出して表示するまで、キーを置き直す。
     let _watching = terminal.watch()?;
-    terminal.until("etcdctl put $LOCK host-a; cat watched", "host-a")?;
-    assert!(terminal.ask("holder")?.contains("host-a"));
+    terminal.until(r#"etcdctl put "$LOCK" host-a; cat watched"#, "host-a")?;
 
-    // 読んだあとで書き直されていれば解放せず、何も起きなければ(`:`)解放する。
-    assert!(release_after(&terminal, "etcdctl put $LOCK host-a")?.contains("FAILURE"));
-    assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
-    assert_eq!(terminal.run("etcdctl get --prefix $LOCK --print-value-only")?, "neighbor");
+    // 読んだあとで書き直されていれば、解放しない。
+    let stale = noted_key(&terminal, "host-a")?;
+    terminal.run(r#"etcdctl put "$LOCK" host-a"#)?;
+    assert!(terminal.ask_with(&stale, "release")?.contains("FAILURE"));
+    let current = noted_key(&terminal, "host-a")?;
+    assert!(terminal.ask_with(&current, "release")?.contains("SUCCESS"));
+    assert_eq!(terminal.run(r#"etcdctl get --prefix "$LOCK" --print-value-only"#)?, "43\n42");
 
-    // ただ 1 つのノード(0 番)が落ちていれば、probe がエラーを表示する。
+    // ただ 1 つのノード(0 番)が落ちていれば、どちらの読み取りもエラーを表示する。
     terminal.sandbox.kill(0);
     assert!(terminal.ask("probe")?.contains("Error"));
+    let told = terminal.ask("holder")?;
+    assert!(told.contains("Error") && !told.contains("キーはない"), "{told}");
     Ok(())
 }
 
 #[test]
-fn the_job_under_etcdctl_ends_before_the_next_one_starts() -> Result<()> {
+fn the_key_of_a_stopped_etcdctl_lock_is_released() -> Result<()> {
     let mut terminal = etcd()?;
-    // 処理は、生きている間ファイル job をロックしている。
-    let job = "flock job sh -c 'touch started; sleep 600; touch continued'";
-    let holder = terminal.background(&format!("exec etcdctl lock --ttl 600 $LOCK -- {job}"))?;
-    terminal.until("ls", "started")?;
-    assert!(terminal.ask("holder")?.contains("remaining"));
+    let mut holder = terminal.background("exec etcdctl lock --ttl 600 $LOCK -- sleep 600")?;
+    terminal.shows("holder", "remaining")?;
+    holder.kill();
 
-    // プロセスを止めてから解放すれば、次の持ち主は前の処理と重ならない。
-    terminal.ask_with(&format!("PID={}", holder.pid().as_raw_nonzero()), "process:stop")?;
-    assert!(release_after(&terminal, ":")?.contains("SUCCESS"));
-    let next = terminal.run("etcdctl lock $LOCK -- flock -w 30 job echo alone")?;
-    assert_eq!(next, "alone", "前の処理が動いたまま、次の持ち主が始まった");
-    assert!(!terminal.run("ls")?.contains("continued"));
+    let noted = noted_key(&terminal, "remaining")?;
+    assert!(terminal.ask_with(&noted, "release")?.contains("SUCCESS"));
+    assert_eq!(terminal.run("timeout 60 etcdctl lock $LOCK -- echo next")?, "next");
     Ok(())
 }
 

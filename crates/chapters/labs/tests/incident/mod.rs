@@ -30,10 +30,9 @@ impl Terminal {
         Ok(Terminal { sandbox, product, prelude })
     }
 
-    /// ページに載せた、`anchor` のコマンド。ほかのファイルのものは、`process:stop` の形で指す。
+    /// ページに載せた、`anchor` のコマンド。
     pub fn printed(&self, anchor: &str) -> Result<String> {
-        let (product, anchor) = anchor.split_once(':').unwrap_or((self.product, anchor));
-        let path = format!("{}/incident/{product}.sh", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/incident/{}.sh", env!("CARGO_MANIFEST_DIR"), self.product);
         let file = std::fs::read_to_string(path)?;
         let (_, rest) =
             file.split_once(&format!("# ANCHOR: {anchor}\n")).context("アンカーがない")?;
@@ -92,17 +91,17 @@ impl Terminal {
         self.background("sleep 600 | script -qfc 'bash watch.sh' watched")
     }
 
-    /// `holder` を指した解放でだけ、ロックが空くことを確かめる。
+    /// 変数 `name` に、表示された値 `holder` を入れた解放でだけ、ロックが空くことを確かめる。
     ///
     /// `acquire` は、ロックが空いていれば `granted` を表示するスクリプトである。
-    fn frees(&mut self, holder: &str, acquire: &str, granted: &str) -> Result<()> {
+    fn frees(&mut self, name: &str, holder: &str, acquire: &str, granted: &str) -> Result<()> {
         let shown = self.ask("holder")?;
         ensure!(shown.contains(holder), "{shown}");
         // 999999 は、どの持ち主でもない値である。
-        self.ask_with("HOLDER=999999", "release")?;
+        self.ask_with(&format!("{name}=999999"), "release")?;
         let too_early = self.run(acquire)?;
         ensure!(!too_early.contains(granted), "解放する前から取得できる");
-        self.ask_with(&format!("HOLDER={holder}"), "release")?;
+        self.ask_with(&format!("{name}={holder}"), "release")?;
         self.until(acquire, granted)
     }
 }
@@ -125,7 +124,7 @@ fn a_znode_of_a_hung_job_on_zookeeper() -> Result<()> {
     let told = terminal.ask_with("HOLDER=lock-0000000000", "session")?;
     assert!(["host-a", "cZxid", "ephemeralOwner"].iter().all(|it| told.contains(it)), "{told}");
     // 子の一覧が空になれば、ロックは空いている。
-    terminal.frees("lock-0000000000", "zkCli.sh ls $LOCK", "[]")
+    terminal.frees("HOLDER", "lock-0000000000", "zkCli.sh ls $LOCK", "[]")
 }
 
 #[test]
@@ -141,7 +140,15 @@ fn a_session_without_a_ttl_on_consul() -> Result<()> {
     terminal.run(&format!("consul kv put -acquire -session={holder} $LOCK"))?;
     let told = terminal.ask_with(&format!("HOLDER={holder}"), "session")?;
     assert!(told.contains(r#""Node":"consul""#) && told.contains(r#""TTL":"""#), "{told}");
-    terminal.frees(&holder, &format!("consul kv put -acquire -session={next} $LOCK"), "Success")?;
+
+    // 同じセッションが持つ別のキーは、空かない。
+    terminal.run(&format!("consul kv put -acquire -session={holder} report"))?;
+    let index = terminal.run("consul kv get -detailed $LOCK | awk '/ModifyIndex/ { print $2 }'")?;
+    let acquire = format!("consul kv put -acquire -session={next} $LOCK");
+    terminal.frees("INDEX", &index, &acquire, "Success")?;
+    assert!(terminal.ask_with("LOCK=report", "holder")?.contains(&holder));
+
+    terminal.run(&format!("consul kv put -release -session={next} $LOCK; {acquire}"))?;
     the_lock_index_goes_back(&terminal)
 }
 
@@ -196,6 +203,7 @@ fn a_long_lease_of_a_dead_pod_on_kubernetes() -> Result<()> {
     // レシピの候補(client-go)に、本当に待たせる。
     build_candidate(terminal.sandbox.directory())?;
     terminal.frees(
+        "HOLDER",
         "2026-01-02T00:00:00.000000Z",
         "timeout 5 ./candidate 2>&1",
         // 先頭が大文字でも小文字でも一致するように、1 文字目を省く。

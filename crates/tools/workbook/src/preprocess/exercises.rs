@@ -64,8 +64,12 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
 /// 解答のページで、`<details id="章-名前">` の題の前に、その演習の番号を置く。
 pub(super) fn number_solutions(mut markdown: String, places: &Places) -> String {
     for (key, label) in &places.exercises {
-        let opening = format!("<details id=\"{}\">\n<summary>", key.replace('/', "-"));
-        let numbered = format!("{opening}<span class=\"exercise-no\">{label}</span> ");
+        let details = format!("<details id=\"{}\"", key.replace('/', "-"));
+        let opening = format!("{details}>\n<summary>");
+        // 障害を調べている人の検索の結果に、解答のコードを混ぜない。
+        let numbered = format!(
+            "{details} data-unsearched>\n<summary><span class=\"exercise-no\">{label}</span> "
+        );
         markdown = markdown.replace(&opening, &numbered);
     }
     markdown
