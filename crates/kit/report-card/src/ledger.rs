@@ -18,6 +18,7 @@ const ATTEMPTS: usize = 7;
 
 // 決められなかった理由。成績表に、そのまま出る。
 const BUSY: &str = "マシンが混んでいる。--jobs を減らすか、--ttl を延ばす";
+const SLOW: &str = "応答が遅く、試す前にリースが過ぎる。--ttl を延ばす";
 const STRANDED: &str = "試したい状況を作れなかった。--history で履歴を調べる";
 const FLAKY: &str = "違反を見たが、再現しなかった";
 
@@ -110,12 +111,12 @@ impl Attempts {
         }
     }
 
-    /// 次の実行で、TTL に掛ける数。混んでいた実行 1 回につき倍にし、4 倍でやめる。
+    /// 次の実行で、TTL に掛ける数。遅れた実行 1 回につき倍にし、4 倍でやめる。
     fn stretch(&self) -> u64 {
         // 1 回目は、多くの実行を並べたせいで混む。
         // TTL によって現れる違反もあるので、まず同じ TTL で確かめる。
-        let busy = self.verdicts[1..].iter().filter(|it| **it == Open(BUSY)).count();
-        1 << busy.min(2)
+        let late = self.verdicts[1..].iter().filter(|it| matches!(it, Open(BUSY | SLOW))).count();
+        1 << late.min(2)
     }
 }
 
@@ -142,9 +143,11 @@ impl Ledger {
         findings.retain(|it| it.is_firm || run.lag < run.ttl() / lag_divisor(it.problem));
         let verdict = if !findings.is_empty() {
             Failed
-        } else if !is_clean || run.is_busy() {
+        } else if !is_clean || run.is_busy() || is_excused_by_lag(run) {
             // 違反をすべて遅れのせいで除いた実行も、通ったとは言えない。
             Open(BUSY)
+        } else if run.is_slow() {
+            Open(SLOW)
         } else {
             match run.ending {
                 Ending::Aborted => Open(STRANDED),
@@ -238,6 +241,11 @@ impl Ledger {
         let outcomes = outcomes.into_values().collect();
         Card { subject, broken, exercised: self.exercised.clone(), outcomes }
     }
+}
+
+/// 違反のない `run` に、lockcheck の遅れの分の猶予を与えなければ、違反があるか。
+fn is_excused_by_lag(run: &Run) -> bool {
+    !judge(&Run { lag: 0, ..run.clone() }).is_empty()
 }
 
 /// lockcheck の遅れが、TTL をこの数で割った長さに届いたら、`problem` の証拠にしない。

@@ -310,6 +310,30 @@ impl Run {
         self.lag > self.ttl() / 4
     }
 
+    /// 応答が遅くて、試す前にリースが過ぎたおそれがあるか。
+    ///
+    /// 期限を過ぎた持ち主は判定から外れるので、遅ければ、誰にでも与えるロックにも違反がない。
+    /// 自動で延長するロックとセッションは、故障まで続くので、応答が遅くても試せる。
+    pub(crate) fn is_slow(&self) -> bool {
+        let mut at_once =
+            self.operations.iter().filter(|row| !row.waits() && !self.is_delayed(row));
+        // 待たない取得も、あきらめるまでの間は、ロックが空くのを待ってよい。
+        let refusals = at_once.clone().filter(|row| row.is_refusal());
+        let trying = refusals.map(Operation::duration).max().unwrap_or(0);
+        let is_late = |row: &Operation| {
+            let allowed = if row.is_acquire() { trying } else { 0 };
+            // 境目は、`is_busy` と同じである。
+            row.answered(Answer::Yes) && row.duration() > allowed + self.ttl() / 4
+        };
+        self.ready.kind == Kind::Lease && at_once.any(is_late)
+    }
+
+    /// `row` は、故障のせいで遅れた可能性があるか。ほかのクライアントの故障にも、待たされうる。
+    fn is_delayed(&self, row: &Operation) -> bool {
+        row.client().is_some_and(|client| self.is_hurt(client, row.completed))
+            || self.faults().any(|it| it.called <= row.completed && row.called <= it.completed)
+    }
+
     /// 通知や終了が、起きてから lockcheck に届くまでに見込む長さ。
     pub(crate) fn slack(&self) -> u64 {
         // スレッドが起きてパイプに書くまでに、短い TTL でも 50 ミリ秒は見込む。

@@ -250,6 +250,9 @@ fn an_exit_after_a_fault_or_a_lapse_is_no_crash() {
     finds("auto", "0 A try yes; 100 A exit", &[Died]);
     finds("auto", "0 A try yes; 50 A cut; 100 A exit", &[]);
     finds("lease", "0 A try yes; 1000 A exit", &[]);
+    // 終了の時刻の見積もりが取得の応答より前になっても、失効したことにはならない。
+    finds("session", "0 A try yes; 10 A exit", &[Died]);
+    finds("session", "299-368 B try yes; 365-524 B exit; 368-379 B release yes", &[Died]);
 }
 
 /// 違反のない履歴。
@@ -327,6 +330,68 @@ fn the_card_says_no_more_than_was_tried() {
     let card = card(&[RIGHT]);
     let passed = Guarantee::ALL.into_iter().filter(|it| card.mark(*it) == Passed);
     assert!(passed.eq([Guarantee::Exclusion, Guarantee::Term]));
+}
+
+/// `history` だけを、lockcheck の遅れを `lag_ms` として、上限まで動かし直す。
+/// 成績表と、動かし直すたびに TTL に掛けた数を返す。
+fn rerun_to_the_end(terms: &str, history: &str, lag_ms: u64) -> (Card, Vec<u64>) {
+    let run = Run { lag: lag_ms * 1000, ..parse_run(terms, history) };
+    let mut ledger = Ledger::default();
+    let mut stretches = Vec::new();
+    ledger.add(&run);
+    while let Some((_, stretch)) = ledger.reruns().pop() {
+        stretches.push(stretch);
+        ledger.add(&run);
+    }
+    (ledger.card(Subject::default()), stretches)
+}
+
+#[test]
+fn a_run_too_slow_to_test_anything_passes_nothing() {
+    let slow = "応答が遅く";
+    let busy = "マシンが混んでいる";
+    let late_notice = "0 A try yes; 10-1500 A isolate; 1100 B try yes; 1400 A lost";
+    // (宣言、履歴、lockcheck の遅れ、理由)
+    let cases = [
+        // 誰にでも与えるロック。A か B の応答を待つ間に、A のリースが過ぎる。
+        ("lease", "0-1100 A try yes 1; 1110 B try yes 2", 0, slow),
+        ("lease", "0 A try yes 1; 10-1100 B try yes 2", 0, slow),
+        // 失効した A の解放が遅く、B のロックを消したのか、B も失効したのかが分からない。
+        (
+            "lease",
+            "0 A try yes; 900 B try no; 1100 B try yes; 1110-2200 A release yes; 2210 C try yes",
+            0,
+            slow,
+        ),
+        // 遅れた通知と、終了した持ち主との重なりが、lockcheck の遅れの分の猶予に収まる。
+        ("auto lost", late_notice, 100, busy),
+        ("session", "0 A try yes; 400 B try yes; 500 A kill", 100, busy),
+        ("auto", RIGHT, 300, busy),
+    ];
+    for (terms, history, lag_ms, reason) in cases {
+        let (card, stretches) = rerun_to_the_end(terms, history, lag_ms);
+        assert_eq!(stretches, [1, 2, 4, 4, 4, 4], "{history}");
+        assert!(card.checks(None).iter().all(|it| it.mark == Undecided), "{history}");
+        let text = card.text();
+        assert!(!text.contains('✓') && text.contains(reason), "{history}: {text}");
+    }
+}
+
+#[test]
+fn a_reply_with_a_reason_to_be_late_is_not_slow() {
+    for (terms, history) in [
+        // 待つ取得と、あきらめるまでに時間をかける取得。
+        ("lease", "0 A try yes; 10-1010 B wait yes"),
+        ("lease", "0 A try yes; 10-510 B try no; 520-1010 B try yes"),
+        // 故障にあったクライアントと、その故障に待たされたクライアント。
+        ("lease", "0 A try yes; 10-20 A cut; 30-600 A release yes"),
+        ("lease", "0 A try yes; 10-1500 A pause; 20-1510 B try yes"),
+        // セッションは、応答を待つ間に終わらない。
+        ("session", "0-1100 A try yes; 1110-2200 B try no"),
+    ] {
+        let (card, _) = rerun_to_the_end(terms, history, 0);
+        assert_eq!(card.outcomes[0].mark(), Passed, "{history}");
+    }
 }
 
 #[test]

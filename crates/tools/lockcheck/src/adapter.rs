@@ -4,6 +4,7 @@ use std::io::{self, BufRead as _, BufReader, PipeReader, PipeWriter, Read as _, 
 use std::process::Command;
 use std::sync::mpsc::Sender;
 use std::sync::{Arc, Mutex};
+use std::thread::JoinHandle;
 use std::time::Instant;
 
 use harness::sandbox::{Process, Sandbox};
@@ -26,6 +27,8 @@ const NOTICE_COST: usize = MOST_OUTPUT / 1000;
 const ERROR_WORDS: [&str; 5] = ["Error", "error", "Exception", "exception", "panic"];
 /// 履歴に残す `msg` の長さの上限(文字)。
 const LONGEST_MESSAGE: usize = 300;
+/// 終了したアダプターの出力のあとに、lockcheck が書き足す行。
+const END: &[u8] = b"\0lockcheck\n";
 
 // プロトコルに合わない行の直し方。`Error::Malformed` の文の後半になる。
 const FIX_READY: &str = "v は 1、kind は lease、auto、session のどれか、\
@@ -67,6 +70,8 @@ pub struct Adapter {
     input: PipeWriter,
     /// ログのうち、エラーメッセージに引く 1 行
     log: Arc<Mutex<String>>,
+    /// 出力ごとの、パイプに書く端と、読むスレッド
+    readers: Vec<(PipeWriter, JoinHandle<()>)>,
 }
 
 impl Adapter {
@@ -77,11 +82,12 @@ impl Adapter {
         serial: u64,
         messages: &Sender<Message>,
     ) -> Result<Adapter> {
-        // `stdin`、`stdout`、`stderr` は子に渡す端で、残りは手元に置く端である。
+        // `stdin`、`stdout`、`stderr` は子の使う端で、残りは lockcheck の使う端である。
         let (stdin, input) = io::pipe()?;
         let (output, stdout) = io::pipe()?;
         let (errors, stderr) = io::pipe()?;
-        let spawned = sandbox.spawn_group(command.stdin(stdin).stdout(stdout).stderr(stderr));
+        command.stdin(stdin).stdout(stdout.try_clone()?).stderr(stderr.try_clone()?);
+        let spawned = sandbox.spawn_group(&mut command);
         let program = printable(&command.get_program().to_string_lossy());
         let process = spawned.map_err(|error| Error::Spawn(program, cause(&error)))?;
 
@@ -93,9 +99,22 @@ impl Adapter {
             let send = move |at, line| messages.send(Message { serial, at, line }).is_ok();
             std::thread::Builder::new().spawn(move || read(pipe, parser, &log, send))
         };
-        start_reading(errors, |_| None)?;
-        start_reading(output, parse)?;
-        Ok(Adapter { process, serial, is_ready: false, seen: 0, input, log })
+        let readers = vec![
+            (stderr, start_reading(errors, |_| None)?),
+            (stdout, start_reading(output, parse)?),
+        ];
+        Ok(Adapter { process, serial, is_ready: false, seen: 0, input, log, readers })
+    }
+
+    /// 終了したプロセスの出力を、パイプに残っている分まで読み終えるのを待つ。
+    ///
+    /// 孫のプロセスがいるとパイプは閉じないので、[`END`] を書き足して、そこまでを読ませる。
+    pub fn finish_reading(&mut self) {
+        for (mut pipe, reader) in self.readers.drain(..) {
+            // 書きかけの行は、改行で終わらせる。書けないのは、読むのをもうやめているときである。
+            let _ = pipe.write_all(&[b"\n", END].concat());
+            let _ = reader.join();
+        }
     }
 
     /// `request` を、標準入力に 1 行で書く。
@@ -128,7 +147,7 @@ fn note(kept: &mut String, line: &str) {
 /// 1 行を読み取る関数。ログなら `None` を返す。
 type Parser = fn(&str) -> Option<Result<Line>>;
 
-/// `pipe` が閉じるか、`send` の相手がいなくなるまで読む。
+/// `pipe` が閉じるか、[`END`] が届くか、`send` の相手がいなくなるまで読む。
 ///
 /// 読んだ量が [`MOST_OUTPUT`] に達したら、[`Error::Flood`] を送ってやめる。
 fn read(
@@ -144,6 +163,9 @@ fn read(
         let length = reader.by_ref().take(LONGEST_LINE).read_until(b'\n', &mut bytes);
         // 読めなくなったパイプは、閉じたものとして扱う。
         let Ok(1..) = length else { return };
+        if bytes == END {
+            return;
+        }
         let at = Instant::now();
         let text = String::from_utf8_lossy(&bytes);
         volume += bytes.len() + LINE_COST;

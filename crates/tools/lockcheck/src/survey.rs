@@ -176,13 +176,15 @@ impl Trial<'_> {
     fn insist(&mut self, client: Client, is_expected: fn(Answer) -> bool) -> Step<Reply> {
         let deadline = self.now() + self.bound();
         loop {
+            // 送った時刻で決める。応答の時刻では、1 回の遅れだけで、やり直さずにあきらめてしまう。
+            let is_last = self.now() > deadline;
             self.send(client, TRY);
             if !self.await_reply(client, 2 * self.bound())? {
                 return Err(Error::NoReply(self.last_output(client)).into());
             }
             // 待ちが終わったのに応答がないのは、アダプターが終了したときである。
             let reply = self.caller(client).reply.clone().ok_or(Stop::Aborted)?;
-            if is_expected(reply.r) || self.now() > deadline {
+            if is_expected(reply.r) || is_last {
                 return Ok(reply);
             }
             self.sleep(self.ttl() / 10)?;

@@ -223,9 +223,9 @@ impl Judge<'_> {
         // ロックを失った疑いがあるときに終了するのは、正しい設計である。
         let has_lapsed = |it: &Tenure| {
             // 区間は終わりの時刻を含まないので、その 1 マイクロ秒前の状態を見る。
-            // 長さのない区間では、始まりより前に戻らないようにする。
+            // 終了の時刻は早めに見積もるので、区間は、始まる前に終わっていることがある。
             let last_moment = it.left.min(at).saturating_sub(1).max(it.start);
-            it.start < at && (it.told <= at || !it.is_secure(self.run, last_moment))
+            it.start < at && (it.told <= at || !it.is_undisturbed(self.run, last_moment))
         };
         if self.tenures.iter().any(has_lapsed) {
             return None;

@@ -205,12 +205,16 @@ impl Tenure {
         expiry.max(self.kept_until).min(self.told).min(self.left)
     }
 
-    /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。
+    /// 時刻 `at` に、まだ手放しておらず、失う理由もないか。
     pub fn is_secure(&self, run: &Run, at: u64) -> bool {
+        (self.start..self.left).contains(&at) && self.is_undisturbed(run, at)
+    }
+
+    /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。
+    pub fn is_undisturbed(&self, run: &Run, at: u64) -> bool {
         // マージンの大きさは宣言にないので、リースの後半は、すべてマージンでありうるとする。
         let is_fresh = self.term_at(at).is_some_and(|it| at < it.called + run.term() / 2);
-        (self.start..self.left).contains(&at)
-            && !run.is_hurt_between(self.client, self.grant.called, at)
+        !run.is_hurt_between(self.client, self.grant.called, at)
             && (is_fresh || run.ready.kind != Kind::Lease)
     }
 }

@@ -170,6 +170,11 @@ impl<'a> Trial<'a> {
         self.run.scenario
     }
 
+    /// 下調べの途中か。下調べの実行には名前がなく、判定もしない。
+    fn is_survey(&self) -> bool {
+        self.run.case.is_empty()
+    }
+
     /// 履歴の時刻 0 からの経過時間。
     pub fn now(&self) -> u64 {
         self.stamp(Instant::now())
@@ -268,7 +273,7 @@ impl<'a> Trial<'a> {
     /// `is_done` が成り立つまで、`longest` を上限に待ち、成り立ったかを返す。
     /// その間に起きたことを記録する。
     pub fn wait(&mut self, longest: u64, is_done: impl Fn(&Trial) -> bool) -> Step<bool> {
-        let deadline = self.now().saturating_add(longest);
+        let mut deadline = self.now().saturating_add(longest);
         while !is_done(self) {
             let before = self.now();
             if before >= deadline {
@@ -277,7 +282,12 @@ impl<'a> Trial<'a> {
             let nap = TICK.min(deadline - before);
             let message = self.receiver.recv_timeout(Duration::from_micros(nap));
             // 寝過ごした長さで、マシンの混み具合を測る。
-            self.run.lag = self.run.lag.max(self.now().saturating_sub(before + nap));
+            let overslept = self.now().saturating_sub(before + nap);
+            self.run.lag = self.run.lag.max(overslept);
+            // 下調べは動かし直さないので、マシンが止まっていた間は、待った時間に数えない。
+            if self.is_survey() {
+                deadline = deadline.saturating_add(overslept);
+            }
             self.listen();
             match message {
                 Ok(message) => self.receive(message)?,
@@ -315,8 +325,7 @@ impl<'a> Trial<'a> {
             return Err(sandbox::Error::Interrupted.into());
         }
         let now = self.now();
-        // 名前のない実行は下調べで、判定しない。
-        if now < self.next_judgement || self.run.case.is_empty() {
+        if now < self.next_judgement || self.is_survey() {
             return Ok(());
         }
         let is_broken = judge(&self.history()).iter().any(|it| match it.problem.guarantee() {

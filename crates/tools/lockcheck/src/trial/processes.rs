@@ -2,12 +2,11 @@
 
 use std::process::Command;
 use std::sync::atomic::Ordering::SeqCst;
-use std::time::Duration;
 
 use report_card::Client::{self, A};
 use report_card::{Event, Scenario};
 
-use super::{Caller, DELIVERY, Step, TICK, Trial};
+use super::{Caller, Step, TICK, Trial};
 use crate::adapter::Adapter;
 use crate::clock::WallClock;
 use crate::error::{Error, Result};
@@ -103,8 +102,9 @@ impl Trial<'_> {
 
     /// 終了した `host` の出力を読み終えてから、その終了を記録する。
     fn record_exit(&mut self, host: Client) -> Step {
-        // 最後の出力は、まだパイプの中に残っていることがある。
-        std::thread::sleep(Duration::from_micros(2 * DELIVERY));
+        if let Some(adapter) = &mut self.adapters[host as usize] {
+            adapter.finish_reading();
+        }
         while let Ok(message) = self.receiver.try_recv() {
             self.receive(message)?;
         }

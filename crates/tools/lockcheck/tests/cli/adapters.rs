@@ -3,7 +3,7 @@
 
 use anyhow::Result;
 
-use super::run::{Place, each};
+use super::run::{Place, UNHURRIED, each};
 use super::stand_ins::{cast, server};
 
 /// サーバーなしで、故障のない筋書きだけを動かす引数。
@@ -13,11 +13,21 @@ const BASIC: &str = "run --server none --scenario basic";
 fn a_command_that_cannot_run_is_named() -> Result<()> {
     // (引数, メッセージに含まれるはずの言葉)
     let commands = [
-        ("run --server none -- no-such-adapter", "「no-such-adapter」を起動できない"),
-        ("run --server none -- ./lockcheck.sh", "実行権限"),
+        ("--server none -- no-such-adapter", "「no-such-adapter」を起動できない"),
+        ("--server none -- ./lockcheck.sh", "実行権限"),
+        ("--start nope -- true", "nope"),
+    ];
+    each(&commands, |place, (arguments, words)| {
+        place.run(&format!("run {UNHURRIED} {arguments}"))?.says(2, words)
+    })
+}
+
+#[test]
+#[ignore = "本物の時計で、取得の上限を待つ。.ci/run が動かす"]
+fn a_wrapped_command_that_cannot_run_is_named() -> Result<()> {
+    let commands = [
         ("wrap --server none -- no-such-command", "no-such-command を起動できない"),
         ("wrap --server none -- /bin/sh -c nope", "nope"),
-        ("run --start nope -- true", "nope"),
     ];
     each(&commands, |place, (arguments, words)| place.run(arguments)?.says(2, words))
 }
@@ -29,6 +39,8 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
         // 起動と出力の誤り。
         ("exit", "ready を書く前に終了した"),
         ("echo ImportError: redis >&2; echo '  at main' >&2; exit 1", "「ImportError: redis」"),
+        // 孫のプロセスがパイプを閉じなくても、改行のない最後の出力まで読む。
+        ("sleep 600 & seq 50000; printf last", "「last」"),
         (r"printf '\377\033[2J'; exit", r"\u{1b}[2J"),
         ("exec cat /dev/zero", "出力が多すぎる"),
         ("ready; exec cat /dev/zero >&2", "出力が多すぎる"),
@@ -45,6 +57,21 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
         (r#"acquire() { reply yes ',"token":"ab"'; }; serve"#, "token は 10 進数"),
         ("acquire() { id=99; reply yes; }; serve", "id 99 に当たるリクエストがない"),
         ("acquire() { reply yes; reply yes; }; serve", "に当たるリクエストがない"),
+        // 宣言したのに、実装していない操作。
+        ("check() { reply unknown; }; serve ',\"can\":[\"check\"]'", "can の check を"),
+        ("serve ',\"can\":[\"reenter\"]'", "can の reenter を"),
+        ("perform() { reply yes; }; serve ',\"can\":[\"read\",\"write\"]'", "can の write を"),
+    ];
+    each(&mistakes, |place, (script, words)| {
+        place.shell(&format!("{BASIC} {UNHURRIED}"), script)?.says(2, words)
+    })
+}
+
+#[test]
+#[ignore = "本物の時計で、応答の上限を待つ。.ci/run が動かす"]
+fn a_mistake_that_only_time_shows_gets_a_remedy() -> Result<()> {
+    // (アダプターのスクリプト, メッセージに含まれるはずの言葉)
+    let mistakes = [
         ("acquire() { reply no; }; serve", "誰も持っていないロックの取得が no になる"),
         (r#"acquire() { reply unknown ',"msg":"refused"'; }; serve"#, "「refused」"),
         (
@@ -52,12 +79,9 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
             "例外は捕まえて no を返す",
         ),
         // 宣言したのに、実装していない操作。
-        ("check() { reply unknown; }; serve ',\"can\":[\"check\"]'", "can の check を"),
         ("serve ',\"can\":[\"wait\"],\"ttl_ms\":60000'", "can の wait を"),
         ("acquire() { reply yes; }; serve ',\"can\":[\"lost\"]'", "can の lost を"),
-        ("serve ',\"can\":[\"reenter\"]'", "can の reenter を"),
         ("cancel() { :; }; serve ',\"can\":[\"cancel\"]'", "can の cancel を"),
-        ("perform() { reply yes; }; serve ',\"can\":[\"read\",\"write\"]'", "can の write を"),
         (
             "refuse() { sleep 0.3; reply no; }; serve ',\"can\":[\"wait\",\"threads\"]'",
             "can の threads を",
@@ -82,6 +106,26 @@ fn a_mistaken_adapter_gets_a_remedy() -> Result<()> {
 }
 
 #[test]
+#[ignore = "本物の時計で、応答の上限を過ぎるまで止める。.ci/run が動かす"]
+fn a_stall_is_no_mistake_of_the_adapter() -> Result<()> {
+    // 応答を待つ上限は 3.2 秒、取得をやり直す上限は 1.6 秒である。どちらも、最初の取得で過ぎる。
+    let stalls = [
+        // 待ち始めたあとで、マシンごと止まる。`$PPID` は lockcheck である。
+        "sleep 0.2; kill -s STOP $PPID; sleep 4; kill -s CONT $PPID; sleep 0.1; acquire",
+        // アダプターだけが止まり、タイムアウトする。
+        "sleep 2; reply unknown",
+    ];
+    each(&stalls, |place, stall| {
+        let script = format!(
+            "perform() {{ if true 2>/dev/null >stalled; then {stall}; else $op; fi; }}; serve"
+        );
+        // 下調べを終えれば、1 ノードでは split を試せないと分かる。
+        place.shell("run --server none --scenario split --ttl 300", &script)?.exits(3)
+    })
+}
+
+#[test]
+#[ignore = "本物の時計で、応答の上限を待つ。.ci/run が動かす"]
 fn a_silent_adapter_is_given_up() -> Result<()> {
     // (足すオプション, アダプターのスクリプト, メッセージに含まれるはずの言葉)
     let silences = [
@@ -96,24 +140,28 @@ fn a_silent_adapter_is_given_up() -> Result<()> {
 }
 
 #[test]
-fn a_client_out_of_reach_of_the_faults_is_refused() -> Result<()> {
-    let place = Place::new()?;
+fn a_client_that_bypasses_the_proxy_is_refused() -> Result<()> {
     // サーバーがあるのに、ファイルをロックにして、何も通信しない。
-    place
-        .shell(&format!("run --start {}", server("{dir}")?), "serve")?
-        .says(2, "プロキシを通っていない")?;
+    let arguments = format!("run {UNHURRIED} --start {}", server("{dir}")?);
+    Place::new()?.shell(&arguments, "serve")?.says(2, "プロキシを通っていない")
+}
 
+#[test]
+#[ignore = "本物の時計で、止めたアダプターの応答を待つ。.ci/run が動かす"]
+fn a_client_that_cannot_be_stopped_is_refused() -> Result<()> {
     // 別のプロセスグループで動くので、SIGSTOP が届かない。
     let script = format!("SCRIPT='. ./lockcheck.sh; serve' {}", cast("fugitive")?);
-    place.shell(&format!("{BASIC} --ttl 10000"), &script)?.says(2, "同じプロセスグループ")
+    Place::new()?.shell(&format!("{BASIC} --ttl 10000"), &script)?.says(2, "同じプロセスグループ")
 }
 
 #[test]
 fn a_case_that_does_not_exist_is_an_error() -> Result<()> {
-    Place::new()?.shell("run --server none --scenario hold/paws", "serve")?.says(2, "という場合")
+    let arguments = format!("run {UNHURRIED} --server none --scenario hold/paws");
+    Place::new()?.shell(&arguments, "serve")?.says(2, "という場合")
 }
 
 #[test]
+#[ignore = "本物の時計で、成績表を作る。.ci/run が動かす"]
 fn an_odd_but_right_adapter_passes() -> Result<()> {
     let scripts = [
         // 延長を切れ目なく送ることになるリースでも、ほかの操作の番が来る。
@@ -162,9 +210,16 @@ fn an_odd_but_right_adapter_passes() -> Result<()> {
 }
 
 #[test]
+#[ignore = "本物の時計で、成績表を作る。.ci/run が動かす"]
 fn an_adapter_that_exits_or_grants_everything_fails_the_card() -> Result<()> {
     // (アダプターのスクリプト, 成績表に含まれるはずの言葉)
     let failures = [
+        // 応答がリースの半分より遅いので、TTL を延ばして動かし直すと見つかる。
+        (
+            "ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\"}'; }; \
+             acquire() { sleep 0.8; reply yes; }; serve",
+            "持ち主が 2 人(basic)",
+        ),
         ("acquire() { reply yes; }; serve", "持ち主が 2 人(basic)"),
         ("release() { test $held || exit; held=; rm $lock; reply yes; }; serve", "異常終了(basic)"),
     ];

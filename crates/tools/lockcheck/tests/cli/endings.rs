@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use rustix::process::Signal;
 
-use super::run::{Place, each, until, with_script};
+use super::run::{Place, UNHURRIED, each, until, with_script};
 use super::stand_ins::{cast, server};
 
 /// アダプターの前置き。シグナルを無視し、書き込めないディレクトリと、環境変数のない子を作る。
@@ -17,7 +17,7 @@ fn no_signal_leaves_anything() -> Result<()> {
     // アダプターの起動を待っている間と、持ち主を止めている間に送る。
     // TTL が長いので、どちらも自分では終わらない。
     let starting = "touch reached";
-    let paused = "serve ',\"ttl_ms\":30000'";
+    let paused = "serve ',\"ttl_ms\":3600000'";
     let cases = [
         (starting, Signal::INT),
         (starting, Signal::TERM),
@@ -38,8 +38,8 @@ fn no_signal_leaves_anything() -> Result<()> {
              {body}; \
              exec env -i sleep 600"
         );
-        let arguments = with_script("run --server none --scenario hold/pause/check", &script)?;
-        let run = place.start(place.command(&arguments))?;
+        let arguments = format!("run {UNHURRIED} --server none --scenario hold/pause/check");
+        let run = place.start(place.command(&with_script(&arguments, &script)?))?;
         until(body, || {
             // `/proc/ID/stat` では、コマンド名に続く T が、停止中を表す。
             let is_paused = place.processes()?.iter().any(|(_, stat)| stat.contains("(sh) T"));
@@ -55,6 +55,7 @@ fn no_signal_leaves_anything() -> Result<()> {
 }
 
 #[test]
+#[ignore = "本物の時計で、リースの失効を待つ。.ci/run が動かす"]
 fn a_server_that_fails_to_start_in_the_middle_costs_only_its_case() -> Result<()> {
     // restart のサーバーは倍の TTL で起動するので、下調べは通り、restart でだけ起動に失敗する。
     // 引用符で囲んだ 2 つの部分は、空白を挟まずに続けると、`--start` の 1 つの引数になる。
@@ -64,6 +65,7 @@ fn a_server_that_fails_to_start_in_the_middle_costs_only_its_case() -> Result<()
 }
 
 #[test]
+#[ignore = "本物の時計で、リースの失効を待つ。.ci/run が動かす"]
 fn a_server_killed_in_the_middle_is_named() -> Result<()> {
     // 3 つ目のクライアントは、下調べを終えてから起動する。その ready を待っている間にも気づく。
     let kill = "test $LOCK_CLIENT = C && kill -s KILL $(cat server.pid) && exec cat";
@@ -88,11 +90,12 @@ fn a_closed_stdout_still_saves_the_card() -> Result<()> {
     let place = Place::new()?;
     // 読む側をすぐに閉じるので、このパイプへの書き込みは失敗する。
     let (_, writer) = std::io::pipe()?;
-    let arguments = with_script("run --server none --scenario basic --json card.json", "serve")?;
-    let output = place.command(&arguments).stdout(writer).output()?;
+    // 1 ノードでは split を試せないので、何も動かさずに成績表ができる。
+    let arguments = format!("run {UNHURRIED} --server none --scenario split --json card.json");
+    let output = place.command(&with_script(&arguments, "serve")?).stdout(writer).output()?;
     ensure!(output.status.code() == Some(2));
     ensure!(String::from_utf8(output.stderr)?.contains("標準出力に書けない"));
-    ensure!(place.read("card.json")?.contains("basic"));
+    ensure!(place.read("card.json")?.contains("split"));
     ensure!(place.is_tidy()?);
     Ok(())
 }

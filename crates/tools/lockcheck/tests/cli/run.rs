@@ -13,6 +13,10 @@ use tempfile::TempDir;
 /// 混んだマシンでも、これより長くはかからない。
 const PATIENCE: Duration = Duration::from_secs(600);
 
+/// lockcheck の待つ上限を、どれも数分にする引数。
+/// `#[ignore]` のないテストは、これを渡すか、アダプターを起動する前に終わる。
+pub const UNHURRIED: &str = "--ttl 60000 --patience 600";
+
 /// lockcheck のカレントディレクトリ。
 /// `TMPDIR` はその中の `tmp` で、`lockcheck.sh` は [`SHELL_ADAPTER`] である。
 pub struct Place(TempDir);
