@@ -13,6 +13,8 @@ use tokio::process::Child;
 const KEPT: usize = 8 * 1024;
 /// 読者のコードが使ってよいメモリ(バイト)。
 const MEMORY: u64 = 1 << 30;
+/// 読者のコードの使った時間を見に行く間隔。
+const INTERVAL: Duration = Duration::from_millis(100);
 
 /// 読者のコードを動かした結果。
 pub(crate) struct Ran {
@@ -40,12 +42,51 @@ pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<Ran
     // パイプがいっぱいになると子が止まるので、待ちながら読む。
     let reading_stdout = keep(child.stdout.take(), &mut stdout);
     let reading_stderr = keep(child.stderr.take(), &mut stderr);
+    let exhausted = exhaust(child.id(), limit);
     let ending = async { tokio::join!(child.wait(), reading_stdout, reading_stderr) };
-    let status = match tokio::time::timeout(limit, ending).await {
-        Ok((status, (), ())) => Some(status?),
-        Err(_elapsed) => None,
+    let status = tokio::select! {
+        (status, (), ()) = ending => Some(status?),
+        () = exhausted => None,
     };
     Ok(Ran { status, output: text(&stdout) + &text(&stderr) })
+}
+
+/// プロセス `pid` が、`limit` の時間を使い切るまで待つ。
+async fn exhaust(pid: Option<u32>, limit: Duration) {
+    let mut spent = Spent::default();
+    while spent.total() < limit {
+        tokio::time::sleep(INTERVAL).await;
+        let stat = pid.and_then(|pid| std::fs::read_to_string(format!("/proc/{pid}/stat")).ok());
+        spent.observe(&stat.unwrap_or_default());
+    }
+}
+
+/// プロセスが、自分で使った時間。
+/// 混んだマシンで CPU やディスクを待たされた時間まで数えると、正しい答えも無限ループに見える。
+#[derive(Default)]
+struct Spent {
+    cpu: Duration,
+    asleep: Duration,
+}
+
+impl Spent {
+    /// [`INTERVAL`] ごとに読んだ `/proc/ID/stat` を数える。
+    /// `/proc` のない OS では `stat` が空で、過ぎた時間をすべて数える。
+    fn observe(&mut self, stat: &str) {
+        // コマンド名のあとは、状態で始まる。12 番目と 13 番目が、CPU 時間(10 ミリ秒単位)である。
+        let after_name = stat.rsplit(')').next().unwrap_or_default();
+        let mut fields = after_name.split_whitespace();
+        // R は実行中か CPU の順番待ち、D はディスクの待ち、T はシグナルによる停止である。
+        if !matches!(fields.next(), Some("R" | "D" | "T")) {
+            self.asleep += INTERVAL;
+        }
+        let ticks: u64 = fields.skip(10).take(2).filter_map(|it| it.parse::<u64>().ok()).sum();
+        self.cpu = Duration::from_millis(10 * ticks);
+    }
+
+    fn total(&self) -> Duration {
+        self.cpu + self.asleep
+    }
 }
 
 /// 子を、新しいプロセスグループで起動する。返した値を捨てると、子も孫も終わる。
@@ -79,4 +120,29 @@ fn text(tail: &[u8]) -> String {
         text += "\n";
     }
     text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// 同じ `stat` を 1 分間見続けたときに、使ったと数える秒数。
+    fn seconds_in_a_minute(stat: &str) -> u64 {
+        let mut spent = Spent::default();
+        for _ in 0..600 {
+            spent.observe(stat);
+        }
+        spent.total().as_secs()
+    }
+
+    #[test]
+    fn only_running_and_sleeping_are_counted() {
+        // ユーザー空間で 1.5 秒、カーネルで 0.5 秒を使ったプロセス。
+        let stat = |state| format!("7 (a) b) {state} 1 7 7 0 -1 4194304 101 0 0 0 150 50 900 900");
+        for held_up in ["R", "D", "T"] {
+            assert_eq!(seconds_in_a_minute(&stat(held_up)), 2);
+        }
+        assert_eq!(seconds_in_a_minute(&stat("S")), 62);
+        assert_eq!(seconds_in_a_minute(""), 60);
+    }
 }

@@ -11,7 +11,7 @@ use crate::fixture::Fixture;
 use crate::terminal::BINARY;
 
 /// これより待たされたら、止まっているとみなす。
-const PATIENCE: Duration = Duration::from_secs(120);
+const PATIENCE: Duration = Duration::from_secs(600);
 /// 開いているページが、本のバージョンと知らせを見に来るパス。
 const STATUS: &str = "/__workbook/status";
 

@@ -45,9 +45,12 @@ impl Book {
     }
 
     /// [`Book::path`] の指すファイルを、親のディレクトリごと作って書く。
+    /// 書いている途中を `--watch` が保存と数えないように、別の名前で書いてから置き換える。
     pub fn write(&self, name: &str, text: &str) {
         fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
-        fs::write(self.path(name), text).unwrap();
+        let draft = self.0.path().join("draft");
+        fs::write(&draft, text).unwrap();
+        fs::rename(draft, self.path(name)).unwrap();
     }
 
     /// 問題の関数を `function` に書き換えて、保存する。

@@ -70,6 +70,13 @@ fn an_endless_answer_is_stopped_and_its_output_cut() {
 }
 
 #[test]
+fn an_answer_that_sleeps_forever_is_stopped() {
+    let book = Book::new();
+    book.misbehave("loop { std::thread::park() }");
+    book.expect(&[SECOND, "--limit", "1"], 1, &["1 秒たっても終わらない"]);
+}
+
+#[test]
 fn hints_come_in_two_stages() {
     let book = Book::new();
     let first = book.expect(&["hint", SECOND], 0, &["ヒント 1: ", "--more"]);

@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 
 use super::book::{Book, FIRST, SECOND, THIRD};
 
-/// 待つ時間の上限。混んだマシンでも、ふつうはここまでかからない。
-const PATIENCE: Duration = Duration::from_secs(120);
+/// これより待たされたら、止まっているとみなす。
+const PATIENCE: Duration = Duration::from_secs(600);
 
 /// 自分のプロセス ID を書いて、眠り続ける答え。
 const ENDLESS: &str = r#"
@@ -29,7 +29,7 @@ fn start(book: &Book, arguments: &[&str]) -> Running {
     let log = File::create(book.path("log")).unwrap();
     let mut command = book.command(arguments);
     // 終わらない答えが制限時間で止められないように、`PATIENCE` より長い秒数を渡す。
-    command.args(["--limit", "600"]);
+    command.args(["--limit", "3600"]);
     command.stderr(log.try_clone().unwrap()).stdout(log);
     Running(command.spawn().unwrap())
 }
@@ -79,7 +79,7 @@ fn a_save_is_judged_and_a_pass_leads_on() {
     book.solve(SECOND);
     wait_for_prompts(3);
     assert!(book.read("log").contains(&format!("== {THIRD}")));
-    assert!(!is_running(&pid));
+    eventually(&book, || !is_running(&pid));
 }
 
 /// コピーした直後の保存は、見張る側からは、書き換え済みのファイルが現れたように見える。
