@@ -5,9 +5,15 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, Result, ensure};
+use harness::sandbox::Options;
 
 /// 終わるはずの子を待つ上限。混んだマシンでも届かない長さにする。
 const TIMEOUT: Duration = Duration::from_secs(120);
+
+/// [`TIMEOUT`] まで待つ設定。
+fn patient() -> Options {
+    Options { patience: TIMEOUT, ..Options::default() }
+}
 
 /// `has_happened` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る。
 fn eventually(what: &str, mut has_happened: impl FnMut() -> bool) -> Result<()> {
@@ -30,7 +36,7 @@ fn gone(pid: &str) -> Result<()> {
 mod sandbox {
     use std::sync::atomic::Ordering;
 
-    use harness::sandbox::{Error, Options, Parent, Sandbox, Worker, own_executable};
+    use harness::sandbox::{Error, Parent, Sandbox, Worker, own_executable};
 
     use super::*;
 
@@ -72,7 +78,7 @@ mod sandbox {
 
     #[test]
     fn a_slow_line_arrives_whole_and_a_torn_one_not_at_all() -> Result<()> {
-        let mut sandbox = Sandbox::open(&Options::default())?;
+        let mut sandbox = Sandbox::open(&patient())?;
         // 「12」の行を 2 回に分けて書き、「3」は改行を書かずに終了する。
         let mut worker = shell(&sandbox, "printf 1; sleep 0.1; echo 2; printf 3")?;
         assert_eq!(worker.receive(&mut sandbox)?, Some(12));
@@ -86,7 +92,7 @@ mod sandbox {
 
     #[test]
     fn what_a_worker_started_ends_with_the_sandbox() -> Result<()> {
-        let mut sandbox = Sandbox::open(&Options::default())?;
+        let mut sandbox = Sandbox::open(&patient())?;
         let mut worker = shell(&sandbox, "sleep 600 & echo $!")?;
         let pid: u32 = worker.receive(&mut sandbox)?.context("プロセス ID が届かない")?;
         drop(sandbox);
@@ -95,7 +101,7 @@ mod sandbox {
 
     #[test]
     fn a_call_that_never_returns_can_be_interrupted() -> Result<()> {
-        let options = Options::default();
+        let options = patient();
         let mut sandbox = Sandbox::open(&options)?;
         // 送信側を持ったままにするので、`recv` は戻らない。
         let (_open, never) = std::sync::mpsc::channel::<()>();
@@ -113,7 +119,7 @@ mod sandbox {
 mod group {
     use std::io::{BufRead as _, BufReader};
 
-    use harness::sandbox::{Options, Process, Sandbox};
+    use harness::sandbox::{Process, Sandbox};
 
     use super::*;
 
@@ -134,7 +140,7 @@ mod group {
 
     #[test]
     fn signals_reach_the_children() -> Result<()> {
-        let sandbox = Sandbox::open(&Options::default())?;
+        let sandbox = Sandbox::open(&patient())?;
         let (mut parent, child) = spawn_with_child(&sandbox, "")?;
         parent.pause()?;
         eventually("子の停止", || is_stopped(&child))?;
@@ -146,7 +152,7 @@ mod group {
 
     #[test]
     fn a_child_that_left_the_group_ends_with_the_sandbox() -> Result<()> {
-        let sandbox = Sandbox::open(&Options::default())?;
+        let sandbox = Sandbox::open(&patient())?;
         let (mut parent, child) = spawn_with_child(&sandbox, "setsid")?;
         parent.kill();
         // `setsid` でグループを抜けた子には、グループへのシグナルは届かない。
