@@ -8,14 +8,17 @@ use std::cell::Cell;
 use std::collections::VecDeque;
 use std::io;
 use std::process::{Command, ExitCode};
+use std::rc::Rc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::engine::{Input, Instance, Subject};
+use crate::engine::{Input, Instance, Output, Signal, Subject};
 use crate::judge::exam::shortage;
 use crate::judge::{Explored, STEPS, Verdict, explore};
 use crate::process::lines_of;
+use crate::process::watchdog::{POLL, Watchdog, allowance};
+use crate::protocol::Request;
 
 /// 子プロセスに渡す、最初の引数。
 pub const CHILD: &str = "--judge";
@@ -36,7 +39,7 @@ const BACKLOG: usize = 1_024;
 /// 子プロセスの側。`words` が `--judge steps 1 2` のような判定の指示でなければ、`None` を返す。
 pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     // どの判定の間も、親に `alive` を知らせ続ける。
-    let subject = &Beating { subject, last: Cell::new(Instant::now()) };
+    let subject = &Beating { inner: subject, last: Rc::new(Cell::new(Instant::now())) };
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
@@ -110,34 +113,50 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
 /// - `say`: `text` を、すぐ読者に見せる
 /// - `step`: `text` 番のステップの判定を始める
 /// - `forget`: ここまでの読者のコードの出力を捨てる
-/// - `alive`: まだ動いている
+/// - `alive`: まだ動いている。次の知らせは、ふつうより `text` ミリ秒だけ遅れうる
 fn tell(kind: &str, text: &str) {
     // 改行のない print! の出力を次の実行に持ち越さないように、標準出力に書く。
     println!("{MARK}{kind} {text}");
 }
 
-/// 読者のコードを起動するついでに、判定が進んでいることをときどき親に知らせる。
-struct Beating<'a> {
-    subject: &'a dyn Subject,
+/// 読者のコードに入力を渡すついでに、判定が進んでいることをときどき親に知らせる。
+struct Beating<T> {
+    inner: T,
     /// 最後に `alive` を知らせた時点
-    last: Cell<Instant>,
+    last: Rc<Cell<Instant>>,
 }
 
-impl Subject for Beating<'_> {
-    fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
-        if self.last.get().elapsed() > HEARTBEAT {
+impl Instance for Beating<Box<dyn Instance>> {
+    fn feed(&mut self, input: &Input) -> Output {
+        let allowance = allowance(input);
+        // この入力を処理し終えるころに間隔を超えるなら、いま知らせる。
+        if self.last.get().elapsed() + allowance > HEARTBEAT {
             self.last.set(Instant::now());
-            tell("alive", "");
+            tell("alive", &allowance.as_millis().to_string());
         }
-        self.subject.instance(first)
+        self.inner.feed(input)
+    }
+
+    fn signal(&mut self, signal: Signal) {
+        self.inner.signal(signal);
+    }
+
+    fn stall(&mut self, request: Request) {
+        self.inner.stall(request);
+    }
+}
+
+impl Subject for Beating<&dyn Subject> {
+    fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
+        Ok(Box::new(Beating { inner: self.inner.instance(first)?, last: self.last.clone() }))
     }
 
     fn is_remote(&self) -> bool {
-        self.subject.is_remote()
+        self.inner.is_remote()
     }
 
     fn restart(&self) {
-        self.subject.restart();
+        self.inner.restart();
     }
 }
 
@@ -154,12 +173,12 @@ pub enum Ending {
 
 /// 親プロセスの側。`child` を実行し、終わり方と、最後の実行からあとの出力を返す。
 ///
-/// 途中の結果は、1 行ずつ `say` に渡す。`patience` の間、何も知らせがなければ、終わらせる。
+/// 途中の結果は、1 行ずつ `say` に渡す。`is_watched` なら、知らせの絶えた子を終わらせる。
 ///
 /// # Errors
 ///
 /// `child` を起動できない。
-pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<(Ending, String)> {
+pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(Ending, String)> {
     // 出力を起きた順に読めるように、標準出力と標準エラー出力を 1 本のパイプにまとめる。
     let (reader, writer) = io::pipe()?;
     child.stdout(writer.try_clone()?).stderr(writer);
@@ -172,8 +191,8 @@ pub fn run(mut child: Command, patience: Duration, say: fn(&str)) -> io::Result<
     thread::spawn(move || lines_of(reader).try_for_each(|line| sender.send(line)));
 
     // `step` を知らせない判定は、ステップ 1 として扱う。
-    let mut log = Log { step: 1, kept: VecDeque::new(), heard: Instant::now() };
-    if log.follow(&lines, patience, say) == RecvTimeoutError::Timeout {
+    let mut log = Log { step: 1, kept: VecDeque::new(), watchdog: Watchdog::start(Duration::ZERO) };
+    if log.follow(&lines, is_watched, say) == RecvTimeoutError::Timeout {
         process.kill()?;
     }
 
@@ -193,24 +212,31 @@ struct Log {
     step: usize,
     /// 読者に見せる出力
     kept: VecDeque<String>,
-    /// 最後に知らせがあった時点
-    heard: Instant,
+    /// 最後の知らせから、待っている時間
+    watchdog: Watchdog,
 }
 
 impl Log {
-    /// 子が出力を閉じるか、知らせが `patience` の間絶えるまで受け取り、どちらで終わったかを返す。
+    /// 子が出力を閉じるか、`is_watched` の子の知らせが絶えるまで受け取り、どちらで終わったかを返す。
     fn follow(
         &mut self,
         lines: &Receiver<String>,
-        patience: Duration,
+        is_watched: bool,
         say: fn(&str),
     ) -> RecvTimeoutError {
         loop {
-            match lines.recv_timeout(patience.saturating_sub(self.heard.elapsed())) {
-                Ok(line) if self.heard.elapsed() < patience => self.receive(line, say),
-                // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば打ち切る。
-                Ok(_) => return RecvTimeoutError::Timeout,
+            // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば打ち切る。
+            // たまっている行に知らせがあるかもしれないので、先にそれを読み切る。
+            match lines.recv_timeout(POLL) {
+                Ok(line) => self.receive(line, say),
+                Err(RecvTimeoutError::Timeout) => {}
                 Err(reason) => return reason,
+            }
+            for line in lines.try_iter().take(BACKLOG) {
+                self.receive(line, say);
+            }
+            if is_watched && self.watchdog.has_given_up() {
+                return RecvTimeoutError::Timeout;
             }
         }
     }
@@ -225,12 +251,15 @@ impl Log {
             self.kept.push_back(line + "\n");
             return;
         };
-        self.heard = Instant::now();
+        self.watchdog = Watchdog::start(Duration::ZERO);
         match message.split_once(' ') {
             Some(("step", number)) => self.step = number.parse().unwrap_or(self.step),
             Some(("say", text)) => say(text),
             Some(("forget", _)) => self.kept.clear(),
-            // `alive` は、届いた時点を控えるだけでよい。
+            Some(("alive", allowance)) => {
+                let allowance = Duration::from_millis(allowance.parse().unwrap_or(0));
+                self.watchdog = Watchdog::start(allowance);
+            }
             _ => {}
         }
     }

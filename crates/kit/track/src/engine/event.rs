@@ -222,6 +222,21 @@ pub struct Event {
     pub what: What,
 }
 
+impl Event {
+    /// 呼び出しの出来事なら、その呼び出しと結果。
+    pub fn exchange(&self) -> Option<Exchange> {
+        match self.what {
+            What::Exchanged(exchange) => Some(exchange),
+            _ => None,
+        }
+    }
+
+    /// 種類が `verb` の呼び出しか。
+    pub fn is_call(&self, verb: Verb) -> bool {
+        self.exchange().is_some_and(|it| it.call.verb() == verb)
+    }
+}
+
 /// 出来事の種類。
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {

@@ -30,6 +30,7 @@ mod run;
 mod schedule;
 mod search;
 mod story;
+mod transcript;
 mod world;
 
 pub use crate::disk::Operation;

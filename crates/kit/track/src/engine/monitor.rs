@@ -62,10 +62,21 @@ struct Client {
     read: Option<u64>,
     /// 解放を送ったトークン
     released: Option<Token>,
-    /// 最後に時計を読んだあとで止められたか。そうなら、期限を過ぎて検品しても責められない
-    is_excused: bool,
+    reading: Reading,
     /// 最後の検品。責められない検品は控えない
     inspection: Option<Inspection>,
+}
+
+/// 最後に時計を読んでから、どうなったか。まだ読んでいなければ、起動してから数える。
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+enum Reading {
+    /// まだ検品しておらず、止められてもいない
+    #[default]
+    Fresh,
+    /// 検品する前に止められた。次の 1 箱は、期限を過ぎても責められない
+    Outdated,
+    /// もう 1 箱を始めた。次の箱の前に止められても、読み直せば気づける
+    Spent,
 }
 
 /// 1 箱の検品。
@@ -189,6 +200,12 @@ impl Monitor {
         self.tallies.iter().fold(0, |sum, tally| sum.saturating_add(tally.shipped))
     }
 
+    /// `order` の書き込みが受理されたかと、出荷した個数。
+    pub(crate) fn progress(&self, order: Order) -> (bool, u64) {
+        let tally = self.tallies.iter().find(|tally| tally.order.id == order.id);
+        tally.map_or((false, 0), |tally| (tally.is_deducted, tally.shipped))
+    }
+
     /// 次の出来事を受け取り、それによって見つかったことを返す。
     pub fn observe(&mut self, event: &Event) -> Vec<Finding> {
         let mut found = Vec::new();
@@ -198,7 +215,9 @@ impl Monitor {
             What::Exchanged(exchange) => self.exchange(event, exchange, &mut found),
             What::Paused | What::Resumed => {
                 self.has_faults = true;
-                self.client(lane).is_excused = true;
+                if self.client(lane).reading == Reading::Fresh {
+                    self.client(lane).reading = Reading::Outdated;
+                }
             }
             What::Crashed => {
                 self.has_faults = true;
@@ -332,7 +351,7 @@ impl Monitor {
             Call::Ask(request) => self.store_replied(event, request, reply, found),
             Call::Inspect => self.inspect(event, found),
             Call::Ship { quantity, key } => self.ship(event, quantity, key, found),
-            Call::Now => self.client(event.lane).is_excused = false,
+            Call::Now => self.client(event.lane).reading = Reading::Fresh,
             Call::Sleep(_) | Call::Random => {}
         }
     }
@@ -475,15 +494,19 @@ impl Monitor {
         let end = at + tally.order.inspection;
 
         // 検品が、自分のリースのうちに終わるかを調べる。
-        let Client { expiry, is_excused, .. } = *self.client(lane);
+        let Client { expiry, reading, .. } = *self.client(lane);
+        self.client(lane).reading = Reading::Spent;
         let is_overrun = expiry.is_none_or(|expiry| expiry < end);
         match expiry {
             None => found.push(misconduct("ロックを持たずに検品している。".to_owned())),
             // 時計を読んだあとで止められたワーカーは、期限を過ぎたことを知りようがない。
-            Some(_) if is_overrun && is_excused => return,
+            Some(_) if is_overrun && reading == Reading::Outdated => return,
             Some(expiry) if is_overrun => {
-                let sentence =
+                let mut sentence =
                     format!("検品が終わる前に、リースが時刻 {} 秒に切れる。", seconds(expiry));
+                if reading == Reading::Spent {
+                    sentence += "前の箱のあと、時計を読んでいない。";
+                }
                 found.push(Finding::Flaw(Property::WithinLease, sentence));
             }
             Some(_) => {}
@@ -581,6 +604,10 @@ impl Monitor {
 
     /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、害である。
     fn deduct(&mut self, event: &Event, actual: u64, found: &mut Vec<Finding>) {
+        // 読んだままの在庫を書くのは、トークンを知らせるだけである。
+        if actual == self.store.stock && self.client(event.lane).read == Some(actual) {
+            return;
+        }
         let Some(tally) = self.tally(event) else { return };
         // 同じ注文の 2 回目からの書き込みは、在庫を減らしてはいけない。
         let due = if tally.is_deducted { 0 } else { tally.order.quantity };

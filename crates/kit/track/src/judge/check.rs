@@ -74,7 +74,7 @@ impl Step {
         let mut coverage = Coverage::default();
         if self.mends_accident {
             let story = self.accident(subject, Pace::Virtual).story;
-            let mut verdict = Verdict::of(story, self.rules, self.properties);
+            let mut verdict = self.judge(story);
             // 通った実行も繰り返してみる。決定的でないプログラムでは、このあとの探索に意味がない。
             verdict.confirm(subject);
             verdict.into_result()?;

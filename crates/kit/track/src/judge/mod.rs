@@ -12,6 +12,7 @@
 //! - [`exam`] は、修了課題を判定する
 
 mod accidents;
+mod blame;
 mod check;
 pub mod exam;
 mod finish;

@@ -7,7 +7,7 @@ use super::server_walk::TTLS;
 use super::step::Step;
 use super::trial::describe;
 use super::verdict::{Judged, Verdict};
-use crate::engine::{Fault, Job, Lane, Move, Property, Run, Setup, Subject, World};
+use crate::engine::{Fault, Harm, Job, Lane, Move, Property, Run, Setup, Story, Subject, World};
 use crate::io::{Order, Verb};
 use crate::protocol::{INITIAL_STOCK, Ms, Request};
 
@@ -18,25 +18,33 @@ const REPEATS: u64 = 90;
 const DAY: Ms = 24 * 60 * 60 * 1_000;
 /// 1 回の実行の手の数の上限。終わらないワーカーに、メモリを使い切らせない。
 const MOST_MOVES: usize = 200_000;
+/// ランダムな実行を縮める間の、1 回の実行の手の数の上限。
+const SHRUNK_MOVES: usize = 5_000;
+/// ランダムな実行を縮める間に実行してよい、手の数の合計。
+const SHRINKING: usize = 150_000;
+/// 縮めた実行の 1 つにつき、試す乱数の数。
+const RESEEDS: u64 = 100;
 /// 管理者が延長を繰り返して、A を待たせる回数。
 const RENEWALS: u64 = 40;
 /// 故障を入れる呼び出しの種類。
 pub(super) const VERBS: [Verb; 7] =
     [Verb::Acquire, Verb::Renew, Verb::Read, Verb::Inspect, Verb::Write, Verb::Ship, Verb::Release];
 
-/// `choose` の選ぶ手を挟みながら、最後まで実行する。
+/// `choose` の選ぶ手を挟みながら、最後までか、`most_moves` 手まで実行する。
 /// `choose` は、世界と、ふつうなら次に起きる手を受け取る。
-fn drive(run: &mut Run, mut choose: impl FnMut(&World, Move) -> Move) {
-    for _ in 0..MOST_MOVES {
+fn drive(run: &mut Run, most_moves: usize, mut choose: impl FnMut(&World, Move) -> Move) {
+    for _ in 0..most_moves {
         let Some(next) = run.world().next_move() else {
             run.play(Move::Audit);
             return;
         };
         run.play(choose(run.world(), next));
     }
-    // 期限まで飛べば、残った注文は終わらなかったことになる。
+    // 期限まで飛んで打ち切る。飛んだあとも動かすと、判定の進めた時間をワーカーのせいにしてしまう。
+    let mut lanes = run.events().iter().map(|event| event.lane);
+    let busy = lanes.rfind(|lane| run.world().next_call(*lane).is_some());
     run.play(Move::WaitUntil(run.setup().limit));
-    run.finish();
+    run.play(Move::GiveUp(busy.unwrap_or(Lane::A)));
 }
 
 impl Step {
@@ -45,7 +53,7 @@ impl Step {
         let mut runs = 0;
         for fault in self.faults {
             for verb in VERBS {
-                let injected = self.repeat(subject, *fault, verb)?;
+                let injected = self.repeat_shrinking(subject, *fault, verb)?;
                 // 一度も入らなかった組は、故障のない実行と同じなので数えない。
                 if injected > 0 {
                     runs += 1;
@@ -55,15 +63,28 @@ impl Step {
         Ok(runs)
     }
 
-    /// A が `verb` を呼ぶたびに `fault` を起こし、その回数を返す。B には、注文が次々に届く。
-    fn repeat(&self, subject: &dyn Subject, fault: Fault, verb: Verb) -> Judged<u64> {
+    /// [`Step::repeat`] を試し、破れたら、B の注文を減らして見せる。
+    fn repeat_shrinking(&self, subject: &dyn Subject, fault: Fault, verb: Verb) -> Judged<u64> {
+        let result = self.repeat(subject, fault, verb, REPEATS);
+        // 応答しないプロセスは、試すたびに待たされるので、減らさない。
+        if result.as_ref().is_err_and(|verdict| !(verdict.has_failed() && subject.is_remote())) {
+            // より少ない注文でも破れれば、`?` がそちらを返す。
+            for rivals in [0, 1, 2, 4, 8, 16, 32] {
+                self.repeat(subject, fault, verb, rivals)?;
+            }
+        }
+        result
+    }
+
+    /// A が `verb` を呼ぶたびに `fault` を起こし、その回数を返す。B には、`rivals` 件の注文が届く。
+    fn repeat(&self, subject: &dyn Subject, fault: Fault, verb: Verb, rivals: u64) -> Judged<u64> {
         let setup = Setup { skips_polls: true, limit: DAY, ..Setup::STORY };
-        let jobs = steady_jobs(setup, verb);
+        let jobs = steady_jobs(setup, verb, rivals);
         let mut injected = 0;
         // 停止のように呼び出しの前に入る故障は、その呼び出しが済むまで入れ直さない。
         let mut is_armed = true;
         let mut run = Run::new(subject, setup, &jobs);
-        drive(&mut run, |world, next| {
+        drive(&mut run, MOST_MOVES, |world, next| {
             let is_target = matches!(next, Move::Call(Lane::A, _))
                 && world.next_call(Lane::A).is_some_and(|(call, _)| call.verb() == verb);
             let mut moves = Vec::new();
@@ -82,10 +103,11 @@ impl Step {
             }
             chosen
         });
-        let title = format!(
-            "A の 3 個の注文に、同じ故障が {injected} 回続く。B には 1 個の注文が続けて届く。"
-        );
-        Verdict::of(run.story(&title), self.rules, self.properties).into_result()?;
+        let mut title = format!("A の 3 個の注文に、同じ故障が {injected} 回続く。");
+        if rivals > 0 {
+            title += &format!("B には、1 個の注文が {rivals} 件届く。");
+        }
+        self.judge(run.story(&title)).into_result()?;
         Ok(injected)
     }
 
@@ -103,28 +125,46 @@ impl Step {
             run.until(nth * setup.ttl * 9 / 10);
             run.send(Lane::Admin, Request::Renew { name, token });
         }
-        drive(&mut run, |_, next| next);
+        drive(&mut run, MOST_MOVES, |_, next| next);
         let story = run.story("管理者がロックを持ち続けている間に、A に 3 個の注文が届く。");
-        Verdict::of(story, self.rules, self.properties).into_result()
+        self.judge(story).into_result()
     }
 
-    /// `seed` で決まる注文と故障を試す。破れたら、同じシードのまま故障の数を減らしてみる。
+    /// `seed` で決まる注文と故障を試す。破れたら、注文と箱と故障を減らして見せる。
     pub(super) fn walk(&self, subject: &dyn Subject, seed: u64) -> Judged {
-        let Err(verdict) = self.walk_with(subject, seed, self.depth) else {
-            return Ok(());
-        };
-        // 応答しないプログラムは、試すたびに待たされるので、減らさない。
-        if !verdict.has_failed() {
-            // より少ない故障でも破れれば、`?` がそちらを返す。
-            for depth in 0..self.depth {
-                self.walk_with(subject, seed, depth)?;
-            }
+        let plan = self.draw_plan(seed);
+        let verdict = self.judge(plan.play(subject, MOST_MOVES));
+        // 応答しないプロセスは、試すたびに待たされるので、減らさない。
+        if verdict.is_sound() || (verdict.has_failed() && subject.is_remote()) {
+            return verdict.into_result();
         }
-        Err(verdict)
+        let smallest = self.shrink(subject, plan, &verdict);
+        // 縮める間は実行を早く打ち切るので、最後まで実行して確かめる。
+        self.judge(smallest.play(subject, MOST_MOVES)).into_result()?;
+        verdict.into_result()
     }
 
-    /// `seed` で決まる注文に、故障を `depth` 個まで入れて実行する。
-    fn walk_with(&self, subject: &dyn Subject, seed: u64, depth: usize) -> Judged {
+    /// `original` のように破れる範囲で、`plan` を小さくする。
+    fn shrink(&self, subject: &dyn Subject, mut plan: Plan, original: &Verdict) -> Plan {
+        let is_unfinished = |it: &Verdict| matches!(it.harm, Some(Harm::Unfinished { .. }));
+        let mut budget = SHRINKING;
+        let mut fails = |plan: &Plan| {
+            if budget == 0 {
+                return false;
+            }
+            let story = plan.play(subject, SHRUNK_MOVES);
+            budget = budget.saturating_sub(story.moves.len());
+            let verdict = self.judge(story);
+            !verdict.is_sound() && is_unfinished(&verdict) == is_unfinished(original)
+        };
+        while let Some(smaller) = plan.smaller().into_iter().find(&mut fails) {
+            plan = smaller;
+        }
+        plan
+    }
+
+    /// `seed` で決まる注文と故障を、このステップの仕様の範囲で選ぶ。
+    fn draw_plan(&self, seed: u64) -> Plan {
         let mut random = Random(seed);
         let setup = self.draw_setup(&mut random);
         let jobs = self.draw_jobs(&mut random, setup.ttl);
@@ -136,12 +176,7 @@ impl Step {
         faults.truncate(1 + random.below(4) as usize);
         // 故障の頻度も、実行ごとに変える。新しい故障を試すのは、`rarity` 回に 1 回である。
         let rarity = random.pick(&[2, 4, 12]);
-
-        let mut nemesis = Nemesis { random, faults, rarity, left: depth };
-        let mut run = Run::new(subject, setup, &jobs);
-        drive(&mut run, |world, next| nemesis.choose(world, next));
-        let story = run.story(&describe(setup, &jobs));
-        Verdict::of(story, self.rules, self.properties).into_result()
+        Plan { setup, jobs, nemesis: Nemesis { random, faults, rarity, left: self.depth } }
     }
 
     /// リース期間と時計の速さを、このステップの仕様の範囲で選ぶ。
@@ -206,8 +241,9 @@ fn between(random: &mut Random, least: u64, most: u64) -> u64 {
     least + random.below(most - least + 1)
 }
 
-/// A の 1 件の注文と、B に次々に届く注文。A の注文は、`verb` の呼び出しが必ず現れるものにする。
-fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
+/// A の 1 件の注文と、B に次々に届く `rivals` 件の注文。
+/// A の注文は、`verb` の呼び出しが必ず現れるものにする。
+fn steady_jobs(setup: Setup, verb: Verb, rivals: u64) -> Vec<Job> {
     let mut order = setup.order(Lane::A);
     if verb == Verb::Renew {
         // 検品の合計がリース期間を超えるので、延長しないと終えられない。
@@ -215,7 +251,7 @@ fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
     }
     let mut jobs = vec![Job { lane: Lane::A, at: setup.ttl / 10, order }];
     // A がやり直している間もロックを取り合うように、リース期間の 3 倍ごとに届ける。
-    for nth in 0..REPEATS {
+    for nth in 0..rivals {
         // ID は、A の注文と重ならない範囲にする。
         let order = Order { id: 100 + nth, quantity: 1, ..setup.order(Lane::B) };
         jobs.push(Job { lane: Lane::B, at: nth * 3 * setup.ttl, order });
@@ -223,7 +259,58 @@ fn steady_jobs(setup: Setup, verb: Verb) -> Vec<Job> {
     jobs
 }
 
+/// ランダムな実行の 1 回を決める、すべてのもの。
+#[derive(Clone)]
+struct Plan {
+    setup: Setup,
+    jobs: Vec<Job>,
+    nemesis: Nemesis,
+}
+
+impl Plan {
+    /// `most_moves` 手まで実行する。
+    fn play(&self, subject: &dyn Subject, most_moves: usize) -> Story {
+        let mut nemesis = self.nemesis.clone();
+        let mut run = Run::new(subject, self.setup, &self.jobs);
+        drive(&mut run, most_moves, |world, next| nemesis.choose(world, next));
+        run.story(&describe(self.setup, &self.jobs))
+    }
+
+    /// 故障か注文か箱を減らした実行。
+    /// 減らすと故障の入る場所がずれるので、乱数を変えたものも、あとに並べる。
+    fn smaller(&self) -> Vec<Plan> {
+        let mut plans = Vec::new();
+        let mut add = |change: &dyn Fn(&mut Plan)| {
+            let mut plan = self.clone();
+            change(&mut plan);
+            plans.push(plan);
+        };
+        for left in 0..self.nemesis.left {
+            add(&|plan| plan.nemesis.left = left);
+        }
+        for nth in (0..self.jobs.len()).filter(|_| self.jobs.len() > 1) {
+            add(&|plan| _ = plan.jobs.remove(nth));
+        }
+        for (nth, Job { order, .. }) in self.jobs.iter().enumerate() {
+            let mut counts = vec![1, order.boxes / 2, order.boxes - 1];
+            counts.dedup();
+            for boxes in counts.into_iter().filter(|boxes| (1..order.boxes).contains(boxes)) {
+                add(&|plan| plan.jobs[nth].order.boxes = boxes);
+            }
+        }
+        (0..RESEEDS).flat_map(|shift| plans.iter().map(move |plan| plan.reseeded(shift))).collect()
+    }
+
+    /// 乱数の状態を `shift` だけずらした実行。
+    fn reseeded(&self, shift: u64) -> Plan {
+        let mut plan = self.clone();
+        plan.nemesis.random = Random(self.nemesis.random.0.wrapping_add(shift));
+        plan
+    }
+}
+
 /// ランダムに故障を入れるもの。
+#[derive(Clone)]
 struct Nemesis {
     random: Random,
     /// この実行に入れる故障の種類

@@ -1,6 +1,7 @@
 //! シードで決まる乱数(Steele らの SplitMix64)。同じシードなら、どのマシンでも同じ列になる。
 
 /// 乱数の状態。初めの値が、シードである。
+#[derive(Clone)]
 pub(super) struct Random(pub(super) u64);
 
 impl Random {

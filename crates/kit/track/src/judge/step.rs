@@ -4,7 +4,7 @@ use super::accidents::Accident;
 use super::rule::Rule;
 use super::trial::Trial;
 use super::verdict::Verdict;
-use crate::engine::{Fault, Harm, Properties, Run, Setup, Subject, What};
+use crate::engine::{Fault, Harm, Properties, Run, Setup, Story, Subject, What};
 use crate::process::Backend;
 use crate::protocol::{Reply, Role};
 
@@ -57,6 +57,11 @@ impl Pace {
 }
 
 impl Step {
+    /// 終わった実行 `story` を、このステップの規則と性質に照らす。
+    pub fn judge(&self, story: Story) -> Verdict {
+        Verdict::of(story, self.rules, self.properties)
+    }
+
     /// このステップの事故を起こす。直す前のプログラムでは、害が出る。
     pub fn accident(&self, subject: &dyn Subject, pace: Pace) -> Verdict {
         let mut run = pace.begin(subject);

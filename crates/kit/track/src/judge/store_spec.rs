@@ -29,6 +29,11 @@ impl StoreSpec {
         StoreSpec { is_fenced: rules.contains(&Rule::Fencing), possible: vec![empty] }
     }
 
+    /// いまの在庫が、`stock` でありうるか。
+    pub(super) fn may_hold(&self, stock: u64) -> bool {
+        self.possible.iter().any(|state| state.stock == stock)
+    }
+
     /// ありうる状態を、`request` に `reply` を返せるものに絞って、1 つ進める。
     ///
     /// `reply` が `None` なら、ストアは応答する前に落ちた。

@@ -2,12 +2,13 @@
 
 use std::fmt;
 
+use super::blame::{self, Blame};
 use super::lock_spec::LockSpec;
 use super::rule::Rule;
 use super::store_spec::StoreSpec;
 use crate::engine::unrepeatable;
-use crate::engine::{Exchange, Finding, Harm, Properties, Property, Story, Subject, What};
-use crate::io::Call;
+use crate::engine::{Event, Exchange, Finding, Harm, Properties, Property, Story, Subject, What};
+use crate::io::{Call, Verb};
 use crate::protocol::{Reply, Request, Role};
 
 /// サーバーだけを試すときに問う性質。応答することのほかは、仕様が決める。
@@ -18,7 +19,7 @@ pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);
 pub struct Verdict {
     /// 起きたこと。不合格なら、それが決まったあとの出来事は除いてある
     pub story: Story,
-    /// 初めて仕様から外れた出来事の添字と、どう外れたかを述べる文
+    /// 初めて仕様から外れたか、帳簿を狂わせた出来事の添字と、どう誤ったかを述べる文
     pub flaw: Option<(usize, String)>,
     /// 起きてしまった害
     pub harm: Option<Harm>,
@@ -41,14 +42,20 @@ impl Verdict {
     /// 害に加えて、サーバーが `rules` に、ワーカーが `properties` に従ったかも問う。
     pub(super) fn of(story: Story, rules: &'static [Rule], properties: Properties) -> Verdict {
         let mut verdict = Verdict::of_harm(story, properties);
-        let flaws = [server_flaw(&verdict.story, rules), worker_flaw(&verdict.story, properties)];
+        let story = &verdict.story;
+        let flaws = [server_flaw(story, rules), worker_flaw(story, properties)];
         // 先に外れたほう、つまり添字の小さいほうが、原因である。
-        verdict.flaw = flaws.into_iter().flatten().min();
-        // 害があれば、そこに至るまでを見せる。なければ、仕様から外れたところまでで足りる。
-        if let Some((index, _)) = verdict.flaw
-            && verdict.harm.is_none()
-        {
-            verdict.story.events.truncate(index + 1);
+        let Some(Flaw { blame, exposed }) = flaws.into_iter().flatten().min() else {
+            if verdict.harm.as_ref().is_some_and(|harm| harm.property() == Property::Books) {
+                verdict.flaw = blame::first_wrong_entry(story);
+            }
+            return verdict;
+        };
+        verdict.flaw = Some(blame);
+        // 害があれば、そこに至るまでを見せる。ただし、終わらない実行の続きを見せても、何も分からない。
+        verdict.harm.take_if(|harm| matches!(harm, Harm::Unfinished { .. }));
+        if verdict.harm.is_none() {
+            verdict.story.events.truncate(exposed + 1);
         }
         verdict
     }
@@ -107,8 +114,17 @@ impl fmt::Display for Verdict {
     }
 }
 
+/// 仕様違反。
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Flaw {
+    /// 誤った出来事
+    blame: Blame,
+    /// 誤りが表に出た出来事の添字。書き込みの誤りは、あとで読むまで分からない
+    exposed: usize,
+}
+
 /// サーバーが、初めて `rules` と違う応答をしたところ。
-fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<(usize, String)> {
+fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw> {
     // 注文をキャンセルできる実行では、応答の意味を読者が決める。
     if story.setup.may_refuse {
         return None;
@@ -135,16 +151,31 @@ fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<(usize, String)>
             _ => continue,
         };
         if let Err(sentence) = check {
-            return Some((index, sentence));
+            let misread = stock_read(event).filter(|stock| !store.may_hold(*stock));
+            let write = misread.and_then(|stock| blame::lying_write(&story.events[..index], stock));
+            return Some(Flaw { blame: write.unwrap_or((index, sentence)), exposed: index });
         }
     }
     None
 }
 
+/// `event` がストアの読み取りなら、返った在庫。
+fn stock_read(event: &Event) -> Option<u64> {
+    match event.what {
+        What::Audited(stock) => Some(stock),
+        What::Exchanged(Exchange { call, reply: Some(Reply::Value(stock)), .. }) => {
+            (call.verb() == Verb::Read).then_some(stock)
+        }
+        _ => None,
+    }
+}
+
 /// ワーカーが、初めて `properties` の仕様から外れたところ。
-fn worker_flaw(story: &Story, properties: Properties) -> Option<(usize, String)> {
+fn worker_flaw(story: &Story, properties: Properties) -> Option<Flaw> {
     story.findings().into_iter().find_map(|(index, finding)| match finding {
-        Finding::Flaw(property, sentence) if properties.has(property) => Some((index, sentence)),
+        Finding::Flaw(property, sentence) if properties.has(property) => {
+            Some(Flaw { blame: (index, sentence), exposed: index })
+        }
         _ => None,
     })
 }

@@ -11,6 +11,7 @@ pub(crate) mod postgres;
 pub mod redis;
 mod remote;
 mod resident;
+pub(crate) mod watchdog;
 mod wire;
 
 pub use backend::Backend;

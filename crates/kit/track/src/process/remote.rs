@@ -3,9 +3,11 @@
 use std::io::{self, BufReader, Write as _};
 use std::net::{SocketAddr, TcpStream};
 use std::process::Command;
+use std::time::Duration;
 
 use super::child::Process;
-use super::wire::{KILL, TIMEOUT, parse_output, read_line, spell_input};
+use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance};
+use super::wire::{KILL, parse_output, read_line, spell_input};
 use crate::engine::{Input, Instance, Output, Signal, Subject};
 
 /// サーバーとワーカーの 1 つごとに、このコマンドでプロセスを起動する。
@@ -52,22 +54,23 @@ pub(super) fn launch(words: &[String]) -> Result<(Process, SocketAddr), String> 
 
 /// プログラムへの、1 本の接続。
 pub(super) struct Connection {
-    socket: BufReader<TcpStream>,
+    socket: BufReader<Patient>,
     /// 次に応答を待つときに、まとめて書く行
     unwritten: String,
 }
 
 impl Connection {
-    /// `address` に接続する。読み取りは、[`TIMEOUT`] であきらめる。
+    /// `address` に接続する。
     pub(super) fn open(address: SocketAddr) -> Result<Connection, String> {
         let open = || -> io::Result<TcpStream> {
             let socket = TcpStream::connect(address)?;
             // 短い行の往復が続くので、送信を遅らせない。
             socket.set_nodelay(true)?;
-            socket.set_read_timeout(Some(TIMEOUT))?;
+            socket.set_read_timeout(Some(POLL))?;
             Ok(socket)
         };
         let socket = open().map_err(|error| format!("プログラムに接続できない({error})。"))?;
+        let socket = Patient { socket, allowance: Duration::ZERO };
         Ok(Connection { socket: BufReader::new(socket), unwritten: String::new() })
     }
 
@@ -83,6 +86,7 @@ impl Connection {
 
     /// ためてある行を送り、`input` への出力を待つ。
     pub(super) fn receive(&mut self, input: &Input) -> Result<Output, String> {
+        self.socket.get_mut().allowance = allowance(input);
         let who = input.recipient();
         let mut operations = Vec::new();
         loop {
@@ -98,17 +102,40 @@ impl Connection {
 
     /// ためてある行を送ってから、1 行を読む。接続が閉じていれば、エラーにする。
     fn next_line(&mut self) -> io::Result<String> {
-        self.socket.get_mut().write_all(self.unwritten.as_bytes())?;
+        self.socket.get_mut().socket.write_all(self.unwritten.as_bytes())?;
         self.unwritten.clear();
         read_line(&mut self.socket)?.ok_or(io::ErrorKind::UnexpectedEof.into())
     }
 }
 
+/// [`Watchdog`] があきらめるまで、読み取りを待つソケット。
+struct Patient {
+    socket: TcpStream,
+    /// いま待っている出力の [`allowance`]
+    allowance: Duration,
+}
+
+impl io::Read for Patient {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let mut watchdog = Watchdog::start(self.allowance);
+        loop {
+            match self.socket.read(buffer) {
+                Err(error) if is_timeout(&error) && !watchdog.has_given_up() => {}
+                result => return result,
+            }
+        }
+    }
+}
+
+/// 読み取りのタイムアウトは、Unix では `WouldBlock`、Windows では `TimedOut` になる。
+fn is_timeout(error: &io::Error) -> bool {
+    matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut)
+}
+
 /// `who` から行が届かなかったわけを述べる文。
 fn silence(who: &str, error: &io::Error) -> String {
-    // 読み取りのタイムアウトは、Unix では `WouldBlock`、Windows では `TimedOut` になる。
-    if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) {
-        let seconds = TIMEOUT.as_secs();
+    if is_timeout(error) {
+        let seconds = LEAST_WAIT.as_secs();
         return format!(
             "{who}が、{seconds} 秒待っても応答しない。終わらないループがないかを確かめる。"
         );

@@ -4,7 +4,6 @@ use std::error::Error;
 use std::io::{self, IsTerminal as _};
 use std::path::Path;
 use std::process::Command;
-use std::time::Duration;
 use std::{env, fs};
 
 use track::relay::{self, CHILD, Ending};
@@ -20,8 +19,6 @@ pub const FILES: [&str; 3] = ["lock", "store", "worker"];
 const PASSED: &str = ".cargo/passed";
 /// ひな型のない言語で書いたプログラムの、起動するコマンドを読者が書くファイル。
 const COMMAND: &str = "command.txt";
-/// リンクした判定から、この時間より長く知らせがなければ、無限ループとみなす。
-const PATIENCE: Duration = Duration::from_secs(4);
 
 /// 判定の途中の結果を見せる。
 pub fn say(line: &str) {
@@ -245,7 +242,7 @@ impl Project {
         // 読者の実行ファイルが判定を含むので、それを子プロセスにする。
         let mut child = Command::new(&self.command()[0]);
         child.arg(CHILD).args(words);
-        relay::run(child, PATIENCE, show)
+        relay::run(child, true, show)
     }
 
     /// プログラムを、判定とは別のプロセスで動かす。
@@ -253,6 +250,6 @@ impl Project {
     fn run_child_unlinked(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
         let mut child = Command::new(&self.track);
         child.arg(CHILD).args(words).arg("--").args(self.command());
-        relay::run(child, Duration::MAX, show)
+        relay::run(child, false, show)
     }
 }

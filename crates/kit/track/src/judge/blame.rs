@@ -1,0 +1,99 @@
+//! 誤りが表に出た行からさかのぼって、初めに誤った行を探す。合否は、ここでは決めない。
+
+use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Monitor, Story, What};
+use crate::io::Call;
+use crate::protocol::{Reply, Request, Role};
+
+/// 出来事の添字と、どう誤ったかを述べる文。
+pub(super) type Blame = (usize, String);
+
+/// `events` に続く読み取りが、ありえない在庫 `stock` を返した。
+/// 前の読み取りからあとに、応答と違うことをした書き込みがあれば、それを返す。
+pub(super) fn lying_write(events: &[Event], stock: u64) -> Option<Blame> {
+    let later = format!("あとで読むと、在庫は {stock} である。");
+    for (index, event) in events.iter().enumerate().rev() {
+        // 再起動をはさむなら、書き込みは正しく、そのあとで失われたのかもしれない。
+        if matches!(event.what, What::Restarted(restart) if restart.role == Role::Store) {
+            return None;
+        }
+        let Some((request, Some(reply))) = store_exchange(event) else { continue };
+        let value = request.value();
+        let sentence = match (reply, repeated_order(&events[..index], request)) {
+            (Reply::Value(_), _) => return None,
+            (Reply::Stale { .. }, _) if value == Some(stock) => {
+                "拒否したのに、書いている".to_owned()
+            }
+            (Reply::Ok, Some(order)) if value == Some(stock) => {
+                format!("注文 {order} はもう反映してあるのに、また書いている")
+            }
+            (Reply::Ok, None) => format!("OK と答えたのに、{} を書いていない", value?),
+            _ => continue,
+        };
+        return Some((index, format!("{sentence}。{later}")));
+    }
+    None
+}
+
+/// `event` がストアに届いたリクエストなら、それと応答。
+fn store_exchange(event: &Event) -> Option<(Request, Option<Reply>)> {
+    let Exchange { call: Call::Ask(request), reply, delivery } = event.exchange()? else {
+        return None;
+    };
+    (request.role() == Role::Store && delivery.arrives()).then_some((request, reply))
+}
+
+/// `request` の注文を、ストアが `earlier` の中でもう反映したかもしれなければ、その ID。
+fn repeated_order(earlier: &[Event], request: Request) -> Option<u64> {
+    let Request::Apply { order: id, .. } = request else { return None };
+    let is_repeated = earlier.iter().filter_map(store_exchange).any(|exchange| {
+        matches!(exchange, (Request::Apply { order, .. }, Some(Reply::Ok) | None) if order == id)
+    });
+    is_repeated.then_some(id)
+}
+
+/// 帳簿の合わない `story` で、帳簿を初めに狂わせた行。
+pub(super) fn first_wrong_entry(story: &Story) -> Option<Blame> {
+    // 応答の前に落ちた書き込みは、反映されたかが分からないので、途中の帳簿をつけられない。
+    let is_interrupted = |it: Exchange| matches!(it.delivery, Delivery::Interrupted(_));
+    if story.events.iter().filter_map(Event::exchange).any(is_interrupted) {
+        return None;
+    }
+    [wrong_amount(story), abandoned_order(story)].into_iter().flatten().min()
+}
+
+/// 初めて注文と合わなくなった、書き込みか出荷。
+fn wrong_amount(story: &Story) -> Option<Blame> {
+    story.findings().into_iter().find_map(|(index, finding)| {
+        let sentence = match finding {
+            Finding::Harm(Harm::LostUpdate { victim, lost, .. }) => {
+                format!("この書き込みで、{victim} の引いた {lost} 個が消える。")
+            }
+            Finding::Harm(Harm::AppliedTwice { .. }) => {
+                "この書き込みで、注文より多く引いてしまう。".to_owned()
+            }
+            Finding::Harm(Harm::ShippedTwice { .. }) => {
+                "この依頼で、注文より多く出荷してしまう。".to_owned()
+            }
+            _ => return None,
+        };
+        Some((index, sentence))
+    })
+}
+
+/// 最後まで済まなかった注文を、ワーカーが初めて終えたところ。
+fn abandoned_order(story: &Story) -> Option<Blame> {
+    // ほかのワーカーや、滞っていたリクエストが済ませることもあるので、最後の帳簿を見る。
+    let mut monitor = Monitor::new(story.setup);
+    for event in &story.events {
+        monitor.observe(event);
+    }
+    story.events.iter().enumerate().find_map(|(index, event)| {
+        let order = event.order.filter(|_| event.what == What::Finished)?;
+        let lack = match monitor.progress(order) {
+            (false, _) => "在庫から引いていない",
+            (true, shipped) if shipped < order.quantity => "出荷し終えていない",
+            _ => return None,
+        };
+        Some((index, format!("注文 {} の {} 個を、まだ{lack}。", order.id, order.quantity)))
+    })
+}
