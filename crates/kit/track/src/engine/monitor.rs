@@ -58,7 +58,7 @@ struct Client {
     earlier_grants: usize,
     /// 最後に得たリースの期限。解放するか、古いと言われたら消す
     expiry: Option<Ms>,
-    /// 最後に読んだ在庫
+    /// 最後に読んで、応答も届いた在庫
     read: Option<u64>,
     /// 解放を送ったトークン
     released: Option<Token>,
@@ -540,7 +540,9 @@ impl Monitor {
         match (reply, request.value()) {
             // 読み取りか登録。登録なら、ストアはそのトークンも覚える。
             (Reply::Value(stock), _) => {
-                self.client(event.lane).read = Some(stock);
+                if event.exchange().is_some_and(|it| it.delivery.is_heard()) {
+                    self.client(event.lane).read = Some(stock);
+                }
                 self.store.stock = stock;
                 self.store.max = self.store.max.max(token);
             }

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use super::history::{Entry, History, reply_to_check};
 use crate::engine::seconds;
-use crate::judge::steps::{LAST, STEPS};
 use crate::process::postgres::{Answer, Database, PATIENCE, STUCK, Session, Statement};
 use crate::protocol::{Ms, Reply, Request};
 
@@ -61,7 +60,7 @@ impl Driver {
 
     /// ここまでの応答を、仕様に照らす。
     pub(super) fn check(&self) -> Outcome {
-        self.history.check(STEPS[LAST - 1].rules, TTL)
+        self.history.check(TTL)
     }
 
     /// ここまでの時系列の最後の行を指す、不合格の報告。

@@ -5,40 +5,45 @@
 use std::collections::BTreeMap;
 
 use crate::judge::lock_spec::LockSpec;
-use crate::judge::rule::Rule;
+use crate::judge::steps::{LAST, STEPS};
 use crate::judge::store_spec::StoreSpec;
 use crate::protocol::{Ms, Reply, Request, Role};
 
 /// 1 つのリクエストと、その応答。
 #[derive(Clone, Copy)]
-pub(super) struct Entry {
+pub struct Entry {
     /// 判定が進めた時間
-    pub(super) now: Ms,
-    pub(super) request: Request,
+    pub now: Ms,
+    /// 送ったリクエスト
+    pub request: Request,
     /// 応答がないか、問わないなら `None`。実行されていても、いなくてもよい
-    pub(super) reply: Option<Reply>,
+    pub reply: Option<Reply>,
     /// [`History::lines`] の中での、応答の行の位置
-    pub(super) line: usize,
+    pub line: usize,
 }
 
 /// 1 回の実行の、時系列と応答。
 #[derive(Default)]
-pub(super) struct History {
+pub struct History {
     /// 読者に見せる時系列
-    pub(super) lines: Vec<String>,
+    pub lines: Vec<String>,
     /// 応答の順に並ぶ。ただし、割り込まれたリクエストは除く
-    pub(super) entries: Vec<Entry>,
+    pub entries: Vec<Entry>,
     /// 割り込まれたリクエストと、それを `entries` に差し込める位置
-    pub(super) interrupted: Option<(Entry, Vec<usize>)>,
+    pub interrupted: Option<(Entry, Vec<usize>)>,
 }
 
 impl History {
     /// どの順でも仕様に合わなければ、いちばん先まで合う順で外れたところを指して、時系列を返す。
-    pub(super) fn check(&self, rules: &'static [Rule], ttl: Ms) -> Result<(), String> {
+    ///
+    /// # Errors
+    ///
+    /// 読者に見せる時系列。
+    pub fn check(&self, ttl: Ms) -> Result<(), String> {
         // 仕様に合う順が 1 つでもあれば、合格である。
         let mut flaws = Vec::new();
         for entries in self.serializations() {
-            let Some(flaw) = first_flaw(&entries, rules, ttl) else { return Ok(()) };
+            let Some(flaw) = first_flaw(&entries, ttl) else { return Ok(()) };
             flaws.push(flaw);
         }
 
@@ -100,7 +105,8 @@ struct Flaw {
 }
 
 /// `entries` の順に処理したとして、初めて仕様から外れる応答。
-fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw> {
+fn first_flaw(entries: &[Entry], ttl: Ms) -> Option<Flaw> {
+    let rules = STEPS[LAST - 1].rules;
     let mut lock = LockSpec::new(rules, ttl);
     let mut store = StoreSpec::new(rules);
     for (matched, &Entry { now, request, reply, line }) in entries.iter().enumerate() {
@@ -119,7 +125,7 @@ fn first_flaw(entries: &[Entry], rules: &'static [Rule], ttl: Ms) -> Option<Flaw
 
 /// `race` と重なった `request` への `reply` のうち、正しさを問うもの。
 /// 問わない応答は `None` にして、応答がなかったのと同じに扱う。
-pub(super) fn reply_to_check(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
+pub fn reply_to_check(request: Request, reply: Reply, race: &[Request]) -> Option<Reply> {
     // トークンのないリクエスト(`None`)は、どのトークンも追い越さない。
     let is_superseded = |token| race.iter().any(|other| other.token() > Some(token));
     match (request, reply) {

@@ -7,7 +7,7 @@
 //! 最後に、行ロックを待たせ、サーバーをクラッシュさせる。
 
 mod driver;
-mod history;
+pub mod history;
 
 use std::path::Path;
 use std::thread;

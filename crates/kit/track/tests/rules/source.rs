@@ -1,0 +1,48 @@
+//! 判定の仮想の時計では動かないものを、読者のソースから見つける規則。
+
+// 実行ファイルの側のコードなので、ファイルごと取り込む。
+#[allow(dead_code)]
+#[path = "../../src/bin/track/language.rs"]
+mod language;
+
+use std::path::Path;
+
+use language::Language;
+
+/// `template` のひな型の言語で、`line` をとがめる文。
+fn objection(template: &str, line: &str) -> Option<String> {
+    Language::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join(template)).unwrap().objection(line)
+}
+
+const RUST: &str = "project";
+const GO: &str = "languages/go/project";
+const PYTHON: &str = "languages/python/project";
+const TYPESCRIPT: &str = "languages/typescript/project";
+
+#[test]
+fn real_sleeps_threads_clocks_and_randomness_get_a_remedy() {
+    for (template, line, remedy) in [
+        (RUST, "std::thread::sleep(pause);", "io の sleep"),
+        (RUST, "thread::spawn(renew);", "スレッド"),
+        (RUST, "let now = Instant::now();", "io の now"),
+        (GO, "time.Sleep(pause)", "io の sleep"),
+        (GO, "\tgo renew()", "スレッド"),
+        (GO, "now := time.Now()", "io の now"),
+        (GO, "import \"math/rand\"", "io の unique"),
+        (PYTHON, "time.sleep(1)", "io の sleep"),
+        (PYTHON, "Thread(target=renew)", "スレッド"),
+        (PYTHON, "now = time.monotonic()", "io の now"),
+        (PYTHON, "import random", "io の unique"),
+        (TYPESCRIPT, "setTimeout(retry, 100);", "io の sleep"),
+        (TYPESCRIPT, "const now = Date.now();", "io の now"),
+        (TYPESCRIPT, "const jitter = Math.random();", "io の unique"),
+    ] {
+        assert!(objection(template, line).is_some_and(|it| it.contains(remedy)), "{line}");
+    }
+}
+
+#[test]
+fn comments_and_longer_words_are_left_alone() {
+    assert_eq!(objection(RUST, "io.sleep(100).await; // thread::sleep は使えない"), None);
+    assert_eq!(objection(PYTHON, "pause = datetime.timedelta()"), None);
+}

@@ -1,0 +1,109 @@
+//! 手で書いた時系列を、出来事の列にする。
+//!
+//! 1 行は「時刻(ミリ秒) レーン 出来事」で、管理者のレーンは `-` と書く。
+//! 出来事は、`呼び出し → 応答 (届き方)` か、[`what`] にある語である。
+//! `↑` で始まる行は、その上の出来事で見つかるはずのことを表す。
+
+use track::engine::{
+    Clock, Delivery, Event, Exchange, Finding, Lane, Loss, Restart, Setup, Story, What,
+};
+use track::judge::STEPS;
+use track::{Call, Order, Reply, Role};
+
+/// `timeline` の出来事からなる記録。
+pub fn story(setup: Setup, timeline: &str) -> Story {
+    let mut orders = [None; Lane::ALL.len()];
+    let mut events = Vec::new();
+    for line in event_lines(timeline) {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        let lane = Lane::ALL.into_iter().find(|it| it.label() == words[1]).unwrap_or(Lane::Admin);
+        // 「START ID 個数 箱の数」で、注文が届く。1 箱の検品は 2 秒である。
+        if let ["START", id, quantity, boxes] = words[2..] {
+            let [id, quantity, boxes] = [id, quantity, boxes].map(|it| it.parse().unwrap());
+            orders[lane as usize] = Some(Order { id, quantity, boxes, inspection: 2_000 });
+        }
+        let at = words[0].parse().unwrap();
+        events.push(Event { at, lane, order: orders[lane as usize], what: what(&words[2..]) });
+    }
+    Story { title: String::new(), setup, jobs: Vec::new(), moves: Vec::new(), events }
+}
+
+/// モニターの見つけることが、`timeline` の矢印と過不足なく合う。
+#[track_caller]
+pub fn assert_findings(setup: Setup, timeline: &str) {
+    let findings = story(setup, timeline).findings().into_iter().map(|(index, finding)| {
+        let text = match finding {
+            Finding::Harm(harm) => format!("{:?}: {harm}", harm.property()),
+            Finding::Flaw(property, sentence) => format!("{property:?}: {sentence}"),
+            Finding::Defence(defence) => format!("{defence:?}"),
+        };
+        (index, text)
+    });
+    assert_arrows(timeline, findings.collect());
+}
+
+/// ステップ `number` の判定が、`timeline` の矢印の行を指す。矢印がなければ、どこも指さない。
+#[track_caller]
+pub fn assert_flaw(number: usize, timeline: &str) {
+    let verdict = STEPS[number - 1].judge(story(Setup::STORY, timeline));
+    assert_arrows(timeline, verdict.flaw.into_iter().collect());
+}
+
+/// `timeline` の矢印が、`actual` の添字の出来事に、その文でついている。
+#[track_caller]
+pub fn assert_arrows(timeline: &str, actual: Vec<(usize, String)>) {
+    let mut expected = Vec::new();
+    for (position, line) in lines(timeline).enumerate() {
+        if let Some(sentence) = line.strip_prefix("↑ ") {
+            expected.push((position - expected.len() - 1, sentence.to_owned()));
+        }
+    }
+    assert_eq!(actual, expected, "{timeline}");
+}
+
+fn lines(timeline: &str) -> impl Iterator<Item = &str> {
+    timeline.lines().map(str::trim).filter(|line| !line.is_empty())
+}
+
+fn event_lines(timeline: &str) -> impl Iterator<Item = &str> {
+    lines(timeline).filter(|line| !line.starts_with('↑'))
+}
+
+fn what(words: &[&str]) -> What {
+    let lock = Restart::of(Role::Lock, Loss::Unsynced);
+    match *words {
+        ["START", ..] => What::Started,
+        ["PAUSE"] => What::Paused,
+        ["RESUME"] => What::Resumed,
+        ["CRASH"] => What::Crashed,
+        ["FINISH"] => What::Finished,
+        ["OVERDUE"] => What::Overdue,
+        ["FAIL", sentence] => What::Failed(sentence.to_owned()),
+        ["AUDIT", stock] => What::Audited(stock.parse().unwrap()),
+        ["RESTART", "lock"] => What::Restarted(lock),
+        ["RESTART", "lock", ttl] => What::Restarted(Restart { ttl: ttl.parse().ok(), ..lock }),
+        ["RESTART", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Unsynced)),
+        ["ROLLBACK", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Latest(1))),
+        ["STEP", "lock", by] => What::ClockStepped(Clock::Lock, by.parse().unwrap()),
+        _ => What::Exchanged(exchange(&words.join(" "))),
+    }
+}
+
+fn exchange(text: &str) -> Exchange {
+    let (text, delivery) = text.split_once(" (").unwrap_or((text, ")"));
+    let (call, reply) = text.split_once(" → ").unzip();
+    let call: Call = call.unwrap_or(text).parse().unwrap();
+    let role = if let Call::Ask(request) = call { request.role() } else { Role::Store };
+    let delivery = match delivery.trim_end_matches(')') {
+        "" => Delivery::Prompt,
+        "lost" => Delivery::ReplyLost,
+        "late" => Delivery::ReplyLate(1_000),
+        "dropped" => Delivery::Dropped,
+        "held" => Delivery::Held,
+        "landed" => Delivery::Landed,
+        "interrupted" => Delivery::Interrupted(Restart::of(role, Loss::Nothing)),
+        other => panic!("{other} という届き方はない"),
+    };
+    let reply = reply.map(|it| it.parse().unwrap());
+    Exchange { call, reply: reply.or((call == Call::Inspect).then_some(Reply::Ok)), delivery }
+}
