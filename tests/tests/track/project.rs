@@ -14,6 +14,7 @@ use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use regex::Regex;
 use tempfile::TempDir;
 use tests::root;
+use track::judge::LAST;
 use track::judge::exam::cost::{BASELINE, REFERENCE, syncs};
 
 /// 誤った解答と、変わった作りの正しい解答。形は、そのファイルの先頭にある。
@@ -296,7 +297,7 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
     // 成績表は、いつも合格にする。
     fs::copy("/usr/bin/true", project.path("lockcheck"))?;
     for variant in VARIANTS.iter().flat_map(|text| text.split("\n== ").skip(1)) {
-        // 見出しは「正か誤 ステップ 説明」で、「 → 判定の文の一部」が続くことがある。
+        // 見出しは「正か誤 ステップ 説明」で、「 → 判定の文の一部」が続く。正答では省ける。
         let (head, edits) = variant.split_once('\n').context("書き換えがない")?;
         let [verdict, step, ..] = head.split(' ').collect::<Vec<_>>()[..] else {
             bail!("{head} を読めない");
@@ -310,11 +311,13 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
             project.edit(file, before, after.trim())?;
         }
 
-        // 見出しに判定の文がなければ、合否の印を探す。
         let printed = project.cargo(&line, verdict == "正").context(head)?;
-        let mark = if verdict == "正" { "✓" } else { "✗ ステップ" };
-        let sentence = head.split(" → ").nth(1).unwrap_or(mark);
-        ensure!(printed.contains(sentence), "{head}\n{printed}");
+        let named = head.split(" → ").nth(1);
+        ensure!(verdict == "正" || named.is_some(), "{head}: 捕まえる規則を書く");
+        // ステップの誤答は、矢印の文の規則が捕まえている。結末の文は、その結果にすぎない。
+        let is_step = step.parse().is_ok_and(|number: usize| number <= LAST);
+        let arrow = printed.lines().find(|line| is_step && line.contains('↑'));
+        ensure!(arrow.unwrap_or(&printed).contains(named.unwrap_or("✓")), "{head}\n{printed}");
     }
     Ok(())
 }
@@ -378,6 +381,8 @@ fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> 
     for (file, code, sentence) in [
         ("store", "panic!()", "ストアがパニックした"),
         ("store", "loop {}", "ストアが、3 秒待っても応答しない"),
+        ("store", "loop { println!() }", "ストアが、3 秒待っても応答しない"),
+        ("store", "loop { std::thread::park() }", "ストアが、3 秒待っても応答しない"),
         ("store", "std::process::exit(0)", "ストアが、途中で接続を閉じた"),
         ("worker", "panic!()", "ワーカーがパニックした"),
         ("worker", "loop {}", "ワーカーが、3 秒待っても応答しない"),
@@ -392,6 +397,33 @@ fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> 
             assert!(printed.contains(expected), "{printed}");
         }
     }
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn a_slow_program_on_a_machine_that_stalls_is_not_an_endless_loop() -> Result<()> {
+    let project = Project::new()?;
+    project.solve(3)?;
+    // 200 件目からの書き込みに 1 ミリ秒ずつかける。長い列では、1 つのストアが何秒も動き続ける。
+    let slow =
+        "if self.writes > 200 { std::thread::park_timeout(std::time::Duration::from_millis(1)); }";
+    project.edit("store", "stock: u64,", "stock: u64, writes: u64,")?;
+    project.edit("store", "stock: INITIAL_STOCK", "stock: INITIAL_STOCK, writes: 0")?;
+    project.edit(
+        "store",
+        "self.stock = value;",
+        &format!("self.writes += 1; {slow} self.stock = value;"),
+    )?;
+
+    let mut judge = project.command("judge 3").process_group(0).stdout(Stdio::piped()).spawn()?;
+    let mut lines = BufReader::new(judge.stdout.take().context("出力がない")?).lines();
+    lines.find(|line| line.as_ref().is_ok_and(|it| it.contains("ステップ 2")));
+    // ステップ 3 の途中で、判定ごと止める。CPU が回ってこないのと同じである。
+    let stall = format!("kill -s STOP -- -{0}; sleep 5; kill -s CONT -- -{0}", judge.id());
+    Command::new("sh").args(["-c", &stall]).status()?;
+    let rest: Vec<String> = lines.collect::<Result<_, _>>()?;
+    ensure!(judge.wait()?.success(), "{rest:#?}");
     Ok(())
 }
 

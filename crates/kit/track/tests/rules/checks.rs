@@ -2,7 +2,10 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use track::engine::{Harm, Input, Lane, Loss, Operation, Output, Run, Setup, Subject, What};
+use track::engine::{
+    Delivery, Fault, Harm, Input, Job, Lane, Loss, Move, Operation, Output, Run, Setup, Subject,
+    What,
+};
 use track::judge::{Pace, STEPS, Verdict, explore};
 use track::{Call, Name, Program, Reply, Request, Role, Verb};
 
@@ -290,4 +293,32 @@ fn a_part_that_the_search_brings_back_must_repeat_itself() {
     });
     let verdict = explore(&counting, 1, &|| true).unwrap_err();
     assert!(verdict.to_string().contains("ワーカーが、同じ入力に対して前と違う"), "{verdict}");
+}
+
+#[test]
+fn a_pass_says_what_was_tried() {
+    let coverage = STEPS[3].check(&RIGHT).unwrap().to_string();
+    assert!(coverage.contains("故障(停止、通信の消失)が 1 つまで"), "{coverage}");
+    let cut_short = explore(&RIGHT, 1, &|| false).unwrap();
+    assert!(cut_short.runs > 0 && !cut_short.is_complete);
+}
+
+#[test]
+fn an_order_is_redelivered_to_an_idle_worker_and_a_restock_is_spared() {
+    let setup = Setup::STORY;
+    let injected = |lane, jobs: &[Job]| {
+        let mut run = Run::new(&RIGHT, setup, jobs);
+        run.start(Lane::C);
+        run.start(lane);
+        run.until_before(lane, Verb::Acquire);
+        let mut moves = Vec::new();
+        run.world().inject(Fault::Redeliver, Move::Call(lane, Delivery::Prompt), &mut moves);
+        moves
+    };
+    assert_eq!(injected(Lane::A, &[]), [Move::Start(Lane::B, setup.order(Lane::A))]);
+    assert_eq!(
+        injected(Lane::A, &[Job { lane: Lane::B, at: 9_000, order: setup.order(Lane::B) }]),
+        []
+    );
+    assert_eq!(injected(Lane::Admin, &[]), []);
 }

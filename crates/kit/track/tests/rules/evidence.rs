@@ -21,7 +21,8 @@ fn squeezed(verdict: &Verdict) -> Vec<String> {
 fn the_arrow_is_on_the_write_that_lied_and_not_on_the_read() {
     assert_flaw(
         9,
-        "0 - APPLY 2 95 42 → OK
+        "0 - APPLY 1 97 41 (dropped)
+         0 - APPLY 2 95 42 → OK
          0 - APPLY 3 92 41 → OK
          ↑ OK と答えたのに、92 を書いていない。あとで読むと、在庫は 95 である。
          0 - APPLY 3 90 42 → OK
@@ -220,4 +221,17 @@ fn a_flaw_ends_the_story_where_it_shows_even_if_the_order_never_ends() {
          2000 - READ → VALUE 100
          2000 A OVERDUE";
     assert_eq!(printed(3, timeline).last().unwrap(), "1.000 秒 READ → VALUE 100");
+}
+
+#[test]
+fn an_overlap_ends_the_story() {
+    let timeline = "0 A START 41 3 1
+         0 A ACQUIRE A → GRANTED 1 10000
+         9000 A INSPECT
+         10000 B START 42 5 1
+         10000 B ACQUIRE B → GRANTED 2 10000
+         10000 B INSPECT
+         11000 A RELEASE A 1 → REFUSED";
+    let ending = ["10.000 秒 B INSPECT", "✗ A が検品している最中に、B も検品機を使った。"];
+    assert!(printed(8, timeline).ends_with(&ending.map(String::from)));
 }

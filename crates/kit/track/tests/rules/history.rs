@@ -41,6 +41,20 @@ fn overlapping_requests_must_fit_some_order() {
     let both = history(&["ACQUIRE B → GRANTED 1 10000", "ACQUIRE A → GRANTED 2 10000"], &[0, 1]);
     assert_rejected(&both, "1 が先だとすると、A がまだ持っているのに");
     assert_rejected(&both, "2 が先だとすると、B がまだ持っているのに");
+    assert_rejected(&both, "どの順でもこの結果にはならない");
+}
+
+#[test]
+fn the_order_that_fits_longest_is_blamed() {
+    let lines = ["REGISTER 2 → VALUE 97", "READ → VALUE 0", "APPLY 1 97 41 → OK"];
+    let report = history(&lines, &[0, 1]).check(10_000).unwrap_err();
+    assert!(
+        report.contains("VALUE 0\n   ↑ いまの") && report.matches('↑').count() == 1,
+        "{report}"
+    );
+    // どの順でも同じ行で外れるなら、順には触れない。
+    let lines = ["REGISTER 2 → VALUE 100", "READ → VALUE 0", "REGISTER 2 → VALUE 100"];
+    assert_rejected(&history(&lines, &[0, 1]), "VALUE 0\n   ↑ いまの");
 }
 
 #[test]

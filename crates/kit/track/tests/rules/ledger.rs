@@ -1,6 +1,7 @@
 //! 注文をキャンセルしてよい実行の帳簿。
 
 use track::engine::{Finding, Property, Setup};
+use track::judge::STEPS;
 
 use crate::timeline::{assert_arrows, story};
 
@@ -114,4 +115,10 @@ fn an_order_that_came_later_is_no_reason_to_have_cancelled() {
          0 - AUDIT 50
          ↑ 在庫は 100 個あったのに、60 個の注文 41 をキャンセルした。",
     );
+}
+
+#[test]
+fn where_orders_may_be_cancelled_the_reader_decides_what_apply_answers() {
+    let setup = Setup { may_refuse: true, ..Setup::STORY };
+    assert!(STEPS[8].judge(story(setup, "0 - APPLY 1 97 41 → REFUSED")).is_sound());
 }

@@ -1,8 +1,8 @@
 //! モニターが見つける害、仕様違反、対策の働き。
 
-use track::engine::Setup;
+use track::engine::{Monitor, Setup};
 
-use crate::timeline::assert_findings;
+use crate::timeline::{assert_findings, story};
 
 #[track_caller]
 fn finds(timeline: &str) {
@@ -557,4 +557,63 @@ fn an_order_ends_in_time_and_the_program_does_not_fail() {
         "0 A FAIL パニックした。
          ↑ Progress: パニックした。",
     );
+}
+
+#[test]
+fn a_pause_excuses_no_box_that_ends_within_the_lease() {
+    finds(
+        "0 A START 41 3 1
+         0 A ACQUIRE A → GRANTED 1 10000
+         0 A PAUSE
+         0 A RESUME
+         0 A INSPECT
+         0 B START 42 5 1
+         0 B ACQUIRE B → GRANTED 2 10000
+         ↑ OneHolder: A のリースが終わる前に、B が取得した。
+         0 B INSPECT
+         ↑ OneInspector: A が検品している最中に、B も検品機を使った。",
+    );
+}
+
+#[test]
+fn busy_with_nothing_left_does_not_lift_the_expiry() {
+    finds(
+        "0 A START 41 3 1
+         0 A ACQUIRE A → GRANTED 1 10000
+         9000 A ACQUIRE A → BUSY A 1 0
+         9000 A INSPECT
+         ↑ WithinLease: 検品が終わる前に、リースが時刻 10 秒に切れる。",
+    );
+}
+
+#[test]
+fn an_update_is_lost_even_if_the_stock_stays_the_same() {
+    finds(
+        "0 A START 41 3 0
+         0 A ACQUIRE A → GRANTED 1 10000
+         0 A WRITE 1 97 → OK
+         10000 B START 42 3 0
+         10000 B ACQUIRE B → GRANTED 2 10000
+         10000 B WRITE 2 97 → OK
+         ↑ RunningBooks: 在庫は 97 になった。正しくは 94 で、A の 3 個が消えた。",
+    );
+}
+
+/// `timeline` のすべてを見たモニター。
+fn after(timeline: &str) -> Monitor {
+    let mut monitor = Monitor::new(Setup::STORY);
+    for event in story(Setup::STORY, timeline).events {
+        monitor.observe(&event);
+    }
+    monitor
+}
+
+#[test]
+fn the_servers_are_known_from_their_replies() {
+    assert_eq!(after("0 A WRITE 1 97 → OK").max_token(), Some(1));
+    assert_eq!(after("0 A REGISTER 2 → VALUE 100").max_token(), Some(2));
+    assert_eq!(after("0 A REGISTER 2 → STALE 3").max_token(), Some(3));
+    assert_eq!(after("0 - ROLLBACK store").max_token(), None);
+    let stepped = after("0 A ACQUIRE A → GRANTED 1 10000\n0 - STEP lock 4000");
+    assert_eq!(stepped.lease(0).map(|lease| lease.expiry), Some(6_000));
 }

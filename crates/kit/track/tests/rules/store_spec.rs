@@ -5,6 +5,11 @@ use crate::timeline::assert_flaw;
 #[test]
 fn a_read_returns_the_stock() {
     assert_flaw(
+        5,
+        "0 - REGISTER 1 → VALUE 0
+         ↑ いまの在庫は 100 である。応答は `VALUE 100` になるはずである。",
+    );
+    assert_flaw(
         3,
         "0 - READ → VALUE 0
          ↑ いまの在庫は 100 である。応答は `VALUE 100` になるはずである。",
