@@ -56,8 +56,11 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
         tell("forget", "");
         verdict.story.replay(subject);
     }
-    // 印のない行なので、親は読者のコードの出力に続けて控える。
-    print!("\n{verdict}");
+    // 読者のコードが改行せずに出力していても、その行を残す。
+    println!();
+    for line in verdict.to_string().lines() {
+        tell("report", line);
+    }
     Some(FAILED.into())
 }
 
@@ -112,6 +115,7 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
 ///
 /// - `say`: `text` を、すぐ読者に見せる
 /// - `step`: `text` 番のステップの判定を始める
+/// - `report`: `text` を、読者のコードの出力のあとに見せる。出力が続いても、押し出されない
 /// - `forget`: ここまでの読者のコードの出力を捨てる
 /// - `alive`: まだ動いている。次の知らせは、ふつうより `text` ミリ秒だけ遅れうる
 fn tell(kind: &str, text: &str) {
@@ -191,7 +195,12 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
     thread::spawn(move || lines_of(reader).try_for_each(|line| sender.send(line)));
 
     // `step` を知らせない判定は、ステップ 1 として扱う。
-    let mut log = Log { step: 1, kept: VecDeque::new(), watchdog: Watchdog::start(Duration::ZERO) };
+    let mut log = Log {
+        step: 1,
+        kept: VecDeque::new(),
+        report: String::new(),
+        watchdog: Watchdog::start(Duration::ZERO),
+    };
     if log.follow(&lines, is_watched, say) == RecvTimeoutError::Timeout {
         process.kill()?;
     }
@@ -203,15 +212,17 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
         Some(FAILED) => Ending::Failed(log.step),
         _ => Ending::Aborted(log.step),
     };
-    Ok((ending, log.kept.into_iter().collect()))
+    Ok((ending, log.kept.into_iter().chain([log.report]).collect()))
 }
 
 /// 子プロセスから受け取ったこと。
 struct Log {
     /// いま判定しているステップ
     step: usize,
-    /// 読者に見せる出力
+    /// 読者のコードの出力のうち、見せるもの
     kept: VecDeque<String>,
+    /// 不合格の報告
+    report: String,
     /// 最後の知らせから、待っている時間
     watchdog: Watchdog,
 }
@@ -255,6 +266,7 @@ impl Log {
         match message.split_once(' ') {
             Some(("step", number)) => self.step = number.parse().unwrap_or(self.step),
             Some(("say", text)) => say(text),
+            Some(("report", text)) => self.report += &format!("{text}\n"),
             Some(("forget", _)) => self.kept.clear(),
             Some(("alive", allowance)) => {
                 let allowance = Duration::from_millis(allowance.parse().unwrap_or(0));

@@ -90,6 +90,26 @@ fn a_server_is_tried_until_it_is_old() {
     assert_rejected(1, &tiring, &[SERVER_ALONE, "処理が、まだない"]);
 }
 
+#[test]
+fn a_store_gets_the_requests_of_its_step() {
+    let unregistering = Wrong(|part, input| match *input {
+        Input::Request { now, request: Request::Register { token } } if part.age == 1 => {
+            Some(part.serve(now, Request::Register { token: token.min(1) }))
+        }
+        _ => None,
+    });
+    assert_rejected(5, &unregistering, &[SERVER_ALONE, "REGISTER"]);
+    // 記録から、注文の ID を除く。
+    let forgetful = Wrong(|part, input| {
+        with_operations(part, input, Role::Store, |all| {
+            if let Some(Operation::Append(record)) = all.first_mut() {
+                record.truncate(2);
+            }
+        })
+    });
+    assert_rejected(9, &forgetful, &[SERVER_ALONE, "もう反映してあるのに"]);
+}
+
 /// `role` のサーバーのディスクの操作を、`change` で書き換える。
 fn with_operations(
     part: &mut Part,

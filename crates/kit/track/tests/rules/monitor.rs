@@ -1,6 +1,7 @@
 //! モニターが見つける害、仕様違反、対策の働き。
 
-use track::engine::{Monitor, Setup};
+use track::engine::{Monitor, Property, Setup};
+use track::judge::STEPS;
 
 use crate::timeline::{assert_findings, story};
 
@@ -616,4 +617,11 @@ fn the_servers_are_known_from_their_replies() {
     assert_eq!(after("0 - ROLLBACK store").max_token(), None);
     let stepped = after("0 A ACQUIRE A → GRANTED 1 10000\n0 - STEP lock 4000");
     assert_eq!(stepped.lease(0).map(|lease| lease.expiry), Some(6_000));
+}
+
+#[test]
+fn the_inspection_machine_is_guarded_from_step_6_and_the_expiry_from_step_8() {
+    let first_step = |property| STEPS.iter().position(|step| step.properties.has(property));
+    assert_eq!(first_step(Property::OneInspector), Some(6 - 1));
+    assert_eq!(first_step(Property::WithinLease), Some(8 - 1));
 }
