@@ -229,6 +229,27 @@ fn random_runs_go_beyond_the_search_and_are_shrunk() {
 }
 
 #[test]
+fn random_runs_have_more_faults_than_the_search() {
+    let four_tries = Wrong(|part, input| {
+        let is_stale = matches!(input, Input::Answer(Some(Reply::Stale { .. })));
+        part.memo += u64::from(is_stale || times_out(part, input, Verb::Write));
+        (part.memo == 4).then_some(Output::Done)
+    });
+    assert_rejected(5, &four_tries, &["在庫は 100 個", "在庫から引いていない"]);
+}
+
+#[test]
+fn random_runs_have_long_leases_on_slow_clocks() {
+    let no_margin_if_long = Wrong(|part, input| match *input {
+        Input::Answer(Some(Reply::Granted { token, left })) if left > 10_000 => {
+            Some(part.hear(Reply::Granted { token, left: left * 10 / 8 }))
+        }
+        _ => None,
+    });
+    assert_rejected(8, &no_margin_if_long, &["90 秒である", "20% 遅れて進む", "検品が終わる前に"]);
+}
+
+#[test]
 fn a_worker_is_kept_waiting() {
     let impatient = Wrong(|part, input| {
         part.memo += u64::from(matches!(input, Input::Answer(Some(Reply::Busy { .. }))));
