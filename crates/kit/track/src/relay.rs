@@ -237,7 +237,7 @@ impl Log {
     ) -> RecvTimeoutError {
         loop {
             // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば打ち切る。
-            // たまっている行に知らせがあるかもしれないので、先にそれを読み切る。
+            // たまっている行に知らせがありうるので、先にそれを読み切る。
             match lines.recv_timeout(POLL) {
                 Ok(line) => self.receive(line, say),
                 Err(RecvTimeoutError::Timeout) => {}

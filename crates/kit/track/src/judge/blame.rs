@@ -12,7 +12,7 @@ pub(super) type Blame = (usize, String);
 pub(super) fn lying_write(events: &[Event], stock: u64) -> Option<Blame> {
     let later = format!("あとで読むと、在庫は {stock} である。");
     for (index, event) in events.iter().enumerate().rev() {
-        // 再起動をはさむなら、書き込みは正しく、そのあとで失われたのかもしれない。
+        // 再起動をはさむなら、正しく書いたあとで失われた場合と、見分けられない。
         if matches!(event.what, What::Restarted(restart) if restart.role == Role::Store) {
             return None;
         }
@@ -42,7 +42,7 @@ fn store_exchange(event: &Event) -> Option<(Request, Option<Reply>)> {
     (request.role() == Role::Store && delivery.arrives()).then_some((request, reply))
 }
 
-/// `request` の注文を、ストアが `earlier` の中でもう反映したかもしれなければ、その ID。
+/// `request` の注文を、ストアが `earlier` の中でもう反映していた可能性があれば、その ID。
 fn repeated_order(earlier: &[Event], request: Request) -> Option<u64> {
     let Request::Apply { order: id, .. } = request else { return None };
     let is_repeated = earlier.iter().filter_map(store_exchange).any(|exchange| {

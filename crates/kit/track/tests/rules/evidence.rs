@@ -99,7 +99,7 @@ fn the_arrow_is_on_the_worker_that_gave_up() {
 
 #[test]
 fn no_entry_is_blamed_on_a_guess() {
-    // 応答の前に落ちた書き込みが、もう引いていたかもしれない。
+    // 応答の前に落ちた書き込みが、もう引いていた可能性がある。
     assert_flaw(
         9,
         "0 A START 41 3 0
