@@ -49,8 +49,9 @@ fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
 
 /// `lockcheck` には見えない、応答の中身とキーの TTL を確かめる。
 fn check_replies(redis: &Redis) -> Check {
-    let a = Name::new("A");
-    let b = Name::new("B");
+    // ワーカーが `io.unique` で作る形の名前にする。`-` は、Lua のパターンでは特別な文字である。
+    let a = Name::new("A-1");
+    let b = Name::new("B-2");
 
     // 空いているロックは取得できる。まだトークンを渡していないので、0 より大きければよい。
     let first = acquire(redis, a, 0)?;
@@ -58,12 +59,12 @@ fn check_replies(redis: &Redis) -> Check {
     // A が持っている間は、延長と解放は名前とトークンが合うときだけ通り、誰も取得できない。
     // リース期間の半分がたったことにする。誰かが TTL を戻せば、それと分かる。
     redis.command(&format!("PEXPIRE {LOCK_KEY} {}", TTL / 2));
-    expect_refusal(redis, b, first, "持ち主は A である")?;
+    expect_refusal(redis, b, first, &format!("持ち主は {a} である"))?;
     // `first` は読者のスクリプトが返した値なので、最大値でもあふれないようにする。
     expect_refusal(redis, a, first.wrapping_add(1), "トークンが違う")?;
-    expect_busy(redis, b, first)?;
+    expect_busy(redis, b, a, first)?;
     // 持ち主の A でも、重ねて取得はできない。
-    expect_busy(redis, a, first)?;
+    expect_busy(redis, a, a, first)?;
 
     // 持ち主は、延長も解放もできる。
     let granted = Reply::Granted { token: first, left: TTL };
@@ -76,7 +77,7 @@ fn check_replies(redis: &Redis) -> Check {
     // B のリースが、失効したことにする。
     redis.command(&format!("PEXPIRE {LOCK_KEY} 0"));
     expect_refusal(redis, b, second, "リースは失効している")?;
-    acquire(redis, a, second)?;
+    check_lookalikes(redis, second)?;
 
     // 同じ状態から違うトークンが出るなら、Redis の中の記録でなく、時計から作っている。
     redis.command("FLUSHALL");
@@ -85,6 +86,28 @@ fn check_replies(redis: &Redis) -> Check {
         let sentence = "空の Redis で渡すトークンが毎回違うが、\
             時計は戻ることがあるので、カウンターだけから作る。";
         return Err(sentence.into());
+    }
+    Ok(())
+}
+
+/// 名前とトークンを、一部でなく全体で照合しているかを確かめる。
+/// ロックは空いていて、最後に渡したトークンは `before` である。
+fn check_lookalikes(redis: &Redis, before: Token) -> Check {
+    // トークンが 2 桁になるまで、取得し直す。トークンは毎回増えるので、10 回までに終わる。
+    let name = Name::new("A-12");
+    let mut token = acquire(redis, name, before)?;
+    while token < 10 {
+        expect(redis, Request::Release { name, token }, Reply::Ok, "持ち主の解放である")?;
+        token = acquire(redis, name, token)?;
+    }
+
+    let reason = format!("いまのリースは {name} のトークン {token} である");
+    // トークンが 10 なら、1、0、100 になる。
+    for lookalike in [token / 10, token % 10, token.wrapping_mul(10)] {
+        expect_refusal(redis, name, lookalike, &reason)?;
+    }
+    for lookalike in ["A-1", "12", "A-123"] {
+        expect_refusal(redis, Name::new(lookalike), token, &reason)?;
     }
     Ok(())
 }
@@ -106,9 +129,9 @@ fn acquire(redis: &Redis, name: Name, before: Token) -> Check<Token> {
     }
 }
 
-/// A が `token` で持っているロックを、`name` は取得できないことを確かめる。
+/// `holder` が `token` で持っているロックを、`name` は取得できないことを確かめる。
 /// リースの残りは、`TTL` の半分に縮めてあるものとする。
-fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
+fn expect_busy(redis: &Redis, name: Name, holder: Name, token: Token) -> Check {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
     // 応答のあとで測るので、応答の残りがこれより短いことはない。
@@ -119,13 +142,14 @@ fn expect_busy(redis: &Redis, name: Name, token: Token) -> Check {
     }
 
     // 応答は、持ち主とトークンが合い、残りが実際の TTL と矛盾しなければ正しい。
-    let reported = reply.strip_prefix(&format!("BUSY A {token} ")).and_then(|it| it.parse().ok());
+    let busy = format!("BUSY {holder} {token} ");
+    let reported = reply.strip_prefix(&busy).and_then(|it| it.parse().ok());
     if reported.is_some_and(|left| (least..=TTL / 2).contains(&left)) {
         return Ok(());
     }
     Err(format!(
-        "「{request}」に「{reply}」を返したが、A のリースはあと {least} ミリ秒なので、\
-         「BUSY A {token} {least}」を返すはずである。"
+        "「{request}」に「{reply}」を返したが、{holder} のリースはあと {least} ミリ秒なので、\
+         「{busy}{least}」を返すはずである。"
     ))
 }
 
