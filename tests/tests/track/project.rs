@@ -268,6 +268,17 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
 
     project.solve(10)?;
     project.cargo("accident 10", SUCCEEDS)?;
+    // 名前やトークンの一部だけを照合するスクリプトは、成績表の前に、そのリクエストで落ちる。
+    let right = "lease ~= name .. ' ' .. token";
+    for (wrong, request) in [
+        ("not (lease and lease:find(name .. ' ' .. token, 1, true))", "「RENEW A-12 1」"),
+        ("(lease or ''):match('%w+ %d+') ~= name .. ' ' .. token", "「RENEW A-1 1」"),
+    ] {
+        project.edit("src/redis.lua", right, wrong)?;
+        let printed = project.cargo("judge 10", FAILS)?;
+        assert!(printed.contains(request), "{printed}");
+        project.edit("src/redis.lua", wrong, right)?;
+    }
     // 応答が正しければ、成績表が合否を決める。lockcheck は、必ず通るか必ず落ちる偽物に替える。
     for (lockcheck, is_ok) in [("/usr/bin/true", SUCCEEDS), ("/usr/bin/false", FAILS)] {
         fs::copy(lockcheck, project.path("lockcheck"))?;
@@ -349,7 +360,7 @@ fn an_exam_fails_until_it_is_solved_in_a_copy_of_the_program() -> Result<()> {
 
 /// 仮想の時計では、ステップ 9 の解答だけが 100 個のシードのすべてに通る(`main.rs`)。
 #[test]
-#[ignore = "本物の時計で 15 回動かす。.ci/weekly が動かす"]
+#[ignore = "本物の時計で 21 回動かす。.ci/weekly が動かす"]
 fn weekly_finish_is_lost_without_any_one_defence() -> Result<()> {
     let project = Project::new()?;
     // ストアはトークンを 2 か所で確かめる。1 回の書き換えは 1 か所なので、2 回使う。
@@ -361,6 +372,8 @@ fn weekly_finish_is_lost_without_any_one_defence() -> Result<()> {
         &[("worker", "Request::Register { token }", "Request::Read")],
         &[("lock", "self.disk.append(&[self.last_token, self.ttl]);", "")],
         &[("worker", "Some(order.id))", "None)")],
+        &[("lock", "self.disk.sync();", ""), ("store", "self.disk.sync();", "")],
+        &[("store", "applied.extend(&record[2..]);", "applied.clear();")],
     ] {
         project.solve(9)?;
         for (file, before, after) in edits {

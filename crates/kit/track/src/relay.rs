@@ -14,8 +14,8 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::engine::{Input, Instance, Output, Signal, Subject};
-use crate::judge::exam::shortage;
-use crate::judge::{Explored, STEPS, Verdict, explore};
+use crate::judge::exam::{cost, shortage};
+use crate::judge::{Coverage, Explored, STEPS, Verdict, explore};
 use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::protocol::Request;
@@ -43,7 +43,8 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
-        [CHILD, "shortage"] => check_shortage(subject),
+        [CHILD, "shortage"] => shortage::check(subject).map(tell_coverage),
+        [CHILD, "cost"] => cost::check(subject).map(tell_coverage),
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
@@ -83,12 +84,10 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
     Ok(())
 }
 
-/// 在庫が足りなくなる注文を判定する。
-fn check_shortage(subject: &dyn Subject) -> Result<(), Box<Verdict>> {
-    let runs = shortage::check(subject)?;
-    tell("say", &format!("故障と補充を組み合わせた {runs} 通りで、害はなかった。"));
+/// 合格した修了課題の判定が、試したことを知らせる。
+fn tell_coverage(coverage: Coverage) {
+    tell("say", &coverage.to_string());
     tell("forget", "");
-    Ok(())
 }
 
 /// 故障の数を `most` まで増やしながら、時間の許すかぎり探索する。

@@ -2,8 +2,8 @@
 //! ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
 
 use super::event::{Event, Exchange, Lane, What};
-use crate::io::{Order, Verb};
-use crate::protocol::{INITIAL_STOCK, Reply};
+use crate::io::{Call, Order};
+use crate::protocol::{INITIAL_STOCK, Reply, Request};
 
 /// 届いた注文と、それを賄う在庫。
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -36,29 +36,39 @@ impl Ledger {
         if let What::Audited(stock) = event.what {
             return self.audit(stock);
         }
-        let order = event.order?;
+        let Some(order) = event.order else { return stray_write(event) };
         // 管理者の受け持つ注文は、出荷ではなく補充を表す。
         if event.lane == Lane::Admin {
-            self.restock(event, order.quantity);
-            return None;
+            return self.restock(event, order.quantity);
         }
         let entry = self.record(event, order, shipped);
-        self.check(entry)
+        // 帳簿を壊しうるのは、出荷だけである。
+        let is_shipping =
+            matches!(event.what, What::Exchanged(Exchange { call: Call::Ship { .. }, .. }));
+        if is_shipping { self.check(entry) } else { None }
     }
 
     /// 管理者の `event` が受理された書き込みなら、`quantity` 個の補充として記帳する。
-    fn restock(&mut self, event: &Event, quantity: u64) {
-        if let What::Exchanged(Exchange { call, reply: Some(Reply::Ok), .. }) = event.what
-            && call.verb() == Verb::Write
-        {
-            self.supply += quantity;
+    /// 管理者はいちばん新しい持ち主なので、ストアが拒否したら、そう述べる。
+    fn restock(&mut self, event: &Event, quantity: u64) -> Option<String> {
+        let What::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) = event.what else {
+            return None;
+        };
+        match (request, reply?) {
+            (Request::Write { .. }, Reply::Ok) => self.supply += quantity,
+            (Request::Register { .. }, Reply::Value(_)) => {}
+            (Request::Register { .. } | Request::Write { .. }, _) => {
+                return Some("管理者はいまの持ち主なのに、補充できない。".to_owned());
+            }
+            _ => {}
         }
+        None
     }
 
     /// ワーカーの `event` を `order` の記録に書き、その記録を返す。
     fn record(&mut self, event: &Event, order: Order, shipped: u64) -> Entry {
         // 初めて届いた注文なら、末尾に記録を足す。
-        let known = self.entries.iter().position(|entry| entry.order == order);
+        let known = self.entries.iter().rposition(|entry| entry.order == order);
         let index = known.unwrap_or(self.entries.len());
         if known.is_none() {
             self.entries.push(Entry {
@@ -124,6 +134,13 @@ impl Ledger {
         }
         None
     }
+}
+
+/// 注文にも補充にもよらない書き込みは、判定が古いトークンで送ったものである。受理されたら、そう述べる。
+fn stray_write(event: &Event) -> Option<String> {
+    let Exchange { call, reply, .. } = event.exchange()?;
+    let is_accepted = matches!((call, reply), (Call::Ask(Request::Write { .. }), Some(Reply::Ok)));
+    is_accepted.then(|| "前に登録したものより古いトークンなのに、受理している。".to_owned())
 }
 
 /// 出荷した個数の合計。個数は読者のワーカーが決めるので、あふれないように足す。

@@ -41,7 +41,7 @@ pub use instance::{Input, Instance, Output, Signal, Subject};
 pub use monitor::{Lease, Monitor};
 pub use parts::Parts;
 pub(crate) use parts::{is_repeated, unrepeatable};
-pub use run::Run;
+pub use run::{Mark, Run};
 pub use search::{Outcome, Search};
 pub use story::Story;
 pub use world::World;

@@ -257,7 +257,8 @@ impl Monitor {
     /// `event` の注文の帳簿。注文のない出来事では `None`。
     fn tally(&mut self, event: &Event) -> Option<&mut Tally> {
         let id = event.order?.id;
-        self.tallies.iter_mut().find(|tally| tally.order.id == id)
+        // 処理しているのは、たいてい新しい注文である。
+        self.tallies.iter_mut().rfind(|tally| tally.order.id == id)
     }
 
     /// `lane` が `token` を得た取得の、[`Monitor::grants`] の中での位置。
@@ -341,7 +342,8 @@ impl Monitor {
 
         let Some(reply) = exchange.reply else { return };
         // 古いと言われたワーカーは、リースを失ったことを知っている。
-        if exchange.delivery.is_heard() && matches!(reply, Reply::Stale { .. }) {
+        let is_stale = matches!(reply, Reply::Stale { .. }) && !self.is_redefined(exchange.call);
+        if exchange.delivery.is_heard() && is_stale {
             self.client(event.lane).expiry = None;
         }
         match exchange.call {
@@ -356,12 +358,21 @@ impl Monitor {
         }
     }
 
+    /// `call` の引数と応答の意味を、読者が決めてよいか。
+    fn is_redefined(&self, call: Call) -> bool {
+        self.setup.may_refuse && matches!(call, Call::Ask(Request::Apply { .. }))
+    }
+
     /// ワーカーが `request` を送ってはいけなかったなら、そのわけ。
     fn objection(&mut self, event: &Event, request: Request) -> Option<String> {
         let lane = event.lane;
         // トークンのないリクエストと、注文のないプロセスのリクエストは、問わない。
         let token = request.token()?;
         let Tally { order, inspected, .. } = *self.tally(event)?;
+        // 意味を読者が決めるリクエストでは、誰にも渡していない数は、トークンではない。
+        if self.is_redefined(Call::Ask(request)) && self.grants.iter().all(|it| it.1 != token) {
+            return None;
+        }
         // 前のプロセスのトークンと、一度も取得していないトークン(`None`)が、これに当たる。
         if self.grant_of(lane, token) < Some(self.client(lane).earlier_grants) {
             return Some(format!("{token} は、この {lane} が取得したトークンではない。"));
@@ -370,6 +381,10 @@ impl Monitor {
         let is_release = matches!(request, Request::Release { .. });
         if !is_release && self.client(lane).released == Some(token) {
             return Some(format!("解放を送ったあとのトークン {token} を使っている。"));
+        }
+        // キャンセルする注文は検品しなくてよいので、検品が済んだかは、出荷のときに調べる。
+        if self.setup.may_refuse {
+            return None;
         }
         // 読んだ値をそのまま書くのは、トークンを知らせるだけで、在庫を変えない。
         let read = self.client(lane).read;
@@ -637,7 +652,13 @@ impl Monitor {
                 return;
             }
         }
+        let may_refuse = self.setup.may_refuse;
         let Some(tally) = self.tally(event) else { return };
+        let Tally { order: Order { boxes, .. }, inspected, .. } = *tally;
+        if may_refuse && quantity > 0 && inspected < boxes {
+            let sentence = format!("{boxes} 箱のうち {inspected} 箱しか検品せずに、出荷している。");
+            found.push(misconduct(sentence));
+        }
         tally.shipped = tally.shipped.saturating_add(quantity);
         let expected = tally.order.quantity;
         if tally.shipped > expected {

@@ -144,6 +144,12 @@ impl<'a> Parts<'a> {
         Parts { known: Some(fingerprint::Map::default()), ..Parts::new(subject) }
     }
 
+    /// 分岐した実行のためのもの。`known` の出力は知っているが、動かしているものは共有しない。
+    pub(super) fn beside(&self, known: &[Part]) -> Parts<'a> {
+        let known = known.iter().map(|part| (part.0.key, part.clone())).collect();
+        Parts { known: Some(known), ..Parts::new(self.subject) }
+    }
+
     /// `parent` に `input` を渡したあとの状態。`parent` がなければ、新しく起動する。
     pub(super) fn feed(&mut self, parent: Option<&Part>, input: Input) -> Part {
         let key = fingerprint::of(&(parent, &input));

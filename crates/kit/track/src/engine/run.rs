@@ -37,6 +37,15 @@ pub struct Run<'a> {
     started: Option<Instant>,
 }
 
+/// 実行の途中の 1 点。あとで、ここから分岐できる。
+pub struct Mark {
+    world: World,
+    /// そこまでの手の数
+    moves: usize,
+    /// そこまでの出来事の数
+    events: usize,
+}
+
 impl<'a> Run<'a> {
     /// `subject` のサーバーを起動する。`jobs` は、決まった時刻に届く注文である。
     /// 時間は、待たずに飛ぶ。
@@ -145,6 +154,35 @@ impl<'a> Run<'a> {
     pub fn story(self, title: &str) -> Story {
         let Run { world, jobs, moves, events, .. } = self;
         Story { title: title.to_owned(), setup: world.setup, jobs, moves, events }
+    }
+
+    /// いまの時点。
+    pub fn mark(&self) -> Mark {
+        Mark { world: self.world.clone(), moves: self.moves.len(), events: self.events.len() }
+    }
+
+    /// `from` から分岐した実行。そちらでサーバーを落としても、この実行のサーバーは動き続ける。
+    /// 手と出来事は、分岐したあとのものだけを持つ。
+    pub fn branch(&self, from: &Mark) -> Run<'a> {
+        Run {
+            parts: self.parts.beside(&self.world.servers),
+            world: from.world.clone(),
+            jobs: Vec::new(),
+            moves: Vec::new(),
+            events: Vec::new(),
+            started: None,
+        }
+    }
+
+    /// この実行の `from` までに、そこから分岐した `branch` をつないだ記録。
+    pub fn story_along(&self, from: &Mark, branch: &Run, title: &str) -> Story {
+        Story {
+            title: title.to_owned(),
+            setup: self.setup(),
+            jobs: self.jobs.clone(),
+            moves: [&self.moves[..from.moves], &branch.moves].concat(),
+            events: [&self.events[..from.events], &branch.events].concat(),
+        }
     }
 
     /// `lane` が、いますぐ `verb` の呼び出しをするところか。

@@ -5,6 +5,7 @@ use super::finding::Properties;
 use super::instance::{Input, Output, Signal};
 use super::monitor::Monitor;
 use super::parts::{Part, Parts};
+use crate::disk::Operation;
 use crate::io::{Call, Order};
 use crate::protocol::{Ms, Reply, Request, Role};
 
@@ -17,7 +18,7 @@ pub struct World {
     pub(super) setup: Setup,
     pub(super) now: Ms,
     /// 添字は `role as usize`
-    servers: [Part; 2],
+    pub(super) servers: [Part; 2],
     /// いまのリース期間の設定。再起動で変えると、`setup.ttl` と違う値になる
     ttl: Ms,
     /// ロックサーバーの時計。進む速さは、`setup.lock_clock` が決める
@@ -139,6 +140,14 @@ impl World {
     /// 2 つのサーバーが、最後に起動してから `fsync` した回数。
     pub fn syncs(&self) -> usize {
         self.servers.iter().map(Part::syncs).sum()
+    }
+
+    /// `role` のサーバーが、最後の入力に答えるまでに行ったディスクの操作。
+    pub fn last_operations(&self, role: Role) -> &[Operation] {
+        match self.servers[role as usize].output() {
+            Output::Reply { operations, .. } => operations,
+            _ => &[],
+        }
     }
 
     /// ここまでに破れた性質。

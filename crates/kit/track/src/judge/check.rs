@@ -3,11 +3,12 @@
 use std::cell::Cell;
 use std::fmt;
 
-use super::server_walk;
+use super::rule::Rule;
 use super::step::{Pace, Step};
 use super::steps::{EXPLORED, LAST, STEPS};
 use super::trial::Examiner;
 use super::verdict::{Judged, Verdict};
+use super::{aging, server_walk};
 use crate::engine::Subject;
 
 /// ステップの 1 つの探索で試す実行の数の上限。呼び出しの多いワーカーでも、読者を待たせない。
@@ -20,6 +21,8 @@ const WALKS: usize = 400;
 pub struct Coverage {
     /// サーバーだけに送った、リクエストの列の数
     pub sequences: usize,
+    /// 長く動かしたサーバーの電源を、分岐して落とした回数
+    pub outages: usize,
     /// 探索した実行の数
     pub runs: usize,
     /// 実行の数が上限に達して、探索を途中でやめたか
@@ -37,6 +40,9 @@ impl fmt::Display for Coverage {
         let mut tried = Vec::new();
         if self.sequences > 0 {
             tried.push(format!("リクエストの列 {} 通り", self.sequences));
+        }
+        if self.outages > 0 {
+            tried.push(format!("長く動かす間の電源断 {} 通り", self.outages));
         }
         if self.bound > 0 {
             let faults = self.faults.join("、");
@@ -70,7 +76,7 @@ impl Step {
     }
 
     /// 事故、サーバーだけの列、探索、そのほかの実行の順に試し、初めて外れたところでやめる。
-    fn try_everything(&self, subject: &dyn Subject) -> Judged<Coverage> {
+    pub(super) fn try_everything(&self, subject: &dyn Subject) -> Judged<Coverage> {
         let mut coverage = Coverage::default();
         if self.mends_accident {
             let story = self.accident(subject, Pace::Virtual).story;
@@ -82,24 +88,50 @@ impl Step {
         for role in self.servers {
             coverage.sequences += server_walk::check(subject, self.rules, *role)?;
         }
+        coverage.outages = self.age_servers(subject)?;
         // 探索の範囲がないのは、ワーカーのないステップである。ここから先は、ワーカーを試す。
         if self.trials.is_empty() {
             return Ok(coverage);
         }
 
         self.search(subject, &mut coverage)?;
+        let walks = self.walk_all(subject)?;
+        self.keep_waiting(subject)?;
+        // 同じ故障を繰り返す実行も、ランダムな実行と合わせて数える。
+        coverage.walks = walks + self.repeat_each_fault(subject)?;
+        Ok(coverage)
+    }
+
+    /// 再起動に耐えるはずのサーバーを長く動かし、その間に試した電源断の数を返す。
+    ///
+    /// # Errors
+    ///
+    /// 起動し直したサーバーが、前の応答を守らなかった実行。
+    pub fn age_servers(&self, subject: &dyn Subject) -> Judged<usize> {
+        if !self.rules.contains(&Rule::Durability) {
+            return Ok(0);
+        }
+        self.servers
+            .iter()
+            .map(|role| aging::check(subject, self.rules, *role, aging::ROUNDS))
+            .sum()
+    }
+
+    /// ランダムな実行を試し、その数を返す。
+    ///
+    /// # Errors
+    ///
+    /// 初めに見つかった、害か仕様違反のある実行。
+    pub fn walk_all(&self, subject: &dyn Subject) -> Judged<usize> {
         for seed in 0..WALKS {
             self.walk(subject, seed as u64)?;
         }
-        self.keep_waiting(subject)?;
-        // 同じ故障を繰り返す実行も、ランダムな実行と合わせて数える。
-        coverage.walks = WALKS + self.repeat_each_fault(subject)?;
-        Ok(coverage)
+        Ok(WALKS)
     }
 
     /// すべての範囲を探索し、試したことを `coverage` に書く。
     /// 故障の少ない実行から順に試すので、見つかる反例に余計な故障がない。
-    fn search(&self, subject: &dyn Subject, coverage: &mut Coverage) -> Judged {
+    pub(super) fn search(&self, subject: &dyn Subject, coverage: &mut Coverage) -> Judged {
         coverage.bound = self.trials.iter().map(|trial| trial.bound).max().unwrap_or(0);
         for bound in 0..=coverage.bound {
             for trial in self.trials.iter().filter(|trial| bound <= trial.bound) {
@@ -134,7 +166,7 @@ impl Step {
     }
 
     /// `subject` を、このステップの規則と性質に照らすもの。
-    fn examiner<'a>(&self, subject: &'a dyn Subject) -> Examiner<'a> {
+    pub(super) fn examiner<'a>(&self, subject: &'a dyn Subject) -> Examiner<'a> {
         Examiner { subject, rules: self.rules, properties: self.properties }
     }
 }
@@ -185,7 +217,7 @@ pub fn explore(
 }
 
 /// 不合格なら、それが繰り返せることを確かめる。
-fn confirmed<T>(subject: &dyn Subject, mut result: Judged<T>) -> Judged<T> {
+pub(super) fn confirmed<T>(subject: &dyn Subject, mut result: Judged<T>) -> Judged<T> {
     if let Err(verdict) = &mut result {
         verdict.confirm(subject);
     }

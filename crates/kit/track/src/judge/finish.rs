@@ -5,16 +5,16 @@
 //! そこで、どの対策も必ず試されるように急所をねらい、その順序と相手と、
 //! 間に挟む故障をシードで決める。
 
-use self::Attack::{CrashBefore, LateWrite, LoseReply, WriteAfterRead};
+use self::Attack::{CrashBefore, LateWrite, LoseReply, PowerCut, WriteAfterRead};
 use super::accidents::{pause_before, until_inspecting};
 use super::nemesis::VERBS;
+use super::outage::cut_power;
 use super::random::Random;
 use super::step::Pace;
 use super::steps::{LAST, STEPS};
 use super::verdict::Verdict;
 use crate::engine::{
-    Defence, Delivery, Fault, Finding, Lane, Loss, Move, Properties, Property, Restart, Run, Story,
-    Subject, What,
+    Defence, Delivery, Fault, Finding, Lane, Move, Properties, Property, Run, Story, Subject, What,
 };
 use crate::io::{Order, Verb};
 use crate::protocol::Role;
@@ -25,10 +25,13 @@ enum Attack {
     /// 1 人目を書く直前で止め、2 人目が書き終えてから動かす
     LateWrite,
     /// 1 人目を書く直前で止め、2 人目が読んだあとで動かす。
-    /// サーバーの指定があれば、その間に落とす。
+    /// サーバーの指定があれば、その間に電源を落とす。
     WriteAfterRead(Option<Role>),
-    /// 1 人目を、この呼び出しの直前で落とす
-    CrashBefore(Verb),
+    /// 1 人目を、この呼び出しの直前で落とす。
+    /// サーバーの指定があれば、注文がもう一度届く前に電源を落とす。
+    CrashBefore(Verb, Option<Role>),
+    /// 1 人目が書き終えたところで、ストアの電源を落とす。注文は、もう届かない
+    PowerCut,
     /// 1 人目の、この呼び出しの応答を捨てる
     LoseReply(Verb),
 }
@@ -36,12 +39,12 @@ enum Attack {
 /// 1 つにつき、3 人が 1 件ずつ注文を処理する。
 const ATTACKS: [Attack; 10] = [
     LateWrite,
-    LateWrite,
     WriteAfterRead(None),
     WriteAfterRead(Some(Role::Lock)),
     WriteAfterRead(Some(Role::Store)),
-    CrashBefore(Verb::Ship),
-    CrashBefore(Verb::Release),
+    CrashBefore(Verb::Ship, None),
+    CrashBefore(Verb::Release, Some(Role::Store)),
+    PowerCut,
     LoseReply(Verb::Acquire),
     LoseReply(Verb::Write),
     LoseReply(Verb::Ship),
@@ -99,9 +102,16 @@ impl Attack {
         run.start_with(first.lane, first.order);
         match self {
             LateWrite | WriteAfterRead(_) => pause_before(run, first.lane, Verb::Write),
-            CrashBefore(verb) => {
+            CrashBefore(verb, server) => {
                 run.until_before(first.lane, verb);
                 run.play(Move::Crash(first.lane, Some(spare)));
+                if let Some(role) = server {
+                    cut_power(run, role);
+                }
+            }
+            PowerCut => {
+                run.until_before(first.lane, Verb::Release);
+                cut_power(run, Role::Store);
             }
             LoseReply(verb) => {
                 run.until_before(first.lane, verb);
@@ -111,7 +121,7 @@ impl Attack {
 
         // ロックサーバーは、1 人目のリースが残っている間に落とす。
         if let WriteAfterRead(Some(Role::Lock)) = self {
-            run.play(Move::Restart(Restart::of(Role::Lock, Loss::Nothing)));
+            cut_power(run, Role::Lock);
         }
 
         // `WriteAfterRead` だけは、2 人目が読み終えて検品している間に、1 人目を再開させる。
@@ -121,7 +131,7 @@ impl Attack {
             until_inspecting(run, second.lane);
             // ストアは、2 人目が読んでから、1 人目の古い書き込みが届くまでの間に落とす。
             if server == Some(Role::Store) {
-                run.play(Move::Restart(Restart::of(Role::Store, Loss::Nothing)));
+                cut_power(run, Role::Store);
             }
             run.play(Move::Resume(first.lane));
         }
@@ -139,7 +149,7 @@ fn disturb(run: &mut Run, lane: Lane, verb: Verb, fault: Fault) {
     }
 }
 
-/// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、結末を述べる。
+/// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、試していないことと、結末を述べる。
 pub fn summary(verdict: &Verdict) -> String {
     let story = &verdict.story;
     let mut text = describe_faults(story);
@@ -152,6 +162,8 @@ pub fn summary(verdict: &Verdict) -> String {
     ] {
         text += &format!("{:>3} 回  {sentence}\n", count_defences(story, defence));
     }
+    text += "\n見るのは帳簿だけで、検品の重なりは見ない。\n\
+             ステップ 6 と 8 と、ステップ 7 の再起動後の待ちは、cargo judge が試す。\n";
     // `finish` は害だけを問うので、結末の行は必ずある。
     text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
 }
@@ -160,11 +172,13 @@ pub fn summary(verdict: &Verdict) -> String {
 fn describe_faults(story: &Story) -> String {
     let mut stops = 0;
     let mut kills = 0;
+    let mut restarts = 0;
     let mut network_faults = 0;
     for event in &story.events {
         match event.what {
             What::Paused => stops += 1,
-            What::Crashed | What::Restarted(_) => kills += 1,
+            What::Crashed => kills += 1,
+            What::Restarted(_) => restarts += 1,
             // 滞っていたリクエストは、送ったときに数えてあるので、届いたときには数えない。
             What::Exchanged(exchange)
                 if !matches!(exchange.delivery, Delivery::Prompt | Delivery::Landed) =>
@@ -176,8 +190,8 @@ fn describe_faults(story: &Story) -> String {
     }
 
     format!(
-        "{}\nSIGSTOP が {stops} 回、kill -9 が {kills} 回、\
-         通信の消失と遅れが {network_faults} 回あった。\n\n",
+        "{}\nワーカーの SIGSTOP が {stops} 回、kill -9 が {kills} 回あった。\n\
+         サーバーの再起動は {restarts} 回、通信の消失と遅れは {network_faults} 回だった。\n\n",
         story.title
     )
 }

@@ -5,7 +5,7 @@ use super::rule::{Check, Rule, expect};
 use crate::protocol::{Ms, Name, Reply, Request, Token};
 
 /// これまでの応答が保証したこと。時刻は、再起動しても 0 に戻らない判定の時計で数える。
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct LockSpec {
     rules: &'static [Rule],
     ttl: Ms,

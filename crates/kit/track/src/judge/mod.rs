@@ -3,7 +3,7 @@
 //! 各ステップで何を試すかは、`steps.rs` の表([`STEPS`])にある。
 //!
 //! - [`Step::check`] は、1 つのステップを判定する。
-//!   サーバーだけを試し(`server_walk.rs`)、故障の入れ方を
+//!   サーバーだけを試し(`server_walk.rs`、`aging.rs`)、故障の入れ方を
 //!   上限まですべて試し(`trial.rs`)、その先をランダムに試す(`nemesis.rs`)
 //! - [`Step::accident`] は、そのステップの事故を 1 回起こす(`accidents.rs`)
 //! - [`explore`] は、すべての種類の故障を組み合わせて探索する
@@ -12,12 +12,14 @@
 //! - [`exam`] は、修了課題を判定する
 
 mod accidents;
+mod aging;
 mod blame;
 mod check;
 pub mod exam;
 mod finish;
 mod lock_spec;
 mod nemesis;
+mod outage;
 mod random;
 mod rule;
 mod server_walk;

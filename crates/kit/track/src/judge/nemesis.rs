@@ -1,11 +1,12 @@
 //! 探索の上限より多くの故障を入れる。
 //! すべては試せないので、同じ故障を繰り返す実行と、ランダムな実行を試す。
 
+use super::exam::orders;
 use super::random::Random;
 use super::rule::Rule;
 use super::server_walk::TTLS;
 use super::step::Step;
-use super::trial::describe;
+use super::trial::{describe, fitted};
 use super::verdict::{Judged, Verdict};
 use crate::engine::{Fault, Harm, Job, Lane, Move, Property, Run, Setup, Story, Subject, World};
 use crate::io::{Order, Verb};
@@ -16,6 +17,8 @@ use crate::protocol::{INITIAL_STOCK, Ms, Request};
 const REPEATS: u64 = 90;
 /// 故障を繰り返す実行の期限。間隔を延ばしながらやり直すワーカーも、間に合う。
 const DAY: Ms = 24 * 60 * 60 * 1_000;
+/// 故障を繰り返す実行の設定。
+const PATIENT: Setup = Setup { skips_polls: true, limit: DAY, ..Setup::STORY };
 /// 1 回の実行の手の数の上限。終わらないワーカーに、メモリを使い切らせない。
 const MOST_MOVES: usize = 200_000;
 /// ランダムな実行を縮める間の、1 回の実行の手の数の上限。
@@ -49,7 +52,11 @@ fn drive(run: &mut Run, most_moves: usize, mut choose: impl FnMut(&World, Move) 
 
 impl Step {
     /// 故障の種類と呼び出しの種類のすべての組を、A に繰り返し起こす。試した実行の数を返す。
-    pub(super) fn repeat_each_fault(&self, subject: &dyn Subject) -> Judged<usize> {
+    ///
+    /// # Errors
+    ///
+    /// 初めに見つかった、害か仕様違反のある実行。
+    pub fn repeat_each_fault(&self, subject: &dyn Subject) -> Judged<usize> {
         let mut runs = 0;
         for fault in self.faults {
             for verb in VERBS {
@@ -58,6 +65,11 @@ impl Step {
                 if injected > 0 {
                     runs += 1;
                 }
+                if self.runs_short {
+                    let jobs = orders::short_then_restocked(PATIENT);
+                    let sequel = "あとで管理者が補充し、同じ注文が B にも届く。";
+                    runs += usize::from(self.repeat(subject, *fault, verb, &jobs, sequel)? > 0);
+                }
             }
         }
         Ok(runs)
@@ -65,25 +77,36 @@ impl Step {
 
     /// [`Step::repeat`] を試し、破れたら、B の注文を減らして見せる。
     fn repeat_shrinking(&self, subject: &dyn Subject, fault: Fault, verb: Verb) -> Judged<u64> {
-        let result = self.repeat(subject, fault, verb, REPEATS);
+        let repeat = |rivals| {
+            let sequel = format!("B には、1 個の注文が {rivals} 件届く。");
+            let sequel = if rivals > 0 { &sequel } else { "" };
+            self.repeat(subject, fault, verb, &steady_jobs(PATIENT, verb, rivals), sequel)
+        };
+        let result = repeat(REPEATS);
         // 応答しないプロセスは、試すたびに待たされるので、減らさない。
         if result.as_ref().is_err_and(|verdict| !(verdict.has_failed() && subject.is_remote())) {
             // より少ない注文でも破れれば、`?` がそちらを返す。
             for rivals in [0, 1, 2, 4, 8, 16, 32] {
-                self.repeat(subject, fault, verb, rivals)?;
+                repeat(rivals)?;
             }
         }
         result
     }
 
-    /// A が `verb` を呼ぶたびに `fault` を起こし、その回数を返す。B には、`rivals` 件の注文が届く。
-    fn repeat(&self, subject: &dyn Subject, fault: Fault, verb: Verb, rivals: u64) -> Judged<u64> {
-        let setup = Setup { skips_polls: true, limit: DAY, ..Setup::STORY };
-        let jobs = steady_jobs(setup, verb, rivals);
+    /// A が `verb` を呼ぶたびに `fault` を起こし、その回数を返す。
+    /// `jobs` の先頭は A の注文で、`sequel` は、残りを述べる文である。
+    fn repeat(
+        &self,
+        subject: &dyn Subject,
+        fault: Fault,
+        verb: Verb,
+        jobs: &[Job],
+        sequel: &str,
+    ) -> Judged<u64> {
         let mut injected = 0;
         // 停止のように呼び出しの前に入る故障は、その呼び出しが済むまで入れ直さない。
         let mut is_armed = true;
-        let mut run = Run::new(subject, setup, &jobs);
+        let mut run = Run::new(subject, fitted(PATIENT, self.properties), jobs);
         drive(&mut run, MOST_MOVES, |world, next| {
             let is_target = matches!(next, Move::Call(Lane::A, _))
                 && world.next_call(Lane::A).is_some_and(|(call, _)| call.verb() == verb);
@@ -103,17 +126,15 @@ impl Step {
             }
             chosen
         });
-        let mut title = format!("A の 3 個の注文に、同じ故障が {injected} 回続く。");
-        if rivals > 0 {
-            title += &format!("B には、1 個の注文が {rivals} 件届く。");
-        }
+        let quantity = jobs[0].order.quantity;
+        let title = format!("A の {quantity} 個の注文に、同じ故障が {injected} 回続く。{sequel}");
         self.judge(run.story(&title)).into_result()?;
         Ok(injected)
     }
 
     /// 管理者がロックを延長し続け、A を長く待たせる。待つのをあきらめるワーカーを見つける。
     pub(super) fn keep_waiting(&self, subject: &dyn Subject) -> Judged {
-        let setup = Setup { limit: DAY, ..Setup::STORY };
+        let setup = fitted(Setup { limit: DAY, ..Setup::STORY }, self.properties);
         let name = Lane::Admin.name();
         let mut run = Run::new(subject, setup, &[]);
         run.send(Lane::Admin, Request::Acquire { name });
@@ -182,7 +203,7 @@ impl Step {
     /// リース期間と時計の速さを、このステップの仕様の範囲で選ぶ。
     fn draw_setup(&self, random: &mut Random) -> Setup {
         let ttl = random.pick(&TTLS);
-        let mut setup = Setup { limit: DAY, ..Setup::leasing(ttl) };
+        let mut setup = fitted(Setup { limit: DAY, ..Setup::leasing(ttl) }, self.properties);
         // 長いリースを待つ問い合わせは数千回になるが、長く待たせることは `keep_waiting` が試す。
         // そこで、8 回に 7 回は問い合わせを省き、リースが長ければ必ず省く。
         setup.skips_polls = !random.one_in(8) || ttl > Setup::STORY.ttl;
@@ -195,6 +216,9 @@ impl Step {
 
     /// 2 件か 3 件の注文を、このステップの仕様の範囲で選ぶ。
     fn draw_jobs(&self, random: &mut Random, ttl: Ms) -> Vec<Job> {
+        if self.runs_short {
+            return orders::draw(random, ttl);
+        }
         // 同じ名前の A' は、持ち主をトークンで見分けるステップから加える。
         let mut lanes = vec![Lane::A, Lane::B];
         if self.rules.contains(&Rule::Ownership) {
@@ -291,14 +315,21 @@ impl Plan {
         for nth in (0..self.jobs.len()).filter(|_| self.jobs.len() > 1) {
             add(&|plan| _ = plan.jobs.remove(nth));
         }
-        for (nth, Job { order, .. }) in self.jobs.iter().enumerate() {
+        for Job { order, .. } in self.jobs.iter().filter(|job| job.order.boxes > 1) {
             let mut counts = vec![1, order.boxes / 2, order.boxes - 1];
             counts.dedup();
             for boxes in counts.into_iter().filter(|boxes| (1..order.boxes).contains(boxes)) {
-                add(&|plan| plan.jobs[nth].order.boxes = boxes);
+                add(&|plan| plan.repack(order.id, boxes));
             }
         }
         (0..RESEEDS).flat_map(|shift| plans.iter().map(move |plan| plan.reseeded(shift))).collect()
+    }
+
+    /// 注文 `id` の箱の数を変える。同じ注文は、何度届いても同じ中身である。
+    fn repack(&mut self, id: u64, boxes: u64) {
+        for job in self.jobs.iter_mut().filter(|job| job.order.id == id) {
+            job.order.boxes = boxes;
+        }
     }
 
     /// 乱数の状態を `shift` だけずらした実行。

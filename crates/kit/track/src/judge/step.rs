@@ -35,6 +35,8 @@ pub struct Step {
     pub(super) faults: &'static [Fault],
     /// ランダムな実行の 1 回に入れる、故障の数の上限
     pub(super) depth: usize,
+    /// 在庫の足りなくなる注文と補充を、ランダムな実行と、故障を繰り返す実行に入れるか
+    pub(super) runs_short: bool,
 }
 
 /// 時間の進め方。

@@ -55,6 +55,7 @@ const ONE: Step = Step {
     trials: &[],
     faults: &[],
     depth: 0,
+    runs_short: false,
 };
 
 const TWO: Step = Step {

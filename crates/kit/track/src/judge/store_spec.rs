@@ -4,7 +4,7 @@ use super::rule::{Check, Rule, expect};
 use crate::protocol::{INITIAL_STOCK, Reply, Request, Token};
 
 /// ストアがとりうる状態のすべて。応答の前に落ちた書き込みは、反映されていても、いなくてもよい。
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct StoreSpec {
     /// トークンの比べ方を問うか
     is_fenced: bool,

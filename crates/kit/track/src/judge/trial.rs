@@ -2,7 +2,9 @@
 
 use super::rule::Rule;
 use super::verdict::{Judged, Verdict};
-use crate::engine::{Fault, Job, Lane, Outcome, Properties, Search, Setup, Subject, seconds};
+use crate::engine::{
+    Fault, Job, Lane, Outcome, Properties, Property, Search, Setup, Subject, seconds,
+};
 use crate::io::Order;
 use crate::protocol::{INITIAL_STOCK, Ms};
 
@@ -24,6 +26,8 @@ pub(super) struct Workload {
     order: Order,
     /// もう 1 件を受け持つワーカーと、その個数
     rival: Option<(Lane, u64)>,
+    /// そのあとに届く注文と補充
+    later: &'static [Job],
 }
 
 impl Workload {
@@ -34,7 +38,7 @@ impl Workload {
     pub(super) const fn leasing(ttl: Ms) -> Workload {
         // 故障でやり直す時間を見込み、リース期間によらず、期限は 10 分にする。
         let setup = Setup { skips_polls: true, limit: 600_000, ..Setup::leasing(ttl) };
-        Workload { setup, order: setup.order(Lane::A), rival: Some((Lane::B, 5)) }
+        Workload { setup, order: setup.order(Lane::A), rival: Some((Lane::B, 5)), later: &[] }
     }
 
     /// A の注文だけにする。
@@ -49,8 +53,17 @@ impl Workload {
 
     /// 2 件の注文で、在庫をちょうど使い切る。
     pub(super) const fn selling_out(self) -> Workload {
-        let order = Order { quantity: 60, ..self.order };
-        Workload { order, ..self.against(Lane::B, INITIAL_STOCK - order.quantity) }
+        self.ordering(60).against(Lane::B, INITIAL_STOCK - 60)
+    }
+
+    /// A の注文を、`quantity` 個にする。
+    pub(super) const fn ordering(self, quantity: u64) -> Workload {
+        Workload { order: Order { quantity, ..self.order }, ..self }
+    }
+
+    /// あとから、`later` も届ける。
+    pub(super) const fn followed_by(self, later: &'static [Job]) -> Workload {
+        Workload { later, ..self }
     }
 
     /// A の注文を、1 箱に `inspection` かかる `boxes` 箱にする。
@@ -65,7 +78,12 @@ impl Workload {
 
     /// 最初のリースが切れる前に、注文を終えなければならないことにする。
     pub(super) const fn in_one_lease(self) -> Workload {
-        Workload { setup: Setup { limit: self.setup.ttl - 1, ..self.setup }, ..self }
+        self.within(self.setup.ttl - 1)
+    }
+
+    /// 時刻 `limit` までに、注文を終えなければならないことにする。
+    pub(super) const fn within(self, limit: Ms) -> Workload {
+        Workload { setup: Setup { limit, ..self.setup }, ..self }
     }
 
     /// 届く注文。もう 1 件は、A の注文からリース期間の 1 割だけ遅れて届く。
@@ -75,8 +93,14 @@ impl Workload {
             let order = Order { quantity, ..self.setup.order(lane) };
             jobs.push(Job { lane, at: self.setup.ttl / 10, order });
         }
+        jobs.extend(self.later);
         jobs
     }
+}
+
+/// `properties` を問える設定。キャンセルの正しさを問うなら、その帳簿をつける。
+pub(super) fn fitted(setup: Setup, properties: Properties) -> Setup {
+    Setup { may_refuse: properties.has(Property::Settled), ..setup }
 }
 
 /// 実行の題。本の話と違う設定と、注文を述べる。時系列だけでは分からないからである。
@@ -89,7 +113,11 @@ pub(super) fn describe(setup: Setup, jobs: &[Job]) -> String {
     if jobs.iter().any(|job| job.lane == Lane::Twin) {
         title += "A と A' は、名前が同じである。";
     }
-    for Job { lane, order, .. } in jobs {
+    for (index, Job { lane, order, .. }) in jobs.iter().enumerate() {
+        // もう一度届く注文は、時系列に出る。
+        if jobs[..index].iter().any(|job| job.order == *order) {
+            continue;
+        }
         let Order { id, quantity, boxes, inspection } = *order;
         if *lane == Lane::Admin {
             title += &format!("\n管理者が、{quantity} 個を補充する。");
@@ -124,7 +152,7 @@ impl Trial {
         may_go_on: &dyn Fn() -> bool,
     ) -> Judged<Outcome> {
         let Examiner { subject, rules, properties } = examiner;
-        let setup = self.workload.setup;
+        let setup = fitted(self.workload.setup, properties);
         let jobs = self.workload.jobs();
         let search = Search { setup, jobs: &jobs, faults: self.faults, bound, properties };
         let mut outcome = search.run(subject, may_go_on);

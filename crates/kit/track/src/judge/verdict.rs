@@ -4,10 +4,12 @@ use std::fmt;
 
 use super::blame::{self, Blame};
 use super::lock_spec::LockSpec;
-use super::rule::Rule;
+use super::rule::{Check, Rule};
 use super::store_spec::StoreSpec;
 use crate::engine::unrepeatable;
-use crate::engine::{Event, Exchange, Finding, Harm, Properties, Property, Story, Subject, What};
+use crate::engine::{
+    Event, Exchange, Finding, Harm, Properties, Property, Setup, Story, Subject, What,
+};
 use crate::io::{Call, Verb};
 use crate::protocol::{Reply, Request, Role};
 
@@ -114,6 +116,48 @@ impl fmt::Display for Verdict {
     }
 }
 
+/// 2 つのサーバーの仕様。
+#[derive(Clone)]
+pub(super) struct Specs {
+    lock: LockSpec,
+    /// 注文をキャンセルできる実行では、`APPLY` の意味を読者が決めるので、`None`
+    store: Option<StoreSpec>,
+}
+
+impl Specs {
+    /// 起動したばかりのサーバーの仕様。
+    pub(super) fn new(rules: &'static [Rule], setup: Setup) -> Specs {
+        let store = (!setup.may_refuse).then(|| StoreSpec::new(rules));
+        Specs { lock: LockSpec::new(rules, setup.ttl), store }
+    }
+
+    /// `event` がサーバーの応答なら調べて、控える。
+    pub(super) fn observe(&mut self, event: &Event) -> Check {
+        let (request, reply) = match event.what {
+            What::Restarted(restart) if restart.role == Role::Lock => {
+                self.lock.restart(event.at, restart.ttl);
+                return Ok(());
+            }
+            // 最後の在庫の確認も、ストアへの `READ` である。
+            What::Audited(stock) => (Request::Read, Some(Reply::Value(stock))),
+            What::Exchanged(Exchange { call: Call::Ask(request), reply, delivery })
+                if delivery.arrives() =>
+            {
+                (request, reply)
+            }
+            _ => return Ok(()),
+        };
+        match (request.role(), &mut self.store) {
+            (Role::Store, None) => Ok(()),
+            _ if reply == Some(Reply::Error) => {
+                Err("このリクエストの処理が、まだない。".to_owned())
+            }
+            (Role::Store, Some(store)) => store.observe(request, reply),
+            (Role::Lock, _) => self.lock.observe(event.at, request, reply),
+        }
+    }
+}
+
 /// 仕様違反。
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Flaw {
@@ -125,33 +169,12 @@ struct Flaw {
 
 /// サーバーが、初めて `rules` と違う応答をしたところ。
 fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw> {
-    // 注文をキャンセルできる実行では、応答の意味を読者が決める。
-    if story.setup.may_refuse {
-        return None;
-    }
-    let mut lock = LockSpec::new(rules, story.setup.ttl);
-    let mut store = StoreSpec::new(rules);
+    let mut specs = Specs::new(rules, story.setup);
     for (index, event) in story.events.iter().enumerate() {
-        let check = match event.what {
-            What::Restarted(restart) if restart.role == Role::Lock => {
-                lock.restart(event.at, restart.ttl);
-                continue;
-            }
-            // 最後の在庫の確認も、ストアへの `READ` である。
-            What::Audited(stock) => store.observe(Request::Read, Some(Reply::Value(stock))),
-            What::Exchanged(Exchange { call: Call::Ask(request), reply, delivery })
-                if delivery.arrives() =>
-            {
-                match (request.role(), reply) {
-                    (_, Some(Reply::Error)) => Err("このリクエストの処理が、まだない。".to_owned()),
-                    (Role::Lock, _) => lock.observe(event.at, request, reply),
-                    (Role::Store, _) => store.observe(request, reply),
-                }
-            }
-            _ => continue,
-        };
-        if let Err(sentence) = check {
-            let misread = stock_read(event).filter(|stock| !store.may_hold(*stock));
+        if let Err(sentence) = specs.observe(event) {
+            let is_impossible =
+                |stock: &u64| specs.store.as_ref().is_some_and(|it| !it.may_hold(*stock));
+            let misread = stock_read(event).filter(is_impossible);
             let write = misread.and_then(|stock| blame::lying_write(&story.events[..index], stock));
             return Some(Flaw { blame: write.unwrap_or((index, sentence)), exposed: index });
         }

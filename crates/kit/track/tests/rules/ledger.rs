@@ -122,3 +122,23 @@ fn where_orders_may_be_cancelled_the_reader_decides_what_apply_answers() {
     let setup = Setup { may_refuse: true, ..Setup::STORY };
     assert!(STEPS[8].judge(story(setup, "0 - APPLY 1 97 41 → REFUSED")).is_sound());
 }
+
+#[test]
+fn the_administrator_is_never_refused() {
+    finds(
+        "0 - START 1 30 0
+         0 - REGISTER 2 → STALE 3
+         ↑ 管理者はいまの持ち主なのに、補充できない。
+         0 - WRITE 2 130 → REFUSED
+         ↑ 管理者はいまの持ち主なのに、補充できない。",
+    );
+}
+
+#[test]
+fn a_stale_write_of_the_judge_is_refused() {
+    finds(
+        "0 C WRITE 1 7 → STALE 2
+         0 C WRITE 1 7 → OK
+         ↑ 前に登録したものより古いトークンなのに、受理している。",
+    );
+}

@@ -6,8 +6,11 @@
 
 #![cfg(test)]
 
+mod aging;
 mod checks;
 mod evidence;
+mod exams;
+mod finish;
 mod history;
 mod ledger;
 mod lock_spec;

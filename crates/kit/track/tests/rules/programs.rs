@@ -8,7 +8,8 @@ mod store;
 #[path = "../../../../chapters/idempotency/src/worker.rs"]
 mod worker;
 
-use track::engine::{Input, Instance, Output, Subject};
+use track::engine::{Input, Instance, Operation, Output, Subject};
+use track::judge::Verdict;
 use track::{Call, Order, Program, Reply, Request};
 
 /// ステップ 9 の解答。
@@ -38,6 +39,19 @@ impl Part {
         self.feed(&Input::Request { now, request })
     }
 
+    /// 解答のサーバーに `input` を渡し、ディスクを操作したら、その列を `change` で書き換える。
+    /// `change` は、それが起動してから何回目の操作の列かも受け取る。
+    pub fn rewrite(&mut self, input: &Input, change: fn(u64, &mut Vec<Operation>)) -> Output {
+        let mut output = self.feed(input);
+        if let Output::Reply { operations, .. } = &mut output
+            && !operations.is_empty()
+        {
+            self.memo += 1;
+            change(self.memo, operations);
+        }
+        output
+    }
+
     /// 解答のワーカーに、`reply` が届いたと思わせる。
     pub fn hear(&mut self, reply: Reply) -> Output {
         self.feed(&Input::Answer(Some(reply)))
@@ -50,9 +64,19 @@ pub struct Wrong(pub fn(&mut Part, &Input) -> Option<Output>);
 
 impl Subject for Wrong {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
+        Altered(RIGHT, *self).instance(first)
+    }
+}
+
+/// ステップ 9 の解答でないプログラムに、誤りを入れたもの。
+pub struct Altered(pub Program, pub Wrong);
+
+impl Subject for Altered {
+    fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
+        let Altered(program, wrong) = *self;
         let order = if let Input::Start { order, .. } = first { Some(*order) } else { None };
-        let part = Part { inner: RIGHT.instance(first)?, age: 0, order, call: None, memo: 0 };
-        Ok(Box::new(Running(*self, part)))
+        let part = Part { inner: program.instance(first)?, age: 0, order, call: None, memo: 0 };
+        Ok(Box::new(Running(wrong, part)))
     }
 }
 
@@ -73,4 +97,11 @@ impl Instance for Running {
 /// ディスクを操作せずに返す応答。
 pub fn reply(reply: Reply) -> Output {
     Output::Reply { reply, operations: Vec::new() }
+}
+
+/// `result` は不合格で、その表示に `expected` がある。
+#[track_caller]
+pub fn assert_fails<T: std::fmt::Debug>(result: Result<T, Box<Verdict>>, expected: &str) {
+    let printed = result.unwrap_err().to_string();
+    assert!(printed.contains(expected), "{printed}");
 }

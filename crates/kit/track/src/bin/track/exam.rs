@@ -47,7 +47,7 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     Ok(harm.property() == Property::Books)
 }
 
-/// 課題 3。`fsync` を目標まで減らし、それでもすべてのステップに通れば合格である。
+/// 課題 3。`fsync` を目標まで減らし、それでもすべてのステップと電源断に耐えれば合格である。
 fn sync_less(project: &Project) -> Outcome<bool> {
     let syncs = cost::syncs(&Resident::new(project.command()));
     println!("{ORDERS} 件の注文で、fsync は {syncs} 回だった。目標は {TARGET} 回以下である。");
@@ -56,7 +56,7 @@ fn sync_less(project: &Project) -> Outcome<bool> {
         return Ok(false);
     }
     let Some(Failure { step, report }) = project.judge(LAST, LAST, say)? else {
-        return Ok(true);
+        return project.search(&["cost"]);
     };
     println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
     Ok(false)

@@ -214,7 +214,10 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
     };
     project.build()?;
     let subject = backend.launch(project.source.as_ref(), project.command())?;
-    println!("シード {seed} で始める。20 秒あまりかかる。");
+    println!("シード {seed} で始める。20 秒ほどかかる。");
+    if backend == Backend::Own {
+        println!("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");
+    }
     let verdict = judge::finish(&*subject, seed, Pace::Real);
     print!("{}", judge::summary(&verdict));
     if !verdict.is_sound() {

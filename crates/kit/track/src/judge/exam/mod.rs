@@ -1,6 +1,7 @@
 //! 修了課題の判定。問題は、本の explore_exams.html にある。
 
 pub mod cost;
+pub(super) mod orders;
 pub mod review;
 pub mod shortage;
 

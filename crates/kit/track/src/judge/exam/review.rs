@@ -1,9 +1,11 @@
 //! 修了課題 1。読者が 1 行に 1 手ずつ書いた筋書きを、実行する。
 
+use std::collections::HashSet;
+
 use crate::engine::{Delivery, Lane, Move, Properties, Property, Run, Setup, Subject, What};
 use crate::io::Order;
 use crate::judge::verdict::Verdict;
-use crate::protocol::Ms;
+use crate::protocol::{INITIAL_STOCK, Ms};
 
 /// 筋書きの実行の期限。読者がどれだけ待たせても、届かない長さにする。
 const HOUR: Ms = 60 * 60 * 1_000;
@@ -38,7 +40,7 @@ pub fn play(subject: &dyn Subject, script: &str) -> Played<Verdict> {
 fn play_line(run: &mut Run, words: &[&str]) -> Played {
     let chosen = match *words {
         [] => return Ok(()),
-        ["order", name, quantity] => new_order(run, parse_lane(name)?, parse_number(quantity)?),
+        ["order", name, quantity] => new_order(run, parse_lane(name)?, parse_number(quantity)?)?,
         ["before", name, call] => {
             advance_to_call(run, name, call)?;
             return Ok(());
@@ -86,10 +88,19 @@ fn play_line(run: &mut Run, words: &[&str]) -> Played {
 }
 
 /// 新しい ID の注文を、`lane` に渡す手。ID は、本の話の A の注文から続ける。
-fn new_order(run: &Run, lane: Lane, quantity: u64) -> Move {
+fn new_order(run: &Run, lane: Lane, quantity: u64) -> Played<Move> {
     let started = run.events().iter().filter(|event| event.what == What::Started);
-    let id = run.setup().order(Lane::A).id + started.count() as u64;
-    Move::Start(lane, Order { id, quantity, ..run.setup().order(lane) })
+    // もう一度届いた注文は、1 件と数える。
+    let earlier: HashSet<Order> = started.filter_map(|event| event.order).collect();
+    let total = quantity + earlier.iter().map(|order| order.quantity).sum::<u64>();
+    if total > INITIAL_STOCK {
+        return Err(format!(
+            "注文の合計が {total} 個になり、在庫の {INITIAL_STOCK} 個を超える。\
+             在庫切れは修了課題 2 で扱うので、ここでは在庫の足りる注文で壊す。"
+        ));
+    }
+    let id = run.setup().order(Lane::A).id + earlier.len() as u64;
+    Ok(Move::Start(lane, Order { id, quantity, ..run.setup().order(lane) }))
 }
 
 /// `name` のワーカーが、`call` を呼ぶ直前まで進めて、そのレーンを返す。
