@@ -6,10 +6,14 @@ use super::event::{Delivery, Event, Exchange, Lane, Loss, Restart, What};
 use super::finding::seconds;
 use super::story::Story;
 use crate::io::{Call, Verb};
-use crate::protocol::Reply;
+use crate::protocol::{Reply, Role};
 
 /// 続く検品がこの箱の数を超えたら、初めと終わりだけを見せる。
 const FEW_BOXES: usize = 4;
+/// 矢印より前が長いときに、初めと終わりに残す行数。
+const CAUSE: (usize, usize) = (8, 16);
+/// 同じ注文の前の処理から、残す行数。
+const EARLIER_ROWS: usize = 3;
 /// 時刻とレーンの欄の幅。出来事でない行は、これだけ下げる。
 const INDENT: usize = 16;
 /// 呼び出しの欄の幅。応答の矢印を、縦にそろえる。
@@ -33,7 +37,7 @@ impl Story {
             Some((noted, sentence)) => {
                 let (cause, rest) = rows.split_at(rows.partition_point(|row| row.index < noted));
                 let (blamed, effect) = rest.split_at(rest.len().min(1));
-                let mut lines = abridge(self.lines(cause), 8, 16);
+                let mut lines = self.cause_lines(cause, noted);
                 lines.extend(self.lines(blamed));
                 lines.push(remark(&format!("↑ {sentence}")));
                 lines.extend(abridge(self.lines(effect), 3, 3));
@@ -46,6 +50,55 @@ impl Story {
             None => abridge(self.lines(&rows), 10, 20),
         };
         format!("{}\n\n{}", self.title, lines.concat())
+    }
+
+    /// 矢印より前の行。長ければ途中を省くが、[`Story::landmarks`] は省かない。
+    fn cause_lines(&self, cause: &[Row], noted: usize) -> Vec<String> {
+        let (head, tail) = CAUSE;
+        let lines = self.lines(cause);
+        if lines.len() < 2 * (head + tail) {
+            return lines;
+        }
+
+        let landmarks = self.landmarks(cause, noted);
+        let mut lines = Vec::new();
+        let mut rest = cause;
+        for landmark in landmarks {
+            let (before, from) = rest.split_at(rest.partition_point(|row| row.index < landmark));
+            let head = if lines.is_empty() { head } else { 0 };
+            lines.extend(omit(self.lines(before), head, 0));
+            lines.extend(self.lines(&from[..1]));
+            rest = &from[1..];
+        }
+        let head = if lines.is_empty() { head } else { 0 };
+        lines.extend(omit(self.lines(rest), head, tail));
+        lines
+    }
+
+    /// `noted` の原因になりうる、遠く離れた出来事の添字。
+    /// サーバーごとの最後の再起動と、同じ注文の最初の処理の終わりである。
+    fn landmarks(&self, cause: &[Row], noted: usize) -> Vec<usize> {
+        // 矢印の直前の行は、どのみち見せる。
+        let distant = &cause[..cause.len().saturating_sub(CAUSE.1)];
+        let indices = || distant.iter().map(|row| row.index);
+        let last_restart = |role| {
+            indices()
+                .rfind(|it| matches!(self.events[*it].what, What::Restarted(r) if r.role == role))
+        };
+        let mut landmarks: Vec<_> =
+            [Role::Lock, Role::Store].into_iter().filter_map(last_restart).collect();
+
+        let order = self.events.get(noted).and_then(|event| event.order);
+        let is_same_order = |index: &usize| order.is_some() && self.events[*index].order == order;
+        let is_end =
+            |index: &usize| matches!(self.events[*index].what, What::Finished | What::Crashed);
+        if let Some(end) = (0..noted).filter(is_same_order).find(is_end) {
+            let earlier = indices().filter(|index| *index <= end).filter(is_same_order);
+            landmarks.extend(earlier.rev().take(EARLIER_ROWS));
+        }
+        landmarks.sort_unstable();
+        landmarks.dedup();
+        landmarks
     }
 
     /// 見せる出来事。同じ理由で拒否され続ける取得は、最初の 1 回だけにする。
@@ -144,10 +197,15 @@ impl Story {
 }
 
 /// `lines` が長ければ、初めの `head` 行と終わりの `tail` 行だけにする。
-fn abridge(mut lines: Vec<String>, head: usize, tail: usize) -> Vec<String> {
-    let skipped = head..lines.len().saturating_sub(tail);
+fn abridge(lines: Vec<String>, head: usize, tail: usize) -> Vec<String> {
     // 半分にもならないなら、すべて見せるほうが分かりやすい。
-    if skipped.len() >= head + tail {
+    if lines.len() < 2 * (head + tail) { lines } else { omit(lines, head, tail) }
+}
+
+/// `lines` の初めの `head` 行と終わりの `tail` 行の間を、省いた行数の印に替える。
+fn omit(mut lines: Vec<String>, head: usize, tail: usize) -> Vec<String> {
+    let skipped = head..lines.len().saturating_sub(tail);
+    if skipped.len() > 1 {
         let mark = remark(&format!("(途中の {} 行を省く)", skipped.len()));
         lines.splice(skipped, [mark]);
     }

@@ -215,6 +215,21 @@ fn a_long_run_keeps_the_rows_that_lead_to_the_arrow() {
 }
 
 #[test]
+fn a_long_run_keeps_the_last_restart_and_the_first_delivery_of_the_order() {
+    let others = "\n0 - READ → VALUE 100".repeat(100);
+    let first = "0 A START 41 3 0\n0 A ACQUIRE A → GRANTED 1 10000\n0 A CRASH";
+    let second = "0 B START 41 3 0\n0 B SHIP 3 → OK\n0 B FINISH\n0 - AUDIT 100";
+    let timeline = format!(
+        "0 - READ → VALUE 100{others}\n{first}{others}\n0 - RESTART store{others}\n{second}"
+    );
+    let printed = printed(3, &timeline).join("\n");
+    for evidence in ["A ACQUIRE A", "A (落ちる)", "再起動する", "↑ 注文 41"] {
+        assert!(printed.contains(evidence), "{evidence}\n{printed}");
+    }
+    assert!(printed.lines().count() < 40, "{printed}");
+}
+
+#[test]
 fn a_flaw_ends_the_story_where_it_shows_even_if_the_order_never_ends() {
     let timeline = "0 - WRITE 1 97 → OK
          1000 - READ → VALUE 100
