@@ -1,6 +1,7 @@
 // プレイグラウンドの Rust(crates/tools/playground の answer)を、WebAssembly で呼ぶ。
 // 初めて使うときに読み込む。
 // engine.ask はその場で答え、engine.search は Worker で探索する。
+// 読者のコードを動かす Worker は、engine.load と engine.call を使って cover.js が作る。
 // 答えられなければ、読者に見せる文の Error で失敗する。
 "use strict";
 {
@@ -28,6 +29,9 @@
     const answerLength = exports.answer();
     return new TextDecoder().decode(buffer(answerLength));
   }
+
+  /** WebAssembly が求める、ページの関数。読者のストアを判定しなければ、呼ばれない。 */
+  const imports = () => ({ page: { open() {}, write() {}, stock() {}, close() {} } });
 
   /** 答えの JSON を読む。Rust が誤りを返していれば、その文で失敗する。 */
   function parse(json) {
@@ -85,7 +89,7 @@
     const { module } = await load();
     let json;
     try {
-      instantiating ??= WebAssembly.instantiate(module);
+      instantiating ??= WebAssembly.instantiate(module, imports());
       json = call(await instantiating, request);
     } catch {
       // 途中で止まったインスタンスのメモリは、当てにできない。
@@ -101,7 +105,7 @@
   /** file:// のページは、Worker をファイルからは作れないので、文字列から作る。 */
   const WORKER_SCRIPT = `let instance;
     onmessage = ({ data: { bytes, request } }) => {
-      instance ??= new WebAssembly.Instance(new WebAssembly.Module(bytes));
+      instance ??= new WebAssembly.Instance(new WebAssembly.Module(bytes), (${imports})());
       const json = (${call})(instance, request);
       postMessage({ json, memory: instance.exports.memory.buffer.byteLength });
     };`;
@@ -178,5 +182,5 @@
     return parse(json);
   }
 
-  window.engine = { ask, search };
+  window.engine = { ask, search, load, call };
 }

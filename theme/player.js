@@ -113,7 +113,6 @@
       this.stories = storiesOf(figure);
       // 手の数は、どの筋書きでも同じである。
       this.last = this.stories[0].frames.length - 1;
-      this.isOnCover = figure.matches(".at-cover figure");
 
       prepareDemo(figure);
       for (const [side, radio] of this.radios.entries()) {
@@ -220,8 +219,6 @@
       this.step = this.clamp(step);
       this.side = side;
       this.show();
-      // 表紙の図はひとりでに再生するので、アドレスを書き換えない。
-      if (this.isOnCover) return;
       const suffix = this.radios[side] ? `:${this.radios[side].value}` : "";
       replaceFragment(`${this.figure.id}:${this.step}${suffix}`);
     }
@@ -233,10 +230,7 @@
 
     /** 同じ手のまま、筋書きを切り替える。 */
     switchTo(side) {
-      // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
-      const keepsPlaying = this.isOnCover && this.timer !== null;
       this.go(this.step, side);
-      if (keepsPlaying) this.play(this.step);
     }
 
     /** 手 `from` から、最後の手まで再生する。 */
@@ -329,42 +323,11 @@
     }
   }
 
-  /** 表紙の図は、結末を見せておき、画面に半分入ったら一度だけ再生する。 */
-  function playOnce(player) {
-    const { figure } = player;
-    player.go(player.last);
-    const isAddressed = location.hash.startsWith(`#${figure.id}:`);
-    if (isAddressed || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-
-    const told = figure.querySelector(".pl-told");
-    const threshold = 0.5;
-    const observer = new IntersectionObserver(
-      (entries) => {
-        if (entries.at(-1).intersectionRatio < threshold) return;
-        observer.disconnect();
-        // 読者が触るまでは、手の説明を読み上げに割り込ませない。
-        told.ariaLive = "off";
-        player.play(1);
-      },
-      { threshold },
-    );
-    observer.observe(figure);
-
-    // 読者が先に触ったら、自動では再生しない。
-    for (const type of ["focusin", "click"]) {
-      figure.addEventListener(type, () => {
-        observer.disconnect();
-        told.ariaLive = "polite";
-      });
-    }
-  }
-
   /** 動かせる図。id で引く。 */
   const players = new Map();
   for (const script of document.querySelectorAll("script.frames")) {
     const player = new Player(script.closest("figure"));
     players.set(player.figure.id, player);
-    if (player.isOnCover) playOnce(player);
   }
 
   // ── アドレスと、文の中の値 ──

@@ -1,8 +1,7 @@
 // rebuild の後半。ビルドした WebAssembly をページの読めるスクリプトにし、
 // 決まった要求への答えを記録する。
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { gunzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { TRANSCRIPT, hash, instantiate, line } from "./transcript.mjs";
 
 const SCRIPT = "theme/engine-wasm.js";
@@ -26,7 +25,7 @@ function reusableGzip() {
   return gunzipSync(gzip).equals(wasm) ? gzip : null;
 }
 
-// 圧縮の結果は zopfli のバージョンで変わるので、展開して比べ、同じなら書き直さない。
+// 圧縮の結果は zlib のバージョンで変わるので、展開して比べ、同じなら書き直さない。
 const reusable = reusableGzip();
 if (checkOnly) {
   if (!reusable) {
@@ -117,6 +116,14 @@ function recordMistakes({ address }) {
   for (const mistake of broken) ask(`view ${mistake}`);
 }
 
+/** 表紙の場面を、`address` からボタンでたどって尋ねる。第 4 幕の自由な操作は、1 回で止める。 */
+function recordCover(address) {
+  if (answers.has(`cover ${address}`)) return;
+  const { html } = ask(`cover ${address}`);
+  if (/^fenced\/./.test(address)) return;
+  for (const [, next] of html.matchAll(/data-go="(.*?)"/g)) recordCover(next);
+}
+
 /** `種類__名前.snap` の中身に、名前を足したもの。 */
 function readSnapshots(kind) {
   const snapshots = [];
@@ -133,14 +140,14 @@ function readSnapshots(kind) {
 const levels = readSnapshots("levels");
 levels.forEach(recordLevel);
 readSnapshots("sliders").forEach(recordSlider);
+["break/0", "mended"].forEach(recordCover);
 // 壊すアドレスには、手順のあるものを使う。最短の手数(par)は、壊せる設計にだけある。
 const breakable = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
 recordMistakes(breakable);
 
 // ── スクリプトと記録を書く ──
 
-// --i8 は、zopfli が最適化を繰り返す回数である。
-const gzip = reusable ?? execFileSync("zopfli", ["--i8", "-c", built]);
+const gzip = reusable ?? gzipSync(wasm, { level: 9 });
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */
 window.engineWasm = "${gzip.toString("base64")}";
 `;

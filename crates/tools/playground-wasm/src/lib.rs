@@ -1,8 +1,12 @@
 //! [`playground::answer`] を JavaScript に公開する。
-//! ワークスペースの `unsafe` は、ここの 2 つの属性だけである。
+//! ワークスペースの `unsafe` は、ここの 2 つの属性と、`page.rs` の関数の宣言だけである。
 //!
 //! 要求も答えも、UTF-8 で 1 つのバッファに置く。呼ぶ側(`theme/engine.js`)は、[`buffer`] の
 //! 指す場所に要求を書き、[`answer`] を呼び、返った長さをもう一度 [`buffer`] に渡して答えを読む。
+
+// ページの関数は、ブラウザの中でしかリンクできない。
+#[cfg(target_arch = "wasm32")]
+mod page;
 
 use std::cell::RefCell;
 
@@ -22,11 +26,17 @@ pub extern "C" fn buffer(length: usize) -> *mut u8 {
 }
 
 /// バッファの要求を答えで置き換え、そのバイト数を返す。
+/// 要求 `store` には、ページのストアを判定して答える。
 #[expect(unsafe_code, reason = "同じ名前のシンボルは、ほかにない")]
 #[unsafe(no_mangle)]
 pub extern "C" fn answer() -> usize {
     BUFFER.with_borrow_mut(|bytes| {
-        *bytes = playground::answer(&String::from_utf8_lossy(bytes)).into_bytes();
+        let reply = match &*String::from_utf8_lossy(bytes) {
+            #[cfg(target_arch = "wasm32")]
+            "store" => page::judge(),
+            request => playground::answer(request),
+        };
+        *bytes = reply.into_bytes();
         bytes.len()
     })
 }

@@ -11,6 +11,7 @@
 //! 課題は `levels/` に、章のモデルを遊べるようにする実装は `models/` にある。
 
 mod address;
+pub mod cover;
 mod game;
 mod level;
 mod levels;
@@ -35,6 +36,7 @@ pub use snapshots::{Knob, Role, Slide};
 /// | `advise アドレス` | [`Advice`] | する |
 /// | `judge アドレス` | [`Verdict`] | する |
 /// | `slide 名前 値 値` | [`Slide`] | しない |
+/// | `cover アドレス` | [`cover::Scene`] | しない |
 #[must_use]
 pub fn answer(request: &str) -> String {
     let (verb, rest) = request.split_once(' ').unwrap_or((request, ""));
@@ -43,6 +45,7 @@ pub fn answer(request: &str) -> String {
         "advise" => Session::open(rest).and_then(|it| json(&it.advise())),
         "judge" => Session::open(rest).and_then(|it| json(&it.judge())),
         "slide" => sliders::slide(rest).and_then(|it| json(&it)),
+        "cover" => cover::scene(rest).and_then(|it| json(&it)),
         _ => Err(Error::UnknownRequest),
     };
     // `Refusal` は文字列を 1 つ持つだけなので、JSON にするのに失敗することはない。

@@ -14,7 +14,7 @@
 //!
 //! ページが読む WebAssembly はコミットしてあり、
 //! `crates/tools/playground-wasm/rebuild` でビルドし直す。
-//! 要るのは、決まったバージョンの Rust と Binaryen、zopfli、Node.js で、
+//! 要るのは、決まったバージョンの Rust と Binaryen、Node.js で、
 //! 足りないものはスクリプトが知らせる。
 //! 記録した答えが今のコードと違うときは、`tests/review` がこのスクリプトを呼ぶ。
 //!

@@ -1,5 +1,6 @@
 //! プレイグラウンドのテスト。
 
+mod cover;
 mod levels;
 mod session;
 mod sliders;

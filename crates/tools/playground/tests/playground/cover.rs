@@ -1,0 +1,170 @@
+//! 表紙の 4 つの幕と、読者の書いたストアの判定。
+
+use anyhow::{Context as _, Result};
+use playground::cover::{self, Judgement, Store, scene};
+
+/// `html` のうち、`start` と、その次の `end` の間。
+fn between<'a>(html: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(html.split_once(start)?.1.split_once(end)?.0)
+}
+
+/// タグを除いた文字。
+fn text(html: &str) -> String {
+    html.split('<').map(|piece| piece.split_once('>').map_or(piece, |(_, rest)| rest)).collect()
+}
+
+/// `address` の場面の在庫。
+fn stock(address: &str) -> Result<u64> {
+    let html = scene(address)?.html;
+    Ok(between(&html, "<data value=\"", "\"").context("在庫がない")?.parse()?)
+}
+
+/// `address` から、先へ進むボタンだけを押してたどる場面のアドレス。
+fn follow(address: &str) -> Result<Vec<String>> {
+    let mut visited = vec![address.to_owned()];
+    let mut html = scene(address)?.html;
+    while let Some(next) = between(&html, "class=\"main\" data-go=\"", "\"") {
+        visited.push(next.to_owned());
+        html = scene(next)?.html;
+    }
+    Ok(visited)
+}
+
+/// 表紙は、WebAssembly を読む前の盤面を、このスナップショットから取り込む。
+#[test]
+fn opening() -> Result<()> {
+    let html = scene("break/0")?.html;
+    insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false, omit_expression => true}, {
+        insta::assert_snapshot!("cover__opening", html);
+    });
+    Ok(())
+}
+
+#[test]
+fn the_four_acts() -> Result<()> {
+    let detours = ["lease/3600/5400", "mended", "fenced/", "fenced/aawbbba", "fenced/aawbbab"];
+    let mut script = String::new();
+    for address in follow("break/0")?.iter().map(String::as_str).chain(detours) {
+        script += &format!("── {address}\n{}\n\n", text(&scene(address)?.html));
+    }
+    insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false, omit_expression => true}, {
+        insta::assert_snapshot!("cover__acts", script);
+    });
+    Ok(())
+}
+
+#[test]
+fn the_obvious_button_gets_97_twice_and_then_the_editor() -> Result<()> {
+    let visited = follow("break/0")?;
+    let stocks: Vec<u64> = visited.iter().map(|it| stock(it)).collect::<Result<_>>()?;
+    assert_eq!(stocks, [100, 92, 100, 95, 97, 100, 92, 97, 95]);
+    assert!(scene(&visited[8])?.shows_editor);
+    assert_eq!(stock("mended")?, 92);
+    Ok(())
+}
+
+#[test]
+fn no_token_is_shown_before_the_third_act() -> Result<()> {
+    for address in follow("break/0")? {
+        assert_eq!(scene(&address)?.html.contains("トークン"), address == "mend", "{address}");
+    }
+    Ok(())
+}
+
+/// 第 4 幕のボタンを、`most` 回までのすべての順序で押す。
+#[test]
+fn the_fourth_act_calls_it_a_discovery_just_when_an_update_is_lost() -> Result<()> {
+    let most = 7;
+    let mut open = vec!["fenced/".to_owned()];
+    let mut discoveries = Vec::new();
+    while let Some(address) = open.pop() {
+        let html = scene(&address)?.html;
+        assert_eq!(html.contains("第 5 章の事故"), html.contains("✗ 正しくは 92"), "{address}");
+        if html.contains("第 5 章の事故") {
+            discoveries.push(address.clone());
+        }
+        if address.len() < "fenced/".len() + most {
+            let moves = html.split("class=\"move\" data-go=\"").skip(1);
+            open.extend(moves.filter_map(|it| Some(it.split_once('"')?.0.to_owned())));
+        }
+    }
+    assert!(discoveries.contains(&"fenced/aawbbab".to_owned()), "{discoveries:?}");
+    Ok(())
+}
+
+#[test]
+fn an_address_that_no_button_leads_to_is_refused() {
+    let long = format!("fenced/{}", "b".repeat(1_000));
+    for address in ["", "break/9", "lease/0", "lease/60/1", "lease/-1", "fenced/<b>", &long] {
+        assert!(scene(address).is_err(), "{address}");
+    }
+}
+
+/// 欄の初めのコードと同じ、2 つの変数。
+struct Variables {
+    stock: u64,
+    max: u64,
+}
+
+/// 読者が書く `write`。引数は、変数、トークン、値である。
+type Write = fn(&mut Variables, u64, u64) -> bool;
+
+struct Written(Variables, Write);
+
+impl Store for Written {
+    fn write(&mut self, token: u64, value: u64) -> bool {
+        self.1(&mut self.0, token, value)
+    }
+
+    fn stock(&self) -> u64 {
+        self.0.stock
+    }
+}
+
+fn judge(write: Write) -> Judgement {
+    cover::judge(&|| Box::new(Written(Variables { stock: 100, max: 0 }, write)))
+}
+
+/// 書き込みを反映して、`true` を返す。
+fn accept(it: &mut Variables, token: u64, value: u64) -> bool {
+    *it = Variables { stock: value, max: token };
+    true
+}
+
+#[test]
+fn the_right_store_passes_and_ends_on_92() {
+    let judgement = judge(|it, token, value| token >= it.max && accept(it, token, value));
+    assert!(judgement.passed);
+    assert!(judgement.sentence.contains("92 を書いた"), "{}", judgement.sentence);
+}
+
+#[test]
+fn a_wrong_store_is_told_its_first_wrong_call() {
+    let stores: [(&str, Write); 8] = [
+        ("比べない", accept),
+        ("すべて拒否する", |_, _, _| false),
+        ("等しいトークンを拒否する", |it, token, value| {
+            token > it.max && accept(it, token, value)
+        }),
+        ("次のトークンだけを受理する", |it, token, value| {
+            token == it.max + 1 && accept(it, token, value)
+        }),
+        ("値を比べる", |it, token, value| value <= it.stock && accept(it, token, value)),
+        ("トークンを覚えない", |it, token, value| token >= it.max && accept(it, 0, value)),
+        ("在庫を書かない", |it, token, _| token >= it.max && accept(it, token, 100)),
+        ("比べる前に書く", |it, token, value| {
+            it.stock = value;
+            token >= it.max && accept(it, token, value)
+        }),
+    ];
+    let mut report = String::new();
+    for (name, write) in stores {
+        let Judgement { passed, sentence, detail, figure } = judge(write);
+        assert!(!passed, "{name}");
+        let drawn = if figure.is_empty() { "" } else { "(図がつく)" };
+        report += &format!("── {name}{drawn}\n{}\n{}\n\n", text(&sentence), text(&detail));
+    }
+    insta::with_settings!({snapshot_path => "../snapshots", prepend_module_to_snapshot => false, omit_expression => true}, {
+        insta::assert_snapshot!("cover__wrong-stores", report);
+    });
+}

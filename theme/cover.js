@@ -1,0 +1,251 @@
+// 表紙の 4 つの幕(.game)と、ストアの関数を書く欄(.editor)。
+// 場面も判定の文も Rust(crates/tools/playground/src/cover)が作る。
+// ここではそれを並べ、読者のコードを Worker で動かす。
+"use strict";
+{
+  const game = document.querySelector(".game");
+  const editor = document.querySelector(".editor");
+  const field = editor.querySelector("textarea");
+  const verdict = editor.querySelector(".verdict");
+
+  // ── 読者のコードを判定する ──
+
+  /** 判定がこのミリ秒だけ進まなければ、読者のコードが終わらないものとする。 */
+  const PATIENCE = 3000;
+  const ENDLESS = "関数が終わらないので、打ち切った。ループの条件を見直す。";
+
+  /**
+   * Worker の中で動く。`create` は、読者のコードを初めから実行して、ストアを 1 つ作る。
+   * 読者のコードの例外は、行の番号が伝わるように、捕まえずに Worker の外へ出す。
+   */
+  function serve(create, call) {
+    /** 例外にはならないが、判定を続けられない誤り。 */
+    class Mistake extends Error {}
+    const stores = new Map();
+    let count = 0;
+    let lastBeat = 0;
+
+    /** 判定が進んでいることを、ときどきページに知らせる。 */
+    function beat() {
+      if (Date.now() - lastBeat < 200) return;
+      lastBeat = Date.now();
+      postMessage({});
+    }
+
+    function open() {
+      beat();
+      const store = create();
+      if (!store.write) throw new Mistake("write という関数がない。名前を元に戻す。");
+      count += 1;
+      stores.set(count, store);
+      return count;
+    }
+
+    function write(id, token, value) {
+      beat();
+      const result = stores.get(id).write(token, value);
+      if (typeof result === "boolean") return result;
+      const what = result === undefined ? "何も返さなかった" : "真偽値でないものを返した";
+      throw new Mistake(
+        `write(${token}, ${value}) が${what}。受理なら true を、拒否なら false を返す。`,
+      );
+    }
+
+    function stock(id) {
+      const value = stores.get(id).stock();
+      if (Number.isSafeInteger(value) && value >= 0) return value;
+      const what = value === undefined ? "stock という変数に値がない" : `stock が ${value} になった`;
+      throw new Mistake(`${what}。stock には、受理した value をそのまま入れる。`);
+    }
+
+    self.onmessage = ({ data: bytes }) => {
+      const page = { open, write, stock, close: (id) => stores.delete(id) };
+      const instance = new WebAssembly.Instance(new WebAssembly.Module(bytes), { page });
+      try {
+        postMessage({ json: call(instance, "store") });
+      } catch (error) {
+        if (!(error instanceof Mistake)) throw error;
+        postMessage({ mistake: error.message });
+      }
+    };
+  }
+
+  /** `source` を判定するスクリプト。行の番号がずれないように、`source` を 1 行目から置く。 */
+  function scriptFor(source) {
+    const store = `{
+      write: typeof write === "function" ? write : null,
+      stock: () => (typeof stock === "undefined" ? undefined : stock),
+    }`;
+    return `"use strict"; const create = () => { ${source}\n; return ${store}; };
+      (${serve})(create, ${engine.call});`;
+  }
+
+  /** Worker の中で起きた例外を述べる文。 */
+  function describe({ message, lineno }, source) {
+    const reason = message.replace(/^Uncaught /, "");
+    // 閉じ忘れは、読者のコードより後ろの行で見つかる。
+    const isInside = lineno >= 1 && lineno <= source.split("\n").length;
+    if (!reason.startsWith("SyntaxError")) {
+      return `${isInside ? `${lineno} 行目` : "実行の途中"}で、例外が起きた(${reason})。`;
+    }
+    if (isInside) return `${lineno} 行目が、JavaScript として読めない(${reason})。`;
+    return "かっこの対応が合わないので、JavaScript として読めない。";
+  }
+
+  /** `source` を判定する。判定まで進めなければ、読者に見せる文の Error で失敗する。 */
+  async function judge(source) {
+    const { bytes } = await engine.load();
+    // file:// のページは、Worker をファイルからは作れないので、文字列から作る。
+    const url = URL.createObjectURL(new Blob([scriptFor(source)], { type: "text/javascript" }));
+    const worker = new Worker(url);
+    let timer;
+    const judged = new Promise((resolve, reject) => {
+      const fail = (sentence) => reject(new Error(sentence));
+      // 最初の知らせは、WebAssembly のコンパイルのあとで届く。遅い端末では、それに時間がかかる。
+      timer = setTimeout(fail, 10 * PATIENCE, ENDLESS);
+      worker.onmessage = ({ data: { json, mistake } }) => {
+        clearTimeout(timer);
+        if (json) resolve(JSON.parse(json));
+        else if (mistake) fail(mistake);
+        else timer = setTimeout(fail, PATIENCE, ENDLESS);
+      };
+      worker.onerror = (event) => {
+        // 読者のコードの誤りを、ページの誤りとしては報告させない。
+        event.preventDefault();
+        fail(describe(event, source));
+      };
+    });
+    worker.postMessage(bytes);
+    return judged.finally(() => {
+      clearTimeout(timer);
+      worker.terminate();
+      URL.revokeObjectURL(url);
+    });
+  }
+
+  // ── コードを書く欄 ──
+
+  const STORAGE_KEY = "store-code";
+
+  /** 欄の高さを中身に合わせ、中身を保存する。 */
+  function keep() {
+    field.rows = field.value.split("\n").length + 1;
+    try {
+      localStorage.setItem(STORAGE_KEY, field.value);
+    } catch {
+      // 保存できないブラウザでも、このページを開いている間は書ける。
+    }
+  }
+
+  function restore() {
+    try {
+      // スクリプトを読み込む前に書き始めていれば、そちらを残す。
+      if (field.value !== field.defaultValue) return;
+      field.value = localStorage.getItem(STORAGE_KEY) || field.defaultValue;
+      field.rows = field.value.split("\n").length + 1;
+    } catch {
+      // 読めなければ、初めのコードのままにする。
+    }
+  }
+
+  /** 中身を `text` に替える。元に戻す操作(Ctrl-Z)が効くように、入力として行う。 */
+  function replaceCode(text) {
+    field.focus({ preventScroll: true });
+    field.select();
+    if (!document.execCommand("insertText", false, text)) field.value = text;
+    keep();
+    verdict.replaceChildren();
+    editor.querySelector(".main").focus();
+  }
+
+  /** 読者のコードから来た文字を含みうる `sentence` を、HTML として読ませずに見せる。 */
+  function showSentence(className, sentence) {
+    const paragraph = Object.assign(document.createElement("p"), { className });
+    paragraph.textContent = sentence;
+    verdict.replaceChildren(paragraph);
+  }
+
+  async function showJudgement({ passed, sentence, detail, figure }) {
+    // 表紙では、合格の続きを盤面で見せる。
+    if (passed && game) {
+      verdict.replaceChildren();
+      await go("mended", detail);
+      return;
+    }
+    const [className, mark] = passed ? ["right", "✓"] : ["lost", "✗"];
+    verdict.innerHTML = `<p class="${className}">${mark} ${sentence}</p>${detail}${figure}`;
+  }
+
+  async function submit() {
+    if (editor.ariaBusy) return;
+    editor.ariaBusy = true;
+    showSentence("", "判定している…");
+    try {
+      await showJudgement(await judge(field.value));
+    } catch (error) {
+      showSentence("lost", `✗ ${error.message}`);
+    }
+    editor.ariaBusy = null;
+    verdict.firstElementChild?.scrollIntoView({ block: "nearest" });
+  }
+
+  restore();
+  field.addEventListener("input", keep);
+  editor.querySelector(".main").addEventListener("click", submit);
+  editor.querySelector('[name="answer"]').addEventListener("click", () => {
+    replaceCode(editor.querySelector("template").content.textContent);
+  });
+  editor.querySelector('[name="reset"]').addEventListener("click", () => {
+    replaceCode(field.defaultValue);
+  });
+  editor.disabled = false;
+
+  // ── 表紙の幕 ──
+
+  const part = (root, name) => root.querySelector(`[data-part="${name}"]`);
+
+  /** 場面の HTML を並べる。文を読み上げさせるために、入れ物は残して中身だけを替える。 */
+  function showScene(html) {
+    const scene = document.createRange().createContextualFragment(html);
+    for (const fresh of scene.children) {
+      part(game, fresh.dataset.part).replaceChildren(...fresh.childNodes);
+    }
+  }
+
+  /** 押されたボタンは消えるので、同じ名前のボタンか、先へ進むボタンか、文にフォーカスを移す。 */
+  function refocus(label) {
+    const choices = part(game, "choices");
+    const same = [...choices.querySelectorAll(".move")].find((it) => it.textContent === label);
+    const target = same ?? choices.querySelector(".main") ?? part(game, "say");
+    target.focus({ preventScroll: true });
+    // 盤面の全体が入らない画面では、あとの指定が勝って、文とボタンが見える。
+    part(game, "acts").scrollIntoView({ block: "nearest", behavior: "instant" });
+    const last = editor.hidden ? choices : editor.querySelector(".choices");
+    last.scrollIntoView({ block: "nearest", behavior: "instant" });
+  }
+
+  /** `address` の場面へ進む。`detail` は、文の下に添える HTML である。 */
+  async function go(address, detail = "") {
+    const label = document.activeElement.textContent;
+    game.ariaBusy = true;
+    try {
+      const scene = await engine.ask(`cover ${address}`);
+      showScene(scene.html);
+      part(game, "choices").insertAdjacentHTML("beforeend", detail);
+      editor.hidden = !scene.shows_editor;
+      refocus(label);
+    } catch (error) {
+      part(game, "say").textContent = error.message;
+    }
+    game.ariaBusy = null;
+  }
+
+  if (game) {
+    game.addEventListener("click", ({ target }) => {
+      const address = target.closest("[data-go]")?.dataset.go;
+      if (address && !game.ariaBusy) go(address);
+    });
+    editor.hidden = true;
+    game.disabled = false;
+  }
+}
