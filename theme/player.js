@@ -36,15 +36,17 @@
   function drawStep(svg, step) {
     // data-stops は、手ごとのカーソルの位置である。
     const stops = svg.dataset.stops.split(" ").map(Number);
+    // 並べた筋書きの短いほうは、最後の手で待つ。
+    const at = stops[step] ?? stops.at(-1);
     svg.classList.add("pl-on");
-    svg.classList.toggle("pl-end", step === stops.length - 1);
-    svg.style.setProperty("--at", `${stops[step]}px`);
+    svg.classList.toggle("pl-end", step >= stops.length - 1);
+    svg.style.setProperty("--at", `${at}px`);
     for (const part of svg.querySelectorAll("[data-step]")) {
       const partStep = Number(part.dataset.step);
       part.classList.toggle("pl-later", partStep > step);
       part.classList.toggle("pl-now", partStep === step && step > 0);
     }
-    if (svg.matches(".demo .tl-down") && svg.checkVisibility()) scrollToCursor(svg, stops[step]);
+    if (svg.matches(".demo .tl-down") && svg.checkVisibility()) scrollToCursor(svg, at);
   }
 
   /** デモの縦の図は、カーソルの位置 `at` までを見せる。レーンの名前は上に残す。 */
@@ -84,14 +86,22 @@
     return stories;
   }
 
+  /** 筋書きの、手 `step` のコマ。もう終わっていれば、最後の状態と教訓だけを残す。 */
+  function frameAt({ frames }, step) {
+    const { facts, lesson } = frames.at(-1);
+    return frames[step] ?? { facts, lesson, words: "実行は終わっている。" };
+  }
+
   /** 手 `step` で、項目 `element` に見せる言葉。並べた筋書きで違えば、どちらのものかを添える。 */
   function wordsFor(element, stories, step) {
     const { slot, fact, empty = "" } = element.dataset;
-    const texts = stories.map(({ frames }) => {
-      const value = fact ? frames[step].facts[fact] : frames[step][slot];
-      return String(value ?? "");
+    // 事実は終わった筋書きにも残るが、時刻と動作は、続いている筋書きにしかない。
+    const running = stories.filter(({ frames }) => step < frames.length);
+    const texts = (fact || running.length === 0 ? stories : running).map((story) => {
+      const frame = frameAt(story, step);
+      return String((fact ? frame.facts[fact] : frame[slot]) ?? "") || empty;
     });
-    if (texts.every((text) => text === texts[0])) return texts[0] || empty;
+    if (texts.every((text) => text === texts[0])) return texts[0];
     return texts.map((text, index) => `${stories[index].name} ${text}`).join("、");
   }
 
@@ -111,8 +121,6 @@
       this.panel = figure.querySelector(".pl");
       this.radios = [...this.panel.querySelectorAll('[type="radio"]')];
       this.stories = storiesOf(figure);
-      // 手の数は、どの筋書きでも同じである。
-      this.last = this.stories[0].frames.length - 1;
       this.isOnCover = figure.matches(".at-cover figure");
 
       prepareDemo(figure);
@@ -127,6 +135,12 @@
       const tools = figure.querySelector(".tl-tools");
       if (tools) this.addOpeners(tools);
       else this.open();
+    }
+
+    /** 見せている筋書きの、最後の手。両方を並べていれば、長いほうのものである。 */
+    get last() {
+      const own = this.stories[this.side];
+      return Math.max(...(own ? [own] : this.stories).map(({ frames }) => frames.length - 1));
     }
 
     /** 手を動かすボタンと、スライダーを作る。 */
@@ -144,7 +158,7 @@
       this.steppers = [stepper("最初へ", () => 0), back, next, stepper("最後へ", () => this.last)];
 
       this.toggle = button("pl-play", "再生", () => this.togglePlaying());
-      this.slider = make("input", { type: "range", min: 0, max: this.last, autocomplete: "off" });
+      this.slider = make("input", { type: "range", min: 0, autocomplete: "off" });
       this.slider.addEventListener("input", () => this.go(Number(this.slider.value)));
       this.count = make("span", { className: "pl-count" });
     }
@@ -217,8 +231,8 @@
     /** 再生を止めて、手 `step` を見せ、アドレスに残す。 */
     go(step, side = this.side) {
       this.pause();
-      this.step = this.clamp(step);
       this.side = side;
+      this.step = this.clamp(step);
       this.show();
       // 表紙の図はひとりでに再生するので、アドレスを書き換えない。
       if (this.isOnCover) return;
@@ -231,11 +245,11 @@
       if (this.clamp(step) !== this.step) this.go(step);
     }
 
-    /** 同じ手のまま、筋書きを切り替える。 */
+    /** 同じ手のまま、筋書きを切り替える。結末を見ていたなら、切り替えた先でも結末を見せる。 */
     switchTo(side) {
       // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
       const keepsPlaying = this.isOnCover && this.timer !== null;
-      this.go(this.step, side);
+      this.go(this.step === this.last ? Infinity : this.step, side);
       if (keepsPlaying) this.play(this.step);
     }
 
@@ -283,7 +297,7 @@
     show() {
       const { figure, stories, step, side } = this;
       const showsBoth = side === stories.length;
-      const sentences = stories.map(({ frames }) => frames[step].words);
+      const sentences = stories.map((story) => frameAt(story, step).words);
       const isApart = sentences.some((sentence) => sentence !== sentences[0]);
       // クラスの意味は、player.css の冒頭にある。
       figure.classList.toggle("pl-midway", step < this.last);
@@ -311,7 +325,7 @@
         slot.textContent = words;
         slot.classList.toggle("pl-changed", hasChanged);
         // effect の項目は、必ずどちらかの筋書きに属する。
-        if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
+        if (slot.dataset.slot === "effect") slot.dataset.impact = frameAt(own, step).impact ?? "";
       }
     }
 
@@ -322,10 +336,11 @@
         element.ariaDisabled = this.clamp(destination()) === this.step;
       }
       for (const [side, radio] of this.radios.entries()) radio.checked = side === this.side;
-      this.count.textContent = `手 ${this.step} / ${this.last}`;
+      this.count.textContent = `${this.step} / ${this.last}`;
+      this.slider.max = this.last;
       this.slider.value = this.step;
       const time = this.panel.querySelector(".t").textContent;
-      this.slider.ariaValueText = `${this.count.textContent}、${time}`;
+      this.slider.ariaValueText = `手 ${this.count.textContent}、${time}`;
     }
   }
 

@@ -19,7 +19,7 @@ pub mod store;
 mod stories;
 pub mod worker;
 
-pub use stories::{chapter, delayed_packet, gc_pause};
+pub use stories::{chapter, delayed_write, gc_pause, paused_write};
 
 use track::Program;
 

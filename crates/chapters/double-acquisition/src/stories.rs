@@ -22,18 +22,23 @@ pub fn chapter() -> Chapter {
         }),
         TimelineSource::model("check_then_pause", || draw(&check_then_pause(), WITH_CLOCK)),
         TimelineSource::model("delayed_packet", || {
-            draw(&delayed_packet(&PROGRAM, "誰も止まらず、書き込みだけが遅れて届く"), VIEW)
+            draw(&delayed_write(&PROGRAM).story("誰も止まらず、書き込みだけが遅れて届く"), VIEW)
         }),
     ];
     Chapter { name: "double-acquisition", timelines, ..Chapter::default() }
 }
 
 /// A が書く直前で止まり、リースが失効する。B が書いたあとで、A が再開して書く。
-pub fn gc_pause(program: &Program, title: &str) -> Story {
+pub fn paused_write(program: &Program) -> Run<'_> {
     let mut run = Run::new(program, Setup::STORY, &[]);
     run.start(A);
     overtake(&mut run);
-    run.story(title)
+    run
+}
+
+/// [`paused_write`] を、A の書き込みが届いたところで終えた記録。
+pub fn gc_pause(program: &Program, title: &str) -> Story {
+    paused_write(program).story(title)
 }
 
 /// A は 9 秒かけて検品し、時計を見て期限の前だと確かめたあとで止まる。
@@ -61,7 +66,7 @@ fn overtake(run: &mut Run) {
 }
 
 /// 誰も止まらない。A の書き込みがネットワークで滞り、B の書き込みのあとで届く。
-pub fn delayed_packet(program: &Program, title: &str) -> Story {
+pub fn delayed_write(program: &Program) -> Run<'_> {
     let mut run = Run::new(program, Setup::STORY, &[]);
     run.start(A);
     run.until_before(A, Verb::Write);
@@ -71,5 +76,5 @@ pub fn delayed_packet(program: &Program, title: &str) -> Story {
     run.until_after(B, Verb::Write);
     // 滞っていた A の書き込みが届く。
     run.play(Move::Land(0));
-    run.story(title)
+    run
 }

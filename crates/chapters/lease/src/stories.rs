@@ -4,7 +4,7 @@ use golden::{Chapter, TimelineSource};
 use track::Request::{Acquire, Renew};
 use track::engine::Lane::{A, B};
 use track::engine::{Move, Run, Setup};
-use track_chart::{Timeline, View, draw};
+use track_chart::{Timeline, Tokens, View, draw};
 
 use crate::PROGRAM;
 
@@ -26,5 +26,7 @@ fn heartbeat() -> Timeline {
     run.play(Move::Crash(A, None));
     run.until(22_000);
     run.send(B, Acquire { name: B.name() });
-    draw(&run.story("延長が続く間は持ち続け、途絶えれば失効する"), View::LOCK)
+    // トークンは、この図のあとで説明する。
+    let view = View { tokens: Tokens::Hidden, ..View::LOCK };
+    draw(&run.story("延長が続く間は持ち続け、途絶えれば失効する"), view)
 }

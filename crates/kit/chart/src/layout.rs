@@ -7,9 +7,6 @@ use std::collections::BTreeMap;
 
 use crate::model::{Bar, Impact, Kind, Lane, State, Step, Stop, Timeline, Verdict};
 
-/// これより短い時間は、図の全体に比べて長くても、長い間とはみなさない。
-const SHORT: u64 = 5;
-
 /// 区間の描き方。
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Shape {
@@ -151,17 +148,6 @@ impl Layout {
     pub(crate) fn duration(&self) -> u64 {
         let ends = self.times.first().zip(self.times.last());
         ends.map_or(0, |(first, last)| last.saturating_sub(*first))
-    }
-
-    /// 前の列からこの列までが長い間なら、その長さ。全体の 4 分の 1 以上を占める間を、長いとする。
-    #[must_use]
-    pub fn long_gap(&self, column: usize) -> Option<u64> {
-        // 手 0 は始まる前なので、そこから手 1 までは間とみなさない。
-        if column <= 1 {
-            return None;
-        }
-        let elapsed = self.times.get(column)?.saturating_sub(self.times[column - 1]);
-        if elapsed >= SHORT.max(self.duration().div_ceil(4)) { Some(elapsed) } else { None }
     }
 
     /// その列の害と保護。手の順に並んでいるので、先頭を二分探索で探す。

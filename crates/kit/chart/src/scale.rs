@@ -6,7 +6,7 @@
 
 use crate::layout::{Layout, Shape, Span};
 use crate::model::{Kind, Timeline};
-use crate::svg::{circle, effect, measure, path, rect, sign, stripes, text, tone};
+use crate::svg::{ORDER, circle, effect, measure, path, rect, sign, stripes, text, tone};
 
 /// 目盛りを書く高さ。単位は SVG の座標(以下同じ)。
 const TICKS: usize = 22;
@@ -93,7 +93,7 @@ impl<'a> Scale<'a> {
     pub(crate) fn above_rows(&self) -> String {
         let foot = self.foot();
         // 番号は軸の 17 下に書く。軸を縦に横切る短い線は、まとめた手にも 1 本ずつ引く。
-        let mut drawn = text("tl-name tl-dim", self.names_right, foot + 17, "手");
+        let mut drawn = text("tl-name tl-dim", self.names_right, foot + 17, ORDER);
         for step in 1..self.layout.end() {
             drawn += &path("tl-link", &format!("M{} {}v7", self.x(step), foot - 4));
         }

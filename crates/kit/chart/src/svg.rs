@@ -14,6 +14,8 @@ use unicode_width::UnicodeWidthChar;
 use crate::layout::{Badge, Flight, Layout, Point};
 use crate::model::{Impact, Timeline, Verdict};
 
+/// 手の番号の見出し。「手」という用語を知らなくても読める言葉にする。
+pub(crate) const ORDER: &str = "順";
 /// 害と保護の印の高さ。単位は SVG の座標(以下同じ)。
 pub(crate) const BADGE: usize = 22;
 /// 矢じりの長さ。
@@ -26,8 +28,6 @@ pub(crate) const NOTCH: usize = 18;
 pub(crate) const SHAFT_GAP: usize = 6;
 /// 全角の文字の幅。文字の大きさと同じである。
 const EM: usize = 13;
-/// ぎざぎざの線の、山 1 つの長さ。
-const TOOTH: usize = 12;
 /// ノードに届いたものの判定を示す丸の半径。
 pub(crate) const ROUND: usize = 6;
 
@@ -366,12 +366,6 @@ pub(crate) fn strike((x, baseline): (usize, usize), align: Align, words: &str) -
 /// 停止の縞。塗った棒の上では地の色の縞が、ほかのところでは色 `lane_tone` の縞が見える。
 pub(crate) fn stripes(lane_tone: Option<u8>, line: &str) -> String {
     path("tl-paused", line) + &path(&format!("tl-stripes{}", tone(lane_tone)), line)
-}
-
-/// 長い間を省いたことを示すぎざぎざの線。`(x, y)` から `length` まで、`tooth` の形を繰り返す。
-/// `tooth` には、[`TOOTH`] だけ進む山 1 つを、`d` 属性の相対座標で渡す。
-pub(crate) fn zigzag((x, y): (usize, usize), length: usize, tooth: &str) -> String {
-    path("tl-gap", &format!("M{x} {y}{}", tooth.repeat(length / TOOTH)))
 }
 
 /// 拒否の記号をつけた、届いたものの言葉。ほかの判定は、矢印の先の形だけで分かる。

@@ -53,6 +53,10 @@ impl Sketch {
                     self.say_arrival(event, request);
                     let comparison = self.comparison(request, reply, before.max_token());
                     self.write(event.lane, exchange, value, comparison, is_repeat);
+                    // 滞っていた書き込みのトークンは、送った手に書いてある。
+                    if exchange.delivery != Delivery::Landed {
+                        self.spell(event.lane, request.token());
+                    }
                 }
                 None if exchange.delivery == Delivery::Landed => {
                     self.stray_read(event.lane, exchange);
@@ -132,6 +136,7 @@ impl Sketch {
             self.held.push(Held { lane, call: exchange.call, sent: self.pen.number() });
         }
         self.mark(lane, &label, &format!("が{noun}を送った。{fate}。"));
+        self.spell(lane, token_of(exchange.call));
     }
 
     /// 文の中での、呼び出しの名前。書き込みには、「(100 − 3 = 97)」のような計算を添える。
@@ -202,6 +207,9 @@ impl Sketch {
         }
         let phrase = self.phrase(event, request, reply, previous);
         self.draw_phrase(lane, exchange, phrase, !is_refusal);
+        if let Reply::Granted { token, .. } = reply {
+            self.spell(lane, Some(token));
+        }
 
         // 持っているつもりかどうかは、応答を聞いて初めて変わる。遅れた応答は、`hear` が扱う。
         // 注文のないプロセスは筋書きが動かしているので、`BUSY` を聞いても考えを変えない。
@@ -297,7 +305,9 @@ impl Sketch {
             predicate += &format!("トークンは {token}、");
         }
         predicate += &format!("{term}。");
-        Phrase { label: format!("取得{}", self.tag(token)), predicate }
+        // 「ロック」のレーンがなければ、何を取得したのかを印で述べる。
+        let noun = if self.view.is_plain { "ロック取得" } else { "取得" };
+        Phrase { label: format!("{noun}{}", self.tag(token)), predicate }
     }
 
     /// 時刻 `at` に貸しているリースの期限を述べる節。
@@ -327,9 +337,10 @@ impl Sketch {
             return;
         };
         self.actor(lane).read = Some(stock);
-        // もう文があれば、取得と同じ手に含める読み取りである。印は置かない。
+        let label = format!("読取 {stock}");
+        // もう文があれば、取得と同じ手に含める読み取りである。
         if self.pen.has_words() {
-            self.pen.say(&format!("続けて、在庫 {stock} を読んだ。"));
+            self.pen.mark(lane.label(), &label, &format!("続けて、在庫 {stock} を読んだ。"));
             return;
         }
         let predicate = match request.token() {
@@ -339,21 +350,19 @@ impl Sketch {
             }
             _ => format!("が在庫 {stock} を読んだ。"),
         };
-        self.mark(lane, &format!("読取 {stock}"), &predicate);
+        self.mark(lane, &label, &predicate);
     }
 
     /// 受理か拒否の理由になった、トークンの比較の式。見せない図では `None`。
     ///
     /// `max` は、ストアがそれまでに見た、いちばん大きいトークンである。受理の式にだけ使う。
     fn comparison(&self, request: Request, reply: Reply, max: Option<Token>) -> Option<String> {
-        let token = request.token()?;
+        let token = request.token().filter(|_| self.view.abbreviates_tokens())?;
         match (reply, max) {
             (Reply::Ok, Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
                 Some(format!("{token} >= {max}"))
             }
-            (Reply::Stale { max }, _) if token < max && self.view.tokens != Tokens::Hidden => {
-                Some(format!("{token} < {max}"))
-            }
+            (Reply::Stale { max }, _) if token < max => Some(format!("{token} < {max}")),
             _ => None,
         }
     }
@@ -383,10 +392,10 @@ impl Sketch {
             self.pen.say(&format!("受理され、在庫は {value} になった。"));
         } else {
             self.pen.say("拒否され、在庫は変わらない。");
-            self.rejected.push(format!("{lane} の {value} は拒否され、"));
+            self.rejected.push((lane, value));
         }
         // `rejected` とともに、結末の文で使う。
-        self.is_last_accepted = is_accepted;
+        self.last_writer = is_accepted.then_some(lane);
         self.arrive(lane, exchange, &sent, is_accepted, &verdict_label(is_accepted, comparison));
     }
 
@@ -454,6 +463,14 @@ fn verdict_label(is_accepted: bool, comparison: Option<String>) -> String {
     match comparison {
         Some(comparison) => format!("{word} {comparison}"),
         None => word.to_owned(),
+    }
+}
+
+/// 呼び出しに添えたトークン。
+pub(crate) fn token_of(call: Call) -> Option<Token> {
+    match call {
+        Call::Ask(request) => request.token(),
+        _ => None,
     }
 }
 

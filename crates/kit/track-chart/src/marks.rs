@@ -4,13 +4,14 @@ use std::mem::discriminant;
 
 use chart::{Effect, Timeline};
 use track::Verb;
-use track::engine::{Defence, Finding, Harm, Properties, Property, Story, What};
+use track::engine::{Defence, Event, Finding, Harm, Properties, Property, Story, What};
 
+use crate::exchanges::token_of;
 use crate::sketch::{LOCK, MACHINE, STOCK, Sketch, WAREHOUSE};
 
 impl Sketch {
-    /// 描いている手に、`findings` の印をつける。同じ種類の害は、初めの 1 回だけにつける。
-    pub(crate) fn mark_findings(&mut self, findings: Vec<Finding>) {
+    /// `event` の手に、`findings` の印をつける。同じ種類の害は、初めの 1 回だけにつける。
+    pub(crate) fn mark_findings(&mut self, event: &Event, findings: Vec<Finding>) {
         // 1 つの手に害が重なったら、あとに見つかる、より具体的なほうを示す。
         for finding in findings.into_iter().rev() {
             match finding {
@@ -26,7 +27,7 @@ impl Sketch {
                     }
                 }
                 Finding::Defence(defence) => {
-                    if let Some(effect) = self.protection(defence)
+                    if let Some(effect) = self.protection(event, defence)
                         && self.can_show(&effect)
                     {
                         self.pen.effect(effect);
@@ -66,15 +67,39 @@ impl Sketch {
     }
 
     /// `defence` の印。取得を待たせただけなら、印はつけない。
-    fn protection(&self, defence: Defence) -> Option<Effect> {
+    fn protection(&self, event: &Event, defence: Defence) -> Option<Effect> {
         let (lane, label) = match defence {
-            Defence::Fenced => (STOCK, format!("{} を保護", self.monitor.stock())),
+            Defence::Fenced => (STOCK, self.staleness(event).unwrap_or("上書きを防止".to_owned())),
             Defence::Registered => (STOCK, "消失を防止".to_owned()),
             Defence::AppliedOnce => (STOCK, "重複を防止".to_owned()),
             Defence::ShippedOnce => (WAREHOUSE, "重複を防止".to_owned()),
             Defence::Recovering => return None,
         };
         Some(Effect::protection(lane, &label))
+    }
+
+    /// `event` が拒否された理由を、比較の式の代わりに述べる言葉。式を書く図では `None`。
+    fn staleness(&self, event: &Event) -> Option<String> {
+        let What::Exchanged(exchange) = event.what else { return None };
+        let token = token_of(exchange.call)?;
+        let max = self.monitor.max_token()?;
+        (self.view.spells_tokens() && token < max)
+            .then(|| format!("トークン {token} は {max} より古い"))
+    }
+
+    /// 害のなかった在庫の結末。
+    fn stock_outcome(&self) -> String {
+        let stock = self.monitor.stock();
+        if let Some(writer) = self.last_writer
+            && self.rejected.iter().any(|(lane, _)| *lane == writer)
+            && stock == self.goal
+        {
+            return format!("{writer} は拒否されてやり直し、在庫は正しく {stock} になった");
+        }
+        let clause = |(lane, value): &_| format!("{lane} の {value} は拒否され、");
+        let rejections: String = self.rejected.iter().map(clause).collect();
+        let ending = if self.last_writer.is_some() { "になった" } else { "のまま" };
+        format!("{rejections}在庫は {stock} {ending}")
     }
 
     /// 害のない実行の結末。安全だとは言わず、起きたことだけを述べる。
@@ -84,8 +109,7 @@ impl Sketch {
             return format!("在庫は {stock} で、出荷も注文と合っている");
         }
         if self.view.shows(Verb::Write) && self.written.is_some() {
-            let ending = if self.is_last_accepted { "になった" } else { "のまま" };
-            return format!("{}在庫は {} {ending}", self.rejected.concat(), self.monitor.stock());
+            return self.stock_outcome();
         }
         match self.grants[..] {
             _ if self.had_double => "二重取得は起きたが、害には至らなかった".to_owned(),
@@ -146,5 +170,21 @@ pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
     {
         last.effects.push(effect);
     }
+    if sketch.view.is_plain {
+        remove_lock_lane(&mut timeline);
+    }
     timeline
+}
+
+/// 「ロック」のレーンを除く。そこに置いた害の印は、「在庫」のレーンに移す。
+fn remove_lock_lane(timeline: &mut Timeline) {
+    timeline.lanes.retain(|lane| lane.name != LOCK);
+    for step in &mut timeline.steps {
+        step.changes.remove(LOCK);
+        step.marks.retain(|mark| mark.lane != LOCK);
+        step.arrows.retain(|arrow| arrow.from != LOCK && arrow.to != LOCK);
+        for effect in step.effects.iter_mut().filter(|effect| effect.lane == LOCK) {
+            effect.lane = STOCK.to_owned();
+        }
+    }
 }

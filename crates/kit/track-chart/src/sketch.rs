@@ -6,7 +6,7 @@ use chart::{Kind, Pen, State, Stop};
 use track::engine::{
     Clock, Event, Exchange, Harm, Lane, Lease, Loss, Monitor, Restart, Setup, Story, What,
 };
-use track::{Call, Ms, Role, Token, Verb};
+use track::{Call, INITIAL_STOCK, Ms, Role, Token, Verb};
 
 use crate::view::{Tokens, View};
 
@@ -45,10 +45,12 @@ pub(crate) struct Sketch {
     pub(crate) held: Vec<Held>,
     /// いまの在庫を書いた手
     pub(crate) written: Option<usize>,
-    /// 拒否された書き込みを述べる節
-    pub(crate) rejected: Vec<String>,
-    /// 最後の書き込みが、受理されたか
-    pub(crate) is_last_accepted: bool,
+    /// 拒否された書き込みの、送り手と値
+    pub(crate) rejected: Vec<(Lane, u64)>,
+    /// 最後の書き込みが受理されていれば、その送り手
+    pub(crate) last_writer: Option<Lane>,
+    /// すべての注文を 1 回ずつ引いたあとの在庫
+    pub(crate) goal: u64,
     /// 印をつけた害
     pub(crate) harms: Vec<Harm>,
     /// 成功した取得の時刻と、取得したプロセス
@@ -110,7 +112,8 @@ impl Sketch {
             held: Vec::new(),
             written: None,
             rejected: Vec::new(),
-            is_last_accepted: false,
+            last_writer: None,
+            goal: goal(story),
             harms: Vec::new(),
             grants: Vec::new(),
             had_double: false,
@@ -134,9 +137,18 @@ impl Sketch {
         format!("{} {}", self.time(at), self.unit.name)
     }
 
-    /// 「 #2」のような、言葉に添えるトークン。見せない図では空である。
+    /// 「 #2」のような、言葉に添えるトークン。そう書かない図では空である。
     pub(crate) fn tag(&self, token: Token) -> String {
-        if self.view.tokens == Tokens::Hidden { String::new() } else { format!(" #{token}") }
+        if self.view.abbreviates_tokens() { format!(" #{token}") } else { String::new() }
+    }
+
+    /// トークンを言葉で書く図なら、`lane` に置いた印に「トークン 2」を添える。
+    pub(crate) fn spell(&mut self, lane: Lane, token: Option<Token>) {
+        if let Some(token) = token
+            && self.view.spells_tokens()
+        {
+            self.pen.mark(lane.label(), &format!("トークン {token}"), "");
+        }
     }
 
     /// `event` を描く。`next` は、その次の出来事である。
@@ -161,7 +173,7 @@ impl Sketch {
         }
 
         // 更新の消失の印は、前に書いた手を指す。`written` は、印をつけてから進める。
-        self.mark_findings(findings);
+        self.mark_findings(event, findings);
         if self.monitor.stock() != before.stock() {
             self.written = Some(self.pen.number());
         }
@@ -268,7 +280,11 @@ impl Sketch {
         if let Some(Lease { lane, expiry, .. }) = self.lease
             && expiry <= now
         {
-            self.pen.mark(LOCK, "失効", &format!("{lane} のリースが期限を迎え、失効した。"));
+            if self.view.is_plain {
+                self.mark(lane, "ロック失効", "のロックが期限を迎え、失効した。");
+            } else {
+                self.pen.mark(LOCK, "失効", &format!("{lane} のリースが期限を迎え、失効した。"));
+            }
             // ここで `self.lease` も更新されるので、同じ失効を二度は描かない。
             self.end_event(expiry);
         }
@@ -363,12 +379,12 @@ impl Sketch {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());
         let label = match self.view.tokens {
-            Tokens::Compared => format!("{stock} 最大#{max}"),
+            Tokens::Compared if !self.view.is_plain => format!("{stock} 最大#{max}"),
             _ => stock.clone(),
         };
         self.pen.look(STOCK, State::idle(&label));
         self.pen.fact("値", &stock);
-        self.pen.fact("正しい値", &self.monitor.right_stock().to_string());
+        self.pen.fact("正しい値", &self.goal.to_string());
         self.pen.fact("拒否数", &self.rejected.len().to_string());
         if self.view.tokens != Tokens::Hidden {
             self.pen.fact("最大", &max);
@@ -386,6 +402,13 @@ impl Sketch {
         };
         self.pen.look(MACHINE, state);
     }
+}
+
+/// `story` に出てくる注文を、すべて 1 回ずつ引いたあとの在庫。
+fn goal(story: &Story) -> u64 {
+    let orders = story.events.iter().filter_map(|event| event.order);
+    let quantities: BTreeMap<_, _> = orders.map(|order| (order.id, order.quantity)).collect();
+    INITIAL_STOCK.saturating_sub(quantities.values().sum())
 }
 
 /// `events` に出てくるプロセスと、読者がこれから動かせるプロセス。

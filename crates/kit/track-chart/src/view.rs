@@ -11,6 +11,9 @@ pub struct View {
     pub verbs: &'static [Verb],
     /// トークンの見せ方
     pub tokens: Tokens,
+    /// 図の読み方をまだ知らない読者に向けて描くか。
+    /// 「ロック」のレーンを省き、空いた幅で、`#1` や比較の式の代わりに言葉を書く
+    pub is_plain: bool,
     /// 取得に続く読み取りを、取得と同じ手にするか
     pub folds_reads: bool,
     /// 拒否された取得と解放も描くか。拒否され続ける取得は、最初の 1 回だけである
@@ -44,6 +47,7 @@ impl View {
     pub const LOCK: View = View {
         verbs: &[],
         tokens: Tokens::Issued,
+        is_plain: false,
         folds_reads: false,
         shows_refusals: true,
         shows_names: false,
@@ -65,6 +69,9 @@ impl View {
     pub const STOCK: View =
         View { verbs: &[Verb::Read, Verb::Write], shows_refusals: false, ..View::LOCK };
 
+    /// 在庫の読み書きを、説明なしで読めるように描く図。
+    pub const PLAIN: View = View { is_plain: true, folds_reads: true, ..View::STOCK };
+
     /// 検品の図。
     pub const MACHINE: View = View { verbs: &[Verb::Inspect], ..View::STOCK };
 
@@ -85,6 +92,16 @@ impl View {
     /// 読者が動かしている途中の実行の図か。
     pub(crate) fn is_live(self) -> bool {
         !self.live.is_empty()
+    }
+
+    /// トークンを、`#1` や比較の式で書くか。
+    pub(crate) fn abbreviates_tokens(self) -> bool {
+        self.tokens != Tokens::Hidden && !self.is_plain
+    }
+
+    /// トークンを、「トークン 1」のように言葉で書くか。
+    pub(crate) fn spells_tokens(self) -> bool {
+        self.tokens != Tokens::Hidden && self.is_plain
     }
 
     /// `verb` の呼び出しを描くか。

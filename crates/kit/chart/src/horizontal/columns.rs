@@ -91,12 +91,6 @@ fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
         let width = measure(&layout.lanes[span.lane].name) + GAP;
         needs.push(Need { from: span.from, to: end, width });
     }
-    // 長い間の長さは、その前後の列の間に収める。`long_gap` があるのは、列 2 からである。
-    for column in 0..end {
-        let Some(elapsed) = layout.long_gap(column) else { continue };
-        let width = measure(&format!("+{elapsed}")) + GAP;
-        needs.push(Need { from: column - 1, to: column, width });
-    }
     needs
 }
 

@@ -18,8 +18,8 @@ use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline};
 use crate::scale::Scale;
 use crate::svg::{
-    Align, BADGE, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, SHAFT_GAP, badge_width, circle,
-    cursor, measure, path, rect, strike, stripes, text, tinted, tone, zigzag,
+    Align, BADGE, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width,
+    circle, cursor, measure, path, rect, strike, stripes, text, tinted, tone,
 };
 
 /// 上の余白の中の、手の番号の並ぶ線。
@@ -30,8 +30,6 @@ const TIMES: usize = 34;
 const BASELINE: usize = 5;
 /// 害の起きた列に敷く色の幅。
 const ALARM: usize = 28;
-/// 長い間の長さを書くために、図の下に足す高さ。
-const ELAPSED: usize = 10;
 
 impl Timeline {
     /// 時間が左から右へ進む図。色と線は、ページのスタイルシートがクラスで決める。
@@ -111,8 +109,7 @@ impl<'a> Horizontal<'a> {
 
     /// 大きさと、今の手を示すカーソルを決めて、SVG にする。`stops` は、カーソルの止まる位置である。
     fn finish(self, stops: &[usize]) -> String {
-        let has_gap = (1..self.layout.end()).any(|column| self.layout.long_gap(column).is_some());
-        let height = self.rows.bottom + GAP + if has_gap { ELAPSED } else { 0 };
+        let height = self.rows.bottom + GAP;
         let size = (self.right(), height);
         // カーソルの線は手の番号の下から、幕は時刻の下から始める。
         let line = format!("M0 {}V{height}", self.top + NUMBERS + 6);
@@ -131,7 +128,7 @@ impl<'a> Horizontal<'a> {
 
     /// 手の番号と時刻。
     fn header(&mut self) {
-        for (y, name) in [(NUMBERS, "手"), (TIMES, &self.timeline.unit)] {
+        for (y, name) in [(NUMBERS, ORDER), (TIMES, &self.timeline.unit)] {
             self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, self.top + y, name));
         }
         for column in 1..self.layout.end() {
@@ -174,7 +171,7 @@ impl<'a> Horizontal<'a> {
         self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
     }
 
-    /// 進んだ時刻と、その手前の縦の線。長い間のあとなら、線をぎざぎざにして、その下に長さを書く。
+    /// 進んだ時刻と、その手前の縦の線。
     fn time(&mut self, column: usize) {
         let baseline = self.top + TIMES;
         let bottom = self.rows.bottom;
@@ -185,16 +182,8 @@ impl<'a> Horizontal<'a> {
             return;
         }
         let x = self.xs[column].midpoint(self.xs[column - 1]);
-        let Some(elapsed) = self.layout.long_gap(column) else {
-            let line = format!("M{x} {}V{bottom}", baseline - GAP);
-            return self.canvas.under(&path("tl-rule", &line));
-        };
-        // 山は右へ 4 だけ出るので、その半分だけ左から始める。
-        let top = baseline + 6;
-        self.canvas.under(&zigzag((x - 2, top), bottom - top, "l4 6l-4 6"));
-        // 長さは、`finish` が図の下に足す余白(`GAP` と `ELAPSED`)の中に書く。
-        let elapsed = text("tl-clock tl-elapsed", x, bottom + 14, &format!("+{elapsed}"));
-        self.canvas.put(Layer::Words, column, &elapsed);
+        let line = format!("M{x} {}V{bottom}", baseline - GAP);
+        self.canvas.under(&path("tl-rule", &line));
     }
 
     /// 段の名前と線。

@@ -13,15 +13,13 @@ mod words;
 use self::columns::{
     AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
 };
-use self::rows::{
-    BAND, LID, LINE, Row, STRIP, band_name, break_height, is_crossed, lifted, lowered, strips,
-};
+use self::rows::{BAND, LID, LINE, Row, STRIP, band_name, is_crossed, lifted, lowered, strips};
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline, Verdict};
 use crate::scale::Scale;
 use crate::svg::{
-    Align, Canvas, DOT, Heading, Layer, NOTCH, SHAFT_GAP, badge_width, circle, cursor, measure,
-    path, rect, strike, stripes, text, tinted, tone, verdict_class, zigzag,
+    Align, Canvas, DOT, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width, circle, cursor,
+    measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
 };
 
 /// レーンの名前を書く上の余白。
@@ -144,11 +142,11 @@ impl Vertical<'_> {
         let top = self.top + HEADER;
         let y = self.top + NAMES;
         let bottom = self.y(self.layout.end());
-        let mut names = text("tl-head-name tl-dim", 0, y, "手");
-        // 単位は、「手」の隣に収まらなければ次の行に書く。
+        let mut names = text("tl-head-name tl-dim", 0, y, ORDER);
+        // 単位は、番号の見出しの隣に収まらなければ次の行に書く。
         // 手 0 には番号も時刻もないので、そこは空いている。
         let unit = &self.timeline.unit;
-        let unit_drop = if measure("手") + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
+        let unit_drop = if measure(ORDER) + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
         names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
 
         // 箱の名前は真ん中にそろえ、棒の名前は棒の左の縁から書く。帯の名前は `draw_band` が書く。
@@ -173,8 +171,6 @@ impl Vertical<'_> {
         let mut harm = None;
         if self.layout.is_harmful(step) {
             harm = Some(Impact::Harm);
-            // 色は、行の上にある長い間の印にはかけない。
-            let top = top + break_height(self.layout, step);
             let height = self.rows[step + 1].top - top;
             let tint = rect("tl-alarm", 0, top, self.columns.right(), height);
             self.canvas.alarm(step, &tint, (NUMBER, y));
@@ -203,19 +199,12 @@ impl Vertical<'_> {
         self.canvas.put(Layer::Words, step, &path("tl-instant", &line));
     }
 
-    /// 時刻が進むところの横の線。長い間のあとなら、線をぎざぎざにして、長さを書く。
+    /// 時刻が進むところの横の線。
     fn draw_rule(&mut self, step: usize) {
-        let top = self.rows[step].top;
-        let left = self.columns.left;
-        let right = self.columns.right();
-        // ぎざぎざの線と長さは、行の上に空けてある `break_height` の高さに収める。
-        if let Some(elapsed) = self.layout.long_gap(step) {
-            self.canvas.under(&zigzag((left, top + 6), right - left, "l6 4l6 -4"));
-            let label = text("tl-name tl-elapsed", self.time_x(), top + 13, &format!("+{elapsed}"));
-            self.canvas.put(Layer::Words, step, &label);
-        } else if step > 1 {
-            // 手 0 は始まる前なので、手 1 との間には線を引かない。
-            self.canvas.under(&path("tl-rule", &format!("M0 {top}H{right}")));
+        // 手 0 は始まる前なので、手 1 との間には線を引かない。
+        if step > 1 {
+            let line = format!("M0 {}H{}", self.rows[step].top, self.columns.right());
+            self.canvas.under(&path("tl-rule", &line));
         }
     }
 

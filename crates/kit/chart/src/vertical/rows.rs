@@ -14,8 +14,6 @@ pub const LINE: usize = 15;
 pub const BAND: usize = 7;
 /// 行の印より上に出る、箱の高さ。
 pub const LID: usize = 13;
-/// 長い間の印を置く高さ。
-const BREAK: usize = 18;
 /// 行の、言葉のほかの高さ。
 const PADDING: usize = 14;
 /// 矢印の線の上に書く言葉を、線から離すために足す高さ。
@@ -52,10 +50,10 @@ pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) 
             lines.push(cell[index].iter().flat_map(|said| said.wrap(room)).collect());
         }
 
-        // 上から、長い間の印、言葉、帯の名前、害と保護の印の順に積む。
+        // 上から、言葉、帯の名前、害と保護の印の順に積む。
         let (above, below) = heights(layout, places, &lines, step);
         let band = band_name_height(layout, places, step);
-        let y = top + break_height(layout, step) + above;
+        let y = top + above;
         // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
         let foot = y + below + band + PADDING - LID;
         rows.push(Row { top, y, foot, lines });
@@ -162,11 +160,6 @@ pub fn lifted(
         if goes_right { flight.to == lane + 1 && is_long } else { flight.to == lane }
     });
     if is_under { TIP } else { 0 }
-}
-
-/// 行の上に空ける、長い間の印の高さ。
-pub fn break_height(layout: &Layout, step: usize) -> usize {
-    if layout.long_gap(step).is_some() { BREAK } else { 0 }
 }
 
 /// その行の害と保護を、1 行に置くものごとに分けたもの。

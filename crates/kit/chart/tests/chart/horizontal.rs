@@ -74,7 +74,7 @@ fn a_line_is_ruled_halfway_only_where_time_advances() {
         let advancing = (2..times.len()).filter(|step| times[*step] != times[step - 1]);
         let wanted: Vec<i64> =
             advancing.map(|step| columns[step].midpoint(columns[step - 1])).collect();
-        let rules = parsed.of_classes(&["tl-rule", "tl-gap"]);
+        let rules = parsed.of_class("tl-rule");
         let ruled: Vec<i64> = rules.iter().map(|rule| extent(rule).middle().0).collect();
         assert_eq!(ruled, wanted, "{}", parsed.name);
     });

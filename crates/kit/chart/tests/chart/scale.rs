@@ -90,27 +90,3 @@ fn the_largest_times_are_drawn_too() {
     timeline.steps[4].time = u64::MAX;
     assert!(Form::BOTH.iter().all(|form| form.draw(&timeline).contains("tl-scale")));
 }
-
-#[test]
-fn a_gap_of_a_quarter_of_the_whole_is_long() {
-    // 長い間のあとの手と、その間の長さ。
-    let gaps = |timeline: &Timeline| {
-        let layout = Layout::of(timeline);
-        (0..layout.end()).filter_map(|at| Some((at, layout.long_gap(at)?))).collect::<Vec<_>>()
-    };
-    assert_eq!(gaps(&takeover()), [(3, 8)]);
-    assert_eq!(gaps(&hand_over()), [(2, 6), (7, 10)]);
-    assert_eq!(gaps(&measured()), [(3, 3300)]);
-}
-
-#[test]
-fn a_long_gap_is_marked_with_its_length() {
-    for form in Form::BOTH {
-        with(&takeover(), form, |parsed| {
-            let elapsed = parsed.of_class("tl-elapsed");
-            let elapsed: Vec<_> = elapsed.iter().map(|it| (step_of(it), it.text())).collect();
-            assert_eq!(elapsed, [(Some(3), Some("+8"))]);
-            assert_eq!(parsed.of_class("tl-gap").len(), 1);
-        });
-    }
-}

@@ -45,19 +45,20 @@ const SAID: &str = r#"
     <span data-slot="words" data-empty="まだ何も起きていない。"></span>
     <span class="pl-lesson" data-slot="lesson"></span></p>"#;
 
-/// デモの、ロックサービス、資源、クライアントの見え方。名前は、図のレーンの名前である。
+/// デモの、ロックサービス、資源、クライアントの見え方。
+/// トークンを使わない筋書きには、その事実がないので、`data-empty` を見せる。
 const PANELS: &str = r#"
     <div class="pl-panels">
-    <div class="pl-panel" role="group" aria-label="SERVICE"><p>SERVICE</p><dl>
+    <div class="pl-panel" role="group" aria-label="ロック"><p>ロック</p><dl>
     <div><dt>持ち主</dt><dd data-fact="持ち主"></dd></div>
-    <div><dt>発行トークン</dt><dd data-fact="トークン"></dd></div>
+    <div><dt>発行トークン</dt><dd data-fact="トークン" data-empty="—"></dd></div>
     <div><dt>リース失効 / 現在時刻</dt><dd><span data-fact="期限"></span> /
     <span data-fact="現在"></span></dd></div>
     </dl></div>
     <div class="pl-panel" role="group" aria-label="STORE"><p>STORE</p><dl>
     <div><dt>今の数</dt><dd data-fact="値"></dd></div>
-    <div><dt>正しい数</dt><dd data-fact="正しい値"></dd></div>
-    <div><dt>最大のトークン</dt><dd data-fact="最大"></dd></div>
+    <div><dt>最後にあるべき数</dt><dd data-fact="正しい値"></dd></div>
+    <div><dt>最大のトークン</dt><dd data-fact="最大" data-empty="—"></dd></div>
     <div><dt>拒否した書き込み</dt><dd data-fact="拒否数"></dd></div>
     </dl></div>
     <div class="pl-panel" role="group" aria-label="ACTORS"><p>ACTORS</p><dl>
@@ -179,7 +180,7 @@ impl Side<'_> {
         // 手 0 は始まる前の状態なので、載せない。
         let rows: String = self.timeline.frames().iter().skip(1).map(row).collect();
         format!(
-            "<table><caption>{subject} {name}</caption><thead><tr><th scope=\"col\">手</th>\
+            "<table><caption>{subject} {name}</caption><thead><tr><th scope=\"col\">順</th>\
              <th scope=\"col\">時刻</th><th scope=\"col\">起きたこと</th>\
              <th scope=\"col\">判定</th></tr></thead><tbody>{rows}</tbody><tfoot><tr>\
              <th scope=\"row\" colspan=\"2\">結末</th>\
@@ -218,14 +219,14 @@ fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
     Ok((subject, [first, second]))
 }
 
-/// 同じ手の並びの 2 つの筋書きを、切り替えながら、または並べて、1 手ずつ見るデモ。
+/// 途中まで同じ手の並ぶ 2 つの筋書きを、切り替えながら、または並べて、1 手ずつ見るデモ。
 ///
 /// 1 つ目から始める。何が起きると困るのかを先に見て、同じ手のまま 2 つ目に切り替えると、
 /// 何が変わるかが分かるからである。並びも、本文の 2 つの図と同じ順にする。
 /// `lessons` は持ち帰る文の前半と後半で、`stories` と同じ順に並ぶ。
 ///
 /// # Errors
-/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき、手の数が違うとき。
+/// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき。
 pub fn demo(
     stories: [&Item; 2],
     place: &Place,
@@ -239,7 +240,7 @@ pub fn demo(
         Side { name: off_name, timeline: off, lesson: lessons[0] },
         Side { name: on_name, timeline: on, lesson: lessons[1] },
     ];
-    let parting_step = first_difference([off, on])?;
+    let parting_step = first_difference([off, on]);
 
     let Place { id, label, .. } = place;
     let subject = escape(subject);
@@ -278,13 +279,10 @@ fn stepper(id: &str, subject: &str, sides: &[Side<'_>; 2]) -> String {
     )
 }
 
-/// 2 つの筋書きが初めて食い違う手。判定の理由が違うだけの手は、数えない。
-/// 食い違いがなければ、どの手にも当たらないように、最後の手の次を返す。
-fn first_difference(timelines: [&Timeline; 2]) -> Result<usize> {
+/// 2 つの筋書きで、害か保護かが初めて食い違う手。食い違いがなければ、短いほうの最後の手の次を返す。
+fn first_difference(timelines: [&Timeline; 2]) -> usize {
     let [off, on] = timelines.map(Timeline::frames);
-    ensure!(off.len() == on.len(), "デモの 2 つの筋書きの、手の数が違う。");
-    let first = zip(&off, &on).position(|(a, b)| a.impact != b.impact || a.facts != b.facts);
-    Ok(first.unwrap_or(off.len()))
+    zip(&off, &on).take_while(|(a, b)| a.impact == b.impact).count()
 }
 
 /// デモ `id` の、見る筋書きを選ぶラジオボタン。
@@ -301,11 +299,11 @@ fn radios(id: &str, [off, on]: [&str; 2]) -> String {
 
 /// [`PANELS`] に、`timeline` のレーンの名前を入れたもの。
 fn panels(timeline: &Timeline) -> String {
-    let [service, store, actors] = [Kind::Service, Kind::Store, Kind::Actor].map(|kind| {
+    let [store, actors] = [Kind::Store, Kind::Actor].map(|kind| {
         let lanes = timeline.lanes.iter().filter(|lane| lane.kind == kind);
         lanes.map(|lane| lane.name.as_str()).collect::<Vec<_>>().join("、")
     });
-    fill(PANELS, &[("SERVICE", &service), ("STORE", &store), ("ACTORS", &actors)])
+    fill(PANELS, &[("STORE", &store), ("ACTORS", &actors)])
 }
 
 #[cfg(test)]
@@ -313,7 +311,7 @@ mod tests {
     use super::*;
     use crate::library::of_this_book as library;
 
-    /// フェンシングのある、7 手の筋書き。
+    /// フェンシングのある、10 手の筋書き。
     fn gc_pause() -> Timeline {
         library().find("fencing::gc_pause").unwrap().timeline().unwrap().clone()
     }
@@ -363,16 +361,24 @@ mod tests {
         let html = demo_of_fencing();
         assert!(html.contains(r#"value="off" autocomplete="off" checked> 無</label>"#), "{html}");
         let data = data_of(&html);
-        // 手 7 が最後の手で、古い持ち主の書き込みが届く。
+        // 手 7 で、古い持ち主の書き込みが届く。
         assert_eq!(data[0]["frames"][7]["impact"], "harm");
         assert_eq!(data[1]["frames"][7]["impact"], "protection");
         for class in ["tl-harm", "tl-safe"] {
             assert_eq!(html.matches(&format!(r#"<p class="outcome {class}">"#)).count(), 1);
         }
         assert_eq!(data[1]["lesson"], "持ち帰る & 1 文");
-        assert_eq!(data[1]["frames"][7]["verdict"], "拒否 1 < 2");
+        assert_eq!(data[1]["frames"][7]["effect"], "トークン 1 は 2 より古い");
         assert_eq!(data[1]["frames"][0]["facts"]["持ち主"], "(空き)");
         assert!(html.contains(r#"<p class="takeaway">壊れる。持ち帰る &amp; 1 文</p>"#), "{html}");
+    }
+
+    #[test]
+    fn the_panel_calls_only_92_right() {
+        let data = data_of(&demo_of_fencing());
+        for frame in [0, 1].iter().flat_map(|side| data[side]["frames"].as_array().unwrap()) {
+            assert_eq!(frame["facts"]["正しい値"], "92", "{frame}");
+        }
     }
 
     #[test]
@@ -380,7 +386,7 @@ mod tests {
         let html = demo_of_fencing();
         assert_eq!(html.matches(r#"<tr><th scope="row">7</th><td>12</td>"#).count(), 2);
         assert!(html.contains("<caption>フェンシング 無</caption>"), "{html}");
-        assert!(html.contains("<td>拒否 1 &lt; 2</td></tr></tbody>"), "{html}");
+        assert!(html.contains("在庫は 92 になった。</td><td>受理</td></tr></tbody>"), "{html}");
         let outcome = gc_pause().outcome;
         assert!(html.contains(&format!("結末</th><td colspan=\"2\">{outcome}</td>")), "{html}");
     }
@@ -389,7 +395,7 @@ mod tests {
     fn every_slot_and_fact_names_an_item_of_the_frames() {
         let html = demo_of_fencing();
         let data = data_of(&html);
-        let frame = &data[0]["frames"][0];
+        let frame = &data[1]["frames"][0];
         let named = |mark: &str| -> Vec<String> {
             let parts = html.split(mark).skip(1);
             parts.filter_map(|rest| rest.split('"').next()).map(str::to_owned).collect()
