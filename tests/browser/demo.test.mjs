@@ -19,8 +19,10 @@ import { FRESH, NO_SCRIPT, PHONE, scenario, screenOf } from "./lib/scenario.mjs"
 
 /** フェンシングの無(off)、有(on)、両方(both)を切り替えられる図。 */
 const DEMO = "#demo-fencing";
-/** `DEMO` と `FIGURE` の、最後の手の番号。 */
+/** `DEMO` のフェンシング無と `FIGURE` の、最後の手の番号。古い書き込みが届く。 */
 const LAST_STEP = 7;
+/** フェンシング有の、最後の手の番号。拒否された A が、やり直して書く。 */
+const RETRIED = 10;
 /** 結末の欄のクラス。フェンシング無では害が起き、有では守られる。 */
 const HARM = "outcome tl-harm";
 const SAFE = "outcome tl-safe";
@@ -58,9 +60,9 @@ async function assertShown(figure, expected) {
   }
 }
 
-/** `figure` が、手 `step` を見せていること。 */
-async function assertStep(figure, step) {
-  assert.equal(await figure.locator(".pl-count").innerText(), `手 ${step} / ${LAST_STEP}`);
+/** `figure` が、手 `last` まである筋書きの、手 `step` を見せていること。 */
+async function assertStep(figure, step, last = LAST_STEP) {
+  assert.equal(await figure.locator(".pl-count").innerText(), `${step} / ${last}`);
 }
 
 const outcomesOf = (figure) => attributes(figure.locator(".outcome:visible"), "class");
@@ -97,15 +99,15 @@ scenario(
     });
     assert.equal(await hashOf(page), `${DEMO}:7:off`);
 
-    // Shift+Tab で切り替えへ移り、→ で「有」を選ぶ。手は保たれる。
+    // Shift+Tab で切り替えへ移り、→ で「有」を選ぶ。結末からは、結末へ移る。
     await pressKeys(page, "Shift+Tab", "ArrowRight");
     await assertShown(demo, {
-      値: 95,
+      値: 92,
+      正しい値: 92,
       拒否数: 1,
-      verdict: "拒否 1 < 2",
       lesson: "トークンが資源を守る。",
     });
-    assert.equal(await hashOf(page), `${DEMO}:7:on`);
+    assert.equal(await hashOf(page), `${DEMO}:${RETRIED}:on`);
     assert.match(
       await demo.locator(".tl-scroll:visible").getAttribute("aria-label"),
       /^フェンシング有/,
@@ -117,13 +119,13 @@ scenario(
 
     // Tab で「最初へ」のボタンに戻り、Home で手 0 へ動く。
     await pressKeys(page, "Tab", "Home");
-    await assertStep(demo, 0);
+    await assertStep(demo, 0, RETRIED);
     // 手 0 での ← は、ページをめくらない。End で最後へ動く。
     await pressKeys(page, "ArrowLeft", "End");
-    await assertStep(demo, LAST_STEP);
+    await assertStep(demo, RETRIED, RETRIED);
     // Enter で「最初へ」を押し、→ で 1 手進む。
     await pressKeys(page, "Enter", "ArrowRight");
-    await assertStep(demo, 1);
+    await assertStep(demo, 1, RETRIED);
 
     // ここまでの操作で、ページは移らず、履歴も増えていない。
     assert.equal(pathOf(page), "fencing.html");
@@ -140,14 +142,16 @@ scenario("どの手でも埋め込まれた値を見せ、結末と持ち帰る�
     await radio(demo, name).check();
     for (const { step, time, action, verdict, effect, words, facts } of frames) {
       await stepTo(demo, step);
-      // 説明の項目のうち、この手にあるものと、状態の欄の 9 項目を、すべて比べる。
+      // 説明の項目のうち、この手にあるものと、状態の欄の項目を、すべて比べる。
       const told = Object.entries({ time, action, verdict, effect, words }).filter(
         ([, text]) => text,
       );
-      assert.equal(Object.keys(facts).length, 9, "状態の欄の項目が足りない");
-      await assertShown(demo, { ...Object.fromEntries(told), ...facts });
+      // フェンシング無は、トークンを使わない。
+      const panel = outcome === HARM ? { トークン: "—", 最大: "—", ...facts } : facts;
+      assert.equal(Object.keys(panel).length, 9, "状態の欄の項目が足りない");
+      await assertShown(demo, { ...Object.fromEntries(told), ...panel });
 
-      const isLast = step === LAST_STEP;
+      const isLast = step === frames.length - 1;
       assert.deepEqual(await outcomesOf(demo), isLast ? [outcome] : []);
       assert.equal((await demo.innerText()).includes(lesson), isLast);
     }
@@ -163,24 +167,24 @@ scenario(
   async (page) => {
     const demo = await openDemo(page, `${DEMO}:0:both`);
     const told = demo.locator(".pl-told");
-    for (let step = 0; step <= LAST_STEP; step += 1) {
+    for (let step = 0; step <= RETRIED; step += 1) {
       await stepTo(demo, step);
-      // まだ起きていない手(.pl-later)は、2 つの図に同じ数だけある。
+      // まだ起きていない手(.pl-later)は、それぞれの図の残りの手である。
       assert.equal(
         await demo.locator("svg:visible .tl-words > .pl-later").count(),
-        2 * (LAST_STEP - step),
+        Math.max(LAST_STEP - step, 0) + (RETRIED - step),
       );
       const words = await told.innerText();
       assert.equal(words.includes("ここから食い違う"), step === LAST_STEP);
-      // 説明はふつう 2 行で、無と有で違う手だけ 3 行になる。手 5 では、受理の理由だけが違う。
-      const isApart = step === 5 || step === LAST_STEP;
+      // 説明はふつう 2 行で、無と有で違う手だけ 3 行になる。手 6 までは、トークンの有無だけが違う。
+      const isApart = [1, 4, 5].includes(step) || step >= LAST_STEP;
       const filledLines = words.match(/^.*\S.*$/gm);
       assert.equal(filledLines.length, isApart ? 3 : 2, `手 ${step}`);
     }
 
     // 最後の手では、違う値を並べ、同じ値は 1 つだけ見せる。
-    await assertShown(demo, { verdict: "受理 / 拒否 1 < 2", 値: "無 97、有 95", 持ち主: "B" });
-    assert.equal(await hashOf(page), `${DEMO}:7:both`);
+    await assertShown(demo, { action: "書込 92", 値: "無 97、有 92", 正しい値: 92 });
+    assert.equal(await hashOf(page), `${DEMO}:${RETRIED}:both`);
     const parts = await demo.locator(":is(.pl-next, .tl-badge-word, .outcome):visible").all();
     // 進めるボタンが 1 つと、図ごとの印の言葉と結末である。
     assert.equal(parts.length, 5);
@@ -234,17 +238,18 @@ scenario(
       ["%3A6%3Aon", 6, "有"],
       [":7:both", 7, "両方"],
       [":3", 3, "無"],
-      [":99:on", 7, "有"],
+      [":99:on", RETRIED, "有"],
     ]) {
       const demo = await openDemo(page, DEMO + suffix);
-      await assertStep(demo, step);
+      const last = side === "無" ? LAST_STEP : RETRIED;
+      await assertStep(demo, step, last);
       assert.ok(await radio(demo, side).isChecked(), suffix);
 
       // 図は画面の上端から 200 px 以内に来て、フォーカスを受け取る。
       const { top } = await rectOf(demo);
       assert.ok(top >= 0 && top < 200, `${suffix}: 上端が ${top}`);
       await page.keyboard.press("ArrowLeft");
-      await assertStep(demo, step - 1);
+      await assertStep(demo, step - 1, last);
       // 次の断片でもフォーカスが図へ移ることを確かめるために、図の外へ出しておく。
       await page.locator("main").evaluate((main) => main.focus());
     }
@@ -365,8 +370,8 @@ for (const [width, colorScheme] of [
       // デモの途中、結末、両方を並べた場面と、ふつうの図の途中を調べる。
       for (const fragment of [
         `${DEMO}:3:off`,
-        `${DEMO}:7:on`,
-        `${DEMO}:7:both`,
+        `${DEMO}:${RETRIED}:on`,
+        `${DEMO}:${RETRIED}:both`,
         "#fig-fencing-delayed_packet:3",
       ]) {
         await openDemo(page, fragment);
@@ -389,9 +394,9 @@ scenario(
     await page.waitForURL(({ hash }) => hash === `${DEMO}:1:on`);
 
     for (const side of ["off", "on", "both"]) {
-      await openDemo(page, `${DEMO}:7:${side}`);
+      await openDemo(page, `${DEMO}:${RETRIED}:${side}`);
       const parts = await demo
-        .locator('.pl-next, .pl-told, svg:visible .tl-words > [data-step="7"]')
+        .locator(".pl-next, .pl-told, svg:visible .tl-words > :last-child")
         .all();
       // 進めるボタン、手の説明、図ごとの最後の手である。両方を並べると、図は 2 つになる。
       assert.equal(parts.length, side === "both" ? 4 : 3);
@@ -408,7 +413,7 @@ scenario(
 scenario("スクリプトがなければ、手の表と結びの文が残る", NO_SCRIPT, async (page) => {
   const demo = await openDemo(page, `${DEMO}:5:on`);
   // 表は無と有の 2 つで、それぞれの最後に、図と同じ結末の文がある。
-  assert.equal(await demo.locator(".demo-steps tbody tr:visible").count(), 2 * LAST_STEP);
+  assert.equal(await demo.locator(".demo-steps tbody tr:visible").count(), LAST_STEP + RETRIED);
   const endings = await demo
     .locator(".outcome")
     .evaluateAll((all) => all.map((outcome) => outcome.lastChild.textContent));

@@ -36,7 +36,7 @@ async function openValue(page) {
 /** 図が、値の指す手を見せていること。 */
 async function assertMoved({ link, figure }) {
   const step = await link.getAttribute("data-at");
-  assert.match(await figure.locator(".pl-count").innerText(), new RegExp(`^手 ${step} /`));
+  assert.match(await figure.locator(".pl-count").innerText(), new RegExp(`^${step} /`));
 }
 
 scenario(

@@ -9,7 +9,7 @@ use track_chart::{Tokens, View, draw};
 use crate::{CAREFUL, PROGRAM};
 
 /// ストアがトークンを使うのは、次の章からである。
-const VIEW: View = View { tokens: Tokens::Hidden, folds_reads: true, ..View::STOCK };
+const VIEW: View = View { tokens: Tokens::Hidden, ..View::PLAIN };
 /// 時計を見る呼び出しも描く。
 const WITH_CLOCK: View = View { verbs: &[Verb::Read, Verb::Now, Verb::Write], ..VIEW };
 

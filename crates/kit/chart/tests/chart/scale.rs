@@ -1,10 +1,10 @@
 //! 時間の長さの規則。比例した図は長さを偽らず、どの図でも長い間には印がつくこと。
 
-use chart::{Layout, Timeline};
+use chart::Timeline;
 use roxmltree::Node;
 
-use crate::element::{extent, is, is_within, path, step_of, words};
-use crate::examples::{hand_over, measured, takeover};
+use crate::element::{extent, is, is_within, path, words};
+use crate::examples::measured;
 use crate::parsed::{Form, Parsed, each, with};
 
 /// 比例した図の、目盛りの数字はこの高さより上に、手の番号は下にある。

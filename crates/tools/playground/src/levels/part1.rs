@@ -118,6 +118,7 @@ pub(super) const FENCED: Level = Level {
     switches: &[],
     game: |_| {
         let faults = &[Fault::Pause, Fault::Hold(Verb::Write)];
-        Scene { faults, budget: 2, ..FENCED_SCENE }.game(&[KEPT])
+        let view = View { is_plain: true, ..FENCED_SCENE.view };
+        Scene { faults, budget: 2, view, ..FENCED_SCENE }.game(&[KEPT])
     },
 };

@@ -48,7 +48,7 @@ fn the_stories_of_a_chapter_are_listed_with_their_titles() -> Result<()> {
 fn a_story_is_shown() -> Result<()> {
     let story = show(&["fencing::gc_pause"])?.stdout;
     // 再開した古い持ち主の書き込みを、ストレージがトークンを比べて拒否する場面である。
-    assert!(story.contains("拒否 1 < 2"), "{story}");
+    assert!(story.contains("トークン 1 は 2 より古い"), "{story}");
     Ok(())
 }
 

@@ -52,8 +52,8 @@ const PANELS: &str = r#"
     <div class="pl-panel" role="group" aria-label="ロック"><p>ロック</p><dl>
     <div><dt>持ち主</dt><dd data-fact="持ち主"></dd></div>
     <div><dt>発行トークン</dt><dd data-fact="トークン" data-empty="—"></dd></div>
-    <div><dt>リース失効 / 現在時刻</dt><dd><span data-fact="期限"></span> /
-    <span data-fact="現在"></span></dd></div>
+    <div><dt>期限(秒)</dt><dd data-fact="期限"></dd></div>
+    <div><dt>今の時刻(秒)</dt><dd data-fact="現在"></dd></div>
     </dl></div>
     <div class="pl-panel" role="group" aria-label="STORE"><p>STORE</p><dl>
     <div><dt>今の数</dt><dd data-fact="値"></dd></div>

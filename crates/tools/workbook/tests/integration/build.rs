@@ -49,7 +49,7 @@ fn every_directive_becomes_a_page() -> Result<()> {
         // 文の中の値と、原稿の表の中の値
         r##"時刻 <a class="at" href="#fig-demo-gc_pause" data-at="3">10</a> に失効し、"##,
         "判定は「<a class=\"at tl-1\" href=\"#fig-demo-gc_pause\" data-at=\"7\">\
-         拒否 1 &lt; 2</a>」、",
+         拒否</a>」、",
         "値は <a class=\"at tl-1\" href=\"#fig-demo-gc_pause\" data-at=\"7\">\
          <code>95</code></a> である。",
         "<td>1 &lt; 2 で拒否</td>",
