@@ -244,6 +244,16 @@
     follow();
   });
 
+  // ── 畳んだ解答 ──
+
+  /** ブラウザが自分で開くのは、アドレスが畳みの中を指すときだけで、畳みそのものでは開かない。 */
+  function openAddressedSolution() {
+    const fold = main.querySelector(".solution");
+    if (fold && location.hash === `#${fold.id}`) fold.open = true;
+  }
+  addEventListener("hashchange", openAddressedSolution);
+  openAddressedSolution();
+
   // ── コードとコマンドのコピー ──
 
   /** コピーの結果を見せておく時間。単位はミリ秒。 */

@@ -3,6 +3,7 @@
 mod agreement;
 mod back_matter;
 mod breaks;
+mod form;
 mod glossary;
 mod readme;
 mod rendered;

@@ -415,7 +415,8 @@ fn is_unwrapped(element: ElementRef) -> bool {
 /// 本で、`element` の中身の前に補う見出しや前置き。要らなければ空である。
 fn lead_of(element: ElementRef) -> String {
     let is = |class| has_class(element, class);
-    if is("spec") {
+    // ステップの囲みには、自分の見出しがある。
+    if is("spec") && all(element, "h2").next().is_none() {
         label("仕様")
     } else if is("sl-knobs") {
         "<p>図は、次の値の場合である。</p>".to_owned()

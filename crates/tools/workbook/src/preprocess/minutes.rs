@@ -12,10 +12,13 @@ use crate::system::files::read;
 
 /// 1 分に読む文字数。
 const LETTERS_PER_MINUTE: usize = 500;
-/// 仕様を読み、判定と事故を試す時間(分)。これに、変わる 1 行につき 1 分を足す。
+/// 仕様と解答を読み、判定と事故を試す時間(分)。これに、変わる 1 行につき 1 分を足す。
 const MINUTES_PER_STEP: usize = 15;
 /// 字数に数えないものの正規表現。指示、リンクの行き先、タグ、予想の答え、空白である。
 const UNREAD: &str = r"(?m)\{\{.*?\}\}|\]\(.*?\)|<.*?>|^(もし|説明): .*|\s";
+/// 作る人だけが読む、ステップの囲みと、畳んだ解答の正規表現。
+const FOR_BUILDERS: &str =
+    r#"(?s)<div class="spec">\s*## .*?</div>|<details class="solution".*?</details>"#;
 
 /// 章の題の下に置く、かかる時間と前提。
 pub(super) fn about(root: &Path, chapter: &str, needs: &str) -> Result<String> {
@@ -51,6 +54,7 @@ fn words(minutes: usize) -> String {
 /// 章を読む時間(分)。指示で置く図、表、コードは 1 つにつき 30 秒とし、残りは字数で数える。
 fn reading(root: &Path, chapter: &str) -> Result<usize> {
     let text = chapter_text(root, chapter)?;
+    let text = Regex::new(FOR_BUILDERS)?.replace_all(&text, "");
     let letters = Regex::new(UNREAD)?.replace_all(&text, "").chars().count();
 
     // 図、表、コードを置く指示は、行頭にある。`ref` と `about` も行頭に来るが、文になるので除く。
@@ -97,12 +101,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prose_figures_and_continued_pages_count_but_links_do_not() {
+    fn prose_figures_and_continued_pages_count_but_links_and_steps_do_not() {
         let root = tempfile::tempdir().unwrap();
         std::fs::create_dir(root.path().join("book")).unwrap();
         // 2,500 字で 5 分になる。リンクの行き先は、長くても数えない。
         let page = format!("{}[](b.md#{})\n", "あ".repeat(2_500), "x".repeat(9_000));
-        std::fs::write(root.path().join("book/a.md"), page).unwrap();
+        let long = "い".repeat(9_000);
+        let task = format!("<div class=\"spec\">\n\n## 作る\n{long}</div>\n");
+        let fold = format!("<details class=\"solution\">{long}</details>\n");
+        std::fs::write(root.path().join("book/a.md"), task + &page + &fold).unwrap();
         // 20 個のうち 10 個は隠してあるので、残りの 10 個で 5 分になる。行頭の参照は、数えない。
         let more = "{{#table a::b}}\n<div hidden>\n{{#include c}}\n{{#ref a::b}}\n".repeat(10);
         std::fs::write(root.path().join("book/a_more.md"), more).unwrap();
