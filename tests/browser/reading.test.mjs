@@ -90,6 +90,18 @@ for (const hasClipboard of [true, false]) {
   );
 }
 
+scenario("解答の残りは畳んであり、そこへのリンクと、紙では開く", async (page) => {
+  const code = page.locator(".solution pre").first();
+  await page.goto("lease.html");
+  assert.ok(await code.isHidden());
+  await page.emulateMedia({ media: "print" });
+  assert.ok(await code.evaluate((it) => it.checkVisibility()));
+  await page.emulateMedia({ media: "screen" });
+
+  await page.goto("recipes.html#solution");
+  assert.ok(await code.isVisible());
+});
+
 scenario("←/→ でページをめくり、端では動かない", async (page) => {
   // 端で外向きに押しても動かないので、続く内向きの 1 回で隣のページに着く。
   await page.goto(chapters[0]);
