@@ -119,7 +119,10 @@ scenario(
 scenario("問いの下の結果は、答えるか通り過ぎるまでぼかされ、紙ではぼかされない", async (page) => {
   const box = await openPrediction(page);
   const isBlurred = () =>
-    page.locator(".predict ~ figure").first().evaluate((it) => getComputedStyle(it).filter !== "none");
+    page
+      .locator(".predict ~ figure")
+      .first()
+      .evaluate((it) => getComputedStyle(it).filter !== "none");
   await box.evaluate((it) => it.scrollIntoView({ block: "center", behavior: "instant" }));
   assert.ok(await isBlurred());
   await page.emulateMedia({ media: "print" });

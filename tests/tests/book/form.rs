@@ -22,7 +22,8 @@ fn chapters_with_a_step() -> Result<Vec<(String, String)>> {
 fn a_step_is_one_box_and_one_fold_that_holds_nothing_of_the_argument() -> Result<()> {
     let task = Regex::new(TASK)?;
     let fold = Regex::new(FOLD)?;
-    let argument = Regex::new(r"\{\{#(timeline|demo|table|drawing|diagram|slider|level) |<dfn|\n#+ ")?;
+    let argument =
+        Regex::new(r"\{\{#(timeline|demo|table|drawing|diagram|slider|level) |<dfn|\n#+ ")?;
     for (page, text) in chapters_with_a_step()? {
         let task = task.find(&text).with_context(|| format!("{page}: 「作る」を囲みに入れる"))?;
         let fold = fold.captures(&text[task.end()..]);
