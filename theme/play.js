@@ -1,4 +1,4 @@
-// プレイグラウンドの課題を遊ぶ。課題のあるページだけが読む。ロックの規則はここにない。
+// プレイグラウンドのパズルを遊ぶ。パズルのあるページだけが読む。ロックの規則はここにない。
 // 局面はアドレスがすべてで、図、選べる手、判定は Rust(engine.js)に尋ね、ここでは並べるだけである。
 // `view` は、Rust の答えた 1 つの局面である。
 // `view.undo` と `view.restart` は、1 手前と初期状態のアドレスである。初期状態には `undo` がない。
@@ -56,7 +56,7 @@
 
   // ── クリアの記録 ──
 
-  /** 記録から、記号と言葉を引く。null は記録のない課題で、par は最短の手数でのクリアである。 */
+  /** 記録から、記号と言葉を引く。null は記録のないパズルで、par は最短の手数でのクリアである。 */
   const MARKS = new Map([
     [null, { sign: "–", word: "まだ" }],
     ["cleared", { sign: "○", word: "クリア" }],
@@ -65,10 +65,10 @@
   /** 保存できなかった記録も、このページを開いている間は見せる。 */
   const unsaved = new Map();
 
-  /** 課題の記録。まだなければ null を、読めなければ undefined を返す。 */
+  /** パズルの記録。まだなければ null を、読めなければ undefined を返す。 */
   function recordOf(id) {
     try {
-      // 別のタブの更新を上書きしないように、課題ごとにキーを分ける。
+      // 別のタブの更新を上書きしないように、パズルごとにキーを分ける。
       return unsaved.get(id) ?? localStorage.getItem(`level:${id}`);
     } catch {
       return undefined;
@@ -90,7 +90,7 @@
     return !unsaved.has(id);
   }
 
-  /** 課題の記録を示す印。読めない記録と、知らない値の記録は、「まだ」と見せる。 */
+  /** パズルの記録を示す印。読めない記録と、知らない値の記録は、「まだ」と見せる。 */
   function markOf(id) {
     const { sign, word } = MARKS.get(recordOf(id)) ?? MARKS.get(null);
     const mark = part("span", "mark", make("span", { ariaHidden: "true" }, `${sign} `), word);
@@ -98,7 +98,7 @@
     return mark;
   }
 
-  /** 課題の一覧 `list` の、行ごとの印と、クリアした数を書く。 */
+  /** パズルの一覧 `list` の、行ごとの印と、クリアした数を書く。 */
   function showListProgress(list) {
     const rows = [...list.querySelectorAll("li")];
     for (const row of rows) row.append(markOf(row.dataset.level));
@@ -106,12 +106,12 @@
     const ids = rows.map((row) => row.dataset.level);
     let words = `${ids.length} 題のうち ${ids.filter(isCleared).length} 題をクリアした。`;
     if (ids.some((id) => !MARKS.has(recordOf(id)))) {
-      words += "ブラウザに保存した記録を読めない課題は、「まだ」と表示している。";
+      words += "ブラウザに保存した記録を読めないパズルは、「まだ」と表示している。";
     }
     list.prepend(make("p", { className: "levels-count" }, words));
   }
 
-  /** ページにある課題と一覧の、クリアの印を書き直す。 */
+  /** ページにあるパズルと一覧の、クリアの印を書き直す。 */
   function showProgress() {
     for (const old of document.querySelectorAll(".level-mark, .levels-count")) old.remove();
     for (const box of document.querySelectorAll(".level")) {
@@ -168,54 +168,27 @@
 
   // ── ワーカーのコード ──
 
-  /** ワーカーの名前の印。読み上げのための言葉を添える。 */
-  function makeCursor({ who, is_paused: isPaused }) {
+  /** ワーカーの名前の印。`index` 番目のワーカーは、図でも `index + 1` 番の色である。 */
+  function makeCursor({ who, is_paused: isPaused }, index) {
     const spoken = isPaused ? " がこの行の前で停止中: " : " が次に実行する行: ";
-    const cursor = part("b", "cursor", who, part("span", "here", spoken));
+    const cursor = part("b", `cursor tl-${index + 1}`, who, part("span", "here", spoken));
     cursor.classList.toggle("paused", isPaused);
     return cursor;
   }
 
-  /** コードの 1 行 `text` と、その行にいるワーカー `cursors` の印。 */
-  function makeRow(text, cursors) {
-    const SPACES_PER_DEPTH = 4;
-    const code = make("code", {}, text.trimStart());
-    // 字下げの 1 段の幅は、CSS が画面に合わせて決める。
-    code.style.setProperty("--depth", text.search(/\S/) / SPACES_PER_DEPTH);
-    const names = make("span", {}, ...cursors.map(makeCursor));
-    return make("li", {}, names, code);
-  }
-
-  /** それぞれのワーカーが次に実行する行の左に、その名前を置いたコード。 */
+  /** それぞれのワーカーが次に実行する行の左に、その名前を置いた擬似コード。 */
   function makeListing() {
-    const list = make("ol", { ariaLabel: "ワーカーのコード" });
-    const element = group("code", { tabIndex: 0, ariaLabel: "ワーカーのいる行" }, list);
+    const element = make("ol", { className: "level-code", ariaLabel: "ワーカーのコード" });
 
-    /** `line` 番目の行が見えるところまで、コードの欄だけを最小限スクロールする。 */
-    function scrollToLine(line) {
-      const MARGIN = 8;
-      const { offsetTop, offsetHeight } = list.children[line];
-      const least = offsetTop + offsetHeight + MARGIN - element.clientHeight;
-      const most = offsetTop - MARGIN;
-      element.scrollTop = Math.min(Math.max(element.scrollTop, least), most);
-    }
-
-    /** コードと名前の印を描き直す。コードのない課題では、欄ごと隠す。 */
-    function draw({ listing: { lines, cursors }, played }) {
-      const rows = lines.map((text, index) => {
-        const here = cursors.filter(({ line }) => line === index);
-        return makeRow(text, here);
-      });
+    /** コードと名前の印を描き直す。コードのないパズルでは、欄ごと隠す。 */
+    function draw({ lines, cursors }) {
+      const rows = lines.map((text) => make("li", {}, make("span"), text));
+      for (const [index, cursor] of cursors.entries()) {
+        rows[cursor.line]?.firstChild.append(makeCursor(cursor, index));
+      }
       element.hidden = rows.length === 0;
-      list.style.setProperty("--cursors", cursors.length);
-      list.replaceChildren(...rows);
-
-      // 全員の行が欄に入らなければ、最後に動いたワーカーの行を優先する。
-      // そのために、動いた順にスクロールする。どの行にもいないワーカーは除く。
-      const lastMove = (cursor) => played.findLastIndex(({ who }) => who === cursor.who);
-      const placed = cursors.filter(({ line }) => rows[line]);
-      placed.sort((a, b) => lastMove(a) - lastMove(b));
-      for (const { line } of placed) scrollToLine(line);
+      element.style.setProperty("--cursors", cursors.length);
+      element.replaceChildren(...rows);
     }
 
     return { element, draw };
@@ -411,7 +384,7 @@
         slots.set(who, refill(slots.get(who) ?? [], [...verbs]));
       }
       this.show();
-      this.listing.draw(view);
+      this.listing.draw(view.listing);
     }
 
     /** ヒントの印とタブの選択を消して、並べ直す。 */
@@ -468,6 +441,15 @@
 
   // ── 遊んでいる画面 ──
 
+  /** 目標とは別の害を伝える文。ほかのページが扱う害なら、目次から引いたリンクを添える。 */
+  function describe({ sentence, page }) {
+    const words = [make("b", {}, "別の壊し方を見つけた。"), sentence];
+    const entry = document.querySelector(`#toc a[href="${page}.html"]:not([aria-current])`);
+    if (!entry) return words;
+    const chapter = `第 ${entry.querySelector(".no").textContent} 章`;
+    return [...words, "この害は", make("a", { href: entry.href }, chapter), "で扱う。"];
+  }
+
   /** 図、ボタン、結果を並べた画面。何を見せるかは、Level が決める。 */
   class Stage {
     /** 見せている局面。始める前は null である。 */
@@ -478,6 +460,7 @@
     drawing = makeDrawing();
     facts = part("dl", "facts");
     lastMove = part("p", "last");
+    discovery = part("p", "discovery");
     note = part("p", "note");
     count = part("span", "count");
     result = group("result", { tabIndex: -1, hidden: true });
@@ -500,7 +483,7 @@
       this.scene = this.makeScene();
       this.board = part("div", "board", this.scene, this.tools, this.pad.element, this.result);
 
-      // 盤面の上には設定を置き、守る課題では攻撃のボタンも置く。
+      // 盤面の上には設定を置き、守るパズルでは攻撃のボタンも置く。
       this.settings = makeSettings(box.dataset.level, actions.go);
       this.setup = this.makeSetup();
       const attack = this.role === "defend" && button("attack", "攻撃させる", actions.defend);
@@ -512,11 +495,11 @@
     /** 図と、今の局面の値と、直前の手の説明。 */
     makeScene() {
       const told = make("div", { className: "level-told", ariaLive: "polite" });
-      told.append(this.lastMove, this.note);
+      told.append(this.lastMove, this.discovery, this.note);
       const scene = part("div", "scene", this.drawing.element, this.facts, told);
       if (this.isSandbox) return scene;
 
-      // 狭い画面では課題の頭が画面の外に出るので、図の上に目標を繰り返す。
+      // 狭い画面ではパズルの頭が画面の外に出るので、図の上に目標を繰り返す。
       const goal = this.box.querySelector(".level-goal").textContent;
       const aim = part("p", "aim", make("b", {}, "目標 "), goal);
       aim.ariaHidden = "true";
@@ -531,7 +514,7 @@
       return part("details", "fold", summary, this.settings.element);
     }
 
-    /** 盤面の下のボタン。「壊せない」と答えられるのは、攻める課題だけである。 */
+    /** 盤面の下のボタン。「壊せない」と答えられるのは、攻めるパズルだけである。 */
     makeFoot(actions) {
       const claim =
         this.role === "attack" && button("claim", "「壊せない」と答える", actions.claim);
@@ -621,6 +604,7 @@
       );
       this.facts.replaceChildren(...facts);
       this.showLastMove();
+      this.discovery.replaceChildren(...(view.discovery ? describe(view.discovery) : []));
       this.note.textContent = (view.notice ?? "") + (view.stuck ?? "");
     }
 
@@ -681,7 +665,7 @@
     bringIntoView() {
       const { board, isSandbox } = this;
       reveal(this.box, "start");
-      // 設定のある課題は、設定を選ぶところから始める。
+      // 設定のあるパズルは、設定を選ぶところから始める。
       const chosen = this.checkedRadio();
       if (chosen && !this.view.undo && !isSandbox) {
         focusInPlace(chosen);
@@ -702,7 +686,7 @@
     }
   }
 
-  // ── 1 つの課題 ──
+  // ── 1 つのパズル ──
 
   /** 読者の役割から、開始のボタンの言葉を引く。 */
   const START_LABELS = { attack: "挑戦する", defend: "設計を選ぶ", sandbox: "動かす" };
@@ -714,7 +698,7 @@
     if (source) source.outerHTML = source.textContent;
   }
 
-  /** 1 つの課題の進行。読者の操作を Rust に尋ね、その答えを Stage に見せる。 */
+  /** 1 つのパズルの進行。読者の操作を Rust に尋ね、その答えを Stage に見せる。 */
   class Level {
     /** 今の局面で見せたヒントの数。 */
     hintsShown = 0;
@@ -724,7 +708,7 @@
     answers = new Map();
     status = make("p", { className: "level-status", role: "status" });
 
-    /** 課題 `box` に、開始のボタンを置く。 */
+    /** パズル `box` に、開始のボタンを置く。 */
     constructor(box) {
       this.box = box;
       this.id = box.dataset.level;
@@ -857,12 +841,12 @@
       }
     }
 
-    /** 結果に添える、この課題の教訓。 */
+    /** 結果に添える、このパズルの教訓。 */
     makeLesson() {
       return part("p", "lesson", this.box.dataset.lesson);
     }
 
-    /** 結果の下の、次の課題へのリンクを置く行。次の課題がなければ、空の行を返す。 */
+    /** 結果の下の、次のパズルへのリンクを置く行。次のパズルがなければ、空の行を返す。 */
     makeOnward() {
       const next = this.box.querySelector(".level-next");
       const link = next && make("a", { href: next.href }, `次へ: ${next.textContent}`);
@@ -891,7 +875,7 @@
       stage.conclude("この設計は壊された", harm, part("p", "onward", again));
     }
 
-    /** 攻める課題で壊せた。送られたリンクや答えを開いただけなら、クリアにはしない。 */
+    /** 攻めるパズルで壊せた。送られたリンクや答えを開いただけなら、クリアにはしない。 */
     async showWin(harm, isOwn) {
       const { step } = this.view.breach;
       const heading = isOwn ? "クリア" : "この手順で壊せる";
@@ -949,7 +933,7 @@
       this.stage.say(advice.hints[0]);
     }
 
-    /** 攻める課題の「壊せない」という答えを、探索で確かめる。 */
+    /** 攻めるパズルの「壊せない」という答えを、探索で確かめる。 */
     async claim() {
       const { stage } = this;
       const verdict = await this.consultAloud("judge");
@@ -966,7 +950,7 @@
       reveal(stage.note);
     }
 
-    /** 守る課題で、読者の選んだ設計を探索に攻めさせる。 */
+    /** 守るパズルで、読者の選んだ設計を探索に攻めさせる。 */
     async defend() {
       const verdict = await this.consultAloud("judge");
       if (verdict.attack) return this.open(verdict.attack);
@@ -993,7 +977,7 @@
   const lostNotice = make(
     "p",
     { className: "level-lost", role: "alert", tabIndex: -1 },
-    "このアドレスの課題は、今の本にはない。次の一覧から選び直す。",
+    "このアドレスのパズルは、今の本にはない。次の一覧から選び直す。",
   );
 
   /** パーセントエンコーディングを戻す。 */
@@ -1006,23 +990,23 @@
     }
   }
 
-  /** アドレスの指す課題を始める。このページになければ、その課題のあるページへ移る。 */
+  /** アドレスの指すパズルを始める。このページになければ、そのパズルのあるページへ移る。 */
   function followAddress() {
     lostNotice.remove();
     if (!location.hash.startsWith(HASH_PREFIX)) return;
     const address = decode(location.hash.slice(HASH_PREFIX.length));
-    // 課題の id のあとには、設定と手の並びが続く。
+    // パズルの id のあとには、設定と手の並びが続く。
     const [id] = address.split(/[~/]/);
     if (levels.has(id)) return levels.get(id).start(address);
 
-    // ほかのページの課題である。どのページにあるかは、一覧が知っている。
+    // ほかのページのパズルである。どのページにあるかは、一覧が知っている。
     // このページに一覧がなければ、一覧のあるページに任せる。
     const list = document.querySelector(".levels");
     if (!list) return location.replace(`playground.html${location.hash}`);
     const link = document.querySelector(`.levels li[data-level="${CSS.escape(id)}"] a`);
     if (link) return location.replace(link.href.split("#")[0] + location.hash);
 
-    // 一覧にもない課題である。
+    // 一覧にもないパズルである。
     list.before(lostNotice);
     lostNotice.focus();
   }

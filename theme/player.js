@@ -404,7 +404,7 @@
   /** 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
   function isInView(figure, step) {
     const svg = [...figure.querySelectorAll("svg.tl")].find((form) => form.checkVisibility());
-    // 課題の答えの図は、畳まれていることがある。
+    // パズルの答えの図は、畳まれていることがある。
     if (!svg) return false;
     const part = svg.querySelector(`.tl-down .tl-words > [data-step="${step}"]`) ?? svg;
     const { top, bottom } = part.getBoundingClientRect();

@@ -14,7 +14,7 @@ import { countRequests } from "./lib/page.mjs";
 import { FRESH, FULL, scenario } from "./lib/scenario.mjs";
 import { fileUrl, readSource } from "./lib/site.mjs";
 
-/** 課題のないページ。ページの中の課題が、先に WebAssembly を読み込まないようにする。 */
+/** パズルのないページ。ページの中のパズルが、先に WebAssembly を読み込まないようにする。 */
 const PAGE = "usage.html";
 
 /** `engine` の関数 `name` を呼び、答えか、失敗の文を返す。 */
@@ -93,7 +93,7 @@ test("配る WebAssembly は、でたらめに打ってもトラップせず、�
 
   const games = FULL ? 10_000 : levels.length;
   for (let game = 0; game < games; game += 1) {
-    // 課題を順に開き、設定を選ぶ。選択肢は、表示する言葉と、選んだあとのアドレスの組である。
+    // パズルを順に開き、設定を選ぶ。選択肢は、表示する言葉と、選んだあとのアドレスの組である。
     let now = view(levels[game % levels.length].id);
     for (const index of now.settings.keys()) {
       const [, address] = pick(now.settings[index].choices);
@@ -123,7 +123,7 @@ scenario("初めて使うときに 1 回だけ読み込み、ファイルとし�
   assert.equal(loads.count, 1);
 
   // 誤りを知らせる答えは、Error になる。
-  assert.match(await call(page, "ask", "view <b>"), /^Error: このアドレスの課題は/);
+  assert.match(await call(page, "ask", "view <b>"), /^Error: このアドレスのパズルは/);
 });
 
 scenario("次の探索は、終わっていない探索を取り消す", async (page) => {

@@ -1,5 +1,5 @@
-// 課題は、固定した最短の手順でクリアできる。
-// どの課題の答えも engine.test.mjs が毎回調べるので、ふだんは見本だけを打つ。
+// パズルは、固定した最短の手順でクリアできる。
+// どのパズルの答えも engine.test.mjs が毎回調べるので、ふだんは見本だけを打つ。
 import assert from "node:assert/strict";
 import { levels } from "./lib/levels.mjs";
 import { attack, defend, keyboard, mouse, openLevel, waitForText } from "./lib/playing.mjs";
@@ -7,7 +7,7 @@ import { sample, scenario, screenOf } from "./lib/scenario.mjs";
 
 const SMALL_PHONE = { ...screenOf(390, 664), hasTouch: true };
 
-/** 手のボタンが多く、スマートフォンの画面に収まりにくい課題。壊せる(par がある)ものに限る。 */
+/** 手のボタンが多く、スマートフォンの画面に収まりにくいパズル。壊せる(par がある)ものに限る。 */
 const isCrowded = ({ id, role, designs }) =>
   role === "attack" && designs[0].par && /^(zombie|check|raft|redlock)/.test(id);
 
@@ -35,9 +35,9 @@ function measureBoard(box) {
   };
 }
 
-// 課題の id が変わって 1 つも選ばれなくなると、下のテストが失敗せずに消えてしまう。
+// パズルの id が変わって 1 つも選ばれなくなると、下のテストが失敗せずに消えてしまう。
 const crowded = levels.filter(isCrowded);
-assert.ok(crowded.length > 0, "isCrowded に当てはまる課題がない");
+assert.ok(crowded.length > 0, "isCrowded に当てはまるパズルがない");
 
 for (const level of sample(crowded, 2)) {
   scenario(
@@ -45,7 +45,7 @@ for (const level of sample(crowded, 2)) {
     SMALL_PHONE,
     async (page) => {
       const box = await openLevel(page, level);
-      // 設定のある課題は、設定を見せて始まる。
+      // 設定のあるパズルは、設定を見せて始まる。
       if (level.designs.length > 1) {
         await box.locator(".level-board").evaluate((board) => board.scrollIntoView());
       }

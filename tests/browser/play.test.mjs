@@ -29,7 +29,7 @@ const SCREENS = {
 };
 
 const levelNamed = (name) => levels.find(({ id }) => id === name);
-/** ほとんどのテストで使う、攻める課題。 */
+/** ほとんどのテストで使う、攻めるパズル。 */
 const zombie = levelNamed("zombie");
 const ZOMBIE_BOX = '.level[data-level="zombie"]';
 /** zombie の最短の手順。 */
@@ -38,7 +38,7 @@ const PAR = zombie.designs[0].keys;
 /** 最短の手順を、`count` 手まで打った局面のアドレス。-1 なら、最後の 1 手だけを残す。 */
 const addressAfter = (count) => `zombie/${PAR.slice(0, count).join(".")}`;
 
-/** 課題の部分 `parts` が、上端から下端まで画面の中にあり、何にも覆われていないこと。 */
+/** パズルの部分 `parts` が、上端から下端まで画面の中にあり、何にも覆われていないこと。 */
 async function assertInSight(box, ...parts) {
   for (const part of parts) {
     const isInSight = await box
@@ -78,7 +78,7 @@ scenario(
     await attack(box, zombie);
     await assertInSight(box, "title", "goal", "figure", "verdict");
 
-    // 一覧には、クリアした課題だけに印がつく。壊れた記録は、「まだ」として扱う。
+    // 一覧には、クリアしたパズルだけに印がつく。壊れた記録は、「まだ」として扱う。
     await page.evaluate(() => localStorage.setItem("level:stuck", "<img src=x>"));
     await page.goto("playground.html");
     assert.match(await page.locator('li[data-level="stuck"] .level-mark').innerText(), /まだ/);
@@ -96,9 +96,21 @@ scenario(
     await play(box, ["acquire-A", "read-A", "pause-A"], keyboard);
     const lines = box.getByRole("list", { name: "ワーカーのコード" }).getByRole("listitem");
     assert.deepEqual(await lines.filter({ hasText: /^[AB] が/ }).allTextContents(), [
-      "B が次に実行する行: let token = acquire(io, name).await;",
-      "A がこの行の前で停止中: io.ask(Request::Write { token, value }).await;",
+      "B が次に実行する行: ロックを取得する",
+      "A がこの行の前で停止中: n − 注文数 を書く",
     ]);
+
+    // 名前の印は、図の中のそのワーカーと同じ色である。
+    const styleOf = (selector, name) =>
+      box
+        .locator(selector)
+        .first()
+        .evaluate((element, name) => getComputedStyle(element)[name], name);
+    assert.equal(await styleOf(".level-cursor.paused", "color"), await styleOf(".tl-act", "fill"));
+    assert.notEqual(
+      await styleOf(".level-cursor:not(.paused)", "backgroundColor"),
+      await styleOf(".tl-act", "fill"),
+    );
 
     // 停止していることは、A の列にも出る。
     assert.ok(
@@ -131,7 +143,7 @@ scenario(
       );
     }
 
-    // この課題は壊せるので、答えは外れになる。
+    // このパズルは壊せるので、答えは外れになる。
     await button(box, "「壊せない」と答える").click();
     await waitForText(box, "note", `最短 ${PAR.length} 手`);
 
@@ -141,6 +153,29 @@ scenario(
     assert.equal(await box.locator(".level-mark").count(), 0);
   },
 );
+
+scenario(
+  "目標とは別の害を起こすと、そう伝えて章へ案内し、判定は壊せない保証を名指しする",
+  SCREENS.狭い画面,
+  async (page) => {
+    const address = "fenced/acquire-A.read-A.pause-A.wait.acquire-B.read-B.resume-A.write-A";
+    const box = await openLevel(page, levelNamed("fenced"), address);
+    await move(box, "write-B");
+    await waitForText(box, "discovery", /別の壊し方を見つけた。.*A の 3 個が消えた/);
+    await assertInSight(box, "discovery");
+    await assertAccessible(page, '.level[data-level="fenced"]');
+
+    await button(box, "「壊せない」と答える").click();
+    await waitForText(box, "result", "「新しい持ち主の値は上書きされない」という保証は壊せない");
+    await box.getByRole("link", { name: "第 5 章" }).click();
+    await page.waitForURL(/read-modify-write\.html/);
+  },
+);
+
+scenario("プレイグラウンドのページは、最初の画面から遊べる", SCREENS.狭い画面, async (page) => {
+  await page.goto("playground.html");
+  await assertInSight(page.locator('.level[data-level="sandbox"]'), "start");
+});
 
 /** ページの中で動かす。最短の手順 `keys` を 1 手だけ外れて、壊せなくなる手順を返す。 */
 async function findDeadEnd(keys) {
@@ -164,7 +199,7 @@ for (const [name, screen] of sample(Object.entries(SCREENS), 1)) {
       // 壊せなくなる手を打つ。
       const astray = await page.evaluate(findDeadEnd, PAR);
       await play(box, astray);
-      await waitForText(box, "note", "もう壊せない");
+      await waitForText(box, "note", "もう目標には届かない");
       await assertAccessible(page, ZOMBIE_BOX);
 
       // 外れたのは最後の 1 手だけなので、その手前に戻る。2 段目のヒントは、ボタンに印をつける。
@@ -234,7 +269,7 @@ scenario(
 );
 
 scenario(
-  "ファイルとして開いても遊べる。ほかのページのアドレスは、課題のページへ移る",
+  "ファイルとして開いても遊べる。ほかのページのアドレスは、パズルのページへ移る",
   async (page) => {
     const box = await openLevel(page, { ...zombie, home: fileUrl("index.html") }, addressAfter(-1));
     assert.ok(page.url().startsWith(fileUrl(zombie.home)));
@@ -274,7 +309,7 @@ scenario("壊れたアドレスは、文を添えて、読めるところまで�
   }
 });
 
-scenario("ない課題を指すアドレスには、今の本にはないと伝える", async (page) => {
+scenario("ないパズルを指すアドレスには、今の本にはないと伝える", async (page) => {
   for (const address of [
     `${zombie.home}#play=retired/${PAR[0]}`,
     `playground.html#play=${MARKUP}`,

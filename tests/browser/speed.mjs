@@ -103,7 +103,7 @@ async function measureSearch(page) {
 
 /**
  * ページの中で動かす。
- * 課題のボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。
+ * パズルのボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。
  */
 function timePress(box, { press, watch, words }) {
   const target = box.querySelector(`.level-${watch}`);
@@ -117,7 +117,7 @@ function timePress(box, { press, watch, words }) {
   });
 }
 
-/** ページ `home` の課題を `address` の局面で開き、`timePress` で `action` の時間を測る。 */
+/** ページ `home` のパズルを `address` の局面で開き、`timePress` で `action` の時間を測る。 */
 async function timeLevel(page, home, address, action) {
   // 断片だけが違うアドレスでは読み直されないので、空のページを挟む。
   await page.goto("about:blank");
@@ -125,7 +125,7 @@ async function timeLevel(page, home, address, action) {
   return page.locator(".level:has(.level-stage)").evaluate(timePress, action);
 }
 
-/** 攻める課題のそれぞれで、1 手とヒントの時間を測る。 */
+/** 攻めるパズルのそれぞれで、1 手とヒントの時間を測る。 */
 async function measureLevels(page) {
   const moves = [];
   const hints = [];
@@ -133,7 +133,7 @@ async function measureLevels(page) {
     const [{ start, address, keys }] = designs;
 
     // 手は、どれも初期状態から実行し直すので、最短の手順を打ち終えた局面から 1 手戻して測る。
-    // 壊せない課題には、その手順がない。
+    // 壊せないパズルには、その手順がない。
     if (keys.length > 0) {
       const undo = { press: "undo", watch: "count", words: `手数 ${keys.length - 1}` };
       const time = await fastest(() => timeLevel(page, home, address, undo));
@@ -144,8 +144,8 @@ async function measureLevels(page) {
     const hint = { press: "hint", watch: "note", words: "壊せ" };
     hints.push(await timeLevel(page, home, start, hint));
   }
-  report("課題の 1 手", moves, 50);
-  report("課題のヒント", hints, 2000);
+  report("パズルの 1 手", moves, 50);
+  report("パズルのヒント", hints, 2000);
 }
 
 console.log(`CPU: ${cpus()[0].model}`);

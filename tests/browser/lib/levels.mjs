@@ -1,4 +1,4 @@
-// プレイグラウンドのテストが固定した課題。
+// プレイグラウンドのテストが固定したパズル。
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { chapters, manuscriptOf, readSource, root } from "./site.mjs";
@@ -18,7 +18,7 @@ function readLevel(file) {
 }
 
 /**
- * すべての課題。`home` は置かれたページで、設計の `start` は初期状態のアドレス、
+ * すべてのパズル。`home` は置かれたページで、設計の `start` は初期状態のアドレス、
  * `keys` は最短の手順である。
  */
 export const levels = readdirSync(join(root, SNAPSHOTS))

@@ -1,4 +1,4 @@
-// プレイグラウンドの課題を、読者と同じ操作で打つ。`box` は、1 つの課題を囲む要素である。
+// プレイグラウンドのパズルを、読者と同じ操作で打つ。`box` は、1 つのパズルを囲む要素である。
 // `press` はボタンの押し方で、`mouse` か `keyboard` を渡す。
 import assert from "node:assert/strict";
 import { button, hashOf } from "./page.mjs";
@@ -25,7 +25,7 @@ export async function keyboard(target, key = "Enter") {
   assert.fail(`${target} に、Tab キーで届かない`);
 }
 
-/** 課題を、`address` の局面で開く。 */
+/** パズルを、`address` の局面で開く。 */
 export async function openLevel(page, { id, home }, address = id) {
   await page.goto(`${home}#play=${address}`);
   const box = page.locator(`.level[data-level="${id}"]`);
@@ -33,7 +33,7 @@ export async function openLevel(page, { id, home }, address = id) {
   return box;
 }
 
-/** 課題の部分 `part` に、`hasText` が出るまで待つ。 */
+/** パズルの部分 `part` に、`hasText` が出るまで待つ。 */
 export const waitForText = (box, part, hasText) =>
   box.locator(`.level-${part}`, { hasText }).waitFor();
 /** 手数が `step` になるまで待つ。1 を待つときに、10 には当たらないようにする。 */
@@ -63,9 +63,9 @@ export async function play(box, keys, press) {
   }
 }
 
-/** 攻める課題を、最短の手順でクリアする。手順がなければ、「壊せない」と答える。 */
+/** 攻めるパズルを、最短の手順でクリアする。手順がなければ、「壊せない」と答える。 */
 export async function attack(box, level, press = mouse) {
-  // 課題は、最初の設計で開く。
+  // パズルは、最初の設計で開く。
   const [{ keys, states }] = level.designs;
   if (keys.length === 0) {
     await press(button(box, "「壊せない」と答える"));
@@ -93,7 +93,7 @@ async function chooseDesign(box, number) {
 }
 
 /**
- * 守る課題で、初めの設計が壊されるのを見てから、壊れない設計を選んで攻撃させる。
+ * 守るパズルで、初めの設計が壊されるのを見てから、壊れない設計を選んで攻撃させる。
  * その結果は、呼び出し側で待つ。
  */
 export async function defend(box, { designs }) {

@@ -82,7 +82,7 @@ fn every_level_stands_in_a_page() -> Result<()> {
         let directive = format!("{{{{#level {}}}}}", level.id);
         assert!(
             book.contains(&directive),
-            "{directive} がどのページにもない。章に置くか、なくした課題なら {name} を消す"
+            "{directive} がどのページにもない。章に置くか、なくしたパズルなら {name} を消す"
         );
     }
     Ok(())

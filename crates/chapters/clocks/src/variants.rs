@@ -1,4 +1,4 @@
-//! 課題とつまみの図で動かす、マージンを選べるワーカー。
+//! パズルとつまみの図で動かす、マージンを選べるワーカー。
 
 use track::{Io, Ms, Name, Program, Reply, Request, Token};
 

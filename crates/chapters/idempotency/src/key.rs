@@ -58,7 +58,7 @@ struct Rekeyed {
 impl Instance for Rekeyed {
     fn feed(&mut self, input: &Input) -> Output {
         let mut output = self.inner.feed(input);
-        let Output::Call { call, .. } = &mut output else { return output };
+        let Output::Call(call) = &mut output else { return output };
         match call {
             // 出荷の依頼にトークンはないので、その前の書き込みから控えておく。
             Call::Ask(Request::Apply { token, .. }) => self.attempt.token = *token,

@@ -1,4 +1,4 @@
-//! 課題で動かす、解答を薄く包んだ悪い例。
+//! パズルで動かす、解答を薄く包んだ悪い例。
 
 use track::{Disk, Handler, Ms, Name, Reply, Request};
 

@@ -1,4 +1,4 @@
-//! 課題で動かす、トークンの大小を比べないストア。
+//! パズルで動かす、トークンの大小を比べないストア。
 
 use track::{Disk, Handler, INITIAL_STOCK, Reply, Request};
 

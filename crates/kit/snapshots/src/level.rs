@@ -1,4 +1,4 @@
-//! プレイグラウンドの課題のうち、WebAssembly を動かさなくてもページに出すもの。
+//! プレイグラウンドのパズルのうち、WebAssembly を動かさなくてもページに出すもの。
 
 use chart::Timeline;
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// プレイグラウンドのクレート。ワークスペースのルートからのパス。
 pub const PLAYGROUND: &str = "crates/tools/playground";
 
-/// 課題での、読者の役割。
+/// パズルでの、読者の役割。
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
@@ -18,7 +18,7 @@ pub enum Role {
     Sandbox,
 }
 
-/// 固定した 1 つの課題。
+/// 固定した 1 つのパズル。
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Level {
@@ -30,9 +30,9 @@ pub struct Level {
     pub role: Role,
     /// 目標の 1 文
     pub goal: String,
-    /// 解いたあとに読む、この課題から分かること
+    /// 解いたあとに読む、このパズルから分かること
     pub lesson: String,
-    /// 設計ごとの探索の結果。設計を選べない課題では 1 つで、[`Role::Sandbox`] では空である
+    /// 設計ごとの探索の結果。設計を選べないパズルでは 1 つで、[`Role::Sandbox`] では空である
     pub designs: Vec<Design>,
 }
 
@@ -40,7 +40,7 @@ pub struct Level {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Design {
-    /// 選んだものの名前。設計を選べない課題では空
+    /// 選んだものの名前。設計を選べないパズルでは空
     pub label: String,
     /// 調べた範囲を述べる文
     pub bounds: String,

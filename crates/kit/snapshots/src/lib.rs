@@ -13,7 +13,7 @@
 //! | `source.txt` | 固定したときの、章の `src` のハッシュ値([`source`]) | 本 |
 //!
 //! プレイグラウンド([`PLAYGROUND`])は、同じ場所の `levels__名前.snap` に、
-//! 課題を 1 つずつ固定する([`Level`])。
+//! パズルを 1 つずつ固定する([`Level`])。
 //! つまみで動かす図は、`sliders__名前.snap` に固定する([`Slider`])。
 
 mod error;

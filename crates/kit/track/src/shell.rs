@@ -205,7 +205,7 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
     // ワーカーが注文を終えるまで、呼び出しを 1 つ受け取っては、その答えを次の入力にする。
     loop {
         let call = match worker.feed(&input) {
-            Output::Call { call, .. } => call,
+            Output::Call(call) => call,
             Output::Failed(sentence) => return Err(sentence.into()),
             // `Done` なら、注文を終えた。ワーカーは `Reply` を出力しない。
             _ => return Ok(()),

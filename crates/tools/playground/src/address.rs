@@ -1,4 +1,4 @@
-//! 局面を表す文字列。`課題~設定=選択肢~…/手.手.手` の形で、URL にそのまま書ける。
+//! 局面を表す文字列。`パズル~設定=選択肢~…/手.手.手` の形で、URL にそのまま書ける。
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ pub(crate) const MAX_MOVES: usize = 60;
 /// 区切り文字で分けただけのアドレス。名前が実在するかは、`Session` が確かめる。
 #[derive(Clone)]
 pub(crate) struct Address {
-    /// 課題の名前
+    /// パズルの名前
     pub(crate) level: String,
     /// (設定, 選択肢)
     pub(crate) settings: Vec<(String, String)>,
@@ -30,7 +30,7 @@ impl Address {
         Address { level, settings: parts.map(setting).collect(), keys }
     }
 
-    /// 同じ課題と設定で、`keys` を打った局面。
+    /// 同じパズルと設定で、`keys` を打った局面。
     pub(crate) fn with_keys(&self, keys: &[String]) -> Address {
         Address { keys: keys.to_vec(), ..self.clone() }
     }

@@ -1,6 +1,6 @@
 //! モデル、モニター、目標を組にして、型によらず同じように遊べるようにする。
 
-use chart::{Step, Timeline};
+use chart::{Effect, Impact, Step, Timeline};
 use model_check::{Broken, End, Label, Model, Monitor, Narrate, NotEnabled, Report, check};
 use serde::Serialize;
 
@@ -39,7 +39,7 @@ pub(crate) trait Interactive: Narrate {
     }
 
     /// `action` を読者に選ばせるか。
-    /// どの課題でも要らない手をここで除き、[`Interactive::bounds`] で述べる。
+    /// どのパズルでも要らない手をここで除き、[`Interactive::bounds`] で述べる。
     fn offers(&self, _state: &Self::State, _action: Self::Action) -> bool {
         true
     }
@@ -68,7 +68,7 @@ impl Field {
 /// ワーカーのコードと、それぞれのワーカーがどこまで進んだか。
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Listing {
-    /// 章のクレートにあるソースの行。コードを見せない課題では空
+    /// 擬似コードの行。ワーカーを動かさないパズルでは空
     pub lines: Vec<&'static str>,
     /// ワーカーごとの位置
     pub cursors: Vec<Cursor>,
@@ -139,10 +139,12 @@ pub(crate) enum Conclusion {
     Unknown,
 }
 
-/// モデルの型を隠した課題。どのメソッドも、`keys` のうち実行できる先頭の部分だけを使う。
+/// モデルの型を隠したパズル。どのメソッドも、`keys` のうち実行できる先頭の部分だけを使う。
 pub(crate) trait Game {
     /// 選べる手の範囲を述べる文。
     fn bounds(&self) -> String;
+    /// 破る性質の名前。
+    fn goals(&self) -> Vec<&'static str>;
     /// `keys` を打ったあとの局面。
     fn position(&self, keys: &[String]) -> Position;
     /// `keys` を打ったところまでの図。読者の 1 手が、図の 1 手になる。
@@ -153,7 +155,7 @@ pub(crate) trait Game {
     fn state_count(&self) -> Option<usize>;
 }
 
-/// `model` の上で、`goals` の (モニターでの番号, 名前) のどれか 1 つを破る課題。
+/// `model` の上で、`goals` の (モニターでの番号, 名前) のどれか 1 つを破るパズル。
 pub(crate) fn puzzle<M: Interactive + 'static>(
     model: M,
     monitor: impl Monitor<M::Event> + 'static,
@@ -162,7 +164,7 @@ pub(crate) fn puzzle<M: Interactive + 'static>(
     Box::new(Puzzle { model, monitor, goals: goals.to_vec() })
 }
 
-/// [`puzzle`] が作る課題。
+/// [`puzzle`] が作るパズル。
 struct Puzzle<M, W> {
     model: M,
     monitor: W,
@@ -194,6 +196,10 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         self.model.bounds()
     }
 
+    fn goals(&self) -> Vec<&'static str> {
+        self.goals.iter().map(|(_, name)| *name).collect()
+    }
+
     fn position(&self, keys: &[String]) -> Position {
         let run = self.replay(keys);
         let mut facts = self.model.facts(&run.state);
@@ -213,7 +219,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
     /// 本の図は、時刻が進むだけのような手を省く。
     /// ここでは、押した手が消えたように見えないように補う。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled> {
-        let Played { log, broken, .. } = self.replay(keys);
+        let log = self.replay(keys).log;
         let actions: Vec<_> = log.iter().map(|turn| turn.action).collect();
         let mut timeline = self.model.draw_so_far(&actions)?;
         // 1 手ずつ足して描き直し、図の手が増えなかったところに補う。
@@ -229,8 +235,8 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
             }
             drawn_before = drawn;
         }
-        // 章の図は実行が終わったものとして結末を述べるので、性質が破れるまでは消しておく。
-        if broken.is_none() {
+        // 章の図は実行が終わったものとして結末を述べるので、害が起きるまでは消しておく。
+        if first_harm(&timeline).is_none() {
             timeline.outcome.clear();
         }
         Ok(timeline)
@@ -354,6 +360,11 @@ impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for Played<'_, M, W
     fn observe(&self, memory: &mut W::Memory, event: &M::Event, broken: &mut Broken) {
         self.puzzle.monitor.observe(memory, event, broken);
     }
+}
+
+/// 図にある、最初の害の印。
+pub(crate) fn first_harm(timeline: &Timeline) -> Option<&Effect> {
+    timeline.steps.iter().flat_map(|step| &step.effects).find(|it| it.impact == Impact::Harm)
 }
 
 /// 図に出ない手 `shown` を、手 `number` として差し込む。あとの手を指す番号は、1 つずつずれる。

@@ -1,10 +1,10 @@
-//! 課題の定義。
+//! パズルの定義。
 
 use snapshots::Role;
 
 use crate::game::Game;
 
-/// 1 つの課題。最短の手数や正しい設計は書かず、探索で求める。
+/// 1 つのパズル。最短の手数や正しい設計は書かず、探索で求める。
 #[derive(Clone, Copy)]
 pub struct Level {
     /// 原稿の指示とアドレスに書く名前。ASCII の小文字、数字、`-` で書く。
@@ -16,7 +16,7 @@ pub struct Level {
     pub role: Role,
     /// 目標の 1 文
     pub goal: &'static str,
-    /// 解いたあとに読む、この課題から分かること
+    /// 解いたあとに読む、このパズルから分かること
     pub lesson: &'static str,
     /// 読者が選べる設定
     pub switches: &'static [Switch],
@@ -39,7 +39,7 @@ pub(crate) struct Settings(pub(crate) Vec<(&'static str, usize)>);
 
 impl Settings {
     /// 設定 `switch` で選ばれた選択肢の、[`Switch::choices`] の中の番号。
-    /// 課題にない設定には、既定と同じ 0 を返す。
+    /// パズルにない設定には、既定と同じ 0 を返す。
     pub(crate) fn index(&self, switch: &str) -> usize {
         self.0.iter().find(|(id, _)| *id == switch).map_or(0, |(_, index)| *index)
     }

@@ -1,14 +1,14 @@
 //! 読者が敵の役になり、章のモデルを 1 手ずつ動かして壊すプレイグラウンド。
 //!
 //! ```text
-//! アドレス(課題、設定、手の名前の列) ──▶ Session ─┬─▶ View     図、選べる手、破れた性質
-//!                                                  ├─▶ Advice   ヒントと「もう壊せない」
+//! アドレス(パズル、設定、手の名前の列) ──▶ Session ─┬─▶ View     図、選べる手、破れた性質
+//!                                                  ├─▶ Advice   ヒントと行き止まり
 //!                                                  └─▶ Verdict  初期状態から壊せるか
 //! ```
 //!
 //! 状態はアドレスがすべてで、どの答えも初期状態から実行し直して作る。ページは [`answer`] を
 //! WebAssembly で呼んで結果を並べるだけなので、規則も文も、端末とページで同じになる。
-//! 課題は `levels/` に、章のモデルを遊べるようにする実装は `models/` にある。
+//! パズルは `levels/` に、章のモデルを遊べるようにする実装は `models/` にある。
 
 mod address;
 mod game;
@@ -23,7 +23,7 @@ use serde::Serialize;
 pub use game::{Cursor, Field, Listing, Move, Position};
 pub use level::{Level, Switch};
 pub use levels::LEVELS;
-pub use session::{Advice, Breach, DeadEnd, Error, Session, Setting, Verdict, View};
+pub use session::{Advice, Breach, DeadEnd, Discovery, Error, Session, Setting, Verdict, View};
 pub use sliders::{Slider, all as sliders};
 pub use snapshots::{Knob, Role, Slide};
 

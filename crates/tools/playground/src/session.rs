@@ -5,14 +5,14 @@ use serde::Serialize;
 use snapshots::Role;
 
 use crate::address::{Address, MAX_MOVES};
-use crate::game::{Conclusion, Game, Move, Position, SEARCH_LIMIT};
+use crate::game::{Conclusion, Game, Move, Position, SEARCH_LIMIT, first_harm};
 use crate::level::{Level, Settings};
 
 /// 要求に答えられない理由。アドレスは誰が書いたか分からないので、文には引用しない。
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum Error {
-    /// その名前の課題がない
-    #[error("このアドレスの課題は、今の本にはない。課題の一覧から選び直す。")]
+    /// その名前のパズルがない
+    #[error("このアドレスのパズルは、今の本にはない。パズルの一覧から選び直す。")]
     UnknownLevel,
     /// [`answer`](crate::answer) の知らない要求
     #[error("プレイグラウンドが要求を読み取れなかった。ページを読み込み直す。")]
@@ -51,6 +51,8 @@ pub struct View {
     pub stuck: Option<String>,
     /// 破れた性質
     pub breach: Option<Breach>,
+    /// 目標の性質が破れないうちに起きた、別の害
+    pub discovery: Option<Discovery>,
     /// 横に描いた図の SVG
     pub across: String,
     /// 縦に描いた図の SVG
@@ -80,6 +82,15 @@ pub struct Breach {
     pub sentence: String,
 }
 
+/// 目標ではない害を、読者が起こしたこと。パズルは、そのまま続けられる。
+#[derive(Debug, PartialEq, Serialize)]
+pub struct Discovery {
+    /// 何が起きたかを述べる文
+    pub sentence: String,
+    /// その害を扱うページの、拡張子を除いた名前
+    pub page: Option<&'static str>,
+}
+
 /// 今の局面から先を探索して分かること。
 #[derive(Debug, Default, PartialEq, Serialize)]
 pub struct Advice {
@@ -90,7 +101,7 @@ pub struct Advice {
     /// 最短の手順を打ち終えた局面のアドレス
     pub attack: Option<String>,
     /// 途中で壊せなくなったときの案内。
-    /// 初めから壊せない課題では、答えを明かさないように `None` になる。
+    /// 初めから壊せないパズルでは、答えを明かさないように `None` になる。
     pub dead_end: Option<DeadEnd>,
 }
 
@@ -120,7 +131,7 @@ pub struct Verdict {
 
 /// 開いた局面。
 pub struct Session {
-    /// 局面のある課題
+    /// 局面のあるパズル
     pub level: Level,
     /// 読み取れた設定と、実行できた手だけを書いたアドレス
     address: Address,
@@ -135,7 +146,7 @@ impl Session {
     /// `address` を開く。読めない設定は既定に戻し、手は、実行できる先頭の部分だけを使う。
     ///
     /// # Errors
-    /// その名前の課題がないとき。
+    /// その名前のパズルがないとき。
     pub fn open(address: &str) -> Result<Session, Error> {
         let asked = Address::parse(address);
         let level = crate::LEVELS.iter().find(|level| level.id == asked.level);
@@ -187,6 +198,7 @@ impl Session {
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
             stuck: why_stuck(&position),
             breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
+            discovery: discovery(&timeline).filter(|_| position.broken.is_none()),
             position,
             across: timeline.horizontal(),
             down: timeline.vertical(),
@@ -211,7 +223,7 @@ impl Session {
                 None if matches!(self.level.role, Role::Defend | Role::Sandbox) => {
                     hint_only("この設定は、範囲の中のどの順序でも壊せない。".to_owned())
                 }
-                // 攻める側の課題では、壊せないことが答えなので、言い切らない。
+                // 攻める側のパズルでは、壊せないことが答えなので、言い切らない。
                 None => hint_only("どの手も防がれるなら、「壊せない」と答えてもよい。".to_owned()),
             },
         }
@@ -228,15 +240,18 @@ impl Session {
             Conclusion::Unknown => undecided,
             Conclusion::Unbreakable => {
                 let states = grouped(states);
-                let sentence =
-                    format!("この範囲では壊せない。起こりうる {states} 個の状態を、すべて調べた。");
+                let goals = self.game.goals().join("」「");
+                let sentence = format!(
+                    "この範囲では、「{goals}」という保証は壊せない。\
+                     起こりうる {states} 個の状態を、すべて調べた。"
+                );
                 Verdict { holds: true, sentence, ..undecided }
             }
             Conclusion::Breakable(path) => {
                 let subject = if self.level.role == Role::Defend {
                     "この設計は"
                 } else {
-                    "この課題は"
+                    "このパズルは"
                 };
                 let sentence = format!("{subject}、最短 {} 手で壊せる。", path.len());
                 let attack = Some(self.address.with_keys(&path).to_string());
@@ -289,7 +304,7 @@ impl Session {
         Advice { hints, next: path.first().cloned(), attack: Some(attack), dead_end: None }
     }
 
-    /// 壊せなくなった手と、その手前への戻り方。初めから壊せない課題では `None`。
+    /// 壊せなくなった手と、その手前への戻り方。初めから壊せないパズルでは `None`。
     ///
     /// 壊せない局面の先はすべて壊せないので、境目は 1 つである。
     /// たいていは最後の手なので、後ろから探す。
@@ -306,8 +321,7 @@ impl Session {
         let count = (0..keys.len()).rev().find(|count| !is_lost(count))?;
         let number = count + 1;
         let words = self.position.played.get(count)?.words();
-        let sentence =
-            format!("もう壊せない。手 {number}「{words}」のあとは、どの順序でも目標に届かない。");
+        let sentence = format!("もう目標には届かない。手 {number}「{words}」が分かれ目だった。");
         Some(DeadEnd { sentence, rewind: self.address_after(count) })
     }
 }
@@ -340,6 +354,20 @@ fn dropped_notice(asked: &Address, named: &[(String, String)], count: usize) -> 
             &format!("アドレスの手 {number} からあとは実行できないので、その手前までを開いた。");
     }
     if notice.is_empty() { None } else { Some(notice) }
+}
+
+/// `timeline` に印のある害。図から読むので、どのモデルのパズルでも同じように見つかる。
+fn discovery(timeline: &Timeline) -> Option<Discovery> {
+    let page = match first_harm(timeline)?.label.as_str() {
+        "更新の消失" => Some("read-modify-write"),
+        "二重の反映" => Some("idempotency"),
+        "トークンが増えない" => Some("restart"),
+        "コミットの消失" => Some("consensus_raft"),
+        // ほかの害は、読者が章の規則を書き換えたときにだけ起きる。
+        _ => None,
+    };
+    let sentence = format!("{}。このパズルの目標とは別の害である。", timeline.outcome);
+    Some(Discovery { sentence, page })
 }
 
 /// 保証が破れないまま、選べる手がなくなっていれば、その理由。

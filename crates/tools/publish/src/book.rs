@@ -25,7 +25,7 @@ const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文�
     手と手の間隔は、時間の長さに比例しない。帯はロックを持っている期間、縞は止まっている期間、\
     破線で縁取った帯は、失効を知らずに持っているつもりの期間である。#1 は、トークン 1 を表す。</p>\
     <p>結果の表の ✓ は、試した範囲では害が起きなかったことを、✗ は害が起きたことを表す。</p>\
-    <p>「予想」と「課題」は、先を読む前に考えてほしい。答えは、章の終わりにまとめた。</p>";
+    <p>「予想」と「パズル」は、先を読む前に考えてほしい。答えは、章の終わりにまとめた。</p>";
 
 /// [`Section`] の、本の中での役割。
 #[derive(Clone, Copy, PartialEq)]
@@ -298,7 +298,7 @@ impl Reader<'_> {
         for link in all(group, "a").filter(|it| PRINTED.contains(&page_of(*it))) {
             // 参考文献は読み直さず、引かれていない項目を除いてある `references` を使う。
             let document = if page_of(link) == "glossary" { &glossary } else { references };
-            // 巻末のページには予想も課題もないので、答えは捨てる。
+            // 巻末のページには予想もパズルもないので、答えは捨てる。
             self.page(link, document, Role::Chapter, 0, &mut Answers::default())?;
         }
         // ページ番号のない EPUB では、用語集が索引を兼ねる。
@@ -317,7 +317,8 @@ impl Reader<'_> {
         let Some(last) = self.sections.last_mut() else { return };
         // 章の題が `depth + 1` の見出しなので、その 1 段下にする。
         let level = depth + 2;
-        let title = if answers.has_levels { "予想と課題の答え" } else { "予想の答え" };
+        let title =
+            if answers.has_levels { "予想とパズルの答え" } else { "予想の答え" };
         last.html += &format!(r#"<h{level} class="h2">{title}</h{level}>{}"#, answers.html);
     }
 
@@ -356,7 +357,7 @@ impl Reader<'_> {
         let document = parse(self.folder, page)?;
         let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
         let guides = all(self.home, "part").filter(is_own);
-        // 問いと前書きには予想も課題もないので、答えは捨てる。
+        // 問いと前書きには予想もパズルもないので、答えは捨てる。
         let mut answers = Answers::default();
         let mut writer = self.writer(page, 0, &mut answers);
 

@@ -1,6 +1,6 @@
 //! 1 つのページを、スクリプトなしで読める XHTML にする。
 //!
-//! 操作するための要素は除き、折り畳みは開く。予想と課題の答えは、章の終わりに置くために取り分ける。
+//! 操作するための要素は除き、折り畳みは開く。予想とパズルの答えは、章の終わりに置くために取り分ける。
 
 use percent_encoding::percent_decode_str;
 use scraper::ElementRef;
@@ -50,7 +50,7 @@ pub struct Answers {
     pub chapter: String,
     /// これまでの予想の数
     pub predictions: usize,
-    /// 課題の答えを含むか
+    /// パズルの答えを含むか
     pub has_levels: bool,
     /// 答えを並べたもの
     pub html: String,
@@ -148,7 +148,7 @@ impl Writer<'_> {
         let name = element.value().name();
         let is = |class| has_class(element, class);
         match name {
-            // 元は `<noscript>` である。課題の答えのほかは、スクリプトが要るという案内なので除く。
+            // 元は `<noscript>` である。パズルの答えのほかは、スクリプトが要るという案内なので除く。
             "aside" => all(element, "level-answer").map(|it| self.level_answer(it)).collect(),
             "br" | "hr" | "wbr" => format!("<{name}/>"),
             "a" => self.link(element),
@@ -359,9 +359,9 @@ impl Writer<'_> {
         format!(r#"<div{id} class="predict">{}{question}{listed}{pointer}</div>"#, label(&name))
     }
 
-    /// 課題の答えを取り分け、その代わりに置く案内を返す。
+    /// パズルの答えを取り分け、その代わりに置く案内を返す。
     fn level_answer(&mut self, answer: ElementRef) -> String {
-        // 答えは必ず課題の囲みの中にあり、課題の名前はそこから取る。
+        // 答えは必ずパズルの囲みの中にあり、パズルの名前はそこから取る。
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
@@ -501,13 +501,13 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     lines <= LINES
 }
 
-/// 課題 `level` で選べる設計。
+/// パズル `level` で選べる設計。
 /// ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
 fn designs(level: ElementRef, answer: ElementRef) -> String {
     let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
     let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
     let items: String = names.map(|it| format!("<li>{}</li>", escape(&text(it)))).collect();
-    // 設計を選ばない課題には、表がない。
+    // 設計を選ばないパズルには、表がない。
     if items.is_empty() {
         return String::new();
     }

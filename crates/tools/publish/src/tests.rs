@@ -54,9 +54,9 @@ const LEASE: &[&str] = &[
     r#"<div class="predict" id="p"><p>いつ空くか</p>
 <details><summary>すぐ</summary><p>外れの理由</p></details>
 <details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>"#,
-    // 課題。選べる設計は本文に残り、答えは章末に移る。
+    // パズル。選べる設計は本文に残り、答えは章末に移る。
     concat!(
-        r#"<div class="level" id="play=x"><b class="level-no">課題 1</b>
+        r#"<div class="level" id="play=x"><b class="level-no">パズル 1</b>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
 <div class="table-wrapper"><table><tbody>"#,
         "<tr><th>待機する<td>壊せない</table></div></details></noscript></div>",
@@ -202,7 +202,7 @@ fn answers_move_to_the_last_page_of_the_chapter() {
     let files = files();
     let answers = ["外れの理由", "当たりの理由", "最短の手順"];
     assert_holds(&files["book/lease.xhtml"], &["予想 2-1", "<b>イ</b>　期限に"], &answers);
-    // 課題で選べる設計は本文に残すが、正解の印と判定は残さない。
+    // パズルで選べる設計は本文に残すが、正解の印と判定は残さない。
     assert_holds(
         &files["book/lease.xhtml"],
         &["考える。</p><ul><li>待機する</li>"],

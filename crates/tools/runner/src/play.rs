@@ -1,10 +1,10 @@
-//! コマンド `play`。ページと同じ課題を、今のコードで 1 手ずつ動かす。
+//! コマンド `play`。ページと同じパズルを、今のコードで 1 手ずつ動かす。
 
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
 use anyhow::{Context as _, Result, anyhow, ensure};
 use percent_encoding::percent_decode_str;
-use playground::{Advice, Error, Listing, Position, Role, Session, View};
+use playground::{Advice, Discovery, Error, Listing, Position, Role, Session, View};
 use workbook::cli::runner::Play;
 use workbook::system::names::no_such;
 use workbook::system::terminal::{print, say};
@@ -14,10 +14,10 @@ use crate::show::aligned;
 /// 入力の 1 行の、バイト数の上限。
 const LONGEST: usize = 4096;
 
-/// 課題を始め、解けるか読者がやめるまで続ける。名前がなければ、課題の一覧を見せる。
+/// パズルを始め、解けるか読者がやめるまで続ける。名前がなければ、パズルの一覧を見せる。
 ///
 /// # Errors
-/// その名前の課題がないとき、今のコードでは図にできないとき、入力を読めないとき。
+/// その名前のパズルがないとき、今のコードでは図にできないとき、入力を読めないとき。
 pub fn run(arguments: &Play) -> Result<()> {
     let Some(wanted) = &arguments.level else {
         print(&list());
@@ -46,14 +46,14 @@ pub fn run(arguments: &Play) -> Result<()> {
     Ok(())
 }
 
-/// 課題の名前と題の一覧。
+/// パズルの名前と題の一覧。
 fn list() -> String {
     let mut rows = Vec::new();
     for level in playground::LEVELS {
         let role = if level.role == Role::Defend { "(守る側) " } else { "" };
         rows.push((level.id.to_owned(), format!("{role}{}", level.title)));
     }
-    format!("{}\n課題は、cargo run -- play zombie のように始める。\n", aligned(&rows))
+    format!("{}\nパズルは、cargo run -- play zombie のように始める。\n", aligned(&rows))
 }
 
 /// 1 行を読む。入力が終わっていれば `None`。
@@ -90,7 +90,7 @@ enum Next {
     Stay,
     /// このアドレスの局面へ移る
     Open(String),
-    /// 課題を終える
+    /// パズルを終える
     Quit,
 }
 
@@ -98,7 +98,7 @@ enum Next {
 struct Turn {
     session: Session,
     view: View,
-    /// 壊す側の課題でだけ求める
+    /// 壊す側のパズルでだけ求める
     advice: Advice,
     /// この局面で見せたヒントの数
     hinted: usize,
@@ -206,6 +206,10 @@ impl Turn {
             None if self.defends() => say(""),
             None => say(&format!("\n{}\n{}", view.timeline.rows(), situation(view))),
         }
+        if let Some(Discovery { sentence, page }) = &view.discovery {
+            let pointer = page.map(|page| format!("この害は book/{page}.md で扱う。"));
+            say(&format!("別の壊し方を見つけた。{sentence}{}", pointer.unwrap_or_default()));
+        }
         if let Some(notice) = &view.notice {
             say(notice);
         }
@@ -291,13 +295,13 @@ fn program(Listing { lines, cursors }: &Listing) -> String {
     text
 }
 
-/// `address` を開けなかった理由。課題の名前の誤りには、近い名前を添える。
+/// `address` を開けなかった理由。パズルの名前の誤りには、近い名前を添える。
 fn refusal(address: &str, error: Error) -> anyhow::Error {
     if error != Error::UnknownLevel {
         return error.into();
     }
-    // アドレスは `課題~設定/手.手` の形である。
+    // アドレスは `パズル~設定/手.手` の形である。
     let name = address.split(['~', '/']).next().unwrap_or_default();
     let names: Vec<_> = playground::LEVELS.iter().map(|level| level.id.to_owned()).collect();
-    anyhow!("{}すべての課題は cargo run -- play で見られる。", no_such("課題", name, &names))
+    anyhow!("{}すべてのパズルは cargo run -- play で見られる。", no_such("パズル", name, &names))
 }

@@ -86,7 +86,7 @@ impl World {
         if lane == Lane::Admin {
             return;
         }
-        let Some((call, _)) = self.next_call(lane) else { return };
+        let Some(call) = self.next_call(lane) else { return };
 
         // ワーカーと通信に入れる故障。この呼び出しに入れられない故障は、何も足さない。
         let sent = |delivery| Move::Call(lane, delivery);
@@ -157,7 +157,7 @@ impl World {
     pub fn hasten(&self, faults: &[Fault], next: Move, moves: &mut Vec<Move>) {
         // 時計を読む前に終わらせても、その次の呼び出しの前に終わらせても、ほかからは同じに見える。
         let is_noticeable = match next {
-            Move::Call(lane, _) => self.next_call(lane).is_some_and(|(call, _)| call != Call::Now),
+            Move::Call(lane, _) => self.next_call(lane).is_some_and(|call| call != Call::Now),
             Move::WaitUntil(_) => true,
             _ => false,
         };

@@ -41,8 +41,8 @@ pub enum Output {
     /// サーバーが、ディスクを `operations` のとおりに操作してから応答した。
     /// 起動への応答は `OK` である。
     Reply { reply: Reply, operations: Vec<Operation> },
-    /// ワーカーが、ソースの `line` 行目で呼び出しの答えを待っている。行が分からなければ 0
-    Call { call: Call, line: u32 },
+    /// ワーカーが、呼び出しの答えを待っている
+    Call(Call),
     /// ワーカーが注文を終えた
     Done,
     /// 続けられない。わけを述べる文を持つ
@@ -154,7 +154,7 @@ fn resume(task: &mut Task, mailbox: &Mailbox) -> Output {
     }
     // io の操作で止まったのなら、その呼び出しが置いてある。
     match mailbox.call.take() {
-        Some((call, line)) => Output::Call { call, line },
+        Some(call) => Output::Call(call),
         None => Output::Failed("ワーカーが、io の操作ではないものを .await している。".to_owned()),
     }
 }

@@ -195,7 +195,7 @@ impl<'a> Parts<'a> {
         };
         let output = instance.feed(input);
         // 注文を終えたワーカーと、失敗したものは、ここで捨てる。
-        if matches!(output, Output::Reply { .. } | Output::Call { .. }) {
+        if matches!(output, Output::Reply { .. } | Output::Call(_)) {
             if self.running.len() >= MOST_RUNNING {
                 // いちばん長く使っていないものを終わらせる。
                 self.running.remove(0);

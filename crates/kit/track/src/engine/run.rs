@@ -187,7 +187,7 @@ impl<'a> Run<'a> {
 
     /// `lane` が、いますぐ `verb` の呼び出しをするところか。
     fn is_before(&self, lane: Lane, verb: Verb) -> bool {
-        let is_next = self.world.next_call(lane).is_some_and(|(call, _)| call.verb() == verb);
+        let is_next = self.world.next_call(lane).is_some_and(|call| call.verb() == verb);
         is_next && self.world.can_call(lane)
     }
 

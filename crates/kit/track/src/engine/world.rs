@@ -155,10 +155,10 @@ impl World {
         self.broken
     }
 
-    /// `lane` のワーカーの次の呼び出しと、それを書いたソースの行。
-    pub fn next_call(&self, lane: Lane) -> Option<(Call, u32)> {
+    /// `lane` のワーカーの次の呼び出し。
+    pub fn next_call(&self, lane: Lane) -> Option<Call> {
         match *self.workers[lane as usize].as_ref()?.part.output() {
-            Output::Call { call, line } => Some((call, line)),
+            Output::Call(call) => Some(call),
             _ => None,
         }
     }
@@ -276,7 +276,7 @@ impl Executor<'_, '_> {
         self.world.turn = Some(lane);
         // 最後の検品や待ちを終えたワーカーには、呼び出しがない。
         // そのワーカーは、`advance_to_visible_call` が片づける。
-        if let Some((call, _)) = self.world.next_call(lane) {
+        if let Some(call) = self.world.next_call(lane) {
             self.perform(lane, call, delivery);
         }
         self.advance_to_visible_call(lane);
@@ -288,7 +288,7 @@ impl Executor<'_, '_> {
         // 眠り続けるワーカーでも戻れるように、回数を区切る。続きは、次の手で進める。
         for _ in 0..LONGEST_BURST {
             match self.world.next_call(lane) {
-                Some((call @ (Call::Sleep(_) | Call::Random), _)) => {
+                Some(call @ (Call::Sleep(_) | Call::Random)) => {
                     self.perform(lane, call, Delivery::Prompt);
                 }
                 Some(_) => return,

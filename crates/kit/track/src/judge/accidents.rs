@@ -135,7 +135,7 @@ fn start_both(run: &mut Run, order: Order) {
 
 /// 検品中の `lane` が、次に在庫を読むか。解答は読んでから検品するが、仕様は逆の順序も許す。
 fn reads_next(run: &Run, lane: Lane) -> bool {
-    run.world().next_call(lane).is_some_and(|(call, _)| call.verb() == Verb::Read)
+    run.world().next_call(lane).is_some_and(|call| call.verb() == Verb::Read)
 }
 
 /// `lane` がどれだけ確かめても、確かめ終えて `verb` を送るところで止める。

@@ -109,7 +109,7 @@ impl Step {
         let mut run = Run::new(subject, fitted(PATIENT, self.properties), jobs);
         drive(&mut run, MOST_MOVES, |world, next| {
             let is_target = matches!(next, Move::Call(Lane::A, _))
-                && world.next_call(Lane::A).is_some_and(|(call, _)| call.verb() == verb);
+                && world.next_call(Lane::A).is_some_and(|call| call.verb() == verb);
             let mut moves = Vec::new();
             if is_target && is_armed && injected < REPEATS {
                 world.inject(fault, next, &mut moves);

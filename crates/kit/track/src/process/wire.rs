@@ -115,7 +115,7 @@ pub(super) fn spell_output(output: &Output) -> Option<String> {
             }
             Some(lines + &format!("{reply}\n"))
         }
-        Output::Call { call, .. } => Some(format!("{call}\n")),
+        Output::Call(call) => Some(format!("{call}\n")),
         Output::Done => Some("DONE\n".to_owned()),
         Output::Failed(_) => None,
     }
@@ -142,8 +142,8 @@ pub(super) fn parse_output(
             let operations = std::mem::take(operations);
             Ok(Some(Output::Reply { reply: line.parse()?, operations }))
         }
-        // ワーカーは、注文を終えるか、次の呼び出しをする。ソースの行は届かないので、0 にする。
+        // ワーカーは、注文を終えるか、次の呼び出しをする。
         ("DONE", "") => Ok(Some(Output::Done)),
-        _ => Ok(Some(Output::Call { call: line.parse()?, line: 0 })),
+        _ => Ok(Some(Output::Call(line.parse()?))),
     }
 }

@@ -205,7 +205,7 @@ fn a_worker_reads_the_clock_for_each_box() {
         }
         part.memo = part.order?.inspection;
         match part.feed(input) {
-            Output::Call { call: Call::Now, .. } => Some(part.hear(Reply::Value(part.memo))),
+            Output::Call(Call::Now) => Some(part.hear(Reply::Value(part.memo))),
             output => Some(output),
         }
     });

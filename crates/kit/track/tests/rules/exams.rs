@@ -97,7 +97,7 @@ fn exam_2_waits_a_minute_for_a_cancellation() {
         let is_first_short = part.order?.quantity == 120 && part.age == 1;
         // 名前の数を受け取ったところで 1 分眠り、起きたら続ける。
         if is_first_short {
-            return Some(Output::Call { call: Call::Sleep(60_000), line: 0 });
+            return Some(Output::Call(Call::Sleep(60_000)));
         }
         (part.order?.quantity == 120 && part.age == 2 && *input == Input::Answer(Some(Reply::Ok)))
             .then(|| part.hear(Reply::Value(1)))

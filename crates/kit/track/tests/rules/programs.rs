@@ -87,7 +87,7 @@ impl Instance for Running {
         let Running(Wrong(mistake), part) = self;
         let output = mistake(part, input).unwrap_or_else(|| part.feed(input));
         part.age += 1;
-        if let Output::Call { call, .. } = output {
+        if let Output::Call(call) = output {
             part.call = Some(call);
         }
         output

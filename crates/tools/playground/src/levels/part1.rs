@@ -1,4 +1,4 @@
-//! 第 I 部の課題。
+//! 第 I 部のパズル。
 
 use snapshots::Role;
 use track::engine::{Lane, Property, Setup};
@@ -6,19 +6,33 @@ use track::{Program, Verb};
 use track_chart::{Tokens, View};
 
 use crate::level::Level;
-use crate::models::workers::{Fault, Goal, Scene, Source, source};
+use crate::models::workers::{Fault, Goal, Line, Scene};
 
-// いくつもの課題が使う、目標の文と、それに当たる性質。
+// いくつものパズルが使う、目標の文と、それに当たる性質。
 pub(super) const OVERWRITE: &str = "新しい持ち主が書いた値を、古い持ち主の書き込みで上書きさせる。";
-pub(super) const KEPT: Goal = (Property::NoOverwrite, "古い持ち主は上書きしない");
+pub(super) const KEPT: Goal = (Property::NoOverwrite, "新しい持ち主の値は上書きされない");
 pub(super) const MISCOUNT: &str =
     "100 個の在庫から A が 3 個、B が 5 個を引いたのに、92 個にならないようにする。";
 pub(super) const UPDATED: Goal = (Property::RunningBooks, "更新は消えない");
 
-/// A と B が在庫を引き、どちらかを一度だけ止められる。ほかの課題は、これとの違いだけを書く。
+// いくつものパズルが使う、擬似コードの行。
+pub(super) const ACQUIRE: Line = (Verb::Acquire, "ロックを取得する");
+pub(super) const ACQUIRE_TOKEN: Line = (Verb::Acquire, "トークン = ロックを取得する");
+pub(super) const ACQUIRE_DEADLINE: Line = (Verb::Acquire, "期限 = ロックを取得する");
+pub(super) const READ: Line = (Verb::Read, "n = 在庫を読む");
+pub(super) const REGISTER: Line = (Verb::Read, "n = トークンを登録して、在庫を読む");
+pub(super) const WRITE: Line = (Verb::Write, "n − 注文数 を書く");
+pub(super) const WRITE_TOKEN: Line = (Verb::Write, "トークンを添えて、n − 注文数 を書く");
+pub(super) const RELEASE: Line = (Verb::Release, "ロックを解放する");
+pub(super) const RETRY: Line = (Verb::Sleep, "書けなかったら、最初に戻る");
+/// 在庫の読み書きを見せないパズルの擬似コード。
+pub(super) const LOCK_ONLY: &[Line] =
+    &[ACQUIRE, (Verb::Release, "処理を終えたら、ロックを解放する")];
+
+/// A と B が在庫を引き、どちらかを一度だけ止められる。ほかのパズルは、これとの違いだけを書く。
 pub(super) const UNFENCED_SCENE: Scene = Scene {
     program: &double_acquisition::PROGRAM,
-    source: source!("double-acquisition/src/worker.rs"),
+    code: &[ACQUIRE, READ, WRITE, RELEASE],
     cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
            検品と出荷は、すぐに済むものとする。",
     setup: Setup::STORY,
@@ -37,7 +51,7 @@ pub(super) const UNFENCED_SCENE: Scene = Scene {
 /// トークンを比べるストアと、拒否されたらやり直すワーカー。
 pub(super) const FENCED_SCENE: Scene = Scene {
     program: &fencing::PROGRAM,
-    source: source!("fencing/src/worker.rs"),
+    code: &[ACQUIRE_TOKEN, READ, WRITE_TOKEN, RELEASE, RETRY],
     cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
            書けなければ、取得からやり直す。",
     view: View { tokens: Tokens::Compared, ..UNFENCED_SCENE.view },
@@ -60,7 +74,7 @@ pub(super) const STUCK: Level = Level {
     game: |_| {
         let scene = Scene {
             program: &PLAIN,
-            source: Source::default(),
+            code: LOCK_ONLY,
             cast: "A と B は、ロックを取得し、処理を終えたら解放する。",
             // 在庫の読み書きは、図に描かない。
             view: View { verbs: &[], ..UNFENCED_SCENE.view },
@@ -97,7 +111,13 @@ pub(super) const CHECK_THEN_WRITE: Level = Level {
     game: |_| {
         let scene = Scene {
             program: &double_acquisition::CAREFUL,
-            source: source!("double-acquisition/src/careful.rs"),
+            code: &[
+                ACQUIRE_DEADLINE,
+                READ,
+                (Verb::Now, "もし 時計 < 期限 なら:"),
+                (Verb::Write, "    n − 注文数 を書く"),
+                RELEASE,
+            ],
             cast: "A と B は、ロックを取得して在庫を読み、時計を見て期限の前なら、引いた数を書く。",
             view: View { verbs: &[Verb::Read, Verb::Now, Verb::Write], ..UNFENCED_SCENE.view },
             ..UNFENCED_SCENE
@@ -114,7 +134,7 @@ pub(super) const FENCED: Level = Level {
     lesson: "新しい持ち主の書き込みを受理したストアは、そのトークンを記録する。\
              そのあとは、古い書き込みをどれだけ遅らせても、トークンが小さいので拒否される。\
              ただし、新しい持ち主がまだ書いていなければ、古い書き込みも通る。\
-             この隙間は次の章でふさぐ。",
+             そのときは更新が消えることがあり、この隙間は次の章でふさぐ。",
     switches: &[],
     game: |_| {
         let faults = &[Fault::Pause, Fault::Hold(Verb::Write)];

@@ -1,14 +1,17 @@
-//! 第 II 部の課題。
+//! 第 II 部のパズル。
 
 use clocks::variants::{MARGIN_STEP, WITH_MARGIN};
 use snapshots::Role;
-use track::Program;
 use track::engine::{Lane, Property, Setup};
+use track::{Program, Verb};
 use track_chart::{Tokens, View};
 
-use super::part1::{FENCED_SCENE, KEPT, MISCOUNT, OVERWRITE, UNFENCED_SCENE, UPDATED};
+use super::part1::{
+    ACQUIRE_DEADLINE, ACQUIRE_TOKEN, FENCED_SCENE, KEPT, LOCK_ONLY, MISCOUNT, OVERWRITE, REGISTER,
+    RELEASE, RETRY, UNFENCED_SCENE, UPDATED, WRITE_TOKEN,
+};
 use crate::level::{Level, Switch};
-use crate::models::workers::{Fault, Goal, Scene, Source, source};
+use crate::models::workers::{Fault, Goal, Scene};
 
 /// サンドボックスでも使う目標。
 pub(super) const ONE_HOLDER: Goal = (Property::OneHolder, "保持は重ならない");
@@ -40,7 +43,7 @@ pub(super) const FORGETFUL: Level = Level {
     game: |_| {
         let scene = Scene {
             program: &FORGETFUL_PROGRAM,
-            source: source!("ownership/src/worker.rs"),
+            code: &[ACQUIRE_TOKEN, REGISTER, WRITE_TOKEN, RELEASE, RETRY],
             view: View { tokens: Tokens::Issued, ..UNFENCED_SCENE.view },
             faults: &[Fault::Pause, Fault::Restart(track::Role::Store)],
             budget: 2,
@@ -80,7 +83,7 @@ pub(super) const RELEASE_CHECK: Level = Level {
     game: |settings| {
         let scene = Scene {
             program: &RELEASES[settings.index("release")],
-            source: source!("read-modify-write/src/worker.rs"),
+            code: LOCK_ONLY,
             cast: "A、A'、B は、ロックを取得し、処理を終えたら解放する。\
                    A' は、A と同じ名前で動く別のプロセスである。",
             view: View { live: &[Lane::A, Lane::B, Lane::Twin], ..View::LOCK },
@@ -112,7 +115,12 @@ pub(super) const MARGIN: Level = Level {
         let scene = Scene {
             // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
             program: &WITH_MARGIN[margin * 1_000 / MARGIN_STEP as usize],
-            source: source!("clocks/src/variants.rs"),
+            code: &[
+                ACQUIRE_DEADLINE,
+                (Verb::Now, "時計 < 期限 − マージン の間:"),
+                (Verb::Inspect, "    1 箱を検品する"),
+                RELEASE,
+            ],
             cast: "A と B は、ロックを取得し、自分の時計で期限が来るまで、\
                    1 箱 1 秒の検品を続ける。延長はしない。",
             // 時計の速さは百分率、時間はミリ秒である。

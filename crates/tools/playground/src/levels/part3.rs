@@ -1,4 +1,4 @@
-//! 第 III 部の課題。
+//! 第 III 部のパズル。
 
 use consensus::cluster::Cluster;
 use consensus::pair::{Design, Fault, Pair};
@@ -6,12 +6,12 @@ use consensus::{Rule, Rules};
 use leaderless::{Guarantee, GuaranteeMonitor};
 use sim::{ObservedEvent, Property, PropertyMonitor};
 use snapshots::Role;
-use track::Program;
+use track::{Program, Verb};
 
-use super::part1::{FENCED_SCENE, KEPT, UNFENCED_SCENE};
+use super::part1::{ACQUIRE, FENCED_SCENE, KEPT, READ, RELEASE, RETRY, UNFENCED_SCENE};
 use crate::game::{Game, Interactive, puzzle};
 use crate::level::{Level, Switch};
-use crate::models::workers::{Scene, Source};
+use crate::models::workers::Scene;
 
 /// ストアを、楽観ロックの行に替えたプログラム。
 const OPTIMISTIC_PROGRAM: Program =
@@ -28,10 +28,15 @@ pub(super) const OPTIMISTIC: Level = Level {
              更新は消えないが、古い持ち主を締め出したければトークンも比べる。",
     switches: &[],
     game: |_| {
-        // この章のコードは SQL なので、ワーカーのコードは見せない。
         let scene = Scene {
             program: &OPTIMISTIC_PROGRAM,
-            source: Source::default(),
+            code: &[
+                ACQUIRE,
+                READ,
+                (Verb::Write, "行が変わっていなければ、n − 注文数 を書く"),
+                RELEASE,
+                RETRY,
+            ],
             view: UNFENCED_SCENE.view,
             ..FENCED_SCENE
         };

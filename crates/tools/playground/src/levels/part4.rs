@@ -1,4 +1,4 @@
-//! 第 IV 部の課題。
+//! 第 IV 部のパズル。
 
 use comparison::{Batch, Design, Fault, Guard, Judge, Outcome, Service};
 use snapshots::Role;
@@ -35,7 +35,7 @@ pub(super) const WHOLE_BATCH: Level = Level {
     game: paused_batch,
 };
 
-/// 選ばれた設計の夜間バッチで、A を止められる課題。
+/// 選ばれた設計の夜間バッチで、A を止められるパズル。
 fn paused_batch(settings: &Settings) -> Box<dyn Game> {
     // 配列は、それぞれの設定の選択肢の順に並ぶ。倉庫の 1 番は「べき等キーを見る」である。
     let design = Design {

@@ -6,23 +6,32 @@ use track::engine::Property;
 use track::{Program, Verb};
 use track_chart::{Tokens, View};
 
-use super::part1::{KEPT, UNFENCED_SCENE};
+use super::part1::{
+    ACQUIRE, ACQUIRE_TOKEN, KEPT, READ, REGISTER, RELEASE, RETRY, UNFENCED_SCENE, WRITE,
+    WRITE_TOKEN,
+};
 use super::part2::ONE_HOLDER;
 use crate::game::Game;
 use crate::level::{Level, Settings, Switch};
 use crate::models::workers::Fault::{self, Crash, Hold, LoseReply, Pause, Redeliver, Restart};
-use crate::models::workers::{Scene, Source, source};
+use crate::models::workers::{Line, Scene};
 
-/// 設定「ステップ」の順に並べた、プログラムと、そのワーカーのコード。
-static STEPS: [(Program, Source); 7] = [
-    (double_acquisition::PROGRAM, UNFENCED_SCENE.source),
-    (fencing::PROGRAM, source!("fencing/src/worker.rs")),
-    (read_modify_write::PROGRAM, source!("read-modify-write/src/worker.rs")),
-    (ownership::PROGRAM, source!("ownership/src/worker.rs")),
-    // ステップ 7 のワーカーは、ステップ 6 と同じである。
-    (restart::PROGRAM, source!("ownership/src/worker.rs")),
-    (clocks::PROGRAM, source!("clocks/src/worker.rs")),
-    (idempotency::PROGRAM, source!("idempotency/src/worker.rs")),
+const RENEW: Line = (Verb::Renew, "期限が近ければ、延長する");
+const SHIP: Line = (Verb::Ship, "書けたら、出荷する");
+const APPLY: Line = (Verb::Write, "トークンと注文 ID を添えて書く");
+const SHIP_ONCE: Line = (Verb::Ship, "書けたら、注文 ID を添えて出荷する");
+/// ステップ 6 と 7 で変わるのは、擬似コードに書かないところだけである。
+const REGISTERING: &[Line] = &[ACQUIRE_TOKEN, REGISTER, WRITE_TOKEN, SHIP, RELEASE, RETRY];
+
+/// 設定「ステップ」の順に並べた、プログラムと、そのワーカーの擬似コード。
+static STEPS: [(Program, &[Line]); 7] = [
+    (double_acquisition::PROGRAM, &[ACQUIRE, READ, WRITE, (Verb::Ship, "出荷する"), RELEASE]),
+    (fencing::PROGRAM, &[ACQUIRE_TOKEN, READ, WRITE_TOKEN, SHIP, RELEASE, RETRY]),
+    (read_modify_write::PROGRAM, REGISTERING),
+    (ownership::PROGRAM, REGISTERING),
+    (restart::PROGRAM, REGISTERING),
+    (clocks::PROGRAM, &[ACQUIRE_TOKEN, REGISTER, RENEW, WRITE_TOKEN, SHIP, RELEASE, RETRY]),
+    (idempotency::PROGRAM, &[ACQUIRE_TOKEN, REGISTER, RENEW, APPLY, SHIP_ONCE, RELEASE, RETRY]),
 ];
 
 /// 設定「故障」の順に並ぶ。
@@ -37,7 +46,8 @@ pub(super) const SANDBOX: Level = Level {
     id: "sandbox",
     title: "サンドボックス",
     role: Role::Sandbox,
-    goal: "ステップの解答と故障を選んで自由に動かし、どの性質が破れるかを確かめる。",
+    goal: "2 人のワーカーを好きな順に動かして、ロックで守ったはずの在庫を狂わせる。\
+           壊せたら、設定で対策を足して、もう一度試す。",
     lesson: "ステップを 1 つだけ進めて同じ順序を試すと、そのステップが何を防いでいるかが分かる。",
     switches: &[
         Switch {
@@ -69,12 +79,12 @@ pub(super) const SANDBOX: Level = Level {
 
 /// 選ばれたステップの解答に、選ばれた種類の故障を 2 回まで起こせるようにする。
 fn game(settings: &Settings) -> Box<dyn Game> {
-    let (program, source) = &STEPS[settings.index("step")];
+    let (program, code) = &STEPS[settings.index("step")];
     let verbs = &[Verb::Read, Verb::Write, Verb::Ship];
     let scene = Scene {
         program,
-        source: *source,
-        cast: "A は 3 個、B は 5 個の注文を処理する。検品は、すぐに済むものとする。",
+        code,
+        cast: "在庫は 100 個で、A は 3 個、B は 5 個の注文を処理する。",
         view: View { verbs, tokens: Tokens::Issued, ..UNFENCED_SCENE.view },
         faults: FAULTS[settings.index("faults")],
         budget: 2,

@@ -1,4 +1,4 @@
-//! Redlock の取得。課題では行を使わず、持ち主が 2 人になるかだけを見る。
+//! Redlock の取得。パズルでは行を使わず、持ち主が 2 人になるかだけを見る。
 
 use model_check::{Label, Narrate as _};
 use redlock::{Action, Cluster, State};

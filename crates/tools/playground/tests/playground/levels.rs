@@ -1,4 +1,4 @@
-//! すべての課題について、最短の手順を固定し、どの局面も探索できて図になることを確かめる。
+//! すべてのパズルについて、最短の手順を固定し、どの局面も探索できて図になることを確かめる。
 
 use std::collections::BTreeSet;
 
@@ -40,13 +40,13 @@ fn par_as_text(design: &Design) -> String {
     format!("{}\n{}\n{} 状態\n{par}\n", design.address, design.bounds, design.states)
 }
 
-/// 名前がアドレスに使えて、ほかの課題と重ならないこと。守る側の課題には、直す余地と正解があること。
+/// 名前がアドレスに使えて、ほかのパズルと重ならないこと。守る側のパズルには、直す余地と正解があること。
 fn check_level(Level { id, title, role, .. }: Level, designs: &[Design]) -> Result<()> {
     let is_plain = id.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-'));
     ensure!(is_plain, "{id}: 名前は、小文字、数字、- で書く");
-    // 名前が重なっていれば、先にある別の課題が開く。
+    // 名前が重なっていれば、先にある別のパズルが開く。
     let opened = Session::open(id)?;
-    ensure!(opened.level.title == title, "{id}: 名前がほかの課題と重なる");
+    ensure!(opened.level.title == title, "{id}: 名前がほかのパズルと重なる");
     if role == Role::Defend {
         // `par` は最短の壊し方で、壊せない設計にはない。先頭の設計が、既定である。
         let has_solution = designs.iter().any(|it| it.par.is_none());
@@ -72,7 +72,7 @@ fn pin(name: String, content: &str) {
 #[test]
 fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     for &level in LEVELS {
-        // 自由に動かす課題では、設計ごとの判定を固定しない。
+        // 自由に動かすパズルでは、設計ごとの判定を固定しない。
         let addresses = if level.role == Role::Sandbox { Vec::new() } else { level.designs() };
         let designs: Vec<_> = addresses.iter().map(|it| judge_design(it)).collect::<Result<_>>()?;
         check_level(level, &designs)?;
@@ -92,11 +92,11 @@ fn every_level_is_pinned_with_its_shortest_attack() -> Result<()> {
     Ok(())
 }
 
-/// 状態の数が探索の上限を超える課題では、「もう壊せない」を伝えられない局面がありうる。
+/// 状態の数が探索の上限を超えるパズルでは、行き止まりを伝えられない局面がありうる。
 #[test]
 fn every_position_of_a_level_can_be_searched_to_the_end() -> Result<()> {
     let mut too_large = Vec::new();
-    // ふだんは攻める側の課題だけを、`FULL=1` ではすべてを調べる。
+    // ふだんは攻める側のパズルだけを、`FULL=1` ではすべてを調べる。
     for level in LEVELS.iter().filter(|it| it.role == Role::Attack || golden::is_full()) {
         for address in level.designs() {
             if Session::open(&address)?.state_count().is_none() {
@@ -119,6 +119,11 @@ fn check_position(view: &View) -> Result<()> {
     // 時刻が進んだことだけを述べてよいのは、環境の手に限る。
     let is_environment = view.position.played.last().is_some_and(|it| it.who == "環境");
     ensure!(is_environment || !view.last.ends_with("秒になった。"), "打った手が、図に出ていない");
+    if let Some(discovery) = &view.discovery {
+        let page = discovery.page.context("目標でない害を、扱うページがない")?;
+        let path = format!("{}/../../../book/{page}.md", env!("CARGO_MANIFEST_DIR"));
+        ensure!(std::fs::exists(path)?, "{page} というページはない");
+    }
     let words: BTreeSet<_> = view.position.moves.iter().map(playground::Move::words).collect();
     ensure!(words.len() == view.position.moves.len(), "同じ言葉のボタンがある");
     ensure!(!view.across.is_empty() && !view.down.is_empty(), "横か縦の図がない");
@@ -137,7 +142,7 @@ fn in_random_games_every_move_adds_one_step_to_the_same_lanes() -> Result<()> {
         for _ in 0..games {
             let mut view = Session::open(&designs[pick(designs.len())])?.view()?;
             let lanes = view.timeline.lanes.clone();
-            // 終わらない課題もあるので、25 手で打ち切る。
+            // 終わらないパズルもあるので、25 手で打ち切る。
             while !view.position.moves.is_empty() && view.position.played.len() < 25 {
                 let chosen = &view.position.moves[pick(view.position.moves.len())];
                 let address = format!("{}{}", view.next, chosen.key);

@@ -3,7 +3,7 @@
 use anyhow::{Context as _, Result};
 use playground::{Advice, Error, Session, View, answer};
 
-/// 課題 `zombie` を、あと 2 手で壊せる局面。
+/// パズル `zombie` を、あと 2 手で壊せる局面。
 const ALMOST: &str = "zombie/acquire-A.read-A.pause-A.wait.acquire-B.read-B.write-B";
 
 /// `address` の局面。
@@ -18,7 +18,7 @@ fn advise(address: &str) -> Result<Advice> {
 
 #[test]
 fn an_address_that_is_cut_off_opens_its_longest_valid_beginning() -> Result<()> {
-    // 課題の名前より後ろの、すべての位置で切ってみる。
+    // パズルの名前より後ろの、すべての位置で切ってみる。
     for end in "zombie".len()..=ALMOST.len() {
         let (kept, dropped) = ALMOST.split_at(end);
         let opened = view(kept)?;
@@ -112,6 +112,38 @@ fn a_win_names_its_step_and_ends_the_game() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn a_harm_that_is_not_the_goal_is_told_and_leads_to_its_chapter() -> Result<()> {
+    // (最後の手で害の起きる局面, 文の一部, 扱うページ)
+    for (address, told, page) in [
+        (
+            "fenced/acquire-A.read-A.pause-A.wait.acquire-B.read-B.resume-A.write-A.write-B",
+            "正しくは 92 で、A の 3 個が消えた",
+            "read-modify-write",
+        ),
+        (
+            "fenced/acquire-A.read-A.hold-A.land-1.wait.release-A.acquire-A.read-A.write-A",
+            "在庫は 94 になった",
+            "idempotency",
+        ),
+        (
+            "two-servers~design=wait/acquire-A-N1.fail.promote.tick.tick.tick.acquire-B-N2",
+            "トークンが増えなかった",
+            "restart",
+        ),
+    ] {
+        let found = view(address)?;
+        assert_eq!((found.notice, found.breach), (None, None), "{address}");
+        let discovery = found.discovery.context(address)?;
+        assert!(discovery.sentence.contains(told), "{discovery:?}");
+        assert_eq!(discovery.page, Some(page));
+        assert_eq!(view(&found.undo.context(address)?)?.discovery, None, "{address}");
+    }
+    // 目標の害は、別の壊し方ではない。
+    assert_eq!(view(&format!("{ALMOST}.resume-A.write-A"))?.discovery, None);
+    Ok(())
+}
+
 /// 持ち主が 1 回しかない書き込みを済ませると、あとから届く古い書き込みがなくなる。
 #[test]
 fn a_dead_end_names_the_move_that_lost_and_rewinds_to_just_before_it() -> Result<()> {
@@ -119,7 +151,7 @@ fn a_dead_end_names_the_move_that_lost_and_rewinds_to_just_before_it() -> Result
     for address in [lost.to_owned(), format!("{lost}.pause-A.wait")] {
         let advice = advise(&address)?;
         let end = advice.dead_end.context("行き止まりでない")?;
-        assert!(end.sentence.starts_with("もう壊せない。手 3「"), "{}", end.sentence);
+        assert!(end.sentence.starts_with("もう目標には届かない。手 3「"), "{}", end.sentence);
         assert_eq!((end.rewind.as_str(), advice.next), ("zombie/acquire-A.read-A", None));
     }
     // まだ壊せる局面では、ふつうの 3 つのヒントが出る。

@@ -15,7 +15,7 @@ const TRANSCRIPT: &str = "crates/tools/playground-wasm/transcript.txt";
 /// 圧縮した WebAssembly の、バイト数の上限。
 const MAX_BYTES: usize = 300_000;
 /// 状態がこれより多い探索は、`FULL=1` でだけやり直す。
-/// ふだんは、課題のスナップショットと状態の数を比べる。
+/// ふだんは、パズルのスナップショットと状態の数を比べる。
 const FEW_STATES: usize = 1_000;
 
 /// リポジトリのルートから見た `path` のファイルを読む。
@@ -57,11 +57,11 @@ fn recorded() -> Result<Vec<Recorded>> {
 fn ensure_none_differs(requests: &[String]) -> Result<()> {
     ensure!(
         requests.is_empty(),
-        "ページの課題を動かす WebAssembly が、今のコードと違う答えを返す({} 件。たとえば {})。\n\
+        "ページのパズルを動かす WebAssembly が、今のコードと違う答えを返す({} 件。たとえば {})。\n\
          規則を試しに書き換えたのなら、直さなくてよい。\
          ページは元の規則のまま動き、書き換えた規則は cargo run -- play で試せる。\n\
          変更を本に取り込むなら、tests/review -p playground で、\
-         課題の固定と WebAssembly のビルドをやり直す。",
+         パズルの固定と WebAssembly のビルドをやり直す。",
         requests.len(),
         // 文の引数は失敗したときにだけ評価されるので、先頭の要求は必ずある。
         requests[0]
@@ -99,7 +99,7 @@ fn the_wasm_knows_every_level_and_reaches_its_pinned_verdicts() -> Result<()> {
         let (_, json) = snapshot.split_once("\n---\n").context("スナップショットの形でない")?;
         let pinned: snapshots::Level = serde_json::from_str(json)?;
         expect_recorded(format!("view {}", level.id), 0);
-        // 自由に動かす課題では、設計ごとの判定を固定していない。
+        // 自由に動かすパズルでは、設計ごとの判定を固定していない。
         if level.role == playground::Role::Sandbox {
             continue;
         }

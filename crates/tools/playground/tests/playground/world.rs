@@ -1,4 +1,4 @@
-//! エンジンで動かす課題と、サンドボックス。
+//! エンジンで動かすパズルと、サンドボックス。
 
 use anyhow::{Context, Result};
 use chart::Verdict;
@@ -20,7 +20,7 @@ fn holds(address: &str) -> Result<bool> {
 
 #[test]
 fn the_margin_in_the_lesson_is_the_least_that_holds() -> Result<()> {
-    // 課題のリース期間は 5 秒である。
+    // パズルのリース期間は 5 秒である。
     let least = clocks::Case { length: 5, ..clocks::Case::PAGE }.margin();
     assert!(Session::open("margin")?.level.lesson.contains(&format!("マージンは {least} 秒")));
     assert!(!holds(&format!("margin~margin={}", least - 1))?);
@@ -55,12 +55,14 @@ fn a_held_write_is_drawn_and_listed_until_it_lands() -> Result<()> {
 fn the_listing_shows_the_line_that_a_worker_stands_on() -> Result<()> {
     // (局面, A が次に実行する行にある文字列, A の様子)
     for (address, code, condition) in [
-        ("zombie", Some("acquire(io, name)"), ""),
-        ("zombie/acquire-A.read-A.pause-A", Some("Request::Write"), "停止中"),
+        ("zombie", Some("取得"), ""),
+        ("zombie/acquire-A.read-A.pause-A", Some("書く"), "停止中"),
         ("zombie/acquire-A.read-A.write-A.release-A", None, "終了"),
-        ("check-then-write/acquire-A.read-A", Some("io.now()"), ""),
-        ("fenced/acquire-A.read-A.hold-A", Some("Request::Release"), "応答待ち"),
-        ("sandbox~step=9/acquire-A.pause-A.wait.resume-A.read-A", Some("keep(io"), ""),
+        ("check-then-write", Some("取得"), ""),
+        ("check-then-write/acquire-A.read-A.pause-A", Some("時計"), "停止中"),
+        ("margin/acquire-A.inspect-A", Some("時計"), "検品中"),
+        ("fenced/acquire-A.read-A.hold-A", Some("解放"), "応答待ち"),
+        ("sandbox~step=9/acquire-A.pause-A.wait.resume-A.read-A", Some("延長"), ""),
     ] {
         let listing = view(address)?.position.listing;
         let cursor = listing.cursors.first().context("A がいない")?;

@@ -1,4 +1,4 @@
-//! コマンド `play` に入力を渡し、課題の進み方と、誤った入力の扱いを確かめる。
+//! コマンド `play` に入力を渡し、パズルの進み方と、誤った入力の扱いを確かめる。
 
 use std::io::{Seek as _, Write as _};
 use std::process::Command;
@@ -56,9 +56,14 @@ fn a_defender_is_attacked_until_the_design_holds() -> Result<()> {
 
 #[test]
 fn unbreakable_is_the_right_answer_where_it_is_true() -> Result<()> {
-    // `n` で正解すれば終わるので、続く `h` は読まれない。
-    let shown = game("fenced", "n h")?;
-    assert!(shown.contains("この範囲では壊せない。"), "{shown}");
+    // 更新を消してから答える。`n` で正解すれば終わるので、続く `h` は読まれない。
+    let lost = "fenced/acquire-A.read-A.pause-A.wait.acquire-B.read-B.resume-A.write-A.write-B";
+    let shown = game(lost, "n h")?;
+    assert!(shown.contains("この害は book/read-modify-write.md で扱う。"), "{shown}");
+    assert!(
+        shown.contains("「新しい持ち主の値は上書きされない」という保証は壊せない。"),
+        "{shown}"
+    );
     assert_eq!(shown.matches("\n> ").count(), 1, "正解したら終わる");
     Ok(())
 }
@@ -111,6 +116,6 @@ fn an_overlong_line_is_refused() -> Result<()> {
 fn an_unknown_level_is_escaped_and_shows_a_near_name() -> Result<()> {
     let Finished { code, stderr, .. } = play(&["zombi\u{1b}/acquire-A"], "")?;
     assert_eq!(code, Some(1));
-    assert!(stderr.contains("zombi\\u{1b} という課題はない。近い名前は zombie"), "{stderr}");
+    assert!(stderr.contains("zombi\\u{1b} というパズルはない。近い名前は zombie"), "{stderr}");
     Ok(())
 }

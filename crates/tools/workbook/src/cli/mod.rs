@@ -88,8 +88,8 @@ enum Command {
                           cargo run -- exercise コマンド"
     )]
     Exercise(exercise::args::Exercise),
-    /// プレイグラウンドの課題を、今のコードで 1 手ずつ動かす。名前を省けば一覧を見せる
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- play [課題]")]
+    /// プレイグラウンドのパズルを、今のコードで 1 手ずつ動かす。名前を省けば一覧を見せる
+    #[command(help_template = TEMPLATE, override_usage = "cargo run -- play [パズル]")]
     Play(runner::Play),
     /// mdBook の前処理として動く。mdbook build が呼ぶ
     #[command(hide = true)]

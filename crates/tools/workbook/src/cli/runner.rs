@@ -16,7 +16,7 @@ use crate::system::{program, root};
 pub enum Request {
     /// 筋書きや表を、今のコードで実行して見せる
     Show(Show),
-    /// 課題を 1 手ずつ動かす
+    /// パズルを 1 手ずつ動かす
     Play(Play),
 }
 
@@ -34,8 +34,8 @@ pub struct Show {
 /// `cargo run -- play` のあとに書くもの。
 #[derive(Args, Debug)]
 pub struct Play {
-    /// 課題の名前(例: fenced)。局面のアドレスや、#play= を含むページの URL なら、その続きから始める
-    #[arg(value_name = "課題", help_heading = "引数")]
+    /// パズルの名前(例: fenced)。局面のアドレスや、#play= を含むページの URL なら、その続きから始める
+    #[arg(value_name = "パズル", help_heading = "引数")]
     pub level: Option<String>,
 }
 

@@ -1,8 +1,8 @@
-//! プレイグラウンドの課題と、その一覧を HTML にする。
+//! プレイグラウンドのパズルと、その一覧を HTML にする。
 //! 遊ぶ部分は、スクリプト(`theme/play.js`)が足す。
 //!
-//! 課題の id は `play=名前` である。
-//! 局面のアドレス `#play=名前/手.手` の先頭と同じなので、課題へのリンクはスクリプトがなくても届く。
+//! パズルの id は `play=名前` である。
+//! 局面のアドレス `#play=名前/手.手` の先頭と同じなので、パズルへのリンクはスクリプトがなくても届く。
 //! 答えは `<noscript>` に入れる。隠すだけでは、その図の幅がページのほかの図の向きを変えてしまう。
 
 use std::path::{Path, PathBuf};
@@ -20,11 +20,11 @@ use crate::preprocess::tables::Grid;
 use crate::system::files;
 use crate::system::names::no_such;
 
-/// 固定された課題と、置かれたページ。中身は、そのページをビルドするときに読む。
+/// 固定されたパズルと、置かれたページ。中身は、そのページをビルドするときに読む。
 #[derive(Debug)]
 pub struct Levels {
     folder: PathBuf,
-    /// 固定されたすべての課題の名前
+    /// 固定されたすべてのパズルの名前
     names: Vec<String>,
     /// 本に出てくる順の (名前, 置かれたページ)
     placed: Vec<(String, Page)>,
@@ -34,11 +34,11 @@ impl Levels {
     /// ページの並びから集める。
     ///
     /// # Errors
-    /// 知らない名前があるとき、同じ課題が 2 か所にあるとき。
+    /// 知らない名前があるとき、同じパズルが 2 か所にあるとき。
     pub fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
         let folder = root.join(PLAYGROUND).join("tests/snapshots");
         let mut levels = Levels { names: pinned(&folder), folder, placed: Vec::new() };
-        // 原稿の解析は重いので、課題のないページは飛ばす。
+        // 原稿の解析は重いので、パズルのないページは飛ばす。
         for (page, markdown) in pages.iter().filter(|(_, markdown)| markdown.contains("level")) {
             for found in directives::scan(markdown)? {
                 let Directive::Level { id } = found.directive else { continue };
@@ -48,16 +48,16 @@ impl Levels {
         Ok(levels)
     }
 
-    /// 課題 `id` が `page` に置かれたことを覚える。置けるのは、本の中で 1 か所だけである。
+    /// パズル `id` が `page` に置かれたことを覚える。置けるのは、本の中で 1 か所だけである。
     fn place(&mut self, id: &str, page: &Page) -> Result<()> {
         ensure!(
             self.names.iter().any(|name| name == id),
             "{}足したばかりなら、先に tests/review -p playground で固定する。",
-            no_such("課題", id, &self.names)
+            no_such("パズル", id, &self.names)
         );
         if let Some((_, first)) = self.placed.iter().find(|(name, _)| name == id) {
             bail!(
-                "課題 {id} が {} と {} の 2 か所にある。\
+                "パズル {id} が {} と {} の 2 か所にある。\
                  片方を消して、{}#{PLAY_ANCHOR}{id} へリンクする。",
                 first.source,
                 page.source,
@@ -68,11 +68,11 @@ impl Levels {
         Ok(())
     }
 
-    /// 課題 `id` のスナップショットを読む。
+    /// パズル `id` のスナップショットを読む。
     fn read(&self, id: &str) -> Result<Level> {
         let broken = || {
             format!(
-                "課題 {id} を読めない。\
+                "パズル {id} を読めない。\
                  git restore で戻すか、tests/review -p playground で固定し直す"
             )
         };
@@ -86,7 +86,7 @@ impl Levels {
     /// # Errors
     /// スナップショットを読めないとき。ページの原稿ではなく、差し込むファイルに書かれているとき。
     pub fn block(&self, id: &str, page: &Page) -> Result<String> {
-        // `placed` は差し込みの前の原稿から集めたので、差し込まれた課題は見つからない。
+        // `placed` は差し込みの前の原稿から集めたので、差し込まれたパズルは見つからない。
         let at = self.placed.iter().position(|(name, _)| name == id);
         let at = at.context("{{#include}} するファイルではなく、ページの原稿に書く。")?;
         let level = self.read(id)?;
@@ -112,8 +112,8 @@ impl Levels {
         ))
     }
 
-    /// 位置 `at` の次にある課題へのリンク。スクリプトが、クリアしたときに見せる。
-    /// 最後の課題では、空である。
+    /// 位置 `at` の次にあるパズルへのリンク。スクリプトが、クリアしたときに見せる。
+    /// 最後のパズルでは、空である。
     fn next(&self, at: usize, from: &Page) -> Result<String> {
         let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
         let href = address(id, page, from);
@@ -121,20 +121,20 @@ impl Levels {
         Ok(format!(r#"<a class="level-next" href="{href}" hidden>{title}</a>"#))
     }
 
-    /// `{{#levels}}` が置くもの。章に置かれた課題を、部ごとに並べる。
+    /// `{{#levels}}` が置くもの。章に置かれたパズルを、部ごとに並べる。
     ///
     /// # Errors
     /// スナップショットを読めないとき。
     pub fn list(&self, from: &Page, contents: &Contents) -> Result<String> {
-        // (部の題, 課題の行)。本の順なので、同じ部の行は続けて並ぶ。
+        // (部の題, パズルの行)。本の順なので、同じ部の行は続けて並ぶ。
         let mut rows = Vec::new();
         for (at, (id, page)) in self.placed.iter().enumerate() {
             let level = self.read(id)?;
-            // 自由に試すものは、解く課題ではないので、一覧に載せない。
+            // 自由に試すものは、解くパズルではないので、一覧に載せない。
             if level.role == Role::Sandbox {
                 continue;
             }
-            // どの部にも入らないページの課題は、部と章を空にして載せる。
+            // どの部にも入らないページのパズルは、部と章を空にして載せる。
             let (part, chapter) = contents.whereabouts(&page.path).unwrap_or_default();
             let side = if level.role == Role::Defend { "守る" } else { "壊す" };
             let href = address(id, page, from);
@@ -158,23 +158,23 @@ impl Levels {
     }
 }
 
-/// `folder` に固定された課題の名前。
+/// `folder` に固定されたパズルの名前。
 fn pinned(folder: &Path) -> Vec<String> {
-    // 同じディレクトリには、課題でないスナップショットも置ける。
+    // 同じディレクトリには、パズルでないスナップショットも置ける。
     let names = files::names(folder);
     let ids = names.iter().filter_map(|name| name.strip_prefix("levels__")?.strip_suffix(".snap"));
     ids.map(str::to_owned).collect()
 }
 
-/// 課題の呼び名。`at` は、本の中での、0 から数えた位置である。
+/// パズルの呼び名。`at` は、本の中での、0 から数えた位置である。
 fn label(level: &Level, at: usize) -> String {
     match level.role {
         Role::Sandbox => "自由に試す".to_owned(),
-        Role::Attack | Role::Defend => format!("課題 {}", at + 1),
+        Role::Attack | Role::Defend => format!("パズル {}", at + 1),
     }
 }
 
-/// `from` のページから見た、`page` にある課題 `id` のアドレス。
+/// `from` のページから見た、`page` にあるパズル `id` のアドレス。
 fn address(id: &str, page: &Page, from: &Page) -> String {
     let path = if page == from { String::new() } else { relative(&from.path, &page.path) };
     format!("{path}#{PLAY_ANCHOR}{id}")
@@ -212,7 +212,7 @@ fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
         }
         // 設計が 1 つで、壊し方が見つからなかった。
         [Design { states, .. }] => format!(
-            "<p>この範囲では壊せない。起こりうる {} 個の状態を、すべて調べた。</p>",
+            "<p>この範囲では、目標の状況は起こせない。起こりうる {} 個の状態を、すべて調べた。</p>",
             grouped(*states)
         ),
         designs => table(designs)?,
@@ -224,7 +224,7 @@ fn answer(level: &Level, label: &str, page: &Page) -> Result<String> {
     ))
 }
 
-/// 設計を選ぶ課題の、設計ごとの探索の結果。
+/// 設計を選ぶパズルの、設計ごとの探索の結果。
 fn table(designs: &[Design]) -> Result<String> {
     let row = |design: &Design| {
         let words = match &design.par {
@@ -288,7 +288,7 @@ mod tests {
         check(Levels::collect(root.path(), &pages))
     }
 
-    /// ページ `a` に `zombie` を、`b` に `fenced` と `choose` を置いた本での、課題 `id` の HTML。
+    /// ページ `a` に `zombie` を、`b` に `fenced` と `choose` を置いた本での、パズル `id` の HTML。
     fn block(id: &str) -> String {
         let markdown = ["{{#level zombie}}", "{{#level fenced}}\n\n{{#level choose}}"];
         with_levels(markdown, |levels| levels.unwrap().block(id, &page("a")).unwrap())
@@ -311,7 +311,7 @@ mod tests {
     #[test]
     fn a_level_is_numbered_in_the_order_of_the_book_and_leads_to_the_next() {
         let first = block("zombie");
-        assert!(first.contains(r#"aria-label="課題 1 &lt;題&gt;""#), "{first}");
+        assert!(first.contains(r#"aria-label="パズル 1 &lt;題&gt;""#), "{first}");
         assert!(first.contains(r#"href="b.md#play=fenced""#), "{first}");
         assert!(!block("choose").contains("level-next"));
     }

@@ -159,7 +159,7 @@ struct Expander<'a> {
     runs: Runs<'a>,
     /// 部と章の並び
     contents: Contents,
-    /// プレイグラウンドの課題
+    /// プレイグラウンドのパズル
     levels: Levels,
 }
 

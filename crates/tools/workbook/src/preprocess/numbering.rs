@@ -17,7 +17,7 @@ const UNNUMBERED: [(&str, &str); 2] = [("index.md", "表紙"), ("conclusion.md",
 const NO_NUMBER: &str = "0";
 /// ページのデモの、番号を引く名前。デモは 2 つの筋書きを載せるので、筋書きの名前では引かない。
 pub(super) const DEMO: &str = "demo";
-/// プレイグラウンドの課題の id と、局面のアドレスの前に置く文字列。
+/// プレイグラウンドのパズルの id と、局面のアドレスの前に置く文字列。
 pub(crate) const PLAY_ANCHOR: &str = "play=";
 
 /// 1 つのページ。

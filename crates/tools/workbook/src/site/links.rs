@@ -97,13 +97,13 @@ impl Site {
     /// ページ `path` に `fragment` の行き先がなければ、その直し方。
     fn missing_fragment(&self, path: &Path, fragment: &str) -> Option<String> {
         if fragment.starts_with(PLAY_ANCHOR) {
-            // 設定と手は実行しないと分からない。ほかのページの課題へは、スクリプトが案内する。
-            // 課題の id は、設定(`~`)や手(`/`)より前の部分である。
+            // 設定と手は実行しないと分からない。ほかのページのパズルへは、スクリプトが案内する。
+            // パズルの id は、設定(`~`)や手(`/`)より前の部分である。
             let level = fragment.split(['~', '/']).next().unwrap_or_default();
             if self.pages.values().any(|page| page.ids.contains(level)) {
                 return None;
             }
-            return Some("その課題がどのページにもないので、名前を直す".into());
+            return Some("そのパズルがどのページにもないので、名前を直す".into());
         }
         // 画像など、HTML でないファイルのフラグメントは確かめない。
         let page = self.pages.get(path)?;
@@ -202,7 +202,7 @@ mod tests {
             problems(&[("a.html", &link), ("b.html", r#"<div id="play=zombie"></div>"#)])
         };
         assert_eq!(of("zombie"), "なし");
-        assert!(of("zombi").contains("その課題がどのページにもない"));
+        assert!(of("zombi").contains("そのパズルがどのページにもない"));
     }
 
     #[test]

@@ -109,7 +109,7 @@ fn advance_to_call(run: &mut Run, name: &str, call: &str) -> Played<Lane> {
     let lane = parse_lane(name)?;
     loop {
         let world = run.world();
-        if let Some((upcoming, _)) = world.next_call(lane)
+        if let Some(upcoming) = world.next_call(lane)
             && world.can_call(lane)
             && upcoming.to_string().split(' ').next() == Some(call)
         {

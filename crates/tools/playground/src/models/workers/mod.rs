@@ -1,10 +1,8 @@
 //! 章に載せたロックサーバー、ストア、ワーカーを、エンジンで動かす。
 //! 読者が選ぶのは、誰を進めるかと、いつ故障を起こすかである。
 //!
-//! ここには選べる手を、`words.rs` にはその言葉と図を、
-//! `source.rs` にはワーカーのコードの見せ方を置く。
+//! ここには選べる手を、`words.rs` にはその言葉と図を置く。
 
-mod source;
 mod words;
 
 use std::cell::RefCell;
@@ -16,7 +14,6 @@ use track::engine::{
 use track::{Ms, Order, Program, Role, Verb};
 use track_chart::View;
 
-pub(crate) use self::source::{Source, source};
 use crate::game::{Game, puzzle};
 
 /// ワーカーが、やり直す前に眠る時間。手には数えず、次の呼び出しのときに過ぎたことにする。
@@ -24,6 +21,9 @@ const NAP: Ms = 100;
 
 /// 破る性質と、読者に見せる名前。
 pub(crate) type Goal = (Property, &'static str);
+
+/// 擬似コードの 1 行。ワーカーの次の呼び出しがこの種類なら、そのワーカーはこの行にいる。
+pub(crate) type Line = (Verb, &'static str);
 
 /// 読者が起こせる故障。
 #[derive(Clone, Copy, PartialEq)]
@@ -46,8 +46,8 @@ pub(crate) enum Fault {
 #[derive(Clone, Copy)]
 pub(crate) struct Scene {
     pub(crate) program: &'static Program,
-    /// 読者に見せるワーカーのコード
-    pub(crate) source: Source,
+    /// ワーカーの擬似コード。取得の行から始める
+    pub(crate) code: &'static [Line],
     /// 誰が何をするかを述べる文。コードを表示できない、紙の読者も読む
     pub(crate) cast: &'static str,
     pub(crate) setup: Setup,
@@ -63,11 +63,11 @@ pub(crate) struct Scene {
 }
 
 impl Scene {
-    /// `goals` のどれかを破る課題にする。
+    /// `goals` のどれかを破るパズルにする。
     pub(crate) fn game(mut self, goals: &[Goal]) -> Box<dyn Game> {
-        // 図には、目標の性質が破れたときにだけ、害の印をつける。
-        self.view.properties =
-            goals.iter().fold(Properties::default(), |all, &(property, _)| all.with(property));
+        // 在庫の狂いには、目標でなくても害の印をつける。
+        let books = Properties::of(&[Property::RunningBooks]);
+        self.view.properties = goals.iter().fold(books, |all, &(property, _)| all.with(property));
         // 探索は、性質を番号で区別する。`Harms` が伝えるのと同じ番号である。
         let numbered: Vec<_> =
             goals.iter().map(|&(property, name)| (property as usize, name)).collect();
@@ -134,7 +134,7 @@ impl Workers {
     fn upcoming(&self, world: &World, lane: Lane) -> Option<Verb> {
         // ロックを持っていないか、拒否されて眠っているなら、次に送るのは取得である。
         let is_outside = world.monitor().expiry(lane).is_none() || !world.can_call(lane);
-        match world.next_call(lane)?.0.verb() {
+        match world.next_call(lane)?.verb() {
             // 取得の前に時計を読むことは、取得の手に含める。
             // 先に済ませると、待った分だけ期限が縮む。
             Verb::Now if is_outside => Some(Verb::Acquire),
@@ -202,7 +202,7 @@ impl Workers {
                 // この手は `ready` が挙げたワーカーのものなので、その時刻は必ずある。
                 world.play(parts, Move::WaitUntil(world.ready_at(lane).unwrap_or(0)), events);
                 // 取得の前に時計を読むワーカーには、先にそれを済ませさせる。
-                if world.next_call(lane).is_some_and(|(call, _)| call.verb() != verb) {
+                if world.next_call(lane).is_some_and(|call| call.verb() != verb) {
                     world.play(parts, Move::Call(lane, Delivery::Prompt), events);
                 }
                 world.play(parts, Move::Call(lane, delivery), events);
@@ -297,7 +297,7 @@ impl Model for Workers {
         }
         self.account(state, action);
 
-        // 拒否された取得は、選べる課題でも、続けては選ばせない。
+        // 拒否された取得は、選べるパズルでも、続けては選ばせない。
         let follows_refusal = state.was_refused;
         state.was_refused = match action {
             // 取得のあとの手がまた取得なら、拒否されている。

@@ -2,7 +2,7 @@
 
 use chart::Timeline;
 use model_check::{Label, Narrate, NotEnabled};
-use track::engine::{Delivery, Lane, Move, Story, seconds};
+use track::engine::{Delivery, Lane, Move, Story, World, seconds};
 use track::{Call, Role, Verb};
 
 use super::{Action, Fault, NAP, State, Workers};
@@ -28,7 +28,7 @@ fn names(verb: Verb) -> Names {
         Verb::Write => ["write", "書き込み", "書く"],
         Verb::Inspect => ["inspect", "検品", "1 箱を検品する"],
         Verb::Ship => ["ship", "出荷の依頼", "出荷する"],
-        // `Sleep` と `Random` は、どの課題でも読者の手にならない。
+        // `Sleep` と `Random` は、どのパズルでも読者の手にならない。
         Verb::Now | Verb::Sleep | Verb::Random => ["check", "時計", "時計を見る"],
     };
     Names { key, noun, button }
@@ -67,7 +67,7 @@ impl Narrate for Workers {
         let (head, lane) = match action {
             Action::Call(lane, verb, Delivery::Prompt) => (names(verb).key, lane),
             Action::Call(lane, _, Delivery::Held) => ("hold", lane),
-            // 課題で選べる届き方は、あとは `ReplyLost` だけである。
+            // パズルで選べる届き方は、あとは `ReplyLost` だけである。
             Action::Call(lane, ..) => ("lose", lane),
             Action::Engine(Move::Pause(lane)) => ("pause", lane),
             Action::Engine(Move::Resume(lane)) => ("resume", lane),
@@ -78,7 +78,7 @@ impl Narrate for Workers {
                 return "restart-lock".into();
             }
             Action::Engine(Move::Restart(_)) => return "restart-store".into(),
-            // 課題で選べる手は、あとは `WaitUntil` だけである。
+            // パズルで選べる手は、あとは `WaitUntil` だけである。
             Action::Engine(_) => return "wait".into(),
         };
         // A' の `'` は、URL にそのまま書けない。
@@ -91,7 +91,7 @@ impl Narrate for Workers {
             Action::Engine(chosen) => return engine_move_label(state, chosen),
         };
         let Names { noun, button, .. } = names(verb);
-        let stock = state.world.next_call(lane).and_then(|(call, _)| written_stock(call));
+        let stock = state.world.next_call(lane).and_then(written_stock);
         match (delivery, stock) {
             (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
             (Delivery::Prompt, None) => Label::new(lane, button),
@@ -142,21 +142,32 @@ fn engine_move_label(State { world, .. }: &State, chosen: Move) -> Label {
     }
 }
 
+impl Workers {
+    /// 次に `call` をするワーカー `lane` のいる、擬似コードの行。
+    fn line_of(&self, world: &World, lane: Lane, call: Call) -> usize {
+        // 取得の前に時計を読むことは、先頭の、取得の行に含める。
+        if call == Call::Now && world.monitor().expiry(lane).is_none() {
+            return 0;
+        }
+        self.scene.code.iter().position(|(verb, _)| *verb == call.verb()).unwrap_or(0)
+    }
+}
+
 impl Interactive for Workers {
     fn bounds(&self) -> String {
         let scene = self.scene;
         let mut text = scene.cast.to_owned();
-        // 拒否される取得を選べるのは、ロックに期限のない課題だけなので、そこでは時間を述べない。
-        if !scene.offers_refusals {
-            text += &format!(
-                "リース期間は {} 秒で、拒否される取得は選べない。",
-                seconds(scene.setup.ttl)
-            );
-            text += "動けるワーカーが処理の途中にいる間は、時刻は進まない。";
+        // 拒否される取得を選べるのは、ロックに期限のないパズルだけなので、そこでは時間を述べない。
+        let has_time = !scene.offers_refusals;
+        if has_time {
+            text += &format!("リース期間は {} 秒である。", seconds(scene.setup.ttl));
         }
         let faults: Vec<_> = scene.faults.iter().filter_map(|fault| fault.name()).collect();
         if !faults.is_empty() {
             text += &format!("故障({})は {} 回まで起こせる。", faults.join("、"), scene.budget);
+        }
+        if has_time && scene.faults.contains(&Fault::Pause) {
+            text += "時間を進めるには、処理中のワーカーを止める。";
         }
         text
     }
@@ -191,7 +202,7 @@ impl Interactive for Workers {
     }
 
     fn listing(&self, state: &State) -> Listing {
-        let source = self.scene.source;
+        let code = self.scene.code;
         let world = &state.world;
         let cursor = |&lane: &Lane| {
             let condition = match world.ready_at(lane) {
@@ -203,11 +214,10 @@ impl Interactive for Workers {
                 Some(_) if self.scene.inspection > 0 => "検品中",
                 Some(_) => "応答待ち",
             };
-            let line = world.next_call(lane).and_then(|(_, line)| source.position(line));
+            let line = world.next_call(lane).map(|call| self.line_of(world, lane, call));
             Cursor { who: lane.to_string(), line, is_paused: world.is_paused(lane), condition }
         };
-        // ソースでの行番号は、`position` で位置に直してあるので、ページには渡さない。
-        let lines = source.shown().into_iter().map(|(_, line)| line).collect();
+        let lines = code.iter().map(|(_, text)| *text).collect();
         Listing { lines, cursors: self.scene.view.live.iter().map(cursor).collect() }
     }
 
@@ -218,7 +228,10 @@ impl Interactive for Workers {
             idle.push(Field::new(lane, "ロックが空くのを待っている"));
         }
         if !self.working(&state.world).is_empty() && self.next_time(state).is_some() {
-            idle.push(Field::new(Label::ENVIRONMENT, "ワーカーが動ける間は、時刻は進まない"));
+            let can_pause = state.budget > 0 && self.scene.faults.contains(&Fault::Pause);
+            let until =
+                if can_pause { "ワーカーを止めると" } else { "処理が終わると" };
+            idle.push(Field::new(Label::ENVIRONMENT, format!("{until}、時間を進められる")));
         }
         idle
     }
