@@ -1,4 +1,4 @@
-// どのページにもある操作。目次、読んだ記録、コードのコピー、タブ、配色、←/→ でのページめくり。
+// どのページにもある操作。目次、続きの位置、コードのコピー、タブ、配色、←/→ でのページめくり。
 "use strict";
 {
   const root = document.documentElement;
@@ -90,22 +90,17 @@
     toggle.focus();
   });
 
-  // ── 読んだ記録 ──
+  // ── 続きの位置 ──
 
   const RESUME_KEY = "resume";
   const nameOf = (link) => link.pathname.split("/").pop();
-  /** 別のタブの更新を上書きしないように、ページごとにキーを分ける。 */
-  const readKey = (link) => `read:${nameOf(link)}`;
-  const progress = toc.querySelector(".toc-progress");
   /** このページを読み始めたか。それまでは、前回の続きを案内する。 */
   let isReading = false;
 
   // 表紙では、「続きから読む」を入り口の先頭にも置く。
-  if (isCover) {
-    main.querySelector(".ways").prepend(progress.querySelector(".resume").cloneNode(true));
-  }
+  main.querySelector(".ways")?.prepend(toc.querySelector(".resume").cloneNode(true));
 
-  /** 「続きから読む」を書き直し、続きの記録があるかを返す。 */
+  /** 「続きから読む」を書き直す。 */
   function showResume() {
     const { name, hash = "", heading = "" } = load(RESUME_KEY) ?? {};
     const target = pages.find((link) => nameOf(link) === name);
@@ -117,30 +112,6 @@
       const place = heading ? `${target.textContent} › ${heading}` : target.textContent;
       link.querySelector("span").textContent = place;
     }
-    return Boolean(target);
-  }
-
-  /** 部の題に、読んだページの数を添える。印を数えるので、印をつけたあとで呼ぶ。 */
-  function showCount(part) {
-    const read = part.querySelectorAll(".toc-read").length;
-    const total = part.querySelectorAll("ol:not(.sections) > li").length;
-    const ariaLabel = `${total} ページのうち ${read} ページを読んだ`;
-    const count = make("span", { className: "toc-count", role: "img", ariaLabel });
-    count.textContent = `${read}/${total}`;
-    part.querySelector("summary").append(count);
-  }
-
-  /** 目次の、読んだページの印と、部ごとの読んだ数を書き直す。 */
-  function showProgress() {
-    for (const mark of list.querySelectorAll(".toc-read, .toc-count")) mark.remove();
-    const finished = pages.filter((link) => load(readKey(link)));
-    for (const link of finished) {
-      link.append(make("span", { className: "toc-read", role: "img", ariaLabel: "読んだ" }));
-    }
-    for (const part of list.querySelectorAll(".toc-part:has(.toc-read)")) showCount(part);
-
-    const canResume = showResume();
-    progress.hidden = !canResume && finished.length === 0;
   }
 
   /**
@@ -156,30 +127,19 @@
   function remember(section, isAtEnd) {
     if (!page || isCover) return;
     if (!section && !isAtEnd) return;
-    if (isAtEnd) save(readKey(page), true);
     // 用語集などの巻末は途中で引くものなので、開いても続きの位置を変えない。
-    if (!page.closest(".toc-part:last-child")) {
-      save(RESUME_KEY, resumePoint(section, isAtEnd));
-      isReading = true;
-    }
-    showProgress();
+    if (page.closest(".toc-part:last-child")) return;
+    save(RESUME_KEY, resumePoint(section, isAtEnd));
+    isReading = true;
+    showResume();
   }
 
-  // 「読んだ記録を消す」。記録があるときにだけ見えるので、localStorage は使える。
-  progress.querySelector("button").addEventListener("click", () => {
-    for (const key of [RESUME_KEY, ...pages.map(readKey)]) localStorage.removeItem(key);
-    // 押したボタンは消えるので、フォーカスを目次に残す。
-    const visibleLink = page?.checkVisibility() ? page : pages[0];
-    visibleLink.focus();
-    showProgress();
-    announcer.textContent = "読んだ記録を消した。";
-  });
   // 別のタブで読み進めたときと、「戻る」でページが復元されたときにも、書き直す。
-  addEventListener("storage", showProgress);
+  addEventListener("storage", showResume);
   addEventListener("pageshow", ({ persisted }) => {
-    if (persisted) showProgress();
+    if (persisted) showResume();
   });
-  showProgress();
+  showResume();
 
   // ── 読んでいる節 ──
 
@@ -214,7 +174,7 @@
   let current;
   let wasAtEnd = false;
 
-  /** 読んでいる節に、目次で印をつける。狭い画面では上の帯にも書き、読んだ記録も更新する。 */
+  /** 読んでいる節に、目次で印をつける。狭い画面では上の帯にも書き、続きの位置も更新する。 */
   function follow() {
     const section = sectionInView();
     const isAtEnd = main.getBoundingClientRect().bottom <= innerHeight;

@@ -739,7 +739,7 @@
         copyLink: () => this.guard(() => this.copyLink()),
       });
       this.starter = button("start", START_LABELS[this.role], () => this.start(this.id));
-      box.querySelector(".level-bounds").after(this.starter, this.status);
+      box.querySelector(".level-scope").after(this.starter, this.status);
     }
 
     get view() {

@@ -72,7 +72,7 @@
   function storiesOf(figure) {
     const stories = JSON.parse(figure.querySelector("script.frames").textContent);
     // ふつうの図の時刻と文は、同じものを二度送らないように、「図を言葉で読む」から取る。
-    for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
+    for (const [index, item] of figure.querySelectorAll(".in-words li").entries()) {
       // 0 番のコマは始まる前の状態で、対応する項目がない。
       const frame = stories[0].frames[index + 1];
       // 項目は、時刻の要素で始まり、文で終わる。
@@ -124,8 +124,7 @@
       this.placeControls();
 
       // ふつうの図は押されるまで全体を見せ、デモは初めから開いておく。
-      const tools = figure.querySelector(".tl-tools");
-      if (tools) this.addOpeners(tools);
+      if (figure.matches(".timeline")) this.addOpeners();
       else this.open();
     }
 
@@ -164,7 +163,7 @@
     }
 
     /** 開くボタンと閉じるボタン。どちらも押すと消えるので、フォーカスを移す。 */
-    addOpeners(tools) {
+    addOpeners() {
       const start = button("pl-start", "再生する", () => {
         this.open();
         this.play(1);
@@ -179,7 +178,7 @@
         this.close();
         open.focus();
       });
-      tools.prepend(start, open);
+      this.figure.append(make("div", { className: "pl-openers" }, start, open));
       this.count.after(close);
     }
 

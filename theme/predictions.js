@@ -23,46 +23,19 @@
     }
   }
 
-  /**
-   * 問いの id(predict-lease-1)からは決めた選択肢の言葉を、
-   * ページの名前(predict-lease)からは問いの数を引く。
-   * 問いの数も保存するのは、ほかのページの目次に「予想 1/3」と書くためである。
-   */
+  /** 問いの id から、決めた選択肢の言葉を引く。 */
   const record = load();
-  /** 問いの id から、ページの名前を取る。問いの id でなければ、undefined を返す。 */
-  const pageOf = (id) => id.match(/^(.*)-\d+$/)?.[1];
 
   /** 問い `id` の答えを記録する。`words` が undefined なら、答えを消す。 */
   function keep(id, words) {
     record[id] = words;
-    showTallies();
-
     // 別のタブで決めた答えを消さないように、読み直した記録に、この問いの分だけを重ねる。
     // 値が undefined のキーは、JSON にするときに消える。
-    const page = pageOf(id);
-    const merged = { ...load(), [id]: words, [page]: record[page] };
+    const merged = { ...load(), [id]: words };
     try {
       localStorage.setItem(STORAGE_KEY, JSON.stringify(merged));
     } catch {
       // 保存できないブラウザでも、このページを開いている間は覚えている。
-    }
-  }
-
-  /** 目次の章の横に添える、決めた答えの数の欄。節へのリンク(#)には添えない。 */
-  const tallies = [];
-  for (const link of document.querySelectorAll('#toc li > a:not([href^="#"])')) {
-    const file = decodeURI(link.pathname).split("/").pop();
-    const element = make("span", { className: "toc-predicted" });
-    link.after(element);
-    tallies.push({ page: `predict-${file.replace(".html", "")}`, element });
-  }
-
-  /** 目次の数を書き直す。1 つも決めていない章には、何も書かない。 */
-  function showTallies() {
-    for (const { page, element } of tallies) {
-      const decided = Object.keys(record).filter((id) => pageOf(id) === page && record[id]);
-      element.hidden = decided.length === 0;
-      element.textContent = element.hidden ? "" : `予想 ${decided.length}/${record[page]}`;
     }
   }
 
@@ -156,15 +129,9 @@
 
   // ── 起動 ──
 
-  const boxes = [...document.querySelectorAll(".predict")];
-  for (const box of boxes) {
+  for (const box of document.querySelectorAll(".predict")) {
     const question = makeQuestion(box);
     question.button.addEventListener("click", () => toggleDecision(question));
     showQuestion(question);
-
-    // 印刷用のページには、すべてのページの問いがあるので、ページの名前ごとに数える。
-    const page = pageOf(box.id);
-    record[page] = boxes.filter(({ id }) => pageOf(id) === page).length;
   }
-  showTallies();
 }

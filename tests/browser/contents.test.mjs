@@ -1,12 +1,10 @@
-// 目次。折り畳み、今いるところ、読んだ記録。
+// 目次。折り畳み、今いるところ、続きの位置。
 import assert from "node:assert/strict";
 import {
   assertAccessible,
   attributes,
-  button,
   denyStorage,
   focusedId,
-  focusedText,
   pressKeys,
   rectOf,
   settle,
@@ -22,8 +20,6 @@ const LOWEST_TITLE = 300;
 const entry = (page, name) => page.locator(`#toc li > a[href="${name}"]`);
 /** 目次の中で、読んでいる印のついた節。 */
 const currentSection = (page) => page.locator('#toc [aria-current="location"]');
-/** 目次の中で、読んだ印のついたページの名前。 */
-const pagesRead = (page) => attributes(page.locator("#toc a:has(.toc-read)"), "href");
 
 /** 狭い画面では、目次はボタンで開く。 */
 async function openContents(page) {
@@ -183,20 +179,15 @@ scenario(
 );
 
 scenario(
-  "終わりまで読んだページに印がつき、途中の節から再開でき、記録を消せる",
+  "読み終えたページの次か、読みかけの節から再開できる",
   SMALL_PHONE,
   async (page, t) => {
     const resume = page.locator("#toc .resume");
 
-    await t.test("終わりまで読むと、印がつく", async () => {
+    await t.test("読み終えたら、表紙が次のページを案内する", async () => {
       // ページの終わりの、前後のページへのリンク(.turn)まで進むと、読んだことになる。
       await page.goto("plain-lock.html");
-      assert.deepEqual(await pagesRead(page), [], "開いただけでは、読んだことにならない");
       await scrollTo(page.locator(".turn"));
-      assert.deepEqual(await pagesRead(page), ["plain-lock.html"]);
-    });
-
-    await t.test("読み終えたら、表紙が次のページを案内する", async () => {
       await page.goto("index.html");
       assert.equal(await page.locator("main .resume").textContent(), "続きから読む 2 リース");
       const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
@@ -207,7 +198,7 @@ scenario(
       assert.ok(await resume.evaluate((link) => link.hidden), "今いるところは案内しない");
     });
 
-    // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。続く 2 つのテストの準備である。
+    // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。続くテストの準備である。
     const heading = page.locator("main h2").nth(1);
     const id = await heading.getAttribute("id");
     const words = await heading.textContent();
@@ -215,37 +206,12 @@ scenario(
     await page.goto("glossary.html");
     await scrollTo(page.locator(".turn"));
 
-    await t.test("目次をすべて開くと、読んだページの印と、部ごとの数が見える", async () => {
-      await openContents(page);
-      await page.locator("#toc details").evaluateAll((folds) => {
-        for (const fold of folds) fold.open = true;
-      });
-      assert.deepEqual(await pagesRead(page), ["plain-lock.html", "glossary.html"]);
-      assert.equal(await page.getByRole("link", { name: "1 期限のないロック 読んだ" }).count(), 1);
-      assert.equal(
-        await page.getByLabel("4 ページのうち 1 ページを読んだ", { exact: true }).innerText(),
-        "1/4",
-      );
-    });
-
     await t.test("巻末を引いても続きの位置は変わらず、読みかけの節から再開できる", async () => {
+      await openContents(page);
       assert.equal(await resume.textContent(), `続きから読む 2 リース › ${words}`);
       await assertAccessible(page, "#toc");
       await resume.click();
       await page.waitForURL(`lease.html#${encodeURIComponent(id)}`);
-    });
-
-    await t.test("読んだ記録を消しても、予想の記録は残る", async () => {
-      // 押したボタンは消えるので、フォーカスは今のページへ移る。
-      await page.evaluate(() => localStorage.setItem("predictions", "{}"));
-      await openContents(page);
-      await button(page, "読んだ記録を消す").press("Enter");
-      assert.equal(await focusedText(page), "2 リース");
-      assert.equal(
-        await page.locator(":is(.resume, .toc-read, .toc-count, .toc-progress):visible").count(),
-        0,
-      );
-      assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ["predictions"]);
     });
   },
 );
@@ -261,7 +227,7 @@ for (const [state, prepare] of Object.entries(BAD_RECORDS)) {
   scenario(`記録が${state}ときは、続きを案内せず、目次はそのまま働く`, FRESH, async (page) => {
     await page.addInitScript(prepare);
     await page.goto("plain-lock.html");
-    assert.equal(await page.locator(":is(.resume, .toc-progress):visible").count(), 0);
+    assert.equal(await page.locator(".resume:visible").count(), 0);
 
     // 読んでいる節の印は、記録がなくても動く。
     await scrollTo(page.locator(".turn"));

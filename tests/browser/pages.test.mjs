@@ -143,8 +143,8 @@ function findIncomplete(figures) {
     part.checkVisibility({ visibilityProperty: true }) && part.clientHeight > 0;
   const isComplete = (figure) => {
     const hasPicture = [...figure.querySelectorAll("svg, table")].some(isDrawn);
-    // 10 字以下のキャプションは、図の番号しかないとみなす。
-    const hasCaption = figure.querySelector("figcaption").innerText.length > 10;
+    // キャプションの文は、図の番号のすぐ後ろにある。
+    const hasCaption = figure.querySelector(".fig-no").nextSibling.textContent.trim() !== "";
     // 時系列の図には、手を 1 つずつ言葉で述べた箇条書きも要る。
     const hasWords =
       !figure.matches(".timeline") || figure.querySelectorAll("details li").length >= 2;

@@ -31,9 +31,6 @@ async function decideOnFirst(box) {
 
 /** 見えている理由の、書き出しの言葉。 */
 const reasonsIn = (box) => box.locator("strong:visible").allInnerTexts();
-/** 目次で、ページ `name` の横に添えられた言葉。 */
-const tallyOf = (page, name = PAGE) =>
-  page.locator(`#toc a[href="${name}"] ~ .toc-predicted`).innerText();
 
 for (const look of LOOKS) {
   scenario(
@@ -75,16 +72,14 @@ for (const look of LOOKS) {
 }
 
 scenario(
-  "キーボードだけで答えられ、答えは読み直しても、ほかのページの目次にも残り、消せる",
+  "キーボードだけで答えられ、答えは読み直しても残り、消せる",
   async (page) => {
     const box = await openPrediction(page);
-    const tally = `予想 1/${await page.locator(".predict").count()}`;
-    assert.equal(await tallyOf(page), "");
 
     // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
     // 記録の形は、theme/predictions.js の `record` にある。
     await page.evaluate(() =>
-      localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え","predict-plain-lock":1}'),
+      localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え"}'),
     );
 
     // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
@@ -94,15 +89,11 @@ scenario(
     await pressKeys(page, "Tab", "Enter");
     assert.equal(await focusedText(page), "もう一度考える");
     assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
-    assert.equal(await tallyOf(page), tally);
+    const record = await page.evaluate(() => JSON.parse(localStorage.getItem("predictions")));
+    assert.equal(record["predict-plain-lock-1"], "答え", "別のタブの答えが消えた");
 
-    // ほかのページの目次には、両方の章の答えの数が出る。
-    await page.goto("plain-lock.html");
-    assert.equal(await tallyOf(page), tally);
-    assert.match(await tallyOf(page, "plain-lock.html"), /^予想 1\//, "別のタブの答えが消えた");
-
-    // 戻ると、2 つ目の選択肢に決めたままである。
-    await page.goto(PAGE);
+    // 読み直しても、2 つ目の選択肢に決めたままである。
+    await page.reload();
     assert.ok(await box.locator("input").nth(1).isChecked());
     assert.ok((await reasonsIn(box)).includes(RIGHT));
 
@@ -110,7 +101,6 @@ scenario(
     await button(box, "もう一度考える").click();
     assert.deepEqual(await reasonsIn(box), []);
     assert.equal(await box.locator(":checked").count(), 0);
-    assert.equal(await tallyOf(page), "");
     await page.reload();
     assert.deepEqual(await reasonsIn(box), []);
   },
@@ -136,7 +126,6 @@ scenario(
     const box = await openPrediction(page);
     await decideOnFirst(box);
     assert.ok((await reasonsIn(box)).includes(RIGHT));
-    assert.match(await tallyOf(page), /^予想 1\//);
     await assertAnswersPrintedLast(page);
   },
 );

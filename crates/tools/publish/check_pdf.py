@@ -85,9 +85,10 @@ def page_faults(page_number, lines):
         yield from line_faults(page_number, line)
 
     # コードに添える名前がページの最後にあれば、コードは次のページにある。
-    # 本文の中のパスとは、書体で見分ける。
+    # 本文の中の名前とは、書体で見分ける。
     last = max(lines, key=lambda it: it["y"])
-    if re.fullmatch(r"crates/\S+", last["text"]) and "LiberationSans" in last["font"]["name"]:
+    is_file = re.fullmatch(r"(\w+/)?[\w-]+\.[a-z]{2,4}", last["text"], re.ASCII)
+    if is_file and "LiberationSans" in last["font"]["name"]:
         yield "ファイルの名前が、コードと別のページにある"
 
     # 本文の右端より外に、1 文字だけの行が 10 を超えて並べば、図のラベルではなく本文とみなす。

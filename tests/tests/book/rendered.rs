@@ -399,6 +399,7 @@ fn every_page_agrees_with_the_records_and_keeps_the_rules() -> Result<()> {
     every_linked_value_is_found_at_the_step_it_moves_its_figure_to(&written)?;
     no_value_is_linked_where_a_link_cannot_stand(&written)?;
     every_quoted_command_is_followed_by_its_saved_output(&written)?;
+    a_solution_is_named_as_each_language_has_it(&written)?;
     no_page_asks_another_host_for_anything(&written)?;
     the_place_of_a_choice_does_not_tell_whether_it_is_right(&written)
 }
@@ -449,29 +450,21 @@ fn a_longer_figure_carries_its_pinned_frames(
     Ok(())
 }
 
-/// どの図と表も、記録と同じ出どころを示し、「使い方」のページにあるその説明へリンクする。
+/// どの図と表も、記録と同じ出どころを示し、「使い方」のページにその説明がある。
 fn every_figure_and_table_shows_its_pinned_provenance(pages: &Pages) -> Result<()> {
     let usage = pages.get("usage").context("usage がない")?.root_element();
+    let explained = words(first_in(usage, "#provenance + p + ul")?);
     let figures = select("main figure")?;
-    let links = select("figcaption .fig-no + a.provenance")?;
     // 図の id から、ページが示す出どころを引く。
     let mut shown = BTreeMap::new();
-    // リンクの飛び先から、その説明を引く。同じ飛び先を何度も探さないために残す。
-    let mut explained = BTreeMap::new();
     for (name, html) in pages {
         for figure in html.select(&figures) {
             let id = figure.attr("id").unwrap_or_default();
-            let link = figure.select(&links).next();
-            let link = link.with_context(|| format!("{name}: {id} に出どころがない"))?;
-
-            // 飛び先の説明は、リンクと同じ言葉で始まる。実行のページからは、`../` がつく。
-            let href = link.attr("href").unwrap_or_default().trim_start_matches("../");
-            let anchor = href.strip_prefix("usage.html").unwrap_or_default();
-            if !explained.contains_key(anchor) {
-                explained.insert(anchor, words(first_in(usage, &format!("li:has({anchor})"))?));
-            }
-            assert!(explained[anchor].starts_with(&format!("「{}」", words(link))), "{name}: {id}");
-            shown.insert(id.to_owned(), words(link));
+            let label = first_in(figure, "figcaption > .provenance");
+            let label = words(label.with_context(|| format!("{name}: {id} に出どころがない"))?);
+            let label = label.trim_matches(['(', ')']);
+            assert!(explained.contains(&format!("「{label}」は")), "{name}: {id}");
+            shown.insert(id.to_owned(), label.to_owned());
         }
     }
 
@@ -544,6 +537,26 @@ fn every_quoted_command_is_followed_by_its_saved_output(pages: &Pages) -> Result
         let shown: Vec<String> = html.select(&select("pre.command")?).map(words).collect();
         assert_eq!(shown, saved, "{name}");
     }
+    Ok(())
+}
+
+/// 解答の上の名前は、そのタブの言語で書く読者の、プロジェクトの中のパスである。
+fn a_solution_is_named_as_each_language_has_it(pages: &Pages) -> Result<()> {
+    let mut seen = 0;
+    for (language, project) in [
+        ("Rust", "project"),
+        ("Go", "languages/go/project"),
+        ("Python", "languages/python/project"),
+        ("TypeScript", "languages/typescript/project"),
+    ] {
+        let project = root().join("crates/kit/track").join(project);
+        let names = select(&format!(r#"[data-tab="{language}"] .code:has(.change) > .file"#))?;
+        for name in pages.values().flat_map(|html| html.select(&names)).map(words) {
+            assert!(project.join(&name).is_file(), "{language} のプロジェクトに {name} はない");
+            seen += 1;
+        }
+    }
+    assert!(seen > 0, "解答が見つからない");
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! 図と表の出どころ。どこまで信じてよいかが種類ごとに違うので、ページは番号の隣にこれを示す。
+//! 図と表の出どころ。どこまで信じてよいかが種類ごとに違うので、キャプションに添える。
 
 use serde::{Deserialize, Serialize};
 
@@ -31,19 +31,6 @@ impl Provenance {
             Provenance::ProductModel => "製品のモデル",
             Provenance::Input => "設定と計算",
             Provenance::Concept => "概念図",
-        }
-    }
-
-    /// `book/usage.md` にある説明の id。
-    #[must_use]
-    pub fn anchor(self) -> &'static str {
-        match self {
-            Provenance::Model => "from-model",
-            Provenance::Search => "from-search",
-            Provenance::Recording => "from-recording",
-            Provenance::ProductModel => "from-product-model",
-            Provenance::Input => "from-input",
-            Provenance::Concept => "from-concept",
         }
     }
 }

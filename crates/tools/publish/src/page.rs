@@ -18,13 +18,14 @@ const DROPPED: [&str; 9] = [
     "pl-switch",
     "pl-told",
     "screen-only",
-    "tl-tools",
+    "in-words",
     "answers",
     "locator",
     "opening",
 ];
-/// 中身だけを載せる要素のクラス。見出しのリンクと、ページで折り返しや字幅を整える囲みである。
-const UNWRAPPED: [&str; 4] = ["header", "option", "w", "word"];
+/// 中身だけを載せる要素のクラス。
+/// 見出しのリンク、課題の範囲の折り畳み、ページで折り返しや字幅を整える囲みである。
+const UNWRAPPED: [&str; 5] = ["header", "level-scope", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT_ATTRIBUTES: [&str; 3] = ["colspan", "scope", "start"];
 /// 後ろの「ページ」が、紙の 1 枚ではなく、目次の 1 行を指す言葉。

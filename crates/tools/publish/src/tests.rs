@@ -57,6 +57,7 @@ const LEASE: &[&str] = &[
     // 課題。選べる設計は本文に残り、答えは章末に移る。
     concat!(
         r#"<div class="level" id="play=x"><b class="level-no">課題 1</b>
+<details class="level-scope"><summary>前提と範囲</summary><p class="level-bounds">1 回</p></details>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
 <div class="table-wrapper"><table><tbody>"#,
         "<tr><th>待機する<td>壊せない</table></div></details></noscript></div>",
@@ -71,6 +72,8 @@ const LEASE: &[&str] = &[
 <a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
     "<details><summary>範囲</summary><p>a &lt; b</p></details>",
+    // キャプションの中の、言葉での説明。本では省く。
+    r#"<figure><figcaption>図の題<details class="in-words">図の代わり</details></figcaption></figure>"#,
     // 演習。問いだけが残る。
     concat!(
         r#"<div class="exercise"><p>演習の問い</p>"#,
@@ -215,6 +218,12 @@ fn answers_move_to_the_last_page_of_the_chapter() {
 fn folds_are_opened_and_controls_and_hints_are_left_out() {
     let dropped = ["<details", "押す", "動く", "ボタンの説明", "ヒント", "解答を見る"];
     assert_holds(&files()["book/lease.xhtml"], &["a &lt; b", "演習の問い"], &dropped);
+}
+
+#[test]
+fn the_bounds_of_a_level_stay_and_a_caption_loses_its_fold() {
+    let kept = ["<b>範囲</b>　1 回", "<figcaption>図の題</figcaption>"];
+    assert_holds(&files()["book/lease.xhtml"], &kept, &["前提と範囲"]);
 }
 
 #[test]

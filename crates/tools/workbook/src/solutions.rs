@@ -3,10 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use snapshots::CHAPTERS;
+use track::judge::STEPS;
 use track::process::Backend;
 
 /// 読者が書くファイル。
 const FILES: [&str; 5] = ["lock.rs", "store.rs", "worker.rs", Backend::LUA, Backend::SQL];
+/// ひな型と、Rust でない言語の解答のあるディレクトリ。
+const TEMPLATES: [&str; 2] = ["crates/kit/track/project", "crates/kit/track/languages"];
 
 /// 章 `chapter` のステップが書き換えるファイル。
 pub(crate) fn of(root: &Path, chapter: &str) -> impl Iterator<Item = PathBuf> + use<> {
@@ -17,4 +20,26 @@ pub(crate) fn of(root: &Path, chapter: &str) -> impl Iterator<Item = PathBuf> + 
 /// 読者が書くファイルの、書き始める前のもの。
 pub(crate) fn starter(root: &Path) -> [PathBuf; FILES.len()] {
     FILES.map(|file| root.join("crates/kit/track/project/src").join(file))
+}
+
+/// ひな型か解答のファイル `path` の、読者のプロジェクトでの名前。ほかのファイルでは `None`。
+/// `path` は、ルートから数える。
+pub(crate) fn name_in_project(path: &Path) -> Option<String> {
+    let name = path.file_name()?.to_str()?;
+    let folder = path.parent()?;
+    let is_template = TEMPLATES.iter().any(|it| folder.starts_with(it));
+    let is_step =
+        STEPS.iter().any(|step| folder == Path::new(CHAPTERS).join(step.page).join("src"));
+    let is_solution = is_step && FILES.contains(&name);
+    if !is_template && !is_solution {
+        return None;
+    }
+    if folder.ends_with("exam1") {
+        return Some(format!("exam1/{name}"));
+    }
+    match path.extension()?.to_str()? {
+        "rs" | "py" | "ts" => Some(format!("src/{name}")),
+        // Go のプロジェクトには `src` がない。Lua と SQL は、どの言語の読者も使う。
+        _ => Some(name.to_owned()),
+    }
 }

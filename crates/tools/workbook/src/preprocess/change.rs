@@ -10,7 +10,6 @@ use track::judge::{STEPS, Step};
 
 use crate::preprocess::code;
 use crate::solutions;
-use crate::system::paths::slashed;
 
 /// Rust 以外の (言語の名前, 拡張子, ひな型のディレクトリ)。タブは、この順に並ぶ。
 const LANGUAGES: [(&str, &str, &str); 3] =
@@ -36,11 +35,11 @@ struct Revision {
 pub(super) fn render(root: &Path, step: &str, file: &str, names: &str) -> Result<String> {
     let mut panels = String::new();
     for Revision { language, old, new } in revisions(root, step, file)? {
-        let path = slashed(new.strip_prefix(root)?);
+        let name = solutions::name_in_project(new.strip_prefix(root)?).context(language)?;
         let before = read_to_string(old)?;
         let after = read_to_string(new)?;
         let diff = changes_of_all(&before, &after, names).context(language)?;
-        let listing = code::changed(&path, &diff);
+        let listing = code::changed(&name, &diff);
         // `revisions` は Rust を先頭に返すので、最初のタブだけを見せる。
         let hidden = if panels.is_empty() { "" } else { " hidden" };
         panels += &format!(r#"<div data-tab="{language}"{hidden}>{listing}</div>"#);

@@ -14,8 +14,8 @@ use crate::html::typography::escape;
 use crate::preprocess::figures::widen;
 use crate::preprocess::highlight;
 
-/// 囲みの言語に続けて書く、ファイルの名前の印。
-/// 書くのは人ではなく、[`crate::preprocess::includes`] である。
+/// 囲みの言語に `lua,file=write.lua` のように続けて書く、ファイルの名前の印。
+/// 読者の手元にあるファイルの差し込みには、[`crate::preprocess::includes`] が書き足す。
 pub(crate) const FILE: &str = "file=";
 /// スマートフォンの画面でも、字下げの後ろに、折らずに入る桁。
 const NARROW: usize = 24;
@@ -84,7 +84,7 @@ pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
 
 /// コードの上に置く、ファイルの名前。同じ名前が何度も出るので、検索では拾わない。
 fn file_label(file: &str) -> String {
-    format!(r#"<p class="file" data-unsearched>{}</p>"#, escape(file).replace('/', "/<wbr>"))
+    format!(r#"<p class="file" data-unsearched>{}</p>"#, escape(file))
 }
 
 /// 折り返せる行。続きの行は、初めの行の字下げより深くする。
@@ -301,9 +301,9 @@ mod tests {
     }
 
     #[test]
-    fn an_included_file_is_named_above_its_code() {
-        let html = render("```rust,ignore,file=crates/a/src/b.rs\nf()\n```\n");
-        let name = r#"<p class="file" data-unsearched>crates/<wbr>a/<wbr>src/<wbr>b.rs</p>"#;
+    fn a_file_is_named_above_its_code() {
+        let html = render("```rust,ignore,file=src/b.rs\nf()\n```\n");
+        let name = r#"<p class="file" data-unsearched>src/b.rs</p>"#;
         assert!(html.starts_with(&format!(r#"<div class="code">{name}<pre "#)), "{html}");
         assert!(html.ends_with("</pre></div>\n"), "{html}");
     }

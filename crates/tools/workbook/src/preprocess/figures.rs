@@ -75,33 +75,35 @@ fn outcome(timeline: &Timeline) -> String {
 pub fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let svg = one_line(&drawing.svg);
-    let caption = figcaption(place, caption);
-    let words = in_words(&drawing.words);
+    let caption = figcaption(place, caption, &in_words(&bullets(&drawing.words)));
     format!(
         "<figure class=\"timeline drawing\" id=\"{id}\" aria-label=\"{label}\">\
-         <div class=\"sheet\">{svg}</div>{words}{caption}</figure>"
+         <div class=\"sheet\">{svg}</div>{caption}</figure>"
     )
 }
 
-/// 絵の下に畳んで置く、言葉での説明。
-pub(super) fn in_words(lines: &[String]) -> String {
+/// 順序のない箇条書き。
+pub(super) fn bullets(lines: &[String]) -> String {
     let items: String = lines.iter().map(|line| format!("<li>{}</li>", escape(line))).collect();
+    format!("<ul>{items}</ul>")
+}
+
+/// 図の代わりになる箇条書き `list` を、畳んだもの。
+pub(super) fn in_words(list: &str) -> String {
     format!(
-        "<div class=\"tl-tools\"><details><summary data-unsearched>図を言葉で読む</summary>\
-         <ul>{items}</ul></details></div>"
+        "<details class=\"in-words\"><summary data-unsearched>図を言葉で読む</summary>\
+         {list}</details>"
     )
 }
 
-/// 番号、出どころ、キャプション。
-pub(crate) fn figcaption(place: &Place, caption: &str) -> String {
+/// 番号、キャプション、出どころと、その行の終わりに置く [`in_words`]。
+pub(crate) fn figcaption(place: &Place, caption: &str, in_words: &str) -> String {
     let Place { id, label, .. } = place;
     let caption = escape(caption);
-    let address = place.provenance_address();
     let provenance = place.provenance.label();
     format!(
-        "<figcaption><a class=\"fig-no\" href=\"#{id}\">{label}\
-         </a> <a class=\"provenance\" href=\"{address}\" data-unsearched>{provenance}\
-         </a> {caption}</figcaption>"
+        "<figcaption><a class=\"fig-no\" href=\"#{id}\">{label}</a> {caption}\
+         <span class=\"provenance\" data-unsearched>({provenance})</span>{in_words}</figcaption>"
     )
 }
 
@@ -121,7 +123,7 @@ pub fn table(
     address: &dyn Fn(&str) -> Result<String>,
 ) -> Result<String> {
     let Place { id, label, .. } = place;
-    let caption = figcaption(place, caption);
+    let caption = figcaption(place, caption, "");
     let grid = Grid::of_data(&table.header, &table.rows, address)?.html();
     Ok(format!(r#"<figure class="data" id="{id}" aria-label="{label}">{caption}{grid}</figure>"#))
 }

@@ -11,10 +11,14 @@ use anyhow::{Result, ensure};
 use regex::Regex;
 
 use crate::preprocess::code::FILE;
-use crate::system::paths::{resolve, slashed};
+use crate::solutions;
+use crate::system::paths::resolve;
 
-/// 1 つのファイルからの差し込みだけの囲みに、ルートから数えたファイルの名前を書き足す。
-/// コードの上に見せるためである。
+/// 読者がダウンロードして使うファイルのあるディレクトリ。
+const DOWNLOADS: &str = "book/files";
+
+/// 読者の手元にあるファイルを差し込んだ囲みに、手元での名前を書き足す。コードの上に見せるためである。
+/// 原稿が名前を書いた囲みには、触らない。
 ///
 /// `raw` は置き換える前の原稿、`folder` はその置き場所である。
 /// 囲みは、2 つの原稿に同じ順に並んでいる。
@@ -30,8 +34,12 @@ pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
     );
     let mut lines: Vec<String> = markdown.lines().map(str::to_owned).collect();
     for (written, expanded) in written.into_iter().zip(expanded) {
-        if let Some(file) = sole_file(&written.inside, folder) {
-            lines[expanded.opening] += &format!(",{FILE}{file}");
+        let opening = &mut lines[expanded.opening];
+        if opening.contains(FILE) {
+            continue;
+        }
+        if let Some(name) = readers_name(&written.inside, folder) {
+            *opening += &format!(",{FILE}{name}");
         }
     }
     Ok(lines.join("\n") + "\n")
@@ -57,16 +65,18 @@ fn fences(markdown: &str) -> Vec<Fence<'_>> {
     fences
 }
 
-/// 1 つのファイルからの差し込みだけなら、そのファイル。
-/// 端末に打つコマンドには、ファイルの名前は要らない。
-fn sole_file(inside: &[&str], folder: &Path) -> Option<String> {
+/// 読者の手元にある 1 つのファイルからの差し込みだけなら、手元での名前。
+fn readers_name(inside: &[&str], folder: &Path) -> Option<String> {
     // 差し込みでない行が 1 つでもあれば、`None` になる。
     let files = inside.iter().copied().map(included_file).collect::<Option<BTreeSet<_>>>()?;
-    let file = files.first()?;
-    if files.len() > 1 || file.ends_with(".sh") {
+    if files.len() > 1 {
         return None;
     }
-    Some(slashed(&resolve(folder, file)?))
+    let path = resolve(folder, files.first()?)?;
+    if path.starts_with(DOWNLOADS) {
+        return Some(path.file_name()?.display().to_string());
+    }
+    solutions::name_in_project(&path)
 }
 
 /// `line` が `{{#include ファイル:アンカー}}` なら、そのファイル。アンカーは、なくてもよい。
@@ -113,16 +123,42 @@ fn check_anchor(text: &str, file: &str, anchor: &str) -> Result<()> {
 mod tests {
     use super::*;
 
+    /// `opening` で始まり、`files` を差し込む囲みの、名前を書き足したあとの 1 行目。
+    fn named(opening: &str, files: &[&str]) -> String {
+        let includes: String = files.iter().map(|it| format!("{{{{#include {it}}}}}\n")).collect();
+        let raw = format!("{opening}\n{includes}```\n");
+        let expanded = format!("{opening}\nf();\n```\n");
+        let named = name_files(&expanded, &raw, Path::new("book")).unwrap();
+        named.lines().next().unwrap().to_owned()
+    }
+
     #[test]
-    fn code_from_one_file_gets_its_name() {
-        let raw = "```rust,ignore\n{{#include ../crates/a/src/b.rs:c}}\n\
-                   {{#include ../crates/a/src/b.rs:d}}\n```\n文\n```console\ncargo run\n```\n\
-                   ```text\n{{#include d.txt}}\n```\n";
-        let included = raw.replace("{{#include ../crates/a/src/b.rs:c}}", "f();\ng();");
-        let included = included.replace("{{#include ../crates/a/src/b.rs:d}}", "");
-        let named = name_files(&included, raw, Path::new("book")).unwrap();
-        let expected = included.replace("rust,ignore", "rust,ignore,file=crates/a/src/b.rs");
-        assert_eq!(named, expected.replace("```text", "```text,file=book/d.txt"));
+    fn a_listing_is_named_as_the_reader_has_it() {
+        for (file, name) in [
+            ("files/lease.py:write", "lease.py"),
+            ("../crates/chapters/fencing/src/store.rs:write", "src/store.rs"),
+            ("../crates/chapters/recipes/src/postgres.sql", "postgres.sql"),
+            ("../crates/kit/track/project/src/redis.lua", "redis.lua"),
+            ("../crates/kit/track/languages/go/solutions/4/store.go", "store.go"),
+            ("../crates/kit/track/languages/python/solutions/4/store.py", "src/store.py"),
+            ("../crates/kit/track/languages/go/exam1/worker.go", "exam1/worker.go"),
+        ] {
+            assert_eq!(named("```text", &[file]), format!("```text,file={name}"));
+        }
+    }
+
+    #[test]
+    fn a_file_that_the_reader_does_not_have_gets_no_name() {
+        // ステップのある章の、解答でないファイルと、ステップのない章の、解答と同じ名前のファイル。
+        for file in ["fencing/src/stories.rs", "redlock/src/lock.rs"] {
+            assert_eq!(named("```rust", &[&format!("../crates/chapters/{file}")]), "```rust");
+        }
+        assert_eq!(named("```sql", &["files/a.sql", "files/b.sql"]), "```sql");
+    }
+
+    #[test]
+    fn a_name_in_the_manuscript_is_kept() {
+        assert_eq!(named("```sql,file=a.sql", &["files/b.sql"]), "```sql,file=a.sql");
     }
 
     #[test]

@@ -106,7 +106,9 @@ impl Levels {
                  <b class=\"level-title\">{title}</b>\
                </p>\
                <p class=\"level-goal\">{goal}</p>\
-               <p class=\"level-bounds\" data-unsearched>{bounds}</p>\
+               <details class=\"level-scope\" data-unsearched><summary>前提と範囲</summary>\
+                 <p class=\"level-bounds\">{bounds}</p>\
+               </details>\
                {answer}{next}\
              </div>"
         ))
@@ -303,7 +305,8 @@ mod tests {
         ] {
             let html = block(id);
             let (shown, answer) = html.split_once("<noscript").unwrap();
-            assert!(rendered::read(shown).texts.concat().ends_with("目標。範囲。"), "{shown}");
+            let words = rendered::read(shown).texts.concat();
+            assert!(words.ends_with("目標。前提と範囲範囲。"), "{shown}");
             assert!(answer.contains(told) && !html.contains('\n'), "{html}");
         }
     }

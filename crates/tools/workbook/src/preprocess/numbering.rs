@@ -76,7 +76,7 @@ pub struct Place {
     pub id: String,
     /// 「図 4-1」
     pub label: String,
-    /// 番号の隣に示す出どころ
+    /// キャプションに添える出どころ
     pub provenance: Provenance,
 }
 
@@ -231,12 +231,6 @@ impl Places {
 }
 
 impl Place {
-    /// この図や表のページから見た、出どころの説明のアドレス。
-    #[must_use]
-    pub fn provenance_address(&self) -> String {
-        format!("{}#{}", relative(&self.path, Path::new("usage.md")), self.provenance.anchor())
-    }
-
     /// `from` のページからこの図や表を指す Markdown のリンク。
     #[must_use]
     pub fn link_from(&self, from: &Page) -> String {

@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 use crate::html::typography::escape;
 use crate::library::Item;
-use crate::preprocess::figures::{figcaption, forms, one_line};
+use crate::preprocess::figures::{figcaption, forms, in_words, one_line};
 use crate::preprocess::numbering::Place;
 
 /// この手数までの図は、一目で追えるので、1 手ずつ見せるしかけを付けない。
@@ -81,21 +81,17 @@ pub fn is_long(timeline: &Timeline) -> bool {
 }
 
 /// 図。番号・キャプション・言葉での説明と、1 手ずつ見せるコマが付く。
-///
-/// HTML では、キャプションは図の最初か最後にしか置けない。言葉での説明より上に見せるのは、
-/// スタイルシートの役目である。
 #[must_use]
 pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let drawing = forms(timeline);
     let player = player(timeline);
-    let caption = figcaption(place, caption);
     // 手 0 は始まる前の状態なので、載せない。
     let steps: String = timeline.frames().iter().skip(1).map(|one| step(timeline, one)).collect();
+    let caption = figcaption(place, caption, &in_words(&format!("<ol>{steps}</ol>")));
     format!(
-        "<figure class=\"timeline\" id=\"{id}\" aria-label=\"{label}\">{drawing}{player}\
-         <div class=\"tl-tools\"><details><summary data-unsearched>図を言葉で読む</summary>\
-         <ol>{steps}</ol></details></div>{caption}</figure>"
+        "<figure class=\"timeline\" id=\"{id}\" aria-label=\"{label}\">\
+         {drawing}{player}{caption}</figure>"
     )
 }
 
@@ -247,7 +243,7 @@ pub fn demo(
     let tables: String = sides.iter().map(|side| side.table(&subject)).collect();
     let script = script(&json!([sides[0].data(), sides[1].data()]));
     let takeaway = escape(&lessons.concat());
-    let caption = figcaption(place, caption);
+    let caption = figcaption(place, caption, "");
     Ok(format!(
         "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parting_step}\">\
          {stepper}<div class=\"demo-steps\" data-unsearched>{tables}\

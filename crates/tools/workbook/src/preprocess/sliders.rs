@@ -9,16 +9,16 @@ use anyhow::{Context as _, Result};
 use snapshots::{Knob, PLAYGROUND, Slide, Slider};
 
 use crate::html::typography::escape;
-use crate::preprocess::figures::{figcaption, in_words};
+use crate::preprocess::figures::{bullets, figcaption, in_words};
 use crate::preprocess::numbering::Place;
 
 /// 図 `id` の HTML。出どころは、`place` のものではなく、固定されたものを示す。
 pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     let Slider { provenance, caption, knobs, slide } = read(root, id)?;
-    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption);
     let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
     let Slide { svg, words, class, outcome, note } = slide;
-    let words = in_words(&words);
+    let words = in_words(&bullets(&words));
+    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption, &words);
     let outcome = escape(&outcome);
     let note = escape(&note);
     let Place { id: anchor, label, .. } = place;
@@ -27,7 +27,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
          data-slider=\"{id}\"><div class=\"sheet\">{svg}</div>\
          <p class=\"outcome {class}\" role=\"status\">{outcome}</p>\
          <div class=\"sl-knobs\">{knobs}</div>\
-         <p class=\"sl-note\" role=\"status\">{note}</p>{words}{caption}</figure>"
+         <p class=\"sl-note\" role=\"status\">{note}</p>{caption}</figure>"
     ))
 }
 
@@ -73,7 +73,7 @@ mod tests {
         let place =
             Place { provenance: Provenance::Search, ..Place::sample("slider-drift", "図 1-1") };
         let html = figure(&root, "drift", &place).unwrap();
-        assert!(html.contains(">モデル</a>") && !html.contains('\n'), "{html}");
+        assert!(html.contains(">(モデル)<") && !html.contains('\n'), "{html}");
         assert!(html.contains(r#"step="0.5" value="2.5" aria-valuetext="2.5 秒""#), "{html}");
         let refusal = figure(&root, "drif", &place).unwrap_err().to_string();
         assert!(refusal.starts_with("drif という、つまみで動かす図はない。"), "{refusal}");

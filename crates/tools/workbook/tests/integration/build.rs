@@ -32,16 +32,15 @@ fn every_directive_becomes_a_page() -> Result<()> {
         // 時系列の図
         r#"<figure class="timeline" id="fig-demo-gc_pause" aria-label="図 1-1">"#,
         r#"<div class="tl-scroll" tabindex="0" role="group" aria-label="#,
-        "<a class=\"fig-no\" href=\"#fig-demo-gc_pause\">図 1-1</a> <a class=\"provenance\" \
-         href=\"usage.html#from-model\" data-unsearched=\"\">モデル</a> A の \"書き込み\" \
-         は 1 &lt; 2 で拒否</figcaption>",
-        "<summary data-unsearched=\"\">図を言葉で読む</summary>",
+        "<a class=\"fig-no\" href=\"#fig-demo-gc_pause\">図 1-1</a> A の \"書き込み\" \
+         は 1 &lt; 2 で拒否<span class=\"provenance\" data-unsearched=\"\">(モデル)</span>\
+         <details class=\"in-words\"><summary data-unsearched=\"\">図を言葉で読む</summary>",
         r#"<li><span class="t">0 秒</span> A がロックを取得した。"#,
         r##"<a class="fig-no" href="#fig-demo-again">図 1-2</a>"##,
-        "</a> 2 つ目の図</figcaption>",
+        "</a> 2 つ目の図<",
         // 表
         r##"<a class="fig-no" href="#tbl-demo-ways">表 1-1</a>"##,
-        "</a> 方法を比べる</figcaption>",
+        "</a> 方法を比べる<",
         r#"<th scope="row">フェンシング 有</th><td>1 &lt; 2 で拒否</td>"#,
         // コマンドの出力
         "<pre class=\"command\" tabindex=\"0\"><code>$ cargo test -p demo\n\

@@ -20,14 +20,9 @@ fn a_diagram_is_inlined_numbered_and_can_be_referred_to() -> Result<()> {
     book.write(FILE, &source("<text>ロックサービス</text>"))?;
     book.write("book/demo.md", PAGE)?;
     book.write("book/other.md", "# 次\n\n{{#ref demo::cast}}\n")?;
-    // キャプションの「概念図」は使い方のページへのリンクになるので、その行き先を用意する。
-    book.write(
-        "book/usage.md",
-        "# 使い方 {#from-model}\n\n## 概念図 {#from-concept}\n\n<a id=\"snapshots\"></a>\n",
-    )?;
     book.build()?;
     let page = book.page("demo.html")?;
-    for part in ["<text>ロックサービス</text>", "<li>文。</li>", ">概念図</a> 構成</figcaption>"]
+    for part in ["<text>ロックサービス</text>", "<li>文。</li>", "</a> 構成<", ">(概念図)<"]
     {
         assert!(page.contains(part), "{part}");
     }

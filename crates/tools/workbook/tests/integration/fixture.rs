@@ -34,16 +34,11 @@ pub struct Fixture {
 
 impl Fixture {
     /// 章 `demo` だけを持つ本。
-    /// ページは `book/demo.md`、`book/other.md` と、図の出どころが指す `book/usage.md`。
+    /// ページは `book/demo.md` と `book/other.md`。
     pub fn demo() -> Result<Fixture> {
         let fixture = Fixture { folder: tempfile::tempdir()? };
         fixture.write("book.toml", BOOK_TOML)?;
-        fixture.write(
-            "book/SUMMARY.md",
-            "# 目次\n\n- [見本](demo.md)\n- [次](other.md)\n\n[使い方](usage.md)\n",
-        )?;
-        // 図と表の出どころのリンクが切れないように、飛び先の id を置く。
-        fixture.write("book/usage.md", "# 使い方 {#from-model}\n\n<a id=\"snapshots\"></a>\n")?;
+        fixture.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n- [次](other.md)\n")?;
         fixture.write("book/demo.md", "# 見本\n\n本文。\n")?;
         fixture.write("book/other.md", "# 次\n\n本文。\n")?;
         // 章のテストが固定するのと同じ形で、スナップショットを置く。

@@ -43,7 +43,7 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
 
     let index = index(&book)?;
     let pages = index.as_array().context("並びでない")?;
-    assert_eq!(pages.len(), 3, "demo、other、usage");
+    assert_eq!(pages.len(), 2, "demo、other");
     let mut ids = Vec::new();
     for page in pages {
         let html = book.page(page[PATH].as_str().context("パスがない")?)?;
@@ -54,17 +54,8 @@ fn every_indexed_heading_exists_in_the_pages() -> Result<()> {
         }
     }
     // 最初の空の id は、見出しより前の「前置き。」の節である。
-    let expected = [
-        "",
-        "見本",
-        "max_token-を見る",
-        "問い-a-は",
-        "問い-a-は-1",
-        "太い-見出し",
-        "named",
-        "次",
-        "from-model",
-    ];
+    let expected =
+        ["", "見本", "max_token-を見る", "問い-a-は", "問い-a-は-1", "太い-見出し", "named", "次"];
     assert_eq!(ids, expected);
     Ok(())
 }
