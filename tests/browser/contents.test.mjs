@@ -178,43 +178,39 @@ scenario(
   },
 );
 
-scenario(
-  "読み終えたページの次か、読みかけの節から再開できる",
-  SMALL_PHONE,
-  async (page, t) => {
-    const resume = page.locator("#toc .resume");
+scenario("読み終えたページの次か、読みかけの節から再開できる", SMALL_PHONE, async (page, t) => {
+  const resume = page.locator("#toc .resume");
 
-    await t.test("読み終えたら、表紙が次のページを案内する", async () => {
-      // ページの終わりの、前後のページへのリンク(.turn)まで進むと、読んだことになる。
-      await page.goto("plain-lock.html");
-      await scrollTo(page.locator(".turn"));
-      await page.goto("index.html");
-      assert.equal(await page.locator("main .resume").textContent(), "続きから読む 2 リース");
-      const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
-      assert.equal(pageWidth, SMALL_PHONE.viewport.width, "案内が、画面からはみ出す");
-      await assertAccessible(page, ".ways");
-      await page.locator("main .resume").click();
-      await page.waitForURL("lease.html");
-      assert.ok(await resume.evaluate((link) => link.hidden), "今いるところは案内しない");
-    });
-
-    // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。続くテストの準備である。
-    const heading = page.locator("main h2").nth(1);
-    const id = await heading.getAttribute("id");
-    const words = await heading.textContent();
-    await scrollTo(heading);
-    await page.goto("glossary.html");
+  await t.test("読み終えたら、表紙が次のページを案内する", async () => {
+    // ページの終わりの、前後のページへのリンク(.turn)まで進むと、読んだことになる。
+    await page.goto("plain-lock.html");
     await scrollTo(page.locator(".turn"));
+    await page.goto("index.html");
+    assert.equal(await page.locator("main .resume").textContent(), "続きから読む 2 リース");
+    const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
+    assert.equal(pageWidth, SMALL_PHONE.viewport.width, "案内が、画面からはみ出す");
+    await assertAccessible(page, ".ways");
+    await page.locator("main .resume").click();
+    await page.waitForURL("lease.html");
+    assert.ok(await resume.evaluate((link) => link.hidden), "今いるところは案内しない");
+  });
 
-    await t.test("巻末を引いても続きの位置は変わらず、読みかけの節から再開できる", async () => {
-      await openContents(page);
-      assert.equal(await resume.textContent(), `続きから読む 2 リース › ${words}`);
-      await assertAccessible(page, "#toc");
-      await resume.click();
-      await page.waitForURL(`lease.html#${encodeURIComponent(id)}`);
-    });
-  },
-);
+  // 2 番目の節まで読んでから、巻末の用語集を終わりまで見る。続くテストの準備である。
+  const heading = page.locator("main h2").nth(1);
+  const id = await heading.getAttribute("id");
+  const words = await heading.textContent();
+  await scrollTo(heading);
+  await page.goto("glossary.html");
+  await scrollTo(page.locator(".turn"));
+
+  await t.test("巻末を引いても続きの位置は変わらず、読みかけの節から再開できる", async () => {
+    await openContents(page);
+    assert.equal(await resume.textContent(), `続きから読む 2 リース › ${words}`);
+    await assertAccessible(page, "#toc");
+    await resume.click();
+    await page.waitForURL(`lease.html#${encodeURIComponent(id)}`);
+  });
+});
 
 /** 記録の状態と、ページを開く前にその状態を作るスクリプト。 */
 const BAD_RECORDS = {

@@ -71,40 +71,35 @@ for (const look of LOOKS) {
   );
 }
 
-scenario(
-  "キーボードだけで答えられ、答えは読み直しても残り、消せる",
-  async (page) => {
-    const box = await openPrediction(page);
+scenario("キーボードだけで答えられ、答えは読み直しても残り、消せる", async (page) => {
+  const box = await openPrediction(page);
 
-    // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
-    // 記録の形は、theme/predictions.js の `record` にある。
-    await page.evaluate(() =>
-      localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え"}'),
-    );
+  // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
+  // 記録の形は、theme/predictions.js の `record` にある。
+  await page.evaluate(() => localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え"}'));
 
-    // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
-    await box.locator("input").first().focus();
-    await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft");
-    // 「答えを決める」へ移って押す。
-    await pressKeys(page, "Tab", "Enter");
-    assert.equal(await focusedText(page), "もう一度考える");
-    assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
-    const record = await page.evaluate(() => JSON.parse(localStorage.getItem("predictions")));
-    assert.equal(record["predict-plain-lock-1"], "答え", "別のタブの答えが消えた");
+  // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
+  await box.locator("input").first().focus();
+  await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft");
+  // 「答えを決める」へ移って押す。
+  await pressKeys(page, "Tab", "Enter");
+  assert.equal(await focusedText(page), "もう一度考える");
+  assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
+  const record = await page.evaluate(() => JSON.parse(localStorage.getItem("predictions")));
+  assert.equal(record["predict-plain-lock-1"], "答え", "別のタブの答えが消えた");
 
-    // 読み直しても、2 つ目の選択肢に決めたままである。
-    await page.reload();
-    assert.ok(await box.locator("input").nth(1).isChecked());
-    assert.ok((await reasonsIn(box)).includes(RIGHT));
+  // 読み直しても、2 つ目の選択肢に決めたままである。
+  await page.reload();
+  assert.ok(await box.locator("input").nth(1).isChecked());
+  assert.ok((await reasonsIn(box)).includes(RIGHT));
 
-    // 消した答えは、読み直しても戻らない。
-    await button(box, "もう一度考える").click();
-    assert.deepEqual(await reasonsIn(box), []);
-    assert.equal(await box.locator(":checked").count(), 0);
-    await page.reload();
-    assert.deepEqual(await reasonsIn(box), []);
-  },
-);
+  // 消した答えは、読み直しても戻らない。
+  await button(box, "もう一度考える").click();
+  assert.deepEqual(await reasonsIn(box), []);
+  assert.equal(await box.locator(":checked").count(), 0);
+  await page.reload();
+  assert.deepEqual(await reasonsIn(box), []);
+});
 
 /** 紙では、答えは問いの下になく、章の終わりにまとまること。 */
 async function assertAnswersPrintedLast(page) {

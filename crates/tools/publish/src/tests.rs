@@ -57,7 +57,7 @@ const LEASE: &[&str] = &[
     // 課題。選べる設計は本文に残り、答えは章末に移る。
     concat!(
         r#"<div class="level" id="play=x"><b class="level-no">課題 1</b>
-<details class="level-scope"><summary>前提と範囲</summary><p class="level-bounds">1 回</p></details>
+<details class="level-scope"><summary>前提と範囲</summary><p class="level-bounds">停止</p></details>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
 <div class="table-wrapper"><table><tbody>"#,
         "<tr><th>待機する<td>壊せない</table></div></details></noscript></div>",
@@ -222,7 +222,7 @@ fn folds_are_opened_and_controls_and_hints_are_left_out() {
 
 #[test]
 fn the_bounds_of_a_level_stay_and_a_caption_loses_its_fold() {
-    let kept = ["<b>範囲</b>　1 回", "<figcaption>図の題</figcaption>"];
+    let kept = ["<b>範囲</b>　停止", "<figcaption>図の題</figcaption>"];
     assert_holds(&files()["book/lease.xhtml"], &kept, &["前提と範囲"]);
 }
 
