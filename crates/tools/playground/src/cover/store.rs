@@ -187,7 +187,7 @@ fn failure(sentence: String, calls: &[String], figure: String) -> Judgement {
 
 /// `story` の、横の図と縦の図。どちらを見せるかは、ページの幅で決まる。
 fn figure(story: &Story) -> String {
-    let timeline = draw(story, View::STOCK);
+    let timeline = draw(story, View::PLAIN);
     format!(
         "<figure><div class=\"tl-forms\"><div class=\"tl-scroll\">{}</div>{}</div></figure>",
         timeline.horizontal(),
