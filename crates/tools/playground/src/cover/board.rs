@@ -124,7 +124,7 @@ impl<'a> Board<'a> {
 
     /// `lane` が次にする呼び出し。
     pub(super) fn next_call(&self, lane: Lane) -> Option<Call> {
-        self.run.world().next_call(lane).map(|(call, _)| call)
+        self.run.world().next_call(lane)
     }
 
     /// `lane` の呼び出しのうち、擬似コードの行になるもの。古い順に並ぶ。
