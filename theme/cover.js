@@ -186,7 +186,7 @@
       showSentence("lost", `✗ ${error.message}`);
     }
     editor.ariaBusy = null;
-    verdict.firstElementChild?.scrollIntoView({ block: "nearest" });
+    [...verdict.querySelectorAll("p, pre")].at(-1)?.scrollIntoView({ block: "nearest" });
   }
 
   restore();

@@ -1,171 +1,168 @@
-// 表紙。題から最初の入り口までがスマートフォンの 1 画面に収まり、事故が一度だけ再生され、
-// 部の案内が目次と合う。
+// 表紙の 4 つの幕と、ストアの関数を書く欄。場面と判定の文は、playground のテストが固定している。
 import assert from "node:assert/strict";
 import {
   assertAccessible,
   assertOnScreen,
   attributes,
   button,
-  hashOf,
-  radio,
-  rectOf,
+  countRequests,
+  denyStorage,
+  focusedText,
 } from "./lib/page.mjs";
-import { ANIMATED, FRESH, NO_SCRIPT, PHONE, sample, scenario, screenOf } from "./lib/scenario.mjs";
+import { FRESH, LOOKS, NO_SCRIPT, PHONE, scenario } from "./lib/scenario.mjs";
+import { fileUrl } from "./lib/site.mjs";
 
-/** 表紙のデモの、最後の手の番号。 */
-const LAST_STEP = 7;
-/** 結末の欄のクラス。フェンシング無では害が起き、有では守られる。 */
-const HARM = "outcome tl-harm";
-const SAFE = "outcome tl-safe";
-/** 再生が 2 手進む時間と、最後まで進むのに十分な時間。1 手は theme/player.js の BEAT である。 */
-const TWO_STEPS_MS = 4000;
-const WHOLE_PLAY_MS = 60_000;
+const stockOf = (page) => page.locator(".board data").textContent();
+const idle = (page) => page.locator("[aria-busy]").first().waitFor({ state: "detached" });
 
-const stepOf = async (page) => Number(await page.locator(".demo .pl-slider input").inputValue());
-const outcomesOf = (page) => attributes(page.locator(".demo .outcome:visible"), "class");
-
-/** デモが最後の手にあり、結末 `outcome` だけを見せていること。 */
-async function assertEnded(page, outcome) {
-  assert.equal(await stepOf(page), LAST_STEP);
-  assert.deepEqual(await outcomesOf(page), [outcome]);
+/** ボタン `name` を押して、答えを待つ。 */
+async function press(page, name) {
+  await button(page, name).click();
+  await idle(page);
 }
 
-/** 時計を止めて開く。再生は、テストが時計を進めた分だけ進む。 */
-async function openPaused(page, address) {
-  await page.clock.install({ time: 0 });
-  // 時計は install の直後から進み、過去では止められないので、十分に先の時刻で止める。
-  await page.clock.pauseAt(3_600_000);
+/** フォーカスのあるボタンを、キーボードで押す。 */
+async function enter(page) {
+  await page.keyboard.press("Enter");
+  await idle(page);
+}
+
+/** 第 3 幕を開く。読み上げの名前には、幕の番号がつく。 */
+async function openEditor(page, address = "index.html") {
   await page.goto(address);
+  await press(page, "3 直す");
 }
 
-/** 画面の幅、高さ、配色。 */
-const PHONES = [
-  [360, 640, "light"],
-  [390, 780, "dark"],
+/** 関数 `write` の本体を `body` にしたコード。本体は、4 行目から始まる。 */
+const storeWith = (body) =>
+  `let stock = 100;\nlet max = 0;\nfunction write(token, value) {\n${body}\n}`;
+
+/** `source` を判定にかけ、欄の下に出た文を返す。 */
+async function judge(page, source) {
+  await page.locator("textarea").fill(source);
+  await press(page, "判定する");
+  return page.locator(".verdict").innerText();
+}
+
+scenario(
+  "スマートフォンで、目立つボタンを押していくと 97 になり、答えを入れると 92 で終わる",
+  { ...PHONE, colorScheme: "dark" },
+  async (page) => {
+    const wasm = countRequests(page, "engine-wasm");
+    await page.goto(fileUrl("index.html"));
+    const next = page.locator(".game > .choices .main");
+    await page.locator(".game:not([disabled])").waitFor();
+    for (const part of [page.locator("h1"), next]) await assertOnScreen(part);
+    assert.equal(wasm.count, 0, "押すまでは、WebAssembly を読まない");
+
+    const stocks = [];
+    while (await next.count()) {
+      await assertOnScreen(page.locator(".board"));
+      await assertOnScreen(next);
+      await next.click();
+      await idle(page);
+      stocks.push(await stockOf(page));
+    }
+    assert.deepEqual(stocks, ["92", "100", "95", "97", "100", "92", "97", "95"]);
+
+    await press(page, "判定する");
+    await assertOnScreen(page.locator(".verdict .lost"));
+    assert.equal(await page.locator(".verdict svg:visible").count(), 1);
+    await assertAccessible(page);
+
+    await press(page, "答えを入れる");
+    await press(page, "判定する");
+    assert.equal(await stockOf(page), "92");
+    await assertOnScreen(page.locator(".board .right"));
+    assert.match(await page.locator(".game > .choices").innerText(), /\d+ 通り試した/);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  },
+);
+
+for (const look of LOOKS) {
+  scenario(`キーボードだけで、第 5 章の事故まで行ける(${look.colorScheme})`, look, async (page) => {
+    await page.goto("index.html");
+    await button(page, "そのまま動かす").and(page.locator(":enabled")).focus();
+    for (let count = 0; count < 8; count += 1) {
+      await enter(page);
+      if (count === 1 || count === 3) await assertAccessible(page, ".game");
+    }
+
+    // 文から、欄、「判定する」、「答えを入れる」の順に移る。
+    for (let count = 0; count < 3; count += 1) await page.keyboard.press("Tab");
+    await enter(page);
+    assert.equal(await focusedText(page), "判定する");
+    await enter(page);
+    await assertAccessible(page, ".game");
+    await enter(page);
+
+    // 第 4 幕では、押したボタンにフォーカスが残る。
+    const moves = { a: "A を進める", b: "B を進める", w: "期限まで待つ" };
+    for (const letter of "aawbba") {
+      await button(page, moves[letter]).focus();
+      await enter(page);
+      assert.equal(await focusedText(page), moves[letter]);
+    }
+    await assertAccessible(page, ".game");
+    await button(page, moves.b).focus();
+    await enter(page);
+    assert.match(await page.locator(".say").innerText(), /第 5 章の事故を見つけた/);
+    await assertAccessible(page, ".game");
+  });
+}
+
+/** 判定まで進めないコードと、それに返す文。 */
+const BAD_INPUTS = [
+  [storeWith("if (token < max return false;"), /4 行目が、JavaScript として読めない/],
+  [storeWith("if (token < max) {"), /かっこの対応/],
+  [storeWith("mx = token;"), /4 行目で、例外が起きた.*mx/],
+  [storeWith("throw new Error('<img src=x>');"), /<img src=x>/],
+  [storeWith("for (;;);"), /終わらない/],
+  [storeWith("stock = value;"), /write\(2, 95\) が何も返さなかった/],
+  [storeWith("return 1;"), /真偽値でない/],
+  [storeWith("stock = NaN; return true;"), /stock が NaN になった/],
+  [storeWith("return true;").replace("write", "put"), /write という関数がない/],
 ];
 
-for (const [width, height, colorScheme] of sample(PHONES, 1)) {
-  scenario(
-    `題から最初の入り口までが、どの手でも 1 画面に収まる(${width}×${height})`,
-    { ...PHONE, ...screenOf(width, height), colorScheme },
-    async (page) => {
-      await page.goto("index.html");
-      const entrance = page.locator(".ways li > a").first();
-      const drawing = page.locator(".tl-forms:visible");
+scenario("動かないコードには 1 つの文で答え、読み込み直してもコードを残す", async (page) => {
+  await openEditor(page, fileUrl("index.html"));
+  for (const [source, sentence] of BAD_INPUTS) assert.match(await judge(page, source), sentence);
 
-      // 題、紹介、対象の読者、切り替え、再生のボタン、キャプションの 6 つ。
-      const parts = await page
-        .locator("h1, .promise, .audience, .pl-switch, .pl-play, figcaption")
-        .all();
-      assert.equal(parts.length, 6);
-      for (const part of [...parts, drawing, entrance]) await assertOnScreen(part);
+  await page.reload();
+  await press(page, "3 直す");
+  assert.equal(await page.locator("textarea").inputValue(), BAD_INPUTS.at(-1)[0]);
+  await press(page, "初めに戻す");
+  assert.match(await page.locator("textarea").inputValue(), /function write/);
+});
 
-      // フェンシングの有無と手を変えても、入り口は動かない。
-      const place = await rectOf(entrance);
-      for (const side of ["off", "on"]) {
-        for (let step = 1; step <= LAST_STEP; step += 1) {
-          await page.goto(`index.html#demo-index:${step}:${side}`);
-          // 断片を指すと図までスクロールするので、先頭に戻して測る。
-          await page.evaluate(() => scrollTo(0, 0));
-          assert.equal(await stepOf(page), step);
-          assert.deepEqual(
-            await rectOf(entrance),
-            place,
-            `${side} の手 ${step} で、入り口が動いた`,
-          );
-        }
-
-        // 縦の図は一部だけが見える。最後の手では、結末の印がその中に入る。
-        const mark = await rectOf(page.locator(".tl-down:visible .tl-effect").last());
-        const frame = await rectOf(drawing);
-        assert.ok(
-          mark.top >= frame.top && mark.bottom <= frame.bottom,
-          `${side}: 害や保護の印が隠れている`,
-        );
-      }
-      await assertAccessible(page, "main");
-    },
-  );
-}
-
-scenario(
-  "事故は一度だけ自動で再生され、止められ、切り替えると結末が変わる",
-  { ...FRESH, ...ANIMATED },
-  async (page) => {
-    await openPaused(page, "index.html");
-    const told = page.locator(".pl-told");
-
-    // 開くと、手 1 から再生が始まる。
-    await button(page, "止める").waitFor();
-    assert.equal(await stepOf(page), 1);
-    assert.deepEqual(await outcomesOf(page), []);
-    assert.equal(await told.getAttribute("aria-live"), "off", "自動の再生は、読み上げない");
-
-    // 2 手進んだところで止めると、時間がたっても手 3 のままである。
-    await page.clock.runFor(TWO_STEPS_MS);
-    await button(page, "止める").press("Enter");
-    await page.clock.runFor(WHOLE_PLAY_MS);
-    assert.equal(await stepOf(page), 3);
-    assert.equal(await told.getAttribute("aria-live"), "polite");
-
-    // 切り替えても、再生は続く。
-    await button(page, "再生").press("Enter");
-    await radio(page, "有").check();
-    await page.clock.runFor(WHOLE_PLAY_MS);
-    await assertEnded(page, SAFE);
-    await radio(page, "無").check();
-    await assertEnded(page, HARM);
-    assert.equal(await hashOf(page), "", "表紙の URL は変わらない");
-  },
-);
-
-scenario(
-  "再生は、図が見えてから始まり、見えるたびには繰り返さない",
-  { ...FRESH, ...ANIMATED, ...screenOf(1280, 500) },
-  async (page) => {
-    // 時計を止めると requestAnimationFrame も止まるので、見えたことは IntersectionObserver で待つ。
-    const show = (selector) =>
-      page.locator(selector).evaluate(async (element) => {
-        element.scrollIntoView({ behavior: "instant" });
-        await new Promise((resolve) => new IntersectionObserver(resolve).observe(element));
-      });
-    // ページの終わり(.turn)で読み直し、図が画面の外にある状態で始める。まだ再生されない。
-    await openPaused(page, "index.html");
-    await show(".turn");
-    await page.reload();
-    await show(".turn");
-    await assertEnded(page, HARM);
-
-    // 図が見えると、再生が始まる。
-    await show(".demo");
-    await button(page, "止める").waitFor();
-    await page.clock.runFor(WHOLE_PLAY_MS);
-
-    // いったん離れてから戻っても、結末のままである。
-    await show(".turn");
-    await show(".demo");
-    await assertEnded(page, HARM);
-  },
-);
+scenario("第 4 章の欄は、書き方の違う正解を通し、92 までを図にする", FRESH, async (page) => {
+  await page.addInitScript(denyStorage);
+  await page.goto("fencing.html");
+  await page.locator(".editor").scrollIntoViewIfNeeded();
+  const source = `var stock = 100;
+    const seen = new Set();
+    const write = (token, value) => {
+      if ([...seen].slice(-1).some((it) => it > token)) return false;
+      seen.add(token);
+      stock = value;
+      return true;
+    }; // 終わりのコメント`;
+  assert.match(await judge(page, source), /^✓.*92 を書いた/);
+  assert.match(await page.locator(".verdict svg:visible").textContent(), /92/);
+  await assertAccessible(page, ".editor");
+});
 
 /** フェンシング無と有の図と結末が並び、操作の部品と手の表は見えないこと。 */
 async function assertBothShown(page) {
-  assert.deepEqual(await outcomesOf(page), [HARM, SAFE]);
+  const outcomes = await attributes(page.locator(".demo .outcome:visible"), "class");
+  assert.deepEqual(outcomes, ["outcome tl-harm", "outcome tl-safe"]);
   assert.equal(await page.locator(".demo svg:visible").count(), 2);
-  assert.equal(await page.locator(".demo :is(input, button, table):visible").count(), 0);
+  assert.equal(await page.locator("main :is(input, button, textarea, table):visible").count(), 0);
 }
 
-scenario("動きを減らす設定では再生せずに結末を見せ、紙では両方の図と結末を並べる", async (page) => {
+scenario("紙では、盤面の代わりに両方の図と結末を並べる", async (page) => {
   await page.goto("index.html");
-  await assertAccessible(page);
-  await assertEnded(page, HARM);
-
-  // 再生しなくても、キーボードで手 0 に戻り、1 手ずつ進められる。
-  await button(page, "再生").press("Home");
-  await page.keyboard.press("ArrowRight");
-  assert.equal(await stepOf(page), 1);
-  await assertAccessible(page, ".demo");
-
+  assert.ok(await page.locator(".demo").isHidden());
   await page.emulateMedia({ media: "print" });
   await assertBothShown(page);
 });
@@ -182,7 +179,7 @@ function outline(parts) {
 }
 
 scenario(
-  "スクリプトがなくても、題、両方の図、3 つの入り口、目次と同じ部の案内がある",
+  "スクリプトがなくても、題、両方の図、4 つの入り口、目次と同じ部の案内がある",
   NO_SCRIPT,
   async (page) => {
     await page.goto("/");
@@ -190,7 +187,8 @@ scenario(
     await assertBothShown(page);
     assert.deepEqual(await attributes(page.locator(".ways li > a:first-child"), "href"), [
       "introduction.html",
-      "double-acquisition.html#play=zombie",
+      "introduction.html#setup",
+      "comparison.html",
       "incident.html",
     ]);
 

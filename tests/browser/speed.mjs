@@ -148,11 +148,39 @@ async function measureLevels(page) {
   report("パズルのヒント", hints, 2000);
 }
 
+/** ページの中で動かす。`button` を押してから、答えが出るまでの時間を返す。 */
+function timeAnswer(button) {
+  const began = performance.now();
+  button.click();
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector("[aria-busy]")) resolve(performance.now() - began);
+    });
+    observer.observe(document.body, { subtree: true, attributeFilter: ["aria-busy"] });
+  });
+}
+
+/** 表紙を第 3 幕まで進めて、ボタンと判定の時間を測る。 */
+async function measureCover(page) {
+  await page.goto("index.html");
+  const next = page.locator(".game > .choices .main:enabled");
+  await next.waitFor();
+  const moves = [];
+  while (await next.count()) moves.push(await next.evaluate(timeAnswer));
+  report("表紙の最初のボタン(WebAssembly の読み込みを含む)", moves.slice(0, 1), 1000);
+  report("表紙のボタン", moves.slice(1), 100);
+
+  const judge = page.locator(".editor .main");
+  report("表紙の判定(不合格)", await repeat(() => judge.evaluate(timeAnswer)), 1000);
+  await page.locator('[name="answer"]').click();
+  report("表紙の判定(合格)", await repeat(() => judge.evaluate(timeAnswer)), 1000);
+}
+
 console.log(`CPU: ${cpus()[0].model}`);
 const browser = await launch("chromium");
 const site = await serve();
 try {
-  for (const measure of [measureSearch, measureLevels, measureStart, measureSaves]) {
+  for (const measure of [measureCover, measureSearch, measureLevels, measureStart, measureSaves]) {
     const page = await browser.newPage({ baseURL: site.base });
     await measure(page);
     await page.close();

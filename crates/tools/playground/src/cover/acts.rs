@@ -32,7 +32,7 @@ impl Moment {
         let mut acts = String::new();
         for (index, (name, address)) in ACTS.into_iter().enumerate() {
             let current = if index == self.act { " aria-current=\"step\"" } else { "" };
-            acts += &format!("<li{current}>{}</li>", button("", name, address));
+            acts += &format!("<li{current}>{}</li>", button("act", name, address));
         }
         format!(
             "<ol class=\"acts\" data-part=\"acts\">{acts}</ol>\n\
@@ -221,7 +221,7 @@ pub(super) fn mended() -> Moment {
     let mut board = mending().board;
     board.resume_a();
     let sentence = format!(
-        "{}古いトークンを拒否するこのしくみを、<strong>フェンシング</strong>という。",
+        "合格。{}古いトークンを拒否するこのしくみを、<strong>フェンシング</strong>という。",
         recovery(&board)
     );
     let choices = vec![main("まだ壊せるか試す", "fenced/"), aside("コードに戻る", "mend")];
@@ -330,7 +330,7 @@ fn found(board: Board<'static>, writer: Lane) -> Moment {
     let victim = if writer == A { B } else { A };
     let sentence = format!(
         "<strong>第 5 章の事故を見つけた。</strong>{writer} が読んでから書くまでの間に、\
-         {victim} が書いた。{writer} のトークンはまだ届いていないので拒否されず、\
+         {victim} が書いた。データベースは {writer} のトークンをまだ知らないので拒否できず、\
          {victim} の {} 個は上書きで消えた。",
         board.quantity(victim)
     );

@@ -49,7 +49,7 @@ pub fn judge(open: &dyn Fn() -> Box<dyn Store>) -> Judgement {
         passed: true,
         sentence: recovery(&board),
         detail: format!(
-            "<p>✓ 合格。この関数で、呼び出しの並べ方を {} 通りと、\
+            "<p>判定は、この関数で、呼び出しの並べ方を {} 通りと、\
              A か B を止めたり書き込みを捨てたりする実行を {} 通り試した。</p>",
             coverage.sequences,
             coverage.runs + coverage.walks
