@@ -5,7 +5,9 @@ import { attributes, probe } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 import { chaptersWith } from "./lib/site.mjs";
 
-const FIGURE = "#fig-fencing-delayed_packet";
+/** 横の形が紙の幅に収まる、7 手の図と、そのページ。 */
+const PAGE = "double-acquisition.html";
+const FIGURE = "#fig-double-acquisition-gc_pause";
 
 /** `figure` の中で見えている形が、`form` だけであること。across は横、down は縦である。 */
 async function assertForm(figure, form) {
@@ -17,7 +19,7 @@ async function assertForm(figure, form) {
 }
 
 scenario("幅を変えると形が替わり、手は保たれ、見えている形に題と説明がある", async (page) => {
-  await page.goto(`fencing.html${FIGURE}:6`);
+  await page.goto(`${PAGE}${FIGURE}:6`);
   const figure = page.locator(FIGURE);
   for (const [width, form] of [
     [390, "down"],
@@ -36,7 +38,7 @@ scenario(
   "スクリプトがなくても、狭い画面では縦になり、紙では、収まらない図だけが縦になる",
   { ...NO_SCRIPT, ...screenOf(360) },
   async (page) => {
-    await page.goto("fencing.html");
+    await page.goto(PAGE);
     await assertForm(page.locator(FIGURE), "down");
     await page.emulateMedia({ media: "print" });
     await assertForm(page.locator(FIGURE), "across");

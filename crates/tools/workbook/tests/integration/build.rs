@@ -47,7 +47,7 @@ fn every_directive_becomes_a_page() -> Result<()> {
         "<pre class=\"command\" tabindex=\"0\"><code>$ cargo test -p demo\n\
          <span class=\"w\">テスト</span> 1 <span class=\"w\">件</span>\n\nok</code></pre>",
         // 文の中の値と、原稿の表の中の値
-        r##"時刻 <a class="at" href="#fig-demo-gc_pause" data-at="3">10</a> に失効し、"##,
+        r##"時刻 <a class="at tl-1" href="#fig-demo-gc_pause" data-at="3">10</a> に失効し、"##,
         "判定は「<a class=\"at tl-1\" href=\"#fig-demo-gc_pause\" data-at=\"7\">\
          拒否</a>」、",
         "値は <a class=\"at tl-1\" href=\"#fig-demo-gc_pause\" data-at=\"7\">\

@@ -83,7 +83,7 @@ fn drawings_and_embedded_values_are_not_indexed() -> Result<()> {
     assert!(html.contains("<title>") && html.contains("<script type"), "{html}");
     assert!(text.lines().any(|line| line == "図 1-1 キャプション"), "{text}");
     assert!(!text.contains("図を言葉で読む"), "ボタンの言葉は、どの図にもある: {text}");
-    assert_eq!(text.matches("A がロックを取得した。").count(), 1, "{text}");
+    assert_eq!(text.matches("B がロックを取得した。").count(), 1, "{text}");
     Ok(())
 }
 
