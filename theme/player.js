@@ -74,7 +74,7 @@
   function storiesOf(figure) {
     const stories = JSON.parse(figure.querySelector("script.frames").textContent);
     // ふつうの図の時刻と文は、同じものを二度送らないように、「図を言葉で読む」から取る。
-    for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
+    for (const [index, item] of figure.querySelectorAll(".in-words li").entries()) {
       // 0 番のコマは始まる前の状態で、対応する項目がない。
       const frame = stories[0].frames[index + 1];
       // 項目は、時刻の要素で始まり、文で終わる。
@@ -121,7 +121,6 @@
       this.panel = figure.querySelector(".pl");
       this.radios = [...this.panel.querySelectorAll('[type="radio"]')];
       this.stories = storiesOf(figure);
-      this.isOnCover = figure.matches(".at-cover figure");
 
       prepareDemo(figure);
       for (const [side, radio] of this.radios.entries()) {
@@ -132,8 +131,7 @@
       this.placeControls();
 
       // ふつうの図は押されるまで全体を見せ、デモは初めから開いておく。
-      const tools = figure.querySelector(".tl-tools");
-      if (tools) this.addOpeners(tools);
+      if (figure.matches(".timeline")) this.addOpeners();
       else this.open();
     }
 
@@ -178,7 +176,7 @@
     }
 
     /** 開くボタンと閉じるボタン。どちらも押すと消えるので、フォーカスを移す。 */
-    addOpeners(tools) {
+    addOpeners() {
       const start = button("pl-start", "再生する", () => {
         this.open();
         this.play(1);
@@ -193,7 +191,7 @@
         this.close();
         open.focus();
       });
-      tools.prepend(start, open);
+      this.figure.append(make("div", { className: "pl-openers" }, start, open));
       this.count.after(close);
     }
 
@@ -234,8 +232,6 @@
       this.side = side;
       this.step = this.clamp(step);
       this.show();
-      // 表紙の図はひとりでに再生するので、アドレスを書き換えない。
-      if (this.isOnCover) return;
       const suffix = this.radios[side] ? `:${this.radios[side].value}` : "";
       replaceFragment(`${this.figure.id}:${this.step}${suffix}`);
     }
@@ -247,10 +243,7 @@
 
     /** 同じ手のまま、筋書きを切り替える。結末を見ていたなら、切り替えた先でも結末を見せる。 */
     switchTo(side) {
-      // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
-      const keepsPlaying = this.isOnCover && this.timer !== null;
       this.go(this.step === this.last ? Infinity : this.step, side);
-      if (keepsPlaying) this.play(this.step);
     }
 
     /** 手 `from` から、最後の手まで再生する。 */
@@ -344,42 +337,11 @@
     }
   }
 
-  /** 表紙の図は、結末を見せておき、画面に半分入ったら一度だけ再生する。 */
-  function playOnce(player) {
-    const { figure } = player;
-    player.go(player.last);
-    const isAddressed = location.hash.startsWith(`#${figure.id}:`);
-    if (isAddressed || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-
-    const told = figure.querySelector(".pl-told");
-    const threshold = 0.5;
-    const observer = new IntersectionObserver(
-      (entries) => {
-        if (entries.at(-1).intersectionRatio < threshold) return;
-        observer.disconnect();
-        // 読者が触るまでは、手の説明を読み上げに割り込ませない。
-        told.ariaLive = "off";
-        player.play(1);
-      },
-      { threshold },
-    );
-    observer.observe(figure);
-
-    // 読者が先に触ったら、自動では再生しない。
-    for (const type of ["focusin", "click"]) {
-      figure.addEventListener(type, () => {
-        observer.disconnect();
-        told.ariaLive = "polite";
-      });
-    }
-  }
-
   /** 動かせる図。id で引く。 */
   const players = new Map();
   for (const script of document.querySelectorAll("script.frames")) {
     const player = new Player(script.closest("figure"));
     players.set(player.figure.id, player);
-    if (player.isOnCover) playOnce(player);
   }
 
   // ── アドレスと、文の中の値 ──
@@ -419,7 +381,7 @@
   /** 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
   function isInView(figure, step) {
     const svg = [...figure.querySelectorAll("svg.tl")].find((form) => form.checkVisibility());
-    // 課題の答えの図は、畳まれていることがある。
+    // パズルの答えの図は、畳まれていることがある。
     if (!svg) return false;
     const part = svg.querySelector(`.tl-down .tl-words > [data-step="${step}"]`) ?? svg;
     const { top, bottom } = part.getBoundingClientRect();
