@@ -447,7 +447,7 @@
     const entry = document.querySelector(`#toc a[href="${page}.html"]:not([aria-current])`);
     if (!entry) return words;
     const chapter = `第 ${entry.querySelector(".no").textContent} 章`;
-    return [...words, "この害は", make("a", { href: entry.href }, chapter), "で扱う。"];
+    return [...words, "詳しくは", make("a", { href: entry.href }, chapter), "で扱う。"];
   }
 
   /** 図、ボタン、結果を並べた画面。何を見せるかは、Level が決める。 */

@@ -106,10 +106,13 @@ scenario(
         .locator(selector)
         .first()
         .evaluate((element, name) => getComputedStyle(element)[name], name);
-    assert.equal(await styleOf(".level-cursor.paused", "color"), await styleOf(".tl-act", "fill"));
+    assert.equal(
+      await styleOf(".level-cursor.paused", "color"),
+      await styleOf(".tl-act", "stroke"),
+    );
     assert.notEqual(
       await styleOf(".level-cursor:not(.paused)", "backgroundColor"),
-      await styleOf(".tl-act", "fill"),
+      await styleOf(".tl-act", "stroke"),
     );
 
     // 停止していることは、A の列にも出る。

@@ -207,7 +207,7 @@ impl Turn {
             None => say(&format!("\n{}\n{}", view.timeline.rows(), situation(view))),
         }
         if let Some(Discovery { sentence, page }) = &view.discovery {
-            let pointer = page.map(|page| format!("この害は book/{page}.md で扱う。"));
+            let pointer = page.map(|page| format!("詳しくは book/{page}.md で扱う。"));
             say(&format!("別の壊し方を見つけた。{sentence}{}", pointer.unwrap_or_default()));
         }
         if let Some(notice) = &view.notice {

@@ -59,7 +59,7 @@ fn unbreakable_is_the_right_answer_where_it_is_true() -> Result<()> {
     // 更新を消してから答える。`n` で正解すれば終わるので、続く `h` は読まれない。
     let lost = "fenced/acquire-A.read-A.pause-A.wait.acquire-B.read-B.resume-A.write-A.write-B";
     let shown = game(lost, "n h")?;
-    assert!(shown.contains("この害は book/read-modify-write.md で扱う。"), "{shown}");
+    assert!(shown.contains("詳しくは book/read-modify-write.md で扱う。"), "{shown}");
     assert!(
         shown.contains("「新しい持ち主の値は上書きされない」という保証は壊せない。"),
         "{shown}"
