@@ -6,9 +6,9 @@ import { TRANSCRIPT, hash, instantiate, line } from "./transcript.mjs";
 
 const SCRIPT = "theme/engine-wasm.js";
 const SNAPSHOTS = "crates/tools/playground/tests/snapshots";
-/** 課題ごとの、乱数で打つ実行の手数。短いものが先である。 */
+/** パズルごとの、乱数で打つ実行の手数。短いものが先である。 */
 const WALK_LENGTHS = [4, 14];
-/** 状態がこれより少ない課題では、ヒントも記録する。`cargo test` が毎回探索し直す。 */
+/** 状態がこれより少ないパズルでは、ヒントも記録する。`cargo test` が毎回探索し直す。 */
 const FEW_STATES = 1000;
 
 // 引数は、ビルドした WebAssembly のパスと、あれば --check である。
@@ -49,7 +49,7 @@ function ask(request) {
 }
 
 /**
- * 課題 `id` の設定と手を乱数で選び、`length` 手まで打った局面を返す。
+ * パズル `id` の設定と手を乱数で選び、`length` 手まで打った局面を返す。
  * 途中の局面は、最後の図に含まれるので記録しない。
  */
 function walk(id, length) {
@@ -76,7 +76,7 @@ function walk(id, length) {
   return ask(`view ${view.address}`);
 }
 
-/** 課題の、設計ごとの判定と図、乱数で打った実行を尋ねる。小さな課題では、ヒントも尋ねる。 */
+/** パズルの、設計ごとの判定と図、乱数で打った実行を尋ねる。小さなパズルでは、ヒントも尋ねる。 */
 function recordLevel({ id, designs }) {
   // アドレスの「/」より前は初期状態を、後ろは最短の手順を表す。
   const verdicts = designs.map(({ address }) => ask(`judge ${address.split("/")[0]}`));
@@ -110,7 +110,7 @@ function recordMistakes({ address }) {
     address.slice(0, -1), // 最後の手の名前が切れている。
     `${address}.x`, // ない手が続く。
     address.replace("/", "~<b>=錠/"), // ない設定がある。
-    "<img src=x>", // 課題の名前が HTML である。
+    "<img src=x>", // パズルの名前が HTML である。
     "/~=.", // 区切りの記号しかない。
   ];
   for (const mistake of broken) ask(`view ${mistake}`);

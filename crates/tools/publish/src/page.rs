@@ -24,7 +24,7 @@ const DROPPED: [&str; 9] = [
     "opening",
 ];
 /// 中身だけを載せる要素のクラス。
-/// 見出しのリンク、課題の範囲の折り畳み、ページで折り返しや字幅を整える囲みである。
+/// 見出しのリンク、パズルの範囲の折り畳み、ページで折り返しや字幅を整える囲みである。
 const UNWRAPPED: [&str; 5] = ["header", "level-scope", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT_ATTRIBUTES: [&str; 3] = ["colspan", "scope", "start"];
