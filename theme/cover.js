@@ -54,7 +54,8 @@
     function stock(id) {
       const value = stores.get(id).stock();
       if (Number.isSafeInteger(value) && value >= 0) return value;
-      const what = value === undefined ? "stock という変数に値がない" : `stock が ${value} になった`;
+      const what =
+        value === undefined ? "stock という変数に値がない" : `stock が ${value} になった`;
       throw new Mistake(`${what}。stock には、受理した value をそのまま入れる。`);
     }
 

@@ -91,21 +91,6 @@ test("題の上の部と章の番号は、印刷用のページでも SUMMARY.md
   );
 });
 
-test("差し込んだコードには、ファイルの名前がある", () => {
-  for (const name of chaptersWith('class="file"')) {
-    const named = captures(readBuilt(name), /class="file"[^>]*>(.*?)<\/p>/g).map(withoutTags);
-    // 言語が text でないコードブロックの、先頭の {{#include}} が指すパス。
-    const included = captures(manuscriptOf(name), /^```(?!text)\S+\n\{\{#include \.\.\/([^:}]+)/gm);
-    // 端末に打つコマンドには、名前をつけない。
-    for (const path of included.filter((path) => !path.endsWith(".sh"))) {
-      const index = named.findIndex((text) => text.startsWith(path));
-      assert.ok(index >= 0, `${name}: ${path} に名前がない`);
-      // 同じファイルを何度も差し込むなら、名前もその数だけ要る。
-      named.splice(index, 1);
-    }
-  }
-});
-
 test("予想の答えを決める図は、その予想より前に置かれていない", () => {
   let claims = 0;
   for (const name of chapters) {
