@@ -1,7 +1,7 @@
 // ビルドした HTML を読むだけで分かること。ブラウザは使わない。
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chapters, chaptersWith, manuscriptOf, readBuilt, readSource } from "./lib/site.mjs";
+import { chapters, manuscriptOf, readBuilt, readSource } from "./lib/site.mjs";
 
 /** `text` の中で `pattern` に当たるところの、1 つ目の括弧の中身。 */
 const captures = (text, pattern) => Array.from(text.matchAll(pattern), (match) => match[1]);
