@@ -81,8 +81,6 @@ impl View {
         match step.page {
             "plain-lock" => View { tokens: Tokens::Hidden, ..View::LOCK },
             "lease" => View::LOCK,
-            "double-acquisition" => View { tokens: Tokens::Hidden, ..View::PLAIN },
-            "fencing" => View::PLAIN,
             "ownership" => View { shows_names: true, ..View::MACHINE },
             "restart" => View { shows_refusals: true, ..View::STOCK },
             "clocks" => View::MACHINE,
