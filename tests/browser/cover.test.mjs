@@ -27,12 +27,6 @@ async function enter(page) {
   await idle(page);
 }
 
-/** 第 3 幕を開く。読み上げの名前には、幕の番号がつく。 */
-async function openEditor(page, address = "index.html") {
-  await page.goto(address);
-  await press(page, "3 直す");
-}
-
 /** 関数 `write` の本体を `body` にしたコード。本体は、4 行目から始まる。 */
 const storeWith = (body) =>
   `let stock = 100;\nlet max = 0;\nfunction write(token, value) {\n${body}\n}`;
@@ -49,7 +43,7 @@ scenario(
   { ...PHONE, colorScheme: "dark" },
   async (page) => {
     const wasm = countRequests(page, "engine-wasm");
-    await page.goto(fileUrl("index.html"));
+    await page.goto("index.html");
     const next = page.locator(".game > .choices .main");
     await page.locator(".game:not([disabled])").waitFor();
     for (const part of [page.locator("h1"), next]) await assertOnScreen(part);
@@ -125,11 +119,13 @@ const BAD_INPUTS = [
 ];
 
 scenario("動かないコードには 1 つの文で答え、読み込み直してもコードを残す", async (page) => {
-  await openEditor(page, fileUrl("index.html"));
+  // file:// では Worker の誤りの伝わり方が変わりうるので、こちらで試す。
+  await page.goto(fileUrl("index.html"));
+  await press(page, "直す");
   for (const [source, sentence] of BAD_INPUTS) assert.match(await judge(page, source), sentence);
 
   await page.reload();
-  await press(page, "3 直す");
+  await press(page, "直す");
   assert.equal(await page.locator("textarea").inputValue(), BAD_INPUTS.at(-1)[0]);
   await press(page, "初めに戻す");
   assert.match(await page.locator("textarea").inputValue(), /function write/);
