@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use sim::Client;
 
 use self::Guarantee::*;
+use crate::protocol::{Capability, Ready};
 use crate::run::Operation;
 
 /// 成績表の行。
@@ -50,15 +51,14 @@ impl Guarantee {
         !matches!(self, Tokens | Resource | Notice)
     }
 
-    /// 試すのに要るもの。
-    pub(crate) fn needs(self) -> &'static str {
+    /// 試すのに要るのに、アダプターの宣言 `ready` にないもの。トークンは、宣言ではなく応答にある。
+    pub(crate) fn needs(self, ready: &Ready) -> Option<&'static str> {
         match self {
-            Exclusion | Term => "持ち主がいる間に取得を試す場面が要る",
-            Tokens => "取得の応答に token が要る",
-            Resource => "can の read と write と、古い持ち主の書き込みが要る",
-            Notice => "can の lost か check と、ロックを奪われる場面が要る",
-            Recovery => "故障のあとで取得する場面が要る",
-            Waiting => "can の wait と、待つ場面が要る",
+            Tokens => Some("取得の応答に token が要る"),
+            Resource if !ready.can(Capability::Write) => Some("can に read と write が要る"),
+            Notice if !ready.can_notice() => Some("can に lost か check が要る"),
+            Waiting if !ready.can(Capability::Wait) => Some("can に wait が要る"),
+            _ => None,
         }
     }
 }

@@ -21,6 +21,9 @@ const BUSY: &str = "マシンが混んでいる。--jobs を減らすか、--ttl
 const SLOW: &str = "応答が遅く、試す前にリースが過ぎる。--ttl を延ばす";
 const STRANDED: &str = "試したい状況を作れなかった。--history で履歴を調べる";
 const FLAKY: &str = "違反を見たが、再現しなかった";
+const INTERRUPTED: &str = "中断した";
+/// 故障なしで破れたので、あとの筋書きを試さなかったときの理由。
+const PREMATURE: &str = "故障なしで起きる違反を、先に直す";
 
 /// 1 回の実行か、1 通りの結論。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -42,6 +45,8 @@ struct Attempts {
     seen: Vec<Finding>,
     /// そのうち、再現した回数に数えるもの
     trusted: Vec<Finding>,
+    /// 通った実行ごとの、破れる機会のあった保証
+    exercised: Vec<Guarantee>,
 }
 
 impl Attempts {
@@ -127,23 +132,21 @@ pub struct Ledger {
     cases: BTreeMap<(Scenario, String), Attempts>,
     /// 筋書きごとの、試さなかった理由と省いた数。動かした結果は、`card` で足す
     outcomes: BTreeMap<Scenario, Outcome>,
-    /// 保証ごとの、破れる機会があって破れなかった実行の数
-    exercised: BTreeMap<Guarantee, usize>,
+    /// 決まる前に中断した
+    is_interrupted: bool,
 }
 
 impl Ledger {
-    /// `run` を判定して加え、ロックが壊れていないかを返す。気づくのが遅いだけなら、壊れてはいない。
-    pub fn add(&mut self, run: &Run) -> bool {
+    /// `run` を判定して加え、見えた違反を、証拠にならないものも含めて返す。
+    pub fn add(&mut self, run: &Run) -> Vec<Problem> {
         let mut findings = judge(run);
-        // この 2 つは、下で証拠にならない違反を除く前に求める。
-        let is_clean = findings.is_empty();
-        let is_sound = findings.iter().all(|it| it.problem.guarantee() == Guarantee::Notice);
+        let problems: Vec<_> = findings.iter().map(|it| it.problem).collect();
 
         // lockcheck 自身が遅れていたなら、クライアントの遅れも、ロックのせいとは言えない。
         findings.retain(|it| it.is_firm || run.lag < run.ttl() / lag_divisor(it.problem));
         let verdict = if !findings.is_empty() {
             Failed
-        } else if !is_clean || run.is_busy() || is_excused_by_lag(run) {
+        } else if !problems.is_empty() || run.is_busy() || is_excused_by_lag(run) {
             // 違反をすべて遅れのせいで除いた実行も、通ったとは言えない。
             Open(BUSY)
         } else if run.is_slow() {
@@ -156,16 +159,13 @@ impl Ledger {
             }
         };
 
+        let attempts = self.cases.entry((run.scenario, run.case.clone())).or_default();
         // 保証を試せたと数えるのは、通った実行だけである。
         if verdict == Passed {
-            for guarantee in exercised(run) {
-                *self.exercised.entry(guarantee).or_default() += 1;
-            }
+            attempts.exercised.extend(exercised(run));
         }
-
-        let attempts = self.cases.entry((run.scenario, run.case.clone())).or_default();
         attempts.record(verdict, findings);
-        is_sound
+        problems
     }
 
     /// `scenario` を、`reason` のために試さない。
@@ -178,8 +178,19 @@ impl Ledger {
         self.outcomes.entry(scenario).or_default().omitted += 1;
     }
 
+    /// 中断した。`unstarted` は、一度も終えていない場合の筋書きである。
+    pub fn interrupt(&mut self, unstarted: impl IntoIterator<Item = Scenario>) {
+        self.is_interrupted = true;
+        for scenario in unstarted {
+            let outcome = self.outcomes.entry(scenario).or_default();
+            outcome.undecided += 1;
+            outcome.doubted.extend(Guarantee::ALL);
+        }
+    }
+
     /// `scenario` で 2 回以上起きた違反。原因ごとに、証拠のいちばん短いものを返す。
-    fn confirmed(&self, scenario: Scenario) -> Vec<&Finding> {
+    #[must_use]
+    pub fn confirmed(&self, scenario: Scenario) -> Vec<&Finding> {
         let cases = self.cases.iter().filter(|((it, _), _)| *it == scenario);
         let mut trusted: Vec<_> = cases.flat_map(|(_, attempts)| &attempts.trusted).collect();
         trusted.sort_by_key(|it| (it.witness.len(), it.at));
@@ -188,14 +199,26 @@ impl Ledger {
         distinct(trusted.iter().copied().filter(is_repeated).collect())
     }
 
+    /// 故障なしで破れた、最初の筋書き。
+    #[must_use]
+    pub fn plain_failure(&self) -> Option<Scenario> {
+        let mut plain = Scenario::ALL.iter().copied().filter(|it| it.is_plain());
+        plain.find(|it| !self.confirmed(*it).is_empty())
+    }
+
+    /// 成績表に数える場合。故障なしで破れるロックの違反を、故障のせいにしない。
+    fn relevant_cases(&self) -> impl Iterator<Item = (&(Scenario, String), &Attempts)> {
+        let last = self.plain_failure();
+        self.cases.iter().filter(move |((scenario, _), _)| last.is_none_or(|it| *scenario <= it))
+    }
+
     /// 新しいプロセスで動かし直す場合の名前と、TTL に掛ける数。空になれば、成績表を作れる。
     #[must_use]
     pub fn reruns(&self) -> Vec<(String, u64)> {
         let mut reruns = Vec::new();
         // 動かし直すと決めた、筋書きと原因の組
         let mut suspected = BTreeSet::new();
-        let is_first_round = self.cases.values().all(|it| it.verdicts.len() == 1);
-        for ((scenario, case), attempts) in &self.cases {
+        for ((scenario, case), attempts) in self.relevant_cases() {
             let is_open = matches!(attempts.standing(&self.confirmed(*scenario)), Open(_));
             if !is_open || attempts.verdicts.len() >= ATTEMPTS {
                 continue;
@@ -212,6 +235,8 @@ impl Ledger {
             // 再現しなかったときは、次の回で残りをまとめて動かす。
             let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
             let is_new = suspected.insert((scenario, causes));
+            let mut siblings = self.cases.iter().filter(|((it, _), _)| it == scenario);
+            let is_first_round = siblings.all(|(_, it)| it.verdicts.len() == 1);
             if is_new || !is_first_round {
                 // 2 回の再現が要るので、上限を超えない範囲で 2 回分を並べる。
                 let runs_left = ATTEMPTS - attempts.verdicts.len();
@@ -225,21 +250,33 @@ impl Ledger {
     #[must_use]
     pub fn card(&self, subject: Subject) -> Card {
         let mut outcomes = self.outcomes.clone();
-        for ((scenario, case), attempts) in &self.cases {
+        let mut exercised = BTreeMap::new();
+        for ((scenario, case), attempts) in self.relevant_cases() {
+            let confirmed = self.confirmed(*scenario);
             let outcome = outcomes.entry(*scenario).or_default();
-            attempts.tally(case, &self.confirmed(*scenario), outcome);
+            attempts.tally(case, &confirmed, outcome);
+            // 違反の証拠は、1 通りごとではなく、筋書きの全体から選ぶ。
+            outcome.findings = confirmed.into_iter().cloned().collect();
+            for guarantee in &attempts.exercised {
+                *exercised.entry(*guarantee).or_default() += 1;
+            }
         }
-        // 違反の証拠は、1 通りごとではなく、筋書きの全体から選ぶ。
+        if let Some(last) = self.plain_failure() {
+            for scenario in Scenario::ALL.iter().filter(|it| **it > last) {
+                let untried = Outcome { reason: PREMATURE.into(), ..Outcome::default() };
+                outcomes.insert(*scenario, untried);
+            }
+        }
+
         let mut broken = BTreeSet::new();
         for (scenario, outcome) in &mut outcomes {
             outcome.scenario = *scenario;
-            for finding in self.confirmed(*scenario) {
-                broken.insert(finding.problem.guarantee());
-                outcome.findings.push(finding.clone());
+            broken.extend(outcome.findings.iter().map(|it| it.problem.guarantee()));
+            if self.is_interrupted && outcome.undecided > 0 {
+                outcome.reason = INTERRUPTED.into();
             }
         }
-        let outcomes = outcomes.into_values().collect();
-        Card { subject, broken, exercised: self.exercised.clone(), outcomes }
+        Card { subject, broken, exercised, outcomes: outcomes.into_values().collect() }
     }
 }
 

@@ -60,3 +60,11 @@ scenarios! {
     Amnesia "amnesia" "サーバーを、記録のない状態で起動し直す",
     Failover "failover" "遅れていたレプリカを昇格させる",
 }
+
+impl Scenario {
+    /// 故障を起こさずに、すぐに終わる筋書きか。ここで破れるロックには、あとの筋書きを試さない。
+    #[must_use]
+    pub fn is_plain(self) -> bool {
+        self <= Scenario::Queue
+    }
+}

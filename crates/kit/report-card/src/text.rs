@@ -78,7 +78,8 @@ impl Card {
     }
 
     /// 保証ごとの判定、筋書きごとの判定、結論。
-    fn summary(&self) -> String {
+    #[must_use]
+    pub fn summary(&self) -> String {
         let mut text = self.heading();
         for guarantee in Guarantee::ALL {
             let title = padded(guarantee.title(), TITLE_WIDTH);
@@ -147,7 +148,9 @@ impl Card {
         }
         // 破れる機会が一度もなかった保証には、試すのに要るものを示す。
         let Some(runs) = self.exercised.get(&guarantee) else {
-            return guarantee.needs().to_owned();
+            // 通った実行がなければ、足りないものがあるのかも分からない。
+            let needs = guarantee.needs(&self.subject.ready).filter(|_| !self.exercised.is_empty());
+            return needs.unwrap_or("試す場面がなかった").to_owned();
         };
         match self.total(|it| it.omitted) {
             0 => format!("{runs} 回の実行で違反なし"),

@@ -325,6 +325,42 @@ fn reruns_stop_at_the_seventh_run() {
 }
 
 #[test]
+fn a_failure_without_faults_is_the_only_finding() {
+    let mut ledger = ledger(&[STALE, STALE, SOFT, RIGHT], |_| {});
+    for _ in 0..2 {
+        let run = parse_run("auto check", FIRM);
+        ledger.add(&Run { scenario: Scenario::Basic, case: "basic".into(), ..run });
+    }
+    assert!(ledger.reruns().is_empty());
+    let card = ledger.card(Subject::default());
+    assert!(card.causes().iter().map(|it| it.problem).eq([Overlap]));
+    // 打ち切るまでにたまたま通った実行は、合格に数えない。
+    assert_eq!(card.outcome(Scenario::Hold).unwrap().mark(), NotTried);
+    assert!(!card.text().contains('✓'));
+}
+
+#[test]
+fn an_interrupted_card_keeps_its_findings_and_passes_no_guarantee() {
+    let mut ledger = ledger(&[RIGHT, FIRM, FIRM], |_| {});
+    ledger.interrupt([Scenario::Try]);
+    let card = ledger.card(Subject::default());
+    assert_eq!(
+        [Guarantee::Exclusion, Guarantee::Term].map(|it| card.mark(it)),
+        [Failed, Undecided]
+    );
+    assert!(card.text().contains("try(中断した)"));
+}
+
+#[test]
+fn a_guarantee_asks_only_for_what_was_not_declared() {
+    let asks = |terms| {
+        let subject = Subject { ready: parse_run(terms, RIGHT).ready, ..Subject::default() };
+        ledger(&[RIGHT], |_| {}).card(subject).text().contains("can に wait")
+    };
+    assert!(asks("auto") && !asks("auto wait"));
+}
+
+#[test]
 fn the_card_says_no_more_than_was_tried() {
     // 取得と拒否だけの履歴なので、ほかの保証は合格にならない。
     let card = card(&[RIGHT]);

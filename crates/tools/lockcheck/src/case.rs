@@ -208,10 +208,10 @@ impl Case {
     /// 先に始めるものほど小さい。長い実行と、スイープを広げる実行を先にする。
     pub fn urgency(&self) -> u8 {
         match self.plot {
-            // 長く持つか、長く空ける。最も時間がかかる。
-            Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
+            // `Basic` で破れれば、ほかは要らない。あとの 2 つは、最も時間がかかる。
+            Plot::Basic | Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
             // 順番待ちや取得の繰り返し、組の起動に時間がかかる。
-            Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Basic | Plot::Contend => 1,
+            Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Contend => 1,
             // リクエストを数え終えるまで、故障を起こす場合を予定に加えられない。
             Plot::Sweep(Sweep { strike: None, .. }) => 2,
             // 失効や取得を待つ分だけ、残りの場合より長い。

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use anyhow::{Result, anyhow, ensure};
+use anyhow::{Result, anyhow, bail};
 use clap::Parser as _;
 use clap::error::ErrorKind;
 use harness::sandbox::{self, Options};
@@ -95,8 +95,16 @@ fn run(check: &Check, terms: Option<&Terms>) -> Result<u8> {
 
     let interrupt = catch_signals(&setup.options)?;
     let result = campaign::run(&setup, check, expected.as_ref());
-    // 中断のあとのエラーは、中断のせいである。
-    ensure!(!interrupt.load(Ordering::Relaxed), sandbox::Error::Interrupted);
+    if interrupt.load(Ordering::Relaxed) {
+        // 途中までの成績表は、前に保存したものを上書きしないよう、表示だけにする。
+        // 中断のあとのエラーは、中断のせいである。
+        if let Ok((card, runs)) = result
+            && !runs.is_empty()
+        {
+            let _ = print(&format!("\n{}", card.summary()));
+        }
+        bail!(sandbox::Error::Interrupted);
+    }
     let (card, runs) = result?;
 
     if let Some(path) = &check.history {
@@ -131,7 +139,15 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
     };
     let options = Options { patience: Duration::from_secs(check.patience), ..Options::default() };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    Ok(Setup { command, server, options, is_thorough: check.all, starting: 0.into(), cores })
+    Ok(Setup {
+        command,
+        server,
+        options,
+        is_thorough: check.all,
+        starting: 0.into(),
+        cores,
+        suspect: None.into(),
+    })
 }
 
 /// 開けるファイルの数を、ハードリミットの範囲で [`FILES`] まで上げる。
@@ -148,7 +164,7 @@ fn raise_file_limit() {
 /// 成績表を表示して保存し、終了コードを返す。
 fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
     let checks = card.checks(expected);
-    let mut text = format!("\n{}", card.text());
+    let mut text = format!("\n{}", card.summary());
     if expected.is_some() {
         text += "\n--expect の成績表と比べた。\n";
         // 不合格か判定できずで、説明のあるものだけを挙げる。

@@ -4,15 +4,15 @@
 
 mod shrink;
 
-use std::collections::BTreeMap;
-use std::io::{IsTerminal as _, Write as _, stderr};
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{IsTerminal as _, Write as _, stderr, stdout};
 use std::mem::take;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::atomic::Ordering::SeqCst;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
-use report_card::{Card, Ending, Ledger, Run, Scenario, Subject};
+use report_card::{Card, Ending, Guarantee, Ledger, Problem, Run, Scenario, Subject};
 
 use crate::case::{Case, Plot, contains};
 use crate::cli::{self, Check};
@@ -26,8 +26,11 @@ use crate::trial::{Setup, Stop, Trial};
 const INTERVAL: Duration = Duration::from_millis(30);
 /// 動かし直すときに並べる組の上限。混んだマシンのせいでないことを確かめるので、少なくする。
 const CAREFUL: usize = 10;
+/// 1 枚の成績表で、違反を縮めるのに使う時間。
+const SHRINKING: Duration = Duration::from_secs(60);
 
 /// 予定した 1 回の実行。
+#[derive(Clone)]
 struct Job {
     case: Case,
     /// 動かし直しなら、TTL に掛ける数。初めての実行では `None`
@@ -47,6 +50,8 @@ struct Board {
     omitted: BTreeMap<String, Scenario>,
     /// 場合ごとの判定
     ledger: Ledger,
+    /// 確かめたと知らせた破れ方
+    announced: BTreeSet<Problem>,
     /// 終えた実行の履歴
     runs: Vec<Run>,
     /// 成績表を作れなくした、最初のエラー
@@ -62,7 +67,7 @@ struct Campaign<'a> {
     board: Mutex<Board>,
 }
 
-/// 成績表と、すべての実行の履歴を返す。
+/// 違反を標準出力に示し、成績表と、すべての実行の履歴を返す。中断されたら、そこまでの分を返す。
 pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Card, Vec<Run>)> {
     say("サーバーとアダプターを起動している。");
     let shared = Arc::new(Server::start(&setup.server, &setup.options, Mode::Volatile, check.ttl)?);
@@ -77,12 +82,14 @@ pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Car
 
     // 結果を取り出して、成績表にする。
     let mut board = take(&mut *campaign.board());
-    board.close(check)?;
-    let mut card = board.ledger.card(subject.clone());
-    // 縮めた実行を再現しているときは、さらに縮めない。
-    if check.without.is_empty() {
-        campaign.shrink_causes(&mut card, &board.cases, expected);
+    if setup.is_interrupted() {
+        let unstarted = board.queue.iter().filter(|it| it.stretch.is_none());
+        board.ledger.interrupt(unstarted.map(|it| it.case.scenario));
+    } else if board.ledger.plain_failure().is_none() {
+        board.close(check)?;
     }
+    let mut card = board.ledger.card(subject.clone());
+    campaign.present(&mut card, &board.cases, expected);
     Ok((card, board.runs))
 }
 
@@ -127,12 +134,18 @@ impl<'a> Campaign<'a> {
                 None => self.board().schedule(self.planner.cases(scenario)),
             }
         }
-        self.drain(self.planner.check.jobs.into())?;
-        while self.board().schedule_reruns() {
-            say("違反のあった実行と、決まらなかった実行を、確かめている。");
-            self.drain(self.careful_jobs())?;
+        loop {
+            self.drain(self.planner.check.jobs.into())?;
+            while self.board().schedule_reruns(self.setup) {
+                say("違反のあった実行と、決まらなかった実行を、確かめている。");
+                self.drain(self.careful_jobs())?;
+            }
+            // 故障なしの違反が再現しなかったら、見合わせていた筋書きに戻る。
+            let suspect = locked(&self.setup.suspect).take();
+            if suspect.is_none() || self.board().ledger.plain_failure().is_some() {
+                return Ok(());
+            }
         }
-        Ok(())
     }
 
     /// 動かし直すときに並べる組の数。
@@ -140,21 +153,26 @@ impl<'a> Campaign<'a> {
         CAREFUL.min(self.planner.check.jobs.into())
     }
 
-    /// 原因ごとに 1 つの違反を縮める。CI を待たせないよう、既知のものは除く。
-    fn shrink_causes(
-        &self,
-        card: &mut Card,
-        cases: &BTreeMap<String, Case>,
-        expected: Option<&Card>,
-    ) {
-        // `card` の違反を書き換えていくので、原因の一覧は、先に複製しておく。
+    /// 別々の違反を、単純なものから縮め、縮め終えるたびに示す。
+    fn present(&self, card: &mut Card, cases: &BTreeMap<String, Case>, expected: Option<&Card>) {
+        let deadline = Instant::now() + SHRINKING;
+        // `card` の違反を書き換えていくので、一覧は先に複製しておく。
         let causes: Vec<_> = card.causes().into_iter().cloned().collect();
-        for finding in card.outcomes.iter_mut().flat_map(|it| &mut it.findings) {
-            let case = &cases[&finding.case];
-            let is_known = expected.is_some_and(|it| it.knows(case.scenario, finding));
-            if causes.contains(finding) && !is_known {
+        for original in causes {
+            let case = &cases[&original.case];
+            let mut finding = original.clone();
+            // CI を待たせないよう、既知のものは縮めない。縮めた実行を再現しているときも同じである。
+            let is_known = expected.is_some_and(|it| it.knows(case.scenario, &finding));
+            if !is_known && self.planner.check.without.is_empty() && !self.setup.is_interrupted() {
                 say(&format!("{} の実行を縮めている。", case.name));
-                self.shrink(case, finding);
+                self.shrink(case, &mut finding, deadline);
+            }
+            // 書けないことは、最後の表を書くときに知らせる。
+            let _ = stdout().write_all(format!("\n{}", card.detail(&finding)).as_bytes());
+
+            let mut all = card.outcomes.iter_mut().flat_map(|it| &mut it.findings);
+            if let Some(slot) = all.find(|it| **it == original) {
+                *slot = finding;
             }
         }
     }
@@ -163,10 +181,10 @@ impl<'a> Campaign<'a> {
     fn drain(&self, most: usize) -> Result<()> {
         std::thread::scope(|scope| {
             let mut workers = 0;
-            while !self.board().is_over() {
+            while !self.board().is_over(self.setup) {
                 // 組を増やすのは、起動中の組がコアの数より少なく、任せるジョブがある間だけである。
                 let has_room = self.setup.starting.load(SeqCst) < self.setup.cores;
-                if has_room && workers < most.min(self.board().left()) {
+                if has_room && workers < most.min(self.board().left(self.setup)) {
                     scope.spawn(|| self.work());
                     workers += 1;
                 }
@@ -180,9 +198,9 @@ impl<'a> Campaign<'a> {
     fn work(&self) {
         // 前のジョブを終えて、次に使い回せる組。
         let mut idle = None;
-        while !self.board().is_over() {
+        while !self.board().is_over(self.setup) {
             // ほかの組が数え終えれば、スイープの場合が増える。
-            let Some(job) = self.board().claim() else {
+            let Some(job) = self.board().claim(self.setup) else {
                 std::thread::sleep(INTERVAL);
                 continue;
             };
@@ -210,7 +228,8 @@ impl<'a> Campaign<'a> {
             // 端末では、行頭に戻って、進み具合を同じ行に上書きする。
             if stderr().is_terminal() {
                 let done = board.runs.len();
-                let _ = write!(stderr(), "故障を起こしている: {done}/{} 回\r", done + board.left());
+                let total = done + board.left(self.setup);
+                let _ = write!(stderr(), "故障を起こしている: {done}/{total} 回\r");
             }
         }
     }
@@ -225,15 +244,30 @@ impl<'a> Campaign<'a> {
         let mut trial = match self.prepare(job, reused) {
             Ok(trial) => trial,
             Err(error) => {
-                self.forgo(case, &error);
+                self.forgo(job, &error);
                 return Ok(());
             }
         };
 
         // 実行には時間がかかるので、`board` のロックは、終えてから取る。
-        let run = Self::play(&mut trial, case)?;
+        let run = Self::play(&mut trial, case);
         let mut board = self.board();
-        let is_sound = board.ledger.add(&run);
+        if !self.setup.allows(case.scenario) {
+            // 途中でやめた実行は、判定せずに予定へ戻す。
+            board.queue.push(job.clone());
+            return Ok(());
+        }
+        let run = run?;
+        let problems = board.ledger.add(&run);
+        if !problems.is_empty() {
+            board.announce(case.scenario);
+            if case.scenario.is_plain() && stretch.is_none() {
+                *locked(&self.setup.suspect) = Some(case.scenario);
+            }
+        }
+
+        // 気づくのが遅いだけのロックは、壊れてはいない。
+        let is_sound = problems.iter().all(|it| it.guarantee() == Guarantee::Notice);
         let is_reusable = may_share && is_sound && run.ending != Ending::Aborted;
         board.runs.push(run);
         // リクエストを数えた実行なら、その 1 つずつを狙う場合が増える。
@@ -302,12 +336,15 @@ impl<'a> Campaign<'a> {
         Ok(trial.history())
     }
 
-    /// 下調べでは起動できたサーバーが起動しなかった。`case` だけを、決まらなかったものとする。
-    fn forgo(&self, case: &Case, error: &Error) {
+    /// 下調べでは起動できたサーバーが起動しなかった。`job` だけを、決まらなかったものとする。
+    fn forgo(&self, job: &Job, error: &Error) {
         // 中断のせいで起きたエラーは、知らせない。
-        if !self.setup.options.interrupt.load(SeqCst) {
-            say(&error.to_string());
+        if self.setup.is_interrupted() {
+            self.board().queue.push(job.clone());
+            return;
         }
+        say(&error.to_string());
+        let case = &job.case;
         let run = Run::new(case.scenario, &case.name, self.planner.ready.clone());
         self.board().ledger.add(&Run { ending: Ending::Aborted, ..run });
     }
@@ -325,28 +362,42 @@ impl Board {
     }
 
     /// 動かし直す場合を予定に加え、あったかを返す。
-    fn schedule_reruns(&mut self) -> bool {
+    fn schedule_reruns(&mut self, setup: &Setup) -> bool {
         for (name, stretch) in self.ledger.reruns() {
-            self.queue.push(Job { case: self.cases[&name].clone(), stretch: Some(stretch) });
+            let case = self.cases[&name].clone();
+            if setup.allows(case.scenario) {
+                self.queue.push(Job { case, stretch: Some(stretch) });
+            }
         }
-        !self.queue.is_empty()
+        self.left(setup) > 0
     }
 
-    /// いちばん急ぐジョブを取り出し、実行中と数える。
-    fn claim(&mut self) -> Option<Job> {
-        let (next, _) = self.queue.iter().enumerate().min_by_key(|(_, job)| job.case.urgency())?;
+    /// `scenario` で新しく確かめた違反を、縮めるのを待たずに知らせる。
+    fn announce(&mut self, scenario: Scenario) {
+        for finding in self.ledger.confirmed(scenario) {
+            if self.announced.insert(finding.problem) {
+                say(&format!("違反を確かめた: {}({})。", finding.sentence(), finding.case));
+            }
+        }
+    }
+
+    /// 動かしてよいジョブのうち、いちばん急ぐものを取り出し、実行中と数える。
+    fn claim(&mut self, setup: &Setup) -> Option<Job> {
+        let allowed =
+            self.queue.iter().enumerate().filter(|(_, it)| setup.allows(it.case.scenario));
+        let (next, _) = allowed.min_by_key(|(_, job)| job.case.urgency())?;
         self.running += 1;
         Some(self.queue.remove(next))
     }
 
-    /// 終わっていないジョブの数。
-    fn left(&self) -> usize {
-        self.queue.len() + self.running
+    /// 終わっていないジョブの数。見合わせているものは除く。
+    fn left(&self, setup: &Setup) -> usize {
+        self.queue.iter().filter(|it| setup.allows(it.case.scenario)).count() + self.running
     }
 
     /// エラーで打ち切られたか、すべてのジョブを終えたか。
-    fn is_over(&self) -> bool {
-        self.error.is_some() || self.left() == 0
+    fn is_over(&self, setup: &Setup) -> bool {
+        self.error.is_some() || self.left(setup) == 0
     }
 
     /// 名指しされた場合があったことを確かめ、最後まで省いた場合を数える。

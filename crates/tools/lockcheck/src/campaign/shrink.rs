@@ -5,7 +5,7 @@
 //! 判定は手順を知らないので、どの手を省いた履歴にも、そのまま当てられる。
 
 use std::sync::Mutex;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use report_card::Finding;
 
@@ -13,14 +13,14 @@ use super::Campaign;
 use crate::case::Case;
 use crate::mutex::locked;
 
-/// 1 つの違反にかける時間。過ぎたら、動かしている分を終えてやめる。
-const TIME_LIMIT: Duration = Duration::from_secs(60);
-
 impl Campaign<'_> {
     /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。
-    /// 動かし直しても起きなければ、何もしない。
-    pub fn shrink(&self, case: &Case, finding: &mut Finding) {
-        let began = Instant::now();
+    /// 動かし直しても起きなければ、何もしない。`deadline` を過ぎたら、動かしている分を終えてやめる。
+    pub fn shrink(&self, case: &Case, finding: &mut Finding, deadline: Instant) {
+        let is_late = || Instant::now() > deadline || self.setup.is_interrupted();
+        if is_late() {
+            return;
+        }
         // 使い回したプロセスの実行では、手の並びが違う。何も省かずに、1 度動かす。
         let Some(whole) = self.replay(case, finding, &[]) else { return };
         *finding = whole;
@@ -30,12 +30,14 @@ impl Campaign<'_> {
         while !finding.shrunk.is_minimal {
             let steps = finding.shrunk.steps.clone();
             for batch in steps.chunks(self.careful_jobs()) {
-                if began.elapsed() > TIME_LIMIT {
+                if is_late() {
                     return;
                 }
                 self.drop_needless(case, finding, batch);
             }
-            finding.shrunk.is_minimal = finding.shrunk.steps == steps;
+            // 中断で終わった実行は、その手が要ることを示さない。
+            finding.shrunk.is_minimal =
+                finding.shrunk.steps == steps && !self.setup.is_interrupted();
         }
     }
 
@@ -72,7 +74,10 @@ impl Campaign<'_> {
         let mut trial = self.fresh_trial(case, 1).ok()?;
         trial.itinerary.without = [&finding.shrunk.without, dropped].concat();
         // 解放を省いた実行は、空かないロックを待ち続けるので、時間を限る。
-        trial.itinerary.limit = Some(finding.at + self.planner.ready.bound());
+        // 手を省いても違反は遅くならないので、見込むのは、実行ごとのばらつきだけでよい。
+        let margin =
+            if dropped.is_empty() { self.planner.ready.bound() } else { finding.ttl_ms * 1000 / 2 };
+        trial.itinerary.limit = Some(finding.at + finding.at / 4 + margin);
         let run = Self::play(&mut trial, case).ok()?;
         let mut again = finding.recurrence(&run)?;
 

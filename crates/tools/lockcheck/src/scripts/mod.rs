@@ -33,11 +33,13 @@ impl Trial<'_> {
         }
         // 初回だけのリクエストを先に送らせ、狙うリクエストの番号をそろえる。
         // `Basic` と `Contend` は、番号で狙わないので、初回のリクエストから試す。
-        if !self.is_warm && !matches!(case.plot, Plot::Basic | Plot::Contend) {
-            self.obtain(A)?;
-            self.call(A, Op::Renew)?;
-            self.update(A)?;
-            self.release(A)?;
+        let is_cold = !self.is_warm && !matches!(case.plot, Plot::Basic | Plot::Contend);
+        if is_cold && self.takes(A, format_args!("warmup")) {
+            // 全体を 1 手と数え、中の操作には名前をつけない。
+            let itinerary = std::mem::take(&mut self.itinerary);
+            let warmed = self.warm_up();
+            self.itinerary = itinerary;
+            warmed?;
         }
 
         self.enact(case.plot)?;
@@ -49,6 +51,14 @@ impl Trial<'_> {
         }
         self.is_warm = true;
         self.wind_down()
+    }
+
+    /// A に、ひととおりの操作をさせる。
+    fn warm_up(&mut self) -> Step {
+        self.obtain(A)?;
+        self.call(A, Op::Renew)?;
+        self.update(A)?;
+        self.release(A)
     }
 
     /// `plot` の手順を動かす。

@@ -105,7 +105,7 @@ impl Trial<'_> {
     ///
     /// `duration` が 0 なら、1 回だけ試す。すでに持っていれば、何も送らない。
     pub fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
-        if self.takes(client, TRY) {
+        if self.seeks(client) {
             self.pursue(client, duration)?;
         }
         Ok(self.holds(client))
@@ -114,11 +114,20 @@ impl Trial<'_> {
     /// 取得できるまで試し、持ち続ける。いつまでも取得できなければ、実行をやめる。
     pub fn obtain(&mut self, client: Client) -> Step {
         // 縮めた実行で省いた取得は、失敗には数えない。
-        if !self.takes(client, TRY) {
+        if !self.seeks(client) {
             return Ok(());
         }
         self.pursue(client, self.eternity())?;
         if self.holds(client) { Ok(()) } else { Err(Stop::Aborted) }
+    }
+
+    /// 手順の 1 手として、`client` に取得を試させるか。
+    fn seeks(&mut self, client: Client) -> bool {
+        if self.holds(client) {
+            self.itinerary.pass_acquisition(client);
+            return true;
+        }
+        self.takes(client, TRY)
     }
 
     /// [`Trial::probe`] と [`Trial::obtain`] の、取得の繰り返し。

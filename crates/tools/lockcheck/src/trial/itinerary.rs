@@ -23,6 +23,11 @@ pub struct Itinerary {
 }
 
 impl Itinerary {
+    /// すでに持っている `client` の取得に差しかかった。何も送らないので、番号だけを進める。
+    pub fn pass_acquisition(&mut self, client: Client) {
+        self.acquisitions[client as usize] += 1;
+    }
+
     /// 時刻 `now` に `client` の `action` に差しかかったことを記録し、実行するかを返す。
     pub fn admits(&mut self, client: Client, action: impl Debug, now: u64) -> bool {
         let mut verb = format!("{action:?}").to_lowercase();

@@ -11,9 +11,9 @@ mod processes;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant, SystemTime};
 
 use harness::sandbox::{self, Heard, Options, Proxy};
@@ -24,6 +24,7 @@ use report_card::{Ending, Event, Guarantee, Operation, Run, Scenario, judge};
 use crate::adapter::{Adapter, Line, Message};
 use crate::clock::WallClock;
 use crate::error::{Error, Result};
+use crate::mutex::locked;
 use crate::server::{Choice, Server};
 use caller::Caller;
 use itinerary::Itinerary;
@@ -45,6 +46,20 @@ pub struct Setup {
     pub starting: AtomicUsize,
     /// その上限。起動の CPU がほかの実行の時間を狂わせないよう、コアの数にする
     pub cores: usize,
+    /// 故障なしで違反の見えた筋書き。それを確かめる間、あとの筋書きは見合わせる
+    pub suspect: Mutex<Option<Scenario>>,
+}
+
+impl Setup {
+    /// シグナルかエラーで、中断したか。
+    pub fn is_interrupted(&self) -> bool {
+        self.options.interrupt.load(Relaxed)
+    }
+
+    /// いま、`scenario` を動かしてよいか。
+    pub fn allows(&self, scenario: Scenario) -> bool {
+        !self.is_interrupted() && locked(&self.suspect).is_none_or(|it| scenario <= it)
+    }
 }
 
 /// 手順を途中でやめる理由。
@@ -139,6 +154,8 @@ impl<'a> Trial<'a> {
 
     /// `clients` を起動し、新しい履歴を始める。
     pub fn begin(&mut self, scenario: Scenario, case: &str, clients: &[Client]) -> Step {
+        // 縮めた実行の期限には、起動にかかる時間を含めない。
+        let limit = self.itinerary.limit.take();
         // 起動の仕方は筋書きで変わるので、起動の前に筋書きを替える。
         self.run = Run::new(scenario, case, self.ready().clone());
         // 壁時計をずらす用意は、起動するときにしかできない。
@@ -151,6 +168,7 @@ impl<'a> Trial<'a> {
         // 起動の間の遅れを履歴に含めないよう、履歴と時計を始め直す。
         self.run = Run::new(scenario, case, self.ready().clone());
         self.clock = Instant::now();
+        self.itinerary.limit = limit;
         self.next_judgement = 0;
         self.callers = Default::default();
         for adapter in self.adapters.iter_mut().flatten() {
@@ -321,10 +339,13 @@ impl<'a> Trial<'a> {
     /// 中断されたか、違反が確定したか、縮めた実行の期限を過ぎていれば、実行をやめる。
     /// 途中で判定するのは、壊れたロックを上限まで待ち続けないためである。
     fn stop_if_over(&mut self) -> Step {
-        if self.setup.options.interrupt.load(Relaxed) {
+        if self.setup.is_interrupted() {
             return Err(sandbox::Error::Interrupted.into());
         }
         let now = self.now();
+        if !self.setup.allows(self.scenario()) || self.itinerary.limit.is_some_and(|it| it < now) {
+            return Err(Stop::Aborted);
+        }
         if now < self.next_judgement || self.is_survey() {
             return Ok(());
         }
@@ -335,11 +356,9 @@ impl<'a> Trial<'a> {
             other => other.is_vital() && it.at + self.ttl() / 4 < now,
         });
         // 履歴が長くなっても、判定に使う時間を、全体の 20 分の 1 に抑える。
-        self.next_judgement = now + self.ttl() / 2 + 20 * (self.now() - now);
-        if is_broken || self.itinerary.limit.is_some_and(|limit| limit < now) {
-            return Err(Stop::Aborted);
-        }
-        Ok(())
+        let interval = self.ttl() / if self.scenario().is_plain() { 10 } else { 2 };
+        self.next_judgement = now + interval + 20 * (self.now() - now);
+        if is_broken { Err(Stop::Aborted) } else { Ok(()) }
     }
 
     /// アダプターの書いた 1 行を、履歴に記録する。

@@ -3,8 +3,9 @@
 use anyhow::{Result, ensure};
 use report_card::Problem::{self, *};
 use report_card::{Card, Guarantee, Mark};
+use rustix::process::Signal;
 
-use super::run::{Ended, Place, each};
+use super::run::{Ended, Place, each, until, with_script};
 use super::stand_ins::{cast, play_if_cast, server};
 
 /// `role` のロックを試し、成績表を `card.json` に保存する。`quorum` なら 3 ノードで試す。
@@ -16,6 +17,12 @@ fn run(place: &Place, role: &str, options: &str) -> Result<Ended> {
     let nodes = if role.contains("quorum") { 3 } else { 1 };
     let servers = format!(" --start {}", server(directory)?).repeat(nodes);
     place.shell(&format!("run --json card.json {options} {servers}"), &cast(role)?)
+}
+
+/// `tests/locks/名前.py` をアダプターにする引数。
+fn python(name: &str) -> Result<String> {
+    let path = format!("{}/tests/locks/{name}.py", env!("CARGO_MANIFEST_DIR"));
+    Ok(format!("-- python3 -B -S {}", shlex::try_quote(&path)?))
 }
 
 /// 直前の [`run`] が保存した成績表。
@@ -133,6 +140,34 @@ fn only_an_error_reply_catches_a_lock_that_takes_it_for_success() -> Result<()> 
 }
 
 #[test]
+#[ignore = "PostgreSQL と Python が要る。.ci/weekly が動かす"]
+fn a_lock_that_fails_without_faults_gets_that_one_finding() -> Result<()> {
+    let place = Place::new()?;
+    let ended =
+        place.run(&format!("run --server postgres --json card.json {}", python("pool")?))?;
+    ended.shows(1, "解放が効かない(basic)")?;
+    ensure!(ended.shown.matches("  再現: ").count() == 1, "{}", ended.shown);
+    // 初めの取得は履歴に残るので、省いた手には並ばない。
+    ensure!(!ended.shown.contains("A1.acquire"), "{}", ended.shown);
+    let tried = card(&place)?.outcomes.into_iter().filter(|it| it.mark() != Mark::NotTried);
+    assert!(tried.map(|it| it.scenario.name()).eq(["basic"]));
+    Ok(())
+}
+
+#[test]
+#[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
+fn a_signal_prints_the_card_so_far() -> Result<()> {
+    let place = Place::new()?;
+    let arguments = format!("run --scenario long,release --all --start {}", server("{dir}")?);
+    let run = place.start(place.command(&with_script(&arguments, &cast("two_step_release")?)?))?;
+    until("違反の知らせ", || Ok(place.read("stderr")?.contains("違反を確かめた")))?;
+    run.signal(Signal::TERM)?;
+    let ended = run.end()?;
+    ended.shows(130, "  再現: ")?;
+    ended.shows(130, "✗ 不合格     release")
+}
+
+#[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
     let place = Place::new()?;
@@ -147,7 +182,7 @@ fn one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
     // 示されたコマンドで、同じ不合格になる。
     place.run(commands[0])?.exits(1)?;
     // 要る手まで省けば、起きない。
-    place.run(&commands[0].replace("--without ", "--without A2.release,"))?.exits(0)
+    place.run(&commands[0].replace("--without ", "--without A1.release,"))?.exits(0)
 }
 
 #[test]
