@@ -96,7 +96,7 @@ pub struct Outcome {
     /// 決められなかった実行で、破れた疑いのある保証
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub doubted: BTreeSet<Guarantee>,
-    /// 原因ごとの、いちばん短い証拠
+    /// 別々の違反ごとの、いちばん短い証拠
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub findings: Vec<Finding>,
 }
@@ -187,21 +187,21 @@ impl Card {
         self.outcomes.iter().flat_map(|it| &it.findings)
     }
 
-    /// 原因ごとに 1 つの違反。
+    /// ほかの違反では説明できない違反。条件の単純な順に並ぶ。
     #[must_use]
     pub fn causes(&self) -> Vec<&Finding> {
         distinct(self.all_findings().collect())
     }
 
-    /// `scenario` で見つけた `finding` の原因は、この成績表にもあるか。
+    /// `scenario` で見つけた `finding` は、この成績表にもあるか。
     ///
-    /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、同じ原因を読み取れていれば、
+    /// 1 つの欠陥がどの筋書きに現れるかは応答の時機で変わるので、条件も破れ方も同じなら、
     /// 筋書きは問わない。
-    /// 読み取れないか、もっと広い原因で説明がつくだけなら、その陰にある別の欠陥でありうるので、
+    /// もっと単純な条件の違反で説明がつくだけなら、その陰にある別の欠陥でありうるので、
     /// 同じ筋書きに限る。
     #[must_use]
     pub fn knows(&self, scenario: Scenario, finding: &Finding) -> bool {
-        if self.all_findings().any(|it| it.shares_cause(finding)) {
+        if self.all_findings().any(|it| it.is_like(finding)) {
             return true;
         }
         let Some(outcome) = self.outcome(scenario) else { return false };

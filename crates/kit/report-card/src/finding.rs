@@ -5,7 +5,7 @@ use sim::Client;
 
 use self::Guarantee::*;
 use crate::protocol::{Capability, Ready};
-use crate::run::Operation;
+use crate::run::{Operation, Sent};
 
 /// 成績表の行。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -197,6 +197,9 @@ pub struct Finding {
     pub is_firm: bool,
     /// 履歴のうち、違反を示すのに要る行
     pub witness: Vec<Operation>,
+    /// 示す行の間に、プロキシが見たリクエスト
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requests: Vec<Sent>,
     /// 実行を縮めた結果
     #[serde(default)]
     pub shrunk: Shrunk,

@@ -188,7 +188,7 @@ impl Ledger {
         }
     }
 
-    /// `scenario` で 2 回以上起きた違反。原因ごとに、証拠のいちばん短いものを返す。
+    /// `scenario` で 2 回以上起きた違反。同じものの中からは、証拠のいちばん短いものを返す。
     #[must_use]
     pub fn confirmed(&self, scenario: Scenario) -> Vec<&Finding> {
         let cases = self.cases.iter().filter(|((it, _), _)| *it == scenario);
@@ -216,8 +216,8 @@ impl Ledger {
     #[must_use]
     pub fn reruns(&self) -> Vec<(String, u64)> {
         let mut reruns = Vec::new();
-        // 動かし直すと決めた、筋書きと原因の組
-        let mut suspected = BTreeSet::new();
+        // 動かし直すと決めた、筋書きと違反の組
+        let mut suspected: Vec<(Scenario, &Finding)> = Vec::new();
         for ((scenario, case), attempts) in self.relevant_cases() {
             let is_open = matches!(attempts.standing(&self.confirmed(*scenario)), Open(_));
             if !is_open || attempts.verdicts.len() >= ATTEMPTS {
@@ -230,11 +230,14 @@ impl Ledger {
                 continue;
             }
 
-            // 同じ筋書きの同じ原因は、1 通りで 2 回再現すれば足りるので、
-            // 最初の回は、その原因を初めて見た 1 通りだけを選ぶ。
+            // 同じ筋書きの同じ違反は、1 通りで 2 回再現すれば足りるので、
+            // 最初の回は、その違反を初めて見た 1 通りだけを選ぶ。
             // 再現しなかったときは、次の回で残りをまとめて動かす。
-            let causes: Vec<_> = attempts.seen.iter().map(|it| (it.problem, it.cause())).collect();
-            let is_new = suspected.insert((scenario, causes));
+            let is_suspected = |seen: &Finding| {
+                suspected.iter().any(|(other, it)| other == scenario && it.is_like(seen))
+            };
+            let is_new = !attempts.seen.iter().all(is_suspected);
+            suspected.extend(attempts.seen.iter().map(|it| (*scenario, it)));
             let mut siblings = self.cases.iter().filter(|((it, _), _)| it == scenario);
             let is_first_round = siblings.all(|(_, it)| it.verdicts.len() == 1);
             if is_new || !is_first_round {

@@ -24,6 +24,7 @@
 
 mod card;
 mod cause;
+mod evidence;
 mod finding;
 mod judge;
 mod ledger;
@@ -38,6 +39,6 @@ pub use card::{Card, Check, Mark, Outcome, Subject};
 pub use finding::{Finding, Guarantee, Problem, Shrunk};
 pub use judge::judge;
 pub use ledger::Ledger;
-pub use run::{Ending, Event, Fault, Operation, Run};
+pub use run::{Ending, Event, Fault, Operation, Run, Sent};
 pub use scenario::Scenario;
 pub use sim::Client;

@@ -19,11 +19,21 @@ const SERVER: &str = "サーバー";
 const MAX_TOKEN_DIGITS: usize = 4;
 
 impl Finding {
+    /// 証拠として示す行。
+    pub(crate) fn rows(&self) -> &[Operation] {
+        // どの手も要ると確かめた実行なら、判定が根拠にしなかった行も、違反の原因の一部である。
+        if self.shrunk.is_minimal { &self.shrunk.history } else { &self.witness }
+    }
+
+    /// [`Finding::timeline`] の手 1 からの、履歴での時刻。最後は、違反の確定した時刻である。
+    pub(crate) fn step_times(&self) -> impl Iterator<Item = u64> {
+        moments(self.rows(), self.at).into_iter().map(|it| it.at).chain([self.at])
+    }
+
     /// 証拠の時系列。時刻は、最初の操作からのミリ秒である。
     #[must_use]
     pub fn timeline(&self) -> Timeline {
-        // どの手も要ると確かめた実行なら、判定が根拠にしなかった行も、違反の原因の一部である。
-        let rows = if self.shrunk.is_minimal { &self.shrunk.history } else { &self.witness };
+        let rows = self.rows();
         let moments = moments(rows, self.at);
         let origin = moments.first().map_or(0, |it| it.at);
 

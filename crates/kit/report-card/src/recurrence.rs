@@ -3,14 +3,14 @@
 use crate::{Finding, Run, judge};
 
 impl Finding {
-    /// `run` の中の、破れ方も原因も同じ違反。そこまでの履歴を添えて返す。
+    /// `run` の中の、同じか、もっと単純な条件での同じ破れ方。そこまでの履歴を添えて返す。
     #[must_use]
     pub fn recurrence(&self, run: &Run) -> Option<Finding> {
-        if run.is_busy() {
+        let is_same = |it: &Finding| it.problem == self.problem && it.explains(self);
+        let mut again = judge(run).into_iter().find(is_same)?;
+        if run.is_busy() && !again.is_firm {
             return None;
         }
-        let is_same = |it: &Finding| it.problem == self.problem && it.cause() == self.cause();
-        let mut again = judge(run).into_iter().find(is_same)?;
 
         // 取得を試し続ける手は、同じ拒否を何十行も残す。
         let history = &mut again.shrunk.history;
@@ -20,6 +20,7 @@ impl Finding {
                 history.push(row.clone());
             }
         }
+        again.requests = run.requests_of(history, again.at);
         Some(again)
     }
 }

@@ -242,10 +242,32 @@ impl Operation {
         matches!(self.fault(), Some(HoldRequest | Strand))
     }
 
+    /// リクエストを狙った故障か。
+    pub(crate) fn is_trap(&self) -> bool {
+        self.is_delay() || self.is_failure() || self.fault() == Some(HoldReply)
+    }
+
     /// リクエストをエラーで終わらせる故障か。
     pub(crate) fn is_failure(&self) -> bool {
         matches!(self.fault(), Some(LoseRequest | LoseReply | Reject))
     }
+}
+
+/// プロキシが見た、1 つのリクエスト。
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Sent {
+    /// プロキシに届いた時刻
+    pub at: u64,
+    /// 送ったプロセス
+    pub client: Client,
+    /// 接続の、クライアントごとの通し番号
+    pub link: usize,
+    /// 読める部分
+    pub text: String,
+    /// サーバーにエラーを返させたか
+    pub is_rejected: bool,
+    /// 違反の証拠では、そのとき続いていた操作を呼んだ時刻。操作の合間に送ったものなら `None`
+    pub during: Option<u64>,
 }
 
 /// 実行の終わり方。
@@ -272,6 +294,8 @@ pub struct Run {
     pub ready: Ready,
     /// 呼び出しの順に並ぶ
     pub operations: Vec<Operation>,
+    /// 届いた順に並ぶ。証拠として示すだけで、判定には使わない
+    pub requests: Vec<Sent>,
     /// lockcheck 自身が寝過ごした、最大の長さ。マシンの混み具合を表す
     pub lag: u64,
     /// 終わった時刻
@@ -361,11 +385,14 @@ impl Run {
         self.operations.iter().filter(|it| it.is_fault())
     }
 
+    /// `client` を受け持つプロセス。`threads` の筋書きでは、B は A のプロセスのスレッドである。
+    pub(crate) fn process(&self, client: Client) -> Client {
+        if self.scenario == Scenario::Threads && client == Client::B { Client::A } else { client }
+    }
+
     /// `client` に及ぶ故障。サーバーの故障と、同じプロセスのスレッドに起こした故障を含む。
     pub(crate) fn faults_on(&self, client: Client) -> impl Iterator<Item = &Operation> {
-        // `threads` の筋書きでは、B は A のプロセスのスレッドである。
-        let is_twin = self.scenario == Scenario::Threads && client == Client::B;
-        let process = if is_twin { Client::A } else { client };
+        let process = self.process(client);
         self.faults().filter(move |it| it.client().is_none_or(|it| it == process))
     }
 

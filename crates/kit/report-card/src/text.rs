@@ -18,46 +18,33 @@ const TITLE_WIDTH: usize = 32;
 /// 判定の列の幅。いちばん長い「判定できず」に合わせてある。
 const LABEL_WIDTH: usize = 12;
 /// TTL の長さで結果が変わりうる違反に添える断り。
-const TIMING: &str = concat!(
-    "  注意: この判定は TTL の長さによる。",
-    "TTL に合わせて縮まないタイムアウトやリトライの間隔があるなら、\n",
-    "        --ttl を本番の値にして確かめる。",
-    "取得と応答を待つ上限は、backoff_ms の宣言でも延びる。\n",
-);
+const TIMING: &str =
+    "  注意: TTL に合わせて縮まないタイムアウトがあるなら、--ttl を本番の値にして確かめる。\n";
 
 impl Card {
     /// 端末に出すすべて。最後の画面に残るよう、表は終わりに置く。
     #[must_use]
     pub fn text(&self) -> String {
-        let mut text = String::new();
-        let mut told_causes = BTreeSet::new();
-        // 1 つの原因がいくつもの保証を破っていても、証拠は 1 つでよい。
-        for finding in self.causes() {
-            // 原因の分からない違反は、同じものかどうかも分からないので、すべて示す。
-            let is_new = finding.cause().is_none_or(|it| told_causes.insert(it));
-            if is_new {
-                text += &(self.detail(finding) + "\n");
-            }
-        }
-        text + &self.summary()
+        let details: String = self.causes().into_iter().map(|it| self.detail(it) + "\n").collect();
+        details + &self.summary()
     }
 
-    /// 1 つの違反の、保証、履歴、原因、再現するコマンド。
+    /// 1 つの違反の、保証、証拠、再現するコマンド。
     #[must_use]
     pub fn detail(&self, finding: &Finding) -> String {
         let Finding { problem, case, ttl_ms, shrunk, .. } = finding;
         let mut text = format!("✗ {}({case}、TTL {ttl_ms} ms)\n", problem.guarantee().title());
-        // 最初の手は、何も起きていない初めの状態である。
-        for step in finding.timeline().steps.iter().skip(1) {
-            text += &format!("  {:>6} ms  {}\n", step.time, step.words);
+        for line in finding.evidence() {
+            text += &format!("{line}\n");
         }
 
         // 履歴の読み方と、縮小をどこまで済ませたか。
         text += &format!("  起きたこと: {}。\n", finding.sentence());
         if let Some(cause) = finding.cause() {
-            text += &format!("  考えられる原因: {cause}。\n");
+            text += &format!("  原因: {cause}。\n");
         }
-        if matches!(problem.guarantee(), Term | Notice | Recovery | Waiting) {
+        let is_timed = matches!(problem.guarantee(), Term | Notice | Recovery | Waiting);
+        if is_timed && self.subject.ready.kind != Kind::Session {
             text += TIMING;
         }
         text += if shrunk.is_minimal {
@@ -65,7 +52,7 @@ impl Card {
         } else if shrunk.steps.is_empty() {
             "  縮小: していない。違反に関わる行だけを示した。\n"
         } else {
-            "  縮小: 時間の上限に達したので、途中でやめた。違反に関わる行だけを示した。\n"
+            "  縮小: 途中でやめた。違反に関わる行だけを示した。\n"
         };
 
         // 再現するコマンド。端末の表示を乱さないよう、引数の制御文字は除く。

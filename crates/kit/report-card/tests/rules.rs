@@ -9,7 +9,9 @@
 use report_card::Mark::*;
 use report_card::Problem::{self, *};
 use report_card::protocol::{Answer, Op, Reply};
-use report_card::{Card, Client, Ending, Event, Guarantee, Ledger, Run, Scenario, Subject, judge};
+use report_card::{
+    Card, Client, Ending, Event, Guarantee, Ledger, Run, Scenario, Sent, Subject, judge,
+};
 use serde_json::{from_value, json};
 
 use Stage::*;
@@ -445,8 +447,8 @@ fn expect_allows_known_causes_but_no_regression() {
     assert!(fails(&stale, &wrong));
     assert!(fails(&untried, &right));
 
-    // 同じ原因は、別の筋書きに現れても既知である。
-    // `LATE` は `STALE` の原因で説明がつくが、同じ原因ではないので、同じ筋書きでだけ許す。
+    // 同じ違反は、別の筋書きに現れても既知である。
+    // `LATE` は `STALE` で説明がつくが、条件が違うので、同じ筋書きでだけ許す。
     let elsewhere = |history| {
         ledger(&[history; 2], |it| it.scenario = Scenario::Release).card(Subject::default())
     };
@@ -455,7 +457,7 @@ fn expect_allows_known_causes_but_no_regression() {
     assert!(!fails(&card(&[LATE; 2]), &stale));
 }
 
-/// 遅れた解放は、照合しない解放で説明がつく。残りは別々の原因で、最後のものは履歴からは分からない。
+/// 遅れた解放は、照合しない解放で説明がつく。問い合わせの 2 つは、同じ違反である。
 #[test]
 fn each_cause_is_told_once() {
     let histories = [
@@ -468,6 +470,65 @@ fn each_cause_is_told_once() {
     ];
     // どの違反も再現したことになるよう、3 回ずつ動かす。
     insta::assert_snapshot!(card(&histories.repeat(3)).text());
+}
+
+/// `history` に、「時刻、誰、接続、中身」のリクエストを添えた実行。`!` で始まる中身は、エラーにした。
+fn with_requests(history: &str, requests: &[(u64, Client, usize, &str)]) -> Run {
+    let sent = |&(at, client, link, text): &(u64, Client, usize, &str)| Sent {
+        at: at * 1000 + 50,
+        client,
+        link,
+        text: text.trim_start_matches('!').into(),
+        is_rejected: text.starts_with('!'),
+        during: None,
+    };
+    Run { requests: requests.iter().map(sent).collect(), ..parse_run("auto", history) }
+}
+
+#[test]
+fn a_finding_shows_the_requests_of_its_steps() {
+    use Client::{A, B};
+    let history = format!("0 A try yes; 10 A release no; {}", refused(100, 700));
+    // A は、別の接続から解放したあとも延長を続ける。示さない行(300)のリクエストは、示さない。
+    let run = with_requests(
+        &history,
+        &[
+            (0, A, 1, "LOCK"),
+            (10, A, 2, "UNLOCK"),
+            (100, B, 1, "LOCK"),
+            (250, A, 1, "EXTEND"),
+            (300, B, 1, "HIDDEN"),
+            (550, A, 1, "EXTEND"),
+            (700, B, 1, "LOCK"),
+        ],
+    );
+    let detail = card(&[RIGHT]).detail(&judge(&run)[0]);
+    let requests = detail.lines().filter(|it| it.contains("> ")).map(str::trim);
+    let expected =
+        ["A(接続 1)> LOCK", "A(接続 2)> UNLOCK", "B> LOCK", "A(2 回)> EXTEND", "B> LOCK"];
+    assert_eq!(requests.collect::<Vec<_>>(), expected, "{detail}");
+    assert!(!detail.contains("原因"), "{detail}");
+}
+
+#[test]
+fn a_cause_is_told_only_where_the_history_proves_it() {
+    let cause = |second| {
+        let run = with_requests(FIRM, &[(10, Client::B, 1, "!SET"), (10, Client::B, 1, second)]);
+        judge(&run)[0].cause()
+    };
+    assert!(cause("!SET").unwrap().starts_with("B の取得は、どのリクエストもエラー"));
+    assert_eq!(cause("SET"), None);
+
+    // 解放が消したと言えるのは、どの手も要ると確かめ、ほかに疑う操作がないときだけである。
+    let cause = |history, is_minimal| {
+        let run = parse_run("auto", history);
+        let mut finding = judge(&run)[0].recurrence(&run).unwrap();
+        finding.shrunk.is_minimal = is_minimal;
+        finding.cause()
+    };
+    assert_eq!(cause(STALE, true).unwrap(), "A の解放が、B のロックを消している");
+    assert_eq!(cause(STALE, false), None);
+    assert_eq!(cause(&format!("{STALE}; 1220 A renew no"), true), None);
 }
 
 /// クライアントが、この順に繰り返す段階。取得も解放も、呼び出し、サーバーでの実行、応答からなる。

@@ -193,12 +193,13 @@ fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
     })
 }
 
-/// 差分を読めるよう、筋書き、違反、操作の 1 つごとに行を改めた JSON。
+/// 差分を読めるよう、筋書き、違反、操作、リクエストの 1 つごとに行を改めた JSON。
 fn json(value: &impl Serialize) -> Result<String> {
     // 文字列の中の引用符はエスケープされているので、この並びは文字列の中には現れない。
     let text = serde_json::to_string(value)?
         .replace("{\"scenario\":", "\n{\"scenario\":")
         .replace("{\"problem\":", "\n {\"problem\":")
+        .replace("{\"at\":", "\n  {\"at\":")
         .replace("{\"called\":", "\n  {\"called\":");
     Ok(text + "\n")
 }

@@ -1,11 +1,14 @@
-//! プロキシを通ったバイト列を、プロトコルを知らないまま見分ける。
+//! プロキシを通ったバイト列を見分け、読める形にする。
 
 use harness::sandbox::Heard;
 
 /// リクエストの種類を見分けるのに使う、先頭の長さ(バイト)。
 const SIGNATURE: usize = 40;
-/// 履歴に引く長さの上限(文字)。
+/// 故障の行に引く長さの上限(文字)。
 const LONGEST: usize = 56;
+/// 証拠のリクエストの行に残す、先頭と末尾の長さ(文字)。引数は、スクリプトや SQL のあとに並ぶ。
+const HEAD: usize = 90;
+const TAIL: usize = 50;
 
 /// いちばん多く届いたノードへのリクエスト。初めの `skipped` 個は除く。
 pub fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
@@ -21,19 +24,89 @@ pub fn is_repeated(heard: &[Heard], index: usize) -> bool {
     (0..index).any(|it| kind(it).eq(kind(index)))
 }
 
-/// リクエストの、読める部分。RESP の長さの印は除き、ロックの名前は縮める。
-pub fn readable(bytes: &[u8], name: &str) -> String {
-    let text = String::from_utf8_lossy(bytes).replace(name, "<name>");
-    let is_noise = |word: &str| {
-        let is_length = word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());
-        // `*` で始まるリクエストだけを、RESP とみなす。
-        word.is_empty() || (is_length && bytes.starts_with(b"*"))
-    };
-    let words = text.split(|it: char| !it.is_ascii_graphic()).filter(|it| !is_noise(it));
-    let mut text = words.collect::<Vec<_>>().join(" ");
+/// 故障の行に引く、リクエストの先頭。
+pub fn label(bytes: &[u8], name: &str) -> String {
+    let mut text = words(bytes, name).join(" ");
     // ASCII しか残っていないので、どこで切っても文字の境目になる。
     if text.len() > LONGEST {
         text.replace_range(LONGEST.., "...");
     }
     if text.is_empty() { format!("{} バイト", bytes.len()) } else { text }
+}
+
+/// 証拠として示す、リクエストの 1 行。単語と呼べるものがなければ `None`。
+pub fn line(bytes: &[u8], name: &str) -> Option<String> {
+    let mut text = words(bytes, name).join(" ");
+    if text.len() > HEAD + TAIL {
+        text.replace_range(HEAD..text.len() - TAIL, " ... ");
+    }
+    text.as_bytes().windows(3).any(|it| it.iter().all(u8::is_ascii_alphabetic)).then_some(text)
+}
+
+/// リクエストの、読める語。長さの印とパスワードは除き、ロックの名前と乱数は縮める。
+fn words(bytes: &[u8], name: &str) -> Vec<String> {
+    let statements = postgres_statements(bytes);
+    let text = String::from_utf8_lossy(statements.as_deref().unwrap_or(bytes));
+    let text = text.replace(name, "<name>");
+    // `*` で始まるリクエストだけを、RESP とみなす。
+    let is_resp = bytes.starts_with(b"*");
+    let mut words = Vec::new();
+    for word in text.split(|it: char| !it.is_ascii_graphic()) {
+        let is_length = word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());
+        if word.is_empty() || (is_resp && is_length) {
+            continue;
+        }
+        words.push(shortened(word));
+        if word.eq_ignore_ascii_case("AUTH") {
+            break;
+        }
+    }
+    words
+}
+
+/// 乱数やハッシュ値らしい語を、見分けのつく長さに縮める。
+fn shortened(word: &str) -> String {
+    let is_opaque = word.bytes().all(|it| it.is_ascii_alphanumeric() || b"-:+/=".contains(&it));
+    if word.len() < 20 || !is_opaque || !word.bytes().any(|it| it.is_ascii_digit()) {
+        return word.to_owned();
+    }
+    format!("{}..{}", &word[..4], &word[word.len() - 4..])
+}
+
+/// `bytes` が PostgreSQL のメッセージの列なら、文と引数を運ぶもの(Query、Parse、Bind)の中身。
+fn postgres_statements(mut bytes: &[u8]) -> Option<Vec<u8>> {
+    let mut statements = Vec::new();
+    while let Some((kind, rest)) = bytes.split_first() {
+        // 長さには、それ自身の 4 バイトが含まれる。
+        let length = u32::from_be_bytes(*rest.first_chunk()?) as usize;
+        let body = rest.get(4..length)?;
+        if b"QPB".contains(kind) {
+            statements.extend(body);
+        }
+        bytes = &rest[length..];
+    }
+    Some(statements)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::line;
+
+    #[test]
+    fn a_request_is_shown_without_framing_or_passwords() {
+        for (request, shown) in [
+            (
+                "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$20\r\n0123456789abcdef0123\r\n",
+                Some("SET <name> 0123..0123"),
+            ),
+            (
+                "*4\r\n$5\r\nHELLO\r\n$1\r\n3\r\n$4\r\nauth\r\n$6\r\nsecret\r\n",
+                Some("HELLO 3 auth"),
+            ),
+            ("Q\0\0\0\x0bCOMMIT\0S\0\0\0\x04", Some("COMMIT")),
+            ("p\0\0\0\x0bsecret\0", None),
+        ] {
+            assert_eq!(line(request.as_bytes(), "key").as_deref(), shown);
+        }
+    }
 }

@@ -19,8 +19,6 @@ use super::rejection::Rejection;
 
 /// 1 回に読む長さ(バイト)。ロックのリクエストと応答は、ふつう 1 回に収まる。
 const CHUNK: usize = 8192;
-/// リクエストのうち、覚えておく長さ(バイト)。
-const REMEMBERED: usize = 512;
 /// 取り出されないまま、覚えておくリクエストの数。
 const BACKLOG: usize = 256;
 /// 応答しないホストへの接続を見切る時間。
@@ -95,7 +93,9 @@ pub struct Heard {
     pub at: Instant,
     /// 宛先のノード
     pub node: usize,
-    /// 先頭の 512 バイトまで
+    /// 通ってきた接続の、1 から数えた通し番号
+    pub connection: usize,
+    /// 最初に読めた分
     pub bytes: Vec<u8>,
     /// 捕まえたなら、起こしたこと
     pub trap: Option<Trap>,
@@ -129,6 +129,8 @@ struct State {
     nodes: Vec<Node>,
     /// 故障を起こす相手。中継を終えた接続を閉じられるよう、弱い参照で持つ
     connections: Vec<Weak<Connection>>,
+    /// これまでに中継を始めた接続の数
+    opened: usize,
     /// [`Proxy::take_heard`] がまだ取り出していないリクエスト
     heard: Vec<Heard>,
 }
@@ -161,6 +163,8 @@ struct Link {
 struct Connection {
     /// 宛先のノードの番号
     node: usize,
+    /// [`Heard::connection`] になる番号
+    serial: usize,
     client: TcpStream,
     server: TcpStream,
     /// リクエストが始まってから、まだ応答が届いていない
@@ -345,17 +349,20 @@ impl Link {
     /// 通信を切ってあるときと、サーバーに接続できないときは `None`。
     fn connect(&self, client: TcpStream, node: usize) -> Option<Arc<Connection>> {
         // ブラックホールの間は、サーバーに接続もしない。捕まえたリクエストは、まだない。
-        let state = self.wait_until_passable(node, || false);
+        let mut state = self.wait_until_passable(node, || false);
         if state.nodes[node].mode != Mode::Open {
             return None;
         }
         let address = state.nodes[node].server.clone()?;
+        state.opened += 1;
+        let serial = state.opened;
         // 接続には時間がかかりうるので、その前にロックを手放す。
         drop(state);
 
         client.set_nodelay(true).ok()?;
         let connection = Arc::new(Connection {
             node,
+            serial,
             client,
             server: address.connect().ok()?,
             is_mid_request: false.into(),
@@ -414,8 +421,13 @@ impl Link {
         let armed = node.armed.remove(&node.requests);
         let trap = armed.filter(|it| it.can_catch(bytes));
         if state.heard.len() < BACKLOG {
-            let bytes = bytes[..bytes.len().min(REMEMBERED)].to_vec();
-            state.heard.push(Heard { at: Instant::now(), node: connection.node, bytes, trap });
+            state.heard.push(Heard {
+                at: Instant::now(),
+                node: connection.node,
+                connection: connection.serial,
+                bytes: bytes.to_vec(),
+                trap,
+            });
         }
         // 捕まえなかったときは、前のリクエストに起こしている故障を残す。
         if trap.is_some() {

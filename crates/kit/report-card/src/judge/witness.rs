@@ -54,6 +54,7 @@ impl Judge<'_> {
             core.contains(row) || (moves_lock && involved.iter().any(|it| it.includes(row)))
         };
 
+        let witness: Vec<_> = rows.filter(is_shown).cloned().collect();
         Some(Finding {
             problem,
             case: self.run.case.clone(),
@@ -61,7 +62,8 @@ impl Judge<'_> {
             client: proof.first()?.client()?,
             at,
             is_firm,
-            witness: rows.filter(is_shown).cloned().collect(),
+            requests: self.run.requests_of(&witness, at),
+            witness,
             // 縮小は動かし直して行うので、判定の時点では空である。
             shrunk: Default::default(),
         })
@@ -73,11 +75,13 @@ impl Judge<'_> {
     }
 
     /// `tenure` が `core` の行を含むか、`core` の故障のときに続いていたか、その次の区間か。
+    /// `core` の取得が待つ間に手放した区間も、関わっている。
     fn is_involved(&self, tenure: &Tenure, core: &[&Operation]) -> bool {
         let meets = |fault: &Operation| {
             let is_next = self.first_after(fault).is_some_and(|it| it.grant == tenure.grant);
             is_next || tenure.spans(fault.called)
         };
-        core.iter().any(|row| tenure.includes(row) || (row.is_fault() && meets(row)))
+        let frees = |row: &Operation| row.waits() && row.is_going(tenure.left);
+        core.iter().any(|row| tenure.includes(row) || frees(row) || (row.is_fault() && meets(row)))
     }
 }

@@ -158,6 +158,12 @@ impl<'a> Campaign<'a> {
         let deadline = Instant::now() + SHRINKING;
         // `card` の違反を書き換えていくので、一覧は先に複製しておく。
         let causes: Vec<_> = card.causes().into_iter().cloned().collect();
+        // 示さない違反のリクエストは、保存する成績表を大きくするだけである。
+        for finding in card.outcomes.iter_mut().flat_map(|it| &mut it.findings) {
+            if !causes.contains(finding) {
+                finding.requests.clear();
+            }
+        }
         for original in causes {
             let case = &cases[&original.case];
             let mut finding = original.clone();
@@ -333,7 +339,7 @@ impl<'a> Campaign<'a> {
             Err(Stop::Aborted) => trial.run.ending = Ending::Aborted,
             Err(Stop::Failed(error)) => return Err(blame(trial, error)),
         }
-        Ok(trial.history())
+        Ok(Run { requests: trial.requests(), ..trial.history() })
     }
 
     /// 下調べでは起動できたサーバーが起動しなかった。`job` だけを、決まらなかったものとする。

@@ -1,9 +1,9 @@
 //! 故障を起こし、直し、その始まりと終わりを履歴に記録する。
 
 use harness::sandbox::Trap;
-use report_card::Client::{self, A};
+use report_card::Client::{self, A, B, C};
 use report_card::Fault::{self, *};
-use report_card::{Event, Operation};
+use report_card::{Event, Operation, Sent};
 
 use super::{DELIVERY, Step, Stop, Trial};
 use crate::wire;
@@ -19,10 +19,15 @@ impl Trial<'_> {
         self.faults.iter().any(|it| it.is_by(client) && it.is_silence())
     }
 
-    /// A のプロキシが見たリクエストを `heard` に控え、捕まえたものは故障として記録する。
+    /// プロキシが見たリクエストを控え、捕まえたものは故障として記録する。捕まえるのは、A のものだけである。
     pub fn listen(&mut self) {
+        for client in [B, C] {
+            let heard = self.proxies[client as usize].take_heard();
+            self.traffic.extend(heard.into_iter().map(|it| (client, it)));
+        }
         let has_many_nodes = self.proxy(A).ports().len() > 1;
         for heard in self.proxy(A).take_heard() {
+            self.traffic.push((A, heard.clone()));
             self.heard.push(heard.clone());
             let Some(trap) = heard.trap else { continue };
             let fault = match trap {
@@ -34,7 +39,7 @@ impl Trial<'_> {
             };
             // ノードが 1 つなら、履歴にノードの番号は書かない。
             let node = has_many_nodes.then_some(heard.node);
-            let request = wire::readable(&heard.bytes, &self.name);
+            let request = wire::label(&heard.bytes, &self.name);
             let event = Event::Fault { client: Some(A), fault, node, request };
             let at = self.stamp(heard.at);
             match fault {
@@ -43,6 +48,25 @@ impl Trial<'_> {
                 _ => self.faults.push(Operation { called: at, completed: at, event }),
             }
         }
+    }
+
+    /// この実行でプロキシが見たリクエストのうち、読めるものを、届いた順に返す。
+    pub fn requests(&self) -> Vec<Sent> {
+        let mut requests = Vec::new();
+        // 履歴を始める前のものは、起動したときか、前の実行のものである。
+        for (client, heard) in self.traffic.iter().filter(|(_, it)| it.at >= self.clock) {
+            let Some(text) = wire::line(&heard.bytes, &self.name) else { continue };
+            requests.push(Sent {
+                at: self.stamp(heard.at),
+                client: *client,
+                link: heard.connection,
+                text,
+                is_rejected: matches!(heard.trap, Some(Trap::Reject(_))),
+                during: None,
+            });
+        }
+        requests.sort_by_key(|it| it.at);
+        requests
     }
 
     /// `client` に故障を起こす。`node` を選べるのは、切断だけである。

@@ -96,6 +96,8 @@ pub struct Trial<'a> {
     pub itinerary: Itinerary,
     /// A の壁時計。筋書き `clock` で起動したときだけある
     pub wall_clock: Option<WallClock>,
+    /// この実行で、すべてのプロキシに届いたリクエスト
+    traffic: Vec<(Client, Heard)>,
     /// ロックの名前
     name: String,
     /// 起動の前と、終了のあとは `None`
@@ -137,6 +139,7 @@ impl<'a> Trial<'a> {
             run: Run::new(Scenario::Basic, "", Ready::new(Kind::Lease, ttl_ms)),
             itinerary: Itinerary::default(),
             wall_clock: None,
+            traffic: vec![],
             name: fresh_name(),
             adapters: Default::default(),
             proxies,
@@ -171,6 +174,7 @@ impl<'a> Trial<'a> {
         self.itinerary.limit = limit;
         self.next_judgement = 0;
         self.callers = Default::default();
+        self.traffic.clear();
         for adapter in self.adapters.iter_mut().flatten() {
             // 動いていると最後に確かめた時刻も、新しい時計に合わせる。
             adapter.seen = 0;

@@ -1,4 +1,4 @@
-//! 正しいロックは通し、誤ったロックは、一般の故障で、本当の原因のとおりに見つける。
+//! 正しいロックは通し、誤ったロックは、一般の故障で、その欠陥の破れ方で見つける。
 
 use anyhow::{Result, ensure};
 use report_card::Problem::{self, *};
@@ -106,7 +106,7 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
 #[test]
 #[ignore = "失効を何度も待つ。.ci/weekly が動かす"]
 fn a_server_that_forgets_fails_the_restart() -> Result<()> {
-    run(&Place::new()?, "forgetful", "--scenario restart")?.shows(1, "リースやトークンを忘れた")
+    run(&Place::new()?, "forgetful", "--scenario restart")?.shows(1, "(restart/held)")
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn only_an_error_reply_catches_a_lock_that_takes_it_for_success() -> Result<()> 
     place.shell("run --server redis --scenario try", script)?.shows(1, "うち、2 通りで違反")?;
     place
         .shell("run --server redis --scenario try/read_only", script)?
-        .shows(1, "成功とみなしている")
+        .shows(1, "エラーになったのに、成功を返している")
 }
 
 #[test]
@@ -147,6 +147,9 @@ fn a_lock_that_fails_without_faults_gets_that_one_finding() -> Result<()> {
         place.run(&format!("run --server postgres --json card.json {}", python("pool")?))?;
     ended.shows(1, "解放が効かない(basic)")?;
     ensure!(ended.shown.matches("  再現: ").count() == 1, "{}", ended.shown);
+    ended.shows(1, "A(接続 1)> SELECT pg_try_advisory_lock")?;
+    ended.shows(1, "A(接続 2)> SELECT pg_advisory_unlock")?;
+    ensure!(!ended.shown.contains("原因") && !ended.shown.contains("注意"), "{}", ended.shown);
     // 初めの取得は履歴に残るので、省いた手には並ばない。
     ensure!(!ended.shown.contains("A1.acquire"), "{}", ended.shown);
     let tried = card(&place)?.outcomes.into_iter().filter(|it| it.mark() != Mark::NotTried);
