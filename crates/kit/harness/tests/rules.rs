@@ -456,6 +456,23 @@ mod proxy {
     }
 
     #[test]
+    fn a_refusal_lasts_on_every_connection_until_healed() -> Result<()> {
+        let write = "*1\r\n$3\r\nDEL\r\n";
+        let (listener, proxy) = open()?;
+        let arrives_as = |expected| {
+            let (client, server) = (dial(&proxy, 0)?, accept(&listener)?);
+            send(&client, write)?;
+            receives(&server, expected)
+        };
+        proxy.arm(1, Trap::Refuse(Rejection::NoPrivilege));
+        for _ in 0..3 {
+            arrives_as("EVAL \"return {err=[[NOPERM")?;
+        }
+        proxy.heal();
+        arrives_as(write)
+    }
+
+    #[test]
     fn arming_counts_the_next_bytes_even_if_the_last_got_no_reply() -> Result<()> {
         let (listener, proxy) = open()?;
         let (client, server) = connect(&proxy, &listener)?;

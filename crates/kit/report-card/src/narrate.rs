@@ -250,6 +250,7 @@ impl Narrator {
             Strand => (delay.trim(), format!("の{target}を止め、接続はエラーにした。")),
             LoseRequest => ("消失", format!("の{target}を、届けずに捨てた。")),
             Reject => ("エラー", format!("の{target}に、サーバーがエラーを返した。")),
+            Refuse => ("エラー", format!("の{target}から、サーバーが書き込みを拒否し始めた。")),
             HoldReply => ("応答 遅延", format!("の{target}は届け、応答を止めた。")),
             LoseReply => ("応答 消失", format!("の{target}は届け、応答の前に接続を切った。")),
             Clock(..0) => ("時計", "の壁時計を戻した。".to_owned()),
@@ -290,6 +291,9 @@ impl Narrator {
             }
             HoldReply => {
                 self.mark(client, "応答 到着", &format!("に、止めてあった応答{place}を届けた。"))
+            }
+            Refuse => {
+                self.mark(client, "復旧", &format!("の書き込み{place}が、また通るようになった。"))
             }
             Clock(_) => self.mark(client, "時計", "の壁時計を正しくした。"),
             // 残るのは、`Cut` と `Isolate` である。ほかの故障の終わりは、`moments` が除く。

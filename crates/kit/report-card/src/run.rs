@@ -41,6 +41,8 @@ pub enum Fault {
     LoseReply,
     /// 1 つのリクエストを、サーバーが実行せずにエラーで拒否する
     Reject,
+    /// あるリクエストから先の書き込みを、サーバーがエラーで拒否し続ける
+    Refuse,
     /// クライアントの側の接続を切り、そのリクエストはあとで届ける
     Strand,
     /// 壁時計を、この秒数だけずらす
@@ -244,7 +246,7 @@ impl Operation {
 
     /// リクエストを狙った故障か。
     pub(crate) fn is_trap(&self) -> bool {
-        self.is_delay() || self.is_failure() || self.fault() == Some(HoldReply)
+        self.is_delay() || self.is_failure() || matches!(self.fault(), Some(HoldReply | Refuse))
     }
 
     /// リクエストをエラーで終わらせる故障か。

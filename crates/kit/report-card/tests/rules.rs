@@ -133,6 +133,11 @@ fn a_watchdog_or_session_lasts_until_a_fault_or_a_notice() {
     let blip = "0 A try yes; 300 A lose_reply; 1300 B try no; 1400 B try yes";
     finds("auto", blip, &[Unrenewed]);
     finds("auto check", blip, &[]);
+
+    // 延長のエラーが 1 回なら持ちこたえ、続くなら失ってよい。
+    let erred = |fault| format!("0 A try yes; {fault}; 1300 B try no; 1400 B try yes");
+    finds("auto", &erred("300 A reject"), &[Unrenewed]);
+    finds("auto", &erred("300-1500 A refuse"), &[]);
 }
 
 #[test]

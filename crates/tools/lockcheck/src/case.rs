@@ -24,10 +24,14 @@ pub enum Nemesis {
     DropRequest,
     /// 届けて、応答を捨てる
     DropReply,
-    /// サーバーに、やり直せば通るエラーを返させる
+    /// サーバーに、やり直せば通るエラーを 1 回だけ返させる
     Reject,
-    /// サーバーに、読み取り専用だというエラーを返させる
+    /// ロックがほかに渡るまで、サーバーに、メモリ不足のエラーを返させる
+    OutOfMemory,
+    /// 同じく、読み取り専用だというエラーを返させる
     ReadOnly,
+    /// 同じく、権限がないというエラーを返させる
+    NoPrivilege,
     /// 操作をやり直させ、そのたびに応答を捨てる
     Repeat,
     /// 応答を捨て、残った記録が失効する少し前に、取得し直させる
@@ -53,7 +57,9 @@ impl Nemesis {
             PauseAfter | Kill | DelayReply | Slow | Slower => Trap::HoldReply,
             DropReply | Leftover | Repeat => Trap::LoseReply,
             Reject => Trap::Reject(Rejection::Transient),
-            ReadOnly => Trap::Reject(Rejection::ReadOnly),
+            OutOfMemory => Trap::Refuse(Rejection::OutOfMemory),
+            ReadOnly => Trap::Refuse(Rejection::ReadOnly),
+            NoPrivilege => Trap::Refuse(Rejection::NoPrivilege),
             Overtake => Trap::Strand,
         }
     }
@@ -210,6 +216,10 @@ impl Case {
         match self.plot {
             // `Basic` で破れれば、ほかは要らない。あとの 2 つは、最も時間がかかる。
             Plot::Basic | Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
+            // 自動の延長に故障を繰り返すには、そのたびに延長を待つ。
+            Plot::Sweep(Sweep {
+                strike: Some(Strike { nemesis: Nemesis::Repeat, .. }), ..
+            }) => 0,
             // 順番待ちや取得の繰り返し、組の起動に時間がかかる。
             Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Contend => 1,
             // リクエストを数え終えるまで、故障を起こす場合を予定に加えられない。

@@ -221,7 +221,7 @@ impl Planner<'_> {
         let mut possible = candidates(scenario, stumble);
         possible.retain(|nemesis| match nemesis {
             Leftover => scenario == Try,
-            Repeat => matches!(scenario, Try | Release),
+            Repeat => matches!(scenario, Try | Renew | Release),
             Slow | Slower => self.ready.can_notice(),
             // 延長の途中で解放させられるのは、ライブラリが自分で延長するときだけである。
             Abandon if scenario == Renew => !self.ready.can(Capability::Renew),
@@ -240,7 +240,11 @@ impl Planner<'_> {
         // クライアントは、エラーの種類で扱いを変える。
         // 読み取り専用なら、つなぎ直すものも、あきらめるものもある。
         if stumble == 0 {
-            nemeses.push((ReadOnly, Sequel::Check));
+            nemeses.extend([(ReadOnly, Sequel::Check), (NoPrivilege, Sequel::Check)]);
+        }
+        // エラーが続けばロックを失ってよいが、1 回だけなら、自動の延長は続かなければならない。
+        if stumble == 0 && scenario == Renew && self.ready.kind == Kind::Auto {
+            nemeses.push((Reject, Sequel::Check));
         }
         nemeses
     }
@@ -305,7 +309,7 @@ fn candidates(scenario: Scenario, stumble: usize) -> Vec<Nemesis> {
             DropReply,
             Leftover,
             Overtake,
-            Reject,
+            OutOfMemory,
             Repeat,
             DelayReply,
             DropRequest,
@@ -319,7 +323,7 @@ fn candidates(scenario: Scenario, stumble: usize) -> Vec<Nemesis> {
             Kill,
             Overtake,
             DropReply,
-            Reject,
+            OutOfMemory,
             Repeat,
             DropRequest,
             PauseAfter,
@@ -332,13 +336,13 @@ fn candidates(scenario: Scenario, stumble: usize) -> Vec<Nemesis> {
             PauseBefore,
             DropReply,
             DelayRequest,
-            Reject,
+            OutOfMemory,
             DropRequest,
             Abandon,
         ],
-        Busy => vec![DelayRequest, DropReply, Overtake, Kill, Reject, DropRequest, Abandon],
-        Takeover | Giveup => vec![DelayRequest, Kill, DropReply, Reject],
-        Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, Reject],
-        _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, Reject],
+        Busy => vec![DelayRequest, DropReply, Overtake, Kill, OutOfMemory, DropRequest, Abandon],
+        Takeover | Giveup => vec![DelayRequest, Kill, DropReply, OutOfMemory],
+        Reenter | Unwind => vec![DropReply, DropRequest, Overtake, PauseBefore, OutOfMemory],
+        _ => vec![PauseBefore, Overtake, DelayRequest, DropReply, OutOfMemory],
     }
 }

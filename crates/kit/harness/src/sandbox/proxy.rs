@@ -75,14 +75,22 @@ pub enum Trap {
     LoseReply,
     /// サーバーがこのエラーを返すリクエストに、置き換えて届ける
     Reject(Rejection),
+    /// [`Trap::Reject`] と同じく置き換え、そのノードへのあとの書き込みも、[`Proxy::heal`] まで置き換える
+    Refuse(Rejection),
 }
 
 impl Trap {
     /// `request` を捕まえられるか。エラーにできるのは、知っている製品への書き込みだけである。
     #[must_use]
     pub fn can_catch(self, request: &[u8]) -> bool {
-        let Trap::Reject(rejection) = self else { return true };
-        rejection.substitute(request).is_some()
+        self.rejection().is_none_or(|it| it.substitute(request).is_some())
+    }
+
+    /// サーバーに返させるエラー。
+    #[must_use]
+    pub fn rejection(self) -> Option<Rejection> {
+        let (Trap::Reject(rejection) | Trap::Refuse(rejection)) = self else { return None };
+        Some(rejection)
     }
 }
 
@@ -145,6 +153,8 @@ struct Node {
     requests: usize,
     /// リクエストの最初からの通し番号ごとの、起こすこと
     armed: BTreeMap<usize, Trap>,
+    /// どの書き込みにも返させているエラー
+    refusal: Option<Rejection>,
 }
 
 /// [`Proxy`] と、中継するスレッドが共有するもの。
@@ -275,6 +285,7 @@ impl Proxy {
             if is_chosen(index) {
                 node.mode = mode;
                 node.armed.clear();
+                node.refusal = None;
             }
         }
 
@@ -419,7 +430,10 @@ impl Link {
         node.requests += 1;
         // 捕まえられないリクエストだったときも、指定は次へ持ち越さない。
         let armed = node.armed.remove(&node.requests);
-        let trap = armed.filter(|it| it.can_catch(bytes));
+        let trap = armed.or(node.refusal.map(Trap::Refuse)).filter(|it| it.can_catch(bytes));
+        if let Some(Trap::Refuse(rejection)) = trap {
+            node.refusal = Some(rejection);
+        }
         if state.heard.len() < BACKLOG {
             state.heard.push(Heard {
                 at: Instant::now(),
@@ -478,14 +492,14 @@ impl Connection {
     /// サーバーに届けるバイト列を返す。
     fn intercept(&self, trap: Option<Trap>, buffer: &mut [u8], mut length: usize) -> Vec<u8> {
         // リクエストの全体を止めたり置き換えたりするので、残りも読む。届かなければ、そのまま進む。
-        if matches!(trap, Some(Trap::Hold | Trap::Strand | Trap::Reject(_))) {
+        if matches!(trap, Some(Trap::Hold | Trap::Strand | Trap::Reject(_) | Trap::Refuse(_))) {
             length += self.read_remainder(&mut buffer[length..]).unwrap_or(0);
         }
         if trap == Some(Trap::Strand) {
             let _ = self.client.shutdown(Shutdown::Both);
         }
         let bytes = buffer[..length].to_vec();
-        let Some(Trap::Reject(rejection)) = trap else { return bytes };
+        let Some(rejection) = trap.and_then(Trap::rejection) else { return bytes };
         // 残りを足した結果、置き換えられない形になったリクエストは、そのまま届ける。
         rejection.substitute(&bytes).unwrap_or(bytes)
     }

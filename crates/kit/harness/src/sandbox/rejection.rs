@@ -13,8 +13,12 @@ const COM_QUERY: u8 = 3;
 pub enum Rejection {
     /// やり直せば通るエラー。Redis の OOM、PostgreSQL の 40001、MySQL の 1205
     Transient,
+    /// メモリ不足。Redis の OOM、PostgreSQL の 53200、MySQL の 1041
+    OutOfMemory,
     /// レプリカに降格したサーバーのエラー。Redis の READONLY、PostgreSQL の 25006、MySQL の 1290
     ReadOnly,
+    /// 書く権限がない。Redis の NOPERM、PostgreSQL の 42501、MySQL の 1142
+    NoPrivilege,
 }
 
 impl Rejection {
@@ -40,8 +44,11 @@ impl Rejection {
     /// エラーを返すだけのスクリプトを実行する、インラインのコマンド。
     fn redis(self) -> Vec<u8> {
         let error = match self {
-            Rejection::Transient => "OOM command not allowed when used memory > maxmemory",
+            Rejection::Transient | Rejection::OutOfMemory => {
+                "OOM command not allowed when used memory > maxmemory"
+            }
             Rejection::ReadOnly => "READONLY You can't write against a read only replica.",
+            Rejection::NoPrivilege => "NOPERM this user has no permissions to run this command",
         };
         format!("EVAL \"return {{err=[[{error}]]}}\" 0\r\n").into()
     }
@@ -51,6 +58,8 @@ impl Rejection {
         let query = match self {
             Rejection::Transient => "DO $$BEGIN RAISE serialization_failure; END$$\0",
             Rejection::ReadOnly => "DO $$BEGIN RAISE read_only_sql_transaction; END$$\0",
+            Rejection::OutOfMemory => "DO $$BEGIN RAISE out_of_memory; END$$\0",
+            Rejection::NoPrivilege => "DO $$BEGIN RAISE insufficient_privilege; END$$\0",
         };
         // 長さには、それ自身の 4 バイトを含める。文は短いので、上位の 3 バイトは 0 である。
         [b"Q\0\0\0", &[query.len() as u8 + 4][..], query.as_bytes()].concat()
@@ -64,6 +73,8 @@ impl Rejection {
         let error = match self {
             Rejection::Transient => "1205, MESSAGE_TEXT = 'Lock wait timeout exceeded'",
             Rejection::ReadOnly => "1290, MESSAGE_TEXT = 'The server is running with --read-only'",
+            Rejection::OutOfMemory => "1041, MESSAGE_TEXT = 'Out of memory'",
+            Rejection::NoPrivilege => "1142, MESSAGE_TEXT = 'Command denied to user'",
         };
         // クエリの属性を使う接続では、文の前に、属性の数(0)と組の数(1)が要る。
         let attributes = if body.starts_with(b"\0\x01") { "\0\x01" } else { "" };

@@ -2,6 +2,8 @@
 //!
 //! A が故障した側、B が奪う側、C が B のロックを確かめる側である。
 
+use std::iter::repeat_n;
+
 use report_card::Client::{A, B, C};
 use report_card::Fault;
 use report_card::protocol::{Kind, Op};
@@ -20,8 +22,26 @@ impl Trial<'_> {
             // 既定の `Check` は、A がロックを失わない実行にも使う。ほかは、奪えるのが前提である。
             self.miss("A からロックを奪えなかった");
         }
+        if self.refusing_nodes().next().is_some() {
+            self.struggle()?;
+        }
         self.haunt(sequel, is_taken)?;
         self.verify(sequel)
+    }
+
+    /// 書き込みを拒否されたままの A に、延長、解放、取得の順にさせる。
+    fn struggle(&mut self) -> Step {
+        let grants = self.caller(A).grants;
+        let renewal = (grants > 0 && self.supports(Op::Renew)).then_some(Op::Renew);
+        for op in renewal.into_iter().chain(repeat_n(Op::Release, grants)).chain([TRY]) {
+            // 通るまでリトライするロックは、故障が直るまで戻らない。
+            if !self.is_idle(A) {
+                break;
+            }
+            self.send(A, op);
+            self.await_reply(A, self.ttl() / 4)?;
+        }
+        Ok(())
     }
 
     /// B に取得を試させ、奪えたかを返す。空くはずのロックなら、空くまで試す。

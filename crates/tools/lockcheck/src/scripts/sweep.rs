@@ -48,16 +48,20 @@ impl Trial<'_> {
         };
 
         // 狙ったリクエストをプロキシが捕まえるのを待ち、故障を起こす。
-        let trap = Some(strike.nemesis.trap(self.scenario()));
-        let is_caught = |trial: &Trial| trial.heard.iter().any(|it| it.trap == trap);
-        self.observe(is_caught)?;
-        if !is_caught(self) {
+        self.observe(|it| it.has_caught(strike))?;
+        if !self.has_caught(strike) {
             self.miss("狙ったリクエストが来なかった");
             self.targets = wire::busiest(&self.heard, sweep.stumble);
             return Ok(());
         }
         self.strike(strike, cancellable)?;
         self.contest(strike.sequel)
+    }
+
+    /// `strike` の狙うリクエストを、プロキシが捕まえたか。
+    fn has_caught(&self, strike: Strike) -> bool {
+        let trap = strike.nemesis.trap(self.scenario());
+        self.heard.iter().any(|it| it.trap == Some(trap))
     }
 
     /// 操作の前の持ち主に、ロックを取得させる。
@@ -240,7 +244,7 @@ impl Trial<'_> {
                 self.heal(A)?;
             }
             // 故障はプロキシが起こし終えているので、A の反応を待つだけである。
-            DropReply | Reject | ReadOnly => {
+            DropReply | Reject | OutOfMemory | ReadOnly | NoPrivilege => {
                 self.wait(ttl / 4, is_done)?;
             }
             Repeat => self.repeat(strike)?,
@@ -286,10 +290,14 @@ impl Trial<'_> {
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
     fn repeat(&mut self, strike: Strike) -> Step {
         // 1 回に時間のかかるロックでも実行が長引かないように、時間でも打ち切る。
-        let deadline = self.now() + 8 * self.ttl();
+        let deadline = self.now() + 13 * self.ttl();
         // 1 回目は、呼び出す側がもう起こしている。
         for _ in 1..REPEATS {
             self.settle(A)?;
+            if self.is_background() {
+                // 終わりの見えない延長は、プロキシが応答を捨てるまで待つ。
+                self.sleep(DELIVERY)?;
+            }
             self.heal(A)?;
             self.release(A)?;
             if self.now() >= deadline {
@@ -297,9 +305,12 @@ impl Trial<'_> {
                 break;
             }
             self.start(&[A])?;
-            self.prepare()?;
+            self.seat_holder()?;
             self.arm(Sweep { strike: Some(strike), stumble: 0 });
-            self.call(A, if self.scenario() == Try { TRY } else { Op::Release })?;
+            match self.operation() {
+                Some(op) => self.call(A, op)?,
+                None => self.observe(|it| it.has_caught(strike))?,
+            }
         }
         Ok(())
     }

@@ -19,6 +19,14 @@ impl Trial<'_> {
         self.faults.iter().any(|it| it.is_by(client) && it.is_silence())
     }
 
+    /// A の書き込みを拒否し続けているノード。ノードが 1 つなら、番号は `None` である。
+    pub fn refusing_nodes(&self) -> impl Iterator<Item = Option<usize>> {
+        self.faults.iter().filter_map(|it| match it.event {
+            Event::Fault { fault: Refuse, node, .. } => Some(node),
+            _ => None,
+        })
+    }
+
     /// プロキシが見たリクエストを控え、捕まえたものは故障として記録する。捕まえるのは、A のものだけである。
     pub fn listen(&mut self) {
         for client in [B, C] {
@@ -36,9 +44,14 @@ impl Trial<'_> {
                 Trap::HoldReply => HoldReply,
                 Trap::LoseReply => LoseReply,
                 Trap::Reject(_) => Reject,
+                Trap::Refuse(_) => Refuse,
             };
             // ノードが 1 つなら、履歴にノードの番号は書かない。
             let node = has_many_nodes.then_some(heard.node);
+            // 続いている拒否は、最初のリクエストだけを記録する。
+            if fault == Refuse && self.refusing_nodes().any(|it| it == node) {
+                continue;
+            }
             let request = wire::label(&heard.bytes, &self.name);
             let event = Event::Fault { client: Some(A), fault, node, request };
             let at = self.stamp(heard.at);
@@ -61,7 +74,7 @@ impl Trial<'_> {
                 client: *client,
                 link: heard.connection,
                 text,
-                is_rejected: matches!(heard.trap, Some(Trap::Reject(_))),
+                is_rejected: heard.trap.and_then(Trap::rejection).is_some(),
                 during: None,
             });
         }

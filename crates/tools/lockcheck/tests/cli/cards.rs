@@ -81,6 +81,7 @@ fn wrong_locks_are_caught_for_their_real_cause() -> Result<()> {
         ("keeps_renewing", "basic", Unreleased),
         ("uncounted", "unwind/drop_reply", Robbed),
         ("leaky", "try/repeat", NeverFree),
+        ("leaky", "renew/repeat", NeverFree),
         ("impatient", "queue", Impatient),
         ("wall_clock", "clock/jump_back", StillSure),
         ("shared_slot", "threads/basic", Overlap),
@@ -110,33 +111,37 @@ fn a_server_that_forgets_fails_the_restart() -> Result<()> {
 }
 
 #[test]
-#[ignore = "Redis が要る。.ci/weekly が動かす"]
-fn only_an_error_reply_catches_a_lock_that_takes_it_for_success() -> Result<()> {
-    // 欠陥は `acquire` の `test` にある。空でない応答を、エラーかどうかを見ずに、成功とみなす。
-    // `reply`、`serve`、`$id` は、`run.rs` の `SHELL_ADAPTER` が用意する。
-    let script = "\
-        redis() { redis-cli -p ${LOCK_ADDRS#*:} \"$@\" 2>/dev/null; }; \
-        ready() { echo '{\"ev\":\"ready\",\"v\":1,\"kind\":\"lease\"}'; }; \
-        acquire() { \
-          if test \"$(redis SET $LOCK_NAME $$.$id NX PX $LOCK_TTL_MS)\"; then \
-            mine=$$.$id; \
-            reply yes; \
-          else \
-            reply no; \
-          fi; \
-        }; \
-        release() { \
-          lua='return redis.call(\"GET\", KEYS[1]) == ARGV[1] and redis.call(\"DEL\", KEYS[1])'; \
-          redis EVAL \"$lua\" 1 $LOCK_NAME \"$mine\" >/dev/null; \
-          reply yes; \
-        }; \
-        serve";
-    let place = Place::new()?;
-    // 2 通りは、reject と read_only である。
-    place.shell("run --server redis --scenario try", script)?.shows(1, "うち、2 通りで違反")?;
-    place
-        .shell("run --server redis --scenario try/read_only", script)?
-        .shows(1, "エラーになったのに、成功を返している")
+#[ignore = "Redis と Python が要る。.ci/weekly が動かす"]
+fn a_lock_that_gives_up_on_a_refusing_server_has_two_holders() -> Result<()> {
+    // このロックは 1 回リトライするので、エラーが続かなければ、欠陥は現れない。
+    let cases = ["try/out_of_memory/1", "try/read_only/1", "release/no_privilege/1"];
+    each(&cases, |place, case| {
+        let adapter = python("redis_lock")?;
+        let ended =
+            place.run(&format!("run --server redis --scenario {case} {adapter} fail_open"))?;
+        ended.shows(1, "持ち主が 2 人")?;
+        ended.shows(1, "原因: A の取得は、どのリクエストもエラーになったのに、成功を返している")
+    })
+}
+
+#[test]
+#[ignore = "Redis と Python が要る。.ci/weekly が動かす"]
+fn twenty_right_locks_of_unusual_shape_get_no_failure() -> Result<()> {
+    let shapes = "plain retries backs_off stubborn breaker reconnects error_is_no exits \
+        unpooled pooled evalsha watch hash peeks cleans_up tokens waits \
+        auto auto+backs_off auto+stubborn";
+    let shapes: Vec<_> = shapes.split(' ').collect();
+    for batch in shapes.chunks(4) {
+        each(batch, |place, shape| {
+            let options = "--server redis --scenario basic,try,busy,wait,renew,release";
+            let ended = place.run(&format!("run {options} {} {shape}", python("redis_lock")?))?;
+            println!("{shape}: {:?}", ended.code);
+            // 混んだマシンでは、判定できないことはあってよい。
+            ensure!(matches!(ended.code, Some(0 | 3)), "{shape}: {}{}", ended.told, ended.shown);
+            Ok(())
+        })?;
+    }
+    Ok(())
 }
 
 #[test]
