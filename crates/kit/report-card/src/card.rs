@@ -64,6 +64,9 @@ pub struct Subject {
     pub ready: Ready,
     /// `Redis 7.0.15` のような、サーバーの名前とバージョン
     pub server: String,
+    /// 合格が頼っている、サーバーの設定
+    #[serde(default)]
+    pub settings: String,
     /// UTC の日付。`2026-12-26` の形である
     pub date: String,
     /// lockcheck のバージョン

@@ -73,6 +73,9 @@ impl Card {
             let mark = label(self.mark(guarantee));
             text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
         }
+        if self.total(|it| it.passed) > 0 && !self.subject.settings.is_empty() {
+            text += &format!("合格の前提: {}\n", self.subject.settings);
+        }
         format!("{text}\n{}\n\n{}\n", self.scenario_list(), self.conclusion())
     }
 

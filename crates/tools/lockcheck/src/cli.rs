@@ -53,10 +53,14 @@ pub enum Command {
 /// `run` と `wrap` に共通の引数。
 #[derive(Args)]
 pub struct Check {
-    #[arg(long, required_unless_present = "start")]
+    #[arg(long, required_unless_present_any = ["start", "target"])]
     pub server: Option<server::Kind>,
     #[arg(long, conflicts_with = "server")]
     pub start: Vec<String>,
+    #[arg(long, value_delimiter = ',', conflicts_with_all = ["server", "start"])]
+    pub target: Vec<String>,
+    #[arg(long, requires = "target")]
+    pub allow_remote: bool,
     #[arg(long)]
     pub all: bool,
     #[arg(long, value_delimiter = ',', value_parser = selection)]

@@ -131,7 +131,8 @@ fn catch_signals(options: &Options) -> Result<Arc<AtomicBool>> {
 fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
     let server = match check.server {
         Some(kind) => Choice::Private(kind),
-        None => Choice::Commands(check.start.clone()),
+        None if check.target.is_empty() => Choice::Commands(check.start.clone()),
+        None => Choice::target(&check.target, check.allow_remote)?,
     };
     let command = match terms {
         Some(terms) => wrap::adapter(terms, &check.command)?,

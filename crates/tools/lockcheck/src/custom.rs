@@ -48,7 +48,7 @@ impl Custom {
 
         // 待つ間にサーバーが終了したら、すぐにエラーにする。
         let what = "--start のサーバーが {port} で待ち受けるか、127.0.0.1:ポート と出力するの";
-        sandbox.wait_until(what, |_| self.check().map(|()| self.address().connect().is_ok()))?;
+        sandbox.wait_until(what, |_| self.check().map(|()| self.is_listening()))?;
         Ok(self.address())
     }
 
@@ -63,6 +63,11 @@ impl Custom {
             let _ = connection.set_read_timeout(Some(DYING));
             let _ = std::io::copy(&mut connection, &mut std::io::sink());
         }
+    }
+
+    /// 接続を受け付けているか。
+    pub fn is_listening(&self) -> bool {
+        self.address().connect().is_ok()
     }
 
     /// 終了していないことを確かめる。

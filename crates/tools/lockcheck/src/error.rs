@@ -103,6 +103,16 @@ pub enum Error {
         aside(.0)
     )]
     ServerExited(String),
+    #[error("--target の「{0}」が分からないので、127.0.0.1:6379 のようにホストとポートを書く。")]
+    BadTarget(String),
+    #[error(
+        "--target の {0} は localhost ではないので、\
+         壊してよいテスト用のサーバーであることを確かめて、--allow-remote をつける。"
+    )]
+    Remote(String),
+    /// アドレスと、OS のエラー
+    #[error("--target の {0} に接続できない({1})ので、サーバーを起動するか、アドレスを直す。")]
+    Unreachable(String, String),
 }
 
 impl From<io::Error> for Error {

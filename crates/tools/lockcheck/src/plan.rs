@@ -63,7 +63,9 @@ impl Planner<'_> {
             Clock if self.check.is_wrapped => "wrap では時計をずらせない",
             Clock if !clock::IS_AVAILABLE => "この環境では時計をずらせない",
             Split if self.nodes < 2 => "ノードが複数ない",
-            Restart | Amnesia | Failover if self.nodes == 0 => "起動したサーバーがない",
+            Restart | Amnesia | Failover if self.nodes == 0 || !self.check.target.is_empty() => {
+                "起動したサーバーがない"
+            }
             Restart if product == Some(Memcached) => "サーバーが記録を残さない",
             Amnesia if !matches!(product, Some(Redis | Redlock | Memcached)) => {
                 "このサーバーでは起こせない"

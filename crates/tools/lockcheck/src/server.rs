@@ -1,5 +1,6 @@
-//! 試すロックの相手になるサーバー。使い捨てのものを起動するか、読者のコマンドで起動する。
+//! 試すロックの相手になるサーバー。使い捨てのものか読者のコマンドで起動するか、動いているものを使う。
 
+use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
@@ -9,7 +10,7 @@ use harness::sandbox::{
 };
 
 use crate::custom::Custom;
-use crate::error::Result;
+use crate::error::{Error, Result, cause, printable};
 use crate::mutex::locked;
 
 /// ZooKeeper に認めさせるセッションの長さの上限。
@@ -39,14 +40,68 @@ pub enum Choice {
     Private(Kind),
     /// ノードごとの、起動するシェルのコマンド
     Commands(Vec<String>),
+    /// すでに動いているノード
+    Target(Vec<SocketAddr>),
 }
 
 impl Choice {
+    /// `ホスト:ポート` の形の `targets` で動いているサーバー。
+    pub fn target(targets: &[String], allows_remote: bool) -> Result<Choice> {
+        let nodes = targets.iter().map(|it| locate(it, allows_remote));
+        Ok(Choice::Target(nodes.collect::<Result<_>>()?))
+    }
+
+    /// 動いていたサーバーが、まだ接続を受け付けることを確かめる。
+    pub fn check(&self) -> Result<()> {
+        let Choice::Target(nodes) = self else { return Ok(()) };
+        nodes.iter().try_for_each(|it| reach(*it))
+    }
+
+    /// 成績表の合格が頼っている、サーバーの設定。
+    pub fn settings(&self) -> &'static str {
+        match self {
+            Choice::Target(_) => "そのサーバーのいまの設定。再起動に耐えるかは分からない",
+            Choice::Commands(_) => "--start のコマンドでの設定",
+            Choice::Private(Kind::Redis | Kind::Redlock) => {
+                "キーを追い出さない(maxmemory 0)。restart では appendfsync always"
+            }
+            Choice::Private(Kind::Postgres) => "read committed、PgBouncer なし、レプリカなし",
+            Choice::Private(Kind::Mysql | Kind::Mariadb) => "repeatable read、レプリカなし",
+            Choice::Private(Kind::Memcached) => "メモリに空きがあり、キーを追い出さない",
+            Choice::Private(Kind::Etcd) => "1 ノード",
+            Choice::Private(Kind::Zookeeper) => "1 ノード、tickTime=200",
+            Choice::Private(Kind::Consul) => "1 ノード、session_ttl_min=1s",
+            Choice::Private(Kind::None) => "TMPDIR のファイルシステム",
+        }
+    }
+
     /// 使い捨てのサーバーなら、その製品。
     pub fn private(&self) -> Option<Kind> {
         let Choice::Private(kind) = self else { return None };
         Some(*kind)
     }
+}
+
+/// `target` のアドレスのうち、接続できるもの。本番のサーバーを誤って指さないよう、ほかのマシンは断る。
+fn locate(target: &str, allows_remote: bool) -> Result<SocketAddr> {
+    let mut failure = Error::BadTarget(printable(target));
+    let addresses: Vec<_> = target.to_socket_addrs().into_iter().flatten().collect();
+    if !allows_remote && !addresses.iter().all(|it| it.ip().is_loopback()) {
+        return Err(Error::Remote(printable(target)));
+    }
+    for address in addresses {
+        match reach(address) {
+            Ok(()) => return Ok(address),
+            Err(error) => failure = error,
+        }
+    }
+    Err(failure)
+}
+
+/// `address` に接続できることを確かめる。
+fn reach(address: SocketAddr) -> Result<()> {
+    let connection = Address::Tcp(address).connect();
+    connection.map(drop).map_err(|error| Error::Unreachable(address.to_string(), cause(&error)))
 }
 
 /// Redis の動かし方。ほかの製品では、どれも同じである。
@@ -79,6 +134,7 @@ impl Server {
         let mut pair = None;
         let mut customs = Vec::new();
         let nodes = match (choice, mode) {
+            (Choice::Target(nodes), _) => nodes.iter().copied().map(Address::Tcp).collect(),
             (Choice::Commands(lines), _) => {
                 for (node, line) in lines.iter().enumerate() {
                     customs.push(Custom::new(&mut sandbox, line, node, ttl_ms)?);
@@ -128,16 +184,20 @@ impl Server {
     /// `only` のノード(`None` ならすべて)を SIGKILL で落としてから、起動し直す。
     ///
     /// 読者のコマンドのサーバーでは、`only` によらず、すべてのノードを起動し直す。
-    pub fn restart(&self, only: Option<usize>) -> Result<()> {
+    /// コマンドを落としても動き続けるノードがあれば、何も起動せずに `false` を返す。
+    pub fn restart(&self, only: Option<usize>) -> Result<bool> {
         let mut customs = locked(&self.customs);
         let mut sandbox = self.sandbox();
         if !customs.is_empty() {
             for custom in customs.iter_mut() {
                 custom.kill();
             }
+            if customs.iter().any(Custom::is_listening) {
+                return Ok(false);
+            }
             *locked(&self.nodes) =
                 customs.iter_mut().map(|it| it.launch(&mut sandbox)).collect::<Result<_>>()?;
-            return Ok(());
+            return Ok(true);
         }
         // 同時の故障にするため、すべて落としてから起動する。
         let nodes = only.map_or(0..self.nodes().len(), |node| node..node + 1);
@@ -147,7 +207,7 @@ impl Server {
         for node in nodes {
             sandbox.restart(node)?;
         }
-        Ok(())
+        Ok(true)
     }
 
     /// プライマリを落とし、レプリカを昇格させる。
@@ -163,8 +223,10 @@ impl Server {
 
     /// 成績表に書く、名前とバージョン。
     pub fn software(&self, choice: &Choice) -> Result<String> {
-        let Choice::Private(kind) = choice else {
-            return Ok("--start のサーバー".to_owned());
+        let kind = match choice {
+            Choice::Private(kind) => kind,
+            Choice::Commands(_) => return Ok("--start のサーバー".to_owned()),
+            Choice::Target(_) => return Ok("--target のサーバー".to_owned()),
         };
         let product = match kind {
             Kind::None => return Ok("サーバーなし".to_owned()),

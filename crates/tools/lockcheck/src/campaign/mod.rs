@@ -107,6 +107,7 @@ fn survey(mut trial: Trial, check: &Check) -> Result<Subject> {
     Ok(Subject {
         ready: trial.ready().clone(),
         server: trial.server.software(&trial.setup.server)?,
+        settings: trial.setup.server.settings().to_owned(),
         // 先頭の 10 文字が、年月日である。
         date: format!("{:.10}", humantime::format_rfc3339(SystemTime::now()).to_string()),
         version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -117,7 +118,7 @@ fn survey(mut trial: Trial, check: &Check) -> Result<Subject> {
 
 /// サーバーが終了していたなら、それが本当の理由である。
 fn blame(trial: &Trial, error: Error) -> Error {
-    trial.server.glance().err().unwrap_or(error)
+    trial.server.glance().and(trial.setup.server.check()).err().unwrap_or(error)
 }
 
 impl<'a> Campaign<'a> {
@@ -265,6 +266,10 @@ impl<'a> Campaign<'a> {
         }
         let run = run?;
         let problems = board.ledger.add(&run);
+        if !problems.is_empty() || run.ending == Ending::Aborted {
+            // 途中で止まったサーバーを、ロックの不具合と取り違えない。
+            self.setup.server.check()?;
+        }
         if !problems.is_empty() {
             board.announce(case.scenario);
             if case.scenario.is_plain() && stretch.is_none() {

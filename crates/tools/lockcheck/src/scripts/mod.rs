@@ -337,7 +337,9 @@ impl Trial<'_> {
         // 動いていれば A のウォッチドッグが先に気づくこともあるが、それは運でしかない。
         self.injure(A, Pause, None)?;
         let since = self.now();
-        self.upset(fault, node)?;
+        if !self.upset(fault, node)? {
+            return Ok(());
+        }
         // `Restart` は記録を消す故障ではないので、長くかかってもよい。
         if fault != Restart && self.now() - since > self.ttl() / 2 {
             // A のリースが先に失効しては、記録を失った影響が見えない。実行の遅れとして記録する。

@@ -181,11 +181,11 @@ impl Trial<'_> {
     }
 
     /// サーバーに故障を起こし、接続を受け付けるまで待つ。
-    /// `node` が `None` なら、すべてのノードに起こす。
-    pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step {
+    /// `node` が `None` なら、すべてのノードに起こす。サーバーを落とせなければ、`false` を返す。
+    pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step<bool> {
         // 手はクライアントごとに数えるので、サーバーの故障は A の手として扱う。
         if !self.takes(A, fault) {
-            return Ok(());
+            return Ok(true);
         }
         let called = self.now();
         // 落としたサーバーのポートはほかのプロセスが使いうるので、戻るまで転送先をなくす。
@@ -195,13 +195,19 @@ impl Trial<'_> {
             }
         }
         // `Restart` と `Wipe` は同じ操作である。記録が残るかは、起動のときの `Mode` で決まる。
-        let recovered =
-            if fault == Failover { self.server.fail_over() } else { self.server.restart(node) };
+        let recovered = match fault {
+            Failover => self.server.fail_over().map(|()| true),
+            _ => self.server.restart(node),
+        };
         // ノードのアドレスは、再起動やフェイルオーバーで変わることがある。
         for proxy in &self.proxies {
             proxy.redirect(&self.server.nodes());
         }
 
+        if let Ok(false) = recovered {
+            self.miss("--start のコマンドを落としても、サーバーは動き続けた");
+            return Ok(false);
+        }
         let event = Event::Fault { client: None, fault, node, request: String::new() };
         self.run.record(called, self.now(), event);
         // サーバーが戻らなければ、エラーにはせず、ここまでの履歴を判定する。

@@ -1,6 +1,7 @@
 //! 正しいロックは通し、誤ったロックは、一般の故障で、その欠陥の破れ方で見つける。
 
 use anyhow::{Result, ensure};
+use harness::sandbox::{Options, Sandbox};
 use report_card::Problem::{self, *};
 use report_card::{Card, Guarantee, Mark};
 use rustix::process::Signal;
@@ -142,6 +143,25 @@ fn twenty_right_locks_of_unusual_shape_get_no_failure() -> Result<()> {
         })?;
     }
     Ok(())
+}
+
+#[test]
+#[ignore = "Redis と Python が要る。.ci/weekly が動かす"]
+fn a_running_server_is_tested_but_not_restarted() -> Result<()> {
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    let address = format!("127.0.0.1:{}", sandbox.start_redis(&[])?);
+    // (サーバーの指定, 成績表に含まれるはずの言葉)
+    let servers = [
+        (format!("--target {address}"), "restart(起動したサーバーがない)"),
+        (format!("--start 'echo {address}; sleep 600'"), "restart(--start のコマンドを落としても"),
+        ("--server redis".to_owned(), "restart では appendfsync always"),
+    ];
+    each(&servers, |place, (server, words)| {
+        let adapter = python("redis_lock")?;
+        place
+            .run(&format!("run {server} --scenario basic,restart {adapter} plain"))?
+            .shows(0, words)
+    })
 }
 
 #[test]

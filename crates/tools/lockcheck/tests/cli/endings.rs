@@ -75,6 +75,19 @@ fn a_server_killed_in_the_middle_is_named() -> Result<()> {
 }
 
 #[test]
+fn a_target_that_goes_away_is_named() -> Result<()> {
+    let place = Place::new()?;
+    let listener = std::net::TcpListener::bind("127.0.0.1:0")?;
+    let arguments = format!("run {UNHURRIED} --target {}", listener.local_addr()?);
+    let script = "touch reached; until test -e gone; do sleep 0.05; done";
+    let run = place.start(place.command(&with_script(&arguments, script)?))?;
+    until("アダプターの起動", || Ok(place.path("reached").exists()))?;
+    drop(listener);
+    std::fs::write(place.path("gone"), "")?;
+    run.end()?.says(2, "に接続できない")
+}
+
+#[test]
 fn a_server_that_cannot_start_gets_a_remedy() -> Result<()> {
     // (実在しないパスにする環境変数, メッセージに含まれるはずの言葉)
     let cases = [("PATH", "apt-get install redis-server"), ("TMPDIR", "TMPDIR")];
