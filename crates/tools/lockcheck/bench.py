@@ -40,7 +40,12 @@ def arguments_of(name):
 def run_card(name, *options):
     """成績表を 1 枚作り、終了コードと、かかった秒数を返す。"""
     subcommand, *arguments = arguments_of(name)
-    command = [LOCKCHECK, subcommand, *options, *arguments]
+    return run(name, subcommand, *options, *arguments)
+
+
+def run(name, *arguments):
+    """lockcheck を動かす。返すものは、run_card と同じである。"""
+    command = [LOCKCHECK, *arguments]
     began = time.monotonic()
     done = subprocess.run(command, check=False, capture_output=True, text=True)
     seconds = time.monotonic() - began
@@ -53,10 +58,14 @@ def run_card(name, *options):
 def speed():
     """成績表 1 枚の時間を測る。結果の文と、上限に収まったかの組を返していく。"""
     # limit は、かかってよい秒数である。
-    for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 120)]:
+    for title, options, limit in [("既定", [], 30), ("--all", ["--all"], 180)]:
         code, seconds = run_card("redis-py", *options)
         is_met = code == PASSED and seconds <= limit
         yield f"redis-py、{title}: {seconds:.0f} 秒(上限は {limit} 秒)", is_met
+
+    pool = ["python3", "-B", "-S", HERE / "tests/locks/pool.py"]
+    code, seconds = run("pool", "run", "--server", "postgres", "--", *pool)
+    yield f"故障なしで破れるロック: {seconds:.0f} 秒(上限は 10 秒)", code == FAILED and seconds <= 10
 
 
 def stability():

@@ -7,10 +7,11 @@ use anyhow::{Result, ensure};
 
 use crate::files::{save, shown, unwritable};
 
-/// ひな型のある言語。
+/// ひな型のある言語。サーバーを名前に持たないものは、Redis を使う。
 #[derive(Clone, Copy, clap::ValueEnum)]
 pub enum Language {
     Python,
+    PythonPostgres,
     Node,
     Go,
     Java,
@@ -37,6 +38,7 @@ pub fn write(language: Language, directory: &Path) -> Result<String> {
     // ファイルは、アダプターのソース、依存を書くマニフェストの順に並べる。
     let (next, files) = match language {
         Language::Python => template!("python": "adapter.py", "requirements.txt"),
+        Language::PythonPostgres => template!("python-postgres": "adapter.py", "requirements.txt"),
         Language::Node => template!("node": "adapter.mjs", "package.json"),
         Language::Go => template!("go": "main.go", "go.mod"),
         Language::Java => template!("java": "Adapter.java", "pom.xml"),

@@ -45,6 +45,7 @@ fn init_writes_a_template_and_overwrites_nothing() -> Result<()> {
     let place = Place::new()?;
     for (language, adapter, manifest) in [
         ("python", "adapter.py", "requirements.txt"),
+        ("python-postgres", "adapter.py", "requirements.txt"),
         ("node", "adapter.mjs", "package.json"),
         ("go", "main.go", "go.mod"),
         ("java", "Adapter.java", "pom.xml"),
