@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::finding::Problem::{self, *};
 use crate::protocol::Answer;
 use crate::protocol::Op::{self, Release, Renew};
-use crate::run::Operation;
+use crate::run::{Fault, Operation};
 
 /// 違反が起きるのに要った条件。
 #[derive(PartialEq)]
@@ -20,6 +20,8 @@ enum Setting<'a> {
     Blunt,
     /// この種類の操作のリクエストを狙った故障。ライブラリが自分で送ったものなら `None`
     Aimed(Option<Discriminant<Op>>),
+    /// サーバーが書き込みを拒否し続けた。どの操作から始まったかは問わない
+    Refusal,
     /// この名前の筋書きにしかない、スレッド、時計、サーバーの条件
     Special(&'a str),
 }
@@ -30,7 +32,7 @@ impl Setting<'_> {
         match self {
             Faultless => 0,
             Blunt => 1,
-            Aimed(_) => 2,
+            Aimed(_) | Refusal => 2,
             Special(_) => 3,
         }
     }
@@ -86,6 +88,9 @@ impl Finding {
             return Special(scenario);
         }
         let Some(trap) = self.witness.iter().rfind(|it| it.is_trap()) else { return Blunt };
+        if trap.fault() == Some(Fault::Refuse) {
+            return Refusal;
+        }
         let target = self.witness.iter().filter(|it| it.is_hit_by(trap)).find_map(Operation::op);
         Aimed(target.as_ref().map(discriminant))
     }

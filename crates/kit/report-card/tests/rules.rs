@@ -359,6 +359,18 @@ fn an_interrupted_card_keeps_its_findings_and_passes_no_guarantee() {
 }
 
 #[test]
+fn a_refusing_server_gives_one_finding_wherever_it_began() {
+    let histories = [
+        "0-20 A try yes; 10-500 A refuse; 30 B try yes",
+        // エラーになった解放は、B のロックを消していない。
+        "0 A try yes; 10-30 A renew unknown; 20-1500 A refuse; 1100 B try yes; \
+         1110 A release unknown; 1120 A try yes",
+    ];
+    let card = card(&histories.repeat(2));
+    assert!(card.causes().iter().map(|it| it.problem).eq([Overlap]));
+}
+
+#[test]
 fn a_guarantee_asks_only_for_what_was_not_declared() {
     let asks = |terms| {
         let subject = Subject { ready: parse_run(terms, RIGHT).ready, ..Subject::default() };

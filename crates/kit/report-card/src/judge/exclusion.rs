@@ -6,7 +6,7 @@ use super::{Breach, Judge, Tenure};
 use crate::finding::Problem::{self, *};
 use crate::protocol::Op::*;
 use crate::protocol::{Answer, Kind};
-use crate::run::Operation;
+use crate::run::{Fault, Operation};
 
 impl Judge<'_> {
     /// 有効な持ち主がいる間に、ほかのクライアントの取得が成功した。
@@ -43,6 +43,13 @@ impl Judge<'_> {
     fn takeover(&self, holder: &Tenure, grant: &Operation) -> Breach {
         let run = self.run;
         let at = grant.completed;
+        // サーバーに書けない間に成功した取得は、ロックが消えていたことを示さない。
+        let is_barrier = |it: &Operation| it.is_silence() || it.fault() == Some(Fault::Refuse);
+        if run.faults().any(|it| it.client() == grant.client() && is_barrier(it) && it.is_going(at))
+        {
+            return Breach::new(Overlap, grant);
+        }
+
         // 「直前」や「すぐに」とみなす長さ。lockcheck が取得を繰り返す、最長の間隔である。
         // 違反であることはもう決まっていて、この値は、破れ方の名前と証拠を選ぶだけである。
         let brief = run.ttl() / 4;
