@@ -47,9 +47,12 @@ pub fn line(bytes: &[u8], name: &str) -> Option<String> {
 fn words(bytes: &[u8], name: &str) -> Vec<String> {
     let statements = postgres_statements(bytes);
     let text = String::from_utf8_lossy(statements.as_deref().unwrap_or(bytes));
-    let text = text.replace(name, "<name>");
+    let mut text = text.replace(name, "<name>");
     // `*` で始まるリクエストだけを、RESP とみなす。
     let is_resp = bytes.starts_with(b"*");
+    if is_resp {
+        text = text.split("\r\n").map(without_script).collect::<Vec<_>>().join(" ");
+    }
     let mut words = Vec::new();
     for word in text.split(|it: char| !it.is_ascii_graphic()) {
         let is_length = word.strip_prefix(['*', '$']).is_some_and(|it| it.parse::<u32>().is_ok());
@@ -62,6 +65,14 @@ fn words(bytes: &[u8], name: &str) -> Vec<String> {
         }
     }
     words
+}
+
+/// Redis の 1 つの引数。長いスクリプトは、一部を引いても読めないので、長さだけにする。
+fn without_script(argument: &str) -> String {
+    match argument.len() {
+        length @ 200.. => format!("<{length} bytes>"),
+        _ => argument.to_owned(),
+    }
 }
 
 /// 乱数やハッシュ値らしい語を、見分けのつく長さに縮める。

@@ -290,7 +290,8 @@ impl Trial<'_> {
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
     fn repeat(&mut self, strike: Strike) -> Step {
         // 1 回に時間のかかるロックでも実行が長引かないように、時間でも打ち切る。
-        let deadline = self.now() + 13 * self.ttl();
+        // 自動の延長は、TTL の半分までの間隔で来るのを待つ。
+        let deadline = self.now() + self.ttl() * if self.is_background() { 13 } else { 8 };
         // 1 回目は、呼び出す側がもう起こしている。
         for _ in 1..REPEATS {
             self.settle(A)?;
@@ -299,7 +300,10 @@ impl Trial<'_> {
                 self.sleep(DELIVERY)?;
             }
             self.heal(A)?;
-            self.release(A)?;
+            // 呼び出す側の延長は、拒否されるまで、持ったまま繰り返せる。
+            if self.operation() != Some(Op::Renew) || self.caller(A).is_told {
+                self.release(A)?;
+            }
             if self.now() >= deadline {
                 self.miss("故障を繰り返しきれなかった");
                 break;
