@@ -65,7 +65,10 @@ def speed():
 
     pool = ["python3", "-B", "-S", HERE / "tests/locks/pool.py"]
     code, seconds = run("pool", "run", "--server", "postgres", "--", *pool)
-    yield f"故障なしで破れるロック: {seconds:.0f} 秒(上限は 10 秒)", code == FAILED and seconds <= 10
+    yield (
+        f"故障なしで破れるロック: {seconds:.0f} 秒(上限は 10 秒)",
+        code == FAILED and seconds <= 10,
+    )
 
 
 def stability():
