@@ -48,7 +48,10 @@ macro_rules! program {
         }
     };
     // ストアとワーカーを足す。ロックサーバーは、上の規則で作る。
-    ($lock:ty, $store:ty, $worker:path) => {
+    ($lock:ty, $store:ty, $worker:path) => {{
+        // Cargo は更新時刻しか見ないので、古いファイルを `mv` で戻しても、ビルドし直さない。
+        // 判定がソースのハッシュ値を入れる環境変数に依存させて、中身の変化に気づかせる。
+        const _: Option<&str> = option_env!("MY_LOCK_SOURCES");
         $crate::Program {
             store: |disk| {
                 let mut store = <$store>::new(disk);
@@ -59,5 +62,5 @@ macro_rules! program {
             },
             ..$crate::program!($lock)
         }
-    };
+    }};
 }

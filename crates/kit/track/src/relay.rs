@@ -16,6 +16,7 @@ use std::time::{Duration, Instant};
 use crate::engine::{Input, Instance, Output, Signal, Subject};
 use crate::judge::exam::{cost, shortage};
 use crate::judge::{Coverage, Explored, STEPS, Verdict, explore};
+use crate::notice::Notice;
 use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::protocol::Request;
@@ -43,8 +44,8 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
-        [CHILD, "shortage"] => shortage::check(subject).map(tell_coverage),
-        [CHILD, "cost"] => cost::check(subject).map(tell_coverage),
+        [CHILD, "shortage"] => check_exam(|| shortage::check(subject)),
+        [CHILD, "cost"] => check_exam(|| cost::check(subject)),
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
@@ -68,32 +69,40 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
 /// `numbers` のステップを、その順に判定する。番号は 1 から数える。
 fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdict>> {
     // 番号は親プロセスが作って渡すので、どれも数として読める。
-    for (index, number) in numbers.iter().flat_map(|it| it.parse::<usize>()).enumerate() {
-        // いま書いているステップから始めて、ステップ 1 に戻ってきた。
-        if number == 1 && index > 0 {
-            tell("say", "前のステップを壊していないかも、続けて確かめる。");
-        }
+    let numbers: Vec<usize> = numbers.iter().flat_map(|it| it.parse()).collect();
+    for &number in &numbers {
         let step = &STEPS[number - 1];
         tell("step", &number.to_string());
+        tell("doing", &format!("ステップ {number} を判定している。"));
         let coverage = step.check(subject)?;
         tell("say", &format!("✓ ステップ {number}: {}", step.title));
-        tell("say", &format!("  {coverage}"));
+
+        // 詳しく述べるのは、読者がいま書いている、いちばん先のステップだけにする。
+        if numbers.iter().max() == Some(&number) {
+            tell("say", &format!("  {coverage}"));
+            if numbers.last() != Some(&number) {
+                tell("say", "前のステップを壊していないかも、続けて確かめる。");
+            }
+        }
     }
     // 合格した実行の出力は、読者に見せない。
     tell("forget", "");
     Ok(())
 }
 
-/// 合格した修了課題の判定が、試したことを知らせる。
-fn tell_coverage(coverage: Coverage) {
-    tell("say", &coverage.to_string());
+/// 修了課題を `check` で判定し、合格したら、試したことを知らせる。
+fn check_exam(check: impl Fn() -> Result<Coverage, Box<Verdict>>) -> Result<(), Box<Verdict>> {
+    tell("doing", "修了課題を判定している。");
+    tell("say", &check()?.to_string());
     tell("forget", "");
+    Ok(())
 }
 
 /// 故障の数を `most` まで増やしながら、時間の許すかぎり探索する。
 fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>> {
     let started = Instant::now();
     for bound in 0..=most {
+        tell("doing", &format!("故障が {bound} つまでの実行を、試している。"));
         let Explored { runs, is_complete } =
             explore(subject, bound, &|| started.elapsed() < EXPLORE_TIME_LIMIT)?;
         if !is_complete {
@@ -114,6 +123,7 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
 ///
 /// - `say`: `text` を、すぐ読者に見せる
 /// - `step`: `text` 番のステップの判定を始める
+/// - `doing`: 次の `doing` までが長引いたら、`text` を読者に見せる
 /// - `report`: `text` を、読者のコードの出力のあとに見せる。出力が続いても、押し出されない
 /// - `forget`: ここまでの読者のコードの出力を捨てる
 /// - `alive`: まだ動いている。次の知らせは、ふつうより `text` ミリ秒だけ遅れうる
@@ -158,6 +168,10 @@ impl Subject for Beating<&dyn Subject> {
         self.inner.is_remote()
     }
 
+    fn prefetch(&self, inputs: &[Input]) -> bool {
+        self.inner.prefetch(inputs)
+    }
+
     fn restart(&self) {
         self.inner.restart();
     }
@@ -198,6 +212,7 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
         step: 1,
         kept: VecDeque::new(),
         report: String::new(),
+        notice: None,
         watchdog: Watchdog::start(Duration::ZERO),
     };
     if log.follow(&lines, is_watched, say) == RecvTimeoutError::Timeout {
@@ -222,6 +237,8 @@ struct Log {
     kept: VecDeque<String>,
     /// 不合格の報告
     report: String,
+    /// いましていることの、長引いたときの知らせ
+    notice: Option<Notice>,
     /// 最後の知らせから、待っている時間
     watchdog: Watchdog,
 }
@@ -264,6 +281,7 @@ impl Log {
         self.watchdog = Watchdog::start(Duration::ZERO);
         match message.split_once(' ') {
             Some(("step", number)) => self.step = number.parse().unwrap_or(self.step),
+            Some(("doing", text)) => self.notice = Some(Notice::new(text)),
             Some(("say", text)) => say(text),
             Some(("report", text)) => self.report += &format!("{text}\n"),
             Some(("forget", _)) => self.kept.clear(),

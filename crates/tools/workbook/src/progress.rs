@@ -25,12 +25,11 @@ pub(crate) fn last_project(root: &Path) -> Option<String> {
     place.filter(|place| Path::new(place).is_dir())
 }
 
-/// `project` が、ステップ `step` の判定に通ったことがあるか。
-pub(crate) fn has_passed(project: &str, step: usize) -> bool {
-    // 判定は、順に通したところまでを `passed` に、
-    // 本物のサーバーで通したステップを `passed-番号` に記録する。
+/// `project` が、`3` や `exam1` という名前のステップか修了課題に、通ったことがあるか。
+pub(crate) fn has_passed(project: &str, name: &str) -> bool {
+    // 判定は、順に通したところまでを `passed` に、どの順に解いてもよいものを `passed-名前` に記録する。
     let record = format!("{project}/.cargo/passed");
-    let furthest = fs::read_to_string(&record).unwrap_or_default();
-    furthest.parse().is_ok_and(|furthest| step <= furthest)
-        || Path::new(&format!("{record}-{step}")).exists()
+    let furthest = fs::read_to_string(&record).unwrap_or_default().parse().unwrap_or(0);
+    name.parse().is_ok_and(|step: usize| step <= furthest)
+        || Path::new(&format!("{record}-{name}")).exists()
 }

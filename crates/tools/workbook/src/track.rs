@@ -18,6 +18,8 @@ use crate::{progress, solutions};
 
 /// 判定のクレート。ひな型も、この下にある。
 const TRACK: &str = "crates/kit/track";
+/// プロジェクトの中の、判定と解答の置き場所。Git と検索の対象から外れる。
+const JUDGE: &str = ".judge";
 /// 修了課題の解答。
 const EXAMS: &str = "crates/chapters/explore/exams";
 
@@ -38,6 +40,12 @@ pub enum Command {
             hide_possible_values = true
         )]
         lang: Language,
+    },
+    /// クローンしたプロジェクトに、判定と解答を入れる。もうあれば、この本のものに替える
+    Install {
+        /// プロジェクトの場所
+        #[arg(value_name = "ディレクトリ")]
+        directory: PathBuf,
     },
     /// 事故を起こして、図に描く。読者のプロジェクトの cargo accident が呼ぶ
     #[command(hide = true)]
@@ -62,7 +70,7 @@ pub enum Command {
 }
 
 /// ひな型のある言語。
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
 pub enum Language {
     Rust,
     Go,
@@ -70,10 +78,38 @@ pub enum Language {
     Typescript,
 }
 
+impl Language {
+    /// この言語のひな型 `project` と、修了課題 1 のワーカー `exam1` のあるディレクトリ。
+    fn home(self, root: &Path) -> PathBuf {
+        root.join(TRACK).join(match self {
+            Language::Rust => ".",
+            Language::Go => "languages/go",
+            Language::Python => "languages/python",
+            Language::Typescript => "languages/typescript",
+        })
+    }
+
+    /// プロジェクトの直下にあれば、この言語だと分かるファイル。
+    fn marker(self) -> &'static str {
+        match self {
+            Language::Rust => "Cargo.toml",
+            Language::Go => "go.mod",
+            Language::Python => "pyproject.toml",
+            Language::Typescript => "package.json",
+        }
+    }
+
+    /// プロジェクトの中の、読者が書くファイルのあるディレクトリ。
+    fn source(self) -> &'static str {
+        if self == Language::Go { "." } else { "src" }
+    }
+}
+
 /// コマンドを動かす。
 ///
 /// # Errors
-/// 作る場所にもう何かがあるとき、ファイルを読み書きできないとき。
+/// 作る場所にもう何かがあるとき、判定を入れる場所がプロジェクトでないとき、
+/// ファイルを読み書きできないとき。
 pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
     match command {
         Command::New { directory, lang } => {
@@ -82,6 +118,15 @@ pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
             say(&format!(
                 "{directory} を作った。\
                  そこへ移って cargo judge を実行すると、最初に書くものが分かる。"
+            ));
+            Ok(ExitCode::SUCCESS)
+        }
+        Command::Install { directory } => {
+            install(root, &directory, language_of(&directory)?)?;
+            say(&format!(
+                "{} に、判定と解答を入れた。\
+                 そこで cargo judge 5 のように、解いたところまでのステップを判定すると、続きから進める。",
+                directory.display()
             ));
             Ok(ExitCode::SUCCESS)
         }
@@ -99,78 +144,22 @@ fn create(root: &Path, directory: &Path, language: Language) -> Result<()> {
     let is_free =
         !directory.exists() || directory.read_dir().is_ok_and(|mut it| it.next().is_none());
     ensure!(is_free, "{} には、もう何かがある。まだない名前を指定する。", directory.display());
-    match language {
-        Language::Rust => create_in_rust(root, directory)?,
-        Language::Go => create_in_other_language(root, directory, "go", ".")?,
-        Language::Python => create_in_other_language(root, directory, "python", "src")?,
-        Language::Typescript => create_in_other_language(root, directory, "typescript", "src")?,
+    copy(&language.home(root).join("project"), directory)?;
+    if language != Language::Rust {
+        share_files(root, directory, language)?;
     }
-    // 進み具合の一覧が、このプロジェクトを見つけられるようにする。
-    progress::remember_project(root, directory)?;
-    // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
-    let workbook = std::env::current_exe()?;
-    Ok(fs::write(directory.join(".cargo/book"), workbook.display().to_string())?)
+    install(root, directory, language)
 }
 
-/// Rust のプロジェクトを作る。
-fn create_in_rust(root: &Path, directory: &Path) -> Result<()> {
-    let template = root.join(TRACK).join("project");
-    copy(&template, directory)?;
-    copy_judge(root, directory)?;
-
-    // 解答は、ステップ 1 から先のすべてと、ステップ 0(ひな型のコード)と、修了課題の分を置く。
-    copy_solutions(root, directory, 1)?;
-    copy(&template.join("src"), &directory.join("track/solutions/0"))?;
-    copy(&root.join(EXAMS), &directory.join("track/solutions"))
-}
-
-/// Rust でない言語 `language` のプロジェクトを作る。
-/// 読者の書くファイルは `source` に、Rust で書いた判定は `.judge` に置く。
-fn create_in_other_language(
-    root: &Path,
-    directory: &Path,
-    language: &str,
-    source: &str,
-) -> Result<()> {
+/// Rust のひな型のうち、どの言語にも要るものを足す。
+fn share_files(root: &Path, directory: &Path, language: Language) -> Result<()> {
     let shared = root.join(TRACK).join("project");
-    let own = root.join(TRACK).join("languages").join(language);
-    let solutions = directory.join("track/solutions");
-    let source = directory.join(source);
-
-    copy(&own.join("project"), directory)?;
-    copy(&own.join("solutions"), &solutions)?;
-    // ひな型のコードを、ステップ 0 の解答として残す。
-    copy_code(&source, &solutions.join("0"))?;
-
-    // 修了課題 1 は、ステップ 9 までの解答に、同僚のワーカーを重ねたものである。
-    let exam = directory.join("exam1");
-    for step in 0..=LAST {
-        copy_code(&solutions.join(step.to_string()), &exam)?;
-    }
-    copy(&own.join("exam1"), &exam)?;
-    copy(&shared.join("exam1/moves.txt"), &exam.join("moves.txt"))?;
-    copy(&root.join(EXAMS).join("exam1"), &solutions.join("exam1"))?;
-
-    // 本物のサーバーで動かすステップの Lua と SQL は、どの言語でも同じである。
     for script in [Backend::LUA, Backend::SQL] {
-        copy(&shared.join("src").join(script), &source.join(script))?;
+        copy(&shared.join("src").join(script), &directory.join(language.source()).join(script))?;
     }
-    copy_solutions(root, directory, LAST + 1)?;
-
-    copy_judge(root, &directory.join(".judge"))?;
-    share_settings(&shared, directory)
-}
-
-/// Rust のひな型 `shared` の設定と説明のうち、どの言語にも要るものを足す。
-fn share_settings(shared: &Path, directory: &Path) -> Result<()> {
-    // 判定を `.judge` の中のワークスペースにし、cargo のエイリアスもそこへ向ける。
-    let manifest = read_template_from(&shared.join("Cargo.toml"), "[workspace]")?;
-    let members = "[workspace]\nmembers = [\"track\"]\nresolver = \"3\"";
-    append(&directory.join(".judge/Cargo.toml"), &manifest.replace("[workspace]", members))?;
     let aliases = read_template(&shared.join(".cargo/config.toml"))?;
-    let aliases = aliases.replace("-p track", "--manifest-path .judge/Cargo.toml");
+    let aliases = aliases.replace("-p start", "--manifest-path .judge/track/start/Cargo.toml");
     append(&directory.join(".cargo/config.toml"), &aliases)?;
-
     append(&directory.join(".gitignore"), &read_template(&shared.join(".gitignore"))?)?;
 
     // README は、「コマンド」の節から「ほかの言語」の節の前までを足す。
@@ -179,29 +168,93 @@ fn share_settings(shared: &Path, directory: &Path) -> Result<()> {
     append(&directory.join("README.md"), reference)
 }
 
-/// 判定のクレートを、`directory` の下の `track` にコピーする。
-fn copy_judge(root: &Path, directory: &Path) -> Result<()> {
-    copy(&root.join(TRACK).join("src"), &directory.join("track/src"))?;
-    copy(&root.join(TRACK).join("Cargo.toml"), &directory.join("track/Cargo.toml"))
+/// `track new` で作ったプロジェクト `directory` の言語。
+fn language_of(directory: &Path) -> Result<Language> {
+    let name = directory.display();
+    ensure!(
+        !directory.join("track/solutions").exists(),
+        "{name} は第 3.0 版までに作ったもので、自分の判定を含んでいるので、そのまま使える。\
+         新しい判定を使うには、track new で別のプロジェクトを作り、書いたファイルをコピーする。"
+    );
+    let aliases = fs::read_to_string(directory.join(".cargo/config.toml")).unwrap_or_default();
+    let mut languages = Language::value_variants().iter().copied();
+    let language = languages.find(|it| directory.join(it.marker()).exists());
+    language.filter(|_| aliases.contains("-- judge")).with_context(|| {
+        format!("{name} は、track new で作ったプロジェクトではない。その直下を指定する。")
+    })
 }
 
-/// ステップ `first` から先の解答を、章のクレートからコピーする。
-fn copy_solutions(root: &Path, directory: &Path, first: usize) -> Result<()> {
+/// プロジェクト `directory` に、Git の管理の外のものを入れる。読者のファイルには触れない。
+fn install(root: &Path, directory: &Path, language: Language) -> Result<()> {
+    let judge = directory.join(JUDGE);
+    // 前の版にしかないファイルを残さない。ビルドの結果と判定の控えは、そのままにする。
+    for old in ["track", "solutions", "exam1"].map(|name| judge.join(name)) {
+        if old.exists() {
+            fs::remove_dir_all(&old).with_context(|| format!("{} を消せない", old.display()))?;
+        }
+    }
+    install_judge(root, &judge, language)?;
+    install_solutions(root, &judge.join("solutions"), language)?;
+
+    // 修了課題 1 は、ステップ 9 までの解答に、同僚のワーカーを重ねたものである。
+    let exam = judge.join("exam1");
+    for step in 0..=LAST {
+        copy_code(&judge.join(format!("solutions/{step}")), &exam)?;
+    }
+    copy_code(&language.home(root).join("exam1"), &exam)?;
+    copy(&root.join(TRACK).join("exam1/moves.txt"), &exam.join("moves.txt"))?;
+
+    // 進み具合の一覧が、このプロジェクトを見つけられるようにする。
+    progress::remember_project(root, directory)?;
+    // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
+    let workbook = std::env::current_exe()?;
+    write(&directory.join(".cargo/book"), &workbook.display().to_string())
+}
+
+/// 判定のクレートを、`judge` の下の `track` にコピーする。
+fn install_judge(root: &Path, judge: &Path, language: Language) -> Result<()> {
+    for name in ["Cargo.toml", "src", "start"] {
+        copy(&root.join(TRACK).join(name), &judge.join("track").join(name))?;
+    }
+    // Rust ではプロジェクトの全体が、ほかの言語では `judge` の中だけが、ワークスペースになる。
+    if language == Language::Rust {
+        return Ok(());
+    }
+    let manifest = read_template_from(&root.join(TRACK).join("project/Cargo.toml"), "[workspace]")?;
+    write(&judge.join("Cargo.toml"), &manifest.replace(".judge/", ""))
+}
+
+/// ステップと修了課題の解答を、`to` にコピーする。ひな型のコードは、ステップ 0 の解答とする。
+fn install_solutions(root: &Path, to: &Path, language: Language) -> Result<()> {
+    let home = language.home(root);
+    copy_code(&home.join("project").join(language.source()), &to.join("0"))?;
+    if language == Language::Rust {
+        copy(&root.join(EXAMS), to)?;
+        return copy_from_chapters(root, to, 1);
+    }
+    copy(&home.join("solutions"), to)?;
+    // 修了課題 1 の筋書きと、本物のサーバーで動かす Lua と SQL は、どの言語でも同じである。
+    copy(&root.join(EXAMS).join("exam1"), &to.join("exam1"))?;
+    copy_from_chapters(root, to, LAST + 1)
+}
+
+/// ステップ `first` から先の解答を、章のクレートから `to` の下にコピーする。
+fn copy_from_chapters(root: &Path, to: &Path, first: usize) -> Result<()> {
     for (step, Step { page, .. }) in (1..).zip(STEPS).skip(first - 1) {
         for file in solutions::of(root, page) {
             let name = file.file_name().unwrap_or_default().display();
-            copy(&file, &directory.join(format!("track/solutions/{step}/{name}")))?;
+            copy(&file, &to.join(format!("{step}/{name}")))?;
         }
     }
     Ok(())
 }
 
-/// `from` の直下にある、Go、Python、TypeScript のソースをコピーする。
+/// `from` の直下にある、プログラムのソースをコピーする。
 fn copy_code(from: &Path, to: &Path) -> Result<()> {
     for entry in from.read_dir()? {
-        let entry = entry?;
-        if entry.path().extension().is_some_and(|it| it == "go" || it == "py" || it == "ts") {
-            copy(&entry.path(), &to.join(entry.file_name()))?;
+        let path = entry?.path();
+        if ["rs", "go", "py", "ts"].iter().any(|it| path.extension() == Some(it.as_ref())) {
+            copy(&path, &to.join(path.file_name().unwrap_or_default()))?;
         }
     }
     Ok(())

@@ -1,5 +1,5 @@
 //! ロックサーバー。ステップ 1 から書く。
-//! `Request`、`Reply`、`Name` は、track/src/protocol.rs にある。
+//! `Request`、`Reply`、`Name` は、.judge/track/src/protocol.rs にある。
 
 use track::*;
 

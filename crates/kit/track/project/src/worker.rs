@@ -1,4 +1,4 @@
-//! ワーカー。ステップ 3 から書く。`Io` と `Order` は、track/src/io.rs にある。
+//! ワーカー。ステップ 3 から書く。`Io` と `Order` は、.judge/track/src/io.rs にある。
 
 use track::*;
 

@@ -169,6 +169,12 @@ impl<'a> Parts<'a> {
         part
     }
 
+    /// `part` に続けて `inputs` が届きそうだと知らせる([`Subject::prefetch`])。
+    pub(super) fn prefetch(&self, part: &Part, inputs: impl Iterator<Item = Input>) -> bool {
+        let earlier = part.history().into_iter().map(|node| node.input.clone());
+        self.subject.prefetch(&earlier.chain(inputs).collect::<Vec<_>>())
+    }
+
     /// `part` を動かしているものを終わらせる。本物のプロセスなら `kill -9` になる。
     pub(super) fn kill(&mut self, part: &Part) {
         drop(self.take(part));

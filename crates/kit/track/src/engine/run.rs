@@ -9,7 +9,7 @@ use super::parts::Parts;
 use super::story::Story;
 use super::world::World;
 use crate::io::{Order, Verb};
-use crate::protocol::{Ms, Request};
+use crate::protocol::{Ms, Request, Role};
 
 /// 進行中の実行。筋書きが何も言わない間は、どのワーカーもふつうに動く。
 ///
@@ -107,6 +107,13 @@ impl<'a> Run<'a> {
     /// ワーカーのコードを通さずに、`lane` から `request` を送る。
     pub fn send(&mut self, lane: Lane, request: Request) {
         self.play(Move::Send(lane, request, Delivery::Prompt));
+    }
+
+    /// `role` のサーバーに、それぞれの時刻で `requests` を送りそうだと知らせる。
+    /// 返す値は、[`Subject::prefetch`] と同じである。
+    pub fn prefetch(&self, role: Role, requests: &[(Ms, Request)]) -> bool {
+        let inputs = requests.iter().map(|&(at, request)| self.world.input(at, request));
+        self.parts.prefetch(&self.world.servers[role as usize], inputs)
     }
 
     /// `lane` が `verb` の呼び出しをする直前まで進める。

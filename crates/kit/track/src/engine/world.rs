@@ -127,6 +127,16 @@ impl World {
         }
     }
 
+    /// 時刻 `at` に届く `request` の、サーバーへの入力。
+    pub(super) fn input(&self, at: Ms, request: Request) -> Input {
+        let now = match request.role() {
+            Role::Lock => self.lock_clock.read(at, self.setup.lock_clock),
+            // ストアは時計を使わない。時刻を入力から除けば、時刻だけが違う実行を共有できる。
+            Role::Store => 0,
+        };
+        Input::Request { now, request }
+    }
+
     /// 実行を始めてからの時間。
     pub fn now(&self) -> Ms {
         self.now
@@ -461,15 +471,11 @@ impl Executor<'_, '_> {
     /// サーバーに `request` を実行させる。エラーは、応答できなかったわけを述べる文である。
     fn serve(&mut self, request: Request) -> Result<Reply, String> {
         let world = &mut *self.world;
-        let now = match request.role() {
-            Role::Lock => world.lock_clock.read(world.now, world.setup.lock_clock),
-            // ストアは時計を使わない。時刻を入力から除けば、時刻だけが違う実行を共有できる。
-            Role::Store => 0,
-        };
+        let input = world.input(world.now, request);
         let server = &mut world.servers[request.role() as usize];
         // 起動に失敗したサーバーには渡さず、そのわけを返す。
         if let Output::Reply { .. } = server.output() {
-            *server = self.parts.feed(Some(server), Input::Request { now, request });
+            *server = self.parts.feed(Some(server), input);
         }
         match server.output() {
             Output::Reply { reply, .. } => Ok(*reply),

@@ -17,6 +17,7 @@ mod blame;
 mod check;
 pub mod exam;
 mod finish;
+mod lock_guess;
 mod lock_spec;
 mod nemesis;
 mod outage;

@@ -1,10 +1,11 @@
 //! サーバーだけの判定。でたらめなリクエストの列を送り、仕様から外れたら、列を縮めて見せる。
 
+use super::lock_guess::LockGuess;
+use super::outage::answered;
 use super::random::Random;
 use super::rule::Rule;
 use super::verdict::{Judged, RESPONSIVE, Verdict};
-use crate::engine::{Delivery, Exchange, Lane, Loss, Move, Restart, Run, Setup, Subject, What};
-use crate::io::Call;
+use crate::engine::{Delivery, Lane, Loss, Move, Restart, Run, Setup, Subject, What};
 use crate::protocol::{Ms, Reply, Request, Role, Token};
 
 /// 1 手。トークンと時刻を数でなく意味で指すので、前の手を抜いても意味が変わらない。
@@ -44,6 +45,8 @@ const SHORT: u64 = 40;
 const LONG: u64 = 12_000;
 /// 列を縮める間に実行してよい、手の数の合計。長い列を縮めきるには、時間がかかりすぎる。
 const SHRINKING: usize = 300_000;
+/// 残りの手がこれより少なければ、まとめて送っても往復は減らない。
+const LEAST_FORECAST: usize = 4;
 /// 試すリース期間。決め打ちを見逃さないように、半端なものと長いものを混ぜる。
 pub(super) const TTLS: [Ms; 4] = [10_000, 10_000, 1_537, 90_000];
 /// 1 回に待つ時間の上限。どのリースも、これだけ待てば切れる。
@@ -59,6 +62,9 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
         let actions: Vec<Action> =
             (0..length).map(|position| generator.draw(position, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
+        if subject.is_remote() {
+            rehearse(subject, rules, setup, &actions);
+        }
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
         if verdict.is_sound() {
@@ -199,8 +205,7 @@ fn play(
     setup: Setup,
     actions: &[Action],
 ) -> Verdict {
-    let run = Run::new(subject, setup, &[]);
-    let mut walk = Walk { run, grants: Vec::new(), expiry: 0, delivery: Delivery::Prompt };
+    let mut walk = Walk::new(subject, setup);
     for action in actions {
         walk.act(*action);
     }
@@ -208,39 +213,65 @@ fn play(
     Verdict::of(story, rules, RESPONSIVE)
 }
 
-/// 実行している途中の列。手の指すトークンと時刻を、それまでの応答から決める。
+/// 別のプロセスのサーバーに、`actions` のリクエストを前もってまとめて送っておく。
+/// このあとの [`play`] は、予想の当たったところまで、応答を待たずに進める。
+fn rehearse(subject: &dyn Subject, rules: &[Rule], setup: Setup, actions: &[Action]) {
+    let mut walk = Walk::new(subject, setup);
+    // 再起動すると状態が分からなくなるので、その間ごとに予想する。
+    for stretch in actions.split_inclusive(Action::is_outage) {
+        let mut has_forecast = false;
+        for (position, action) in stretch.iter().enumerate() {
+            walk.act(*action);
+            let rest = &stretch[position + 1..];
+            if has_forecast || rest.len() < LEAST_FORECAST {
+                continue;
+            }
+            let Some((role, requests)) = walk.forecast(rules, rest) else { continue };
+            has_forecast = true;
+            if !walk.run.prefetch(role, &requests) {
+                // どのリクエストで止まるのかは、`play` が 1 つずつ送って調べる。
+                subject.restart();
+                return;
+            }
+        }
+    }
+}
+
+impl Action {
+    /// サーバーを落とす手か。
+    fn is_outage(&self) -> bool {
+        matches!(self, Action::Restart(_) | Action::Interrupt(_))
+    }
+}
+
+/// 実行している途中の列。
 struct Walk<'a> {
     run: Run<'a>,
-    /// 成功した取得。古い順に並ぶ
-    grants: Vec<(Lane, Token)>,
-    /// 最後に貸したリースの期限
-    expiry: Ms,
+    heard: Heard,
     /// 次のリクエストの届き方
     delivery: Delivery,
 }
 
-impl Walk<'_> {
+impl<'a> Walk<'a> {
+    fn new(subject: &'a dyn Subject, setup: Setup) -> Walk<'a> {
+        let run = Run::new(subject, setup, &[]);
+        Walk { run, heard: Heard::default(), delivery: Delivery::Prompt }
+    }
+
     /// `action` の指すトークンと時刻を決めて、実行する。
     fn act(&mut self, action: Action) {
+        if let Some((lane, request)) = self.heard.request(action) {
+            self.send(lane, request);
+            return;
+        }
         match action {
-            Action::Acquire(lane) => self.send(lane, Request::Acquire { name: lane.name() }),
-            Action::Renew(lane, which) => {
-                let token = self.token(lane, which);
-                self.send(lane, Request::Renew { name: lane.name(), token });
-            }
-            Action::Release(lane, which) => {
-                let token = self.token(lane, which);
-                self.send(lane, Request::Release { name: lane.name(), token });
-            }
-            Action::Store(request) => self.send(Lane::Admin, request),
-            Action::Wait(duration) => self.run.until(self.run.world().now() + duration),
-            Action::WaitForExpiry(early) => self.run.until(self.expiry.saturating_sub(early)),
             Action::Restart(restart) => self.run.play(Move::Restart(restart)),
             Action::Interrupt(restart) => match self.last_event() {
                 // 起動の直後なので、`restart.operations` は起動の途中を指す。
                 None | Some(What::Restarted(_)) => self.run.play(Move::Restart(restart)),
                 _ => self.delivery = Delivery::Interrupted(restart),
             },
+            _ => self.run.until(self.heard.time_after(action, self.run.world().now())),
         }
     }
 
@@ -249,18 +280,81 @@ impl Walk<'_> {
         self.run.events().last().map(|event| &event.what)
     }
 
-    /// `request` を送る。リースを貸す応答なら、その期限とトークンを控える。
+    /// `request` を送り、応答を控える。
     fn send(&mut self, lane: Lane, request: Request) {
         self.run.play(Move::Send(lane, request, self.delivery));
         // `Action::Interrupt` が効くのは、1 つのリクエストだけである。
         self.delivery = Delivery::Prompt;
-        let Some(&What::Exchanged(Exchange { call, reply, .. })) = self.last_event() else {
-            return;
-        };
-        let Some(Reply::Granted { token, left }) = reply else { return };
+        if let Some((request, reply)) = self.run.events().last().and_then(answered) {
+            self.heard.hear(lane, request, reply, self.run.world().now());
+        }
+    }
+
+    /// 続く `actions` が送りそうなリクエストと、その時刻。
+    /// ロックサーバーの状態は、取得に成功した直後にしか分からないので、ほかのときは `None` を返す。
+    fn forecast(&self, rules: &[Rule], actions: &[Action]) -> Option<(Role, Vec<(Ms, Request)>)> {
+        let mut now = self.run.world().now();
+        let (last, reply) = answered(self.run.events().last()?)?;
+        let mut lock = LockGuess::after(rules, now, last, reply);
+        if last.role() == Role::Lock && lock.is_none() {
+            return None;
+        }
+
+        let mut heard = self.heard.clone();
+        let mut requests = Vec::new();
+        for action in actions {
+            now = heard.time_after(*action, now);
+            let Some((lane, request)) = heard.request(*action) else { continue };
+            requests.push((now, request));
+            // ストアへのリクエストは、前の応答によらない。
+            if let Some(lock) = &mut lock {
+                heard.hear(lane, request, lock.reply(now, request), now);
+            }
+        }
+        Some((last.role(), requests))
+    }
+}
+
+/// それまでの応答のうち、手の指すトークンと時刻を決めるもの。
+#[derive(Clone, Default)]
+struct Heard {
+    /// 成功した取得。古い順に並ぶ
+    grants: Vec<(Lane, Token)>,
+    /// 最後に貸したリースの期限
+    expiry: Ms,
+}
+
+impl Heard {
+    /// `action` がリクエストを送る手なら、送るレーンとリクエスト。
+    fn request(&self, action: Action) -> Option<(Lane, Request)> {
+        Some(match action {
+            Action::Acquire(lane) => (lane, Request::Acquire { name: lane.name() }),
+            Action::Renew(lane, which) => {
+                (lane, Request::Renew { name: lane.name(), token: self.token(lane, which) })
+            }
+            Action::Release(lane, which) => {
+                (lane, Request::Release { name: lane.name(), token: self.token(lane, which) })
+            }
+            Action::Store(request) => (Lane::Admin, request),
+            _ => return None,
+        })
+    }
+
+    /// 時刻 `now` に始めた `action` が、終わる時刻。
+    fn time_after(&self, action: Action, now: Ms) -> Ms {
+        match action {
+            Action::Wait(duration) => now + duration,
+            Action::WaitForExpiry(early) => self.expiry.saturating_sub(early).max(now),
+            _ => now,
+        }
+    }
+
+    /// 時刻 `now` の `reply` がリースを貸す応答なら、その期限とトークンを控える。
+    fn hear(&mut self, lane: Lane, request: Request, reply: Reply, now: Ms) {
+        let Reply::Granted { token, left } = reply else { return };
         // 誤ったサーバーが大きすぎる残りを返しても、時刻があふれないようにする。
-        self.expiry = self.run.world().now() + left.min(LONGEST_WAIT);
-        if let Call::Ask(Request::Acquire { .. }) = call {
+        self.expiry = now + left.min(LONGEST_WAIT);
+        if let Request::Acquire { .. } = request {
             self.grants.push((lane, token));
         }
     }

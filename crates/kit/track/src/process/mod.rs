@@ -14,7 +14,7 @@ mod resident;
 pub(crate) mod watchdog;
 mod wire;
 
-pub use backend::Backend;
+pub use backend::{Backend, find_command};
 pub(crate) use child::lines_of;
 pub(crate) use host::{announce, host};
 pub use resident::Resident;

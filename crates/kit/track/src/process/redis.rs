@@ -79,10 +79,8 @@ impl Redis {
     ///
     /// 起動できない。エラーは、読者に見せる文である。
     pub fn launch(script: &Path, ttl: Ms) -> Result<Redis, String> {
-        let (_process, address) = spawn().map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => "redis-server を起動できない。先に入れる。".to_owned(),
-            _ => format!("redis-server を起動できない({error})。"),
-        })?;
+        let (_process, address) =
+            spawn().map_err(|error| format!("redis-server を起動できない({error})。"))?;
         Ok(Redis { _process, address, script: script.to_owned(), ttl })
     }
 

@@ -2,6 +2,7 @@
 //!
 //! 時間の大半は、ソケットの往復にかかる。同じ入力の列には同じ出力が返るので、
 //! 前に見た列には覚えている出力を返し、初めての入力が来たときに、そこまでの列をまとめて送る。
+//! 先の入力を予想できる判定は、[`Subject::prefetch`] で、その出力も前もって覚えさせる。
 
 use std::cell::RefCell;
 use std::net::SocketAddr;
@@ -11,8 +12,8 @@ use super::child::Process;
 use super::remote::{Connection, launch};
 use crate::engine::{Input, Instance, Output, Subject, fingerprint, is_repeated, unrepeatable};
 
-/// 覚えておく出力の数。超えたら忘れる。
-const MOST_KNOWN: usize = 400_000;
+/// 覚えておく出力の数。超えたら忘れる。ステップどうしは同じ列を多く含むので、9 つの分が収まる数にする。
+const MOST_KNOWN: usize = 900_000;
 /// 続けて送る入力の数。応答を読まずに送りすぎると、互いのバッファがあふれて止まる。
 const BATCH: usize = 200;
 
@@ -32,6 +33,55 @@ struct Host {
     idle: RefCell<Vec<Connection>>,
     /// 入力の列のフィンガープリントと、最後の入力への出力
     known: RefCell<fingerprint::Map<Output>>,
+}
+
+impl Host {
+    /// 空いている接続。なければ、新しく開く。
+    fn connect(&self) -> Result<Connection, String> {
+        let idle = self.idle.borrow_mut().pop();
+        idle.map_or_else(|| Connection::open(self.address), Ok)
+    }
+
+    /// 使い終えた接続を、閉じずに次のものへ回す。
+    fn recycle(&self, mut connection: Connection) {
+        connection.kill();
+        self.idle.borrow_mut().push(connection);
+    }
+
+    /// 入力の列 `key` への出力を覚える。前にも覚えていれば、その出力を返す。
+    fn remember(&self, key: u64, output: Output) -> Option<Output> {
+        let mut known = self.known.borrow_mut();
+        if known.len() >= MOST_KNOWN {
+            known.clear();
+        }
+        known.insert(key, output)
+    }
+
+    /// 起動から始まる `inputs` をまとめて送り、出力を覚える。
+    fn learn(&self, inputs: &[Input]) -> Result<(), String> {
+        let mut connection = self.connect()?;
+        let mut key = 0;
+        for batch in inputs.chunks(BATCH) {
+            for input in batch {
+                connection.enqueue(input);
+            }
+            for input in batch {
+                key = extend(key, input);
+                let output = connection.receive(input)?;
+                let before = self.remember(key, output.clone());
+                if before.is_some_and(|before| !is_repeated(&before, &output)) {
+                    return Err(unrepeatable(input.recipient()));
+                }
+            }
+        }
+        self.recycle(connection);
+        Ok(())
+    }
+}
+
+/// フィンガープリントが `key` の列に、`input` を続けた列のフィンガープリント。空の列は 0 とする。
+fn extend(key: u64, input: &Input) -> u64 {
+    fingerprint::of(&(key, input))
 }
 
 impl Resident {
@@ -62,6 +112,10 @@ impl Subject for Resident {
         true
     }
 
+    fn prefetch(&self, inputs: &[Input]) -> bool {
+        self.host().and_then(|host| host.learn(inputs)).is_ok()
+    }
+
     fn restart(&self) {
         // 手放したプロセスは、使うものがなくなると終わる。次に使うときに、起動し直す。
         self.host.take();
@@ -82,13 +136,8 @@ struct Guest {
 impl Guest {
     /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
     fn execute(&mut self, input: &Input) -> Result<Output, String> {
-        // 自分の接続、空いている接続、新しい接続の順に使う。
-        // 自分のものに戻すのは、成功したあとである。
-        let reused = self.connection.take().or_else(|| self.host.idle.borrow_mut().pop());
-        let mut connection = match reused {
-            Some(connection) => connection,
-            None => Connection::open(self.host.address)?,
-        };
+        // 自分の接続に戻すのは、成功したあとである。
+        let mut connection = self.connection.take().map_or_else(|| self.host.connect(), Ok)?;
 
         // プロセスの側の状態を、ここまでの入力の列に追いつかせる。
         for batch in std::mem::take(&mut self.unsent).chunks(BATCH) {
@@ -113,7 +162,7 @@ impl Guest {
 
 impl Instance for Guest {
     fn feed(&mut self, input: &Input) -> Output {
-        self.key = fingerprint::of(&(self.key, input));
+        self.key = extend(self.key, input);
 
         // 前に見た列なら、覚えている出力を返す。入力は、あとで追いつかせるために控える。
         if let Some(output) = self.host.known.borrow().get(&self.key) {
@@ -123,21 +172,15 @@ impl Instance for Guest {
 
         // 初めての列は、本当に動かして、出力を覚える。
         let output = self.execute(input).unwrap_or_else(Output::Failed);
-        let mut known = self.host.known.borrow_mut();
-        if known.len() >= MOST_KNOWN {
-            known.clear();
-        }
-        known.insert(self.key, output.clone());
+        self.host.remember(self.key, output.clone());
         output
     }
 }
 
 impl Drop for Guest {
-    /// 接続は閉じずに、次のものに使い回す。
     fn drop(&mut self) {
-        if let Some(mut connection) = self.connection.take() {
-            connection.kill();
-            self.host.idle.borrow_mut().push(connection);
+        if let Some(connection) = self.connection.take() {
+            self.host.recycle(connection);
         }
     }
 }

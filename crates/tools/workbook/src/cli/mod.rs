@@ -77,7 +77,8 @@ enum Command {
     /// 自分のロックを書くプロジェクトを作る
     #[command(
         help_template = TEMPLATE,
-        override_usage = "cargo run -- track new ディレクトリ",
+        override_usage = "cargo run -- track new ディレクトリ\n       \
+                          cargo run -- track install ディレクトリ",
         subcommand
     )]
     Track(track::Command),

@@ -17,6 +17,7 @@ use std::time::Duration;
 
 use anyhow::Result;
 use track::judge::STEPS;
+use track::judge::exam::HINTS;
 
 use answers::{Answers, State};
 use args::{Action, Exercise};
@@ -69,9 +70,17 @@ fn tell_dropped(answers: &Answers) -> Result<()> {
     Ok(())
 }
 
-/// 一覧の 1 行。ステップか、演習である。
+/// 一覧に載る問題の種類。解く場所も道筋も違うので、別々に数える。
+const KINDS: [&str; 3] = [STEP, EXAM, EXERCISE];
+const STEP: &str = "ステップ";
+const EXAM: &str = "修了課題";
+const EXERCISE: &str = "演習";
+
+/// 一覧の 1 行。
 struct Row<'a> {
-    /// ステップなら章の名前、演習なら `章/名前`
+    /// [`KINDS`] のどれか
+    kind: &'static str,
+    /// 演習なら `章/名前`、ほかはページの名前
     name: &'a str,
     title: String,
     state: State,
@@ -82,7 +91,7 @@ fn list(answers: &Answers) -> Result<()> {
     let project = progress::last_project(&answers.catalog.root);
     let rows = rows(answers, project.as_deref())?;
     let width = rows.iter().map(|row| row.name.len()).max().unwrap_or_default();
-    for Row { name, title, state } in &rows {
+    for Row { name, title, state, .. } in &rows {
         let mark = match state {
             State::Untouched => "まだ  ",
             State::Begun => "途中  ",
@@ -91,25 +100,38 @@ fn list(answers: &Answers) -> Result<()> {
         say(&format!("{mark}  {name:width$}  {title}"));
     }
 
-    let solved = rows.iter().filter(|row| row.state == State::Solved).count();
-    say(&format!("\n{} 題のうち、{solved} 題を解いた。", rows.len()));
+    say(&format!("\n解いた数: {}", KINDS.map(|kind| tally(&rows, kind)).join("、")));
     tell_next_step(project.as_deref());
     tell_next_exercise(answers)
 }
 
-/// ステップと演習を、本の順に並べる。同じ章では、ステップが先になる。
+/// 「ステップ 4/11」のような、`kind` の問題を解いた数。
+fn tally(rows: &[Row], kind: &str) -> String {
+    let rows = rows.iter().filter(|row| row.kind == kind);
+    let solved = rows.clone().filter(|row| row.state == State::Solved).count();
+    format!("{kind} {solved}/{}", rows.count())
+}
+
+/// ステップ、修了課題、演習を、本の順に並べる。同じ章では、ステップが先になる。
 fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>> {
     let catalog = &answers.catalog;
     let mut rows = Vec::new();
+    // ステップと修了課題には合格の記録しかないので、「途中」にはならない。
+    let state_of = |name: &str| {
+        let has_passed = project.is_some_and(|project| progress::has_passed(project, name));
+        if has_passed { State::Solved } else { State::Untouched }
+    };
     for (number, step) in (1..).zip(STEPS) {
-        // ステップには合格の記録しかないので、「途中」にはならない。
-        let has_passed = project.is_some_and(|project| progress::has_passed(project, number));
-        let state = if has_passed { State::Solved } else { State::Untouched };
-        let title = format!("ステップ {number}: {}", step.title);
-        rows.push(Row { name: step.page, title, state });
+        let title = format!("{STEP} {number}: {}", step.title);
+        rows.push(Row { kind: STEP, name: step.page, title, state: state_of(&number.to_string()) });
+    }
+    for (number, (exam, _)) in (1..).zip(HINTS) {
+        let title = format!("{EXAM} {number}");
+        rows.push(Row { kind: EXAM, name: "explore_exams", title, state: state_of(exam) });
     }
     for key in &catalog.keys {
-        rows.push(Row { name: key, state: answers.state(key)?, title: catalog.title(key)? });
+        let state = answers.state(key)?;
+        rows.push(Row { kind: EXERCISE, name: key, title: catalog.title(key)?, state });
     }
 
     // 目次に章が現れる位置で並べる。安定ソートなので、同じ章の中では、足した順が残る。
@@ -128,7 +150,8 @@ fn tell_next_step(project: Option<&str>) {
         say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。");
         return;
     };
-    if let Some(step) = (1..=STEPS.len()).find(|step| !progress::has_passed(project, *step)) {
+    let mut steps = (1..=STEPS.len()).map(|step| step.to_string());
+    if let Some(step) = steps.find(|step| !progress::has_passed(project, step)) {
         say(&format!("ステップ {step} は、{project} で cargo judge {step} を実行して進める。"));
     }
 }

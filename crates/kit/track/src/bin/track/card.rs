@@ -1,9 +1,10 @@
 //! ステップ 10 の判定。応答の中身を確かめてから、`lockcheck` にかける。
 
-use std::io::ErrorKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use track::notice::Notice;
+use track::process::find_command;
 use track::process::redis::Redis;
 use track::{Ms, Name, Reply, Request, Token};
 
@@ -29,22 +30,28 @@ pub fn check(project: &Project, script: &Path) -> Check<String> {
     run_lockcheck(project, script)
 }
 
-/// `script` を `lockcheck` にかける。成績表は、`lockcheck` が端末に出す。
-fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
-    // `lockcheck` には、このコマンド自身をアダプターとして渡す。
-    let mut lockcheck = Command::new("lockcheck");
-    lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
+/// `lockcheck` の実行ファイル。
+pub fn find_lockcheck() -> Check<PathBuf> {
     let missing = "lockcheck がない。\
         本のフォルダーで cargo install --path crates/tools/lockcheck --locked を実行する。";
-    let status = lockcheck.status().map_err(|error| match error.kind() {
-        ErrorKind::NotFound => missing.to_owned(),
-        _ => format!("lockcheck を起動できない({error})。"),
-    })?;
-    match status.code() {
-        Some(0) => Ok("応答とキーの TTL、上の成績表の故障を試した。".to_owned()),
-        Some(FAILED) => Err("上の成績表に、不合格がある。".to_owned()),
-        _ => Err("lockcheck が、合否を決められなかった。上の出力を確かめる。".to_owned()),
-    }
+    find_command("lockcheck").ok_or(missing.to_owned())
+}
+
+/// `script` を `lockcheck` にかける。成績表は、合格しなかったときにだけ報告に載せる。
+fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
+    let _notice = Notice::new("lockcheck で、故障を起こしている。20 秒ほどかかる。");
+    // `lockcheck` には、このコマンド自身をアダプターとして渡す。
+    let mut lockcheck = Command::new(find_lockcheck()?);
+    lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
+    let output =
+        lockcheck.output().map_err(|error| format!("lockcheck を起動できない({error})。"))?;
+    let conclusion = match output.status.code() {
+        Some(0) => return Ok("応答とキーの TTL、lockcheck の起こす故障を試した。".to_owned()),
+        Some(FAILED) => "上の成績表に、不合格がある。",
+        _ => "lockcheck が、合否を決められなかった。上の出力を確かめる。",
+    };
+    let printed = [output.stderr, output.stdout].concat();
+    Err(format!("{}\n{conclusion}", String::from_utf8_lossy(&printed)))
 }
 
 /// `lockcheck` には見えない、応答の中身とキーの TTL を確かめる。

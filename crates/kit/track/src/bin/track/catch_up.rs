@@ -1,12 +1,14 @@
 //! 解答に追いつく。読者のファイルはできるだけ残し、替えるものは先に attic へコピーする。
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{fs, io};
 
 use track::judge::LAST;
+use track::notice::Notice;
 
-use crate::project::{FILES, Outcome, Project};
+use crate::project::{FILES, Outcome, Project, SOLUTIONS};
+use crate::{record, script};
 
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
@@ -22,27 +24,65 @@ const CHOICES: [&[&str]; 8] = [
 
 /// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
 pub fn run(project: &Project, step: usize) -> Outcome<bool> {
-    if !project.custom.is_empty() || step > LAST {
-        let sentence = format!(
-            "替えられるのは、ひな型の言語の、ステップ 9 までのファイルだけである。\
-             track/solutions/{step} を読んで書き写す。"
-        );
+    if step <= LAST {
+        replace_program(project, step)?;
+        return Ok(true);
+    }
+    script::require_tools(step)?;
+    // ステップ 10 と 11 の事故は、ステップ 9 のワーカーで起こす。この 2 つは、互いには依存しない。
+    if project.custom.is_empty() {
+        replace_program(project, LAST)?;
+    }
+    replace_script(project, step)?;
+    Ok(true)
+}
+
+/// ステップ `step` の Lua か SQL が判定に通らなければ、解答に替える。
+fn replace_script(project: &Project, step: usize) -> Outcome<()> {
+    if script::judge(project, step)?.is_ok() {
+        report_nothing(step);
+        return Ok(());
+    }
+    let files = [script::file(project, step)];
+    let [file] = &files;
+    let attic = back_up(&files)?;
+    overwrite(file, &solution(step, file))?;
+    // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
+    let judged = script::judge(project, step).unwrap_or_else(|error| Err(error.to_string()));
+    if let Err(reason) = judged {
+        overwrite(file, &namesake(&attic, file))?;
+        fs::remove_dir_all(attic)?;
+        return Err(format!("{reason}\n解答にしても通らないので、元に戻した。").into());
+    }
+    report(step, &files, &attic);
+    Ok(())
+}
+
+/// ステップ `step` に通るまで、ロックサーバー、ストア、ワーカーを解答に替える。
+fn replace_program(project: &Project, step: usize) -> Outcome<()> {
+    if !project.custom.is_empty() {
+        let remedy = format!("{SOLUTIONS}/{step} を読んで書き写す。");
+        return Err(format!("替えられるのは、ひな型の言語のファイルだけである。{remedy}").into());
+    }
+    // 処理系がないか古ければ、どの組もビルドできない。
+    if let Some(sentence) = project.language.toolchain_problem() {
         return Err(sentence.into());
     }
 
-    let attic = back_up(project)?;
+    let _notice = Notice::new("どのファイルを解答に替えれば通るかを、調べている。");
+    let attic = back_up(&paths(project, &FILES))?;
     // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
     let choice = find_choice(project, step, &attic);
     if let Ok(Some(replaced)) = choice {
-        project.record_passed(step)?;
+        record::advance(step)?;
         if replaced.is_empty() {
             // 何も替えていないので、コピーは残さない。
             fs::remove_dir_all(attic)?;
-            println!("ステップ {step} には、もう通っている。何も替えなかった。");
+            report_nothing(step);
         } else {
-            report(project, step, &attic, replaced);
+            report(step, &paths(project, replaced), &attic);
         }
-        return Ok(true);
+        return Ok(());
     }
 
     // どれも替えない組を入れて、読者のファイルを元に戻す。
@@ -51,10 +91,6 @@ pub fn run(project: &Project, step: usize) -> Outcome<bool> {
 
     // 通らなかったわけを知らせる。探す途中のエラーがあれば、それを先にする。
     choice?;
-    // 処理系がないか古ければ、どの組もビルドできない。読者の変更のせいではない。
-    if let Some(sentence) = project.language.toolchain_problem() {
-        return Err(sentence.into());
-    }
     Err("3 つとも解答にしても通らないので、元に戻した。main など、ほかのファイルの変更を戻す。"
         .into())
 }
@@ -83,49 +119,61 @@ fn find_choice(
 /// `replaced` をステップ `step` の解答に、ほかを `attic` の元のファイルにする。
 fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Outcome<()> {
     for stem in FILES {
-        let name = file_name(project, stem);
-        let source =
-            if replaced.contains(&stem) { solution(step, &name) } else { attic.join(name) };
-        // コピーでなく書き込みにする。更新時刻が変わらないと、cargo がビルドし直さない。
-        fs::write(project.file(stem), fs::read(source)?)?;
+        let file = PathBuf::from(project.file(stem));
+        let is_replaced = replaced.contains(&stem);
+        let source = if is_replaced { solution(step, &file) } else { namesake(attic, &file) };
+        overwrite(&file, &source)?;
     }
     Ok(())
 }
 
-/// `lock.rs` のような、ディレクトリを除いたファイルの名前。
-fn file_name(project: &Project, stem: &str) -> String {
-    format!("{stem}.{}", project.language.extension)
+/// `file` の中身を、`source` のものにする。コピーと違い、更新時刻が進むので、エディターが気づく。
+fn overwrite(file: &Path, source: &Path) -> io::Result<()> {
+    fs::write(file, fs::read(source)?)
 }
 
-/// ステップ `step` までで、ファイル `name` を最後に書き換えた解答。
-fn solution(step: usize, name: &str) -> PathBuf {
-    let paths = (0..=step).map(|it| PathBuf::from(format!("track/solutions/{it}/{name}")));
+/// `lock` のような名前 `stems` の、ソースのファイル。
+fn paths(project: &Project, stems: &[&str]) -> Vec<PathBuf> {
+    stems.iter().map(|stem| project.file(stem).into()).collect()
+}
+
+/// `directory` の中の、`file` と同じ名前のファイル。
+fn namesake(directory: &Path, file: &Path) -> PathBuf {
+    directory.join(file.file_name().unwrap_or_default())
+}
+
+/// ステップ `step` までで、`file` を最後に書き換えた解答。
+fn solution(step: usize, file: &Path) -> PathBuf {
+    let paths = (0..=step).map(|it| namesake(format!("{SOLUTIONS}/{it}").as_ref(), file));
     // ステップ 0 はひな型で、3 つのファイルがそろっているので、必ず見つかる。
     paths.rev().find(|path| path.exists()).unwrap_or_default()
 }
 
-/// 3 つのファイルを、attic の下の新しいディレクトリにコピーする。
-fn back_up(project: &Project) -> Outcome<PathBuf> {
+/// `files` を、attic の下の新しいディレクトリにコピーする。
+fn back_up(files: &[PathBuf]) -> Outcome<PathBuf> {
     let mut names = (1..).map(|number| PathBuf::from(format!("attic/{number}")));
     // 番号には終わりがないので、必ず見つかる。
     let attic = names.find(|path| !path.exists()).unwrap_or_default();
     fs::create_dir_all(&attic)?;
-    for stem in FILES {
-        let source = PathBuf::from(project.file(stem));
+    for file in files {
         // 読者が消したファイルは、空のファイルとして扱う。
-        let text = if source.exists() { fs::read(source)? } else { Vec::new() };
-        fs::write(attic.join(file_name(project, stem)), text)?;
+        let text = if file.exists() { fs::read(file)? } else { Vec::new() };
+        fs::write(namesake(&attic, file), text)?;
     }
     Ok(attic)
 }
 
-/// 何を替えたかを、差分とともに見せる。
-fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) {
+/// ステップ `step` では、何も替えなかったことを知らせる。
+fn report_nothing(step: usize) {
+    println!("ステップ {step} には、もう通っている。何も替えなかった。");
+}
+
+/// 替えたファイル `replaced` を、`attic` の元のファイルとの差分とともに見せる。
+fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
     let mut names = Vec::new();
-    for stem in replaced {
-        let name = file_name(project, stem);
-        show_difference(&attic.join(&name), project.file(stem).as_ref());
-        names.push(name);
+    for file in replaced {
+        show_difference(&namesake(attic, file), file);
+        names.push(file.file_name().unwrap_or_default().to_string_lossy());
     }
     println!("\n{} を解答に替えて、ステップ {step} に通った。", names.join("、"));
     println!("元のファイルは {} にある。", attic.display());
@@ -133,8 +181,8 @@ fn report(project: &Project, step: usize, attic: &Path, replaced: &[&str]) {
 
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。
 pub fn show_change(project: &Project, step: usize) {
-    for name in FILES.map(|stem| file_name(project, stem)) {
-        show_difference(&solution(step - 1, &name), &solution(step, &name));
+    for file in paths(project, &FILES) {
+        show_difference(&solution(step - 1, &file), &solution(step, &file));
     }
 }
 

@@ -11,6 +11,10 @@ use track::process::Resident;
 
 use crate::language::RUST;
 use crate::project::{Failure, Outcome, Project, read_text, say};
+use crate::record;
+
+/// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
+const COLLEAGUE: &str = ".judge/exam1";
 
 /// `number` 番の課題を判定し、合格したかを返す。
 pub fn run(project: &Project, number: &str) -> Outcome<bool> {
@@ -22,6 +26,7 @@ pub fn run(project: &Project, number: &str) -> Outcome<bool> {
         _ => return Err("修了課題は、1 から 3 で指定する。".into()),
     };
     if is_passed {
+        record::complete(&format!("exam{number}"))?;
         println!("✓ 修了課題 {number}");
     } else {
         println!("✗ 修了課題 {number}: ヒントは cargo hint exam{number} にある。");
@@ -32,10 +37,14 @@ pub fn run(project: &Project, number: &str) -> Outcome<bool> {
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
 fn break_the_books(project: &Project) -> Outcome<bool> {
     // 同僚のプログラムはひな型の言語で書いてあるので、読者の起動コマンドは使わない。
-    let source = "exam1".to_owned();
-    let colleague = Project { binary: "exam1", source, custom: Vec::new(), ..project.clone() };
+    let colleague = Project { custom: Vec::new(), ..beside(project, "exam1") };
+    let directory = &colleague.source;
+    if !Path::new(directory).exists() {
+        copy_files(COLLEAGUE, directory, |_| true)?;
+        println!("同僚のプログラムを {directory} に置いた。筋書きは、そこの moves.txt に書く。");
+    }
     colleague.build()?;
-    let script = read_text("exam1/moves.txt")?;
+    let script = read_text(&format!("{directory}/moves.txt"))?;
     let verdict = review::play(&Resident::new(colleague.command()), &script)?;
     println!("{}", verdict.story.transcript(None));
     let Some(harm) = verdict.harm else {
@@ -62,11 +71,16 @@ fn sync_less(project: &Project) -> Outcome<bool> {
     Ok(false)
 }
 
-/// 読者のプログラムのコピーを `binary` としてビルドする。コピーするのは、初めの 1 回だけである。
-fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
+/// `project` の隣に置く、`binary` という名前の課題のプログラム。
+fn beside(project: &Project, binary: &'static str) -> Project {
     // Cargo は、src/bin の下のディレクトリを、それぞれ別の実行ファイルにする。
     let parent = if *project.language == RUST { "src/bin/" } else { "" };
-    let copy = Project { binary, source: format!("{parent}{binary}"), ..project.clone() };
+    Project { binary, source: format!("{parent}{binary}"), ..project.clone() }
+}
+
+/// 読者のプログラムのコピーを `binary` としてビルドする。コピーするのは、初めの 1 回だけである。
+fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
+    let copy = beside(project, binary);
     // ひな型のない言語では、コピーせず、読者の起動コマンドをそのまま使う。
     if copy.custom.is_empty() && !Path::new(&copy.source).exists() {
         copy_sources(project, &copy.source)?;
@@ -77,16 +91,21 @@ fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
 
 /// ステップ 9 に通ったプログラムのソースを、`directory` にコピーする。
 fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
-    if project.passed() < LAST {
+    if record::furthest() < LAST {
         return Err("先に、cargo judge か cargo catch-up 9 で、ステップ 9 までを通す。".into());
     }
-    fs::create_dir_all(directory)?;
-    for file in fs::read_dir(&project.source)?.flatten() {
-        let path = file.path();
-        if path.extension() == Some(project.language.extension.as_ref()) {
-            fs::copy(path, Path::new(directory).join(file.file_name()))?;
-        }
-    }
+    let is_code = |path: &Path| path.extension() == Some(project.language.extension.as_ref());
+    copy_files(&project.source, directory, is_code)?;
     println!("いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。");
+    Ok(())
+}
+
+/// `from` の直下のファイルのうち、`is_wanted` なものを、`to` にコピーする。
+fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Outcome<()> {
+    let files = fs::read_dir(from)?;
+    fs::create_dir_all(to)?;
+    for file in files.flatten().filter(|file| is_wanted(&file.path())) {
+        fs::copy(file.path(), Path::new(to).join(file.file_name()))?;
+    }
     Ok(())
 }

@@ -3,23 +3,27 @@
 mod adapter;
 mod card;
 mod catch_up;
+mod digest;
 mod exam;
 mod language;
 mod project;
+mod record;
+mod script;
+mod steps;
 mod watch;
 
 use std::env;
-use std::path::Path;
 use std::process::{Command, ExitCode};
 
 use language::RUST;
-use project::{Failure, Outcome, Project, say};
+use project::{Outcome, Project, SOLUTIONS};
 use track::judge::{self, LAST, Pace, STEPS};
+use track::notice::Notice;
 use track::process::{Backend, Resident};
 use track::{relay, shell};
 
 const USAGE: &str = "使い方:
-  cargo judge [ステップ] [--watch]   ステップ 1 から順に判定する。--watch は、保存のたびに繰り返す
+  cargo judge [ステップ] [--watch]   ステップを判定する。--watch は、保存のたびに繰り返す
   cargo accident ステップ            そのステップの事故を、本物のプロセスで起こす
   cargo hint ステップ [2|3]          3 つのヒントを、順に見る。修了課題なら、ステップの代わりに exam1 などと書く
   cargo catch-up ステップ            そのステップまでを解答で済ませる。元のファイルは attic に残る
@@ -28,7 +32,7 @@ const USAGE: &str = "使い方:
   cargo finish --postgres [シード]   同じことを、ステップ 11 の SQL の上で行う
   cargo exam 番号                    修了課題の 1、2、3 を判定する
   cargo lockd、store、worker A 3     サーバーとワーカーを、手で動かす
-ステップは 1 から 11 で、省くと 9 までを判定する。";
+ステップは 1 から 11 で、cargo judge で省くと、まだ通っていない最初のステップになる。";
 
 fn main() -> ExitCode {
     // `--` のあとは、ひな型のない言語で書いたプログラムを起動するコマンドである。
@@ -61,12 +65,12 @@ fn main() -> ExitCode {
 /// コマンドを実行し、合格したかを返す。
 fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
     match *words {
-        ["judge"] => judge(project, LAST),
-        ["judge", "--watch"] => watch::run(|| judge(project, LAST)),
-        ["judge", last] => judge(project, step_number(last)?),
-        ["judge", last, "--watch"] | ["judge", "--watch", last] => {
-            let last = step_number(last)?;
-            watch::run(|| judge(project, last))
+        ["judge"] => steps::judge(project, None),
+        ["judge", "--watch"] => watch::run(|| steps::judge(project, None)),
+        ["judge", number] => steps::judge(project, Some(step_number(number)?)),
+        ["judge", number, "--watch"] | ["judge", "--watch", number] => {
+            let number = step_number(number)?;
+            watch::run(|| steps::judge(project, Some(number)))
         }
         ["accident", number] => accident(project, step_number(number)?),
         ["hint", name] => hint(project, name, 1),
@@ -99,68 +103,12 @@ fn step_number(word: &str) -> Outcome<usize> {
     }
 }
 
-/// ステップ `last` までを判定し、どこまで通ったかを控える。
-fn judge(project: &Project, last: usize) -> Outcome<bool> {
-    project.build()?;
-    let passed = project.passed();
-    // 読者がいま書いているステップ。
-    let current = passed + 1;
-
-    // `LAST` より先のステップは本物のサーバーを使うので、`LAST` までが通ってから判定する。
-    let Some(Failure { step, report }) = project.judge(current, last.min(LAST), say)? else {
-        project.record_passed(last.min(LAST))?;
-        if last == LAST {
-            println!(
-                "プログラムは完成である。ゴールの cargo finish で、帳簿が合うかを確かめよう。"
-            );
-        }
-        return judge_on_server(project, last);
-    };
-
-    project.record_passed(step - 1)?;
-    println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
-    if step <= passed {
-        println!("ステップ {step} には、前は通っていた。そのあとの変更を見直す。");
-        // 原因は、いま書いているステップの変更にある。
-        point_to(current.min(last));
-    } else {
-        point_to(step);
-    }
-    Ok(false)
-}
-
-/// 本物のサーバーの上のステップを判定する。どれもステップ 9 の続きで、互いには依存しない。
-fn judge_on_server(project: &Project, number: usize) -> Outcome<bool> {
-    let step = &STEPS[number - 1];
-    let source = Path::new(&project.source);
-    let result = match step.backend {
-        // `LAST` までのステップは、呼び出し元が判定を済ませている。
-        Backend::Own => return Ok(true),
-        Backend::Redis => card::check(project, &source.join(Backend::LUA)),
-        Backend::Postgres => judge::sql::check(&source.join(Backend::SQL)),
-    };
-    match &result {
-        Ok(tried) => {
-            println!("✓ ステップ {number}: {}\n  {tried}", step.title);
-            project.record_passed_on_server(number)?;
-        }
-        Err(report) => {
-            println!("✗ ステップ {number}: {}\n\n{}\n", step.title, report.trim_end());
-            point_to(number);
-        }
-    }
-    Ok(result.is_ok())
-}
-
-/// ステップ `number` の、仕様とヒントの場所を知らせる。
-fn point_to(number: usize) {
-    let page = STEPS[number - 1].page;
-    println!("仕様は本の {page}.html#build に、ヒントは cargo hint {number} にある。");
-}
-
 /// ステップ `number` の事故を本物のプロセスで起こし、害がなかったかを返す。
 fn accident(project: &Project, number: usize) -> Outcome<bool> {
+    let step = &STEPS[number - 1];
+    step.backend.require()?;
     project.build()?;
+    let _notice = Notice::new("本物のプロセスと時計で、事故を起こしている。");
     // 本のプログラムがあれば任せる。同じ事故を起こして、本と同じ図も描く。
     if let Some(book) = project.book() {
         let mut command = Command::new(book);
@@ -171,7 +119,6 @@ fn accident(project: &Project, number: usize) -> Outcome<bool> {
             return Ok(status.success());
         }
     }
-    let step = &STEPS[number - 1];
     let subject = step.backend.launch(project.source.as_ref(), project.command())?;
     let verdict = step.accident(&*subject, Pace::Real);
     print!("{verdict}");
@@ -194,7 +141,7 @@ fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
     if nth < hints.len() {
         println!("次のヒントは、cargo hint {name} {} で見られる。", nth + 1);
     } else {
-        println!("解答は track/solutions/{name} にある。");
+        println!("解答は {SOLUTIONS}/{name} にある。");
     }
     Ok(true)
 }
@@ -212,9 +159,10 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
         [seed] => seed.parse().map_err(|_| USAGE)?,
         _ => return Err(USAGE.into()),
     };
+    backend.require()?;
     project.build()?;
-    let subject = backend.launch(project.source.as_ref(), project.command())?;
     println!("シード {seed} で始める。20 秒ほどかかる。");
+    let subject = backend.launch(project.source.as_ref(), project.command())?;
     if backend == Backend::Own {
         println!("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");
     }

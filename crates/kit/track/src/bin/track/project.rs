@@ -2,21 +2,27 @@
 
 use std::error::Error;
 use std::io::{self, IsTerminal as _};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
+use track::judge::STEPS;
+use track::notice::Notice;
 use track::relay::{self, CHILD, Ending};
 
+use crate::digest;
 use crate::language::{Language, RUST};
+use crate::record::Stamp;
 
 /// エラーは、そのまま読者に見せる文である。
 pub type Outcome<T> = Result<T, Box<dyn Error>>;
 
 /// 読者が書くファイルの、拡張子を除いた名前。
 pub const FILES: [&str; 3] = ["lock", "store", "worker"];
-/// いままでに通った、いちばん先のステップを控えるファイル。本の側の、進み具合の一覧も読む。
-const PASSED: &str = ".cargo/passed";
+/// ステップと修了課題の解答のあるディレクトリ。
+pub const SOLUTIONS: &str = ".judge/solutions";
+/// 判定を省いたステップの、試したことの代わりに見せる文。
+pub const UNCHANGED: &str = "前に通ったときから、ファイルは変わっていない。";
 /// ひな型のない言語で書いたプログラムの、起動するコマンドを読者が書くファイル。
 const COMMAND: &str = "command.txt";
 
@@ -60,7 +66,7 @@ impl Project {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
         // 解答のディレクトリを、プロジェクトの直下の目印にする。
-        let root = current.ancestors().find(|path| path.join("track/solutions").is_dir());
+        let root = current.ancestors().find(|path| path.join(SOLUTIONS).is_dir());
         let root = root.ok_or(outside)?;
         let language = Language::of(root).ok_or(outside)?;
         env::set_current_dir(root)?;
@@ -104,23 +110,6 @@ impl Project {
         fs::read_to_string(".cargo/book").ok()
     }
 
-    /// いままでに通った、いちばん先のステップ。まだなければ 0。
-    pub fn passed(&self) -> usize {
-        // 控えがないか壊れていれば、どのステップにも通っていないものとする。
-        let saved = fs::read_to_string(PASSED).unwrap_or_default();
-        saved.parse().unwrap_or(0)
-    }
-
-    /// ステップ `number` まで通ったことを控える。もっと先まで通っていれば、控えは戻さない。
-    pub fn record_passed(&self, number: usize) -> io::Result<()> {
-        fs::write(PASSED, self.passed().max(number).to_string())
-    }
-
-    /// ステップ 10 と 11 は片方だけでも解けるので、1 つずつ控える。
-    pub fn record_passed_on_server(&self, number: usize) -> io::Result<()> {
-        fs::write(format!("{PASSED}-{number}"), "")
-    }
-
     /// ビルドして、コンパイラの警告を見せる。
     pub fn build(&self) -> Outcome<()> {
         let warnings = self.compile()?;
@@ -135,6 +124,7 @@ impl Project {
             return Ok(String::new());
         }
         self.refuse_unsupported()?;
+        let _notice = Notice::new("プログラムをビルドしている。");
 
         // コンパイラを起動できないエラーは、処理系を調べたあとで返す。
         let output = self.compiler().output();
@@ -164,6 +154,8 @@ impl Project {
             let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
             let color = if io::stderr().is_terminal() { "always" } else { "never" };
             cargo.args(["build", "--quiet", "--color", color, "--bin", self.binary]);
+            // `program!` が、この環境変数に依存している。
+            cargo.env("MY_LOCK_SOURCES", digest::of(&digest::sources()).to_string());
             return cargo;
         }
         if self.language.interpreter.is_empty() {
@@ -193,17 +185,48 @@ impl Project {
         Ok(())
     }
 
-    /// ステップ `last` までを判定する。すべて通れば `None`。通ったステップは `show` に知らせる。
+    /// ビルドしたプログラムで、ステップ `last` までを判定する。すべて通れば `None`。
+    /// 通ったステップは `show` に知らせる。番号は、1 から数える。
     ///
-    /// リンクしないプログラムの判定には時間がかかるので、
-    /// いま書いているステップ `current` から先を、初めに判定する。
-    /// `current` と `last` は、1 から数える。
-    pub fn judge(&self, current: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
-        let mut numbers: Vec<String> = (1..=last).map(|number| number.to_string()).collect();
-        if !self.is_linked() {
-            // `current` の前にある `current - 1` 個のステップを、末尾へ回す。
-            numbers.rotate_left(current.min(last) - 1);
+    /// 不合格を早く知らせるために、`first`、`last`、残りの順に判定する。
+    /// 同じファイルで前に通ったステップは、省く。
+    pub fn judge(&self, first: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
+        let mut numbers: Vec<usize> = (1..=last).collect();
+        numbers.sort_by_key(|number| (*number != first, *number != last));
+        let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, show) };
+
+        numbers.retain(|number| !stamp.has_passed(*number));
+        if !numbers.contains(&last) {
+            show(&format!("✓ ステップ {last}: {}\n  {UNCHANGED}", STEPS[last - 1].title));
         }
+        let failure = self.run_steps(&numbers, show)?;
+
+        // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
+        if self.stamp()?.as_ref() == Some(&stamp) {
+            let failed = failure.as_ref().map(|it| it.step);
+            for number in numbers.into_iter().take_while(|it| Some(*it) != failed) {
+                stamp.pass(number)?;
+            }
+        }
+        Ok(failure)
+    }
+
+    /// いまのプログラムの [`Stamp`]。
+    /// ひな型のない言語では、何が変われば結果が変わるのかが分からないので、`None` を返す。
+    fn stamp(&self) -> io::Result<Option<Stamp>> {
+        if !self.custom.is_empty() {
+            return Ok(None);
+        }
+        let mut files = digest::sources();
+        // 起動するファイルで、修了課題のコピーと見分ける。
+        // 実行ファイルなら、プロジェクトの外の依存の変更も、そこに現れる。
+        files.extend(self.command().pop().map(PathBuf::from));
+        Stamp::of(files).map(Some)
+    }
+
+    /// `numbers` のステップを、その順に判定する。
+    fn run_steps(&self, numbers: &[usize], show: fn(&str)) -> Outcome<Option<Failure>> {
+        let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
 

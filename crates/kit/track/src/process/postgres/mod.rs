@@ -9,6 +9,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 pub(crate) use script::Statement;
+pub(super) use server::find_programs;
 pub(crate) use session::{Answer, PATIENCE, STUCK, Session};
 
 use self::script::{Script, begins_with};

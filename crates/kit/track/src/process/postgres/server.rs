@@ -55,7 +55,7 @@ pub(super) struct Server {
 impl Server {
     /// 空のデータベースを作って起動し、接続できるようになるまで待つ。
     pub(super) fn launch() -> Result<Server, String> {
-        let programs = find_programs().ok_or(MISSING)?;
+        let programs = find_programs()?;
         let mut command = isolated(Path::new("/bin/sh"));
         // `"sh"` が `$0` に、`programs` が `$1` になる。
         command.args(["-c", KEEPER, "sh"]).arg(&programs);
@@ -102,15 +102,16 @@ impl Drop for Server {
 }
 
 /// サーバーのコマンドと `psql` がそろっている、最初のディレクトリ。
-fn find_programs() -> Option<PathBuf> {
-    let mut candidates: Vec<PathBuf> = env::split_paths(&env::var_os("PATH")?).collect();
+pub(crate) fn find_programs() -> Result<PathBuf, String> {
+    let path = env::var_os("PATH").unwrap_or_default();
+    let mut candidates: Vec<PathBuf> = env::split_paths(&path).collect();
     // どの場所があるかは OS によるので、読めない場所は飛ばす。
     for entries in INSTALLATIONS.iter().flat_map(fs::read_dir) {
         candidates.extend(entries.flatten().map(|entry| entry.path().join("bin")));
     }
     let is_complete =
         |path: &PathBuf| ["initdb", "postgres", "psql"].iter().all(|name| path.join(name).exists());
-    candidates.into_iter().find(is_complete)
+    candidates.into_iter().find(is_complete).ok_or(MISSING.to_owned())
 }
 
 /// 読者の `PGHOST` などを引き継がないコマンド。本番のデータベースには、決してつながらない。

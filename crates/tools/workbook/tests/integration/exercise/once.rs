@@ -12,11 +12,12 @@ fn the_list_follows_the_reader() {
     let book = Book::new();
     let next = |key| format!("次の演習は、cargo run -- exercise {key} ");
 
-    // 初めは、どれも解いていない。14 題は、3 つの演習と 11 のステップである。
+    // 初めは、どれも解いていない。
+    let tally = "ステップ 0/11、修了課題 0/3、演習 0/3";
     book.expect(
         &[],
         0,
-        &["まだ    clocks/margin", "ステップ 4: フェンシング", "14 題のうち、0 題", &next(FIRST)],
+        &["まだ    clocks/margin", "ステップ 4: フェンシング", tally, &next(FIRST)],
     );
 
     // 初めて判定すると、問題が答えの場所にコピーされ、不合格になる。
@@ -32,7 +33,7 @@ fn the_list_follows_the_reader() {
     book.solve(SECOND);
     book.expect(&[], 0, &["途中    clocks/margin"]);
     book.expect(&[SECOND], 0, &["合格。", &next(THIRD)]);
-    book.expect(&[], 0, &["解けた  clocks/margin", "1 題を解いた"]);
+    book.expect(&[], 0, &["解けた  clocks/margin", "ステップ 0/11、修了課題 0/3、演習 1/3"]);
 
     // 飛ばした演習には、最後に戻る。
     book.solve(THIRD);

@@ -42,6 +42,9 @@ func Main(p Program) {
 		log.Fatal("このプログラムは、cargo judge などのコマンドから動かす(README.md)。")
 	}
 
+	// 一度に動く接続は 1 本である。スレッドが複数あると、1 行ごとに起こし合って遅くなる。
+	runtime.GOMAXPROCS(1)
+
 	// 空いているポートで待ち受け、そのアドレスを判定に伝える。
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

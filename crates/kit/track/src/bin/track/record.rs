@@ -1,0 +1,74 @@
+//! 判定の控え。どれも Git の管理の外にあり、ないか壊れていれば、判定し直すだけである。
+//!
+//! 進み具合は、どのステップから判定するかを決めるのにだけ使う。
+//! 判定を省いて ✓ をつけてよいかは、[`Stamp`] だけが決める。
+
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::PathBuf;
+
+use crate::digest;
+
+/// いままでに通った、いちばん先のステップ。本の側の、進み具合の一覧も読む。
+const PASSED: &str = ".cargo/passed";
+/// 最後の `cargo judge` で不合格になったステップ。
+const FAILING: &str = ".judge/failing";
+/// 通ったステップと、そのときの [`Stamp`]。1 行に 1 組を書く。
+const VERIFIED: &str = ".judge/verified";
+
+/// いままでに通った、いちばん先のステップ。まだなければ 0。
+pub fn furthest() -> usize {
+    read_number(PASSED).unwrap_or(0)
+}
+
+/// ステップ `number` まで通ったことを控える。もっと先まで通っていれば、控えは戻さない。
+pub fn advance(number: usize) -> io::Result<()> {
+    fs::write(PASSED, furthest().max(number).to_string())
+}
+
+/// `10` や `exam1` に通ったことを控える。これらは、どの順に解いてもよい。
+pub fn complete(name: &str) -> io::Result<()> {
+    fs::write(format!("{PASSED}-{name}"), "")
+}
+
+/// 最後の `cargo judge` で不合格になったステップ。
+pub fn failing() -> Option<usize> {
+    read_number(FAILING)
+}
+
+/// [`failing`] の返す値を替える。
+pub fn set_failing(number: Option<usize>) -> io::Result<()> {
+    fs::write(FAILING, number.map(|it| it.to_string()).unwrap_or_default())
+}
+
+fn read_number(path: &str) -> Option<usize> {
+    fs::read_to_string(path).ok()?.parse().ok()
+}
+
+/// 何を、どの判定にかけるか。これが同じなら、結果も同じである。
+#[derive(PartialEq)]
+pub struct Stamp(u64);
+
+impl Stamp {
+    /// いまの `files` を、いま動いている判定にかけること。
+    pub fn of(mut files: Vec<PathBuf>) -> io::Result<Stamp> {
+        files.push(std::env::current_exe()?);
+        Ok(Stamp(digest::of(&files)))
+    }
+
+    /// ステップ `number` に、通ったことがあるか。
+    pub fn has_passed(&self, number: usize) -> bool {
+        let saved = fs::read_to_string(VERIFIED).unwrap_or_default();
+        saved.contains(&self.line(number))
+    }
+
+    /// ステップ `number` に通ったことを控える。前の控えも残すので、ブランチを戻せば、また使える。
+    pub fn pass(&self, number: usize) -> io::Result<()> {
+        let mut file = File::options().create(true).append(true).open(VERIFIED)?;
+        file.write_all(self.line(number).as_bytes())
+    }
+
+    fn line(&self, number: usize) -> String {
+        format!("{:016x} {number}\n", self.0)
+    }
+}

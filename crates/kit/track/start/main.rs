@@ -1,0 +1,76 @@
+//! 判定をビルドして、起動する。
+//!
+//! エイリアスの `cargo run -q` は、ビルドの間は何も表示しないので、止まったように見える。
+//! そこで、すぐにビルドできるこのプログラムを先に動かし、待たせるわけを知らせる。
+
+#[allow(dead_code)]
+#[path = "../src/bin/track/language.rs"]
+mod language;
+
+use std::env;
+use std::error::Error;
+use std::io::{BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode, Stdio};
+
+use language::Language;
+
+/// エラーは、そのまま読者に見せる文である。
+type Outcome<T> = Result<T, Box<dyn Error>>;
+
+fn main() -> ExitCode {
+    start().unwrap_or_else(|error| {
+        eprintln!("{error}");
+        ExitCode::FAILURE
+    })
+}
+
+fn start() -> Outcome<ExitCode> {
+    // このクレートは、プロジェクトの `.judge/track/start` にある。
+    let here = env::var_os("CARGO_MANIFEST_DIR").ok_or("cargo judge などから起動する。")?;
+    let here = PathBuf::from(here);
+    let track = env::current_exe()?.with_file_name(format!("track{}", env::consts::EXE_SUFFIX));
+
+    // 処理系がないことは、初めの長いビルドを待たせる前に知らせる。
+    if !track.exists()
+        && let Some(language) = here.ancestors().nth(3).and_then(Language::of)
+        && let Some(sentence) = language.toolchain_problem()
+    {
+        return Err(sentence.into());
+    }
+    build(&here.with_file_name("Cargo.toml"))?;
+    hand_over(Command::new(track).args(env::args_os().skip(1)))
+}
+
+/// `manifest` のクレートをビルドする。Cargo の表示は、失敗したときにだけ見せる。
+fn build(manifest: &Path) -> Outcome<()> {
+    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
+    cargo.args(["build", "--color", "never", "--manifest-path"]).arg(manifest);
+    let mut cargo = cargo.stderr(Stdio::piped()).spawn()?;
+    let output = cargo.stderr.take().ok_or("cargo の表示を読めない。")?;
+
+    let mut messages = String::new();
+    for line in BufReader::new(output).lines() {
+        let line = line?;
+        if line.trim_start().starts_with("Compiling") {
+            eprintln!("… 判定をビルドしている。30 秒ほど待つのは、初めの 1 回だけである。");
+        }
+        messages += &format!("{line}\n");
+    }
+    if !cargo.wait()?.success() {
+        return Err(messages.into());
+    }
+    Ok(())
+}
+
+/// `track` に成り代わる。間にプロセスが残らないので、シグナルがそのまま届く。
+#[cfg(unix)]
+fn hand_over(track: &mut Command) -> Outcome<ExitCode> {
+    Err(std::os::unix::process::CommandExt::exec(track).into())
+}
+
+/// `track` が終わるのを待つ。
+#[cfg(not(unix))]
+fn hand_over(track: &mut Command) -> Outcome<ExitCode> {
+    Ok(if track.status()?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
