@@ -1,11 +1,13 @@
 //! 読者のプロジェクトを作り、読者が打つコマンドを動かす。本に載せる出力も、ここで固定する。
 
+mod keeping;
+
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
 use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 use std::sync::LazyLock;
 use std::time::Duration;
 use std::{fs, thread};
@@ -46,7 +48,7 @@ impl Project {
     fn beside_the_book() -> Result<Project> {
         static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| {
             let project = Project::create("rust")?;
-            project.cargo("build -q -p track -p my-lock", SUCCEEDS)?;
+            project.cargo("build -q --workspace", SUCCEEDS)?;
             let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join("my-lock");
             if kept.exists() {
                 fs::remove_dir_all(&kept)?;
@@ -62,13 +64,18 @@ impl Project {
     /// `track new` で、`language` のプロジェクトを作る。
     fn create(language: &str) -> Result<Project> {
         let directory = TempDir::new()?;
-        let mut cargo = Command::new(env!("CARGO"));
-        cargo.args(["run", "-q", "--", "track", "new", "--lang", language]);
-        cargo.arg(directory.path()).current_dir(root());
-        let output = cargo.output()?;
+        let output = in_the_book(&["new", "--lang", language], directory.path())?;
         ensure!(output.status.success(), "プロジェクトを作れない");
         let source = if language == "go" { "." } else { "src" };
         Ok(Project { directory, source })
+    }
+
+    /// Rust でない言語どうしで、`built` のビルドした判定を使い回す。
+    fn borrow_judge(&self, built: &Project) -> Result<()> {
+        for name in [".judge/track", ".judge/target"] {
+            copy(&built.path(name), &self.path(name))?;
+        }
+        Ok(())
     }
 
     /// プロジェクトの中のパス。
@@ -98,7 +105,7 @@ impl Project {
     fn install(&self, name: &str, directory: &str) -> Result<()> {
         let directory = self.path(directory);
         fs::create_dir_all(&directory)?;
-        for file in self.path("track/solutions").join(name).read_dir()? {
+        for file in self.path(".judge/solutions").join(name).read_dir()? {
             let file = file?;
             fs::write(directory.join(file.file_name()), fs::read(file.path())?)?;
         }
@@ -111,16 +118,16 @@ impl Project {
             self.solve(name.parse()?)?;
             return Ok(format!("judge {name}"));
         };
+        // Rust のプロジェクトでは、課題を別のバイナリとして置く。
+        let parent = if self.read("Cargo.toml").is_ok() { "src/bin/" } else { "" };
+        let directory = format!("{parent}{name}");
         // 課題 1 には、専用のひな型がある。ほかの課題は、ステップ 9 の解答のコピーから始める。
         if number == "1" {
-            self.install(name, name)?;
+            self.install("../exam1", &directory)?;
         } else {
-            // Rust のプロジェクトでは、コピーを別のバイナリとして置く。
-            let parent = if self.read("Cargo.toml").is_ok() { "src/bin/" } else { "" };
-            let directory = format!("{parent}{name}");
             self.install_steps(9, &directory)?;
-            self.install(name, &directory)?;
         }
+        self.install(name, &directory)?;
         Ok(format!("exam {number}"))
     }
 
@@ -136,6 +143,12 @@ impl Project {
         let text = self.read(&path)?;
         ensure!(text.contains(before), "{path} に {before} がない");
         Ok(fs::write(self.path(path), text.replacen(before, after, 1))?)
+    }
+
+    /// コマンド `name` を、シェルの `script` に替える。
+    fn fake(&self, name: &str, script: &str) -> Result<()> {
+        fs::write(self.path(name), format!("#!/bin/sh\n{script}"))?;
+        Ok(fs::set_permissions(self.path(name), fs::Permissions::from_mode(0o755))?)
     }
 
     /// プロジェクトの中で動かす `cargo <line>`。
@@ -157,15 +170,12 @@ impl Project {
         let output = self.command(line).output()?;
         let text = String::from_utf8([output.stdout, output.stderr].concat())?;
         ensure!(output.status.success() == is_ok, "cargo {line}:\n{text}");
-        Ok(text)
+        Ok(without_notices(&text))
     }
 
     /// `cargo <line>` を動かし、本に載せる出力として `name` の名前で固定する。
     fn pin(&self, name: &str, line: &str, is_ok: bool) -> Result<()> {
         let printed = format!("cargo {line}\n{}", self.cargo(line, is_ok)?);
-        // 通ったステップが 3 つ以上続くところは、1 行に縮める。
-        let passed = Regex::new(r"(?m)(^✓ ステップ.*\n  .*\n){3,}")?;
-        let printed = passed.replace(&printed, "(通ったステップの表示を省く)\n").into_owned();
 
         // 本物の時計で動かすコマンドは、違いがタイミングによるものだけなら、前の記録を残す。
         let is_real = line.starts_with("accident") || line.starts_with("finish");
@@ -179,6 +189,18 @@ impl Project {
         }
         Ok(())
     }
+}
+
+/// 本のフォルダーで、`directory` に `cargo run -- track <words>` を実行する。
+fn in_the_book(words: &[&str], directory: &Path) -> Result<Output> {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["run", "-q", "--", "track"]).args(words).arg(directory);
+    Ok(cargo.current_dir(root()).output()?)
+}
+
+/// `printed` から、待たせるときの知らせを除く。出るかどうかは、マシンの速さで変わる。
+fn without_notices(printed: &str) -> String {
+    printed.split_inclusive('\n').filter(|line| !line.starts_with("… ")).collect()
 }
 
 /// `transcript` から、本物の時計では毎回変わるものを除く。拒否された取得の行と、時刻と回数である。
@@ -215,6 +237,7 @@ fn the_commands_print_what_the_book_shows() -> Result<()> {
 
     // ディスクへの同期を忘れた解答。
     project.solve(7)?;
+    project.mark_passed(6)?;
     project.edit("lock", "self.disk.sync();", "")?;
     project.pin("no_sync", "judge", FAILS)?;
 
@@ -280,9 +303,10 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
         project.edit("src/redis.lua", wrong, right)?;
     }
     // 応答が正しければ、成績表が合否を決める。lockcheck は、必ず通るか必ず落ちる偽物に替える。
-    for (lockcheck, is_ok) in [("/usr/bin/true", SUCCEEDS), ("/usr/bin/false", FAILS)] {
-        fs::copy(lockcheck, project.path("lockcheck"))?;
-        project.cargo("judge 10", is_ok)?;
+    for (code, is_ok) in [(0, SUCCEEDS), (1, FAILS)] {
+        project.fake("lockcheck", &format!("echo 未実施; exit {code}"))?;
+        // 成績表を見せるのは、不合格のときだけである。
+        assert_eq!(project.cargo("judge 10", is_ok)?.contains("未実施"), !is_ok);
     }
     Ok(())
 }
@@ -306,7 +330,7 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
 fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
     let project = Project::new()?;
     // 成績表は、いつも合格にする。
-    fs::copy("/usr/bin/true", project.path("lockcheck"))?;
+    project.fake("lockcheck", "true")?;
     for variant in VARIANTS.iter().flat_map(|text| text.split("\n== ").skip(1)) {
         // 見出しは「正か誤 ステップ 説明」で、「 → 判定の文の一部」が続く。正答では省ける。
         let (head, edits) = variant.split_once('\n').context("書き換えがない")?;
@@ -322,12 +346,15 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
             project.edit(file, before, after.trim())?;
         }
 
+        // 読者と同じく、1 つずつステップを進める。誤答は、その誤りを初めて問うステップで落ちる。
+        let number = step.parse().ok().filter(|number: &usize| *number <= LAST);
+        let mut earlier = (1..number.unwrap_or(0)).map(|it| format!("judge {it}"));
+        let line = earlier.find(|it| project.cargo(it, SUCCEEDS).is_err()).unwrap_or(line);
         let printed = project.cargo(&line, verdict == "正").context(head)?;
         let named = head.split(" → ").nth(1);
         ensure!(verdict == "正" || named.is_some(), "{head}: 捕まえる規則を書く");
         // ステップの誤答は、矢印の文の規則が捕まえている。結末の文は、その結果にすぎない。
-        let is_step = step.parse().is_ok_and(|number: usize| number <= LAST);
-        let arrow = printed.lines().find(|line| is_step && line.contains('↑'));
+        let arrow = printed.lines().find(|line| number.is_some() && line.contains('↑'));
         ensure!(arrow.unwrap_or(&printed).contains(named.unwrap_or("✓")), "{head}\n{printed}");
     }
     Ok(())
@@ -391,6 +418,7 @@ fn weekly_finish_is_lost_without_any_one_defence() -> Result<()> {
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn code_that_dies_or_hangs_gets_a_sentence_that_names_the_cause() -> Result<()> {
     let project = Project::new()?;
+    project.mark_passed(2)?;
     for (file, code, sentence) in [
         ("store", "panic!()", "ストアがパニックした"),
         ("store", "loop {}", "ストアが、3 秒待っても応答しない"),
@@ -429,6 +457,9 @@ fn a_slow_program_on_a_machine_that_stalls_is_not_an_endless_loop() -> Result<()
         &format!("self.writes += 1; {slow} self.stock = value;"),
     )?;
 
+    // ステップ 2 から判定させて、ステップ 3 の始まりを知る。
+    project.mark_passed(2)?;
+    fs::write(project.path(".judge/failing"), "2")?;
     let mut judge = project.command("judge 3").process_group(0).stdout(Stdio::piped()).spawn()?;
     let mut lines = BufReader::new(judge.stdout.take().context("出力がない")?).lines();
     lines.find(|line| line.as_ref().is_ok_and(|it| it.contains("ステップ 2")));
@@ -467,11 +498,22 @@ fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn a_step_that_passed_before_is_named_with_the_current_hint() -> Result<()> {
     let project = Project::new()?;
-    project.solve(7)?;
-    project.cargo("judge 7", SUCCEEDS)?;
-    project.edit("worker", "0..order.boxes", "0..1")?;
+    project.solve(3)?;
+    project.cargo("judge 2", SUCCEEDS)?;
+    // ステップ 3 のワーカーは延長しないので、延長の誤りは、ステップ 2 でしか見つからない。
+    project.edit(
+        "lock",
+        "Request::Renew {",
+        "Request::Renew { .. } if true => Reply::Ok, Request::Renew {",
+    )?;
     let printed = project.cargo("judge", FAILS)?;
-    assert!(printed.contains("3 には、前は通っていた") && printed.contains("hint 8"), "{printed}");
+    assert!(printed.starts_with("✓ ステップ 3"), "{printed}");
+    assert!(printed.contains("2 には、前は通っていた") && printed.contains("hint 3"), "{printed}");
+
+    // 直している間は、壊したステップから判定する。
+    project.edit("lock", "true => Reply::Ok", "true => Reply::Refused")?;
+    let printed = project.cargo("judge", FAILS)?;
+    assert!(printed.starts_with("✗ ステップ 2"), "{printed}");
     Ok(())
 }
 
@@ -513,9 +555,6 @@ fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
     Ok(())
 }
 
-/// 判定は、まだ通っていないステップから始めて、落ちたところでやめる。
-/// 解答を次のステップの判定にかければ、通ることと落ちることの両方を、
-/// 前のステップを繰り返さずに確かめられる。
 #[test]
 #[ignore = "Go、Python、Node.js で、すべてのステップを判定する。.ci/weekly が動かす"]
 fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() -> Result<()> {
@@ -532,16 +571,17 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
     built.cargo("hint 1", SUCCEEDS)?;
     for language in ["go", "python", "typescript"] {
         let project = Project::create(language)?;
-        copy(&built.path(".judge"), &project.path(".judge"))?;
+        project.borrow_judge(&built)?;
         let printed = project.cargo("judge", FAILS).context(language)?;
         assert!(printed.contains("✗ ステップ 1"));
         for step in 1..=9 {
             project.solve(step)?;
-            // 最後の解答は落ちないので、ステップ 1 から 8 の判定にもかかる。
-            let is_last = step == 9;
-            let printed = project.cargo("judge", is_last).context(language)?;
+            let printed = project.cargo("judge", SUCCEEDS).context(language)?;
             assert!(printed.starts_with(&format!("✓ ステップ {step}")), "{printed}");
-            assert!(is_last || printed.contains(&format!("✗ ステップ {}", step + 1)), "{printed}");
+            if step < 9 {
+                let next = project.cargo("judge", FAILS).context(language)?;
+                assert!(next.starts_with(&format!("✗ ステップ {}", step + 1)), "{next}");
+            }
             // 試した実行の数まで、Rust の解答と同じである。
             assert!(printed.lines().take(2).all(|line| rust_output.contains(line)), "{printed}");
         }
@@ -594,11 +634,29 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     let printed = project.cargo("judge 3", FAILS)?;
     assert!(printed.contains("グローバル変数"), "{printed}");
 
+    // まとめて送った列の途中で止まっても、そのリクエストを指す。
+    project.solve(3)?;
+    project.edit(
+        "src/store.py",
+        write,
+        "self.stock = value; self.n = getattr(self, 'n', 0) + 1; 1 // (30 - self.n)",
+    )?;
+    let printed = project.cargo("judge 3", FAILS)?;
+    assert!(
+        printed.contains("ZeroDivisionError") && printed.contains("途中で接続を閉じた"),
+        "{printed}"
+    );
+
+    // 読み込むだけのファイルが変わっても、判定し直す。
+    project.solve(1)?;
+    fs::write(project.path("src/helper.py"), "")?;
+    project.edit("src/lock.py", "from track", "import helper\nfrom track")?;
+    project.cargo("judge 1", SUCCEEDS)?;
+    fs::write(project.path("src/helper.py"), "import track\ntrack.Ok = track.Refused")?;
+    project.cargo("judge 1", FAILS)?;
+
     // 読み込みに失敗したら、先に処理系のバージョンを疑う。
-    // プロジェクトの直下に置いた偽物は、本物の python3 より先に見つかる。
-    let python = project.path("python3");
-    fs::write(&python, "#!/bin/sh\necho Python 3.9.2; exit 1")?;
-    fs::set_permissions(python, fs::Permissions::from_mode(0o755))?;
+    project.fake("python3", "echo Python 3.9.2; exit 1")?;
     let printed = project.cargo("judge", FAILS)?;
     assert!(printed.contains("Python 3.10 以上を入れて"));
     Ok(())
