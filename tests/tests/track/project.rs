@@ -517,6 +517,24 @@ fn a_step_that_passed_before_is_named_with_the_current_hint() -> Result<()> {
     Ok(())
 }
 
+/// 別のプロセスのプログラムでは、判定は出力を予想して往復を減らす。
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn a_wrong_guess_of_the_judge_changes_no_verdict() -> Result<()> {
+    let project = Project::new()?;
+    project.mark_passed(2)?;
+    // 1,000 回待ったところで、急に動きを変えるワーカー。
+    for (change, is_ok) in [("return 0", FAILS), ("io.sleep(150).await", SUCCEEDS)] {
+        project.solve(3)?;
+        project.edit("worker", "loop {", "let mut tries = 0; loop { tries += 1;")?;
+        let sleep = "io.sleep(100).await";
+        project.edit("worker", sleep, &format!("if tries == 1_000 {{ {change}; }} {sleep}"))?;
+        let linked = project.cargo("judge 3", is_ok)?;
+        assert_eq!(project.cargo("judge 3 -- target/debug/my-lock", is_ok)?, linked);
+    }
+    Ok(())
+}
+
 #[test]
 #[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
 fn a_program_that_does_not_build_or_listen_is_not_judged() -> Result<()> {

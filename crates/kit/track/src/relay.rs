@@ -172,6 +172,14 @@ impl Subject for Beating<&dyn Subject> {
         self.inner.prefetch(inputs)
     }
 
+    fn hurry(&self, check: &mut dyn FnMut()) {
+        self.inner.hurry(check);
+    }
+
+    fn twin(&self) -> Option<&dyn Subject> {
+        self.inner.twin()
+    }
+
     fn restart(&self) {
         self.inner.restart();
     }

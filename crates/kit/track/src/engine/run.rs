@@ -227,6 +227,11 @@ impl Story {
     /// 同じ手を、起動し直した `subject` でもう一度実行する。
     pub fn replay(&self, subject: &dyn Subject) -> Story {
         subject.restart();
+        self.repeat(subject)
+    }
+
+    /// 同じ手を、いまの `subject` で実行する。
+    pub(crate) fn repeat(&self, subject: &dyn Subject) -> Story {
         let mut run = Run::new(subject, self.setup, &self.jobs);
         for chosen in &self.moves {
             run.play(*chosen);

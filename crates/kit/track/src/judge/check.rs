@@ -94,6 +94,13 @@ impl Step {
             return Ok(coverage);
         }
 
+        let mut result = Ok(Coverage::default());
+        subject.hurry(&mut || result = self.try_workers(subject, coverage.clone()));
+        result
+    }
+
+    /// ワーカーを試し、試したことを `coverage` に足して返す。
+    fn try_workers(&self, subject: &dyn Subject, mut coverage: Coverage) -> Judged<Coverage> {
         self.search(subject, &mut coverage)?;
         let walks = self.walk_all(subject)?;
         self.keep_waiting(subject)?;

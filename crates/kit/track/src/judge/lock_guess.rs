@@ -2,7 +2,6 @@
 //!
 //! 仕様の許す応答はいくつもあるが、そのうちのよくある 1 つを選ぶ。外れても、遅くなるだけである。
 
-use super::rule::Rule;
 use crate::protocol::{Ms, Name, Reply, Request, Token};
 
 /// ロックサーバーの、予想した状態。
@@ -19,11 +18,15 @@ pub(super) struct LockGuess {
 
 impl LockGuess {
     /// 時刻 `now` に、`request` へ `reply` を返した直後の状態。成功した取得でなければ、分からない。
-    pub(super) fn after(rules: &[Rule], now: Ms, request: Request, reply: Reply) -> Option<Self> {
+    pub(super) fn after(
+        checks_token: bool,
+        now: Ms,
+        request: Request,
+        reply: Reply,
+    ) -> Option<Self> {
         let (Request::Acquire { name }, Reply::Granted { token, left }) = (request, reply) else {
             return None;
         };
-        let checks_token = rules.contains(&Rule::Ownership);
         let mut guess = LockGuess { checks_token, ttl: left, token, lease: None };
         guess.lend(name, now);
         Some(guess)

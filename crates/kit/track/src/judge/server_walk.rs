@@ -56,6 +56,7 @@ const LONGEST_WAIT: Ms = 200_000;
 pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -> Judged<usize> {
     // 規則の数をシードにして、ステップごとに違う列を送る。
     let mut generator = Generator { random: Random(rules.len() as u64), rules, role };
+    let mut rehearsal = Rehearsal { subject, checks_token: true };
     for nth in 1..=SEQUENCES {
         // 短い列から試す。長さは `SHORT` 手まで少しずつ延ばし、最後の 1 本だけを長くする。
         let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
@@ -63,7 +64,7 @@ pub(super) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
             (0..length).map(|position| generator.draw(position, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
         if subject.is_remote() {
-            rehearse(subject, rules, setup, &actions);
+            rehearsal.run(setup, &actions);
         }
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
@@ -213,28 +214,58 @@ fn play(
     Verdict::of(story, rules, RESPONSIVE)
 }
 
-/// 別のプロセスのサーバーに、`actions` のリクエストを前もってまとめて送っておく。
-/// このあとの [`play`] は、予想の当たったところまで、応答を待たずに進める。
-fn rehearse(subject: &dyn Subject, rules: &[Rule], setup: Setup, actions: &[Action]) {
-    let mut walk = Walk::new(subject, setup);
-    // 再起動すると状態が分からなくなるので、その間ごとに予想する。
-    for stretch in actions.split_inclusive(Action::is_outage) {
-        let mut has_forecast = false;
-        for (position, action) in stretch.iter().enumerate() {
-            walk.act(*action);
-            let rest = &stretch[position + 1..];
-            if has_forecast || rest.len() < LEAST_FORECAST {
-                continue;
-            }
-            let Some((role, requests)) = walk.forecast(rules, rest) else { continue };
-            has_forecast = true;
-            if !walk.run.prefetch(role, &requests) {
+/// 別のプロセスのサーバーに、リクエストを前もってまとめて送っておくもの。
+/// そのあとの [`play`] は、予想の当たったところまで、応答を待たずに進める。
+struct Rehearsal<'a> {
+    subject: &'a dyn Subject,
+    /// ロックサーバーが、トークンも照合すると見込むか。ステップ 5 までは、どちらも正しい
+    checks_token: bool,
+}
+
+impl Rehearsal<'_> {
+    /// `actions` を実行して、出力を覚えさせる。
+    fn run(&mut self, setup: Setup, actions: &[Action]) {
+        let mut walk = Walk::new(self.subject, setup);
+        // 再起動すると状態が分からなくなるので、その間ごとに予想する。
+        for stretch in actions.split_inclusive(Action::is_outage) {
+            if !self.run_stretch(&mut walk, stretch) {
                 // どのリクエストで止まるのかは、`play` が 1 つずつ送って調べる。
-                subject.restart();
+                self.subject.restart();
                 return;
             }
         }
     }
+
+    /// 予想できるところまでは 1 手ずつ、残りはまとめて送る。まとめて送れなければ `false` を返す。
+    fn run_stretch(&mut self, walk: &mut Walk, actions: &[Action]) -> bool {
+        let mut expected = None;
+        for (position, action) in actions.iter().enumerate() {
+            walk.act(*action);
+            let rest = &actions[position + 1..];
+            if expected.is_some() || rest.len() < LEAST_FORECAST {
+                continue;
+            }
+            let Some(forecast) = walk.forecast(self.checks_token, rest) else { continue };
+            if !walk.run.prefetch(forecast.role, &forecast.requests) {
+                return false;
+            }
+            expected = Some(forecast.heard);
+        }
+        // 外れたら、次からはもう一方だと見込む。
+        if expected.is_some_and(|heard| heard != walk.heard) {
+            self.checks_token = !self.checks_token;
+        }
+        true
+    }
+}
+
+/// 続く手の予想。
+struct Forecast {
+    role: Role,
+    /// 送りそうなリクエストと、その時刻
+    requests: Vec<(Ms, Request)>,
+    /// 送り終えたときに、控えていそうな応答
+    heard: Heard,
 }
 
 impl Action {
@@ -290,12 +321,12 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// 続く `actions` が送りそうなリクエストと、その時刻。
+    /// 続く `actions` を予想する。
     /// ロックサーバーの状態は、取得に成功した直後にしか分からないので、ほかのときは `None` を返す。
-    fn forecast(&self, rules: &[Rule], actions: &[Action]) -> Option<(Role, Vec<(Ms, Request)>)> {
+    fn forecast(&self, checks_token: bool, actions: &[Action]) -> Option<Forecast> {
         let mut now = self.run.world().now();
         let (last, reply) = answered(self.run.events().last()?)?;
-        let mut lock = LockGuess::after(rules, now, last, reply);
+        let mut lock = LockGuess::after(checks_token, now, last, reply);
         if last.role() == Role::Lock && lock.is_none() {
             return None;
         }
@@ -311,12 +342,12 @@ impl<'a> Walk<'a> {
                 heard.hear(lane, request, lock.reply(now, request), now);
             }
         }
-        Some((last.role(), requests))
+        Some(Forecast { role: last.role(), requests, heard })
     }
 }
 
 /// それまでの応答のうち、手の指すトークンと時刻を決めるもの。
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq)]
 struct Heard {
     /// 成功した取得。古い順に並ぶ
     grants: Vec<(Lane, Token)>,

@@ -82,7 +82,11 @@ impl Verdict {
         if self.has_failed() {
             return;
         }
-        let replayed = self.story.replay(subject);
+        let replayed = match subject.twin() {
+            // 判定が続くときは、覚えた出力を失わないように、起動し直さない。
+            Some(twin) if self.is_sound() => self.story.repeat(twin),
+            _ => self.story.replay(subject),
+        };
         // 元の記録は、不合格が決まったところで切ってあることがあるので、そこまでを比べる。
         if !replayed.events.starts_with(&self.story.events) {
             self.harm = Some(Harm::Failed(unrepeatable("プログラム")));

@@ -6,6 +6,7 @@
 
 mod backend;
 mod child;
+mod habit;
 mod host;
 pub(crate) mod postgres;
 pub mod redis;

@@ -3,12 +3,14 @@
 //! 時間の大半は、ソケットの往復にかかる。同じ入力の列には同じ出力が返るので、
 //! 前に見た列には覚えている出力を返し、初めての入力が来たときに、そこまでの列をまとめて送る。
 //! 先の入力を予想できる判定は、[`Subject::prefetch`] で、その出力も前もって覚えさせる。
+//! [`Subject::hurry`] の間は、予想できる出力(`habit.rs`)も、覚えていたものと同じように扱う。
 
-use std::cell::RefCell;
+use std::cell::{Cell, OnceCell, RefCell};
 use std::net::SocketAddr;
 use std::rc::Rc;
 
 use super::child::Process;
+use super::habit::Habit;
 use super::remote::{Connection, launch};
 use crate::engine::{Input, Instance, Output, Subject, fingerprint, is_repeated, unrepeatable};
 
@@ -22,6 +24,20 @@ pub struct Resident {
     command: Vec<String>,
     /// 動いているプロセス。初めて使う前と、`restart` のあとは `None`
     host: RefCell<Option<Rc<Host>>>,
+    guessing: Rc<Cell<Guessing>>,
+    twin: OnceCell<Box<Resident>>,
+}
+
+/// 出力を予想するか。
+#[derive(Clone, Copy, PartialEq)]
+enum Guessing {
+    /// [`Subject::hurry`] の外なので、予想しない
+    Off,
+    On,
+    /// 予想が外れた。いまの判定は捨てるので、早く終わらせる
+    Missed,
+    /// 前に外れたので、このプログラムでは、もう予想しない
+    Abandoned,
 }
 
 /// 起動したプロセス。
@@ -87,7 +103,8 @@ fn extend(key: u64, input: &Input) -> u64 {
 impl Resident {
     /// `command` は、プログラムを起動するコマンドである。起動するのは、初めて使うときである。
     pub fn new(command: Vec<String>) -> Resident {
-        Resident { command, host: RefCell::new(None) }
+        let guessing = Rc::new(Cell::new(Guessing::Off));
+        Resident { command, host: RefCell::new(None), guessing, twin: OnceCell::new() }
     }
 
     /// 動いているプロセス。まだなければ、起動する。
@@ -105,7 +122,14 @@ impl Resident {
 
 impl Subject for Resident {
     fn instance(&self, _: &Input) -> Result<Box<dyn Instance>, String> {
-        Ok(Box::new(Guest { host: self.host()?, key: 0, unsent: Vec::new(), connection: None }))
+        Ok(Box::new(Guest {
+            host: self.host()?,
+            guessing: self.guessing.clone(),
+            habit: Habit::default(),
+            key: 0,
+            unsent: Vec::new(),
+            connection: None,
+        }))
     }
 
     fn is_remote(&self) -> bool {
@@ -114,6 +138,24 @@ impl Subject for Resident {
 
     fn prefetch(&self, inputs: &[Input]) -> bool {
         self.host().and_then(|host| host.learn(inputs)).is_ok()
+    }
+
+    fn hurry(&self, check: &mut dyn FnMut()) {
+        if self.guessing.get() == Guessing::Off {
+            self.guessing.set(Guessing::On);
+            check();
+            if self.guessing.replace(Guessing::Off) == Guessing::On {
+                return;
+            }
+            // 覚えている出力には、外れた予想が混じっている。
+            self.restart();
+            self.guessing.set(Guessing::Abandoned);
+        }
+        check();
+    }
+
+    fn twin(&self) -> Option<&dyn Subject> {
+        Some(&**self.twin.get_or_init(|| Box::new(Resident::new(self.command.clone()))))
     }
 
     fn restart(&self) {
@@ -125,60 +167,112 @@ impl Subject for Resident {
 /// [`Host`] の中の、1 つのサーバーかワーカー。
 struct Guest {
     host: Rc<Host>,
+    guessing: Rc<Cell<Guessing>>,
+    habit: Habit,
     /// ここまでの入力の列の、フィンガープリント。まだ入力がなければ 0
     key: u64,
-    /// 覚えている出力で済ませた入力と、その出力
-    unsent: Vec<(Input, Output)>,
+    unsent: Vec<Unsent>,
     /// 初めて本当に送るまでは `None`
     connection: Option<Connection>,
 }
 
-impl Guest {
-    /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
-    fn execute(&mut self, input: &Input) -> Result<Output, String> {
-        // 自分の接続に戻すのは、成功したあとである。
-        let mut connection = self.connection.take().map_or_else(|| self.host.connect(), Ok)?;
+/// 送らずに済ませた入力と、代わりに返した出力。
+struct Unsent {
+    input: Input,
+    output: Output,
+    /// 覚えていた出力でなく、予想したものか
+    is_guess: bool,
+}
 
-        // プロセスの側の状態を、ここまでの入力の列に追いつかせる。
-        for batch in std::mem::take(&mut self.unsent).chunks(BATCH) {
-            for (earlier, _) in batch {
-                connection.enqueue(earlier);
-            }
-            // 覚えている出力と違えば、同じ入力には同じ出力が返るという前提が崩れている。
-            for (earlier, remembered) in batch {
-                let actual = connection.receive(earlier)?;
-                if !is_repeated(remembered, &actual) {
-                    return Err(unrepeatable(earlier.recipient()));
-                }
-            }
+impl Unsent {
+    /// 本物の出力 `actual` と、食い違わないか。予想は、ディスクの操作まで同じでなければならない。
+    fn agrees(&self, actual: &Output) -> bool {
+        if self.is_guess { self.output == *actual } else { is_repeated(&self.output, actual) }
+    }
+}
+
+impl Guest {
+    /// `input` への出力。覚えているか予想できれば、入力は、あとで追いつかせるために控える。
+    fn answer(&mut self, input: &Input) -> Output {
+        let known = self.host.known.borrow().get(&self.key).cloned();
+        if let Some(output) = known {
+            let unsent = Unsent { input: input.clone(), output: output.clone(), is_guess: false };
+            self.unsent.push(unsent);
+            return output;
         }
 
+        let output = match self.habit.guess(input) {
+            Some(output) if self.guessing.get() == Guessing::On => {
+                let guess = Unsent { input: input.clone(), output: output.clone(), is_guess: true };
+                self.unsent.push(guess);
+                output
+            }
+            _ => self.execute(input).unwrap_or_else(Output::Failed),
+        };
+        self.host.remember(self.key, output.clone());
+        output
+    }
+
+    /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
+    fn execute(&mut self, input: &Input) -> Result<Output, String> {
+        let mut connection = self.catch_up()?;
         connection.enqueue(input);
         let output = connection.receive(input)?;
         self.connection = Some(connection);
         Ok(output)
     }
+
+    /// プロセスの側の状態を、ここまでの入力の列に追いつかせて、その接続を取り出す。
+    fn catch_up(&mut self) -> Result<Connection, String> {
+        let has_guessed = self.has_guessed();
+        let result = self.send_unsent();
+        if has_guessed && result.is_err() {
+            self.guessing.set(Guessing::Missed);
+        }
+        result
+    }
+
+    fn send_unsent(&mut self) -> Result<Connection, String> {
+        let unsent = std::mem::take(&mut self.unsent);
+        let mut connection = self.connection.take().map_or_else(|| self.host.connect(), Ok)?;
+        for batch in unsent.chunks(BATCH) {
+            for earlier in batch {
+                connection.enqueue(&earlier.input);
+            }
+            // 覚えている出力と違えば、同じ入力には同じ出力が返るという前提が崩れている。
+            for earlier in batch {
+                if !earlier.agrees(&connection.receive(&earlier.input)?) {
+                    return Err(unrepeatable(earlier.input.recipient()));
+                }
+            }
+        }
+        Ok(connection)
+    }
+
+    /// まだ確かめていない予想があるか。
+    fn has_guessed(&self) -> bool {
+        self.unsent.iter().any(|it| it.is_guess)
+    }
 }
 
 impl Instance for Guest {
     fn feed(&mut self, input: &Input) -> Output {
-        self.key = extend(self.key, input);
-
-        // 前に見た列なら、覚えている出力を返す。入力は、あとで追いつかせるために控える。
-        if let Some(output) = self.host.known.borrow().get(&self.key) {
-            self.unsent.push((input.clone(), output.clone()));
-            return output.clone();
+        if self.guessing.get() == Guessing::Missed {
+            return Output::Failed("予想が外れたので、判定をやり直す。".to_owned());
         }
-
-        // 初めての列は、本当に動かして、出力を覚える。
-        let output = self.execute(input).unwrap_or_else(Output::Failed);
-        self.host.remember(self.key, output.clone());
+        self.key = extend(self.key, input);
+        let output = self.answer(input);
+        self.habit.observe(input, &output);
         output
     }
 }
 
 impl Drop for Guest {
     fn drop(&mut self) {
+        // 予想を残したまま実行が終わっても、合否は、本物の出力で決める。
+        if self.guessing.get() == Guessing::On && self.has_guessed() {
+            self.connection = self.catch_up().ok();
+        }
         if let Some(connection) = self.connection.take() {
             self.host.recycle(connection);
         }
