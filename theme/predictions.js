@@ -1,5 +1,5 @@
 // 予想。1 つを選び、答えを決めると、当たりと、すべての選択肢の理由が開く。
-// 決めた答えは、このマシンにだけ覚える。
+// 決めた答えは、このマシンにだけ覚える。問いの下にある結果は、決めるか通り過ぎるまでぼかす。
 // スクリプトがなければ、選択肢は、開けば答えの見える details のままである。
 "use strict";
 {
@@ -23,24 +23,15 @@
     }
   }
 
-  /**
-   * 問いの id(predict-lease-1)からは決めた選択肢の言葉を、
-   * ページの名前(predict-lease)からは問いの数を引く。
-   * 問いの数も保存するのは、ほかのページの目次に「予想 1/3」と書くためである。
-   */
+  /** 問いの id から、決めた選択肢の言葉を引く。 */
   const record = load();
-  /** 問いの id から、ページの名前を取る。問いの id でなければ、undefined を返す。 */
-  const pageOf = (id) => id.match(/^(.*)-\d+$/)?.[1];
 
   /** 問い `id` の答えを記録する。`words` が undefined なら、答えを消す。 */
   function keep(id, words) {
     record[id] = words;
-    showTallies();
-
     // 別のタブで決めた答えを消さないように、読み直した記録に、この問いの分だけを重ねる。
     // 値が undefined のキーは、JSON にするときに消える。
-    const page = pageOf(id);
-    const merged = { ...load(), [id]: words, [page]: record[page] };
+    const merged = { ...load(), [id]: words };
     try {
       localStorage.setItem(STORAGE_KEY, JSON.stringify(merged));
     } catch {
@@ -48,22 +39,39 @@
     }
   }
 
-  /** 目次の章の横に添える、決めた答えの数の欄。節へのリンク(#)には添えない。 */
-  const tallies = [];
-  for (const link of document.querySelectorAll('#toc li > a:not([href^="#"])')) {
-    const file = decodeURI(link.pathname).split("/").pop();
-    const element = make("span", { className: "toc-predicted" });
-    link.after(element);
-    tallies.push({ page: `predict-${file.replace(".html", "")}`, element });
+  // ── 問いの下の結果 ──
+
+  /** 問い `box` のあとの、同じ節の残り。答えになる図と文は、ここに書く。 */
+  function resultsAfter(box) {
+    const results = [];
+    let next = box.nextElementSibling;
+    while (next && !next.matches("h2, h3, .spec, .solution")) {
+      results.push(next);
+      next = next.nextElementSibling;
+    }
+    return results;
   }
 
-  /** 目次の数を書き直す。1 つも決めていない章には、何も書かない。 */
-  function showTallies() {
-    for (const { page, element } of tallies) {
-      const decided = Object.keys(record).filter((id) => pageOf(id) === page && record[id]);
-      element.hidden = decided.length === 0;
-      element.textContent = element.hidden ? "" : `予想 ${decided.length}/${record[page]}`;
+  /** 問い `box` の結果を、ぼかすか、見せる。 */
+  function veil(box, isVeiled) {
+    for (const result of resultsAfter(box)) result.classList.toggle("predict-veiled", isVeiled);
+  }
+
+  /** 答えない読者を止めないように、問いが画面の上のほうへ抜けるか、結果に触れたら見せる。 */
+  function unveilWhenPassed(box) {
+    const unveil = () => veil(box, false);
+    for (const result of resultsAfter(box)) {
+      result.addEventListener("pointerup", unveil);
+      result.addEventListener("focusin", unveil);
     }
+    // 見張る範囲を下へ長く延ばし、リンクで一気に飛び越えたときにも、範囲を出たと分かるようにする。
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (!entries.at(-1).isIntersecting) unveil();
+      },
+      { root: document, rootMargin: "-30% 0px 1000000px" },
+    );
+    observer.observe(box);
   }
 
   // ── 問い ──
@@ -136,6 +144,7 @@
     const chosen = chosenIn(question);
     for (const choice of choices) showChoice(choice, chosen);
     box.classList.toggle("predict-decided", Boolean(chosen));
+    veil(box, !chosen);
     button.textContent = chosen ? "もう一度考える" : "答えを決める";
     // 問いの結果は、決めた選択肢そのものの結果である。決める前は、空になる。
     status.dataset.result = resultOf(chosen, chosen);
@@ -156,15 +165,10 @@
 
   // ── 起動 ──
 
-  const boxes = [...document.querySelectorAll(".predict")];
-  for (const box of boxes) {
+  for (const box of document.querySelectorAll(".predict")) {
     const question = makeQuestion(box);
     question.button.addEventListener("click", () => toggleDecision(question));
     showQuestion(question);
-
-    // 印刷用のページには、すべてのページの問いがあるので、ページの名前ごとに数える。
-    const page = pageOf(box.id);
-    record[page] = boxes.filter(({ id }) => pageOf(id) === page).length;
+    unveilWhenPassed(box);
   }
-  showTallies();
 }

@@ -1,7 +1,7 @@
 // ビルドした HTML を読むだけで分かること。ブラウザは使わない。
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chapters, chaptersWith, manuscriptOf, readBuilt, readSource } from "./lib/site.mjs";
+import { chapters, manuscriptOf, readBuilt, readSource } from "./lib/site.mjs";
 
 /** `text` の中で `pattern` に当たるところの、1 つ目の括弧の中身。 */
 const captures = (text, pattern) => Array.from(text.matchAll(pattern), (match) => match[1]);
@@ -89,21 +89,6 @@ test("題の上の部と章の番号は、印刷用のページでも SUMMARY.md
     locatorsIn("print.html"),
     expected.flatMap(({ locators }) => locators),
   );
-});
-
-test("差し込んだコードには、ファイルの名前がある", () => {
-  for (const name of chaptersWith('class="file"')) {
-    const named = captures(readBuilt(name), /class="file"[^>]*>(.*?)<\/p>/g).map(withoutTags);
-    // 言語が text でないコードブロックの、先頭の {{#include}} が指すパス。
-    const included = captures(manuscriptOf(name), /^```(?!text)\S+\n\{\{#include \.\.\/([^:}]+)/gm);
-    // 端末に打つコマンドには、名前をつけない。
-    for (const path of included.filter((path) => !path.endsWith(".sh"))) {
-      const index = named.findIndex((text) => text.startsWith(path));
-      assert.ok(index >= 0, `${name}: ${path} に名前がない`);
-      // 同じファイルを何度も差し込むなら、名前もその数だけ要る。
-      named.splice(index, 1);
-    }
-  }
 });
 
 test("予想の答えを決める図は、その予想より前に置かれていない", () => {

@@ -31,9 +31,6 @@ async function decideOnFirst(box) {
 
 /** 見えている理由の、書き出しの言葉。 */
 const reasonsIn = (box) => box.locator("strong:visible").allInnerTexts();
-/** 目次で、ページ `name` の横に添えられた言葉。 */
-const tallyOf = (page, name = PAGE) =>
-  page.locator(`#toc a[href="${name}"] ~ .toc-predicted`).innerText();
 
 for (const look of LOOKS) {
   scenario(
@@ -65,7 +62,7 @@ for (const look of LOOKS) {
 
       // 当たりの説明は、図を結果の分かる手へ動かす。
       const link = box.getByRole("link", { name: /の手 \d+$/ });
-      const [step] = (await link.innerText()).match(/手 \d+$/);
+      const [step] = (await link.innerText()).match(/\d+$/);
       await link.click();
       // アドレスの断片は、`#図の id:手` の形になる。
       const [figure] = (await hashOf(page)).split(":");
@@ -74,47 +71,58 @@ for (const look of LOOKS) {
   );
 }
 
-scenario(
-  "キーボードだけで答えられ、答えは読み直しても、ほかのページの目次にも残り、消せる",
-  async (page) => {
-    const box = await openPrediction(page);
-    const tally = `予想 1/${await page.locator(".predict").count()}`;
-    assert.equal(await tallyOf(page), "");
+scenario("キーボードだけで答えられ、答えは読み直しても残り、消せる", async (page) => {
+  const box = await openPrediction(page);
 
-    // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
-    // 記録の形は、theme/predictions.js の `record` にある。
-    await page.evaluate(() =>
-      localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え","predict-plain-lock":1}'),
-    );
+  // このページを開いたあとで、別のタブがほかの章の答えを記録したことにする。
+  // 記録の形は、theme/predictions.js の `record` にある。
+  await page.evaluate(() => localStorage.setItem("predictions", '{"predict-plain-lock-1":"答え"}'));
 
-    // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
-    await box.locator("input").first().focus();
-    await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft");
-    // 「答えを決める」へ移って押す。
-    await pressKeys(page, "Tab", "Enter");
-    assert.equal(await focusedText(page), "もう一度考える");
-    assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
-    assert.equal(await tallyOf(page), tally);
+  // 1 つ目を選び、矢印で 2 つ進んで 1 つ戻る。これで、2 つ目の選択肢が選ばれる。
+  await box.locator("input").first().focus();
+  await pressKeys(page, "Space", "ArrowRight", "ArrowRight", "ArrowLeft");
+  // 「答えを決める」へ移って押す。
+  await pressKeys(page, "Tab", "Enter");
+  assert.equal(await focusedText(page), "もう一度考える");
+  assert.equal(pathOf(page), PAGE, "矢印で、ページがめくられた");
+  const record = await page.evaluate(() => JSON.parse(localStorage.getItem("predictions")));
+  assert.equal(record["predict-plain-lock-1"], "答え", "別のタブの答えが消えた");
 
-    // ほかのページの目次には、両方の章の答えの数が出る。
-    await page.goto("plain-lock.html");
-    assert.equal(await tallyOf(page), tally);
-    assert.match(await tallyOf(page, "plain-lock.html"), /^予想 1\//, "別のタブの答えが消えた");
+  // 読み直しても、2 つ目の選択肢に決めたままである。
+  await page.reload();
+  assert.ok(await box.locator("input").nth(1).isChecked());
+  assert.ok((await reasonsIn(box)).includes(RIGHT));
 
-    // 戻ると、2 つ目の選択肢に決めたままである。
-    await page.goto(PAGE);
-    assert.ok(await box.locator("input").nth(1).isChecked());
-    assert.ok((await reasonsIn(box)).includes(RIGHT));
+  // 消した答えは、読み直しても戻らない。
+  await button(box, "もう一度考える").click();
+  assert.deepEqual(await reasonsIn(box), []);
+  assert.equal(await box.locator(":checked").count(), 0);
+  await page.reload();
+  assert.deepEqual(await reasonsIn(box), []);
+});
 
-    // 消した答えは、読み直しても戻らない。
-    await button(box, "もう一度考える").click();
-    assert.deepEqual(await reasonsIn(box), []);
-    assert.equal(await box.locator(":checked").count(), 0);
-    assert.equal(await tallyOf(page), "");
-    await page.reload();
-    assert.deepEqual(await reasonsIn(box), []);
-  },
-);
+scenario("問いの下の結果は、答えるか通り過ぎるまでぼかされ、紙ではぼかされない", async (page) => {
+  const box = await openPrediction(page);
+  const isBlurred = () =>
+    page
+      .locator(".predict ~ figure")
+      .first()
+      .evaluate((it) => getComputedStyle(it).filter !== "none");
+  await box.evaluate((it) => it.scrollIntoView({ block: "center", behavior: "instant" }));
+  assert.ok(await isBlurred());
+  await page.emulateMedia({ media: "print" });
+  assert.ok(!(await isBlurred()));
+  await page.emulateMedia({ media: "screen" });
+
+  await decideOnFirst(box);
+  assert.ok(!(await isBlurred()));
+  await button(box, "もう一度考える").click();
+  assert.ok(await isBlurred());
+
+  // 答えずに、先の節へ飛ぶ。
+  await page.locator("#build").evaluate((it) => it.scrollIntoView({ behavior: "instant" }));
+  await page.locator(".predict-veiled").first().waitFor({ state: "detached" });
+});
 
 /** 紙では、答えは問いの下になく、章の終わりにまとまること。 */
 async function assertAnswersPrintedLast(page) {
@@ -136,7 +144,6 @@ scenario(
     const box = await openPrediction(page);
     await decideOnFirst(box);
     assert.ok((await reasonsIn(box)).includes(RIGHT));
-    assert.match(await tallyOf(page), /^予想 1\//);
     await assertAnswersPrintedLast(page);
   },
 );

@@ -103,7 +103,7 @@ async function measureSearch(page) {
 
 /**
  * ページの中で動かす。
- * 課題のボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。
+ * パズルのボタン `press` を押してから、部分 `watch` に `words` が出るまでの時間を返す。
  */
 function timePress(box, { press, watch, words }) {
   const target = box.querySelector(`.level-${watch}`);
@@ -117,7 +117,7 @@ function timePress(box, { press, watch, words }) {
   });
 }
 
-/** ページ `home` の課題を `address` の局面で開き、`timePress` で `action` の時間を測る。 */
+/** ページ `home` のパズルを `address` の局面で開き、`timePress` で `action` の時間を測る。 */
 async function timeLevel(page, home, address, action) {
   // 断片だけが違うアドレスでは読み直されないので、空のページを挟む。
   await page.goto("about:blank");
@@ -125,7 +125,7 @@ async function timeLevel(page, home, address, action) {
   return page.locator(".level:has(.level-stage)").evaluate(timePress, action);
 }
 
-/** 攻める課題のそれぞれで、1 手とヒントの時間を測る。 */
+/** 攻めるパズルのそれぞれで、1 手とヒントの時間を測る。 */
 async function measureLevels(page) {
   const moves = [];
   const hints = [];
@@ -133,7 +133,7 @@ async function measureLevels(page) {
     const [{ start, address, keys }] = designs;
 
     // 手は、どれも初期状態から実行し直すので、最短の手順を打ち終えた局面から 1 手戻して測る。
-    // 壊せない課題には、その手順がない。
+    // 壊せないパズルには、その手順がない。
     if (keys.length > 0) {
       const undo = { press: "undo", watch: "count", words: `手数 ${keys.length - 1}` };
       const time = await fastest(() => timeLevel(page, home, address, undo));
@@ -144,15 +144,43 @@ async function measureLevels(page) {
     const hint = { press: "hint", watch: "note", words: "壊せ" };
     hints.push(await timeLevel(page, home, start, hint));
   }
-  report("課題の 1 手", moves, 50);
-  report("課題のヒント", hints, 2000);
+  report("パズルの 1 手", moves, 50);
+  report("パズルのヒント", hints, 2000);
+}
+
+/** ページの中で動かす。`button` を押してから、答えが出るまでの時間を返す。 */
+function timeAnswer(button) {
+  const began = performance.now();
+  button.click();
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector("[aria-busy]")) resolve(performance.now() - began);
+    });
+    observer.observe(document.body, { subtree: true, attributeFilter: ["aria-busy"] });
+  });
+}
+
+/** 表紙を第 3 幕まで進めて、ボタンと判定の時間を測る。 */
+async function measureCover(page) {
+  await page.goto("index.html");
+  const next = page.locator(".game > .choices .main:enabled");
+  await next.waitFor();
+  const moves = [];
+  while (await next.count()) moves.push(await next.evaluate(timeAnswer));
+  report("表紙の最初のボタン(WebAssembly の読み込みを含む)", moves.slice(0, 1), 1000);
+  report("表紙のボタン", moves.slice(1), 100);
+
+  const judge = page.locator(".editor .main");
+  report("表紙の判定(不合格)", await repeat(() => judge.evaluate(timeAnswer)), 1000);
+  await page.locator('[name="answer"]').click();
+  report("表紙の判定(合格)", await repeat(() => judge.evaluate(timeAnswer)), 1000);
 }
 
 console.log(`CPU: ${cpus()[0].model}`);
 const browser = await launch("chromium");
 const site = await serve();
 try {
-  for (const measure of [measureSearch, measureLevels, measureStart, measureSaves]) {
+  for (const measure of [measureCover, measureSearch, measureLevels, measureStart, measureSaves]) {
     const page = await browser.newPage({ baseURL: site.base });
     await measure(page);
     await page.close();

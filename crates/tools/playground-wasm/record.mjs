@@ -1,15 +1,14 @@
 // rebuild の後半。ビルドした WebAssembly をページの読めるスクリプトにし、
 // 決まった要求への答えを記録する。
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { gunzipSync } from "node:zlib";
+import { gunzipSync, gzipSync } from "node:zlib";
 import { TRANSCRIPT, hash, instantiate, line } from "./transcript.mjs";
 
 const SCRIPT = "theme/engine-wasm.js";
 const SNAPSHOTS = "crates/tools/playground/tests/snapshots";
-/** 課題ごとの、乱数で打つ実行の手数。短いものが先である。 */
+/** パズルごとの、乱数で打つ実行の手数。短いものが先である。 */
 const WALK_LENGTHS = [4, 14];
-/** 状態がこれより少ない課題では、ヒントも記録する。`cargo test` が毎回探索し直す。 */
+/** 状態がこれより少ないパズルでは、ヒントも記録する。`cargo test` が毎回探索し直す。 */
 const FEW_STATES = 1000;
 
 // 引数は、ビルドした WebAssembly のパスと、あれば --check である。
@@ -26,7 +25,7 @@ function reusableGzip() {
   return gunzipSync(gzip).equals(wasm) ? gzip : null;
 }
 
-// 圧縮の結果は zopfli のバージョンで変わるので、展開して比べ、同じなら書き直さない。
+// 圧縮の結果は zlib のバージョンで変わるので、展開して比べ、同じなら書き直さない。
 const reusable = reusableGzip();
 if (checkOnly) {
   if (!reusable) {
@@ -50,7 +49,7 @@ function ask(request) {
 }
 
 /**
- * 課題 `id` の設定と手を乱数で選び、`length` 手まで打った局面を返す。
+ * パズル `id` の設定と手を乱数で選び、`length` 手まで打った局面を返す。
  * 途中の局面は、最後の図に含まれるので記録しない。
  */
 function walk(id, length) {
@@ -77,7 +76,7 @@ function walk(id, length) {
   return ask(`view ${view.address}`);
 }
 
-/** 課題の、設計ごとの判定と図、乱数で打った実行を尋ねる。小さな課題では、ヒントも尋ねる。 */
+/** パズルの、設計ごとの判定と図、乱数で打った実行を尋ねる。小さなパズルでは、ヒントも尋ねる。 */
 function recordLevel({ id, designs }) {
   // アドレスの「/」より前は初期状態を、後ろは最短の手順を表す。
   const verdicts = designs.map(({ address }) => ask(`judge ${address.split("/")[0]}`));
@@ -111,10 +110,18 @@ function recordMistakes({ address }) {
     address.slice(0, -1), // 最後の手の名前が切れている。
     `${address}.x`, // ない手が続く。
     address.replace("/", "~<b>=錠/"), // ない設定がある。
-    "<img src=x>", // 課題の名前が HTML である。
+    "<img src=x>", // パズルの名前が HTML である。
     "/~=.", // 区切りの記号しかない。
   ];
   for (const mistake of broken) ask(`view ${mistake}`);
+}
+
+/** 表紙の場面を、`address` からボタンでたどって尋ねる。第 4 幕の自由な操作は、1 回で止める。 */
+function recordCover(address) {
+  if (answers.has(`cover ${address}`)) return;
+  const { html } = ask(`cover ${address}`);
+  if (/^fenced\/./.test(address)) return;
+  for (const [, next] of html.matchAll(/data-go="(.*?)"/g)) recordCover(next);
 }
 
 /** `種類__名前.snap` の中身に、名前を足したもの。 */
@@ -133,14 +140,14 @@ function readSnapshots(kind) {
 const levels = readSnapshots("levels");
 levels.forEach(recordLevel);
 readSnapshots("sliders").forEach(recordSlider);
+["break/0", "mended"].forEach(recordCover);
 // 壊すアドレスには、手順のあるものを使う。最短の手数(par)は、壊せる設計にだけある。
 const breakable = levels.flatMap(({ designs }) => designs).find(({ par }) => par);
 recordMistakes(breakable);
 
 // ── スクリプトと記録を書く ──
 
-// --i8 は、zopfli が最適化を繰り返す回数である。
-const gzip = reusable ?? execFileSync("zopfli", ["--i8", "-c", built]);
+const gzip = reusable ?? gzipSync(wasm, { level: 9 });
 const script = `/* crates/tools/playground-wasm/rebuild が作る。WebAssembly を gzip と Base64 にかけたもの。 */
 window.engineWasm = "${gzip.toString("base64")}";
 `;

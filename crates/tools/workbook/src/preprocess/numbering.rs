@@ -17,7 +17,7 @@ const UNNUMBERED: [(&str, &str); 2] = [("index.md", "表紙"), ("conclusion.md",
 const NO_NUMBER: &str = "0";
 /// ページのデモの、番号を引く名前。デモは 2 つの筋書きを載せるので、筋書きの名前では引かない。
 pub(super) const DEMO: &str = "demo";
-/// プレイグラウンドの課題の id と、局面のアドレスの前に置く文字列。
+/// プレイグラウンドのパズルの id と、局面のアドレスの前に置く文字列。
 pub(crate) const PLAY_ANCHOR: &str = "play=";
 
 /// 1 つのページ。
@@ -76,7 +76,7 @@ pub struct Place {
     pub id: String,
     /// 「図 4-1」
     pub label: String,
-    /// 番号の隣に示す出どころ
+    /// キャプションに添える出どころ
     pub provenance: Provenance,
 }
 
@@ -231,12 +231,6 @@ impl Places {
 }
 
 impl Place {
-    /// この図や表のページから見た、出どころの説明のアドレス。
-    #[must_use]
-    pub fn provenance_address(&self) -> String {
-        format!("{}#{}", relative(&self.path, Path::new("usage.md")), self.provenance.anchor())
-    }
-
     /// `from` のページからこの図や表を指す Markdown のリンク。
     #[must_use]
     pub fn link_from(&self, from: &Page) -> String {
