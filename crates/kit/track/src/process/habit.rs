@@ -27,7 +27,7 @@ pub(super) struct Habit {
 impl Habit {
     /// `input` に `output` が返ったことを控える。
     pub(super) fn observe(&mut self, input: &Input, output: &Output) {
-        if let (Input::Answer(answer), Output::Call { call, .. }) = (input, output) {
+        if let (Input::Answer(answer), Output::Call(call)) = (input, output) {
             self.calls.truncate(LONGEST_CYCLE * CYCLES);
             self.calls.push_front((answer.map(blur), *call));
             return;
@@ -43,7 +43,7 @@ impl Habit {
             Input::Answer(answer) => {
                 let answer = answer.map(blur);
                 let call = (1..=LONGEST_CYCLE).find_map(|length| self.next_call(length, answer))?;
-                Some(Output::Call { call, line: 0 })
+                Some(Output::Call(call))
             }
             Input::Request { now, request: Request::Acquire { name } } if self.is_lease_steady => {
                 let (holder, token, expiry) = self.lease?;
