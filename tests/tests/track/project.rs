@@ -90,6 +90,7 @@ impl Project {
 
     /// ステップ `step` までは通ったことにする。判定は、その次のステップから始まる。
     fn mark_passed(&self, step: u8) -> Result<()> {
+        fs::write(self.path(".judge/failing"), "")?;
         Ok(fs::write(self.path(".cargo/passed"), step.to_string())?)
     }
 
@@ -500,20 +501,17 @@ fn a_step_that_passed_before_is_named_with_the_current_hint() -> Result<()> {
     let project = Project::new()?;
     project.solve(3)?;
     project.cargo("judge 2", SUCCEEDS)?;
-    // ステップ 3 のワーカーは延長しないので、延長の誤りは、ステップ 2 でしか見つからない。
-    project.edit(
-        "lock",
-        "Request::Renew {",
-        "Request::Renew { .. } if true => Reply::Ok, Request::Renew {",
-    )?;
+    // ステップ 3 のワーカーは、空いているロックを解放しないので、この誤りには気づかない。
+    let arm = "Request::Release { .. } if self.lease.is_none() => Reply::Ok, Request::Renew {";
+    project.edit("lock", "Request::Renew {", arm)?;
     let printed = project.cargo("judge", FAILS)?;
     assert!(printed.starts_with("✓ ステップ 3"), "{printed}");
-    assert!(printed.contains("2 には、前は通っていた") && printed.contains("hint 3"), "{printed}");
+    assert!(printed.contains("1 には、前は通っていた") && printed.contains("hint 3"), "{printed}");
 
     // 直している間は、壊したステップから判定する。
-    project.edit("lock", "true => Reply::Ok", "true => Reply::Refused")?;
+    project.edit("lock", "() => Reply::Ok", "() => Reply::Error")?;
     let printed = project.cargo("judge", FAILS)?;
-    assert!(printed.starts_with("✗ ステップ 2"), "{printed}");
+    assert!(printed.starts_with("✗ ステップ 1"), "{printed}");
     Ok(())
 }
 
@@ -528,7 +526,7 @@ fn a_wrong_guess_of_the_judge_changes_no_verdict() -> Result<()> {
         project.solve(3)?;
         project.edit("worker", "loop {", "let mut tries = 0; loop { tries += 1;")?;
         let sleep = "io.sleep(100).await";
-        project.edit("worker", sleep, &format!("if tries == 1_000 {{ {change}; }} {sleep}"))?;
+        project.edit("worker", sleep, &format!("{{ if tries == 1_000 {{ {change}; }} {sleep} }}"))?;
         let linked = project.cargo("judge 3", is_ok)?;
         assert_eq!(project.cargo("judge 3 -- target/debug/my-lock", is_ok)?, linked);
     }

@@ -75,6 +75,7 @@ fn replace_program(project: &Project, step: usize) -> Outcome<()> {
     let choice = find_choice(project, step, &attic);
     if let Ok(Some(replaced)) = choice {
         record::advance(step)?;
+        record::set_failing(None)?;
         if replaced.is_empty() {
             // 何も替えていないので、コピーは残さない。
             fs::remove_dir_all(attic)?;
