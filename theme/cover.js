@@ -78,7 +78,7 @@
       stock: () => (typeof stock === "undefined" ? undefined : stock),
     }`;
     return `"use strict"; const create = () => { ${source}\n; return ${store}; };
-      (${serve})(create, ${engine.call});`;
+      (${serve})(create, ${window.engine.call});`;
   }
 
   /** Worker の中で起きた例外を述べる文。 */
@@ -95,7 +95,7 @@
 
   /** `source` を判定する。判定まで進めなければ、読者に見せる文の Error で失敗する。 */
   async function judge(source) {
-    const { bytes } = await engine.load();
+    const { bytes } = await window.engine.load();
     // file:// のページは、Worker をファイルからは作れないので、文字列から作る。
     const url = URL.createObjectURL(new Blob([scriptFor(source)], { type: "text/javascript" }));
     const worker = new Worker(url);
@@ -230,7 +230,7 @@
     const label = document.activeElement.textContent;
     game.ariaBusy = true;
     try {
-      const scene = await engine.ask(`cover ${address}`);
+      const scene = await window.engine.ask(`cover ${address}`);
       showScene(scene.html);
       part(game, "choices").insertAdjacentHTML("beforeend", detail);
       editor.hidden = !scene.shows_editor;
