@@ -169,6 +169,8 @@ struct Connection {
     trap: Mutex<Option<Trap>>,
     /// 切ってある。止めてあったリクエストも、もう届けない
     is_cut: AtomicBool,
+    /// 止めたリクエストを、まだ届けていないか。故障をやめてから届けるまでの間も、立っている
+    owes_request: AtomicBool,
 }
 
 impl Proxy {
@@ -361,6 +363,7 @@ impl Link {
             is_mid_request: false.into(),
             trap: None.into(),
             is_cut: false.into(),
+            owes_request: false.into(),
         });
 
         // 中継を終えた接続は、この機会に一覧から除く。
@@ -378,6 +381,8 @@ impl Link {
             // 読み取りのエラーは、閉じられたのと同じに扱う。
             let length = (&connection.client).read(&mut buffer).unwrap_or(0);
             let trap = self.note_request(connection, &buffer[..length]);
+            let is_withheld = matches!(trap, Some(Trap::Hold | Trap::Strand));
+            connection.owes_request.store(is_withheld, Ordering::SeqCst);
             let bytes = connection.intercept(trap, &mut buffer, length);
 
             // 切断も止めておくので、閉じられたかどうかは、待ったあとで調べる。
@@ -387,7 +392,8 @@ impl Link {
             }
 
             let Ok(()) = (&connection.server).write_all(&bytes) else { break };
-            if matches!(trap, Some(Trap::Hold | Trap::Strand)) {
+            connection.owes_request.store(false, Ordering::SeqCst);
+            if is_withheld {
                 thread::sleep(HEAD_START);
             }
         }
@@ -442,7 +448,7 @@ impl Link {
 
             // クライアントが先に切っても、止めてあるリクエストは届ける。
             let has_left = (&connection.client).write_all(&buffer[..length]).is_err();
-            if has_left && !connection.is_held() {
+            if has_left && !connection.owes_request.load(Ordering::SeqCst) {
                 break;
             }
         }
