@@ -59,8 +59,13 @@
       throw new Mistake(`${what}。stock には、受理した value をそのまま入れる。`);
     }
 
+    function max(id) {
+      const value = stores.get(id).max();
+      return Number.isSafeInteger(value) ? value : -1;
+    }
+
     self.onmessage = ({ data: bytes }) => {
-      const page = { open, write, stock, close: (id) => stores.delete(id) };
+      const page = { open, write, stock, max, close: (id) => stores.delete(id) };
       const instance = new WebAssembly.Instance(new WebAssembly.Module(bytes), { page });
       try {
         postMessage({ json: call(instance, "store") });
@@ -76,6 +81,7 @@
     const store = `{
       write: typeof write === "function" ? write : null,
       stock: () => (typeof stock === "undefined" ? undefined : stock),
+      max: () => (typeof max === "undefined" ? undefined : max),
     }`;
     return `"use strict"; const create = () => { ${source}\n; return ${store}; };
       (${serve})(create, ${window.engine.call});`;
@@ -85,12 +91,15 @@
   function describe({ message, lineno }, source) {
     const reason = message.replace(/^Uncaught /, "");
     // 閉じ忘れは、読者のコードより後ろの行で見つかる。
-    const isInside = lineno >= 1 && lineno <= source.split("\n").length;
+    const line = source.split("\n")[lineno - 1];
     if (!reason.startsWith("SyntaxError")) {
-      return `${isInside ? `${lineno} 行目` : "実行の途中"}で、例外が起きた(${reason})。`;
+      return `${line === undefined ? "実行の途中" : `${lineno} 行目`}で、例外が起きた(${reason})。`;
     }
-    if (isInside) return `${lineno} 行目が、JavaScript として読めない(${reason})。`;
-    return "かっこの対応が合わないので、JavaScript として読めない。";
+    if (line === undefined) return "かっこの対応が合わないので、JavaScript として読めない。";
+    // 日本語の入力のまま打った記号は、見た目では気づきにくい。
+    const [wide] = line.split("//")[0].match(/[\uff01-\uff5e、。]/) ?? [];
+    if (wide) return `${lineno} 行目の「${wide}」が全角である。半角に直す。`;
+    return `${lineno} 行目が、JavaScript として読めない(${reason})。`;
   }
 
   /** `source` を判定する。判定まで進めなければ、読者に見せる文の Error で失敗する。 */

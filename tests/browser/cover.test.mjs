@@ -100,7 +100,7 @@ for (const look of LOOKS) {
     await assertAccessible(page, ".game");
     await button(page, moves.b).focus();
     await enter(page);
-    assert.match(await page.locator(".say").innerText(), /第 5 章の事故を見つけた/);
+    assert.match(await page.locator(".say").innerText(), /第 5 章で直す事故/);
     await assertAccessible(page, ".game");
   });
 }
@@ -108,6 +108,7 @@ for (const look of LOOKS) {
 /** 判定まで進めないコードと、それに返す文。 */
 const BAD_INPUTS = [
   [storeWith("if (token < max return false;"), /4 行目が、JavaScript として読めない/],
+  [storeWith("if \uff08token < max) return false;"), /4 行目の「\uff08」が全角/],
   [storeWith("if (token < max) {"), /かっこの対応/],
   [storeWith("mx = token;"), /4 行目で、例外が起きた.*mx/],
   [storeWith("throw new Error('<img src=x>');"), /<img src=x>/],

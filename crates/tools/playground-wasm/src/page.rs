@@ -10,6 +10,8 @@ unsafe extern "C" {
     safe fn open() -> u32;
     safe fn write(store: u32, token: f64, value: f64) -> bool;
     safe fn stock(store: u32) -> f64;
+    /// 0 以上の数でなければ、-1 を返す
+    safe fn max(store: u32) -> f64;
     safe fn close(store: u32);
 }
 
@@ -23,6 +25,11 @@ impl Store for Handle {
 
     fn stock(&self) -> u64 {
         stock(self.0) as u64
+    }
+
+    fn max(&self) -> Option<u64> {
+        let max = max(self.0);
+        (max >= 0.0).then_some(max as u64)
     }
 }
 

@@ -329,7 +329,7 @@ fn narrate(board: &Board, lane: Lane) -> String {
 fn found(board: Board<'static>, writer: Lane) -> Moment {
     let victim = if writer == A { B } else { A };
     let sentence = format!(
-        "<strong>第 5 章の事故を見つけた。</strong>{writer} が読んでから書くまでの間に、\
+        "<strong>見つけた。第 5 章で直す事故である。</strong>{writer} が読んでから書くまでの間に、\
          {victim} が書いた。データベースは {writer} のトークンをまだ知らないので拒否できず、\
          {victim} の {} 個は上書きで消えた。",
         board.quantity(victim)

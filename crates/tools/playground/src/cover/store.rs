@@ -20,6 +20,8 @@ pub trait Store {
     fn write(&mut self, token: Token, value: u64) -> bool;
     /// いまの在庫。
     fn stock(&self) -> u64;
+    /// 変数 `max` の値。不合格の説明に添えるだけで、読者はこの変数を使わなくてもよい。
+    fn max(&self) -> Option<u64>;
 }
 
 /// 判定の結果。どの文字列も HTML である。
@@ -111,7 +113,8 @@ fn explain(mut story: Story, mut store: Box<dyn Store>) -> Judgement {
         let is_accepted = store.write(token, value);
         let should_accept = model.handle(Request::Write { token, value }) == Reply::Ok;
         let stock = store.stock();
-        calls.push(format!("write({token}, {value})  // {is_accepted}、stock は {stock}"));
+        let kept = store.max().map(|max| format!(", max={max}")).unwrap_or_default();
+        calls.push(format!("write({token}, {value}) → {is_accepted}\n  // stock={stock}{kept}"));
 
         if is_accepted != should_accept {
             story.events.truncate(index + 1);
@@ -181,7 +184,7 @@ fn failure(sentence: String, calls: &[String], figure: String) -> Judgement {
     if skipped > 0 {
         lines = format!("// この前に {skipped} 回の呼び出しがある\n{lines}");
     }
-    let detail = if calls.is_empty() { lines } else { format!("<pre>{lines} ✗</pre>") };
+    let detail = if calls.is_empty() { lines } else { format!("<pre>{lines}</pre>") };
     Judgement { passed: false, sentence, detail, figure }
 }
 

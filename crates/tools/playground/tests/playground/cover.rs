@@ -79,8 +79,8 @@ fn the_fourth_act_calls_it_a_discovery_just_when_an_update_is_lost() -> Result<(
     let mut discoveries = Vec::new();
     while let Some(address) = open.pop() {
         let html = scene(&address)?.html;
-        assert_eq!(html.contains("第 5 章の事故"), html.contains("✗ 正しくは 92"), "{address}");
-        if html.contains("第 5 章の事故") {
+        assert_eq!(html.contains("第 5 章で直す事故"), html.contains("✗ 正しくは 92"), "{address}");
+        if html.contains("第 5 章で直す事故") {
             discoveries.push(address.clone());
         }
         if address.len() < "fenced/".len() + most {
@@ -118,6 +118,10 @@ impl Store for Written {
 
     fn stock(&self) -> u64 {
         self.0.stock
+    }
+
+    fn max(&self) -> Option<u64> {
+        Some(self.0.max)
     }
 }
 
