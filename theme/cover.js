@@ -237,11 +237,13 @@
   /** `address` の場面へ進む。`detail` は、文の下に添える HTML である。 */
   async function go(address, detail = "") {
     const label = document.activeElement.textContent;
+    const wasHintOpen = Boolean(part(game, "choices").querySelector("[open]"));
     game.ariaBusy = true;
     try {
       const scene = await window.engine.ask(`cover ${address}`);
       showScene(scene.html);
       part(game, "choices").insertAdjacentHTML("beforeend", detail);
+      part(game, "choices").querySelector("details")?.toggleAttribute("open", wasHintOpen);
       editor.hidden = !scene.shows_editor;
       refocus(label);
     } catch (error) {

@@ -269,7 +269,8 @@ pub(super) fn fenced(moves: &str) -> Option<Moment> {
         }
         Some(lane) => narrate(&board, lane),
         None if moves.is_empty() => {
-            "フェンシングがあっても、更新の消える順序が残っている。2 台を好きな順に進めて探そう。"
+            "フェンシングがあっても更新の消える順序が、判定の範囲の外に残っている。\
+             2 台を好きな順に進めて探そう。"
                 .to_owned()
         }
         None => "期限が来て、ロックが外れた。持ち主だった側は、それを知らない。".to_owned(),
