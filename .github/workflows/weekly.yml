@@ -39,6 +39,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # 前の版で作ったプロジェクトを、履歴から再現して試す。
+          fetch-depth: 0
       - uses: ./.github/actions/stage
         with:
           script: .ci/weekly

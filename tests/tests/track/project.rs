@@ -526,7 +526,11 @@ fn a_wrong_guess_of_the_judge_changes_no_verdict() -> Result<()> {
         project.solve(3)?;
         project.edit("worker", "loop {", "let mut tries = 0; loop { tries += 1;")?;
         let sleep = "io.sleep(100).await";
-        project.edit("worker", sleep, &format!("{{ if tries == 1_000 {{ {change}; }} {sleep} }}"))?;
+        project.edit(
+            "worker",
+            sleep,
+            &format!("{{ if tries == 1_000 {{ {change}; }} {sleep} }}"),
+        )?;
         let linked = project.cargo("judge 3", is_ok)?;
         assert_eq!(project.cargo("judge 3 -- target/debug/my-lock", is_ok)?, linked);
     }

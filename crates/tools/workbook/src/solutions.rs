@@ -9,7 +9,8 @@ use track::process::Backend;
 /// 読者が書くファイル。
 const FILES: [&str; 5] = ["lock.rs", "store.rs", "worker.rs", Backend::LUA, Backend::SQL];
 /// ひな型と、Rust でない言語の解答のあるディレクトリ。
-const TEMPLATES: [&str; 2] = ["crates/kit/track/project", "crates/kit/track/languages"];
+const TEMPLATES: [&str; 3] =
+    ["crates/kit/track/project", "crates/kit/track/exam1", "crates/kit/track/languages"];
 
 /// 章 `chapter` のステップが書き換えるファイル。
 pub(crate) fn of(root: &Path, chapter: &str) -> impl Iterator<Item = PathBuf> + use<> {
