@@ -6,9 +6,10 @@ use golden::{Chapter, Provenance, TableSource};
 /// このページの表を、`chapter` に足す。
 pub(crate) fn add(chapter: &mut Chapter) {
     chapter.tables.extend([
+        recorded("defences", include_str!("../recorded/defences.json")),
+        recorded("overlap", include_str!("../recorded/overlap.json")),
         recorded("lease", include_str!("../recorded/lease.json")),
         recorded("orms", include_str!("../recorded/orms.json")),
-        recorded("outbox", include_str!("../recorded/outbox.json")),
     ]);
 }
 

@@ -1,15 +1,14 @@
-//! `book/files` のファイルを貼ったアプリケーション(`apps/`)を、
-//! 本物の PostgreSQL と MySQL で故障させる。
+//! `book/files` のプログラムを、本物の PostgreSQL と MySQL で、中を見ずに故障させる。
 //!
-//! 手順は言語によらず 1 つで、どの言語とデータベースでも、
-//! 結果は `recorded/` の同じ表にならなければならない。
-//! `--ignored` をつけないと、Python と PostgreSQL の速いテストだけが動く。
+//! 手順は言語によらず 1 つである。`--ignored` をつけないと、Python と PostgreSQL だけが動く。
 
-mod client;
-mod lease;
-mod orms;
-mod outbox;
+mod api;
+mod defences;
+mod everyday;
+mod exclusive;
+mod program;
 mod server;
+mod stock;
 mod sweep;
 
 use anyhow::{Context as _, Result};

@@ -1,21 +1,18 @@
-//! 本文のとおりにテーブルを作ったサーバーと、テストがそれを調べるための接続。
+//! 使い捨てのデータベースと、テストがそれを調べるための接続。
 
 use std::net::TcpStream;
+use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use harness::mysql;
 use harness::sandbox::{
-    Address, MYSQL_SOCKET, Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Proxy, Sandbox,
+    Address, MYSQL_SOCKET, Options, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER,
+    Proxy, Sandbox,
 };
 use postgres::SimpleQueryMessage;
 
-use crate::client::PATIENCE;
-use crate::printed;
-
-/// 本文に載せた SQL。[`printed`] で、名前を指定して取り出す。
-pub const PRINTED: &str = include_str!("../../apps/printed.sql");
-/// アウトボックスのレシピ。テーブルを作る SQL も、この中にある。
-const OUTBOX: &str = include_str!("../../../../../book/files/outbox.py");
+/// サーバーやプログラムを待つ時間の上限。
+const PATIENCE: Duration = Duration::from_secs(180);
 
 /// レシピを試すデータベース。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -30,40 +27,23 @@ impl Database {
         if self == Database::Postgres { postgres } else { mysql }
     }
 
-    /// 環境変数や、本文の SQL の名前に使う表記。
+    /// 本文の SQL のアンカーに使う表記。
     pub fn name(self) -> &'static str {
         self.choose("postgres", "mysql")
     }
 
-    /// テーブル `leases` と `job_runs` を作る SQL。
-    pub fn leases(self) -> &'static str {
-        let postgres = include_str!("../../../../../book/files/lease-postgres.sql");
-        self.choose(postgres, include_str!("../../../../../book/files/lease-mysql.sql"))
-    }
-
-    /// 残ったリースを調べる SQL(`inspect`)か、外す SQL(`release`)。
-    pub fn incident(self, name: &str) -> Result<&'static str> {
-        let postgres = include_str!("../../incident/postgres.sql");
-        printed(self.choose(postgres, include_str!("../../incident/mysql.sql")), name)
-    }
-
-    /// セッションのタイムゾーンを、`+09:00` のような `offset` にする SQL。
-    pub fn time_zone(self, offset: &str) -> String {
-        format!("SET {} '{offset}'", self.choose("TIME ZONE INTERVAL", "time_zone ="))
-    }
-
-    /// もとからある `items` に、本文の手順でカラムとテーブルを足す SQL。
-    fn schema(self) -> Result<String> {
-        Ok(format!(
-            "CREATE TABLE items (sku VARCHAR(200) PRIMARY KEY, stock BIGINT NOT NULL);{}{}{}",
-            printed(PRINTED, "columns")?,
-            self.leases(),
-            printed(OUTBOX, self.name())?,
-        ))
+    /// 127.0.0.1 の `port` につなぐ URL。
+    pub fn url(self, port: u16) -> String {
+        match self {
+            Database::Postgres => {
+                format!("postgresql://{POSTGRES_USER}@127.0.0.1:{port}/postgres?sslmode=disable")
+            }
+            Database::Mysql => format!("mysql://root@127.0.0.1:{port}/test"),
+        }
     }
 }
 
-/// テストが、アプリケーションを通さずに使う接続。
+/// テストが、プログラムを通さずに使う接続。
 pub enum Connection {
     Postgres(Box<postgres::Client>),
     Mysql(mysql::Client<TcpStream>),
@@ -84,6 +64,11 @@ impl Connection {
         Ok(rows)
     }
 
+    /// `sql` が返す値を、すべて整数として読む。
+    pub fn numbers(&mut self, sql: &str) -> Result<Vec<i64>> {
+        self.execute(sql)?.concat().iter().map(|it| Ok(it.parse()?)).collect()
+    }
+
     /// `sql` が返す最初の値を、整数として読む。
     pub fn number(&mut self, sql: &str) -> Result<i64> {
         Ok(self.execute(sql)?.concat().first().context("行がない")?.parse()?)
@@ -96,25 +81,23 @@ fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
     Some((0..row.len()).map(|column| row.get(column).unwrap_or_default().to_owned()).collect())
 }
 
-/// 起動したデータベースと、いまの場面。
+/// 起動したデータベース。
 pub struct Server {
     pub database: Database,
     /// テストが、状態を調べたり変えたりするための接続
     pub db: Connection,
-    /// サーバーの Unix ドメインソケット
+    /// プログラムの接続先
     pub address: Address,
-    /// いまの場面の、リースと商品の名前
-    pub name: String,
-    /// ここまでに始めた場面の数
-    scenes: usize,
+    /// `address` が PgBouncer か
+    pub is_pooled: bool,
     /// テストの接続を、TCP からサーバーのソケットへ中継する。故障は起こさない
     proxy: Proxy,
     pub sandbox: Sandbox,
 }
 
 impl Server {
-    /// サーバーを起動し、テーブルを作る。場面は、[`Server::begin`] で始める。
-    pub fn start(database: Database) -> Result<Server> {
+    /// サーバーを起動し、`schema` を実行する。
+    pub fn start(database: Database, schema: &str) -> Result<Server> {
         let mut sandbox = Sandbox::open(&Options { patience: PATIENCE, ..Options::default() })?;
         match database {
             Database::Postgres => sandbox.start_postgres()?,
@@ -127,8 +110,8 @@ impl Server {
         let address = Address::Unix(socket);
         let proxy = Proxy::open(std::slice::from_ref(&address))?;
         let mut db = connect(database, &proxy)?;
-        db.execute(&database.schema()?)?;
-        Ok(Server { database, db, address, name: String::new(), scenes: 0, proxy, sandbox })
+        db.execute(schema)?;
+        Ok(Server { database, db, address, is_pooled: false, proxy, sandbox })
     }
 
     /// `db` とは別の接続を開く。
@@ -136,45 +119,77 @@ impl Server {
         connect(self.database, &self.proxy)
     }
 
-    /// libpq に渡す、このサーバーの URL。
-    pub fn postgres_url(&self) -> String {
-        let port = self.proxy.ports()[0];
-        format!("postgresql://{POSTGRES_USER}@127.0.0.1:{port}")
+    /// これから起動するプログラムを、トランザクションモードの PgBouncer につなぐ。
+    pub fn put_behind_pgbouncer(&mut self) -> Result<()> {
+        self.sandbox.start_pgbouncer()?;
+        let socket = format!("{POSTGRES_SOCKETS}/.s.PGSQL.{PGBOUNCER_PORT}");
+        self.address = Address::Unix(self.sandbox.directory().join(socket));
+        self.is_pooled = true;
+        Ok(())
     }
 
-    /// 在庫が 100 個の、新しい商品で場面を始める。
-    pub fn begin(&mut self) -> Result<()> {
-        self.scenes += 1;
-        self.name = format!("item-{}", self.scenes);
-        self.execute("INSERT INTO items (sku, stock) VALUES ('{name}', 100)")
+    /// サーバーを SIGKILL で落とす。
+    pub fn crash(&mut self) {
+        self.sandbox.kill(0);
     }
 
-    /// `sql` の `{name}` を、いまの場面の名前にして実行する。
-    pub fn execute(&mut self, sql: &str) -> Result<()> {
-        self.db.execute(&sql.replace("{name}", &self.name)).map(drop)
+    /// 同じデータで起動し直す。
+    pub fn restart(&mut self) -> Result<()> {
+        // 開いたままの接続があると、古い PostgreSQL の子プロセスが残ることがある。
+        self.proxy.cut();
+        self.proxy.heal();
+        self.sandbox.restart(0)?;
+        self.db = self.connect()?;
+        Ok(())
     }
 
-    /// [`Server::execute`] と同じく実行し、最初の値を整数として読む。
-    pub fn number(&mut self, sql: &str) -> Result<i64> {
-        self.db.number(&sql.replace("{name}", &self.name))
+    /// ロックを持っているかもしれない、ほかの接続の ID。
+    /// タイムアウトで切られるのも、この接続である。
+    pub fn sessions(&mut self) -> Result<Vec<i64>> {
+        self.db.numbers(self.database.choose(
+            "SELECT pid FROM pg_stat_activity WHERE xact_start IS NOT NULL
+             AND backend_type = 'client backend' AND pid <> pg_backend_pid()",
+            "SELECT id FROM performance_schema.processlist
+             WHERE user = 'root' AND id <> connection_id()",
+        ))
     }
 
-    /// `sql` の返す数が `wanted` になるまで待つ。
-    pub fn wait_for(&mut self, sql: &str, wanted: i64) -> Result<()> {
-        let sql = sql.replace("{name}", &self.name);
-        self.sandbox.wait_until(&sql, |_| anyhow::Ok(self.db.number(&sql)? == wanted))
+    /// [`Server::sessions`] を、タイムアウトを待たずにサーバーの側から切る。
+    pub fn end_sessions(&mut self) -> Result<()> {
+        for id in self.sessions()? {
+            let postgres = format!("SELECT pg_terminate_backend({id})");
+            // MySQL では、先に切れていた接続がエラーになる。切れたことは、下で確かめる。
+            let _ = self.db.execute(&self.database.choose(postgres, format!("KILL {id}")));
+        }
+        self.wait_for_no_sessions()
     }
 
-    /// いまの場面の商品の在庫。
-    pub fn stock(&mut self) -> Result<i64> {
-        self.number("SELECT stock FROM items WHERE sku = '{name}'")
+    /// [`Server::sessions`] がなくなるまで待つ。
+    pub fn wait_for_no_sessions(&mut self) -> Result<()> {
+        self.wait_until("残った接続の切断", |server| Ok(server.sessions()?.is_empty()))
     }
 
-    /// 持ち主に知らせずに、リースを失効させる。
-    /// クライアントの時計の検査を抜けて、SQL の条件を試せる。
-    pub fn expire(&mut self) -> Result<()> {
-        // `expires_at` の既定値は、過去の時刻である。
-        self.execute("UPDATE leases SET expires_at = DEFAULT WHERE name = '{name}'")
+    /// ロックを待っている接続の数。
+    pub fn waiting(&mut self) -> Result<i64> {
+        self.db.number(self.database.choose(
+            "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'",
+            "SELECT count(DISTINCT requesting_thread_id) FROM performance_schema.data_lock_waits",
+        ))
+    }
+
+    /// `condition` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る名詞句である。
+    pub fn wait_until(
+        &mut self,
+        what: &str,
+        mut condition: impl FnMut(&mut Server) -> Result<bool>,
+    ) -> Result<()> {
+        let since = Instant::now();
+        while !condition(self)? {
+            self.sandbox.check()?;
+            ensure!(since.elapsed() < PATIENCE, "{what}を待ちきれなかった");
+            std::thread::sleep(Duration::from_millis(20));
+        }
+        Ok(())
     }
 }
 

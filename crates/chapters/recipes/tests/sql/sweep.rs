@@ -1,66 +1,326 @@
-//! ORM で注文を処理する A のリクエストの 1 つずつに、故障を起こす。
+//! レシピに共通の契約を、故障を起こしながら確かめる。
+//!
+//! 1. どの件の結果も、1 回だけ反映される。
+//! 2. 終了コードが 0 なら、どの件も済んだか、ほかの実行の手にある。
+//! 3. もう一度動かせば、残りが済む。
+//! 4. 失敗する件は、ほかの件を止めず、名前が出力される。
+//!
+//! レシピを足すには、[`Recipe`] を書いて [`Stage::sweep`] を呼ぶ。
+//! 順序は時間ではなく出来事で決める。混んだマシンでプログラムのタイムアウトが働いても、
+//! それは故障が 1 つ増えるだけで、契約は変わらない。
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context as _, Result, ensure};
 use harness::sandbox::Trap;
+use rustix::process::{Signal, kill_process};
 
-use crate::client::{Client, DATABASE, job, order};
-use crate::server::Server;
+use crate::api::{Api, Ledger};
+use crate::program::{DATABASE, Program, Request, Run};
+use crate::server::{Database, Server};
 
-/// 自分ではやり直さない ORM のアプリケーションに、成功するまで、
-/// `count` 個の注文をやり直させる。トークンは、`token` から 1 つずつ増やす。
-pub fn until_done(server: &mut Server, client: &mut Client, count: u64, token: u64) -> Result<()> {
-    let mut last_error = String::new();
-    for token in token..token + 50 {
-        let reply = client.call(job(server, order(server, count), token))?;
-        if reply.is_ok() {
-            return Ok(());
-        }
-        last_error = reply.message().to_owned();
-        std::thread::sleep(std::time::Duration::from_millis(200));
-    }
-    bail!("やり直しても進まない: {last_error}")
+/// 1 つの場面で処理する件の数。
+const ITEMS: i64 = 2;
+/// PgBouncer の場面の件の数。psycopg は、6 回目の実行から文をプリペアする。
+const MANY: i64 = 20;
+
+/// 試すレシピ。件には、処理される順に 1 からの番号がある。
+pub struct Recipe {
+    /// テーブルを作る SQL
+    pub schema: fn(Database) -> String,
+    /// テーブルを、未処理の件がこの数だけある状態に戻す SQL
+    pub seed: fn(Database, i64) -> String,
+    /// 1 からこの数までの件のそれぞれについて、結果が反映された回数
+    pub applied: fn(&mut Stage, i64) -> Result<Vec<i64>>,
+    /// 止まっている 1 つの実行が、手に持っていてよい件の数
+    pub in_hand: usize,
+    /// 結果を確定するリクエストに含まれる語。大文字と小文字は区別しない
+    pub commit: &'static str,
+    /// 止まったり落ちたりした実行の持ち物を、時間がたったことにして失効させる SQL
+    pub expire: &'static str,
+    /// 件 1 を、必ず失敗するようにする SQL と、元に戻す SQL
+    pub spoil: [&'static str; 2],
+    /// 件 1 が失敗したときに、出力されるはずの名前を返す SQL
+    pub name: &'static str,
+    /// 件 1 だけの要る行を、ロックする SQL
+    pub occupy: &'static str,
 }
 
-/// どのリクエストで `trap` を起こしても、B が先へ進め、
-/// やり直したあとの在庫が、100 個から A の 3 個と B の 5 個を引いた 92 個になることを確かめる。
-///
-/// トークンは、あとの取得ほど大きくする。
-/// [`until_done`] が 50 個まで使うので、それより広く間を空ける。
-pub fn sweep(server: &mut Server, a: &mut Client, b: &mut Client, trap: Trap) -> Result<()> {
-    // 故障のあとで A がエラーを受け取った場合の、A の注文の記録の数。
-    let mut recorded = Vec::new();
-    for nth in 1.. {
-        // プールに接続がある状態から始めると、リクエストの番号がずれない。
-        server.begin()?;
-        until_done(server, a, 3, 1)?;
-        server.begin()?;
-        a.arm(DATABASE, nth, trap);
-        let first = a.send(job(server, order(server, 3), 1))?;
-        // `nth` 番目のリクエストがなければ、すべて試し終えている。
-        if !a.is_trapped_before(first)? {
-            a.proxy.heal();
-            a.reply(first)?.ok()?;
-            break;
-        }
-        // A を止めている間に、B が追い越す。
-        if trap == Trap::Hold {
-            until_done(server, b, 5, 100)?;
-            a.proxy.heal();
-        }
+/// A のリクエストの 1 つで起こす故障。
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Fault {
+    /// 届く前に止め、B が終わるか待たされてから、続けさせる
+    Stop,
+    /// 届く前に止め、A の持ち物を失効させ、B がすべて済ませてから、続けさせる
+    Overtake,
+    /// 届くが、応答の代わりに接続が切れる
+    LoseReply,
+    /// 届く前に、このシグナルを受ける
+    Signal(Signal),
+    /// 届く前に、データベースが落ちる
+    Outage,
+    /// 届く前にホストごと応答しなくなり、接続は残る。本物のタイムアウトを待つ
+    Vanish,
+}
 
-        if !a.reply(first)?.is_ok() {
-            recorded.push(server.number("SELECT count(*) FROM inbox WHERE id = '{name}-3'")?);
-        }
+/// 契約の違反。テストの側の失敗と区別する。
+#[derive(Debug)]
+pub struct Breach(pub String);
 
-        // 両方の注文をやり直す。処理済みの注文が、もう一度引かれてはならない。
-        a.proxy.heal();
-        until_done(server, b, 5, 200)?;
-        until_done(server, a, 3, 300)?;
-        let stock = server.stock()?;
-        ensure!(stock == 92, "{nth} 番目の {:?} の {trap:?} で、在庫が {stock}", a.trapped());
+impl std::fmt::Display for Breach {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.0)
     }
-    // 応答を失えば、エラーなのに記録は残る。止められて拒否されれば、記録は残らない。
-    let wanted = if trap == Trap::LoseReply { 1 } else { 0 };
-    ensure!(recorded.contains(&wanted), "COMMIT の応答を失う場合か、拒否される場合に届いていない");
-    Ok(())
+}
+
+impl std::error::Error for Breach {}
+
+/// `holds` でなければ、`harm` という違反にする。
+pub fn promise(holds: bool, harm: &str) -> Result<()> {
+    if holds { Ok(()) } else { Err(Breach(harm.to_owned()).into()) }
+}
+
+/// 1 つのレシピを試すサーバー。
+pub struct Stage {
+    pub server: Server,
+    pub api: Api,
+    pub program: Program,
+    recipe: &'static Recipe,
+    /// いまの場面の、件の数
+    items: i64,
+}
+
+impl Stage {
+    pub fn open(recipe: &'static Recipe, program: Program) -> Result<Stage> {
+        let server = Server::start(program.database, &(recipe.schema)(program.database))?;
+        Ok(Stage { server, api: Api::start()?, program, recipe, items: 0 })
+    }
+
+    /// すべての故障で、契約を確かめる。
+    /// シグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで送る。
+    pub fn sweep(mut self) -> Result<()> {
+        let requests = self.rehearse()?;
+        let commits = self.commits(&requests)?;
+        let is_full = std::env::var("FULL").is_ok_and(|it| it == "1");
+        let signalled = if is_full { &requests } else { &commits };
+        for (fault, requests) in [
+            (Fault::Stop, &requests[..]),
+            (Fault::Overtake, &requests),
+            (Fault::LoseReply, &requests),
+            (Fault::Signal(Signal::KILL), signalled),
+            (Fault::Signal(Signal::TERM), signalled),
+            (Fault::Outage, &commits[..1]),
+            (Fault::Vanish, &commits[..1]),
+        ] {
+            self.at_each(requests, fault)?;
+        }
+        self.bad_item().context("失敗する件")?;
+        self.busy_row().context("ロックされた行")?;
+        if self.server.database == Database::Postgres {
+            self.pgbouncer().context("PgBouncer")?;
+        }
+        Ok(())
+    }
+
+    /// 故障なしで 2 回動かし、1 回目に送られたリクエストを返す。
+    pub fn rehearse(&mut self) -> Result<Vec<Request>> {
+        self.begin(ITEMS)?;
+        let mut run = self.start(None)?;
+        self.expect_success(&mut run)?;
+        self.expect_success(&mut self.start(None)?)?;
+        Ok(run.requests().to_vec())
+    }
+
+    /// `requests` のうち、結果を確定するもの。
+    fn commits(&self, requests: &[Request]) -> Result<Vec<Request>> {
+        let word = self.recipe.commit.to_lowercase();
+        // 接続の設定に現れる、COMMIT を含む別の語は除く。
+        let has_word = |it: &&Request| {
+            let text = it.text.to_lowercase();
+            text.contains(&word) && !text.contains("committed") && !text.contains("autocommit")
+        };
+        let found = requests.iter().filter(|it| it.node == DATABASE).filter(has_word);
+        // 前のほうには、件を探すだけのトランザクションもある。件ごとのものは、後ろに並ぶ。
+        let mut commits: Vec<_> = found.rev().take(ITEMS as usize).cloned().collect();
+        commits.reverse();
+        ensure!(!commits.is_empty(), "{word} を含むリクエストがない: {requests:#?}");
+        Ok(commits)
+    }
+
+    /// `requests` の 1 つずつで `fault` を起こす。
+    pub fn at_each(&mut self, requests: &[Request], fault: Fault) -> Result<()> {
+        let mut reached = 0;
+        for request in requests {
+            let result = self.at(request, fault);
+            reached += usize::from(result.with_context(|| format!("{fault:?}: {request:?}"))?);
+        }
+        // リクエストの数は、ドライバーがどれをまとめて送るかで、少し変わる。
+        ensure!(reached * 4 >= requests.len() * 3, "{fault:?} を起こせたのは {reached} 回だけ");
+        Ok(())
+    }
+
+    /// A の `request` で `fault` を起こす。A がそのリクエストを送ったかを返す。
+    pub fn at(&mut self, request: &Request, fault: Fault) -> Result<bool> {
+        self.begin(ITEMS)?;
+        let trap = if fault == Fault::LoseReply { Trap::LoseReply } else { Trap::Hold };
+        let mut a = self.start(Some((request, trap)))?;
+        let is_reached = a.wait_for_trap(&mut self.server)?;
+        match fault {
+            _ if a.process.has_exited() => self.judge(&mut a, 0)?,
+            Fault::Stop => self.stop(&mut a)?,
+            Fault::Overtake => self.overtake(&mut a)?,
+            Fault::LoseReply => self.judge(&mut a, 0)?,
+            Fault::Signal(signal) => self.signal(&mut a, signal)?,
+            Fault::Outage => self.outage(&mut a)?,
+            Fault::Vanish => self.vanish(&mut a)?,
+        }
+        drop(a);
+        // B が動かなかった故障では、全部が反映されていても、その記録が失われたかもしれない。
+        if !matches!(fault, Fault::Stop | Fault::Overtake) || self.left()? > 0 {
+            self.finish()?;
+        }
+        Ok(is_reached)
+    }
+
+    fn stop(&mut self, a: &mut Run) -> Result<()> {
+        let mut b = self.start(None)?;
+        self.server.wait_until("B の終了かロック待ち", |server| {
+            Ok(b.process.has_exited() || server.waiting()? > 0)
+        })?;
+        if b.process.has_exited() {
+            self.judge(&mut b, self.recipe.in_hand)?;
+            a.proxy.heal();
+            return self.judge(a, 0);
+        }
+        a.proxy.heal();
+        self.judge(a, self.recipe.in_hand)?;
+        self.judge(&mut b, self.recipe.in_hand)
+    }
+
+    fn overtake(&mut self, a: &mut Run) -> Result<()> {
+        // 切断に気づかせないよう、プロセスも止める。切断を告げたあとなら、もう終わっている。
+        let _ = a.process.pause();
+        self.server.end_sessions()?;
+        self.take_over(a)
+    }
+
+    fn vanish(&mut self, a: &mut Run) -> Result<()> {
+        a.process.pause()?;
+        self.server.wait_for_no_sessions()?;
+        self.take_over(a)
+    }
+
+    /// 止めてある A の分まで B に済ませ、それから A を続けさせる。
+    fn take_over(&mut self, a: &mut Run) -> Result<()> {
+        self.server.db.execute(self.recipe.expire)?;
+        self.expect_success(&mut self.start(None)?)?;
+        a.proxy.heal();
+        a.process.resume()?;
+        self.judge(a, 0)
+    }
+
+    fn signal(&mut self, a: &mut Run, signal: Signal) -> Result<()> {
+        kill_process(a.process.pid(), signal)?;
+        // 止めてあったリクエストは捨てる。SIGTERM のあとで後始末をするなら、それは通す。
+        a.proxy.cut();
+        a.proxy.heal();
+        self.judge(a, 0)
+    }
+
+    fn outage(&mut self, a: &mut Run) -> Result<()> {
+        self.server.crash();
+        a.proxy.cut();
+        let a_succeeded = a.succeeds(&mut self.server)?;
+        let b_succeeded = self.start(None)?.succeeds(&mut self.server)?;
+        self.server.restart()?;
+        promise(!a_succeeded && !b_succeeded, "データベースがないのに成功する")
+    }
+
+    /// 件 1 が必ず失敗する。
+    pub fn bad_item(&mut self) -> Result<()> {
+        self.begin(ITEMS)?;
+        let [spoil, mend] = self.recipe.spoil;
+        self.server.db.execute(spoil)?;
+        let name = self.server.db.execute(self.recipe.name)?.concat().concat();
+        let mut run = self.start(None)?;
+        self.judge(&mut run, 0)?;
+        promise(self.applied()? == [0, 1], "後ろの件が進まない").with_context(|| run.output())?;
+        promise(run.output().contains(&name), "失敗した件が分からない").context(name)?;
+        self.server.db.execute(mend)?;
+        self.finish()
+    }
+
+    /// 件 1 の要る行を、ほかのトランザクションがロックし続ける。
+    pub fn busy_row(&mut self) -> Result<()> {
+        self.begin(ITEMS)?;
+        let mut other = self.server.connect()?;
+        other.execute(&format!("BEGIN; {}", self.recipe.occupy))?;
+        let mut run = self.start(None)?;
+        self.judge(&mut run, self.recipe.in_hand)?;
+        promise(self.applied()? == [0, 1], "後ろの件が進まない").with_context(|| run.output())?;
+        other.execute("ROLLBACK")?;
+        drop(other);
+        self.finish()
+    }
+
+    /// PgBouncer を通して、2 台で同時に動かす。前の実行が接続に残したものも踏むよう、繰り返す。
+    /// このあとの場面も、PgBouncer を通る。
+    pub fn pgbouncer(&mut self) -> Result<()> {
+        self.server.put_behind_pgbouncer()?;
+        for _ in 0..2 {
+            self.begin(MANY)?;
+            for mut run in [self.start(None)?, self.start(None)?] {
+                let succeeded = run.succeeds(&mut self.server)?;
+                promise(succeeded, "故障がないのに失敗する").with_context(|| run.output())?;
+            }
+            promise(self.left()? == 0, "残したまま成功する")?;
+        }
+        Ok(())
+    }
+
+    /// 未処理の件が `items` 個ある状態から、場面を始める。
+    pub fn begin(&mut self, items: i64) -> Result<()> {
+        self.items = items;
+        self.server.wait_for_no_sessions()?;
+        *self.api.ledger() = Ledger::default();
+        self.server.db.execute(&(self.recipe.seed)(self.server.database, items)).map(drop)
+    }
+
+    /// 1 台で起動する。
+    pub fn start(&self, trap: Option<(&Request, Trap)>) -> Result<Run> {
+        self.program.start(&self.server, Some(&self.api.address), trap)
+    }
+
+    /// 次の起動で、残りが済むことを確かめる。
+    pub fn finish(&mut self) -> Result<()> {
+        self.server.wait_for_no_sessions()?;
+        self.server.db.execute(self.recipe.expire)?;
+        self.expect_success(&mut self.start(None)?)
+    }
+
+    /// `run` が、すべてを済ませて成功することを確かめる。
+    fn expect_success(&mut self, run: &mut Run) -> Result<()> {
+        let succeeded = run.succeeds(&mut self.server)?;
+        let is_done = self.left()? == 0;
+        promise(succeeded && is_done, "やり直しても済まない").with_context(|| run.output())
+    }
+
+    /// `run` の終わりを待つ。成功したなら、残っていてよいのは `held` 件までである。
+    pub fn judge(&mut self, run: &mut Run, held: usize) -> Result<()> {
+        let succeeded = run.succeeds(&mut self.server)?;
+        let left = self.left()?;
+        promise(!succeeded || left <= held, "残したまま成功する").with_context(|| run.output())
+    }
+
+    /// まだ反映されていない件の数。
+    fn left(&mut self) -> Result<usize> {
+        Ok(self.applied()?.iter().filter(|&&times| times == 0).count())
+    }
+
+    /// 件ごとの、反映された回数。2 回以上のものがあれば、違反にする。
+    pub fn applied(&mut self) -> Result<Vec<i64>> {
+        let items = self.items;
+        let applied = (self.recipe.applied)(self, items)?;
+        ensure!(applied.len() as i64 == items, "{items} 件のはずが、{applied:?}");
+        promise(applied.iter().all(|&times| times <= 1), "2 回反映される")?;
+        Ok(applied)
+    }
 }

@@ -65,12 +65,13 @@ fn reading(root: &Path, chapter: &str) -> Result<usize> {
 fn chapter_text(root: &Path, chapter: &str) -> Result<String> {
     let mut text = read(&root.join(format!("book/{chapter}.md")))?;
     let summary = read(&root.join("book/SUMMARY.md"))?;
-    // 続きのページは、目次で字下げして `- [題](章_続き.md)` と書いてある。
-    for line in summary.lines().filter(|it| it.starts_with("  - ")) {
+    // 続きのページは、目次で章のすぐ下に、字下げして並べてある。
+    let link = format!("({chapter}.md)");
+    let from_chapter =
+        summary.lines().skip_while(|it| !(it.starts_with("- ") && it.ends_with(&link)));
+    for line in from_chapter.skip(1).take_while(|it| it.starts_with("  - ")) {
         let page = line.rsplit('(').next().unwrap_or_default().trim_end_matches(')');
-        if page.starts_with(&format!("{chapter}_")) {
-            text += &read(&root.join("book").join(page))?;
-        }
+        text += &read(&root.join("book").join(page))?;
     }
     Ok(text)
 }
@@ -105,8 +106,10 @@ mod tests {
         std::fs::write(root.path().join("book/a.md"), page).unwrap();
         // 20 個のうち 10 個は隠してあるので、残りの 10 個で 5 分になる。行頭の参照は、数えない。
         let more = "{{#table a::b}}\n<div hidden>\n{{#include c}}\n{{#ref a::b}}\n".repeat(10);
-        std::fs::write(root.path().join("book/a_more.md"), more).unwrap();
-        std::fs::write(root.path().join("book/SUMMARY.md"), "  - [続き](a_more.md)").unwrap();
+        std::fs::write(root.path().join("book/more.md"), more).unwrap();
+        // 続きかどうかは、名前ではなく、目次の字下げで決まる。
+        let summary = "- [章](a.md)\n  - [続き](more.md)\n- [次の章](b.md)\n  - [続き](a_b.md)";
+        std::fs::write(root.path().join("book/SUMMARY.md"), summary).unwrap();
         assert_eq!(total(root.path(), "a").unwrap(), "約 10 分");
         assert_eq!(total(root.path(), &"a ".repeat(12)).unwrap(), "約 2 時間");
     }

@@ -1,0 +1,208 @@
+//! レシピ 5 の契約を確かめる。
+//!
+//! 1. ロックを持つ実行があれば、あとの実行はジョブを始めずに、終了コード 0 で終わる。
+//! 2. ロックを確かめられなくなった実行は、ジョブごと止まる。重なったのに 0 で終わることはない。
+//! 3. 落ちた実行や応答しない実行のロックは、人手なしで外れる。
+//!
+//! ジョブは Enter を押すまで終わらないので、その長さはテストが決められる。
+
+use anyhow::{Context as _, Result, ensure};
+use chart::Status;
+use harness::sandbox::Trap;
+use rustix::process::{Signal, kill_process};
+
+use crate::program::{DATABASE, Language, Program, Request, Run};
+use crate::server::{Database, Server};
+use crate::sweep::promise;
+use crate::{Row, pin};
+
+/// 1 秒おきの確認がこの回数だけ届けば、ジョブはタイムアウトの 15 秒より長く動いている。
+const PAST_THE_TIMEOUT: usize = 17;
+
+/// A がジョブを実行している間に起動した B と、A の結末。
+#[derive(Debug, PartialEq)]
+struct Outcome {
+    b: Second,
+    has_a_succeeded: bool,
+}
+
+/// あとから起動した B がしたこと。
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Second {
+    Skips,
+    Fails,
+    Follows,
+    Overlaps,
+}
+
+/// レシピ 5 を試すサーバー。
+pub struct Hosts {
+    server: Server,
+    pub program: Program,
+}
+
+/// すべての場面を試し、どの言語でも同じ表になることを確かめる。
+pub fn check(language: Language) -> Result<()> {
+    let mut hosts = Hosts::open(Program::build("exclusive", language)?)?;
+    let killed = hosts.signal(Signal::KILL)?;
+    ensure!(hosts.signal(Signal::TERM)? == killed, "SIGTERM の結末が、SIGKILL と違う");
+    let rows = vec![
+        row("ジョブが 15 秒より長く続く", hosts.no_fault(PAST_THE_TIMEOUT)?),
+        row("A が SIGTERM や SIGKILL で終わる", killed),
+        row("A の通信が途絶える", hosts.silence()?),
+        row("データベースが落ちる", hosts.outage()?),
+        row("A の知らないうちに、接続が消える", hosts.failover()?),
+        row("A のプロセスが 15 秒止まる", hosts.freeze()?),
+    ];
+    hosts.at_each_request()?;
+    if hosts.server.database == Database::Postgres {
+        hosts.server.put_behind_pgbouncer()?;
+        for _ in 0..2 {
+            let outcome = hosts.no_fault(2)?;
+            ensure!(outcome == Outcome { b: Second::Skips, has_a_succeeded: true }, "{outcome:?}");
+        }
+    }
+    pin("overlap", &["A の実行中に起きること", "そのあとで起動した B", "A の終了コード"], rows)
+}
+
+fn row(name: &str, outcome: Outcome) -> Row {
+    let words = match outcome.b {
+        Second::Skips => "見送る",
+        Second::Fails => "始めずに失敗する",
+        Second::Follows => "A のあとで動く",
+        Second::Overlaps => "A と重なる",
+    };
+    let b = Status::of(outcome.b == Second::Overlaps).cell(words).to_string();
+    vec![name.to_owned(), b, if outcome.has_a_succeeded { "0" } else { "0 以外" }.to_owned()]
+}
+
+fn has_begun(run: &Run) -> bool {
+    run.output().contains("実行中")
+}
+
+impl Hosts {
+    pub fn open(program: Program) -> Result<Hosts> {
+        Ok(Hosts { server: Server::start(program.database, "")?, program })
+    }
+
+    fn no_fault(&mut self, confirmations: usize) -> Result<Outcome> {
+        let mut a = self.begin()?;
+        let wanted = a.requests().len() + confirmations;
+        self.server.wait_until("ロックの確認", |_| {
+            Ok(a.process.has_exited() || a.requests().len() >= wanted)
+        })?;
+        self.conclude(a, self.start(None)?)
+    }
+
+    fn signal(&mut self, signal: Signal) -> Result<Outcome> {
+        let a = self.begin()?;
+        kill_process(a.process.pid(), signal)?;
+        self.conclude_once_free(a)
+    }
+
+    fn silence(&mut self) -> Result<Outcome> {
+        let mut a = self.begin()?;
+        a.proxy.blackhole();
+        self.server.wait_for_no_sessions()?;
+        promise(a.process.has_exited(), "ロックが外れても動き続ける")?;
+        self.conclude(a, self.start(None)?)
+    }
+
+    fn outage(&mut self) -> Result<Outcome> {
+        let mut a = self.begin()?;
+        self.server.crash();
+        self.server.wait_until("A の終了", |_| Ok(a.process.has_exited()))?;
+        let outcome = self.conclude(a, self.start(None)?)?;
+        self.server.restart()?;
+        Ok(outcome)
+    }
+
+    /// フェイルオーバーと同じく、A には何も届かないまま、ロックだけがなくなる。
+    fn failover(&mut self) -> Result<Outcome> {
+        let a = self.begin()?;
+        // B の起動にかかる時間で結果が変わらないよう、接続するところまで進めておく。
+        let mut b = self.start(Some((1, Trap::Hold)))?;
+        b.wait_for_trap(&mut self.server)?;
+        a.proxy.blackhole();
+        self.server.end_sessions()?;
+        b.proxy.heal();
+        self.conclude(a, b)
+    }
+
+    /// 重なったことを A が知らせるかだけを確かめる。
+    pub fn overlap_is_reported(&mut self) -> Result<()> {
+        self.failover().map(drop)
+    }
+
+    fn freeze(&mut self) -> Result<Outcome> {
+        let a = self.begin()?;
+        a.process.pause()?;
+        self.server.wait_for_no_sessions()?;
+        self.conclude(a, self.start(None)?)
+    }
+
+    /// ジョブが始まったあとの最初の確認までの、すべてのリクエストを止めるか、応答を失わせる。
+    fn at_each_request(&mut self) -> Result<()> {
+        let count = self.begin()?.requests().len() + 1;
+        for nth in 1..=count {
+            for trap in [Trap::Hold, Trap::LoseReply] {
+                self.server.wait_for_no_sessions()?;
+                let mut a = self.start(Some((nth, trap)))?;
+                ensure!(a.wait_for_trap(&mut self.server)?, "{nth} 番目がない: {}", a.output());
+                let outcome = self.conclude(a, self.start(None)?);
+                outcome.with_context(|| format!("{nth} 番目の {trap:?}"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn start(&self, trap: Option<(usize, Trap)>) -> Result<Run> {
+        let Some((nth, trap)) = trap else { return self.program.start(&self.server, None, None) };
+        let request = Request { node: DATABASE, nth, text: String::new(), is_trapped: false };
+        self.program.start(&self.server, None, Some((&request, trap)))
+    }
+
+    /// A を起動し、ジョブを始めさせる。
+    fn begin(&mut self) -> Result<Run> {
+        self.server.wait_for_no_sessions()?;
+        let mut a = self.start(None)?;
+        ensure!(self.begins(&mut a)?, "ロックは空いているのに、始まらない: {}", a.output());
+        Ok(a)
+    }
+
+    /// `run` がジョブを始めるか終わるまで待ち、始めたかを返す。
+    fn begins(&mut self, run: &mut Run) -> Result<bool> {
+        self.server
+            .wait_until("ジョブの開始", |_| Ok(run.process.has_exited() || has_begun(run)))?;
+        Ok(has_begun(run))
+    }
+
+    /// A が終わってロックが外れるのを待ってから、B を起動する。
+    fn conclude_once_free(&mut self, mut a: Run) -> Result<Outcome> {
+        self.server.wait_until("A の終了", |_| Ok(a.process.has_exited()))?;
+        self.server.wait_for_no_sessions()?;
+        self.conclude(a, self.start(None)?)
+    }
+
+    /// B の出方を見てから、A の故障を直し、A、B の順にジョブを終わらせる。
+    fn conclude(&mut self, mut a: Run, mut b: Run) -> Result<Outcome> {
+        let has_b_begun = self.begins(&mut b)?;
+        let is_a_alive = !a.process.has_exited();
+        a.press_enter();
+        a.proxy.heal();
+        a.process.resume()?;
+        let has_a_succeeded = a.succeeds(&mut self.server)?;
+        b.press_enter();
+        let has_b_succeeded = b.succeeds(&mut self.server)?;
+
+        let second = match (has_b_begun, has_b_succeeded) {
+            (true, _) if is_a_alive && has_begun(&a) => Second::Overlaps,
+            (true, _) => Second::Follows,
+            (false, true) => Second::Skips,
+            (false, false) => Second::Fails,
+        };
+        promise(!(second == Second::Overlaps && has_a_succeeded), "重なったのに成功する")?;
+        ensure!(!has_b_begun || has_b_succeeded, "故障のない B が失敗した: {}", b.output());
+        Ok(Outcome { b: second, has_a_succeeded })
+    }
+}

@@ -1,0 +1,82 @@
+//! レシピ 1 の SQL を、8 本の接続から同時に、載せたとおりに送る。
+
+use std::sync::RwLock;
+use std::sync::atomic::{AtomicI64, Ordering};
+
+use anyhow::{Context as _, Result, bail};
+
+use crate::everyday::schema;
+use crate::printed;
+use crate::server::{Connection, Database, Server};
+
+pub const SQL: &str = include_str!("../../apps/stock.sql");
+/// 同時に届くリクエストの数。
+const REQUESTS: i64 = 8;
+
+/// レシピ 1 を試すサーバー。在庫を守るのが文の条件だと分かるよう、制約は外す。
+pub fn open(database: Database) -> Result<Server> {
+    let check = database.choose("items_stock_check", "items_chk_1");
+    Server::start(
+        database,
+        &format!("{}ALTER TABLE items DROP CONSTRAINT {check}", schema(database)),
+    )
+}
+
+/// 10 個の在庫に `sql` を送ったあとの、在庫。
+pub fn take(server: &mut Server, sql: &str) -> Result<i64> {
+    server.db.execute("UPDATE items SET stock = 10")?;
+    race(server, &format!("BEGIN; {sql}"))?;
+    server.db.number("SELECT stock FROM items")
+}
+
+/// 予約のない顧客に、トランザクション `sql` を送ったあとの、予約の数。
+pub fn reserve(server: &mut Server, sql: &str) -> Result<i64> {
+    server.db.execute("DELETE FROM reservations")?;
+    race(server, sql.trim_end().strip_suffix("COMMIT;").context("COMMIT で終わっていない")?)?;
+    server.db.number("SELECT count(*) FROM reservations")
+}
+
+/// すべての接続で `body` を実行する。どれも終えるか待たされるまで、誰にもコミットさせない。
+fn race(server: &mut Server, body: &str) -> Result<()> {
+    let connections: Vec<_> = (0..REQUESTS).map(|_| server.connect()).collect::<Result<_>>()?;
+    let (ready, gate) = (&AtomicI64::new(0), &RwLock::new(()));
+    std::thread::scope(|scope| {
+        let closed = gate.write();
+        let request = |mut db: Connection| {
+            let prepared = retry(&mut db, body);
+            ready.fetch_add(1, Ordering::Relaxed);
+            drop(gate.read());
+            prepared.and_then(|()| db.execute("COMMIT"))
+        };
+        let threads: Vec<_> =
+            connections.into_iter().map(|db| scope.spawn(move || request(db))).collect();
+        server.wait_until("全員の到着", |server| {
+            Ok(ready.load(Ordering::Relaxed) + server.waiting()? >= REQUESTS)
+        })?;
+        drop(closed);
+        threads.into_iter().try_for_each(|it| it.join().ok().context("パニックした")?.map(drop))
+    })
+}
+
+/// 本文のとおり、ロック待ちのタイムアウトでは、ロールバックして初めからやり直す。
+fn retry(db: &mut Connection, body: &str) -> Result<()> {
+    let mut errors = Vec::new();
+    while errors.len() < 20 {
+        let Err(error) = db.execute(body) else { return Ok(()) };
+        errors.push(error);
+        db.execute("ROLLBACK")?;
+    }
+    bail!("やり直しても進まない: {:?}", errors.pop())
+}
+
+/// PostgreSQL の結果は、[`crate::defences`] の表に入る。
+#[test]
+#[ignore = ".ci/weekly が動かす"]
+fn recipe_1_on_mysql() -> Result<()> {
+    let mut server = open(Database::Mysql)?;
+    let limit = printed(SQL, Database::Mysql.name())?;
+    assert_eq!(take(&mut server, printed(SQL, "take")?)?, 1);
+    assert_eq!(reserve(&mut server, limit)?, 3);
+    assert_eq!(reserve(&mut server, &limit.replace(" FOR UPDATE", ""))?, REQUESTS);
+    Ok(())
+}
