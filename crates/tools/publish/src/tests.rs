@@ -54,9 +54,10 @@ const LEASE: &[&str] = &[
     r#"<div class="predict" id="p"><p>いつ空くか</p>
 <details><summary>すぐ</summary><p>外れの理由</p></details>
 <details data-right><summary>期限に</summary><p>当たりの理由</p></details></div>"#,
-    // 課題。選べる設計は本文に残り、答えは章末に移る。
+    // パズル。選べる設計は本文に残り、答えは章末に移る。
     concat!(
-        r#"<div class="level" id="play=x"><b class="level-no">課題 1</b>
+        r#"<div class="level" id="play=x"><b class="level-no">パズル 1</b>
+<details class="level-scope"><summary>前提と範囲</summary><p class="level-bounds">停止</p></details>
 <noscript><details class="level-answer"><summary>答えを見る</summary><p>最短の手順</p>
 <div class="table-wrapper"><table><tbody>"#,
         "<tr><th>待機する<td>壊せない</table></div></details></noscript></div>",
@@ -71,6 +72,8 @@ const LEASE: &[&str] = &[
 <a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
     "<details><summary>範囲</summary><p>a &lt; b</p></details>",
+    // キャプションの中の、言葉での説明。本では省く。
+    r#"<figure><figcaption>図の題<details class="in-words">図の代わり</details></figcaption></figure>"#,
     // 演習。問いだけが残る。
     concat!(
         r#"<div class="exercise"><p>演習の問い</p>"#,
@@ -202,7 +205,7 @@ fn answers_move_to_the_last_page_of_the_chapter() {
     let files = files();
     let answers = ["外れの理由", "当たりの理由", "最短の手順"];
     assert_holds(&files["book/lease.xhtml"], &["予想 2-1", "<b>イ</b>　期限に"], &answers);
-    // 課題で選べる設計は本文に残すが、正解の印と判定は残さない。
+    // パズルで選べる設計は本文に残すが、正解の印と判定は残さない。
     assert_holds(
         &files["book/lease.xhtml"],
         &["考える。</p><ul><li>待機する</li>"],
@@ -215,6 +218,12 @@ fn answers_move_to_the_last_page_of_the_chapter() {
 fn folds_are_opened_and_controls_and_hints_are_left_out() {
     let dropped = ["<details", "押す", "動く", "ボタンの説明", "ヒント", "解答を見る"];
     assert_holds(&files()["book/lease.xhtml"], &["a &lt; b", "演習の問い"], &dropped);
+}
+
+#[test]
+fn the_bounds_of_a_level_stay_and_a_caption_loses_its_fold() {
+    let kept = ["<b>範囲</b>　停止", "<figcaption>図の題</figcaption>"];
+    assert_holds(&files()["book/lease.xhtml"], &kept, &["前提と範囲"]);
 }
 
 #[test]

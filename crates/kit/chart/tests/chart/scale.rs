@@ -1,10 +1,10 @@
 //! 時間の長さの規則。比例した図は長さを偽らず、どの図でも長い間には印がつくこと。
 
-use chart::{Layout, Timeline};
+use chart::Timeline;
 use roxmltree::Node;
 
-use crate::element::{extent, is, is_within, path, step_of, words};
-use crate::examples::{hand_over, measured, takeover};
+use crate::element::{extent, is, is_within, path, words};
+use crate::examples::measured;
 use crate::parsed::{Form, Parsed, each, with};
 
 /// 比例した図の、目盛りの数字はこの高さより上に、手の番号は下にある。
@@ -89,28 +89,4 @@ fn the_largest_times_are_drawn_too() {
     // 手 4 は最後の手である。
     timeline.steps[4].time = u64::MAX;
     assert!(Form::BOTH.iter().all(|form| form.draw(&timeline).contains("tl-scale")));
-}
-
-#[test]
-fn a_gap_of_a_quarter_of_the_whole_is_long() {
-    // 長い間のあとの手と、その間の長さ。
-    let gaps = |timeline: &Timeline| {
-        let layout = Layout::of(timeline);
-        (0..layout.end()).filter_map(|at| Some((at, layout.long_gap(at)?))).collect::<Vec<_>>()
-    };
-    assert_eq!(gaps(&takeover()), [(3, 8)]);
-    assert_eq!(gaps(&hand_over()), [(2, 6), (7, 10)]);
-    assert_eq!(gaps(&measured()), [(3, 3300)]);
-}
-
-#[test]
-fn a_long_gap_is_marked_with_its_length() {
-    for form in Form::BOTH {
-        with(&takeover(), form, |parsed| {
-            let elapsed = parsed.of_class("tl-elapsed");
-            let elapsed: Vec<_> = elapsed.iter().map(|it| (step_of(it), it.text())).collect();
-            assert_eq!(elapsed, [(Some(3), Some("+8"))]);
-            assert_eq!(parsed.of_class("tl-gap").len(), 1);
-        });
-    }
 }

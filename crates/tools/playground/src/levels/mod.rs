@@ -1,10 +1,9 @@
-//! すべての課題。部ごとに 1 つのファイルにある。
+//! すべてのパズル。部ごとに 1 つのファイルにある。
 //!
-//! # 課題を足す
+//! # パズルを足す
 //!
-//! 1. `part1.rs` の `ZOMBIE` にならって、プログラム、故障、破る性質、目標の文を書く。
-//!    最短の手数は書かない。
-//!    下の `LEVELS` にも足す。
+//! 1. `part1.rs` の `ZOMBIE` にならって、プログラムとその擬似コード、故障、破る性質、目標の文を書く。
+//!    最短の手数は書かない。下の `LEVELS` にも足す。
 //! 2. エンジンでなく章のモデルを動かすなら、`models/` で `Interactive` を実装する。
 //!    モデルとモニターの型の組が増えるたびに、WebAssembly は大きくなる。
 //! 3. `cargo run -- play 名前` で遊び、`tests/review -p playground` で固定する。
@@ -14,7 +13,7 @@
 //!
 //! ページが読む WebAssembly はコミットしてあり、
 //! `crates/tools/playground-wasm/rebuild` でビルドし直す。
-//! 要るのは、決まったバージョンの Rust と Binaryen、zopfli、Node.js で、
+//! 要るのは、決まったバージョンの Rust と Binaryen、Node.js で、
 //! 足りないものはスクリプトが知らせる。
 //! 記録した答えが今のコードと違うときは、`tests/review` がこのスクリプトを呼ぶ。
 //!
@@ -29,7 +28,7 @@ mod sandbox;
 
 use crate::level::Level;
 
-/// すべての課題。本に出てくる順で、サンドボックスが最後に来る。
+/// すべてのパズル。本に出てくる順で、サンドボックスが最後に来る。
 pub const LEVELS: &[Level] = &[
     part1::STUCK,
     part1::ZOMBIE,
