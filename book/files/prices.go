@@ -24,7 +24,7 @@ func compute(ctx context.Context, shop string) (string, error) {
 	if ctx.Err() != nil {       // 区切りごとに調べ、失っていたらやめる
 		return "", ctx.Err()
 	}
-	return fmt.Sprintf("%s の価格表(%s)", shop, time.Now()), nil
+	return fmt.Sprintf("%s の価格表(%s)", shop, time.Now().UTC()), nil
 }
 
 func fenced(ctx context.Context, sql string, args ...any) (bool, error) {
