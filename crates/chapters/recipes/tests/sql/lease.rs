@@ -200,7 +200,7 @@ fn hung(scene: &mut Scene) -> Result<()> {
     let holder = format!("{}:{}", host.trim(), a.process.pid().as_raw_nonzero());
     promise(held[0][1] == holder, "持ち主が分からない")?;
 
-    // 同じ店に戻ってきても飛ばすよう、残りの店を後ろに置く。
+    // B が先に `slow` に当たるよう、残りの店を後ろに置く。
     scene.execute("UPDATE prices SET fence_token = nextval('lease_tokens') WHERE n = 2")?;
     let mut b = scene.stage.start(None)?;
     let holds = scene.succeeds(&mut b)? && scene.stage.applied()? == [0, 1];
