@@ -1,6 +1,6 @@
 //! 3 つの言語のファイルに、ページに載せたのと同じ SQL が入っていることを確かめる。
 
-const PAGE: &str = include_str!("../lease/postgres.sql");
+const PAGE: &str = include_str!("../apps/lease.sql");
 const FILES: [&str; 3] = [
     include_str!("../../../../book/files/lease.py"),
     include_str!("../../../../book/files/lease.go"),

@@ -3,14 +3,18 @@
 //! TTL は 30 秒のままにして、失効は SQL で起こす。待ち時間を省くために、延長の間隔を縮め、
 //! 計算の代わりの `sleep` を、店の名前で動きを変えるコードに置き換える。
 
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::Path;
+use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use harness::sandbox::Trap;
 use rustix::process::{Signal, kill_process};
 
 use crate::printed;
-use crate::program::{Language, Program, Run};
+use crate::program::{Language, Program, Run, install};
 use crate::server::Database;
 use crate::statements::{LEASES, POSTGRES, incident};
 use crate::sweep::{Breach, Fault, Recipe, Stage, promise};
@@ -96,6 +100,44 @@ const TYPESCRIPT: Edits = Edits {
     frame: "at compute",
 };
 
+/// `edits` のとおりに書き換えたコピーを `directory` にビルドし、起動するコマンドを返す。
+fn build(language: Language, edits: &[Edit], directory: &Path) -> Result<Vec<String>> {
+    let (name, files): (_, &[_]) = match language {
+        Language::Go => ("go", &["prices/prices.go", "lease/lease.go", "go.mod", "go.sum"]),
+        Language::Typescript => ("typescript", &["prices.js", "lease.js", "package.json"]),
+        _ => ("python", &["prices.py", "lease.py"]),
+    };
+    let installed = install(name)?;
+    let mut unused = edits.to_vec();
+    for file in files {
+        let source = fs::read_to_string(format!("{installed}/{file}"))?;
+        unused.retain(|(old, _)| !source.contains(old));
+        let path = directory.join(file);
+        fs::create_dir_all(path.parent().context("親がない")?)?;
+        fs::write(path, edits.iter().fold(source, |text, (old, new)| text.replace(old, new)))?;
+    }
+    ensure!(unused.is_empty(), "書き換える場所がない: {unused:?}");
+
+    let main = directory.join(files[0]).display().to_string();
+    match language {
+        Language::Go => {
+            let mut go = Command::new("go");
+            go.args(["build", "-buildvcs=false", "-o", "main", "./prices"]).current_dir(directory);
+            ensure!(go.status()?.success(), "書き換えた Go のプログラムをビルドできない");
+            Ok(vec![directory.join("main").display().to_string()])
+        }
+        Language::Typescript => {
+            let modules = directory.join("node_modules");
+            if !modules.exists() {
+                symlink(format!("{installed}/node_modules"), modules)?;
+            }
+            Ok(vec!["node".to_owned(), main])
+        }
+        // 同じ秒のうちに書き換えると古いバイトコードが使われるので、作らせない。
+        _ => Ok(vec![format!("{installed}/.venv/bin/python"), "-B".to_owned(), main]),
+    }
+}
+
 /// 1 つの言語のレシピ 6 を試すサーバー。
 struct Scene {
     stage: Stage,
@@ -112,7 +154,9 @@ impl Scene {
             Language::Typescript => &TYPESCRIPT,
             _ => &PYTHON,
         };
-        let stage = Stage::open(&PRICES, Program::build("prices", language)?)?;
+        // PgBouncer を通すときにも、接続の設定は足さない。
+        let program = Program { settings: "", ..Program::build("prices", language)? };
+        let stage = Stage::open(&PRICES, program)?;
         Ok(Scene { stage, language, edits, removed: &[] })
     }
 
@@ -120,7 +164,7 @@ impl Scene {
     fn edit(&mut self, more: &[Edit]) -> Result<()> {
         let edits = [&[self.edits.compute], more, self.removed].concat();
         let directory = self.stage.server.sandbox.directory().join("edited");
-        self.stage.program = Program::edited(self.language, &edits, &directory)?;
+        self.stage.program.command = build(self.language, &edits, &directory)?;
         Ok(())
     }
 
@@ -196,7 +240,7 @@ fn hung(scene: &mut Scene) -> Result<()> {
     scene.begin("slow")?;
     let mut a = scene.start_computing()?;
     let held = scene.stage.server.db.execute(incident(Database::Postgres, "inspect")?)?;
-    let host = std::fs::read_to_string("/proc/sys/kernel/hostname")?;
+    let host = fs::read_to_string("/proc/sys/kernel/hostname")?;
     let holder = format!("{}:{}", host.trim(), a.process.pid().as_raw_nonzero());
     promise(held[0][1] == holder, "持ち主が分からない")?;
 

@@ -7,8 +7,8 @@ use crate::printed;
 use crate::server::Database::{self, Mysql, Postgres};
 use crate::server::{Connection, Server};
 
-pub const POSTGRES: &str = include_str!("../../lease/postgres.sql");
-const MYSQL: &str = include_str!("../../lease/mysql.sql");
+pub const POSTGRES: &str = include_str!("../../apps/lease.sql");
+const MYSQL: &str = include_str!("../../apps/lease-mysql.sql");
 pub const LEASES: &str = include_str!("../../../../../book/files/lease.sql");
 const ITEMS: &str = "CREATE TABLE items (sku CHAR(1) PRIMARY KEY, stock BIGINT,
     fence_token BIGINT DEFAULT 0, version BIGINT DEFAULT 0);
@@ -116,7 +116,7 @@ fn an_operator_expires_only_the_lease_seen(leases: &mut Leases) -> Result<()> {
     let token = leases.acquire("a")?.context("取得できない")?;
     let rows = leases.inspect()?;
     assert_eq!(rows[0][..3], ["a", "host:1", &token.to_string()]);
-    assert!((300..=601).contains(&rows[0][3].parse()?), "残りの秒数が違う: {rows:?}");
+    assert!((300..=601).contains(&rows[0][3].parse::<i64>()?), "残りの秒数が違う: {rows:?}");
     assert_eq!(rows[1][0], NONE);
 
     assert!(leases.send(release, token)?);
