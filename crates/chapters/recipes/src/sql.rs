@@ -8,8 +8,6 @@ pub(crate) fn add(chapter: &mut Chapter) {
     chapter.tables.extend([
         recorded("defences", include_str!("../recorded/defences.json")),
         recorded("overlap", include_str!("../recorded/overlap.json")),
-        recorded("lease", include_str!("../recorded/lease.json")),
-        recorded("orms", include_str!("../recorded/orms.json")),
     ]);
 }
 

@@ -6,8 +6,10 @@ mod api;
 mod defences;
 mod everyday;
 mod exclusive;
+mod prices;
 mod program;
 mod server;
+mod statements;
 mod stock;
 mod sweep;
 

@@ -30,9 +30,9 @@ pub enum Language {
 pub struct Program {
     pub database: Database,
     /// 実行ファイルと、その引数
-    command: Vec<String>,
+    pub command: Vec<String>,
     /// `DATABASE_URL` の後ろに足す設定
-    settings: &'static str,
+    pub settings: &'static str,
 }
 
 impl Program {
