@@ -4,9 +4,11 @@ use std::time::Duration;
 use std::{io, process, thread};
 
 use anyhow::{Context, Result, anyhow};
+use postgres::types::Type;
 use postgres::{Client, NoTls};
 
 const LOCK: i64 = 1001; // ジョブごとに違う番号にする
+const TRY_LOCK: &str = "SELECT pg_try_advisory_xact_lock($1)";
 
 // ここを自分の処理にする
 fn job() -> Result<()> {
@@ -27,7 +29,7 @@ fn main() -> Result<()> {
     let mut db = Client::connect(&url, NoTls)?;
     // コミットせず、プロセスが終わるまでロックを持つ
     db.batch_execute("BEGIN; SET LOCAL idle_in_transaction_session_timeout = '15s'")?;
-    let row = db.query_one("SELECT pg_try_advisory_xact_lock($1)", &[&LOCK])?;
+    let row = db.query_typed_one(TRY_LOCK, &[(&LOCK, Type::INT8)])?;
     let is_locked: bool = row.try_get(0)?;
     if !is_locked {
         println!("ほかで動いているので、今回は見送る");

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use anyhow::{Context, Result};
+use postgres::types::Type;
 use postgres::{Client, NoTls};
 
 const JOB: &str = "shipping";
@@ -13,30 +14,31 @@ const MISSING: &str = "
       now() AT TIME ZONE 'Asia/Tokyo', '1 day')::text FROM runs
     EXCEPT SELECT scheduled_at::text FROM runs ORDER BY 1";
 const RECORD: &str = "
-    INSERT INTO scheduled_runs VALUES ($1, $2::text::timestamp)
+    INSERT INTO scheduled_runs VALUES ($1, $2::timestamp)
     ON CONFLICT DO NOTHING";
 const WORK: &str = "
     UPDATE items SET stock = stock - total
     FROM (SELECT item_id, sum(quantity) AS total FROM shipments
-      WHERE shipped_on = $1::text::date - 1 GROUP BY item_id) AS shipped
+      WHERE shipped_on = $1::date - 1 GROUP BY item_id) AS shipped
     WHERE id = item_id";
 
 fn missing(url: &str) -> Result<Vec<String>> {
     let mut db = Client::connect(url, NoTls)?;
-    let mut tx = db.transaction()?;
-    tx.query_opt(ORIGIN, &[&JOB])?.context("scheduled_runs に起点の行がない")?;
-    Ok(tx.query(MISSING, &[&JOB])?.iter().map(|row| row.get(0)).collect())
+    let origin = db.query_typed_opt(ORIGIN, &[(&JOB, Type::TEXT)])?;
+    origin.context("scheduled_runs に起点の行がない")?;
+    let rows = db.query_typed(MISSING, &[(&JOB, Type::TEXT)])?;
+    Ok(rows.iter().map(|row| row.get(0)).collect())
 }
 
 fn run(url: &str, at: &str) -> Result<()> {
     let mut db = Client::connect(url, NoTls)?;
     let mut tx = db.transaction()?;
     tx.batch_execute("SET LOCAL idle_in_transaction_session_timeout = '15s'")?;
-    if tx.execute(RECORD, &[&JOB, &at])? == 0 {
+    if tx.execute_typed(RECORD, &[(&JOB, Type::TEXT), (&at, Type::TEXT)])? == 0 {
         return Ok(()); // ほかのサーバーが済ませた
     }
     tx.batch_execute("SET LOCAL lock_timeout = '2s'")?;
-    tx.execute(WORK, &[&at])?; // ここを自分の処理にする
+    tx.execute_typed(WORK, &[(&at, Type::TEXT)])?; // ここを自分の処理にする
     Ok(tx.commit()?)
 }
 

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use anyhow::{Context, Result};
+use postgres::types::Type;
 use postgres::{Client, NoTls, Row, Transaction};
 
 const LIMITS: &str = "SET LOCAL lock_timeout = '2s';
@@ -11,12 +12,14 @@ const NEXT: &str = "
     SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > $1
     ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
 const TAKE: &str = "UPDATE items SET stock = stock - $1 WHERE id = $2";
+const FINISH: &str = "UPDATE orders SET done = true WHERE id = $1";
 
 fn ship(mut tx: Transaction, id: i64, order: &Row) -> Result<()> {
     let item: i64 = order.try_get("item_id")?;
     let quantity: i64 = order.try_get("quantity")?;
-    tx.execute(TAKE, &[&quantity, &item])?; // ここを自分の処理にする
-    tx.execute("UPDATE orders SET done = true WHERE id = $1", &[&id])?;
+    // ここを自分の処理にする
+    tx.execute_typed(TAKE, &[(&quantity, Type::INT8), (&item, Type::INT8)])?;
+    tx.execute_typed(FINISH, &[(&id, Type::INT8)])?;
     Ok(tx.commit()?)
 }
 
@@ -28,7 +31,8 @@ fn main() -> Result<ExitCode> {
     loop {
         let mut tx = db.transaction()?;
         tx.batch_execute(LIMITS)?;
-        let Some(order) = tx.query_opt(NEXT, &[&id])? else { return Ok(status) };
+        let next = tx.query_typed_opt(NEXT, &[(&id, Type::INT8)])?;
+        let Some(order) = next else { return Ok(status) };
         id = order.try_get("id")?;
         if let Err(error) = ship(tx, id, &order) {
             eprintln!("注文 {id} に失敗した: {error:?}");

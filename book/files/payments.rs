@@ -4,12 +4,14 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
+use postgres::types::Type;
 use postgres::{Client, NoTls, Row, Transaction};
 
 const NEXT: &str = "
     SELECT id, payload, created_at < now() - interval '12 hours' AS is_stale
     FROM outbox WHERE status IS NULL AND id > $1
     ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+const FINISH: &str = "UPDATE outbox SET status = $1 WHERE id = $2";
 
 fn charge(key: &str, payload: &str) -> Result<i32> {
     let reply = ureq::post(std::env::var("PAYMENT_URL").context("PAYMENT_URL")?)
@@ -30,7 +32,7 @@ fn send(mut tx: Transaction, key: &str, row: &Row) -> Result<()> {
     let is_stale: bool = row.try_get("is_stale")?;
     ensure!(!is_stale, "API がキーを忘れたおそれがある");
     let code = charge(key, row.try_get("payload")?)?;
-    tx.execute("UPDATE outbox SET status = $1 WHERE id = $2", &[&code, &key])?;
+    tx.execute_typed(FINISH, &[(&code, Type::INT4), (&key, Type::TEXT)])?;
     Ok(tx.commit()?)
 }
 
@@ -42,7 +44,8 @@ fn main() -> Result<ExitCode> {
     loop {
         let mut tx = db.transaction()?;
         tx.batch_execute("SET LOCAL idle_in_transaction_session_timeout = '15s'")?;
-        let Some(row) = tx.query_opt(NEXT, &[&key])? else { return Ok(status) };
+        let next = tx.query_typed_opt(NEXT, &[(&key, Type::TEXT)])?;
+        let Some(row) = next else { return Ok(status) };
         key = row.try_get("id")?;
         if let Err(error) = send(tx, &key, &row) {
             eprintln!("{key} に失敗した: {error:?}");

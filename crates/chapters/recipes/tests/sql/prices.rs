@@ -314,7 +314,11 @@ type Case = (fn(&mut Scene) -> Result<()>, &'static [Edit], &'static str);
 
 const CASES: [Case; 11] = [
     (overtaken, &[("fence_token = $2 RETURNING", "$2 > 0 RETURNING")], "2 回反映される"),
-    (expired_unnoticed, &[("lease.check()\n    return T", "return T")], "リースを失ったのに成功する"),
+    (
+        expired_unnoticed,
+        &[("lease.check()\n    return T", "return T")],
+        "リースを失ったのに成功する",
+    ),
     (cut_off, &[(">= GIVE_UP_AFTER", "< 0")], "期限が来ても続ける"),
     (hung, &[("{os.getpid()}", "")], "持ち主が分からない"),
     (hung, &[("f\"prices/{shop}\"", "'prices'")], "後ろの件が進まない"),
@@ -323,9 +327,14 @@ const CASES: [Case; 11] = [
     (another_name, &[("nextval('lease_tokens')", "1")], "別の名前のリースでは書けない"),
     (stored_tokens, &[("raise RuntimeError(", "return False and (")], "残したまま成功する"),
     (buggy, &[("    except Exception:\n", BARE_MESSAGE)], "落ちた場所が分からない"),
-    (nested, &[("None:\n        return False", "None:\n        raise OSError")], "内側の使用中が、外側に漏れる"),
+    (
+        nested,
+        &[("None:\n        return False", "None:\n        raise OSError")],
+        "内側の使用中が、外側に漏れる",
+    ),
 ];
-const BARE_MESSAGE: &str = "    except Exception as error:\n        error.__traceback__ = None\n        sys.exit(error)\n";
+const BARE_MESSAGE: &str =
+    "    except Exception as error:\n        error.__traceback__ = None\n        sys.exit(error)\n";
 
 fn sweep(language: Language) -> Result<()> {
     let mut scene = Scene::open(language)?;

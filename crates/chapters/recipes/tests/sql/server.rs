@@ -13,6 +13,8 @@ use postgres::SimpleQueryMessage;
 
 /// サーバーやプログラムを待つ時間の上限。
 const PATIENCE: Duration = Duration::from_secs(180);
+/// PgBouncer に、順に貸させる接続の数。
+const POOLED: usize = 7;
 
 /// レシピを試すデータベース。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -125,7 +127,21 @@ impl Server {
         let socket = format!("{POSTGRES_SOCKETS}/.s.PGSQL.{PGBOUNCER_PORT}");
         self.address = Address::Unix(self.sandbox.directory().join(socket));
         self.is_pooled = true;
-        Ok(())
+        // すいている PgBouncer は同じ接続ばかりを貸すので、接続に状態を残す誤りが隠れる。
+        self.connect_to_pgbouncer("pgbouncer")?.batch_execute("SET server_round_robin = 1")?;
+        let mut clients = Vec::new();
+        for _ in 0..POOLED {
+            let mut client = self.connect_to_pgbouncer(POSTGRES_USER)?;
+            client.batch_execute("BEGIN")?;
+            clients.push(client);
+        }
+        clients.iter_mut().try_for_each(|it| Ok(it.batch_execute("COMMIT")?))
+    }
+
+    fn connect_to_pgbouncer(&self, database: &str) -> Result<postgres::Client> {
+        let mut config = postgres::Config::new();
+        config.host_path(self.sandbox.directory().join(POSTGRES_SOCKETS)).port(PGBOUNCER_PORT);
+        Ok(config.user(POSTGRES_USER).dbname(database).connect(postgres::NoTls)?)
     }
 
     /// サーバーを SIGKILL で落とす。

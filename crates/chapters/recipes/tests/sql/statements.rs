@@ -81,7 +81,8 @@ impl Leases {
     /// リース `a` への文 `sql` が、1 行を変更したか。
     fn send(&mut self, sql: &str, token: i64) -> Result<bool> {
         let token = token.to_string();
-        let values = [(":name", "'a'"), (":holder", "'host:2'"), (":token", &token), (":ttl", "900")];
+        let values =
+            [(":name", "'a'"), (":holder", "'host:2'"), (":token", &token), (":ttl", "900")];
         Ok(changes(&mut self.server.db, sql, &values)? == 1)
     }
 
