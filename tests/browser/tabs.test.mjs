@@ -7,7 +7,7 @@ import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 /** 言語のタブと、データベースのタブの両方があるページ。 */
 const RECIPES = "recipes_lease.html";
 /** レシピの言語。タブの順に並べてある。 */
-const LANGUAGES = ["Python", "TypeScript", "Go", "Java"];
+const LANGUAGES = ["Python", "Go", "TypeScript"];
 
 const tabs = (page, name) => page.getByRole("tab", { name, exact: true });
 
@@ -58,11 +58,11 @@ scenario(
     await tabs(page, "Python").first().focus();
     // 順に押すキーと、そのあとで選ばれているタブ。矢印は、端から反対の端へ回る。
     for (const [key, name] of [
-      ["ArrowLeft", "Java"],
+      ["ArrowLeft", "TypeScript"],
       ["ArrowRight", "Python"],
-      ["End", "Java"],
+      ["End", "TypeScript"],
       ["Home", "Python"],
-      ["ArrowRight", "TypeScript"],
+      ["ArrowRight", "Go"],
     ]) {
       await page.keyboard.press(key);
       assert.equal(await page.locator('[aria-selected="true"]:focus').textContent(), name, key);
@@ -70,7 +70,7 @@ scenario(
     }
 
     await page.keyboard.press("Tab");
-    assert.equal(await page.locator('[data-tab="TypeScript"]:focus-within').count(), 1);
+    assert.equal(await page.locator('[data-tab="Go"]:focus-within').count(), 1);
     await assertAccessible(page, "[data-tabs]");
   },
 );

@@ -65,7 +65,7 @@ struct Edits {
 const PYTHON: Edits = Edits {
     compute: (
         "time.sleep(2)",
-        r#"if shop == "slow": input()
+        r#"if shop == "slow": input("計算中")
     if shop == "bug": {}["price"]
     if shop == "nested": assert not with_lease("prices/nested", print)"#,
     ),
@@ -77,7 +77,7 @@ const PYTHON: Edits = Edits {
 const GO: Edits = Edits {
     compute: (
         "time.Sleep(2 * time.Second)",
-        r#"if shop == "slow" { fmt.Scanln() }
+        r#"if shop == "slow" { fmt.Print("計算中"); fmt.Scanln() }
         if shop == "bug" { panic("price") }
         if shop == "nested" {
             if ran, err := lease.With(ctx, "prices/nested", nil); ran || err != nil { panic(err) }
@@ -91,7 +91,8 @@ const GO: Edits = Edits {
 const TYPESCRIPT: Edits = Edits {
     compute: (
         "await sleep(2000);",
-        r#"if (shop === "slow") for await (const _ of process.stdin) break;
+        r#"if (shop === "slow") console.log("計算中");
+        if (shop === "slow") for await (const _ of process.stdin) break;
         if (shop === "bug") undefined.price;
         if (shop === "nested" && await withLease("prices/nested", null)) throw new Error();"#,
     ),
@@ -144,7 +145,7 @@ struct Scene {
     language: Language,
     edits: &'static Edits,
     /// わざと外す守り
-    removed: &'static [Edit],
+    removed: Option<Edit>,
 }
 
 impl Scene {
@@ -157,12 +158,12 @@ impl Scene {
         // PgBouncer を通すときにも、接続の設定は足さない。
         let program = Program { settings: "", ..Program::build("prices", language)? };
         let stage = Stage::open(&PRICES, program)?;
-        Ok(Scene { stage, language, edits, removed: &[] })
+        Ok(Scene { stage, language, edits, removed: None })
     }
 
     /// 計算を置き換え、さらに `more` のとおりに書き換える。
     fn edit(&mut self, more: &[Edit]) -> Result<()> {
-        let edits = [&[self.edits.compute], more, self.removed].concat();
+        let edits = [&[self.edits.compute], more, self.removed.as_slice()].concat();
         let directory = self.stage.server.sandbox.directory().join("edited");
         self.stage.program.command = build(self.language, &edits, &directory)?;
         Ok(())
@@ -182,9 +183,8 @@ impl Scene {
     /// 起動し、店 `slow` の計算に入るまで待つ。
     fn start_computing(&mut self) -> Result<Run> {
         let mut run = self.stage.start(None)?;
-        self.stage.server.wait_until("トークンの登録", |server| {
-            let token = server.db.number("SELECT fence_token FROM prices WHERE n = 1")?;
-            Ok(token > 0 || run.process.has_exited())
+        self.stage.server.wait_until("計算の開始", |_| {
+            Ok(run.output().contains("計算中") || run.process.has_exited())
         })?;
         Ok(run)
     }
@@ -220,7 +220,7 @@ fn expired_unnoticed(scene: &mut Scene) -> Result<()> {
     scene.execute(PRICES.expire)?;
     a.proxy.heal();
     let is_loud = !scene.succeeds(&mut a)? && a.output().contains("を失った");
-    promise(is_loud, "リースを失ったのに成功する").with_context(|| a.output())
+    promise(is_loud, "失ったのに成功する").with_context(|| a.output())
 }
 
 /// 計算の間に、データベースに届かなくなる。
@@ -309,47 +309,49 @@ fn nested(scene: &mut Scene) -> Result<()> {
     scene.finishes("内側の使用中が、外側に漏れる")
 }
 
-/// 場面、Python のファイルから外す守り、そのときの違反。
-type Case = (fn(&mut Scene) -> Result<()>, &'static [Edit], &'static str);
+/// Python のファイルから守りを外す書き換えと、そのときの違反。
+type Removal = (Edit, &'static str);
+/// 場面と、その場面で要る守り。
+type Case = (fn(&mut Scene) -> Result<()>, &'static [Removal]);
 
-const CASES: [Case; 11] = [
-    (overtaken, &[("fence_token = $2 RETURNING", "$2 > 0 RETURNING")], "2 回反映される"),
+const CASES: [Case; 9] = [
+    (overtaken, &[(("fence_token = $2 RETURNING", "$2 > 0 RETURNING"), "2 回反映される")]),
+    (expired_unnoticed, &[(("lease.check()\n    return T", "return T"), "失ったのに成功する")]),
+    (cut_off, &[((">= GIVE_UP_AFTER", "< 0"), "期限が来ても続ける")]),
     (
-        expired_unnoticed,
-        &[("lease.check()\n    return T", "return T")],
-        "リースを失ったのに成功する",
+        hung,
+        &[
+            (("{os.getpid()}", ""), "持ち主が分からない"),
+            (("prices/{shop}", "prices"), "後ろの件が進まない"),
+        ],
     ),
-    (cut_off, &[(">= GIVE_UP_AFTER", "< 0")], "期限が来ても続ける"),
-    (hung, &[("{os.getpid()}", "")], "持ち主が分からない"),
-    (hung, &[("f\"prices/{shop}\"", "'prices'")], "後ろの件が進まない"),
-    (retried_at_once, &[("seen and holders[0] != seen", "True")], "落ちた持ち主に任せる"),
-    (retried_at_once, &[("ORDER BY fence_token", "ORDER BY n")], "落ちた店が、また先頭に来る"),
-    (another_name, &[("nextval('lease_tokens')", "1")], "別の名前のリースでは書けない"),
-    (stored_tokens, &[("raise RuntimeError(", "return False and (")], "残したまま成功する"),
-    (buggy, &[("    except Exception:\n", BARE_MESSAGE)], "落ちた場所が分からない"),
     (
-        nested,
-        &[("None:\n        return False", "None:\n        raise OSError")],
-        "内側の使用中が、外側に漏れる",
+        retried_at_once,
+        &[
+            (("seen and holders[0] != seen", "True"), "落ちた持ち主に任せる"),
+            (("ORDER BY fence_token", "ORDER BY n"), "落ちた店が、また先頭に来る"),
+        ],
     ),
+    (another_name, &[(("nextval('lease_tokens')", "1"), "別の名前のリースでは書けない")]),
+    (stored_tokens, &[(("raise RuntimeError(", "return False and ("), "残したまま成功する")]),
+    (buggy, &[(("result = work(lease)", REWRAPPING), "落ちた場所が分からない")]),
+    (nested, &[(("return None", "raise OSError"), "内側の使用中が、外側に漏れる")]),
 ];
-const BARE_MESSAGE: &str =
-    "    except Exception as error:\n        error.__traceback__ = None\n        sys.exit(error)\n";
+const REWRAPPING: &str = "try: result = work(lease)
+        except KeyError as error: raise RuntimeError(str(error)) from None";
 
+/// 1 つの文ごとに接続するので、リクエストの半分は接続である。それは、`FULL=1` のときだけ試す。
 fn sweep(language: Language) -> Result<()> {
     let mut scene = Scene::open(language)?;
     scene.edit(&scene.edits.quick)?;
-    scene.stage.sweep()
+    scene.stage.sweep_where(|it| it.text.contains("WHERE"))
 }
 
 fn scenes(language: Language) -> Result<()> {
     let mut scene = Scene::open(language)?;
     // 初めは、何も書き換えずに動かす。
     scene.stage.rehearse()?;
-    for (play, _, harm) in CASES {
-        play(&mut scene).context(harm)?;
-    }
-    Ok(())
+    CASES.iter().try_for_each(|(play, _)| play(&mut scene))
 }
 
 #[test]
@@ -365,11 +367,13 @@ fn python_survives_the_scenes() -> Result<()> {
 #[test]
 fn each_defence_is_needed() -> Result<()> {
     let mut scene = Scene::open(Language::Python)?;
-    for (play, removed, harm) in CASES {
-        scene.removed = removed;
-        let Err(error) = play(&mut scene) else { bail!("{removed:?} でも、害が出ない") };
-        if error.downcast_ref::<Breach>().is_none_or(|it| it.0 != harm) {
-            return Err(error.context(harm));
+    for (play, removals) in CASES {
+        for &(edit, harm) in removals {
+            scene.removed = Some(edit);
+            let Err(error) = play(&mut scene) else { bail!("{edit:?} でも、害が出ない") };
+            if error.downcast_ref::<Breach>().is_none_or(|it| it.0 != harm) {
+                return Err(error.context(harm));
+            }
         }
     }
     Ok(())

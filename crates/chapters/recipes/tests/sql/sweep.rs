@@ -96,10 +96,16 @@ impl Stage {
 
     /// すべての故障で、契約を確かめる。
     /// シグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで送る。
-    pub fn sweep(mut self) -> Result<()> {
-        let requests = self.rehearse()?;
-        let commits = self.commits(&requests)?;
+    pub fn sweep(self) -> Result<()> {
+        self.sweep_where(|_| true)
+    }
+
+    /// [`Stage::sweep`] と同じだが、`FULL=1` でなければ、`is_chosen` のリクエストだけを試す。
+    pub fn sweep_where(mut self, is_chosen: fn(&Request) -> bool) -> Result<()> {
         let is_full = std::env::var("FULL").is_ok_and(|it| it == "1");
+        let mut requests = self.rehearse()?;
+        requests.retain(|it| is_full || is_chosen(it));
+        let commits = self.commits(&requests)?;
         let signalled = if is_full { &requests } else { &commits };
         for (fault, requests) in [
             (Fault::Stop, &requests[..]),
