@@ -95,18 +95,18 @@ impl Stage {
     }
 
     /// すべての故障で、契約を確かめる。
-    /// シグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで送る。
+    /// 追い越しとシグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで起こす。
     pub fn sweep(mut self) -> Result<()> {
         let requests = self.rehearse()?;
         let commits = self.commits(&requests)?;
         let is_full = std::env::var("FULL").is_ok_and(|it| it == "1");
-        let signalled = if is_full { &requests } else { &commits };
+        let chosen = if is_full { &requests } else { &commits };
         for (fault, requests) in [
             (Fault::Stop, &requests[..]),
-            (Fault::Overtake, &requests),
             (Fault::LoseReply, &requests),
-            (Fault::Signal(Signal::KILL), signalled),
-            (Fault::Signal(Signal::TERM), signalled),
+            (Fault::Overtake, chosen),
+            (Fault::Signal(Signal::KILL), chosen),
+            (Fault::Signal(Signal::TERM), chosen),
             (Fault::Outage, &commits[..1]),
             (Fault::Vanish, &commits[..1]),
         ] {

@@ -254,6 +254,7 @@ impl Sandbox {
             "[databases]\n\
              {POSTGRES_USER} = host='{sockets}' port={POSTGRES_PORT} user={POSTGRES_USER}\n\
              [pgbouncer]\npool_mode = transaction\nauth_type = any\n\
+             admin_users = {POSTGRES_USER}\n\
              listen_port = {PGBOUNCER_PORT}\nunix_socket_dir = {sockets}\n"
         );
         write_readable(&file, &config)?;
