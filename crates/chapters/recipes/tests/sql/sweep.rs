@@ -95,24 +95,24 @@ impl Stage {
     }
 
     /// すべての故障で、契約を確かめる。
-    /// シグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで送る。
+    /// 追い越しとシグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで起こす。
     pub fn sweep(self) -> Result<()> {
         self.sweep_where(|_| true)
     }
 
-    /// [`Stage::sweep`] と同じだが、`FULL=1` でなければ、`is_chosen` のリクエストだけを試す。
-    pub fn sweep_where(mut self, is_chosen: fn(&Request) -> bool) -> Result<()> {
+    /// [`Stage::sweep`] と同じだが、`FULL=1` でなければ、`is_usual` のリクエストだけを試す。
+    pub fn sweep_where(mut self, is_usual: fn(&Request) -> bool) -> Result<()> {
         let is_full = std::env::var("FULL").is_ok_and(|it| it == "1");
         let mut requests = self.rehearse()?;
-        requests.retain(|it| is_full || is_chosen(it));
+        requests.retain(|it| is_full || is_usual(it));
         let commits = self.commits(&requests)?;
-        let signalled = if is_full { &requests } else { &commits };
+        let chosen = if is_full { &requests } else { &commits };
         for (fault, requests) in [
             (Fault::Stop, &requests[..]),
-            (Fault::Overtake, &requests),
             (Fault::LoseReply, &requests),
-            (Fault::Signal(Signal::KILL), signalled),
-            (Fault::Signal(Signal::TERM), signalled),
+            (Fault::Overtake, chosen),
+            (Fault::Signal(Signal::KILL), chosen),
+            (Fault::Signal(Signal::TERM), chosen),
             (Fault::Outage, &commits[..1]),
             (Fault::Vanish, &commits[..1]),
         ] {
