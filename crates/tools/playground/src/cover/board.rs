@@ -124,7 +124,7 @@ impl<'a> Board<'a> {
 
     /// `lane` が次にする呼び出し。
     pub(super) fn next_call(&self, lane: Lane) -> Option<Call> {
-        self.run.world().next_call(lane).map(|(call, _)| call)
+        self.run.world().next_call(lane)
     }
 
     /// `lane` の呼び出しのうち、擬似コードの行になるもの。古い順に並ぶ。
@@ -163,7 +163,8 @@ impl<'a> Board<'a> {
         } else if self.is_done(A) && self.is_done(B) {
             (" right", "✓ 正しい".to_owned())
         } else {
-            let max = self.run.world().monitor().max_token().filter(|_| self.shows_tokens);
+            let max =
+                self.run.world().monitor().max_token().filter(|it| self.shows_tokens && *it > 0);
             ("", max.map(|max| format!("受理したトークン {max}")).unwrap_or_default())
         };
         format!(
