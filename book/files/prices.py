@@ -35,11 +35,12 @@ def rebuild(shop, lease):
 
 
 logging.basicConfig(level=logging.INFO)
+log = logging.getLogger("prices")
 status = 0
 for shop in query(DUE):
     try:
         with_lease(f"prices/{shop}", partial(rebuild, shop))
     except Exception:
-        logging.exception("失敗: %s", shop)
+        log.exception("失敗: %s", shop)
         status = 1
 sys.exit(status)
