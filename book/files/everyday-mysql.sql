@@ -22,7 +22,7 @@ CREATE TABLE scheduled_runs (
   scheduled_at DATETIME, -- 日本時間
   PRIMARY KEY (job, scheduled_at)
 );
--- 起点。もう済んでいる最後の回を、導入するときに入れる
+-- 起点。本番では、もう済んでいる最後の回の時刻に書き換える
 INSERT INTO scheduled_runs
 VALUES ('shipping', timestamp(current_date - INTERVAL 2 DAY, '02:00'));
 -- ANCHOR_END: nightly

@@ -19,7 +19,7 @@ CREATE TABLE scheduled_runs (
   scheduled_at TIMESTAMP, -- 日本時間
   PRIMARY KEY (job, scheduled_at)
 );
--- 起点。もう済んでいる最後の回を、導入するときに入れる
+-- 起点。本番では、もう済んでいる最後の回の時刻に書き換える
 INSERT INTO scheduled_runs
 VALUES ('shipping', current_date - 2 + time '02:00');
 -- ANCHOR_END: nightly
