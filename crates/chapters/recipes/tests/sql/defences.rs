@@ -44,7 +44,7 @@ fn every_defence_is_needed() -> Result<()> {
     orders.program = orders.program.without(", prepare_threshold=None", "")?;
     breach(orders.pgbouncer())?.context("文をプリペアしても、PgBouncer で破れない")?;
 
-    pin("defences", &["レシピと、外した部分", "起こしたこと", "結果"], rows)
+    pin("defences", &["外した部分", "起こしたこと", "結果"], rows)
 }
 
 /// レシピ 1 の行。
@@ -74,7 +74,11 @@ fn open(recipe: &'static Recipe, name: &str) -> Result<Stage> {
 }
 
 fn row(recipe: &str, defence: &str, fault: &str, harm: &str) -> Row {
-    vec![format!("{recipe}: {defence}"), fault.to_owned(), Status::of(true).cell(harm).to_string()]
+    vec![
+        format!("{defence}(レシピ {recipe})"),
+        fault.to_owned(),
+        Status::of(true).cell(harm).to_string(),
+    ]
 }
 
 /// 契約の違反なら、その言葉。テストの側の失敗は、エラーのままにする。

@@ -112,6 +112,12 @@ impl Server {
         let address = Address::Unix(socket);
         let proxy = Proxy::open(std::slice::from_ref(&address))?;
         let mut db = connect(database, &proxy)?;
+        if database == Database::Mysql {
+            // PyMySQL は使えれば TLS を使うが、それではプロキシがリクエストを見分けられない。
+            db.execute(
+                "SET PERSIST tls_version = ''; ALTER INSTANCE RELOAD TLS NO ROLLBACK ON ERROR",
+            )?;
+        }
         db.execute(schema)?;
         Ok(Server { database, db, address, is_pooled: false, proxy, sandbox })
     }
