@@ -4,6 +4,7 @@ import sys
 
 import psycopg
 
+log = logging.getLogger(__name__)
 JOB = "shipping"
 ORIGIN = "SELECT 1 FROM scheduled_runs WHERE job = %s LIMIT 1"
 MISSING = """
@@ -39,6 +40,6 @@ for (at,) in missing:
         with psycopg.connect(url, prepare_threshold=None) as db:
             run(db, at)  # with を抜けるときにコミットする
     except Exception:
-        logging.exception("%s の回に失敗した", at)
+        log.exception("%s の回に失敗した", at)
         status = 1
 sys.exit(status)

@@ -6,6 +6,7 @@ from urllib.parse import unquote, urlsplit
 
 import pymysql
 
+log = logging.getLogger(__name__)
 JOB = "shipping"
 RUNS = "SELECT scheduled_at FROM scheduled_runs WHERE job = %s"
 RECORD = "INSERT IGNORE INTO scheduled_runs VALUES (%s, %s)"
@@ -51,6 +52,6 @@ for at in sorted(due - done):
             run(db.cursor(), at)
             db.commit()
     except Exception:
-        logging.exception("%s の回に失敗した", at)
+        log.exception("%s の回に失敗した", at)
         status = 1
 sys.exit(status)

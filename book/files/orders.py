@@ -4,6 +4,7 @@ import sys
 
 import psycopg
 
+log = logging.getLogger(__name__)
 NEXT = """
     SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > %s
     ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED"""
@@ -29,7 +30,7 @@ while order := claim(db, after=order_id):
         db.execute("UPDATE orders SET done = true WHERE id = %s", [order_id])
         db.commit()
     except Exception:
-        logging.exception("注文 %s に失敗した", order_id)
+        log.exception("注文 %s に失敗した", order_id)
         status = 1
         db.close()  # 切れているかもしれないので、接続ごと捨てる
         db = connect()

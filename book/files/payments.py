@@ -5,6 +5,7 @@ import sys
 import psycopg
 import requests
 
+log = logging.getLogger(__name__)
 NEXT = """
     SELECT id, payload, created_at < now() - interval '12 hours'
     FROM outbox WHERE status IS NULL AND id > %s
@@ -44,7 +45,7 @@ while row := claim(db, after=key):
         db.execute("UPDATE outbox SET status = %s WHERE id = %s", [code, key])
         db.commit()
     except Exception:
-        logging.exception("%s に失敗した", key)
+        log.exception("%s に失敗した", key)
         status = 1
         db.close()
         db = connect()

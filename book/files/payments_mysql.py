@@ -6,6 +6,7 @@ from urllib.parse import unquote, urlsplit
 import pymysql
 import requests
 
+log = logging.getLogger(__name__)
 NEXT = """
     SELECT id, payload, created_at < now() - INTERVAL 12 HOUR
     FROM outbox WHERE status IS NULL AND id > %s
@@ -55,7 +56,7 @@ while row := claim(db, after=key):
         db.cursor().execute("UPDATE outbox SET status = %s WHERE id = %s", [code, key])
         db.commit()
     except Exception:
-        logging.exception("%s に失敗した", key)
+        log.exception("%s に失敗した", key)
         status = 1
         db.close()
         db = connect()
