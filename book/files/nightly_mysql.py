@@ -10,10 +10,12 @@ log = logging.getLogger(__name__)
 JOB = "shipping"
 RUNS = "SELECT scheduled_at FROM scheduled_runs WHERE job = %s"
 RECORD = "INSERT IGNORE INTO scheduled_runs VALUES (%s, %s)"
+# items から先に読まれると、出荷のない商品のロックまで待ってしまう
 WORK = """
-    UPDATE items JOIN (SELECT item_id, sum(quantity) AS total FROM shipments
+    UPDATE (SELECT item_id, sum(quantity) AS total FROM shipments
       WHERE shipped_on = date(%s) - INTERVAL 1 DAY GROUP BY item_id) AS shipped
-    ON id = item_id SET stock = stock - total"""
+    STRAIGHT_JOIN items FORCE INDEX (PRIMARY) ON id = item_id
+    SET stock = stock - total"""
 
 
 def connect():
