@@ -66,7 +66,7 @@ impl Design {
     }
 }
 
-/// 表の行の名前と方式。本文の問いで行き着く順に並ぶ。
+/// 表の行の名前と方式。
 pub const ROWS: [(&str, Design); 7] = [
     ("ロックなし + キー", Design::NO_LOCK),
     ("行ロック + キー", Design::ROW_LOCK),

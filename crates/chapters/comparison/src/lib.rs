@@ -5,7 +5,6 @@
 //! べき等キーの有無だけである。
 
 mod batch;
-mod cost;
 mod design;
 mod explored;
 mod lock;
@@ -14,7 +13,6 @@ mod outcome;
 mod stories;
 
 pub use batch::{Action, Batch, Database, ORDERS, Phase, STOCK, State, Update, Worker};
-pub use cost::Timing;
 pub use design::{Design, Fault, Guard, ROWS, Service};
 pub use explored::{Worst, searches};
 pub use outcome::{Event, Judge, Outcome};

@@ -1,15 +1,14 @@
 //! 比較表と、そのセルの実行。
 
 use chart::{Status, Table, Timeline};
-use golden::Provenance::{Recording, Search};
+use golden::Provenance::Search;
 use golden::{
     Chapter, ChapterError, RunCell, RunTable, SearchRecords, TableSource, TimelineSource,
 };
 use model_check::Narrate as _;
 
 use crate::batch::Batch;
-use crate::cost::{costs, ratios};
-use crate::design::{Design, Fault, Guard, ROWS, Service};
+use crate::design::{Design, Fault, ROWS, Service};
 use crate::explored::Worst;
 use crate::outcome::{OVERLAP, Outcome};
 
@@ -20,10 +19,7 @@ pub fn chapter() -> Chapter {
     let keyless = Batch::new(Design { has_key: false, ..Design::CONSENSUS }, Fault::Crash);
     let timelines =
         vec![TimelineSource::new("doubled", Search, move || draw(keyless, &keyless.search()))];
-    let tables = vec![
-        TableSource::new("costs", Recording, costs),
-        TableSource::new("searched", Search, four_ways),
-    ];
+    let tables = vec![TableSource::new("searched", Search, four_ways)];
     let chapter = Chapter { name: "comparison", timelines, tables, ..Chapter::default() };
     chapter
         .with_run_table("whole", Search, whole)
@@ -35,13 +31,13 @@ fn draw(batch: Batch, worst: &Worst) -> Result<Timeline, ChapterError> {
     Ok(batch.draw(&batch.title(worst), &worst.actions)?)
 }
 
-/// 基本の故障ごとの結末に、時間と運用の列を足した表。
+/// 基本の故障ごとの結末に、増える運用の列を足した表。
 fn whole() -> Result<RunTable, ChapterError> {
     let mut table = outcomes(Fault::BASIC)?;
-    table.header.extend(["時間の比", "増える運用"].map(str::to_owned));
+    table.header.push("増える運用".to_owned());
     // `outcomes` の行は、`ROWS` と同じ順に並ぶ。
     for (row, (_, design)) in table.rows.iter_mut().zip(ROWS) {
-        row.extend(burden(design)?);
+        row.push(RunCell::text(to_operate(design)));
     }
     Ok(table)
 }
@@ -75,26 +71,14 @@ fn cell(batch: Batch, records: &SearchRecords) -> Result<RunCell, ChapterError> 
     })
 }
 
-/// `design` の、取得にかかる時間の比と、増える運用のセル。
-fn burden(design: Design) -> Result<[RunCell; 2], ChapterError> {
-    // `lock` は、時間を測った記録でのロックの名前である。
-    let (lock, to_operate) = match (design.service, design.guard) {
-        (Service::None, _) => (None, "なし"),
-        (_, Guard::Transaction) => (Some("行ロック"), "なし"),
-        (Service::Redis, _) => (Some("Redis"), "Redis"),
-        // 期限のないロックは測っていないので、同じデータベースに置くリースの値で代える。
-        (Service::Plain, _) => (Some("DB のリース"), "手動の解放"),
-        (Service::Consensus, _) => (Some("合意のリース"), "etcd など"),
-        (Service::Database, _) => (Some("DB のリース"), "DB の行"),
-    };
-    let ratio = match lock {
-        Some(lock) => {
-            let [_, median, _] = ratios(lock)?;
-            format!("約 {median:.0} 倍")
-        }
-        None => "なし".to_owned(),
-    };
-    Ok([RunCell::text(ratio), RunCell::text(to_operate)])
+/// `design` を選ぶと、在庫のデータベースのほかに運用するもの。
+fn to_operate(design: Design) -> &'static str {
+    match design.service {
+        Service::None | Service::Database => "なし",
+        Service::Redis => "Redis",
+        Service::Plain => "手動の解放",
+        Service::Consensus => "etcd など",
+    }
 }
 
 /// 第 I 部の 4 つの方式の、最悪の結末の陰に隠れる性質。フェンシングトークンの章が引く。
