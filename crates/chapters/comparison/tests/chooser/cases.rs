@@ -157,7 +157,7 @@ fn conditions() -> Vec<Case> {
         Case::new("2 つのスレッドが書く", &[EDIT, LONG], reach(parallel, "トークン"))
             .cured_in_column(&[Version], "バージョン"),
         // 管理画面も条件をつければ、バージョンを比べる 2 人が並行して書く場合と同じになる。
-        Case::new("管理画面が条件なしで書く", &[EDIT], bypass)
+        Case::new("管理画面が条件なしで書く", &[EDIT, LONG], bypass)
             .cured(&[Version, EveryWriter], reach(parallel, "バージョン")),
         Case::new("2 つの倉庫の合計が 95 を割る", &rule, skew)
             .cured_in_row(&[LockEveryRowRead], "READ COMMITTED と FOR UPDATE"),

@@ -33,7 +33,7 @@ pub const PHRASES: [(&str, &[Defence]); 19] = [
     ("トークンを読む前に登録", &[Defence::Register]),
     ("エポックをデータベースで発行する", &[Defence::EpochInDatabase]),
     ("読んだときのバージョンを条件にする", &[Defence::Version]),
-    ("並行して書くなら、バージョンも条件にする", &[Defence::Version]),
+    ("複数のスレッドも書くなら、バージョンも条件にする", &[Defence::Version]),
     // 1 つの UPDATE は、行ロックの中で読んで書く。
     ("残りを条件にした 1 つの `UPDATE`", &[Defence::RowLock]),
     ("`SKIP LOCKED`", &[Defence::RowLock]),
