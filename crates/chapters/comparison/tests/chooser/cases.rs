@@ -149,6 +149,7 @@ fn conditions() -> Vec<Case> {
 
     let rule = [Work { reads_other_rows: true, ..Work::new(Need::Rule, Target::Database) }];
     let skew = Run("conditional-write::skew_levels", "READ COMMITTED", "在庫の合計");
+    let creation = [Work::new(Need::CreateOnce, Target::Database), rule[0]];
     let phantom = Run("labs::postgres_phantoms", "READ COMMITTED", "出荷の行数");
     let objects = |row, column| Run("recipes::objects", row, column);
     vec![
@@ -161,7 +162,7 @@ fn conditions() -> Vec<Case> {
             .cured(&[Version, EveryWriter], reach(parallel, "バージョン")),
         Case::new("2 つの倉庫の合計が 95 を割る", &rule, skew)
             .cured_in_row(&[LockEveryRowRead], "READ COMMITTED と FOR UPDATE"),
-        Case::new("まだない出荷の行を、2 台が作る", &[EDIT, rule[0]], phantom)
+        Case::new("まだない出荷の行を、2 台が作る", &creation, phantom)
             .cured_in_row(&[Unique], "一意制約"),
         Case::new("S3 の在庫を同時に書く", &[OBJECT], objects("同時に更新", "条件なし"))
             .cured_in_column(&[Version], "条件だけ"),

@@ -5,6 +5,7 @@
 pub enum Need {
     Stock,
     Rule,
+    CreateOnce,
     Schedule,
     Queue,
     Payment,
@@ -51,9 +52,10 @@ impl Work {
 pub type Answer = fn(&Work) -> bool;
 
 /// 「したいこと」の表の行。
-pub const NEEDS: [(&str, Answer); 7] = [
+pub const NEEDS: [(&str, Answer); 8] = [
     ("リクエストの中で在庫を引く", |it| it.need == Need::Stock),
     ("複数の行にまたがる決まりを守る", |it| it.need == Need::Rule),
+    ("予約や請求書を、二重に作らない", |it| it.need == Need::CreateOnce),
     ("定期実行ジョブを、予定ごとに 1 回だけ反映する", |it| {
         it.need == Need::Schedule
     }),
