@@ -59,9 +59,7 @@ pub const NEEDS: [(&str, Answer); 8] = [
     ("定期実行ジョブを、予定ごとに 1 回だけ反映する", |it| {
         it.need == Need::Schedule
     }),
-    ("たくさんの注文を、複数のサーバーで処理する", |it| {
-        it.need == Need::Queue
-    }),
+    ("多くの件を、何台かで手分けする", |it| it.need == Need::Queue),
     ("決済の API で、二重に課金しない", |it| it.need == Need::Payment),
     ("CronJob や ECS のタスクを重ねない", |it| it.need == Need::NoOverlap),
     ("トランザクションに収まらない長い計算を、1 台に任せる", |it| {
