@@ -36,15 +36,17 @@
   function drawStep(svg, step) {
     // data-stops は、手ごとのカーソルの位置である。
     const stops = svg.dataset.stops.split(" ").map(Number);
+    // 並べた筋書きの短いほうは、最後の手で待つ。
+    const at = stops[step] ?? stops.at(-1);
     svg.classList.add("pl-on");
-    svg.classList.toggle("pl-end", step === stops.length - 1);
-    svg.style.setProperty("--at", `${stops[step]}px`);
+    svg.classList.toggle("pl-end", step >= stops.length - 1);
+    svg.style.setProperty("--at", `${at}px`);
     for (const part of svg.querySelectorAll("[data-step]")) {
       const partStep = Number(part.dataset.step);
       part.classList.toggle("pl-later", partStep > step);
       part.classList.toggle("pl-now", partStep === step && step > 0);
     }
-    if (svg.matches(".demo .tl-down") && svg.checkVisibility()) scrollToCursor(svg, stops[step]);
+    if (svg.matches(".demo .tl-down") && svg.checkVisibility()) scrollToCursor(svg, at);
   }
 
   /** デモの縦の図は、カーソルの位置 `at` までを見せる。レーンの名前は上に残す。 */
@@ -72,7 +74,7 @@
   function storiesOf(figure) {
     const stories = JSON.parse(figure.querySelector("script.frames").textContent);
     // ふつうの図の時刻と文は、同じものを二度送らないように、「図を言葉で読む」から取る。
-    for (const [index, item] of figure.querySelectorAll(".tl-tools li").entries()) {
+    for (const [index, item] of figure.querySelectorAll(".in-words li").entries()) {
       // 0 番のコマは始まる前の状態で、対応する項目がない。
       const frame = stories[0].frames[index + 1];
       // 項目は、時刻の要素で始まり、文で終わる。
@@ -84,14 +86,22 @@
     return stories;
   }
 
+  /** 筋書きの、手 `step` のコマ。もう終わっていれば、最後の状態と教訓だけを残す。 */
+  function frameAt({ frames }, step) {
+    const { facts, lesson } = frames.at(-1);
+    return frames[step] ?? { facts, lesson, words: "実行は終わっている。" };
+  }
+
   /** 手 `step` で、項目 `element` に見せる言葉。並べた筋書きで違えば、どちらのものかを添える。 */
   function wordsFor(element, stories, step) {
     const { slot, fact, empty = "" } = element.dataset;
-    const texts = stories.map(({ frames }) => {
-      const value = fact ? frames[step].facts[fact] : frames[step][slot];
-      return String(value ?? "");
+    // 事実は終わった筋書きにも残るが、時刻と動作は、続いている筋書きにしかない。
+    const running = stories.filter(({ frames }) => step < frames.length);
+    const texts = (fact || running.length === 0 ? stories : running).map((story) => {
+      const frame = frameAt(story, step);
+      return String((fact ? frame.facts[fact] : frame[slot]) ?? "") || empty;
     });
-    if (texts.every((text) => text === texts[0])) return texts[0] || empty;
+    if (texts.every((text) => text === texts[0])) return texts[0];
     return texts.map((text, index) => `${stories[index].name} ${text}`).join("、");
   }
 
@@ -111,9 +121,6 @@
       this.panel = figure.querySelector(".pl");
       this.radios = [...this.panel.querySelectorAll('[type="radio"]')];
       this.stories = storiesOf(figure);
-      // 手の数は、どの筋書きでも同じである。
-      this.last = this.stories[0].frames.length - 1;
-      this.isOnCover = figure.matches(".at-cover figure");
 
       prepareDemo(figure);
       for (const [side, radio] of this.radios.entries()) {
@@ -124,9 +131,14 @@
       this.placeControls();
 
       // ふつうの図は押されるまで全体を見せ、デモは初めから開いておく。
-      const tools = figure.querySelector(".tl-tools");
-      if (tools) this.addOpeners(tools);
+      if (figure.matches(".timeline")) this.addOpeners();
       else this.open();
+    }
+
+    /** 見せている筋書きの、最後の手。両方を並べていれば、長いほうのものである。 */
+    get last() {
+      const own = this.stories[this.side];
+      return Math.max(...(own ? [own] : this.stories).map(({ frames }) => frames.length - 1));
     }
 
     /** 手を動かすボタンと、スライダーを作る。 */
@@ -144,7 +156,7 @@
       this.steppers = [stepper("最初へ", () => 0), back, next, stepper("最後へ", () => this.last)];
 
       this.toggle = button("pl-play", "再生", () => this.togglePlaying());
-      this.slider = make("input", { type: "range", min: 0, max: this.last, autocomplete: "off" });
+      this.slider = make("input", { type: "range", min: 0, autocomplete: "off" });
       this.slider.addEventListener("input", () => this.go(Number(this.slider.value)));
       this.count = make("span", { className: "pl-count" });
     }
@@ -164,7 +176,7 @@
     }
 
     /** 開くボタンと閉じるボタン。どちらも押すと消えるので、フォーカスを移す。 */
-    addOpeners(tools) {
+    addOpeners() {
       const start = button("pl-start", "再生する", () => {
         this.open();
         this.play(1);
@@ -179,7 +191,7 @@
         this.close();
         open.focus();
       });
-      tools.prepend(start, open);
+      this.figure.append(make("div", { className: "pl-openers" }, start, open));
       this.count.after(close);
     }
 
@@ -217,11 +229,9 @@
     /** 再生を止めて、手 `step` を見せ、アドレスに残す。 */
     go(step, side = this.side) {
       this.pause();
-      this.step = this.clamp(step);
       this.side = side;
+      this.step = this.clamp(step);
       this.show();
-      // 表紙の図はひとりでに再生するので、アドレスを書き換えない。
-      if (this.isOnCover) return;
       const suffix = this.radios[side] ? `:${this.radios[side].value}` : "";
       replaceFragment(`${this.figure.id}:${this.step}${suffix}`);
     }
@@ -231,12 +241,9 @@
       if (this.clamp(step) !== this.step) this.go(step);
     }
 
-    /** 同じ手のまま、筋書きを切り替える。 */
+    /** 同じ手のまま、筋書きを切り替える。結末を見ていたなら、切り替えた先でも結末を見せる。 */
     switchTo(side) {
-      // 表紙には 1 手ずつ進めるボタンがないので、切り替えても再生を続ける。
-      const keepsPlaying = this.isOnCover && this.timer !== null;
-      this.go(this.step, side);
-      if (keepsPlaying) this.play(this.step);
+      this.go(this.step === this.last ? Infinity : this.step, side);
     }
 
     /** 手 `from` から、最後の手まで再生する。 */
@@ -283,7 +290,7 @@
     show() {
       const { figure, stories, step, side } = this;
       const showsBoth = side === stories.length;
-      const sentences = stories.map(({ frames }) => frames[step].words);
+      const sentences = stories.map((story) => frameAt(story, step).words);
       const isApart = sentences.some((sentence) => sentence !== sentences[0]);
       // クラスの意味は、player.css の冒頭にある。
       figure.classList.toggle("pl-midway", step < this.last);
@@ -311,7 +318,7 @@
         slot.textContent = words;
         slot.classList.toggle("pl-changed", hasChanged);
         // effect の項目は、必ずどちらかの筋書きに属する。
-        if (slot.dataset.slot === "effect") slot.dataset.impact = own.frames[step].impact ?? "";
+        if (slot.dataset.slot === "effect") slot.dataset.impact = frameAt(own, step).impact ?? "";
       }
     }
 
@@ -322,40 +329,11 @@
         element.ariaDisabled = this.clamp(destination()) === this.step;
       }
       for (const [side, radio] of this.radios.entries()) radio.checked = side === this.side;
-      this.count.textContent = `手 ${this.step} / ${this.last}`;
+      this.count.textContent = `${this.step} / ${this.last}`;
+      this.slider.max = this.last;
       this.slider.value = this.step;
       const time = this.panel.querySelector(".t").textContent;
-      this.slider.ariaValueText = `${this.count.textContent}、${time}`;
-    }
-  }
-
-  /** 表紙の図は、結末を見せておき、画面に半分入ったら一度だけ再生する。 */
-  function playOnce(player) {
-    const { figure } = player;
-    player.go(player.last);
-    const isAddressed = location.hash.startsWith(`#${figure.id}:`);
-    if (isAddressed || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-
-    const told = figure.querySelector(".pl-told");
-    const threshold = 0.5;
-    const observer = new IntersectionObserver(
-      (entries) => {
-        if (entries.at(-1).intersectionRatio < threshold) return;
-        observer.disconnect();
-        // 読者が触るまでは、手の説明を読み上げに割り込ませない。
-        told.ariaLive = "off";
-        player.play(1);
-      },
-      { threshold },
-    );
-    observer.observe(figure);
-
-    // 読者が先に触ったら、自動では再生しない。
-    for (const type of ["focusin", "click"]) {
-      figure.addEventListener(type, () => {
-        observer.disconnect();
-        told.ariaLive = "polite";
-      });
+      this.slider.ariaValueText = `手 ${this.count.textContent}、${time}`;
     }
   }
 
@@ -364,7 +342,6 @@
   for (const script of document.querySelectorAll("script.frames")) {
     const player = new Player(script.closest("figure"));
     players.set(player.figure.id, player);
-    if (player.isOnCover) playOnce(player);
   }
 
   // ── アドレスと、文の中の値 ──
@@ -404,7 +381,7 @@
   /** 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
   function isInView(figure, step) {
     const svg = [...figure.querySelectorAll("svg.tl")].find((form) => form.checkVisibility());
-    // 課題の答えの図は、畳まれていることがある。
+    // パズルの答えの図は、畳まれていることがある。
     if (!svg) return false;
     const part = svg.querySelector(`.tl-down .tl-words > [data-step="${step}"]`) ?? svg;
     const { top, bottom } = part.getBoundingClientRect();

@@ -1,6 +1,6 @@
 //! 1 つのページを、スクリプトなしで読める XHTML にする。
 //!
-//! 操作するための要素は除き、折り畳みは開く。予想と課題の答えは、章の終わりに置くために取り分ける。
+//! 操作するための要素は除き、折り畳みは開く。予想とパズルの答えは、章の終わりに置くために取り分ける。
 
 use percent_encoding::percent_decode_str;
 use scraper::ElementRef;
@@ -18,13 +18,14 @@ const DROPPED: [&str; 9] = [
     "pl-switch",
     "pl-told",
     "screen-only",
-    "tl-tools",
+    "in-words",
     "answers",
     "locator",
     "opening",
 ];
-/// 中身だけを載せる要素のクラス。見出しのリンクと、ページで折り返しや字幅を整える囲みである。
-const UNWRAPPED: [&str; 4] = ["header", "option", "w", "word"];
+/// 中身だけを載せる要素のクラス。
+/// 見出しのリンク、課題の範囲の折り畳み、ページで折り返しや字幅を整える囲みである。
+const UNWRAPPED: [&str; 5] = ["header", "level-scope", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT_ATTRIBUTES: [&str; 3] = ["colspan", "scope", "start"];
 /// 後ろの「ページ」が、紙の 1 枚ではなく、目次の 1 行を指す言葉。
@@ -50,7 +51,7 @@ pub struct Answers {
     pub chapter: String,
     /// これまでの予想の数
     pub predictions: usize,
-    /// 課題の答えを含むか
+    /// パズルの答えを含むか
     pub has_levels: bool,
     /// 答えを並べたもの
     pub html: String,
@@ -148,7 +149,7 @@ impl Writer<'_> {
         let name = element.value().name();
         let is = |class| has_class(element, class);
         match name {
-            // 元は `<noscript>` である。課題の答えのほかは、スクリプトが要るという案内なので除く。
+            // 元は `<noscript>` である。パズルの答えのほかは、スクリプトが要るという案内なので除く。
             "aside" => all(element, "level-answer").map(|it| self.level_answer(it)).collect(),
             "br" | "hr" | "wbr" => format!("<{name}/>"),
             "a" => self.link(element),
@@ -359,9 +360,9 @@ impl Writer<'_> {
         format!(r#"<div{id} class="predict">{}{question}{listed}{pointer}</div>"#, label(&name))
     }
 
-    /// 課題の答えを取り分け、その代わりに置く案内を返す。
+    /// パズルの答えを取り分け、その代わりに置く案内を返す。
     fn level_answer(&mut self, answer: ElementRef) -> String {
-        // 答えは必ず課題の囲みの中にあり、課題の名前はそこから取る。
+        // 答えは必ずパズルの囲みの中にあり、パズルの名前はそこから取る。
         let mut around = answer.ancestors().filter_map(ElementRef::wrap);
         let Some(level) = around.find(|it| has_class(*it, "level")) else { return String::new() };
         let name: String = all(level, "level-no").map(text).collect();
@@ -415,7 +416,8 @@ fn is_unwrapped(element: ElementRef) -> bool {
 /// 本で、`element` の中身の前に補う見出しや前置き。要らなければ空である。
 fn lead_of(element: ElementRef) -> String {
     let is = |class| has_class(element, class);
-    if is("spec") {
+    // ステップの囲みには、自分の見出しがある。
+    if is("spec") && all(element, "h2").next().is_none() {
         label("仕様")
     } else if is("sl-knobs") {
         "<p>図は、次の値の場合である。</p>".to_owned()
@@ -501,13 +503,13 @@ fn fit_a_page(figure: ElementRef, list: ElementRef, is_narrow: bool) -> bool {
     lines <= LINES
 }
 
-/// 課題 `level` で選べる設計。
+/// パズル `level` で選べる設計。
 /// ページではスクリプトが並べるので、同じものを答えの表の行の名前から取る。
 fn designs(level: ElementRef, answer: ElementRef) -> String {
     let tables = answer.child_elements().filter(|it| has_class(*it, "table-wrapper"));
     let names = tables.flat_map(|it| all(it, "tbody")).flat_map(|it| all(it, "th"));
     let items: String = names.map(|it| format!("<li>{}</li>", escape(&text(it)))).collect();
-    // 設計を選ばない課題には、表がない。
+    // 設計を選ばないパズルには、表がない。
     if items.is_empty() {
         return String::new();
     }
