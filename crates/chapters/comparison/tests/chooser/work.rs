@@ -54,8 +54,8 @@ pub type Answer = fn(&Work) -> bool;
 /// 「したいこと」の表の行。
 pub const NEEDS: [(&str, Answer); 8] = [
     ("リクエストの中で在庫を引く", |it| it.need == Need::Stock),
-    ("複数の行にまたがる決まりを守る", |it| it.need == Need::Rule),
-    ("予約や請求書を、二重に作らない", |it| it.need == Need::CreateOnce),
+    ("予約の重なりなど、複数の行の決まりを守る", |it| it.need == Need::Rule),
+    ("同じ請求書を、二重に作らない", |it| it.need == Need::CreateOnce),
     ("定期実行ジョブを、予定ごとに 1 回だけ反映する", |it| {
         it.need == Need::Schedule
     }),
