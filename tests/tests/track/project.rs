@@ -522,7 +522,9 @@ fn a_wrong_guess_of_the_judge_changes_no_verdict() -> Result<()> {
     let project = Project::new()?;
     project.mark_passed(2)?;
     // 1,000 回待ったところで、急に動きを変えるワーカー。
-    for (change, is_ok) in [("return 0", FAILS), ("io.sleep(150).await", SUCCEEDS)] {
+    // 余計な出荷には SLEEP と同じ OK が返るので、予想を本物の出力と比べなければ見逃す。
+    let stray = "io.ship(1, None).await; continue";
+    for (change, is_ok) in [(stray, FAILS), ("io.sleep(150).await", SUCCEEDS)] {
         project.solve(3)?;
         project.edit("worker", "loop {", "let mut tries = 0; loop { tries += 1;")?;
         let sleep = "io.sleep(100).await";
