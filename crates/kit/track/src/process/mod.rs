@@ -6,6 +6,7 @@
 
 mod backend;
 mod child;
+mod habit;
 mod host;
 pub(crate) mod postgres;
 pub mod redis;
@@ -14,7 +15,7 @@ mod resident;
 pub(crate) mod watchdog;
 mod wire;
 
-pub use backend::Backend;
+pub use backend::{Backend, find_command};
 pub(crate) use child::lines_of;
 pub(crate) use host::{announce, host};
 pub use resident::Resident;

@@ -269,7 +269,8 @@ pub(super) fn fenced(moves: &str) -> Option<Moment> {
         }
         Some(lane) => narrate(&board, lane),
         None if moves.is_empty() => {
-            "フェンシングがあっても、更新の消える順序が残っている。2 台を好きな順に進めて探そう。"
+            "フェンシングがあっても更新の消える順序が、判定の範囲の外に残っている。\
+             2 台を好きな順に進めて探そう。"
                 .to_owned()
         }
         None => "期限が来て、ロックが外れた。持ち主だった側は、それを知らない。".to_owned(),
@@ -329,7 +330,7 @@ fn narrate(board: &Board, lane: Lane) -> String {
 fn found(board: Board<'static>, writer: Lane) -> Moment {
     let victim = if writer == A { B } else { A };
     let sentence = format!(
-        "<strong>第 5 章の事故を見つけた。</strong>{writer} が読んでから書くまでの間に、\
+        "<strong>見つけた。第 5 章で直す事故である。</strong>{writer} が読んでから書くまでの間に、\
          {victim} が書いた。データベースは {writer} のトークンをまだ知らないので拒否できず、\
          {victim} の {} 個は上書きで消えた。",
         board.quantity(victim)
