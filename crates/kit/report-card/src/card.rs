@@ -193,7 +193,10 @@ impl Card {
     /// ほかの違反では説明できない違反。条件の単純な順に並ぶ。
     #[must_use]
     pub fn causes(&self) -> Vec<&Finding> {
-        distinct(self.all_findings().collect())
+        // `long` は動かし直すのに時間がかかるので、ほかの筋書きに同じ違反があれば、そちらを選ぶ。
+        let mut findings: Vec<_> = self.all_findings().collect();
+        findings.sort_by_key(|it| it.case == Scenario::Long.name());
+        distinct(findings)
     }
 
     /// `scenario` で見つけた `finding` は、この成績表にもあるか。
