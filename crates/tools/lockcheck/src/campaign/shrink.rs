@@ -15,14 +15,14 @@ use crate::mutex::locked;
 
 impl Campaign<'_> {
     /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。
-    /// 動かし直しても起きなければ、何もしない。`deadline` を過ぎたら、動かしている分を終えてやめる。
+    /// 動かし直しても起きなければ、何もしない。`deadline` を過ぎたら、やめる。
     pub fn shrink(&self, case: &Case, finding: &mut Finding, deadline: Instant) {
         let is_late = || Instant::now() > deadline || self.setup.is_interrupted();
         if is_late() {
             return;
         }
         // 使い回したプロセスの実行では、手の並びが違う。何も省かずに、1 度動かす。
-        let Some(whole) = self.replay(case, finding, &[]) else { return };
+        let Some(whole) = self.replay(case, finding, &[], deadline) else { return };
         *finding = whole;
 
         // ある手を捨てると、前には要った手も要らなくなることがあるので、
@@ -33,20 +33,25 @@ impl Campaign<'_> {
                 if is_late() {
                     return;
                 }
-                self.drop_needless(case, finding, batch);
+                self.drop_needless(case, finding, batch, deadline);
             }
-            // 中断で終わった実行は、その手が要ることを示さない。
-            finding.shrunk.is_minimal =
-                finding.shrunk.steps == steps && !self.setup.is_interrupted();
+            // 途中で打ち切った実行は、その手が要ることを示さない。
+            finding.shrunk.is_minimal = finding.shrunk.steps == steps && !is_late();
         }
     }
 
     /// `batch` のうち、なくても同じ違反が起きる手を捨てる。
-    fn drop_needless(&self, case: &Case, finding: &mut Finding, batch: &[String]) {
+    fn drop_needless(
+        &self,
+        case: &Case,
+        finding: &mut Finding,
+        batch: &[String],
+        deadline: Instant,
+    ) {
         // 時間のほとんどは待ちなので、1 つずつ省いた実行を、同時に動かす。
         let needless = Mutex::new(Vec::new());
         let try_without = |step: &String| {
-            if self.replay(case, finding, std::slice::from_ref(step)).is_some() {
+            if self.replay(case, finding, std::slice::from_ref(step), deadline).is_some() {
                 locked(&needless).push(step.clone());
             }
         };
@@ -59,7 +64,7 @@ impl Campaign<'_> {
         // どちらかがあればよい 2 つの手は、まとめては省けない。そのときは、省く手を半分に減らす。
         let mut dropped = &locked(&needless)[..];
         while !dropped.is_empty() {
-            if let Some(shorter) = self.replay(case, finding, dropped) {
+            if let Some(shorter) = self.replay(case, finding, dropped, deadline) {
                 *finding = shorter;
                 return;
             }
@@ -69,7 +74,14 @@ impl Campaign<'_> {
 
     /// `finding` の実行から、さらに `dropped` を省いて動かす。
     /// 手が減り、同じ違反が起きたら、それを返す。
-    fn replay(&self, case: &Case, finding: &Finding, dropped: &[String]) -> Option<Finding> {
+    fn replay(
+        &self,
+        case: &Case,
+        finding: &Finding,
+        dropped: &[String],
+        deadline: Instant,
+    ) -> Option<Finding> {
+        let left = deadline.checked_duration_since(Instant::now())?.as_micros() as u64;
         // TTL は延ばさない。動かせなかった実行は、違反が起きなかったものとして扱う。
         let mut trial = self.fresh_trial(case, 1).ok()?;
         trial.itinerary.without = [&finding.shrunk.without, dropped].concat();
@@ -77,7 +89,7 @@ impl Campaign<'_> {
         // 手を省いても違反は遅くならないので、見込むのは、実行ごとのばらつきだけでよい。
         let margin =
             if dropped.is_empty() { self.planner.ready.bound() } else { finding.ttl_ms * 1000 / 2 };
-        trial.itinerary.limit = Some(finding.at + finding.at / 4 + margin);
+        trial.itinerary.limit = Some(left.min(finding.at + finding.at / 4 + margin));
         let run = Self::play(&mut trial, case).ok()?;
         let mut again = finding.recurrence(&run)?;
 
