@@ -22,6 +22,8 @@ enum Setting<'a> {
     Aimed(Option<Discriminant<Op>>),
     /// サーバーが書き込みを拒否し続けた。どの操作から始まったかは問わない
     Refusal,
+    /// 止めたリクエストを、同じクライアントのあとのリクエストが追い越した
+    Reordered,
     /// この名前の筋書きにしかない、スレッド、時計、サーバーの条件
     Special(&'a str),
 }
@@ -33,7 +35,8 @@ impl Setting<'_> {
             Faultless => 0,
             Blunt => 1,
             Aimed(_) | Refusal => 2,
-            Special(_) => 3,
+            Reordered => 3,
+            Special(_) => 4,
         }
     }
 }
@@ -88,11 +91,12 @@ impl Finding {
             return Special(scenario);
         }
         let Some(trap) = self.witness.iter().rfind(|it| it.is_trap()) else { return Blunt };
-        if trap.fault() == Some(Fault::Refuse) {
-            return Refusal;
-        }
         let target = self.witness.iter().filter(|it| it.is_hit_by(trap)).find_map(Operation::op);
-        Aimed(target.as_ref().map(discriminant))
+        match trap.fault() {
+            Some(Fault::Refuse) => Refusal,
+            Some(Fault::Strand) => Reordered,
+            _ => Aimed(target.as_ref().map(discriminant)),
+        }
     }
 
     /// 履歴が証明している原因。句点はつけない。
