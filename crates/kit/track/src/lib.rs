@@ -27,6 +27,7 @@ pub mod process;
 mod program;
 mod protocol;
 pub mod relay;
+pub mod replay;
 pub mod shell;
 
 pub use disk::Disk;

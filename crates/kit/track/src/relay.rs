@@ -3,15 +3,24 @@
 //! 判定は読者のコードを何万回も実行するので、読者が足した `dbg!` の出力は、
 //! 不合格になった実行のものだけを見せる。
 //! 読者のコードが無限ループに入っても、外から気づける。
+//!
+//! 子プロセスは、次のことを親に知らせる。
+//!
+//! - `say 文`: すぐ読者に見せる
+//! - `step 番号`: そのステップの判定を始める
+//! - `doing 文`: 次の `doing` までが長引いたら、読者に見せる
+//! - `report 行`: 不合格の報告。読者のコードの出力が続いても、押し出されない
+//! - `forget`: ここまでの読者のコードの出力を捨てる
+//! - `alive 時間`: まだ動いている。次の知らせは、ふつうよりそのミリ秒だけ遅れうる
 
 use std::cell::Cell;
 use std::collections::VecDeque;
-use std::io;
 use std::process::{Command, ExitCode};
 use std::rc::Rc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
+use std::{fs, io};
 
 use crate::engine::{Input, Instance, Output, Signal, Subject};
 use crate::judge::exam::{cost, shortage};
@@ -20,11 +29,10 @@ use crate::notice::Notice;
 use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::protocol::Request;
+use crate::replay::{self, FAILED_RUN, MARK, tell};
 
 /// 子プロセスに渡す、最初の引数。
 pub const CHILD: &str = "--judge";
-/// 子プロセスから親への知らせの頭につけて、読者のコードの出力と見分ける。
-const MARK: char = '\u{1e}';
 /// 子プロセスの終了コード。読者のコードが `exit` を呼んだ場合と区別できる値にする。
 const PASSED: u8 = 70;
 const FAILED: u8 = 71;
@@ -46,18 +54,20 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
         [CHILD, "shortage"] => check_exam(|| shortage::check(subject)),
         [CHILD, "cost"] => check_exam(|| cost::check(subject)),
+        [CHILD, "replay"] => {
+            replay::play(subject);
+            Ok(())
+        }
         _ => return None,
     };
     let Err(verdict) = result else { return Some(PASSED.into()) };
 
-    // 読者の `dbg!` のために、不合格になった実行だけをもう一度動かす。
-    // 応答しないプロセスは、待たされるだけなので除く。
-    // その場合は、ここまでの出力が唯一の手がかりなので、`forget` も送らない。
-    let may_hang = verdict.has_failed() && subject.is_remote();
-    if !may_hang {
+    // 失敗が繰り返せなければ、ここまでの出力が唯一の手がかりになる。
+    if !(verdict.has_failed() && subject.is_remote()) {
         tell("forget", "");
-        verdict.story.replay(subject);
     }
+    // 書けなければ、`cargo replay` がそう知らせる。
+    let _ = fs::write(FAILED_RUN, replay::record(subject, &verdict));
     // 読者のコードが改行せずに出力していても、その行を残す。
     println!();
     for line in verdict.to_string().lines() {
@@ -119,19 +129,6 @@ fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>>
     Ok(())
 }
 
-/// 親に知らせる。`kind` は、次のどれかである。
-///
-/// - `say`: `text` を、すぐ読者に見せる
-/// - `step`: `text` 番のステップの判定を始める
-/// - `doing`: 次の `doing` までが長引いたら、`text` を読者に見せる
-/// - `report`: `text` を、読者のコードの出力のあとに見せる。出力が続いても、押し出されない
-/// - `forget`: ここまでの読者のコードの出力を捨てる
-/// - `alive`: まだ動いている。次の知らせは、ふつうより `text` ミリ秒だけ遅れうる
-fn tell(kind: &str, text: &str) {
-    // 改行のない print! の出力を次の実行に持ち越さないように、標準出力に書く。
-    println!("{MARK}{kind} {text}");
-}
-
 /// 読者のコードに入力を渡すついでに、判定が進んでいることをときどき親に知らせる。
 struct Beating<T> {
     inner: T,
@@ -188,14 +185,22 @@ pub enum Ending {
     Aborted(usize),
 }
 
-/// 親プロセスの側。`child` を実行し、終わり方と、最後の実行からあとの出力を返す。
+/// 子プロセスの出力。
+pub struct Printed {
+    /// 読者のコードの、最後の実行からあとの出力
+    pub own: String,
+    /// 不合格の報告
+    pub report: String,
+}
+
+/// 親プロセスの側。`child` を実行し、終わり方と出力を返す。
 ///
 /// 途中の結果は、1 行ずつ `say` に渡す。`is_watched` なら、知らせの絶えた子を終わらせる。
 ///
 /// # Errors
 ///
 /// `child` を起動できない。
-pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(Ending, String)> {
+pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(Ending, Printed)> {
     // 出力を起きた順に読めるように、標準出力と標準エラー出力を 1 本のパイプにまとめる。
     let (reader, writer) = io::pipe()?;
     child.stdout(writer.try_clone()?).stderr(writer);
@@ -226,7 +231,7 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
         Some(FAILED) => Ending::Failed(log.step),
         _ => Ending::Aborted(log.step),
     };
-    Ok((ending, log.kept.into_iter().chain([log.report]).collect()))
+    Ok((ending, Printed { own: log.kept.into_iter().collect(), report: log.report }))
 }
 
 /// 子プロセスから受け取ったこと。

@@ -58,7 +58,7 @@ impl LockSpec {
 
     /// `request` への応答を調べて、控える。`reply` が `None` なら、サーバーは応答する前に落ちた。
     pub(super) fn observe(&mut self, now: Ms, request: Request, reply: Option<Reply>) -> Check {
-        match (request, reply) {
+        let check = match (request, reply) {
             (Request::Acquire { name }, Some(reply)) => self.acquire(now, name, reply),
             (Request::Acquire { name }, None) => {
                 self.unanswered.push(name);
@@ -68,7 +68,20 @@ impl LockSpec {
             (Request::Release { name, token }, _) => self.release(now, name, token, reply),
             // 応答のない延長では、期限を延ばさない。ストアへのリクエストは、ここでは問わない。
             _ => Ok(()),
-        }
+        };
+        check.map_err(|sentence| sentence + self.unit_remark(reply))
+    }
+
+    /// `reply` の残りが、リース期間と桁違いなら、単位を述べる文。
+    fn unit_remark(&self, reply: Option<Reply>) -> &'static str {
+        let is_off = match reply {
+            Some(Reply::Granted { left: left @ 1.., .. }) if left <= self.ttl / 1_000 => true,
+            Some(Reply::Granted { left, .. } | Reply::Busy { left, .. }) => {
+                left > 100 * self.longest
+            }
+            _ => false,
+        };
+        if is_off { "now も ttl も残りも、単位はミリ秒である。" } else { "" }
     }
 
     /// 時刻 `now` に、まだ続いているリース。

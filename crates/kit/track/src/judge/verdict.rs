@@ -16,6 +16,9 @@ use crate::protocol::{Reply, Request, Role};
 /// サーバーだけを試すときに問う性質。応答することのほかは、仕様が決める。
 pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);
 
+/// 実行の途中の帳簿を問う性質。
+const RUNNING_BOOKS: Properties = Properties::of(&[Property::RunningBooks]);
+
 /// 判定した実行。表示すると、時系列と結末になる。
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verdict {
@@ -23,6 +26,8 @@ pub struct Verdict {
     pub story: Story,
     /// 初めて仕様から外れたか、帳簿を狂わせた出来事の添字と、どう誤ったかを述べる文
     pub flaw: Option<(usize, String)>,
+    /// `flaw` が、サーバーの応答の誤りか
+    pub(crate) blames_server: bool,
     /// 起きてしまった害
     pub harm: Option<Harm>,
 }
@@ -38,7 +43,7 @@ impl Verdict {
         if let Some((index, Harm::Overlap { .. })) = found {
             story.events.truncate(index + 1);
         }
-        Verdict { story, flaw: None, harm: found.map(|(_, harm)| harm) }
+        Verdict { story, flaw: None, blames_server: false, harm: found.map(|(_, harm)| harm) }
     }
 
     /// 害に加えて、サーバーが `rules` に、ワーカーが `properties` に従ったかも問う。
@@ -47,19 +52,37 @@ impl Verdict {
         let story = &verdict.story;
         let flaws = [server_flaw(story, rules), worker_flaw(story, properties)];
         // 先に外れたほう、つまり添字の小さいほうが、原因である。
-        let Some(Flaw { blame, exposed }) = flaws.into_iter().flatten().min() else {
-            if verdict.harm.as_ref().is_some_and(|harm| harm.property() == Property::Books) {
-                verdict.flaw = blame::first_wrong_entry(story);
-            }
+        let Some(Flaw { blame, exposed, is_server }) = flaws.into_iter().flatten().min() else {
+            verdict.trace_harm(properties);
             return verdict;
         };
         verdict.flaw = Some(blame);
+        verdict.blames_server = is_server;
         // 害があれば、そこに至るまでを見せる。ただし、終わらない実行の続きを見せても、何も分からない。
         verdict.harm.take_if(|harm| matches!(harm, Harm::Unfinished { .. }));
         if verdict.harm.is_none() {
             verdict.story.events.truncate(exposed + 1);
         }
         verdict
+    }
+
+    /// 仕様違反のない実行で、害の始まった行を指す。
+    fn trace_harm(&mut self, properties: Properties) {
+        match self.harm.as_ref().map(Harm::property) {
+            Some(Property::Books) => self.flaw = blame::first_wrong_entry(&self.story),
+            Some(Property::Progress) if properties.has(Property::Books) => {
+                self.flaw = blame::ignored_success(&self.story.events);
+                // 終わらないのも、在庫が負になるのも、その前に同じ注文を引き続けた結果である。
+                if self.flaw.is_some()
+                    && let Some((index, harm)) = self.story.harm(RUNNING_BOOKS)
+                {
+                    self.story.events.truncate(index + 1);
+                    self.flaw.take_if(|(at, _)| *at > index);
+                    self.harm = Some(harm);
+                }
+            }
+            _ => {}
+        }
     }
 
     /// 害がなく、仕様からも外れなかったか。
@@ -165,6 +188,7 @@ struct Flaw {
     blame: Blame,
     /// 誤りが表に出た出来事の添字。書き込みの誤りは、あとで読むまで分からない
     exposed: usize,
+    is_server: bool,
 }
 
 /// サーバーが、初めて `rules` と違う応答をしたところ。
@@ -176,7 +200,8 @@ fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw> {
                 |stock: &u64| specs.store.as_ref().is_some_and(|it| !it.may_hold(*stock));
             let misread = stock_read(event).filter(is_impossible);
             let write = misread.and_then(|stock| blame::lying_write(&story.events[..index], stock));
-            return Some(Flaw { blame: write.unwrap_or((index, sentence)), exposed: index });
+            let blame = write.unwrap_or((index, sentence));
+            return Some(Flaw { blame, exposed: index, is_server: true });
         }
     }
     None
@@ -197,7 +222,7 @@ fn stock_read(event: &Event) -> Option<u64> {
 fn worker_flaw(story: &Story, properties: Properties) -> Option<Flaw> {
     story.findings().into_iter().find_map(|(index, finding)| match finding {
         Finding::Flaw(property, sentence) if properties.has(property) => {
-            Some(Flaw { blame: (index, sentence), exposed: index })
+            Some(Flaw { blame: (index, sentence), exposed: index, is_server: false })
         }
         _ => None,
     })

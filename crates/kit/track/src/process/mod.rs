@@ -7,6 +7,7 @@
 mod backend;
 mod child;
 mod host;
+mod malformed;
 pub(crate) mod postgres;
 pub mod redis;
 mod remote;
@@ -15,8 +16,9 @@ pub(crate) mod watchdog;
 mod wire;
 
 pub use backend::{Backend, find_command};
-pub(crate) use child::lines_of;
+pub use child::lines_of;
 pub(crate) use host::{announce, host};
+pub(crate) use remote::Attached;
 pub use resident::Resident;
-pub(crate) use wire::read_line;
 pub use wire::{TIMEOUT, ask};
+pub(crate) use wire::{parse_input, read_line, spell_input};

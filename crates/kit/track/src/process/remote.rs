@@ -6,6 +6,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use super::child::Process;
+use super::malformed;
 use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance};
 use super::wire::{KILL, parse_output, read_line, spell_input};
 use crate::engine::{Input, Instance, Output, Signal, Subject};
@@ -21,6 +22,43 @@ impl Subject for Processes {
     }
 }
 
+/// 1 つのプロセスに、どの入力も省かずに送る。
+pub(crate) struct Attached {
+    /// 読者がデバッガーで起動したものにつなぐときは、`None`
+    process: Option<Process>,
+    address: SocketAddr,
+}
+
+impl Attached {
+    /// `address` で待ち受けているプロセスを使う。それがなければ、`command` で起動する。
+    pub(crate) fn new(command: &[String], address: Option<SocketAddr>) -> Result<Attached, String> {
+        if let Some(address) = address {
+            return Ok(Attached { process: None, address });
+        }
+        let (process, address) = launch(command)?;
+        Ok(Attached { process: Some(process), address })
+    }
+}
+
+impl Subject for Attached {
+    fn instance(&self, _: &Input) -> Result<Box<dyn Instance>, String> {
+        let connection = Connection::open(self.address)?;
+        // デバッガーで止めてあるプログラムは、いつまでも待つ。
+        if self.process.is_none() {
+            let socket = &connection.socket.get_ref().socket;
+            socket.set_read_timeout(None).map_err(|error| error.to_string())?;
+        }
+        Ok(Box::new(connection))
+    }
+}
+
+impl Instance for Connection {
+    fn feed(&mut self, input: &Input) -> Output {
+        self.enqueue(input);
+        self.receive(input).unwrap_or_else(Output::Failed)
+    }
+}
+
 /// 専用のプロセスで動く、1 つのサーバーかワーカー。
 struct Dedicated {
     /// 接続を閉じるより先に終わらせるので、前に置く
@@ -30,8 +68,7 @@ struct Dedicated {
 
 impl Instance for Dedicated {
     fn feed(&mut self, input: &Input) -> Output {
-        self.connection.enqueue(input);
-        self.connection.receive(input).unwrap_or_else(Output::Failed)
+        self.connection.feed(input)
     }
 
     fn signal(&mut self, signal: Signal) {
@@ -95,7 +132,7 @@ impl Connection {
                 Ok(Some(output)) => return Ok(output),
                 // ディスクの操作の行だった。出力は、そのあとに届く。
                 Ok(None) => {}
-                Err(_) => return Err(nonsense(who, &line)),
+                Err(_) => return Err(malformed::describe(who, &line)),
             }
         }
     }
@@ -141,17 +178,4 @@ fn silence(who: &str, error: &io::Error) -> String {
         );
     }
     format!("{who}が、途中で接続を閉じた。異常終了したのなら、プログラムのエラーが上にある。")
-}
-
-/// `who` の送ってきた `line` を読めないわけを述べる文。
-fn nonsense(who: &str, line: &str) -> String {
-    // 負の数を含む `APPLY` は、在庫から引きすぎた結果とみなして、その原因を案内する。
-    let reason = if line.starts_with("APPLY") && line.contains(" -") {
-        "在庫が負である。反映済みの注文がもう一度届くと、読んだ在庫は個数に足りないことがある。"
-    } else {
-        "数とキーは 0 以上の整数、名前は空白のない 32 バイトまでである。\
-         リクエストと応答の作り方は、README.md にある。"
-    };
-    // 長い行は、先頭の 100 文字だけを引く。
-    format!("{who}が、プロトコルにない行 `{line:.100}` を送ってきた。{reason}")
 }

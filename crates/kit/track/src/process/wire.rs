@@ -46,7 +46,7 @@ pub fn ask(address: &str, request: Request) -> io::Result<String> {
 }
 
 /// `input` を表す行。
-pub(super) fn spell_input(input: &Input) -> String {
+pub(crate) fn spell_input(input: &Input) -> String {
     match input {
         Input::Boot { role, ttl, records } => {
             let mut lines = String::new();
@@ -68,7 +68,7 @@ pub(super) fn spell_input(input: &Input) -> String {
 }
 
 /// [`spell_input`] の逆。`lines` から、1 つの入力のぶんだけ読む。
-pub(super) fn parse_input(lines: &mut impl Iterator<Item = String>) -> Result<Input, Malformed> {
+pub(crate) fn parse_input(lines: &mut impl Iterator<Item = String>) -> Result<Input, Malformed> {
     let mut records = Vec::new();
     let mut line = lines.next().ok_or(Malformed)?;
     // サーバーの起動の前には、ディスクに残っている記録が並ぶ。

@@ -163,7 +163,8 @@ impl<'a> Board<'a> {
         } else if self.is_done(A) && self.is_done(B) {
             (" right", "✓ 正しい".to_owned())
         } else {
-            let max = self.run.world().monitor().max_token().filter(|it| self.shows_tokens && *it > 0);
+            let max =
+                self.run.world().monitor().max_token().filter(|it| self.shows_tokens && *it > 0);
             ("", max.map(|max| format!("受理したトークン {max}")).unwrap_or_default())
         };
         format!(

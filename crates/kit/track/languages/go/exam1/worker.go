@@ -26,12 +26,12 @@ func process(io *track.IO, token int, order track.Order) bool {
 		return false
 	}
 	io.Inspect()
-	value := max(read.Stock-order.Quantity, 0)
+	value := max(read.Value-order.Quantity, 0)
 	apply := track.Apply{Token: token, Value: value, Order: order.ID}
 	reply := io.Ask(apply)
 	isApplied := reply == track.OK
 	if reply == nil {
-		isApplied = io.Ask(track.Read{}) == track.Value{Stock: value}
+		isApplied = io.Ask(track.Read{}) == track.Value{Value: value}
 	}
 	if !isApplied {
 		return false

@@ -21,7 +21,7 @@ def process(io, token, order):
     if not isinstance(read, Value):
         return False
     io.inspect()
-    value = max(read.stock - order.quantity, 0)
+    value = max(read.value - order.quantity, 0)
     reply = io.ask(Apply(token, value, order.id))
     if reply is None:
         is_applied = io.ask(Read()) == Value(value)

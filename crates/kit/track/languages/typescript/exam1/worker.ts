@@ -20,7 +20,7 @@ async function process(io: Io, token: number, order: Order) {
   const read = await io.ask({ kind: "REGISTER", token });
   if (read?.kind !== "VALUE") return false;
   await io.inspect();
-  const value = Math.max(read.stock - order.quantity, 0);
+  const value = Math.max(read.value - order.quantity, 0);
   const reply = await io.ask({
     kind: "APPLY",
     token,
@@ -30,7 +30,7 @@ async function process(io: Io, token: number, order: Order) {
   let isApplied = reply?.kind === "OK";
   if (reply === null) {
     const check = await io.ask({ kind: "READ" });
-    isApplied = check?.kind === "VALUE" && check.stock === value;
+    isApplied = check?.kind === "VALUE" && check.value === value;
   }
   if (!isApplied) return false;
   while (!(await io.ship(order.quantity, order.id))) {

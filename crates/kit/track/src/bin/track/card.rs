@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use track::notice::Notice;
-use track::process::find_command;
 use track::process::redis::Redis;
+use track::process::{Backend, find_command};
 use track::{Ms, Name, Reply, Request, Token};
 
 use crate::project::Project;
@@ -191,7 +191,7 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
     let reply = redis.ask(request)?;
     // Redis のプロトコル(RESP)では、エラーは `-` で始まる。
     if let Some(message) = reply.strip_prefix('-') {
-        return Err(format!("「{request}」で、Redis がエラーを返した: {message}"));
+        return Err(format!("「{request}」で、{}", lua_error(message)));
     }
     if time_left(redis, COUNTER_KEY).is_some() {
         return Err(format!(
@@ -200,6 +200,14 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
         ));
     }
     Ok(reply)
+}
+
+/// Redis の返したエラー `message` を、スクリプトの行と、よくある原因とともに述べる。
+fn lua_error(message: &str) -> String {
+    let is_false = message.contains("boolean") || message.contains("must be strings or integers");
+    let cause =
+        if is_false { "\nないキーを読むと、nil でなく false が返る。" } else { "" };
+    format!("Redis がエラーを返した: {}{cause}", message.replace("user_script", Backend::LUA))
 }
 
 /// `key` が失効するまでの時間。キーか TTL がなければ、Redis は負の数を返すので `None` になる。

@@ -72,7 +72,7 @@ fn sync_less(project: &Project) -> Outcome<bool> {
 }
 
 /// `project` の隣に置く、`binary` という名前の課題のプログラム。
-fn beside(project: &Project, binary: &'static str) -> Project {
+pub fn beside(project: &Project, binary: &'static str) -> Project {
     // Cargo は、src/bin の下のディレクトリを、それぞれ別の実行ファイルにする。
     let parent = if *project.language == RUST { "src/bin/" } else { "" };
     Project { binary, source: format!("{parent}{binary}"), ..project.clone() }

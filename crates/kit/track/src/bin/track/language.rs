@@ -83,6 +83,7 @@ const PYTHON: Language = Language {
     toolchain: Toolchain { name: "Python", command: ["python3", "--version"], oldest: [3, 10] },
     unsupported: &[
         (&["time.sleep"], REAL_SLEEP),
+        (&["async def"], "io の操作は終わるまで戻らないので、async と await は使わない。"),
         // `Thread` を継承したクラスは、基底クラスの名前か import で見つける。
         (&["Thread(", "threading.Thread", "import Thread", "Timer(", "asyncio."], OWN_THREAD),
         (
@@ -132,10 +133,14 @@ impl Language {
         Some(format!("{program} が古い({})。{remedy}", printed.trim()))
     }
 
+    /// ソースの 1 行 `line` の、コメントより前。
+    pub fn code<'a>(&self, line: &'a str) -> &'a str {
+        line.split(self.comment).next().unwrap_or(line)
+    }
+
     /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
     pub fn objection(&self, line: &str) -> Option<String> {
-        // コメントの中に書いた名前は、とがめない。
-        let code = line.split(self.comment).next()?;
+        let code = self.code(line);
         for (names, remedy) in self.unsupported {
             if let Some(name) = names.iter().find(|name| mentions(code, name)) {
                 return Some(format!("{} がある。{remedy}", name.trim()));

@@ -8,11 +8,14 @@ mod exam;
 mod language;
 mod project;
 mod record;
+mod rerun;
 mod script;
+mod slips;
 mod steps;
 mod watch;
 
 use std::env;
+use std::net::SocketAddr;
 use std::process::{Command, ExitCode};
 
 use language::RUST;
@@ -20,10 +23,12 @@ use project::{Outcome, Project, SOLUTIONS};
 use track::judge::{self, LAST, Pace, STEPS};
 use track::notice::Notice;
 use track::process::{Backend, Resident};
-use track::{relay, shell};
+use track::relay::{self, CHILD};
+use track::{replay, shell};
 
 const USAGE: &str = "使い方:
   cargo judge [ステップ] [--watch]   ステップを判定する。--watch は、保存のたびに繰り返す
+  cargo replay [アドレス]            最後に不合格になった実行だけを繰り返す。デバッガーの使い方は README.md にある
   cargo accident ステップ            そのステップの事故を、本物のプロセスで起こす
   cargo hint ステップ [2|3]          3 つのヒントを、順に見る。修了課題なら、ステップの代わりに exam1 などと書く
   cargo catch-up ステップ            そのステップまでを解答で済ませる。元のファイルは attic に残る
@@ -43,6 +48,10 @@ fn main() -> ExitCode {
     let words: Vec<&str> = arguments[..end].iter().map(String::as_str).collect();
 
     // 判定の子プロセスとして起動されたのなら、それだけを行う。
+    if let [CHILD, "replay", ref address @ ..] = words[..] {
+        replay::play_remote(&custom, address.first().and_then(|it| it.parse().ok()));
+        return ExitCode::SUCCESS;
+    }
     if let Some(code) = relay::serve(&Resident::new(custom.clone()), &words) {
         return code;
     }
@@ -72,6 +81,10 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
             let number = step_number(number)?;
             watch::run(|| steps::judge(project, Some(number)))
         }
+        ["replay"] => failed(project).replay(None),
+        ["replay", address] if address.parse::<SocketAddr>().is_ok() => {
+            project.replay(Some(address))
+        }
         ["accident", number] => accident(project, step_number(number)?),
         ["hint", name] => hint(project, name, 1),
         ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, name, nth.parse()?),
@@ -86,6 +99,12 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
         ["lockd" | "store" | "worker", ..] => by_hand(project, words),
         _ => Err(USAGE.into()),
     }
+}
+
+/// 最後に不合格になったプログラム。修了課題のコピーのこともある。
+fn failed(project: &Project) -> Project {
+    let exam = ["exam2", "exam3"].into_iter().find(|it| *it == record::failed_program());
+    exam.map_or(project.clone(), |binary| exam::beside(project, binary))
 }
 
 /// サーバーかワーカーを、判定にかけずに動かす。

@@ -10,9 +10,9 @@ use track::judge::STEPS;
 use track::notice::Notice;
 use track::relay::{self, CHILD, Ending};
 
-use crate::digest;
 use crate::language::{Language, RUST};
 use crate::record::Stamp;
+use crate::{digest, record, rerun, slips};
 
 /// エラーは、そのまま読者に見せる文である。
 pub type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -113,7 +113,7 @@ impl Project {
     /// ビルドして、コンパイラの警告を見せる。
     pub fn build(&self) -> Outcome<()> {
         let warnings = self.compile()?;
-        eprint!("{warnings}");
+        eprint!("{warnings}{}", slips::check_types(self));
         Ok(())
     }
 
@@ -138,13 +138,7 @@ impl Project {
         if let Some(sentence) = self.language.toolchain_problem() {
             return Err(sentence.into());
         }
-        let mut messages = String::from_utf8_lossy(&output?.stderr).into_owned();
-        // `.await` を忘れたときのエラーは読み取りにくいので、直し方を添える。
-        if ["Future", "future", "`async`"].iter().any(|word| messages.contains(word)) {
-            messages += "\n.await か async を忘れていないか。io の操作には .await をつける。\
-                         それを使う関数は async fn にして、呼ぶ側にも .await をつける。";
-        }
-        Err(messages.into())
+        Err(slips::explain_build(self, &String::from_utf8_lossy(&output?.stderr)).into())
     }
 
     /// ビルドするコマンド。コンパイルしない言語では、ソースを読み込めることだけを確かめる。
@@ -236,7 +230,7 @@ impl Project {
             (Ending::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
-        let report = match self.run_child_unlinked(&["steps", &step.to_string()], |_| {})? {
+        let report = match self.relay(false, &["steps", &step.to_string()], |_| {})? {
             (Ending::Failed(_), report) => report,
             // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
@@ -259,20 +253,44 @@ impl Project {
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
     fn run_child(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
-        if !self.is_linked() {
-            return self.run_child_unlinked(words, show);
-        }
-        // 読者の実行ファイルが判定を含むので、それを子プロセスにする。
-        let mut child = Command::new(&self.command()[0]);
-        child.arg(CHILD).args(words);
-        relay::run(child, true, show)
+        self.relay(self.is_linked(), words, show)
     }
 
-    /// プログラムを、判定とは別のプロセスで動かす。
-    /// 応答がなければ判定が自分で気づくので、待つ時間は限らない。
-    fn run_child_unlinked(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
-        let mut child = Command::new(&self.track);
-        child.arg(CHILD).args(words).arg("--").args(self.command());
-        relay::run(child, false, show)
+    /// [`Project::child`] を実行する。不合格の報告には、読者の出力と、ソースの場所を添える。
+    fn relay(
+        &self,
+        is_linked: bool,
+        words: &[&str],
+        show: fn(&str),
+    ) -> io::Result<(Ending, String)> {
+        // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
+        let (ending, printed) = relay::run(self.child(is_linked, words), is_linked, show)?;
+        if !matches!(ending, Ending::Failed(_)) {
+            return Ok((ending, printed.own));
+        }
+        record::set_failed_program(self.binary)?;
+        let (report, findings) = rerun::annotate(self.child(is_linked, &["replay"]), printed)?;
+        Ok((ending, slips::explain(self, report, findings)))
+    }
+
+    /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
+    pub fn replay(&self, address: Option<&str>) -> Outcome<bool> {
+        let Some(address) = address else {
+            self.build()?;
+            return Ok(rerun::show(self.child(self.is_linked(), &["replay"]))?);
+        };
+        Ok(rerun::show(self.child(false, &["replay", address]))?)
+    }
+
+    /// `words` の判定をする子プロセス。
+    /// `is_linked` なら、判定を含む読者の実行ファイルで、そうでなければ、このコマンド自身である。
+    fn child(&self, is_linked: bool, words: &[&str]) -> Command {
+        let program = self.command();
+        let mut child = Command::new(if is_linked { &program[0] } else { &self.track });
+        child.arg(CHILD).args(words);
+        if !is_linked {
+            child.arg("--").args(program);
+        }
+        child
     }
 }

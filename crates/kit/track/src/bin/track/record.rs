@@ -13,6 +13,8 @@ use crate::digest;
 const PASSED: &str = ".cargo/passed";
 /// 最後の `cargo judge` で不合格になったステップ。
 const FAILING: &str = ".judge/failing";
+/// 最後に不合格になったプログラムの、実行ファイルの名前。
+const FAILED_PROGRAM: &str = ".judge/failed-program";
 /// 通ったステップと、そのときの [`Stamp`]。1 行に 1 組を書く。
 const VERIFIED: &str = ".judge/verified";
 
@@ -39,6 +41,16 @@ pub fn failing() -> Option<usize> {
 /// [`failing`] の返す値を替える。
 pub fn set_failing(number: Option<usize>) -> io::Result<()> {
     fs::write(FAILING, number.map(|it| it.to_string()).unwrap_or_default())
+}
+
+/// `cargo replay` が動かすプログラム。
+pub fn failed_program() -> String {
+    fs::read_to_string(FAILED_PROGRAM).unwrap_or_default()
+}
+
+/// [`failed_program`] の返す値を替える。
+pub fn set_failed_program(binary: &str) -> io::Result<()> {
+    fs::write(FAILED_PROGRAM, binary)
 }
 
 fn read_number(path: &str) -> Option<usize> {

@@ -3,7 +3,7 @@
 use track::judge::{LAST, STEPS};
 
 use crate::project::{Failure, Outcome, Project, say};
-use crate::{record, script};
+use crate::{record, script, slips};
 
 /// ステップ `named` を判定する。省けば、まだ通っていない最初のステップを判定する。
 pub fn judge(project: &Project, named: Option<usize>) -> Outcome<bool> {
@@ -38,6 +38,13 @@ fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
     };
 
     println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
+    // ステップ 1 の実行は短いので、繰り返して調べるまでもない。
+    if step > 1 {
+        println!("cargo replay は、この実行だけを、省かずに繰り返す。");
+    }
+    if let Some(sentence) = slips::unchecked_types(project) {
+        println!("{sentence}");
+    }
     let current = current();
     if step <= record::furthest() {
         println!("ステップ {step} には、前は通っていた。そのあとの変更を見直す。");

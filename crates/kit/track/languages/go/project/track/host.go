@@ -8,8 +8,8 @@ import (
 	"log"
 	"net"
 	"os"
+	"path/filepath"
 	"runtime"
-	"runtime/debug"
 	"strings"
 	"sync"
 )
@@ -91,7 +91,29 @@ func (p Program) runToEnd(s *session) {
 // 読者のコードの panic を表示する。ほかの接続は止めない。
 func reportPanic() {
 	if cause := recover(); cause != nil {
-		log.Printf("panic: %v\n\n%s", cause, debug.Stack())
+		log.Printf("panic: %v\n  %s", cause, place())
+		tellPlace()
+	}
+}
+
+// 判定が、不合格の実行を繰り返しているか。そのときだけ、ソースの場所を知らせる。
+var isTracing = os.Getenv("MY_LOCK_TRACE") != ""
+
+func tellPlace() {
+	if isTracing {
+		log.Printf("\x1eat %s", place())
+	}
+}
+
+// いまの呼び出しの中で、いちばん内側にある、読者のファイルと行。
+func place() string {
+	root, _ := os.Getwd()
+	for depth := 0; ; depth++ {
+		_, file, line, ok := runtime.Caller(depth)
+		path, _ := filepath.Rel(root, file)
+		if !ok || filepath.IsLocal(path) && filepath.Dir(path) != "track" {
+			return fmt.Sprintf("%s:%d", path, line)
+		}
 	}
 }
 

@@ -43,19 +43,20 @@ func (io *IO) Sleep(duration int) {
 // Now は、このワーカーの単調時計を読む。戻ることはないが、0 の時点はプロセスごとに違う。
 func (io *IO) Now() int {
 	// 時刻は、在庫と同じ Value の形で届く。
-	return io.call("NOW\n").(Value).Stock
+	return io.call("NOW\n").(Value).Value
 }
 
 // Unique は、A から A-7 のような名前を作る。呼ぶたびに、どのプロセスのものとも違う名前になる。
 func (io *IO) Unique(name string) string {
 	// 乱数も、Value の形で届く。
-	number := io.call("RANDOM\n").(Value).Stock
+	number := io.call("RANDOM\n").(Value).Value
 	// 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
 	return fmt.Sprintf("%.3s-%d", name, number)
 }
 
 // line を送り、答えを返す。
 func (io *IO) call(line string) Reply {
+	tellPlace()
 	words := io.session.exchange(line)
 	// タイムアウトでは型アサーションが失敗し、reply は nil になる。
 	reply, _ := parse(words).(Reply)

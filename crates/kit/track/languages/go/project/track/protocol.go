@@ -50,7 +50,7 @@ type (
 		Token, Left int
 	}
 	// Value は、読んだ在庫である。
-	Value struct{ Stock int }
+	Value struct{ Value int }
 	// Stale は、トークンが Max より古いので、何もしなかったことを伝える。
 	Stale struct{ Max int }
 
@@ -75,7 +75,7 @@ func (r Apply) request() string    { return spell("APPLY", r.Token, r.Value, r.O
 
 func (r Granted) reply() string { return spell("GRANTED", r.Token, r.Left) }
 func (r Busy) reply() string    { return spell("BUSY", r.Holder, r.Token, r.Left) }
-func (r Value) reply() string   { return spell("VALUE", r.Stock) }
+func (r Value) reply() string   { return spell("VALUE", r.Value) }
 func (r Stale) reply() string   { return spell("STALE", r.Max) }
 func (r status) reply() string  { return spell(r) }
 

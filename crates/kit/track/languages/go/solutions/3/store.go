@@ -18,7 +18,7 @@ func newStore(disk *track.Disk) *Store {
 func (s *Store) handle(request track.Request) track.Reply {
 	switch r := request.(type) {
 	case track.Read:
-		return track.Value{Stock: s.stock}
+		return track.Value{Value: s.stock}
 	case track.Write:
 		return s.write(r.Value)
 	}

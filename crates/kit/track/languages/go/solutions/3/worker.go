@@ -11,7 +11,7 @@ func run(io *track.IO, name string, order track.Order) {
 		for range order.Boxes {
 			io.Inspect()
 		}
-		value := max(read.Stock-order.Quantity, 0)
+		value := max(read.Value-order.Quantity, 0)
 		io.Ask(track.Write{Token: token, Value: value})
 		io.Ship(order.Quantity)
 	}

@@ -26,7 +26,7 @@ func process(io *track.IO, token int, order track.Order) bool {
 	for range order.Boxes {
 		io.Inspect()
 	}
-	value := max(read.Stock-order.Quantity, 0)
+	value := max(read.Value-order.Quantity, 0)
 	if io.Ask(track.Write{Token: token, Value: value}) != track.OK {
 		return false
 	}

@@ -27,7 +27,7 @@ func newStore(disk *track.Disk) *Store {
 func (s *Store) handle(request track.Request) track.Reply {
 	switch r := request.(type) {
 	case track.Read:
-		return track.Value{Stock: s.stock}
+		return track.Value{Value: s.stock}
 	case track.Write:
 		return s.write(r.Token, r.Value)
 	case track.Register:
@@ -42,7 +42,7 @@ func (s *Store) register(token int) track.Reply {
 	}
 	s.max = token
 	s.save()
-	return track.Value{Stock: s.stock}
+	return track.Value{Value: s.stock}
 }
 
 func (s *Store) write(token, value int) track.Reply {

@@ -39,7 +39,7 @@ func process(io *track.IO, lease *Tenure, order track.Order) bool {
 		}
 		io.Inspect()
 	}
-	value := max(read.Stock-order.Quantity, 0)
+	value := max(read.Value-order.Quantity, 0)
 	if io.Ask(track.Write{Token: token, Value: value}) != track.OK {
 		return false
 	}

@@ -35,7 +35,7 @@ func newStore(disk *track.Disk) *Store {
 func (s *Store) handle(request track.Request) track.Reply {
 	switch r := request.(type) {
 	case track.Read:
-		return track.Value{Stock: s.stock}
+		return track.Value{Value: s.stock}
 	case track.Write:
 		return s.write(r.Token, r.Value, noOrder)
 	case track.Register:
@@ -52,7 +52,7 @@ func (s *Store) register(token int) track.Reply {
 	}
 	s.max = token
 	s.save(noOrder)
-	return track.Value{Stock: s.stock}
+	return track.Value{Value: s.stock}
 }
 
 func (s *Store) write(token, value, order int) track.Reply {

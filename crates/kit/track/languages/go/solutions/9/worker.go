@@ -39,7 +39,7 @@ func process(io *track.IO, lease *Tenure, order track.Order) bool {
 		}
 		io.Inspect()
 	}
-	value := max(read.Stock-order.Quantity, 0)
+	value := max(read.Value-order.Quantity, 0)
 	apply := track.Apply{Token: token, Value: value, Order: order.ID}
 	if io.Ask(apply) != track.OK {
 		return false

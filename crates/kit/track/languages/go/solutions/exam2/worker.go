@@ -42,7 +42,7 @@ func process(io *track.IO, lease *Tenure, order track.Order) bool {
 	// 足りなくても、自分ではキャンセルしない。
 	// 前のワーカーが引き受けたせいで、足りないのかもしれない。
 	// 在庫を変えない APPLY を送れば、ストアは、まだ決めていない注文だけをキャンセルする。
-	value := read.Stock
+	value := read.Value
 	if value >= order.Quantity {
 		value -= order.Quantity
 	}

@@ -3,6 +3,7 @@
 時刻と時間の単位は、ミリ秒である。まだ使わない数には、0 を入れる。
 """
 
+import os
 import socket
 import sys
 import threading
@@ -107,7 +108,7 @@ class Refused(Reply):
 class Value(Reply):
     """読んだ在庫。"""
 
-    stock: int
+    value: int
 
 
 @dataclass(frozen=True)
@@ -173,10 +174,12 @@ class Io:
 
     def _call_for_number(self, line):
         """line を送り、答えの数を返す。時刻と乱数も、在庫と同じ Value の形で届く。"""
-        return self._call(line).stock
+        return self._call(line).value
 
     def _call(self, line):
         """line を送り、答えを返す。"""
+        if _IS_TRACING:
+            _tell(_places(traceback.extract_stack()))
         return _parse(self._exchange(line + "\n"))
 
 
@@ -227,6 +230,23 @@ def _spell(message):
     # vars は、フィールドを定義の順に返す。
     head = type(message).__name__.upper()
     return " ".join([head, *map(str, vars(message).values())])
+
+
+# 判定が、不合格の実行を繰り返しているか。そのときだけ、ソースの場所を知らせる。
+_IS_TRACING = "MY_LOCK_TRACE" in os.environ
+
+
+def _places(frames):
+    """frames にある、読者のファイルと行。内側の呼び出しから並ぶ。"""
+    here = os.path.dirname(__file__)
+    own = [it for it in frames if it.filename.startswith(here) and it.filename != __file__]
+    return [f"{os.path.relpath(it.filename)}:{it.lineno}" for it in reversed(own)]
+
+
+def _tell(places):
+    """places の初めの場所を、判定に知らせる。"""
+    if _IS_TRACING and places:
+        print(f"\x1eat {places[0]}")
 
 
 class _Killed(BaseException):
@@ -298,9 +318,11 @@ class _Connection:
                     self.start(program)
                 except _Killed:
                     continue
-                except BaseException:
+                except BaseException as error:
                     # 読者のコードの例外は、sys.exit も含めて表示し、この接続だけを閉じる。
-                    traceback.print_exc()
+                    places = _places(traceback.extract_tb(error.__traceback__))
+                    print(f"{type(error).__name__}: {error}", *places, sep="\n  ")
+                    _tell(places)
                     self.flush()
                     return
 

@@ -10,7 +10,7 @@ def run(io, name, order):
     if isinstance(read, Value):
         for _ in range(order.boxes):
             io.inspect()
-        value = max(read.stock - order.quantity, 0)
+        value = max(read.value - order.quantity, 0)
         io.ask(Write(token, value))
         io.ship(order.quantity)
     io.ask(Release(name, token))

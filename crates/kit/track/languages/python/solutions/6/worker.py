@@ -23,7 +23,7 @@ def process(io, token, order):
         return False
     for _ in range(order.boxes):
         io.inspect()
-    value = max(read.stock - order.quantity, 0)
+    value = max(read.value - order.quantity, 0)
     if io.ask(Write(token, value)) != Ok():
         return False
     io.ship(order.quantity)

@@ -36,7 +36,7 @@ def process(io, lease, order):
         if not keep(io, lease, order.inspection):
             return False
         io.inspect()
-    value = max(read.stock - order.quantity, 0)
+    value = max(read.value - order.quantity, 0)
     if io.ask(Write(lease.token, value)) != Ok():
         return False
     io.ship(order.quantity)

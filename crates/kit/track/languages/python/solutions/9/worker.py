@@ -36,7 +36,7 @@ def process(io, lease, order):
         if not keep(io, lease, order.inspection):
             return False
         io.inspect()
-    value = max(read.stock - order.quantity, 0)
+    value = max(read.value - order.quantity, 0)
     if io.ask(Apply(lease.token, value, order.id)) != Ok():
         return False
     # 反映済みの注文でも出荷を依頼する。前のワーカーは、出荷の前に落ちたかもしれない。

@@ -39,7 +39,7 @@ def process(io, lease, order):
     # 足りなくても、自分ではキャンセルしない。
     # 前のワーカーが引き受けたせいで、足りないのかもしれない。
     # 在庫を変えない APPLY でキャンセルを求め、決定はストアに任せる。
-    value = read.stock
+    value = read.value
     if value >= order.quantity:
         value -= order.quantity
     reply = io.ask(Apply(lease.token, value, order.id))

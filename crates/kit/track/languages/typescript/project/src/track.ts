@@ -3,6 +3,8 @@
 // 時刻と時間の単位は、ミリ秒である。まだ使わない数には、0 を入れる。
 
 import { type AddressInfo, type Socket, createServer } from "node:net";
+import { relative } from "node:path";
+import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 
 /** まだ誰も書いていないストアの在庫。 */
@@ -36,7 +38,7 @@ export type Reply =
   // 持ち主でないなどの理由で、何もしなかった
   | { kind: "REFUSED" }
   // 読んだ在庫
-  | { kind: "VALUE"; stock: number }
+  | { kind: "VALUE"; value: number }
   // トークンが max より古いので、何もしなかった
   | { kind: "STALE"; max: number }
   // このサーバーには処理できないリクエストである
@@ -108,10 +110,40 @@ const FIELDS: Record<string, string[]> = {
   BUSY: ["holder", "token", "left"],
   OK: [],
   REFUSED: [],
-  VALUE: ["stock"],
+  VALUE: ["value"],
   STALE: ["max"],
   ERROR: [],
 };
+
+/** 判定が、不合格の実行を繰り返しているか。そのときだけ、ソースの場所を知らせる。 */
+const IS_TRACING = "MY_LOCK_TRACE" in process.env;
+
+/** error のスタックにある、読者のファイルと行。内側の呼び出しから並ぶ。 */
+function placesOf(error: any): string[] {
+  const urls: string[] = String(error?.stack).match(/file:\S+?\.ts:\d+/g) ?? [];
+  const places = urls.map((url) => relative(".", fileURLToPath(url)));
+  return places.filter((place) => !/\b(track|main)\.ts/.test(place));
+}
+
+/** 場所(at)か、直前の場所の書き損じ(slip)を、判定に知らせる。 */
+function tell(kind: "at" | "slip", text?: string) {
+  if (IS_TRACING && text) console.error(`\x1e${kind} ${text}`);
+}
+
+/** ないフィールドを読まれたら、その場所を知らせるようにした object。 */
+function watched<T extends object>(name: string, object: T): T {
+  if (!IS_TRACING) return object;
+  return new Proxy(object, {
+    get(target: any, field) {
+      // then と toJSON は、await と JSON.stringify が読む。
+      if (typeof field === "string" && !(field in target) && !/^(then|toJSON)$/.test(field)) {
+        tell("at", placesOf(new Error())[0]);
+        tell("slip", `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`);
+      }
+      return target[field];
+    },
+  });
+}
 
 /** 行の語を、リクエストか応答にする。届く行は判定が作ったものなので、形は確かめない。 */
 function parse([kind, ...words]: string[]): any {
@@ -121,7 +153,7 @@ function parse([kind, ...words]: string[]): any {
     const isText = field === "name" || field === "holder";
     message[field] = isText ? words[i] : Number(words[i]);
   });
-  return message;
+  return watched(kind, message);
 }
 
 /** リクエストか応答を、改行のない 1 行にする。 */
@@ -158,14 +190,13 @@ class Mailbox {
   /** ワーカーの側から、操作 line を送って答えを待つ。 */
   call(line: string) {
     if (this.waiting) {
-      const error = new Error(
-        `${this.waiting.line} の答えを待たずに進んだ。` +
-          "io の操作と、それを使う関数の呼び出しには、await をつける。",
-      );
+      tell("slip", "この呼び出しか、これを含む関数の呼び出しに、await がない。");
+      const error = new Error(`${this.waiting.line} の答えを待たずに進んだ。await をつける。`);
       // ワーカーがこの例外を捕まえても、失敗として扱う。
       this.fail(error);
       throw error;
     }
+    if (IS_TRACING) tell("at", placesOf(new Error())[0]);
     // Promise に渡した関数はその場で動くので、wake より先に waiting が入る。
     const answer = new Promise<any>((resolve) => (this.waiting = { line, resolve }));
     this.wake();
@@ -210,9 +241,9 @@ function createIo(mailbox: Mailbox): Io {
       return mailbox.call(line).then((reply) => reply !== null);
     },
     sleep: (duration) => mailbox.call(`SLEEP ${duration}`),
-    now: () => mailbox.call("NOW").then(({ stock }) => stock),
+    now: () => mailbox.call("NOW").then(({ value }) => value),
     // 数をつけても名前の長さの上限に収まるように、元の名前は 3 文字までにする。
-    unique: (name) => mailbox.call("RANDOM").then(({ stock }) => `${name.slice(0, 3)}-${stock}`),
+    unique: (name) => mailbox.call("RANDOM").then(({ value }) => `${name.slice(0, 3)}-${value}`),
   };
 }
 
@@ -261,7 +292,9 @@ class Connection {
     try {
       while (true) await this.start(program);
     } catch (error) {
-      console.error(error);
+      const places = placesOf(error);
+      console.error([String(error), ...places].join("\n  "));
+      tell("at", places[0]);
       this.socket.end(this.output);
     }
   }
@@ -289,7 +322,7 @@ class Connection {
     if (role === "WORKER") {
       const [name, ...numbers] = args;
       const [id, quantity, boxes, inspection] = numbers.map(Number);
-      const order = { id, quantity, boxes, inspection };
+      const order = watched("order", { id, quantity, boxes, inspection });
       // 読者の run が async でなくても、結果と例外が Promise になるように包む。
       return this.work(async (io) => program.run(io, name, order));
     }

@@ -10,7 +10,7 @@ export async function run(io: Io, name: string, order: Order) {
     for (let box = 0; box < order.boxes; box++) {
       await io.inspect();
     }
-    const value = Math.max(read.stock - order.quantity, 0);
+    const value = Math.max(read.value - order.quantity, 0);
     await io.ask({ kind: "WRITE", token, value });
     await io.ship(order.quantity);
   }

@@ -16,7 +16,7 @@ export class Store {
   handle(request: Request): Reply {
     switch (request.kind) {
       case "READ":
-        return { kind: "VALUE", stock: this.stock };
+        return { kind: "VALUE", value: this.stock };
       case "WRITE":
         return this.write(request.token, request.value);
     }

@@ -20,7 +20,7 @@ async function process(io: Io, token: number, order: Order) {
   for (let box = 0; box < order.boxes; box++) {
     await io.inspect();
   }
-  const value = Math.max(read.stock - order.quantity, 0);
+  const value = Math.max(read.value - order.quantity, 0);
   const reply = await io.ask({ kind: "WRITE", token, value });
   if (reply?.kind !== "OK") return false;
   await io.ship(order.quantity);

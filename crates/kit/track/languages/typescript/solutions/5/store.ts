@@ -16,7 +16,7 @@ export class Store {
   handle(request: Request): Reply {
     switch (request.kind) {
       case "READ":
-        return { kind: "VALUE", stock: this.stock };
+        return { kind: "VALUE", value: this.stock };
       case "WRITE":
         return this.write(request.token, request.value);
       case "REGISTER":
@@ -28,7 +28,7 @@ export class Store {
   register(token: number): Reply {
     if (token < this.max) return { kind: "STALE", max: this.max };
     this.max = token;
-    return { kind: "VALUE", stock: this.stock };
+    return { kind: "VALUE", value: this.stock };
   }
 
   write(token: number, value: number): Reply {

@@ -23,7 +23,7 @@ export class Store {
   handle(request: Request): Reply {
     switch (request.kind) {
       case "READ":
-        return { kind: "VALUE", stock: this.stock };
+        return { kind: "VALUE", value: this.stock };
       case "WRITE":
         return this.write(request.token, request.value);
       case "REGISTER":
@@ -36,7 +36,7 @@ export class Store {
     if (token < this.max) return { kind: "STALE", max: this.max };
     this.max = token;
     this.save();
-    return { kind: "VALUE", stock: this.stock };
+    return { kind: "VALUE", value: this.stock };
   }
 
   write(token: number, value: number): Reply {

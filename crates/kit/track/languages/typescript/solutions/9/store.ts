@@ -26,7 +26,7 @@ export class Store {
   handle(request: Request): Reply {
     switch (request.kind) {
       case "READ":
-        return { kind: "VALUE", stock: this.stock };
+        return { kind: "VALUE", value: this.stock };
       case "WRITE":
         return this.write(request.token, request.value);
       case "REGISTER":
@@ -41,7 +41,7 @@ export class Store {
     if (token < this.max) return { kind: "STALE", max: this.max };
     this.max = token;
     this.save();
-    return { kind: "VALUE", stock: this.stock };
+    return { kind: "VALUE", value: this.stock };
   }
 
   write(token: number, value: number, order?: number): Reply {

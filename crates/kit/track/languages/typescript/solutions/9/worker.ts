@@ -32,7 +32,7 @@ async function process(io: Io, lease: Lease, order: Order) {
     if (!(await keep(io, lease, order.inspection))) return false;
     await io.inspect();
   }
-  const value = Math.max(read.stock - order.quantity, 0);
+  const value = Math.max(read.value - order.quantity, 0);
   const reply = await io.ask({
     kind: "APPLY",
     token,

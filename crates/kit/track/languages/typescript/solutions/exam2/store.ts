@@ -27,7 +27,7 @@ export class Store {
   handle(request: Request): Reply {
     switch (request.kind) {
       case "READ":
-        return { kind: "VALUE", stock: this.stock };
+        return { kind: "VALUE", value: this.stock };
       case "WRITE":
         return this.write(request.token, request.value);
       case "REGISTER":
@@ -42,7 +42,7 @@ export class Store {
     if (token < this.max) return { kind: "STALE", max: this.max };
     this.max = token;
     this.save();
-    return { kind: "VALUE", stock: this.stock };
+    return { kind: "VALUE", value: this.stock };
   }
 
   /**

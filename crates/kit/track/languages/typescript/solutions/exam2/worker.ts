@@ -35,7 +35,7 @@ async function process(io: Io, lease: Lease, order: Order) {
   // 足りなくても、自分ではキャンセルしない。
   // 前のワーカーが引き受けたせいで、足りないのかもしれない。
   // 在庫を変えずに送れば、まだ決めていない注文だけを、ストアがキャンセルする。
-  let value = read.stock;
+  let value = read.value;
   if (value >= order.quantity) value -= order.quantity;
   const reply = await io.ask({
     kind: "APPLY",

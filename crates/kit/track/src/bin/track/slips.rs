@@ -1,0 +1,291 @@
+//! 言語の書き損じの、場所と直し方。不合格に添えるだけで、合否は変えない。
+
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+use track::Role;
+use track::notice::Notice;
+
+use crate::project::{FILES, Project};
+use crate::rerun::Findings;
+
+/// リクエストと応答の種類。
+const KINDS: &str =
+    "ACQUIRE RENEW RELEASE READ WRITE REGISTER APPLY GRANTED BUSY OK REFUSED VALUE STALE ERROR";
+/// 判定の文のうち、リクエストと応答の書き方を知らないと出るものの一部。
+const SPELLING: &[&str] = &["見分け方", "書き方", "処理が、まだない"];
+
+/// ソースの拡張子、エラーか判定の文の一部、そのどれかがあれば添える文。
+const ADVICE: &[(&str, &[&str], &str)] = &[
+    (
+        "rs",
+        &["Future", "future", "`async`"],
+        ".await か async を忘れていないか。io の操作には .await をつける。\
+         それを使う関数は async fn にして、呼ぶ側にも .await をつける。",
+    ),
+    (
+        "go",
+        SPELLING,
+        "リクエストと応答は、switch r := x.(type) の case track.Granted: か、x == track.OK で見分ける。\
+         switch の中の break は、for を抜けない。",
+    ),
+    (
+        "go",
+        &["interface conversion"],
+        "応答は、BUSY や nil(タイムアウト)のこともある。r, ok := x.(track.Granted) の形で確かめる。",
+    ),
+    ("go", &["nil map"], "map は、newLock や newStore の中で make しておく。"),
+    (
+        "py",
+        SPELLING,
+        "リクエストと応答は、Ok() のようにかっこをつけて作り、\
+         case Granted(token, left): か isinstance で見分ける。",
+    ),
+    (
+        "py",
+        &["'NoneType' object"],
+        "None でないことを、先に確かめる。io.ask は、タイムアウトすると None を返す。",
+    ),
+    ("py", &["NameError", "UnboundLocalError"], "属性とメソッドには、self. をつける。"),
+    ("py", &["name capture"], "case には、case Ok(): のようにかっこをつける。"),
+    (
+        "ts",
+        SPELLING,
+        "リクエストと応答は、{ kind: \"OK\" } のようなオブジェクトで、x?.kind === \"OK\" で見分ける。",
+    ),
+    (
+        "ts",
+        &["properties of null"],
+        "null でないことを、先に確かめる。io.ask は、タイムアウトすると null を返す。",
+    ),
+    ("ts", &["is not defined"], "フィールドとメソッドには、this. をつける。"),
+    ("ts", &["record is not iterable"], "記録は、disk.append([a, b]) のように配列で渡す。"),
+    (
+        "ts",
+        &["ERR_UNSUPPORTED_TYPESCRIPT_SYNTAX"],
+        "Node.js は、型を消すだけで実行する。コンストラクターの引数の private などは、\
+         フィールドの宣言と代入に分け、enum は文字列の型にする。",
+    ),
+    ("ts", &["ERR_MODULE_NOT_FOUND"], "import には、\"./track.ts\" のように .ts まで書く。"),
+    (
+        "ts",
+        &["does not provide an export"],
+        "Reply のような型は、import type で読み込む。関数とクラスには、export をつける。",
+    ),
+];
+
+/// 動くが、思ったとおりには動かない書き方。
+struct Suspect {
+    extension: &'static str,
+    /// 報告にこれがあるときだけ疑う
+    symptom: &'static str,
+    /// ソースの 1 行が、その書き方か
+    matches: fn(&str) -> bool,
+    sentence: &'static str,
+}
+
+const UNREPEATABLE: &str = "前と違う動き";
+const SHARED: &str = "この変数は、判定が起動し直しても残る。書き換えるなら、フィールドにする。";
+
+const SUSPECTS: [Suspect; 7] = [
+    Suspect {
+        extension: "go",
+        symptom: "",
+        matches: |line| line.contains(" Lock) handle") || line.contains(" Store) handle"),
+        sentence: "レシーバーに * がないと、フィールドの変更は捨てられる。",
+    },
+    Suspect {
+        extension: "go",
+        symptom: "",
+        matches: |line| line.contains("case *track.") || line.contains(".(*track."),
+        sentence: "届くのはポインターでなく値なので、* をつけると一致しない。",
+    },
+    Suspect {
+        extension: "go",
+        symptom: UNREPEATABLE,
+        matches: |line| line.starts_with("var "),
+        sentence: SHARED,
+    },
+    Suspect {
+        extension: "py",
+        symptom: "",
+        matches: |line| {
+            let is_kind = |sign| operands(line, sign).any(|it| is_kind(it) && !it.contains('('));
+            !line.contains("type(") && ["== ", "!= ", "case "].into_iter().any(is_kind)
+                || [" is ", " is not "].into_iter().any(|sign| compares_identity(line, sign))
+        },
+        sentence: "この比べ方では、応答を見分けられない。== Ok() か、case Ok(): と書く。",
+    },
+    Suspect {
+        extension: "py",
+        symptom: UNREPEATABLE,
+        matches: is_shared_in_python,
+        sentence: "この変数は、判定が起動し直しても残る。__init__ の中で、self の属性にする。",
+    },
+    Suspect {
+        extension: "ts",
+        symptom: "",
+        matches: |line| !line.contains("kind") && operands(line, "= ").any(is_quoted_kind),
+        sentence: "応答は文字列ではない。x?.kind === \"OK\" のように、kind を比べる。",
+    },
+    Suspect {
+        extension: "ts",
+        symptom: UNREPEATABLE,
+        matches: |line| {
+            let is_container = line.starts_with("const ") && line.contains(['[', '{', '(']);
+            line.starts_with("let ") || line.contains(" static ") || is_container
+        },
+        sentence: SHARED,
+    },
+];
+
+/// `line` の中の、`sign` の直後の語。
+fn operands<'a>(line: &'a str, sign: &'a str) -> impl Iterator<Item = &'a str> {
+    line.split(sign).skip(1).filter_map(|rest| rest.split(' ').next())
+}
+
+/// `word` の初めの英字の並びが、リクエストか応答の種類か。変数の `value` などは除く。
+fn is_kind(word: &str) -> bool {
+    let name = names(word).next().unwrap_or_default();
+    name.starts_with(char::is_uppercase) && KINDS.split(' ').any(|it| it.eq_ignore_ascii_case(name))
+}
+
+fn is_quoted_kind(word: &str) -> bool {
+    word.starts_with(['"', '\'']) && is_kind(word)
+}
+
+/// `line` が、応答を `is` で比べているか。
+fn compares_identity(line: &str, sign: &str) -> bool {
+    !line.contains("type(") && operands(line, sign).any(is_kind)
+}
+
+/// `line` が、モジュールかクラスの変数を作るか。大文字の名前は、定数とみなす。
+fn is_shared_in_python(line: &str) -> bool {
+    let statement = line.strip_prefix("    ").unwrap_or(line);
+    let is_container = [" = set(", " = [", " = {"].iter().any(|it| line.contains(it));
+    line.contains("global ") || (statement.starts_with(char::is_lowercase) && is_container)
+}
+
+/// `text` の中の、英字の並び。
+fn names(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|it: char| !it.is_ascii_alphabetic()).filter(|it| !it.is_empty())
+}
+
+/// `report` が、応答しないプログラムのものか。
+pub fn hangs(report: &str) -> bool {
+    report.contains("応答しない")
+}
+
+/// 不合格の報告 `report` に、場所と直し方を添える。
+pub fn explain(project: &Project, report: String, findings: Findings) -> String {
+    let mut notes = findings.notes;
+    if let Some((server, sentence)) = findings.broken {
+        let places = makers(project, &server, &sentence).into_iter();
+        notes
+            .extend(places.map(|place| (Some(place), "その応答を作っていそうなところ".to_owned())));
+    }
+    for suspect in &SUSPECTS {
+        if suspect.extension == project.language.extension && report.contains(suspect.symptom) {
+            let places = FILES.iter().flat_map(|stem| search(project, stem, suspect.matches));
+            notes.extend(places.map(|place| (Some(place), suspect.sentence.to_owned())));
+        }
+    }
+
+    let mut added: String = notes.iter().map(|(at, text)| quote(at.as_deref(), text)).collect();
+    added += &advice(project, &report);
+    if added.is_empty() { report } else { format!("{report}\n{added}") }
+}
+
+/// `server` が、`sentence` の引く行を作っていそうな場所。
+/// 応答を返した場所は実行しても分からないので、その種類の名前をソースから探す。
+fn makers(project: &Project, server: &str, sentence: &str) -> Vec<String> {
+    let Some(line) = sentence.split('`').nth(1) else { return Vec::new() };
+    let stem = if server == Role::Lock.label() { "lock" } else { "store" };
+    let kind = names(line).find(|it| is_kind(&it.to_uppercase()));
+    search(project, stem, |code| match kind {
+        Some(kind) => names(code).any(|it| it == kind || is_kind(it) && it.to_uppercase() == kind),
+        None if line.starts_with("APPEND") => code.to_lowercase().contains("disk.append"),
+        None => code.contains("handle("),
+    })
+}
+
+/// ソースのファイル `stem` の、`matches` に合う行の場所。コメントは見ない。
+fn search(project: &Project, stem: &str, matches: impl Fn(&str) -> bool) -> Vec<String> {
+    let path = project.file(stem);
+    let source = fs::read_to_string(&path).unwrap_or_default();
+    let found = (1..).zip(source.lines()).filter(|(_, it)| matches(project.language.code(it)));
+    found.map(|(number, _)| format!("{}:{number}", path.trim_start_matches("./"))).collect()
+}
+
+/// `src/lock.ts:12` のような場所 `place` の行を引き、`sentence` を添える。
+fn quote(place: Option<&str>, sentence: &str) -> String {
+    let Some((path, number)) = place.and_then(|it| it.rsplit_once(':')) else {
+        return format!("{sentence}\n");
+    };
+    let source = fs::read_to_string(path).unwrap_or_default();
+    let line = (1..).zip(source.lines()).find(|(it, _)| Ok(*it) == number.parse::<usize>());
+    format!("{path}:{number}: {sentence}\n    {}\n", line.map_or("", |(_, it)| it.trim()))
+}
+
+/// `message` に合う、この言語での直し方。
+fn advice(project: &Project, message: &str) -> String {
+    let mut text = String::new();
+    for (extension, symptoms, sentence) in ADVICE {
+        if *extension == project.language.extension
+            && symptoms.iter().any(|it| message.contains(it))
+        {
+            text += &format!("{sentence}\n");
+        }
+    }
+    text
+}
+
+/// ビルドか読み込みのエラー `messages` から、Node.js の内部の行を除き、直し方を添える。
+pub fn explain_build(project: &Project, messages: &str) -> String {
+    let root = format!("{}/", env::current_dir().unwrap_or_default().display());
+    let mut text = messages.replace("file://", "").replace(&root, "");
+    if project.language.extension == "ts" {
+        // 場所とエラーの文のあとは、スタックトレースである。
+        text.truncate(text.find("\n    at ").unwrap_or(text.len()));
+        // 読者のファイルに場所がなければ、Node.js は、自分のソースの行を引く。
+        let paragraphs = text.trim().split("\n\n").filter(|it| !it.starts_with("node:"));
+        text = paragraphs.collect::<Vec<_>>().join("\n");
+    }
+    if let Some(path) =
+        text.split("Cannot find module '").nth(1).and_then(|it| it.split('\'').next())
+    {
+        let name = format!("/{}", path.rsplit('/').next().unwrap_or(path));
+        let is_import = |line: &str| line.split(['"', '\'']).any(|it| it.ends_with(&name));
+        let places = FILES.iter().flat_map(|stem| search(project, stem, is_import));
+        let quoted: String = places.map(|it| quote(Some(&it), "見つからないファイル")).collect();
+        text += &format!("\n{quoted}");
+    }
+    format!("{}\n\n{}", text.trim_end(), advice(project, messages)).trim_end().to_owned()
+}
+
+/// TypeScript のコンパイラ。`npm install` で入る。
+const TSC: &str = "node_modules/.bin/tsc";
+
+/// 型を検査できるのに、していないなら、そう知らせる文。
+pub fn unchecked_types(project: &Project) -> Option<&'static str> {
+    let is_unchecked = project.language.extension == "ts" && !Path::new(TSC).exists();
+    is_unchecked.then_some("npm install しておくと、判定は、型の誤りも知らせる。")
+}
+
+/// `tsc` が入っていれば、型の誤りを返す。入れたかどうかで合否が変わらないように、警告にとどめる。
+pub fn check_types(project: &Project) -> String {
+    if !Path::new(TSC).exists() {
+        return String::new();
+    }
+    let _notice = Notice::new("tsc で、型を検査している。");
+    let mut tsc = Command::new(TSC);
+    tsc.args(["--incremental", "--tsBuildInfoFile", ".judge/tsbuildinfo"]);
+    let printed = tsc.output().map(|it| it.stdout).unwrap_or_default();
+    let printed = String::from_utf8_lossy(&printed);
+    // 修了課題のコピーを判定するときに、元のプログラムの誤りは見せない。
+    if !printed.contains(&format!("{}/", project.source)) {
+        return String::new();
+    }
+    format!("tsc が、型の誤りを見つけた。判定は続けるが、不合格なら、先にこれを直す。\n{printed}\n")
+}
