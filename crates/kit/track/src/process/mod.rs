@@ -6,6 +6,7 @@
 
 mod backend;
 mod child;
+mod habit;
 mod host;
 mod malformed;
 pub(crate) mod postgres;
