@@ -1,6 +1,7 @@
 //! 読者のプロジェクトを作り、読者が打つコマンドを動かす。本に載せる出力も、ここで固定する。
 
 mod keeping;
+mod slips;
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
@@ -302,6 +303,11 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
         assert!(printed.contains(request), "{printed}");
         project.edit("src/redis.lua", wrong, right)?;
     }
+    // ないキーを nil と比べるスクリプトには、行と原因を知らせる。
+    project.edit("src/redis.lua", "if lease then", "if lease ~= nil then")?;
+    let printed = project.cargo("judge 10", FAILS)?;
+    assert!(printed.contains("redis.lua:8") && printed.contains("nil でなく false"), "{printed}");
+    project.solve(10)?;
     // 応答が正しければ、成績表が合否を決める。lockcheck は、必ず通るか必ず落ちる偽物に替える。
     for (code, is_ok) in [(0, SUCCEEDS), (1, FAILS)] {
         project.fake("lockcheck", &format!("echo 未実施; exit {code}"))?;
@@ -629,8 +635,6 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     let write = "self.stock = value";
     for (broken, sentence) in [
         ("self.stock =", "SyntaxError"),
-        ("1 // 0", "ZeroDivisionError"),
-        ("return 'done'", "プロトコルにない行 `'done'`"),
         ("time.monotonic()", "判定の時計とは合わない"),
         // time.time を含むが、時計は読まない。とがめずに実行するので、import していないと分かる。
         ("datetime.timedelta()", "NameError"),
@@ -640,17 +644,6 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
         let printed = project.cargo("judge 3", FAILS)?;
         assert!(printed.contains(sentence), "{printed}");
     }
-
-    // 在庫をクラスの変数に置くと、実行をまたいで残る。
-    project.solve(3)?;
-    project.edit(
-        "src/store.py",
-        "self.stock = INITIAL_STOCK",
-        "Store.stock = getattr(Store, 'stock', 100)",
-    )?;
-    project.edit("src/store.py", write, "Store.stock = value")?;
-    let printed = project.cargo("judge 3", FAILS)?;
-    assert!(printed.contains("グローバル変数"), "{printed}");
 
     // まとめて送った列の途中で止まっても、そのリクエストを指す。
     project.solve(3)?;

@@ -3,7 +3,7 @@
 use crate::protocol::Name;
 
 /// 行の初めの語と、そのあとに並ぶものの、ひな型での名前。
-const FIELDS: [(&str, &[&str]); 13] = [
+const FIELDS: [(&str, &[&str]); 12] = [
     ("ACQUIRE", &["name"]),
     ("RENEW", &["name", "token"]),
     ("RELEASE", &["name", "token"]),
@@ -16,7 +16,6 @@ const FIELDS: [(&str, &[&str]); 13] = [
     ("STALE", &["max"]),
     ("SHIP", &["quantity", "key"]),
     ("SLEEP", &["duration"]),
-    ("APPEND", &["記録"; 8]),
 ];
 /// 値がないことを、それぞれの言語が文字列にしたもの。
 const ABSENT: [&str; 5] = ["", "undefined", "null", "None", "nil"];
@@ -27,6 +26,8 @@ pub(super) fn describe(who: &str, line: &str) -> String {
         "Promise が混じっている。io の操作には await をつけ、handle は async にしない。".to_owned()
     } else if ABSENT.contains(&line) {
         "値がない。handle は、どの分岐でも応答を return する。".to_owned()
+    } else if line.starts_with("APPEND") {
+        "ディスクの記録には、0 以上の整数しか書けない。".to_owned()
     } else {
         wrong_field(line).unwrap_or("リクエストと応答の書き方を確かめる。".to_owned())
     };
@@ -54,7 +55,10 @@ fn wrong_field(line: &str) -> Option<String> {
 
 /// `kind` の `field` が `word` であってはならないなら、そのわけ。
 fn complaint(kind: &str, field: &str, word: &str) -> Option<&'static str> {
-    if matches!(field, "name" | "holder") && !word.is_empty() {
+    if matches!(field, "name" | "holder") {
+        if word.is_empty() {
+            return Some("が空である。");
+        }
         return word.parse::<Name>().is_err().then_some("は、32 バイトまでである。");
     }
     if word.parse::<u64>().is_ok() {

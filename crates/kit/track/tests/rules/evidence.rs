@@ -250,3 +250,19 @@ fn an_overlap_ends_the_story() {
     let ending = ["10.000 秒 B INSPECT", "✗ A が検品している最中に、B も検品機を使った。"];
     assert!(printed(8, timeline).ends_with(&ending.map(String::from)));
 }
+
+/// ステップ 4 で、A が `round` を `times` 回繰り返し、終わらないまま打ち切られる実行の表示。
+fn repeating(round: &str, times: usize) -> String {
+    let rounds = format!("{round}\n").repeat(times);
+    printed(4, &format!("0 A START 41 3 0\n0 A ACQUIRE A → GRANTED 1 10000\n{rounds}0 A OVERDUE"))
+        .join("\n")
+}
+
+#[test]
+fn the_arrow_is_on_a_success_that_is_ignored_again_and_again() {
+    let read = "0 A READ → VALUE 100";
+    assert!(repeating(read, 4).contains("VALUE 100\n↑ VALUE 100 が返ったのに"));
+    assert!(!repeating(read, 3).contains('↑'));
+    // 応答を聞いていなければ、やり直すのが正しい。
+    assert!(!repeating("0 A READ → VALUE 100 (lost)", 9).contains('↑'));
+}

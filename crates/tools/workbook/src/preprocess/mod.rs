@@ -48,6 +48,8 @@ pub const NAME: &str = "workbook";
 
 /// 原稿の `git clone` の行で、公開するときにだけ分かるアドレスの代わりに書く言葉。
 const REPOSITORY: &str = "リポジトリのURL";
+/// それを含む行。アドレスがなければ、読者は自分のクローンで読んでいるので、載せない。
+const CLONE: &str = "git clone リポジトリのURL distributed-locks\ncd distributed-locks\n";
 
 /// 原稿の書き方を、章が固定した図と表で置き換える前処理。
 #[derive(Default)]
@@ -119,9 +121,10 @@ impl Workbook {
                 chapter.content.clear();
                 return;
             }
-            if let Some(address) = &repository {
-                chapter.content = chapter.content.replace(REPOSITORY, address);
-            }
+            chapter.content = match &repository {
+                Some(address) => chapter.content.replace(REPOSITORY, address),
+                None => chapter.content.replace(CLONE, ""),
+            };
             match expander.page(page, &chapter.content, raw) {
                 Ok(content) => chapter.content = content,
                 Err(error) => result = Err(error.context(page.source.clone())),

@@ -40,7 +40,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         "py",
         SPELLING,
         "リクエストと応答は、Ok() のようにかっこをつけて作り、\
-         case Granted(token, left): か isinstance で見分ける。",
+         case Granted(token, left): か isinstance で見分ける。handle は、応答を return する。",
     ),
     (
         "py",
@@ -110,11 +110,7 @@ const SUSPECTS: [Suspect; 7] = [
     Suspect {
         extension: "py",
         symptom: "",
-        matches: |line| {
-            let is_kind = |sign| operands(line, sign).any(|it| is_kind(it) && !it.contains('('));
-            !line.contains("type(") && ["== ", "!= ", "case "].into_iter().any(is_kind)
-                || [" is ", " is not "].into_iter().any(|sign| compares_identity(line, sign))
-        },
+        matches: miscompares_in_python,
         sentence: "この比べ方では、応答を見分けられない。== Ok() か、case Ok(): と書く。",
     },
     Suspect {
@@ -155,9 +151,11 @@ fn is_quoted_kind(word: &str) -> bool {
     word.starts_with(['"', '\'']) && is_kind(word)
 }
 
-/// `line` が、応答を `is` で比べているか。
-fn compares_identity(line: &str, sign: &str) -> bool {
-    !line.contains("type(") && operands(line, sign).any(is_kind)
+/// `line` が、応答を `is` で比べるか、クラスそのものや文字列と比べるか。
+fn miscompares_in_python(line: &str) -> bool {
+    let after = |signs: &'static [&str]| signs.iter().flat_map(|sign| operands(line, sign));
+    let is_bare = after(&["== ", "!= ", "case "]).any(|it| is_kind(it) && !it.contains('('));
+    !line.contains("type(") && (is_bare || after(&[" is ", " is not "]).any(is_kind))
 }
 
 /// `line` が、モジュールかクラスの変数を作るか。大文字の名前は、定数とみなす。
@@ -192,9 +190,32 @@ pub fn explain(project: &Project, report: String, findings: Findings) -> String 
         }
     }
 
+    if project.language.extension == "py" {
+        let places = FILES.iter().flat_map(|stem| lost_assignments(&project.file(stem)));
+        notes.extend(
+            places.map(|place| (Some(place), "self. がないので、この値は残らない。".into())),
+        );
+    }
+
     let mut added: String = notes.iter().map(|(at, text)| quote(at.as_deref(), text)).collect();
     added += &advice(project, &report);
     if added.is_empty() { report } else { format!("{report}\n{added}") }
+}
+
+/// Python のファイル `path` で、属性と同じ名前のローカル変数に代入したきり、使っていない場所。
+fn lost_assignments(path: &str) -> Vec<String> {
+    let source = fs::read_to_string(path).unwrap_or_default();
+    let lines: Vec<&str> = source.lines().collect();
+    let is_lost = |index: &usize| {
+        let Some((name, _)) = lines[*index].trim().split_once(" = ") else { return false };
+        let rest = lines[index + 1..].iter().take_while(|line| !line.contains("def "));
+        let is_part = |it: char| it.is_alphanumeric() || it == '_' || it == '.';
+        let mut words = rest.flat_map(|line| line.split(move |it| !is_part(it)));
+        lines[*index].starts_with("        ")
+            && source.contains(&format!("self.{name} "))
+            && !words.any(|word| word.split('.').next() == Some(name))
+    };
+    (0..lines.len()).filter(is_lost).map(|index| format!("{path}:{}", index + 1)).collect()
 }
 
 /// `server` が、`sentence` の引く行を作っていそうな場所。
@@ -203,6 +224,7 @@ fn makers(project: &Project, server: &str, sentence: &str) -> Vec<String> {
     let Some(line) = sentence.split('`').nth(1) else { return Vec::new() };
     let stem = if server == Role::Lock.label() { "lock" } else { "store" };
     let kind = names(line).find(|it| is_kind(&it.to_uppercase()));
+    let kind = kind.filter(|_| !line.starts_with("Promise"));
     search(project, stem, |code| match kind {
         Some(kind) => names(code).any(|it| it == kind || is_kind(it) && it.to_uppercase() == kind),
         None if line.starts_with("APPEND") => code.to_lowercase().contains("disk.append"),

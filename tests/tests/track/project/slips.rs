@@ -1,0 +1,127 @@
+//! 書き損じへの文と、不合格の実行の繰り返し。
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::process::Stdio;
+use std::thread;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use regex::Regex;
+
+use super::{FAILS, Project, SUCCEEDS};
+
+/// 形は、そのファイルの先頭にある。
+const SLIPS: &str = include_str!("../slips.txt");
+
+/// `language` の書き損じを 1 つずつ `project` に入れて、判定の文を確かめる。
+fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()> {
+    let slips: Vec<&str> = SLIPS.split("\n== ").filter(|it| it.starts_with(language)).collect();
+    ensure!(slips.len() >= 10, "{language} の書き損じが足りない");
+    for slip in slips {
+        let [_, step, stem, _] = slip.splitn(4, ' ').collect::<Vec<_>>()[..] else {
+            bail!("{slip} を読めない");
+        };
+        let marked = |mark: char| {
+            let texts = slip.lines().filter_map(move |line| line.strip_prefix(mark));
+            texts.map(|text| text.get(1..).unwrap_or_default().replace("\\n", "\n"))
+        };
+        let file = format!("{}/{stem}.{extension}", project.source);
+        project.solve(step.parse()?)?;
+        for (before, after) in marked('-').zip(marked('+')) {
+            project.edit(&file, &before, &after)?;
+        }
+
+        let printed = project.cargo(&format!("judge {step}"), FAILS).context(slip)?;
+        ensure!(marked('!').all(|it| printed.contains(&it)), "{slip}\n{printed}");
+        ensure!(!marked('?').any(|it| printed.contains(&it)), "{slip}\n{printed}");
+        let source = project.read(&file)?;
+        for code in marked('@') {
+            let number = 1 + source.lines().position(|it| it.contains(&code)).context(slip)?;
+            let place = Regex::new(&format!(r"{stem}\.{extension}(:| の ){number}\b"))?;
+            ensure!(place.is_match(&printed), "{number} 行目を指していない: {slip}\n{printed}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "Go と Node.js を使う。.ci/weekly が動かす"]
+fn weekly_a_slip_in_go_or_typescript_is_named_with_its_line() -> Result<()> {
+    let go = Project::create("go")?;
+    check_slips(&go, "go", "go")?;
+    let project = Project::create("typescript")?;
+    project.borrow_judge(&go)?;
+    check_slips(&project, "typescript", "ts")?;
+
+    // tsc がなければ入れ方を、あればその指摘を知らせる。合否は、どちらでも変わらない。
+    project.solve(1)?;
+    assert!(project.cargo("judge 2", FAILS)?.contains("npm install"));
+    fs::create_dir_all(project.path("node_modules/.bin"))?;
+    project.fake("node_modules/.bin/tsc", "echo 'src/lock.ts(3,1): error TS2322'; exit 2")?;
+    assert!(project.cargo("judge 1", SUCCEEDS)?.contains("src/lock.ts(3,1)"));
+    assert!(!project.cargo("judge 2", FAILS)?.contains("npm install"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "Python のプロジェクトを判定する。.ci/run が動かす"]
+fn a_slip_in_python_is_named_with_its_line_and_a_debugger_may_stop_the_run() -> Result<()> {
+    let project = Project::create("python")?;
+    assert!(project.cargo("replay", FAILS)?.contains("繰り返す実行がない"));
+    check_slips(&project, "python", "py")?;
+
+    project.solve(3)?;
+    project.cargo("judge 4", FAILS)?;
+    let printed = project.cargo("replay", SUCCEEDS)?;
+    assert!(printed.contains("WRITE 1 97         → OK  (src/worker.py:14)"), "{printed}");
+
+    // 判定があきらめる 3 秒より長く、ブレークポイントで止めておく。
+    project.edit("src/worker.py", "io.ship(", "name == 'A' and breakpoint(); io.ship(")?;
+    let mut python = std::process::Command::new("python3");
+    python.args(["-B", "src/main.py", "host"]).current_dir(&project.directory);
+    let mut host = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+    let mut keys = host.stdin.take().context("入力がない")?;
+    let address = BufReader::new(host.stdout.take().context("出力がない")?).lines().next();
+    thread::spawn(move || {
+        thread::sleep(Duration::from_secs(12));
+        keys.write_all(b"continue\n")
+    });
+    let replayed =
+        project.cargo(&format!("replay {}", address.context("アドレスがない")??), SUCCEEDS);
+    host.kill()?;
+    host.wait()?;
+    assert!(replayed?.contains("✗ 在庫は 97 になった"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする。.ci/run が動かす"]
+fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
+    let project = Project::new()?;
+    project.solve(3)?;
+    project.edit(
+        "store",
+        "self.stock = value;",
+        "println!(\"{value} にする\"); self.stock = value;",
+    )?;
+    project.edit("worker", "io.ship(", "eprintln!(\"書いた\"); io.ship(")?;
+    let expected = [
+        "ストア | 95 にする",
+        "12.000 秒 B WRITE 2 95 → OK",
+        "B | 書いた",
+        "12.000 秒 B SHIP 5 → OK",
+    ];
+    for (line, is_ok) in [("judge 4", FAILS), ("replay", SUCCEEDS)] {
+        let printed = project.cargo(line, is_ok)?;
+        let squeezed = Regex::new(r"\s+")?.replace_all(&printed, " ");
+        assert!(squeezed.contains(&expected.join(" ")), "{printed}");
+        assert_eq!(printed.matches("にする").count(), 2, "{printed}");
+    }
+
+    // 直したあとは、動きの変わったところで止まる。
+    project.solve(4)?;
+    let printed = project.cargo("replay", FAILS)?;
+    assert!(printed.contains("ストアの動きが「OK」から「STALE 2」に変わった"), "{printed}");
+    Ok(())
+}
