@@ -337,13 +337,40 @@
     }
   }
 
-  /** 種類が `kind` のすべての組を、`tab` と同じ名前のタブに切り替え、その名前を覚える。 */
-  function chooseTab(kind, tab) {
-    const { top } = tab.getBoundingClientRect();
-    save(`tab:${kind}`, tab.textContent);
-    for (const group of tabGroups) {
-      if (group.kind === kind) showTab(group, tab.textContent);
+  /** 言語によって変わる語句と、その Rust での中身。ほかの言語のものは、data-go などにある。 */
+  const phrases = [...main.querySelectorAll("[data-go]")].map((it) => [it, [...it.childNodes]]);
+
+  /** 語句のある仕様の囲みで、言語を選ぶ欄。 */
+  const languageSelects = [...main.querySelectorAll(".spec:has([data-go]) > h2")].map((heading) => {
+    const names = ["Rust", "Go", "Python", "TypeScript"];
+    const select = make("select", {}, ...names.map((name) => new Option(name)));
+    select.addEventListener("change", () => chooseTab("言語", select, select.value));
+    heading.after(make("label", { className: "screen-only" }, "書く言語 ", select));
+    return select;
+  });
+
+  /** 語句を、`name` の言語のものにする。その言語のものがなければ、Rust のものにする。 */
+  function showPhrases(name) {
+    for (const [phrase, rust] of phrases) {
+      // 原稿と同じく、` で囲んだところがコードである。
+      const parts = phrase.getAttribute(`data-${name}`)?.split("`");
+      const nodes = parts?.map((text, index) => (index % 2 ? make("code", {}, text) : text));
+      phrase.replaceChildren(...(nodes ?? rust));
     }
+    for (const select of languageSelects) {
+      select.value = name;
+      select.value ||= "Rust";
+    }
+  }
+
+  /** 種類が `kind` のすべての組を、`tab` で選んだ `name` のタブに切り替え、その名前を覚える。 */
+  function chooseTab(kind, tab, name = tab.textContent) {
+    const { top } = tab.getBoundingClientRect();
+    save(`tab:${kind}`, name);
+    for (const group of tabGroups) {
+      if (group.kind === kind) showTab(group, name);
+    }
+    if (kind === "言語") showPhrases(name);
     // 上にある組の高さが変わっても、押したタブは動かさない。
     scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: "instant" });
     tab.focus();
@@ -355,6 +382,7 @@
     showTab(group, load(`tab:${group.kind}`));
     tabGroups.push(group);
   }
+  showPhrases(load("tab:言語"));
 
   // ── 配色とページめくり ──
 

@@ -106,3 +106,23 @@ scenario(
     await assertShown(page, "言語", "Rust");
   },
 );
+
+scenario("仕様のファイルの名前と、応答のない値は、選んだ言語のものになる", async (page) => {
+  await page.goto("double-acquisition.html");
+  const spec = page.locator(".spec");
+  const language = page.getByLabel("書く言語");
+  assert.match(await spec.innerText(), /src\/worker\.rs.*None/s);
+
+  await language.selectOption("Go");
+  assert.match(await spec.innerText(), /worker\.go.*nil/s);
+  assert.doesNotMatch(await spec.innerText(), /\.rs|None|await/);
+  await assertShown(page, "言語", "Go");
+  await assertAccessible(page, ".spec");
+
+  // 解答のタブで選んでも、次のページの仕様に引き継がれる。
+  await tabs(page, "TypeScript").first().click();
+  assert.match(await spec.innerText(), /src\/worker\.ts.*null/s);
+  await page.goto("plain-lock.html");
+  assert.match(await spec.innerText(), /src\/lock\.ts/);
+  assert.equal(await language.inputValue(), "TypeScript");
+});
