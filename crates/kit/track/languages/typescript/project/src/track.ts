@@ -138,7 +138,10 @@ function watched<T extends object>(name: string, object: T): T {
       // then と toJSON は、await と JSON.stringify が読む。
       if (typeof field === "string" && !(field in target) && !/^(then|toJSON)$/.test(field)) {
         tell("at", placesOf(new Error())[0]);
-        tell("slip", `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`);
+        tell(
+          "slip",
+          `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`,
+        );
       }
       return target[field];
     },
