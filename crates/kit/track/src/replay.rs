@@ -8,7 +8,8 @@
 //! - `feed 受け手 入力 出力`: 受け手に入力を渡す。入力の改行は、`;` にしてある
 //! - `event レーン 行`: 時系列の行。レーンは、ワーカーの呼び出しのときにだけ書く
 //! - `blame`: 直前の行のワーカーが誤った
-//! - `say 文`: 矢印か結末の文
+//! - `stuck`: 直前の行のワーカーが、注文を終えなかった
+//! - `say 文`: 題か、矢印か結末の文
 
 use std::cell::RefCell;
 use std::collections::HashMap;
@@ -16,7 +17,7 @@ use std::fs;
 use std::net::SocketAddr;
 use std::rc::Rc;
 
-use crate::engine::{Delivery, Event, Input, Instance, Move, Output, Run, Subject, seconds};
+use crate::engine::{Delivery, Event, Input, Instance, Move, Output, Run, Subject, What, seconds};
 use crate::io::Call;
 use crate::judge::Verdict;
 use crate::process::{Attached, parse_input, spell_input};
@@ -43,7 +44,8 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
     let story = &verdict.story;
     let recorder = Recorder { inner: subject, fed: Rc::default() };
     let mut run = Run::new(&recorder, story.setup, &story.jobs);
-    let mut text: String = recorder.fed.take().iter().map(|fed| feed_line("", fed)).collect();
+    let mut text = format!("say {}\nsay \n", story.title.replace('\n', "\nsay "));
+    text.extend(recorder.fed.take().iter().map(|fed| feed_line("", fed)));
     for chosen in &story.moves {
         let first = run.events().len();
         if first >= story.events.len() {
@@ -63,7 +65,11 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
             .partition(|fed| matches!(fed, (Input::Request { .. }, Output::Reply { .. })));
         text.extend(before.iter().map(|fed| feed_line(worker, fed)));
         for (index, event) in run.events().iter().enumerate().skip(first) {
-            text += &event_lines(verdict, index, event);
+            // 初めて届いた注文は、題に書いてある。
+            let is_first = || run.events()[..index].iter().all(|it| it.order != event.order);
+            if event.what != What::Started || !is_first() {
+                text += &event_lines(verdict, index, event);
+            }
         }
         text.extend(after.iter().map(|fed| feed_line(worker, fed)));
     }
@@ -83,7 +89,12 @@ fn feed_line(worker: &str, (input, output): &Fed) -> String {
 fn event_lines(verdict: &Verdict, index: usize, event: &Event) -> String {
     // 滞っていたリクエストが届くころには、ワーカーは先へ進んでいる。
     let is_call = event.exchange().is_some_and(|it| it.delivery != Delivery::Landed);
-    let mut lines = format!("event {}\t{event}\n", if is_call { event.lane.label() } else { "" });
+    let is_stuck = event.what == What::Overdue && verdict.flaw.is_none();
+    let lane = if is_call || is_stuck { event.lane.label() } else { "" };
+    let mut lines = format!("event {lane}\t{event}\n");
+    if is_stuck {
+        lines += "stuck \n";
+    }
     if let Some((_, sentence)) = verdict.flaw.as_ref().filter(|(at, _)| *at == index) {
         lines += &format!("say {:16}↑ {sentence}\n", "");
         if !verdict.blames_server {

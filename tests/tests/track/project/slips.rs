@@ -116,6 +116,7 @@ fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
         let printed = project.cargo(line, is_ok)?;
         let squeezed = Regex::new(r"\s+")?.replace_all(&printed, " ");
         assert!(squeezed.contains(&expected.join(" ")), "{printed}");
+        assert!(!printed.contains("もう一度届く"), "{printed}");
         assert_eq!(printed.matches("にする").count(), 2, "{printed}");
     }
 

@@ -75,7 +75,7 @@ impl LockSpec {
     /// `reply` の残りが、リース期間と桁違いなら、単位を述べる文。
     fn unit_remark(&self, reply: Option<Reply>) -> &'static str {
         let is_off = match reply {
-            Some(Reply::Granted { left: left @ 1.., .. }) if left <= self.ttl / 1_000 => true,
+            Some(Reply::Granted { left: left @ 1.., .. }) if left == self.ttl / 1_000 => true,
             Some(Reply::Granted { left, .. } | Reply::Busy { left, .. }) => {
                 left > 100 * self.longest
             }

@@ -276,7 +276,7 @@ impl Project {
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
     pub fn replay(&self, address: Option<&str>) -> Outcome<bool> {
         let Some(address) = address else {
-            self.build()?;
+            self.compile()?;
             return Ok(rerun::show(self.child(self.is_linked(), &["replay"]))?);
         };
         Ok(rerun::show(self.child(false, &["replay", address]))?)

@@ -92,6 +92,9 @@ impl Findings {
                 self.note(place, &text);
             }
             "blame" if self.latest.is_some() => self.note(self.latest.clone(), "矢印の呼び出し"),
+            "stuck" if self.latest.is_some() => {
+                self.note(self.latest.clone(), "打ち切ったときの呼び出し")
+            }
             "broke" => match self.places.remove(&self.running) {
                 None => self.broken = Some((self.running.clone(), text)),
                 place => self.note(place, "続けられなくなったところ"),
@@ -141,7 +144,8 @@ pub fn annotate(child: Command, printed: Printed) -> io::Result<(String, Finding
 /// `report` の時系列の行の間に、`lines` にある読者の出力を入れる。
 fn weave(report: &str, mut lines: &[Line]) -> String {
     let (timeline, ending) = report.split_at(report.find("\n✗").unwrap_or(report.len()));
-    let mut woven = String::new();
+    // 報告は、空の行で前の表示と分ける。
+    let mut woven = "\n".to_owned();
     for row in timeline.lines() {
         // 報告の行には、省いた回数が続くことがある。
         let is_row = |line: &Line| matches!(line, Line::Event(it, _) if row.starts_with(it));

@@ -15,6 +15,7 @@ const KINDS: &str =
     "ACQUIRE RENEW RELEASE READ WRITE REGISTER APPLY GRANTED BUSY OK REFUSED VALUE STALE ERROR";
 /// 判定の文のうち、リクエストと応答の書き方を知らないと出るものの一部。
 const SPELLING: &[&str] = &["見分け方", "書き方", "処理が、まだない"];
+const NO_RECORDS: &str = "disk の記録は、初めて起動したときには 1 件もない。";
 
 /// ソースの拡張子、エラーか判定の文の一部、そのどれかがあれば添える文。
 const ADVICE: &[(&str, &[&str], &str)] = &[
@@ -35,6 +36,9 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         &["interface conversion"],
         "応答は、BUSY や nil(タイムアウト)のこともある。r, ok := x.(track.Granted) の形で確かめる。",
     ),
+    ("go", &["out of range"], NO_RECORDS),
+    ("py", &["IndexError"], NO_RECORDS),
+    ("ts", &["undefined is not iterable"], NO_RECORDS),
     ("go", &["nil map"], "map は、newLock や newStore の中で make しておく。"),
     (
         "py",
@@ -47,7 +51,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         &["'NoneType' object"],
         "None でないことを、先に確かめる。io.ask は、タイムアウトすると None を返す。",
     ),
-    ("py", &["NameError", "UnboundLocalError"], "属性とメソッドには、self. をつける。"),
+    ("py", &["NameError", "UnboundLocalError"], "属性かメソッドなら、self. をつける。"),
     ("py", &["name capture"], "case には、case Ok(): のようにかっこをつける。"),
     (
         "ts",
@@ -59,7 +63,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         &["properties of null"],
         "null でないことを、先に確かめる。io.ask は、タイムアウトすると null を返す。",
     ),
-    ("ts", &["is not defined"], "フィールドとメソッドには、this. をつける。"),
+    ("ts", &["is not defined"], "フィールドかメソッドなら、this. をつける。"),
     ("ts", &["record is not iterable"], "記録は、disk.append([a, b]) のように配列で渡す。"),
     (
         "ts",
@@ -77,6 +81,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
 
 /// 動くが、思ったとおりには動かない書き方。
 struct Suspect {
+    /// ソースの拡張子。空なら、どの言語でも疑う
     extension: &'static str,
     /// 報告にこれがあるときだけ疑う
     symptom: &'static str,
@@ -88,7 +93,16 @@ struct Suspect {
 const UNREPEATABLE: &str = "前と違う動き";
 const SHARED: &str = "この変数は、判定が起動し直しても残る。書き換えるなら、フィールドにする。";
 
-const SUSPECTS: [Suspect; 7] = [
+const SUSPECTS: [Suspect; 8] = [
+    Suspect {
+        extension: "",
+        symptom: "",
+        matches: |line| {
+            let line = line.trim_end().trim_end_matches(';');
+            ["disk.sync", "io.inspect", "io.now"].iter().any(|it| line.ends_with(it))
+        },
+        sentence: "かっこがないので、呼び出していない。",
+    },
     Suspect {
         extension: "go",
         symptom: "",
@@ -184,7 +198,9 @@ pub fn explain(project: &Project, report: String, findings: Findings) -> String 
             .extend(places.map(|place| (Some(place), "その応答を作っていそうなところ".to_owned())));
     }
     for suspect in &SUSPECTS {
-        if suspect.extension == project.language.extension && report.contains(suspect.symptom) {
+        if project.language.extension.contains(suspect.extension)
+            && report.contains(suspect.symptom)
+        {
             let places = FILES.iter().flat_map(|stem| search(project, stem, suspect.matches));
             notes.extend(places.map(|place| (Some(place), suspect.sentence.to_owned())));
         }
@@ -301,9 +317,7 @@ pub fn check_types(project: &Project) -> String {
         return String::new();
     }
     let _notice = Notice::new("tsc で、型を検査している。");
-    let mut tsc = Command::new(TSC);
-    tsc.args(["--incremental", "--tsBuildInfoFile", ".judge/tsbuildinfo"]);
-    let printed = tsc.output().map(|it| it.stdout).unwrap_or_default();
+    let printed = Command::new(TSC).output().map(|it| it.stdout).unwrap_or_default();
     let printed = String::from_utf8_lossy(&printed);
     // 修了課題のコピーを判定するときに、元のプログラムの誤りは見せない。
     if !printed.contains(&format!("{}/", project.source)) {

@@ -2,6 +2,7 @@
 //
 // 時刻と時間の単位は、ミリ秒である。まだ使わない数には、0 を入れる。
 
+import { readFileSync } from "node:fs";
 import { type AddressInfo, type Socket, createServer } from "node:net";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -125,6 +126,12 @@ function placesOf(error: any): string[] {
   return places.filter((place) => !/\b(track|main)\.ts/.test(place));
 }
 
+/** place の行に、await があるか。 */
+function hasAwait(place: string) {
+  const [file, line] = place.split(":");
+  return readFileSync(file, "utf8").split("\n")[Number(line) - 1].includes("await");
+}
+
 /** 場所(at)か、直前の場所の書き損じ(slip)を、判定に知らせる。 */
 function tell(kind: "at" | "slip", text?: string) {
   if (IS_TRACING && text) console.error(`\x1e${kind} ${text}`);
@@ -184,7 +191,7 @@ function createDisk(records: number[][], unsent: string[]): Disk {
 /** ワーカーと接続の間で、操作とその答えを 1 つずつ受け渡す。 */
 class Mailbox {
   /** ワーカーが答えを待っている操作 */
-  waiting?: { line: string; resolve(answer: unknown): void };
+  waiting?: { line: string; places: string[]; resolve(answer: unknown): void };
   /** ワーカーの最初の例外。undefined も投げられるので、オブジェクトに包む */
   failure?: { error: unknown };
   /** 操作を待っている nextCall を起こす */
@@ -193,15 +200,20 @@ class Mailbox {
   /** ワーカーの側から、操作 line を送って答えを待つ。 */
   call(line: string) {
     if (this.waiting) {
+      tell(
+        "at",
+        this.waiting.places.find((place) => !hasAwait(place)),
+      );
       tell("slip", "この呼び出しか、これを含む関数の呼び出しに、await がない。");
       const error = new Error(`${this.waiting.line} の答えを待たずに進んだ。await をつける。`);
       // ワーカーがこの例外を捕まえても、失敗として扱う。
       this.fail(error);
       throw error;
     }
-    if (IS_TRACING) tell("at", placesOf(new Error())[0]);
+    const places = IS_TRACING ? placesOf(new Error()) : [];
+    tell("at", places[0]);
     // Promise に渡した関数はその場で動くので、wake より先に waiting が入る。
-    const answer = new Promise<any>((resolve) => (this.waiting = { line, resolve }));
+    const answer = new Promise<any>((resolve) => (this.waiting = { line, places, resolve }));
     this.wake();
     return answer;
   }
