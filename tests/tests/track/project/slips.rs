@@ -126,3 +126,19 @@ fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
     assert!(printed.contains("ストアの動きが「OK」から「STALE 2」に変わった"), "{printed}");
     Ok(())
 }
+
+#[test]
+#[ignore = "Redis を使う。.ci/run が動かす"]
+fn the_five_lines_of_lua_do_what_their_comments_say() -> Result<(), String> {
+    let script = tests::root().join("crates/chapters/redis-lock/steps/primer.lua");
+    // スクリプトの最初の引数は、リース期間である。
+    let redis = track::process::redis::Redis::launch(&script, 7)?;
+    let ask = || redis.ask(track::Request::Read);
+    assert_eq!(ask()?, "NONE");
+    redis.command("SET {stock}:lock 8");
+    assert_eq!(ask()?, "OTHER");
+    redis.command("SET {stock}:lock 7 PX 600000");
+    let left = ask()?.strip_prefix("7 ").and_then(|it| it.parse().ok());
+    assert!(left.is_some_and(|left: u64| (1..=600_000).contains(&left)));
+    Ok(())
+}

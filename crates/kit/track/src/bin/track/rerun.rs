@@ -127,7 +127,9 @@ pub fn show(child: Command) -> io::Result<bool> {
 }
 
 /// 不合格の報告に、`child` の繰り返す実行で分かったことを添える。
-pub fn annotate(child: Command, printed: Printed) -> io::Result<(String, Findings)> {
+pub fn annotate(mut child: Command, printed: Printed) -> io::Result<(String, Findings)> {
+    // バックトレースは長いので、パニックの文を押し出してしまう。
+    child.env_remove("RUST_BACKTRACE");
     let mut lines = Vec::new();
     // 応答しないプログラムは、繰り返しても待たされるだけである。
     let findings = if slips::hangs(&printed.report) {

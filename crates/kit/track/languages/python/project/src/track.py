@@ -321,7 +321,7 @@ class _Connection:
                 except BaseException as error:
                     # 読者のコードの例外は、sys.exit も含めて表示し、この接続だけを閉じる。
                     places = _places(traceback.extract_tb(error.__traceback__))
-                    print(f"{type(error).__name__}: {error}", *places, sep="\n  ")
+                    print(f"{type(error).__name__}: {error}", *places[:5], sep="\n  ")
                     _tell(places)
                     self.flush()
                     return
