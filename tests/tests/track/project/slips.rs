@@ -114,7 +114,7 @@ fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
     ];
     for (line, is_ok) in [("judge 4", FAILS), ("replay", SUCCEEDS)] {
         let printed = project.cargo(line, is_ok)?;
-        let squeezed = Regex::new(r"\s+")?.replace_all(&printed, " ");
+        let squeezed = printed.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(squeezed.contains(&expected.join(" ")), "{printed}");
         assert!(!printed.contains("もう一度届く"), "{printed}");
         assert_eq!(printed.matches("にする").count(), 2, "{printed}");
