@@ -187,7 +187,7 @@ fn language_of(directory: &Path) -> Result<Language> {
 /// プロジェクト `directory` に、Git の管理の外のものを入れる。読者のファイルには触れない。
 fn install(root: &Path, directory: &Path, language: Language) -> Result<()> {
     let judge = directory.join(JUDGE);
-    // 前の版にしかないファイルを残さない。ビルドの結果と判定の控えは、そのままにする。
+    // 前のバージョンにしかないファイルを残さない。ビルドの結果と判定の控えは、そのままにする。
     for old in ["track", "solutions", "exam1"].map(|name| judge.join(name)) {
         if old.exists() {
             fs::remove_dir_all(&old).with_context(|| format!("{} を消せない", old.display()))?;

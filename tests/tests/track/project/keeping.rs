@@ -82,7 +82,7 @@ fn a_record_spares_only_the_code_and_the_judge_that_passed() -> Result<()> {
     assert!(project.skips("judge 1")?);
 
     // 判定が替われば、同じプログラムも判定し直す。
-    project.edit(".judge/track/src/bin/track/main.rs", "使い方:", "つかいかた:")?;
+    project.edit(".judge/track/src/bin/track/main.rs", "使い方:", "コマンド:")?;
     let output = project.command("judge 1").output()?;
     assert!(String::from_utf8(output.stderr)?.contains("判定をビルドしている"));
     let printed = String::from_utf8(output.stdout)?;
