@@ -34,8 +34,8 @@ impl Setting<'_> {
         match self {
             Faultless => 0,
             Blunt => 1,
-            Aimed(_) | Refusal => 2,
-            Reordered => 3,
+            Aimed(_) => 2,
+            Refusal | Reordered => 3,
             Special(_) => 4,
         }
     }

@@ -27,6 +27,7 @@ pub enum Nemesis {
     /// サーバーに、やり直せば通るエラーを 1 回だけ返させる
     Reject,
     /// ロックがほかに渡るまで、サーバーに、メモリ不足のエラーを返させる
+    #[serde(rename = "oom")]
     OutOfMemory,
     /// 同じく、読み取り専用だというエラーを返させる
     ReadOnly,

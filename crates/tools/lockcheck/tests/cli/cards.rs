@@ -115,7 +115,7 @@ fn a_server_that_forgets_fails_the_restart() -> Result<()> {
 #[ignore = "Redis と Python が要る。.ci/weekly が動かす"]
 fn a_lock_that_gives_up_on_a_refusing_server_has_two_holders() -> Result<()> {
     // このロックは 1 回リトライするので、エラーが続かなければ、欠陥は現れない。
-    let cases = ["try/out_of_memory/1", "try/read_only/1", "release/no_privilege/1"];
+    let cases = ["try/oom/1", "try/read_only/1", "release/no_privilege/1"];
     each(&cases, |place, case| {
         let adapter = python("redis_lock")?;
         let ended =
