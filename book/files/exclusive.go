@@ -16,7 +16,7 @@ const (
 	tryLock = `SELECT pg_try_advisory_xact_lock($1)`
 )
 
-func job() error { // ここを自分の処理にする
+func job() error { // ここを自分の処理にする。exit は呼ばずに戻る
 	fmt.Println("実行中。Enter で終わる")
 	_, err := fmt.Scanln()
 	return err

@@ -42,5 +42,7 @@ if not db.execute("SELECT pg_try_advisory_xact_lock(%s)", [LOCK]).fetchone()[0]:
     sys.exit(0)
 confirm(db)
 threading.Thread(target=watch, args=[db], daemon=True).start()
-job()
-confirm(db)
+try:
+    job()
+finally:
+    confirm(db)

@@ -10,7 +10,7 @@ use postgres::{Client, NoTls};
 const LOCK: i64 = 1001; // ジョブごとに違う番号にする
 const TRY_LOCK: &str = "SELECT pg_try_advisory_xact_lock($1)";
 
-// ここを自分の処理にする
+// ここを自分の処理にする。exit は呼ばずに戻る
 fn job() -> Result<()> {
     println!("実行中。Enter で終わる");
     io::stdin().read_line(&mut String::new())?;

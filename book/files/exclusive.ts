@@ -3,7 +3,7 @@ import pg from "pg";
 
 const LOCK = 1001; // ジョブごとに違う番号にする
 
-// ここを自分の処理にする
+// ここを自分の処理にする。exit は呼ばずに戻る
 async function job() {
   console.log("実行中。Enter で終わる");
   await once(process.stdin, "data");
@@ -33,4 +33,7 @@ await confirm();
 setInterval(confirm, 1000);
 await job();
 await confirm();
-process.exit(0);
+// パイプへの出力は、書き終わるのを待たないと exit で失われる
+await new Promise((done) => process.stdout.write("", done));
+await new Promise((done) => process.stderr.write("", done));
+process.exit();

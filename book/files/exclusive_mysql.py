@@ -54,5 +54,7 @@ if locked == 0:
     sys.exit(0)
 confirm(cursor)
 threading.Thread(target=watch, args=[cursor], daemon=True).start()
-job()
-confirm(cursor)
+try:
+    job()
+finally:
+    confirm(cursor)

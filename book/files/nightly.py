@@ -26,6 +26,7 @@ def run(db, at):
         return  # ほかのサーバーが済ませた
     db.execute("SET LOCAL lock_timeout = '2s'")
     db.execute(WORK, [at])  # ここを自分の処理にする
+    db.execute("SELECT 1")  # 処理が SQL のエラーを握りつぶしていたら、ここで失敗する
 
 
 url = os.environ["DATABASE_URL"]

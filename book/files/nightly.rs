@@ -39,6 +39,7 @@ fn run(url: &str, at: &str) -> Result<()> {
     }
     tx.batch_execute("SET LOCAL lock_timeout = '2s'")?;
     tx.execute_typed(WORK, &[(&at, Type::TEXT)])?; // ここを自分の処理にする
+    tx.batch_execute("SELECT 1")?; // 処理が SQL のエラーを握りつぶしていたら、ここで失敗する
     Ok(tx.commit()?)
 }
 

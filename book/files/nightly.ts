@@ -27,6 +27,7 @@ async function run(db: pg.Client, at: string) {
   if (recorded.rowCount === 0) return; // ほかのサーバーが済ませた
   await db.query("SET LOCAL lock_timeout = '2s'");
   await db.query(WORK, [at]); // ここを自分の処理にする
+  await db.query("SELECT 1"); // 処理が SQL のエラーを握りつぶしていたら、ここで失敗する
 }
 
 let db = await connect();

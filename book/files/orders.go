@@ -15,7 +15,7 @@ const (
 		SET LOCAL idle_in_transaction_session_timeout = '15s'`
 	next = `
 		SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > $1
-		ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED`
+		ORDER BY id LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED`
 	take = `UPDATE items SET stock = stock - $1 WHERE id = $2`
 )
 

@@ -7,7 +7,7 @@ import psycopg
 log = logging.getLogger(__name__)
 NEXT = """
     SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > %s
-    ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED"""
+    ORDER BY id LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED"""
 TAKE = "UPDATE items SET stock = stock - %s WHERE id = %s"
 
 

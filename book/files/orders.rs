@@ -10,7 +10,7 @@ const LIMITS: &str = "SET LOCAL lock_timeout = '2s';
     SET LOCAL idle_in_transaction_session_timeout = '15s'";
 const NEXT: &str = "
     SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > $1
-    ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+    ORDER BY id LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED";
 const TAKE: &str = "UPDATE items SET stock = stock - $1 WHERE id = $2";
 const FINISH: &str = "UPDATE orders SET done = true WHERE id = $1";
 

@@ -2,7 +2,7 @@ import pg from "pg";
 
 const NEXT = `
   SELECT id, item_id, quantity FROM orders WHERE NOT done AND id > $1
-  ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED`;
+  ORDER BY id LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED`;
 const TAKE = "UPDATE items SET stock = stock - $1 WHERE id = $2";
 
 async function connect() {

@@ -14,6 +14,7 @@ import (
 const due = `SELECT shop FROM prices
 	WHERE due_at <= now() ORDER BY fence_token`
 const register = `UPDATE prices SET fence_token = $2
+	FROM set_config('lock_timeout', '2s', true) -- この文だけの SET LOCAL
 	WHERE shop = $1 AND fence_token < $2 RETURNING due_at <= now()`
 const write = `UPDATE prices
 	SET list = $3, due_at = now() + INTERVAL '1 hour'

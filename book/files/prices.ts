@@ -4,6 +4,7 @@ import { type Lease, query, withLease } from "./lease.ts";
 const DUE = `SELECT shop FROM prices
   WHERE due_at <= now() ORDER BY fence_token`;
 const REGISTER = `UPDATE prices SET fence_token = $2
+  FROM set_config('lock_timeout', '2s', true) -- この文だけの SET LOCAL
   WHERE shop = $1 AND fence_token < $2 RETURNING due_at <= now()`;
 const WRITE = `UPDATE prices
   SET list = $3, due_at = now() + INTERVAL '1 hour'
