@@ -19,8 +19,8 @@ fn every_defence_is_needed() -> Result<()> {
     rows.push(row("2", "INSERT の行数の確認", "A が止まる", &harm));
 
     let mut orders = open(&ORDERS, "orders")?;
-    let harm = first_harm(&mut orders, [" FOR UPDATE SKIP LOCKED", ""], Fault::Stop)?;
-    rows.push(row("3", "FOR UPDATE SKIP LOCKED", "A が止まる", &harm));
+    let harm = first_harm(&mut orders, [" FOR NO KEY UPDATE SKIP LOCKED", ""], Fault::Stop)?;
+    rows.push(row("3", "注文の行のロック", "A が止まる", &harm));
     let harm = harm_in(&mut orders, ["status = 1", "raise"], Stage::bad_item)?;
     rows.push(row("3", "1 件ごとの例外の処理", "1 件が失敗し続ける", &harm));
 

@@ -2,6 +2,7 @@
 //!
 //! 手順は言語によらず 1 つである。`--ignored` をつけないと、Python と PostgreSQL だけが動く。
 
+mod adapted;
 mod api;
 mod defences;
 mod everyday;

@@ -309,12 +309,19 @@ fn nested(scene: &mut Scene) -> Result<()> {
     scene.finishes("内側の使用中が、外側に漏れる")
 }
 
+/// 価格表の行がロックされたままである。起動のたびに、それを待つ接続が増えてはいけない。
+fn locked_row(scene: &mut Scene) -> Result<()> {
+    scene.edit(&[])?;
+    scene.stage.busy_row()
+}
+
 /// Python のファイルから守りを外す書き換えと、そのときの違反。
 type Removal = (Edit, &'static str);
 /// 場面と、その場面で要る守り。
 type Case = (fn(&mut Scene) -> Result<()>, &'static [Removal]);
 
-const CASES: [Case; 9] = [
+const CASES: [Case; 10] = [
+    (locked_row, &[(("'2s'", "'0'"), "ロックを待つ接続が残る")]),
     (overtaken, &[(("fence_token = $2 RETURNING", "$2 > 0 RETURNING"), "2 回反映される")]),
     (expired_unnoticed, &[(("lease.check()\n    return T", "return T"), "失ったのに成功する")]),
     (cut_off, &[((">= GIVE_UP_AFTER", "< 0"), "期限が来ても続ける")]),

@@ -61,12 +61,20 @@ impl Program {
         Ok(Program { database, command, settings })
     }
 
-    /// Python のプログラムの `defence` を、`instead` に書き換えたもの。
+    /// Python か TypeScript のプログラムの `defence` を、`instead` に書き換えたもの。
     pub fn without(&self, defence: &str, instead: &str) -> Result<Program> {
         let source = fs::read_to_string(&self.command[1])?;
         ensure!(source.contains(defence), "{} に {defence} がない", self.command[1]);
-        let command = [&self.command[0], "-c", &source.replace(defence, instead)];
-        Ok(Program { command: command.map(str::to_owned).to_vec(), ..self.clone() })
+        let edited = source.replace(defence, instead);
+        let arguments = if self.command[0] == "node" {
+            // import を解決できるよう、元のファイルの隣に置く。
+            let copy = format!("{}.edited.js", self.command[1]);
+            fs::write(&copy, edited)?;
+            vec![copy]
+        } else {
+            vec!["-c".to_owned(), edited]
+        };
+        Ok(Program { command: [&self.command[..1], &arguments].concat(), ..self.clone() })
     }
 
     /// 起動する。`api` は決済の API の場所である。`trap` があれば、そのリクエストを捕まえる。

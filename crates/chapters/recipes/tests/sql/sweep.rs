@@ -262,6 +262,7 @@ impl Stage {
         let mut run = self.start(None)?;
         self.judge(&mut run, self.recipe.in_hand)?;
         promise(self.applied()? == [0, 1], "後ろの件が進まない").with_context(|| run.output())?;
+        promise(self.server.waiting()? == 0, "ロックを待つ接続が残る")?;
         other.execute("ROLLBACK")?;
         drop(other);
         self.finish()
