@@ -75,7 +75,7 @@ for (const hasClipboard of [true, false]) {
       // コマンドは、プロンプトと出力を除いてコピーされる。
       await page.goto("lease.html");
       assert.equal(await copyFrom(page, ".exercise"), "cargo run -- exercise lease/predict");
-      await page.goto("fencing.html");
+      await page.goto("fencing.html#solution");
       assert.equal(await copyFrom(page, ".code:has(.command)"), "cargo accident 4");
 
       // 解答の変更は、印も消した行もない、新しいコードになる。
