@@ -138,7 +138,7 @@ const CONTROLS = [
 ];
 
 scenario("←/→ は、修飾キーつきや、操作するものの上ではページをめくらない", async (page) => {
-  await page.goto("fencing.html");
+  await page.goto("fencing.html#solution");
   await page.evaluate(countTurns);
   const turns = () => page.evaluate(() => window.turns);
 
