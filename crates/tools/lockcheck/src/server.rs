@@ -82,7 +82,7 @@ impl Choice {
     }
 }
 
-/// `target` のアドレスのうち、接続できるもの。本番のサーバーを誤って指さないよう、ほかのマシンは断る。
+/// `target` のアドレスのうち、接続できるもの。本番のサーバーを誤って指さないよう、ほかのマシンは拒否する。
 fn locate(target: &str, allows_remote: bool) -> Result<SocketAddr> {
     let mut failure = Error::BadTarget(printable(target));
     let addresses: Vec<_> = target.to_socket_addrs().into_iter().flatten().collect();
