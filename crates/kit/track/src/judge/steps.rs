@@ -282,6 +282,8 @@ const NINE: Step = Step {
         Trial { workload: PAIR.selling_out(), faults: MAIN_FAULTS, bound: 1 },
         Trial { workload: PAIR.solo(), faults: MAIN_FAULTS, bound: 2 },
         Trial { workload: EQUAL, faults: &[Pause, Crash, LoseReply(Any), Hold(Any)], bound: 2 },
+        // 届かなかった出荷を再送しない誤りは多いので、ランダムな実行を待たずに見つける。
+        Trial { workload: PAIR.solo(), faults: &[Drop(Any)], bound: 1 },
     ],
     faults: &[
         Pause,
