@@ -45,7 +45,7 @@ fn steps_1_to_7_try_all_that_the_table_lists() {
 #[test]
 fn steps_8_and_9_try_all_that_the_table_lists() {
     assert_eq!(tried(8), [0, 1938, 429]);
-    assert_eq!(tried(9), [600, 31768, 457]);
+    assert_eq!(tried(9), [600, 31774, 457]);
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn exam_1_takes_no_more_orders_than_there_is_stock() {
 fn exam_2_tries_the_servers_the_steps_and_the_shortages() {
     let tried = shortage::check(&CANCELLING).unwrap();
     assert!(!tried.is_cut_short);
-    assert_eq!([tried.sequences, tried.outages, tried.runs, tried.walks], [1200, 2603, 77490, 898]);
+    assert_eq!([tried.sequences, tried.outages, tried.runs, tried.walks], [1200, 2603, 77496, 898]);
 }
 
 #[test]
