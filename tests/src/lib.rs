@@ -15,7 +15,7 @@ pub fn root() -> PathBuf {
 /// その名前のパッケージがないとき。
 pub fn crate_dir(name: &str) -> io::Result<PathBuf> {
     // 最後の空の名前は、ルートの直下(`tests`)を指す。
-    let groups = ["crates/chapters", "crates/kit", "crates/tools", "crates", ""];
+    let groups = ["crates/chapters", "crates/kit", "crates/tools", "crates/servers", "crates", ""];
     let mut candidates = groups.into_iter().map(|group| root().join(group).join(name));
     let found = candidates.find(|dir| dir.join("Cargo.toml").exists());
     found.ok_or_else(|| io::Error::other(format!("クレート {name} がない")))

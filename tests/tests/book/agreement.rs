@@ -298,7 +298,7 @@ const QUOTES_OTHERS: [&str; 2] = ["incident.md", "systems.md"];
 fn every_test_named_in_a_page_exists() -> Result<()> {
     let sources = rust_sources()?;
     let references = read("book/references.md")?;
-    let scenarios = read("crates/kit/report-card/src/scenario.rs")?;
+    let scenarios = read("crates/servers/report-card/src/scenario.rs")?;
     // 3 語以上を `_` でつないだものは、テストか筋書きの名前とみなす。
     let test_name = Regex::new(r"^[a-z0-9]+(_[a-z0-9]+){2,}$")?;
     for (page, code) in code_in_pages()? {

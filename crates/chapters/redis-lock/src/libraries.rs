@@ -1,4 +1,4 @@
-//! 実在のライブラリの成績表の一覧。アダプターは `crates/tools/lockcheck/adapters` にある。
+//! 実在のライブラリの成績表の一覧。アダプターは `crates/servers/lockcheck/adapters` にある。
 
 use chart::{Cell, Status};
 use golden::{ChapterError, RunCell, RunTable};

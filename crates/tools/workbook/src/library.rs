@@ -202,7 +202,7 @@ impl Library {
     pub fn read(root: &Path) -> Result<Library> {
         let mut items = BTreeMap::new();
         for chapter in chapters(root) {
-            let pinned = Pinned::of(&root.join(CHAPTERS).join(&chapter));
+            let pinned = Pinned::of(&directory(root, &chapter));
             for entry in pinned.index().map_err(|error| broken(&chapter, error))? {
                 let item = Item::new(chapter.clone(), entry, Origin::Pinned(pinned.clone()));
                 items.insert(item.key(), item);
@@ -272,17 +272,27 @@ impl Library {
 /// `root` の下にある章の名前。名前の順に並ぶ。
 #[must_use]
 pub fn chapters(root: &Path) -> Vec<String> {
-    let folder = root.join(CHAPTERS);
-    let mut names = files::names(&folder);
-    names.retain(|name| folder.join(name).is_dir());
+    let mut names = files::names(&root.join(CHAPTERS));
+    names.push(LABS.to_owned());
+    names.retain(|name| directory(root, name).is_dir());
+    names.sort();
     names
+}
+
+/// 製品のページの図を持つクレート。章と同じように引くが、本物のサーバーのツールの側にある。
+const LABS: &str = "labs";
+
+/// 章 `chapter` のクレートのディレクトリ。
+fn directory(root: &Path, chapter: &str) -> PathBuf {
+    let group = if chapter == LABS { "crates/servers" } else { CHAPTERS };
+    root.join(group).join(chapter)
 }
 
 /// 図を固定したあとでコードの変わった章があれば、そのことを読者に知らせる文。
 #[must_use]
 pub fn changed_source_notice(root: &Path) -> Option<String> {
     let mut changed = chapters(root);
-    changed.retain(|chapter| source::has_changed(&root.join(CHAPTERS).join(chapter)));
+    changed.retain(|chapter| source::has_changed(&directory(root, chapter)));
     if changed.is_empty() {
         return None;
     }

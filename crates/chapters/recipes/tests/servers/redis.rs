@@ -5,7 +5,7 @@ use anyhow::Result;
 use harness::sandbox::{Options, Sandbox};
 use redis::cmd;
 
-const ACQUIRE: &str = include_str!("../../../labs/src/live/lua/acquire.lua");
+const ACQUIRE: &str = include_str!("../../../../servers/labs/src/live/lua/acquire.lua");
 
 #[test]
 fn the_lock_and_its_counter_need_one_slot() -> Result<()> {

@@ -33,7 +33,7 @@ pub fn check(project: &Project, script: &Path) -> Check<String> {
 /// `lockcheck` の実行ファイル。
 pub fn find_lockcheck() -> Check<PathBuf> {
     let missing = "lockcheck がない。\
-        本のフォルダーで cargo install --path crates/tools/lockcheck --locked を実行する。";
+        本のフォルダーで cargo install --path crates/servers/lockcheck --locked を実行する。";
     find_command("lockcheck").ok_or(missing.to_owned())
 }
 
