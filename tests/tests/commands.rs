@@ -19,13 +19,16 @@ fn every_quoted_command_prints_what_the_page_shows() -> Result<()> {
 
 /// コマンドを動かし、標準出力を返す。手を加えるのは、`cargo test` の出力だけである。
 fn run(line: &str) -> Result<String> {
-    let arguments = line.strip_prefix("cargo ");
-    let arguments =
-        arguments.with_context(|| format!("{line}: 引用できるのは cargo だけである"))?;
+    let (settings, arguments) = line
+        .split_once("cargo ")
+        .with_context(|| format!("{line}: 引用できるのは cargo だけである"))?;
     let output = Command::new(env!("CARGO"))
+        .envs(settings.split_whitespace().filter_map(|it| it.split_once('=')))
         .args(arguments.split_whitespace())
         .current_dir(root())
         .env("CARGO_TERM_COLOR", "never")
+        // スレッドが 1 つだと、テストの名前が、テストの出力より先に出る。
+        .env("RUST_TEST_THREADS", "2")
         // 読者の環境にはない設定である。引き継ぐと、大きい探索までやり直してしまう。
         .env_remove("FULL")
         .env_remove("INSTA_UPDATE")

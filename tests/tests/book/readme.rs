@@ -22,11 +22,7 @@ fn the_pictures_are_the_pinned_timelines() -> Result<()> {
         (".github/fenced.svg", "fencing::gc_pause", "フェンシングあり"),
     ] {
         let drawn = picture(library.find(key)?.timeline()?, heading)?;
-        // tests/review から呼ばれたときは、スナップショットと同じく作り直す。
-        if std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always") {
-            std::fs::write(root().join(path), &drawn)?;
-        }
-        ensure!(read(path)? == drawn, "{path} が古い。tests/review -p tests で作り直す。");
+        golden::pin(&root().to_string_lossy(), path, &drawn)?;
     }
     Ok(())
 }

@@ -101,9 +101,6 @@ fn figure(id: &str) -> Result<Html> {
     Ok(Html::parse_fragment(figure_source(id)?))
 }
 
-/// すべての章の名前。
-static CHAPTERS: LazyLock<Vec<String>> = LazyLock::new(|| chapters(&root()));
-
 /// すべての章の図と表。読むのは 1 回だけである。
 fn library() -> Result<&'static Library> {
     static LIBRARY: LazyLock<Result<Library>> = LazyLock::new(|| Library::read(&root()));
@@ -299,7 +296,8 @@ fn cell_words(cell: ElementRef<'_>) -> Result<String> {
     // 先頭の `fig-` か `tbl-` を除く。
     let (_, id) = id.split_once('-').context("図か表のアドレスでない")?;
     // 章の名前にも `-` が入るので、いちばん長く一致する章を選ぶ。
-    let owners = CHAPTERS.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
+    let chapters = chapters(&root())?;
+    let owners = chapters.iter().filter(|chapter| id.starts_with(&format!("{chapter}-")));
     let chapter = owners.max_by_key(|chapter| chapter.len()).context("行き先の章がない")?;
     // 名前のあとには、置いたページの名前が `-` で続くことがある。
     let name = id[chapter.len() + 1..].split('-').next().unwrap_or_default();

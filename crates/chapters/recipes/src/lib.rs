@@ -2,7 +2,7 @@
 //!
 //! 本文に載せた SQL やスクリプトは `src/` の隣のディレクトリにあり、
 //! `tests/servers/` がそれをそのまま実行する。
-//! 結果は `recorded/` にあり、`tests/review -p recipes` で取り直す。
+//! 結果は `recorded/` にあり、`INSTA_UPDATE=always .ci/labs` で取り直す。
 //! モジュールは、本のページごとに分けてある。
 
 pub mod kubernetes;

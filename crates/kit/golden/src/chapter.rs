@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use chart::{Drawing, ReadError, Table, Timeline};
-use snapshots::{Content, Entry, Kind, Provenance};
+use snapshots::{Content, Entry, Kind, Provenance, is_cell_run};
 
 /// 1 つの章のクレートが持つ、時系列と表と絵。
 #[derive(Clone, Default)]
@@ -89,8 +89,19 @@ pub enum ChapterError {
     #[error(transparent)]
     NotEnabled(#[from] model_check::NotEnabled),
     /// その名前の探索の記録がない
-    #[error("探索「{0}」の記録がない。tests/review で探索する。")]
+    #[error(
+        "探索「{0}」の記録がない。\
+             INSTA_UPDATE=always をつけて、テスト searches_are_pinned を動かす。"
+    )]
     Unrecorded(String),
+    /// その名前の図や表がない
+    #[error("{name} という図や表はない。この章にあるのは、{} である。", .known.join("、"))]
+    Unknown {
+        /// 探した名前
+        name: String,
+        /// 章にある名前。表のセルごとの実行は、数が多いので除く
+        known: Vec<String>,
+    },
     /// 探したものが見つからない
     #[error("{0}が見つからない。調べる範囲か、対象のモデルを見直す。")]
     NotFound(String),
@@ -131,8 +142,14 @@ impl Chapter {
             return Ok((entry(Kind::Table, source.provenance), Content::Table(table)));
         }
         let source = self.drawings.iter().find(|it| it.name == name);
-        let source = source.ok_or_else(|| ChapterError::NotFound(format!("「{name}」")))?;
+        let source = source.ok_or_else(|| self.unknown(name))?;
         let drawing = (source.make)()?;
         Ok((entry(Kind::Drawing, source.provenance), Content::Drawing(drawing)))
+    }
+
+    /// `name` が章にないことを、章にある名前を添えて伝える。
+    fn unknown(&self, name: &str) -> ChapterError {
+        let known = self.names().filter(|it| !is_cell_run(it)).map(str::to_owned);
+        ChapterError::Unknown { name: chart::harmless(name), known: known.collect() }
     }
 }

@@ -3,7 +3,7 @@
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use snapshots::{Content, Error, Pinned, source};
+use snapshots::{Error, Pinned};
 
 use crate::chapter::{Chapter, ChapterError};
 use crate::is_updating;
@@ -14,11 +14,16 @@ use crate::is_updating;
 /// `figures` は `rules` より前なので、規則を壊した読者は、変わった時系列を初めに見る。
 /// マクロなのは、insta が、呼び出したファイルの隣にスナップショットを置くからである。
 /// 中で `?` を使うので、呼び出すテストは `Result` を返す。
+///
+/// 環境変数 `FIGURE` に名前があれば、比べる代わりに、その図か表を表示してテストを終える。
 #[macro_export]
 macro_rules! assert_pinned {
     ($chapter:expr) => {
         let chapter = $chapter;
         assert_eq!(chapter.name, env!("CARGO_PKG_NAME"));
+        if let Ok(name) = std::env::var("FIGURE") {
+            return Ok(chapter.show(&name)?);
+        }
         let items: Result<Vec<_>, _> = chapter.names().map(|name| chapter.run(name)).collect();
         let records = $crate::records(&items?)?;
         insta::with_settings!({ prepend_module_to_snapshot => false }, {
@@ -29,22 +34,20 @@ macro_rules! assert_pinned {
         let unused = $crate::settle(env!("CARGO_MANIFEST_DIR").as_ref(), &records)?;
         assert!(
             unused.is_empty(),
-            "章にない図や表のスナップショットがある。tests/review で消す: {unused:?}"
+            "章にない図や表のスナップショットがある。INSTA_UPDATE=always をつけると消える: {unused:?}"
         );
     };
 }
 
 impl Chapter {
-    /// `name` の時系列を表示する。通ったテストの出力は cargo が隠すので、標準出力に直接書く。
+    /// `name` の図か表を表示する。通ったテストの出力は cargo が隠すので、標準出力に直接書く。
     ///
     /// # Errors
-    /// その名前の時系列を作れないとき。
+    /// その名前の図や表を作れないとき。
     pub fn show(&self, name: &str) -> Result<(), ChapterError> {
-        let (_, Content::Timeline(timeline)) = self.run(name)? else {
-            return Err(ChapterError::NotFound(format!("時系列「{name}」")));
-        };
+        let (_, content) = self.run(name)?;
         // 表示できなくても、テストの結果は変わらない。
-        let _ = io::stdout().write_all(format!("\n{}\n", timeline.text()).as_bytes());
+        let _ = io::stdout().write_all(format!("\n{}\n", content.text()).as_bytes());
         Ok(())
     }
 }
@@ -52,11 +55,10 @@ impl Chapter {
 /// [`assert_pinned`] の後始末。章の `records` のどれでもないスナップショットを返す。
 ///
 /// `chapter` は章のクレートのディレクトリ、`records` は、スナップショットの名前と中身の組である。
-/// 固定し直すとき(`INSTA_UPDATE=always`)は、使われていないものを消し、
-/// 今のコードで固定したことを記録する。
+/// 固定し直すとき(`INSTA_UPDATE=always`)は、返さずに消す。
 ///
 /// # Errors
-/// ファイルを消せないか、書けないとき。
+/// ファイルを消せないとき。
 pub fn settle(chapter: &Path, records: &[(String, String)]) -> Result<Vec<PathBuf>, Error> {
     let pinned = Pinned::of(chapter);
     let used: Vec<PathBuf> = records.iter().map(|(name, _)| pinned.path(name)).collect();
@@ -67,6 +69,5 @@ pub fn settle(chapter: &Path, records: &[(String, String)]) -> Result<Vec<PathBu
     for path in unused {
         std::fs::remove_file(&path).map_err(|error| Error::Io(path, error))?;
     }
-    source::record(chapter)?;
     Ok(Vec::new())
 }

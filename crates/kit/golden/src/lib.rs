@@ -37,7 +37,7 @@ pub fn is_full() -> bool {
     std::env::var("FULL").is_ok_and(|value| value == "1")
 }
 
-/// `tests/review` が、記録を作り直しているところか。
+/// 記録を作り直すか。insta と同じく、環境変数 `INSTA_UPDATE=always` で選ぶ。
 fn is_updating() -> bool {
     std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always")
 }
@@ -51,7 +51,7 @@ pub fn read<T: for<'de> Deserialize<'de>>(
     json: &str,
 ) -> Result<T, ChapterError> {
     // 形がどう違っても直し方は同じなので、JSON のエラーの代わりに直し方を伝える。
-    let remedy = "tests/review で作り直し、受け入れる。";
+    let remedy = "git restore で戻すか、記録を取るテストに INSTA_UPDATE=always をつけて作り直す。";
     serde_json::from_str(json).map_err(|_| ChapterError::Record { path, remedy })
 }
 
@@ -83,7 +83,7 @@ pub enum Stale {
     #[error("{0} を読み書きできない")]
     Io(String, #[source] std::io::Error),
     /// 中身が違う
-    #[error("{0} が、作り直した結果と違う。意図した変化なら、tests/review で受け入れる。")]
+    #[error("{0} が、作り直した結果と違う。意図した変化なら、INSTA_UPDATE=always をつけて動かす。")]
     Different(String),
     /// 探索の記録が古いか、探索できない
     #[error(transparent)]

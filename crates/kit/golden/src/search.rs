@@ -24,7 +24,9 @@ pub enum Rerun {
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum SearchError {
     /// やり直した結果か、大きい探索の前提が、記録と違う
-    #[error("探索「{0}」が記録と合わない。意図した変化なら、tests/review で探索し直す。")]
+    #[error(
+        "探索「{0}」が記録と合わない。意図した変化なら、INSTA_UPDATE=always をつけて探索し直す。"
+    )]
     Changed(String),
     /// 大きい探索に [`Search::large`] がないか、狭めたモデルがないか、それも大きい
     #[error(

@@ -170,7 +170,7 @@ impl Searches {
         let path = Path::new(crate_folder).join(FILE);
         let io_error = |error| Stale::Io(path.display().to_string(), error);
         let saved = std::fs::read_to_string(&path).map_err(io_error)?;
-        // マージの衝突などで読めなくなった記録も、tests/review で作り直せるようにする。
+        // マージの衝突などで読めなくなった記録も、作り直せるようにする。
         let known: SearchRecords = serde_json::from_str(&saved).unwrap_or_default();
 
         let rerun = match (is_full(), is_updating()) {

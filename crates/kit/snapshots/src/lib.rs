@@ -10,7 +10,6 @@
 //! | `stories__名前.cells.snap` | 表のデータ | 本 |
 //! | `stories__名前.drawing.snap` | 絵の題、説明、SVG | 本 |
 //! | `stories__名前.text.snap` | 時系列を文字にしたもの。表のセルごとの実行にはない | 差分を見る人 |
-//! | `source.txt` | 固定したときの、章の `src` のハッシュ値([`source`]) | 本 |
 //!
 //! プレイグラウンド([`PLAYGROUND`])は、同じ場所の `levels__名前.snap` に、
 //! パズルを 1 つずつ固定する([`Level`])。
@@ -21,7 +20,6 @@ mod format;
 mod level;
 mod provenance;
 mod slider;
-pub mod source;
 
 pub use error::Error;
 pub use format::{Content, Entry, Kind, Pinned, is_cell_run, lines, read, records};

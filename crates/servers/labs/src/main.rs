@@ -130,7 +130,7 @@ fn show(lab: &'static Lab, options: &Options) -> Result<()> {
     ensure!(
         normalized(&operations) == normalized(&lab.recorded()?),
         "本の記録と違う結果になったので、途中で止めていなければ、\
-         cargo run -- show labs::{} と見比べる。",
+         FIGURE={} cargo test -p labs --test figures の図と見比べる。",
         lab.name
     );
     say("時刻とトークンの値のほかは、本の記録と同じである。\n")

@@ -4,24 +4,24 @@
 //! 章のクレートはリンクしない。図と表は、章のテストが固定したスナップショットから読むので、
 //! 読者が章のコードを壊しても、本は読める。
 //!
-//! - [`cli`] がコマンドを受け付ける。章のコードが要るコマンドは、クレート `runner` に渡す。
+//! - [`cli`] がコマンドを受け付ける。
 //! - [`library`] がスナップショットを読み、
 //!   [`preprocess`] が原稿の `{{#timeline …}}` などをそれで置き換える。
 //! - [`assets`] は検索の索引などを作り、[`site`] は mdBook で全体をビルドして検査する。
-//! - [`serve`] は本を配り、保存されたらビルドし直す。
-//! - [`exercise`] は、読者の答えをビルドして判定する。
+//! - `serve` は本を配り、保存されたらビルドし直す。
+//! - `exercise` は、読者の答えをビルドして判定する。
 //!   `track` は、読者が育てるプログラムのプロジェクトを作る。
 
 pub mod assets;
 pub mod cli;
 mod diagram;
-pub mod exercise;
+mod exercise;
 mod html;
 pub mod library;
 pub mod preprocess;
 mod progress;
-pub mod serve;
+mod serve;
 pub mod site;
 mod solutions;
-pub mod system;
+mod system;
 mod track;

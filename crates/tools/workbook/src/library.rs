@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use chart::{Drawing, Table, Timeline};
-use snapshots::{CHAPTERS, Content, Entry, Kind, Pinned, Provenance, source};
+use snapshots::{CHAPTERS, Content, Entry, Kind, Pinned, Provenance};
 
 use crate::diagram;
 use crate::system::files;
@@ -170,22 +170,24 @@ fn diagram_file(key: &str) -> String {
 }
 
 /// `root` の下にある、手で描いた概念図。`章/名前.svg` の形でないファイルは、無視する。
-fn hand_drawn(root: &Path) -> Vec<Item> {
+fn hand_drawn(root: &Path) -> Result<Vec<Item>> {
     let mut items = Vec::new();
-    for chapter in files::names(&root.join(diagram::FOLDER)) {
+    for chapter in files::names(&root.join(diagram::FOLDER))? {
         let folder = root.join(diagram::FOLDER).join(&chapter);
-        for file in files::names(&folder) {
+        for file in files::names(&folder)? {
             let Some(name) = file.strip_suffix(".svg").map(str::to_owned) else { continue };
             let entry = Entry { name, kind: Kind::Drawing, provenance: Provenance::Concept };
             items.push(Item::new(chapter.clone(), entry, Origin::Svg(folder.join(file))));
         }
     }
-    items
+    Ok(items)
 }
 
 /// スナップショットを読めなかったエラーに、直し方を添える。
 fn broken(chapter: &str, error: snapshots::Error) -> anyhow::Error {
-    anyhow!("{error}。git restore で戻すか、tests/review -p {chapter} で固定し直す。")
+    anyhow!(
+        "{error}。git restore で戻すか、INSTA_UPDATE=always cargo test -p {chapter} で固定し直す。"
+    )
 }
 
 /// すべての章の、図と表。
@@ -201,14 +203,14 @@ impl Library {
     /// 一覧が壊れているとき。概念図のファイルの名前が、章の図や表と重なるとき。
     pub fn read(root: &Path) -> Result<Library> {
         let mut items = BTreeMap::new();
-        for chapter in chapters(root) {
+        for chapter in chapters(root)? {
             let pinned = Pinned::of(&directory(root, &chapter));
             for entry in pinned.index().map_err(|error| broken(&chapter, error))? {
                 let item = Item::new(chapter.clone(), entry, Origin::Pinned(pinned.clone()));
                 items.insert(item.key(), item);
             }
         }
-        for item in hand_drawn(root) {
+        for item in hand_drawn(root)? {
             // 同じ名前が先にあれば、それは章が固定したものである。
             if let Some(pinned) = items.insert(item.key(), item) {
                 let key = pinned.key();
@@ -259,24 +261,23 @@ impl Library {
         }
     }
 
-    /// `key` が見つからないことと、近い名前と、探し方を述べる文。
+    /// `key` が見つからないことと、近い名前を述べる文。
     fn unknown(&self, kind: &str, key: &str) -> String {
         let problem = no_such(kind, key, &self.items.keys().cloned().collect::<Vec<_>>());
-        format!(
-            "{problem}すべての名前は cargo run -- show で見られる。\
-             足したばかりなら、先に tests/review で固定する。"
-        )
+        format!("{problem}足したばかりなら、先に章のテストで固定する。")
     }
 }
 
 /// `root` の下にある章の名前。名前の順に並ぶ。
-#[must_use]
-pub fn chapters(root: &Path) -> Vec<String> {
-    let mut names = files::names(&root.join(CHAPTERS));
+///
+/// # Errors
+/// 章の並ぶディレクトリを読めないとき。
+pub fn chapters(root: &Path) -> Result<Vec<String>> {
+    let mut names = files::names(&root.join(CHAPTERS))?;
     names.push(LABS.to_owned());
     names.retain(|name| directory(root, name).is_dir());
     names.sort();
-    names
+    Ok(names)
 }
 
 /// 製品のページの図を持つクレート。章と同じように引くが、本物のサーバーのツールの側にある。
@@ -286,22 +287,6 @@ const LABS: &str = "labs";
 fn directory(root: &Path, chapter: &str) -> PathBuf {
     let group = if chapter == LABS { "crates/servers" } else { CHAPTERS };
     root.join(group).join(chapter)
-}
-
-/// 図を固定したあとでコードの変わった章があれば、そのことを読者に知らせる文。
-#[must_use]
-pub fn changed_source_notice(root: &Path) -> Option<String> {
-    let mut changed = chapters(root);
-    changed.retain(|chapter| source::has_changed(&directory(root, chapter)));
-    if changed.is_empty() {
-        return None;
-    }
-    Some(format!(
-        "章 {} のコードが変わっている。図と表は、固定したときの実行結果のままである。\
-         今のコードでの結果は cargo test -p {} で確かめる。",
-        changed.join("、"),
-        changed.join(" -p ")
-    ))
 }
 
 /// この本の図と表。

@@ -3,5 +3,5 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    workbook::cli::run(workbook::cli::runner::delegate)
+    workbook::cli::run()
 }

@@ -7,6 +7,10 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
+use anyhow::Result;
+
+use crate::system::files::read_if_present;
+
 /// 答えのディレクトリ。Git の管理の外にある。
 pub(crate) const ANSWERS: &str = "crates/exercises/answers";
 /// 読者のプロジェクトの場所を記録する、答えのディレクトリの中のファイル。
@@ -19,17 +23,30 @@ pub(crate) fn remember_project(root: &Path, directory: &Path) -> io::Result<()> 
     fs::write(answers.join(PLACE), directory.canonicalize()?.display().to_string())
 }
 
-/// 最後に作ったプロジェクトの場所。まだ作っていないか、もうなければ `None`。
-pub(crate) fn last_project(root: &Path) -> Option<String> {
-    let place = fs::read_to_string(root.join(ANSWERS).join(PLACE)).ok();
-    place.filter(|place| Path::new(place).is_dir())
+/// 読者のプロジェクト。
+///
+/// 判定は、順に通したところまでを `.cargo/passed` に、
+/// どの順に解いてもよいものを `.cargo/passed-名前` に記録する。
+pub(crate) struct Project {
+    /// プロジェクトのディレクトリ
+    pub(crate) place: String,
+    /// 順に通した、最後のステップ
+    furthest: usize,
 }
 
-/// `project` が、`3` や `exam1` という名前のステップか修了課題に、通ったことがあるか。
-pub(crate) fn has_passed(project: &str, name: &str) -> bool {
-    // 判定は、順に通したところまでを `passed` に、どの順に解いてもよいものを `passed-名前` に記録する。
-    let record = format!("{project}/.cargo/passed");
-    let furthest = fs::read_to_string(&record).unwrap_or_default().parse().unwrap_or(0);
-    name.parse().is_ok_and(|step: usize| step <= furthest)
-        || Path::new(&format!("{record}-{name}")).exists()
+impl Project {
+    /// 最後に作ったプロジェクト。まだ作っていないか、もうなければ `None`。
+    pub(crate) fn last(root: &Path) -> Result<Option<Project>> {
+        let place = read_if_present(&root.join(ANSWERS).join(PLACE))?;
+        let Some(place) = place.filter(|place| Path::new(place).is_dir()) else { return Ok(None) };
+        let record = read_if_present(&Path::new(&place).join(".cargo/passed"))?;
+        let furthest = record.and_then(|it| it.parse().ok()).unwrap_or(0);
+        Ok(Some(Project { place, furthest }))
+    }
+
+    /// `3` や `exam1` という名前のステップか修了課題に、通ったことがあるか。
+    pub(crate) fn has_passed(&self, name: &str) -> bool {
+        name.parse().is_ok_and(|step: usize| step <= self.furthest)
+            || Path::new(&self.place).join(format!(".cargo/passed-{name}")).exists()
+    }
 }

@@ -176,7 +176,8 @@ fn language_of(directory: &Path) -> Result<Language> {
         "{name} は第 3.0 版までに作ったもので、自分の判定を含んでいるので、そのまま使える。\
          新しい判定を使うには、track new で別のプロジェクトを作り、書いたファイルをコピーする。"
     );
-    let aliases = fs::read_to_string(directory.join(".cargo/config.toml")).unwrap_or_default();
+    let aliases =
+        files::read_if_present(&directory.join(".cargo/config.toml"))?.unwrap_or_default();
     let mut languages = Language::value_variants().iter().copied();
     let language = languages.find(|it| directory.join(it.marker()).exists());
     language.filter(|_| aliases.contains("-- judge")).with_context(|| {
@@ -298,7 +299,7 @@ fn write(path: &Path, text: &str) -> Result<()> {
 
 /// `path` の末尾に `text` を足す。ファイルがなければ作る。
 fn append(path: &Path, text: &str) -> Result<()> {
-    write(path, &(fs::read_to_string(path).unwrap_or_default() + text))
+    write(path, &(files::read_if_present(path)?.unwrap_or_default() + text))
 }
 
 /// 第 2.0 版のプログラムは、いまのエンジンと話せない。

@@ -20,5 +20,9 @@ fn one_item_takes_one_line_and_is_read_back() {
     assert_eq!(text, "[\n  1,\n  2\n]\n");
     assert_eq!(read::<Vec<u8>>("a.json", &text).unwrap(), [1, 2]);
     let error = read::<Vec<u8>>("a.json", "[-1]").unwrap_err().to_string();
-    assert_eq!(error, "a.json を読み戻せない。tests/review で作り直し、受け入れる。");
+    assert_eq!(
+        error,
+        "a.json を読み戻せない。\
+         git restore で戻すか、記録を取るテストに INSTA_UPDATE=always をつけて作り直す。"
+    );
 }

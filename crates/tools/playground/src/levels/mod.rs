@@ -6,16 +6,15 @@
 //!    最短の手数は書かない。下の `LEVELS` にも足す。
 //! 2. エンジンでなく章のモデルを動かすなら、`models/` で `Interactive` を実装する。
 //!    モデルとモニターの型の組が増えるたびに、WebAssembly は大きくなる。
-//! 3. `cargo run -- play 名前` で遊び、`tests/review -p playground` で固定する。
+//! 3. `INSTA_UPDATE=always cargo test -p playground` で固定する。
 //! 4. `tests/snapshots/pars__名前.snap` を読む。
 //!    最短の手順が章の主題を通らなければ、起こせる故障を減らして抜け道をふさぐ。
-//! 5. ページに `{{#level 名前}}` と書く。
+//! 5. WebAssembly をビルドし直し、ページに `{{#level 名前}}` と書く。
 //!
 //! ページが読む WebAssembly はコミットしてあり、
 //! `crates/tools/playground-wasm/rebuild` でビルドし直す。
 //! 要るのは、決まったバージョンの Rust と Binaryen、Node.js で、
 //! 足りないものはスクリプトが知らせる。
-//! 記録した答えが今のコードと違うときは、`tests/review` がこのスクリプトを呼ぶ。
 //!
 //! 答えが同じでも、`playground` とその依存クレートのコードを変えると、バイト列は変わりうる。
 //! `.ci/weekly wasm` が違いを知らせたら、ビルドし直してコミットする。

@@ -58,10 +58,9 @@ fn ensure_none_differs(requests: &[String]) -> Result<()> {
     ensure!(
         requests.is_empty(),
         "ページのパズルを動かす WebAssembly が、今のコードと違う答えを返す({} 件。たとえば {})。\n\
-         規則を試しに書き換えたのなら、直さなくてよい。\
-         ページは元の規則のまま動き、書き換えた規則は cargo run -- play で試せる。\n\
-         変更を本に取り込むなら、tests/review -p playground で、\
-         パズルの固定と WebAssembly のビルドをやり直す。",
+         規則を試しに書き換えたのなら、直さなくてよい。ページは元の規則のまま動く。\n\
+         変更を本に取り込むなら、INSTA_UPDATE=always cargo test -p playground でパズルを固定し、\
+         {REBUILD} でビルドし直す。",
         requests.len(),
         // 文の引数は失敗したときにだけ評価されるので、先頭の要求は必ずある。
         requests[0]

@@ -19,7 +19,7 @@ pub const FOLDER: &str = "target/theme";
 /// 読めないとき、書けないとき。
 pub fn write(root: &Path) -> Result<()> {
     let theme = root.join("theme");
-    for name in files::names(&theme).iter().filter(|name| name.ends_with(".css")) {
+    for name in files::names(&theme)?.iter().filter(|name| name.ends_with(".css")) {
         let css = without_comments(&files::read(&theme.join(name))?)?;
         files::replace(&root.join(FOLDER).join(name), &css)?;
     }

@@ -1,59 +1,30 @@
 //! コマンドの受け付け。利用者に見せる文は、すべて日本語にする。
 
 mod publish;
-pub mod runner;
 
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
 use chart::harmless;
 use clap::error::{ContextKind, ErrorKind};
-use clap::{Args, CommandFactory as _, Parser, Subcommand};
+use clap::{Arg, ArgAction, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use crate::site::build;
 use crate::system::root;
-use crate::system::terminal::{self, TEMPLATE, complain, print};
+use crate::system::terminal::{self, complain, print};
 use crate::{exercise, preprocess, serve, track};
-use runner::{Request, Runner};
 
-/// オプションしか取らないコマンドの、説明のテンプレート。
-const COMMAND_TEMPLATE: &str = "{about}\n\n使い方: {usage}\n\nオプション:\n{options}";
-const USAGE: &str = "cargo run -- [コマンド]";
-
-/// 『動かして学ぶ分散ロック』をビルドし、手元で配信し、筋書きを表示する。
+/// 『動かして学ぶ分散ロック』をビルドし、手元で配信する。
 #[derive(Debug, Parser)]
-#[command(
-    name = "workbook",
-    help_template = TEMPLATE,
-    override_usage = USAGE,
-    subcommand_help_heading = "コマンド(省けば serve)",
-    next_help_heading = "オプション",
-    disable_help_flag = true,
-    disable_help_subcommand = true
-)]
+#[command(bin_name = "cargo run --")]
 struct Cli {
     #[command(subcommand)]
     command: Option<Command>,
-    #[command(flatten)]
-    help: Help,
-}
-
-// clap の `--help` は説明が英語なので、無効にして、これに置き換える。
-#[derive(Args, Debug)]
-struct Help {
-    /// この説明を見せる
-    #[arg(short, long, global = true, action = clap::ArgAction::HelpShort)]
-    help: Option<bool>,
 }
 
 #[derive(Debug, Subcommand)]
-#[command(disable_help_flag = true)]
 enum Command {
     /// 本をビルドし、http://127.0.0.1:3000/ で配信する。変更があればビルドし直す
-    #[command(
-        help_template = COMMAND_TEMPLATE,
-        override_usage = "cargo run -- serve [--port 番号] [--open]"
-    )]
     Serve {
         /// 待ち受けるポート(0 なら空いている番号)
         #[arg(long, value_name = "番号", default_value_t = serve::PORT, hide_default_value = true)]
@@ -63,35 +34,16 @@ enum Command {
         open: bool,
     },
     /// 本を target/book にビルドする
-    #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- build")]
     Build,
     /// 本を EPUB にする
-    #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- epub")]
     Epub,
     /// 本を B5 判の PDF にする。Chromium が要る
-    #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- pdf")]
     Pdf,
-    /// 筋書きや表を文字で見せる。名前を省けば一覧を見せる
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- show [章::名前]")]
-    Show(runner::Show),
     /// 自分のロックを書くプロジェクトを作る
-    #[command(
-        help_template = TEMPLATE,
-        override_usage = "cargo run -- track new ディレクトリ\n       \
-                          cargo run -- track install ディレクトリ",
-        subcommand
-    )]
+    #[command(subcommand)]
     Track(track::Command),
     /// 演習を確かめる。名前を省けば、どこまで解けたかと、次にすることを表示する
-    #[command(
-        help_template = TEMPLATE,
-        override_usage = "cargo run -- exercise [名前] [--watch]\n       \
-                          cargo run -- exercise コマンド"
-    )]
     Exercise(exercise::args::Exercise),
-    /// プレイグラウンドのパズルを、今のコードで 1 手ずつ動かす。名前を省けば一覧を見せる
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- play [パズル]")]
-    Play(runner::Play),
     /// mdBook の前処理として動く。mdbook build が呼ぶ
     #[command(hide = true)]
     Preprocess {
@@ -110,14 +62,39 @@ enum Query {
     },
 }
 
-/// コマンドを受け付けて動かす。章のコードが要るコマンドは、`runner` に渡す。
+/// コマンドの文法。使い方の説明も、clap がここから作る。
+fn grammar() -> clap::Command {
+    in_japanese(Cli::command()).subcommand_help_heading("コマンド(省けば serve)")
+}
+
+/// `command` と、その中のすべてのコマンドの説明を、日本語にする。
+fn in_japanese(command: clap::Command) -> clap::Command {
+    let help = Arg::new("help").short('h').long("help").action(ArgAction::HelpShort);
+    command
+        .help_template("{about}\n\n使い方: {usage}\n\n{all-args}")
+        .disable_help_flag(true)
+        .disable_help_subcommand(true)
+        .arg(help.help("この説明を見せる"))
+        .subcommand_help_heading("コマンド")
+        .subcommand_value_name("コマンド")
+        .mut_args(|argument| {
+            let heading = if argument.is_positional() { "引数" } else { "オプション" };
+            argument.help_heading(heading)
+        })
+        .mut_subcommands(in_japanese)
+}
+
+/// clap が `--help` に答えた説明。使い方の行の `[OPTIONS]` だけは、設定では替えられない。
+fn help(answer: &clap::Error) -> String {
+    answer.to_string().replace("[OPTIONS]", "[オプション]")
+}
+
+/// コマンドを受け付けて動かす。
 #[must_use]
-pub fn run(runner: Runner) -> ExitCode {
-    let done = match Cli::try_parse() {
-        Ok(cli) => {
-            let command = cli.command.unwrap_or(Command::Serve { port: serve::PORT, open: false });
-            act(command, runner)
-        }
+pub fn run() -> ExitCode {
+    let parsed = grammar().try_get_matches().and_then(|matches| Cli::from_arg_matches(&matches));
+    let done = match parsed {
+        Ok(cli) => act(cli.command.unwrap_or(Command::Serve { port: serve::PORT, open: false })),
         Err(error) => Ok(answer_unparsed(&error)),
     };
     match done {
@@ -135,7 +112,7 @@ pub fn run(runner: Runner) -> ExitCode {
 }
 
 /// `command` を、担当のモジュールに渡す。
-fn act(command: Command, runner: Runner) -> Result<ExitCode> {
+fn act(command: Command) -> Result<ExitCode> {
     match command {
         Command::Serve { port, open } => {
             // 配信は、エラーのときにしか戻らない。
@@ -146,8 +123,6 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
         Command::Pdf => publish::run(&root::find()?, "pdf"),
         Command::Exercise(arguments) => exercise::run(&root::find()?, arguments),
         Command::Track(command) => track::run(&root::find()?, command),
-        Command::Show(arguments) => runner(Request::Show(arguments)),
-        Command::Play(arguments) => runner(Request::Play(arguments)),
         Command::Preprocess { query: Some(Query::Supports { renderer }) } => {
             // HTML を書かないレンダラーでは、図を置けない。
             Ok(if renderer == "html" { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -163,7 +138,7 @@ fn act(command: Command, runner: Runner) -> Result<ExitCode> {
 fn answer_unparsed(error: &clap::Error) -> ExitCode {
     // clap は、`--help` もエラーとして返す。
     if error.kind() == ErrorKind::DisplayHelp {
-        print(&error.to_string());
+        print(&help(error));
         return ExitCode::SUCCESS;
     }
     let typed = std::env::args_os().skip(1);
@@ -228,10 +203,14 @@ fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
 mod tests {
     use super::*;
 
+    /// `arguments` を、clap が動かさずに返すもの。
+    fn unparsed(arguments: &[&str]) -> clap::Error {
+        grammar().try_get_matches_from([&["workbook"], arguments].concat()).unwrap_err()
+    }
+
     fn refused(arguments: &[&str]) -> String {
         let typed: Vec<String> = arguments.iter().map(|&word| word.to_owned()).collect();
-        let arguments = std::iter::once(&"workbook").chain(arguments);
-        refusal(&Cli::try_parse_from(arguments).unwrap_err(), &typed).to_string()
+        refusal(&unparsed(arguments), &typed).to_string()
     }
 
     #[test]
@@ -248,15 +227,17 @@ mod tests {
         }
     }
 
-    /// エラーメッセージが示す説明に、エラーになったオプションが載っている。
     #[test]
-    fn every_option_is_listed_by_the_help_it_points_to() {
-        for command in Cli::command().get_subcommands().filter(|one| !one.is_hide_set()) {
-            let help = command.clone().render_help().to_string();
-            let options = command.get_arguments().filter(|one| !one.is_hide_set());
-            for long in options.filter_map(|one| one.get_long()) {
-                assert!(help.contains(&format!("--{long}")), "{}: {help}", command.get_name());
-            }
+    fn help_is_in_japanese_at_every_depth() {
+        for (arguments, usage, listed) in [
+            (&["--help"][..], "[コマンド]", "コマンド(省けば serve):\n  serve"),
+            (&["serve", "--help"], "serve [オプション]", "オプション:\n      --port <番号>"),
+            (&["track", "--help"], "track <コマンド>", "コマンド:\n  new"),
+            (&["track", "new", "-h"], "track new [オプション] <ディレクトリ>", "引数:\n  <"),
+        ] {
+            let help = help(&unparsed(arguments));
+            assert!(help.contains(&format!("使い方: cargo run -- {usage}\n\n{listed}")), "{help}");
+            assert!(help.ends_with("この説明を見せる\n"), "{help}");
         }
     }
 }

@@ -128,7 +128,7 @@ impl Answers {
         Ok(match self.read(key) {
             Err(_) if !exists(&self.path(key)) => State::Untouched,
             Ok(answer) if answer == starter => State::Untouched,
-            Ok(answer) if self.progress().contains(&passed(key, &answer)) => State::Solved,
+            Ok(answer) if self.progress()?.contains(&passed(key, &answer)) => State::Solved,
             // あるのに読めない答えも、途中とみなす。`reset` が、バックアップしてから戻せる。
             _ => State::Begun,
         })
@@ -140,7 +140,7 @@ impl Answers {
         // 合格の記録は `演習 ハッシュ値` の形なので、行の頭から演習が分かる。
         let position =
             |line: &String| keys.iter().position(|key| line.starts_with(&format!("{key} ")));
-        let last = self.progress().iter().rev().find_map(position);
+        let last = self.progress()?.iter().rev().find_map(position);
 
         // 終わりまで解けていれば、先頭に戻って、飛ばした演習を探す。
         let (before, after) = keys.split_at(last.map_or(0, |last| last + 1));
@@ -159,10 +159,10 @@ impl Answers {
 
     /// 本からなくなった演習の答えのうち、まだ知らせていないもの。呼ぶと、知らせたものとして覚える。
     pub(super) fn take_dropped(&self) -> Result<Vec<String>> {
-        let told = self.progress();
+        let told = self.progress()?;
         let mut dropped = Vec::new();
-        for chapter in files::names(&self.folder()) {
-            let names = files::names(&self.folder().join(&chapter));
+        for chapter in files::names(&self.folder())? {
+            let names = files::names(&self.folder().join(&chapter))?;
             for stem in names.iter().filter_map(|name| name.strip_suffix(".rs")) {
                 let key = format!("{chapter}/{stem}");
                 let line = format!("dropped {key}");
@@ -175,10 +175,11 @@ impl Answers {
         Ok(dropped)
     }
 
-    /// [`PROGRESS`] の行。初めはファイルがないので、読めなければ、記録がないものとする。
-    fn progress(&self) -> Vec<String> {
-        let bytes = fs::read(self.folder().join(PROGRESS)).unwrap_or_default();
-        String::from_utf8_lossy(&bytes).lines().map(str::to_owned).collect()
+    /// [`PROGRESS`] の行。初めはファイルがない。壊れた行があっても、ほかの行は使える。
+    fn progress(&self) -> Result<Vec<String>> {
+        let path = self.folder().join(PROGRESS);
+        let bytes = files::if_present(&path, fs::read(&path))?.unwrap_or_default();
+        Ok(String::from_utf8_lossy(&bytes).lines().map(str::to_owned).collect())
     }
 
     /// [`PROGRESS`] に 1 行を足す。

@@ -2,19 +2,12 @@
 
 use clap::{Args, Subcommand};
 
-use crate::system::terminal::TEMPLATE;
-
 /// `cargo run -- exercise` のあとに書くもの。
 #[derive(Args, Debug)]
-#[command(
-    args_conflicts_with_subcommands = true,
-    disable_help_flag = true,
-    subcommand_help_heading = "コマンド",
-    next_help_heading = "オプション"
-)]
+#[command(args_conflicts_with_subcommands = true)]
 pub struct Exercise {
     /// 判定する演習(例: lease/predict)。省けば一覧を見せる
-    #[arg(value_name = "名前", help_heading = "引数")]
+    #[arg(value_name = "名前")]
     pub name: Option<String>,
     /// 保存するたびに判定し、解けたら次へ進む
     #[arg(long)]
@@ -35,33 +28,26 @@ pub struct Exercise {
 
 /// 一覧と判定のほかにすること。
 #[derive(Debug, Subcommand)]
-#[command(disable_help_flag = true, next_help_heading = "オプション")]
 pub enum Action {
     /// ヒントを見せる
-    #[command(
-        help_template = TEMPLATE,
-        override_usage = "cargo run -- exercise hint 名前 [--more]"
-    )]
     Hint {
         /// 演習の名前
-        #[arg(value_name = "名前", help_heading = "引数")]
+        #[arg(value_name = "名前")]
         name: String,
         /// 2 つ目のヒントも見せる
         #[arg(long)]
         more: bool,
     },
     /// 解答を見せる
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- exercise solution 名前")]
     Solution {
         /// 演習の名前
-        #[arg(value_name = "名前", help_heading = "引数")]
+        #[arg(value_name = "名前")]
         name: String,
     },
     /// 今の答えをバックアップして、問題に戻す
-    #[command(help_template = TEMPLATE, override_usage = "cargo run -- exercise reset 名前")]
     Reset {
         /// 演習の名前
-        #[arg(value_name = "名前", help_heading = "引数")]
+        #[arg(value_name = "名前")]
         name: String,
     },
 }

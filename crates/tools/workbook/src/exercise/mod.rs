@@ -24,7 +24,8 @@ use args::{Action, Exercise};
 use catalog::Catalog;
 use saves::Watched;
 
-use crate::progress::{self, ANSWERS};
+use crate::progress::{ANSWERS, Project};
+use crate::system::files;
 use crate::system::interrupt::{self, until_stopped};
 use crate::system::terminal::{print, say};
 
@@ -88,8 +89,8 @@ struct Row<'a> {
 
 /// どこまで解けたかと、次にすることを表示する。
 fn list(answers: &Answers) -> Result<()> {
-    let project = progress::last_project(&answers.catalog.root);
-    let rows = rows(answers, project.as_deref())?;
+    let project = Project::last(&answers.catalog.root)?;
+    let rows = rows(answers, project.as_ref())?;
     let width = rows.iter().map(|row| row.name.len()).max().unwrap_or_default();
     for Row { name, title, state, .. } in &rows {
         let mark = match state {
@@ -101,7 +102,7 @@ fn list(answers: &Answers) -> Result<()> {
     }
 
     say(&format!("\n解いた数: {}", KINDS.map(|kind| tally(&rows, kind)).join("、")));
-    tell_next_step(project.as_deref());
+    tell_next_step(project.as_ref());
     tell_next_exercise(answers)
 }
 
@@ -113,12 +114,12 @@ fn tally(rows: &[Row], kind: &str) -> String {
 }
 
 /// ステップ、修了課題、演習を、本の順に並べる。同じ章では、ステップが先になる。
-fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>> {
+fn rows<'a>(answers: &'a Answers, project: Option<&Project>) -> Result<Vec<Row<'a>>> {
     let catalog = &answers.catalog;
     let mut rows = Vec::new();
     // ステップと修了課題には合格の記録しかないので、「途中」にはならない。
     let state_of = |name: &str| {
-        let has_passed = project.is_some_and(|project| progress::has_passed(project, name));
+        let has_passed = project.is_some_and(|project| project.has_passed(name));
         if has_passed { State::Solved } else { State::Untouched }
     };
     for (number, step) in (1..).zip(STEPS) {
@@ -135,8 +136,9 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
     }
 
     // 目次に章が現れる位置で並べる。安定ソートなので、同じ章の中では、足した順が残る。
-    // 目次は並べ替えにしか使わないので、読めなければ、足した順のまま見せる。
-    let summary = std::fs::read_to_string(catalog.root.join("book/SUMMARY.md")).unwrap_or_default();
+    // 目次は並べ替えにしか使わないので、なければ、足した順のまま見せる。
+    let summary =
+        files::read_if_present(&catalog.root.join("book/SUMMARY.md"))?.unwrap_or_default();
     rows.sort_by_key(|row| {
         let chapter = row.name.split('/').next().unwrap_or_default();
         summary.find(&format!("({chapter}.md)"))
@@ -145,14 +147,15 @@ fn rows<'a>(answers: &'a Answers, project: Option<&str>) -> Result<Vec<Row<'a>>>
 }
 
 /// 読者のプロジェクト `project` で、次に進めるステップを知らせる。
-fn tell_next_step(project: Option<&str>) {
+fn tell_next_step(project: Option<&Project>) {
     let Some(project) = project else {
         say("ステップを始めるには、cargo run -- track new ../my-lock を実行する。");
         return;
     };
     let mut steps = (1..=STEPS.len()).map(|step| step.to_string());
-    if let Some(step) = steps.find(|step| !progress::has_passed(project, step)) {
-        say(&format!("ステップ {step} は、{project} で cargo judge {step} を実行して進める。"));
+    if let Some(step) = steps.find(|step| !project.has_passed(step)) {
+        let place = &project.place;
+        say(&format!("ステップ {step} は、{place} で cargo judge {step} を実行して進める。"));
     }
 }
 

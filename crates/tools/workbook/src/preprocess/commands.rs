@@ -32,7 +32,7 @@ pub fn output(root: &Path, line: &str) -> Result<String> {
     snapshots::read(&root.join(&path))?.with_context(|| {
         format!(
             "{line} の出力の記録 {path} がない。\
-             tests/review --workspace --test commands で動かして、受け入れる。"
+             INSTA_UPDATE=always cargo test -p tests --test commands -- --ignored で固定する。"
         )
     })
 }
@@ -72,7 +72,7 @@ mod tests {
 
     #[test]
     fn a_run_of_symbols_becomes_one_dash() {
-        assert_eq!(slug("cargo run -- show fencing::gc_pause"), "cargo-run-show-fencing-gc_pause");
+        assert_eq!(slug("cargo test -p lease -- a_b"), "cargo-test-p-lease-a_b");
     }
 
     #[test]

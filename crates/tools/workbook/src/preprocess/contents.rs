@@ -30,9 +30,8 @@ const OPENINGS: &str = "parts";
 /// ページ `path` から始まる部の前書き。`src` は原稿のディレクトリである。
 ///
 /// 部の先頭でないページにはファイルがないので、`None` になる。
-#[must_use]
-pub fn opening(src: &Path, path: &Path) -> Option<String> {
-    std::fs::read_to_string(src.join(OPENINGS).join(path)).ok()
+pub(super) fn opening(src: &Path, path: &Path) -> Result<Option<String>> {
+    files::read_if_present(&src.join(OPENINGS).join(path))
 }
 
 /// 「第 n 部」の外にあるページから、番号を外す。

@@ -37,7 +37,7 @@ impl Levels {
     /// 知らない名前があるとき、同じパズルが 2 か所にあるとき。
     pub fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
         let folder = root.join(PLAYGROUND).join("tests/snapshots");
-        let mut levels = Levels { names: pinned(&folder), folder, placed: Vec::new() };
+        let mut levels = Levels { names: pinned(&folder)?, folder, placed: Vec::new() };
         // 原稿の解析は重いので、パズルのないページは飛ばす。
         for (page, markdown) in pages.iter().filter(|(_, markdown)| markdown.contains("level")) {
             for found in directives::scan(markdown)? {
@@ -52,7 +52,7 @@ impl Levels {
     fn place(&mut self, id: &str, page: &Page) -> Result<()> {
         ensure!(
             self.names.iter().any(|name| name == id),
-            "{}足したばかりなら、先に tests/review -p playground で固定する。",
+            "{}足したばかりなら、先に INSTA_UPDATE=always cargo test -p playground で固定する。",
             no_such("パズル", id, &self.names)
         );
         if let Some((_, first)) = self.placed.iter().find(|(name, _)| name == id) {
@@ -73,7 +73,7 @@ impl Levels {
         let broken = || {
             format!(
                 "パズル {id} を読めない。\
-                 git restore で戻すか、tests/review -p playground で固定し直す"
+                 git restore で戻すか、INSTA_UPDATE=always cargo test -p playground で固定し直す"
             )
         };
         let json = snapshots::read(&self.folder.join(format!("levels__{id}.snap")))?;
@@ -161,11 +161,11 @@ impl Levels {
 }
 
 /// `folder` に固定されたパズルの名前。
-fn pinned(folder: &Path) -> Vec<String> {
+fn pinned(folder: &Path) -> Result<Vec<String>> {
     // 同じディレクトリには、パズルでないスナップショットも置ける。
-    let names = files::names(folder);
+    let names = files::names(folder)?;
     let ids = names.iter().filter_map(|name| name.strip_prefix("levels__")?.strip_suffix(".snap"));
-    ids.map(str::to_owned).collect()
+    Ok(ids.map(str::to_owned).collect())
 }
 
 /// パズルの呼び名。`at` は、本の中での、0 から数えた位置である。

@@ -23,7 +23,7 @@ const FOR_BUILDERS: &str =
 /// 章の題の下に置く、かかる時間と前提。
 pub(super) fn about(root: &Path, chapter: &str, needs: &str) -> Result<String> {
     let mut time = format!("読むのに{}", words(reading(root, chapter)?));
-    if let Some(minutes) = building(root, chapter) {
+    if let Some(minutes) = building(root, chapter)? {
         time += &format!("、作るのに{}", words(minutes));
     }
     Ok(format!("<p class=\"about\" data-unsearched>{time}。{needs}</p>"))
@@ -36,7 +36,7 @@ pub(super) fn total(root: &Path, chapters: &str) -> Result<String> {
         minutes += reading(root, word.trim_end_matches('+'))?;
         if let Some(chapter) = word.strip_suffix('+') {
             // ステップのない章には、作る時間がない。
-            minutes += building(root, chapter).unwrap_or(0);
+            minutes += building(root, chapter)?.unwrap_or(0);
         }
     }
     Ok(words(minutes))
@@ -81,25 +81,26 @@ fn chapter_text(root: &Path, chapter: &str) -> Result<String> {
 }
 
 /// ステップのある章なら、それを作る時間(分)。前のステップまでの解答にない行を、書く行と数える。
-fn building(root: &Path, chapter: &str) -> Option<usize> {
-    let step = STEPS.iter().position(|step| step.page == chapter)?;
-    let before = solution_lines(root, &STEPS[..step]);
-    let after = solution_lines(root, &STEPS[step..=step]);
-    Some(MINUTES_PER_STEP + after.difference(&before).count())
+fn building(root: &Path, chapter: &str) -> Result<Option<usize>> {
+    let Some(step) = STEPS.iter().position(|step| step.page == chapter) else { return Ok(None) };
+    let before = solution_lines(root, &STEPS[..step])?;
+    let after = solution_lines(root, &STEPS[step..=step])?;
+    Ok(Some(MINUTES_PER_STEP + after.difference(&before).count()))
 }
 
-/// `steps` の解答とひな型にある、コメントでない行。読めないファイルは、空とみなす。
-fn solution_lines(root: &Path, steps: &[Step]) -> BTreeSet<String> {
+/// `steps` の解答とひな型にある、コメントでない行。
+fn solution_lines(root: &Path, steps: &[Step]) -> Result<BTreeSet<String>> {
     let files = steps.iter().flat_map(|step| solutions::of(root, step.page));
     // ひな型に初めからある行は、比べるどちらの側にも入れて、書く行に数えない。
     let files = files.chain(solutions::starter(root));
-    let text: String = files.filter_map(|path| read(&path).ok()).collect();
-    text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect()
+    let text: String = files.map(|path| read(&path)).collect::<Result<_>>()?;
+    Ok(text.lines().filter(|line| !line.trim().starts_with("//")).map(str::to_owned).collect())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::system::files::replace;
 
     #[test]
     fn prose_figures_and_continued_pages_count_but_links_and_steps_do_not() {
@@ -119,5 +120,22 @@ mod tests {
         std::fs::write(root.path().join("book/SUMMARY.md"), summary).unwrap();
         assert_eq!(total(root.path(), "a").unwrap(), "約 10 分");
         assert_eq!(total(root.path(), &"a ".repeat(12)).unwrap(), "約 2 時間");
+    }
+
+    #[test]
+    fn building_counts_the_new_lines_and_refuses_an_unreadable_solution() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path();
+        let lock = |chapter| root.join(format!("crates/chapters/{chapter}/src/lock.rs"));
+        for path in solutions::starter(root) {
+            replace(&path, "ひな型\n").unwrap();
+        }
+        replace(&lock("plain-lock"), "前のステップ\n").unwrap();
+        replace(&lock("lease"), "ひな型\n前のステップ\n  // 注\n期限\n延長\n").unwrap();
+        assert_eq!(building(root, "lease").unwrap(), Some(MINUTES_PER_STEP + 2));
+        assert_eq!(building(root, "redlock").unwrap(), None);
+
+        std::fs::write(lock("plain-lock"), b"\xff").unwrap();
+        assert!(building(root, "lease").unwrap_err().to_string().ends_with("lock.rs を読めない"));
     }
 }

@@ -23,6 +23,7 @@ mod terms;
 mod unclosed;
 mod values;
 
+use std::collections::BTreeMap;
 use std::io::{Write as _, stdin, stdout};
 use std::path::{Path, PathBuf};
 
@@ -81,11 +82,15 @@ impl Preprocessor for Workbook {
         // 題の上の案内を検索に掛けないように、索引を先に作る。
         let written = book.chapters().filter(|chapter| chapter.path.is_some());
         let index: Vec<_> = written.map(search::page).collect();
+        let mut locators = BTreeMap::new();
+        for (page, _) in &pages {
+            let opening = contents::opening(&root.join(src), &page.path)?;
+            locators.insert(&page.path, expander.contents.locator(&page.path, opening.as_deref()));
+        }
         book.for_each_chapter_mut(|chapter| {
-            let Some(path) = &chapter.path else { return };
-            let opening = contents::opening(&root.join(src), path);
-            let locator = expander.contents.locator(path, opening.as_deref());
-            chapter.content.insert_str(0, &locator);
+            if let Some(locator) = chapter.path.as_ref().and_then(|path| locators.get(path)) {
+                chapter.content.insert_str(0, locator);
+            }
         });
 
         // 1 ページだけのときは、ほかのページと共有するファイルを、今ある本のままにする。

@@ -120,12 +120,14 @@ impl<'a> Runs<'a> {
         // mdBook はスタイルシートの名前にハッシュ値を入れるので、本のものを名前で指せない。
         // そこで、スタイルシートとスクリプトのコピーをページの隣に置く。
         if !fresh.is_empty() {
-            // テーマのない本(テストの小さな本)もビルドできるように、読めないファイルは空とみなす。
-            let read = |path: &Path| std::fs::read_to_string(root.join(path)).unwrap_or_default();
+            // テーマのない本(テストの小さな本)もビルドできるように、ないファイルは空とみなす。
+            let read = |path: &Path| {
+                files::read_if_present(&root.join(path)).map(Option::unwrap_or_default)
+            };
             let sheets = config.html_config().unwrap_or_default().additional_css;
-            let sheets = sheets.iter().map(|path| read(path)).collect();
+            let sheets = sheets.iter().map(|path| read(path)).collect::<Result<_>>()?;
             fresh.insert(Path::new(FOLDER).join("runs.css"), sheets);
-            fresh.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER)));
+            fresh.insert(Path::new(FOLDER).join("runs.js"), read(Path::new(PLAYER))?);
         }
 
         let src = root.join(&config.book.src);
@@ -139,7 +141,7 @@ impl<'a> Runs<'a> {
 
 /// 前のビルドが `src` の下に書いたページのうち、`fresh` にないものを消す。
 fn remove_stale(src: &Path, fresh: &BTreeMap<PathBuf, String>) -> Result<()> {
-    for name in files::names(&src.join(FOLDER)) {
+    for name in files::names(&src.join(FOLDER))? {
         let path = Path::new(FOLDER).join(&name);
         if name.ends_with(".html") && !fresh.contains_key(&path) {
             std::fs::remove_file(src.join(&path))

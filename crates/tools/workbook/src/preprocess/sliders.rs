@@ -37,7 +37,7 @@ fn read(root: &Path, id: &str) -> Result<Slider> {
     let text = snapshots::read(&root.join(&file))?.with_context(|| {
         format!(
             "{id} という、つまみで動かす図はない。\
-             足したばかりなら、先に tests/review -p playground で固定する。"
+             足したばかりなら、先に INSTA_UPDATE=always cargo test -p playground で固定する。"
         )
     })?;
     serde_json::from_str(&text).with_context(|| format!("{file} を読めない。git restore で戻す"))

@@ -11,7 +11,6 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, anyhow};
 use tokio::sync::watch;
 
-use crate::library::changed_source_notice;
 use crate::site::build;
 use crate::site::sources::Sources;
 use crate::system::terminal::{complain, say};
@@ -75,11 +74,7 @@ fn follow(root: &Path, mut built: Sources, status: &watch::Sender<Status>) -> ! 
 fn refresh(root: &Path, sources: &Sources, saved: Option<&Path>) -> Result<Status> {
     let version = sources.version();
     build_if_stale(root, &version, saved)?;
-    let notice = changed_source_notice(root);
-    if let Some(notice) = &notice {
-        say(notice);
-    }
-    Ok(Status { version, notice })
+    Ok(Status { version, notice: None })
 }
 
 /// 今ある本が `version` のものでなければ、ビルドする。

@@ -9,11 +9,10 @@ use mdbook_driver::MDBook;
 use mdbook_driver::config::{Config, HtmlConfig};
 
 use crate::assets::summaries;
-use crate::library;
 use crate::preprocess::Workbook;
 use crate::site::sources::{ORIGIN, SITE_URL, Sources};
 use crate::site::{links, warnings};
-use crate::system::terminal::{note, say};
+use crate::system::terminal::say;
 
 /// ビルドした本の置き場所。
 /// 丸ごと消して置き直すので、book.toml の `build-dir` では変えられないようにしてある。
@@ -32,9 +31,6 @@ const VERSION: &str = ".workbook";
 pub fn run(root: &Path) -> Result<()> {
     let folder = build(root)?;
     say(&format!("本をビルドした。{} を開く。", folder.join("index.html").display()));
-    if let Some(notice) = library::changed_source_notice(root) {
-        note(&notice);
-    }
     Ok(())
 }
 

@@ -43,7 +43,8 @@ impl Sources {
             self.0.insert(path, (about.modified().ok(), about.len()));
             return;
         }
-        for name in files::names(&path) {
+        // 読めないディレクトリがあっても、見張りは続ける。本に要るものなら、ビルドがエラーにする。
+        for name in files::names(&path).unwrap_or_default() {
             let inner = path.join(name);
             if !SKIPPED.iter().any(|skipped| inner.ends_with(skipped)) {
                 self.add(inner);

@@ -1,7 +1,7 @@
 //! ファイルの読み書きのうち、いくつものコマンドが使うもの。
 
 use std::fs;
-use std::io::Write as _;
+use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
@@ -11,14 +11,29 @@ pub(crate) fn read(path: &Path) -> Result<String> {
     fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))
 }
 
+/// なくてもよいファイル `path` の中身。あるのに読めなければ、エラーになる。
+pub(crate) fn read_if_present(path: &Path) -> Result<Option<String>> {
+    if_present(path, fs::read_to_string(path))
+}
+
+/// `path` を読んだ結果 `read` のうち、`path` がないという失敗だけを `None` にする。
+pub(crate) fn if_present<T>(path: &Path, read: io::Result<T>) -> Result<Option<T>> {
+    let absent = [ErrorKind::NotFound, ErrorKind::NotADirectory];
+    match read {
+        Err(error) if absent.contains(&error.kind()) => Ok(None),
+        _ => read.map(Some).with_context(|| format!("{} を読めない", path.display())),
+    }
+}
+
 /// `folder` の直下にあるものの名前。名前の順に並ぶ。エディターの作る隠しファイルは除く。
-/// ディレクトリがないか読めなければ、空とみなす。
-pub(crate) fn names(folder: &Path) -> Vec<String> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let names = entries.filter_map(|entry| entry.file_name().into_string().ok());
+/// ディレクトリがなければ、空である。
+pub(crate) fn names(folder: &Path) -> Result<Vec<String>> {
+    let read = fs::read_dir(folder).and_then(Iterator::collect);
+    let entries: Vec<fs::DirEntry> = if_present(folder, read)?.unwrap_or_default();
+    let names = entries.iter().filter_map(|entry| entry.file_name().into_string().ok());
     let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
     names.sort();
-    names
+    Ok(names)
 }
 
 /// `folder` の下にある、拡張子が `extension` のすべてのファイル。パスの順に並ぶ。
@@ -54,4 +69,20 @@ fn write_atomically(path: &Path, text: &str) -> Result<()> {
     fresh.write_all(text.as_bytes())?;
     fresh.persist(path)?;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_missing_file_is_absent() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("a");
+        assert_eq!(read_if_present(&path).unwrap(), None);
+
+        fs::write(&path, b"\xff").unwrap();
+        assert!(read_if_present(&path).unwrap_err().to_string().ends_with("a を読めない"));
+        assert_eq!(read_if_present(&path.join("b")).unwrap(), None);
+    }
 }

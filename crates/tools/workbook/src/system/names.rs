@@ -8,7 +8,7 @@ const NEAR: f64 = 0.8;
 /// 近い名前を挙げる数。
 const CANDIDATES: usize = 3;
 
-/// 知らない名前だということと、`names` のうち近いもの。すべての名前の見方は、呼ぶ側が続ける。
+/// 知らない名前だということと、`names` のうち近いもの。直し方は、呼ぶ側が続ける。
 #[must_use]
 pub fn no_such(kind: &str, key: &str, names: &[String]) -> String {
     let key = harmless(key);

@@ -3,9 +3,6 @@
 use std::io::Write as _;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// 引数や、コマンドの中のコマンドもある説明の形。
-pub(crate) const TEMPLATE: &str = "{about}\n\n使い方: {usage}\n\n{all-args}";
-
 /// 1 行を知らせる。
 pub fn say(text: &str) {
     print(&format!("{text}\n"));
@@ -23,14 +20,10 @@ pub fn print(text: &str) {
     }
 }
 
-/// 1 行を、標準エラー出力に書く。そこにも書けなければ、知らせる先はもうない。
-pub fn note(text: &str) {
-    let _ = writeln!(std::io::stderr().lock(), "{text}");
-}
-
 /// 誤りを、原因まで 1 行にして知らせる。
 pub fn complain(error: &anyhow::Error) {
-    note(&format!("誤り: {error:#}"));
+    // 標準エラー出力にも書けなければ、知らせる先はもうない。
+    let _ = writeln!(std::io::stderr().lock(), "誤り: {error:#}");
 }
 
 /// 出力の一部を、書けなかったか。

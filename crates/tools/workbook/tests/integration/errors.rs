@@ -11,8 +11,7 @@ fn a_name_that_leads_nowhere_comes_with_its_remedy() -> Result<()> {
         book.refusal("{{#timeline demo::gc_pouse 図}}\n")?,
         "本をビルドできない: book/demo.md: demo::gc_pouse という筋書きはない。\
          近い名前は demo::gc_pause \
-         である。すべての名前は cargo run -- show で見られる。\
-         足したばかりなら、先に tests/review で固定する。"
+         である。足したばかりなら、先に章のテストで固定する。"
     );
     assert_eq!(
         book.refusal("{{#table demo::gc_pause 表}}\n")?,
@@ -56,7 +55,7 @@ fn an_unknown_step_or_field_lists_what_exists() -> Result<()> {
 #[test]
 fn a_damaged_or_missing_snapshot_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
-    let remedy = "。git restore で戻すか、tests/review -p demo で固定し直す。";
+    let remedy = "。git restore で戻すか、INSTA_UPDATE=always cargo test -p demo で固定し直す。";
     let path = "crates/chapters/demo/tests/snapshots/stories__gc_pause.timeline.snap";
     // マージの衝突で壊れた時系列。
     book.write(path, "<<<<<<< HEAD\n")?;
@@ -88,7 +87,7 @@ fn a_missing_output_is_reported() -> Result<()> {
         ),
         "{told}"
     );
-    assert!(told.contains("tests/review --workspace --test commands"), "{told}");
+    assert!(told.contains("cargo test -p tests --test commands"), "{told}");
     Ok(())
 }
 

@@ -46,8 +46,6 @@ impl Fixture {
             let path = format!("crates/chapters/demo/tests/snapshots/stories__{name}.snap");
             fixture.write(&path, &format!("---\nsource: a\nexpression: b\n---\n{text}"))?;
         }
-        // 章のコードが、固定したときから変わっていないことにする。
-        snapshots::source::record(&fixture.path("crates/chapters/demo"))?;
         Ok(fixture)
     }
 

@@ -149,25 +149,6 @@ fn a_saved_page_is_built_alone_and_anything_else_with_the_whole_book() -> Result
     server.wait_for("/print.html", "別案")
 }
 
-/// 規則を壊した読者も本を読める。図が今のコードのものでないことは、起動の前に壊していても知らせる。
-#[test]
-fn changed_code_keeps_the_book_and_names_the_test_of_its_chapter() -> Result<()> {
-    let notice = "章 demo のコードが変わっている。図と表は、固定したときの実行結果のままである。\
-                  今のコードでの結果は cargo test -p demo で確かめる。";
-    let book = Fixture::demo()?;
-    let code = "crates/chapters/demo/src/lib.rs";
-    book.write("book/demo.md", "{{#timeline gc_pause 図}}\n")?;
-    book.write(code, "コンパイルできない")?;
-    let server = Server::start(&book)?;
-    assert!(server.get("/demo.html")?.contains("fig-demo-gc_pause"));
-    assert!(server.told.contains(notice), "{}", server.told);
-    assert!(server.get(STATUS)?.contains(notice));
-
-    // コードを元に戻すと、知らせは消える。
-    std::fs::remove_file(book.path(code))?;
-    server.wait_for(STATUS, r#""notice":null"#)
-}
-
 /// ビルドが書くファイルを材料と取り違えると、いつまでもビルドし直す。
 /// そのファイルをすべて書く本で試す。
 #[test]
