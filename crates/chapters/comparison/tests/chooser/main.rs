@@ -23,7 +23,8 @@ const PAGE: &str = include_str!("../../../../../book/comparison.md");
 /// `run` の結果として、章の表に載っている文字列。
 fn printed(Run(key, row, column): Run) -> Result<String> {
     let (chapter, name) = key.split_once("::").context(key)?;
-    let pinned = Pinned::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(chapter));
+    let group = if chapter == "labs" { "../../servers" } else { ".." };
+    let pinned = Pinned::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join(group).join(chapter));
     let entry = pinned.index()?.into_iter().find(|it| it.name == name).context(key)?;
     let Content::Table(table) = pinned.content(&entry)? else { bail!("{key} は表でない") };
 

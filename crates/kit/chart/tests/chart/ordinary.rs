@@ -20,9 +20,10 @@ pub fn stories() -> &'static [(String, Timeline)] {
 
 /// すべての章のスナップショットから時系列を読み、名前の順に並べる。
 fn read() -> Vec<(String, Timeline)> {
-    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../chapters");
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let groups = ["chapters", "servers"].map(|group| fs::read_dir(crates.join(group)).unwrap());
     let mut found = Vec::new();
-    for chapter in fs::read_dir(crates).unwrap() {
+    for chapter in groups.into_iter().flatten() {
         let chapter = chapter.unwrap();
         // スナップショットのない章は飛ばす。
         let Ok(files) = fs::read_dir(chapter.path().join("tests/snapshots")) else { continue };
