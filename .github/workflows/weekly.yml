@@ -21,6 +21,7 @@ jobs:
           - doc
           - wasm
           - searches
+          - msrv
           - judges
           - abuse
           - crosscheck
