@@ -91,7 +91,7 @@ pub enum ChapterError {
     /// その名前の探索の記録がない
     #[error(
         "探索「{0}」の記録がない。\
-             INSTA_UPDATE=always をつけて、テスト searches_are_pinned を動かす。"
+         INSTA_UPDATE=always をつけて、テスト searches_are_pinned を動かす。"
     )]
     Unrecorded(String),
     /// その名前の図や表がない

@@ -34,7 +34,8 @@ macro_rules! assert_pinned {
         let unused = $crate::settle(env!("CARGO_MANIFEST_DIR").as_ref(), &records)?;
         assert!(
             unused.is_empty(),
-            "章にない図や表のスナップショットがある。INSTA_UPDATE=always をつけると消える: {unused:?}"
+            "章にない図や表のスナップショットがある。\
+             INSTA_UPDATE=always をつけると消える: {unused:?}"
         );
     };
 }
