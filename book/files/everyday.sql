@@ -12,6 +12,20 @@ CREATE TABLE shipments (
   item_id    BIGINT NOT NULL REFERENCES items,
   quantity   BIGINT NOT NULL
 );
+CREATE TABLE coupons (id BIGINT PRIMARY KEY, used_by BIGINT);
+CREATE TABLE exports (tenant_id BIGINT NOT NULL, done BOOLEAN NOT NULL DEFAULT false);
+CREATE TABLE bookings (room BIGINT NOT NULL, during TSTZRANGE NOT NULL);
+CREATE TABLE accounts (
+  id      BIGINT PRIMARY KEY,
+  balance BIGINT NOT NULL CHECK (balance >= 0)
+);
+CREATE TABLE counters (id TEXT PRIMARY KEY, n BIGINT NOT NULL);
+CREATE TABLE invoices (number BIGINT PRIMARY KEY);
+CREATE TABLE credentials (
+  id         BIGINT PRIMARY KEY,
+  token      TEXT NOT NULL,
+  expires_at TIMESTAMPTZ NOT NULL
+);
 
 -- ANCHOR: nightly
 CREATE TABLE scheduled_runs (
@@ -50,6 +64,10 @@ ON CONFLICT DO NOTHING;
 
 INSERT INTO items VALUES (42, 100);
 INSERT INTO customers VALUES (7);
+INSERT INTO coupons VALUES (1, NULL);
+INSERT INTO accounts VALUES (1, 100), (2, 100);
+INSERT INTO counters VALUES ('invoice', 0);
+INSERT INTO credentials VALUES (1, 'old', now());
 INSERT INTO shipments VALUES (current_date - 2, 42, 3), (current_date - 2, 42, 5);
 -- 注文 2 には、在庫が足りない。
 INSERT INTO orders VALUES (1, 42, 3), (2, 42, 200), (3, 42, 5);

@@ -23,7 +23,8 @@ async function assertShown(page, kind, ...names) {
 scenario(
   "選ぶと同じ種類のタブだけが切り替わり、押したタブは動かず、開き直しても残る。紙では、すべて並ぶ",
   async (page) => {
-    await page.goto(RECIPES);
+    // データベースのタブが、何組もあるページ。
+    await page.goto("recipes_everyday.html");
     // ブラウザ自身のスクロールの補正がない Safari と、条件をそろえる。
     await page.addStyleTag({ content: "* { overflow-anchor: none; }" });
 
@@ -38,6 +39,7 @@ scenario(
     await assertShown(page, "データベース", "MySQL");
 
     // 選択は、種類ごとに覚えている。
+    await page.goto(RECIPES);
     await tabs(page, "Go").click();
     await page.reload();
     await assertShown(page, "言語", "Go");

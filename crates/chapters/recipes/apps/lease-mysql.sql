@@ -1,4 +1,4 @@
--- book/recipes_lease.md に載せる SQL。tests/sql/statements.rs が、載せたとおりに実行する。
+-- レシピ 6 と、レシピ 1 のインボックスの SQL。tests/sql/statements.rs が、載せたとおりに実行する。
 
 -- ANCHOR: tables
 CREATE TABLE lease_tokens (id INT PRIMARY KEY, token BIGINT NOT NULL);

@@ -1,4 +1,4 @@
--- book/recipes_lease.md に載せる SQL。tests/sql/statements.rs が、載せたとおりに実行する。
+-- レシピ 6 と、レシピ 1 のインボックスの SQL。tests/sql/statements.rs が、載せたとおりに実行する。
 
 -- ANCHOR: lease
 -- 取得。返った値が :token で、0 行なら使用中

@@ -47,19 +47,20 @@ impl Case {
     }
 }
 
-const EDIT: Work = Work::new(Need::Other, Target::Database);
+const EDIT: Work = Work::new(Need::Edit, Target::Database);
 const LONG: Work = Work::new(Need::LongComputation, Target::Database);
 const QUEUE: Work = Work::new(Need::Queue, Target::Database);
 const PAYMENT: Work = Work::new(Need::Payment, Target::KeyedApi);
-const LEADER: Work = Work { writer_matters: true, ..EDIT };
+const LEADER: Work = Work { writer_matters: true, ..Work::new(Need::Other, Target::Database) };
 const OBJECT: Work = Work::new(Need::Other, Target::Object);
 
 /// 在庫を読んで書く処理の、いろいろな動かし方。
-const STOCK: [Work; 5] = [
+const STOCK: [Work; 6] = [
     EDIT,
     LONG,
     QUEUE,
     Work::new(Need::Stock, Target::Database),
+    Work::new(Need::ReadAndWrite, Target::Database),
     Work::new(Need::NoOverlap, Target::Database),
 ];
 
@@ -132,8 +133,9 @@ fn repeats() -> Vec<Case> {
     let inbox = "インボックス + アウトボックス";
     let redelivered = Run("idempotency::crashes", "処理のあとで ack", "在庫の更新");
     let retried = Run("conditional-write::reach", "応答が失われ、やり直す", "両方");
+    let receivers = [QUEUE, Work::new(Need::Receive, Target::Database)];
     cases.extend([
-        Case::new("再配信で 2 回引く", &[QUEUE], redelivered).cured_in_row(&record, inbox),
+        Case::new("再配信で 2 回引く", &receivers, redelivered).cured_in_row(&record, inbox),
         Case::new("応答を失って 2 回引く", &STOCK, retried)
             .cured(&record, Run("idempotency::crashes", inbox, "在庫の更新")),
     ]);

@@ -16,7 +16,7 @@ use chart::{Cell, Status};
 use snapshots::{Content, Pinned};
 
 use crate::cases::{Cure, Run, cases};
-use crate::page::{Chooser, Defence, PHRASES};
+use crate::page::{Chooser, Defence, PHRASES, section, table_rows};
 
 const PAGE: &str = include_str!("../../../../../book/comparison.md");
 
@@ -87,6 +87,22 @@ fn every_need_and_question_is_the_answer_to_some_accident() -> Result<()> {
         works.flat_map(|work| chooser.advise(&work)).map(|advice| advice.reason).collect();
     assert_eq!(reached, chooser.reasons().collect());
     Ok(())
+}
+
+/// リンク `address` の先の節に、コードがあるか。
+fn has_code(address: &str) -> bool {
+    let Some((file, anchor)) = address.split_once('#') else { return false };
+    let file = if file.is_empty() { "comparison.md" } else { file };
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../book").join(file);
+    std::fs::read_to_string(path).is_ok_and(|page| section(&page, anchor).contains("```"))
+}
+
+#[test]
+fn every_row_is_one_click_from_code() {
+    for row in ["needs", "choose"].into_iter().flat_map(|it| table_rows(section(PAGE, it))) {
+        let mut addresses = row.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        assert!(addresses.any(has_code), "リンクの先にコードがない: {row}");
+    }
 }
 
 /// 問いを 1 つ除いても何も壊れないなら、その問いは要らないか、事故が足りない。

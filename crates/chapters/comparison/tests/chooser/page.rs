@@ -26,7 +26,7 @@ pub enum Defence {
 }
 
 /// 原稿が対策を勧める言い回し。原稿を言い換えたら、ここも直す。
-pub const PHRASES: [(&str, &[Defence]); 19] = [
+pub const PHRASES: [(&str, &[Defence]); 20] = [
     ("`SET NX PX` のリース", &[Defence::Lease]),
     ("同じデータベースに[リース]", &[Defence::Lease]),
     ("書くときに比べる", &[Defence::Token]),
@@ -35,7 +35,8 @@ pub const PHRASES: [(&str, &[Defence]); 19] = [
     ("読んだときのバージョンを条件にする", &[Defence::Version]),
     ("複数のスレッドも書くなら、バージョンも条件にする", &[Defence::Version]),
     // 1 つの UPDATE は、行ロックの中で読んで書く。
-    ("残りを条件にした 1 つの `UPDATE`", &[Defence::RowLock]),
+    ("条件を入れた 1 つの `UPDATE`", &[Defence::RowLock]),
+    ("行をロックして", &[Defence::RowLock]),
     ("`SKIP LOCKED`", &[Defence::RowLock]),
     ("判断に使う行をすべて `FOR UPDATE` で読み", &[Defence::RowLock, Defence::LockEveryRowRead]),
     ("変更がなくても定期的に送る", &[Defence::PeriodicSync]),
@@ -54,8 +55,8 @@ struct Row<'a> {
     /// 左の列の文
     reason: &'static str,
     answer: Answer,
-    /// 右の列
-    means: &'a str,
+    /// 行の全体
+    line: &'a str,
 }
 
 /// 読者が行き着いた行と、そこで勧められる対策。
@@ -95,7 +96,7 @@ impl<'a> Chooser<'a> {
         self.questions.iter().find(|row| (row.answer)(work))
     }
 
-    /// `row` の右の列、そのリンクの先、共通の対策の節に書かれている対策。
+    /// `row` と、そのリンクの先、共通の対策の節に書かれている対策。
     fn advice(&self, row: &Row, work: &Work) -> Advice {
         let text = self.follow(row, work) + section(self.page, "always");
         let given = PHRASES.iter().filter(|(phrase, _)| text.contains(phrase));
@@ -103,20 +104,20 @@ impl<'a> Chooser<'a> {
         Advice { reason: row.reason, defences }
     }
 
-    /// `row` の右の列と、それがリンクする節の文。問いへのリンクなら、問いに答えて進む。
+    /// `row` と、それがリンクする節の文。問いへのリンクなら、問いに答えて進む。
     fn follow(&self, row: &Row, work: &Work) -> String {
-        let link = row.means.split_once("](#").and_then(|(_, rest)| rest.split_once(')'));
+        let link = row.line.split_once("](#").and_then(|(_, rest)| rest.split_once(')'));
         let linked = match link {
             Some(("choose", _)) => self.first_yes(work).map(|row| self.follow(row, work)),
             Some((anchor, _)) => Some(section(self.page, anchor).to_owned()),
             None => None,
         };
-        format!("{}{}", row.means, linked.unwrap_or_default())
+        format!("{}{}", row.line, linked.unwrap_or_default())
     }
 }
 
 /// `{#anchor}` の見出しから、次の見出しまで。その見出しがなければ空である。
-fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
+pub fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
     let rest = page.split_once(&format!("{{#{anchor}}}")).map_or("", |(_, rest)| rest);
     rest.split_once("\n#").map_or(rest, |(body, _)| body)
 }
@@ -124,15 +125,20 @@ fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
 /// `section` の表の行。答え方が `known` にない行は、試していない問いなのでエラーにする。
 fn rows<'a>(section: &'a str, known: &[(&'static str, Answer)]) -> Result<Vec<Row<'a>>> {
     let mut rows = Vec::new();
-    // 最初の行は、見出しである。
-    for line in section.lines().filter_map(|line| line.strip_prefix("| ")).skip(1) {
-        let (left, means) = line.split_once(" | ").context("表は 2 列にする")?;
+    for line in table_rows(section) {
+        let (left, _) = line.split_once(" | ").context("表は 2 列にする")?;
         let found = known.iter().find(|(reason, _)| *reason == bare(left));
         let &(reason, answer) =
             found.with_context(|| format!("「{left}」への答え方を、work.rs に書く"))?;
-        rows.push(Row { reason, answer, means });
+        rows.push(Row { reason, answer, line });
     }
     Ok(rows)
+}
+
+/// `section` にある表の、見出しを除いた行。
+pub fn table_rows(section: &str) -> impl Iterator<Item = &str> {
+    let bodies = section.split("|---|\n").skip(1);
+    bodies.flat_map(|body| body.lines().map_while(|line| line.strip_prefix("| ")))
 }
 
 /// 左の列から、問いの番号とリンクの記法を除いた文。

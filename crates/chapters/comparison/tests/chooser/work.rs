@@ -4,8 +4,14 @@
 #[derive(Clone, Copy, PartialEq)]
 pub enum Need {
     Stock,
+    Edit,
+    /// 1 つの行を読み、その値をもとに書く
+    ReadAndWrite,
     Rule,
+    /// まだない行を、ほかと衝突しないときだけ作る
     CreateOnce,
+    Receive,
+    /// 名前の決まった回を、1 回だけ行う
     Schedule,
     Queue,
     Payment,
@@ -52,26 +58,29 @@ impl Work {
 pub type Answer = fn(&Work) -> bool;
 
 /// 「したいこと」の表の行。
-pub const NEEDS: [(&str, Answer); 8] = [
-    ("リクエストの中で在庫を引く", |it| it.need == Need::Stock),
-    ("予約の重なりなど、複数の行の決まりを守る", |it| it.need == Need::Rule),
-    ("同じ請求書を、二重に作らない", |it| it.need == Need::CreateOnce),
-    ("定期実行ジョブを、予定ごとに 1 回だけ反映する", |it| {
-        it.need == Need::Schedule
-    }),
-    ("多くの件を、何台かで手分けする", |it| it.need == Need::Queue),
-    ("決済の API で、二重に課金しない", |it| it.need == Need::Payment),
-    ("CronJob や ECS のタスクを重ねない", |it| it.need == Need::NoOverlap),
-    ("トランザクションに収まらない長い計算を、1 台に任せる", |it| {
-        it.need == Need::LongComputation
-    }),
+pub const NEEDS: [(&str, Answer); 15] = [
+    ("条件を満たすときだけ変える", |it| it.need == Need::Stock),
+    ("ほかの人の変更を上書きしない", |it| it.need == Need::Edit),
+    ("同じものを 2 つ作らない", |it| it.need == Need::CreateOnce),
+    ("期間を重ねない", |it| it.need == Need::CreateOnce),
+    ("複数の行にまたがる決まりを守る", |it| it.need == Need::Rule),
+    ("欠番のない連番を振る", |it| it.need == Need::ReadAndWrite),
+    ("2 回届いても 1 回だけ処理する", |it| it.need == Need::Receive),
+    ("1 台が更新し、残りは待つ", |it| it.need == Need::ReadAndWrite),
+    ("1 台が作り直し、残りは古い値を使う", |it| it.target == Target::Cache),
+    ("予定ごとに 1 回だけ反映する", |it| it.need == Need::Schedule),
+    ("多くの件を手分けする", |it| it.need == Need::Queue),
+    ("外部の API の操作を 1 回にする", |it| it.need == Need::Payment),
+    ("同時に 1 つだけ動かす", |it| it.need == Need::NoOverlap),
+    ("起動時に 1 台だけが行う", |it| it.need == Need::Schedule),
+    ("長い処理を、対象ごとに 1 台に任せる", |it| it.need == Need::LongComputation),
 ];
 
 /// 表を使える範囲を述べる文。
-pub const SCOPE: (&str, Answer) = (
-    "書き込み先が自分のデータベースか、べき等キーを受け付ける API のとき",
-    |it| matches!(it.target, Target::Database | Target::KeyedApi),
-);
+pub const SCOPE: (&str, Answer) =
+    ("取り消せない操作を、べき等キーのない相手に送るときだけは", |it| {
+        it.target != Target::Unchecked
+    });
 
 /// 問い。順序は、原稿が決める。
 pub const QUESTIONS: [(&str, Answer); 6] = [

@@ -10,6 +10,7 @@ mod exclusive;
 mod prices;
 mod program;
 mod server;
+mod shapes;
 mod statements;
 mod stock;
 mod sweep;

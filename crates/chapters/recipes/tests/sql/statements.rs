@@ -1,4 +1,4 @@
-//! レシピ 6 のページと「障害のとき」のページに載せた SQL を、1 文ずつ実行する。
+//! レシピ 6、インボックス、「障害のとき」のページの SQL を、1 文ずつ実行する。
 
 use anyhow::{Context as _, Result, ensure};
 use harness::sandbox::{POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER};
@@ -24,7 +24,7 @@ pub fn incident(database: Database, name: &str) -> Result<&'static str> {
 }
 
 /// `file` のアンカー `name` にある文。コメントだけの残りは除く。
-fn statements(file: &'static str, name: &str) -> Result<Vec<&'static str>> {
+pub fn statements(file: &'static str, name: &str) -> Result<Vec<&'static str>> {
     let mut all: Vec<_> = printed(file, name)?.split(';').collect();
     all.pop();
     Ok(all)
@@ -35,7 +35,7 @@ fn bind(sql: &str, values: &Values) -> String {
 }
 
 /// `sql` を実行し、変更した行の数を返す。
-fn changes(db: &mut Connection, sql: &str, values: &Values) -> Result<u64> {
+pub fn changes(db: &mut Connection, sql: &str, values: &Values) -> Result<u64> {
     let sql = bind(sql, values);
     match db {
         Connection::Postgres(db) => Ok(db.execute(&sql, &[])?),
@@ -162,7 +162,7 @@ fn an_orm_cannot_write_an_old_token_back(db: &mut Connection) -> Result<()> {
 }
 
 /// ほかの接続で `first` を実行して、`second` がそのロックを待つ間に、`end` を実行する。
-fn behind_a_lock<T: Send>(
+pub fn behind_a_lock<T: Send>(
     server: &mut Server,
     first: &str,
     second: impl FnOnce(&mut Connection) -> Result<T> + Send,

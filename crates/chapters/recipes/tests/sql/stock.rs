@@ -11,7 +11,7 @@ use crate::server::{Connection, Database, Server};
 
 pub const SQL: &str = include_str!("../../apps/stock.sql");
 /// 同時に届くリクエストの数。
-const REQUESTS: i64 = 8;
+pub const REQUESTS: i64 = 8;
 
 /// レシピ 1 を試すサーバー。在庫を守るのが文の条件だと分かるよう、制約は外す。
 pub fn open(database: Database) -> Result<Server> {
@@ -25,28 +25,33 @@ pub fn open(database: Database) -> Result<Server> {
 /// 10 個の在庫に `sql` を送ったあとの、在庫。
 pub fn take(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("UPDATE items SET stock = 10")?;
-    race(server, &format!("BEGIN; {sql}"))?;
+    race(server, |db| retry(db, &format!("BEGIN; {sql}")))?;
     server.db.number("SELECT stock FROM items")
 }
 
 /// 予約のない顧客に、トランザクション `sql` を送ったあとの、予約の数。
 pub fn reserve(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("DELETE FROM reservations")?;
-    race(server, sql.trim_end().strip_suffix("COMMIT;").context("COMMIT で終わっていない")?)?;
+    let body = sql.trim_end().strip_suffix("COMMIT;").context("COMMIT で終わっていない")?;
+    race(server, |db| retry(db, body))?;
     server.db.number("SELECT count(*) FROM reservations")
 }
 
 /// すべての接続で `body` を実行する。どれも終えるか待たされるまで、誰にもコミットさせない。
-fn race(server: &mut Server, body: &str) -> Result<()> {
+pub fn race<T: Send>(
+    server: &mut Server,
+    body: impl Fn(&mut Connection) -> Result<T> + Sync,
+) -> Result<Vec<T>> {
     let connections: Vec<_> = (0..REQUESTS).map(|_| server.connect()).collect::<Result<_>>()?;
     let (ready, gate) = (&AtomicI64::new(0), &RwLock::new(()));
     std::thread::scope(|scope| {
         let closed = gate.write();
         let request = |mut db: Connection| {
-            let prepared = retry(&mut db, body);
+            let prepared = body(&mut db);
             ready.fetch_add(1, Ordering::Relaxed);
             drop(gate.read());
-            prepared.and_then(|()| db.execute("COMMIT"))
+            let result = prepared?;
+            db.execute("COMMIT").map(|_| result)
         };
         let threads: Vec<_> =
             connections.into_iter().map(|db| scope.spawn(move || request(db))).collect();
@@ -54,7 +59,7 @@ fn race(server: &mut Server, body: &str) -> Result<()> {
             Ok(ready.load(Ordering::Relaxed) + server.waiting()? >= REQUESTS)
         })?;
         drop(closed);
-        threads.into_iter().try_for_each(|it| it.join().ok().context("パニックした")?.map(drop))
+        threads.into_iter().map(|it| it.join().ok().context("パニックした")?).collect()
     })
 }
 
