@@ -41,7 +41,7 @@ BEGIN;
 SET LOCAL idle_in_transaction_session_timeout = '15s';
 SELECT token, expires_at < now() + '1 min' AS is_stale
 FROM credentials WHERE id = 1 FOR UPDATE;
--- is_stale のときだけ API を呼び、その結果を書く
+-- is_stale のときだけ API を呼び、15 秒以内に結果を書く
 UPDATE credentials SET token = 'new', expires_at = now() + '1 hour'
 WHERE id = 1;
 COMMIT;

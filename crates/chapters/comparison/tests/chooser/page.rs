@@ -126,7 +126,7 @@ pub fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
 fn rows<'a>(section: &'a str, known: &[(&'static str, Answer)]) -> Result<Vec<Row<'a>>> {
     let mut rows = Vec::new();
     for line in table_rows(section) {
-        let (left, _) = line.split_once(" | ").context("表は 2 列にする")?;
+        let (left, _) = line.split_once(" | ").context("列が 1 つしかない")?;
         let found = known.iter().find(|(reason, _)| *reason == bare(left));
         let &(reason, answer) =
             found.with_context(|| format!("「{left}」への答え方を、work.rs に書く"))?;
