@@ -2,7 +2,7 @@
 //! 方式が違っても同じ図になる。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
-use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
+use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
 use sim::{rival_lanes, show_believers};
 
@@ -29,25 +29,6 @@ impl Narrate for Batch {
             Action::Arrive => "arrive".to_owned(),
             Action::Expire => "expire".to_owned(),
             Action::End => "end".to_owned(),
-        }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        let happens = |verb| Label::new(Label::ENVIRONMENT, verb);
-        match action {
-            Action::Acquire(by) => Label::new(by, "取得する"),
-            Action::Read(by, order) => {
-                Label::new(by, "読む").with_detail(format!("注文 {}", order + 1))
-            }
-            Action::Ship(by) => Label::new(by, "出荷を依頼する"),
-            Action::Write(by) => Label::new(by, "書き込む"),
-            Action::Release(by) => Label::new(by, "解放する"),
-            Action::GiveUp(by) => Label::new(by, "中断する"),
-            Action::Resume => Label::new(A, "再開する"),
-            Action::Fail => happens(self.fault.name()),
-            Action::Arrive => happens("書き込みが届く"),
-            Action::Expire => happens("失効する"),
-            Action::End => happens("終わる"),
         }
     }
 

@@ -1,4 +1,4 @@
-//! この章のモデルが、図とラベルで共有する部分。
+//! この章のモデルが、図で共有する部分。
 
 mod cluster;
 mod logs;
@@ -6,7 +6,7 @@ mod pair;
 mod renewal;
 
 use chart::{Effect, Kind, Lane, Pen, State, Timeline};
-use model_check::{Label, Narrate, NotEnabled, Transition};
+use model_check::{Narrate, NotEnabled, Transition};
 use sim::{Clients, Event, ObservedEvent, Token, show_believers};
 
 use crate::cluster::{CLIENTS, NODES};
@@ -128,11 +128,6 @@ fn draw_steps<M: Narrate>(
         pen.end(notes.now);
     }
     Ok(Timeline { unit: "秒".to_owned(), outcome: notes.outcome(), ..pen.finish() })
-}
-
-/// 時間を進める手のラベル。
-fn tick_label() -> Label {
-    Label::new(Label::ENVIRONMENT, "1 秒進める")
 }
 
 /// 図でのノードの名前。N1 から始まる。

@@ -1,7 +1,7 @@
 //! 手の列を、時系列の図にする。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
-use model_check::{Label, Narrate, NotEnabled, Transition};
+use model_check::{Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
 use sim::{rival_lanes, show_believers};
 
@@ -40,10 +40,6 @@ impl Narrate for Shop {
             Action::Expire => "expire".to_owned(),
             Action::Deliver(nth) => format!("deliver-{nth}"),
         }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        Label::of(&words(action))
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {

@@ -1,8 +1,8 @@
-//! 手の名前とラベル、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
+//! 手の名前と、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
 
 use chart::{Arrow, Effect, Kind, Lane, Mark, Step, Timeline, Verdict};
 use golden::Findings;
-use model_check::{Label, Model as _, Narrate, NotEnabled, Transition, judge};
+use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use sim::Nodes;
 
 use crate::cluster::{Action, Cluster, Event, REPLICAS, State, Writer};
@@ -20,25 +20,6 @@ impl Narrate for Cluster {
             Action::Write(writer, reached) => format!("write-{writer}-{}", names(reached, "+")),
             Action::Land(writer, node) => format!("land-{writer}-{}", NODES[node]),
             Action::Read(asked) => format!("read-{}", names(asked, "+")),
-        }
-    }
-
-    fn label(&self, _: &Self::State, action: Action) -> Label {
-        match action {
-            Action::Write(writer, reached) => {
-                let detail = match reached {
-                    Nodes::NONE => "すべて遅れる".to_owned(),
-                    _ => format!("{} にすぐ届く", names(reached, "、")),
-                };
-                Label::new(writer, format!("{} を書く", writer.stock())).with_detail(detail)
-            }
-            Action::Land(writer, node) => {
-                let detail = format!("{} を {} へ", writer.stock(), NODES[node]);
-                Label::new(Label::ENVIRONMENT, "遅れていた書き込みを届ける").with_detail(detail)
-            }
-            Action::Read(asked) => {
-                Label::new(READER, "読む").with_detail(format!("{} から", names(asked, "、")))
-            }
         }
     }
 

@@ -5,7 +5,7 @@
 //! その手を選ばないことで表す。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
-use model_check::{Broken, Label, Model, Monitor, Narrate, NotEnabled, Transition, judge};
+use model_check::{Broken, Model, Monitor, Narrate, NotEnabled, Transition, judge};
 use sim::{Client, Nodes};
 
 const NODES: [&str; 3] = ["N1", "N2", "N3"];
@@ -160,14 +160,6 @@ impl Narrate for Counters {
             Action::Read(client, node) => format!("read-{client}-{node}"),
             Action::Write(client, node) => format!("write-{client}-{node}"),
             Action::Lose(node) => format!("lose-{node}"),
-        }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        match action {
-            Action::Read(client, node) => Label::new(client, format!("{} を読む", NODES[node])),
-            Action::Write(client, node) => Label::new(client, format!("{} に書く", NODES[node])),
-            Action::Lose(node) => Label::new(NODES[node], "カウンターを失う"),
         }
     }
 

@@ -1,7 +1,7 @@
-//! 手の名前とラベル、手の列の図。図に書く成否は、どれもモデルを実行した結果から取る。
+//! 手の名前と、手の列の図。図に書く成否は、どれもモデルを実行した結果から取る。
 
 use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, Timeline, Verdict};
-use model_check::{Label, Model as _, Narrate, NotEnabled, Transition};
+use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use sim::{Client, Nodes, rival_lanes};
 
 use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
@@ -26,33 +26,6 @@ impl Narrate for Cluster {
             Action::Replace(node) => format!("replace-{}", name(node)),
             Action::Jump(node) => format!("jump-{}", name(node)),
             Action::Tick => "tick".to_owned(),
-        }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        // ノードがあればその名前に `some` を続け、なければ `none` だけを書く。
-        let detail = |nodes: Nodes, some: &str, none: &str| {
-            if nodes.is_empty() {
-                none.to_owned()
-            } else {
-                format!("{} {some}", names(nodes, "、"))
-            }
-        };
-        match action {
-            Action::Acquire(client, reached) => Label::new(client, "SET を送る")
-                .with_detail(detail(reached, "に届く", "どこにも届かない")),
-            Action::Land(client, node) => Label::new(Label::ENVIRONMENT, "遅れた SET を届ける")
-                .with_detail(format!("{client} から {} へ", name(node))),
-            Action::Count(client, replied) => Label::new(client, "応答を数える")
-                .with_detail(detail(replied, "から成功が届いた", "成功は届いていない")),
-            Action::Read(client) => Label::new(client, "在庫を読む"),
-            Action::Write(client) => Label::new(client, "在庫を書く"),
-            Action::Pause(client) => Label::new(client, "止まる"),
-            Action::Resume(client) => Label::new(client, "再開する"),
-            Action::Restart(node) => Label::new(name(node), "再起動する"),
-            Action::Replace(node) => Label::new(name(node), "ディスクを失う"),
-            Action::Jump(node) => Label::new(name(node), "時計が飛ぶ"),
-            Action::Tick => Label::new(Label::ENVIRONMENT, "時刻を 1 秒進める"),
         }
     }
 

@@ -32,8 +32,8 @@ pub enum SearchError {
          範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
     )]
     TooLarge(String),
-    /// 名前かラベルの同じ手がある
-    #[error("探索「{0}」に、key か label の同じ手がある。同じ状態で選べる手は、どちらも変える。")]
+    /// 名前の同じ手がある
+    #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
     Ambiguous(String),
     /// 反例が、描けるデータにならない
     #[error("探索「{0}」の反例を図にできないので、draw を直す: {1}")]
@@ -220,7 +220,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Ok(record)
     }
 
-    /// 反例 `path` を図にでき、途中のどの状態でも、手を名前とラベルで見分けられるかを確かめる。
+    /// 反例 `path` を図にでき、途中のどの状態でも、手を名前で見分けられるかを確かめる。
     /// ページに載せない反例も対象にする。
     fn check_narration(&self, path: &[M::Action]) -> Result<(), SearchError> {
         let Search { name, model, .. } = self;
@@ -228,14 +228,11 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let timeline = model.draw(name, path).map_err(|why| undrawable(why.to_string()))?;
         timeline.check().map_err(|why| undrawable(why.to_string()))?;
 
-        // 記録は名前で、読者はラベルで手を見分けるので、どちらも重なってはならない。
+        // 記録は名前で手を見分けるので、名前が重なってはならない。
         for step in model.replay(path).map_err(|why| undrawable(why.to_string()))? {
             let mut keys = BTreeSet::new();
-            let mut labels = BTreeSet::new();
             for action in model.enabled(&step.before) {
-                let is_new_key = keys.insert(model.key(action));
-                let is_new_label = labels.insert(model.label(&step.before, action));
-                if !is_new_key || !is_new_label {
+                if !keys.insert(model.key(action)) {
                     return Err(SearchError::Ambiguous(name.clone()));
                 }
             }

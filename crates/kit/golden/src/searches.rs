@@ -20,7 +20,7 @@ const FILE: &str = "explored/searches.json";
 /// use chart::{Kind, Lane, Pen, Table, Timeline};
 /// use golden::{Chapter, ChapterError, Provenance, TableSource, TimelineSource};
 /// use golden::{Rerun, Search, SearchRecord, SearchRecords, Searches};
-/// use model_check::{Broken, Label, Model, Monitor, Narrate, NotEnabled};
+/// use model_check::{Broken, Model, Monitor, Narrate, NotEnabled};
 ///
 /// const NAMES: [&str; 2] = ["A", "B"];
 /// const VERBS: [&str; 2] = ["確認", "取得"];
@@ -64,22 +64,19 @@ const FILE: &str = "explored/searches.json";
 ///     }
 /// }
 ///
-/// // 3. 手の名前とラベル、図。本に載せる図には、句点のない 1 行の結末(outcome)が要る。
+/// // 3. 手の名前と図。本に載せる図には、句点のない 1 行の結末(outcome)が要る。
 /// impl Narrate for CheckThenSet {
 ///     fn key(&self, client: usize) -> String {
 ///         format!("next-{}", NAMES[client])
-///     }
-///
-///     fn label(&self, done: &Self::State, client: usize) -> Label {
-///         Label::new(NAMES[client], VERBS[done[client]])
 ///     }
 ///
 ///     fn draw(&self, title: &str, actions: &[usize]) -> Result<Timeline, NotEnabled> {
 ///         let mut pen = Pen::new(title, NAMES.map(|name| Lane::new(name, Kind::Actor)).into());
 ///         pen.end(0);
 ///         for step in self.replay(actions)? {
-///             let Label { who, verb, .. } = self.label(&step.before, step.action);
-///             pen.mark(&who, &verb, &format!("{who} が{verb}した。"));
+///             let who = NAMES[step.action];
+///             let verb = VERBS[step.before[step.action]];
+///             pen.mark(who, verb, &format!("{who} が{verb}した。"));
 ///             pen.end(0);
 ///         }
 ///         Ok(Timeline { outcome: format!("{title}まで {} 手", actions.len()), ..pen.finish() })

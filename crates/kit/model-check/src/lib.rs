@@ -82,6 +82,6 @@ mod search;
 mod seen;
 
 pub use model::{Broken, Model, Monitor, judge};
-pub use narrate::{Label, Narrate, NotEnabled, Transition};
+pub use narrate::{Narrate, NotEnabled, Transition};
 pub use report::{Edge, End, Graph, Report};
 pub use search::{UNLIMITED, check, graph};

@@ -1,21 +1,16 @@
-//! 手に名前とラベルをつけ、手の列を図にするトレイト。反例も、人が書いた筋書きも、これを通して描く。
-
-use std::fmt::Display;
+//! 手に名前をつけ、手の列を図にするトレイト。反例も、人が書いた筋書きも、これを通して描く。
 
 use chart::Timeline;
 
 use crate::model::Model;
 
-/// 手を人に見せられるモデル。stateright の `format_step` と `as_svg` にあたる。
+/// 手を人に見せられるモデル。stateright の `as_svg` にあたる。
 pub trait Narrate: Model + Sized {
     /// 探索の記録に書く、手の名前(例: `acquire-A`)。ASCII の英数字と `-`、`+`、`_` で書く。
     ///
     /// 同じ状態で選べる手には、それぞれ違う名前をつける。名前を変えると記録が古くなるので、Rust の
     /// 識別子に左右される `Debug` の出力は使わない。
     fn key(&self, action: Self::Action) -> String;
-
-    /// `state` で選べる手 `action` を、ボタンに書く言葉にする。
-    fn label(&self, state: &Self::State, action: Self::Action) -> Label;
 
     /// 初期状態から `actions` を実行した図。実行には [`Narrate::replay`] を使う。
     ///
@@ -86,41 +81,6 @@ pub trait Narrate: Model + Sized {
     }
 }
 
-/// ボタンに書く言葉。手の多いモデルでは、`who` と `verb` の同じ手を 1 つのボタンにまとめ、
-/// `detail` をあとから選ばせることができる。
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Label {
-    /// 動くもの(例: `A`、`N1`)。時間の経過のように誰の手でもなければ [`Label::ENVIRONMENT`]
-    pub who: String,
-    /// すること(例: `取得する`)
-    pub verb: String,
-    /// 宛先や届き方(例: `N1、N2 に届く`)。選ぶものがなければ空
-    pub detail: String,
-}
-
-impl Label {
-    /// 時間の経過やネットワークの動きにつける `who`。
-    pub const ENVIRONMENT: &'static str = "環境";
-
-    /// `detail` が空のラベル。
-    pub fn new(who: impl Display, verb: impl Display) -> Label {
-        Label { who: who.to_string(), verb: verb.to_string(), detail: String::new() }
-    }
-
-    /// 「A: 取得する」の形の文を分けたラベル。主語のない文は、環境の手になる。
-    #[must_use]
-    pub fn of(words: &str) -> Label {
-        let (who, verb) = words.split_once(": ").unwrap_or((Label::ENVIRONMENT, words));
-        Label::new(who, verb)
-    }
-
-    /// `detail` を置き換える。
-    #[must_use]
-    pub fn with_detail(self, detail: impl Display) -> Label {
-        Label { detail: detail.to_string(), ..self }
-    }
-}
-
 /// 実行した 1 手と、その前後の状態。
 pub struct Transition<M: Model> {
     /// 選んだ手
@@ -176,10 +136,6 @@ mod tests {
             format!("add-{action}")
         }
 
-        fn label(&self, _: &u8, action: u8) -> Label {
-            Label::new("A", "足す").with_detail(action)
-        }
-
         fn draw(&self, title: &str, actions: &[u8]) -> Result<Timeline, NotEnabled> {
             self.replay(actions).map(|_| Timeline::new(title, "時刻", Vec::new()))
         }
@@ -214,11 +170,5 @@ mod tests {
         let decode = |keys: [&str; 2]| Counter.decode(&keys.map(str::to_owned));
         assert_eq!(decode(["add-2", "add-1"]), Ok(vec![2, 1]));
         assert_eq!(decode(["add-2", "add-2"]).err(), not_enabled(2, "add-2"));
-    }
-
-    #[test]
-    fn a_label_keeps_its_detail() {
-        let Label { who, verb, detail } = Counter.label(&Counter.start(), 2);
-        assert_eq!([who, verb, detail], ["A", "足す", "2"]);
     }
 }

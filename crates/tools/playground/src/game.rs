@@ -1,7 +1,9 @@
 //! モデル、モニター、目標を組にして、型によらず同じように遊べるようにする。
 
+use std::fmt::Display;
+
 use chart::{Effect, Impact, Step, Timeline};
-use model_check::{Broken, End, Label, Model, Monitor, Narrate, NotEnabled, Report, check};
+use model_check::{Broken, End, Model, Monitor, Narrate, NotEnabled, Report, check};
 use serde::Serialize;
 
 /// 1 回の探索で調べる状態の数の上限。ブラウザで待てる長さから決めた。
@@ -44,9 +46,33 @@ pub(crate) trait Interactive: Narrate {
         true
     }
 
-    /// `state` で選べる手 `action` の、ボタンの言葉。
-    fn button(&self, state: &Self::State, action: Self::Action) -> Label {
-        self.label(state, action)
+    /// `state` で読者に選ばせる手 `action` の、ボタンの言葉。
+    fn button(&self, state: &Self::State, action: Self::Action) -> Label;
+}
+
+/// ボタンに書く言葉。手の多いモデルでは、`who` と `verb` の同じ手を 1 つのボタンにまとめ、
+/// `detail` をあとから選ばせることができる。
+pub(crate) struct Label {
+    /// 動くもの(例: `A`、`N1`)。時間の経過のように誰の手でもなければ [`Label::ENVIRONMENT`]
+    who: String,
+    /// すること(例: `取得する`)
+    verb: String,
+    /// 宛先や届き方(例: `N1、N2 に届く`)。選ぶものがなければ空
+    detail: String,
+}
+
+impl Label {
+    /// 時間の経過やネットワークの動きにつける `who`。
+    pub(crate) const ENVIRONMENT: &'static str = "環境";
+
+    /// `detail` が空のラベル。
+    pub(crate) fn new(who: impl Display, verb: impl Display) -> Label {
+        Label { who: who.to_string(), verb: verb.to_string(), detail: String::new() }
+    }
+
+    /// `detail` を置き換える。
+    pub(crate) fn with_detail(self, detail: impl Display) -> Label {
+        Label { detail: detail.to_string(), ..self }
     }
 }
 
@@ -87,7 +113,7 @@ pub struct Cursor {
     pub condition: &'static str,
 }
 
-/// 選べる手。`who`、`verb`、`detail` の意味は、[`Label`] と同じである。
+/// 選べる手。`who` と `verb` の同じ手は、ページでは 1 つのボタンになる。
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Move {
     /// アドレスに書く名前

@@ -1,12 +1,12 @@
 //! Raft の 3 ノードの時系列。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
-use model_check::{Label, Narrate, NotEnabled, Transition};
+use model_check::{Narrate, NotEnabled, Transition};
 use sim::{Client, Event, rival_lanes};
 
 use super::{
     Harm, Notes, describe, draw_steps, mark, name, node_label, show_clients, show_node, tick,
-    tick_label, with_nodes,
+    with_nodes,
 };
 use crate::cluster::{Action, Cluster, Delivery, NODES, State};
 use crate::log::{Command, Entry};
@@ -28,37 +28,6 @@ impl Narrate for Cluster {
             Action::Arrive(delivery) => format!("arrive-{}", delivery_key(delivery)),
             Action::Restart(node) => format!("restart-{}", name(node)),
             Action::Tick => "tick".to_owned(),
-        }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        match action {
-            Action::Ask(client, node, command) => {
-                // クライアントがリクエストするのは、取得か解放だけである。
-                let what = if let Command::Release(_) = command { "解放" } else { "取得" };
-                Label::new(client, format!("{what}をリクエストする"))
-                    .with_detail(format!("{} へ", name(node)))
-            }
-            Action::Note(node, command) => {
-                Label::new(name(node), "ログに追加する").with_detail(describe(command))
-            }
-            Action::Campaign(node) => Label::new(name(node), "立候補する"),
-            Action::Send(from, to, after, delivery) => {
-                // 先頭から送るときは、位置を書かない。
-                let position = if after == 0 {
-                    String::new()
-                } else {
-                    format!("インデックス {after} の続きを")
-                };
-                let detail = format!("{} へ{position}。{}", name(to), delivery_label(delivery));
-                Label::new(name(from), "リクエストを送る").with_detail(detail)
-            }
-            Action::Arrive(delivery) => {
-                Label::new(Label::ENVIRONMENT, "遅れていたメッセージを届ける")
-                    .with_detail(delivery_label(delivery))
-            }
-            Action::Restart(node) => Label::new(name(node), "再起動する"),
-            Action::Tick => tick_label(),
         }
     }
 
@@ -353,15 +322,5 @@ fn delivery_key(delivery: Delivery) -> &'static str {
         Delivery::ReplyLost => "reply_lost",
         Delivery::ReplyLate => "reply_late",
         Delivery::Late => "late",
-    }
-}
-
-/// 手のラベルに添える、届き方の説明。
-fn delivery_label(delivery: Delivery) -> &'static str {
-    match delivery {
-        Delivery::Answered => "応答も届く",
-        Delivery::ReplyLost => "応答は失われる",
-        Delivery::ReplyLate => "応答は遅れる",
-        Delivery::Late => "途中で遅れる",
     }
 }

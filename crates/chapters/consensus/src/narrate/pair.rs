@@ -1,10 +1,10 @@
 //! プライマリとレプリカの図。
 
 use chart::{Pen, State as Look, Stop, Timeline};
-use model_check::{Label, Narrate, NotEnabled, Transition};
+use model_check::{Narrate, NotEnabled, Transition};
 use sim::rival_lanes;
 
-use super::{Notes, draw_steps, mark, name, show_clients, tick, tick_label, with_nodes};
+use super::{Notes, draw_steps, mark, name, show_clients, tick, with_nodes};
 use crate::pair::{Action, Fault, PRIMARY, Pair, REPLICA, State};
 
 impl Narrate for Pair {
@@ -15,21 +15,6 @@ impl Narrate for Pair {
             Action::Fail => "fail".to_owned(),
             Action::Promote => "promote".to_owned(),
             Action::Tick => "tick".to_owned(),
-        }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        match action {
-            Action::Acquire(client, server) => {
-                Label::new(client, "取得する").with_detail(format!("{} から", name(server)))
-            }
-            Action::Replicate => Label::new(name(REPLICA), "プライマリに追いつく"),
-            Action::Fail => match self.fault {
-                Fault::Crash(server) => Label::new(name(server), "落ちる"),
-                Fault::Partition => Label::new(Label::ENVIRONMENT, "N1 と N2 を分断する"),
-            },
-            Action::Promote => Label::new(name(REPLICA), "昇格する"),
-            Action::Tick => tick_label(),
         }
     }
 

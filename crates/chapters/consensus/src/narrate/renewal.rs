@@ -1,10 +1,10 @@
 //! 交代を知らないリーダーの図。帯は、A のリースを数えている期間である。
 
 use chart::{Pen, State as Look, Timeline};
-use model_check::{Label, Narrate, NotEnabled, Transition};
+use model_check::{Narrate, NotEnabled, Transition};
 use sim::rival_lanes;
 
-use super::{Notes, draw_steps, mark, name, show_clients, tick, tick_label, with_nodes};
+use super::{Notes, draw_steps, mark, name, show_clients, tick, with_nodes};
 use crate::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};
 use crate::renewal::Task::{Renewal, Revocation};
 use crate::renewal::{Action, NEW, Renewals, State};
@@ -35,10 +35,6 @@ impl Narrate for Renewals {
             Acquire => "acquire".to_owned(),
             Tick => "tick".to_owned(),
         }
-    }
-
-    fn label(&self, _: &State, action: Action) -> Label {
-        words(action).map_or_else(tick_label, |(who, label, _)| Label::new(who, label))
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {

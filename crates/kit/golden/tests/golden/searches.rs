@@ -3,7 +3,7 @@
 use chart::{Kind, Lane, Pen, Timeline};
 use golden::SearchError::{Ambiguous, Changed, Duplicate, TooLarge, Undrawable};
 use golden::{Rerun, SMALL_SEARCH, Search, SearchError, SearchRecords, Searches};
-use model_check::{Broken, Label, Model, Monitor, Narrate, NotEnabled};
+use model_check::{Broken, Model, Monitor, Narrate, NotEnabled};
 
 /// 0 から始め、桁を 1 つずつ足して `limit` 未満の数を作る。状態は `limit` 個ある。
 #[derive(Clone, Copy)]
@@ -49,10 +49,6 @@ impl Model for Digits {
 impl Narrate for Digits {
     fn key(&self, digit: usize) -> String {
         if self.has_one_key { "digit".to_owned() } else { digit.to_string() }
-    }
-
-    fn label(&self, _: &usize, digit: usize) -> Label {
-        Label::new("A", "足す").with_detail(digit)
     }
 
     fn draw(&self, title: &str, digits: &[usize]) -> Result<Timeline, NotEnabled> {

@@ -1,10 +1,9 @@
 //! 方式を比べる章の夜間バッチ。
 
-use comparison::{Action, Batch, Fault};
-use model_check::{Label, Narrate as _};
+use comparison::{Action, Batch};
 use sim::Client;
 
-use crate::game::{Field, Interactive};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Batch {
     fn bounds(&self) -> String {
@@ -31,11 +30,21 @@ impl Interactive for Batch {
         action != Action::End
     }
 
-    fn button(&self, state: &Self::State, action: Action) -> Label {
+    fn button(&self, _: &Self::State, action: Action) -> Label {
         match action {
-            Action::Fail if self.fault == Fault::Pause => Label::new(Client::A, "止まる"),
-            Action::Expire => Label::new(Label::ENVIRONMENT, "リースを失効させる"),
-            _ => self.label(state, action),
+            Action::Acquire(by) => Label::new(by, "取得する"),
+            Action::Read(by, order) => {
+                Label::new(by, "読む").with_detail(format!("注文 {}", order + 1))
+            }
+            Action::Ship(by) => Label::new(by, "出荷を依頼する"),
+            Action::Write(by) => Label::new(by, "書き込む"),
+            Action::Release(by) => Label::new(by, "解放する"),
+            Action::GiveUp(by) => Label::new(by, "中断する"),
+            // パズルで起こす故障は、A の停止だけである。
+            Action::Fail => Label::new(Client::A, "止まる"),
+            Action::Resume => Label::new(Client::A, "再開する"),
+            // 選べる手は、あとは `Expire` だけである。
+            _ => Label::new(Label::ENVIRONMENT, "リースを失効させる"),
         }
     }
 }

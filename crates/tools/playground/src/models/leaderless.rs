@@ -3,9 +3,10 @@
 use chart::{Timeline, Verdict};
 use leaderless::{Action, Cluster, REPLICAS, Sent};
 use model_check::{Narrate as _, NotEnabled};
+use sim::Nodes;
 
-use super::node_names;
-use crate::game::{Field, Interactive};
+use super::{node_name, node_names};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
@@ -36,6 +37,23 @@ impl Interactive for Cluster {
             Action::Write(_, reached) => reached.len() <= 1,
             Action::Land(..) => true,
             Action::Read(_) => false,
+        }
+    }
+
+    fn button(&self, _: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Write(writer, reached) => {
+                let detail = match reached {
+                    Nodes::NONE => "すべて遅れる".to_owned(),
+                    _ => format!("{} にすぐ届く", node_names(reached)),
+                };
+                Label::new(writer, format!("{} を書く", writer.stock())).with_detail(detail)
+            }
+            Action::Land(writer, node) => {
+                let detail = format!("{} を {} へ", writer.stock(), node_name(node));
+                Label::new(Label::ENVIRONMENT, "遅れていた書き込みを届ける").with_detail(detail)
+            }
+            Action::Read(_) => Label::new("C", "読む"),
         }
     }
 }

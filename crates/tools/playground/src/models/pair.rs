@@ -1,22 +1,18 @@
 //! プライマリとレプリカの 2 ノードで作ったロックサービス。
 
 use chart::Timeline;
-use consensus::pair::{Action, Fault, HORIZON, LEASE, Pair};
+use consensus::pair::{Action, HORIZON, LEASE, Pair};
 use model_check::{Model as _, NotEnabled};
 
 use super::{node_name, node_names};
-use crate::game::{Field, Interactive};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Pair {
     fn bounds(&self) -> String {
-        let fault = match self.fault {
-            Fault::Crash(node) => format!("{} が落ちること", node_name(node)),
-            Fault::Partition => "ノードの間が分断されること".to_owned(),
-        };
         format!(
             "N1 がプライマリ、N2 がレプリカで、リースは {LEASE} 秒、\
              時刻は {HORIZON} 秒までである。\
-             故障は{fault}だけで、1 回起こせる。そのあと N2 は昇格できる。\
+             故障はノードの間が分断されることだけで、1 回起こせる。そのあと N2 は昇格できる。\
              拒否される取得のような、何も変えない手は選べない。"
         )
     }
@@ -41,5 +37,18 @@ impl Interactive for Pair {
     fn offers(&self, state: &Self::State, action: Action) -> bool {
         let mut after = *state;
         self.step(&mut after, action, &mut Vec::new()) && after != *state
+    }
+
+    fn button(&self, _: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Acquire(client, server) => {
+                Label::new(client, "取得する").with_detail(format!("{} から", node_name(server)))
+            }
+            Action::Replicate => Label::new("N2", "プライマリに追いつく"),
+            // パズルで起こす故障は、分断だけである。
+            Action::Fail => Label::new(Label::ENVIRONMENT, "N1 と N2 を分断する"),
+            Action::Promote => Label::new("N2", "昇格する"),
+            Action::Tick => Label::new(Label::ENVIRONMENT, "1 秒進める"),
+        }
     }
 }

@@ -2,10 +2,9 @@
 
 use consensus::cluster::{Action, Cluster, Delivery, State};
 use consensus::{Command, Node};
-use model_check::{Label, Narrate as _};
 
 use super::node_name;
-use crate::game::{Field, Interactive};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
@@ -37,10 +36,21 @@ impl Interactive for Cluster {
     }
 
     fn button(&self, state: &State, action: Action) -> Label {
-        let Action::Send(from, to, ..) = action else { return self.label(state, action) };
-        let is_leader = state.nodes()[from].is_leader();
-        let verb = if is_leader { "AppendEntries を送る" } else { "RequestVote を送る" };
-        Label::new(node_name(from), verb).with_detail(format!("{} へ", node_name(to)))
+        let towards = |node| format!("{} へ", node_name(node));
+        match action {
+            Action::Ask(client, node, _) => {
+                Label::new(client, "取得をリクエストする").with_detail(towards(node))
+            }
+            Action::Campaign(node) => Label::new(node_name(node), "立候補する"),
+            Action::Send(from, to, ..) => {
+                let is_leader = state.nodes()[from].is_leader();
+                let verb =
+                    if is_leader { "AppendEntries を送る" } else { "RequestVote を送る" };
+                Label::new(node_name(from), verb).with_detail(towards(to))
+            }
+            // ほかの手は、`offers` が除く。
+            _ => Label::new(Label::ENVIRONMENT, ""),
+        }
     }
 }
 

@@ -1,10 +1,10 @@
 //! Redlock の取得。パズルでは行を使わず、持ち主が 2 人になるかだけを見る。
 
-use model_check::{Label, Narrate as _};
 use redlock::{Action, Cluster, State};
 use sim::Client;
 
-use crate::game::{Field, Interactive};
+use super::{node_name, node_names};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
@@ -41,12 +41,15 @@ impl Interactive for Cluster {
         }
     }
 
-    /// 応答の届き方は 1 通りしか選べないので、ボタンには書かない。
-    fn button(&self, state: &State, action: Action) -> Label {
-        let label = self.label(state, action);
+    fn button(&self, _: &State, action: Action) -> Label {
         match action {
-            Action::Count(..) => label.with_detail(""),
-            _ => label,
+            Action::Acquire(client, reached) => Label::new(client, "SET を送る")
+                .with_detail(format!("{} に届く", node_names(reached))),
+            // 応答の届き方は 1 通りしか選べないので、ボタンには書かない。
+            Action::Count(client, _) => Label::new(client, "応答を数える"),
+            Action::Restart(node) => Label::new(node_name(node), "再起動する"),
+            // パズルは在庫を使わず、故障は再起動だけなので、残る手は `Tick` である。
+            _ => Label::new(Label::ENVIRONMENT, "時刻を 1 秒進める"),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! 手の名前とボタンの言葉、局面の情報、図。
 
 use chart::Timeline;
-use model_check::{Label, Narrate, NotEnabled};
+use model_check::{Narrate, NotEnabled};
 use track::engine::{Delivery, Lane, Move, Story, World, seconds};
 use track::{Call, Role, Verb};
 
 use super::{Action, Fault, NAP, State, Workers};
-use crate::game::{Cursor, Field, Interactive, Listing};
+use crate::game::{Cursor, Field, Interactive, Label, Listing};
 
 /// 1 種類の呼び出しの呼び名。
 struct Names {
@@ -83,21 +83,6 @@ impl Narrate for Workers {
         };
         // A' の `'` は、URL にそのまま書けない。
         format!("{head}-{}", lane.label().replace('\'', "2"))
-    }
-
-    fn label(&self, state: &State, action: Action) -> Label {
-        let (lane, verb, delivery) = match action {
-            Action::Call(lane, verb, delivery) => (lane, verb, delivery),
-            Action::Engine(chosen) => return engine_move_label(state, chosen),
-        };
-        let Names { noun, button, .. } = names(verb);
-        let stock = state.world.next_call(lane).and_then(written_stock);
-        match (delivery, stock) {
-            (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
-            (Delivery::Prompt, None) => Label::new(lane, button),
-            (Delivery::Held, _) => Label::new(lane, format!("{noun}が滞る")),
-            _ => Label::new(lane, format!("{noun}の応答が消える")),
-        }
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
@@ -234,5 +219,20 @@ impl Interactive for Workers {
             idle.push(Field::new(Label::ENVIRONMENT, format!("{until}、時間を進められる")));
         }
         idle
+    }
+
+    fn button(&self, state: &State, action: Action) -> Label {
+        let (lane, verb, delivery) = match action {
+            Action::Call(lane, verb, delivery) => (lane, verb, delivery),
+            Action::Engine(chosen) => return engine_move_label(state, chosen),
+        };
+        let Names { noun, button, .. } = names(verb);
+        let stock = state.world.next_call(lane).and_then(written_stock);
+        match (delivery, stock) {
+            (Delivery::Prompt, Some(value)) => Label::new(lane, format!("{value} を書く")),
+            (Delivery::Prompt, None) => Label::new(lane, button),
+            (Delivery::Held, _) => Label::new(lane, format!("{noun}が滞る")),
+            _ => Label::new(lane, format!("{noun}の応答が消える")),
+        }
     }
 }
