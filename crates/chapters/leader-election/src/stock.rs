@@ -2,9 +2,7 @@
 
 use chart::{Effect, Kind, Lane, Pen, State};
 use read_modify_write::store::Store;
-use sim::{
-    Asked, Client, Event, Hold, ObservedEvent, Property, PropertyMonitor, Refusal, Token, Value,
-};
+use sim::{Client, Event, Hold, ObservedEvent, Property, PropertyMonitor, Token};
 use track::{Disk, INITIAL_STOCK, Reply, Request};
 
 /// 在庫を描くレーンの名前。
@@ -31,8 +29,8 @@ pub enum Ending {
 #[derive(Clone, Copy, Debug, Default)]
 struct Snapshot {
     count: u64,
-    /// この在庫にした書き込み。初めの在庫なら `None`
-    source: Option<Value>,
+    /// この在庫を書いた人。初めの在庫なら `None`
+    source: Option<Client>,
 }
 
 /// トークンを登録してから読み、書くときにも比べる行。
@@ -91,24 +89,22 @@ impl Stock {
             _ => ("登録", format!("{who} の登録が拒否された。")),
         };
         pen.mark(&who.to_string(), label, &words);
-        self.deliver(pen, hold, Asked::Register(who), reply)
+        self.deliver(pen, who, hold, reply)
     }
 
     /// `who` が、読んだ在庫から出荷の分を引いて書く。拒否されたら `false` を返す。
     pub fn write(&mut self, pen: &mut Pen, who: Client, hold: Hold) -> bool {
         let read = self.reads[who as usize].count;
         let count = read.saturating_sub(ORDERS[who as usize]);
-        // どちらのクライアントも、書くのは 1 回だけである。
-        let value = Value { by: who, nth: 1 };
         let reply = self.row.handle(Request::Write { token: hold.token.0, value: count });
 
         // 更新の消失の印は、上書きされる側の手を指す。そのため、`written_at` を進める前に判定する。
-        let is_accepted = self.deliver(pen, hold, Asked::Write(value), reply);
+        let is_accepted = self.deliver(pen, who, hold, reply);
         let verdict = if is_accepted { "受理" } else { "拒否" };
         let words = format!("{who} が {count} を書き、{verdict}された。");
         pen.mark(&who.to_string(), &format!("書込 {count}"), &words);
         if is_accepted {
-            self.latest = Snapshot { count, source: Some(value) };
+            self.latest = Snapshot { count, source: Some(who) };
             self.written_at = pen.number();
             self.ending = self.ending.max(Ending::Shipped(who));
         }
@@ -136,22 +132,17 @@ impl Stock {
     }
 
     /// 行の応答を矢印にし、害か保護の印を置く。拒否されていたら `false` を返す。
-    fn deliver(&mut self, pen: &mut Pen, hold: Hold, asked: Asked, reply: Reply) -> bool {
-        let who = asked.client();
+    fn deliver(&mut self, pen: &mut Pen, who: Client, hold: Hold, reply: Reply) -> bool {
         let Hold { token, grant } = hold;
-        let (event, label) = match (reply, asked) {
-            (Reply::Stale { max }, _) => {
-                let reason = Refusal::Older { max: Token(max) };
-                (Some(Event::Rejected { asked, token, reason }), format!("拒否 {token} < {max}"))
-            }
-            (_, Asked::Write(value)) => (Some(Event::Accepted { value, token }), "受理".to_owned()),
-            // 受理された登録には、モニターに知らせる出来事がない。
-            _ => (None, "読取".to_owned()),
-        };
-
-        // モニターは、どの書き込みを読んで計算したか(`base`)から、更新の消失を見つける。
+        // モニターは、誰の書いた在庫を読んで計算したかから、更新の消失を見つける。
         let base = self.reads[who as usize].source;
-        self.events.push(ObservedEvent { event, grant, base: Some(base), ..Default::default() });
+        let (event, label) = match reply {
+            Reply::Stale { max } => (Some(Event::Rejected), format!("拒否 {token} < {max}")),
+            // 受理された登録には、モニターに知らせる出来事がない。
+            Reply::Value(_) => (None, "読取".to_owned()),
+            _ => (Some(Event::Accepted { by: who, base }), "受理".to_owned()),
+        };
+        self.events.push(ObservedEvent { event, grant, ..Default::default() });
 
         let is_accepted = !matches!(reply, Reply::Stale { .. });
         pen.arrow([&who.to_string(), LANE], is_accepted, &label);

@@ -4,7 +4,7 @@
 //! 応答の遅れと消失は、クライアントがいつ数えるかと、そのときにどの応答が届いているかで表す。
 
 use model_check::Model;
-use sim::{Asked, Client, Event, Nodes, ObservedEvent, Refusal, Time, Token, Value};
+use sim::{Client, Event, Nodes, ObservedEvent, Time, Token};
 
 use crate::node::{Node, Recovery};
 use crate::row::{Guard, RANDOMS, Row, Stock};
@@ -331,42 +331,21 @@ impl Cluster {
         // 行に示す値。トークンには、取得の順番を使う。
         let mark = if guard == Guard::Token { me.grant } else { RANDOMS[client as usize] };
 
-        // 書き込みのもとになる、読んだ在庫。
-        let base = if let Work::Read(stock) = work { Some(stock) } else { None };
-        let (next, event) = access(&mut state.row, client, guard, mark, base);
-        me.phase = next.map_or(Phase::Out, |work| Phase::Holding { deadline, work });
-        let base = base.map(Stock::value);
-        Some(ObservedEvent { event: Some(event), grant: me.grant, base, ..Default::default() })
-    }
-}
-
-/// 行に `mark` を示し、読んだ在庫 `base` がなければ読み、あれば出荷した分を引いて書く。
-/// 読み書きの次の段階(拒否されたら `None`)と、起きた出来事を返す。
-fn access(
-    row: &mut Row,
-    client: Client,
-    guard: Guard,
-    mark: u64,
-    base: Option<Stock>,
-) -> (Option<Work>, Event) {
-    // 出来事に載せる、示した値と、行に登録されていた値。
-    let token = Token(mark);
-    let registered = Token(row.mark);
-    let rejected = |asked, reason| (None, Event::Rejected { asked, token, reason });
-
-    let Some(stock) = base else {
-        return match row.read(guard, mark) {
-            Some(it) => (Some(Work::Read(it)), Event::Read { client, value: it.value() }),
-            None => rejected(Asked::Read(client), Refusal::Older { max: registered }),
+        let (phase, event) = match work {
+            Work::Read(stock) => {
+                if state.row.write(guard, mark, stock.shipped(client)) {
+                    let accepted = Event::Accepted { by: client, base: stock.by };
+                    (Phase::Holding { deadline, work: Work::Written }, Some(accepted))
+                } else {
+                    (Phase::Out, Some(Event::Rejected))
+                }
+            }
+            Work::Unread | Work::Written => match state.row.read(guard, mark) {
+                Some(stock) => (Phase::Holding { deadline, work: Work::Read(stock) }, None),
+                None => (Phase::Out, Some(Event::Rejected)),
+            },
         };
-    };
-
-    // どちらのクライアントも、書くのは 1 回だけである。
-    let value = Value { by: client, nth: 1 };
-    let is_accepted = row.write(guard, mark, stock.shipped(client));
-    if is_accepted {
-        (Some(Work::Written), Event::Accepted { value, token })
-    } else {
-        rejected(Asked::Write(value), Refusal::Unequal { wanted: registered })
+        me.phase = phase;
+        Some(ObservedEvent { event, grant: me.grant, ..Default::default() })
     }
 }

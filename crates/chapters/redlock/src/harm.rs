@@ -25,7 +25,7 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         return None;
     };
     let facts: Vec<ObservedEvent> = run.iter().flat_map(|it| it.events.clone()).collect();
-    let is_rejected = matches!(facts.last()?.event, Some(Event::Rejected { .. }));
+    let is_rejected = facts.last()?.event == Some(Event::Rejected);
     let broken = HARMS.into_iter().find(|property| is_broken_by_last(*property, &facts));
 
     // どの性質も破らない拒否は、保護として示す。

@@ -1,6 +1,6 @@
 //! 在庫の行。大小のない乱数で、どこまで守れるかを比べる。出典: antirez 2016。
 
-use sim::{Client, Value};
+use sim::Client;
 
 /// A と B が引く乱数。筋書きを繰り返せるように、引いた結果を決めておく。
 pub(crate) const RANDOMS: [u64; 2] = [83, 27];
@@ -30,11 +30,6 @@ impl Stock {
     /// `client` が出荷したあとの在庫。A は 3 個、B は 5 個を出荷する。
     pub(crate) fn shipped(self, client: Client) -> Stock {
         Stock { amount: self.amount - [3, 5][client as usize], by: Some(client) }
-    }
-
-    /// 性質の判定に渡す値。書き込みは 1 人 1 回なので、誰が書いたかで見分けられる。
-    pub(crate) fn value(self) -> Option<Value> {
-        self.by.map(|by| Value { by, nth: 1 })
     }
 }
 

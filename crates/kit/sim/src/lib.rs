@@ -14,10 +14,10 @@ mod types;
 pub use chart::{Drawing, Table};
 
 pub use clock::Clock;
-pub use event::{Asked, Event, ObservedEvent, Refusal};
+pub use event::{Event, ObservedEvent};
 pub use lanes::{RESOURCE, SERVICE, rival_lanes, show_believers};
 pub use ledger::{Deduction, Discrepancy, Ledger};
 pub use monitor::{MonitorMemory, PropertyMonitor};
 pub use nodes::Nodes;
 pub use property::Property;
-pub use types::{Client, Clients, Hold, Holder, Time, Token, Value};
+pub use types::{Client, Clients, Hold, Holder, Time, Token};

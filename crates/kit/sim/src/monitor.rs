@@ -4,7 +4,7 @@ use model_check::{Broken, Monitor};
 
 use crate::event::{Event, ObservedEvent};
 use crate::property::Property;
-use crate::types::{Token, Value};
+use crate::types::{Client, Token};
 
 /// [`Property`] を判定する。ロックや資源の中は見ないので、どのモデルにも使える。
 #[derive(Clone, Copy, Debug)]
@@ -20,8 +20,8 @@ pub struct MonitorMemory {
     granted: Token,
     /// 受理された書き込みのうちで、いちばん大きい [`ObservedEvent::grant`]
     accepted: u64,
-    /// 最後に受理された値
-    current: Option<Value>,
+    /// 最後に受理された値を書いた人
+    current: Option<Client>,
     /// いちばん大きい [`ObservedEvent::grant`]。[`Property::NewestServed`] を問うときだけ覚える
     newest: u64,
 }
@@ -55,7 +55,7 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
 impl MonitorMemory {
     /// `observed` を覚え、それが破った性質を返す。
     fn observe(&mut self, observed: &ObservedEvent) -> Broken {
-        let ObservedEvent { event, grant, base, valid } = *observed;
+        let ObservedEvent { event, grant, valid } = *observed;
         let mut found = Broken::NONE;
         if valid.is_many() {
             found.add(Property::OneValid as usize);
@@ -69,21 +69,18 @@ impl MonitorMemory {
                 }
                 self.granted = self.granted.max(token);
             }
-            Some(Event::Accepted { value, .. }) => {
+            Some(Event::Accepted { by, base }) => {
                 if grant < self.accepted {
                     found.add(Property::AcceptedNeverGoBack as usize);
                 }
-                // 同じ書き込みのやり直しは、何も消さない。
-                // 読まずに書いた値(`base` が `None`)も、更新の消失には数えない。
-                let is_repeat = self.current == Some(value);
-                if !is_repeat && base.is_some_and(|base| base != self.current) {
+                if base != self.current {
                     found.add(Property::NoLostUpdate as usize);
                 }
                 self.accepted = self.accepted.max(grant);
-                self.current = Some(value);
+                self.current = Some(by);
             }
             // `newest` を覚えていないときの誤った報告は、呼び出し元が `asked` で除く。
-            Some(Event::Rejected { .. }) if grant == self.newest => {
+            Some(Event::Rejected) if grant == self.newest => {
                 found.add(Property::NewestServed as usize);
             }
             _ => {}

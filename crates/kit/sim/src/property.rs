@@ -18,18 +18,6 @@ pub enum Property {
 }
 
 impl Property {
-    /// 表と端末に出す名前。
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Property::OneValid => "有効な持ち主は 1 人まで",
-            Property::TokensIncrease => "トークンの単調増加",
-            Property::AcceptedNeverGoBack => "書き込み後の締め出し",
-            Property::NoLostUpdate => "更新の消失なし",
-            Property::NewestServed => "最新の保持の拒否なし",
-        }
-    }
-
     /// 探索の記録の名前に書く言葉。変えると、その性質の探索をやり直すことになる。
     #[must_use]
     pub fn key(self) -> &'static str {

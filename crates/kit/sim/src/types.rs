@@ -1,4 +1,4 @@
-//! どの章にも出てくる小さな型。時刻、トークン、クライアント、値などで、ロックの規則は含まない。
+//! どの章にも出てくる小さな型。時刻、トークン、クライアントなどで、ロックの規則は含まない。
 
 use std::fmt;
 
@@ -43,21 +43,6 @@ impl Client {
 impl fmt::Display for Client {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{self:?}")
-    }
-}
-
-/// 資源に書く値。「誰の、何番目の値か」だけを持ち、在庫の数は章の語りがつける。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Value {
-    /// 書いたクライアント
-    pub by: Client,
-    /// そのクライアントの何番目の値か
-    pub nth: u8,
-}
-
-impl fmt::Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.by, self.nth)
     }
 }
 

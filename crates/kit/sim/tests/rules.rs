@@ -3,8 +3,7 @@
 use sim::Client::{A, B};
 use sim::Property::{self, *};
 use sim::{
-    Asked, Client, Deduction, Discrepancy, Event, Ledger, Nodes, ObservedEvent, PropertyMonitor,
-    Refusal, Token, Value,
+    Client, Deduction, Discrepancy, Event, Ledger, Nodes, ObservedEvent, PropertyMonitor, Token,
 };
 
 /// `history` が `property` を破るか。
@@ -23,12 +22,9 @@ fn acquired(token: u64, grant: u64) -> ObservedEvent {
 }
 
 /// `by` が、`grant` 回目の取得のもとで、`base` の書いた値を読んでから書く。
-/// `base` が `None` なら、読んだ資源は空だった。
+/// `base` が `None` なら、読んだのは初めの値である。
 fn accepted(by: Client, grant: u64, base: Option<Client>) -> ObservedEvent {
-    let event = Event::Accepted { value: Value { by, nth: 1 }, token: Token::NONE };
-    // 外側の `Some` は、読んでから書いたことを表す。
-    let base = Some(base.map(|by| Value { by, nth: 1 }));
-    ObservedEvent { base, ..observed(event, grant) }
+    observed(Event::Accepted { by, base }, grant)
 }
 
 #[test]
@@ -58,18 +54,15 @@ fn an_accepted_grant_is_never_older_than_the_one_before() {
 #[test]
 fn an_update_is_lost_when_its_base_is_not_the_current_value() {
     let first = accepted(A, 1, None);
-    // 同じ書き込みのやり直しは、何も消さない。
-    assert!(!breaks(NoLostUpdate, &[first, first, accepted(B, 2, Some(A))]));
+    assert!(!breaks(NoLostUpdate, &[first, accepted(B, 2, Some(A))]));
     assert!(breaks(NoLostUpdate, &[first, accepted(B, 2, None)]));
 }
 
 #[test]
 fn the_newest_grant_may_not_be_called_old() {
-    let reason = Refusal::Older { max: Token(9) };
-    let rejected = Event::Rejected { asked: Asked::Register(A), token: Token(1), reason };
     // 最新は 2 回目の取得である。新しいかどうかは、トークンではなく取得の順で決まる。
-    assert!(!breaks(NewestServed, &[acquired(1, 2), observed(rejected, 1)]));
-    assert!(breaks(NewestServed, &[acquired(1, 2), observed(rejected, 2)]));
+    assert!(!breaks(NewestServed, &[acquired(1, 2), observed(Event::Rejected, 1)]));
+    assert!(breaks(NewestServed, &[acquired(1, 2), observed(Event::Rejected, 2)]));
 }
 
 #[test]

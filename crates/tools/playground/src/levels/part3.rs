@@ -62,7 +62,7 @@ pub(super) const REDLOCK_RESTART: Level = Level {
 /// `model` の上で、有効な持ち主を 2 人にする。
 fn two_holders(model: impl Interactive<Event = ObservedEvent> + 'static) -> Box<dyn Game> {
     let goal = Property::OneValid;
-    puzzle(model, PropertyMonitor::only(goal), &[(goal as usize, goal.name())])
+    puzzle(model, PropertyMonitor::only(goal), &[(goal as usize, "有効な持ち主は 1 人まで")])
 }
 
 pub(super) const TWO_SERVERS: Level = Level {
