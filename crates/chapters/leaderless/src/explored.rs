@@ -28,9 +28,7 @@ fn name(Cluster { stamp, writes, reads }: Cluster) -> String {
 pub fn searches() -> Searches {
     let mut all = Searches::default();
     for (_, cluster) in SETTINGS {
-        let search = Search::new(name(cluster), cluster, GuaranteeMonitor);
-        // モニターは、保証を `Guarantee` の宣言順の番号で表す。
-        all.add(search.until(Guarantee::ALL.map(|it| it as usize)));
+        all.add(Search::new(name(cluster), cluster, GuaranteeMonitor).exhaustive());
     }
     all
 }

@@ -48,8 +48,6 @@ pub enum SearchError {
 enum Until {
     /// どれかの性質が破れた
     AnyBroken,
-    /// 挙げた性質が、すべて破れた
-    AllBroken(Broken),
     /// すべての状態を調べた
     Exhausted,
 }
@@ -57,20 +55,13 @@ enum Until {
 impl Until {
     /// これまでに `broken` の性質が破れたところで、打ち切るか。
     fn is_met(self, broken: Broken) -> bool {
-        match self {
-            Until::AnyBroken => !broken.is_empty(),
-            Until::AllBroken(wanted) => wanted.without(broken).is_empty(),
-            Until::Exhausted => false,
-        }
+        matches!(self, Until::AnyBroken) && !broken.is_empty()
     }
 
     /// 記録に書く名前。
     fn key(self) -> String {
         match self {
             Until::AnyBroken => "any".to_owned(),
-            Until::AllBroken(wanted) => {
-                wanted.iter().map(|it| it.to_string()).collect::<Vec<_>>().join("+")
-            }
             Until::Exhausted => "end".to_owned(),
         }
     }
@@ -96,12 +87,6 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// 表の見出しは、言い回しを直すたびに探索し直すことになるので使わない。
     pub fn new(name: impl Into<String>, model: M, monitor: W) -> Search<M, W> {
         Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
-    }
-
-    /// 番号が `properties` の性質がすべて破れるまで調べる。
-    #[must_use]
-    pub fn until(self, properties: impl IntoIterator<Item = usize>) -> Search<M, W> {
-        Search { until: Until::AllBroken(properties.into_iter().collect()), ..self }
     }
 
     /// 性質が破れても止めずにすべての状態を数え、最も遠い状態までの手数も記録する。

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use chart::Status;
 use model_check::Narrate;
 use serde::{Deserialize, Serialize};
 
@@ -78,33 +77,15 @@ impl SearchRecord {
         self.counterexamples.get(&property).map(Vec::len)
     }
 
-    /// 表のセルに書く「守る」か「4 手で破れる」。
-    #[must_use]
-    pub fn verdict(&self) -> String {
-        match self.shortest_keys() {
-            Some(keys) => format!("{} 手で破れる", keys.len()),
-            None => "守る".to_owned(),
-        }
-    }
-
-    /// [`SearchRecord::verdict`] に結果の種類をつけたセル。
-    /// 破れたなら、反例の図 `run`(`章::名前`)へリンクする。
-    #[must_use]
-    pub fn cell(&self, run: &str) -> String {
-        let words = self.verdict();
-        if self.holds() {
-            return Status::Safe.cell(&words).to_string();
-        }
-        Status::Harmful.cell(&words).linked(run).to_string()
-    }
-
     /// 最短の反例を、`model` の手の列に戻す。
     ///
     /// # Errors
     /// 反例がないとき。今の `model` では選べない手があるとき。
     pub fn counterexample<M: Narrate>(&self, model: &M) -> Result<Vec<M::Action>, ChapterError> {
         let missing = || ChapterError::NotFound(format!("探索「{}」の反例", self.name));
-        let keys = self.shortest_keys().ok_or_else(missing)?;
+        // 同じ手数なら、性質の番号が小さいほうを選ぶ。
+        let keys =
+            self.counterexamples.values().min_by_key(|keys| keys.len()).ok_or_else(missing)?;
         Ok(model.decode(keys)?)
     }
 
@@ -119,11 +100,6 @@ impl SearchRecord {
     ) -> Result<Option<Vec<M::Action>>, ChapterError> {
         let Some(keys) = self.counterexamples.get(&property) else { return Ok(None) };
         Ok(Some(model.decode(keys)?))
-    }
-
-    /// すべての性質の反例のうち、最も短いもの。同じ手数なら、性質の番号が小さいほうを選ぶ。
-    fn shortest_keys(&self) -> Option<&Vec<String>> {
-        self.counterexamples.values().min_by_key(|keys| keys.len())
     }
 }
 

@@ -106,7 +106,8 @@ const FILE: &str = "explored/searches.json";
 /// }
 ///
 /// fn verdicts() -> Result<Table, ChapterError> {
-///     Ok(Table::of(["範囲", "結果"], [["2 人".to_owned(), record()?.verdict()]]))
+///     let verdict = if record()?.holds() { "守る" } else { "破れる" };
+///     Ok(Table::of(["範囲", "結果"], [["2 人", verdict].map(str::to_owned)]))
 /// }
 ///
 /// fn chapter() -> Chapter {
@@ -120,7 +121,7 @@ const FILE: &str = "explored/searches.json";
 ///
 /// assert_eq!(record()?.counterexamples[&0], ["next-A", "next-B", "next-A", "next-B"]);
 /// assert_eq!(double()?.steps[4].words, "B が取得した。");
-/// assert!(chapter().run("verdicts")?.1.text().contains("4 手で破れる"));
+/// assert!(chapter().run("verdicts")?.1.text().contains("破れる"));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Default)]

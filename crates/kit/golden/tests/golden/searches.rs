@@ -136,7 +136,7 @@ fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
 
     // やり直しを許せば、新しい結果を記録する。
     let refreshed = refresh(large_search(LARGE, &[19]), &known, Rerun::Stale).unwrap();
-    assert_eq!(refreshed.get("数").unwrap().verdict(), "3 手で破れる");
+    assert_eq!(refreshed.get("数").unwrap().shortest(0), Some(3));
 }
 
 #[test]
@@ -198,8 +198,6 @@ fn a_search_stops_where_it_is_told_to() {
 
     // 既定では、最初の反例で止まる。
     assert_eq!(shortest(both()), ([Some(1), None], None));
-    // 性質を指定すると、それが破れるまで続ける。
-    assert_eq!(shortest(both().until([1])), ([Some(1), Some(3)], None));
     // すべて調べたときだけ、最も遠い状態までの手数が分かる。
     assert_eq!(shortest(both().exhaustive()), ([Some(1), Some(3)], Some(3)));
 }
