@@ -34,7 +34,7 @@ const DASHES: (&str, &str) = ("comment", "--.*$");
 const DIGITS: (&str, &str) = ("digit", r"(?-u)\b\d+(?:\.\d+)?");
 const CAPITALIZED: (&str, &str) = ("struct", r"(?-u)\b[A-Z]\w*");
 
-const LANGUAGES: [Language; 9] = [
+const LANGUAGES: [Language; 7] = [
     Language {
         names: &["sql"],
         // synoptic の文法には `/* */` がなく、足しても `/` が先に演算子として読まれる。
@@ -94,8 +94,6 @@ const LANGUAGES: [Language; 9] = [
         blocks: &[],
         additions: &[AFTER_SLASHES, ("keyword", r"(?-u)\b(?:async|await|of)\b"), CAPITALIZED],
     },
-    Language { names: &["ruby"], extension: Some("rb"), blocks: &[], additions: &[AFTER_HASH] },
-    Language { names: &["php"], extension: Some("php"), blocks: &[], additions: &[] },
     Language {
         names: &["sh", "console"],
         extension: Some("sh"),

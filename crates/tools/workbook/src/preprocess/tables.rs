@@ -24,8 +24,6 @@ const PROSE: usize = 20;
 const GAP: usize = 3;
 /// 狭い画面での、列の間の桁。
 const TIGHT: usize = 2;
-/// 行と列を入れ替えたときの、列の間の桁。
-const TIGHTEST: usize = 1;
 /// 2 つを並べたときの、折り返しても 2 行で収まる桁。
 const HALF: usize = 30;
 /// 結果の記号と、その後ろの空きの桁。
@@ -158,8 +156,6 @@ impl Cell {
 enum Form {
     /// 表のまま
     Table,
-    /// 行と列を入れ替える
-    Turned,
     /// 行の見出しの下に、2 つのセルを並べる
     Paired,
     /// 行の見出しの下に、短い値を 1 列に並べる。縦に見比べられる
@@ -212,7 +208,6 @@ impl Grid {
         let role = |role| role_of(form, role);
         // 列の数の要る形では、それをスタイルシートに渡す。
         let columns = match form {
-            Form::Turned => format!(r#" style="--columns:{}""#, self.header.len()),
             // 行の見出しは上に出すので、列に数えない。
             Form::Lined | Form::Matrix => {
                 format!(r#" style="--columns:{}""#, self.header.len() - 1)
@@ -235,7 +230,6 @@ impl Grid {
         let mut class = "table-wrapper".to_owned();
         class.push_str(match form {
             Form::Table => "",
-            Form::Turned => " turned",
             Form::Paired => " paired",
             Form::Lined => " paired lined",
             Form::Matrix if self.has_long_heads() => " paired matrix upright",
@@ -261,7 +255,6 @@ impl Grid {
         match self.header.len() {
             _ if self.table_width(PHONE, TIGHT) <= PHONE => Form::Table,
             3 if widest <= HALF => Form::Paired,
-            _ if self.turned_width() <= PHONE => Form::Turned,
             _ if self.prose => Form::Told,
             4.. if self.lined_width() <= PHONE => Form::Lined,
             4.. if self.is_matrix() => Form::Matrix,
@@ -320,14 +313,6 @@ impl Grid {
         };
         // 最後の列の後ろには、間を空けない。
         (1..self.header.len()).map(|column| width(column) + TIGHT).sum::<usize>() - TIGHT
-    }
-
-    /// 行と列を入れ替えて置くのに要る桁。
-    fn turned_width(&self) -> usize {
-        // 列の見出しが最初の列になり、それぞれの行が 1 つの列になる。
-        let head = self.header.iter().map(|cell| folded_width(&cell.text)).max().unwrap_or(0);
-        let rows = self.rows.iter().map(|row| row.iter().map(Cell::width).max().unwrap_or(0));
-        head + rows.sum::<usize>() + TIGHTEST * (self.rows.len() + 1)
     }
 
     /// 行の見出しが数で始まるか。積むと、何の数か分からなくなる。
@@ -577,10 +562,7 @@ mod tests {
         assert_eq!(three(["A: 落ちる", "クラッシュ", "同じ"]), Form::Table);
         assert_eq!(three(["A: 落ちる", SENTENCE, SENTENCE]), Form::Paired);
         assert_eq!(three(["A: 落ちる", &SENTENCE.repeat(2), SENTENCE]), Form::Listed);
-        // 列が多くても、行が少なければ入れ替えて収まる。
         let many = ["長さ", "停止 3", "停止 8", "停止 15", "停止 30", "停止 60", "最短"];
-        let row = ["5", "無事", "壊れる", "壊れる", "壊れる", "壊れる", "5"];
-        assert_eq!(data(&many, &row, 3).form(), Form::Turned);
         assert_eq!(data(&many, &["壊れた後"; 7], 8).form(), Form::Listed);
         // 行の見出しだけが長ければ、値を見出しの下に並べる。
         let lined = data(&many[..4], &[SENTENCE, "壊れる", "壊れる", "壊れる"], 8).html();
