@@ -4,7 +4,9 @@ use chart::{Kind, Lane, Pen, State, Stop, Timeline};
 use leader_election::{Ending, Stock};
 use lease::lock::Lock;
 use sim::Client::{self, A, B};
-use sim::{Clients, Hold, SERVICE, Time, Token, rival_lanes, show_believers};
+use sim::{
+    Clients, Hold, SERVICE, Time, Token, belief_bar, holder_bar, rival_lanes, show_believers,
+};
 use track::{Disk, Name, Reply, Request};
 
 /// リース期間。A は時刻 0 に取得するので、A の期限でもある。
@@ -158,23 +160,15 @@ impl World {
     fn end_step(&mut self) {
         show_believers(&mut self.pen, self.believers);
         for who in [A, B] {
-            // 持っているつもりなだけで、サービスから見た持ち主でなければ、白抜きにする。
-            let bar = match (self.believers.has(who), self.holder == Some(who)) {
-                (false, _) => State::default(),
-                (true, true) => State::solid(""),
-                (true, false) => State::hollow(""),
-            };
+            let bar = belief_bar(self.believers.has(who), self.holder == Some(who));
             self.pen.look(&who.to_string(), bar);
         }
 
         // サービスのレーンには、動いている間だけ、持ち主か空きかを示す。
         let service = if self.is_down {
             State::default().stopped(Some(Stop::Dead))
-        } else if let Some(holder) = self.holder {
-            let name = holder.to_string();
-            State::solid(&name).by(&name)
         } else {
-            State::idle("(空き)")
+            holder_bar(self.holder)
         };
         self.pen.look(SERVICE, service);
 

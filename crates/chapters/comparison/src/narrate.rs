@@ -4,7 +4,7 @@
 use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
-use sim::{rival_lanes, show_believers};
+use sim::{belief_bar, rival_lanes, show_believers};
 
 use crate::batch::{Action, Batch, Database, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
@@ -269,14 +269,10 @@ impl Narrator {
     fn show_holders(&mut self, state: &State) {
         let believes = |it: &Client| state.worker(*it).phase != Phase::Idle;
         for client in [A, B] {
-            // 持っているつもりでも、キーが残っていなければ白抜きにする。
-            let mut look = if !believes(&client) || !self.batch.has_lock() {
-                Look::default()
-            } else if state.lock.is_holder(client) {
-                Look::solid("")
-            } else {
-                Look::hollow("")
-            };
+            let mut look = belief_bar(
+                believes(&client) && self.batch.has_lock(),
+                state.lock.is_holder(client),
+            );
             if client == A && state.is_stopped {
                 let stop = if self.batch.fault == Fault::Crash { Stop::Dead } else { Stop::Paused };
                 look = look.stopped(Some(stop));

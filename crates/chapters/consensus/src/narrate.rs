@@ -7,7 +7,7 @@ mod renewal;
 
 use chart::{Effect, Kind, Lane, Pen, State, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
-use sim::{Clients, Event, ObservedEvent, Token, show_believers};
+use sim::{Clients, Event, ObservedEvent, Token, node_name, show_believers};
 
 use crate::cluster::{CLIENTS, NODES};
 use crate::log::{Command, Entry};
@@ -130,14 +130,9 @@ fn draw_steps<M: Narrate>(
     Ok(Timeline { unit: "秒".to_owned(), outcome: notes.outcome(), ..pen.finish() })
 }
 
-/// 図でのノードの名前。N1 から始まる。
-pub(crate) fn name(node: usize) -> String {
-    format!("N{}", node + 1)
-}
-
 /// `lanes` のあとに、`count` 台のノードのレーンを足す。
 fn with_nodes(mut lanes: Vec<Lane>, count: usize) -> Vec<Lane> {
-    lanes.extend((0..count).map(|node| Lane::new(&name(node), Kind::Node)));
+    lanes.extend((0..count).map(|node| Lane::new(&node_name(node), Kind::Node)));
     lanes
 }
 
@@ -169,7 +164,7 @@ fn show_clients(pen: &mut Pen, valid: Clients) {
 fn show_node(pen: &mut Pen, id: usize, node: &Node) {
     let bar = if node.is_leader() { State::solid } else { State::hollow };
     let by = node.log().holder().map(|holder| holder.client.to_string());
-    pen.look(&name(id), State { by, ..bar(&node_label(node)) });
+    pen.look(&node_name(id), State { by, ..bar(&node_label(node)) });
 }
 
 /// 「T2 A-B」のように、タームとログを並べたラベル。

@@ -3,7 +3,7 @@
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use sim::Client::{self, A, B};
-use sim::{rival_lanes, show_believers};
+use sim::{belief_bar, rival_lanes, show_believers};
 
 use crate::model::{Action, Design, Event, Orders, Shop, State, Write};
 
@@ -169,15 +169,10 @@ impl Narrator {
 
     /// すべてのレーンに `state` を書いて、手を終える。
     fn show(&mut self, state: &State) {
-        let believers = [A, B].into_iter().filter(|it| state.workers[*it as usize].token.is_some());
-        show_believers(&mut self.pen, believers.collect());
+        let believes = |client: &Client| state.workers[*client as usize].token.is_some();
+        show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect());
         for client in [A, B] {
-            // 持ち主は塗り、失効に気づいていないクライアントは輪郭だけにする。
-            let look = match state.workers[client as usize].token {
-                None => Look::default(),
-                Some(_) if state.holder == Some(client) => Look::solid(""),
-                Some(_) => Look::hollow(""),
-            };
+            let look = belief_bar(believes(&client), state.holder == Some(client));
             self.pen.look(&client.to_string(), look);
         }
         let lock = match state.holder {

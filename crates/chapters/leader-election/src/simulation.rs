@@ -2,9 +2,9 @@
 //!
 //! B は毎秒 Lease を読むので、取得できる最も早い時刻に取得する。引き継いだあとの B の延長は省く。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, Stop, Timeline};
 use sim::Client::{self, A, B};
-use sim::{Clients, Clock, Hold, Time, Token, rival_lanes, show_believers};
+use sim::{Clients, Clock, Hold, Time, Token, belief_bar, holder_bar, rival_lanes, show_believers};
 
 use crate::elector::{Candidate, Lease, Timing};
 use crate::stock::{Ending, Stock};
@@ -348,21 +348,15 @@ impl Simulation {
     fn end_step(&mut self) {
         show_believers(&mut self.pen, self.workers);
         for who in [A, B] {
-            let mut bar = match (self.workers.has(who), self.lease.holder_identity == Some(who)) {
-                (false, _) => State::default(),
-                (true, true) => State::solid(""),
-                (true, false) => State::hollow(""),
-            };
+            let mut bar =
+                belief_bar(self.workers.has(who), self.lease.holder_identity == Some(who));
             if who == A && self.is_paused {
                 bar = bar.stopped(Some(Stop::Paused));
             }
             self.pen.look(&who.to_string(), bar);
         }
 
-        // Lease のレーンには、持ち主の名前を、その持ち主の色で描く。
-        let holder = self.lease.holder_identity.map(|it| it.to_string());
-        let state = holder.map_or(State::idle("(空き)"), |it| State::solid(&it).by(&it));
-        self.pen.look(LEASE, state);
+        self.pen.look(LEASE, holder_bar(self.lease.holder_identity));
         if self.scenario.pauses() {
             self.stock.show(&mut self.pen);
         }

@@ -17,9 +17,9 @@ impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
         match action {
             Action::Write(writer, Nodes::NONE) => format!("write-{writer}-none"),
-            Action::Write(writer, reached) => format!("write-{writer}-{}", names(reached, "+")),
+            Action::Write(writer, reached) => format!("write-{writer}-{}", reached.names("+")),
             Action::Land(writer, node) => format!("land-{writer}-{}", NODES[node]),
-            Action::Read(asked) => format!("read-{}", names(asked, "+")),
+            Action::Read(asked) => format!("read-{}", asked.names("+")),
         }
     }
 
@@ -35,11 +35,6 @@ impl Narrate for Cluster {
         }
         Ok(findings(&run).mark(timeline, "どの保証も破れなかった"))
     }
-}
-
-/// `nodes` のレプリカの名前を、`separator` でつなぐ。
-fn names(nodes: Nodes, separator: &str) -> String {
-    nodes.iter().map(|node| NODES[node]).collect::<Vec<_>>().join(separator)
 }
 
 /// 手のリクエストを送ったクライアントの名前。
@@ -139,7 +134,7 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
     let mut text = match *action {
         Action::Write(writer, _) => format!("{writer} が {} を送った。", writer.stock()),
         Action::Land(writer, _) => format!("遅れていた {writer} の {} が届いた。", writer.stock()),
-        Action::Read(asked) => format!("{READER} が {} から読んだ。", names(asked, " と ")),
+        Action::Read(asked) => format!("{READER} が {} から読んだ。", asked.names(" と ")),
     };
     if events.is_empty() {
         text += "まだどこにも届いていない。";

@@ -2,7 +2,7 @@
 
 use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, Timeline, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
-use sim::{Client, Nodes, rival_lanes};
+use sim::{Client, Nodes, belief_bar, node_name, rival_lanes};
 
 use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
 use crate::harm::{self, STOCK};
@@ -13,18 +13,18 @@ const DOUBLE: &str = "二重取得";
 
 impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
-        let list = |nodes: Nodes| if nodes.is_empty() { "none".into() } else { names(nodes, "+") };
+        let list = |nodes: Nodes| if nodes.is_empty() { "none".into() } else { nodes.names("+") };
         match action {
             Action::Acquire(client, reached) => format!("acquire-{client}-{}", list(reached)),
-            Action::Land(client, node) => format!("land-{client}-{}", name(node)),
+            Action::Land(client, node) => format!("land-{client}-{}", node_name(node)),
             Action::Count(client, replied) => format!("count-{client}-{}", list(replied)),
             Action::Read(client) => format!("read-{client}"),
             Action::Write(client) => format!("write-{client}"),
             Action::Pause(client) => format!("pause-{client}"),
             Action::Resume(client) => format!("resume-{client}"),
-            Action::Restart(node) => format!("restart-{}", name(node)),
-            Action::Replace(node) => format!("replace-{}", name(node)),
-            Action::Jump(node) => format!("jump-{}", name(node)),
+            Action::Restart(node) => format!("restart-{}", node_name(node)),
+            Action::Replace(node) => format!("replace-{}", node_name(node)),
+            Action::Jump(node) => format!("jump-{}", node_name(node)),
             Action::Tick => "tick".to_owned(),
         }
     }
@@ -71,7 +71,7 @@ impl Narrate for Cluster {
 /// レーンと手 0 だけの図。手 0 には、設定と初めの在庫を書く。
 fn opening(cluster: &Cluster, title: &str) -> Timeline {
     let mut lanes = rival_lanes();
-    lanes.extend(cluster.all().iter().map(|node| Lane::new(&name(node), Kind::Node)));
+    lanes.extend(cluster.all().iter().map(|node| Lane::new(&node_name(node), Kind::Node)));
     if cluster.guard.is_some() {
         lanes.push(Lane::new(STOCK, Kind::Store));
     }
@@ -113,9 +113,9 @@ impl Narrator<'_> {
             Action::Write(client) => self.write(client),
             Action::Pause(client) => self.mark(client, "停止", "が止まった。"),
             Action::Resume(client) => self.mark(client, "再開", "が再開した。"),
-            Action::Restart(node) => self.mark(name(node), "再起動", "が落ちて、再起動した。"),
-            Action::Replace(node) => self.mark(name(node), "交換", "がディスクを失った。"),
-            Action::Jump(node) => self.mark(name(node), "時計が飛ぶ", "の時計が先へ飛んだ。"),
+            Action::Restart(node) => self.mark(node_name(node), "再起動", "が落ちて、再起動した。"),
+            Action::Replace(node) => self.mark(node_name(node), "交換", "がディスクを失った。"),
+            Action::Jump(node) => self.mark(node_name(node), "時計が飛ぶ", "の時計が先へ飛んだ。"),
             Action::Tick => self.tick(),
         }
         // 手の短い言葉には、最初の印の言葉を使う。印がなければ空にする。
@@ -132,7 +132,7 @@ impl Narrator<'_> {
     /// `nodes` についての文を足す。ノードがなければ、何も足さない。
     fn about(&mut self, nodes: Nodes, words: &str) {
         if !nodes.is_empty() {
-            self.step.words += &format!("{} {words}", names(nodes, "、"));
+            self.step.words += &format!("{} {words}", nodes.names("、"));
         }
     }
 
@@ -140,7 +140,7 @@ impl Narrator<'_> {
     fn arrows(&mut self, client: Client, nodes: Nodes, verdict: Verdict, words: &str) {
         let sent = self.sent[client as usize];
         let arrow = |to| Arrow { from: client.to_string(), to, sent, verdict, label: "".into() };
-        self.step.arrows.extend(nodes.iter().map(name).map(arrow));
+        self.step.arrows.extend(nodes.iter().map(node_name).map(arrow));
         self.about(nodes, words);
     }
 
@@ -232,7 +232,7 @@ impl Narrator<'_> {
         let expired: Nodes =
             nodes.filter(|it| before[*it].holder() != after[*it].holder()).collect();
         for node in expired.iter() {
-            self.step.mark(&name(node), "失効");
+            self.step.mark(&node_name(node), "失効");
         }
         self.about(expired, "のキーが失効した。");
 
@@ -266,7 +266,7 @@ fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
     all.extend(CLIENTS.map(|client| (client.to_string(), belief(cluster, state, client))));
     for node in cluster.all().iter() {
         let holder = state.nodes[node].holder().map(|it| it.to_string());
-        all.push((name(node), holder.map_or(Look::default(), |by| Look::solid(&by).by(&by))));
+        all.push((node_name(node), holder.map_or(Look::default(), |by| Look::solid(&by).by(&by))));
     }
     if let Some(look) = stock_look(cluster, state) {
         all.push((STOCK.to_owned(), look));
@@ -278,11 +278,7 @@ fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
 /// 過半数のノードにキーが残っていれば塗り、持っているつもりでいるだけなら中抜きにする。
 fn belief(cluster: &Cluster, state: &State, client: Client) -> Look {
     let keys = state.nodes.iter().filter(|node| node.holder() == Some(client)).count();
-    let look = match state.deadline(client) {
-        None => Look::default(),
-        Some(_) if keys > cluster.rules.nodes / 2 => Look::solid(""),
-        Some(_) => Look::hollow(""),
-    };
+    let look = belief_bar(state.deadline(client).is_some(), keys > cluster.rules.nodes / 2);
     if state.clients[client as usize].is_paused { look.stopped(Some(Stop::Paused)) } else { look }
 }
 
@@ -295,14 +291,4 @@ fn stock_look(cluster: &Cluster, state: &State) -> Option<Look> {
         Guard::Random if mark != 0 => format!("{amount} 乱数{mark}"),
         _ => amount.to_string(),
     }))
-}
-
-/// ノードの名前。添字は 0 から、名前は N1 から数える。
-fn name(node: usize) -> String {
-    format!("N{}", node + 1)
-}
-
-/// `nodes` の名前を、`separator` でつないだもの。
-fn names(nodes: Nodes, separator: &str) -> String {
-    nodes.iter().map(name).collect::<Vec<_>>().join(separator)
 }

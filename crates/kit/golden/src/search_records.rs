@@ -84,8 +84,8 @@ impl SearchRecord {
     pub fn counterexample<M: Narrate>(&self, model: &M) -> Result<Vec<M::Action>, ChapterError> {
         let missing = || ChapterError::NotFound(format!("探索「{}」の反例", self.name));
         // 同じ手数なら、性質の番号が小さいほうを選ぶ。
-        let keys =
-            self.counterexamples.values().min_by_key(|keys| keys.len()).ok_or_else(missing)?;
+        let shortest = self.counterexamples.values().min_by_key(|keys| keys.len());
+        let keys = shortest.ok_or_else(missing)?;
         Ok(model.decode(keys)?)
     }
 

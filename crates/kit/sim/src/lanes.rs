@@ -1,4 +1,4 @@
-//! 自分で図を描く章が共有する、クライアントのレーンと二重取得の帯。
+//! 自分で図を描く章が共有する、レーンと帯。
 
 use chart::{Kind, Lane, Pen, State};
 
@@ -31,4 +31,22 @@ pub fn show_believers(pen: &mut Pen, believers: Clients) {
     let names = Client::ALL.iter().filter(|it| believers.has(**it)).map(Client::to_string);
     let names = names.collect::<Vec<_>>().join(" と ");
     pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
+}
+
+/// クライアントの棒。持っているつもりの間は引き、本当に持っている間だけ塗る。
+#[must_use]
+pub fn belief_bar(believes: bool, holds: bool) -> State {
+    match (believes, holds) {
+        (false, _) => State::default(),
+        (true, true) => State::solid(""),
+        (true, false) => State::hollow(""),
+    }
+}
+
+/// ロックサービスの棒。持ち主の名前を、その色で描く。
+#[must_use]
+pub fn holder_bar(holder: Option<Client>) -> State {
+    let Some(holder) = holder else { return State::idle("(空き)") };
+    let name = holder.to_string();
+    State::solid(&name).by(&name)
 }

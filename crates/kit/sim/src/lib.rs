@@ -15,9 +15,9 @@ pub use chart::{Drawing, Table};
 
 pub use clock::Clock;
 pub use event::{Event, ObservedEvent};
-pub use lanes::{RESOURCE, SERVICE, rival_lanes, show_believers};
+pub use lanes::{RESOURCE, SERVICE, belief_bar, holder_bar, rival_lanes, show_believers};
 pub use ledger::{Deduction, Discrepancy, Ledger};
 pub use monitor::{MonitorMemory, PropertyMonitor};
-pub use nodes::Nodes;
+pub use nodes::{Nodes, node_name};
 pub use property::Property;
 pub use types::{Client, Clients, Hold, Holder, Time, Token};

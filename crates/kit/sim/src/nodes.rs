@@ -70,6 +70,12 @@ impl Nodes {
         (0..u8::BITS as usize).filter(move |node| self.has(*node))
     }
 
+    /// ノードの名前を、`separator` でつなぐ。
+    #[must_use]
+    pub fn names(self, separator: &str) -> String {
+        self.iter().map(node_name).collect::<Vec<_>>().join(separator)
+    }
+
     /// すべての部分集合。空の集合も含む。
     pub fn subsets(self) -> impl DoubleEndedIterator<Item = Nodes> {
         // 部分集合のビット列は、数として `self` を超えない。
@@ -81,4 +87,10 @@ impl FromIterator<usize> for Nodes {
     fn from_iter<I: IntoIterator<Item = usize>>(nodes: I) -> Nodes {
         nodes.into_iter().fold(Nodes::NONE, |all, node| all.with(Nodes::only(node)))
     }
+}
+
+/// 図と文での、ノードの名前。0 番が N1 である。
+#[must_use]
+pub fn node_name(node: usize) -> String {
+    format!("N{}", node + 1)
 }

@@ -2,11 +2,10 @@
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
-use sim::{Client, Event, rival_lanes};
+use sim::{Client, Event, node_name, rival_lanes};
 
 use super::{
-    Harm, Notes, describe, draw_steps, mark, name, node_label, show_clients, show_node, tick,
-    with_nodes,
+    Harm, Notes, describe, draw_steps, mark, node_label, show_clients, show_node, tick, with_nodes,
 };
 use crate::cluster::{Action, Cluster, Delivery, NODES, State};
 use crate::log::{Command, Entry};
@@ -16,17 +15,22 @@ impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
         match action {
             Action::Ask(client, node, command) => {
-                format!("ask-{client}-{}-{}", name(node), command_key(command))
+                format!("ask-{client}-{}-{}", node_name(node), command_key(command))
             }
             Action::Note(node, command) => {
-                format!("append-{}-{}", name(node), command_key(command))
+                format!("append-{}-{}", node_name(node), command_key(command))
             }
-            Action::Campaign(node) => format!("campaign-{}", name(node)),
+            Action::Campaign(node) => format!("campaign-{}", node_name(node)),
             Action::Send(from, to, after, delivery) => {
-                format!("send-{}-{}-{after}-{}", name(from), name(to), delivery_key(delivery))
+                format!(
+                    "send-{}-{}-{after}-{}",
+                    node_name(from),
+                    node_name(to),
+                    delivery_key(delivery)
+                )
             }
             Action::Arrive(delivery) => format!("arrive-{}", delivery_key(delivery)),
-            Action::Restart(node) => format!("restart-{}", name(node)),
+            Action::Restart(node) => format!("restart-{}", node_name(node)),
             Action::Tick => "tick".to_owned(),
         }
     }
@@ -47,7 +51,7 @@ impl Cluster {
         actions: &[Action],
     ) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
-        lanes.extend(leaders.map(|id| Lane::new(&name(id), Kind::Node)));
+        lanes.extend(leaders.map(|id| Lane::new(&node_name(id), Kind::Node)));
         draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell_lease, Cluster::show_leases)
     }
 
@@ -65,7 +69,7 @@ impl Cluster {
                 }
                 _ => Look::default(),
             };
-            pen.look(&name(id), look);
+            pen.look(&node_name(id), look);
         }
     }
 
@@ -79,20 +83,20 @@ impl Cluster {
                 tell_consequences(pen, step);
                 // 残り時間が 0 からリース期間に変わったなら、当選して数え直している。
                 if remaining(from) == [0, self.rules.lease] {
-                    mark(pen, &name(from), "数え直し", "は、リースを最初から数え直す。");
+                    mark(pen, &node_name(from), "数え直し", "は、リースを最初から数え直す。");
                 }
                 notes.assess_grants(pen, &step.events, step.before.valid());
             }
             // この図でリーダーが自分から追加するのは、解放だけである。
             Action::Note(id, command) => {
                 let words = format!("が、{}をログに追加した。", describe(command));
-                mark(pen, &name(id), "解放", &words);
+                mark(pen, &node_name(id), "解放", &words);
             }
             Action::Tick => {
                 self.tell(pen, step, notes);
                 // この 1 秒で、残り時間が尽きたノード。
                 for id in NODES.into_iter().filter(|id| remaining(*id) == [1, 0]) {
-                    mark(pen, &name(id), "失効", "が、リースを数え終えた。");
+                    mark(pen, &node_name(id), "失効", "が、リースを数え終えた。");
                 }
             }
             Action::Ask(..) | Action::Arrive(_) | Action::Restart(_) => self.tell(pen, step, notes),
@@ -121,17 +125,18 @@ impl Cluster {
             Action::Ask(client, node, command) => tell_request(pen, step, client, node, command),
             Action::Note(node, command) => {
                 let words = format!("が、{}をログに追加した。", describe(command));
-                mark(pen, &name(node), "追加", &words);
+                mark(pen, &node_name(node), "追加", &words);
             }
             Action::Campaign(node) => {
                 let words = format!("がターム {} で立候補した。", after.nodes[node].term());
-                mark(pen, &name(node), "立候補", &words);
+                mark(pen, &node_name(node), "立候補", &words);
             }
             Action::Send(from, to, previous_index, delivery) => {
                 // 再生できた手なので、送るリクエストは必ずある。
                 let Some(request) = before.nodes[from].request(to, previous_index) else { return };
                 let (label, what) = message_words(&request);
-                mark(pen, &name(from), label, &format!("が {} に{what}を送った。", name(to)));
+                let words = format!("が {} に{what}を送った。", node_name(to));
+                mark(pen, &node_name(from), label, &words);
                 self.tell_delivery(pen, step, &request, delivery, notes);
             }
             Action::Arrive(delivery) => {
@@ -141,7 +146,7 @@ impl Cluster {
                 pen.say(&format!("遅れていた、ターム {} の{what}が届いた。", late.term));
                 self.tell_delivery(pen, step, late, delivery, notes);
             }
-            Action::Restart(node) => mark(pen, &name(node), "再起動", "が再起動した。"),
+            Action::Restart(node) => mark(pen, &node_name(node), "再起動", "が再起動した。"),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
         }
     }
@@ -151,10 +156,10 @@ impl Cluster {
     fn assess_nodes(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         for id in NODES {
             if has_rival(step, id) {
-                notes.harm(pen, Harm::TwoLeaders, &name(id), None);
+                notes.harm(pen, Harm::TwoLeaders, &node_name(id), None);
             }
             if erased(step, id, &notes.committed).is_some() {
-                notes.harm(pen, Harm::ErasedCommit, &name(id), Some(notes.changed[id]));
+                notes.harm(pen, Harm::ErasedCommit, &node_name(id), Some(notes.changed[id]));
             }
             // 消失の印は、この手より前の変化を指す。だから、`changed` は印のあとで更新する。
             if node_label(&step.before.nodes[id]) != node_label(&step.after.nodes[id]) {
@@ -196,8 +201,8 @@ impl Cluster {
         if delivery == Delivery::Late {
             return pen.say("これは途中で遅れる。");
         }
-        let from = name(message.from);
-        let to = name(message.to);
+        let from = node_name(message.from);
+        let to = node_name(message.to);
         // 応答は状態に残らないので、宛先のコピーに同じメッセージを渡して求める。
         let reply = step.before.nodes[message.to].clone().receive(&self.rules, message);
         // `message` が遅れた応答なら、それへの応答はない。矢印は、`message` が拒否かどうかを表す。
@@ -228,7 +233,7 @@ impl Cluster {
 fn assess_refusal(pen: &mut Pen, before: &State, request: &Message, notes: &Notes) {
     let [from, to] = [request.from, request.to].map(|id| &before.nodes[id]);
     if notes.committed.iter().any(|it| stores(to, it) && !stores(from, it)) {
-        pen.effect(Effect::protection(&name(request.to), "コミットを保護"));
+        pen.effect(Effect::protection(&node_name(request.to), "コミットを保護"));
     }
 }
 
@@ -241,7 +246,7 @@ fn tell_request(
     command: Command,
 ) {
     let who = client.to_string();
-    let to = name(node);
+    let to = node_name(node);
     let is_added = step.before.nodes[node] != step.after.nodes[node];
     let term = step.after.nodes[node].term();
     let result = if is_added {
@@ -293,8 +298,8 @@ fn tell_consequences(
 ) {
     for id in NODES {
         match (before.nodes[id].is_leader(), after.nodes[id].is_leader()) {
-            (false, true) => pen.say(&format!("{} がリーダーになった。", name(id))),
-            (true, false) => pen.say(&format!("{} はフォロワーに戻った。", name(id))),
+            (false, true) => pen.say(&format!("{} がリーダーになった。", node_name(id))),
+            (true, false) => pen.say(&format!("{} はフォロワーに戻った。", node_name(id))),
             _ => {}
         }
     }

@@ -2,10 +2,10 @@
 
 use golden::ChapterError;
 use model_check::{Narrate as _, Transition};
-use sim::{Client, Drawing, Event};
+use sim::{Client, Drawing, Event, node_name};
 
 use super::cluster::{erased, has_rival};
-use super::{describe, name};
+use super::describe;
 use crate::cluster::{Action, Cluster, NODES};
 use crate::log::{Command, Entry};
 use crate::node::{Body, Node};
@@ -152,7 +152,7 @@ impl LogFigure<'_> {
         canvas.bottom += ROW;
 
         // 左の箱に、ノードの名前と、役割とタームの 2 行を書く。
-        let who = name(id);
+        let who = node_name(id);
         let term = node.term();
         let (role, class) = role(node, is_down);
         // 文字のベースライン。名前は箱の中央に、役割とタームは上下の行に置く。
@@ -172,7 +172,7 @@ impl LogFigure<'_> {
         let mut words = format!("{who} はターム {term} の{role}で、ログは {entries}。");
         if self.shows_votes {
             let vote =
-                node.voted_for().map_or("投票なし".to_owned(), |it| name(it) + " に投票");
+                node.voted_for().map_or("投票なし".to_owned(), |it| node_name(it) + " に投票");
             canvas.parts.push(format!(
                 r#"<text class="dg-note dg-end" x="{}" y="{middle}">{vote}</text>"#,
                 WIDTH - 2
@@ -215,7 +215,7 @@ impl LogFigure<'_> {
                 // 拒否したノードは、状態が変わらない。
                 let is_added = step.before.nodes[id] != step.after.nodes[id];
                 let verb = if is_added { "ログに追加" } else { "拒否" };
-                format!("{} が {}を{verb}", name(id), describe(command))
+                format!("{} が {}を{verb}", node_name(id), describe(command))
             }
             (Action::Send(from, to, ..), Some((request, reply))) => {
                 let (particle, verb) = match reply {
@@ -224,13 +224,13 @@ impl LogFigure<'_> {
                     // 残る応答は、`Stored` だけである。
                     _ => ("を", "受理"),
                 };
-                format!("{} の {request} {particle} {} が{verb}", name(from), name(to))
+                format!("{} の {request} {particle} {} が{verb}", node_name(from), node_name(to))
             }
-            (Action::Campaign(id), _) => format!("{} が立候補", name(id)),
+            (Action::Campaign(id), _) => format!("{} が立候補", node_name(id)),
             (Action::Restart(id), _) if self.is_down(id, number) => {
-                format!("{} が落ちる", name(id))
+                format!("{} が落ちる", node_name(id))
             }
-            (Action::Restart(id), _) => format!("{} が再起動", name(id)),
+            (Action::Restart(id), _) => format!("{} が再起動", node_name(id)),
             (Action::Send(..) | Action::Arrive(_) | Action::Tick, _) => {
                 unreachable!("手 {number} には見出しがないので、`steps` には選べない")
             }
@@ -281,7 +281,7 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
         }
         if let Some(entry) = erased(step, id, committed) {
             let words =
-                format!("コミットした {}が {} から消えた", describe(entry.command), name(id));
+                format!("コミットした {}が {} から消えた", describe(entry.command), node_name(id));
             notes.push((HARM, words));
         }
     }

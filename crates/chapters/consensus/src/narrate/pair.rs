@@ -2,15 +2,15 @@
 
 use chart::{Pen, State as Look, Stop, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
-use sim::rival_lanes;
+use sim::{node_name, rival_lanes};
 
-use super::{Notes, draw_steps, mark, name, show_clients, tick, with_nodes};
+use super::{Notes, draw_steps, mark, show_clients, tick, with_nodes};
 use crate::pair::{Action, Fault, PRIMARY, Pair, REPLICA, State};
 
 impl Narrate for Pair {
     fn key(&self, action: Action) -> String {
         match action {
-            Action::Acquire(client, server) => format!("acquire-{client}-{}", name(server)),
+            Action::Acquire(client, server) => format!("acquire-{client}-{}", node_name(server)),
             Action::Replicate => "replicate".to_owned(),
             Action::Fail => "fail".to_owned(),
             Action::Promote => "promote".to_owned(),
@@ -47,25 +47,27 @@ impl Pair {
             (Action::Acquire(client, server), _) => {
                 let who = client.to_string();
                 let (token, _) = step.after.leases[client as usize];
-                let words = format!("が {} から取得した。トークンは {token}。", name(server));
+                let words = format!("が {} から取得した。トークンは {token}。", node_name(server));
                 mark(pen, &who, &format!("取得 #{token}"), &words);
                 // モデルは、取得が成功したときだけ出来事を返す。
                 // 拒否される取得は状態を変えないので、最短の反例にも、読者の選ぶ手にも現れない。
-                pen.arrow([&who, &name(server)], !step.events.is_empty(), "");
+                pen.arrow([&who, &node_name(server)], !step.events.is_empty(), "");
                 pen.fact("トークン", &token.to_string());
             }
             (Action::Replicate, _) => {
-                mark(pen, &name(REPLICA), "反映", "がプライマリに追いついた。")
+                mark(pen, &node_name(REPLICA), "反映", "がプライマリに追いついた。")
             }
             (Action::Fail, Fault::Crash(server)) => {
-                mark(pen, &name(server), "落ちる", "が落ちた。")
+                mark(pen, &node_name(server), "落ちる", "が落ちた。")
             }
             (Action::Fail, Fault::Partition) => {
-                mark(pen, &name(PRIMARY), "分断", "と N2 の間の通信が切れた。");
+                mark(pen, &node_name(PRIMARY), "分断", "と N2 の間の通信が切れた。");
                 // 文は上で書いたので、レプリカには印だけを置く。
-                pen.mark(&name(REPLICA), "分断", "");
+                pen.mark(&node_name(REPLICA), "分断", "");
             }
-            (Action::Promote, _) => mark(pen, &name(REPLICA), "昇格", "がプライマリになった。"),
+            (Action::Promote, _) => {
+                mark(pen, &node_name(REPLICA), "昇格", "がプライマリになった。")
+            }
             (Action::Tick, _) => tick(pen, notes, step.before.valid(), step.after.valid()),
         }
         notes.assess_grants(pen, &step.events, step.before.valid());
@@ -87,7 +89,7 @@ impl Pair {
             } else {
                 Look::default()
             };
-            pen.look(&name(id), look);
+            pen.look(&node_name(id), look);
         }
     }
 }

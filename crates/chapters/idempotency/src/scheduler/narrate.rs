@@ -2,8 +2,8 @@
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Status, Stop, Timeline};
 use golden::{Findings, RunCell, RunTable};
-use sim::Client::{self, A, B};
-use sim::{Clients, SERVICE, rival_lanes, show_believers};
+use sim::Client::{A, B};
+use sim::{Clients, SERVICE, belief_bar, holder_bar, rival_lanes, show_believers};
 
 use super::{Fault, Happened, Recording, Run, SHIPPED, STOCK, State, Step};
 
@@ -135,20 +135,13 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
 
 /// 各レーンの状態を書いて、手を終える。`stop` は、A の止まり方である。
 fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
-    let holder = state.holder;
-    // 持ち主は塗り、失効に気づいていないクライアントは輪郭だけにする。
-    let look = |client: Client| match (believers.has(client), holder == Some(client)) {
-        (false, _) => Look::default(),
-        (true, true) => Look::solid(""),
-        (true, false) => Look::hollow(""),
-    };
+    let look = |client| belief_bar(believers.has(client), state.holder == Some(client));
     show_believers(pen, believers);
     pen.look(&A.to_string(), look(A).stopped(stop));
     pen.look(&B.to_string(), look(B));
 
     // ロックサービスには持ち主を、データベースには在庫と実行記録を書く。
-    let holder = holder.map(|it| it.to_string());
-    pen.look(SERVICE, holder.map_or(Look::idle("(空き)"), |it| Look::solid(&it).by(&it)));
+    pen.look(SERVICE, holder_bar(state.holder));
     let record = if state.is_recorded { " 記録あり" } else { "" };
     pen.look(DATABASE, Look::idle(&format!("在庫{}{record}", state.stock)));
     pen.fact("在庫", &state.stock.to_string());

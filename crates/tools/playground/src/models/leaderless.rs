@@ -3,9 +3,8 @@
 use chart::{Timeline, Verdict};
 use leaderless::{Action, Cluster, REPLICAS, Sent};
 use model_check::{Narrate as _, NotEnabled};
-use sim::Nodes;
+use sim::{Nodes, node_name};
 
-use super::{node_name, node_names};
 use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
@@ -45,7 +44,7 @@ impl Interactive for Cluster {
             Action::Write(writer, reached) => {
                 let detail = match reached {
                     Nodes::NONE => "すべて遅れる".to_owned(),
-                    _ => format!("{} にすぐ届く", node_names(reached)),
+                    _ => format!("{} にすぐ届く", reached.names("、")),
                 };
                 Label::new(writer, format!("{} を書く", writer.stock())).with_detail(detail)
             }
@@ -68,5 +67,5 @@ fn progress(&Sent { write, waiting, missing }: &Sent) -> Field {
     if waiting.is_empty() {
         return Field::new(name, result);
     }
-    Field::new(name, format!("{result}({} へ送信中)", node_names(waiting)))
+    Field::new(name, format!("{result}({} へ送信中)", waiting.names("、")))
 }

@@ -3,8 +3,8 @@
 use chart::Timeline;
 use consensus::pair::{Action, HORIZON, LEASE, Pair};
 use model_check::{Model as _, NotEnabled};
+use sim::{Nodes, node_name};
 
-use super::{node_name, node_names};
 use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Pair {
@@ -22,11 +22,9 @@ impl Interactive for Pair {
     }
 
     fn facts(&self, state: &Self::State) -> Vec<Field> {
-        let lending = node_names((0..2).filter(|node| self.lends(state, *node)).collect());
-        vec![Field::new(
-            "取得を受け付けるノード",
-            if lending.is_empty() { "なし" } else { &lending },
-        )]
+        let lending: Nodes = (0..2).filter(|node| self.lends(state, *node)).collect();
+        let names = if lending.is_empty() { "なし".to_owned() } else { lending.names("、") };
+        vec![Field::new("取得を受け付けるノード", names)]
     }
 
     fn draw_so_far(&self, actions: &[Action]) -> Result<Timeline, NotEnabled> {

@@ -2,8 +2,8 @@
 
 use consensus::cluster::{Action, Cluster, Delivery, State};
 use consensus::{Command, Node};
+use sim::node_name;
 
-use super::node_name;
 use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {

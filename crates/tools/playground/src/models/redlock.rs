@@ -1,9 +1,8 @@
 //! Redlock の取得。パズルでは行を使わず、持ち主が 2 人になるかだけを見る。
 
 use redlock::{Action, Cluster, State};
-use sim::Client;
+use sim::{Client, node_name};
 
-use super::{node_name, node_names};
 use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
@@ -44,7 +43,7 @@ impl Interactive for Cluster {
     fn button(&self, _: &State, action: Action) -> Label {
         match action {
             Action::Acquire(client, reached) => Label::new(client, "SET を送る")
-                .with_detail(format!("{} に届く", node_names(reached))),
+                .with_detail(format!("{} に届く", reached.names("、"))),
             // 応答の届き方は 1 通りしか選べないので、ボタンには書かない。
             Action::Count(client, _) => Label::new(client, "応答を数える"),
             Action::Restart(node) => Label::new(node_name(node), "再起動する"),
