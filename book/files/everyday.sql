@@ -21,9 +21,11 @@ CREATE TABLE accounts (
 );
 CREATE TABLE counters (id TEXT PRIMARY KEY, n BIGINT NOT NULL);
 CREATE TABLE invoices (number BIGINT PRIMARY KEY);
+CREATE TABLE parcels (id BIGINT PRIMARY KEY, status TEXT NOT NULL, seq BIGINT NOT NULL);
 CREATE TABLE credentials (
   id         BIGINT PRIMARY KEY,
-  token      TEXT NOT NULL,
+  access     TEXT NOT NULL,
+  refresh    TEXT NOT NULL,
   expires_at TIMESTAMPTZ NOT NULL
 );
 
@@ -67,7 +69,7 @@ INSERT INTO customers VALUES (7);
 INSERT INTO coupons VALUES (1, NULL);
 INSERT INTO accounts VALUES (1, 100), (2, 100);
 INSERT INTO counters VALUES ('invoice', 0);
-INSERT INTO credentials VALUES (1, 'old', now());
+INSERT INTO credentials VALUES (1, 'old', 'once', now());
 INSERT INTO shipments VALUES (current_date - 2, 42, 3), (current_date - 2, 42, 5);
 -- 注文 2 には、在庫が足りない。
 INSERT INTO orders VALUES (1, 42, 3), (2, 42, 200), (3, 42, 5);

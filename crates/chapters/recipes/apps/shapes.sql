@@ -36,25 +36,23 @@ WITH issued AS (
 INSERT INTO invoices (number) SELECT n FROM issued RETURNING number;
 -- ANCHOR_END: number
 
--- ANCHOR: refresh
-BEGIN;
-SET LOCAL idle_in_transaction_session_timeout = '15s';
-SELECT token, expires_at < now() + '1 min' AS is_stale
-FROM credentials WHERE id = 1 FOR UPDATE;
--- is_stale のときだけ API を呼び、15 秒以内に結果を書く
-UPDATE credentials SET token = 'new', expires_at = now() + '1 hour'
-WHERE id = 1;
-COMMIT;
--- ANCHOR_END: refresh
+-- ANCHOR: latest
+INSERT INTO parcels AS p (id, status, seq) VALUES (41, 'delivered', 3)
+ON CONFLICT (id) DO UPDATE
+SET status = excluded.status, seq = excluded.seq
+WHERE p.seq < excluded.seq; -- 0 行なら、古い通知
+-- ANCHOR_END: latest
 
 -- ANCHOR: migrate
-BEGIN;
-SELECT pg_advisory_xact_lock(1002);
-CREATE TABLE IF NOT EXISTS migrations (id INT PRIMARY KEY);
-INSERT INTO migrations VALUES (1) ON CONFLICT DO NOTHING;
--- 1 行のときだけ、移行する
-ALTER TABLE orders ADD note TEXT;
-COMMIT;
+DO $$ BEGIN
+  PERFORM pg_advisory_xact_lock(1002);
+  CREATE TABLE IF NOT EXISTS migrations (id INT PRIMARY KEY);
+  INSERT INTO migrations VALUES (1) ON CONFLICT DO NOTHING;
+  IF FOUND THEN
+    SET LOCAL lock_timeout = '2s';
+    ALTER TABLE orders ADD note TEXT;
+  END IF;
+END $$;
 -- ANCHOR_END: migrate
 
 -- ANCHOR: ordered

@@ -30,7 +30,7 @@ pub const PHRASES: [(&str, &[Defence]); 20] = [
     ("`SET NX PX` のリース", &[Defence::Lease]),
     ("同じデータベースに[リース]", &[Defence::Lease]),
     ("書くときに比べる", &[Defence::Token]),
-    ("トークンを読む前に登録", &[Defence::Register]),
+    ("読む前にトークンを登録", &[Defence::Register]),
     ("エポックをデータベースで発行する", &[Defence::EpochInDatabase]),
     ("読んだときのバージョンを条件にする", &[Defence::Version]),
     ("複数のスレッドも書くなら、バージョンも条件にする", &[Defence::Version]),

@@ -1,10 +1,13 @@
 import time
 
+FRESH, KEEP, LEASE = 600, 3600, 30  # 作り直す間隔、古い値を残す期間、計算の上限(秒)
 
-def cached(redis, key, compute):
-    for _ in range(100):
-        if redis.set(f"{key}:lock", 1, nx=True, px=30_000):
-            redis.set(key, compute(), ex=3600)
+
+def cached(redis, key, compute):  # compute は文字列を返す
+    for _ in range(LEASE * 10 + 1):
+        is_stale = redis.ttl(key) < KEEP - FRESH
+        if is_stale and redis.set(f"{key}:lock", 1, nx=True, px=LEASE * 1000):
+            redis.set(key, compute(), ex=KEEP)
         if (value := redis.get(key)) is not None:
             return value
         time.sleep(0.1)  # 古い値もないときだけ待つ

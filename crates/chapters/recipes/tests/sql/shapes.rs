@@ -111,50 +111,34 @@ fn invoice_numbers_have_no_gap() -> Result<()> {
     Ok(())
 }
 
-/// 期限の切れたトークンを全員が `read` で読んだとき、API を呼ぶ回数。
-fn refreshes(server: &mut Server, read: &str, write: &str) -> Result<u64> {
-    server.db.execute("UPDATE credentials SET token = 'old', expires_at = now()")?;
-    let request = |db: &mut Connection| {
-        let row = db.execute(read)?.concat();
-        if row == ["new", "f"] {
-            return Ok(0);
-        }
-        changes(db, write, &[])
-    };
-    Ok(race(server, request)?.iter().sum())
-}
-
 #[test]
-fn a_token_is_refreshed_once() -> Result<()> {
-    let server = &mut open()?;
-    let sql = statements(SQL, "refresh")?;
-    let read = sql[..3].join(";");
-    assert_eq!(refreshes(server, &read, sql[3])?, 1);
-    assert_eq!(refreshes(server, &read.replace(" FOR UPDATE", ""), sql[3])?, EVERYONE);
+fn a_late_notice_does_not_replace_a_newer_one() -> Result<()> {
+    let mut server = open()?;
+    let db = &mut server.db;
+    let sql = statements(SQL, "latest")?[0];
+    let earlier = ("'delivered', 3", "'shipped', 2");
+    assert_eq!(changes(db, sql, &[earlier])?, 1);
+    assert_eq!(changes(db, sql, &[])?, 1);
+    assert_eq!(changes(db, sql, &[earlier])?, 0);
+    assert_eq!(changes(db, sql, &[earlier, ("WHERE p.seq < excluded.seq", "")])?, 1);
     Ok(())
 }
 
-/// 移行の前の状態から、全員が `begin` で始めたとき、移行する回数。
-fn migrations(server: &mut Server, begin: &str) -> Result<u64> {
-    let sql = statements(SQL, "migrate")?;
+/// 移行の前の状態から、全員が `sql` を同時に送る。2 回目の `ALTER TABLE` は、エラーになる。
+fn migrate(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("DROP TABLE IF EXISTS migrations; ALTER TABLE orders DROP IF EXISTS note")?;
-    let request = |db: &mut Connection| {
-        db.execute(&format!("{begin}; {}", sql[2]))?;
-        let inserted = changes(db, sql[3], &[])?;
-        if inserted == 1 {
-            db.execute(sql[4])?;
-        }
-        Ok(inserted)
-    };
-    Ok(race(server, request)?.iter().sum())
+    race(server, |db| db.execute(&format!("BEGIN; {sql}")))?;
+    server.db.number("SELECT count(*) FROM orders WHERE note IS NULL")
 }
 
 #[test]
 fn a_migration_runs_once() -> Result<()> {
     let server = &mut open()?;
-    assert_eq!(migrations(server, &statements(SQL, "migrate")?[..2].join(";"))?, 1);
+    let sql = printed(SQL, "migrate")?;
+    assert_eq!(migrate(server, sql)?, 3);
     // IF NOT EXISTS は、ほかの接続が作っている途中のテーブルを見ない。
-    assert_eq!(code(migrations(server, "BEGIN")), Some(SqlState::UNIQUE_VIOLATION));
+    let unlocked = sql.replace("PERFORM pg_advisory_xact_lock(1002);", "");
+    assert_eq!(code(migrate(server, &unlocked)), Some(SqlState::UNIQUE_VIOLATION));
     Ok(())
 }
 
@@ -204,11 +188,25 @@ fn one_request_rebuilds_the_cache() -> Result<()> {
     let mut sandbox = Sandbox::open(&Options::default())?;
     let port = sandbox.start_redis(&[])?.to_string();
     let scene = include_str!("scenes/cache.py");
-    assert_eq!(python(scene, &port)?, "old new new");
+    assert_eq!(python(scene, &port)?, "old new new new");
 
     let careless = include_str!("../../apps/python/cache.py").replace(" nx=True,", "");
     let scene = scene.replace("from cache import cached", &careless);
-    assert_eq!(python(&scene, &port)?, "again new again");
+    assert_eq!(python(&scene, &port)?, "again new again new");
+    Ok(())
+}
+
+#[test]
+fn a_token_is_refreshed_once() -> Result<()> {
+    let server = open()?;
+    let proxy = Proxy::open(std::slice::from_ref(&server.address))?;
+    let url = Postgres.url(proxy.ports()[0]);
+    let scene = include_str!("scenes/refresh.py");
+    assert_eq!(python(scene, &url)?, "once new new");
+
+    let careless = include_str!("../../apps/python/refresh.py").replace(" FOR UPDATE", "");
+    let scene = scene.replace("from refresh import access_token", &careless);
+    assert_eq!(python(&scene, &url)?, "once once new new");
     Ok(())
 }
 

@@ -27,3 +27,8 @@ print(cached(client, "k", compute), end=" ")
 client.delete("k")
 time.sleep = lambda _: client.set("k", "new")
 another_request()
+
+# 新しい値は、リースが空いていても作り直さない。
+client.delete("k:lock")
+client.set("k", "new", ex=3600)
+another_request()
