@@ -72,8 +72,8 @@ const LEASE: &[&str] = &[
 <a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
     "<details><summary>範囲</summary><p>a &lt; b</p></details>",
-    // キャプションの中の、言葉での説明。本では省く。
-    r#"<figure><figcaption>図の題<details class="in-words">図の代わり</details></figcaption></figure>"#,
+    // キャプションに続く、言葉での説明。本では省く。
+    r#"<figure><figcaption>図の題</figcaption><details class="in-words">図の代わり</details></figure>"#,
     // 演習。問いだけが残る。
     concat!(
         r#"<div class="exercise"><p>演習の問い</p>"#,
@@ -221,8 +221,8 @@ fn folds_are_opened_and_controls_and_hints_are_left_out() {
 }
 
 #[test]
-fn the_bounds_of_a_level_stay_and_a_caption_loses_its_fold() {
-    let kept = ["<b>範囲</b>　停止", "<figcaption>図の題</figcaption>"];
+fn the_bounds_of_a_level_stay_and_a_figure_loses_its_words() {
+    let kept = ["<b>範囲</b>　停止", "図の題</figcaption></figure>"];
     assert_holds(&files()["book/lease.xhtml"], &kept, &["前提と範囲"]);
 }
 

@@ -75,10 +75,11 @@ fn outcome(timeline: &Timeline) -> String {
 pub fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let svg = one_line(&drawing.svg);
-    let caption = figcaption(place, caption, &in_words(&bullets(&drawing.words)));
+    let caption = figcaption(place, caption);
+    let words = in_words(&bullets(&drawing.words));
     format!(
         "<figure class=\"timeline drawing\" id=\"{id}\" aria-label=\"{label}\">\
-         <div class=\"sheet\">{svg}</div>{caption}</figure>"
+         <div class=\"sheet\">{svg}</div>{caption}{words}</figure>"
     )
 }
 
@@ -89,6 +90,7 @@ pub(super) fn bullets(lines: &[String]) -> String {
 }
 
 /// 図の代わりになる箇条書き `list` を、畳んだもの。
+/// キャプションの中に置くと図の名前として読み上げられるので、その隣に置く。
 pub(super) fn in_words(list: &str) -> String {
     format!(
         "<details class=\"in-words\"><summary data-unsearched>図を言葉で読む</summary>\
@@ -96,14 +98,14 @@ pub(super) fn in_words(list: &str) -> String {
     )
 }
 
-/// 番号、キャプション、出どころと、その行の終わりに置く [`in_words`]。
-pub(crate) fn figcaption(place: &Place, caption: &str, in_words: &str) -> String {
+/// 番号、キャプション、出どころ。
+pub(crate) fn figcaption(place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let caption = escape(caption);
     let provenance = place.provenance.label();
     format!(
         "<figcaption><a class=\"fig-no\" href=\"#{id}\">{label}</a> {caption}\
-         <span class=\"provenance\" data-unsearched>({provenance})</span>{in_words}</figcaption>"
+         <span class=\"provenance\" data-unsearched>({provenance})</span></figcaption>"
     )
 }
 
@@ -123,7 +125,7 @@ pub fn table(
     address: &dyn Fn(&str) -> Result<String>,
 ) -> Result<String> {
     let Place { id, label, .. } = place;
-    let caption = figcaption(place, caption, "");
+    let caption = figcaption(place, caption);
     let grid = Grid::of_data(&table.header, &table.rows, address)?.html();
     Ok(format!(r#"<figure class="data" id="{id}" aria-label="{label}">{caption}{grid}</figure>"#))
 }

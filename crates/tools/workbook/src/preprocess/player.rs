@@ -89,10 +89,11 @@ pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     let player = player(timeline);
     // 手 0 は始まる前の状態なので、載せない。
     let steps: String = timeline.frames().iter().skip(1).map(|one| step(timeline, one)).collect();
-    let caption = figcaption(place, caption, &in_words(&format!("<ol>{steps}</ol>")));
+    let words = in_words(&format!("<ol>{steps}</ol>"));
+    let caption = figcaption(place, caption);
     format!(
         "<figure class=\"timeline\" id=\"{id}\" aria-label=\"{label}\">\
-         {drawing}{player}{caption}</figure>"
+         {drawing}{player}{caption}{words}</figure>"
     )
 }
 
@@ -244,7 +245,7 @@ pub fn demo(
     let tables: String = sides.iter().map(|side| side.table(&subject)).collect();
     let script = script(&json!([sides[0].data(), sides[1].data()]));
     let takeaway = escape(&lessons.concat());
-    let caption = figcaption(place, caption, "");
+    let caption = figcaption(place, caption);
     Ok(format!(
         "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parting_step}\">\
          {stepper}<div class=\"demo-steps\" data-unsearched>{tables}\

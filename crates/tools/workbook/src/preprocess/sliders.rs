@@ -18,7 +18,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
     let Slide { svg, words, class, outcome, note } = slide;
     let words = in_words(&bullets(&words));
-    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption, &words);
+    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption);
     let outcome = escape(&outcome);
     let note = escape(&note);
     let Place { id: anchor, label, .. } = place;
@@ -27,7 +27,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
          data-slider=\"{id}\"><div class=\"sheet\">{svg}</div>\
          <p class=\"outcome {class}\" role=\"status\">{outcome}</p>\
          <div class=\"sl-knobs\">{knobs}</div>\
-         <p class=\"sl-note\" role=\"status\">{note}</p>{caption}</figure>"
+         <p class=\"sl-note\" role=\"status\">{note}</p>{caption}{words}</figure>"
     ))
 }
 
