@@ -1,6 +1,6 @@
 //! ビルドしたページを目次の順に読み、表紙、扉、目次、部の扉、索引、奥付をつけて 1 冊にする。
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
@@ -8,9 +8,9 @@ use scraper::{ElementRef, Html};
 
 use crate::appendix::{self, Appendix, PRINTED, WEB, WebPage};
 use crate::cover::{self, VERSION};
+use crate::figure::{Evaluate, Figures, in_light_colours};
 use crate::markup::{PAGED, all, anchor, escape, first, has_class, paged_reference, text};
 use crate::page::{Answers, Medium, Writer};
-use crate::style::{self, Theme};
 use crate::{index, typeset};
 
 /// 著作者の表記。`LICENSE-MIT` に合わせる。
@@ -92,17 +92,17 @@ pub struct Book {
 }
 
 impl Book {
-    /// `folder` にビルドしてある本を読む。
-    pub fn read(folder: &Path, medium: Medium) -> Result<Book> {
+    /// `folder` にビルドしてある本を読む。図は、`evaluate` に描かせる。
+    pub fn read(folder: &Path, medium: Medium, evaluate: Evaluate) -> Result<Book> {
         // 書名、目次、スタイルシートは、どれも表紙のページから分かる。
         let home = parse(folder, "index")?;
         let home = home.root_element();
-        let mut theme = read_theme(folder, home)?;
-        let cover = cover::svg(home, &mut theme)?;
-        let css = style::resolve(CSS, &theme.style(home));
+        let pages = printed_pages(folder, home)?;
+        let figures = Figures::paint(&pages, &stylesheets(folder, home)?, evaluate)?;
+        let cover = cover::svg(home, &figures)?;
 
         // 約物は、タグをまたぐ前後の文字を見て直すので、本文ができあがってから整える。
-        let mut sections = read_sections(folder, medium, home, theme)?;
+        let mut sections = read_sections(folder, medium, home, &pages, &figures)?;
         for section in &mut sections {
             section.title = typeset::japanese(&section.title);
             section.html = typeset::japanese(&section.html);
@@ -122,7 +122,7 @@ impl Book {
             cover,
             title_page,
             sections,
-            css,
+            css: in_light_colours(CSS),
         })
     }
 
@@ -188,50 +188,56 @@ impl Book {
     }
 }
 
+/// 表紙のページ `home` の目次を、本文のまとまりの並びと、最後にあるリファレンスに分ける。
+fn contents(home: ElementRef<'_>) -> Result<(Vec<ElementRef<'_>>, ElementRef<'_>)> {
+    let mut spine: Vec<_> = first(home, "toc-list")?.child_elements().collect();
+    let reference_group = spine.pop().context("目次が空である")?;
+    Ok((spine, reference_group))
+}
+
+/// 本文のページと、用語集。
+fn printed_pages(folder: &Path, home: ElementRef) -> Result<Vec<Html>> {
+    let (spine, _) = contents(home)?;
+    let names = spine.into_iter().flat_map(|it| all(it, "a")).map(page_of);
+    names.chain(["glossary"]).map(|name| parse(folder, name)).collect()
+}
+
 /// 表紙のページ `home` の目次に沿って、本文から索引までを読む。
 fn read_sections(
     folder: &Path,
     medium: Medium,
     home: ElementRef,
-    theme: Theme,
+    pages: &[Html],
+    figures: &Figures,
 ) -> Result<Vec<Section>> {
-    // 目次の最後のまとまりがリファレンスで、その前が本文である。
-    let groups: Vec<_> = first(home, "toc-list")?.child_elements().collect();
-    let (reference_group, spine) = groups.split_last().context("目次が空である")?;
-    let (appendix, references) = read_appendix(folder, home, spine, *reference_group)?;
+    let (spine, reference_group) = contents(home)?;
+    let (appendix, references) = read_appendix(folder, home, pages, reference_group)?;
 
     let sections = vec![unnumbered("about", "この本について", ABOUT)];
-    let mut reader = Reader { folder, medium, theme, appendix, home, sections };
+    let mut reader = Reader { folder, medium, figures, appendix, home, sections };
     for group in spine {
-        reader.group(*group)?;
+        reader.group(group)?;
     }
-    reader.back_matter(*reference_group, &references)?;
+    reader.back_matter(reference_group, &references)?;
     Ok(reader.sections)
 }
 
 /// 表紙のページ `home` が使う、すべてのスタイルシート。
-fn read_theme(folder: &Path, home: ElementRef) -> Result<Theme> {
+fn stylesheets(folder: &Path, home: ElementRef) -> Result<String> {
     let sheets = all(home, "link").filter(|link| link.attr("rel") == Some("stylesheet"));
-    let mut css = String::new();
-    for href in sheets.filter_map(|link| link.attr("href")) {
-        css += &read(&folder.join(href))?;
-    }
-    Ok(Theme::parse(&css))
+    sheets.filter_map(|link| link.attr("href")).map(|href| read(&folder.join(href))).collect()
 }
 
-/// 目次の本文の側 `spine` と、リファレンスの側 `reference_group` から、巻末の一覧と、
+/// 本に載せるページ `pages` と、目次のリファレンス `reference_group` から、巻末の一覧と、
 /// 本に載せる分だけの参考文献のページを作る。
 fn read_appendix(
     folder: &Path,
     home: ElementRef,
-    spine: &[ElementRef],
+    pages: &[Html],
     reference_group: ElementRef,
 ) -> Result<(Appendix, Html)> {
     // 参考文献は、本文と用語集が引くものだけを残す。
-    let mut cited = HashSet::new();
-    for page in spine.iter().flat_map(|it| all(*it, "a")).map(page_of).chain(["glossary"]) {
-        cited.extend(appendix::cited(&parse(folder, page)?));
-    }
+    let cited = pages.iter().flat_map(appendix::cited).collect();
     let mut references = parse(folder, "references")?;
     let sources = appendix::keep_cited(&mut references, &cited);
 
@@ -252,7 +258,7 @@ fn read_appendix(
 struct Reader<'a> {
     folder: &'a Path,
     medium: Medium,
-    theme: Theme,
+    figures: &'a Figures,
     appendix: Appendix,
     /// 目次のある、表紙のページ
     home: ElementRef<'a>,
@@ -323,14 +329,9 @@ impl Reader<'_> {
     }
 
     /// 深さ `depth` のページ `page` を書き直す [`Writer`]。答えは、`answers` に取り分けさせる。
-    fn writer<'a>(
-        &'a mut self,
-        page: &'a str,
-        depth: usize,
-        answers: &'a mut Answers,
-    ) -> Writer<'a> {
-        let Reader { medium, theme, appendix, .. } = self;
-        Writer { page, depth, medium: *medium, theme, appendix, answers, across: false }
+    fn writer<'a>(&'a self, page: &'a str, depth: usize, answers: &'a mut Answers) -> Writer<'a> {
+        let Reader { medium, figures, appendix, .. } = self;
+        Writer { page, depth, medium: *medium, figures, appendix, answers, across: false }
     }
 
     /// 部の扉。題と前書きのあとに、章を並べる。
@@ -353,7 +354,7 @@ impl Reader<'_> {
     }
 
     /// 章 `page` から始まる部の、問いと前書き。問いは表紙のページから、前書きはその章から取る。
-    fn preface(&mut self, page: &str) -> Result<String> {
+    fn preface(&self, page: &str) -> Result<String> {
         let document = parse(self.folder, page)?;
         let is_own = |guide: &ElementRef| all(*guide, "a").any(|link| page_of(link) == page);
         let guides = all(self.home, "part").filter(is_own);

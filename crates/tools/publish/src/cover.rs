@@ -3,23 +3,22 @@
 use anyhow::Result;
 use scraper::ElementRef;
 
-use crate::figure::Figure;
+use crate::figure::{Figure, Figures, in_light_colours};
 use crate::markup::{escape, first, text};
-use crate::style::{self, Theme};
 
 /// 本のバージョン。
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 const LICENSE: &str = include_str!("../../../../LICENSE-MIT");
 
 /// 表紙の SVG。題、紹介、図、対象読者は、Web 版の表紙のページ `home` から取る。
-pub fn svg(home: ElementRef, theme: &mut Theme) -> Result<String> {
+pub fn svg(home: ElementRef, figures: &Figures) -> Result<String> {
     // 題は、小さく書く前半(`<span>` の中)と、大きく書く後半からなる。
     let title = first(home, "h1")?;
     let lead = escape(&text(first(title, "span")?));
     let main = escape(&text(title)).replacen(&lead, "", 1);
 
     let promise = promise(first(home, "promise")?);
-    let picture = picture(first(home, "tl-across")?, theme);
+    let picture = picture(figures.of(first(home, "tl-across")?));
     let audience = escape(&text(first(home, "audience")?));
 
     // 縦横比は B5 判に合わせる。上の色の帯に題と紹介を白抜きで置き、その下に図と対象読者を置く。
@@ -38,8 +37,7 @@ pub fn svg(home: ElementRef, theme: &mut Theme) -> Result<String> {
             <text x=\"64\" y=\"968\" font-size=\"19\" fill=\"var(--ink)\">{audience}</text>\
         </svg>"
     );
-    // CSS の変数を読めないリーダーがあるので、色は値に置き換える。
-    Ok(style::resolve(&svg, &theme.style(home)))
+    Ok(in_light_colours(&svg))
 }
 
 /// 題の下に置く、2 行の紹介。原稿の `paragraph` は、1 行ずつ `<span>` で囲んである。
@@ -52,9 +50,8 @@ fn promise(paragraph: ElementRef) -> String {
     lines
 }
 
-/// 図 `svg` を、色の帯の下に空いた、幅 600、高さ 370 の場所に収める。
-fn picture(svg: ElementRef, theme: &mut Theme) -> String {
-    let Figure { width, height, shapes, .. } = Figure::draw(svg, theme);
+/// 図を、色の帯の下に空いた、幅 600、高さ 370 の場所に収める。
+fn picture(Figure { width, height, shapes, .. }: &Figure) -> String {
     let scale = (600.0 / width).min(370.0 / height);
     format!(r#"<g transform="translate(64 530) scale({scale:.3})">{shapes}</g>"#)
 }

@@ -15,15 +15,14 @@
 
 mod appendix;
 mod book;
+mod browser;
 mod cover;
 mod epub;
 mod figure;
 mod index;
 mod markup;
-mod pack;
 mod page;
 mod pdf;
-mod style;
 #[cfg(test)]
 mod tests;
 mod typeset;
@@ -34,6 +33,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, Result, bail};
 
 use book::Book;
+use browser::Browser;
 use page::Medium;
 
 fn main() -> ExitCode {
@@ -48,11 +48,12 @@ fn run(arguments: &[PathBuf]) -> Result<()> {
     let [folder, file] = arguments else {
         bail!("cargo run -- epub か cargo run -- pdf で動かす。")
     };
+    let browser = Browser::find()?;
+    let read = |medium| Book::read(folder, medium, &|html| browser.evaluate(html));
     let bytes = if file.extension().is_some_and(|extension| extension == "pdf") {
-        let printer = pdf::Printer::find()?;
-        printer.write(&Book::read(folder, Medium::Pdf)?)?
+        pdf::write(&read(Medium::Pdf)?, &browser)?
     } else {
-        epub::write(&Book::read(folder, Medium::Epub)?)?
+        epub::write(&read(Medium::Epub)?)?
     };
     replace(file, &bytes).with_context(|| format!("{} に書けない", file.display()))
 }

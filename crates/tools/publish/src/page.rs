@@ -6,9 +6,8 @@ use percent_encoding::percent_decode_str;
 use scraper::ElementRef;
 
 use crate::appendix::{Appendix, WEB};
-use crate::figure::Figure;
+use crate::figure::Figures;
 use crate::markup::{all, anchor, escape, has_class, paged_reference, reference, text};
-use crate::style::Theme;
 use crate::typeset;
 
 /// 載せない要素のクラス。操作するためのものと、図や見出しと同じことを述べるものである。
@@ -75,8 +74,8 @@ pub struct Writer<'a> {
     pub depth: usize,
     /// 作るもの
     pub medium: Medium,
-    /// 図の色
-    pub theme: &'a mut Theme,
+    /// 描き終えた図
+    pub figures: &'a Figures,
     /// 巻末の一覧
     pub appendix: &'a Appendix,
     /// 答えを足す先
@@ -95,7 +94,7 @@ impl Writer<'_> {
         for section in blocks.chunk_by(|_, next| !matches!(next.value().name(), "h2" | "h3")) {
             // 横の形にするのは、この見出しの時系列が、すべて紙の幅に収まるときだけである。
             let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
-            self.across = is_pdf && timelines.all(|svg| Figure::draw(svg, self.theme).fits_paper());
+            self.across = is_pdf && timelines.all(|svg| self.figures.of(svg).fits_paper());
             // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
             for group in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
                 html += &self.with_steps(group);
@@ -140,9 +139,9 @@ impl Writer<'_> {
         if is_unwrapped(element) {
             return self.children(element);
         }
-        if is_solution(element) {
-            let rust_tab = element.child_elements().next();
-            return rust_tab.map(|it| self.children(it)).unwrap_or_default();
+        if is_by_language(element) {
+            let first_tab = element.child_elements().next();
+            return first_tab.map(|it| self.children(it)).unwrap_or_default();
         }
 
         // 残りは、まずタグで、次にクラスで書き分ける。
@@ -159,9 +158,8 @@ impl Writer<'_> {
             "h2" => self.heading(element, 2),
             "h3" => self.heading(element, 3),
             "h4" => self.heading(element, 4),
-            "p" if is_bold_alone(element) => label(&self.children(element)),
             "td" | "th" => self.cell(element),
-            "svg" => Figure::draw(element, self.theme).svg(),
+            "svg" => self.figures.of(element).svg(),
             _ if is("tl-forms") || is("sheet") => self.figure(element),
             _ if is("predict") => self.prediction(element),
             _ => self.tagged(name, element, "", &lead_of(element)),
@@ -289,18 +287,17 @@ impl Writer<'_> {
                 None => reference(&anchor(WEB, page), &words),
             };
         }
-        self.link_in_text(page, &target, words)
+        self.link_in_text(&target, words)
     }
 
-    /// 本文のページ `page` にある `target` へのリンク。
-    /// すぐに探せる行き先には、ページ番号を添えない。
-    fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
-        // 同じ章の図と表は、図や表の番号で探せる。
-        if words.starts_with(['図', '表']) && words.contains('-') {
+    /// 本文の `target` へのリンク。すぐに探せる行き先には、ページ番号を添えない。
+    fn link_in_text(&self, target: &str, words: String) -> String {
+        // 同じ章の図と表は、「図 2-1」のような番号で探せる。
+        if let Some((chapter, _)) =
+            words.strip_prefix(['図', '表']).and_then(|it| it.split_once('-'))
+        {
             let words = typeset::unbroken(&words);
-            // 続きのページの名前は、章の名前に `_` を続けたものである。
-            let is_same_chapter = page.split('_').next() == self.page.split('_').next();
-            return if is_same_chapter {
+            return if chapter.trim() == self.answers.chapter {
                 reference(target, &words)
             } else {
                 paged_reference(target, &words)
@@ -317,7 +314,7 @@ impl Writer<'_> {
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
         if may_be_wide && let Some(svg) = all(forms, "svg").find(is_wide) {
-            let wide = Figure::draw(svg, self.theme);
+            let wide = self.figures.of(svg);
             if wide.fits_paper() {
                 return format!(r#"<div class="picture">{}</div>"#, wide.svg());
             }
@@ -467,8 +464,8 @@ fn is_help(element: ElementRef) -> bool {
     is_in_exercise && before.chain([element]).any(|it| it.value().name() == "details")
 }
 
-/// 言語ごとの解答のタブか。初めの Rust のほかは隠してあり、載せない。
-fn is_solution(element: ElementRef) -> bool {
+/// 初めのタブのほかを隠してある、タブの並びか。言語ごとのコードがそうで、初めのものだけを載せる。
+fn is_by_language(element: ElementRef) -> bool {
     element.attr("data-tabs").is_some()
         && element.child_elements().any(|it| it.attr("hidden").is_some())
 }
@@ -533,12 +530,6 @@ fn reworded(words: &str) -> String {
         kept = kept.replace(&format!("{word}ページ"), &format!("{word}節"));
     }
     kept
-}
-
-/// 太字だけの段落か。原稿では、続く箇条書きの小見出しである。
-fn is_bold_alone(paragraph: ElementRef) -> bool {
-    let words = text(paragraph);
-    !words.ends_with('。') && all(paragraph, "strong").any(|it| text(it) == words)
 }
 
 /// 目次に載せない小見出し。

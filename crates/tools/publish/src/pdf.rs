@@ -4,26 +4,13 @@
 //! PDF から読んだ番号を 2 回目に書く。番号の欄は幅を決めてあるので、書いてもページは動かない。
 
 use std::collections::HashMap;
-use std::ffi::OsString;
-use std::path::Path;
-use std::process::Command;
 
-use anyhow::{Context as _, Result, ensure};
-use tempfile::TempDir;
+use anyhow::{Result, ensure};
 
 use crate::book::{Book, Link, Role, Section};
+use crate::browser::Browser;
 use crate::markup::anchor;
-use crate::pack::pack;
 
-/// 探すブラウザ。環境変数 `CHROMIUM` があれば、それだけを使う。
-const BROWSERS: [&str; 6] = [
-    "chromium-headless-shell",
-    "chromium",
-    "chromium-browser",
-    "google-chrome",
-    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-    r"C:\Program Files\Google\Chrome\Application\chrome.exe",
-];
 /// 要る書体と、その Debian のパッケージ。どれも TrueType である。Noto CJK のような CFF の書体は、
 /// Chromium が数千の小さな書体に分けて埋め込むので、PDF が何倍にもなる。
 const FONTS: [(&str, &str); 4] = [
@@ -45,110 +32,42 @@ pub struct Folio {
 /// リンクの行き先の名前から、その位置を引く表。
 pub type Folios = HashMap<String, Folio>;
 
-/// HTML を PDF にするブラウザ。
-pub struct Printer {
-    browser: OsString,
-    /// ブラウザに渡す HTML と、できた PDF を置くところ
-    work: TempDir,
+/// 書体がそろっていることを、試しに 1 枚組んで確かめる。
+/// 使われた書体の名前は、空白を除いて PDF に残る。
+fn check_fonts(browser: &Browser) -> Result<()> {
+    let sample = FONTS.map(|(font, _)| format!(r#"<p style="font-family:'{font}',monospace">A"#));
+    let pdf = browser.print(&sample.concat(), "--disable-pdf-tagging")?;
+    let pdf = String::from_utf8_lossy(&pdf);
+
+    let missing = FONTS.iter().filter(|(font, _)| !pdf.contains(&font.replace(' ', "")));
+    let (fonts, packages): (Vec<_>, Vec<_>) = missing.copied().unzip();
+    ensure!(
+        fonts.is_empty(),
+        "PDF を作るには書体 {} が要るので、パッケージ {} を入れる。",
+        fonts.join("、"),
+        packages.join(" ")
+    );
+    Ok(())
 }
 
-impl Printer {
-    /// ブラウザを探す。書体が足りなければ、本を読み込む前にエラーにする。
-    pub fn find() -> Result<Printer> {
-        let browser = find_browser().context(
-            "PDF を作るには Chromium が要るので、\
-             パッケージ chromium を入れるか、環境変数 CHROMIUM で場所を指す。",
-        )?;
-        let printer = Printer { browser, work: tempfile::tempdir()? };
-        printer.check_fonts()?;
-        Ok(printer)
+/// PDF のファイルの中身。
+pub fn write(book: &Book, browser: &Browser) -> Result<Vec<u8>> {
+    check_fonts(browser)?;
+    eprintln!("PDF を組んでいる。数分かかる。");
+    // 1 回目はページ番号を読むだけなので、読み上げのためのタグを省く。
+    let draft = browser.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?;
+    let drafted = folios(&draft);
+    ensure!(!drafted.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
+
+    // 2 回目は番号を書き込み、しおりもつける。
+    let pdf = browser.print(&html(book, &drafted), "--generate-pdf-document-outline")?;
+
+    // 行き先が 1 回目と違うページに動いていれば、書き込んだ番号は誤りである。
+    for (id, folio) in folios(&pdf) {
+        let has_stayed = drafted.get(&id).is_some_and(|it| it.page == folio.page);
+        ensure!(has_stayed, "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。");
     }
-
-    /// 書体がそろっていることを、試しに 1 枚組んで確かめる。
-    /// 使われた書体の名前は、空白を除いて PDF に残る。
-    fn check_fonts(&self) -> Result<()> {
-        let sample =
-            FONTS.map(|(font, _)| format!(r#"<p style="font-family:'{font}',monospace">A"#));
-        let pdf = self.print(&sample.concat(), "--disable-pdf-tagging")?;
-        let pdf = String::from_utf8_lossy(&pdf);
-
-        let missing = FONTS.iter().filter(|(font, _)| !pdf.contains(&font.replace(' ', "")));
-        let (fonts, packages): (Vec<_>, Vec<_>) = missing.copied().unzip();
-        ensure!(
-            fonts.is_empty(),
-            "PDF を作るには書体 {} が要るので、パッケージ {} を入れる。",
-            fonts.join("、"),
-            packages.join(" ")
-        );
-        Ok(())
-    }
-
-    /// PDF のファイルの中身。
-    pub fn write(&self, book: &Book) -> Result<Vec<u8>> {
-        eprintln!("PDF を組んでいる。数分かかる。");
-        // 1 回目はページ番号を読むだけなので、読み上げのためのタグを省く。
-        let draft = self.print(&html(book, &Folios::new()), "--disable-pdf-tagging")?;
-        let drafted = folios(&draft);
-        ensure!(!drafted.is_empty(), "Chromium の作った PDF から、ページ番号を読めない。");
-
-        // 2 回目は番号を書き込み、しおりもつける。
-        let pdf = self.print(&html(book, &drafted), "--generate-pdf-document-outline")?;
-
-        // 行き先が 1 回目と違うページに動いていれば、書き込んだ番号は誤りである。
-        for (id, folio) in folios(&pdf) {
-            let has_stayed = drafted.get(&id).is_some_and(|it| it.page == folio.page);
-            ensure!(
-                has_stayed,
-                "ページ番号を書いたら、ページが動いた。publish.css の .folio を直す。"
-            );
-        }
-        pack(&pdf).context("Chromium の作った PDF を圧縮できない")
-    }
-
-    /// `html` を、ブラウザにオプション `option` を足して PDF にする。
-    fn print(&self, html: &str, option: &str) -> Result<Vec<u8>> {
-        let work = self.work.path();
-        let page = work.join("book.html");
-        let pdf = work.join("book.pdf");
-        std::fs::write(&page, html)?;
-
-        // コンテナーの中や root では、サンドボックスを使えない。
-        // 読ませるのは、スクリプトのない自分のページだけである。
-        let output = Command::new(&self.browser)
-            .args([
-                "--headless",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-background-networking",
-                "--font-render-hinting=none",
-                "--no-pdf-header-footer",
-                option,
-            ])
-            .arg(format!("--user-data-dir={}", work.join("profile").display()))
-            .arg(format!("--print-to-pdf={}", pdf.display()))
-            .arg(&page)
-            .output()
-            .context("Chromium を動かせない")?;
-
-        // 成否は、終了コードではなく、PDF ができたかどうかで決める。
-        let errors = String::from_utf8_lossy(&output.stderr);
-        let bytes = std::fs::read(&pdf)
-            .with_context(|| format!("Chromium が PDF を作らなかった。{errors}"))?;
-        // 次の回が失敗したときに、この PDF を読まないように消す。
-        std::fs::remove_file(pdf)?;
-        Ok(bytes)
-    }
-}
-
-/// 候補のうち、ファイルがあるか、`PATH` から起動できる最初のブラウザ。
-fn find_browser() -> Option<OsString> {
-    let candidates = match std::env::var_os("CHROMIUM") {
-        Some(named) => vec![named],
-        None => BROWSERS.map(OsString::from).into(),
-    };
-    candidates.into_iter().find(|browser| {
-        Path::new(browser).is_file() || Command::new(browser).arg("--version").output().is_ok()
-    })
+    Ok(pdf)
 }
 
 /// 本の全体を並べた 1 枚の HTML。1 回目は `folios` が空で、番号の欄には仮に 0 を書く。

@@ -2,21 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use scraper::Html;
+
 use crate::book::Book;
-use crate::markup::anchor;
-use crate::pack::pack;
+use crate::markup::{all, anchor, escape};
 use crate::page::Medium;
 use crate::{epub, pdf, typeset};
-
-/// テーマのスタイルシート。配色の切り替え、変数の継承、詳細度、条件つきの規則を含む。
-const THEME: &str = "
-:root { --ground: light-dark(#fff, #000); --ink: light-dark(#000000, #ffffff); }
-.tl { font-size: 12px; }
-.tl text { fill: var(--ink); stroke: var(--ground); }
-.blue { --who: #0000ff; }
-.tl .bar { fill: color-mix(in srgb, var(--who, var(--ink)) 20%, var(--ground)); }
-.bar { fill: red; }
-@media print { .tl .bar { fill: green; } }";
 
 /// 目次。続きのページのある章が 1 つと、リファレンスが 3 つある。
 const CONTENTS: &str = r#"<div class="toc-list">
@@ -69,7 +60,7 @@ const LEASE: &[&str] = &[
     ),
     // 本に合わせて言い換える文と、問い、図、文献への参照。
     r##"<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
-<a href="#p">図 2-1</a><a href="references.html#b">論文</a></p>"##,
+<a href="#p">図 2-1</a>と<a href="lease_more.html#先">図 3-1</a><a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
     "<details><summary>範囲</summary><p>a &lt; b</p></details>",
     // キャプションに続く、言葉での説明。本では省く。
@@ -97,8 +88,6 @@ B   待機</pre>",
     ),
     // 直後に括弧が続く参照と、括弧の中の参照。
     r##"<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)はあとで見る。</p>"##,
-    // 小見出しとして扱う、太字だけの段落。
-    "<p><strong>原因の候補</strong></p>",
     // 途中で改行できる名前、改行しない日付、タブで字下げしたコード。
     "<p><code>pg_tryLock::get(1)</code> 2026-12-27</p>
 <pre><code>	long_name_in_a_listing</code></pre>",
@@ -113,7 +102,7 @@ fn timeline(width: u32) -> String {
     format!(
         r#"<div class="tl-forms"><svg class="tl tl-across" width="{width}" height="99">
 <text x="1" y="9">横{width}</text></svg>
-<svg class="tl tl-down" width="325" height="99"><g class="blue"><rect class="bar"/></g>
+<svg class="tl tl-down" width="325" height="99">
 <text x="1" y="9">縦{width}</text></svg></div>"#
     )
 }
@@ -129,14 +118,13 @@ fn book_with_head(medium: Medium, head: &str) -> Book {
     let [narrow, beside, wide] = [800, 500, 810].map(timeline);
     let title = "<h1><span>小さな</span>本</h1>";
     let index = format!(
-        r#"<title>本</title>{head}<link rel="stylesheet" href="a.css">{CONTENTS}{title}
-<p class="promise">紹介</p><p class="audience">読者</p>{narrow}"#
+        r#"<title>本</title>{head}{CONTENTS}<main>{title}
+<p class="promise">紹介</p><p class="audience">読者</p>{narrow}</main>"#
     );
     let more = format!(r#"<main><h1>続き</h1>{narrow}<h2 id="先">先</h2>{beside}{wide}</main>"#);
     let lease = format!("<main>{}</main>", LEASE.join("\n"));
     let folder = tempfile::tempdir().unwrap();
     let files = [
-        ("a.css", THEME),
         ("glossary.html", GLOSSARY),
         ("index.html", &index),
         ("lease.html", &lease),
@@ -146,7 +134,14 @@ fn book_with_head(medium: Medium, head: &str) -> Book {
     for (name, content) in files {
         std::fs::write(folder.path().join(name), content).unwrap();
     }
-    Book::read(folder.path(), medium).unwrap()
+    Book::read(folder.path(), medium, &|page| Ok(unpainted(page))).unwrap()
+}
+
+/// ブラウザの代わりに、`page` の図を、色をつけずに返す。文字は、どれも 12 px とする。
+fn unpainted(page: &str) -> String {
+    let page = Html::parse_document(page);
+    let shapes = all(page.root_element(), "svg").map(|svg| escape(&svg.inner_html()));
+    shapes.map(|it| format!(r#"<output data-smallest="12">{it}</output>"#)).collect()
 }
 
 /// EPUB に入るファイルの、パスと中身。
@@ -277,6 +272,9 @@ fn every_reference_can_be_followed_on_paper() {
         &[
             r#"上の問い</a><span class="folio "#,
             r#"問いの題</a>」<span class="folio "#,
+            // 図の章は、ページの名前ではなく、図の番号で見分ける。
+            "2-1</span></a>と",
+            r#"3-1</span></a><span class="folio "#,
             "論文<sup>[1]</sup>",
             r#"図の先</a><span class="folio d1 bare""#,
             r#"用語</a>（term<span class="folio d1 bare""#,
@@ -286,11 +284,8 @@ fn every_reference_can_be_followed_on_paper() {
 }
 
 #[test]
-fn figures_carry_the_light_colours_of_the_theme() {
-    // 帯の色は、青の 20% と、白い背景を混ぜたものである。
-    let drawn =
-        [r##"<rect fill="#ccccff""##, r##"<text fill="#000000" font-size="12" x="1" y="9">縦800"##];
-    assert_holds(&files()["book/lease_more.xhtml"], &drawn, &["横", "stroke"]);
+fn the_epub_takes_the_vertical_form_of_a_timeline() {
+    assert_holds(&files()["book/lease_more.xhtml"], &["縦800"], &["横"]);
 }
 
 #[test]
@@ -342,7 +337,6 @@ fn lines_break_only_where_the_meaning_survives() {
         "https://a.example/<wbr/>b",
         r#"pg_<wbr/>tryLock::<wbr/>get(1)</code> <span class="unbroken">2026-12-27</span>"#,
         "<code>    long_name_in_a_listing</code>",
-        r#"<p class="label"><strong>原因の候補"#,
     ];
     assert_holds(&files()["book/lease.xhtml"], &whole, &[]);
 }
@@ -420,30 +414,4 @@ fn the_epub_has_a_title_page_and_ends_with_the_colophon() {
         &[r#""p-title"/>"#, r#""p-colophon"/></spine>"#],
         &[],
     );
-}
-
-#[test]
-fn packing_moves_dictionaries_into_a_stream_and_leaves_streams_alone() {
-    // ストリーム(2 番)と辞書(1 番)を、番号と逆の順に置いた PDF を作る。
-    let objects =
-        ["2 0 obj\n<<>> stream\n絵\nendstream\nendobj\n", "1 0 obj\n<</Type /Catalog>>\nendobj\n"];
-    // 相互参照表は、0 番から順に、各オブジェクトの位置を並べる。1 番は、2 番の直後にある。
-    let pdf = format!(
-        "{}xref\n\
-         0 3\n\
-         0000000000 65535 f \n\
-         {:010} 00000 n \n\
-         0000000000 00000 n \n\
-         trailer\n<</Size 3\n/Root 1 0 R>>\n",
-        objects.concat(),
-        objects[0].len()
-    );
-
-    // 2 番はそのまま残り、1 番は新しい 3 番に入る。4 番は、相互参照ストリームになる。
-    let packed = pack(pdf.as_bytes()).unwrap();
-    let kept = [objects[0], "3 0 obj\n<</Type /ObjStm /N 1 /First 4", "/Size 5 /Root 1 0 R"];
-    assert_holds(&String::from_utf8_lossy(&packed), &kept, &["1 0 obj"]);
-
-    // オブジェクトの番号が相互参照表と違えば、エラーにする。
-    assert!(pack(pdf.replacen("1 0 obj", "7 0 obj", 1).as_bytes()).is_err());
 }

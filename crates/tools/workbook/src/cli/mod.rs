@@ -65,7 +65,7 @@ enum Command {
     /// 本を target/book にビルドする
     #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- build")]
     Build,
-    /// 本を EPUB にする
+    /// 本を EPUB にする。Chromium が要る
     #[command(help_template = COMMAND_TEMPLATE, override_usage = "cargo run -- epub")]
     Epub,
     /// 本を B5 判の PDF にする。Chromium が要る
