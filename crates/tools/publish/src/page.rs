@@ -28,7 +28,7 @@ const UNWRAPPED: [&str; 5] = ["header", "level-scope", "option", "w", "word"];
 /// そのまま残す属性。
 const KEPT_ATTRIBUTES: [&str; 3] = ["colspan", "scope", "start"];
 /// 後ろの「ページ」が、紙の 1 枚ではなく、目次の 1 行を指す言葉。
-const POINTING: [&str; 6] = ["この", "次の", "前の", "あとの", "続く", "つの"];
+const POINTING: [&str; 6] = ["この", "次の", "前の", "続きの", "続きの 2 ", "つの"];
 /// 縦の図を囲む要素の、初めのタグ。
 const NARROW: &str = r#"<div class="picture narrow">"#;
 /// 予想の選択肢につける記号。選択肢は、この数まで載せられる。
@@ -287,17 +287,19 @@ impl Writer<'_> {
                 None => reference(&anchor(WEB, page), &words),
             };
         }
-        self.link_in_text(&target, words)
+        self.link_in_text(page, &target, words)
     }
 
-    /// 本文の `target` へのリンク。すぐに探せる行き先には、ページ番号を添えない。
-    fn link_in_text(&self, target: &str, words: String) -> String {
-        // 同じ章の図と表は、「図 2-1」のような番号で探せる。
+    /// 本文のページ `page` にある `target` へのリンク。
+    /// すぐに探せる行き先には、ページ番号を添えない。
+    fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
+        // 同じ章の図と表は、番号で探せる。「図 9-1」も「図 9.1-1」も、第 9 章にある。
         if let Some((chapter, _)) =
-            words.strip_prefix(['図', '表']).and_then(|it| it.split_once('-'))
+            words.strip_prefix(['図', '表']).and_then(|number| number.split_once(['.', '-']))
         {
+            let is_near = page == self.page || chapter.trim() == self.answers.chapter;
             let words = typeset::unbroken(&words);
-            return if chapter.trim() == self.answers.chapter {
+            return if is_near {
                 reference(target, &words)
             } else {
                 paged_reference(target, &words)

@@ -60,7 +60,8 @@ const LEASE: &[&str] = &[
     ),
     // 本に合わせて言い換える文と、問い、図、文献への参照。
     r##"<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
-<a href="#p">図 2-1</a>と<a href="lease_more.html#先">図 3-1</a><a href="references.html#b">論文</a></p>"##,
+<a href="lease_more.html">図 2.1-1</a>と<a href="lease_more.html">図 3-1</a>
+<a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
     "<details><summary>範囲</summary><p>a &lt; b</p></details>",
     // キャプションに続く、言葉での説明。本では省く。
@@ -273,7 +274,7 @@ fn every_reference_can_be_followed_on_paper() {
             r#"上の問い</a><span class="folio "#,
             r#"問いの題</a>」<span class="folio "#,
             // 図の章は、ページの名前ではなく、図の番号で見分ける。
-            "2-1</span></a>と",
+            "2.1-1</span></a>と",
             r#"3-1</span></a><span class="folio "#,
             "論文<sup>[1]</sup>",
             r#"図の先</a><span class="folio d1 bare""#,
@@ -333,7 +334,7 @@ fn a_reference_to_its_own_page_points_up_or_down() {
 fn lines_break_only_where_the_meaning_survives() {
     let whole = [
         r#"a -- <span class="unbroken">--test</span>"#,
-        "<span class=\"unbroken\">図\u{a0}2-1</span>",
+        "<span class=\"unbroken\">図\u{a0}3-1</span>",
         "https://a.example/<wbr/>b",
         r#"pg_<wbr/>tryLock::<wbr/>get(1)</code> <span class="unbroken">2026-12-27</span>"#,
         "<code>    long_name_in_a_listing</code>",
