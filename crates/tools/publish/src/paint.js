@@ -3,8 +3,8 @@
 // 電子書籍のリーダーには、CSS の変数や color-mix() を読めないものがある。ブラウザの求めた値を
 // 属性に書けば、色の定義をテーマの 1 か所に置いたまま、どのリーダーでも同じ図になる。
 
-/** 図に効くプロパティ。どれも子に継承される。 */
-const PAINT = [
+/** 図形に効くプロパティと、文字に効くプロパティ。どれも子に継承される。 */
+const SHAPE = [
   "fill",
   "fill-opacity",
   "stroke",
@@ -13,10 +13,8 @@ const PAINT = [
   "stroke-dasharray",
   "stroke-linecap",
   "stroke-linejoin",
-  "font-size",
-  "font-weight",
-  "text-anchor",
 ];
+const TEXT = ["font-size", "font-weight", "text-anchor"];
 
 function shape(tag, attributes = {}) {
   const made = document.createElementNS("http://www.w3.org/2000/svg", tag);
@@ -34,8 +32,11 @@ function plain(value) {
 /** `element` に効く値。書体はリーダーに任せ、文字の縁取りは `backdrop` で代える。 */
 function paintOf(element) {
   const style = getComputedStyle(element);
-  const paint = Object.fromEntries(PAINT.map((name) => [name, plain(style[name])]));
-  if (style.fontFamily.endsWith("monospace")) paint["font-family"] = "monospace";
+  // EPUB では、図形に文字の属性を書けない。
+  const holdsText = element.matches("svg, g, text, tspan");
+  const names = holdsText ? [...SHAPE, ...TEXT] : SHAPE;
+  const paint = Object.fromEntries(names.map((name) => [name, plain(style[name])]));
+  if (holdsText && style.fontFamily.endsWith("monospace")) paint["font-family"] = "monospace";
   if (element.closest("text")) paint.stroke = "none";
   return paint;
 }
