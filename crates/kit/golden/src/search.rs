@@ -24,7 +24,9 @@ pub enum Rerun {
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum SearchError {
     /// やり直した結果か、大きい探索の前提が、記録と違う
-    #[error("探索「{0}」が記録と合わない。意図した変化なら、tests/review で探索し直す。")]
+    #[error(
+        "探索「{0}」が記録と合わない。意図した変化なら、INSTA_UPDATE=always をつけて探索し直す。"
+    )]
     Changed(String),
     /// 大きい探索に [`Search::large`] がないか、狭めたモデルがないか、それも大きい
     #[error(
@@ -32,8 +34,8 @@ pub enum SearchError {
          範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
     )]
     TooLarge(String),
-    /// 名前かラベルの同じ手がある
-    #[error("探索「{0}」に、key か label の同じ手がある。同じ状態で選べる手は、どちらも変える。")]
+    /// 名前の同じ手がある
+    #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
     Ambiguous(String),
     /// 反例が、描けるデータにならない
     #[error("探索「{0}」の反例を図にできないので、draw を直す: {1}")]
@@ -48,8 +50,6 @@ pub enum SearchError {
 enum Until {
     /// どれかの性質が破れた
     AnyBroken,
-    /// 挙げた性質が、すべて破れた
-    AllBroken(Broken),
     /// すべての状態を調べた
     Exhausted,
 }
@@ -57,20 +57,13 @@ enum Until {
 impl Until {
     /// これまでに `broken` の性質が破れたところで、打ち切るか。
     fn is_met(self, broken: Broken) -> bool {
-        match self {
-            Until::AnyBroken => !broken.is_empty(),
-            Until::AllBroken(wanted) => wanted.without(broken).is_empty(),
-            Until::Exhausted => false,
-        }
+        matches!(self, Until::AnyBroken) && !broken.is_empty()
     }
 
     /// 記録に書く名前。
     fn key(self) -> String {
         match self {
             Until::AnyBroken => "any".to_owned(),
-            Until::AllBroken(wanted) => {
-                wanted.iter().map(|it| it.to_string()).collect::<Vec<_>>().join("+")
-            }
             Until::Exhausted => "end".to_owned(),
         }
     }
@@ -96,12 +89,6 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// 表の見出しは、言い回しを直すたびに探索し直すことになるので使わない。
     pub fn new(name: impl Into<String>, model: M, monitor: W) -> Search<M, W> {
         Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
-    }
-
-    /// 番号が `properties` の性質がすべて破れるまで調べる。
-    #[must_use]
-    pub fn until(self, properties: impl IntoIterator<Item = usize>) -> Search<M, W> {
-        Search { until: Until::AllBroken(properties.into_iter().collect()), ..self }
     }
 
     /// 性質が破れても止めずにすべての状態を数え、最も遠い状態までの手数も記録する。
@@ -220,7 +207,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Ok(record)
     }
 
-    /// 反例 `path` を図にでき、途中のどの状態でも、手を名前とラベルで見分けられるかを確かめる。
+    /// 反例 `path` を図にでき、途中のどの状態でも、手を名前で見分けられるかを確かめる。
     /// ページに載せない反例も対象にする。
     fn check_narration(&self, path: &[M::Action]) -> Result<(), SearchError> {
         let Search { name, model, .. } = self;
@@ -228,14 +215,11 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let timeline = model.draw(name, path).map_err(|why| undrawable(why.to_string()))?;
         timeline.check().map_err(|why| undrawable(why.to_string()))?;
 
-        // 記録は名前で、読者はラベルで手を見分けるので、どちらも重なってはならない。
+        // 記録は名前で手を見分けるので、名前が重なってはならない。
         for step in model.replay(path).map_err(|why| undrawable(why.to_string()))? {
             let mut keys = BTreeSet::new();
-            let mut labels = BTreeSet::new();
             for action in model.enabled(&step.before) {
-                let is_new_key = keys.insert(model.key(action));
-                let is_new_label = labels.insert(model.label(&step.before, action));
-                if !is_new_key || !is_new_label {
+                if !keys.insert(model.key(action)) {
                     return Err(SearchError::Ambiguous(name.clone()));
                 }
             }

@@ -1,22 +1,18 @@
 //! プライマリとレプリカの 2 ノードで作ったロックサービス。
 
 use chart::Timeline;
-use consensus::pair::{Action, Fault, HORIZON, LEASE, Pair};
+use consensus::pair::{Action, HORIZON, LEASE, Pair};
 use model_check::{Model as _, NotEnabled};
+use sim::{Nodes, node_name};
 
-use super::{node_name, node_names};
-use crate::game::{Field, Interactive};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Pair {
     fn bounds(&self) -> String {
-        let fault = match self.fault {
-            Fault::Crash(node) => format!("{} が落ちること", node_name(node)),
-            Fault::Partition => "ノードの間が分断されること".to_owned(),
-        };
         format!(
             "N1 がプライマリ、N2 がレプリカで、リースは {LEASE} 秒、\
              時刻は {HORIZON} 秒までである。\
-             故障は{fault}だけで、1 回起こせる。そのあと N2 は昇格できる。\
+             故障はノードの間が分断されることだけで、1 回起こせる。そのあと N2 は昇格できる。\
              拒否される取得のような、何も変えない手は選べない。"
         )
     }
@@ -26,11 +22,9 @@ impl Interactive for Pair {
     }
 
     fn facts(&self, state: &Self::State) -> Vec<Field> {
-        let lending = node_names((0..2).filter(|node| self.lends(state, *node)).collect());
-        vec![Field::new(
-            "取得を受け付けるノード",
-            if lending.is_empty() { "なし" } else { &lending },
-        )]
+        let lending: Nodes = (0..2).filter(|node| self.lends(state, *node)).collect();
+        let names = if lending.is_empty() { "なし".to_owned() } else { lending.names("、") };
+        vec![Field::new("取得を受け付けるノード", names)]
     }
 
     fn draw_so_far(&self, actions: &[Action]) -> Result<Timeline, NotEnabled> {
@@ -41,5 +35,18 @@ impl Interactive for Pair {
     fn offers(&self, state: &Self::State, action: Action) -> bool {
         let mut after = *state;
         self.step(&mut after, action, &mut Vec::new()) && after != *state
+    }
+
+    fn button(&self, _: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Acquire(client, server) => {
+                Label::new(client, "取得する").with_detail(format!("{} から", node_name(server)))
+            }
+            Action::Replicate => Label::new("N2", "プライマリに追いつく"),
+            // パズルで起こす故障は、分断だけである。
+            Action::Fail => Label::new(Label::ENVIRONMENT, "N1 と N2 を分断する"),
+            Action::Promote => Label::new("N2", "昇格する"),
+            Action::Tick => Label::new(Label::ENVIRONMENT, "1 秒進める"),
+        }
     }
 }
