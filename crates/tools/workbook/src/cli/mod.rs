@@ -35,7 +35,7 @@ enum Command {
     },
     /// 本を target/book にビルドする
     Build,
-    /// 本を EPUB にする
+    /// 本を EPUB にする。Chromium が要る
     Epub,
     /// 本を B5 判の PDF にする。Chromium が要る
     Pdf,
