@@ -4,11 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chart::{Effect, Kind, Lane, Pen, State, Timeline};
 use sim::Client::{A, B};
-use sim::Ledger;
+use sim::{Ledger, RESOURCE};
 
 use crate::record::{Action, CLIENTS, Event, Operation};
-
-const STOCK: &str = "在庫";
 
 /// 記録 `all` のうち、実行 `run` の図。その実行がなければ `None`。
 pub(crate) fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Timeline> {
@@ -41,7 +39,7 @@ fn lanes(locks: &BTreeSet<&str>, uses_stock: bool) -> Vec<Lane> {
     let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
     lanes.extend(locks.iter().map(|name| Lane::new(name, Kind::Service)));
     if uses_stock {
-        lanes.push(Lane::new(STOCK, Kind::Store));
+        lanes.push(Lane::new(RESOURCE, Kind::Store));
     }
     lanes
 }
@@ -227,12 +225,12 @@ impl<'a> Narrator<'a> {
         }
 
         self.stock = Some(stock);
-        self.pen.arrow([CLIENTS[by], STOCK], true, "");
+        self.pen.arrow([CLIENTS[by], RESOURCE], true, "");
 
         // この更新を、それまでに受理された更新と照らし合わせる。
         let write = history::deduction([A, B][by], before.into(), stock.into());
         if let Some(found) = self.ledger.accept(write, self.pen.number()) {
-            self.pen.effect(found.effect(STOCK));
+            self.pen.effect(found.effect(RESOURCE));
             self.harm = Some(found.word());
         }
     }
@@ -257,8 +255,8 @@ impl<'a> Narrator<'a> {
             self.pen.look(name, holder.map_or(State::default(), |it| State::solid(it).by(it)));
         }
         if let Some(stock) = self.stock {
-            self.pen.look(STOCK, State::idle(&stock.to_string()));
-            self.pen.fact(STOCK, &stock.to_string());
+            self.pen.look(RESOURCE, State::idle(&stock.to_string()));
+            self.pen.fact(RESOURCE, &stock.to_string());
         }
         self.pen.end(seconds);
     }

@@ -36,7 +36,7 @@ fn gone(pid: &str) -> Result<()> {
 mod sandbox {
     use std::sync::atomic::Ordering;
 
-    use harness::sandbox::{Error, Parent, Sandbox, Worker, own_executable};
+    use harness::sandbox::{Error, Parent, Sandbox, Worker};
 
     use super::*;
 
@@ -51,7 +51,8 @@ mod sandbox {
     fn a_paused_worker_answers_only_after_it_is_resumed() -> Result<()> {
         // このテストは、自分自身をワーカーとして起動する。ワーカーの側は、この分岐だけを実行する。
         if let Some((addend, mut parent)) = Parent::connect::<u32>()? {
-            let number: u32 = parent.request(&"ready");
+            parent.send(&"ready");
+            let number: u32 = parent.receive();
             parent.send(&(number + addend));
             return Ok(());
         }
@@ -60,7 +61,8 @@ mod sandbox {
         let mut sandbox = open(TIMEOUT)?;
         // 応答がないことは、すぐにタイムアウトする別のサンドボックスで待って確かめる。
         let mut impatient = open(Duration::from_millis(200))?;
-        let command = own_executable("sandbox::a_paused_worker_answers_only_after_it_is_resumed")?;
+        let mut command = Command::new(std::env::current_exe()?);
+        command.args(["sandbox::a_paused_worker_answers_only_after_it_is_resumed", "--exact"]);
         // ワーカーは、タスクの 40 に、あとで送る 2 を足して返す。
         let mut worker = Worker::spawn(&sandbox, "A", command, &40)?;
         assert_eq!(worker.receive(&mut sandbox)?, Some("ready".to_owned()));

@@ -1,14 +1,12 @@
 //! 2 つのワーカーが在庫を引いた、操作の履歴。
 //!
-//! 本物のサーバーやプロセスを動かす章も、方式をモデルで比べる章も、
-//! [`Operation`] の列として記録する。
-//! 筋書き([`scenario`])、判定([`Outcome`])、図([`Topology::timeline`])も共通なので、
-//! 実物とモデルの結果をそのまま並べられる。
+//! `labs` の実験は、どの製品でも [`Operation`] の列として記録し、同じ判定([`Outcome`])と
+//! 図([`Topology::timeline`])を使う。
+//! `report-card` の履歴と違い、操作のたびに、サーバーの中のロックと在庫も観測する。
 
 mod narrate;
 mod operation;
 mod outcome;
-pub mod scenario;
 
 pub use narrate::Topology;
 pub use operation::{

@@ -1,7 +1,7 @@
 //! 記録を、図のデータにする。ロックと在庫のレーンには、外から見た様子だけを描く。
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
-use sim::{Client, Discrepancy, Ledger, Nodes, RESOURCE, rival_lanes, show_believers};
+use sim::{Client, Discrepancy, Ledger, Nodes, RESOURCE, SERVICE, rival_lanes, show_believers};
 
 use crate::operation::{
     Event, Fault, Fence, LockState, Observation, Operation, STOCK, Votes, WriteResult, deduction,
@@ -27,10 +27,10 @@ pub enum Topology {
 
 impl Topology {
     /// `operations` の図。ロックのレーンは、この構成として、観測したノードの数だけ並ぶ。
-    /// 最後の手は、事実「結末」を持つ。
+    /// 1 つの操作が 1 つの手になり、最後の手は、事実「結末」を持つ。
     ///
     /// 害と保護は、在庫に起きたことと、失効の前にロックが別のワーカーに渡ったことから決める。
-    /// 実物の記録は、ミリ秒の長さに比例させて描く。
+    /// 時間は、長さに比例させて描く。
     #[must_use]
     pub fn timeline(self, title: &str, operations: &[Operation]) -> Timeline {
         let mut narrator = Narrator::new(self, title, operations);
@@ -41,22 +41,13 @@ impl Topology {
             narrator.show(&operation.observed);
             // 結末は最後の手の一部なので、その手を終える前に書く。
             if number == operations.len() {
-                narrator.conclude(&operation.event, outcome);
+                narrator.pen.fact("結末", outcome.word());
             }
             narrator.pen.end(operation.completed);
         }
 
-        let mut timeline = narrator.pen.finish();
-        timeline.outcome = outcome_line(outcome, narrator.has_overlapped);
-
-        // ソフトウェアの名前があれば、実物の記録である。
-        if let Some(Operation { event: Event::Ready(software), .. }) = operations.first()
-            && !software.is_empty()
-        {
-            timeline.unit = "ミリ秒".to_owned();
-            timeline.to_scale = true;
-        }
-        timeline
+        let outcome = outcome_line(outcome, narrator.has_overlapped);
+        Timeline { unit: "ミリ秒".to_owned(), to_scale: true, outcome, ..narrator.pen.finish() }
     }
 
     /// `count` 個のノードか接続のレーン。
@@ -66,7 +57,7 @@ impl Topology {
         };
         match (self, count) {
             (Topology::Pool, _) => numbered("接続", Kind::Service),
-            (_, 1) => vec![Lane::new("ロック", Kind::Service)],
+            (_, 1) => vec![Lane::new(SERVICE, Kind::Service)],
             (_, PAIR) => numbered("N", Kind::Service),
             _ => numbered("N", Kind::Node),
         }
@@ -129,32 +120,34 @@ impl Narrator {
         match *event {
             // 最初の行では何も起きていないので、`show` が初めの様子だけを描く。
             Event::Ready(_) => {}
-            Event::Acquired { by, token, ref votes } => self.acquired(by, token, votes),
-            Event::Busy(by, ref votes) => {
-                self.mark(by, "取得 拒否", "の取得は拒否された。");
-                self.draw_votes(by, votes);
+            Event::Acquired { client, token, ref votes } => self.acquired(client, token, votes),
+            Event::Busy(client, ref votes) => {
+                self.mark(client, "取得 拒否", "の取得は拒否された。");
+                self.draw_votes(client, votes);
             }
-            Event::Released(by) => {
-                self.mark(by, "解放", "が解放のリクエストを送った。");
-                self.worker(by).believes = false;
+            Event::Released(client) => {
+                self.mark(client, "解放", "が解放のリクエストを送った。");
+                self.worker(client).believes = false;
                 for owners in &mut self.owners {
-                    owners.retain(|owner| *owner != by);
+                    owners.retain(|owner| *owner != client);
                 }
             }
-            Event::Read(by, stock) => {
-                self.mark(by, "読取", &format!("が読んだ。在庫は {stock} 個。"));
+            Event::Read(client, stock) => {
+                self.mark(client, "読取", &format!("が読んだ。在庫は {stock} 個。"));
             }
-            Event::Wrote { by, left, result } => self.wrote(by, left, result, observed.stock),
-            Event::Paused(by) => {
-                self.mark(by, "停止", "が止まった。");
-                self.worker(by).stop = Some(Stop::Paused);
+            Event::Wrote { client, left, result } => {
+                self.wrote(client, left, result, observed.stock)
             }
-            Event::Resumed(by) => {
-                self.mark(by, "再開", "が、止まったところから続ける。");
-                self.worker(by).stop = None;
+            Event::Paused(client) => {
+                self.mark(client, "停止", "が止まった。");
+                self.worker(client).stop = Some(Stop::Paused);
+            }
+            Event::Resumed(client) => {
+                self.mark(client, "再開", "が、止まったところから続ける。");
+                self.worker(client).stop = None;
             }
             Event::Expired => self.expired(),
-            Event::StillHeld => self.mark_held("保持", "待っても、ロックは空かない。"),
+            Event::StillHeld => self.mark_held("まだ 空かない", "待っても、ロックは空かない。"),
             Event::Fault(fault, nodes) => self.fault(fault, nodes),
         }
     }
@@ -164,9 +157,9 @@ impl Narrator {
         &mut self.workers[client as usize]
     }
 
-    /// `by` に印 `label` を置く。文は、`by` の名前に `words` を続けたものである。
-    fn mark(&mut self, by: Client, label: &str, words: &str) {
-        self.pen.mark(&by.to_string(), label, &format!("{by} {words}"));
+    /// `client` に印 `label` を置く。文は、`client` の名前に `words` を続けたものである。
+    fn mark(&mut self, client: Client, label: &str, words: &str) {
+        self.pen.mark(&client.to_string(), label, &format!("{client} {words}"));
     }
 
     /// 持ち主のいるノードのすべてに、印 `label` を置く。
@@ -184,27 +177,29 @@ impl Narrator {
         for worker in &mut self.workers {
             worker.is_unexpired = false;
         }
-        if self.nodes.len() > 1 {
+        let waited = "が待つうちに、どのノードのキーも失効した。";
+        match self.topology {
+            // クラスターの失効はログを通るので、どのノードでも同時に起きる。
+            Topology::Cluster => self.mark_held("失効", &format!("B {waited}")),
             // ノードごとに印を並べると、縦の図が狭い画面に収まらないので、
             // 待っていたクライアントのところに書く。
-            self.mark(Client::B, "失効 待ち", "が待つうちに、どのノードのキーも失効した。");
-        } else {
-            self.mark_held("失効", "待つうちに、ロックが空いた。");
+            _ if self.nodes.len() > 1 => self.mark(Client::B, "キー 失効", waited),
+            _ => self.mark_held("失効", "待つうちに、ロックが空いた。"),
         }
     }
 
-    /// 取得の成功を描き、`by` を持ち主に加える。
-    fn acquired(&mut self, by: Client, token: Option<i64>, votes: &Votes) {
+    /// 取得の成功を描き、`client` を持ち主に加える。
+    fn acquired(&mut self, client: Client, token: Option<i64>, votes: &Votes) {
         let words = token.map(|token| format!("トークンは {token}。")).unwrap_or_default();
         let label = format!("取得{}", token_suffix(token));
-        self.mark(by, &label, &format!("がロックを取得した。{words}"));
+        self.mark(client, &label, &format!("がロックを取得した。{words}"));
 
-        let worker = self.worker(by);
+        let worker = self.worker(client);
         *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
         // 相手も失効の前で、持っているつもりなら、相互排除が破れている。
         if self.workers.iter().all(|worker| worker.believes && worker.is_unexpired) {
             self.has_overlapped = true;
-            self.pen.effect(Effect::harm(&by.to_string(), "有効な持ち主が 2 人").containable());
+            self.pen.effect(Effect::harm(&client.to_string(), "有効な持ち主が 2 人").containable());
         }
         if let Some(token) = token {
             self.pen.fact("トークン", &token.to_string());
@@ -213,14 +208,14 @@ impl Narrator {
         for (node, owners) in self.owners.iter_mut().enumerate() {
             // クラスターのどのノードにキーがあるかは、応答ではなく、このあとの観測で決まる。
             if self.topology == Topology::Cluster || votes.get(node) == Some(&Some(true)) {
-                owners.push(by);
+                owners.push(client);
             }
         }
-        self.draw_votes(by, votes);
+        self.draw_votes(client, votes);
     }
 
     /// 過半数で取るロックならノードごとの応答を、プールなら文を実行した接続を描く。
-    fn draw_votes(&mut self, by: Client, votes: &Votes) {
+    fn draw_votes(&mut self, client: Client, votes: &Votes) {
         // 応答したノードの名前に続ける言葉。プールでは、取得の成否によらず同じである。
         let [granted, refused] = match self.topology {
             Topology::Nodes if self.nodes.len() > PAIR => ["では成功した。", "では拒否された。"],
@@ -232,7 +227,7 @@ impl Narrator {
             let voted = self.nodes.iter().zip(votes).filter(|(_, vote)| **vote == Some(is_yes));
             let names: Vec<&str> = voted.map(|(node, _)| node.as_str()).collect();
             for node in &names {
-                self.pen.arrow([&by.to_string(), node], is_yes, "");
+                self.pen.arrow([&client.to_string(), node], is_yes, "");
             }
             if !names.is_empty() {
                 self.pen.say(&format!("{} {words}", names.join("、")));
@@ -242,60 +237,50 @@ impl Narrator {
 
     /// 在庫を `left` 個にする書き込みと、その結果を描く。
     /// `committed` は、書き込みのあとで別の接続から見えた在庫である。
-    fn wrote(&mut self, by: Client, left: i64, result: WriteResult, committed: i64) {
+    fn wrote(&mut self, client: Client, left: i64, result: WriteResult, committed: i64) {
         let (is_accepted, label, words) = match result {
             WriteResult::Accepted if committed != left => {
-                (true, "コミット 前", "受理されたが、コミットするまでほかの接続には見えない。")
+                (true, "未反映", "受理されたが、コミットするまでほかの接続には見えない。")
             }
             WriteResult::Accepted => (true, "受理", "受理された。"),
             WriteResult::Rejected => (false, "拒否", "条件に合わず、拒否された。"),
-            WriteResult::Disconnected => (false, "切断", "接続は、もう切られていた。"),
+            WriteResult::Disconnected => (false, "エラー", "接続は、もう切られていた。"),
         };
         // 拒否されたワーカーは、もう持ち主でないと知る。
         if !is_accepted {
-            self.worker(by).believes = false;
+            self.worker(client).believes = false;
         }
         let sent = format!("が、在庫を {left} 個にする書き込みを送った。");
-        self.mark(by, &format!("書込 {left}"), &sent);
+        self.mark(client, &format!("書込 {left}"), &sent);
         self.pen.say(words);
-        self.pen.arrow([&by.to_string(), RESOURCE], is_accepted, label);
-        self.judge_write(by, left, is_accepted);
+        self.pen.arrow([&client.to_string(), RESOURCE], is_accepted, label);
+        self.judge_write(client, left, is_accepted);
     }
 
     /// 受理された書き込みの害か、拒否が防いだ害の印を置く。
-    fn judge_write(&mut self, by: Client, left: i64, is_accepted: bool) {
-        let write = deduction(by, self.stock, left);
+    fn judge_write(&mut self, client: Client, left: i64, is_accepted: bool) {
+        let write = deduction(client, self.stock, left);
         if is_accepted {
             if let Some(harm) = self.ledger.accept(write, self.pen.number()) {
                 self.pen.effect(harm.effect(RESOURCE));
             }
         } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
             // 受理していれば、もう一方のワーカーの更新が消えていた。
-            let rival = WORKERS[1 - by as usize];
+            let rival = WORKERS[1 - client as usize];
             self.pen.effect(Effect::protection(RESOURCE, &format!("{rival} の更新を保護")));
-        }
-    }
-
-    /// 最後の手に、結末を書く。
-    /// 待っても空かないことが害になるのは、そのまま履歴が終わるときだけである。
-    fn conclude(&mut self, last: &Event, outcome: Outcome) {
-        self.pen.fact("結末", outcome.word());
-        let held = self.nodes.iter().zip(&self.owners).find(|(_, owners)| !owners.is_empty());
-        if let (Event::StillHeld, Some((node, _))) = (last, held) {
-            self.pen.effect(Effect::harm(node, "解放されない"));
         }
     }
 
     /// `affected` のそれぞれに、故障か復旧の印を置く。
     fn fault(&mut self, fault: Fault, affected: Nodes) {
         let (label, words) = match fault {
-            Fault::Killed => ("故障", "が落ちた。"),
-            Fault::Started => ("起動", "が起動した。"),
-            Fault::Restarted => ("再起動", "が落ちて、起動し直した。"),
-            Fault::Unlinked => ("途絶", "へのレプリケーションが途切れた。"),
-            Fault::Promoted => ("昇格", "がプライマリに昇格した。"),
-            Fault::Elected => ("当選", "が、新しいリーダーに選ばれた。"),
-            Fault::Reaped => ("削除", "が、空になった親の znode を消した。"),
+            Fault::Kill => ("故障", "が落ちた。"),
+            Fault::Start => ("起動", "が起動した。"),
+            Fault::Restart => ("再起動", "が落ちて、起動し直した。"),
+            Fault::Unlink => ("途絶", "へのレプリケーションが途切れた。"),
+            Fault::Promote => ("昇格", "がプライマリに昇格した。"),
+            Fault::Elect => ("当選", "が、新しいリーダーに選ばれた。"),
+            Fault::Reap => ("親を 削除", "が、空になった親の znode を消した。"),
         };
 
         // 文はあとで 1 つにまとめるので、ノードごとの印には添えない。

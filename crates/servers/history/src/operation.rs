@@ -19,10 +19,9 @@ pub fn deduction(client: Client, before: i64, after: i64) -> sim::Deduction {
     sim::Deduction { order: client as usize, quantity: order_size(client), before, after }
 }
 
-/// 1 つの操作。時刻は記録する側の時計で読み、単位は、実物ならミリ秒、モデルなら論理時刻である。
+/// 1 つの操作。時刻は記録する側の時計で読み、単位はミリ秒である。
 ///
 /// 型の既定は、在庫を引く 2 つのワーカーのものである。
-/// lockcheck は自分の出来事をマイクロ秒で記録し、観測は持たない。
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Operation<E = Event, O = Observation> {
     /// リクエストを送る直前の時刻
@@ -32,14 +31,7 @@ pub struct Operation<E = Event, O = Observation> {
     /// 誰が何をして、どうなったか
     pub event: E,
     /// 完了したあとで、別の接続から見たロックと在庫
-    #[serde(default, skip_serializing_if = "is_nothing")]
     pub observed: O,
-}
-
-/// 観測を持たない履歴の `()` か。そうなら、項目ごと省いて保存する。
-/// 型引数を `()` と直接は比べられないので、大きさが 0 であることで見分ける。
-fn is_nothing<O>(_: &O) -> bool {
-    size_of::<O>() == 0
 }
 
 /// 取得のリクエストに対する、ノードごとの応答。届かなかったノードは `None`。
@@ -49,12 +41,12 @@ pub type Votes = Vec<Option<bool>>;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// 履歴の最初の行。実物なら `Redis 7.0.15` のような名前とバージョンを持ち、モデルなら空である
+    /// 履歴の最初の行。`Redis 7.0.15` のような、名前とバージョンを持つ
     Ready(String),
     /// ロックを取得した
     Acquired {
         /// 取得したワーカー
-        by: Client,
+        client: Client,
         /// 配られたトークン。配らないロックでは `None`
         token: Option<i64>,
         /// ノードごとの応答
@@ -69,15 +61,15 @@ pub enum Event {
     /// 書き込みの結果が出た
     Wrote {
         /// 書いたワーカー
-        by: Client,
+        client: Client,
         /// 書こうとした在庫の数
         left: i64,
         /// 資源の応答
         result: WriteResult,
     },
-    /// ワーカーが止められた。実物では SIGSTOP
+    /// ワーカーが、SIGSTOP で止められた
     Paused(Client),
-    /// 止められたワーカーが再開した。実物では SIGCONT
+    /// 止められたワーカーが、SIGCONT で再開した
     Resumed(Client),
     /// 待つうちに、ロックが空いた。完了の時刻は、期限ではなく、空いたと気づいた時刻である
     Expired,
@@ -112,19 +104,19 @@ impl WriteResult {
 #[serde(rename_all = "snake_case")]
 pub enum Fault {
     /// 落ちて、戻らない
-    Killed,
+    Kill,
     /// 止まっていたノードが起動した
-    Started,
+    Start,
     /// 落ちて、起動し直した
-    Restarted,
+    Restart,
     /// レプリカへのレプリケーションが途切れた
-    Unlinked,
+    Unlink,
     /// レプリカがプライマリに昇格した
-    Promoted,
+    Promote,
     /// 選挙で、新しいリーダーになった
-    Elected,
+    Elect,
     /// 空になった親の znode が消えた
-    Reaped,
+    Reap,
 }
 
 /// ワーカーとは別の接続から見た、ロックと在庫。

@@ -5,19 +5,15 @@ use sim::Client;
 
 use crate::operation::{Event, Operation, STOCK, WriteResult, order_size};
 
-/// 1 回の実行の結末。複数に当てはまるときは、先に挙げたものになる。
+/// A が 1 回だけ書き込みを送る、実行の結末。複数に当てはまるときは、先に挙げたものになる。
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Outcome {
     /// 受理された書き込みの分が、在庫から引かれていない
     Lost,
-    /// 同じ注文を、二度引いた
-    Twice,
     /// B が、最後まで在庫を引けない
     Stuck,
     /// A の書き込みが通らず、B の分が残った
     Refused,
-    /// A は書かずに終わり、B が引いた
-    TakenOver,
     /// A が書き終えてから、B が引いた
     Waited,
 }
@@ -33,14 +29,10 @@ impl Outcome {
         // 操作が 1 つもなければ、在庫は初めのままである。
         let stock = operations.last().map_or(STOCK, |operation| operation.observed.stock);
 
-        // 上から順に当てはめる。`Twice` より下では、どちらの書き込みも 1 回までである。
         match (writes_by_a, writes_by_b) {
             _ if stock != expected => Outcome::Lost,
-            (2.., _) | (_, 2..) => Outcome::Twice,
             (_, 0) => Outcome::Stuck,
-            // 受理は 0 回なので、A が書いていれば、拒否されたか切断されている。
-            (0, _) if operations.iter().any(is_write_by_a) => Outcome::Refused,
-            (0, _) => Outcome::TakenOver,
+            (0, _) => Outcome::Refused,
             _ => Outcome::Waited,
         }
     }
@@ -50,10 +42,8 @@ impl Outcome {
     pub fn word(self) -> &'static str {
         match self {
             Outcome::Lost => "更新の消失",
-            Outcome::Twice => "二重の適用",
             Outcome::Stuck => "処理が止まる",
             Outcome::Refused => "A を拒否",
-            Outcome::TakenOver => "B が引き継ぐ",
             Outcome::Waited => "順に実行",
         }
     }
@@ -69,10 +59,8 @@ impl Outcome {
     pub fn sentence(self) -> &'static str {
         match self {
             Outcome::Lost => "受理された更新が、上書きされて消えた。",
-            Outcome::Twice => "同じ注文を、在庫から二度引いた。",
             Outcome::Stuck => "ロックが空かず、B は在庫を引けない。",
             Outcome::Refused => "A の書き込みは通らず、B の更新が残った。",
-            Outcome::TakenOver => "A は書かずに終わり、B が引き継いだ。",
             Outcome::Waited => "B は A のあとで書き、どちらの更新も残った。",
         }
     }
@@ -80,20 +68,15 @@ impl Outcome {
     /// 人が手を出さなければ、直らない結末か。
     #[must_use]
     pub fn is_harmful(self) -> bool {
-        matches!(self, Outcome::Lost | Outcome::Twice | Outcome::Stuck)
+        matches!(self, Outcome::Lost | Outcome::Stuck)
     }
 }
 
 /// `client` の、受理された書き込みの数。
 fn accepted(operations: &[Operation], client: Client) -> i64 {
     let is_accepted = |operation: &&Operation| match operation.event {
-        Event::Wrote { by, result: WriteResult::Accepted, .. } => by == client,
+        Event::Wrote { client: writer, result: WriteResult::Accepted, .. } => writer == client,
         _ => false,
     };
     operations.iter().filter(is_accepted).count() as i64
-}
-
-/// A の書き込みか。結果は問わない。
-fn is_write_by_a(operation: &Operation) -> bool {
-    matches!(operation.event, Event::Wrote { by: Client::A, .. })
 }

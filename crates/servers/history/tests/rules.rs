@@ -6,7 +6,6 @@
 
 use chart::{Bar, Impact, Kind, Step, Stop, Timeline};
 use history::WriteResult::{self, Accepted, Disconnected, Rejected};
-use history::scenario::{self, Driver};
 use history::{
     Event, Fault, Fence, LockState, Observation, Operation, Outcome, Topology, normalized,
 };
@@ -23,14 +22,14 @@ fn operation(event: Event, stock: i64) -> Operation {
     }
 }
 
-/// `by` の、トークンのない取得。在庫は、まだ減っていない。
-fn acquired(by: Client) -> Operation {
-    operation(Event::Acquired { by, token: None, votes: vec![] }, 100)
+/// `client` の、トークンのない取得。在庫は、まだ減っていない。
+fn acquired(client: Client) -> Operation {
+    operation(Event::Acquired { client, token: None, votes: vec![] }, 100)
 }
 
-/// `by` の書き込み。書こうとした数も、そのあとに見えた在庫も、`stock` である。
-fn wrote(by: Client, result: WriteResult, stock: i64) -> Operation {
-    operation(Event::Wrote { by, left: stock, result }, stock)
+/// `client` の書き込み。書こうとした数も、そのあとに見えた在庫も、`stock` である。
+fn wrote(client: Client, result: WriteResult, stock: i64) -> Operation {
+    operation(Event::Wrote { client, left: stock, result }, stock)
 }
 
 #[test]
@@ -39,13 +38,10 @@ fn every_outcome_is_told_from_the_writes_and_the_last_stock() {
     for (operations, outcome) in [
         (vec![wrote(B, Accepted, 95), wrote(A, Accepted, 97)], Lost),
         (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 95)], Lost),
-        (vec![wrote(A, Accepted, 97), wrote(A, Accepted, 94)], Twice),
-        (vec![wrote(B, Accepted, 95), wrote(B, Accepted, 90)], Twice),
         (vec![], Stuck),
         (vec![wrote(A, Accepted, 97)], Stuck),
         (vec![wrote(B, Accepted, 95), wrote(A, Rejected, 95)], Refused),
         (vec![wrote(B, Accepted, 95), wrote(A, Disconnected, 95)], Refused),
-        (vec![wrote(B, Accepted, 95)], TakenOver),
         (vec![wrote(A, Accepted, 97), wrote(B, Accepted, 92)], Waited),
     ] {
         assert_eq!(Outcome::of(&operations), outcome, "{operations:?}");
@@ -55,7 +51,7 @@ fn every_outcome_is_told_from_the_writes_and_the_last_stock() {
 #[test]
 fn a_sentence_tells_each_outcome_apart() {
     use Outcome::*;
-    let mut sentences = [Lost, Twice, Stuck, Refused, TakenOver, Waited].map(Outcome::sentence);
+    let mut sentences = [Lost, Stuck, Refused, Waited].map(Outcome::sentence);
     sentences.sort_unstable();
     // 並べ替えたあとで、どの文も次の文より小さければ、同じ文はない。
     assert!(sentences.is_sorted_by(|one, next| one < next), "{sentences:?}");
@@ -66,7 +62,7 @@ fn a_sentence_tells_each_outcome_apart() {
 /// 2 回目の取得は時刻 `at` に終わり、そのとき在庫の行は、最大のトークンとして `max` を覚えている。
 fn recording(software: &str, at: u64, tokens: [i64; 2], max: i64) -> Vec<(Event, Observation)> {
     let with_token =
-        |token| operation(Event::Acquired { by: A, token: Some(token), votes: vec![] }, 100);
+        |token| operation(Event::Acquired { client: A, token: Some(token), votes: vec![] }, 100);
     let mut operations = vec![operation(Event::Ready(software.to_owned()), 100)];
     operations.extend(tokens.map(with_token));
     // 起動、1 回目の取得、2 回目の取得の順に並んでいる。
@@ -89,99 +85,6 @@ fn the_order_of_tokens_and_the_fence_may_not_differ() {
     }
     // 配られていない値は、どのトークンとも取り違えない。
     assert_ne!(recording("", 0, [1, 2], 2), recording("", 0, [1, 2], 3));
-}
-
-#[test]
-fn an_operation_without_an_observation_is_saved_without_the_field() {
-    let operation = Operation { called: 1, completed: 2, event: 3, observed: () };
-    let saved = serde_json::to_string(&operation).ok();
-    assert_eq!(saved.as_deref(), Some(r#"{"called":1,"completed":2,"event":3}"#));
-}
-
-/// 受けたコマンドを書き留める。ロックは、A が解放するか、`expires` のときに待つと空く。
-struct Log {
-    expires: bool,
-    is_held: bool,
-    commands: Vec<String>,
-}
-
-impl Log {
-    /// コマンドを書き留める。[`Driver`] のメソッドがそのまま返せるように、`Ok` を返す。
-    fn push(&mut self, command: &str, by: Client) -> Result<(), ()> {
-        self.commands.push(format!("{by}:{command}"));
-        Ok(())
-    }
-}
-
-impl Driver for Log {
-    type Error = ();
-
-    fn acquire(&mut self, by: Client) -> Result<bool, ()> {
-        let was_free = !self.is_held;
-        self.is_held = true;
-        self.push(if was_free { "acquire" } else { "busy" }, by)?;
-        Ok(was_free)
-    }
-
-    fn release(&mut self, by: Client) -> Result<(), ()> {
-        self.is_held = false;
-        self.push("release", by)
-    }
-
-    fn read(&mut self, by: Client) -> Result<(), ()> {
-        self.push("read", by)
-    }
-
-    fn write(&mut self, by: Client) -> Result<(), ()> {
-        self.push("write", by)
-    }
-
-    fn pause(&mut self, by: Client) -> Result<(), ()> {
-        self.push("pause", by)
-    }
-
-    fn resume(&mut self, by: Client) -> Result<(), ()> {
-        self.push("resume", by)
-    }
-
-    fn wait_until_free(&mut self) -> Result<bool, ()> {
-        if self.expires {
-            self.is_held = false;
-        }
-        self.push("wait", B)?;
-        Ok(self.expires)
-    }
-}
-
-#[test]
-fn every_scenario_begins_with_a_holding_the_lock_and_having_read() {
-    let mut log = Log { expires: false, is_held: false, commands: Vec::new() };
-    assert_eq!(scenario::begin(&mut log), Ok(()));
-    assert_eq!(log.commands, ["A:acquire", "A:read"]);
-}
-
-/// `race` は、ノードを故障させたあとに使う筋書きである。B は、ロックが空くのを待たない。
-#[test]
-fn in_a_race_b_tries_once_and_works_first_only_if_the_lock_was_lost() {
-    // `is_held` は、故障のあとも A のロックが残っているかである。
-    let commands = |is_held| {
-        let mut log = Log { expires: true, is_held, commands: Vec::new() };
-        assert_eq!(scenario::race(&mut log), Ok(()));
-        log.commands.join(" ")
-    };
-    assert_eq!(commands(false), "B:acquire B:read B:write B:release A:write");
-    assert_eq!(commands(true), "B:busy A:write A:release B:acquire B:read B:write B:release");
-}
-
-#[test]
-fn a_slow_holder_writes_first_only_if_its_lock_does_not_expire() {
-    let commands = |expires| {
-        let mut log = Log { expires, is_held: true, commands: Vec::new() };
-        scenario::slow(&mut log).map(|()| log.commands.join(" "))
-    };
-    let work = "B:acquire B:read B:write B:release";
-    assert_eq!(commands(false), Ok(format!("B:busy B:wait A:write A:release {work}")));
-    assert_eq!(commands(true), Ok(format!("B:busy B:wait {work} A:write")));
 }
 
 /// `operations` を、ノードごとのレーンに描いた図。
@@ -285,17 +188,10 @@ fn the_lanes_of_a_pool_are_its_connections() {
     assert_eq!(names, ["接続1", "接続2"]);
 }
 
-#[test]
-fn only_a_history_of_real_software_is_drawn_to_scale() {
-    let is_to_scale =
-        |software: &str| timeline(&[operation(Event::Ready(software.to_owned()), 100)]).to_scale;
-    assert_eq!(["Redis 7.0.15", ""].map(is_to_scale), [true, false]);
-}
-
 /// A が、`nodes` 台のすべてで取得に成功し、初めの `held` 台にキーが残っている手。
 fn granted(nodes: usize, held: usize) -> Step {
     let lock_states: Vec<_> = (0..nodes).map(|node| LockState::of(node < held)).collect();
-    let event = Event::Acquired { by: A, token: None, votes: vec![Some(true); nodes] };
+    let event = Event::Acquired { client: A, token: None, votes: vec![Some(true); nodes] };
     drawn(event, &lock_states, None)
 }
 
@@ -315,16 +211,16 @@ fn a_believer_holds_the_lock_only_while_enough_nodes_keep_its_key() {
 fn an_accepted_write_that_others_cannot_see_yet_is_drawn_as_uncommitted() {
     // 別の接続から見える在庫は、100 個である。
     let label = |left| {
-        let event = Event::Wrote { by: A, left, result: Accepted };
+        let event = Event::Wrote { client: A, left, result: Accepted };
         drawn(event, &[], None).arrows.remove(0).label
     };
-    assert_eq!([97, 100].map(label), ["コミット 前", "受理"]);
+    assert_eq!([97, 100].map(label), ["未反映", "受理"]);
 }
 
 #[test]
 fn a_fault_is_marked_on_the_node_it_struck() {
     // ノードの添字は 0 から、レーンの名前は 1 から数える。
-    let step = drawn(Event::Fault(Fault::Restarted, Nodes::only(1)), &[LockState::Free; 3], None);
+    let step = drawn(Event::Fault(Fault::Restart, Nodes::only(1)), &[LockState::Free; 3], None);
     let marks: Vec<_> = step.marks.iter().map(|mark| (&*mark.lane, &*mark.label)).collect();
     assert_eq!(marks, [("N2", "再起動")]);
 }

@@ -7,11 +7,10 @@ use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use golden::ChapterError;
 use serde::{Deserialize, Serialize};
 use sim::Client::{self, A, B};
-use sim::{Deduction, Ledger, rival_lanes, show_believers};
+use sim::{Deduction, Ledger, RESOURCE, rival_lanes, show_believers};
 
-// 図のレーンの名前。
+/// パーティションのレーンの名前。
 const PARTITION: &str = "担当";
-const STOCK: &str = "在庫";
 
 /// 1 つの実験。
 #[derive(Clone, Copy, Debug)]
@@ -94,7 +93,7 @@ impl Lab {
     /// この実験の履歴 `operations` の図。
     #[must_use]
     pub fn timeline(&self, operations: &[Operation]) -> Timeline {
-        let lanes = vec![Lane::new(PARTITION, Kind::Service), Lane::new(STOCK, Kind::Store)];
+        let lanes = vec![Lane::new(PARTITION, Kind::Service), Lane::new(RESOURCE, Kind::Store)];
         let mut pen = Pen::new(self.title, [rival_lanes(), lanes].concat());
         let mut consumers = Consumers::default();
         for Operation { completed, event, observed, .. } in operations {
@@ -125,7 +124,7 @@ impl Lab {
         let Observation { stock, next_offset, .. } = observed;
         // データベースの位置を使うのは、レシピだけである。
         let next = if self.is_guarded { format!(" 位置{next_offset}") } else { String::new() };
-        pen.look(STOCK, State::idle(&format!("{stock} 個{next}")));
+        pen.look(RESOURCE, State::idle(&format!("{stock} 個{next}")));
         pen.fact("値", &stock.to_string());
     }
 }
@@ -179,7 +178,7 @@ impl Consumers {
             Action::Wrote(is_accepted) => {
                 // `answer` は拒否された注文を消すので、注文を読む `audit` が先である。
                 self.audit(pen, by, is_accepted);
-                self.answer(pen, by, STOCK, is_accepted);
+                self.answer(pen, by, RESOURCE, is_accepted);
             }
             Action::Committed(is_accepted) => self.answer(pen, by, PARTITION, is_accepted),
         }
@@ -193,10 +192,10 @@ impl Consumers {
         if is_accepted {
             if let Some(found) = self.ledger.accept(write, pen.number()) {
                 self.is_doubled = true;
-                pen.effect(found.effect(STOCK));
+                pen.effect(found.effect(RESOURCE));
             }
         } else if self.ledger.check(write).is_some() {
-            pen.effect(Effect::protection(STOCK, "重複を防ぐ"));
+            pen.effect(Effect::protection(RESOURCE, "重複を防ぐ"));
         }
     }
 
@@ -215,15 +214,13 @@ impl Consumers {
         let believes = |client: &Client| self.orders[*client as usize].is_some();
         for client in [A, B] {
             // 本当に担当なら塗りつぶし、そのつもりでいるだけなら中抜きにする。
-            let mut state = match (believes(&client), owner == Some(client)) {
+            let state = match (believes(&client), owner == Some(client)) {
                 (false, _) => State::default(),
                 (true, true) => State::solid(""),
                 (true, false) => State::hollow(""),
             };
-            if self.paused == Some(client) {
-                state = state.stopped(Some(Stop::Paused));
-            }
-            pen.look(&client.to_string(), state);
+            let stop = (self.paused == Some(client)).then_some(Stop::Paused);
+            pen.look(&client.to_string(), state.stopped(stop));
         }
         show_believers(pen, [A, B].into_iter().filter(believes).collect());
 

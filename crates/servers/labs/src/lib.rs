@@ -18,9 +18,9 @@ compile_error!("実験は SIGSTOP を使うので、Windows では動かない�
 mod catalog;
 pub mod kafka;
 mod lab;
-mod labels;
 #[cfg(all(feature = "servers", unix))]
 pub mod live;
+mod narrate;
 mod sessions;
 mod stories;
 

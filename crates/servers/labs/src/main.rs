@@ -1,7 +1,6 @@
 //! 実験を動かし、起きたことを 1 手ずつ端末に見せる。
 
 use std::io::Write as _;
-use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -16,9 +15,7 @@ use signal_hook::consts::{SIGHUP, SIGINT, SIGTERM};
 
 const COMMAND: &str = "cargo run -p labs --features servers --";
 const USAGE: &str = "\
-製品の名前ならその実験をすべて、実験の名前ならその 1 つを動かす。オプションは次のとおり。
-  --from パス        サーバーの実行ファイルを、そのディレクトリだけから探す
-  --port 番号        127.0.0.1 の、その番号から順にポートを使う(1024 から 65000 まで)
+製品の名前ならその実験をすべて、実験の名前ならその 1 つを動かす。
   --patience 秒      1 つの応答を待つ上限(1 から 3600 まで。既定は 60)";
 /// Ctrl-C で終わったコマンドの、ふつうの終了コード。
 const INTERRUPTED: u8 = 130;
@@ -27,10 +24,6 @@ const INTERRUPTED: u8 = 130;
 #[derive(Parser)]
 struct Args {
     name: Option<String>,
-    #[arg(long)]
-    from: Option<PathBuf>,
-    #[arg(long, value_parser = clap::value_parser!(u16).range(1024..=65000))]
-    port: Option<u16>,
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=3600))]
     patience: u64,
 }
@@ -55,7 +48,7 @@ fn run() -> Result<()> {
     let Some(name) = args.name else { return list() };
     let chosen = choose(&name)?;
     let patience = Duration::from_secs(args.patience);
-    let options = Options { from: args.from, port: args.port, patience, ..Options::default() };
+    let options = Options { patience, ..Options::default() };
     catch_signals(&options)?;
 
     for (number, &lab) in (1..).zip(&chosen) {
@@ -83,7 +76,7 @@ fn catch_signals(options: &Options) -> Result<()> {
 fn misread(error: &clap::Error) -> anyhow::Error {
     // clap がどの引数かを示さなければ、名前は空のままにする。
     let which = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
-    // `--port <PORT>` の形で示されるので、最初の語だけを取る。
+    // `--patience <PATIENCE>` の形で示されるので、最初の語だけを取る。
     let which = chart::harmless(which.split(' ').next().unwrap_or_default());
     anyhow!("引数 {which} を読めないので、{COMMAND} --help で書き方を見る。")
 }

@@ -1,13 +1,13 @@
 //! 保存した記録から作る、図と表。
 
-use chart::{Table, Timeline};
+use chart::Table;
 use golden::Provenance::{Input, Recording};
 use golden::{Chapter, ChapterError, TableSource, TimelineSource};
-use history::{Event, Operation, Outcome, Topology};
+use history::{Event, Operation, Outcome};
 
 use crate::catalog::ALL;
 use crate::kafka;
-use crate::lab::{LONG_LEASE, LONGEST_WAIT, Lab, Lock, Product, SHORT_LEASE};
+use crate::lab::{LONG_LEASE, LONGEST_WAIT, Lab, Product, SHORT_LEASE};
 
 /// 製品のページの図と表。
 #[must_use]
@@ -33,21 +33,6 @@ pub fn chapter() -> Chapter {
     }
     tables.extend(crate::sessions::tables());
     Chapter { name: "labs", timelines, tables, ..Chapter::default() }
-}
-
-impl Lab {
-    /// この実験の履歴 `operations` の図。途中までの履歴も描ける。
-    #[must_use]
-    pub fn timeline(&self, operations: &[Operation]) -> Timeline {
-        let topology = match self.lock {
-            Lock::EtcdCluster => Topology::Cluster,
-            _ if self.is_pooled() => Topology::Pool,
-            _ => Topology::Nodes,
-        };
-        let mut timeline = topology.timeline(self.title, operations);
-        crate::labels::reword(self, &mut timeline);
-        timeline
-    }
 }
 
 /// 実験に使う時間の表。

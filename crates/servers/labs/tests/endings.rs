@@ -53,6 +53,12 @@ impl Run {
         Run::start_with(args, &[])
     }
 
+    /// PATH の先頭に `folder` を足して起動する。
+    fn start_from(folder: &TempDir, args: &[&str]) -> Result<Run> {
+        let path = format!("{}:{}", folder.path().display(), std::env::var("PATH")?);
+        Run::start_with(args, &[("PATH", &path)])
+    }
+
     /// 環境変数 `variables` を足して起動する。
     fn start_with(args: &[&str], variables: &[(&str, &str)]) -> Result<Run> {
         let temporary = tempfile::tempdir()?;
@@ -236,51 +242,28 @@ fn a_missing_server_names_its_package() -> Result<()> {
         ("zookeeper", "zookeeper default-jre-headless"),
         ("redis", "redis-server"),
     ] {
-        Run::start(&[server, "--from", "/nonexistent"])?
-            .fails(FAILED, "--from のディレクトリにない")?;
         let remedy = format!("apt-get install {packages} で入れる");
         Run::start_with(&[server], &[("PATH", "/nonexistent")])?.fails(FAILED, &remedy)?;
     }
-    // この 2 つは、PATH の外にある Debian の置き場所からも探すので、PATH では隠せない。
-    for server in ["postgres", "pgbouncer"] {
-        Run::start(&[&format!("{server}_unfenced"), "--from", "/nonexistent"])?
-            .fails(FAILED, &format!("{server} が --from"))?;
-    }
-    Ok(())
-}
-
-#[test]
-fn a_taken_port_is_named_and_its_owner_is_left_alone() -> Result<()> {
-    // 実験が自分で選ぶ範囲と、重ならないところから選ぶ。
-    let taken = (10_000..20_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok());
-    let taken = taken.context("空いているポートがない")?;
-    let port = taken.local_addr()?.port().to_string();
-    for server in ["etcd", "redis"] {
-        Run::start(&[server, "--port", &port])?
-            .fails(FAILED, &format!("ポート {port} を使えない"))?;
-    }
-    // 誰も接続していなければ、ノンブロッキングの `accept` はエラーを返す。
-    taken.set_nonblocking(true)?;
-    assert!(taken.accept().is_err(), "ほかの人のサーバーに、つなぎにいった");
     Ok(())
 }
 
 #[test]
 fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
-    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
-    // ここでも、実験が自分で選ぶ範囲を避ける。
-    let port = (15_000..20_000).find(is_free).context("空いているポートがない")?;
     // ファイル go ができるまでサーバーの起動を遅らせ、その間にポートを奪う。
-    let folder =
-        impostor("until test -e ../go; do sleep 0.1; done; rm ../go; exec redis-server \"$@\"")?;
-    let from = folder.path().to_string_lossy();
-    let run = Run::start(&["redis", "--from", &from, "--port", &port.to_string()])?;
+    // ポートの番号は、`--bind 127.0.0.1 --port` に続く、4 つ目の引数である。
+    let folder = impostor(
+        r#"echo "$4" > ../port; until test -e ../go; do sleep 0.1; done
+        rm ../go ../port; PATH=${PATH#*:} exec redis-server "$@""#,
+    )?;
+    let run = Run::start_from(&folder, &["redis"])?;
     // 代わりのスクリプトが `go` を待ち始めるまで待つ。このとき、ポートの確認は済んでいる。
     let begun = Instant::now();
     while run.processes("redis-server").is_err() || run.processes("sleep").is_err() {
         ensure!(begun.elapsed().as_secs() < 30, "代わりのスクリプトが始まらない");
         std::thread::sleep(Duration::from_millis(10));
     }
+    let port: u16 = fs::read_to_string(run.temporary.path().join("port"))?.trim().parse()?;
     let taken = TcpListener::bind(("127.0.0.1", port))?;
     // 実験が誤って接続しにくるなら、そのための時間を与える。
     std::thread::sleep(Duration::from_millis(300));
@@ -294,21 +277,19 @@ fn a_port_taken_at_the_last_moment_is_never_written_to() -> Result<()> {
 #[test]
 fn a_server_that_does_not_come_up_is_quoted() -> Result<()> {
     let folder = impostor("echo first; echo 'FATAL bad config' >&2; echo bye; exit 1")?;
-    let from = folder.path().to_string_lossy();
-    Run::start(&["redis", "--from", &from])?.fails(FAILED, "出力「FATAL bad config」")
+    Run::start_from(&folder, &["redis"])?.fails(FAILED, "出力「FATAL bad config」")
 }
 
 #[test]
 fn a_server_that_hangs_while_starting_is_given_up() -> Result<()> {
     let folder = impostor("sleep 600")?;
-    let from = folder.path().to_string_lossy();
-    Run::start(&["redis", "--from", &from, "--patience", "2"])?.fails(FAILED, "の起動を 2 秒待って")
+    Run::start_from(&folder, &["redis", "--patience", "2"])?.fails(FAILED, "の起動を 2 秒待って")
 }
 
 #[test]
 fn bad_arguments_get_a_remedy() -> Result<()> {
     Run::start(&["chubby"])?.fails(FAILED, "chubby という実験はないので、redis、postgresql")?;
-    Run::start(&["etcd", "--port", "0"])?.fails(FAILED, "引数 --port を読めない")?;
+    Run::start(&["etcd", "--patience", "0"])?.fails(FAILED, "引数 --patience を読めない")?;
     Run::start(&["etcd", "redis"])?.fails(FAILED, "--help")
 }
 

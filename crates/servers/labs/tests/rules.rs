@@ -92,7 +92,7 @@ fn no_lease_is_seen_free_before_its_length() -> Result<()> {
 fn a_new_etcd_leader_counts_the_whole_lease_again() -> Result<()> {
     for (lab, operations) in chosen(|lab| lab.scenario == Scenario::PauseAndFailover)? {
         let elected =
-            operations.iter().find(|it| matches!(it.event, Event::Fault(Fault::Elected, _)));
+            operations.iter().find(|it| matches!(it.event, Event::Fault(Fault::Elect, _)));
         let expired = operations.iter().find(|it| it.event == Event::Expired);
         let (elected, expired) = elected.zip(expired).context(lab.name)?;
         assert!(expired.completed >= elected.completed + lease(lab), "{}", lab.name);

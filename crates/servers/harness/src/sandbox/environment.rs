@@ -29,8 +29,6 @@ pub struct Options {
     /// サーバーの実行ファイルを、このディレクトリだけから探す。
     /// `None` なら、PATH と Debian の置き場所から探す。
     pub from: Option<PathBuf>,
-    /// 127.0.0.1 の、この番号から順にポートを使う。`None` なら、空いているものを選ぶ。
-    pub port: Option<u16>,
     /// 1 つの応答や起動を待つ上限で、既定は 60 秒
     pub patience: Duration,
     /// `true` にすると、待っている操作が [`Error::Interrupted`] で終わる
@@ -40,7 +38,7 @@ pub struct Options {
 impl Default for Options {
     fn default() -> Options {
         let patience = Duration::from_secs(60);
-        Options { from: None, port: None, patience, interrupt: Arc::default() }
+        Options { from: None, patience, interrupt: Arc::default() }
     }
 }
 
@@ -71,8 +69,7 @@ pub struct Sandbox {
     servers: Vec<Server>,
     /// 使うポートと同じ番号の UDP ソケット。
     /// ノードを落としている間も、ほかのサンドボックスに番号を取らせない。
-    /// サーバーに譲ったソケットは `None` にして残す。要素の数で、次の番号を決めるからである。
-    ports: Vec<Option<UdpSocket>>,
+    ports: Vec<UdpSocket>,
 }
 
 impl std::fmt::Debug for Sandbox {
@@ -95,6 +92,12 @@ impl Sandbox {
     #[must_use]
     pub fn directory(&self) -> &Path {
         &self.cleanup.directory
+    }
+
+    /// [`Options::patience`] の値。
+    #[must_use]
+    pub fn patience(&self) -> Duration {
+        self.options.patience
     }
 
     /// `command` を起動する。それが起動したプロセスも、サンドボックスと一緒に終了する。
@@ -247,17 +250,10 @@ impl Sandbox {
     /// 127.0.0.1 の空いているポートを、サンドボックスを drop するまで予約する。
     ///
     /// # Errors
-    /// [`Options::port`] から数えた番号が使用中のとき、空きがないとき。
+    /// 空きがないとき。
     pub fn reserve_port(&mut self) -> Result<u16> {
-        let (port, socket) = match self.options.port {
-            Some(first) => {
-                let port = first.saturating_add(self.ports.len() as u16);
-                reserve(port).ok_or(Error::PortTaken(port))?
-            }
-            // 1 つも空いていなければ、範囲の先頭の番号で代表させる。
-            None => reserve_any().ok_or(Error::PortTaken(PORTS.start as u16))?,
-        };
-        self.ports.push(Some(socket));
+        let (port, socket) = reserve_any().ok_or(Error::NoPort)?;
+        self.ports.push(socket);
         Ok(port)
     }
 
@@ -265,7 +261,7 @@ impl Sandbox {
     /// 予約のソケットは閉じ、サーバー自身のソケットに代わりをさせる。
     pub(super) fn reserve_port_for_udp(&mut self) -> Result<u16> {
         let port = self.reserve_port()?;
-        drop(self.ports.last_mut().and_then(Option::take));
+        drop(self.ports.pop());
         Ok(port)
     }
 

@@ -4,7 +4,7 @@
 pub type Result<T> = std::result::Result<T, Error>;
 
 /// 実験を続けられない理由。
-/// `--from`、`--port`、`--patience` は、`Options` の同じ名前のフィールドを指す。
+/// `--patience` は、`Options` の同じ名前のフィールドを指す。
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// サーバーがインストールされていない
@@ -18,15 +18,12 @@ pub enum Error {
     /// Debian 12 にパッケージのないサーバーが、インストールされていない
     #[error("{0} が見つからないので、conda-forge のパッケージ {0} を入れて、PATH に加える。")]
     NotInDebian(String),
-    /// 指定されたディレクトリに、この名前の実行ファイルがない
-    #[error("{0} が --from のディレクトリにないので、実行ファイルのあるディレクトリを渡す。")]
-    NotInDirectory(String),
     /// 空いていたポートを、このサーバーが開くまでの間に取られた
     #[error("{0} の使うポートを、ほかのプロセスに先に取られたので、動かし直す。")]
     PortLost(String),
-    /// 指定されたポートが使用中である
-    #[error("127.0.0.1 のポート {0} を使えないので、--port を外すか、空いている番号に替える。")]
-    PortTaken(u16),
+    /// 空いているポートがない
+    #[error("127.0.0.1 に空いているポートがないので、ほかのサーバーを止めて、動かし直す。")]
+    NoPort,
     /// サーバーが、接続を受け付ける前に終了した
     #[error("{name} が起動できずに終わったので、その出力「{reason}」が示す箇所を直す。")]
     StartFailed {

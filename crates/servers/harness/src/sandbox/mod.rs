@@ -38,4 +38,4 @@ pub use servers::{
     MARIADB_CLIENT_OPTIONS, MYSQL_SOCKET, PGBOUNCER_PORT, POSTGRES_PORT, POSTGRES_SOCKETS,
     POSTGRES_USER, Product, search_path,
 };
-pub use worker::{Parent, Worker, own_executable};
+pub use worker::{Parent, Worker};

@@ -458,10 +458,7 @@ impl Sandbox {
         let is_wanted =
             |it: &PathBuf| it.is_file() && !(product == Product::Mysql && is_mariadb(it));
         let found = directories.iter().map(|it| it.join(program)).find(is_wanted);
-        let path = found.ok_or_else(|| match self.options.from {
-            Some(_) => Error::NotInDirectory(program.to_owned()),
-            None => product.not_installed(program.to_owned()),
-        })?;
+        let path = found.ok_or_else(|| product.not_installed(program.to_owned()))?;
 
         // サーバーはサンドボックスの中で動かすので、相対パスのままでは見つからなくなる。
         let mut command = Command::new(std::path::absolute(path)?);

@@ -6,7 +6,6 @@
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Write as _};
 use std::os::fd::{AsFd as _, OwnedFd};
 use std::os::unix::net::UnixStream;
-use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
@@ -19,23 +18,6 @@ use super::process::Process;
 
 /// ワーカーに、タスクを JSON で渡す環境変数。
 const TASK: &str = "HARNESS_WORKER_TASK";
-
-/// 今動いている実行ファイルを、もう一度起動するコマンド。
-///
-/// テストの実行ファイルなら、`entry_test` という名前のテストだけが動く。
-/// そのテストは最初に [`Parent::connect`] を呼び、親がいればワーカーとして働く。
-/// ほかの実行ファイルは、引数を無視すればよい。
-///
-/// # Errors
-/// 自分の実行ファイルが分からないとき。
-pub fn own_executable(entry_test: &str) -> Result<Command> {
-    // Linux のこのパスは、再ビルドでファイルが置き換わったあとも、今動いているものを指す。
-    let running = PathBuf::from(format!("/proc/{}/exe", std::process::id()));
-    let program = if running.exists() { running } else { std::env::current_exe()? };
-    let mut command = Command::new(program);
-    command.args([entry_test, "--exact", "--nocapture"]);
-    Ok(command)
-}
 
 /// 親から見たワーカー。drop すると SIGKILL で終了させる。
 #[derive(Debug)]
@@ -127,13 +109,6 @@ impl Parent {
         }
         // 親がソケットを閉じたときは、`line` が空で JSON として読めないので、ここで終了する。
         serde_json::from_str(&line).unwrap_or_else(|_| std::process::exit(1))
-    }
-
-    /// メッセージを送り、親の応答を待つ。
-    /// 親は、応答を遅らせることで、ワーカーをこの位置に止めておける。
-    pub fn request<T: DeserializeOwned>(&mut self, message: &impl Serialize) -> T {
-        self.send(message);
-        self.receive()
     }
 }
 

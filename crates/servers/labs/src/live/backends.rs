@@ -19,7 +19,7 @@ pub(super) struct Clients {
 /// `lab` のサーバーを起動して、在庫を用意する。サーバーの名前とバージョンも返す。
 pub(super) fn start(sandbox: &mut Sandbox, lab: &'static Lab) -> Result<(Setup, String)> {
     let directory = sandbox.directory().to_owned();
-    let mut setup = Setup { lab, directory, ports: Vec::new(), replication: None };
+    let mut setup = Setup { lab, directory, ports: Vec::new(), link: None };
     // 在庫をサーバーに置く実験では、このファイルは使われない。
     sqlite::create(&setup)?;
     let start_servers = match lab.product() {
@@ -57,10 +57,7 @@ pub(super) fn connect(setup: &Setup) -> Result<Clients> {
         Product::Zookeeper => with_sqlite(zookeeper::Zookeeper::new(own)?, setup)?,
         Product::Consul => with_sqlite(consul::Consul::new(own), setup)?,
         Product::S3 => {
-            // Redis のクライアントはどのポートも Redis とみなすので、MinIO のポートを除く。
-            let ports = vec![setup.ports[s3::REDIS]];
-            let lock = redis::Redis(Setup { ports, ..setup.clone() });
-            Clients { lock: Box::new(lock), stock: Box::new(s3::Object::new(own)) }
+            Clients { lock: Box::new(s3::lock(setup)), stock: Box::new(s3::Object::new(own)) }
         }
     })
 }

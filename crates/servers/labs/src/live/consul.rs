@@ -3,10 +3,10 @@
 use harness::sandbox::{Product, Sandbox};
 use history::LockState;
 use serde_json::{Value, json};
-use ureq::Agent;
 
 use super::client::{Lock, Reply};
 use super::error::{Error, Result};
+use super::http;
 use super::renewal::Renewal;
 use super::setup::Setup;
 use crate::lab::{self, Scenario};
@@ -27,21 +27,19 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 #[derive(Clone)]
 pub(super) struct Consul {
     setup: Setup,
-    agent: Agent,
     /// キーを取得したセッションの ID と、その延長
     session: Option<(String, Renewal)>,
 }
 
 impl Consul {
     pub(super) fn new(setup: Setup) -> Consul {
-        Consul { setup, agent: Agent::config_builder().proxy(None).build().into(), session: None }
+        Consul { setup, session: None }
     }
 
     /// HTTP API の `path` に `body` を送り、応答の JSON を返す。
     fn put(&self, path: &str, body: &Value) -> Result<Value, ureq::Error> {
         let url = format!("http://127.0.0.1:{}/v1/{path}", self.setup.ports[0]);
-        let reply = self.agent.put(url).send(body.to_string())?.body_mut().read_to_string()?;
-        Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
+        http::send(ureq::put(url), body)
     }
 
     /// キーへの操作 `verb` を実行し、その直後のキーを返す。操作できなければ `None`。

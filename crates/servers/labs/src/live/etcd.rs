@@ -7,10 +7,10 @@ use base64::engine::general_purpose::STANDARD;
 use harness::sandbox::{Product, Sandbox};
 use history::{LockState, STOCK, WriteResult};
 use serde_json::{Value, json};
-use ureq::Agent;
 
 use super::client::{Grant, Lock, Reply, Stock};
 use super::error::{Error, Result};
+use super::http;
 use super::renewal::Renewal;
 use super::setup::Setup;
 use crate::lab::Guard;
@@ -41,7 +41,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 fn put_the_stock(setup: &Setup) -> Result<bool> {
     let etcd = Etcd::new(setup.clone());
     let is_stocked = etcd.post("kv/put", &put(AMOUNT, &STOCK.to_string())).is_ok();
-    let serves = |port: &u16| etcd.post_to(*port, "kv/range", &key(LOCK)).is_ok();
+    let serves = |port: &u16| post_to(*port, "kv/range", &key(LOCK)).is_ok();
     Ok(is_stocked && setup.ports.iter().all(serves))
 }
 
@@ -49,17 +49,16 @@ fn put_the_stock(setup: &Setup) -> Result<bool> {
 fn move_the_leader(setup: &Setup) -> Result<bool> {
     let Some(leader) = leader(setup)? else { return Ok(false) };
     if leader != FIRST_LEADER {
-        let etcd = Etcd::new(setup.clone());
-        let status = etcd.status(setup.ports[FIRST_LEADER])?;
+        let status = status(setup.ports[FIRST_LEADER])?;
         let target = json!({ "targetID": status["header"]["member_id"] });
         // 失敗しても、呼び出し元がリトライする。
-        let _ = etcd.post_to(setup.ports[leader], "maintenance/transfer-leadership", &target);
+        let _ = post_to(setup.ports[leader], "maintenance/transfer-leadership", &target);
     }
     Ok(leader == FIRST_LEADER)
 }
 
 /// [`FIRST_LEADER`] がまだリーダーであることを確かめて、SIGKILL で落とす。
-pub(super) fn kill_the_leader(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
+pub(super) fn kill_the_leader(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<()> {
     if setup.call(sandbox, leader)? != Some(FIRST_LEADER) {
         return Err(Error::Unexpected("落とす前に、リーダーが替わった".to_owned()));
     }
@@ -82,13 +81,22 @@ pub(super) fn until_elected(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<
 
 /// 動いているすべてのノードがリーダーだと答える、動いているノード。
 fn leader(setup: &Setup) -> Result<Option<usize>> {
-    let etcd = Etcd::new(setup.clone());
     // 落ちているノードは `None` として残し、位置をノードの番号に合わせる。
-    let statuses: Vec<_> = setup.ports.iter().map(|port| etcd.status(*port).ok()).collect();
+    let statuses: Vec<_> = setup.ports.iter().map(|port| status(*port).ok()).collect();
     let leads = |node: &Value| {
         statuses.iter().flatten().all(|other| other["leader"] == node["header"]["member_id"])
     };
     Ok(statuses.iter().position(|status| status.as_ref().is_some_and(leads)))
+}
+
+/// `port` のノードに `body` を送り、応答の JSON を返す。
+fn post_to(port: u16, path: &str, body: &Value) -> Result<Value, ureq::Error> {
+    http::send(ureq::post(format!("http://127.0.0.1:{port}/v3/{path}")), body)
+}
+
+/// `port` のノードの状態。自分の ID と、リーダーの ID を含む。
+fn status(port: u16) -> Result<Value> {
+    Ok(post_to(port, "maintenance/status", &json!({}))?)
 }
 
 /// `key` を読むリクエスト。
@@ -124,38 +132,25 @@ fn number(text: Option<&str>) -> Result<i64> {
 #[derive(Clone)]
 pub(super) struct Etcd {
     setup: Setup,
-    agent: Agent,
     /// ロックのキーを結びつけたリースを指すリクエストと、その延長
     lease: Option<(Value, Renewal)>,
 }
 
 impl Etcd {
     pub(super) fn new(setup: Setup) -> Etcd {
-        Etcd { setup, agent: Agent::config_builder().proxy(None).build().into(), lease: None }
-    }
-
-    /// `port` のノードに `body` を送り、応答の JSON を返す。
-    fn post_to(&self, port: u16, path: &str, body: &Value) -> Result<Value, ureq::Error> {
-        let url = format!("http://127.0.0.1:{port}/v3/{path}");
-        let reply = self.agent.post(url).send(body.to_string())?.body_mut().read_to_string()?;
-        Ok(serde_json::from_str(&reply).map_err(std::io::Error::from)?)
+        Etcd { setup, lease: None }
     }
 
     /// 落ちているノードは飛ばして送る。
     /// ノードを落とすのはリクエストの合間なので、二重に実行されることはない。
     fn post(&self, path: &str, body: &Value) -> Result<Value> {
         for &port in &self.setup.ports {
-            match self.post_to(port, path, body) {
+            match post_to(port, path, body) {
                 Err(ureq::Error::Io(_)) => continue,
                 reply => return Ok(reply?),
             }
         }
         Err(ureq::Error::ConnectionFailed.into())
-    }
-
-    /// `port` のノードの状態。自分の ID と、リーダーの ID を含む。
-    fn status(&self, port: u16) -> Result<Value> {
-        Ok(self.post_to(port, "maintenance/status", &json!({}))?)
     }
 }
 
@@ -197,7 +192,7 @@ impl Lock for Etcd {
         // リーダーがいない間は、手元の状態だけを読ませる。
         let mut range = key(LOCK);
         range["serializable"] = leader(&self.setup)?.is_none().into();
-        let state = |port: &u16| match self.post_to(*port, "kv/range", &range) {
+        let state = |port: &u16| match post_to(*port, "kv/range", &range) {
             Err(ureq::Error::Io(_)) => Ok(LockState::Down),
             reply => Ok(LockState::of(!reply?["kvs"].is_null())),
         };

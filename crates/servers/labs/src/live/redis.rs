@@ -31,7 +31,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     if setup.lab.lock == crate::lab::Lock::RedisPair {
         let RedisPair { primary, replica, link } = sandbox.start_redis_pair(&[])?;
         setup.ports = vec![primary, replica];
-        setup.replication = Some(Arc::new(link));
+        setup.link = Some(Arc::new(link));
     } else {
         setup.ports.push(sandbox.start_redis(&[])?);
     }
@@ -43,14 +43,21 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 }
 
 /// レプリケーションを途切れさせる。戻ったあとの書き込みは、レプリカに届かない。
-pub(super) fn unlink(setup: &Setup) {
-    if let Some(link) = &setup.replication {
+pub(super) fn unlink(_: &mut Sandbox, setup: &mut Setup) -> Result<()> {
+    if let Some(link) = &setup.link {
         link.cut();
     }
+    Ok(())
+}
+
+/// プライマリを、SIGKILL で落とす。
+pub(super) fn kill_the_primary(sandbox: &mut Sandbox, _: &mut Setup) -> Result<()> {
+    sandbox.kill(PRIMARY);
+    Ok(())
 }
 
 /// レプリカをプライマリに昇格させる。
-pub(super) fn promote(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
+pub(super) fn promote(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<()> {
     Ok(sandbox.promote_redis(setup.ports[REPLICA])?)
 }
 

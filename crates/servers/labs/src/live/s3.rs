@@ -7,11 +7,12 @@ use history::{STOCK, WriteResult};
 
 use super::client::{Grant, Stock};
 use super::error::{Error, Result};
+use super::redis::Redis;
 use super::setup::Setup;
 use crate::lab::Guard;
 
 /// ロックを受け持つノードの、`Setup::ports` での位置。
-pub(super) const REDIS: usize = 0;
+const REDIS: usize = 0;
 /// 同じく、在庫を持つノードの位置。
 const MINIO: usize = 1;
 /// バケット `shop` に置く、在庫のオブジェクトのパス。
@@ -32,6 +33,11 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
     };
     sandbox.wait_until("バケットの作成", |sandbox| setup.call(sandbox, create))?;
     Ok(software)
+}
+
+/// ロックのクライアント。どのポートも Redis とみなすので、MinIO のポートは渡さない。
+pub(super) fn lock(setup: &Setup) -> Redis {
+    Redis(Setup { ports: vec![setup.ports[REDIS]], ..setup.clone() })
 }
 
 /// HTTP の応答。

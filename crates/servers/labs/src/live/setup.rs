@@ -16,8 +16,8 @@ pub(super) struct Setup {
     pub(super) directory: PathBuf,
     /// ノードごとのポート。TCP を使わない製品では空である
     pub(super) ports: Vec<u16>,
-    /// Redis のレプリカからプライマリへの通信路。記録する側だけが持つ
-    pub(super) replication: Option<Arc<Proxy>>,
+    /// 実験の途中で切る、ノードの間の通信路。記録する側だけが持つ
+    pub(super) link: Option<Arc<Proxy>>,
 }
 
 impl Setup {

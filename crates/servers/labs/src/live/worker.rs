@@ -20,7 +20,7 @@ use crate::catalog;
 
 /// 記録する側がワーカーに指示する、1 つの操作。
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(super) enum Request {
+pub(super) enum Op {
     Acquire,
     Read,
     Write,
@@ -30,7 +30,7 @@ pub(super) enum Request {
 /// 起動するワーカーに渡す、自分の名前と、[`Setup`] を作り直すための値。
 #[derive(Serialize, Deserialize)]
 struct Task {
-    by: Client,
+    client: Client,
     lab: String,
     directory: PathBuf,
     ports: Vec<u16>,
@@ -39,26 +39,26 @@ struct Task {
 /// ワーカーの応答。失敗なら、その理由を文字列で持つ。
 type Response<T> = Result<T, String>;
 
-/// 実行ファイル `program` をワーカー `by` として起動し、リクエストを受け付けるまで待つ。
+/// 実行ファイル `program` をワーカー `client` として起動し、リクエストを受け付けるまで待つ。
 pub(super) fn spawn(
     sandbox: &mut Sandbox,
     program: &Path,
     setup: &Setup,
-    by: Client,
+    client: Client,
 ) -> Result<Worker> {
     let Setup { lab, directory, ports, .. } = setup.clone();
-    let task = Task { by, lab: lab.name.to_owned(), directory, ports };
+    let task = Task { client, lab: lab.name.to_owned(), directory, ports };
     let mut command = Command::new(program);
     command.stderr(Stdio::null());
-    let mut worker = Worker::spawn(sandbox, &format!("ワーカー {by}"), command, &task)?;
+    let mut worker = Worker::spawn(sandbox, &format!("ワーカー {client}"), command, &task)?;
     // ワーカーは、用意ができると中身のない応答を返し、接続に失敗するとその理由を返す。
     response::<()>(sandbox, &mut worker)?;
     Ok(worker)
 }
 
-/// ワーカーに `request` を実行させ、結果を待つ。
-pub(super) fn call(sandbox: &mut Sandbox, worker: &mut Worker, request: Request) -> Result<Event> {
-    worker.send(&request)?;
+/// ワーカーに `op` を実行させ、結果を待つ。
+pub(super) fn call(sandbox: &mut Sandbox, worker: &mut Worker, op: Op) -> Result<Event> {
+    worker.send(&op)?;
     response(sandbox, worker)
 }
 
@@ -75,23 +75,23 @@ fn response<T: DeserializeOwned>(sandbox: &mut Sandbox, worker: &mut Worker) -> 
 /// # Errors
 /// タスクを読めないとき、サーバーに接続できないとき。
 pub fn work_if_spawned() -> Result<()> {
-    let Some((Task { by, lab, directory, ports }, mut parent)) = Parent::connect()? else {
+    let Some((Task { client, lab, directory, ports }, mut parent)) = Parent::connect()? else {
         return Ok(());
     };
     let lab = catalog::find(&lab).ok_or(Error::Unexpected(lab))?;
-    // レプリケーションを切るのは記録する側なので、ワーカーは `replication` を持たない。
-    let setup = Setup { lab, directory, ports, replication: None };
+    // 通信路を切るのは記録する側なので、ワーカーは `link` を持たない。
+    let setup = Setup { lab, directory, ports, link: None };
     // 標準エラー出力は捨てられるので、接続できない理由は応答で伝える。
     let clients = backends::connect(&setup)
         .inspect_err(|error| parent.send(&Response::<()>::Err(reason(error))))?;
-    let mut batch = Batch { by, clients, grant: Grant::default(), amount: 0 };
+    let mut batch = Batch { client, clients, grant: Grant::default(), amount: 0 };
 
     // `spawn` が待っているので、用意ができたと知らせる。
     parent.send(&Response::Ok(()));
     loop {
         // 記録する側がいなくなると、`receive` がプロセスを終える。
-        let request = parent.receive();
-        parent.send(&batch.execute(request).map_err(|error| reason(&error)));
+        let op = parent.receive();
+        parent.send(&batch.execute(op).map_err(|error| reason(&error)));
     }
 }
 
@@ -106,7 +106,7 @@ fn reason(error: &Error) -> String {
 
 /// ワーカーが、リクエストの間で覚えているもの。
 struct Batch {
-    by: Client,
+    client: Client,
     clients: Clients,
     /// 最後の取得の乱数とトークン
     grant: Grant,
@@ -115,34 +115,34 @@ struct Batch {
 }
 
 impl Batch {
-    /// `request` を実行し、履歴に残す出来事を返す。
-    fn execute(&mut self, request: Request) -> Result<Event> {
-        let by = self.by;
+    /// `op` を実行し、履歴に残す出来事を返す。
+    fn execute(&mut self, op: Op) -> Result<Event> {
+        let client = self.client;
         let Clients { lock, stock } = &mut self.clients;
-        match request {
-            Request::Read => {
+        match op {
+            Op::Read => {
                 self.amount = stock.read(&self.grant)?;
-                Ok(Event::Read(by, self.amount))
+                Ok(Event::Read(client, self.amount))
             }
-            Request::Write => {
-                let left = self.amount - order_size(by);
+            Op::Write => {
+                let left = self.amount - order_size(client);
                 let result = stock.write(&self.grant, left)?;
-                Ok(Event::Wrote { by, left, result })
+                Ok(Event::Wrote { client, left, result })
             }
-            Request::Acquire => {
+            Op::Acquire => {
                 self.grant.random = Uuid::new_v4().to_string();
                 Ok(match lock.acquire(&self.grant.random)? {
-                    Reply::Busy(votes) => Event::Busy(by, votes),
+                    Reply::Busy(votes) => Event::Busy(client, votes),
                     Reply::Granted(token, votes) => {
                         // トークンを配らないロックでは、0 にしておく。
                         self.grant.token = token.unwrap_or_default();
-                        Event::Acquired { by, token, votes }
+                        Event::Acquired { client, token, votes }
                     }
                 })
             }
-            Request::Release => {
+            Op::Release => {
                 lock.release(&self.grant.random)?;
-                Ok(Event::Released(by))
+                Ok(Event::Released(client))
             }
         }
     }

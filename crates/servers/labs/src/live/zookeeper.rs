@@ -35,7 +35,7 @@ pub(super) fn start(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<String> 
 }
 
 /// 空になった親を、サーバーが消すまで待つ。
-pub(super) fn until_reaped(sandbox: &mut Sandbox, setup: &Setup) -> Result<()> {
+pub(super) fn until_reaped(sandbox: &mut Sandbox, setup: &mut Setup) -> Result<()> {
     sandbox.wait_until("親の znode の削除", |sandbox| {
         setup.call(sandbox, children).map(|it| it.is_none())
     })
