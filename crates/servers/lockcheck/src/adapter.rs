@@ -40,7 +40,7 @@ const FIX_REPLY: &str = "id は受け取った整数、r は yes、no、unknown 
     token は 10 進数の文字列、value は整数で書く";
 
 /// 標準出力の行のうち、ログでないもの。
-pub enum Line {
+pub(crate) enum Line {
     /// 起動を終えたアダプターの宣言
     Ready(Ready),
     /// リクエストの ID と、それへの応答
@@ -50,7 +50,7 @@ pub enum Line {
 }
 
 /// どのプロセスの行を、いつ読み終えたか。
-pub struct Message {
+pub(crate) struct Message {
     /// プロセスを起動するときに渡した番号
     pub serial: u64,
     pub at: Instant,
@@ -58,7 +58,7 @@ pub struct Message {
 }
 
 /// 動いているアダプター。drop すると、プロセスグループごと終了させる。
-pub struct Adapter {
+pub(crate) struct Adapter {
     pub process: Process,
     /// このプロセスの [`Message`] につく番号
     pub serial: u64,
@@ -76,7 +76,7 @@ pub struct Adapter {
 
 impl Adapter {
     /// `command` を起動する。その行は、読み終えるたびに `messages` に届く。
-    pub fn spawn(
+    pub(crate) fn spawn(
         sandbox: &Sandbox,
         mut command: Command,
         serial: u64,
@@ -109,7 +109,7 @@ impl Adapter {
     /// 終了したプロセスの出力を、パイプに残っている分まで読み終えるのを待つ。
     ///
     /// 孫のプロセスがいるとパイプは閉じないので、[`END`] を書き足して、そこまでを読ませる。
-    pub fn finish_reading(&mut self) {
+    pub(crate) fn finish_reading(&mut self) {
         for (mut pipe, reader) in self.readers.drain(..) {
             // 書きかけの行は、改行で終わらせる。書けないのは、読むのをもうやめているときである。
             let _ = pipe.write_all(&[b"\n", END].concat());
@@ -120,12 +120,12 @@ impl Adapter {
     /// `request` を、標準入力に 1 行で書く。
     ///
     /// 止まっているアダプターは、再開したあとで読む。終了していたことには、プロセスを見て気づく。
-    pub fn send(&self, request: &Value) {
+    pub(crate) fn send(&self, request: &Value) {
         let _ = (&self.input).write_all(format!("{request}\n").as_bytes());
     }
 
     /// エラーメッセージに引く、ログの 1 行。ログがなければ空。
-    pub fn last_output(&self) -> String {
+    pub(crate) fn last_output(&self) -> String {
         printable(&locked(&self.log))
     }
 }

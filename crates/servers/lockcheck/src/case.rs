@@ -9,7 +9,7 @@ use crate::server::Mode;
 /// 狙ったリクエストに起こすこと。
 #[derive(Clone, Copy, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Nemesis {
+pub(crate) enum Nemesis {
     /// 届く前に止め、クライアントも止める
     PauseBefore,
     /// 届けて応答を止め、クライアントも止める
@@ -49,7 +49,7 @@ pub enum Nemesis {
 
 impl Nemesis {
     /// `scenario` のリクエストを、プロキシでどう捕まえるか。
-    pub fn trap(self, scenario: Scenario) -> Trap {
+    pub(crate) fn trap(self, scenario: Scenario) -> Trap {
         use Nemesis::*;
         match self {
             // 待つ取得は、サーバーに届いたあとでキャンセルする。
@@ -69,7 +69,7 @@ impl Nemesis {
 /// 故障している A からロックを奪う間と、そのあとにすること。
 #[derive(Clone, Copy, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Sequel {
+pub(crate) enum Sequel {
     /// A は、まず問い合わせる
     Check,
     /// A は、まず解放する
@@ -96,7 +96,7 @@ pub enum Sequel {
 
 /// スイープの 1 つの場合。
 #[derive(Clone, Copy, Default)]
-pub struct Sweep {
+pub(crate) struct Sweep {
     /// `None` なら、故障は起こさず、リクエストを数える
     pub strike: Option<Strike>,
     /// 狙う範囲より前に送らせるリクエストの数。その最後の応答を捨てて、エラーのあとを狙う。
@@ -123,7 +123,7 @@ impl Sweep {
 
 /// どのリクエストに、どの故障を起こすか。
 #[derive(Clone, Copy)]
-pub struct Strike {
+pub(crate) struct Strike {
     pub nemesis: Nemesis,
     /// ノードごとに、1 から数える
     pub nth: usize,
@@ -134,7 +134,7 @@ pub struct Strike {
 
 /// 手順と、その引数。
 #[derive(Clone, Copy)]
-pub enum Plot {
+pub(crate) enum Plot {
     /// 故障なしで、順に使う
     Basic,
     /// 3 つのクライアントが、同時に取得する
@@ -163,7 +163,7 @@ pub enum Plot {
 
 /// 1 回の実行で試す場合。
 #[derive(Clone)]
-pub struct Case {
+pub(crate) struct Case {
     pub scenario: Scenario,
     /// `release/kill/2` のように、筋書きの名前で始まる
     pub name: String,
@@ -172,7 +172,7 @@ pub struct Case {
 
 impl Case {
     /// `scenario` を `plot` の手順で試す場合。名前は、この 2 つから決まる。
-    pub fn new(scenario: Scenario, plot: Plot) -> Case {
+    pub(crate) fn new(scenario: Scenario, plot: Plot) -> Case {
         use Plot::*;
         // ノードの番号は、内部では 0 から、名前の中では 1 から数える。
         let suffix = match plot {
@@ -198,12 +198,12 @@ impl Case {
     }
 
     /// ふだんの TTL とサーバーで動かし、ほかの場合と同じ組を使い回せるか。
-    pub fn is_ordinary(&self) -> bool {
+    pub(crate) fn is_ordinary(&self) -> bool {
         !matches!(self.plot, Plot::Ttl(_) | Plot::Upset { .. })
     }
 
     /// ほかの実行と共有できないサーバーが要るなら、その動かし方。
-    pub fn own_server(&self) -> Option<Mode> {
+    pub(crate) fn own_server(&self) -> Option<Mode> {
         let Plot::Upset { fault, .. } = self.plot else { return None };
         Some(match fault {
             Fault::Restart => Mode::Durable,
@@ -213,7 +213,7 @@ impl Case {
     }
 
     /// 先に始めるものほど小さい。長い実行と、スイープを広げる実行を先にする。
-    pub fn urgency(&self) -> u8 {
+    pub(crate) fn urgency(&self) -> u8 {
         match self.plot {
             // `Basic` で破れれば、ほかは要らない。あとの 2 つは、最も時間がかかる。
             Plot::Basic | Plot::Long | Plot::Hold(_, Sequel::Idle) => 0,
@@ -235,14 +235,14 @@ impl Case {
 }
 
 /// `name` が、`group` そのものか、その中の場合か。
-pub fn contains(group: &str, name: &str) -> bool {
+pub(crate) fn contains(group: &str, name: &str) -> bool {
     name.strip_prefix(group).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 /// `PauseBefore` に対する `pause_before` のような、値の名前。
 ///
 /// `Fault::Clock` のようにフィールドのある列挙子は、JSON の表記をそのまま返す。
-pub fn word(value: impl Serialize) -> String {
+pub(crate) fn word(value: impl Serialize) -> String {
     match serde_json::json!(value) {
         serde_json::Value::String(name) => name,
         other => other.to_string(),

@@ -12,7 +12,7 @@ use crate::case::contains;
 use crate::{init, server};
 
 /// `--help` で表示する文。
-pub const HELP: &str = include_str!("help.txt");
+pub(crate) const HELP: &str = include_str!("help.txt");
 /// 既定の TTL。秒に丸めるロックを見逃さないよう、端数をつけてある。
 const TTL_MS: u64 = 1400;
 /// 値を取るオプションのうち、動かし直すときには要らないもの。
@@ -23,7 +23,7 @@ const INCIDENTAL: [&str; 6] =
 /// サブコマンド。
 #[derive(Parser)]
 #[command(version)]
-pub enum Command {
+pub(crate) enum Command {
     Init {
         language: init::Language,
         #[arg(default_value = ".")]
@@ -52,7 +52,7 @@ pub enum Command {
 
 /// `run` と `wrap` に共通の引数。
 #[derive(Args)]
-pub struct Check {
+pub(crate) struct Check {
     #[arg(long, required_unless_present_any = ["start", "target"])]
     pub server: Option<server::Kind>,
     #[arg(long, conflicts_with = "server")]
@@ -90,7 +90,7 @@ pub struct Check {
 
 /// `wrap` するコマンドの、ロックの申告。
 #[derive(Args)]
-pub struct Terms {
+pub(crate) struct Terms {
     #[arg(long, default_value = "session", value_parser = ["lease", "auto", "session"])]
     pub kind: String,
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u64).range(..=600_000))]
@@ -106,7 +106,7 @@ fn selection(name: &str) -> Result<String, &'static str> {
 }
 
 /// 同じ条件で動かし直すための、サブコマンドのあとの引数。
-pub fn arguments() -> String {
+pub(crate) fn arguments() -> String {
     // 先頭の 2 語は、プログラムとサブコマンドの名前である。
     let mut given = std::env::args_os().skip(2).map(|it| it.to_string_lossy().into_owned());
     let mut kept = Vec::new();
@@ -127,7 +127,7 @@ pub fn arguments() -> String {
 }
 
 /// 読めない引数を、日本語の 1 文にする。
-pub fn refusal(error: &clap::Error) -> String {
+pub(crate) fn refusal(error: &clap::Error) -> String {
     // エラーの種類によっては、ない項目がある。ない項目は、空の文字列にする。
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。最初の名前だけを使う。

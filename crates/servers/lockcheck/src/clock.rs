@@ -9,14 +9,14 @@ use std::process::Command;
 const LIBRARY: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/clock.so"));
 
 /// この lockcheck で、時計をずらせるか。
-pub const IS_AVAILABLE: bool = !LIBRARY.is_empty();
+pub(crate) const IS_AVAILABLE: bool = !LIBRARY.is_empty();
 
 /// 1 つのアダプターの壁時計。
-pub struct WallClock(File);
+pub(crate) struct WallClock(File);
 
 impl WallClock {
     /// `command` の時計をずらせるようにする。要るファイルは、`path` に拡張子をつけて書く。
-    pub fn install(command: &mut Command, path: &Path) -> io::Result<WallClock> {
+    pub(crate) fn install(command: &mut Command, path: &Path) -> io::Result<WallClock> {
         let library = path.with_extension("so");
         fs::write(&library, LIBRARY)?;
         // 前の 8 バイトがずらす秒数で、あとの 8 バイトは、時計を読んだという印である。
@@ -30,13 +30,13 @@ impl WallClock {
     }
 
     /// 正しい時刻から `seconds` 秒だけずらす。
-    pub fn set(&self, seconds: i64) -> io::Result<()> {
+    pub(crate) fn set(&self, seconds: i64) -> io::Result<()> {
         self.0.write_all_at(&seconds.to_ne_bytes(), 0)
     }
 
     /// 前に呼んでから、アダプターが libc の時計を読んだか。
     /// Go の実行ファイルは読まないので、ずらせない。
-    pub fn was_read(&self) -> io::Result<bool> {
+    pub(crate) fn was_read(&self) -> io::Result<bool> {
         let mut flag = [0; 8];
         self.0.read_exact_at(&mut flag, 8)?;
         self.0.write_all_at(&[0; 8], 8)?;

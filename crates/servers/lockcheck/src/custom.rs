@@ -13,7 +13,7 @@ use crate::error::{Error, Result, printable};
 const DYING: Duration = Duration::from_secs(5);
 
 /// 1 つのノード。
-pub struct Custom {
+pub(crate) struct Custom {
     /// 置き換えを済ませた、シェルのコマンド
     line: String,
     /// コマンドに渡したポート。渡していなければ、出力から読む
@@ -26,7 +26,12 @@ pub struct Custom {
 
 impl Custom {
     /// `node` 番目(0 から数える)のノードの、ディレクトリとポートを用意する。
-    pub fn new(sandbox: &mut Sandbox, line: &str, node: usize, ttl_ms: u64) -> Result<Custom> {
+    pub(crate) fn new(
+        sandbox: &mut Sandbox,
+        line: &str,
+        node: usize,
+        ttl_ms: u64,
+    ) -> Result<Custom> {
         let data = sandbox.directory().join(format!("node-{}", node + 1));
         fs::create_dir(&data)?;
         let port = if line.contains("{port}") { Some(sandbox.reserve_port()?) } else { None };
@@ -40,7 +45,7 @@ impl Custom {
     }
 
     /// 起動し、接続を受け付けるまで待つ。
-    pub fn launch(&mut self, sandbox: &mut Sandbox) -> Result<Address> {
+    pub(crate) fn launch(&mut self, sandbox: &mut Sandbox) -> Result<Address> {
         let log = File::create(&self.log)?;
         let mut command = Command::new("/bin/sh");
         command.args(["-c", &self.line]).stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
@@ -53,7 +58,7 @@ impl Custom {
     }
 
     /// SIGKILL で落とし、ポートやファイルのロックを手放すまで待つ。
-    pub fn kill(&mut self) {
+    pub(crate) fn kill(&mut self) {
         // シェルの子は、シェルより遅れて終わる。
         // 終わったことは、先に開いておいた接続が切れたことで知る。
         let connection = self.address().connect();
@@ -66,12 +71,12 @@ impl Custom {
     }
 
     /// 接続を受け付けているか。
-    pub fn is_listening(&self) -> bool {
+    pub(crate) fn is_listening(&self) -> bool {
         self.address().connect().is_ok()
     }
 
     /// 終了していないことを確かめる。
-    pub fn check(&mut self) -> Result<()> {
+    pub(crate) fn check(&mut self) -> Result<()> {
         if !self.process.as_mut().is_some_and(Process::has_exited) {
             return Ok(());
         }

@@ -7,13 +7,13 @@ use harness::sandbox;
 /// エラーメッセージに引く長さの上限(文字)。例外の文が収まるよう、`chart::harmless` より長い。
 const LONGEST_QUOTE: usize = 180;
 
-pub type Result<T> = std::result::Result<T, Error>;
+pub(crate) type Result<T> = std::result::Result<T, Error>;
 
 /// 成績表を作れない理由。引用する文字列は、どれも [`printable`] を通してある。
 ///
 /// 以下で「出力」と書いたフィールドは、最後のログか応答の `msg` で、なければ空である。
 #[derive(Debug, thiserror::Error)]
-pub enum Error {
+pub(crate) enum Error {
     #[error(transparent)]
     Sandbox(#[from] sandbox::Error),
     /// コマンドの名前と、OS のエラー
@@ -127,7 +127,7 @@ fn aside(output: &str) -> String {
 }
 
 /// `text` を端末に出せる形にする。[`LONGEST_QUOTE`] を超える分は省く。
-pub fn printable(text: &str) -> String {
+pub(crate) fn printable(text: &str) -> String {
     let mut quoted = String::new();
     // `harmless` は長い文字列を切り詰めるので、1 文字ずつ渡す。
     for character in text.chars() {
@@ -140,6 +140,6 @@ pub fn printable(text: &str) -> String {
 }
 
 /// OS のエラーの文から、番号を除く。
-pub fn cause(error: &io::Error) -> String {
+pub(crate) fn cause(error: &io::Error) -> String {
     error.to_string().split(" (os error").next().unwrap_or_default().to_owned()
 }

@@ -9,12 +9,12 @@ use report_card::Card;
 use crate::error::{cause, printable};
 
 /// メッセージに引ける形のパス。
-pub fn shown(path: &Path) -> String {
+pub(crate) fn shown(path: &Path) -> String {
     printable(&path.display().to_string())
 }
 
 /// `--json` で保存した成績表を読む。
-pub fn load_card(path: &Path) -> Result<Card> {
+pub(crate) fn load_card(path: &Path) -> Result<Card> {
     let bytes = fs::read(path).map_err(|error| {
         anyhow!("{} を読めない({})ので、パスと権限を確かめる。", shown(path), cause(&error))
     })?;
@@ -23,12 +23,12 @@ pub fn load_card(path: &Path) -> Result<Card> {
     })
 }
 
-pub fn save(path: &Path, contents: &str) -> Result<()> {
+pub(crate) fn save(path: &Path, contents: &str) -> Result<()> {
     fs::write(path, contents).map_err(|error| unwritable(path, &error))
 }
 
 /// `path` に書けることを、中身は変えずに確かめる。
-pub fn require_writable(path: &Path) -> Result<()> {
+pub(crate) fn require_writable(path: &Path) -> Result<()> {
     let checked = if path.exists() {
         fs::File::options().append(true).open(path).map(drop)
     } else {
@@ -38,7 +38,7 @@ pub fn require_writable(path: &Path) -> Result<()> {
 }
 
 /// `path` に書けなかったことを述べる。
-pub fn unwritable(path: &Path, error: &io::Error) -> anyhow::Error {
+pub(crate) fn unwritable(path: &Path, error: &io::Error) -> anyhow::Error {
     anyhow!(
         "{} に書けない({})ので、パス、権限、ディスクの空きを確かめる。",
         shown(path),

@@ -9,7 +9,7 @@ use crate::files::{save, shown, unwritable};
 
 /// ひな型のある言語。サーバーを名前に持たないものは、Redis を使う。
 #[derive(Clone, Copy, clap::ValueEnum)]
-pub enum Language {
+pub(crate) enum Language {
     Python,
     PythonPostgres,
     Node,
@@ -34,7 +34,7 @@ macro_rules! template {
 /// `directory` にひな型を書き、次にすることを述べる文を返す。
 ///
 /// 同じ名前のファイルが 1 つでもあれば、何も書かない。
-pub fn write(language: Language, directory: &Path) -> Result<String> {
+pub(crate) fn write(language: Language, directory: &Path) -> Result<String> {
     // ファイルは、アダプターのソース、依存を書くマニフェストの順に並べる。
     let (next, files) = match language {
         Language::Python => template!("python": "adapter.py", "requirements.txt"),

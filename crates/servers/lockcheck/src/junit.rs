@@ -5,7 +5,7 @@ use report_card::{Card, Check};
 
 /// 判定できなかったものは error、未実施と既知の不合格は skipped になる。
 /// failure には、成績表の全文を添える。
-pub fn render(card: &Card, checks: &[Check]) -> String {
+pub(crate) fn render(card: &Card, checks: &[Check]) -> String {
     let count = |mark| checks.iter().filter(|it| it.mark == mark).count();
     let [failures, errors, skipped] = [Failed, Undecided, NotTried].map(count);
     let name = escape(&card.title());

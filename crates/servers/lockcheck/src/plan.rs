@@ -24,7 +24,7 @@ const POINTS: usize = 12;
 const HOUR: i64 = 3600;
 
 /// 試す場合を決めるもの。
-pub struct Planner<'a> {
+pub(crate) struct Planner<'a> {
     pub ready: &'a Ready,
     pub server: &'a Choice,
     /// サーバーのノードの数
@@ -34,19 +34,19 @@ pub struct Planner<'a> {
 
 /// 試す場合と、`--all` がないので省く場合。
 #[derive(Default)]
-pub struct Cases {
+pub(crate) struct Cases {
     pub chosen: Vec<Case>,
     pub omitted: Vec<Case>,
 }
 
 impl Planner<'_> {
     /// 包んだコマンドが、TTL を受け取らないか。
-    pub fn has_fixed_ttl(&self) -> bool {
+    pub(crate) fn has_fixed_ttl(&self) -> bool {
         self.check.is_wrapped && !self.check.command.iter().any(|it| it.contains("{ttl"))
     }
 
     /// `scenario` を試せない理由。いくつもあれば、先に書いたものを返す。試せるなら `None`。
-    pub fn obstacle(&self, scenario: Scenario) -> Option<&'static str> {
+    pub(crate) fn obstacle(&self, scenario: Scenario) -> Option<&'static str> {
         use server::Kind::{Memcached, Redis, Redlock};
         let can = |it| self.ready.can(it);
         let product = self.server.private();
@@ -77,7 +77,7 @@ impl Planner<'_> {
     }
 
     /// `scenario` の、初めから決まっている場合。
-    pub fn cases(&self, scenario: Scenario) -> Cases {
+    pub(crate) fn cases(&self, scenario: Scenario) -> Cases {
         // サーバーの故障は、A が持っている間(`held`)か、解放したあと(`free`)に起こす。
         let held = |fault, node| Plot::Upset { fault, node, is_held: true };
         let free = |fault| Plot::Upset { fault, node: None, is_held: false };
@@ -162,7 +162,7 @@ impl Planner<'_> {
     /// `counted` の実行で数えた `targets` の、1 つずつに故障を起こす場合。
     ///
     /// `counted` がスイープでなければ、空である。
-    pub fn strikes(&self, counted: &Case, targets: &[Heard]) -> Cases {
+    pub(crate) fn strikes(&self, counted: &Case, targets: &[Heard]) -> Cases {
         let Plot::Sweep(Sweep { stumble, .. }) = counted.plot else { return Cases::default() };
         let scenario = counted.scenario;
         let count = targets.len().min(POINTS);

@@ -20,7 +20,7 @@ const DURABLE: [&str; 4] = ["--appendonly", "yes", "--appendfsync", "always"];
 
 /// `--server` に書ける製品。
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
-pub enum Kind {
+pub(crate) enum Kind {
     Redis,
     #[value(name = "redis:3")]
     Redlock,
@@ -35,7 +35,7 @@ pub enum Kind {
 }
 
 /// どのサーバーを使うか。
-pub enum Choice {
+pub(crate) enum Choice {
     /// 使い捨てのサーバー
     Private(Kind),
     /// ノードごとの、起動するシェルのコマンド
@@ -46,19 +46,19 @@ pub enum Choice {
 
 impl Choice {
     /// `ホスト:ポート` の形の `targets` で動いているサーバー。
-    pub fn target(targets: &[String], allows_remote: bool) -> Result<Choice> {
+    pub(crate) fn target(targets: &[String], allows_remote: bool) -> Result<Choice> {
         let nodes = targets.iter().map(|it| locate(it, allows_remote));
         Ok(Choice::Target(nodes.collect::<Result<_>>()?))
     }
 
     /// 動いていたサーバーが、まだ接続を受け付けることを確かめる。
-    pub fn check(&self) -> Result<()> {
+    pub(crate) fn check(&self) -> Result<()> {
         let Choice::Target(nodes) = self else { return Ok(()) };
         nodes.iter().try_for_each(|it| reach(*it))
     }
 
     /// 成績表の合格が頼っている、サーバーの設定。
-    pub fn settings(&self) -> &'static str {
+    pub(crate) fn settings(&self) -> &'static str {
         match self {
             Choice::Target(_) => "そのサーバーのいまの設定。再起動に耐えるかは分からない",
             Choice::Commands(_) => "--start のコマンドでの設定",
@@ -76,7 +76,7 @@ impl Choice {
     }
 
     /// 使い捨てのサーバーなら、その製品。
-    pub fn private(&self) -> Option<Kind> {
+    pub(crate) fn private(&self) -> Option<Kind> {
         let Choice::Private(kind) = self else { return None };
         Some(*kind)
     }
@@ -105,7 +105,7 @@ fn reach(address: SocketAddr) -> Result<()> {
 }
 
 /// Redis の動かし方。ほかの製品では、どれも同じである。
-pub enum Mode {
+pub(crate) enum Mode {
     /// ディスクに何も書かない
     Volatile,
     /// 書き込みのたびに fsync する
@@ -115,7 +115,7 @@ pub enum Mode {
 }
 
 /// 動いているサーバーと、アダプターを動かすサンドボックス。
-pub struct Server {
+pub(crate) struct Server {
     /// 読者のコマンドで起動したノード。使い捨てのサーバーでは空
     customs: Mutex<Vec<Custom>>,
     sandbox: Mutex<Sandbox>,
@@ -129,7 +129,12 @@ pub struct Server {
 
 impl Server {
     /// `choice` のサーバーを起動する。`ttl_ms` は、読者のコマンドに渡す。
-    pub fn start(choice: &Choice, options: &Options, mode: Mode, ttl_ms: u64) -> Result<Server> {
+    pub(crate) fn start(
+        choice: &Choice,
+        options: &Options,
+        mode: Mode,
+        ttl_ms: u64,
+    ) -> Result<Server> {
         let mut sandbox = Sandbox::open(options)?;
         let mut pair = None;
         let mut customs = Vec::new();
@@ -159,18 +164,18 @@ impl Server {
     }
 
     /// サンドボックスを借りる。返すまで、ほかの組は待たされる。
-    pub fn sandbox(&self) -> MutexGuard<'_, Sandbox> {
+    pub(crate) fn sandbox(&self) -> MutexGuard<'_, Sandbox> {
         locked(&self.sandbox)
     }
 
     /// クライアントの接続するノード。
-    pub fn nodes(&self) -> Vec<Address> {
+    pub(crate) fn nodes(&self) -> Vec<Address> {
         locked(&self.nodes).clone()
     }
 
     /// サーバーが終了していないことを確かめる。
     /// 時間を測っている実行が呼ぶので、ほかが使用中なら待たない。
-    pub fn glance(&self) -> Result<()> {
+    pub(crate) fn glance(&self) -> Result<()> {
         // 確かめられなかった分は、次の呼び出しで確かめる。
         if let Ok(mut customs) = self.customs.try_lock() {
             customs.iter_mut().try_for_each(Custom::check)?;
@@ -185,7 +190,7 @@ impl Server {
     ///
     /// 読者のコマンドのサーバーでは、`only` によらず、すべてのノードを起動し直す。
     /// コマンドを落としても動き続けるノードがあれば、何も起動せずに `false` を返す。
-    pub fn restart(&self, only: Option<usize>) -> Result<bool> {
+    pub(crate) fn restart(&self, only: Option<usize>) -> Result<bool> {
         let mut customs = locked(&self.customs);
         let mut sandbox = self.sandbox();
         if !customs.is_empty() {
@@ -211,7 +216,7 @@ impl Server {
     }
 
     /// プライマリを落とし、レプリカを昇格させる。
-    pub fn fail_over(&self) -> Result<()> {
+    pub(crate) fn fail_over(&self) -> Result<()> {
         // レプリカがあるのは、`Mode::Replicated` で起動したときだけである。
         let Some(pair) = &self.pair else { return Ok(()) };
         let mut sandbox = self.sandbox();
@@ -222,7 +227,7 @@ impl Server {
     }
 
     /// 成績表に書く、名前とバージョン。
-    pub fn software(&self, choice: &Choice) -> Result<String> {
+    pub(crate) fn software(&self, choice: &Choice) -> Result<String> {
         let kind = match choice {
             Choice::Private(kind) => kind,
             Choice::Commands(_) => return Ok("--start のサーバー".to_owned()),

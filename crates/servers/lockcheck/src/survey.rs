@@ -13,7 +13,7 @@ use crate::trial::{DELIVERY, Step, Stop, Trial};
 
 impl Trial<'_> {
     /// どのアダプターにも要ること(取得できる、プロキシを通る、拒否を返す、止められる)を確かめる。
-    pub fn examine(&mut self) -> Step {
+    pub(crate) fn examine(&mut self) -> Step {
         // 場合の名前を空にした実行は、途中で判定されない(`Trial::stop_if_over`)。
         self.begin(Scenario::Basic, "", &[A, B])?;
 
@@ -39,7 +39,7 @@ impl Trial<'_> {
     }
 
     /// 宣言したことを 1 つずつさせる。書き忘れを、ライブラリの不合格にしないためである。
-    pub fn audit(&mut self) -> Step {
+    pub(crate) fn audit(&mut self) -> Step {
         // ロックを失うと使えなくなるライブラリもあるので、`lost` は最後にする。
         for capability in [Renew, Check, Read, Write, Reenter, Wait, Cancel, Threads, Lost] {
             if !self.can(capability) {

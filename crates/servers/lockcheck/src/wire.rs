@@ -11,7 +11,7 @@ const HEAD: usize = 90;
 const TAIL: usize = 50;
 
 /// いちばん多く届いたノードへのリクエスト。初めの `skipped` 個は除く。
-pub fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
+pub(crate) fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
     let to_same_node = |first: &Heard| {
         heard.iter().filter(|it| it.node == first.node).skip(skipped).cloned().collect()
     };
@@ -19,13 +19,13 @@ pub fn busiest(heard: &[Heard], skipped: usize) -> Vec<Heard> {
 }
 
 /// `index` 番目(0 から数える)と同じ種類のリクエストが、その前にもあるか。
-pub fn is_repeated(heard: &[Heard], index: usize) -> bool {
+pub(crate) fn is_repeated(heard: &[Heard], index: usize) -> bool {
     let kind = |at: usize| heard[at].bytes.iter().take(SIGNATURE);
     (0..index).any(|it| kind(it).eq(kind(index)))
 }
 
 /// 故障の行に引く、リクエストの先頭。
-pub fn label(bytes: &[u8], name: &str) -> String {
+pub(crate) fn label(bytes: &[u8], name: &str) -> String {
     let mut text = words(bytes, name).join(" ");
     // ASCII しか残っていないので、どこで切っても文字の境目になる。
     if text.len() > LONGEST {
@@ -35,7 +35,7 @@ pub fn label(bytes: &[u8], name: &str) -> String {
 }
 
 /// 証拠として示す、リクエストの 1 行。単語と呼べるものがなければ `None`。
-pub fn line(bytes: &[u8], name: &str) -> Option<String> {
+pub(crate) fn line(bytes: &[u8], name: &str) -> Option<String> {
     let mut text = words(bytes, name).join(" ");
     if text.len() > HEAD + TAIL {
         text.replace_range(HEAD..text.len() - TAIL, " ... ");

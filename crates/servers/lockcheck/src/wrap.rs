@@ -25,7 +25,7 @@ use crate::error::cause;
 const INTERVAL: Duration = Duration::from_millis(5);
 
 /// `command` を包んだアダプターのコマンド。
-pub fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
+pub(crate) fn adapter(terms: &Terms, command: &[String]) -> Result<Vec<String>> {
     let kind = format!("--kind={}", terms.kind);
     let late = format!("--late={}", terms.late);
     Ok([&[own_path()?, "wrap-adapter".into(), kind, late, "--".into()], command].concat())
@@ -38,13 +38,13 @@ fn own_path() -> Result<String> {
 }
 
 /// ロックを持つ間に動くコマンド。アダプターが切るか死ぬまで待つ。
-pub fn hold(port: u16) {
+pub(crate) fn hold(port: u16) {
     // アダプターは何も送らないので、読み取りは切断まで戻らない。つなげなければ、すぐに終わる。
     let _ = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).and_then(|mut it| it.read(&mut [0]));
 }
 
 /// 標準入力が閉じるまで、アダプターとして働く。
-pub fn serve(terms: &Terms, template: &[String]) -> Result<()> {
+pub(crate) fn serve(terms: &Terms, template: &[String]) -> Result<()> {
     // コマンドは TTL を秒で受け取ることが多いので、切り上げて申告する。
     let seconds = variable("LOCK_TTL_MS")?.parse::<u64>()?.div_ceil(1000);
     let mut wrapper = Wrapper {

@@ -7,12 +7,12 @@ use scraper::Html;
 use crate::markup::{all, anchor, escape};
 
 /// リファレンスのうち、本にも載せるページ。
-pub const PRINTED: [&str; 2] = ["glossary", "references"];
+pub(crate) const PRINTED: [&str; 2] = ["glossary", "references"];
 /// Web 版のページの一覧を載せる節の名前。
-pub const WEB: &str = "web";
+pub(crate) const WEB: &str = "web";
 
 /// 巻末の一覧。どちらも、並んでいる順に 1 から番号をつける。
-pub struct Appendix {
+pub(crate) struct Appendix {
     /// 本に載せる参考文献の `id`
     pub sources: Vec<String>,
     /// Web 版にだけ載せるページ
@@ -22,7 +22,7 @@ pub struct Appendix {
 }
 
 /// Web 版にだけ載せるページ。
-pub struct WebPage {
+pub(crate) struct WebPage {
     /// 拡張子を除いたファイルの名前
     pub name: String,
     /// 題。エスケープしてある
@@ -31,7 +31,7 @@ pub struct WebPage {
 
 impl Appendix {
     /// `page` の `id` が参考文献の項目なら、その番号。
-    pub fn source(&self, page: &str, id: &str) -> Option<usize> {
+    pub(crate) fn source(&self, page: &str, id: &str) -> Option<usize> {
         if page != "references" {
             return None;
         }
@@ -39,12 +39,12 @@ impl Appendix {
     }
 
     /// `page` が Web 版にだけあれば、その番号。
-    pub fn web_page(&self, page: &str) -> Option<usize> {
+    pub(crate) fn web_page(&self, page: &str) -> Option<usize> {
         Some(self.web.iter().position(|web| web.name == page)? + 1)
     }
 
     /// Web 版にだけあるページの一覧。
-    pub fn web_list(&self) -> String {
+    pub(crate) fn web_list(&self) -> String {
         let place = self.address.as_deref().map(escape);
         // アドレスが分かれば、前置きでそれを示し、ファイルの名前をリンクにする。
         let mut html = "<p>ここに挙げるページは、Web 版にだけ載せた。\
@@ -70,13 +70,13 @@ impl Appendix {
 }
 
 /// `page` が引いている参考文献の `id`。
-pub fn cited(page: &Html) -> Vec<String> {
+pub(crate) fn cited(page: &Html) -> Vec<String> {
     let links = all(page.root_element(), "a").filter_map(|it| it.attr("href"));
     links.filter_map(|it| it.strip_prefix("references.html#")).map(str::to_owned).collect()
 }
 
 /// 参考文献のページから、`cited` にない項目と、項目の残らない節を除く。残った項目の `id` を返す。
-pub fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String> {
+pub(crate) fn keep_cited(references: &mut Html, cited: &HashSet<String>) -> Vec<String> {
     let main = all(references.root_element(), "main");
     let blocks: Vec<_> = main.flat_map(|main| main.child_elements()).collect();
     let mut kept = Vec::new();

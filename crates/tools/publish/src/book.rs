@@ -14,7 +14,7 @@ use crate::page::{Answers, Medium, Writer};
 use crate::{index, typeset};
 
 /// 著作者の表記。`LICENSE-MIT` に合わせる。
-pub const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
+pub(crate) const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
 const CSS: &str = include_str!("publish.css");
 /// 「この本について」の本文。
 const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文と用語集を収めた。\
@@ -31,7 +31,7 @@ const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文�
 
 /// [`Section`] の、本の中での役割。
 #[derive(Clone, Copy, PartialEq)]
-pub enum Role {
+pub(crate) enum Role {
     /// 部の扉
     Part,
     /// 章の最初のページ。はじめにと巻末のページも含む
@@ -41,7 +41,7 @@ pub enum Role {
 }
 
 /// 目次の 1 行に当たる本文。
-pub struct Section {
+pub(crate) struct Section {
     /// 拡張子を除いたファイルの名前
     pub name: String,
     /// 部の扉、章の最初のページ、続きのページのどれか
@@ -58,13 +58,13 @@ pub struct Section {
 
 impl Section {
     /// 番号と題。
-    pub fn name_in_full(&self) -> String {
+    pub(crate) fn name_in_full(&self) -> String {
         format!("{}　{}", self.number, self.title).trim().to_owned()
     }
 }
 
 /// 行き先が本に載っているリンク。
-pub struct Link<'a> {
+pub(crate) struct Link<'a> {
     /// 行き先のある節
     pub section: &'a Section,
     /// 行き先の名前
@@ -76,7 +76,7 @@ pub struct Link<'a> {
 }
 
 /// スクリプトなしで読める形にした本。
-pub struct Book {
+pub(crate) struct Book {
     /// 書名。エスケープしてある
     pub title: String,
     /// 短い紹介。エスケープしてある
@@ -95,7 +95,7 @@ pub struct Book {
 
 impl Book {
     /// `folder` にビルドしてある本を読む。図は、`evaluate` に描かせる。
-    pub fn read(folder: &Path, medium: Medium, evaluate: Evaluate) -> Result<Book> {
+    pub(crate) fn read(folder: &Path, medium: Medium, evaluate: Evaluate) -> Result<Book> {
         // 書名、目次、スタイルシートは、どれも表紙のページから分かる。
         let home = parse(folder, "index")?;
         let home = home.root_element();
@@ -131,7 +131,7 @@ impl Book {
     /// リンクを仕上げた、節ごとの本文。行き先の載っていないリンクは、ただの文字にする。
     ///
     /// `<a>` は、`link` が作る。
-    pub fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
+    pub(crate) fn linked(&self, link: &dyn Fn(&Link) -> String) -> Vec<String> {
         let places = self.places();
         // 仕上げる前のリンクは、`<ref 行き先 種類>文字</ref>` の形をしている。
         // `piece` は `<ref ` の続きで、次のリンクの手前までの本文を含む。
@@ -173,7 +173,7 @@ impl Book {
     }
 
     /// 入れ子の `<ol>` にした目次。1 行の中身は `line` が作る。
-    pub fn contents(&self, line: &dyn Fn(&Section) -> String) -> String {
+    pub(crate) fn contents(&self, line: &dyn Fn(&Section) -> String) -> String {
         let mut html = "<ol>".to_owned();
         for (at, section) in self.sections.iter().enumerate() {
             html += &format!("<li>{}", line(section));

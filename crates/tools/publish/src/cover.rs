@@ -7,11 +7,11 @@ use crate::figure::{Figure, Figures, in_light_colours};
 use crate::markup::{escape, first, text};
 
 /// 本のバージョン。
-pub const VERSION: &str = env!("CARGO_PKG_VERSION");
+pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 const LICENSE: &str = include_str!("../../../../LICENSE-MIT");
 
 /// 表紙の SVG。題、紹介、図、対象読者は、Web 版の表紙のページ `home` から取る。
-pub fn svg(home: ElementRef, figures: &Figures) -> Result<String> {
+pub(crate) fn svg(home: ElementRef, figures: &Figures) -> Result<String> {
     // 題は、小さく書く前半(`<span>` の中)と、大きく書く後半からなる。
     let title = first(home, "h1")?;
     let lead = escape(&text(first(title, "span")?));
@@ -57,7 +57,7 @@ fn picture(Figure { width, height, shapes, .. }: &Figure) -> String {
 }
 
 /// 書名が `title` の本の奥付。著作権の表示は、`LICENSE-MIT` から取る。
-pub fn colophon(title: &str) -> String {
+pub(crate) fn colophon(title: &str) -> String {
     let copyright = LICENSE.lines().find(|it| it.starts_with("Copyright")).unwrap_or_default();
     format!(
         "<div class=\"colophon\">\

@@ -28,7 +28,7 @@ struct Page<'a> {
 }
 
 /// EPUB のファイルの中身。
-pub fn write(book: &Book) -> Result<Vec<u8>> {
+pub(crate) fn write(book: &Book) -> Result<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     // 先頭の mimetype は、圧縮しないと決められている。
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
@@ -43,7 +43,7 @@ pub fn write(book: &Book) -> Result<Vec<u8>> {
 }
 
 /// コンテナーに入れるファイルの、(パス, 中身)。
-pub fn files(book: &Book) -> Vec<(String, String)> {
+pub(crate) fn files(book: &Book) -> Vec<(String, String)> {
     let pages = pages(book);
     // 紙のための規則は、リーダーの検査が読めない書き方を含む。
     // スタイルシートのうち、`@media print` より前だけを入れる。

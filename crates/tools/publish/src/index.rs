@@ -11,7 +11,7 @@ use crate::markup::{all, anchor, escape, paged_reference, text};
 const ROWS: &str = "あかさたなはまやらわ";
 
 /// 英語の名前をアルファベット順に並べ、そのあとに用語を、用語集と同じ五十音順に並べる。
-pub fn html(glossary: ElementRef, appendix: &Appendix) -> String {
+pub(crate) fn html(glossary: ElementRef, appendix: &Appendix) -> String {
     let mut english = BTreeMap::new();
     let mut japanese: BTreeMap<char, String> = BTreeMap::new();
     for row in all(glossary, "tr") {

@@ -36,7 +36,7 @@ const CHOICES: &str = "アイウエオカキクケコ";
 
 /// 作るものの種類。
 #[derive(Clone, Copy, PartialEq)]
-pub enum Medium {
+pub(crate) enum Medium {
     /// 電子書籍。狭い画面でも読めるように、図はいつも縦の形にする
     Epub,
     /// 紙
@@ -45,7 +45,7 @@ pub enum Medium {
 
 /// 章の終わりに置く答え。
 #[derive(Default)]
-pub struct Answers {
+pub(crate) struct Answers {
     /// 章の番号。番号のない章では空
     pub chapter: String,
     /// これまでの予想の数
@@ -67,7 +67,7 @@ impl Answers {
 }
 
 /// ページの要素を書き直すもの。
-pub struct Writer<'a> {
+pub(crate) struct Writer<'a> {
     /// 拡張子を除いた、ページのファイルの名前
     pub page: &'a str,
     /// 本の中で、このページの見出しを下げる段数
@@ -87,7 +87,7 @@ pub struct Writer<'a> {
 impl Writer<'_> {
     /// ページの題より後ろの本文。
     /// 見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
-    pub fn body(&mut self, main: ElementRef) -> String {
+    pub(crate) fn body(&mut self, main: ElementRef) -> String {
         let blocks: Vec<_> = main.child_elements().collect();
         let is_pdf = self.medium == Medium::Pdf;
         let mut html = String::new();
@@ -119,7 +119,7 @@ impl Writer<'_> {
     }
 
     /// `parent` の中身。
-    pub fn children(&mut self, parent: ElementRef) -> String {
+    pub(crate) fn children(&mut self, parent: ElementRef) -> String {
         let mut html = String::new();
         for node in parent.children() {
             if let Some(words) = node.value().as_text() {

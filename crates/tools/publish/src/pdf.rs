@@ -22,7 +22,7 @@ const FONTS: [(&str, &str); 4] = [
 
 /// 紙の上の位置。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Folio {
+pub(crate) struct Folio {
     /// ページ番号
     pub page: usize,
     /// 紙の下端からの高さ
@@ -30,7 +30,7 @@ pub struct Folio {
 }
 
 /// リンクの行き先の名前から、その位置を引く表。
-pub type Folios = HashMap<String, Folio>;
+pub(crate) type Folios = HashMap<String, Folio>;
 
 /// 書体がそろっていることを、試しに 1 枚組んで確かめる。
 /// 使われた書体の名前は、空白を除いて PDF に残る。
@@ -51,7 +51,7 @@ fn check_fonts(browser: &Browser) -> Result<()> {
 }
 
 /// PDF のファイルの中身。
-pub fn write(book: &Book, browser: &Browser) -> Result<Vec<u8>> {
+pub(crate) fn write(book: &Book, browser: &Browser) -> Result<Vec<u8>> {
     check_fonts(browser)?;
     eprintln!("PDF を組んでいる。数分かかる。");
     // 1 回目はページ番号を読むだけなので、読み上げのためのタグを省く。
@@ -71,7 +71,7 @@ pub fn write(book: &Book, browser: &Browser) -> Result<Vec<u8>> {
 }
 
 /// 本の全体を並べた 1 枚の HTML。1 回目は `folios` が空で、番号の欄には仮に 0 を書く。
-pub fn html(book: &Book, folios: &Folios) -> String {
+pub(crate) fn html(book: &Book, folios: &Folios) -> String {
     let Book { title, cover, title_page, colophon, css, .. } = book;
     let contents = book.contents(&|section| contents_line(section, folios));
     let heads = all_running_heads(book);
@@ -216,7 +216,7 @@ fn place_of_folio(rest: &str) -> usize {
 ///
 /// Chromium は、辞書を圧縮せずに書く。ページは `7 0 obj` と `<</Type /Page` で始まってページの順に
 /// 並び、行き先は `/名前 [7 0 R /XYZ 横 縦 0]` の形をしている。
-pub fn folios(pdf: &[u8]) -> Folios {
+pub(crate) fn folios(pdf: &[u8]) -> Folios {
     let pdf = String::from_utf8_lossy(pdf);
     // オブジェクトの番号から、ページ番号を引く表。
     let mut pages = HashMap::new();

@@ -51,7 +51,7 @@ fn has_japanese(letters: &[Letter]) -> bool {
 
 /// 和文の丸括弧とコロンを全角にし、数と助数詞の間で行が変わらないようにする。
 /// コード、図、英文は変えない。
-pub fn japanese(html: &str) -> String {
+pub(crate) fn japanese(html: &str) -> String {
     let mut edits = Edits::new();
     for run in runs(html).iter().filter(|run| has_japanese(run)) {
         widen_parentheses(run, &mut edits);
@@ -203,13 +203,13 @@ fn is_aside(before: char, inside: &[Letter], after: char) -> bool {
 }
 
 /// コードの文字 `words` を、`--test` のようなオプションの途中で行が変わらない HTML にする。
-pub fn code(words: &str) -> String {
+pub(crate) fn code(words: &str) -> String {
     // タブの位置は行の左端から数えるので、折り返しのために字下げした行では幅がそろわない。
     with_options_whole(&words.replace('\t', "    "), escape)
 }
 
 /// 文中のコード。長い名前は、区切りの記号のあとで行を変えられる。
-pub fn inline_code(words: &str) -> String {
+pub(crate) fn inline_code(words: &str) -> String {
     with_options_whole(words, breakable)
 }
 
@@ -233,7 +233,7 @@ fn breakable(word: &str) -> String {
 }
 
 /// 文の文字 `words` を、2026-12-27 のような日付の途中で行が変わらない HTML にする。
-pub fn prose(words: &str) -> String {
+pub(crate) fn prose(words: &str) -> String {
     let is_numeric = |it: &char| it.is_ascii_digit() || *it == '-';
     let letters: Vec<_> = words.chars().collect();
     let mut html = String::new();
@@ -266,19 +266,19 @@ fn with_options_whole(words: &str, write: impl Fn(&str) -> String) -> String {
 }
 
 /// 途中で行を変えない `html`。
-pub fn unbroken(html: &str) -> String {
+pub(crate) fn unbroken(html: &str) -> String {
     format!(r#"<span class="unbroken">{html}</span>"#)
 }
 
 /// 空白で桁をそろえた、文字の図か表か。続く空白が 3 行以上にあれば、そうみなす。
 /// ただし、`TALLEST` 行を超えるものは除く。
-pub fn is_aligned(block: &str) -> bool {
+pub(crate) fn is_aligned(block: &str) -> bool {
     let padded = block.lines().filter(|line| line.trim().contains("  "));
     padded.count() >= 3 && block.lines().count() <= TALLEST
 }
 
 /// 文字の図を、折り返されない SVG にする。書体によらず桁がそろうように、語ごとに位置を決める。
-pub fn drawn(block: &str) -> String {
+pub(crate) fn drawn(block: &str) -> String {
     /// 1 桁の幅と、1 行の高さ。
     const COLUMN: usize = 6;
     const LINE: usize = 15;

@@ -39,7 +39,7 @@ use crate::html::tokens::tokenize;
 use crate::html::typography::escape;
 
 /// 手で描いた概念図を置くディレクトリ。`章/名前.svg` が `章::名前` になる。
-pub const FOLDER: &str = "book/diagrams";
+pub(crate) const FOLDER: &str = "book/diagrams";
 
 /// 幅 360 px の画面での、本文の幅。この幅で描けば、どの画面でも文字が縮まない。
 const WIDTH: &str = "324";
@@ -54,7 +54,7 @@ const ATTRIBUTES: &str =
 ///
 /// # Errors
 /// 題か説明がないとき。幅が違うとき。色、スクリプト、参照のように、図形と文字でないものがあるとき。
-pub fn prepare(source: Drawing) -> Result<Drawing> {
+pub(crate) fn prepare(source: Drawing) -> Result<Drawing> {
     let description = source.words.join("\n");
     let mut reader = Reader { title: source.title, description, ..Reader::default() };
     for (token, line) in tokenize(&source.svg) {

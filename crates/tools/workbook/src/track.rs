@@ -25,7 +25,7 @@ const EXAMS: &str = "crates/chapters/explore/exams";
 
 /// `track` のコマンド。
 #[derive(Debug, Subcommand)]
-pub enum Command {
+pub(crate) enum Command {
     /// 自分のロックを書くプロジェクトを作る
     New {
         /// 作る場所。まだないか、空のディレクトリ
@@ -71,7 +71,7 @@ pub enum Command {
 
 /// ひな型のある言語。
 #[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
-pub enum Language {
+pub(crate) enum Language {
     Rust,
     Go,
     Python,
@@ -110,7 +110,7 @@ impl Language {
 /// # Errors
 /// 作る場所にもう何かがあるとき、判定を入れる場所がプロジェクトでないとき、
 /// ファイルを読み書きできないとき。
-pub fn run(root: &Path, command: Command) -> Result<ExitCode> {
+pub(crate) fn run(root: &Path, command: Command) -> Result<ExitCode> {
     match command {
         Command::New { directory, lang } => {
             create(root, &directory, lang)?;

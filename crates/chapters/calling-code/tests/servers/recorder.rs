@@ -17,13 +17,13 @@ use harness::sandbox::{
 };
 
 /// [`CLIENTS`] の添字。
-pub const A: usize = 0;
-pub const B: usize = 1;
+pub(crate) const A: usize = 0;
+pub(crate) const B: usize = 1;
 /// どのプロセスのものでもない出来事の [`Event::by`]。記録の形が値を求めるので、A で埋める。
 const NOBODY: usize = A;
 
 /// サーバーと、A と B のプロセスと、ここまでの記録。
-pub struct Recorder {
+pub(crate) struct Recorder {
     /// A と B のプロセス
     workers: Vec<Worker>,
     /// ロックが空くのを待っていて、指示を送らなくても次の出来事を知らせるか
@@ -43,7 +43,7 @@ pub struct Recorder {
 impl Recorder {
     /// サーバーと A と B を起動し、記録の先頭にバージョンを書く。
     /// `program` は、[`CLIENTS`] の添字を受け取って、起動するコマンドを返す。
-    pub fn open(program: impl Fn(usize) -> Command) -> Result<Recorder> {
+    pub(crate) fn open(program: impl Fn(usize) -> Command) -> Result<Recorder> {
         let mut sandbox = Sandbox::open(&Options::default())?;
         let port = sandbox.start_redis(&[])?;
         let redis = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
@@ -77,7 +77,7 @@ impl Recorder {
     }
 
     /// Redis を空に、在庫を 100 個に戻して、実行 `run` の記録を始める。
-    pub fn begin(&mut self, run: &str) -> Result<()> {
+    pub(crate) fn begin(&mut self, run: &str) -> Result<()> {
         // 前の実行がレプリカにしていたら、プライマリに戻す。
         redis::cmd("REPLICAOF").arg(&["NO", "ONE"]).exec(&mut self.redis)?;
         self.lose_keys()?;
@@ -85,7 +85,7 @@ impl Recorder {
     }
 
     /// 前の実行が Redis に残したキーは消さずに、実行 `run` の記録を始める。
-    pub fn begin_with_the_keys_left(&mut self, run: &str) -> Result<()> {
+    pub(crate) fn begin_with_the_keys_left(&mut self, run: &str) -> Result<()> {
         self.database.batch_execute("UPDATE items SET stock = 100")?;
         self.run = run.to_owned();
         self.since = Instant::now();
@@ -93,7 +93,7 @@ impl Recorder {
     }
 
     /// `who` を 1 手進める。ロックを待ち始めたら、止めずに待たせておく。
-    pub fn step(&mut self, who: usize) -> Result<Action> {
+    pub(crate) fn step(&mut self, who: usize) -> Result<Action> {
         // ロックを待っているプロセスには、前の手の終わりに指示を送ってある。
         if !self.is_waiting[who] {
             self.workers[who].send(&self.run)?;
@@ -110,7 +110,7 @@ impl Recorder {
     }
 
     /// `who` を、`stops` に合う出来事の直後か、ロックを待ち始めるところまで進める。
-    pub fn advance(&mut self, who: usize, stops: fn(&Action) -> bool) -> Result<()> {
+    pub(crate) fn advance(&mut self, who: usize, stops: fn(&Action) -> bool) -> Result<()> {
         while !self.is_waiting[who] {
             let action = self.step(who)?;
             if stops(&action) {
@@ -121,7 +121,7 @@ impl Recorder {
     }
 
     /// `who` を処理の終わりまで進め、呼び出し元に返ったエラーを返す。
-    pub fn finish(&mut self, who: usize) -> Result<Option<String>> {
+    pub(crate) fn finish(&mut self, who: usize) -> Result<Option<String>> {
         loop {
             if let Action::Returned(error) = self.step(who)? {
                 return Ok(error);
@@ -130,14 +130,14 @@ impl Recorder {
     }
 
     /// `who` を処理の終わりまで進め、エラーが返らなかったことを確かめる。
-    pub fn succeed(&mut self, who: usize) -> Result<()> {
+    pub(crate) fn succeed(&mut self, who: usize) -> Result<()> {
         let error = self.finish(who)?;
         assert_eq!(error, None, "{} の {}", self.run, CLIENTS[who]);
         Ok(())
     }
 
     /// 誰も進めずに、最長で `seconds` 秒待つ。ロック `name` が失効したら、記録してすぐに戻る。
-    pub fn linger(&mut self, seconds: u64, name: &str) -> Result<()> {
+    pub(crate) fn linger(&mut self, seconds: u64, name: &str) -> Result<()> {
         let until = Instant::now() + Duration::from_secs(seconds);
         while Instant::now() < until {
             if !self.is_locked(name)? {
@@ -149,7 +149,7 @@ impl Recorder {
     }
 
     /// フェイルオーバーのあとの古いプライマリのように、Redis をレプリカにする。
-    pub fn demote(&mut self) -> Result<()> {
+    pub(crate) fn demote(&mut self) -> Result<()> {
         // 誰も待ち受けていないポートを指すので、同期は始まらず、キーはそのまま残る。
         let nowhere = self.sandbox.reserve_port()?;
         redis::cmd("REPLICAOF").arg("127.0.0.1").arg(nowhere).exec(&mut self.redis)?;
@@ -157,22 +157,22 @@ impl Recorder {
     }
 
     /// Redis に、`millis` ミリ秒の間、スクリプトと書き込みに応答させない。
-    pub fn stall(&mut self, millis: u64) -> Result<()> {
+    pub(crate) fn stall(&mut self, millis: u64) -> Result<()> {
         Ok(redis::cmd("CLIENT").arg("PAUSE").arg(millis).arg("WRITE").exec(&mut self.redis)?)
     }
 
     /// Redis のキーをすべて消す。持ち主は、それを知らない。
-    pub fn lose_keys(&mut self) -> Result<()> {
+    pub(crate) fn lose_keys(&mut self) -> Result<()> {
         Ok(redis::cmd("FLUSHALL").exec(&mut self.redis)?)
     }
 
     /// ロック `name` のキーが、Redis にあるか。
-    pub fn is_locked(&mut self, name: &str) -> Result<bool> {
+    pub(crate) fn is_locked(&mut self, name: &str) -> Result<bool> {
         Ok(redis::cmd("EXISTS").arg(name).query(&mut self.redis)?)
     }
 
     /// コミット済みの在庫の数。
-    pub fn stock(&mut self) -> Result<i32> {
+    pub(crate) fn stock(&mut self) -> Result<i32> {
         Ok(self.database.query_one("SELECT stock FROM items", &[])?.get(0))
     }
 
@@ -191,13 +191,13 @@ impl Recorder {
     }
 
     /// ここまでの実行を、記録から除く。実行の名前が空である、バージョンの行は残す。
-    pub fn forget_runs(&mut self) {
+    pub(crate) fn forget_runs(&mut self) {
         self.operations.retain(|it| it.event.run.is_empty());
     }
 
     /// 記録が `recorded/<name>.json` と同じであることを確かめる。
     /// 時刻とサーバーのバージョンは比べない。
-    pub fn pin(&self, name: &str) -> Result<()> {
+    pub(crate) fn pin(&self, name: &str) -> Result<()> {
         let folder = env!("CARGO_MANIFEST_DIR");
         let file = format!("recorded/{name}.json");
         let saved = std::fs::read_to_string(format!("{folder}/{file}"))?;

@@ -8,13 +8,13 @@ use crate::work::{Need, Target, Work};
 
 /// 1 つの実行。章の表の、名前、行の見出し、列の見出しで指す。
 #[derive(Clone, Copy, Debug)]
-pub struct Run(pub &'static str, pub &'static str, pub &'static str);
+pub(crate) struct Run(pub &'static str, pub &'static str, pub &'static str);
 
 /// 対策の組と、それを備えて無事に済んだ実行。
-pub struct Cure(pub Vec<Defence>, pub Run);
+pub(crate) struct Cure(pub Vec<Defence>, pub Run);
 
 /// 1 つの事故。
-pub struct Case {
+pub(crate) struct Case {
     pub name: String,
     /// この事故に遭う処理
     pub works: Vec<Work>,
@@ -72,7 +72,7 @@ const DESIGNS: [(&str, &[Defence]); 4] = [
     ("DB + トークン + キー", &[Lease, Token, Register, KeyFromOrder]),
 ];
 
-pub fn cases() -> Vec<Case> {
+pub(crate) fn cases() -> Vec<Case> {
     let groups = [broken_locks(), repeats(), conditions(), unchecked_targets(), leaders()];
     groups.into_iter().flatten().collect()
 }

@@ -6,7 +6,7 @@ use crate::work::{Answer, NEEDS, QUESTIONS, SCOPE, Work};
 
 /// 対策と、それが効くための条件。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Defence {
+pub(crate) enum Defence {
     Lease,
     Token,
     Register,
@@ -26,7 +26,7 @@ pub enum Defence {
 }
 
 /// 原稿が対策を勧める言い回し。原稿を言い換えたら、ここも直す。
-pub const PHRASES: [(&str, &[Defence]); 20] = [
+pub(crate) const PHRASES: [(&str, &[Defence]); 20] = [
     ("`SET NX PX` のリース", &[Defence::Lease]),
     ("同じデータベースに[リース]", &[Defence::Lease]),
     ("書くときに比べる", &[Defence::Token]),
@@ -60,32 +60,32 @@ struct Row<'a> {
 }
 
 /// 読者が行き着いた行と、そこで勧められる対策。
-pub struct Advice {
+pub(crate) struct Advice {
     pub reason: &'static str,
     pub defences: Vec<Defence>,
 }
 
 /// 原稿に書かれた選び方。
-pub struct Chooser<'a> {
+pub(crate) struct Chooser<'a> {
     page: &'a str,
     needs: Vec<Row<'a>>,
     questions: Vec<Row<'a>>,
 }
 
 impl<'a> Chooser<'a> {
-    pub fn read(page: &'a str) -> Result<Chooser<'a>> {
+    pub(crate) fn read(page: &'a str) -> Result<Chooser<'a>> {
         let needs = rows(section(page, "needs"), &NEEDS)?;
         let questions = rows(section(page, "choose"), &QUESTIONS)?;
         Ok(Chooser { page, needs, questions })
     }
 
     /// すべての行の、左の列の文。
-    pub fn reasons(&self) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn reasons(&self) -> impl Iterator<Item = &'static str> {
         self.needs.iter().chain(&self.questions).map(|row| row.reason)
     }
 
     /// `work` の読者が行き着きうる先。表に自分の行を見つける人も、見落として問いに進む人もいる。
-    pub fn advise(&self, work: &Work) -> Vec<Advice> {
+    pub(crate) fn advise(&self, work: &Work) -> Vec<Advice> {
         let (scope, is_in_scope) = SCOPE;
         let may_use_needs = is_in_scope(work) || !section(self.page, "needs").contains(scope);
         let needs = self.needs.iter().filter(|row| may_use_needs && (row.answer)(work));
@@ -117,7 +117,7 @@ impl<'a> Chooser<'a> {
 }
 
 /// `{#anchor}` の見出しから、次の見出しまで。その見出しがなければ空である。
-pub fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
+pub(crate) fn section<'a>(page: &'a str, anchor: &str) -> &'a str {
     let rest = page.split_once(&format!("{{#{anchor}}}")).map_or("", |(_, rest)| rest);
     rest.split_once("\n#").map_or(rest, |(body, _)| body)
 }
@@ -136,7 +136,7 @@ fn rows<'a>(section: &'a str, known: &[(&'static str, Answer)]) -> Result<Vec<Ro
 }
 
 /// `section` にある表の、見出しを除いた行。
-pub fn table_rows(section: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn table_rows(section: &str) -> impl Iterator<Item = &str> {
     let bodies = section.split("|---|\n").skip(1);
     bodies.flat_map(|body| body.lines().map_while(|line| line.strip_prefix("| ")))
 }

@@ -2,7 +2,7 @@
 
 /// 読者が、自分のしたいことだと思うもの。
 #[derive(Clone, Copy, PartialEq)]
-pub enum Need {
+pub(crate) enum Need {
     Stock,
     Edit,
     /// 1 つの行を読み、その値をもとに書く
@@ -22,7 +22,7 @@ pub enum Need {
 
 /// 書き込み先。
 #[derive(Clone, Copy, PartialEq)]
-pub enum Target {
+pub(crate) enum Target {
     /// 自分のデータベース
     Database,
     /// 条件つきで書けるオブジェクトストレージ
@@ -39,7 +39,7 @@ pub enum Target {
 
 /// 1 つの書き込み先についての、処理の性質。
 #[derive(Clone, Copy)]
-pub struct Work {
+pub(crate) struct Work {
     pub need: Need,
     pub target: Target,
     /// 値が最新でも、古い持ち主には書かせられない
@@ -49,16 +49,16 @@ pub struct Work {
 }
 
 impl Work {
-    pub const fn new(need: Need, target: Target) -> Work {
+    pub(crate) const fn new(need: Need, target: Target) -> Work {
         Work { need, target, writer_matters: false, reads_other_rows: false }
     }
 }
 
 /// 表の行か問いの文に、「はい」と答えるか。
-pub type Answer = fn(&Work) -> bool;
+pub(crate) type Answer = fn(&Work) -> bool;
 
 /// 「したいこと」の表の行。
-pub const NEEDS: [(&str, Answer); 15] = [
+pub(crate) const NEEDS: [(&str, Answer); 15] = [
     ("条件を満たすときだけ変える", |it| it.need == Need::Stock),
     ("ほかの人の変更を上書きしない", |it| it.need == Need::Edit),
     ("同じものを 2 つ作らない", |it| it.need == Need::CreateOnce),
@@ -77,13 +77,13 @@ pub const NEEDS: [(&str, Answer); 15] = [
 ];
 
 /// 表を使える範囲を述べる文。
-pub const SCOPE: (&str, Answer) =
+pub(crate) const SCOPE: (&str, Answer) =
     ("取り消せない操作を、べき等キーのない相手に送るときだけは", |it| {
         it.target != Target::Unchecked
     });
 
 /// 問い。順序は、原稿が決める。
-pub const QUESTIONS: [(&str, Answer); 6] = [
+pub(crate) const QUESTIONS: [(&str, Answer); 6] = [
     ("同時に動いても 2 回動いても、無駄が出るだけか", |it| {
         it.target == Target::Cache
     }),

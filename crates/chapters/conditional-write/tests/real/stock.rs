@@ -14,7 +14,7 @@ const LEASE: u64 = 10;
 
 /// 書き込みにつける条件。トークンを比べるときは、読む前に登録する。
 #[derive(Clone, Copy, PartialEq)]
-pub enum Guard {
+pub(crate) enum Guard {
     Version,
     Token,
     Both,
@@ -22,7 +22,7 @@ pub enum Guard {
 
 impl Guard {
     /// 表の列の見出し。
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Guard::Version => "バージョン",
             Guard::Token => "トークン",
@@ -42,7 +42,7 @@ impl Guard {
 
 /// 1 つの注文を在庫から引くクライアント。
 #[derive(Clone, Copy, PartialEq)]
-pub struct Writer {
+pub(crate) struct Writer {
     pub name: &'static str,
     /// フェンシングトークン。ロックを取らない書き手では 0
     pub token: i64,
@@ -52,7 +52,7 @@ pub struct Writer {
 
 /// 読んだ行。
 #[derive(Clone, Copy)]
-pub struct Row {
+pub(crate) struct Row {
     value: i64,
     version: i64,
     token: i64,
@@ -60,7 +60,7 @@ pub struct Row {
 
 /// 在庫が 100 個の行を 1 つ持つデータベース。
 /// 行の `id` は 1 で、バージョンは 1 から、トークンは未登録を表す 0 から始まる。
-pub fn open() -> Result<Connection> {
+pub(crate) fn open() -> Result<Connection> {
     let db = Connection::open_in_memory()?;
     db.execute_batch(&format!(
         "CREATE TABLE items (id INTEGER PRIMARY KEY, value INTEGER, version INTEGER, token INTEGER);
@@ -70,7 +70,7 @@ pub fn open() -> Result<Connection> {
 }
 
 /// 在庫の行と、書きかけの図。
-pub struct Stock {
+pub(crate) struct Stock {
     db: Connection,
     guard: Guard,
     /// いまの時刻。リースが失効するときにだけ進む
@@ -89,7 +89,7 @@ pub struct Stock {
 
 impl Stock {
     /// 新しいデータベースを開き、`writers` と在庫のレーンに、初めの状態を描く。
-    pub fn new(title: &str, guard: Guard, writers: [Writer; 2]) -> Result<Stock> {
+    pub(crate) fn new(title: &str, guard: Guard, writers: [Writer; 2]) -> Result<Stock> {
         let actors = writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, Kind::Actor).tone(n));
         let pen = Pen::new(title, actors.chain([Lane::new(LANE, Kind::Store)]).collect());
         let mut stock = Stock {
@@ -108,7 +108,7 @@ impl Stock {
     }
 
     /// `who` がロックを取得し、ほかの持ち主 `expired` のリースが失効する。
-    pub fn acquire(&mut self, who: Writer, expired: Option<Writer>) -> Result<()> {
+    pub(crate) fn acquire(&mut self, who: Writer, expired: Option<Writer>) -> Result<()> {
         if let Some(old) = expired {
             self.now += LEASE;
             self.pen.say(&format!("{} のリースが失効した。", old.name));
@@ -123,25 +123,25 @@ impl Stock {
     }
 
     /// `who` が、ロックを持ったまま止まる。
-    pub fn pause(&mut self, who: Writer) -> Result<()> {
+    pub(crate) fn pause(&mut self, who: Writer) -> Result<()> {
         self.pen.look(who.name, State::solid("").stopped(Some(Stop::Paused)));
         self.say(who, "停止", &format!("{} が止まった。", who.name))
     }
 
     /// 止まっていた `who` が再開する。続く手と、同じ手に描く。
-    pub fn resume(&mut self, who: Writer) {
+    pub(crate) fn resume(&mut self, who: Writer) {
         self.pen.say(&format!("{} が再開した。", who.name));
         self.pen.look(who.name, State::hollow(""));
     }
 
     /// データベースに文を送らない手。
-    pub fn say(&mut self, who: Writer, label: &str, words: &str) -> Result<()> {
+    pub(crate) fn say(&mut self, who: Writer, label: &str, words: &str) -> Result<()> {
         self.pen.mark(who.name, label, words);
         self.end()
     }
 
     /// 行を読む。トークンの登録を拒否されたら、読まずに `None` を返す。
-    pub fn read(&mut self, who: Writer) -> Result<Option<Row>> {
+    pub(crate) fn read(&mut self, who: Writer) -> Result<Option<Row>> {
         let Writer { name, token, .. } = who;
         // トークンを比べる条件では、読む前に登録する。登録は、それだけで 1 手になる。
         if self.guard != Guard::Version {
@@ -163,7 +163,7 @@ impl Stock {
 
     /// 読んだ行 `seen` から注文の分を引いて書く。書けたかを返す。
     /// 登録を拒否されて読めなかった(`seen` が `None`)なら、何も送らない。
-    pub fn write(&mut self, who: Writer, seen: Option<Row>) -> Result<bool> {
+    pub(crate) fn write(&mut self, who: Writer, seen: Option<Row>) -> Result<bool> {
         let Some(seen) = seen else { return Ok(false) };
         let value = seen.value - who.count;
         let params =
@@ -183,13 +183,13 @@ impl Stock {
     }
 
     /// 読んで、続けて書く。書けたかを返す。
-    pub fn take(&mut self, who: Writer) -> Result<bool> {
+    pub(crate) fn take(&mut self, who: Writer) -> Result<bool> {
         let seen = self.read(who)?;
         self.write(who, seen)
     }
 
     /// バージョンもトークンも使わずに引く。
-    pub fn bypass(&mut self, who: Writer) -> Result<()> {
+    pub(crate) fn bypass(&mut self, who: Writer) -> Result<()> {
         let rows = self.db.execute("UPDATE items SET value = value - ?1", [who.count])?;
         let words = format!("{}が、バージョンを進めずに {} 個を引いた。", who.name, who.count);
         self.answered(who, &format!("{} を引く", who.count), &words, rows);
@@ -198,7 +198,7 @@ impl Stock {
     }
 
     /// 起きた害の言葉と、図。
-    pub fn finish(self) -> Result<(Option<&'static str>, Timeline)> {
+    pub(crate) fn finish(self) -> Result<(Option<&'static str>, Timeline)> {
         let mut timeline = self.findings.mark(self.pen.finish(), "どの更新も失われなかった");
         timeline.unit = "秒".to_owned();
         timeline.check()?;

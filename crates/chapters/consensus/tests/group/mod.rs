@@ -5,7 +5,7 @@ use sim::Nodes;
 
 /// Raft のクラスター。どの操作でも、`reached` はリクエストの届くノードである。
 #[derive(Clone, Debug)]
-pub struct Group {
+pub(crate) struct Group {
     /// 設定
     pub rules: Rules,
     /// 番号順のノード
@@ -14,18 +14,18 @@ pub struct Group {
 
 impl Group {
     /// ログは空で、0 番のノードがリーダーである。
-    pub fn new(rules: Rules) -> Group {
+    pub(crate) fn new(rules: Rules) -> Group {
         Group { rules, nodes: (0..rules.nodes()).map(Node::new).collect() }
     }
 
     /// `node` が立候補する。当選したか。
-    pub fn elect(&mut self, node: usize, reached: Nodes) -> bool {
+    pub(crate) fn elect(&mut self, node: usize, reached: Nodes) -> bool {
         self.nodes[node].campaign(&self.rules);
         self.round(node, reached)
     }
 
     /// `node` が `command` をログに追加し、複製する。コミットできたか。
-    pub fn commit(&mut self, node: usize, command: Command, reached: Nodes) -> bool {
+    pub(crate) fn commit(&mut self, node: usize, command: Command, reached: Nodes) -> bool {
         if !self.nodes[node].propose(&self.rules, command) {
             return false;
         }
@@ -34,7 +34,7 @@ impl Group {
     }
 
     /// `node` がリクエストを 1 回ずつ送る。リーダーとして、過半数に受理されたか。
-    pub fn round(&mut self, node: usize, reached: Nodes) -> bool {
+    pub(crate) fn round(&mut self, node: usize, reached: Nodes) -> bool {
         // 自分の分を、初めから数える。
         let mut agreed = 1;
         for to in reached.iter() {

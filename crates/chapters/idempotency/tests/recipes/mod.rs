@@ -7,16 +7,18 @@ use anyhow::Result;
 
 const OFFSETS: &str = include_str!("../../sql/offsets_table.sql");
 const ADVANCE: &str = include_str!("../../sql/offsets_advance.sql");
-pub const BOXES: &str = include_str!("../../sql/boxes_tables.sql");
-pub const CONSUME: &str = include_str!("../../sql/consume.sql");
+pub(super) const BOXES: &str = include_str!("../../sql/boxes_tables.sql");
+pub(super) const CONSUME: &str = include_str!("../../sql/consume.sql");
 const READ: &str = include_str!("../../sql/relay_read.sql");
 const DELETE: &str = include_str!("../../sql/relay_delete.sql");
-pub const RUNS: &str = include_str!("../../sql/runs_table.sql");
-pub const RUN_ONCE: &str = include_str!("../../sql/run_once.sql");
+pub(super) const RUNS: &str = include_str!("../../sql/runs_table.sql");
+pub(super) const RUN_ONCE: &str = include_str!("../../sql/run_once.sql");
 const MISSING: &str = include_str!("../../sql/missing_runs.sql");
 
 /// 同じ位置からオフセットを進められるのは、1 回だけである。
-pub fn an_offset_advances_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) -> Result<()> {
+pub(super) fn an_offset_advances_once(
+    mut run: impl FnMut(&str) -> Result<Vec<String>>,
+) -> Result<()> {
     run(OFFSETS)?;
     run("INSERT INTO offsets VALUES ('orders', 0, 120), ('orders', 1, 120)")?;
     run(ADVANCE)?;
@@ -28,7 +30,9 @@ pub fn an_offset_advances_once(mut run: impl FnMut(&str) -> Result<Vec<String>>)
 }
 
 /// 何度配信されても、注文は 1 回だけ処理される。商品 42 の行は、呼ぶ側が作っておく。
-pub fn an_order_is_consumed_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) -> Result<()> {
+pub(super) fn an_order_is_consumed_once(
+    mut run: impl FnMut(&str) -> Result<Vec<String>>,
+) -> Result<()> {
     run(BOXES)?;
     run("UPDATE items SET stock = 100")?;
     // 順に実行する文と、そのあとの在庫と、未送信の依頼。`CONSUME` は、注文 41 の 3 個を引く。
@@ -56,7 +60,7 @@ pub fn an_order_is_consumed_once(mut run: impl FnMut(&str) -> Result<Vec<String>
 }
 
 /// ジョブと実行予定時刻の組ごとに、結果は 1 回だけ反映される。`items` は、呼ぶ側が作っておく。
-pub fn each_run_counts_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) -> Result<()> {
+pub(super) fn each_run_counts_once(mut run: impl FnMut(&str) -> Result<Vec<String>>) -> Result<()> {
     run(RUNS)?;
     // 前の検査が残した行と制約に左右されないように、在庫のテーブルを作り直す。
     run("DROP TABLE items; CREATE TABLE items (id INT, stock INT)")?;

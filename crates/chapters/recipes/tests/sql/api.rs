@@ -14,20 +14,20 @@ use serde_json::Value;
 
 /// API の覚えていること。
 #[derive(Default)]
-pub struct Ledger {
+pub(crate) struct Ledger {
     pub keys: BTreeSet<String>,
     /// 請求した注文の番号
     pub charges: Vec<i64>,
 }
 
 /// 127.0.0.1 で動いている API。drop すると、待ち受けをやめる。
-pub struct Api {
+pub(crate) struct Api {
     pub address: Address,
     ledger: Arc<Mutex<Ledger>>,
 }
 
 impl Api {
-    pub fn start() -> Result<Api> {
+    pub(crate) fn start() -> Result<Api> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let api = Api { address: Address::Tcp(listener.local_addr()?), ledger: Arc::default() };
         let ledger = Arc::downgrade(&api.ledger);
@@ -41,7 +41,7 @@ impl Api {
         Ok(api)
     }
 
-    pub fn ledger(&self) -> MutexGuard<'_, Ledger> {
+    pub(crate) fn ledger(&self) -> MutexGuard<'_, Ledger> {
         self.ledger.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

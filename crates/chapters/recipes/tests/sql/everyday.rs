@@ -7,7 +7,7 @@ use crate::server::Database;
 use crate::sweep::{Recipe, Stage, promise};
 
 /// 読者に配るテーブル。
-pub fn schema(database: Database) -> String {
+pub(crate) fn schema(database: Database) -> String {
     let postgres = include_str!("../../../../../book/files/everyday.sql");
     database.choose(postgres, include_str!("../../../../../book/files/everyday-mysql.sql")).into()
 }
@@ -28,7 +28,7 @@ fn taken(stage: &mut Stage, _: i64) -> Result<Vec<i64>> {
     stage.server.db.numbers("SELECT 100 - stock FROM items ORDER BY id")
 }
 
-pub const NIGHTLY: Recipe = Recipe {
+pub(crate) const NIGHTLY: Recipe = Recipe {
     schema,
     seed: |database, count| {
         let now = database.choose(
@@ -58,7 +58,7 @@ pub const NIGHTLY: Recipe = Recipe {
     occupy: "SELECT id FROM items WHERE id = 1 FOR UPDATE",
 };
 
-pub const ORDERS: Recipe = Recipe {
+pub(crate) const ORDERS: Recipe = Recipe {
     schema,
     seed: |_, count| {
         items(count)
@@ -73,7 +73,7 @@ pub const ORDERS: Recipe = Recipe {
     occupy: "SELECT id FROM items WHERE id = 1 FOR UPDATE",
 };
 
-pub const PAYMENTS: Recipe = Recipe {
+pub(crate) const PAYMENTS: Recipe = Recipe {
     schema,
     seed: |_, count| {
         let row = |n| format!(r#"('charge-{n:02}', '{{"order": {n}, "amount": 3000}}')"#);
@@ -114,7 +114,7 @@ fn a_declined_card_is_recorded(stage: &mut Stage) -> Result<()> {
 }
 
 /// 請求は届いたが記録できないまま 1 日がたち、API がキーを忘れる。その行は、送らずに知らせる。
-pub fn a_day_later(stage: &mut Stage) -> Result<()> {
+pub(crate) fn a_day_later(stage: &mut Stage) -> Result<()> {
     stage.begin(2)?;
     stage.api.ledger().charges.push(1);
     stage.server.db.execute(

@@ -36,13 +36,13 @@ enum Second {
 }
 
 /// レシピ 5 を試すサーバー。
-pub struct Hosts {
+pub(crate) struct Hosts {
     server: Server,
     pub program: Program,
 }
 
 /// すべての場面を試し、どの言語でも同じ表になることを確かめる。
-pub fn check(language: Language) -> Result<()> {
+pub(crate) fn check(language: Language) -> Result<()> {
     let mut hosts = Hosts::open(Program::build("exclusive", language)?)?;
     let killed = hosts.signal(Signal::KILL)?;
     ensure!(hosts.signal(Signal::TERM)? == killed, "SIGTERM の結末が、SIGKILL と違う");
@@ -81,7 +81,7 @@ fn has_begun(run: &Run) -> bool {
 }
 
 impl Hosts {
-    pub fn open(program: Program) -> Result<Hosts> {
+    pub(crate) fn open(program: Program) -> Result<Hosts> {
         Ok(Hosts { server: Server::start(program.database, "")?, program })
     }
 
@@ -130,7 +130,7 @@ impl Hosts {
     }
 
     /// 重なったことを A が知らせるかだけを確かめる。
-    pub fn overlap_is_reported(&mut self) -> Result<()> {
+    pub(crate) fn overlap_is_reported(&mut self) -> Result<()> {
         self.failover().map(drop)
     }
 

@@ -12,11 +12,11 @@ use harness::sandbox::{Address, Process, Proxy, Trap};
 use crate::server::{Database, Server};
 
 /// プロキシの宛先のうち、データベースの番号。決済の API があれば、その次である。
-pub const DATABASE: usize = 0;
+pub(crate) const DATABASE: usize = 0;
 
 /// 本文のタブ。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Language {
+pub(crate) enum Language {
     Python,
     Go,
     Typescript,
@@ -27,7 +27,7 @@ pub enum Language {
 
 /// 起動できるプログラム。
 #[derive(Clone, Debug)]
-pub struct Program {
+pub(crate) struct Program {
     pub database: Database,
     /// 実行ファイルと、その引数
     pub command: Vec<String>,
@@ -37,7 +37,7 @@ pub struct Program {
 
 impl Program {
     /// `book/files/<name>.*` のうち、`language` のものをビルドする。
-    pub fn build(name: &str, language: Language) -> Result<Program> {
+    pub(crate) fn build(name: &str, language: Language) -> Result<Program> {
         let python = |file: String| {
             let out = install("python")?;
             anyhow::Ok(vec![format!("{out}/.venv/bin/python"), format!("{out}/{file}")])
@@ -62,7 +62,7 @@ impl Program {
     }
 
     /// Python か TypeScript のプログラムの `defence` を、`instead` に書き換えたもの。
-    pub fn without(&self, defence: &str, instead: &str) -> Result<Program> {
+    pub(crate) fn without(&self, defence: &str, instead: &str) -> Result<Program> {
         let source = fs::read_to_string(&self.command[1])?;
         ensure!(source.contains(defence), "{} に {defence} がない", self.command[1]);
         let edited = source.replace(defence, instead);
@@ -78,7 +78,7 @@ impl Program {
     }
 
     /// 起動する。`api` は決済の API の場所である。`trap` があれば、そのリクエストを捕まえる。
-    pub fn start(
+    pub(crate) fn start(
         &self,
         server: &Server,
         api: Option<&Address>,
@@ -109,7 +109,7 @@ impl Program {
 }
 
 /// `apps/install` で `language` のプログラムをビルドし、そのディレクトリを返す。
-pub fn install(language: &str) -> Result<String> {
+pub(crate) fn install(language: &str) -> Result<String> {
     let out = format!("{}/recipes-{language}", env!("CARGO_TARGET_TMPDIR"));
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/apps/install");
     let built = Command::new(script).args([language, &out]).output()?;
@@ -120,7 +120,7 @@ pub fn install(language: &str) -> Result<String> {
 
 /// プログラムの送った、1 つのリクエスト。
 #[derive(Clone, Debug)]
-pub struct Request {
+pub(crate) struct Request {
     /// プロキシの宛先の番号
     pub node: usize,
     /// その宛先への何番目か。1 から数える
@@ -132,7 +132,7 @@ pub struct Request {
 }
 
 /// 1 台のサーバーでの、1 回の実行。
-pub struct Run {
+pub(crate) struct Run {
     pub process: Process,
     pub proxy: Proxy,
     /// 標準入力
@@ -144,7 +144,7 @@ pub struct Run {
 
 impl Run {
     /// ここまでに送ったリクエスト。
-    pub fn requests(&mut self) -> &[Request] {
+    pub(crate) fn requests(&mut self) -> &[Request] {
         for heard in self.proxy.take_heard() {
             let nth = self.requests.iter().filter(|it| it.node == heard.node).count() + 1;
             let readable = heard.bytes.iter().filter(|it| (b' '..=b'~').contains(it));
@@ -156,7 +156,7 @@ impl Run {
     }
 
     /// リクエストが捕まるか、プロセスが終わるまで待つ。捕まったかを返す。
-    pub fn wait_for_trap(&mut self, server: &mut Server) -> Result<bool> {
+    pub(crate) fn wait_for_trap(&mut self, server: &mut Server) -> Result<bool> {
         let is_trapped = |run: &mut Run| run.requests().iter().any(|it| it.is_trapped);
         server
             .wait_until("リクエスト", |_| Ok(self.process.has_exited() || is_trapped(self)))?;
@@ -164,7 +164,7 @@ impl Run {
     }
 
     /// 終わるまで待ち、終了コードが 0 だったかを返す。
-    pub fn succeeds(&mut self, server: &mut Server) -> Result<bool> {
+    pub(crate) fn succeeds(&mut self, server: &mut Server) -> Result<bool> {
         let ended =
             server.wait_until("プログラムの終了", |_| Ok(self.process.has_exited()));
         ended.with_context(|| self.output())?;
@@ -172,12 +172,12 @@ impl Run {
     }
 
     /// ここまでの出力。
-    pub fn output(&self) -> String {
+    pub(crate) fn output(&self) -> String {
         String::from_utf8_lossy(&fs::read(&self.log).unwrap_or_default()).into_owned()
     }
 
     /// Enter を押す。もう終わっていれば、何も起きない。
-    pub fn press_enter(&mut self) {
+    pub(crate) fn press_enter(&mut self) {
         let _ = self.keyboard.write_all(b"\n");
     }
 }

@@ -18,24 +18,24 @@ const POOLED: usize = 7;
 
 /// レシピを試すデータベース。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Database {
+pub(crate) enum Database {
     Postgres,
     Mysql,
 }
 
 impl Database {
     /// 2 つのうち、このデータベースのためのもの。
-    pub fn choose<T>(self, postgres: T, mysql: T) -> T {
+    pub(crate) fn choose<T>(self, postgres: T, mysql: T) -> T {
         if self == Database::Postgres { postgres } else { mysql }
     }
 
     /// 本文の SQL のアンカーに使う表記。
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.choose("postgres", "mysql")
     }
 
     /// 127.0.0.1 の `port` につなぐ URL。
-    pub fn url(self, port: u16) -> String {
+    pub(crate) fn url(self, port: u16) -> String {
         match self {
             Database::Postgres => {
                 format!("postgresql://{POSTGRES_USER}@127.0.0.1:{port}/postgres?sslmode=disable")
@@ -46,14 +46,14 @@ impl Database {
 }
 
 /// テストが、プログラムを通さずに使う接続。
-pub enum Connection {
+pub(crate) enum Connection {
     Postgres(Box<postgres::Client>),
     Mysql(mysql::Client<TcpStream>),
 }
 
 impl Connection {
     /// `;` で区切った文を実行し、最後の文の行を返す。
-    pub fn execute(&mut self, script: &str) -> Result<Vec<Vec<String>>> {
+    pub(crate) fn execute(&mut self, script: &str) -> Result<Vec<Vec<String>>> {
         let mut rows = Vec::new();
         for sql in script.split(';').filter(|it| !it.trim().is_empty()) {
             rows = match self {
@@ -67,12 +67,12 @@ impl Connection {
     }
 
     /// `sql` が返す値を、すべて整数として読む。
-    pub fn numbers(&mut self, sql: &str) -> Result<Vec<i64>> {
+    pub(crate) fn numbers(&mut self, sql: &str) -> Result<Vec<i64>> {
         self.execute(sql)?.concat().iter().map(|it| Ok(it.parse()?)).collect()
     }
 
     /// `sql` が返す最初の値を、整数として読む。
-    pub fn number(&mut self, sql: &str) -> Result<i64> {
+    pub(crate) fn number(&mut self, sql: &str) -> Result<i64> {
         Ok(self.execute(sql)?.concat().first().context("行がない")?.parse()?)
     }
 }
@@ -84,7 +84,7 @@ fn fields(message: &SimpleQueryMessage) -> Option<Vec<String>> {
 }
 
 /// 起動したデータベース。
-pub struct Server {
+pub(crate) struct Server {
     pub database: Database,
     /// テストが、状態を調べたり変えたりするための接続
     pub db: Connection,
@@ -99,7 +99,7 @@ pub struct Server {
 
 impl Server {
     /// サーバーを起動し、`schema` を実行する。
-    pub fn start(database: Database, schema: &str) -> Result<Server> {
+    pub(crate) fn start(database: Database, schema: &str) -> Result<Server> {
         let mut sandbox = Sandbox::open(&Options { patience: PATIENCE, ..Options::default() })?;
         match database {
             Database::Postgres => sandbox.start_postgres()?,
@@ -123,12 +123,12 @@ impl Server {
     }
 
     /// `db` とは別の接続を開く。
-    pub fn connect(&self) -> Result<Connection> {
+    pub(crate) fn connect(&self) -> Result<Connection> {
         connect(self.database, &self.proxy)
     }
 
     /// これから起動するプログラムを、トランザクションモードの PgBouncer につなぐ。
-    pub fn put_behind_pgbouncer(&mut self) -> Result<()> {
+    pub(crate) fn put_behind_pgbouncer(&mut self) -> Result<()> {
         self.sandbox.start_pgbouncer()?;
         let socket = format!("{POSTGRES_SOCKETS}/.s.PGSQL.{PGBOUNCER_PORT}");
         self.address = Address::Unix(self.sandbox.directory().join(socket));
@@ -151,12 +151,12 @@ impl Server {
     }
 
     /// サーバーを SIGKILL で落とす。
-    pub fn crash(&mut self) {
+    pub(crate) fn crash(&mut self) {
         self.sandbox.kill(0);
     }
 
     /// 同じデータで起動し直す。
-    pub fn restart(&mut self) -> Result<()> {
+    pub(crate) fn restart(&mut self) -> Result<()> {
         // 開いたままの接続があると、古い PostgreSQL の子プロセスが残ることがある。
         self.proxy.cut();
         self.proxy.heal();
@@ -167,7 +167,7 @@ impl Server {
 
     /// ロックを持っているかもしれない、ほかの接続の ID。
     /// タイムアウトで切られるのも、この接続である。
-    pub fn sessions(&mut self) -> Result<Vec<i64>> {
+    pub(crate) fn sessions(&mut self) -> Result<Vec<i64>> {
         self.db.numbers(self.database.choose(
             "SELECT pid FROM pg_stat_activity WHERE xact_start IS NOT NULL
              AND backend_type = 'client backend' AND pid <> pg_backend_pid()",
@@ -177,7 +177,7 @@ impl Server {
     }
 
     /// [`Server::sessions`] を、タイムアウトを待たずにサーバーの側から切る。
-    pub fn end_sessions(&mut self) -> Result<()> {
+    pub(crate) fn end_sessions(&mut self) -> Result<()> {
         for id in self.sessions()? {
             let postgres = format!("SELECT pg_terminate_backend({id})");
             // MySQL では、先に切れていた接続がエラーになる。切れたことは、下で確かめる。
@@ -187,12 +187,12 @@ impl Server {
     }
 
     /// [`Server::sessions`] がなくなるまで待つ。
-    pub fn wait_for_no_sessions(&mut self) -> Result<()> {
+    pub(crate) fn wait_for_no_sessions(&mut self) -> Result<()> {
         self.wait_until("残った接続の切断", |server| Ok(server.sessions()?.is_empty()))
     }
 
     /// ロックを待っている接続の数。
-    pub fn waiting(&mut self) -> Result<i64> {
+    pub(crate) fn waiting(&mut self) -> Result<i64> {
         self.db.number(self.database.choose(
             "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'",
             "SELECT count(DISTINCT requesting_thread_id) FROM performance_schema.data_lock_waits",
@@ -200,7 +200,7 @@ impl Server {
     }
 
     /// `condition` が成り立つまで待つ。`what` は、タイムアウトのメッセージに入る名詞句である。
-    pub fn wait_until(
+    pub(crate) fn wait_until(
         &mut self,
         what: &str,
         mut condition: impl FnMut(&mut Server) -> Result<bool>,

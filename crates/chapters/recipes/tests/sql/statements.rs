@@ -7,9 +7,9 @@ use crate::printed;
 use crate::server::Database::{self, Mysql, Postgres};
 use crate::server::{Connection, Server};
 
-pub const POSTGRES: &str = include_str!("../../apps/lease.sql");
+pub(crate) const POSTGRES: &str = include_str!("../../apps/lease.sql");
 const MYSQL: &str = include_str!("../../apps/lease-mysql.sql");
-pub const LEASES: &str = include_str!("../../../../../book/files/lease.sql");
+pub(crate) const LEASES: &str = include_str!("../../../../../book/files/lease.sql");
 const ITEMS: &str = "CREATE TABLE items (sku CHAR(1) PRIMARY KEY, stock BIGINT,
     fence_token BIGINT DEFAULT 0, version BIGINT DEFAULT 0);
     INSERT INTO items (sku, stock) VALUES ('X', 100)";
@@ -18,13 +18,13 @@ const ITEMS: &str = "CREATE TABLE items (sku CHAR(1) PRIMARY KEY, stock BIGINT,
 type Values<'a> = [(&'a str, &'a str)];
 
 /// 残ったリースを調べる文(`inspect`)か、外す文(`release`)。
-pub fn incident(database: Database, name: &str) -> Result<&'static str> {
+pub(crate) fn incident(database: Database, name: &str) -> Result<&'static str> {
     let postgres = include_str!("../../incident/postgres.sql");
     printed(database.choose(postgres, include_str!("../../incident/mysql.sql")), name)
 }
 
 /// `file` のアンカー `name` にある文。コメントだけの残りは除く。
-pub fn statements(file: &'static str, name: &str) -> Result<Vec<&'static str>> {
+pub(crate) fn statements(file: &'static str, name: &str) -> Result<Vec<&'static str>> {
     let mut all: Vec<_> = printed(file, name)?.split(';').collect();
     all.pop();
     Ok(all)
@@ -35,7 +35,7 @@ fn bind(sql: &str, values: &Values) -> String {
 }
 
 /// `sql` を実行し、変更した行の数を返す。
-pub fn changes(db: &mut Connection, sql: &str, values: &Values) -> Result<u64> {
+pub(crate) fn changes(db: &mut Connection, sql: &str, values: &Values) -> Result<u64> {
     let sql = bind(sql, values);
     match db {
         Connection::Postgres(db) => Ok(db.execute(&sql, &[])?),
@@ -162,7 +162,7 @@ fn an_orm_cannot_write_an_old_token_back(db: &mut Connection) -> Result<()> {
 }
 
 /// ほかの接続で `first` を実行して、`second` がそのロックを待つ間に、`end` を実行する。
-pub fn behind_a_lock<T: Send>(
+pub(crate) fn behind_a_lock<T: Send>(
     server: &mut Server,
     first: &str,
     second: impl FnOnce(&mut Connection) -> Result<T> + Send,

@@ -9,12 +9,12 @@ use crate::everyday::schema;
 use crate::printed;
 use crate::server::{Connection, Database, Server};
 
-pub const SQL: &str = include_str!("../../apps/stock.sql");
+pub(crate) const SQL: &str = include_str!("../../apps/stock.sql");
 /// 同時に届くリクエストの数。
-pub const REQUESTS: i64 = 8;
+pub(crate) const REQUESTS: i64 = 8;
 
 /// レシピ 1 を試すサーバー。在庫を守るのが文の条件だと分かるよう、制約は外す。
-pub fn open(database: Database) -> Result<Server> {
+pub(crate) fn open(database: Database) -> Result<Server> {
     let check = database.choose("items_stock_check", "items_chk_1");
     Server::start(
         database,
@@ -23,14 +23,14 @@ pub fn open(database: Database) -> Result<Server> {
 }
 
 /// 10 個の在庫に `sql` を送ったあとの、在庫。
-pub fn take(server: &mut Server, sql: &str) -> Result<i64> {
+pub(crate) fn take(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("UPDATE items SET stock = 10")?;
     race(server, |db| retry(db, &format!("BEGIN; {sql}")))?;
     server.db.number("SELECT stock FROM items")
 }
 
 /// 予約のない顧客に、トランザクション `sql` を送ったあとの、予約の数。
-pub fn reserve(server: &mut Server, sql: &str) -> Result<i64> {
+pub(crate) fn reserve(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("DELETE FROM reservations")?;
     let body = sql.trim_end().strip_suffix("COMMIT;").context("COMMIT で終わっていない")?;
     race(server, |db| retry(db, body))?;
@@ -38,7 +38,7 @@ pub fn reserve(server: &mut Server, sql: &str) -> Result<i64> {
 }
 
 /// すべての接続で `body` を実行する。どれも終えるか待たされるまで、誰にもコミットさせない。
-pub fn race<T: Send>(
+pub(crate) fn race<T: Send>(
     server: &mut Server,
     body: impl Fn(&mut Connection) -> Result<T> + Sync,
 ) -> Result<Vec<T>> {

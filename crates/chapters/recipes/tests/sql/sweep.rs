@@ -23,7 +23,7 @@ const ITEMS: i64 = 2;
 const MANY: i64 = 20;
 
 /// 試すレシピ。件には、処理される順に 1 からの番号がある。
-pub struct Recipe {
+pub(crate) struct Recipe {
     /// テーブルを作る SQL
     pub schema: fn(Database) -> String,
     /// テーブルを、未処理の件がこの数だけある状態に戻す SQL
@@ -46,7 +46,7 @@ pub struct Recipe {
 
 /// A のリクエストの 1 つで起こす故障。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Fault {
+pub(crate) enum Fault {
     /// 届く前に止め、B が終わるか待たされてから、続けさせる
     Stop,
     /// 届く前に止め、A の持ち物を失効させ、B がすべて済ませてから、続けさせる
@@ -63,7 +63,7 @@ pub enum Fault {
 
 /// 契約の違反。テストの側の失敗と区別する。
 #[derive(Debug)]
-pub struct Breach(pub String);
+pub(crate) struct Breach(pub String);
 
 impl std::fmt::Display for Breach {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -74,12 +74,12 @@ impl std::fmt::Display for Breach {
 impl std::error::Error for Breach {}
 
 /// `holds` でなければ、`harm` という違反にする。
-pub fn promise(holds: bool, harm: &str) -> Result<()> {
+pub(crate) fn promise(holds: bool, harm: &str) -> Result<()> {
     if holds { Ok(()) } else { Err(Breach(harm.to_owned()).into()) }
 }
 
 /// 1 つのレシピを試すサーバー。
-pub struct Stage {
+pub(crate) struct Stage {
     pub server: Server,
     pub api: Api,
     pub program: Program,
@@ -89,19 +89,19 @@ pub struct Stage {
 }
 
 impl Stage {
-    pub fn open(recipe: &'static Recipe, program: Program) -> Result<Stage> {
+    pub(crate) fn open(recipe: &'static Recipe, program: Program) -> Result<Stage> {
         let server = Server::start(program.database, &(recipe.schema)(program.database))?;
         Ok(Stage { server, api: Api::start()?, program, recipe, items: 0 })
     }
 
     /// すべての故障で、契約を確かめる。
     /// 追い越しとシグナルは、ふだんは結果を確定するリクエストだけで、`FULL=1` ならすべてで起こす。
-    pub fn sweep(self) -> Result<()> {
+    pub(crate) fn sweep(self) -> Result<()> {
         self.sweep_where(|_| true)
     }
 
     /// [`Stage::sweep`] と同じだが、`FULL=1` でなければ、`is_usual` のリクエストだけを試す。
-    pub fn sweep_where(mut self, is_usual: fn(&Request) -> bool) -> Result<()> {
+    pub(crate) fn sweep_where(mut self, is_usual: fn(&Request) -> bool) -> Result<()> {
         let is_full = std::env::var("FULL").is_ok_and(|it| it == "1");
         let mut requests = self.rehearse()?;
         requests.retain(|it| is_full || is_usual(it));
@@ -127,7 +127,7 @@ impl Stage {
     }
 
     /// 故障なしで 2 回動かし、1 回目に送られたリクエストを返す。
-    pub fn rehearse(&mut self) -> Result<Vec<Request>> {
+    pub(crate) fn rehearse(&mut self) -> Result<Vec<Request>> {
         self.begin(ITEMS)?;
         let mut run = self.start(None)?;
         self.expect_success(&mut run)?;
@@ -152,7 +152,7 @@ impl Stage {
     }
 
     /// `requests` の 1 つずつで `fault` を起こす。
-    pub fn at_each(&mut self, requests: &[Request], fault: Fault) -> Result<()> {
+    pub(crate) fn at_each(&mut self, requests: &[Request], fault: Fault) -> Result<()> {
         let mut reached = 0;
         for request in requests {
             let result = self.at(request, fault);
@@ -164,7 +164,7 @@ impl Stage {
     }
 
     /// A の `request` で `fault` を起こす。A がそのリクエストを送ったかを返す。
-    pub fn at(&mut self, request: &Request, fault: Fault) -> Result<bool> {
+    pub(crate) fn at(&mut self, request: &Request, fault: Fault) -> Result<bool> {
         self.begin(ITEMS)?;
         let trap = if fault == Fault::LoseReply { Trap::LoseReply } else { Trap::Hold };
         let mut a = self.start(Some((request, trap)))?;
@@ -241,7 +241,7 @@ impl Stage {
     }
 
     /// 件 1 が必ず失敗する。
-    pub fn bad_item(&mut self) -> Result<()> {
+    pub(crate) fn bad_item(&mut self) -> Result<()> {
         self.begin(ITEMS)?;
         let [spoil, mend] = self.recipe.spoil;
         self.server.db.execute(spoil)?;
@@ -255,7 +255,7 @@ impl Stage {
     }
 
     /// 件 1 の要る行を、ほかのトランザクションがロックし続ける。
-    pub fn busy_row(&mut self) -> Result<()> {
+    pub(crate) fn busy_row(&mut self) -> Result<()> {
         self.begin(ITEMS)?;
         let mut other = self.server.connect()?;
         other.execute(&format!("BEGIN; {}", self.recipe.occupy))?;
@@ -270,7 +270,7 @@ impl Stage {
 
     /// PgBouncer を通して、2 台で同時に動かす。前の実行が接続に残したものも踏むよう、繰り返す。
     /// このあとの場面も、PgBouncer を通る。
-    pub fn pgbouncer(&mut self) -> Result<()> {
+    pub(crate) fn pgbouncer(&mut self) -> Result<()> {
         self.server.put_behind_pgbouncer()?;
         for _ in 0..2 {
             self.begin(MANY)?;
@@ -284,7 +284,7 @@ impl Stage {
     }
 
     /// 未処理の件が `items` 個ある状態から、場面を始める。
-    pub fn begin(&mut self, items: i64) -> Result<()> {
+    pub(crate) fn begin(&mut self, items: i64) -> Result<()> {
         self.items = items;
         self.server.wait_for_no_sessions()?;
         *self.api.ledger() = Ledger::default();
@@ -292,12 +292,12 @@ impl Stage {
     }
 
     /// 1 台で起動する。
-    pub fn start(&self, trap: Option<(&Request, Trap)>) -> Result<Run> {
+    pub(crate) fn start(&self, trap: Option<(&Request, Trap)>) -> Result<Run> {
         self.program.start(&self.server, Some(&self.api.address), trap)
     }
 
     /// 次の起動で、残りが済むことを確かめる。
-    pub fn finish(&mut self) -> Result<()> {
+    pub(crate) fn finish(&mut self) -> Result<()> {
         self.server.wait_for_no_sessions()?;
         self.server.db.execute(self.recipe.expire)?;
         self.expect_success(&mut self.start(None)?)
@@ -311,7 +311,7 @@ impl Stage {
     }
 
     /// `run` の終わりを待つ。成功したなら、残っていてよいのは `held` 件までである。
-    pub fn judge(&mut self, run: &mut Run, held: usize) -> Result<()> {
+    pub(crate) fn judge(&mut self, run: &mut Run, held: usize) -> Result<()> {
         let succeeded = run.succeeds(&mut self.server)?;
         let left = self.left()?;
         promise(!succeeded || left <= held, "残したまま成功する").with_context(|| run.output())
@@ -323,7 +323,7 @@ impl Stage {
     }
 
     /// 件ごとの、反映された回数。2 回以上のものがあれば、違反にする。
-    pub fn applied(&mut self) -> Result<Vec<i64>> {
+    pub(crate) fn applied(&mut self) -> Result<Vec<i64>> {
         let items = self.items;
         let applied = (self.recipe.applied)(self, items)?;
         ensure!(applied.len() as i64 == items, "{items} 件のはずが、{applied:?}");

@@ -15,7 +15,7 @@ const BESIDE_NAME: usize = 16;
 /// 始まる前(列 0)の、もっとも狭い幅。
 const FIRST: usize = 56;
 /// 列のもっとも狭い幅。
-pub const NARROWEST: usize = 50;
+pub(super) const NARROWEST: usize = 50;
 /// 時間に比例した図の、もっとも狭い幅。
 const SCALED: usize = 400;
 /// 判定の言葉のために、少なくとも空けておく幅。
@@ -29,7 +29,7 @@ struct Need {
 }
 
 /// 列 0 から右端までの位置。
-pub fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usize> {
+pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usize> {
     // 列 0 は、段の名前と時間の単位を書く余白の右に置く。
     let names = layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
     let names = names.map(|lane| measure(&lane.name)).chain([measure(&timeline.unit)]);
@@ -63,7 +63,7 @@ pub fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usiz
 }
 
 /// 列の [`GAP`] だけ左から、害と保護の印の左の端まで。縦の線が通るところでは、線の右へずらす。
-pub fn indent(layout: &Layout, badge: &Badge) -> usize {
+pub(super) fn indent(layout: &Layout, badge: &Badge) -> usize {
     if is_crossed(layout, badge.lane, badge.step, Side::Below) { GAP + BESIDE } else { 0 }
 }
 

@@ -6,13 +6,13 @@ use crate::layout::{Flight, Layout, Span};
 use crate::model::Kind;
 
 /// 隣り合う言葉の間。
-pub const GAP: usize = 10;
+pub(super) const GAP: usize = 10;
 /// 縦の線から、その右に書く言葉まで。
-pub const BESIDE: usize = 9;
+pub(super) const BESIDE: usize = 9;
 /// 言葉の 1 行の高さ。
-pub const LINE: usize = 15;
+pub(super) const LINE: usize = 15;
 /// 箱の高さの半分。
-pub const BOX: usize = 14;
+pub(super) const BOX: usize = 14;
 /// 棒の太さの半分。
 const HALF: usize = 6;
 /// 途中にあるものを、送った段からどれだけ離して描くか。
@@ -22,7 +22,7 @@ const STACK: usize = 6;
 
 /// 段のどちら側か。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Side {
+pub(super) enum Side {
     Above,
     Below,
     /// 低い段の、棒の中
@@ -31,7 +31,7 @@ pub enum Side {
 
 impl Side {
     /// 段から離れる向きに進めた縦の位置。
-    pub fn away(self, y: usize, by: usize) -> usize {
+    pub(super) fn away(self, y: usize, by: usize) -> usize {
         match self {
             Side::Above => y.saturating_sub(by),
             Side::Below => y + by,
@@ -40,7 +40,7 @@ impl Side {
     }
 
     /// 反対の側。
-    pub fn other(self) -> Side {
+    pub(super) fn other(self) -> Side {
         match self {
             Side::Above => Side::Below,
             Side::Below => Side::Above,
@@ -50,7 +50,7 @@ impl Side {
 }
 
 /// 段の真ん中から、棒や箱の縁まで。
-pub fn reach(kind: Kind) -> usize {
+pub(super) fn reach(kind: Kind) -> usize {
     match kind {
         Kind::Band => 0,
         Kind::Actor | Kind::Service => HALF,
@@ -60,17 +60,17 @@ pub fn reach(kind: Kind) -> usize {
 }
 
 /// 送った段を、どちらの側へ離れるか。
-pub fn leaves(flight: &Flight) -> Side {
+pub(super) fn leaves(flight: &Flight) -> Side {
     if flight.from < flight.to { Side::Below } else { Side::Above }
 }
 
 /// 送った段の縁から、途中にある間の線まで。
-pub fn altitude(flight: &Flight) -> usize {
+pub(super) fn altitude(flight: &Flight) -> usize {
     FLIGHT + flight.level * STACK
 }
 
 /// 列 `step` で、段 `lane` の `side` の側を縦の線が通るか。
-pub fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool {
+pub(super) fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool {
     layout.arriving(step).any(|flight| {
         let top = flight.from.min(flight.to);
         let bottom = flight.from.max(flight.to);
@@ -86,7 +86,7 @@ pub fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool
 }
 
 /// 箱の途中を、縦の線が突き抜けるか。
-pub fn is_pierced(layout: &Layout, span: &Span) -> bool {
+pub(super) fn is_pierced(layout: &Layout, span: &Span) -> bool {
     (span.from + 1..span.to).any(|step| {
         is_crossed(layout, span.lane, step, Side::Above)
             && is_crossed(layout, span.lane, step, Side::Below)
@@ -94,7 +94,7 @@ pub fn is_pierced(layout: &Layout, span: &Span) -> bool {
 }
 
 /// 列 `step` で、段 `lane` を出て `side` の側の途中にあるものの、いちばん大きい [`altitude`]。
-pub fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<usize> {
+pub(super) fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<usize> {
     // 届いた順に並んでいるので、もう届いたものは飛ばせる。
     let arrived = layout.flights.partition_point(|flight| flight.step < step);
     let is_here = |flight: &&Flight| {

@@ -8,13 +8,13 @@ use crate::model::{Kind, Verdict};
 use crate::svg::{ROUND, judged, measure, signed, verdict_class};
 
 /// 文字の高さ。
-pub const LETTER: usize = 11;
+pub(super) const LETTER: usize = 11;
 /// 低い段の棒の中で、言葉の前に空ける幅。
 const PADDING: usize = 8;
 
 /// 言葉を置くところ。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub(super) struct Place {
     pub lane: usize,
     pub step: usize,
     pub side: Side,
@@ -22,7 +22,7 @@ pub struct Place {
 
 /// 言葉を列のどこに置くか。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Anchor {
+pub(super) enum Anchor {
     /// 列の真上
     Middle,
     /// 列から右へ、この幅だけ離れたところから
@@ -31,7 +31,7 @@ pub enum Anchor {
 
 /// 段のそばに書く 1 行。
 #[derive(Clone, Debug)]
-pub struct Note {
+pub(super) struct Note {
     pub place: Place,
     /// 段に近いほうから何行目か。0 から数える
     row: usize,
@@ -42,7 +42,7 @@ pub struct Note {
 
 /// 段のそばに書く言葉の種類。
 #[derive(Clone, Copy, Debug)]
-pub enum Ink {
+pub(super) enum Ink {
     /// 段の様子
     State,
     /// 印の言葉。判定があれば、それも
@@ -53,17 +53,17 @@ pub enum Ink {
 
 impl Note {
     /// 段の外に書く、届いたものの判定か。
-    pub fn is_verdict(&self) -> bool {
+    pub(super) fn is_verdict(&self) -> bool {
         matches!(self.ink, Ink::Verdict(_)) && self.place.side != Side::Inside
     }
 
     /// 次の列にかかってよいか。印の言葉がかかると、どちらの列の印のことかが分からない。
-    pub fn may_reach(&self) -> bool {
+    pub(super) fn may_reach(&self) -> bool {
         self.place.side == Side::Inside || matches!(self.ink, Ink::State | Ink::Verdict(_))
     }
 
     /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
-    pub fn class(&self) -> String {
+    pub(super) fn class(&self) -> String {
         let label_class = match self.anchor {
             Anchor::Middle => "tl-label",
             Anchor::From(_) => "tl-word",
@@ -81,7 +81,7 @@ impl Note {
     }
 
     /// 段の真ん中から、言葉の並ぶ線まで。
-    pub fn distance(&self, layout: &Layout) -> usize {
+    pub(super) fn distance(&self, layout: &Layout) -> usize {
         let Place { lane, step, side } = self.place;
         let kind = layout.lanes[lane].kind;
         // 棒や箱の縁から、言葉までの隙間。途中にあるものの線があれば、その外側に書く。
@@ -97,7 +97,7 @@ impl Note {
 }
 
 /// 段のそばに書く言葉のすべて。先に積んだものほど、段の近くか、棒の中の左に来る。
-pub fn notes(layout: &Layout) -> Vec<Note> {
+pub(super) fn notes(layout: &Layout) -> Vec<Note> {
     let mut pile = Pile { layout, notes: Vec::new(), used: BTreeMap::new() };
     // 帯と箱の言葉は、その中に書くので積まない。
     let states = layout.spans.iter().filter(|it| !matches!(it.shape, Shape::Band | Shape::Box));

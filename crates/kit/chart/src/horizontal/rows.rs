@@ -19,10 +19,10 @@ const LOWER: usize = 29;
 /// 低い段の、真ん中から上と下の高さ。
 const LOW: usize = 24;
 /// 害と保護の印の、上に空ける高さ。
-pub const ABOVE_BADGE: usize = 6;
+pub(super) const ABOVE_BADGE: usize = 6;
 
 /// すべての段の、縦の位置。
-pub struct Rows {
+pub(super) struct Rows {
     /// 段ごとの、真ん中の線。帯では、重ねる段の上の端
     pub ys: Vec<usize>,
     /// 帯の下の端
@@ -33,7 +33,7 @@ pub struct Rows {
 
 impl Rows {
     /// 手の番号の余白が `top` から始まるとして、段を上から並べる。
-    pub fn new(layout: &Layout, notes: &[Note], top: usize) -> Rows {
+    pub(super) fn new(layout: &Layout, notes: &[Note], top: usize) -> Rows {
         let mut ys = Vec::new();
         // `next` は、次の段の上の端である。`bottom` と違って、段の下の余白も含む。
         let mut next = top + HEAD;
@@ -86,12 +86,12 @@ fn extent(layout: &Layout, notes: &[Note], lane: usize, side: Side) -> usize {
 }
 
 /// 段の真ん中から、その下に描いた棒と言葉と線の、いちばん遠いところまで。
-pub fn under(layout: &Layout, notes: &[Note], lane: usize) -> usize {
+pub(super) fn under(layout: &Layout, notes: &[Note], lane: usize) -> usize {
     reach(layout.lanes[lane].kind).max(extent(layout, notes, lane, Side::Below))
 }
 
 /// 害と保護の印を置く行と、その印。同じ段の同じ列にあるものは、下へ積む。
-pub fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
+pub(super) fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
     let mut rows: BTreeMap<(usize, usize), usize> = BTreeMap::new();
     let mut stacked = Vec::new();
     for badge in &layout.badges {

@@ -10,7 +10,7 @@ use crate::model::{Kind, Lane};
 use crate::svg::measure;
 
 /// 図の幅。狭い画面の欄に、そのままの大きさで収まる。
-pub const WIDTH: usize = 324;
+pub(super) const WIDTH: usize = 324;
 /// レーンが [`FEW`] より多い図の幅。狭い画面では縮むが、文字は 11 px を下回らない。
 const CROWDED: usize = 386;
 /// [`WIDTH`] に収めるレーンの数。
@@ -18,24 +18,24 @@ const FEW: usize = 5;
 /// 手の番号と時刻を書く左の余白の、もっとも狭い幅。
 const LEFT: usize = 46;
 /// 手の番号の真ん中。
-pub const NUMBER: usize = 10;
+pub(super) const NUMBER: usize = 10;
 /// 棒の真ん中より左に空ける幅。
-pub const BEFORE: usize = 12;
+pub(super) const BEFORE: usize = 12;
 /// 棒の真ん中から言葉までの幅。
-pub const BESIDE: usize = 10;
+pub(super) const BESIDE: usize = 10;
 /// 言葉の右と、箱の内側に空ける幅。
-pub const AFTER: usize = 4;
+pub(super) const AFTER: usize = 4;
 /// 棒の太さの半分。
-pub const HALF: usize = 5;
+pub(super) const HALF: usize = 5;
 /// ノードの棒の太さの半分。
-pub const NODE: usize = 9;
+pub(super) const NODE: usize = 9;
 /// ノードの棒の真ん中から、言葉までの幅。
-pub const BESIDE_NODE: usize = NODE + 3;
+pub(super) const BESIDE_NODE: usize = NODE + 3;
 /// 時刻の右に空ける幅。
-pub const AFTER_TIME: usize = 6;
+pub(super) const AFTER_TIME: usize = 6;
 
 /// すべてのレーンの、横の位置。
-pub struct Columns {
+pub(super) struct Columns {
     /// 手の番号と時刻を書く左の余白
     pub left: usize,
     /// [`Layout::lanes`] と同じ順に並ぶ
@@ -44,7 +44,7 @@ pub struct Columns {
 
 /// 1 つのレーンの、横の位置。
 #[derive(Clone, Copy, Default)]
-pub struct Place {
+pub(super) struct Place {
     /// 左の端
     pub left: usize,
     /// 余白を含む幅。帯はほかのレーンに重ねて敷くので、0 になる
@@ -53,7 +53,7 @@ pub struct Place {
 
 impl Place {
     /// 右の端。
-    pub fn right(&self) -> usize {
+    pub(super) fn right(&self) -> usize {
         self.left + self.width
     }
 }
@@ -76,7 +76,7 @@ struct Choice {
 impl Columns {
     /// `cells` の言葉が収まる位置。
     /// 狭い画面からはみ出すなら、`cells` の長い語を折れるようにして、余白も詰める。
-    pub fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
+    pub(super) fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
         let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
         let columns = Columns::new(layout, cells, unit, spacing);
         let room = if lane_count(layout) > FEW { CROWDED } else { WIDTH };
@@ -90,7 +90,7 @@ impl Columns {
     }
 
     /// 最後のレーンの、右の端。
-    pub fn right(&self) -> usize {
+    pub(super) fn right(&self) -> usize {
         self.places.last().map_or(self.left, Place::right)
     }
 
@@ -143,7 +143,7 @@ fn margin(layout: &Layout, unit: &str) -> usize {
 }
 
 /// 言葉のほかに、レーンの列に要る幅。
-pub fn around(lane: &Lane) -> usize {
+pub(super) fn around(lane: &Lane) -> usize {
     match lane.kind {
         Kind::Band => 0,
         Kind::Store => AFTER * 2,

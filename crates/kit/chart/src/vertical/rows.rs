@@ -7,13 +7,13 @@ use crate::model::Kind;
 use crate::svg::{BADGE, measure};
 
 /// 害と保護の印を置く 1 行の高さ。
-pub const STRIP: usize = BADGE + 5;
+pub(super) const STRIP: usize = BADGE + 5;
 /// 言葉の 1 行の高さ。
-pub const LINE: usize = 15;
+pub(super) const LINE: usize = 15;
 /// 帯の名前の下に空ける高さ。
-pub const BAND: usize = 7;
+pub(super) const BAND: usize = 7;
 /// 行の印より上に出る、箱の高さ。
-pub const LID: usize = 13;
+pub(super) const LID: usize = 13;
 /// 行の、言葉のほかの高さ。
 const PADDING: usize = 14;
 /// 矢印の線の上に書く言葉を、線から離すために足す高さ。
@@ -28,7 +28,7 @@ const HEADROOM: usize = 13;
 const TAIL: usize = 4;
 
 /// 縦の図の 1 行が占める高さと、そこに書く言葉。
-pub struct Row {
+pub(super) struct Row {
     /// 行の上の端
     pub top: usize,
     /// 印と矢印の縦の位置
@@ -40,7 +40,7 @@ pub struct Row {
 }
 
 /// `top` から並べた、手 0 からの行。最後に、終わりの位置を足す。
-pub fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
+pub(super) fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
     let mut rows = Vec::new();
     for (step, cell) in cells.iter().enumerate() {
         // レーンごとの言葉を、そのレーンの幅で折る。
@@ -100,7 +100,7 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (us
 
 /// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。
 /// それでも長ければ、短い名前だけにする。
-pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
+pub(super) fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
     let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == Kind::Actor);
     // 手を打つものがなければ帯は描かれないので、書ける幅は 0 とする。
     let room = first.map_or(0, |(_, place)| place.width.saturating_sub(BESIDE + HALF));
@@ -119,12 +119,12 @@ pub fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> 
 }
 
 /// この行を矢印が横切るか。
-pub fn is_crossed(layout: &Layout, step: usize) -> bool {
+pub(super) fn is_crossed(layout: &Layout, step: usize) -> bool {
     layout.arriving(step).next().is_some()
 }
 
 /// 箱を線が突き抜けるか、箱から線が出る行で、箱の言葉を線の下へ下げる分。
-pub fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
+pub(super) fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
     let pierced = layout.arriving(step).any(|flight| {
         let first = flight.from.min(flight.to);
         let last = flight.from.max(flight.to);
@@ -135,7 +135,7 @@ pub fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
 }
 
 /// 言葉の下に矢の先が来る行で、言葉を上げる分。
-pub fn lifted(
+pub(super) fn lifted(
     layout: &Layout,
     places: &[Place],
     lines: &[Said],
@@ -164,7 +164,7 @@ pub fn lifted(
 
 /// その行の害と保護を、1 行に置くものごとに分けたもの。
 /// 続けて並ぶ同じ言葉は、レーンをまたいで 1 つにまとめる。
-pub fn strips(layout: &Layout, step: usize) -> Vec<Vec<Badge>> {
+pub(super) fn strips(layout: &Layout, step: usize) -> Vec<Vec<Badge>> {
     let badges: Vec<Badge> = layout.badges_at(step).cloned().collect();
     let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));
     alike.map(<[Badge]>::to_vec).collect()

@@ -18,7 +18,7 @@ const SEAM_MARK: char = '\u{200b}';
 
 /// 1 つの段落か、それを折った 1 行。
 #[derive(Clone)]
-pub struct Said {
+pub(super) struct Said {
     /// 折るための文字を含む言葉。描くときは [`Said::display_text`] を使う
     pub words: String,
     /// 印や矢印の判定。判定のない言葉では `None`
@@ -28,22 +28,22 @@ pub struct Said {
 }
 
 /// 1 つの手の、レーンごとの言葉。
-pub type Cells = Vec<Vec<Said>>;
+pub(super) type Cells = Vec<Vec<Said>>;
 
 impl Said {
     /// 折るための文字を除いた言葉。
-    pub fn display_text(&self) -> String {
+    pub(super) fn display_text(&self) -> String {
         self.words.replace(SEAM, "").replace(SEAM_MARK, "").replace(GLUE, " ")
     }
 
     /// 幅 `width` で折った行。
-    pub fn wrap(&self, width: usize) -> Vec<Said> {
+    pub(super) fn wrap(&self, width: usize) -> Vec<Said> {
         wrap_evenly(&self.words, width).into_iter().map(|words| Said { words, ..*self }).collect()
     }
 }
 
 /// 手ごとの、折る前の言葉。1 つが 1 つの段落になる。
-pub fn cells(layout: &Layout) -> Vec<Cells> {
+pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
     let mut cells = vec![vec![Vec::new(); layout.lanes.len()]; layout.end()];
     for point in &layout.points {
         add_point(layout, point, &mut cells[point.step][point.lane]);
@@ -90,12 +90,12 @@ fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
 }
 
 /// 幅を持つレーンの数。帯は数えない。
-pub fn lane_count(layout: &Layout) -> usize {
+pub(super) fn lane_count(layout: &Layout) -> usize {
     layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
 }
 
 /// レーンが多く、詰めて描く図か。
-pub fn is_packed(layout: &Layout) -> bool {
+pub(super) fn is_packed(layout: &Layout) -> bool {
     lane_count(layout) >= PACKED
 }
 
@@ -105,7 +105,7 @@ fn upright(words: &str) -> String {
 }
 
 /// レーン `lane` の幅を決めている、いちばん長い語を、途中でも折れるようにする。
-pub fn add_seams(cells: &mut [Cells], lane: usize) {
+pub(super) fn add_seams(cells: &mut [Cells], lane: usize) {
     let words = cells.iter().flat_map(|row| &row[lane]).flat_map(|said| said.words.split(' '));
     let widest = words.map(measure).max().unwrap_or_default();
     let loosen = |word: &str| if measure(word) < widest { word.to_owned() } else { seamed(word) };
@@ -161,7 +161,7 @@ fn glue_numbers(words: &str, width: usize) -> String {
 }
 
 /// 幅に収まるだけを 1 行にする。収まらない 1 語も、途中では折らない。
-pub fn fill(words: &str, width: usize) -> Vec<String> {
+pub(super) fn fill(words: &str, width: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in words.split(' ').filter(|word| !word.is_empty()) {
         match lines.last_mut() {
@@ -176,7 +176,7 @@ pub fn fill(words: &str, width: usize) -> Vec<String> {
 }
 
 /// 続く何語かを 1 行に書くのに要る幅のすべて。折り方が変わるのは、このどれかの幅でだけである。
-pub fn break_widths(words: &str) -> Vec<usize> {
+pub(super) fn break_widths(words: &str) -> Vec<usize> {
     let widths: Vec<usize> =
         words.split(' ').filter(|word| !word.is_empty()).map(measure).collect();
     let mut totals = Vec::new();

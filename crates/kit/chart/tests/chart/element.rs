@@ -5,7 +5,7 @@ use unicode_width::UnicodeWidthChar;
 
 /// 長方形。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Area {
+pub(crate) struct Area {
     pub left: i64,
     pub top: i64,
     pub right: i64,
@@ -14,7 +14,7 @@ pub struct Area {
 
 impl Area {
     /// `other` と重なるか。縁が接するだけなら、重なりとはみなさない。
-    pub fn meets(self, other: Area) -> bool {
+    pub(crate) fn meets(self, other: Area) -> bool {
         self.left < other.right
             && other.left < self.right
             && self.top < other.bottom
@@ -22,7 +22,7 @@ impl Area {
     }
 
     /// `other` の全体を含むか。
-    pub fn holds(self, other: Area) -> bool {
+    pub(crate) fn holds(self, other: Area) -> bool {
         self.left <= other.left
             && other.right <= self.right
             && self.top <= other.top
@@ -30,14 +30,14 @@ impl Area {
     }
 
     /// 真ん中の (x, y)。
-    pub fn middle(self) -> (i64, i64) {
+    pub(crate) fn middle(self) -> (i64, i64) {
         (self.left.midpoint(self.right), self.top.midpoint(self.bottom))
     }
 }
 
 /// 言葉と、それが占めるところ。
 #[derive(Clone, Debug)]
-pub struct Words {
+pub(crate) struct Words {
     pub text: String,
     pub classes: Vec<String>,
     pub area: Area,
@@ -49,13 +49,13 @@ pub struct Words {
 
 impl Words {
     /// クラス `class` を持つか。
-    pub fn is(&self, class: &str) -> bool {
+    pub(crate) fn is(&self, class: &str) -> bool {
         self.classes.iter().any(|own| own == class)
     }
 }
 
 /// 全角と `@` を 13、半角を 8、点を 4 とした、言葉の幅の見積もり。
-pub fn width(text: &str) -> i64 {
+pub(crate) fn width(text: &str) -> i64 {
     let char_width = |c: char| match c {
         '.' => 4,
         '@' => 13,
@@ -66,28 +66,28 @@ pub fn width(text: &str) -> i64 {
 }
 
 /// 属性 `name` の整数。
-pub fn number(node: &Node<'_, '_>, name: &str) -> i64 {
+pub(crate) fn number(node: &Node<'_, '_>, name: &str) -> i64 {
     let value = node.attribute(name).unwrap_or_default();
     value.parse().unwrap_or_else(|_| panic!("{name}={value:?} は整数のはず"))
 }
 
 /// 要素のクラス。書いてある順に並ぶ。
-pub fn classes<'a>(node: &'a Node<'_, '_>) -> impl Iterator<Item = &'a str> {
+pub(crate) fn classes<'a>(node: &'a Node<'_, '_>) -> impl Iterator<Item = &'a str> {
     node.attribute("class").unwrap_or_default().split(' ')
 }
 
 /// クラス `class` を持つか。
-pub fn is(node: &Node<'_, '_>, class: &str) -> bool {
+pub(crate) fn is(node: &Node<'_, '_>, class: &str) -> bool {
     classes(node).any(|own| own == class)
 }
 
 /// クラス `class` の組の中にあるか。
-pub fn is_within(node: &Node<'_, '_>, class: &str) -> bool {
+pub(crate) fn is_within(node: &Node<'_, '_>, class: &str) -> bool {
     node.ancestors().any(|above| is(&above, class))
 }
 
 /// 言葉の置かれる範囲。どこを基準に置くかは、スタイルシートの text-anchor と同じ。
-pub fn words(node: &Node<'_, '_>) -> Words {
+pub(crate) fn words(node: &Node<'_, '_>) -> Words {
     let text = node.text().unwrap_or_default().to_owned();
     let x = number(node, "x");
     let baseline = number(node, "y");
@@ -158,12 +158,12 @@ fn strokes(node: &Node<'_, '_>) -> Vec<Vec<(i64, i64)>> {
 }
 
 /// パスの通る点。
-pub fn path(node: &Node<'_, '_>) -> Vec<(i64, i64)> {
+pub(crate) fn path(node: &Node<'_, '_>) -> Vec<(i64, i64)> {
     strokes(node).concat()
 }
 
 /// 折れ線の、まっすぐな部分。幅は線の太さ。
-pub fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
+pub(crate) fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
     let mut pieces = Vec::new();
     for stroke in strokes(line) {
         for (from, to) in stroke.iter().zip(&stroke[1..]) {
@@ -179,7 +179,7 @@ pub fn pieces(line: &Node<'_, '_>) -> Vec<Area> {
 }
 
 /// `rect` 要素の占めるところ。幅と高さがあることも確かめる。
-pub fn rect(node: &Node<'_, '_>) -> Area {
+pub(crate) fn rect(node: &Node<'_, '_>) -> Area {
     let left = number(node, "x");
     let top = number(node, "y");
     let right = left + number(node, "width");
@@ -189,7 +189,7 @@ pub fn rect(node: &Node<'_, '_>) -> Area {
 }
 
 /// 図形や文字の占めるところ。
-pub fn extent(node: &Node<'_, '_>) -> Area {
+pub(crate) fn extent(node: &Node<'_, '_>) -> Area {
     match node.tag_name().name() {
         "rect" => rect(node),
         "circle" => {
@@ -215,7 +215,7 @@ pub fn extent(node: &Node<'_, '_>) -> Area {
 }
 
 /// 要素のある組の、手の番号。組になければ `None`。
-pub fn step_of(node: &Node<'_, '_>) -> Option<usize> {
+pub(crate) fn step_of(node: &Node<'_, '_>) -> Option<usize> {
     let group = node.ancestors().find(|above| above.has_attribute("data-step"))?;
     group.attribute("data-step")?.parse().ok()
 }

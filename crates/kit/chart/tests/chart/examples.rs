@@ -4,16 +4,16 @@ use chart::Verdict::{Lost, No, Yes};
 use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, Timeline, Verdict};
 
 /// 書きかけの時系列。印や様子は、最後に足した手につく。`step` を呼ぶ前なら、手 0 につく。
-pub struct Builder(Timeline);
+pub(crate) struct Builder(Timeline);
 
 impl Builder {
     /// 手 0 だけの時系列から始める。
-    pub fn new(title: &str, lanes: Vec<Lane>) -> Builder {
+    pub(crate) fn new(title: &str, lanes: Vec<Lane>) -> Builder {
         Builder(Timeline::new(title, "時刻", lanes))
     }
 
     /// 次の手に移る。
-    pub fn step(mut self, time: u64, words: &str) -> Builder {
+    pub(crate) fn step(mut self, time: u64, words: &str) -> Builder {
         self.0.steps.push(Step::at(time, words));
         self
     }
@@ -24,13 +24,13 @@ impl Builder {
     }
 
     /// 判定のない印。
-    pub fn mark(mut self, lane: &str, label: &str) -> Builder {
+    pub(crate) fn mark(mut self, lane: &str, label: &str) -> Builder {
         self.now().mark(lane, label);
         self
     }
 
     /// 判定のついた印。
-    pub fn judged(mut self, lane: &str, label: &str, verdict: Verdict) -> Builder {
+    pub(crate) fn judged(mut self, lane: &str, label: &str, verdict: Verdict) -> Builder {
         let lane = lane.to_owned();
         let label = label.to_owned();
         self.now().marks.push(Mark { lane, label, verdict: Some(verdict) });
@@ -38,13 +38,13 @@ impl Builder {
     }
 
     /// この手で送られ、この手で届くもの。
-    pub fn arrow(self, from: &str, to: &str, verdict: Verdict, label: &str) -> Builder {
+    pub(crate) fn arrow(self, from: &str, to: &str, verdict: Verdict, label: &str) -> Builder {
         let sent = self.0.len();
         self.late(from, to, sent, verdict, label)
     }
 
     /// 手 `sent` で送られ、この手で届くもの。手の番号は、足した順に 1 から数える。
-    pub fn late(
+    pub(crate) fn late(
         mut self,
         from: &str,
         to: &str,
@@ -60,19 +60,19 @@ impl Builder {
     }
 
     /// この手で起きる害か保護。
-    pub fn effect(mut self, effect: Effect) -> Builder {
+    pub(crate) fn effect(mut self, effect: Effect) -> Builder {
         self.now().effects.push(effect);
         self
     }
 
     /// レーン `lane` の様子が変わる。
-    pub fn state(mut self, lane: &str, state: State) -> Builder {
+    pub(crate) fn state(mut self, lane: &str, state: State) -> Builder {
         self.now().change(lane, state);
         self
     }
 
     /// 事実 `name` が `text` になる。
-    pub fn fact(mut self, name: &str, text: &str) -> Builder {
+    pub(crate) fn fact(mut self, name: &str, text: &str) -> Builder {
         self.now().fact(name, text);
         self
     }
@@ -124,19 +124,19 @@ impl Builder {
     }
 
     /// 描けるデータであることを確かめ、終える。
-    pub fn done(self) -> Timeline {
+    pub(crate) fn done(self) -> Timeline {
         self.0.check().unwrap();
         self.0
     }
 }
 
 /// 前の棒の続き。
-pub fn still(state: State) -> State {
+pub(crate) fn still(state: State) -> State {
     State { continues: true, ..state }
 }
 
 /// `state` のまま止まっている。
-pub fn paused(state: State) -> State {
+pub(crate) fn paused(state: State) -> State {
     state.stopped(Some(Stop::Paused))
 }
 
@@ -163,7 +163,7 @@ fn lock_and_row_lanes(actors: &[&str]) -> Vec<Lane> {
 }
 
 /// 2 人と棚のある、手 0 だけの時系列。
-pub fn blank() -> Builder {
+pub(crate) fn blank() -> Builder {
     let lanes = vec![
         Lane::new("A", Kind::Actor),
         Lane::new("B", Kind::Actor),
@@ -173,7 +173,7 @@ pub fn blank() -> Builder {
 }
 
 /// 停止、棒の内側の終わり、帯、可と否。
-pub fn takeover() -> Timeline {
+pub(crate) fn takeover() -> Timeline {
     Builder::new("古い持ち主が目を覚ます", lock_and_row_lanes(&["A", "B"]))
         .freed()
         .row("(空) 最大0")
@@ -201,7 +201,7 @@ pub fn takeover() -> Timeline {
 }
 
 /// 棒の途中の言葉、1 つの手の 2 つの印、落ちて戻ること。値のない時系列。
-pub fn hand_over() -> Timeline {
+pub(crate) fn hand_over() -> Timeline {
     Builder::new("順に渡す", lock_lanes(&["A", "B"]))
         .freed()
         .acquired(0, "A", 1)
@@ -229,7 +229,7 @@ pub fn hand_over() -> Timeline {
 }
 
 /// 途中で遅れて届くもの。手 2 で送った A1 が、B1 よりあとに届く。
-pub fn late_packet() -> Timeline {
+pub(crate) fn late_packet() -> Timeline {
     Builder::new("書き込みが遅れる", lock_and_row_lanes(&["A", "B"]))
         .freed()
         .row("(空) 最大0")
@@ -253,7 +253,7 @@ pub fn late_packet() -> Timeline {
 }
 
 /// 番号も期限もなく、時刻が大きい。
-pub fn far_ahead() -> Timeline {
+pub(crate) fn far_ahead() -> Timeline {
     Builder::new("期限のないロック", lock_lanes(&["A", "B"]))
         .freed()
         .step(0, "A がロックを取得した。")
@@ -269,7 +269,7 @@ pub fn far_ahead() -> Timeline {
 }
 
 /// 3 人が順に働き、100 桁に収まらない。
-pub fn crowd() -> Timeline {
+pub(crate) fn crowd() -> Timeline {
     let mut builder = Builder::new("三人が順に持つ", lock_and_row_lanes(&["A", "B", "C"]))
         .freed()
         .row("(空) 最大0");
@@ -320,7 +320,7 @@ fn large_numbers() -> Timeline {
 }
 
 /// 手のない時系列。
-pub fn nothing() -> Timeline {
+pub(crate) fn nothing() -> Timeline {
     Builder::new("何もしない", lock_and_row_lanes(&[])).freed().row("(空) 最大0").done()
 }
 
@@ -332,7 +332,7 @@ fn five_nodes() -> Vec<Lane> {
 }
 
 /// 5 つのノードに一度に送り、過半数で決める。届かないものと、落ちてキーを失うノードがある。
-pub fn nodes() -> Timeline {
+pub(crate) fn nodes() -> Timeline {
     let mut builder = Builder::new("五台に頼む", five_nodes())
         .step(0, "A が三台から承諾を得た。")
         .judged("A", "取得 3/5", Yes)
@@ -378,7 +378,7 @@ pub fn nodes() -> Timeline {
 }
 
 /// 行きに失われる要求と、帰りに失われる応答。
-pub fn lost_on_the_way() -> Timeline {
+pub(crate) fn lost_on_the_way() -> Timeline {
     Builder::new("途中で失われる", lock_and_row_lanes(&["A"]))
         .freed()
         .row("(空)")
@@ -405,7 +405,7 @@ pub fn lost_on_the_way() -> Timeline {
 }
 
 /// 3 つが同時に途中にあり、その間にも、送った段の上と下に言葉を置く。
-pub fn stacked() -> Timeline {
+pub(crate) fn stacked() -> Timeline {
     Builder::new("いくつも途中にある", lock_and_row_lanes(&["A", "B"]))
         .row("(空)")
         .step(0, "一つ目を送った。")
@@ -435,7 +435,7 @@ pub fn stacked() -> Timeline {
 }
 
 /// 2 つの帯と、止まった人と落ちた人。
-pub fn alarms() -> Timeline {
+pub(crate) fn alarms() -> Timeline {
     let lanes = vec![
         Lane::new("重なり", Kind::Band),
         Lane::new("人手不足", Kind::Band).short("不足"),
@@ -557,7 +557,7 @@ fn tangled() -> Timeline {
 }
 
 /// 遅れて届いた書き込みが、先に書かれた値を消す。
-pub fn overwritten() -> Timeline {
+pub(crate) fn overwritten() -> Timeline {
     let mut timeline = late_packet();
     // 手 6 で届いた A1 が、手 5 で書かれた B1 を消す。
     timeline.steps[6].effects.push(Effect::harm("row-42", "更新の消失").erasing(5));
@@ -566,7 +566,7 @@ pub fn overwritten() -> Timeline {
 }
 
 /// 古い書き込みの拒否が、値を守る。
-pub fn protected() -> Timeline {
+pub(crate) fn protected() -> Timeline {
     let mut timeline = takeover();
     // 手 7 で A1 が拒否される。
     timeline.steps[7].effects.push(Effect::protection("row-42", "B1 を保護"));
@@ -594,7 +594,7 @@ fn ruined() -> Timeline {
 }
 
 /// 4 ミリ秒の間と 3.3 秒の間が隣り合う。
-pub fn measured() -> Timeline {
+pub(crate) fn measured() -> Timeline {
     let timeline = Builder::new("短い間と長い間", lock_and_row_lanes(&["A", "B"]))
         .step(0, "A が取得した。")
         .mark("A", "取得")
@@ -614,7 +614,7 @@ pub fn measured() -> Timeline {
 }
 
 /// 小さな形を 1 つずつ見せるものと、そのスナップショットの名前。
-pub fn shapes() -> Vec<(&'static str, Timeline)> {
+pub(crate) fn shapes() -> Vec<(&'static str, Timeline)> {
     vec![
         ("nodes", nodes()),
         ("lost_on_the_way", lost_on_the_way()),
@@ -627,7 +627,7 @@ pub fn shapes() -> Vec<(&'static str, Timeline)> {
 }
 
 /// すべての時系列。
-pub fn all() -> Vec<Timeline> {
+pub(crate) fn all() -> Vec<Timeline> {
     let ordinary = [
         takeover(),
         hand_over(),

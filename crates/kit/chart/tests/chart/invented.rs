@@ -5,7 +5,7 @@ use chart::{Kind, Lane, State, Step, Stop, Timeline, Verdict};
 use crate::examples::{Builder, still};
 
 /// 厨房。注文を受け、火口を取り合い、皿を運ぶ。
-pub fn kitchen() -> Timeline {
+pub(crate) fn kitchen() -> Timeline {
     let lanes = vec![
         Lane::new("火口が足りない", Kind::Band).short("不足"),
         Lane::new("給仕", Kind::Actor).tone(1),

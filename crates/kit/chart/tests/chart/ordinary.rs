@@ -13,7 +13,7 @@ use chart::Timeline;
 const LEAST: usize = 270;
 
 /// 固定された時系列と、`章::名前`。
-pub fn stories() -> &'static [(String, Timeline)] {
+pub(crate) fn stories() -> &'static [(String, Timeline)] {
     static READ: LazyLock<Vec<(String, Timeline)>> = LazyLock::new(read);
     &READ
 }
@@ -48,7 +48,7 @@ fn read() -> Vec<(String, Timeline)> {
 }
 
 /// テストする時系列のすべて。名前と、時系列。見本が先で、章の筋書きがあとに並ぶ。
-pub fn everything() -> impl Iterator<Item = (&'static str, &'static Timeline)> {
+pub(crate) fn everything() -> impl Iterator<Item = (&'static str, &'static Timeline)> {
     static EXAMPLES: LazyLock<Vec<Timeline>> = LazyLock::new(crate::examples::all);
     let examples = EXAMPLES.iter().map(|timeline| (timeline.title.as_str(), timeline));
     examples.chain(stories().iter().map(|(name, timeline)| (name.as_str(), timeline)))

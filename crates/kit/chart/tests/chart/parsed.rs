@@ -11,16 +11,16 @@ use crate::ordinary::{everything, stories};
 
 /// SVG の 2 つの形。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Form {
+pub(crate) enum Form {
     Horizontal,
     Vertical,
 }
 
 impl Form {
-    pub const BOTH: [Form; 2] = [Form::Horizontal, Form::Vertical];
+    pub(crate) const BOTH: [Form; 2] = [Form::Horizontal, Form::Vertical];
 
     /// この形で描いた SVG。
-    pub fn draw(self, timeline: &Timeline) -> String {
+    pub(crate) fn draw(self, timeline: &Timeline) -> String {
         match self {
             Form::Horizontal => timeline.horizontal(),
             Form::Vertical => timeline.vertical(),
@@ -29,7 +29,7 @@ impl Form {
 }
 
 /// 読み取った 1 枚。
-pub struct Parsed<'d> {
+pub(crate) struct Parsed<'d> {
     /// 失敗のメッセージに出す、時系列の名前と形
     pub name: String,
     pub form: Form,
@@ -102,27 +102,27 @@ impl<'d> Parsed<'d> {
     }
 
     /// `svg` 要素。
-    pub fn root(&self) -> Node<'_, 'd> {
+    pub(crate) fn root(&self) -> Node<'_, 'd> {
         self.document.root_element()
     }
 
     /// 図の幅と高さ。
-    pub fn size(&self) -> (i64, i64) {
+    pub(crate) fn size(&self) -> (i64, i64) {
         (number(&self.root(), "width"), number(&self.root(), "height"))
     }
 
     /// 描いた要素のすべて。カーソルは、置くところを見せる側が決めるので除く。
-    pub fn elements(&self) -> impl Iterator<Item = Node<'_, 'd>> {
+    pub(crate) fn elements(&self) -> impl Iterator<Item = Node<'_, 'd>> {
         self.nodes(Some(&self.index.elements))
     }
 
     /// 手を順に並べた図の要素。時間に比例した図は除く。
-    pub fn drawn(&self) -> impl Iterator<Item = Node<'_, 'd>> {
+    pub(crate) fn drawn(&self) -> impl Iterator<Item = Node<'_, 'd>> {
         self.nodes(Some(&self.index.drawn))
     }
 
     /// 手を順に並べた図の、上の端。
-    pub fn top(&self) -> i64 {
+    pub(crate) fn top(&self) -> i64 {
         let names = self.root().children().find(|node| is(node, "tl-names")).unwrap();
         let first = names.children().find(|node| node.has_tag_name("text")).unwrap();
         // 最初の名前は見出しの「手」で、上の端から決まった高さに書いてある。
@@ -130,43 +130,43 @@ impl<'d> Parsed<'d> {
     }
 
     /// クラス `class` の要素。
-    pub fn of_class(&self, class: &str) -> Vec<Node<'_, 'd>> {
+    pub(crate) fn of_class(&self, class: &str) -> Vec<Node<'_, 'd>> {
         self.nodes(self.index.by_class.get(class)).collect()
     }
 
     /// `names` のどれかのクラスを持つ要素。描いた順に並ぶ。
-    pub fn of_classes(&self, names: &[&str]) -> Vec<Node<'_, 'd>> {
+    pub(crate) fn of_classes(&self, names: &[&str]) -> Vec<Node<'_, 'd>> {
         self.drawn().filter(|node| classes(node).any(|own| names.contains(&own))).collect()
     }
 
     /// `text` と書いてある最初の言葉の、占めるところ。
-    pub fn area_of(&self, text: &str) -> Area {
+    pub(crate) fn area_of(&self, text: &str) -> Area {
         self.texts().iter().find(|words| words.text == text).unwrap().area
     }
 
     /// 図にあるすべての言葉。時間に比例した図のものも含む。
-    pub fn texts(&self) -> &[Words] {
+    pub(crate) fn texts(&self) -> &[Words] {
         let nodes = self.elements().filter(|node| node.has_tag_name("text"));
         self.texts.get_or_init(|| nodes.map(|node| words(&node)).collect())
     }
 
     /// 手 `step` の組にある要素。
-    pub fn of_step(&self, step: usize) -> impl Iterator<Item = Node<'_, 'd>> {
+    pub(crate) fn of_step(&self, step: usize) -> impl Iterator<Item = Node<'_, 'd>> {
         self.nodes(self.index.by_step.get(&Some(step)))
     }
 
     /// 手 `step` の組にあるクラス `class` の要素。
-    pub fn of_step_and_class(&self, step: usize, class: &str) -> Vec<Node<'_, 'd>> {
+    pub(crate) fn of_step_and_class(&self, step: usize, class: &str) -> Vec<Node<'_, 'd>> {
         self.of_step(step).filter(|node| is(node, class)).collect()
     }
 
     /// 渡ったものと、届いた手に描いたその線。数が合うことは、`svg.rs` のテストが確かめる。
-    pub fn arrows(&self) -> impl Iterator<Item = (&Flight, Node<'_, 'd>)> {
+    pub(crate) fn arrows(&self) -> impl Iterator<Item = (&Flight, Node<'_, 'd>)> {
         self.layout.flights.iter().zip(self.of_class("tl-arrow"))
     }
 
     /// `flight` が送ったレーンを出る点。遅れて届くものは、`line` につながる途中の線をさかのぼる。
-    pub fn departure(&self, flight: &Flight, line: &Node<'_, '_>) -> (i64, i64) {
+    pub(crate) fn departure(&self, flight: &Flight, line: &Node<'_, '_>) -> (i64, i64) {
         let start = path(line)[0];
         if flight.sent == flight.step {
             return start;
@@ -176,7 +176,7 @@ impl<'d> Parsed<'d> {
     }
 
     /// 帯がかかるレーンの番号。手を打つものの、最初のレーンから最後のレーンまでである。
-    pub fn banded_lanes(&self) -> std::ops::RangeInclusive<usize> {
+    pub(crate) fn banded_lanes(&self) -> std::ops::RangeInclusive<usize> {
         let lanes = &self.layout.lanes;
         let first = lanes.iter().position(|lane| lane.kind == Kind::Actor);
         let last = lanes.iter().rposition(|lane| lane.kind == Kind::Actor);
@@ -184,7 +184,7 @@ impl<'d> Parsed<'d> {
     }
 
     /// カーソルを置くところ。手 0 から。
-    pub fn stops(&self) -> Vec<i64> {
+    pub(crate) fn stops(&self) -> Vec<i64> {
         let stops = self.root().attribute("data-stops").unwrap_or_default();
         stops.split(' ').map(|stop| stop.parse().unwrap()).collect()
     }
@@ -192,7 +192,7 @@ impl<'d> Parsed<'d> {
     /// 手 0 からの、印を置く列か行の位置。最後に、終わりの位置を足す。
     ///
     /// 横の図ではカーソルを置くところと同じである。縦の図では、手の番号を書いた高さから分かる。
-    pub fn middles(&self) -> Vec<i64> {
+    pub(crate) fn middles(&self) -> Vec<i64> {
         let (width, height) = self.size();
         if self.form == Form::Horizontal {
             return self.stops().into_iter().chain([width]).collect();
@@ -207,7 +207,7 @@ impl<'d> Parsed<'d> {
 }
 
 /// 時系列を `form` で描き、読み取って渡す。
-pub fn with<T>(timeline: &Timeline, form: Form, check: impl FnOnce(&Parsed<'_>) -> T) -> T {
+pub(crate) fn with<T>(timeline: &Timeline, form: Form, check: impl FnOnce(&Parsed<'_>) -> T) -> T {
     let svg = form.draw(timeline);
     let name = format!("{}({form:?})", timeline.title);
     check(&Parsed::new(name, form, timeline, &svg))
@@ -233,24 +233,24 @@ fn all_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
 }
 
 /// `form` で描いたすべての時系列を、1 枚ずつ渡す。
-pub fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
+pub(crate) fn each_in(form: Form, check: impl Fn(&Parsed<'_>)) {
     all_in(form).for_each(check);
 }
 
 /// `form` で描いた、章の筋書き。
-pub fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
+pub(crate) fn stories_in(form: Form) -> impl Iterator<Item = &'static Parsed<'static>> {
     // `everything` は、見本を先に、章の筋書きをあとに並べる。
     let examples = everything().count() - stories().len();
     all_in(form).skip(examples)
 }
 
 /// すべての時系列を両方の形で描き、1 枚ずつ渡す。
-pub fn each(check: impl Fn(&Parsed<'_>)) {
+pub(crate) fn each(check: impl Fn(&Parsed<'_>)) {
     PARSED.iter().for_each(check);
 }
 
 /// すべての図で、規則に合わないところを集める。1 つもなければよい。
-pub fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
+pub(crate) fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
     let mut all = Vec::new();
     for parsed in PARSED.iter().filter(|parsed| forms.contains(&parsed.form)) {
         let mut own = Vec::new();
@@ -261,7 +261,7 @@ pub fn no_faults(forms: &[Form], find: impl Fn(&Parsed<'_>, &mut Vec<String>)) {
 }
 
 /// 順序を問わずに比べるために、並べ替えたもの。
-pub fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+pub(crate) fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut items = Vec::from_iter(items);
     items.sort();
     items

@@ -1,9 +1,12 @@
 //! 修了課題の判定が、何を試すか。
 
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/explore/exams/exam3/lock.rs"]
 mod lock;
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/explore/exams/exam2/store.rs"]
 mod store;
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/explore/exams/exam2/worker.rs"]
 mod worker;
 

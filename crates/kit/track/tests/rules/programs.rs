@@ -1,10 +1,13 @@
 //! ステップ 9 の解答と、そこに誤りを 1 つだけ入れたプログラム。
 
 // `track` は読者のプロジェクトにコピーされるので、テストのためでも、章のクレートには依存できない。
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/restart/src/lock.rs"]
 mod lock;
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/idempotency/src/store.rs"]
 mod store;
+#[expect(unreachable_pub, reason = "章のクレートでは、公開のモジュールである")]
 #[path = "../../../../chapters/idempotency/src/worker.rs"]
 mod worker;
 
@@ -13,10 +16,10 @@ use track::judge::Verdict;
 use track::{Call, Order, Program, Reply, Request};
 
 /// ステップ 9 の解答。
-pub const RIGHT: Program = track::program!(lock::Lock, store::Store, worker::run);
+pub(crate) const RIGHT: Program = track::program!(lock::Lock, store::Store, worker::run);
 
 /// 解答のサーバーかワーカーの 1 つ。
-pub struct Part {
+pub(crate) struct Part {
     inner: Box<dyn Instance>,
     /// これまでに受けた入力の数
     pub age: usize,
@@ -30,18 +33,22 @@ pub struct Part {
 
 impl Part {
     /// 解答に `input` を渡す。
-    pub fn feed(&mut self, input: &Input) -> Output {
+    pub(crate) fn feed(&mut self, input: &Input) -> Output {
         self.inner.feed(input)
     }
 
     /// 解答のサーバーに、時刻 `now` の `request` を渡す。
-    pub fn serve(&mut self, now: u64, request: Request) -> Output {
+    pub(crate) fn serve(&mut self, now: u64, request: Request) -> Output {
         self.feed(&Input::Request { now, request })
     }
 
     /// 解答のサーバーに `input` を渡し、ディスクを操作したら、その列を `change` で書き換える。
     /// `change` は、それが起動してから何回目の操作の列かも受け取る。
-    pub fn rewrite(&mut self, input: &Input, change: fn(u64, &mut Vec<Operation>)) -> Output {
+    pub(crate) fn rewrite(
+        &mut self,
+        input: &Input,
+        change: fn(u64, &mut Vec<Operation>),
+    ) -> Output {
         let mut output = self.feed(input);
         if let Output::Reply { operations, .. } = &mut output
             && !operations.is_empty()
@@ -53,14 +60,14 @@ impl Part {
     }
 
     /// 解答のワーカーに、`reply` が届いたと思わせる。
-    pub fn hear(&mut self, reply: Reply) -> Output {
+    pub(crate) fn hear(&mut self, reply: Reply) -> Output {
         self.feed(&Input::Answer(Some(reply)))
     }
 }
 
 /// 解答の入力か出力を書き換えたプログラム。関数が `None` を返す入力は、そのまま解答に渡す。
 #[derive(Clone, Copy)]
-pub struct Wrong(pub fn(&mut Part, &Input) -> Option<Output>);
+pub(crate) struct Wrong(pub fn(&mut Part, &Input) -> Option<Output>);
 
 impl Subject for Wrong {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
@@ -69,7 +76,7 @@ impl Subject for Wrong {
 }
 
 /// ステップ 9 の解答でないプログラムに、誤りを入れたもの。
-pub struct Altered(pub Program, pub Wrong);
+pub(crate) struct Altered(pub Program, pub Wrong);
 
 impl Subject for Altered {
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
@@ -95,13 +102,13 @@ impl Instance for Running {
 }
 
 /// ディスクを操作せずに返す応答。
-pub fn reply(reply: Reply) -> Output {
+pub(crate) fn reply(reply: Reply) -> Output {
     Output::Reply { reply, operations: Vec::new() }
 }
 
 /// `result` は不合格で、その表示に `expected` がある。
 #[track_caller]
-pub fn assert_fails<T: std::fmt::Debug>(result: Result<T, Box<Verdict>>, expected: &str) {
+pub(crate) fn assert_fails<T: std::fmt::Debug>(result: Result<T, Box<Verdict>>, expected: &str) {
     let printed = result.unwrap_err().to_string();
     assert!(printed.contains(expected), "{printed}");
 }

@@ -11,7 +11,7 @@ use track::judge::STEPS;
 use track::{Call, Order, Reply, Role};
 
 /// `timeline` の出来事からなる記録。
-pub fn story(setup: Setup, timeline: &str) -> Story {
+pub(crate) fn story(setup: Setup, timeline: &str) -> Story {
     let mut orders = [None; Lane::ALL.len()];
     let mut events = Vec::new();
     for line in event_lines(timeline) {
@@ -30,7 +30,7 @@ pub fn story(setup: Setup, timeline: &str) -> Story {
 
 /// モニターの見つけることが、`timeline` の矢印と過不足なく合う。
 #[track_caller]
-pub fn assert_findings(setup: Setup, timeline: &str) {
+pub(crate) fn assert_findings(setup: Setup, timeline: &str) {
     let findings = story(setup, timeline).findings().into_iter().map(|(index, finding)| {
         let text = match finding {
             Finding::Harm(harm) => format!("{:?}: {harm}", harm.property()),
@@ -44,14 +44,14 @@ pub fn assert_findings(setup: Setup, timeline: &str) {
 
 /// ステップ `number` の判定が、`timeline` の矢印の行を指す。矢印がなければ、どこも指さない。
 #[track_caller]
-pub fn assert_flaw(number: usize, timeline: &str) {
+pub(crate) fn assert_flaw(number: usize, timeline: &str) {
     let verdict = STEPS[number - 1].judge(story(Setup::STORY, timeline));
     assert_arrows(timeline, verdict.flaw.into_iter().collect());
 }
 
 /// `timeline` の矢印が、`actual` の添字の出来事に、その文でついている。
 #[track_caller]
-pub fn assert_arrows(timeline: &str, actual: Vec<(usize, String)>) {
+pub(crate) fn assert_arrows(timeline: &str, actual: Vec<(usize, String)>) {
     let mut expected = Vec::new();
     for (position, line) in lines(timeline).enumerate() {
         if let Some(sentence) = line.strip_prefix("↑ ") {

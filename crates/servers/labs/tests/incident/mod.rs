@@ -14,7 +14,7 @@ use anyhow::{Context as _, Result, ensure};
 use harness::sandbox::{Process, Sandbox, search_path};
 
 /// 運用者の端末。接続先は、環境変数か、`prelude` のシェル関数で決める。
-pub struct Terminal {
+pub(crate) struct Terminal {
     pub sandbox: Sandbox,
     /// コマンドを読むファイル `incident/<product>.sh` の名前
     pub product: &'static str,
@@ -31,7 +31,7 @@ impl Terminal {
     }
 
     /// ページに載せた、`anchor` のコマンド。
-    pub fn printed(&self, anchor: &str) -> Result<String> {
+    pub(crate) fn printed(&self, anchor: &str) -> Result<String> {
         let path = format!("{}/incident/{}.sh", env!("CARGO_MANIFEST_DIR"), self.product);
         let file = std::fs::read_to_string(path)?;
         let (_, rest) =
@@ -77,7 +77,7 @@ impl Terminal {
     }
 
     /// `script` の出力に `wanted` が現れるまで繰り返す。
-    pub fn until(&mut self, script: &str, wanted: &str) -> Result<()> {
+    pub(crate) fn until(&mut self, script: &str, wanted: &str) -> Result<()> {
         let mut shell = self.shell(script)?;
         let has_wanted = |out: &[u8]| String::from_utf8_lossy(out).contains(wanted);
         self.sandbox.wait_until(script, |_| anyhow::Ok(has_wanted(&shell.output()?.stdout)))

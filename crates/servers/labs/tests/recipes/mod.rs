@@ -30,7 +30,7 @@ fn start_postgres() -> Result<(Sandbox, [Client; 2])> {
 }
 
 /// `port` で待ち受ける、PostgreSQL か PgBouncer への接続。
-pub fn connect(sandbox: &Sandbox, port: u16) -> Result<Client> {
+pub(crate) fn connect(sandbox: &Sandbox, port: u16) -> Result<Client> {
     let mut config = postgres::Config::new();
     config.host_path(sandbox.directory().join(POSTGRES_SOCKETS)).port(port).user(POSTGRES_USER);
     Ok(config.connect(postgres::NoTls)?)

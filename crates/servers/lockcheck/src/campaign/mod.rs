@@ -68,7 +68,11 @@ struct Campaign<'a> {
 }
 
 /// 違反を標準出力に示し、成績表と、すべての実行の履歴を返す。中断されたら、そこまでの分を返す。
-pub fn run(setup: &Setup, check: &Check, expected: Option<&Card>) -> Result<(Card, Vec<Run>)> {
+pub(crate) fn run(
+    setup: &Setup,
+    check: &Check,
+    expected: Option<&Card>,
+) -> Result<(Card, Vec<Run>)> {
     say("サーバーとアダプターを起動している。");
     let shared = Arc::new(Server::start(&setup.server, &setup.options, Mode::Volatile, check.ttl)?);
     let trial = Trial::new(setup, Arc::clone(&shared), check.ttl)?;
@@ -430,6 +434,6 @@ impl Board {
 }
 
 /// 進み具合やエラーを、標準エラー出力に書く。閉じられていても続ける。
-pub fn say(line: &str) {
+pub(crate) fn say(line: &str) {
     let _ = writeln!(stderr(), "{line}");
 }

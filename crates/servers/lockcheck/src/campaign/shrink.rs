@@ -16,7 +16,7 @@ use crate::mutex::locked;
 impl Campaign<'_> {
     /// `case` で見つけた `finding` を、縮めた実行のものに置き換える。
     /// 動かし直しても起きなければ、何もしない。`deadline` を過ぎたら、やめる。
-    pub fn shrink(&self, case: &Case, finding: &mut Finding, deadline: Instant) {
+    pub(super) fn shrink(&self, case: &Case, finding: &mut Finding, deadline: Instant) {
         let is_late = || Instant::now() > deadline || self.setup.is_interrupted();
         if is_late() {
             return;

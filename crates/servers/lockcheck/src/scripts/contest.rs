@@ -14,7 +14,7 @@ use crate::trial::{DELIVERY, Step, Trial};
 
 impl Trial<'_> {
     /// 故障が続いている A から B がロックを奪い、A を戻して、古い持ち主にできることをすべてさせる。
-    pub fn contest(&mut self, sequel: Sequel) -> Step {
+    pub(crate) fn contest(&mut self, sequel: Sequel) -> Step {
         let is_taken = self.take_over(sequel)?;
         if is_taken {
             self.act_as_successor(sequel)?;
@@ -87,7 +87,7 @@ impl Trial<'_> {
 
     /// A の故障を直し、持っているつもりのまま、すべての操作をさせる。
     /// `is_taken` は、故障の間に B がロックを奪えたかである。
-    pub fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
+    pub(crate) fn haunt(&mut self, sequel: Sequel, is_taken: bool) -> Step {
         let unsent = self.queue_first_op(sequel);
         self.heal(A)?;
         // 待つ取得は、B が解放するまで戻らない。

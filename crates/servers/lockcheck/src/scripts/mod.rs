@@ -14,7 +14,7 @@ use report_card::protocol::Op;
 use crate::case::Sequel::{self, *};
 use crate::case::{Case, Plot};
 use crate::trial::{DELIVERY, Step, Trial};
-pub use moves::{TRY, waiting};
+pub(crate) use moves::{TRY, waiting};
 
 /// `contend` で取得を繰り返す回数。トークンが、10 進数の 3 桁と、1 バイトを超える。
 const ROUNDS: usize = 270;
@@ -23,7 +23,7 @@ const MINUTE: u64 = 60_000_000;
 
 impl Trial<'_> {
     /// 準備、`case` の手順、全員の取得し直しの順に動かす。
-    pub fn play(&mut self, case: &Case) -> Step {
+    pub(crate) fn play(&mut self, case: &Case) -> Step {
         self.targets.clear();
         self.begin(case.scenario, &case.name, &Client::ALL)?;
         // ふだんと違う TTL は、ライブラリが受け付けないこともある。

@@ -9,60 +9,60 @@ use report_card::protocol::{Answer, Capability, Kind, Op};
 use crate::trial::{Step, Stop, Trial};
 
 /// 待たない取得。
-pub const TRY: Op = Op::Acquire { wait_ms: 0 };
+pub(crate) const TRY: Op = Op::Acquire { wait_ms: 0 };
 
 /// `duration` マイクロ秒まで待つ取得。
-pub fn waiting(duration: u64) -> Op {
+pub(crate) fn waiting(duration: u64) -> Op {
     Op::Acquire { wait_ms: duration / 1000 }
 }
 
 impl Trial<'_> {
     /// アダプターが宣言した TTL。
-    pub fn ttl(&self) -> u64 {
+    pub(crate) fn ttl(&self) -> u64 {
         self.ready().ttl()
     }
 
     /// 延長されないリースの期限を、確実に過ぎる長さ。TTL に 1 割を足す。
-    pub fn past_ttl(&self) -> u64 {
+    pub(crate) fn past_ttl(&self) -> u64 {
         self.ttl() * 11 / 10
     }
 
     /// 延長されないロックなら、空いているはずの長さ。
-    pub fn lapse(&self) -> u64 {
+    pub(crate) fn lapse(&self) -> u64 {
         // TTL に 4 分の 1 の余裕を足す。セッションでは、余裕をその倍にする。
         let quarters = if self.ready().kind == Kind::Session { 6 } else { 5 };
         self.ttl() * quarters / 4 + self.ready().late()
     }
 
     /// ロックが空くことと、応答を待つ上限。
-    pub fn bound(&self) -> u64 {
+    pub(crate) fn bound(&self) -> u64 {
         self.ready().bound()
     }
 
     /// 事実上の無期限。これだけ待つ前に、判定が違反を見つけて、実行をやめさせるはずである。
-    pub fn eternity(&self) -> u64 {
+    pub(crate) fn eternity(&self) -> u64 {
         8 * self.bound()
     }
 
     /// アダプターが `capability` を宣言しているか。
-    pub fn can(&self, capability: Capability) -> bool {
+    pub(crate) fn can(&self, capability: Capability) -> bool {
         self.ready().can(capability)
     }
 
     /// 場合の前提 `is_met` が崩れていれば、その理由 `otherwise` を記録する。
-    pub fn premise(&mut self, is_met: bool, otherwise: &'static str) {
+    pub(crate) fn premise(&mut self, is_met: bool, otherwise: &'static str) {
         if !is_met {
             self.miss(otherwise);
         }
     }
 
     /// 解放していない取得があるか。失効していても、本人は持っているつもりである。
-    pub fn holds(&self, client: Client) -> bool {
+    pub(crate) fn holds(&self, client: Client) -> bool {
         self.caller(client).grants > 0
     }
 
     /// `client` が持っているつもりで、次の操作を受け取れるか。
-    pub fn is_idle_holder(&self, client: Client) -> bool {
+    pub(crate) fn is_idle_holder(&self, client: Client) -> bool {
         self.holds(client) && self.is_idle(client)
     }
 
@@ -72,17 +72,17 @@ impl Trial<'_> {
     }
 
     /// `client` の操作が終わるまで待つ。
-    pub fn settle(&mut self, client: Client) -> Step {
+    pub(crate) fn settle(&mut self, client: Client) -> Step {
         self.insist_on(|trial| trial.is_idle(client))
     }
 
     /// `client` の操作が終わるのを、`longest` まで待ち、終わったかを返す。
-    pub fn await_reply(&mut self, client: Client, longest: u64) -> Step<bool> {
+    pub(crate) fn await_reply(&mut self, client: Client, longest: u64) -> Step<bool> {
         self.wait(longest, |trial| trial.is_idle(client))
     }
 
     /// `op` を送り、応答を待つ。宣言にない操作は送らない。
-    pub fn call(&mut self, client: Client, op: Op) -> Step {
+    pub(crate) fn call(&mut self, client: Client, op: Op) -> Step {
         if self.supports(op) {
             self.settle(client)?;
             self.send(client, op);
@@ -92,7 +92,7 @@ impl Trial<'_> {
     }
 
     /// `op` が、宣言にある操作か。
-    pub fn supports(&self, op: Op) -> bool {
+    pub(crate) fn supports(&self, op: Op) -> bool {
         match op {
             Op::Renew => self.can(Capability::Renew),
             Op::Check => self.can(Capability::Check),
@@ -104,7 +104,7 @@ impl Trial<'_> {
     /// `duration` の間、少なくとも 1 回は取得を試し、持っているかを返す。成功すれば、持ち続ける。
     ///
     /// `duration` が 0 なら、1 回だけ試す。すでに持っていれば、何も送らない。
-    pub fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
+    pub(crate) fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
         if self.seeks(client) {
             self.pursue(client, duration)?;
         }
@@ -112,7 +112,7 @@ impl Trial<'_> {
     }
 
     /// 取得できるまで試し、持ち続ける。いつまでも取得できなければ、実行をやめる。
-    pub fn obtain(&mut self, client: Client) -> Step {
+    pub(crate) fn obtain(&mut self, client: Client) -> Step {
         // 縮めた実行で省いた取得は、失敗には数えない。
         if !self.seeks(client) {
             return Ok(());
@@ -169,13 +169,13 @@ impl Trial<'_> {
     }
 
     /// 延長を送るのをやめる。
-    pub fn neglect(&mut self, client: Client) -> Step {
+    pub(crate) fn neglect(&mut self, client: Client) -> Step {
         self.caller_mut(client).renews_at = None;
         self.settle(client)
     }
 
     /// A の延長をやめさせ、ロックを奪える故障を起こす。動いたまま奪われる故障があれば、それを選ぶ。
-    pub fn silence(&mut self) -> Step {
+    pub(crate) fn silence(&mut self) -> Step {
         let fault = if self.server.nodes().is_empty() {
             // 接続するノードがなければ、通信には故障を起こせない。
             Fault::Pause
@@ -190,7 +190,7 @@ impl Trial<'_> {
     }
 
     /// 取得した回数だけ解放する。エラーになっても、やり直さない。
-    pub fn release(&mut self, client: Client) -> Step {
+    pub(crate) fn release(&mut self, client: Client) -> Step {
         for _ in 0..self.caller(client).grants {
             self.call(client, Op::Release)?;
         }
@@ -198,43 +198,43 @@ impl Trial<'_> {
     }
 
     /// 持っているつもりなら、資源を読む。
-    pub fn read(&mut self, client: Client) -> Step {
+    pub(crate) fn read(&mut self, client: Client) -> Step {
         if self.holds(client) { self.call(client, Op::Read) } else { Ok(()) }
     }
 
     /// 最後に読んだ値をもとにした書き込み。
     /// 足す数を変えてあるので、値から、誰の書き込みが残ったかが分かる。
-    pub fn writing(&self, client: Client) -> Option<Op> {
+    pub(crate) fn writing(&self, client: Client) -> Option<Op> {
         // A、B、C の順に並ぶ。
         let addend = [3, 5, 7][client as usize];
         self.caller(client).read.map(|read| Op::Write { value: read.saturating_add(addend) })
     }
 
     /// 読んだ値があれば、資源に書く。
-    pub fn write(&mut self, client: Client) -> Step {
+    pub(crate) fn write(&mut self, client: Client) -> Step {
         self.writing(client).map_or(Ok(()), |op| self.call(client, op))
     }
 
     /// 読んで、書く。
-    pub fn update(&mut self, client: Client) -> Step {
+    pub(crate) fn update(&mut self, client: Client) -> Step {
         self.read(client)?;
         self.write(client)
     }
 
     /// 取得し、読み書きして、解放する。
-    pub fn cycle(&mut self, client: Client) -> Step {
+    pub(crate) fn cycle(&mut self, client: Client) -> Step {
         self.obtain(client)?;
         self.update(client)?;
         self.release(client)
     }
 
     /// `client` が、失ったと知らされたか、終了したか。
-    pub fn has_noticed(&self, client: Client) -> bool {
+    pub(crate) fn has_noticed(&self, client: Client) -> bool {
         self.caller(client).is_told || !self.holds(client)
     }
 
     /// `lost` を宣言したロックなら、A の通知を待つ。
-    pub fn await_notice(&mut self) -> Step {
+    pub(crate) fn await_notice(&mut self) -> Step {
         if self.can(Capability::Lost) {
             // 期限まで気づかないロックもあるので、TTL にその半分の余裕を足す。
             self.wait(self.ttl() * 3 / 2, |trial| trial.has_noticed(A))?;
@@ -243,13 +243,13 @@ impl Trial<'_> {
     }
 
     /// 最後の操作が、エラーになったか。
-    pub fn has_failed(&self, client: Client) -> bool {
+    pub(crate) fn has_failed(&self, client: Client) -> bool {
         self.caller(client).reply.as_ref().is_some_and(|it| it.r == Answer::Unknown)
     }
 
     /// 故障を直し、全員に解放させる。
     /// 待っていたクライアントが取得したら、ほかが割り込めないことも試す。
-    pub fn wind_down(&mut self) -> Step {
+    pub(crate) fn wind_down(&mut self) -> Step {
         self.heal_all()?;
         // 1 周ごとに、解放か、応答待ちの操作が片づく。新しい取得を送るのは割り込みだけなので、
         // その回数を限れば、ループは終わる。

@@ -27,7 +27,7 @@ impl Trial<'_> {
     /// A に操作をさせ、狙ったリクエストに故障を起こしてから、ロックを奪い合わせる。
     ///
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
-    pub fn sweep(&mut self, sweep: Sweep) -> Step {
+    pub(crate) fn sweep(&mut self, sweep: Sweep) -> Step {
         let waiting_id = self.prepare()?;
         self.arm(sweep);
         // `Abandon` がキャンセルする操作の ID。

@@ -4,7 +4,7 @@ use report_card::protocol::{Answer, Op, Reply};
 
 /// 1 つのクライアントの、呼び出す側が覚えていること。
 #[derive(Default)]
-pub struct Caller {
+pub(crate) struct Caller {
     /// 解放を送っていない取得の数
     pub grants: usize,
     /// 最後の取得のあとで、失ったと知らされたか
@@ -21,7 +21,7 @@ pub struct Caller {
 
 impl Caller {
     /// `op` を送った。解放も書き込みも、結果によらず、やり直さない。
-    pub fn sent(&mut self, op: Op) {
+    pub(crate) fn sent(&mut self, op: Op) {
         if op == Op::Release {
             self.grants = self.grants.saturating_sub(1);
         }
@@ -32,7 +32,7 @@ impl Caller {
     }
 
     /// `op` の応答を受け取った。
-    pub fn received(&mut self, op: Op, reply: &Reply) {
+    pub(crate) fn received(&mut self, op: Op, reply: &Reply) {
         match (op, reply.r) {
             // 知りたいのは、キャンセルされた取得のほうの結果である。
             (Op::Cancel { .. }, _) => return,

@@ -10,17 +10,17 @@ use crate::wire;
 
 impl Trial<'_> {
     /// `client` が、故障として止められているか。
-    pub fn is_paused(&self, client: Client) -> bool {
+    pub(crate) fn is_paused(&self, client: Client) -> bool {
         self.faults.iter().any(|it| it.is_by(client) && it.fault() == Some(Pause))
     }
 
     /// `client` が、どのノードにも何も送れないか。
-    pub fn is_silent(&self, client: Client) -> bool {
+    pub(crate) fn is_silent(&self, client: Client) -> bool {
         self.faults.iter().any(|it| it.is_by(client) && it.is_silence())
     }
 
     /// A の書き込みを拒否し続けているノード。ノードが 1 つなら、番号は `None` である。
-    pub fn refusing_nodes(&self) -> impl Iterator<Item = Option<usize>> {
+    pub(crate) fn refusing_nodes(&self) -> impl Iterator<Item = Option<usize>> {
         self.faults.iter().filter_map(|it| match it.event {
             Event::Fault { fault: Refuse, node, .. } => Some(node),
             _ => None,
@@ -28,7 +28,7 @@ impl Trial<'_> {
     }
 
     /// プロキシが見たリクエストを控え、捕まえたものは故障として記録する。捕まえるのは、A のものだけである。
-    pub fn listen(&mut self) {
+    pub(crate) fn listen(&mut self) {
         for client in [B, C] {
             let heard = self.proxies[client as usize].take_heard();
             self.traffic.extend(heard.into_iter().map(|it| (client, it)));
@@ -64,7 +64,7 @@ impl Trial<'_> {
     }
 
     /// この実行でプロキシが見たリクエストのうち、読めるものを、届いた順に返す。
-    pub fn requests(&self) -> Vec<Sent> {
+    pub(crate) fn requests(&self) -> Vec<Sent> {
         let mut requests = Vec::new();
         // 履歴を始める前のものは、起動したときか、前の実行のものである。
         for (client, heard) in self.traffic.iter().filter(|(_, it)| it.at >= self.clock) {
@@ -84,7 +84,7 @@ impl Trial<'_> {
 
     /// `client` に故障を起こす。`node` を選べるのは、切断だけである。
     /// 停止と通信の故障は [`Trial::heal`] まで、時計のずれは [`Trial::heal_all`] まで続く。
-    pub fn injure(&mut self, client: Client, fault: Fault, node: Option<usize>) -> Step {
+    pub(crate) fn injure(&mut self, client: Client, fault: Fault, node: Option<usize>) -> Step {
         if !self.takes(client, fault) {
             return Ok(());
         }
@@ -130,21 +130,21 @@ impl Trial<'_> {
 
     /// 履歴には残さずに、`client` を止める。
     /// 失敗するのは終了していたときで、それには次に待つときに気づく。
-    pub fn suspend(&self, client: Client) {
+    pub(crate) fn suspend(&self, client: Client) {
         if let Some(adapter) = self.adapter(client) {
             let _ = adapter.process.pause();
         }
     }
 
     /// [`Trial::suspend`] で止めた `client` を、再開させる。
-    pub fn resume(&self, client: Client) {
+    pub(crate) fn resume(&self, client: Client) {
         if let Some(adapter) = self.adapter(client) {
             let _ = adapter.process.resume();
         }
     }
 
     /// `client` の通信を戻し、止めてあったものを届けてから、再開させる。時計は戻さない。
-    pub fn heal(&mut self, client: Client) -> Step {
+    pub(crate) fn heal(&mut self, client: Client) -> Step {
         // 図で、直した結果が直す手より前に来ないよう、時刻を先に読む。
         let now = self.now();
         self.proxy(client).heal();
@@ -161,7 +161,7 @@ impl Trial<'_> {
     }
 
     /// すべての故障を直す。
-    pub fn heal_all(&mut self) -> Step {
+    pub(crate) fn heal_all(&mut self) -> Step {
         for client in Client::ALL {
             self.heal(client)?;
         }
@@ -182,7 +182,7 @@ impl Trial<'_> {
 
     /// サーバーに故障を起こし、接続を受け付けるまで待つ。
     /// `node` が `None` なら、すべてのノードに起こす。サーバーを落とせなければ、`false` を返す。
-    pub fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step<bool> {
+    pub(crate) fn upset(&mut self, fault: Fault, node: Option<usize>) -> Step<bool> {
         // 手はクライアントごとに数えるので、サーバーの故障は A の手として扱う。
         if !self.takes(A, fault) {
             return Ok(true);

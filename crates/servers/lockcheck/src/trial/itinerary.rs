@@ -11,7 +11,7 @@ use report_card::Client;
 
 /// 1 回の実行の、省く手と、通った手。
 #[derive(Default)]
-pub struct Itinerary {
+pub(crate) struct Itinerary {
     /// 省く手の名前
     pub without: Vec<String>,
     /// 実行を打ち切る時刻
@@ -24,12 +24,12 @@ pub struct Itinerary {
 
 impl Itinerary {
     /// すでに持っている `client` の取得に差しかかった。何も送らないので、番号だけを進める。
-    pub fn pass_acquisition(&mut self, client: Client) {
+    pub(crate) fn pass_acquisition(&mut self, client: Client) {
         self.acquisitions[client as usize] += 1;
     }
 
     /// 時刻 `now` に `client` の `action` に差しかかったことを記録し、実行するかを返す。
-    pub fn admits(&mut self, client: Client, action: impl Debug, now: u64) -> bool {
+    pub(crate) fn admits(&mut self, client: Client, action: impl Debug, now: u64) -> bool {
         let mut verb = format!("{action:?}").to_lowercase();
         // `Acquire { wait_ms: 0 }` のような引数は、名前に入れない。
         verb.truncate(verb.find([' ', '(']).unwrap_or(verb.len()));

@@ -32,10 +32,10 @@ use itinerary::Itinerary;
 /// 待つ間に、プロキシ、中断、アダプターの終了を確かめる間隔。
 const TICK: u64 = 15_000;
 /// 止めてあったものを届けてから、サーバーが実行し終えるまでに見込む長さ。
-pub const DELIVERY: u64 = 50_000;
+pub(crate) const DELIVERY: u64 = 50_000;
 
 /// どの実行にも共通の設定。
-pub struct Setup {
+pub(crate) struct Setup {
     /// アダプターのコマンドと引数
     pub command: Vec<String>,
     pub server: Choice,
@@ -52,18 +52,18 @@ pub struct Setup {
 
 impl Setup {
     /// シグナルかエラーで、中断したか。
-    pub fn is_interrupted(&self) -> bool {
+    pub(crate) fn is_interrupted(&self) -> bool {
         self.options.interrupt.load(Relaxed)
     }
 
     /// いま、`scenario` を動かしてよいか。
-    pub fn allows(&self, scenario: Scenario) -> bool {
+    pub(crate) fn allows(&self, scenario: Scenario) -> bool {
         !self.is_interrupted() && locked(&self.suspect).is_none_or(|it| scenario <= it)
     }
 }
 
 /// 手順を途中でやめる理由。
-pub enum Stop {
+pub(crate) enum Stop {
     /// ここまでの履歴を判定する
     Aborted,
     /// 成績表を作れない
@@ -77,10 +77,10 @@ impl<E: Into<Error>> From<E> for Stop {
 }
 
 /// 手順の 1 歩。
-pub type Step<T = ()> = std::result::Result<T, Stop>;
+pub(crate) type Step<T = ()> = std::result::Result<T, Stop>;
 
 /// 1 組のクライアントと、その実行の途中の状態。配列は、A、B、C の順に並ぶ。
-pub struct Trial<'a> {
+pub(crate) struct Trial<'a> {
     pub setup: &'a Setup,
     pub server: Arc<Server>,
     /// アダプターに渡す TTL(ミリ秒)
@@ -122,7 +122,7 @@ pub struct Trial<'a> {
 
 impl<'a> Trial<'a> {
     /// 通信路を開く。アダプターは、[`Trial::begin`] で起動する。
-    pub fn new(setup: &'a Setup, server: Arc<Server>, ttl_ms: u64) -> Result<Trial<'a>> {
+    pub(crate) fn new(setup: &'a Setup, server: Arc<Server>, ttl_ms: u64) -> Result<Trial<'a>> {
         let mut proxies = Vec::new();
         for _ in Client::ALL {
             proxies.push(Proxy::open(&server.nodes())?);
@@ -156,7 +156,7 @@ impl<'a> Trial<'a> {
     }
 
     /// `clients` を起動し、新しい履歴を始める。
-    pub fn begin(&mut self, scenario: Scenario, case: &str, clients: &[Client]) -> Step {
+    pub(crate) fn begin(&mut self, scenario: Scenario, case: &str, clients: &[Client]) -> Step {
         // 縮めた実行の期限には、起動にかかる時間を含めない。
         let limit = self.itinerary.limit.take();
         // 起動の仕方は筋書きで変わるので、起動の前に筋書きを替える。
@@ -183,12 +183,12 @@ impl<'a> Trial<'a> {
     }
 
     /// アダプターの宣言。[`Trial::begin`] のあとで使える。
-    pub fn ready(&self) -> &Ready {
+    pub(crate) fn ready(&self) -> &Ready {
         &self.run.ready
     }
 
     /// 実行している筋書き。
-    pub fn scenario(&self) -> Scenario {
+    pub(crate) fn scenario(&self) -> Scenario {
         self.run.scenario
     }
 
@@ -198,7 +198,7 @@ impl<'a> Trial<'a> {
     }
 
     /// 履歴の時刻 0 からの経過時間。
-    pub fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         self.stamp(Instant::now())
     }
 
@@ -208,7 +208,7 @@ impl<'a> Trial<'a> {
     }
 
     /// ここまでの履歴。続いている操作と故障は、今の時刻で区切る。
-    pub fn history(&self) -> Run {
+    pub(crate) fn history(&self) -> Run {
         let mut run = Run { ended: self.now(), ..self.run.clone() };
         for row in self.pending.values().chain(&self.faults) {
             run.record(row.called, run.ended, row.event.clone());
@@ -217,17 +217,17 @@ impl<'a> Trial<'a> {
     }
 
     /// 狙った故障を起こせなかったことを記録する。違反がなくても、合格とは数えない。
-    pub fn miss(&mut self, reason: &'static str) {
+    pub(crate) fn miss(&mut self, reason: &'static str) {
         self.run.ending = Ending::Missed(reason);
     }
 
     /// `client` の操作と応答から分かっている状態。
-    pub fn caller(&self, client: Client) -> &Caller {
+    pub(crate) fn caller(&self, client: Client) -> &Caller {
         &self.callers[client as usize]
     }
 
     /// [`Trial::caller`] の、書き換えられる参照。
-    pub fn caller_mut(&mut self, client: Client) -> &mut Caller {
+    pub(crate) fn caller_mut(&mut self, client: Client) -> &mut Caller {
         &mut self.callers[client as usize]
     }
 
@@ -237,22 +237,22 @@ impl<'a> Trial<'a> {
     }
 
     /// `client` を受け持つアダプター。動いていなければ `None`。
-    pub fn adapter(&self, client: Client) -> Option<&Adapter> {
+    pub(crate) fn adapter(&self, client: Client) -> Option<&Adapter> {
         self.adapters[self.host(client) as usize].as_ref()
     }
 
     /// `client` の通信が通るプロキシ。
-    pub fn proxy(&self, client: Client) -> &Proxy {
+    pub(crate) fn proxy(&self, client: Client) -> &Proxy {
         &self.proxies[self.host(client) as usize]
     }
 
     /// `client` のプロセスを起動してあり、終了をまだ記録していないか。
-    pub fn is_alive(&self, client: Client) -> bool {
+    pub(crate) fn is_alive(&self, client: Client) -> bool {
         self.adapter(client).is_some()
     }
 
     /// 応答を待っている操作がないか。
-    pub fn is_idle(&self, client: Client) -> bool {
+    pub(crate) fn is_idle(&self, client: Client) -> bool {
         !self.pending.values().any(|it| it.is_by(client))
     }
 
@@ -262,14 +262,14 @@ impl<'a> Trial<'a> {
     }
 
     /// 手順の 1 手として、`client` の `action` を実行するか。縮めた実行では、一部の手を省く。
-    pub fn takes(&mut self, client: Client, action: impl std::fmt::Debug) -> bool {
+    pub(crate) fn takes(&mut self, client: Client, action: impl std::fmt::Debug) -> bool {
         self.itinerary.admits(client, action, self.now())
     }
 
     /// 手順の 1 手として `op` を送り、応答は待たない。リクエストの ID を返す。
     ///
     /// 手を省いたときは、最後に振った番号をそのまま返す。
-    pub fn send(&mut self, client: Client, op: Op) -> u64 {
+    pub(crate) fn send(&mut self, client: Client, op: Op) -> u64 {
         if self.takes(client, op) {
             self.transmit(client, op);
         }
@@ -277,7 +277,7 @@ impl<'a> Trial<'a> {
     }
 
     /// 手には数えずに、`op` を送る。終了したクライアントには、何も送らない。
-    pub fn transmit(&mut self, client: Client, op: Op) {
+    pub(crate) fn transmit(&mut self, client: Client, op: Op) {
         self.last_id += 1;
         let called = self.now();
         let mut request = serde_json::json!(Request { id: self.last_id, op });
@@ -294,7 +294,7 @@ impl<'a> Trial<'a> {
 
     /// `is_done` が成り立つまで、`longest` を上限に待ち、成り立ったかを返す。
     /// その間に起きたことを記録する。
-    pub fn wait(&mut self, longest: u64, is_done: impl Fn(&Trial) -> bool) -> Step<bool> {
+    pub(crate) fn wait(&mut self, longest: u64, is_done: impl Fn(&Trial) -> bool) -> Step<bool> {
         let mut deadline = self.now().saturating_add(longest);
         while !is_done(self) {
             let before = self.now();
@@ -323,7 +323,7 @@ impl<'a> Trial<'a> {
     }
 
     /// `duration` だけ待つ。その間に起きたことも記録する。
-    pub fn sleep(&mut self, duration: u64) -> Step {
+    pub(crate) fn sleep(&mut self, duration: u64) -> Step {
         self.wait(duration, |_| false).map(drop)
     }
 

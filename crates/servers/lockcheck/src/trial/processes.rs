@@ -13,7 +13,7 @@ use crate::error::{Error, Result};
 
 impl Trial<'_> {
     /// `clients` のうち動いていないものを起動し、ready を書くまで待つ。
-    pub fn start(&mut self, clients: &[Client]) -> Step {
+    pub(crate) fn start(&mut self, clients: &[Client]) -> Step {
         let absent = clients.iter().filter(|it| !self.is_alive(**it)).count();
         if absent == 0 {
             return Ok(());
@@ -86,7 +86,7 @@ impl Trial<'_> {
     }
 
     /// 自分で終了したアダプターがあれば、記録する。
-    pub fn inspect(&mut self) -> Step {
+    pub(crate) fn inspect(&mut self) -> Step {
         self.server.glance()?;
         for host in Client::ALL {
             let now = self.now();
@@ -120,7 +120,7 @@ impl Trial<'_> {
 
     /// `host` のプロセスをなくし、そこで動いていたクライアントが、
     /// `since` から今までの間に終わったと記録する。記録する出来事は、`death` が作る。
-    pub fn bury(&mut self, host: Client, since: u64, death: impl Fn(Client) -> Event) {
+    pub(crate) fn bury(&mut self, host: Client, since: u64, death: impl Fn(Client) -> Event) {
         self.adapters[host as usize] = None;
         let now = self.now();
         for client in Client::ALL {

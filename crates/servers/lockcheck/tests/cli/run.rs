@@ -15,11 +15,11 @@ const PATIENCE: Duration = Duration::from_secs(600);
 
 /// lockcheck の待つ上限を、どれも数分にする引数。
 /// `#[ignore]` のないテストは、これを渡すか、アダプターを起動する前に終わる。
-pub const UNHURRIED: &str = "--ttl 60000 --patience 600";
+pub(super) const UNHURRIED: &str = "--ttl 60000 --patience 600";
 
 /// lockcheck のカレントディレクトリ。
 /// `TMPDIR` はその中の `tmp` で、`lockcheck.sh` は [`SHELL_ADAPTER`] である。
-pub struct Place(TempDir);
+pub(super) struct Place(TempDir);
 
 /// ファイルをロックにするアダプターの部品。使う側は、関数を上書きしてから `serve` を呼ぶ。
 ///
@@ -59,14 +59,14 @@ serve() {
 }"#;
 
 /// [`SHELL_ADAPTER`] に `script` を続けたものをアダプターにする引数を、`arguments` に足す。
-pub fn with_script(arguments: &str, script: &str) -> Result<String> {
+pub(super) fn with_script(arguments: &str, script: &str) -> Result<String> {
     let script = format!(". ./lockcheck.sh; {script}");
     Ok(format!("{arguments} -- /bin/sh -c {}", shlex::try_quote(&script)?))
 }
 
 impl Place {
     /// 一時ディレクトリを作り、`tmp` と `lockcheck.sh` を置く。
-    pub fn new() -> Result<Place> {
+    pub(super) fn new() -> Result<Place> {
         let place = Place(tempfile::tempdir()?);
         fs::create_dir(place.path("tmp"))?;
         fs::write(place.path("lockcheck.sh"), SHELL_ADAPTER)?;
@@ -74,17 +74,17 @@ impl Place {
     }
 
     /// このディレクトリの中の、`name` のパス。
-    pub fn path(&self, name: &str) -> PathBuf {
+    pub(super) fn path(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
 
     /// このディレクトリの中の、`name` の中身。
-    pub fn read(&self, name: &str) -> Result<String> {
+    pub(super) fn read(&self, name: &str) -> Result<String> {
         Ok(fs::read_to_string(self.path(name))?)
     }
 
     /// シェルと同じ規則で区切った `arguments` で、lockcheck を起動するコマンド。
-    pub fn command(&self, arguments: &str) -> Command {
+    pub(super) fn command(&self, arguments: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lockcheck"));
         command.args(shlex::Shlex::new(arguments));
         command.current_dir(&self.0).env("TMPDIR", self.path("tmp"));
@@ -93,24 +93,24 @@ impl Place {
 
     /// `command` を、専用のプロセスグループで起動する。
     /// 標準出力と標準エラー出力は、`stdout` と `stderr` というファイルに書かせる。
-    pub fn start(&self, mut command: Command) -> Result<Run<'_>> {
+    pub(super) fn start(&self, mut command: Command) -> Result<Run<'_>> {
         let file = |name| File::create(self.path(name));
         command.stdin(Stdio::null()).stdout(file("stdout")?).stderr(file("stderr")?);
         Ok(Run { child: command.process_group(0).spawn()?, place: self })
     }
 
     /// 終わりまで動かす。
-    pub fn run(&self, arguments: &str) -> Result<Ended> {
+    pub(super) fn run(&self, arguments: &str) -> Result<Ended> {
         self.start(self.command(arguments))?.end()
     }
 
     /// `script` をアダプターにして、終わりまで動かす。
-    pub fn shell(&self, arguments: &str, script: &str) -> Result<Ended> {
+    pub(super) fn shell(&self, arguments: &str, script: &str) -> Result<Ended> {
         self.run(&with_script(arguments, script)?)
     }
 
     /// ここで動いているプロセスと、その `/proc/ID/stat`。
-    pub fn processes(&self) -> Result<Vec<(Pid, String)>> {
+    pub(super) fn processes(&self) -> Result<Vec<(Pid, String)>> {
         let root = self.0.path().canonicalize()?;
         // プロセスでない項目と、調べている間に終了したプロセスは、`None` にして除く。
         let process_here = |entry: fs::DirEntry| {
@@ -123,7 +123,7 @@ impl Place {
     }
 
     /// `TMPDIR` に、何も残っていないか。
-    pub fn is_tidy(&self) -> Result<bool> {
+    pub(super) fn is_tidy(&self) -> Result<bool> {
         Ok(fs::read_dir(self.path("tmp"))?.next().is_none())
     }
 }
@@ -138,19 +138,19 @@ impl Drop for Place {
 }
 
 /// 動いている lockcheck。
-pub struct Run<'a> {
+pub(super) struct Run<'a> {
     child: Child,
     place: &'a Place,
 }
 
 impl Run<'_> {
     /// 端末の Ctrl-C と同じく、プロセスグループに送る。
-    pub fn signal(&self, signal: Signal) -> Result<()> {
+    pub(super) fn signal(&self, signal: Signal) -> Result<()> {
         Ok(kill_process_group(Pid::from_child(&self.child), signal)?)
     }
 
     /// 終わるのを待ち、プロセスもファイルも残っていないことを確かめる。
-    pub fn end(mut self) -> Result<Ended> {
+    pub(super) fn end(mut self) -> Result<Ended> {
         until("終了", || Ok(self.child.try_wait()?.is_some()))?;
         let place = self.place;
         let code = self.child.wait()?.code();
@@ -163,7 +163,7 @@ impl Run<'_> {
 
 /// 終わった lockcheck。
 #[derive(Debug)]
-pub struct Ended {
+pub(super) struct Ended {
     /// シグナルで終わったなら `None`
     pub code: Option<i32>,
     /// 標準出力
@@ -174,19 +174,19 @@ pub struct Ended {
 
 impl Ended {
     /// `code` で終わった。
-    pub fn exits(&self, code: i32) -> Result<()> {
+    pub(super) fn exits(&self, code: i32) -> Result<()> {
         self.shows(code, "")
     }
 
     /// `code` で終わり、標準出力に `words` を書いた。
-    pub fn shows(&self, code: i32, words: &str) -> Result<()> {
+    pub(super) fn shows(&self, code: i32, words: &str) -> Result<()> {
         let Ended { shown, told, .. } = self;
         ensure!(self.code == Some(code) && shown.contains(words), "{:?}: {told}{shown}", self.code);
         Ok(())
     }
 
     /// `code` で終わり、進み具合のほかには、`words` と対処を含む 1 文だけを書いた。
-    pub fn says(&self, code: i32, words: &str) -> Result<()> {
+    pub(super) fn says(&self, code: i32, words: &str) -> Result<()> {
         // 進み具合の文は「〜ている。」で終わる。対処の文は「〜ので、〜する。」の形である。
         let lines: Vec<_> = self.told.lines().skip_while(|it| it.ends_with("ている。")).collect();
         let [line] = lines[..] else { bail!("1 行ではない: {self:?}") };
@@ -199,7 +199,7 @@ impl Ended {
 }
 
 /// `is_done` が成り立つまで待つ。`what` は、待ちきれなかったときのメッセージに入る。
-pub fn until(what: &str, mut is_done: impl FnMut() -> Result<bool>) -> Result<()> {
+pub(super) fn until(what: &str, mut is_done: impl FnMut() -> Result<bool>) -> Result<()> {
     let since = Instant::now();
     while !is_done()? {
         ensure!(since.elapsed() < PATIENCE, "{what}を待ちきれない");
@@ -209,7 +209,10 @@ pub fn until(what: &str, mut is_done: impl FnMut() -> Result<bool>) -> Result<()
 }
 
 /// 時間のほとんどは待ちなので、`cases` を同時に試す。
-pub fn each<T: Sync>(cases: &[T], test: impl Fn(&Place, &T) -> Result<()> + Sync) -> Result<()> {
+pub(super) fn each<T: Sync>(
+    cases: &[T],
+    test: impl Fn(&Place, &T) -> Result<()> + Sync,
+) -> Result<()> {
     std::thread::scope(|scope| {
         let mut threads = Vec::new();
         for case in cases {

@@ -51,20 +51,20 @@ fn is(role: &str) -> bool {
 }
 
 /// テストの実行ファイルを `role` として起動する、シェルのコマンド。
-pub fn cast(role: &str) -> Result<String> {
+pub(super) fn cast(role: &str) -> Result<String> {
     let executable = env::current_exe()?.display().to_string();
     let executable = shlex::try_quote(&executable)?;
     Ok(format!("LOCKCHECK_ROLE={role} exec {executable} --ignored --exact {HOST} --quiet"))
 }
 
 /// 記録を `directory` に置くサーバーのコマンド。`--start` に続けられるよう、引用符で囲んである。
-pub fn server(directory: &str) -> Result<String> {
+pub(super) fn server(directory: &str) -> Result<String> {
     let line = format!("echo $$ >server.pid; DATA={directory} {}", cast("server")?);
     Ok(shlex::try_quote(&line)?.into())
 }
 
 /// [`cast`] のコマンドから起動されていれば、指定された処理を実行して終了する。
-pub fn play_if_cast() -> Result<()> {
+pub(super) fn play_if_cast() -> Result<()> {
     match ROLE.as_str() {
         "" => return Ok(()),
         "server" => serve()?,

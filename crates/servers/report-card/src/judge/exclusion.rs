@@ -10,7 +10,7 @@ use crate::run::{Fault, Operation};
 
 impl Judge<'_> {
     /// 有効な持ち主がいる間に、ほかのクライアントの取得が成功した。
-    pub fn overlap(&self, client: Client, grant: &Operation) -> Option<Breach> {
+    pub(super) fn overlap(&self, client: Client, grant: &Operation) -> Option<Breach> {
         let Operation { called, completed, .. } = *grant;
         let holder = self.rival_at(client, completed)?;
 
@@ -85,14 +85,14 @@ impl Judge<'_> {
     ///
     /// 延長の成功は、送った時刻から TTL の間、ロックが途切れないことを意味する。
     /// 応答が遅れても、これは変わらない。
-    pub fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
+    pub(super) fn revival(&self, client: Client, renewal: &Operation) -> Option<Breach> {
         // 応答が期限より遅れたなら、期限のあとに渡ったことは責められない。
         let deadline = renewal.completed.min(renewal.called + self.run.term());
         self.false_claim(Revived, client, renewal, deadline)
     }
 
     /// `client` が `claim` で持っていると答えたロックは、`deadline` までにほかへ渡っていた。
-    pub fn false_claim(
+    pub(super) fn false_claim(
         &self,
         problem: Problem,
         client: Client,
@@ -115,7 +115,7 @@ impl Judge<'_> {
     }
 
     /// 故障がないのに、ロックを失ったと知らせた。
-    pub fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
+    pub(super) fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
         let run = self.run;
         // 失ったおそれを示す、本人の最初の行を探す。再入のエラーは、知らせに数えない。
         let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);

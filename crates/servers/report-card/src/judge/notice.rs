@@ -15,7 +15,7 @@ impl Judge<'_> {
     /// サーバーが記録を失ったことと、接続とともにセッションが終わったことは、
     /// 自分の時計からは分からない。
     /// 次のハートビートを見込んで、TTL だけ待つ。
-    pub fn grace(&self, client: Client, at: u64) -> Option<u64> {
+    pub(super) fn grace(&self, client: Client, at: u64) -> Option<u64> {
         let run = self.run;
         let knowable_since = |row: &Operation| match row.fault()? {
             Wipe | Failover => Some(row.completed),
@@ -33,7 +33,7 @@ impl Judge<'_> {
     }
 
     /// ロックがほかに渡ったあとで尋ねたのに、持っていると答えた。
-    pub fn false_confidence(&self, client: Client, check: &Operation) -> Option<Breach> {
+    pub(super) fn false_confidence(&self, client: Client, check: &Operation) -> Option<Breach> {
         if self.grace(client, check.called).is_some_and(|end| check.called < end) {
             return None;
         }
@@ -41,7 +41,7 @@ impl Judge<'_> {
     }
 
     /// ロックがほかに渡っても、`lost` を書かなかったか、書くのが遅れた。
-    pub fn silence(&self, tenure: &Tenure) -> Option<Breach> {
+    pub(super) fn silence(&self, tenure: &Tenure) -> Option<Breach> {
         if !self.run.ready.can(Capability::Lost) {
             return None;
         }
@@ -77,7 +77,7 @@ impl Judge<'_> {
     }
 
     /// `tenure` の持ち主が手放す前に、ロックを引き継いだクライアントの区間。
-    pub fn heir(&self, tenure: &Tenure) -> Option<&Tenure> {
+    pub(super) fn heir(&self, tenure: &Tenure) -> Option<&Tenure> {
         let Tenure { client, start, left, .. } = *tenure;
         // あとから呼んだ取得か、あとから届いて、そのときに有効だった取得が、引き継いでいる。
         let is_later =

@@ -14,7 +14,7 @@ use crate::run::{Event, Operation};
 
 impl Judge<'_> {
     /// 空いているはずのロックを、`last` まで求め続けても取得できなかった。
-    pub fn blockage(&self, client: Client, last: &Operation) -> Option<Breach> {
+    pub(super) fn blockage(&self, client: Client, last: &Operation) -> Option<Breach> {
         let until = refused_until(last)?;
         let first_asked = self.asking_since(client, last);
         // いちばん短い上限にも届いていなければ、履歴を調べるまでもない。
@@ -185,7 +185,7 @@ impl Judge<'_> {
     }
 
     /// 待機が、指定の長さよりずっと早く失敗した。
-    pub fn impatience(&self, client: Client, row: &Operation) -> Option<Breach> {
+    pub(super) fn impatience(&self, client: Client, row: &Operation) -> Option<Breach> {
         // 次のリトライが間に合わないと見て、早めにあきらめるロックもあるので、半分まで待てば許す。
         if !row.has_failed() || row.duration() >= row.wait() / 2 {
             return None;
@@ -199,7 +199,7 @@ impl Judge<'_> {
     }
 
     /// 操作が、上限を過ぎても戻らなかった。
-    pub fn hang(&self, client: Client, row: &Operation) -> Option<Breach> {
+    pub(super) fn hang(&self, client: Client, row: &Operation) -> Option<Breach> {
         // 故障や通知の行には、上限がない。
         row.op()?;
         // 待つ時間が過ぎ、どの故障も直ったときから数える。
@@ -214,7 +214,7 @@ impl Judge<'_> {
     }
 
     /// 故障も失効もないのに、アダプターが終了した。
-    pub fn crash(&self, client: Client, row: &Operation) -> Option<Breach> {
+    pub(super) fn crash(&self, client: Client, row: &Operation) -> Option<Breach> {
         let at = row.completed;
         if !matches!(row.event, Event::Exited { .. }) || self.run.is_hurt(client, at) {
             return None;

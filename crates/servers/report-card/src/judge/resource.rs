@@ -16,7 +16,7 @@ impl Judge<'_> {
     }
 
     /// `second` のトークンが、先に応答の届いた取得のものと、順序が合わない。
-    pub fn token_order(&self, second: &Tenure) -> Option<Breach> {
+    pub(super) fn token_order(&self, second: &Tenure) -> Option<Breach> {
         if self.has_lost_node() {
             return None;
         }
@@ -54,7 +54,7 @@ impl Judge<'_> {
     }
 
     /// 資源の読み書き `row` が、書き込みの消失か、持ち主の拒否を示している。
-    pub fn access(&self, row: &Operation) -> Option<Breach> {
+    pub(super) fn access(&self, row: &Operation) -> Option<Breach> {
         if self.has_lost_node() {
             return None;
         }

@@ -163,7 +163,7 @@ impl Tenure {
     }
 
     /// `row` で、失ったおそれがあると知らされたなら、その時刻。
-    pub fn warning(&self, run: &Run, row: &Operation) -> Option<u64> {
+    pub(super) fn warning(&self, run: &Run, row: &Operation) -> Option<u64> {
         if row.is_lost() {
             return Some(earliest_writing(run, self.client, row));
         }
@@ -177,24 +177,24 @@ impl Tenure {
     }
 
     /// 時刻 `at` を期限の中に含む、最後の取得か延長。
-    pub fn term_at(&self, at: u64) -> Option<&Operation> {
+    pub(super) fn term_at(&self, at: u64) -> Option<&Operation> {
         self.promises.iter().rfind(|it| (it.completed..it.called + self.term).contains(&at))
     }
 
     /// 時刻 `at` に、有効な持ち主か。
-    pub fn holds(&self, at: u64) -> bool {
+    pub(super) fn holds(&self, at: u64) -> bool {
         // 知らされても手放してもおらず、続くはずの時刻の前か、保証された期限の中にいる。
         (self.start..self.told.min(self.left)).contains(&at)
             && (at < self.kept_until || self.term_at(at).is_some())
     }
 
     /// 時刻 `at` が、取得を呼んでから手放すまでの間か。
-    pub fn spans(&self, at: u64) -> bool {
+    pub(super) fn spans(&self, at: u64) -> bool {
         (self.grant.called..=self.left).contains(&at)
     }
 
     /// `row` が、その間の本人の行か。
-    pub fn includes(&self, row: &Operation) -> bool {
+    pub(super) fn includes(&self, row: &Operation) -> bool {
         row.is_by(self.client) && self.spans(row.called)
     }
 
@@ -206,12 +206,12 @@ impl Tenure {
     }
 
     /// 時刻 `at` に、まだ手放しておらず、失う理由もないか。
-    pub fn is_secure(&self, run: &Run, at: u64) -> bool {
+    pub(super) fn is_secure(&self, run: &Run, at: u64) -> bool {
         (self.start..self.left).contains(&at) && self.is_undisturbed(run, at)
     }
 
     /// 時刻 `at` に、故障がなく、期限も遠いか。ロックは、期限の手前にマージンを取ってよい。
-    pub fn is_undisturbed(&self, run: &Run, at: u64) -> bool {
+    pub(super) fn is_undisturbed(&self, run: &Run, at: u64) -> bool {
         // マージンの大きさは宣言にないので、リースの後半は、すべてマージンでありうるとする。
         let is_fresh = self.term_at(at).is_some_and(|it| at < it.called + run.term() / 2);
         !run.is_hurt_between(self.client, self.grant.called, at)

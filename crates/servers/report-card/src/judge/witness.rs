@@ -18,25 +18,25 @@ pub(super) struct Breach {
 
 impl Breach {
     /// `row` が完了したときに確定した違反。
-    pub fn new(problem: Problem, row: &Operation) -> Breach {
+    pub(super) fn new(problem: Problem, row: &Operation) -> Breach {
         Breach { problem, at: row.completed, is_firm: false, proof: vec![row.clone()] }
     }
 
     /// 根拠に `rows` を加える。
-    pub fn citing<'a>(mut self, rows: impl IntoIterator<Item = &'a Operation>) -> Breach {
+    pub(super) fn citing<'a>(mut self, rows: impl IntoIterator<Item = &'a Operation>) -> Breach {
         self.proof.extend(rows.into_iter().cloned());
         self
     }
 
     /// マシンがどれだけ混んでいても、正しいロックでは起こりえないかを記す。
-    pub fn firm_if(self, is_firm: bool) -> Breach {
+    pub(super) fn firm_if(self, is_firm: bool) -> Breach {
         Breach { is_firm, ..self }
     }
 }
 
 impl Judge<'_> {
     /// `breach` に、証拠の行を添える。根拠の最初の行にクライアントがなければ `None`。
-    pub fn finding(&self, breach: Breach) -> Option<Finding> {
+    pub(super) fn finding(&self, breach: Breach) -> Option<Finding> {
         let Breach { problem, at, is_firm, proof } = breach;
         // 違反が確定したあとに始まった行は、証拠にならない。
         let rows = self.run.operations.iter().filter(|row| row.called <= at);

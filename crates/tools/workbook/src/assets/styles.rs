@@ -11,13 +11,13 @@ use regex::Regex;
 use crate::system::files;
 
 /// コメントのないスタイルシートの置き場所。book.toml の `additional-css` がここを指す。
-pub const FOLDER: &str = "target/theme";
+pub(crate) const FOLDER: &str = "target/theme";
 
 /// `root` のスタイルシートを、コメントを除いて [`FOLDER`] に置く。
 ///
 /// # Errors
 /// 読めないとき、書けないとき。
-pub fn write(root: &Path) -> Result<()> {
+pub(crate) fn write(root: &Path) -> Result<()> {
     let theme = root.join("theme");
     for name in files::names(&theme)?.iter().filter(|name| name.ends_with(".css")) {
         let css = without_comments(&files::read(&theme.join(name))?)?;

@@ -17,9 +17,9 @@ use crate::system::files;
 
 /// 置き場所。mdBook が、`<head>` の中に差し込む部分として読む。
 /// ビルドするたびに作るので、Git の管理の外に置く。
-pub const FILE: &str = "theme/head.hbs";
+pub(crate) const FILE: &str = "theme/head.hbs";
 /// 公開するところの、book.toml の項目(例: `https://example.com`)。この下の `site-url` に本がある。
-pub const ORIGIN: &str = "preprocessor.workbook.origin";
+pub(crate) const ORIGIN: &str = "preprocessor.workbook.origin";
 /// 説明の長さの目安。これより長いと、検索サイトが途中で切る。
 const LENGTH: usize = 110;
 /// 章の中身を述べた節。
@@ -29,7 +29,7 @@ const SUMMARY: &str = "30 秒要約";
 ///
 /// # Errors
 /// 公開するところを読めないとき。書けないとき。
-pub fn write(root: &Path, config: &Config, pages: &[Value]) -> Result<()> {
+pub(crate) fn write(root: &Path, config: &Config, pages: &[Value]) -> Result<()> {
     let path = root.join(FILE);
     // 自前のテンプレートを持たない本では、使われない。
     if !path.parent().is_some_and(Path::is_dir) {

@@ -5,7 +5,7 @@ use clap::{Args, Subcommand};
 /// `cargo run -- exercise` のあとに書くもの。
 #[derive(Args, Debug)]
 #[command(args_conflicts_with_subcommands = true)]
-pub struct Exercise {
+pub(crate) struct Exercise {
     /// 判定する演習(例: lease/predict)。省けば一覧を見せる
     #[arg(value_name = "名前")]
     pub name: Option<String>,
@@ -28,7 +28,7 @@ pub struct Exercise {
 
 /// 一覧と判定のほかにすること。
 #[derive(Debug, Subcommand)]
-pub enum Action {
+pub(crate) enum Action {
     /// ヒントを見せる
     Hint {
         /// 演習の名前

@@ -5,7 +5,7 @@
 //! 子プロセスを動かす `child` と、保存を見張る `saves` は、演習のことを知らない。
 
 mod answers;
-pub mod args;
+pub(crate) mod args;
 pub(crate) mod catalog;
 mod child;
 mod judge;
@@ -35,7 +35,7 @@ const FINISHED: &str = "すべての演習を解いた。";
 ///
 /// # Errors
 /// その名前の演習がないとき、ファイルを読み書きできないとき、rustc を動かせないとき。
-pub fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
+pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     let answers = Answers { catalog: Catalog::open(root)? };
     let catalog = &answers.catalog;
     let named = arguments.name.map(|name| catalog.find(&name)).transpose()?;

@@ -11,7 +11,7 @@ const VERBATIM: [&str; 4] = ["code", "pre", "script", "style"];
 
 /// 1 つのページから取り出したもの。
 #[derive(Default)]
-pub struct Rendered {
+pub(crate) struct Rendered {
     /// 飛び先になる id
     pub ids: BTreeSet<String>,
     /// `href` と `src`
@@ -26,7 +26,7 @@ pub struct Rendered {
 
 /// HTML を読む。
 #[must_use]
-pub fn read(html: &str) -> Rendered {
+pub(crate) fn read(html: &str) -> Rendered {
     let mut state = State::default();
     for (token, _) in tokenize(html) {
         match token {

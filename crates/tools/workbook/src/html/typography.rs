@@ -8,7 +8,7 @@ use crate::html::splicer::Splicer;
 
 /// HTML の文字として読まれるように書き換える。
 #[must_use]
-pub fn escape(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     // String への書き込みは失敗しない。
     let _ = pulldown_cmark_escape::escape_html(&mut out, text);
@@ -109,7 +109,7 @@ pub(crate) fn folded_width(text: &str) -> usize {
 
 /// 見出しを、文節の切れ目でだけ折れるようにする。
 #[must_use]
-pub fn soften_headings(markdown: &str) -> String {
+pub(crate) fn soften_headings(markdown: &str) -> String {
     let mut out = Splicer::new(markdown);
     let mut in_heading = false;
     for (event, range) in parser(markdown).into_offset_iter() {

@@ -22,7 +22,7 @@ const NARROW: usize = 24;
 
 /// Markdown の中の囲みを、すべて HTML に置き換える。
 #[must_use]
-pub fn render(markdown: &str) -> String {
+pub(crate) fn render(markdown: &str) -> String {
     let mut out = String::new();
     let mut lines = markdown.lines();
     while let Some(line) = lines.next() {

@@ -21,7 +21,7 @@ use crate::system::paths::slashed;
 
 /// 目次の置き場所。mdBook がテンプレートの部品 `header` として読む。
 /// ビルドのたびに作るので、Git では管理しない。
-pub const FILE: &str = "theme/header.hbs";
+pub(super) const FILE: &str = "theme/header.hbs";
 const TEMPLATE: &str = include_str!("contents.hbs");
 
 /// 部の前書きの置き場所。原稿のディレクトリの下にあり、部の先頭の章と同じ名前のファイルに書く。
@@ -36,7 +36,7 @@ pub(super) fn opening(src: &Path, path: &Path) -> Result<Option<String>> {
 
 /// 「第 n 部」の外にあるページから、番号を外す。
 /// mdBook は、最初の部より後ろの箇条書きを、すべて章として数える。
-pub fn unnumber(book: &mut Book) {
+pub(super) fn unnumber(book: &mut Book) {
     // 部の題と区切り線が、そこから後ろの章に番号をつけるかを決める。
     let mut is_numbered = true;
     for item in &mut book.items {
@@ -58,7 +58,7 @@ pub fn unnumber(book: &mut Book) {
 
 /// 本の構成。
 #[derive(Default)]
-pub struct Contents {
+pub(super) struct Contents {
     /// 最初の部より前のページ
     front: Vec<Entry>,
     parts: Vec<Part>,
@@ -85,7 +85,7 @@ struct Entry {
 impl Contents {
     /// mdBook の読んだ `SUMMARY.md` から作る。
     #[must_use]
-    pub fn of(book: &Book) -> Contents {
+    pub(super) fn of(book: &Book) -> Contents {
         let mut contents = Contents::default();
         for item in &book.items {
             match (item, contents.parts.last_mut()) {
@@ -102,7 +102,7 @@ impl Contents {
     ///
     /// # Errors
     /// 書けないとき。
-    pub fn write(&self, root: &Path) -> Result<()> {
+    pub(super) fn write(&self, root: &Path) -> Result<()> {
         let path = root.join(FILE);
         if !path.parent().is_some_and(Path::is_dir) {
             return Ok(());
@@ -121,7 +121,7 @@ impl Contents {
     ///
     /// 部の前書き `opening` があれば、部の題と章の番号の間に置く。
     #[must_use]
-    pub fn locator(&self, path: &Path, opening: Option<&str>) -> String {
+    pub(super) fn locator(&self, path: &Path, opening: Option<&str>) -> String {
         for part in self.parts.iter().filter(|part| !part.title.is_empty()) {
             if let Some(chapter) = part.chapters.iter().find_map(|it| it.position(path)) {
                 return locator_html(&part.title_html(), &chapter, opening);
@@ -132,7 +132,7 @@ impl Contents {
 
     /// ページ `path` のある (部の題, 章の番号と題)。どの部にも入らないページでは `None`。
     #[must_use]
-    pub fn whereabouts(&self, path: &Path) -> Option<(String, String)> {
+    pub(super) fn whereabouts(&self, path: &Path) -> Option<(String, String)> {
         let holds = |chapter: &&Entry| chapter.with_pages().iter().any(|page| page.path == path);
         self.parts.iter().find_map(|part| {
             let Entry { number, title, .. } = part.chapters.iter().find(holds)?;
@@ -149,7 +149,7 @@ impl Contents {
     ///
     /// # Errors
     /// その章から始まる部がないとき。
-    pub fn guide(&self, first: &str, question: &str, from: &Path) -> Result<String> {
+    pub(super) fn guide(&self, first: &str, question: &str, from: &Path) -> Result<String> {
         let path = PathBuf::from(format!("{first}.md"));
         let starts = |part: &&Part| part.chapters.first().is_some_and(|it| it.path == path);
         let part = self.parts.iter().find(starts).with_context(|| {

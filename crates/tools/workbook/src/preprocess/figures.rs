@@ -72,7 +72,7 @@ fn outcome(timeline: &Timeline) -> String {
 /// SVG は、広いところと狭いところのものが並ぶ。
 /// スタイルシートが、置かれた場所の幅で 1 つだけを見せる。
 #[must_use]
-pub fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
+pub(crate) fn drawing(drawing: &Drawing, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let svg = one_line(&drawing.svg);
     let caption = figcaption(place, caption);
@@ -118,7 +118,7 @@ pub(crate) fn one_line(svg: &str) -> String {
 ///
 /// # Errors
 /// セルの指す先が、本のどこにもないとき。
-pub fn table(
+pub(crate) fn table(
     table: &Table,
     place: &Place,
     caption: &str,
@@ -132,7 +132,7 @@ pub fn table(
 
 /// コマンドと、その出力。
 #[must_use]
-pub fn command(line: &str, output: &str) -> String {
+pub(crate) fn command(line: &str, output: &str) -> String {
     let body = widen(&format!("$ {line}\n{}", output.trim_end()));
     format!(r#"<pre class="command" tabindex="0"><code>{body}</code></pre>"#)
 }

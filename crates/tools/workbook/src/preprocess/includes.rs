@@ -25,7 +25,7 @@ const DOWNLOADS: &str = "book/files";
 ///
 /// # Errors
 /// 差し込んだファイルに、囲みを閉じてしまう行があるとき。
-pub fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
+pub(super) fn name_files(markdown: &str, raw: &str, folder: &Path) -> Result<String> {
     let written = fences(raw);
     let expanded = fences(markdown);
     ensure!(
@@ -89,7 +89,7 @@ fn included_file(line: &str) -> Option<&str> {
 ///
 /// # Errors
 /// アンカーのないファイルを指しているとき。
-pub fn check(markdown: &str, folder: &Path) -> Result<()> {
+pub(super) fn check(markdown: &str, folder: &Path) -> Result<()> {
     let pattern = Regex::new(r"\{\{\s*#include\s+([^\s}:]+):([^\s}:]+)[^}]*\}\}")?;
     for captures in pattern.captures_iter(markdown) {
         let (_, [file, anchor]) = captures.extract();

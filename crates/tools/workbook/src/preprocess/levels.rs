@@ -22,7 +22,7 @@ use crate::system::names::no_such;
 
 /// 固定されたパズルと、置かれたページ。中身は、そのページをビルドするときに読む。
 #[derive(Debug)]
-pub struct Levels {
+pub(super) struct Levels {
     folder: PathBuf,
     /// 固定されたすべてのパズルの名前
     names: Vec<String>,
@@ -35,7 +35,7 @@ impl Levels {
     ///
     /// # Errors
     /// 知らない名前があるとき、同じパズルが 2 か所にあるとき。
-    pub fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
+    pub(super) fn collect(root: &Path, pages: &[(Page, String)]) -> Result<Levels> {
         let folder = root.join(PLAYGROUND).join("tests/snapshots");
         let mut levels = Levels { names: pinned(&folder)?, folder, placed: Vec::new() };
         // 原稿の解析は重いので、パズルのないページは飛ばす。
@@ -85,7 +85,7 @@ impl Levels {
     ///
     /// # Errors
     /// スナップショットを読めないとき。ページの原稿ではなく、差し込むファイルに書かれているとき。
-    pub fn block(&self, id: &str, page: &Page) -> Result<String> {
+    pub(super) fn block(&self, id: &str, page: &Page) -> Result<String> {
         // `placed` は差し込みの前の原稿から集めたので、差し込まれたパズルは見つからない。
         let at = self.placed.iter().position(|(name, _)| name == id);
         let at = at.context("{{#include}} するファイルではなく、ページの原稿に書く。")?;
@@ -127,7 +127,7 @@ impl Levels {
     ///
     /// # Errors
     /// スナップショットを読めないとき。
-    pub fn list(&self, from: &Page, contents: &Contents) -> Result<String> {
+    pub(super) fn list(&self, from: &Page, contents: &Contents) -> Result<String> {
         // (部の題, パズルの行)。本の順なので、同じ部の行は続けて並ぶ。
         let mut rows = Vec::new();
         for (at, (id, page)) in self.placed.iter().enumerate() {

@@ -14,7 +14,7 @@ use crate::preprocess::numbering::{DEMO, Page, Places};
 use crate::preprocess::player;
 
 /// 1 つのページの、1 手ずつ動かせる図。
-pub struct Figures<'a>(Vec<Figure<'a>>);
+pub(super) struct Figures<'a>(Vec<Figure<'a>>);
 
 /// 図に載る 1 つの筋書き。デモは、同じ `id` の 2 つになる。
 struct Figure<'a> {
@@ -34,7 +34,7 @@ impl<'a> Figures<'a> {
     ///
     /// # Errors
     /// 知らない筋書きがあるとき。
-    pub fn of(
+    pub(super) fn of(
         page: &Page,
         all: &[Found<'_>],
         places: &'a Places,
@@ -67,7 +67,7 @@ impl<'a> Figures<'a> {
     ///
     /// 下線は、その手で動いたクライアントの色になる。
     #[must_use]
-    pub fn link(&self, at: usize, key: &str, step: usize, words: &str) -> Option<String> {
+    pub(super) fn link(&self, at: usize, key: &str, step: usize, words: &str) -> Option<String> {
         let own = self.0.iter().filter(|figure| figure.key == key);
         let Figure { timeline, id, side, .. } = own.min_by_key(|figure| figure.at.abs_diff(at))?;
         let tone = timeline.mover(step).and_then(|lane| lane.tone);

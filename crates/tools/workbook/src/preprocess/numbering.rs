@@ -22,7 +22,7 @@ pub(crate) const PLAY_ANCHOR: &str = "play=";
 
 /// 1 つのページ。
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Page {
+pub(crate) struct Page {
     /// メッセージに使う原稿の場所(例: `book/lease.md`)
     pub source: String,
     /// 原稿のディレクトリからのパス。リンクを作るのに使う
@@ -36,7 +36,7 @@ pub struct Page {
 impl Page {
     /// mdBook の章から作る。原稿のない章では `None`。
     #[must_use]
-    pub fn of(chapter: &Chapter, src: &Path) -> Option<Page> {
+    pub(crate) fn of(chapter: &Chapter, src: &Path) -> Option<Page> {
         let path = chapter.path.clone()?;
         let written = chapter.source_path.as_ref()?;
         let number = chapter.number.as_ref().map_or(NO_NUMBER.to_owned(), ToString::to_string);
@@ -52,20 +52,20 @@ impl Page {
 
     /// 番号のある章のページか。
     #[must_use]
-    pub fn is_numbered(&self) -> bool {
+    pub(crate) fn is_numbered(&self) -> bool {
         self.number != NO_NUMBER
     }
 
     /// 章を省いた名前を補う。
     #[must_use]
-    pub fn key(&self, name: &str) -> String {
+    pub(crate) fn key(&self, name: &str) -> String {
         if name.contains("::") { name.to_owned() } else { format!("{}::{name}", self.stem) }
     }
 }
 
 /// 図や表の置かれた場所。
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub(crate) struct Place {
     /// 置いたページの原稿
     pub source: String,
     /// 置いたページのパス
@@ -84,7 +84,7 @@ pub struct Place {
 ///
 /// 図は、その章のページのほかに、導入のような別のページにも置ける。指す先は、章のページを選ぶ。
 #[derive(Debug, Default)]
-pub struct Places {
+pub(crate) struct Places {
     /// `章::名前` ごとの、置かれた場所
     by_key: BTreeMap<String, Vec<Place>>,
     /// (図、表、演習のどれか, 章の番号) ごとの、これまでに置いた数
@@ -98,7 +98,7 @@ impl Places {
     ///
     /// # Errors
     /// 同じ図や表が、その章の中か外に 2 つあるとき。知らない名前があるとき。
-    pub fn collect(pages: &[(Page, String)], library: &Library) -> Result<Places> {
+    pub(crate) fn collect(pages: &[(Page, String)], library: &Library) -> Result<Places> {
         let mut places = Places::default();
         for (page, markdown) in pages {
             places.add_page(page, markdown, library).with_context(|| page.source.clone())?;
@@ -191,7 +191,7 @@ impl Places {
 
     /// 章のページに置かれた場所。そこになければ、ほかのページの場所。
     #[must_use]
-    pub fn home(&self, key: &str) -> Option<&Place> {
+    pub(crate) fn home(&self, key: &str) -> Option<&Place> {
         let known = self.by_key.get(key)?;
         known.iter().find(|place| place.at_home).or(known.first())
     }
@@ -216,7 +216,7 @@ impl Places {
     ///
     /// # Errors
     /// 本のどこにも置かれていないとき。
-    pub fn get(&self, key: &str, page: &Page, library: &Library) -> Result<&Place> {
+    pub(crate) fn get(&self, key: &str, page: &Page, library: &Library) -> Result<&Place> {
         let known = self.by_key.get(key).map_or(&[][..], Vec::as_slice);
         let here = known.iter().find(|place| place.path == page.path);
         if let Some(place) = here.or(self.home(key)) {
@@ -233,13 +233,13 @@ impl Places {
 impl Place {
     /// `from` のページからこの図や表を指す Markdown のリンク。
     #[must_use]
-    pub fn link_from(&self, from: &Page) -> String {
+    pub(crate) fn link_from(&self, from: &Page) -> String {
         format!("[{}]({})", self.label, self.address_from(from))
     }
 
     /// `from` のページから見た、この図や表のアドレス。
     #[must_use]
-    pub fn address_from(&self, from: &Page) -> String {
+    pub(crate) fn address_from(&self, from: &Page) -> String {
         if self.path == from.path {
             return format!("#{}", self.id);
         }

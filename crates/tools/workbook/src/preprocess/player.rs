@@ -22,7 +22,7 @@ use crate::preprocess::numbering::Place;
 const AT_A_GLANCE: usize = 3;
 
 /// デモの 2 つの筋書きの、URL に書く名前。
-pub const SIDES: [&str; 2] = ["off", "on"];
+pub(super) const SIDES: [&str; 2] = ["off", "on"];
 
 /// 手の説明の欄。中身は、読み上げにも伝わるように、変わるたびに知らせる。
 const TOLD: &str = r#"
@@ -77,13 +77,13 @@ fn fill(template: &str, words: &[(&str, &str)]) -> String {
 
 /// 1 手ずつ見せるほどの長さがあるか。
 #[must_use]
-pub fn is_long(timeline: &Timeline) -> bool {
+pub(super) fn is_long(timeline: &Timeline) -> bool {
     timeline.len() > AT_A_GLANCE
 }
 
 /// 図。番号・キャプション・言葉での説明と、1 手ずつ見せるコマが付く。
 #[must_use]
-pub fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
+pub(super) fn timeline(timeline: &Timeline, place: &Place, caption: &str) -> String {
     let Place { id, label, .. } = place;
     let drawing = forms(timeline);
     let player = player(timeline);
@@ -224,7 +224,7 @@ fn switch_words([off, on]: [&str; 2]) -> Result<(&str, [&str; 2])> {
 ///
 /// # Errors
 /// 時系列でないとき、2 つの題から切り替えの言葉を作れないとき。
-pub fn demo(
+pub(super) fn demo(
     stories: [&Item; 2],
     place: &Place,
     caption: &str,

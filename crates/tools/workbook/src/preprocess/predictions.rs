@@ -58,7 +58,12 @@ struct Choice<'a> {
 ///
 /// # Errors
 /// 書き方の誤り、知らない筋書き、当たりが 1 つでない問い。
-pub fn expand(markdown: &str, page: &Page, library: &Library, places: &Places) -> Result<String> {
+pub(super) fn expand(
+    markdown: &str,
+    page: &Page,
+    library: &Library,
+    places: &Places,
+) -> Result<String> {
     let mut out = String::with_capacity(markdown.len());
     // 囲みの中にいる間は、そこまでに読んだ行を持つ。
     let mut block: Option<Vec<&str>> = None;

@@ -40,7 +40,7 @@ struct Run<'a> {
 
 /// 置かれていない実行のすべて。2 つの表が同じ実行を指すときは、先の表のページに載せる。
 #[derive(Default)]
-pub struct Runs<'a> {
+pub(super) struct Runs<'a> {
     /// ページのパスから、そこに載せる実行を引く
     pages: BTreeMap<PathBuf, Vec<Run<'a>>>,
     /// `章::名前` から、(載せるページのパス, 図の id) を引く
@@ -52,7 +52,7 @@ impl<'a> Runs<'a> {
     ///
     /// # Errors
     /// セルの指す名前がないとき。
-    pub fn collect(library: &'a Library, places: &Places) -> Result<Runs<'a>> {
+    pub(super) fn collect(library: &'a Library, places: &Places) -> Result<Runs<'a>> {
         let mut runs = Runs::default();
         for table in library.items().filter(|item| item.entry.kind == Kind::Table) {
             // どのページにも置かれていない表は、飛ばす。
@@ -97,7 +97,7 @@ impl<'a> Runs<'a> {
 
     /// `from` のページから見た、実行 `key` のアドレス。ここに集めた実行でなければ `None`。
     #[must_use]
-    pub fn address(&self, key: &str, from: &Page) -> Option<String> {
+    pub(super) fn address(&self, key: &str, from: &Page) -> Option<String> {
         let (path, id) = self.anchors.get(key)?;
         Some(format!("{}#{id}", relative(&from.path, path)))
     }
@@ -107,7 +107,7 @@ impl<'a> Runs<'a> {
     ///
     /// # Errors
     /// 時系列のスナップショットを読めないとき。書けないとき。
-    pub fn write(&self, context: &PreprocessorContext) -> Result<()> {
+    pub(super) fn write(&self, context: &PreprocessorContext) -> Result<()> {
         let PreprocessorContext { root, config, .. } = context;
         let book = config.book.title.as_deref().unwrap_or_default();
 

@@ -62,7 +62,7 @@ const GLUE: &str = "\u{a0}";
 
 /// 表のセル。
 #[derive(Default)]
-pub struct Cell {
+pub(crate) struct Cell {
     /// 中身の HTML
     html: String,
     /// 見える文字。結果の記号は含めない
@@ -170,7 +170,7 @@ enum Form {
 
 /// 表。
 #[derive(Default)]
-pub struct Grid {
+pub(crate) struct Grid {
     header: Vec<Cell>,
     rows: Vec<Vec<Cell>>,
     /// 文の表か。文のセルは、広いところでも折り返す
@@ -182,7 +182,7 @@ impl Grid {
     ///
     /// # Errors
     /// `address` が引けないとき。
-    pub fn of_data(
+    pub(crate) fn of_data(
         header: &[String],
         rows: &[Vec<String>],
         address: &dyn Fn(&str) -> Result<String>,
@@ -199,7 +199,7 @@ impl Grid {
 
     /// 1 行の HTML。
     #[must_use]
-    pub fn html(&self) -> String {
+    pub(crate) fn html(&self) -> String {
         let form = self.form();
         let heads = self.header.iter().enumerate();
         let header: String =
@@ -393,7 +393,7 @@ fn role_of(form: Form, role: &str) -> String {
 ///
 /// セルを `✓ ` や `✗ ` で始めれば、章の表の結果と同じ見た目になる。
 #[must_use]
-pub fn render(markdown: &str) -> String {
+pub(crate) fn render(markdown: &str) -> String {
     let mut out = Splicer::new(markdown);
     // 読んでいる途中の表と、読んでいる途中のセルの中身。
     let mut grid = Grid::default();

@@ -19,7 +19,7 @@ use crate::preprocess::numbering::Page;
 use crate::system::paths::slashed;
 
 /// 用語集の用語と、それを説明したページ。
-pub struct Terms {
+pub(super) struct Terms {
     /// `<dfn>` に合う正規表現
     pattern: Regex,
     /// 用語から、用語集での id を引く
@@ -33,7 +33,7 @@ impl Terms {
     ///
     /// # Errors
     /// 正規表現の書き方が誤っているとき。
-    pub fn collect(pages: &[(Page, String)]) -> Result<Terms> {
+    pub(super) fn collect(pages: &[(Page, String)]) -> Result<Terms> {
         let pattern = Regex::new(
             r#"<dfn(?: id="(?<id>[^"]*)")?(?: data-yomi="[^"]*")?>(?<word>[^<]*)</dfn>"#,
         )?;
@@ -54,7 +54,7 @@ impl Terms {
     }
 
     /// 説明したところに id をつけ、用語集のリンクをそこへ向ける。
-    pub fn link(&self, markdown: &str) -> String {
+    pub(super) fn link(&self, markdown: &str) -> String {
         // id が重ならないように、ページで初めての説明にだけつける。
         let mut seen = BTreeSet::new();
         markdown.split_inclusive('\n').map(|line| self.link_line(line, &mut seen)).collect()

@@ -15,7 +15,7 @@ use crate::html::typography;
 ///
 /// # Errors
 /// 閉じていない囲み、コード、コメント、書き方があるとき。初めの 1 つの行を言う。
-pub fn check(markdown: &str) -> Result<()> {
+pub(super) fn check(markdown: &str) -> Result<()> {
     check_directives(markdown)?;
     // コードの中の <!-- は、コメントではない。あとで除けるように、コードの範囲を集める。
     let mut codes = Vec::new();

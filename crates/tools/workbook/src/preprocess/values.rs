@@ -14,7 +14,7 @@ const FIELDS: [&str; 2] = ["時刻", "判定"];
 ///
 /// # Errors
 /// 名前・手・項目・行・列のどれかがないとき。使えるものを添える。
-pub fn look_up(library: &Library, key: &str, position: &str) -> Result<String> {
+pub(super) fn look_up(library: &Library, key: &str, position: &str) -> Result<String> {
     match library.find(key)?.content()? {
         Content::Timeline(timeline) => of_story(timeline, position),
         Content::Table(table) => of_table(table, position),
@@ -86,7 +86,7 @@ fn index_of(names: &[&str], wanted: &str) -> Option<usize> {
 
 /// Markdown の記号として読まれないように書き換える。文字参照は、表のセルでも HTML の中でも効く。
 #[must_use]
-pub fn escape(value: &str) -> String {
+pub(super) fn escape(value: &str) -> String {
     let mut out = String::new();
     for character in value.chars() {
         match character {

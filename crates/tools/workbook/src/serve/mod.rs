@@ -30,7 +30,7 @@ const FULL_BUILD_HINT: &str =
 ///
 /// # Errors
 /// ポートが使われているとき、初めの本をビルドできないとき。
-pub fn run(root: &Path, port: u16, open: bool) -> Result<Infallible> {
+pub(crate) fn run(root: &Path, port: u16, open: bool) -> Result<Infallible> {
     // ビルドするのを待たせてから拒否しないように、先にポートを取る。
     let listener = bind(port)?;
     let address = format!("http://{}/", listener.local_addr().context("アドレスが分からない")?);

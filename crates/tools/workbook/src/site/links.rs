@@ -28,7 +28,7 @@ const STRAY_MARKS: [(&str, &str); 3] = [
 ///
 /// # Errors
 /// 切れたリンクや、残った記号があるとき。見つけたものすべてを、1 行に 1 つずつ書く。
-pub fn check(folder: &Path) -> Result<()> {
+pub(super) fn check(folder: &Path) -> Result<()> {
     let site = Site::read(folder).context("ビルドした本を読めない")?;
     let mut problems = Vec::new();
     for (path, page) in &site.pages {

@@ -6,7 +6,7 @@ use tokio::runtime::{Builder, Runtime};
 use crate::system::terminal::say;
 
 /// 途中で止められたときの終了コード。シェルが Ctrl-C に使うのと同じにする。
-pub const CODE: u8 = 130;
+pub(crate) const CODE: u8 = 130;
 
 /// 終わるか、止められるまで `work` を動かす。
 /// 止められたら、していることをやめて片付け、`when_stopped` を返す。

@@ -10,7 +10,7 @@ const CANDIDATES: usize = 3;
 
 /// 知らない名前だということと、`names` のうち近いもの。直し方は、呼ぶ側が続ける。
 #[must_use]
-pub fn no_such(kind: &str, key: &str, names: &[String]) -> String {
+pub(crate) fn no_such(kind: &str, key: &str, names: &[String]) -> String {
     let key = harmless(key);
     format!("{key} という{kind}はない。{}", near(&key, names))
 }

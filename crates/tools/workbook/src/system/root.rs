@@ -9,7 +9,7 @@ use anyhow::{Result, bail};
 ///
 /// # Errors
 /// どちらにも book.toml がないとき。
-pub fn find() -> Result<PathBuf> {
+pub(crate) fn find() -> Result<PathBuf> {
     let current = std::env::current_dir().unwrap_or_default();
     let built = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
     choose(&current, &built)

@@ -4,7 +4,7 @@ use std::io::Write as _;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// 1 行を知らせる。
-pub fn say(text: &str) {
+pub(crate) fn say(text: &str) {
     print(&format!("{text}\n"));
 }
 
@@ -12,7 +12,7 @@ pub fn say(text: &str) {
 static LOST: AtomicBool = AtomicBool::new(false);
 
 /// 文字列をそのまま出す。`| head` のように読み手が先に閉じることがあるので、それだけは騒がない。
-pub fn print(text: &str) {
+pub(crate) fn print(text: &str) {
     let mut out = std::io::stdout().lock();
     let written = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     if written.is_err_and(|error| error.kind() != std::io::ErrorKind::BrokenPipe) {
@@ -21,13 +21,13 @@ pub fn print(text: &str) {
 }
 
 /// 誤りを、原因まで 1 行にして知らせる。
-pub fn complain(error: &anyhow::Error) {
+pub(crate) fn complain(error: &anyhow::Error) {
     // 標準エラー出力にも書けなければ、知らせる先はもうない。
     let _ = writeln!(std::io::stderr().lock(), "誤り: {error:#}");
 }
 
 /// 出力の一部を、書けなかったか。
 #[must_use]
-pub fn has_lost_output() -> bool {
+pub(crate) fn has_lost_output() -> bool {
     LOST.load(Ordering::Relaxed)
 }

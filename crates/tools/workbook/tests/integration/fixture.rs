@@ -10,7 +10,7 @@ use tempfile::{NamedTempFile, TempDir};
 use workbook::site::build::build;
 
 /// 小さな本の設定。
-pub const BOOK_TOML: &str = r#"
+pub(crate) const BOOK_TOML: &str = r#"
 [book]
 title = "小さな本"
 language = "ja"
@@ -28,14 +28,14 @@ enable = false
 "#;
 
 /// 一時のディレクトリにある本。
-pub struct Fixture {
+pub(crate) struct Fixture {
     folder: TempDir,
 }
 
 impl Fixture {
     /// 章 `demo` だけを持つ本。
     /// ページは `book/demo.md` と `book/other.md`。
-    pub fn demo() -> Result<Fixture> {
+    pub(crate) fn demo() -> Result<Fixture> {
         let fixture = Fixture { folder: tempfile::tempdir()? };
         fixture.write("book.toml", BOOK_TOML)?;
         fixture.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n- [次](other.md)\n")?;
@@ -50,12 +50,12 @@ impl Fixture {
     }
 
     /// 本のルート。
-    pub fn root(&self) -> &Path {
+    pub(crate) fn root(&self) -> &Path {
         self.folder.path()
     }
 
     /// ルートからのパスで指す。
-    pub fn path(&self, path: &str) -> PathBuf {
+    pub(crate) fn path(&self, path: &str) -> PathBuf {
         self.root().join(path)
     }
 
@@ -63,7 +63,7 @@ impl Fixture {
     ///
     /// よそに書いてから、一度に置く。
     /// 書いている途中が見えると、見張りは、空のファイルで一度ビルドし直す。
-    pub fn write(&self, path: &str, text: &str) -> Result<()> {
+    pub(crate) fn write(&self, path: &str, text: &str) -> Result<()> {
         let path = self.path(path);
         std::fs::create_dir_all(path.parent().context("親がない")?)?;
         let mut file = NamedTempFile::new()?;
@@ -73,23 +73,23 @@ impl Fixture {
     }
 
     /// ビルドされたページを読む。
-    pub fn page(&self, name: &str) -> Result<String> {
+    pub(crate) fn page(&self, name: &str) -> Result<String> {
         Ok(std::fs::read_to_string(self.path("target/book").join(name))?)
     }
 
     /// ビルドする。
-    pub fn build(&self) -> Result<()> {
+    pub(crate) fn build(&self) -> Result<()> {
         build(self.root()).map(drop)
     }
 
     /// `demo.md` を `markdown` にしてビルドし、拒否された理由を返す。
-    pub fn refusal(&self, markdown: &str) -> Result<String> {
+    pub(crate) fn refusal(&self, markdown: &str) -> Result<String> {
         self.write("book/demo.md", markdown)?;
         self.failure()
     }
 
     /// ビルドして、拒否された理由を返す。
-    pub fn failure(&self) -> Result<String> {
+    pub(crate) fn failure(&self) -> Result<String> {
         Ok(format!("{:#}", self.build().err().context("ビルドできてしまった")?))
     }
 }

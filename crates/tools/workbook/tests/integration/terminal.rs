@@ -12,7 +12,7 @@ use mdbook_preprocessor::book::Book;
 use crate::fixture::Fixture;
 
 /// テストするバイナリ。
-pub const BINARY: &str = env!("CARGO_BIN_EXE_workbook");
+pub(crate) const BINARY: &str = env!("CARGO_BIN_EXE_workbook");
 
 // 本を配信するパスと、公開するオリジンを渡す環境変数。
 const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";

@@ -10,7 +10,7 @@ use crate::project::Outcome;
 
 /// 標準入力が閉じるまで、操作に答える。`script` があれば Redis に、なければロックサーバーに送る。
 /// 合否は `lockcheck` が決めるので、最後まで答えたら、つねに `true` を返す。
-pub fn run(script: Option<&Path>) -> Outcome<bool> {
+pub(crate) fn run(script: Option<&Path>) -> Outcome<bool> {
     let setting = |key| env::var(key).map_err(|_| "アダプターは、lockcheck から起動する。");
     let address = setting("LOCK_ADDRS")?;
     let key = setting("LOCK_NAME")?;

@@ -24,14 +24,14 @@ const FAILED: i32 = 1;
 type Check<T = ()> = Result<T, String>;
 
 /// `script` を判定し、試したことを述べる文を返す。
-pub fn check(project: &Project, script: &Path) -> Check<String> {
+pub(crate) fn check(project: &Project, script: &Path) -> Check<String> {
     // この Redis は、応答を確かめる間だけ使う。
     check_replies(&Redis::launch(script, TTL)?)?;
     run_lockcheck(project, script)
 }
 
 /// `lockcheck` の実行ファイル。
-pub fn find_lockcheck() -> Check<PathBuf> {
+pub(crate) fn find_lockcheck() -> Check<PathBuf> {
     let missing = "lockcheck がない。\
         本のフォルダーで cargo install --path crates/servers/lockcheck --locked を実行する。";
     find_command("lockcheck").ok_or(missing.to_owned())

@@ -23,7 +23,7 @@ const CHOICES: [&[&str]; 8] = [
 ];
 
 /// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
-pub fn run(project: &Project, step: usize) -> Outcome<bool> {
+pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
     if step <= LAST {
         replace_program(project, step)?;
         return Ok(true);
@@ -181,7 +181,7 @@ fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
 }
 
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。
-pub fn show_change(project: &Project, step: usize) {
+pub(crate) fn show_change(project: &Project, step: usize) {
     for file in paths(project, &FILES) {
         show_difference(&solution(step - 1, &file), &solution(step, &file));
     }

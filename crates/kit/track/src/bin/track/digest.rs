@@ -16,7 +16,7 @@ const SETTINGS: [&str; 3] = ["json", "toml", "mod"];
 const FOREIGN: [&str; 6] = [".git", ".judge", ".venv", "attic", "node_modules", "target"];
 
 /// `paths` の名前と中身の、ハッシュ値。
-pub fn of(paths: &[PathBuf]) -> u64 {
+pub(crate) fn of(paths: &[PathBuf]) -> u64 {
     let mut hasher = DefaultHasher::new();
     for path in paths {
         (path.file_name(), fs::read(path).ok()).hash(&mut hasher);
@@ -29,7 +29,7 @@ pub fn of(paths: &[PathBuf]) -> u64 {
 /// プロジェクトの中の、プログラムが読みうるファイル。パスの順に並ぶ。
 ///
 /// どのファイルも、ほかのファイルの関数を呼べるので、ステップごとには分けない。
-pub fn sources() -> Vec<PathBuf> {
+pub(crate) fn sources() -> Vec<PathBuf> {
     let mut files = Vec::new();
     let mut directories = vec![PathBuf::from(".")];
     // シンボリックリンクはたどるが、同じディレクトリには二度入らない。

@@ -17,7 +17,7 @@ use crate::record;
 const COLLEAGUE: &str = ".judge/exam1";
 
 /// `number` 番の課題を判定し、合格したかを返す。
-pub fn run(project: &Project, number: &str) -> Outcome<bool> {
+pub(crate) fn run(project: &Project, number: &str) -> Outcome<bool> {
     let is_passed = match number {
         "1" => break_the_books(project)?,
         // 課題 2 は、在庫の足りない注文を探索して、害がなければ合格である。
@@ -72,7 +72,7 @@ fn sync_less(project: &Project) -> Outcome<bool> {
 }
 
 /// `project` の隣に置く、`binary` という名前の課題のプログラム。
-pub fn beside(project: &Project, binary: &'static str) -> Project {
+pub(crate) fn beside(project: &Project, binary: &'static str) -> Project {
     // Cargo は、src/bin の下のディレクトリを、それぞれ別の実行ファイルにする。
     let parent = if *project.language == RUST { "src/bin/" } else { "" };
     Project { binary, source: format!("{parent}{binary}"), ..project.clone() }

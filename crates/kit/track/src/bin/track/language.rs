@@ -5,7 +5,7 @@ use std::process::Command;
 
 /// ひな型のある言語の、見分け方と動かし方。
 #[derive(Debug, PartialEq)]
-pub struct Language {
+pub(crate) struct Language {
     /// プロジェクトの直下にあれば、この言語だと分かるファイル
     marker: &'static str,
     /// ソースのファイルの拡張子
@@ -41,7 +41,7 @@ const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。\
     重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。";
 
 /// Rust だけは判定とリンクするなど扱いが違うので、ほかのモジュールも見分けられるようにする。
-pub const RUST: Language = Language {
+pub(crate) const RUST: Language = Language {
     marker: "Cargo.toml",
     extension: "rs",
     comment: "//",
@@ -110,12 +110,12 @@ const TYPESCRIPT: Language = Language {
 
 impl Language {
     /// `root` のプロジェクトの言語。
-    pub fn of(root: &Path) -> Option<&'static Language> {
+    pub(crate) fn of(root: &Path) -> Option<&'static Language> {
         [&RUST, &GO, &PYTHON, &TYPESCRIPT].into_iter().find(|it| root.join(it.marker).exists())
     }
 
     /// 処理系がないか古ければ、そう述べる文。
-    pub fn toolchain_problem(&self) -> Option<String> {
+    pub(crate) fn toolchain_problem(&self) -> Option<String> {
         let Toolchain { name, command: [program, argument], oldest: [major, minor] } =
             self.toolchain;
         let remedy = format!("{name} {major}.{minor} 以上を入れて、{program} を PATH に加える。");
@@ -134,12 +134,12 @@ impl Language {
     }
 
     /// ソースの 1 行 `line` の、コメントより前。
-    pub fn code<'a>(&self, line: &'a str) -> &'a str {
+    pub(crate) fn code<'a>(&self, line: &'a str) -> &'a str {
         line.split(self.comment).next().unwrap_or(line)
     }
 
     /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
-    pub fn objection(&self, line: &str) -> Option<String> {
+    pub(crate) fn objection(&self, line: &str) -> Option<String> {
         let code = self.code(line);
         for (names, remedy) in self.unsupported {
             if let Some(name) = names.iter().find(|name| mentions(code, name)) {

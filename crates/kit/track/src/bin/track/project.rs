@@ -15,24 +15,24 @@ use crate::record::Stamp;
 use crate::{digest, record, rerun, slips};
 
 /// エラーは、そのまま読者に見せる文である。
-pub type Outcome<T> = Result<T, Box<dyn Error>>;
+pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
 
 /// 読者が書くファイルの、拡張子を除いた名前。
-pub const FILES: [&str; 3] = ["lock", "store", "worker"];
+pub(crate) const FILES: [&str; 3] = ["lock", "store", "worker"];
 /// ステップと修了課題の解答のあるディレクトリ。
-pub const SOLUTIONS: &str = ".judge/solutions";
+pub(crate) const SOLUTIONS: &str = ".judge/solutions";
 /// 判定を省いたステップの、試したことの代わりに見せる文。
-pub const UNCHANGED: &str = "前に通ったときから、ファイルは変わっていない。";
+pub(crate) const UNCHANGED: &str = "前に通ったときから、ファイルは変わっていない。";
 /// ひな型のない言語で書いたプログラムの、起動するコマンドを読者が書くファイル。
 const COMMAND: &str = "command.txt";
 
 /// 判定の途中の結果を見せる。
-pub fn say(line: &str) {
+pub(crate) fn say(line: &str) {
     println!("{line}");
 }
 
 /// 読者が手で書くファイル `path` の中身。
-pub fn read_text(path: &str) -> Result<String, String> {
+pub(crate) fn read_text(path: &str) -> Result<String, String> {
     fs::read_to_string(path).map_err(|error| match error.kind() {
         io::ErrorKind::InvalidData => format!("{path} を読めない。UTF-8 で保存する。"),
         _ => format!("{path} を読めない({error})。"),
@@ -40,14 +40,14 @@ pub fn read_text(path: &str) -> Result<String, String> {
 }
 
 /// 初めて外れたステップの番号と、読者に見せる報告。
-pub struct Failure {
+pub(crate) struct Failure {
     pub step: usize,
     pub report: String,
 }
 
 /// 判定にかけるプログラム。パスは、どれもプロジェクトの直下から数える。
 #[derive(Clone)]
-pub struct Project {
+pub(crate) struct Project {
     pub language: &'static Language,
     /// 判定する実行ファイルの名前
     pub binary: &'static str,
@@ -62,7 +62,7 @@ pub struct Project {
 impl Project {
     /// いまのディレクトリを含むプロジェクトの、直下へ移る。
     /// `custom` が空なら、[`COMMAND`] のコマンドを使う。
-    pub fn enter(mut custom: Vec<String>) -> Outcome<Project> {
+    pub(crate) fn enter(mut custom: Vec<String>) -> Outcome<Project> {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
         // 解答のディレクトリを、プロジェクトの直下の目印にする。
@@ -85,12 +85,12 @@ impl Project {
     }
 
     /// `lock` のような名前の、ソースのファイル。
-    pub fn file(&self, stem: &str) -> String {
+    pub(crate) fn file(&self, stem: &str) -> String {
         format!("{}/{stem}.{}", self.source, self.language.extension)
     }
 
     /// プログラムを起動するコマンド。
-    pub fn command(&self) -> Vec<String> {
+    pub(crate) fn command(&self) -> Vec<String> {
         if !self.custom.is_empty() {
             return self.custom.clone();
         }
@@ -106,19 +106,19 @@ impl Project {
     }
 
     /// 本をビルドするプログラムの場所。プロジェクトを作ったときに控えてある。
-    pub fn book(&self) -> Option<String> {
+    pub(crate) fn book(&self) -> Option<String> {
         fs::read_to_string(".cargo/book").ok()
     }
 
     /// ビルドして、コンパイラの警告を見せる。
-    pub fn build(&self) -> Outcome<()> {
+    pub(crate) fn build(&self) -> Outcome<()> {
         let warnings = self.compile()?;
         eprint!("{warnings}{}", slips::check_types(self));
         Ok(())
     }
 
     /// ビルドして、コンパイラの警告を返す。エラーは、コンパイラのメッセージを含む。
-    pub fn compile(&self) -> Outcome<String> {
+    pub(crate) fn compile(&self) -> Outcome<String> {
         // ひな型のない言語のビルドは、読者に任せる。
         if !self.custom.is_empty() {
             return Ok(String::new());
@@ -184,7 +184,12 @@ impl Project {
     ///
     /// 不合格を早く知らせるために、`first`、`last`、残りの順に判定する。
     /// 同じファイルで前に通ったステップは、省く。
-    pub fn judge(&self, first: usize, last: usize, show: fn(&str)) -> Outcome<Option<Failure>> {
+    pub(crate) fn judge(
+        &self,
+        first: usize,
+        last: usize,
+        show: fn(&str),
+    ) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<usize> = (1..=last).collect();
         numbers.sort_by_key(|number| (*number != first, *number != last));
         let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, show) };
@@ -239,7 +244,7 @@ impl Project {
     }
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
-    pub fn search(&self, words: &[&str]) -> Outcome<bool> {
+    pub(crate) fn search(&self, words: &[&str]) -> Outcome<bool> {
         let (ending, report) = self.run_child(words, say)?;
         print!("{report}");
         if let Ending::Aborted(_) = ending {
@@ -274,7 +279,7 @@ impl Project {
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
-    pub fn replay(&self, address: Option<&str>) -> Outcome<bool> {
+    pub(crate) fn replay(&self, address: Option<&str>) -> Outcome<bool> {
         let Some(address) = address else {
             self.compile()?;
             return Ok(rerun::show(self.child(self.is_linked(), &["replay"]))?);

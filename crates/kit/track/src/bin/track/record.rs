@@ -19,37 +19,37 @@ const FAILED_PROGRAM: &str = ".judge/failed-program";
 const VERIFIED: &str = ".judge/verified";
 
 /// いままでに通った、いちばん先のステップ。まだなければ 0。
-pub fn furthest() -> usize {
+pub(crate) fn furthest() -> usize {
     read_number(PASSED).unwrap_or(0)
 }
 
 /// ステップ `number` まで通ったことを控える。もっと先まで通っていれば、控えは戻さない。
-pub fn advance(number: usize) -> io::Result<()> {
+pub(crate) fn advance(number: usize) -> io::Result<()> {
     fs::write(PASSED, furthest().max(number).to_string())
 }
 
 /// `10` や `exam1` に通ったことを控える。これらは、どの順に解いてもよい。
-pub fn complete(name: &str) -> io::Result<()> {
+pub(crate) fn complete(name: &str) -> io::Result<()> {
     fs::write(format!("{PASSED}-{name}"), "")
 }
 
 /// 最後の `cargo judge` で不合格になったステップ。
-pub fn failing() -> Option<usize> {
+pub(crate) fn failing() -> Option<usize> {
     read_number(FAILING)
 }
 
 /// [`failing`] の返す値を替える。
-pub fn set_failing(number: Option<usize>) -> io::Result<()> {
+pub(crate) fn set_failing(number: Option<usize>) -> io::Result<()> {
     fs::write(FAILING, number.map(|it| it.to_string()).unwrap_or_default())
 }
 
 /// `cargo replay` が動かすプログラム。
-pub fn failed_program() -> String {
+pub(crate) fn failed_program() -> String {
     fs::read_to_string(FAILED_PROGRAM).unwrap_or_default()
 }
 
 /// [`failed_program`] の返す値を替える。
-pub fn set_failed_program(binary: &str) -> io::Result<()> {
+pub(crate) fn set_failed_program(binary: &str) -> io::Result<()> {
     fs::write(FAILED_PROGRAM, binary)
 }
 
@@ -59,23 +59,23 @@ fn read_number(path: &str) -> Option<usize> {
 
 /// 何を、どの判定にかけるか。これが同じなら、結果も同じである。
 #[derive(PartialEq)]
-pub struct Stamp(u64);
+pub(crate) struct Stamp(u64);
 
 impl Stamp {
     /// いまの `files` を、いま動いている判定にかけること。
-    pub fn of(mut files: Vec<PathBuf>) -> io::Result<Stamp> {
+    pub(crate) fn of(mut files: Vec<PathBuf>) -> io::Result<Stamp> {
         files.push(std::env::current_exe()?);
         Ok(Stamp(digest::of(&files)))
     }
 
     /// ステップ `number` に、通ったことがあるか。
-    pub fn has_passed(&self, number: usize) -> bool {
+    pub(crate) fn has_passed(&self, number: usize) -> bool {
         let saved = fs::read_to_string(VERIFIED).unwrap_or_default();
         saved.contains(&self.line(number))
     }
 
     /// ステップ `number` に通ったことを控える。前の控えも残すので、ブランチを戻せば、また使える。
-    pub fn pass(&self, number: usize) -> io::Result<()> {
+    pub(crate) fn pass(&self, number: usize) -> io::Result<()> {
         let mut file = File::options().create(true).append(true).open(VERIFIED)?;
         file.write_all(self.line(number).as_bytes())
     }

@@ -32,7 +32,7 @@ enum Line {
 
 /// 繰り返して分かったこと。
 #[derive(Default)]
-pub struct Findings {
+pub(crate) struct Findings {
     /// 最後まで、前と同じに動いたか
     is_same: bool,
     /// いま動いているサーバーかワーカー
@@ -118,7 +118,7 @@ impl Findings {
 }
 
 /// `cargo replay`。`child` の繰り返す実行を、省かずに見せる。
-pub fn show(child: Command) -> io::Result<bool> {
+pub(crate) fn show(child: Command) -> io::Result<bool> {
     let findings = Findings::follow(child, |line| match line {
         Line::Event(row, Some(place)) => println!("{row}  ({place})"),
         Line::Event(text, None) | Line::Print(text) | Line::Sentence(text) => println!("{text}"),
@@ -127,7 +127,7 @@ pub fn show(child: Command) -> io::Result<bool> {
 }
 
 /// 不合格の報告に、`child` の繰り返す実行で分かったことを添える。
-pub fn annotate(mut child: Command, printed: Printed) -> io::Result<(String, Findings)> {
+pub(crate) fn annotate(mut child: Command, printed: Printed) -> io::Result<(String, Findings)> {
     // バックトレースは長いので、パニックの文を押し出してしまう。
     child.env_remove("RUST_BACKTRACE");
     let mut lines = Vec::new();

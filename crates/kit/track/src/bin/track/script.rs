@@ -11,16 +11,16 @@ use crate::project::{Outcome, Project, UNCHANGED};
 use crate::record::{self, Stamp};
 
 /// 合格なら試したことを述べる文で、不合格ならその報告である。
-pub type Judged = Result<String, String>;
+pub(crate) type Judged = Result<String, String>;
 
 /// ステップ `number` で書くファイル。
-pub fn file(project: &Project, number: usize) -> PathBuf {
+pub(crate) fn file(project: &Project, number: usize) -> PathBuf {
     let name = if is_on_redis(number) { Backend::LUA } else { Backend::SQL };
     Path::new(&project.source).join(name)
 }
 
 /// ステップ `number` の判定に要るツールがなければ、入れ方をエラーにする。
-pub fn require_tools(number: usize) -> Outcome<()> {
+pub(crate) fn require_tools(number: usize) -> Outcome<()> {
     let mut missing = Vec::from_iter(STEPS[number - 1].backend.require().err());
     if is_on_redis(number) {
         missing.extend(card::find_lockcheck().err());
@@ -29,7 +29,7 @@ pub fn require_tools(number: usize) -> Outcome<()> {
 }
 
 /// ステップ `number` を判定し、通れば控える。
-pub fn judge(project: &Project, number: usize) -> Outcome<Judged> {
+pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
     require_tools(number)?;
     let before = stamp(project, number)?;
     let judged =

@@ -185,12 +185,12 @@ fn names(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// `report` が、応答しないプログラムのものか。
-pub fn hangs(report: &str) -> bool {
+pub(crate) fn hangs(report: &str) -> bool {
     report.contains("応答しない")
 }
 
 /// 不合格の報告 `report` に、場所と直し方を添える。
-pub fn explain(project: &Project, report: String, findings: Findings) -> String {
+pub(crate) fn explain(project: &Project, report: String, findings: Findings) -> String {
     let mut notes = findings.notes;
     if let Some((server, sentence)) = findings.broken {
         let places = makers(project, &server, &sentence).into_iter();
@@ -280,7 +280,7 @@ fn advice(project: &Project, message: &str) -> String {
 }
 
 /// ビルドか読み込みのエラー `messages` から、Node.js の内部の行を除き、直し方を添える。
-pub fn explain_build(project: &Project, messages: &str) -> String {
+pub(crate) fn explain_build(project: &Project, messages: &str) -> String {
     let root = format!("{}/", env::current_dir().unwrap_or_default().display());
     let mut text = messages.replace("file://", "").replace(&root, "");
     if project.language.extension == "ts" {
@@ -306,13 +306,13 @@ pub fn explain_build(project: &Project, messages: &str) -> String {
 const TSC: &str = "node_modules/.bin/tsc";
 
 /// 型を検査できるのに、していないなら、そう知らせる文。
-pub fn unchecked_types(project: &Project) -> Option<&'static str> {
+pub(crate) fn unchecked_types(project: &Project) -> Option<&'static str> {
     let is_unchecked = project.language.extension == "ts" && !Path::new(TSC).exists();
     is_unchecked.then_some("npm install しておくと、判定は、型の誤りも知らせる。")
 }
 
 /// `tsc` が入っていれば、型の誤りを返す。入れたかどうかで合否が変わらないように、警告にとどめる。
-pub fn check_types(project: &Project) -> String {
+pub(crate) fn check_types(project: &Project) -> String {
     if !Path::new(TSC).exists() {
         return String::new();
     }

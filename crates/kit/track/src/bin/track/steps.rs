@@ -6,7 +6,7 @@ use crate::project::{Failure, Outcome, Project, say};
 use crate::{record, script, slips};
 
 /// ステップ `named` を判定する。省けば、まだ通っていない最初のステップを判定する。
-pub fn judge(project: &Project, named: Option<usize>) -> Outcome<bool> {
+pub(crate) fn judge(project: &Project, named: Option<usize>) -> Outcome<bool> {
     let number = named.unwrap_or_else(current);
     let is_passed = if number <= LAST {
         judge_program(project, number)?

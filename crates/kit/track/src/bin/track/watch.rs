@@ -14,7 +14,7 @@ const GENERATED: [&str; 7] =
     ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
 /// ファイルが保存されるたびに、`action` を実行する。Ctrl-C で終わる。
-pub fn run(action: impl Fn() -> Outcome<bool>) -> Outcome<bool> {
+pub(crate) fn run(action: impl Fn() -> Outcome<bool>) -> Outcome<bool> {
     loop {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
         let seen = last_change(Path::new("."));

@@ -20,7 +20,7 @@ pub(super) struct Script {
 
 /// 判定が一度に実行する単位。どの 2 つの間にも、ほかのセッションが割り込める。
 #[derive(Clone, Debug, PartialEq)]
-pub enum Statement {
+pub(crate) enum Statement {
     /// トランザクションの中の文
     Inside(String),
     /// トランザクションの外の文。直後の [`Statement::AutoCommit`] までは、コミットしない
@@ -33,7 +33,7 @@ pub enum Statement {
 
 impl Statement {
     /// 読者の書いた SQL。
-    pub fn sql(&self) -> &str {
+    pub(crate) fn sql(&self) -> &str {
         match self {
             Statement::Inside(sql) | Statement::Alone(sql) | Statement::End(sql) => sql,
             Statement::AutoCommit => "COMMIT",

@@ -21,7 +21,7 @@ pub(crate) const STUCK: &str =
 
 /// 1 文の結果。
 #[derive(Debug, Default)]
-pub struct Answer {
+pub(crate) struct Answer {
     /// 返った行
     pub rows: Vec<String>,
     /// 返したか、書き換えた行の数。表示するだけなので、`psql` の出力のまま持つ
@@ -31,7 +31,7 @@ pub struct Answer {
 }
 
 /// 接続と、そこで処理している途中のリクエスト。
-pub struct Session {
+pub(crate) struct Session {
     psql: Child,
     /// `psql` の出力の行
     lines: Receiver<String>,
@@ -72,7 +72,7 @@ impl Session {
     /// # Errors
     ///
     /// 文が失敗したか、終わらない。
-    pub fn run(&mut self, sql: &str) -> Result<String, String> {
+    pub(crate) fn run(&mut self, sql: &str) -> Result<String, String> {
         self.send(sql);
         let answer = self.receive(PATIENCE).ok_or(STUCK)?;
         match answer.error {
@@ -114,13 +114,13 @@ impl Session {
     }
 
     /// 次に終わる文。リクエストを終えていれば `None`。
-    pub fn next_statement(&self) -> Option<&Statement> {
+    pub(crate) fn next_statement(&self) -> Option<&Statement> {
         self.statements.front()
     }
 
     /// 次の文を進め、`patience` のうちに終われば、その結果を返す。
     /// 終わらなければ、あとでまた呼べる。
-    pub fn step(&mut self, patience: Duration) -> Option<Answer> {
+    pub(crate) fn step(&mut self, patience: Duration) -> Option<Answer> {
         // 前回の呼び出しで終わらなかった文は、再送せずに、結果の続きを待つ。
         if !self.is_sent {
             let statement = self.next_statement()?;
@@ -161,7 +161,7 @@ impl Session {
     /// # Errors
     ///
     /// 文が失敗したか、終わらないか、応答の行がない。
-    pub fn finish(&mut self) -> Result<Reply, String> {
+    pub(crate) fn finish(&mut self) -> Result<Reply, String> {
         while self.next_statement().is_some() {
             self.step(PATIENCE).ok_or(STUCK)?;
         }
@@ -169,7 +169,7 @@ impl Session {
     }
 
     /// 接続をプールに返す。コミットしていない変更と、設定と、勧告的ロックは消える。
-    pub fn return_to_pool(&mut self) {
+    pub(crate) fn return_to_pool(&mut self) {
         self.statements.clear();
         // 失敗するのは、接続がもう切れているときである。
         let _ = self.run("ROLLBACK; RESET ALL; DISCARD TEMP; SELECT pg_advisory_unlock_all()");

@@ -7,16 +7,16 @@ use std::process::Command;
 use tempfile::TempDir;
 
 // コピーする演習。この順に解く。
-pub const FIRST: &str = "restart/restore";
-pub const SECOND: &str = "clocks/margin";
-pub const THIRD: &str = "fencing/two-rows";
+pub(super) const FIRST: &str = "restart/restore";
+pub(super) const SECOND: &str = "clocks/margin";
+pub(super) const THIRD: &str = "fencing/two-rows";
 
 /// 演習のほかには何もない本。捨てると消える。
-pub struct Book(TempDir);
+pub(super) struct Book(TempDir);
 
 impl Book {
     /// まだ 1 題も手をつけていない本。
-    pub fn new() -> Book {
+    pub(super) fn new() -> Book {
         let book = Book(tempfile::tempdir().unwrap());
         // 本のルートの目印にするだけなので、中身は要らない。
         fs::write(book.0.path().join("book.toml"), "").unwrap();
@@ -35,18 +35,18 @@ impl Book {
     }
 
     /// `crates/exercises` からの相対パス `name` を、絶対パスにする。
-    pub fn path(&self, name: &str) -> PathBuf {
+    pub(super) fn path(&self, name: &str) -> PathBuf {
         self.0.path().join("crates/exercises").join(name)
     }
 
     /// [`Book::path`] の指すファイルを読む。
-    pub fn read(&self, name: &str) -> String {
+    pub(super) fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path(name)).unwrap()
     }
 
     /// [`Book::path`] の指すファイルを、親のディレクトリごと作って書く。
     /// 書いている途中を `--watch` が保存と数えないように、別の名前で書いてから置き換える。
-    pub fn write(&self, name: &str, text: &str) {
+    pub(super) fn write(&self, name: &str, text: &str) {
         fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
         let draft = self.0.path().join("draft");
         fs::write(&draft, text).unwrap();
@@ -54,7 +54,7 @@ impl Book {
     }
 
     /// 問題の関数を `function` に書き換えて、保存する。
-    pub fn answer(&self, key: &str, function: &str) {
+    pub(super) fn answer(&self, key: &str, function: &str) {
         let starter = self.read(&format!("{key}/starter.rs"));
         // 問題の関数は、最初の `fn` から `main` の前までである。
         let from = starter.find("\nfn ").unwrap();
@@ -64,17 +64,17 @@ impl Book {
     }
 
     /// 解答を、読者の答えとして保存する。
-    pub fn solve(&self, key: &str) {
+    pub(super) fn solve(&self, key: &str) {
         self.answer(key, &self.read(&format!("{key}/solution.rs")));
     }
 
     /// [`SECOND`] の答えを、`body` を実行するだけの関数にする。
-    pub fn misbehave(&self, body: &str) {
+    pub(super) fn misbehave(&self, body: &str) {
         self.answer(SECOND, &format!("fn usable(_: u64, _: u64) -> u64 {{ {body} }}"));
     }
 
     /// この本で動かす `cargo run -- exercise`。
-    pub fn command(&self, arguments: &[&str]) -> Command {
+    pub(super) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_workbook"));
         command.current_dir(self.0.path()).arg("exercise").args(arguments);
         command
@@ -82,7 +82,7 @@ impl Book {
 
     /// 動かして、終了コードと、出るはずの文を確かめる。標準出力と標準エラー出力をつないで返す。
     #[track_caller]
-    pub fn expect(&self, arguments: &[&str], code: i32, told: &[&str]) -> String {
+    pub(super) fn expect(&self, arguments: &[&str], code: i32, told: &[&str]) -> String {
         let output = self.command(arguments).output().unwrap();
         let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
         assert_eq!(output.status.code(), Some(code), "{text}");
