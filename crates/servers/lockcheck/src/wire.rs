@@ -48,6 +48,9 @@ fn words(bytes: &[u8], name: &str) -> Vec<String> {
     let statements = postgres_statements(bytes);
     let text = String::from_utf8_lossy(statements.as_deref().unwrap_or(bytes));
     let mut text = text.replace(name, "<name>");
+    if is_http2(bytes) {
+        return keys(&text);
+    }
     // `*` で始まるリクエストだけを、RESP とみなす。
     let is_resp = bytes.starts_with(b"*");
     if is_resp {
@@ -62,6 +65,33 @@ fn words(bytes: &[u8], name: &str) -> Vec<String> {
         words.push(shortened(word));
         if word.eq_ignore_ascii_case("AUTH") {
             break;
+        }
+    }
+    words
+}
+
+/// `bytes` が、HTTP/2 の接続の冒頭か、フレームの列か。
+fn is_http2(mut bytes: &[u8]) -> bool {
+    if bytes.starts_with(b"PRI * HTTP/2.0") {
+        return true;
+    }
+    // フレームは 9 バイトのヘッダーで始まり、その初めの 3 バイトが中身の長さである。
+    while let Some(&[a, b, c]) = bytes.first_chunk() {
+        let length = u32::from_be_bytes([0, a, b, c]) as usize;
+        let Some(rest) = bytes.get(9 + length..) else { return false };
+        bytes = rest;
+    }
+    bytes.is_empty()
+}
+
+/// HTTP/2 のリクエストに現れるキー。ヘッダーは圧縮されているので、ほかに読める語はない。
+fn keys(text: &str) -> Vec<String> {
+    let mut words = Vec::new();
+    for rest in text.split("<name>").skip(1) {
+        let mut parts = rest.split(|it: char| !it.is_ascii_alphanumeric() && it != '/');
+        let key = format!("<name>{}", parts.next().unwrap_or_default());
+        if !words.contains(&key) {
+            words.push(key);
         }
     }
     words
@@ -91,12 +121,51 @@ fn postgres_statements(mut bytes: &[u8]) -> Option<Vec<u8>> {
         // 長さには、それ自身の 4 バイトが含まれる。
         let length = u32::from_be_bytes(*rest.first_chunk()?) as usize;
         let body = rest.get(4..length)?;
-        if b"QPB".contains(kind) {
-            statements.extend(body);
+        match kind {
+            b'Q' => statements.extend(body),
+            // 文の名前と SQL のあとには、引数の型の番号が続く。
+            b'P' => statements.extend(body.split_inclusive(|it| *it == 0).take(2).flatten()),
+            b'B' => statements.extend(bound(body)?.into_bytes()),
+            _ => {}
         }
         bytes = &rest[length..];
     }
     Some(statements)
+}
+
+/// Bind の中身のうち、文の名前と引数。
+fn bound(body: &[u8]) -> Option<String> {
+    let mut parts = body.splitn(3, |it| *it == 0).skip(1);
+    let mut text = String::from_utf8_lossy(parts.next()?).into_owned();
+    let mut rest = parts.next()?;
+    let format_count = u16::from_be_bytes(take(&mut rest)?);
+    rest = rest.get(2 * usize::from(format_count)..)?;
+    for _ in 0..u16::from_be_bytes(take(&mut rest)?) {
+        // 負の長さは NULL を表す。
+        let Ok(length) = usize::try_from(i32::from_be_bytes(take(&mut rest)?)) else {
+            text += " NULL";
+            continue;
+        };
+        text += &format!(" {}", parameter(rest.split_off(..length)?));
+    }
+    Some(text + " ")
+}
+
+fn take<const N: usize>(bytes: &mut &[u8]) -> Option<[u8; N]> {
+    bytes.split_off(..N)?.try_into().ok()
+}
+
+/// Bind の 1 つの引数。Bind は型を運ばないので、文字として読めなければ、長さから整数とみなす。
+fn parameter(value: &[u8]) -> String {
+    if let Some(text) = str::from_utf8(value).ok().filter(|it| !it.contains(char::is_control)) {
+        return text.to_owned();
+    }
+    match *value {
+        [a, b] => i16::from_be_bytes([a, b]).to_string(),
+        [a, b, c, d] => i32::from_be_bytes([a, b, c, d]).to_string(),
+        [a, b, c, d, e, f, g, h] => i64::from_be_bytes([a, b, c, d, e, f, g, h]).to_string(),
+        _ => format!("<{} bytes>", value.len()),
+    }
 }
 
 #[cfg(test)]
@@ -115,9 +184,32 @@ mod tests {
                 Some("HELLO 3 auth"),
             ),
             ("Q\0\0\0\x0bCOMMIT\0S\0\0\0\x04", Some("COMMIT")),
+            ("\0\0\x02\x01\x04\0\0\0\x01eq\0\0\x07\0\x01\0\0\0\x012key/1(", Some("<name>/1")),
             ("p\0\0\0\x0bsecret\0", None),
         ] {
             assert_eq!(line(request.as_bytes(), "key").as_deref(), shown);
+        }
+    }
+
+    #[test]
+    fn binary_parameters_of_postgres_are_shown_as_numbers() {
+        let message = |kind: &[u8], body: &[u8]| {
+            [kind, &(body.len() as u32 + 4).to_be_bytes(), body].concat()
+        };
+        let parse = message(b"P", b"\0SELECT f($1)\0\0\x01\0\0\x04\x5a");
+        for (value, shown) in [
+            (&42_i16.to_be_bytes()[..], "42"),
+            (&(-70_000_i32).to_be_bytes(), "-70000"),
+            (&3_000_000_000_i64.to_be_bytes(), "3000000000"),
+            (b"jobs", "jobs"),
+            (&[0; 40], "<40 bytes>"),
+        ] {
+            let length = (value.len() as u32).to_be_bytes();
+            // 引数は、NULL と `value` の 2 つである。
+            let head = b"\0\0\0\x01\0\x01\0\x02\xff\xff\xff\xff";
+            let bind = message(b"B", &[&head[..], &length, value, b"\0\0"].concat());
+            let text = line(&[&parse[..], &bind].concat(), "key");
+            assert_eq!(text, Some(format!("SELECT f($1) NULL {shown}")));
         }
     }
 }
