@@ -45,16 +45,13 @@ pub fn line(bytes: &[u8], name: &str) -> Option<String> {
 
 /// リクエストの、読める語。長さの印とパスワードは除き、ロックの名前と乱数は縮める。
 fn words(bytes: &[u8], name: &str) -> Vec<String> {
-    let statements = postgres_statements(bytes);
-    let text = String::from_utf8_lossy(statements.as_deref().unwrap_or(bytes));
-    let mut text = text.replace(name, "<name>");
-    if is_http2(bytes) {
-        return keys(&text);
-    }
     // `*` で始まるリクエストだけを、RESP とみなす。
     let is_resp = bytes.starts_with(b"*");
-    if is_resp {
-        text = text.split("\r\n").map(without_script).collect::<Vec<_>>().join(" ");
+    let readable = if is_resp { Some(redis_arguments(bytes)) } else { postgres_statements(bytes) };
+    let text = String::from_utf8_lossy(readable.as_deref().unwrap_or(bytes));
+    let text = text.replace(name, "<name>");
+    if is_http2(bytes) {
+        return keys(&text);
     }
     let mut words = Vec::new();
     for word in text.split(|it: char| !it.is_ascii_graphic()) {
@@ -97,11 +94,23 @@ fn keys(text: &str) -> Vec<String> {
     words
 }
 
-/// Redis の 1 つの引数。長いスクリプトは、一部を引いても読めないので、長さだけにする。
-fn without_script(argument: &str) -> String {
-    match argument.len() {
-        length @ 200.. => format!("<{length} bytes>"),
-        _ => argument.to_owned(),
+/// RESP の行を、空白で区切って並べたもの。
+fn redis_arguments(mut bytes: &[u8]) -> Vec<u8> {
+    let mut arguments = Vec::new();
+    while let Some(end) = bytes.windows(2).position(|it| it == b"\r\n") {
+        arguments.push(redis_argument(&bytes[..end]));
+        bytes = &bytes[end + 2..];
+    }
+    arguments.push(redis_argument(bytes));
+    arguments.join(" ").into_bytes()
+}
+
+/// Redis の 1 つの引数。長いスクリプトは一部を引いても読めないので長さに、バイナリは 16 進数にする。
+fn redis_argument(argument: &[u8]) -> String {
+    match (argument.len(), str::from_utf8(argument)) {
+        (length @ 200.., _) => format!("<{length} bytes>"),
+        (_, Ok(text)) => text.to_owned(),
+        (_, Err(_)) => argument.iter().map(|it| format!("{it:02x}")).collect::<Vec<_>>().concat(),
     }
 }
 
@@ -189,6 +198,12 @@ mod tests {
         ] {
             assert_eq!(line(request.as_bytes(), "key").as_deref(), shown);
         }
+    }
+
+    #[test]
+    fn a_binary_argument_of_redis_is_shown_in_hex() {
+        let text = line(b"*2\r\n$3\r\nGET\r\n$3\r\n\xff\n2\r\n", "key");
+        assert_eq!(text.as_deref(), Some("GET ff0a32"));
     }
 
     #[test]
