@@ -56,6 +56,9 @@ public class ShedLockAdapter {
     var provider = createProvider(openDatabase());
     // TTL は lockAtMostFor に当たる。解放したらすぐ空くように、lockAtLeastFor は 0 にする。
     var atMost = Duration.ofMillis(Protocol.TTL_MS);
+    // 最初の取得はクラスを読み込み、混んだマシンでは何秒もかかる。別の名前で、先に済ませておく。
+    var spare = "warm-" + ProcessHandle.current().pid();
+    provider.lock(new LockConfiguration(Instant.now(), spare, atMost, Duration.ZERO));
     Protocol.Operation acquire =
         none -> {
           var request = new LockConfiguration(Instant.now(), Protocol.NAME, atMost, Duration.ZERO);
