@@ -1,8 +1,8 @@
-//! 手の名前とラベル、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
+//! 手の名前と、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
 
 use chart::{Arrow, Effect, Kind, Lane, Mark, Step, Timeline, Verdict};
 use golden::Findings;
-use model_check::{Label, Model as _, Narrate, NotEnabled, Transition, judge};
+use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use sim::Nodes;
 
 use crate::cluster::{Action, Cluster, Event, REPLICAS, State, Writer};
@@ -17,28 +17,9 @@ impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
         match action {
             Action::Write(writer, Nodes::NONE) => format!("write-{writer}-none"),
-            Action::Write(writer, reached) => format!("write-{writer}-{}", names(reached, "+")),
+            Action::Write(writer, reached) => format!("write-{writer}-{}", reached.names("+")),
             Action::Land(writer, node) => format!("land-{writer}-{}", NODES[node]),
-            Action::Read(asked) => format!("read-{}", names(asked, "+")),
-        }
-    }
-
-    fn label(&self, _: &Self::State, action: Action) -> Label {
-        match action {
-            Action::Write(writer, reached) => {
-                let detail = match reached {
-                    Nodes::NONE => "すべて遅れる".to_owned(),
-                    _ => format!("{} にすぐ届く", names(reached, "、")),
-                };
-                Label::new(writer, format!("{} を書く", writer.stock())).with_detail(detail)
-            }
-            Action::Land(writer, node) => {
-                let detail = format!("{} を {} へ", writer.stock(), NODES[node]);
-                Label::new(Label::ENVIRONMENT, "遅れていた書き込みを届ける").with_detail(detail)
-            }
-            Action::Read(asked) => {
-                Label::new(READER, "読む").with_detail(format!("{} から", names(asked, "、")))
-            }
+            Action::Read(asked) => format!("read-{}", asked.names("+")),
         }
     }
 
@@ -54,11 +35,6 @@ impl Narrate for Cluster {
         }
         Ok(findings(&run).mark(timeline, "どの保証も破れなかった"))
     }
-}
-
-/// `nodes` のレプリカの名前を、`separator` でつなぐ。
-fn names(nodes: Nodes, separator: &str) -> String {
-    nodes.iter().map(|node| NODES[node]).collect::<Vec<_>>().join(separator)
 }
 
 /// 手のリクエストを送ったクライアントの名前。
@@ -158,7 +134,7 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
     let mut text = match *action {
         Action::Write(writer, _) => format!("{writer} が {} を送った。", writer.stock()),
         Action::Land(writer, _) => format!("遅れていた {writer} の {} が届いた。", writer.stock()),
-        Action::Read(asked) => format!("{READER} が {} から読んだ。", names(asked, " と ")),
+        Action::Read(asked) => format!("{READER} が {} から読んだ。", asked.names(" と ")),
     };
     if events.is_empty() {
         text += "まだどこにも届いていない。";

@@ -3,9 +3,9 @@
 use chart::{Timeline, Verdict};
 use leaderless::{Action, Cluster, REPLICAS, Sent};
 use model_check::{Narrate as _, NotEnabled};
+use sim::{Nodes, node_name};
 
-use super::node_names;
-use crate::game::{Field, Interactive};
+use crate::game::{Field, Interactive, Label};
 
 impl Interactive for Cluster {
     fn bounds(&self) -> String {
@@ -38,6 +38,23 @@ impl Interactive for Cluster {
             Action::Read(_) => false,
         }
     }
+
+    fn button(&self, _: &Self::State, action: Action) -> Label {
+        match action {
+            Action::Write(writer, reached) => {
+                let detail = match reached {
+                    Nodes::NONE => "すべて遅れる".to_owned(),
+                    _ => format!("{} にすぐ届く", reached.names("、")),
+                };
+                Label::new(writer, format!("{} を書く", writer.stock())).with_detail(detail)
+            }
+            Action::Land(writer, node) => {
+                let detail = format!("{} を {} へ", writer.stock(), node_name(node));
+                Label::new(Label::ENVIRONMENT, "遅れていた書き込みを届ける").with_detail(detail)
+            }
+            Action::Read(_) => Label::new("C", "読む"),
+        }
+    }
 }
 
 /// 送った書き込みが、どこまで進んだか。
@@ -50,5 +67,5 @@ fn progress(&Sent { write, waiting, missing }: &Sent) -> Field {
     if waiting.is_empty() {
         return Field::new(name, result);
     }
-    Field::new(name, format!("{result}({} へ送信中)", node_names(waiting)))
+    Field::new(name, format!("{result}({} へ送信中)", waiting.names("、")))
 }

@@ -18,7 +18,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
     let Slide { svg, words, class, outcome, note } = slide;
     let words = in_words(&bullets(&words));
-    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption, &words);
+    let caption = figcaption(&Place { provenance, ..place.clone() }, &caption);
     let outcome = escape(&outcome);
     let note = escape(&note);
     let Place { id: anchor, label, .. } = place;
@@ -27,7 +27,7 @@ pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
          data-slider=\"{id}\"><div class=\"sheet\">{svg}</div>\
          <p class=\"outcome {class}\" role=\"status\">{outcome}</p>\
          <div class=\"sl-knobs\">{knobs}</div>\
-         <p class=\"sl-note\" role=\"status\">{note}</p>{caption}</figure>"
+         <p class=\"sl-note\" role=\"status\">{note}</p>{caption}{words}</figure>"
     ))
 }
 
@@ -37,7 +37,7 @@ fn read(root: &Path, id: &str) -> Result<Slider> {
     let text = snapshots::read(&root.join(&file))?.with_context(|| {
         format!(
             "{id} という、つまみで動かす図はない。\
-             足したばかりなら、先に tests/review -p playground で固定する。"
+             足したばかりなら、先に INSTA_UPDATE=always cargo test -p playground で固定する。"
         )
     })?;
     serde_json::from_str(&text).with_context(|| format!("{file} を読めない。git restore で戻す"))
