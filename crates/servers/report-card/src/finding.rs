@@ -144,7 +144,7 @@ impl Problem {
             Reentered => {
                 (Exclusion, "失って再入", "ロックがほかに渡ったあとで、@ の再入が成功した")
             }
-            Revived => (Exclusion, "失って延長", "ロックがほかに渡ったのに、@ の延長が成功した"),
+            Revived => (Exclusion, "失って延長", "ほかに持ち主がいるのに、@ の延長が成功した"),
             Early => (Term, "早く空く", "持ち主の期限より前に、@ の取得が成功した"),
             Unrenewed => (
                 Term,
