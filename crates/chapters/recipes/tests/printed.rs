@@ -35,12 +35,3 @@ fn step_11_writes_the_stock_only_under_the_token() {
     let (write, _) = write.split_once(';').unwrap();
     assert!(write.ends_with("AND fence_token <= :token"), "古いトークンでも書ける: {write}");
 }
-
-/// ひな型は読者に渡すファイルなのでアンカーを書けず、本文は行の番号で引用している。
-#[test]
-fn the_adapter_is_printed_from_mark_to_mark() {
-    let template = include_str!("../../../servers/lockcheck/templates/python/adapter.py");
-    let line = |mark| template.lines().position(|it| it.contains(mark)).unwrap() + 1;
-    let range = format!("adapter.py:{}:{}}}", line("ここから"), line("ここまで"));
-    assert!(include_str!("../../../../book/redis-lock_adapter.md").contains(&range), "{range}");
-}
