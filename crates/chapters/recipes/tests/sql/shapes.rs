@@ -3,7 +3,7 @@
 
 use std::process::Command;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use harness::sandbox::{Options, Proxy, Sandbox};
 use postgres::error::SqlState;
 
@@ -127,7 +127,12 @@ fn a_late_notice_does_not_replace_a_newer_one() -> Result<()> {
 /// 移行の前の状態から、全員が `sql` を同時に送る。2 回目の `ALTER TABLE` は、エラーになる。
 fn migrate(server: &mut Server, sql: &str) -> Result<i64> {
     server.db.execute("DROP TABLE IF EXISTS migrations; ALTER TABLE orders DROP IF EXISTS note")?;
-    race(server, |db| db.execute(&format!("BEGIN; {sql}")))?;
+    // DO の中にも ; があるので、execute のようには区切らずに送る。
+    let request = |db: &mut Connection| {
+        let Connection::Postgres(db) = db else { bail!("PostgreSQL の接続でない") };
+        Ok(db.batch_execute(&format!("BEGIN; {sql}"))?)
+    };
+    race(server, request)?;
     server.db.number("SELECT count(*) FROM orders WHERE note IS NULL")
 }
 
