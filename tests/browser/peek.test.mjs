@@ -53,7 +53,7 @@ scenario(
     // 開くページ、リンクのアドレスの一部、小窓に出るべき要素。
     for (const [name, address, content] of [
       [CITING, ".html#fig-", "svg"],
-      ["comparison.html", "#tbl-comparison-whole", "table"],
+      ["redlock_debate.html", "#tbl-redlock-guards", "table"],
       ["glossary.html", "#dfn-lease", "dfn"],
       ["lease.html", "references.html#", "li"],
     ]) {
@@ -109,9 +109,9 @@ scenario("指で押せば、小窓は出ず、そのまま飛ぶ", PHONE, async 
 });
 
 scenario("ファイルとして開いたときは、同じページのものだけが出る", async (page) => {
-  await page.goto(fileUrl("comparison.html"));
+  await page.goto(fileUrl("redlock_debate.html"));
   await linkTo(page, "references.html#").hover();
   await assertNoCard(page);
-  await linkTo(page, "#tbl-comparison-whole").hover();
+  await linkTo(page, "#tbl-redlock-guards").hover();
   await cardOf(page).waitFor();
 });
