@@ -1,4 +1,4 @@
-// 書きながら読む。原稿を変えれば読み直され、ビルドできないときと、コードを変えたときは通知が出る。
+// 書きながら読む。原稿を変えれば読み直され、ビルドできないときは通知が出る。
 import assert from "node:assert/strict";
 import { copyTree, save, startServer } from "./lib/copy.mjs";
 import { button } from "./lib/page.mjs";
@@ -6,9 +6,8 @@ import { scenario } from "./lib/scenario.mjs";
 import { readSource } from "./lib/site.mjs";
 
 const MANUSCRIPT = "book/fencing.md";
-const CODE = "crates/chapters/lease/src/lib.rs";
 
-scenario("原稿を変えると読み直され、コードを変えると通知が出る", async (page, t) => {
+scenario("原稿を変えると読み直され、ビルドできないと通知が出る", async (page, t) => {
   const copy = copyTree();
   const server = await startServer(copy);
   t.after(server.stop);
@@ -26,13 +25,14 @@ scenario("原稿を変えると読み直され、コードを変えると通知�
   await failure.waitFor();
   assert.ok(await added.isVisible(), "ビルドできないときに、前の本が消えた");
 
-  // append は毎回、元の原稿に書き足す。空の文字列を渡せば、ビルドできない行が消える。
-  append(MANUSCRIPT, "");
-  append(CODE, "// 変えた");
-  const changed = page.getByText("今のコードでの結果は cargo test -p lease で確かめる");
-  await changed.waitFor();
+  // append は毎回、元の原稿に書き足すので、ビルドできない行は消える。
+  append(MANUSCRIPT, "直したあとの文。");
+  await page.locator("main").getByText("直したあとの文").waitFor();
   assert.equal(await failure.count(), 0);
+
+  append(MANUSCRIPT, "{{#timeline 章::ない 図}}");
+  await failure.waitFor();
   await page.goto(`${server.address}lease.html`);
   await button(page, "閉じる").click();
-  await changed.waitFor({ state: "detached" });
+  await failure.waitFor({ state: "detached" });
 });
