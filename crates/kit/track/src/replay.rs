@@ -134,7 +134,7 @@ impl Instance for Recorder<Box<dyn Instance>> {
     }
 }
 
-/// 別のプロセスで [`play`] する。
+/// 別のプロセスで `play` する。
 /// `address` があれば、そこで待ち受けているものを、なければ `command` で起動したものを使う。
 pub fn play_remote(command: &[String], address: Option<SocketAddr>) {
     match Attached::new(command, address) {

@@ -91,7 +91,7 @@ impl Drop for Process {
 }
 
 /// `output` の行。UTF-8 でないバイトがあっても、読み続ける。
-/// [`MAX_LINE_BYTES`] を超える行は、分けて返す。
+/// `MAX_LINE_BYTES` を超える行は、分けて返す。
 pub fn lines_of(output: impl io::Read) -> impl Iterator<Item = String> {
     let mut reader = BufReader::new(output);
     std::iter::from_fn(move || {
