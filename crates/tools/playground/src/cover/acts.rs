@@ -269,7 +269,7 @@ pub(super) fn fenced(moves: &str) -> Option<Moment> {
         }
         Some(lane) => narrate(&board, lane),
         None if moves.is_empty() => {
-            "フェンシングがあっても更新の消える順序が、判定の範囲の外に残っている。\
+            "さっきの判定が試していない順序の中に、フェンシングがあっても更新の消えるものがある。\
              2 台を好きな順に進めて探そう。"
                 .to_owned()
         }
