@@ -1,3 +1,3 @@
 UPDATE items
-SET value = :value, version = version + 1, token = :token
+SET stock = :stock, version = version + 1, token = :token
 WHERE id = :id AND version = :version AND token <= :token

@@ -1,3 +1,3 @@
 UPDATE items
-SET value = value - :count, version = version + 1
-WHERE id = :id AND value >= :count
+SET stock = stock - :count, version = version + 1
+WHERE id = :id AND stock >= :count

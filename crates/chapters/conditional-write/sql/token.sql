@@ -1,3 +1,3 @@
 UPDATE items
-SET value = :value, token = :token
+SET stock = :stock, token = :token
 WHERE id = :id AND token <= :token

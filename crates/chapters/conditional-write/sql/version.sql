@@ -1,3 +1,3 @@
 UPDATE items
-SET value = :value, version = version + 1
+SET stock = :stock, version = version + 1
 WHERE id = :id AND version = :version

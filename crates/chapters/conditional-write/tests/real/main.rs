@@ -152,7 +152,7 @@ fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> R
         assert_eq!(changed, expected_rows, "{count} 個");
     }
     // 引くたびにバージョンも進むので、初めのバージョンを条件にした書き込みは通らない。
-    let stale = named_params! { ":id": 1, ":value": 95, ":version": 1 };
+    let stale = named_params! { ":id": 1, ":stock": 95, ":version": 1 };
     let changed = db.execute(include_str!("../../sql/version.sql"), stale)?;
     assert_eq!(changed, 0);
     Ok(())

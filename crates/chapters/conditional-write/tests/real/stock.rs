@@ -63,7 +63,7 @@ pub(crate) struct Row {
 pub(crate) fn open() -> Result<Connection> {
     let db = Connection::open_in_memory()?;
     db.execute_batch(&format!(
-        "CREATE TABLE items (id INTEGER PRIMARY KEY, value INTEGER, version INTEGER, token INTEGER);
+        "CREATE TABLE items (id INTEGER PRIMARY KEY, stock INTEGER, version INTEGER, token INTEGER);
          INSERT INTO items VALUES (1, {FULL}, 1, 0);"
     ))?;
     Ok(db)
@@ -167,7 +167,7 @@ impl Stock {
         let Some(seen) = seen else { return Ok(false) };
         let value = seen.value - who.count;
         let params =
-            [(":id", 1), (":value", value), (":version", seen.version), (":token", who.token)];
+            [(":id", 1), (":stock", value), (":version", seen.version), (":token", who.token)];
         let rows = self.update(&params)?;
 
         let label = match self.guard {
@@ -190,7 +190,7 @@ impl Stock {
 
     /// バージョンもトークンも使わずに引く。
     pub(crate) fn bypass(&mut self, who: Writer) -> Result<()> {
-        let rows = self.db.execute("UPDATE items SET value = value - ?1", [who.count])?;
+        let rows = self.db.execute("UPDATE items SET stock = stock - ?1", [who.count])?;
         let words = format!("{}が、バージョンを進めずに {} 個を引いた。", who.name, who.count);
         self.answered(who, &format!("{} を引く", who.count), &words, rows);
         self.audit(who)?;
@@ -278,7 +278,7 @@ impl Stock {
 
     /// 行のいまの値。図には描かない。
     fn row(&self) -> Result<Row> {
-        Ok(self.db.query_row("SELECT value, version, token FROM items", (), |row| {
+        Ok(self.db.query_row("SELECT stock, version, token FROM items", (), |row| {
             Ok(Row { value: row.get(0)?, version: row.get(1)?, token: row.get(2)? })
         })?)
     }

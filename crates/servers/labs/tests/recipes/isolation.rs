@@ -27,18 +27,18 @@ const WEST: i64 = 2;
 /// 東の倉庫のバージョンを読む文。
 const READ_VERSION: &str = "SELECT version FROM items WHERE id = 1";
 
-/// 東と西の倉庫に `value` 個ずつあるテーブルを、作り直す文。バージョンは 1 から始まる。
-fn reset(value: i64) -> String {
+/// 東と西の倉庫に `stock` 個ずつあるテーブルを、作り直す文。バージョンは 1 から始まる。
+fn reset(stock: i64) -> String {
     format!(
         "DROP TABLE items;
-         CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, version BIGINT);
-         INSERT INTO items VALUES (1, {value}, 1), (2, {value}, 1);"
+         CREATE TABLE items (id BIGINT PRIMARY KEY, stock BIGINT, version BIGINT);
+         INSERT INTO items VALUES (1, {stock}, 1), (2, {stock}, 1);"
     )
 }
 
-/// バージョンが `version` のままなら、行 `id` に `value` を書く文。
-fn update(id: i64, value: i64, version: i64) -> String {
-    bind(printed!("version"), &[(":id", id), (":value", value), (":version", version)])
+/// バージョンが `version` のままなら、行 `id` に `stock` を書く文。
+fn update(id: i64, stock: i64, version: i64) -> String {
+    bind(printed!("version"), &[(":id", id), (":stock", stock), (":version", version)])
 }
 
 /// 表の行を、章の `recorded/<name>.json` に固定する。
@@ -150,8 +150,8 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
 
     // 注文の記録と在庫の更新は、両方が通ったときだけコミットする。
     // 書いてから、(注文が記録されているか, 在庫, バージョン, トークン)を 1 つの SELECT で読む。
-    let mut write = |order: i64, value: i64, version: i64| -> Result<(bool, i64, i64, i64)> {
-        let both = bind(&as_holder(printed!("both")), &[(":value", value), (":version", version)]);
+    let mut write = |order: i64, stock: i64, version: i64| -> Result<(bool, i64, i64, i64)> {
+        let both = bind(&as_holder(printed!("both")), &[(":stock", stock), (":version", version)]);
         let mut tx = db.transaction()?;
         let inserted =
             tx.execute("INSERT INTO orders VALUES ($1) ON CONFLICT DO NOTHING", &[&order])?;
@@ -162,7 +162,7 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
             tx.rollback()?
         }
 
-        let seen = "SELECT EXISTS (SELECT FROM orders WHERE id = $1), value, version, token
+        let seen = "SELECT EXISTS (SELECT FROM orders WHERE id = $1), stock, version, token
                     FROM items WHERE id = 1";
         let row = db.query_one(seen, &[&order])?;
         Ok((row.get(0), row.get(1), row.get(2), row.get(3)))
@@ -181,8 +181,8 @@ fn only_the_recorded_order_tells_whether_a_write_was_applied() -> Result<()> {
 // ANCHOR: retry
 fn ship(db: &mut Client, id: i64, order: i64, mut compute: impl FnMut(i64) -> i64) -> Result<()> {
     let record = "INSERT INTO orders (id) VALUES ($1) ON CONFLICT DO NOTHING";
-    let read = "SELECT value, version FROM items WHERE id = $1";
-    let write = "UPDATE items SET value = $1, version = version + 1
+    let read = "SELECT stock, version FROM items WHERE id = $1";
+    let write = "UPDATE items SET stock = $1, version = version + 1
                  WHERE id = $2 AND version = $3";
     for attempt in 0..5 {
         let mut tx = db.transaction()?; // 試すたびに BEGIN する
@@ -191,8 +191,8 @@ fn ship(db: &mut Client, id: i64, order: i64, mut compute: impl FnMut(i64) -> i6
         }
         let row = tx.query_one(read, &[&id])?;
         let version: i64 = row.get("version");
-        let value = compute(row.get("value"));
-        match tx.execute(write, &[&value, &id, &version]) {
+        let stock = compute(row.get("stock"));
+        match tx.execute(write, &[&stock, &id, &version]) {
             Ok(1) => return Ok(tx.commit()?),
             Ok(_) => {} // 0 行
             Err(e) if e.code().map(SqlState::code) == Some("40001") => {}
@@ -220,7 +220,7 @@ fn the_printed_retry_loop_computes_again_after_losing_and_ships_once() -> Result
         })?;
         // 処理済みの注文を呼び直しても、在庫は変わらない。
         ship(&mut b, EAST, 2, |stock| stock - 5)?;
-        assert_eq!(number(&mut a, "SELECT value FROM items WHERE id = 1")?, 92, "{level}");
+        assert_eq!(number(&mut a, "SELECT stock FROM items WHERE id = 1")?, 92, "{level}");
     }
     Ok(())
 }
@@ -245,9 +245,9 @@ fn the_printed_row_lock_limits_both_the_waiter_and_the_idle_holder() -> Result<(
     assert!(timeouts > 0, "B は、待つのを一度はあきらめる");
 
     // B は書ける。切られた A は、再開しても書けない。
-    b.batch_execute(&write.replace(":value", "95"))?;
-    assert!(a.batch_execute(&write.replace(":value", "97")).is_err());
-    assert_eq!(number(&mut b, "SELECT value FROM items WHERE id = 1")?, 95);
+    b.batch_execute(&write.replace(":stock", "95"))?;
+    assert!(a.batch_execute(&write.replace(":stock", "97")).is_err());
+    assert_eq!(number(&mut b, "SELECT stock FROM items WHERE id = 1")?, 95);
     Ok(())
 }
 
@@ -256,7 +256,7 @@ const FLOOR: i64 = 95;
 
 /// `read` で両方の倉庫を読み、`count` 個を出荷しても合計が下限を割らないかを答える。
 fn may_ship(db: &mut Client, read: &str, count: i64) -> Result<bool> {
-    let total: i64 = db.query(read, &[])?.iter().map(|row| row.get::<_, i64>("value")).sum();
+    let total: i64 = db.query(read, &[])?.iter().map(|row| row.get::<_, i64>("stock")).sum();
     Ok(total - count >= FLOOR)
 }
 
@@ -294,7 +294,7 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
         if is_allowed { execute(b, &update(WEST, 45, 1))? } else { "出荷しない".to_owned() };
     b.batch_execute("COMMIT")?;
 
-    let left = number(a, "SELECT sum(value)::bigint FROM items")?;
+    let left = number(a, "SELECT sum(stock)::bigint FROM items")?;
     Ok([
         name.to_owned(),
         format!("{}{result}", if waited { "A を待ってから読み、" } else { "" }),
@@ -305,7 +305,7 @@ fn skew([a, b]: &mut [Client; 2], name: &str, level: &str, read: &str) -> Result
 #[test]
 fn write_skew_on_postgres_needs_serializable_or_locking_reads() -> Result<()> {
     let (_postgres, mut clients) = start_postgres()?;
-    let plain = "SELECT value FROM items";
+    let plain = "SELECT stock FROM items";
     let locking = printed!("lock_rows");
     let mut rows = Vec::new();
     for level in ["READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"] {

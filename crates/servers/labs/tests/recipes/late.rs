@@ -22,7 +22,7 @@ fn an_older_token_or_a_skipped_version_changes_no_row() -> Result<()> {
     clients[0].batch_execute("ALTER TABLE items ADD version BIGINT DEFAULT 7")?;
     // 文にないプレースホルダーの値は使われない。そこには 0 を渡す。
     let bound = |sql, token, version| {
-        bind(sql, &[(":id", 1), (":value", 5), (":token", token), (":version", version)])
+        bind(sql, &[(":id", 1), (":stock", 5), (":token", token), (":version", version)])
     };
 
     // 古いトークンの登録と書き込みは、新しいトークンのコミットを待ってから拒否される。

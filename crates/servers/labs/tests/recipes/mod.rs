@@ -13,7 +13,7 @@ use postgres::{Client, SimpleQueryMessage};
 
 /// レシピが読み書きするテーブル。ID が 1 の行だけがあり、値は 10、トークンは 0 である。
 const ITEMS: &str = "
-    CREATE TABLE items (id BIGINT PRIMARY KEY, value BIGINT, token BIGINT);
+    CREATE TABLE items (id BIGINT PRIMARY KEY, stock BIGINT, token BIGINT);
     INSERT INTO items VALUES (1, 10, 0);";
 
 /// テストの間には失効しない長さ。単位はミリ秒。
