@@ -44,10 +44,10 @@ const FIRST_SENT: usize = 1;
 /// 障害ごとの、2 つ目に送るリクエスト。
 /// 別の注文なら [`FIRST`] が遅れ、同じ注文ならその応答が失われる。
 const FAULTS: [(&str, Request); 4] = [
-    ("同じリクエストの再送", FIRST),
-    ("2 つの更新の追い越し", Request { sequence: 2, order: 42, ..FIRST }),
-    ("古い持ち主の更新の遅延", Request { token: 2, order: 42, ..FIRST }),
-    ("引き継ぎ後のやり直し", Request { token: 2, ..FIRST }),
+    ("再送", FIRST),
+    ("追い越し", Request { sequence: 2, order: 42, ..FIRST }),
+    ("遅延", Request { token: 2, order: 42, ..FIRST }),
+    ("やり直し", Request { token: 2, ..FIRST }),
 ];
 
 /// リクエストの宛先。受理した注文を、届いた順に持つ。

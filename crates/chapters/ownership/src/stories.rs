@@ -27,5 +27,5 @@ fn lost_reply() -> Timeline {
     run.play(Move::Call(A, Delivery::ReplyLost));
     run.finish();
     let title = "取得の応答が失われても、自分のリースが切れるのを待たずに済む";
-    draw(&run.story(title), View { shows_names: true, ..View::MACHINE })
+    draw(&run.story(title), View { shows_names: true, ..View::STOCK })
 }

@@ -269,12 +269,12 @@ impl Sketch {
             (Request::Acquire { name }, Reply::Granted { token, .. }, _) => {
                 self.grant_phrase(name, token, &term)
             }
-            (Request::Acquire { name }, Reply::Busy { holder: named, token, .. }, Some(holder))
+            (Request::Acquire { name }, Reply::Busy { holder: named, .. }, Some(holder))
                 if named == name && holder == lane =>
             {
                 let predicate =
                     format!("は、使用中なのが自分の名前 {name} だと聞き、取得できていたと知った。");
-                Phrase::new(&format!("自分の{}", self.tag(token)), &predicate)
+                Phrase::new(&format!("{name} は自分"), &predicate)
             }
             (Request::Acquire { .. }, _, Some(holder)) => {
                 let predicate = format!("の取得は拒否された。持ち主は {holder} で、{term}。");

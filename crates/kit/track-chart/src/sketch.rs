@@ -395,10 +395,11 @@ impl Sketch {
     fn show_machine(&mut self, at: Ms) {
         let inspecting = self.actors.iter().filter(|(_, actor)| at < actor.inspecting_until);
         let names: Vec<&str> = inspecting.map(|(lane, _)| lane.label()).collect();
-        // 帯の色は 1 つなので、検品が重なったら、最後のプロセスの色にする。
-        let state = match names.last() {
-            Some(last) => State::solid(&names.join(" と ")).by(last),
-            None => State::idle("(空き)"),
+        let state = match names[..] {
+            [] => State::idle("(空き)"),
+            [only] => State::solid(only).by(only),
+            // 重なった検品を片方の色で塗ると、無事に引き継いだように見える。
+            _ => State::solid(&names.join(" と ")),
         };
         self.pen.look(MACHINE, state);
     }

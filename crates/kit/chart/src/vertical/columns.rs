@@ -129,8 +129,8 @@ impl Columns {
 
 /// 手の番号と時刻を書くのに要る幅。
 fn margin(layout: &Layout, unit: &str) -> usize {
-    // レーンの多い図は縮めて見せるので、番号と時刻が 1 つの数に見えないように間を広げる。
-    let between = if is_packed(layout) { 7 } else { 3 };
+    // 番号と時刻が 1 つの数に見えないようにする。レーンの多い図は縮めて見せるので、さらに広げる。
+    let between = if is_packed(layout) { 7 } else { 5 };
     let time_end = |column: usize| {
         let half = measure(&column.to_string()) / 2;
         // 害の起きた手の番号には、半径が `NUMBER` の丸を敷く。

@@ -54,6 +54,7 @@ pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
     }
     for flight in &layout.flights {
         let (lane, words) = flight_words(layout, flight);
+        let words = glue_comparisons(&words);
         let said = Said { words, verdict: Some(flight.verdict), is_state: false };
         cells[flight.step][lane].push(said);
     }
@@ -87,6 +88,11 @@ fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
             (flight.to, label.replacen(' ', &GLUE.to_string(), 1))
         }
     }
+}
+
+/// `1 < 2` のような式を、途中で折れないようにした言葉。
+fn glue_comparisons(words: &str) -> String {
+    words.replace(" < ", &format!("{GLUE}<{GLUE}")).replace(" >= ", &format!("{GLUE}>={GLUE}"))
 }
 
 /// 幅を持つレーンの数。帯は数えない。
