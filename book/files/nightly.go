@@ -17,6 +17,7 @@ const (
 		SELECT generate_series(min(scheduled_at),
 		  now() AT TIME ZONE 'Asia/Tokyo', '1 day')::text FROM runs
 		EXCEPT SELECT scheduled_at::text FROM runs ORDER BY 1`
+	// SQL の合間の処理が 15 秒を超えるなら、延ばす
 	limit  = `SET LOCAL idle_in_transaction_session_timeout = '15s'`
 	record = `INSERT INTO scheduled_runs VALUES ($1, $2) ON CONFLICT DO NOTHING`
 	work   = `

@@ -21,6 +21,7 @@ WORK = """
 
 
 def run(db, at):
+    # SQL の合間の処理が 15 秒を超えるなら、延ばす
     db.execute("SET LOCAL idle_in_transaction_session_timeout = '15s'")
     if db.execute(RECORD, [JOB, at]).rowcount == 0:
         return  # ほかのサーバーが済ませた

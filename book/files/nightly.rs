@@ -33,6 +33,7 @@ fn missing(url: &str) -> Result<Vec<String>> {
 fn run(url: &str, at: &str) -> Result<()> {
     let mut db = Client::connect(url, NoTls)?;
     let mut tx = db.transaction()?;
+    // SQL の合間の処理が 15 秒を超えるなら、延ばす
     tx.batch_execute("SET LOCAL idle_in_transaction_session_timeout = '15s'")?;
     if tx.execute_typed(RECORD, &[(&JOB, Type::TEXT), (&at, Type::TEXT)])? == 0 {
         return Ok(()); // ほかのサーバーが済ませた

@@ -22,6 +22,7 @@ async function connect() {
 }
 
 async function run(db: pg.Client, at: string) {
+  // SQL の合間の処理が 15 秒を超えるなら、延ばす
   await db.query("BEGIN; SET LOCAL idle_in_transaction_session_timeout = '15s'");
   const recorded = await db.query(RECORD, [JOB, at]);
   if (recorded.rowCount === 0) return; // ほかのサーバーが済ませた

@@ -26,6 +26,7 @@ def connect():
         user=unquote(url.username),
         password=unquote(url.password or ""),
         database=url.path[1:],
+        # SQL の合間の処理が 15 秒を超えるなら、wait_timeout を延ばす
         init_command="""SET transaction_isolation = 'READ-COMMITTED',
             wait_timeout = 15, innodb_lock_wait_timeout = 3600""",
     )

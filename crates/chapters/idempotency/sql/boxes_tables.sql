@@ -4,6 +4,6 @@ CREATE TABLE inbox (
   created_at TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP
 );
 CREATE TABLE outbox (
-  id      VARCHAR(200) PRIMARY KEY, -- 宛先に添えるべき等キー
+  id      VARCHAR(200) PRIMARY KEY, -- 宛先へのべき等キー
   payload TEXT NOT NULL
 );

@@ -41,7 +41,7 @@ pub(crate) const PHRASES: [(&str, &[Defence]); 20] = [
     ("判断に使う行をすべて `FOR UPDATE` で読み", &[Defence::RowLock, Defence::LockEveryRowRead]),
     ("変更がなくても定期的に送る", &[Defence::PeriodicSync]),
     ("[期限のないロック]", &[Defence::NoExpiry]),
-    ("一意制約つきで送る前に記録", &[Defence::RecordBeforeSending]),
+    ("送る前に ID を一意制約のあるテーブルに記録", &[Defence::RecordBeforeSending]),
     ("人が相手の記録を確かめて", &[Defence::Human]),
     ("べき等キーとして添え", &[Defence::KeyFromOrder]),
     ("一意制約をつけて", &[Defence::Unique]),
