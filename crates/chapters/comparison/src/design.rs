@@ -68,7 +68,7 @@ impl Design {
 
 /// 表の行の名前と方式。
 pub const ROWS: [(&str, Design); 7] = [
-    ("ロックなし + キー", Design::NO_LOCK),
+    ("バージョン + キー", Design::NO_LOCK),
     ("行ロック + キー", Design::ROW_LOCK),
     ("Redis だけ", Design::REDIS),
     ("期限のないロック", Design::PLAIN),

@@ -66,7 +66,7 @@ const STOCK: [Work; 6] = [
 
 /// この章の表の行と、その方式の対策。
 const DESIGNS: [(&str, &[Defence]); 4] = [
-    ("ロックなし + キー", &[Version, KeyFromOrder]),
+    ("バージョン + キー", &[Version, KeyFromOrder]),
     ("行ロック + キー", &[RowLock, KeyFromOrder]),
     ("Redis + バージョン + キー", &[Version, KeyFromOrder]),
     ("DB + トークン + キー", &[Lease, Token, Register, KeyFromOrder]),

@@ -87,10 +87,9 @@ impl Cluster {
                 }
                 notes.assess_grants(pen, &step.events, step.before.valid());
             }
-            // この図でリーダーが自分から追加するのは、解放だけである。
-            Action::Note(id, command) => {
-                let words = format!("が、{}をログに追加した。", describe(command));
-                mark(pen, &node_name(id), "解放", &words);
+            // この図でリーダーが自分から追加するのは、リースの破棄だけである。
+            Action::Note(id, _) => {
+                mark(pen, &node_name(id), "破棄", "が、リースの破棄をログに追加した。");
             }
             Action::Tick => {
                 self.tell(pen, step, notes);

@@ -51,7 +51,8 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
     match step.action {
         Finish(node, Renewal) => {
             pen.arrow([&node_name(node), "A"], true, "");
-            pen.say(&format!("A の期限は {} 秒になる。", notes.now + step.after.remaining));
+            let until = notes.now + step.after.remaining;
+            pen.mark("A", &format!("期限 {until} 秒"), &format!("A の期限は {until} 秒になる。"));
         }
         // 古いリーダーの破棄は、新しいリーダーに転送される。
         Finish(node, Revocation) if node != step.after.leader => {
