@@ -93,9 +93,7 @@ pub(crate) const QUESTIONS: [(&str, Answer); 6] = [
     ("条件つきの書き込みも、べき等キーも使えない相手か", |it| {
         matches!(it.target, Target::Mirror | Target::Unchecked)
     }),
-    ("リーダーのアドレスのように、誰が書くかに意味があるか", |it| {
-        it.writer_matters
-    }),
+    ("リーダーのアドレスのように、いまの担当だけが書いてよい値か", |it| it.writer_matters),
     ("書く行のほかにも、判断に使う行があるか", |it| it.reads_other_rows),
     ("どれも「いいえ」", |_| true),
 ];

@@ -52,7 +52,11 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
         Finish(node, Renewal) => {
             pen.arrow([&node_name(node), "A"], true, "");
             let until = notes.now + step.after.remaining;
-            pen.mark("A", &format!("期限 {until} 秒"), &format!("A の期限は {until} 秒になる。"));
+            pen.mark(
+                "A",
+                &format!("{until} 秒まで延長"),
+                &format!("A の期限は {until} 秒になる。"),
+            );
         }
         // 古いリーダーの破棄は、新しいリーダーに転送される。
         Finish(node, Revocation) if node != step.after.leader => {
