@@ -63,7 +63,7 @@ AND NOT EXISTS (SELECT 1 FROM orders AS o
 -- ANCHOR: send
 CREATE TABLE sends (id TEXT PRIMARY KEY, sent_at TIMESTAMPTZ);
 
--- 先にコミットし、INSERT できた側だけが送る
+-- 先にコミットし、挿入した行数が 1 だった側だけが送る
 INSERT INTO sends (id) VALUES ('pay-41') ON CONFLICT DO NOTHING;
 -- 送れたら記録する
 UPDATE sends SET sent_at = now() WHERE id = 'pay-41';
