@@ -184,22 +184,55 @@ fn computes_deadline(line: &str) -> bool {
     names(line).any(|it| it.eq_ignore_ascii_case("left")) && line.contains(['+', '*', '/'])
 }
 
-/// `line` がリースの残りを受け取る関数の宣言なら、その関数の名前。
-fn function_taking_left(line: &str) -> Option<&str> {
+/// `line` が、時刻の前後を比べるか。
+fn compares_times(line: &str) -> bool {
+    let line = line.to_lowercase();
+    let has = |words: &[&str]| words.iter().any(|it| line.contains(it));
+    has(&["now", "deadline", "until", "expir", "inspection"]) && has(&[" < ", "<=", " > ", ">="])
+}
+
+/// `line` が、引数 `parameter` を受け取る関数の宣言なら、その関数の名前。
+fn function_taking<'a>(line: &'a str, parameter: &str) -> Option<&'a str> {
     names(line).find(|it| ["fn", "func", "def", "function"].contains(it))?;
-    let (before, _) = line.split_once("left")?;
+    let (before, _) = line.split_once(parameter)?;
     let (head, _) = before.rsplit_once('(')?;
     head.split_whitespace().last()
 }
 
-/// ワーカーが、リースの残りを受け取る関数を呼ぶ場所。式が正しくても、渡す時刻が誤っていることがある。
-fn deadline_callers(sources: &Sources) -> Vec<String> {
+/// ワーカーのうち、`matches` に合う行と、引数 `parameter` を受け取る関数を呼ぶ行。
+fn candidates(sources: &Sources, matches: fn(&str) -> bool, parameter: &str) -> String {
     let source = fs::read_to_string(sources.file("worker")).unwrap_or_default();
-    let functions: Vec<&str> = source.lines().filter_map(function_taking_left).collect();
-    sources.search("worker", |line| {
-        let is_named = functions.iter().any(|name| line.contains(&format!("{name}(")));
-        is_named && function_taking_left(line).is_none()
-    })
+    let functions: Vec<_> =
+        source.lines().filter_map(|line| function_taking(line, parameter)).collect();
+    let places = sources.search("worker", |line| {
+        let is_call = functions.iter().any(|name| line.contains(&format!("{name}(")));
+        (matches(line) || is_call) && function_taking(line, parameter).is_none()
+    });
+    places.iter().map(|it| format!("  {it}: {}\n", code_at(it).unwrap_or_default())).collect()
+}
+
+/// `report` の時系列で、リースをはみ出す検品の直前に、同じワーカーがしたことの行。
+fn line_before_overrun(report: &str) -> Option<&str> {
+    let (timeline, _) = report.split_once("↑ 検品が終わる前に")?;
+    let mut lines = timeline.trim_end().lines().rev();
+    let worker = names(lines.next()?).next()?;
+    lines.find(|line| names(line).next() == Some(worker))
+}
+
+/// 期限を求める行と比べる行を、確かめることと合わせて引く。
+/// 期限の誤りは離れたところで表に出るので、実行からは 1 行に絞れない。
+fn explain_deadline(sources: &Sources, report: &str) -> String {
+    let comparing = candidates(sources, compares_times, "now");
+    if line_before_overrun(report).is_some_and(|line| line.contains("秒遅れる")) {
+        return format!(
+            "\n遅れた応答のあと、時計を読まずに検品している。読み直して、期限と比べる。\n{comparing}"
+        );
+    }
+    let computing = candidates(sources, computes_deadline, "left");
+    format!(
+        "\n期限は、リクエストを送る前の時刻から数え、時計の遅れの分だけ縮めているか。\n{computing}\
+         \n期限と比べるのは、いま読んだ時刻に、1 箱の検品の時間を足したものか。\n{comparing}"
+    )
 }
 
 /// `text` の中の、英字の並び。
@@ -231,17 +264,10 @@ pub(crate) fn explain(sources: &Sources, report: String, findings: Findings) -> 
         );
     }
 
-    // 期限の誤りは、計算した行から離れたところで表に出る。
-    if report.contains("期限の計算") || report.contains("検品が終わる前に") {
-        let sentence = "期限を計算していそうなところ。期限を比べる条件と、合わせて確かめる。";
-        let places = sources.search("worker", computes_deadline).into_iter();
-        notes.extend(places.map(|place| (Some(place), sentence.to_owned())));
-        let sentence = "渡す時刻が、そのリクエストを送る前に読んだものかを確かめる。";
-        let places = deadline_callers(sources).into_iter();
-        notes.extend(places.map(|place| (Some(place), sentence.to_owned())));
-    }
-
     let mut added: String = notes.iter().map(|(at, text)| quote(at.as_deref(), text)).collect();
+    if report.contains("期限の計算") || report.contains("検品が終わる前に") {
+        added += &explain_deadline(sources, &report);
+    }
     added += &advice(sources, &report);
     if added.is_empty() { report } else { format!("{report}\n{added}") }
 }
@@ -276,14 +302,20 @@ fn makers(sources: &Sources, server: &str, sentence: &str) -> Vec<String> {
     })
 }
 
-/// `src/lock.ts:12` のような場所 `place` の行を引き、`sentence` を添える。
+/// `src/lock.ts:12` のような場所 `place` にある、コードの 1 行。
+fn code_at(place: &str) -> Option<String> {
+    let (path, number) = place.rsplit_once(':')?;
+    let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+    let source = fs::read_to_string(path).ok()?;
+    Some(source.lines().nth(index)?.trim().to_owned())
+}
+
+/// 場所 `place` の行を引き、`sentence` を添える。
 fn quote(place: Option<&str>, sentence: &str) -> String {
-    let Some((path, number)) = place.and_then(|it| it.rsplit_once(':')) else {
-        return format!("{sentence}\n");
-    };
-    let source = fs::read_to_string(path).unwrap_or_default();
-    let line = (1..).zip(source.lines()).find(|(it, _)| Ok(*it) == number.parse::<usize>());
-    format!("{path}:{number}: {sentence}\n    {}\n", line.map_or("", |(_, it)| it.trim()))
+    match place.filter(|it| it.contains(':')) {
+        Some(place) => format!("{place}: {sentence}\n    {}\n", code_at(place).unwrap_or_default()),
+        None => format!("{sentence}\n"),
+    }
 }
 
 /// `message` に合う、この言語での直し方。
