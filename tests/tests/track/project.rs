@@ -50,12 +50,7 @@ impl Project {
         static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| {
             let project = Project::create("rust")?;
             project.cargo("build -q --workspace", SUCCEEDS)?;
-            let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join("my-lock");
-            if kept.exists() {
-                fs::remove_dir_all(&kept)?;
-            }
-            copy(project.directory.path(), &kept)?;
-            Ok(kept)
+            project.keep("my-lock")
         });
         let directory = TempDir::new()?;
         copy(BUILT.as_ref().map_err(|error| anyhow!("{error}"))?, directory.path())?;
@@ -71,12 +66,29 @@ impl Project {
         Ok(Project { directory, source })
     }
 
-    /// Rust でない言語どうしで、`built` のビルドした判定を使い回す。
-    fn borrow_judge(&self, built: &Project) -> Result<()> {
+    /// Rust でない `language` のプロジェクト。判定はどの言語でも同じなので、1 回だけビルドする。
+    fn in_language(language: &str) -> Result<Project> {
+        static BUILT: LazyLock<Result<PathBuf>> = LazyLock::new(|| {
+            let project = Project::create("python")?;
+            project.cargo("hint 1", SUCCEEDS)?;
+            project.keep("my-lock-python")
+        });
+        let built = BUILT.as_ref().map_err(|error| anyhow!("{error}"))?;
+        let project = Project::create(language)?;
         for name in [".judge/track", ".judge/target"] {
-            copy(&built.path(name), &self.path(name))?;
+            copy(&built.join(name), &project.path(name))?;
         }
-        Ok(())
+        Ok(project)
+    }
+
+    /// ほかのテストがコピーできるように、`target` の下に `name` の名前で残す。
+    fn keep(self, name: &str) -> Result<PathBuf> {
+        let kept = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+        if kept.exists() {
+            fs::remove_dir_all(&kept)?;
+        }
+        copy(self.directory.path(), &kept)?;
+        Ok(kept)
     }
 
     /// プロジェクトの中のパス。
@@ -631,12 +643,8 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
         rust_output += &rust.cargo(&format!("judge {step}"), SUCCEEDS)?;
     }
 
-    // 判定はどの言語でも同じなので、1 回だけビルドしてコピーする。
-    let built = Project::create("go")?;
-    built.cargo("hint 1", SUCCEEDS)?;
     for language in ["go", "python", "typescript"] {
-        let project = Project::create(language)?;
-        project.borrow_judge(&built)?;
+        let project = Project::in_language(language)?;
         let printed = project.cargo("judge", FAILS).context(language)?;
         assert!(printed.contains("✗ ステップ 1"));
         for step in 1..=9 {
@@ -665,7 +673,7 @@ fn weekly_each_solution_in_each_language_passes_its_step_and_fails_the_next() ->
 #[test]
 #[ignore = "Python のプロジェクトを判定する"]
 fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result<()> {
-    let project = Project::create("python")?;
+    let project = Project::in_language("python")?;
     // ヒントと解答は、その言語のものが出る。
     let printed = project.cargo("hint 1 3", SUCCEEDS)?;
     assert!(printed.contains("+    def acquire"));

@@ -48,10 +48,9 @@ fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()>
 #[test]
 #[ignore = "Go と Node.js を使う"]
 fn weekly_a_slip_in_go_or_typescript_is_named_with_its_line() -> Result<()> {
-    let go = Project::create("go")?;
+    let go = Project::in_language("go")?;
     check_slips(&go, "go", "go")?;
-    let project = Project::create("typescript")?;
-    project.borrow_judge(&go)?;
+    let project = Project::in_language("typescript")?;
     check_slips(&project, "typescript", "ts")?;
 
     // tsc がなければ入れ方を、あればその指摘を知らせる。合否は、どちらでも変わらない。
@@ -67,7 +66,7 @@ fn weekly_a_slip_in_go_or_typescript_is_named_with_its_line() -> Result<()> {
 #[test]
 #[ignore = "Python のプロジェクトを判定する"]
 fn a_slip_in_python_is_named_with_its_line_and_a_debugger_may_stop_the_run() -> Result<()> {
-    let project = Project::create("python")?;
+    let project = Project::in_language("python")?;
     assert!(project.cargo("replay", FAILS)?.contains("繰り返す実行がない"));
     check_slips(&project, "python", "py")?;
 
