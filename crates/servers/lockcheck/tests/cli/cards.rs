@@ -199,7 +199,8 @@ fn weekly_a_signal_prints_the_card_so_far() -> Result<()> {
 #[ignore = "失効を何度も待つ"]
 fn weekly_one_cause_is_one_shrunk_screen_and_its_command_repeats_it() -> Result<()> {
     let place = Place::new()?;
-    let shown = run(&place, "two_step_release", "--scenario release")?.shown;
+    // 自動で延長するロックでは、奪われた持ち主の通知が次の取得と競い、症状が 2 通りになる。
+    let shown = run(&place, "lease+two_step_release", "--scenario release")?.shown;
     let commands: Vec<_> =
         shown.lines().filter_map(|it| it.strip_prefix("  再現: lockcheck ")).collect();
     // 原因が 1 つなら再現のコマンドも 1 つで、全体は 1 画面(45 行未満)に収まる。
