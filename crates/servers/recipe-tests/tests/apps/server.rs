@@ -111,17 +111,7 @@ impl Server {
         let address = Address::Unix(socket);
         let proxy = Proxy::open(std::slice::from_ref(&address))?;
         let mut db = connect(database, &proxy)?;
-        if database == Database::Mysql {
-            // PyMySQL は使えれば TLS を使うが、それではプロキシがリクエストを見分けられない。
-            db.execute(
-                "SET PERSIST tls_version = ''; ALTER INSTANCE RELOAD TLS NO ROLLBACK ON ERROR",
-            )?;
-        }
-        // マネージドのデータベースの既定と同じく、UTC で動かす。
-        db.execute(database.choose(
-            "ALTER ROLE ALL SET TimeZone = 'UTC'; SET TimeZone = 'UTC'",
-            "SET PERSIST time_zone = '+00:00'; SET time_zone = '+00:00'",
-        ))?;
+        configure(database, &mut db)?;
         db.execute(schema)?;
         Ok(Server { database, db, address, is_pooled: false, proxy, sandbox })
     }
@@ -176,7 +166,7 @@ impl Server {
         self.proxy.heal();
         self.sandbox.restart(0)?;
         self.db = self.connect()?;
-        Ok(())
+        configure(self.database, &mut self.db)
     }
 
     /// ロックを持っているかもしれない、ほかの接続の ID。
@@ -209,7 +199,8 @@ impl Server {
     pub(crate) fn waiting(&mut self) -> Result<i64> {
         self.db.number(self.database.choose(
             "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'",
-            "SELECT count(DISTINCT requesting_thread_id) FROM performance_schema.data_lock_waits",
+            "SELECT count(DISTINCT requesting_engine_transaction_id)
+             FROM performance_schema.data_lock_waits",
         ))
     }
 
@@ -227,6 +218,20 @@ impl Server {
         }
         Ok(())
     }
+}
+
+/// 起動のたびに入れる設定。`--no-defaults` の MySQL は、`SET PERSIST` の値も読み直さない。
+fn configure(database: Database, db: &mut Connection) -> Result<()> {
+    if database == Database::Mysql {
+        // PyMySQL は使えれば TLS を使うが、それではプロキシがリクエストを見分けられない。
+        db.execute("SET GLOBAL tls_version = ''; ALTER INSTANCE RELOAD TLS NO ROLLBACK ON ERROR")?;
+    }
+    // マネージドのデータベースの既定と同じく、UTC で動かす。
+    db.execute(database.choose(
+        "ALTER ROLE ALL SET TimeZone = 'UTC'; SET TimeZone = 'UTC'",
+        "SET GLOBAL time_zone = '+00:00'; SET time_zone = '+00:00'",
+    ))?;
+    Ok(())
 }
 
 /// `proxy` を通して、サーバーに接続する。

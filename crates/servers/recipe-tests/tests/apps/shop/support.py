@@ -19,7 +19,8 @@ FILES = Path(__file__).parents[6] / "book/files"
 DIALECT = "-mysql" if IS_MYSQL else ""
 PATIENCE = 180  # 出来事を待つ秒数の上限
 WAITING = (
-    "SELECT count(DISTINCT requesting_thread_id) FROM performance_schema.data_lock_waits"
+    "SELECT count(DISTINCT requesting_engine_transaction_id)"
+    " FROM performance_schema.data_lock_waits"
     if IS_MYSQL
     else "SELECT count(*) FROM pg_locks WHERE NOT granted"
 )
