@@ -3,7 +3,7 @@
 use std::fs::{self, File};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use harness::sandbox::{Address, Process, Sandbox};
 
@@ -63,10 +63,15 @@ impl Custom {
         // 終わったことは、先に開いておいた接続が切れたことで知る。
         let connection = self.address().connect();
         self.process = None;
+        let killed_at = Instant::now();
         if let Ok(mut connection) = connection {
             // 切れるまで読み捨てる。エラーでもタイムアウトでも、待つのをやめるだけである。
             let _ = connection.set_read_timeout(Some(DYING));
             let _ = std::io::copy(&mut connection, &mut std::io::sink());
+        }
+        // 待ち受けるソケットは、接続より遅れて閉じることがある。
+        while self.is_listening() && killed_at.elapsed() < DYING {
+            std::thread::sleep(Duration::from_millis(20));
         }
     }
 

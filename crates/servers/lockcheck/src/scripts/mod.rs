@@ -361,7 +361,9 @@ impl Trial<'_> {
             self.update(B)?;
             self.release(B)?;
         }
-        self.inject_server_fault(Restart, None)?;
+        if !self.inject_server_fault(Restart, None)? {
+            return Ok(());
+        }
         // B が奪って解放したあと(`Vacant`)として A を戻し、古いトークンで書かせる。
         self.act_as_stale_holder(Vacant, true)
     }
