@@ -107,3 +107,25 @@ impl Custom {
         String::from_utf8_lossy(&fs::read(&self.log).unwrap_or_default()).into_owned()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use std::net::TcpListener;
+
+    use super::*;
+
+    #[test]
+    #[ignore = "本物の時計で待つ"]
+    fn kill_waits_for_a_port_that_closes_later_than_its_connections() -> anyhow::Result<()> {
+        let listener = TcpListener::bind("127.0.0.1:0")?;
+        let port = Some(listener.local_addr()?.port());
+        // 終わりかけのサーバー。初めの接続を切ったあとも、もう 1 つ受け付けてからポートを閉じる。
+        std::thread::spawn(move || listener.incoming().take(2).for_each(drop));
+        let mut server = Custom { line: String::new(), port, log: PathBuf::new(), process: None };
+
+        server.kill();
+
+        assert!(!server.is_listening());
+        Ok(())
+    }
+}
