@@ -158,7 +158,7 @@ pub(crate) enum Plot {
     /// A はこのノードだけに、B はほかのノードだけに届く
     Minority(usize),
     /// サーバーに故障を起こす。持ち主がいる間か、取得と取得の間である
-    Upset { fault: Fault, node: Option<usize>, is_held: bool },
+    Outage { fault: Fault, node: Option<usize>, is_held: bool },
 }
 
 /// 1 回の実行で試す場合。
@@ -190,21 +190,21 @@ impl Case {
             Sibling(sequel) => &format!("/{}", word(sequel)),
             Minority(node) => &format!("/minority/node{}", node + 1),
             // 1 つのノードに起こす故障は `Wipe` だけで、そのノードは記録が空になる。
-            Upset { node: Some(node), .. } => &format!("/empty/node{}", node + 1),
-            Upset { is_held: true, .. } => "/held",
-            Upset { .. } => "/free",
+            Outage { node: Some(node), .. } => &format!("/empty/node{}", node + 1),
+            Outage { is_held: true, .. } => "/held",
+            Outage { .. } => "/free",
         };
         Case { scenario, name: format!("{}{suffix}", scenario.name()), plot }
     }
 
     /// ふだんの TTL とサーバーで動かし、ほかの場合と同じ組を使い回せるか。
     pub(crate) fn is_ordinary(&self) -> bool {
-        !matches!(self.plot, Plot::Ttl(_) | Plot::Upset { .. })
+        !matches!(self.plot, Plot::Ttl(_) | Plot::Outage { .. })
     }
 
     /// ほかの実行と共有できないサーバーが要るなら、その動かし方。
     pub(crate) fn own_server(&self) -> Option<Mode> {
-        let Plot::Upset { fault, .. } = self.plot else { return None };
+        let Plot::Outage { fault, .. } = self.plot else { return None };
         Some(match fault {
             Fault::Restart => Mode::Durable,
             Fault::Failover => Mode::Replicated,
@@ -222,7 +222,7 @@ impl Case {
                 strike: Some(Strike { nemesis: Nemesis::Repeat, .. }), ..
             }) => 0,
             // 順番待ちや取得の繰り返し、組の起動に時間がかかる。
-            Plot::Queue | Plot::Ttl(_) | Plot::Upset { .. } | Plot::Contend => 1,
+            Plot::Queue | Plot::Ttl(_) | Plot::Outage { .. } | Plot::Contend => 1,
             // リクエストを数え終えるまで、故障を起こす場合を予定に加えられない。
             Plot::Sweep(Sweep { strike: None, .. }) => 2,
             // 失効や取得を待つ分だけ、残りの場合より長い。

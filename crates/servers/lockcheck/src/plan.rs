@@ -79,8 +79,8 @@ impl Planner<'_> {
     /// `scenario` の、初めから決まっている場合。
     pub(crate) fn cases(&self, scenario: Scenario) -> Cases {
         // サーバーの故障は、A が持っている間(`held`)か、解放したあと(`free`)に起こす。
-        let held = |fault, node| Plot::Upset { fault, node, is_held: true };
-        let free = |fault| Plot::Upset { fault, node: None, is_held: false };
+        let held = |fault, node| Plot::Outage { fault, node, is_held: true };
+        let free = |fault| Plot::Outage { fault, node: None, is_held: false };
         let plots = match scenario {
             Basic => vec![Plot::Basic],
             Contend => vec![Plot::Contend],

@@ -316,7 +316,7 @@ impl<'a> Campaign<'a> {
             // 試したいのは端数なので、秒の単位で延ばす。
             Plot::Ttl(ttl_ms) => ttl_ms + (stretch - 1) * 1000,
             // サーバーが起動し直す間に、リースを失効させない。
-            Plot::Upset { .. } => usual * stretch * 2,
+            Plot::Outage { .. } => usual * stretch * 2,
             _ => usual * stretch,
         };
 

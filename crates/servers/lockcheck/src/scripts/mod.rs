@@ -80,7 +80,7 @@ impl Trial<'_> {
             Jump(_) | Skew(_) => self.shift(plot),
             Sibling(sequel) => self.sibling(sequel),
             Minority(node) => self.minority(node),
-            Upset { fault, node, is_held } => self.outage(fault, node, is_held),
+            Outage { fault, node, is_held } => self.outage(fault, node, is_held),
         }
     }
 
