@@ -1,8 +1,6 @@
 import java.io.*;
 import java.sql.*;
 import java.util.*;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryNTimes;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
@@ -10,7 +8,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.*;
 
 /**
- * レシピを、tests/programs に操作させる。
+ * Kafka のコンシューマーを、tests/programs/kafka.rs に操作させる。
  * 標準入力につながったソケットで、JSON を 1 行ずつやりとりする。
  */
 class Driver {
@@ -23,38 +21,17 @@ class Driver {
    * 最初の引数で役割を選ぶ。続く引数は、役割ごとに違う。
    *
    * <ul>
-   *   <li>zookeeper: アドレス、TTL の秒数
    *   <li>operator: ブローカーのアドレス
    *   <li>guarded と unguarded: ブローカーのアドレス、JDBC の URL、コンシューマーの名前
    * </ul>
    */
   public static void main(String[] args) throws Exception {
     switch (args[0]) {
-      case "zookeeper" -> hold(args[1], Integer.parseInt(args[2]));
       case "operator" -> operate(Map.of("bootstrap.servers", args[1]));
       case "guarded", "unguarded" -> consume(args[0].equals("guarded"), args[1], args[2], args[3]);
       default -> throw new IllegalArgumentException(args[0]);
     }
     System.exit(0); // ライブラリのスレッドが残っていても終わる
-  }
-
-  /** ZooKeeper のレシピで取得してトークンを知らせ、処理の終わりに、失っていたかを知らせる。 */
-  static void hold(String address, int ttl) throws Exception {
-    var retry = new RetryNTimes(/* n= */ 3, /* sleepMsBetweenRetries= */ 1000);
-    var client =
-        CuratorFrameworkFactory.newClient(
-            address, /* sessionTimeoutMs= */ ttl * 1000, /* connectionTimeoutMs= */ 60_000, retry);
-    client.start();
-    ZooKeeperLock.with(
-        client,
-        "/stock",
-        /* waitSeconds= */ 600,
-        (token, lost) -> {
-          parent.println(token);
-          // ロックを失うか、テストから 1 行が届くまで待つ。
-          while (!lost.getAsBoolean() && System.in.available() == 0) Thread.sleep(20);
-          parent.println(lost.getAsBoolean());
-        });
   }
 
   /**

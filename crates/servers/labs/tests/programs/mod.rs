@@ -1,8 +1,7 @@
-//! 製品のページに載せたレシピを `programs/` のドライバーで操作し、本物のサーバーにつないで止める。
+//! Kafka、Kubernetes、S3 の実験。ページに載せたコードを `programs/` のドライバーで操作し、記録を取る。
 
 mod kafka;
 mod kubernetes;
-mod locks;
 mod objects;
 
 use std::process::Command;
@@ -11,7 +10,6 @@ use std::sync::OnceLock;
 use anyhow::{Result, ensure};
 
 const FILES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../book/files");
-const GO: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-go");
 const JAVA: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/labs-java");
 
 /// `programs/<folder>` で `script` を実行し、成功したかを返す。`output` は `$OUT` で渡す。
@@ -22,23 +20,12 @@ fn build(folder: &str, script: &str, output: &str) -> bool {
     shell.args(["-ec", script]).status().is_ok_and(|it| it.success())
 }
 
-/// Go のレシピを動かすコマンド。最初に呼ばれたときにビルドする。
-fn go() -> Result<Command> {
-    static IS_BUILT: OnceLock<bool> = OnceLock::new();
-    let is_built = IS_BUILT.get_or_init(|| build("go", r#"go build -o "$OUT""#, GO));
-    ensure!(is_built, "レシピをビルドできない(Go 1.26 以上が要る)。");
-    let mut go = Command::new(GO);
-    // 読者の環境変数には、本番のサーバーの設定が入っていることもある。
-    go.env_clear();
-    Ok(go)
-}
-
 /// クラス `main` を動かすコマンド。Kafka のブローカーも、Maven Central から取った jar で動く。
 fn java(main: &str) -> Result<Command> {
     static IS_BUILT: OnceLock<bool> = OnceLock::new();
     let script = r#"rm -rf "$OUT"
         mvn --batch-mode --quiet dependency:copy-dependencies -DoutputDirectory="$OUT/lib"
-        javac -proc:none -encoding UTF-8 -cp "$OUT/lib/*" -d "$OUT" Driver.java "$FILES"/*/*.java"#;
+        javac -proc:none -encoding UTF-8 -cp "$OUT/lib/*" -d "$OUT" Driver.java "$FILES"/kafka/*.java"#;
     let is_built = IS_BUILT.get_or_init(|| build("java", script, JAVA));
     ensure!(is_built, "レシピをビルドできない(JDK 17 以上と Maven が要る)。");
     let mut java = Command::new("java");

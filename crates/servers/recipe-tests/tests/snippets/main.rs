@@ -1,7 +1,8 @@
-//! 本に載せた SQL、Lua、コマンドを、載せたとおりに本物のサーバーで実行する。
+//! 本に載せた SQL、Lua、関数、コマンドを、載せたとおりに本物のサーバーで実行する。
 //! 本文が避けよという書き方も実行し、述べたとおりに壊れることを確かめる。
 
 mod cluster;
+mod handover;
 mod incident;
 mod isolation;
 mod late;

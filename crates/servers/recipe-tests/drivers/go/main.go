@@ -1,4 +1,4 @@
-// etcd と Consul のレシピを、tests/programs/locks.rs に操作させる。
+// etcd と Consul のレシピを、tests/snippets/handover.rs に操作させる。
 // 引数は、製品、アドレス、TTL の秒数である。
 // 取得したらトークンを、処理を終えたらロックを失っていたかを、標準入力につながったソケットに書く。
 package main
