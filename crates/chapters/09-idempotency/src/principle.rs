@@ -179,3 +179,16 @@ fn cell(run: Timeline) -> RunCell {
         None => RunCell::text(Status::Safe.cell("防ぐ")),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_next_sequence_number_is_accepted() {
+        let log = Log { compares: &[Sequence], token: 1, sequence: 1, orders: vec![41] };
+        assert!(!log.accepts(Request { token: 1, sequence: 1, order: 41 }));
+        assert!(log.accepts(Request { token: 1, sequence: 2, order: 42 }));
+        assert!(!log.accepts(Request { token: 1, sequence: 3, order: 43 }));
+    }
+}
