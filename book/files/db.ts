@@ -15,7 +15,8 @@ export async function transaction<T>(pool: pg.Pool, body: (tx: Tx) => Promise<T>
   try {
     await tx.query("BEGIN");
     const result = await body(tx);
-    await tx.query("SELECT 1; COMMIT"); // body が握りつぶした SQL のエラーに気づく
+    // body が SQL のエラーを握りつぶしたり、自分でトランザクションを終えたりしていれば、失敗する
+    await tx.query("SAVEPOINT intact; COMMIT");
     return result;
   } catch (error) {
     await tx.query("ROLLBACK").catch(console.error);

@@ -4,6 +4,7 @@ from contextlib import contextmanager
 from urllib.parse import unquote, urlsplit
 
 import pymysql
+from pymysql.constants.SERVER_STATUS import SERVER_STATUS_IN_TRANS
 
 
 def connect():
@@ -21,6 +22,8 @@ def connect():
 @contextmanager
 def transaction(db):
     """with を抜けるときにコミットし、例外ならロールバックする。"""
+    if db.server_status & SERVER_STATUS_IN_TRANS:  # BEGIN は、書きかけの変更をコミットする
+        raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
     db.begin()
     try:
         db.cursor().execute("SAVEPOINT intact")

@@ -1,3 +1,4 @@
+// レシピ 5: ジョブが動いている間、同じジョブの起動を見送る
 package main
 
 import (
@@ -34,8 +35,8 @@ func RunExclusive(ctx context.Context, db *pgxpool.Pool, lock int64, work Work) 
 	return locked, err
 }
 
-// ここを自分の処理にする。重ならないのは tx で送った SQL だけで、
-// ほかの処理は、接続が切れてロックが外れても続く
+// ここを自分の処理にする。全体が 1 つのトランザクションなので、中でコミットしない。
+// 重ならないのは tx で送った SQL だけで、ほかの処理はロックが外れても続く
 func report(ctx context.Context, tx pgx.Tx) error {
 	fmt.Println("実行中。Enter で集計して終わる")
 	fmt.Scanln()

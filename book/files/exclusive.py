@@ -1,3 +1,4 @@
+# レシピ 5: ジョブが動いている間、同じジョブの起動を見送る
 import os
 import sys
 
@@ -10,6 +11,8 @@ WATCH = "SET LOCAL client_connection_check_interval = '1s'"
 
 def run_exclusive(db, lock, work):
     """ジョブごとの番号 lock をロックできたら work を呼ぶ。呼んだかを返す。"""
+    if db.info.transaction_status == psycopg.pq.TransactionStatus.INTRANS:
+        raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
     with db.transaction():
         if not db.execute(TRY_LOCK, [lock]).fetchone()[0]:
             return False
@@ -19,8 +22,8 @@ def run_exclusive(db, lock, work):
     return True
 
 
-# ここを自分の処理にする。重ならないのは tx で送った SQL だけで、
-# ほかの処理は、接続が切れてロックが外れても続く
+# ここを自分の処理にする。全体が 1 つのトランザクションなので、中でコミットしない。
+# 重ならないのは tx で送った SQL だけで、ほかの処理はロックが外れても続く
 def report(tx):
     print("実行中。Enter で集計して終わる", flush=True)
     sys.stdin.readline()
@@ -28,7 +31,8 @@ def report(tx):
 
 
 if __name__ == "__main__":
+    url = os.environ["DATABASE_URL"]
     # PgBouncer を通しても動くように、文をプリペアしない
-    with psycopg.connect(os.environ["DATABASE_URL"], prepare_threshold=None) as db:
+    with psycopg.connect(url, autocommit=True, prepare_threshold=None) as db:
         if not run_exclusive(db, 1001, report):
             print("ほかで動いているので、今回は見送る")

@@ -1,4 +1,4 @@
-//! ジョブが動いている間、同じジョブの起動を見送らせる。
+//! レシピ 5: ジョブが動いている間、同じジョブの起動を見送る。
 
 use anyhow::{Context, Result};
 use postgres::types::Type;
@@ -26,8 +26,8 @@ pub(crate) fn run_exclusive(
     Ok(true)
 }
 
-// ここを自分の処理にする。重ならないのは tx で送った SQL だけで、
-// ほかの処理は、接続が切れてロックが外れても続く
+// ここを自分の処理にする。全体が 1 つのトランザクションなので、中でコミットしない。
+// 重ならないのは tx で送った SQL だけで、ほかの処理はロックが外れても続く
 fn report(tx: &mut Transaction) -> Result<()> {
     println!("実行中。Enter で集計して終わる");
     std::io::stdin().read_line(&mut String::new())?;

@@ -1,3 +1,4 @@
+// レシピ 5: ジョブが動いている間、同じジョブの起動を見送る
 import type { Pool } from "pg";
 import { connect, transaction, type Tx } from "./db.ts";
 
@@ -18,8 +19,8 @@ export function runExclusive(pool: Pool, lock: number, work: Work) {
   });
 }
 
-// ここを自分の処理にする。重ならないのは tx で送った SQL だけで、
-// ほかの処理は、接続が切れてロックが外れても続く
+// ここを自分の処理にする。全体が 1 つのトランザクションなので、中でコミットしない。
+// 重ならないのは tx で送った SQL だけで、ほかの処理はロックが外れても続く
 const report: Work = async (tx) => {
   console.log("実行中。Enter で集計して終わる");
   for await (const _ of process.stdin) break;

@@ -1,3 +1,4 @@
+# レシピ 5: ジョブが動いている間、同じジョブの起動を見送る
 import sys
 
 from db_mysql import connect, transaction, try_lock
@@ -13,8 +14,8 @@ def run_exclusive(db, lock, work):
     return True
 
 
-# ここを自分の処理にする。重ならないのは tx で送った SQL だけで、
-# ほかの処理は、接続が切れてロックが外れても続く
+# ここを自分の処理にする。全体が 1 つのトランザクションなので、中でコミットしない。
+# 重ならないのは tx で送った SQL だけで、ほかの処理はロックが外れても続く
 def report(tx):
     print("実行中。Enter で集計して終わる", flush=True)
     sys.stdin.readline()

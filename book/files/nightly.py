@@ -1,3 +1,4 @@
+# レシピ 2: 1 日の出荷を、翌日に 1 回だけ在庫から引く
 import logging
 import os
 import sys
@@ -20,6 +21,8 @@ RECORD = """INSERT INTO scheduled_runs (job, day) VALUES (%s, %s)
 
 def run_daily(db, job, first_day, work):
     """first_day 以降の済んでいない日を処理し、失敗した日を返す。"""
+    if db.info.transaction_status == psycopg.pq.TransactionStatus.INTRANS:
+        raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
     with db.transaction():
         missing = db.execute(MISSING, [first_day, job]).fetchall()
     failed = []
@@ -50,7 +53,8 @@ def subtract_shipments(tx, day, start, end):
 
 
 if __name__ == "__main__":
+    url = os.environ["DATABASE_URL"]
     # PgBouncer を通しても動くように、文をプリペアしない
-    with psycopg.connect(os.environ["DATABASE_URL"], prepare_threshold=None) as db:
+    with psycopg.connect(url, autocommit=True, prepare_threshold=None) as db:
         failed = run_daily(db, "shipping", os.environ["FIRST_DAY"], subtract_shipments)
     sys.exit(1 if failed else 0)

@@ -1,3 +1,4 @@
+# レシピ 2: 1 日の出荷を、翌日に 1 回だけ在庫から引く
 import logging
 
 from django.db import connection, transaction

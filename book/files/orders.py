@@ -1,3 +1,4 @@
+# レシピ 3: 未処理の注文を、何台かで分担する
 import logging
 import os
 import sys
@@ -13,6 +14,8 @@ FINISH = "UPDATE orders SET done = true WHERE id = %s"
 
 def process_orders(db, work):
     """未処理の注文を 1 件ずつ処理し、失敗した注文の ID を返す。"""
+    if db.info.transaction_status == psycopg.pq.TransactionStatus.INTRANS:
+        raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
     with db.transaction():
         pending = db.execute(PENDING).fetchall()
     failed = []
@@ -40,7 +43,8 @@ def take_stock(tx, order_id):
 
 
 if __name__ == "__main__":
+    url = os.environ["DATABASE_URL"]
     # PgBouncer を通しても動くように、文をプリペアしない
-    with psycopg.connect(os.environ["DATABASE_URL"], prepare_threshold=None) as db:
+    with psycopg.connect(url, autocommit=True, prepare_threshold=None) as db:
         failed = process_orders(db, take_stock)
     sys.exit(1 if failed else 0)

@@ -1,4 +1,4 @@
-//! 未処理の注文を、何台ででも手分けして処理する。
+//! レシピ 3: 未処理の注文を、何台かで分担する。
 
 use anyhow::{Context, Result, ensure};
 use postgres::types::Type;

@@ -1,3 +1,4 @@
+# レシピ 3: 未処理の注文を、何台かで分担する
 import logging
 
 from django.db import transaction

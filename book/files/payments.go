@@ -1,7 +1,9 @@
+// レシピ 4: アウトボックスの請求を、べき等キーを添えて送る
 package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -27,8 +29,13 @@ const (
 		WHERE id = $3 AND status IS NULL`
 )
 
-type Send func(key, payload string) (status int, body string, err error)
-type Work func(ctx context.Context, tx pgx.Tx, key string, status int) error
+type Result struct {
+	Outcome string
+	Status  int
+	Body    string
+}
+type Send func(key, payload string) (Result, error)
+type Work func(ctx context.Context, tx pgx.Tx, key, outcome string) error
 
 // SendOutbox は、済んでいない行を send で送り、結果を work に渡す。失敗はまとめて返す。
 func SendOutbox(ctx context.Context, db *pgxpool.Pool, send Send, work Work) error {
@@ -64,19 +71,16 @@ func sendOne(ctx context.Context, db *pgxpool.Pool, key string, send Send, work 
 	case isStale:
 		return errors.New("API がキーを忘れたおそれがある")
 	}
-	status, body, err := send(key, payload)
+	result, err := send(key, payload)
 	if err != nil {
-		return err
-	}
-	if status/100 != 2 && status != 402 { // 402 はカードの拒否
-		return fmt.Errorf("HTTP %d: %s", status, body)
+		return err // 次の起動が再送する
 	}
 	return pgx.BeginFunc(ctx, db, func(tx pgx.Tx) error {
-		finished, err := tx.Exec(ctx, finish, status, body, key)
+		finished, err := tx.Exec(ctx, finish, result.Status, result.Body, key)
 		if err != nil || finished.RowsAffected() == 0 {
 			return err
 		}
-		return work(ctx, tx, key, status) // 応答と一緒にコミットするので 1 回になる
+		return work(ctx, tx, key, result.Outcome) // 応答と一緒にコミットするので 1 回になる
 	})
 }
 
@@ -87,33 +91,54 @@ var api = http.Client{
 	},
 }
 
-// ここを自分の API にする。再送しても請求が 1 回なのは、同じ key を添えるからだ
-func charge(key, payload string) (int, string, error) {
+// ここを自分の API にする。請求の結果と応答を返し、結果が分からなければエラーにする
+func charge(key, payload string) (Result, error) {
 	url := os.Getenv("PAYMENT_URL")
 	request, err := http.NewRequest("POST", url, strings.NewReader(payload))
 	if err != nil {
-		return 0, "", err
+		return Result{}, err
 	}
 	request.Header.Set("Idempotency-Key", key)
 	request.Header.Set("Content-Type", "application/json")
 	reply, err := api.Do(request)
 	if err != nil {
-		return 0, "", err
+		return Result{}, err
 	}
 	defer reply.Body.Close()
 	body, err := io.ReadAll(reply.Body)
-	return reply.StatusCode, string(body), err
+	if err != nil {
+		return Result{}, err
+	}
+	outcome, err := outcomeOf(reply.StatusCode, body)
+	return Result{outcome, reply.StatusCode, string(body)}, err
+}
+
+func outcomeOf(status int, body []byte) (string, error) {
+	if status == 402 {
+		return "declined", nil
+	}
+	var payment struct{ Status string }
+	if status/100 != 2 || json.Unmarshal(body, &payment) != nil {
+		return "", fmt.Errorf("HTTP %d: %s", status, body)
+	}
+	switch payment.Status {
+	case "succeeded":
+		return "paid", nil
+	case "requires_action", "processing":
+		return "pending", nil // 3D セキュアなど。結果は Webhook で届く
+	}
+	return "", fmt.Errorf("知らない応答: %s", body)
 }
 
 // ここを自分の処理にする。1 回になるのは tx で書いた分だけである
-func settleOrder(ctx context.Context, tx pgx.Tx, key string, status int) error {
-	const settle = `UPDATE orders SET payment = $1
-		WHERE id = (SELECT order_id FROM outbox WHERE id = $2)`
-	payment := "declined"
-	if status/100 == 2 {
-		payment = "paid"
-	}
-	_, err := tx.Exec(ctx, settle, payment, key)
+func settleOrder(ctx context.Context, tx pgx.Tx, key, outcome string) error {
+	const settle = `UPDATE orders SET payment = $2
+		WHERE id = (SELECT order_id FROM outbox WHERE id = $1)
+		  AND ($2 = 'paid'
+		    -- 拒否は、いま結果を待っている請求のものだけを反映する
+		    OR ($2 = 'declined' AND payment = 'pending'
+		      AND $1 = concat('charge-order-', id, '-', attempt)))`
+	_, err := tx.Exec(ctx, settle, key, outcome)
 	return err
 }
 

@@ -1,3 +1,4 @@
+# レシピ 4: アウトボックスの請求を、べき等キーを添えて送る
 import logging
 import os
 import sys
@@ -17,9 +18,15 @@ FINISH = """UPDATE outbox SET status = %s, response = %s
     WHERE id = %s AND status IS NULL"""
 
 
+def transaction(db):
+    if db.info.transaction_status == psycopg.pq.TransactionStatus.INTRANS:
+        raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
+    return db.transaction()
+
+
 def send_outbox(db, send, work):
     """済んでいない行を send で送り、結果を work に渡す。失敗したキーを返す。"""
-    with db.transaction():
+    with transaction(db):
         unsent = db.execute(UNSENT).fetchall()
     failed = []
     for (key,) in unsent:
@@ -32,7 +39,7 @@ def send_outbox(db, send, work):
 
 
 def send_one(db, key, send, work):
-    with db.transaction():  # 試したことを、送る前にコミットする
+    with transaction(db):  # 試したことを、送る前にコミットする
         db.execute("SET LOCAL lock_timeout = '2s'")
         row = db.execute(CLAIM, [key]).fetchone()
     if not row:
@@ -40,16 +47,14 @@ def send_one(db, key, send, work):
     payload, is_stale = row
     if is_stale:
         raise RuntimeError("API がキーを忘れたおそれがある")
-    status, body = send(key, payload)
-    if status // 100 != 2 and status != 402:  # 402 はカードの拒否
-        raise RuntimeError(f"HTTP {status}: {body}")
-    with db.transaction():
+    outcome, status, body = send(key, payload)  # 例外なら、次の起動が再送する
+    with transaction(db):
         if db.execute(FINISH, [status, body, key]).rowcount == 1:
-            work(db, key, status)  # 応答と一緒にコミットするので 1 回になる
+            work(db, key, outcome)  # 応答と一緒にコミットするので 1 回になる
             db.execute("SELECT 1")  # work が握りつぶした SQL のエラーに気づく
 
 
-# ここを自分の API にする。再送しても請求が 1 回なのは、同じ key を添えるからだ
+# ここを自分の API にする。請求の結果と応答を返し、結果が分からなければ例外にする
 def charge(key, payload):
     reply = requests.post(
         os.environ["PAYMENT_URL"],
@@ -58,18 +63,35 @@ def charge(key, payload):
         timeout=10,
         allow_redirects=False,
     )
-    return reply.status_code, reply.text
+    return outcome_of(reply), reply.status_code, reply.text
+
+
+def outcome_of(reply):
+    if reply.status_code == 402:
+        return "declined"
+    reply.raise_for_status()
+    match reply.json()["status"]:
+        case "succeeded":
+            return "paid"
+        case "requires_action" | "processing":
+            return "pending"  # 3D セキュアなど。結果は Webhook で届く
+    raise RuntimeError(f"知らない応答: {reply.text}")
 
 
 # ここを自分の処理にする。1 回になるのは tx で書いた分だけである
-def settle_order(tx, key, status):
-    settle = """UPDATE orders SET payment = %s
-        WHERE id = (SELECT order_id FROM outbox WHERE id = %s)"""
-    tx.execute(settle, ["paid" if status // 100 == 2 else "declined", key])
+def settle_order(tx, key, outcome):
+    settle = """UPDATE orders SET payment = %(outcome)s
+        WHERE id = (SELECT order_id FROM outbox WHERE id = %(key)s)
+          AND (%(outcome)s = 'paid'
+            -- 拒否は、いま結果を待っている請求のものだけを反映する
+            OR (%(outcome)s = 'declined' AND payment = 'pending'
+              AND %(key)s = concat('charge-order-', id, '-', attempt)))"""
+    tx.execute(settle, {"key": key, "outcome": outcome})
 
 
 if __name__ == "__main__":
+    url = os.environ["DATABASE_URL"]
     # PgBouncer を通しても動くように、文をプリペアしない
-    with psycopg.connect(os.environ["DATABASE_URL"], prepare_threshold=None) as db:
+    with psycopg.connect(url, autocommit=True, prepare_threshold=None) as db:
         failed = send_outbox(db, charge, settle_order)
     sys.exit(1 if failed else 0)

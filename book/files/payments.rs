@@ -1,8 +1,8 @@
-//! アウトボックスの請求を、べき等キーを添えて決済の API に送る。
+//! レシピ 4: アウトボックスの請求を、べき等キーを添えて送る。
 
 use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use postgres::types::Type;
 use postgres::{Client, NoTls, Transaction};
 
@@ -16,8 +16,8 @@ const CLAIM: &str = "
 const FINISH: &str = "UPDATE outbox SET status = $1, response = $2
     WHERE id = $3 AND status IS NULL";
 
-type Sender<'a> = &'a dyn Fn(&str, &str) -> Result<(i32, String)>;
-type Work<'a> = &'a dyn Fn(&mut Transaction, &str, i32) -> Result<()>;
+type Sender<'a> = &'a dyn Fn(&str, &str) -> Result<(&'static str, i32, String)>;
+type Work<'a> = &'a dyn Fn(&mut Transaction, &str, &str) -> Result<()>;
 
 /// 済んでいない行を `send` で送り、結果を `work` に渡す。失敗したキーを返す。
 pub(crate) fn send_outbox(db: &mut Client, send: Sender, work: Work) -> Result<Vec<String>> {
@@ -41,22 +41,21 @@ fn send_one(db: &mut Client, key: &str, send: Sender, work: Work) -> Result<()> 
     tx.commit()?; // 試したことを、送る前にコミットする
     let is_stale: bool = row.try_get("is_stale")?;
     ensure!(!is_stale, "API がキーを忘れたおそれがある");
-    let (status, body) = send(key, row.try_get("payload")?)?;
-    // 402 はカードの拒否
-    ensure!(matches!(status, 200..300 | 402), "HTTP {status}: {body}");
+    // エラーなら、次の起動が再送する
+    let (outcome, status, body) = send(key, row.try_get("payload")?)?;
 
     let mut tx = db.transaction()?;
     let finished = tx
         .execute_typed(FINISH, &[(&status, Type::INT4), (&body, Type::TEXT), (&key, Type::TEXT)])?;
     if finished == 1 {
-        work(&mut tx, key, status)?; // 応答と一緒にコミットするので 1 回になる
+        work(&mut tx, key, outcome)?; // 応答と一緒にコミットするので 1 回になる
         tx.batch_execute("SELECT 1")?; // work が握りつぶした SQL のエラーに気づく
     }
     Ok(tx.commit()?)
 }
 
-// ここを自分の API にする。再送しても請求が 1 回なのは、同じ key を添えるからだ
-fn charge(key: &str, payload: &str) -> Result<(i32, String)> {
+// ここを自分の API にする。請求の結果と応答を返し、結果が分からなければエラーにする
+fn charge(key: &str, payload: &str) -> Result<(&'static str, i32, String)> {
     let reply = ureq::post(std::env::var("PAYMENT_URL").context("PAYMENT_URL")?)
         .header("Idempotency-Key", key)
         .content_type("application/json")
@@ -66,15 +65,34 @@ fn charge(key: &str, payload: &str) -> Result<(i32, String)> {
         .http_status_as_error(false)
         .build()
         .send(payload)?;
-    Ok((reply.status().as_u16().into(), reply.into_body().read_to_string()?))
+    let status = reply.status().as_u16().into();
+    let body = reply.into_body().read_to_string()?;
+    Ok((outcome_of(status, &body)?, status, body))
+}
+
+fn outcome_of(status: i32, body: &str) -> Result<&'static str> {
+    if status == 402 {
+        return Ok("declined");
+    }
+    ensure!(status / 100 == 2, "HTTP {status}: {body}");
+    let payment: serde_json::Value = serde_json::from_str(body)?;
+    match payment["status"].as_str() {
+        Some("succeeded") => Ok("paid"),
+        // 3D セキュアなど。結果は Webhook で届く
+        Some("requires_action" | "processing") => Ok("pending"),
+        _ => bail!("知らない応答: {body}"),
+    }
 }
 
 // ここを自分の処理にする。1 回になるのは tx で書いた分だけである
-fn settle_order(tx: &mut Transaction, key: &str, status: i32) -> Result<()> {
-    let settle = "UPDATE orders SET payment = $1
-        WHERE id = (SELECT order_id FROM outbox WHERE id = $2)";
-    let payment = if status / 100 == 2 { "paid" } else { "declined" };
-    tx.execute_typed(settle, &[(&payment, Type::TEXT), (&key, Type::TEXT)])?;
+fn settle_order(tx: &mut Transaction, key: &str, outcome: &str) -> Result<()> {
+    let settle = "UPDATE orders SET payment = $2
+        WHERE id = (SELECT order_id FROM outbox WHERE id = $1)
+          AND ($2 = 'paid'
+            -- 拒否は、いま結果を待っている請求のものだけを反映する
+            OR ($2 = 'declined' AND payment = 'pending'
+              AND $1 = concat('charge-order-', id, '-', attempt)))";
+    tx.execute_typed(settle, &[(&key, Type::TEXT), (&outcome, Type::TEXT)])?;
     Ok(())
 }
 

@@ -1,3 +1,4 @@
+# レシピ 6: 店ごとの価格表を、リースの下で作り直す
 import logging
 import sys
 import time

@@ -1,3 +1,4 @@
+// レシピ 6: 店ごとの価格表を、リースの下で作り直す
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Lease, query, withLease } from "./lease.ts";
 

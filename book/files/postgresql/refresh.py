@@ -1,3 +1,4 @@
+import psycopg
 import requests
 
 FRESH = """SELECT access FROM credentials
@@ -10,8 +11,11 @@ LIMITS = """SET LOCAL statement_timeout = '6s';
 SET LOCAL idle_in_transaction_session_timeout = '15s'"""
 
 
-def access_token(db, url):  # db は自動コミットの psycopg の接続
-    if fresh := db.execute(FRESH).fetchone():
+def access_token(db, url):
+    fresh = db.execute(FRESH).fetchone()
+    if db.info.transaction_status == psycopg.pq.TransactionStatus.INTRANS:
+        raise RuntimeError("コミットできない。自動コミットの接続を別に開いて渡す")
+    if fresh:
         return fresh[0]  # ふだんはロックしない
     with db.transaction():
         db.execute(LIMITS)

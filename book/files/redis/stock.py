@@ -5,7 +5,7 @@ from collections import namedtuple
 from pathlib import Path
 
 HERE = Path(__file__).parent
-SCRIPTS = {path.stem: path.read_text("utf-8") for path in HERE.glob("*.lua")}
+SCRIPTS = {path.stem: path.read_text("utf-8") for path in HERE.glob("[a-z]*.lua")}
 Lease = namedtuple("Lease", "random token")
 
 

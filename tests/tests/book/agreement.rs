@@ -269,7 +269,7 @@ fn every_quoted_output_belongs_to_a_command_in_a_page() -> Result<()> {
         saved.insert(entry?.file_name().to_string_lossy().into_owned());
     }
     // このディレクトリには、ほかのテストのスナップショットもある。
-    saved.retain(|name| name.starts_with("commands__"));
+    saved.retain(|name| name.starts_with("commands__") && name.ends_with(".snap"));
     assert_eq!(saved, known);
     Ok(())
 }
@@ -325,7 +325,19 @@ fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
 
 /// 読者の打つコマンドの行か。
 fn is_typed_by_the_reader(line: &str) -> bool {
-    ["cargo ", "lockcheck ", "git ", "cd "].iter().any(|command| line.starts_with(command))
+    let commands = "cargo lockcheck git cd cp export createdb psql python3 go npm node";
+    line.starts_with(".venv/bin/")
+        || commands.split(' ').any(|it| line.split(' ').next() == Some(it))
+}
+
+/// 対話の zsh は `#` をコメントとして読まず、システムの Python は `pip install` を拒否する。
+#[test]
+fn a_printed_command_survives_zsh_and_the_systems_python() -> Result<()> {
+    let fragile = Regex::new("```console[^`]*#|[`\n ]pip3? install")?;
+    for (name, text) in [pages()?, vec![("README.md".into(), read("README.md")?)]].concat() {
+        assert_eq!(fragile.find(&text), None, "{name}");
+    }
+    Ok(())
 }
 
 #[test]
@@ -415,8 +427,9 @@ fn rust_sources(mut folders: Vec<PathBuf>) -> Result<String> {
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(&folder)? {
             let path = entry?.path();
-            if path.ends_with("exercises/answers") {
-                continue; // 読者の答えは、どんな状態でもよい。
+            let is_hidden = path.file_name().is_some_and(|it| it.as_encoded_bytes()[0] == b'.');
+            if is_hidden || path.ends_with("exercises/answers") {
+                continue; // エディターのファイルと読者の答えは、どんな状態でもよい。
             }
             if path.is_dir() {
                 folders.push(path);

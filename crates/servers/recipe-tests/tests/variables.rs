@@ -41,7 +41,12 @@ fn names_each_unset_input(script: &str) -> Result<()> {
 fn a_command_names_its_unset_variable_and_gives_no_answer() -> Result<()> {
     for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../book/files/incident"))?
     {
-        let text = fs::read_to_string(file?.path())?;
+        let file = file?;
+        let name = file.file_name().to_string_lossy().into_owned();
+        if name.starts_with('.') || !name.ends_with(".sh") {
+            continue;
+        }
+        let text = fs::read_to_string(file.path())?;
         for part in text.split("# ANCHOR").filter(|part| part.starts_with(':')) {
             // 1 行目の「: 名前」は、シェルでは何もしない文である。
             names_each_unset_input(part)?;

@@ -170,19 +170,40 @@ fn a_referenced_order_is_taken(stage: &mut Stage) -> Result<()> {
     promise(stage.applied()? == [1], "参照された注文が済まない")
 }
 
-/// どの 2xx もカードの拒否も、結果として本文ごと記録し、もう送らない。
-fn a_final_reply_is_recorded(stage: &mut Stage) -> Result<()> {
-    let replies = [(202, "ch_1", "paid"), (204, "", "paid"), (402, "ch_1", "declined")];
-    for (status, body, payment) in replies {
-        stage.begin(1)?;
-        stage.server.db.execute("UPDATE outbox SET order_id = 41")?;
-        stage.api.ledger().status = Some(status);
-        launch(stage)?;
-        stage.server.db.execute(PAYMENTS.expire)?;
-        launch(stage)?;
+/// 注文 40 の請求に API が `reply` を返す間に 2 回起動し、2 回とも成功したかを返す。
+fn launch_twice(stage: &mut Stage, reply: (i64, &'static str)) -> Result<bool> {
+    stage.begin(1)?;
+    stage.server.db.execute("UPDATE orders SET payment = 'pending'")?;
+    stage.server.db.execute("UPDATE outbox SET id = 'charge-order-40-1', order_id = 40")?;
+    stage.api.ledger().reply = Some(reply);
+    let first = stage.start(None)?.succeeds(&mut stage.server)?;
+    stage.server.db.execute(PAYMENTS.expire)?;
+    Ok(stage.start(None)?.succeeds(&mut stage.server)? && first)
+}
+
+const SAVED: &str = "SELECT status, response, payment FROM outbox, orders WHERE orders.id = 40";
+
+/// 結果の分かる応答は、本文ごと記録して、もう送らない。支払い済みかどうかは、本文が決める。
+fn a_known_result_is_recorded(stage: &mut Stage) -> Result<()> {
+    for (status, body, payment) in [
+        (200, r#"{"status": "succeeded"}"#, "paid"),
+        (200, r#"{"status": "requires_action"}"#, "pending"),
+        (202, r#"{"status": "processing"}"#, "pending"),
+        (402, "card_declined", "declined"),
+    ] {
+        assert!(launch_twice(stage, (status, body))?, "{body}");
         assert_eq!(stage.api.ledger().deliveries, 1);
-        let saved = "SELECT status, response, payment FROM outbox, orders WHERE orders.id = 41";
-        assert_eq!(stage.server.db.execute(saved)?, [[&status.to_string(), body, payment]]);
+        assert_eq!(stage.server.db.execute(SAVED)?, [[&status.to_string(), body, payment]]);
+    }
+    Ok(())
+}
+
+/// 結果の分からない応答は、200 でも注文を変えず、失敗を知らせて再送する。
+fn an_unknown_result_is_resent(stage: &mut Stage) -> Result<()> {
+    for reply in [(200, "<html>"), (200, r#"{"status": "new"}"#), (409, "")] {
+        assert!(!launch_twice(stage, reply)?, "{reply:?}");
+        assert_eq!(stage.api.ledger().deliveries, 2);
+        assert_eq!(stage.server.db.execute(SAVED)?, [["", "", "pending"]]);
     }
     Ok(())
 }
@@ -251,7 +272,8 @@ fn orders(language: Language, reach: Reach) -> Result<()> {
 fn payments(language: Language, reach: Reach) -> Result<()> {
     let mut stage = Stage::open(&PAYMENTS, Program::build("payments", language)?)?;
     sample_rows(&mut stage, "SELECT id FROM orders WHERE payment = 'paid'", 40)?;
-    a_final_reply_is_recorded(&mut stage)?;
+    a_known_result_is_recorded(&mut stage)?;
+    an_unknown_result_is_resent(&mut stage)?;
     old_rows_never_tried_are_sent(&mut stage)?;
     a_day_later(&mut stage)?;
     stage.sweep(reach)

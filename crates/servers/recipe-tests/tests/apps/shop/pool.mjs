@@ -21,7 +21,8 @@ const firstDay = await value("SELECT (current_date - 3)::text");
 const take = (tx) => tx.query("UPDATE items SET stock = stock - 1 WHERE id = 42");
 const throwing = (tx) => take(tx).then(() => Promise.reject(new Error("不具合")));
 const swallowing = (tx) => take(tx).then(() => tx.query("SELECT 1 / 0").catch(() => {}));
-const accept = async () => new Response(null, { status: 204 });
+const rollingBack = (tx) => take(tx).then(() => tx.query("ROLLBACK"));
+const accept = async () => ({ outcome: "sent", status: 204, body: "" });
 const jobs = (work) => [
   runDaily(pool, "shipping", firstDay, work),
   processOrders(pool, work),
@@ -35,6 +36,8 @@ for (const work of [throwing, swallowing]) {
   assert.equal(await taken(), 0);
   await pool.query("UPDATE outbox SET last_tried_at = NULL");
 }
+
+await assert.rejects(runExclusive(pool, 1001, rollingBack));
 
 // タイマーが重なって鳴っても、それぞれの日と、2 件の注文と、1 件の請求を 1 回ずつ処理する。
 assert.deepEqual((await Promise.all([...jobs(take), ...jobs(take)])).flat(), []);

@@ -6,10 +6,12 @@ from datetime import datetime, timedelta, timezone
 from functools import partial
 from importlib import import_module
 from unittest import skipUnless
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 
 import orders_django
+import payments_stripe
 import pymysql
+import stripe
 from django.db import transaction
 from django.db.models import F
 
@@ -37,7 +39,7 @@ run_exclusive = partial(launch, exclusive.run_exclusive, 1001)
 
 
 def accept(key, payload):
-    return 202, ""
+    return "paid", 200, ""
 
 
 def take_one(tx, *_):
@@ -161,7 +163,7 @@ class Jobs(ShopTest):
 
     def test_a_key_changes_only_after_a_declined_card(self):
         execute("DELETE FROM outbox")
-        api = Mock(side_effect=[(500, ""), (402, ""), (201, "ch_1")])
+        api = Mock(side_effect=[TimeoutError(), ("declined", 402, ""), ("paid", 201, "ch_1")])
         for card, accepted in [("空", 1), ("早すぎる", 0), ("別", 1), ("余計", 0)]:
             self.assertEqual(sum(race(partial(views.pay, 41, card))), accepted)
             send_outbox(api, payments.settle_order)
@@ -170,9 +172,64 @@ class Jobs(ShopTest):
         self.assertEqual([call.args for call in api.call_args_list], sent)
         self.assertEqual(Order.objects.get(pk=41).payment, "paid")
 
-    def test_a_status_that_the_reader_makes_final_is_not_a_payment(self):
-        send_outbox(accept, lambda tx, key, _: payments.settle_order(tx, key, 400))
+    def test_mail_never_settles_an_order(self):
+        def send(key, _):
+            return ("sent", 204, "") if key.startswith("mail-") else ("declined", 402, "")
+
+        execute("INSERT INTO outbox (id, order_id, payload) VALUES ('mail-order-40', 40, '')")
+        self.assertEqual(send_outbox(send, payments.settle_order), [])
+        self.assertEqual(execute("SELECT status FROM outbox ORDER BY id"), [402, 204])
         self.assertEqual(Order.objects.get(pk=40).payment, "declined")
+
+    def test_webhooks_settle_a_pending_order_and_late_ones_undo_nothing(self):
+        def webhook(attempt, outcome):
+            with connect() as db:
+                payments.settle_order(db.cursor(), f"charge-order-40-{attempt}", outcome)
+                db.commit()
+            return Order.objects.get(pk=40).payment
+
+        send_outbox(lambda *_: ("pending", 200, ""), payments.settle_order)
+        self.assertFalse(views.pay(40, "早すぎる"))
+        self.assertEqual(webhook(1, "declined"), "declined")
+        self.assertTrue(views.pay(40, "別"))
+        self.assertEqual(webhook(1, "declined"), "pending")
+        self.assertEqual([webhook(2, it) for it in ["paid", "pending", "declined"]], ["paid"] * 3)
+
+    @patch.multiple(stripe, api_key="sk_test", max_network_retries=0)
+    @patch("stripe.RequestsClient.request")
+    def test_a_decline_that_the_sdk_raises_is_a_decline(self, request):
+        for status, body, failed, payment in [
+            (402, '{"error": {"type": "card_error"}}', 0, "declined"),
+            (200, '{"status": "requires_action"}', 0, "pending"),
+            (200, '{"status": "succeeded"}', 0, "paid"),
+            (500, '{"error": {"type": "api_error"}}', 1, "pending"),
+        ]:
+            self.setUp()
+            request.return_value = body, status, {}
+            left = send_outbox(payments_stripe.charge, payments.settle_order)
+            self.assertEqual((len(left), Order.objects.get(pk=40).payment), (failed, payment))
+            self.assertEqual(request.call_args.args[2]["Idempotency-Key"], "charge-order-40-1")
+
+    def test_a_connection_inside_a_transaction_is_refused(self):
+        for recipe, *arguments in [
+            (nightly.run_daily, "shipping", FIRST_DAY),
+            (orders.process_orders,),
+            (payments.send_outbox, self.fail),
+            (exclusive.run_exclusive, 1001),
+        ]:
+            with connect() as db, self.assertRaisesRegex(RuntimeError, "トランザクションの外"):
+                take_one(db.cursor())
+                recipe(db, *arguments, take_one)
+        self.assertEqual(stocks(), [100, 100])
+
+    def test_a_used_connection_commits_each_poll(self):
+        with connect() as db:
+            if not IS_MYSQL:
+                db.autocommit = True
+            for _ in range(5):
+                db.cursor().execute("SELECT id FROM items")
+                self.assertTrue(exclusive.run_exclusive(db, 1001, take_one))
+            self.assertEqual(stocks(), [95, 100])
 
     def test_an_overtaken_sender_does_not_apply_the_reply_again(self):
         def second_host():
@@ -181,5 +238,5 @@ class Jobs(ShopTest):
             send_outbox(accept, take_one)
             self.assertEqual(stocks(), [99, 100])
 
-        self.assertEqual(send_outbox(after(second_host, lambda *_: (200, "")), take_one), [])
+        self.assertEqual(send_outbox(after(second_host, accept), take_one), [])
         self.assertEqual(stocks(), [99, 100])

@@ -2,9 +2,12 @@
 
 import os
 import re
+import subprocess
+import tempfile
 import unittest
 from contextlib import suppress
 from functools import partial
+from pathlib import Path
 from unittest.mock import Mock, patch
 
 import nightly_django
@@ -15,11 +18,12 @@ from django.db import IntegrityError, transaction
 from django.db.models import F
 from refresh import access_token
 
-from lease import query
+from lease import query, with_lease
 from shop import POOL, URL
 from shop import test_jobs as jobs
-from shop.models import Item
+from shop.models import Item, Order
 from shop.support import (
+    FILES,
     ShopTest,
     execute,
     printed,
@@ -88,6 +92,52 @@ class Postgres(ShopTest):
         self.assertTrue(jobs.send_outbox(jobs.accept, swallow))
         self.assertRaises(psycopg.Error, jobs.run_exclusive, swallow)
 
+    def test_a_sender_that_opens_a_transaction_is_not_a_success(self):
+        with psycopg.connect(URL) as db:
+            send = jobs.after(lambda: db.execute("SELECT 1"), jobs.accept)
+            self.assertTrue(jobs.payments.send_outbox(db, send, jobs.take_one))
+
+    @patch("requests.post")
+    def test_a_token_is_not_spent_where_the_next_cannot_be_committed(self, post):
+        with psycopg.connect(URL) as db:
+            self.assertRaisesRegex(RuntimeError, "自動コミット", access_token, db, "url")
+        post.assert_not_called()
+
+    def test_an_hourly_job_needs_a_timestamp_as_its_key(self):
+        def shipped(missing):
+            execute("DELETE FROM scheduled_runs; UPDATE items SET stock = 100")
+            with patch("nightly.MISSING", missing):
+                work = jobs.nightly.subtract_shipments
+                self.assertEqual(jobs.launch(jobs.nightly.run_daily, "hourly", first, work), [])
+            return 100 - stocks()[1]
+
+        (first,) = execute("SELECT current_date - 4")
+        execute(f"""INSERT INTO shipments SELECT TIMESTAMPTZ '{first} 00:30+09'
+            + n * INTERVAL '1 hour', 43, 1 FROM generate_series(0, 71) n""")
+        hourly = jobs.nightly.MISSING.replace("1 day 02:00", "65 minutes")
+        hourly = hourly.replace("1 day", "1 hour")
+        self.assertEqual(shipped(hourly), 3)
+        execute("ALTER TABLE scheduled_runs ALTER day TYPE TIMESTAMP")
+        self.assertEqual(shipped(hourly.replace("::date", "::timestamp")), 72)
+
+    def test_a_batch_that_commits_as_it_goes_keeps_its_lease_and_its_progress(self):
+        def batch(_):
+            for order in Order.objects.filter(done=False).order_by("pk"):
+                if order.pk == 2:
+                    self.assertFalse(with_lease("batch", self.fail))  # 2 台目
+                if order.pk == 15:
+                    raise KeyError("price")
+                sent.append(order.pk)
+                Order.objects.filter(pk=order.pk).update(done=True)
+
+        sent = []
+        execute((FILES / "lease.sql").read_text())
+        execute("INSERT INTO orders (id) SELECT generate_series(1, 20)")
+        for _ in range(3):
+            with patch("lease.RENEW_AFTER", 1):
+                self.assertRaises(KeyError, with_lease, "batch", batch)
+        self.assertEqual((len(sent), Order.objects.filter(done=True).count()), (14, 14))
+
     def test_query_runs_the_versioned_update(self):
         execute("""ALTER TABLE items ADD sku BIGINT GENERATED ALWAYS AS (id) STORED,
             ADD fence_token INT DEFAULT 0, ADD version INT DEFAULT 0""")
@@ -141,6 +191,23 @@ class Postgres(ShopTest):
             execute("DELETE FROM credentials")
             self.assertEqual(call(access_token), "old")
         self.assertRaisesRegex(LookupError, "認可", call, access_token)
+
+
+class Cron(unittest.TestCase):
+    def test_launches_do_not_pile_up_and_a_stopped_one_is_ended(self):
+        shop = self.enterContext(tempfile.TemporaryDirectory())
+        job = Path(shop, ".venv/bin/python")
+        job.parent.mkdir(parents=True)
+        job.write_text('#!/bin/sh\necho started\nread line\neval "$line"')
+        job.chmod(0o755)
+        pipes = {"shell": True, "text": True, "stdout": subprocess.PIPE}
+        launch = partial(subprocess.run, timeout=180, **pipes)
+        orders, payments = re.findall("cd .*", (FILES / "crontab").read_text())
+        for line in [orders.replace("/srv/shop", shop), payments.replace("/srv/shop", shop)]:
+            with subprocess.Popen(line, stdin=subprocess.PIPE, **pipes) as first:
+                self.assertEqual(first.stdout.readline(), "started\n")
+                self.assertEqual(launch(line, input="").stdout, "")
+            self.assertTrue(launch(line.replace("10m", "1s"), input="kill -STOP $$").returncode)
 
 
 class Cache(unittest.TestCase):
