@@ -46,9 +46,11 @@
   const toggle = document.getElementById("toc-toggle");
   const headings = page && !isCover ? [...main.querySelectorAll("h2[id]")] : [];
   /** 節へのリンク。`headings` と同じ順に並ぶ。 */
-  const sections = headings.map(({ id, textContent }) =>
-    make("a", { href: `#${encodeURIComponent(id)}`, textContent }),
-  );
+  const sections = headings.map((heading) => {
+    // 文節の切れ目の印(wbr)ごと写す。
+    const { childNodes } = (heading.querySelector(".header") ?? heading).cloneNode(true);
+    return make("a", { href: `#${encodeURIComponent(heading.id)}` }, ...childNodes);
+  });
   // 節が 2 つ以上あれば、目次の今のページの下に並べる。
   if (sections.length > 1) {
     const items = sections.map((link) => make("li", {}, link));
@@ -60,7 +62,7 @@
    * スクロールするときは、目次の端から `margin` px だけ離す。
    */
   function reveal(link, margin = 40) {
-    if (!link?.checkVisibility()) return;
+    if (!link?.getClientRects().length) return;
     const { top, bottom } = link.getBoundingClientRect();
     const frame = list.getBoundingClientRect();
     if (top < frame.top) list.scrollTop -= frame.top - top + margin;
@@ -153,7 +155,7 @@
     const remaining = root.scrollHeight - innerHeight - scrollY;
     // 隠れている見出しは、いつまでも届かない位置にあるとみなす。
     const tops = headings.map((heading) =>
-      heading.checkVisibility() ? heading.getBoundingClientRect().top : Infinity,
+      heading.getClientRects().length ? heading.getBoundingClientRect().top : Infinity,
     );
 
     // 終わりに近い節は、画面の上端までスクロールできない。

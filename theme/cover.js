@@ -6,6 +6,7 @@
   const game = document.querySelector(".game");
   const editor = document.querySelector(".editor");
   const field = editor.querySelector("textarea");
+  const submitter = editor.querySelector(".main");
   const verdict = editor.querySelector(".verdict");
   /** 直す関数の名前。表紙では write、第 5 章では read である。 */
   const { task } = editor.dataset;
@@ -14,13 +15,14 @@
 
   /** 判定がこのミリ秒だけ進まなければ、読者のコードが終わらないものとする。 */
   const PATIENCE = 3000;
-  const ENDLESS = "関数が終わらないので、打ち切った。ループの条件を見直す。";
+  const TIMED_OUT =
+    "時間内に終わらないので、打ち切った。ループの条件を見直す。端末が混んでいただけなら、もう一度試す。";
 
   /**
    * Worker の中で動く。`create` は、読者のコードを初めから実行して、ストアを 1 つ作る。
-   * 読者のコードの例外は、行の番号が伝わるように、捕まえずに Worker の外へ出す。
+   * 例外は、外へ出すと中身を隠すブラウザがあるので、ここで文にする。`lines` はコードの行数である。
    */
-  function serve(create, call) {
+  function serve(create, call, lines) {
     /** 例外にはならないが、判定を続けられない誤り。 */
     class Mistake extends Error {}
     const stores = new Map();
@@ -80,14 +82,19 @@
       return Number.isSafeInteger(value) ? value : -1;
     }
 
+    function describe(error) {
+      if (error instanceof Mistake) return error.message;
+      const line = error?.line ?? error?.stack?.match(/:(\d+):\d+\)?$/m)?.[1];
+      return `${line <= lines ? `${line} 行目` : "実行の途中"}で、例外が起きた(${error})。`;
+    }
+
     self.onmessage = ({ data: { bytes, request } }) => {
       const page = { open, read, write, stock, max, close: (id) => stores.delete(id) };
       const instance = new WebAssembly.Instance(new WebAssembly.Module(bytes), { page });
       try {
         postMessage({ report: call(instance, request) });
       } catch (error) {
-        if (!(error instanceof Mistake)) throw error;
-        postMessage({ mistake: error.message });
+        postMessage({ mistake: describe(error) });
       }
     };
   }
@@ -101,18 +108,31 @@
       max: () => (typeof max === "undefined" ? undefined : max),
     }`;
     return `"use strict"; const create = () => { ${source}\n; return ${store}; };
-      (${serve})(create, ${window.engine.call});`;
+      (${serve})(create, ${window.engine.call}, ${source.split("\n").length});`;
   }
 
-  /** Worker の中で起きた例外を述べる文。 */
-  function describe({ message, lineno }, source) {
-    const reason = message.replace(/^Uncaught /, "");
-    // 閉じ忘れは、読者のコードより後ろの行で見つかる。
-    const line = source.split("\n")[lineno - 1];
-    if (!reason.startsWith("SyntaxError")) {
-      return `${line === undefined ? "実行の途中" : `${lineno} 行目`}で、例外が起きた(${reason})。`;
+  /** `source` を実行せずに読み、文法の誤りがあればその文を返す。 */
+  function syntaxError(source) {
+    try {
+      new Function(`"use strict"; ${source}`);
+      return null;
+    } catch (error) {
+      return error instanceof SyntaxError ? String(error) : null;
     }
-    if (line === undefined) return "かっこの対応が合わないので、JavaScript として読めない。";
+  }
+
+  /** `source` の文法の誤りを、行の番号とともに述べる。 */
+  function describeSyntax(source) {
+    const reason = syntaxError(source);
+    const lines = source.split("\n");
+    // 例外から行の番号を得る共通の方法はないので、何を続けても同じ誤りになる、最初の行を探す。
+    const failsBy = (_, index) => {
+      const head = lines.slice(0, index + 1).join("\n");
+      return ["@", "]"].every((tail) => syntaxError(`${head}\n/**/${tail}`) === reason);
+    };
+    const lineno = lines.findIndex(failsBy) + 1;
+    if (lineno === 0) return "かっこの対応が合わないので、JavaScript として読めない。";
+    const line = lines[lineno - 1];
     // 日本語の入力のまま打った記号は、見た目では気づきにくい。
     const [wide] = line.split("//")[0].match(/[\uff01-\uff5e、。]/) ?? [];
     if (wide) return `${lineno} 行目の「${wide}」が全角である。半角に直す。`;
@@ -124,6 +144,7 @@
    * 読者のコードは Worker の知らせを偽れるので、どちらも HTML としてページに入れてはいけない。
    */
   async function judge(source) {
+    if (syntaxError(source)) throw new Error(describeSyntax(source));
     const { bytes } = await window.engine.load();
     // file:// のページは、Worker をファイルからは作れないので、文字列から作る。
     const url = URL.createObjectURL(new Blob([scriptFor(source)], { type: "text/javascript" }));
@@ -132,17 +153,17 @@
     const judged = new Promise((resolve, reject) => {
       const fail = (sentence) => reject(new Error(sentence));
       // 最初の知らせは、WebAssembly のコンパイルのあとで届く。遅い端末では、それに時間がかかる。
-      timer = setTimeout(fail, 10 * PATIENCE, ENDLESS);
+      timer = setTimeout(fail, 10 * PATIENCE, TIMED_OUT);
       worker.onmessage = ({ data }) => {
         clearTimeout(timer);
         if (typeof data?.report === "string") resolve(data.report);
         else if (typeof data?.mistake === "string") fail(data.mistake);
-        else timer = setTimeout(fail, PATIENCE, ENDLESS);
+        else timer = setTimeout(fail, PATIENCE, TIMED_OUT);
       };
       worker.onerror = (event) => {
         // 読者のコードの誤りを、ページの誤りとしては報告させない。
         event.preventDefault();
-        fail(describe(event, source));
+        fail(`判定を続けられない(${event.message ?? "原因は不明"})。`);
       };
     });
     worker.postMessage({ bytes, request: `store-${task}` });
@@ -186,7 +207,7 @@
     if (!document.execCommand("insertText", false, text)) field.value = text;
     keep();
     verdict.replaceChildren();
-    editor.querySelector(".main").focus();
+    submitter.focus();
   }
 
   /** 読者のコードから来た文字を含みうる `sentence` を、HTML として読ませずに見せる。 */
@@ -213,11 +234,13 @@
   async function submit() {
     if (editor.ariaBusy) return;
     editor.ariaBusy = true;
+    submitter.textContent = "判定する";
     showSentence("", "判定している…");
     try {
       await showJudgement(await judge(field.value));
     } catch (error) {
       showSentence("lost", `✗ ${error.message}`);
+      if (error.message === TIMED_OUT) submitter.textContent = "もう一度試す";
     }
     editor.ariaBusy = null;
     [...verdict.querySelectorAll("p, pre")].at(-1)?.scrollIntoView({ block: "nearest" });
@@ -225,7 +248,7 @@
 
   restore();
   field.addEventListener("input", keep);
-  editor.querySelector(".main").addEventListener("click", submit);
+  submitter.addEventListener("click", submit);
   editor.querySelector('[name="answer"]').addEventListener("click", () => {
     replaceCode(editor.querySelector("template").content.textContent);
   });

@@ -548,7 +548,7 @@
       if (!isPlaying) return;
       scrollBy({ top: anchor.getBoundingClientRect().top - top, behavior: "instant" });
       // 押したボタンが消えていれば、フォーカスを置き直す。
-      if (!focused.checkVisibility()) this.restoreFocus();
+      if (!focused.getClientRects().length) this.restoreFocus();
     }
 
     /** 結果、手のボタン、「1 手戻す」の順に、フォーカスの置き場を探す。 */

@@ -18,6 +18,8 @@
 
   const button = (className, words, onclick) =>
     make("button", { type: "button", className, onclick }, words);
+  const isShown = (element) =>
+    element.getClientRects().length > 0 && !element.closest("details:not([open])");
   const hasModifier = (event) => event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
 
   /** アドレスの断片を書き換える。履歴は増やさない。 */
@@ -51,7 +53,7 @@
   /** 高さを限ったデモの縦の図を、今の手まで送る。左右に並んだ図は、手がずれないように一緒に送る。 */
   function followCursors(figure) {
     const all = [...figure.querySelectorAll(".demo .tl-down")];
-    const shown = all.filter((svg) => svg.checkVisibility());
+    const shown = all.filter(isShown);
     const topOf = (svg) => svg.parentElement.getBoundingClientRect().top;
     const cursorOf = (svg) => parseFloat(svg.style.getPropertyValue("--at"));
     for (const svg of shown) {
@@ -193,11 +195,13 @@
         // デモには状態の欄があるので、始まる前の値から見せる。
         this.play(this.isDemo ? 0 : 1);
         this.toggle.focus();
+        this.revealDemo();
       });
       const open = button("pl-open", "1 手ずつ見る", () => {
         this.open();
         this.go(0);
         this.panel.querySelector(".pl-next").focus();
+        this.revealDemo();
       });
       const close = button("pl-close", "全体を見る", () => {
         this.close();
@@ -206,6 +210,12 @@
       const home = this.figure.querySelector(".pl-head") ?? this.figure;
       home.append(make("div", { className: "pl-openers" }, start, open));
       this.count.after(close);
+    }
+
+    /** デモの図が画面の下へはみ出していれば、ボタンと一緒に見えるところまでページを送る。 */
+    revealDemo() {
+      const bottom = this.figure.querySelector(".pl-runs")?.getBoundingClientRect().bottom;
+      if (bottom > innerHeight) this.figure.scrollIntoView({ behavior: "instant" });
     }
 
     /** 操作の欄と、開くボタンのどちらか一方を見せる。 */
@@ -268,6 +278,7 @@
         return;
       }
       this.go(this.step === this.last ? Infinity : this.step, side);
+      this.revealDemo();
     }
 
     /** 手 `from` から、最後の手まで再生する。 */
@@ -406,7 +417,7 @@
 
   /** 図の、手 `step` のところが見えているか。縦の図は長いので、その手の行だけを見る。 */
   function isInView(figure, step) {
-    const svg = [...figure.querySelectorAll("svg.tl")].find((form) => form.checkVisibility());
+    const svg = [...figure.querySelectorAll("svg.tl")].find(isShown);
     // パズルの答えの図は、畳まれていることがある。
     if (!svg) return false;
     const part = svg.querySelector(`.tl-down .tl-words > [data-step="${step}"]`) ?? svg;

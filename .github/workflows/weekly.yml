@@ -24,6 +24,8 @@ jobs:
           - test
           - crosscheck
           - browser
+          - engines
+          - apple
           - labs
           - cards
           - pairs

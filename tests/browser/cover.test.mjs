@@ -34,7 +34,7 @@ const storeWith = (body) =>
 /** `source` を判定にかけ、欄の下に出た文を返す。 */
 async function judge(page, source) {
   await page.locator("textarea").fill(source);
-  await press(page, "判定する");
+  await press(page, await page.locator(".editor .main").innerText());
   return page.locator(".verdict").innerText();
 }
 
@@ -124,6 +124,9 @@ scenario("動かないコードには 1 つの文で答え、読み込み直し�
   await page.goto(fileUrl("index.html"));
   await press(page, "直す");
   for (const [source, sentence] of BAD_INPUTS) assert.match(await judge(page, source), sentence);
+  await judge(page, storeWith("for (;;);"));
+  assert.ok(await button(page, "もう一度試す").isVisible());
+  await page.locator("textarea").fill(BAD_INPUTS.at(-1)[0]);
 
   await page.reload();
   await press(page, "直す");

@@ -433,27 +433,51 @@ for (const [width, colorScheme] of [
   );
 }
 
-scenario(
-  "スマートフォンでは、指で進められ、ボタンと結末と最後の手が 1 画面に収まる",
-  PHONE,
-  async (page) => {
-    const demo = await openDemo(page, `${DEMO}:0:off`);
-    await demo.locator(".pl-next").tap();
-    await radio(demo, "有").tap();
-    // タップによるクリックは、指を離したあとに遅れて届くことがある。
-    await page.waitForURL(({ hash }) => hash === `${DEMO}:1:on`);
+scenario("スマートフォンでは、指で進められる", PHONE, async (page) => {
+  const demo = await openDemo(page, `${DEMO}:0:off`);
+  await demo.locator(".pl-next").tap();
+  await radio(demo, "有").tap();
+  // タップによるクリックは、指を離したあとに遅れて届くことがある。
+  await page.waitForURL(({ hash }) => hash === `${DEMO}:1:on`);
+});
 
+// どれも、画面からブラウザの帯を除いた大きさである。
+for (const screen of [
+  { ...PHONE, ...screenOf(390, 664) },
+  screenOf(1024, 600),
+  screenOf(1280, 600),
+]) {
+  scenario(`幅 ${screen.viewport.width} で、ボタンと今の手が一緒に見える`, screen, async (page) => {
     for (const side of ["off", "on", "both"]) {
-      await openDemo(page, `${DEMO}:${RETRIED}:${side}`);
-      const parts = await demo
-        .locator(".pl-next, .pl-told, svg:visible .tl-words > :last-child")
-        .all();
-      // 進めるボタン、手の説明、図ごとの最後の手である。両方を並べると、図は 2 つになる。
-      assert.equal(parts.length, side === "both" ? 4 : 3);
-      for (const part of parts) await assertOnScreen(part);
+      for (const step of [LAST_STEP, RETRIED]) {
+        const demo = await openDemo(page, `${DEMO}:${step}:${side}`);
+        const parts = await demo.locator(".pl-next, .pl-told, svg:visible .pl-now").all();
+        assert.ok(parts.length > 2);
+        for (const part of parts) await assertOnScreen(part);
+      }
     }
-  },
-);
+  });
+}
+
+scenario("light-dark() と checkVisibility() がなくても、同じ色で動く", FRESH, async (page) => {
+  async function colours() {
+    const seen = [];
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
+      const parts = (await openDemo(page, `${DEMO}:7:on`)).locator("svg *");
+      seen.push(await parts.evaluateAll((all) => all.map((it) => getComputedStyle(it).fill)));
+    }
+    return seen;
+  }
+  const modern = await colours();
+  await page.addInitScript(() => delete Element.prototype.checkVisibility);
+  await page.route("**/*.css", async (route) => {
+    const css = await (await route.fetch()).text();
+    await route.fulfill({ contentType: "text/css", body: css.replaceAll("light-dark(", "none(") });
+  });
+  await page.reload();
+  assert.deepEqual(await colours(), modern);
+});
 
 scenario("スクリプトがなければ、2 つの図と結びの文が残る", NO_SCRIPT, async (page) => {
   const demo = await openDemo(page, `${DEMO}:5:on`);

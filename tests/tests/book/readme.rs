@@ -4,6 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use chart::{Impact, Timeline};
 use regex::Regex;
 use tests::{read, root};
+use workbook::assets::styles::with_fallbacks;
 use workbook::library::Library;
 
 #[test]
@@ -48,7 +49,7 @@ fn picture(timeline: &Timeline, other: &Timeline, heading: &str) -> Result<Strin
     let book = read("theme/book.css")?;
     // 配色の変数は、スタイルシートの最初の規則にある。
     let colours = book.split_inclusive('}').next().context("配色がない")?;
-    let shapes = read("theme/timeline.css")?;
+    let style = with_fallbacks(&(colours.to_owned() + &read("theme/timeline.css")?))?;
     let colour = if timeline.impact() == Some(Impact::Harm) { "harm" } else { "safe" };
     let outcome = &timeline.outcome;
     // 結末は、下の余白の中に書く。
@@ -58,7 +59,7 @@ fn picture(timeline: &Timeline, other: &Timeline, heading: &str) -> Result<Strin
          width=\"{width}\" height=\"{height}\"\n  \
          style=\"font: 700 13px var(--body); text-anchor: middle\">\n\
          <!-- tests/tests/book/readme.rs が作る。手で直さない。 -->\n\
-         <style><![CDATA[{colours}{shapes}]]></style>\n\
+         <style><![CDATA[{style}]]></style>\n\
          <rect width=\"100%\" height=\"100%\" rx=\"6\" style=\"fill: var(--ground)\"/>\n\
          <text x=\"50%\" y=\"28\" style=\"fill: var(--ink); font-size: 16px\">{heading}</text>\n\
          <g transform=\"translate({SIDE} {TOP})\" \

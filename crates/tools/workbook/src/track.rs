@@ -10,6 +10,7 @@ use clap::Subcommand;
 use track::engine::Story;
 use track::judge::{Pace, STEPS, Step};
 
+use crate::assets::styles::with_fallbacks;
 use crate::html::typography::escape;
 use crate::preprocess::figures;
 use crate::system::files;
@@ -92,6 +93,7 @@ fn accident_page(root: &Path, step: &Step, story: &Story) -> Result<String> {
     // 本の外に置いて開くので、スタイルシートはリンクせずに埋め込む。
     let theme = root.join("theme");
     let styles = files::read(&theme.join("book.css"))? + &files::read(&theme.join("timeline.css"))?;
+    let styles = with_fallbacks(&styles)?;
     let title = escape(&story.title);
     let figure = figures::forms(&track_chart::draw_accident(story, step));
     Ok(format!(

@@ -1,4 +1,4 @@
-//! スタイルシートから、書き手のためのコメントを取り除く。
+//! スタイルシートから、書き手のためのコメントを取り除き、古いブラウザのための規則を足す。
 //!
 //! コメントは、圧縮して送っても、スタイルシートの 2 割を占める。
 //! 読者に送るのは、ここで作る [`FOLDER`] のほうである。
@@ -21,7 +21,7 @@ pub(crate) fn write(root: &Path) -> Result<()> {
     let theme = root.join("theme");
     for name in files::names(&theme)?.iter().filter(|name| name.ends_with(".css")) {
         let css = without_comments(&files::read(&theme.join(name))?)?;
-        files::replace(&root.join(FOLDER).join(name), &css)?;
+        files::replace(&root.join(FOLDER).join(name), &with_fallbacks(&css)?)?;
     }
     Ok(())
 }
@@ -31,6 +31,29 @@ fn without_comments(css: &str) -> Result<String> {
     let css = Regex::new(r"(?s)/\*.*?\*/")?.replace_all(css, "");
     let written = css.lines().filter(|line| !line.trim().is_empty());
     Ok(written.flat_map(|line| [line, "\n"]).collect())
+}
+
+/// Safari 17.4 までが読めない `light-dark()` と `content` の代替テキストに、代わりの書き方を添える。
+///
+/// # Errors
+/// 中の正規表現が誤っているとき。
+pub fn with_fallbacks(css: &str) -> Result<String> {
+    let css = Regex::new(r#"(content: "[^"]*") / "[^"]*";"#)?.replace_all(css, "$1; $0");
+    let (mut light, mut dark) = (String::new(), String::new());
+    for colour in Regex::new(r"(--[a-z-]+): light-dark\((.+), (.+)\);")?.captures_iter(&css) {
+        colour.expand("$1:$2;", &mut light);
+        colour.expand("$1:$3;", &mut dark);
+    }
+    if light.is_empty() {
+        return Ok(css.into_owned());
+    }
+    Ok(format!(
+        "{css}@supports not (color: light-dark(red, red)) {{\n\
+         :root {{{light}}}\n\
+         @media screen {{ :root[data-theme=dark] {{{dark}}} }}\n\
+         @media screen and (prefers-color-scheme: dark) {{\n\
+         :root:not([data-theme=light]) {{{dark}}} }}\n}}\n"
+    ))
 }
 
 #[cfg(test)]

@@ -35,7 +35,7 @@ const PARTICLES: &str = "はがをにとのもでへや";
 const COMPOUND_HEAD: &str = "リーダーレス";
 const COMPOUND_TAIL: &str = "レプリケーション";
 
-/// `text` を、行を折ってよいところで分ける。空白と句読点の後ろは、ブラウザが折るので分けない。
+/// `text` を、行を折ってよいところで分ける。空白の後ろは、ブラウザが折るので分けない。
 ///
 /// 平仮名の後ろで、漢字・片仮名・鉤括弧・英数字が始まるところが、文節の切れ目になる。
 fn phrases(text: &str) -> Vec<&str> {
@@ -46,13 +46,15 @@ fn phrases(text: &str) -> Vec<&str> {
     for (at, character) in text.char_indices() {
         // 平仮名が 2 字以上続くか、1 字の助詞なら、文節はそこで終われる。
         let ends_phrase = match kana[..] {
-            [] => false,
+            [] | [.., 'や', 'り'] => false,
             [one] => PARTICLES.contains(one),
             _ => true,
         };
         let (before, after) = text.split_at(at);
         let is_joint = before.ends_with(COMPOUND_HEAD) && after.starts_with(COMPOUND_TAIL);
-        if is_joint || (ends_phrase && starts_phrase(character)) {
+        // WebKit は、`keep-all` では句読点の後ろでも折らない。
+        let follows_stop = before.ends_with(['、', '。']) && character.is_alphanumeric();
+        if is_joint || follows_stop || (ends_phrase && starts_phrase(character)) {
             phrases.push(&text[start..at]);
             start = at;
         }
@@ -142,7 +144,7 @@ mod tests {
     fn headings_break_between_phrases_only() {
         for (heading, broken) in [
             ("## 境目も桁あふれもテストがある\n", "## 境目も<wbr>桁あふれも<wbr>テストがある\n"),
-            ("## 食い違えば、読んで書き戻す\n", "## 食い違えば、読んで<wbr>書き戻す\n"),
+            ("## 食い違えば、読んで書き戻す\n", "## 食い違えば、<wbr>読んで<wbr>書き戻す\n"),
             ("# リーダーレスレプリケーション\n", "# リーダーレス<wbr>レプリケーション\n"),
             ("## 時計はずれず\n", "## 時計はずれず\n"),
             ("## リースと`リースの`\n", "## リースと`リースの`\n"),

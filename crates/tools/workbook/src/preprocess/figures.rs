@@ -5,7 +5,7 @@
 use anyhow::Result;
 use chart::{Drawing, Kind, Table, Timeline};
 
-use crate::html::typography::{escape, is_wide};
+use crate::html::typography::{breakable, escape, is_wide};
 use crate::preprocess::numbering::Place;
 use crate::preprocess::tables::Grid;
 
@@ -65,7 +65,7 @@ fn outcome(timeline: &Timeline) -> String {
         Some(impact) => (format!(" {}", impact.class()), format!("結末({})", impact.word())),
         None => (String::new(), "結末".to_owned()),
     };
-    let words = escape(&timeline.outcome);
+    let words = breakable(&timeline.outcome);
     format!(
         "<p class=\"outcome{class}\">\
          <span class=\"visually-hidden\" data-unsearched>{heading}: </span>{words}</p>"

@@ -13,7 +13,7 @@ use anyhow::{Result, ensure};
 use chart::{Frame, Kind, Timeline};
 use serde_json::{Value, json};
 
-use crate::html::typography::escape;
+use crate::html::typography::{breakable, escape};
 use crate::library::Item;
 use crate::preprocess::figures::{figcaption, forms, forms_with, in_words, one_line};
 use crate::preprocess::numbering::Place;
@@ -220,7 +220,7 @@ pub(super) fn demo(
     let second = sides[1].drawing(1, &subject, &sides[0]);
     let panels = panels(on);
     let script = script(&json!([sides[0].data(), sides[1].data()]));
-    let takeaway = escape(&lessons.concat());
+    let takeaway = breakable(&lessons.concat());
     let caption = figcaption(place, caption);
     Ok(format!(
         "<figure class=\"demo\" id=\"{id}\" aria-label=\"{label}\" data-parts=\"{parting_step}\">\
