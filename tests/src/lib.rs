@@ -1,7 +1,7 @@
 //! 本とコードの一致を確かめるテスト。テストは `tests/` にあり、ここには共通のツールだけを置く。
 
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 /// ワークスペースのルート。
 #[must_use]
@@ -46,7 +46,7 @@ pub fn pages() -> io::Result<Vec<(String, String)>> {
     let mut pages = Vec::new();
     for entry in std::fs::read_dir(root().join("book"))? {
         let name = entry?.file_name().to_string_lossy().into_owned();
-        if Path::new(&name).extension().is_some_and(|extension| extension == "md") {
+        if name.ends_with(".md") && !name.starts_with('.') {
             let text = read(&format!("book/{name}"))?;
             pages.push((name, text));
         }

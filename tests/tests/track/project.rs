@@ -1,6 +1,7 @@
 //! 読者のプロジェクトを作り、読者が打つコマンドを動かす。本に載せる出力も、ここで固定する。
 
 mod keeping;
+mod pasting;
 mod slips;
 
 use std::io::{BufRead as _, BufReader, Write as _};

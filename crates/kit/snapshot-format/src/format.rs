@@ -174,6 +174,7 @@ impl Pinned {
     /// スナップショットを読めないか、見出しが壊れているとき。
     pub fn all(chapter: &Path) -> Result<Vec<Pinned>, Error> {
         let files = fs::read_dir(chapter.join("tests/snapshots")).into_iter().flatten().flatten();
+        let files = files.filter(|file| !file.file_name().to_string_lossy().starts_with('.'));
         let mut paths: Vec<PathBuf> = files.map(|file| file.path()).collect();
         paths.retain(|path| path.to_string_lossy().ends_with(".snap.data"));
         paths.sort();

@@ -1,6 +1,8 @@
 //! 読者のプロジェクトを作る。本のビルドを待たせないように、`workbook` から分けてある。
 
 pub mod solutions;
+#[cfg(test)]
+mod tests;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -74,11 +76,29 @@ fn home(root: &Path, language: &Language) -> PathBuf {
     root.join(TRACK).join("languages").join(language.name.to_lowercase())
 }
 
-/// `directory` に、`language` で書く読者のプロジェクトを作る。
+/// `directory` に、`language` で書く読者のプロジェクトを作る。失敗したら、作りかけを残さない。
 fn create(root: &Path, directory: &Path, language: &Language) -> Result<()> {
-    let is_free =
-        !directory.exists() || directory.read_dir().is_ok_and(|mut it| it.next().is_none());
+    // 「まだない名前/..」は、作って初めて、中身のあるフォルダーを指す。
+    let is_new = |it: &&Path| !it.exists();
+    let new_folders: Vec<&Path> = directory.ancestors().take_while(is_new).collect();
+    ensure!(!new_folders.iter().any(|it| it.ends_with("..")), "パスの途中の .. を除いて指定する。");
+    let is_free = !directory.exists() || entries(directory).is_ok_and(|it| it.is_empty());
     ensure!(is_free, "{} には、もう何かがある。まだない名前を指定する。", directory.display());
+    let created = write_project(root, directory, language);
+    if created.is_err() {
+        // 伝えるのは元の失敗なので、片づけの失敗は捨てる。
+        for path in entries(directory).unwrap_or_default() {
+            let _ = fs::remove_file(&path).or_else(|_| fs::remove_dir_all(&path));
+        }
+        for folder in new_folders {
+            let _ = fs::remove_dir(folder);
+        }
+    }
+    created
+}
+
+/// 空の `directory` に、ひな型と判定を置く。
+fn write_project(root: &Path, directory: &Path, language: &Language) -> Result<()> {
     copy(&home(root, language).join("project"), directory)?;
     if *language != RUST {
         share_files(root, directory, language)?;
@@ -118,15 +138,43 @@ fn language_of(directory: &Path) -> Result<&'static Language> {
 }
 
 /// プロジェクト `directory` に、Git の管理の外のものを入れる。読者のファイルには触れない。
+/// 失敗しても前の判定を使えるように、隣にそろえてから入れ替える。
 fn install(root: &Path, directory: &Path, language: &Language) -> Result<()> {
-    let judge = directory.join(JUDGE);
-    // 前のバージョンにしかないファイルを残さない。ビルドの結果と判定の控えは、そのままにする。
-    for old in ["track", "solutions", "exam1"].map(|name| judge.join(name)) {
-        if old.exists() {
-            fs::remove_dir_all(&old).with_context(|| format!("{} を消せない", old.display()))?;
+    let staging = directory.join(".judge.new");
+    // 途中で止められた前回の残りがあれば、捨てる。
+    let _ = fs::remove_dir_all(&staging);
+    let installed = stage(root, &staging, language)
+        .and_then(|()| link_to_book(root, directory))
+        .and_then(|()| swap(&staging, &directory.join(JUDGE)));
+    let _ = fs::remove_dir_all(&staging);
+    installed
+}
+
+/// `staging` の直下のものを、`judge` の同じ名前のものと入れ替える。ビルドの結果と判定の控えは残る。
+fn swap(staging: &Path, judge: &Path) -> Result<()> {
+    let unwritable = || format!("{} に書けない。権限を確かめる", judge.display());
+    fs::create_dir_all(judge).with_context(unwritable)?;
+    let mut renames = Vec::new();
+    for new in entries(staging)? {
+        let place = judge.join(new.strip_prefix(staging)?);
+        if place.exists() {
+            renames.push((place.clone(), new.with_extension("old")));
         }
+        renames.push((new, place));
     }
-    install_judge(root, &judge, language)?;
+    for (done, (from, to)) in renames.iter().enumerate() {
+        let Err(error) = fs::rename(from, to) else { continue };
+        for (from, to) in renames[..done].iter().rev() {
+            fs::rename(to, from)?;
+        }
+        return Err(error).with_context(unwritable);
+    }
+    Ok(())
+}
+
+/// 判定と解答を、`judge` にそろえる。
+fn stage(root: &Path, judge: &Path, language: &Language) -> Result<()> {
+    install_judge(root, judge, language)?;
     install_solutions(root, &judge.join("solutions"), language)?;
 
     // 修了課題 1 は、ステップ 9 までの解答に、同僚のワーカーを重ねたものである。
@@ -135,8 +183,11 @@ fn install(root: &Path, directory: &Path, language: &Language) -> Result<()> {
         copy_code(&judge.join(format!("solutions/{step}")), &exam)?;
     }
     copy_code(&home(root, language).join("exam1"), &exam)?;
-    copy(&root.join(TRACK).join("exam1/moves.txt"), &exam.join("moves.txt"))?;
+    copy(&root.join(TRACK).join("exam1/moves.txt"), &exam.join("moves.txt"))
+}
 
+/// 本とプロジェクトに、互いの場所を記録する。
+fn link_to_book(root: &Path, directory: &Path) -> Result<()> {
     write(&root.join(LAST_PROJECT), &directory.canonicalize()?.display().to_string())?;
     // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
     // まだなくても、本をビルドすれば、このプログラムの隣にできる。
@@ -184,8 +235,7 @@ fn copy_from_chapters(root: &Path, to: &Path, first: usize) -> Result<()> {
 
 /// `from` の直下にある、プログラムのソースをコピーする。
 fn copy_code(from: &Path, to: &Path) -> Result<()> {
-    for entry in from.read_dir()? {
-        let path = entry?.path();
+    for path in entries(from)?.into_iter().filter(|it| is_template(it)) {
         if ["rs", "go", "py", "ts"].iter().any(|it| path.extension() == Some(it.as_ref())) {
             copy(&path, &to.join(path.file_name().unwrap_or_default()))?;
         }
@@ -199,11 +249,32 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
     if !from.is_dir() {
         return write(to, &read_template(from)?);
     }
-    for entry in from.read_dir()? {
-        let entry = entry?;
-        copy(&entry.path(), &to.join(entry.file_name()))?;
+    for path in entries(from)?.into_iter().filter(|it| is_template(it)) {
+        copy(&path, &to.join(path.strip_prefix(from)?))?;
     }
     Ok(())
+}
+
+/// `directory` の直下のもの。フォルダーを開いただけでできるものは、数えない。
+fn entries(directory: &Path) -> Result<Vec<PathBuf>> {
+    let all =
+        directory.read_dir().with_context(|| format!("{} を読めない", directory.display()))?;
+    let mut paths = all.map(|it| Ok(it?.path())).collect::<Result<Vec<_>>>()?;
+    paths.retain(|path| ![".DS_Store", ".idea", ".vscode"].iter().any(|it| path.ends_with(it)));
+    Ok(paths)
+}
+
+/// `path` は配るものか。Finder、エディター、言語サーバーが置いていったものは、違う。
+fn is_template(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    if name.starts_with('.') {
+        return name == ".cargo" || name == ".gitignore";
+    }
+    if path.is_dir() {
+        return name != "target" && name != "node_modules";
+    }
+    let extensions = ["rs", "go", "py", "ts", "lua", "sql", "toml", "mod", "json", "md", "txt"];
+    extensions.iter().any(|it| path.extension() == Some(it.as_ref()))
 }
 
 /// ファイルの中身。本に載せる範囲の印は、除く。

@@ -8,7 +8,10 @@ pub type Result<T> = std::result::Result<T, Error>;
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     /// サーバーがインストールされていない
-    #[error("{program} が見つからないので、Debian なら apt-get install {packages} で入れる。")]
+    #[error(
+        "{program} が見つからないので、Debian なら apt-get install {packages} で入れる。\
+        macOS なら Homebrew で入れる。入れてあるなら、その場所を PATH に加える。"
+    )]
     NotInstalled {
         /// 探したファイル
         program: String,

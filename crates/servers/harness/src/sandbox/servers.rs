@@ -41,6 +41,10 @@ const NOBODY: u32 = 65534;
 const LONGEST_PATH: usize = 78;
 /// Debian の置き場所。ほかの場所にあれば、環境変数 `ZOOKEEPER_CLASSPATH` で指定する。
 const ZOOKEEPER_JAR: &str = "/usr/share/java/zookeeper.jar";
+/// PostgreSQL が、バージョンごとのディレクトリを作る場所。
+/// 依存を持てない `track` の判定にも、同じ一覧がある。
+const INSTALLATIONS: [&str; 4] =
+    ["/usr/lib/postgresql", "/usr", "/opt/homebrew/opt", "/usr/local/opt"];
 /// Debian にないサーバーを、`.ci/steps` がパッケージごとのディレクトリに入れる場所。
 const CONDA_FORGE: &str = "/opt/conda-forge";
 
@@ -455,8 +459,12 @@ impl Sandbox {
     fn command(&self, product: Product, program: &str) -> Result<Command> {
         let directories = self.options.from.clone().map_or_else(search_path, |from| vec![from]);
         // MySQL を探すときは、同じ名前で置かれた MariaDB を飛ばす。
-        let is_wanted =
-            |it: &PathBuf| it.is_file() && !(product == Product::Mysql && is_mariadb(it));
+        let is_wanted = |it: &PathBuf| match product {
+            Product::Mysql => it.is_file() && !is_mariadb(it),
+            // Homebrew の libpq には、サーバーがないのに initdb がある。
+            Product::Postgres => it.is_file() && it.with_file_name("postgres").is_file(),
+            _ => it.is_file(),
+        };
         let found = directories.iter().map(|it| it.join(program)).find(is_wanted);
         let path = found.ok_or_else(|| product.not_installed(program.to_owned()))?;
 
@@ -465,6 +473,10 @@ impl Sandbox {
         // 読者の環境変数には、本番のサーバーの設定が入っていることもある。
         command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
         command.env("LC_CTYPE", "C.UTF-8");
+        // macOS の PostgreSQL と Redis は、使えるロケールが決まらないと起動しない。
+        if matches!(product, Product::Postgres | Product::Redis) {
+            command.env("LC_ALL", "C");
+        }
         Ok(command)
     }
 
@@ -587,13 +599,16 @@ fn unprivileged(mut command: Command) -> Command {
 
 /// サーバーの実行ファイルを探すディレクトリを、探す順に返す。最初は PATH である。
 ///
-/// Debian は PostgreSQL と PgBouncer を一般ユーザーの PATH の外に置くので、そこも探す。
+/// Debian や Homebrew は PostgreSQL などを一般ユーザーの PATH の外に置くので、そこも探す。
 /// 最後に conda-forge の置き場所を探す。
 #[must_use]
 pub fn search_path() -> Vec<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let debian = bins_under("/usr/lib/postgresql").chain([PathBuf::from("/usr/sbin")]);
-    std::env::split_paths(&path).chain(debian).chain(bins_under(CONDA_FORGE)).collect()
+    // Homebrew の置き場所にはすべてのパッケージが並ぶが、PATH に入らないのは PostgreSQL である。
+    let postgres = INSTALLATIONS.into_iter().flat_map(bins_under);
+    let postgres = postgres.filter(|it| it.join("postgres").exists());
+    let elsewhere = postgres.chain([PathBuf::from("/usr/sbin")]);
+    std::env::split_paths(&path).chain(elsewhere).chain(bins_under(CONDA_FORGE)).collect()
 }
 
 /// `parent/*/bin` を名前の降順に並べる。PostgreSQL の 10 以降なら、新しいものが先になる。

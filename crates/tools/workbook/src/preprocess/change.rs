@@ -125,9 +125,13 @@ fn lines_of<'a>(text: &'a str, name: &str) -> Vec<&'a str> {
 
 /// `handle` より前の、型の宣言と初期化。説明は本文がするので、コメントは除く。
 fn state_lines(text: &str) -> Vec<&str> {
-    let omitted = ["//", "/**", "\"\"\"", "#[", "use ", "import ", "from ", "package "];
+    let omitted = ["//", "/**", "\"\"\"", "use ", "import ", "from ", "package "];
     let mut lines: Vec<&str> = Vec::new();
     for line in text.lines().take_while(|line| !declares(line, "handle")) {
+        // 公開する型の `derive` は、章のテストのためにある。ほかの型のものは、貼るコードに要る。
+        if line.starts_with("pub struct") {
+            lines.pop_if(|it| it.starts_with("#["));
+        }
         let follows_code = lines.last().is_some_and(|it| !it.is_empty() && !it.ends_with(':'));
         let is_omitted = omitted.iter().any(|it| line.trim_start().starts_with(it));
         if !is_omitted && (follows_code || !line.is_empty()) {

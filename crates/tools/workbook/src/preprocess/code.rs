@@ -41,8 +41,8 @@ pub(crate) fn render(markdown: &str) -> String {
 
 /// 1 つの囲みの HTML。`info` は、囲みの始まりに書かれた言語などである。
 fn html(info: &str, lines: &[&str]) -> String {
-    let code = dedent(lines);
     let language = info.split(',').next().unwrap_or_default();
+    let code = dedent(language, lines);
     let file = info.split(',').find_map(|part| part.strip_prefix(FILE));
     let pre = match language {
         "rust" if info.ends_with(",aligned") => aligned(&rust(&code)),
@@ -75,10 +75,11 @@ pub(super) fn listed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
 pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
     // 文字列やコメントは行をまたぐので、全体に色をつけてから、行ごとに印を戻す。
     let lines: Vec<&str> = diff.iter().map(|(_, line)| *line).collect();
-    let code = dedent(&lines);
-    let colored = match file.rsplit('.').next().unwrap_or_default() {
+    let extension = file.rsplit('.').next().unwrap_or_default();
+    let code = dedent(extension, &lines);
+    let colored = match extension {
         "rs" => rust(&code),
-        extension => highlight::lines(extension, &code),
+        _ => highlight::lines(extension, &code),
     };
     let mut out = String::new();
     for ((sign, _), line) in diff.iter().zip(colored) {
@@ -126,7 +127,11 @@ fn indent_width(line: &str) -> usize {
 }
 
 /// `impl` の中から切り出したコードの、共通の字下げを取り除く。
-fn dedent(lines: &[&str]) -> String {
+/// Python では、メソッドがクラスの外に貼られてしまうので、残す。
+fn dedent(language: &str, lines: &[&str]) -> String {
+    if matches!(language, "py" | "python") {
+        return lines.join("\n");
+    }
     let written = lines.iter().filter(|line| !line.trim().is_empty());
     let indent = written.map(|line| line.len() - line.trim_start().len()).min().unwrap_or(0);
     // 空行は字下げより短いことがあり、そのときは空のままにする。

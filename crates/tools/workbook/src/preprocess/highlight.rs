@@ -308,7 +308,8 @@ mod tests {
             vec![std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../chapters")];
         let mut count = 0;
         while let Some(path) = paths.pop() {
-            paths.extend(path.read_dir().into_iter().flatten().map(|entry| entry.unwrap().path()));
+            paths
+                .extend(crate::system::files::names(&path).unwrap().iter().map(|it| path.join(it)));
             let extension = path.extension().and_then(|extension| extension.to_str());
             let Some(language @ ("sql" | "lua")) = extension else { continue };
             let code = std::fs::read_to_string(&path).unwrap();

@@ -25,23 +25,23 @@ pub(crate) fn if_present<T>(path: &Path, read: io::Result<T>) -> Result<Option<T
     }
 }
 
-/// `folder` の直下にあるものの名前。名前の順に並ぶ。エディターの作る隠しファイルは除く。
+/// `folder` の直下にあるものの名前。名前の順に並ぶ。エディターの作る隠しファイルと控えは除く。
 /// ディレクトリがなければ、空である。
 pub(crate) fn names(folder: &Path) -> Result<Vec<String>> {
     let read = fs::read_dir(folder).and_then(Iterator::collect);
     let entries: Vec<fs::DirEntry> = if_present(folder, read)?.unwrap_or_default();
     let names = entries.iter().filter_map(|entry| entry.file_name().into_string().ok());
-    let mut names: Vec<String> = names.filter(|name| !name.starts_with('.')).collect();
+    let mut names: Vec<String> =
+        names.filter(|name| !name.starts_with(['.', '#']) && !name.ends_with('~')).collect();
     names.sort();
     Ok(names)
 }
 
 /// `folder` の下にある、拡張子が `extension` のすべてのファイル。パスの順に並ぶ。
 pub(crate) fn below(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
-    let failed = || format!("{} を読めない", folder.display());
     let mut paths = Vec::new();
-    for entry in fs::read_dir(folder).with_context(failed)? {
-        let path = entry.with_context(failed)?.path();
+    for name in names(folder)? {
+        let path = folder.join(name);
         if path.is_dir() {
             paths.extend(below(&path, extension)?);
         } else if path.extension().is_some_and(|it| it == extension) {

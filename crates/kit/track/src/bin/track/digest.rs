@@ -54,11 +54,11 @@ pub(crate) fn sources() -> Vec<PathBuf> {
 /// `./` で始まる `path` が、プログラムの一部でありうるか。
 fn is_source(path: &Path) -> bool {
     let has_extension = |list: &[&str]| list.iter().any(|it| path.extension() == Some(it.as_ref()));
-    if has_extension(&CODE) {
-        return true;
-    }
-    // エディターやツールの隠しファイルは、保存しなくても変わる。
+    // エディターやツールの隠しファイルと控えは、保存しなくても変わる。
     let is_hidden = path.iter().skip(1).any(|name| name.as_encoded_bytes().starts_with(b"."));
+    if is_hidden || path.to_string_lossy().ends_with(['~', '#']) {
+        return false;
+    }
     let is_script = path.ends_with(Backend::LUA) || path.ends_with(Backend::SQL);
-    !is_hidden && !is_script && (path.starts_with("./src") || has_extension(&SETTINGS))
+    !is_script && (path.starts_with("./src") || has_extension(&CODE) || has_extension(&SETTINGS))
 }

@@ -105,6 +105,10 @@ fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Outcom
     let files = fs::read_dir(from)?;
     fs::create_dir_all(to)?;
     for file in files.flatten().filter(|file| is_wanted(&file.path())) {
+        // エディターは、`.#lock.rs` のような、行き先のないリンクを置く。
+        if file.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
         fs::copy(file.path(), Path::new(to).join(file.file_name()))?;
     }
     Ok(())

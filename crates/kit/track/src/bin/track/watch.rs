@@ -42,7 +42,7 @@ fn last_change(directory: &Path) -> Option<SystemTime> {
 /// `entry` が最後に保存された時刻。隠しファイルと、[`GENERATED`] のものは数えない。
 fn saved_at(entry: fs::DirEntry) -> Option<SystemTime> {
     let name = entry.file_name().into_string().ok()?;
-    if name.starts_with('.') || GENERATED.contains(&name.as_str()) {
+    if name.starts_with(['.', '#']) || GENERATED.contains(&name.as_str()) {
         return None;
     }
     let metadata = entry.metadata().ok()?;

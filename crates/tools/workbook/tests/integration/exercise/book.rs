@@ -31,7 +31,9 @@ impl Book {
             for file in real.join(folder).read_dir().unwrap() {
                 let file = file.unwrap();
                 let name = format!("{folder}/{}", file.file_name().display());
-                book.write(&name, &fs::read_to_string(file.path()).unwrap());
+                // テキストとして読めないのは、Finder やエディターの残したものである。
+                let Ok(text) = fs::read_to_string(file.path()) else { continue };
+                book.write(&name, &text);
             }
         }
         // 文字列の配列の Debug 出力は、そのまま TOML の配列として読める。
