@@ -42,15 +42,16 @@ async function playCover(driver, url) {
 }
 
 async function playDemo(driver, url) {
-  await driver.get(url("fencing.html"));
+  await driver.get(url("lease.html"));
   assert.equal(await (await find(driver, "a.at")).getCssValue("text-decoration-line"), "underline");
+  await driver.get(url("fencing.html"));
   await press(driver, ".demo .pl-open");
   for (let step = 0; step < 7; step += 1) await press(driver, ".demo .pl-next");
   await find(driver, ".demo .pl-verdict", "拒否");
 }
 
 async function mistype(driver, url) {
-  await driver.get(url("read-modify-write.html"));
+  await driver.get(url("read-modify-write.html") + "#editor");
   for (const [line, sentence] of [
     ["max = token\uff1b", /4 行目の「\uff1b」が全角/],
     ["if (token < max return false;", /4 行目が、JavaScript として読めない/],

@@ -162,9 +162,6 @@ fn diagrams_use_only_the_documented_classes_of_the_theme() -> Result<()> {
     Ok(())
 }
 
-/// 探索器を使わず、章のコードがすべての場合を数え上げる表。`explored` の記録を持たない。
-const ENUMERATED: [&str; 1] = ["recipes::crashes"];
-
 /// 章のディレクトリに、`item` の元になる実物の記録があるか。
 fn has_recording(item: &Item) -> Result<bool> {
     let dir = crate_dir(&item.chapter)?;
@@ -223,14 +220,9 @@ fn every_provenance_has_its_evidence() -> Result<()> {
                 is_recorded || links_to_a_recording(item, &library),
                 "{key} は実物の記録だというが、記録のファイルがない"
             ),
-            Provenance::Search => assert!(
-                crate_dir(&item.chapter)?.join("explored").is_dir()
-                    || ENUMERATED.contains(&key.as_str()),
-                "{key} は探索の結果だというが、章に探索の記録がない"
-            ),
             Provenance::Input => assert!(!is_timeline, "{key}: 時系列は、実行して作る"),
             Provenance::Concept => panic!("{key}: 概念図にできるのは、絵だけである"),
-            Provenance::Model | Provenance::ProductModel => {}
+            Provenance::Model | Provenance::ProductModel | Provenance::Search => {}
         }
     }
     Ok(())

@@ -83,9 +83,9 @@ impl Database {
         self.stamp = match guard {
             Guard::Unguarded => 0,
             Guard::Transaction if is_lock_alive => 0,
-            Guard::Token if update.stamp >= self.stamp => update.stamp,
+            Guard::Token | Guard::UnregisteredToken if update.stamp >= self.stamp => update.stamp,
             Guard::Version if update.stamp == self.stamp => self.stamp + 1,
-            Guard::Transaction | Guard::Token | Guard::Version => return false,
+            _ => return false,
         };
         self.stock = update.left;
         self.processed[update.order] = true;
@@ -233,7 +233,7 @@ impl Batch {
     fn acquire(&self, state: &mut State, by: Client, events: &mut Vec<Event>) -> Option<()> {
         let index = by as usize;
         state.lock = state.lock.acquired(by)?;
-        if self.design.guard == Guard::Token {
+        if matches!(self.design.guard, Guard::Token | Guard::UnregisteredToken) {
             state.workers[index].token = state.lock.issue(by)?;
         }
         // ワーカーは 2 つなので、相手の添字は `1 - index` である。
@@ -256,7 +256,8 @@ impl Batch {
             }
             database.stamp = worker.token;
         }
-        let update = Update { order, left: database.stock - ORDERS[order], stamp: database.stamp };
+        let stamp = if self.design.guard == Guard::Version { database.stamp } else { worker.token };
+        let update = Update { order, left: database.stock - ORDERS[order], stamp };
         // 自分がすでに依頼した注文なら、依頼の段階を飛ばす。
         if worker.shipped[order] { Phase::Shipped(update) } else { Phase::Read(update) }
     }

@@ -29,6 +29,8 @@ pub enum Guard {
     Unguarded,
     /// フェンシングトークン。読む前に登録する。登録も書き込みも、登録済みの値以上なら受理する
     Token,
+    /// 登録を省いたフェンシングトークン。書き込みでだけ比べる
+    UnregisteredToken,
     /// 読んだときのバージョン(楽観ロック)
     Version,
     /// 行ロックを取ったトランザクションが、まだ続いているか。ロックはタイムアウトで外れる
@@ -50,19 +52,14 @@ impl Design {
     pub(crate) const NO_LOCK: Design = Design::keyed(Service::None, Guard::Version);
     pub(crate) const ROW_LOCK: Design = Design::keyed(Service::Database, Guard::Transaction);
     /// Redis のリースだけを使う。
-    pub const REDIS: Design = Design::bare(Service::Redis);
+    pub const REDIS: Design = Design::keyed(Service::Redis, Guard::Unguarded);
     /// 期限のないロックだけを使う。
-    pub const PLAIN: Design = Design::bare(Service::Plain);
+    pub const PLAIN: Design = Design::keyed(Service::Plain, Guard::Unguarded);
     pub(crate) const REDIS_VERSION: Design = Design::keyed(Service::Redis, Guard::Version);
     /// 合意で複製したリースに、トークンとべき等キーを組み合わせる。
     pub const CONSENSUS: Design = Design::keyed(Service::Consensus, Guard::Token);
     /// 在庫のデータベースに置いたリースに、トークンとべき等キーを組み合わせる。
     pub const DATABASE: Design = Design::keyed(Service::Database, Guard::Token);
-
-    /// ロックだけに頼る方式。
-    const fn bare(service: Service) -> Design {
-        Design { service, guard: Guard::Unguarded, has_key: false }
-    }
 
     /// べき等キーを使い、書き込みを `guard` で確かめる方式。
     const fn keyed(service: Service, guard: Guard) -> Design {

@@ -6,13 +6,13 @@
 
 mod batch;
 mod design;
-mod explored;
 mod lock;
 mod narrate;
 mod outcome;
+mod search;
 pub mod tables;
 
 pub use batch::{Action, Batch, Database, ORDERS, Phase, STOCK, State, Update, Worker};
 pub use design::{Design, Fault, Guard, ROWS, Service};
-pub use explored::{Worst, searches};
 pub use outcome::{Event, Judge, Outcome};
+pub use search::Worst;

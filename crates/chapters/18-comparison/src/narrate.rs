@@ -8,8 +8,8 @@ use model_types::{belief_bar, rival_lanes, show_believers};
 
 use crate::batch::{Action, Batch, Database, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
-use crate::explored::Worst;
 use crate::outcome::{Event, Outcome};
+use crate::search::Worst;
 
 const LOCK: &str = "ロック";
 const WAREHOUSE: &str = "倉庫";
@@ -65,7 +65,7 @@ impl Batch {
     pub fn title(&self, worst: &Worst) -> String {
         let guard = match self.design.guard {
             Guard::Unguarded => "ロックだけ",
-            Guard::Token => "リースとトークン",
+            Guard::Token | Guard::UnregisteredToken => "リースとトークン",
             Guard::Version => "楽観ロック",
             Guard::Transaction => "悲観ロック",
         };
@@ -226,7 +226,9 @@ impl Narrator {
     fn refused(&mut self, by: Client, stale: u8, database: Database) {
         let Database { stock, stamp: current, .. } = database;
         self.pen.say(&match self.batch.design.guard {
-            Guard::Token => format!("トークン {stale} は {current} より古いので、拒否された。"),
+            Guard::Token | Guard::UnregisteredToken => {
+                format!("トークン {stale} は {current} より古いので、拒否された。")
+            }
             // 在庫が巻き戻ると、読んだバージョンのほうが大きくなることがある。
             Guard::Version if stale > current => {
                 format!("バージョン {stale} は {current} と違うので、拒否された。")

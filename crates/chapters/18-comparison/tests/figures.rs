@@ -1,20 +1,16 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
-//!
-//! 探索の結果は、記録から読む。記録にない設定を試すには、`src/explored.rs` に探索を足す。
 
 use anyhow::Result;
 use chart::Cell;
-use comparison::{Batch, Design, Fault, ROWS, Service, tables};
+use comparison::{Batch, Design, Fault, Guard, ROWS, Service, tables};
 use model_check::Narrate as _;
-use pinning::{Figure, Provenance, RunCell, harmful_steps, pin_figure};
+use pinning::{Figure, Provenance, RunCell, pin_figure};
 
-/// べき等キーを省いた方式は表にないので、その場で探す。
 #[test]
 fn without_a_key_even_consensus_ships_twice() -> Result<()> {
     let batch = Batch::new(Design { has_key: false, ..Design::CONSENSUS }, Fault::Crash);
     let worst = batch.search();
     let timeline = batch.draw(&batch.title(&worst), &worst.actions)?;
-    assert_eq!(harmful_steps(&timeline), [8]);
     pin_figure!(Figure::timeline("doubled", Provenance::Search, timeline));
     Ok(())
 }
@@ -38,10 +34,10 @@ fn fencing_stops_lost_updates_but_not_two_holders() -> Result<()> {
     let designs = [
         ("期限のないロック", Design::PLAIN),
         ("リース", Design::REDIS),
+        ("リース + フェンシング", Design { guard: Guard::UnregisteredToken, ..Design::DATABASE }),
         ("リース + フェンシング + 登録", Design::DATABASE),
-        ("合意 + フェンシング + 登録", Design::CONSENSUS),
     ];
-    pin_figure!(Figure::table("searched", Provenance::Search, tables::properties(&designs)?));
+    pin_figure!(Figure::table("searched", Provenance::Search, tables::properties(&designs)));
     Ok(())
 }
 

@@ -88,11 +88,6 @@ fn damage_in(State { database, shipments, .. }: State) -> Option<Outcome> {
 }
 
 #[test]
-fn searches_are_pinned() -> Result<(), pinning::Stale> {
-    comparison::searches().pin(env!("CARGO_MANIFEST_DIR"))
-}
-
-#[test]
 fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
     for (batch, outcome) in printed()? {
         // 二重出荷より軽い結末は、`damage` の調べる害を残さない。
@@ -142,8 +137,8 @@ fn without_a_fault_no_design_does_damage() {
 
 /// 本文は、どちらも省けないと述べる。ロックがなければ、二重出荷は故障がなくても起きる。
 #[test]
-fn every_keyed_design_needs_both_its_key_and_its_guard() {
-    for (name, design) in ROWS.into_iter().filter(|(_, it)| it.has_key) {
+fn every_guarded_design_needs_both_its_key_and_its_guard() {
+    for (name, design) in ROWS.into_iter().filter(|(_, it)| it.guard != Guard::Unguarded) {
         // べき等キーを省くと、二重出荷が起きる。
         let keyless = Batch::new(Design { has_key: false, ..design }, Fault::Crash);
         let needs_a_fault = design.service != Service::None;

@@ -67,3 +67,14 @@ fn cell(name: &str, run: &Timeline) -> String {
     let status = Status::of(run.impact() == Some(Impact::Harm));
     status.cell(&run.outcome).linked(&format!("::{name}")).to_string()
 }
+
+/// 記録は、`recipe-tests` の `the_test_tells_the_designs_apart` が取る。
+#[test]
+fn only_a_check_at_the_row_passes_both_orders() -> Result<()> {
+    let json = include_str!("../recorded/designs.json");
+    let rows: Vec<Vec<String>> = pinning::read("recorded/designs.json", json)?;
+    let (header, rows) = rows.split_first().context("見出しの行がない")?;
+    let table = Table { header: header.clone(), rows: rows.to_vec() };
+    pin_figure!(Figure::table("designs", Provenance::Recording, table));
+    Ok(())
+}

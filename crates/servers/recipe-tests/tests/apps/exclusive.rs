@@ -63,7 +63,12 @@ pub(crate) fn check(language: Language) -> Result<()> {
             ensure!(outcome == Outcome { b: Second::Skips, has_a_succeeded: true }, "{outcome:?}");
         }
     }
-    pin("overlap", &["A の実行中に起きること", "そのあとで起動した B", "A の終了コード"], rows)
+    pin(
+        "19-recipes",
+        "overlap",
+        &["A の実行中に起きること", "そのあとで起動した B", "A の終了コード"],
+        rows,
+    )
 }
 
 fn row(name: &str, outcome: Outcome) -> Row {

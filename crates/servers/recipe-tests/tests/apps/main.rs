@@ -7,6 +7,7 @@ mod api;
 mod defences;
 mod everyday;
 mod exclusive;
+mod own_test;
 mod prices;
 mod program;
 mod server;
@@ -20,12 +21,12 @@ use anyhow::{Context as _, Result};
 /// 結果の表の 1 行。
 type Row = Vec<String>;
 
-/// 見出しと行が、レシピの章の `recorded/<name>.json` と同じであることを確かめる。
-fn pin(name: &str, header: &[&str], rows: Vec<Row>) -> Result<()> {
+/// 見出しと行が、章 `chapter` の `recorded/<name>.json` と同じであることを確かめる。
+fn pin(chapter: &str, name: &str, header: &[&str], rows: Vec<Row>) -> Result<()> {
     let header = header.iter().map(ToString::to_string).collect();
     let now = pinning::lines(&[vec![header], rows].concat())?;
-    let chapter = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/19-recipes");
-    pinning::pin(chapter, &format!("recorded/{name}.json"), &now)
+    let chapter = format!("{}/../../chapters/{chapter}", env!("CARGO_MANIFEST_DIR"));
+    pinning::pin(&chapter, &format!("recorded/{name}.json"), &now)
         .with_context(|| format!("今の結果: {now}"))
 }
 

@@ -22,7 +22,6 @@
 mod part1;
 mod part2;
 mod part3;
-mod part4;
 mod sandbox;
 
 use crate::level::Level;
@@ -41,6 +40,5 @@ pub const LEVELS: &[Level] = &[
     part3::TWO_SERVERS,
     part3::RAFT_STALE_LOG,
     part3::QUORUM_ZOMBIE,
-    part4::WHOLE_BATCH,
     sandbox::SANDBOX,
 ];

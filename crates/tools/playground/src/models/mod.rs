@@ -1,6 +1,5 @@
 //! 章のモデルを、1 手ずつ動かせるようにする([`Interactive`](crate::game::Interactive))。
 
-mod comparison;
 mod leaderless;
 mod pair;
 mod raft;

@@ -335,7 +335,10 @@ mod tests {
         assert_eq!(data[1]["lesson"], "持ち帰る & 1 文");
         assert_eq!(data[1]["frames"][7]["effect"], "トークン 1 は 2 より古い");
         assert_eq!(data[1]["frames"][0]["facts"]["持ち主"], "(空き)");
-        assert!(html.contains(r#"<p class="takeaway">壊れる。持ち帰る &amp; 1 文</p>"#), "{html}");
+        assert!(
+            html.contains(r#"<p class="takeaway">壊れる。<wbr>持ち帰る &amp; 1 文</p>"#),
+            "{html}"
+        );
     }
 
     #[test]
