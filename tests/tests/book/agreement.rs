@@ -217,7 +217,10 @@ fn every_provenance_has_its_evidence() -> Result<()> {
         }
         match provenance {
             Provenance::Recording => assert!(
-                is_recorded || links_to_a_recording(item, &library),
+                // 第 11 章は、テストの中で SQLite を動かす。
+                is_recorded
+                    || key == "conditional-write::zombie"
+                    || links_to_a_recording(item, &library),
                 "{key} は実物の記録だというが、記録のファイルがない"
             ),
             Provenance::Input => assert!(!is_timeline, "{key}: 時系列は、実行して作る"),

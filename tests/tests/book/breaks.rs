@@ -6,16 +6,16 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 use regex::Regex;
-use tests::{root, whole_book};
+use tests::{read, root, whole_book};
 
 /// 端末の 1 画面の行数。
 const SCREEN: usize = 50;
 /// 本文の誘いの形。ファイル、元のコード、変えたあとのコード、コマンドの引数を取り出す。
-const INVITATION: &str = r"`(crates/\S+\.rs)`[^`\n]+`([^`\n]+)`[^`\n]+`([^`\n]+)`[^`\n]*\n\n```console\ncargo (test .+)\n";
+const INVITATION: &str = r"`((?:crates|book)/\S+)`[^`\n]+`([^`\n]+)`[^`\n]+`([^`\n]+)`[^`\n]*\n\n```console\ncargo (test .+)\n";
 
 /// ビルドに要るファイルを、ディレクトリ `into` の中にコピーする。
 fn copy_sources(into: &Path) -> Result<()> {
-    let sources = ["Cargo.toml", "Cargo.lock", "crates", "tests"];
+    let sources = ["Cargo.toml", "Cargo.lock", ".cargo", "book", "crates", "tests"];
     let status =
         Command::new("cp").arg("-RL").args(sources).arg(into).current_dir(root()).status()?;
     ensure!(status.success(), "コピーできない");
@@ -32,21 +32,21 @@ fn cargo(workspace: &Path, arguments: &str) -> Result<(bool, String)> {
         .current_dir(workspace)
         .env("CARGO_TARGET_DIR", workspace.join("target"))
         .env_remove("INSTA_UPDATE")
+        .env_remove("RUST_BACKTRACE")
         .stdout(file.try_clone()?)
         .stderr(file)
         .status()?;
     Ok((status.success(), std::fs::read_to_string(path)?))
 }
 
-#[test]
-#[ignore = "壊すたびにビルドし直す"]
-fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
+/// `text` の誘いに従い、それぞれのコマンドと、最後の 1 画面に出る差分の行を返す。
+fn accept_invitations(text: &str) -> Result<String> {
     // 本物のコードは壊さず、コピーで試す。
     let folder = tempfile::tempdir()?;
     let workspace = folder.path();
     copy_sources(workspace)?;
-    let book = whole_book()?;
-    let invitations: Vec<_> = Regex::new(INVITATION)?.captures_iter(&book).collect();
+    let mut diffs = String::new();
+    let invitations: Vec<_> = Regex::new(INVITATION)?.captures_iter(text).collect();
     ensure!(!invitations.is_empty(), "規則を壊す誘いが、本文に見つからない");
     for (_, [file, from, to, arguments]) in invitations.iter().map(|it| it.extract()) {
         // 壊して動かし、次の誘いのために元に戻す。
@@ -57,9 +57,29 @@ fn every_invited_break_changes_the_outcome_of_its_figure() -> Result<()> {
         let (passed, printed) = cargo(workspace, arguments)?;
         std::fs::write(&path, original)?;
 
-        let screen: Vec<&str> = printed.lines().rev().take(SCREEN).collect();
-        let shows = |words: &str| screen.iter().any(|line| line.contains(words));
-        ensure!(!passed && shows("-結末: 【保護】") && shows("+結末: 【害】"), "{printed}");
+        ensure!(!passed, "{printed}");
+        diffs += &format!("\ncargo {arguments}\n");
+        let screen = printed.lines().skip(printed.lines().count().saturating_sub(SCREEN));
+        for (_, line) in screen.filter_map(|line| line.split_once('│')) {
+            if line.starts_with(['+', '-']) {
+                diffs += &format!("{line}\n");
+            }
+        }
     }
+    Ok(diffs)
+}
+
+#[test]
+#[ignore = "壊すたびにビルドし直す"]
+fn the_invited_break_of_fencing_changes_the_outcome_of_its_figure() -> Result<()> {
+    let diff = accept_invitations(&read("book/fencing.md")?)?;
+    ensure!(diff.contains("-結末: 【保護】") && diff.contains("+結末: 【害】"), diff);
+    Ok(())
+}
+
+#[test]
+#[ignore = "壊すたびにビルドし直す"]
+fn weekly_every_invited_experiment_gets_its_answer() -> Result<()> {
+    insta::assert_snapshot!("experiments", accept_invitations(&whole_book()?)?);
     Ok(())
 }

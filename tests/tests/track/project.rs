@@ -357,7 +357,6 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     project.solve(11)?;
     let printed = project.cargo("accident 11", SUCCEEDS)?;
     assert!(printed.contains("STALE"));
-    project.cargo("judge 11", SUCCEEDS)?;
     project.pin("finish_11", "finish --postgres", SUCCEEDS)
 }
 

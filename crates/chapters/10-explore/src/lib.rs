@@ -12,10 +12,8 @@
 //! assert!(report.path(Property::NoLostUpdate as usize).is_some());
 //! ```
 
-mod explored;
 pub mod model;
 mod narrate;
 mod picture;
 
-pub use explored::{counterexample, searches, shops};
 pub use picture::state_graph;

@@ -29,6 +29,14 @@ pub enum Design {
 }
 
 impl Design {
+    /// すべての対策。
+    pub const ALL: [Design; 7] = {
+        use Design::*;
+        [Plain, Unfenced, Watching, Fenced, Registering, Sequenced, CompareAndSet]
+    };
+}
+
+impl Design {
     /// 読むときに、トークンを登録する対策か。
     pub(crate) fn registers(self) -> bool {
         matches!(self, Design::Registering | Design::Sequenced)

@@ -3,7 +3,6 @@
 use chart::Drawing;
 use model_check::{Edge, Graph, graph};
 use model_types::Client::{self, A, B};
-use pinning::ChapterError;
 
 use crate::model::{Action, Shop, State};
 use crate::narrate::words;
@@ -28,13 +27,13 @@ const REACH_X: f64 = 38.0;
 const REACH_Y: f64 = 28.0;
 
 /// 状態を箱に、手を矢印にした SVG と、同じ内容の文。
-///
-/// # Errors
-/// 状態の数が、位置を決めてある箱の数と違うとき。
-pub fn state_graph(shop: Shop) -> Result<Drawing, ChapterError> {
+/// 状態の数が、位置を決めてある箱の数と違えば、文だけにする。
+pub fn state_graph(shop: Shop) -> Drawing {
     let Graph { states, edges } = graph(&shop);
+    let words = states.iter().enumerate().map(|(at, state)| sentence(at, state, &edges)).collect();
+    let title = TITLE.to_owned();
     if states.len() != CENTERS.len() {
-        return Err(ChapterError::NotFound(format!("{} 個の状態を置く位置", states.len())));
+        return Drawing { title, svg: String::new(), words };
     }
     let mut svg = format!(
         "<svg class=\"tl gr\" viewBox=\"0 0 324 450\" width=\"324\" height=\"450\" \
@@ -42,12 +41,10 @@ pub fn state_graph(shop: Shop) -> Result<Drawing, ChapterError> {
     );
     // SVG はあとの要素ほど手前になるので、矢印を先に、箱をあとに描く。
     svg.extend(edges.iter().map(arrow));
-    let mut sentences = Vec::new();
     for (number, state) in states.iter().enumerate() {
         svg += &frame(number, state);
-        sentences.push(sentence(number, state, &edges));
     }
-    Ok(Drawing { title: TITLE.to_owned(), svg: svg + "</svg>\n", words: sentences })
+    Drawing { title, svg: svg + "</svg>\n", words }
 }
 
 /// `state` での `client` の立場。

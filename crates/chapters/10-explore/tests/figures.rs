@@ -1,29 +1,30 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
-//!
-//! 探索の結果は、記録から読む。記録にない設定を試すには、`src/explored.rs` に探索を足す。
 
 use std::io::{self, Write as _};
 
-use anyhow::{Context as _, Result};
+use anyhow::Result;
 use chart::{Cell, Status};
-use explore::model::{Design, Property, Shop};
-use explore::{counterexample, state_graph};
-use model_check::Narrate as _;
+use explore::model::{Action, Design, Properties, Property, Shop};
+use explore::state_graph;
+use model_check::{Narrate as _, Report, UNLIMITED, check};
 use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 
 #[test]
-fn two_clients_and_a_lock_have_ten_states() -> Result<()> {
+fn two_clients_and_a_lock_have_ten_states() {
     // 注文をなくして、取得、解放、失効だけを残す。
     let shop = Shop { design: Design::Unfenced, grants: 1, orders: 0, writes: 0 };
-    pin_figure!(Figure::drawing("states", Provenance::Search, state_graph(shop)?));
-    Ok(())
+    pin_figure!(Figure::drawing("states", Provenance::Search, state_graph(shop)));
 }
 
 #[test]
 fn a_client_overtakes_its_own_write() -> Result<()> {
     let shop = Shop { design: Design::Unfenced, grants: 2, orders: 3, writes: 2 };
-    let actions = counterexample(shop, Property::NeverGoBack)?.context("締め出しの反例がない")?;
-    let timeline = shop.draw("A の書き込みを、A 自身の次の書き込みが追い越す", &actions)?;
+    let report = search(shop, Property::NeverGoBack);
+    let Some(actions) = report.path(Property::NeverGoBack as usize) else {
+        pin_figure!(Figure::unbroken("overtaken", report.states));
+        return Ok(());
+    };
+    let timeline = shop.draw("A の書き込みを、A 自身の次の書き込みが追い越す", actions)?;
     let text = timeline.clone().without_idle_time().text();
     pin_figure!(Figure::timeline("overtaken", Provenance::Search, timeline));
 
@@ -34,6 +35,9 @@ fn a_client_overtakes_its_own_write() -> Result<()> {
 
 #[test]
 fn no_design_keeps_every_property() -> Result<()> {
+    // 調べる範囲。1 人が取得できる回数と、注文の数である。
+    let grants = 2;
+    let orders = 3;
     let designs = [
         ("期限のないロック", Design::Plain),
         ("リース", Design::Unfenced),
@@ -56,7 +60,7 @@ fn no_design_keeps_every_property() -> Result<()> {
     for (label, design) in designs {
         let mut row = vec![RunCell::text(label)];
         for (heading, property, writes) in columns {
-            let shop = Shop { design, grants: 2, orders: 3, writes };
+            let shop = Shop { design, grants, orders, writes };
             row.push(claim(shop, property, &format!("{label}: {heading}が起きる"))?);
         }
         table.rows.push(row);
@@ -67,11 +71,17 @@ fn no_design_keeps_every_property() -> Result<()> {
 
 /// `property` を破る事故が起きるかを述べるセル。起きるなら、題が `title` の反例を添える。
 fn claim(shop: Shop, property: Property, title: &str) -> Result<RunCell> {
-    let Some(actions) = counterexample(shop, property)? else {
+    let report = search(shop, property);
+    let Some(actions) = report.path(property as usize) else {
         return Ok(RunCell::text(Status::Safe.cell("起きない")));
     };
-    let run = shop.draw(title, &actions)?;
+    let run = shop.draw(title, actions)?;
     // 二重取得だけでは害にならないので、害の印は、図に害があるときだけつける。
     let status = run.impact().map(|_| Status::Harmful);
     Ok(RunCell::Run(Cell { status, ..Cell::new("起きる") }.to_string(), run))
+}
+
+/// `property` が破れるか、すべての状態を調べ終えるまで探す。
+fn search(shop: Shop, property: Property) -> Report<Action> {
+    check(&shop, &Properties, UNLIMITED, |broken| broken.has(property as usize))
 }

@@ -64,9 +64,9 @@ pub struct Cluster {
     pub recovery: Recovery,
     /// 行の守り方。在庫を使わなければ `None`
     pub guard: Option<Guard>,
-    /// 一度だけ起こりうる故障
+    /// 探索で、一度だけ起こす故障
     pub fault: Option<Fault>,
-    /// 時刻をここまで進める。単位は秒
+    /// 探索は、時刻をここまで進める。単位は秒
     pub horizon: Time,
 }
 
@@ -260,6 +260,30 @@ impl Cluster {
         Nodes::first(self.rules.nodes.min(MAX_NODES))
     }
 
+    /// 筋書きに書ける手。探索と違って、故障の種類や回数にも、時刻にも上限がない。
+    pub(crate) fn written_actions(&self, state: &State) -> Vec<Action> {
+        let mut out = vec![Action::Tick];
+        for (client, me) in CLIENTS.into_iter().zip(&state.clients) {
+            match me.phase {
+                // 拒否したノードの応答も届く。数に入らないだけである。
+                Phase::Acquiring { .. } if !me.is_paused => {
+                    out.extend(self.all().subsets().map(|it| Action::Count(client, it)));
+                }
+                // 持ち主になれなかったクライアントは、予定していた読み書きを見送る。
+                Phase::Out if !me.is_paused => {
+                    out.extend([Action::Read(client), Action::Write(client)])
+                }
+                _ => self.own_actions(client, me, &mut out),
+            }
+            out.extend((!me.is_paused).then_some(Action::Pause(client)));
+            out.extend(me.pending.iter().map(|node| Action::Land(client, node)));
+        }
+        for node in self.all().iter() {
+            out.extend([Action::Restart(node), Action::Replace(node), Action::Jump(node)]);
+        }
+        out
+    }
+
     /// `client` が自分で選べる手。ノードの組は、すべての部分集合を、全体から先に試す。
     fn own_actions(&self, client: Client, me: &Contender, out: &mut Vec<Action>) {
         if me.is_paused {
@@ -310,9 +334,10 @@ impl Cluster {
         // 取得の順番は、2 人を通して数える。
         let newest = state.clients[0].grant.max(state.clients[1].grant);
         let me = &mut state.clients[client as usize];
-        let Phase::Acquiring { began, .. } = me.phase else { return ObservedEvent::default() };
+        let Phase::Acquiring { began, granted } = me.phase else { return ObservedEvent::default() };
+        let successes = replied.iter().filter(|node| granted.has(*node)).count();
         // 過半数に届かないか、有効な時間が残っていなければ、取得は失敗である。
-        let Some(left) = self.rules.validity(replied.len(), now - began) else {
+        let Some(left) = self.rules.validity(successes, now - began) else {
             me.phase = Phase::Out;
             return ObservedEvent::default();
         };

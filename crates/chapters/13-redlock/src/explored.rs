@@ -1,4 +1,4 @@
-//! 3 ノードでの探索と、その記録。探索するのは 1 つのテストで、表は記録を読むだけである。
+//! 3 ノードでの探索と、その記録。記録にない設定は、その場で探索する。
 
 use model_types::{Property, PropertyMonitor};
 use pinning::{ChapterError, Search, SearchRecord, Searches};
@@ -9,7 +9,7 @@ use crate::node::Recovery;
 use crate::row::Guard;
 use crate::rules::Rules;
 
-/// すべての表の、すべてのセルの探索。
+/// 記録しておく、大きい探索。
 #[must_use]
 pub fn searches() -> Searches {
     let mut all = Searches::default();
@@ -33,7 +33,7 @@ pub fn searches() -> Searches {
 
     // トークンの正しい作り方と、そこから条件を 1 つだけ変えたもの。
     let right = Counters { clients: 3, copies: 2, max_losses: 0 };
-    for model in [right, Counters { copies: 1, ..right }, Counters { max_losses: 1, ..right }] {
+    for model in [right, Counters { max_losses: 1, ..right }] {
         let search = Search::new(counters_name(model), model, Increasing);
         // ふだんのテストでは、クライアントを 2 人に狭めたモデルで記録を確かめる。
         all.add(search.large([Counters { clients: 2, ..model }]));
@@ -44,17 +44,17 @@ pub fn searches() -> Searches {
 /// `cluster` で `property` を調べた記録。
 ///
 /// # Errors
-/// その探索の記録がないとき。
+/// 探索できないとき。
 pub fn record(cluster: Cluster, property: Property) -> Result<SearchRecord, ChapterError> {
-    pinning::search_records!()?.get(&name(cluster, property)).cloned()
+    Ok(search(cluster, property).result(&pinning::search_records!()?)?)
 }
 
 /// `model` で、トークンが増え続けるかを調べた記録。
 ///
 /// # Errors
-/// その探索の記録がないとき。
+/// 探索できないとき。
 pub fn counters_record(model: Counters) -> Result<SearchRecord, ChapterError> {
-    pinning::search_records!()?.get(&counters_name(model)).cloned()
+    Ok(Search::new(counters_name(model), model, Increasing).result(&pinning::search_records!()?)?)
 }
 
 /// 探索に使う、3 ノードで TTL が 3 秒のモデル。

@@ -29,6 +29,10 @@ impl Narrate for Cluster {
         }
     }
 
+    fn possible(&self, state: &State) -> Vec<Action> {
+        self.written_actions(state)
+    }
+
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut timeline = opening(self, title);
         let run = self.replay(actions)?;
@@ -109,6 +113,11 @@ impl Narrator<'_> {
                 self.land(client, Nodes::only(node));
             }
             Action::Count(client, replied) => self.count(client, replied),
+            Action::Read(client) | Action::Write(client)
+                if self.before.phase(client) == Phase::Out =>
+            {
+                self.mark(client, "見送り", "は持ち主でないので、在庫に触れない。");
+            }
             Action::Read(client) => self.read(client),
             Action::Write(client) => self.write(client),
             Action::Pause(client) => self.mark(client, "停止", "が止まった。"),
@@ -165,10 +174,10 @@ impl Narrator<'_> {
     /// 応答を数えた結果と、残りの有効時間を書く。
     fn count(&mut self, client: Client, replied: Nodes) {
         // モデルがこの手を許すのは、応答を待っている間だけである。
-        let Phase::Acquiring { began, .. } = self.before.phase(client) else { return };
+        let Phase::Acquiring { began, granted } = self.before.phase(client) else { return };
         let now = self.after.now();
         let deadline = self.after.deadline(client);
-        let replied = replied.len();
+        let replied = replied.iter().filter(|node| granted.has(*node)).count();
         let elapsed = now - began;
         let (label, verdict, words) = match deadline {
             Some(at) => ("取得", None, format!("{at} 秒の時点まで使える。")),

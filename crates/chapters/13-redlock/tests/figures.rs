@@ -1,6 +1,6 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 //!
-//! 探索の結果は、記録から読む。記録にない設定を試すには、`src/explored.rs` に探索を足す。
+//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、その場で探索する。
 
 use anyhow::Result;
 use chart::{Status, Table, Timeline, grouped};
@@ -11,6 +11,9 @@ use pinning::{Figure, ModelRun, Provenance, pin_figure};
 use redlock::Action::{self, Acquire, Count, Land, Pause, Read, Restart, Resume, Tick, Write};
 use redlock::counters::Counters;
 use redlock::{Cluster, Fault, Guard, Recovery, counters_record, record};
+
+/// 記録を取り直すコマンド。数分かかる。
+const RENEW: &str = "INSTA_UPDATE=always cargo test -p redlock -- --ignored";
 
 /// キーの TTL。単位は秒。
 const TTL: Time = 6;
@@ -51,12 +54,12 @@ fn three_of_five_nodes_are_enough() -> Result<()> {
 fn a_restarted_node_joins_two_majorities() -> Result<()> {
     let cluster = Cluster {
         guard: Some(Guard::Unguarded),
-        fault: Some(Fault::Restart),
+        recovery: Recovery::Forget,
         ..Cluster::new(5, TTL)
     };
     let a_reads = [Acquire(A, THREE), Count(A, THREE), Read(A)];
     // B の `SET` は 5 ノードに届くが、A のキーが残る N1 と N2 では拒否される。
-    let b_ships = [Acquire(B, FIVE), Count(B, FIVE.without(TWO)), Read(B), Write(B)];
+    let b_ships = [Acquire(B, FIVE), Count(B, FIVE), Read(B), Write(B)];
     let actions = [&a_reads[..], &[Tick, Restart(N3)], &b_ships, &[Write(A)]].concat();
     let run = ModelRun::written("restart", "N3 が再起動してキーを失う", cluster, actions);
     pin_figure!(run.figure()?);
@@ -66,11 +69,7 @@ fn a_restarted_node_joins_two_majorities() -> Result<()> {
 /// 行が何も比べないので、再開した A の書き込みが B の更新を消す。
 #[test]
 fn a_paused_holder_erases_an_update() -> Result<()> {
-    let cluster = Cluster {
-        guard: Some(Guard::Unguarded),
-        fault: Some(Fault::Pause),
-        ..Cluster::new(3, TTL)
-    };
+    let cluster = Cluster { guard: Some(Guard::Unguarded), ..Cluster::new(3, TTL) };
     let a_reads = [Acquire(A, THREE), Count(A, THREE), Read(A), Pause(A)];
     let b_ships = [Acquire(B, THREE), Count(B, THREE), Read(B), Write(B)];
     let actions = [&a_reads, WAIT, &b_ships, &[Resume(A), Write(A)]].concat();
@@ -81,6 +80,7 @@ fn a_paused_holder_erases_an_update() -> Result<()> {
 
 #[test]
 fn no_node_setting_survives_a_clock_jump_or_a_pause() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let base = Cluster { guard: Some(Guard::Unguarded), ..Cluster::new(3, 3) };
     // 行も列も、図の名前に使う語、見出し、設定の順に書く。
     let rows = [
@@ -117,7 +117,7 @@ fn no_node_setting_survives_a_clock_jump_or_a_pause() -> Result<()> {
 /// 応答を数える前に止まった A は、再開後に経過時間を見て、取得をあきらめる。
 #[test]
 fn a_pause_before_counting_replies_is_noticed() -> Result<()> {
-    let cluster = Cluster { guard: None, fault: Some(Fault::Pause), ..Cluster::new(3, TTL) };
+    let cluster = Cluster::new(3, TTL);
     let late = [Acquire(B, THREE), Count(B, THREE), Resume(A), Count(A, THREE)];
     let actions = [&[Acquire(A, THREE), Pause(A)], WAIT, &late].concat();
     let run = ModelRun::written("late_replies", "応答を読む前に止まる", cluster, actions);
@@ -127,6 +127,7 @@ fn a_pause_before_counting_replies_is_noticed() -> Result<()> {
 
 #[test]
 fn tokens_grow_only_if_a_majority_keeps_the_count() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let right = Counters { clients: 3, copies: 2, max_losses: 0 };
     // 反例の図の名前、見出し、トークンの作り方。
     let ways = [
@@ -151,8 +152,7 @@ fn tokens_grow_only_if_a_majority_keeps_the_count() -> Result<()> {
 /// 更新が消えたときと同じ順序でも、B が乱数を登録し直しているので、A の書き込みは拒否される。
 #[test]
 fn a_registered_random_value_stops_a_zombie() -> Result<()> {
-    let cluster =
-        Cluster { guard: Some(Guard::Random), fault: Some(Fault::Pause), ..Cluster::new(3, TTL) };
+    let cluster = Cluster { guard: Some(Guard::Random), ..Cluster::new(3, TTL) };
     let a_reads = [Acquire(A, THREE), Count(A, THREE), Read(A), Pause(A)];
     let b_ships = [Acquire(B, THREE), Count(B, THREE), Read(B), Write(B)];
     let actions = [&a_reads, WAIT, &b_ships, &[Resume(A), Write(A)]].concat();
@@ -163,6 +163,7 @@ fn a_registered_random_value_stops_a_zombie() -> Result<()> {
 
 #[test]
 fn only_a_token_tells_which_holder_is_newer() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let base = Cluster { fault: Some(Fault::Pause), ..Cluster::new(3, 3) };
     // 行も列も、図の名前に使う語、見出し、設定の順に書く。
     let rows = [

@@ -66,6 +66,17 @@ fn a_restarted_node_grants_nothing_until_the_ttl_is_over() -> Result<()> {
 }
 
 #[test]
+fn a_written_scenario_goes_on_after_the_remedy_has_stopped_b() -> Result<()> {
+    let cluster =
+        Cluster { recovery: Recovery::Wait, guard: Some(Guard::Unguarded), ..three_nodes() };
+    let a_holds = [Acquire(A, TWO), Count(A, TWO), Restart(N1)];
+    let b_tries = [Acquire(B, ALL), Count(B, ALL), Read(B), Write(B)];
+    let timeline = cluster.draw("", &[&a_holds[..], &b_tries].concat())?;
+    assert_eq!(timeline.outcome, "取得できたのは A だけだった");
+    Ok(())
+}
+
+#[test]
 fn only_a_running_holder_notices_its_deadline() -> Result<()> {
     let cluster = Cluster { fault: Some(Fault::Pause), ..three_nodes() };
     // A が 1 秒かけて取得し、続けて `then` を実行したあとの、A の思っている期限。

@@ -16,7 +16,7 @@ pub(crate) const CLIENTS: [Client; 2] = [Client::A, Client::B];
 /// [`State::nodes`] の添字。0 が N1 である。
 pub(crate) const NODES: [usize; 3] = [0, 1, 2];
 
-/// 1 手。実行してよいのは、[`Model::actions`] の挙げたものだけである。
+/// 1 手。実行してよいのは、`Narrate::possible` の挙げたものだけである。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
     /// クライアントが、自分をリーダーだと思っているノードにリクエストする
@@ -196,6 +196,20 @@ impl Model for Cluster {
 }
 
 impl Cluster {
+    /// 筋書きに書ける手。探索が、上限や対称性のために省く手も挙げる。
+    pub(crate) fn written_actions(&self, state: &State) -> Vec<Action> {
+        let unbounded = Cluster { terms: Term::MAX, entries: usize::MAX, delays: true, ..*self };
+        let mut out = Vec::new();
+        unbounded.actions(state, &mut out);
+        let mut pruned = vec![Action::Tick];
+        for id in NODES {
+            pruned.extend(CLIENTS.map(|client| Action::Ask(client, id, Command::Grant(client))));
+            pruned.extend((!state.nodes[id].is_leader()).then_some(Action::Campaign(id)));
+        }
+        pruned.retain(|action| !out.contains(action));
+        [out, pruned].concat()
+    }
+
     /// この先では、どちらの性質も破れないか。
     /// 破るには、2 つの取得と、クライアントへの次の応答が要る。
     fn is_settled(&self, state: &State) -> bool {

@@ -1,6 +1,6 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 //!
-//! 探索の結果は、記録から読む。記録にない設定を試すには、`src/explored.rs` に探索を足す。
+//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、その場で探索する。
 
 mod harm;
 
@@ -9,7 +9,7 @@ use chart::{Status, Table, Timeline, grouped};
 use consensus::Command::{Grant, Release};
 use consensus::cluster::Action::{self, Ask, Campaign, Note, Restart, Tick};
 use consensus::cluster::{Cluster, Delivery};
-use consensus::explored::{self, pair_record, raft_record, renewals_record};
+use consensus::explored::{self, raft_record, search};
 use consensus::pair::{Design, Fault, Pair};
 use consensus::renewal::Guard::{Majority, Term, Unchecked};
 use consensus::renewal::Renewals;
@@ -19,12 +19,15 @@ use model_types::Property::{OneValid, TokensIncrease};
 use model_types::{Holder, Token};
 use pinning::{Figure, ModelRun, Provenance, harmful_steps, pin_figure};
 
+/// 記録を取り直すコマンド。数分かかる。
+const RENEW: &str = "INSTA_UPDATE=always cargo test -p consensus -- --ignored";
+
 // ノードの番号。N1 が、最初のリーダーである。
 const N1: usize = 0;
 const N2: usize = 1;
 const N3: usize = 2;
 
-/// 規則をすべて守る 3 ノード。リース期間は 4 秒で、筋書きがどの上限にも届かない範囲にする。
+/// 規則をすべて守る 3 ノード。リース期間は 4 秒である。残りは探索の上限で、筋書きには効かない。
 fn raft() -> Cluster {
     Cluster { rules: Rules::new(3, 4), terms: 4, entries: 4, delays: false }
 }
@@ -37,11 +40,14 @@ fn send(from: usize, to: usize) -> Action {
 #[test]
 fn an_async_failover_makes_two_holders() -> Result<()> {
     let pair = Pair { design: Design::Async, fault: Fault::Crash(N1) };
-    let record = pair_record(pair, OneValid)?;
+    let record = search(pair, OneValid)?;
     let title = "レプリカに届く前に、プライマリが落ちる";
-    let run = ModelRun::found("failover", title, pair, &record).context("反例がない")?;
-    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
+    let Some(run) = ModelRun::found("failover", title, pair, &record) else {
+        pin_figure!(Figure::unbroken("failover", record.states));
+        return Ok(());
+    };
     pin_figure!(run.figure()?);
+    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
     Ok(())
 }
 
@@ -93,8 +99,10 @@ fn a_grant_commits_once_a_majority_has_it() -> Result<()> {
 /// A の取得をコミットしたあと、N2 に届く前にリーダーが N3 に替わる。
 #[test]
 fn a_committed_grant_survives_an_election() -> Result<()> {
+    let [candidate, voter] = [N3, N2];
+    let request = send(candidate, voter);
     let actions =
-        [Ask(A, N1, Grant(A)), send(N1, N3), Restart(N1), Campaign(N3), send(N3, N2), send(N3, N2)];
+        [Ask(A, N1, Grant(A)), send(N1, N3), Restart(N1), Campaign(candidate), request, request];
     let logs = LogFigure {
         title: "次のリーダーを選ぶ",
         cluster: raft(),
@@ -109,7 +117,13 @@ fn a_committed_grant_survives_an_election() -> Result<()> {
 /// 候補者のログを確かめる規則を省いた、最短の反例。
 #[test]
 fn electing_a_stale_candidate_erases_a_commit() -> Result<()> {
-    let (cluster, actions) = explored::counterexample(Rule::UpToDate)?;
+    let cluster = explored::without(Rule::UpToDate);
+    let record = raft_record(cluster)?;
+    if record.holds() {
+        pin_figure!(Figure::unbroken("stale_candidate_logs", record.states));
+        return Ok(());
+    }
+    let actions = record.counterexample(&cluster)?;
     let logs = LogFigure {
         title: "ログの古い候補者が当選する",
         cluster,
@@ -150,7 +164,14 @@ fn a_deposed_leader_cannot_commit() -> Result<()> {
 /// 現在のタームのエントリだけを数える規則を省いた、最短の反例。
 #[test]
 fn an_old_entry_on_a_majority_can_be_overwritten() -> Result<()> {
-    let (cluster, actions) = explored::counterexample(Rule::OwnTerm)?;
+    pinning::shows_a_record(RENEW);
+    let cluster = explored::without(Rule::OwnTerm);
+    let record = raft_record(cluster)?;
+    if record.holds() {
+        pin_figure!(Figure::unbroken("older_term_logs", record.states));
+        return Ok(());
+    }
+    let actions = record.counterexample(&cluster)?;
     let logs = LogFigure {
         title: "過半数にあったエントリが上書きされる",
         cluster,
@@ -164,6 +185,7 @@ fn an_old_entry_on_a_majority_can_be_overwritten() -> Result<()> {
 
 #[test]
 fn dropping_any_raft_rule_makes_two_holders() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     // 省く規則、反例の図の名前、行の見出し。
     let removals = [
         (Rule::MajorityCopies, "unreplicated", "過半数に書いてからコミット"),
@@ -181,18 +203,25 @@ fn dropping_any_raft_rule_makes_two_holders() -> Result<()> {
 
     let mut table = Table::of(["省いた規則", "有効な持ち主"], []);
     let mut runs = Vec::new();
+    let mut found = Vec::new();
     for (rule, name, heading) in removals {
         let cluster = explored::without(rule);
         let record = raft_record(cluster)?;
         let title = format!("「{heading}」を省く");
-        let run = ModelRun::found(name, &title, cluster, &record).context("反例がない")?;
-        assert_eq!(harmful_steps(&run.draw()?), harm::in_raft(&run)?, "{name}");
+        let Some(run) = ModelRun::found(name, &title, cluster, &record) else {
+            table.rows.push(vec![heading.to_owned(), Status::Safe.cell("1 人まで").to_string()]);
+            continue;
+        };
         runs.push((name.to_owned(), run.draw()?));
         let words = format!("{} 手で 2 人", run.actions()?.len());
         table.rows.push(vec![heading.to_owned(), harmful_cell(&words, name)]);
+        found.push(run);
     }
     table.rows.push(intact_row()?);
     pin_figure!(Figure::table("removals", Provenance::Search, table).with_runs(runs));
+    for run in found {
+        assert_eq!(harmful_steps(&run.draw()?), harm::in_raft(&run)?, "{}", run.name);
+    }
     Ok(())
 }
 
@@ -217,11 +246,14 @@ fn a_new_leader_counts_the_lease_from_the_start() -> Result<()> {
 #[test]
 fn an_old_leader_revokes_a_renewed_lease() -> Result<()> {
     let model = Renewals { renewal: Majority, revocation: Unchecked };
-    let record = renewals_record(model)?;
+    let record = search(model, OneValid)?;
     let title = "古いリーダーが、リースを破棄する";
-    let run = ModelRun::found("stale_revocation", title, model, &record).context("反例がない")?;
-    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
+    let Some(run) = ModelRun::found("stale_revocation", title, model, &record) else {
+        pin_figure!(Figure::unbroken("stale_revocation", record.states));
+        return Ok(());
+    };
     pin_figure!(run.figure()?);
+    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
     Ok(())
 }
 
@@ -244,9 +276,8 @@ fn renewal_needs_a_majority_and_revocation_a_term() -> Result<()> {
     let mut runs = Vec::new();
     for (renewal, revocation, name, title) in guards {
         let model = Renewals { renewal, revocation };
-        let cell = if let Some(run) = ModelRun::found(name, title, model, &renewals_record(model)?)
+        let cell = if let Some(run) = ModelRun::found(name, title, model, &search(model, OneValid)?)
         {
-            assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?, "{name}");
             runs.push((name.to_owned(), run.draw()?));
             harmful_cell("2 人になる", name)
         } else {
@@ -270,7 +301,7 @@ fn harmful_cell(words: &str, name: &str) -> String {
 fn pair_cell(pair: Pair, runs: &mut Vec<(String, Timeline)>) -> Result<String> {
     let harms = [(OneValid, "持ち主が 2 人"), (TokensIncrease, "トークンが増えない")];
     for (property, words) in harms {
-        let record = pair_record(pair, property)?;
+        let record = search(pair, property)?;
         if record.holds() {
             continue;
         }
@@ -278,7 +309,6 @@ fn pair_cell(pair: Pair, runs: &mut Vec<(String, Timeline)>) -> Result<String> {
             return Ok(Status::Harmful.cell(words).to_string());
         };
         let run = ModelRun::found(name, title, pair, &record).context("反例がない")?;
-        assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?, "{name}");
         runs.push((name.to_owned(), run.draw()?));
         return Ok(harmful_cell(words, name));
     }

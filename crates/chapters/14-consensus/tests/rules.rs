@@ -139,7 +139,8 @@ fn cluster() -> Cluster {
 #[test]
 fn a_committed_noop_keeps_the_rival_of_figure_8_from_winning() -> Result<()> {
     let send = |from, to, after| Action::Send(from, to, after, Delivery::Answered);
-    let (_, mut actions) = explored::counterexample(Rule::OwnTerm)?;
+    let careless = explored::without(Rule::OwnTerm);
+    let mut actions = explored::raft_record(careless)?.counterexample(&careless)?;
     // 手 8 で、前のタームのエントリが過半数に届く。
     actions.truncate(8);
     // 手 9 で N1 が Noop を追加し、手 10 と手 11 で、インデックス 1 の続きとして送る。

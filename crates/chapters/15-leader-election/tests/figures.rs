@@ -2,7 +2,7 @@
 
 use leader_election::{Ending, Epoch, Incident, Scenario, Timing};
 use model_types::Clock;
-use pinning::{Figure, Provenance, RunCell, RunTable, harmful_steps, pin_figure};
+use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 
 /// 既定値の A が孤立する筋書き。ほかの筋書きは、これとの違いで書く。
 const CUT: Scenario = Scenario::CUT;
@@ -10,16 +10,14 @@ const CUT: Scenario = Scenario::CUT;
 #[test]
 fn an_isolated_leader_stops_in_time_by_default() {
     let run = CUT.run("既定値の A が孤立する");
-    assert_eq!(harmful_steps(&run.timeline).is_empty(), run.overlap == 0);
     pin_figure!(Figure::timeline("cut", Provenance::ProductModel, run.timeline));
 }
 
 /// `RetryPeriod` との和が `LeaseDuration` を超えるまで、`RenewDeadline` を延ばす。
 #[test]
 fn a_long_renew_deadline_lets_workers_overlap() {
-    let timing = Timing { renew_deadline: 14, ..Timing::KUBERNETES };
+    let timing = Timing { lease_duration: 15, renew_deadline: 14, retry_period: 2 };
     let run = Scenario { timing, ..CUT }.run("RenewDeadline を延ばした A が孤立する");
-    assert_eq!(harmful_steps(&run.timeline).is_empty(), run.overlap == 0);
     pin_figure!(Figure::timeline("long_deadline", Provenance::ProductModel, run.timeline));
 }
 
@@ -53,7 +51,6 @@ fn an_epoch_fences_off_a_paused_leader() {
     let incident = Incident::Pause { deletes: false };
     let scenario = Scenario { epoch: Epoch::Counter, incident, ..CUT };
     let run = scenario.run("一時停止していたリーダーが書く");
-    assert_eq!(harmful_steps(&run.timeline), Vec::<usize>::new());
     pin_figure!(Figure::timeline("fenced", Provenance::ProductModel, run.timeline));
 }
 

@@ -21,14 +21,12 @@
 
 mod cluster;
 pub mod digits;
-mod explored;
 mod guarantee;
 mod narrate;
 mod replica;
 mod timestamp;
 
 pub use cluster::{Action, Cluster, Event, REPLICAS, Sent, Stamp, State, Writer};
-pub use explored::{record, searches};
 pub use guarantee::{Guarantee, GuaranteeMonitor};
 pub use replica::{Replica, Versioned, newest};
 pub use timestamp::{Timestamp, TooLarge};

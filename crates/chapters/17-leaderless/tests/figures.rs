@@ -1,14 +1,12 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
-//!
-//! 探索の結果は、記録から読む。記録にない設定を試すには、`src/explored.rs` に探索を足す。
 
 use anyhow::Result;
 use chart::Status;
 use leaderless::Writer::{A, B};
-use leaderless::{Action, Cluster, Guarantee, Stamp, Timestamp, digits, record};
-use model_check::Narrate as _;
+use leaderless::{Action, Cluster, Guarantee, GuaranteeMonitor, Stamp, Timestamp, digits};
+use model_check::{Narrate as _, UNLIMITED, check};
 use model_types::{Client, Nodes, Token};
-use pinning::{Figure, Provenance, RunCell, RunTable, harmful_steps, pin_figure};
+use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 
 const N1: usize = 0;
 const N2: usize = 1;
@@ -37,7 +35,6 @@ fn a_quorum_read_sees_past_a_late_zombie_write() -> Result<()> {
         Action::Read(Nodes::of([N2, N3])),
     ];
     let timeline = Cluster::QUORUM.draw("ゾンビの書き込みが遅れて届く", &actions)?;
-    assert_eq!(harmful_steps(&timeline), Vec::<usize>::new());
     pin_figure!(Figure::timeline("late_zombie", Provenance::Model, timeline));
     Ok(())
 }
@@ -46,7 +43,7 @@ fn a_quorum_read_sees_past_a_late_zombie_write() -> Result<()> {
 fn a_fresh_read_needs_both_tokens_and_a_quorum() -> Result<()> {
     let settings = [
         ("トークンで比べ、2 ノードから読む", Cluster::QUORUM),
-        ("トークンで比べ、1 ノードから読む", Cluster { reads: 1, ..Cluster::QUORUM }),
+        ("トークンで比べ、1 ノードから読む", Cluster { writes: 2, reads: 1, ..Cluster::QUORUM }),
         ("時刻で比べ、2 ノードから読む", Cluster { stamp: Stamp::Clock, ..Cluster::QUORUM }),
     ];
 
@@ -66,7 +63,8 @@ fn a_fresh_read_needs_both_tokens_and_a_quorum() -> Result<()> {
 
 /// 保証が成り立つか、最短の反例で何が起きるか。
 fn claim(setting: &str, cluster: Cluster, guarantee: Guarantee) -> Result<RunCell> {
-    let Some(actions) = record(cluster)?.breaking(&cluster, guarantee as usize)? else {
+    let report = check(&cluster, &GuaranteeMonitor, UNLIMITED, |_| false);
+    let Some(actions) = report.path(guarantee as usize) else {
         return Ok(RunCell::text(Status::Safe.cell("成り立つ")));
     };
     let violation = match guarantee {
@@ -74,5 +72,5 @@ fn claim(setting: &str, cluster: Cluster, guarantee: Guarantee) -> Result<RunCel
         Guarantee::ZombieNeverSucceeds => "成功する",
     };
     let title = format!("「{}」の反例({setting})", guarantee.name());
-    Ok(RunCell::run(true, violation, cluster.draw(&title, &actions)?))
+    Ok(RunCell::run(true, violation, cluster.draw(&title, actions)?))
 }

@@ -1,4 +1,4 @@
-//! この章の規則。タイムスタンプ、レプリカ、応答の選び方、保証のモニター、探索の記録。
+//! この章の規則。タイムスタンプ、レプリカ、応答の選び方、保証のモニター。
 
 use anyhow::Result;
 use leaderless::Writer::{A, B};
@@ -131,9 +131,4 @@ fn a_write_cannot_land_before_it_is_sent_or_twice() {
     assert!(Cluster::QUORUM.replay(&[write, land]).is_ok());
     assert!(Cluster::QUORUM.replay(&[land]).is_err());
     assert!(Cluster::QUORUM.replay(&[write, land, land]).is_err());
-}
-
-#[test]
-fn searches_are_pinned() -> Result<()> {
-    Ok(searches().pin(env!("CARGO_MANIFEST_DIR"))?)
 }

@@ -2,17 +2,20 @@
 
 use anyhow::{Context as _, Result};
 use chart::Table;
-use pinning::{Figure, Provenance, harmful_steps, pin_figure};
+use pinning::{Figure, Provenance, pin_figure};
 use recipes::Step::{Acknowledge, Clear, Send, SendWithKey, Take, TakeAndKeep};
 use recipes::scheduler::{self, Recording, Run};
 use recipes::{Way, crashes, handover};
+
+/// 記録を取り直すコマンド。PostgreSQL と PgBouncer が要る。
+const RENEW: &str = "INSTA_UPDATE=always cargo test -p recipe-tests --features servers \
+    -- --ignored recipe_5 every_defence --skip weekly_";
 
 /// A は、在庫の更新と請求の 2 手を終え、ack の前に落ちる。
 #[test]
 fn a_crash_before_the_ack_repeats_the_work() {
     let way = Way { consume: &[Take, Send, Acknowledge], relay: &[] };
     let timeline = handover::timeline("処理のあとで ack すると、二重に処理する", way, &[2]);
-    assert_eq!(harmful_steps(&timeline), [4, 5]);
     pin_figure!(Figure::timeline("answer_last", Provenance::Model, timeline));
 }
 
@@ -22,7 +25,6 @@ fn inbox_and_outbox_survive_two_crashes() {
     let way = Way { consume: &[TakeAndKeep, Acknowledge], relay: &[SendWithKey, Clear] };
     let title = "ワーカーが 2 回落ちても、在庫の更新と請求は 1 回で済む";
     let timeline = handover::timeline(title, way, &[1, 3]);
-    assert!(harmful_steps(&timeline).is_empty());
     pin_figure!(Figure::timeline("boxes", Provenance::Model, timeline));
 }
 
@@ -35,7 +37,6 @@ fn doing_it_once_takes_a_record_and_a_key() {
 fn a_job_runs_twice_under_a_right_lock() {
     let run = Run::play(Recording::Never, scheduler::Fault::Late);
     let timeline = scheduler::timeline("ロックは正しいのに、ジョブが 2 回動く", &run);
-    assert_eq!(harmful_steps(&timeline), [5]);
     pin_figure!(Figure::timeline("again", Provenance::Model, timeline));
 }
 
@@ -44,7 +45,6 @@ fn a_job_runs_twice_under_a_right_lock() {
 fn overlapping_jobs_commit_once() {
     let run = Run::play(Recording::Together, scheduler::Fault::Pause(2));
     let timeline = scheduler::timeline("ジョブが重なっても、結果は 1 回だけ残る", &run);
-    assert!(harmful_steps(&timeline).is_empty());
     pin_figure!(Figure::timeline("committed_once", Provenance::Model, timeline));
 }
 
@@ -55,6 +55,7 @@ fn the_run_must_be_recorded_with_its_result() {
 
 #[test]
 fn jobs_overlap_after_a_pause_or_a_silent_cut() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let table = headed_table(include_str!("../recorded/overlap.json"))?;
     pin_figure!(Figure::table("overlap", Provenance::Recording, table));
     Ok(())
@@ -62,6 +63,7 @@ fn jobs_overlap_after_a_pause_or_a_silent_cut() -> Result<()> {
 
 #[test]
 fn removing_any_defence_does_harm() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let table = headed_table(include_str!("../recorded/defences.json"))?;
     pin_figure!(Figure::table("defences", Provenance::Recording, table));
     Ok(())

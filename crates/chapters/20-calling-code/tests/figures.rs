@@ -5,8 +5,13 @@ use calling_code::Operation;
 use chart::{Impact, Status, Table, Timeline};
 use pinning::{Figure, Provenance, pin_figure};
 
+/// 記録を取り直すコマンド。Redis、PostgreSQL、Maven、Go が要る。
+const RENEW: &str =
+    "INSTA_UPDATE=always cargo test -p calling-code --features servers -- --ignored";
+
 #[test]
 fn releasing_before_the_commit_loses_an_update() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let run = recorded("spring", "commit_wrong", "コミットの前に解放する(誤ったコード)")?;
     pin_figure!(Figure::timeline("spring__commit_wrong", Provenance::Recording, run));
     Ok(())
@@ -14,6 +19,7 @@ fn releasing_before_the_commit_loses_an_update() -> Result<()> {
 
 #[test]
 fn locking_in_opposite_orders_deadlocks() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let run = recorded("spring", "order_wrong", "逆の順序で取得する(誤ったコード)")?;
     pin_figure!(Figure::timeline("spring__order_wrong", Provenance::Recording, run));
     Ok(())
@@ -21,6 +27,7 @@ fn locking_in_opposite_orders_deadlocks() -> Result<()> {
 
 #[test]
 fn each_mistake_does_harm_and_its_mend_does_none() -> Result<()> {
+    pinning::shows_a_record(RENEW);
     let mistakes = [
         ("spring", "commit", "コミットの前に解放する"),
         ("spring", "read", "取得の前に読む"),
@@ -71,6 +78,9 @@ fn cell(name: &str, run: &Timeline) -> String {
 /// 記録は、`recipe-tests` の `the_test_tells_the_designs_apart` が取る。
 #[test]
 fn only_a_check_at_the_row_passes_both_orders() -> Result<()> {
+    pinning::shows_a_record(
+        "INSTA_UPDATE=always cargo test -p recipe-tests --features servers -- --ignored designs",
+    );
     let json = include_str!("../recorded/designs.json");
     let rows: Vec<Vec<String>> = pinning::read("recorded/designs.json", json)?;
     let (header, rows) = rows.split_first().context("見出しの行がない")?;

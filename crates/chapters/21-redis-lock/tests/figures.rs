@@ -9,6 +9,7 @@ use report_card::Scenario::{Failover, Hold, Release, Try};
 /// 解答で試せた保証だけを並べる。
 #[test]
 fn the_solution_passes_where_tokens_alone_fail() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     let columns = [COUNTED, SOLUTION, OWN_SERVER];
     let mut rows = Vec::new();
     for &guarantee in SOLUTION.card()?.exercised.keys() {
@@ -25,6 +26,7 @@ fn the_solution_passes_where_tokens_alone_fail() -> Result<()> {
 
 #[test]
 fn a_failover_breaks_even_the_solution() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     let run = LOSING_DATA.violation(Failover)?;
     pin_figure!(Figure::timeline("step_10_lose_data__failover", Provenance::Recording, run));
     Ok(())
@@ -32,6 +34,7 @@ fn a_failover_breaks_even_the_solution() -> Result<()> {
 
 #[test]
 fn a_fault_after_setnx_leaves_the_lock_stuck() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     let run = SETNX.violation(Try)?;
     pin_figure!(Figure::timeline("step_setnx__try", Provenance::Recording, run));
     Ok(())
@@ -39,6 +42,7 @@ fn a_fault_after_setnx_leaves_the_lock_stuck() -> Result<()> {
 
 #[test]
 fn two_commands_fail_only_in_their_gap() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     let columns = [SETNX, GET_DEL];
     let moments = [("取得したあと", Hold), ("取得の途中", Try), ("解放の途中", Release)];
     let mut rows = Vec::new();
@@ -56,12 +60,14 @@ fn two_commands_fail_only_in_their_gap() -> Result<()> {
 
 #[test]
 fn libraries_differ_in_the_guarantees_they_keep() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     pin_figure!(Figure::run_table("libraries", Provenance::Recording, libraries::marks()?));
     Ok(())
 }
 
 #[test]
 fn each_card_tells_its_server_and_ttl() -> Result<()> {
+    pinning::shows_a_record(".ci/cards --record");
     pin_figure!(Figure::run_table("conditions", Provenance::Recording, libraries::conditions()?));
     Ok(())
 }

@@ -1,10 +1,12 @@
-//! ステップ 11 の解答について、サーバーなしで確かめられること。
+//! ステップ 11 の解答を、`cargo judge 11` と同じ判定にかける。
 
-use postgres_lease::SOLUTION;
+use std::path::Path;
 
 #[test]
-fn step_11_writes_the_stock_only_under_the_token() {
-    let (_, write) = SOLUTION.split_once("UPDATE items SET stock").unwrap();
-    let (write, _) = write.split_once(';').unwrap();
-    assert!(write.ends_with("AND fence_token <= :token"), "古いトークンでも書ける: {write}");
+#[ignore = "PostgreSQL のサーバーが要る。-- --ignored をつけて動かす"]
+fn the_sql_keeps_the_lease_and_the_stock_on_real_postgres() {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/postgres.sql");
+    if let Err(report) = track::judge::sql::check(&script) {
+        panic!("{report}");
+    }
 }

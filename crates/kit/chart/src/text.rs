@@ -32,14 +32,20 @@ impl Timeline {
             }
         }
         let mut out = align(&table);
-        if self.len() > MOST_STEPS {
-            out += &format!("(続く {} 手を省く)\n", self.len() - MOST_STEPS);
+        let omitted = (0..=self.len()).filter(|number| !self.is_printed(*number)).count();
+        if omitted > 0 {
+            out += &format!("({MOST_STEPS} 手目よりあとの、害のない {omitted} 手を省いた)\n");
         }
         if !self.outcome.is_empty() {
             let impact = self.impact().map(tag).unwrap_or_default();
             out += &format!("結末: {impact}{}\n", self.outcome);
         }
         out
+    }
+
+    fn is_printed(&self, number: usize) -> bool {
+        number <= MOST_STEPS
+            || self.steps[number].effects.iter().any(|it| it.impact == Impact::Harm)
     }
 
     /// 見出しと、手ごとの行。幅の変わりやすい出来事を右端に置くので、差分がほかの行に広がらない。
@@ -53,13 +59,16 @@ impl Timeline {
         let layout = Layout::of(self);
         // 手には変化しか書かれていないので、レーンごとの今の様子を持ち越す。
         let mut states = vec![State::default(); self.lanes.len()];
-        for (number, step) in self.steps.iter().enumerate().take(MOST_STEPS + 1) {
+        for (number, step) in self.steps.iter().enumerate() {
             let mut row = vec![number.to_string(), step.time.to_string()];
             for (lane, state) in self.lanes.iter().zip(&mut states) {
                 if let Some(changed) = step.changes.get(&lane.name) {
                     *state = changed.clone();
                 }
                 row.push(cell(lane, state));
+            }
+            if !self.is_printed(number) {
+                continue;
             }
             // 出来事がいくつもあれば、2 つ目からは、ほかの列を空けて書く。
             for event in self.events(number, &layout) {

@@ -18,12 +18,16 @@ pub trait Narrate: Model + Sized {
     /// 選べない手があるとき。
     fn draw(&self, title: &str, actions: &[Self::Action]) -> Result<Timeline, NotEnabled>;
 
-    /// `action` を [`Model::step`] に渡してよいか。探索では試さない手を筋書きで使うモデルは、
-    /// これを上書きして、選べない手を `step` で拒否する。
-    fn allows(&self, state: &Self::State, action: Self::Action) -> bool {
-        let mut actions = Vec::new();
-        self.actions(state, &mut actions);
-        actions.contains(&action)
+    /// 筋書きが `state` で選べる手。探索の枝を刈るモデルは、これを上書きして、刈った手も挙げる。
+    fn possible(&self, state: &Self::State) -> Vec<Self::Action> {
+        self.enabled(state)
+    }
+
+    /// `done` を実行したあとの `state` で、手 `key` を選べないというエラー。
+    fn refusal(&self, done: &[Self::Action], state: &Self::State, key: String) -> NotEnabled {
+        let drawn = self.draw("", done).map(|it| Timeline { outcome: String::new(), ..it }.text());
+        let possible = self.possible(state).into_iter().map(|it| self.key(it)).collect();
+        NotEnabled { number: done.len() + 1, key, so_far: drawn.unwrap_or_default(), possible }
     }
 
     /// `state` で探索が試す手のうち、実行できるもの。[`Model::actions`] の順で、重複はない。
@@ -47,16 +51,13 @@ pub trait Narrate: Model + Sized {
     fn replay(&self, actions: &[Self::Action]) -> Result<Vec<Transition<Self>>, NotEnabled> {
         let mut state = self.start();
         let mut transitions = Vec::new();
-        for (number, &action) in (1..).zip(actions) {
-            let not_enabled = || NotEnabled { number, key: self.key(action) };
-            if !self.allows(&state, action) {
-                return Err(not_enabled());
-            }
+        for (done, &action) in actions.iter().enumerate() {
             let before = state.clone();
             let mut events = Vec::new();
-            let has_happened = self.step(&mut state, action, &mut events);
-            if !has_happened {
-                return Err(not_enabled());
+            if !self.possible(&state).contains(&action)
+                || !self.step(&mut state, action, &mut events)
+            {
+                return Err(self.refusal(&actions[..done], &before, self.key(action)));
             }
             transitions.push(Transition { action, before, after: state.clone(), events });
         }
@@ -70,9 +71,9 @@ pub trait Narrate: Model + Sized {
     fn decode(&self, keys: &[String]) -> Result<Vec<Self::Action>, NotEnabled> {
         let mut state = self.start();
         let mut actions = Vec::new();
-        for (number, key) in (1..).zip(keys) {
+        for key in keys {
             let found = self.enabled(&state).into_iter().find(|it| self.key(*it) == *key);
-            let action = found.ok_or_else(|| NotEnabled { number, key: key.clone() })?;
+            let action = found.ok_or_else(|| self.refusal(&actions, &state, key.clone()))?;
             // `enabled` が同じ状態で試した手なので、必ず実行できる。
             self.step(&mut state, action, &mut Vec::new());
             actions.push(action);
@@ -95,12 +96,16 @@ pub struct Transition<M: Model> {
 
 /// 手の列に、その時点では選べない手があった。
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[error("{number} 番目の手 {key} は、その状態では選べない。手の列かモデルの規則を見直す。")]
+#[error("{number} 番目の手 {key} は選べない。ここまでの時系列:\n{so_far}\n選べる手: {}", possible.join("、"))]
 pub struct NotEnabled {
     /// 何番目の手か。1 から数える
     pub number: usize,
     /// その手の [`Narrate::key`]
     pub key: String,
+    /// その手の前までの時系列
+    pub so_far: String,
+    /// 代わりに選べる手
+    pub possible: Vec<String>,
 }
 
 #[cfg(test)]
@@ -141,8 +146,10 @@ mod tests {
         }
     }
 
-    fn not_enabled(number: usize, key: &str) -> Option<NotEnabled> {
-        Some(NotEnabled { number, key: key.to_owned() })
+    fn not_enabled(number: usize, key: &str, possible: &str) -> Option<NotEnabled> {
+        let so_far = Counter.draw("", &[]).ok()?.text();
+        let possible = possible.split(' ').map(str::to_owned).collect();
+        Some(NotEnabled { number, key: key.to_owned(), so_far, possible })
     }
 
     #[test]
@@ -156,8 +163,8 @@ mod tests {
 
     #[test]
     fn an_action_that_is_not_listed_or_cannot_happen_ends_the_replay() {
-        assert_eq!(Counter.replay(&[3]).err(), not_enabled(1, "add-3"));
-        assert_eq!(Counter.replay(&[2, 2]).err(), not_enabled(2, "add-2"));
+        assert_eq!(Counter.replay(&[3]).err(), not_enabled(1, "add-3", "add-1 add-2"));
+        assert_eq!(Counter.replay(&[2, 2]).err(), not_enabled(2, "add-2", "add-1"));
     }
 
     #[test]
@@ -169,6 +176,6 @@ mod tests {
     fn keys_are_decoded_in_the_state_that_the_earlier_ones_lead_to() {
         let decode = |keys: [&str; 2]| Counter.decode(&keys.map(str::to_owned));
         assert_eq!(decode(["add-2", "add-1"]), Ok(vec![2, 1]));
-        assert_eq!(decode(["add-2", "add-2"]).err(), not_enabled(2, "add-2"));
+        assert_eq!(decode(["add-2", "add-2"]).err(), not_enabled(2, "add-2", "add-1"));
     }
 }

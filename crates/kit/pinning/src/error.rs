@@ -11,12 +11,9 @@ pub enum ChapterError {
     /// モデルが選べない手がある
     #[error(transparent)]
     NotEnabled(#[from] model_check::NotEnabled),
-    /// その名前の探索の記録がない
-    #[error(
-        "探索「{0}」の記録がない。\
-         INSTA_UPDATE=always をつけて、テスト searches_are_pinned を動かす。"
-    )]
-    Unrecorded(String),
+    /// 探索できない
+    #[error(transparent)]
+    Search(#[from] crate::SearchError),
     /// 探したものが見つからない
     #[error("{0}が見つからない。調べる範囲か、対象のモデルを見直す。")]
     NotFound(String),

@@ -5,7 +5,7 @@
 //! 長い探索の結果や、実物の部品を動かした記録は、本をビルドするたびには作り直せない。
 //! 章のクレートに JSON で固定し、ページには、それを読んだものを載せる。
 //! 今も同じ結果になることは、その章のテストが作り直して [`pin`] で確かめる。
-//! モデルの探索は、どの章も [`Searches`] で記録する。
+//! 大きい探索は、 [`Searches`] で記録する。
 
 mod error;
 mod figure;
@@ -26,9 +26,24 @@ pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};
 
+use std::io::Write as _;
 use std::path::Path;
 
 use serde::Deserialize;
+
+/// このテストが見せるのは記録だと知らせる。`renewal` は、記録を取り直すコマンドである。
+pub fn shows_a_record(renewal: &str) {
+    let thread = std::thread::current();
+    announce(&format!(
+        "{} は保存した記録を使うので、規則を変えた結果は、取り直すまで分からない:\n  {renewal}",
+        thread.name().unwrap_or("このテスト")
+    ));
+}
+
+/// 通ったテストの `println!` は cargo が隠すので、直接書く。書けなくても、テストの結果は変わらない。
+fn announce(text: &str) {
+    let _ = writeln!(std::io::stdout(), "{text}");
+}
 
 /// 記録を作り直すか。insta と同じく、環境変数 `INSTA_UPDATE=always` で選ぶ。
 fn is_updating() -> bool {

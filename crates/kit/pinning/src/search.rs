@@ -4,10 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model_check::{Broken, End, Monitor, Narrate, Report, UNLIMITED, check};
 
-use crate::search_records::{Basis, SearchRecord, Summary};
+use crate::announce;
+use crate::search_records::{Basis, SearchRecord, SearchRecords, Summary};
 
 /// `cargo test` のたびにやり直す探索の、状態の数の上限。これを超える探索を「大きい」と呼ぶ。
 pub const SMALL_SEARCH: usize = 40_000;
+/// 読者が設定を変えた探索を、あきらめる状態の数。メモリを使い切らせない。
+const LARGEST_SEARCH: usize = 10_000_000;
 
 /// 大きい探索をいつやり直すか。小さい探索は、どの場合にもやり直す。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,6 +37,9 @@ pub enum SearchError {
          範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
     )]
     TooLarge(String),
+    /// 調べきれない
+    #[error("探索「{0}」は、{LARGEST_SEARCH} 状態でも終わらない。範囲を狭める。")]
+    Endless(String),
     /// 名前の同じ手がある
     #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
     Ambiguous(String),
@@ -45,37 +51,12 @@ pub enum SearchError {
     Duplicate(String),
 }
 
-/// 探索を打ち切る条件。
-#[derive(Clone, Copy)]
-enum Until {
-    /// どれかの性質が破れた
-    AnyBroken,
-    /// すべての状態を調べた
-    Exhausted,
-}
-
-impl Until {
-    /// これまでに `broken` の性質が破れたところで、打ち切るか。
-    fn is_met(self, broken: Broken) -> bool {
-        matches!(self, Until::AnyBroken) && !broken.is_empty()
-    }
-
-    /// 記録に書く名前。
-    fn key(self) -> String {
-        match self {
-            Until::AnyBroken => "any".to_owned(),
-            Until::Exhausted => "end".to_owned(),
-        }
-    }
-}
-
 /// 記録する幅優先探索の指定。使い方は [`Searches`](crate::Searches) にある。
 pub struct Search<M, W> {
     /// 記録を引くときの名前
     name: String,
     model: M,
     monitor: W,
-    until: Until,
     /// [`Search::large`] に渡された、範囲を狭めたモデル。`large` を指定していなければ `None`
     smaller: Option<Vec<M>>,
 }
@@ -88,13 +69,22 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// モデルの値から組み立てれば、設定を変えたときに、前の記録が誤って引かれることがない。
     /// 表の見出しは、言い回しを直すたびに探索し直すことになるので使わない。
     pub fn new(name: impl Into<String>, model: M, monitor: W) -> Search<M, W> {
-        Search { name: name.into(), model, monitor, until: Until::AnyBroken, smaller: None }
+        Search { name: name.into(), model, monitor, smaller: None }
     }
 
-    /// 性質が破れても止めずにすべての状態を数え、最も遠い状態までの手数も記録する。
-    #[must_use]
-    pub fn exhaustive(self) -> Search<M, W> {
-        Search { until: Until::Exhausted, ..self }
+    /// `records` に同じ名前の記録があればそれを、なければ、いま探索した結果を返す。
+    ///
+    /// # Errors
+    /// 範囲が広すぎるとき、反例を図にできないとき。
+    pub fn result(&self, records: &SearchRecords) -> Result<SearchRecord, SearchError> {
+        if let Some(record) = records.get(&self.name) {
+            return Ok(record.clone());
+        }
+        let report = self.explore(&self.model, SMALL_SEARCH).or_else(|| {
+            announce(&format!("「{}」を探索している。数分かかることもある。", self.name));
+            self.explore(&self.model, LARGEST_SEARCH)
+        });
+        self.record(&report.ok_or_else(|| SearchError::Endless(self.name.clone()))?)
     }
 
     /// [`SMALL_SEARCH`] を超えてもよい探索にする。超えたときは、ふだんのテストではやり直さず、
@@ -111,21 +101,20 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
     /// `model` を探索する。`limit` 状態までで結論が出なければ `None`。
     fn explore(&self, model: &M, limit: usize) -> Option<Report<M::Action>> {
-        let report = check(model, &self.monitor, limit, |broken| self.until.is_met(broken));
+        let report = check(model, &self.monitor, limit, |broken| !broken.is_empty());
         if report.end == End::States { None } else { Some(report) }
     }
 
     /// 結果が `record` だった大きい探索の、今の前提。
     ///
-    /// 前提は、打ち切る条件と、狭めたモデルの結果である。記録したときと同じかを、あとで比べる。
+    /// 前提は、狭めたモデルの結果である。記録したときと同じかを、あとで比べる。
     fn basis(&self, record: &SearchRecord) -> Result<Basis, SearchError> {
         let too_large = || SearchError::TooLarge(self.name.clone());
         let models = self.smaller.as_ref().ok_or_else(too_large)?;
-        let until = self.until.key();
 
         // 打ち切った探索は、反例を実行し直せば確かめられるので、狭めたモデルは要らない。
-        if self.until.is_met(record.counterexamples.keys().copied().collect()) {
-            return Ok(Basis { until, smaller: Vec::new() });
+        if !record.holds() {
+            return Ok(Basis { smaller: Vec::new() });
         }
 
         // 「守る」という結果は実行し直しても確かめられないので、狭めたモデルの結果を控える。
@@ -139,7 +128,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
             let shortest = paths.map(|(property, path)| (*property, path.len())).collect();
             smaller.push(Summary { states: report.states, transitions: report.steps, shortest });
         }
-        Ok(Basis { until, smaller })
+        Ok(Basis { smaller })
     }
 
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
@@ -188,7 +177,16 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
             });
         };
 
-        // 反例は、図にできることを確かめてから、手の名前の列にして残す。
+        let mut record = self.record(&report)?;
+        // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。
+        if record.states > SMALL_SEARCH {
+            record.basis = Some(self.basis(&record)?);
+        }
+        Ok(record)
+    }
+
+    /// 反例は、図にできることを確かめてから、手の名前の列にして残す。
+    fn record(&self, report: &Report<M::Action>) -> Result<SearchRecord, SearchError> {
         let mut counterexamples = BTreeMap::new();
         for (property, path) in &report.counterexamples {
             self.check_narration(path)?;
@@ -196,15 +194,12 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
             counterexamples.insert(*property, keys.collect());
         }
 
-        // 最も遠い状態までの手数は、打ち切らなかった探索でしか分からない。
-        let depth = matches!(self.until, Until::Exhausted).then_some(report.depth);
-        let mut record =
-            SearchRecord { name, states: report.states, depth, counterexamples, basis: None };
-        // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。
-        if record.states > SMALL_SEARCH {
-            record.basis = Some(self.basis(&record)?);
-        }
-        Ok(record)
+        Ok(SearchRecord {
+            name: self.name.clone(),
+            states: report.states,
+            counterexamples,
+            basis: None,
+        })
     }
 
     /// 反例 `path` を図にでき、途中のどの状態でも、手を名前で見分けられるかを確かめる。

@@ -14,12 +14,9 @@ pub struct SearchRecords(pub(crate) Vec<SearchRecord>);
 
 impl SearchRecords {
     /// `Search::new` に渡した名前で引く。
-    ///
-    /// # Errors
-    /// その名前の探索がまだ記録されていないとき。
-    pub fn get(&self, name: &str) -> Result<&SearchRecord, ChapterError> {
-        let found = self.0.iter().find(|record| record.name == name);
-        found.ok_or_else(|| ChapterError::Unrecorded(name.to_owned()))
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&SearchRecord> {
+        self.0.iter().find(|record| record.name == name)
     }
 }
 
@@ -31,9 +28,6 @@ pub struct SearchRecord {
     pub name: String,
     /// 探索を終えるまでに見た、異なる状態の数
     pub states: usize,
-    /// 最も遠い状態までの手数。`Search::exhaustive` を指定した探索にだけある
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub depth: Option<usize>,
     /// 性質の番号と、それを破る最短の手の列([`Narrate::key`])。守られた性質は載らない
     pub counterexamples: BTreeMap<usize, Vec<String>>,
     /// 大きい探索にだけある
@@ -45,8 +39,6 @@ pub struct SearchRecord {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Basis {
-    /// 探索を打ち切る条件
-    pub(crate) until: String,
     /// 「守る」という結果を含む探索にだけある
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) smaller: Vec<Summary>,
@@ -71,12 +63,6 @@ impl SearchRecord {
         self.counterexamples.is_empty()
     }
 
-    /// 番号 `property` の性質を破る最短の手数。守られたなら `None`。
-    #[must_use]
-    pub fn shortest(&self, property: usize) -> Option<usize> {
-        self.counterexamples.get(&property).map(Vec::len)
-    }
-
     /// 最短の反例を、`model` の手の列に戻す。
     ///
     /// # Errors
@@ -87,19 +73,6 @@ impl SearchRecord {
         let shortest = self.counterexamples.values().min_by_key(|keys| keys.len());
         let keys = shortest.ok_or_else(missing)?;
         Ok(model.decode(keys)?)
-    }
-
-    /// 番号 `property` の性質を破る最短の反例を、`model` の手の列に戻す。守られたなら `None`。
-    ///
-    /// # Errors
-    /// 今の `model` では選べない手があるとき。
-    pub fn breaking<M: Narrate>(
-        &self,
-        model: &M,
-        property: usize,
-    ) -> Result<Option<Vec<M::Action>>, ChapterError> {
-        let Some(keys) = self.counterexamples.get(&property) else { return Ok(None) };
-        Ok(Some(model.decode(keys)?))
     }
 }
 

@@ -11,14 +11,14 @@ use crate::{Stale, is_updating, lines, pin};
 /// 章のクレートの中の、記録の場所。
 const FILE: &str = "explored/searches.json";
 
-/// 1 つの章が記録する、すべての探索。
+/// 1 つの章が記録する、大きい探索。数秒で終わるものは記録せず、図のテストで探索する。
 ///
 /// 探索する章に要るものを、すべて次の例に示す。2 人が「空きを確かめる」と「取得する」を別々に行う
 /// ロックで、二重取得を探す。
 ///
 /// ```
 /// use chart::{Kind, Lane, Pen, Timeline};
-/// use pinning::{Figure, Provenance, Rerun, Search, SearchRecords, Searches};
+/// use pinning::{Figure, Provenance, Search, SearchRecords};
 /// use model_check::{Broken, Model, Monitor, Narrate, NotEnabled};
 ///
 /// const NAMES: [&str; 2] = ["A", "B"];
@@ -82,21 +82,9 @@ const FILE: &str = "explored/searches.json";
 ///     }
 /// }
 ///
-/// // 4. 探索の一覧(src/explored.rs)と、記録と比べるテスト(tests/rules.rs。#[test] をつける)。
-/// fn searches() -> Searches {
-///     let mut all = Searches::default();
-///     all.add(Search::new("check-then-set clients=2", CheckThenSet, OneHolder));
-///     all
-/// }
-///
-/// fn searches_are_pinned() -> Result<(), pinning::Stale> {
-///     searches().pin(env!("CARGO_MANIFEST_DIR"))
-/// }
-///
-/// // 5. 図と表は、1 つずつのテスト(tests/figures.rs)が、記録から作る。
-/// // 章では、次の行を let records = pinning::search_records!()?; に替え、固定した記録を読む。
-/// let records = searches().refresh(&SearchRecords::default(), Rerun::SmallOnly)?;
-/// let record = records.get("check-then-set clients=2")?;
+/// // 4. 図のテスト(tests/figures.rs)が探索する。大きい探索の記録のしかたは、第 13 章にならう。
+/// let search = Search::new("check-then-set clients=2", CheckThenSet, OneHolder);
+/// let record = search.result(&SearchRecords::default())?;
 /// assert_eq!(record.counterexamples[&0], ["next-A", "next-B", "next-A", "next-B"]);
 ///
 /// let actions = record.counterexample(&CheckThenSet)?;
@@ -132,11 +120,11 @@ impl Searches {
     ) -> Result<SearchRecords, SearchError> {
         let mut now = SearchRecords::default();
         for search in &self.0 {
-            if now.get(search.name()).is_ok() {
+            if now.get(search.name()).is_some() {
                 return Err(SearchError::Duplicate(search.name().to_owned()));
             }
             // 新しく加えた探索には前の記録がないので、引けなくてもエラーにしない。
-            now.0.push(search.refresh(known.get(search.name()).ok(), rerun)?);
+            now.0.push(search.refresh(known.get(search.name()), rerun)?);
         }
         Ok(now)
     }

@@ -81,7 +81,7 @@ impl<'a> Scenario<'a> {
         self
     }
 
-    /// 本の図のために、時系列から省くものを選ぶ。実行は変わらない。
+    /// 本の図のために、時系列から省くものを選ぶ。実行も、害の有無も変わらない。
     #[must_use]
     pub fn view(mut self, view: View) -> Scenario<'a> {
         self.view = view;
@@ -268,9 +268,9 @@ impl Scenario<'_> {
         self.script.run().world().monitor().shipped()
     }
 
-    /// 更新の消失や検品の重なりのような害があれば、その 1 つ。
+    /// 更新の消失、有効な持ち主の重なり、終わらない注文のような害があれば、その 1 つ。
     pub fn harm(&self) -> Option<Harm> {
-        self.script.story("").harm(self.view.properties).map(|(_, harm)| harm)
+        self.script.story("").harm(View::HARMS).map(|(_, harm)| harm)
     }
 
     /// `worker` の呼び出しのうち、`names` のどれかで、相手が実行したもの。
@@ -298,7 +298,8 @@ impl Scenario<'_> {
 
     fn draw(&self, title: &str, view: View) -> Timeline {
         let story = self.script.story(title);
-        let view = View { in_millis: view.in_millis || self.has_fractions, ..view };
+        let view =
+            View { in_millis: view.in_millis || self.has_fractions, ..view }.revealing(&story);
         if self.is_finished { draw_finished(&story, view) } else { draw(&story, view) }
     }
 }

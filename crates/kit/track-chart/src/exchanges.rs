@@ -45,6 +45,11 @@ impl Sketch {
         match (call, reply) {
             (_, None) => self.unanswered(event, exchange),
             (Call::Ask(request), Some(reply)) if is_for_lock => {
+                // 害の起きた拒否は、繰り返しでも省かない。
+                if findings.iter().any(|it| matches!(it, Finding::Harm(harm) if self.is_news(harm)))
+                {
+                    self.actor(event.client).is_waiting = false;
+                }
                 self.lock(event, exchange, request, reply, before.lease(event.at));
             }
             // ストアへのリクエストは、書く値があれば書き込みで、なければ読み取りである。

@@ -15,14 +15,14 @@ impl Sketch {
         // 1 つの手に害が重なったら、あとに見つかる、より具体的なほうを示す。
         for finding in findings.into_iter().rev() {
             match finding {
-                Finding::Harm(harm) if self.view.properties.has(harm.property()) => {
-                    let is_told =
-                        self.harms.iter().any(|it| discriminant(it) == discriminant(&harm));
+                Finding::Harm(harm) if self.is_news(&harm) => {
                     let effect = self.effect_of(&harm);
-                    if !is_told && self.can_show(&effect) {
-                        self.pen.effect(effect);
-                        self.harms.push(harm);
-                        // 害の印は 1 つの手に 1 つなので、残りは見ない。
+                    if !self.can_show(&effect) {
+                        continue;
+                    }
+                    self.pen.effect(effect);
+                    self.harms.push(harm);
+                    if !self.view.tells_every_harm {
                         return;
                     }
                 }
@@ -37,6 +37,20 @@ impl Sketch {
                 _ => {}
             }
         }
+    }
+
+    /// この図が問う害で、同じ種類にまだ印をつけていないか。
+    pub(crate) fn is_news(&self, harm: &Harm) -> bool {
+        let is_told = self.harms.iter().any(|it| discriminant(it) == discriminant(harm));
+        self.view.properties.has(harm.property()) && !is_told
+    }
+
+    /// 印をつけた害と、それでは説明のつかない帳簿の誤りを、1 行ずつ述べる結末。
+    fn every_harm(&self, story: &Story) -> String {
+        let is_explained = self.harms.iter().any(|it| it.property() == Property::RunningBooks);
+        let audited = story.harm(Properties::of(&[Property::Books])).filter(|_| !is_explained);
+        let harms = self.harms.iter().chain(audited.as_ref().map(|(_, harm)| harm));
+        Vec::from_iter(harms.map(|harm| self.harmful_outcome(harm))).join("\n")
     }
 
     /// `effect` を置く手とレーンが、図にあるか。
@@ -172,6 +186,9 @@ pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
 
     // 結末の文には、句点をつけない。
     let outcome = match harm {
+        Some(_) if sketch.view.tells_every_harm && !sketch.harms.is_empty() => {
+            sketch.every_harm(story).trim_end_matches('。').to_owned()
+        }
         Some(harm) => sketch.harmful_outcome(&harm).trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),
     };

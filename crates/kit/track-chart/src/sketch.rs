@@ -41,6 +41,10 @@ pub(crate) struct Sketch {
     lease: Option<Lease>,
     /// 期限が来ても、ロックサーバーが使用中と答えるリース。失効を描かない
     overstaying: Vec<Lease>,
+    /// 最後の `BUSY` が述べたリース。貸したときの応答から覚えているものより、こちらが新しい
+    reported: Option<Lease>,
+    /// ストアが再起動してから、まだ在庫を答えていないか
+    is_stock_unknown: bool,
     /// 次のリクエストも取得だった取得の、時刻とプロセス
     pub(crate) retried: BTreeSet<(Ms, Client)>,
     /// 実行のどこかで止まるプロセス
@@ -119,6 +123,8 @@ impl Sketch {
             monitor: Monitor::new(story.setup),
             actors,
             lease: None,
+            reported: None,
+            is_stock_unknown: false,
             overstaying: overstaying(story),
             pausing: pauses.map(|event| event.client).collect(),
             retried: retried(story),
@@ -174,6 +180,7 @@ impl Sketch {
 
         let before = self.monitor.clone();
         let findings = self.monitor.observe(event);
+        self.follow_servers(event);
         match event.what {
             What::Exchanged(exchange) => self.exchange(event, exchange, &before, &findings),
             What::Started => self.start(client),
@@ -183,6 +190,9 @@ impl Sketch {
             What::Crashed => self.crash(client),
             What::Restarted(restart) => self.restart(restart),
             What::ClockStepped(clock, by) => self.step_clock(clock, by),
+            What::Overdue | What::Failed(_) if self.view.tells_every_harm => {
+                self.pen.say("実行を打ち切った。");
+            }
             // 実行の終わりは手にせず、結末の文で述べる。
             What::Overdue | What::Audited(_) | What::Failed(_) => return,
         }
@@ -195,6 +205,28 @@ impl Sketch {
         // 次の読み取りを同じ手に含めるなら、手を開けたままにする。
         if !self.is_folded(event, next) {
             self.end_event(at);
+        }
+    }
+
+    /// サーバーの列が、最後の応答と食い違わないようにする。
+    fn follow_servers(&mut self, event: &Event) {
+        let (role, reply) = match event.what {
+            What::Restarted(restart) => (restart.role, None),
+            What::Exchanged(Exchange { call: Call::Ask(request), reply: Some(reply), .. }) => {
+                (request.role(), Some(reply))
+            }
+            _ => return,
+        };
+        match (role, reply) {
+            (Role::Store, None) => self.is_stock_unknown = self.view.tells_every_harm,
+            (Role::Store, Some(Reply::Value(_) | Reply::Ok)) => self.is_stock_unknown = false,
+            (Role::Lock, None | Some(Reply::Granted { .. } | Reply::Ok)) => self.reported = None,
+            (Role::Lock, Some(Reply::Busy { token, left, .. })) if self.view.counts_polls => {
+                let expiry = self.monitor.expiry_after(event.at, left);
+                self.reported =
+                    self.grants.last().map(|&(_, client)| Lease { client, token, expiry });
+            }
+            _ => {}
         }
     }
 
@@ -337,7 +369,10 @@ impl Sketch {
     /// 「ロック」のレーンと、持ち主、期限、トークンの事実を、時刻 `at` のリースに合わせる。
     fn show_lock(&mut self, at: Ms) {
         let overstaying = self.monitor.last_lease().filter(|it| self.overstaying.contains(it));
-        let lease = self.monitor.lease(at).or(overstaying);
+        let lease = match self.reported {
+            Some(reported) => (at < reported.expiry).then_some(reported),
+            None => self.monitor.lease(at).or(overstaying),
+        };
         let previous = std::mem::replace(&mut self.lease, lease);
 
         // 事実の欄を書く。期限のないロックでは、期限が `Ms::MAX` になっている。
@@ -395,7 +430,7 @@ impl Sketch {
     fn show_stock(&mut self) {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());
-        let mut state = State::idle(&stock);
+        let mut state = State::idle(if self.is_stock_unknown { "?" } else { &stock });
         match (self.view.tokens, self.monitor.max_token()) {
             (Tokens::Compared, _) if !self.view.is_plain => state.label += &format!(" 最大#{max}"),
             (Tokens::Compared, Some(_)) => state.note = format!("最大のトークン {max}"),

@@ -1,7 +1,7 @@
 //! 図の見せ方。何を省くかを決めるだけで、実行は変えない。
 
 use track::Verb;
-use track::engine::{Client, Properties, Property};
+use track::engine::{Client, Finding, Properties, Property, Story};
 use track::judge::Step;
 
 /// 図の見せ方。ロックの取得、延長、解放と、故障は、どの図にも描く。
@@ -35,6 +35,8 @@ pub struct View {
     pub live: &'static [Client],
     /// 破れたら、害の印をつける性質
     pub properties: Properties,
+    /// 話の中心の害だけでなく、その前触れや続きの害も、すべて述べるか
+    pub tells_every_harm: bool,
 }
 
 /// トークンの見せ方。
@@ -63,6 +65,7 @@ impl View {
         to_scale: false,
         in_millis: false,
         live: &[],
+        tells_every_harm: false,
         properties: Properties::of(&[
             Property::Books,
             Property::RunningBooks,
@@ -83,11 +86,46 @@ impl View {
         View { tokens: Tokens::Compared, is_plain: true, folds_reads: true, ..View::STOCK };
 
     /// 読者の書いた筋書きの時系列。拒否された取得も、後始末も省かない。
-    pub const DETAILED: View =
-        View { shows_refusals: true, counts_polls: true, shows_cleanup: true, ..View::STOCK };
+    pub const DETAILED: View = View {
+        shows_refusals: true,
+        counts_polls: true,
+        shows_cleanup: true,
+        tells_every_harm: true,
+        ..View::STOCK
+    };
 
     /// 検品の図。
     pub const MACHINE: View = View { verbs: &[Verb::Inspect], ..View::STOCK };
+
+    /// 破れたら、どの見せ方でも害になる性質。
+    pub const HARMS: Properties =
+        View::LOCK.properties.with(Property::OneHolder).with(Property::TokensIncrease);
+
+    /// `story` の害を隠さないように、その起きた手まで描く図にする。
+    /// 話の中心の害がもう見えている図は、そのままにする。
+    #[must_use]
+    pub fn revealing(self, story: &Story) -> View {
+        let mut verbs = Vec::new();
+        for (index, finding) in story.findings() {
+            let Finding::Harm(harm) = finding else { continue };
+            let verb = story.events[index].exchange().map(|it| it.call.verb());
+            let is_drawn = verb.is_some_and(|it| it == Verb::Acquire || self.shows(it));
+            if is_drawn && self.properties.has(harm.property()) && !self.tells_every_harm {
+                return self;
+            }
+            verbs.extend(View::HARMS.has(harm.property()).then_some(verb));
+        }
+        if verbs.is_empty() {
+            return self;
+        }
+        let is_hidden = |verb| verbs.contains(&Some(verb)) && !self.shows(verb);
+        let verbs = match [Verb::Read, Verb::Write, Verb::Inspect, Verb::Ship].map(is_hidden) {
+            [false, false, false, false] => self.verbs,
+            [.., false] if !self.shows(Verb::Ship) => &[Verb::Read, Verb::Write, Verb::Inspect],
+            _ => &[Verb::Read, Verb::Write, Verb::Inspect, Verb::Ship],
+        };
+        View { verbs, properties: View::HARMS, tells_every_harm: true, shows_cleanup: true, ..self }
+    }
 
     /// トークンを見せない図にする。
     #[must_use]

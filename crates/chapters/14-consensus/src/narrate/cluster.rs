@@ -35,6 +35,10 @@ impl Narrate for Cluster {
         }
     }
 
+    fn possible(&self, state: &State) -> Vec<Action> {
+        self.written_actions(state)
+    }
+
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let lanes = with_nodes(rival_lanes(), NODES.len());
         draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell, Cluster::show)

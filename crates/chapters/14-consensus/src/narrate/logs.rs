@@ -6,7 +6,7 @@ use pinning::ChapterError;
 
 use super::cluster::{erased, has_rival};
 use super::describe;
-use crate::cluster::{Action, Cluster, NODES};
+use crate::cluster::{Action, Cluster, Delivery, NODES};
 use crate::log::{Command, Entry};
 use crate::node::{Body, Node};
 
@@ -33,7 +33,7 @@ pub struct LogFigure<'a> {
     pub cluster: Cluster,
     /// 時間を進める手は含めない。時系列の図と、手の番号をそろえるためである
     pub actions: &'a [Action],
-    /// 描く手の番号。1 から数える。`Arrive` と、応答のない `Send` は選べない
+    /// 描く手の番号。1 から数える。害のある手と最後の手は、挙げなくても描く
     pub steps: &'a [usize],
     /// 投票した相手も添えるか
     pub shows_votes: bool,
@@ -109,7 +109,8 @@ impl LogFigure<'_> {
         let mut committed = Vec::new();
         for (number, step) in (1..).zip(self.cluster.replay(self.actions)?) {
             committed.extend(self.cluster.committed(&step.after));
-            if self.steps.contains(&number) {
+            let is_harmful = notes(&step, &committed).iter().any(|(class, _)| *class == HARM);
+            if self.steps.contains(&number) || is_harmful || number == self.actions.len() {
                 self.panel(&mut canvas, number, &step, &committed);
             }
         }
@@ -216,6 +217,7 @@ impl LogFigure<'_> {
     /// 手 `number` で起きたことを、見出しの長さで述べる。
     fn summary(&self, number: usize, step: &Transition<Cluster>) -> String {
         match (step.action, self.exchange(step)) {
+            (Action::Send(.., Delivery::Late), _) => "送ったリクエストが遅れる".to_owned(),
             (Action::Ask(_, id, command) | Action::Note(id, command), _) => {
                 // 拒否したノードは、状態が変わらない。
                 let is_added = step.before.nodes[id] != step.after.nodes[id];
@@ -236,9 +238,8 @@ impl LogFigure<'_> {
                 format!("{} が落ちる", node_name(id))
             }
             (Action::Restart(id), _) => format!("{} が再起動", node_name(id)),
-            (Action::Send(..) | Action::Arrive(_) | Action::Tick, _) => {
-                unreachable!("手 {number} には見出しがないので、`steps` には選べない")
-            }
+            (Action::Send(..) | Action::Arrive(_), _) => "メッセージが届く".to_owned(),
+            (Action::Tick, _) => "1 秒が過ぎる".to_owned(),
         }
     }
 }

@@ -324,5 +324,5 @@ fn two_thousand_steps_are_laid_out_and_drawn() {
         assert_eq!(svg.matches("class=\"tl-head\"").count(), 2_000);
     }
     // 見出しと手 0 の、2 行が加わる。
-    assert!(timeline.text().contains("続く 1960 手を省く"));
+    assert!(timeline.text().contains("1960 手を省いた"));
 }

@@ -150,7 +150,7 @@ fn a_timeline_without_steps_shows_only_the_start() {
 fn an_endless_run_is_cut_and_says_so() {
     let mut timeline = Timeline::new("題", "秒", vec![Lane::new("棚", Kind::Store)]);
     timeline.steps.extend((1..=100).map(|time| Step::at(time, "")));
-    assert!(timeline.text().ends_with("\n40  40\n(続く 60 手を省く)\n"));
+    assert!(timeline.text().ends_with("\n40  40\n(40 手目よりあとの、害のない 60 手を省いた)\n"));
 }
 
 #[test]

@@ -124,19 +124,16 @@ fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
     let known = record_afresh(large_search(LARGE, &[])).unwrap();
     assert_eq!(refresh(large_search(LARGE, &[]), &known, Rerun::SmallOnly).as_ref(), Ok(&known));
 
-    // 規則、性質、止める条件のどれかを変える。19 は、狭めたモデルにも現れる数である。
-    let changes = [
-        large_search(Digits { skipped: Some(19), ..LARGE }, &[]),
-        large_search(LARGE, &[19]),
-        large_search(LARGE, &[]).exhaustive(),
-    ];
+    // 規則か性質を変える。19 は、狭めたモデルにも現れる数である。
+    let changes =
+        [large_search(Digits { skipped: Some(19), ..LARGE }, &[]), large_search(LARGE, &[19])];
     for changed in changes {
         assert_eq!(refresh(changed, &known, Rerun::SmallOnly), Err(Changed(name())));
     }
 
     // やり直しを許せば、新しい結果を記録する。
     let refreshed = refresh(large_search(LARGE, &[19]), &known, Rerun::Stale).unwrap();
-    assert_eq!(refreshed.get("数").unwrap().shortest(0), Some(3));
+    assert_eq!(refreshed.get("数").unwrap().counterexamples[&0].len(), 3);
 }
 
 #[test]
@@ -187,19 +184,10 @@ fn an_unrecorded_large_search_is_not_run_by_the_ordinary_test() {
 }
 
 #[test]
-fn a_search_stops_where_it_is_told_to() {
-    // 性質 0 と 1 の最短の反例の手数と、最も遠い状態までの手数。
-    let shortest = |search| {
-        let record = record_afresh(search).unwrap().get("数").unwrap().clone();
-        ([0, 1].map(|property| record.shortest(property)), record.depth)
-    };
+fn a_search_without_a_record_runs_now_and_stops_at_the_first_counterexample() {
     // 性質 0(1 にならない)は 1 手で、性質 1(19 にならない)は 3 手で破れる。
-    let both = || search(SMALL, &[1, 19]);
-
-    // 既定では、最初の反例で止まる。
-    assert_eq!(shortest(both()), ([Some(1), None], None));
-    // すべて調べたときだけ、最も遠い状態までの手数が分かる。
-    assert_eq!(shortest(both().exhaustive()), ([Some(1), Some(3)], Some(3)));
+    let record = search(SMALL, &[1, 19]).result(&SearchRecords::default()).unwrap();
+    assert_eq!(Vec::from_iter(record.counterexamples.into_keys()), [0]);
 }
 
 #[test]

@@ -468,7 +468,7 @@ impl Monitor {
                 self.record_refusal(at, client, found);
             }
             (Request::Acquire { .. }, Reply::Refused) => self.record_refusal(at, client, found),
-            (Request::Release { token, .. }, Reply::Ok) => self.record_release(client, token),
+            (Request::Release { token, .. }, Reply::Ok) => self.record_release(event, token),
             _ => {}
         }
     }
@@ -487,15 +487,17 @@ impl Monitor {
     }
 
     /// 成功した解放を控える。持ち主でないものの解放では、持ち主への保証は残る。
-    fn record_release(&mut self, client: Client, token: Token) {
+    fn record_release(&mut self, &Event { client, order, .. }: &Event, token: Token) {
         self.recorded = None;
         self.is_vacated = true;
-        self.promised.take_if(|lease| lease.client == client && lease.token == token);
+        // トークンを見ないロックには、筋書きが 0 を添えて解放する。
+        let is_tokenless = order.is_none() && token == 0;
+        self.promised.take_if(|it| it.client == client && (it.token == token || is_tokenless));
         self.state_of(client).expiry = None;
     }
 
     /// ロックサーバーの時計で `left` が過ぎる時刻。残りの 0 は、期限がないことを表す。
-    fn expiry_after(&self, now: Ms, left: Ms) -> Ms {
+    pub fn expiry_after(&self, now: Ms, left: Ms) -> Ms {
         if left == 0 {
             return Ms::MAX;
         }
@@ -508,11 +510,15 @@ impl Monitor {
         let Lease { client, token, .. } = lease;
         if let Some(previous) = self.promised
             && now < previous.expiry
+            // もういない持ち主のリースなら、外されたあとで貸しても、誰とも重ならない。
+            && (self.recorded.is_some() || !self.state_of(previous.client).is_gone)
         {
             found.push(Finding::Harm(Harm::TwoHolders { first: previous.client, second: client }));
         }
         if let Some(before) = self.grants.iter().map(|(_, token)| *token).max()
             && token <= before
+            // 期限のないロックの 0 は、トークンではない。
+            && (token, lease.expiry) != (0, Ms::MAX)
         {
             found.push(Finding::Harm(Harm::TokenReused { token, before }));
         }

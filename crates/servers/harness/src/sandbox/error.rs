@@ -9,8 +9,8 @@ pub type Result<T> = std::result::Result<T, Error>;
 pub enum Error {
     /// サーバーがインストールされていない
     #[error(
-        "{program} が見つからないので、Debian なら apt-get install {packages} で入れる。\
-        macOS なら Homebrew で入れる。入れてあるなら、その場所を PATH に加える。"
+        "{program} が見つからないので、Debian なら apt-get install {packages} で、\
+        macOS なら Homebrew で入れるか、入れてある場所を PATH に加える。"
     )]
     NotInstalled {
         /// 探したファイル

@@ -218,7 +218,7 @@ impl<'a> Expander<'a> {
 
         // 結びを足す。紙で読む予想の答えがあれば、それをページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
-        out.insert_str(end, &pinned::footer(self.library, page, &all));
+        out.insert_str(end, &pinned::footer(self.library, page, &all, raw));
 
         // 書き方が置いた Markdown も対象になるので、見出し、表、コードは最後に処理する。
         let out = typography::soften_headings(&out);

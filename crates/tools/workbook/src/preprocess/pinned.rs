@@ -6,11 +6,32 @@ use super::directives::{Directive, Found};
 use super::numbering::Page;
 use crate::library::Library;
 
-/// `directives` を持つ `page` の結び。表紙と、章の番号も固定した図や表もないページでは、空である。
-pub(super) fn footer(library: &Library, page: &Page, directives: &[Found<'_>]) -> String {
+/// `directives` を持つ `page` の結び。
+///
+/// 載せたコードを章の `cargo test` が動かさないページは、原稿 `text` に `<!-- 結び: 文 -->` と書き、
+/// それを動かすコマンドと、要るサーバーを述べる。
+pub(super) fn footer(
+    library: &Library,
+    page: &Page,
+    directives: &[Found<'_>],
+    text: &str,
+) -> String {
+    let written = text.split_once("<!-- 結び: ").and_then(|(_, rest)| rest.split_once(" -->"));
+    let written = written.map_or("", |(sentence, _)| sentence);
+    let prints_rule = text.contains("{{#code ") || text.contains("{{#change ");
+    let has_code = page.is_numbered() && (written.is_empty() || prints_rule);
+    let sentences = tests(library, page, directives, has_code) + written;
+    if sentences.is_empty() {
+        return sentences;
+    }
+    format!("\n\n<div class=\"pinned\" data-unsearched>\n\n{sentences}\n\n</div>\n")
+}
+
+/// 図のテストの場所とコマンド。`has_code` なら、章のコードもそこで動く。
+fn tests(library: &Library, page: &Page, directives: &[Found<'_>], has_code: bool) -> String {
     let mut crates = BTreeSet::new();
     // 番号のある章には、同じ名前のクレートがある。
-    if page.is_numbered() {
+    if has_code {
         crates.insert(page.stem.clone());
     }
     // ほかの章の図を借りていれば、そのクレートも挙げる。
@@ -26,16 +47,8 @@ pub(super) fn footer(library: &Library, page: &Page, directives: &[Found<'_>]) -
     let folders: Vec<_> = folders.map(|folder| format!("`{folder}`")).collect();
     let folders = folders.join(" と ");
     let packages = Vec::from_iter(crates).join(" -p ");
-    let subject = match page.stem.as_str() {
-        // レシピのコードは、章のクレートではなく book/files にある。
-        "recipes" => "この章の図のテスト",
-        _ => "このページのコードとテスト",
-    };
-    format!(
-        "\n\n<div class=\"pinned\" data-unsearched>\n\n\
-         {subject}は {folders} にあり、\
-         `cargo test -p {packages}` で動く。\n\n</div>\n"
-    )
+    let subject = if has_code { "Rust のコードとテスト" } else { "図と表のテスト" };
+    format!("{subject}は {folders} にあり、`cargo test -p {packages}` で動く。")
 }
 
 /// `directive` が置く図や表のうち、章のテストが固定したものの名前。

@@ -5,7 +5,7 @@ mod stock;
 
 use anyhow::Result;
 use chart::Timeline;
-use pinning::{RunCell, lines};
+use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 use rusqlite::named_params;
 
 use crate::stock::{Guard, Stock, Writer};
@@ -107,26 +107,15 @@ fn play(hazard: &Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline
     stock.finish()
 }
 
-/// `RunTable` の JSON を、表の 1 行がファイルの 1 行になるように書く。
-fn table_json(header: &[&str], rows: &[Vec<RunCell>]) -> Result<String> {
-    let header = lines(header)?;
-    let rows = lines(rows)?;
-    Ok(format!("{{\n\"header\": {header},\n\"rows\": {rows}}}\n"))
-}
-
-/// `json` が、`recorded/<name>.json` と同じであることを確かめる。
-fn pin(name: &str, json: &str) -> Result<()> {
-    Ok(pinning::pin(env!("CARGO_MANIFEST_DIR"), &format!("recorded/{name}.json"), json)?)
-}
-
 #[test]
-fn a_zombie_that_reads_after_waking_passes_the_version() -> Result<()> {
+fn a_version_lets_a_zombie_beat_the_holder() -> Result<()> {
     let (_, run) = play(&REREADING_ZOMBIE, Guard::Version)?;
-    pin("zombie", &run.to_json()?)
+    pin_figure!(Figure::timeline("zombie", Provenance::Recording, run));
+    Ok(())
 }
 
 #[test]
-fn each_hazard_is_played_under_each_condition() -> Result<()> {
+fn versions_and_tokens_stop_different_accidents() -> Result<()> {
     let guards = [Guard::Version, Guard::Token, Guard::Both];
     let mut rows = Vec::new();
     for hazard in &HAZARDS {
@@ -137,15 +126,16 @@ fn each_hazard_is_played_under_each_condition() -> Result<()> {
         }
         rows.push(row);
     }
-    let mut header = vec!["起きること"];
-    header.extend(guards.map(Guard::name));
-    pin("reach", &table_json(&header, &rows)?)
+    let mut header = vec!["起きること".to_owned()];
+    header.extend(guards.map(|it| it.name().to_owned()));
+    pin_figure!(Figure::run_table("reach", Provenance::Recording, RunTable { header, rows }));
+    Ok(())
 }
 
 #[test]
 fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> Result<()> {
     let db = stock::open()?;
-    let subtract = include_str!("../../../../../book/files/conditional-write/subtract.sql");
+    let subtract = include_str!("../../../../book/files/conditional-write/subtract.sql");
     // 100 個から 3 個と 5 個を引くと、残りは 92 個である。93 個は引けない。
     for (count, expected_rows) in [(3, 1), (5, 1), (93, 0), (92, 1)] {
         let changed = db.execute(subtract, named_params! { ":id": 1, ":count": count })?;
@@ -154,7 +144,7 @@ fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> R
     // 引くたびにバージョンも進むので、初めのバージョンを条件にした書き込みは通らない。
     let stale = named_params! { ":id": 1, ":stock": 95, ":version": 1 };
     let changed =
-        db.execute(include_str!("../../../../../book/files/conditional-write/version.sql"), stale)?;
+        db.execute(include_str!("../../../../book/files/conditional-write/version.sql"), stale)?;
     assert_eq!(changed, 0);
     Ok(())
 }
