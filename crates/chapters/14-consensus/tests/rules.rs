@@ -35,8 +35,22 @@ fn to(node: usize) -> Nodes {
 #[track_caller]
 fn needs(rule: Rule, holds: fn(&mut Group) -> Option<bool>) {
     let rules = three_nodes();
-    assert_eq!(holds(&mut Group::new(rules)), Some(true), "{rule:?} が守られていない");
+    assert!(
+        holds(&mut Group::new(rules)) == Some(true),
+        "{rule:?} が守られていない。{}",
+        accident(rule)
+    );
     assert_eq!(holds(&mut Group::new(rules.without(rule))), Some(false), "{rule:?} は要らない");
+}
+
+/// `rule` がないと起きる事故の手順を、いまのコードで実行した時系列。
+fn accident(rule: Rule) -> String {
+    let cluster = explored::without(rule);
+    let play = || -> anyhow::Result<String> {
+        let actions = explored::raft_record(cluster)?.counterexample(&cluster)?;
+        Ok(format!("この規則がないと、次の事故が起きる。\n{}", cluster.draw("", &actions)?.text()))
+    };
+    play().unwrap_or_default()
 }
 
 #[test]

@@ -12,6 +12,8 @@ pub struct Worst {
     pub outcome: Outcome,
     /// 初期状態からの手の列。[`Outcome::Fine`] では空
     pub actions: Vec<Action>,
+    /// 調べた状態の数
+    pub states: usize,
 }
 
 impl Batch {
@@ -22,9 +24,9 @@ impl Batch {
         let report = check(self, &Judge, UNLIMITED, |_| false);
         for outcome in Outcome::ALL {
             if let Some(actions) = report.path(outcome.property()) {
-                return Worst { outcome, actions: actions.to_vec() };
+                return Worst { outcome, actions: actions.to_vec(), states: report.states };
             }
         }
-        Worst { outcome: Outcome::Fine, actions: Vec::new() }
+        Worst { outcome: Outcome::Fine, actions: Vec::new(), states: report.states }
     }
 }

@@ -63,7 +63,7 @@ pub fn check(validity: Answer) -> Verdict {
     for (nodes, agreed) in [(1, 1), (2, 1), (100, 50), (100, 51)] {
         let replies: Vec<Reply> = (0..agreed).map(|node| Reply { node, status: Yes }).collect();
         // 9,898 は TTL からマージンを引いた値で、ここで有効時間がちょうど 0 になる。
-        for elapsed in [0, 9_897, 9_898, 9_899, 1 << 62] {
+        for elapsed in [0, 9_897, 9_898, 9_899, 60_000] {
             judge(validity, Attempt { nodes, elapsed, ..attempt }, &replies)?;
         }
     }

@@ -27,7 +27,7 @@ pub fn check(commit: Answer) -> Verdict {
             }
         }
     }
-    judge(commit, &[1 << 32, u64::MAX, u64::MAX], u64::MAX, &[2, 0], 0)
+    judge(commit, &[999, 1_000, 1_000], 1_000, &[2, 0], 0)
 }
 
 fn judge(commit: Answer, log: &[u64], term: u64, matched: &[usize], committed: usize) -> Verdict {

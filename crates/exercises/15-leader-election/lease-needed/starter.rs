@@ -12,8 +12,7 @@
 //!   どちらが速いかは分からない。時計は連続的に進む。
 //! - A のワーカーが止まる前には B が起動しない、最短の LeaseDuration を整数で返す。
 //!   同時はかまわない。
-//! - 時間の単位はミリ秒で、0 から `u64` の最大値までありうる。
-//!   答えが `u64` に収まらないときだけ `None` を返す。
+//! - 時間の単位はミリ秒で、どの値も 10 分を超えない。丸めで 1 ミリ秒だけ長くなってもよい。
 //! - `slow` は 1 以上で、`fast` は `slow` 以上である。
 //!
 //! ```text
@@ -23,9 +22,9 @@
 use exercises::Verdict;
 use exercises::checks::leader_election_lease_needed::*;
 
-fn lease_needed(timing: Timing, fast: u32, slow: u32) -> Option<u64> {
+fn lease_needed(timing: Timing, fast: u64, slow: u64) -> u64 {
     // 延長をあきらめるまでの長さに、時計の速さの比を掛ける。
-    Some(timing.renew_deadline * u64::from(fast / slow))
+    timing.renew_deadline * (fast / slow)
 }
 
 pub fn main() -> Verdict {

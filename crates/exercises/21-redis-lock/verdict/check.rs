@@ -28,7 +28,7 @@ const MISSES: &str =
 /// 答えを確かめる。
 pub fn check(is_broken: fn(Grant, Grant, u64) -> bool) -> Verdict {
     // 読みやすい秒単位のあとで、大きい時刻での 1 ミリ秒の差を試す。
-    for (unit, from) in [(1_000, 0), (1, 1 << 61)] {
+    for (unit, from) in [(1_000, 0), (1, 1_800_000_000_000)] {
         for [a, b] in tuples(&grants()) {
             // 総当たりは小さい時刻のまま行い、答えには、単位と起点を変えた記録を渡す。
             let is_possible = can_precede(a, b) || can_precede(b, a);

@@ -25,7 +25,7 @@ pub trait Narrate: Model + Sized {
 
     /// `done` を実行したあとの `state` で、手 `key` を選べないというエラー。
     fn refusal(&self, done: &[Self::Action], state: &Self::State, key: String) -> NotEnabled {
-        let drawn = self.draw("", done).map(|it| Timeline { outcome: String::new(), ..it }.text());
+        let drawn = self.draw("", done).map(|it| it.text());
         let possible = self.possible(state).into_iter().map(|it| self.key(it)).collect();
         NotEnabled { number: done.len() + 1, key, so_far: drawn.unwrap_or_default(), possible }
     }
@@ -96,7 +96,7 @@ pub struct Transition<M: Model> {
 
 /// 手の列に、その時点では選べない手があった。
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[error("{number} 番目の手 {key} は選べない。ここまでの時系列:\n{so_far}\n選べる手: {}", possible.join("、"))]
+#[error("ここまでの時系列:\n{so_far}\n続く {key}(筋書きの {number} 番目)は選べない。選べる手: {}", possible.join("、"))]
 pub struct NotEnabled {
     /// 何番目の手か。1 から数える
     pub number: usize,

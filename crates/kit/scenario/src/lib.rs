@@ -201,7 +201,7 @@ impl Scenario<'_> {
         self.play(Action::StepClock(worker, by));
     }
 
-    /// 止めたものも動かし、全員が注文を終えるまで進めて、在庫と出荷を注文と突き合わせる。
+    /// 動いているものが注文を終えたら止めたものも動かし、最後に在庫と出荷を注文と突き合わせる。
     pub fn finish(&mut self) {
         if self.departure.is_none() {
             self.script.finish();

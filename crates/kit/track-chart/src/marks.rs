@@ -176,13 +176,18 @@ impl Sketch {
 }
 
 /// 結末の文を添えて、図を仕上げる。害があれば、それを述べる。
-pub(crate) fn conclude(sketch: Sketch, story: &Story) -> Timeline {
+pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
     let harm = sketch.harm_to_tell(story);
 
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
     // その手はもう終えてあるので、印は、図を仕上げてから足す。
     let unmarked = harm.as_ref().filter(|_| sketch.harms.is_empty());
     let last_effect = unmarked.map(|harm| sketch.closing_effect(harm));
+    // 読者の筋書きでは、罪のない手に印がつかないように、突き合わせを 1 手にする。
+    if sketch.view.tells_every_harm && unmarked.is_some_and(|it| it.property() == Property::Books) {
+        sketch.pen.say("最後に、注文と突き合わせた。");
+        sketch.pen.end(sketch.time(story.events.last().map_or(0, |it| it.at)));
+    }
 
     // 結末の文には、句点をつけない。
     let outcome = match harm {

@@ -149,7 +149,7 @@ impl Sketch {
     }
 
     /// 図の単位に切り捨てた時刻。
-    fn time(&self, at: Ms) -> u64 {
+    pub(crate) fn time(&self, at: Ms) -> u64 {
         at / self.unit.length
     }
 

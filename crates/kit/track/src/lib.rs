@@ -23,13 +23,13 @@ pub mod engine;
 mod io;
 pub mod judge;
 pub mod language;
-pub mod notice;
 pub mod process;
 mod program;
 mod protocol;
 pub mod relay;
 pub mod replay;
 pub mod shell;
+pub mod terminal;
 pub mod trace;
 
 pub use disk::Disk;

@@ -8,8 +8,10 @@
 //!
 //! - `say 文`: すぐ読者に見せる
 //! - `step 番号`: そのステップの判定を始める
+//! - `passed 番号`: そのステップに通った
+//! - `progress 割合`: いまの `doing` の進み(パーセント)
 //! - `doing 文`: 次の `doing` までが長引いたら、読者に見せる
-//! - `report 行`: 不合格の報告。読者のコードの出力が続いても、押し出されない
+//! - `timeline 行`、`ending 行`、`cause 原因`: 不合格の報告。読者のコードの出力が続いても、押し出されない
 //! - `forget`: ここまでの読者のコードの出力を捨てる
 //! - `alive 時間`: まだ動いている。次の知らせは、ふつうよりそのミリ秒だけ遅れうる
 
@@ -22,14 +24,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
-use crate::engine::{Input, Instance, Output, Signal, Subject};
+use crate::engine::{Cause, Input, Instance, Output, Signal, Subject};
 use crate::judge::exam::{cost, shortage};
 use crate::judge::{Coverage, Explored, LAST, STEPS, Verdict, explore};
-use crate::notice::Notice;
 use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::protocol::Request;
 use crate::replay::{self, FAILED_RUN, tell};
+use crate::terminal::Notice;
 use crate::trace::MARK;
 
 /// 子プロセスに渡す、最初の引数。
@@ -71,9 +73,13 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     let _ = fs::write(FAILED_RUN, replay::record(subject, &verdict));
     // 読者のコードが改行せずに出力していても、その行を残す。
     println!();
-    for line in verdict.to_string().lines() {
-        tell("report", line);
+    for line in verdict.timeline().lines() {
+        tell("timeline", line);
     }
+    for line in verdict.ending().map(|it| format!("\n{it}")).unwrap_or_default().lines() {
+        tell("ending", line);
+    }
+    tell("cause", &format!("{:?}", verdict.cause()));
     Some(FAILED.into())
 }
 
@@ -81,11 +87,13 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
 fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdict>> {
     // 番号は親プロセスが作って渡すので、どれも数として読める。
     let numbers: Vec<usize> = numbers.iter().flat_map(|it| it.parse()).collect();
-    for &number in &numbers {
+    for (nth, &number) in (1..).zip(&numbers) {
         let step = &STEPS[number - 1];
         tell("step", &number.to_string());
-        tell("doing", &format!("ステップ {number} を判定している。"));
+        tell("doing", &format!("ステップ {number} を判定している({nth}/{})。", numbers.len()));
         let coverage = step.check(subject).map_err(|it| it.citing(&STEPS[..number - 1]))?;
+        // ✓ を見てすぐに止められても残るように、先に控えさせる。
+        tell("passed", &number.to_string());
         tell("say", &format!("✓ ステップ {number}: {}", step.title));
 
         // 詳しく述べるのは、読者がいま書いている、いちばん先のステップだけにする。
@@ -113,7 +121,7 @@ fn check_exam(check: impl Fn() -> Result<Coverage, Box<Verdict>>) -> Result<(), 
 fn explore_up_to(subject: &dyn Subject, most: usize) -> Result<(), Box<Verdict>> {
     let started = Instant::now();
     for bound in 0..=most {
-        tell("doing", &format!("故障が {bound} つまでの実行を、試している。"));
+        tell("doing", &format!("故障が {bound} つまでの実行を試している。1 分までで終わる。"));
         let Explored { runs, is_complete } =
             explore(subject, bound, &|| started.elapsed() < EXPLORE_TIME_LIMIT)?;
         if !is_complete {
@@ -162,6 +170,10 @@ impl Subject for WithHeartbeat<&dyn Subject> {
         Ok(Box::new(WithHeartbeat { inner: self.inner.instance(first)?, last: self.last.clone() }))
     }
 
+    fn progress(&self, percent: usize) {
+        tell("progress", &percent.to_string());
+    }
+
     fn is_remote(&self) -> bool {
         self.inner.is_remote()
     }
@@ -195,21 +207,41 @@ pub enum Ending {
 }
 
 /// 子プロセスの出力。
+#[derive(Default)]
 pub struct Printed {
     /// 読者のコードの、最後の実行からあとの出力
     pub own: String,
-    /// 不合格の報告
-    pub report: String,
+    /// 不合格になった実行の時系列
+    pub timeline: String,
+    /// 時系列に続く、空の行と結末
+    pub ending: String,
+    /// 不合格の原因
+    pub cause: Cause,
 }
+
+/// 判定の途中の知らせ。
+pub enum News<'a> {
+    /// 読者に見せる 1 行
+    Line(&'a str),
+    /// このステップに通った
+    Passed(usize),
+}
+
+/// 途中の知らせの受け手。
+pub type Listener<'a> = &'a dyn Fn(News);
 
 /// 親プロセスの側。`child` を実行し、終わり方と出力を返す。
 ///
-/// 途中の結果は、1 行ずつ `say` に渡す。`is_watched` なら、知らせの絶えた子を終わらせる。
+/// 途中の結果は、`listener` に渡す。`is_watched` なら、知らせの絶えた子を終わらせる。
 ///
 /// # Errors
 ///
 /// `child` を起動できない。
-pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(Ending, Printed)> {
+pub fn run(
+    mut child: Command,
+    is_watched: bool,
+    listener: Listener,
+) -> io::Result<(Ending, Printed)> {
     // 出力を起きた順に読めるように、標準出力と標準エラー出力を 1 本のパイプにまとめる。
     let (reader, writer) = io::pipe()?;
     child.stdout(writer.try_clone()?).stderr(writer);
@@ -225,11 +257,11 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
     let mut log = Log {
         step: 1,
         kept: VecDeque::new(),
-        report: String::new(),
+        printed: Printed::default(),
         notice: None,
         watchdog: Watchdog::start(Duration::ZERO),
     };
-    if log.follow(&lines, is_watched, say) == RecvTimeoutError::Timeout {
+    if log.follow(&lines, is_watched, listener) == RecvTimeoutError::Timeout {
         process.kill()?;
     }
 
@@ -240,7 +272,7 @@ pub fn run(mut child: Command, is_watched: bool, say: fn(&str)) -> io::Result<(E
         Some(FAILED) => Ending::Failed(log.step),
         _ => Ending::Aborted(log.step),
     };
-    Ok((ending, Printed { own: log.kept.into_iter().collect(), report: log.report }))
+    Ok((ending, Printed { own: log.kept.into_iter().collect(), ..log.printed }))
 }
 
 /// 子プロセスから受け取ったこと。
@@ -250,7 +282,7 @@ struct Log {
     /// 読者のコードの出力のうち、見せるもの
     kept: VecDeque<String>,
     /// 不合格の報告
-    report: String,
+    printed: Printed,
     /// いましていることの、長引いたときの知らせ
     notice: Option<Notice>,
     /// 最後の知らせから、待っている時間
@@ -263,18 +295,18 @@ impl Log {
         &mut self,
         lines: &Receiver<String>,
         is_watched: bool,
-        say: fn(&str),
+        listener: Listener,
     ) -> RecvTimeoutError {
         loop {
             // 出力を続ける無限ループもあるので、行が届いていても、知らせが絶えれば打ち切る。
             // たまっている行に知らせがありうるので、先にそれを読み切る。
             match lines.recv_timeout(POLL) {
-                Ok(line) => self.receive(line, say),
+                Ok(line) => self.receive(line, listener),
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(reason) => return reason,
             }
             for line in lines.try_iter().take(BACKLOG) {
-                self.receive(line, say);
+                self.receive(line, listener);
             }
             if is_watched && self.watchdog.has_given_up() {
                 return RecvTimeoutError::Timeout;
@@ -283,7 +315,7 @@ impl Log {
     }
 
     /// 子プロセスの 1 行を受け取る。[`MARK`] がなければ、読者のコードの出力である。
-    fn receive(&mut self, line: String, say: fn(&str)) {
+    fn receive(&mut self, line: String, listener: Listener) {
         // 読者のコードが改行せずに出力していると、印は行の途中に来る。
         let Some((_, message)) = line.split_once(MARK) else {
             if self.kept.len() == KEPT_LINES {
@@ -295,9 +327,21 @@ impl Log {
         self.watchdog = Watchdog::start(Duration::ZERO);
         match message.split_once(' ') {
             Some(("step", number)) => self.step = number.parse().unwrap_or(self.step),
-            Some(("doing", text)) => self.notice = Some(Notice::new(text)),
-            Some(("say", text)) => say(text),
-            Some(("report", text)) => self.report += &format!("{text}\n"),
+            Some(("doing", text)) => {
+                // 入れ子にならないように、前の知らせを先に捨てる。
+                self.notice = None;
+                self.notice = Some(Notice::new(text));
+            }
+            Some(("progress", percent)) => {
+                if let Some(notice) = &self.notice {
+                    notice.advance(percent.parse().unwrap_or(0));
+                }
+            }
+            Some(("say", text)) => listener(News::Line(text)),
+            Some(("passed", _)) => listener(News::Passed(self.step)),
+            Some(("timeline", text)) => self.printed.timeline += &format!("{text}\n"),
+            Some(("ending", text)) => self.printed.ending += &format!("{text}\n"),
+            Some(("cause", name)) => self.printed.cause = Cause::named(name),
             Some(("forget", _)) => self.kept.clear(),
             Some(("alive", allowance)) => {
                 let allowance = Duration::from_millis(allowance.parse().unwrap_or(0));

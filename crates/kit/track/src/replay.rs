@@ -17,7 +17,9 @@ use std::fs;
 use std::net::SocketAddr;
 use std::rc::Rc;
 
-use crate::engine::{Delivery, Event, Input, Instance, Move, Output, Run, Subject, What, seconds};
+use crate::engine::{
+    Delivery, Event, Failure, Input, Instance, Move, Output, Run, Subject, What, seconds,
+};
 use crate::io::Call;
 use crate::judge::Verdict;
 use crate::process::{Attached, parse_input, spell_input};
@@ -184,7 +186,8 @@ fn repeat(subject: &dyn Subject) -> Result<(), String> {
 /// `output` に、時系列からは分からないことがあれば知らせる。
 fn remark_on(output: &Output) {
     match output {
-        Output::Failed(sentence) => tell("broke", sentence),
+        Output::Failed(Failure { line: Some(line), .. }) => tell("malformed", line),
+        Output::Failed(_) => tell("broke", ""),
         Output::Call(Call::Sleep(duration @ LONG_SLEEP..)) => {
             let duration = seconds(*duration);
             tell("slip", &format!("{duration} 秒も待っている。時間の単位は、ミリ秒である。"));

@@ -149,7 +149,7 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
 fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome<Reply> {
     let (reply, operations) = match server.feed(input) {
         Output::Reply { reply, operations } => (reply, operations),
-        Output::Failed(sentence) => return Err(sentence.into()),
+        Output::Failed(failure) => return Err(failure.sentence.into()),
         // 残りはワーカーの出力で、サーバーの応答にはならない。
         _ => return Ok(Reply::Error),
     };
@@ -206,7 +206,7 @@ fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
     loop {
         let call = match worker.feed(&input) {
             Output::Call(call) => call,
-            Output::Failed(sentence) => return Err(sentence.into()),
+            Output::Failed(failure) => return Err(failure.sentence.into()),
             // `Done` なら、注文を終えた。ワーカーは `Reply` を出力しない。
             _ => return Ok(()),
         };

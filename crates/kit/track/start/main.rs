@@ -6,14 +6,17 @@
 #[allow(dead_code)]
 #[path = "../src/language.rs"]
 mod language;
+#[allow(dead_code)]
+#[path = "../src/terminal/notice.rs"]
+mod notice;
 
 use std::env;
 use std::error::Error;
-use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode, Stdio};
+use std::process::{Command, ExitCode};
 
 use language::Language;
+use notice::Notice;
 
 /// エラーは、そのまま読者に見せる文である。
 type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -46,19 +49,10 @@ fn start() -> Outcome<ExitCode> {
 fn build(manifest: &Path) -> Outcome<()> {
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
     cargo.args(["build", "--color", "never", "--manifest-path"]).arg(manifest);
-    let mut cargo = cargo.stderr(Stdio::piped()).spawn()?;
-    let output = cargo.stderr.take().ok_or("cargo の表示を読めない。")?;
-
-    let mut messages = String::new();
-    for line in BufReader::new(output).lines() {
-        let line = line?;
-        if line.trim_start().starts_with("Compiling") {
-            eprintln!("… 判定をビルドしている。30 秒ほど待つのは、初めの 1 回だけである。");
-        }
-        messages += &format!("{line}\n");
-    }
-    if !cargo.wait()?.success() {
-        return Err(messages.into());
+    let _notice = Notice::new("判定をビルドしている。初めの 1 回だけ、30 秒ほどかかる。");
+    let output = cargo.output()?;
+    if !output.status.success() {
+        return Err(String::from_utf8_lossy(&output.stderr).into());
     }
     Ok(())
 }

@@ -13,8 +13,8 @@ use track::judge::{LAST, STEPS};
 use track::language::{Language, RUST};
 use track::process::Backend;
 
-/// 最後に作ったプロジェクトの場所を記録するファイル。進み具合の一覧が読む。
-pub const LAST_PROJECT: &str = "crates/exercises/answers/.track";
+/// 作ったプロジェクトの場所を、1 行に 1 つずつ記録するファイル。
+const PROJECTS: &str = "crates/exercises/answers/.track";
 /// 判定のクレート。ひな型も、この下にある。
 const TRACK: &str = "crates/kit/track";
 /// プロジェクトの中の、判定と解答の置き場所。Git と検索の対象から外れる。
@@ -23,8 +23,8 @@ const JUDGE: &str = ".judge";
 const EXAMS: &str = "crates/chapters/10-explore/exams";
 
 const USAGE: &str = "使い方:
-  cargo track new ディレクトリ [--lang 言語]   自分のロックを書くプロジェクトを作る
-  cargo track install ディレクトリ             プロジェクトに、この本の判定と解答を入れる
+  cargo track new ディレクトリ [--lang 言語]   自分のプロジェクトを作る
+  cargo track install ディレクトリ             この本の判定と解答を入れ直す
 言語は、rust(省いたとき)、go、python、typescript のどれかである。";
 
 /// `cargo track` に続く引数 `arguments` のコマンドを動かす。
@@ -38,7 +38,15 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Result<()> {
     let root = root.context("本のフォルダーで実行する。")?;
     let arguments = Vec::from_iter(arguments);
     let words: Option<Vec<&str>> = arguments.iter().map(|it| it.to_str()).collect();
-    let (directory, name) = match words.context(USAGE)?[..] {
+    let words = words.context(USAGE)?.into_iter().flat_map(|word| {
+        word.strip_prefix("--lang=").map_or(vec![word], |name| vec!["--lang", name])
+    });
+    let (directory, name) = match words.collect::<Vec<_>>()[..] {
+        ["elsewhere", ref typed @ ..] => bail!(directions(root, &typed.join(" "))),
+        [] | ["help"] | [.., "--help" | "-h"] => {
+            println!("{USAGE}");
+            return Ok(());
+        }
         ["install", directory] => return reinstall(root, directory),
         ["new", directory] => (directory, RUST.name),
         ["new", directory, "--lang", name] | ["new", "--lang", name, directory] => {
@@ -47,15 +55,36 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Result<()> {
         _ => bail!(USAGE),
     };
     ensure!(!directory.is_empty() && !directory.starts_with('-'), USAGE);
-    let language = Language::ALL.into_iter().find(|it| it.name.eq_ignore_ascii_case(name));
+    let is_named = |it: &&Language| it.name.eq_ignore_ascii_case(name) || it.extension == name;
+    let language = Language::ALL.into_iter().find(is_named);
     let language = language.context(USAGE)?;
     create(root, directory.as_ref(), language)?;
     println!(
-        "{directory} に、{} のプロジェクトを作った。\
+        "{directory} に、{} のプロジェクトを作った。\n\
          そこへ移って cargo judge を実行すると、最初に書くものが分かる。",
         language.name
     );
     Ok(())
+}
+
+/// 本 `root` から作り、いまもあるプロジェクトの場所。古い順に並ぶ。
+pub fn projects(root: &Path) -> Vec<String> {
+    let places = fs::read_to_string(root.join(PROJECTS)).unwrap_or_default();
+    places.lines().filter(|place| Path::new(place).is_dir()).map(str::to_owned).collect()
+}
+
+/// プロジェクトのコマンド `typed` を、どこで打てばよいかを述べる文。
+fn directions(root: &Path, typed: &str) -> String {
+    let mut text =
+        format!("ここは本のフォルダーである。cargo {typed} は、自分のプロジェクトで実行する。\n");
+    let places = projects(root);
+    if places.is_empty() {
+        text += &format!("  cargo track new ../my-lock\n  cd ../my-lock && cargo {typed}\n");
+    }
+    for place in places {
+        text += &format!("  cd '{}' && cargo {typed}\n", place.replace('\'', r"'\''"));
+    }
+    text + "章末の演習は cargo run -- exercise で、末尾に hint を足すとヒントが出る。"
 }
 
 /// `cargo track install`。
@@ -117,9 +146,9 @@ fn share_files(root: &Path, directory: &Path, language: &Language) -> Result<()>
     append(&directory.join(".cargo/config.toml"), &aliases)?;
     append(&directory.join(".gitignore"), &read_template(&shared.join(".gitignore"))?)?;
 
-    // README は、「コマンド」の節から「ほかの言語」の節の前までを足す。
-    let reference = read_template_from(&shared.join("README.md"), "\n## コマンド")?;
-    let reference = reference.split("\n## ほかの言語").next().unwrap_or_default();
+    let readme = fs::read_to_string(shared.join("README.md"))?;
+    let reference = readme.split("<!-- ANCHOR: shared -->").nth(1).context("ひな型が壊れている")?;
+    let reference = reference.split("<!-- ANCHOR_END").next().unwrap_or_default();
     append(&directory.join("README.md"), reference)
 }
 
@@ -188,7 +217,11 @@ fn stage(root: &Path, judge: &Path, language: &Language) -> Result<()> {
 
 /// 本とプロジェクトに、互いの場所を記録する。
 fn link_to_book(root: &Path, directory: &Path) -> Result<()> {
-    write(&root.join(LAST_PROJECT), &directory.canonicalize()?.display().to_string())?;
+    let place = directory.canonicalize()?.display().to_string();
+    let mut places = projects(root);
+    places.retain(|it| *it != place);
+    places.push(place);
+    write(&root.join(PROJECTS), &places.join("\n"))?;
     // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
     // まだなくても、本をビルドすれば、このプログラムの隣にできる。
     let workbook = env::current_exe()?.with_file_name("workbook");

@@ -29,10 +29,7 @@ impl Exercise {
         let report = format!("同僚のプログラム\n{}", draw(&story, goal.view).text());
         let is_goal = |(_, it): &_| matches!(it, Finding::Harm(harm) if (goal.is_met_by)(harm));
         if !story.findings().iter().any(is_goal) {
-            return Verdict::Failed(format!(
-                "{report}\n不合格: {}は、まだ起きていない。",
-                goal.name
-            ));
+            return Verdict::Failed(format!("{report}\n✗ {}は、まだ起きていない。", goal.name));
         }
         if !self.is_mended {
             return Verdict::Passed(report);
@@ -47,7 +44,7 @@ impl Exercise {
             ));
         }
         Verdict::Failed(format!(
-            "{report}\nこの章のプログラム\n{}\n不合格: この筋書きは、この章のプログラムにも害を出す。\n\
+            "{report}\nこの章のプログラム\n{}\n✗ この筋書きは、この章のプログラムにも害を出す。\n\
              同僚のプログラムだけを壊す筋書きを探す。",
             timeline.text()
         ))

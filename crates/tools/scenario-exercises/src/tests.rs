@@ -83,7 +83,7 @@ fn a_scenario_that_also_harms_the_chapters_program_does_not_pass() {
 
 #[test]
 fn a_move_that_cannot_be_made_is_named_by_its_line() {
-    for line in ["resume A", "land", "pause a", "before A WRTIE", "after A RENEW", "wait 0", "jump"]
+    for line in ["resume A", "land", "pause Z", "before A WRTIE", "after A RENEW", "wait 0", "jump"]
     {
         assert_fails(
             &EXERCISES[1],
@@ -98,4 +98,12 @@ fn a_broken_chapter_is_noticed_before_any_answer() {
     let [_, fencing, ..] = EXERCISES;
     assert!(fencing.is_intact());
     assert!(!Exercise { own: double_acquisition::PROGRAM, ..fencing }.is_intact());
+}
+
+#[test]
+fn full_width_and_mixed_case_moves_are_understood() {
+    for exercise in &EXERCISES {
+        let typed = exercise.solution.replace("order A ", "Order　ａ　").replace('5', "５");
+        assert!(matches!(exercise.judge(&typed.replace('#', "＃")), Verdict::Passed(_)));
+    }
 }

@@ -20,17 +20,19 @@ pub(crate) struct Project {
     /// プロジェクトのディレクトリ
     pub(crate) place: String,
     /// 順に通した、最後のステップ
-    furthest: usize,
+    pub(crate) furthest: usize,
 }
 
 impl Project {
-    /// 最後に作ったプロジェクト。まだ作っていないか、もうなければ `None`。
-    pub(crate) fn last(root: &Path) -> Result<Option<Project>> {
-        let place = read_if_present(&root.join(scaffold::LAST_PROJECT))?;
-        let Some(place) = place.filter(|place| Path::new(place).is_dir()) else { return Ok(None) };
-        let record = read_if_present(&Path::new(&place).join(".cargo/passed"))?;
-        let furthest = record.and_then(|it| it.parse().ok()).unwrap_or(0);
-        Ok(Some(Project { place, furthest }))
+    /// これまでに作り、いまもあるプロジェクト。
+    pub(crate) fn all(root: &Path) -> Result<Vec<Project>> {
+        let mut projects = Vec::new();
+        for place in scaffold::projects(root) {
+            let record = read_if_present(&Path::new(&place).join(".cargo/passed"))?;
+            let furthest = record.and_then(|it| it.parse().ok()).unwrap_or(0);
+            projects.push(Project { place, furthest });
+        }
+        Ok(projects)
     }
 
     /// `3` や `exam1` という名前のステップか修了課題に、通ったことがあるか。

@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader};
 use std::os::unix::fs::symlink;
+use std::os::unix::process::CommandExt as _;
 use std::process::{Command, Stdio};
 use std::time::SystemTime;
 
@@ -187,5 +188,69 @@ fn a_missing_toolchain_is_named_before_the_judge_is_built() -> Result<()> {
     project.fake("python3", "echo Python 3.9.2")?;
     assert!(project.cargo("judge", FAILS)?.contains("Python 3.10 以上を入れて"));
     assert!(!project.path(".judge/target/debug/track").exists());
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn a_pass_outlives_an_interruption_and_the_rechecks_run_next_time() -> Result<()> {
+    let project = Project::in_language("python")?;
+    project.solve(4)?;
+    project.mark_passed(3)?;
+    let mut judge = project.command("judge").stdout(Stdio::piped()).process_group(0).spawn()?;
+    let mut lines = BufReader::new(judge.stdout.take().context("出力がない")?).lines();
+    assert!(lines.next().context("出力がない")??.starts_with("✓ ステップ 4"));
+    Command::new("kill").args(["-TERM", "--", &format!("-{}", judge.id())]).status()?;
+    judge.wait()?;
+    assert_eq!(project.read(".cargo/passed")?, "4");
+
+    // 止めるまでに確かめ直しがどこまで進んでいても、同じ状態から試す。
+    let verified = project.read(".judge/verified")?;
+    let first = verified.split_inclusive('\n').next().context("控えがない")?;
+    fs::write(project.path(".judge/verified"), first)?;
+    let printed = project.cargo("judge", SUCCEEDS)?;
+    assert!(printed.contains(SKIPPED) && printed.contains("✓ ステップ 3"), "{printed}");
+    assert!(project.cargo("judge", FAILS)?.starts_with("✗ ステップ 5"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn no_ordinary_command_is_a_dead_end() -> Result<()> {
+    let project = Project::in_language("python")?;
+    project.cargo("judge --help", SUCCEEDS)?;
+    project.cargo("judge ３", FAILS)?;
+    assert!(project.cargo("hint", SUCCEEDS)?.starts_with("ステップ 3 のヒント 1"));
+    assert!(project.cargo("hint 3 2", SUCCEEDS)?.contains("次は解答そのもの"));
+
+    let second = TempDir::new()?;
+    assert!(in_the_book(&["new", "--lang=go"], second.path())?.status.success());
+    let misplaced = project.command("judge 3").current_dir(tests::root()).output()?;
+    assert!(String::from_utf8(misplaced.stderr)?.contains("&& cargo judge 3"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn mending_the_colleagues_worker_is_a_success() -> Result<()> {
+    let project = Project::in_language("python")?;
+    project.cargo(&project.prepare("exam1")?, SUCCEEDS)?;
+    project.install_steps(9, "exam1")?;
+    let printed = project.cargo("exam 1", SUCCEEDS)?;
+    assert!(printed.contains("✓ 直したワーカー") && printed.contains("exam 2"), "{printed}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn a_row_lock_outside_a_transaction_is_named_as_the_cause() -> Result<()> {
+    let project = Project::in_language("python")?;
+    assert!(!project.cargo("judge 11", FAILS)?.contains("すぐに外れる"));
+    project.edit(
+        "src/postgres.sql",
+        "SELECT 'BUSY'",
+        "SELECT 1 FROM leases FOR UPDATE; SELECT 'BUSY'",
+    )?;
+    assert!(project.cargo("judge 11", FAILS)?.contains("自動コミットですぐに外れる"));
     Ok(())
 }

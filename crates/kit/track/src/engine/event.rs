@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::cause::Failure;
 use crate::io::{Call, Order, Verb};
 use crate::protocol::{Ms, Name, Reply, Request, Role};
 
@@ -261,7 +262,7 @@ pub enum What {
     /// 最後に読んだ在庫は、この数だった
     Audited(u64),
     /// プログラムがパニックするなどして、実行を続けられない。わけを述べる文を持つ
-    Failed(String),
+    Failed(Failure),
 }
 
 /// 1 回の呼び出しと、その結果。

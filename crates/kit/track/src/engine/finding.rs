@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::cause::Failure;
 use super::event::Client;
 use crate::protocol::{Ms, Token};
 
@@ -120,7 +121,7 @@ pub enum Harm {
     /// `client` が、検品せずに取得か延長を `times` 回続けた
     Spinning { client: Client, times: u16 },
     /// プログラムがパニックしたか、応答しないか、プロトコルにない行を返した
-    Failed(String),
+    Failed(Failure),
 }
 
 impl Harm {
@@ -194,7 +195,7 @@ impl fmt::Display for Harm {
                     "検品せずに取得や延長を {times} 回繰り返し、{client} の注文が終わらない。"
                 )
             }
-            Harm::Failed(sentence) => f.write_str(sentence),
+            Harm::Failed(failure) => f.write_str(&failure.sentence),
         }
     }
 }

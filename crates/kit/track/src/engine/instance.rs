@@ -4,6 +4,7 @@ use std::panic::{self, AssertUnwindSafe};
 use std::rc::Rc;
 use std::task::{Context, Waker};
 
+use super::cause::Failure;
 use crate::disk::{Disk, Operation, Record};
 use crate::io::{Call, Io, Mailbox, Order};
 use crate::program::{Handler, Program, Task};
@@ -46,7 +47,7 @@ pub enum Output {
     /// ワーカーが注文を終えた
     Done,
     /// 続けられない。わけを述べる文を持つ
-    Failed(String),
+    Failed(Failure),
 }
 
 /// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、
@@ -58,6 +59,9 @@ pub trait Subject {
     ///
     /// 起動できない。エラーは、読者に見せる文である。
     fn instance(&self, first: &Input) -> Result<Box<dyn Instance>, String>;
+
+    /// いまの判定が、およそ `percent` パーセントまで進んだ。
+    fn progress(&self, _percent: usize) {}
 
     /// 別のプロセスで動くか。
     /// そうなら、応答しなくなった実行は、繰り返すたびにタイムアウトを待つことになる。
@@ -128,7 +132,9 @@ impl Instance for Linked {
     fn feed(&mut self, input: &Input) -> Output {
         // 読者のコードのパニックで判定ごと止まらないよう、失敗の出力に変える。
         let result = panic::catch_unwind(AssertUnwindSafe(|| self.run(input)));
-        result.unwrap_or_else(|_| Output::Failed(format!("{}がパニックした。", input.recipient())))
+        result.unwrap_or_else(|_| {
+            Output::Failed(format!("{}がパニックした。", input.recipient()).into())
+        })
     }
 }
 
@@ -160,7 +166,9 @@ impl Linked {
                 mailbox.answer.set(Some(*answer));
                 resume(task, mailbox)
             }
-            _ => Output::Failed(format!("{}に、順序の違う入力が届いた。", input.recipient())),
+            _ => {
+                Output::Failed(format!("{}に、順序の違う入力が届いた。", input.recipient()).into())
+            }
         }
     }
 }
@@ -175,6 +183,8 @@ fn resume(task: &mut Task, mailbox: &Mailbox) -> Output {
     // io の操作で止まったのなら、その呼び出しが置いてある。
     match mailbox.call.take() {
         Some(call) => Output::Call(call),
-        None => Output::Failed("ワーカーが、io の操作ではないものを .await している。".to_owned()),
+        None => Output::Failed(
+            "ワーカーが、io の操作ではないものを .await している。".to_owned().into(),
+        ),
     }
 }

@@ -18,6 +18,7 @@
 //!    探索(`search.rs`)である。読者が書く筋書きの手は、`script.rs` にある。
 
 mod admin;
+mod cause;
 mod event;
 mod fault;
 mod finding;
@@ -36,6 +37,7 @@ mod transcript;
 mod world;
 
 pub use crate::disk::Operation;
+pub use cause::{Cause, Failure};
 pub use event::{Client, Clock, Delivery, Event, Exchange, Job, Loss, Move, Restart, Setup, What};
 pub use fault::{Fault, Target};
 pub use finding::{Defence, Finding, Harm, Properties, Property, seconds};
@@ -45,7 +47,7 @@ pub use parts::Parts;
 pub(crate) use parts::{is_repeated, unrepeatable};
 pub use run::{Mark, Run};
 pub use script::{Action, CallName, Impossible, Script};
-pub use script_text::Line;
+pub use script_text::{Line, half_width};
 pub use search::{Outcome, Search};
 pub use story::Story;
 pub use world::World;

@@ -8,7 +8,7 @@
 use super::event::{Client, Clock, Delivery, Event, Exchange, Loss, Restart, Setup, What};
 use super::finding::{Defence, Finding, Harm, Property, seconds};
 use super::ledger::Ledger;
-use crate::io::{Call, Order};
+use crate::io::{Call, Order, Verb};
 use crate::protocol::{INITIAL_STOCK, Ms, Reply, Request, Role, Token};
 
 /// 検品せずに取得と延長をこれだけ続けたら、期限を待たずに、注文は終わらないとみなす。
@@ -241,7 +241,7 @@ impl Monitor {
                 found.push(Finding::Harm(Harm::Unfinished { client, limit: self.setup.limit }));
             }
             What::Audited(stock) => self.audit(stock, &mut found),
-            What::Failed(ref sentence) => found.push(Finding::Harm(Harm::Failed(sentence.clone()))),
+            What::Failed(ref failure) => found.push(Finding::Harm(Harm::Failed(failure.clone()))),
         }
         // この出来事の出荷も含めて記帳するので、最後に行う。
         self.update_ledger(event, &mut found);
@@ -368,6 +368,11 @@ impl Monitor {
         let is_stale = matches!(reply, Reply::Stale { .. }) && !self.is_redefined(exchange.call);
         if exchange.delivery.is_heard() && is_stale {
             self.state_of(event.client).expiry = None;
+        }
+        // 延長を拒否されたワーカーは、時計を読まなくても、リースが切れたと分かる。
+        let is_lost = exchange.call.verb() == Verb::Renew && reply == Reply::Refused;
+        if exchange.delivery.is_heard() && is_lost {
+            self.state_of(event.client).reading = Reading::Fresh;
         }
         match exchange.call {
             Call::Ask(request) if request.role() == Role::Lock => {

@@ -7,6 +7,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::admin::ADMIN;
+use super::cause::{Cause, Failure};
 use super::event::{Client, Loss, Restart};
 use super::fingerprint;
 use super::instance::{Input, Instance, Output, Subject};
@@ -194,7 +195,7 @@ impl<'a> Parts<'a> {
         parent: Option<&Part>,
         input: &Input,
         key: u64,
-    ) -> Result<Output, String> {
+    ) -> Result<Output, Failure> {
         let mut instance = match parent {
             Some(parent) => self.revive(parent)?,
             None => self.spawn(input)?,
@@ -212,7 +213,7 @@ impl<'a> Parts<'a> {
     }
 
     /// `part` の状態にあるものを返す。動かしたままのものがなければ、同じ入力を初めから渡して作る。
-    fn revive(&mut self, part: &Part) -> Result<Box<dyn Instance>, String> {
+    fn revive(&mut self, part: &Part) -> Result<Box<dyn Instance>, Failure> {
         if let Some(instance) = self.take(part) {
             return Ok(instance);
         }
@@ -258,10 +259,11 @@ pub(crate) fn is_repeated(before: &Output, now: &Output) -> bool {
     }
 }
 
-/// 同じ入力に違う出力を返した `who` について、原因と直し方を述べる文。
-pub(crate) fn unrepeatable(who: &str) -> String {
-    format!(
+/// 同じ入力に違う出力を返した `who` について、原因と直し方を述べる。
+pub(crate) fn unrepeatable(who: &str) -> Failure {
+    let sentence = format!(
         "{who}が、同じ入力に対して前と違う動きをした。\
          グローバル変数、本物の時計、乱数は使わず、状態は引数と自分のフィールドだけから決める。"
-    )
+    );
+    Failure { cause: Cause::Unrepeatable, ..sentence.into() }
 }

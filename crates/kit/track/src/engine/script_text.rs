@@ -19,7 +19,7 @@ impl Line<'_> {
     pub fn all(text: &str) -> impl Iterator<Item = Line<'_>> {
         // Windows のエディターは、先頭に BOM をつけることがある。
         let lines = text.trim_start_matches('\u{feff}').lines();
-        let codes = lines.map(|line| line.split('#').next().unwrap_or_default().trim());
+        let codes = lines.map(|line| line.split(['#', '＃']).next().unwrap_or_default().trim());
         (1..)
             .zip(codes)
             .map(|(number, code)| Line { number, code })
@@ -36,7 +36,8 @@ impl Line<'_> {
     /// # Errors
     /// 手として読めないとき。エラーは、書き方を述べる文である。
     pub fn action(self) -> Result<Action, String> {
-        Ok(match self.code.split_whitespace().collect::<Vec<_>>()[..] {
+        let code = half_width(self.code).to_lowercase();
+        Ok(match code.split_whitespace().collect::<Vec<_>>()[..] {
             ["order", name, quantity] => {
                 let order = Order { quantity: number(quantity)?, ..Setup::STORY.order(Client::A) };
                 Action::Order(worker(name)?, order)
@@ -57,14 +58,26 @@ impl Line<'_> {
     }
 }
 
+/// 日本語入力のままで打った全角の英数字と引用符を、半角にする。
+pub fn half_width(text: &str) -> String {
+    let narrow = |letter| match letter {
+        '！'..='～' => char::from_u32(u32::from(letter) - 0xFEE0).unwrap_or(letter),
+        '’' | '‘' | '′' => '\'',
+        _ => letter,
+    };
+    text.chars().map(narrow).collect()
+}
+
 fn worker(name: &str) -> Result<Client, String> {
+    let name = name.to_uppercase();
     let found =
         [Client::A, Client::Twin, Client::B, Client::C].into_iter().find(|it| it.label() == name);
-    found.ok_or(format!("{name} というワーカーはいない。A、B、C のように、大文字で書く。"))
+    found.ok_or(format!("{name} というワーカーはいない。A、B、C から選ぶ。"))
 }
 
 fn call(word: &str) -> Result<CallName, String> {
-    let found = CallName::ALL.into_iter().find(|it| it.to_string().eq_ignore_ascii_case(word));
+    let word = word.to_uppercase();
+    let found = CallName::ALL.into_iter().find(|it| it.to_string().eq_ignore_ascii_case(&word));
     found.ok_or(format!("{word} という呼び出しはない。書ける名前は、ファイルの先頭にある。"))
 }
 

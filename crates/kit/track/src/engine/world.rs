@@ -1,5 +1,6 @@
 //! ある時点の世界のすべてと、それを 1 手進める規則。
 
+use super::cause::Failure;
 use super::event::{Client, Clock, Delivery, Event, Exchange, Job, Move, Restart, Setup, What};
 use super::finding::{Properties, Property};
 use super::instance::{Input, Output, Signal};
@@ -395,8 +396,8 @@ impl Executor<'_, '_> {
     /// 次の呼び出しのないワーカーを片づける。検品や待ちの途中なら、それが終わってからにする。
     fn finish(&mut self, client: Client) {
         let Some(Worker { part, wake, .. }) = self.worker(client).cloned() else { return };
-        if let Output::Failed(sentence) = part.output() {
-            self.end(client, What::Failed(sentence.clone()));
+        if let Output::Failed(failure) = part.output() {
+            self.end(client, What::Failed(failure.clone()));
             return;
         }
         if wake > self.world.now {
@@ -462,8 +463,8 @@ impl Executor<'_, '_> {
         // 通信を先に記録する。サーバーの失敗や再起動は、そのあとの出来事にする。
         let exchange = Exchange { call, reply, delivery };
         self.record(Event { at: self.world.now, client, order, what: What::Exchanged(exchange) });
-        if let Err(sentence) = result {
-            self.end(client, What::Failed(sentence));
+        if let Err(failure) = result {
+            self.end(client, What::Failed(failure));
         } else if let Delivery::Interrupted(restart) = delivery {
             self.restart(restart);
         }
@@ -481,8 +482,8 @@ impl Executor<'_, '_> {
         }
     }
 
-    /// サーバーに `request` を実行させる。エラーは、応答できなかったわけを述べる文である。
-    fn serve(&mut self, request: Request) -> Result<Reply, String> {
+    /// サーバーに `request` を実行させる。エラーは、応答できなかったわけである。
+    fn serve(&mut self, request: Request) -> Result<Reply, Failure> {
         let world = &mut *self.world;
         let input = world.input(world.now, request);
         let server = &mut world.servers[request.role() as usize];
@@ -492,8 +493,8 @@ impl Executor<'_, '_> {
         }
         match server.output() {
             Output::Reply { reply, .. } => Ok(*reply),
-            Output::Failed(sentence) => Err(sentence.clone()),
-            _ => Err(format!("{}が、応答ではないものを返した。", request.role().label())),
+            Output::Failed(failure) => Err(failure.clone()),
+            _ => Err(format!("{}が、応答ではないものを返した。", request.role().label()).into()),
         }
     }
 
@@ -601,8 +602,8 @@ impl Executor<'_, '_> {
     fn audit(&mut self) {
         let what = match self.serve(Request::Read) {
             Ok(Reply::Value(stock)) => What::Audited(stock),
-            Ok(reply) => What::Failed(format!("ストアが、READ に {reply} を返した。")),
-            Err(sentence) => What::Failed(sentence),
+            Ok(reply) => What::Failed(format!("ストアが、READ に {reply} を返した。").into()),
+            Err(failure) => What::Failed(failure),
         };
         self.end(Client::Admin, what);
     }

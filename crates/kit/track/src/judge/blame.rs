@@ -1,5 +1,6 @@
 //! 誤りが表に出た行からさかのぼって、初めに誤った行を探す。合否は、ここでは決めない。
 
+use super::rule::Rule;
 use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Monitor, Story, What};
 use crate::io::Call;
 use crate::protocol::{Reply, Request, Role};
@@ -52,21 +53,25 @@ fn repeated_order(earlier: &[Event], request: Request) -> Option<u64> {
 }
 
 /// 帳簿の合わない `story` で、帳簿を初めに狂わせた行。
-pub(super) fn first_wrong_entry(story: &Story) -> Option<Blame> {
+pub(super) fn first_wrong_entry(story: &Story, rules: &[Rule]) -> Option<Blame> {
     // 応答の前に落ちた書き込みは、反映されたかが分からないので、途中の帳簿をつけられない。
     let is_interrupted = |it: Exchange| matches!(it.delivery, Delivery::Interrupted(_));
     if story.events.iter().filter_map(Event::exchange).any(is_interrupted) {
         return None;
     }
-    [wrong_amount(story), abandoned_order(story)].into_iter().flatten().min()
+    [wrong_amount(story, rules), abandoned_order(story)].into_iter().flatten().min()
 }
 
 /// 初めて注文と合わなくなった、書き込みか出荷。
-fn wrong_amount(story: &Story) -> Option<Blame> {
+fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
     story.findings().into_iter().find_map(|(index, finding)| {
         let sentence = match finding {
             Finding::Harm(Harm::LostUpdate { victim, lost, .. }) => {
-                format!("この書き込みで、{victim} の引いた {lost} 個が消える。")
+                let mut sentence = format!("この書き込みで、{victim} の引いた {lost} 個が消える。");
+                if rules.contains(&Rule::Register) && reads_unregistered(&story.events[..index]) {
+                    sentence += "READ は REGISTER と違い、ストアにトークンを知らせない。";
+                }
+                sentence
             }
             Finding::Harm(Harm::AppliedTwice { .. }) => {
                 "この書き込みで、注文より多く引いてしまう。".to_owned()
@@ -78,6 +83,13 @@ fn wrong_amount(story: &Story) -> Option<Blame> {
         };
         Some((index, sentence))
     })
+}
+
+/// `events` のワーカーが、`READ` だけで在庫を読んでいるか。
+fn reads_unregistered(events: &[Event]) -> bool {
+    let mut requests = events.iter().filter_map(store_exchange).map(|(request, _)| request);
+    requests.clone().any(|it| it == Request::Read)
+        && !requests.any(|it| matches!(it, Request::Register { .. }))
 }
 
 /// 最後まで済まなかった注文を、ワーカーが初めて終えたところ。

@@ -88,6 +88,7 @@ impl Step {
         for role in self.servers {
             coverage.sequences += server_walk::check(subject, self.rules, *role)?;
         }
+        subject.progress(10);
         coverage.outages = self.age_servers(subject)?;
         // 探索の範囲がないのは、ワーカーのないステップである。ここから先は、ワーカーを試す。
         if self.trials.is_empty() {
@@ -101,6 +102,7 @@ impl Step {
 
     /// ワーカーを試し、試したことを `coverage` に足して返す。
     fn try_workers(&self, subject: &dyn Subject, mut coverage: Coverage) -> Judged<Coverage> {
+        subject.progress(20);
         self.search(subject, &mut coverage)?;
         let walks = self.walk_all(subject)?;
         self.keep_waiting(subject)?;
@@ -131,6 +133,8 @@ impl Step {
     /// 初めに見つかった、害か仕様違反のある実行。
     pub fn walk_all(&self, subject: &dyn Subject) -> Judged<usize> {
         for seed in 0..WALKS {
+            // ランダムな実行は、判定の時間のほぼ半分を占める。
+            subject.progress(40 + 50 * seed / WALKS);
             self.walk(subject, seed as u64)?;
         }
         Ok(WALKS)

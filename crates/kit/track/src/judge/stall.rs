@@ -1,7 +1,7 @@
 //! 終わらない実行で、ワーカーが先へ進めなくなった行を探す。合否は、ここでは決めない。
 
 use super::blame::Blame;
-use crate::engine::{Client, Delivery, Event, Exchange, What};
+use crate::engine::{Cause, Client, Delivery, Event, Exchange, What};
 use crate::io::{Call, Verb};
 use crate::protocol::Reply;
 
@@ -11,8 +11,17 @@ const LONG_IDLING: usize = 100;
 /// ワーカーの呼び出しと、その出来事の添字。
 type Made = (usize, Exchange);
 
-/// `client` が繰り返しに入った行と、繰り返しだと分かるところの添字。
-pub(super) fn find(events: &[Event], client: Client) -> Option<(Blame, usize)> {
+/// 先へ進まない繰り返し。
+pub(super) struct Stall {
+    /// 繰り返しに入った行
+    pub(super) blame: Blame,
+    /// 繰り返しだと分かるところの添字
+    pub(super) again: usize,
+    pub(super) cause: Cause,
+}
+
+/// `client` が入った繰り返し。
+pub(super) fn find(events: &[Event], client: Client) -> Option<Stall> {
     // 故障のせいでやり直すのは正しいので、故障がやんでからの、いまの注文の呼び出しだけを見る。
     let start = events.iter().rposition(|event| match event.what {
         What::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
@@ -39,7 +48,7 @@ fn is_retry(call: Call, next: Call) -> bool {
 }
 
 /// 最後まで続いたやり直しの、1 回目。期限が迫ってやり直すのは正しいので、3 回は待つ。
-fn repeated_retry(calls: &[Made]) -> Option<(Blame, usize)> {
+fn repeated_retry(calls: &[Made]) -> Option<Stall> {
     let work: Vec<Made> = calls.iter().copied().filter(is_work).collect();
     let pairs = work.iter().zip(work.iter().skip(1));
     let retries = pairs.filter(|((_, it), (_, next))| is_retry(it.call, next.call));
@@ -47,13 +56,18 @@ fn repeated_retry(calls: &[Made]) -> Option<(Blame, usize)> {
     let mut alike = retries.filter(|((_, it), _)| it.call.verb() == last.call.verb());
     let (&(index, first), &(again, _)) = alike.next()?;
     alike.nth(1)?;
-    Some(((index, describe(first)?), again))
+    let cause = match (first.call.verb(), first.reply?) {
+        (Verb::Inspect | Verb::Renew, _) => Cause::Deadline,
+        (_, Reply::Granted { .. } | Reply::Value(_) | Reply::Ok) => Cause::Spelling,
+        _ => Cause::Other,
+    };
+    Some(Stall { blame: (index, describe(first)?), again, cause })
 }
 
 /// `exchange` のあとでやり直したことと、確かめるところを述べる文。
 fn describe(exchange: Exchange) -> Option<String> {
     let reply = exchange.reply?;
-    let (cause, remedy) = match (exchange.call.verb(), reply) {
+    let (occasion, remedy) = match (exchange.call.verb(), reply) {
         (Verb::Inspect, _) => ("検品のあと".to_owned(), "期限の計算と、延長する条件"),
         (Verb::Renew, Reply::Granted { .. }) => ("延長できたのに".to_owned(), "期限の計算"),
         (Verb::Renew, _) => (format!("毎回 {reply} が返り"), "期限の計算と、拒否されたあとの処理"),
@@ -62,14 +76,14 @@ fn describe(exchange: Exchange) -> Option<String> {
         }
         _ => (format!("毎回 {reply} が返り"), "拒否されるわけと、どこからやり直すか"),
     };
-    Some(format!("{cause}、先へ進まずにやり直している。{remedy}を確かめる。"))
+    Some(format!("{occasion}、先へ進まずにやり直している。{remedy}を確かめる。"))
 }
 
 /// 働かない呼び出しだけが最後まで続いていれば、その 1 つ。
-fn idling(calls: &[Made]) -> Option<(Blame, usize)> {
+fn idling(calls: &[Made]) -> Option<Stall> {
     // 初めのいくつかは、ループに入る前の呼び出しでありうる。
     let idle = calls.rsplit(is_work).next()?.get(4..LONG_IDLING)?;
     let &(index, _) = idle.iter().find(|(_, it)| it.call.is_message()).or(idle.first())?;
     let sentence = "この呼び出しを繰り返すだけで、先へ進まない。ループを抜ける条件を確かめる。";
-    Some(((index, sentence.to_owned()), index))
+    Some(Stall { blame: (index, sentence.to_owned()), again: index, cause: Cause::Other })
 }

@@ -77,7 +77,9 @@ impl Step {
             && let What::Exchanged(exchange) = last.what
             && !matches!(exchange.reply, Some(Reply::Granted { .. }))
         {
-            verdict.harm.get_or_insert(Harm::Failed("B は、ロックを取得できなかった。".to_owned()));
+            verdict
+                .harm
+                .get_or_insert(Harm::Failed("B は、ロックを取得できなかった。".to_owned().into()));
         }
         verdict
     }

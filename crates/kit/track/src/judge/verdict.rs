@@ -5,11 +5,12 @@ use std::fmt;
 use super::blame::{self, Blame};
 use super::lock_spec::LockSpec;
 use super::rule::{Check, Rule};
-use super::stall;
+use super::stall::{self, Stall};
 use super::store_spec::StoreSpec;
 use crate::engine::unrepeatable;
 use crate::engine::{
-    Event, Exchange, Finding, Harm, Properties, Property, Setup, Story, Subject, What,
+    Cause, Delivery, Event, Exchange, Finding, Harm, Properties, Property, Setup, Story, Subject,
+    What,
 };
 use crate::io::{Call, Verb};
 use crate::protocol::{Reply, Request, Role};
@@ -29,6 +30,8 @@ pub struct Verdict {
     pub flaw: Option<(usize, String)>,
     /// `flaw` が、サーバーの応答の誤りか
     pub(crate) blames_server: bool,
+    /// `flaw` の原因
+    pub(super) flaw_cause: Cause,
     /// 起きてしまった害
     pub harm: Option<Harm>,
 }
@@ -44,7 +47,8 @@ impl Verdict {
         if let Some((index, Harm::Overlap { .. })) = found {
             story.events.truncate(index + 1);
         }
-        Verdict { story, flaw: None, blames_server: false, harm: found.map(|(_, harm)| harm) }
+        let harm = found.map(|(_, harm)| harm);
+        Verdict { story, flaw: None, blames_server: false, flaw_cause: Cause::Other, harm }
     }
 
     /// 害に加えて、サーバーが `rules` に、ワーカーが `properties` に従ったかも問う。
@@ -53,12 +57,14 @@ impl Verdict {
         let story = &verdict.story;
         let flaws = [server_flaw(story, rules), worker_flaw(story, properties)];
         // 先に外れたほう、つまり添字の小さいほうが、原因である。
-        let Some(Flaw { blame, exposed, is_server }) = flaws.into_iter().flatten().min() else {
-            verdict.trace_harm(properties);
+        let Some(Flaw { blame, exposed, is_server, cause }) = flaws.into_iter().flatten().min()
+        else {
+            verdict.trace_harm(rules, properties);
             return verdict;
         };
         verdict.flaw = Some(blame);
         verdict.blames_server = is_server;
+        verdict.flaw_cause = cause;
         // 害があれば、そこに至るまでを見せる。ただし、終わらない実行の続きを見せても、何も分からない。
         verdict.harm.take_if(|harm| harm.is_endless());
         if verdict.harm.is_none() {
@@ -68,9 +74,9 @@ impl Verdict {
     }
 
     /// 仕様違反のない実行で、害の始まった行を指す。
-    fn trace_harm(&mut self, properties: Properties) {
+    fn trace_harm(&mut self, rules: &[Rule], properties: Properties) {
         match self.harm.as_ref().map(Harm::property) {
-            Some(Property::Books) => self.flaw = blame::first_wrong_entry(&self.story),
+            Some(Property::Books) => self.flaw = blame::first_wrong_entry(&self.story, rules),
             Some(Property::Progress) => self.trace_stall(properties),
             _ => {}
         }
@@ -82,10 +88,15 @@ impl Verdict {
         let spoiled = self.story.harm(RUNNING_BOOKS).filter(|_| properties.has(Property::Books));
         let Some((index, harm)) = spoiled.or_else(|| self.story.harm(RESPONSIVE)) else { return };
         let events = &mut self.story.events;
-        let Some((blame, again)) = stall::find(events, events[index].client) else { return };
+        let Some(Stall { blame, again, cause }) = stall::find(events, events[index].client) else {
+            return;
+        };
         let end = if harm.is_endless() { again } else { index };
         events.truncate(end + 1);
-        self.flaw = Some(blame).filter(|(at, _)| *at <= end);
+        if blame.0 <= end {
+            self.flaw = Some(blame);
+            self.flaw_cause = cause;
+        }
         self.harm = Some(harm);
     }
 
@@ -97,6 +108,20 @@ impl Verdict {
     /// プログラムが応答しないか、異常終了したか。そうなら、実行し直すたびに待たされるおそれがある。
     pub fn has_failed(&self) -> bool {
         matches!(self.harm, Some(Harm::Failed(_)))
+    }
+
+    /// 不合格の原因。
+    pub fn cause(&self) -> Cause {
+        match &self.harm {
+            Some(Harm::Failed(failure)) if failure.cause != Cause::Other => failure.cause,
+            _ => self.flaw_cause,
+        }
+    }
+
+    /// 誤った行を矢印で指した時系列。
+    pub(crate) fn timeline(&self) -> String {
+        let note = self.flaw.as_ref().map(|(index, sentence)| (*index, sentence.as_str()));
+        self.story.transcript(note)
     }
 
     /// 合格か不合格かで分ける。
@@ -138,8 +163,7 @@ impl Verdict {
 
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let note = self.flaw.as_ref().map(|(index, sentence)| (*index, sentence.as_str()));
-        f.write_str(&self.story.transcript(note))?;
+        f.write_str(&self.timeline())?;
         match self.ending() {
             Some(ending) => writeln!(f, "\n{ending}"),
             None => Ok(()),
@@ -197,6 +221,7 @@ pub(super) struct Flaw {
     /// 誤りが表に出た出来事の添字。書き込みの誤りは、あとで読むまで分からない
     exposed: usize,
     is_server: bool,
+    cause: Cause,
 }
 
 /// サーバーが、初めて `rules` と違う応答をしたところ。
@@ -209,7 +234,9 @@ pub(super) fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw>
             let misread = stock_read(event).filter(is_impossible);
             let write = misread.and_then(|stock| blame::lying_write(&story.events[..index], stock));
             let blame = write.unwrap_or((index, sentence));
-            return Some(Flaw { blame, exposed: index, is_server: true });
+            let is_unhandled = event.exchange().is_some_and(|it| it.reply == Some(Reply::Error));
+            let cause = if is_unhandled { Cause::Spelling } else { Cause::Other };
+            return Some(Flaw { blame, exposed: index, is_server: true, cause });
         }
     }
     None
@@ -230,8 +257,20 @@ fn stock_read(event: &Event) -> Option<u64> {
 fn worker_flaw(story: &Story, properties: Properties) -> Option<Flaw> {
     story.findings().into_iter().find_map(|(index, finding)| match finding {
         Finding::Flaw(property, sentence) if properties.has(property) => {
-            Some(Flaw { blame: (index, sentence), exposed: index, is_server: false })
+            let cause = match property {
+                Property::WithinLease if follows_late_reply(story, index) => Cause::StaleClock,
+                Property::WithinLease => Cause::Deadline,
+                _ => Cause::Other,
+            };
+            Some(Flaw { blame: (index, sentence), exposed: index, is_server: false, cause })
         }
         _ => None,
     })
+}
+
+/// `index` の出来事の直前に、同じワーカーが遅れた応答を受け取ったか。
+fn follows_late_reply(story: &Story, index: usize) -> bool {
+    let previous = story.events[..index].iter().rfind(|it| it.client == story.events[index].client);
+    let delivery = previous.and_then(Event::exchange).map(|it| it.delivery);
+    matches!(delivery, Some(Delivery::ReplyLate(_)))
 }

@@ -1,5 +1,6 @@
 //! プロトコルにない行の、どのフィールドがどう誤っているかを述べる。
 
+use crate::engine::{Cause, Failure};
 use crate::protocol::Name;
 
 /// 行の初めの語と、そのあとに並ぶものの、ひな型での名前。
@@ -20,19 +21,24 @@ const FIELDS: [(&str, &[&str]); 12] = [
 /// 値がないことを、それぞれの言語が文字列にしたもの。
 const ABSENT: [&str; 5] = ["", "undefined", "null", "None", "nil"];
 
-/// `who` の送ってきた `line` を読めないわけを述べる文。
-pub(super) fn describe(who: &str, line: &str) -> String {
+/// `who` の送ってきた `line` を読めないわけ。
+pub(super) fn describe(who: &str, line: &str) -> Failure {
+    let mut cause = Cause::Other;
     let reason = if line.contains("Promise") {
         "Promise が混じっている。io の操作には await をつけ、handle は async にしない。".to_owned()
     } else if ABSENT.contains(&line) {
         "値がない。handle は、どの分岐でも応答を return する。".to_owned()
     } else if line.starts_with("APPEND") {
         "ディスクの記録には、0 以上の整数しか書けない。".to_owned()
+    } else if let Some(reason) = wrong_field(line) {
+        reason
     } else {
-        wrong_field(line).unwrap_or("リクエストと応答の書き方を確かめる。".to_owned())
+        cause = Cause::Spelling;
+        "リクエストと応答の書き方を確かめる。".to_owned()
     };
     // 長い行は、先頭の 100 文字だけを引く。
-    format!("{who}が、プロトコルにない行 `{line:.100}` を送ってきた。{reason}")
+    let sentence = format!("{who}が、プロトコルにない行 `{line:.100}` を送ってきた。{reason}");
+    Failure { cause, sentence, line: Some(line.to_owned()) }
 }
 
 /// `line` の、初めに誤っているフィールドを述べる文。

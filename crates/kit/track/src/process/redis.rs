@@ -128,11 +128,11 @@ impl Instance for Redis {
         };
         let line = match self.ask(*request) {
             Ok(line) => line,
-            Err(sentence) => return Output::Failed(sentence),
+            Err(sentence) => return Output::Failed(sentence.into()),
         };
         match line.parse() {
             Ok(reply) => Output::Reply { reply, operations: Vec::new() },
-            Err(_) => Output::Failed(format!("スクリプトの応答を読めない: {line}")),
+            Err(_) => Output::Failed(format!("スクリプトの応答を読めない: {line}").into()),
         }
     }
 }

@@ -9,7 +9,7 @@ use super::child::Process;
 use super::malformed;
 use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance};
 use super::wire::{KILL, parse_output, read_line, spell_input};
-use crate::engine::{Input, Instance, Output, Signal, Subject};
+use crate::engine::{Cause, Failure, Input, Instance, Output, Signal, Subject};
 
 /// サーバーとワーカーの 1 つごとに、このコマンドでプロセスを起動する。
 /// 本物のシグナルで止め、落とせる。
@@ -122,7 +122,7 @@ impl Connection {
     }
 
     /// ためてある行を送り、`input` への出力を待つ。
-    pub(super) fn receive(&mut self, input: &Input) -> Result<Output, String> {
+    pub(super) fn receive(&mut self, input: &Input) -> Result<Output, Failure> {
         self.socket.get_mut().allowance = allowance(input);
         let who = input.recipient();
         let mut operations = Vec::new();
@@ -169,13 +169,15 @@ fn is_timeout(error: &io::Error) -> bool {
     matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut)
 }
 
-/// `who` から行が届かなかったわけを述べる文。
-fn silence(who: &str, error: &io::Error) -> String {
+/// `who` から行が届かなかったわけ。
+fn silence(who: &str, error: &io::Error) -> Failure {
     if is_timeout(error) {
         let seconds = LEAST_WAIT.as_secs();
-        return format!(
+        let sentence = format!(
             "{who}が、{seconds} 秒待っても応答しない。終わらないループがないかを確かめる。"
         );
+        return Failure { cause: Cause::Silent, ..sentence.into() };
     }
     format!("{who}が、途中で接続を閉じた。異常終了したのなら、プログラムのエラーが上にある。")
+        .into()
 }

@@ -12,7 +12,9 @@ use std::rc::Rc;
 use super::child::Process;
 use super::predictor::Predictor;
 use super::remote::{Connection, launch};
-use crate::engine::{Input, Instance, Output, Subject, fingerprint, is_repeated, unrepeatable};
+use crate::engine::{
+    Failure, Input, Instance, Output, Subject, fingerprint, is_repeated, unrepeatable,
+};
 
 /// 覚えておく出力の数。超えたら忘れる。ステップどうしは同じ列を多く含むので、9 つの分が収まる数にする。
 const MOST_KNOWN: usize = 900_000;
@@ -74,7 +76,7 @@ impl Host {
     }
 
     /// 起動から始まる `inputs` をまとめて送り、出力を覚える。
-    fn learn(&self, inputs: &[Input]) -> Result<(), String> {
+    fn learn(&self, inputs: &[Input]) -> Result<(), Failure> {
         let mut connection = self.connect()?;
         let mut key = 0;
         for batch in inputs.chunks(BATCH) {
@@ -137,7 +139,7 @@ impl Subject for Resident {
     }
 
     fn prefetch(&self, inputs: &[Input]) -> bool {
-        self.host().and_then(|host| host.learn(inputs)).is_ok()
+        self.host().is_ok_and(|host| host.learn(inputs).is_ok())
     }
 
     fn hurry(&self, check: &mut dyn FnMut()) {
@@ -214,7 +216,7 @@ impl Guest {
     }
 
     /// 済ませてあった入力に続けて、`input` を本当に送る。失敗した接続は、使い回さない。
-    fn execute(&mut self, input: &Input) -> Result<Output, String> {
+    fn execute(&mut self, input: &Input) -> Result<Output, Failure> {
         let mut connection = self.catch_up()?;
         connection.enqueue(input);
         let output = connection.receive(input)?;
@@ -223,7 +225,7 @@ impl Guest {
     }
 
     /// プロセスの側の状態を、ここまでの入力の列に追いつかせて、その接続を取り出す。
-    fn catch_up(&mut self) -> Result<Connection, String> {
+    fn catch_up(&mut self) -> Result<Connection, Failure> {
         let has_guessed = self.has_guessed();
         let result = self.send_unsent();
         if has_guessed && result.is_err() {
@@ -232,7 +234,7 @@ impl Guest {
         result
     }
 
-    fn send_unsent(&mut self) -> Result<Connection, String> {
+    fn send_unsent(&mut self) -> Result<Connection, Failure> {
         let unsent = std::mem::take(&mut self.unsent);
         let mut connection = self.connection.take().map_or_else(|| self.host.connect(), Ok)?;
         for batch in unsent.chunks(BATCH) {
@@ -258,7 +260,7 @@ impl Guest {
 impl Instance for Guest {
     fn feed(&mut self, input: &Input) -> Output {
         if self.guessing.get() == Guessing::Missed {
-            return Output::Failed("予想が外れたので、判定をやり直す。".to_owned());
+            return Output::Failed("予想が外れたので、判定をやり直す。".to_owned().into());
         }
         self.key = extend(self.key, input);
         let output = self.answer(input);

@@ -65,7 +65,7 @@ fn a_step_opens_with_its_accident() {
 fn an_accident_is_not_mended_by_granting_nobody() {
     let refusing = Program { lock: |_, _| Box::new(|_, _| Reply::Refused), ..RIGHT };
     let harm = STEPS[1].accident(&refusing, Pace::Virtual).harm;
-    assert_eq!(harm, Some(Harm::Failed("B は、ロックを取得できなかった。".to_owned())));
+    assert_eq!(harm, Some(Harm::Failed("B は、ロックを取得できなかった。".to_owned().into())));
     assert!(STEPS[1].accident(&RIGHT, Pace::Virtual).is_sound());
 }
 
@@ -323,7 +323,7 @@ fn the_audit_needs_a_stock() {
     let mute = Program { store: |_| Box::new(|_, _| Reply::Ok), ..RIGHT };
     let mut run = Run::new(&mute, Setup::STORY, &[]);
     run.finish();
-    let failure = What::Failed("ストアが、READ に OK を返した。".to_owned());
+    let failure = What::Failed("ストアが、READ に OK を返した。".to_owned().into());
     assert_eq!((run.events()[0].client, &run.events()[0].what), (Client::Admin, &failure));
 }
 

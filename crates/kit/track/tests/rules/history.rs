@@ -11,7 +11,12 @@ fn history(lines: &[&str], race: &[usize]) -> History {
     };
     let mut entries: Vec<Entry> = lines.iter().enumerate().map(entry).collect();
     let interrupted = entries.pop_if(|_| !race.is_empty()).map(|entry| (entry, race.to_vec()));
-    History { lines: lines.iter().map(|line| line.to_string()).collect(), entries, interrupted }
+    History {
+        lines: lines.iter().map(|line| line.to_string()).collect(),
+        entries,
+        interrupted,
+        ..History::default()
+    }
 }
 
 #[track_caller]

@@ -79,7 +79,7 @@ fn what(words: &[&str]) -> What {
         ["CRASH"] => What::Crashed,
         ["FINISH"] => What::Finished,
         ["OVERDUE"] => What::Overdue,
-        ["FAIL", sentence] => What::Failed(sentence.to_owned()),
+        ["FAIL", sentence] => What::Failed(sentence.to_owned().into()),
         ["AUDIT", stock] => What::Audited(stock.parse().unwrap()),
         ["RESTART", "lock"] => What::Restarted(lock),
         ["RESTART", "lock", ttl] => What::Restarted(Restart { ttl: ttl.parse().ok(), ..lock }),

@@ -177,7 +177,13 @@ fn weekly_node_test_is_red_and_then_green() -> Result<()> {
          --skipLibCheck --module nodenext --types node --allowImportingTsExtensions *.ts",
         install("typescript")?
     );
-    Folder::paste("typescript", "shipping.ts", &setup, "node --test --test-force-exit")?.check()
+    Folder::paste(
+        "typescript",
+        "shipping.ts",
+        &setup,
+        "node --test --test-force-exit shipping.test.ts",
+    )?
+    .check()
 }
 
 #[test]

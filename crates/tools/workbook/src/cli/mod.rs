@@ -64,14 +64,16 @@ enum Query {
 
 /// コマンドの文法。使い方の説明も、clap がここから作る。
 fn grammar() -> clap::Command {
-    in_japanese(Cli::command()).subcommand_help_heading("コマンド(省けば serve)")
+    in_japanese(Cli::command())
+        .subcommand_help_heading("コマンド(省けば serve)")
+        .after_help("自分のロックを書くプロジェクトは、cargo track new ../my-lock で作る。")
 }
 
 /// `command` と、その中のすべてのコマンドの説明を、日本語にする。
 fn in_japanese(command: clap::Command) -> clap::Command {
     let help = Arg::new("help").short('h').long("help").action(ArgAction::HelpShort);
     command
-        .help_template("{about}\n\n使い方: {usage}\n\n{all-args}")
+        .help_template("{about}\n\n使い方: {usage}\n\n{all-args}{after-help}")
         .disable_help_flag(true)
         .disable_help_subcommand(true)
         .arg(help.help("この説明を見せる"))
@@ -236,7 +238,7 @@ mod tests {
         ] {
             let help = help(&unparsed(arguments));
             assert!(help.contains(&format!("使い方: cargo run -- {usage}\n\n{listed}")), "{help}");
-            assert!(help.ends_with("この説明を見せる\n"), "{help}");
+            assert!(help.contains("この説明を見せる\n"), "{help}");
         }
     }
 }

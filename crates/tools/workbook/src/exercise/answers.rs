@@ -14,7 +14,8 @@ use crate::system::files;
 
 /// 合格した答えと、知らせ終えたことの記録。
 ///
-/// 合格は `演習 ハッシュ値`、本からなくなったと知らせた演習は `dropped 演習` の 1 行になる。
+/// 合格は `演習 ハッシュ値`、本からなくなったと知らせた演習は `dropped 演習`、
+/// 判定した演習は `opened 演習` の 1 行になる。
 /// 1 行ずつ足すだけなので、2 つのコマンドが同時に動いても壊れない。
 const PROGRESS: &str = ".progress";
 
@@ -140,14 +141,39 @@ impl Answers {
             |line: &String| keys.iter().position(|key| line.starts_with(&format!("{key} ")));
         let last = self.progress()?.iter().rev().find_map(position);
 
+        // 初めは、Rust の要らない演習を勧める。
+        let first = keys.iter().position(|key| self.catalog.is_scenario(key)).unwrap_or(0);
         // 終わりまで解けていれば、先頭に戻って、飛ばした演習を探す。
-        let (before, after) = keys.split_at(last.map_or(0, |last| last + 1));
+        let (before, after) = keys.split_at(last.map_or(first, |last| last + 1));
         for key in after.iter().chain(before) {
             if self.state(key)? != State::Solved {
                 return Ok(Some(key));
             }
         }
         Ok(None)
+    }
+
+    /// 最後に判定した演習。
+    pub(super) fn opened(&self) -> Result<Option<&str>> {
+        let progress = self.progress()?;
+        let last = progress.iter().rev().find_map(|line| line.strip_prefix("opened "));
+        Ok(self.catalog.keys.iter().map(String::as_str).find(|key| Some(*key) == last))
+    }
+
+    /// いま解いている演習。最後に判定したものが解けていれば、その次である。
+    pub(super) fn current(&self) -> Result<Option<&str>> {
+        match self.opened()? {
+            Some(key) if self.state(key)? != State::Solved => Ok(Some(key)),
+            _ => self.next(),
+        }
+    }
+
+    /// [`Answers::opened`] の返す値を替える。
+    pub(super) fn remember_opened(&self, key: &str) -> Result<()> {
+        if self.opened()? == Some(key) {
+            return Ok(());
+        }
+        self.record(&format!("opened {key}"))
     }
 
     /// 中身が `answer` の答えで合格したことを記録する。

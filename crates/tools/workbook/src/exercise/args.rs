@@ -9,7 +9,7 @@ pub(crate) struct Exercise {
     /// 判定する演習(例: 4-1、fencing、lease/predict)。省けば一覧を見せる
     #[arg(value_name = "名前")]
     pub name: Option<String>,
-    /// 保存するたびに判定し、解けたら次へ進む
+    /// 保存するたびに判定する
     #[arg(long)]
     pub watch: bool,
     /// 答えを動かす時間の上限(省けば 10 秒)
@@ -31,23 +31,23 @@ pub(crate) struct Exercise {
 pub(crate) enum Action {
     /// ヒントを見せる
     Hint {
-        /// 演習の名前
+        /// 演習の名前。省けば、いま解いている演習
         #[arg(value_name = "名前")]
-        name: String,
+        name: Option<String>,
         /// 2 つ目のヒントも見せる
         #[arg(long)]
         more: bool,
     },
     /// 解答を見せる
     Solution {
-        /// 演習の名前
+        /// 演習の名前。省けば、いま解いている演習
         #[arg(value_name = "名前")]
-        name: String,
+        name: Option<String>,
     },
     /// 今の答えをバックアップして、問題に戻す
     Reset {
-        /// 演習の名前
+        /// 演習の名前。省けば、いま解いている演習
         #[arg(value_name = "名前")]
-        name: String,
+        name: Option<String>,
     },
 }

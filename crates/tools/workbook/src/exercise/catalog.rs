@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail};
 use serde::Deserialize;
 use snapshot_format::without_number;
-use track::judge::STEPS;
+use track::engine::half_width;
+use track::judge::{STEPS, Step};
 
 use crate::progress::ANSWERS;
 use crate::system::names;
@@ -44,40 +45,41 @@ impl Catalog {
         found.map_or(key, String::as_str)
     }
 
-    /// 打たれた名前の演習。`章/名前` のほかに、ページにある番号(`4-1`)と、章の名前でも引ける。
+    /// 演習 `key` のある章の番号。
+    pub(super) fn chapter(&self, key: &str) -> usize {
+        self.folder(key).split('-').next().and_then(|it| it.parse().ok()).unwrap_or(1)
+    }
+
+    /// `4-1` のような、ページにある番号。
+    pub(super) fn number(&self, key: &str) -> String {
+        let chapter = self.chapter(key);
+        let earlier = self.keys.iter().take_while(|it| *it != key);
+        format!("{chapter}-{}", earlier.filter(|it| self.chapter(it) == chapter).count() + 1)
+    }
+
+    /// 番号と題。
+    pub(super) fn heading(&self, key: &str) -> Result<String> {
+        Ok(format!("演習 {} {}", self.number(key), self.title(key)?))
+    }
+
+    /// 打たれた名前の演習。`章/名前` のほかに、番号(`4-1`)と、章の名前か番号でも引ける。
     pub(crate) fn find(&self, name: &str) -> Result<&str> {
-        if let Some(key) = self.keys.iter().find(|key| *key == name) {
-            return Ok(key);
+        let typed = half_width(name).replace(['ー', '−'], "-");
+        for key in &self.keys {
+            let names = [key.clone(), self.number(key), self.chapter(key).to_string()];
+            if names.contains(&typed) || key.starts_with(&format!("{typed}/")) {
+                return Ok(key);
+            }
         }
-        let (chapter, nth) = self.by_number(name)?.unwrap_or((name.to_owned(), 1));
-        let prefix = format!("{chapter}/");
-        let keys: Vec<_> = self.keys.iter().filter(|key| key.starts_with(&prefix)).collect();
-        if let Some((_, key)) = (1..).zip(&keys).find(|(number, _)| *number == nth) {
-            return Ok(key);
-        }
-        if keys.is_empty()
-            && let Some((step, _)) = (1..).zip(STEPS).find(|(_, step)| step.page == chapter)
-        {
+        let is_named = |step: &Step| step.page == typed || step.chapter.to_string() == typed;
+        if let Some((step, Step { chapter, .. })) = (1..).zip(STEPS).find(|(_, it)| is_named(it)) {
             bail!(
-                "{chapter} の章に演習はなく、課題はステップ {step} である。\
+                "第 {chapter} 章に演習はなく、課題はステップ {step} である。\
                  cargo track new ../my-lock で作るプロジェクトで、cargo judge {step} を実行する。"
             );
         }
         let missing = names::no_such("演習", name, &self.keys);
         bail!("{missing}すべての名前は cargo run -- exercise で見られる。")
-    }
-
-    /// `4-1` や `4` が指す、章の名前と、その章の何題目か。
-    fn by_number(&self, name: &str) -> Result<Option<(String, usize)>> {
-        let (chapter, nth) = name.split_once('-').unwrap_or((name, "1"));
-        let (Ok(chapter @ 1..), Ok(nth)) = (chapter.parse::<usize>(), nth.parse()) else {
-            return Ok(None);
-        };
-        // 目次の、字下げのない項目が章である。
-        let summary = read(&self.root, "book/SUMMARY.md")?;
-        let item = summary.lines().filter(|line| line.starts_with("- [")).nth(chapter - 1);
-        let link = item.and_then(|item| item.strip_suffix(".md)")?.rsplit_once('('));
-        Ok(link.map(|(_, page)| (page.to_owned(), nth)))
     }
 
     /// Rust の関数ではなく、筋書きを書く演習か。
@@ -113,8 +115,13 @@ impl Catalog {
     /// 問題の 1 行目にある題。
     pub(super) fn title(&self, key: &str) -> Result<String> {
         let starter = self.starter(key)?;
-        let heading = starter.lines().next().and_then(|line| line.split_once("演習: "));
+        let heading = starter.lines().next().and_then(|line| line.split_once(": "));
         Ok(heading.unwrap_or_default().1.to_owned())
+    }
+
+    /// 解いて分かることを述べる、1 行の文。
+    pub(super) fn lesson(&self, key: &str) -> Result<String> {
+        self.part(key, "lesson.txt")
     }
 
     /// 段階ごとのヒント。`hint.md` に、`---` の行で区切って書いてある。
@@ -140,12 +147,23 @@ mod tests {
 
     #[test]
     fn an_exercise_is_found_by_its_number_or_its_chapter() {
-        for name in ["fencing/last-token", "fencing", "4-1", "4"] {
+        for name in ["fencing/last-token", "fencing", "4-1", "4", "４ー１"] {
             assert_eq!(catalog().find(name).unwrap(), "fencing/last-token");
         }
         assert_eq!(catalog().find("13-2").unwrap(), "redlock/node");
         for name in ["4-2", "4-0", "0-1", "99-1", ""] {
             assert!(catalog().find(name).unwrap_err().to_string().contains("という演習はない"));
+        }
+    }
+
+    #[test]
+    fn every_lesson_and_every_row_of_the_list_fits_eighty_columns() {
+        let catalog = catalog();
+        let width =
+            |text: String| -> usize { text.trim().chars().map(|it| it.len_utf8().min(2)).sum() };
+        for key in &catalog.keys {
+            assert!((1..=80).contains(&width(catalog.lesson(key).unwrap())), "{key}");
+            assert!((1..=60).contains(&width(catalog.title(key).unwrap())), "{key}");
         }
     }
 

@@ -10,6 +10,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
+use track::terminal::{Notice, has_color};
 
 use super::catalog::{Catalog, FOLDER};
 use super::child;
@@ -36,7 +37,7 @@ async fn judge_scenario(catalog: &Catalog, key: &str, limit: Duration) -> Result
     let player = program::build(&catalog.root, "scenario-exercises").context(broken)?;
     let mut command = Command::new(player);
     command.current_dir(&catalog.root).arg(key).arg(catalog.answer_file(key));
-    let ran = child::run(command, limit).await.context("筋書きを実行できない")?;
+    let ran = run(command, limit).await.context("筋書きを実行できない")?;
     print(&ran.output);
     // 筋書きは必ず終わるので、合否が出なければ、原因はプログラムにある。
     match ran.status.and_then(|status| status.code()) {
@@ -60,7 +61,7 @@ async fn judge_function(catalog: &Catalog, key: &str, limit: Duration) -> Result
         return Ok(false);
     }
 
-    let ran = child::run(Command::new(program), limit).await.context("答えを動かせない")?;
+    let ran = run(Command::new(program), limit).await.context("答えを動かせない")?;
     print(&ran.output);
     let Some(status) = ran.status else {
         let seconds = limit.as_secs();
@@ -78,6 +79,12 @@ async fn judge_function(catalog: &Catalog, key: &str, limit: Duration) -> Result
     Ok(status.code() == Some(PASSED))
 }
 
+/// [`child::run`] が長引いたら、どれだけ待つかを知らせる。
+async fn run(command: Command, limit: Duration) -> std::io::Result<child::Ran> {
+    let _notice = Notice::new(&format!("判定している。上限は {} 秒である。", limit.as_secs()));
+    child::run(command, limit).await
+}
+
 /// 答えと検査を `program` にコンパイルし、成功すれば `true` を返す。
 /// エラーと警告は、rustc がそのまま端末に出す。
 async fn compile(catalog: &Catalog, key: &str, program: &Path) -> Result<bool> {
@@ -87,6 +94,7 @@ async fn compile(catalog: &Catalog, key: &str, program: &Path) -> Result<bool> {
     let mut rustc = Command::new("rustc");
     // 標準入力から渡すと、パスをルートから数えるので、エラーの場所を端末からそのまま開ける。
     rustc.current_dir(&catalog.root).args(["-", "--edition=2024", "-o"]).arg(program);
+    rustc.arg(if has_color() { "--color=always" } else { "--color=never" });
     rustc.stdin(File::open(&source).context(unwritable)?);
     let status = child::wait(rustc).await.context("rustc を動かせない。PATH にあるかを確かめる")?;
     Ok(status.success())
@@ -118,7 +126,7 @@ fn program_source(catalog: &Catalog, key: &str) -> String {
             std::panic::set_hook(Box::new(|panic| eprintln!("{{panic}}")));
             let verdict: Verdict = answer::main();
             let Err(failure) = verdict else {{ std::process::exit({PASSED}) }};
-            eprintln!("不合格: {{failure:?}}");
+            eprintln!("✗ {{failure:?}}");
             std::process::exit({FAILED});
         }}"#
     )

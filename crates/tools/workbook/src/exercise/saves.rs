@@ -6,12 +6,8 @@
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-use anyhow::Result;
-
-use crate::system::terminal::complain;
-
 /// 見に行く間隔。これだけの間変わらなければ、書き終わったとみなす。
-const INTERVAL: Duration = Duration::from_millis(100);
+pub(super) const INTERVAL: Duration = Duration::from_millis(100);
 
 /// 監視するファイル。まだなくてもよい。
 pub(super) struct Watched {
@@ -36,55 +32,38 @@ impl Stamp {
     }
 }
 
-/// `files[first]` で一度、それからは `files` のどれかが保存されるたびに、その番号で `act` を呼ぶ。
-///
-/// 終わることはない。`act` の途中で保存されたら、それをやめて新しく呼ぶ。
-/// エラーは見せるだけにして、次の保存を待つ。
-pub(super) async fn on_save(
-    files: &[Watched],
-    first: usize,
-    act: impl AsyncFn(usize) -> Result<()>,
-) {
-    let mut seen = stamps(files);
-    let mut saved = vec![first];
-    loop {
-        let acting = async {
-            for &number in &saved {
-                if let Err(error) = act(number).await {
-                    complain(&error);
-                }
-            }
-            // 呼び終えても `select!` を抜けず、次の保存を待つ。
-            std::future::pending().await
-        };
-        saved = tokio::select! {
-            never = acting => never,
-            saved = next_saves(files, &mut seen) => saved,
-        };
-    }
+/// 監視しているファイルと、それぞれを最後に見たときの様子。
+pub(super) struct Saves {
+    files: Vec<Watched>,
+    seen: Vec<Option<Stamp>>,
 }
 
-/// `seen` から変わったファイルが現れるまで待ち、その番号を返す。
-///
-/// `seen` は、`files` のそれぞれを最後に見たときの様子で、見るたびに更新する。
-async fn next_saves(files: &[Watched], seen: &mut [Option<Stamp>]) -> Vec<usize> {
-    let mut saved = Vec::new();
-    while saved.is_empty() {
-        for (number, now) in settled(files).await.into_iter().enumerate() {
-            // 名前を変えて保存する途中のファイルは、見えないことがある。
-            // 前の様子を覚えたままにする。
-            let Some(now) = now else { continue };
-            let is_saved = match &seen[number] {
-                Some(before) => *before != now,
-                None => now.content != files[number].original.as_bytes(),
-            };
-            if is_saved {
-                saved.push(number);
-            }
-            seen[number] = Some(now);
-        }
+impl Saves {
+    pub(super) fn watch(files: Vec<Watched>) -> Saves {
+        Saves { seen: stamps(&files), files }
     }
-    saved
+
+    /// 保存されるまで待ち、そのファイルの番号を返す。待つのを途中でやめても、保存は見落とさない。
+    pub(super) async fn next(&mut self) -> Vec<usize> {
+        let Saves { files, seen } = self;
+        let mut saved = Vec::new();
+        while saved.is_empty() {
+            for (number, now) in settled(files).await.into_iter().enumerate() {
+                // 名前を変えて保存する途中のファイルは、見えないことがある。
+                // 前の様子を覚えたままにする。
+                let Some(now) = now else { continue };
+                let is_saved = match &seen[number] {
+                    Some(before) => *before != now,
+                    None => now.content != files[number].original.as_bytes(),
+                };
+                if is_saved {
+                    saved.push(number);
+                }
+                seen[number] = Some(now);
+            }
+        }
+        saved
+    }
 }
 
 /// 間をおいても変わらなくなるまで見直す。書いている途中のファイルを、書き終えたものと取り違えない。

@@ -11,8 +11,9 @@ pub(crate) fn say(text: &str) {
 /// 標準出力に書けなかったことがあるか。コマンドの終わりに、1 回だけ知らせる。
 static LOST: AtomicBool = AtomicBool::new(false);
 
-/// 文字列をそのまま出す。`| head` のように読み手が先に閉じることがあるので、それだけは騒がない。
+/// 文字列を、端末なら印に色をつけて出す。`| head` のように読み手が先に閉じることがあるので、それだけは騒がない。
 pub(crate) fn print(text: &str) {
+    let text = track::terminal::paint(text);
     let mut out = std::io::stdout().lock();
     let written = out.write_all(text.as_bytes()).and_then(|()| out.flush());
     if written.is_err_and(|error| error.kind() != std::io::ErrorKind::BrokenPipe) {

@@ -3,9 +3,9 @@
 use std::path::Path;
 use std::process::Command;
 
-use track::notice::Notice;
 use track::process::Backend;
 use track::process::redis::Redis;
+use track::terminal::Notice;
 use track::{Ms, Name, Reply, Request, Token};
 
 use crate::project::Project;

@@ -5,11 +5,11 @@ use std::process::Command;
 use std::{fs, io};
 
 use track::judge::{LAST, STEPS};
-use track::notice::Notice;
+use track::terminal::{Notice, has_color, say};
 
 use crate::project::{Outcome, Project, SOLUTIONS};
 use crate::sources::FILES;
-use crate::{record, script};
+use crate::{record, script, steps};
 
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
@@ -25,16 +25,16 @@ const CHOICES: [&[&str]; 8] = [
 
 /// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
 pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
-    if step <= LAST {
-        replace_program(project, step)?;
-        return Ok(true);
-    }
     STEPS[step - 1].backend.require()?;
     // ステップ 10 と 11 の事故は、ステップ 9 のワーカーで起こす。この 2 つは、互いには依存しない。
-    if project.custom.is_empty() {
-        replace_program(project, LAST)?;
+    if step <= LAST || project.custom.is_empty() {
+        replace_program(project, step.min(LAST))?;
     }
-    replace_script(project, step)?;
+    if step > LAST {
+        replace_script(project, step)?;
+    }
+    record::set_task(None)?;
+    say(&steps::after(step));
     Ok(true)
 }
 
@@ -64,7 +64,6 @@ fn replace_program(project: &Project, step: usize) -> Outcome<()> {
         return Err(sentence.into());
     }
 
-    let _notice = Notice::new("どのファイルを解答に替えれば通るかを、調べている。");
     let attic = back_up(&paths(project, &FILES))?;
     // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
     let choice = find_choice(project, step, &attic);
@@ -98,7 +97,9 @@ fn find_choice(
     attic: &Path,
 ) -> Outcome<Option<&'static [&'static str]>> {
     let files = paths(project, &FILES);
-    for replaced in CHOICES {
+    let notice = Notice::new("どのファイルを解答に替えるかを調べている。");
+    for (tried, replaced) in CHOICES.into_iter().enumerate() {
+        notice.advance(100 * tried / CHOICES.len());
         install(project, step, attic, replaced)?;
         // 読者のファイルと解答は、組み合わせるとビルドできないことがある。
         if files.iter().any(|file| is_outdated(step, file)) || project.compile().is_err() {
@@ -109,7 +110,7 @@ fn find_choice(
             return Ok(Some(replaced));
         }
         // 組ごとの途中の結果は、読者に見せない。
-        let failure = project.judge(step, step, |_| {})?;
+        let failure = project.judge(step, step, &|_| {})?;
         if failure.is_none() {
             return Ok(Some(replaced));
         }
@@ -176,7 +177,7 @@ fn back_up(files: &[PathBuf]) -> Outcome<PathBuf> {
 
 /// ステップ `step` では、何も替えなかったことを知らせる。
 fn report_nothing(step: usize) {
-    println!("ステップ {step} には、もう通っている。何も替えなかった。");
+    say(&format!("ステップ {step} には、もう通っている。何も替えなかった。"));
 }
 
 /// 替えたファイル `replaced` を、`attic` の元のファイルとの差分とともに見せる。
@@ -186,8 +187,8 @@ fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
         show_difference(&same_name_in(attic, file), file);
         names.push(file.file_name().unwrap_or_default().to_string_lossy());
     }
-    println!("\n{} を解答に替えて、ステップ {step} を済ませた。", names.join("、"));
-    println!("元のファイルは {} にある。", attic.display());
+    say(&format!("\n{} を解答に替えて、ステップ {step} を済ませた。", names.join("、")));
+    say(&format!("元のファイルは {} にある。", attic.display()));
 }
 
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。
@@ -200,9 +201,10 @@ pub(crate) fn show_change(project: &Project, step: usize) {
 /// `old` から `new` への差分を、git で見せる。
 fn show_difference(old: &Path, new: &Path) {
     let mut diff = Command::new("git");
-    diff.args(["--no-pager", "diff", "--no-index"]).arg(old).arg(new);
+    let color = if has_color() { "--color" } else { "--no-color" };
+    diff.args(["--no-pager", "diff", "--no-index", color]).arg(old).arg(new);
     // 差分があると git は 1 で終わるので、起動できたかどうかだけを見る。
     if diff.status().is_err() {
-        println!("git がないので、{} の差分は見せられない。", new.display());
+        say(&format!("git がないので、{} の差分は見せられない。", new.display()));
     }
 }

@@ -9,8 +9,9 @@ use track::judge::exam::review;
 use track::judge::{LAST, STEPS};
 use track::language::RUST;
 use track::process::Resident;
+use track::terminal::say;
 
-use crate::project::{Failure, Outcome, Project, read_text, say};
+use crate::project::{Failure, Outcome, Project, read_text, show};
 use crate::record;
 use crate::sources::Sources;
 
@@ -26,33 +27,66 @@ pub(crate) fn run(project: &Project, number: &str) -> Outcome<bool> {
         "3" => sync_less(&build_copy(project, "exam3")?)?,
         _ => return Err("修了課題は、1 から 3 で指定する。".into()),
     };
-    if is_passed {
-        record::complete(&format!("exam{number}"))?;
-        println!("✓ 修了課題 {number}");
-    } else {
-        println!("✗ 修了課題 {number}: ヒントは cargo hint exam{number} にある。");
+    let name = format!("exam{number}");
+    if !is_passed {
+        record::set_task(Some(&name))?;
+        say(&format!("✗ 修了課題 {number}: ヒントは cargo hint {name} にある。"));
+        return Ok(false);
     }
-    Ok(is_passed)
+    record::set_task(None)?;
+    record::complete(&name)?;
+    say(&format!("✓ 修了課題 {number} は合格。{}", next()));
+    Ok(true)
+}
+
+/// まだ通っていない最初の課題の番号。
+pub(crate) fn pending() -> Option<&'static str> {
+    ["1", "2", "3"].into_iter().find(|number| !record::has_passed(&format!("exam{number}")))
+}
+
+/// 次にすることを述べる文。
+pub(crate) fn next() -> String {
+    match pending() {
+        Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
+        None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
+    }
+}
+
+/// 課題 1 に通ったあとで、同僚のワーカーを書き換えたか。
+fn is_mending(colleague: &Sources) -> bool {
+    let original = Sources { directory: COLLEAGUE.into(), ..*colleague };
+    let code = |sources: &Sources| fs::read(sources.file("worker")).ok();
+    record::has_passed("exam1") && code(colleague) != code(&original)
 }
 
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
+/// そのあとでワーカーを直したのなら、壊れなければ合格である。
 fn break_the_books(project: &Project) -> Outcome<bool> {
     // 同僚のプログラムはひな型の言語で書いてあるので、読者の起動コマンドは使わない。
     let colleague = Project { custom: Vec::new(), ..beside(project, "exam1") };
     let directory = &colleague.sources.directory;
     if !Path::new(directory).exists() {
         copy_files(COLLEAGUE, directory, |_| true)?;
-        println!("同僚のプログラムを {directory} に置いた。筋書きは、そこの moves.txt に書く。");
+        say(&format!(
+            "同僚のプログラムを {directory} に置いた。筋書きは、そこの moves.txt に書く。"
+        ));
     }
     colleague.build()?;
     let script = read_text(&format!("{directory}/moves.txt"))?;
     let verdict = review::play(&Resident::new(colleague.command()), &script)?;
-    println!("{}", verdict.story.transcript(None));
+    say(&verdict.story.transcript(None));
+    if is_mending(&colleague.sources) {
+        match &verdict.harm {
+            Some(harm) => say(&format!("{harm}\n書き換えたワーカーも、この筋書きで壊れる。")),
+            None => say("✓ 直したワーカーは、この筋書きに耐えた。在庫も出荷も、注文と合っている。"),
+        }
+        return Ok(verdict.harm.is_none());
+    }
     let Some(harm) = verdict.harm else {
-        println!("在庫も出荷も、注文と合っている。帳簿は、まだ壊れていない。");
+        say("在庫も出荷も、注文と合っている。帳簿は、まだ壊れていない。");
         return Ok(false);
     };
-    println!("{harm}");
+    say(&harm.to_string());
     // 帳簿に出ない害では、合格にしない。
     Ok(harm.property() == Property::Books)
 }
@@ -60,14 +94,14 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
 /// 課題 3。`fsync` を目標まで減らし、それでもすべてのステップと電源断に耐えれば合格である。
 fn sync_less(project: &Project) -> Outcome<bool> {
     let syncs = cost::syncs(&Resident::new(project.command()));
-    println!("{ORDERS} 件の注文で、fsync は {syncs} 回だった。目標は {TARGET} 回以下である。");
-    println!("ステップ 9 の解答は {BASELINE} 回、この課題の解答は {REFERENCE} 回で済ませる。");
+    say(&format!("{ORDERS} 件の注文で、fsync は {syncs} 回だった。目標は {TARGET} 回以下である。"));
+    say(&format!("ステップ 9 の解答は {BASELINE} 回、この課題の解答は {REFERENCE} 回で済ませる。"));
     // この課題で壊しやすいのは永続化なので、電源断、ステップ 7、残りの順に試す。
     if syncs > TARGET || !project.search(&["cost"])? {
         return Ok(false);
     }
-    let Some(Failure { step, report }) = project.judge(7, LAST, say)? else { return Ok(true) };
-    println!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title);
+    let Some(Failure { step, report }) = project.judge(7, LAST, &show)? else { return Ok(true) };
+    say(&format!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title));
     Ok(false)
 }
 
@@ -96,7 +130,9 @@ fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
     let is_code =
         |path: &Path| path.extension() == Some(project.sources.language.extension.as_ref());
     copy_files(&project.sources.directory, directory, is_code)?;
-    println!("いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。");
+    say(&format!(
+        "いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。"
+    ));
     Ok(())
 }
 

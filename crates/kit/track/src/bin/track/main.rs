@@ -5,6 +5,7 @@ mod card;
 mod catch_up;
 mod digest;
 mod exam;
+mod hints;
 mod project;
 mod record;
 mod rerun;
@@ -16,28 +17,29 @@ mod watch;
 
 use std::env;
 use std::net::SocketAddr;
-use std::process::{Command, ExitCode};
+use std::process::{Command, ExitCode, Stdio};
 
-use project::{Outcome, Project, SOLUTIONS};
-use track::judge::{self, LAST, Pace, STEPS};
-use track::language::RUST;
-use track::notice::Notice;
+use project::{Outcome, Project};
+use track::engine::half_width;
+use track::judge::{self, Pace, STEPS};
 use track::process::{Backend, Resident};
 use track::relay::{self, CHILD};
+use track::terminal::{Notice, print, say};
 use track::{replay, shell};
 
 const USAGE: &str = "使い方:
-  cargo judge [ステップ] [--watch]   ステップを判定する。--watch は、保存のたびに繰り返す
-  cargo replay [アドレス]            最後に不合格になった実行だけを繰り返す。デバッガーの使い方は README.md にある
-  cargo accident ステップ            そのステップの事故を、本物のプロセスで起こす
-  cargo hint ステップ [2|3]          3 つのヒントを、順に見る。修了課題なら、ステップの代わりに exam1 などと書く
-  cargo catch-up ステップ            そのステップまでを解答で済ませる。元のファイルは attic に残る
-  cargo explore [故障の数]           故障の入れ方を、すべて試す
-  cargo finish [シード]              故障の中で 30 件の注文を処理し、帳簿を突き合わせる
-  cargo finish --postgres [シード]   同じことを、ステップ 11 の SQL の上で行う
-  cargo exam 番号                    修了課題の 1、2、3 を判定する
-  cargo lockd、store、worker A 3     サーバーとワーカーを、手で動かす
-ステップは 1 から 11 で、cargo judge で省くと、まだ通っていない最初のステップになる。";
+  cargo judge [ステップ] [--watch]  判定する。--watch は、保存のたびに繰り返す
+  cargo hint [ステップ [2|3]]       ヒントを順に見る。修了課題は exam1 と書く
+  cargo replay [アドレス]           最後に不合格になった実行だけを繰り返す
+  cargo accident [ステップ]         そのステップの事故を、本物のプロセスで起こす
+  cargo catch-up ステップ           そこまでを解答で済ませる。元は attic に残る
+  cargo explore [故障の数]          故障の入れ方を、すべて試す
+  cargo finish [シード]             故障の中で 30 件の注文を処理する
+  cargo finish --postgres [シード]  同じことを、ステップ 11 の SQL の上で行う
+  cargo exam [番号]                 修了課題の 1、2、3 を判定する
+  cargo lockd、store、worker A 3    サーバーとワーカーを、手で動かす
+ステップは 1 から 11 で、省くと、いま取り組んでいるものになる。
+詳しくは README.md にある。章末の演習は、本のフォルダーで実行する。";
 
 fn main() -> ExitCode {
     // `--` のあとは、ひな型のない言語で書いたプログラムを起動するコマンドである。
@@ -56,6 +58,10 @@ fn main() -> ExitCode {
         return code;
     }
 
+    if words.iter().any(|word| matches!(*word, "--help" | "-h")) {
+        say(USAGE);
+        return ExitCode::SUCCESS;
+    }
     // アダプターは `lockcheck` が起動するので、プロジェクトを探さない。
     let outcome = match words[..] {
         ["adapter"] => adapter::run(None),
@@ -74,21 +80,23 @@ fn main() -> ExitCode {
 /// コマンドを実行し、合格したかを返す。
 fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
     match *words {
-        ["judge"] => steps::judge(project, None),
-        ["judge", "--watch"] => watch::run(|| steps::judge(project, None)),
-        ["judge", number] => steps::judge(project, Some(step_number(number)?)),
+        ["judge"] => steps::judge(project, steps::pending(project)),
+        ["judge", "--watch"] => watch::run(project, steps::pending(project)),
+        ["judge", number] => steps::judge(project, step_number(number)?),
         ["judge", number, "--watch"] | ["judge", "--watch", number] => {
-            let number = step_number(number)?;
-            watch::run(|| steps::judge(project, Some(number)))
+            watch::run(project, step_number(number)?)
         }
         ["replay"] => failed(project).replay(None),
         ["replay", address] if address.parse::<SocketAddr>().is_ok() => {
             project.replay(Some(address))
         }
         ["accident", number] => accident(project, step_number(number)?),
-        ["hint", name] => hint(project, name, 1),
-        ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, name, nth.parse()?),
-        ["exam", number] => exam::run(project, number),
+        ["accident"] => accident(project, record::furthest().clamp(1, STEPS.len())),
+        ["hint"] => hint(project, &record::task(), 1),
+        ["hint", name] => hint(project, &half_width(name), 1),
+        ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, &half_width(name), nth.parse()?),
+        ["exam"] => exam::run(project, exam::pending().unwrap_or("1")),
+        ["exam", number] => exam::run(project, &half_width(number)),
         ["catch-up", number] => catch_up::run(project, step_number(number)?),
         // 故障の数を省くと、上限の 3 個まで入れる。
         ["explore"] => explore(project, "3"),
@@ -116,7 +124,7 @@ fn by_hand(project: &Project, words: &[&str]) -> Outcome<bool> {
 
 /// `word` を、1 から数えたステップの番号として読む。
 fn step_number(word: &str) -> Outcome<usize> {
-    match word.parse() {
+    match half_width(word).parse() {
         Ok(number) if (1..=STEPS.len()).contains(&number) => Ok(number),
         _ => Err(USAGE.into()),
     }
@@ -136,51 +144,41 @@ fn prepare(project: &Project, backend: Backend) -> Outcome<()> {
 fn accident(project: &Project, number: usize) -> Outcome<bool> {
     let step = &STEPS[number - 1];
     prepare(project, step.backend)?;
-    let _notice = Notice::new("本物のプロセスと時計で、事故を起こしている。");
+    let _notice = Notice::new("本物のプロセスと時計で、事故を起こしている。数秒かかる。");
     // 本のプログラムがあれば任せる。同じ事故を起こして、本と同じ図も描く。
     if let Some(book) = project.book() {
         let mut command = Command::new(book);
         command.args(["track", "draw", &number.to_string()]).arg(&project.sources.directory);
         command.arg("--").args(project.command());
         // 本がまだビルドされていないか、移されていれば、図なしで続ける。
-        if let Ok(status) = command.status() {
-            return Ok(status.success());
+        if let Ok(output) = command.stderr(Stdio::inherit()).output() {
+            print(&String::from_utf8_lossy(&output.stdout));
+            return Ok(output.status.success());
         }
     }
     let subject = step.backend.launch(project.sources.directory.as_ref(), project.command())?;
     let verdict = step.accident(&*subject, Pace::Real);
-    print!("{verdict}");
+    print(&verdict.to_string());
     if project.book().is_some() {
-        println!("本のフォルダーで cargo run -- build を済ませておくと、この実行の図も描く。");
+        say("本のフォルダーで cargo run -- build を済ませておくと、この実行の図も描く。");
     }
     Ok(verdict.is_sound())
 }
 
-/// `nth` 番目のヒントを見せる。`name` は、ステップの番号か、修了課題の名前である。
+/// `cargo hint`。
 fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
-    let hints = match judge::exam::HINTS.iter().find(|(exam, _)| *exam == name) {
-        Some((_, hints)) => hints,
-        None => &STEPS[step_number(name)? - 1].hints,
-    };
-    match name.parse() {
-        // 最後のヒントは Rust の形で書いてあるので、ほかの言語では、その言語の解答の変更を見せる。
-        Ok(step @ 1..=LAST) if nth == hints.len() && *project.sources.language != RUST => {
-            catch_up::show_change(project, step);
-        }
-        _ => println!("{}\n", hints[nth - 1]),
-    }
-    if nth < hints.len() {
-        println!("次のヒントは、cargo hint {name} {} で見られる。", nth + 1);
-    } else {
-        println!("解答は {SOLUTIONS}/{name} にある。");
-    }
+    hints::show(project, name, nth, &format!("cargo hint {name} {}", nth + 1))?;
     Ok(true)
 }
 
 /// `cargo explore`。故障を `bound` 個まで入れて探索し、害がなかったかを返す。
 fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.build()?;
-    project.search(&["explore", bound])
+    let is_sound = project.search(&["explore", bound])?;
+    if is_sound {
+        say("次は cargo finish で、本物のプロセスを故障させる。");
+    }
+    Ok(is_sound)
 }
 
 /// `cargo finish`。`words` は残りの引数で、あればシードである。省くと 1 になる。
@@ -191,16 +189,23 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
         _ => return Err(USAGE.into()),
     };
     prepare(project, backend)?;
-    println!("シード {seed} で始める。20 秒ほどかかる。");
+    say(&format!("シード {seed} で始める。"));
+    let _notice = Notice::new("注文を処理している。20 秒ほどかかる。");
     let subject = backend.launch(project.sources.directory.as_ref(), project.command())?;
     if backend == Backend::Own {
-        println!("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");
+        say("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");
     }
     let verdict = judge::finish(&*subject, seed, Pace::Real);
-    print!("{}", judge::summary(&verdict));
+    print(&judge::summary(&verdict));
     if !verdict.is_sound() {
         let shorter_check = if backend == Backend::Own { "explore" } else { "judge 11" };
-        println!("長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。");
+        say(&format!(
+            "長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。"
+        ));
+    } else if backend == Backend::Own {
+        say(&exam::next());
+    } else {
+        say("次は本の「おわりに」で、自分のシステムに持ち帰る。");
     }
     Ok(verdict.is_sound())
 }

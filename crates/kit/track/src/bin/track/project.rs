@@ -1,15 +1,14 @@
 //! 読者のプロジェクト。ビルドと判定を、子プロセスとして実行する。
 
 use std::error::Error;
-use std::io::{self, IsTerminal as _};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{env, fs};
+use std::{env, fs, io};
 
 use track::judge::STEPS;
 use track::language::{Language, RUST};
-use track::notice::Notice;
-use track::relay::{self, CHILD, Ending};
+use track::relay::{self, CHILD, Ending, Listener, News};
+use track::terminal::{Notice, has_color, print, say};
 
 use crate::record::Stamp;
 use crate::sources::{FILES, Sources};
@@ -26,8 +25,10 @@ pub(crate) const UNCHANGED: &str = "前に通ったときから、ファイル�
 const COMMAND: &str = "command.txt";
 
 /// 判定の途中の結果を見せる。
-pub(crate) fn say(line: &str) {
-    println!("{line}");
+pub(crate) fn show(news: News) {
+    if let News::Line(line) = news {
+        say(line);
+    }
 }
 
 /// 読者が手で書くファイル `path` の中身。
@@ -139,7 +140,7 @@ impl Project {
         let program = self.command();
         if self.is_linked() {
             let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
-            let color = if io::stderr().is_terminal() { "always" } else { "never" };
+            let color = if has_color() { "always" } else { "never" };
             cargo.args(["build", "--quiet", "--color", color, "--bin", self.binary]);
             // `program!` が、この環境変数に依存している。
             cargo.env("MY_LOCK_SOURCES", digest::of(&digest::sources()).to_string());
@@ -179,7 +180,7 @@ impl Project {
     }
 
     /// ビルドしたプログラムで、ステップ `last` までを判定する。すべて通れば `None`。
-    /// 通ったステップは `show` に知らせる。番号は、1 から数える。
+    /// 通ったステップは `listener` に知らせる。番号は、1 から数える。
     ///
     /// 不合格を早く知らせるために、`first`、`last`、残りの順に判定する。
     /// 同じファイルで前に通ったステップは、省く。
@@ -187,26 +188,34 @@ impl Project {
         &self,
         first: usize,
         last: usize,
-        show: fn(&str),
+        listener: Listener,
     ) -> Outcome<Option<Failure>> {
         let mut numbers: Vec<usize> = (1..=last).collect();
         numbers.sort_by_key(|number| (*number != first, *number != last));
-        let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, show) };
+        let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, listener) };
 
         numbers.retain(|number| !stamp.has_passed(*number));
         if !numbers.contains(&last) {
-            show(&format!("✓ ステップ {last}: {}\n  {UNCHANGED}", STEPS[last - 1].title));
+            listener(News::Passed(last));
+            let title = STEPS[last - 1].title;
+            listener(News::Line(&format!("✓ ステップ {last}: {title}\n  {UNCHANGED}")));
         }
-        let failure = self.run_steps(&numbers, show)?;
-
-        // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
-        if self.stamp()?.as_ref() == Some(&stamp) {
-            let failed = failure.as_ref().map(|it| it.step);
-            for number in numbers.into_iter().take_while(|it| Some(*it) != failed) {
-                stamp.pass(number)?;
+        self.run_steps(&numbers, &|news| {
+            // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
+            if let News::Passed(number) = news
+                && self.stamp().is_ok_and(|now| now.as_ref() == Some(&stamp))
+            {
+                // 控えられなくても、次にまた判定するだけである。
+                let _ = stamp.pass(number);
             }
-        }
-        Ok(failure)
+            listener(news);
+        })
+    }
+
+    /// いまのファイルでステップ `number` には通ったが、その前のステップを確かめ終えていないか。
+    pub(crate) fn is_cut_short(&self, number: usize) -> bool {
+        let Ok(Some(stamp)) = self.stamp() else { return false };
+        stamp.has_passed(number) && !(1..number).all(|it| stamp.has_passed(it))
     }
 
     /// いまのプログラムの [`Stamp`]。
@@ -223,18 +232,18 @@ impl Project {
     }
 
     /// `numbers` のステップを、その順に判定する。
-    fn run_steps(&self, numbers: &[usize], show: fn(&str)) -> Outcome<Option<Failure>> {
+    fn run_steps(&self, numbers: &[usize], listener: Listener) -> Outcome<Option<Failure>> {
         let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
 
-        let (step, output) = match self.run_child(&words, show)? {
+        let (step, output) = match self.run_child(&words, listener)? {
             (Ending::Passed, _) => return Ok(None),
             (Ending::Failed(step), report) => return Ok(Some(Failure { step, report })),
             (Ending::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
-        let report = match self.relay(false, &["steps", &step.to_string()], |_| {})? {
+        let report = match self.relay(false, &["steps", &step.to_string()], &|_| {})? {
             (Ending::Failed(_), report) => report,
             // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
@@ -244,20 +253,18 @@ impl Project {
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
     pub(crate) fn search(&self, words: &[&str]) -> Outcome<bool> {
-        let (ending, report) = self.run_child(words, say)?;
-        print!("{report}");
+        let (ending, report) = self.run_child(words, &show)?;
+        print(&report);
         if let Ending::Aborted(_) = ending {
-            println!(
-                "✗ プログラムが異常終了したか、応答しなくなった。\
-                 終わらないループがないかを確かめる。"
-            );
+            say("✗ プログラムが異常終了したか、応答しなくなった。\
+                 終わらないループがないかを確かめる。");
         }
         Ok(ending == Ending::Passed)
     }
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
-    fn run_child(&self, words: &[&str], show: fn(&str)) -> io::Result<(Ending, String)> {
-        self.relay(self.is_linked(), words, show)
+    fn run_child(&self, words: &[&str], listener: Listener) -> io::Result<(Ending, String)> {
+        self.relay(self.is_linked(), words, listener)
     }
 
     /// [`Project::child`] を実行する。不合格の報告には、読者の出力と、ソースの場所を添える。
@@ -265,16 +272,17 @@ impl Project {
         &self,
         is_linked: bool,
         words: &[&str],
-        show: fn(&str),
+        listener: Listener,
     ) -> io::Result<(Ending, String)> {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
-        let (ending, printed) = relay::run(self.child(is_linked, words), is_linked, show)?;
+        let (ending, printed) = relay::run(self.child(is_linked, words), is_linked, listener)?;
         if !matches!(ending, Ending::Failed(_)) {
             return Ok((ending, printed.own));
         }
         record::set_failed_program(self.binary)?;
+        let cause = printed.cause;
         let (report, findings) = rerun::annotate(self.child(is_linked, &["replay"]), printed)?;
-        Ok((ending, slips::explain(&self.sources, report, findings)))
+        Ok((ending, slips::explain(&self.sources, report, cause, findings)))
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。

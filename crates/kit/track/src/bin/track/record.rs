@@ -15,6 +15,8 @@ use crate::digest;
 const PASSED: &str = ".cargo/passed";
 /// 最後の `cargo judge` で不合格になったステップ。
 const FAILING: &str = ".judge/failing";
+/// 最後に不合格になり、まだ通っていない問題。
+const TASK: &str = ".judge/task";
 /// 最後に不合格になったプログラムの、実行ファイルの名前。
 const FAILED_PROGRAM: &str = ".judge/failed-program";
 /// 通ったステップと、そのときの [`Stamp`]。1 行に 1 組を書く。
@@ -37,7 +39,33 @@ pub(crate) fn require_program() -> Result<(), &'static str> {
 
 /// ステップ `number` まで通ったことを控える。もっと先まで通っていれば、控えは戻さない。
 pub(crate) fn advance(number: usize) -> io::Result<()> {
-    fs::write(PASSED, furthest().max(number).to_string())
+    set_furthest(furthest().max(number))
+}
+
+/// [`furthest`] の返す値を替える。
+pub(crate) fn set_furthest(number: usize) -> io::Result<()> {
+    fs::write(PASSED, number.to_string())
+}
+
+/// `3` や `exam1` に、通ったことがあるか。
+pub(crate) fn has_passed(name: &str) -> bool {
+    name.parse().is_ok_and(|step: usize| step <= furthest())
+        || PathBuf::from(format!("{PASSED}-{name}")).exists()
+}
+
+/// まだ通っていない最初のステップ。プログラムが完成していれば、その最後のステップ。
+pub(crate) fn current() -> usize {
+    furthest().min(LAST - 1) + 1
+}
+
+/// `3` や `exam1` のような、読者がいま解いている問題。
+pub(crate) fn task() -> String {
+    fs::read_to_string(TASK).ok().filter(|it| !it.is_empty()).unwrap_or(current().to_string())
+}
+
+/// [`task`] の返す値を替える。`None` なら、[`current`] に戻す。
+pub(crate) fn set_task(name: Option<&str>) -> io::Result<()> {
+    fs::write(TASK, name.unwrap_or_default())
 }
 
 /// `10` や `exam1` に通ったことを控える。これらは、どの順に解いてもよい。

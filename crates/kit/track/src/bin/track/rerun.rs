@@ -9,8 +9,10 @@ use std::collections::HashMap;
 use std::io;
 use std::process::Command;
 
+use track::engine::Cause;
 use track::process::lines_of;
 use track::relay::Printed;
+use track::terminal::say;
 use track::trace::{MARK, TRACE};
 
 /// 時系列の行と行の間に見せる、読者の出力の行数。
@@ -39,7 +41,7 @@ pub(crate) struct Findings {
     latest: Option<String>,
     /// 場所と、そこについて述べる文。起きた順に並ぶ
     pub notes: Vec<(Option<String>, String)>,
-    /// 場所を知らせずに続けられなくなったサーバーと、そのわけ
+    /// 場所を知らせずにプロトコルにない行を送ったサーバーと、その行
     pub broken: Option<(String, String)>,
 }
 
@@ -91,7 +93,8 @@ impl Findings {
             "stuck" if self.latest.is_some() => {
                 self.note(self.latest.clone(), "打ち切ったときの呼び出し")
             }
-            "broke" => match self.places.remove(&self.running) {
+            "broke" | "malformed" => match self.places.remove(&self.running) {
+                None if kind == "broke" => {}
                 None => self.broken = Some((self.running.clone(), text)),
                 place => self.note(place, "続けられなくなったところ"),
             },
@@ -116,8 +119,8 @@ impl Findings {
 /// `cargo replay`。`child` の繰り返す実行を、省かずに見せる。
 pub(crate) fn show(child: Command) -> io::Result<bool> {
     let findings = Findings::follow(child, |line| match line {
-        Line::Event(row, Some(place)) => println!("{row}  ({place})"),
-        Line::Event(text, None) | Line::Print(text) | Line::Sentence(text) => println!("{text}"),
+        Line::Event(row, Some(place)) => say(&format!("{row}  ({place})")),
+        Line::Event(text, None) | Line::Print(text) | Line::Sentence(text) => say(&text),
     })?;
     Ok(findings.is_same)
 }
@@ -128,20 +131,19 @@ pub(crate) fn annotate(mut child: Command, printed: Printed) -> io::Result<(Stri
     child.env_remove("RUST_BACKTRACE");
     let mut lines = Vec::new();
     // 応答しないプログラムは、繰り返しても待たされるだけである。
-    let findings = if printed.report.contains("応答しない") {
+    let findings = if printed.cause == Cause::Silent {
         Findings::default()
     } else {
         Findings::follow(child, |line| lines.push(line))?
     };
     if !findings.is_same {
-        return Ok((printed.own + &printed.report, Findings::default()));
+        return Ok((printed.own + &printed.timeline + &printed.ending, Findings::default()));
     }
-    Ok((interleave_output(&printed.report, &lines), findings))
+    Ok((interleave_output(&printed.timeline, &lines) + &printed.ending, findings))
 }
 
-/// `report` の時系列の行の間に、`lines` にある読者の出力を入れる。
-fn interleave_output(report: &str, mut lines: &[Line]) -> String {
-    let (timeline, ending) = report.split_at(report.find("\n✗").unwrap_or(report.len()));
+/// 時系列 `timeline` の行の間に、`lines` にある読者の出力を入れる。
+fn interleave_output(timeline: &str, mut lines: &[Line]) -> String {
     // 報告は、空の行で前の表示と分ける。
     let mut woven = "\n".to_owned();
     for row in timeline.lines() {
@@ -153,7 +155,7 @@ fn interleave_output(report: &str, mut lines: &[Line]) -> String {
         }
         woven += &format!("{row}\n");
     }
-    woven + &prints(lines) + ending
+    woven + &prints(lines)
 }
 
 /// `lines` にある読者の出力。多ければ、終わりのほうだけにする。

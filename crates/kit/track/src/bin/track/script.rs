@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use track::judge::{STEPS, sql};
-use track::notice::Notice;
 use track::process::{Backend, find_command};
+use track::terminal::Notice;
 
 use crate::card;
 use crate::project::{Outcome, Project, UNCHANGED};
@@ -40,7 +40,7 @@ pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
 fn check(project: &Project, number: usize) -> Outcome<Judged> {
     let script = file(project, number);
     if !is_on_redis(number) {
-        let _notice = Notice::new("PostgreSQL を起動して、SQL を判定している。");
+        let _notice = Notice::new("PostgreSQL を起動して、SQL を判定している。10 秒ほどかかる。");
         return Ok(sql::check(&script));
     }
     if let Err(report) = card::check_replies(&script) {

@@ -5,7 +5,8 @@ use std::process::Command;
 use std::{env, fs};
 
 use track::Role;
-use track::notice::Notice;
+use track::engine::Cause;
+use track::terminal::Notice;
 
 use crate::rerun::Findings;
 use crate::sources::{FILES, Sources};
@@ -13,23 +14,32 @@ use crate::sources::{FILES, Sources};
 /// リクエストと応答の種類。
 const KINDS: &str =
     "ACQUIRE RENEW RELEASE READ WRITE REGISTER APPLY GRANTED BUSY OK REFUSED VALUE STALE ERROR";
-/// 判定の文のうち、リクエストと応答の書き方を知らないと出るものの一部。
-const SPELLING: &[&str] = &["見分け方", "書き方", "処理が、まだない"];
+/// ソースの拡張子と、その言語でのリクエストと応答の書き方。
+const SPELLING: [(&str, &str); 3] = [
+    (
+        "go",
+        "リクエストと応答は、switch r := x.(type) の case track.Granted: か、x == track.OK で見分ける。\
+         switch の中の break は、for を抜けない。",
+    ),
+    (
+        "py",
+        "リクエストと応答は、Ok() のようにかっこをつけて作り、\
+         case Granted(token, left): か isinstance で見分ける。handle は、応答を return する。",
+    ),
+    (
+        "ts",
+        "リクエストと応答は、{ kind: \"OK\" } のようなオブジェクトで、x?.kind === \"OK\" で見分ける。",
+    ),
+];
 const NO_RECORDS: &str = "disk の記録は、初めて起動したときには 1 件もない。";
 
-/// ソースの拡張子、エラーか判定の文の一部、そのどれかがあれば添える文。
+/// ソースの拡張子、処理系のエラーの一部、そのどれかがあれば添える文。
 const ADVICE: &[(&str, &[&str], &str)] = &[
     (
         "rs",
         &["Future", "future", "`async`"],
         ".await か async を忘れていないか。io の操作には .await をつける。\
          それを使う関数は async fn にして、呼ぶ側にも .await をつける。",
-    ),
-    (
-        "go",
-        SPELLING,
-        "リクエストと応答は、switch r := x.(type) の case track.Granted: か、x == track.OK で見分ける。\
-         switch の中の break は、for を抜けない。",
     ),
     (
         "go",
@@ -42,22 +52,15 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
     ("go", &["nil map"], "map は、newLock や newStore の中で make しておく。"),
     (
         "py",
-        SPELLING,
-        "リクエストと応答は、Ok() のようにかっこをつけて作り、\
-         case Granted(token, left): か isinstance で見分ける。handle は、応答を return する。",
-    ),
-    (
-        "py",
         &["'NoneType' object"],
         "None でないことを、先に確かめる。io.ask は、タイムアウトすると None を返す。",
     ),
-    ("py", &["NameError", "UnboundLocalError"], "属性かメソッドなら、self. をつける。"),
-    ("py", &["name capture"], "case には、case Ok(): のようにかっこをつける。"),
     (
-        "ts",
-        SPELLING,
-        "リクエストと応答は、{ kind: \"OK\" } のようなオブジェクトで、x?.kind === \"OK\" で見分ける。",
+        "py",
+        &["NameError", "UnboundLocalError"],
+        "定義が残っているかを確かめる。属性かメソッドなら、self. をつける。",
     ),
+    ("py", &["name capture"], "case には、case Ok(): のようにかっこをつける。"),
     (
         "ts",
         &["properties of null"],
@@ -83,20 +86,19 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
 struct Suspect {
     /// ソースの拡張子。空なら、どの言語でも疑う
     extension: &'static str,
-    /// 報告にこれがあるときだけ疑う
-    symptom: &'static str,
+    /// あれば、この原因のときだけ疑う
+    cause: Option<Cause>,
     /// ソースの 1 行が、その書き方か
     matches: fn(&str) -> bool,
     sentence: &'static str,
 }
 
-const UNREPEATABLE: &str = "前と違う動き";
 const SHARED: &str = "この変数は、判定が起動し直しても残る。書き換えるなら、フィールドにする。";
 
 const SUSPECTS: [Suspect; 8] = [
     Suspect {
         extension: "",
-        symptom: "",
+        cause: None,
         matches: |line| {
             let line = line.trim_end().trim_end_matches(';');
             ["disk.sync", "io.inspect", "io.now"].iter().any(|it| line.ends_with(it))
@@ -105,43 +107,43 @@ const SUSPECTS: [Suspect; 8] = [
     },
     Suspect {
         extension: "go",
-        symptom: "",
+        cause: None,
         matches: |line| line.contains(" Lock) handle") || line.contains(" Store) handle"),
         sentence: "レシーバーに * がないと、フィールドの変更は捨てられる。",
     },
     Suspect {
         extension: "go",
-        symptom: "",
+        cause: None,
         matches: |line| line.contains("case *track.") || line.contains(".(*track."),
         sentence: "届くのはポインターでなく値なので、* をつけると一致しない。",
     },
     Suspect {
         extension: "go",
-        symptom: UNREPEATABLE,
+        cause: Some(Cause::Unrepeatable),
         matches: |line| line.starts_with("var "),
         sentence: SHARED,
     },
     Suspect {
         extension: "py",
-        symptom: "",
+        cause: None,
         matches: miscompares_in_python,
         sentence: "この比べ方では、応答を見分けられない。== Ok() か、case Ok(): と書く。",
     },
     Suspect {
         extension: "py",
-        symptom: UNREPEATABLE,
+        cause: Some(Cause::Unrepeatable),
         matches: is_shared_in_python,
         sentence: "この変数は、判定が起動し直しても残る。__init__ の中で、self の属性にする。",
     },
     Suspect {
         extension: "ts",
-        symptom: "",
+        cause: None,
         matches: |line| !line.contains("kind") && operands(line, "= ").any(is_quoted_kind),
         sentence: "応答は文字列ではない。x?.kind === \"OK\" のように、kind を比べる。",
     },
     Suspect {
         extension: "ts",
-        symptom: UNREPEATABLE,
+        cause: Some(Cause::Unrepeatable),
         matches: |line| {
             let is_container = line.starts_with("const ") && line.contains(['[', '{', '(']);
             line.starts_with("let ") || line.contains(" static ") || is_container
@@ -211,19 +213,11 @@ fn candidates(sources: &Sources, matches: fn(&str) -> bool, parameter: &str) -> 
     places.iter().map(|it| format!("  {it}: {}\n", code_at(it).unwrap_or_default())).collect()
 }
 
-/// `report` の時系列で、リースをはみ出す検品の直前に、同じワーカーがしたことの行。
-fn line_before_overrun(report: &str) -> Option<&str> {
-    let (timeline, _) = report.split_once("↑ 検品が終わる前に")?;
-    let mut lines = timeline.trim_end().lines().rev();
-    let worker = names(lines.next()?).next()?;
-    lines.find(|line| names(line).next() == Some(worker))
-}
-
 /// 期限を求める行と比べる行を、確かめることと合わせて引く。
 /// 期限の誤りは離れたところで表に出るので、実行からは 1 行に絞れない。
-fn explain_deadline(sources: &Sources, report: &str) -> String {
+fn explain_deadline(sources: &Sources, cause: Cause) -> String {
     let comparing = candidates(sources, compares_times, "now");
-    if line_before_overrun(report).is_some_and(|line| line.contains("秒遅れる")) {
+    if cause == Cause::StaleClock {
         return format!(
             "\n遅れた応答のあと、時計を読まずに検品している。読み直して、期限と比べる。\n{comparing}"
         );
@@ -241,16 +235,21 @@ fn names(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// 不合格の報告 `report` に、場所と直し方を添える。
-pub(crate) fn explain(sources: &Sources, report: String, findings: Findings) -> String {
+pub(crate) fn explain(
+    sources: &Sources,
+    report: String,
+    cause: Cause,
+    findings: Findings,
+) -> String {
     let mut notes = findings.notes;
-    if let Some((server, sentence)) = findings.broken {
-        let places = makers(sources, &server, &sentence).into_iter();
+    if let Some((server, line)) = findings.broken {
+        let places = makers(sources, &server, &line).into_iter();
         notes
             .extend(places.map(|place| (Some(place), "その応答を作っていそうなところ".to_owned())));
     }
     for suspect in &SUSPECTS {
         if sources.language.extension.contains(suspect.extension)
-            && report.contains(suspect.symptom)
+            && suspect.cause.is_none_or(|it| it == cause)
         {
             let places = FILES.iter().flat_map(|stem| sources.search(stem, suspect.matches));
             notes.extend(places.map(|place| (Some(place), suspect.sentence.to_owned())));
@@ -265,8 +264,13 @@ pub(crate) fn explain(sources: &Sources, report: String, findings: Findings) -> 
     }
 
     let mut added: String = notes.iter().map(|(at, text)| quote(at.as_deref(), text)).collect();
-    if report.contains("期限の計算") || report.contains("検品が終わる前に") {
-        added += &explain_deadline(sources, &report);
+    if matches!(cause, Cause::Deadline | Cause::StaleClock) {
+        added += &explain_deadline(sources, cause);
+    }
+    for (extension, sentence) in SPELLING {
+        if cause == Cause::Spelling && extension == sources.language.extension {
+            added += &format!("{sentence}\n");
+        }
     }
     added += &advice(sources, &report);
     if added.is_empty() { report } else { format!("{report}\n{added}") }
@@ -288,10 +292,9 @@ fn lost_assignments(path: &str) -> Vec<String> {
     (0..lines.len()).filter(is_lost).map(|index| format!("{path}:{}", index + 1)).collect()
 }
 
-/// `server` が、`sentence` の引く行を作っていそうな場所。
+/// `server` が、行 `line` を作っていそうな場所。
 /// 応答を返した場所は実行しても分からないので、その種類の名前をソースから探す。
-fn makers(sources: &Sources, server: &str, sentence: &str) -> Vec<String> {
-    let Some(line) = sentence.split('`').nth(1) else { return Vec::new() };
+fn makers(sources: &Sources, server: &str, line: &str) -> Vec<String> {
     let stem = if server == Role::Lock.label() { "lock" } else { "store" };
     let kind = names(line).find(|it| is_kind(&it.to_uppercase()));
     let kind = kind.filter(|_| !line.starts_with("Promise"));

@@ -1,11 +1,14 @@
 //! `--watch`。プロジェクトのファイルの更新時刻を調べ、保存のたびに判定し直す。
 
-use std::io::{self, IsTerminal as _};
 use std::path::Path;
 use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
-use crate::project::Outcome;
+use track::judge::{LAST, STEPS};
+use track::terminal::{Choice, Choices, bar, clear, say};
+
+use crate::project::{Outcome, Project};
+use crate::{hints, record, steps};
 
 /// 保存を調べる間隔。
 const POLL: Duration = Duration::from_millis(100);
@@ -13,23 +16,60 @@ const POLL: Duration = Duration::from_millis(100);
 const GENERATED: [&str; 7] =
     ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
-/// ファイルが保存されるたびに、`action` を実行する。Ctrl-C で終わる。
-pub(crate) fn run(action: impl Fn() -> Outcome<bool>) -> Outcome<bool> {
+/// 保存のたびにステップ `number` を判定する。次のステップへは、読者が選んだときに進む。
+pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
+    let choices = Choices::listen();
     loop {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
         let seen = last_change(Path::new("."));
-        if io::stdout().is_terminal() {
-            // 画面を消して、カーソルを左上に戻す。
-            print!("\x1b[2J\x1b[H");
+        let has_next = judge(project, number) && number < LAST;
+        choices.offer(has_next);
+        // 画面と一緒に「次は解答」の予告も消えたので、ヒントは初めから見せる。
+        let mut hinted = 0;
+        let moves_on = loop {
+            match wait(&choices, seen) {
+                // 選べないのなら、初めて通ったあとの保存を、次のステップのものとみなす。
+                None => break has_next && !choices.is_open() && number == record::furthest(),
+                Some(Choice::Next) if has_next => break true,
+                Some(Choice::Next) if number < LAST => say(&format!(
+                    "まだ合格していない。飛ばすなら、cargo catch-up {number} で解答を入れる。"
+                )),
+                Some(Choice::Quit) => return Ok(true),
+                Some(Choice::Hint) => {
+                    hinted = hinted % hints::STAGES + 1;
+                    hints::show(project, &number.to_string(), hinted, "h")?;
+                }
+                Some(Choice::Next | Choice::Other) => {}
+            }
+            choices.offer(has_next);
+        };
+        number += usize::from(moves_on);
+    }
+}
+
+/// 画面を消して判定し、進み具合を見せる。
+fn judge(project: &Project, number: usize) -> bool {
+    clear();
+    say(&format!("== ステップ {number}\n"));
+    let is_passed = steps::judge(project, number).unwrap_or_else(|error| {
+        say(&format!("{error}\n\n✗ 判定できない。上のエラーを直す。"));
+        false
+    });
+    let total = STEPS.len();
+    let done = (1..=total).filter(|it| record::has_passed(&it.to_string())).count();
+    let title = STEPS[number - 1].title;
+    say(&format!("\n{} {done}/{total}  ステップ {number}: {title}", bar(done, total)));
+    is_passed
+}
+
+/// 読者が選ぶのを待つ。先に `seen` より新しい保存があれば、`None` を返す。
+fn wait(choices: &Choices, seen: Option<SystemTime>) -> Option<Choice> {
+    loop {
+        let choice = choices.poll();
+        if choice.is_some() || last_change(Path::new(".")) != seen {
+            return choice;
         }
-        println!("判定している…");
-        if let Err(error) = action() {
-            eprintln!("{error}");
-        }
-        println!("\n保存すると、判定し直す。Ctrl-C で終わる。");
-        while last_change(Path::new(".")) == seen {
-            thread::sleep(POLL);
-        }
+        thread::sleep(POLL);
     }
 }
 

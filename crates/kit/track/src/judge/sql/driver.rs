@@ -182,6 +182,7 @@ impl Driver {
         let Some(statement) = self.sessions[index].next_statement().cloned() else {
             return Ok(false);
         };
+        self.history.locks_in_autocommit |= statement.locks_in_autocommit();
         let blocked_query =
             format!("SELECT pg_blocking_pids({}) <> '{{}}'", self.sessions[index].pid);
         let started = Instant::now();

@@ -31,6 +31,8 @@ pub struct History {
     pub entries: Vec<Entry>,
     /// 割り込まれたリクエストと、それを `entries` に差し込める位置
     pub interrupted: Option<(Entry, Vec<usize>)>,
+    /// トランザクションの外の `SELECT` で、ロックを取ったか
+    pub locks_in_autocommit: bool,
 }
 
 impl History {
@@ -63,6 +65,10 @@ impl History {
         if self.interrupted.is_some() {
             report += "\n行頭の 1 と 2 はセッションである。\
                 \n1 つずつ処理したのなら、どの順でもこの結果にはならない。\n";
+        }
+        if self.locks_in_autocommit {
+            report += "BEGIN の外の SELECT で取ったロックは、自動コミットですぐに外れる。\
+                \n書き終えるまでを、BEGIN と COMMIT で囲む。\n";
         }
         Err(report)
     }

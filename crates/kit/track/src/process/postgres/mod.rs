@@ -109,7 +109,7 @@ impl Instance for Rc<RefCell<Shared>> {
         match result {
             // 永続化は PostgreSQL が行うので、判定に知らせるディスクの操作はない。
             Ok(reply) => Output::Reply { reply, operations: Vec::new() },
-            Err(sentence) => Output::Failed(sentence),
+            Err(sentence) => Output::Failed(sentence.into()),
         }
     }
 

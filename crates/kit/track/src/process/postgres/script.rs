@@ -32,6 +32,14 @@ pub(crate) enum Statement {
 }
 
 impl Statement {
+    /// コミットで外れるロックを、トランザクションの外で取る `SELECT` か。
+    pub(crate) fn locks_in_autocommit(&self) -> bool {
+        let Statement::Alone(sql) = self else { return false };
+        let sql = sql.split_whitespace().collect::<Vec<_>>().join(" ").to_uppercase();
+        let locks = ["FOR UPDATE", "FOR NO KEY UPDATE", "FOR SHARE", "ADVISORY_XACT_LOCK"];
+        begins_with(&sql, &["SELECT"]) && locks.iter().any(|it| sql.contains(it))
+    }
+
     /// 読者の書いた SQL。
     pub(crate) fn sql(&self) -> &str {
         match self {

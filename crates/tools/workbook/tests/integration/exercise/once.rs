@@ -12,40 +12,36 @@ const ANSWER: &str = "answers/clocks/margin.rs";
 #[test]
 fn the_list_follows_the_reader() {
     let book = Book::new();
-    let next = |key| format!("次の演習は、cargo run -- exercise {key} ");
+    let next = |number| format!("次の演習は、cargo run -- exercise {number} ");
 
     // 初めは、どれも解いていない。
     let tally = "ステップ 0/11、修了課題 0/3、演習 0/3";
     book.expect(
         &[],
         0,
-        &["まだ    clocks/margin", "ステップ 4: フェンシング", tally, &next(FIRST)],
+        &["- 演習 8-1   Rust", "- ステップ 4       フェンシング", tally, &next("1-1")],
     );
 
     // 初めて判定すると、問題が答えの場所にコピーされ、不合格になる。
-    book.expect(
-        &[SECOND],
-        1,
-        &["にコピーした", "不合格: ロックサービスの時計が", "length = 30000"],
-    );
+    book.expect(&[SECOND], 1, &["にコピーした", "✗ ロックサービスの時計が", "length = 30000"]);
     assert_eq!(book.read(ANSWER), book.read("08-clocks/margin/starter.rs"));
     assert!(book.read("answers/Cargo.toml").contains("path = \"clocks/margin.rs\""));
 
     // 正しい答えを保存しても、判定に通るまでは「途中」である。
     book.solve(SECOND);
-    book.expect(&[], 0, &["途中    clocks/margin"]);
-    book.expect(&[SECOND], 0, &["合格。", &next(THIRD)]);
-    book.expect(&[], 0, &["解けた  clocks/margin", "ステップ 0/11、修了課題 0/3、演習 1/3"]);
+    book.expect(&[], 0, &["* 演習 8-1"]);
+    book.expect(&[SECOND], 0, &["合格。", &next("9-1")]);
+    book.expect(&[], 0, &["✓ 演習 8-1", "ステップ 0/11、修了課題 0/3、演習 1/3"]);
 
     // 飛ばした演習には、最後に戻る。
     book.solve(THIRD);
-    book.expect(&[THIRD], 0, &[&next(FIRST)]);
+    book.expect(&[THIRD], 0, &[&next("1-1")]);
     book.solve(FIRST);
     book.expect(&[FIRST], 0, &["すべての演習を解いた"]);
 
     // 解いた答えを書き換えると、途中に戻る。
     book.misbehave("0");
-    book.expect(&[], 0, &["途中    clocks/margin", &next(SECOND)]);
+    book.expect(&[], 0, &["* 演習 8-1", &next("8-1")]);
 }
 
 #[test]
@@ -88,6 +84,24 @@ fn hints_come_in_two_stages() {
 }
 
 #[test]
+fn a_bare_hint_is_for_the_exercise_last_judged() {
+    let book = Book::new();
+    book.expect(&["hint"], 0, &["演習 1-1 のヒント 1"]);
+    book.expect(&[THIRD], 1, &[]);
+    book.expect(&["hint"], 0, &["演習 9-1 のヒント 1"]);
+}
+
+#[test]
+fn a_second_project_takes_no_progress_away() {
+    let book = Book::new();
+    book.write("first/.cargo/passed", "7");
+    book.write("second/README.md", "");
+    let places = ["first", "second", "gone"].map(|it| book.path(it).display().to_string());
+    book.write("answers/.track", &places.join("\n"));
+    book.expect(&[], 0, &["ステップ 7/11", "first で cargo judge 8"]);
+}
+
+#[test]
 fn the_solution_is_shown_whole() {
     let book = Book::new();
     book.expect(&["solution", SECOND], 0, &[&book.read("08-clocks/margin/solution.rs")]);
@@ -102,7 +116,7 @@ fn an_answer_outlives_a_new_starter_and_every_reset() {
     // 本の更新で問題が変わると、やり直し方を案内する。
     let starter = book.read("08-clocks/margin/starter.rs").replace("演習: ", "演習: 新しい");
     book.write("08-clocks/margin/starter.rs", &starter);
-    book.expect(&[SECOND], 1, &["今の本と違う", "reset clocks/margin"]);
+    book.expect(&[SECOND], 1, &["今の本と違う", "reset 8-1"]);
 
     // やり直すたびに、答えを別の名前で残す。問題のままの答えは、残さない。
     book.expect(&["reset", SECOND], 0, &["margin.rs.bak に残した"]);
@@ -150,7 +164,7 @@ fn a_file_or_a_link_in_place_of_the_answers_folder_is_not_replaced() {
     let book = Book::new();
     fs::create_dir(book.path("mine")).unwrap();
     std::os::unix::fs::symlink("mine", book.path("answers")).unwrap();
-    book.expect(&[SECOND], 1, &["不合格"]);
+    book.expect(&[SECOND], 1, &["✗"]);
     assert!(book.path("mine/clocks/margin.rs").exists());
 }
 

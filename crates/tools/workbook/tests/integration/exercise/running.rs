@@ -1,10 +1,11 @@
 //! `exercise` が動いている間に、答えを保存したり、シグナルを送ったりする。
 
 use std::fs::File;
-use std::process::{Child, Command};
+use std::io::Write as _;
+use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use super::book::{Book, FIRST, SECOND, THIRD};
+use super::book::{Book, FIRST, SECOND};
 
 /// これより待たされたら、止まっているとみなす。
 const PATIENCE: Duration = Duration::from_secs(600);
@@ -30,7 +31,7 @@ fn start(book: &Book, arguments: &[&str]) -> Running {
     let mut command = book.command(arguments);
     // 終わらない答えが制限時間で止められないように、`PATIENCE` より長い秒数を渡す。
     command.args(["--limit", "3600"]);
-    command.stderr(log.try_clone().unwrap()).stdout(log);
+    command.stdin(Stdio::null()).stderr(log.try_clone().unwrap()).stdout(log);
     Running(command.spawn().unwrap())
 }
 
@@ -58,7 +59,7 @@ fn is_running(pid: &str) -> bool {
 }
 
 #[test]
-fn a_save_is_judged_and_a_pass_leads_on() {
+fn without_a_terminal_saves_are_judged_and_no_key_is_asked_for() {
     let book = Book::new();
     let _watching = start(&book, &["--watch"]);
     // この案内は、判定を終えて保存を待ち始めるたびに出る。
@@ -67,19 +68,47 @@ fn a_save_is_judged_and_a_pass_leads_on() {
     };
     wait_for_prompts(1);
 
-    // 合格すると、次の演習の問題がコピーされる。
+    // 合格しても、次の演習の不合格で押し流さない。
     book.solve(FIRST);
     wait_for_prompts(2);
     assert!(book.read("log").contains("合格。"));
-    assert!(book.path("answers/clocks/margin.rs").exists());
+    assert!(!book.read("log").contains('\x1b'));
+    assert!(!book.path("answers/clocks/margin.rs").exists());
 
     // 終わらない答えは、次の保存で止まる。
     book.misbehave(ENDLESS);
     let pid = endless_answer(&book);
     book.solve(SECOND);
     wait_for_prompts(3);
-    assert!(book.read("log").contains(&format!("== {THIRD}")));
+    assert!(book.read("log").contains("exercise 9-1"));
     eventually(&book, || !is_running(&pid));
+}
+
+#[test]
+#[ignore = "擬似端末を作るのに python3 を使う"]
+fn on_a_terminal_a_pass_stays_until_the_reader_moves_on() {
+    let book = Book::new();
+    book.solve(FIRST);
+    let mut command = Command::new("python3");
+    command.args(["-c", "import pty, sys; pty.spawn(sys.argv[1:])"]);
+    command.args([env!("CARGO_BIN_EXE_workbook"), "exercise", "--watch"]);
+    command.current_dir(book.path("../..")).env("TERM", "xterm").env_remove("NO_COLOR");
+    command.stdin(Stdio::piped()).stdout(File::create(book.path("log")).unwrap());
+    let mut watching = Running(command.spawn().unwrap());
+    let mut keyboard = watching.0.stdin.take().unwrap();
+    for (shown, typed) in [
+        ("\x1b[1;32m✓ 演習 1-1 は合格。", ""),
+        ("n: 次へ", "Ｎ"),
+        ("[#--] 1/3  演習 8-1", "h"),
+        ("演習 8-1 のヒント 1", "q"),
+    ] {
+        eventually(&book, || {
+            let log = std::fs::read(book.path("log")).unwrap();
+            String::from_utf8_lossy(&log).rsplit("\x1b[2J").next().unwrap().contains(shown)
+        });
+        writeln!(keyboard, "{typed}").unwrap();
+    }
+    watching.0.wait().unwrap();
 }
 
 /// コピーした直後の保存は、見張る側からは、書き換え済みのファイルが現れたように見える。
@@ -90,7 +119,7 @@ fn an_answer_first_seen_already_edited_is_judged() {
     eventually(&book, || book.read("log").contains("保存すると判定する"));
     book.solve(SECOND);
     // 解答を見るコマンドの案内は、合格したときに出る。
-    eventually(&book, || book.read("log").contains(&format!("solution {SECOND}")));
+    eventually(&book, || book.read("log").contains("solution 8-1"));
 }
 
 #[test]
