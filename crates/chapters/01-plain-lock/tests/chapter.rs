@@ -24,7 +24,7 @@ fn a_crashed_holder_blocks_everyone() {
     手  秒    二重  A  B  ロック  出来事
     0   0                 (空き)
     1   0           |     A       A: 取得
-    2   2           x     A       A: クラッシュ
+    2   2           x     A       A:【故障】クラッシュ
     3   10          x     A       B: 取得 拒否
                                   【害】解放されない
     4   3600        x     A       B: 取得 拒否
@@ -50,7 +50,7 @@ fn a_paused_holder_keeps_the_lock() {
     手  秒    二重  A  B  ロック  出来事
     0   0                 (空き)
     1   0           |     A       A: 取得
-    2   2           :     A       A: 停止
+    2   2           :     A       A:【故障】3598 秒の停止
     3   3600        :     A       B: 取得 拒否
     4   3600        |     A       A: 再開
     5   3600              (空き)  A: 解放

@@ -134,7 +134,7 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
     }
 
     // 出荷が合わない実行には、図をつける。
-    let view = View { verbs: &[Verb::Write, Verb::Ship], ..View::STOCK };
+    let view = View { verbs: &[Verb::Write, Verb::Ship], ..View::STOCK.without_tokens() };
     let mut timeline = draw(&run.story(title), view);
     // 別の注文を重複とみなしたのは、保護ではない。最後の手には、害の印だけを残す。
     if let Some(last) = timeline.steps.last_mut() {

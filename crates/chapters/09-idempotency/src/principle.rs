@@ -114,7 +114,9 @@ impl Request {
         let by = self.sender();
         let words =
             format!("{by} が、トークン {token} の {sequence} 番として注文 {order} を送った。");
-        pen.mark(by, &format!("注文{order} #{token} {sequence}番"), &words);
+        pen.mark(by, &format!("注文 {order}"), &words);
+        pen.mark(by, &format!("トークン {token}"), "");
+        pen.mark(by, &format!("{sequence} 通目"), "");
     }
 }
 
@@ -131,7 +133,9 @@ fn timeline(title: &str, compares: &'static [Compared], second: Request) -> Time
     if !is_first_delayed {
         log.receive(&mut pen, FIRST, FIRST_SENT);
         pen.end(0);
-        pen.mark("A", "応答の消失", "応答は、途中で失われた。");
+        pen.fault("A", "応答の消失", "応答は、途中で失われた。");
+    } else {
+        pen.fault("A", "遅延", "");
     }
     pen.end(0);
 
@@ -139,7 +143,7 @@ fn timeline(title: &str, compares: &'static [Compared], second: Request) -> Time
     let is_taken_over = second.token != FIRST.token;
     let now = if is_taken_over { 10 } else { 3 };
     if is_taken_over {
-        pen.mark("B", "取得 #2", "A のリースが失効し、B が引き継いだ。");
+        pen.mark("B", "取得", "A のリースが失効し、B が引き継いだ。");
         pen.end(now);
     }
     second.send(&mut pen);

@@ -53,6 +53,8 @@ impl Narrate for Shop {
             pen: Pen::new(title, lanes),
             design: self.design,
             sent_at: Vec::new(),
+            latest: 0,
+            overtaken: Vec::new(),
             written_at: 0,
             newest: 0,
             // 書き込みに害のない反例は、二重取得の反例である。害があれば `assess` が替える。
@@ -64,7 +66,11 @@ impl Narrate for Shop {
             narrator.show(&transition.after);
         }
         // このモデルに時計はないので、時間の単位もない。
-        Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..narrator.pen.finish() })
+        let mut timeline = narrator.pen.finish();
+        for (sent, by) in narrator.overtaken {
+            timeline.steps[sent].fault(&by, "遅れて追い越される");
+        }
+        Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..timeline })
     }
 }
 
@@ -74,6 +80,10 @@ struct Narrator {
     design: Design,
     /// それぞれの書き込みを送った手
     sent_at: Vec<usize>,
+    /// 届いたうちで、いちばんあとに送った書き込み
+    latest: usize,
+    /// 追い越された書き込みの、送った手と送り手
+    overtaken: Vec<(usize, String)>,
     /// いまの在庫を書いた手
     written_at: usize,
     /// 受理された書き込みの、いちばん大きいトークン
@@ -89,7 +99,8 @@ impl Narrator {
             Action::Acquire(client) => {
                 let token = after.issued;
                 let sentence = format!("ロックを取得した。トークンは {token}。");
-                self.mark(client, &format!("取得 #{token}"), &sentence);
+                self.mark(client, "取得", &sentence);
+                self.pen.mark(&client.to_string(), &format!("トークン {token}"), "");
             }
             Action::Read(client) => {
                 let value = stock(after.stock);
@@ -133,6 +144,10 @@ impl Narrator {
         let token = write.token;
         let value = stock(write.value);
         // 到着の手で起きる出来事は、受理だけである。
+        if nth < self.latest {
+            self.overtaken.push((self.sent_at[nth], by.clone()));
+        }
+        self.latest = self.latest.max(nth);
         let is_accepted = !events.is_empty();
         let verdict = if is_accepted { "受理" } else { "拒否" };
         self.pen.arrow_since(self.sent_at[nth], [&by, STOCK], is_accepted, verdict);
@@ -176,7 +191,7 @@ impl Narrator {
             self.pen.look(&client.to_string(), look);
         }
         let lock = match state.holder {
-            Some(it) => Look::solid(&format!("{it} #{}", state.issued)).by(&it.to_string()),
+            Some(it) => Look::solid(&it.to_string()).by(&it.to_string()),
             None => Look::idle("(空き)"),
         };
         self.pen.look(LOCK, lock);

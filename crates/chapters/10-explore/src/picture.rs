@@ -36,15 +36,40 @@ pub fn state_graph(shop: Shop) -> Drawing {
         return Drawing { title, svg: String::new(), words };
     }
     let mut svg = format!(
-        "<svg class=\"tl gr\" viewBox=\"0 0 324 450\" width=\"324\" height=\"450\" \
+        "<svg class=\"tl gr\" viewBox=\"0 0 324 484\" width=\"324\" height=\"484\" \
          role=\"img\" aria-label=\"{TITLE}\">\n"
     );
     // SVG はあとの要素ほど手前になるので、矢印を先に、箱をあとに描く。
-    svg.extend(edges.iter().map(arrow));
+    let shortest = shortest_path(&states, &edges);
+    for edge in &edges {
+        if shortest.contains(&(edge.from, edge.to)) {
+            svg += &format!("<g class=\"gr-shortest\">{}</g>\n", arrow(edge));
+        } else {
+            svg += &arrow(edge);
+        }
+    }
     for (number, state) in states.iter().enumerate() {
         svg += &frame(number, state);
     }
-    Drawing { title, svg: svg + "</svg>\n", words }
+    Drawing { title, svg: svg + LEGEND + "</svg>\n", words }
+}
+
+/// 図の下の凡例。
+const LEGEND: &str = r#"<path class="gr-state gr-danger" d="M20 462h26v18h-26zm3 3h20v12h-20z"/>
+<text x="52" y="476">二重取得</text>
+<g class="gr-shortest"><path class="gr-edge" d="M130 471h28m-6-3l6 3-6 3"/></g>
+<text x="166" y="476">そこへの最短の手順</text>
+"#;
+
+/// 最初の二重取得に至る辺。状態は幅優先の順に並ぶので、最初に入ってくる辺をさかのぼれば最短になる。
+fn shortest_path(states: &[State], edges: &[Edge<Action>]) -> Vec<(usize, usize)> {
+    let mut path = Vec::new();
+    let mut at = states.iter().position(State::is_double).unwrap_or(0);
+    while let Some(edge) = edges.iter().find(|edge| edge.to == at && edge.from < at) {
+        path.push((edge.from, at));
+        at = edge.from;
+    }
+    path
 }
 
 /// `state` での `client` の立場。

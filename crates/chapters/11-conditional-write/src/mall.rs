@@ -168,7 +168,7 @@ impl World {
         // モールの在庫は、100 個から始まる。
         world.store(100);
         if defence == Defence::Gateway {
-            world.pen.look(GATEWAY, State::idle("最大 0"));
+            world.pen.look(GATEWAY, State::idle("トークン 0"));
         }
         world.pen.end(0);
         world
@@ -178,7 +178,7 @@ impl World {
     fn happen(&mut self, event: Event) {
         match event {
             Event::Pause => {
-                self.pen.mark(A.name, "停止", "A が、送る直前に止まった。");
+                self.pen.fault(A.name, "停止", "A が、送る直前に止まった。");
                 self.pen.look(A.name, State::idle("").stopped(Some(Stop::Paused)));
                 self.agenda.insert((LATE, Event::Send(A)));
             }
@@ -231,14 +231,18 @@ impl World {
     fn screen(&mut self, client: Client) {
         let Client { name, token, .. } = client;
         if token < self.gateway.max_token {
-            self.pen.arrow([name, GATEWAY], false, "拒否");
+            self.pen.arrow(
+                [name, GATEWAY],
+                false,
+                &format!("{token} < {} なので拒否", self.gateway.max_token),
+            );
             self.pen.say("トークンが古いので、ゲートウェイが拒否した。");
             self.pen.effect(Effect::protection(GATEWAY, &format!("{} を保護", B.stock)));
             return;
         }
 
         self.gateway.max_token = token;
-        self.pen.look(GATEWAY, State::idle(&format!("最大 {token}")));
+        self.pen.look(GATEWAY, State::idle(&format!("トークン {token}")));
         if self.gateway.passed.is_some() {
             self.pen.arrow([name, GATEWAY], true, "待機");
             self.pen.say("ゲートウェイは、先に通したリクエストの応答を待つ。");
@@ -273,13 +277,20 @@ impl World {
             // B のリクエストと、再開した A のリクエストは、遅れずに届く。
             _ => self.now,
         };
+        if lands_at > self.now {
+            self.pen.fault(self.sender(client), "遅延", "");
+        }
         self.agenda.insert((lands_at, Event::Land(client, self.pen.number())));
+    }
+
+    /// `client` の値をモールに送るレーン。
+    fn sender(&self, client: Client) -> &'static str {
+        if self.defence == Defence::Gateway { GATEWAY } else { client.name }
     }
 
     /// 手 `sent` で送り出したリクエストが届き、モールの値を上書きする。
     fn land(&mut self, client: Client, sent: usize) {
-        let from = if self.defence == Defence::Gateway { GATEWAY } else { client.name };
-        self.pen.arrow_since(sent, [from, MALL], true, "上書き");
+        self.pen.arrow_since(sent, [self.sender(client), MALL], true, "上書き");
         self.pen.say(&format!("{} の {} がモールに届いた。", client.name, client.stock));
         self.store(client.stock);
 

@@ -85,7 +85,7 @@ fn one_token(stock: &mut Stock) -> Result<()> {
 fn lost_reply(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     stock.take(A)?;
-    stock.say(A, "応答なし", "成功の応答が A に届かず、A は初めからやり直す。")?;
+    stock.fail(A, "応答の消失", "成功の応答が A に届かず、A は初めからやり直す。")?;
     stock.take(A)?;
     Ok(())
 }

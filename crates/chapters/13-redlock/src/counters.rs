@@ -183,7 +183,7 @@ impl Narrate for Counters {
             // 1 手で起きる出来事は、多くても 1 つである。
             if let [Event::Issued(client, token)] = step.events[..] {
                 pen.say(&format!("{client} のトークンは {token} になった。"));
-                pen.look(&client.to_string(), Look::solid(&format!("#{token}")));
+                pen.look(&client.to_string(), Look::solid(&format!("トークン {token}")));
                 // `judge` は、性質を破った出来事の位置を返す。最後の出来事の違反にだけ印をつける。
                 if judge(&Increasing, &history).contains(&(history.len() - 1, INCREASES)) {
                     pen.effect(Effect::harm(&client.to_string(), "トークンが戻る"));
@@ -202,18 +202,18 @@ fn tell(pen: &mut Pen, step: &Transition<Counters>) {
         Action::Read(client, node) => {
             let name = NODES[node];
             let count = step.after.counters[node];
-            pen.arrow([&client.to_string(), name], true, &format!("読む {count}"));
+            pen.arrow([&client.to_string(), name], true, &format!("読取 {count}"));
             pen.say(&format!("{client} が {name} から {count} を読んだ。"));
         }
         Action::Write(client, node) => {
             let name = NODES[node];
             let count = step.after.attempts[client as usize].next;
-            pen.arrow([&client.to_string(), name], true, &format!("書く {count}"));
+            pen.arrow([&client.to_string(), name], true, &format!("書込 {count}"));
             pen.say(&format!("{client} が {name} に {count} を書き戻した。"));
         }
         Action::Lose(node) => {
             let name = NODES[node];
-            pen.mark(name, "0 に戻る", &format!("{name} がカウンターを失った。"));
+            pen.fault(name, "0 に戻る", &format!("{name} がカウンターを失った。"));
         }
     }
 }

@@ -120,11 +120,11 @@ impl Narrator<'_> {
             }
             Action::Read(client) => self.read(client),
             Action::Write(client) => self.write(client),
-            Action::Pause(client) => self.mark(client, "停止", "が止まった。"),
+            Action::Pause(client) => self.fault(client, "停止", "が止まった。"),
             Action::Resume(client) => self.mark(client, "再開", "が再開した。"),
-            Action::Restart(node) => self.mark(node_name(node), "再起動", "が落ちて、再起動した。"),
-            Action::Replace(node) => self.mark(node_name(node), "交換", "がディスクを失った。"),
-            Action::Jump(node) => self.mark(node_name(node), "時計が飛ぶ", "の時計が先へ飛んだ。"),
+            Action::Restart(node) => self.fail(node, "再起動", "が落ちて、再起動した。"),
+            Action::Replace(node) => self.fail(node, "交換", "がディスクを失った。"),
+            Action::Jump(node) => self.fail(node, "時計の飛び", "の時計が先へ飛んだ。"),
             Action::Tick => self.tick(),
         }
         // 手の短い言葉には、最初の印の言葉を使う。印がなければ空にする。
@@ -136,6 +136,22 @@ impl Narrator<'_> {
         let lane = lane.to_string();
         self.step.mark(&lane, label);
         self.step.words += &format!("{lane} {words}");
+    }
+
+    /// `lane` に故障の印を置き、`lane` を主語にした文を足す。
+    fn fault(&mut self, lane: impl ToString, label: &str, words: &str) {
+        let lane = lane.to_string();
+        self.step.fault(&lane, label);
+        self.step.words += &format!("{lane} {words}");
+    }
+
+    /// `node` の故障。キーを失ったなら、誰のものかも示す。
+    fn fail(&mut self, node: usize, fault: &str, words: &str) {
+        let label = match [self.before, self.after].map(|it| it.nodes[node].holder()) {
+            [Some(holder), None] => format!("{fault}で {holder} を忘れる"),
+            _ => fault.to_owned(),
+        };
+        self.fault(node_name(node), &label, words);
     }
 
     /// `nodes` についての文を足す。ノードがなければ、何も足さない。
@@ -161,6 +177,12 @@ impl Narrator<'_> {
         let missed = self.cluster.all().without(reached).iter();
         let lost = missed.filter(|it| !self.actions.contains(&Action::Land(client, *it))).collect();
         self.arrows(client, lost, Verdict::Lost, "には届かない。");
+        if !lost.is_empty() {
+            self.step.fault(&client.to_string(), &format!("{} 台に不着", lost.len()));
+        }
+        if !self.cluster.all().without(reached).without(lost).is_empty() {
+            self.step.fault(&client.to_string(), "遅延");
+        }
     }
 
     /// `nodes` に届いた `SET` の成否を書く。手のあとにキーが `client` のものなら、成功である。
@@ -189,7 +211,11 @@ impl Narrator<'_> {
         );
 
         let label = label.to_owned();
-        self.step.marks.push(Mark { lane: client.to_string(), label, verdict });
+        self.step.marks.push(Mark { lane: client.to_string(), label, verdict, is_fault: false });
+        if deadline.is_none() {
+            let is_late = replied > self.cluster.rules.nodes / 2;
+            self.step.mark(&client.to_string(), if is_late { "時間切れ" } else { "半数 以下" });
+        }
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
     }
@@ -198,7 +224,12 @@ impl Narrator<'_> {
     fn read(&mut self, client: Client) {
         let amount = self.after.row.stock.amount;
         if self.cluster.guard != Some(Guard::Random) {
-            return self.access(client, "読む", "が在庫を読む。", amount);
+            self.step.fact("値", amount.to_string());
+            return self.mark(
+                client,
+                &format!("読取 {amount}"),
+                &format!("が在庫の {amount} を読んだ。"),
+            );
         }
         let random = RANDOMS[client as usize];
         self.step.fact("乱数", random.to_string());
@@ -212,7 +243,12 @@ impl Narrator<'_> {
             return;
         };
         let amount = stock.shipped(client).amount;
-        self.access(client, "書く", &format!("が在庫に {amount} を書く。"), amount);
+        self.access(
+            client,
+            &format!("書込 {amount}"),
+            &format!("が在庫に {amount} を書く。"),
+            amount,
+        );
     }
 
     /// 在庫への矢印と、その成否を書く。`amount` は、読んだ値か、書こうとした値である。
@@ -229,7 +265,14 @@ impl Narrator<'_> {
         // 在庫へのリクエストは遅れないので、矢印はこの手から出て、この手で届く。
         let from = client.to_string();
         let to = STOCK.to_owned();
-        let label = result.to_owned();
+        let mut label = result.to_owned();
+        if self.cluster.guard == Some(Guard::Random) {
+            let random = RANDOMS[client as usize];
+            self.step.mark(&from, &format!("乱数 {random}"));
+            if verdict == Verdict::No {
+                label = format!("{random} ≠ {} なので拒否", self.after.row.mark);
+            }
+        }
         self.step.arrows.push(Arrow { from, to, sent: self.number, verdict, label });
     }
 
@@ -295,9 +338,7 @@ fn belief(cluster: &Cluster, state: &State, client: Client) -> Look {
 fn stock_look(cluster: &Cluster, state: &State) -> Option<Look> {
     let amount = state.row.stock.amount;
     let mark = state.row.mark;
-    Some(Look::idle(&match cluster.guard? {
-        // 0 は、まだ誰も乱数を登録していないことを表す。
-        Guard::Random if mark != 0 => format!("{amount} 乱数{mark}"),
-        _ => amount.to_string(),
-    }))
+    let is_marked = cluster.guard? == Guard::Random && mark != 0;
+    let note = if is_marked { format!("乱数 {mark}") } else { String::new() };
+    Some(Look { note, ..Look::idle(&amount.to_string()) })
 }

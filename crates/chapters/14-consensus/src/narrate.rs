@@ -141,6 +141,12 @@ fn mark(pen: &mut Pen, lane: &str, label: &str, words: &str) {
     pen.mark(lane, label, &format!("{lane} {words}"));
 }
 
+/// `node` に故障の印を置き、`node` を主語にした文を足す。
+fn fault(pen: &mut Pen, node: usize, label: &str, words: &str) {
+    let lane = node_name(node);
+    pen.fault(&lane, label, &format!("{lane} {words}"));
+}
+
 /// 1 秒進め、期限の来たクライアントに印をつける。
 /// `before` と `after` は、その前後の有効な持ち主である。
 fn tick(pen: &mut Pen, notes: &mut Notes, before: Clients, after: Clients) {
@@ -171,7 +177,8 @@ fn show_node(pen: &mut Pen, id: usize, node: &Node) {
 fn node_label(node: &Node) -> String {
     let log: String = node.log().entries.iter().map(letter).collect();
     // ログが空なら、区切りの空白も残さない。
-    format!("T{} {log}", node.term()).trim_end().to_owned()
+    let log = if log.is_empty() { log } else { format!(" ログ {log}") };
+    format!("ターム {}{log}", node.term())
 }
 
 /// 取得はクライアントの名前で、ほかは横棒で書く。

@@ -191,7 +191,7 @@ impl Simulation {
     fn inject_fault(&mut self) {
         match (self.scenario.incident, self.now.checked_sub(self.scenario.onset)) {
             (Incident::Cut, Some(0)) => {
-                self.tell("孤立", "A が API サーバーと通信できなくなった。")
+                self.fail("孤立", "A が API サーバーと通信できなくなった。")
             }
             (Incident::Shutdown { .. }, Some(0)) => {
                 self.stops_at = Some(self.now.saturating_add(self.scenario.drain));
@@ -199,12 +199,12 @@ impl Simulation {
             }
             (Incident::Pause { .. }, Some(0)) => {
                 self.is_paused = true;
-                self.tell("停止", "A がプロセスごと止まった。");
+                self.fail("停止", "A がプロセスごと止まった。");
             }
             (Incident::Pause { deletes: true }, Some(1)) => {
                 self.lease.holder_identity = None;
                 self.is_deleted = true;
-                self.pen.mark(LEASE, "削除", "運用者が Lease を削除した。");
+                self.pen.fault(LEASE, "削除", "運用者が Lease を削除した。");
                 self.end_step();
             }
             (Incident::Pause { .. }, Some(PAUSE)) => {
@@ -331,8 +331,10 @@ impl Simulation {
         self.workers.add(who);
 
         // 取得を図に描く。
-        let label = epoch.map_or("取得".to_owned(), |it| format!("取得 #{it}"));
-        self.pen.mark(&who.to_string(), &label, &format!("{who} が Lease を取得した。"));
+        self.pen.mark(&who.to_string(), "取得", &format!("{who} が Lease を取得した。"));
+        if let Some(epoch) = epoch {
+            self.pen.mark(&who.to_string(), &format!("エポック {epoch}"), "");
+        }
         self.pen.fact("エポック", &hold.token.to_string());
         if self.is_overlapping() {
             self.pen.effect(Effect::harm(&who.to_string(), "同時に実行"));
@@ -343,6 +345,12 @@ impl Simulation {
     /// A に起きたことを、1 つの手にする。
     fn tell(&mut self, label: &str, words: &str) {
         self.pen.mark("A", label, words);
+        self.end_step();
+    }
+
+    /// A の故障を、1 手として描く。
+    fn fail(&mut self, label: &str, words: &str) {
+        self.pen.fault("A", label, words);
         self.end_step();
     }
 
@@ -374,8 +382,7 @@ impl Simulation {
             seconds => format!("2 つのワーカーが、{seconds} 秒の間、同時に動いた"),
         };
         let unit = "秒".to_owned();
-        let to_scale = !self.scenario.pauses();
-        let timeline = Timeline { unit, to_scale, outcome, ..self.pen.finish() };
+        let timeline = Timeline { unit, outcome, ..self.pen.finish() };
         Run { overlap: self.overlap, ending: self.stock.ending(), timeline }
     }
 }

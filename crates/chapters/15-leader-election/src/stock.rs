@@ -137,9 +137,9 @@ impl Stock {
         // モニターは、誰の書いた在庫を読んで計算したかから、更新の消失を見つける。
         let base = self.reads[who as usize].source;
         let (event, label) = match reply {
-            Reply::Stale { max } => (Some(Event::Rejected), format!("拒否 {token} < {max}")),
+            Reply::Stale { max } => (Some(Event::Rejected), format!("{token} < {max} なので拒否")),
             // 受理された登録には、モニターに知らせる出来事がない。
-            Reply::Value(_) => (None, "読取".to_owned()),
+            Reply::Value(count) => (None, format!("読取 {count}")),
             _ => (Some(Event::Accepted { by: who, base }), "受理".to_owned()),
         };
         self.events.push(ObservedEvent { event, grant, ..Default::default() });

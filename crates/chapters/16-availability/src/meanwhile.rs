@@ -107,7 +107,8 @@ impl World {
         };
         self.holder = Some(who);
         self.believers.add(who);
-        self.pen.mark(&who.to_string(), &format!("取得 #{token}"), &format!("{who} が取得した。"));
+        self.pen.mark(&who.to_string(), "取得", &format!("{who} が取得した。"));
+        self.pen.mark(&who.to_string(), &format!("トークン {token}"), "");
         self.end_step();
 
         // 在庫にトークンを送るのは、フェンシングを使う方針だけである。
@@ -121,8 +122,8 @@ impl World {
         self.now = ONSET;
         self.is_down = cause == Cause::ServiceDown;
         match cause {
-            Cause::ServiceDown => self.pen.mark(SERVICE, "停止", "ロックサービスが止まった。"),
-            Cause::CutOff => self.pen.mark("A", "分断", "A だけがロックサービスから分断された。"),
+            Cause::ServiceDown => self.pen.fault(SERVICE, "停止", "ロックサービスが止まった。"),
+            Cause::CutOff => self.pen.fault("A", "分断", "A だけがロックサービスから分断された。"),
         }
         self.end_step();
     }

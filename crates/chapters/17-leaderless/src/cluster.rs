@@ -156,7 +156,7 @@ impl Cluster {
     pub const QUORUM: Cluster = Cluster { stamp: Stamp::Token, writes: 2, reads: 2 };
 
     /// 時刻 `time` に送る、`writer` の書き込みのタイムスタンプ。`None` は初めの在庫である。
-    fn timestamp(&self, writer: Option<Writer>, time: u64) -> Timestamp {
+    pub(crate) fn timestamp(&self, writer: Option<Writer>, time: u64) -> Timestamp {
         let (token, counter) = match (self.stamp, writer) {
             (Stamp::Clock, _) => (Token::NONE, time),
             // 初めの在庫は A の 1 回目の書き込みなので、次の A の書き込みは 2 回目になる。

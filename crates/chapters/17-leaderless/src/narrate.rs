@@ -5,7 +5,7 @@ use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use model_types::Nodes;
 use pinning::Findings;
 
-use crate::cluster::{Action, Cluster, Event, REPLICAS, State, Writer};
+use crate::cluster::{Action, Cluster, Event, REPLICAS, Stamp, State, Writer};
 use crate::guarantee::GuaranteeMonitor;
 
 /// レプリカの名前。番号の順。
@@ -31,7 +31,9 @@ impl Narrate for Cluster {
         }
         // 図の 0 番目の手は初めの状態なので、`actions` の手は 1 から数える。
         for (number, transition) in (1..).zip(&run) {
-            timeline.steps.push(draw_step(number, transition, actions));
+            let mut step = draw_step(number, transition, actions);
+            explain(self, &mut step, transition);
+            timeline.steps.push(step);
         }
         Ok(findings(&run).mark(timeline, "どの保証も破れなかった"))
     }
@@ -62,8 +64,8 @@ fn lanes(actions: &[Action]) -> Vec<Lane> {
 fn show_replica(step: &mut Step, node: usize, state: &State) {
     let stored = state.replicas[node].stored;
     let by = Writer::of(stored.stock).map(|writer| writer.to_string());
-    step.change(NODES[node], chart::State { by, ..chart::State::solid(&stored.to_string()) });
-    step.fact(NODES[node], stored.to_string());
+    step.change(NODES[node], chart::State { by, ..chart::State::solid(&stored.stock.to_string()) });
+    step.fact(NODES[node], stored.stock.to_string());
 }
 
 /// `actions` の `number` 番目の手。
@@ -126,7 +128,7 @@ fn mark(action: Action, events: &[Event]) -> Option<Mark> {
         _ if is_done => "成功".to_owned(),
         _ => return None,
     };
-    Some(Mark { lane: actor(action), label, verdict })
+    Some(Mark { lane: actor(action), label, verdict, is_fault: false })
 }
 
 /// 起きたことを述べる文。
@@ -202,10 +204,44 @@ fn assess(
             if stock == new && asked.iter().any(has_zombie) =>
         {
             Some((
-                Effect::protection(READER, &format!("{old} を捨てる")),
+                Effect::protection(READER, &format!("新しい {new} を選ぶ")),
                 format!("ゾンビの {old} が混ざっても、{READER} には {new} が返った"),
             ))
         }
         _ => None,
+    }
+}
+
+/// 書き込みのトークンと遅延、拒否のわけ、読み取りの向きを、`step` に描き足す。
+fn explain(cluster: &Cluster, step: &mut Step, transition: &Transition<Cluster>) {
+    let (Action::Write(writer, _) | Action::Land(writer, _)) = transition.action else {
+        // 書き込みと見間違えないように、値の流れる向きに描く。
+        for mut arrow in std::mem::take(&mut step.arrows) {
+            std::mem::swap(&mut arrow.from, &mut arrow.to);
+            let is_repaired = step.changes.contains_key(&arrow.from);
+            step.mark(&arrow.from, if is_repaired { "修復" } else { "応答" });
+            step.arrows.push(arrow);
+        }
+        return;
+    };
+    let token = cluster.timestamp(Some(writer), 0).token;
+    let has_token = cluster.stamp == Stamp::Token;
+    if let Action::Write(..) = transition.action {
+        if has_token {
+            step.mark(&writer.to_string(), &format!("トークン {token}"));
+        }
+        if step.arrows.len() < REPLICAS {
+            step.fault(&writer.to_string(), "遅延");
+        }
+    }
+    for (name, replica) in NODES.into_iter().zip(transition.before.replicas) {
+        let is_refused = |arrow: &&mut Arrow| arrow.to == name && arrow.verdict == Verdict::No;
+        let Some(arrow) = step.arrows.iter_mut().find(is_refused) else { continue };
+        let held = replica.stored.timestamp.token;
+        arrow.label = if token < held {
+            format!("{token} < {held} なので拒否")
+        } else {
+            "拒否".to_owned()
+        };
     }
 }

@@ -1,7 +1,5 @@
 //! レプリカの書き込みの規則と、応答から値を選ぶ規則。
 
-use std::fmt;
-
 use crate::timestamp::Timestamp;
 
 /// 値とタイムスタンプの組。
@@ -11,12 +9,6 @@ pub struct Versioned {
     pub stock: u32,
     /// 書いたクライアントがつけたタイムスタンプ
     pub timestamp: Timestamp,
-}
-
-impl fmt::Display for Versioned {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.stock, self.timestamp)
-    }
 }
 
 /// 行を 1 つ持つレプリカ。ほかのレプリカの値は知らない。

@@ -1,7 +1,5 @@
 //! トークンとシーケンス番号からなるタイムスタンプ。
 
-use std::fmt;
-
 use model_types::Token;
 
 /// 書き込みの新しさ。トークンで比べ、等しいときだけシーケンス番号で比べる。
@@ -40,16 +38,6 @@ impl Timestamp {
         Ok(token << Timestamp::COUNTER_BITS | counter)
     }
     // ANCHOR_END: pack
-}
-
-impl fmt::Display for Timestamp {
-    /// `#2.1` のように、トークンとシーケンス番号を書く。時刻だけのものは `@3` のように書く。
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match *self {
-            Timestamp { token: Token::NONE, counter } => write!(f, "@{counter}"),
-            Timestamp { token, counter } => write!(f, "#{token}.{counter}"),
-        }
-    }
 }
 
 /// 詰められない理由。

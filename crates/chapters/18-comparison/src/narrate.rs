@@ -78,13 +78,15 @@ impl Batch {
     /// 故障につける図の印と、それを述べる節。
     fn cause(&self) -> (&'static str, &'static str) {
         match self.fault {
-            Fault::Crash => ("落ちる", "A が落ちる"),
+            Fault::Crash => ("クラッシュ", "A が落ちる"),
             Fault::Pause => ("停止", "A が止まる"),
-            Fault::Delay => ("送信 遅延", "A の書き込みが遅れ、タイムアウトする"),
-            Fault::Clock => ("時計 進む", "時計が進みすぎて、ロックが早く外れる"),
+            Fault::Delay => ("書込の遅延", "A の書き込みが遅れ、タイムアウトする"),
+            Fault::Clock => ("時計が進む", "時計が進みすぎて、ロックが早く外れる"),
             Fault::Partition => ("分断", "A とロックのプライマリが孤立する"),
-            Fault::Failover => ("昇格", "ロックのプライマリが落ち、レプリカが昇格する"),
-            Fault::StockFailover => ("昇格", "DB の、何も届いていないレプリカが昇格する"),
+            Fault::Failover => ("昇格で記録を失う", "ロックのプライマリが落ち、レプリカが昇格する"),
+            Fault::StockFailover => {
+                ("昇格で記録を失う", "DB の、何も届いていないレプリカが昇格する")
+            }
             // 残りは、同期のレプリカの昇格である。
             _ => ("昇格", "記録を持つノードが引き継ぐ"),
         }
@@ -113,8 +115,10 @@ impl Narrator {
         let Transition { action, before, after, events } = step;
         match *action {
             Action::Acquire(by) => {
-                let token = numbered(after.worker(by).token);
-                self.mark(by, &format!("取得{token}"), "がロックを取得した。");
+                self.mark(by, "取得", "がロックを取得した。");
+                if let token @ 1.. = after.worker(by).token {
+                    self.pen.mark(&by.to_string(), &format!("トークン {token}"), "");
+                }
             }
             Action::Read(by, order) => self.read(by, order, after),
             Action::Ship(by) => self.shipped(by, step),
@@ -159,7 +163,7 @@ impl Narrator {
         };
         // 故障が遅延なら、A が書き込みを送ったのはこの手である。ほかの故障では、この値は読まない。
         self.delayed_step = self.pen.number();
-        self.pen.mark(lane, mark, &format!("{clause}。"));
+        self.pen.fault(lane, mark, &format!("{clause}。"));
         if events.contains(&Event::Reached(Outcome::Rewound)) {
             let harm = Effect::harm(STOCK, Outcome::Rewound.word());
             self.pen.effect(harm.erasing(self.accepted_step));
@@ -195,13 +199,17 @@ impl Narrator {
         let number = order + 1;
         let is_new = step.before.shipments != step.after.shipments;
         let words = format!("が注文 {number} の出荷を依頼した。");
-        self.mark(by, &format!("依頼 注文{number}"), &words);
-        self.pen.arrow([&by.to_string(), WAREHOUSE], is_new, if is_new { "出荷" } else { "無視" });
+        self.mark(by, &format!("依頼 注文 {number}"), &words);
+        self.pen.arrow(
+            [&by.to_string(), WAREHOUSE],
+            is_new,
+            if is_new { "出荷" } else { "出荷済み" },
+        );
 
         // 同じ注文の 2 回目の依頼は、べき等キーがあれば無視され、なければ二重出荷になる。
         if !is_new {
             self.pen.say("倉庫は同じキーを覚えているので、出荷せずに前の結果を返した。");
-            self.pen.effect(Effect::protection(WAREHOUSE, "重複を防ぐ"));
+            self.pen.effect(Effect::protection(WAREHOUSE, "重複を防止"));
         } else if step.events.contains(&Event::Reached(Outcome::Doubled)) {
             self.pen.say("倉庫は、同じ注文をもう一度出荷した。");
             self.pen.effect(Effect::harm(WAREHOUSE, Outcome::Doubled.word()));
@@ -212,7 +220,15 @@ impl Narrator {
     /// 手 `sent` で `by` が送った `update` が、在庫に届いた。
     fn delivered(&mut self, by: Client, sent: usize, update: Update, step: &Transition<Batch>) {
         let is_accepted = !step.events.contains(&Event::Reached(Outcome::Refused));
-        let label = if is_accepted { "受理" } else { "拒否" };
+        let current = step.after.database.stamp;
+        let label = match self.batch.design.guard {
+            _ if is_accepted => "受理",
+            Guard::Token | Guard::UnregisteredToken => {
+                &format!("{} < {current} なので拒否", update.stamp)
+            }
+            Guard::Version => &format!("{} ≠ {current} なので拒否", update.stamp),
+            _ => "切断済み",
+        };
         self.pen.arrow_since(sent, [&by.to_string(), STOCK], is_accepted, label);
         if is_accepted {
             self.accepted(update, step);
@@ -292,16 +308,10 @@ impl Narrator {
     fn show_stores(&mut self, state: &State) {
         let orders = ORDERS.into_iter().zip(state.shipments);
         let shipped: i64 = orders.map(|(size, times)| size * i64::from(times)).sum();
-        self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped}個")));
+        self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped} 個")));
 
-        let Database { stock, stamp, .. } = state.database;
-        // バージョンもトークンも使わない方式では、`stamp` は 0 のままなので何も添えない。
-        let detail = if self.batch.design.guard == Guard::Version {
-            format!(" v{stamp}")
-        } else {
-            numbered(stamp)
-        };
-        self.pen.look(STOCK, Look::idle(&format!("{stock}個{detail}")));
+        let stock = state.database.stock;
+        self.pen.look(STOCK, Look::idle(&stock.to_string()));
         self.pen.fact("値", &stock.to_string());
     }
 
@@ -313,15 +323,8 @@ impl Narrator {
             return Look::solid("A と B").by("B");
         }
         let Some(owner) = [A, B].into_iter().find(|it| state.lock.is_holder(*it)) else {
-            return Look::idle("空き");
+            return Look::idle("(空き)");
         };
-        // ノードが分かれていたら、孤立していない B の側のトークンを示す。
-        let detail = numbered(state.lock.issued(B));
-        Look::solid(&format!("{owner}{detail}")).by(&owner.to_string())
+        Look::solid(&owner.to_string()).by(&owner.to_string())
     }
-}
-
-/// ラベルに添えるトークン。まだ発行されていなければ空。
-fn numbered(token: u8) -> String {
-    if token == 0 { String::new() } else { format!(" #{token}") }
 }

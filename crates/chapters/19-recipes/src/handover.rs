@@ -10,7 +10,7 @@ const QUEUE: &str = "キュー";
 const DATABASE: &str = "DB";
 const PAYMENTS: &str = "決済";
 /// 注文の ID。
-const ORDER: &str = "41";
+const ORDER: &str = "注文 41";
 /// 注文の個数。
 const QUANTITY: u64 = 3;
 /// 落ちてから、次のワーカーが引き継ぐまでの秒数。
@@ -51,7 +51,7 @@ pub fn timeline(title: &str, way: Way, limits: &[usize]) -> Timeline {
 
 /// ワーカー `by` が、`shop` の状態を残して落ちたことを書く。
 fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
-    pen.mark(by, "落ちる", &format!("{by} が落ちた。"));
+    pen.fault(by, "クラッシュ", &format!("{by} が落ちた。"));
     pen.look(by, State::default().stopped(Some(Stop::Dead)));
     // 次のワーカーが最後まで動いても請求されないなら、注文はここで消えている。
     if way.live(shop, usize::MAX).left.served == 0 {
@@ -63,7 +63,7 @@ fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
 /// ワーカー `by` の 1 手を書く。何も変わらなかった手は、宛先が重複を見分けたものである。
 fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
     let is_ignored = before == after;
-    let found = format!("インボックスに注文 {ORDER} を見つけた");
+    let found = format!("インボックスに{ORDER} を見つけた");
     let (to, action, words) = match step {
         Step::Acknowledge => (QUEUE, "ack", "キューに ack を返した"),
         Step::Take => (DATABASE, "更新", "在庫を引いた"),
@@ -73,10 +73,10 @@ fn tell(pen: &mut Pen, by: &str, step: Step, before: Shop, after: Shop) {
             (DATABASE, "更新", "在庫を引き、インボックスとアウトボックスにも書いた")
         }
         Step::Send | Step::SendWithKey => (PAYMENTS, "請求", "決済の API に請求を送った"),
-        Step::Clear => (DATABASE, "削除", "アウトボックスの行を削除した"),
+        Step::Clear => (DATABASE, "完了", "アウトボックスの行を削除した"),
     };
     pen.mark(by, action, &format!("{by} が{words}。"));
-    pen.arrow([by, to], !is_ignored, if is_ignored { "重複" } else { "受理" });
+    pen.arrow([by, to], !is_ignored, if is_ignored { "同じ注文" } else { "受理" });
     if after.taken > before.taken {
         let (stock, _) = stock_and_charges(after);
         pen.say(&format!("残りは {stock}。"));
@@ -112,11 +112,10 @@ fn outcome(shop: Shop) -> String {
 fn show(pen: &mut Pen, shop: Shop, now: u64) {
     let (stock, charges) = stock_and_charges(shop);
     // 注文を記録したあとは、インボックスとアウトボックスの行数を在庫に添える。
-    let rows =
-        if shop.inbox { format!(" in:1 out:{}", u8::from(shop.outbox)) } else { String::new() };
+    let note = if shop.outbox { "請求待ち" } else { "" }.to_owned();
     pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { ORDER }));
-    pen.look(DATABASE, State::idle(&format!("{stock}{rows}")));
-    pen.look(PAYMENTS, State::idle(&format!("{charges} 回")));
+    pen.look(DATABASE, State { note, ..State::idle(&format!("在庫 {stock}")) });
+    pen.look(PAYMENTS, State::idle(&format!("請求 {charges} 回")));
     pen.fact("在庫", &stock.to_string());
     pen.fact("請求", &charges.to_string());
     pen.end(now);

@@ -19,13 +19,36 @@ fn a_crash_before_the_ack_repeats_the_work() {
     pin_figure!(Figure::timeline("answer_last", Provenance::Model, timeline));
 }
 
-/// A はコミットの 1 手で落ちる。B はコミット、ack、請求の 3 手で落ちる。
+/// コミットしてから ack を返し、請求してから行を済みにする。
+const BOXES: Way = Way { consume: &[TakeAndKeep, Acknowledge], relay: &[SendWithKey, Clear] };
+
+/// A は、コミットの 1 手で落ちる。
 #[test]
-fn inbox_and_outbox_survive_two_crashes() {
-    let way = Way { consume: &[TakeAndKeep, Acknowledge], relay: &[SendWithKey, Clear] };
-    let title = "ワーカーが 2 回落ちても、在庫の更新と請求は 1 回で済む";
-    let timeline = handover::timeline(title, way, &[1, 3]);
-    pin_figure!(Figure::timeline("boxes", Provenance::Model, timeline));
+fn inbox_and_outbox_survive_a_crash_after_the_commit() {
+    let title = "ワーカーが落ちても、在庫の更新と請求は 1 回で済む";
+    pin_figure!(Figure::timeline(
+        "boxes",
+        Provenance::Model,
+        handover::timeline(title, BOXES, &[1])
+    ));
+}
+
+/// A は、コミット、ack、請求の 3 手で落ちる。
+#[test]
+fn a_crash_while_relaying_charges_once() {
+    insta::assert_snapshot!(handover::timeline("", BOXES, &[3]).text(), @"
+    手  秒  A  B  キュー   DB        決済       出来事
+    0   0         注文 41  在庫 100  請求 0 回
+    1   0         注文 41  在庫 97   請求 0 回  A: 更新 -> DB: 受理
+                                                DB: 請求待ち
+    2   0         (空)     在庫 97   請求 0 回  A: ack -> キュー: 受理
+    3   0         (空)     在庫 97   請求 1 回  A: 請求 -> 決済: 受理
+    4   0   x     (空)     在庫 97   請求 1 回  A:【故障】クラッシュ
+    5   10  x     (空)     在庫 97   請求 1 回  B: 請求 -> 決済: 同じ注文
+                                                【保護】重複を防止
+    6   10  x     (空)     在庫 97   請求 1 回  B: 完了 -> DB: 受理
+    結末: 【保護】在庫は 97 で、請求も注文と合っている
+    ");
 }
 
 #[test]

@@ -146,7 +146,11 @@ impl<'a> Narrator<'a> {
             Action::Demoted => {
                 // Redis そのもののレーンはないので、Redis にあるロックのレーンに印を置く。
                 if let Some(lock) = self.holders.keys().next() {
-                    self.pen.mark(lock, "降格", "Redis が、書き込めないレプリカになった。");
+                    self.pen.fault(
+                        lock,
+                        "レプリカに降格",
+                        "Redis が、書き込めないレプリカになった。",
+                    );
                 }
             }
             Action::Waiting(name) => self.pen.arrow([CLIENTS[*by], name], false, "使用中"),

@@ -33,9 +33,7 @@ impl Timeline {
             format!("\"title\": {}", serde_json::to_string(&self.title)?),
             format!("\"unit\": {}", serde_json::to_string(&self.unit)?),
         ];
-        if self.to_scale {
-            fields.push("\"to_scale\": true".to_owned());
-        }
+
         if !self.outcome.is_empty() {
             fields.push(format!("\"outcome\": {}", serde_json::to_string(&self.outcome)?));
         }

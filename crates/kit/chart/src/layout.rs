@@ -101,6 +101,8 @@ pub struct Layout {
     pub spans: Vec<Span>,
     /// 印。手の順
     pub points: Vec<Point>,
+    /// 故障の印。手の順
+    pub faults: Vec<Point>,
     /// 渡ったもの。手の順
     pub flights: Vec<Flight>,
     /// 害と保護。手の順
@@ -116,6 +118,7 @@ impl Layout {
             times: timeline.steps.iter().map(|step| step.time).collect(),
             spans: Vec::new(),
             points: Vec::new(),
+            faults: Vec::new(),
             flights: Vec::new(),
             badges: Vec::new(),
         };
@@ -124,6 +127,7 @@ impl Layout {
             layout.add_spans(timeline, lane);
         }
         for (number, step) in timeline.steps.iter().enumerate() {
+            layout.add_marks(timeline, number);
             layout.add_step(number, step);
         }
         // 棒の途中の言葉は、印より先に置いてある。
@@ -144,12 +148,6 @@ impl Layout {
     #[must_use]
     pub fn advances(&self, column: usize) -> bool {
         column <= 1 || self.times.get(column) != self.times.get(column - 1)
-    }
-
-    /// 手 0 から最後の手までの時間。
-    pub(crate) fn duration(&self) -> u64 {
-        let ends = self.times.first().zip(self.times.last());
-        ends.map_or(0, |(first, last)| last.saturating_sub(*first))
     }
 
     /// その列の害と保護。手の順に並んでいるので、先頭を二分探索で探す。
@@ -233,17 +231,22 @@ impl Layout {
         }
     }
 
-    /// 手 `number` の印、矢印、害と保護を足す。ないレーンを指すものは、描かない。
-    fn add_step(&mut self, number: usize, step: &Step) {
-        for mark in &step.marks {
+    /// 手 `number` の印と故障を足す。ないレーンを指すものは、描かない。
+    fn add_marks(&mut self, timeline: &Timeline, number: usize) {
+        for mark in &timeline.steps[number].marks {
             let Some(lane) = self.lane(&mark.lane) else { continue };
-            self.points.push(Point {
-                lane,
-                step: number,
-                label: mark.label.clone(),
-                verdict: mark.verdict,
-            });
+            let point =
+                Point { lane, step: number, label: mark.label.clone(), verdict: mark.verdict };
+            if mark.is_fault {
+                self.faults.push(Point { label: timeline.fault_words(number, mark), ..point });
+            } else {
+                self.points.push(point);
+            }
         }
+    }
+
+    /// 手 `number` の矢印、害と保護を足す。ないレーンを指すものは、描かない。
+    fn add_step(&mut self, number: usize, step: &Step) {
         for arrow in &step.arrows {
             let Some(from) = self.lane(&arrow.from) else { continue };
             let Some(to) = self.lane(&arrow.to) else { continue };

@@ -37,7 +37,6 @@ mod model;
 mod pen;
 mod plain;
 mod plot;
-mod scale;
 mod svg;
 mod table;
 mod text;

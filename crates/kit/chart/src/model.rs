@@ -10,6 +10,9 @@ pub const VERSION: u32 = 1;
 /// 単位のない論理時刻の、[`Timeline::unit`]。
 pub(crate) const LOGICAL: &str = "時刻";
 
+/// 実測した時刻の、[`Timeline::unit`]。
+const MILLISECONDS: &str = "ミリ秒";
+
 /// 時系列。手 0 は始まる前で、レーンの初めの様子だけを持つ。
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -20,9 +23,6 @@ pub struct Timeline {
     pub title: String,
     /// 時間の単位。「秒」「ミリ秒」など。単位のない論理時刻では「時刻」、順序しかない実行では空
     pub unit: String,
-    /// 時間の長さに比例した図を、手を順に並べた図の上に添えるか
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub to_scale: bool,
     /// 結末を述べる 1 行の文。結末を判定しない時系列では空
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub outcome: String,
@@ -148,6 +148,9 @@ pub struct Mark {
     /// よいか悪いか。どちらでもなければ `None`
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verdict: Option<Verdict>,
+    /// 故障か。停止と遅延の長さは、図が時刻から求めて添える
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_fault: bool,
 }
 
 /// ある手で起きた害か、その手が防いだ害。図の中で赤と緑になるのは、これだけである。
@@ -299,7 +302,6 @@ impl Timeline {
             version: VERSION,
             title: title.to_owned(),
             unit: unit.to_owned(),
-            to_scale: false,
             outcome: String::new(),
             lanes,
             steps: vec![Step::default()],
@@ -358,6 +360,32 @@ impl Timeline {
             return step.words.clone();
         }
         format!("{}: {}", self.when(step.time), step.words)
+    }
+
+    /// 手 `number` の故障 `mark` の言葉。終わりのある停止と遅延には、その長さを添える。
+    pub(crate) fn fault_words(&self, number: usize, mark: &Mark) -> String {
+        let Mark { lane, label, .. } = mark;
+        let stop = |step: &Step| step.changes.get(lane).map(|state| state.stop);
+        let is_pause = stop(&self.steps[number]) == Some(Some(Stop::Paused));
+        let is_end = |step: &&Step| {
+            if is_pause {
+                return stop(step).is_some_and(|it| it != Some(Stop::Paused));
+            }
+            step.arrows.iter().any(|arrow| arrow.from == *lane && arrow.sent == number)
+        };
+        // 故障が重なった手では、続いているのは最後に置いたものである。
+        let is_last = self.steps[number].marks.iter().rfind(|it| it.is_fault && it.lane == *lane)
+            == Some(mark);
+        let end = self.steps[number + 1..].iter().find(is_end).filter(|_| is_last);
+        let length = end.map_or(0, |end| end.time.saturating_sub(self.steps[number].time));
+        match (length, self.unit.as_str()) {
+            (0, _) | (_, LOGICAL) => label.clone(),
+            (1_000.., MILLISECONDS) => {
+                let tenths = length.saturating_add(50) / 100;
+                format!("{}.{} 秒の{label}", tenths / 10, tenths % 10)
+            }
+            (_, unit) => format!("{length} {unit}の{label}"),
+        }
     }
 
     /// 手 `number` で動いた、手を打つもの。時刻が進んだだけの手では `None`。
@@ -422,7 +450,14 @@ impl Step {
     pub fn mark(&mut self, lane: &str, label: &str) {
         let lane = lane.to_owned();
         let label = label.to_owned();
-        self.marks.push(Mark { lane, label, verdict: None });
+        self.marks.push(Mark { lane, label, verdict: None, is_fault: false });
+    }
+
+    /// 故障の印を置く。
+    pub fn fault(&mut self, lane: &str, label: &str) {
+        let lane = lane.to_owned();
+        let label = label.to_owned();
+        self.marks.push(Mark { lane, label, verdict: None, is_fault: true });
     }
 
     /// 事実を書き換える。

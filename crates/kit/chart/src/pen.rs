@@ -56,6 +56,12 @@ impl Pen {
         self.say(words);
     }
 
+    /// `lane` に故障の印 `label` を置き、文を足す。
+    pub fn fault(&mut self, lane: &str, label: &str, words: &str) {
+        self.step.fault(lane, label);
+        self.say(words);
+    }
+
     /// この手で送られ、この手で届いたもの。
     /// `ends` は送ったレーンと届いたレーンで、`is_yes` は受理されたかである。
     pub fn arrow(&mut self, ends: [&str; 2], is_yes: bool, label: &str) {

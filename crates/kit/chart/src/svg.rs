@@ -22,6 +22,8 @@ pub(crate) const BADGE: usize = 22;
 pub(crate) const HEAD_LENGTH: usize = 8;
 /// 手を打つものに置く印の半径。
 pub(crate) const DOT: usize = 4;
+/// 故障の印の半径。
+pub(crate) const BOLT: usize = 8;
 /// 棒を横切る印の長さ。
 pub(crate) const NOTCH: usize = 18;
 /// 矢の先から、線の終わりまで。線の端が、矢じりの先からはみ出さないようにする。
@@ -280,12 +282,17 @@ pub(crate) fn measure(text: &str) -> usize {
         '\u{200b}' => 0,
         // 半角でも、特に狭い文字と広い文字。
         '.' => 4,
-        '@' => EM,
+        '@' | '≠' => EM,
         _ if letter.width() == Some(2) => EM,
         // 半角の文字。
         _ => 8,
     };
     text.chars().map(width).sum()
+}
+
+/// 枠や線を合わせるための、言葉の幅。空白は、[`measure`] の見積もりよりも狭い。
+pub(crate) fn inked(words: &str) -> usize {
+    measure(words) - words.matches(' ').count() * 4
 }
 
 /// 文字。空なら何も書かない。
@@ -331,12 +338,12 @@ pub(crate) fn tinted(impact: Option<Impact>) -> String {
 }
 
 /// 害か保護を示すものの組。見せる側は、まだ見せたくないときに、この組を隠す。
-pub(crate) fn effect(impact: Impact, drawn: &str) -> String {
+fn effect(impact: Impact, drawn: &str) -> String {
     format!("<g class=\"tl-effect {}\">{drawn}</g>", impact.class())
 }
 
 /// `(x, y)` を中心にした、害の罰点か、保護の盾。
-pub(crate) fn sign(impact: Impact, x: usize, y: usize) -> String {
+fn sign(impact: Impact, x: usize, y: usize) -> String {
     match impact {
         Impact::Harm => path("tl-cross", &format!("M{} {}l8 8m0 -8l-8 8", x - 4, y - 4)),
         Impact::Protection => {
@@ -346,6 +353,12 @@ pub(crate) fn sign(impact: Impact, x: usize, y: usize) -> String {
     }
 }
 
+/// `(x, y)` を中心にした、故障の稲妻。
+pub(crate) fn bolt(x: usize, y: usize) -> String {
+    circle("tl-fault", x, y, BOLT)
+        + &path("tl-bolt", &format!("M{} {}l-6 7h3l-1 5l6 -7h-3z", x + 2, y - 6))
+}
+
 /// 害と保護の印に要る幅。言葉の左に記号の 24 を、右に余白の 8 を足す。
 pub(crate) fn badge_width(badge: &Badge) -> usize {
     measure(&badge.label) + 32
@@ -353,8 +366,7 @@ pub(crate) fn badge_width(badge: &Badge) -> usize {
 
 /// 位置 `(x, baseline)` に書いた `words` の、取り消し線。
 pub(crate) fn strike((x, baseline): (usize, usize), align: Align, words: &str) -> String {
-    // 空白は見積もりよりも狭い。そのぶん縮めないと、線が箱の枠線に届く。
-    let length = measure(words) - words.matches(' ').count() * 4;
+    let length = inked(words);
     let left = match align {
         Align::Left => x,
         Align::Centre => x.saturating_sub(length / 2),
@@ -371,6 +383,8 @@ pub(crate) fn stripes(lane_tone: Option<u8>, line: &str) -> String {
 /// 拒否の記号をつけた、届いたものの言葉。ほかの判定は、矢印の先の形だけで分かる。
 pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
     match verdict {
+        // 数の前に置くと、記号が 0 に見える。
+        Verdict::No if label.starts_with(|it: char| it.is_ascii_digit()) => label.to_owned(),
         // 言葉が空なら、記号のあとの空白も除く。
         Verdict::No => format!("{} {label}", verdict.sign()).trim_end().to_owned(),
         Verdict::Yes | Verdict::Lost | Verdict::Pending => label.to_owned(),

@@ -80,10 +80,13 @@ impl Timeline {
         table
     }
 
-    /// 手 `number` の出来事。レーンごとのしたことに、害と保護が続く。
+    /// 手 `number` の出来事。レーンごとのしたことに、故障、害、保護が続く。
     fn events(&self, number: usize, layout: &Layout) -> Vec<String> {
         let mut events: Vec<_> =
             self.lanes.iter().flat_map(|it| self.actions_of(it, number)).collect();
+        for fault in layout.faults.iter().filter(|fault| fault.step == number) {
+            events.push(format!("{}:【故障】{}", layout.lanes[fault.lane].brief(), fault.label));
+        }
         events.extend(changed_notes(layout, number));
         if events.is_empty() {
             events.push(self.steps[number].words.clone());
@@ -186,10 +189,11 @@ fn cell(lane: &Lane, state: &State) -> String {
 /// `step` で `lane` についた印の言葉。判定も書く。
 fn marks(lane: &Lane, step: &Step) -> String {
     let mut words = Vec::new();
-    for mark in step.marks.iter().filter(|mark| mark.lane == lane.name) {
+    for mark in step.marks.iter().filter(|mark| mark.lane == lane.name && !mark.is_fault) {
         let verdict = mark.verdict.map_or("", Verdict::word);
         words.push(format!("{} {verdict}", mark.label).trim().to_owned());
     }
+    words.retain(|it| !it.is_empty());
     words.join("、")
 }
 

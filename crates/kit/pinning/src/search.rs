@@ -164,6 +164,19 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         known.basis == Some(basis)
     }
 
+    /// 記録が古くなった探索に、すぐ見つかる反例があれば見せる。
+    fn show_accident(&self) {
+        let mut models = self.smaller.iter().flatten().chain([&self.model]);
+        let found = models.find_map(|model| {
+            let report = self.explore(model, SMALL_SEARCH * 10)?;
+            let (_, path) = report.counterexamples.iter().next()?;
+            model.draw("", path).ok()
+        });
+        if let Some(timeline) = found {
+            println!("いまのコードでは、この探索で次の事故が見つかる。\n{}", timeline.text());
+        }
+    }
+
     /// 探索して、新しい記録を作る。
     fn run(&self, rerun: Rerun) -> Result<SearchRecord, SearchError> {
         let name = self.name.clone();
@@ -255,6 +268,7 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
                 return Ok(known.clone());
             }
             if rerun == Rerun::SmallOnly {
+                self.show_accident();
                 return Err(SearchError::Changed(self.name.clone()));
             }
         }

@@ -51,12 +51,20 @@ impl Sketch {
                     self.actor(event.client).is_waiting = false;
                 }
                 self.lock(event, exchange, request, reply, before.lease(event.at));
+                if self.pen.has_words() && findings.contains(&Finding::Defence(Defence::Recovering))
+                {
+                    self.pen.mark(LOCK, "待機中", "");
+                }
             }
             // ストアへのリクエストは、書く値があれば書き込みで、なければ読み取りである。
             (Call::Ask(request), Some(reply)) => match request.value() {
                 Some(value) => {
                     self.say_arrival(event, request);
-                    let comparison = self.comparison(request, reply, before.max_token());
+                    // 持ち主の書き込みが通るのは当然なので、わけを添えない。
+                    let is_holder =
+                        before.lease(event.at).is_some_and(|it| it.client == event.client);
+                    let comparison =
+                        self.comparison(request, reply, before.max_token().filter(|_| !is_holder));
                     self.write(event.client, exchange, value, comparison, is_repeat);
                     // 滞っていた書き込みのトークンは、送った手に書いてある。
                     if exchange.delivery != Delivery::Landed {
@@ -95,16 +103,25 @@ impl Sketch {
         }
     }
 
-    /// 送った側が結果をすぐには知らないなら、知るときの手を予約する。
+    /// 送った側が結果をすぐには知らないなら、故障の印を置き、知るときの手を予約する。
     fn await_outcome(&mut self, event: &Event, exchange: Exchange) {
         let delay = match exchange.delivery {
             Delivery::Prompt | Delivery::Landed => return,
-            Delivery::ReplyLate(delay) => delay,
+            Delivery::ReplyLate(delay) => {
+                self.pen.fault(destination(exchange.call), "応答の遅れ", "");
+                delay
+            }
             Delivery::ReplyLost => {
-                self.pen.say("応答は、途中で失われた。");
+                self.pen.fault(event.client.label(), "応答の消失", "応答は、途中で失われた。");
                 self.setup.timeout()
             }
-            Delivery::Dropped | Delivery::Held | Delivery::Interrupted(_) => self.setup.timeout(),
+            Delivery::Dropped | Delivery::Held => {
+                let label =
+                    if exchange.delivery == Delivery::Held { "遅延" } else { "届かず消失" };
+                self.pen.fault(event.client.label(), label, "");
+                self.setup.timeout()
+            }
+            Delivery::Interrupted(_) => self.setup.timeout(),
         };
         let step = self.pen.number();
         self.unheard.push(Unheard { at: event.at + delay, client: event.client, exchange, step });
@@ -223,8 +240,23 @@ impl Sketch {
         }
         let phrase = self.phrase(event, request, reply, previous);
         self.draw_phrase(client, exchange, phrase, !is_refusal);
-        if let Reply::Granted { token, .. } = reply {
-            self.spell(client, Some(token));
+        match (request, reply, previous) {
+            // 読者の筋書きでは、「ロック」の列が拒否のわけを示している。
+            (_, Reply::Busy { .. } | Reply::Refused, _) if self.view.counts_polls => {}
+            _ if !exchange.delivery.is_heard() => {}
+            (Request::Release { .. }, Reply::Ok, Some(it)) if it.client != client => {
+                self.pen.arrow([client.label(), LOCK], true, &format!("{} の分を外す", it.client))
+            }
+            (Request::Acquire { .. }, Reply::Granted { token, .. }, _) => {
+                self.spell(client, Some(token))
+            }
+            (_, Reply::Busy { .. } | Reply::Refused, Some(it)) if it.client != client => {
+                self.pen.mark(client.label(), &format!("{} が保持中", it.client), "")
+            }
+            (Request::Renew { .. } | Request::Release { .. }, Reply::Refused, None) => {
+                self.pen.mark(client.label(), "記録なし", "")
+            }
+            _ => {}
         }
 
         // 持っているつもりかどうかは、応答を聞いて初めて変わる。遅れた応答は、`hear` が扱う。
@@ -272,7 +304,7 @@ impl Sketch {
                 self.arrive(client, exchange, "", is_yes, &label);
                 self.pen.say(&format!("滞っていたリクエストが届いた。{client} {predicate}"));
             }
-            Delivery::ReplyLost => self.mark(client, "応答の消失", &predicate),
+
             _ => self.mark(client, &label, &predicate),
         }
     }
@@ -330,7 +362,7 @@ impl Sketch {
         predicate += &format!("{term}。");
         // 「ロック」のレーンがなければ、何を取得したのかを印で述べる。
         let noun = if self.view.is_plain { "ロック取得" } else { "取得" };
-        Phrase { label: format!("{noun}{}", self.tag(token)), predicate }
+        Phrase::new(noun, &predicate)
     }
 
     /// 時刻 `at` に貸しているリースの期限を述べる節。
@@ -367,7 +399,7 @@ impl Sketch {
         {
             // 登録が先だと読めるように、送る側に登録を、届いた側に読んだ値を書く。
             self.pen.arrow(ends, true, &label);
-            label = format!("登録{}", self.tag(token));
+            label = "登録".to_owned();
             deed = format!("トークン {token} を登録して、{deed}");
         }
         // もう文があれば、取得と同じ手に含める読み取りである。
@@ -382,7 +414,9 @@ impl Sketch {
     ///
     /// `max` は、ストアがそれまでに見た、いちばん大きいトークンである。受理の式にだけ使う。
     fn comparison(&self, request: Request, reply: Reply, max: Option<Token>) -> Option<String> {
-        let token = request.token().filter(|_| self.view.abbreviates_tokens())?;
+        let token = request
+            .token()
+            .filter(|_| self.view.tokens != Tokens::Hidden && !self.view.is_plain)?;
         match (reply, max) {
             (Reply::Ok, Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
                 Some(format!("{token} >= {max}"))
@@ -445,6 +479,12 @@ impl Sketch {
         };
         self.pen.say(&format!("{client} が {quantity} 個の出荷を依頼した。{result}"));
         self.arrive(client, exchange, &format!("出荷 {quantity}"), !is_repeat, verdict);
+        // 乱数のキーは、長くて図に収まらない。
+        if let Call::Ship { key: Some(key @ ..1_000), .. } = exchange.call
+            && exchange.delivery != Delivery::Landed
+        {
+            self.pen.mark(client.label(), &format!("キー {key}"), "");
+        }
     }
 
     /// 検品の始まりを描き、終わる時刻を控える。
@@ -484,11 +524,11 @@ pub(crate) fn destination(call: Call) -> &'static str {
     }
 }
 
-/// ストアへの矢印に添える、「拒否 1 < 2」のような言葉。
+/// ストアへの矢印に添える、「1 < 2 なので拒否」のような言葉。
 fn verdict_label(is_accepted: bool, comparison: Option<String>) -> String {
     let word = if is_accepted { "受理" } else { "拒否" };
     match comparison {
-        Some(comparison) => format!("{word} {comparison}"),
+        Some(comparison) => format!("{comparison} なので{word}"),
         None => word.to_owned(),
     }
 }

@@ -8,6 +8,7 @@ use track::engine::{Defence, Event, Finding, Harm, Properties, Property, Story, 
 
 use crate::exchanges::token_of;
 use crate::sketch::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE};
+use crate::view::Tokens;
 
 impl Sketch {
     /// `event` の手に、`findings` の印をつける。同じ種類の害は、初めの 1 回だけにつける。
@@ -100,7 +101,7 @@ impl Sketch {
         let What::Exchanged(exchange) = event.what else { return None };
         let token = token_of(exchange.call)?;
         let max = self.monitor.max_token()?;
-        (self.view.spells_tokens() && token < max)
+        (self.view.is_plain && self.view.tokens != Tokens::Hidden && token < max)
             .then(|| format!("トークン {token} は {max} より古い"))
     }
 
@@ -197,12 +198,8 @@ pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
         Some(harm) => sketch.harmful_outcome(&harm).trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),
     };
-    let mut timeline = Timeline {
-        unit: sketch.unit.name.to_owned(),
-        outcome,
-        to_scale: sketch.view.to_scale,
-        ..sketch.pen.finish()
-    };
+    let mut timeline =
+        Timeline { unit: sketch.unit.name.to_owned(), outcome, ..sketch.pen.finish() };
 
     // 手 0 には、印を置けない。
     if let Some(effect) = last_effect

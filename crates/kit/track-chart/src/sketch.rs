@@ -158,15 +158,17 @@ impl Sketch {
         format!("{} {}", self.time(at), self.unit.name)
     }
 
-    /// 「 #2」のような、言葉に添えるトークン。そう書かない図では空である。
-    pub(crate) fn tag(&self, token: Token) -> String {
-        if self.view.abbreviates_tokens() { format!(" #{token}") } else { String::new() }
+    /// レーンが多く、狭い画面では、トークンを「ロック」のレーンにしか書けないか。
+    fn is_crowded(&self) -> bool {
+        let resources = [STOCK, MACHINE, WAREHOUSE].into_iter().filter(|it| self.pen.has_lane(it));
+        self.actors.len() + resources.count() > 3 && !self.view.is_plain && !self.view.counts_polls
     }
 
-    /// トークンを言葉で書く図なら、`client` に置いた印に「トークン 2」を添える。
+    /// トークンを見せる図なら、`client` に置いた印に「トークン 2」を添える。
     pub(crate) fn spell(&mut self, client: Client, token: Option<Token>) {
         if let Some(token) = token
-            && self.view.spells_tokens()
+            && self.view.tokens != Tokens::Hidden
+            && !self.is_crowded()
         {
             self.pen.mark(client.label(), &format!("トークン {token}"), "");
         }
@@ -237,6 +239,11 @@ impl Sketch {
         self.pen.mark(client.label(), label, &format!("{client}{space}{predicate}"));
     }
 
+    /// `client` に故障の印 `label` を置く。文は、[`Sketch::mark`] と同じ形である。
+    fn fault(&mut self, client: Client, label: &str, predicate: &str) {
+        self.pen.fault(client.label(), label, &format!("{client} {predicate}"));
+    }
+
     /// 起動は、途中の実行で、読者が起動し直したときだけ描く。
     fn start(&mut self, client: Client) {
         let was_stopped = self.actor(client).stop.is_some();
@@ -249,7 +256,7 @@ impl Sketch {
     /// 停止を描く。持っているつもりのトークンは、そのまま残る。
     fn pause(&mut self, client: Client) {
         self.actor(client).stop = Some(Stop::Paused);
-        self.mark(client, "停止", "が止まった。止まったことに自分では気づけない。");
+        self.fault(client, "停止", "が止まった。止まったことに自分では気づけない。");
     }
 
     /// 停止からの再開を描く。
@@ -263,7 +270,7 @@ impl Sketch {
         *self.actor(client) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
         // 落ちたプロセスには、遅れた応答もタイムアウトも届かない。
         self.unheard.retain(|unheard| unheard.client != client);
-        self.mark(client, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
+        self.fault(client, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
     }
 
     /// サーバーの再起動を描く。最後の記録を失うものは、巻き戻りとして描く。
@@ -273,26 +280,28 @@ impl Sketch {
         if !self.pen.has_lane(server) {
             return;
         }
-        let Loss::Latest(count) = restart.loss else {
-            // `Restart` の表示は現在形なので、図のほかの文に合わせて過去形にする。
-            let sentence = restart.to_string().replace("再起動する", "再起動した。");
-            self.pen.mark(server, "再起動", &sentence);
-            return;
+        let (label, predicate) = match restart.loss {
+            Loss::Nothing => ("再起動でメモリを失う", "が kill -9 で落ち、再起動した。"),
+            Loss::Unsynced => ("電源断で未同期の記録を失う", "が電源断で落ち、再起動した。"),
+            Loss::Latest(count) => (
+                "巻き戻りで記録を失う",
+                &*format!("が古いコピーに切り替わり、最後の {count} 件の記録を失った。"),
+            ),
         };
-        let subject = restart.role.label();
-        let sentence =
-            format!("{subject}が古いコピーに切り替わり、最後の {count} 件の記録を失った。");
-        self.pen.mark(server, "巻き戻り", &sentence);
+        self.pen.fault(server, label, &format!("{}{predicate}", restart.role.label()));
+        if let Some(ttl) = restart.ttl {
+            self.pen.say(&format!("リース期間は {}になった。", self.when(ttl)));
+        }
     }
 
     /// 時計が `by` ミリ秒だけ飛んだことを描く。負なら、戻っている。
     fn step_clock(&mut self, clock: Clock, by: i64) {
         let direction = if by < 0 { "戻った" } else { "進んだ" };
-        let label = &format!("時計 {:+}", by / self.unit.length as i64);
-        let predicate = format!("の時計が {}{direction}。", self.when(by.unsigned_abs()));
+        let label = &format!("時計が {}{direction}", self.when(by.unsigned_abs()));
+        let predicate = format!("の{label}。");
         match clock {
-            Clock::Worker(client) => self.mark(client, label, &predicate),
-            Clock::Lock => self.pen.mark(LOCK, label, &format!("ロックサーバー{predicate}")),
+            Clock::Worker(client) => self.fault(client, label, &predicate),
+            Clock::Lock => self.pen.fault(LOCK, label, &format!("ロックサーバー{predicate}")),
         }
     }
 
@@ -389,7 +398,9 @@ impl Sketch {
             return;
         };
         let until = expiry.map(|expiry| format!(" 期限 {expiry}")).unwrap_or_default();
-        let bar = State::solid(&format!("{client}{}{until}", self.tag(token))).by(client.label());
+        let has_token = self.view.tokens != Tokens::Hidden && self.is_crowded();
+        let tag = if has_token { format!(" トークン {token}") } else { String::new() };
+        let bar = State::solid(&format!("{client}{tag}{until}")).by(client.label());
         match previous {
             // 同じリースなら、描いてある帯がそのまま続く。
             _ if previous == lease => {}
@@ -431,10 +442,8 @@ impl Sketch {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());
         let mut state = State::idle(if self.is_stock_unknown { "?" } else { &stock });
-        match (self.view.tokens, self.monitor.max_token()) {
-            (Tokens::Compared, _) if !self.view.is_plain => state.label += &format!(" 最大#{max}"),
-            (Tokens::Compared, Some(_)) => state.note = format!("最大のトークン {max}"),
-            _ => {}
+        if self.view.tokens == Tokens::Compared {
+            state.note = format!("最大のトークン {max}");
         }
         self.pen.look(STOCK, state);
         self.pen.fact("値", &stock);

@@ -26,8 +26,6 @@ pub struct View {
     pub shows_cleanup: bool,
     /// リクエストに添えた名前を、文で述べるか
     pub shows_names: bool,
-    /// 時間の長さに比例させて描くか
-    pub to_scale: bool,
     /// 時刻を、秒に切り捨てずにミリ秒で描くか
     pub in_millis: bool,
     /// 読者が動かしている途中の実行なら、初めから並べておくレーン。
@@ -62,7 +60,6 @@ impl View {
         counts_polls: false,
         shows_cleanup: false,
         shows_names: false,
-        to_scale: false,
         in_millis: false,
         live: &[],
         tells_every_harm: false,
@@ -150,16 +147,6 @@ impl View {
     /// 読者が動かしている途中の実行の図か。
     pub(crate) fn is_live(self) -> bool {
         !self.live.is_empty()
-    }
-
-    /// トークンを、`#1` や比較の式で書くか。
-    pub(crate) fn abbreviates_tokens(self) -> bool {
-        self.tokens != Tokens::Hidden && !self.is_plain
-    }
-
-    /// トークンを、「トークン 1」のように言葉で書くか。
-    pub(crate) fn spells_tokens(self) -> bool {
-        self.tokens != Tokens::Hidden && self.is_plain
     }
 
     /// `verb` の呼び出しを描くか。

@@ -49,7 +49,7 @@ impl Topology {
         }
 
         let outcome = outcome_line(outcome, narrator.has_overlapped);
-        Timeline { unit: "ミリ秒".to_owned(), to_scale: true, outcome, ..narrator.pen.finish() }
+        Timeline { unit: "ミリ秒".to_owned(), outcome, ..narrator.pen.finish() }
     }
 
     /// `count` 個のノードか接続のレーン。
@@ -135,13 +135,15 @@ impl Narrator {
                 }
             }
             Event::Read(client, stock) => {
-                self.mark(client, "読取", &format!("が読んだ。在庫は {stock} 個。"));
+                self.mark(
+                    client,
+                    &format!("読取 {stock}"),
+                    &format!("が読んだ。在庫は {stock} 個。"),
+                );
             }
-            Event::Wrote { client, left, result } => {
-                self.wrote(client, left, result, observed.stock)
-            }
+            Event::Wrote { client, left, result } => self.wrote(client, left, result, observed),
             Event::Paused(client) => {
-                self.mark(client, "停止", "が止まった。");
+                self.pen.fault(&client.to_string(), "停止", &format!("{client} が止まった。"));
                 self.worker(client).stop = Some(Stop::Paused);
             }
             Event::Resumed(client) => {
@@ -149,8 +151,8 @@ impl Narrator {
                 self.worker(client).stop = None;
             }
             Event::Expired => self.expired(),
-            Event::StillHeld => self.mark_held("まだ 空かない", "待っても、ロックは空かない。"),
-            Event::Fault(fault, nodes) => self.fault(fault, nodes),
+            Event::StillHeld => self.mark_held("空き 待ち", "待っても、ロックは空かない。"),
+            Event::Fault(fault, nodes) => self.fault(fault, nodes, observed),
         }
     }
 
@@ -193,8 +195,7 @@ impl Narrator {
     /// 取得の成功を描き、`client` を持ち主に加える。
     fn acquired(&mut self, client: Client, token: Option<i64>, votes: &Votes) {
         let words = token.map(|token| format!("トークンは {token}。")).unwrap_or_default();
-        let label = format!("取得{}", token_suffix(token));
-        self.mark(client, &label, &format!("がロックを取得した。{words}"));
+        self.mark(client, "取得", &format!("がロックを取得した。{words}"));
 
         let worker = self.worker(client);
         *worker = Worker { believes: true, is_unexpired: true, token, ..*worker };
@@ -204,6 +205,7 @@ impl Narrator {
             self.pen.effect(Effect::harm(&client.to_string(), "有効な持ち主が 2 人").containable());
         }
         if let Some(token) = token {
+            self.pen.mark(&client.to_string(), &format!("トークン {token}"), "");
             self.pen.fact("トークン", &token.to_string());
         }
 
@@ -239,14 +241,21 @@ impl Narrator {
 
     /// 在庫を `left` 個にする書き込みと、その結果を描く。
     /// `committed` は、書き込みのあとで別の接続から見えた在庫である。
-    fn wrote(&mut self, client: Client, left: i64, result: WriteResult, committed: i64) {
+    fn wrote(&mut self, client: Client, left: i64, result: WriteResult, observed: &Observation) {
+        let refusal = match (self.worker(client).token, &observed.fence) {
+            (Some(token), &Some(Fence::Token(max))) if token < max => {
+                &format!("{token} < {max} なので拒否")
+            }
+            (_, Some(Fence::Version(_))) => "版 違い",
+            _ => "拒否",
+        };
         let (is_accepted, label, words) = match result {
-            WriteResult::Accepted if committed != left => {
+            WriteResult::Accepted if observed.stock != left => {
                 (true, "未反映", "受理されたが、コミットするまでほかの接続には見えない。")
             }
             WriteResult::Accepted => (true, "受理", "受理された。"),
-            WriteResult::Rejected => (false, "拒否", "条件に合わず、拒否された。"),
-            WriteResult::Disconnected => (false, "エラー", "接続は、もう切られていた。"),
+            WriteResult::Rejected => (false, refusal, "条件に合わず、拒否された。"),
+            WriteResult::Disconnected => (false, "切断済み", "接続は、もう切られていた。"),
         };
         // 拒否されたワーカーは、もう持ち主でないと知る。
         if !is_accepted {
@@ -274,22 +283,35 @@ impl Narrator {
     }
 
     /// `affected` のそれぞれに、故障か復旧の印を置く。
-    fn fault(&mut self, fault: Fault, affected: Nodes) {
+    fn fault(&mut self, fault: Fault, affected: Nodes, observed: &Observation) {
         let (label, words) = match fault {
-            Fault::Kill => ("故障", "が落ちた。"),
+            Fault::Kill => ("落ちる", "が落ちた。"),
             Fault::Start => ("起動", "が起動した。"),
             Fault::Restart => ("再起動", "が落ちて、起動し直した。"),
-            Fault::Unlink => ("途絶", "へのレプリケーションが途切れた。"),
+            Fault::Unlink => ("複製が止まる", "へのレプリケーションが途切れた。"),
             Fault::Promote => ("昇格", "がプライマリに昇格した。"),
             Fault::Elect => ("当選", "が、新しいリーダーに選ばれた。"),
-            Fault::Reap => ("親を 削除", "が、空になった親の znode を消した。"),
+            Fault::Reap => ("親を削除", "が、空になった親の znode を消した。"),
         };
 
         // 文はあとで 1 つにまとめるので、ノードごとの印には添えない。
+        let holder = WORKERS.into_iter().find(|it| self.workers[*it as usize].believes);
         let mut names = Vec::new();
         for (index, node) in self.nodes.iter().enumerate() {
             if affected.has(index) {
-                self.pen.mark(node, label, "");
+                let is_free = observed.lock_states.get(index) != Some(&LockState::Held);
+                match (fault, holder.filter(|_| is_free)) {
+                    (Fault::Start | Fault::Elect | Fault::Reap, _) => {
+                        self.pen.mark(node, label, "")
+                    }
+                    (Fault::Restart, Some(it)) => {
+                        self.pen.fault(node, &format!("再起動で {it} を忘れる"), "")
+                    }
+                    (Fault::Promote, Some(it)) => {
+                        self.pen.fault(node, &format!("{it} を知らずに昇格"), "")
+                    }
+                    _ => self.pen.fault(node, label, ""),
+                }
                 names.push(node.as_str());
             }
         }
@@ -320,7 +342,7 @@ impl Narrator {
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
         show_believers(&mut self.pen, believers.collect());
 
-        self.pen.look(RESOURCE, State::idle(&stock_words(observed)));
+        self.pen.look(RESOURCE, stock_look(observed));
         self.pen.fact("値", &observed.stock.to_string());
         self.stock = observed.stock;
     }
@@ -332,11 +354,7 @@ impl Narrator {
         let Some(last) = self.owners[node].last() else {
             return State::idle(if has_room { "(空き)" } else { "" });
         };
-        let name = |owner: &Client| {
-            let token = if has_room { self.workers[*owner as usize].token } else { None };
-            format!("{owner}{}", token_suffix(token))
-        };
-        let names: Vec<String> = self.owners[node].iter().map(name).collect();
+        let names: Vec<String> = self.owners[node].iter().map(Client::to_string).collect();
         State::solid(&names.join(" と ")).by(&last.to_string())
     }
 
@@ -365,17 +383,13 @@ fn outcome_line(outcome: Outcome, has_overlapped: bool) -> String {
     line
 }
 
-/// 「 #2」のような、言葉に添えるトークン。
-fn token_suffix(token: Option<i64>) -> String {
-    token.map(|token| format!(" #{token}")).unwrap_or_default()
-}
-
-/// 在庫のレーンの言葉。書き込みと比べる値があれば、それも添える。
-fn stock_words(observed: &Observation) -> String {
-    let fence = match observed.fence {
+/// 在庫の箱。書き込みの条件に使う値があれば、添える。
+fn stock_look(observed: &Observation) -> State {
+    let note = match observed.fence {
         None => String::new(),
-        Some(Fence::Token(token)) => format!(" 最大{token}"),
-        Some(Fence::Version(version)) => format!(" v{version}"),
+        // 時刻の桁が多い図なので、狭い画面に収まる言葉にする。
+        Some(Fence::Token(token)) => format!("最大 {token}"),
+        Some(Fence::Version(version)) => format!("版 {version}"),
     };
-    format!("{} 個{fence}", observed.stock)
+    State { note, ..State::idle(&observed.stock.to_string()) }
 }

@@ -170,15 +170,11 @@ fn only_a_node_that_does_not_answer_is_drawn_dead() {
 
 #[test]
 fn the_row_shows_its_stock_and_what_it_compares_writes_with() {
-    for (fence, label) in [
-        (None, "100 個"),
-        (Some(Fence::Token(2)), "100 個 最大2"),
-        (Some(Fence::Version(3)), "100 個 v3"),
-    ] {
-        assert_eq!(
-            drawn(Event::Read(A, 100), &[], fence).changes[model_types::RESOURCE].label,
-            label
-        );
+    for (fence, note) in
+        [(None, ""), (Some(Fence::Token(2)), "最大 2"), (Some(Fence::Version(3)), "版 3")]
+    {
+        let row = &drawn(Event::Read(A, 100), &[], fence).changes[model_types::RESOURCE];
+        assert_eq!([&row.label, &row.note], ["100", note]);
     }
 }
 

@@ -116,15 +116,16 @@ impl Lab {
         } else {
             "2 人が同じ注文を受信したが、在庫から引いたのは一度だけである"
         };
-        Timeline { unit: "秒".into(), to_scale: true, outcome: outcome.into(), ..pen.finish() }
+        Timeline { unit: "秒".into(), outcome: outcome.into(), ..pen.finish() }
     }
 
     /// 在庫のレーンを書く。
     fn show_stock(&self, pen: &mut Pen, observed: &Observation) {
         let Observation { stock, next_offset, .. } = observed;
         // データベースの位置を使うのは、レシピだけである。
-        let next = if self.is_guarded { format!(" 位置{next_offset}") } else { String::new() };
-        pen.look(RESOURCE, State::idle(&format!("{stock} 個{next}")));
+        let note =
+            if self.is_guarded { format!("次は {next_offset} 番") } else { String::new() };
+        pen.look(RESOURCE, State { note, ..State::idle(&stock.to_string()) });
         pen.fact("値", &stock.to_string());
     }
 }
@@ -152,18 +153,20 @@ impl Consumers {
         let (_, count) = self.orders[by as usize].unwrap_or_default();
         let (label, words): (&str, &str) = match action {
             Action::Received(offset, count) => (
-                &format!("受信 {offset}番"),
+                &format!("受信 {offset} 番"),
                 &format!("がオフセット {offset} の注文({count} 個)を受信した"),
             ),
             Action::Wrote(true) => {
-                (&format!("引く {count}"), &format!("が在庫から {count} 個を引いた"))
+                (&format!("{count} 個引く"), &format!("が在庫から {count} 個を引いた"))
             }
             Action::Wrote(false) => {
-                (&format!("引く {count}"), "は位置を進められず、ロールバックした")
+                (&format!("{count} 個引く"), "は位置を進められず、ロールバックした")
             }
             Action::Committed(true) => ("コミット", "がオフセットを Kafka にコミットした"),
             Action::Committed(false) => ("コミット", "のオフセットのコミットは、失敗した"),
-            Action::Paused => ("停止", "が止まった"),
+            Action::Paused => {
+                return pen.fault(&by.to_string(), "停止", &format!("{by} が止まった。"));
+            }
             Action::Resumed => ("再開", "が、止まったところから続ける"),
         };
         pen.mark(&by.to_string(), label, &format!("{by} {words}。"));
@@ -195,14 +198,19 @@ impl Consumers {
                 pen.effect(found.effect(RESOURCE));
             }
         } else if self.ledger.check(write).is_some() {
-            pen.effect(Effect::protection(RESOURCE, "重複を防ぐ"));
+            pen.effect(Effect::protection(RESOURCE, "重複を防止"));
         }
     }
 
     /// `to` へのリクエストの矢印を書く。
     /// 拒否されたコンシューマーは、担当を外れたと知って注文を捨てる。
     fn answer(&mut self, pen: &mut Pen, by: Client, to: &str, is_accepted: bool) {
-        pen.arrow([&by.to_string(), to], is_accepted, if is_accepted { "受理" } else { "拒否" });
+        let verdict = match self.orders[by as usize] {
+            _ if is_accepted => "受理",
+            Some((offset, _)) if to == RESOURCE => &format!("{offset} 番は処理済み"),
+            _ => "担当外",
+        };
+        pen.arrow([&by.to_string(), to], is_accepted, verdict);
         if !is_accepted {
             self.orders[by as usize] = None;
         }

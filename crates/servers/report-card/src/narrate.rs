@@ -55,12 +55,7 @@ impl Finding {
         // 害の印は、まだ終えていない最後の手に置く。
         narrator.pen.effect(Effect::harm(&self.client.to_string(), self.problem.label()));
         narrator.end(self.at.saturating_sub(origin));
-        Timeline {
-            unit: "ミリ秒".into(),
-            to_scale: true,
-            outcome: self.sentence(),
-            ..narrator.pen.finish()
-        }
+        Timeline { unit: "ミリ秒".into(), outcome: self.sentence(), ..narrator.pen.finish() }
     }
 }
 
@@ -249,7 +244,7 @@ impl Narrator {
         let delay = format!("{command} 遅延");
         let (label, words) = match fault {
             Pause => ("停止", "を SIGSTOP で止めた。".to_owned()),
-            Kill => ("落ちる", "を SIGKILL で落とした。".to_owned()),
+            Kill => ("クラッシュ", "を SIGKILL で落とした。".to_owned()),
             Cut => ("切断", format!("の接続{place}を切った。")),
             Isolate => ("不通", "の通信を、接続は切らずに止めた。".to_owned()),
             HoldRequest => (delay.trim(), format!("の{target}を、届く前に止めた。")),
@@ -257,13 +252,13 @@ impl Narrator {
             LoseRequest => ("消失", format!("の{target}を、届けずに捨てた。")),
             Reject => ("エラー", format!("の{target}に、サーバーがエラーを返した。")),
             Refuse => ("エラー", format!("の{target}から、サーバーが書き込みを拒否し始めた。")),
-            HoldReply => ("応答 遅延", format!("の{target}は届け、応答を止めた。")),
-            LoseReply => ("応答 消失", format!("の{target}は届け、応答の前に接続を切った。")),
-            Clock(..0) => ("時計", "の壁時計を戻した。".to_owned()),
+            HoldReply => ("応答の遅れ", format!("の{target}は届け、応答を止めた。")),
+            LoseReply => ("応答の消失", format!("の{target}は届け、応答の前に接続を切った。")),
+            Clock(..0) => ("時計が戻る", "の壁時計を戻した。".to_owned()),
             // 残るのは、進める向きの `Clock` である。サーバーの故障は、`fail_server` が描く。
-            _ => ("時計", "の壁時計を進めた。".to_owned()),
+            _ => ("時計が進む", "の壁時計を進めた。".to_owned()),
         };
-        self.mark(client, label, &words);
+        self.pen.fault(&client.to_string(), label, &format!("{client} {words}"));
 
         // サーバーに届いたリクエストには矢印を引き、止まったクライアントは状態を変える。
         match fault {
@@ -310,12 +305,12 @@ impl Narrator {
     /// サーバーの故障。
     fn fail_server(&mut self, fault: Fault, place: &str) {
         let (label, words) = match fault {
-            Failover => ("昇格", "遅れていたレプリカを昇格させた"),
-            Wipe => ("再起動", "記録のない状態で起動し直した"),
+            Failover => ("遅れたレプリカが昇格", "遅れていたレプリカを昇格させた"),
+            Wipe => ("再起動で記録を失う", "記録のない状態で起動し直した"),
             // 残るサーバーの故障は、`Restart` である。
             _ => ("再起動", "起動し直した"),
         };
-        self.pen.mark(SERVER, label, &format!("サーバー{place}を SIGKILL で落とし、{words}。"));
+        self.pen.fault(SERVER, label, &format!("サーバー{place}を SIGKILL で落とし、{words}。"));
     }
 }
 
@@ -359,7 +354,7 @@ fn value_suffix(op: Op, reply: &Reply) -> String {
         (Read, _) => format!(" {}", reply.value.unwrap_or(0)),
         (Write { value }, _) => format!(" {value}"),
         // トークンは、印に収まる桁数のときだけ書く。
-        (_, 1..=MAX_TOKEN_DIGITS) => format!(" #{}", reply.token),
+        (_, 1..=MAX_TOKEN_DIGITS) => format!(" トークン {}", reply.token),
         _ => String::new(),
     }
 }

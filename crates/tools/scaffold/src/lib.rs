@@ -79,7 +79,10 @@ fn directions(root: &Path, typed: &str) -> String {
         format!("ここは本のフォルダーである。cargo {typed} は、自分のプロジェクトで実行する。\n");
     let places = projects(root);
     if places.is_empty() {
-        text += &format!("  cargo track new ../my-lock\n  cd ../my-lock && cargo {typed}\n");
+        text += &format!(
+            "まだなければ、言語を rust、go、python、typescript から選んで作る。\n  \
+            cargo track new ../my-lock --lang python\n  cd ../my-lock && cargo {typed}\n"
+        );
     }
     for place in places {
         text += &format!("  cd '{}' && cargo {typed}\n", place.replace('\'', r"'\''"));

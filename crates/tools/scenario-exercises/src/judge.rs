@@ -29,7 +29,10 @@ impl Exercise {
         let report = format!("同僚のプログラム\n{}", draw(&story, goal.view).text());
         let is_goal = |(_, it): &_| matches!(it, Finding::Harm(harm) if (goal.is_met_by)(harm));
         if !story.findings().iter().any(is_goal) {
-            return Verdict::Failed(format!("{report}\n✗ {}は、まだ起きていない。", goal.name));
+            return Verdict::Failed(format!(
+                "{report}\n✗ 起こしたい{}は、まだ起きていない。",
+                goal.name
+            ));
         }
         if !self.is_mended {
             return Verdict::Passed(report);

@@ -27,6 +27,7 @@
 //!   枠線のない面は `dg-area`、塗りつぶしは `dg-solid`
 //! - 線: 矢印は `dg-line`、罫線は `dg-rule`、停止中のしま模様は `dg-stripes`。
 //!   `dg-dashed` で破線に、`dg-bold` で太くする
+//! - 故障は `dg-fault` の枠で囲み、前のコマから変わらないものは `dg-same` で薄くする
 //! - 文字(指定しなければ 13 px で中央ぞろえ): 名前は `dg-name`、
 //!   注記は `dg-note`、コードは `dg-code`。
 //!   太字は `dg-bold`、左と右にそろえるなら `dg-start` と `dg-end`

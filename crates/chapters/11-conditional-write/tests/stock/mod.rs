@@ -119,7 +119,10 @@ impl Stock {
         let Writer { name, token, .. } = who;
         self.issued = token;
         let words = format!("{name} がロックを取得した。トークンは {token} である。");
-        self.pen.mark(name, &format!("取得 #{token}"), &words);
+        self.pen.mark(name, "取得", &words);
+        if self.guard != Guard::Version {
+            self.pen.mark(name, &format!("トークン {token}"), "");
+        }
         self.pen.look(name, State::solid(""));
         self.end()
     }
@@ -127,7 +130,13 @@ impl Stock {
     /// `who` が、ロックを持ったまま止まる。
     pub(crate) fn pause(&mut self, who: Writer) -> Result<()> {
         self.pen.look(who.name, State::solid("").stopped(Some(Stop::Paused)));
-        self.say(who, "停止", &format!("{} が止まった。", who.name))
+        self.fail(who, "停止", &format!("{} が止まった。", who.name))
+    }
+
+    /// `who` に故障が起きる。
+    pub(crate) fn fail(&mut self, who: Writer, label: &str, words: &str) -> Result<()> {
+        self.pen.fault(who.name, label, words);
+        self.end()
     }
 
     /// 止まっていた `who` が再開する。続く手と、同じ手に描く。
@@ -137,7 +146,7 @@ impl Stock {
     }
 
     /// データベースに文を送らない手。
-    pub(crate) fn say(&mut self, who: Writer, label: &str, words: &str) -> Result<()> {
+    fn say(&mut self, who: Writer, label: &str, words: &str) -> Result<()> {
         self.pen.mark(who.name, label, words);
         self.end()
     }
@@ -153,7 +162,7 @@ impl Stock {
                 params,
             )?;
             let words = format!("{name} がトークン {token} の登録を送った。");
-            self.answered(who, &format!("登録 #{token}"), &words, rows);
+            self.answered(who, "登録", &words, self.refusal(who, None, rows)?);
             self.end()?;
             if rows == 0 {
                 return Ok(None);
@@ -175,11 +184,11 @@ impl Stock {
             [(":id", 1), (":stock", value), (":version", seen.version), (":token", who.token)];
         let rows = self.update(&params)?;
 
-        let label = match self.guard {
-            Guard::Token => format!("書込 {value}"),
-            Guard::Version | Guard::Both => format!("v{} なら {value}", seen.version),
-        };
-        self.answered(who, &label, &format!("{} が {value} を書く文を送った。", who.name), rows);
+        let words = format!("{} が {value} を書く文を送った。", who.name);
+        self.answered(who, &format!("書込 {value}"), &words, self.refusal(who, Some(seen), rows)?);
+        if self.guard != Guard::Token {
+            self.pen.mark(who.name, &format!("バージョン {}", seen.version), "");
+        }
         if rows == 1 {
             self.audit(who)?;
         }
@@ -197,13 +206,24 @@ impl Stock {
     pub(crate) fn bypass(&mut self, who: Writer) -> Result<()> {
         let rows = self.db.execute("UPDATE items SET stock = stock - ?1", [who.count])?;
         let words = format!("{}が、バージョンを進めずに {} 個を引いた。", who.name, who.count);
-        self.answered(who, &format!("{} を引く", who.count), &words, rows);
+        self.answered(
+            who,
+            &format!("{} を引く", who.count),
+            &words,
+            self.refusal(who, None, rows)?,
+        );
         self.audit(who)?;
         self.end()
     }
 
     /// 起きた害の言葉と、図。
-    pub(crate) fn finish(self) -> Result<(Option<&'static str>, Timeline)> {
+    pub(crate) fn finish(mut self) -> Result<(Option<&'static str>, Timeline)> {
+        // 何でも拒否する SQL を、防いだことにしない。
+        if self.shipped.iter().all(|it| it.token == 0) && self.harm.is_none() {
+            self.harm = Some("持ち主も書けない");
+            let effect = Effect::harm(LANE, "持ち主を拒否");
+            self.findings.add(self.pen.number() - 1, effect, "持ち主の書き込みまで拒否された");
+        }
         let mut timeline = self.findings.mark(self.pen.finish(), "どの更新も失われなかった");
         timeline.unit = "秒".to_owned();
         timeline.check()?;
@@ -229,10 +249,24 @@ impl Stock {
         (1..self.issued).contains(&who.token)
     }
 
+    /// 更新が 0 行だったなら、いまの行から分かるわけ。`seen` は、条件にした行である。
+    fn refusal(&self, who: Writer, seen: Option<Row>, rows: usize) -> Result<Option<String>> {
+        let Row { version, token, .. } = self.row()?;
+        Ok(match seen {
+            _ if rows > 0 => None,
+            _ if who.token < token => Some(format!("{} < {token} なので拒否", who.token)),
+            Some(it) if it.version != version => {
+                Some(format!("{} ≠ {version} なので拒否", it.version))
+            }
+            _ => Some("拒否".to_owned()),
+        })
+    }
+
     /// `who` の送った文が `rows` 行を更新したことを描く。0 行なら、拒否されている。
-    fn answered(&mut self, who: Writer, label: &str, words: &str, rows: usize) {
+    fn answered(&mut self, who: Writer, label: &str, words: &str, refusal: Option<String>) {
+        let rows = usize::from(refusal.is_none());
         self.pen.mark(who.name, label, &format!("{words}更新されたのは {rows} 行だった。"));
-        self.pen.arrow([who.name, LANE], rows == 1, &format!("更新 {rows} 行"));
+        self.pen.arrow([who.name, LANE], rows == 1, refusal.as_deref().unwrap_or("受理"));
         // 拒否には、保護の印をつける。ただし、害が起きたあとの拒否は、守ったことにならない。
         if rows == 1 || self.harm.is_some() {
             return;
@@ -291,12 +325,11 @@ impl Stock {
     /// 行のいまの状態を描き、手を終える。
     fn end(&mut self) -> Result<()> {
         let Row { value, version, token } = self.row()?;
-        let label = match self.guard {
-            Guard::Version => format!("{value} v{version}"),
-            Guard::Token => format!("{value} 最大{token}"),
-            Guard::Both => format!("{value} v{version} 最大{token}"),
+        let note = match self.guard {
+            Guard::Version | Guard::Both => format!("バージョン {version}"),
+            Guard::Token => format!("最大のトークン {token}"),
         };
-        self.pen.look(LANE, State::idle(&label));
+        self.pen.look(LANE, State { note, ..State::idle(&value.to_string()) });
         self.pen.fact("値", &value.to_string());
         self.pen.end(self.now);
         Ok(())

@@ -5,7 +5,8 @@ use model_check::{Narrate, NotEnabled, Transition};
 use model_types::{Client, Event, node_name, rival_lanes};
 
 use super::{
-    Harm, Notes, describe, draw_steps, mark, node_label, show_clients, show_node, tick, with_nodes,
+    Harm, Notes, describe, draw_steps, fault, mark, node_label, show_clients, show_node, tick,
+    with_nodes,
 };
 use crate::cluster::{Action, Cluster, Delivery, NODES, State};
 use crate::log::{Command, Entry};
@@ -152,7 +153,12 @@ impl Cluster {
                 pen.say(&format!("遅れていた、ターム {} の{what}が届いた。", late.term));
                 self.tell_delivery(pen, step, late, delivery, notes);
             }
-            Action::Restart(node) => mark(pen, &node_name(node), "再起動", "が再起動した。"),
+            Action::Restart(node) => fault(
+                pen,
+                node,
+                restart_words(&before.nodes[node], &after.nodes[node]),
+                "が再起動した。",
+            ),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
         }
     }
@@ -205,7 +211,7 @@ impl Cluster {
     ) {
         // まだ届かないメッセージの矢印は、`Arrive` の手で引く。
         if delivery == Delivery::Late {
-            return pen.say("これは途中で遅れる。");
+            return pen.fault(&node_name(message.from), "遅延", "これは途中で遅れる。");
         }
         let from = node_name(message.from);
         let to = node_name(message.to);
@@ -228,8 +234,8 @@ impl Cluster {
             None => {}
         }
         match delivery {
-            Delivery::ReplyLost => pen.say("その応答は失われる。"),
-            Delivery::ReplyLate => pen.say("その応答は途中で遅れる。"),
+            Delivery::ReplyLost => pen.fault(&to, "応答の消失", "その応答は失われる。"),
+            Delivery::ReplyLate => pen.fault(&to, "応答の遅れ", "その応答は途中で遅れる。"),
             Delivery::Answered | Delivery::Late => {}
         }
     }
@@ -255,13 +261,15 @@ fn tell_request(
     let to = node_name(node);
     let is_added = step.before.nodes[node] != step.after.nodes[node];
     let term = step.after.nodes[node].term();
+    let is_held =
+        step.before.nodes[node].is_leader() && step.before.nodes[node].log().holder().is_some();
     let result = if is_added {
         format!("ターム {term} のエントリとしてログに追加した")
     } else {
         "拒否した".to_owned()
     };
     pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
-    pen.arrow([&who, &to], is_added, "");
+    pen.arrow([&who, &to], is_added, if is_held && !is_added { "貸与中" } else { "" });
 }
 
 /// この手で当選した `id` と同じタームに、別のリーダーがいるか。
@@ -304,7 +312,7 @@ fn tell_consequences(
 ) {
     for id in NODES {
         match (before.nodes[id].is_leader(), after.nodes[id].is_leader()) {
-            (false, true) => pen.say(&format!("{} がリーダーになった。", node_name(id))),
+            (false, true) => mark(pen, &node_name(id), "当選", "がリーダーになった。"),
             (true, false) => pen.say(&format!("{} はフォロワーに戻った。", node_name(id))),
             _ => {}
         }
@@ -312,7 +320,7 @@ fn tell_consequences(
     for fact in events {
         let Some(Event::Acquired { client, token }) = fact.event else { continue };
         let words = format!("は、成功の応答とトークン {token} を受け取った。");
-        mark(pen, &client.to_string(), &format!("取得 #{token}"), &words);
+        mark(pen, &client.to_string(), "取得", &words);
         pen.fact("トークン", &token.to_string());
     }
 }
@@ -334,4 +342,15 @@ fn delivery_key(delivery: Delivery) -> &'static str {
         Delivery::ReplyLate => "reply_late",
         Delivery::Late => "late",
     }
+}
+
+/// 再起動で、ノードが何を失ったか。
+fn restart_words(before: &Node, after: &Node) -> &'static str {
+    if before.log() != after.log() {
+        return "再起動でログを失う";
+    }
+    if before.voted_for() != after.voted_for() {
+        return "再起動で投票を忘れる";
+    }
+    if before.is_leader() { "リーダーが落ちる" } else { "再起動" }
 }

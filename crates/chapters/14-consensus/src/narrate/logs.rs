@@ -1,5 +1,7 @@
 //! 3 ノードのログを箱の列として描く図。役割、ターム、エントリ、見出しは、モデルを実行して求める。
 
+use std::collections::BTreeMap;
+
 use model_check::{Narrate as _, Transition};
 use model_types::{Client, Drawing, Event, node_name};
 use pinning::ChapterError;
@@ -46,9 +48,17 @@ struct Canvas {
     /// 図を言葉で読むための文
     words: Vec<String>,
     bottom: usize,
+    /// ノードと横の位置ごとの、前のコマに描いた内容
+    shown: BTreeMap<(usize, usize), String>,
 }
 
 impl Canvas {
+    /// `place` の内容 `content` を、`part` で描く。前のコマと同じなら、薄くする。
+    fn put(&mut self, place: (usize, usize), content: &str, part: String) {
+        let is_same = self.shown.insert(place, content.to_owned()).as_deref() == Some(content);
+        self.parts.push(if is_same { format!("<g class=\"dg-same\">{part}</g>") } else { part });
+    }
+
     /// 区切りの線と、手 `number` の見出しを下に足す。
     fn heading(&mut self, number: usize, heading: &str) {
         let top = self.bottom;
@@ -76,22 +86,28 @@ impl Canvas {
     }
 
     /// `node` のログを高さ `top` に描き、その中身を述べる言葉を返す。
-    fn log(&mut self, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
+    fn log(&mut self, id: usize, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
         if node.log().entries.is_empty() {
             // ベースラインは、`LogFigure::row` が書くノードの名前にそろえる。
             let middle = top + 22;
-            self.parts.push(format!(
-                "<text class=\"dg-note dg-dim dg-start\" x=\"{LEFT}\" y=\"{middle}\">\
+            self.put(
+                (id, LEFT),
+                "",
+                format!(
+                    "<text class=\"dg-note dg-dim dg-start\" x=\"{LEFT}\" y=\"{middle}\">\
                  エントリなし</text>"
-            ));
+                ),
+            );
             return "空".to_owned();
         }
         let mut entries = Vec::new();
         for (index, entry) in (1..).zip(node.log().entries.iter().copied()) {
             let is_committed = committed.contains(&(index, entry));
-            self.parts.push(cell(entry, is_committed, LEFT + (index - 1) * CELL, top));
+            let left = LEFT + (index - 1) * CELL;
             let state = if is_committed { "コミット済み" } else { "未コミット" };
-            entries.push(format!("{}(ターム {}、{state})", describe(entry.command), entry.term));
+            let words = format!("{}(ターム {}、{state})", describe(entry.command), entry.term);
+            self.put((id, left), &words, cell(entry, is_committed, left, top));
+            entries.push(words);
         }
         entries.join("、")
     }
@@ -104,7 +120,8 @@ impl LogFigure<'_> {
     /// 選べない手があるとき。
     pub fn draw(&self) -> Result<Drawing, ChapterError> {
         // 凡例の下から描き始める。
-        let mut canvas = Canvas { parts: vec![legend()], words: Vec::new(), bottom: 24 };
+        let mut canvas =
+            Canvas { parts: vec![legend()], words: Vec::new(), bottom: 24, shown: BTreeMap::new() };
         // コミット済みのエントリは、描かない手の分も覚えておく。
         let mut committed = Vec::new();
         for (number, step) in (1..).zip(self.cluster.replay(self.actions)?) {
@@ -114,7 +131,7 @@ impl LogFigure<'_> {
                 self.panel(&mut canvas, number, &step, &committed);
             }
         }
-        let Canvas { parts, words, bottom } = canvas;
+        let Canvas { parts, words, bottom, .. } = canvas;
         let svg = format!("<svg viewBox=\"0 0 {WIDTH} {bottom}\">\n{}\n</svg>\n", parts.join("\n"));
         Ok(Drawing { title: self.title.to_owned(), svg, words })
     }
@@ -137,6 +154,9 @@ impl LogFigure<'_> {
         }
         for id in NODES {
             self.row(canvas, id, &step.after.nodes[id], self.is_down(id, number), committed);
+        }
+        if let Some(reason) = self.refusal(step) {
+            canvas.note("dg-safe", &reason);
         }
         for (class, note) in notes(step, committed) {
             canvas.note(class, &note);
@@ -165,24 +185,33 @@ impl LogFigure<'_> {
         let upper = top + 15;
         let middle = top + 22;
         let lower = top + 30;
-        canvas.parts.push(format!(
-            "<rect class=\"dg-frame{class}\" x=\"24\" y=\"{top}\" \
+        let frame = if is_down { "dg-fault" } else { "dg-frame" };
+        canvas.put(
+            (id, 0),
+            &format!("{role} {term}"),
+            format!(
+                "<rect class=\"{frame}{class}\" x=\"24\" y=\"{top}\" \
              width=\"106\" height=\"{BOX_HEIGHT}\" rx=\"8\"/>\
              <text class=\"dg-name\" x=\"43\" y=\"{middle}\">{who}</text>\
              <text class=\"dg-note dg-start{class}\" x=\"62\" y=\"{upper}\">{role}</text>\
              <text class=\"dg-note dg-start\" x=\"62\" y=\"{lower}\">ターム {term}</text>"
-        ));
+            ),
+        );
 
         // その右にログを、求められていれば右端に投票した相手を書く。
-        let entries = canvas.log(node, committed, top);
+        let entries = canvas.log(id, node, committed, top);
         let mut words = format!("{who} はターム {term} の{role}で、ログは {entries}。");
         if self.shows_votes {
             let vote =
                 node.voted_for().map_or("投票なし".to_owned(), |it| node_name(it) + " に投票");
-            canvas.parts.push(format!(
-                r#"<text class="dg-note dg-end" x="{}" y="{middle}">{vote}</text>"#,
-                WIDTH - 2
-            ));
+            canvas.put(
+                (id, WIDTH),
+                &vote,
+                format!(
+                    r#"<text class="dg-note dg-end" x="{}" y="{middle}">{vote}</text>"#,
+                    WIDTH - 2
+                ),
+            );
             words = format!("{words}{vote}。");
         }
         canvas.words.push(words);
@@ -212,6 +241,23 @@ impl LogFigure<'_> {
         let reply = step.before.nodes[to].clone().receive(&self.cluster.rules, &request)?;
         let is_vote = matches!(request.body, Body::RequestVote(_));
         Some((if is_vote { "RequestVote" } else { "AppendEntries" }, reply.body))
+    }
+
+    /// この手のリクエストが拒否されたなら、そのわけ。
+    fn refusal(&self, step: &Transition<Cluster>) -> Option<String> {
+        let Action::Send(from, to, ..) = step.action else { return None };
+        self.exchange(step).filter(|(_, reply)| *reply == Body::Refused)?;
+        let sender = &step.before.nodes[from];
+        let receiver = &step.after.nodes[to];
+        if sender.term() < receiver.term() {
+            return Some(format!("ターム {} < {} なので拒否", sender.term(), receiver.term()));
+        }
+        let reason = match receiver.voted_for() {
+            _ if sender.is_leader() => "直前のエントリが合わない",
+            Some(voted) if voted != from => "投票済みな",
+            _ => "候補者のログが古い",
+        };
+        Some(format!("{reason}ので拒否"))
     }
 
     /// 手 `number` で起きたことを、見出しの長さで述べる。
@@ -261,7 +307,7 @@ fn legend() -> String {
 /// ノードの役割の名前と、それを描くときに足すクラス。クラスは、区切りの空白から始まる。
 fn role(node: &Node, is_down: bool) -> (&'static str, &'static str) {
     if is_down {
-        ("故障ノード", " dg-dim dg-dashed")
+        ("故障中", "")
     } else if node.is_leader() {
         ("リーダー", " dg-bold")
     } else if node.is_candidate() {

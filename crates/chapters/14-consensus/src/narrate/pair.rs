@@ -4,7 +4,7 @@ use chart::{Pen, State as Look, Stop, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::{node_name, rival_lanes};
 
-use super::{Notes, draw_steps, mark, show_clients, tick, with_nodes};
+use super::{Notes, draw_steps, fault, mark, show_clients, tick, with_nodes};
 use crate::pair::{Action, Fault, PRIMARY, Pair, REPLICA, State};
 
 impl Narrate for Pair {
@@ -48,7 +48,8 @@ impl Pair {
                 let who = client.to_string();
                 let (token, _) = step.after.leases[client as usize];
                 let words = format!("が {} から取得した。トークンは {token}。", node_name(server));
-                mark(pen, &who, &format!("取得 #{token}"), &words);
+                mark(pen, &who, "取得", &words);
+                pen.mark(&who, &format!("トークン {token}"), "");
                 // モデルは、取得が成功したときだけ出来事を返す。
                 // 拒否される取得は状態を変えないので、最短の反例にも、読者の選ぶ手にも現れない。
                 pen.arrow([&who, &node_name(server)], !step.events.is_empty(), "");
@@ -57,16 +58,17 @@ impl Pair {
             (Action::Replicate, _) => {
                 mark(pen, &node_name(REPLICA), "反映", "がプライマリに追いついた。")
             }
-            (Action::Fail, Fault::Crash(server)) => {
-                mark(pen, &node_name(server), "落ちる", "が落ちた。")
-            }
+            (Action::Fail, Fault::Crash(server)) => fault(pen, server, "落ちる", "が落ちた。"),
             (Action::Fail, Fault::Partition) => {
-                mark(pen, &node_name(PRIMARY), "分断", "と N2 の間の通信が切れた。");
+                fault(pen, PRIMARY, "N2 と分断", "と N2 の間の通信が切れた。");
                 // 文は上で書いたので、レプリカには印だけを置く。
-                pen.mark(&node_name(REPLICA), "分断", "");
             }
             (Action::Promote, _) => {
-                mark(pen, &node_name(REPLICA), "昇格", "がプライマリになった。")
+                let label = match step.before.servers.map(|it| it.holder(step.before.now())) {
+                    [Some(holder), None] => format!("{holder} を知らずに昇格"),
+                    _ => "昇格".to_owned(),
+                };
+                fault(pen, REPLICA, &label, "がプライマリになった。");
             }
             (Action::Tick, _) => tick(pen, notes, step.before.valid(), step.after.valid()),
         }

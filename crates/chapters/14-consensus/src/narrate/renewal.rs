@@ -1,24 +1,27 @@
 //! 交代を知らないリーダーの図。帯は、A のリースを数えている期間である。
 
-use chart::{Pen, State as Look, Timeline};
-use model_check::{Narrate, NotEnabled, Transition};
+use chart::{Kind, Lane, Pen, State as Look, Timeline};
+use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::{node_name, rival_lanes};
 
-use super::{Notes, draw_steps, mark, show_clients, tick, with_nodes};
+use super::{Notes, draw_steps, mark, show_clients, tick};
 use crate::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};
 use crate::renewal::Task::{Renewal, Revocation};
 use crate::renewal::{Action, NEW, Renewals, State};
 
+/// ノードのレーンの名前。添字はノードの番号である。
+const LANES: [&str; 2] = ["旧リーダー N1", "新リーダー N2"];
+
 /// (主語, 印, 文)。時刻が進む手にはない。
-fn words(action: Action) -> Option<(String, &'static str, &'static str)> {
+fn words(action: Action) -> Option<(&'static str, &'static str, &'static str)> {
     Some(match action {
-        Elect => (node_name(NEW), "当選", "が当選し、リースを数え直す。N1 はそれを知らない。"),
-        Begin(node, Renewal) => (node_name(node), "延長", "が A の延長を受け取り、数え直す。"),
-        Begin(node, Revocation) => (node_name(node), "失効", "が、A のリースを数え終えた。"),
-        Confirm(node) => (node_name(node), "確認", "が、まだリーダーだと過半数に確かめた。"),
-        Finish(node, Renewal) => (node_name(node), "応答", "が、延長に成功したと A に答えた。"),
-        Finish(node, Revocation) => (node_name(node), "破棄", "の送った破棄がコミットされた。"),
-        Acquire => ("B".to_owned(), "取得", "が取得した。"),
+        Elect => (LANES[NEW], "当選", "が当選し、リースを数え直す。N1 はそれを知らない。"),
+        Begin(node, Renewal) => (LANES[node], "A が延長", "が A の延長を受け取り、数え直す。"),
+        Begin(node, Revocation) => (LANES[node], "失効", "が、A のリースを数え終えた。"),
+        Confirm(node) => (LANES[node], "過半数に確認", "が、まだリーダーだと過半数に確かめた。"),
+        Finish(node, Renewal) => (LANES[node], "応答", "が、延長に成功したと A に答えた。"),
+        Finish(node, Revocation) => (LANES[node], "破棄", "の送った破棄がコミットされた。"),
+        Acquire => ("B", "取得", "が取得した。"),
         Tick => return None,
     })
 }
@@ -38,42 +41,49 @@ impl Narrate for Renewals {
     }
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
-        draw_steps(self, Pen::new(title, with_nodes(rival_lanes(), 2)), actions, tell, show)
+        let mut lanes = rival_lanes();
+        for (name, short) in LANES.into_iter().zip(["旧リーダー", "新リーダー"]) {
+            lanes.push(Lane::new(name, Kind::Service).short(short));
+        }
+        let mut pen = Pen::new(title, lanes);
+        show_timers(&mut pen, &self.start(), 0);
+        draw_steps(self, pen, actions, tell, |_, pen, state| show_clients(pen, state.valid()))
     }
 }
 
 /// 1 つの手と、起きた害を書く。
 fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut Notes) {
     match words(step.action) {
-        Some((who, label, sentence)) => mark(pen, &who, label, sentence),
+        Some((who, label, sentence)) => {
+            // 新しいリーダーの棒の上には期限が並ぶので、言葉は 2 つ目の印にして下に書く。
+            if who == LANES[NEW] {
+                pen.mark(who, "", "");
+            }
+            mark(pen, who, label, sentence)
+        }
         None => tick(pen, notes, step.before.valid(), step.after.valid()),
     }
     match step.action {
+        Elect => pen.fault(LANES[1 - NEW], "交代に気づかない", ""),
         Finish(node, Renewal) => {
-            pen.arrow([&node_name(node), "A"], true, "");
+            pen.arrow([LANES[node], "A"], true, "");
             let until = notes.now + step.after.remaining;
-            pen.mark(
-                "A",
-                &format!("{until} 秒まで延長"),
-                &format!("A の期限は {until} 秒になる。"),
-            );
+            pen.mark("A", &format!("期限 {until}"), &format!("A の期限は {until} 秒になる。"));
         }
         // 古いリーダーの破棄は、新しいリーダーに転送される。
         Finish(node, Revocation) if node != step.after.leader => {
-            pen.arrow([&node_name(node), &node_name(NEW)], true, "");
+            pen.arrow([LANES[node], LANES[NEW]], true, "受理");
         }
         _ => {}
     }
+    show_timers(pen, &step.after, notes.now);
     notes.assess_grants(pen, &step.events, step.before.valid());
 }
 
-/// A のリースを数えているノードを、A の色で塗る。
-fn show(_: &Renewals, pen: &mut Pen, state: &State) {
-    show_clients(pen, state.valid());
-    for (id, node) in state.nodes.iter().enumerate() {
-        // ラベルは「当選」の印のすぐあとに並ぶ。名前だけでは、A が当選したように読める。
-        let look =
-            if node.remaining > 0 { Look::solid("貸与中").by("A") } else { Look::default() };
-        pen.look(&node_name(id), look);
+/// それぞれのノードが、時刻 `now` に数えている A の期限。
+fn show_timers(pen: &mut Pen, state: &State, now: u64) {
+    for (lane, node) in LANES.into_iter().zip(&state.nodes) {
+        let counting = Look::solid(&format!("期限 {}", now + node.remaining)).by("A");
+        pen.look(lane, if node.remaining > 0 { counting } else { Look::default() });
     }
 }

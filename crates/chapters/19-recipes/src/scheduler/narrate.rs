@@ -108,8 +108,8 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
         Happened::Did(who, step) => (who.to_string(), step, true),
         Happened::Refused(who, step) => (who.to_string(), step, false),
         Happened::Expired => return pen.mark(SERVICE, "失効", "A のリースが失効した。"),
-        Happened::Crashed => return pen.mark("A", "クラッシュ", "A が落ちた。"),
-        Happened::Paused => return pen.mark("A", "停止", "A が止まった。"),
+        Happened::Crashed => return pen.fault("A", "クラッシュ", "A が落ちた。"),
+        Happened::Paused => return pen.fault("A", "停止", "A が止まった。"),
         Happened::Resumed => return pen.mark("A", "再開", "A が、失効を知らずに再開した。"),
     };
     let (label, words) = match (step, is_done) {
@@ -129,7 +129,7 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
     // データベースに書く手には、在庫と矢印を添える。
     if let Step::Record | Step::Take | Step::RecordAndTake = step {
         pen.say(&format!("在庫は {stock}。"));
-        pen.arrow([&who, DATABASE], is_done, if is_done { "" } else { "拒否" });
+        pen.arrow([&who, DATABASE], is_done, if is_done { "" } else { "主キーが重複" });
     }
 }
 
@@ -143,7 +143,7 @@ fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
     // ロックサービスには持ち主を、データベースには在庫と実行記録を書く。
     pen.look(SERVICE, holder_bar(state.holder));
     let record = if state.is_recorded { " 記録あり" } else { "" };
-    pen.look(DATABASE, Look::idle(&format!("在庫{}{record}", state.stock)));
+    pen.look(DATABASE, Look::idle(&format!("在庫 {}{record}", state.stock)));
     pen.fact("在庫", &state.stock.to_string());
     pen.end(state.now);
 }

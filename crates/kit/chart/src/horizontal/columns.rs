@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::geometry::{BESIDE, GAP, Side, flying, is_crossed, is_pierced};
-use super::notes::{Anchor, Note, Place};
+use super::notes::{Anchor, Note, PLATE, Place};
 use crate::layout::{Badge, Layout, Shape};
 use crate::model::{Kind, Timeline};
 use crate::svg::{ROUND, badge_width, measure};
@@ -16,8 +16,6 @@ const BESIDE_NAME: usize = 16;
 const FIRST: usize = 56;
 /// 列のもっとも狭い幅。
 pub(super) const NARROWEST: usize = 50;
-/// 時間に比例した図の、もっとも狭い幅。
-const SCALED: usize = 400;
 /// 判定の言葉のために、少なくとも空けておく幅。
 const VERDICT: usize = 100;
 
@@ -54,10 +52,6 @@ pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> V
             x = x.max(xs[need.from] + need.width);
         }
         xs.push(x);
-    }
-    // 時間に比例した図は、狭いと長さを読み取れない。
-    if timeline.to_scale {
-        xs[layout.end()] = SCALED.max(xs[layout.end()]);
     }
     xs
 }
@@ -118,10 +112,17 @@ fn obstacle(layout: &Layout, notes: &[Note], note: &Note, step: usize) -> Option
     let is_blocked = match side {
         // 棒の中の言葉は、上下どちらの線にも遮られる。
         Side::Inside => has_line(Side::Above) || has_line(Side::Below),
+        // 故障の言葉は、自分の手から途中にあるものの線の、外側に書いてある。
+        _ if note.is_fault() => {
+            has_line(side)
+                || flying(layout, lane, step, side) > flying(layout, lane, note.place.step, side)
+        }
         _ => has_line(side) || flying(layout, lane, step, side).is_some(),
     };
-    // 判定の言葉は棒に添えたものではないので、棒の終わりを越えてよい。
-    let ends = !note.is_verdict() && layout.spans.iter().any(|it| (it.lane, it.to) == (lane, step));
+    // 判定と故障の言葉は棒に添えたものではないので、棒の終わりを越えてよい。
+    let ends = !note.is_verdict()
+        && !note.is_fault()
+        && layout.spans.iter().any(|it| (it.lane, it.to) == (lane, step));
     // 線と棒の終わりは、判定の丸の半径だけ左に出るものとして扱う。
     // `None` はどの `Some` よりも小さいので、言葉がなければ、この半径になる。
     if is_blocked || ends { words.max(Some(ROUND)) } else { words }
@@ -137,6 +138,7 @@ fn badge_obstacle(layout: &Layout, badge: &Badge, step: usize) -> Option<usize> 
 fn overhang(note: &Note) -> usize {
     match note.anchor {
         Anchor::Middle => measure(&note.words).div_ceil(2),
+        Anchor::From(_) if note.is_fault() => PLATE,
         Anchor::From(_) => 0,
     }
 }

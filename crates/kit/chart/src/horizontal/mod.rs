@@ -11,15 +11,14 @@ mod rows;
 
 use columns::{NARROWEST, columns, indent};
 use geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, note_height, reach};
-use notes::{Anchor, Ink, Note, Place, notes};
+use notes::{Anchor, Ink, LETTER, Note, PLATE, Place, notes};
 use rows::{ABOVE_BADGE, Rows, stacked, under};
 
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline};
-use crate::scale::Scale;
 use crate::svg::{
     Align, BADGE, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width,
-    circle, cursor, measure, path, rect, strike, stripes, text, tinted, tone,
+    bolt, circle, cursor, inked, measure, path, rect, strike, stripes, text, tinted, tone,
 };
 
 /// 上の余白の中の、手の番号の並ぶ線。
@@ -53,8 +52,6 @@ struct Horizontal<'a> {
     /// 列 0 から右端までの、横の位置
     xs: Vec<usize>,
     rows: Rows,
-    /// 手の番号を書く余白の、上の端。時間に比例した図があれば、その下になる
-    top: usize,
     canvas: Canvas,
 }
 
@@ -62,19 +59,14 @@ impl<'a> Horizontal<'a> {
     fn new(timeline: &'a Timeline, layout: &'a Layout) -> Horizontal<'a> {
         let notes = notes(layout);
         let xs = columns(layout, &notes, timeline);
-        // 比例した図の高さは、幅によらない。
-        let top = Scale::of(timeline, layout, 0).map_or(0, |scale| scale.height());
-        let rows = Rows::new(layout, &notes, top);
-        Horizontal { timeline, layout, notes, xs, rows, top, canvas: Canvas::default() }
+        let rows = Rows::new(layout, &notes);
+        Horizontal { timeline, layout, notes, xs, rows, canvas: Canvas::default() }
     }
 
     /// すべてを描いて、SVG にする。同じ層の同じ手の中では、あとに描いたものが手前になる。
     fn draw(mut self) -> String {
         let layout = self.layout;
         let stops = self.xs[..layout.end()].to_vec();
-        if let Some(scale) = Scale::of(self.timeline, layout, self.right()) {
-            self.canvas.under(&scale.above_columns(&stops));
-        }
 
         // 上と左の余白。
         self.header();
@@ -98,7 +90,8 @@ impl<'a> Horizontal<'a> {
 
         // 段のそばの言葉と、害と保護の印。
         for note in &self.notes {
-            let drawn = text(&note.class(), self.x(note), self.baseline(note), &note.words);
+            let mut drawn = if note.is_fault() { self.fault(note) } else { String::new() };
+            drawn += &text(&note.class(), self.x(note), self.baseline(note), &note.words);
             self.canvas.put(Layer::Words, note.place.step, &drawn);
         }
         for (row, badge) in stacked(layout) {
@@ -112,8 +105,8 @@ impl<'a> Horizontal<'a> {
         let height = self.rows.bottom + GAP;
         let size = (self.right(), height);
         // カーソルの線は手の番号の下から、幕は時刻の下から始める。
-        let line = format!("M0 {}V{height}", self.top + NUMBERS + 6);
-        let cursor = cursor(&line, self.top + TIMES + 8, size);
+        let line = format!("M0 {}V{height}", NUMBERS + 6);
+        let cursor = cursor(&line, TIMES + 8, size);
         self.canvas.finish(self.timeline, "tl-across", size, stops, &cursor)
     }
 
@@ -129,7 +122,7 @@ impl<'a> Horizontal<'a> {
     /// 手の番号と時刻。
     fn header(&mut self) {
         for (y, name) in [(NUMBERS, ORDER), (TIMES, &self.timeline.unit)] {
-            self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, self.top + y, name));
+            self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, y, name));
         }
         for column in 1..self.layout.end() {
             self.number(column);
@@ -147,7 +140,7 @@ impl<'a> Horizontal<'a> {
     /// 手の番号。害の起きた手では、列に色を敷く。
     fn number(&mut self, column: usize) {
         let x = self.xs[column];
-        let baseline = self.top + NUMBERS;
+        let baseline = NUMBERS;
         let is_harmful = self.layout.is_harmful(column);
         if is_harmful {
             let y = baseline - BASELINE;
@@ -167,13 +160,13 @@ impl<'a> Horizontal<'a> {
         let from = self.xs[column - 1] + clear;
         let to = self.xs[column];
         // 時刻の文字の中ほどの高さを横に進み、この列で上へ折る。
-        let line = format!("M{from} {}H{to}v-6", self.top + TIMES - 4);
+        let line = format!("M{from} {}H{to}v-6", TIMES - 4);
         self.canvas.put(Layer::Words, column, &path("tl-instant", &line));
     }
 
     /// 進んだ時刻と、その手前の縦の線。
     fn time(&mut self, column: usize) {
-        let baseline = self.top + TIMES;
+        let baseline = TIMES;
         let bottom = self.rows.bottom;
         let time = self.layout.times[column].to_string();
         self.canvas.put(Layer::Words, column, &text("tl-time", self.xs[column], baseline, &time));
@@ -381,6 +374,33 @@ impl<'a> Horizontal<'a> {
             }
         };
         self.canvas.put(Layer::Words, point.step, &drawn);
+    }
+
+    /// 段の上の稲妻と、故障の言葉 `note` の枠。間に言葉がなければ、線でつなぐ。
+    fn fault(&self, note: &Note) -> String {
+        let Place { lane, step, side } = note.place;
+        let x = self.xs[step];
+        let mut y = self.rows.ys[lane];
+        // 箱の中には値があるので、縁に置く。
+        if self.kind(lane) == Kind::Store {
+            y = if side == Side::Above {
+                y - BOX
+            } else {
+                y + BOX + note_height(self.layout, lane)
+            };
+        }
+        let top = self.baseline(note) - LETTER - 4;
+        let mut drawn = rect(
+            "tl-fault",
+            self.x(note) - PLATE,
+            top,
+            inked(&note.words) + PLATE * 2,
+            LINE + PLATE,
+        );
+        if note.row == 0 && side == Side::Below {
+            drawn += &path("tl-stem", &format!("M{x} {y}V{top}"));
+        }
+        drawn + &bolt(x, y)
     }
 
     /// 言葉の横の位置。

@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::geometry::{BESIDE, LINE, Side, flying, is_crossed, leaves, reach};
+use super::geometry::{BESIDE, LINE, Side, flying, is_crossed, leaves, note_height, reach};
 use crate::layout::{Flight, Layout, Point, Shape, Span};
 use crate::model::{Kind, Verdict};
 use crate::svg::{ROUND, judged, measure, signed, verdict_class};
 
 /// 文字の高さ。
 pub(super) const LETTER: usize = 11;
+/// 故障の言葉から、それを囲む枠まで。
+pub(super) const PLATE: usize = 6;
 /// 低い段の棒の中で、言葉の前に空ける幅。
 const PADDING: usize = 8;
 
@@ -34,7 +36,7 @@ pub(super) enum Anchor {
 pub(super) struct Note {
     pub place: Place,
     /// 段に近いほうから何行目か。0 から数える
-    row: usize,
+    pub row: usize,
     pub anchor: Anchor,
     pub ink: Ink,
     pub words: String,
@@ -49,9 +51,15 @@ pub(super) enum Ink {
     Mark(Option<Verdict>),
     /// 届いたものの判定
     Verdict(Verdict),
+    /// 故障
+    Fault,
 }
 
 impl Note {
+    pub(super) fn is_fault(&self) -> bool {
+        matches!(self.ink, Ink::Fault)
+    }
+
     /// 段の外に書く、届いたものの判定か。
     pub(super) fn is_verdict(&self) -> bool {
         matches!(self.ink, Ink::Verdict(_)) && self.place.side != Side::Inside
@@ -59,7 +67,7 @@ impl Note {
 
     /// 次の列にかかってよいか。印の言葉がかかると、どちらの列の印のことかが分からない。
     pub(super) fn may_reach(&self) -> bool {
-        self.place.side == Side::Inside || matches!(self.ink, Ink::State | Ink::Verdict(_))
+        self.place.side == Side::Inside || !matches!(self.ink, Ink::Mark(_))
     }
 
     /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
@@ -70,6 +78,7 @@ impl Note {
         };
         match self.ink {
             Ink::State => "tl-word".to_owned(),
+            Ink::Fault => "tl-word tl-fault-word".to_owned(),
             Ink::Mark(None) => label_class.to_owned(),
             Ink::Verdict(verdict) if self.is_verdict() => {
                 format!("tl-verdict {}", verdict_class(verdict))
@@ -92,7 +101,12 @@ impl Note {
         };
         // 文字は線の上に立つので、下の側では、その高さだけ余計に離す。
         let letter = if side == Side::Below { LETTER - 1 } else { 0 };
-        reach(kind) + clear + letter + self.row * LINE
+        let plate = match (self.ink, side) {
+            (Ink::Fault, Side::Below) => PLATE + note_height(layout, lane),
+            (Ink::Fault, _) => PLATE,
+            _ => 0,
+        };
+        reach(kind) + clear + letter + plate + self.row * LINE
     }
 }
 
@@ -120,6 +134,9 @@ pub(super) fn notes(layout: &Layout) -> Vec<Note> {
     }
     for span in nodes {
         pile.add_state(span);
+    }
+    for together in layout.faults.chunk_by(is_together) {
+        pile.add_faults(together);
     }
     pile.notes
 }
@@ -173,7 +190,8 @@ impl Pile<'_> {
         }
         // 何かが届く列には、判定の丸がある。最初の言葉は、その少し右から書く。
         let has_round = self.layout.arriving(step).any(|flight| flight.to == lane);
-        let first = if has_round { ROUND + 5 } else { PADDING };
+        let has_bolt = self.layout.faults.iter().any(|it| (it.lane, it.step) == (lane, step));
+        let first = if has_round || has_bolt { ROUND + 5 } else { PADDING };
         let place = Place { lane, step, side: Side::Inside };
         let used = self.used.entry(place).or_default();
         let beside = first.max(used.width);
@@ -209,6 +227,20 @@ impl Pile<'_> {
         // 途中で消える矢印のために、1 行を空けておく。
         let min_row = if is_lost { 1 } else { 0 };
         self.put(place, min_row, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
+    }
+
+    /// 同じところで起きた故障の言葉。枠で囲むので、いちばん外側に置く。
+    fn add_faults(&mut self, faults: &[Point]) {
+        let Point { lane, step, .. } = faults[0];
+        // 箱の下には、失われた値を指す矢印が来る。
+        let is_box = self.layout.lanes[lane].kind == Kind::Store;
+        let is_above = is_box && !is_crossed(self.layout, lane, step, Side::Above);
+        let side = if is_above { Side::Above } else { Side::Below };
+        let place = Place { lane, step, side };
+        let row = self.used.get(&place).and_then(|it| it.rows.last()).map_or(0, |last| last + 1);
+        let beside = if is_crossed(self.layout, lane, step, side) { PLATE * 2 } else { 0 };
+        let words = Vec::from_iter(faults.iter().map(|it| it.label.as_str())).join("、");
+        self.put(place, row, Anchor::From(beside), Ink::Fault, words);
     }
 
     /// 印の言葉。

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::geometry::{BOX, Side, altitude, leaves, note_height, reach};
-use super::notes::{LETTER, Note};
+use super::notes::{LETTER, Note, PLATE};
 use crate::layout::{Badge, Layout, Shape};
 use crate::model::Kind;
 use crate::svg::BADGE;
@@ -32,11 +32,11 @@ pub(super) struct Rows {
 }
 
 impl Rows {
-    /// 手の番号の余白が `top` から始まるとして、段を上から並べる。
-    pub(super) fn new(layout: &Layout, notes: &[Note], top: usize) -> Rows {
+    /// 段を上から並べる。
+    pub(super) fn new(layout: &Layout, notes: &[Note]) -> Rows {
         let mut ys = Vec::new();
         // `next` は、次の段の上の端である。`bottom` と違って、段の下の余白も含む。
-        let mut next = top + HEAD;
+        let mut next = HEAD;
         let mut bottom = next;
         let mut band_foot = None;
         for (index, lane) in layout.lanes.iter().enumerate() {
@@ -73,7 +73,8 @@ fn extent(layout: &Layout, notes: &[Note], lane: usize, side: Side) -> usize {
     let mut furthest = 0;
     for note in notes {
         if note.place.lane == lane && note.place.side == side {
-            furthest = furthest.max(note.distance(layout) + letter);
+            let plate = if note.is_fault() { PLATE } else { 0 };
+            furthest = furthest.max(note.distance(layout) + letter + plate);
         }
     }
     for flight in &layout.flights {

@@ -14,7 +14,7 @@ pub(super) const WIDTH: usize = 324;
 /// レーンが [`FEW`] より多い図の幅。狭い画面では縮むが、文字は 11 px を下回らない。
 const CROWDED: usize = 386;
 /// [`WIDTH`] に収めるレーンの数。
-const FEW: usize = 5;
+pub(super) const FEW: usize = 5;
 /// 手の番号と時刻を書く左の余白の、もっとも狭い幅。
 const LEFT: usize = 46;
 /// 手の番号の真ん中。
@@ -78,15 +78,19 @@ impl Columns {
     /// 狭い画面からはみ出すなら、`cells` の長い語を折れるようにして、余白も詰める。
     pub(super) fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
         let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
-        let columns = Columns::new(layout, cells, unit, spacing);
+        let mut columns = Columns::new(layout, cells, unit, spacing);
         let room = if lane_count(layout) > FEW { CROWDED } else { WIDTH };
-        if columns.right() <= room {
-            return columns;
+        // いちばん長い語を折っても、次に長い語ではみ出すことがある。
+        for _ in 0..2 {
+            if columns.right() <= room {
+                break;
+            }
+            for (index, lane) in layout.lanes.iter().enumerate() {
+                add_seams(cells, index, lane.kind);
+            }
+            columns = Columns::new(layout, cells, unit, Spacing::Tight);
         }
-        for lane in 0..layout.lanes.len() {
-            add_seams(cells, lane);
-        }
-        Columns::new(layout, cells, unit, Spacing::Tight)
+        columns
     }
 
     /// 最後のレーンの、右の端。
@@ -135,6 +139,9 @@ fn margin(layout: &Layout, unit: &str) -> usize {
         let half = measure(&column.to_string()) / 2;
         // 害の起きた手の番号には、半径が `NUMBER` の丸を敷く。
         let number_right = NUMBER + if layout.is_harmful(column) { half.max(NUMBER) } else { half };
+        if unit.is_empty() {
+            return number_right;
+        }
         number_right + between + measure(&layout.times[column].to_string())
     };
     // 時刻を書くのは、時刻の進んだ手だけである。見出しの単位も、同じ余白に収める。
@@ -175,7 +182,8 @@ fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> 
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
     let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
     let borrows = is_tight && next_lends;
-    let mut padding = around(lane) - if borrows { AFTER / 2 } else { 0 };
+    let after = if lane.kind == Kind::Actor { AFTER } else { AFTER / 2 };
+    let mut padding = around(lane) - if borrows { after } else { 0 };
     // 箱には左の余白がないので、そこから遅れて届くものの線は、このレーンの中を下る。
     if !next_lends && layout.flights.iter().any(|it| it.from == index + 1 && it.sent != it.step) {
         padding += FLIGHT;

@@ -13,13 +13,15 @@ mod words;
 use self::columns::{
     AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
 };
-use self::rows::{BAND, LID, LINE, Row, STRIP, band_name, is_crossed, lifted, lowered, strips};
+use self::rows::{
+    BAND, LID, LINE, Row, STRIP, band_name, fault_drop, is_crossed, lifted, lowered, strips,
+};
+use self::words::Ink;
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline, Verdict};
-use crate::scale::Scale;
 use crate::svg::{
-    Align, Canvas, DOT, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width, circle, cursor,
-    measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
+    Align, Canvas, DOT, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width, bolt, circle, cursor,
+    inked, measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
 };
 
 /// レーンの名前を書く上の余白。
@@ -62,8 +64,6 @@ impl Timeline {
 struct Vertical<'a> {
     timeline: &'a Timeline,
     layout: &'a Layout,
-    /// レーンの名前を書く余白の、上の端。時間に比例した図があれば、その下になる
-    top: usize,
     columns: Columns,
     /// 手 0 からの行と、終わりの行
     rows: Vec<Row>,
@@ -74,19 +74,14 @@ impl<'a> Vertical<'a> {
     fn new(timeline: &'a Timeline, layout: &'a Layout) -> Vertical<'a> {
         let mut cells = words::cells(layout);
         let columns = Columns::fit(layout, &mut cells, &timeline.unit);
-        // 時間に比例した図があれば、その下から始める。その高さは幅によらないので、幅には 0 を渡す。
-        let top = Scale::of(timeline, layout, 0).map_or(0, |scale| scale.height());
-        let rows = rows::rows(layout, &cells, &columns.places, top + HEADER);
-        Vertical { timeline, layout, top, columns, rows, canvas: Canvas::default() }
+        let rows = rows::rows(layout, &cells, &columns.places, HEADER);
+        Vertical { timeline, layout, columns, rows, canvas: Canvas::default() }
     }
 
     /// 図の全体を描く。同じ層の同じ手の中では、あとに描いたものが上に重なる。
     fn draw(mut self) -> String {
         let layout = self.layout;
         let end = layout.end();
-        if let Some(scale) = Scale::of(self.timeline, layout, self.columns.right()) {
-            self.canvas.under(&scale.above_rows());
-        }
         self.draw_names();
         // 手 0 は始まる前なので、番号も時刻も書かない。
         for step in 1..end {
@@ -110,6 +105,7 @@ impl<'a> Vertical<'a> {
         for step in 0..end {
             for lane in 0..layout.lanes.len() {
                 self.draw_cell(step, lane);
+                self.draw_fault(step, lane);
             }
             self.draw_badges(step);
         }
@@ -151,8 +147,7 @@ impl<'a> Vertical<'a> {
 
     /// 見出しと、レーンの名前と線。
     fn draw_names(&mut self) {
-        let top = self.top + HEADER;
-        let y = self.top + NAMES;
+        let y = NAMES;
         let bottom = self.y(self.layout.end());
         let mut names = text("tl-head-name tl-dim", 0, y, ORDER);
         // 単位は、番号の見出しの隣に収まらなければ次の行に書く。
@@ -170,7 +165,7 @@ impl<'a> Vertical<'a> {
                 Kind::Store => names += &text("tl-value tl-strong", x, y, name),
                 Kind::Actor | Kind::Service | Kind::Node => {
                     names += &text("tl-head-name", x - HALF, y, name);
-                    self.canvas.under(&path("tl-lane", &format!("M{x} {top}V{bottom}")));
+                    self.canvas.under(&path("tl-lane", &format!("M{x} {HEADER}V{bottom}")));
                 }
             }
         }
@@ -249,7 +244,7 @@ impl<'a> Vertical<'a> {
         let (x, baseline) = self.origin(span.from, lane);
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
-        for (index, line) in lines.filter(|(_, line)| line.is_state) {
+        for (index, line) in lines.filter(|(_, line)| line.ink == Ink::State) {
             let drawn = strike((x, baseline + index * LINE), align, &line.display_text());
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
@@ -432,6 +427,27 @@ impl<'a> Vertical<'a> {
             _ => BESIDE,
         };
         (self.x(lane) + beside, baseline)
+    }
+
+    /// 故障があれば、稲妻と、枠で囲んだ言葉。ほかのレーンを隠さないように、自分の列に収める。
+    fn draw_fault(&mut self, step: usize, lane: usize) {
+        let Row { y, lines, faults, .. } = &self.rows[step];
+        let words = Vec::from_iter(faults[lane].iter().map(|line| line.display_text()));
+        let Some(width) = words.iter().map(|line| inked(line)).max() else { return };
+        let (x, _) = self.origin(step, lane);
+        let (class, x, left, bolt) = match self.kind(lane) {
+            Kind::Store => {
+                ("tl-value", x, x - width / 2, bolt(self.columns.places[lane].left, y - LID))
+            }
+            _ => ("tl-word", x, x, bolt(self.x(lane), *y)),
+        };
+        let middle = y + fault_drop(self.layout, lines, lane, step);
+        let mut drawn = rect("tl-fault", left - 3, middle - 11, width + 6, words.len() * LINE + 6);
+        for (index, line) in words.iter().enumerate() {
+            drawn +=
+                &text(&format!("{class} tl-fault-word"), x, middle + BASELINE + index * LINE, line);
+        }
+        self.canvas.put(Layer::Words, step, &(drawn + &bolt));
     }
 
     /// 1 つの手の、1 つのレーンの言葉。

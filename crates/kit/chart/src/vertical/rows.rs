@@ -1,7 +1,7 @@
 //! 手ごとの行の、縦の位置。行の高さは、いちばん多く折った言葉と、そこを通る矢印で決まる。
 
 use super::columns::{BEFORE, BESIDE, HALF, Place, around};
-use super::words::{Cells, Said};
+use super::words::{Cells, Ink, Said};
 use crate::layout::{Badge, Layout, Shape, Span};
 use crate::model::Kind;
 use crate::svg::{BADGE, measure};
@@ -37,6 +37,8 @@ pub(super) struct Row {
     pub foot: usize,
     /// レーンごとの、折った言葉
     pub lines: Cells,
+    /// レーンごとの、折った故障の言葉
+    pub faults: Cells,
 }
 
 /// `top` から並べた、手 0 からの行。最後に、終わりの位置を足す。
@@ -44,24 +46,31 @@ pub(super) fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: 
     let mut rows = Vec::new();
     for (step, cell) in cells.iter().enumerate() {
         // レーンごとの言葉を、そのレーンの幅で折る。
-        let mut lines = Vec::new();
+        let mut lines = Cells::new();
+        let mut faults = Cells::new();
         for (index, lane) in layout.lanes.iter().enumerate() {
             let room = places[index].width.saturating_sub(around(lane));
-            lines.push(cell[index].iter().flat_map(|said| said.wrap(room)).collect());
+            let wrapped = cell[index].iter().flat_map(|said| said.wrap(room));
+            let (fault, others) = wrapped.partition(|line| line.ink == Ink::Fault);
+            lines.push(others);
+            faults.push(fault);
         }
 
         // 上から、言葉、帯の名前、害と保護の印の順に積む。
-        let (above, below) = heights(layout, places, &lines, step);
+        let (above, mut below) = heights(layout, places, &lines, step);
+        for (lane, fault) in faults.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
+            below = below.max(fault_drop(layout, &lines, lane, step) + fault.len() * LINE);
+        }
         let band = band_name_height(layout, places, step);
         let y = top + above;
         // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
         let foot = y + below + band + PADDING - LID;
-        rows.push(Row { top, y, foot, lines });
+        rows.push(Row { top, y, foot, lines, faults });
         top = foot + strips(layout, step).len() * STRIP;
     }
 
     // 終わりの行は言葉を持たず、最後まで続く棒の下の端だけを示す。
-    rows.push(Row { top, y: top + TAIL, foot: top, lines: Vec::new() });
+    rows.push(Row { top, y: top + TAIL, foot: top, lines: Vec::new(), faults: Vec::new() });
     rows
 }
 
@@ -114,6 +123,17 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (us
     let above = LID.max(actor_lines * LINE + UPPER_GAP + lift.unwrap_or_default());
     let below = box_height.max(node_lines * LINE + LOWER_GAP);
     (above, below)
+}
+
+/// 故障の言葉を、矢印の線と、同じレーンのほかの言葉 `lines` の下まで下げる分。
+pub(super) fn fault_drop(layout: &Layout, lines: &Cells, lane: usize, step: usize) -> usize {
+    let others = if lines[lane].is_empty() { 0 } else { lines[lane].len() * LINE + TIP };
+    match layout.lanes[lane].kind {
+        Kind::Store => lowered(layout, lane, step) + others.max(TIP),
+        _ if !is_crossed(layout, step) => others,
+        Kind::Node => LINE + TIP + others,
+        _ => LINE + 2,
+    }
 }
 
 /// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。

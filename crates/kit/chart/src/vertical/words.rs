@@ -1,13 +1,14 @@
 //! 列に書く言葉と、その折り方。
 //! 折るのは空白のところだけで、折ってはいけない空白は、別の文字にしておく。
 
+use super::columns::FEW;
 use crate::layout::{Flight, Layout, Point, Shape};
 use crate::model::{Kind, Verdict};
 use crate::svg::{judged, measure, signed};
 
 /// 言葉の間の空白の幅。
 const SPACE: usize = 4;
-/// レーンがこの数になると、ノードの印を縦に書く。横に書くと、狭い画面で、文字が読めないほど縮む。
+/// レーンがこの数になると、余白を詰める。そうしないと、狭い画面で、文字が読めないほど縮む。
 const PACKED: usize = 8;
 /// 折らない空白。描くときに、ふつうの空白に戻す。
 const GLUE: char = '\u{a0}';
@@ -23,8 +24,18 @@ pub(super) struct Said {
     pub words: String,
     /// 印や矢印の判定。判定のない言葉では `None`
     pub verdict: Option<Verdict>,
-    /// レーンの様子の言葉か
-    pub is_state: bool,
+    pub ink: Ink,
+}
+
+/// 言葉の種類。
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Ink {
+    /// レーンの様子
+    State,
+    /// 故障
+    Fault,
+    /// 印、判定、箱に添える言葉
+    Other,
 }
 
 /// 1 つの手の、レーンごとの言葉。
@@ -49,19 +60,23 @@ pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
         add_point(layout, point, &mut cells[point.step][point.lane]);
     }
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
-        let said = Said { words: span.label.clone(), verdict: None, is_state: true };
+        let said = Said { words: span.label.clone(), verdict: None, ink: Ink::State };
         cells[span.from][span.lane].push(said);
     }
     for flight in &layout.flights {
         let (lane, words) = flight_words(layout, flight);
-        let words = glue_comparisons(&words);
-        let said = Said { words, verdict: Some(flight.verdict), is_state: false };
+        let words = by_phrase(&glue_comparisons(&words));
+        let said = Said { words, verdict: Some(flight.verdict), ink: Ink::Other };
         cells[flight.step][lane].push(said);
     }
     // 箱の値に添える言葉は、判定の下に書き、数の前ではなく「の」のあとで折る。
     for span in &layout.spans {
         let words = span.note.replace(' ', &GLUE.to_string()).replace('の', &format!("の{SEAM}"));
-        cells[span.from][span.lane].push(Said { words, verdict: None, is_state: false });
+        cells[span.from][span.lane].push(Said { words, verdict: None, ink: Ink::Other });
+    }
+    for Point { lane, step, label, .. } in &layout.faults {
+        let words = if is_narrow(layout, *lane) { upright(label) } else { by_phrase(label) };
+        cells[*step][*lane].push(Said { words, verdict: None, ink: Ink::Fault });
     }
     // 言葉のない印や区間は、行を取らない。
     for cell in cells.iter_mut().flatten() {
@@ -75,10 +90,10 @@ fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
     let is_packed = is_packed(layout);
     // 詰めて描く図では、言葉と判定の記号の間でも折れるようにする。
     let mut words = judged(point, if is_packed { ' ' } else { GLUE });
-    if is_packed && layout.lanes[point.lane].kind == Kind::Node {
+    if is_narrow(layout, point.lane) {
         words = upright(&words);
     }
-    cell.push(Said { words, verdict: point.verdict, is_state: false });
+    cell.push(Said { words, verdict: point.verdict, ink: Ink::Other });
 }
 
 /// 矢印の言葉を書くレーンと、その言葉。
@@ -89,15 +104,37 @@ fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
         (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
         // 記号と、続く 1 語は離さない。
         (_, Verdict::No) => {
+            let sign = Verdict::No.sign();
             let label = signed(flight.verdict, &flight.label);
-            (flight.to, label.replacen(' ', &GLUE.to_string(), 1))
+            (flight.to, label.replacen(&format!("{sign} "), &format!("{sign}{GLUE}"), 1))
         }
     }
 }
 
 /// `1 < 2` のような式を、途中で折れないようにした言葉。
 fn glue_comparisons(words: &str) -> String {
-    words.replace(" < ", &format!("{GLUE}<{GLUE}")).replace(" >= ", &format!("{GLUE}>={GLUE}"))
+    let glue =
+        |words: String, sign| words.replace(&format!(" {sign} "), &format!("{GLUE}{sign}{GLUE}"));
+    ["<", ">=", "≠"].into_iter().fold(words.to_owned(), glue)
+}
+
+/// 文節の切れ目で折れるようにした言葉。
+fn by_phrase(words: &str) -> String {
+    let is_kana = |letter: char| matches!(letter, 'ぁ'..='ん');
+    let mut phrased = String::new();
+    for letter in words.chars() {
+        if phrased.ends_with(is_kana) && letter.is_alphanumeric() && !is_kana(letter) {
+            phrased += SEAM;
+        }
+        phrased.push(letter);
+    }
+    // 助詞で行を始めない。
+    phrased.replace(" を", &format!("{GLUE}を"))
+}
+
+/// 言葉を縦に書くほど、幅の取れないレーンか。
+fn is_narrow(layout: &Layout, lane: usize) -> bool {
+    lane_count(layout) > FEW && layout.lanes[lane].kind == Kind::Node
 }
 
 /// 幅を持つレーンの数。帯は数えない。
@@ -110,13 +147,21 @@ pub(super) fn is_packed(layout: &Layout) -> bool {
     lane_count(layout) >= PACKED
 }
 
-/// 1 字ずつ折れるようにした言葉。
+/// 1 字ずつ折れるようにした言葉。英数字の並びは、折らない。
 fn upright(words: &str) -> String {
-    words.chars().filter(|it| *it != ' ').map(String::from).collect::<Vec<_>>().join(" ")
+    let letters: Vec<char> = words.chars().filter(|it| *it != ' ').collect();
+    let pieces = letters.chunk_by(|one, next| one.is_ascii() && next.is_ascii());
+    Vec::from_iter(pieces.map(String::from_iter)).join(SEAM)
 }
 
 /// レーン `lane` の幅を決めている、いちばん長い語を、途中でも折れるようにする。
-pub(super) fn add_seams(cells: &mut [Cells], lane: usize) {
+pub(super) fn add_seams(cells: &mut [Cells], lane: usize, kind: Kind) {
+    // サーバーの列にはほかに長い言葉がないので、故障の言葉のためには広げない。
+    for said in cells.iter_mut().flat_map(|row| &mut row[lane]) {
+        if said.ink == Ink::Fault && matches!(kind, Kind::Service | Kind::Node) {
+            said.words = upright(&said.display_text());
+        }
+    }
     let words = cells.iter().flat_map(|row| &row[lane]).flat_map(|said| said.words.split(' '));
     let widest = words.map(measure).max().unwrap_or_default();
     let loosen =
@@ -126,19 +171,23 @@ pub(super) fn add_seams(cells: &mut [Cells], lane: usize) {
     }
 }
 
-/// `A/order-7` の記号や、「在庫を引く」「出荷済み」の切れ目で、折れるようにした語。
+/// `A/order-7` の記号や、「在庫を引く」「出荷済み」「タイムアウト」の切れ目で、折れるようにした語。
 fn with_break_points(word: &str) -> String {
-    let mut word = word.to_owned();
+    // 「トークン 2」の数は、次の行に送ってよい。
+    let mut word = match word.rsplit_once(GLUE) {
+        Some((name, number)) if number.parse::<u64>().is_ok() => format!("{name} {number}"),
+        _ => word.to_owned(),
+    };
     // その前で折ってよい文字。
     for sign in ['-', '(', '済'] {
         word = word.replace(sign, &format!("{SEAM}{sign}"));
     }
     // そのあとで折ってよい文字。
-    for sign in ['/', '~', 'を'] {
+    for sign in ['/', '~', 'を', 'が', 'に', 'ム'] {
         word = word.replace(sign, &format!("{sign}{SEAM}"));
     }
-    // 語の先頭で折ると空の行ができるので、そこに入った切れ目は除く。
-    word.trim_start_matches(SEAM).to_owned()
+    // 語の先頭で折ると空の行ができるので、そこに入った切れ目と、重なった切れ目は除く。
+    word.trim_start_matches(SEAM).replace(&format!("{SEAM}{SEAM_MARK}"), &SEAM_MARK.to_string())
 }
 
 /// 空白で折る。行の数を増やさずに、いちばん長い行を短くする。

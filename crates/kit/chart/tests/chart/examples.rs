@@ -33,7 +33,7 @@ impl Builder {
     pub(crate) fn judged(mut self, lane: &str, label: &str, verdict: Verdict) -> Builder {
         let lane = lane.to_owned();
         let label = label.to_owned();
-        self.now().marks.push(Mark { lane, label, verdict: Some(verdict) });
+        self.now().marks.push(Mark { lane, label, verdict: Some(verdict), is_fault: false });
         self
     }
 
@@ -610,7 +610,7 @@ pub(crate) fn measured() -> Timeline {
         .cleared("B")
         .cleared("二重取得")
         .done();
-    Timeline { to_scale: true, unit: "ミリ秒".to_owned(), ..timeline }
+    Timeline { unit: "ミリ秒".to_owned(), ..timeline }
 }
 
 /// 小さな形を 1 つずつ見せるものと、そのスナップショットの名前。

@@ -36,7 +36,7 @@ fn full() -> Timeline {
     };
 
     // 手 1 はすべての項目を持つ。手 2 には、遅れて届く矢印と、値を消す害がある。
-    let mark = |verdict| Mark { lane: text("A"), label: text("押す"), verdict };
+    let mark = |verdict| Mark { lane: text("A"), label: text("押す"), verdict, is_fault: false };
     let arrow = |sent, verdict| Arrow {
         from: text("A"),
         to: text("棚"),
@@ -65,7 +65,7 @@ fn full() -> Timeline {
     let title = text("題");
     let unit = text("秒");
     let outcome = text("消えた。");
-    Timeline { version: VERSION, title, unit, to_scale: true, outcome, lanes, steps }
+    Timeline { version: VERSION, title, unit, outcome, lanes, steps }
 }
 
 #[test]

@@ -9,6 +9,7 @@
 mod effects;
 mod element;
 mod examples;
+mod faults;
 mod frames;
 mod horizontal;
 mod invented;
@@ -19,7 +20,6 @@ mod parsed;
 mod pen;
 mod plot;
 mod samples;
-mod scale;
 mod svg;
 mod table;
 mod text;

@@ -46,35 +46,31 @@ pub(crate) struct Parsed<'d> {
 struct Index {
     /// カーソルを除く、すべての図形と文字
     elements: Vec<NodeId>,
-    /// `elements` から、時間に比例した図を除いたもの
-    drawn: Vec<NodeId>,
-    /// `drawn` を手の番号で分けたもの。どの手にも属さない要素は `None` に入る
+    /// `elements` を手の番号で分けたもの。どの手にも属さない要素は `None` に入る
     by_step: BTreeMap<Option<usize>, Vec<NodeId>>,
-    /// `drawn` をクラスで分けたもの
+    /// `elements` をクラスで分けたもの
     by_class: BTreeMap<String, Vec<NodeId>>,
 }
 
 impl Index {
-    /// `node` とその子孫を足す。`step` と `is_scale` は、親から引き継ぐ。
-    fn add(&mut self, node: Node<'_, '_>, step: Option<usize>, is_scale: bool) {
+    /// `node` とその子孫を足す。`step` は、親から引き継ぐ。
+    fn add(&mut self, node: Node<'_, '_>, step: Option<usize>) {
         if is(&node, "pl-cursor") {
             return;
         }
         let step = node.attribute("data-step").map_or(step, |step| step.parse().ok());
-        let is_scale = is_scale || is(&node, "tl-scale");
+
         let is_shape = matches!(node.tag_name().name(), "rect" | "circle" | "path" | "text");
         if is_shape {
             self.elements.push(node.id());
-        }
-        if is_shape && !is_scale {
-            self.drawn.push(node.id());
+
             self.by_step.entry(step).or_default().push(node.id());
             for class in classes(&node) {
                 self.by_class.entry(class.to_owned()).or_default().push(node.id());
             }
         }
         for child in node.children().filter(Node::is_element) {
-            self.add(child, step, is_scale);
+            self.add(child, step);
         }
     }
 }
@@ -84,7 +80,7 @@ impl<'d> Parsed<'d> {
     fn new(name: String, form: Form, timeline: &'d Timeline, svg: &'d str) -> Parsed<'d> {
         let document = Document::parse(svg).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut index = Index::default();
-        index.add(document.root_element(), None, false);
+        index.add(document.root_element(), None);
         Parsed {
             name,
             form,
@@ -116,19 +112,6 @@ impl<'d> Parsed<'d> {
         self.nodes(Some(&self.index.elements))
     }
 
-    /// 手を順に並べた図の要素。時間に比例した図は除く。
-    pub(crate) fn drawn(&self) -> impl Iterator<Item = Node<'_, 'd>> {
-        self.nodes(Some(&self.index.drawn))
-    }
-
-    /// 手を順に並べた図の、上の端。
-    pub(crate) fn top(&self) -> i64 {
-        let names = self.root().children().find(|node| is(node, "tl-names")).unwrap();
-        let first = names.children().find(|node| node.has_tag_name("text")).unwrap();
-        // 最初の名前は見出しの「手」で、上の端から決まった高さに書いてある。
-        number(&first, "y") - if self.form == Form::Horizontal { 16 } else { 14 }
-    }
-
     /// クラス `class` の要素。
     pub(crate) fn of_class(&self, class: &str) -> Vec<Node<'_, 'd>> {
         self.nodes(self.index.by_class.get(class)).collect()
@@ -136,7 +119,7 @@ impl<'d> Parsed<'d> {
 
     /// `names` のどれかのクラスを持つ要素。描いた順に並ぶ。
     pub(crate) fn of_classes(&self, names: &[&str]) -> Vec<Node<'_, 'd>> {
-        self.drawn().filter(|node| classes(node).any(|own| names.contains(&own))).collect()
+        self.elements().filter(|node| classes(node).any(|own| names.contains(&own))).collect()
     }
 
     /// `text` と書いてある最初の言葉の、占めるところ。
@@ -144,7 +127,7 @@ impl<'d> Parsed<'d> {
         self.texts().iter().find(|words| words.text == text).unwrap().area
     }
 
-    /// 図にあるすべての言葉。時間に比例した図のものも含む。
+    /// 図にあるすべての言葉。
     pub(crate) fn texts(&self) -> &[Words] {
         let nodes = self.elements().filter(|node| node.has_tag_name("text"));
         self.texts.get_or_init(|| nodes.map(|node| words(&node)).collect())
@@ -202,7 +185,7 @@ impl<'d> Parsed<'d> {
         // 番号は、印より 4 だけ下の線に並ぶ。手 0 には番号がない。
         let ys = labels.map(|label| number(&label, "y") - 4);
         // 手 0 の印は上の端の 39 下に、終わりの位置は下の縁の 2 上にある。
-        [self.top() + 39].into_iter().chain(ys).chain([height - 2]).collect()
+        [39].into_iter().chain(ys).chain([height - 2]).collect()
     }
 }
 

@@ -150,9 +150,7 @@ fn the_layers_lie_in_order_with_the_cursor_above_the_ground() {
         let layers = parsed.root().children().filter(|node| node.has_tag_name("g"));
         let layers: Vec<&str> = layers.filter_map(|layer| layer.attribute("class")).collect();
         let wanted = ["tl-ground", "pl-cursor", "tl-flights", "tl-words", "tl-names"];
-        // 時間に比例した図があれば、それが最初の組になる。
-        let skipped = usize::from(parsed.top() > 0);
-        assert_eq!(layers[skipped..], wanted, "{}", parsed.name);
+        assert_eq!(layers, wanted, "{}", parsed.name);
     });
 }
 
@@ -167,7 +165,7 @@ fn the_cursor_is_a_veil_and_a_line_over_the_whole_figure() {
         // 横の図では、幕は時刻の下から、線は手の番号の下から始まる。
         // 42 と 22 は、手を並べた図の上の端から、それぞれの位置までの距離である。
         let (top, line) = match parsed.form {
-            Form::Horizontal => (parsed.top() + 42, [(0, parsed.top() + 22), (0, height)]),
+            Form::Horizontal => (42, [(0, 22), (0, height)]),
             Form::Vertical => (0, [(0, 0), (width, 0)]),
         };
         let veil = extent(&parts[0]);
@@ -181,7 +179,7 @@ fn the_cursor_is_a_veil_and_a_line_over_the_whole_figure() {
 fn everything_but_the_ruled_paper_belongs_to_a_step() {
     let paper = ["tl-name", "tl-head-name", "tl-value", "tl-lane", "tl-rule"];
     each(|parsed| {
-        for node in parsed.drawn() {
+        for node in parsed.elements() {
             let of_paper = classes(&node).any(|own| paper.contains(&own));
             let step = step_of(&node);
             assert!(step.is_some() || of_paper, "{}: {node:?}", parsed.name);
@@ -351,10 +349,12 @@ fn every_point_is_told_in_its_step_with_its_sign() {
 fn every_label_of_a_flight_is_told_in_the_step_where_it_arrives() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
-        // 拒否された矢印には、宛先がノードでなければ記号がつく。
+        // 拒否された矢印には、宛先がノードでなく、言葉が式でなければ、記号がつく。
         for Flight { step, to, label, verdict, .. } in &layout.flights {
             let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != Kind::Node;
-            let wanted = if is_signed { format!("⊘ {label}") } else { label.clone() };
+            let is_worded = !label.starts_with(|it: char| it.is_ascii_digit());
+            let wanted =
+                if is_signed && is_worded { format!("⊘ {label}") } else { label.clone() };
             assert!(is_written(parsed, *step, &wanted), "{name}: 手 {step} の {wanted}");
         }
     });

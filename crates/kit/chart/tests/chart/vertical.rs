@@ -184,7 +184,7 @@ fn marks_stand_on_their_lane_in_their_row() {
         let is_mark = |node: &Node<'_, '_>| {
             is(node, "tl-act") || (is(node, "tl-note") && extent(node).top == extent(node).bottom)
         };
-        let marks = parsed.drawn().filter(is_mark).map(|mark| extent(&mark).middle());
+        let marks = parsed.elements().filter(is_mark).map(|mark| extent(&mark).middle());
         // 箱の印は、レーンの線の上にないので除く。
         let found = marks.filter(|(x, _)| xs.contains(&Some(*x)));
         assert_eq!(sorted(found), sorted(wanted), "{}", parsed.name);
@@ -266,6 +266,7 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
                 let lane = xs.iter().rposition(|x| x.is_some_and(|x| x < area.left)).unwrap();
                 let is_clear = match parsed.layout.lanes[lane].kind {
                     Kind::Node => area.top > y,
+                    _ if words(&node).is("tl-fault-word") => area.top > y,
                     _ => area.bottom < y,
                 };
                 assert!(is_clear, "{}: {:?}", parsed.name, node.text());

@@ -37,7 +37,7 @@ impl Scenario {
             // 最初の出来事の前に、初期状態の手を置く。
             if pen.number() == 0 {
                 pen.look(LEASE, State::idle("(空き)"));
-                pen.look(STOCK, State::idle(&format!("{stock} 個")));
+                pen.look(STOCK, State::idle(&stock.to_string()));
                 pen.end(0);
             }
             tell(&mut pen, event);
@@ -52,7 +52,7 @@ impl Scenario {
 
         // 害も拒否もなかった実行には、結末の言葉がない。
         let outcome = state.verdict.unwrap_or_default();
-        Timeline { unit: "秒".to_owned(), to_scale: true, outcome, ..pen.finish() }
+        Timeline { unit: "秒".to_owned(), outcome, ..pen.finish() }
     }
 }
 
@@ -62,12 +62,12 @@ fn tell(pen: &mut Pen, event: &Event) {
     let (label, words) = match (event.action, event.is_refused) {
         (Action::Started, _) => ("起動".into(), "を起動した".into()),
         (Action::Elected, _) => ("取得".into(), "が Lease を取得し、リーダーになった".into()),
-        (Action::Epoch(n), false) => (format!("#{n}"), format!("がエポック {n} を得た")),
+        (Action::Epoch(n), false) => (format!("エポック {n}"), format!("がエポック {n} を得た")),
         (Action::Epoch(n), true) => (
             "終了".into(),
             format!("がエポック {n} を得たが、Lease を読み直すと持ち主ではないので、終了した"),
         ),
-        (Action::Read(n), false) => ("読取".into(), format!("が在庫の {n} を読んだ")),
+        (Action::Read(n), false) => (format!("読取 {n}"), format!("が在庫の {n} を読んだ")),
         (Action::Read(_), true) => ("登録".into(), "は、登録を拒否されて終了した".into()),
         (Action::Wrote(n), false) => (format!("書込 {n}"), format!("が在庫に {n} を書いた")),
         (Action::Wrote(n), true) => {
@@ -80,17 +80,18 @@ fn tell(pen: &mut Pen, event: &Event) {
     };
     // 削除するのは運用者なので、Pod の名前は添えず、Lease のレーンに印を置く。
     if event.action == Action::Deleted {
-        pen.mark(LEASE, &label, &words);
+        pen.fault(LEASE, &label, &words);
         return;
     }
     let who = name(event);
-    pen.mark(who, &label, &format!("{who} {words}。"));
+    let put = if event.action == Action::Paused { Pen::fault } else { Pen::mark };
+    put(pen, who, &label, &format!("{who} {words}。"));
 
     // 読み取りはエポックの登録を兼ねるので、拒否された読み取りは、拒否された登録である。
     let has_arrow = matches!(event.action, Action::Wrote(_))
         || (matches!(event.action, Action::Read(_)) && event.is_refused);
     if has_arrow {
-        let verdict = if event.is_refused { "拒否" } else { "受理" };
+        let verdict = if event.is_refused { "拒否 古いエポック" } else { "受理" };
         pen.arrow([who, STOCK], !event.is_refused, verdict);
     }
 }
@@ -115,11 +116,9 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
     pen.look(DOUBLE, if state.leads == [true; 2] { State::solid("") } else { State::default() });
     pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
     // トークンの 0 は、まだ誰も登録していないことを表す。
-    let label = match observed.row {
-        (stock, 0) => format!("{stock} 個"),
-        (stock, token) => format!("{stock} 個 最大{token}"),
-    };
-    pen.look(STOCK, State::idle(&label));
+    let (stock, epoch) = observed.row;
+    let note = if epoch == 0 { String::new() } else { format!("エポック {epoch}") };
+    pen.look(STOCK, State { note, ..State::idle(&stock.to_string()) });
 }
 
 /// 出来事を順にたどって分かること。

@@ -146,10 +146,11 @@ fn hint(catalog: &Catalog, key: &str, more: bool, again: &str) -> Result<()> {
     for (stage, hint) in (1..).zip(catalog.hints(key)?) {
         if stage > 1 && !more {
             say(&format!("次のヒントは、{again} で見られる。"));
-            break;
+            return Ok(());
         }
         say(&format!("演習 {} のヒント {stage}: {hint}", catalog.number(key)));
     }
+    say(&format!("解答は、cargo run -- exercise solution {} で見られる。", catalog.number(key)));
     Ok(())
 }
 

@@ -191,9 +191,16 @@ fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
     say(&format!("元のファイルは {} にある。", attic.display()));
 }
 
+/// ステップ `step` の解答が書き換えるファイル。
+pub(crate) fn changed(project: &Project, step: usize) -> Vec<PathBuf> {
+    let mut files = paths(project, &FILES);
+    files.retain(|file| solution(step - 1, file) != solution(step, file));
+    files
+}
+
 /// ステップ `step` の解答が、前のステップから変えたところを見せる。
 pub(crate) fn show_change(project: &Project, step: usize) {
-    for file in paths(project, &FILES) {
+    for file in changed(project, step) {
         show_difference(&solution(step - 1, &file), &solution(step, &file));
     }
 }

@@ -104,6 +104,7 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
         ["explore", _] => Err("故障の数は、0 から 3 で指定する。".into()),
         ["finish", "--postgres", ref seed @ ..] => finish(project, Backend::Postgres, seed),
         ["finish", ref seed @ ..] => finish(project, Backend::Own, seed),
+        ["track", ..] => Err("cargo track は、本のフォルダーで実行する。".into()),
         ["lockd" | "store" | "worker", ..] => by_hand(project, words),
         _ => Err(USAGE.into()),
     }
@@ -126,7 +127,7 @@ fn by_hand(project: &Project, words: &[&str]) -> Outcome<bool> {
 fn step_number(word: &str) -> Outcome<usize> {
     match half_width(word).parse() {
         Ok(number) if (1..=STEPS.len()).contains(&number) => Ok(number),
-        _ => Err(USAGE.into()),
+        _ => Err(format!("{USAGE}\n\n{word} というステップやオプションはない。").into()),
     }
 }
 

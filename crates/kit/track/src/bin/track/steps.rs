@@ -5,7 +5,7 @@ use track::relay::News;
 use track::terminal::say;
 
 use crate::project::{Failure, Outcome, Project, show};
-use crate::{record, script, slips};
+use crate::{catch_up, record, script, slips};
 
 /// 番号を省いたときに判定するステップ。確かめ直しを途中で止められていれば、その続きをする。
 pub(crate) fn pending(project: &Project) -> usize {
@@ -62,7 +62,7 @@ fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
     if step <= before {
         say(&format!("ステップ {step} には、前は通っていた。そのあとの変更を見直す。"));
         // 原因は、いま書いているステップの変更にある。
-        point_to(current.min(last));
+        point_to(project, current.min(last));
         return Ok(false);
     }
     if step > current {
@@ -70,7 +70,7 @@ fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
             "ステップ {current} にも、まだ通っていない。番号を省くと、そこから判定する。"
         ));
     }
-    point_to(step);
+    point_to(project, step);
     Ok(false)
 }
 
@@ -82,14 +82,21 @@ fn judge_script(project: &Project, number: usize) -> Outcome<bool> {
         Ok(tried) => say(&format!("✓ ステップ {number}: {title}\n  {tried}")),
         Err(report) => {
             say(&format!("✗ ステップ {number}: {title}\n\n{}\n", report.trim_end()));
-            point_to(number);
+            point_to(project, number);
         }
     }
     Ok(judged.is_ok())
 }
 
 /// 不合格と、ステップ `number` の仕様とヒントの場所を知らせる。
-fn point_to(number: usize) {
+fn point_to(project: &Project, number: usize) {
+    let files = if number <= LAST {
+        catch_up::changed(project, number)
+    } else {
+        vec![script::file(project, number)]
+    };
+    let names = Vec::from_iter(files.iter().map(|file| file.display().to_string()));
+    say(&format!("ステップ {number} で書くファイル: {}", names.join("、")));
     let chapter = STEPS[number - 1].chapter;
     say(&format!(
         "✗ 不合格。仕様は第 {chapter} 章の「作る」に、ヒントは cargo hint {number} にある。"
