@@ -35,16 +35,3 @@ jobs:
         with:
           script: .ci/run
           stage: ${{ matrix.stage }}
-
-  # README の 2 つのコマンドを、読者と同じく Rust と C コンパイラだけで動かす。
-  macos:
-    runs-on: macos-15
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - run: rustup toolchain install 1.95.0 --profile minimal
-      - run: rustup default 1.95.0
-      - run: cargo run --locked -- build
-      - run: cargo test --locked

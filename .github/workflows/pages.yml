@@ -1,7 +1,8 @@
 name: pages
 
-# main の .ci/run が通ったあとにだけ、本を公開する。
+# main の .ci/run が通ったあとか、手で起動したときに、本を公開する。
 on:
+  workflow_dispatch:
   workflow_run:
     workflows: [ci]
     types: [completed]
@@ -17,7 +18,9 @@ jobs:
   build:
     name: 本、EPUB、PDF のビルド
     # よそから来た変更でも、枝の名前が main のことがある。main への push だけを公開する。
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-24.04
     container:
       image: rust:1.95.0-bookworm
@@ -25,11 +28,11 @@ jobs:
     permissions:
       contents: read
       pages: read # 配る場所を尋ねる
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
         with:
-          ref: ${{ github.event.workflow_run.head_sha }}
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
           persist-credentials: false
       - id: pages
         uses: actions/configure-pages@v6

@@ -1,6 +1,6 @@
 name: release
 
-# v5.0.0 のようなタグに、EPUB、PDF、lockcheck を添えたリリースを作る。
+# v6.0.0 のようなタグに、EPUB、PDF、lockcheck を添えたリリースを作る。
 on:
   push:
     tags: ["v[0-9]*"]
@@ -16,11 +16,15 @@ jobs:
       options: --shm-size=1g --init # 理由は ci.yml にある
     permissions:
       contents: read
-    timeout-minutes: 30
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          generate-run-shell: false
       - run: .ci/release "$GITHUB_REF_NAME"
         env:
           MDBOOK_PREPROCESSOR__WORKBOOK__REPOSITORY: ${{ github.server_url }}/${{ github.repository }}

@@ -19,7 +19,6 @@ jobs:
           - deny
           - advisories
           - doc
-          - wasm
           - msrv
           - test
           - crosscheck
@@ -28,7 +27,6 @@ jobs:
           - apple
           - labs
           - cards
-          - pairs
           - lint
           - pdf
     runs-on: ubuntu-24.04

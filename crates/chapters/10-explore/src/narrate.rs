@@ -68,7 +68,7 @@ impl Narrate for Shop {
         // このモデルに時計はないので、時間の単位もない。
         let mut timeline = narrator.pen.finish();
         for (sent, by) in narrator.overtaken {
-            timeline.steps[sent].fault(&by, "遅れて追い越される");
+            timeline.steps[sent].fault(&by, "あとの書込より遅れる");
         }
         Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..timeline })
     }

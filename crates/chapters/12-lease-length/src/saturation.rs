@@ -2,7 +2,7 @@
 
 use chart::{Drawing, Plot, Table};
 use rand_pcg::Pcg32;
-use rand_pcg::rand_core::RngCore as _;
+use rand_pcg::rand_core::Rng as _;
 
 use crate::axes;
 

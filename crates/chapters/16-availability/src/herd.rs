@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 use model_types::Time;
 use rand_pcg::Pcg32;
-use rand_pcg::rand_core::RngCore as _;
+use rand_pcg::rand_core::Rng as _;
 
 /// クライアントの数。
 pub(crate) const CLIENTS: usize = 1000;

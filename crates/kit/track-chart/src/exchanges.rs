@@ -53,7 +53,7 @@ impl Sketch {
                 self.lock(event, exchange, request, reply, before.lease(event.at));
                 if self.pen.has_words() && findings.contains(&Finding::Defence(Defence::Recovering))
                 {
-                    self.pen.mark(LOCK, "待機中", "");
+                    self.pen.mark(LOCK, "前の期限 まで待つ", "");
                 }
             }
             // ストアへのリクエストは、書く値があれば書き込みで、なければ読み取りである。
@@ -68,7 +68,7 @@ impl Sketch {
                     self.write(event.client, exchange, value, comparison, is_repeat);
                     // 滞っていた書き込みのトークンは、送った手に書いてある。
                     if exchange.delivery != Delivery::Landed {
-                        self.spell(event.client, request.token());
+                        self.spell_write(event.client, request);
                     }
                 }
                 None if exchange.delivery == Delivery::Landed => {
@@ -84,6 +84,16 @@ impl Sketch {
         }
         // いまの手の番号を控えるので、手を終える前に予約する。
         self.await_outcome(event, exchange);
+    }
+
+    /// 書き込みの成否を決める値を添える。出荷まで描く図の主題は、トークンではなく注文の重複である。
+    fn spell_write(&mut self, client: Client, request: Request) {
+        match request {
+            Request::Apply { order, .. } if self.view.shows(Verb::Ship) => {
+                self.pen.mark(client.label(), &format!("注文 {order}"), "")
+            }
+            _ => self.spell(client, request.token()),
+        }
     }
 
     /// 解放を送るか、トークンが古いと聞いたら、もう持っているつもりではない。
@@ -243,7 +253,13 @@ impl Sketch {
         match (request, reply, previous) {
             // 読者の筋書きでは、「ロック」の列が拒否のわけを示している。
             (_, Reply::Busy { .. } | Reply::Refused, _) if self.view.counts_polls => {}
+            (Request::Acquire { name }, Reply::Granted { .. }, _) if self.view.shows_names => {
+                self.pen.mark(client.label(), &format!("名前 {name}"), "")
+            }
             _ if !exchange.delivery.is_heard() => {}
+            (_, Reply::Busy { holder, .. }, _) if !is_waiting => {
+                self.pen.mark(client.label(), &format!("持ち主 {holder} は自分"), "")
+            }
             (Request::Release { .. }, Reply::Ok, Some(it)) if it.client != client => {
                 self.pen.arrow([client.label(), LOCK], true, &format!("{} の分を外す", it.client))
             }
@@ -329,7 +345,7 @@ impl Sketch {
             {
                 let predicate =
                     format!("は、使用中なのが自分の名前 {name} だと聞き、取得できていたと知った。");
-                Phrase::new(&format!("{name} は自分"), &predicate)
+                Phrase::new("取得 再送", &predicate)
             }
             (Request::Acquire { .. }, _, Some(holder)) => {
                 let predicate = format!("の取得は拒否された。持ち主は {holder} で、{term}。");

@@ -1,5 +1,7 @@
 //! 端末に示す証拠。履歴の行の間に、プロキシが見たリクエストを挟む。
 
+use std::collections::BTreeSet;
+
 use crate::finding::Finding;
 use crate::run::{Operation, Run, Sent};
 
@@ -11,6 +13,18 @@ const MOST_LINES: usize = 48;
 const INDENT: &str = "               ";
 
 impl Run {
+    /// `row` が、`shown` にある同じクライアントの最後の行と、結果も送ったものも同じか。
+    pub(crate) fn repeats(&self, shown: &[Operation], row: &Operation) -> bool {
+        let shapes = |row: &Operation| -> BTreeSet<_> {
+            let sender = row.client().map(|it| self.process(it));
+            let sent =
+                self.requests.iter().filter(|it| Some(it.client) == sender && row.is_going(it.at));
+            sent.map(Sent::shape).collect()
+        };
+        let previous = shown.iter().rfind(|it| it.client() == row.client());
+        previous.is_some_and(|it| it.event == row.event && shapes(row).is_subset(&shapes(it)))
+    }
+
     /// `rows` の操作が送ったリクエストと、その間にライブラリが自分で送ったもの。
     pub(crate) fn requests_of(&self, rows: &[Operation], until: u64) -> Vec<Sent> {
         let since = rows.first().map_or(0, |it| it.called);
@@ -29,6 +43,11 @@ impl Run {
 }
 
 impl Sent {
+    /// 乱数や時刻のような、送るたびに変わる語を除いた中身。
+    fn shape(&self) -> Vec<&str> {
+        self.text.split(' ').filter(|word| !word.contains(|it: char| it.is_ascii_digit())).collect()
+    }
+
     /// `rows` の操作か、そこに出てくるクライアントのライブラリが送ったものか。
     fn belongs_to(&self, rows: &[Operation]) -> bool {
         match self.during {
@@ -48,15 +67,25 @@ impl Finding {
         for (step, at) in self.timeline().steps.iter().skip(1).zip(self.step_times()) {
             let (before, after) = rest.split_at(rest.partition_point(|it| it.at <= at));
             lines.extend(abridged(request_lines(before, &shown), MOST_REQUESTS));
-            lines.push(format!("  {:>6} ms  {}", step.time, step.words));
+            lines.push(Line {
+                text: format!("  {:>6} ms  {}", step.time, step.words),
+                is_new: false,
+            });
             rest = after;
         }
-        abridged(lines, MOST_LINES)
+        abridged(lines, MOST_LINES).into_iter().map(|line| line.text).collect()
     }
 }
 
+/// 証拠の 1 行。
+struct Line {
+    text: String,
+    /// そのクライアントが初めて送った形のリクエストか。原因でありうるので、省かない
+    is_new: bool,
+}
+
 /// `requests` の行。同じリクエストは、1 行にまとめる。`all` は、この違反で示すすべてである。
-fn request_lines(requests: &[&Sent], all: &[&Sent]) -> Vec<String> {
+fn request_lines(requests: &[&Sent], all: &[&Sent]) -> Vec<Line> {
     let mut lines = Vec::new();
     for (index, sent) in requests.iter().enumerate() {
         let is_same = |it: &&&Sent| {
@@ -73,17 +102,27 @@ fn request_lines(requests: &[&Sent], all: &[&Sent]) -> Vec<String> {
             _ => format!("({count} 回)"),
         };
         let result = if sent.is_rejected { " → エラー" } else { "" };
-        lines.push(format!("{INDENT}{}{note}> {}{result}", sent.client, sent.text));
+        let first = all.iter().find(|it| it.client == sent.client && it.shape() == sent.shape());
+        let text = format!("{INDENT}{}{note}> {}{result}", sent.client, sent.text);
+        lines.push(Line { text, is_new: first == Some(sent) });
     }
     lines
 }
 
 /// `most` 行を超えていれば、中ほどを省く。
-fn abridged(mut lines: Vec<String>, most: usize) -> Vec<String> {
-    if lines.len() > most + 1 {
-        let middle = most / 2..lines.len() - most / 2;
-        let note = format!("{INDENT}({} 行を省いた)", middle.len());
-        lines.splice(middle, [note]);
+fn abridged(mut lines: Vec<Line>, most: usize) -> Vec<Line> {
+    if lines.len() <= most + 1 {
+        return lines;
     }
+    let tail = lines.split_off(lines.len() - most / 2);
+    let middle = lines.split_off(most / 2);
+    for run in middle.chunk_by(|one, next| !one.is_new && !next.is_new) {
+        let text = match run {
+            [only] => only.text.clone(),
+            _ => format!("{INDENT}({} 行を省いた)", run.len()),
+        };
+        lines.push(Line { text, is_new: run[0].is_new });
+    }
+    lines.extend(tail);
     lines
 }

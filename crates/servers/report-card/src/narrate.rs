@@ -263,7 +263,11 @@ impl Narrator {
         // サーバーに届いたリクエストには矢印を引き、止まったクライアントは状態を変える。
         match fault {
             LoseReply | HoldReply => {
-                self.pen.arrow([&client.to_string(), SERVER], true, command);
+                self.pen.arrow(
+                    [&client.to_string(), SERVER],
+                    true,
+                    format!("{command} 到着").trim(),
+                );
             }
             Pause => {
                 self.stops.insert(client, Stop::Paused);

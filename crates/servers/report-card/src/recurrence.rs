@@ -15,8 +15,7 @@ impl Finding {
         // 取得を試し続ける手は、同じ拒否を何十行も残す。
         let history = &mut again.shrunk.history;
         for row in run.operations.iter().filter(|row| row.called <= again.at) {
-            let previous = history.iter().rfind(|it| it.client() == row.client());
-            if again.witness.contains(row) || previous.is_none_or(|it| it.event != row.event) {
+            if again.witness.contains(row) || !run.repeats(history, row) {
                 history.push(row.clone());
             }
         }

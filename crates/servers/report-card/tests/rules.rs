@@ -503,10 +503,21 @@ fn with_requests(history: &str, requests: &[(u64, Client, usize, &str)]) -> Run 
 }
 
 #[test]
+fn unshrunk_evidence_holds_a_delete_sent_during_a_refused_attempt() {
+    let history = format!("0 A try yes; {}; 800 C try yes", refused(100, 700));
+    let noise = Vec::from_iter((0..60).map(|nth| format!("GET {nth}")));
+    let mut requests = Vec::from_iter(noise.iter().map(|text| (400, Client::B, 1, text.as_str())));
+    requests.insert(30, (400, Client::B, 1, "DEL lock"));
+    let found = judge(&with_requests(&history, &requests));
+    let text = card(&[LATE]).detail(&found[0]);
+    assert!(text.contains("B> DEL lock"), "{text}");
+}
+
+#[test]
 fn a_finding_shows_the_requests_of_its_steps() {
     use Client::{A, B};
     let history = format!("0 A try yes; 10 A release no; {}", refused(100, 700));
-    // A は、別の接続から解放したあとも延長を続ける。示さない行(300)のリクエストは、示さない。
+    // A は、別の接続から解放したあとも延長を続ける。繰り返しの行(300)は、リクエストごと省く。
     let run = with_requests(
         &history,
         &[
@@ -514,7 +525,7 @@ fn a_finding_shows_the_requests_of_its_steps() {
             (10, A, 2, "UNLOCK"),
             (100, B, 1, "LOCK"),
             (250, A, 1, "EXTEND"),
-            (300, B, 1, "HIDDEN"),
+            (300, B, 1, "LOCK"),
             (550, A, 1, "EXTEND"),
             (700, B, 1, "LOCK"),
         ],

@@ -42,6 +42,7 @@ pub struct LogFigure<'a> {
 }
 
 /// 描いている途中の図。`bottom` は、描き終えた部分の下端である。
+#[derive(Default)]
 struct Canvas {
     /// SVG の要素
     parts: Vec<String>,
@@ -50,9 +51,23 @@ struct Canvas {
     bottom: usize,
     /// ノードと横の位置ごとの、前のコマに描いた内容
     shown: BTreeMap<(usize, usize), String>,
+    /// ノードごとの、前のコマのログ
+    logs: BTreeMap<usize, Vec<Entry>>,
 }
 
 impl Canvas {
+    /// ノード `id` のログが前のコマから変わっていれば、どう変わったかを右に添える。
+    fn point_out(&mut self, id: usize, log: &[Entry], top: usize) {
+        let Some(before) = self.logs.insert(id, log.to_vec()).filter(|it| it != log) else {
+            return;
+        };
+        let word = if log.starts_with(&before) { "追加" } else { "上書き" };
+        let x = LEFT + log.len().max(1) * CELL + 2;
+        let y = top + 22;
+        self.parts
+            .push(format!(r#"<text class="dg-bold dg-start" x="{x}" y="{y}">←{word}</text>"#));
+    }
+
     /// `place` の内容 `content` を、`part` で描く。前のコマと同じなら、薄くする。
     fn put(&mut self, place: (usize, usize), content: &str, part: String) {
         let is_same = self.shown.insert(place, content.to_owned()).as_deref() == Some(content);
@@ -86,18 +101,14 @@ impl Canvas {
     }
 
     /// `node` のログを高さ `top` に描き、その中身を述べる言葉を返す。
-    fn log(&mut self, id: usize, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
+    fn log(&mut self, node: &Node, committed: &[(usize, Entry)], top: usize) -> String {
         if node.log().entries.is_empty() {
             // ベースラインは、`LogFigure::row` が書くノードの名前にそろえる。
             let middle = top + 22;
-            self.put(
-                (id, LEFT),
-                "",
-                format!(
-                    "<text class=\"dg-note dg-dim dg-start\" x=\"{LEFT}\" y=\"{middle}\">\
+            self.parts.push(format!(
+                "<text class=\"dg-note dg-dim dg-start\" x=\"{LEFT}\" y=\"{middle}\">\
                  エントリなし</text>"
-                ),
-            );
+            ));
             return "空".to_owned();
         }
         let mut entries = Vec::new();
@@ -105,9 +116,8 @@ impl Canvas {
             let is_committed = committed.contains(&(index, entry));
             let left = LEFT + (index - 1) * CELL;
             let state = if is_committed { "コミット済み" } else { "未コミット" };
-            let words = format!("{}(ターム {}、{state})", describe(entry.command), entry.term);
-            self.put((id, left), &words, cell(entry, is_committed, left, top));
-            entries.push(words);
+            entries.push(format!("{}(ターム {}、{state})", describe(entry.command), entry.term));
+            self.parts.push(cell(entry, is_committed, left, top));
         }
         entries.join("、")
     }
@@ -121,7 +131,7 @@ impl LogFigure<'_> {
     pub fn draw(&self) -> Result<Drawing, ChapterError> {
         // 凡例の下から描き始める。
         let mut canvas =
-            Canvas { parts: vec![legend()], words: Vec::new(), bottom: 24, shown: BTreeMap::new() };
+            Canvas { parts: vec![legend()], words: Vec::new(), bottom: 24, ..Canvas::default() };
         // コミット済みのエントリは、描かない手の分も覚えておく。
         let mut committed = Vec::new();
         for (number, step) in (1..).zip(self.cluster.replay(self.actions)?) {
@@ -199,7 +209,8 @@ impl LogFigure<'_> {
         );
 
         // その右にログを、求められていれば右端に投票した相手を書く。
-        let entries = canvas.log(id, node, committed, top);
+        let entries = canvas.log(node, committed, top);
+        canvas.point_out(id, &node.log().entries, top);
         let mut words = format!("{who} はターム {term} の{role}で、ログは {entries}。");
         if self.shows_votes {
             let vote =
@@ -328,6 +339,7 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
 
     // 応答のあとに、ノードの側の害、クライアントの側の害の順で並べる。
     for id in NODES {
+        notes.extend(inheritance(step, id, committed));
         if has_rival(step, id) {
             notes.push((HARM, format!("ターム {} のリーダーが 2 台", step.after.nodes[id].term())));
         }
@@ -385,4 +397,20 @@ fn colour(command: Command) -> &'static str {
         Command::Grant(_) => "dg-b",
         Command::Release(_) | Command::Noop => "dg-dim",
     }
+}
+
+/// この手で `id` が当選したなら、最初にコミットされたエントリを引き継いでいるか。
+fn inheritance(
+    step: &Transition<Cluster>,
+    id: usize,
+    committed: &[(usize, Entry)],
+) -> Option<(&'static str, String)> {
+    let node = &step.after.nodes[id];
+    let (_, entry) =
+        committed.first().filter(|_| node.is_leader() && !step.before.nodes[id].is_leader())?;
+    let what = describe(entry.command);
+    if node.log().entries.contains(entry) {
+        return Some(("dg-safe", format!("{what}は、新しいリーダーにも残っている")));
+    }
+    Some(("", format!("{what}を持たない {} が当選してしまう", node_name(id))))
 }

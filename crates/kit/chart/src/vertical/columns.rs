@@ -4,7 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::FLIGHT;
-use super::words::{Cells, Said, add_seams, break_widths, fill, is_packed, lane_count};
+use super::words::{
+    Cells, Said, add_seams, break_widths, fill, is_packed, lane_count, stand_faults,
+};
 use crate::layout::Layout;
 use crate::model::{Kind, Lane};
 use crate::svg::measure;
@@ -80,15 +82,18 @@ impl Columns {
         let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
         let mut columns = Columns::new(layout, cells, unit, spacing);
         let room = if lane_count(layout) > FEW { CROWDED } else { WIDTH };
-        // いちばん長い語を折っても、次に長い語ではみ出すことがある。
-        for _ in 0..2 {
-            if columns.right() <= room {
-                break;
-            }
-            for (index, lane) in layout.lanes.iter().enumerate() {
-                add_seams(cells, index, lane.kind);
-            }
+        if columns.right() > room {
             columns = Columns::new(layout, cells, unit, Spacing::Tight);
+        }
+        // 収まるまで、右のレーンから 1 つずつ、読みにくさの小さい折り方から許していく。
+        for loosen in [add_seams, add_seams, stand_faults] {
+            for lane in (0..layout.lanes.len()).rev() {
+                if columns.right() <= room {
+                    return columns;
+                }
+                loosen(cells, lane);
+                columns = Columns::new(layout, cells, unit, Spacing::Tight);
+            }
         }
         columns
     }

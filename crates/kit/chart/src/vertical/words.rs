@@ -90,8 +90,10 @@ fn add_point(layout: &Layout, point: &Point, cell: &mut Vec<Said>) {
     let is_packed = is_packed(layout);
     // 詰めて描く図では、言葉と判定の記号の間でも折れるようにする。
     let mut words = judged(point, if is_packed { ' ' } else { GLUE });
+    // 「トークン 1」の数と、助詞の前では、なるべく折らない。
+    words = words.replace("ン ", &format!("ン{GLUE}")).replace(" が", &format!("{GLUE}が{SEAM}"));
     if is_narrow(layout, point.lane) {
-        words = upright(&words);
+        words = upright(&judged(point, ' '));
     }
     cell.push(Said { words, verdict: point.verdict, ink: Ink::Other });
 }
@@ -154,14 +156,15 @@ fn upright(words: &str) -> String {
     Vec::from_iter(pieces.map(String::from_iter)).join(SEAM)
 }
 
-/// レーン `lane` の幅を決めている、いちばん長い語を、途中でも折れるようにする。
-pub(super) fn add_seams(cells: &mut [Cells], lane: usize, kind: Kind) {
-    // サーバーの列にはほかに長い言葉がないので、故障の言葉のためには広げない。
-    for said in cells.iter_mut().flat_map(|row| &mut row[lane]) {
-        if said.ink == Ink::Fault && matches!(kind, Kind::Service | Kind::Node) {
-            said.words = upright(&said.display_text());
-        }
+/// レーン `lane` の故障の言葉を、縦にも書けるようにする。
+pub(super) fn stand_faults(cells: &mut [Cells], lane: usize) {
+    for said in cells.iter_mut().flat_map(|row| &mut row[lane]).filter(|it| it.ink == Ink::Fault) {
+        said.words = upright(&said.display_text());
     }
+}
+
+/// レーン `lane` の幅を決めている、いちばん長い語を、途中でも折れるようにする。
+pub(super) fn add_seams(cells: &mut [Cells], lane: usize) {
     let words = cells.iter().flat_map(|row| &row[lane]).flat_map(|said| said.words.split(' '));
     let widest = words.map(measure).max().unwrap_or_default();
     let loosen =

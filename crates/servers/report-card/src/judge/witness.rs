@@ -54,7 +54,14 @@ impl Judge<'_> {
             core.contains(row) || (moves_lock && involved.iter().any(|it| it.includes(row)))
         };
 
-        let witness: Vec<_> = rows.filter(is_shown).cloned().collect();
+        // 誤ったロックは、拒否された取得や延長の中でもキーを壊す。直前の取得からは、繰り返しだけを省く。
+        let since = self.last_grant_before(&proof);
+        let mut witness: Vec<Operation> = Vec::new();
+        for row in rows {
+            if is_shown(&row) || (row.completed >= since && !self.run.repeats(&witness, row)) {
+                witness.push(row.clone());
+            }
+        }
         Some(Finding {
             problem,
             case: self.run.case.clone(),
@@ -67,6 +74,13 @@ impl Judge<'_> {
             // 縮小は動かし直して行うので、判定の時点では空である。
             shrunk: Default::default(),
         })
+    }
+
+    /// 根拠の行 `proof` のどれよりも遅くない、最後の取得を呼んだ時刻。なければ 0。
+    fn last_grant_before(&self, proof: &[Operation]) -> u64 {
+        let first = proof.iter().map(|row| row.called).min().unwrap_or(0);
+        let grants = self.run.operations.iter().filter(|row| row.is_grant() && row.called <= first);
+        grants.map(|row| row.called).max().unwrap_or(0)
     }
 
     /// 故障、終了、キャンセルか、途中で故障にあった操作か。
