@@ -451,7 +451,9 @@ for (const screen of [
     for (const side of ["off", "on", "both"]) {
       for (const step of [LAST_STEP, RETRIED]) {
         const demo = await openDemo(page, `${DEMO}:${step}:${side}`);
-        const parts = await demo.locator(".pl-next, .pl-told, svg:visible .pl-now").all();
+        const parts = await demo
+          .locator(".pl-next, .pl-told, svg:visible .tl-words > .pl-now")
+          .all();
         assert.ok(parts.length > 2);
         for (const part of parts) await assertOnScreen(part);
       }

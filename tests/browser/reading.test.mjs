@@ -83,7 +83,7 @@ for (const hasClipboard of [true, false]) {
       const source = readSource("crates/chapters/04-fencing/src/store.rs").split("\n");
       assert.match(copied, /token < self\.max/);
       // 本では、ソースの字下げを 1 段除いて見せている。
-      for (const line of copied.trimEnd().split("\n")) {
+      for (const line of copied.trimEnd().split("\n").filter(Boolean)) {
         assert.ok(source.includes(`    ${line}`), line);
       }
     },

@@ -31,9 +31,11 @@ function inkOf(text) {
 /** 色や線の形だけに頼らないように、拒否、届かないもの、帯には、記号か言葉を添える。 */
 function* findUnlabelled(svg) {
   const count = (selector) => all(selector, svg).length;
-  // 拒否の線(.tl-barrier)には、1 本ごとに ⊘ がつく。
-  const signs = all("text", svg).filter((text) => text.textContent.startsWith("⊘"));
-  if (signs.length !== count(".tl-barrier")) yield "拒否の記号が足りない";
+  // 拒否の線(.tl-barrier)には、1 本ごとに ⊘ か、数で始まるわけがつく。
+  for (const step of all("[data-step]:has(> .tl-barrier)", svg)) {
+    const signs = all("text.tl-ng", step).filter((text) => /^[⊘\d]/.test(text.textContent));
+    if (signs.length < all(".tl-barrier", step).length) yield "拒否の記号が足りない";
+  }
   if (count("text.tl-lost") !== count(".tl-arrow.tl-lost")) yield "届かないものの言葉が足りない";
   // 折った名前の 2 行目は、数えない。
   const names = count(".tl-band-name:not(.tl-down .tl-band-name + *)");

@@ -138,7 +138,7 @@ fn a_failover_loses_a_registration() {
 /// ロックサーバーだけが、A と B の取得より前のバックアップに戻る。
 #[test]
 fn a_restored_lock_hands_out_stale_tokens() {
-    let view = View { tokens: Tokens::Compared, ..View::STOCK };
+    let view = View::STOCK;
     let mut run = Scenario::new(&restart::PROGRAM).ttl(10_000).view(view);
     run.order(A, 3);
     run.after(A, Release);
@@ -150,15 +150,13 @@ fn a_restored_lock_hands_out_stale_tokens() {
     insta::assert_snapshot!(run.timeline(), @"
     プログラム: restart、リース期間: 10 秒
     手  秒  二重  A  B  C  ロック     在庫  出来事
-    0   0                  (空き)     100   在庫: 最大のトークン 0
+    0   0                  (空き)     100
     1   0         |        A 期限 10  100   A: 取得、トークン 1
     2   0         |        A 期限 10  100   A: 登録 -> 在庫: 読取 100
-                                            在庫: 最大のトークン 1
     3   2         |        A 期限 10  97    A: 書込 97、トークン 1 -> 在庫: 受理
     4   2                  (空き)     97    A: 解放
     5   2            |     B 期限 12  97    B: 取得、トークン 2
     6   2            |     B 期限 12  97    B: 登録 -> 在庫: 読取 97
-                                            在庫: 最大のトークン 2
     7   4            |     B 期限 12  92    B: 書込 92、トークン 2 -> 在庫: 受理
     8   4                  (空き)     92    B: 解放
     9   4                  (空き)     92    ロック:【故障】巻き戻りで記録を失う

@@ -177,7 +177,9 @@ impl Narrator<'_> {
         let missed = self.cluster.all().without(reached).iter();
         let lost = missed.filter(|it| !self.actions.contains(&Action::Land(client, *it))).collect();
         self.arrows(client, lost, Verdict::Lost, "には届かない。");
-        if !lost.is_empty() {
+        // 拒否だけで過半数に届かないなら、不着は結果に関わらない。
+        let refused = self.step.arrows.iter().filter(|it| it.verdict == Verdict::No).count();
+        if !lost.is_empty() && refused <= self.cluster.rules.nodes / 2 {
             self.step.fault(&client.to_string(), &format!("{} 台に不着", lost.len()));
         }
         if !self.cluster.all().without(reached).without(lost).is_empty() {
@@ -214,7 +216,7 @@ impl Narrator<'_> {
         self.step.marks.push(Mark { lane: client.to_string(), label, verdict, is_fault: false });
         if deadline.is_none() {
             let is_late = replied > self.cluster.rules.nodes / 2;
-            self.step.mark(&client.to_string(), if is_late { "時間切れ" } else { "半数 以下" });
+            self.step.mark(&client.to_string(), if is_late { "残り 0 秒" } else { "半数 以下" });
         }
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());

@@ -290,7 +290,7 @@ pub(crate) fn measure(text: &str) -> usize {
     text.chars().map(width).sum()
 }
 
-/// 枠や線を合わせるための、言葉の幅。空白は、[`measure`] の見積もりよりも狭い。
+/// 枠線や取り消し線を合わせるための、言葉の幅。空白は、[`measure`] の見積もりよりも狭い。
 pub(crate) fn inked(words: &str) -> usize {
     measure(words) - words.matches(' ').count() * 4
 }

@@ -122,7 +122,13 @@ impl Narrator {
         match *event {
             // 最初の行では何も起きていないので、`show` が初めの様子だけを描く。
             Event::Ready(_) => {}
-            Event::Acquired { client, token, ref votes } => self.acquired(client, token, votes),
+            Event::Acquired { client, token, ref votes } => {
+                self.acquired(client, token, votes);
+                // バージョンで守る図では、トークンは成否に関わらない。
+                if let (Some(token), None | Some(Fence::Token(_))) = (token, &observed.fence) {
+                    self.pen.mark(&client.to_string(), &format!("トークン {token}"), "");
+                }
+            }
             Event::Busy(client, ref votes) => {
                 self.mark(client, "取得 拒否", "の取得は拒否された。");
                 self.draw_votes(client, votes);
@@ -205,7 +211,6 @@ impl Narrator {
             self.pen.effect(Effect::harm(&client.to_string(), "有効な持ち主が 2 人").containable());
         }
         if let Some(token) = token {
-            self.pen.mark(&client.to_string(), &format!("トークン {token}"), "");
             self.pen.fact("トークン", &token.to_string());
         }
 
@@ -246,7 +251,7 @@ impl Narrator {
             (Some(token), &Some(Fence::Token(max))) if token < max => {
                 &format!("{token} < {max} なので拒否")
             }
-            (_, Some(Fence::Version(_))) => "版 違い",
+            (_, Some(Fence::Version(version))) => &format!("{version} と違う"),
             _ => "拒否",
         };
         let (is_accepted, label, words) = match result {
@@ -288,7 +293,7 @@ impl Narrator {
             Fault::Kill => ("落ちる", "が落ちた。"),
             Fault::Start => ("起動", "が起動した。"),
             Fault::Restart => ("再起動", "が落ちて、起動し直した。"),
-            Fault::Unlink => ("複製が止まる", "へのレプリケーションが途切れた。"),
+            Fault::Unlink => ("同期が止まる", "へのレプリケーションが途切れた。"),
             Fault::Promote => ("昇格", "がプライマリに昇格した。"),
             Fault::Elect => ("当選", "が、新しいリーダーに選ばれた。"),
             Fault::Reap => ("親を削除", "が、空になった親の znode を消した。"),
@@ -389,7 +394,7 @@ fn stock_look(observed: &Observation) -> State {
         None => String::new(),
         // 時刻の桁が多い図なので、狭い画面に収まる言葉にする。
         Some(Fence::Token(token)) => format!("最大 {token}"),
-        Some(Fence::Version(version)) => format!("版 {version}"),
+        Some(Fence::Version(version)) => format!("バージョン {version}"),
     };
     State { note, ..State::idle(&observed.stock.to_string()) }
 }

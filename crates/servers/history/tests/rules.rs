@@ -171,7 +171,7 @@ fn only_a_node_that_does_not_answer_is_drawn_dead() {
 #[test]
 fn the_row_shows_its_stock_and_what_it_compares_writes_with() {
     for (fence, note) in
-        [(None, ""), (Some(Fence::Token(2)), "最大 2"), (Some(Fence::Version(3)), "版 3")]
+        [(None, ""), (Some(Fence::Token(2)), "最大 2"), (Some(Fence::Version(3)), "バージョン 3")]
     {
         let row = &drawn(Event::Read(A, 100), &[], fence).changes[model_types::RESOURCE];
         assert_eq!([&row.label, &row.note], ["100", note]);

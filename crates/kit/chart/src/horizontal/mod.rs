@@ -376,7 +376,7 @@ impl<'a> Horizontal<'a> {
         self.canvas.put(Layer::Words, point.step, &drawn);
     }
 
-    /// 段の上の稲妻と、故障の言葉 `note` の枠。間に言葉がなければ、線でつなぐ。
+    /// 段の上の稲妻と、故障の言葉 `note` の枠線。間に言葉がなければ、線でつなぐ。
     fn fault(&self, note: &Note) -> String {
         let Place { lane, step, side } = note.place;
         let x = self.xs[step];

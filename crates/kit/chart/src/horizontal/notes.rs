@@ -9,7 +9,7 @@ use crate::svg::{ROUND, judged, measure, signed, verdict_class};
 
 /// 文字の高さ。
 pub(super) const LETTER: usize = 11;
-/// 故障の言葉から、それを囲む枠まで。
+/// 故障の言葉から、それを囲む枠線まで。
 pub(super) const PLATE: usize = 6;
 /// 低い段の棒の中で、言葉の前に空ける幅。
 const PADDING: usize = 8;
