@@ -173,7 +173,7 @@ fn show_node(pen: &mut Pen, id: usize, node: &Node) {
     pen.look(&node_name(id), State { by, ..bar(&node_label(node)) });
 }
 
-/// 「T2 A-B」のように、タームとログを並べたラベル。
+/// 「ターム 2 ログ A-B」のように、タームとログを並べたラベル。
 fn node_label(node: &Node) -> String {
     let log: String = node.log().entries.iter().map(letter).collect();
     // ログが空なら、区切りの空白も残さない。

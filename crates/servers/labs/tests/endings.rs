@@ -249,7 +249,7 @@ fn a_missing_server_names_its_package() -> Result<()> {
         ("zookeeper", "zookeeper default-jre-headless"),
         ("redis", "redis-server"),
     ] {
-        let remedy = format!("apt-get install {packages} で入れる");
+        let remedy = format!("apt-get install {packages} で、macOS なら Homebrew");
         Run::start_with(&[server], &[("PATH", "/nonexistent")])?.fails(FAILED, &remedy)?;
     }
     Ok(())
