@@ -9,7 +9,7 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use calling_code::{Action, CLIENTS, Event, Operation};
 use harness::sandbox::{
     Address, Options, POSTGRES_PORT, POSTGRES_SOCKETS, POSTGRES_USER, Product, Proxy, Sandbox,
@@ -21,6 +21,8 @@ pub(crate) const A: usize = 0;
 pub(crate) const B: usize = 1;
 /// どのプロセスのものでもない出来事の [`Event::by`]。記録の形が値を求めるので、A で埋める。
 const NOBODY: usize = A;
+/// 記録する出来事の上限。壊れたプログラムが繰り返しに入っても、テストを終わらせる。
+const MOST_EVENTS: usize = 1_000;
 
 /// サーバーと、A と B のプロセスと、ここまでの記録。
 pub(crate) struct Recorder {
@@ -94,6 +96,12 @@ impl Recorder {
 
     /// `who` を 1 手進める。ロックを待ち始めたら、止めずに待たせておく。
     pub(crate) fn step(&mut self, who: usize) -> Result<Action> {
+        ensure!(
+            self.operations.len() < MOST_EVENTS,
+            "{} の {} が終わらない",
+            self.run,
+            CLIENTS[who]
+        );
         // ロックを待っているプロセスには、前の手の終わりに指示を送ってある。
         if !self.is_waiting[who] {
             self.workers[who].send(&self.run)?;
@@ -115,6 +123,12 @@ impl Recorder {
             let action = self.step(who)?;
             if stops(&action) {
                 break;
+            }
+            // 続けて進めると、同じ処理をまた初めから動かしてしまう。
+            if let Action::Returned(error) = action {
+                let (run, name) = (&self.run, CLIENTS[who]);
+                let error = error.as_deref().unwrap_or("エラーはない");
+                bail!("{run} の {name} が、止めるはずの場所を通らずに終わった({error})");
             }
         }
         Ok(())
