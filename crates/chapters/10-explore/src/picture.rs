@@ -108,17 +108,17 @@ fn arrow(edge: &Edge<Action>) -> String {
     let inside = (REACH_X / dx.abs()).min(REACH_Y / dy.abs());
     let at = |share: f64| format!("{:.0} {:.0}", x1 + dx * share, y1 + dy * share);
     let start = at(inside);
-    let middle = at(0.5);
     let end = at(1.0 - inside);
     let angle = dy.atan2(dx).to_degrees();
     let name = words(edge.action);
     // 横の矢印は短いので、言葉で隠さないように、線の上に書く。
-    let baseline = if dy == 0.0 { -7 } else { 4 };
+    let baseline = if dy == 0.0 { -7.0 } else { 4.0 };
+    let (x, y) = (x1 + dx / 2.0, y1 + dy / 2.0 + baseline);
     format!(
         "<path class=\"gr-edge\" d=\"M{start}L{end}\"/>\
          <path class=\"gr-edge\" transform=\"translate({end}) rotate({angle:.0})\" \
          d=\"M-6-3L0 0-6 3\"/>\
-         <text class=\"gr-act\" transform=\"translate({middle})\" y=\"{baseline}\">{name}</text>\n"
+         <text class=\"gr-act\" x=\"{x:.0}\" y=\"{y:.0}\">{name}</text>\n"
     )
 }
 
