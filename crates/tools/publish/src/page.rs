@@ -518,15 +518,9 @@ fn designs(level: ElementRef, answer: ElementRef) -> String {
     format!("<p><b>設計</b>　{task}</p><ul>{items}</ul>")
 }
 
-/// 1 冊の本として読める文にする。
-/// 表のセルから実行を開く案内は除き、「次のページ」は「次の節」にする。
+/// 1 冊の本として読めるように、「次のページ」を「次の節」にする。
 fn reworded(words: &str) -> String {
-    let opens_a_cell = |it: &str| {
-        // 「キャンセル」の中の「セル」は、表のセルではない。
-        it.replace("キャンセル", "").contains("セル")
-            && (it.ends_with("開く。") || it.ends_with("開ける。"))
-    };
-    let mut kept: String = words.split_inclusive('。').filter(|it| !opens_a_cell(it)).collect();
+    let mut kept = words.to_owned();
     for word in POINTING {
         kept = kept.replace(&format!("{word}ページ"), &format!("{word}節"));
     }

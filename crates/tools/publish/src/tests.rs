@@ -59,7 +59,7 @@ const LEASE: &[&str] = &[
         r#"<a href="runs/a.html#b">載らない先</a><button>押す</button></p>"#,
     ),
     // 本に合わせて言い換える文と、問い、図、文献への参照。
-    r##"<p>次のページで見る。セルを選ぶと図が開く。キャンセルで窓が開く。<a href="#p">上の問い</a>
+    r##"<p>次のページで見る。<a href="#p">上の問い</a>
 <a href="lease_more.html">図 2.1-1</a>と<a href="lease_more.html">図 3-1</a>
 <a href="references.html#b">論文</a></p>"##,
     // 開いて載せる折りたたみ。
@@ -262,7 +262,7 @@ fn a_link_stays_only_if_its_target_is_in_the_book() {
 
 #[test]
 fn sentences_about_the_site_are_reworded_for_a_book() {
-    assert_holds(&files()["book/lease.xhtml"], &["<p>次の節で見る。キャンセルで窓が開く。<"], &[]);
+    assert_holds(&files()["book/lease.xhtml"], &["<p>次の節で見る。<"], &[]);
 }
 
 #[test]
