@@ -57,13 +57,16 @@ impl Narrate for Shop {
             overtaken: Vec::new(),
             written_at: 0,
             newest: 0,
-            // 書き込みに害のない反例は、二重取得の反例である。害があれば `assess` が替える。
-            outcome: "A と B が、同時に持っているつもりになった".to_owned(),
+            outcome: String::new(),
         };
         narrator.show(&State::default());
         for transition in self.replay(actions)? {
             narrator.tell(&transition);
             narrator.show(&transition.after);
+            // 書き込みに害があれば、`assess` の文を結末にする。
+            if transition.after.is_double() && narrator.outcome.is_empty() {
+                narrator.outcome = "A と B が、同時に持っているつもりになった".to_owned();
+            }
         }
         // このモデルに時計はないので、時間の単位もない。
         let mut timeline = narrator.pen.finish();

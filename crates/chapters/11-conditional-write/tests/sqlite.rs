@@ -137,14 +137,16 @@ fn subtracting_inside_the_statement_needs_no_read_and_is_seen_by_versions() -> R
     let db = stock::open()?;
     let subtract = include_str!("../../../../book/files/conditional-write/subtract.sql");
     // 100 個から 3 個と 5 個を引くと、残りは 92 個である。93 個は引けない。
-    for (count, expected_rows) in [(3, 1), (5, 1), (93, 0), (92, 1)] {
+    for (count, rows, right) in [(3, 1, 97), (5, 1, 92), (93, 0, 92), (92, 1, 0)] {
         let changed = db.execute(subtract, named_params! { ":id": 1, ":count": count })?;
-        assert_eq!(changed, expected_rows, "{count} 個");
+        let left: i64 = db.query_row("SELECT stock FROM items", [], |row| row.get(0))?;
+        assert_eq!(left, right, "{count} 個の注文で、{right} になるはずの在庫が {left} になった");
+        assert_eq!(changed, rows, "{count} 個の注文で、更新した行の数が違う");
     }
     // 引くたびにバージョンも進むので、初めのバージョンを条件にした書き込みは通らない。
     let stale = named_params! { ":id": 1, ":stock": 95, ":version": 1 };
     let changed =
         db.execute(include_str!("../../../../book/files/conditional-write/version.sql"), stale)?;
-    assert_eq!(changed, 0);
+    assert_eq!(changed, 0, "引く前に読んだ人の書き込みが通り、0 の在庫が 95 に戻った");
     Ok(())
 }

@@ -31,7 +31,7 @@ fn validity_needs_more_than_half_of_all_nodes() {
     for (nodes, majority) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)] {
         let rules = Rules { nodes, ttl: 6, margin: 1 };
         let least = (0..=nodes).find(|granted| rules.validity(*granted, 0).is_some());
-        assert_eq!(least, Some(majority), "{nodes} ノード");
+        assert_eq!(least, Some(majority), "{nodes} ノードでは、{majority} 台から取得できるはず");
     }
 }
 
@@ -123,7 +123,7 @@ fn a_zombie_that_registers_last_is_refused_by_a_token_and_not_by_a_random_value(
 }
 
 #[test]
-fn searches_are_pinned() -> Result<()> {
+fn small_searches_are_pinned() -> Result<()> {
     Ok(redlock::searches().pin(env!("CARGO_MANIFEST_DIR"))?)
 }
 

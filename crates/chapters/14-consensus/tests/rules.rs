@@ -80,6 +80,23 @@ fn a_candidate_with_an_older_log_gets_no_vote() {
 }
 
 #[test]
+fn a_longer_log_of_an_older_term_gets_no_vote() {
+    let mut group = Group::new(three_nodes());
+    // 孤立した N1 がログを伸ばす間に、N3 が当選して、B の取得をコミットする。
+    for command in [Noop, Grant(A)] {
+        group.commit(N1, command, Nodes::NONE);
+    }
+    group.elect(N3, to(N2));
+    assert!(group.commit(N3, Grant(B), to(N2)), "過半数に届いた B の取得が、コミットされない");
+    // N1 は、1 回目の立候補で N3 のタームに並び、2 回目で追い越す。
+    group.elect(N1, Nodes::NONE);
+    assert!(
+        !group.elect(N1, to(N2)),
+        "ログが長いだけの N1 が当選した。コミット済みの B の取得は、N1 のログにないので上書きされる"
+    );
+}
+
+#[test]
 fn a_request_of_an_old_term_changes_no_log() {
     needs(Rule::RefuseOld, |group| {
         // N2 は新しいタームに進む。N1 は、それを知らずにエントリを送る。
@@ -260,7 +277,7 @@ fn a_run_without_a_grant_does_not_claim_that_one_survived() -> Result<()> {
 }
 
 #[test]
-fn searches_are_pinned() -> Result<()> {
+fn small_searches_are_pinned() -> Result<()> {
     Ok(explored::searches().pin(env!("CARGO_MANIFEST_DIR"))?)
 }
 

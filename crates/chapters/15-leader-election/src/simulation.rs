@@ -72,6 +72,8 @@ pub struct Scenario {
 pub struct Run {
     /// 2 つのワーカーが動いていた秒数
     pub overlap: Time,
+    /// 実行の終わりまでに、B が取得したか
+    pub is_taken_over: bool,
     /// 在庫に起きたこと
     pub ending: Ending,
     /// 図。A と B の帯は、ワーカーを起動してから止めるまでを表す
@@ -375,14 +377,16 @@ impl Simulation {
 
     /// 図に結末の文を添えて、結果にまとめる。
     fn finish(self) -> Run {
+        let is_taken_over = self.lease.holder_identity == Some(B);
         let outcome = match self.overlap {
             // 一時停止の筋書きでは、重なった秒数によらず、在庫に起きたことを結末にする。
             _ if self.scenario.pauses() => self.stock.outcome(),
+            0 if !is_taken_over => format!("{LENGTH} 秒たっても、B は引き継がなかった"),
             0 => "A のワーカーが止まってから、B が引き継いだ".to_owned(),
             seconds => format!("2 つのワーカーが、{seconds} 秒の間、同時に動いた"),
         };
         let unit = "秒".to_owned();
         let timeline = Timeline { unit, outcome, ..self.pen.finish() };
-        Run { overlap: self.overlap, ending: self.stock.ending(), timeline }
+        Run { overlap: self.overlap, is_taken_over, ending: self.stock.ending(), timeline }
     }
 }

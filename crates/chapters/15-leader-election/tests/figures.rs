@@ -35,11 +35,12 @@ fn workers_overlap_unless_the_old_one_stops_in_time() {
     ];
     let row = |(name, scenario): (&str, Scenario)| {
         let run = scenario.run(name);
-        let words = match run.overlap {
-            0 => "重ならない".to_owned(),
-            seconds => format!("{seconds} 秒重なる"),
+        let (is_harmful, words) = match run.overlap {
+            0 if run.is_taken_over => (false, "重ならない".to_owned()),
+            0 => (true, "引き継がない".to_owned()),
+            seconds => (true, format!("{seconds} 秒重なる")),
         };
-        vec![RunCell::text(name), RunCell::run(run.overlap > 0, &words, run.timeline)]
+        vec![RunCell::text(name), RunCell::run(is_harmful, &words, run.timeline)]
     };
     let header = ["A に起きること", "ワーカー"].map(str::to_owned).into();
     let table = RunTable { header, rows: cases.map(row).into() };

@@ -71,3 +71,10 @@ fn only_an_epoch_that_never_goes_back_survives_a_deletion() {
     assert_eq!(endings(Epoch::Transitions), [Ending::Protected, Ending::HolderRejected]);
     assert_eq!(endings(Epoch::Counter), [Ending::Protected; 2]);
 }
+
+#[test]
+fn a_lease_longer_than_the_run_ends_with_no_successor() {
+    let timing = Timing { lease_duration: 100, ..Timing::KUBERNETES };
+    let run = Scenario { timing, ..Scenario::CUT }.run("");
+    assert_eq!(run.timeline.outcome, "60 秒たっても、B は引き継がなかった");
+}

@@ -25,7 +25,8 @@ pub trait Narrate: Model + Sized {
 
     /// `done` を実行したあとの `state` で、手 `key` を選べないというエラー。
     fn refusal(&self, done: &[Self::Action], state: &Self::State, key: String) -> NotEnabled {
-        let drawn = self.draw("", done).map(|it| it.text());
+        // 途中までの実行に、結末はつけない。
+        let drawn = self.draw("", done).map(|it| Timeline { outcome: String::new(), ..it }.text());
         let possible = self.possible(state).into_iter().map(|it| self.key(it)).collect();
         NotEnabled { number: done.len() + 1, key, so_far: drawn.unwrap_or_default(), possible }
     }
