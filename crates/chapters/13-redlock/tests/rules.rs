@@ -41,7 +41,11 @@ fn validity_is_what_the_elapsed_time_and_the_margin_leave() {
     // TTL の 6 からマージンの 1 を引いた 5 が、経過時間の分だけ減る。0 になれば失敗である。
     // 成功したノードは、過半数の 3 つに固定する。
     let left = [0, 4, 5, 6, u64::MAX].map(|elapsed| rules.validity(3, elapsed));
-    assert_eq!(left, [Some(5), Some(1), None, None, None]);
+    assert_eq!(
+        left,
+        [Some(5), Some(1), None, None, None],
+        "TTL 6 秒、マージン 1 秒で、0、4、5 秒とそれ以上たったときの残り。0 秒なら失敗(None)のはず"
+    );
 }
 
 #[test]

@@ -97,6 +97,45 @@ fn a_longer_log_of_an_older_term_gets_no_vote() {
 }
 
 #[test]
+fn a_shorter_log_of_the_same_term_gets_no_vote() {
+    let mut group = Group::new(three_nodes());
+    group.commit(N1, Noop, to(N3));
+    group.commit(N1, Grant(A), to(N2));
+    assert!(!group.elect(N3, to(N2)), "コミット済みの A の取得を持たない N3 が、当選した");
+}
+
+#[test]
+fn a_vote_is_given_again_when_its_reply_was_lost() -> Result<()> {
+    let mut group = Group::new(three_nodes());
+    group.elect(N3, Nodes::NONE);
+    let request = group.nodes[N3].request(N2, 0).context("N3 が票を求めない")?;
+    group.nodes[N2].receive(&group.rules, &request);
+    assert!(group.round(N3, to(N2)), "応答が 1 回消えただけで、N3 は N2 の票をもらえなくなった");
+    Ok(())
+}
+
+#[test]
+fn a_new_term_brings_a_new_vote() {
+    let mut group = Group::new(three_nodes());
+    group.elect(N3, to(N2));
+    assert!(group.elect(N2, to(N3)), "N3 が前のタームの票に縛られ、次のリーダーが決まらない");
+}
+
+#[test]
+fn a_later_grant_gets_a_larger_token() -> Result<()> {
+    let mut group = Group::new(three_nodes());
+    group.commit(N1, Grant(A), to(N2));
+    let first = group.nodes[N1].log().holder().context("A が持ち主にならない")?;
+    group.commit(N1, Release(first), to(N2));
+    assert_eq!(group.nodes[N1].log().holder(), None, "A が解放しても、ロックが空かない");
+    group.commit(N1, Grant(B), to(N2));
+    let second = group.nodes[N1].log().holder().context("B が持ち主にならない")?;
+    let [a, b] = [first.token, second.token];
+    assert!(a < b, "A のトークンが {a}、あとの B が {b} なので、ストアは古い A を拒否できない");
+    Ok(())
+}
+
+#[test]
 fn a_request_of_an_old_term_changes_no_log() {
     needs(Rule::RefuseOld, |group| {
         // N2 は新しいタームに進む。N1 は、それを知らずにエントリを送る。

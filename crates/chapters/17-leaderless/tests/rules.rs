@@ -50,8 +50,16 @@ fn a_packed_timestamp_keeps_the_order() -> Result<()> {
 
 #[test]
 fn a_timestamp_beyond_either_limit_is_not_packed() {
-    assert_eq!(stamp(1, MAX_COUNTER + 1).pack(), Err(TooLarge::Counter(MAX_COUNTER + 1)));
-    assert_eq!(stamp(MAX_TOKEN + 1, 1).pack(), Err(TooLarge::Token(MAX_TOKEN + 1)));
+    assert_eq!(
+        stamp(1, MAX_COUNTER + 1).pack(),
+        Err(TooLarge::Counter(MAX_COUNTER + 1)),
+        "あふれたシーケンス番号がトークンの桁に入り、書き込みの順序が狂う"
+    );
+    assert_eq!(
+        stamp(MAX_TOKEN + 1, 1).pack(),
+        Err(TooLarge::Token(MAX_TOKEN + 1)),
+        "あふれたトークンが符号の桁に入り、新しい書き込みが古く見える"
+    );
 }
 
 #[test]
