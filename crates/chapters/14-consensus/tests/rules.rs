@@ -37,7 +37,7 @@ fn needs(rule: Rule, holds: fn(&mut Group) -> Option<bool>) {
     let rules = three_nodes();
     assert!(
         holds(&mut Group::new(rules)) == Some(true),
-        "{rule:?} が守られていない。{}",
+        "{rule:?} で防ぐはずのことが起きた。{}",
         accident(rule)
     );
     assert_eq!(holds(&mut Group::new(rules.without(rule))), Some(false), "{rule:?} は要らない");
@@ -48,7 +48,9 @@ fn accident(rule: Rule) -> String {
     let cluster = explored::without(rule);
     let play = || -> anyhow::Result<String> {
         let actions = explored::raft_record(cluster)?.counterexample(&cluster)?;
-        Ok(format!("この規則がないと、次の事故が起きる。\n{}", cluster.draw("", &actions)?.text()))
+        let [Cluster { rules, .. }, _] = explored::ranges();
+        let current = Cluster { rules, ..cluster };
+        Ok(format!("いまのコードは、次のように動く。\n{}", current.draw("", &actions)?.text()))
     };
     play().unwrap_or_default()
 }

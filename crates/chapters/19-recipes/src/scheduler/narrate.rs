@@ -86,7 +86,7 @@ pub fn timeline(title: &str, run: &Run) -> Timeline {
 fn effect(happened: Happened, stock: i64) -> Option<(Effect, String)> {
     let wrong = format!("在庫は {stock} になった。正しくは {RIGHT} である");
     match happened {
-        Happened::Did(_, Step::Take) if stock < RIGHT => {
+        Happened::Did(_, Step::Take | Step::RecordAndTake) if stock < RIGHT => {
             Some((Effect::harm(DATABASE, "二重実行"), wrong))
         }
         // 記録はあるのに在庫が元のままなら、この回は誰も実行しない。
