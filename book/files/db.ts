@@ -12,6 +12,7 @@ export function connect() {
 export async function transaction<T>(pool: pg.Pool, body: (tx: Tx) => Promise<T>) {
   const tx = await pool.connect();
   tx.on("error", console.error); // 受けないと、切断でプロセスが落ちる
+  let isBroken = false;
   try {
     await tx.query("BEGIN");
     const result = await body(tx);
@@ -19,10 +20,11 @@ export async function transaction<T>(pool: pg.Pool, body: (tx: Tx) => Promise<T>
     await tx.query("SAVEPOINT intact; COMMIT");
     return result;
   } catch (error) {
-    await tx.query("ROLLBACK").catch(console.error);
+    // ロールバックできなかった接続をプールに返すと、次に借りた処理が書きかけをコミットする
+    await tx.query("ROLLBACK").catch(() => (isBroken = true));
     throw error;
   } finally {
     tx.off("error", console.error);
-    tx.release();
+    tx.release(isBroken);
   }
 }

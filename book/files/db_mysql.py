@@ -15,6 +15,7 @@ def connect():
         user=unquote(url.username),
         password=unquote(url.password or ""),
         database=url.path[1:],
+        autocommit=True,  # 既定では、SELECT 1 つでトランザクションが始まる
         init_command="SET innodb_lock_wait_timeout = 2",  # 既定は 50 秒
     )
 
@@ -24,6 +25,8 @@ def transaction(db):
     """with を抜けるときにコミットし、例外ならロールバックする。"""
     if db.server_status & SERVER_STATUS_IN_TRANS:  # BEGIN は、書きかけの変更をコミットする
         raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
+    autocommit = db.get_autocommit()
+    db.autocommit(False)  # デッドロックで中断されたあとの文を、コミットさせない
     db.begin()
     try:
         db.cursor().execute("SAVEPOINT intact")
@@ -32,8 +35,10 @@ def transaction(db):
         db.cursor().execute("RELEASE SAVEPOINT intact")
     except BaseException:
         db.rollback()
+        db.autocommit(autocommit)
         raise
     db.commit()
+    db.autocommit(autocommit)
     # ANCHOR_END: connection
 
 

@@ -65,7 +65,7 @@ CREATE TABLE outbox (
   created_at     DATETIME NOT NULL DEFAULT (utc_timestamp()),
   first_tried_at DATETIME,
   last_tried_at  DATETIME,
-  status         INT, -- API の応答。NULL なら、まだ済んでいない
+  status         INT, -- 宛先の応答。NULL なら、まだ済んでいない
   response       LONGTEXT,
   FOREIGN KEY (order_id) REFERENCES orders (id),
   INDEX (status, created_at)
@@ -91,6 +91,6 @@ INSERT INTO coupons VALUES (1, NULL);
 INSERT INTO accounts VALUES (1, 100), (2, 100);
 INSERT INTO shipments
 VALUES (utc_timestamp() - INTERVAL 2 DAY, 42, 3), (utc_timestamp() - INTERVAL 2 DAY, 42, 5);
-INSERT INTO orders VALUES (40, false, 'pending', 1), (41, false, 'unpaid', 0);
+INSERT INTO orders (id) VALUES (40), (41);
 INSERT INTO order_lines VALUES (40, 42, 5), (40, 43, 1), (41, 42, 3);
-INSERT INTO outbox (id, order_id, payload) VALUES ('charge-order-40-1', 40, '{"amount": 6000}');
+INSERT INTO outbox (id, order_id, payload) VALUES ('ship-order-40', 40, '{"order": 40}');

@@ -66,7 +66,7 @@ CREATE TABLE outbox (
   created_at     TIMESTAMPTZ NOT NULL DEFAULT now(),
   first_tried_at TIMESTAMPTZ,
   last_tried_at  TIMESTAMPTZ,
-  status         INT, -- API の応答。NULL なら、まだ済んでいない
+  status         INT, -- 宛先の応答。NULL なら、まだ済んでいない
   response       TEXT
 );
 CREATE INDEX ON outbox (created_at) WHERE status IS NULL;
@@ -92,6 +92,6 @@ INSERT INTO accounts VALUES (1, 100), (2, 100);
 INSERT INTO credentials VALUES (1, 'old', 'once', now());
 INSERT INTO shipments
 VALUES (now() - INTERVAL '2 days', 42, 3), (now() - INTERVAL '2 days', 42, 5);
-INSERT INTO orders VALUES (40, false, 'pending', 1), (41, false, 'unpaid', 0);
+INSERT INTO orders (id) VALUES (40), (41);
 INSERT INTO order_lines VALUES (40, 42, 5), (40, 43, 1), (41, 42, 3);
-INSERT INTO outbox (id, order_id, payload) VALUES ('charge-order-40-1', 40, '{"amount": 6000}');
+INSERT INTO outbox (id, order_id, payload) VALUES ('ship-order-40', 40, '{"order": 40}');

@@ -8,6 +8,7 @@ import {
   MENDED,
   QUESTIONS,
   REPORTS,
+  SYMPTOMS,
   UNRELATED,
 } from "./lib/queries.mjs";
 import { probe } from "./lib/page.mjs";
@@ -237,6 +238,9 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       }
       for (const [words, id] of Object.entries(REPORTS)) {
         assert.ok((await topOf(words)).includes(`${CARDS}#${id}`), words);
+      }
+      for (const [words, place] of Object.entries(SYMPTOMS)) {
+        assert.equal((await topOf(words))[0], place, words);
       }
     },
   );

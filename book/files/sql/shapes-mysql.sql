@@ -19,16 +19,6 @@ UPDATE inbox SET response = :response WHERE id = :id;
 SELECT request, response FROM inbox WHERE id = :id FOR SHARE;
 -- ANCHOR_END: inbox
 
--- ANCHOR: latest
-BEGIN;
--- 行をロックする。まだなければ作る
-INSERT INTO subscriptions (id) VALUES (:id)
-ON DUPLICATE KEY UPDATE id = id;
--- 通知の中身は使わず、ここで送り手の API から今の :status を読む
-UPDATE subscriptions SET status = :status WHERE id = :id;
-COMMIT;
--- ANCHOR_END: latest
-
 -- ANCHOR: send
 -- :id は 'reminder/2030-04-01/7' のように、ジョブ、予定の日、宛先から作る。
 -- トランザクションの外で実行し、挿入が 1 行だったサーバーだけが送る

@@ -1,5 +1,5 @@
 -- 本文に載せる、PostgreSQL の短い SQL。recipe-tests が、載せたとおりに実行する。
--- once、transfer、charge は、MySQL でも同じである。
+-- once、transfer と、ship から declined までは、MySQL でも同じである。
 
 -- ANCHOR: once
 UPDATE coupons SET used_by = 7
@@ -51,16 +51,6 @@ UPDATE inbox SET response = :response WHERE id = :id;
 SELECT request, response FROM inbox WHERE id = :id;
 -- ANCHOR_END: inbox
 
--- ANCHOR: latest
-BEGIN;
--- 行をロックする。まだなければ作る
-INSERT INTO subscriptions (id) VALUES (:id)
-ON CONFLICT (id) DO UPDATE SET status = subscriptions.status;
--- 通知の中身は使わず、ここで送り手の API から今の :status を読む
-UPDATE subscriptions SET status = :status WHERE id = :id;
-COMMIT;
--- ANCHOR_END: latest
-
 -- ANCHOR: migrate
 DO $$ BEGIN
   PERFORM pg_advisory_xact_lock(1002);
@@ -73,15 +63,39 @@ DO $$ BEGIN
 END $$;
 -- ANCHOR_END: migrate
 
+-- ANCHOR: ship
+-- 注文と同じトランザクションで送る。同じ注文の 2 回目は、主キーが拒否する
+INSERT INTO outbox (id, order_id, payload)
+VALUES (concat('ship-order-', :order), :order, :payload);
+-- ANCHOR_END: ship
+
+-- ANCHOR: close
+-- 1 行だったら、出荷の記録や請求の結果も、同じトランザクションで人が書く
+UPDATE outbox SET status = 0, response = :reason
+WHERE id = :key AND status IS NULL;
+-- ANCHOR_END: close
+
 -- ANCHOR: charge
--- 0 行なら、請求中か支払い済みなので、ロールバックする
+-- 始める。0 行なら請求中か支払い済みなので、ロールバックする
 UPDATE orders SET payment = 'pending', attempt = attempt + 1
 WHERE id = :order AND payment IN ('unpaid', 'declined');
--- キーは 1 回の請求を指し、拒否されたあとにだけ新しくなる
+-- キーは charge-order-41-1 の形で、拒否されたあとにだけ新しくなる
 INSERT INTO outbox (id, order_id, payload)
 SELECT concat('charge-order-', id, '-', attempt), id, :payload
 FROM orders WHERE id = :order;
 -- ANCHOR_END: charge
+
+-- ANCHOR: paid
+-- 支払われた。ポイントの付与や出荷の依頼は、1 行だったときだけ一緒にコミットする
+UPDATE orders SET payment = 'paid'
+WHERE id = :order AND payment IN ('pending', 'declined');
+-- ANCHOR_END: paid
+
+-- ANCHOR: declined
+-- 拒否された。:attempt は、注文の今の値ではなく、その請求のキーの末尾の数である
+UPDATE orders SET payment = 'declined'
+WHERE id = :order AND payment = 'pending' AND attempt = :attempt;
+-- ANCHOR_END: declined
 
 -- ANCHOR: send
 -- :id は 'reminder/2030-04-01/7' のように、ジョブ、予定の日、宛先から作る。

@@ -106,6 +106,19 @@ export const REPORTS = {
   "Oban の cron が毎回2件ずつ登録される": "repeated",
 };
 
+/** 症状の名前だけの問いと、初めに出るべき節。 */
+export const SYMPTOMS = {
+  二重実行: "incident_cards.html#repeated",
+  多重起動: "incident_cards.html#repeated",
+  重複実行: "incident_cards.html#repeated",
+  "ジョブ 二重実行": "incident_cards.html#repeated",
+  "タイムアウト 二重購入": "incident_cards.html#repeated",
+  連打: "recipes_payment.html#inbox",
+  ダブルクリック: "recipes_payment.html#inbox",
+  二重クリック: "recipes_payment.html#inbox",
+  二重サブミット: "recipes_payment.html#inbox",
+};
+
 /**
  * カードの言い方を語の一部に含む問いと、初めに出るべきカード。
  * 空なら、どのカードも初めには出さない。

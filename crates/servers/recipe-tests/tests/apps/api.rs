@@ -1,7 +1,7 @@
-//! 決済の API。べき等キーごとに 1 回だけ請求し、2 回目には同じ応答を返す。
+//! 倉庫の API。べき等キーごとに 1 回だけ出荷し、2 回目には同じ応答を返す。
 //!
-//! 本文は `{"order": 注文の番号, "amount": 金額}` である。
-//! 金額が負なら 500 を返す。ほかは、[`Ledger::reply`] を決めていなければ成功 を返す。
+//! 本文は `{"order": 注文の番号}` である。
+//! 番号が負なら 500 を返す。ほかは、[`Ledger::reply`] を決めていなければ成功を返す。
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -16,8 +16,8 @@ use serde_json::Value;
 #[derive(Default)]
 pub(crate) struct Ledger {
     pub keys: BTreeSet<String>,
-    /// 請求した注文の番号
-    pub charges: Vec<i64>,
+    /// 出荷した注文の番号。届いた順に並ぶ
+    pub shipped: Vec<i64>,
     /// 成功の代わりに返す、ステータスと本文
     pub reply: Option<(i64, &'static str)>,
     /// 重複も含めた、届いたリクエストの数
@@ -61,13 +61,13 @@ impl Drop for Api {
 /// 1 つのリクエストに応答する。
 fn serve(mut stream: &TcpStream, ledger: &Mutex<Ledger>) -> Result<()> {
     let (key, body) = read_request(stream)?;
-    let amount = body["amount"].as_i64().context("金額がない")?;
+    let order = body["order"].as_i64().context("注文の番号がない")?;
     let mut ledger = ledger.lock().unwrap_or_else(PoisonError::into_inner);
-    let usual = ledger.reply.unwrap_or((201, r#"{"status": "succeeded"}"#));
-    let (status, text) = if amount < 0 { (500, "") } else { usual };
+    let usual = ledger.reply.unwrap_or((201, r#"{"status": "accepted"}"#));
+    let (status, text) = if order < 0 { (500, "") } else { usual };
     ledger.deliveries += 1;
     if status < 300 && key.is_none_or(|key| ledger.keys.insert(key)) {
-        ledger.charges.push(body["order"].as_i64().unwrap_or_default());
+        ledger.shipped.push(order);
     }
     let headers = format!("Content-Length: {}\r\nConnection: close", text.len());
     let reply = format!("HTTP/1.1 {status} -\r\n{headers}\r\n\r\n{text}");

@@ -3,7 +3,7 @@
 use anyhow::{Context as _, Result, bail, ensure};
 use chart::Status;
 
-use crate::everyday::{NIGHTLY, ORDERS, PAYMENTS, a_day_later};
+use crate::everyday::{NIGHTLY, ORDERS, RELAY, a_day_later, stuck_rows_go_to_the_back};
 use crate::exclusive::Hosts;
 use crate::program::{Language, Program};
 use crate::server::Database;
@@ -25,11 +25,11 @@ fn every_defence_is_needed() -> Result<()> {
     let harm = harm_in(&mut orders, ["failed.append(order_id)", "raise"], Stage::bad_item)?;
     rows.push(row("3", "1 件ごとの例外の処理", "1 件が失敗し続ける", &harm));
 
-    let mut payments = open(&PAYMENTS, "payments")?;
-    let harm = first_harm(&mut payments, [r#""Idempotency-Key": key, "#, ""], Fault::LoseReply)?;
+    let mut relay = open(&RELAY, "relay")?;
+    let harm = first_harm(&mut relay, [r#""Idempotency-Key": key, "#, ""], Fault::LoseReply)?;
     rows.push(row("4", "Idempotency-Key", "応答が失われる", &harm));
-    let harm = harm_in(&mut payments, ["if is_stale:", "if False:"], a_day_later)?;
-    rows.push(row("4", "12 時間の期限", "API がキーを忘れる", &harm));
+    let harm = harm_in(&mut relay, ["if is_stale:", "if False:"], a_day_later)?;
+    rows.push(row("4", "12 時間の期限", "宛先がキーを忘れる", &harm));
 
     let mut hosts = Hosts::open(Program::build("exclusive", Language::Python)?)?;
     let elsewhere = r#"psycopg.connect(os.environ["DATABASE_URL"]).execute"#;
@@ -42,6 +42,9 @@ fn every_defence_is_needed() -> Result<()> {
     ensure!(harm == "残したまま成功する", harm);
     let harm = harm_in(&mut orders, ["注文 %s に", "%.0s"], Stage::bad_item)?;
     ensure!(harm == "失敗した件が分からない", harm);
+    let oldest_first = ["last_tried_at NULLS FIRST, ", ""];
+    let harm = harm_in(&mut relay, oldest_first, stuck_rows_go_to_the_back)?;
+    ensure!(harm == "後続の処理が進まない", harm);
     orders.program = orders.program.without(", prepare_threshold=None", "")?;
     breach(orders.pgbouncer())?.context("文をプリペアしても、PgBouncer で破れない")?;
 

@@ -1,4 +1,4 @@
-//! レシピ 2〜4(定期実行、注文の手分け、決済)を、[`crate::sweep`] にかける。
+//! レシピ 2〜4(定期実行、注文の手分け、リレー)を、[`crate::sweep`] にかける。
 //! その前に、どの言語でも、故障のない日常の場面を試す。
 
 use std::time::Duration;
@@ -78,27 +78,37 @@ pub(crate) const ORDERS: Recipe = Recipe {
     occupy: "SELECT id FROM items WHERE id = 1 FOR UPDATE",
 };
 
-pub(crate) const PAYMENTS: Recipe = Recipe {
+pub(crate) const RELAY: Recipe = Recipe {
     schema,
-    seed: |_, count| {
-        let row = |n| format!(r#"('charge-{n:02}', '{{"order": {n}, "amount": 3000}}')"#);
-        "DELETE FROM outbox;".to_owned()
-            + &for_each(count, |n| format!("INSERT INTO outbox (id, payload) VALUES {}", row(n)))
+    seed: |database, count| {
+        let row = |n| format!(r#"('ship-{n:02}', {n}, '{{"order": {n}}}')"#);
+        let insert = |n| format!("INSERT INTO outbox (id, order_id, payload) VALUES {}", row(n));
+        (ORDERS.seed)(database, count) + ";" + &for_each(count, insert)
     },
-    applied: |stage, count| {
-        let charges = &stage.api.ledger().charges;
-        Ok((1..=count).map(|n| charges.iter().filter(|&&it| it == n).count() as i64).collect())
-    },
+    applied: shipped_and_recorded,
     in_hand: 1,
     commit: "COMMIT",
     expire: "UPDATE outbox SET last_tried_at = last_tried_at - INTERVAL '2' MINUTE",
     spoil: [
-        "UPDATE outbox SET payload = replace(payload, '3000', '-1') WHERE id = 'charge-01'",
-        "UPDATE outbox SET payload = replace(payload, '-1', '3000')",
+        "UPDATE outbox SET payload = replace(payload, '1', '-1') WHERE id = 'ship-01'",
+        "UPDATE outbox SET payload = replace(payload, '-1', '1')",
     ],
-    name: "SELECT 'charge-01'",
-    occupy: "SELECT id FROM outbox WHERE id = 'charge-01' FOR UPDATE",
+    name: "SELECT 'ship-01'",
+    occupy: "SELECT id FROM outbox WHERE id = 'ship-01' FOR UPDATE",
 };
+
+/// 注文ごとの、読者の関数が出荷を記録した回数。倉庫の出荷が 2 回以上なら、その回数にする。
+fn shipped_and_recorded(stage: &mut Stage, count: i64) -> Result<Vec<i64>> {
+    let recorded = stage.server.db.numbers("SELECT item_id FROM shipments")?;
+    let shipped = &stage.api.ledger().shipped;
+    let times = |list: &[i64], order| list.iter().filter(|&&it| it == order).count() as i64;
+    promise(recorded.iter().all(|order| shipped.contains(order)), "出荷せずに記録する")?;
+    let applied = |order| match times(shipped, order) {
+        0 | 1 => times(&recorded, order),
+        repeated => repeated,
+    };
+    Ok((1..=count).map(applied).collect())
+}
 
 /// 1 回起動し、成功することを確かめる。
 fn launch(stage: &mut Stage) -> Result<()> {
@@ -170,42 +180,75 @@ fn a_referenced_order_is_taken(stage: &mut Stage) -> Result<()> {
     promise(stage.applied()? == [1], "参照された注文が済まない")
 }
 
-/// 注文 40 の請求に API が `reply` を返す間に 2 回起動し、2 回とも成功したかを返す。
+/// 倉庫が `reply` を返す間に 2 回起動し、2 回とも成功したかを返す。
 fn launch_twice(stage: &mut Stage, reply: (i64, &'static str)) -> Result<bool> {
     stage.begin(1)?;
-    stage.server.db.execute("UPDATE orders SET payment = 'pending'")?;
-    stage.server.db.execute("UPDATE outbox SET id = 'charge-order-40-1', order_id = 40")?;
     stage.api.ledger().reply = Some(reply);
     let first = stage.start(None)?.succeeds(&mut stage.server)?;
-    stage.server.db.execute(PAYMENTS.expire)?;
+    stage.server.db.execute(RELAY.expire)?;
     Ok(stage.start(None)?.succeeds(&mut stage.server)? && first)
 }
 
-const SAVED: &str = "SELECT status, response, payment FROM outbox, orders WHERE orders.id = 40";
+const SAVED: &str = "SELECT status, response FROM outbox";
 
-/// 結果の分かる応答は、本文ごと記録して、もう送らない。支払い済みかどうかは、本文が決める。
-fn a_known_result_is_recorded(stage: &mut Stage) -> Result<()> {
-    for (status, body, payment) in [
-        (200, r#"{"status": "succeeded"}"#, "paid"),
-        (200, r#"{"status": "requires_action"}"#, "pending"),
-        (202, r#"{"status": "processing"}"#, "pending"),
-        (402, "card_declined", "declined"),
-    ] {
-        assert!(launch_twice(stage, (status, body))?, "{body}");
-        assert_eq!(stage.api.ledger().deliveries, 1);
-        assert_eq!(stage.server.db.execute(SAVED)?, [[&status.to_string(), body, payment]]);
+/// 受け付けたという応答は、本文ごと記録して、もう送らない。
+fn an_acceptance_is_recorded(stage: &mut Stage) -> Result<()> {
+    let body = r#"{"status": "accepted", "slip": 7}"#;
+    assert!(launch_twice(stage, (202, body))?);
+    assert_eq!(stage.api.ledger().deliveries, 1);
+    assert_eq!(stage.server.db.execute(SAVED)?, [["202", body]]);
+    Ok(())
+}
+
+/// 知らない応答は、200 でも記録せず、失敗を知らせて再送する。
+fn an_unknown_reply_is_resent(stage: &mut Stage) -> Result<()> {
+    let accepted = r#"{"status": "accepted"}"#;
+    for reply in [(200, "<html>"), (200, r#"{"status": "new"}"#), (200, "{}"), (409, accepted)] {
+        assert!(!launch_twice(stage, reply)?, "{reply:?}");
+        assert_eq!(stage.api.ledger().deliveries, 2);
+        assert_eq!(stage.server.db.execute(SAVED)?, [["", ""]]);
+        assert_eq!(stage.applied()?, [0]);
     }
     Ok(())
 }
 
-/// 結果の分からない応答は、200 でも注文を変えず、失敗を知らせて再送する。
-fn an_unknown_result_is_resent(stage: &mut Stage) -> Result<()> {
-    for reply in [(200, "<html>"), (200, r#"{"status": "new"}"#), (409, "")] {
-        assert!(!launch_twice(stage, reply)?, "{reply:?}");
-        assert_eq!(stage.api.ledger().deliveries, 2);
-        assert_eq!(stage.server.db.execute(SAVED)?, [["", "", "pending"]]);
+/// ほかの宛先の行は、送りも、試したことにもしない。
+fn rows_for_other_destinations_are_left(stage: &mut Stage) -> Result<()> {
+    stage.begin(1)?;
+    for key in ["charge-order-1-1", "mail-ship-1", "Ship-1"] {
+        let row = format!(r#"('{key}', '{{"order": 9}}')"#);
+        stage.server.db.execute(&format!("INSERT INTO outbox (id, payload) VALUES {row}"))?;
     }
+    launch(stage)?;
+    assert_eq!(stage.api.ledger().shipped, [1]);
+    assert_eq!(stage.server.db.number("SELECT count(first_tried_at) FROM outbox")?, 1);
     Ok(())
+}
+
+/// 倉庫への `nth` 番目のリクエスト。
+fn shipment(nth: usize) -> Request {
+    Request { node: DATABASE + 1, nth, text: String::new(), is_trapped: false }
+}
+
+/// 応答のない行で待つ間に、制限時間で打ち切られる。次の起動は、その行を後ろに回す。
+pub(crate) fn stuck_rows_go_to_the_back(stage: &mut Stage) -> Result<()> {
+    stage.begin(2)?;
+    let mut cut_short = stage.start(Some((&shipment(1), Trap::Hold)))?;
+    ensure!(cut_short.wait_for_trap(&mut stage.server)?, cut_short.output());
+    cut_short.proxy.cut();
+    drop(cut_short);
+    stage.finish()?;
+    promise(stage.api.ledger().shipped == [2, 1], "後続の処理が進まない")
+}
+
+/// 打ち切られる実行も、そこまでの失敗は出力してある。
+fn a_failure_is_logged_when_it_happens(stage: &mut Stage) -> Result<()> {
+    stage.begin(2)?;
+    stage.server.db.execute(RELAY.spoil[0])?;
+    let mut run = stage.start(Some((&shipment(2), Trap::Hold)))?;
+    ensure!(run.wait_for_trap(&mut stage.server)?, run.output());
+    run.proxy.cut();
+    promise(run.output().contains("ship-01"), "失敗した件が分からない")
 }
 
 /// 一度も送っていない行は、どれだけ古くても送る。
@@ -215,23 +258,25 @@ fn old_rows_never_tried_are_sent(stage: &mut Stage) -> Result<()> {
     stage.finish()
 }
 
-/// 請求は届いたが記録できないまま 1 日がたち、API がキーを忘れる。その行は、送らずに知らせる。
+/// 依頼は届いたが記録できないまま 1 日がたち、倉庫がキーを忘れる。その行は送らずに知らせ、次を送る。
 pub(crate) fn a_day_later(stage: &mut Stage) -> Result<()> {
     stage.begin(2)?;
-    let charge = Request { node: DATABASE + 1, nth: 1, text: String::new(), is_trapped: false };
-    let crashed = stage.start(Some((&charge, Trap::HoldReply)))?;
-    stage.server.wait_until("請求", |_| Ok(stage.api.ledger().deliveries > 0))?;
+    let crashed = stage.start(Some((&shipment(1), Trap::HoldReply)))?;
+    stage.server.wait_until("出荷", |_| Ok(stage.api.ledger().deliveries > 0))?;
     drop(crashed);
     stage.api.ledger().keys.clear();
     stage
         .server
         .db
         .execute("UPDATE outbox SET first_tried_at = first_tried_at - INTERVAL '1' DAY")?;
-    stage.server.db.execute(PAYMENTS.expire)?;
+    stage.server.db.execute(RELAY.expire)?;
+    // 期限を過ぎた行に、先に当たるようにする。
+    let tried = "UPDATE outbox SET last_tried_at = created_at - INTERVAL '61' SECOND";
+    stage.server.db.execute(&format!("{tried} WHERE id = 'ship-02'"))?;
     let mut run = stage.start(None)?;
     let succeeded = run.succeeds(&mut stage.server)?;
-    promise(stage.applied()? == [1, 1], "後続の処理が進まない")?;
-    promise(!succeeded && run.output().contains("charge-01"), "失敗した件が分からない")
+    promise(stage.applied()? == [0, 1], "後続の処理が進まない")?;
+    promise(!succeeded && run.output().contains("ship-01"), "失敗した件が分からない")
 }
 
 /// 読者と同じく、配るテーブルに入っている行で動かす。
@@ -269,11 +314,14 @@ fn orders(language: Language, reach: Reach) -> Result<()> {
     stage.sweep(reach)
 }
 
-fn payments(language: Language, reach: Reach) -> Result<()> {
-    let mut stage = Stage::open(&PAYMENTS, Program::build("payments", language)?)?;
-    sample_rows(&mut stage, "SELECT id FROM orders WHERE payment = 'paid'", 40)?;
-    a_known_result_is_recorded(&mut stage)?;
-    an_unknown_result_is_resent(&mut stage)?;
+fn relay(language: Language, reach: Reach) -> Result<()> {
+    let mut stage = Stage::open(&RELAY, Program::build("relay", language)?)?;
+    sample_rows(&mut stage, "SELECT sum(quantity) FROM shipments", 8 + 6)?;
+    an_acceptance_is_recorded(&mut stage)?;
+    an_unknown_reply_is_resent(&mut stage)?;
+    rows_for_other_destinations_are_left(&mut stage)?;
+    stuck_rows_go_to_the_back(&mut stage)?;
+    a_failure_is_logged_when_it_happens(&mut stage)?;
     old_rows_never_tried_are_sent(&mut stage)?;
     a_day_later(&mut stage)?;
     stage.sweep(reach)
@@ -299,8 +347,8 @@ macro_rules! suite {
 
             #[test]
             #[ignore = "サーバーが要る"]
-            fn recipe_4_payments() -> Result<()> {
-                payments(Language::$language, Reach::$reach)
+            fn recipe_4_relay() -> Result<()> {
+                relay(Language::$language, Reach::$reach)
             }
 
             #[test]

@@ -11,7 +11,7 @@ use harness::sandbox::{Address, Process, Proxy, Trap};
 
 use crate::server::{Database, Server};
 
-/// プロキシの宛先のうち、データベースの番号。決済の API があれば、その次である。
+/// プロキシの宛先のうち、データベースの番号。倉庫の API があれば、その次である。
 pub(crate) const DATABASE: usize = 0;
 
 /// 本文のタブ。
@@ -72,7 +72,7 @@ impl Program {
         Ok(Program { command, ..self.clone() })
     }
 
-    /// 起動する。`api` は決済の API の場所である。`trap` があれば、そのリクエストを捕まえる。
+    /// 起動する。`api` は倉庫の API の場所である。`trap` があれば、そのリクエストを捕まえる。
     pub(crate) fn start(
         &self,
         server: &Server,
@@ -93,7 +93,7 @@ impl Program {
             command.env("FIRST_DAY", &self.first_day);
         }
         if let Some(port) = proxy.ports().get(DATABASE + 1) {
-            command.env("PAYMENT_URL", format!("http://127.0.0.1:{port}/charges"));
+            command.env("WAREHOUSE_URL", format!("http://127.0.0.1:{port}/shipments"));
         }
 
         // プロキシのポートは、動いているプロセスごとに違うので、ログの名前に使う。

@@ -20,11 +20,14 @@ fn run(server: &Server, command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// どちらのデータベースでも動く場面を、実行するコマンド。
-fn unittest() -> Result<Command> {
+/// どちらのデータベースでも動く場面。
+const SHARED: [&str; 2] = ["shop.test_requests", "shop.test_jobs"];
+
+/// `modules` の場面を実行するコマンド。
+fn unittest(modules: &[&str]) -> Result<Command> {
     let installed = install("python")?;
     let mut python = Command::new(format!("{installed}/.venv/bin/python"));
-    python.args(["-B", "-m", "unittest", "--buffer", "shop.test_requests", "shop.test_jobs"]);
+    python.args(["-B", "-m", "unittest", "--buffer"]).args(modules);
     python.current_dir(HERE).env("PYTHONPATH", installed);
     Ok(python)
 }
@@ -34,13 +37,21 @@ fn unittest() -> Result<Command> {
 fn the_recipes_hold_in_a_shop_on_postgres() -> Result<()> {
     let mut server = Server::start(Database::Postgres, "")?;
     let redis = server.sandbox.start_redis(&[])?.to_string();
-    run(&server, unittest()?.arg("shop.test_postgres").env("REDIS_PORT", redis))
+    run(&server, unittest(&SHARED)?.arg("shop.test_postgres").env("REDIS_PORT", redis))
 }
 
 #[test]
 #[ignore = "サーバーが要る"]
 fn weekly_the_recipes_hold_in_a_shop_on_mysql() -> Result<()> {
-    run(&Server::start(Database::Mysql, "")?, &mut unittest()?)
+    run(&Server::start(Database::Mysql, "")?, &mut unittest(&SHARED)?)
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn weekly_celery_loses_and_repeats_jobs_and_the_recipes_hold() -> Result<()> {
+    let mut server = Server::start(Database::Postgres, "")?;
+    let redis = server.sandbox.start_redis(&[])?.to_string();
+    run(&server, unittest(&["shop.test_celery"])?.env("REDIS_PORT", redis))
 }
 
 #[test]

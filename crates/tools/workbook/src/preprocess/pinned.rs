@@ -19,7 +19,9 @@ pub(super) fn footer(
     let written = text.split_once("<!-- 結び: ").and_then(|(_, rest)| rest.split_once(" -->"));
     let written = written.map_or("", |(sentence, _)| sentence);
     let prints_rule = text.contains("{{#code ") || text.contains("{{#change ");
-    let has_code = page.is_numbered() && (written.is_empty() || prints_rule);
+    // 貼るコードは、章のクレートにはない。
+    let is_run_elsewhere = !written.is_empty() || text.contains("{{#include files/");
+    let has_code = page.is_numbered() && (prints_rule || !is_run_elsewhere);
     let sentences = tests(library, page, directives, has_code) + written;
     if sentences.is_empty() {
         return sentences;

@@ -6,22 +6,29 @@ from datetime import datetime, timedelta, timezone
 from functools import partial
 from importlib import import_module
 from unittest import skipUnless
-from unittest.mock import Mock, patch
+from unittest.mock import Mock
 
 import orders_django
-import payments_stripe
 import pymysql
-import stripe
 from django.db import transaction
 from django.db.models import F
 
-from shop import IS_MYSQL, views
+from shop import IS_MYSQL, URL, views
 from shop.models import Item, Order
-from shop.support import ShopTest, connect, execute, race, stocks, together, wait_for_waiters
+from shop.support import (
+    ShopTest,
+    connect,
+    execute,
+    race,
+    statements,
+    stocks,
+    together,
+    wait_for_waiters,
+)
 
-nightly, orders, payments, exclusive = (
+nightly, orders, outbox, exclusive = (
     import_module(name + ("_mysql" if IS_MYSQL else ""))
-    for name in ["nightly", "orders", "payments", "exclusive"]
+    for name in ["nightly", "orders", "relay", "exclusive"]
 )
 FIRST_DAY = str(datetime.now(timezone.utc).date() - timedelta(days=3))
 
@@ -34,12 +41,32 @@ def launch(recipe, *arguments):
 
 run_daily = partial(launch, nightly.run_daily, "shipping", FIRST_DAY)
 process_orders = partial(launch, orders.process_orders)
-send_outbox = partial(launch, payments.send_outbox)
+relay = partial(launch, outbox.relay) if IS_MYSQL else partial(outbox.relay, URL)
+send_shipments = partial(relay, "ship-")
 run_exclusive = partial(launch, exclusive.run_exclusive, 1001)
 
 
 def accept(key, payload):
-    return "paid", 200, ""
+    return 200, "paid"
+
+
+def send_charges(api):
+    """決済のリレーを 1 回動かす。api の返す本文は、paid、declined、pending のどれかである。"""
+
+    def settle(tx, key, body):
+        def send(sql):
+            done = tx.execute(sql)
+            return done if IS_MYSQL else done.rowcount
+
+        if body != "pending":
+            views.settle(send, key, body)
+
+    return relay("charge-", api, settle)
+
+
+def payment_and_points(order):
+    (balance,) = execute("SELECT balance FROM accounts WHERE id = 1")
+    return Order.objects.get(pk=order).payment, balance - 100
 
 
 def take_one(tx, *_):
@@ -82,7 +109,7 @@ class Jobs(ShopTest):
         results = together(
             lambda: run_daily(slow(nightly.subtract_shipments)),
             lambda: process_orders(slow(orders.take_stock)),
-            lambda: send_outbox(slow(accept), take_one),
+            lambda: send_shipments(slow(accept), take_one),
             lambda: run_exclusive(slow(take_one)),
         )
         self.assertEqual((results, stocks()), ([[], [], [], True], [100 - 8 - 8 - 1 - 1, 99]))
@@ -92,7 +119,7 @@ class Jobs(ShopTest):
         with connect() as db:  # 常駐するアプリケーションは、失敗のあとも接続を閉じない
             self.assertTrue(nightly.run_daily(db, "shipping", FIRST_DAY, buggy))
             self.assertEqual(orders.process_orders(db, buggy), [40, 41])
-            self.assertEqual(payments.send_outbox(db, accept, buggy), ["charge-order-40-1"])
+            self.assertEqual(send_shipments(accept, buggy), ["ship-order-40"])
             self.assertRaises(KeyError, exclusive.run_exclusive, db, 1001, buggy)
             self.assertEqual(stocks(), [100, 100])
             run_daily(nightly.subtract_shipments)
@@ -145,7 +172,7 @@ class Jobs(ShopTest):
             lambda: run_daily(nightly.subtract_shipments),
             lambda: process_orders(orders.take_stock),
             lambda: orders_django.process_orders(take_with_models),
-            lambda: send_outbox(api, payments.settle_order),
+            lambda: send_charges(api),
         ]
 
         def buy(order):
@@ -159,65 +186,83 @@ class Jobs(ShopTest):
             together(*jobs, threads=1)
         # この店では、購入とレシピ 3 の両方が在庫を引く。
         self.assertEqual(stocks(), [100 - 8 - 8 - 24 * 2, 100 - 1 - 24 * 2])
-        self.assertEqual((api.call_count, Order.objects.filter(payment="paid").count()), (25, 25))
+        self.assertEqual((api.call_count, Order.objects.filter(payment="paid").count()), (24, 24))
+
+    def test_a_stale_save_writes_the_flag_back_unless_its_fields_are_named(self):
+        for fields, left in [(["payment"], 92), (None, 92 - 3)]:
+            self.setUp()
+            edited = Order.objects.get(pk=41)
+            orders_django.process_orders(take_with_models)
+            edited.save(update_fields=fields)
+            orders_django.process_orders(take_with_models)
+            self.assertEqual(stocks()[0], left)
 
     def test_a_key_changes_only_after_a_declined_card(self):
-        execute("DELETE FROM outbox")
-        api = Mock(side_effect=[TimeoutError(), ("declined", 402, ""), ("paid", 201, "ch_1")])
+        api = Mock(side_effect=[TimeoutError(), (402, "declined"), (201, "paid")])
         for card, accepted in [("空", 1), ("早すぎる", 0), ("別", 1), ("余計", 0)]:
             self.assertEqual(sum(race(partial(views.pay, 41, card))), accepted)
-            send_outbox(api, payments.settle_order)
+            send_charges(api)
             a_minute_passes()
         sent = [("charge-order-41-1", "空")] * 2 + [("charge-order-41-2", "別")]
         self.assertEqual([call.args for call in api.call_args_list], sent)
-        self.assertEqual(Order.objects.get(pk=41).payment, "paid")
+        self.assertEqual(payment_and_points(41), ("paid", 100))
 
-    def test_mail_never_settles_an_order(self):
-        def send(key, _):
-            return ("sent", 204, "") if key.startswith("mail-") else ("declined", 402, "")
-
-        execute("INSERT INTO outbox (id, order_id, payload) VALUES ('mail-order-40', 40, '')")
-        self.assertEqual(send_outbox(send, payments.settle_order), [])
-        self.assertEqual(execute("SELECT status FROM outbox ORDER BY id"), [402, 204])
-        self.assertEqual(Order.objects.get(pk=40).payment, "declined")
+    def test_a_payment_told_by_the_relay_and_by_webhooks_is_credited_once(self):
+        webhooks = partial(race, partial(views.webhook, "charge-order-41-1", "paid"))
+        charge = partial(send_charges, accept)
+        for first, second in [(webhooks, charge), (charge, webhooks)]:
+            self.setUp()
+            views.pay(41, "card")
+            first()
+            second()
+            self.assertEqual(payment_and_points(41), ("paid", 100))
 
     def test_webhooks_settle_a_pending_order_and_late_ones_undo_nothing(self):
         def webhook(attempt, outcome):
-            with connect() as db:
-                payments.settle_order(db.cursor(), f"charge-order-40-{attempt}", outcome)
-                db.commit()
-            return Order.objects.get(pk=40).payment
+            views.webhook(f"charge-order-40-{attempt}", outcome)
+            return payment_and_points(40)
 
-        send_outbox(lambda *_: ("pending", 200, ""), payments.settle_order)
+        views.pay(40, "card")
+        send_charges(lambda *_: (200, "pending"))
         self.assertFalse(views.pay(40, "早すぎる"))
-        self.assertEqual(webhook(1, "declined"), "declined")
+        self.assertEqual(webhook(1, "declined"), ("declined", 0))
         self.assertTrue(views.pay(40, "別"))
-        self.assertEqual(webhook(1, "declined"), "pending")
-        self.assertEqual([webhook(2, it) for it in ["paid", "pending", "declined"]], ["paid"] * 3)
+        self.assertEqual(webhook(1, "declined"), ("pending", 0))
+        self.assertEqual([webhook(2, it) for it in ["paid", "declined"]], [("paid", 100)] * 2)
+        execute("UPDATE orders SET payment = 'refunded'")
+        self.assertEqual(webhook(2, "paid"), ("refunded", 100))
 
-    @patch.multiple(stripe, api_key="sk_test", max_network_retries=0)
-    @patch("stripe.RequestsClient.request")
-    def test_a_decline_that_the_sdk_raises_is_a_decline(self, request):
-        for status, body, failed, payment in [
-            (402, '{"error": {"type": "card_error"}}', 0, "declined"),
-            (200, '{"status": "requires_action"}', 0, "pending"),
-            (200, '{"status": "succeeded"}', 0, "paid"),
-            (500, '{"error": {"type": "api_error"}}', 1, "pending"),
-        ]:
-            self.setUp()
-            request.return_value = body, status, {}
-            left = send_outbox(payments_stripe.charge, payments.settle_order)
-            self.assertEqual((len(left), Order.objects.get(pk=40).payment), (failed, payment))
-            self.assertEqual(request.call_args.args[2]["Idempotency-Key"], "charge-order-40-1")
+    def test_a_payment_that_succeeds_after_its_decline_cannot_be_made_again(self):
+        views.pay(40, "card")
+        views.webhook("charge-order-40-1", "declined")
+        views.webhook("charge-order-40-1", "paid")
+        self.assertFalse(views.pay(40, "別"))
+
+    def test_a_row_past_the_stop_is_sent_again_or_closed_by_hand(self):
+        (close,) = statements("close")
+        expire = "UPDATE outbox SET first_tried_at = created_at - INTERVAL '13' HOUR"
+        execute(expire)
+        self.assertEqual(send_shipments(self.fail, take_one), ["ship-order-40"])
+        execute("UPDATE outbox SET first_tried_at = NULL")
+        a_minute_passes()
+        refusing = Mock(side_effect=RuntimeError("400"))
+        self.assertEqual(send_shipments(refusing, take_one), ["ship-order-40"])
+        refusing.assert_called_once()
+        closed = [execute(close, key="ship-order-40", reason="住所の誤り") for _ in range(2)]
+        a_minute_passes()
+        self.assertEqual((closed, send_shipments(self.fail, take_one)), ([1, 0], []))
+        self.assertEqual(stocks(), [100, 100])
 
     def test_a_connection_inside_a_transaction_is_refused(self):
         for recipe, *arguments in [
             (nightly.run_daily, "shipping", FIRST_DAY),
             (orders.process_orders,),
-            (payments.send_outbox, self.fail),
+            *[(outbox.relay, "ship-", self.fail)] * IS_MYSQL,  # PostgreSQL では自分で接続する
             (exclusive.run_exclusive, 1001),
         ]:
             with connect() as db, self.assertRaisesRegex(RuntimeError, "トランザクションの外"):
+                if IS_MYSQL:
+                    db.begin()
                 take_one(db.cursor())
                 recipe(db, *arguments, take_one)
         self.assertEqual(stocks(), [100, 100])
@@ -231,12 +276,25 @@ class Jobs(ShopTest):
                 self.assertTrue(exclusive.run_exclusive(db, 1001, take_one))
             self.assertEqual(stocks(), [95, 100])
 
+    def test_a_used_connection_goes_on_after_another_host_held_the_lock(self):
+        def poll(_=None):
+            db.cursor().execute("SELECT id FROM items")
+            polls.append(exclusive.run_exclusive(db, 1001, take_one))
+
+        polls = []
+        with connect() as db:
+            if not IS_MYSQL:
+                db.autocommit = True
+            run_exclusive(poll)
+            poll()
+        self.assertEqual((polls, stocks()), ([False, True], [99, 100]))
+
     def test_an_overtaken_sender_does_not_apply_the_reply_again(self):
         def second_host():
-            self.assertEqual(send_outbox(self.fail, take_one), [])
+            self.assertEqual(send_shipments(self.fail, take_one), [])
             a_minute_passes()
-            send_outbox(accept, take_one)
+            send_shipments(accept, take_one)
             self.assertEqual(stocks(), [99, 100])
 
-        self.assertEqual(send_outbox(after(second_host, accept), take_one), [])
+        self.assertEqual(send_shipments(after(second_host, accept), take_one), [])
         self.assertEqual(stocks(), [99, 100])

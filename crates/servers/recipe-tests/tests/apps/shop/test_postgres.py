@@ -89,13 +89,8 @@ class Postgres(ShopTest):
 
         self.assertTrue(jobs.run_daily(swallow))
         self.assertTrue(jobs.process_orders(swallow))
-        self.assertTrue(jobs.send_outbox(jobs.accept, swallow))
+        self.assertTrue(jobs.send_shipments(jobs.accept, swallow))
         self.assertRaises(psycopg.Error, jobs.run_exclusive, swallow)
-
-    def test_a_sender_that_opens_a_transaction_is_not_a_success(self):
-        with psycopg.connect(URL) as db:
-            send = jobs.after(lambda: db.execute("SELECT 1"), jobs.accept)
-            self.assertTrue(jobs.payments.send_outbox(db, send, jobs.take_one))
 
     @patch("requests.post")
     def test_a_token_is_not_spent_where_the_next_cannot_be_committed(self, post):
@@ -119,6 +114,27 @@ class Postgres(ShopTest):
         self.assertEqual(shipped(hourly), 3)
         execute("ALTER TABLE scheduled_runs ALTER day TYPE TIMESTAMP")
         self.assertEqual(shipped(hourly.replace("::date", "::timestamp")), 72)
+
+    def test_a_daily_job_turned_hourly_needs_a_new_first_day(self):
+        def shipped(missing, first_day):
+            with patch("nightly.MISSING", missing):
+                work = jobs.nightly.subtract_shipments
+                self.assertEqual(jobs.launch(jobs.nightly.run_daily, "job", first_day, work), [])
+            return 1000 - stocks()[1]
+
+        daily = jobs.nightly.MISSING
+        hourly = daily.replace("1 day 02:00", "65 minutes").replace("1 day", "1 hour")
+        for is_advanced, total in [(True, 72), (False, 72 + 3 * 23)]:
+            self.setUp()
+            (first,) = execute("SELECT current_date - 4")
+            execute(f"""UPDATE items SET stock = 1000; INSERT INTO shipments
+                SELECT TIMESTAMPTZ '{first} 00:30+09' + n * INTERVAL '1 hour', 43, 1
+                FROM generate_series(0, 71) n""")
+            self.assertEqual(shipped(daily, first), 72)
+            if is_advanced:
+                (first,) = execute("SELECT max(day) + 1 FROM scheduled_runs")
+            execute("ALTER TABLE scheduled_runs ALTER day TYPE TIMESTAMP")
+            self.assertEqual(shipped(hourly.replace("::date", "::timestamp"), first), total)
 
     def test_a_batch_that_commits_as_it_goes_keeps_its_lease_and_its_progress(self):
         def batch(_):
@@ -202,12 +218,11 @@ class Cron(unittest.TestCase):
         job.chmod(0o755)
         pipes = {"shell": True, "text": True, "stdout": subprocess.PIPE}
         launch = partial(subprocess.run, timeout=180, **pipes)
-        orders, payments = re.findall("cd .*", (FILES / "crontab").read_text())
-        for line in [orders.replace("/srv/shop", shop), payments.replace("/srv/shop", shop)]:
-            with subprocess.Popen(line, stdin=subprocess.PIPE, **pipes) as first:
-                self.assertEqual(first.stdout.readline(), "started\n")
-                self.assertEqual(launch(line, input="").stdout, "")
-            self.assertTrue(launch(line.replace("10m", "1s"), input="kill -STOP $$").returncode)
+        line = (FILES / "crontab").read_text().lstrip("* ").replace("/srv/shop", shop)
+        with subprocess.Popen(line, stdin=subprocess.PIPE, **pipes) as first:
+            self.assertEqual(first.stdout.readline(), "started\n")
+            self.assertEqual(launch(line, input="").stdout, "")
+        self.assertTrue(launch(line.replace("10m", "1s"), input="kill -STOP $$").returncode)
 
 
 class Cache(unittest.TestCase):

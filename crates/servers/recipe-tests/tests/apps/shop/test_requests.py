@@ -42,6 +42,37 @@ class Requests(ShopTest):
             transaction.set_rollback(True)
         self.assertEqual(execute("SELECT id FROM outbox WHERE order_id = 41"), [])
 
+    def test_an_order_is_sent_to_the_warehouse_once(self):
+        (ship,) = statements("ship")
+        execute(ship, order=41, payload="{}")
+        self.assertRaises(IntegrityError, execute, ship, order=41, payload="{}")
+        self.assertEqual(execute("SELECT id FROM outbox WHERE order_id = 41"), ["ship-order-41"])
+
+    def test_the_lock_must_stay_until_every_writer_is_converted(self):
+        sell = partial(together, partial(execute, statements("take")[0]))
+        (read,) = execute("SELECT stock FROM items WHERE id = 42")  # 入荷が、ロックの中で読む
+        sell()  # 販売は、ロックを取らなくなった
+        execute("UPDATE items SET stock = :stock WHERE id = 42", stock=read + 10)
+        self.assertEqual(stocks()[0], 110)
+        race(lambda: execute("UPDATE items SET stock = stock + 10 WHERE id = 42"))
+        sell()
+        self.assertEqual(stocks()[0], 110 + 10 * POOL - 3)
+
+    def test_a_ledger_needs_its_parent_locked_and_not_its_newest_row(self):
+        execute("INSERT INTO transfers VALUES (1, 1, 100)")
+        newest = "SELECT amount FROM transfers ORDER BY amount LIMIT 1"
+
+        def withdraw(*reads):
+            *_, (balance,) = map(execute, reads)
+            execute("INSERT INTO transfers VALUES (1, 1, :amount)", amount=balance - 1)
+
+        committed = ["SET TRANSACTION ISOLATION LEVEL READ COMMITTED"] * IS_MYSQL
+        race(partial(withdraw, "SELECT id FROM customers FOR UPDATE", newest), committed)
+        self.assertEqual(execute(newest), [100 - POOL])
+        if not IS_MYSQL:
+            race(partial(withdraw, f"{newest} FOR UPDATE"))
+            self.assertEqual(execute(newest), [100 - POOL - 1])
+
     def test_a_coupon_is_used_once(self):
         (use,) = statements("once")
         self.assertEqual(winners(use), 1)
@@ -88,6 +119,15 @@ class Requests(ShopTest):
         self.assertRaises(KeyError, views.receive, "k", handle)
         self.assertEqual(race(lambda: views.receive("k", handle)), ["先"] * POOL)
         self.assertEqual(views.receive("K", handle), "別のキー")
+
+    def test_the_inbox_key_names_the_payment_and_the_fact(self):
+        notices = [("1", "7", "processing"), ("2", "7", "paid"), ("3", "7", "paid")]
+        for name, parts, credits in [("event", [0], 2), ("payment", [1], 0), ("fact", [1, 2], 1)]:
+            handled = []
+            for notice in notices:
+                key = "/".join([name, *(notice[it] for it in parts)])
+                views.receive(key, partial(handled.append, notice[2]))
+            self.assertEqual(handled.count("paid"), credits, name)
 
     def test_notices_of_one_second_leave_the_latest_state(self):
         states = count(1)

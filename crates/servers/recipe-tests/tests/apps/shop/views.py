@@ -2,6 +2,7 @@
 
 from django.db import transaction
 
+from shop import IS_MYSQL
 from shop.support import execute, statements
 
 
@@ -23,6 +24,20 @@ def checkout(order, cart):
 
 def pay(order, card):
     return all_or_nothing((sql, {"order": order, "payload": card}) for sql in statements("charge"))
+
+
+def settle(send, key, outcome):
+    """請求 key の結果を注文に書き、入金には 100 ポイントをつける。send は、変更した行数を返す。"""
+    _, _, order, attempt = key.split("-")
+    (sql,) = statements(outcome)
+    is_changed = send(sql.replace(":order", order).replace(":attempt", attempt)) == 1
+    if is_changed and outcome == "paid":
+        send("UPDATE accounts SET balance = balance + 100 WHERE id = 1")
+
+
+@transaction.atomic
+def webhook(key, outcome):
+    settle(execute, key, outcome)
 
 
 def reserve(customer):
@@ -48,9 +63,10 @@ def receive(key, handle):
 
 @transaction.atomic
 def refresh_subscription(fetch):
-    lock, write = statements("latest")
-    execute(lock, id=41)
-    execute(write, id=41, status=fetch())
+    """本文が文で述べる手順。行を作ってロックし、それから今の状態を問い合わせる。"""
+    conflict = "DUPLICATE KEY UPDATE" if IS_MYSQL else "CONFLICT (id) DO UPDATE SET"
+    execute(f"INSERT INTO subscriptions (id) VALUES (41) ON {conflict} id = 41")
+    execute("UPDATE subscriptions SET status = :status WHERE id = 41", status=fetch())
 
 
 def remind(day, send):

@@ -1,0 +1,77 @@
+# レシピ 4: アウトボックスの出荷の依頼を、べき等キーを添えて送る
+import logging
+import os
+import sys
+
+import requests
+from db_mysql import connect, transaction
+
+log = logging.getLogger(__name__)
+# 試した行は後ろに回す。応答のない行が並んでも、ほかの行に順番が来る
+UNSENT = """SELECT id FROM outbox WHERE status IS NULL AND instr(id, %s) = 1
+    ORDER BY last_tried_at, created_at, id"""
+CLAIM = """
+    UPDATE outbox SET last_tried_at = utc_timestamp(),
+      first_tried_at = coalesce(first_tried_at, utc_timestamp())
+    WHERE id = %s AND status IS NULL AND (last_tried_at IS NULL
+      OR last_tried_at < utc_timestamp() - INTERVAL 1 MINUTE)"""
+READ = """SELECT payload, first_tried_at < utc_timestamp() - INTERVAL 12 HOUR
+    FROM outbox WHERE id = %s"""
+FINISH = """UPDATE outbox SET status = %s, response = %s
+    WHERE id = %s AND status IS NULL"""
+
+
+def relay(db, prefix, send, work):
+    """キーが prefix で始まる行を送り、応答を work に渡す。失敗したキーを返す。"""
+    with transaction(db) as tx:
+        tx.execute(UNSENT, [prefix])
+        unsent = tx.fetchall()
+    failed = []
+    for (key,) in unsent:
+        try:
+            relay_one(db, key, send, work)
+        except Exception:
+            log.exception("%s に失敗した", key)
+            failed.append(key)
+    return failed
+
+
+def relay_one(db, key, send, work):
+    with transaction(db) as tx:  # 試したことを、送る前にコミットする
+        if tx.execute(CLAIM, [key]) == 0:
+            return  # 済んだか、1 分以内に誰かが試した
+        tx.execute(READ, [key])
+        payload, is_stale = tx.fetchone()
+    if is_stale:
+        raise RuntimeError("宛先がキーを忘れたおそれがあるので、送らない")
+    status, body = send(key, payload)  # 例外なら、次の起動が再送する
+    with transaction(db) as tx:
+        if tx.execute(FINISH, [status, body, key]) == 1:
+            work(tx, key, body)  # 応答と一緒にコミットするので 1 回になる
+
+
+# ここを自分の宛先にする。知らない応答は、200 でも例外にする
+def ship(key, payload):
+    reply = requests.post(
+        os.environ["WAREHOUSE_URL"],
+        data=payload.encode(),
+        headers={"Idempotency-Key": key, "Content-Type": "application/json"},
+        timeout=10,
+        allow_redirects=False,
+    )
+    if reply.status_code // 100 != 2 or reply.json().get("status") != "accepted":
+        raise RuntimeError(f"知らない応答: {reply.status_code} {reply.text}")
+    return reply.status_code, reply.text
+
+
+# ここを自分の処理にする。1 回になるのは、リレーに呼ばれて tx で書いた分だけである
+def record_shipment(tx, key, body):
+    record = """INSERT INTO shipments SELECT utc_timestamp(), item_id, quantity
+        FROM order_lines JOIN outbox USING (order_id) WHERE outbox.id = %s"""
+    tx.execute(record, [key])
+
+
+if __name__ == "__main__":
+    with connect() as db:
+        failed = relay(db, "ship-", ship, record_shipment)
+    sys.exit(1 if failed else 0)
