@@ -26,7 +26,7 @@ def transaction(db):
     if db.server_status & SERVER_STATUS_IN_TRANS:  # BEGIN は、書きかけの変更をコミットする
         raise RuntimeError("コミットできない。トランザクションの外で呼ぶ")
     autocommit = db.get_autocommit()
-    db.autocommit(False)  # デッドロックで中断されたあとの文を、コミットさせない
+    db.query("SET autocommit = 0")  # デッドロックのあとの文を、コミットさせない
     db.begin()
     try:
         db.cursor().execute("SAVEPOINT intact")
