@@ -1,3 +1,4 @@
+import re
 from contextlib import closing
 
 from django.db import connection
@@ -5,7 +6,8 @@ from pausing import pause
 
 
 def pause_at_write(execute, sql, params, many, context):
-    if sql.startswith("UPDATE") and '"stock" =' in sql:
+    # 名前を囲む記号は、PostgreSQL では "、MySQL では ` である
+    if re.match(r'UPDATE .*["`]stock["`] =', sql):
         pause()
     return execute(sql, params, many, context)
 

@@ -37,14 +37,16 @@ impl Folder {
         fs::create_dir(&path)?;
         let folder = Folder { path, runner: runner.into(), file, redis, proxy, _server: server };
         let files = format!("'{ROOT}/book/files/own-test'");
-        let paste = format!("cp -R {files}/schema.sql {files}/{language}/* . && {setup}");
+        let paste = format!("cp -R {files}/*.sql {files}/{language}/* . && {setup}");
         assert_eq!(folder.failure(&paste)?, None);
         Ok(folder)
     }
 
     fn python() -> Result<Folder> {
-        let pytest = format!("'{}/.venv/bin/pytest' --tb=line", install("python")?);
-        Folder::paste("python", "shipping.py", &format!("cp '{HERE}/designs.py' ."), &pytest)
+        let pytest =
+            format!("PYTHONPATH='{0}' '{0}/.venv/bin/pytest' --tb=line", install("python")?);
+        let setup = format!("cp '{HERE}'/*.py '{ROOT}'/book/files/*.sql .");
+        Folder::paste("python", "shipping.py", &setup, &pytest)
     }
 
     /// `script` が失敗したら、その出力。
@@ -144,13 +146,49 @@ fn pytest_is_red_and_then_green() -> Result<()> {
 
 #[test]
 #[ignore = "サーバーが要る"]
-fn weekly_a_stop_before_the_commit_finds_an_early_release() -> Result<()> {
+fn the_page_shows_why_the_test_fails() -> Result<()> {
+    let pytest = format!("COLUMNS=56 '{}/.venv/bin/pytest'", install("python")?);
+    let printed = Folder::python()?.failure(&pytest)?.context("テストが通った")?;
+    let reasons: Vec<_> = printed.lines().filter(|it| it.starts_with(['_', 'E'])).collect();
+    insta::assert_snapshot!("failure", reasons.join("\n"));
+    Ok(())
+}
+
+/// `file` の場面を、載せたヘルパーの隣で動かす。どの場面も、赤になるはずの設計では赤を確かめる。
+fn scenes_pass(file: &str) -> Result<()> {
     let folder = Folder::python()?;
-    let test = folder.read("test_shipping.py")?;
-    let test = test.replace("pause()", "pass").replace("assert cache.delete", "# ");
-    fs::write(folder.path.join("test_shipping.py"), test)?;
-    folder.expect(&design("released_before_commit"), &LOST[1..])?;
-    folder.expect(&design("released_after_commit"), &[])
+    let failure = folder.failure(&format!("{} --tb=short {file}", folder.runner))?;
+    ensure!(failure.is_none(), failure.unwrap_or_default());
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn each_shape_is_red_until_it_is_rightly_mended() -> Result<()> {
+    scenes_pass("shapes.py")
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_lock_of_any_kind_is_taken_away() -> Result<()> {
+    scenes_pass("locks.py")
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn racy_async_code_does_not_pass() -> Result<()> {
+    scenes_pass("event_loop.py")
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn weekly_the_django_hook_fires_on_mysql() -> Result<()> {
+    let folder = Folder::python()?;
+    let mysql = Server::start(Database::Mysql, "")?;
+    let proxy = Proxy::open(std::slice::from_ref(&mysql.address))?;
+    let command = format!("MYSQL_PORT={} {} on_mysql.py", proxy.ports()[0], folder.runner);
+    assert_eq!(folder.failure(&command)?, None);
+    Ok(())
 }
 
 #[test]

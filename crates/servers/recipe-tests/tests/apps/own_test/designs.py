@@ -9,7 +9,6 @@ import psycopg
 import redis
 from django.conf import settings
 from django.db import models, transaction
-from pausing import pause
 from pausing_django import call_pausing
 
 LOCK = "lock:demo:42"
@@ -70,19 +69,6 @@ def for_update(db, cache, quantity):
 def nowait(db, cache, quantity):
     with cache.lock(LOCK, timeout=30), suppress(psycopg.errors.LockNotAvailable), db.transaction():
         write(db, read(db, "FOR UPDATE NOWAIT"), quantity)
-
-
-def released_before_commit(db, cache, quantity):
-    with db.transaction():
-        with cache.lock(LOCK, timeout=30):
-            write(db, read(db), quantity)
-        pause()
-
-
-def released_after_commit(db, cache, quantity):
-    with cache.lock(LOCK, timeout=30), db.transaction():
-        write(db, read(db), quantity)
-        pause()
 
 
 options = psycopg.conninfo.conninfo_to_dict(os.environ["RACE_DATABASE_URL"])
