@@ -176,6 +176,12 @@ fn a_lock_of_any_kind_is_taken_away() -> Result<()> {
 
 #[test]
 #[ignore = "サーバーが要る"]
+fn a_stop_before_the_commit_finds_what_the_first_stop_passes() -> Result<()> {
+    scenes_pass("before_commit.py")
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
 fn racy_async_code_does_not_pass() -> Result<()> {
     scenes_pass("event_loop.py")
 }
