@@ -1,6 +1,7 @@
 //! 章の図と表、探索の結果、実物の記録を固定する。
 //!
 //! 図と表は、1 つのテストが 1 つずつ、[`pin_figure`] で固定する。
+//! 筋書きを実行した図とセルは、[`Judged`] が、処理も済んだときだけ安全とする。
 //!
 //! 長い探索の結果や、実物の部品を動かした記録は、本をビルドするたびには作り直せない。
 //! 章のクレートに JSON で固定し、ページには、それを読んだものを載せる。
@@ -11,6 +12,7 @@ mod error;
 mod figure;
 mod findings;
 mod model_run;
+mod progress;
 mod run_table;
 mod search;
 mod search_records;
@@ -20,6 +22,7 @@ pub use error::ChapterError;
 pub use figure::{Figure, enclosing_function, harmful_steps};
 pub use findings::Findings;
 pub use model_run::ModelRun;
+pub use progress::{Judged, Progress};
 pub use run_table::{RunCell, RunTable};
 pub use search::{Rerun, SMALL_SEARCH, Search, SearchError};
 pub use search_records::{SearchRecord, SearchRecords};
