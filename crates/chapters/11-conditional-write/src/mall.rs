@@ -4,10 +4,11 @@
 //! 守り方と遅れ方を替えて、最後に残る値を調べる。
 //! 時間の単位は秒である。
 
+use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
-use pinning::RunCell;
+use pinning::{Judged, Progress};
 
 const MALL: &str = "モール";
 const GATEWAY: &str = "ゲートウェイ";
@@ -24,6 +25,14 @@ const SOON: u64 = 12;
 const LATE: u64 = 40;
 /// 正本の値を送る時刻。
 const SYNC: u64 = 60;
+const _: () = assert!(
+    EXPIRY - 1 <= SOON && EXPIRY - 1 <= LATE && EXPIRY <= SYNC,
+    "SOON と LATE は A が送ろうとする時刻(EXPIRY - 1)以降に、SYNC は EXPIRY 以降にする。"
+);
+/// 起こす出来事の数の上限。予定が予定を生み続けても、実行は終わる。
+const MOST_EVENTS: usize = 30;
+/// モールの、初めの在庫。
+const FULL: u32 = 100;
 
 /// モールに在庫を送るクライアント。トークンの順に並ぶ。
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -116,23 +125,24 @@ struct World {
     /// これから起きることと、その時刻
     agenda: BTreeSet<(u64, Event)>,
     gateway: Gateway,
-    /// B の値がモールに届いた手
-    b_landed_step: Option<usize>,
+    /// モールに届いた値の送り主。届いた順に並ぶ
+    landed: Vec<Client>,
+    /// 最後の値が届いた手
+    landed_step: usize,
     pen: Pen,
-    /// 図の結末
-    outcome: String,
 }
 
-/// 1 つの守り方と、1 つの遅れ方の実行。
+/// 1 つの守り方と、1 つの遅れ方の実行。表のセルに書く言葉と、判定した図を返す。
 #[must_use]
-pub fn run(defence: Defence, delay: Delay) -> Timeline {
+pub fn run(defence: Defence, delay: Delay) -> (String, Judged) {
     let mut world = World::new(defence, delay);
-    while let Some((now, event)) = world.agenda.pop_first() {
+    for _ in 0..MOST_EVENTS {
+        let Some((now, event)) = world.agenda.pop_first() else { break };
         world.now = now;
         world.happen(event);
-        world.pen.end(now);
+        world.pen.end(world.now);
     }
-    Timeline { unit: "秒".to_owned(), outcome: world.outcome, ..world.pen.finish() }
+    world.finish()
 }
 
 impl World {
@@ -146,27 +156,26 @@ impl World {
         lanes.push(Lane::new(MALL, Kind::Store));
         let pen = Pen::new(&format!("{}({})", defence.name(), delay.name()), lanes);
 
-        let first = if delay == Delay::Paused { Event::Pause } else { Event::Send(A) };
+        let first = match delay {
+            Delay::Paused => Event::Pause,
+            Delay::Short | Delay::Long => Event::Send(A),
+        };
         let mut agenda = BTreeSet::from([(EXPIRY - 1, first), (EXPIRY, Event::Expire)]);
         if defence == Defence::Sync {
             agenda.insert((SYNC, Event::Sync));
         }
 
-        // 結末は、上書きや同期が起きたら書き換える。
-        let outcome = format!("B の {} が最後に残った", B.stock);
         let mut world = World {
             defence,
             delay,
             now: 0,
             agenda,
             gateway: Gateway::default(),
-            b_landed_step: None,
+            landed: Vec::new(),
+            landed_step: 0,
             pen,
-            outcome,
         };
-
-        // モールの在庫は、100 個から始まる。
-        world.store(100);
+        world.show_stock();
         if defence == Defence::Gateway {
             world.pen.look(GATEWAY, State::idle("トークン 0"));
         }
@@ -198,12 +207,10 @@ impl World {
     /// A のリースが失効し、B が守り方に従って引き継ぐ。
     fn take_over(&mut self) {
         self.pen.say("A のリースが失効し、B が引き継いだ。");
-        let mut sends_at = self.now;
-        if self.defence == Defence::LockDelay {
-            self.pen.mark(B.name, "待機", &format!("B は {LOCK_DELAY} 秒待つ。"));
-            sends_at += LOCK_DELAY;
-        } else {
-            self.pen.mark(B.name, "取得", "");
+        let wait = if self.defence == Defence::LockDelay { LOCK_DELAY } else { 0 };
+        match wait {
+            0 => self.pen.mark(B.name, "取得", ""),
+            _ => self.pen.mark(B.name, "待機", &format!("B は {wait} 秒待つ。")),
         }
         if self.defence == Defence::Stonith {
             self.pen.mark(A.name, "電源断", "A の電源を切り、切れたことを確かめた。");
@@ -211,7 +218,7 @@ impl World {
             // 送る前に止まっていた A は、もう再開しない。送ったあとの 97 は取り消せない。
             self.agenda.retain(|(_, event)| *event != Event::Send(A));
         }
-        self.agenda.insert((sends_at, Event::Send(B)));
+        self.agenda.insert((self.now + wait, Event::Send(B)));
     }
 
     /// `client` が、自分の在庫の値を送る。
@@ -231,14 +238,7 @@ impl World {
     fn screen(&mut self, client: Client) {
         let Client { name, token, .. } = client;
         if token < self.gateway.max_token {
-            self.pen.arrow(
-                [name, GATEWAY],
-                false,
-                &format!("{token} < {} なので拒否", self.gateway.max_token),
-            );
-            self.pen.say("トークンが古いので、ゲートウェイが拒否した。");
-            self.pen.effect(Effect::protection(GATEWAY, &format!("{} を保護", B.stock)));
-            return;
+            return self.refuse(client);
         }
 
         self.gateway.max_token = token;
@@ -250,6 +250,22 @@ impl World {
         } else {
             self.pen.arrow([name, GATEWAY], true, "通過");
             self.pass(client);
+        }
+    }
+
+    /// ゲートウェイの拒否を描く。規則を書き換えた実行のために、わけと保護は、事実であるときだけ添える。
+    fn refuse(&mut self, client: Client) {
+        let max = self.gateway.max_token;
+        let (label, why) = match client.token.cmp(&max) {
+            Ordering::Less => {
+                (format!("{} < {max} なので拒否", client.token), "トークンが古いので、")
+            }
+            _ => ("拒否".to_owned(), ""),
+        };
+        self.pen.arrow([client.name, GATEWAY], false, &label);
+        self.pen.say(&format!("{why}ゲートウェイが拒否した。"));
+        if let (A, [.., B]) = (client, &self.landed[..]) {
+            self.pen.effect(Effect::protection(GATEWAY, &format!("{} を保護", B.stock)));
         }
     }
 
@@ -292,20 +308,7 @@ impl World {
     fn land(&mut self, client: Client, sent: usize) {
         self.pen.arrow_since(sent, [self.sender(client), MALL], true, "上書き");
         self.pen.say(&format!("{} の {} がモールに届いた。", client.name, client.stock));
-        self.store(client.stock);
-
-        // B の値のあとに A の値が届いたら、更新の消失である。
-        if client == B {
-            self.b_landed_step = Some(self.pen.number());
-        } else if let Some(written) = self.b_landed_step {
-            let mut lost = Effect::harm(MALL, "更新の消失").erasing(written);
-            if self.defence == Defence::Sync {
-                // あとの同期で、正しい値に戻る害である。
-                lost = lost.containable();
-            }
-            self.pen.effect(lost);
-            self.outcome = format!("古い {} が、B の {} を上書きした", A.stock, B.stock);
-        }
+        self.store(client);
 
         // モールの応答は、すぐにゲートウェイへ戻る。
         if self.gateway.passed == Some(client) {
@@ -317,30 +320,68 @@ impl World {
     fn sync(&mut self) {
         self.pen.mark(B.name, "同期", &format!("B が、正本の {} を送った。", B.stock));
         self.pen.arrow([B.name, MALL], true, "上書き");
-        self.store(B.stock);
-        self.pen.effect(Effect::protection(MALL, "正しい値に戻る"));
-        self.outcome = format!("上書きされた値が、同期で {} に戻った", B.stock);
+        self.store(B);
     }
 
-    /// モールの値を書き換える。モールの値は、図の中にだけ持つ。
-    fn store(&mut self, stock: u32) {
-        self.pen.look(MALL, State::idle(&stock.to_string()));
-        self.pen.fact("値", &stock.to_string());
+    /// モールの値を `client` の値にする。届いた順序から、害と保護を判定する。
+    fn store(&mut self, client: Client) {
+        self.landed.push(client);
+        match self.landed[..] {
+            [.., B, A] => {
+                let lost = Effect::harm(MALL, "更新の消失").erasing(self.landed_step);
+                // 同期が控えていれば、あとで正しい値に戻る害である。
+                let is_containable = self.agenda.iter().any(|it| matches!(it, (_, Event::Sync)));
+                self.pen.effect(Effect { is_containable, ..lost });
+            }
+            [.., B, A, B] => self.pen.effect(Effect::protection(MALL, "正しい値に戻る")),
+            _ => {}
+        }
+        self.landed_step = self.pen.number();
+        self.show_stock();
     }
-}
 
-/// 最後に残った値のセル。途中で上書きされてから正しい値になった実行は、「戻る」と書く。
-#[must_use]
-pub fn cell(run: Timeline) -> RunCell {
-    // モールの値は `World::store` が図に書くので、図から読み戻す。
-    let last = run.steps.iter().rev().find_map(|step| step.facts.get("値"));
-    let is_wrong = last != Some(&B.stock.to_string());
-    // 前の手を打ち消す印(`erases`)は、更新の消失にだけつく。
-    let was_wrong = run.steps.iter().flat_map(|step| &step.effects).any(|it| it.erases.is_some());
-    let words = match (is_wrong, was_wrong) {
-        (true, _) => format!("{} が残る", A.stock),
-        (false, true) => format!("{} に戻る", B.stock),
-        (false, false) => format!("{} が残る", B.stock),
-    };
-    RunCell::run(is_wrong, &words, run)
+    /// モールの、いまの値。
+    fn stock(&self) -> u32 {
+        self.landed.last().map_or(FULL, |it| it.stock)
+    }
+
+    /// モールの値を描く。
+    fn show_stock(&mut self) {
+        let stock = self.stock().to_string();
+        self.pen.look(MALL, State::idle(&stock));
+        self.pen.fact("値", &stock);
+    }
+
+    /// 持ち主である間に送る値は、どれもモールに届いたか。
+    fn progress(&self) -> Progress {
+        let left = format!("{} が残った", self.stock());
+        if !self.agenda.is_empty() {
+            return Progress::CutOff(format!("予定は尽きず、モールには {left}"));
+        }
+        let holders: &[Client] = match self.delay {
+            Delay::Paused => &[B],
+            Delay::Short | Delay::Long => &[B, A],
+        };
+        match holders.iter().find(|it| !self.landed.contains(it)) {
+            Some(Client { name, stock, .. }) => Progress::stalled(
+                format!("{name} が書けず、{} が残る", self.stock()),
+                format!("{name} の {stock} はモールに届かず、{left}"),
+            ),
+            None => Progress::Done,
+        }
+    }
+
+    /// 届いた順序から、セルの言葉と結末を決める。
+    fn finish(self) -> (String, Judged) {
+        let stock = self.stock();
+        let (words, outcome) = match self.landed[..] {
+            [.., B, A] => ("が残る", format!("古い {stock} が、B の {} を上書きした", B.stock)),
+            [.., B, A, B] => ("に戻る", format!("上書きされた値が、同期で {stock} に戻った")),
+            // B の値が届かなかった実行の結末は、`progress` が述べる。
+            _ => ("が残る", format!("B の {stock} が最後に残った")),
+        };
+        let progress = self.progress();
+        let timeline = Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() };
+        (format!("{stock} {words}"), Judged::new(timeline, &progress))
+    }
 }

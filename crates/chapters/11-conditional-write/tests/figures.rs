@@ -29,8 +29,8 @@ fn serializable_or_row_locks_stop_write_skew() -> Result<()> {
 
 #[test]
 fn a_gateway_cannot_stop_what_it_has_passed() {
-    let run = mall::run(Defence::Gateway, Delay::Long);
-    pin_figure!(Figure::timeline("gateway", Provenance::Model, run));
+    let (_, run) = mall::run(Defence::Gateway, Delay::Long);
+    pin_figure!(Figure::timeline("gateway", Provenance::Model, run.timeline));
 }
 
 #[test]
@@ -44,9 +44,9 @@ fn only_syncing_ends_right_after_every_delay() {
     for defence in [Defence::Gateway, Defence::LockDelay, Defence::Stonith, Defence::Sync] {
         let mut row = vec![RunCell::text(defence.name())];
         for delay in delays {
-            let run = mall::run(defence, delay);
-            runs.push(run.clone());
-            row.push(mall::cell(run));
+            let (words, run) = mall::run(defence, delay);
+            runs.push(run.timeline.clone());
+            row.push(run.cell(&words));
         }
         rows.push(row);
     }

@@ -4,8 +4,7 @@
 mod stock;
 
 use anyhow::Result;
-use chart::Timeline;
-use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
+use pinning::{Figure, Judged, Provenance, RunCell, RunTable, pin_figure};
 use rusqlite::named_params;
 
 use crate::stock::{Guard, Stock, Writer};
@@ -90,17 +89,19 @@ fn lost_reply(stock: &mut Stock) -> Result<()> {
     Ok(())
 }
 
-/// A が読んでから書くまでの間に、管理画面が条件をつけずに引く。
+/// A が読んでから書くまでの間に、管理画面が条件をつけずに引く。A は、拒否されたらやり直す。
 fn bypass(stock: &mut Stock) -> Result<()> {
     stock.acquire(A, None)?;
     let seen = stock.read(A)?;
     stock.bypass(ADMIN)?;
-    stock.write(A, seen)?;
+    if !stock.write(A, seen)? {
+        stock.take(A)?;
+    }
     Ok(())
 }
 
 /// 条件 `guard` のもとで手順を実行し、起きた害の言葉と、図を返す。
-fn play(hazard: &Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline)> {
+fn play(hazard: &Hazard, guard: Guard) -> Result<(Option<&'static str>, Judged)> {
     let mut stock =
         Stock::new(&format!("{}({})", hazard.name, guard.name()), guard, hazard.writers)?;
     (hazard.steps)(&mut stock)?;
@@ -110,7 +111,7 @@ fn play(hazard: &Hazard, guard: Guard) -> Result<(Option<&'static str>, Timeline
 #[test]
 fn a_version_lets_a_zombie_beat_the_holder() -> Result<()> {
     let (_, run) = play(&REREADING_ZOMBIE, Guard::Version)?;
-    pin_figure!(Figure::timeline("zombie", Provenance::Recording, run));
+    pin_figure!(Figure::timeline("zombie", Provenance::Recording, run.timeline));
     Ok(())
 }
 
@@ -122,7 +123,7 @@ fn versions_and_tokens_stop_different_accidents() -> Result<()> {
         let mut row = vec![RunCell::text(hazard.name)];
         for guard in guards {
             let (harm, run) = play(hazard, guard)?;
-            row.push(RunCell::run(harm.is_some(), harm.unwrap_or("防ぐ"), run));
+            row.push(run.cell(harm.unwrap_or("防ぐ")));
         }
         rows.push(row);
     }

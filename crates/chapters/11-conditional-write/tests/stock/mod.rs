@@ -1,16 +1,20 @@
 //! SQLite の在庫の行。本に載せた文をそのまま送り、返ってきたとおりに時系列にする。
 
 use anyhow::Result;
-use chart::{Effect, Impact, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
 use model_types::{Deduction, Discrepancy, Ledger};
-use pinning::Findings;
-use rusqlite::{Connection, named_params};
+use pinning::{Judged, Progress};
+use rusqlite::Connection;
 
 const LANE: &str = "在庫";
 /// 初めの在庫の数。
 const FULL: i64 = 100;
 /// リース期間。単位は秒。
 const LEASE: u64 = 10;
+/// 数は合うがゾンビが書けたときの、セルの言葉。
+const ZOMBIE_WRITES: &str = "ゾンビが書ける";
+/// 読む前に、トークンを登録する文。
+const REGISTER: &str = include_str!("../../../../../book/files/conditional-write/register.sql");
 
 /// 書き込みにつける条件。トークンを比べるときは、読む前に登録する。
 #[derive(Clone, Copy, PartialEq)]
@@ -79,12 +83,16 @@ pub(crate) struct Stock {
     now: u64,
     /// 発行済みの、最大のトークン
     issued: i64,
+    /// 注文に取りかかったクライアント
+    started: Vec<Writer>,
+    /// 持ち主なのに、登録を拒否されたクライアント
+    shut_out: Option<Writer>,
     /// 書き込みに成功したクライアント。在庫は、その注文の分だけ減っているはずである
     shipped: Vec<Writer>,
     ledger: Ledger,
     pen: Pen,
-    /// 図に示す、害と保護
-    findings: Findings,
+    /// 最後の保護を、結末として述べる文
+    protection: Option<&'static str>,
     /// 起きた害を、表のセルに書く言葉
     harm: Option<&'static str>,
 }
@@ -99,10 +107,12 @@ impl Stock {
             guard,
             now: 0,
             issued: 0,
+            started: Vec::new(),
+            shut_out: None,
             shipped: Vec::new(),
             ledger: Ledger::default(),
             pen,
-            findings: Findings::default(),
+            protection: None,
             harm: None,
         };
         stock.end()?;
@@ -154,17 +164,20 @@ impl Stock {
     /// 行を読む。トークンの登録を拒否されたら、読まずに `None` を返す。
     pub(crate) fn read(&mut self, who: Writer) -> Result<Option<Row>> {
         let Writer { name, token, .. } = who;
+        self.started.push(who);
         // トークンを比べる条件では、読む前に登録する。登録は、それだけで 1 手になる。
         if self.guard != Guard::Version {
-            let params = named_params! { ":id": 1, ":token": token };
-            let rows = self.db.execute(
-                include_str!("../../../../../book/files/conditional-write/register.sql"),
-                params,
-            )?;
+            let sent = Row { token, ..self.row()? };
             let words = format!("{name} がトークン {token} の登録を送った。");
-            self.answered(who, "登録", &words, self.refusal(who, None, rows)?);
+            let is_accepted = self.send(who, REGISTER, sent, "登録", &words)?;
+            if !is_accepted {
+                self.note_protection(who, None)?;
+                if !self.is_zombie(who) {
+                    self.shut_out = Some(who);
+                }
+            }
             self.end()?;
-            if rows == 0 {
+            if !is_accepted {
                 return Ok(None);
             }
         }
@@ -180,20 +193,20 @@ impl Stock {
     pub(crate) fn write(&mut self, who: Writer, seen: Option<Row>) -> Result<bool> {
         let Some(seen) = seen else { return Ok(false) };
         let value = seen.value - who.count;
-        let params =
-            [(":id", 1), (":stock", value), (":version", seen.version), (":token", who.token)];
-        let rows = self.update(&params)?;
-
+        let sent = Row { value, version: seen.version, token: who.token };
         let words = format!("{} が {value} を書く文を送った。", who.name);
-        self.answered(who, &format!("書込 {value}"), &words, self.refusal(who, Some(seen), rows)?);
+        let is_accepted =
+            self.send(who, self.guard.sql(), sent, &format!("書込 {value}"), &words)?;
         if self.guard != Guard::Token {
             self.pen.mark(who.name, &format!("バージョン {}", seen.version), "");
         }
-        if rows == 1 {
+        if is_accepted {
             self.audit(who)?;
+        } else {
+            self.note_protection(who, Some(seen))?;
         }
         self.end()?;
-        Ok(rows == 1)
+        Ok(is_accepted)
     }
 
     /// 読んで、続けて書く。書けたかを返す。
@@ -204,39 +217,48 @@ impl Stock {
 
     /// バージョンもトークンも使わずに引く。
     pub(crate) fn bypass(&mut self, who: Writer) -> Result<()> {
-        let rows = self.db.execute("UPDATE items SET stock = stock - ?1", [who.count])?;
+        let sql = format!("UPDATE items SET stock = stock - {}", who.count);
         let words = format!("{}が、バージョンを進めずに {} 個を引いた。", who.name, who.count);
-        self.answered(
-            who,
-            &format!("{} を引く", who.count),
-            &words,
-            self.refusal(who, None, rows)?,
-        );
-        self.audit(who)?;
+        if self.send(who, &sql, self.row()?, &format!("{} を引く", who.count), &words)? {
+            self.audit(who)?;
+        }
         self.end()
     }
 
-    /// 起きた害の言葉と、図。
-    pub(crate) fn finish(mut self) -> Result<(Option<&'static str>, Timeline)> {
-        // 何でも拒否する SQL を、防いだことにしない。
-        if self.shipped.iter().all(|it| it.token == 0) && self.harm.is_none() {
-            self.harm = Some("持ち主も書けない");
-            let effect = Effect::harm(LANE, "持ち主を拒否");
-            self.findings.add(self.pen.number() - 1, effect, "持ち主の書き込みまで拒否された");
-        }
-        let mut timeline = self.findings.mark(self.pen.finish(), "どの更新も失われなかった");
-        timeline.unit = "秒".to_owned();
+    /// 起きた害の言葉と、判定した図。結末には、最後の在庫を使う。
+    pub(crate) fn finish(self) -> Result<(Option<&'static str>, Judged)> {
+        let left = self.row()?.value;
+        let outcome = match self.harm {
+            _ if left != self.due() => format!("{} のはずの在庫が、{left} になった", self.due()),
+            Some(ZOMBIE_WRITES) => "在庫の数は合うが、もう持ち主でないゾンビが書けた".to_owned(),
+            Some(_) => format!("在庫は {left} で数は合うが、途中では食い違った"),
+            None => self.protection.unwrap_or("どの更新も失われなかった").to_owned(),
+        };
+        // 何でも拒否する SQL を、防いだことにしない。残ってよいのは、ゾンビの注文だけである。
+        let is_left = |it: &&Writer| !self.is_zombie(**it) && !self.shipped.contains(it);
+        let stalled = |what: String| {
+            Progress::stalled("持ち主も書けない", format!("{what}、在庫は {left} で終わった"))
+        };
+        let progress = match (self.shut_out, self.started.iter().find(is_left)) {
+            (Some(it), _) => stalled(format!("持ち主({})の登録が拒否され", it.name)),
+            (_, Some(it)) => {
+                stalled(format!("持ち主({})の {} 個の注文を引けず", it.name, it.count))
+            }
+            (None, None) => Progress::Done,
+        };
+        let timeline = Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() };
         timeline.check()?;
-        // 表のセルと図で、害の有無が食い違ってはならない。
-        assert_eq!(self.harm.is_some(), timeline.impact() == Some(Impact::Harm));
-        Ok((self.harm, timeline))
+        Ok((self.harm, Judged::new(timeline, &progress)))
     }
 
-    /// 条件つきの `UPDATE` を送り、更新された行数を返す。
-    fn update(&self, params: &[(&str, i64)]) -> Result<usize> {
-        let mut statement = self.db.prepare(self.guard.sql())?;
+    /// `sent` の値を渡して `sql` を実行し、更新された行数を返す。
+    fn update(&self, sql: &str, sent: Row) -> Result<usize> {
+        let Row { value, version, token } = sent;
+        let mut statement = self.db.prepare(sql)?;
         // 文によって使う名前が違うので、その文にあるものだけを渡す。
-        for &(name, value) in params {
+        for (name, value) in
+            [(":id", 1), (":stock", value), (":version", version), (":token", token)]
+        {
             if let Some(index) = statement.parameter_index(name)? {
                 statement.raw_bind_parameter(index, value)?;
             }
@@ -249,34 +271,59 @@ impl Stock {
         (1..self.issued).contains(&who.token)
     }
 
-    /// 更新が 0 行だったなら、いまの行から分かるわけ。`seen` は、条件にした行である。
-    fn refusal(&self, who: Writer, seen: Option<Row>, rows: usize) -> Result<Option<String>> {
-        let Row { version, token, .. } = self.row()?;
-        Ok(match seen {
-            _ if rows > 0 => None,
-            _ if who.token < token => Some(format!("{} < {token} なので拒否", who.token)),
-            Some(it) if it.version != version => {
-                Some(format!("{} ≠ {version} なので拒否", it.version))
-            }
-            _ => Some("拒否".to_owned()),
+    /// `sql` が `sent` を受理するか。試すだけで、行は変えない。
+    fn would_accept(&self, sql: &str, sent: Row) -> Result<bool> {
+        // コミットしないトランザクションは、捨てるときにロールバックされる。
+        let _trial = self.db.unchecked_transaction()?;
+        Ok(self.update(sql, sent)? > 0)
+    }
+
+    /// `sql` が `sent` を拒否したわけ。SQL は行数しか答えないので、同じ文に聞き直す。
+    /// いまの行と同じ値なら通り、トークンかバージョンだけを `sent` の値にすると通らないなら、それがわけである。
+    fn refusal(&self, sql: &str, sent: Row) -> Result<String> {
+        let row = Row { value: sent.value, ..self.row()? };
+        let is_cause = |changed| -> Result<bool> {
+            Ok(self.would_accept(sql, row)? && !self.would_accept(sql, changed)?)
+        };
+        Ok(if is_cause(Row { token: sent.token, ..row })? {
+            let sign = if sent.token < row.token { '<' } else { '>' };
+            format!("{} {sign} {} なので拒否", sent.token, row.token)
+        } else if is_cause(Row { version: sent.version, ..row })? {
+            format!("{} ≠ {} なので拒否", sent.version, row.version)
+        } else {
+            "拒否".to_owned()
         })
     }
 
-    /// `who` の送った文が `rows` 行を更新したことを描く。0 行なら、拒否されている。
-    fn answered(&mut self, who: Writer, label: &str, words: &str, refusal: Option<String>) {
-        let rows = usize::from(refusal.is_none());
+    /// `who` が `sql` を送り、その応答を描く。受理されたかを返す。
+    fn send(
+        &mut self,
+        who: Writer,
+        sql: &str,
+        sent: Row,
+        label: &str,
+        words: &str,
+    ) -> Result<bool> {
+        let rows = self.update(sql, sent)?;
+        let answer = if rows == 0 { self.refusal(sql, sent)? } else { "受理".to_owned() };
         self.pen.mark(who.name, label, &format!("{words}更新されたのは {rows} 行だった。"));
-        self.pen.arrow([who.name, LANE], rows == 1, refusal.as_deref().unwrap_or("受理"));
-        // 拒否には、保護の印をつける。ただし、害が起きたあとの拒否は、守ったことにならない。
-        if rows == 1 || self.harm.is_some() {
-            return;
-        }
-        let (label, outcome) = if self.is_zombie(who) {
-            ("ゾンビを拒否", "ゾンビを拒否し、持ち主の更新が残った")
-        } else {
-            ("更新を保護", "古い値から計算した書き込みを拒否した")
+        self.pen.arrow([who.name, LANE], rows > 0, &answer);
+        Ok(rows > 0)
+    }
+
+    /// `who` への拒否が何かを守ったなら、保護の印を置く。`seen` は、書く値のもとにした行である。
+    fn note_protection(&mut self, who: Writer, seen: Option<Row>) -> Result<()> {
+        let stock = self.row()?.value;
+        let (label, outcome) = match seen {
+            // 害が起きたあとの拒否は、守ったことにならない。
+            _ if self.harm.is_some() => return Ok(()),
+            _ if self.is_zombie(who) => ("ゾンビを拒否", "ゾンビを拒否し、持ち主の更新が残った"),
+            Some(it) if it.value != stock => ("更新を保護", "古い値から計算した書き込みを拒否した"),
+            _ => return Ok(()),
         };
-        self.findings.add(self.pen.number(), Effect::protection(LANE, label), outcome);
+        self.pen.effect(Effect::protection(LANE, label));
+        self.protection = Some(outcome);
+        Ok(())
     }
 
     /// `who` の書き込みが成功したあとの在庫を、成功した注文の合計と比べる。
@@ -295,18 +342,14 @@ impl Stock {
         let after = self.row()?.value;
         let step = self.pen.number();
         let write = Deduction { order, quantity: who.count, before, after };
-        let mismatch = format!("{} のはずの在庫が、{after} になった", self.due());
-        let (cell, effect, outcome) = match self.ledger.accept(write, step) {
-            Some(it @ Discrepancy::Lost(_)) => ("更新が消える", it.effect(LANE), mismatch),
-            Some(it @ Discrepancy::Twice) => ("2 回引く", it.effect(LANE), mismatch),
-            None if self.is_zombie(who) => {
-                let outcome = "在庫の数は合うが、もう持ち主でないゾンビが書けた".to_owned();
-                ("ゾンビが書ける", Effect::harm(LANE, "ゾンビを受理"), outcome)
-            }
+        let (cell, effect) = match self.ledger.accept(write, step) {
+            Some(it @ Discrepancy::Lost(_)) => ("更新が消える", it.effect(LANE)),
+            Some(it @ Discrepancy::Twice) => ("2 回引く", it.effect(LANE)),
+            None if self.is_zombie(who) => (ZOMBIE_WRITES, Effect::harm(LANE, "ゾンビを受理")),
             None => return Ok(()),
         };
         self.harm = Some(cell);
-        self.findings.add(step, effect, outcome);
+        self.pen.effect(effect);
         Ok(())
     }
 
