@@ -56,7 +56,7 @@ pub fn adaptive_table(trace: &Trace, interval: Millis) -> Table {
     let late = renewals.iter().filter(|it| it.is_late()).count();
 
     let row = |name: &str, mean, longest, late| {
-        [name.to_owned(), format!("{mean} ms"), format!("{longest} ms"), count(late)]
+        [name.to_owned(), format!("{mean} ms"), format!("{longest} ms"), count(late, gaps.len())]
     };
     // 固定長では、平均も最長もその長さになる。
     let fixed = |name, length| row(name, length, length, trace.false_expiries(length, interval));

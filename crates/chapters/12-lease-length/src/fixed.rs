@@ -9,16 +9,19 @@ use crate::trace::{Millis, Trace};
 pub fn fixed_table(trace: &Trace, lengths: &[Millis]) -> Table {
     let rows = lengths.iter().map(|&length| {
         let interval = length / 3;
-        let expiries = count(trace.false_expiries(length, interval));
+        let expiries = count(trace.false_expiries(length, interval), trace.gaps(interval).len());
         // クラッシュは、平均すると延長と延長の真ん中で起きる。
         [seconds(length), seconds(length - interval), expiries, seconds(length - interval / 2)]
     });
     Table::of(["リース", "耐えられる停止", "誤失効", "引き継ぎ時間"], rows)
 }
 
-/// 誤失効の回数のセル。
-pub(crate) fn count(expiries: usize) -> String {
-    Status::of(expiries > 0).cell(&format!("{expiries} 回")).to_string()
+/// `renewals` 回の延長のうちの、誤失効の回数のセル。延長がなければ、0 回でも何も確かめていない。
+pub(crate) fn count(expiries: usize, renewals: usize) -> String {
+    match renewals {
+        0 => Status::Harmful.cell("延長が 1 回もない").to_string(),
+        _ => Status::of(expiries > 0).cell(&format!("{expiries} 回")).to_string(),
+    }
 }
 
 fn seconds(length: Millis) -> String {

@@ -61,22 +61,22 @@ impl Trace {
     /// 前の延長の `interval` 後に次を送る持ち主の、実際の間隔。止まっていれば、再開してから送る。
     #[must_use]
     pub fn gaps(&self, interval: Millis) -> Vec<Millis> {
-        // 間隔が 0 だと、時刻が進まず、ループが終わらない。
+        // 間隔が 0 だと、時刻が進まない。
         let interval = interval.max(1);
-        let mut gaps = Vec::new();
-        let mut sent = 0;
         let mut ahead = self.pauses.iter().peekable();
-        while self.duration - sent >= interval {
-            let mut due = sent + interval;
+        let next = |sent: &Millis| {
+            let mut due = sent.checked_add(interval).filter(|due| *due <= self.duration)?;
             // 予定の時刻までに始まった停止を読み進める。
             // 予定が停止の途中なら、その終わりまで遅らせる。
             while let Some((_, end)) = ahead.next_if(|(start, _)| *start <= due) {
                 due = due.max(*end);
             }
-            gaps.push(due - sent);
-            sent = due;
-        }
-        gaps
+            Some(due)
+        };
+        // 延長がいちばん多いのは、一度も止まらなかった場合である。先頭の 0 は、取得の時刻である。
+        let most = (self.duration / interval) as usize;
+        let sends: Vec<Millis> = std::iter::successors(Some(0), next).take(most + 1).collect();
+        sends.windows(2).map(|pair| pair[1] - pair[0]).collect()
     }
 
     /// 長さ `length` のリースを `interval` ごとに延長したときの、誤失効の回数。

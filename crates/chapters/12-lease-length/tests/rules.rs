@@ -1,7 +1,7 @@
 //! 停止の測り方、誤失効の数え方、待ち行列、故障検出器。
 
 use anyhow::Result;
-use lease_length::{Detector, Trace, TraceError, responses};
+use lease_length::{Detector, Trace, TraceError, fixed_table, responses};
 
 /// 「始まり,長さ」の行に、ヘッダーをつけて読む。
 fn trace(rows: &str) -> Result<Trace, TraceError> {
@@ -46,6 +46,14 @@ fn a_lease_always_survives_only_pauses_below_its_length_less_the_interval() -> R
         }
         assert_eq!(expired, expected, "{pause}");
     }
+    Ok(())
+}
+
+#[test]
+fn a_lease_that_is_never_renewed_in_the_trace_is_not_safe() -> Result<()> {
+    // 記録は 100 ミリ秒で、延長の間隔は、100 ミリ秒と 101 ミリ秒である。
+    let table = fixed_table(&trace("100,0")?, &[300, 303]);
+    assert_eq!([&table.rows[0][2], &table.rows[1][2]], ["✓ 0 回", "✗ 延長が 1 回もない"]);
     Ok(())
 }
 
