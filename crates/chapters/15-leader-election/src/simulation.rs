@@ -2,11 +2,12 @@
 //!
 //! B は毎秒 Lease を読むので、取得できる最も早い時刻に取得する。引き継いだあとの B の延長は省く。
 
-use chart::{Effect, Kind, Lane, Pen, Stop, Timeline};
+mod narrate;
+
+use chart::{Kind, Lane, Pen};
 use model_types::Client::{self, A, B};
-use model_types::{
-    Clients, Clock, Hold, Time, Token, belief_bar, holder_bar, rival_lanes, show_believers,
-};
+use model_types::{Clients, Clock, Time, Token, rival_lanes};
+use pinning::Judged;
 
 use crate::elector::{Candidate, Lease, Timing};
 use crate::stock::{Ending, Stock};
@@ -21,6 +22,8 @@ const WRITE_AFTER: Time = 3;
 /// A が一時停止する秒数と、一時停止のない筋書きを実行する秒数。
 const PAUSE: Time = 20;
 const LENGTH: Time = 60;
+/// どの筋書きも、この秒数で打ち切る。
+const LONGEST: Time = 3600;
 
 /// A に起こす障害。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,21 +66,19 @@ pub struct Scenario {
     pub epoch: Epoch,
     /// A に起こす障害
     pub incident: Incident,
-    /// 障害の始まる時刻。A が時刻 0 に取得するので、1 以上にする
+    /// 障害の始まる時刻。A が時刻 0 に取得するので、0 は 1 とみなす
     pub onset: Time,
 }
 
 /// [`Scenario::run`] の結果。
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// 2 つのワーカーが動いていた秒数
+    /// 2 つのワーカーが動いていた秒数。一時停止の筋書きでは、A が再開してからの分を含まない
     pub overlap: Time,
-    /// 実行の終わりまでに、B が取得したか
-    pub is_taken_over: bool,
     /// 在庫に起きたこと
     pub ending: Ending,
-    /// 図。A と B の帯は、ワーカーを起動してから止めるまでを表す
-    pub timeline: Timeline,
+    /// 判定した図。A と B の帯は、ワーカーを起動してから止めるまでを表す
+    pub judged: Judged,
 }
 
 impl Scenario {
@@ -94,13 +95,24 @@ impl Scenario {
     /// 実行する。`title` は図の題。
     #[must_use]
     pub fn run(self, title: &str) -> Run {
-        let mut simulation = Simulation::new(self, title);
+        let scenario = Scenario { onset: self.onset.max(1), ..self };
+        let mut simulation = Simulation::new(scenario, title);
         simulation.take(A);
-        let last = if self.pauses() { self.onset.saturating_add(PAUSE) } else { LENGTH };
-        while simulation.now < last {
+        for _ in 0..scenario.length().min(LONGEST) {
             simulation.tick();
         }
+        // 読み書きの途中のワーカーには、書き終えるまでの時間を与える。
+        for _ in 0..WRITE_AFTER {
+            simulation.now += 1;
+            simulation.work(A);
+            simulation.work(B);
+        }
         simulation.finish()
+    }
+
+    /// 選出を動かす秒数。一時停止の筋書きでは、A が再開するまでである。
+    fn length(&self) -> Time {
+        if self.pauses() { self.onset.saturating_add(PAUSE) } else { LENGTH }
     }
 
     /// A が一時停止する筋書きか。在庫が登場するのは、この筋書きだけである。
@@ -118,8 +130,8 @@ struct Simulation {
     is_deleted: bool,
     /// データベースにある、エポックのカウンター
     counter: u64,
-    /// A と B の取得と、その時刻。在庫を書いたら `None` に戻す
-    holds: [Option<(Hold, Time)>; 2],
+    /// A と B が取得したときのエポックと、その時刻
+    holds: [Option<(Token, Time)>; 2],
     /// ワーカーを起動して、まだ止めていない Pod
     workers: Clients,
     /// A が最後に延長できた時刻。降りるか解放したら `None`
@@ -128,6 +140,8 @@ struct Simulation {
     stops_at: Option<Time>,
     /// A が一時停止しているか
     is_paused: bool,
+    /// 障害の前に、A がリーダーとして働けなくなった時刻
+    faltered_at: Option<Time>,
     /// B から見た Lease
     candidate: Candidate,
     /// 2 つのワーカーが同時に動いた秒数の累計
@@ -155,6 +169,7 @@ impl Simulation {
             renewed_at: Some(0),
             stops_at: None,
             is_paused: false,
+            faltered_at: None,
             candidate: Candidate::default(),
             overlap: 0,
             stock: Stock::default(),
@@ -172,9 +187,7 @@ impl Simulation {
     fn tick(&mut self) {
         // まず、いまの時刻を締めくくる。B は、A の操作がすべて済んでから Lease を読む。
         self.campaign();
-        if self.is_overlapping() {
-            self.overlap += 1;
-        }
+        self.watch();
 
         // 次の時刻は障害から始める。その時刻のワーカーと A の延長は、もう障害の影響を受ける。
         self.now += 1;
@@ -182,11 +195,6 @@ impl Simulation {
         self.work(A);
         self.work(B);
         self.lead();
-    }
-
-    /// 2 つのワーカーが、同時に動いているか。一時停止している A は、動いているとはみなさない。
-    fn is_overlapping(&self) -> bool {
-        self.workers.is_many() && !self.is_paused
     }
 
     /// 障害が始まってからの秒数に応じて、筋書きの出来事を起こす。
@@ -223,18 +231,13 @@ impl Simulation {
         if !is_running || !self.scenario.pauses() {
             return;
         }
-        let Some((hold, since)) = self.holds[who as usize] else { return };
-        let is_accepted = match self.now - since {
-            READ_AFTER => self.stock.read(&mut self.pen, who, hold),
-            // 一時停止で書く時刻を過ぎた A は、再開した時刻に書く。
-            WRITE_AFTER.. => {
-                // 書くのは、取得ごとに 1 回だけである。
-                self.holds[who as usize] = None;
-                self.stock.write(&mut self.pen, who, hold)
-            }
-            _ => return,
-        };
-        if !is_accepted {
+        let Some((epoch, since)) = self.holds[who as usize] else { return };
+        // 一時停止でその時刻を過ぎた A は、再開した時刻に続きをする。
+        let due = if self.stock.is_waiting(who) { READ_AFTER } else { WRITE_AFTER };
+        if self.now - since < due {
+            return;
+        }
+        if !self.stock.advance(&mut self.pen, who, epoch) {
             self.workers.remove(who);
         }
         self.end_step();
@@ -270,12 +273,24 @@ impl Simulation {
         }
     }
 
+    /// `who` が Lease のリーダーを `holder` にする。拒否されたら、操作の名前 `label` で図に描く。
+    fn update(&mut self, who: Client, holder: Option<Client>, label: &str) -> bool {
+        // このモデルでは、読んでから書くまでに誰も割り込まないので、規則が正しければ成功する。
+        let is_updated = self.lease.update(self.lease.resource_version, holder);
+        if !is_updated {
+            let words = format!("{who} の{label}が拒否された。");
+            self.pen.mark(&who.to_string(), &format!("{label} 拒否"), &words);
+            self.end_step();
+        }
+        is_updated
+    }
+
     /// A が Lease を延長する。
     fn renew(&mut self) {
-        // 最新のバージョンを渡すので、この更新は必ず成功する。
-        self.lease.update(self.lease.resource_version, Some(A));
-        self.renewed_at = Some(self.now);
-        self.tell("延長", "A が延長した。");
+        if self.update(A, Some(A), "延長") {
+            self.renewed_at = Some(self.now);
+            self.tell("延長", "A が延長した。");
+        }
     }
 
     /// A が延長をあきらめて降り、ワーカーに停止を指示する。
@@ -289,9 +304,10 @@ impl Simulation {
 
     /// A が Lease を解放し、延長をやめる。
     fn release(&mut self) {
-        self.lease.update(self.lease.resource_version, None);
         self.renewed_at = None;
-        self.tell("解放", "A が Lease を解放した。");
+        if self.update(A, None, "解放") {
+            self.tell("解放", "A が Lease を解放した。");
+        }
     }
 
     /// 終了処理の終わる時刻になっていれば、A のワーカーを止める。
@@ -314,79 +330,22 @@ impl Simulation {
 
     /// `who` が Lease を取得して、ワーカーを起動する。
     fn take(&mut self, who: Client) {
-        // このモデルでは、Lease を読んでから書くまでに誰も割り込まないので、更新は必ず成功する。
-        self.lease.update(self.lease.resource_version, Some(who));
+        if !self.update(who, Some(who), "取得") {
+            return;
+        }
         // client-go は、作り直す Lease の回数を 0 にする。
         if self.is_deleted {
             self.lease.lease_transitions = 0;
         }
 
-        // カウンターは取得のたびに進むので、エポックに使わないときも、取得の通し番号になる。
         self.counter += 1;
         let epoch = match self.scenario.epoch {
             Epoch::None => None,
             Epoch::Transitions => Some(Token(self.lease.lease_transitions)),
             Epoch::Counter => Some(Token(self.counter)),
         };
-        let hold = Hold { token: epoch.unwrap_or(Token::NONE), grant: self.counter };
-        self.holds[who as usize] = Some((hold, self.now));
+        self.holds[who as usize] = Some((epoch.unwrap_or(Token::NONE), self.now));
         self.workers.add(who);
-
-        // 取得を図に描く。
-        self.pen.mark(&who.to_string(), "取得", &format!("{who} が Lease を取得した。"));
-        if let Some(epoch) = epoch {
-            self.pen.mark(&who.to_string(), &format!("エポック {epoch}"), "");
-        }
-        self.pen.fact("エポック", &hold.token.to_string());
-        if self.is_overlapping() {
-            self.pen.effect(Effect::harm(&who.to_string(), "同時に実行"));
-        }
-        self.end_step();
-    }
-
-    /// A に起きたことを、1 つの手にする。
-    fn tell(&mut self, label: &str, words: &str) {
-        self.pen.mark("A", label, words);
-        self.end_step();
-    }
-
-    /// A の故障を、1 手として描く。
-    fn fail(&mut self, label: &str, words: &str) {
-        self.pen.fault("A", label, words);
-        self.end_step();
-    }
-
-    /// いまの状態を各レーンに描き、手を終える。Lease の持ち主でないワーカーの帯は、白抜きにする。
-    fn end_step(&mut self) {
-        show_believers(&mut self.pen, self.workers);
-        for who in [A, B] {
-            let mut bar =
-                belief_bar(self.workers.has(who), self.lease.holder_identity == Some(who));
-            if who == A && self.is_paused {
-                bar = bar.stopped(Some(Stop::Paused));
-            }
-            self.pen.look(&who.to_string(), bar);
-        }
-
-        self.pen.look(LEASE, holder_bar(self.lease.holder_identity));
-        if self.scenario.pauses() {
-            self.stock.show(&mut self.pen);
-        }
-        self.pen.end(self.now);
-    }
-
-    /// 図に結末の文を添えて、結果にまとめる。
-    fn finish(self) -> Run {
-        let is_taken_over = self.lease.holder_identity == Some(B);
-        let outcome = match self.overlap {
-            // 一時停止の筋書きでは、重なった秒数によらず、在庫に起きたことを結末にする。
-            _ if self.scenario.pauses() => self.stock.outcome(),
-            0 if !is_taken_over => format!("{LENGTH} 秒たっても、B は引き継がなかった"),
-            0 => "A のワーカーが止まってから、B が引き継いだ".to_owned(),
-            seconds => format!("2 つのワーカーが、{seconds} 秒の間、同時に動いた"),
-        };
-        let unit = "秒".to_owned();
-        let timeline = Timeline { unit, outcome, ..self.pen.finish() };
-        Run { overlap: self.overlap, is_taken_over, ending: self.stock.ending(), timeline }
+        self.tell_take(who, epoch);
     }
 }

@@ -10,7 +10,7 @@ const CUT: Scenario = Scenario::CUT;
 #[test]
 fn an_isolated_leader_stops_in_time_by_default() {
     let run = CUT.run("既定値の A が孤立する");
-    pin_figure!(Figure::timeline("cut", Provenance::ProductModel, run.timeline));
+    pin_figure!(Figure::timeline("cut", Provenance::ProductModel, run.judged.timeline));
 }
 
 /// `RetryPeriod` との和が `LeaseDuration` を超えるまで、`RenewDeadline` を延ばす。
@@ -18,7 +18,7 @@ fn an_isolated_leader_stops_in_time_by_default() {
 fn a_long_renew_deadline_lets_workers_overlap() {
     let timing = Timing { lease_duration: 15, renew_deadline: 14, retry_period: 2 };
     let run = Scenario { timing, ..CUT }.run("RenewDeadline を延ばした A が孤立する");
-    pin_figure!(Figure::timeline("long_deadline", Provenance::ProductModel, run.timeline));
+    pin_figure!(Figure::timeline("long_deadline", Provenance::ProductModel, run.judged.timeline));
 }
 
 #[test]
@@ -35,12 +35,11 @@ fn workers_overlap_unless_the_old_one_stops_in_time() {
     ];
     let row = |(name, scenario): (&str, Scenario)| {
         let run = scenario.run(name);
-        let (is_harmful, words) = match run.overlap {
-            0 if run.is_taken_over => (false, "重ならない".to_owned()),
-            0 => (true, "引き継がない".to_owned()),
-            seconds => (true, format!("{seconds} 秒重なる")),
+        let words = match run.overlap {
+            0 => "重ならない".to_owned(),
+            seconds => format!("{seconds} 秒重なる"),
         };
-        vec![RunCell::text(name), RunCell::run(is_harmful, &words, run.timeline)]
+        vec![RunCell::text(name), run.judged.cell(&words)]
     };
     let header = ["A に起きること", "ワーカー"].map(str::to_owned).into();
     let table = RunTable { header, rows: cases.map(row).into() };
@@ -52,7 +51,7 @@ fn an_epoch_fences_off_a_paused_leader() {
     let incident = Incident::Pause { deletes: false };
     let scenario = Scenario { epoch: Epoch::Counter, incident, ..CUT };
     let run = scenario.run("一時停止していたリーダーが書く");
-    pin_figure!(Figure::timeline("fenced", Provenance::ProductModel, run.timeline));
+    pin_figure!(Figure::timeline("fenced", Provenance::ProductModel, run.judged.timeline));
 }
 
 #[test]
@@ -71,13 +70,15 @@ fn only_a_database_counter_outlives_a_deleted_lease() {
         for (case, deletes) in cases {
             let scenario = Scenario { epoch, incident: Incident::Pause { deletes }, ..CUT };
             let run = scenario.run(&format!("{case}(エポック: {name})"));
-            let (is_harmful, words) = match run.ending {
-                Ending::LostUpdate => (true, "更新の消失"),
-                Ending::HolderRejected => (true, "新しい B を拒否"),
-                Ending::Protected => (false, "A を拒否"),
-                Ending::Untouched | Ending::Shipped(_) => (false, "競合しない"),
+            let words = match run.ending {
+                Ending::LostUpdate => "更新の消失".to_owned(),
+                Ending::HolderRejected(who) => format!("新しい {who} を拒否"),
+                _ if run.overlap > 0 => format!("{} 秒重なる", run.overlap),
+                Ending::Protected => "A を拒否".to_owned(),
+                Ending::Untouched => "誰も出荷しない".to_owned(),
+                Ending::Shipped(_) | Ending::BothShipped => "競合しない".to_owned(),
             };
-            cells.push(RunCell::run(is_harmful, words, run.timeline));
+            cells.push(run.judged.cell(&words));
         }
         cells
     };

@@ -6,10 +6,10 @@ use model_types::Clock;
 
 const CUT: Scenario = Scenario::CUT;
 
-/// 障害の始まる時刻を 1 秒ずつずらしても、ワーカーが重ならないか。
+/// 障害の始まる時刻を 1 秒ずつずらしても、ワーカーが重ならずに引き継ぐか。
 fn never_overlaps(scenario: Scenario) -> bool {
     // 試す `retry_period` は最長で 4 秒なので、この幅で延長の周期のどの位置も通る。
-    (5..10).all(|onset| Scenario { onset, ..scenario }.run("").overlap == 0)
+    (5..10).all(|onset| !Scenario { onset, ..scenario }.run("").judged.is_harmful())
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn only_an_epoch_that_never_goes_back_survives_a_deletion() {
         [false, true].map(|deletes| run(deletes).ending)
     };
     assert_eq!(endings(Epoch::None), [Ending::LostUpdate; 2]);
-    assert_eq!(endings(Epoch::Transitions), [Ending::Protected, Ending::HolderRejected]);
+    assert_eq!(endings(Epoch::Transitions), [Ending::Protected, Ending::HolderRejected(B)]);
     assert_eq!(endings(Epoch::Counter), [Ending::Protected; 2]);
 }
 
@@ -76,5 +76,60 @@ fn only_an_epoch_that_never_goes_back_survives_a_deletion() {
 fn a_lease_longer_than_the_run_ends_with_no_successor() {
     let timing = Timing { lease_duration: 100, ..Timing::KUBERNETES };
     let run = Scenario { timing, ..Scenario::CUT }.run("");
-    assert_eq!(run.timeline.outcome, "60 秒たっても、B は引き継がなかった");
+    assert_eq!(run.judged.timeline.outcome, "60 秒たっても、B は引き継がなかった");
+}
+
+/// エポックをカウンターで作り、A が一時停止する筋書き。
+const PAUSED: Scenario =
+    Scenario { epoch: Epoch::Counter, incident: Incident::Pause { deletes: false }, ..CUT };
+
+/// 端末に出る、結末の行。
+fn last_line(scenario: Scenario) -> String {
+    scenario.run("").judged.timeline.text().lines().last().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn the_ending_names_everyone_who_shipped_whenever_the_pause_begins() {
+    // 読む前に止まった A は、再開してから登録して、拒否される。
+    let refused = "結末: 【保護】古い持ち主を拒否し、在庫は 95 のまま残った";
+    assert_eq!(last_line(Scenario { onset: 1, ..PAUSED }), refused);
+    let both = "結末: A も B も出荷し、在庫は 92 になった";
+    assert_eq!(last_line(Scenario { onset: 1, epoch: Epoch::None, ..PAUSED }), both);
+    assert_eq!(last_line(Scenario { onset: 5, ..PAUSED }), both);
+}
+
+#[test]
+fn a_pause_shorter_than_the_lease_needs_no_successor() {
+    let lasting = |lease_duration| {
+        last_line(Scenario { timing: Timing { lease_duration, ..CUT.timing }, ..PAUSED })
+    };
+    assert_eq!(lasting(30), "結末: A だけが出荷し、在庫は 97 になった");
+    // B は A の再開の直前に引き継ぐので、書くのは再開のあとになる。
+    assert_eq!(lasting(19), "結末: 【保護】古い持ち主を拒否し、在庫は 95 のまま残った");
+}
+
+#[test]
+fn a_candidate_that_never_takes_over_is_not_safe() {
+    let stopped = Scenario { clock: Clock::with_rate((0, 1)), epoch: Epoch::None, ..PAUSED };
+    assert_eq!(last_line(stopped), "結末: 【害】23 秒たっても、B は引き継がなかった");
+}
+
+#[test]
+fn a_leader_that_steps_down_for_no_reason_is_not_safe() {
+    let timing = Timing { renew_deadline: 0, ..CUT.timing };
+    let early = "結末: 【害】障害は 3 秒に始まるのに、A は 2 秒にはもう働けなかった";
+    assert_eq!(last_line(Scenario { timing, ..CUT }), early);
+}
+
+#[test]
+fn an_overlap_before_the_pause_is_told_with_the_stock() {
+    let timing = Timing { lease_duration: 1, ..CUT.timing };
+    let line = last_line(Scenario { timing, ..PAUSED });
+    assert!(line.starts_with("結末: 【害】2 つのワーカーが、"), "{line}");
+    assert!(line.contains("在庫"), "{line}");
+}
+
+#[test]
+fn a_pause_that_never_comes_is_cut_off() {
+    assert!(last_line(Scenario { onset: u64::MAX, ..PAUSED }).contains("打ち切った"));
 }

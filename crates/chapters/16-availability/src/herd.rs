@@ -178,7 +178,8 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
 fn settled_at(valid: &[usize]) -> Option<usize> {
     // 誰かが欠けていた最後の秒の、次の秒。一度も欠けていなければ 0 である。
     let settled = valid.iter().rposition(|count| *count < CLIENTS).map_or(0, |at| at + 1);
-    if settled < valid.len() { Some(settled) } else { None }
+    // 1 リースの間も続かないうちに実行が終わったなら、たまたまそろっただけかもしれない。
+    valid.get(settled + (LEASE / SECOND) as usize).map(|_| settled)
 }
 
 /// 届いた順に処理する。タイムアウト済みのリクエストも処理能力を使うが、応答は受け取られない。

@@ -5,14 +5,16 @@ use leader_election::{Ending, Stock};
 use lease::lock::Lock;
 use model_types::Client::{self, A, B};
 use model_types::{
-    Clients, Hold, SERVICE, Time, Token, belief_bar, holder_bar, rival_lanes, show_believers,
+    Clients, SERVICE, Time, Token, belief_bar, holder_bar, rival_lanes, show_believers,
 };
+use pinning::Judged;
 use track::{Disk, Name, Reply, Request};
 
 /// リース期間。A は時刻 0 に取得するので、A の期限でもある。
 const LEASE: Time = 15;
 /// A の延長に応答がなくなる時刻。
 const ONSET: Time = 5;
+const _: () = assert!(ONSET <= LEASE, "ONSET は、A の期限(LEASE)までにする。");
 
 /// 期限を過ぎてからの A の方針。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,33 +38,39 @@ pub enum Cause {
 
 /// 在庫に起きたことと、題が `title` の図。A が読んでから書くまでの間に、B は取得できれば出荷する。
 #[must_use]
-pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Timeline) {
+pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Judged) {
     let mut world = World::new(title, policy);
 
     // A は取得したあと、延長できないまま期限を迎える。
-    let mut a_hold = world.acquire(A);
+    let a_token = world.acquire(A, 0);
     world.lose_contact(cause);
     world.pass_deadline();
-    if policy == Policy::Stop {
-        a_hold = None;
-    }
 
-    // 止まった A と、取得できなかった B は、`None` を渡すので在庫に触れない。
-    world.access(A, a_hold, Stock::read);
-    let b_hold = world.acquire(B);
-    world.access(B, b_hold, Stock::read);
-    world.access(B, b_hold, Stock::write);
-    world.access(A, a_hold, Stock::write);
+    // 1 人の 1 回目の `access` は読み、2 回目は書く。
+    world.access(A, a_token);
+    let b_token = match cause {
+        Cause::ServiceDown => world.get_no_reply(B),
+        Cause::CutOff => world.acquire(B, LEASE),
+    };
+    world.access(B, b_token);
+    world.access(B, b_token);
+    world.access(A, a_token);
 
+    // 動けるはずのクライアント。サービスが止まっていて A も止まるなら、待つのが正しい。
+    let workers: &[Client] = match (policy, cause) {
+        (Policy::Stop, Cause::ServiceDown) => &[],
+        (Policy::Stop, Cause::CutOff) => &[B],
+        (_, Cause::ServiceDown) => &[A],
+        (_, Cause::CutOff) => &[A, B],
+    };
     let outcome = world.stock.outcome();
     let timeline = Timeline { unit: "秒".to_owned(), outcome, ..world.pen.finish() };
-    (world.stock.ending(), timeline)
+    (world.stock.ending(), Judged::new(timeline, &world.stock.progress(workers)))
 }
 
 /// ロックサービスと在庫と、書きかけの図。
 struct World {
     policy: Policy,
-    now: Time,
     lock: Lock,
     /// ロックサービスから見た持ち主
     holder: Option<Client>,
@@ -80,7 +88,6 @@ impl World {
         let lanes = [rival_lanes(), vec![Lane::new(SERVICE, Kind::Service), Stock::lane()]];
         let mut world = World {
             policy,
-            now: 0,
             lock: Lock::new(LEASE, Disk::default()),
             holder: None,
             is_down: false,
@@ -88,49 +95,48 @@ impl World {
             stock: Stock::default(),
             pen: Pen::new(title, lanes.concat()),
         };
-        world.end_step();
+        world.end_step(0);
         world
     }
 
-    /// `who` が取得を試みる。サービスが止まっていれば `None`。
-    fn acquire(&mut self, who: Client) -> Option<Hold> {
-        if self.is_down {
-            self.pen.mark(&who.to_string(), "応答なし", &format!("{who} の取得に応答がない。"));
-            self.end_step();
-            return None;
-        }
-
-        // この筋書きでは、ロックが空いているときにしか取得しないので、拒否はされない。
-        let request = Request::Acquire { name: Name::new(&who.to_string()) };
-        let Reply::Granted { token, .. } = self.lock.handle(self.now, request) else {
+    /// `who` が時刻 `now` に取得を試みる。取得できたら、在庫に添えるトークンを返す。
+    fn acquire(&mut self, who: Client, now: Time) -> Option<Token> {
+        let name = who.to_string();
+        let request = Request::Acquire { name: Name::new(&name) };
+        let Reply::Granted { token, .. } = self.lock.handle(now, request) else {
+            self.pen.mark(&name, "取得 拒否", &format!("{who} の取得が拒否された。"));
+            self.end_step(now);
             return None;
         };
         self.holder = Some(who);
         self.believers.add(who);
-        self.pen.mark(&who.to_string(), "取得", &format!("{who} が取得した。"));
-        self.pen.mark(&who.to_string(), &format!("トークン {token}"), "");
-        self.end_step();
+        self.pen.mark(&name, "取得", &format!("{who} が取得した。"));
+        self.pen.mark(&name, &format!("トークン {token}"), "");
+        self.end_step(now);
 
         // 在庫にトークンを送るのは、フェンシングを使う方針だけである。
-        let sent = if self.policy == Policy::Fenced { Token(token) } else { Token::NONE };
-        // このロックはトークンを発行し直さないので、トークンは取得の通し番号にもなる。
-        Some(Hold { token: sent, grant: token })
+        Some(if self.policy == Policy::Fenced { Token(token) } else { Token::NONE })
+    }
+
+    /// `who` が、止まっているサービスから取得しようとする。トークンは得られない。
+    fn get_no_reply(&mut self, who: Client) -> Option<Token> {
+        self.pen.mark(&who.to_string(), "応答なし", &format!("{who} の取得に応答がない。"));
+        self.end_step(LEASE);
+        None
     }
 
     /// `cause` によって、A の延長に応答がなくなる。
     fn lose_contact(&mut self, cause: Cause) {
-        self.now = ONSET;
-        self.is_down = cause == Cause::ServiceDown;
+        self.is_down = matches!(cause, Cause::ServiceDown);
         match cause {
             Cause::ServiceDown => self.pen.fault(SERVICE, "停止", "ロックサービスが止まった。"),
             Cause::CutOff => self.pen.fault("A", "分断", "A だけがロックサービスから分断された。"),
         }
-        self.end_step();
+        self.end_step(ONSET);
     }
 
     /// A のリースの期限が来る。A は、方針に従って止まるか続ける。
     fn pass_deadline(&mut self) {
-        self.now = LEASE;
         self.holder = None;
         if self.policy == Policy::Stop {
             self.believers.remove(A);
@@ -138,27 +144,21 @@ impl World {
         } else {
             self.pen.mark("A", "期限", "期限が来たが、A は処理を続ける。");
         }
-        self.end_step();
+        self.end_step(LEASE);
     }
 
-    /// `hold` があれば在庫を読むか書き、拒否されたらやめる。
-    /// `operation` は、在庫に受理されたかを返す。
-    fn access(
-        &mut self,
-        who: Client,
-        hold: Option<Hold>,
-        operation: fn(&mut Stock, &mut Pen, Client, Hold) -> bool,
-    ) {
-        let Some(hold) = hold else { return };
-        let is_accepted = operation(&mut self.stock, &mut self.pen, who, hold);
+    /// 持っているつもりの `who` が在庫を読むか書き、拒否されたらやめる。
+    fn access(&mut self, who: Client, token: Option<Token>) {
+        let Some(token) = token.filter(|_| self.believers.has(who)) else { return };
+        let is_accepted = self.stock.advance(&mut self.pen, who, token);
         if !is_accepted {
             self.believers.remove(who);
         }
-        self.end_step();
+        self.end_step(LEASE);
     }
 
-    /// すべてのレーンの様子を書いて、手を終える。
-    fn end_step(&mut self) {
+    /// すべてのレーンの様子を書いて、時刻 `now` の手を終える。
+    fn end_step(&mut self, now: Time) {
         show_believers(&mut self.pen, self.believers);
         for who in [A, B] {
             let bar = belief_bar(self.believers.has(who), self.holder == Some(who));
@@ -174,6 +174,6 @@ impl World {
         self.pen.look(SERVICE, service);
 
         self.stock.show(&mut self.pen);
-        self.pen.end(self.now);
+        self.pen.end(now);
     }
 }

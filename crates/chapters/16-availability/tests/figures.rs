@@ -57,15 +57,16 @@ fn working_past_the_deadline_needs_fencing() {
     for (name, policy) in policies {
         let mut row = vec![RunCell::text(name)];
         for (case, cause) in causes {
-            let (ending, timeline) = meanwhile::run(&format!("{case}: {name}"), policy, cause);
-            let (is_harmful, words) = match ending {
-                Ending::Untouched => (false, "復旧を待つ".to_owned()),
-                Ending::Shipped(who) => (false, format!("{who} が出荷")),
-                Ending::Protected => (false, "A を拒否".to_owned()),
-                Ending::HolderRejected => (true, "B を拒否".to_owned()),
-                Ending::LostUpdate => (true, "更新の消失".to_owned()),
+            let (ending, run) = meanwhile::run(&format!("{case}: {name}"), policy, cause);
+            let words = match ending {
+                Ending::Untouched => "復旧を待つ".to_owned(),
+                Ending::Shipped(who) => format!("{who} が出荷"),
+                Ending::BothShipped => "A と B が出荷".to_owned(),
+                Ending::Protected => "A を拒否".to_owned(),
+                Ending::HolderRejected(who) => format!("{who} を拒否"),
+                Ending::LostUpdate => "更新の消失".to_owned(),
             };
-            row.push(RunCell::run(is_harmful, &words, timeline));
+            row.push(run.cell(&words));
         }
         rows.push(row);
     }
@@ -127,8 +128,9 @@ fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
     let run = herd::run(outage, retry, session);
     let count = grouped(run.expired);
     let words = match run.seconds {
-        _ if run.expired == 0 => "失効なし".to_owned(),
+        Some(0) if run.expired == 0 => "失効なし".to_owned(),
         Some(seconds) => format!("{count} 台が失効、{seconds} 秒で戻る"),
+        None if run.expired == 0 => "全員は持ち主に戻らない".to_owned(),
         None => format!("{count} 台が失効、戻らない"),
     };
     Status::of(run.seconds.is_none()).cell(&words).to_string()

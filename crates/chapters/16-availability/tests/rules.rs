@@ -1,5 +1,6 @@
 //! 配置、停止中の方針、リトライの規則。
 
+use availability::graph;
 use availability::herd::{self, Retry, Session};
 use availability::meanwhile::{self, Cause, Policy};
 use availability::placement::Zone::{EastA, West};
@@ -42,4 +43,13 @@ fn retries_at_once_keep_the_service_down_after_it_is_back() {
 fn a_new_session_waits_a_whole_lease_for_its_own_key() {
     let seconds = |session| herd::run(20, Retry::Backoff, session).seconds;
     assert_eq!([Session::Same, Session::New].map(seconds), [Some(9), Some(15)]);
+}
+
+#[test]
+fn a_graph_follows_the_recovery_however_long_the_outage_is() {
+    let drawing = graph::holders(60, &[("バックオフ", Retry::Backoff, Session::Same)]);
+    assert_eq!(
+        drawing.words,
+        ["バックオフでは、復旧の 10 秒後に 1,000 台、30 秒後に 1,000 台になる。"]
+    );
 }

@@ -20,4 +20,4 @@ pub use ledger::{Deduction, Discrepancy, Ledger};
 pub use monitor::{MonitorMemory, PropertyMonitor};
 pub use nodes::{Nodes, node_name};
 pub use property::Property;
-pub use types::{Client, Clients, Hold, Holder, Time, Token};
+pub use types::{Client, Clients, Holder, Time, Token};

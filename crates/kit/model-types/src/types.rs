@@ -55,15 +55,6 @@ pub struct Holder {
     pub token: Token,
 }
 
-/// 成功した 1 回の取得。トークンを忘れて発行し直すロックでは、違う取得が同じトークンを持つ。
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Hold {
-    /// 取得の応答で聞いたトークン
-    pub token: Token,
-    /// 実行の初めから何回目に成功した取得か。1 から数える
-    pub grant: u64,
-}
-
 /// クライアントの集合。探索の状態に入るので、1 バイトのビット集合にしてある。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Clients(u8);
