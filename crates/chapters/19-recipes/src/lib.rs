@@ -12,4 +12,4 @@ pub mod crashes;
 pub mod handover;
 pub mod scheduler;
 
-pub use consumer::{Shop, Step, Way};
+pub use consumer::{Endings, Shop, Step, Way};

@@ -9,7 +9,7 @@ use model_types::Client::{self, A, B};
 use model_types::Time;
 use track::{Disk, Name, Reply, Request};
 
-pub use narrate::{table, timeline};
+pub use narrate::{cell, judge};
 
 /// ジョブの前の在庫。
 const STOCK: i64 = 100;
@@ -21,6 +21,8 @@ const LEASE: Time = 30;
 const LAG: Time = 3;
 /// 実行記録のない回を探す間隔。
 const POLL: Time = 60;
+/// A のリースが失効したあとで、B が初めて探す時刻。
+const TAKEOVER: Time = LEASE.next_multiple_of(POLL);
 
 /// 実行記録を書く時点。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +53,7 @@ enum Step {
 }
 
 impl Recording {
-    /// 1 台がジョブを実行する手順。必ず、取得で始まって解放で終わる。
+    /// 1 台がジョブを実行する手順。
     fn steps(self) -> &'static [Step] {
         use Step::*;
         match self {
@@ -62,9 +64,14 @@ impl Recording {
         }
     }
 
+    /// 解放までの手の数。
+    fn held(self) -> usize {
+        self.steps().iter().take_while(|step| !matches!(step, Step::Release)).count()
+    }
+
     /// `fault` を、A がロックを持っている間のすべての時点に置いたもの。
     pub fn at_every_step(self, fault: fn(usize) -> Fault) -> Vec<Fault> {
-        (1..self.steps().len()).map(fault).collect()
+        (1..=self.held()).map(fault).collect()
     }
 }
 
@@ -83,7 +90,7 @@ pub enum Fault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Happened {
     Did(Client, Step),
-    /// 実行記録があるか、リースが失効していて、その手は何も変えなかった
+    /// ロックかデータベースが拒否し、その手は何も変えなかった
     Refused(Client, Step),
     /// A のリースが失効した
     Expired,
@@ -98,10 +105,7 @@ enum Happened {
 /// ロックとデータベース。
 #[derive(Clone, Copy, Debug)]
 struct State {
-    now: Time,
     lock: Lock,
-    /// 貸している相手
-    holder: Option<Client>,
     stock: i64,
     is_recorded: bool,
 }
@@ -110,26 +114,25 @@ impl State {
     /// ジョブの前の状態。ロックは空いていて、実行記録はない。
     fn new() -> State {
         let lock = Lock::new(LEASE, Disk::default());
-        State { now: 0, lock, holder: None, stock: STOCK, is_recorded: false }
+        State { lock, stock: STOCK, is_recorded: false }
     }
 
-    /// `who` が 1 手を実行し、先へ進めるかを返す。
-    fn apply(&mut self, who: Client, step: Step) -> bool {
+    /// `who` が時刻 `now` に 1 手を実行する。拒否されたら、何も変えない。
+    fn apply(&mut self, now: Time, who: Client, step: Step) -> Happened {
         let name = Name::new(&who.to_string());
+        let refused = Happened::Refused(who, step);
         match step {
-            Step::Acquire => match self.lock.handle(self.now, Request::Acquire { name }) {
-                Reply::Granted { .. } => self.holder = Some(who),
-                _ => return false,
-            },
+            Step::Acquire => {
+                let reply = self.lock.handle(now, Request::Acquire { name });
+                let Reply::Granted { .. } = reply else { return refused };
+            }
             Step::Release => {
                 // このロックは名前だけで持ち主を確かめるので、トークンは何でもよい。
-                match self.lock.handle(self.now, Request::Release { name, token: 0 }) {
-                    Reply::Ok => self.holder = None,
-                    _ => return false,
-                }
+                let reply = self.lock.handle(now, Request::Release { name, token: 0 });
+                let Reply::Ok = reply else { return refused };
             }
             // 実行記録に触れる手は、記録がすでにあれば先へ進めない。
-            Step::Look | Step::Record | Step::RecordAndTake if self.is_recorded => return false,
+            Step::Look | Step::Record | Step::RecordAndTake if self.is_recorded => return refused,
             Step::Look => {}
             Step::Record => self.is_recorded = true,
             Step::Take => self.stock -= SHIPPED,
@@ -138,7 +141,7 @@ impl State {
                 self.stock -= SHIPPED;
             }
         }
-        true
+        Happened::Did(who, step)
     }
 }
 
@@ -146,8 +149,8 @@ impl State {
 #[derive(Clone, Debug)]
 pub struct Run {
     state: State,
-    /// 起きたことと、その直後の状態
-    history: Vec<(Happened, State)>,
+    /// 起きた時刻、起きたこと、その直後の状態
+    history: Vec<(Time, Happened, State)>,
 }
 
 impl Run {
@@ -158,36 +161,34 @@ impl Run {
         let mut run = Run { state: State::new(), history: Vec::new() };
         match fault {
             Fault::Late => {
-                run.work(A, steps);
-                run.state.now = LAG;
-                run.work(B, steps);
+                run.work(0, A, steps);
+                run.work(LAG, B, steps);
             }
             Fault::Crash(done) => {
-                run.hand_over(steps, done, Happened::Crashed);
+                run.hand_over(recording, done, Happened::Crashed);
             }
             Fault::Pause(done) => {
-                let rest = run.hand_over(steps, done, Happened::Paused);
-                run.note(Happened::Resumed);
-                run.work(A, rest);
+                let rest = run.hand_over(recording, done, Happened::Paused);
+                run.note(TAKEOVER, Happened::Resumed);
+                run.work(TAKEOVER, A, rest);
             }
         }
         run
     }
 
     /// `done` 手を終えた A に `stop` が起き、失効のあとで B が実行する。A の残りの手を返す。
-    fn hand_over<'a>(&mut self, steps: &'a [Step], done: usize, stop: Happened) -> &'a [Step] {
+    fn hand_over(&mut self, recording: Recording, done: usize, stop: Happened) -> &'static [Step] {
+        let steps = recording.steps();
         // 故障は、取得のあと、解放の前に起こす。範囲の外の `done` は、近いほうの端にそろえる。
-        let (first, rest) = steps.split_at(done.clamp(1, steps.len() - 1));
-        self.work(A, first);
-        self.note(stop);
-        // ロックは次のリクエストで失効を知るが、図には期限の時刻に描く。
-        self.state.now = LEASE;
-        self.state.holder = None;
-        self.note(Happened::Expired);
-        // B は、実行記録のない回を次に探すときに起動する。
-        self.state.now = POLL;
-        self.work(B, steps);
-        rest
+        let (first, rest) = steps.split_at(done.max(1).min(recording.held()));
+        let is_going = self.work(0, A, first);
+        self.note(0, stop);
+        if is_going {
+            // ロックは次のリクエストで失効を知るが、図には期限の時刻に描く。
+            self.note(LEASE, Happened::Expired);
+        }
+        self.work(TAKEOVER, B, steps);
+        if is_going { rest } else { &[] }
     }
 
     /// 最後の在庫。
@@ -196,23 +197,27 @@ impl Run {
         self.state.stock
     }
 
-    /// `steps` を順に実行する。途中で拒否されたら、残りを飛ばして解放する。
-    fn work(&mut self, who: Client, steps: &[Step]) {
-        for &step in steps {
-            if self.state.apply(who, step) {
-                self.note(Happened::Did(who, step));
-                continue;
-            }
-            self.note(Happened::Refused(who, step));
-            // 解放そのものを拒否されたなら、もうすることはない。
-            if step != Step::Release {
-                return self.work(who, &[Step::Release]);
-            }
+    /// 時刻 `now` に `steps` を順に実行し、すべて通ったかを返す。拒否されたら、残りを飛ばす。
+    fn work(&mut self, now: Time, who: Client, steps: &[Step]) -> bool {
+        let Some(refused) = steps.iter().find(|step| !self.attempt(now, who, **step)) else {
+            return true;
+        };
+        // 取得か解放を拒否されたなら、ロックは持っていない。
+        if !matches!(refused, Step::Acquire | Step::Release) {
+            self.attempt(now, who, Step::Release);
         }
+        false
+    }
+
+    /// 1 手を実行して履歴に残し、通ったかを返す。
+    fn attempt(&mut self, now: Time, who: Client, step: Step) -> bool {
+        let happened = self.state.apply(now, who, step);
+        self.note(now, happened);
+        matches!(happened, Happened::Did(..))
     }
 
     /// `happened` を、いまの状態と一緒に履歴に残す。状態を変えたあとで呼ぶ。
-    fn note(&mut self, happened: Happened) {
-        self.history.push((happened, self.state));
+    fn note(&mut self, now: Time, happened: Happened) {
+        self.history.push((now, happened, self.state));
     }
 }

@@ -1,108 +1,113 @@
-//! 定期実行ジョブの実行を、図と表にする。
+//! 定期実行ジョブの実行を、図と表のセルにする。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Status, Stop, Timeline};
-use model_types::Client::{A, B};
-use model_types::{Clients, SERVICE, belief_bar, holder_bar, rival_lanes, show_believers};
-use pinning::{Findings, RunCell, RunTable};
+use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
+use model_types::Client::{self, A, B};
+use model_types::{Clients, SERVICE, Time, belief_bar, holder_bar, rival_lanes, show_believers};
+use pinning::{Judged, Progress, RunCell};
 
 use super::{Fault, Happened, Recording, Run, SHIPPED, STOCK, State, Step};
 
 const DATABASE: &str = "DB";
 /// ジョブが 1 回だけ反映されたときの在庫。
 const RIGHT: i64 = STOCK - SHIPPED;
-
-/// 実行記録を書く時点と、故障ごとの結果。落ちる時点と止まる時点は、すべて試す。
-pub fn table() -> RunTable {
-    let header = ["実行記録を書く時点", "B が遅れて起動", "A が落ちる", "A が止まって再開"];
-    let ways = [
-        ("書かない", Recording::Never),
-        ("在庫を引く前", Recording::Before),
-        ("在庫を引いたあと", Recording::After),
-        ("同じトランザクション", Recording::Together),
-    ];
-    let row = |(name, way): (&str, Recording)| {
-        // `header` の 2 列目からと、同じ順に並べる。
-        let faults_by_column =
-            [vec![Fault::Late], way.at_every_step(Fault::Crash), way.at_every_step(Fault::Pause)];
-        let mut cells = vec![RunCell::text(name)];
-        for (faults, column) in faults_by_column.iter().zip(&header[1..]) {
-            cells.push(cell(&format!("{name}: {column}"), way, faults));
-        }
-        cells
-    };
-    RunTable { header: header.map(str::to_owned).to_vec(), rows: ways.map(row).to_vec() }
-}
+/// ジョブを誰も実行しなかったことを、印とセルに書く言葉。
+const MISSED: &str = "実行漏れ";
 
 /// `faults` のうち、在庫が合わなくなる最初の実行。
-fn cell(title: &str, recording: Recording, faults: &[Fault]) -> RunCell {
-    for &fault in faults {
-        let run = Run::play(recording, fault);
-        if run.stock() != RIGHT {
-            let words = if run.stock() < RIGHT { "二重実行" } else { "実行漏れ" };
-            return RunCell::run(true, words, timeline(title, &run));
+pub fn cell(title: &str, recording: Recording, faults: &[Fault]) -> RunCell {
+    let mut runs = faults.iter().map(|fault| Run::play(recording, *fault));
+    match runs.find(|run| run.stock() != RIGHT) {
+        Some(run) => {
+            judge(title, &run).cell(if run.stock() < RIGHT { "二重実行" } else { MISSED })
         }
+        // 故障を置く時点のない手順にも、故障のない日のジョブは求める。
+        None => progress(&Run::play(recording, Fault::Late)).cell("1 回だけ"),
     }
-    RunCell::text(Status::Safe.cell("1 回だけ"))
 }
 
-/// `run` の図。
-pub fn timeline(title: &str, run: &Run) -> Timeline {
+/// その日のジョブは、在庫に反映されたか。
+fn progress(run: &Run) -> Progress {
+    if run.stock() > RIGHT { Progress::stalled(MISSED, outcome(run)) } else { Progress::Done }
+}
+
+/// 最後の在庫を述べる、結末の文。
+fn outcome(run: &Run) -> String {
+    let stock = run.stock();
+    let is_stopped = |it: &(_, _, _)| matches!(it.1, Happened::Refused(_, Step::RecordAndTake));
+    match stock {
+        RIGHT if run.history.iter().any(is_stopped) => {
+            format!("2 台とも実行したが、在庫は正しく {stock} になった")
+        }
+        RIGHT => format!("在庫は {stock} になった"),
+        _ => format!("在庫は {stock} になった。正しくは {RIGHT} である"),
+    }
+}
+
+/// 図に描くが状態にはないので、出来事から追うもの。
+#[derive(Default)]
+struct Scene {
+    /// ロックが貸している相手
+    holder: Option<Client>,
+    /// 持っているつもりのクライアント
+    believers: Clients,
+    /// A の止まり方
+    stop: Option<Stop>,
+}
+
+/// `run` を図にして、判定する。
+pub fn judge(title: &str, run: &Run) -> Judged {
     let mut lanes = rival_lanes();
     lanes.extend([Lane::new(SERVICE, Kind::Service), Lane::new(DATABASE, Kind::Store)]);
     let mut pen = Pen::new(title, lanes);
-    let mut findings = Findings::default();
-    let mut believers = Clients::default();
-    let mut stop = None;
-    show(&mut pen, &State::new(), believers, stop);
-    for (happened, after) in &run.history {
-        // 持っているつもりのクライアントと A の止まり方は、状態にないので、出来事から追う。
-        match *happened {
-            Happened::Did(who, Step::Acquire) => believers.add(who),
-            Happened::Did(who, Step::Release) | Happened::Refused(who, Step::Release) => {
-                believers.remove(who);
+    let mut scene = Scene::default();
+    show(&mut pen, 0, &State::new(), &scene);
+    for &(now, happened, after) in &run.history {
+        match happened {
+            Happened::Did(who, Step::Acquire) => {
+                scene.holder = Some(who);
+                scene.believers.add(who);
             }
+            Happened::Did(who, Step::Release) => {
+                scene.holder = None;
+                scene.believers.remove(who);
+            }
+            Happened::Refused(who, Step::Release) => scene.believers.remove(who),
+            Happened::Expired => scene.holder = None,
             Happened::Crashed => {
-                // 落ちるのは A で、そのとき B はまだ起動していない。
-                believers = Clients::default();
-                stop = Some(Stop::Dead);
+                scene.believers.remove(A);
+                scene.stop = Some(Stop::Dead);
             }
-            Happened::Paused => stop = Some(Stop::Paused),
-            Happened::Resumed => stop = None,
-            Happened::Did(..) | Happened::Refused(..) | Happened::Expired => {}
+            Happened::Paused => scene.stop = Some(Stop::Paused),
+            Happened::Resumed => scene.stop = None,
+            Happened::Did(..) | Happened::Refused(..) => {}
         }
-
-        // `show` が手を終えると番号が進むので、害と保護はその前に控える。
-        if let Some((effect, outcome)) = effect(*happened, after.stock) {
-            findings.add(pen.number(), effect, outcome);
+        if let Some(effect) = effect(happened, after.stock, run.stock()) {
+            pen.effect(effect);
         }
-        tell(&mut pen, *happened, after.stock);
-        show(&mut pen, after, believers, stop);
+        tell(&mut pen, happened, &after);
+        show(&mut pen, now, &after, &scene);
     }
-    let timeline = Timeline { unit: "秒".to_owned(), ..pen.finish() };
-    findings.mark(timeline, &format!("在庫は {} になった", run.stock()))
+    let timeline = Timeline { unit: "秒".to_owned(), outcome: outcome(run), ..pen.finish() };
+    Judged::new(timeline, &progress(run))
 }
 
-/// 在庫が `stock` になった手の害か保護と、結末の文。
-fn effect(happened: Happened, stock: i64) -> Option<(Effect, String)> {
-    let wrong = format!("在庫は {stock} になった。正しくは {RIGHT} である");
+/// 在庫が `stock` になった手の、害か保護。`last` は、その日の最後の在庫である。
+fn effect(happened: Happened, stock: i64, last: i64) -> Option<Effect> {
     match happened {
         Happened::Did(_, Step::Take | Step::RecordAndTake) if stock < RIGHT => {
-            Some((Effect::harm(DATABASE, "二重実行"), wrong))
+            Some(Effect::harm(DATABASE, "二重実行"))
         }
-        // 記録はあるのに在庫が元のままなら、この回は誰も実行しない。
-        Happened::Refused(_, Step::Record) if stock == STOCK => {
-            Some((Effect::harm(DATABASE, "実行漏れ"), wrong))
-        }
-        Happened::Refused(_, Step::RecordAndTake) => {
-            let outcome = format!("2 台とも実行したが、在庫は正しく {stock} になった");
-            Some((Effect::protection(DATABASE, "重複を防止"), outcome))
+        // 記録を拒否されてスキップしたのに、在庫が最後まで元のままなら、この回は誰も実行しない。
+        Happened::Refused(_, Step::Record) if last == STOCK => Some(Effect::harm(DATABASE, MISSED)),
+        Happened::Refused(_, Step::RecordAndTake) if stock == RIGHT => {
+            Some(Effect::protection(DATABASE, "重複を防止"))
         }
         _ => None,
     }
 }
 
-/// 1 手の印と文を書く。`stock` は、その直後の在庫である。
-fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
+/// 1 手の印と文を書く。`after` は、その直後の状態である。
+fn tell(pen: &mut Pen, happened: Happened, after: &State) {
     // 失効と故障は、印を 1 つ置くだけである。
     let (who, step, is_done) = match happened {
         Happened::Did(who, step) => (who.to_string(), step, true),
@@ -113,7 +118,15 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
         Happened::Resumed => return pen.mark("A", "再開", "A が、失効を知らずに再開した。"),
     };
     let (label, words) = match (step, is_done) {
-        (Step::Acquire, _) => ("取得", "起動して、ロックを取得した"),
+        (Step::Acquire, true) => ("取得", "起動して、ロックを取得した"),
+        (Step::Acquire, false) => ("取得 拒否", "起動したが、ロックを取得できなかった"),
+        (Step::Release, true) => ("解放", "ロックを解放した"),
+        (Step::Release, false) => ("解放 拒否", "解放しようとしたが、もう持ち主ではなかった"),
+        // 記録がないのに拒否されたなら、わけは分からない。
+        (_, false) if !after.is_recorded => {
+            return pen.mark(&who, "スキップ", &format!("{who} がスキップした。"));
+        }
+        (Step::Look, true) if after.is_recorded => ("続行", "実行記録を調べ、先へ進んだ"),
         (Step::Look, true) => ("記録なし", "実行記録を調べた。この回の記録はない"),
         (Step::Look, false) => ("記録あり", "この回の実行記録を見つけ、スキップした"),
         (Step::Record, true) => ("記録", "この回の実行記録を書いた"),
@@ -122,28 +135,26 @@ fn tell(pen: &mut Pen, happened: Happened, stock: i64) {
         (Step::Record | Step::RecordAndTake, false) => {
             ("記録", "実行記録を書こうとしたが、主キーが重複した")
         }
-        (Step::Release, true) => ("解放", "ロックを解放した"),
-        (Step::Release, false) => ("解放 拒否", "解放しようとしたが、もう持ち主ではなかった"),
     };
     pen.mark(&who, label, &format!("{who} が{words}。"));
     // データベースに書く手には、在庫と矢印を添える。
     if let Step::Record | Step::Take | Step::RecordAndTake = step {
-        pen.say(&format!("在庫は {stock}。"));
+        pen.say(&format!("在庫は {}。", after.stock));
         pen.arrow([&who, DATABASE], is_done, if is_done { "" } else { "主キーが重複" });
     }
 }
 
-/// 各レーンの状態を書いて、手を終える。`stop` は、A の止まり方である。
-fn show(pen: &mut Pen, state: &State, believers: Clients, stop: Option<Stop>) {
-    let look = |client| belief_bar(believers.has(client), state.holder == Some(client));
-    show_believers(pen, believers);
-    pen.look(&A.to_string(), look(A).stopped(stop));
+/// 各レーンの状態を書いて、時刻 `now` の手を終える。
+fn show(pen: &mut Pen, now: Time, state: &State, scene: &Scene) {
+    let look = |client| belief_bar(scene.believers.has(client), scene.holder == Some(client));
+    show_believers(pen, scene.believers);
+    pen.look(&A.to_string(), look(A).stopped(scene.stop));
     pen.look(&B.to_string(), look(B));
 
     // ロックサービスには持ち主を、データベースには在庫と実行記録を書く。
-    pen.look(SERVICE, holder_bar(state.holder));
+    pen.look(SERVICE, holder_bar(scene.holder));
     let record = if state.is_recorded { " 記録あり" } else { "" };
     pen.look(DATABASE, Look::idle(&format!("在庫 {}{record}", state.stock)));
     pen.fact("在庫", &state.stock.to_string());
-    pen.end(state.now);
+    pen.end(now);
 }
