@@ -21,6 +21,7 @@
 
 mod cluster;
 pub mod digits;
+mod findings;
 mod guarantee;
 mod narrate;
 mod replica;

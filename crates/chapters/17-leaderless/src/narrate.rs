@@ -3,9 +3,9 @@
 use chart::{Arrow, Effect, Kind, Lane, Mark, Step, Timeline, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use model_types::Nodes;
-use pinning::Findings;
 
 use crate::cluster::{Action, Cluster, Event, REPLICAS, Stamp, State, Writer};
+use crate::findings::Findings;
 use crate::guarantee::GuaranteeMonitor;
 
 /// レプリカの名前。番号の順。

@@ -10,7 +10,6 @@
 
 mod error;
 mod figure;
-mod findings;
 mod model_run;
 mod progress;
 mod run_table;
@@ -20,7 +19,6 @@ mod searches;
 
 pub use error::ChapterError;
 pub use figure::{Figure, enclosing_function, harmful_steps};
-pub use findings::Findings;
 pub use model_run::ModelRun;
 pub use progress::{Judged, Progress};
 pub use run_table::{RunCell, RunTable};
