@@ -3,7 +3,7 @@
 //! 時計はなく、リースはいつ失効してもよい。延長は「まだ失効しない」こと、
 //! 停止やクラッシュは「そのクライアントの手がしばらく選ばれない」ことと同じなので、手にはしない。
 
-use model_check::{Broken, Model, Monitor};
+use model_check::{Broken, Milestone, Model, Monitor};
 use model_types::Client::{self, A, B};
 
 /// 注文の集まり。n 番目の注文を、n 番目のビットで表す。在庫も、どの注文を引いた値かで表す。
@@ -157,6 +157,27 @@ impl Model for Shop {
             Action::Deliver(nth) => state.deliver(nth, self.design, events),
         }
         true
+    }
+
+    /// 誰も書けない対策も、更新は消さない。「起きない」と言うには、これらが済む順序も要る。
+    fn progress(&self, _: &State, _: Action, after: &State, events: &[Event]) -> Vec<Milestone> {
+        let accepted = match *events {
+            [Event::Accepted(write, _)] => Some(write),
+            _ => None,
+        };
+        // 注文は、2 人が送れる書き込みの数までしか引けない。
+        let writes = usize::from(self.writes);
+        let orders = self.orders.min(2 * usize::from(self.grants) * writes);
+        let is_last_of_hold = |write: Write| {
+            let mut hold = after.network.iter().filter(|it| it.token == write.token);
+            hold.nth(writes.min(orders).saturating_sub(1)) == Some(&write)
+        };
+        vec![
+            ("A が書けない", accepted.is_some_and(|write| write.by == A)),
+            ("B が書けない", accepted.is_some_and(|write| write.by == B)),
+            ("続けて書けない", accepted.is_some_and(is_last_of_hold)),
+            ("注文が終わらない", after.stock.count_ones() as usize >= orders),
+        ]
     }
 }
 

@@ -56,6 +56,7 @@ impl Narrate for Shop {
             latest: 0,
             overtaken: Vec::new(),
             written_at: 0,
+            accepted: 0,
             newest: 0,
             outcome: String::new(),
         };
@@ -89,6 +90,8 @@ struct Narrator {
     overtaken: Vec<(usize, String)>,
     /// いまの在庫を書いた手
     written_at: usize,
+    /// 受理された書き込みが引いた注文
+    accepted: Orders,
     /// 受理された書き込みの、いちばん大きいトークン
     newest: u8,
     /// 結末の文
@@ -160,18 +163,21 @@ impl Narrator {
 
         // 害がありうるのは、受理された書き込みだけである。
         if let [Event::Accepted(_, overwritten)] = *events {
-            self.assess(write, overwritten);
+            self.assess(write, overwritten, state.stock);
         }
     }
 
-    /// `overwritten` を上書きした `write` に害があれば、印を置いて結末の文を替える。
-    fn assess(&mut self, write: Write, overwritten: Orders) {
-        let value = stock(write.value);
-        // 正しい在庫は、どちらの値で引いた注文も、すべて引いたものである。
-        let right = stock(overwritten | write.value);
+    /// 在庫を `overwritten` から `now` にした `write` に害があれば、印を置いて結末の文を替える。
+    fn assess(&mut self, write: Write, overwritten: Orders, now: Orders) {
+        let value = stock(now);
+        // 正しい在庫は、受理した書き込みが引いた注文を、すべて引いたものである。
+        self.accepted |= write.value;
+        let right = stock(self.accepted);
         if right != value {
-            self.pen.effect(Effect::harm(STOCK, "更新の消失").erasing(self.written_at));
-            let lost = value - right;
+            // 前に消えた更新の分が、合わないままのこともある。
+            let erases = (overwritten & !now != 0).then_some(self.written_at);
+            self.pen.effect(Effect { erases, ..Effect::harm(STOCK, "更新の消失") });
+            let lost = value.abs_diff(right);
             self.outcome = format!(
                 "在庫は {value} になった。正しくは {right} で、{lost} 個を引く更新が消えた"
             );
@@ -181,7 +187,9 @@ impl Narrator {
                 "在庫は正しいが、新しい持ち主のあとで、古い持ち主が書き込めた".to_owned();
         }
         // 上の判定は前の書き込みと比べるので、記録はそのあとで更新する。
-        self.written_at = self.pen.number();
+        if now != overwritten {
+            self.written_at = self.pen.number();
+        }
         self.newest = self.newest.max(write.token);
     }
 

@@ -1,7 +1,7 @@
 //! いちばん小さな範囲の、すべての状態の絵。箱と矢印は探索の結果で、箱の位置だけを手で決めてある。
 
 use chart::Drawing;
-use model_check::{Edge, Graph, graph};
+use model_check::{Edge, End, Graph, graph};
 use model_types::Client::{self, A, B};
 
 use crate::model::{Action, Shop, State};
@@ -21,6 +21,8 @@ const CENTERS: [(f64, f64); 10] = [
     (286.0, 420.0),
     (222.0, 320.0),
 ];
+/// 文にして読める、状態の数の上限。
+const MOST_STATES: usize = 30;
 /// 箱(幅 68、高さ 48)の中心から、矢印の端を置く範囲の左右の辺まで。余白の 4 を含む。
 const REACH_X: f64 = 38.0;
 /// 同じく、上下の辺まで。
@@ -29,8 +31,13 @@ const REACH_Y: f64 = 28.0;
 /// 状態を箱に、手を矢印にした SVG と、同じ内容の文。
 /// 状態の数が、位置を決めてある箱の数と違えば、文だけにする。
 pub fn state_graph(shop: Shop) -> Drawing {
-    let Graph { states, edges } = graph(&shop);
-    let words = states.iter().enumerate().map(|(at, state)| sentence(at, state, &edges)).collect();
+    let Graph { end, states, edges } = graph(&shop, MOST_STATES);
+    let mut words: Vec<_> =
+        states.iter().enumerate().map(|(at, state)| sentence(at, state, &edges)).collect();
+    if end == End::States {
+        words
+            .push(format!("状態が {MOST_STATES} 個を超えたので打ち切った。この先は調べていない。"));
+    }
     let title = TITLE.to_owned();
     if states.len() != CENTERS.len() {
         return Drawing { title, svg: String::new(), words };

@@ -6,8 +6,8 @@ use anyhow::Result;
 use chart::{Cell, Status};
 use explore::model::{Action, Design, Properties, Property, Shop};
 use explore::state_graph;
-use model_check::{Narrate as _, Report, UNLIMITED, check};
-use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
+use model_check::{Narrate as _, Report};
+use pinning::{Figure, Provenance, RunCell, RunTable, Unbroken as _, explore, pin_figure};
 
 #[test]
 fn two_clients_and_a_lock_have_ten_states() {
@@ -19,9 +19,9 @@ fn two_clients_and_a_lock_have_ten_states() {
 #[test]
 fn a_client_overtakes_its_own_write() -> Result<()> {
     let shop = Shop { design: Design::Unfenced, grants: 2, orders: 3, writes: 2 };
-    let report = search(shop, Property::NeverGoBack);
+    let report = search(shop, Property::NeverGoBack)?;
     let Some(actions) = report.path(Property::NeverGoBack as usize) else {
-        pin_figure!(Figure::unbroken("overtaken", report.states));
+        pin_figure!(Figure::unbroken("overtaken", &report));
         return Ok(());
     };
     let timeline = shop.draw("A の書き込みを、A 自身の次の書き込みが追い越す", actions)?;
@@ -71,9 +71,9 @@ fn no_design_keeps_every_property() -> Result<()> {
 
 /// `property` を破る事故が起きるかを述べるセル。起きるなら、題が `title` の反例を添える。
 fn claim(shop: Shop, property: Property, title: &str) -> Result<RunCell> {
-    let report = search(shop, property);
+    let report = search(shop, property)?;
     let Some(actions) = report.path(property as usize) else {
-        return Ok(RunCell::text(Status::Safe.cell("起きない")));
+        return Ok(RunCell::text(report.cell("起きない")));
     };
     let run = shop.draw(title, actions)?;
     // 二重取得だけでは害にならないので、害の印は、図に害があるときだけつける。
@@ -82,6 +82,7 @@ fn claim(shop: Shop, property: Property, title: &str) -> Result<RunCell> {
 }
 
 /// `property` が破れるか、すべての状態を調べ終えるまで探す。
-fn search(shop: Shop, property: Property) -> Report<Action> {
-    check(&shop, &Properties, UNLIMITED, |broken| broken.has(property as usize))
+fn search(shop: Shop, property: Property) -> Result<Report<Action>> {
+    let name = format!("{shop:?} の {property:?}");
+    Ok(explore(&name, &shop, &Properties, |broken| broken.has(property as usize))?)
 }

@@ -3,7 +3,7 @@
 //! `SET` は、どのノードにいつ届いてもよく、届かなくてもよい。
 //! 応答の遅れと消失は、クライアントがいつ数えるかと、そのときにどの応答が届いているかで表す。
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::{Client, Event, Nodes, ObservedEvent, Time, Token};
 
 use crate::node::{Node, Recovery};
@@ -244,6 +244,17 @@ impl Model for Cluster {
         // `false` は起こりえない手を表すが、このモデルはどの手も受け付ける。
         true
     }
+
+    fn progress(&self, _: &State, _: Action, after: &State, _: &[ObservedEvent]) -> Vec<Milestone> {
+        let mut milestones = vec![
+            ("A が取得できない", after.deadline(Client::A).is_some()),
+            ("B が取得できない", after.deadline(Client::B).is_some()),
+        ];
+        if self.guard.is_some() {
+            milestones.push(("注文が終わらない", after.row.stock.amount == Stock::last_amount()));
+        }
+        milestones
+    }
 }
 
 impl Cluster {
@@ -347,14 +358,21 @@ impl Cluster {
         ObservedEvent { event, grant: me.grant, ..ObservedEvent::default() }
     }
 
+    /// `client` が行に示す値。トークンには、取得の順番を使う。
+    pub(crate) fn mark(&self, state: &State, client: Client) -> u64 {
+        if self.guard == Some(Guard::Token) {
+            return state.clients[client as usize].grant;
+        }
+        RANDOMS[client as usize]
+    }
+
     /// まだ読んでいなければ読み、読んでいれば書く。拒否されたら処理をやめる。
     /// 持ち主でないときと、在庫を使わない設定では、何もせずに `None` を返す。
     fn work(&self, state: &mut State, client: Client) -> Option<ObservedEvent> {
+        let mark = self.mark(state, client);
         let me = &mut state.clients[client as usize];
         let Phase::Holding { deadline, work } = me.phase else { return None };
         let guard = self.guard?;
-        // 行に示す値。トークンには、取得の順番を使う。
-        let mark = if guard == Guard::Token { me.grant } else { RANDOMS[client as usize] };
 
         let (phase, event) = match work {
             Work::Read(stock) => {

@@ -5,7 +5,7 @@
 //! その手を選ばないことで表す。
 
 use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
-use model_check::{Broken, Model, Monitor, Narrate, NotEnabled, Transition, judge};
+use model_check::{Broken, Milestone, Model, Monitor, Narrate, NotEnabled, Transition, judge};
 use model_types::{Client, Nodes};
 
 const NODES: [&str; 3] = ["N1", "N2", "N3"];
@@ -119,6 +119,12 @@ impl Model for Counters {
         // `actions` が挙げた手は、どれも実行できる。
         true
     }
+
+    fn progress(&self, _: &State, _: Action, after: &State, events: &[Event]) -> Vec<Milestone> {
+        let is_issued = matches!(events, [Event::Issued(..)]);
+        let done = after.attempts.iter().filter(|it| it.written.len() >= self.copies);
+        vec![("トークンを作り終えない", is_issued && done.count() >= self.clients)]
+    }
 }
 
 /// [`Increasing`] が見張る、ただ 1 つの性質の番号。
@@ -173,7 +179,7 @@ impl Narrate for Counters {
         let nodes = NODES.map(|it| Lane::new(it, Kind::Service));
         let mut pen = Pen::new(title, [&clients[..self.clients], &nodes].concat());
         let mut history = Vec::new();
-        let mut outcome = "トークンは増えた";
+        let mut outcome = "";
 
         // 手 0 を終える。時計のないモデルなので、どの手も時刻 0 に置く。
         pen.end(0);

@@ -2,11 +2,10 @@
 
 use chart::Effect;
 use model_check::{Transition, judge};
-use model_types::Client::{A, B};
 use model_types::Property::{AcceptedNeverGoBack, NewestServed, NoLostUpdate, OneValid};
 use model_types::{Event, ObservedEvent, Property, PropertyMonitor};
 
-use crate::cluster::{Action, Cluster, State};
+use crate::cluster::{Action, CLIENTS, Cluster};
 use crate::row::Stock;
 
 /// 在庫のレーンの名前。
@@ -16,8 +15,12 @@ pub(crate) const STOCK: &str = "在庫";
 const HARMS: [Property; 4] = [OneValid, NoLostUpdate, AcceptedNeverGoBack, NewestServed];
 
 /// `run` の最後の手につける印と、そこで終わったときの結末。
-/// `written` は、前の書き込みがあった図の手である。
-pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Effect, String)> {
+/// `written` は前の書き込みがあった図の手、`left` は実行の最後に残る在庫である。
+pub(crate) fn assess(
+    run: &[Transition<Cluster>],
+    written: usize,
+    left: u64,
+) -> Option<(Effect, String)> {
     let last = run.last()?;
     // 印がつきうるのは、応答を数える手と、在庫を読み書きする手だけである。
     let (Action::Count(client, _) | Action::Read(client) | Action::Write(client)) = last.action
@@ -25,11 +28,18 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         return None;
     };
     let facts: Vec<ObservedEvent> = run.iter().flat_map(|it| it.events.clone()).collect();
-    let is_rejected = facts.last()?.event == Some(Event::Rejected);
+    let ObservedEvent { event, grant, .. } = *facts.last()?;
+    let is_accepted = matches!(event, Some(Event::Accepted { .. }));
+    let is_stale = facts.iter().any(|it| it.grant > grant);
     let broken = HARMS.into_iter().find(|property| is_broken_by_last(*property, &facts));
 
-    // どの性質も破らない拒否は、保護として示す。
+    // 拒否を保護として示すのは、あとから取得したクライアントがいるときだけである。
     Some(match broken {
+        // モニターは在庫の中を見ないので、受理した値が残ったかは、ここで確かめる。
+        _ if is_accepted && last.after.row.stock.by != Some(client) => (
+            Effect::harm(STOCK, "書込が残らない"),
+            format!("{client} の書き込みは受理されたが、在庫には {left} が残った"),
+        ),
         Some(OneValid) => (
             Effect::harm(&client.to_string(), "有効な持ち主が 2 人"),
             "A と B が、同時に有効な持ち主になった".to_owned(),
@@ -37,9 +47,8 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         Some(NoLostUpdate) => {
             // 消えたのは、上書きされた在庫を書いたクライアントの更新である。
             let loser = last.before.row.stock.by?;
-            let found = last.after.row.stock.amount;
-            let right = Stock::FIRST.shipped(A).shipped(B).amount;
-            let outcome = format!("{loser} の更新が消え、{right} のはずの在庫が {found} になった");
+            let right = Stock::last_amount();
+            let outcome = format!("{loser} の更新が消え、{right} のはずの在庫が {left} になった");
             (Effect::harm(STOCK, "更新の消失").erasing(written), outcome)
         }
         Some(AcceptedNeverGoBack) => (
@@ -50,9 +59,9 @@ pub(crate) fn assess(run: &[Transition<Cluster>], written: usize) -> Option<(Eff
         Some(_) => {
             (Effect::harm(STOCK, "持ち主を拒否"), format!("いまの持ち主の {client} が拒否された"))
         }
-        None if is_rejected => (
+        None if event == Some(Event::Rejected) && is_stale => (
             Effect::protection(STOCK, "消失を防止"),
-            format!("古い持ち主の {client} を拒否し、更新は消えなかった"),
+            format!("古い持ち主の {client} を拒否し、在庫には {left} が残った"),
         ),
         None => return None,
     })
@@ -65,8 +74,8 @@ fn is_broken_by_last(property: Property, facts: &[ObservedEvent]) -> bool {
 }
 
 /// 印のつかなかった実行の結末。
-pub(crate) fn uneventful(end: &State) -> &'static str {
-    match end.clients.map(|it| it.grant > 0) {
+pub(crate) fn uneventful(run: &[Transition<Cluster>]) -> &'static str {
+    match CLIENTS.map(|client| run.iter().any(|it| it.after.deadline(client).is_some())) {
         [true, true] => "A も B も取得した",
         [true, false] => "取得できたのは A だけだった",
         [false, true] => "取得できたのは B だけだった",

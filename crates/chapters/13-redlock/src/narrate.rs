@@ -6,7 +6,7 @@ use model_types::{Client, Nodes, belief_bar, node_name, rival_lanes};
 
 use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
 use crate::harm::{self, STOCK};
-use crate::row::{Guard, RANDOMS};
+use crate::row::Guard;
 
 /// 2 人とも持っているつもりの間を示すレーンの名前。
 const DOUBLE: &str = "二重取得";
@@ -38,7 +38,7 @@ impl Narrate for Cluster {
         let run = self.replay(actions)?;
         // 害か保護の印がつけば、結末はその手で書き換える。
         let end = run.last().map_or(self.start(), |it| it.after);
-        timeline.outcome = harm::uneventful(&end).to_owned();
+        timeline.outcome = harm::uneventful(&run).to_owned();
 
         // あとの手から指す、図の手の番号。A と B が `SET` を送った手と、最後の書き込みの手である。
         // どれも、起きるまでは手 0 を指しておく。
@@ -48,9 +48,14 @@ impl Narrate for Cluster {
             let number = timeline.steps.len();
             let mut step = Step::at(after.now(), "");
             // `assess` には 1 つ前の書き込みを渡すので、`written` を更新する前に呼ぶ。
-            if let Some((effect, outcome)) = harm::assess(&run[..=at], written) {
+            if let Some((effect, outcome)) =
+                harm::assess(&run[..=at], written, end.row.stock.amount)
+            {
+                // あとの保護で、前の害を結末から消さない。
+                if timeline.impact() <= Some(effect.impact) {
+                    timeline.outcome = outcome;
+                }
                 step.effects.push(effect);
-                timeline.outcome = outcome;
             }
             match action {
                 Action::Acquire(client, _) => sent[client as usize] = number,
@@ -187,10 +192,12 @@ impl Narrator<'_> {
         }
     }
 
-    /// `nodes` に届いた `SET` の成否を書く。手のあとにキーが `client` のものなら、成功である。
+    /// `nodes` に届いた `SET` の成否を書く。
     fn land(&mut self, client: Client, nodes: Nodes) {
-        let granted = nodes.iter().filter(|it| self.after.nodes[*it].holder() == Some(client));
-        let granted = granted.collect();
+        // 応答は状態に残らないことがあるので、ノードのコピーに同じ `SET` を渡して求める。
+        let mut copies = self.before.nodes;
+        let ttl = self.cluster.rules.ttl;
+        let granted = nodes.iter().filter(|it| copies[*it].set(client, ttl)).collect();
         self.arrows(client, granted, Verdict::Yes, "で成功した。");
         self.arrows(client, nodes.without(granted), Verdict::No, "は拒否した。");
     }
@@ -203,29 +210,43 @@ impl Narrator<'_> {
         let deadline = self.after.deadline(client);
         let replied = replied.iter().filter(|node| granted.has(*node)).count();
         let elapsed = now - began;
-        let (label, verdict, words) = match deadline {
-            Some(at) => ("取得", None, format!("{at} 秒の時点まで使える。")),
-            None => ("失敗", Some(Verdict::No), "ロックは使えない。".to_owned()),
+        let (verdict, words) = match deadline {
+            Some(at) => (None, format!("{at} 秒の時点まで使える。")),
+            None => (Some(Verdict::No), "ロックは使えない。".to_owned()),
         };
         self.step.words += &format!(
             "{client} が応答を数えた。\
              成功は {replied} ノードで、経過時間は {elapsed} 秒である。{words}"
         );
 
-        let label = label.to_owned();
+        let label = "取得".to_owned();
         self.step.marks.push(Mark { lane: client.to_string(), label, verdict, is_fault: false });
-        if deadline.is_none() {
-            let is_late = replied > self.cluster.rules.nodes / 2;
-            self.step.mark(&client.to_string(), if is_late { "残り 0 秒" } else { "半数 以下" });
+        if let Some(reason) = self.failure(replied, elapsed) {
+            self.step.mark(&client.to_string(), &reason);
         }
         self.step.fact("経過", elapsed.to_string());
         self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
+    }
+
+    /// 規則が取得を認めないわけ。条件を変えて規則に問い直し、それで認められるなら、その条件である。
+    fn failure(&self, granted: usize, elapsed: u64) -> Option<String> {
+        let rules = self.cluster.rules;
+        if rules.validity(granted, elapsed).is_some() {
+            return None;
+        }
+        if rules.validity(granted, 0).is_some() {
+            return Some("残り 0 秒".to_owned());
+        }
+        rules.validity(rules.nodes, 0).map(|_| format!("成功 {granted} 台"))
     }
 
     /// 在庫の読み取りを書く。乱数で守るときは、その登録も書く。
     fn read(&mut self, client: Client) {
         let amount = self.after.row.stock.amount;
         if self.cluster.guard != Some(Guard::Random) {
+            if self.after.phase(client) == Phase::Out {
+                return self.access(client, "読取", "が在庫を読む。", amount);
+            }
             self.step.fact("値", amount.to_string());
             return self.mark(
                 client,
@@ -233,7 +254,7 @@ impl Narrator<'_> {
                 &format!("が在庫の {amount} を読んだ。"),
             );
         }
-        let random = RANDOMS[client as usize];
+        let random = self.cluster.mark(&self.before, client);
         self.step.fact("乱数", random.to_string());
         self.access(client, "登録", &format!("が乱数 {random} を登録して、在庫を読む。"), amount);
     }
@@ -269,10 +290,13 @@ impl Narrator<'_> {
         let to = STOCK.to_owned();
         let mut label = result.to_owned();
         if self.cluster.guard == Some(Guard::Random) {
-            let random = RANDOMS[client as usize];
+            let random = self.cluster.mark(&self.before, client);
             self.step.mark(&from, &format!("乱数 {random}"));
-            if verdict == Verdict::No {
-                label = format!("{random} ≠ {} なので拒否", self.after.row.mark);
+            // 登録された乱数なら受理されるかを、行のコピーに問い直す。
+            let mut row = self.before.row;
+            let is_mismatch = random != row.mark && row.write(Guard::Random, row.mark, row.stock);
+            if verdict == Verdict::No && is_mismatch {
+                label = format!("{random} ≠ {} なので拒否", row.mark);
             }
         }
         self.step.arrows.push(Arrow { from, to, sent: self.number, verdict, label });

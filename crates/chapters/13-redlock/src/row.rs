@@ -27,6 +27,11 @@ impl Stock {
     /// 誰も書いていない、初めの在庫。
     pub(crate) const FIRST: Stock = Stock { amount: 100, by: None };
 
+    /// 2 人とも出荷したあとの、正しい在庫の数。
+    pub(crate) fn last_amount() -> u64 {
+        Stock::FIRST.shipped(Client::A).shipped(Client::B).amount
+    }
+
     /// `client` が出荷したあとの在庫。A は 3 個、B は 5 個を出荷する。
     pub(crate) fn shipped(self, client: Client) -> Stock {
         Stock { amount: self.amount - [3, 5][client as usize], by: Some(client) }

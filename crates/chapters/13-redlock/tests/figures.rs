@@ -1,13 +1,13 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 //!
-//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、その場で探索する。
+//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、上限まで探索する。
 
 use anyhow::Result;
 use chart::{Status, Table, Timeline, grouped};
 use model_check::Narrate;
 use model_types::Client::{A, B};
 use model_types::{Nodes, Property, Time};
-use pinning::{Figure, ModelRun, Provenance, pin_figure};
+use pinning::{Figure, ModelRun, Provenance, Unbroken as _, pin_figure};
 use redlock::Action::{self, Acquire, Count, Land, Pause, Read, Restart, Resume, Tick, Write};
 use redlock::counters::Counters;
 use redlock::{Cluster, Fault, Guard, Recovery, counters_record, record};
@@ -42,7 +42,7 @@ fn three_of_five_nodes_are_enough() -> Result<()> {
         Tick,
         // B の `SET` は、届いたどのノードでも拒否される。
         Acquire(B, THREE),
-        Count(B, Nodes::NONE),
+        Count(B, THREE),
     ];
     let run = ModelRun::written("majority", "2 ノードが落ちたまま取得する", cluster, actions);
     pin_figure!(run.figure()?);
@@ -106,7 +106,7 @@ fn no_node_setting_survives_a_clock_jump_or_a_pause() -> Result<()> {
             let record = record(cluster, Property::NoLostUpdate)?;
             let name = format!("{prefix}_{suffix}");
             let found = ModelRun::found(&name, &format!("{row}: {column}"), cluster, &record);
-            cells.push(verdict(found, ["無事", "消える"], &mut runs)?);
+            cells.push(verdict(found, record.cell("無事"), "消える", &mut runs)?);
         }
         table.rows.push(cells);
     }
@@ -142,7 +142,7 @@ fn tokens_grow_only_if_a_majority_keeps_the_count() -> Result<()> {
         let record = counters_record(model)?;
         let found = ModelRun::found(name, heading, model, &record);
         let kept = format!("必ず大きい({} 状態)", grouped(record.states));
-        let cell = verdict(found, [&kept, "小さくなりうる"], &mut runs)?;
+        let cell = verdict(found, record.cell(&kept), "小さくなりうる", &mut runs)?;
         table.rows.push(vec![heading.to_owned(), cell]);
     }
     pin_figure!(Figure::table("counters", Provenance::Search, table).with_runs(runs));
@@ -183,7 +183,7 @@ fn only_a_token_tells_which_holder_is_newer() -> Result<()> {
             let record = record(cluster, property)?;
             let name = format!("{prefix}_{suffix}");
             let found = ModelRun::found(&name, &format!("{row}: {column}"), cluster, &record);
-            cells.push(verdict(found, ["起きない", "起きる"], &mut runs)?);
+            cells.push(verdict(found, record.cell("起きない"), "起きる", &mut runs)?);
         }
         table.rows.push(cells);
     }
@@ -191,13 +191,14 @@ fn only_a_token_tells_which_holder_is_newer() -> Result<()> {
     Ok(())
 }
 
-/// 反例がなければ `kept` と書くセル。あれば `broken` と書き、`runs` に加えた図へリンクする。
+/// 反例がなければ、セル `unbroken`。あれば `broken` と書き、`runs` に加えた図へリンクする。
 fn verdict<M: Narrate + 'static>(
     found: Option<ModelRun<M>>,
-    [kept, broken]: [&str; 2],
+    unbroken: String,
+    broken: &str,
     runs: &mut Vec<(String, Timeline)>,
 ) -> Result<String> {
-    let Some(run) = found else { return Ok(Status::Safe.cell(kept).to_string()) };
+    let Some(run) = found else { return Ok(unbroken) };
     runs.push((run.name.clone(), run.draw()?));
     Ok(Status::Harmful.cell(broken).linked(&format!("::{}", run.name)).to_string())
 }

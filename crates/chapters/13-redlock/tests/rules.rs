@@ -3,7 +3,8 @@
 use anyhow::Result;
 use model_check::Narrate as _;
 use model_types::Client::{A, B};
-use model_types::Nodes;
+use model_types::{Nodes, Property};
+use pinning::Unbroken as _;
 use redlock::Action::{self, Acquire, Count, Land, Pause, Read, Restart, Resume, Tick, Write};
 use redlock::{Cluster, Fault, Guard, Recovery, Rules};
 
@@ -122,7 +123,16 @@ fn a_zombie_that_registers_last_is_refused_by_a_token_and_not_by_a_random_value(
         cluster.draw("", &actions).map(|timeline| timeline.outcome)
     };
     assert_eq!(outcome(Guard::Random)?, "いまの持ち主の B が拒否された");
-    assert_eq!(outcome(Guard::Token)?, "古い持ち主の A を拒否し、更新は消えなかった");
+    assert_eq!(outcome(Guard::Token)?, "古い持ち主の A を拒否し、在庫には 95 が残った");
+    Ok(())
+}
+
+#[test]
+fn a_range_too_short_for_a_handover_earns_no_tick() -> Result<()> {
+    // 時刻が進まなければキーは失効しないので、書けるのは先に取得した 1 人だけである。
+    let cluster = Cluster { guard: Some(Guard::Unguarded), horizon: 0, ..three_nodes() };
+    let record = redlock::record(cluster, Property::NoLostUpdate)?;
+    assert_eq!(record.cell("無事"), "✗ 注文が終わらない");
     Ok(())
 }
 

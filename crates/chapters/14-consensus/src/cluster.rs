@@ -4,7 +4,7 @@
 //! 落ちたままのノードと届かないリクエストは、その手を選ばないことで表す。
 //! 時間は残りの秒数で持つので、時刻に上限は要らない。
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::{Client, Clients, Event, Holder, ObservedEvent, Time, Token};
 
 use crate::log::{Command, Entry, Term};
@@ -192,6 +192,29 @@ impl Model for Cluster {
             facts.extend(self.answer(state, client));
         }
         true
+    }
+
+    /// 出来事は、取得の成功だけである。リースが切れてから届いた成功は、数えない。
+    fn progress(
+        &self,
+        before: &State,
+        _: Action,
+        after: &State,
+        facts: &[ObservedEvent],
+    ) -> Vec<Milestone> {
+        let is_granted = facts.iter().any(|it| !it.valid.is_empty());
+        let holders = |state: &State| state.clients.iter().filter(|it| it.holds.is_some()).count();
+        let is_handed_over = is_granted && [holders(before), holders(after)] == [1, 2];
+        // 最初のリーダーが書いたエントリの続きを、あとのリーダーがコミットしている。
+        let inherits = |node: &Node| {
+            node.term() > 1 && node.log().term_at(1) == Some(1) && node.committed(&self.rules) > 1
+        };
+        let is_inherited = self.terms == 1 || after.nodes.iter().any(inherits);
+        vec![
+            ("誰も取得できない", is_granted),
+            ("2 人目が取得できない", is_handed_over),
+            ("次のリーダーが引き継がない", is_handed_over && is_inherited),
+        ]
     }
 }
 

@@ -24,6 +24,8 @@ struct Notes {
     sent: usize,
     /// 配ったうちで最大のトークン
     issued: Token,
+    /// リクエストした取得が、まだ成功していないクライアント
+    waiting: Clients,
     /// どれかのリーダーがコミットした、インデックスとエントリ
     committed: Vec<(usize, Entry)>,
     /// ノードごとの、棒の言葉が最後に変わった手の番号
@@ -84,6 +86,7 @@ impl Notes {
                 self.harm(pen, Harm::StaleToken, &client.to_string(), None);
             }
             self.issued = self.issued.max(token);
+            self.waiting.remove(client);
         }
     }
 
@@ -102,9 +105,12 @@ impl Notes {
                 let (_, outcome) = first.words();
                 outcome
             }
-            // 害がなく、トークンを 1 つでも配った実行。
-            [] if self.issued > Token::NONE => "コミット済みの取得は残り、持ち主は重ならなかった",
-            [] => "どの性質も破れなかった",
+            // 誰も取得できなければ持ち主は重ならないので、害がないだけでは安全と言わない。
+            [] if self.issued == Token::NONE => "誰も取得しなかった",
+            [] => match CLIENTS.into_iter().find(|it| self.waiting.has(*it)) {
+                Some(client) => return format!("{client} は取得できないまま終わった"),
+                None => "コミット済みの取得は残り、持ち主は重ならなかった",
+            },
         };
         words.to_owned()
     }

@@ -204,26 +204,38 @@ impl Node {
 
     /// メッセージを処理し、リクエストなら応答を返す。知らないノードからのものは捨てる。
     pub fn receive(&mut self, rules: &Rules, message: &Message) -> Option<Message> {
+        // 応答にはリクエストのタームを添える。古いタームを拒否するときだけ、自分のタームにする。
+        let (term, body) = match self.answer(rules, message)? {
+            Ok(body) => (message.term, body),
+            Err(Rule::RefuseOld) => (self.term, Body::Refused),
+            Err(_) => (message.term, Body::Refused),
+        };
+        Some(Message { from: message.to, to: message.from, term, body })
+    }
+
+    /// メッセージを処理し、リクエストなら、応答の中身か、拒否した規則を返す。
+    pub(crate) fn answer(
+        &mut self,
+        rules: &Rules,
+        message: &Message,
+    ) -> Option<Result<Body, Rule>> {
         if message.from >= rules.nodes {
             return None;
         }
-        let Message { from, to, term, .. } = *message;
         // 票は新しいタームのものとして投じるので、中身を見る前にタームを合わせる。
-        self.observe_term(term);
+        self.observe_term(message.term);
 
-        // 応答にはリクエストのタームを添える。古いタームを拒否するときだけ、自分のタームにする。
-        let (reply_term, body) = match &message.body {
+        Some(match &message.body {
             // 応答には、応答を返さない。
             Body::Voted | Body::Stored(_) | Body::Refused => {
                 self.on_reply(rules, message);
                 return None;
             }
             // ここから下はリクエストである。古いタームのものは、種類によらず拒否する。
-            _ if rules.has(Rule::RefuseOld) && self.is_stale(message) => (self.term, Body::Refused),
-            Body::RequestVote(last) => (term, self.vote(rules, from, *last)),
-            Body::AppendEntries(previous, rest) => (term, self.append(rules, *previous, rest)),
-        };
-        Some(Message { from: to, to: from, term: reply_term, body })
+            _ if rules.has(Rule::RefuseOld) && self.is_stale(message) => Err(Rule::RefuseOld),
+            Body::RequestVote(last) => self.vote(rules, message.from, *last),
+            Body::AppendEntries(previous, rest) => self.append(rules, *previous, rest),
+        })
     }
 
     /// 応答を、票か、レプリケーションの進み具合として数える。
@@ -243,26 +255,36 @@ impl Node {
     }
 
     /// `RequestVote` に答える。`(term, index)` は、候補者の最後のエントリを指す。
-    fn vote(&mut self, rules: &Rules, candidate: usize, (term, index): (Term, usize)) -> Body {
+    fn vote(
+        &mut self,
+        rules: &Rules,
+        candidate: usize,
+        (term, index): (Term, usize),
+    ) -> Result<Body, Rule> {
         if rules.has(Rule::OneVote) && !self.can_vote_for(candidate) {
-            return Body::Refused;
+            return Err(Rule::OneVote);
         }
         if rules.has(Rule::UpToDate) && !self.is_up_to_date(term, index) {
-            return Body::Refused;
+            return Err(Rule::UpToDate);
         }
         self.voted_for = Some(candidate);
-        Body::Voted
+        Ok(Body::Voted)
     }
 
     /// `AppendEntries` に答える。`(term, after)` は、`rest` の直前のエントリを指す。
-    fn append(&mut self, rules: &Rules, (term, after): (Term, usize), rest: &Log) -> Body {
+    fn append(
+        &mut self,
+        rules: &Rules,
+        (term, after): (Term, usize),
+        rest: &Log,
+    ) -> Result<Body, Rule> {
         // ほかにリーダーがいると分かったので、同じタームの候補者も立候補を取り下げる。
         self.role = Role::Follower;
         if rules.has(Rule::MatchPrevious) && !self.log.matches(after, term) {
-            return Body::Refused;
+            return Err(Rule::MatchPrevious);
         }
         self.log.merge(after, &rest.entries);
-        Body::Stored(after + rest.entries.len())
+        Ok(Body::Stored(after + rest.entries.len()))
     }
 
     /// リーダーとして求めたコミットインデックス。このタームにまだコミットしていなければ 0。

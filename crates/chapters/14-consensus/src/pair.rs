@@ -1,6 +1,6 @@
 //! プライマリとレプリカの 2 ノードで作ったロックサービス。対策を 1 つずつ足す。
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::{Client, Clients, Event, ObservedEvent, Time, Token};
 
 use crate::cluster::CLIENTS;
@@ -129,18 +129,6 @@ impl Pair {
         let event = Some(Event::Acquired { client, token });
         Some(ObservedEvent { event, valid: state.valid(), ..ObservedEvent::default() })
     }
-
-    /// 故障のあと、昇格と待ち時間を済ませれば、どちらかのノードから取得できるか。
-    #[must_use]
-    pub fn recovers(&self) -> bool {
-        let mut state = self.start();
-        let wait = [Action::Tick; LEASE as usize];
-        // レプリカが落ちていても昇格させる。落ちたノードは、`lends` が除く。
-        for action in [Action::Fail, Action::Promote].into_iter().chain(wait) {
-            self.step(&mut state, action, &mut Vec::new());
-        }
-        self.lends(&state, PRIMARY) || self.lends(&state, REPLICA)
-    }
 }
 
 impl Model for Pair {
@@ -186,5 +174,23 @@ impl Model for Pair {
         }
         // `actions` が並べる手は、どれも必ず起こりうる。
         true
+    }
+
+    /// 出来事は、取得の成功だけである。故障のあとの取得は、表がいちばん知りたいことなので先に置く。
+    fn progress(
+        &self,
+        _: &State,
+        _: Action,
+        after: &State,
+        facts: &[ObservedEvent],
+    ) -> Vec<Milestone> {
+        let is_granted = facts.iter().any(|it| !it.valid.is_empty());
+        let recovers = is_granted && after.has_failed;
+        let both_have_held = after.leases.iter().all(|(token, _)| *token != Token::NONE);
+        vec![
+            ("取得できない", recovers),
+            ("故障の前に取得できない", is_granted && !after.has_failed),
+            ("2 人目が取得できない", recovers && both_have_held),
+        ]
     }
 }

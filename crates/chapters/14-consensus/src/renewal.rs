@@ -3,7 +3,7 @@
 //! Raft の中身は `cluster` で調べてあるので、ここでは結果だけを使う。ログは 1 本で、選挙は
 //! 1 手であり、新しいリーダーは、引き継いだログを適用してから答える。時計は、どれも同じ速さで進む。
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::{Client, Clients, ObservedEvent, Time};
 
 /// リースの長さ。単位は秒。
@@ -195,5 +195,23 @@ impl Model for Renewals {
         }
         facts.push(ObservedEvent { valid: state.valid(), ..ObservedEvent::default() });
         true
+    }
+
+    fn progress(
+        &self,
+        before: &State,
+        action: Action,
+        after: &State,
+        _: &[ObservedEvent],
+    ) -> Vec<Milestone> {
+        let is_valid = |client| after.valid().has(client);
+        let renews = |node| {
+            action == Action::Finish(node, Task::Renewal) && after.remaining > before.remaining
+        };
+        vec![
+            ("N1 で延長できない", renews(OLD) && is_valid(Client::A)),
+            ("N2 で延長できない", renews(NEW) && is_valid(Client::A)),
+            ("B が取得できない", after.holder == Some(Client::B) && is_valid(Client::B)),
+        ]
     }
 }

@@ -1,6 +1,6 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 //!
-//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、その場で探索する。
+//! 大きい探索(`src/explored.rs` の一覧)だけは記録から読む。設定を変えれば、上限まで探索する。
 
 mod harm;
 
@@ -17,7 +17,7 @@ use consensus::{LogFigure, Rule, Rules};
 use model_types::Client::{A, B};
 use model_types::Property::{OneValid, TokensIncrease};
 use model_types::{Holder, Token};
-use pinning::{Figure, ModelRun, Provenance, harmful_steps, pin_figure};
+use pinning::{Figure, ModelRun, Provenance, Unbroken as _, harmful_steps, pin_figure};
 
 /// 記録を取り直すコマンド。数分かかる。
 const RENEW: &str = "INSTA_UPDATE=always cargo test -p consensus -- --ignored";
@@ -43,11 +43,11 @@ fn an_async_failover_makes_two_holders() -> Result<()> {
     let record = search(pair, OneValid)?;
     let title = "レプリカに届く前に、プライマリが落ちる";
     let Some(run) = ModelRun::found("failover", title, pair, &record) else {
-        pin_figure!(Figure::unbroken("failover", record.states));
+        pin_figure!(Figure::unbroken("failover", &record));
         return Ok(());
     };
     pin_figure!(run.figure()?);
-    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
+    assert_eq!(harmful_steps(&run.draw()?), harm::broken_steps(&run)?);
     Ok(())
 }
 
@@ -119,8 +119,8 @@ fn a_committed_grant_survives_an_election() -> Result<()> {
 fn electing_a_stale_candidate_erases_a_commit() -> Result<()> {
     let cluster = explored::without(Rule::UpToDate);
     let record = raft_record(cluster)?;
-    if record.holds() {
-        pin_figure!(Figure::unbroken("stale_candidate_logs", record.states));
+    if !record.is_broken() {
+        pin_figure!(Figure::unbroken("stale_candidate_logs", &record));
         return Ok(());
     }
     let actions = record.counterexample(&cluster)?;
@@ -167,8 +167,8 @@ fn an_old_entry_on_a_majority_can_be_overwritten() -> Result<()> {
     pinning::shows_a_record(RENEW);
     let cluster = explored::without(Rule::OwnTerm);
     let record = raft_record(cluster)?;
-    if record.holds() {
-        pin_figure!(Figure::unbroken("older_term_logs", record.states));
+    if !record.is_broken() {
+        pin_figure!(Figure::unbroken("older_term_logs", &record));
         return Ok(());
     }
     let actions = record.counterexample(&cluster)?;
@@ -209,7 +209,7 @@ fn dropping_any_raft_rule_makes_two_holders() -> Result<()> {
         let record = raft_record(cluster)?;
         let title = format!("「{heading}」を省く");
         let Some(run) = ModelRun::found(name, &title, cluster, &record) else {
-            table.rows.push(vec![heading.to_owned(), Status::Safe.cell("1 人まで").to_string()]);
+            table.rows.push(vec![heading.to_owned(), record.cell("1 人まで")]);
             continue;
         };
         runs.push((name.to_owned(), run.draw()?));
@@ -249,11 +249,11 @@ fn an_old_leader_revokes_a_renewed_lease() -> Result<()> {
     let record = search(model, OneValid)?;
     let title = "古いリーダーが、リースを破棄する";
     let Some(run) = ModelRun::found("stale_revocation", title, model, &record) else {
-        pin_figure!(Figure::unbroken("stale_revocation", record.states));
+        pin_figure!(Figure::unbroken("stale_revocation", &record));
         return Ok(());
     };
     pin_figure!(run.figure()?);
-    assert_eq!(harmful_steps(&run.draw()?), run.broken_steps(&harm::monitor())?);
+    assert_eq!(harmful_steps(&run.draw()?), harm::broken_steps(&run)?);
     Ok(())
 }
 
@@ -276,12 +276,12 @@ fn renewal_needs_a_majority_and_revocation_a_term() -> Result<()> {
     let mut runs = Vec::new();
     for (renewal, revocation, name, title) in guards {
         let model = Renewals { renewal, revocation };
-        let cell = if let Some(run) = ModelRun::found(name, title, model, &search(model, OneValid)?)
-        {
+        let record = search(model, OneValid)?;
+        let cell = if let Some(run) = ModelRun::found(name, title, model, &record) {
             runs.push((name.to_owned(), run.draw()?));
             harmful_cell("2 人になる", name)
         } else {
-            Status::Safe.cell("1 人まで").to_string()
+            record.cell("1 人まで")
         };
         table.rows.push(vec![heading(renewal), heading(revocation), cell]);
     }
@@ -300,9 +300,11 @@ fn harmful_cell(words: &str, name: &str) -> String {
 /// 反例の図は、`runs` に加える。
 fn pair_cell(pair: Pair, runs: &mut Vec<(String, Timeline)>) -> Result<String> {
     let harms = [(OneValid, "持ち主が 2 人"), (TokensIncrease, "トークンが増えない")];
+    let mut unbroken = String::new();
     for (property, words) in harms {
         let record = search(pair, property)?;
-        if record.holds() {
+        if !record.is_broken() {
+            unbroken = record.cell("安全に続く");
             continue;
         }
         let Some((name, title)) = pair_figure(pair) else {
@@ -312,9 +314,7 @@ fn pair_cell(pair: Pair, runs: &mut Vec<(String, Timeline)>) -> Result<String> {
         runs.push((name.to_owned(), run.draw()?));
         return Ok(harmful_cell(words, name));
     }
-    let is_stuck = !pair.recovers();
-    let words = if is_stuck { "取得できない" } else { "安全に続く" };
-    Ok(Status::of(is_stuck).cell(words).to_string())
+    Ok(unbroken)
 }
 
 /// 2 ノードの反例の図の、名前と題。
@@ -336,8 +336,13 @@ fn intact_row() -> Result<Vec<String>> {
     let [delayed, longer] = explored::ranges();
     let delayed = raft_record(delayed)?;
     let longer = raft_record(longer)?;
-    let holds = delayed.holds() && longer.holds();
-    let words = if holds { "1 人まで" } else { "2 人になる" };
     let heading = format!("何も省かない({} 状態)", grouped(delayed.states + longer.states));
-    Ok(vec![heading, Status::of(!holds).cell(words).to_string()])
+    // 悪いほうの結果を述べる。
+    let worse = if delayed.is_broken() || delayed.doubt().is_some() { delayed } else { longer };
+    let words = match worse.counterexamples.keys().next() {
+        None => return Ok(vec![heading, worse.cell("1 人まで")]),
+        Some(property) if *property == OneValid as usize => "2 人になる",
+        Some(_) => "トークンが増えない",
+    };
+    Ok(vec![heading, Status::Harmful.cell(words).to_string()])
 }

@@ -313,7 +313,15 @@ fn an_entry_counts_as_proposed_before_it_is_copied() -> Result<()> {
 #[test]
 fn a_run_without_a_grant_does_not_claim_that_one_survived() -> Result<()> {
     let timeline = cluster().draw("", &[Action::Campaign(N3)])?;
-    assert_eq!(timeline.outcome, "どの性質も破れなかった");
+    assert_eq!(timeline.outcome, "誰も取得しなかった");
+    Ok(())
+}
+
+#[test]
+fn a_run_that_leaves_a_client_waiting_does_not_end_as_safe() -> Result<()> {
+    let commit = Action::Send(N1, N2, 0, Delivery::Answered);
+    let actions = [Action::Ask(A, N1, Grant(A)), commit, Action::Ask(B, N1, Grant(B))];
+    assert_eq!(cluster().draw("", &actions)?.outcome, "B は取得できないまま終わった");
     Ok(())
 }
 

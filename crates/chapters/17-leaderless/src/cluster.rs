@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::{Nodes, Token};
 
 use crate::replica::{Replica, Versioned, newest};
@@ -206,5 +206,14 @@ impl Model for Cluster {
             Action::Land(writer, node) => state.land(writer, node, events),
             Action::Read(asked) => state.read(asked, events),
         }
+    }
+
+    fn progress(&self, _: &State, _: Action, after: &State, events: &[Event]) -> Vec<Milestone> {
+        let both_are_done = after.sent.iter().all(|sent| sent.is_some_and(|it| it.missing == 0));
+        vec![
+            ("A が書けない", events.contains(&Event::Done(Writer::A))),
+            ("B が書けない", events.contains(&Event::Done(Writer::B))),
+            ("2 人とも書いてから読めない", both_are_done && matches!(events, [Event::Read(_)])),
+        ]
     }
 }

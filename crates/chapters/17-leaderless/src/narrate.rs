@@ -35,7 +35,18 @@ impl Narrate for Cluster {
             explain(self, &mut step, transition);
             timeline.steps.push(step);
         }
-        Ok(findings(&run).mark(timeline, "どの保証も破れなかった"))
+        Ok(findings(&run).mark(timeline, uneventful(&run)))
+    }
+}
+
+/// 印のつかなかった実行の結末。何も書けないレプリカも保証は破らないので、成功したものを述べる。
+fn uneventful(run: &[Transition<Cluster>]) -> &'static str {
+    let is_done = |writer| run.iter().any(|it| it.events.contains(&Event::Done(writer)));
+    match Writer::ALL.map(is_done) {
+        [true, true] => "A も B も書き込みに成功した",
+        [true, false] => "書き込みに成功したのは A だけだった",
+        [false, true] => "書き込みに成功したのは B だけだった",
+        [false, false] => "誰も書き込みに成功しなかった",
     }
 }
 
@@ -144,10 +155,8 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
     for event in events {
         text += &match *event {
             Event::Landed { node, accepted: true } => format!("{} は受理した。", NODES[node]),
-            Event::Landed { node, accepted: false } => {
-                format!("{} は、より新しい値を持つので拒否した。", NODES[node])
-            }
-            Event::Done(writer) => format!("必要な数の受理がそろい、{writer} に成功が返った。"),
+            Event::Landed { node, .. } => format!("{} は拒否した。", NODES[node]),
+            Event::Done(writer) => format!("{writer} に成功が返った。"),
             Event::Read(stock) if before.replicas == after.replicas => {
                 format!("{stock} が返った。")
             }
@@ -170,10 +179,14 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
     }
 
     let broken = judge(&GuaranteeMonitor, &events);
+    // B の書き込みが成功しなかった実行には、守ったと言える値がない。
+    let is_written = events.contains(&Event::Done(Writer::B));
     let mut findings = Findings::default();
     for (index, (number, event)) in numbers.into_iter().zip(events).enumerate() {
         let is_broken = broken.iter().any(|(at, _)| *at == index);
-        if let Some((effect, outcome)) = assess(&run[number - 1], event, is_broken) {
+        if (is_broken || is_written)
+            && let Some((effect, outcome)) = assess(&run[number - 1], event, is_broken)
+        {
             findings.add(number, effect, outcome);
         }
     }
@@ -239,6 +252,7 @@ fn explain(cluster: &Cluster, step: &mut Step, transition: &Transition<Cluster>)
         let Some(arrow) = step.arrows.iter_mut().find(is_refused) else { continue };
         let held = replica.stored.timestamp.token;
         arrow.label = if token < held {
+            step.words += &format!("{name} は、より新しい値を持っている。");
             format!("{token} < {held} なので拒否")
         } else {
             "拒否".to_owned()

@@ -1,12 +1,11 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 
 use anyhow::Result;
-use chart::Status;
 use leaderless::Writer::{A, B};
 use leaderless::{Action, Cluster, Guarantee, GuaranteeMonitor, Stamp, Timestamp, digits};
-use model_check::{Narrate as _, UNLIMITED, check};
+use model_check::Narrate as _;
 use model_types::{Client, Nodes, Token};
-use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
+use pinning::{Figure, Provenance, RunCell, RunTable, Unbroken as _, explore, pin_figure};
 
 const N1: usize = 0;
 const N2: usize = 1;
@@ -63,9 +62,9 @@ fn a_fresh_read_needs_both_tokens_and_a_quorum() -> Result<()> {
 
 /// 保証が成り立つか、最短の反例で何が起きるか。
 fn claim(setting: &str, cluster: Cluster, guarantee: Guarantee) -> Result<RunCell> {
-    let report = check(&cluster, &GuaranteeMonitor, UNLIMITED, |_| false);
+    let report = explore(setting, &cluster, &GuaranteeMonitor, |it| it.has(guarantee as usize))?;
     let Some(actions) = report.path(guarantee as usize) else {
-        return Ok(RunCell::text(Status::Safe.cell("成り立つ")));
+        return Ok(RunCell::text(report.cell("成り立つ")));
     };
     let violation = match guarantee {
         Guarantee::DoneIsRead => "古い値が返る",

@@ -5,6 +5,7 @@ use leaderless::Writer::{A, B};
 use leaderless::*;
 use model_check::{Narrate as _, judge};
 use model_types::{Nodes, Token};
+use pinning::{Unbroken as _, explore};
 
 /// 1 つの整数に詰められる、シーケンス番号とトークンの上限。
 const MAX_COUNTER: u64 = (1 << Timestamp::COUNTER_BITS) - 1;
@@ -129,6 +130,16 @@ fn two_writes_from_the_same_stock_both_succeed_and_one_is_lost() -> Result<()> {
     assert!(run[0].events.contains(&Event::Done(A)));
     assert!(run[1].events.contains(&Event::Done(B)));
     assert_eq!(run[2].events, [Event::Read(95)], "3 個と 5 個を引いたのに、92 にならない");
+    Ok(())
+}
+
+#[test]
+fn a_quorum_that_nobody_can_gather_earns_no_tick() -> Result<()> {
+    let cluster = Cluster { writes: REPLICAS + 1, ..Cluster::QUORUM };
+    let report = explore("W = 4", &cluster, &GuaranteeMonitor, |_| false)?;
+    assert_eq!(report.cell("成り立つ"), "✗ A が書けない");
+    let run = cluster.draw("", &[Action::Write(B, Nodes::first(REPLICAS))])?;
+    assert_eq!(run.outcome, "誰も書き込みに成功しなかった");
     Ok(())
 }
 

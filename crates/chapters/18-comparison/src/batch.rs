@@ -1,6 +1,6 @@
 //! 夜間バッチのモデル。未処理の注文がなくなるまで、2 つのワーカーが 1 件ずつ処理する。
 
-use model_check::Model;
+use model_check::{Milestone, Model};
 use model_types::Client::{self, A, B};
 
 use crate::design::{Design, Fault, Guard, Service};
@@ -127,6 +127,16 @@ impl State {
     /// `client` のメモリにあるもの。
     pub(crate) fn worker(&self, client: Client) -> Worker {
         self.workers[client as usize]
+    }
+
+    /// 手 `action` で届く書き込みのために取ったロックが、まだ残っているか。
+    pub(crate) fn is_lock_alive(&self, action: Action) -> bool {
+        match action {
+            Action::Write(by) => self.lock.can_renew(by),
+            // 遅れて届く書き込みでは、A は送ったときに延長をやめている。だから、そのときのロックは、
+            // 延長できないキーとして残る。延長できるなら、あとで取り直した別のロックである。
+            _ => self.lock.is_holder(A) && !self.lock.can_renew(A),
+        }
     }
 
     /// 書き込めなかったワーカーが、解放も延長もせずに、取得からやり直す。
@@ -353,8 +363,7 @@ impl Batch {
                 Phase::Shipped(update)
             }
             (Action::Write(_), Phase::Shipped(update)) => {
-                // 延長できるなら、この書き込みのために取ったロックは残っている。
-                self.deliver(state, update, state.lock.can_renew(by), events);
+                self.deliver(state, update, state.is_lock_alive(action), events);
                 if self.has_lock() { Phase::Done } else { Phase::Idle }
             }
             (Action::Release(_) | Action::GiveUp(_), _) => {
@@ -382,11 +391,8 @@ impl Batch {
             Action::Fail => self.fail(state, events),
             Action::Resume => state.is_stopped = false,
             Action::Arrive => {
-                // A は、この書き込みを送ったときに延長をやめている。だから、そのときのロックは、
-                // 延長できないキーとして残る。延長できるなら、あとで取り直した別のロックである。
-                let is_lock_alive = state.lock.is_holder(A) && !state.lock.can_renew(A);
                 let update = state.in_flight.take()?;
-                self.deliver(state, update, is_lock_alive, events);
+                self.deliver(state, update, state.is_lock_alive(action), events);
             }
             Action::Expire => state.lock = state.lock.expired(self.paused(state))?,
             Action::End if self.has_work(state) => events.push(Event::Reached(Outcome::Stuck)),
@@ -459,5 +465,29 @@ impl Model for Batch {
 
     fn step(&self, state: &mut State, action: Action, events: &mut Vec<Event>) -> bool {
         self.apply(state, action, events).is_some()
+    }
+
+    /// 手が尽きれば [`Outcome::Stuck`] になるが、やり直しを繰り返すだけの方式では手が尽きない。
+    fn progress(
+        &self,
+        before: &State,
+        action: Action,
+        after: &State,
+        _: &[Event],
+    ) -> Vec<Milestone> {
+        let is_written = before.database.stock != after.database.stock;
+        let is_done = |order: usize| after.database.processed[order] && after.shipments[order] > 0;
+        let mut milestones = vec![
+            ("A が書けない", is_written && action == Action::Write(A)),
+            ("B が書けない", is_written && action == Action::Write(B)),
+            ("注文が終わらない", (0..self.orders).all(is_done)),
+            ("故障を試せない", action == Action::Fail),
+        ];
+        // この 2 つの故障では、A が解放しないままのロックが残る。
+        if self.has_lock() && matches!(self.fault, Fault::Crash | Fault::Delay) {
+            milestones
+                .push(("ロックが空かない", action == Action::Expire && !after.lock.is_holder(A)));
+        }
+        milestones
     }
 }

@@ -6,7 +6,7 @@ use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
 use model_types::{belief_bar, rival_lanes, show_believers};
 
-use crate::batch::{Action, Batch, Database, ORDERS, Phase, State, Update};
+use crate::batch::{Action, Batch, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
 use crate::outcome::{Event, Outcome};
 use crate::search::Worst;
@@ -138,22 +138,29 @@ impl Narrator {
                 self.mark(by, "中断", "はロックを保てないと分かり、処理をやめた。");
             }
             Action::Resume => self.mark(A, "再開", "が、止まったところから続ける。"),
-            Action::Fail => self.failed(events),
+            Action::Fail => self.failed(step),
             Action::Expire => {
                 self.pen.mark(LOCK, "失効", "期限が来て、ロックが外れた。");
             }
-            // 注文が残っていなければ、語ることはない。残っていれば、B は取得できずにいる。
+            // 注文が残っていなければ、語ることはない。
             Action::End if events.is_empty() => {}
-            Action::End => {
-                self.mark(B, "取得 拒否", "は、いつまで待っても取得できない。");
+            Action::End if after.lock.is_holder(A) || after.lock.is_holder(B) => {
+                let waiter = if after.lock.is_holder(A) { B } else { A };
+                self.mark(waiter, "取得 拒否", "は、いつまで待っても取得できない。");
                 self.pen.effect(Effect::harm(LOCK, "空かない"));
                 self.harm = Some("ロックが空かず、未処理の注文が残った".to_owned());
+            }
+            Action::End => {
+                self.pen.say("誰も先へ進めない。");
+                self.pen.effect(Effect::harm(STOCK, "終わらない"));
+                let stock = after.database.stock;
+                self.harm = Some(format!("在庫は {stock} 個で、未処理の注文が残った"));
             }
         }
     }
 
     /// 故障の印を、それが起きたレーンに置く。
-    fn failed(&mut self, events: &[Event]) {
+    fn failed(&mut self, step: &Transition<Batch>) {
         let (mark, clause) = self.batch.cause();
         let lane = match self.batch.fault {
             Fault::Crash | Fault::Pause | Fault::Delay => "A",
@@ -164,7 +171,7 @@ impl Narrator {
         // 故障が遅延なら、A が書き込みを送ったのはこの手である。ほかの故障では、この値は読まない。
         self.delayed_step = self.pen.number();
         self.pen.fault(lane, mark, &format!("{clause}。"));
-        if events.contains(&Event::Reached(Outcome::Rewound)) {
+        if step.before.database.stock != step.after.database.stock {
             let harm = Effect::harm(STOCK, Outcome::Rewound.word());
             self.pen.effect(harm.erasing(self.accepted_step));
             self.harm = Some("成功したコミットが消え、出荷した注文が未処理に戻った".to_owned());
@@ -180,7 +187,9 @@ impl Narrator {
     fn read(&mut self, by: Client, order: usize, after: &State) {
         // 読む手で `Done` まで進むのは、登録を拒否されたときだけである。
         if after.worker(by).phase == Phase::Done {
-            return self.mark(by, "登録 拒否", "のトークンは古く、登録を拒否された。");
+            let is_stale = after.worker(by).token < after.database.stamp;
+            let reason = if is_stale { "のトークンは古く、" } else { "は" };
+            return self.mark(by, "登録 拒否", &format!("{reason}登録を拒否された。"));
         }
         let stock = after.database.stock;
         let number = order + 1;
@@ -197,71 +206,79 @@ impl Narrator {
     fn shipped(&mut self, by: Client, step: &Transition<Batch>) {
         let Phase::Read(Update { order, .. }) = step.before.worker(by).phase else { return };
         let number = order + 1;
-        let is_new = step.before.shipments != step.after.shipments;
+        let times = step.after.shipments[order];
+        let is_new = step.before.shipments[order] != times;
         let words = format!("が注文 {number} の出荷を依頼した。");
         self.mark(by, &format!("依頼 注文 {number}"), &words);
-        self.pen.arrow(
-            [&by.to_string(), WAREHOUSE],
-            is_new,
-            if is_new { "出荷" } else { "出荷済み" },
-        );
+        let label = match (is_new, times) {
+            (true, _) => "出荷",
+            (false, 0) => "出荷せず",
+            (false, _) => "出荷済み",
+        };
+        self.pen.arrow([&by.to_string(), WAREHOUSE], is_new, label);
 
         // 同じ注文の 2 回目の依頼は、べき等キーがあれば無視され、なければ二重出荷になる。
-        if !is_new {
+        if !is_new && times > 0 {
             self.pen.say("倉庫は同じキーを覚えているので、出荷せずに前の結果を返した。");
             self.pen.effect(Effect::protection(WAREHOUSE, "重複を防止"));
-        } else if step.events.contains(&Event::Reached(Outcome::Doubled)) {
+        } else if times > 1 {
             self.pen.say("倉庫は、同じ注文をもう一度出荷した。");
             self.pen.effect(Effect::harm(WAREHOUSE, Outcome::Doubled.word()));
-            self.harm = Some(format!("注文 {number} を 2 回出荷した"));
+            self.harm = Some(format!("注文 {number} を {times} 回出荷した"));
         }
     }
 
     /// 手 `sent` で `by` が送った `update` が、在庫に届いた。
     fn delivered(&mut self, by: Client, sent: usize, update: Update, step: &Transition<Batch>) {
-        let is_accepted = !step.events.contains(&Event::Reached(Outcome::Refused));
-        let current = step.after.database.stamp;
-        let label = match self.batch.design.guard {
-            _ if is_accepted => "受理",
-            Guard::Token | Guard::UnregisteredToken => {
-                &format!("{} < {current} なので拒否", update.stamp)
-            }
-            Guard::Version => &format!("{} ≠ {current} なので拒否", update.stamp),
-            _ => "切断済み",
-        };
-        self.pen.arrow_since(sent, [&by.to_string(), STOCK], is_accepted, label);
-        if is_accepted {
-            self.accepted(update, step);
-        } else {
-            self.refused(by, update.stamp, step.after.database);
+        let ends = [&by.to_string(), STOCK];
+        if !step.events.contains(&Event::Reached(Outcome::Refused)) {
+            self.pen.arrow_since(sent, ends, true, "受理");
+            return self.accepted(update, step);
         }
-    }
-
-    /// `by` の書き込みが拒否された理由と、在庫が守られたことを語る。
-    /// `stale` は、書き込みに添えたトークンかバージョンである。
-    fn refused(&mut self, by: Client, stale: u8, database: Database) {
-        let Database { stock, stamp: current, .. } = database;
-        self.pen.say(&match self.batch.design.guard {
-            Guard::Token | Guard::UnregisteredToken => {
-                format!("トークン {stale} は {current} より古いので、拒否された。")
-            }
-            // 在庫が巻き戻ると、読んだバージョンのほうが大きくなることがある。
-            Guard::Version if stale > current => {
-                format!("バージョン {stale} は {current} と違うので、拒否された。")
-            }
-            Guard::Version => {
-                format!("バージョン {stale} は {current} より古いので、拒否された。")
-            }
-            // 何も確かめない方式は拒否しないので、残りは行ロックである。
-            _ => "トランザクションはロールバックされているので、拒否された。".to_owned(),
-        });
+        let stock = step.after.database.stock;
+        let Some((label, reason)) = self.staleness(update.stamp, step) else {
+            self.pen.arrow_since(sent, ends, false, "拒否");
+            self.pen.say("拒否された。");
+            self.pen.effect(Effect::harm(STOCK, "正しい書込を拒否"));
+            self.harm = Some(format!("{by} の正しい書き込みが拒否され、在庫は {stock} 個である"));
+            return;
+        };
+        self.pen.arrow_since(sent, ends, false, &label);
+        self.pen.say(&format!("{reason}ので、拒否された。"));
         self.pen.effect(Effect::protection(STOCK, "在庫を保護"));
         self.safe_outcome = format!("{by} の古い書き込みは拒否され、在庫は {stock} 個のままである");
     }
 
+    /// この手で届いた書き込みが本当に古ければ、そのわけを、矢印の言葉と文の言葉で返す。
+    /// `stamp` は、書き込みに添えたトークンかバージョンである。
+    fn staleness(&self, stamp: u8, step: &Transition<Batch>) -> Option<(String, String)> {
+        let current = step.before.database.stamp;
+        Some(match self.batch.design.guard {
+            Guard::Token | Guard::UnregisteredToken if stamp < current => (
+                format!("{stamp} < {current} なので拒否"),
+                format!("トークン {stamp} は {current} より古い"),
+            ),
+            Guard::Version if stamp != current => {
+                // 在庫が巻き戻ると、読んだバージョンのほうが大きくなることがある。
+                let relation = if stamp < current { "より古い" } else { "と違う" };
+                (
+                    format!("{stamp} ≠ {current} なので拒否"),
+                    format!("バージョン {stamp} は {current} {relation}"),
+                )
+            }
+            Guard::Transaction if !step.before.is_lock_alive(step.action) => {
+                ("切断済み".to_owned(), "トランザクションはロールバックされている".to_owned())
+            }
+            _ => return None,
+        })
+    }
+
     /// `update` が受理されたことと、それで在庫が合わなくなったなら、その害を語る。
     fn accepted(&mut self, update: Update, step: &Transition<Batch>) {
-        self.pen.say(&format!("受理され、注文 {} は処理済みになった。", update.order + 1));
+        let is_processed = step.after.database.processed[update.order];
+        let result =
+            if is_processed { "処理済みになった" } else { "未処理のままである" };
+        self.pen.say(&format!("受理され、注文 {} は{result}。", update.order + 1));
         // 受理された書き込みに出来事が伴うのは、在庫が合わなくなったときだけである。
         if let [Event::Reached(outcome)] = step.events[..] {
             let mut harm = Effect::harm(STOCK, outcome.word());

@@ -1,17 +1,17 @@
 //! 探索して作る比較表と、そのセルの実行。
 
-use chart::{Cell, Status, Table};
-use model_check::{Narrate as _, UNLIMITED, check};
-use pinning::{ChapterError, RunCell, RunTable};
+use chart::{Cell, Impact, Status, Table};
+use model_check::Narrate as _;
+use pinning::{ChapterError, RunCell, RunTable, Unbroken as _};
 
 use crate::batch::Batch;
 use crate::design::{Design, Fault, ROWS};
-use crate::outcome::{Judge, OVERLAP, Outcome};
+use crate::outcome::{OVERLAP, Outcome};
 
 /// 方式を行に、`faults` を列にして、最悪の結末を並べた表。
 ///
 /// # Errors
-/// 見つけた実行を図にできないとき。
+/// 探索できないとき、見つけた実行を図にできないとき。
 pub fn outcomes(faults: [Fault; 4]) -> Result<RunTable, ChapterError> {
     let mut header = vec!["方式".to_owned()];
     header.extend(faults.map(|fault| fault.name().to_owned()));
@@ -32,39 +32,44 @@ fn cell(batch: Batch) -> Result<RunCell, ChapterError> {
     if !batch.fault.strikes(batch.design) {
         return Ok(RunCell::text("使わない"));
     }
-    let worst = batch.search();
-    Ok(match worst.outcome {
-        Outcome::Fine => RunCell::text(Status::Safe.cell(Outcome::Fine.word())),
-        outcome => {
-            let run = batch.draw(&batch.title(&worst), &worst.actions)?;
-            RunCell::run(outcome.is_harmful(), outcome.word(), run)
-        }
-    })
+    let worst = batch.search()?;
+    if worst.actions.is_empty() {
+        return Ok(RunCell::text(worst.report.cell(Outcome::Fine.word())));
+    }
+    let run = batch.draw(&batch.title(&worst), &worst.actions)?;
+    // やり直しでも、拒否されたのが正しい書き込みなら害である。
+    let is_harmful = worst.outcome.is_harmful() || run.impact() == Some(Impact::Harm);
+    Ok(RunCell::run(is_harmful, worst.outcome.word(), run))
 }
 
 /// `designs` の方式ごとの、最悪の結末の陰に隠れる性質。
-#[must_use]
-pub fn properties(designs: &[(&str, Design)]) -> Table {
+///
+/// # Errors
+/// 探索できないとき。
+pub fn properties(designs: &[(&str, Design)]) -> Result<Table, ChapterError> {
     let mut rows = Vec::new();
     for &(name, design) in designs {
         // 引き継ぎは A が落ちる実行で、二重取得と更新の消失は A が止まる実行で調べる。
-        let crash = check(&Batch::new(design, Fault::Crash), &Judge, UNLIMITED, |_| false);
-        let pause = check(&Batch::new(design, Fault::Pause), &Judge, UNLIMITED, |_| false);
+        let crash = Batch::new(design, Fault::Crash).search()?.report;
+        let pause = Batch::new(design, Fault::Pause).search()?.report;
 
         // そこへ至る実行があれば、そのことは起きる。
-        let is_stuck = crash.path(Outcome::Stuck.property()).is_some();
-        let overlaps = pause.path(OVERLAP).is_some();
-        let is_lost = pause.path(Outcome::Lost.property()).is_some();
-        let happens = |is_found| if is_found { "起きる" } else { "起きない" };
-        let row = [
-            Cell::new(name),
-            Status::of(is_stuck).cell(if is_stuck { "できない" } else { "できる" }),
-            // 二重取得はそれだけでは害でないので、起きても ✗ をつけない。
-            Cell { status: (!overlaps).then_some(Status::Safe), ..Cell::new(happens(overlaps)) },
-            Status::of(is_lost).cell(happens(is_lost)),
-        ];
-        rows.push(row.map(|cell| cell.to_string()));
+        let stuck = crash.path(Outcome::Stuck.property()).map(|_| Status::Harmful.cell("できない"));
+        // 二重取得はそれだけでは害でないので、起きても ✗ をつけない。
+        let overlap = pause.path(OVERLAP).map(|_| Cell::new("起きる"));
+        let lost = pause.path(Outcome::Lost.property()).map(|_| Status::Harmful.cell("起きる"));
+        // 止まった A を全員が待ち続ける方式でも事故は起きないが、✓ にはしない。
+        let unbroken = match pause.path(Outcome::Stuck.property()) {
+            Some(_) => Status::Harmful.cell("注文が終わらない").to_string(),
+            None => pause.cell("起きない"),
+        };
+        rows.push([
+            name.to_owned(),
+            stuck.map_or(crash.cell("できる"), |cell| cell.to_string()),
+            overlap.map_or(unbroken.clone(), |cell| cell.to_string()),
+            lost.map_or(unbroken, |cell| cell.to_string()),
+        ]);
     }
     let header = ["方式", "クラッシュ時の引き継ぎ", "停止時の二重取得", "停止時の更新の消失"];
-    Table::of(header, rows)
+    Ok(Table::of(header, rows))
 }

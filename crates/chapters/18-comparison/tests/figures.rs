@@ -9,9 +9,9 @@ use pinning::{Figure, Provenance, RunCell, pin_figure};
 #[test]
 fn without_a_key_even_consensus_ships_twice() -> Result<()> {
     let batch = Batch::new(Design { has_key: false, ..Design::CONSENSUS }, Fault::Crash);
-    let worst = batch.search();
-    if worst.actions.is_empty() {
-        pin_figure!(Figure::unbroken("doubled", worst.states));
+    let worst = batch.search()?;
+    if worst.actions.is_empty() || !worst.outcome.is_harmful() {
+        pin_figure!(Figure::unbroken("doubled", &worst.report));
         return Ok(());
     }
     let timeline = batch.draw(&batch.title(&worst), &worst.actions)?;
@@ -41,7 +41,7 @@ fn fencing_stops_lost_updates_but_not_two_holders() -> Result<()> {
         ("リース + フェンシング", Design { guard: Guard::UnregisteredToken, ..Design::DATABASE }),
         ("リース + フェンシング + 登録", Design::DATABASE),
     ];
-    pin_figure!(Figure::table("searched", Provenance::Search, tables::properties(&designs)));
+    pin_figure!(Figure::table("searched", Provenance::Search, tables::properties(&designs)?));
     Ok(())
 }
 

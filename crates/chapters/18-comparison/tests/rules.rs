@@ -1,12 +1,12 @@
 //! 表のセルより悪い結末がないことと、表から読み取って本文に書いたこと。
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::mem::discriminant;
 
 use anyhow::{Context as _, Result, bail};
 use chart::Cell;
 use comparison::{Action, Batch, Design, Fault, Guard, ORDERS, Outcome, ROWS, Service, State};
-use model_check::Model as _;
+use model_check::{Model as _, graph};
 use snapshot_format::{Content, Pinned};
 
 /// `figures.rs` が固定した図と表。
@@ -44,29 +44,26 @@ fn actions(batch: Batch, state: State) -> Vec<Action> {
 }
 
 /// 初期状態から行けるすべての状態。`can_fail` でなければ、故障は起こさない。
-fn reachable(batch: Batch, can_fail: bool) -> HashSet<State> {
-    let mut seen = HashSet::new();
-    let mut stack = vec![batch.start()];
-    while let Some(state) = stack.pop() {
-        if !seen.insert(state) {
-            continue;
-        }
-        for action in actions(batch, state) {
-            let mut next = state;
-            let is_enabled = batch.step(&mut next, action, &mut Vec::new());
-            assert!(is_enabled, "{action:?}");
-            if can_fail || action != Action::Fail {
-                stack.push(next);
-            }
+fn reachable(batch: Batch, can_fail: bool) -> Result<Vec<State>> {
+    // 状態が尽きることを、上限のある探索で先に確かめる。
+    let all = graph(&batch, batch.search()?.report.states);
+    let listed: usize = all.states.iter().map(|state| actions(batch, *state).len()).sum();
+    assert_eq!(all.edges.len(), listed, "{batch:?}: 選べるのに、実行できない手がある");
+
+    // 手は初期状態に近い順に並ぶので、先頭から一度たどれば足りる。
+    let mut reached = BTreeSet::from([0]);
+    for edge in &all.edges {
+        if reached.contains(&edge.from) && (can_fail || edge.action != Action::Fail) {
+            reached.insert(edge.to);
         }
     }
-    seen
+    Ok(reached.into_iter().map(|number| all.states[number]).collect())
 }
 
 /// 在庫と倉庫に残りうる、いちばん悪い害。表を作ったモニターも出来事も使わずに決める。
 /// `can_fail` でなければ、故障の起きない実行だけを調べる。
-fn damage(batch: Batch, can_fail: bool) -> Option<Outcome> {
-    reachable(batch, can_fail).into_iter().filter_map(damage_in).max()
+fn damage(batch: Batch, can_fail: bool) -> Result<Option<Outcome>> {
+    Ok(reachable(batch, can_fail)?.into_iter().filter_map(damage_in).max())
 }
 
 /// 1 つの状態で、在庫と倉庫に残っている害。
@@ -92,7 +89,7 @@ fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
     for (batch, outcome) in printed()? {
         // 二重出荷より軽い結末は、`damage` の調べる害を残さない。
         let expected = if outcome >= Outcome::Doubled { Some(outcome) } else { None };
-        assert_eq!(damage(batch, true), expected, "{batch:?}");
+        assert_eq!(damage(batch, true)?, expected, "{batch:?}");
     }
     Ok(())
 }
@@ -101,7 +98,7 @@ fn a_cell_prints_the_worst_damage_to_stock_and_warehouse() -> Result<()> {
 #[test]
 fn a_third_order_breaks_the_stock_in_no_other_cell() -> Result<()> {
     for (batch, outcome) in printed()?.into_iter().filter(|(_, it)| *it < Outcome::Overdrawn) {
-        assert_eq!(Batch { orders: 3, ..batch }.search().outcome, outcome, "{batch:?}");
+        assert_eq!(Batch { orders: 3, ..batch }.search()?.outcome, outcome, "{batch:?}");
     }
     Ok(())
 }
@@ -112,7 +109,7 @@ fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
     // 更新が消えるセルには、すでに最悪の害が出ているので、調べない。
     for (batch, _) in printed()?.into_iter().filter(|(_, it)| *it != Outcome::Lost) {
         // 故障を選べる状態を集め、そこでの A(`workers[0]`)の段階が何種類あるかを数える。
-        let states = reachable(batch, true).into_iter();
+        let states = reachable(batch, true)?.into_iter();
         let failing = states.filter(|it| actions(batch, *it).contains(&Action::Fail));
         let phases: HashSet<_> = failing.map(|it| discriminant(&it.workers[0].phase)).collect();
         // `Phase` は 5 種類ある。遅延は書き込みの直前にしか起きない。
@@ -128,34 +125,43 @@ fn every_fault_strikes_at_every_step_of_the_job() -> Result<()> {
 }
 
 #[test]
-fn without_a_fault_no_design_does_damage() {
+fn without_a_fault_no_design_does_damage() -> Result<()> {
     for (name, design) in ROWS {
         // 故障は起こさないので、`Fault` はどれを渡してもよい。
-        assert_eq!(damage(Batch::new(design, Fault::Crash), false), None, "{name}");
+        assert_eq!(damage(Batch::new(design, Fault::Crash), false)?, None, "{name}");
     }
+    Ok(())
 }
 
 /// 本文は、どちらも省けないと述べる。ロックがなければ、二重出荷は故障がなくても起きる。
 #[test]
-fn every_guarded_design_needs_both_its_key_and_its_guard() {
+fn every_guarded_design_needs_both_its_key_and_its_guard() -> Result<()> {
     for (name, design) in ROWS.into_iter().filter(|(_, it)| it.guard != Guard::Unguarded) {
         // べき等キーを省くと、二重出荷が起きる。
         let keyless = Batch::new(Design { has_key: false, ..design }, Fault::Crash);
         let needs_a_fault = design.service != Service::None;
-        assert_eq!(damage(keyless, needs_a_fault), Some(Outcome::Doubled), "{name}");
+        assert_eq!(damage(keyless, needs_a_fault)?, Some(Outcome::Doubled), "{name}");
 
         // 書き込みの検査を省くと、更新が消える。
         let unguarded = Batch::new(Design { guard: Guard::Unguarded, ..design }, Fault::Pause);
-        assert_eq!(damage(unguarded, true), Some(Outcome::Lost), "{name}");
+        assert_eq!(damage(unguarded, true)?, Some(Outcome::Lost), "{name}");
     }
+    Ok(())
 }
 
 /// 本文は、Redis の分断を表に載せず、フェイルオーバーと同じ結末になると述べる。
 #[test]
 fn a_partition_of_redis_ends_like_its_failover() -> Result<()> {
     for (batch, outcome) in printed()?.into_iter().filter(|(it, _)| it.fault == Fault::Failover) {
-        assert_eq!(Batch { fault: Fault::Partition, ..batch }.search().outcome, outcome);
+        assert_eq!(Batch { fault: Fault::Partition, ..batch }.search()?.outcome, outcome);
     }
+    Ok(())
+}
+
+#[test]
+fn a_batch_in_which_nobody_writes_is_not_fine() -> Result<()> {
+    let worst = Batch { orders: 0, ..Batch::new(Design::CONSENSUS, Fault::Pause) }.search()?;
+    assert_eq!((worst.outcome, worst.report.stalled()), (Outcome::Stuck, Some("A が書けない")));
     Ok(())
 }
 

@@ -82,7 +82,7 @@ fn the_table_is_what_the_chapter_finds() {
     // `WORST` と同じ順の設計と故障で、章の探索を実行する。
     let parts = [(Service::Consensus, Guard::Unguarded), (Service::Redis, Guard::Token)];
     let designs = parts.map(|(service, guard)| Design { service, guard, has_key: true });
-    let worst = |fault| designs.map(|design| Batch::new(design, fault).search().outcome);
+    let worst = |fault| designs.map(|design| Batch::new(design, fault).search().unwrap().outcome);
     let found =
         [Crash, Pause, Delay, Clock, Partition, Failover].map(|fault| (fault, worst(fault)));
     // この演習の型は章の型と別なので、`Debug` の表示で比べる。

@@ -5,7 +5,7 @@
 //! 見つけた手の列を記録したり図にしたりするモデルは、[`Narrate`] も実装する。
 //!
 //! ```
-//! use model_check::{Broken, End, Model, Monitor, UNLIMITED, check};
+//! use model_check::{Broken, End, Milestone, Model, Monitor, check};
 //!
 //! /// 3 リットルと 5 リットルの容器。
 //! struct Jugs;
@@ -47,6 +47,10 @@
 //!         events.push(jugs[1]);
 //!         true
 //!     }
+//!
+//!     fn progress(&self, _: &[u8; 2], _: Action, jugs: &[u8; 2], _: &[u8]) -> Vec<Milestone> {
+//!         vec![("両方を満たせない", *jugs == [3, 5])]
+//!     }
 //! }
 //!
 //! /// 性質 0: 大きい容器は 4 リットルにならない。
@@ -65,12 +69,13 @@
 //! }
 //!
 //! // 止めずにすべて調べると、状態は 16 個あり、最短の 6 手で 4 リットルを量れる。
-//! let report = check(&Jugs, &NeverFour, UNLIMITED, |_| false);
+//! let report = check(&Jugs, &NeverFour, 100, |_| false);
 //! assert_eq!((report.end, report.states), (End::Complete, 16));
 //! assert_eq!(report.path(0).map(<[Action]>::len), Some(6));
+//! assert_eq!(report.stalled(), None);
 //!
 //! // 反例が見つかったところや、状態の数の上限でも止められる。
-//! assert_eq!(check(&Jugs, &NeverFour, UNLIMITED, |broken| broken.has(0)).end, End::Stopped);
+//! assert_eq!(check(&Jugs, &NeverFour, 100, |broken| broken.has(0)).end, End::Stopped);
 //! assert_eq!(check(&Jugs, &NeverFour, 15, |_| false).end, End::States);
 //! assert_eq!(check(&Jugs, &NeverFour, 16, |_| false).end, End::Complete);
 //! ```
@@ -81,7 +86,7 @@ mod report;
 mod search;
 mod seen;
 
-pub use model::{Broken, Model, Monitor, judge};
+pub use model::{Broken, Milestone, Model, Monitor, judge};
 pub use narrate::{Narrate, NotEnabled, Transition};
 pub use report::{Edge, End, Graph, Report};
-pub use search::{UNLIMITED, check, graph};
+pub use search::{check, graph};

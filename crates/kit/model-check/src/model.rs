@@ -26,7 +26,25 @@ pub trait Model {
         action: Self::Action,
         events: &mut Vec<Self::Event>,
     ) -> bool;
+
+    /// この範囲で済むはずの処理のそれぞれが、`before` から `after` への 1 手で済んだか。
+    ///
+    /// 何もしない設計は、どの性質も破らない。そこで探索は、ここに挙げた処理ごとに、それが済む順序を
+    /// 1 つ探す。どの順序でもいつかは済むこと(活性)までは確かめない。
+    /// 1 人だけが動ける設計を通さないように、全員の処理と、すべてを終えることを挙げる。
+    /// どの手でも、同じ処理を同じ順に返す。済まない処理がいくつもあれば、先のものを知らせる。
+    fn progress(
+        &self,
+        before: &Self::State,
+        action: Self::Action,
+        after: &Self::State,
+        events: &[Self::Event],
+    ) -> Vec<Milestone>;
 }
+
+/// 1 つの処理の、(どの順序でも済まないときに述べる言葉, この手で済んだか)。
+/// 言葉は、「B が書けない」のように書く。
+pub type Milestone = (&'static str, bool);
 
 /// 性質を見張るもの。起きたことを順に聞き、破られた性質を数え上げる。
 ///

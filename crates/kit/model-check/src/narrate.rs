@@ -135,6 +135,10 @@ mod tests {
             events.push(*state);
             *state <= 3
         }
+
+        fn progress(&self, _: &u8, _: u8, after: &u8, _: &[u8]) -> Vec<crate::Milestone> {
+            vec![("3 まで数えられない", *after == 3)]
+        }
     }
 
     impl Narrate for Counter {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// 探索が終わった理由。反例がないことが「守る」を意味するのは、`Complete` のときだけである。
+/// 探索が終わった理由。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     /// すべて調べた
@@ -26,6 +26,8 @@ pub struct Report<A> {
     pub depth: usize,
     /// 破られた性質の番号と、それを破るいちばん短い手の列
     pub counterexamples: BTreeMap<usize, Vec<A>>,
+    /// [`Model::progress`](crate::Model::progress) の処理ごとの、言葉と、それが済むいちばん短い手の列
+    pub witnesses: Vec<(&'static str, Option<Vec<A>>)>,
 }
 
 impl<A> Report<A> {
@@ -33,6 +35,16 @@ impl<A> Report<A> {
     #[must_use]
     pub fn path(&self, property: usize) -> Option<&[A]> {
         self.counterexamples.get(&property).map(Vec::as_slice)
+    }
+
+    /// 調べたどの順序でも済まなかった処理。反例がないことが「守る」を意味するのは、
+    /// これが `None` で、終わり方が [`End::Complete`] のときだけである。
+    #[must_use]
+    pub fn stalled(&self) -> Option<&'static str> {
+        if self.witnesses.is_empty() {
+            return Some("何も進まない");
+        }
+        self.witnesses.iter().find(|(_, path)| path.is_none()).map(|(words, _)| *words)
     }
 }
 
@@ -50,6 +62,8 @@ pub struct Edge<A> {
 /// 状態と手のつながり。小さなモデルを絵にするときに使う。
 #[derive(Clone, Debug, PartialEq)]
 pub struct Graph<S, A> {
+    /// 終わり方。上限に達したなら、後ろのほうの状態からは、手を試していない
+    pub end: End,
     /// 見つけた順の状態
     pub states: Vec<S>,
     /// 手。状態を変えないものも含む

@@ -2,12 +2,9 @@
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
 
-use crate::model::{Broken, Model, Monitor};
+use crate::model::{Broken, Milestone, Model, Monitor};
 use crate::report::{Edge, End, Graph, Report};
 use crate::seen::Seen;
-
-/// 状態の数に上限を設けない。
-pub const UNLIMITED: usize = usize::MAX;
 
 /// `model` を、`monitor` に見張らせて、`limit` 個の状態まで調べる。
 ///
@@ -26,6 +23,7 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
         origins: Vec::new(),
         waiting: VecDeque::new(),
         broken: Broken::NONE,
+        has_witnesses: false,
         // `end` は仮の値で、探索を終えてから書き直す。
         report: Report {
             end: End::Complete,
@@ -33,6 +31,7 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
             steps: 0,
             depth: 0,
             counterexamples: BTreeMap::new(),
+            witnesses: Vec::new(),
         },
     };
     search.report.end = search.run(limit, &is_enough);
@@ -50,6 +49,8 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
     waiting: VecDeque<Waiting<M::State, W::Memory>>,
     /// ここまでに破られた性質
     broken: Broken,
+    /// どの処理にも、それが済む順序が見つかったか
+    has_witnesses: bool,
     report: Report<M::Action>,
 }
 
@@ -81,8 +82,13 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
             self.model.actions(state, &mut actions);
             for action in actions.drain(..) {
                 let mut next = (*node).clone();
-                let Some(broken) = self.step(&mut next, action) else { continue };
+                let mut events = Vec::new();
+                let Some(broken) = self.step(&mut next, action, &mut events) else { continue };
                 self.report.steps += 1;
+                if !self.has_witnesses {
+                    let milestones = self.model.progress(state, action, &next.0, &events);
+                    self.witness(&milestones, number, action);
+                }
 
                 // 調べ済みの状態へ戻る手でも性質は破れるので、見た状態かを調べる前に記録する。
                 self.record(broken, number, action);
@@ -121,13 +127,13 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         &self,
         (state, memory): &mut (M::State, W::Memory),
         action: M::Action,
+        events: &mut Vec<M::Event>,
     ) -> Option<Broken> {
-        let mut events = Vec::new();
-        if !self.model.step(state, action, &mut events) {
+        if !self.model.step(state, action, events) {
             return None;
         }
         let mut broken = Broken::NONE;
-        for event in &events {
+        for event in events {
             self.monitor.observe(memory, event, &mut broken);
         }
         Some(broken)
@@ -141,6 +147,19 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
             self.report.counterexamples.insert(property, path);
         }
         self.broken = self.broken.and(broken);
+    }
+
+    /// 状態 `from` で試した手 `action` で、初めて済んだ処理の手の列を記録する。
+    fn witness(&mut self, milestones: &[Milestone], from: usize, action: M::Action) {
+        if self.report.witnesses.is_empty() {
+            self.report.witnesses = milestones.iter().map(|(words, _)| (*words, None)).collect();
+        }
+        for (at, (_, is_done)) in milestones.iter().enumerate() {
+            if *is_done && self.report.witnesses[at].1.is_none() {
+                self.report.witnesses[at].1 = Some(self.path(from, action));
+                self.has_witnesses = self.report.stalled().is_none();
+            }
+        }
     }
 
     /// 初めの状態から `at` まで来て、`last` を実行する手の列。
@@ -157,8 +176,9 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
 }
 
 /// すべての状態と、その間の手。状態をそのまま持つので、小さなモデルに使う。
-pub fn graph<M: Model>(model: &M) -> Graph<M::State, M::Action> {
-    let mut graph = Graph { states: vec![model.start()], edges: Vec::new() };
+/// 状態が `limit` 個を超えたら、そこで止める。
+pub fn graph<M: Model>(model: &M, limit: usize) -> Graph<M::State, M::Action> {
+    let mut graph = Graph { end: End::Complete, states: vec![model.start()], edges: Vec::new() };
     // 状態から、`states` の添字を引く表
     let mut numbers = HashMap::from([(model.start(), 0)]);
     let mut actions = Vec::new();
@@ -173,6 +193,9 @@ pub fn graph<M: Model>(model: &M) -> Graph<M::State, M::Action> {
             }
             // 初めて見る状態には、次の番号がつく。
             let to = *numbers.entry(next.clone()).or_insert(graph.states.len());
+            if to == limit {
+                return Graph { end: End::States, ..graph };
+            }
             if to == graph.states.len() {
                 graph.states.push(next);
             }

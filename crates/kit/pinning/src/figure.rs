@@ -59,13 +59,6 @@ impl Figure {
         Figure::new(name, provenance, Content::Table(table))
     }
 
-    /// 反例を描くはずだった図。設定や規則を変えて反例がなくなったことを、差分に見せる。
-    pub fn unbroken(name: &str, states: usize) -> Figure {
-        let outcome =
-            format!("結末: {} 状態をすべて調べたが、この事故は起きない", chart::grouped(states));
-        Figure::table(name, Provenance::Search, Table::of([outcome.as_str()], []))
-    }
-
     /// グラフのような、時系列でない絵。
     pub fn drawing(name: &str, provenance: Provenance, drawing: Drawing) -> Figure {
         Figure::new(name, provenance, Content::Drawing(drawing))

@@ -6,8 +6,9 @@
 //! 長い探索の結果や、実物の部品を動かした記録は、本をビルドするたびには作り直せない。
 //! 章のクレートに JSON で固定し、ページには、それを読んだものを載せる。
 //! 今も同じ結果になることは、その章のテストが作り直して [`pin`] で確かめる。
-//! 大きい探索は、 [`Searches`] で記録する。
+//! テストの中の探索は [`explore`] で行い、大きい探索は [`Searches`] で記録する。
 
+mod bounded;
 mod error;
 mod figure;
 mod model_run;
@@ -17,12 +18,13 @@ mod search;
 mod search_records;
 mod searches;
 
+pub use bounded::{SMALL_SEARCH, Unbroken, explore};
 pub use error::ChapterError;
 pub use figure::{Figure, enclosing_function, harmful_steps};
 pub use model_run::ModelRun;
 pub use progress::{Judged, Progress};
 pub use run_table::{RunCell, RunTable};
-pub use search::{Rerun, SMALL_SEARCH, Search, SearchError};
+pub use search::{Rerun, Search, SearchError};
 pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};

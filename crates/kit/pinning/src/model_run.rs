@@ -1,7 +1,7 @@
 //! 章に固有のモデルの、名前のついた実行。
 
 use chart::Timeline;
-use model_check::{Monitor, Narrate, judge};
+use model_check::Narrate;
 use snapshot_format::Provenance;
 
 use crate::error::ChapterError;
@@ -33,9 +33,9 @@ impl<M: Narrate + 'static> ModelRun<M> {
         ModelRun { name: name.to_owned(), title: title.to_owned(), model, source }
     }
 
-    /// `record` にある最短の反例。性質が守られていれば `None`。
+    /// `record` にある最短の反例。反例がなければ `None`。
     pub fn found(name: &str, title: &str, model: M, record: &SearchRecord) -> Option<Self> {
-        if record.holds() {
+        if !record.is_broken() {
             return None;
         }
         let source = Source::Found(record.clone());
@@ -59,34 +59,6 @@ impl<M: Narrate + 'static> ModelRun<M> {
     /// 選べない手があるとき。
     pub fn draw(&self) -> Result<Timeline, ChapterError> {
         Ok(self.model.draw(&self.title, &self.actions()?)?)
-    }
-
-    /// `monitor` の性質が初めて破れる、図の手の番号。性質ごとに求め、小さい順に重複なく返す。
-    ///
-    /// # Errors
-    /// 選べない手があるとき。
-    pub fn broken_steps(
-        &self,
-        monitor: &impl Monitor<M::Event>,
-    ) -> Result<Vec<usize>, ChapterError> {
-        let actions = self.actions()?;
-        let mut events = Vec::new();
-        // 出来事ごとの、それが起きるまでに実行した手の数。
-        let mut counts = Vec::new();
-        for (count, transition) in (1..).zip(self.model.replay(&actions)?) {
-            events.extend(transition.events);
-            counts.resize(events.len(), count);
-        }
-
-        // `judge` は出来事の順に返すので、番号は小さい順に並び、同じ番号は隣り合う。
-        let mut steps = Vec::new();
-        for (event, _) in judge(monitor, &events) {
-            // 時刻が進むだけの手は図に出ないので、そこまでを描いて番号を求める。
-            let timeline = self.model.draw(&self.title, &actions[..counts[event]])?;
-            steps.push(timeline.len());
-        }
-        steps.dedup();
-        Ok(steps)
     }
 
     /// 実行して、本に載せる図にする。

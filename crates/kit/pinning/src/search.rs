@@ -1,16 +1,11 @@
 //! 1 つの探索の指定と、その記録を今も信じてよいかの判定。
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use model_check::{Broken, End, Monitor, Narrate, Report, UNLIMITED, check};
+use model_check::{Broken, End, Monitor, Narrate, Report, Transition, check};
 
-use crate::announce;
+use crate::bounded::{LARGEST_SEARCH, SMALL_SEARCH, concluded, limit};
 use crate::search_records::{Basis, SearchRecord, SearchRecords, Summary};
-
-/// `cargo test` のたびにやり直す探索の、状態の数の上限。これを超える探索を「大きい」と呼ぶ。
-pub const SMALL_SEARCH: usize = 40_000;
-/// 読者が設定を変えた探索を、あきらめる状態の数。メモリを使い切らせない。
-const LARGEST_SEARCH: usize = 10_000_000;
 
 /// 大きい探索をいつやり直すか。小さい探索は、どの場合にもやり直す。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -37,9 +32,9 @@ pub enum SearchError {
          範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
     )]
     TooLarge(String),
-    /// 調べきれない
-    #[error("探索「{0}」は、{LARGEST_SEARCH} 状態でも終わらない。範囲を狭める。")]
-    Endless(String),
+    /// 上限までに結論が出なかった。名前の代わりに、そこまでの結果と続け方を述べる文を持つ
+    #[error("{0}")]
+    CutShort(String),
     /// 名前の同じ手がある
     #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
     Ambiguous(String),
@@ -73,25 +68,26 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     }
 
     /// `records` に同じ名前の記録があればそれを、なければ、いま探索した結果を返す。
+    /// 記録した手の列が、今のモデルでは同じ結果にならないときも、いま探索する。
     ///
     /// # Errors
-    /// 範囲が広すぎるとき、反例を図にできないとき。
+    /// テストの上限までに結論が出ないとき、反例を図にできないとき。
     pub fn result(&self, records: &SearchRecords) -> Result<SearchRecord, SearchError> {
         if let Some(record) = records.get(&self.name) {
-            return Ok(record.clone());
+            if self.replays(record) {
+                return Ok(record.clone());
+            }
+            println!("「{}」の記録は、いまのコードでは再現しないので使わない。", self.name);
         }
-        let report = self.explore(&self.model, SMALL_SEARCH).or_else(|| {
-            announce(&format!("「{}」を探索している。数分かかることもある。", self.name));
-            self.explore(&self.model, LARGEST_SEARCH)
-        });
-        self.record(&report.ok_or_else(|| SearchError::Endless(self.name.clone()))?)
+        let report = self.explore(&self.model, limit());
+        self.record(&concluded(&self.name, &self.model, report)?)
     }
 
     /// [`SMALL_SEARCH`] を超えてもよい探索にする。超えたときは、ふだんのテストではやり直さず、
     /// 次の 3 つがそろえば記録を信じる。
     ///
     /// 1. 同じ名前の記録がある。このため、大きい探索の名前には設定を漏れなく書く。
-    /// 2. 記録した反例が、今のモデルでも最後の手で性質を破る。
+    /// 2. 今のモデルでも、記録した反例は性質を破り、処理が済むと記録した順序では処理が済む。
     /// 3. 記録が「守る」を含むなら、範囲だけを狭めた `smaller` の探索の結果が、
     ///    すべて記録と同じである。
     #[must_use]
@@ -99,10 +95,9 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Search { smaller: Some(smaller.into_iter().collect()), ..self }
     }
 
-    /// `model` を探索する。`limit` 状態までで結論が出なければ `None`。
-    fn explore(&self, model: &M, limit: usize) -> Option<Report<M::Action>> {
-        let report = check(model, &self.monitor, limit, |broken| !broken.is_empty());
-        if report.end == End::States { None } else { Some(report) }
+    /// `model` を、性質が破れるか `limit` 状態に達するまで探索する。
+    fn explore(&self, model: &M, limit: usize) -> Report<M::Action> {
+        check(model, &self.monitor, limit, |broken| !broken.is_empty())
     }
 
     /// 結果が `record` だった大きい探索の、今の前提。
@@ -113,7 +108,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let models = self.smaller.as_ref().ok_or_else(too_large)?;
 
         // 打ち切った探索は、反例を実行し直せば確かめられるので、狭めたモデルは要らない。
-        if !record.holds() {
+        if record.is_broken() {
             return Ok(Basis { smaller: Vec::new() });
         }
 
@@ -123,7 +118,10 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         }
         let mut smaller = Vec::new();
         for model in models {
-            let report = self.explore(model, SMALL_SEARCH).ok_or_else(too_large)?;
+            let report = self.explore(model, SMALL_SEARCH);
+            if report.end == End::States {
+                return Err(too_large());
+            }
             let paths = report.counterexamples.iter();
             let shortest = paths.map(|(property, path)| (*property, path.len())).collect();
             smaller.push(Summary { states: report.states, transitions: report.steps, shortest });
@@ -131,16 +129,17 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         Ok(Basis { smaller })
     }
 
+    /// `keys` の手を、今のモデルで実行する。選べない手があれば空になる。
+    fn replay(&self, keys: &[String]) -> Vec<Transition<M>> {
+        self.model.decode(keys).and_then(|actions| self.model.replay(&actions)).unwrap_or_default()
+    }
+
     /// `keys` の手を今のモデルで実行すると、最後の手で初めて `property` が破れるか。
     fn breaks(&self, property: usize, keys: &[String]) -> bool {
-        // 今のモデルでは選べない手があれば、もう反例ではない。
-        let replayed = self.model.decode(keys).and_then(|actions| self.model.replay(&actions));
-        let Ok(steps) = replayed else { return false };
-
         // 出来事を 1 手ずつモニターに渡し、初めて破れた手が最後の手かを調べる。
         let mut memory = self.monitor.start();
         let mut broken = Broken::NONE;
-        for (count, step) in (1..).zip(&steps) {
+        for (count, step) in (1..).zip(self.replay(keys)) {
             for event in &step.events {
                 self.monitor.observe(&mut memory, event, &mut broken);
             }
@@ -151,12 +150,29 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         false
     }
 
+    /// `witnesses` を今のモデルで実行すると、どの処理も、対応する手の列の最後の手で済むか。
+    fn progresses(&self, witnesses: &[Vec<String>]) -> bool {
+        let finishes = |(at, keys): (usize, &Vec<String>)| {
+            let Some(last) = self.replay(keys).pop() else { return false };
+            let milestones =
+                self.model.progress(&last.before, last.action, &last.after, &last.events);
+            milestones.len() == witnesses.len() && milestones[at].1
+        };
+        !witnesses.is_empty() && witnesses.iter().enumerate().all(finishes)
+    }
+
+    /// `known` にある手の列が、今のモデルでも記録のとおりの結果になるか。
+    fn replays(&self, known: &SearchRecord) -> bool {
+        if known.is_broken() {
+            return known.counterexamples.iter().all(|(it, keys)| self.breaks(*it, keys));
+        }
+        known.stalled.is_some() || self.progresses(&known.witnesses)
+    }
+
     /// 大きい探索の記録 `known` を、探索し直さずに信じてよいか。
     fn is_current(&self, known: &SearchRecord) -> bool {
-        for (property, keys) in &known.counterexamples {
-            if !self.breaks(*property, keys) {
-                return false;
-            }
+        if !self.replays(known) {
+            return false;
         }
         // 探索が小さくなって `large` を外したときも、前提は求まらない。
         // 今も大きいかどうかは `run` が調べる。
@@ -166,9 +182,10 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
     /// 記録が古くなった探索に、すぐ見つかる反例があれば見せる。
     fn show_accident(&self) {
-        let mut models = self.smaller.iter().flatten().chain([&self.model]);
-        let found = models.find_map(|model| {
-            let report = self.explore(model, SMALL_SEARCH * 10)?;
+        // 上限を広げるのは 1 回だけにする。状態の尽きない規則では、どの探索も上限まで進む。
+        let smaller = self.smaller.iter().flatten().map(|model| (model, SMALL_SEARCH));
+        let found = smaller.chain([(&self.model, SMALL_SEARCH * 10)]).find_map(|(model, limit)| {
+            let report = self.explore(model, limit);
             let (_, path) = report.counterexamples.iter().next()?;
             model.draw("", path).ok()
         });
@@ -179,17 +196,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
     /// 探索して、新しい記録を作る。
     fn run(&self, rerun: Rerun) -> Result<SearchRecord, SearchError> {
-        let name = self.name.clone();
-        let may_be_large = self.smaller.is_some() && rerun != Rerun::SmallOnly;
-        let limit = if may_be_large { UNLIMITED } else { SMALL_SEARCH };
-        // `large` のある探索が上限に達するのは `SmallOnly` のときだけで、記録の作り直しが要る。
-        let Some(report) = self.explore(&self.model, limit) else {
-            return Err(match self.smaller {
-                None => SearchError::TooLarge(name),
-                Some(_) => SearchError::Changed(name),
-            });
-        };
-
+        let limit = if rerun == Rerun::SmallOnly { limit() } else { LARGEST_SEARCH };
+        let report = concluded(&self.name, &self.model, self.explore(&self.model, limit))?;
         let mut record = self.record(&report)?;
         // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。
         if record.states > SMALL_SEARCH {
@@ -200,19 +208,22 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
 
     /// 反例は、図にできることを確かめてから、手の名前の列にして残す。
     fn record(&self, report: &Report<M::Action>) -> Result<SearchRecord, SearchError> {
-        let mut counterexamples = BTreeMap::new();
-        for (property, path) in &report.counterexamples {
-            self.check_narration(path)?;
-            let keys = path.iter().map(|action| self.model.key(*action));
-            counterexamples.insert(*property, keys.collect());
-        }
-
-        Ok(SearchRecord {
+        let keys = |path: &Vec<M::Action>| path.iter().map(|it| self.model.key(*it)).collect();
+        let mut record = SearchRecord {
             name: self.name.clone(),
             states: report.states,
-            counterexamples,
-            basis: None,
-        })
+            ..SearchRecord::default()
+        };
+        for (property, path) in &report.counterexamples {
+            self.check_narration(path)?;
+            record.counterexamples.insert(*property, keys(path));
+        }
+        // 反例で止めた探索からは、処理が済むかどうかは分からない。
+        if !record.is_broken() {
+            record.witnesses = report.witnesses.iter().flat_map(|(_, it)| it).map(keys).collect();
+            record.stalled = report.stalled().map(str::to_owned);
+        }
+        Ok(record)
     }
 
     /// 反例 `path` を図にでき、途中のどの状態でも、手を名前で見分けられるかを確かめる。

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use model_check::Narrate;
 use serde::{Deserialize, Serialize};
 
+use crate::bounded::Unbroken;
 use crate::error::ChapterError;
 
 /// 1 つの章の、すべての探索の記録。
@@ -21,7 +22,7 @@ impl SearchRecords {
 }
 
 /// 1 つの探索の結果。Rust の型やフィールドの名前を含まないので、それらを変えても古くならない。
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SearchRecord {
     /// 設定と範囲を書いた、章の中で一意な名前
@@ -30,6 +31,12 @@ pub struct SearchRecord {
     pub states: usize,
     /// 性質の番号と、それを破る最短の手の列([`Narrate::key`])。守られた性質は載らない
     pub counterexamples: BTreeMap<usize, Vec<String>>,
+    /// 反例がないときの、処理ごとの、それが済む最短の手の列
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) witnesses: Vec<Vec<String>>,
+    /// 反例がないときの、どの順序でも済まなかった処理
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) stalled: Option<String>,
     /// 大きい探索にだけある
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) basis: Option<Basis>,
@@ -56,11 +63,21 @@ pub(crate) struct Summary {
     pub(crate) shortest: BTreeMap<usize, usize>,
 }
 
+impl Unbroken for SearchRecord {
+    fn states(&self) -> usize {
+        self.states
+    }
+
+    fn doubt(&self) -> Option<&str> {
+        self.stalled.as_deref()
+    }
+}
+
 impl SearchRecord {
-    /// どの性質も破られなかったか。
+    /// 性質が破られたか。破られていなくても、安全かどうかは [`Unbroken`] で述べる。
     #[must_use]
-    pub fn holds(&self) -> bool {
-        self.counterexamples.is_empty()
+    pub fn is_broken(&self) -> bool {
+        !self.counterexamples.is_empty()
     }
 
     /// 最短の反例を、`model` の手の列に戻す。

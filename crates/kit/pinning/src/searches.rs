@@ -19,7 +19,7 @@ const FILE: &str = "explored/searches.json";
 /// ```
 /// use chart::{Kind, Lane, Pen, Timeline};
 /// use pinning::{Figure, Provenance, Search, SearchRecords};
-/// use model_check::{Broken, Model, Monitor, Narrate, NotEnabled};
+/// use model_check::{Broken, Milestone, Model, Monitor, Narrate, NotEnabled};
 ///
 /// const NAMES: [&str; 2] = ["A", "B"];
 /// const VERBS: [&str; 2] = ["確認", "取得"];
@@ -45,6 +45,11 @@ const FILE: &str = "explored/searches.json";
 ///         done[client] += 1;
 ///         holders.push(done.iter().filter(|steps| **steps == 2).count());
 ///         true
+///     }
+///
+///     // 誰も取得できないロックも、二重取得は起こさない。済むはずの処理を挙げて、それを除く。
+///     fn progress(&self, _: &[usize; 2], _: usize, done: &[usize; 2], _: &[usize]) -> Vec<Milestone> {
+///         vec![("A が取得できない", done[0] == 2), ("B が取得できない", done[1] == 2)]
 ///     }
 /// }
 ///
@@ -85,6 +90,7 @@ const FILE: &str = "explored/searches.json";
 /// // 4. 図のテスト(tests/figures.rs)が探索する。大きい探索の記録のしかたは、第 13 章にならう。
 /// let search = Search::new("check-then-set clients=2", CheckThenSet, OneHolder);
 /// let record = search.result(&SearchRecords::default())?;
+/// // 反例がないときのセルは `Unbroken::cell` で、図は `Figure::unbroken` で作る。
 /// assert_eq!(record.counterexamples[&0], ["next-A", "next-B", "next-A", "next-B"]);
 ///
 /// let actions = record.counterexample(&CheckThenSet)?;

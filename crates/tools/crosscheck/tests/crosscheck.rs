@@ -2,7 +2,7 @@
 
 use crosscheck::{Compared, count};
 use explore::model::{Design, Properties, Property, Shop};
-use model_check::{End, UNLIMITED, check};
+use model_check::{End, check};
 
 #[test]
 #[ignore = "2 つの検査器で探索する"]
@@ -10,7 +10,7 @@ fn weekly_both_count_the_same_states_and_find_counterexamples_of_the_same_length
     let both = |design| [1, 2].map(|writes| Shop { design, grants: 2, orders: 3, writes });
     for model in Design::ALL.into_iter().flat_map(both) {
         let compared = |property| count(Compared { model, monitor: Properties, property });
-        let ours = check(&model, &Properties, UNLIMITED, |_| false);
+        let ours = check(&model, &Properties, 1_000_000, |_| false);
         assert_eq!(ours.end, End::Complete, "{model:?}");
         let theirs = compared(None);
         assert_eq!((ours.states, ours.depth), (theirs.states, theirs.depth), "{model:?}");

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use chart::{Effect, Impact, Step, Timeline};
-use model_check::{Broken, End, Model, Monitor, Narrate, NotEnabled, Report, check};
+use model_check::{Broken, End, Milestone, Model, Monitor, Narrate, NotEnabled, Report, check};
 use serde::Serialize;
 
 /// 1 回の探索で調べる状態の数の上限。ブラウザで待てる長さから決めた。
@@ -159,8 +159,8 @@ pub struct Position {
 pub(crate) enum Conclusion {
     /// この名前の手を続ければ破れる。これより短い手順はない
     Breakable(Vec<String>),
-    /// どの手を続けても破れない
-    Unbreakable,
+    /// どの手を続けても破れない。どの順序でも済まない処理があれば、それを述べる言葉を持つ
+    Unbreakable(Option<&'static str>),
     /// [`SEARCH_LIMIT`] までに結論が出なかった
     Unknown,
 }
@@ -281,7 +281,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
             Some(path) => {
                 Conclusion::Breakable(path.iter().map(|it| self.model.key(*it)).collect())
             }
-            None if report.end == End::Complete => Conclusion::Unbreakable,
+            None if report.end == End::Complete => Conclusion::Unbreakable(report.stalled()),
             None => Conclusion::Unknown,
         };
         (conclusion, report.states)
@@ -373,6 +373,16 @@ impl<M: Interactive, W: Monitor<M::Event>> Model for Played<'_, M, W> {
 
     fn step(&self, state: &mut M::State, action: M::Action, events: &mut Vec<M::Event>) -> bool {
         self.puzzle.model.offers(state, action) && self.puzzle.model.step(state, action, events)
+    }
+
+    fn progress(
+        &self,
+        before: &M::State,
+        action: M::Action,
+        after: &M::State,
+        events: &[M::Event],
+    ) -> Vec<Milestone> {
+        self.puzzle.model.progress(before, action, after, events)
     }
 }
 

@@ -220,7 +220,7 @@ impl Session {
             }
             Conclusion::Breakable(path) => self.hints(&path),
             Conclusion::Unknown => hint_only(gave_up()),
-            Conclusion::Unbreakable => match self.dead_end() {
+            Conclusion::Unbreakable(_) => match self.dead_end() {
                 Some(end) => Advice { dead_end: Some(end.clone()), ..hint_only(end.sentence) },
                 None => hint_only("この設定は、範囲の中のどの順序でも壊せない。".to_owned()),
             },
@@ -236,7 +236,11 @@ impl Session {
             Verdict { holds: false, states, par: None, attack: None, sentence: gave_up() };
         match conclusion {
             Conclusion::Unknown => undecided,
-            Conclusion::Unbreakable => {
+            Conclusion::Unbreakable(Some(stalled)) => Verdict {
+                sentence: format!("壊せないが、どの順序でも{stalled}。"),
+                ..undecided
+            },
+            Conclusion::Unbreakable(None) => {
                 let states = grouped(states);
                 let goals = self.game.goals().join("」「");
                 let sentence = format!(
@@ -309,7 +313,7 @@ impl Session {
     fn dead_end(&self) -> Option<DeadEnd> {
         let keys = &self.address.keys;
         let is_lost = |count: &usize| {
-            matches!(self.game.search(&keys[..*count]), (Conclusion::Unbreakable, _))
+            matches!(self.game.search(&keys[..*count]), (Conclusion::Unbreakable(_), _))
         };
         // 手がなければ、呼び出し元が初期状態を探索したばかりなので、やり直さない。
         if keys.is_empty() || is_lost(&0) {

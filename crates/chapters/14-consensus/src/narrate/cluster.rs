@@ -96,7 +96,7 @@ impl Cluster {
                 notes.assess_grants(pen, &step.events, step.before.valid());
             }
             // この図でリーダーが自分から追加するのは、リースの破棄だけである。
-            Action::Note(id, _) => {
+            Action::Note(id, _) if is_added(step, id) => {
                 mark(pen, &node_name(id), "破棄", "が、リースの破棄をログに追加した。");
             }
             Action::Tick => {
@@ -106,7 +106,7 @@ impl Cluster {
                     mark(pen, &node_name(id), "失効", "が、リースを数え終えた。");
                 }
             }
-            Action::Ask(..) | Action::Arrive(_) | Action::Restart(_) => self.tell(pen, step, notes),
+            _ => self.tell(pen, step, notes),
         }
     }
 }
@@ -129,10 +129,24 @@ impl Cluster {
     fn tell_action(&self, pen: &mut Pen, step: &Transition<Cluster>, notes: &mut Notes) {
         let Transition { before, after, .. } = step;
         match step.action {
-            Action::Ask(client, node, command) => tell_request(pen, step, client, node, command),
+            Action::Ask(client, node, command) => {
+                if command == Command::Grant(client) {
+                    notes.waiting.add(client);
+                }
+                self.tell_request(pen, step, client, node, command);
+            }
             Action::Note(node, command) => {
-                let words = format!("が、{}をログに追加した。", describe(command));
-                mark(pen, &node_name(node), "追加", &words);
+                let (label, verb) = if is_added(step, node) {
+                    ("追加", "ログに追加")
+                } else {
+                    ("拒否", "拒否")
+                };
+                mark(
+                    pen,
+                    &node_name(node),
+                    label,
+                    &format!("が、{}を{verb}した。", describe(command)),
+                );
             }
             Action::Campaign(node) => {
                 let words = format!("がターム {} で立候補した。", after.nodes[node].term());
@@ -161,6 +175,33 @@ impl Cluster {
             ),
             Action::Tick => tick(pen, notes, before.valid(), after.valid()),
         }
+    }
+
+    /// `client` が `node` に `command` をリクエストした手。
+    fn tell_request(
+        &self,
+        pen: &mut Pen,
+        step: &Transition<Cluster>,
+        client: Client,
+        node: usize,
+        command: Command,
+    ) {
+        let who = client.to_string();
+        let to = node_name(node);
+        let is_added = is_added(step, node);
+        let term = step.after.nodes[node].term();
+        let result = if is_added {
+            format!("ターム {term} のエントリとしてログに追加した")
+        } else {
+            "拒否した".to_owned()
+        };
+        pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
+
+        // リースを数え終えたコピーが受理するなら、拒否のわけはリースである。
+        let mut later = step.before.nodes[node].clone();
+        later.tick(later.remaining());
+        let is_held = !is_added && later.propose(&self.rules, command);
+        pen.arrow([&who, &to], is_added, if is_held { "貸与中" } else { "" });
     }
 
     /// Raft の 2 つの不変条件。
@@ -249,27 +290,9 @@ fn assess_refusal(pen: &mut Pen, before: &State, request: &Message, notes: &Note
     }
 }
 
-/// `client` が `node` に `command` をリクエストした手。ノードが変わっていなければ、拒否されている。
-fn tell_request(
-    pen: &mut Pen,
-    step: &Transition<Cluster>,
-    client: Client,
-    node: usize,
-    command: Command,
-) {
-    let who = client.to_string();
-    let to = node_name(node);
-    let is_added = step.before.nodes[node] != step.after.nodes[node];
-    let term = step.after.nodes[node].term();
-    let is_held =
-        step.before.nodes[node].is_leader() && step.before.nodes[node].log().holder().is_some();
-    let result = if is_added {
-        format!("ターム {term} のエントリとしてログに追加した")
-    } else {
-        "拒否した".to_owned()
-    };
-    pen.mark(&who, "送信", &format!("{to} が、{}を{result}。", describe(command)));
-    pen.arrow([&who, &to], is_added, if is_held && !is_added { "貸与中" } else { "" });
+/// `node` が、この手の操作をログに追加したか。拒否したノードは、状態が変わらない。
+pub(super) fn is_added(step: &Transition<Cluster>, node: usize) -> bool {
+    step.before.nodes[node] != step.after.nodes[node]
 }
 
 /// この手で当選した `id` と同じタームに、別のリーダーがいるか。

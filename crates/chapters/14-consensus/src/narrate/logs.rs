@@ -6,11 +6,12 @@ use model_check::{Narrate as _, Transition};
 use model_types::{Client, Drawing, Event, node_name};
 use pinning::ChapterError;
 
-use super::cluster::{erased, has_rival};
+use super::cluster::{erased, has_rival, is_added};
 use super::describe;
 use crate::cluster::{Action, Cluster, Delivery, NODES};
 use crate::log::{Command, Entry};
 use crate::node::{Body, Node};
+use crate::rules::Rule;
 
 /// 図の幅。長さの単位は、どれも SVG の座標である。
 const WIDTH: usize = 324;
@@ -159,14 +160,14 @@ impl LogFigure<'_> {
             // 矢印は、ノードの箱の中央の高さを結ぶ。
             // 段を足すと `bottom` が進むので、段より先に描く。
             let [from_y, to_y] = [from, to].map(|id| canvas.bottom + id * ROW + BOX_HEIGHT / 2);
-            let is_refused = self.exchange(step).is_some_and(|(_, reply)| reply == Body::Refused);
+            let is_refused = self.exchange(step).is_some_and(|(_, reply)| reply.is_err());
             canvas.parts.push(arrow(from_y, to_y, is_refused));
         }
         for id in NODES {
             self.row(canvas, id, &step.after.nodes[id], self.is_down(id, number), committed);
         }
-        if let Some(reason) = self.refusal(step) {
-            canvas.note("dg-safe", &reason);
+        if let Some((class, reason)) = self.refusal(step) {
+            canvas.note(class, &reason);
         }
         for (class, note) in notes(step, committed) {
             canvas.note(class, &note);
@@ -244,31 +245,35 @@ impl LogFigure<'_> {
         last.is_some_and(|at| at < number && self.actions[at] == Action::Restart(id))
     }
 
-    /// リクエストを送る手なら、そのリクエストの名前と、応答。
-    fn exchange(&self, step: &Transition<Cluster>) -> Option<(&'static str, Body)> {
+    /// リクエストを送る手なら、そのリクエストの名前と、応答か拒否した規則。
+    fn exchange(&self, step: &Transition<Cluster>) -> Option<(&'static str, Result<Body, Rule>)> {
         let Action::Send(from, to, after, _) = step.action else { return None };
         let request = step.before.nodes[from].request(to, after)?;
         // 応答は状態に残らないので、宛先のコピーに同じリクエストを渡して求める。
-        let reply = step.before.nodes[to].clone().receive(&self.cluster.rules, &request)?;
+        let reply = step.before.nodes[to].clone().answer(&self.cluster.rules, &request)?;
         let is_vote = matches!(request.body, Body::RequestVote(_));
-        Some((if is_vote { "RequestVote" } else { "AppendEntries" }, reply.body))
+        Some((if is_vote { "RequestVote" } else { "AppendEntries" }, reply))
     }
 
-    /// この手のリクエストが拒否されたなら、そのわけ。
-    fn refusal(&self, step: &Transition<Cluster>) -> Option<String> {
-        let Action::Send(from, to, ..) = step.action else { return None };
-        self.exchange(step).filter(|(_, reply)| *reply == Body::Refused)?;
+    /// この手のリクエストが拒否されたなら、色のクラスと、そのわけ。
+    /// 拒否した規則の言い分がノードの状態と合わなければ、規則の名前だけを示す。
+    fn refusal(&self, step: &Transition<Cluster>) -> Option<(&'static str, String)> {
+        let Action::Send(from, to, after, _) = step.action else { return None };
+        let Some((_, Err(rule))) = self.exchange(step) else { return None };
         let sender = &step.before.nodes[from];
         let receiver = &step.after.nodes[to];
-        if sender.term() < receiver.term() {
-            return Some(format!("ターム {} < {} なので拒否", sender.term(), receiver.term()));
-        }
-        let reason = match receiver.voted_for() {
-            _ if sender.is_leader() => "直前のエントリが合わない",
-            Some(voted) if voted != from => "投票済みな",
-            _ => "候補者のログが古い",
+        let reason = match rule {
+            Rule::RefuseOld if sender.term() < receiver.term() => {
+                &format!("ターム {} < {} な", sender.term(), receiver.term())
+            }
+            Rule::OneVote if receiver.voted_for().is_some_and(|it| it != from) => "投票済みな",
+            Rule::UpToDate if sender.log().last() < receiver.log().last() => "候補者のログが古い",
+            Rule::MatchPrevious if sender.log().term_at(after) != receiver.log().term_at(after) => {
+                "直前のエントリが合わない"
+            }
+            _ => return Some(("", format!("規則 {rule:?} が拒否"))),
         };
-        Some(format!("{reason}ので拒否"))
+        Some(("dg-safe", format!("{reason}ので拒否")))
     }
 
     /// 手 `number` で起きたことを、見出しの長さで述べる。
@@ -276,17 +281,14 @@ impl LogFigure<'_> {
         match (step.action, self.exchange(step)) {
             (Action::Send(.., Delivery::Late), _) => "送ったリクエストが遅れる".to_owned(),
             (Action::Ask(_, id, command) | Action::Note(id, command), _) => {
-                // 拒否したノードは、状態が変わらない。
-                let is_added = step.before.nodes[id] != step.after.nodes[id];
-                let verb = if is_added { "ログに追加" } else { "拒否" };
+                let verb = if is_added(step, id) { "ログに追加" } else { "拒否" };
                 format!("{} が {}を{verb}", node_name(id), describe(command))
             }
             (Action::Send(from, to, ..), Some((request, reply))) => {
                 let (particle, verb) = match reply {
-                    Body::Voted => ("に", "投票"),
-                    Body::Refused => ("を", "拒否"),
-                    // 残る応答は、`Stored` だけである。
-                    _ => ("を", "受理"),
+                    Ok(Body::Voted) => ("に", "投票"),
+                    Ok(_) => ("を", "受理"),
+                    Err(_) => ("を", "拒否"),
                 };
                 format!("{} の {request} {particle} {} が{verb}", node_name(from), node_name(to))
             }

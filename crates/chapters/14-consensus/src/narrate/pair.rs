@@ -2,7 +2,7 @@
 
 use chart::{Pen, State as Look, Stop, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
-use model_types::{node_name, rival_lanes};
+use model_types::{Event, node_name, rival_lanes};
 
 use super::{Notes, draw_steps, fault, mark, show_clients, tick, with_nodes};
 use crate::pair::{Action, Fault, PRIMARY, Pair, REPLICA, State};
@@ -46,13 +46,14 @@ impl Pair {
         match (step.action, self.fault) {
             (Action::Acquire(client, server), _) => {
                 let who = client.to_string();
-                let (token, _) = step.after.leases[client as usize];
+                // モデルは、取得が成功したときだけ出来事を返す。
+                // 拒否される取得は状態を変えないので、最短の反例にも、読者の選ぶ手にも現れない。
+                let event = step.events.first().and_then(|it| it.event);
+                let Some(Event::Acquired { token, .. }) = event else { return };
                 let words = format!("が {} から取得した。トークンは {token}。", node_name(server));
                 mark(pen, &who, "取得", &words);
                 pen.mark(&who, &format!("トークン {token}"), "");
-                // モデルは、取得が成功したときだけ出来事を返す。
-                // 拒否される取得は状態を変えないので、最短の反例にも、読者の選ぶ手にも現れない。
-                pen.arrow([&who, &node_name(server)], !step.events.is_empty(), "");
+                pen.arrow([&who, &node_name(server)], true, "");
                 pen.fact("トークン", &token.to_string());
             }
             (Action::Replicate, _) => {

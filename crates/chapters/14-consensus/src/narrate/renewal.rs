@@ -7,16 +7,26 @@ use model_types::{node_name, rival_lanes};
 use super::{Notes, draw_steps, mark, show_clients, tick};
 use crate::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};
 use crate::renewal::Task::{Renewal, Revocation};
-use crate::renewal::{Action, NEW, Renewals, State};
+use crate::renewal::{Action, LEASE, NEW, Renewals, State};
 
 /// ノードのレーンの名前。添字はノードの番号である。
 const LANES: [&str; 2] = ["旧リーダー N1", "新リーダー N2"];
 
 /// (主語, 印, 文)。時刻が進む手にはない。
-fn words(action: Action) -> Option<(&'static str, &'static str, &'static str)> {
-    Some(match action {
+fn words(step: &Transition<Renewals>) -> Option<(&'static str, &'static str, &'static str)> {
+    let remaining = |node: usize| step.after.nodes[node].remaining;
+    Some(match step.action {
+        Elect if remaining(NEW) < LEASE => {
+            (LANES[NEW], "当選", "が当選した。N1 はそれを知らない。")
+        }
         Elect => (LANES[NEW], "当選", "が当選し、リースを数え直す。N1 はそれを知らない。"),
+        Begin(node, Renewal) if remaining(node) < LEASE => {
+            (LANES[node], "A が延長", "が A の延長を受け取った。")
+        }
         Begin(node, Renewal) => (LANES[node], "A が延長", "が A の延長を受け取り、数え直す。"),
+        Begin(node, Revocation) if remaining(node) > 0 => {
+            (LANES[node], "破棄を開始", "が、期限の前に破棄を始めた。")
+        }
         Begin(node, Revocation) => (LANES[node], "失効", "が、A のリースを数え終えた。"),
         Confirm(node) => (LANES[node], "過半数に確認", "が、まだリーダーだと過半数に確かめた。"),
         Finish(node, Renewal) => (LANES[node], "応答", "が、延長に成功したと A に答えた。"),
@@ -53,7 +63,7 @@ impl Narrate for Renewals {
 
 /// 1 つの手と、起きた害を書く。
 fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut Notes) {
-    match words(step.action) {
+    match words(step) {
         Some((who, label, sentence)) => {
             // 新しいリーダーの棒の上には期限が並ぶので、言葉は 2 つ目の印にして下に書く。
             if who == LANES[NEW] {

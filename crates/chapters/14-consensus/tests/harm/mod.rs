@@ -3,19 +3,39 @@
 use anyhow::Result;
 use consensus::cluster::Cluster;
 use consensus::{Command, Node};
-use model_check::Narrate as _;
+use model_check::{Narrate, judge};
 use model_types::Property::{OneValid, TokensIncrease};
-use model_types::{Event, PropertyMonitor};
+use model_types::{Event, ObservedEvent, PropertyMonitor};
 use pinning::ModelRun;
 
-/// 複製したロックサービスに求める性質のモニター。
-pub(crate) fn monitor() -> PropertyMonitor {
-    PropertyMonitor { asked: [OneValid, TokensIncrease].into_iter().collect() }
+/// 複製したロックサービスに求める性質が、初めて破れる手。性質ごとに求め、小さい順に重複なく返す。
+pub(crate) fn broken_steps<M>(run: &ModelRun<M>) -> Result<Vec<usize>>
+where
+    M: Narrate<Event = ObservedEvent> + 'static,
+{
+    let actions = run.actions()?;
+    let mut events = Vec::new();
+    // 出来事ごとの、それが起きるまでに実行した手の数。
+    let mut counts = Vec::new();
+    for (count, transition) in (1..).zip(run.model.replay(&actions)?) {
+        events.extend(transition.events);
+        counts.resize(events.len(), count);
+    }
+
+    // `judge` は出来事の順に返すので、番号は小さい順に並び、同じ番号は隣り合う。
+    let monitor = PropertyMonitor { asked: [OneValid, TokensIncrease].into_iter().collect() };
+    let mut steps = Vec::new();
+    for (event, _) in judge(&monitor, &events) {
+        // 時刻が進むだけの手は図に出ないので、そこまでを描いて番号を求める。
+        steps.push(run.model.draw(&run.name, &actions[..counts[event]])?.len());
+    }
+    steps.dedup();
+    Ok(steps)
 }
 
 /// 性質か、Raft の不変条件が破れる手。
 pub(crate) fn in_raft(run: &ModelRun<Cluster>) -> Result<Vec<usize>> {
-    let mut steps = run.broken_steps(&monitor())?;
+    let mut steps = broken_steps(run)?;
     steps.extend(broken_invariants(run)?);
     steps.sort_unstable();
     steps.dedup();

@@ -1,9 +1,11 @@
 //! 大きい探索の記録を、どんなときに信じ、どんなときにやり直すか。
 
 use chart::{Kind, Lane, Pen, Timeline};
-use model_check::{Broken, Model, Monitor, Narrate, NotEnabled};
-use pinning::SearchError::{Ambiguous, Changed, Duplicate, TooLarge, Undrawable};
-use pinning::{Rerun, SMALL_SEARCH, Search, SearchError, SearchRecords, Searches};
+use model_check::{Broken, End, Milestone, Model, Monitor, Narrate, NotEnabled};
+use pinning::SearchError::{Ambiguous, Changed, CutShort, Duplicate, TooLarge, Undrawable};
+use pinning::{
+    Figure, Rerun, SMALL_SEARCH, Search, SearchError, SearchRecords, Searches, Unbroken as _,
+};
 
 /// 0 から始め、桁を 1 つずつ足して `limit` 未満の数を作る。状態は `limit` 個ある。
 #[derive(Clone, Copy)]
@@ -43,6 +45,10 @@ impl Model for Digits {
         *number = *number * BASE + digit;
         events.push(*number);
         true
+    }
+
+    fn progress(&self, _: &usize, _: usize, number: &usize, _: &[usize]) -> Vec<Milestone> {
+        vec![("1 を作れない", *number == 1), ("18 を作れない", *number == 18)]
     }
 }
 
@@ -180,7 +186,7 @@ fn a_large_counterexample_must_still_be_enabled_and_break_at_its_last_step() {
 #[test]
 fn an_unrecorded_large_search_is_not_run_by_the_ordinary_test() {
     let found = refresh(large_search(LARGE, &[]), &SearchRecords::default(), Rerun::SmallOnly);
-    assert_eq!(found, Err(Changed(name())));
+    assert!(matches!(found, Err(CutShort(_))), "{found:?}");
 }
 
 #[test]
@@ -188,6 +194,57 @@ fn a_search_without_a_record_runs_now_and_stops_at_the_first_counterexample() {
     // 性質 0(1 にならない)は 1 手で、性質 1(19 にならない)は 3 手で破れる。
     let record = search(SMALL, &[1, 19]).result(&SearchRecords::default()).unwrap();
     assert_eq!(Vec::from_iter(record.counterexamples.into_keys()), [0]);
+}
+
+#[test]
+fn a_search_without_a_counterexample_is_safe_only_if_the_work_gets_done() {
+    let record = |model| search(model, &[]).result(&SearchRecords::default()).unwrap();
+    assert_eq!(record(SMALL).cell("守る"), "✓ 守る");
+
+    let stalled = record(Digits { skipped: Some(18), ..SMALL });
+    assert_eq!(stalled.cell("守る"), "✗ 18 を作れない");
+    let text = Figure::unbroken("図", &stalled).text().unwrap();
+    assert_eq!(text, "結末: ✗ 19 状態に反例はないが、18 を作れない\n");
+    // 上限が 0 なら、打てる手が 1 つもない。
+    assert_eq!(record(Digits { limit: 0, ..SMALL }).cell("守る"), "✗ 何も進まない");
+}
+
+#[test]
+fn a_report_that_was_cut_short_is_not_safe() {
+    let report = model_check::check(&LARGE, &Never(Vec::new()), 100, |_| false);
+    assert_eq!(report.cell("守る"), "✗ 調べ終えていない");
+}
+
+#[test]
+fn a_record_is_not_used_once_its_runs_end_otherwise() {
+    let known = record_afresh(search(SMALL, &[])).unwrap();
+    let stalled = search(Digits { skipped: Some(18), ..SMALL }, &[]).result(&known).unwrap();
+    assert_eq!(stalled.cell("守る"), "✗ 18 を作れない");
+
+    let known = record_afresh(search(SMALL, &[19])).unwrap();
+    let mended = search(Digits { skipped: Some(19), ..SMALL }, &[19]).result(&known).unwrap();
+    assert!(!mended.is_broken());
+}
+
+#[test]
+fn a_record_without_a_witness_is_not_used() {
+    let known = pinning::read("", r#"[{"name":"数","states":1,"counterexamples":{}}]"#).unwrap();
+    assert_eq!(search(SMALL, &[]).result(&known).unwrap().states, SMALL.limit);
+}
+
+#[test]
+fn a_search_stops_at_the_bound() {
+    let endless = Digits { limit: usize::MAX, skipped: Some(18), ..SMALL };
+    let error = search(endless, &[]).result(&SearchRecords::default()).unwrap_err();
+    assert_eq!(
+        error.to_string(),
+        "探索「数」は 40,000 状態で打ち切ったので、安全の証明にはならない。\
+         調べ終えたのは、7 手までの順序である。その範囲では、「18 を作れない」ままである。\n\
+         続きは、次のコマンドで調べる。数分と数 GB かかることがある。\n  \
+         LONG_SEARCH=1 cargo test -p pinning searches::a_search_stops_at_the_bound"
+    );
+    let graph = model_check::graph(&endless, 100);
+    assert_eq!((graph.end, graph.states.len()), (End::States, 100));
 }
 
 #[test]

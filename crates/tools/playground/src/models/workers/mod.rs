@@ -7,7 +7,7 @@ mod words;
 
 use std::cell::RefCell;
 
-use model_check::{Broken, Model, Monitor};
+use model_check::{Broken, Milestone, Model, Monitor};
 use track::engine::{
     Client, Delivery, Event, Finding, Loss, Move, Parts, Properties, Property, Restart, Setup,
     World,
@@ -310,6 +310,18 @@ impl Model for Workers {
             _ => false,
         };
         !state.was_refused || (self.scene.offers_refusals && !follows_refusal)
+    }
+
+    /// パズルのワーカーは、在庫を書くか、検品するかのどちらかである。
+    fn progress(
+        &self,
+        before: &State,
+        action: Action,
+        after: &State,
+        _: &[Property],
+    ) -> Vec<Milestone> {
+        let is_written = before.world.monitor().stock() != after.world.monitor().stock();
+        vec![("処理が進まない", is_written || matches!(action, Action::Call(_, Verb::Inspect, _)))]
     }
 }
 
