@@ -1,7 +1,11 @@
 //! 1 つのテストが、本に載せる 1 つの図か表を固定する。
 
+use std::path::Path;
+
 use chart::{Cell, Drawing, Impact, Status, Table, Timeline};
-use snapshot_format::{Content, Entry, Provenance};
+use snapshot_format::{Content, Entry, Pinned, Provenance};
+
+use crate::changes;
 
 /// [`Figure`] を、ページを描くデータとして固定する。
 ///
@@ -20,9 +24,11 @@ macro_rules! pin_figure {
             println!("\n{text}");
         }
 
-        // データはテキストだが、バイナリとして渡す。insta が差分を表示しなくなる。
+        // データはテキストだが、バイナリとして渡す。insta が長い行の差分を表示しなくなる。
+        // 文字の図に現れない値もあるので、代わりに、変わった値だけを示す。
         let test = $crate::enclosing_function(|| ());
         let data = figure.data(env!("CARGO_PKG_NAME"), test).into_bytes();
+        print!("{}", figure.changes(env!("CARGO_MANIFEST_DIR"), env!("CARGO_PKG_NAME"), test));
         settings.set_description(
             "ページを描くデータ。図、題、テストの名前のどれかを変えたのなら、そのまま受け入れる。",
         );
@@ -98,6 +104,21 @@ impl Figure {
     #[allow(clippy::panic, reason = "テストのアサーションである")]
     #[track_caller]
     pub fn data(&self, chapter: &str, test: &str) -> String {
+        snapshot_format::write(&self.items(chapter, test)).unwrap_or_else(|error| panic!("{error}"))
+    }
+
+    /// `crate_folder` に固定してあるデータから変わった値を述べる文。
+    /// 変わっていないときと、比べるデータがないときは空である。
+    pub fn changes(&self, crate_folder: &str, chapter: &str, test: &str) -> String {
+        let path = format!("{crate_folder}/tests/snapshots/{}.snap.data", self.name);
+        let Ok(pinned) = Pinned::in_file(Path::new(&path)) else { return String::new() };
+        let old = pinned.iter().filter_map(|it| Some((it.entry.clone(), it.content().ok()?)));
+        changes::describe(old.collect(), self.items(chapter, test))
+    }
+
+    /// この図と、セルの指す実行。
+    #[track_caller]
+    fn items(&self, chapter: &str, test: &str) -> Vec<(Entry, Content)> {
         let item = |name: &String, content: Content| {
             let entry = Entry {
                 name: name.clone(),
@@ -119,7 +140,7 @@ impl Figure {
         for (name, run) in &self.runs {
             items.push(item(name, Content::Timeline(run.clone().without_idle_time())));
         }
-        snapshot_format::write(&items).unwrap_or_else(|error| panic!("{error}"))
+        items
     }
 }
 

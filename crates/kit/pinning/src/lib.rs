@@ -9,6 +9,7 @@
 //! テストの中の探索は [`explore`] で行い、大きい探索は [`Searches`] で記録する。
 
 mod bounded;
+mod changes;
 mod error;
 mod figure;
 mod model_run;

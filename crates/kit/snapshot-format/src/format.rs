@@ -187,7 +187,10 @@ impl Pinned {
     }
 
     /// [`write()`] の書いたファイルを、見出しの行で分ける。
-    fn in_file(path: &Path) -> Result<Vec<Pinned>, Error> {
+    ///
+    /// # Errors
+    /// [`Pinned::all`] と同じ。ファイルがないときも含む。
+    pub fn in_file(path: &Path) -> Result<Vec<Pinned>, Error> {
         let malformed = |reason| Error::Malformed(path.to_owned(), reason);
         let file = read(path)?.unwrap_or_default();
         let body = file.strip_prefix(HEADING).and_then(|it| it.strip_suffix('\n'));

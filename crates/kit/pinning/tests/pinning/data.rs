@@ -1,6 +1,7 @@
 //! 固定したデータの読み書き。
 
-use pinning::{lines, pin, read};
+use chart::{Kind, Lane, Timeline};
+use pinning::{Figure, Provenance, lines, pin, read};
 
 #[test]
 fn only_the_same_data_is_accepted() {
@@ -12,6 +13,28 @@ fn only_the_same_data_is_accepted() {
     // データを作り直すときは、違うものも受け入れる。
     let is_updating = std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always");
     assert_eq!(pin(&root, "a.json", "[2]\n").is_ok(), is_updating);
+}
+
+#[test]
+fn a_changed_value_is_named_even_if_the_text_does_not_show_it() {
+    let figure = |left: &str| {
+        let mut timeline = Timeline::new("題", "秒", vec![Lane::new("A", Kind::Actor)]);
+        timeline.steps[0].fact("残り", left);
+        Figure::timeline("lease", Provenance::Model, timeline)
+    };
+    let folder = tempfile::tempdir().unwrap();
+    let changes = |left| figure(left).changes(&folder.path().to_string_lossy(), "demo", "a_test");
+    assert_eq!(changes("3"), "", "初めて固定する図には、比べるデータがない");
+
+    let snapshots = folder.path().join("tests/snapshots");
+    std::fs::create_dir_all(&snapshots).unwrap();
+    std::fs::write(snapshots.join("lease.snap.data"), figure("3").data("demo", "a_test")).unwrap();
+    assert_eq!(figure("3").text(), figure("5").text());
+    assert_eq!(changes("3"), "");
+    assert_eq!(
+        changes("5"),
+        "ページを描くデータが、1 か所で変わった(前 → 今)。\n  lease steps[0] facts 残り: \"3\" → \"5\"\n"
+    );
 }
 
 #[test]
