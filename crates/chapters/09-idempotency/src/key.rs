@@ -1,6 +1,6 @@
 //! 本文のワーカーが倉庫に添えるキーだけを差し替えて、エンジンで動かす。
 
-use chart::{Impact, Status};
+use chart::Status;
 use pinning::{RunCell, RunTable};
 use track::engine::Client::{A, B};
 use track::engine::{Delivery, Input, Instance, Move, Output, Run, Setup, Subject};
@@ -135,10 +135,6 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
 
     // 出荷が合わない実行には、図をつける。
     let view = View { verbs: &[Verb::Write, Verb::Ship], ..View::STOCK.without_tokens() };
-    let mut timeline = draw(&run.story(title), view);
-    // 別の注文を重複とみなしたのは、保護ではない。最後の手には、害の印だけを残す。
-    if let Some(last) = timeline.steps.last_mut() {
-        last.effects.retain(|effect| effect.impact == Impact::Harm);
-    }
+    let timeline = draw(&run.story(title), view);
     RunCell::run(true, if shipped > ordered { "二重に出荷" } else { "出荷漏れ" }, timeline)
 }

@@ -37,6 +37,8 @@ use track_chart::{Timeline, draw, draw_finished};
 
 /// リース期間や待ち時間の上限。待っているワーカーは 0.1 秒ごとに動くので、長いほど実行が重い。
 const HOUR: Ms = 3_600_000;
+/// 1 件の注文の、箱の数の上限。時系列は、1 箱ごとに伸びる。
+const MOST_BOXES: u64 = 1_000;
 
 /// 1 つのプログラムの上で進めている筋書き。
 ///
@@ -49,6 +51,7 @@ pub struct Scenario<'a> {
     view: View,
     /// 秒で割り切れない時間を使ったか
     has_fractions: bool,
+    has_begun: bool,
     is_finished: bool,
     is_shown: bool,
     /// プログラムが筋書きから外れた行と、そのわけ
@@ -65,6 +68,7 @@ impl<'a> Scenario<'a> {
             script: Script::new(program, Setup::STORY.ttl),
             view: View::DETAILED,
             has_fractions: false,
+            has_begun: false,
             is_finished: false,
             is_shown: false,
             departure: None,
@@ -76,6 +80,9 @@ impl<'a> Scenario<'a> {
     #[track_caller]
     pub fn ttl(mut self, ttl: Ms) -> Scenario<'a> {
         self.admit(ttl);
+        if self.has_begun {
+            self.fail("ttl は、最初の手の前に書く。");
+        }
         self.ttl = Some(ttl);
         self.script = Script::new(self.program, ttl);
         self
@@ -91,7 +98,7 @@ impl<'a> Scenario<'a> {
 
 /// 手。
 impl Scenario<'_> {
-    /// `worker` に、`quantity` 個の注文を渡す。注文は、書いた順に始まる。
+    /// `worker` に、`quantity` 個の新しい注文を渡す。注文は、書いた順に始まる。
     #[track_caller]
     pub fn order(&mut self, worker: Worker, quantity: u64) {
         self.play(Action::Order(worker, Order { quantity, ..Setup::STORY.order(worker) }));
@@ -101,8 +108,17 @@ impl Scenario<'_> {
     #[track_caller]
     pub fn long_order(&mut self, worker: Worker, quantity: u64, boxes: u64, inspection: Ms) {
         self.admit(inspection);
+        if boxes > MOST_BOXES || boxes * inspection > HOUR {
+            self.fail(&format!("箱は {MOST_BOXES} 個まで、検品は合わせて 1 時間までにする。"));
+        }
         let order = Order { quantity, boxes, inspection, ..Setup::STORY.order(worker) };
         self.play(Action::Order(worker, order));
+    }
+
+    /// `from` が最後に受け取ったのと同じ注文が、`to` にも届く。`from` は、処理中でも終えたあとでもよい。
+    #[track_caller]
+    pub fn redeliver(&mut self, from: Worker, to: Worker) {
+        self.play(Action::Redeliver(from, to));
     }
 
     /// `worker` が `call` を呼ぶ直前まで、全員を進める。
@@ -123,11 +139,13 @@ impl Scenario<'_> {
         self.play(Action::Call(worker, call, Delivery::ReplyLost));
     }
 
-    /// そこまで進めて、呼び出しの応答を `delay` だけ遅らせる。
+    /// そこまで進めて、呼び出しの応答を `delay` だけ遅らせる。3 秒を超えれば、`worker` はタイムアウトする。
     #[track_caller]
     pub fn delay(&mut self, worker: Worker, call: CallName, delay: Ms) {
         self.admit(delay);
-        self.play(Action::Call(worker, call, Delivery::ReplyLate(delay)));
+        let is_in_time = delay <= Setup::STORY.timeout();
+        let late = if is_in_time { Delivery::ReplyLate } else { Delivery::ReplyTooLate };
+        self.play(Action::Call(worker, call, late(delay)));
     }
 
     /// そこまで進めて、リクエストを途中で滞らせる。`worker` はタイムアウトする。
@@ -168,6 +186,9 @@ impl Scenario<'_> {
     }
 
     /// ワーカーのコードを通さずに、`"ACQUIRE A"` のようなリクエストを送る。
+    ///
+    /// 書き込みを送れるのは、注文のない筋書きだけである。
+    /// 正しい在庫は分からないので、古い読み取りやトークンでほかの書き込みを消したときだけ、害とする。
     #[track_caller]
     pub fn send(&mut self, worker: Worker, request: &str) {
         let Ok(request) = request.parse() else {
@@ -217,6 +238,7 @@ impl Scenario<'_> {
         if self.departure.is_some() {
             return;
         }
+        self.has_begun = true;
         match self.script.play(action) {
             Ok(()) => {}
             Err(Impossible::Always(reason)) => self.fail(&reason),

@@ -62,7 +62,7 @@ fn the_lease_length_changes_neither_the_inspection_nor_the_timeout() {
                                                 A:【故障】遅延
     5   5000          |     A 期限 30500  100   A: タイムアウト
     6   5000                (空き)        100   A: 解放
-    結末: 最後にロックを取得したのは A だった
+    結末: 最後にロックを取得したのは A だった。A と B の注文は、済んでいない
     ");
 }
 
@@ -84,7 +84,118 @@ fn an_impossible_move_fails_with_its_reason_and_the_timeline_so_far() {
     refuses("在庫の 100 個を超える。", |run| run.order(B, u64::MAX));
     refuses("ネットワークを通らない。", |run| run.lose(A, Inspect));
     refuses("ミリ秒で書く。", |run| run.wait(u64::MAX));
+    refuses("B には注文がない。", |run| run.redeliver(B, C));
+    refuses("まだ前の注文を処理している。", |run| run.redeliver(A, A));
+    refuses("落ちる前の注文がこれから届く。", |run| {
+        run.crash(A);
+        run.redeliver(A, A);
+    });
+    refuses("0 より前には戻せない。", |run| run.step_clock(A, -5_000));
+    refuses("注文は、1 個以上にする。", |run| run.order(B, 0));
+    refuses("合わせて 1 時間までにする。", |run| run.long_order(B, 5, u64::MAX, 1));
+    refuses("合わせて 1 時間までにする。", |run| run.long_order(B, 5, 2, 3_600_000));
+    refuses("1 件以上にする。", |run| run.roll_back(Server::Store, 0));
+    refuses("混ぜられない。", |run| run.send(B, "WRITE 2 95"));
+    refuses("B には注文がない。", |run| {
+        run.send(B, "ACQUIRE B");
+        run.step_clock(B, 1_000);
+    });
     refuses("「ACQUIRE」は読めない。", |run| run.send(B, "ACQUIRE"));
+}
+
+#[test]
+fn a_setting_or_an_order_that_comes_too_late_is_refused() {
+    let told = failure(&fencing::PROGRAM, |run| {
+        run.send(A, "WRITE 1 97");
+        run.order(B, 5);
+    });
+    assert!(told.contains("混ぜられない。"), "{told}");
+    let told = failure(&fencing::PROGRAM, |_| {
+        let mut run = Scenario::new(&fencing::PROGRAM);
+        run.order(A, 3);
+        drop(run.ttl(30_000));
+    });
+    assert!(told.contains("最初の手の前に書く。"), "{told}");
+}
+
+#[test]
+fn the_same_order_reaches_a_second_worker() {
+    let play = |program| {
+        let mut run = Scenario::new(program);
+        run.order(A, 3);
+        run.redeliver(A, B);
+        run.finish();
+        run
+    };
+    assert_eq!(play(&idempotency::PROGRAM).harm(), None);
+    insta::assert_snapshot!(play(&fencing::PROGRAM).timeline(), @"
+    プログラム: fencing
+    手  秒  二重  A  B  ロック     在庫  倉庫  出来事
+    0   0               (空き)     100   0
+    1   0               (空き)     100   0     B:【故障】A の注文の再配信
+    2   0         |     A 期限 10  100   0     A: 取得、トークン 1
+    3   0         |     A 期限 10  100   0     A: 読取 100
+    4   0         |     A 期限 10  100   0     B: 取得 拒否、続く 19 回も拒否
+    5   2         |     A 期限 10  97    0     A: 書込 97、トークン 1 -> 在庫: 受理
+    6   2         |     A 期限 10  97    3     A: 出荷 3 -> 倉庫: 受理
+    7   2               (空き)     97    3     A: 解放
+    8   2            |  B 期限 12  97    3     B: 取得、トークン 2
+    9   2            |  B 期限 12  97    3     B: 読取 97
+    10  4            |  B 期限 12  94    3     B: 書込 94、トークン 2 -> 在庫: 受理
+                                               【害】二重の反映
+    11  4            |  B 期限 12  94    6     B: 出荷 3 -> 倉庫: 受理
+                                               【害】二重の出荷
+    12  4               (空き)     94    6     B: 解放
+    結末: 【害】在庫は 94 になった。正しくは 97 である。
+    注文は 3 個なのに、6 個を出荷した
+    ");
+}
+
+#[test]
+fn a_reply_later_than_the_timeout_is_not_heard() {
+    let mut run = Scenario::new(&fencing::PROGRAM);
+    run.order(A, 3);
+    run.delay(A, Write, 60_000);
+    run.finish();
+    insta::assert_snapshot!(run.timeline(), @"
+    プログラム: fencing
+    手  秒  二重  A  ロック     在庫  出来事
+    0   0            (空き)     100
+    1   0         |  A 期限 10  100   A: 取得、トークン 1
+    2   0         |  A 期限 10  100   A: 読取 100
+    3   2         |  A 期限 10  97    A: 書込 97、トークン 1 -> 在庫: 受理
+                                      A:【故障】応答が 60 秒遅れる
+    4   5         |  A 期限 10  97    A: タイムアウト
+    5   5            (空き)     97    A: 解放
+    6   5         |  A 期限 15  97    A: 取得、トークン 2
+    7   5         |  A 期限 15  97    A: 読取 97
+    8   7         |  A 期限 15  94    A: 書込 94、トークン 2 -> 在庫: 受理
+                                      【害】二重の反映
+    9   7            (空き)     94    A: 解放
+    結末: 【害】在庫は 94 になった。正しくは 97 である
+    ");
+}
+
+#[test]
+fn a_faulted_call_is_drawn_in_any_view() {
+    let mut run = Scenario::new(&idempotency::PROGRAM).view(View::LOCK);
+    run.order(A, 3);
+    run.lose(A, Ship);
+    run.finish();
+    insta::assert_snapshot!(run.timeline(), @"
+    プログラム: idempotency
+    手  秒  二重  A  ロック     在庫  倉庫  出来事
+    0   0            (空き)     100   0
+    1   0         |  A 期限 10  100   0     A: 取得、トークン 1
+    2   0         |  A 期限 10  100   0     A: 登録 -> 在庫: 読取 100
+    3   2         |  A 期限 10  97    0     A: 書込 97、注文 41 -> 在庫: 受理
+    4   2         |  A 期限 10  97    3     A: 出荷 3、キー 41 -> 倉庫: 受理
+                                            A:【故障】応答の消失
+    5   5         |  A 期限 10  97    3     A: タイムアウト
+    6   5         |  A 期限 10  97    3     A: 出荷 3、キー 41 -> 倉庫: 出荷済み
+                                            【保護】重複を防止
+    結末: 【保護】在庫は 97 で、出荷も注文と合っている
+    ");
 }
 
 #[test]

@@ -33,6 +33,10 @@ impl Sketch {
         let Exchange { call, reply, .. } = exchange;
         let is_for_lock = destination(call) == LOCK;
         self.drop_belief(event.client, exchange);
+        // 落ちたあとで筋書きが送ったなら、そのプロセスは起動し直している。
+        if exchange.delivery != Delivery::Landed {
+            self.actor(event.client).stop = None;
+        }
         // ロックサーバーとのやりとりは、どの図にも描く。
         if !is_for_lock && !self.view.shows(call.verb()) {
             return;
@@ -120,6 +124,11 @@ impl Sketch {
             Delivery::ReplyLate(delay) => {
                 self.pen.fault(destination(exchange.call), "応答の遅れ", "");
                 delay
+            }
+            Delivery::ReplyTooLate(delay) => {
+                let label = format!("応答が {}遅れる", self.when(delay));
+                self.pen.fault(event.client.label(), &label, "応答は、間に合わない。");
+                self.setup.timeout()
             }
             Delivery::ReplyLost => {
                 self.pen.fault(event.client.label(), "応答の消失", "応答は、途中で失われた。");
@@ -464,7 +473,7 @@ impl Sketch {
             self.pen.say(&format!("{comparison} なので"));
         }
         if is_accepted {
-            self.pen.say(&format!("受理され、在庫は {value} になった。"));
+            self.pen.say(&format!("受理され、在庫は {} になった。", self.monitor.stock()));
         } else {
             self.pen.say("拒否され、在庫は変わらない。");
             self.rejected.push((client, value, exchange.delivery.is_heard()));

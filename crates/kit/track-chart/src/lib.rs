@@ -16,8 +16,9 @@ pub use view::{Tokens, View};
 
 use sketch::Sketch;
 use track::Verb;
-use track::engine::{Finding, Harm, Story, What};
+use track::engine::{Event, Finding, Harm, Story};
 use track::judge::Step;
+use view::is_fault;
 
 /// `story` を、`view` の見せ方で描く。
 pub fn draw(story: &Story, view: View) -> Timeline {
@@ -36,13 +37,10 @@ pub fn draw_finished(story: &Story, view: View) -> Timeline {
     }
     // 結末を決めるのは、図に見せる最後の種類の呼び出しである。
     // ロックだけの図では `verbs` が空なので、どの呼び出しでもよい。
-    let is_decisive = |what: &What| match what {
-        What::Exchanged(exchange) => {
-            view.verbs.last().is_none_or(|verb| exchange.call.verb() == *verb)
-        }
-        _ => false,
+    let is_decisive = |event: &Event| {
+        event.exchange().is_some() && view.verbs.last().is_none_or(|verb| event.is_call(*verb))
     };
-    let mut last = story.events.iter().rposition(|event| is_decisive(&event.what));
+    let mut last = story.events.iter().rposition(is_decisive);
 
     // 検品が重なったなら、結末はそこで決まる。
     for (index, finding) in story.findings() {
@@ -50,6 +48,9 @@ pub fn draw_finished(story: &Story, view: View) -> Timeline {
             last = last.map(|last| last.min(index));
         }
     }
+
+    // そのあとの故障は、後始末ではない。
+    let last = last.map(|last| story.events.iter().rposition(is_fault).unwrap_or(0).max(last));
 
     // 結末を決める呼び出しがなければ、終わりまで描く。
     draw_first(last.map_or(story.events.len(), |last| last + 1), story, view)

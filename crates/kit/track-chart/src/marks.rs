@@ -4,14 +4,14 @@ use std::mem::discriminant;
 
 use chart::{Effect, Timeline};
 use track::Verb;
-use track::engine::{Defence, Event, Finding, Harm, Properties, Property, Story, What};
+use track::engine::{Client, Defence, Event, Finding, Harm, Properties, Property, Story, What};
 
 use crate::exchanges::token_of;
-use crate::sketch::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE};
+use crate::sketch::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE, goal};
 use crate::view::Tokens;
 
 impl Sketch {
-    /// `event` の手に、`findings` の印をつける。同じ種類の害は、初めの 1 回だけにつける。
+    /// `event` の手に、`findings` の印をつける。
     pub(crate) fn mark_findings(&mut self, event: &Event, findings: Vec<Finding>) {
         // 1 つの手に害が重なったら、あとに見つかる、より具体的なほうを示す。
         for finding in findings.into_iter().rev() {
@@ -40,18 +40,36 @@ impl Sketch {
         }
     }
 
-    /// この図が問う害で、同じ種類にまだ印をつけていないか。
+    /// この図が問う害で、同じ種類にまだ印をつけていないか。更新の消失は、被害者が違えば別に数える。
     pub(crate) fn is_news(&self, harm: &Harm) -> bool {
-        let is_told = self.harms.iter().any(|it| discriminant(it) == discriminant(harm));
+        let is_told = self.harms.iter().any(|told| match (told, harm) {
+            (Harm::LostUpdate { lost: before, .. }, Harm::LostUpdate { lost, .. }) => {
+                before == lost
+            }
+            _ => discriminant(told) == discriminant(harm),
+        });
         self.view.properties.has(harm.property()) && !is_told
     }
 
     /// 印をつけた害と、それでは説明のつかない帳簿の誤りを、1 行ずつ述べる結末。
     fn every_harm(&self, story: &Story) -> String {
-        let is_explained = self.harms.iter().any(|it| it.property() == Property::RunningBooks);
-        let audited = story.harm(Properties::of(&[Property::Books])).filter(|_| !is_explained);
-        let harms = self.harms.iter().chain(audited.as_ref().map(|(_, harm)| harm));
-        Vec::from_iter(harms.map(|harm| self.harmful_outcome(harm))).join("\n")
+        let is_explained = |audited: &Harm| match *audited {
+            Harm::Shipment { actual, expected, .. } => {
+                actual > expected
+                    && self.harms.iter().any(|it| matches!(it, Harm::ShippedTwice { .. }))
+            }
+            _ => self.harms.iter().any(|it| it.stocks().is_some()),
+        };
+        let audited = story.harm(Properties::of(&[Property::Books]));
+        let audited = audited.map(|(_, harm)| harm).filter(|it| !is_explained(it));
+        let mut lines = Vec::new();
+        for harm in self.harms.iter().chain(&audited) {
+            let line = harmful_outcome(harm, story);
+            if !lines.contains(&line) {
+                lines.push(line);
+            }
+        }
+        lines.join("\n")
     }
 
     /// `effect` を置く手とレーンが、図にあるか。
@@ -62,7 +80,8 @@ impl Sketch {
     /// `harm` の印。害の出たレーンに置く。
     fn effect_of(&self, harm: &Harm) -> Effect {
         let (lane, label) = match harm {
-            Harm::LostUpdate { .. } => {
+            Harm::LostUpdate { lost, .. } if lost.is_empty() => (STOCK, "在庫の誤り"),
+            Harm::LostUpdate { .. } | Harm::BlindWrite { .. } => {
                 // 消されたのは、直前に在庫を書いた手である。
                 return Effect { erases: self.written, ..Effect::harm(STOCK, "更新の消失") };
             }
@@ -84,7 +103,11 @@ impl Sketch {
 
     /// `defence` の印。取得を待たせただけなら、印はつけない。
     fn protection(&self, event: &Event, defence: Defence) -> Option<Effect> {
+        let progress = event.order.map(|order| self.monitor.progress(order));
         let (lane, label) = match defence {
+            // 済んでいない注文を重複とみなしたのは、保護ではない。
+            Defence::AppliedOnce if matches!(progress, Some((false, _))) => return None,
+            Defence::ShippedOnce if matches!(progress, Some((_, 0))) => return None,
             Defence::Fenced => (STOCK, self.staleness(event).unwrap_or("上書きを防止".to_owned())),
             Defence::Registered => {
                 (STOCK, self.staleness(event).unwrap_or("消失を防止".to_owned()))
@@ -98,23 +121,10 @@ impl Sketch {
 
     /// `event` が拒否された理由を、比較の式の代わりに述べる言葉。式を書く図では `None`。
     fn staleness(&self, event: &Event) -> Option<String> {
-        let What::Exchanged(exchange) = event.what else { return None };
-        let token = token_of(exchange.call)?;
+        let token = token_of(event.exchange()?.call)?;
         let max = self.monitor.max_token()?;
         (self.view.is_plain && self.view.tokens != Tokens::Hidden && token < max)
             .then(|| format!("トークン {token} は {max} より古い"))
-    }
-
-    /// `harm` を述べる文。害のあとで在庫がまた変わったなら、最後の数と取り違えさせない。
-    fn harmful_outcome(&self, harm: &Harm) -> String {
-        match *harm {
-            Harm::LostUpdate { actual, .. } | Harm::AppliedTwice { actual, .. }
-                if actual != self.monitor.stock() =>
-            {
-                format!("途中で、{harm}")
-            }
-            _ => harm.to_string(),
-        }
     }
 
     /// 害のなかった在庫の結末。
@@ -191,13 +201,16 @@ pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
     }
 
     // 結末の文には、句点をつけない。
-    let outcome = match harm {
+    let mut outcome = match &harm {
         Some(_) if sketch.view.tells_every_harm && !sketch.harms.is_empty() => {
             sketch.every_harm(story).trim_end_matches('。').to_owned()
         }
-        Some(harm) => sketch.harmful_outcome(&harm).trim_end_matches('。').to_owned(),
+        Some(harm) => harmful_outcome(harm, story).trim_end_matches('。').to_owned(),
         None => sketch.plain_outcome(story),
     };
+    if sketch.view.tells_every_harm {
+        outcome += &undone(story, harm.as_ref());
+    }
     let mut timeline =
         Timeline { unit: sketch.unit.name.to_owned(), outcome, ..sketch.pen.finish() };
 
@@ -217,6 +230,43 @@ pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
         remove_lane(&mut timeline, BAND);
     }
     timeline
+}
+
+/// 結末に続けて、済んでいない注文を挙げる文。`harm` の文がもう述べていれば、空である。
+fn undone(story: &Story, harm: Option<&Harm>) -> String {
+    let monitor = story.monitor();
+    // 一度も引かれずに終わった注文は、更新の消失や二重の反映の文には出てこない。
+    let is_abandoned = is_audited(story) && monitor.right_stock() != goal(story);
+    let is_untold = is_abandoned || matches!(harm, None | Some(Harm::Stock { .. }));
+    let names = Vec::from_iter(monitor.undone().into_iter().map(Client::label));
+    if !is_untold || names.is_empty() {
+        return String::new();
+    }
+    format!("。{} の注文は、済んでいない", names.join(" と "))
+}
+
+/// 最後に、在庫と出荷をすべての注文と突き合わせたか。
+fn is_audited(story: &Story) -> bool {
+    story.events.last().is_some_and(|event| matches!(event.what, What::Audited(_)))
+}
+
+/// `harm` を述べる文。在庫の害は積み重なるので、最後のものを述べる。
+/// そのあとで数がまた変わったなら、最後の数も添える。
+fn harmful_outcome(harm: &Harm, story: &Story) -> String {
+    let latest = story.findings().into_iter().rev().find_map(|(_, finding)| match finding {
+        Finding::Harm(it @ (Harm::LostUpdate { .. } | Harm::AppliedTwice { .. })) => Some(it),
+        _ => None,
+    });
+    let (Some(_), Some(latest)) = (harm.stocks(), latest) else { return harm.to_string() };
+    let monitor = story.monitor();
+    let actual = monitor.stock();
+    let expected = if is_audited(story) { goal(story) } else { monitor.right_stock() };
+    if latest.stocks() == Some((actual, expected)) {
+        return latest.to_string();
+    }
+    let right =
+        if actual == expected { String::new() } else { format!("で、正しくは {expected} ") };
+    format!("途中で、{latest}最後の在庫は {actual} {right}である。")
 }
 
 /// レーン `name` を除く。そこに置いた害の印は、「在庫」のレーンに移す。

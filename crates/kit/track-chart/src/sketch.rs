@@ -6,7 +6,7 @@ use chart::{Kind, Pen, State, Stop};
 use track::engine::{
     Client, Clock, Event, Exchange, Harm, Lease, Loss, Monitor, Restart, Setup, Story, What,
 };
-use track::{Call, INITIAL_STOCK, Ms, Reply, Role, Token, Verb};
+use track::{Call, INITIAL_STOCK, Ms, Order, Reply, Role, Token, Verb};
 
 use crate::view::{Tokens, View};
 
@@ -43,8 +43,10 @@ pub(crate) struct Sketch {
     overstaying: Vec<Lease>,
     /// 最後の `BUSY` が述べたリース。貸したときの応答から覚えているものより、こちらが新しい
     reported: Option<Lease>,
-    /// ストアが再起動してから、まだ在庫を答えていないか
-    is_stock_unknown: bool,
+    /// 注文の ID ごとの、最初に受け取ったワーカー
+    recipients: BTreeMap<u64, Client>,
+    /// 落ちたプロセスと、まだそこへ届き直していない注文
+    crashes: Vec<(Client, Option<Order>)>,
     /// 次のリクエストも取得だった取得の、時刻とプロセス
     pub(crate) retried: BTreeSet<(Ms, Client)>,
     /// 実行のどこかで止まるプロセス
@@ -59,7 +61,7 @@ pub(crate) struct Sketch {
     pub(crate) written: Option<usize>,
     /// 拒否された書き込みの、送り手、値、送り手が拒否を聞いたか
     pub(crate) rejected: Vec<(Client, u64, bool)>,
-    /// 最後の書き込みが受理されていれば、その送り手
+    /// 最後に在庫を変えたプロセス。そのあとで書き込みが拒否されたら `None`
     pub(crate) last_writer: Option<Client>,
     /// すべての注文を 1 回ずつ引いたあとの在庫
     pub(crate) goal: u64,
@@ -85,7 +87,7 @@ pub(crate) struct Actor {
     /// 待ち始めた手
     pub(crate) waiting_since: usize,
     /// 止まっているか、落ちているか。動いていれば `None`
-    stop: Option<Stop>,
+    pub(crate) stop: Option<Stop>,
 }
 
 /// 途中で滞っている呼び出し。
@@ -124,7 +126,8 @@ impl Sketch {
             actors,
             lease: None,
             reported: None,
-            is_stock_unknown: false,
+            recipients: BTreeMap::new(),
+            crashes: Vec::new(),
             overstaying: overstaying(story),
             pausing: pauses.map(|event| event.client).collect(),
             retried: retried(story),
@@ -182,14 +185,14 @@ impl Sketch {
 
         let before = self.monitor.clone();
         let findings = self.monitor.observe(event);
-        self.follow_servers(event);
+        self.follow_lock(event);
         match event.what {
             What::Exchanged(exchange) => self.exchange(event, exchange, &before, &findings),
-            What::Started => self.start(client),
+            What::Started => self.start(event),
             What::Finished => *self.actor(client) = Actor::default(),
             What::Paused => self.pause(client),
             What::Resumed => self.resume(client),
-            What::Crashed => self.crash(client),
+            What::Crashed => self.crash(event),
             What::Restarted(restart) => self.restart(restart),
             What::ClockStepped(clock, by) => self.step_clock(clock, by),
             What::Overdue | What::Failed(_) if self.view.tells_every_harm => {
@@ -203,6 +206,7 @@ impl Sketch {
         self.mark_findings(event, findings);
         if self.monitor.stock() != before.stock() {
             self.written = Some(self.pen.number());
+            self.last_writer = Some(client);
         }
         // 次の読み取りを同じ手に含めるなら、手を開けたままにする。
         if !self.is_folded(event, next) {
@@ -210,8 +214,8 @@ impl Sketch {
         }
     }
 
-    /// サーバーの列が、最後の応答と食い違わないようにする。
-    fn follow_servers(&mut self, event: &Event) {
+    /// 「ロック」の列が、最後の応答と食い違わないようにする。
+    fn follow_lock(&mut self, event: &Event) {
         let (role, reply) = match event.what {
             What::Restarted(restart) => (restart.role, None),
             What::Exchanged(Exchange { call: Call::Ask(request), reply: Some(reply), .. }) => {
@@ -220,8 +224,6 @@ impl Sketch {
             _ => return,
         };
         match (role, reply) {
-            (Role::Store, None) => self.is_stock_unknown = self.view.tells_every_harm,
-            (Role::Store, Some(Reply::Value(_) | Reply::Ok)) => self.is_stock_unknown = false,
             (Role::Lock, None | Some(Reply::Granted { .. } | Reply::Ok)) => self.reported = None,
             (Role::Lock, Some(Reply::Busy { token, left, .. })) if self.view.counts_polls => {
                 let expiry = self.monitor.expiry_after(event.at, left);
@@ -244,12 +246,22 @@ impl Sketch {
         self.pen.fault(client.label(), label, &format!("{client} {predicate}"));
     }
 
-    /// 起動は、途中の実行で、読者が起動し直したときだけ描く。
-    fn start(&mut self, client: Client) {
+    /// 起動は、筋書きが同じ注文をもう一度渡したときと、
+    /// 途中の実行で、読者が起動し直したときだけ描く。
+    fn start(&mut self, &Event { client, order, .. }: &Event) {
         let was_stopped = self.actor(client).stop.is_some();
         *self.actor(client) = Actor::default();
         if was_stopped && self.view.is_live() {
             self.mark(client, "起動", "が起動し直し、同じ注文を受け取った。");
+        }
+        let Some(order) = order.filter(|_| self.setup.is_scripted) else { return };
+        // クラッシュに続く再配信は、クラッシュの印で分かる。
+        if let Some(index) = self.crashes.iter().position(|it| *it == (client, Some(order))) {
+            self.crashes.remove(index);
+        } else if let Some(first) = self.recipients.get(&order.id) {
+            self.fault(client, &format!("{first} の注文の再配信"), "にも、同じ注文が届いた。");
+        } else {
+            self.recipients.insert(order.id, client);
         }
     }
 
@@ -266,7 +278,8 @@ impl Sketch {
     }
 
     /// クラッシュを描く。プロセスの覚えていたことは、すべて消える。
-    fn crash(&mut self, client: Client) {
+    fn crash(&mut self, &Event { client, order, .. }: &Event) {
+        self.crashes.push((client, order));
         *self.actor(client) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
         // 落ちたプロセスには、遅れた応答もタイムアウトも届かない。
         self.unheard.retain(|unheard| unheard.client != client);
@@ -307,13 +320,9 @@ impl Sketch {
 
     /// `event` が取得で、`next` の読み取りを同じ手に含めるか。
     fn is_folded(&self, event: &Event, next: Option<&Event>) -> bool {
-        let verb_of = |event: &Event| match event.what {
-            What::Exchanged(exchange) => Some(exchange.call.verb()),
-            _ => None,
-        };
         let is_read_next =
-            next.is_some_and(|it| it.client == event.client && verb_of(it) == Some(Verb::Read));
-        self.view.folds_reads && verb_of(event) == Some(Verb::Acquire) && is_read_next
+            next.is_some_and(|it| it.client == event.client && it.is_call(Verb::Read));
+        self.view.folds_reads && event.is_call(Verb::Acquire) && is_read_next
     }
 
     /// 時刻 `now` までにひとりでに起きること、つまり失効と、応答やタイムアウトの到着を描く。
@@ -441,7 +450,7 @@ impl Sketch {
     fn show_stock(&mut self) {
         let stock = self.monitor.stock().to_string();
         let max = self.monitor.max_token().map_or("?".to_owned(), |max| max.to_string());
-        let mut state = State::idle(if self.is_stock_unknown { "?" } else { &stock });
+        let mut state = State::idle(&stock);
         if self.view.tokens == Tokens::Compared {
             state.note = format!("最大のトークン {max}");
         }
@@ -501,7 +510,7 @@ fn retried(story: &Story) -> BTreeSet<(Ms, Client)> {
 }
 
 /// `story` に出てくる注文を、すべて 1 回ずつ引いたあとの在庫。
-fn goal(story: &Story) -> u64 {
+pub(crate) fn goal(story: &Story) -> u64 {
     let orders = story.events.iter().filter_map(|event| event.order);
     let quantities: BTreeMap<_, _> = orders.map(|order| (order.id, order.quantity)).collect();
     INITIAL_STOCK.saturating_sub(quantities.values().sum())

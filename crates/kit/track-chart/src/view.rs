@@ -1,8 +1,13 @@
 //! 図の見せ方。何を省くかを決めるだけで、実行は変えない。
 
-use track::Verb;
-use track::engine::{Client, Finding, Properties, Property, Story};
+use track::engine::{
+    Client, Delivery, Event, Exchange, Finding, Properties, Property, Story, What,
+};
 use track::judge::Step;
+use track::{Role, Verb};
+
+use crate::exchanges::destination;
+use crate::sketch::LOCK;
 
 /// 図の見せ方。ロックの取得、延長、解放と、故障は、どの図にも描く。
 #[derive(Clone, Copy, Debug)]
@@ -98,30 +103,50 @@ impl View {
     pub const HARMS: Properties =
         View::LOCK.properties.with(Property::OneHolder).with(Property::TokensIncrease);
 
-    /// `story` の害を隠さないように、その起きた手まで描く図にする。
-    /// 話の中心の害がもう見えている図は、そのままにする。
+    /// `story` の故障と害を隠さないように、その起きた手まで描く図にする。
+    /// 話の中心の害がもう見えている図には、ほかの害を足さない。
     #[must_use]
     pub fn revealing(self, story: &Story) -> View {
+        let view = self.showing_faults(story);
         let mut verbs = Vec::new();
         for (index, finding) in story.findings() {
             let Finding::Harm(harm) = finding else { continue };
-            let verb = story.events[index].exchange().map(|it| it.call.verb());
-            let is_drawn = verb.is_some_and(|it| it == Verb::Acquire || self.shows(it));
-            if is_drawn && self.properties.has(harm.property()) && !self.tells_every_harm {
-                return self;
+            let verb = verb_of(&story.events[index]);
+            let is_drawn = verb.is_some_and(|it| it == Verb::Acquire || view.shows(it));
+            if is_drawn && view.properties.has(harm.property()) && !view.tells_every_harm {
+                return view;
             }
             verbs.extend(View::HARMS.has(harm.property()).then_some(verb));
         }
         if verbs.is_empty() {
+            return view;
+        }
+        let view = view.showing(&verbs);
+        View { properties: View::HARMS, tells_every_harm: true, shows_cleanup: true, ..view }
+    }
+
+    /// `story` で故障させた呼び出しも描く図にする。
+    #[must_use]
+    pub fn showing_faults(self, story: &Story) -> View {
+        let faults = story.events.iter().filter(|event| is_fault(event));
+        let is_plain = self.is_plain && !faults.clone().any(is_marked_on_lock);
+        View { is_plain, ..self }.showing(&Vec::from_iter(faults.map(verb_of)))
+    }
+
+    /// `wanted` の呼び出しも描く図にする。
+    fn showing(self, wanted: &[Option<Verb>]) -> View {
+        use Verb::{Inspect, Read, Ship, Write};
+        let is_needed = |verb| wanted.contains(&Some(verb)) || self.shows(verb);
+        if [Read, Write, Inspect, Ship].into_iter().all(|it| self.shows(it) == is_needed(it)) {
             return self;
         }
-        let is_hidden = |verb| verbs.contains(&Some(verb)) && !self.shows(verb);
-        let verbs = match [Verb::Read, Verb::Write, Verb::Inspect, Verb::Ship].map(is_hidden) {
-            [false, false, false, false] => self.verbs,
-            [.., false] if !self.shows(Verb::Ship) => &[Verb::Read, Verb::Write, Verb::Inspect],
-            _ => &[Verb::Read, Verb::Write, Verb::Inspect, Verb::Ship],
+        let verbs: &[Verb] = match (is_needed(Inspect), is_needed(Ship)) {
+            (false, false) => &[Read, Write],
+            (true, false) => &[Read, Inspect, Write],
+            (false, true) => &[Read, Write, Ship],
+            (true, true) => &[Read, Inspect, Write, Ship],
         };
-        View { verbs, properties: View::HARMS, tells_every_harm: true, shows_cleanup: true, ..self }
+        View { verbs, ..self }
     }
 
     /// トークンを見せない図にする。
@@ -152,5 +177,33 @@ impl View {
     /// `verb` の呼び出しを描くか。
     pub(crate) fn shows(self, verb: Verb) -> bool {
         self.verbs.contains(&verb)
+    }
+}
+
+/// `event` が、故障か、滞っていたリクエストの到着か。
+pub(crate) fn is_fault(event: &Event) -> bool {
+    match event.what {
+        What::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
+        What::Paused | What::Crashed | What::Restarted(_) | What::ClockStepped(..) => true,
+        _ => false,
+    }
+}
+
+/// `fault` の印を、「ロック」のレーンに置くか。
+fn is_marked_on_lock(fault: &Event) -> bool {
+    match fault.what {
+        What::Restarted(restart) => restart.role == Role::Lock,
+        What::Exchanged(Exchange { call, delivery: Delivery::ReplyLate(_), .. }) => {
+            destination(call) == LOCK
+        }
+        _ => false,
+    }
+}
+
+/// `event` を図に出すために、描かなければならない呼び出し。ストアの再起動には、在庫のレーンが要る。
+fn verb_of(event: &Event) -> Option<Verb> {
+    match event.what {
+        What::Restarted(restart) if restart.role == Role::Store => Some(Verb::Write),
+        _ => Some(event.exchange()?.call.verb()),
     }
 }

@@ -26,7 +26,7 @@ impl Exercise {
             Err(report) => return Verdict::Failed(report),
         };
         let goal = &self.goal;
-        let report = format!("同僚のプログラム\n{}", draw(&story, goal.view).text());
+        let report = format!("同僚のプログラム\n{}", self.draw(&story).text());
         let is_goal = |(_, it): &_| matches!(it, Finding::Harm(harm) if (goal.is_met_by)(harm));
         if !story.findings().iter().any(is_goal) {
             return Verdict::Failed(format!(
@@ -38,16 +38,16 @@ impl Exercise {
             return Verdict::Passed(report);
         }
 
-        let own = self.play_own(answer);
-        let timeline = draw(&own, goal.view);
+        let (own, skipped) = self.play_own(answer);
+        let timeline = self.draw(&own);
         if own.harm(goal.view.properties).is_none() {
             return Verdict::Passed(format!(
-                "{report}\nこの章のプログラムなら、{}。",
+                "{report}\nこの章のプログラムなら、{}。{skipped}",
                 timeline.outcome
             ));
         }
         Verdict::Failed(format!(
-            "{report}\nこの章のプログラム\n{}\n✗ この筋書きは、この章のプログラムにも害を出す。\n\
+            "{report}\nこの章のプログラム{skipped}\n{}\n✗ この筋書きは、この章のプログラムにも害を出す。\n\
              同僚のプログラムだけを壊す筋書きを探す。",
             timeline.text()
         ))
@@ -59,7 +59,7 @@ impl Exercise {
         for line in Line::all(answer) {
             let played = line.action().and_then(|it| script.play(it).map_err(|it| it.to_string()));
             if let Err(reason) = played {
-                let drawn = draw(&script.story(""), self.goal.view);
+                let drawn = self.draw(&script.story(""));
                 let so_far = Timeline { outcome: String::new(), ..drawn }.text();
                 return Err(format!("ここまでの時系列\n{so_far}\n{}", line.blame(&reason)));
             }
@@ -68,13 +68,23 @@ impl Exercise {
         Ok(script.story(""))
     }
 
-    fn play_own(&self, answer: &str) -> Story {
+    /// 筋書きは誤ったプログラムに合わせてあるので、こちらで起こせない手は飛ばし、そう述べる行も返す。
+    fn play_own(&self, answer: &str) -> (Story, String) {
         let mut script = Script::new(&self.own, Setup::STORY.ttl);
-        for action in Line::all(answer).flat_map(Line::action) {
-            // 筋書きは誤ったプログラムに合わせてあるので、こちらで起こせない手は飛ばす。
-            let _ = script.play(action);
+        let mut skipped = String::new();
+        for line in Line::all(answer) {
+            if line.action().is_ok_and(|action| script.play(action).is_err()) {
+                skipped += &format!(
+                    "\n{}",
+                    line.blame("この章のプログラムでは起こせないので、飛ばした。")
+                );
+            }
         }
         script.finish();
-        script.story("")
+        (script.story(""), skipped)
+    }
+
+    fn draw(&self, story: &Story) -> Timeline {
+        draw(story, self.goal.view.showing_faults(story))
     }
 }

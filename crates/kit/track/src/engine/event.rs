@@ -22,6 +22,9 @@ pub struct Setup {
     pub skips_polls: bool,
     /// 在庫の足りない注文を、キャンセルしてよいか。そうなら、モニターは `ledger.rs` の帳簿もつける
     pub may_refuse: bool,
+    /// 人の書いた筋書きの実行か。巻き戻しも起こせるので、応答だけでは在庫を追えない。
+    /// そこで、在庫が変わりうるたびにストアを読み、[`Event::stock`] に控える。
+    pub is_scripted: bool,
 }
 
 impl Setup {
@@ -37,6 +40,7 @@ impl Setup {
             limit: 60 * ttl,
             skips_polls: false,
             may_refuse: false,
+            is_scripted: false,
         }
     }
 
@@ -149,6 +153,8 @@ pub enum Delivery {
     ReplyLost,
     /// 実行され、応答はこの時間だけ遅れて届く
     ReplyLate(Ms),
+    /// 実行され、応答はこの時間だけ遅れる。送った側は、その前にタイムアウトする
+    ReplyTooLate(Ms),
     /// リクエストが失われる
     Dropped,
     /// リクエストが途中で滞る。送った側はタイムアウトするが、あとで [`Move::Land`] で届く
@@ -221,6 +227,8 @@ pub struct Event {
     pub order: Option<Order>,
     /// 何が起きたか
     pub what: What,
+    /// 直後にストアから読んだ在庫。[`Setup::is_scripted`] の実行の、書き込みと再起動にだけある
+    pub stock: Option<u64>,
 }
 
 impl Event {

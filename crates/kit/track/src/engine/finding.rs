@@ -96,8 +96,10 @@ pub enum Harm {
     Stock { actual: u64, expected: u64 },
     /// 最後の出荷が、`client` の注文と合わない
     Shipment { client: Client, actual: u64, expected: u64 },
-    /// 書き込みが、`victim` の引いた `lost` 個を消した
-    LostUpdate { actual: u64, expected: u64, victim: Client, lost: u64 },
+    /// 書き込みが、引いてあった分を消した。`lost` はそのワーカーと個数で、分からなければ空である
+    LostUpdate { actual: u64, expected: u64, lost: Vec<(Client, u64)> },
+    /// 注文によらない `client` の書き込みが、`victim` の書いた値を読まずに消した
+    BlindWrite { client: Client, victim: Client },
     /// 書き込みが、注文より多く引いた
     AppliedTwice { actual: u64, expected: u64 },
     /// 注文より多く出荷した
@@ -130,13 +132,24 @@ impl Harm {
         matches!(self, Harm::Unfinished { .. } | Harm::Spinning { .. })
     }
 
+    /// 在庫の数が合わないという害なら、そのときの在庫と、正しい在庫。
+    pub fn stocks(&self) -> Option<(u64, u64)> {
+        match *self {
+            Harm::Stock { actual, expected }
+            | Harm::LostUpdate { actual, expected, .. }
+            | Harm::AppliedTwice { actual, expected } => Some((actual, expected)),
+            _ => None,
+        }
+    }
+
     /// この害で破れる性質。
     pub fn property(&self) -> Property {
         match self {
             Harm::Stock { .. } | Harm::Shipment { .. } => Property::Books,
-            Harm::LostUpdate { .. } | Harm::AppliedTwice { .. } | Harm::ShippedTwice { .. } => {
-                Property::RunningBooks
-            }
+            Harm::LostUpdate { .. }
+            | Harm::BlindWrite { .. }
+            | Harm::AppliedTwice { .. }
+            | Harm::ShippedTwice { .. } => Property::RunningBooks,
             Harm::Overwritten => Property::NoOverwrite,
             Harm::HolderRejected(_) => Property::NewestServed,
             Harm::TwoHolders { .. } => Property::OneHolder,
@@ -152,16 +165,22 @@ impl Harm {
 impl fmt::Display for Harm {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Harm::Stock { actual, expected } | Harm::AppliedTwice { actual, expected } => {
+            Harm::LostUpdate { actual, expected, lost } if !lost.is_empty() => {
+                let lost = lost.iter().map(|(victim, count)| format!("{victim} の {count} 個"));
+                let lost = Vec::from_iter(lost).join("と ");
+                write!(f, "在庫は {actual} になった。正しくは {expected} で、{lost}が消えた。")
+            }
+            Harm::Stock { actual, expected }
+            | Harm::LostUpdate { actual, expected, .. }
+            | Harm::AppliedTwice { actual, expected } => {
                 write!(f, "在庫は {actual} になった。正しくは {expected} である。")
             }
             Harm::Shipment { client, actual, expected } => {
                 write!(f, "{client} の注文は {expected} 個なのに、{actual} 個を出荷した。")
             }
-            Harm::LostUpdate { actual, expected, victim, lost } => write!(
-                f,
-                "在庫は {actual} になった。正しくは {expected} で、{victim} の {lost} 個が消えた。"
-            ),
+            Harm::BlindWrite { client, victim } => {
+                write!(f, "{victim} の書いた値を、{client} が読まずに上書きした。")
+            }
             Harm::ShippedTwice { actual, expected } => {
                 write!(f, "注文は {expected} 個なのに、{actual} 個を出荷した。")
             }

@@ -1,7 +1,6 @@
 //! 出来事を順に受け取り、害と、害を防いだ働きを見つける。
 //!
-//! 持ち主も在庫も、実際に返った応答だけから求める。
-//! サーバーの中は見ず、様子を探るリクエストも送らない。
+//! 持ち主も在庫も、実際に返った応答だけから求め、サーバーの中は見ない。
 //!
 //! 時刻、トークン、取得の位置は、`Option` のまま比べる。`None` は、どの値よりも小さい。
 
@@ -99,12 +98,21 @@ struct Store {
     stock: u64,
     /// 受理したか登録した、いちばん大きいトークン。ディスクが巻き戻ったあとは分からない
     max: Option<Token>,
-    /// 最後に書いたプロセス
-    writer: Client,
+    /// いまの在庫を書いたプロセス
+    writer: Option<Client>,
+    /// 注文のために受理された書き込み。古い順に並ぶ
+    deductions: Vec<Deduction>,
     /// 書いたうちでいちばん新しい保持の、[`Monitor::grants`] の中での位置
     newest_written: Option<usize>,
     /// `APPLY` で受理した注文の ID
     applied: Vec<u64>,
+}
+
+/// `order` を引いて、在庫を `stock` にした書き込み。
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+struct Deduction {
+    order: Order,
+    stock: u64,
 }
 
 /// 1 件の注文の帳簿。
@@ -115,8 +123,8 @@ struct Tally {
     order: Order,
     /// 検品した箱の数。やり直した分も含む
     inspected: u64,
-    /// 在庫への書き込みが、受理されたか
-    is_deducted: bool,
+    /// 在庫への書き込みが、最後に受理されたワーカー
+    deducted_by: Option<Client>,
     /// 出荷した個数
     shipped: u64,
 }
@@ -128,8 +136,8 @@ impl Monitor {
             stock: INITIAL_STOCK,
             // まだトークンを見ていない。「分からない」を表す `None` とは区別する。
             max: Some(0),
-            // 初めの在庫は、管理者が書いたものとする。
-            writer: Client::Admin,
+            writer: None,
+            deductions: Vec::new(),
             newest_written: None,
             applied: Vec::new(),
         };
@@ -201,7 +209,7 @@ impl Monitor {
 
     /// 書き込みの受理された注文を、1 回ずつ引いた在庫。
     pub fn right_stock(&self) -> u64 {
-        let deducted = self.tallies.iter().filter(|tally| tally.is_deducted);
+        let deducted = self.tallies.iter().filter(|tally| tally.deducted_by.is_some());
         INITIAL_STOCK.saturating_sub(deducted.map(|tally| tally.order.quantity).sum())
     }
 
@@ -211,9 +219,20 @@ impl Monitor {
     }
 
     /// `order` の書き込みが受理されたかと、出荷した個数。
-    pub(crate) fn progress(&self, order: Order) -> (bool, u64) {
+    pub fn progress(&self, order: Order) -> (bool, u64) {
         let tally = self.tallies.iter().find(|tally| tally.order.id == order.id);
-        tally.map_or((false, 0), |tally| (tally.is_deducted, tally.shipped))
+        tally.map_or((false, 0), |tally| (tally.deducted_by.is_some(), tally.shipped))
+    }
+
+    /// いまの在庫から引かれていないか、出荷し終えていない注文を、最初に受け持ったワーカー。
+    pub fn undone(&self) -> Vec<Client> {
+        let kept = self.kept_orders(self.store.stock);
+        // 消えた分と二重に引いた分が同じ個数なら、在庫は、どの注文も 1 回ずつ引いたのと変わらない。
+        let is_even = self.store.stock == self.right_stock();
+        let is_deducted =
+            |it: &Tally| if is_even { it.deducted_by.is_some() } else { kept.contains(&it.order) };
+        let is_undone = |it: &&Tally| !is_deducted(it) || it.shipped < it.order.quantity;
+        self.tallies.iter().filter(is_undone).map(|tally| tally.client).collect()
     }
 
     /// 次の出来事を受け取り、それによって見つかったことを返す。
@@ -240,8 +259,16 @@ impl Monitor {
             What::Overdue => {
                 found.push(Finding::Harm(Harm::Unfinished { client, limit: self.setup.limit }));
             }
-            What::Audited(stock) => self.audit(stock, &mut found),
+            What::Audited(stock) => {
+                self.store.stock = stock;
+                self.audit(stock, &mut found);
+            }
             What::Failed(ref failure) => found.push(Finding::Harm(Harm::Failed(failure.clone()))),
+        }
+        // 再起動で巻き戻ったか、応答と違うことをしたストアの在庫は、誰の書いたものでもない。
+        if let Some(stock) = event.stock.filter(|stock| *stock != self.store.stock) {
+            self.store.stock = stock;
+            self.store.writer = None;
         }
         // この出来事の出荷も含めて記帳するので、最後に行う。
         self.update_ledger(event, &mut found);
@@ -284,13 +311,7 @@ impl Monitor {
         if let Some(order) = event.order
             && self.tally(event).is_none()
         {
-            self.tallies.push(Tally {
-                client,
-                order,
-                inspected: 0,
-                is_deducted: false,
-                shipped: 0,
-            });
+            self.tallies.push(Tally { client, order, inspected: 0, deducted_by: None, shipped: 0 });
         }
     }
 
@@ -344,6 +365,8 @@ impl Monitor {
     fn exchange(&mut self, event: &Event, exchange: Exchange, found: &mut Vec<Finding>) {
         // すぐに届く以外の届き方は、どれも故障である。
         self.has_faults |= exchange.delivery != Delivery::Prompt;
+        // 落ちたり注文を終えたりしたあとでも、筋書きは同じ呼び名で送れる。
+        self.state_of(event.client).is_gone &= exchange.delivery == Delivery::Landed;
 
         // キャンセルできる注文では、補充を待って取得し直してもよい。
         if event.order.is_some() && !self.setup.may_refuse && exchange.delivery != Delivery::Landed
@@ -618,16 +641,16 @@ impl Monitor {
                     found.push(finding);
                 }
             }
-            // 書き込み。反映済みの注文への `OK` は、在庫を変えていないものとする。
+            // 書き込み。反映済みの注文への `OK` は、変わったと分からなければ、在庫を変えていないものとする。
             (Reply::Ok, Some(value)) => {
                 if let Request::Apply { order, .. } = request {
                     let is_new = insert_sorted(&mut self.store.applied, order);
-                    if !is_new {
+                    if !is_new && event.stock.is_none_or(|stock| stock == self.store.stock) {
                         found.push(Finding::Defence(Defence::AppliedOnce));
                         return;
                     }
                 }
-                self.record_write(event, token, value, found);
+                self.record_write(event, token, event.stock.unwrap_or(value), found);
             }
             _ => {}
         }
@@ -662,36 +685,77 @@ impl Monitor {
         if grant < self.store.newest_written {
             found.push(Finding::Harm(Harm::Overwritten));
         }
-        // `deduct` は書き込む前の在庫と書き手を見るので、それらを更新する前に呼ぶ。
-        self.deduct(event, value, found);
+        // どちらも書き込む前の在庫や書き手を見るので、それらを更新する前に呼ぶ。
+        found.extend(self.blind_write(event, grant).map(Finding::Harm));
+        found.extend(self.deduct(event, value).map(Finding::Harm));
         self.store.stock = value;
         self.store.max = self.store.max.max(token);
-        self.store.writer = event.client;
+        self.store.writer = Some(event.client);
         self.store.newest_written = self.store.newest_written.max(grant);
     }
 
+    /// 筋書きが注文なしに送った書き込みの害。引くはずの数が分からないので、
+    /// 古い読み取りか、読んでいなければ古い保持 `grant` のまま、ほかの書き込みを消したかを見る。
+    fn blind_write(&self, event: &Event, grant: Option<usize>) -> Option<Harm> {
+        let client = event.client;
+        let victim = self.store.writer.filter(|writer| *writer != client)?;
+        let is_behind = match self.clients[client as usize].read {
+            Some(read) => read != self.store.stock,
+            None => grant.is_some() && grant < self.store.newest_written,
+        };
+        let is_sent = event.order.is_none() && self.setup.is_scripted;
+        (is_sent && is_behind).then_some(Harm::BlindWrite { client, victim })
+    }
+
     /// 在庫を `actual` にする書き込みを記帳する。引いた数が注文と合わなければ、害である。
-    fn deduct(&mut self, event: &Event, actual: u64, found: &mut Vec<Finding>) {
+    fn deduct(&mut self, event: &Event, actual: u64) -> Option<Harm> {
+        let client = event.client;
         // 読んだままの在庫を書くのは、トークンを知らせるだけである。
-        if actual == self.store.stock && self.state_of(event.client).read == Some(actual) {
-            return;
+        if actual == self.store.stock && self.state_of(client).read == Some(actual) {
+            return None;
         }
-        let Some(tally) = self.tally(event) else { return };
-        // 同じ注文の 2 回目からの書き込みは、在庫を減らしてはいけない。
-        let due = if tally.is_deducted { 0 } else { tally.order.quantity };
-        tally.is_deducted = true;
+        let tally = self.tally(event)?;
+        tally.deducted_by = Some(client);
+        let order = tally.order;
+        // いまの在庫からもう引いてある注文は、在庫を減らしてはいけない。
+        let due =
+            if self.kept_orders(self.store.stock).contains(&order) { 0 } else { order.quantity };
+        self.store.deductions.push(Deduction { order, stock: actual });
 
         // 害かどうかは、直前の在庫から決める。文には、初めから正しく引いた場合の在庫を示す。
         let next = self.store.stock.saturating_sub(due);
         let expected = self.right_stock();
-        if actual > next {
-            // 在庫が多すぎるのは、直前の書き手の引いた分を消したからである。
-            let victim = self.store.writer;
-            let lost = actual - next;
-            found.push(Finding::Harm(Harm::LostUpdate { actual, expected, victim, lost }));
-        } else if actual < next {
-            found.push(Finding::Harm(Harm::AppliedTwice { actual, expected }));
+        if actual == next || actual == expected {
+            return None;
         }
+        let lost = self.lost_updates(actual);
+        if actual < next && lost.is_empty() {
+            return Some(Harm::AppliedTwice { actual, expected });
+        }
+        Some(Harm::LostUpdate { actual, expected, lost })
+    }
+
+    /// 在庫 `stock` から引いてある注文。書き込みを、それが引く前の在庫へと順にさかのぼる。
+    fn kept_orders(&self, mut stock: u64) -> Vec<Order> {
+        let mut kept = Vec::new();
+        for deduction in self.store.deductions.iter().rev() {
+            if deduction.stock == stock && stock < INITIAL_STOCK {
+                kept.push(deduction.order);
+                stock += deduction.order.quantity;
+            }
+        }
+        kept
+    }
+
+    /// 引いた分が在庫 `stock` に残っていないワーカーと、その個数。
+    /// 合計が正しい在庫との差に合わなければ、わけはほかにもあるので、誰も挙げない。
+    fn lost_updates(&self, stock: u64) -> Vec<(Client, u64)> {
+        let kept = self.kept_orders(stock);
+        let missing = self.tallies.iter().filter(|tally| !kept.contains(&tally.order));
+        let lost: Vec<_> =
+            missing.filter_map(|it| Some((it.deducted_by?, it.order.quantity))).collect();
+        let total: u64 = lost.iter().map(|(_, count)| count).sum();
+        if stock == self.right_stock() + total { lost } else { Vec::new() }
     }
 
     /// 倉庫の代わりに、出荷を数える。前と同じキーの依頼は無視する。

@@ -4,12 +4,12 @@
 
 use std::fmt;
 
-use super::event::{Client, Clock, Delivery, Loss, Move, Restart, Setup};
+use super::event::{Client, Clock, Delivery, Event, Loss, Move, Restart, Setup, What};
 use super::instance::Subject;
 use super::run::Run;
 use super::story::Story;
 use super::world::Condition;
-use crate::io::{Call, Order};
+use crate::io::{Call, Order, Verb};
 use crate::protocol::{INITIAL_STOCK, Ms, Request, Role};
 
 /// 筋書きの 1 手。
@@ -17,6 +17,8 @@ use crate::protocol::{INITIAL_STOCK, Ms, Request, Role};
 pub enum Action {
     /// ワーカーに注文を渡す。ID は、渡した順につけ直す
     Order(Client, Order),
+    /// 1 つ目のワーカーが最後に受け取った注文を、同じ ID のまま、2 つ目のワーカーにも渡す
+    Redeliver(Client, Client),
     /// その呼び出しの直前まで、全員を進める
     Before(Client, CallName),
     /// そこまで進めて、呼び出しをこの届き方で済ませる
@@ -94,8 +96,11 @@ use Impossible::{Always, OnThisProgram};
 /// 筋書きを実行している途中の状態。
 pub struct Script<'a> {
     run: Run<'a>,
+    ttl: Ms,
     /// ここまでに渡した注文の個数
     quantities: Vec<u64>,
+    /// ここまでに渡した注文の、検品にかかる時間の合計
+    workload: Ms,
     /// 注文を受け取って、まだ何も呼んでいないワーカー。受け取った順に並ぶ
     starting: Vec<Client>,
 }
@@ -103,11 +108,9 @@ pub struct Script<'a> {
 impl<'a> Script<'a> {
     /// リース期間を `ttl` にして始める。検品(2 秒)とタイムアウト(3 秒)の長さは、`ttl` によらない。
     pub fn new(subject: &'a dyn Subject, ttl: Ms) -> Script<'a> {
-        // 長いリースの失効を何度か待っても、終わらない注文とはみなさない。
-        let limit = Setup::STORY.limit.max(10 * ttl);
-        let mut run = Run::new(subject, Setup { limit, ..Setup::STORY }, &[]);
+        let mut run = Run::new(subject, Setup { is_scripted: true, ..Setup::STORY }, &[]);
         run.world.set_ttl(&mut run.parts, ttl);
-        Script { run, quantities: Vec::new(), starting: Vec::new() }
+        Script { run, ttl, quantities: Vec::new(), workload: 0, starting: Vec::new() }
     }
 
     /// ここまでの実行。
@@ -126,8 +129,10 @@ impl<'a> Script<'a> {
     /// いまは起こせない手であるとき。
     pub fn play(&mut self, action: Action) -> Result<(), Impossible> {
         self.check(action)?;
+        self.extend_limit();
         match action {
             Action::Order(client, order) => self.order(client, order)?,
+            Action::Redeliver(from, to) => self.redeliver(from, to)?,
             Action::Before(client, call) => self.advance_to(client, call)?,
             Action::Call(client, call, delivery) => {
                 self.advance_to(client, call)?;
@@ -147,6 +152,7 @@ impl<'a> Script<'a> {
 
     /// 止めたものも動かし、全員が注文を終えるまで進めて、帳簿を突き合わせる。
     pub fn finish(&mut self) {
+        self.extend_limit();
         while self.first_starting().is_some()
             && let Some(next) = self.next_move()
         {
@@ -157,6 +163,15 @@ impl<'a> Script<'a> {
             self.run.settle();
         } else {
             self.run.finish();
+        }
+    }
+
+    /// ここから失効を何度か待ち、検品をやり直しても、終わらない注文とはみなさないようにする。
+    fn extend_limit(&mut self) {
+        let world = &mut self.run.world;
+        if !world.is_over {
+            let needed = world.now + 10 * self.ttl + 3 * self.workload;
+            world.setup.limit = world.setup.limit.max(needed);
         }
     }
 
@@ -176,7 +191,28 @@ impl<'a> Script<'a> {
             {
                 Err(Always(format!("{call} は、ネットワークを通らない。")))
             }
+            Action::Restart(_, Loss::Latest(0)) => {
+                Err(Always("失う記録は、1 件以上にする。何も失わないなら、restart を使う。".into()))
+            }
+            Action::Order(_, order) if order.quantity == 0 => {
+                Err(Always("注文は、1 個以上にする。".into()))
+            }
+            Action::Order(..) if self.run.events().iter().any(is_sent_write) => Err(mixed_writes()),
+            Action::Send(_, request)
+                if request.value().is_some() && !self.quantities.is_empty() =>
+            {
+                Err(mixed_writes())
+            }
+            _ => self.check_worker(action),
+        }
+    }
+
+    /// `action` の相手のワーカーが、その手を受けられないわけを探す。
+    fn check_worker(&self, action: Action) -> Result<(), Impossible> {
+        let world = self.run.world();
+        match action {
             Action::Order(client, _)
+            | Action::Redeliver(_, client)
             | Action::Before(client, _)
             | Action::Call(client, ..)
             | Action::Pause(client)
@@ -184,6 +220,16 @@ impl<'a> Script<'a> {
                 if world.is_paused(client) =>
             {
                 Err(Always(format!("{client} は止まっている。先に resume で動かす。")))
+            }
+            Action::Order(client, _) | Action::Redeliver(_, client)
+                if world.workers[client as usize].is_some() =>
+            {
+                Err(OnThisProgram(format!("{client} は、まだ前の注文を処理している。")))
+            }
+            Action::Redeliver(_, client) if world.queue.iter().any(|job| job.client == client) => {
+                Err(Always(format!(
+                    "{client} には、落ちる前の注文がこれから届く。別のワーカーに渡す。"
+                )))
             }
             Action::Pause(client) | Action::Crash(client) | Action::StepClock(client, _)
                 if world.conditions[client as usize] == Condition::Absent =>
@@ -193,6 +239,13 @@ impl<'a> Script<'a> {
                     format!("{client} は、注文を終えたか落ちていて、動いていない。"),
                 ))
             }
+            Action::StepClock(client, by) => match world.clock(client) {
+                None => Err(no_order(client)),
+                Some(now) if now.checked_add_signed(by).is_none() => Err(OnThisProgram(format!(
+                    "{client} の時計は、起動してから {now} ミリ秒しか進んでいない。0 より前には戻せない。"
+                ))),
+                Some(_) => Ok(()),
+            },
             _ => Ok(()),
         }
     }
@@ -202,7 +255,7 @@ impl<'a> Script<'a> {
         if self.run.events().iter().any(|event| event.client == client) {
             return OnThisProgram(sentence);
         }
-        Always(format!("{client} には注文がない。先に order で渡す。"))
+        no_order(client)
     }
 
     /// 新しい ID の注文を、`client` に渡す。ID は、本の話の A の注文から続ける。
@@ -214,14 +267,24 @@ impl<'a> Script<'a> {
                  在庫切れは修了課題 2 で扱うので、ここでは在庫の足りる注文で壊す。"
             )));
         }
-        if self.run.world.workers[client as usize].is_some() {
-            return Err(OnThisProgram(format!("{client} は、まだ前の注文を処理している。")));
-        }
         let id = Setup::STORY.order(Client::A).id + self.quantities.len() as u64;
-        self.run.start_with(client, Order { id, ..order });
         self.quantities.push(order.quantity);
-        self.starting.push(client);
+        self.start(client, Order { id, ..order });
         Ok(())
+    }
+
+    /// `from` が最後に受け取った注文を、`to` にも渡す。
+    fn redeliver(&mut self, from: Client, to: Client) -> Result<(), Impossible> {
+        let is_start = |event: &&Event| event.client == from && event.what == What::Started;
+        let order = self.run.events().iter().rfind(is_start).and_then(|event| event.order);
+        self.start(to, order.ok_or(no_order(from))?);
+        Ok(())
+    }
+
+    fn start(&mut self, client: Client, order: Order) {
+        self.run.start_with(client, order);
+        self.workload += order.boxes * order.inspection;
+        self.starting.push(client);
     }
 
     /// `client` が `call` を呼ぶ直前まで進める。
@@ -304,4 +367,16 @@ impl<'a> Script<'a> {
         }
         self.run.play(chosen);
     }
+}
+
+fn no_order(client: Client) -> Impossible {
+    Always(format!("{client} には注文がない。先に order で渡す。"))
+}
+
+fn is_sent_write(event: &Event) -> bool {
+    event.order.is_none() && event.is_call(Verb::Write)
+}
+
+fn mixed_writes() -> Impossible {
+    Always("send の書き込みと注文は、混ぜられない。在庫を注文と突き合わせられなくなる。".into())
 }

@@ -42,6 +42,7 @@ impl Line<'_> {
                 let order = Order { quantity: number(quantity)?, ..Setup::STORY.order(Client::A) };
                 Action::Order(worker(name)?, order)
             }
+            ["redeliver", from, to] => Action::Redeliver(worker(from)?, worker(to)?),
             ["before", name, word] => Action::Before(worker(name)?, call(word)?),
             ["after", name, word] => Action::Call(worker(name)?, call(word)?, Delivery::Prompt),
             ["lose", name, word] => Action::Call(worker(name)?, call(word)?, Delivery::ReplyLost),

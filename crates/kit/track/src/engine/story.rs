@@ -32,6 +32,15 @@ impl Story {
         all
     }
 
+    /// すべての出来事を見たモニター。
+    pub fn monitor(&self) -> Monitor {
+        let mut monitor = Monitor::new(self.setup);
+        for event in &self.events {
+            monitor.observe(event);
+        }
+        monitor
+    }
+
     /// `properties` のどれかを破った害と、それが起きた出来事の添字。
     /// 帳簿の誤りがあれば、それを選ぶ。
     pub fn harm(&self, properties: Properties) -> Option<(usize, Harm)> {

@@ -277,7 +277,9 @@ impl fmt::Display for Exchange {
             Delivery::Prompt if self.reply.is_some() => Ok(()),
             Delivery::Prompt | Delivery::Interrupted(_) => write!(f, " (応答を得られない)"),
             Delivery::ReplyLost => write!(f, " (応答が失われる)"),
-            Delivery::ReplyLate(delay) => write!(f, " (応答が {} 秒遅れる)", seconds(delay)),
+            Delivery::ReplyLate(delay) | Delivery::ReplyTooLate(delay) => {
+                write!(f, " (応答が {} 秒遅れる)", seconds(delay))
+            }
             Delivery::Dropped => write!(f, " (届かないまま、タイムアウトする)"),
             Delivery::Held => write!(f, " (途中で滞り、タイムアウトする)"),
             Delivery::Landed => write!(f, " (いまになって届く)"),

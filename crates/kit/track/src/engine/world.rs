@@ -183,6 +183,12 @@ impl World {
         }
     }
 
+    /// `client` のワーカーの時計が、いま指している時刻。
+    pub(super) fn clock(&self, client: Client) -> Option<Ms> {
+        let worker = self.workers[client as usize].as_ref()?;
+        Some(worker.clock.read(self.now, self.setup.worker_clock))
+    }
+
     /// `client` が止まっているか。
     pub fn is_paused(&self, client: Client) -> bool {
         matches!(self.conditions[client as usize], Condition::Paused | Condition::Overtaken)
@@ -236,11 +242,13 @@ impl Executor<'_, '_> {
     /// `client` がいま処理している注文の出来事を記録する。
     fn record_for(&mut self, client: Client, what: What) {
         let order = self.worker(client).map(|worker| worker.order);
-        self.record(Event { at: self.world.now, client, order, what });
+        self.record(client, order, what);
     }
 
-    /// `event` をモニターに見せて、破れた性質とともに控える。
-    fn record(&mut self, event: Event) {
+    /// 出来事をモニターに見せて、破れた性質とともに控える。
+    fn record(&mut self, client: Client, order: Option<Order>, what: What) {
+        let stock = self.watch_stock(&what);
+        let event = Event { at: self.world.now, client, order, what, stock };
         for finding in self.world.monitor.observe(&event) {
             if let Some(property) = finding.property() {
                 self.world.broken = self.world.broken.with(property);
@@ -248,6 +256,20 @@ impl Executor<'_, '_> {
             }
         }
         self.events.push(event);
+    }
+
+    /// 人の書いた筋書きで、`what` が在庫を変えうるなら、いまの在庫を読む。
+    fn watch_stock(&mut self, what: &What) -> Option<u64> {
+        let may_change = match what {
+            What::Exchanged(Exchange { call: Call::Ask(request), .. }) => request.value().is_some(),
+            What::Restarted(restart) => restart.role == Role::Store,
+            _ => false,
+        };
+        if !may_change || !self.world.setup.is_scripted {
+            return None;
+        }
+        let Ok(Reply::Value(stock)) = self.serve(Request::Read) else { return None };
+        Some(stock)
     }
 
     /// `what` を最後の出来事にして、実行を終える。
@@ -462,7 +484,7 @@ impl Executor<'_, '_> {
 
         // 通信を先に記録する。サーバーの失敗や再起動は、そのあとの出来事にする。
         let exchange = Exchange { call, reply, delivery };
-        self.record(Event { at: self.world.now, client, order, what: What::Exchanged(exchange) });
+        self.record(client, order, What::Exchanged(exchange));
         if let Err(failure) = result {
             self.end(client, What::Failed(failure));
         } else if let Delivery::Interrupted(restart) = delivery {
@@ -559,8 +581,6 @@ impl Executor<'_, '_> {
     /// サーバーを落とし、ディスクに残った記録から起動し直す。
     fn restart(&mut self, restart: Restart) {
         let role = restart.role;
-        // サーバーはクライアントではないので、管理者の出来事にする。
-        self.record_for(Client::Admin, What::Restarted(restart));
         let world = &mut *self.world;
         if role == Role::Lock {
             world.ttl = restart.ttl.unwrap_or(world.ttl);
@@ -571,6 +591,8 @@ impl Executor<'_, '_> {
         let records = server.surviving_records(restart);
         self.parts.kill(server);
         *server = self.parts.feed(None, Input::Boot { role, ttl: world.ttl, records });
+        // サーバーはクライアントではないので、管理者の出来事にする。
+        self.record_for(Client::Admin, What::Restarted(restart));
     }
 
     /// 時刻を `at` まで進める。時刻は戻らない。

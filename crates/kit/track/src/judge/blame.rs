@@ -1,7 +1,7 @@
 //! 誤りが表に出た行からさかのぼって、初めに誤った行を探す。合否は、ここでは決めない。
 
 use super::rule::Rule;
-use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Monitor, Story, What};
+use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Story, What};
 use crate::io::Call;
 use crate::protocol::{Reply, Request, Role};
 
@@ -66,8 +66,14 @@ pub(super) fn first_wrong_entry(story: &Story, rules: &[Rule]) -> Option<Blame> 
 fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
     story.findings().into_iter().find_map(|(index, finding)| {
         let sentence = match finding {
-            Finding::Harm(Harm::LostUpdate { victim, lost, .. }) => {
-                let mut sentence = format!("この書き込みで、{victim} の引いた {lost} 個が消える。");
+            Finding::Harm(Harm::LostUpdate { lost, .. }) if lost.is_empty() => {
+                "この書き込みでは、在庫が注文の分だけ減らない。".to_owned()
+            }
+            Finding::Harm(Harm::LostUpdate { lost, .. }) => {
+                let lost =
+                    lost.iter().map(|(victim, count)| format!("{victim} の引いた {count} 個"));
+                let lost = Vec::from_iter(lost).join("と ");
+                let mut sentence = format!("この書き込みで、{lost}が消える。");
                 if rules.contains(&Rule::Register) && reads_unregistered(&story.events[..index]) {
                     sentence += "READ は REGISTER と違い、ストアにトークンを知らせない。";
                 }
@@ -95,10 +101,7 @@ fn reads_unregistered(events: &[Event]) -> bool {
 /// 最後まで済まなかった注文を、ワーカーが初めて終えたところ。
 fn abandoned_order(story: &Story) -> Option<Blame> {
     // ほかのワーカーや、滞っていたリクエストが済ませることもあるので、最後の帳簿を見る。
-    let mut monitor = Monitor::new(story.setup);
-    for event in &story.events {
-        monitor.observe(event);
-    }
+    let monitor = story.monitor();
     story.events.iter().enumerate().find_map(|(index, event)| {
         let order = event.order.filter(|_| event.what == What::Finished)?;
         let lack = match monitor.progress(order) {

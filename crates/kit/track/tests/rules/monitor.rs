@@ -479,7 +479,7 @@ fn a_write_keeps_what_the_last_writer_deducted() {
          0 A WRITE 1 97 → OK
          10000 B ACQUIRE B → GRANTED 2 10000
          10000 B WRITE 2 100 → OK
-         ↑ RunningBooks: 在庫は 100 になった。正しくは 92 で、A の 8 個が消えた。",
+         ↑ RunningBooks: 在庫は 100 になった。正しくは 92 で、B の 5 個と A の 3 個が消えた。",
     );
 }
 
@@ -602,11 +602,7 @@ fn an_update_is_lost_even_if_the_stock_stays_the_same() {
 
 /// `timeline` のすべてを見たモニター。
 fn after(timeline: &str) -> Monitor {
-    let mut monitor = Monitor::new(Setup::STORY);
-    for event in story(Setup::STORY, timeline).events {
-        monitor.observe(&event);
-    }
-    monitor
+    story(Setup::STORY, timeline).monitor()
 }
 
 #[test]

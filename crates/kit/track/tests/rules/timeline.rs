@@ -24,7 +24,8 @@ pub(crate) fn story(setup: Setup, timeline: &str) -> Story {
             orders[client as usize] = Some(Order { id, quantity, boxes, inspection: 2_000 });
         }
         let at = words[0].parse().unwrap();
-        events.push(Event { at, client, order: orders[client as usize], what: what(&words[2..]) });
+        let order = orders[client as usize];
+        events.push(Event { at, client, order, what: what(&words[2..]), stock: None });
     }
     Story { title: String::new(), setup, jobs: Vec::new(), moves: Vec::new(), events }
 }

@@ -24,7 +24,7 @@ pub fn play(subject: &dyn Subject, text: &str) -> Result<Verdict, String> {
 
 fn play_line(script: &mut Script, line: Line) -> Result<(), String> {
     match line.action()? {
-        Action::Restart(..) | Action::Order(Client::Twin, _) => {
+        Action::Restart(..) | Action::Redeliver(..) | Action::Order(Client::Twin, _) => {
             Err("この課題では使えない手である。書ける手は、ファイルの先頭にある。".into())
         }
         action => script.play(action).map_err(|reason| reason.to_string()),
