@@ -9,10 +9,35 @@ use pinning::{Figure, Provenance, pin_figure};
 const RENEW: &str =
     "INSTA_UPDATE=always cargo test -p calling-code --features servers -- --ignored";
 
+/// 「自分のコードをテストする」の表を取り直すコマンド。Redis、PostgreSQL、Python が要る。
+const RENEW_DESIGNS: &str =
+    "INSTA_UPDATE=always cargo test -p recipe-tests --features servers -- --ignored designs";
+
+#[test]
+fn the_java_is_the_recorded_code() -> Result<()> {
+    check_sources("spring", &format!("{RENEW} spring"))
+}
+
+#[test]
+fn the_go_is_the_recorded_code() -> Result<()> {
+    check_sources("go", &format!("{RENEW} go_callers"))
+}
+
+#[test]
+fn the_python_is_the_recorded_code() -> Result<()> {
+    check_sources("designs", RENEW_DESIGNS)
+}
+
+fn check_sources(record: &str, renewal: &str) -> Result<()> {
+    let list = format!("crates/chapters/20-calling-code/recorded/{record}.sources");
+    Ok(pinning::check_sources(&list, renewal)?)
+}
+
 #[test]
 fn releasing_before_the_commit_loses_an_update() -> Result<()> {
     pinning::shows_a_record(RENEW);
     let run = recorded("spring", "commit_wrong", "コミットの前に解放する(誤ったコード)")?;
+    pinning::announce(&format!("\n{}\n{}", run.title, run.text()));
     pin_figure!(Figure::timeline("spring__commit_wrong", Provenance::Recording, run));
     Ok(())
 }
@@ -78,9 +103,7 @@ fn cell(name: &str, run: &Timeline) -> String {
 /// 記録は、`recipe-tests` の `the_test_tells_the_designs_apart` が取る。
 #[test]
 fn only_a_check_at_the_row_passes_both_orders() -> Result<()> {
-    pinning::shows_a_record(
-        "INSTA_UPDATE=always cargo test -p recipe-tests --features servers -- --ignored designs",
-    );
+    pinning::shows_a_record(RENEW_DESIGNS);
     let json = include_str!("../recorded/designs.json");
     let rows: Vec<Vec<String>> = pinning::read("recorded/designs.json", json)?;
     let (header, rows) = rows.split_first().context("見出しの行がない")?;

@@ -6,6 +6,33 @@ use redis_lock::steps::{COUNTED, GET_DEL, LOSING_DATA, OWN_SERVER, SETNX, SOLUTI
 use redis_lock::{Recorded, libraries};
 use report_card::Scenario::{Failover, Hold, Release, Try};
 
+const RECORDED: &str = "crates/chapters/21-redis-lock/recorded";
+
+/// ひな型の Lua で `cargo accident 10` を動かした記録。
+#[test]
+fn the_starter_loses_an_update() -> Result<()> {
+    let renewal = "INSTA_UPDATE=always cargo test -p tests --test track -- --ignored runs_on_redis";
+    pinning::shows_a_record(renewal);
+    let snapshot = include_str!("../../../../tests/tests/snapshots/track__accident_10.snap");
+    pinning::announce(snapshot.rsplit("---").next().unwrap_or(snapshot));
+    Ok(pinning::check_sources(&format!("{RECORDED}/accident.sources"), renewal)?)
+}
+
+/// 1 つのファイルが何枚もの成績表に使われているので、古い成績表をまとめて取り直させる。
+#[test]
+fn the_lua_and_the_python_are_the_recorded_code() -> Result<()> {
+    let check = |name: &str, renewal: &str| {
+        pinning::check_sources(&format!("{RECORDED}/{name}.sources"), renewal)
+    };
+    let names = [COUNTED, SOLUTION, LOSING_DATA, SETNX, GET_DEL].map(|card| card.name);
+    let stale: Vec<_> = names.into_iter().filter(|name| check(name, "").is_err()).collect();
+    // 取り直すと図の時刻が変わるので、続けて固定し直す。
+    let cards = stale.join(" ");
+    let renewal =
+        format!(".ci/cards --record {cards} && INSTA_UPDATE=always cargo test -p redis-lock");
+    Ok(stale.iter().try_for_each(|name| check(name, &renewal))?)
+}
+
 /// 解答で試せた保証だけを並べる。
 #[test]
 fn the_solution_passes_where_tokens_alone_fail() -> Result<()> {

@@ -18,6 +18,7 @@ mod run_table;
 mod search;
 mod search_records;
 mod searches;
+mod sources;
 
 pub use bounded::{SMALL_SEARCH, Unbroken, explore};
 pub use error::ChapterError;
@@ -29,6 +30,7 @@ pub use search::{Rerun, Search, SearchError};
 pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};
+pub use sources::{check_sources, renew_sources};
 
 use std::io::Write as _;
 use std::path::Path;
@@ -45,7 +47,7 @@ pub fn shows_a_record(renewal: &str) {
 }
 
 /// 通ったテストの `println!` は cargo が隠すので、直接書く。書けなくても、テストの結果は変わらない。
-fn announce(text: &str) {
+pub fn announce(text: &str) {
     let _ = writeln!(std::io::stdout(), "{text}");
 }
 
@@ -97,6 +99,16 @@ pub enum Stale {
     /// 中身が違う
     #[error("{0} が、作り直した結果と違う。意図した変化なら、INSTA_UPDATE=always をつけて動かす。")]
     Different(String),
+    /// 記録を取ったあとで、コードが変わった
+    #[error(
+        "{path} は、記録を取ったときのコードと違う。git restore で戻すか、次のコマンドで取り直す:\n  {renewal}"
+    )]
+    Source {
+        /// 変わったファイル
+        path: String,
+        /// 記録を取り直すコマンド
+        renewal: String,
+    },
     /// 探索の記録が古いか、探索できない
     #[error(transparent)]
     Search(#[from] SearchError),

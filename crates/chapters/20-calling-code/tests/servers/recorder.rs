@@ -217,13 +217,13 @@ impl Recorder {
         let saved = std::fs::read_to_string(format!("{folder}/{file}"))?;
         // 記録の形を変えたあとも取り直せるように、読めない記録は空として扱う。
         let saved: Vec<Operation> = pinning::read("recorded", &saved).unwrap_or_default();
-        if stable(&saved) == stable(&self.operations) {
-            return Ok(());
-        }
-
         // 違いがあれば `pinning::pin` に渡し、失敗させるか、記録を取り直させる。
-        let json = pinning::lines(&self.operations)?;
-        pinning::pin(folder, &file, &json).with_context(|| format!("今の結果: {json}"))
+        if stable(&saved) != stable(&self.operations) {
+            let json = pinning::lines(&self.operations)?;
+            pinning::pin(folder, &file, &json).with_context(|| format!("今の結果: {json}"))?;
+        }
+        let list = format!("crates/chapters/20-calling-code/recorded/{name}.sources");
+        Ok(pinning::renew_sources(&list)?)
     }
 }
 

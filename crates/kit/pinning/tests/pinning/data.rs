@@ -1,7 +1,7 @@
 //! 固定したデータの読み書き。
 
 use chart::{Kind, Lane, Timeline};
-use pinning::{Figure, Provenance, lines, pin, read};
+use pinning::{Figure, Provenance, check_sources, lines, pin, read};
 
 #[test]
 fn only_the_same_data_is_accepted() {
@@ -13,6 +13,20 @@ fn only_the_same_data_is_accepted() {
     // データを作り直すときは、違うものも受け入れる。
     let is_updating = std::env::var("INSTA_UPDATE").is_ok_and(|how| how == "always");
     assert_eq!(pin(&root, "a.json", "[2]\n").is_ok(), is_updating);
+}
+
+/// 一覧のチェックサムは、`printf 'INCR\n' | cksum` の出力である。
+#[test]
+fn a_changed_source_is_named_with_the_renewing_command() {
+    let folder = tempfile::tempdir().unwrap();
+    let [code, list] =
+        ["a.lua", "a.sources"].map(|it| folder.path().join(it).display().to_string());
+    std::fs::write(&list, format!("4241811079 5 {code}\n")).unwrap();
+    std::fs::write(&code, "INCR\r\n").unwrap();
+    assert!(check_sources(&list, "renew").is_ok());
+    std::fs::write(&code, "DECR\n").unwrap();
+    let error = check_sources(&list, "renew").unwrap_err().to_string();
+    assert!(error.starts_with(&code) && error.ends_with("\n  renew"), "{error}");
 }
 
 #[test]

@@ -128,7 +128,8 @@ fn the_test_tells_the_designs_apart() -> Result<()> {
     ];
     let rows = designs.iter().map(|(name, source)| folder.row(name, source));
     let header = ["Redis のロックに足す対策", "B が先に書く", "A が先に書く"];
-    pin("20-calling-code", "designs", &header, rows.collect::<Result<_>>()?)
+    pin("20-calling-code", "designs", &header, rows.collect::<Result<_>>()?)?;
+    Ok(pinning::renew_sources("crates/chapters/20-calling-code/recorded/designs.sources")?)
 }
 
 #[test]
