@@ -133,3 +133,9 @@ fn an_overlap_before_the_pause_is_told_with_the_stock() {
 fn a_pause_that_never_comes_is_cut_off() {
     assert!(last_line(Scenario { onset: u64::MAX, ..PAUSED }).contains("打ち切った"));
 }
+
+#[test]
+fn an_overlap_that_outlasts_the_run_is_cut_off() {
+    let line = last_line(Scenario { drain: 100, ..CUT });
+    assert!(line.contains("【害】") && line.contains("打ち切った"), "{line}");
+}

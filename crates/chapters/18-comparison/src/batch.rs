@@ -274,12 +274,11 @@ impl Batch {
 
     /// 倉庫が依頼を処理する。べき等キーがあれば、2 回目からは出荷しない。
     fn ship(&self, state: &mut State, order: usize, events: &mut Vec<Event>) {
-        let is_repeated = state.shipments[order] > 0;
-        if is_repeated && self.design.has_key {
+        if self.design.has_key && state.shipments[order] > 0 {
             return;
         }
         state.shipments[order] += 1;
-        if is_repeated {
+        if state.shipments[order] > 1 {
             events.push(Event::Reached(Outcome::Doubled));
         }
     }

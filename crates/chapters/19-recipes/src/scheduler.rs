@@ -183,7 +183,7 @@ impl Run {
         let (first, rest) = steps.split_at(done.max(1).min(recording.held()));
         let is_going = self.work(0, A, first);
         self.note(0, stop);
-        if is_going {
+        if is_going && first.contains(&Step::Acquire) {
             // ロックは次のリクエストで失効を知るが、図には期限の時刻に描く。
             self.note(LEASE, Happened::Expired);
         }

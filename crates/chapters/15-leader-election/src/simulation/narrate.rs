@@ -77,7 +77,8 @@ impl Simulation {
     fn progress(&self) -> Progress {
         let Scenario { timing, onset, .. } = self.scenario;
         let length = self.scenario.length();
-        if self.now < length {
+        let is_overlapping = !self.scenario.pauses() && self.workers.has(A) && self.workers.has(B);
+        if self.now < length || is_overlapping {
             return Progress::CutOff(format!("{} 秒の時点で、筋書きはまだ途中である", self.now));
         }
         if let Some(at) = self.faltered_at {
