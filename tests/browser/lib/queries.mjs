@@ -75,7 +75,7 @@ export const QUESTIONS = {
   ロックを取ったプロセスが死んだら: "lease.html",
   TTLは何秒にすればいい: "lease-length",
   "Raft のリーダー選挙のしくみ": "consensus",
-  "Svelte フック": "",
+  "Svelte プロップス": "",
   機械学習: "",
   確定申告: "",
 };
