@@ -1,5 +1,8 @@
 //! ロックファイルの中身と、動いているプロセスの組をすべて試す。
 
+// 答えで、`Gone` のように型の名前を省いて書けるようにする。
+pub use Finding::*;
+
 use crate::Verdict;
 use crate::judge::case;
 
@@ -35,9 +38,19 @@ struct Process {
 }
 
 impl Machine {
-    /// プロセス `pid` の開始時刻。このサーバーで動いていなければ `None`。
+    /// プロセス `pid` が、このサーバーで動いているか。
+    pub fn is_running(&self, pid: u32) -> bool {
+        self.running.pid == pid
+    }
+
+    /// プロセス `pid` の開始時刻。このサーバーで動いていなければ 0。
+    pub fn start_time(&self, pid: u32) -> u64 {
+        self.started(pid).unwrap_or(0)
+    }
+
+    /// プロセス `pid` の開始時刻。このサーバーで動いていなければ `None`。6.0 の答えが呼ぶ。
     pub fn started(&self, pid: u32) -> Option<u64> {
-        if self.running.pid == pid { Some(self.running.started) } else { None }
+        self.is_running(pid).then_some(self.running.started)
     }
 }
 
@@ -71,19 +84,19 @@ pub fn check(find_out: fn(Option<Owner>, &Machine) -> Finding) -> Verdict {
             let alive = Owner { host: machine.host, boot: machine.boot, pid, started };
             // 生死が分かるのは、持ち主が同じサーバーにいるときだけである。
             let truth = match owner {
-                Some(owner) if owner == alive => Finding::Alive,
-                Some(owner) if owner.host == machine.host => Finding::Gone,
-                _ => Finding::Unknown,
+                Some(owner) if owner == alive => Alive,
+                Some(owner) if owner.host == machine.host => Gone,
+                _ => Unknown,
             };
 
             // 答えが違えば、誤り方に応じた害を示す。
             let mut case = case!(owner, machine);
             match (truth, case.ask(|| find_out(owner, &machine))?) {
                 (_, given) if given == truth => {}
-                (_, Finding::Gone) => return case.fail(TWO),
-                (Finding::Gone, _) => return case.fail(STUCK),
-                (Finding::Unknown, _) => return case.fail(UNSEEN),
-                (Finding::Alive, _) => return case.fail(WOKEN),
+                (_, Gone) => return case.fail(TWO),
+                (Gone, _) => return case.fail(STUCK),
+                (Unknown, _) => return case.fail(UNSEEN),
+                (Alive, _) => return case.fail(WOKEN),
             }
         }
     }

@@ -1,5 +1,5 @@
 // 解答とは書き方の違う正解。検査がこれも通すことを、`tests/answers.rs` が確かめる。
-// ブート ID と開始時刻を、まとめて比べる。
+// ブート ID と開始時刻を、まとめて比べる。6.0 の問題に書いた答えの形でもある。
 fn find_out(owner: Option<Owner>, machine: &Machine) -> Finding {
     owner.filter(|it| it.host == machine.host).map_or(Finding::Unknown, |it| {
         let lives = (machine.boot, machine.started(it.pid)) == (it.boot, Some(it.started));

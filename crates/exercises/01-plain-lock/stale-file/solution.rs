@@ -1,16 +1,20 @@
 /// 調べられる持ち主だけを、ブート ID、プロセス ID、開始時刻の順に確かめる。
-fn find_out(owner: Option<Owner>, machine: &Machine) -> Finding {
-    let Some(owner) = owner else {
-        return Finding::Unknown;
-    };
+fn examine(owner: Owner, machine: &Machine) -> Finding {
     if owner.host != machine.host {
-        return Finding::Unknown;
+        return Unknown;
     }
     if owner.boot != machine.boot {
-        return Finding::Gone;
+        return Gone;
     }
-    match machine.started(owner.pid) {
-        Some(started) if started == owner.started => Finding::Alive,
-        _ => Finding::Gone,
+    if machine.is_running(owner.pid) && machine.start_time(owner.pid) == owner.started {
+        return Alive;
+    }
+    return Gone;
+}
+
+fn find_out(file: Option<Owner>, machine: &Machine) -> Finding {
+    match file {
+        Some(owner) => examine(owner, machine),
+        None => Unknown,
     }
 }

@@ -13,6 +13,7 @@ use exercises::Verdict;
 use exercises::checks::lease_predict::*;
 
 fn predictions() -> Vec<(Action, Outcome)> {
+    // たとえば、トークン 7 が発行されると思うなら、`(Acquire(A), Granted(7)),` と書く。
     vec![
         (Acquire(A), Unknown),
         (Tick(4), Unknown),

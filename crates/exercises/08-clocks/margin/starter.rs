@@ -16,9 +16,13 @@
 use exercises::Verdict;
 use exercises::checks::clocks_margin::*;
 
-fn usable(length: u64, ppm: u64) -> u64 {
+// 数はどれも整数で、`0.5` や `1e6` は書けない。負の戻り値は、0 とみなされる。
+// 割り算は `/` で、そのたびに端数を切り捨てる。`//` は割り算ではなく、コメントである。
+fn usable(mut length: i64, ppm: i64) -> i64 {
     // 時計が遅れる分を、マージンとして引く。
-    length - length * ppm / 1_000_000
+    let margin = length * ppm / 1_000_000;
+    length = length - margin;
+    return length;
 }
 
 pub fn main() -> Verdict {

@@ -1,6 +1,7 @@
 //! 送り方だけを変えてもキーが変わらず、違う処理のキーが重ならないことを確かめる。
 
 use std::collections::HashMap;
+use std::fmt;
 
 use crate::Verdict;
 use crate::judge::{Case, tuples};
@@ -12,6 +13,13 @@ pub enum Kind {
     Charge,
     /// 返金
     Refund,
+}
+
+// 答えで、ほかのフィールドと同じく `{}` で文字列に入れられるようにする。
+impl fmt::Display for Kind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{self:?}")
+    }
 }
 
 /// 決済サービスに送る、1 回のリクエスト。

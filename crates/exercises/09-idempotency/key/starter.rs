@@ -26,9 +26,13 @@
 use exercises::Verdict;
 use exercises::checks::idempotency_key::*;
 
+#[allow(unused_variables)]
 fn key(attempt: &Attempt) -> String {
+    // すべてのフィールドを、同じ名前の変数に取り出す。
+    let Attempt { server, token, tries, order, part, kind, yen } = attempt;
+    // 文字列の中の `{名前}` は、その変数の値になる。ほかの文字は、そのまま入る。
     // トークンを入れておけば、ほかの持ち主の請求とは混ざらない。
-    format!("{}{}{}", attempt.token, attempt.order, attempt.part)
+    return format!("{token}{order}{part}");
 }
 
 pub fn main() -> Verdict {

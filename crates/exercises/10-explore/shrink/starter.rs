@@ -13,6 +13,7 @@ use exercises::Verdict;
 use exercises::checks::explore_shrink::*;
 
 fn scenario() -> Vec<Action> {
+    // 手を取り除くには、行を消すか、行の頭に `//` をつける。手のあとには `,` が要る。
     vec![
         Acquire(A),
         Read(A),

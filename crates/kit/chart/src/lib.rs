@@ -53,3 +53,4 @@ pub use pen::Pen;
 pub use plain::harmless;
 pub use plot::{Axis, Plot};
 pub use table::{Cell, Status, Table, grouped};
+pub use text::wrap;

@@ -15,6 +15,11 @@ const LONGEST: usize = 200;
 /// 表に書く手の数。終わらないやり直しで、端末を埋めない。
 const MOST_STEPS: usize = 40;
 
+/// 右端の列の見出し。
+const EVENTS: &str = "出来事";
+/// 端末の桁数。
+const COLUMNS: usize = 80;
+
 /// 右を空白で埋めて、`width` 桁にそろえる。
 fn pad(text: &str, width: usize) -> String {
     text.to_owned() + &" ".repeat(width.saturating_sub(text.width()))
@@ -24,7 +29,24 @@ impl Timeline {
     /// 1 手を 1 行にした表と、結末。題は、実行が変わると嘘になるので書かない。
     #[must_use]
     pub fn text(&self) -> String {
-        let mut table = self.disambiguated().table();
+        self.rows(self.len()) + &self.ending()
+    }
+
+    /// 手 `last` までの [`Timeline::text`] を、80 桁の端末に収めたもの。出来事は、その列の中で折る。
+    #[must_use]
+    pub fn text_until(&self, last: usize) -> String {
+        let rows = self.rows(last);
+        let column = rows.split(EVENTS).next().unwrap_or_default().width();
+        let mut out: String = rows.lines().map(|row| wrap_line(row, column + 2) + "\n").collect();
+        if last < self.len() {
+            out += &format!("(あとの {} 手は省いた)\n", self.len() - last);
+        }
+        out + &wrap(&self.ending())
+    }
+
+    /// 手 `last` までの表。
+    fn rows(&self, last: usize) -> String {
+        let mut table = self.disambiguated().table(last);
         // 順序しかない実行では、手の番号の次にある時刻の列を除く。
         if !self.is_timed() {
             for row in &mut table {
@@ -32,15 +54,19 @@ impl Timeline {
             }
         }
         let mut out = align(&table);
-        let omitted = (0..=self.len()).filter(|number| !self.is_printed(*number)).count();
+        let omitted = (0..=last.min(self.len())).filter(|it| !self.is_printed(*it)).count();
         if omitted > 0 {
             out += &format!("({MOST_STEPS} 手目よりあとの、害のない {omitted} 手を省いた)\n");
         }
-        if !self.outcome.is_empty() {
-            let impact = self.impact().map(tag).unwrap_or_default();
-            out += &format!("結末: {impact}{}\n", self.outcome);
-        }
         out
+    }
+
+    /// 結末の行。結末がなければ、空である。
+    fn ending(&self) -> String {
+        if self.outcome.is_empty() {
+            return String::new();
+        }
+        format!("結末: {}{}\n", self.impact().map(tag).unwrap_or_default(), self.outcome)
     }
 
     fn is_printed(&self, number: usize) -> bool {
@@ -49,11 +75,11 @@ impl Timeline {
     }
 
     /// 見出しと、手ごとの行。幅の変わりやすい出来事を右端に置くので、差分がほかの行に広がらない。
-    fn table(&self) -> Vec<Vec<String>> {
+    fn table(&self, last: usize) -> Vec<Vec<String>> {
         let mut header = vec!["手".to_owned(), self.unit.clone()];
         header.extend(self.lanes.iter().map(|lane| lane.brief().to_owned()));
         let blank = vec![String::new(); header.len()];
-        header.push("出来事".to_owned());
+        header.push(EVENTS.to_owned());
         let mut table = vec![header];
 
         let layout = Layout::of(self);
@@ -67,7 +93,7 @@ impl Timeline {
                 }
                 row.push(cell(lane, state));
             }
-            if !self.is_printed(number) {
+            if number > last || !self.is_printed(number) {
                 continue;
             }
             // 出来事がいくつもあれば、2 つ目からは、ほかの列を空けて書く。
@@ -225,4 +251,48 @@ pub(crate) fn align(table: &[Vec<String>]) -> String {
         out.push('\n');
     }
     out
+}
+
+/// `text` の長い行を、80 桁の端末に収まるように、句読点で折る。続きの行は、元の行の字下げにそろえる。
+#[must_use]
+pub fn wrap(text: &str) -> String {
+    let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
+    Vec::from_iter(text.split('\n').map(|line| wrap_line(line, indent(line)))).join("\n")
+}
+
+/// `line` を折り、続きの行を `indent` 桁下げる。それでは収まらない句は、途中で折らずに左へ寄せる。
+fn wrap_line(line: &str, indent: usize) -> String {
+    let mut wrapped = String::new();
+    let mut current = String::new();
+    for clause in clauses(line) {
+        let width = clause.trim_end().width();
+        if current.width() + width > COLUMNS {
+            if !current.trim().is_empty() {
+                wrapped += &format!("{}\n", current.trim_end());
+            }
+            current = " ".repeat(indent.min(COLUMNS.saturating_sub(width)));
+        }
+        current += clause;
+    }
+    wrapped + &current
+}
+
+/// `line` を、句読点と列の間のあと、矢印と括弧の前で切ったもの。
+/// ただの空白では切らない。「1 < 2 なので拒否」やコマンドが、2 行に分かれる。
+fn clauses(line: &str) -> Vec<&str> {
+    let mut clauses = Vec::new();
+    let mut start = 0;
+    for (at, _) in line.char_indices() {
+        let (before, after) = line.split_at(at);
+        let has_ended = ["、", "。", "」: ", ", ", "  "].iter().any(|it| before.ends_with(it));
+        // 半角の文字に続く括弧は、`Some(1)` のようなコードの一部である。
+        let is_aside = after.starts_with('(') && !before.ends_with(|it: char| it.is_ascii());
+        let is_break = has_ended || is_aside || after.starts_with("-> ");
+        if is_break && !after.starts_with([' ', ')', '」']) {
+            clauses.push(&line[start..at]);
+            start = at;
+        }
+    }
+    clauses.push(&line[start..]);
+    clauses
 }

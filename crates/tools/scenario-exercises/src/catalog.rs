@@ -34,6 +34,8 @@ pub(crate) struct Exercise {
 /// 起こせば合格になる害。
 pub(crate) struct Goal {
     pub(crate) name: &'static str,
+    /// 時系列で、その害につく印の言葉
+    pub(crate) label: &'static str,
     pub(crate) is_met_by: fn(&Harm) -> bool,
     /// その害が見える時系列
     pub(crate) view: View,
@@ -41,12 +43,14 @@ pub(crate) struct Goal {
 
 const LOST_UPDATE: Goal = Goal {
     name: "更新の消失",
+    label: "更新の消失",
     is_met_by: |harm| matches!(harm, Harm::LostUpdate { .. }),
     view: View::DETAILED,
 };
 
 const OVERLAP: Goal = Goal {
     name: "検品の重なり",
+    label: "同時に検品",
     is_met_by: |harm| matches!(harm, Harm::Overlap { .. }),
     view: View { verbs: &[Verb::Read, Verb::Inspect, Verb::Write], ..View::DETAILED },
 };

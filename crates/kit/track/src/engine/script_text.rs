@@ -9,7 +9,7 @@ use crate::protocol::Role;
 #[derive(Clone, Copy, Debug)]
 pub struct Line<'a> {
     /// 1 から数えた、行の番号
-    number: usize,
+    pub number: usize,
     /// コメントを除いた中身
     code: &'a str,
 }

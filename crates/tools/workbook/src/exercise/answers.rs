@@ -5,12 +5,12 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Result, anyhow};
 use sha2::{Digest as _, Sha256};
 
 use super::catalog::Catalog;
 use crate::progress::ANSWERS;
-use crate::system::files;
+use crate::system::files::{self, remedy};
 
 /// 合格した答えと、知らせ終えたことの記録。
 ///
@@ -20,15 +20,21 @@ use crate::system::files;
 const PROGRESS: &str = ".progress";
 
 /// エディターの補完のための、答えをまとめたパッケージ。判定には使わない。
+/// ここで打たれた `cargo run` には、`directions` が、打つ場所を知らせる。
 const MANIFEST: &str = r#"# cargo run -- exercise が作る。このディレクトリをエディターで開くと、補完が効く。
 [workspace]
 
 [package]
 name = "answers"
 edition = "2024"
+default-run = "directions"
 
 [dependencies]
 exercises.path = ".."
+
+[[bin]]
+name = "directions"
+path = "../src/main.rs"
 "#;
 
 /// 1 つの演習の進み具合。
@@ -57,36 +63,37 @@ impl Answers {
         self.catalog.root.join(ANSWERS)
     }
 
+    /// 読者に見せる、答えのパス。本のフォルダーの外や下からも開けるように、そこでは絶対パスにする。
+    pub(super) fn shown_path(&self, key: &str) -> String {
+        if Path::new(".").canonicalize().is_ok_and(|current| current == self.catalog.root) {
+            return self.catalog.answer_file(key);
+        }
+        self.path(key).display().to_string()
+    }
+
     /// 演習 `key` の答えの中身。
     pub(super) fn read(&self, key: &str) -> Result<String> {
-        fs::read_to_string(self.path(key)).with_context(|| {
-            let file = self.catalog.answer_file(key);
-            format!(
-                "{file} を読めない。直せなければ cargo run -- exercise reset {key} で問題に戻す"
-            )
+        fs::read_to_string(self.path(key)).map_err(|error| {
+            let remedy = if error.kind() == io::ErrorKind::InvalidData {
+                "文字コードが UTF-8 でない。エディターで UTF-8 を選んで、保存し直す。"
+            } else {
+                &format!("直せなければ cargo run -- exercise reset {key} で問題に戻す。")
+            };
+            anyhow!("{} を読めない。\n{remedy}", self.shown_path(key))
         })
     }
 
-    /// 答えがまだなければ、問題をコピーして `true` を返す。
-    pub(super) fn begin(&self, key: &str) -> Result<bool> {
+    /// 答えがまだなければ、問題をコピーする。
+    pub(super) fn begin(&self, key: &str) -> Result<()> {
         let path = self.path(key);
-        if exists(&path) {
-            return Ok(false);
+        if !exists(&path) {
+            create(&path, &self.catalog.starter(key)?).map_err(|error| {
+                anyhow!("{} を作れない。\n{}", self.shown_path(key), remedy(&error))
+            })?;
         }
-        let starter = self.catalog.starter(key)?;
-        let copy = || -> io::Result<()> {
-            if let Some(chapter) = path.parent() {
-                fs::create_dir_all(chapter)?;
-            }
-            // 上で確かめたあとに現れたファイルも、上書きしない。
-            File::create_new(&path)?.write_all(starter.as_bytes())?;
-            // 始めた演習が増えたので、補完のためのパッケージも作り直す。
-            fs::write(self.folder().join("Cargo.toml"), self.manifest())
-        };
-        copy().with_context(|| {
-            format!("{} を作れない。書ける場所かを確かめる", self.catalog.answer_file(key))
-        })?;
-        Ok(true)
+        // 補完のためのパッケージは、書けなくても判定には困らない。
+        let _ = files::replace(&self.folder().join("Cargo.toml"), &self.manifest());
+        Ok(())
     }
 
     /// [`MANIFEST`] に、始めた Rust の演習を 1 つずつバイナリとして足したもの。
@@ -106,18 +113,19 @@ impl Answers {
             self.begin(key)?;
             return Ok(None);
         }
-        let file = self.catalog.answer_file(key);
+        let file = self.shown_path(key);
         // 前のバックアップを上書きしないように、空いている名前を探す。
         let mut backup = format!("{file}.bak");
         let mut number = 1;
-        while exists(&self.catalog.root.join(&backup)) {
+        while exists(Path::new(&backup)) {
             number += 1;
             backup = format!("{file}.bak.{number}");
         }
 
-        fs::rename(self.path(key), self.catalog.root.join(&backup))
-            .with_context(|| format!("{file} を {backup} に残せないので、戻さなかった"))?;
-        self.begin(key)?;
+        fs::rename(self.path(key), &backup).map_err(|error| {
+            anyhow!("{file} をバックアップできないので、戻さなかった。\n{}", remedy(&error))
+        })?;
+        self.begin(key).map_err(|error| anyhow!("前の答えは {backup} に残した。\n{error}"))?;
         Ok(Some(backup))
     }
 
@@ -209,12 +217,26 @@ impl Answers {
     /// [`PROGRESS`] に 1 行を足す。
     fn record(&self, line: &str) -> Result<()> {
         let path = self.folder().join(PROGRESS);
-        let unwritable =
-            || format!("進み具合を {ANSWERS}/{PROGRESS} に書けない。書ける場所かを確かめる");
-        let mut file =
-            File::options().create(true).append(true).open(path).with_context(unwritable)?;
-        file.write_all(format!("{line}\n").as_bytes()).with_context(unwritable)
+        let file = File::options().create(true).append(true).open(path);
+        // 前の行が書きかけで終わっていてもつながらないように、改行から書く。
+        let written = file.and_then(|mut file| file.write_all(format!("\n{line}\n").as_bytes()));
+        written.map_err(|error| {
+            anyhow!("進み具合を {ANSWERS}/{PROGRESS} に書けない。\n{}", remedy(&error))
+        })
     }
+}
+
+/// まだないファイル `path` を作る。直前に現れたファイルも、上書きしない。
+fn create(path: &Path, text: &str) -> io::Result<()> {
+    if let Some(folder) = path.parent() {
+        fs::create_dir_all(folder)?;
+    }
+    let written = File::create_new(path)?.write_all(text.as_bytes());
+    // 書きかけを残すと、次からはそれを読者の答えとみなしてしまう。
+    if written.is_err() {
+        fs::remove_file(path)?;
+    }
+    written
 }
 
 /// 合格の記録の 1 行。答えを書き換えると、合わなくなる。

@@ -1,7 +1,7 @@
 //! コンパイラや読者のコードを動かす。待つのを途中でやめると、それが起動したプロセスもろとも終わる。
 
 use std::io;
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus, Output, Stdio};
 use std::time::Duration;
 
 use harness::ProcessGroup;
@@ -24,10 +24,11 @@ pub(crate) struct Ran {
     pub(crate) output: String,
 }
 
-/// `command` を起動し、終わるまで待つ。出力は、そのまま端末に出る。
-pub(crate) async fn wait(command: Command) -> io::Result<ExitStatus> {
-    let (mut child, _group) = spawn(command)?;
-    child.wait().await
+/// `command` を起動し、終わるまで待つ。標準エラー出力は、端末に出さずに返す。
+pub(crate) async fn wait(mut command: Command) -> io::Result<Output> {
+    command.stderr(Stdio::piped());
+    let (child, _group) = spawn(command)?;
+    child.wait_with_output().await
 }
 
 /// 時間とメモリを限って動かす。子の標準入力は、終わるまで開いたままにする。

@@ -5,24 +5,39 @@
 
 use std::env::consts::EXE_EXTENSION;
 use std::fs::File;
+use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, anyhow, bail};
+use chart::wrap;
 use track::terminal::{Notice, has_color};
 
 use super::catalog::{Catalog, FOLDER};
-use super::child;
+use super::{child, tell};
+use crate::system::files::remedy;
 use crate::system::program;
-use crate::system::terminal::{print, say};
+use crate::system::terminal::print;
 
 /// 検査の終了コード。答えが自分で呼んだ `exit` と取り違えないように、ありふれた値を避ける。
 const PASSED: i32 = 80;
 const FAILED: i32 = 81;
 
-/// 演習 `key` の答えを判定し、合格なら `true` を返す。`limit` は、答えを動かす時間の上限である。
-pub(super) async fn judge(catalog: &Catalog, key: &str, limit: Duration) -> Result<bool> {
+/// ビルドの失敗をディスクのせいではないとみなす、空きの量(バイト)。
+const ROOM: usize = 32 << 20;
+
+/// 判定の結果。
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Outcome {
+    Passed,
+    Failed,
+    /// コンパイルできないので、検査していない
+    CompileError,
+}
+
+/// 演習 `key` の答えを判定する。`limit` は、答えを動かす時間の上限である。
+pub(super) async fn judge(catalog: &Catalog, key: &str, limit: Duration) -> Result<Outcome> {
     if catalog.is_scenario(key) {
         judge_scenario(catalog, key, limit).await
     } else {
@@ -31,73 +46,109 @@ pub(super) async fn judge(catalog: &Catalog, key: &str, limit: Duration) -> Resu
 }
 
 /// 筋書きを実行する。そのプログラムをビルドし直すのは、章のコードが変わったときだけである。
-async fn judge_scenario(catalog: &Catalog, key: &str, limit: Duration) -> Result<bool> {
-    let broken = "章のプログラムが壊れているので、判定できない。答えのせいではない。\
-        書き換えたところを git diff crates で確かめて、元に戻す";
-    let player = program::build(&catalog.root, "scenario-exercises").context(broken)?;
+async fn judge_scenario(catalog: &Catalog, key: &str, limit: Duration) -> Result<Outcome> {
+    let broken = "章のプログラムが壊れているので、判定できない。答えのせいではない。\n\
+        書き換えたところを git diff crates で確かめて、元に戻す。";
+    let player = match program::build(&catalog.root, "scenario-exercises") {
+        Ok(player) => player,
+        Err(error) => {
+            ensure_room(&catalog.root.join("target"))?;
+            bail!("{error:#}\n{broken}");
+        }
+    };
     let mut command = Command::new(player);
     command.current_dir(&catalog.root).arg(key).arg(catalog.answer_file(key));
     let ran = run(command, limit).await.context("筋書きを実行できない")?;
-    print(&ran.output);
+    print(&wrap(&ran.output));
     // 筋書きは必ず終わるので、合否が出なければ、原因はプログラムにある。
     match ran.status.and_then(|status| status.code()) {
-        Some(PASSED) => Ok(true),
-        Some(FAILED) => Ok(false),
-        _ => bail!("{broken}。"),
+        Some(PASSED) => Ok(Outcome::Passed),
+        Some(FAILED) => Ok(Outcome::Failed),
+        _ => bail!(broken),
     }
 }
 
 /// Rust で書いた答えを、検査と一緒にコンパイルして動かす。
-async fn judge_function(catalog: &Catalog, key: &str, limit: Duration) -> Result<bool> {
+async fn judge_function(catalog: &Catalog, key: &str, limit: Duration) -> Result<Outcome> {
     // システムの一時ディレクトリには実行を禁じたものがあるので、`target` の下に作る。
     let target = catalog.root.join("target");
     let folder = std::fs::create_dir_all(&target).and_then(|()| tempfile::tempdir_in(&target));
-    let folder =
-        folder.context("コンパイルした答えの置き場所を作れない。ディスクの空きを確かめる")?;
+    let folder = folder.map_err(unwritable)?;
 
     let program = folder.path().join("answer").with_extension(EXE_EXTENSION);
     if !compile(catalog, key, &program).await? {
-        say("コンパイルできない。上のエラーが示す箇所を直す。");
-        return Ok(false);
+        return Ok(Outcome::CompileError);
     }
 
     let ran = run(Command::new(program), limit).await.context("答えを動かせない")?;
-    print(&ran.output);
+    print(&wrap(&ran.output));
     let Some(status) = ran.status else {
         let seconds = limit.as_secs();
-        say(&format!(
+        tell(&format!(
             "{seconds} 秒たっても終わらないので止めた。無限ループがないかを確かめる。\
              もっと待つなら --limit に秒数を書く。"
         ));
-        return Ok(false);
+        return Ok(Outcome::Failed);
     };
     // 合否の理由は、検査が出力している。どちらでもない終わり方だけを、ここで説明する。
     if !matches!(status.code(), Some(PASSED | FAILED)) {
-        say("答えが、検査の途中で終わった。\
-             終わらない再帰、際限なく増えるコレクション、exit の呼び出しがないかを確かめる。");
+        tell(
+            "答えが、検査の途中で終わった。\
+             終わらない再帰、際限なく増えるコレクション、exit の呼び出しがないかを確かめる。",
+        );
     }
-    Ok(status.code() == Some(PASSED))
+    Ok(if status.code() == Some(PASSED) { Outcome::Passed } else { Outcome::Failed })
 }
 
 /// [`child::run`] が長引いたら、どれだけ待つかを知らせる。
-async fn run(command: Command, limit: Duration) -> std::io::Result<child::Ran> {
+async fn run(command: Command, limit: Duration) -> io::Result<child::Ran> {
     let _notice = Notice::new(&format!("判定している。上限は {} 秒である。", limit.as_secs()));
     child::run(command, limit).await
 }
 
 /// 答えと検査を `program` にコンパイルし、成功すれば `true` を返す。
-/// エラーと警告は、rustc がそのまま端末に出す。
+/// エラーは、最初の 1 つだけを見せる。続くエラーの多くはその巻き添えで、最初のものを画面から押し出す。
 async fn compile(catalog: &Catalog, key: &str, program: &Path) -> Result<bool> {
     let source = program.with_extension("rs");
-    let unwritable = "一時ファイルに書けない。ディスクの空きを確かめる";
-    std::fs::write(&source, program_source(catalog, key)).context(unwritable)?;
+    std::fs::write(&source, program_source(catalog, key)).map_err(unwritable)?;
     let mut rustc = Command::new("rustc");
     // 標準入力から渡すと、パスをルートから数えるので、エラーの場所を端末からそのまま開ける。
     rustc.current_dir(&catalog.root).args(["-", "--edition=2024", "-o"]).arg(program);
     rustc.arg(if has_color() { "--color=always" } else { "--color=never" });
-    rustc.stdin(File::open(&source).context(unwritable)?);
-    let status = child::wait(rustc).await.context("rustc を動かせない。PATH にあるかを確かめる")?;
-    Ok(status.success())
+    rustc.stdin(File::open(&source).map_err(unwritable)?);
+    let output = child::wait(rustc).await.context("rustc を動かせない。PATH にあるかを確かめる")?;
+    let messages = String::from_utf8_lossy(&output.stderr);
+    if output.status.success() {
+        print(&messages);
+        return Ok(true);
+    }
+    // コードの場所を指さないエラーは、リンカーやディスクのものである。
+    let Some(error) = first_error(&messages).filter(|error| error.contains("--> ")) else {
+        ensure_room(&catalog.root.join("target"))?;
+        bail!("{messages}答えのせいではなく、rustc が失敗した。C コンパイラがあるかを確かめる。");
+    };
+    print(&format!("{error}\n"));
+    Ok(false)
+}
+
+/// rustc が空行で区切って出した `messages` のうち、最初のエラー。
+fn first_error(messages: &str) -> Option<&str> {
+    // 見出しは、色の指定のあとに `error:` や `warning:` と続く。
+    let is_error =
+        |message: &&str| message.split(':').next().is_some_and(|it| it.contains("error"));
+    messages.split("\n\n").find(is_error)
+}
+
+/// `folder` に書く余地がなければ、エラーにする。
+/// ディスクがいっぱいのときの cargo やリンカーの文は、OS によって違うので、書いてみて確かめる。
+fn ensure_room(folder: &Path) -> Result<()> {
+    std::fs::create_dir_all(folder).map_err(unwritable)?;
+    let mut file = tempfile::tempfile_in(folder).map_err(unwritable)?;
+    file.write_all(&vec![1; ROOM]).map_err(unwritable)
+}
+
+fn unwritable(error: io::Error) -> anyhow::Error {
+    anyhow!("判定に使うプログラムを target に書けない。答えのせいではない。\n{}", remedy(&error))
 }
 
 /// クレート `exercises` のうち、この演習の検査だけを取り込んで、答えを動かすプログラム。
@@ -115,6 +166,8 @@ fn program_source(catalog: &Catalog, key: &str) -> String {
         #[allow(unused)] #[path = "{FOLDER}"] mod checks {{
             #[path = "{folder}/check.rs"] pub mod {module};
         }}
+        // ほかの言語の癖で書いても、結果の変わらないことには警告しない。
+        #[allow(unused_parens, unused_mut, redundant_semicolons, nonstandard_style)]
         #[path = "{answer}"] mod answer;
 
         fn main() {{

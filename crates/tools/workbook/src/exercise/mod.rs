@@ -22,6 +22,7 @@ use anyhow::{Context as _, Result};
 use answers::Answers;
 use args::{Action, Exercise};
 use catalog::Catalog;
+use judge::Outcome;
 
 use crate::progress::ANSWERS;
 use crate::system::interrupt::{self, until_stopped};
@@ -73,7 +74,7 @@ fn tell_dropped(answers: &Answers) -> Result<()> {
     let dropped = answers.take_dropped()?;
     if !dropped.is_empty() {
         let keys = dropped.join("、");
-        say(&format!(
+        tell(&format!(
             "次の演習は、本からなくなった。答えは {ANSWERS} にそのまま残してある: {keys}\n"
         ));
     }
@@ -89,43 +90,53 @@ fn next_exercise(answers: &Answers) -> Result<String> {
     Ok(format!("次の演習は、cargo run -- exercise {number} --watch で始める({language})。"))
 }
 
-/// 演習 `key` を 1 回だけ判定する。
-async fn once(answers: &Answers, key: &str, limit: Duration) -> Result<ExitCode> {
-    if !attempt(answers, key, limit).await? {
-        say("ヒントは cargo run -- exercise hint で見られる。");
-        say("直したら、同じコマンドで判定する。--watch をつけると、保存するたびに判定する。");
-        return Ok(ExitCode::FAILURE);
-    }
-    say(&next_exercise(answers)?);
-    Ok(ExitCode::SUCCESS)
+/// 文を、端末の幅で折って知らせる。
+fn tell(text: &str) {
+    say(&chart::wrap(text));
 }
 
-/// 答えがなければ問題をコピーし、判定する。合格なら `true` を返す。
-async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> {
+/// 演習 `key` を 1 回だけ判定する。
+async fn once(answers: &Answers, key: &str, limit: Duration) -> Result<ExitCode> {
+    match attempt(answers, key, limit).await? {
+        Outcome::Passed => {
+            say(&next_exercise(answers)?);
+            return Ok(ExitCode::SUCCESS);
+        }
+        Outcome::Failed => {
+            say("直したら、同じコマンドを打つ。ヒントは cargo run -- exercise hint で見られる。");
+        }
+        // ヒントには、文法のことは書いていない。
+        Outcome::CompileError => {}
+    }
+    Ok(ExitCode::FAILURE)
+}
+
+/// 答えがなければ問題をコピーし、判定する。
+async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<Outcome> {
     let catalog = &answers.catalog;
     let number = catalog.number(key);
-    say(&format!("== {}\n", catalog.heading(key)?));
+    say(&format!("== {}", catalog.heading(key)?));
     answers.begin(key)?;
     answers.remember_opened(key)?;
 
     // 判定の間に書き換えられた答えを合格と記録しないように、判定の前に読んでおく。
     let answer = answers.read(key)?;
-    if judge::judge(catalog, key, limit).await? {
-        answers.remember_pass(key, &answer)?;
-        print(&format!("\n✓ 演習 {number} は合格。\n{}", catalog.lesson(key)?));
-        say(&format!("本の解答は、cargo run -- exercise solution {number} で見られる。"));
-        return Ok(true);
-    }
-
     let starter = catalog.starter(key)?;
-    let result = if answer == starter {
-        format!(
+    let outcome = judge::judge(catalog, key, limit).await?;
+    let result = match outcome {
+        Outcome::Passed => {
+            print(&format!("\n✓ 演習 {number} は合格。\n{}", catalog.lesson(key)?));
+            answers.remember_pass(key, &answer)?;
+            say(&format!("本の解答は、cargo run -- exercise solution {number} で見られる。"));
+            return Ok(outcome);
+        }
+        Outcome::CompileError => "✗ コンパイルできない。次のファイルの、上のエラーが示す行を直す。",
+        Outcome::Failed if answer == starter => &format!(
             "演習 {number} はこれからである。次のファイルにコピーした問題を読んで、書き換える。"
-        )
-    } else {
-        format!("✗ 演習 {number} は不合格。次のファイルを直す。")
+        ),
+        Outcome::Failed => &format!("✗ 演習 {number} は不合格。次のファイルを直す。"),
     };
-    say(&format!("\n{result}\n  {}", catalog.answer_file(key)));
+    say(&format!("\n{result}\n  {}", answers.shown_path(key)));
     // 答えをコピーしたあとで本が更新されると、古い問題を解いていることがある。
     if statement(&answer) != statement(&starter) {
         say(&format!(
@@ -133,7 +144,10 @@ async fn attempt(answers: &Answers, key: &str, limit: Duration) -> Result<bool> 
              cargo run -- exercise reset {number} で、答えをバックアップして今の問題に戻せる。"
         ));
     }
-    Ok(false)
+    if outcome == Outcome::CompileError {
+        say("文法は、「この本の使い方」のページの「Rust の読み方」にある(book/usage.md)。");
+    }
+    Ok(outcome)
 }
 
 /// 問題の文。`//!` で始まる行をすべて集める。
@@ -148,7 +162,7 @@ fn hint(catalog: &Catalog, key: &str, more: bool, again: &str) -> Result<()> {
             say(&format!("次のヒントは、{again} で見られる。"));
             return Ok(());
         }
-        say(&format!("演習 {} のヒント {stage}: {hint}", catalog.number(key)));
+        tell(&format!("演習 {} のヒント {stage}: {hint}", catalog.number(key)));
     }
     say(&format!("解答は、cargo run -- exercise solution {} で見られる。", catalog.number(key)));
     Ok(())
@@ -156,9 +170,9 @@ fn hint(catalog: &Catalog, key: &str, more: bool, again: &str) -> Result<()> {
 
 /// 答えを問題に戻し、前の答えをどこに残したかを知らせる。
 fn reset(answers: &Answers, key: &str) -> Result<()> {
-    let file = answers.catalog.answer_file(key);
+    let file = answers.shown_path(key);
     match answers.reset(key)? {
-        Some(backup) => say(&format!("{file} を問題に戻した。前の答えは {backup} に残した。")),
+        Some(backup) => say(&format!("{file} を問題に戻した。\n前の答えは {backup} に残した。")),
         None => say(&format!("{file} は問題のままである。")),
     }
     Ok(())

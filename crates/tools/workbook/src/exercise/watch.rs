@@ -6,6 +6,7 @@ use anyhow::Result;
 use track::terminal::{Choice, Choices, bar, clear};
 
 use super::answers::{Answers, State};
+use super::judge::Outcome;
 use super::saves::{INTERVAL, Saves, Watched};
 use super::{attempt, hint, next_exercise};
 use crate::system::terminal::{complain, say};
@@ -42,7 +43,8 @@ async fn judge_and_ask<'a>(
     choices: &Choices,
 ) -> Result<Option<&'a str>> {
     clear();
-    let is_passed = attempt(answers, key, limit).await.inspect_err(complain).unwrap_or(false);
+    let outcome = attempt(answers, key, limit).await.inspect_err(complain);
+    let is_passed = matches!(outcome, Ok(Outcome::Passed));
     let next = answers.next()?.filter(|_| is_passed);
     match next {
         Some(next) if choices.is_open() => {
@@ -73,7 +75,7 @@ fn tell_progress(answers: &Answers, key: &str) {
     let keys = &answers.catalog.keys;
     let done = keys.iter().filter(|key| matches!(answers.state(key), Ok(State::Solved))).count();
     let total = keys.len();
-    say(&format!("\n{} {done}/{total}  演習 {}", bar(done, total), answers.catalog.number(key)));
+    say(&format!("{} {done}/{total}  演習 {}", bar(done, total), answers.catalog.number(key)));
 }
 
 async fn choice(choices: &Choices) -> Choice {

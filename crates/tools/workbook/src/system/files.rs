@@ -71,6 +71,16 @@ fn write_atomically(path: &Path, text: &str) -> Result<()> {
     Ok(())
 }
 
+/// 書けなかったわけ `error` と、その対処を述べる文。OS の英語の文は見せない。
+pub(crate) fn remedy(error: &io::Error) -> &'static str {
+    match error.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
+            "ディスクがいっぱいである。空きを作ってから、やり直す。"
+        }
+        _ => "書ける場所かを確かめる。",
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
