@@ -7,11 +7,11 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let current = env::current_dir().unwrap_or_default();
-    let depth = current.ancestors().take_while(|it| !it.join("book.toml").is_file()).count();
-    let mut command = format!("cd {} && cargo run --", vec![".."; depth].join("/"));
-    for word in env::args_os().skip(1) {
-        command += &format!(" {}", word.display());
+    eprintln!("このコマンドは、本のフォルダーへ移って実行する。");
+    if let Some(root) = current.ancestors().find(|it| it.join("book.toml").is_file()) {
+        let root = root.display().to_string().replace('\'', r"'\''");
+        let words: String = env::args_os().skip(1).map(|it| format!(" {}", it.display())).collect();
+        eprintln!("  cd '{root}' && cargo run --{words}");
     }
-    eprintln!("ここは演習のフォルダーである。本のフォルダーへ移って実行する。\n  {command}");
     ExitCode::FAILURE
 }

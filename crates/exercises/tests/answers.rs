@@ -143,3 +143,52 @@ fn every_sample_answer_gets_its_verdict() -> Result<()> {
     ensure!(surprises.is_empty(), "判定が思ったものと違う: {surprises:#?}");
     Ok(())
 }
+
+/// Rust を知らない読者が、問題のファイルに、ほかの言語の癖のまま書き足す。
+#[test]
+fn a_newcomers_edits_to_a_starter_pass() -> Result<()> {
+    let edits = [
+        (
+            "01-plain-lock/stale-file",
+            "- -> Finding {\n+ -> Finding { if (owner.host != machine.host) { return Unknown }\n\
+             - machine.is_running(owner.pid)\n\
+             + owner.boot == machine.boot && machine.start_time(owner.pid) == owner.started\n\
+             - None => Gone\n+ None => Unknown",
+        ),
+        // 短いリースでは、途中の値も戻り値も負になる。
+        (
+            "08-clocks/margin",
+            "- let margin = length * ppm / 1_000_000;\n\
+             + length -= 1; let margin = 2 * length * ppm / (1000000 + ppm) + 1;",
+        ),
+        ("09-idempotency/key", "- {token}{order}{part}\n+{order}:{part}:{kind}"),
+        (
+            "09-idempotency/key",
+            "- \"{token}{order}{part}\"\n+ \"{} {} {}\", attempt.order, attempt.part, attempt.kind",
+        ),
+    ];
+    let mut all = Vec::new();
+    for (key, change) in edits {
+        let edited = patched(&read(&format!("{key}/starter.rs"))?, change)?;
+        let source = format!("#![allow(unused)]\n{edited}");
+        all.push(Sample { name: key.to_owned(), source, expected: "passed".to_owned() });
+    }
+    for (sample, verdict) in all.iter().zip(verdicts(&all)?) {
+        ensure!(verdict == sample.expected, "{}: {verdict}", sample.name);
+    }
+    Ok(())
+}
+
+#[test]
+fn cargo_run_in_an_exercises_folder_says_where_to_go() -> Result<()> {
+    let book = tempfile::tempdir()?;
+    let root = book.path().canonicalize()?;
+    std::fs::write(root.join("book.toml"), "")?;
+    std::fs::create_dir(root.join("answers"))?;
+    let mut command = Command::new(env!("CARGO_BIN_EXE_exercises"));
+    let output = command.current_dir(root.join("answers")).args(["exercise", "4-1"]).output()?;
+    let told = String::from_utf8(output.stderr)?;
+    let remedy = format!("  cd '{}' && cargo run -- exercise 4-1\n", root.display());
+    ensure!(!output.status.success() && told.ends_with(&remedy), "{told}");
+    Ok(())
+}

@@ -253,11 +253,11 @@ pub(crate) fn align(table: &[Vec<String>]) -> String {
     out
 }
 
-/// `text` の長い行を、80 桁の端末に収まるように、句読点で折る。続きの行は、元の行の字下げにそろえる。
+/// `text` の長い行を、80 桁の端末に収まるように、句読点で折る。字下げした行の続きは、その倍だけ下げる。
 #[must_use]
 pub fn wrap(text: &str) -> String {
     let indent = |line: &str| line.len() - line.trim_start_matches(' ').len();
-    Vec::from_iter(text.split('\n').map(|line| wrap_line(line, indent(line)))).join("\n")
+    Vec::from_iter(text.split('\n').map(|line| wrap_line(line, 2 * indent(line)))).join("\n")
 }
 
 /// `line` を折り、続きの行を `indent` 桁下げる。それでは収まらない句は、途中で折らずに左へ寄せる。

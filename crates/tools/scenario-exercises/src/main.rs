@@ -15,11 +15,10 @@ use catalog::{EXERCISES, Exercise};
 use judge::Verdict;
 
 fn main() -> Result<ExitCode> {
-    let [_, key, file] = &std::env::args().collect::<Vec<_>>()[..] else {
-        bail!("演習は、cargo run -- exercise で動かす。");
-    };
-    let exercise = EXERCISES.iter().find(|it| it.key == key);
-    let exercise = exercise.with_context(|| format!("{key} は、筋書きを書く演習ではない。"))?;
+    // このクレートのフォルダーで cargo run と打っても、ここへ来る。
+    let usage = "演習は、本のフォルダーへ移って、cargo run -- exercise で動かす。";
+    let [_, key, file] = &std::env::args().collect::<Vec<_>>()[..] else { bail!(usage) };
+    let exercise = EXERCISES.iter().find(|it| it.key == key).context(usage)?;
     let answer = std::fs::read_to_string(file).with_context(|| format!("{file} を読めない"))?;
 
     // 終了コードの意味は、`workbook` の `exercise/judge.rs` にある。

@@ -107,3 +107,37 @@ fn full_width_and_mixed_case_moves_are_understood() {
         assert!(matches!(exercise.judge(&typed.replace('#', "＃")), Verdict::Passed(_)));
     }
 }
+
+/// 端末に出る行。
+fn screen(exercise: &Exercise, answer: &str) -> Vec<String> {
+    let (Verdict::Passed(report) | Verdict::Failed(report)) = exercise.judge(answer);
+    chart::wrap(&report).lines().map(str::to_owned).collect()
+}
+
+#[test]
+fn the_harm_stays_on_the_last_screen_of_eighty_by_twenty_four() {
+    // `--watch` は、判定のあとに 7 行を出す。害の印の上には、その手の行が 3 つまである。
+    const ROOM: usize = 24 - 7 - 3;
+    let long_after = "\nwait 30\norder A 1\nwait 30\norder B 1\norder C 1";
+    for exercise in &EXERCISES {
+        for answer in [exercise.solution, &format!("{}{long_after}", exercise.solution)] {
+            let lines = screen(exercise, answer);
+            let width = |line: &String| line.chars().map(|it| it.len_utf8().min(2)).sum::<usize>();
+            let is_harm = |it: &String| it.contains(&format!("  【害】{}", exercise.goal.label));
+            assert!(lines.iter().all(|it| width(it) <= 80), "{lines:#?}");
+            assert!(lines.iter().rev().take(ROOM).any(is_harm), "{lines:#?}");
+        }
+    }
+}
+
+#[test]
+fn an_event_is_wrapped_in_its_column_and_the_written_moves_are_kept() {
+    let starter = read("exercises/04-fencing/last-token/starter.txt");
+    let lines = screen(&EXERCISES[1], &starter);
+    assert!(lines.contains(&format!("{:39}-> 在庫: 1 < 2 なので拒否", "")), "{lines:#?}");
+    // README の最初の演習は、題、4 行の案内とプロンプトを足しても、1 画面に収まる。
+    assert!(lines.len() <= 24 - 6, "{lines:#?}");
+
+    let lines = screen(&EXERCISES[1], &format!("{starter}after A WRITE\nafter A WRITE"));
+    assert!(lines.iter().any(|it| it.contains("A: 書込 92")), "{lines:#?}");
+}

@@ -164,3 +164,26 @@ fn one_long_cell_does_not_widen_every_row() {
         assert_eq!(text.lines().next().unwrap().len() > 200, widens, "{length}");
     }
 }
+
+#[test]
+fn a_long_line_is_broken_only_between_clauses() {
+    let long = "あ".repeat(30);
+    for (first, second) in [
+        (format!("{long}、"), "いい cargo run -- exercise で見る。"),
+        (format!("{long}いい"), "(うううううううううう。)"),
+        (format!("{long}。"), "Some(Owner(1234567890))"),
+    ] {
+        assert_eq!(chart::wrap(&format!("{first}{second}\n")), format!("{first}\n{second}\n"));
+    }
+    // ちょうど 80 桁の行と、切れ目のない行は、そのままにする。
+    for line in [format!("{long}、{}", "い".repeat(9)), "あ".repeat(50), String::new()] {
+        assert_eq!(chart::wrap(&line), line);
+    }
+}
+
+#[test]
+fn a_text_cut_short_says_how_many_steps_follow() {
+    let text = hand_over().text_until(2);
+    assert!(text.ends_with("A: 延長\n(あとの 5 手は省いた)\n"), "{text}");
+    assert_eq!(hand_over().text_until(usize::MAX), hand_over().text());
+}

@@ -74,8 +74,8 @@ impl Catalog {
         let is_named = |step: &Step| step.page == typed || step.chapter.to_string() == typed;
         if let Some((step, Step { chapter, .. })) = (1..).zip(STEPS).find(|(_, it)| is_named(it)) {
             bail!(
-                "第 {chapter} 章に演習はなく、課題はステップ {step} である。\
-                 cargo track new ../my-lock で作るプロジェクトで、cargo judge {step} を実行する。"
+                "第 {chapter} 章に演習はなく、課題はステップ {step} である。\n\
+                 自分のプロジェクトで、cargo judge {step} を実行する。"
             );
         }
         let missing = names::no_such("演習", name, &self.keys);

@@ -18,12 +18,14 @@ use super::catalog::{Catalog, FOLDER};
 use super::{child, tell};
 use crate::system::files::remedy;
 use crate::system::program;
-use crate::system::terminal::print;
+use crate::system::terminal::{print, say};
 
 /// 検査の終了コード。答えが自分で呼んだ `exit` と取り違えないように、ありふれた値を避ける。
 const PASSED: i32 = 80;
 const FAILED: i32 = 81;
 
+/// コンパイルエラーを見せる行の数。続く案内と合わせて、24 行の端末に収める。
+const ERROR_LINES: usize = 14;
 /// ビルドの失敗をディスクのせいではないとみなす、空きの量(バイト)。
 const ROOM: usize = 32 << 20;
 
@@ -127,7 +129,10 @@ async fn compile(catalog: &Catalog, key: &str, program: &Path) -> Result<bool> {
         ensure_room(&catalog.root.join("target"))?;
         bail!("{messages}答えのせいではなく、rustc が失敗した。C コンパイラがあるかを確かめる。");
     };
-    print(&format!("{error}\n"));
+    // 標準ライブラリの中を指す説明は長く、読者の直す行を画面から押し出す。
+    for line in error.lines().take_while(|line| !line.contains("/library/")).take(ERROR_LINES) {
+        say(line);
+    }
     Ok(false)
 }
 

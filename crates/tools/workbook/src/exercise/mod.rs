@@ -59,7 +59,8 @@ pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
             return until_stopped(once(&answers, find(name)?, limit), interrupt::CODE.into());
         }
         (Some(Action::Hint { name, more }), _) => {
-            let key = find(name)?;
+            // 合格した演習に、ヒントは要らない。
+            let key = find(name.or(answers.current()?.map(str::to_owned)))?;
             let again = format!("cargo run -- exercise hint {} --more", catalog.number(key));
             hint(catalog, key, more, &again)?;
         }

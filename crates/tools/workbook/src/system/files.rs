@@ -86,6 +86,13 @@ mod tests {
     use super::*;
 
     #[test]
+    #[cfg(target_os = "linux")]
+    fn a_full_disk_has_its_own_remedy() {
+        let error = fs::write("/dev/full", "a").unwrap_err();
+        assert!(remedy(&error).contains("空きを作って"));
+    }
+
+    #[test]
     fn only_a_missing_file_is_absent() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a");

@@ -41,6 +41,13 @@ impl Book {
         book
     }
 
+    /// フォルダーの名前を変えた、同じ本。
+    pub(super) fn renamed(self) -> Book {
+        let folder = tempfile::tempdir().unwrap();
+        fs::rename(self.0.path(), folder.path()).unwrap();
+        Book(folder)
+    }
+
     /// `crates/exercises` からの相対パス `name` を、絶対パスにする。
     pub(super) fn path(&self, name: &str) -> PathBuf {
         self.0.path().join("crates/exercises").join(name)

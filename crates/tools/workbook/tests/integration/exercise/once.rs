@@ -60,6 +60,36 @@ fn what_went_wrong_in_an_answer_is_told() {
 }
 
 #[test]
+fn a_compile_error_fits_a_screen_and_ends_on_the_page_about_rust() {
+    let book = Book::new();
+    // 1 つ目のエラーには、標準ライブラリの中を指す長い説明がつく。
+    book.misbehave("let n = 1_u64; n / 1e6; n + \"\"");
+    let text = book.expect(&[SECOND], 1, &["answers/clocks/margin.rs:"]);
+    assert_eq!(text.matches("error[").count(), 1, "{text}");
+    assert!(text.lines().count() < 24, "{text}");
+    assert!(text.lines().last().unwrap().contains("「Rust の読み方」"), "{text}");
+}
+
+#[test]
+fn a_renamed_book_keeps_its_answers_and_progress() {
+    let book = Book::new();
+    book.solve(SECOND);
+    book.expect(&[SECOND], 0, &[]);
+    let book = book.renamed();
+    book.expect(&[], 0, &["✓ 演習 8-1"]);
+    book.expect(&[SECOND], 0, &["exercise 9-1"]);
+}
+
+#[test]
+fn a_half_written_record_takes_no_later_pass_away() {
+    let book = Book::new();
+    book.solve(SECOND);
+    book.write("answers/.progress", "opened clocks/margin\nclocks/margin 3f");
+    book.expect(&[SECOND], 0, &[]);
+    book.expect(&[], 0, &["✓ 演習 8-1"]);
+}
+
+#[test]
 fn an_endless_answer_is_stopped_and_its_output_cut() {
     let book = Book::new();
     book.misbehave("loop { println!(\"まだ\") }");
@@ -89,6 +119,11 @@ fn a_bare_hint_is_for_the_exercise_last_judged() {
     book.expect(&["hint"], 0, &["演習 1-1 のヒント 1"]);
     book.expect(&[THIRD], 1, &[]);
     book.expect(&["hint"], 0, &["演習 9-1 のヒント 1"]);
+    // 合格したら、ヒントは次の演習に進む。解答は、先回りして見せない。
+    book.solve(THIRD);
+    book.expect(&[THIRD], 0, &[]);
+    book.expect(&["hint"], 0, &["演習 1-1 のヒント 1"]);
+    book.expect(&["solution"], 0, &["fn key("]);
 }
 
 #[test]
@@ -133,20 +168,20 @@ fn an_answer_outlives_a_new_starter_and_every_reset() {
 #[cfg(unix)]
 fn an_answer_that_cannot_be_read_outlives_judging_and_a_reset() {
     let book = Book::new();
-    let judge_and_reset = || {
-        book.expect(&[SECOND], 1, &["reset clocks/margin"]);
+    let judge_and_reset = |remedy| {
+        book.expect(&[SECOND], 1, &[remedy]);
         book.expect(&["reset", SECOND], 0, &["に残した"]);
         assert_eq!(book.read(ANSWER), book.read("08-clocks/margin/starter.rs"));
         fs::remove_file(book.path(ANSWER)).unwrap();
     };
 
     book.write(&format!("{ANSWER}/memo"), "メモ");
-    judge_and_reset();
+    judge_and_reset("reset clocks/margin");
     std::os::unix::fs::symlink("nowhere", book.path(ANSWER)).unwrap();
-    judge_and_reset();
+    judge_and_reset("reset clocks/margin");
     let not_utf8 = b"\xff\xfe";
     fs::write(book.path(ANSWER), not_utf8).unwrap();
-    judge_and_reset();
+    judge_and_reset("UTF-8 を選んで、保存し直す");
 
     assert_eq!(book.read(&format!("{ANSWER}.bak/memo")), "メモ");
     assert!(book.path(&format!("{ANSWER}.bak.2")).is_symlink());
