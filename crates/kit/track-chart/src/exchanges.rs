@@ -57,7 +57,7 @@ impl Sketch {
                 self.lock(event, exchange, request, reply, before.lease(event.at));
                 if self.pen.has_words() && findings.contains(&Finding::Defence(Defence::Recovering))
                 {
-                    self.pen.mark(LOCK, "前の期限を待つ", "");
+                    self.pen.mark(LOCK, "失効を待つ", "");
                 }
             }
             // ストアへのリクエストは、書く値があれば書き込みで、なければ読み取りである。
