@@ -63,7 +63,7 @@ fn what_went_wrong_in_an_answer_is_told() {
 fn a_compile_error_fits_a_screen_and_ends_on_the_page_about_rust() {
     let book = Book::new();
     // 1 つ目のエラーには、標準ライブラリの中を指す長い説明がつく。
-    book.misbehave("let n = 1_u64; n / 1e6; n + \"\"");
+    book.misbehave("let n = 1_u64; n + \"a\"; n / 1e6");
     let text = book.expect(&[SECOND], 1, &["answers/clocks/margin.rs:"]);
     assert_eq!(text.matches("error[").count(), 1, "{text}");
     assert!(text.lines().count() < 24, "{text}");
