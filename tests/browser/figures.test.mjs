@@ -64,6 +64,31 @@ scenario("「はじめに」と第 I 部の図は、どの幅でも同じ向き�
   }
 });
 
+scenario(
+  "縦の図をスクロールしても、レーンの名前は、上の帯のすぐ下の、同じ列に残る",
+  { ...NO_SCRIPT, ...screenOf(390) },
+  async (page) => {
+    await page.goto(PAGE);
+    const forms = page.locator(`${FIGURE} .tl-forms`);
+    const { gap, drifts } = await forms.evaluate((element) => {
+      const rectOf = (it) => it.getBoundingClientRect();
+      scrollBy({ top: rectOf(element).top + 100, behavior: "instant" });
+      const drawn = [...element.querySelectorAll(".tl-down .tl-names text")];
+      const twinOf = (name) => drawn.find((text) => text.textContent === name.dataset.name);
+      const names = [...element.querySelectorAll(".tl-pinned > b")];
+      return {
+        gap: rectOf(names[0].parentElement).top - rectOf(document.querySelector(".bar")).bottom,
+        drifts: names.map((name) => Math.abs(rectOf(name).left - rectOf(twinOf(name)).left)),
+      };
+    });
+    assert.ok(Math.abs(gap) <= 1, `帯から ${gap} px`);
+    assert.ok(drifts.length === 3 && Math.max(...drifts) < 3, `ずれ ${drifts}`);
+
+    await page.setViewportSize({ width: 1280, height: 900 });
+    assert.ok(await forms.locator(".tl-pinned").isHidden());
+  },
+);
+
 scenario("赤と緑は害と保護だけに使い、どちらの配色でも見分けられる", async (page) => {
   // 害も保護も初めから見えているページで測る。
   await page.goto("read-modify-write.html");

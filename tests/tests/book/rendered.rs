@@ -398,7 +398,11 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
     assert_eq!(told, pinned.frames.iter().skip(1).map(line).collect::<Vec<_>>(), "{id}");
 
     let outcome = first_in(figure, ".outcome")?;
-    assert!(words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
+    // 文節の中の空白は、折れない空白になっている。
+    assert!(
+        words(outcome).replace('\u{a0}', " ").ends_with(&format!(": {}", timeline.outcome)),
+        "{id}"
+    );
     // `outcome` でないほうのクラスは、害の有無を表す。
     let class = outcome.value().classes().find(|class| *class != "outcome");
     assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");

@@ -3,6 +3,7 @@
 //! 指す点、向き、離す長さの組をよい順に試し、空いている最初のところを選ぶ。
 //! 座標は SVG の整数である。
 
+use crate::phrases::phrases;
 use crate::svg::measure;
 
 /// 横と縦の座標。
@@ -249,19 +250,19 @@ fn trace(corners: &[Dot]) -> Vec<Dot> {
 
 /// 1 行の形と、中ほどの文節の切れ目で 2 行に折った形。
 fn shapes(words: &str) -> Vec<Vec<&str>> {
-    let is_kana = |letter: char| matches!(letter, 'ぁ'..='ん');
     let mut halves = Vec::new();
-    for (before, (at, after)) in words.chars().zip(words.char_indices().skip(1)) {
-        // ひらがなか読点のあとに、ほかの文字が来るところを、文節の切れ目とみなす。
-        if (is_kana(before) || before == '、') && !is_kana(after) && after != '、' {
-            halves.push(words.split_at(at));
+    let mut at = 0;
+    for phrase in phrases(words) {
+        if at > 0 {
+            halves.push((words[..at].trim_end(), &words[at..]));
         }
+        at += phrase.len();
     }
     // 長いほうの行が最も短くなる切れ目で折る。
     let folded =
         halves.into_iter().min_by_key(|(first, second)| measure(first).max(measure(second)));
     match folded {
-        Some((first, second)) => vec![vec![words], vec![first, second.trim_start()]],
+        Some((first, second)) => vec![vec![words], vec![first, second]],
         None => vec![vec![words]],
     }
 }

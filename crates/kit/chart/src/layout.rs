@@ -183,6 +183,23 @@ impl Layout {
         !flight.verdict.has_arrived() && self.lanes[flight.to].kind != Kind::Node
     }
 
+    /// 遅れて届いて拒否されたものに、届いた列で添える言葉。ほかの矢印では空。
+    /// 拒否されたものは宛先に何も残さないので、何が届いたのかを、送った手の言葉で繰り返す。
+    pub(crate) fn late_words(&self, flight: &Flight) -> String {
+        if flight.verdict != Verdict::No || flight.sent == flight.step {
+            return String::new();
+        }
+        let is_sending = |point: &&Point| (point.lane, point.step) == (flight.from, flight.sent);
+        let Some(Point { label, .. }) = self.points.iter().find(is_sending) else {
+            return String::new();
+        };
+        match label.chars().last() {
+            None => String::new(),
+            Some(last) if last.is_ascii() => format!("{label} が到着"),
+            Some(_) => format!("{label}が到着"),
+        }
+    }
+
     /// 名前の指すレーンの番号。
     pub(crate) fn lane(&self, name: &str) -> Option<usize> {
         self.lanes.iter().position(|lane| lane.name == name)

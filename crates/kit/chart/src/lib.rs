@@ -35,6 +35,7 @@ mod json;
 mod layout;
 mod model;
 mod pen;
+mod phrases;
 mod plain;
 mod plot;
 mod svg;
@@ -50,6 +51,7 @@ pub use model::{
     Arrow, Bar, Effect, Impact, Kind, Lane, Mark, State, Step, Stop, Timeline, VERSION, Verdict,
 };
 pub use pen::Pen;
+pub use phrases::{PHRASE_BREAK, UNITS, mark_phrases, phrases};
 pub use plain::harmless;
 pub use plot::{Axis, Plot};
 pub use table::{Cell, Status, Table, grouped};

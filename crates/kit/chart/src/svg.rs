@@ -18,6 +18,10 @@ use crate::model::{Impact, Timeline, Verdict};
 pub(crate) const ORDER: &str = "手";
 /// 害と保護の印の高さ。単位は SVG の座標(以下同じ)。
 pub(crate) const BADGE: usize = 22;
+/// 害と保護の印の、言葉のほかの幅。左に記号の 24 を、右に余白の 8 を取る。
+pub(crate) const AROUND_BADGE: usize = 32;
+/// 害と保護の印の、2 行目からの行の高さ。
+const BADGE_LINE: usize = 16;
 /// 矢じりの長さ。
 pub(crate) const HEAD_LENGTH: usize = 8;
 /// 手を打つものに置く印の半径。
@@ -203,14 +207,22 @@ impl Canvas {
         self.put(layer, badge.step, &effect(badge.impact, drawn));
     }
 
-    /// 害か保護の、記号と言葉。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
-    pub(crate) fn badge(&mut self, badge: &Badge, (x, y): (usize, usize), width: usize) {
+    /// 害か保護の、記号と、折った言葉 `lines`。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
+    pub(crate) fn badge(
+        &mut self,
+        badge: &Badge,
+        lines: &[String],
+        (x, y): (usize, usize),
+        width: usize,
+    ) {
         // 記号と言葉は、印の真ん中に寄せる。`left` から 24 までが、記号の場所である。
-        let left = x + (width - badge_width(badge)) / 2;
+        let left = x + (width - badge_width(lines)) / 2;
         let middle = y + BADGE / 2;
-        let drawn = rect("tl-badge", x, y, width, BADGE)
-            + &sign(badge.impact, left + 13, middle)
-            + &text("tl-badge-word", left + 24, middle + 5, &badge.label);
+        let mut drawn = rect("tl-badge", x, y, width, badge_height(lines));
+        drawn += &sign(badge.impact, left + 13, middle);
+        for (index, line) in lines.iter().enumerate() {
+            drawn += &text("tl-badge-word", left + 24, middle + 5 + index * BADGE_LINE, line);
+        }
         self.effect(Layer::Words, badge, &drawn);
     }
 
@@ -278,10 +290,8 @@ pub(crate) fn cursor(line: &str, top: usize, (width, height): (usize, usize)) ->
 /// 言葉の幅の見積もり。フォントは読者の環境で決まるので、測ることはできない。
 pub(crate) fn measure(text: &str) -> usize {
     let width = |letter: char| match letter {
-        // 折ってよいところを示す、幅のない空白。
-        '\u{200b}' => 0,
         // 半角でも、特に狭い文字と広い文字。
-        '.' | '\u{a0}' => 4,
+        '.' => 4,
         '@' | '<' | '≠' | '⊘' => EM,
         _ if letter.width() == Some(2) => EM,
         // 半角の文字。
@@ -359,9 +369,14 @@ pub(crate) fn bolt(x: usize, y: usize) -> String {
         + &path("tl-bolt", &format!("M{} {}l-6 7h3l-1 5l6 -7h-3z", x + 2, y - 6))
 }
 
-/// 害と保護の印に要る幅。言葉の左に記号の 24 を、右に余白の 8 を足す。
-pub(crate) fn badge_width(badge: &Badge) -> usize {
-    measure(&badge.label) + 32
+/// 言葉が `lines` の、害と保護の印に要る幅。
+pub(crate) fn badge_width(lines: &[String]) -> usize {
+    lines.iter().map(|line| measure(line)).max().unwrap_or_default() + AROUND_BADGE
+}
+
+/// 言葉が `lines` の、害と保護の印の高さ。
+pub(crate) fn badge_height(lines: &[String]) -> usize {
+    BADGE + lines.len().saturating_sub(1) * BADGE_LINE
 }
 
 /// 位置 `(x, baseline)` に書いた `words` の、取り消し線。
@@ -391,11 +406,11 @@ pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
     }
 }
 
-/// 判定の記号を、`space` を挟んでつけた、印の言葉。
-pub(crate) fn judged(point: &Point, space: char) -> String {
+/// 判定の記号を、後ろにつけた、印の言葉。
+pub(crate) fn judged(point: &Point) -> String {
     match point.verdict.map(Verdict::sign) {
         None | Some("") => point.label.clone(),
-        Some(sign) => format!("{}{space}{sign}", point.label),
+        Some(sign) => format!("{} {sign}", point.label),
     }
 }
 

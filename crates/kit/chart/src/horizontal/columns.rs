@@ -1,5 +1,7 @@
 //! 列の横の位置。どの言葉も隣と重ならない範囲で、できるだけ狭くする。
 
+use std::slice;
+
 use std::collections::BTreeMap;
 
 use super::geometry::{BESIDE, GAP, Side, flying, is_crossed, is_pierced};
@@ -77,7 +79,7 @@ fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
     }
     for badge in &layout.badges {
         // 印は列の `GAP` だけ左から始まるので、その分を引く。
-        let width = indent(layout, badge) + badge_width(badge) - GAP;
+        let width = indent(layout, badge) + badge_width(slice::from_ref(&badge.label)) - GAP;
         needs.push(need_before(badge.step, end, width, |step| badge_obstacle(layout, badge, step)));
     }
     // 帯の名前は、図の右端までに収める。

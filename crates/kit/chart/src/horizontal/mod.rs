@@ -263,7 +263,8 @@ impl<'a> Horizontal<'a> {
         let x = self.xs[badge.step] + indent(self.layout, badge) - GAP;
         let below = self.rows.ys[badge.lane] + under(self.layout, &self.notes, badge.lane);
         let y = below + ABOVE_BADGE + row * (BADGE + ABOVE_BADGE);
-        self.canvas.badge(badge, (x, y), badge_width(badge));
+        let lines = std::slice::from_ref(&badge.label);
+        self.canvas.badge(badge, lines, (x, y), badge_width(lines));
         self.mark_erased(badge, (x, y + BADGE / 2), below);
     }
 

@@ -93,11 +93,11 @@ impl Note {
     pub(super) fn distance(&self, layout: &Layout) -> usize {
         let Place { lane, step, side } = self.place;
         let kind = layout.lanes[lane].kind;
-        // 棒や箱の縁から、言葉までの隙間。途中にあるものの線があれば、その外側に書く。
+        // 棒や箱の縁から、言葉までの隙間。途中にあるものの線があれば、その封筒の外側に書く。
         let clear = match (kind, flying(layout, lane, step, side)) {
             (Kind::Store, None) => 9,
             (_, None) => 6,
-            (_, Some(line)) => line + 7,
+            (_, Some(line)) => line + 10,
         };
         // 文字は線の上に立つので、下の側では、その高さだけ余計に離す。
         let letter = if side == Side::Below { LETTER - 1 } else { 0 };
@@ -123,6 +123,8 @@ pub(super) fn notes(layout: &Layout) -> Vec<Note> {
     }
     for flight in &layout.flights {
         pile.add_verdict(flight);
+        let place = Place { lane: flight.from, step: flight.step, side: Side::Above };
+        pile.put(place, 0, Anchor::Middle, Ink::Mark(None), layout.late_words(flight));
     }
     // 同じところに印が続けば、2 つ目からは段の下に書く。
     let is_together = |one: &Point, next: &Point| one.lane == next.lane && one.step == next.step;
@@ -247,7 +249,7 @@ impl Pile<'_> {
     fn add_point(&mut self, point: &Point, side: Side) {
         let Point { lane, step, .. } = *point;
         let ink = Ink::Mark(point.verdict);
-        let label = judged(point, ' ');
+        let label = judged(point);
         if self.is_node(lane) {
             return self.put_inside(lane, step, ink, label);
         }

@@ -3,10 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use super::FLIGHT;
-use super::words::{
-    Cells, Said, add_seams, break_widths, fill, is_packed, lane_count, stand_faults,
-};
+use super::faults::Borrowed;
+use super::words::{Cells, Ink, Squeeze, break_widths, fill, least_width};
+use super::{FLIGHT, STACK};
 use crate::layout::Layout;
 use crate::model::{Kind, Lane};
 use crate::svg::measure;
@@ -16,7 +15,9 @@ pub(super) const WIDTH: usize = 324;
 /// レーンが [`FEW`] より多い図の幅。狭い画面では縮むが、文字は 11 px を下回らない。
 const CROWDED: usize = 386;
 /// [`WIDTH`] に収めるレーンの数。
-pub(super) const FEW: usize = 5;
+const FEW: usize = 5;
+/// レーンがこの数になると、余白を詰める。そうしないと、狭い画面で、文字が読めないほど縮む。
+const PACKED: usize = 8;
 /// 手の番号と時刻を書く左の余白の、もっとも狭い幅。
 const LEFT: usize = 46;
 /// 手の番号の真ん中。
@@ -30,7 +31,7 @@ pub(super) const AFTER: usize = 4;
 /// 棒の太さの半分。
 pub(super) const HALF: usize = 5;
 /// ノードの棒の太さの半分。
-pub(super) const NODE: usize = 9;
+pub(super) const NODE: usize = 7;
 /// ノードの棒の真ん中から、言葉までの幅。
 pub(super) const BESIDE_NODE: usize = NODE + 3;
 /// 時刻の右に空ける幅。
@@ -51,6 +52,8 @@ pub(super) struct Place {
     pub left: usize,
     /// 余白を含む幅。帯はほかのレーンに重ねて敷くので、0 になる
     pub width: usize,
+    /// 言葉に使える幅
+    pub room: usize,
 }
 
 impl Place {
@@ -72,30 +75,46 @@ enum Spacing {
 /// 1 つのレーンの幅と、そのときの手ごとの、言葉の行の数。
 struct Choice {
     width: usize,
+    /// `width` のうち、言葉に使える幅
+    room: usize,
     lines: Vec<usize>,
 }
 
+/// レーンの幅に数える、1 つの段落。
+struct Paragraph<'a> {
+    step: usize,
+    words: &'a str,
+    /// 右の空いたレーンから借りられる幅
+    borrowed: usize,
+}
+
 impl Columns {
-    /// `cells` の言葉が収まる位置。
-    /// 狭い画面からはみ出すなら、`cells` の長い語を折れるようにして、余白も詰める。
-    pub(super) fn fit(layout: &Layout, cells: &mut [Cells], unit: &str) -> Columns {
-        let spacing = if is_packed(layout) { Spacing::Tight } else { Spacing::Usual };
-        let mut columns = Columns::new(layout, cells, unit, spacing);
+    /// `cells` の言葉が収まる位置。狭い画面からはみ出すなら、余白を詰め、文節の途中でも折る。
+    pub(super) fn fit(layout: &Layout, cells: &[Cells], unit: &str) -> Columns {
         let room = if lane_count(layout) > FEW { CROWDED } else { WIDTH };
-        if columns.right() > room {
-            columns = Columns::new(layout, cells, unit, Spacing::Tight);
-        }
-        // 収まるまで、右のレーンから 1 つずつ、読みにくさの小さい折り方から許していく。
-        for loosen in [add_seams, add_seams, stand_faults] {
-            for lane in (0..layout.lanes.len()).rev() {
-                if columns.right() <= room {
-                    return columns;
-                }
-                loosen(cells, lane);
-                columns = Columns::new(layout, cells, unit, Spacing::Tight);
+        let lanes = 0..layout.lanes.len();
+        let choose = |lane, spacing, squeeze| choices(layout, cells, lane, spacing, squeeze);
+        let by_phrase =
+            |spacing| lanes.clone().map(move |it| choose(it, spacing, Squeeze::Phrases));
+        if !is_packed(layout) {
+            let usual = Vec::from_iter(by_phrase(Spacing::Usual));
+            let columns = Columns::new(layout, &usual, margin(layout, unit).max(LEFT));
+            if columns.right() <= room {
+                return columns;
             }
         }
-        columns
+
+        // 収まるまで、右のレーンから 1 つずつ、読みにくさの小さい詰め方から許していく。
+        let left = margin(layout, unit);
+        let mut tight = Vec::from_iter(by_phrase(Spacing::Tight));
+        for squeeze in [Squeeze::Numbers, Squeeze::Faults, Squeeze::Words] {
+            for lane in lanes.clone().rev() {
+                if left + tight.iter().map(|own| own[0].width).sum::<usize>() > room {
+                    tight[lane] = choose(lane, Spacing::Tight, squeeze);
+                }
+            }
+        }
+        Columns::new(layout, &tight, left)
     }
 
     /// 最後のレーンの、右の端。
@@ -103,15 +122,8 @@ impl Columns {
         self.places.last().map_or(self.left, Place::right)
     }
 
-    /// 余白を `spacing` で取り、[`WIDTH`] の残りをレーンに分ける。
-    fn new(layout: &Layout, cells: &[Cells], unit: &str, spacing: Spacing) -> Columns {
-        let left = match spacing {
-            Spacing::Usual => margin(layout, unit).max(LEFT),
-            Spacing::Tight => margin(layout, unit),
-        };
-        let choices: Vec<Vec<Choice>> =
-            (0..layout.lanes.len()).map(|lane| choices(layout, cells, lane, spacing)).collect();
-
+    /// 左の余白 `left` を除いた [`WIDTH`] を、レーンごとの選び方 `choices` から分ける。
+    fn new(layout: &Layout, choices: &[Vec<Choice>], left: usize) -> Columns {
         // いちばん狭い幅から始めて、行を減らせるかぎり、1 レーンずつ広げる。
         // どのレーンにも選び方は 1 つ以上あり、先頭がいちばん狭い。
         let mut chosen: Vec<&Choice> = choices.iter().map(|own| &own[0]).collect();
@@ -119,7 +131,7 @@ impl Columns {
             let used: usize = chosen.iter().map(|choice| choice.width).sum();
             WIDTH.saturating_sub(left + used)
         };
-        while let Some(best) = widening(&choices, &chosen, spare(&chosen)) {
+        while let Some(best) = widening(choices, &chosen, spare(&chosen)) {
             chosen[best.lane] = best.choice;
         }
 
@@ -129,11 +141,22 @@ impl Columns {
         let mut places = Vec::new();
         for (lane, choice) in layout.lanes.iter().zip(chosen) {
             let width = if lane.kind == Kind::Band { 0 } else { choice.width + even };
-            places.push(Place { left: next, width });
+            let room = choice.room + width - choice.width;
+            places.push(Place { left: next, width, room });
             next += width;
         }
         Columns { left, places }
     }
+}
+
+/// 幅を持つレーンの数。帯は数えない。
+fn lane_count(layout: &Layout) -> usize {
+    layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
+}
+
+/// レーンが多く、詰めて描く図か。
+fn is_packed(layout: &Layout) -> bool {
+    lane_count(layout) >= PACKED
 }
 
 /// 手の番号と時刻を書くのに要る幅。
@@ -155,62 +178,112 @@ fn margin(layout: &Layout, unit: &str) -> usize {
 }
 
 /// 言葉のほかに、レーンの列に要る幅。
-pub(super) fn around(lane: &Lane) -> usize {
+fn around(lane: &Lane) -> usize {
     match lane.kind {
         Kind::Band => 0,
         Kind::Store => AFTER * 2,
         Kind::Actor | Kind::Service => BEFORE + BESIDE + AFTER,
-        Kind::Node => BEFORE + BESIDE_NODE + AFTER / 2,
+        Kind::Node => BEFORE + BESIDE_NODE + AFTER,
     }
 }
 
 /// レーンの幅の選び方。狭いものから。どこかの言葉の折り方が変わる幅だけを挙げる。
-fn choices(layout: &Layout, cells: &[Cells], index: usize, spacing: Spacing) -> Vec<Choice> {
+fn choices(
+    layout: &Layout,
+    cells: &[Cells],
+    index: usize,
+    spacing: Spacing,
+    squeeze: Squeeze,
+) -> Vec<Choice> {
     let lane = &layout.lanes[index];
     // 帯はほかのレーンに重ねて敷くので、幅も行も取らない。
     if lane.kind == Kind::Band {
-        return vec![Choice { width: 0, lines: vec![0; cells.len()] }];
+        return vec![Choice { width: 0, room: 0, lines: vec![0; cells.len()] }];
     }
     let is_tight = spacing == Spacing::Tight;
-    let paragraphs: Vec<&Said> = cells.iter().flat_map(|row| &row[index]).collect();
-    let least = least_room(lane, &paragraphs, is_tight);
+    let paragraphs = paragraphs(layout, cells, index, squeeze);
+    // 名前と、折れない言葉が収まらない幅は、選べない。
+    let needs =
+        paragraphs.iter().map(|it| least_width(it.words, squeeze).saturating_sub(it.borrowed));
+    let least = needs.fold(name_room(lane, is_tight), usize::max);
 
     // 言葉に使える幅の候補と、その幅での手ごとの行の数。
-    let mut rooms: BTreeSet<usize> =
-        paragraphs.iter().flat_map(|said| break_widths(&said.words)).collect();
-    rooms.insert(least);
+    let mut rooms = BTreeSet::from([least]);
+    for Paragraph { words, borrowed, .. } in &paragraphs {
+        rooms.extend(break_widths(words).iter().map(|width| width.saturating_sub(*borrowed)));
+    }
     let lines_at = |room: usize| {
-        let count = |said: &Said| fill(&said.words, room).len();
-        cells.iter().map(|row| row[index].iter().map(count).sum()).collect()
+        let mut lines = vec![0; cells.len()];
+        for Paragraph { step, words, borrowed } in &paragraphs {
+            lines[*step] += fill(words, room + borrowed).len();
+        }
+        lines
     };
 
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
     let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
     let borrows = is_tight && next_lends;
-    let after = if lane.kind == Kind::Actor { AFTER } else { AFTER / 2 };
+    let after = if matches!(lane.kind, Kind::Actor | Kind::Node) { AFTER } else { AFTER / 2 };
     let mut padding = around(lane) - if borrows { after } else { 0 };
+    // それでも収まらなければ、ノードの両側をさらに詰める。
+    let mut nearby = layout.lanes.iter().take(index + 2).skip(index.saturating_sub(1));
+    if squeeze >= Squeeze::Faults && nearby.any(|it| it.kind == Kind::Node) {
+        padding -= AFTER / 2;
+    }
     // 箱には左の余白がないので、そこから遅れて届くものの線は、このレーンの中を下る。
     if !next_lends && layout.flights.iter().any(|it| it.from == index + 1 && it.sent != it.step) {
-        padding += FLIGHT;
+        padding += FLIGHT + STACK;
     }
     rooms
         .range(least..)
-        .map(|&room| Choice { width: room + padding, lines: lines_at(room) })
+        .map(|&room| Choice { width: room + padding, room, lines: lines_at(room) })
         .collect()
 }
 
-/// レーンの言葉に使える幅の下限。
-fn least_room(lane: &Lane, paragraphs: &[&Said], is_tight: bool) -> usize {
+/// レーン `lane` の幅に数える段落。棒の左に置ける故障の言葉は、数えない。
+fn paragraphs<'a>(
+    layout: &Layout,
+    cells: &'a [Cells],
+    lane: usize,
+    squeeze: Squeeze,
+) -> Vec<Paragraph<'a>> {
+    let mut paragraphs = Vec::new();
+    for (step, row) in cells.iter().enumerate() {
+        for said in &row[lane] {
+            let mut borrowed = 0;
+            if said.ink == Ink::Fault {
+                let spare = Borrowed::at(layout, row, (step, lane), &narrowest(layout, cells));
+                let fits_left = least_width(&said.words, Squeeze::Phrases) <= spare.left;
+                if fits_left && squeeze >= Squeeze::Faults {
+                    continue;
+                }
+                borrowed = spare.right;
+            }
+            paragraphs.push(Paragraph { step, words: &said.words, borrowed });
+        }
+    }
+    paragraphs
+}
+
+/// どう詰めても下回らない、レーンごとの幅。ほかのレーンの幅が決まる前に、借りられる幅を見積もる。
+fn narrowest(layout: &Layout, cells: &[Cells]) -> Vec<usize> {
+    let width = |(index, lane): (usize, &Lane)| {
+        let own = cells.iter().flat_map(|row| &row[index]).filter(|said| said.ink != Ink::Fault);
+        let room = own.map(|said| least_width(&said.words, Squeeze::Words)).max();
+        (room.unwrap_or_default() + around(lane)).saturating_sub(AFTER + AFTER / 2)
+    };
+    layout.lanes.iter().enumerate().map(width).collect()
+}
+
+/// レーンの名前を書くために、言葉に取っておく幅。
+fn name_room(lane: &Lane, is_tight: bool) -> usize {
     // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
     let spill = match lane.kind {
         Kind::Store if is_tight => AFTER * 2,
         Kind::Store => 0,
         _ => BESIDE,
     };
-    let name = measure(lane.brief()).saturating_sub(spill);
-    // 名前と、折れない 1 語が収まらない幅は、選べない。
-    let longest_word = paragraphs.iter().flat_map(|said| said.words.split(' ')).map(measure).max();
-    longest_word.unwrap_or_default().max(name)
+    measure(lane.brief()).saturating_sub(spill)
 }
 
 /// 1 つのレーンを広げる案。

@@ -2,26 +2,29 @@
 //! 狭い欄のための図で、横の図と同じ [`Layout`] から描く。
 //!
 //! 言葉を集め(`words.rs`)、それを折って収める列の幅(`columns.rs`)と行の高さ(`rows.rs`)を
-//! 決めてから、このファイルで描く。長さの単位は、どれも SVG の座標である。
+//! 決めてから、このファイルで描く。列をまたぐ言葉の場所は、`faults.rs` と `badges.rs` が決める。
+//! 長さの単位は、どれも SVG の座標である。
 //!
 //! 1 つの手([`Layout`] でいう列)が 1 つの行に、1 つのレーンが 1 つの列になる。
 
+mod badges;
 mod columns;
+mod faults;
 mod rows;
 mod words;
 
+use self::badges::Strip;
 use self::columns::{
     AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
 };
-use self::rows::{
-    BAND, LID, LINE, Row, STRIP, band_name, fault_drop, is_crossed, lifted, lowered, strips,
-};
+use self::faults::{PLATE, Plate};
+use self::rows::{BAND, LID, LINE, Row, band_name, fault_drop, is_crossed, lifted, lowered};
 use self::words::Ink;
 use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
 use crate::model::{Impact, Kind, Timeline, Verdict};
 use crate::svg::{
-    Align, Canvas, DOT, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width, bolt, circle, cursor,
-    inked, measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
+    Align, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, bolt, circle, cursor,
+    escape, inked, measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
 };
 
 /// レーンの名前を書く上の余白。
@@ -36,6 +39,8 @@ const FLIGHT: usize = 3;
 const STACK: usize = 4;
 /// 届いたものの矢の先と、棒や箱の縁の間。
 const TIP_GAP: usize = 2;
+/// 行の上の端と、値を失わせた害の印の間。
+const LOSS_GAP: usize = 3;
 /// 同じ時刻を示すかぎの線の、横の長さ。
 const HOOK: usize = 4;
 /// 時刻の文字の真ん中から、その下に引くかぎの線までの高さ。
@@ -58,6 +63,28 @@ impl Timeline {
         rows::align(&mut own.rows, &Vertical::new(other, &Layout::of(other)).rows);
         own.draw()
     }
+
+    /// 縦の図に重ねる、レーンの名前の HTML。図をスクロールする間、スタイルシートが画面の上に残す。
+    ///
+    /// SVG の中の要素は `position: sticky` にできない。名前は図にもあるので、文字としては持たない。
+    #[must_use]
+    pub fn vertical_names(&self) -> String {
+        let layout = Layout::of(self);
+        let figure = Vertical::new(self, &layout);
+        let mut names = String::new();
+        for (index, lane) in layout.lanes.iter().enumerate() {
+            let before = match lane.kind {
+                Kind::Band => continue,
+                Kind::Store => inked(lane.brief()) / 2,
+                Kind::Actor | Kind::Service | Kind::Node => HALF,
+            };
+            let x = figure.x(index).saturating_sub(before);
+            let name = escape(lane.brief()).replace('"', "&quot;");
+            names += &format!("<b style=\"--x:{x}\" data-name=\"{name}\"></b>");
+        }
+        let style = format!("--x:{};--width:{}", figure.time_x(), figure.width());
+        format!("<div class=\"tl-pinned\" style=\"{style}\" aria-hidden=\"true\">{names}</div>")
+    }
 }
 
 /// 位置の決まった、描いている途中の図。
@@ -72,9 +99,9 @@ struct Vertical<'a> {
 
 impl<'a> Vertical<'a> {
     fn new(timeline: &'a Timeline, layout: &'a Layout) -> Vertical<'a> {
-        let mut cells = words::cells(layout);
-        let columns = Columns::fit(layout, &mut cells, &timeline.unit);
-        let rows = rows::rows(layout, &cells, &columns.places, HEADER);
+        let cells = words::cells(layout);
+        let columns = Columns::fit(layout, &cells, &timeline.unit);
+        let rows = rows::rows(layout, &cells, &columns, HEADER);
         Vertical { timeline, layout, columns, rows, canvas: Canvas::default() }
     }
 
@@ -117,11 +144,16 @@ impl<'a> Vertical<'a> {
         let end = self.layout.end();
         // 線を印の高さに置くと、今の手の言葉に重なる。今の行と次の行の境に置く。
         let stops: Vec<usize> = self.rows[1..=end].iter().map(|row| row.top).collect();
-        // 列に分けきれなかった端数は、右の余白にする。さらに、右の縁に 1、下の縁に 2 を空ける。
-        let width = self.columns.right().max(WIDTH) + 1;
+        let width = self.width();
+        // 下の縁に 2 を空ける。
         let size = (width, self.y(end) + 2);
         let cursor = cursor(&format!("M0 0H{width}"), 0, size);
         self.canvas.finish(self.timeline, "tl-down", size, &stops, &cursor)
+    }
+
+    /// 図の幅。列に分けきれなかった端数は右の余白にし、さらに右の縁に 1 を空ける。
+    fn width(&self) -> usize {
+        self.columns.right().max(WIDTH) + 1
     }
 
     /// レーン `lane` の描き方。
@@ -131,7 +163,7 @@ impl<'a> Vertical<'a> {
 
     /// 棒の真ん中。箱では箱の真ん中。
     fn x(&self, lane: usize) -> usize {
-        let Place { left, width } = self.columns.places[lane];
+        let Place { left, width, .. } = self.columns.places[lane];
         if self.kind(lane) == Kind::Store { left + width / 2 } else { left + BEFORE }
     }
 
@@ -215,27 +247,39 @@ impl<'a> Vertical<'a> {
         }
     }
 
-    /// 害と保護の印。言葉の下に行を足し、起きたレーンの下に置く。失われた値があれば、それも示す。
+    /// 害と保護の印。値を失わせた害は、残った値ではなく、失われた値の側に置く。
     fn draw_badges(&mut self, step: usize) {
-        for (strip, alike) in strips(self.layout, step).iter().enumerate() {
-            // 同じ言葉の印は、それらのレーンにまたがる 1 つの印にする。`alike` は空にならない。
-            let places = || alike.iter().map(|badge| self.columns.places[badge.lane]);
-            let left = places().map(|place| place.left).min().unwrap_or_default();
-            let right = places().map(|place| place.right()).max().unwrap_or_default();
-            let width = badge_width(&alike[0]).max(right - left);
-            // 左の余白にかかるなら右へ、図からはみ出すなら左へ寄せる。
-            let rightmost = self.columns.right().saturating_sub(width);
-            let x = right.saturating_sub(width).max(self.columns.left).min(rightmost);
-            let y = self.rows[step].foot + strip * STRIP;
-            for badge in alike {
-                self.strike_out(badge);
+        let Row { top, foot, losses, strips, .. } = &self.rows[step];
+        for (mut y, strips) in [(top + LOSS_GAP, losses.clone()), (*foot, strips.clone())] {
+            for strip in &strips {
+                let Strip { badges, lines, left, width } = strip;
+                for badge in badges {
+                    self.strike_out(badge);
+                    self.point_at_lost(badge, y);
+                }
+                self.canvas.badge(&badges[0], lines, (*left, y), *width);
+                y += strip.height();
             }
-            self.canvas.badge(&alike[0], (x, y), width);
         }
     }
 
+    /// 上の縁が `top` の印から、箱の中の失われた値へ上る矢印。間にほかの言葉があれば、引かない。
+    fn point_at_lost(&mut self, badge: &Badge, top: usize) {
+        let Some(Span { lane, from, shape: Shape::Box, .. }) = badge.erased else { return };
+        let mut between = self.rows.iter().take(badge.step).skip(from + 1);
+        let is_blocked =
+            |row: &Row| !row.lines[lane].is_empty() || !row.faults[lane].lines.is_empty();
+        let (x, baseline) = self.origin(from, lane);
+        let tip = baseline + self.rows[from].lines[lane].len() * LINE - HEAD_LENGTH;
+        if top < tip + HEAD_LENGTH + TIP_GAP || between.any(is_blocked) {
+            return;
+        }
+        let line = path("tl-cause", &format!("M{x} {top}V{}", tip + SHAFT_GAP));
+        let head = Heading::Up.arrowhead("tl-cause-head", (x, tip));
+        self.canvas.effect(Layer::Flights, badge, &(line + &head));
+    }
+
     /// 失われた値に取り消し線を引き、枠線で囲む。
-    /// 印とつなぐ線は、枠線と見分けられる通り道がないので引かない。
     fn strike_out(&mut self, badge: &Badge) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
@@ -245,13 +289,13 @@ impl<'a> Vertical<'a> {
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
         for (index, line) in lines.filter(|(_, line)| line.ink == Ink::State) {
-            let drawn = strike((x, baseline + index * LINE), align, &line.display_text());
+            let drawn = strike((x, baseline + index * LINE), align, &line.words);
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
 
         // 区間がまだ続いていても、囲むのは値が失われた手までである。
         let until = span.to.min(badge.step);
-        let Place { left, width } = self.columns.places[lane];
+        let Place { left, width, .. } = self.columns.places[lane];
         let top = self.y(span.from);
         let height = self.y(until) - top;
         let half = if self.kind(lane) == Kind::Node { NODE } else { HALF };
@@ -269,7 +313,7 @@ impl<'a> Vertical<'a> {
         let end = self.y(span.to);
         let height = end - y;
         let tone = tone(span.tone);
-        let Place { left, width } = self.columns.places[span.lane];
+        let Place { left, width, .. } = self.columns.places[span.lane];
         let is_node = self.kind(span.lane) == Kind::Node;
         let bar = |class: &str, half: usize| {
             rect(&format!("{class}{tone}"), x - half, y, half * 2, height)
@@ -395,7 +439,7 @@ impl<'a> Vertical<'a> {
                 path("tl-note", &format!("M{} {y}h{NOTCH}", x - NOTCH / 2))
             }
             Kind::Store => {
-                let Place { left, width } = self.columns.places[point.lane];
+                let Place { left, width, .. } = self.columns.places[point.lane];
                 path("tl-note", &format!("M{left} {}h{width}", y - LID))
             }
         };
@@ -429,20 +473,24 @@ impl<'a> Vertical<'a> {
         (self.x(lane) + beside, baseline)
     }
 
-    /// 故障があれば、稲妻と、枠で囲んだ言葉。ほかのレーンを隠さないように、自分の列に収める。
+    /// 故障があれば、稲妻と、枠で囲んだ言葉。
     fn draw_fault(&mut self, step: usize, lane: usize) {
         let Row { y, lines, faults, .. } = &self.rows[step];
-        let words = Vec::from_iter(faults[lane].iter().map(|line| line.display_text()));
+        let Plate { lines: words, is_left } = &faults[lane];
         let Some(width) = words.iter().map(|line| inked(line)).max() else { return };
-        let (x, _) = self.origin(step, lane);
-        let (class, x, left, bolt) = match self.kind(lane) {
+        let (mut x, _) = self.origin(step, lane);
+        if *is_left {
+            x = self.columns.places[lane].left - width;
+        }
+        let (class, left, bolt) = match self.kind(lane) {
             Kind::Store => {
-                ("tl-value", x, x - width / 2, bolt(self.columns.places[lane].left, y - LID))
+                ("tl-value", x - width / 2, bolt(self.columns.places[lane].left, y - LID))
             }
-            _ => ("tl-word", x, x, bolt(self.x(lane), *y)),
+            _ => ("tl-word", x, bolt(self.x(lane), *y)),
         };
         let middle = y + fault_drop(self.layout, lines, lane, step);
-        let mut drawn = rect("tl-fault", left - 3, middle - 11, width + 6, words.len() * LINE + 6);
+        let height = words.len() * LINE + PLATE * 2;
+        let mut drawn = rect("tl-fault", left - PLATE, middle - 11, width + PLATE * 2, height);
         for (index, line) in words.iter().enumerate() {
             drawn +=
                 &text(&format!("{class} tl-fault-word"), x, middle + BASELINE + index * LINE, line);
@@ -460,7 +508,7 @@ impl<'a> Vertical<'a> {
                 Some(verdict) => format!("{class} tl-judged {}", verdict_class(verdict)),
                 None => class.to_owned(),
             };
-            drawn += &text(&class, x, baseline + index * LINE, &line.display_text());
+            drawn += &text(&class, x, baseline + index * LINE, &line.words);
         }
         self.canvas.put(Layer::Words, step, &drawn);
     }

@@ -1,13 +1,13 @@
 //! 手ごとの行の、縦の位置。行の高さは、いちばん多く折った言葉と、そこを通る矢印で決まる。
 
-use super::columns::{BEFORE, BESIDE, HALF, Place, around};
+use super::badges::{Strip, strips};
+use super::columns::{BEFORE, BESIDE, Columns, HALF, Place};
+use super::faults::{Plate, plate};
 use super::words::{Cells, Ink, Said};
-use crate::layout::{Badge, Layout, Shape, Span};
+use crate::layout::{Layout, Shape, Span};
 use crate::model::Kind;
-use crate::svg::{BADGE, measure};
+use crate::svg::measure;
 
-/// 害と保護の印を置く 1 行の高さ。
-pub(super) const STRIP: usize = BADGE + 5;
 /// 言葉の 1 行の高さ。
 pub(super) const LINE: usize = 15;
 /// 帯の名前の下に空ける高さ。
@@ -28,49 +28,61 @@ const HEADROOM: usize = 13;
 const TAIL: usize = 4;
 
 /// 縦の図の 1 行が占める高さと、そこに書く言葉。
+#[derive(Default)]
 pub(super) struct Row {
     /// 行の上の端
     pub top: usize,
     /// 印と矢印の縦の位置
     pub y: usize,
-    /// 言葉の下の端。害と保護の印は、この下に置く
+    /// 言葉の下の端
     pub foot: usize,
     /// レーンごとの、折った言葉
     pub lines: Cells,
-    /// レーンごとの、折った故障の言葉
-    pub faults: Cells,
+    /// レーンごとの、故障の言葉
+    pub faults: Vec<Plate>,
+    /// 値を失わせた害の印。`top` から並べて、失われた値の箱の終わりに重ねる
+    pub losses: Vec<Strip>,
+    /// ほかの害と保護の印。`foot` から並べる
+    pub strips: Vec<Strip>,
 }
 
 /// `top` から並べた、手 0 からの行。最後に、終わりの位置を足す。
-pub(super) fn rows(layout: &Layout, cells: &[Cells], places: &[Place], mut top: usize) -> Vec<Row> {
+pub(super) fn rows(
+    layout: &Layout,
+    cells: &[Cells],
+    columns: &Columns,
+    mut top: usize,
+) -> Vec<Row> {
+    let places = &columns.places;
     let mut rows = Vec::new();
     for (step, cell) in cells.iter().enumerate() {
         // レーンごとの言葉を、そのレーンの幅で折る。
         let mut lines = Cells::new();
-        let mut faults = Cells::new();
-        for (index, lane) in layout.lanes.iter().enumerate() {
-            let room = places[index].width.saturating_sub(around(lane));
-            let wrapped = cell[index].iter().flat_map(|said| said.wrap(room));
-            let (fault, others) = wrapped.partition(|line| line.ink == Ink::Fault);
-            lines.push(others);
-            faults.push(fault);
+        let mut faults = Vec::new();
+        for (lane, place) in places.iter().enumerate() {
+            let others = cell[lane].iter().filter(|said| said.ink != Ink::Fault);
+            lines.push(others.flat_map(|said| said.wrap(place.room)).collect());
+            faults.push(plate(layout, cell, (step, lane), places));
         }
+        let (losses, strips): (Vec<_>, Vec<_>) =
+            strips(layout, columns, step).into_iter().partition(Strip::is_loss);
 
-        // 上から、言葉、帯の名前、害と保護の印の順に積む。
+        // 上から、値を失わせた害の印、言葉、帯の名前、ほかの印の順に積む。
         let (above, mut below) = heights(layout, places, &lines, step);
-        for (lane, fault) in faults.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
-            below = below.max(fault_drop(layout, &lines, lane, step) + fault.len() * LINE);
+        for (lane, fault) in faults.iter().enumerate().filter(|(_, it)| !it.lines.is_empty()) {
+            below = below.max(fault_drop(layout, &lines, lane, step) + fault.lines.len() * LINE);
         }
         let band = band_name_height(layout, places, step);
-        let y = top + above;
+        let y = top + losses.iter().map(Strip::height).sum::<usize>() + above;
         // `PADDING` のうち `LID` の分は、印より上にもう取ってある。
         let foot = y + below + band + PADDING - LID;
-        rows.push(Row { top, y, foot, lines, faults });
-        top = foot + strips(layout, step).len() * STRIP;
+        let bottom = foot + strips.iter().map(Strip::height).sum::<usize>();
+        rows.push(Row { top, y, foot, lines, faults, losses, strips });
+        top = bottom;
     }
 
     // 終わりの行は言葉を持たず、最後まで続く棒の下の端だけを示す。
-    rows.push(Row { top, y: top + TAIL, foot: top, lines: Vec::new(), faults: Vec::new() });
+    rows.push(Row { top, y: top + TAIL, foot: top, ..Row::default() });
     rows
 }
 
@@ -110,8 +122,13 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (us
 
     // 箱には、言葉がなくても 1 行の高さを取る。
     let lanes = 0..layout.lanes.len();
-    let lowering = lanes.clone().map(|lane| lowered(layout, lane, step)).max();
-    let box_height = most_lines(&[Kind::Store]).max(1) * LINE + lowering.unwrap_or_default();
+    let boxes = lanes.clone().filter(|lane| layout.lanes[*lane].kind == Kind::Store);
+    let box_heights =
+        boxes.map(|lane| lines[lane].len().max(1) * LINE + lowered(layout, lane, step));
+    // 矢印の下には 1 行を空ける。ただし、害と保護の印は、判定から離さない。
+    let is_spaced = is_crossed(layout, step) && layout.badges_at(step).next().is_none();
+    let least = most_lines(&[Kind::Store]).max(1) + usize::from(is_spaced);
+    let box_height = box_heights.fold(least * LINE, usize::max);
 
     // 矢印のない行では、どの言葉も印の横から下へ書く。
     if !is_crossed(layout, step) {
@@ -198,12 +215,4 @@ pub(super) fn lifted(
         if goes_right { flight.to == lane + 1 && is_long } else { flight.to == lane }
     });
     if is_under { TIP } else { 0 }
-}
-
-/// その行の害と保護を、1 行に置くものごとに分けたもの。
-/// 続けて並ぶ同じ言葉は、レーンをまたいで 1 つにまとめる。
-pub(super) fn strips(layout: &Layout, step: usize) -> Vec<Vec<Badge>> {
-    let badges: Vec<Badge> = layout.badges_at(step).cloned().collect();
-    let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));
-    alike.map(<[Badge]>::to_vec).collect()
 }

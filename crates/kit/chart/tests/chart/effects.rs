@@ -1,6 +1,7 @@
 //! 害と保護の規則。起きた手にだけ印があり、失われた値には取り消し線が引かれること。
 
 use chart::{Effect, Impact, Kind, Lane, State, Timeline, Verdict};
+use roxmltree::Node;
 
 use crate::element::{extent, is, is_within, pieces, step_of};
 use crate::examples::{Builder, overwritten, protected, takeover};
@@ -19,13 +20,14 @@ fn only_a_step_with_an_effect_has_its_colour_and_it_has_its_sign_and_its_word() 
 /// 手 `step` の `impact` の印が、どれも色と、クラス `sign` の記号と、言葉を持つことを確かめる。
 fn assert_badges(parsed: &Parsed<'_>, step: usize, impact: Impact, sign: &str) {
     let badges = parsed.layout.badges.iter().filter(|it| it.step == step && it.impact == impact);
-    let mut wanted: Vec<&str> = badges.map(|badge| badge.label.as_str()).collect();
+    let mut wanted: Vec<String> = badges.map(|badge| badge.label.replace(' ', "")).collect();
 
     // 色のついた組から、言葉と記号を読み取る。
     let coloured: Vec<_> =
         parsed.of_step(step).filter(|it| is_within(it, impact.class())).collect();
-    let word_nodes = coloured.iter().filter(|node| is(node, "tl-badge-word"));
-    let mut written: Vec<&str> = word_nodes.filter_map(|node| node.text()).collect();
+    // 縦の図は言葉を折ることがあるので、印ごとにつなぎ、空白を除いて比べる。
+    let plates = coloured.iter().filter(|it| is(it, "tl-badge") && it.has_tag_name("rect"));
+    let mut written: Vec<String> = plates.map(|plate| words_of(plate).replace(' ', "")).collect();
     let signs = coloured.iter().filter(|node| is(node, sign)).count();
 
     assert_eq!(signs, written.len(), "{}: 手 {step}", parsed.name);
@@ -36,6 +38,11 @@ fn assert_badges(parsed: &Parsed<'_>, step: usize, impact: Impact, sign: &str) {
     assert_eq!(written, wanted, "{}: 手 {step}", parsed.name);
 }
 
+/// 印の下地 `plate` の組にある言葉を、つないだもの。
+fn words_of(plate: &Node<'_, '_>) -> String {
+    plate.next_siblings().filter(|it| is(it, "tl-badge-word")).filter_map(|it| it.text()).collect()
+}
+
 #[test]
 fn a_badge_holds_its_own_word_and_covers_no_other() {
     no_faults(&Form::BOTH, |parsed, faults| {
@@ -43,8 +50,9 @@ fn a_badge_holds_its_own_word_and_covers_no_other() {
         for badge in parsed.of_class("tl-badge").iter().filter(|node| node.has_tag_name("rect")) {
             let area = extent(badge);
             let met: Vec<_> = texts.iter().filter(|words| words.area.meets(area)).collect();
-            // 印にかかる言葉は、その中に収まった、印自身の言葉 1 つだけである。
-            if !matches!(met[..], [own] if own.is("tl-badge-word") && area.holds(own.area)) {
+            // 印にかかる言葉は、その中に収まった、印自身の言葉だけである。
+            let written: String = met.iter().map(|it| it.text.as_str()).collect();
+            if written != words_of(badge) || !met.iter().all(|own| area.holds(own.area)) {
                 faults.push(format!("{:?}", met.iter().map(|it| &it.text).collect::<Vec<_>>()));
             }
         }
@@ -84,15 +92,14 @@ fn every_lost_value_is_struck_from_the_step_that_loses_it() {
 }
 
 #[test]
-fn no_other_value_is_struck_and_only_the_horizontal_form_points_at_the_lost_one() {
+fn no_other_value_is_struck_and_an_arrow_points_at_the_lost_one() {
     for form in Form::BOTH {
         with(&overwritten(), form, |parsed| {
             // 手 6 の書き込みが、手 5 で書かれた値を消す。
             assert_eq!(parsed.of_class("tl-strike"), parsed.of_step_and_class(6, "tl-strike"));
             assert_eq!(struck(parsed, 6), ["B1 最大2"]);
             let causes = parsed.of_class("tl-cause");
-            let wanted = if form == Form::Horizontal { vec![Some(6)] } else { vec![] };
-            assert_eq!(causes.iter().map(step_of).collect::<Vec<_>>(), wanted);
+            assert_eq!(causes.iter().map(step_of).collect::<Vec<_>>(), [Some(6)]);
         });
     }
 }

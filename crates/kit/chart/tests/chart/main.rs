@@ -18,6 +18,7 @@ mod layout;
 mod ordinary;
 mod parsed;
 mod pen;
+mod phrases;
 mod plot;
 mod samples;
 mod svg;

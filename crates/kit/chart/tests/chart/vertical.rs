@@ -7,6 +7,7 @@ use roxmltree::Node;
 
 use crate::element::{extent, is, path, step_of, words};
 use crate::examples::{Builder, far_ahead, hand_over, lost_on_the_way, takeover};
+use crate::ordinary::stories;
 use crate::parsed::{Form, Parsed, each_in, no_faults, sorted, stories_in, with};
 
 /// 狭い画面の欄に収まる図の幅。レーンを並べる 324 に、右の縁の 1 を足したものである。
@@ -63,8 +64,8 @@ fn lane_count(parsed: &Parsed<'_>) -> usize {
 }
 
 #[test]
-fn a_story_with_eight_lanes_is_still_readable_in_a_narrow_column() {
-    let packed: Vec<_> = stories_in(Form::Vertical).filter(|it| lane_count(it) >= 8).collect();
+fn a_story_with_more_lanes_is_still_readable_in_a_narrow_column() {
+    let packed: Vec<_> = stories_in(Form::Vertical).filter(|it| lane_count(it) > 5).collect();
     assert!(!packed.is_empty());
     for parsed in packed {
         assert!(parsed.size().0 <= PACKED, "{}: {}", parsed.name, parsed.size().0);
@@ -344,4 +345,52 @@ fn spare_width_goes_to_the_lane_where_it_saves_the_most_lines() {
         .done();
     // 左の箱(手 1)は 2 行に折れ、右の箱(手 2 と 3)は 1 行に収まる。
     assert_eq!([1, 2, 3].map(|step| box_lines(&timeline, step).len()), [2, 1, 1]);
+}
+
+#[test]
+fn the_label_of_a_loss_lies_on_the_lost_value_and_not_on_the_one_that_survived() {
+    each_in(Form::Vertical, |parsed| {
+        let rows = parsed.middles();
+        for badge in &parsed.layout.badges {
+            let Some(span) = &badge.erased else { continue };
+            let words = parsed.of_step_and_class(badge.step, "tl-badge-word");
+            let lost = rows[span.from]..rows[badge.step];
+            let is_on_lost = words.iter().map(extent).any(|area| lost.contains(&area.bottom));
+            assert!(is_on_lost, "{}: {}", parsed.name, badge.label);
+        }
+    });
+}
+
+#[test]
+fn a_reason_stands_right_under_its_refusal_and_off_the_bar_of_another() {
+    let (_, timeline) = stories().iter().find(|(name, _)| name == "fencing::gc_pause").unwrap();
+    with(timeline, Form::Vertical, |parsed| {
+        let plates = parsed.of_class("tl-badge");
+        let reason = extent(plates.iter().find(|it| it.has_tag_name("rect")).unwrap());
+        let refusal = parsed.area_of("⊘ 拒否");
+        assert!((0..12).contains(&(reason.top - refusal.bottom)), "{reason:?} {refusal:?}");
+        assert!(!parsed.of_class("tl-holds").iter().any(|bar| extent(bar).meets(reason)));
+    });
+}
+
+#[test]
+fn no_line_is_one_japanese_letter_or_begins_with_a_unit_or_a_particle() {
+    for parsed in stories_in(Form::Vertical) {
+        // 見出しの「手」と「秒」は、どの手にも属さない。
+        let lines = parsed.elements().filter(|node| step_of(node).is_some());
+        for line in lines.filter_map(|node| node.text()) {
+            let is_lone =
+                line.chars().count() == 1 && line.starts_with(|it| ('ぁ'..='龠').contains(&it));
+            let is_parted = line.starts_with(['秒', '個', '台', 'を', 'が', 'の', 'は']);
+            assert!(!is_lone && !is_parted, "{}: {line}", parsed.name);
+        }
+    }
+}
+
+#[test]
+fn a_late_refusal_repeats_what_was_sent() {
+    let (_, timeline) = stories().iter().find(|(it, _)| it == "fencing::delayed_packet").unwrap();
+    for form in Form::BOTH {
+        assert!(form.draw(timeline).contains(">送信 97 が"), "{form:?}");
+    }
 }

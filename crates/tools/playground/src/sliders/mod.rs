@@ -9,7 +9,7 @@ mod picture;
 
 use std::ops::RangeInclusive;
 
-use chart::Impact;
+use chart::{Impact, mark_phrases};
 use snapshot_format::{Knob, Provenance, Slide};
 use track::engine::seconds;
 
@@ -41,7 +41,9 @@ pub(crate) fn slide(request: &str) -> Result<Slide, Error> {
     let [id, first, second] = parts[..] else { return Err(Error::UnknownRequest) };
     let slider = all().into_iter().find(|it| it.id == id).ok_or(Error::UnknownRequest)?;
     let values = [read(&slider.knobs[0], first)?, read(&slider.knobs[1], second)?];
-    Ok((slider.slide_at)(values))
+    let slide = (slider.slide_at)(values);
+    // 結末は、スクリプトがただの文字として書き直す。折る位置も、文字で示す。
+    Ok(Slide { outcome: mark_phrases(&slide.outcome), ..slide })
 }
 
 /// 単位 1 つ分の、[`Knob`] の値。

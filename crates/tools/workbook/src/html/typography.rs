@@ -1,5 +1,6 @@
 //! 原稿を HTML にするときの、文字の扱い。日本語は、文節の切れ目でだけ折れるようにする。
 
+use chart::{PHRASE_BREAK, mark_phrases, phrases};
 use mdbook_markdown::pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
@@ -28,55 +29,17 @@ pub(crate) fn is_wide(character: char) -> bool {
     character.width() == Some(2)
 }
 
-/// 1 字でも、前の言葉の終わりになる助詞。ほかの 1 字(食い違う、桁あふれ)は、言葉の途中である。
-const PARTICLES: &str = "はがをにとのもでへや";
-/// 狭い画面の見出しの 1 行に入らない複合語の、前半と後半。
-/// 継ぎ目で折らないと、半端なところで折れる。
-const COMPOUND_HEAD: &str = "リーダーレス";
-const COMPOUND_TAIL: &str = "レプリケーション";
+/// 狭い画面の見出しの 1 行に入らない複合語と、継ぎ目で折れるようにしたもの。
+const COMPOUND: [&str; 2] = ["リーダーレスレプリケーション", "リーダーレス<wbr>レプリケーション"];
 
-/// `text` を、行を折ってよいところで分ける。空白の後ろは、ブラウザが折るので分けない。
-///
-/// 平仮名の後ろで、漢字・片仮名・鉤括弧・英数字が始まるところが、文節の切れ目になる。
-fn phrases(text: &str) -> Vec<&str> {
-    let mut phrases = Vec::new();
-    let mut start = 0;
-    // 直前まで続いている平仮名。
-    let mut kana = Vec::new();
-    for (at, character) in text.char_indices() {
-        // 平仮名が 2 字以上続くか、1 字の助詞なら、文節はそこで終われる。
-        let ends_phrase = match kana[..] {
-            [] | [.., 'や', 'り'] => false,
-            [one] => PARTICLES.contains(one),
-            _ => true,
-        };
-        let (before, after) = text.split_at(at);
-        let is_joint = before.ends_with(COMPOUND_HEAD) && after.starts_with(COMPOUND_TAIL);
-        // WebKit は、`keep-all` では句読点の後ろでも折らない。
-        let follows_stop = before.ends_with(['、', '。']) && character.is_alphanumeric();
-        if is_joint || follows_stop || (ends_phrase && starts_phrase(character)) {
-            phrases.push(&text[start..at]);
-            start = at;
-        }
-        match character {
-            'ぁ'..='ん' => kana.push(character),
-            _ => kana.clear(),
-        }
-    }
-    phrases.push(&text[start..]);
-    phrases
-}
-
-/// 文節の頭になれる字か。漢字、片仮名、始めの鉤括弧、英数字が当てはまる。
-fn starts_phrase(character: char) -> bool {
-    matches!(character, '一'..='龠' | '々' | 'ァ'..='ヶ' | '「')
-        || character.is_ascii_alphanumeric()
+/// [`mark_phrases`] の置いた印を、`<wbr>` にする。
+fn with_breaks(marked: &str) -> String {
+    marked.replace(PHRASE_BREAK, "<wbr>").replace(COMPOUND[0], COMPOUND[1])
 }
 
 /// 文節の切れ目でだけ折れる HTML にする。スタイルシートの `word-break: keep-all` と合わせて使う。
 pub(crate) fn breakable(text: &str) -> String {
-    let phrases: Vec<String> = phrases(text).into_iter().map(escape).collect();
-    phrases.join("<wbr>")
+    with_breaks(&escape(&mark_phrases(text)))
 }
 
 /// HTML の中の片仮名の語を、途中で折れないようにする。
@@ -105,8 +68,7 @@ pub(crate) fn unbroken(html: &str) -> String {
 
 /// [`breakable`] で折ったときの、いちばん長い行の桁。
 pub(crate) fn folded_width(text: &str) -> usize {
-    let pieces = phrases(text).into_iter().flat_map(|phrase| phrase.split_inclusive([' ', '、']));
-    pieces.map(|piece| piece.trim_end().width()).max().unwrap_or(0)
+    phrases(text).iter().map(|phrase| phrase.trim_end().width()).max().unwrap_or(0)
 }
 
 /// 見出しを、文節の切れ目でだけ折れるようにする。
@@ -120,7 +82,7 @@ pub(crate) fn soften_headings(markdown: &str) -> String {
             Event::End(TagEnd::Heading(_)) => in_heading = false,
             // 文字参照のように、原稿と違う文字になるものは、そのままにする。
             Event::Text(text) if in_heading && markdown.get(range.clone()) == Some(&text) => {
-                out.replace(range, &phrases(&text).join("<wbr>"));
+                out.replace(range, &with_breaks(&mark_phrases(&text)));
             }
             _ => {}
         }
@@ -158,6 +120,6 @@ mod tests {
     fn plain_text_is_measured_and_broken_by_phrase() {
         // いちばん長い文節は「クラッシュから」で、全角 7 字である。
         assert_eq!(folded_width("クラッシュから次の取得まで"), 14);
-        assert_eq!(breakable("A < B の書き込み"), "A &lt; B の<wbr>書き込み");
+        assert_eq!(breakable("A < B の書き込み"), "A\u{a0}&lt;\u{a0}B\u{a0}の<wbr>書き込み");
     }
 }

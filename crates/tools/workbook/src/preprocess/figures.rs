@@ -37,6 +37,7 @@ pub(super) fn forms_with(timeline: &Timeline, down: &str) -> String {
     let label = escape(&timeline.title);
     let width = timeline.horizontal_width();
     let across = one_line(&timeline.horizontal());
+    let names = timeline.vertical_names();
     let down = one_line(down);
     // 横の図が収まる、いちばん狭い場所をクラスで伝える。
     let class = match width {
@@ -52,7 +53,7 @@ pub(super) fn forms_with(timeline: &Timeline, down: &str) -> String {
     format!(
         "<div class=\"tl-forms{class}{crowded}\" style=\"--w:{width}px\">\
          <div class=\"tl-scroll\" tabindex=\"0\" role=\"group\" aria-label=\"{label}\">{across}\
-         </div>{down}</div>{outcome}"
+         </div>{names}{down}</div>{outcome}"
     )
 }
 

@@ -6,7 +6,7 @@
 //! 組み替えると表として読み上げないブラウザがあるので、表の役割は `role` でも書く。
 
 use anyhow::Result;
-use chart::Status;
+use chart::{Status, UNITS};
 use mdbook_markdown::pulldown_cmark::html::push_html;
 use mdbook_markdown::pulldown_cmark::{Event, Tag, TagEnd};
 use unicode_width::UnicodeWidthStr as _;
@@ -32,31 +32,6 @@ const SIGN: usize = 3;
 const TINT: usize = 1;
 /// 狭い画面の本文の、行列の形に使う小さい字での桁。
 const MATRIX: usize = 58;
-/// 数の後ろに、空白をはさんで書く単位。
-const UNITS: [&str; 21] = [
-    "ミリ秒",
-    "秒",
-    "分",
-    "時間",
-    "日",
-    "年",
-    "手",
-    "回",
-    "度",
-    "倍",
-    "個",
-    "つ",
-    "件",
-    "行",
-    "か所",
-    "人",
-    // 例外 prh: 「2 台」の助数詞である
-    "台",
-    "ms",
-    "ppm",
-    "MB",
-    "GB",
-];
 /// 行が折れない空白。
 const GLUE: &str = "\u{a0}";
 
