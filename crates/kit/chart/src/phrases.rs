@@ -115,9 +115,9 @@ fn starts_phrase(before: &str, after: &str) -> bool {
     let kana = &before[before.trim_end_matches(is_hiragana).len()..];
     match after.chars().next() {
         _ if kana.is_empty() => false,
-        // 漢字は、送り仮名をはさんで 1 語になる(持ち主、やり直す)。
+        // 漢字は、前の平仮名と 1 語になる(持ち主、やり直す、べき等)。
         Some(next) if is_kanji(next) && kana.chars().count() == 1 => PARTICLES.contains(kana),
-        Some(next) if is_kanji(next) => !kana.ends_with("やり"),
+        Some(next) if is_kanji(next) => !kana.ends_with("やり") && !kana.ends_with("べき"),
         Some(next) => matches!(next, 'ァ'..='ヶ' | '「') || next.is_ascii_alphanumeric(),
         None => false,
     }

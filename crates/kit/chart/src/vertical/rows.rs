@@ -86,21 +86,25 @@ pub(super) fn rows(
     rows
 }
 
-/// 行の中のどの間隔も、隣の図の行 `others` より狭くならないように、`rows` を広げる。
+/// 行の上の端と印の高さが、隣の図の行 `others` とそろうように、`rows` を広げる。
 pub(super) fn align(rows: &mut [Row], others: &[Row]) {
-    let theirs = others.iter().flat_map(|row| [row.top, row.y, row.foot]);
+    let theirs = others.iter().flat_map(|row| [row.top, row.y]);
     // 短いほうの終わりの行は手ではないので、上の端だけをそろえる。
-    let mut theirs = theirs.take(rows.len().min(others.len()) * 3 - 2);
+    let mut theirs = theirs.take(rows.len().min(others.len()) * 2 - 1);
     // ここまでに、それぞれの図を下げた分。
     let mut own_shift = 0;
     let mut their_shift = 0;
-    for own in rows.iter_mut().flat_map(|row| [&mut row.top, &mut row.y, &mut row.foot]) {
-        if let Some(their) = theirs.next() {
-            let level = (*own + own_shift).max(their + their_shift);
-            own_shift = level - *own;
-            their_shift = level - their;
+    for row in rows {
+        for own in [&mut row.top, &mut row.y] {
+            if let Some(their) = theirs.next() {
+                let level = (*own + own_shift).max(their + their_shift);
+                own_shift = level - *own;
+                their_shift = level - their;
+            }
+            *own += own_shift;
         }
-        *own += own_shift;
+        // 言葉の下の端はそろえない。判定と、そのわけの印が離れてしまう。
+        row.foot += own_shift;
     }
 }
 
