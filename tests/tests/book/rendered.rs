@@ -154,6 +154,11 @@ fn words(element: ElementRef<'_>) -> String {
     element.text().collect()
 }
 
+/// 文節で折る文の文字。文節の中の折れない空白は、ふつうの空白に戻す。
+fn phrased_words(element: ElementRef<'_>) -> String {
+    words(element).replace('\u{a0}', " ")
+}
+
 /// `hidden` の要素を除いた文字。セルでは、狭いところでだけ見せる列の見出しが除かれる。
 fn shown_words(element: ElementRef<'_>) -> String {
     let texts = element.descendants().filter_map(|node| Some((node, node.value().as_text()?)));
@@ -252,7 +257,8 @@ fn every_demo_is_the_snapshots_of_its_two_stories() -> Result<()> {
                 let shown = shapes_in(drawings[index], "svg")?;
                 assert_eq!(shown, shapes_of(&drawn, "svg")?, "{story}");
             }
-            assert_eq!(words(first_in(html.root_element(), ".takeaway")?), lessons.concat());
+            let takeaway = first_in(html.root_element(), ".takeaway")?;
+            assert_eq!(phrased_words(takeaway), lessons.concat());
         }
     }
     assert!(seen > 0, "デモがない");
@@ -398,12 +404,7 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
     assert_eq!(told, pinned.frames.iter().skip(1).map(line).collect::<Vec<_>>(), "{id}");
 
     let outcome = first_in(figure, ".outcome")?;
-    // 文節の中の空白は、折れない空白になっている。
-    assert!(
-        words(outcome).replace('\u{a0}', " ").ends_with(&format!(": {}", timeline.outcome)),
-        "{id}"
-    );
-    // `outcome` でないほうのクラスは、害の有無を表す。
+    assert!(phrased_words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
     let class = outcome.value().classes().find(|class| *class != "outcome");
     assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");
     Ok(())
