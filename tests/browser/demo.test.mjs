@@ -233,8 +233,8 @@ scenario(
     // 最後の手では、違う値を並べ、同じ値は 1 つだけ見せる。
     await assertShown(demo, { action: "書込 92", 値: "無 97、有 92", 正しい値: 92 });
     assert.equal(await hashOf(page), `${DEMO}:${RETRIED}:both`);
-    const parts = await demo.locator(":is(.pl-next, .tl-badge-word, .outcome):visible").all();
-    // 進めるボタンが 1 つと、図ごとの印の言葉と結末である。
+    const parts = await demo.locator(":is(.pl-next, rect.tl-badge, .outcome):visible").all();
+    // 進めるボタンが 1 つと、図ごとの印と結末である。
     assert.equal(parts.length, 5);
     for (const part of parts) await assertOnScreen(part);
   },

@@ -405,6 +405,7 @@ fn the_figure_tells_its_pinned_data(figure: ElementRef<'_>, pinned: &Pinned) -> 
 
     let outcome = first_in(figure, ".outcome")?;
     assert!(phrased_words(outcome).ends_with(&format!(": {}", timeline.outcome)), "{id}");
+    // `outcome` でないほうのクラスは、害の有無を表す。
     let class = outcome.value().classes().find(|class| *class != "outcome");
     assert_eq!(class, timeline.impact().map(chart::Impact::class), "{id}");
     Ok(())
