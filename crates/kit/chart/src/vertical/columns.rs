@@ -225,9 +225,10 @@ fn choices(
     let borrows = is_tight && next_lends;
     let after = if matches!(lane.kind, Kind::Actor | Kind::Node) { AFTER } else { AFTER / 2 };
     let mut padding = around(lane) - if borrows { after } else { 0 };
-    // それでも収まらなければ、ノードの両側をさらに詰める。
+    // それでも収まらなければ、言葉の右をさらに詰める。数の多いノードの周りを、先にする。
     let mut nearby = layout.lanes.iter().take(index + 2).skip(index.saturating_sub(1));
-    if squeeze >= Squeeze::Faults && nearby.any(|it| it.kind == Kind::Node) {
+    let is_by_node = nearby.any(|it| it.kind == Kind::Node);
+    if squeeze == Squeeze::Words || (squeeze == Squeeze::Faults && is_by_node) {
         padding -= AFTER / 2;
     }
     // 箱には左の余白がないので、そこから遅れて届くものの線は、このレーンの中を下る。
