@@ -15,7 +15,7 @@ const SLIDERS = [
     name: "double-acquisition.html",
     knob: "リース期間",
     stops: [
-      { presses: 10, value: "30 秒", word: "消失" },
+      { presses: 20, value: "30 秒", word: "消失" },
       { presses: 1, value: "31 秒", word: "無事" },
     ],
   },

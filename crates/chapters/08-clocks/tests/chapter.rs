@@ -12,12 +12,15 @@ use scenario::*;
 use track::engine::{Harm, Run, Setup};
 use track::{Ms, Order};
 
+/// 事故の図の見せ方。結末はどれも同じなので、A の思い違いを描き分ける。
+const MISTAKES: View = View { shows_mistakes: true, ..View::MACHINE };
+
 // 時系列
 
 /// 前の章のプログラムで起こす事故。A の注文は 4 箱で、1 箱の検品に 4 秒かかる。
 #[test]
 fn a_long_order_outlives_its_lease() {
-    let mut run = Scenario::new(&restart::PROGRAM).ttl(10_000).view(View::MACHINE);
+    let mut run = Scenario::new(&restart::PROGRAM).ttl(10_000).view(MISTAKES);
     run.long_order(A, 3, 4, 4_000);
     run.wait(1_000);
     run.order(B, 5);
@@ -29,7 +32,7 @@ fn a_long_order_outlives_its_lease() {
     1   0         |     A 期限 10  (空き)  A: 取得、トークン 1
     2   0         |     A 期限 10  A       A: 検品
     3   4         |     A 期限 10  A       A: 検品
-    4   8         |     A 期限 10  A       A: 検品
+    4   8         |     A 期限 10  A       A: 検品、12 秒まで、期限を見ない
     5   10        |     (空き)     A       ロック: 失効
     6   10  !!    |  |  B 期限 20  A       B: 取得、トークン 2
     7   10  !!    |  |  B 期限 20  A と B  B: 検品
@@ -68,7 +71,7 @@ fn the_worker_renews_before_time_runs_out() {
 
 #[test]
 fn counting_from_the_reply_overruns_the_lease() {
-    let mut run = Scenario::new(&clocks::hearing::PROGRAM).ttl(10_000).view(View::MACHINE);
+    let mut run = Scenario::new(&clocks::hearing::PROGRAM).ttl(10_000).view(MISTAKES);
     run.long_order(A, 3, 3, 3_000);
     run.delay(A, Acquire, 2_000);
     run.wait(10_000);
@@ -80,13 +83,14 @@ fn counting_from_the_reply_overruns_the_lease() {
     0   0               (空き)     (空き)
     1   0               A 期限 10  (空き)  A: 取得、トークン 1
                                            ロック:【故障】2 秒の応答の遅れ
-    2   2         |     A 期限 10  (空き)  ロック: 1 手目の送信 -> A: 応答
-    3   2         |     A 期限 10  A       A: 検品
-    4   5         |     A 期限 10  A       A: 検品
-    5   8         |     A 期限 10  A       A: 検品
-    6   10        |     (空き)     A       ロック: 失効
-    7   10  !!    |  |  B 期限 20  A       B: 取得、トークン 2
-    8   10  !!    |  |  B 期限 20  A と B  B: 検品
+    2   2         |     A 期限 10  (空き)  ロック: 1 手目の送信 -> A: あと 10 秒
+    3   2         |     A 期限 10  (空き)  A: 期限 12 のつもり
+    4   2         |     A 期限 10  A       A: 検品
+    5   5         |     A 期限 10  A       A: 検品
+    6   8         |     A 期限 10  A       A: 検品、11 秒まで
+    7   10        |     (空き)     A       ロック: 失効
+    8   10  !!    |  |  B 期限 20  A       B: 取得、トークン 2
+    9   10  !!    |  |  B 期限 20  A と B  B: 検品
                                            【害】同時に検品
     結末: 【害】A が検品している最中に、B も検品機を使った
     ");
@@ -96,7 +100,7 @@ fn counting_from_the_reply_overruns_the_lease() {
 /// 同じ筋書きを、この章のプログラムで実行する。A の期限は 8 秒の時点である。
 #[test]
 fn the_deadline_counts_from_before_the_request() {
-    let mut run = Scenario::new(&clocks::PROGRAM).ttl(10_000).view(View::MACHINE);
+    let mut run = Scenario::new(&clocks::PROGRAM).ttl(10_000).view(MISTAKES);
     run.long_order(A, 3, 3, 3_000);
     run.delay(A, Acquire, 2_000);
     run.wait(10_000);
@@ -108,7 +112,7 @@ fn the_deadline_counts_from_before_the_request() {
     0   0               (空き)     (空き)
     1   0               A 期限 10  (空き)  A: 取得、トークン 1
                                            ロック:【故障】2 秒の応答の遅れ
-    2   2         |     A 期限 10  (空き)  ロック: 1 手目の送信 -> A: 応答
+    2   2         |     A 期限 10  (空き)  ロック: 1 手目の送信 -> A: あと 10 秒
     3   2         |     A 期限 10  A       A: 検品
     4   5         |     A 期限 10  A       A: 検品
     5   8         |     A 期限 18  (空き)  A: 延長
@@ -123,7 +127,7 @@ fn the_deadline_counts_from_before_the_request() {
 /// この章のワーカーのままで、`io.now()` だけが壁時計のように戻る。
 #[test]
 fn a_clock_that_steps_back_overruns_the_lease() {
-    let mut run = Scenario::new(&clocks::PROGRAM).ttl(10_000).view(View::MACHINE);
+    let mut run = Scenario::new(&clocks::PROGRAM).ttl(10_000).view(MISTAKES);
     run.long_order(A, 3, 4, 4_000);
     run.wait(6_000);
     run.step_clock(A, -5_000);
@@ -138,7 +142,7 @@ fn a_clock_that_steps_back_overruns_the_lease() {
     2   0         |     A 期限 10  A       A: 検品
     3   4         |     A 期限 10  A       A: 検品
     4   6         |     A 期限 10  A       A:【故障】時計が 5 秒戻った
-    5   8         |     A 期限 10  A       A: 検品
+    5   8         |     A 期限 10  A       A: 検品、12 秒まで、今は 3 秒のつもり
     6   10        |     (空き)     A       ロック: 失効
     7   10  !!    |  |  B 期限 20  A       B: 取得、トークン 2
     8   10  !!    |  |  B 期限 20  A と B  B: 検品

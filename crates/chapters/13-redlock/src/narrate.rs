@@ -64,10 +64,21 @@ impl Narrate for Cluster {
             }
 
             // `sent` を更新したあとで書く。すぐに届く `SET` の矢印は、この手から出るからである。
-            let mut narrator =
-                Narrator { cluster: self, actions, sent, number, before, after, step };
+            let mut narrator = Narrator {
+                cluster: self,
+                actions,
+                sent,
+                number,
+                before,
+                after,
+                step,
+                failure: None,
+            };
             narrator.tell(action);
             narrator.changes();
+            if let Some(failure) = narrator.failure.filter(|_| timeline.impact().is_none()) {
+                timeline.outcome = failure + harm::uneventful(&run);
+            }
             // 時刻が進んだだけの手は、図に載せない。
             if !narrator.step.words.is_empty() {
                 timeline.steps.push(narrator.step);
@@ -106,6 +117,8 @@ struct Narrator<'a> {
     before: State,
     after: State,
     step: Step,
+    /// この手で取得が失敗したわけ。結末の文の前に置く
+    failure: Option<String>,
 }
 
 impl Narrator<'_> {
@@ -221,23 +234,31 @@ impl Narrator<'_> {
 
         let label = "取得".to_owned();
         self.step.marks.push(Mark { lane: client.to_string(), label, verdict, is_fault: false });
-        if let Some(reason) = self.failure(replied, elapsed) {
-            self.step.mark(&client.to_string(), &reason);
-        }
+        let left = deadline.map_or(0, |at| at - now);
+        self.explain(client, replied, elapsed, left);
         self.step.fact("経過", elapsed.to_string());
-        self.step.fact("残り", deadline.map_or(0, |at| at - now).to_string());
+        self.step.fact("残り", left.to_string());
     }
 
-    /// 規則が取得を認めないわけ。条件を変えて規則に問い直し、それで認められるなら、その条件である。
-    fn failure(&self, granted: usize, elapsed: u64) -> Option<String> {
+    /// 取得の成否を分けた数を、印にする。
+    /// 失敗のわけは、条件を変えて規則に問い直し、それで認められるなら、その条件である。
+    fn explain(&mut self, client: Client, granted: usize, elapsed: u64, left: u64) {
         let rules = self.cluster.rules;
-        if rules.validity(granted, elapsed).is_some() {
-            return None;
+        let lane = client.to_string();
+        if rules.validity(granted, 0).is_none() {
+            if rules.validity(rules.nodes, 0).is_some() {
+                self.step.mark(&lane, &format!("成功 {granted} 台"));
+                self.failure = Some(format!("{client} は過半数に届かず、"));
+            }
+            return;
         }
-        if rules.validity(granted, 0).is_some() {
-            return Some("残り 0 秒".to_owned());
+        if elapsed > 0 {
+            self.step.mark(&lane, &format!("経過 {elapsed} 秒"));
+            self.step.mark(&lane, &format!("残り {left} 秒"));
         }
-        rules.validity(rules.nodes, 0).map(|_| format!("成功 {granted} 台"))
+        if rules.validity(granted, elapsed).is_none() {
+            self.failure = Some(format!("{client} は取得の途中で有効時間を使い切り、"));
+        }
     }
 
     /// 在庫の読み取りを書く。乱数で守るときは、その登録も書く。

@@ -77,7 +77,7 @@ fn a_written_scenario_goes_on_after_the_remedy_has_stopped_b() -> Result<()> {
     let a_holds = [Acquire(A, TWO), Count(A, TWO), Restart(N1)];
     let b_tries = [Acquire(B, ALL), Count(B, ALL), Read(B), Write(B)];
     let timeline = cluster.draw("", &[&a_holds[..], &b_tries].concat())?;
-    assert_eq!(timeline.outcome, "取得できたのは A だけだった");
+    assert_eq!(timeline.outcome, "B は過半数に届かず、取得できたのは A だけだった");
     Ok(())
 }
 

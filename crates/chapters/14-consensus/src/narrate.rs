@@ -32,6 +32,8 @@ struct Notes {
     changed: [usize; NODES.len()],
     /// ここまでに起きた害。起きた順で、同じ種類は初めの 1 回だけを持つ
     harms: Vec<Harm>,
+    /// 持ち主が重なるかどうかを分けたこと。結末の文の前半になる
+    cause: Option<String>,
 }
 
 /// この章の図に示す害。
@@ -93,6 +95,11 @@ impl Notes {
     /// 結末の文。最初の害を述べ、そのあとで持ち主が重なったなら、それも同じ文で述べる。
     fn outcome(&self) -> String {
         let overlapped = self.harms.contains(&Harm::TwoHolders);
+        match (&self.cause, &self.harms[..]) {
+            (Some(cause), [Harm::TwoHolders]) => return format!("{cause}、持ち主が 2 人になった"),
+            (Some(cause), []) => return format!("{cause}、持ち主は重ならなかった"),
+            _ => {}
+        }
         let words = match self.harms[..] {
             [Harm::TwoLeaders, ..] if overlapped => {
                 "同じタームにリーダーが 2 台でき、持ち主も 2 人になった"

@@ -161,7 +161,11 @@ impl Narrator {
 
     /// 故障の印を、それが起きたレーンに置く。
     fn failed(&mut self, step: &Transition<Batch>) {
-        let (mark, clause) = self.batch.cause();
+        let (mut mark, clause) = self.batch.cause();
+        // 出荷したことは、在庫を書くまでどこにも残らない。
+        if let (Fault::Crash, Phase::Shipped(_)) = (self.batch.fault, step.before.worker(A).phase) {
+            mark = "出荷を記録せずクラッシュ";
+        }
         let lane = match self.batch.fault {
             Fault::Crash | Fault::Pause | Fault::Delay => "A",
             Fault::StockFailover | Fault::StockSyncFailover => STOCK,

@@ -37,6 +37,9 @@ pub fn play(title: &str, way: Way, limits: &[usize]) -> Judged {
             pen.look(by, State::default());
             pen.end(now);
         }
+        if nth > 0 && !shop.acknowledged {
+            pen.mark(by, "再送を受信", &format!("ack のない注文が、{by} に再送された。"));
+        }
         let life = way.live(shop, crash);
         for (step, is_accepted, after) in life.steps {
             tell(&mut pen, by, step, is_accepted, [shop, after]);
@@ -70,7 +73,8 @@ fn progress(shop: Shop, end: End) -> Progress {
 
 /// ワーカー `by` が、`shop` の状態を残して落ちたことを書く。
 fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
-    pen.fault(by, "クラッシュ", &format!("{by} が落ちた。"));
+    let label = if shop.acknowledged { "クラッシュ" } else { "ack の前にクラッシュ" };
+    pen.fault(by, label, &format!("{by} が落ちた。"));
     pen.look(by, State::default().stopped(Some(Stop::Dead)));
     // 落ちなければ請求されたのに、次のワーカーは請求せずに終わるなら、注文はここで消えている。
     let next = way.live(shop, None);

@@ -54,6 +54,8 @@ struct Client<'a> {
     attempt: Option<&'a Action>,
     /// ジョブを始めて、まだ終えていないか
     is_in_job: bool,
+    /// 在庫の更新を、まだコミットしていないか
+    is_uncommitted: bool,
 }
 
 impl Client<'_> {
@@ -116,6 +118,9 @@ impl<'a> Narrator<'a> {
             Action::Acquired(name) => ("取得", &format!("が {name} を取得した")),
             Action::Refused(name) => ("取得 失敗", &format!("は {name} を取得できなかった")),
             Action::AcquireFailed(..) => ("取得 エラー", "の取得は、エラーになった"),
+            Action::Released(name) if self.clients[*by].is_uncommitted => {
+                ("COMMIT 前に解放", &format!("が、コミットしないまま {name} を解放した"))
+            }
             Action::Released(name) => ("解放", &format!("が {name} を解放した")),
             Action::ReleaseFailed(..) => ("解放 失敗", "の解放は、失敗した"),
             Action::Read(n) => (&format!("読取 {n}"), &format!("が読んだ。在庫は {n} 個")),
@@ -216,6 +221,7 @@ impl<'a> Narrator<'a> {
             Action::Expired(name) => {
                 self.holders.insert(name, None);
             }
+            Action::Wrote(_) => client.is_uncommitted = true,
             Action::Started => client.is_in_job = true,
             Action::Finished | Action::Cancelled => client.is_in_job = false,
             _ => {}
@@ -230,6 +236,7 @@ impl<'a> Narrator<'a> {
         }
 
         self.stock = Some(stock);
+        self.clients[by].is_uncommitted = false;
         self.pen.arrow([CLIENTS[by], RESOURCE], true, "");
 
         // この更新を、それまでに受理された更新と照らし合わせる。

@@ -1,6 +1,6 @@
 //! この章の図と表。`recorded/` にある、`lockcheck` の成績表から作る。
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 use redis_lock::steps::{COUNTED, GET_DEL, LOSING_DATA, OWN_SERVER, SETNX, SOLUTION};
 use redis_lock::{Recorded, libraries};
@@ -62,7 +62,15 @@ fn a_failover_breaks_even_the_solution() -> Result<()> {
 #[test]
 fn a_fault_after_setnx_leaves_the_lock_stuck() -> Result<()> {
     pinning::shows_a_record(".ci/cards --record");
-    let run = SETNX.violation(Try)?;
+    let mut run = SETNX.violation(Try)?;
+    // 送らなかったものは履歴に残らないので、プロキシの記録にないことを確かめて、A の最後の手に添える。
+    let requests = &SETNX.outcome(Try)?.findings[0].requests;
+    if !requests.iter().any(|it| it.text.starts_with("PEXPIRE")) {
+        let is_by_a = |step: &&mut chart::Step| step.marks.iter().any(|it| it.lane == "A");
+        let last = run.steps.iter_mut().rfind(is_by_a).context("A の手がない")?;
+        last.mark("A", "期限をつけずに戻る");
+        last.words += "PEXPIRE は送っていない。";
+    }
     pin_figure!(Figure::timeline("step_setnx__try", Provenance::Recording, run));
     Ok(())
 }

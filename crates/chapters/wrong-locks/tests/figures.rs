@@ -19,8 +19,9 @@ const FENCED: Program = fencing::PROGRAM;
 const SLOW: Order = Order { inspection: 8_000, ..Setup::STORY.order(A) };
 
 // 図の見せ方。トークンは、それが不具合に関わる図にだけ示す。
-const LOCK: View = View { tokens: Tokens::Hidden, ..View::LOCK };
-const STOCK: View = View { tokens: Tokens::Hidden, folds_reads: true, ..View::STOCK };
+const LOCK: View = View { tokens: Tokens::Hidden, shows_mistakes: true, ..View::LOCK };
+const STOCK: View =
+    View { tokens: Tokens::Hidden, folds_reads: true, shows_mistakes: true, ..View::STOCK };
 const TOKENS: View = View {
     tokens: Tokens::Compared,
     properties: STOCK.properties.with(Property::TokensIncrease),
@@ -224,7 +225,10 @@ fn a_watchdog_keeps_the_lock_for_a_hung_job() {
 
     assert_breaks(&wrong, Property::Progress);
     assert_keeps(&right, LOCK.properties);
-    pin_figure!(Figure::timeline("hung", Provenance::Model, draw(&wrong, LOCK)));
+    // 何もしないことは出来事にならないので、筋書きの与えた故障は、取得の手に書き添える。
+    let mut timeline = draw(&wrong, LOCK);
+    timeline.steps[1].fault(A.label(), "ジョブがハング");
+    pin_figure!(Figure::timeline("hung", Provenance::Model, timeline));
 }
 
 #[track_caller]

@@ -154,7 +154,14 @@ impl Sketch {
             return;
         };
         let is_yes = matches!(reply, Reply::Granted { .. } | Reply::Ok | Reply::Value(_));
-        self.pen.arrow_since(step, [destination(exchange.call), client.label()], is_yes, "応答");
+        let label = match reply {
+            Reply::Granted { left, .. } if self.view.shows_mistakes => {
+                format!("あと {}", self.when(left))
+            }
+            _ => "応答".to_owned(),
+        };
+        self.pen.arrow_since(step, [destination(exchange.call), client.label()], is_yes, &label);
+        self.actor(client).late_reply = Some(reply);
         self.pen.say(&format!("遅れていた応答が、{client} に届いた。"));
         self.update_belief(client, reply);
     }
@@ -435,7 +442,8 @@ impl Sketch {
         }
     }
 
-    /// 受理か拒否の理由になった、トークンの比較の式。見せない図では `None`。
+    /// 受理か拒否の前に置く、「1 < 2 なので」のようなトークンの比較。見せない図では `None`。
+    /// 比較と逆の応答には、「なのに」と書く。
     ///
     /// `max` は、ストアがそれまでに見た、いちばん大きいトークンである。受理の式にだけ使う。
     fn comparison(&self, request: Request, reply: Reply, max: Option<Token>) -> Option<String> {
@@ -444,9 +452,12 @@ impl Sketch {
             .filter(|_| self.view.tokens != Tokens::Hidden && !self.view.is_plain)?;
         match (reply, max) {
             (Reply::Ok, Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
-                Some(format!("{token} >= {max}"))
+                Some(format!("{token} >= {max} なので"))
             }
-            (Reply::Stale { max }, _) if token < max => Some(format!("{token} < {max}")),
+            (Reply::Stale { max }, _) if token < max => Some(format!("{token} < {max} なので")),
+            _ if !self.view.shows_mistakes => None,
+            (Reply::Ok, Some(max)) if token < max => Some(format!("{token} < {max} なのに")),
+            (Reply::Stale { max }, _) if token > max => Some(format!("{token} > {max} なのに")),
             _ => None,
         }
     }
@@ -470,7 +481,7 @@ impl Sketch {
 
         let is_accepted = exchange.reply == Some(Reply::Ok);
         if let Some(comparison) = &comparison {
-            self.pen.say(&format!("{comparison} なので"));
+            self.pen.say(comparison);
         }
         if is_accepted {
             self.pen.say(&format!("受理され、在庫は {} になった。", self.monitor.stock()));
@@ -553,7 +564,7 @@ pub(crate) fn destination(call: Call) -> &'static str {
 fn verdict_label(is_accepted: bool, comparison: Option<String>) -> String {
     let word = if is_accepted { "受理" } else { "拒否" };
     match comparison {
-        Some(comparison) => format!("{comparison} なので{word}"),
+        Some(comparison) => format!("{comparison}{word}"),
         None => word.to_owned(),
     }
 }

@@ -7,6 +7,7 @@
 mod exchanges;
 mod live;
 mod marks;
+mod mistakes;
 mod sketch;
 mod view;
 

@@ -82,6 +82,12 @@ pub(crate) struct Actor {
     pub(crate) read: Option<u64>,
     /// 検品の終わる時刻
     pub(crate) inspecting_until: Ms,
+    /// 時計を読んだことがあるか
+    pub(crate) has_read_clock: bool,
+    /// 時計の飛んだ長さの合計。負なら、戻っている
+    pub(crate) clock_step: i64,
+    /// 最後に遅れて届いた応答
+    pub(crate) late_reply: Option<Reply>,
     /// 取得を拒否されて、待っているか
     pub(crate) is_waiting: bool,
     /// 待ち始めた手
@@ -202,6 +208,9 @@ impl Sketch {
             What::Overdue | What::Audited(_) | What::Failed(_) => return,
         }
 
+        if let Some(exchange) = event.exchange().filter(|_| self.view.shows_mistakes) {
+            self.mark_mistake(event, exchange.call);
+        }
         // 更新の消失の印は、前に書いた手を指す。`written` は、印をつけてから進める。
         self.mark_findings(event, findings);
         if self.monitor.stock() != before.stock() {
@@ -313,7 +322,10 @@ impl Sketch {
         let label = &format!("時計が {}{direction}", self.when(by.unsigned_abs()));
         let predicate = format!("の{label}。");
         match clock {
-            Clock::Worker(client) => self.fault(client, label, &predicate),
+            Clock::Worker(client) => {
+                self.actor(client).clock_step += by;
+                self.fault(client, label, &predicate);
+            }
             Clock::Lock => self.pen.fault(LOCK, label, &format!("ロックサーバー{predicate}")),
         }
     }
@@ -401,12 +413,16 @@ impl Sketch {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
 
-        // 帯を描く。期限のないリースには、期限を添えない。
+        // 帯を描く。期限のないことは、それが誤りである図でだけ断る。
         let Some(Lease { client, token, .. }) = lease else {
             self.pen.look(LOCK, State::idle("(空き)"));
             return;
         };
-        let until = expiry.map(|expiry| format!(" 期限 {expiry}")).unwrap_or_default();
+        let until = match expiry {
+            Some(expiry) => format!(" 期限 {expiry}"),
+            None if self.view.shows_mistakes => " 期限なし".to_owned(),
+            None => String::new(),
+        };
         let has_token = self.view.tokens != Tokens::Hidden && self.is_crowded();
         let tag = if has_token { format!(" トークン {token}") } else { String::new() };
         let bar = State::solid(&format!("{client}{tag}{until}")).by(client.label());

@@ -31,6 +31,8 @@ pub struct View {
     pub shows_cleanup: bool,
     /// リクエストに添えた名前を、文で述べるか
     pub shows_names: bool,
+    /// 期限の思い違い、ロックのない読み取り、期限のないロックを、印で名指しするか
+    pub shows_mistakes: bool,
     /// 時刻を、秒に切り捨てずにミリ秒で描くか
     pub in_millis: bool,
     /// 読者が動かしている途中の実行なら、初めから並べておくレーン。
@@ -65,6 +67,7 @@ impl View {
         counts_polls: false,
         shows_cleanup: false,
         shows_names: false,
+        shows_mistakes: false,
         in_millis: false,
         live: &[],
         tells_every_harm: false,

@@ -48,7 +48,7 @@ impl Topology {
             narrator.pen.end(operation.completed);
         }
 
-        let outcome = outcome_line(outcome, narrator.has_overlapped);
+        let outcome = narrator.loss.unwrap_or(outcome_line(outcome, narrator.has_overlapped));
         Timeline { unit: "ミリ秒".to_owned(), outcome, ..narrator.pen.finish() }
     }
 
@@ -95,6 +95,8 @@ struct Narrator {
     ledger: Ledger,
     /// 有効な持ち主が 2 人になったことがある
     has_overlapped: bool,
+    /// 更新が消えたなら、そのわけを述べる結末
+    loss: Option<String>,
 }
 
 impl Narrator {
@@ -114,6 +116,7 @@ impl Narrator {
             stock: STOCK,
             ledger: Ledger::default(),
             has_overlapped: false,
+            loss: None,
         }
     }
 
@@ -235,8 +238,13 @@ impl Narrator {
         for (is_yes, words) in [(true, granted), (false, refused)] {
             let voted = self.nodes.iter().zip(votes).filter(|(_, vote)| **vote == Some(is_yes));
             let names: Vec<&str> = voted.map(|(node, _)| node.as_str()).collect();
+            // 同じ接続からの取得は、サーバーには同じ持ち主に見える。
+            let is_shared = self.topology == Topology::Pool
+                && is_yes
+                && self.owners.iter().any(|it| it.len() > 1);
+            let label = if is_shared { "同じ接続なので成功" } else { "" };
             for node in &names {
-                self.pen.arrow([&client.to_string(), node], is_yes, "");
+                self.pen.arrow([&client.to_string(), node], is_yes, label);
             }
             if !names.is_empty() {
                 self.pen.say(&format!("{} {words}", names.join("、")));
@@ -256,7 +264,7 @@ impl Narrator {
         };
         let (is_accepted, label, words) = match result {
             WriteResult::Accepted if observed.stock != left => {
-                (true, "未反映", "受理されたが、コミットするまでほかの接続には見えない。")
+                (true, "未コミット", "受理されたが、コミットするまでほかの接続には見えない。")
             }
             WriteResult::Accepted => (true, "受理", "受理された。"),
             WriteResult::Rejected => (false, refusal, "条件に合わず、拒否された。"),
@@ -270,20 +278,46 @@ impl Narrator {
         self.mark(client, &format!("書込 {left}"), &sent);
         self.pen.say(words);
         self.pen.arrow([&client.to_string(), RESOURCE], is_accepted, label);
-        self.judge_write(client, left, is_accepted);
+        self.judge_write(client, left, is_accepted, observed);
     }
 
     /// 受理された書き込みの害か、拒否が防いだ害の印を置く。
-    fn judge_write(&mut self, client: Client, left: i64, is_accepted: bool) {
+    fn judge_write(
+        &mut self,
+        client: Client,
+        left: i64,
+        is_accepted: bool,
+        observed: &Observation,
+    ) {
         let write = deduction(client, self.stock, left);
-        if is_accepted {
-            if let Some(harm) = self.ledger.accept(write, self.pen.number()) {
-                self.pen.effect(harm.effect(RESOURCE));
-            }
-        } else if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
+        let rival = WORKERS[1 - client as usize];
+        if !is_accepted {
             // 受理していれば、もう一方のワーカーの更新が消えていた。
-            let rival = WORKERS[1 - client as usize];
-            self.pen.effect(Effect::protection(RESOURCE, &format!("{rival} の更新を保護")));
+            if let Some(Discrepancy::Lost(_)) = self.ledger.check(write) {
+                self.pen.effect(Effect::protection(RESOURCE, &format!("{rival} の更新を保護")));
+            }
+            return;
+        }
+        let Some(harm) = self.ledger.accept(write, self.pen.number()) else { return };
+        self.pen.effect(harm.effect(RESOURCE));
+        if let Discrepancy::Lost(_) = harm {
+            self.loss =
+                self.cause(client, observed).map(|it| format!("{it}、{rival} の更新が消えた"));
+        }
+    }
+
+    /// 更新を消した `client` の書き込みが、止められなかったわけ。記録から分からなければ `None`。
+    fn cause(&self, client: Client, observed: &Observation) -> Option<String> {
+        let worker = self.workers[client as usize];
+        match (&observed.fence, self.workers.map(|it| it.token)) {
+            (Some(Fence::Token(_)), [Some(a), Some(b)]) if a == b => {
+                Some(format!("トークンがどちらも {a} で新旧を見分けられず"))
+            }
+            _ if self.has_overlapped => Some("持ち主が 2 人になり".to_owned()),
+            _ if worker.believes && !worker.is_unexpired => {
+                Some(format!("ロックを失った {client} の書き込みも受理され"))
+            }
+            _ => None,
         }
     }
 
@@ -296,7 +330,7 @@ impl Narrator {
             Fault::Unlink => ("同期が止まる", "へのレプリケーションが途切れた。"),
             Fault::Promote => ("昇格", "がプライマリに昇格した。"),
             Fault::Elect => ("当選", "が、新しいリーダーに選ばれた。"),
-            Fault::Reap => ("親を削除", "が、空になった親の znode を消した。"),
+            Fault::Reap => ("親ごと連番を削除", "が、空になった親の znode を消した。"),
         };
 
         // 文はあとで 1 つにまとめるので、ノードごとの印には添えない。

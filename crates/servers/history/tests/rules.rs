@@ -107,7 +107,7 @@ fn a_rejection_contains_the_harm_of_two_valid_holders() {
 }
 
 #[test]
-fn the_outcome_mentions_two_holders_only_if_no_update_was_harmed() {
+fn the_outcome_mentions_two_holders_whether_or_not_an_update_was_lost() {
     let outcome = |last| {
         let operations = [acquired(A), acquired(B), wrote(B, Accepted, 95), last];
         timeline(&operations).outcome
@@ -116,7 +116,25 @@ fn the_outcome_mentions_two_holders_only_if_no_update_was_harmed() {
         outcome(wrote(A, Rejected, 95)),
         "持ち主は 2 人になったが、A の書き込みは通らず、B の更新が残った"
     );
-    assert_eq!(outcome(wrote(A, Accepted, 97)), "受理された更新が、上書きされて消えた");
+    assert_eq!(outcome(wrote(A, Accepted, 97)), "持ち主が 2 人になり、B の更新が消えた");
+}
+
+#[test]
+fn a_lost_update_is_blamed_only_on_what_the_record_shows() {
+    let outcome = |tokens: [i64; 2], fence: Option<Fence>| {
+        let grant = |client, token| Event::Acquired { client, token: Some(token), votes: vec![] };
+        let events = [grant(A, tokens[0]), Event::Expired, grant(B, tokens[1])];
+        let mut operations = Vec::from(events.map(|it| operation(it, 100)));
+        operations.extend([wrote(B, Accepted, 95), wrote(A, Accepted, 97)]);
+        operations[4].observed.fence = fence;
+        timeline(&operations).outcome
+    };
+    let same = "トークンがどちらも 1 で新旧を見分けられず、B の更新が消えた";
+    assert_eq!(outcome([1, 1], Some(Fence::Token(1))), same);
+    // 行がトークンを比べないなら、同じトークンのせいではない。
+    assert_eq!(outcome([1, 1], None), "ロックを失った A の書き込みも受理され、B の更新が消えた");
+    let unlocked = [wrote(B, Accepted, 95), wrote(A, Accepted, 97)];
+    assert_eq!(timeline(&unlocked).outcome, "受理された更新が、上書きされて消えた");
 }
 
 /// 図に描かれる、害と保護の言葉。
@@ -213,7 +231,7 @@ fn an_accepted_write_that_others_cannot_see_yet_is_drawn_as_uncommitted() {
         let event = Event::Wrote { client: A, left, result: Accepted };
         drawn(event, &[], None).arrows.remove(0).label
     };
-    assert_eq!([97, 100].map(label), ["未反映", "受理"]);
+    assert_eq!([97, 100].map(label), ["未コミット", "受理"]);
 }
 
 #[test]

@@ -44,7 +44,7 @@ fn reword_redis(scenario: Scenario, operation: &Operation, step: &mut Step) {
 fn reword_database(operation: &Operation, step: &mut Step) {
     if operation.event == Event::Expired {
         "サーバーが A のロックの接続を切り、ロックが空いた。".clone_into(&mut step.words);
-        relabel(step, "切断");
+        relabel(step, "接続を切断");
     }
 }
 
@@ -52,11 +52,11 @@ fn reword_consul(scenario: Scenario, operation: &Operation, step: &mut Step) {
     match operation.event {
         Event::Expired if scenario == Scenario::PauseAndReap => {
             "A のセッションが失効し、キーが削除された。".clone_into(&mut step.words);
-            relabel(step, "失効 削除");
+            relabel(step, "失効 キーを削除");
         }
         Event::Busy(..) if operation.observed.lock_states == [LockState::Free] => {
             step.words.push_str("ロックは空いているが、lock-delay が過ぎていない。");
-            relabel(step, "まだ 拒否");
+            relabel(step, "lock-delay で拒否");
         }
         _ => {}
     }

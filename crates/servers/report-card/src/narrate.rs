@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline, harmless};
 use model_types::{Client, Clients, rival_lanes, show_believers};
 
-use crate::finding::Finding;
+use crate::finding::{Finding, Problem};
 use crate::protocol::Answer::*;
 use crate::protocol::Op::{self, *};
 use crate::protocol::Reply;
@@ -55,7 +55,12 @@ impl Finding {
         // 害の印は、まだ終えていない最後の手に置く。
         narrator.pen.effect(Effect::harm(&self.client.to_string(), self.problem.label()));
         narrator.end(self.at.saturating_sub(origin));
-        Timeline { unit: "ミリ秒".into(), outcome: self.sentence(), ..narrator.pen.finish() }
+        let mut outcome = self.sentence();
+        // 期限はサーバーの中にあって描けないので、時刻と比べられるように TTL を添える。
+        if self.problem == Problem::Early {
+            outcome += &format!("。TTL は {} ミリ秒である", self.ttl_ms);
+        }
+        Timeline { unit: "ミリ秒".into(), outcome, ..narrator.pen.finish() }
     }
 }
 
@@ -135,11 +140,8 @@ impl Narrator {
     /// いまの手を、全員の状態を添えて終える。`microseconds` は、最初の操作からの時刻である。
     fn end(&mut self, microseconds: u64) {
         for &client in &self.clients {
-            let state = if self.believers.has(client) {
-                State::hollow("つもり")
-            } else {
-                State::default()
-            };
+            let state =
+                if self.believers.has(client) { State::hollow("") } else { State::default() };
             self.pen.look(&client.to_string(), state.stopped(self.stops.get(&client).copied()));
         }
         show_believers(&mut self.pen, self.believers);

@@ -133,6 +133,9 @@ impl Stock {
         if self.guard != Guard::Version {
             self.pen.mark(name, &format!("トークン {token}"), "");
         }
+        if let Some(old) = expired {
+            self.pen.mark(old.name, "失効", "");
+        }
         self.pen.look(name, State::solid(""));
         self.end()
     }
@@ -304,8 +307,15 @@ impl Stock {
         label: &str,
         words: &str,
     ) -> Result<bool> {
+        let is_current = sent.version == self.row()?.version;
         let rows = self.update(sql, sent)?;
-        let answer = if rows == 0 { self.refusal(sql, sent)? } else { "受理".to_owned() };
+        let answer = match rows {
+            0 => self.refusal(sql, sent)?,
+            _ if is_current && self.guard == Guard::Version && self.is_zombie(who) => {
+                "一致するので受理".to_owned()
+            }
+            _ => "受理".to_owned(),
+        };
         self.pen.mark(who.name, label, &format!("{words}更新されたのは {rows} 行だった。"));
         self.pen.arrow([who.name, LANE], rows > 0, &answer);
         Ok(rows > 0)

@@ -91,7 +91,9 @@ impl Cluster {
                 tell_consequences(pen, step);
                 // 残り時間が 0 からリース期間に変わったなら、当選して数え直している。
                 if remaining(from) == [0, self.rules.lease] {
-                    mark(pen, &node_name(from), "数え直し", "は、リースを最初から数え直す。");
+                    let name = node_name(from);
+                    mark(pen, &name, "数え直し", "は、リースを最初から数え直す。");
+                    notes.cause = Some(format!("{name} は当選してからリースを数え直し"));
                 }
                 notes.assess_grants(pen, &step.events, step.before.valid());
             }
@@ -107,6 +109,12 @@ impl Cluster {
                 }
             }
             _ => self.tell(pen, step, notes),
+        }
+        // 数え始めたノードに、その期限を添える。
+        for id in NODES {
+            if let [0, left @ (1..)] = remaining(id) {
+                pen.mark(&node_name(id), &format!("期限 {}", notes.now + left), "");
+            }
         }
     }
 }

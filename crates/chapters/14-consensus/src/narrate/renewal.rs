@@ -30,10 +30,18 @@ fn words(step: &Transition<Renewals>) -> Option<(&'static str, &'static str, &'s
         Begin(node, Revocation) => (LANES[node], "失効", "が、A のリースを数え終えた。"),
         Confirm(node) => (LANES[node], "過半数に確認", "が、まだリーダーだと過半数に確かめた。"),
         Finish(node, Renewal) => (LANES[node], "応答", "が、延長に成功したと A に答えた。"),
+        Finish(node, Revocation) if is_early_revocation(step) => {
+            (LANES[node], "古い期限で破棄", "の送った破棄が、A の期限の前にコミットされた。")
+        }
         Finish(node, Revocation) => (LANES[node], "破棄", "の送った破棄がコミットされた。"),
         Acquire => ("B", "取得", "が取得した。"),
         Tick => return None,
     })
+}
+
+/// A の数える期限がまだ来ていないのに、そのリースを破棄した手か。
+fn is_early_revocation(step: &Transition<Renewals>) -> bool {
+    matches!(step.action, Finish(_, Revocation)) && step.after.remaining > 0
 }
 
 impl Narrate for Renewals {
@@ -84,7 +92,13 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
         Finish(node, Revocation) if node != step.after.leader => {
             pen.arrow([LANES[node], LANES[NEW]], true, "受理");
         }
+        Acquire => pen.arrow(["B", LANES[step.after.leader]], true, ""),
         _ => {}
+    }
+    if let Finish(node, _) = step.action
+        && is_early_revocation(step)
+    {
+        notes.cause = Some(format!("{} が A の延長を知らずに破棄し", LANES[node]));
     }
     show_timers(pen, &step.after, notes.now);
     notes.assess_grants(pen, &step.events, step.before.valid());

@@ -39,6 +39,9 @@ fn outcome(run: &Run) -> String {
             format!("2 台とも実行したが、在庫は正しく {stock} になった")
         }
         RIGHT => format!("在庫は {stock} になった"),
+        ..RIGHT => {
+            format!("実行済みの回だと知らずに繰り返し、{RIGHT} のはずの在庫が {stock} になった")
+        }
         _ => format!("在庫は {stock} になった。正しくは {RIGHT} である"),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use chart::Impact;
+use chart::{Impact, Timeline};
 use clocks::Case;
 use clocks::variants::{MARGIN_STEP, WITH_MARGIN};
 use snapshot_format::Provenance;
@@ -25,7 +25,7 @@ const FRAME: Frame = Frame {
     end: 15,
     interval: 5,
     per_second: ONE,
-    marks: &[("A", "解放", Above), ("B", "取得", Above), ("ロック", "失効", Below)],
+    marks: &[("A", "期限", Above), ("B", "取得", Below), ("ロック", "失効", Below)],
 };
 
 /// ドリフトとマージンをつまみにした図。ドリフトは、本文の例と同じ値から始める。
@@ -96,7 +96,8 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let stop = finish.map_or(0, |event| event.at);
 
     let view = View { tokens: Tokens::Hidden, in_millis: true, ..View::LOCK };
-    let timeline = draw(&run.story("ドリフトとマージン"), view);
+    let mut timeline = draw(&run.story("ドリフトとマージン"), view);
+    name_deadlines(&mut timeline, margin);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
     let outcome = outcome(is_harmful, stop, expiry);
     let words = vec![
@@ -107,6 +108,17 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     let missed = (stop < expiry).then_some(expiry);
     let svg = FRAME.draw(&timeline, missed);
     Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
+}
+
+/// A の解放とリースの失効を、それぞれの時計が数えた長さで呼び直す。`margin` はミリ秒である。
+fn name_deadlines(timeline: &mut Timeline, margin: Ms) {
+    for mark in timeline.steps.iter_mut().flat_map(|step| &mut step.marks) {
+        if mark.label.starts_with("解放") {
+            mark.label = format!("期限: A の時計で {} 秒", seconds(LEASE * ONE - margin));
+        } else if mark.label == "失効" {
+            mark.label = format!("失効: サーバーの時計で {LEASE} 秒");
+        }
+    }
 }
 
 /// 結末の行。`stop` は A が検品をやめた時刻、`expiry` はリースの期限である。

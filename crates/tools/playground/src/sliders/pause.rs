@@ -32,7 +32,7 @@ pub(super) fn slider() -> Slider {
         caption: "A は在庫を読んだ直後に止まり(縞)、再開したら書いて解放する。\
                   B はロックが空くとすぐに取得し、2 秒の検品のあとで書く。"
             .to_owned(),
-        knobs: [seconds_knob("リース期間", 5..=40, 20), seconds_knob("停止の長さ", 2..=60, 30)],
+        knobs: [seconds_knob("リース期間", 5..=40, 10), seconds_knob("停止の長さ", 2..=60, 30)],
         slide_at,
     }
 }

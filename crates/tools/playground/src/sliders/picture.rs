@@ -3,7 +3,7 @@
 //! 本の時系列の図は、手の数と実行の長さで大きさも目盛りも変わるので、つまみを動かすと跳ねる。
 //! ここでは同じ [`Layout`] を、値によらない座標に置く。言葉も、帯の上か下の決まった側に書く。
 
-use chart::{Badge, Kind, Layout, Shape, Span, Timeline};
+use chart::{Badge, Kind, Layout, Point, Shape, Span, Timeline};
 use track::engine::seconds;
 
 /// 図の幅。幅 360 px の画面の本文と同じである。単位は SVG の座標(以下同じ)。
@@ -51,7 +51,7 @@ impl Frame {
     /// `missed` は、実行では来なかった期限の時刻である。あとどれだけで害になったかを、破線で示す。
     pub(super) fn draw(&self, timeline: &Timeline, missed: Option<u64>) -> String {
         let picture = Picture { frame: self, layout: Layout::of(timeline) };
-        let Layout { spans, badges, .. } = &picture.layout;
+        let Layout { spans, faults, badges, .. } = &picture.layout;
         // あとに描いたものが上に重なる。
         let mut body = picture.axis();
         body.extend(spans.iter().map(|span| picture.span(span)));
@@ -59,6 +59,7 @@ impl Frame {
             body += &picture.deadline(time);
         }
         body += &picture.marks();
+        body.extend(faults.iter().map(|fault| picture.fault(fault)));
         body.extend(badges.iter().map(|badge| picture.badge(badge)));
         let height = picture.foot() + SCALE_HEIGHT;
         let title = &timeline.title;
@@ -112,7 +113,7 @@ impl Picture<'_> {
             // 二重取得の帯は、自分の線を持たない。
             if lane.kind != Kind::Band {
                 drawn += &path("tl-lane", &format!("M{LEFT} {}H{RIGHT}", self.y(number)));
-                drawn += &text("tl-name", LEFT - 6, self.y(number) + BASELINE, &lane.name);
+                drawn += &text("tl-name", LEFT - 11, self.y(number) + BASELINE, &lane.name);
             }
         }
         drawn + &path("tl-link", &format!("M{LEFT} {foot}H{RIGHT}"))
@@ -171,9 +172,21 @@ impl Picture<'_> {
                 Side::Below => (y - HALF, y + HALF + 15),
             };
             drawn += &path("tl-note", &format!("M{x} {top}v{}", HALF * 2 + 3));
-            drawn += &text("tl-label", x, baseline, &point.label);
+            let middle = x.min(WIDTH - width(&point.label) / 2);
+            drawn += &text("tl-label", middle, baseline, &point.label);
         }
         drawn
+    }
+
+    /// 故障の稲妻と、その上の言葉。
+    fn fault(&self, fault: &Point) -> String {
+        let x = self.x(fault.step);
+        let y = self.y(fault.lane);
+        let length = width(&fault.label) + 8;
+        format!(r#"<circle class="tl-fault" cx="{x}" cy="{y}" r="8"/>"#)
+            + &path("tl-bolt", &format!("M{} {}l-6 7h3l-1 5l6 -7h-3z", x + 2, y - 6))
+            + &path("tl-fault", &format!("M{x} {}h{length}v-17H{x}z", y - HALF - 2))
+            + &text("tl-label tl-fault-word", x + length / 2, y - HALF - 6, &fault.label)
     }
 
     /// 来なかった期限 `time` を示す、最初のレーンの破線と言葉。
@@ -185,16 +198,38 @@ impl Picture<'_> {
             + &text("tl-label", x, HEADING_BASELINE, &words)
     }
 
-    /// 害の印。何の害かは、図のすぐ下の結末の行が述べる。
+    /// 害の印。値が消えたならそれを消した手に、そうでなければ二重取得の帯の中に置く。
+    /// 何の害かは、図のすぐ下の結末の行が述べる。
     fn badge(&self, badge: &Badge) -> String {
-        let x = self.x(badge.step);
-        let y = self.y(badge.lane);
+        let band = self.layout.spans.iter().find(|span| span.shape == Shape::Band);
+        let (x, y) = match (&badge.erased, band) {
+            (None, Some(band)) => {
+                (self.x(band.from).midpoint(self.x(band.to)), TOP + LINE_OFFSET + ROW / 2)
+            }
+            _ => (self.x(badge.step), self.y(badge.lane)),
+        };
         let class = badge.impact.class();
+        let erased = badge.erased.as_ref().map(|span| self.erased(span)).unwrap_or_default();
+        let circle = format!(r#"<circle class="tl-badge" cx="{x}" cy="{y}" r="9"/>"#);
         // 丸の中に、幅 8 の × を描く。
         let cross = path("tl-cross", &format!("M{} {}l8 8m0 -8l-8 8", x - 4, y - 4));
-        format!(
-            r#"<g class="{class}"><circle class="tl-badge" cx="{x}" cy="{y}" r="9"/>{cross}</g>"#
-        )
+        format!(r#"<g class="{class}">{erased}{circle}{cross}</g>"#)
+    }
+
+    /// 消えた値の囲みと、取り消し線。箱に収まらない値は、箱の下に書く。
+    fn erased(&self, span: &Span) -> String {
+        let left = self.x(span.from);
+        let right = self.x(span.to);
+        let middle = left.midpoint(right);
+        let mut y = self.y(span.lane);
+        let mut drawn =
+            path("tl-erased", &format!("M{left} {}H{right}v{}H{left}z", y - HALF, HALF * 2));
+        if right - left < MIN_LABELED_WIDTH {
+            y += HALF + 11;
+            drawn += &text("tl-value", middle, y + BASELINE, &span.label);
+        }
+        let length = width(&span.label) + 4;
+        drawn + &path("tl-strike", &format!("M{} {y}h{length}", middle - length / 2))
     }
 
     /// 手 `step` の横の座標。最後の手より後ろは、右端になる。
@@ -217,6 +252,11 @@ impl Picture<'_> {
         let above = self.layout.lanes[..lane].iter().filter(|it| it.kind != Kind::Band);
         TOP + above.count() as u64 * ROW
     }
+}
+
+/// `words` のおよその幅。
+fn width(words: &str) -> u64 {
+    words.chars().map(|letter| if letter.is_ascii() { 7 } else { 13 }).sum()
 }
 
 /// `class` に、クライアントの色のクラスを足す。

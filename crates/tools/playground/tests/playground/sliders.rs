@@ -76,6 +76,11 @@ fn an_update_is_lost_exactly_when_the_pause_reaches_the_lease() -> Result<()> {
     pin("pause", pinning::enclosing_function(|| ()))?;
     sweep("pause", |[lease, pause], slide| {
         assert_eq!(slide["class"], if pause >= lease { HARM } else { SAFE }, "{lease} {pause}");
+        // 消えた値は、箱がどれだけ狭くても、取り消し線をつけて見せる。
+        let svg = text(slide, "svg");
+        let shows_loss = [">95<", ">97<", "tl-strike"].iter().all(|it| svg.contains(it));
+        assert_eq!(shows_loss, pause >= lease, "{lease} {pause}");
+        assert!(svg.contains("tl-bolt"), "{lease} {pause}");
         assert!(text(slide, "note").contains(&format!(" {} 秒", lease / 1000)), "{slide}");
     })
 }
