@@ -119,7 +119,7 @@ impl<'a> Narrator<'a> {
             Action::Refused(name) => ("取得 失敗", &format!("は {name} を取得できなかった")),
             Action::AcquireFailed(..) => ("取得 エラー", "の取得は、エラーになった"),
             Action::Released(name) if self.clients[*by].is_uncommitted => {
-                ("COMMIT 前に解放", &format!("が、コミットしないまま {name} を解放した"))
+                ("未コミットで解放", &format!("が、コミットしないまま {name} を解放した"))
             }
             Action::Released(name) => ("解放", &format!("が {name} を解放した")),
             Action::ReleaseFailed(..) => ("解放 失敗", "の解放は、失敗した"),

@@ -56,7 +56,7 @@ fn reword_consul(scenario: Scenario, operation: &Operation, step: &mut Step) {
         }
         Event::Busy(..) if operation.observed.lock_states == [LockState::Free] => {
             step.words.push_str("ロックは空いているが、lock-delay が過ぎていない。");
-            relabel(step, "lock-delay で拒否");
+            relabel(step, "失効直後 拒否");
         }
         _ => {}
     }

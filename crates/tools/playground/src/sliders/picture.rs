@@ -59,7 +59,10 @@ impl Frame {
             body += &picture.deadline(time);
         }
         body += &picture.marks();
-        body.extend(faults.iter().map(|fault| picture.fault(fault)));
+        for fault in faults {
+            // 故障の長さはつまみが示すので、長さのつかない、手の短い言葉を使う。
+            body += &picture.fault(fault, &timeline.steps[fault.step].action);
+        }
         body.extend(badges.iter().map(|badge| picture.badge(badge)));
         let height = picture.foot() + SCALE_HEIGHT;
         let title = &timeline.title;
@@ -178,15 +181,15 @@ impl Picture<'_> {
         drawn
     }
 
-    /// 故障の稲妻と、その上の言葉。
-    fn fault(&self, fault: &Point) -> String {
+    /// 故障の稲妻と、その上の言葉 `label`。
+    fn fault(&self, fault: &Point, label: &str) -> String {
         let x = self.x(fault.step);
         let y = self.y(fault.lane);
-        let length = width(&fault.label) + 8;
+        let length = width(label) + 8;
         format!(r#"<circle class="tl-fault" cx="{x}" cy="{y}" r="8"/>"#)
             + &path("tl-bolt", &format!("M{} {}l-6 7h3l-1 5l6 -7h-3z", x + 2, y - 6))
             + &path("tl-fault", &format!("M{x} {}h{length}v-17H{x}z", y - HALF - 2))
-            + &text("tl-label tl-fault-word", x + length / 2, y - HALF - 6, &fault.label)
+            + &text("tl-label tl-fault-word", x + length / 2, y - HALF - 6, label)
     }
 
     /// 来なかった期限 `time` を示す、最初のレーンの破線と言葉。
