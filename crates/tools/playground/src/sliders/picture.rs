@@ -196,7 +196,7 @@ impl Picture<'_> {
     fn deadline(&self, time: u64) -> String {
         let x = self.frame.x_at(time);
         // `seconds` はミリ秒を受け取る。
-        let words = format!("期限 {}", seconds(time * 1_000 / self.frame.per_second));
+        let words = format!("リースの期限 {}", seconds(time * 1_000 / self.frame.per_second));
         path("tl-transit", &format!("M{x} {TOP}v{}", LINE_OFFSET + HALF))
             + &text("tl-label", x, HEADING_BASELINE, &words)
     }
