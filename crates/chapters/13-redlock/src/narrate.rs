@@ -44,6 +44,7 @@ impl Narrate for Cluster {
         // どれも、起きるまでは手 0 を指しておく。
         let mut sent = [0; 2];
         let mut written = 0;
+        let mut failures = String::new();
         for (at, &Transition { action, before, after, .. }) in run.iter().enumerate() {
             let number = timeline.steps.len();
             let mut step = Step::at(after.now(), "");
@@ -76,13 +77,14 @@ impl Narrate for Cluster {
             };
             narrator.tell(action);
             narrator.changes();
-            if let Some(failure) = narrator.failure.filter(|_| timeline.impact().is_none()) {
-                timeline.outcome = failure + harm::uneventful(&run);
-            }
+            failures.extend(narrator.failure);
             // 時刻が進んだだけの手は、図に載せない。
             if !narrator.step.words.is_empty() {
                 timeline.steps.push(narrator.step);
             }
+        }
+        if timeline.impact().is_none() {
+            timeline.outcome.insert_str(0, &failures);
         }
         Ok(timeline)
     }
