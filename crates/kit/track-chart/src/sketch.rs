@@ -413,7 +413,7 @@ impl Sketch {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
 
-        // 帯を描く。期限のないことは、それが誤りである図でだけ断る。
+        // 帯を描く。期限のないことは、それが誤りである図にだけ書く。
         let Some(Lease { client, token, .. }) = lease else {
             self.pen.look(LOCK, State::idle("(空き)"));
             return;
