@@ -3,6 +3,9 @@
 use std::io;
 use std::path::PathBuf;
 
+// フォルダーを移したら、ビルドし直させる。わけは `crates/kit/workspace-hack` にある。
+const _: Option<&str> = option_env!("BOOK_FOLDER");
+
 /// ワークスペースのルート。
 #[must_use]
 pub fn root() -> PathBuf {

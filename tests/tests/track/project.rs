@@ -1,5 +1,6 @@
 //! 読者のプロジェクトを作り、読者が打つコマンドを動かす。本に載せる出力も、ここで固定する。
 
+mod folders;
 mod keeping;
 mod pasting;
 mod slips;
@@ -256,6 +257,7 @@ fn the_commands_print_what_the_book_shows() -> Result<()> {
 
     // ステップ 3 と 4 の、それぞれの事故。
     project.solve(3)?;
+    project.mark_passed(3)?;
     project.pin("accident_3", "accident 3", FAILS)?;
     project.solve(4)?;
     project.pin("accident_4", "accident 4", SUCCEEDS)?;
@@ -270,6 +272,7 @@ fn the_commands_print_what_the_book_shows() -> Result<()> {
     project.solve(9)?;
     project.pin("explore", "explore 2", SUCCEEDS)?;
     project.pin("finish", "finish", SUCCEEDS)?;
+    assert!(!project.cargo("explore 0", SUCCEEDS)?.contains("cargo finish"));
     project.edit("worker", "Request::Register { token }", "Request::Read")?;
     project.pin("counterexample", "explore 2", FAILS)
 }
@@ -302,9 +305,6 @@ fn every_accident_happens_on_real_processes_until_its_step_is_solved() -> Result
         let printed = project.cargo(&format!("accident {step}"), FAILS)?;
         assert!(printed.contains("正しくは 92"), "{printed}");
     }
-    // 本をビルドするまでは、図の描き方を知らせる。
-    fs::write(project.path(".cargo/book"), "./not-built")?;
-    assert!(project.cargo("accident 7", FAILS)?.contains("cargo run -- build"));
     Ok(())
 }
 

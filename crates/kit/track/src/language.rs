@@ -20,7 +20,7 @@ pub struct Language {
     pub interpreter: &'static [&'static str],
     toolchain: Toolchain,
     /// 判定の仮想の時計では動かないものの名前と、代わりに使うものを述べる文
-    unsupported: &'static [(&'static [&'static str], &'static str)],
+    unsupported: &'static [(&'static [&'static str], Alternative)],
 }
 
 /// 言語の処理系。
@@ -33,14 +33,34 @@ struct Toolchain {
     oldest: [u32; 2],
 }
 
-// `Language::unsupported` の、使えないわけと代わりを述べる文。
-const REAL_SLEEP: &str = "判定の時計は進まない。待つには、io の sleep を使う。";
-const OWN_THREAD: &str =
-    "判定は、自分で作ったスレッドを動かせない。保存も延長も、同じ流れの中で行う。";
-const REAL_CLOCK: &str =
-    "判定の時計とは合わない。サーバーは引数の now を、ワーカーは io の now を使う。";
-const RANDOM: &str = "判定が、同じ実行を繰り返せなくなる。\
-    重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。";
+/// 使えないものの、わけと代わりを述べる文。サーバーには `io` がないので、代わりが違う。
+#[derive(Debug, PartialEq)]
+struct Alternative {
+    in_worker: &'static str,
+    in_server: &'static str,
+}
+
+const REAL_SLEEP: Alternative = Alternative {
+    in_worker: "判定の時計は進まない。待つには、io の sleep を使う。",
+    in_server: "タイマーは動かない。リクエストが届いたときに、引数の now を期限と比べる。",
+};
+const OWN_THREAD: Alternative = Alternative {
+    in_worker: "判定は、自分で作ったスレッドを動かせない。延長も、同じ流れの中で行う。",
+    in_server: "スレッドは動かない。保存も、引数の now と期限の比較も、handle の中で行う。",
+};
+const REAL_CLOCK: Alternative = Alternative {
+    in_worker: "判定の時計とは合わない。時刻は、io の now で読む。",
+    in_server: "判定の時計とは合わない。時刻は、ロックサーバーに渡される引数の now を使う。",
+};
+const RANDOM: Alternative = Alternative {
+    in_worker: "判定が、同じ実行を繰り返せなくなる。\
+        重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。",
+    in_server: "判定が、同じ実行を繰り返せなくなる。トークンは、カウンターから作る。",
+};
+const ASYNC: Alternative = Alternative {
+    in_worker: "io の操作は終わるまで戻らないので、async と await は使わない。",
+    in_server: "handle は応答をそのまま返すので、async と await は使わない。",
+};
 
 /// Rust だけは判定とリンクするなど扱いが違うので、ほかのモジュールも見分けられるようにする。
 pub const RUST: Language = Language {
@@ -88,7 +108,7 @@ const PYTHON: Language = Language {
     toolchain: Toolchain { name: "Python", command: ["python3", "--version"], oldest: [3, 10] },
     unsupported: &[
         (&["time.sleep"], REAL_SLEEP),
-        (&["async def"], "io の操作は終わるまで戻らないので、async と await は使わない。"),
+        (&["async def"], ASYNC),
         // `Thread` を継承したクラスは、基底クラスの名前か import で見つける。
         (&["Thread(", "threading.Thread", "import Thread", "Timer(", "asyncio."], OWN_THREAD),
         (
@@ -148,11 +168,13 @@ impl Language {
     }
 
     /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
-    pub fn objection(&self, line: &str) -> Option<String> {
+    /// `is_server` は、ワーカーでなく、ロックサーバーかストアの行であることを表す。
+    pub fn objection(&self, line: &str, is_server: bool) -> Option<String> {
         let code = self.code(line);
-        for (names, remedy) in self.unsupported {
+        for (names, alternative) in self.unsupported {
             if let Some(name) = names.iter().find(|name| mentions(code, name)) {
-                return Some(format!("{} がある。{remedy}", name.trim()));
+                let remedy = if is_server { alternative.in_server } else { alternative.in_worker };
+                return Some(format!("{} がある。\n{remedy}", name.trim()));
             }
         }
         None

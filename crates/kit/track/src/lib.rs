@@ -20,6 +20,7 @@
 
 mod disk;
 pub mod engine;
+pub mod folders;
 mod io;
 pub mod judge;
 pub mod language;

@@ -18,7 +18,7 @@ use crate::io::{Call, Order};
 use crate::process::{self, read_line};
 use crate::program::Program;
 use crate::protocol::{Ms, Name, Reply, Request, Role};
-use crate::relay;
+use crate::{folders, relay, terminal};
 
 const USAGE: &str = "使い方:
   cargo lockd        ロックサーバーを起動する(リース期間は 10 秒)
@@ -49,10 +49,15 @@ pub fn main(program: Program) -> ExitCode {
     let outcome = match words[..] {
         // 別のプロセスにいるエンジンから、このプログラムを動かす。
         ["host"] => process::host(program).map_err(Into::into),
+        // 本のフォルダーで打つはずの `cargo run` は、ここでは、このプログラムを起動してしまう。
+        [] => Err(format!("{}\n\n{USAGE}", folders::send_to_book("cargo run")).into()),
+        ["exercise" | "serve" | "build" | "epub" | "pdf", ..] => {
+            Err(folders::send_to_book(&format!("cargo run -- {}", words.join(" "))).into())
+        }
         _ => run(&program, &words),
     };
     if let Err(error) = outcome {
-        eprintln!("{error}");
+        eprintln!("{}", terminal::with_remedy(&error.to_string()));
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
@@ -125,11 +130,11 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
         TryLockError::Error(error) => format!("{} をロックできない({error})。", path.display()),
     })?;
 
-    let mut text = String::new();
-    file.read_to_string(&mut text)?;
+    let mut bytes = Vec::new();
+    file.read_to_end(&mut bytes)?;
     // 改行のない最後の行は、書いている途中で落ちた跡である。
-    text.truncate(text.rfind('\n').map_or(0, |end| end + 1));
-    file.set_len(text.len() as u64)?;
+    bytes.truncate(bytes.iter().rposition(|it| *it == b'\n').map_or(0, |end| end + 1));
+    file.set_len(bytes.len() as u64)?;
     file.seek(SeekFrom::End(0))?;
 
     // 前のプロセスが fsync の前に落ちていても、これから読ませる記録は、もう消えないようにする。
@@ -139,7 +144,7 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
     #[cfg(unix)]
     File::open(directory)?.sync_all()?;
 
-    let Ok(records) = text.lines().map(parse_record).collect() else {
+    let Ok(records) = String::from_utf8_lossy(&bytes).lines().map(parse_record).collect() else {
         return Err(format!("記録が壊れている。{} を消して始め直す。", directory.display()).into());
     };
     Ok((file, records))
@@ -159,9 +164,7 @@ fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome
             Operation::Sync => file.sync_all(),
         };
         // 失敗した `fsync` は、やり直して成功しても、書けたことにならない。
-        result.map_err(|error| {
-            format!("ディスクに書けないので、終了する({error})。空きと権限を確かめる。")
-        })?;
+        result.map_err(|error| format!("ディスクに書けないので、終了する({error})。"))?;
     }
     Ok(reply)
 }

@@ -9,6 +9,8 @@ mod language;
 #[allow(dead_code)]
 #[path = "../src/terminal/notice.rs"]
 mod notice;
+#[path = "../src/terminal/remedy.rs"]
+mod remedy;
 
 use std::env;
 use std::error::Error;
@@ -23,7 +25,7 @@ type Outcome<T> = Result<T, Box<dyn Error>>;
 
 fn main() -> ExitCode {
     start().unwrap_or_else(|error| {
-        eprintln!("{error}");
+        eprintln!("{}", remedy::with_remedy(&error.to_string()));
         ExitCode::FAILURE
     })
 }

@@ -1,4 +1,4 @@
-//! 依存クレートの機能(features)をそろえるためだけのクレート。中身は `Cargo.toml` にある。
+//! cargo がビルドし直す範囲を整えるクレート。依存クレートの機能(features)を、`Cargo.toml` でそろえる。
 //!
 //! cargo は、選んだパッケージが求める機能だけを有効にして依存クレートをビルドする。
 //! たとえば `syn` の機能は `cargo test` と `cargo test -p lease` で違う。
@@ -10,3 +10,7 @@
 //! 足りない機能があれば、`.ci/run test` が「ビルドし直した」と知らせる。
 //! どの機能かは、`cargo tree -e features` を `--workspace` と `-p lease` で比べれば分かる。
 //! cargo の設定 `resolver.feature-unification` が安定版に入れば、このクレートは要らなくなる。
+
+// cargo は、フォルダーを移してもビルドし直さないので、テストと insta に埋め込まれたパスが古いまま残る。
+// 場所の入った環境変数に依存させて、ここに依存するクレートをビルドし直させる。
+const _: Option<&str> = option_env!("BOOK_FOLDER");

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context as _, Result, bail, ensure};
+use track::folders::{BOOK_RECORD, command_in};
 use track::judge::{LAST, STEPS};
 use track::language::{Language, RUST};
 use track::process::Backend;
@@ -55,6 +56,12 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Result<()> {
         _ => bail!(USAGE),
     };
     ensure!(!directory.is_empty() && !directory.starts_with('-'), USAGE);
+    // サブフォルダーから見た `../my-lock` は、本の隣でなく、本の中を指す。
+    ensure!(
+        current == root || Path::new(directory).is_absolute(),
+        "cargo track new は、本のフォルダーの直下で実行する。\n  {}",
+        command_in(root, &format!("cargo track new {directory} --lang {}", name.to_lowercase()))
+    );
     let is_named = |it: &&Language| it.name.eq_ignore_ascii_case(name) || it.extension == name;
     let language = Language::ALL.into_iter().find(is_named);
     let language = language.context(USAGE)?;
@@ -69,34 +76,62 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Result<()> {
 
 /// 本 `root` から作り、いまもあるプロジェクトの場所。古い順に並ぶ。
 pub fn projects(root: &Path) -> Vec<String> {
+    let mut places = recorded_places(root);
+    places.retain(|place| is_project(place));
+    places
+}
+
+/// 本 `root` が控えている、プロジェクトの場所。
+fn recorded_places(root: &Path) -> Vec<String> {
     let places = fs::read_to_string(root.join(PROJECTS)).unwrap_or_default();
-    places.lines().filter(|place| Path::new(place).is_dir()).map(str::to_owned).collect()
+    places.lines().map(str::to_owned).collect()
+}
+
+/// `place` に、プロジェクトがあるか。移したあとに、エディターが同じ名前のフォルダーを作ることがある。
+fn is_project(place: &str) -> bool {
+    Path::new(place).join(".cargo").is_dir()
+}
+
+/// 本 `root` から作ったプロジェクトが元の場所になければ、つなぎ直し方を述べる文。
+pub fn missing_project(root: &Path) -> Option<String> {
+    let place = recorded_places(root).into_iter().rfind(|place| !is_project(place))?;
+    Some(format!(
+        "{place} が見つからない。\n\
+         移したなら、cargo track install に続けて、新しい場所を指定する。"
+    ))
 }
 
 /// プロジェクトのコマンド `typed` を、どこで打てばよいかを述べる文。
 fn directions(root: &Path, typed: &str) -> String {
-    let mut text =
-        format!("ここは本のフォルダーである。cargo {typed} は、自分のプロジェクトで実行する。\n");
-    let places = projects(root);
-    if places.is_empty() {
-        text += &format!(
+    let command = format!("cargo {typed}");
+    let mut lines =
+        vec![format!("ここは本のフォルダーである。{command} は、自分のプロジェクトで実行する。")];
+    if recorded_places(root).is_empty() {
+        lines.push(format!(
             "まだなければ、言語を rust、go、python、typescript から選んで作る。\n  \
-            cargo track new ../my-lock --lang python\n  cd ../my-lock && cargo {typed}\n"
-        );
+            cargo track new ../my-lock --lang python\n  cd ../my-lock && {command}"
+        ));
     }
-    for place in places {
-        text += &format!("  cd '{}' && cargo {typed}\n", place.replace('\'', r"'\''"));
+    for place in projects(root) {
+        lines.push(format!("  {}", command_in(place.as_ref(), &command)));
     }
-    text + "章末の演習は cargo run -- exercise で、末尾に hint を足すとヒントが出る。"
+    lines.extend(missing_project(root));
+    // 演習のヒントのつもりで打たれうるのは、これだけである。
+    if typed.starts_with("hint") {
+        lines.push("章末の演習のヒントは、cargo run -- exercise hint で見る。".to_owned());
+    }
+    lines.join("\n")
 }
 
 /// `cargo track install`。
 fn reinstall(root: &Path, directory: &str) -> Result<()> {
-    install(root, directory.as_ref(), language_of(directory.as_ref())?)?;
-    println!(
-        "{directory} に、判定と解答を入れた。\
-         そこで cargo judge 5 のように、解いたところまでのステップを判定すると、続きから進める。"
-    );
+    let project = Path::new(directory);
+    install(root, project, language_of(project)?)?;
+    println!("{directory} に判定と解答を入れ、この本とつないだ。");
+    // クローンしたプロジェクトには、進み具合の控えがない。
+    if !project.join(".cargo/passed").exists() {
+        println!("そこで cargo judge 5 のように、解いたところまでを判定すると、続きから進める。");
+    }
     Ok(())
 }
 
@@ -145,8 +180,13 @@ fn share_files(root: &Path, directory: &Path, language: &Language) -> Result<()>
         copy(&shared.join("src").join(script), &directory.join(language.source).join(script))?;
     }
     let aliases = read_template(&shared.join(".cargo/config.toml"))?;
-    let aliases = aliases.replace("-p start", "--manifest-path .judge/track/start/Cargo.toml");
-    append(&directory.join(".cargo/config.toml"), &aliases)?;
+    // エイリアスの中のパスは、打った場所から数えられる。ソースのフォルダーでも打てるようにする。
+    for (folder, way_up) in [(language.source, "../"), (".", "")] {
+        let start = format!("--manifest-path {way_up}.judge/track/start/Cargo.toml");
+        // ソースを直下に置く言語では、2 回目が 1 回目を上書きする。
+        let config = directory.join(folder).join(".cargo/config.toml");
+        write(&config, &aliases.replace("-p start", &start))?;
+    }
     append(&directory.join(".gitignore"), &read_template(&shared.join(".gitignore"))?)?;
 
     let readme = fs::read_to_string(shared.join("README.md"))?;
@@ -184,7 +224,7 @@ fn install(root: &Path, directory: &Path, language: &Language) -> Result<()> {
 
 /// `staging` の直下のものを、`judge` の同じ名前のものと入れ替える。ビルドの結果と判定の控えは残る。
 fn swap(staging: &Path, judge: &Path) -> Result<()> {
-    let unwritable = || format!("{} に書けない。権限を確かめる", judge.display());
+    let unwritable = || format!("{} に書けない", judge.display());
     fs::create_dir_all(judge).with_context(unwritable)?;
     let mut renames = Vec::new();
     for new in entries(staging)? {
@@ -228,7 +268,7 @@ fn link_to_book(root: &Path, directory: &Path) -> Result<()> {
     // プロジェクトの cargo accident は、ここに書いたプログラムに図を描かせる。
     // まだなくても、本をビルドすれば、このプログラムの隣にできる。
     let workbook = env::current_exe()?.with_file_name("workbook");
-    write(&directory.join(".cargo/book"), &workbook.display().to_string())
+    write(&directory.join(BOOK_RECORD), &format!("{}\n{}", root.display(), workbook.display()))
 }
 
 /// 判定のクレートを、`judge` の下の `track` にコピーする。
@@ -330,7 +370,7 @@ fn read_template_from(path: &Path, mark: &str) -> Result<String> {
 
 /// `path` に `text` を書く。親のディレクトリがなければ作る。
 fn write(path: &Path, text: &str) -> Result<()> {
-    let unwritable = || format!("{} に書けない。書き込める場所を指定する", path.display());
+    let unwritable = || format!("{} に書けない", path.display());
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent).with_context(unwritable)?;
     }

@@ -5,6 +5,6 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let Err(error) = scaffold::run(env::args_os().skip(1)) else { return ExitCode::SUCCESS };
-    eprintln!("{error:#}");
+    eprintln!("{}", track::terminal::with_remedy(&format!("{error:#}")));
     ExitCode::FAILURE
 }

@@ -7,7 +7,7 @@ use super::*;
 /// プロジェクトの材料だけをコピーした本。
 fn book() -> Result<TempDir> {
     let book = TempDir::new()?;
-    let real = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
+    let real = env::current_dir()?.join("../../..");
     for folder in [TRACK, EXAMS] {
         copy(&real.join(folder), &book.path().join(folder))?;
     }
@@ -47,5 +47,21 @@ fn a_failure_leaves_things_as_they_were() -> Result<()> {
     assert_eq!(entries(&project)?.len(), files);
     assert!(project.join(".judge/track/src/lib.rs").exists());
     assert!(project.join(".judge/solutions/9").exists());
+    Ok(())
+}
+
+#[test]
+fn a_moved_project_is_found_again_by_the_remedy_that_is_named() -> Result<()> {
+    let book = book()?;
+    let root = book.path();
+    let moved = root.join("Bob's ロック");
+    create(root, &root.join("my-lock"), &RUST)?;
+    fs::rename(root.join("my-lock"), &moved)?;
+    let told = directions(root, "judge");
+    assert!(told.contains("cargo track install") && !told.contains("track new"), "{told}");
+
+    install(root, &moved, &RUST)?;
+    let told = directions(root, "judge");
+    assert!(told.ends_with(r"Bob'\''s ロック' && cargo judge"), "{told}");
     Ok(())
 }

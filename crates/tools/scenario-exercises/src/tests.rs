@@ -7,7 +7,7 @@ use crate::judge::Verdict;
 
 /// `crates` の下のファイル。
 fn read(path: &str) -> String {
-    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)).unwrap()
+    std::fs::read_to_string(Path::new("../..").join(path)).unwrap()
 }
 
 #[track_caller]

@@ -9,12 +9,13 @@ use anyhow::{Context as _, Result};
 use clap::Subcommand;
 use track::engine::Story;
 use track::judge::{Pace, STEPS, Step};
+use track::terminal::with_remedy;
 
 use crate::assets::styles::with_fallbacks;
 use crate::html::typography::escape;
 use crate::preprocess::figures;
-use crate::system::files;
 use crate::system::terminal::{print, say};
+use crate::system::{files, root};
 
 /// `track` のコマンド。
 #[derive(Debug, Subcommand)]
@@ -43,13 +44,13 @@ pub(crate) enum Command {
 }
 
 /// コマンドを動かす。
-pub(crate) fn run(root: &Path, command: Command) -> Result<ExitCode> {
+pub(crate) fn run(command: Command) -> Result<ExitCode> {
     match command {
         Command::Moved(arguments) => scaffold::run(arguments).map(|()| ExitCode::SUCCESS),
         Command::Draw { step, source, program } => {
             // ステップは 1 から数える。0 は、桁あふれして範囲の外になる。
             let step = STEPS.get(step.wrapping_sub(1)).context("そのステップはない")?;
-            draw(root, step, &source, program)
+            draw(step, &source, program)
         }
         Command::Accident { step, program } => hand_back(&step, &program),
     }
@@ -76,16 +77,24 @@ fn hand_back(step: &str, program: &[String]) -> Result<ExitCode> {
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// `program` でステップの事故を起こし、その図を今のディレクトリの `accident.html` に描く。
-fn draw(root: &Path, step: &Step, source: &Path, program: Vec<String>) -> Result<ExitCode> {
+/// `program` でステップの事故を起こし、その図を描く。図を描けなくても、事故の結末を返す。
+fn draw(step: &Step, source: &Path, program: Vec<String>) -> Result<ExitCode> {
     let subject = step.backend.launch(source, program).map_err(anyhow::Error::msg)?;
     let verdict = step.accident(&*subject, Pace::Real);
     print(&verdict.to_string());
-    let page = accident_page(root, step, &verdict.story)?;
+    match save_page(step, &verdict.story) {
+        Ok(file) => say(&format!("図を {} に描いた。ブラウザで開ける。", file.display())),
+        Err(error) => say(&with_remedy(&format!("図は描けなかった。{error:#}"))),
+    }
+    Ok(verdict.exit_code().into())
+}
+
+/// `story` の図を、今のディレクトリの `accident.html` に書き、そのパスを返す。
+fn save_page(step: &Step, story: &Story) -> Result<PathBuf> {
+    let page = accident_page(&root::find()?, step, story)?;
     let file = std::env::current_dir()?.join("accident.html");
     fs::write(&file, page).with_context(|| format!("{} に書けない", file.display()))?;
-    say(&format!("図を {} に描いた。ブラウザで開ける。", file.display()));
-    Ok(if verdict.is_sound() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(file)
 }
 
 /// `story` の図を、スタイルシートごと収めた 1 枚の HTML。

@@ -2,7 +2,7 @@
 
 use super::rule::Rule;
 use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Story, What};
-use crate::io::Call;
+use crate::io::{Call, Verb};
 use crate::protocol::{Reply, Request, Role};
 
 /// 出来事の添字と、どう誤ったかを述べる文。
@@ -73,11 +73,7 @@ fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
                 let lost =
                     lost.iter().map(|(victim, count)| format!("{victim} の引いた {count} 個"));
                 let lost = Vec::from_iter(lost).join("と ");
-                let mut sentence = format!("この書き込みで、{lost}が消える。");
-                if rules.contains(&Rule::Register) && reads_unregistered(&story.events[..index]) {
-                    sentence += "READ は REGISTER と違い、ストアにトークンを知らせない。";
-                }
-                sentence
+                return Some(lost_update(&story.events[..=index], &lost, rules));
             }
             Finding::Harm(Harm::AppliedTwice { .. }) => {
                 "この書き込みで、注文より多く引いてしまう。".to_owned()
@@ -89,6 +85,28 @@ fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
         };
         Some((index, sentence))
     })
+}
+
+/// `events` の最後の書き込みで、`lost` が消えた。原因が、取得より前の読み取りなら、そちらを指す。
+fn lost_update(events: &[Event], lost: &str, rules: &[Rule]) -> Blame {
+    let write = events.len() - 1;
+    let is_own = |it: &Event| it.client == events[write].client;
+    let is_grant = |it: &Event| {
+        let reply = it.exchange().and_then(|exchange| exchange.reply);
+        is_own(it) && it.is_call(Verb::Acquire) && matches!(reply, Some(Reply::Granted { .. }))
+    };
+    let mut sentence = format!("この書き込みで、{lost}が消える。");
+    if let Some(read) = events.iter().rposition(|it| is_own(it) && it.is_call(Verb::Read))
+        && events[read..].iter().any(is_grant)
+    {
+        if !events[..read].iter().any(is_grant) {
+            return (read, format!("ロックを取得する前に読んでいるので、{lost}が消える。"));
+        }
+        sentence += "取得し直したあと、在庫を読み直していない。";
+    } else if rules.contains(&Rule::Register) && reads_unregistered(events) {
+        sentence += "READ は REGISTER と違い、ストアにトークンを知らせない。";
+    }
+    (write, sentence)
 }
 
 /// `events` のワーカーが、`READ` だけで在庫を読んでいるか。

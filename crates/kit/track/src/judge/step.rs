@@ -26,7 +26,7 @@ pub struct Step {
     /// `cargo accident` が起こす事故
     pub(super) accident: Accident,
     /// 事故を直すのが、このステップか。そうでなければ、次のステップで直す
-    pub(super) mends_accident: bool,
+    pub mends_accident: bool,
     /// サーバーに求める規則
     pub(super) rules: &'static [Rule],
     /// このステップで変わるので、単独でも試すサーバー

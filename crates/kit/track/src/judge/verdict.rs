@@ -40,6 +40,9 @@ pub struct Verdict {
 pub(super) type Judged<T = ()> = Result<T, Box<Verdict>>;
 
 impl Verdict {
+    /// プログラムが続けられなくなったときの、[`Verdict::exit_code`]。2 は、使い方の誤りに使われる。
+    pub const FAILED: u8 = 3;
+
     /// `properties` を破る害だけを問う。
     pub(super) fn of_harm(mut story: Story, properties: Properties) -> Verdict {
         let found = story.harm(properties);
@@ -108,6 +111,11 @@ impl Verdict {
     /// プログラムが応答しないか、異常終了したか。そうなら、実行し直すたびに待たされるおそれがある。
     pub fn has_failed(&self) -> bool {
         matches!(self.harm, Some(Harm::Failed(_)))
+    }
+
+    /// 別のプロセスに結末を伝える終了コード。0 は合格で、1 は害か仕様違反である。
+    pub fn exit_code(&self) -> u8 {
+        if self.has_failed() { Verdict::FAILED } else { u8::from(!self.is_sound()) }
     }
 
     /// 不合格の原因。

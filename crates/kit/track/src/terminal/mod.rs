@@ -1,12 +1,14 @@
 //! ステップと演習に共通の、端末での見せ方と、`--watch` の選択肢。
 
 mod notice;
+mod remedy;
 
 use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::mpsc::{self, Receiver};
 use std::{env, thread};
 
 pub use notice::{Notice, bar};
+pub use remedy::{remedy, with_remedy};
 
 use crate::engine::half_width;
 

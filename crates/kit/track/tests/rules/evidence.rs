@@ -46,6 +46,38 @@ fn the_arrow_is_on_the_write_that_lied_and_not_on_the_read() {
 }
 
 #[test]
+fn a_value_read_before_the_lock_was_held_is_named_as_the_cause() {
+    assert_flaw(
+        3,
+        "0 A START 41 3 0
+         0 A ACQUIRE A → GRANTED 1 10000
+         0 B START 42 5 0
+         0 B READ → VALUE 100
+         ↑ ロックを取得する前に読んでいるので、A の引いた 3 個が消える。
+         0 A WRITE 1 97 → OK
+         0 A RELEASE A 1 → OK
+         0 B ACQUIRE B → GRANTED 2 10000
+         0 B WRITE 2 95 → OK
+         0 - AUDIT 95",
+    );
+    // 読んだときにはロックを持っていたのなら、その読み取りは誤りでない。
+    assert_flaw(
+        4,
+        "0 A START 41 3 0
+         0 A ACQUIRE A → GRANTED 1 10000
+         0 A READ → VALUE 100
+         10000 B START 42 5 0
+         10000 B ACQUIRE B → GRANTED 2 10000
+         10000 B WRITE 2 95 → OK
+         10000 B RELEASE B 2 → OK
+         10000 A ACQUIRE A → GRANTED 3 10000
+         10000 A WRITE 3 97 → OK
+         ↑ この書き込みで、B の引いた 5 個が消える。取得し直したあと、在庫を読み直していない。
+         10000 - AUDIT 97",
+    );
+}
+
+#[test]
 fn the_arrow_is_on_the_first_entry_that_spoils_the_books() {
     assert_flaw(
         4,

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use track::language::Language;
 
-/// `template` のひな型の言語で、`line` をとがめる文。
+/// `template` のひな型の言語で、ワーカーの `line` をとがめる文。テストは、クレートの直下で動く。
 fn objection(template: &str, line: &str) -> Option<String> {
-    Language::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join(template)).unwrap().objection(line)
+    Language::of(Path::new(template)).unwrap().objection(line, false)
 }
 
 const RUST: &str = "project";
@@ -40,4 +40,19 @@ fn real_sleeps_threads_clocks_and_randomness_get_a_remedy() {
 fn comments_and_longer_words_are_left_alone() {
     assert_eq!(objection(RUST, "io.sleep(100).await; // thread::sleep は使えない"), None);
     assert_eq!(objection(PYTHON, "pause = datetime.timedelta()"), None);
+}
+
+#[test]
+fn a_server_is_not_sent_to_the_workers_io() {
+    for (template, line, remedy) in [
+        (TYPESCRIPT, "setTimeout(expire, ttl);", "now を期限と比べる"),
+        (GO, "time.AfterFunc(ttl, expire)", "now を期限と比べる"),
+        (PYTHON, "Timer(ttl, expire)", "now と期限の比較"),
+        (PYTHON, "async def handle(self):", "応答をそのまま返す"),
+        (RUST, "let now = Instant::now();", "引数の now"),
+        (TYPESCRIPT, "const token = Math.random();", "カウンター"),
+    ] {
+        let sentence = Language::of(Path::new(template)).unwrap().objection(line, true).unwrap();
+        assert!(sentence.contains(remedy) && !sentence.contains("io の"), "{sentence}");
+    }
 }

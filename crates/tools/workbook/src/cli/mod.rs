@@ -124,7 +124,7 @@ fn act(command: Command) -> Result<ExitCode> {
         Command::Epub => publish::run(&root::find()?, "epub"),
         Command::Pdf => publish::run(&root::find()?, "pdf"),
         Command::Exercise(arguments) => exercise::run(&root::find()?, arguments),
-        Command::Track(command) => track::run(&root::find()?, command),
+        Command::Track(command) => track::run(command),
         Command::Preprocess { query: Some(Query::Supports { renderer }) } => {
             // HTML を書かないレンダラーでは、図を置けない。
             Ok(if renderer == "html" { ExitCode::SUCCESS } else { ExitCode::FAILURE })

@@ -47,7 +47,10 @@ pub(super) fn show(answers: &Answers) -> Result<()> {
     say("\n* は途中である。Rust とあるものだけ、Rust で書く。");
     say(&format!("解いた数: ステップ {steps}、修了課題 {exams}、演習 {exercises}"));
     say(&super::next_exercise(answers)?);
-    tell_next_step(&projects);
+    match scaffold::missing_project(root) {
+        Some(remedy) if projects.is_empty() => say(&remedy),
+        _ => tell_next_step(&projects),
+    }
     Ok(())
 }
 

@@ -12,7 +12,7 @@ use unicode_width::UnicodeWidthStr as _;
 
 use crate::html::typography::escape;
 use crate::preprocess::figures::{widen, widen_html};
-use crate::preprocess::highlight;
+use crate::preprocess::{commands, highlight};
 
 /// 囲みの言語に `lua,file=write.lua` のように続けて書く、ファイルの名前の印。
 /// 読者の手元にあるファイルの差し込みには、[`crate::preprocess::includes`] が書き足す。
@@ -51,8 +51,17 @@ fn html(info: &str, lines: &[&str]) -> String {
         "text" => format!(r#"<pre tabindex="0"><code>{}</code></pre>"#, widen(&code)),
         _ => wrapped(&highlight::lines(language, &code)),
     };
-    match file {
-        Some(file) => format!(r#"<div class="code">{}{pre}</div>"#, file_label(file)),
+    let folder = if language == "console" { commands::folder(&code) } else { None };
+    labeled(file.or(folder), pre)
+}
+
+/// `label` があれば、`pre` の上に置く。ファイルの名前か、コマンドを実行するフォルダーである。
+/// 同じものが何度も出るので、検索では拾わない。
+pub(super) fn labeled(label: Option<&str>, pre: String) -> String {
+    match label.map(escape) {
+        Some(label) => {
+            format!(r#"<div class="code"><p class="file" data-unsearched>{label}</p>{pre}</div>"#)
+        }
         None => pre,
     }
 }
@@ -94,13 +103,7 @@ pub(super) fn changed(file: &str, diff: &[(ChangeTag, &str)]) -> String {
         let gutter = format!(r#"<span class="gutter">{sign} </span>"#);
         out += &format!(r#"<{tag} class="l" style="--i:{indent}">{gutter}{line}&#10;</{tag}>"#);
     }
-    let name = file_label(file);
-    format!(r#"<div class="code">{name}<pre class="wraps change"><code>{out}</code></pre></div>"#)
-}
-
-/// コードの上に置く、ファイルの名前。同じ名前が何度も出るので、検索では拾わない。
-fn file_label(file: &str) -> String {
-    format!(r#"<p class="file" data-unsearched>{}</p>"#, escape(file))
+    labeled(Some(file), format!(r#"<pre class="wraps change"><code>{out}</code></pre>"#))
 }
 
 /// 折り返せる行。続きの行は、初めの行の字下げより深くする。
@@ -318,6 +321,13 @@ mod tests {
         let html = render("```text\n手 1 < 2\n```\n");
         let body = r#"<pre tabindex="0"><code><span class="w">手</span> 1 &lt; 2"#;
         assert!(html.contains(body), "{html}");
+    }
+
+    #[test]
+    fn a_folder_is_named_above_its_commands_and_outside_what_is_copied() {
+        let html = render("```console\ncargo judge\n```\n");
+        assert!(html.contains(">自分のプロジェクトで実行</p><pre "), "{html}");
+        assert!(render("```sh\ncargo judge\n```\n").starts_with("<pre "));
     }
 
     #[test]

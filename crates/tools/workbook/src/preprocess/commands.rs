@@ -7,6 +7,29 @@ use anyhow::{Context as _, Result};
 use crate::preprocess::directives::{self, Directive};
 use crate::system::files;
 
+/// 読者のプロジェクトのエイリアス。1 行に 1 つを、`judge = …` の形で書いてある。
+const PROJECT_ALIASES: &str = include_str!("../../../../kit/track/project/.cargo/config.toml");
+/// 本のフォルダーでしか動かない `cargo` のコマンドに、現れる文字列。
+const BOOK_SIGNS: [&str; 4] = ["cargo track ", "cargo run -- ", " -p ", " crates/"];
+
+/// `commands` を打ち始めるフォルダーが、本のものか読者のプロジェクトなら、そう示す言葉。
+pub(super) fn folder(commands: &str) -> Option<&'static str> {
+    // `cd` から先は、囲みの中で移った場所で動く。
+    commands.lines().take_while(|line| !line.starts_with("cd ")).find_map(|line| {
+        if line.starts_with("cargo ") && BOOK_SIGNS.iter().any(|it| line.contains(it)) {
+            return Some("本のフォルダーで実行");
+        }
+        is_for_project(line).then_some("自分のプロジェクトで実行")
+    })
+}
+
+/// `line` が、プロジェクトのエイリアスか、そこでビルドした判定を使うか。
+fn is_for_project(line: &str) -> bool {
+    let subcommand = line.strip_prefix("cargo ").and_then(|rest| rest.split(' ').next());
+    let mut aliases = PROJECT_ALIASES.lines().filter_map(|it| it.split_once(" = "));
+    aliases.any(|(alias, _)| subcommand == Some(alias)) || line.contains("target/debug/track")
+}
+
 /// コマンドの記録の名前に使う文字列。英数字と `_` 以外の並びを `-` 1 つにする。
 ///
 /// たとえば `cargo test -p lease` は、`cargo-test-p-lease` になる。
@@ -69,6 +92,25 @@ pub fn in_book(root: &Path) -> Result<Vec<String>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_folder_follows_from_the_commands() {
+        let book = Some("本のフォルダーで実行");
+        let project = Some("自分のプロジェクトで実行");
+        for (commands, expected) in [
+            ("cargo run -- exercise lease/predict", book),
+            ("cargo install cargo-insta --locked\ncargo insta test --review -p fencing", book),
+            ("cargo install --path crates/servers/lockcheck --locked", book),
+            ("cargo track new ../my-lock\ncd ../my-lock\ncargo judge", book),
+            ("cargo finish --postgres", project),
+            ("lockcheck run -- target/debug/track adapter", project),
+            ("git clone URL locks\ncd locks\ncargo track new ../my-lock", None),
+            ("cargo init --name app\ncargo run\ncargo test", None),
+            ("psql -p 5432", None),
+        ] {
+            assert_eq!(folder(commands), expected, "{commands}");
+        }
+    }
 
     #[test]
     fn a_run_of_symbols_becomes_one_dash() {

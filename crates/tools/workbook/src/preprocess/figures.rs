@@ -8,6 +8,7 @@ use chart::{Drawing, Kind, Table, Timeline};
 use crate::html::typography::{breakable, escape, is_wide};
 use crate::preprocess::numbering::Place;
 use crate::preprocess::tables::Grid;
+use crate::preprocess::{code, commands};
 
 /// `room` px の場所に収まる、横の図の幅。12 px の文字が 11 px になるまでは縮める。
 const fn fitting(room: usize) -> usize {
@@ -152,7 +153,8 @@ pub(crate) fn table(
 #[must_use]
 pub(crate) fn command(line: &str, output: &str) -> String {
     let body = widen(&format!("$ {line}\n{}", output.trim_end()));
-    format!(r#"<pre class="command" tabindex="0"><code>{body}</code></pre>"#)
+    let pre = format!(r#"<pre class="command" tabindex="0"><code>{body}</code></pre>"#);
+    code::labeled(commands::folder(line), pre)
 }
 
 /// 全角文字の並びを `<span class="w">` で包む。スタイルシートが、全角を半角 2 つの幅にそろえる。

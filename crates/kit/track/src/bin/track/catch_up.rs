@@ -5,7 +5,7 @@ use std::process::Command;
 use std::{fs, io};
 
 use track::judge::{LAST, STEPS};
-use track::terminal::{Notice, has_color, say};
+use track::terminal::{Notice, has_color, remedy, say};
 
 use crate::project::{Outcome, Project, SOLUTIONS};
 use crate::sources::FILES;
@@ -40,14 +40,14 @@ pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
 
 /// ステップ `step` の Lua か SQL が判定に通らなければ、解答に替える。
 fn replace_script(project: &Project, step: usize) -> Outcome<()> {
-    let files = [script::file(project, step)];
+    let files = [script::file(project, STEPS[step - 1].backend)];
     let [file] = &files;
     if is_solution(step, file) || script::judge(project, step)?.is_ok() {
         report_nothing(step);
         return Ok(());
     }
     let attic = back_up(&files)?;
-    overwrite(file, &solution(step, file))?;
+    overwrite(file, &solution(step, file)).inspect_err(|_| point_to_originals(&attic))?;
     record::complete(&step.to_string())?;
     report(step, &files, &attic);
     Ok(())
@@ -81,7 +81,7 @@ fn replace_program(project: &Project, step: usize) -> Outcome<()> {
     }
 
     // どれも替えない組を入れて、読者のファイルを元に戻す。
-    install(project, step, &attic, &[])?;
+    install(project, step, &attic, &[]).inspect_err(|_| point_to_originals(&attic))?;
     fs::remove_dir_all(attic)?;
 
     // 通らなかったわけを知らせる。探す途中のエラーがあれば、それを先にする。
@@ -101,8 +101,7 @@ fn find_choice(
     for (tried, replaced) in CHOICES.into_iter().enumerate() {
         notice.advance(100 * tried / CHOICES.len());
         install(project, step, attic, replaced)?;
-        // 読者のファイルと解答は、組み合わせるとビルドできないことがある。
-        if files.iter().any(|file| is_outdated(step, file)) || project.compile().is_err() {
+        if files.iter().any(|file| is_outdated(step, file)) || !builds(project)? {
             continue;
         }
         // 解答だけの組が通ることは、本のテストが確かめてある。
@@ -116,6 +115,15 @@ fn find_choice(
         }
     }
     Ok(None)
+}
+
+/// ビルドできるか。読者のファイルと解答は、組み合わせるとビルドできないことがある。
+fn builds(project: &Project) -> Outcome<bool> {
+    match project.compile() {
+        // OS のエラーは、ファイルを替えても直らない。
+        Err(error) if remedy(&error.to_string()).is_some() => Err(error),
+        compiled => Ok(compiled.is_ok()),
+    }
 }
 
 /// `replaced` をステップ `step` の解答に、ほかを `attic` の元のファイルにする。
@@ -166,13 +174,24 @@ fn back_up(files: &[PathBuf]) -> Outcome<PathBuf> {
     let mut names = (1..).map(|number| PathBuf::from(format!("attic/{number}")));
     // 番号には終わりがないので、必ず見つかる。
     let attic = names.find(|path| !path.exists()).unwrap_or_default();
-    fs::create_dir_all(&attic)?;
-    for file in files {
+    copy_into(&attic, files)?;
+    Ok(attic)
+}
+
+/// まだない `directory` を作り、`files` をコピーする。
+/// 欠けたコピーは本物と見分けられないので、失敗したら `directory` ごと消す。
+pub(crate) fn copy_into(directory: &Path, files: &[PathBuf]) -> io::Result<()> {
+    fs::create_dir_all(directory)?;
+    let copied = files.iter().try_for_each(|file| {
         // 読者が消したファイルは、空のファイルとして扱う。
         let text = if file.exists() { fs::read(file)? } else { Vec::new() };
-        fs::write(same_name_in(&attic, file), text)?;
+        fs::write(same_name_in(directory, file), text)
+    });
+    if copied.is_err() {
+        // 伝えるのは元の失敗なので、片づけの失敗は捨てる。
+        let _ = fs::remove_dir_all(directory);
     }
-    Ok(attic)
+    copied
 }
 
 /// ステップ `step` では、何も替えなかったことを知らせる。
@@ -188,6 +207,11 @@ fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
         names.push(file.file_name().unwrap_or_default().to_string_lossy());
     }
     say(&format!("\n{} を解答に替えて、ステップ {step} を済ませた。", names.join("、")));
+    point_to_originals(attic);
+}
+
+/// 元のファイルが `attic` にあることを知らせる。
+fn point_to_originals(attic: &Path) {
     say(&format!("元のファイルは {} にある。", attic.display()));
 }
 

@@ -12,8 +12,8 @@ use track::process::Resident;
 use track::terminal::say;
 
 use crate::project::{Failure, Outcome, Project, read_text, show};
-use crate::record;
 use crate::sources::Sources;
+use crate::{catch_up, record, steps};
 
 /// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
 const COLLEAGUE: &str = ".judge/exam1";
@@ -48,15 +48,16 @@ pub(crate) fn pending() -> Option<&'static str> {
 pub(crate) fn next() -> String {
     match pending() {
         Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
+        None if record::has_passed("10") || record::has_passed("11") => steps::after(10),
         None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
     }
 }
 
-/// 課題 1 に通ったあとで、同僚のワーカーを書き換えたか。
-fn is_mending(colleague: &Sources) -> bool {
+/// 同僚のワーカーを書き換えたか。
+fn is_rewritten(colleague: &Sources) -> bool {
     let original = Sources { directory: COLLEAGUE.into(), ..*colleague };
     let code = |sources: &Sources| fs::read(sources.file("worker")).ok();
-    record::has_passed("exam1") && code(colleague) != code(&original)
+    code(colleague) != code(&original)
 }
 
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
@@ -72,10 +73,11 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
         ));
     }
     colleague.build()?;
-    let script = read_text(&format!("{directory}/moves.txt"))?;
+    let script = read_text(format!("{directory}/moves.txt"))?;
     let verdict = review::play(&Resident::new(colleague.command()), &script)?;
     say(&verdict.story.transcript(None));
-    if is_mending(&colleague.sources) {
+    let is_rewritten = is_rewritten(&colleague.sources);
+    if is_rewritten && record::has_passed("exam1") {
         match &verdict.harm {
             Some(harm) => say(&format!("{harm}\n書き換えたワーカーも、この筋書きで壊れる。")),
             None => say("✓ 直したワーカーは、この筋書きに耐えた。在庫も出荷も、注文と合っている。"),
@@ -84,6 +86,9 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     }
     let Some(harm) = verdict.harm else {
         say("在庫も出荷も、注文と合っている。帳簿は、まだ壊れていない。");
+        if is_rewritten {
+            say(&format!("ワーカーが書き換えてある。壊す相手は、{COLLEAGUE} の元のものである。"));
+        }
         return Ok(false);
     };
     say(&harm.to_string());
@@ -138,14 +143,13 @@ fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
 
 /// `from` の直下のファイルのうち、`is_wanted` なものを、`to` にコピーする。
 fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Outcome<()> {
-    let files = fs::read_dir(from)?;
-    fs::create_dir_all(to)?;
-    for file in files.flatten().filter(|file| is_wanted(&file.path())) {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(from)?.flatten() {
         // エディターは、`.#lock.rs` のような、行き先のないリンクを置く。
-        if file.file_name().to_string_lossy().starts_with('.') {
-            continue;
+        let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
+        if !is_hidden && is_wanted(&entry.path()) {
+            files.push(entry.path());
         }
-        fs::copy(file.path(), Path::new(to).join(file.file_name()))?;
     }
-    Ok(())
+    Ok(catch_up::copy_into(to.as_ref(), &files)?)
 }

@@ -17,14 +17,17 @@ mod watch;
 
 use std::env;
 use std::net::SocketAddr;
+use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 
-use project::{Outcome, Project};
+use project::{Outcome, Project, read_text};
+use record::{FINISH, FINISH_ON_POSTGRES};
 use track::engine::half_width;
-use track::judge::{self, Pace, STEPS};
+use track::folders::{self, BOOK_FOLDER, BOOK_RECORD, Book, send_to_book};
+use track::judge::{self, Pace, STEPS, Verdict};
 use track::process::{Backend, Resident};
 use track::relay::{self, CHILD};
-use track::terminal::{Notice, print, say};
+use track::terminal::{Notice, print, say, with_remedy};
 use track::{replay, shell};
 
 const USAGE: &str = "使い方:
@@ -72,7 +75,7 @@ fn main() -> ExitCode {
         Ok(true) => return ExitCode::SUCCESS,
         // 不合格の報告は、それぞれのコマンドが済ませている。
         Ok(false) => {}
-        Err(error) => eprintln!("{error}"),
+        Err(error) => eprintln!("{}", with_remedy(&error.to_string())),
     }
     ExitCode::FAILURE
 }
@@ -104,7 +107,9 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
         ["explore", _] => Err("故障の数は、0 から 3 で指定する。".into()),
         ["finish", "--postgres", ref seed @ ..] => finish(project, Backend::Postgres, seed),
         ["finish", ref seed @ ..] => finish(project, Backend::Own, seed),
-        ["track", ..] => Err("cargo track は、本のフォルダーで実行する。".into()),
+        // 相対パスは、本のフォルダーへ移ると、別の場所を指してしまう。
+        ["track", "install", ..] => Err(send_to_book(&folders::install_command()).into()),
+        ["track", ..] => Err(send_to_book(&format!("cargo {}", words.join(" "))).into()),
         ["lockd" | "store" | "worker", ..] => by_hand(project, words),
         _ => Err(USAGE.into()),
     }
@@ -137,6 +142,7 @@ fn prepare(project: &Project, backend: Backend) -> Outcome<()> {
     // 書きかけのワーカーの害は、Lua や SQL のせいに見えてしまう。
     if backend != Backend::Own {
         record::require_program()?;
+        read_text(script::file(project, backend))?;
     }
     project.build()
 }
@@ -146,24 +152,40 @@ fn accident(project: &Project, number: usize) -> Outcome<bool> {
     let step = &STEPS[number - 1];
     prepare(project, step.backend)?;
     let _notice = Notice::new("本物のプロセスと時計で、事故を起こしている。数秒かかる。");
-    // 本のプログラムがあれば任せる。同じ事故を起こして、本と同じ図も描く。
-    if let Some(book) = project.book() {
-        let mut command = Command::new(book);
-        command.args(["track", "draw", &number.to_string()]).arg(&project.sources.directory);
-        command.arg("--").args(project.command());
-        // 本がまだビルドされていないか、移されていれば、図なしで続ける。
-        if let Ok(output) = command.stderr(Stdio::inherit()).output() {
-            print(&String::from_utf8_lossy(&output.stdout));
-            return Ok(output.status.success());
+    let code = match draw_accident(project, number) {
+        Ok(code) => code,
+        Err(remedy) => {
+            let directory = project.sources.directory.as_ref();
+            let subject = step.backend.launch(directory, project.command())?;
+            let verdict = step.accident(&*subject, Pace::Real);
+            print(&verdict.to_string());
+            // 本のフォルダーを使わない読者には、図のことは言わない。
+            if Path::new(BOOK_RECORD).exists() {
+                say(&format!("図は描かなかった。{remedy}"));
+            }
+            verdict.exit_code()
         }
+    };
+    if code != 0 {
+        say(&steps::after_accident(number, code == Verdict::FAILED));
     }
-    let subject = step.backend.launch(project.sources.directory.as_ref(), project.command())?;
-    let verdict = step.accident(&*subject, Pace::Real);
-    print(&verdict.to_string());
-    if project.book().is_some() {
-        say("本のフォルダーで cargo run -- build を済ませておくと、この実行の図も描く。");
-    }
-    Ok(verdict.is_sound())
+    Ok(code == 0)
+}
+
+/// 本のプログラムに、事故を起こして図も描かせ、[`Verdict::exit_code`] を返す。
+/// 事故を見せられなかったときのエラーは、図を描けるようにする方法を述べる文である。
+fn draw_accident(project: &Project, number: usize) -> Result<u8, String> {
+    let book = Book::find()?;
+    let mut command = Command::new(&book.workbook);
+    command.args(["track", "draw", &number.to_string()]).arg(&project.sources.directory);
+    command.arg("--").args(project.command());
+    command.env(BOOK_FOLDER, &book.folder).stderr(Stdio::inherit());
+    let Some(output) = command.output().ok().filter(|it| !it.stdout.is_empty()) else {
+        let build = folders::command_in(&book.folder, "cargo run -- build");
+        return Err(format!("本をビルドしておくと、次からは描く。\n  ({build})"));
+    };
+    print(&String::from_utf8_lossy(&output.stdout));
+    Ok(output.status.code().map_or(Verdict::FAILED, |code| code as u8))
 }
 
 /// `cargo hint`。
@@ -176,7 +198,9 @@ fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
 fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.build()?;
     let is_sound = project.search(&["explore", bound])?;
-    if is_sound {
+    if is_sound && record::has_passed(FINISH) {
+        say(&exam::next());
+    } else if is_sound {
         say("次は cargo finish で、本物のプロセスを故障させる。");
     }
     Ok(is_sound)
@@ -204,9 +228,11 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
             "長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。"
         ));
     } else if backend == Backend::Own {
+        record::complete(FINISH)?;
         say(&exam::next());
     } else {
-        say("次は本の「おわりに」で、自分のシステムに持ち帰る。");
+        record::complete(FINISH_ON_POSTGRES)?;
+        say(&steps::after(STEPS.len()));
     }
     Ok(verdict.is_sound())
 }

@@ -32,10 +32,11 @@ pub(crate) fn show(news: News) {
 }
 
 /// 読者が手で書くファイル `path` の中身。
-pub(crate) fn read_text(path: &str) -> Result<String, String> {
-    fs::read_to_string(path).map_err(|error| match error.kind() {
-        io::ErrorKind::InvalidData => format!("{path} を読めない。UTF-8 で保存する。"),
-        _ => format!("{path} を読めない({error})。"),
+pub(crate) fn read_text(path: impl AsRef<Path>) -> Result<String, String> {
+    let name = path.as_ref().display();
+    fs::read_to_string(&path).map_err(|error| match error.kind() {
+        io::ErrorKind::InvalidData => format!("{name} を読めない。UTF-8 で保存し直す。"),
+        _ => format!("{name} を読めない({error})。"),
     })
 }
 
@@ -97,11 +98,6 @@ impl Project {
             self.sources.language.interpreter.iter().map(|it| it.to_string()).collect();
         words.push(self.sources.file("main"));
         words
-    }
-
-    /// 本をビルドするプログラムの場所。プロジェクトを作ったときに控えてある。
-    pub(crate) fn book(&self) -> Option<String> {
-        fs::read_to_string(".cargo/book").ok()
     }
 
     /// ビルドして、コンパイラの警告を見せる。
@@ -167,11 +163,12 @@ impl Project {
     /// 判定の仮想の時計では動かないものがソースにあれば、エラーにする。
     /// 動かしてみても、止まるか結果が揺れるだけで原因が分からないので、ソースを見て先に知らせる。
     fn refuse_unsupported(&self) -> Outcome<()> {
-        for path in FILES.map(|stem| self.sources.file(stem)) {
-            // 読めないファイルは、このあとのビルドが知らせる。
-            let source = fs::read_to_string(&path).unwrap_or_default();
+        for stem in FILES {
+            let path = self.sources.file(stem);
+            // ないファイルは、このあとのビルドが知らせる。
+            let source = if Path::new(&path).exists() { read_text(&path)? } else { String::new() };
             for (number, line) in (1..).zip(source.lines()) {
-                if let Some(sentence) = self.sources.language.objection(line) {
+                if let Some(sentence) = self.sources.language.objection(line, stem != "worker") {
                     return Err(format!("{path} の {number} 行目に {sentence}").into());
                 }
             }

@@ -22,6 +22,10 @@ const FAILED_PROGRAM: &str = ".judge/failed-program";
 /// 通ったステップと、そのときの [`Stamp`]。1 行に 1 組を書く。
 const VERIFIED: &str = ".judge/verified";
 
+/// `cargo finish` と `cargo finish --postgres` に通ったことを、[`complete`] で控える名前。
+pub(crate) const FINISH: &str = "finish";
+pub(crate) const FINISH_ON_POSTGRES: &str = "finish-postgres";
+
 /// いままでに通った、いちばん先のステップ。まだなければ 0。
 pub(crate) fn furthest() -> usize {
     read_number(PASSED).unwrap_or(0)
@@ -44,7 +48,10 @@ pub(crate) fn advance(number: usize) -> io::Result<()> {
 
 /// [`furthest`] の返す値を替える。
 pub(crate) fn set_furthest(number: usize) -> io::Result<()> {
-    fs::write(PASSED, number.to_string())
+    // じかに書くと、ディスクに空きがないときに、前の控えまで消える。
+    let staging = format!("{PASSED}.new");
+    fs::write(&staging, number.to_string())?;
+    fs::rename(staging, PASSED)
 }
 
 /// `3` や `exam1` に、通ったことがあるか。
@@ -68,7 +75,7 @@ pub(crate) fn set_task(name: Option<&str>) -> io::Result<()> {
     fs::write(TASK, name.unwrap_or_default())
 }
 
-/// `10` や `exam1` に通ったことを控える。これらは、どの順に解いてもよい。
+/// `10`、`exam1`、`finish` などに通ったことを控える。これらは、どの順に解いてもよい。
 pub(crate) fn complete(name: &str) -> io::Result<()> {
     fs::write(format!("{PASSED}-{name}"), "")
 }

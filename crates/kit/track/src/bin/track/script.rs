@@ -17,9 +17,9 @@ const NO_LOCKCHECK: &str =
 /// 合格なら試したことを述べる文で、不合格ならその報告である。
 pub(crate) type Judged = Result<String, String>;
 
-/// ステップ `number` で書くファイル。
-pub(crate) fn file(project: &Project, number: usize) -> PathBuf {
-    let name = if is_on_redis(number) { Backend::LUA } else { Backend::SQL };
+/// 本物のサーバー `backend` で動かすファイル。
+pub(crate) fn file(project: &Project, backend: Backend) -> PathBuf {
+    let name = if backend == Backend::Redis { Backend::LUA } else { Backend::SQL };
     Path::new(&project.sources.directory).join(name)
 }
 
@@ -38,7 +38,7 @@ pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
 }
 
 fn check(project: &Project, number: usize) -> Outcome<Judged> {
-    let script = file(project, number);
+    let script = file(project, STEPS[number - 1].backend);
     if !is_on_redis(number) {
         let _notice = Notice::new("PostgreSQL を起動して、SQL を判定している。10 秒ほどかかる。");
         return Ok(sql::check(&script));
@@ -52,7 +52,7 @@ fn check(project: &Project, number: usize) -> Outcome<Judged> {
 }
 
 fn stamp(project: &Project, number: usize) -> Outcome<Stamp> {
-    let mut files = vec![file(project, number)];
+    let mut files = vec![file(project, STEPS[number - 1].backend)];
     // lockcheck も、判定の一部である。
     if is_on_redis(number) {
         files.extend(find_command("lockcheck"));

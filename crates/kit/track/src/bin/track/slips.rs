@@ -337,7 +337,8 @@ fn advice(sources: &Sources, message: &str) -> String {
 /// ビルドか読み込みのエラー `messages` から、Node.js の内部の行を除き、直し方を添える。
 pub(crate) fn explain_build(sources: &Sources, messages: &str) -> String {
     let root = format!("{}/", env::current_dir().unwrap_or_default().display());
-    let mut text = messages.replace("file://", "").replace(&root, "");
+    let lines = messages.split_inclusive('\n').map(decode_file_url);
+    let mut text = lines.collect::<String>().replace(&root, "");
     if sources.language.extension == "ts" {
         // 場所とエラーの文のあとは、スタックトレースである。
         text.truncate(text.find("\n    at ").unwrap_or(text.len()));
@@ -355,6 +356,21 @@ pub(crate) fn explain_build(sources: &Sources, messages: &str) -> String {
         text += &format!("\n{quoted}");
     }
     format!("{}\n\n{}", text.trim_end(), advice(sources, messages)).trim_end().to_owned()
+}
+
+/// `line` の `file://` の URL を、パスに戻す。Node.js は、空白や日本語を `%20` の形で書く。
+fn decode_file_url(line: &str) -> String {
+    let Some((before, url)) = line.split_once("file://") else { return line.to_owned() };
+    let mut pieces = url.split('%');
+    let mut bytes = Vec::from(pieces.next().unwrap_or_default());
+    for piece in pieces {
+        let Some(Ok(byte)) = piece.get(..2).map(|it| u8::from_str_radix(it, 16)) else {
+            return line.to_owned();
+        };
+        bytes.push(byte);
+        bytes.extend(piece[2..].bytes());
+    }
+    format!("{before}{}", String::from_utf8_lossy(&bytes))
 }
 
 /// TypeScript のコンパイラ。`npm install` で入る。

@@ -4,8 +4,9 @@ use track::judge::{LAST, STEPS};
 use track::relay::News;
 use track::terminal::say;
 
-use crate::project::{Failure, Outcome, Project, show};
-use crate::{catch_up, record, script, slips};
+use crate::project::{Failure, Outcome, Project, read_text, show};
+use crate::record::{FINISH, FINISH_ON_POSTGRES};
+use crate::{catch_up, exam, record, script, slips};
 
 /// 番号を省いたときに判定するステップ。確かめ直しを途中で止められていれば、その続きをする。
 pub(crate) fn pending(project: &Project) -> usize {
@@ -77,6 +78,8 @@ fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
 /// 本物のサーバーの上のステップ `number` を判定する。
 fn judge_script(project: &Project, number: usize) -> Outcome<bool> {
     let title = STEPS[number - 1].title;
+    // 読めないファイルは、仕様やヒントを見ても直せないので、不合格と分ける。
+    read_text(script::file(project, STEPS[number - 1].backend))?;
     let judged = script::judge(project, number)?;
     match &judged {
         Ok(tried) => say(&format!("✓ ステップ {number}: {title}\n  {tried}")),
@@ -93,7 +96,7 @@ fn point_to(project: &Project, number: usize) {
     let files = if number <= LAST {
         catch_up::changed(project, number)
     } else {
-        vec![script::file(project, number)]
+        vec![script::file(project, STEPS[number - 1].backend)]
     };
     let names = Vec::from_iter(files.iter().map(|file| file.display().to_string()));
     say(&format!("ステップ {number} で書くファイル: {}", names.join("、")));
@@ -103,14 +106,37 @@ fn point_to(project: &Project, number: usize) {
     ));
 }
 
-/// ステップ `number` の次にすることを述べる文。
+/// ステップ `number` の次にすることを述べる文。もう通ったものは飛ばす。
 pub(crate) fn after(number: usize) -> String {
-    // 添字は番号より 1 小さいので、`number` は次のステップを指す。
-    match STEPS.get(number) {
-        _ if number == LAST => {
-            "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。".to_owned()
-        }
-        Some(next) => format!("次は、第 {} 章のステップ {} である。", next.chapter, number + 1),
-        None => "これが最後のステップである。仕上げは cargo finish --postgres である。".to_owned(),
+    let last = if number <= LAST { LAST } else { STEPS.len() };
+    if let Some(next) = (number + 1..=last).find(|it| !record::has_passed(&it.to_string())) {
+        return format!("次は、第 {} 章のステップ {next} である。", STEPS[next - 1].chapter);
     }
+    let sentence = match number {
+        ..=LAST if record::has_passed(FINISH) => return exam::next(),
+        ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
+        _ if record::has_passed(FINISH_ON_POSTGRES) => {
+            "次は本の「おわりに」で、自分のシステムに持ち帰る。"
+        }
+        _ => "仕上げは、cargo finish --postgres である。",
+    };
+    sentence.to_owned()
+}
+
+/// ステップ `number` の事故が ✗ で終わったときに、それが予定どおりかと、次にすることを述べる文。
+/// `has_failed` は、事故の害でなく、プログラムが動かなかったことを表す。
+pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
+    let mending = if STEPS[number - 1].mends_accident { number } else { number + 1 };
+    if record::has_passed(&mending.to_string()) {
+        return format!("前は直っていた事故である。cargo judge {mending} で原因を調べる。");
+    }
+    let needed = (mending - 1).min(LAST);
+    if record::furthest() < needed {
+        return format!("事故を見るには、先に cargo judge でステップ {needed} までを通す。");
+    }
+    if has_failed {
+        return format!("事故の前に、プログラムが止まった。cargo judge {number} で原因を調べる。");
+    }
+    let chapter = STEPS[mending - 1].chapter;
+    format!("この結末は予定どおりである。第 {chapter} 章のステップ {mending} で直す。")
 }

@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
 use track::judge::{LAST, STEPS};
-use track::terminal::{Choice, Choices, bar, clear, say};
+use track::terminal::{Choice, Choices, bar, clear, remedy, say};
 
 use crate::project::{Outcome, Project};
 use crate::{hints, record, steps};
@@ -22,7 +22,8 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
     loop {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
         let seen = last_change(Path::new("."));
-        let has_next = judge(project, number) && number < LAST;
+        let is_passed = judge(project, number);
+        let has_next = is_passed && number.max(record::furthest()) < LAST;
         choices.offer(has_next);
         // 画面と一緒に「次は解答」の予告も消えたので、ヒントは初めから見せる。
         let mut hinted = 0;
@@ -31,7 +32,7 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
                 // 選べないのなら、初めて通ったあとの保存を、次のステップのものとみなす。
                 None => break has_next && !choices.is_open() && number == record::furthest(),
                 Some(Choice::Next) if has_next => break true,
-                Some(Choice::Next) if number < LAST => say(&format!(
+                Some(Choice::Next) if !is_passed && number < LAST => say(&format!(
                     "まだ合格していない。飛ばすなら、cargo catch-up {number} で解答を入れる。"
                 )),
                 Some(Choice::Quit) => return Ok(true),
@@ -43,7 +44,9 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
             }
             choices.offer(has_next);
         };
-        number += usize::from(moves_on);
+        if moves_on {
+            number = record::current();
+        }
     }
 }
 
@@ -52,7 +55,8 @@ fn judge(project: &Project, number: usize) -> bool {
     clear();
     say(&format!("== ステップ {number}\n"));
     let is_passed = steps::judge(project, number).unwrap_or_else(|error| {
-        say(&format!("{error}\n\n✗ 判定できない。上のエラーを直す。"));
+        let remedy = remedy(&error.to_string()).unwrap_or("上のエラーを直す。");
+        say(&format!("{error}\n\n✗ 判定できない。{remedy}"));
         false
     });
     let total = STEPS.len();
