@@ -75,6 +75,7 @@ for (const hasClipboard of [true, false]) {
       // コマンドは、プロンプトと出力を除いてコピーされる。
       await page.goto("lease.html");
       assert.equal(await copyFrom(page, ".exercise"), "cargo run -- exercise lease/predict");
+      assert.equal(await page.textContent(".exercise .file"), "本のフォルダーで実行");
       await page.goto("fencing.html#solution");
       assert.equal(await copyFrom(page, ".code:has(.command)"), "cargo accident 4");
 
