@@ -1,6 +1,7 @@
 //! ビルドしたページを目次の順に読み、表紙、扉、目次、部の扉、索引、奥付をつけて 1 冊にする。
 
 use std::collections::HashMap;
+use std::iter::once;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
@@ -11,22 +12,17 @@ use crate::cover::{self, VERSION};
 use crate::figure::{Evaluate, Figures, in_light_colours};
 use crate::markup::{PAGED, all, anchor, escape, first, has_class, paged_reference, text};
 use crate::page::{Answers, Medium, Writer};
-use crate::{index, typeset};
+use crate::{index, legend, typeset};
 
 /// 著作者の表記。`LICENSE-MIT` に合わせる。
 pub(crate) const AUTHORS: &str = "『動かして学ぶ分散ロック』の著者たち";
 const CSS: &str = include_str!("publish.css");
-/// 「この本について」の本文。
+/// 「この本について」の書き出し。図と表の読み方が、これに続く。
 const ABOUT: &str = "<p>この本には、Web 版と同じ原稿から、本文と用語集を収めた。\
     製品ごとの解説、障害のときの手順、演習のヒントと解答は、Web 版にある。\
     ステップの解答は Rust で、レシピは主に Python で載せた。ほかの言語のコードと、\
     本文が名前を挙げるファイルも、Web 版にある。\
     本文の [1] は巻末の参考文献を、[W1] は巻末の「Web 版のリファレンス」を指す。</p>\
-    <p>時系列の図では、クライアント、ロック、在庫に 1 本ずつのレーンがあり、\
-    出来事に「手」の通し番号がつく。時間は、左から右へ進むか、幅が足りなければ上から下へ進む。\
-    手と手の間隔は、時間の長さに比例しない。帯はロックを持っている期間、縞は止まっている期間、\
-    破線で縁取った帯は、失効を知らずに持っているつもりの期間である。#1 は、トークン 1 を表す。</p>\
-    <p>結果の表の ✓ は、試した範囲では害が起きなかったことを、✗ は害が起きたことを表す。</p>\
     <p>「予想」と「パズル」は、先を読む前に考えてほしい。答えは、章の終わりにまとめた。</p>";
 
 /// [`Section`] の、本の中での役割。
@@ -197,11 +193,12 @@ fn contents(home: ElementRef<'_>) -> Result<(Vec<ElementRef<'_>>, ElementRef<'_>
     Ok((spine, reference_group))
 }
 
-/// 本文のページと、用語集。
+/// 図と表の読み方、本文のページ、用語集。この順に並ぶ。
 fn printed_pages(folder: &Path, home: ElementRef) -> Result<Vec<Html>> {
     let (spine, _) = contents(home)?;
     let names = spine.into_iter().flat_map(|it| all(it, "a")).map(page_of);
-    names.chain(["glossary"]).map(|name| parse(folder, name)).collect()
+    let pages = names.chain(["glossary"]).map(|name| parse(folder, name));
+    once(legend::extract(&parse(folder, legend::PAGE)?)).chain(pages).collect()
 }
 
 /// 表紙のページ `home` の目次に沿って、本文から索引までを読む。
@@ -215,8 +212,9 @@ fn read_sections(
     let (spine, reference_group) = contents(home)?;
     let (appendix, references) = read_appendix(folder, home, pages, reference_group)?;
 
-    let sections = vec![unnumbered("about", "この本について", ABOUT)];
-    let mut reader = Reader { folder, medium, figures, appendix, home, sections };
+    let mut reader =
+        Reader { folder, medium, figures, appendix, home, pages, sections: Vec::new() };
+    reader.about(&pages[0])?;
     for group in spine {
         reader.group(group)?;
     }
@@ -264,10 +262,32 @@ struct Reader<'a> {
     appendix: Appendix,
     /// 目次のある、表紙のページ
     home: ElementRef<'a>,
+    /// 本に載せる、すべてのページ
+    pages: &'a [Html],
     sections: Vec<Section>,
 }
 
 impl Reader<'_> {
+    /// 「この本について」。`legend` は、図と表の読み方である。
+    fn about(&mut self, legend: &Html) -> Result<()> {
+        let main = first(legend.root_element(), "main")?;
+        let across = self.runs_across(main);
+        let body = self.writer(legend::PAGE, 0, &mut Answers::default()).body(main, across);
+        self.sections.push(unnumbered("about", "この本について", &format!("{ABOUT}{body}")));
+        Ok(())
+    }
+
+    /// ページ `main` の時系列を、横の形にするか。見比べる図が、すべて紙の幅に収まるときだけである。
+    /// 見比べる範囲は Web 版(`theme/timeline.css`)と同じで、ふつうはページ、第 I 部では部の全体である。
+    fn runs_across(&self, main: ElementRef) -> bool {
+        let mut compared = vec![main];
+        if is_in_first_part(&main) {
+            compared.extend(self.pages.iter().map(Html::root_element).filter(is_in_first_part));
+        }
+        let mut timelines = compared.into_iter().flat_map(|page| all(page, "tl-across"));
+        self.medium == Medium::Pdf && timelines.all(|svg| self.figures.of(svg).fits_paper())
+    }
+
     /// 目次の 1 つのまとまりを読む。題のあるまとまりが部である。
     fn group(&mut self, group: ElementRef) -> Result<()> {
         let summary = group.child_elements().find(|it| it.value().name() == "summary");
@@ -397,10 +417,16 @@ impl Reader<'_> {
         let mut writer = self.writer(page, depth, answers);
         let class = if role == Role::Chapter { "chapter-title" } else { "sequel-title" };
         let words = writer.children(first(main, "h1")?);
-        let html = heading(page, depth, class, &number, &words) + &writer.body(main);
+        let html = heading(page, depth, class, &number, &words)
+            + &writer.body(main, self.runs_across(main));
         self.sections.push(Section { name: page.to_owned(), role, depth, number, title, html });
         Ok(())
     }
+}
+
+/// `page` が、第 I 部のページか。
+fn is_in_first_part(page: &ElementRef) -> bool {
+    all(*page, "locator").any(|it| it.attr("data-part") == Some("第 I 部"))
 }
 
 /// 深さ `depth` の節 `page` の見出し。節の先頭を指すリンクの行き先でもある。

@@ -8,7 +8,7 @@ use scraper::ElementRef;
 use crate::appendix::{Appendix, WEB};
 use crate::figure::Figures;
 use crate::markup::{all, anchor, escape, has_class, paged_reference, reference, text};
-use crate::typeset;
+use crate::{legend, typeset};
 
 /// 載せない要素のクラス。操作するためのものと、図や見出しと同じことを述べるものである。
 const DROPPED: [&str; 8] = [
@@ -79,25 +79,20 @@ pub(crate) struct Writer<'a> {
     pub appendix: &'a Appendix,
     /// 答えを足す先
     pub answers: &'a mut Answers,
-    /// 時系列を横の形にするか。初めは `false` にしておき、`body` が見出しごとに決め直す
+    /// 時系列を横の形にするか。初めは `false` にしておき、`body` が決め直す
     pub across: bool,
 }
 
 impl Writer<'_> {
-    /// ページの題より後ろの本文。
-    /// 見比べる図の間で時間の向きが変わらないように、時系列の形は見出しごとにそろえる。
-    pub(crate) fn body(&mut self, main: ElementRef) -> String {
+    /// ページの題より後ろの本文。`across` なら、時系列を横の形にする。
+    pub(crate) fn body(&mut self, main: ElementRef, across: bool) -> String {
+        self.across = across;
         let blocks: Vec<_> = main.child_elements().collect();
         let is_pdf = self.medium == Medium::Pdf;
         let mut html = String::new();
-        for section in blocks.chunk_by(|_, next| !matches!(next.value().name(), "h2" | "h3")) {
-            // 横の形にするのは、この見出しの時系列が、すべて紙の幅に収まるときだけである。
-            let mut timelines = section.iter().flat_map(|it| all(*it, "tl-across"));
-            self.across = is_pdf && timelines.all(|svg| self.figures.of(svg).fits_paper());
-            // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
-            for group in section.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
-                html += &self.with_steps(group);
-            }
+        // 紙では、図と、続く箇条書きを 1 組にする。ほかの要素は、1 つずつになる。
+        for group in blocks.chunk_by(|one, next| is_pdf && are_steps_of(*next, *one)) {
+            html += &self.with_steps(group);
         }
         html
     }
@@ -276,7 +271,10 @@ impl Writer<'_> {
         if let Some(number) = self.appendix.source(page, id) {
             return reference(&target, &format!("{words}<sup>[{number}]</sup>"));
         }
-        if let Some(number) = self.appendix.web_page(page) {
+        // 図と表の読み方は、Web 版のリファレンスの一部だが、巻頭にも載せてある。
+        let is_printed =
+            page == self.page || (page == legend::PAGE && legend::HEADINGS.contains(&id));
+        if !is_printed && let Some(number) = self.appendix.web_page(page) {
             let words = format!("{words}<sup>[W{number}]</sup>");
             // Web 版のアドレスが分からなければ、巻末の一覧の項目を指す。
             return match &self.appendix.address {
@@ -311,7 +309,7 @@ impl Writer<'_> {
 
     /// 図の 2 つの形のうち、載せるほう。
     fn figure(&mut self, forms: ElementRef) -> String {
-        // 時系列の形は、`body` が見出しごとに決めてある。ほかの図は、紙でだけ横の形を試す。
+        // 時系列の形は、見比べる図でそろうように決めてある。ほかの図は、紙でだけ横の形を試す。
         let may_be_wide =
             if has_class(forms, "tl-forms") { self.across } else { self.medium == Medium::Pdf };
         if may_be_wide && let Some(svg) = all(forms, "svg").find(is_wide) {

@@ -7,9 +7,9 @@ use scraper::Html;
 use crate::book::Book;
 use crate::markup::{all, anchor, escape};
 use crate::page::Medium;
-use crate::{epub, pdf, typeset};
+use crate::{epub, legend, pdf, typeset};
 
-/// 目次。続きのページのある章が 1 つと、リファレンスが 3 つある。
+/// 目次。続きのページのある章が 1 つと、リファレンスが 4 つある。
 const CONTENTS: &str = r#"<div class="toc-list">
 <ol><li><a href="index.html"><span>表紙</span></a></li></ol>
 <details><summary><span class="no">第 I 部</span> <span>基礎</span></summary><ol>
@@ -18,6 +18,7 @@ const CONTENTS: &str = r#"<div class="toc-list">
 </li></ol></details></li></ol></details>
 <details><summary><span>リファレンス</span></summary><ol>
 <li><a href="etcd.html"><span>etcd の解説</span></a>
+<li><a href="usage.html"><span>使い方</span></a>
 <li><a href="glossary.html"><span>用語集</span></a>
 <li><a href="references.html"><span>文献</span></a></ol></details></div>"#;
 
@@ -30,6 +31,13 @@ const GLOSSARY: &str = concat!(
 <tr><th><dfn>リビジョン</dfn><td><span>revision</span>"#,
     r#"<td><a href="etcd.html#r">etcd</a></table></main>"#,
 );
+
+/// 本の使い方。本に載るのは、図と表の読み方だけである。
+const USAGE: &str = r##"<main><h1>使い方</h1><p>ページの前置き</p>
+<h2 id="図の読み方">図の読み方</h2><p><a href="#marks">図 A-34</a> の稲妻は故障</p>
+<figure id="marks"><figcaption><a class="fig-no" href="#marks">図 A-34</a></figcaption></figure>
+<h2 id="表の読み方">表の読み方</h2><p>△ は条件つき</p>
+<h2 id="rust">Rust の読み方</h2></main>"##;
 
 /// 参考文献。本文が引くのは、`b` だけである。
 const REFERENCES: &str = r#"<main><h1>文献</h1>
@@ -87,6 +95,8 @@ B   待機</pre>",
         r#"<p><a href="etcd.html#r">製品の話</a><span class="screen-only">ボタンの説明</span></p>"#,
         "<h2>まとめ</h2>",
     ),
+    // 本の使い方のうち、本に載る節と載らない節へのリンク。
+    r#"<p><a href="usage.html#図の読み方">凡例</a>と<a href="usage.html#rust">文法</a></p>"#,
     // 直後に括弧が続く参照と、括弧の中の参照。
     r##"<p><a href="#p">用語</a>(term)の補足(<a href="#p">図の先</a>)はあとで見る。</p>"##,
     // 途中で改行できる名前、改行しない日付、タブで字下げしたコード。
@@ -115,15 +125,21 @@ fn book(medium: Medium) -> Book {
 
 /// 表紙のページの `<head>` に `head` を足して、小さな本を読む。
 fn book_with_head(medium: Medium, head: &str) -> Book {
-    // 横の形は、幅 800 なら紙に収まり、810 では収まらない。500 は、810 と同じ見出しの下に置く。
-    let [narrow, beside, wide] = [800, 500, 810].map(timeline);
+    book_with(medium, head, ["", ""])
+}
+
+/// 第 2 章の 2 つのページの終わりに、それぞれ `endings` も足して読む。
+fn book_with(medium: Medium, head: &str, endings: [&str; 2]) -> Book {
+    // 横の形は、幅 800 なら紙に収まり、810 では収まらない。
+    let narrow = timeline(800);
     let title = "<h1><span>小さな</span>本</h1>";
     let index = format!(
         r#"<title>本</title>{head}{CONTENTS}<main>{title}
 <p class="promise">紹介</p><p class="audience">読者</p>{narrow}</main>"#
     );
-    let more = format!(r#"<main><h1>続き</h1>{narrow}<h2 id="先">先</h2>{beside}{wide}</main>"#);
-    let lease = format!("<main>{}</main>", LEASE.join("\n"));
+    let [first, second] = endings;
+    let lease = format!("<main>{}{first}</main>", LEASE.join("\n"));
+    let more = format!(r#"<main><h1>続き</h1>{narrow}<h2 id="先">先</h2>{second}</main>"#);
     let folder = tempfile::tempdir().unwrap();
     let files = [
         ("glossary.html", GLOSSARY),
@@ -131,6 +147,7 @@ fn book_with_head(medium: Medium, head: &str) -> Book {
         ("lease.html", &lease),
         ("references.html", REFERENCES),
         ("lease_more.html", &more),
+        ("usage.html", USAGE),
     ];
     for (name, content) in files {
         std::fs::write(folder.path().join(name), content).unwrap();
@@ -289,11 +306,37 @@ fn the_epub_takes_the_vertical_form_of_a_timeline() {
     assert_holds(&files()["book/lease_more.xhtml"], &["縦800"], &["横"]);
 }
 
+/// 部 `part` の 2 つのページに、幅が 500 と `width` の時系列を足したときの、紙での本文。
+fn two_pages_in(part: &str, width: u32) -> String {
+    let locator = format!(r#"<p class="locator" data-part="{part}"></p>"#);
+    let [first, second] = [500, width].map(|width| locator.clone() + &timeline(width));
+    pdf::html(&book_with(Medium::Pdf, "", [&first, &second]), &pdf::Folios::new())
+}
+
 #[test]
-fn paper_turns_the_timelines_of_a_heading_when_one_would_be_illegible() {
-    // 節は、「この本について」、部の扉、lease、lease_more の順に並ぶ。
-    let html = &book(Medium::Pdf).sections[3].html;
-    assert_holds(html, &["横800", "縦500", "縦810"], &["縦800", "横500", "横810"]);
+fn paper_turns_the_timelines_of_a_page_when_one_would_be_illegible() {
+    assert_holds(&two_pages_in("第 II 部", 810), &["横500", "縦800", "縦810"], &["縦500", "横810"]);
+}
+
+#[test]
+fn paper_keeps_the_whole_first_part_in_one_direction() {
+    assert_holds(&two_pages_in("第 I 部", 810), &["縦500", "縦800", "縦810"], &["横500", "横810"]);
+    assert_holds(&two_pages_in("第 I 部", 790), &["横500", "横790"], &["縦500", "縦800", "縦790"]);
+}
+
+#[test]
+fn the_legend_is_taken_from_the_web_edition() {
+    let files = files();
+    let left_out = ["ページの前置き", "Rust の読み方", "A-34", "[W2]"];
+    assert_holds(&files["book/about.xhtml"], &["1</a> の稲妻は故障", "△ は条件つき"], &left_out);
+    let link = format!(r#"about.xhtml#{}">凡例</a>"#, anchor("usage", "図の読み方"));
+    assert_holds(&files["book/lease.xhtml"], &[&link, "文法<sup>[W2]</sup>"], &[]);
+}
+
+#[test]
+fn a_legend_whose_heading_was_renamed_is_refused() {
+    let renamed = Html::parse_document(&USAGE.replace("表の読み方", "表の見方"));
+    assert!(legend::extract(&renamed).unwrap_err().to_string().contains("HEADINGS も直す"));
 }
 
 #[test]
