@@ -1,8 +1,10 @@
 // WebKitGTK と Firefox で、表紙、デモ、コード欄を動かす。run --engines が呼ぶ。
+// 文字の並びは、Chromium を加えた 3 つで調べる。1 つのための修正が、ほかを崩すことがある。
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
+import { launch } from "./lib/browser.mjs";
 import { fileUrl, root, serve } from "./lib/site.mjs";
 
 const require = createRequire(join(root, "target/browser/package.json"));
@@ -67,6 +69,48 @@ async function mistype(driver, url) {
   }
 }
 
+/** 文字の並びを調べるページ。表紙、章、デモ、コード欄、表、タブ、パズルの一覧を含む。 */
+const SAMPLES = [
+  "index.html",
+  "lease.html",
+  "fencing.html#demo-fencing:7:both",
+  "read-modify-write.html",
+  "comparison.html",
+  "recipes_lease.html",
+  "playground.html",
+];
+
+/** ページの中で動かす。窓はスマートフォンの幅まで縮まないので、その幅のフレームに開いて調べる。 */
+async function probeInFrame([src, width]) {
+  const frame = Object.assign(document.createElement("iframe"), { src, width, height: 844 });
+  await new Promise((resolve) => {
+    frame.onload = resolve;
+    document.body.replaceChildren(frame);
+  });
+  const probe = await frame.contentWindow.eval('import("/probes/flow.mjs")');
+  return probe.default();
+}
+
+/** `evaluate` は、配った本のページを開いてあるブラウザで、関数を動かす。 */
+async function readSamples(t, evaluate) {
+  for (const name of SAMPLES) {
+    for (const width of [390, 1280]) {
+      await t.test(`文字の並び ${name} 幅 ${width}`, async () => {
+        assert.deepEqual(await evaluate(probeInFrame, [name, width]), []);
+      });
+    }
+  }
+}
+
+test("Chromium", async (t) => {
+  const browser = await launch();
+  const site = await serve();
+  t.after(() => Promise.all([browser.close(), site.close()]));
+  const page = await browser.newPage();
+  await page.goto(`${site.base}toc.html`);
+  await readSamples(t, (...call) => page.evaluate(...call));
+});
+
 for (const program of ["WebKitWebDriver", "geckodriver"]) {
   test(program, async (t) => {
     const site = await serve();
@@ -75,6 +119,8 @@ for (const program of ["WebKitWebDriver", "geckodriver"]) {
     const service = new DriverService(program, { hostname: "127.0.0.1", port, args });
     t.after(() => Promise.all([service.kill(), site.close()]));
     const driver = WebDriver.createSession(new Executor(new HttpClient(await service.start())), {});
+    await driver.get(`${site.base}toc.html`);
+    await readSamples(t, (...call) => driver.executeScript(...call));
     for (const url of [(name) => site.base + name, fileUrl]) {
       for (const act of [playCover, playDemo, mistype]) {
         await t.test(`${act.name} ${new URL(url("")).protocol}`, () => act(driver, url));
