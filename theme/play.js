@@ -446,7 +446,8 @@
     const words = [make("b", {}, "別の壊し方を見つけた。"), sentence];
     const entry = document.querySelector(`#toc a[href="${page}.html"]:not([aria-current])`);
     if (!entry) return words;
-    const chapter = `第 ${entry.querySelector(".no").textContent} 章`;
+    // 続きのページの番号は「14.1」の形なので、頭の数だけを読む。
+    const chapter = `第 ${parseInt(entry.querySelector(".no").textContent)} 章`;
     return [...words, "詳しくは", make("a", { href: entry.href }, chapter), "で扱う。"];
   }
 
@@ -843,11 +844,20 @@
       return part("p", "lesson", this.box.dataset.lesson);
     }
 
-    /** 結果の下の、次のパズルへのリンクを置く行。次のパズルがなければ、空の行を返す。 */
+    /** 結果の下の、行き先を並べた行。次のパズルはほかのページにあるので、本文の続きを先に置く。 */
     makeOnward() {
+      const resume = button("link level-resume", "本文の続きへ", () => this.resumeReading());
       const next = this.box.querySelector(".level-next");
-      const link = next && make("a", { href: next.href }, `次へ: ${next.textContent}`);
-      return part("p", "onward", link);
+      const link = next && make("a", { href: next.href }, next.textContent);
+      return part("p", "onward", resume, link);
+    }
+
+    /** パズルのすぐ下の本文へ移る。アドレスは局面を表しているので、書き換えない。 */
+    resumeReading() {
+      const rest = this.box.nextElementSibling;
+      rest.tabIndex = -1;
+      focusInPlace(rest);
+      reveal(rest, "start");
     }
 
     /** 最短の手順を打ち終えた局面 `attack` を開くボタン。 */
@@ -886,7 +896,7 @@
       this.stage.par = verdict.par;
       const remark = step === verdict.par ? "これより短い手順はない。" : verdict.sentence;
       score.textContent = `${step} 手。${remark}`;
-      if (step > verdict.par) onward.prepend(this.shortestButton(verdict));
+      if (step > verdict.par) onward.firstChild.after(this.shortestButton(verdict));
       else if (isOwn) this.record("par");
     }
 

@@ -333,7 +333,9 @@
       figure.classList.toggle("pl-apart", showsBoth && isApart);
       figure.classList.toggle("pl-parting", showsBoth && step === Number(figure.dataset.parts));
       for (const part of this.panel.querySelectorAll("[data-side]")) {
-        part.hidden = !showsBoth && Number(part.dataset.side) !== side;
+        const own = Number(part.dataset.side);
+        part.hidden = !showsBoth && own !== side;
+        part.classList.toggle("pl-over", step >= stories[own].frames.length);
       }
       this.showSlots();
       this.showControls();

@@ -231,7 +231,7 @@ scenario(
     }
 
     // 最後の手では、違う値を並べ、同じ値は 1 つだけ見せる。
-    await assertShown(demo, { action: "書込 92", 値: "無 97、有 92", 正しい値: 92 });
+    await assertShown(demo, { action: "A: 書込 92", 値: "無 97、有 92", 正しい値: 92 });
     assert.equal(await hashOf(page), `${DEMO}:${RETRIED}:both`);
     const parts = await demo.locator(":is(.pl-next, rect.tl-badge, .outcome):visible").all();
     // 進めるボタンが 1 つと、図ごとの印と結末である。
@@ -457,6 +457,20 @@ for (const screen of [
         assert.ok(parts.length > 2);
         for (const part of parts) await assertOnScreen(part);
       }
+    }
+  });
+}
+
+for (const screen of [{ ...PHONE, ...screenOf(375, 553) }, screenOf(1366, 650)]) {
+  const { width } = screen.viewport;
+  scenario(`幅 ${width} の短い説明は、誰の手かを述べ、両方では行を分ける`, screen, async (page) => {
+    for (const step of [LAST_STEP, RETRIED]) {
+      const demo = await openDemo(page, `${DEMO}:${step}:both`);
+      assert.match((await shownIn(demo)).action, /^A: /);
+      const lines = await demo.locator(".pl-told > p").all();
+      const [act, off, on] = await Promise.all(lines.map(rectOf));
+      assert.ok(act.bottom <= off.top && off.bottom <= on.top, `手 ${step}`);
+      assert.equal(await demo.locator(".pl-said .pl-name:visible").count(), 2);
     }
   });
 }

@@ -13,6 +13,7 @@ import {
 } from "./lib/playing.mjs";
 import {
   assertAccessible,
+  assertOnScreen,
   attributes,
   button,
   countRequests,
@@ -130,6 +131,20 @@ scenario(
     );
   },
 );
+
+for (const [name, screen] of Object.entries(SCREENS)) {
+  scenario(`${name}: クリアすると本文の続きを先に勧め、次のパズルには章を添える`, screen, async (page) => {
+    const box = await openLevel(page, zombie);
+    await attack(box, zombie);
+    const offers = await box.locator(".level-onward > *").allTextContents();
+    assert.equal(offers[0], "本文の続きへ");
+    assert.match(offers.at(-1), /^次のパズル\(.+\): ./);
+
+    await keyboard(button(box, "本文の続きへ"));
+    await assertOnScreen(page.locator(`${ZOMBIE_BOX} + :focus`));
+    assert.equal(await addressOf(page), addressAfter(PAR.length));
+  });
+}
 
 scenario("ヒントは 3 段で出る", async (page) => {
   const box = await openLevel(page, zombie);

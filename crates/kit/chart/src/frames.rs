@@ -13,7 +13,7 @@ pub struct Frame {
     pub step: usize,
     /// この手の時刻
     pub time: u64,
-    /// したこと。手 0 では空
+    /// 「A: 取得」のような、誰が何をしたか。手 0 では空
     pub action: String,
     /// 起きたことを述べる文。手 0 では空
     pub words: String,
@@ -39,10 +39,11 @@ impl Timeline {
             let effects = step.effects.iter().filter(|effect| Some(effect.impact) == impact);
             let mut labels: Vec<&str> = effects.map(|effect| effect.label.as_str()).collect();
             labels.dedup();
+            let action = step.marks.first().map(|mark| format!("{}: {}", mark.lane, step.action));
             frames.push(Frame {
                 step: number,
                 time: step.time,
-                action: step.action.clone(),
+                action: action.unwrap_or_default(),
                 words: step.words.clone(),
                 verdict: step.verdict().map(|(words, _)| words.to_owned()).unwrap_or_default(),
                 effect: labels.join("、"),

@@ -41,10 +41,11 @@ fn a_frame_tells_the_whole_step() {
     let mut timeline = blank()
         .fact("数", "0")
         .step(4, "書いた。")
+        .mark("A", "書く")
         .arrow("A", "棚", Verdict::No, "満杯")
         .fact("数", "1")
         .done();
-    timeline.steps[1].action = "A: 書く".to_owned();
+    timeline.steps[1].action = "書く".to_owned();
     let first = Frame {
         step: 0,
         time: 0,

@@ -115,12 +115,17 @@ impl Levels {
     }
 
     /// 位置 `at` の次にあるパズルへのリンク。スクリプトが、クリアしたときに見せる。
-    /// 最後のパズルでは、空である。
+    /// 押すと本文を飛ばすことになるので、行き先の章を示す。最後のパズルでは、空である。
     fn next(&self, at: usize, from: &Page) -> Result<String> {
         let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
         let href = address(id, page, from);
         let title = escape(&self.read(id)?.title);
-        Ok(format!(r#"<a class="level-next" href="{href}" hidden>{title}</a>"#))
+        let chapter = page.number.split('.').next().unwrap_or_default();
+        let place =
+            if page.is_numbered() { &format!("第 {chapter} 章") } else { "リファレンス" };
+        Ok(format!(
+            r#"<a class="level-next" href="{href}" hidden>次のパズル({place}): {title}</a>"#
+        ))
     }
 
     /// `{{#levels}}` が置くもの。章に置かれたパズルを、部ごとに並べる。
@@ -308,7 +313,8 @@ mod tests {
     fn a_level_is_numbered_in_the_order_of_the_book_and_leads_to_the_next() {
         let first = block("zombie");
         assert!(first.contains(r#"aria-label="パズル 1 &lt;題&gt;""#), "{first}");
-        assert!(first.contains(r#"href="b.md#play=choose""#), "{first}");
+        let link = r#"href="b.md#play=choose" hidden>次のパズル(第 1 章): 題</a>"#;
+        assert!(first.contains(link), "{first}");
         assert!(!block("choose").contains("level-next"));
     }
 

@@ -342,6 +342,16 @@ mod tests {
     }
 
     #[test]
+    fn the_short_narration_names_who_acts() {
+        let data = data_of(&demo_of_fencing());
+        for side in [0, 1] {
+            // 同じ言葉の 2 つの手は、名前がなければ見分けられない。
+            assert_eq!(data[side]["frames"][1]["action"], "A: ロック取得");
+            assert_eq!(data[side]["frames"][4]["action"], "B: ロック取得");
+        }
+    }
+
+    #[test]
     fn the_panel_calls_only_92_right() {
         let data = data_of(&demo_of_fencing());
         for frame in [0, 1].iter().flat_map(|side| data[side]["frames"].as_array().unwrap()) {
