@@ -138,7 +138,7 @@ for (const [name, screen] of Object.entries(SCREENS)) {
     await attack(box, zombie);
     const offers = await box.locator(".level-onward > *").allTextContents();
     assert.equal(offers[0], "本文の続きへ");
-    assert.match(offers.at(-1), /^次のパズル\(.+\): ./);
+    assert.match(offers.at(-1), /^次のパズル\(第 \d+ 章\)$/);
 
     await keyboard(button(box, "本文の続きへ"));
     await assertOnScreen(page.locator(`${ZOMBIE_BOX} + :focus`));

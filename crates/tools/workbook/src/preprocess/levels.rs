@@ -97,7 +97,7 @@ impl Levels {
         // 初めに見せる範囲は、最初の設計のものである。探索した設計がなければ、空にする。
         let bounds = escape(level.designs.first().map_or("", |design| &design.bounds));
         let answer = answer(&level, &label, page)?;
-        let next = self.next(at, page)?;
+        let next = self.next(at, page);
         Ok(format!(
             "<div class=\"level\" id=\"{PLAY_ANCHOR}{id}\" \
                   role=\"group\" aria-label=\"{label} {title}\" {data}>\
@@ -116,16 +116,16 @@ impl Levels {
 
     /// 位置 `at` の次にあるパズルへのリンク。スクリプトが、クリアしたときに見せる。
     /// 押すと本文を飛ばすことになるので、行き先の章を示す。最後のパズルでは、空である。
-    fn next(&self, at: usize, from: &Page) -> Result<String> {
-        let Some((id, page)) = self.placed.get(at + 1) else { return Ok(String::new()) };
+    fn next(&self, at: usize, from: &Page) -> String {
+        let Some((id, page)) = self.placed.get(at + 1) else { return String::new() };
         let href = address(id, page, from);
-        let title = escape(&self.read(id)?.title);
         let chapter = page.number.split('.').next().unwrap_or_default();
-        let place =
-            if page.is_numbered() { &format!("第 {chapter} 章") } else { "リファレンス" };
-        Ok(format!(
-            r#"<a class="level-next" href="{href}" hidden>次のパズル({place}): {title}</a>"#
-        ))
+        let place = if page.is_numbered() {
+            &format!("第 {chapter} 章")
+        } else {
+            "プレイグラウンド"
+        };
+        format!(r#"<a class="level-next" href="{href}" hidden>次のパズル({place})</a>"#)
     }
 
     /// `{{#levels}}` が置くもの。章に置かれたパズルを、部ごとに並べる。
@@ -313,7 +313,7 @@ mod tests {
     fn a_level_is_numbered_in_the_order_of_the_book_and_leads_to_the_next() {
         let first = block("zombie");
         assert!(first.contains(r#"aria-label="パズル 1 &lt;題&gt;""#), "{first}");
-        let link = r#"href="b.md#play=choose" hidden>次のパズル(第 1 章): 題</a>"#;
+        let link = r#"href="b.md#play=choose" hidden>次のパズル(第 1 章)</a>"#;
         assert!(first.contains(link), "{first}");
         assert!(!block("choose").contains("level-next"));
     }
